@@ -128,7 +128,9 @@ func (l *Log) Add(e Event) (id int64, err error) {
 		return e.ID, l.err
 	}
 	for _, c := range l.checkers {
-		l.err = c.Observe(kept)
+		if l.err = c.Observe(kept); l.err == nil {
+			continue
+		}
 		if rule := new(RuleError); errors.As(l.err, &rule) {
 			if l.opt.Excuse != nil && l.opt.Excuse(rule) {
 				l.err = nil
@@ -145,9 +147,7 @@ func (l *Log) Add(e Event) (id int64, err error) {
 			}
 			l.header.Evidence = rule.Evidence
 		}
-		if l.err != nil {
-			break
-		}
+		break
 	}
 	return e.ID, l.err
 }
