@@ -49,8 +49,8 @@ func bareText(command any) string {
 }
 
 func shortened(s string) string {
-	if r := []rune(s); len(r) > 60 {
-		s = string(r[:60]) + "…"
+	if short := fmt.Sprintf("%.60s", s); short != s {
+		return short + "…"
 	}
 	return s
 }

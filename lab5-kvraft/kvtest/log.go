@@ -11,6 +11,7 @@ import (
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/lab5-kvraft/kvapi"
 	"distlabs/labgob"
+	"distlabs/labgob/wire"
 	"distlabs/labrpc"
 )
 
@@ -65,11 +66,10 @@ func copied(command any) (any, error) {
 	}
 	var in, out struct{ Command any } // makes gob encode the command with its type
 	in.Command = command
-	var b bytes.Buffer
-	if err := labgob.NewEncoder(&b).Encode(&in); err != nil {
-		return nil, err
+	message, err := wire.Marshal(&in)
+	if err == nil {
+		err = message.Unmarshal(&out)
 	}
-	err := labgob.NewDecoder(&b).Decode(&out)
 	return out.Command, err
 }
 

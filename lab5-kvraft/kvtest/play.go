@@ -251,13 +251,13 @@ func (c *Calling) ExpectEnd(within time.Duration) {
 			p.Fail(c.stuck(within))
 		}
 	}
-	if len(p.Requests())+len(p.Changes()) == 0 {
+	p.mu.Lock()
+	requests, changes, last := len(p.requests), len(p.changes), p.last
+	p.mu.Unlock()
+	if requests+changes == 0 {
 		p.Failf(AsksUntilAnswered, "%s has returned, but no server has received a request", c.what)
 	}
-	p.mu.Lock()
-	last := p.last
-	p.mu.Unlock()
-	if len(p.Changes()) > 0 && last != raftapi.Done {
+	if changes > 0 && last != raftapi.Done {
 		p.Failf(ChangesEnd, "%s has returned, although the last reply of the leader was %q", c.what, last)
 	}
 }

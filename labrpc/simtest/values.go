@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 	"time"
+	"unicode"
 	"unicode/utf8"
 )
 
@@ -51,7 +52,7 @@ var (
 	texts = []kind[string]{
 		{"empty", func(s string) bool { return s == "" }},
 		{"one byte", func(s string) bool { return len(s) == 1 }},
-		{"in capitals", func(s string) bool { return strings.ToLower(s) != s }},
+		{"in capitals", func(s string) bool { return strings.ContainsFunc(s[:min(len(s), 100)], unicode.IsUpper) }},
 		{"with separators", func(s string) bool { return strings.ContainsAny(s, " /,;\n") }},
 		{"not text", func(s string) bool { return !utf8.ValidString(s) }},
 		{"longer than 64 KiB", func(s string) bool { return len(s) > 64<<10 }},
