@@ -105,7 +105,7 @@ func (x *test) explore(passed *run, events int) (decides *run, ended bool) {
 	loud := silence()
 	defer loud()
 	nodes, seed := x.explorable(), x.result.Seed
-	nodes.Pauses = false // see advise
+	nodes.Pauses = nodes.Pauses && *pausesFlag // otherwise they cost no points; see advise
 	for n, left := seed, events; left > 0; n++ {
 		r, ended := x.run(seed, explore.New(nodes.Random(n), n))
 		left -= explore.Cost(r.log.Len())
