@@ -27,7 +27,7 @@ func (b *Bully) Start() {
 	// Your code here (2B).
 }
 
-// Kill stops the process. It must not send any further messages.
+// Kill stops the process. Its goroutines should end.
 func (b *Bully) Kill() {
 	// Your code here (2B).
 }

@@ -21,7 +21,7 @@ func NewCoordinator(env *labrpc.Env) *Coordinator {
 	return &Coordinator{}
 }
 
-// Kill stops the coordinator. It must not send any further messages.
+// Kill stops the coordinator. Its goroutines should end.
 func (c *Coordinator) Kill() {
 	// Your code here (2A).
 }

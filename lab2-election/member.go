@@ -31,8 +31,8 @@ func (m *Member) Start() {
 	// Your code here (2D).
 }
 
-// Kill stops the member. It must not send any further messages, and a Lock that is
-// waiting returns false.
+// Kill stops the member. Its goroutines should end, and a Lock that is waiting returns
+// false.
 func (m *Member) Kill() {
 	// Your code here (2D).
 }

@@ -26,7 +26,7 @@ func (r *Ring) Start() {
 	// Your code here (2C).
 }
 
-// Kill stops the process. It must not send any further messages.
+// Kill stops the process. Its goroutines should end.
 func (r *Ring) Kill() {
 	// Your code here (2C).
 }

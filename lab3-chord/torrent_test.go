@@ -46,7 +46,7 @@ func TestThreeDownloadFromASeed3B(t *testing.T) {
 }
 
 // Peer 2 sends a corrupted chunk 3. Peer 1 downloads all other chunks from it, and chunk
-// 3 from peer 3, which arrives later. Peer 2 sends another Unchoke, but peer 1 must not request chunk 3 from it again.
+// 3 from peer 3, which arrives later. Peer 2 chokes and unchokes peer 1, which must not request chunk 3 from it again.
 func TestCorruptedChunkIsRefused3B(t *testing.T) {
 	crowd := swarmtest.Crowd{Peers: 4, Chunks: 6, Seeds: peers(2, 3), Played: peers(2, 4), Late: peers(3)}
 	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
@@ -56,6 +56,7 @@ func TestCorruptedChunkIsRefused3B(t *testing.T) {
 		s.Play(2).Corrupt(3)
 		s.Play(2).SayUnchoke(1)
 		s.WaitFor(swarmtest.SwarmFinishes, "the download of the right chunks by peer 1", time.Minute, func() bool { return s.Missing(1) == 1 })
+		s.Play(2).SayChoke(1)
 		s.Play(2).SayUnchoke(1)
 		s.Sleep(s.Options.Tell + time.Second)
 		s.ExpectChunk(swarmtest.ChunksAreChecked, 1, 3, false)

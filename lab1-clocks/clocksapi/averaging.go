@@ -6,7 +6,7 @@ import "time"
 type Averaging struct {
 	// Outlier is the largest difference from the median at which a clock counts.
 	// The median of an even number of clocks is the earlier of the two in the
-	// middle.
+	// middle. Outlier is positive.
 	Outlier time.Duration
 }
 

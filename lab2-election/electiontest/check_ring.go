@@ -16,7 +16,7 @@ import (
 // OneTurn is not checked in these cases:
 //
 //   - The network has duplicated a message.
-//   - The initiator has crashed at least once. After a restart its rounds may start at 1 again.
+//   - The initiator has crashed at least once. Wrong numbers of rounds after a restart violate [Agreement].
 //   - A process has crashed in this round. It may have sent the message on without
 //     acknowledging it. The process before it cannot know this, and sends the message to the
 //     next process too.

@@ -51,7 +51,7 @@ func (b *Bully) Start() {
 	}
 }
 
-// Kill stops the process. It must not send any further messages.
+// Kill stops the process. Its goroutines should end.
 func (b *Bully) Kill() { close(b.over) }
 
 // Chosen returns the process that this process considers the coordinator. It returns

@@ -36,7 +36,7 @@ func NewCoordinator(env *labrpc.Env) *Coordinator {
 	return &Coordinator{env: env, over: make(chan struct{}), latest: make(map[labrpc.NodeID]int64)}
 }
 
-// Kill stops the coordinator. It must not send any further messages.
+// Kill stops the coordinator. Its goroutines should end.
 func (c *Coordinator) Kill() { close(c.over) }
 
 // Request handles a REQUEST. It grants the lock if it is free, and otherwise adds the

@@ -64,8 +64,8 @@ func (m *Member) Start() {
 	go m.run()
 }
 
-// Kill stops the member. It must not send any further messages, and a Lock that is
-// waiting returns false.
+// Kill stops the member. Its goroutines should end, and a Lock that is waiting returns
+// false.
 func (m *Member) Kill() { close(m.over) }
 
 // Chosen returns the process that this member considers the coordinator. It returns

@@ -45,7 +45,7 @@ func (r *Ring) Start() {
 	}
 }
 
-// Kill stops the process. It must not send any further messages.
+// Kill stops the process. Its goroutines should end.
 func (r *Ring) Kill() { close(r.over) }
 
 // Chosen returns the process that this process considers the coordinator. It returns

@@ -46,7 +46,7 @@ func TestOneSidedDelayAttainsTheBound1A(t *testing.T) {
 }
 
 // One reply takes a second, which would cause an error of up to 500 ms. The client must ignore it.
-// Before that, two goroutines call Sync at the same time.
+// Before that, Bound shrinks during a correction, and two goroutines call Sync at the same time.
 func TestLateReplyIsThrownAway1A(t *testing.T) {
 	runSite(t, clockstest.Physical{
 		Clients:     []clockstest.Hardware{{Ahead: 30 * ms}},
@@ -56,6 +56,12 @@ func TestLateReplyIsThrownAway1A(t *testing.T) {
 	}, func(s *clockstest.Site) {
 		c := s.Client(1)
 		estimate := c.MustSync()
+		s.Sleep(200 * ms)
+		now, bound := c.Reading()
+		if off := now.Sub(s.True()).Abs(); bound > off+ms {
+			s.Failf(clockstest.ErrorBound, "200ms after an exchange with an Error of %v, the clock of client 1 was wrong by %v, but Bound "+
+				"returned %v; only the part of the correction that has not been applied yet belongs to it", estimate.Error, off, bound)
+		}
 		c.Settle(estimate)
 		c.Overlap(8 * ms)
 		s.Net().SetLink(0, 1, labrpc.Link{Delay: labrpc.Fixed(time.Second)})

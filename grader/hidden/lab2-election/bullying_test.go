@@ -71,7 +71,8 @@ func TestTenIsMoreThanNine2B(t *testing.T) {
 // Process 2 takes over from process 1 and sends its VICTORY late. Process 1 must not send one. In the second run,
 // process 2 has just won another election. Its VICTORY ends the election of process 1, and the TAKE-OVER that follows
 // has no effect, not even on the next election. In the third run, process 2 sends one TAKE-OVER after the other and no
-// VICTORY. Process 1 must start again nevertheless, as often as necessary.
+// VICTORY. Process 1 must start again nevertheless, as often as necessary. In the fourth run, T2 of an election that has
+// ended expires during the next one, and must have no effect.
 func TestTakenOverIsOutOfTheRace2B(t *testing.T) {
 	runBully(t, electiontest.Election{Processes: 3, Played: nodes(0, 2)}, func(c *electiontest.Electorate) {
 		c.Elect(1)
@@ -111,9 +112,19 @@ func TestTakenOverIsOutOfTheRace2B(t *testing.T) {
 		c.WaitUntilSent(electiontest.SecondTimeout, 6, "Bully.Election")
 		c.WaitUntilSent(electiontest.SecondTimeout, 12, "Bully.Election")
 	})
+	runBully(t, electiontest.Election{Processes: 2, Played: nodes(1)}, func(c *electiontest.Electorate) {
+		c.Elect(0)
+		c.Play(1).SayTakeOver(0)
+		c.Play(1).SayVictory(0)
+		c.Elect(0)
+		c.Play(1).SayTakeOver(0)
+		c.Sleep(c.Config.T2() - 2*c.Config.Bound) // the TAKE-OVER arrived one Bound ago
+		c.ExpectSent(electiontest.SecondTimeout, 2, "Bully.Election")
+	})
 }
 
-// Processes 2 and 3 are up but send no TAKE-OVER. The winner must send VICTORY to them too.
+// Processes 2 and 3 are up but send no TAKE-OVER. The winner must send VICTORY to them too. In the second run, process 2
+// is down at first, and up when process 0 starts again after T2.
 func TestVictoryGoesToAll2B(t *testing.T) {
 	runBully(t, electiontest.Election{Processes: 4, Played: nodes(0, 2, 3)}, func(c *electiontest.Electorate) {
 		c.Elect(1)
@@ -121,6 +132,14 @@ func TestVictoryGoesToAll2B(t *testing.T) {
 			c.Play(p).WaitFor(electiontest.VictoryToAll, "VICTORY")
 		}
 		c.WaitForChosen(electiontest.Agreement, 1)
+	})
+	runBully(t, electiontest.Election{Processes: 3, Played: nodes(1, 2)}, func(c *electiontest.Electorate) {
+		c.Crash(2)
+		c.Elect(0)
+		c.Play(1).SayTakeOver(0)
+		c.Sleep(2 * c.Config.Bound)
+		c.Restart(2)
+		c.Play(2).WaitFor(electiontest.VictoryToAll, "VICTORY")
 	})
 }
 

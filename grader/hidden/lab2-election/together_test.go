@@ -10,9 +10,9 @@ import (
 	"distlabs/labrpc/simtest"
 )
 
-// The coordinator crashes while it holds the lock itself. In the second run, only one process remains. The processes
-// that wait must get the lock. In the third run, the group has only one member. Messages may take longer than
-// in other tests.
+// The coordinator crashes while it holds the lock itself. In the second run, only one process remains, which may have
+// waited for a long time. The processes that wait must get the lock. In the third run, the group has only one member.
+// Messages may take longer than in other tests.
 func TestCoordinatorHoldsAndDies2D(t *testing.T) {
 	bound := simtest.Vary(t, 70*ms, 10*ms)
 	runMembers(t, electiontest.Members{Count: 4, Bound: bound}, func(g *electiontest.Group) {
@@ -23,11 +23,11 @@ func TestCoordinatorHoldsAndDies2D(t *testing.T) {
 		g.Crash(g.Coordinator())
 		g.WaitForServed(0, 1)
 	})
-	runMembers(t, electiontest.Members{Count: 2}, func(g *electiontest.Group) {
+	runMembers(t, electiontest.Members{Count: 2, Bound: bound, Limits: simtest.Limits{Virtual: time.Hour}}, func(g *electiontest.Group) {
 		g.Want(1)
 		g.WaitForHolder(1)
 		g.Want(0)
-		g.Sleep(50 * ms)
+		g.Sleep(simtest.Rarely(t, 25*time.Minute, 50*ms))
 		g.Crash(1)
 		g.WaitForServed(0)
 	})

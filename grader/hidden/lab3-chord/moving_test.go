@@ -22,6 +22,7 @@ func TestManyJoinAtOnce3D(t *testing.T) {
 
 // Three consecutive nodes leave at the same time. Their keys must reach a node that
 // stays.
+// In the second run, node 6 joins and leaves. It returns a key to node 8 before its reply to the Take arrives there.
 func TestNeighboursLeaveAtOnce3D(t *testing.T) {
 	circle := chordtest.RingSetup{Machines: 16, Numbered: true, Bits: 4, Members: on(0, 3, 4, 5, 9), Stabilise: 200 * ms}
 	runRing(t, circle, func(c *chordtest.Ring) {
@@ -31,6 +32,21 @@ func TestNeighboursLeaveAtOnce3D(t *testing.T) {
 		c.Crash(3, 4, 5)
 		c.WaitForRing(chordtest.RingHeals)
 		c.GetAll()
+	})
+	runRing(t, trio, func(c *chordtest.Ring) {
+		key := c.KeysFor(5)[0]
+		c.Put(8, key, "returns")
+		c.Net().SetLinks(labrpc.Link{Delay: labrpc.Fixed(ms)})
+		c.Net().SetLink(6, 8, labrpc.Link{Delay: labrpc.Fixed(20 * ms)})
+		taken := false
+		c.While(func() { c.Play(6).SayNotify(8, true) }, func() {
+			c.Play(6).WaitFor(chordtest.EachKeyAtItsOwner, "Take")
+			c.Net().SetLink(6, 8, labrpc.Link{Delay: labrpc.Fixed(ms)})
+			taken = c.Play(6).SayLeaving(8, 4, 8, chordapi.Item{Key: key, Value: "returns"})
+		})
+		if c.Sleep(100 * ms); taken {
+			c.ExpectHeld(chordtest.LeaverHandsOver, 8, key)
+		}
 	})
 }
 

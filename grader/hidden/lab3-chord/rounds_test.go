@@ -90,7 +90,7 @@ func TestNewSuccessorMustBeNearer3D(t *testing.T) {
 // run, node 12 has crashed, so node 4 receives them. In the fourth run, node 12 is leaving too. Meanwhile, node 8
 // accepts no predecessor and no keys, not even those of its neighbours, and passes on none. In the fifth run, its
 // predecessor has crashed, and all others refuse its items for a minute. If Leave returns an error before, node 8 must
-// own its keys again.
+// own its keys again, and continue its rounds.
 //
 // In the last two runs, there are no rounds. Node 8 leaves with hundreds of keys, and both its neighbours learn of each
 // other. When node 4 crashes, the list of node 0 still contains node 8, which is up but owns nothing.
@@ -138,7 +138,9 @@ func TestNodeIsLeft3D(t *testing.T) {
 		})
 		c.ExpectTaken(12)
 	})
-	runRing(t, trio, func(c *chordtest.Ring) {
+	withRounds := trio
+	withRounds.Stabilise = time.Second
+	runRing(t, withRounds, func(c *chordtest.Ring) {
 		c.Crash(4)
 		c.Node(8).CheckPredecessor()
 		for _, p := range trio.Played {
@@ -146,6 +148,7 @@ func TestNodeIsLeft3D(t *testing.T) {
 		}
 		if c.Node(8).Leave() != nil {
 			c.ExpectMine(c.Play(2), 8, c.KeysFor(7)[0], true)
+			c.ExpectTraffic(chordtest.RingHeals, 8)
 		}
 	})
 	circle := chordtest.RingSetup{Machines: 16, Members: on(8, 12, 14), Numbered: true, Bits: 4}

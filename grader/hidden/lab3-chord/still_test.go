@@ -97,13 +97,14 @@ func TestNodeAlone3C(t *testing.T) {
 }
 
 // A ring grows from one node to twelve. Each node joins through a random one. After each join, every key must be at its
-// new owner.
+// new owner, and the new node must have its fingers.
 func TestRingGrows3C(t *testing.T) {
 	circle := chordtest.RingSetup{Machines: 12, Members: on(0), Successors: 1}
 	runRing(t, circle, func(c *chordtest.Ring) {
 		c.PutMany(40)
 		for _, p := range c.Others() {
 			c.Join(p, c.AnyNode())
+			c.ExpectTable(p)
 			c.ExpectKeys()
 			c.Get(c.AnyNode(), c.Keys()[0])
 		}

@@ -39,7 +39,7 @@ func TestTrackerForgetsTheSilent3B(t *testing.T) {
 }
 
 // A swarm has twelve peers, but each reply names only five. The reply must be random, so that after some time each peer
-// has been named.
+// has been named. Peers that have become silent must not take the places of the others.
 func TestListsAreEquallyLong3B(t *testing.T) {
 	o := chordapi.UsualSwarm()
 	o.View = 5
@@ -58,6 +58,12 @@ func TestListsAreEquallyLong3B(t *testing.T) {
 			}
 		}
 		s.ExpectAll(named, 1)
+		s.Sleep(o.Forget - time.Second)
+		for _, p := range machines(2, 6) {
+			s.Announce(p, s.Meta.InfoHash)
+		}
+		s.Sleep(o.Period + 2*time.Second)
+		s.ExpectNamed(swarmtest.TrackerForgets, 1, s.Meta.InfoHash, machines(2, 6)...)
 	})
 }
 

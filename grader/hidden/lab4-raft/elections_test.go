@@ -115,19 +115,22 @@ var (
 
 // A leader without new commands must send one heartbeat per interval and no other messages, for minutes or more than
 // half an hour. All times are several times as long as usual, also those between the elections of a server that
-// receives no replies.
+// receives only one late vote of three.
 func TestHeartbeats4A(t *testing.T) {
-	long := options{Servers: 2, Timing: slow, Limits: simtest.Limits{Virtual: 2 * time.Hour}}
+	slower := raftapi.Options{ElectionMin: 6 * time.Second, ElectionMax: 9 * time.Second, Heartbeat: 2 * time.Second}
+	long := options{Servers: 2, Timing: simtest.Rarely(t, slower, slow), Limits: simtest.Limits{Virtual: 2 * time.Hour}}
 	run(t, long, func(c *cluster) {
 		leader := c.WaitForLeader()
-		c.ExpectHeartbeats(leader, simtest.Rarely(t, 2500.0, 100))
+		c.ExpectHeartbeats(leader, simtest.Rarely(t, 250.0, 100))
 		before := c.Count()
-		c.Sleep(10 * slow.Heartbeat)
+		c.Sleep(10 * c.Heartbeat())
 		c.ExpectAtLeast(rafttest.HeartbeatRate, c.Since(before).Requests, 4, "heartbeats were sent in ten intervals")
 	})
-	o := alone(2)
+	o := alone(3)
 	o.Timing = slow
 	run(t, o, func(c *cluster) {
+		c.Link(3, 0, labrpc.Link{Delay: labrpc.Fixed(450 * ms)})
+		c.Peer(3).Answers(rafttest.Voting)
 		began := c.Peer(1).WaitForElections(20)
 		for i, at := range began[1:] {
 			if took := at - began[i]; took < slow.ElectionMin*9/10 || took > slow.ElectionMax+slow.Heartbeat {

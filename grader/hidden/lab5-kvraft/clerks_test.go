@@ -43,9 +43,10 @@ func TestClerkBelievesNoOldHints5A(t *testing.T) {
 }
 
 // The leader crashes after a clerk has found it, and then the next leader crashes too. The clerk must find the new
-// leader each time.
+// leader each time. A reply may take almost as long as Call waits.
 func TestClerkLeavesADeadLeader5A(t *testing.T) {
 	onServers(t, 3, func(p *play) {
+		p.Net().SetLinks(labrpc.Link{Delay: labrpc.Fixed(simtest.Vary(t, 400*time.Millisecond, time.Millisecond))})
 		ck := p.Clerk()
 		for leader := range 3 {
 			scripts := []kvtest.Script{kvtest.PointsTo(0), kvtest.PointsTo(0), kvtest.PointsTo(0)} // the other servers name server 0

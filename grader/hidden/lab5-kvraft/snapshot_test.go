@@ -2,6 +2,7 @@ package kvraft_test
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -15,6 +16,9 @@ import (
 // A server that has received a snapshot becomes the leader. Clients repeat commands that it has never had in its log.
 // It must not execute them again, but reply with the old results from the snapshot. The snapshot is longer than the
 // limit for the log, and has unusual keys and values.
+//
+// In the other runs, sixty clients send one random command each. Then all keys are deleted, and perhaps put again. All
+// clients repeat their commands.
 func TestInstalledSnapshotRemembers5B(t *testing.T) {
 	onTrimmedLogs(t, 2, 1000, func(s *stage) {
 		s.Log(0).Lead(1)
@@ -49,24 +53,64 @@ func TestInstalledSnapshotRemembers5B(t *testing.T) {
 			s.ExpectResult(kvtest.OldResponse, readers[i].Ask(1, 1, kvtest.Get(text)), kvapi.Result{OK: true, Value: text, Version: 1})
 		}
 	})
+	for _, last := range [][]kvapi.Op{{kvapi.Delete}, {kvapi.Delete, kvapi.Put}} {
+		onTrimmedLogs(t, 2, 1000, func(s *stage) {
+			s.Log(0).Lead(1)
+			m := make(kvtest.Model)
+			var repeat []func()
+			do := func(command kvapi.Command) {
+				c, want := s.Client(), m.Execute(command)
+				c.Do(0, 1, command)
+				repeat = append(repeat, func() { s.ExpectResult(kvtest.OldResponse, c.Ask(1, 1, command), want) })
+			}
+			for range 60 {
+				do(s.AnyCommand(m))
+			}
+			s.Log(1).Follow(s.Log(0))
+			s.WaitForExecution(1)
+			for _, key := range slices.Sorted(maps.Keys(m)) {
+				for _, op := range last {
+					do(kvapi.Command{Op: op, Key: key})
+				}
+			}
+			reader, end := s.Client(), s.Log(0).Last()
+			for serial := range int64(20) { // fills the log, but adds no key
+				reader.Do(0, serial+1, kvtest.Get(strings.Repeat("k", 500)))
+				s.Sleep(100 * time.Millisecond)
+			}
+			if at, _ := s.Log(0).Trimmed(); at < end {
+				return // another test is about the length of the log
+			}
+			s.Log(1).Install(s.Log(0))
+			s.ExpectSame(kvtest.SnapshotReplaces, 0, 1)
+			s.Log(1).Lead(2)
+			for _, f := range repeat {
+				f()
+			}
+		})
+	}
 }
 
-// Two requests wait at a deposed leader. The command of the first one is part of the snapshot that
+// Three requests wait at a deposed leader. The command of the first one is part of the snapshot that
 // the server receives, so it never comes from the log. The server must reply nevertheless. The
-// command of the second one was never committed.
+// command of the second one was never committed. The snapshot has a later result for the client of the third one.
 func TestSnapshotHasWhatAClientWaitsFor5B(t *testing.T) {
 	onTrimmedLogs(t, 2, 1000, func(s *stage) {
 		s.Log(0).Lead(1)
-		c, other := s.Client(), s.Client()
+		c, other, third := s.Client(), s.Client(), s.Client()
 		other.Do(0, 1, kvtest.Append("y", "b"))
 		waits := c.Propose(0, 1, kvtest.Append("x", "a"))
+		earlier := third.Propose(0, 1, kvtest.Append("z", "a"))
 		s.Log(1).Follow(s.Log(0))
 		lost := other.Propose(0, 2, kvtest.Append("y", "c"))
 		s.Log(1).Lead(2)
-		s.FillUntilTrimmed(1, 2)
+		third.Do(1, 1, kvtest.Append("z", "a"))
+		third.Do(1, 2, kvtest.Append("z", "b"))
+		s.FillUntilTrimmed(1, s.Log(1).Last())
 		s.Log(0).Install(s.Log(1))
 		s.ExpectSentAway(kvtest.AnswersAfterExecution, lost)
 		s.ExpectReleased(waits, kvapi.Result{OK: true, Version: 1})
+		s.ExpectReleased(earlier, kvapi.Result{OK: true, Version: 1})
 		s.Log(0).Lead(3)
 		s.ExpectResult(kvtest.OldResponse, c.Ask(0, 1, kvtest.Append("x", "a")), kvapi.Result{OK: true, Version: 1})
 		s.ExpectHeld(kvtest.ExactlyOnce, 0, "x", kvapi.Value{Value: "a", Version: 1})
