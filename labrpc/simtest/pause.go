@@ -138,8 +138,11 @@ func (r *run) mayStop() (node int, where string) {
 	text := ownStack(1 << 14)
 	header, calls, _ := strings.Cut(text, "\n")
 	calls, _, allowed := strings.Cut(calls, "distlabs/labrpc/simtest.(*World).Unhurried")
-	if allowed {
-		calls = calls[:max(0, strings.LastIndex(calls, "\ndistlabs/"))] // without the function that Unhurried has called
+	for allowed { // without the functions of the test that Unhurried has called
+		last := strings.LastIndex(calls, "\ndistlabs/")
+		if allowed = last >= 0 && givenFrame.MatchString(calls[last+1:]); allowed {
+			calls = calls[:last]
+		}
 	}
 	node = int(number(header, `"`+labrpc.NodeLabel+`": "`))
 	if node < 0 || number(header, "synctest bubble ") != number(r.bubbleID(), "") || hurried.MatchString(calls) {
