@@ -1,6 +1,7 @@
 package kvtest
 
 import (
+	"bytes"
 	"testing"
 	"time"
 
@@ -8,6 +9,7 @@ import (
 
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/lab4-raft/rafttest"
+	"distlabs/labgob"
 	"distlabs/labgob/wire"
 	"distlabs/labrpc/trace"
 )
@@ -44,4 +46,22 @@ func TestRaftIsBlamedFirst(t *testing.T) {
 			}
 		})
 	}
+}
+
+// A savedSnapshot is the payload of a Save with a snapshot.
+type savedSnapshot struct {
+	trace.Payload
+	state []byte
+}
+
+func (s savedSnapshot) State() []byte    { return s.state }
+func (s savedSnapshot) Snapshot() []byte { return []byte("the keys") }
+
+// The trace does not show what a service has executed. So its snapshot is no reason to blame the Raft.
+func TestRaftIsNotBlamedForASnapshot(t *testing.T) {
+	x := &explored{Cluster: &Cluster{o: Options{Servers: 3}, nodes: make([]*node, 3)}}
+	var state bytes.Buffer
+	require.NoError(t, labgob.NewEncoder(&state).Encode(raftapi.Saved{CurrentTerm: 1, LastIncludedIndex: 1, LastIncludedTerm: 1}))
+	x.events = []*trace.Event{{ID: 1, Kind: trace.Save, Life: 1, N: 1, Payload: savedSnapshot{state: state.Bytes()}}}
+	require.Equal(t, SameLogSameState, x.orRaft(Rules.Broken(SameLogSameState, "two states differ")).Rule)
 }

@@ -207,7 +207,8 @@ func (x *explored) orRaft(b *trace.RuleError) *trace.RuleError {
 	for _, e := range x.events {
 		for _, checker := range checkers {
 			var raft *trace.RuleError
-			if !errors.As(checker.Observe(e), &raft) {
+			// The trace does not show what a service receives from its Raft, so each snapshot would violate SnapshotOfApplied.
+			if !errors.As(checker.Observe(e), &raft) || raft.Rule == rafttest.SnapshotOfApplied {
 				continue
 			}
 			if raft.Rule == rafttest.MessageIsReadable {
