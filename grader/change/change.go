@@ -103,6 +103,7 @@ func oneLine(text string) string {
 
 func (f *finder) find(body *ast.BlockStmt) {
 	written, turning := make(map[ast.Expr]bool), make(map[*ast.BlockStmt]bool)
+	harmless := make(map[ast.Node]bool) // constants that no correct caller or test can notice
 	ast.Inspect(body, func(n ast.Node) bool {
 		switch n := n.(type) {
 		case *ast.AssignStmt:
@@ -110,6 +111,12 @@ func (f *finder) find(body *ast.BlockStmt) {
 				written[to] = true
 			}
 			f.assigned(n)
+		case *ast.ReturnStmt: // in "return 0, false", the first result has no meaning
+			if last := len(n.Results) - 1; last > 0 && f.text(n.Results[last]) == "false" {
+				for _, result := range n.Results[:last] {
+					harmless[result] = true
+				}
+			}
 		case *ast.CompositeLit:
 			f.fields(n)
 		case *ast.GenDecl:
@@ -117,7 +124,9 @@ func (f *finder) find(body *ast.BlockStmt) {
 		case *ast.BinaryExpr:
 			f.compare(n)
 		case *ast.BasicLit, *ast.Ident:
-			f.constant(n.(ast.Expr))
+			if !harmless[n] {
+				f.constant(n.(ast.Expr))
+			}
 		case *ast.SelectorExpr:
 			if value, ok := f.usual[n.Sel.Name]; ok && !written[n] && f.isOption(n) {
 				f.replace(Option, n, value, f.text(n))
@@ -143,7 +152,7 @@ var neighbours = map[token.Token]token.Token{token.LSS: token.LEQ, token.LEQ: to
 func (f *finder) compare(n *ast.BinaryExpr) {
 	next, ordered := neighbours[n.Op]
 	// Two times are hardly ever equal.
-	if ordered && types.TypeString(f.info.Types[n.X].Type, nil) != "time.Duration" {
+	if ordered && !f.isDuration(n.X) {
 		text := f.text(n.X) + " " + next.String() + " " + f.text(n.Y)
 		f.replace(Comparison, n, text, f.text(n))
 	}
@@ -161,7 +170,8 @@ func (f *finder) constant(n ast.Expr) {
 		}
 		return
 	}
-	if value == nil || value.Kind() != constant.Int {
+	// A nanosecond makes no difference.
+	if value == nil || value.Kind() != constant.Int || f.isDuration(n) && constant.Sign(value) == 0 {
 		return
 	}
 	more := constant.BinaryOp(value, token.ADD, constant.MakeInt64(1)).String()
@@ -169,6 +179,10 @@ func (f *finder) constant(n ast.Expr) {
 	if constant.Sign(value) > 0 {
 		f.replace(Constant, n, constant.BinaryOp(value, token.SUB, constant.MakeInt64(1)).String(), f.text(n))
 	}
+}
+
+func (f *finder) isDuration(n ast.Expr) bool {
+	return types.TypeString(f.info.Types[n].Type, nil) == "time.Duration"
 }
 
 // isOption reports whether a field belongs to a type such as Options or Config.

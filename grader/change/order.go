@@ -4,6 +4,7 @@ import (
 	"go/ast"
 	"go/token"
 	"go/types"
+	"regexp"
 	"slices"
 
 	"distlabs/labrpc/source"
@@ -21,8 +22,21 @@ type effects struct {
 // leave the program correct. If the order matters only for a local variable, the program would hardly compile.
 func (p *Program) orderMatters(first, second ast.Stmt) bool {
 	a, b := p.effects(first), p.effects(second)
-	return (a.before(b) || b.before(a)) && !p.endAlike(first, second)
+	return (a.before(b) || b.before(a)) && !p.endAlike(first, second) && !isLock(first) && !isLock(second)
 }
+
+// isLock reports whether a statement only locks or unlocks a mutex. The race detector finds a statement on the wrong
+// side of it, and a survey runs without the detector.
+func isLock(st ast.Stmt) bool {
+	alone, ok := st.(*ast.ExprStmt)
+	if !ok {
+		return false
+	}
+	call, ok := alone.X.(*ast.CallExpr)
+	return ok && source.Called(call) != nil && locks.MatchString(source.Called(call).Name)
+}
+
+var locks = regexp.MustCompile(`(?i)^r?(un)?lock$`)
 
 // endAlike reports whether two statements check conditions, and then both do the same.
 func (p *Program) endAlike(first, second ast.Stmt) bool {
@@ -52,11 +66,10 @@ func (p *Program) effects(st ast.Stmt) effects {
 	return e
 }
 
-// Functions and methods of other packages that one may call in any order: those of some packages, and some others. The
-// race detector finds statements before a lock, and a survey runs without it.
+// Functions and methods of other packages that one may call in any order: those of some packages, and some others.
 var (
 	pure  = []string{"bytes", "cmp", "errors", "fmt", "maps", "math", "slices", "sort", "strings", "time"}
-	quiet = []string{"Clock", "ID", "Int64N", "IntN", "Life", "Lock", "Now", "Peers", "Persister", "Rand", "ReadRaftState", "ReadSnapshot", "RLock", "RUnlock", "State", "Unlock"}
+	quiet = []string{"Clock", "ID", "Int64N", "IntN", "Life", "Lock", "Now", "Peer", "Peers", "Persister", "Rand", "ReadRaftState", "ReadSnapshot", "RLock", "RUnlock", "State", "Unlock"}
 )
 
 // add adds the effects of a part of a function. called are the functions that are already included.

@@ -1,6 +1,8 @@
 package change_test
 
 import (
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 
@@ -65,6 +67,13 @@ func (c *counter) run() {
 	}
 }
 
+func (c *counter) wait() (int, bool) {
+	c.mu.Lock()
+	time.Sleep(0)
+	c.mu.Unlock()
+	return 17, false
+}
+
 func (c *counter) repeat() {
 	for {
 		c.add(9)
@@ -98,16 +107,18 @@ var a, b, c = Options{Slots: 3, Wait: 2*time.Second}, &api.Options{Slots: 4}, Op
 		"c.options.Slots → 3":                                "if c.sum >= 3 {",
 		"c.options.Wait → 2*time.Second":                     "time.Sleep(2*time.Second)",
 		"time.Sleep(c.options.Wait) ↔ c.sum += n":            "c.sum += n",
-		"false → true":                                       "return true",
+		"false → true":                                       "return 17, true",
 		"3 → 2":                                              "time.Sleep(2)",
 		"for i := 0; i < n; i++ → at most 10 turns":          "changeTurns := 0; for i := 0; i < n; i++ { if changeTurns++; changeTurns > 10 { break };",
 		"c.sum, c.options = 0, Options{Slots: 3, Wait: time.Second} → _, c.options = 0, Options{Slots: 3, Wait: time.Second}": "_, c.options = 0, Options{Slots: 3, Wait: time.Second}",
 		"Slots: 3 → not set": "c.sum, c.options = 0, Options{Wait: time.Second}",
 	})
 	require.Contains(t, changed, "if c.add(2) { return } ↔ c.reset()")
-	for _, same := range []string{"half := c.half() ↔ slots := c.options.Slots", "if c.add(1) { return } ↔ if c.add(2) { return }", "c.add(9) ↔ c.reset()"} {
+	for _, same := range []string{"half := c.half() ↔ slots := c.options.Slots", "if c.add(1) { return } ↔ if c.add(2) { return }", "c.add(9) ↔ c.reset()",
+		"c.mu.Lock() ↔ time.Sleep(0)", "time.Sleep(0) ↔ c.mu.Unlock()", "17 → 18"} {
 		require.NotContains(t, changed, same)
 	}
+	require.NotContains(t, slices.Collect(maps.Values(changed)), "time.Sleep(1)")
 	require.Contains(t, refused, "if c.sum >= c.options.Slots { return true } ↔ return false")
 
 	drawn := p.Draw(all, 12, 1)

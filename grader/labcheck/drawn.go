@@ -5,43 +5,38 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"slices"
 
 	"distlabs/grader/change"
+	"distlabs/grader/marks"
+	"distlabs/grader/trial"
 )
 
-// draw draws changes of the lab's own files in the solution.
-func (s *Survey) draw(ctx context.Context) (*change.Program, []change.Change, error) {
-	own, given := s.Lab.FilesOf(s.Lab, s.Files), make(map[string][]byte)
-	for _, name := range s.Lab.Given {
+// changesOf returns all changes of the lab's own files in a solution.
+func changesOf(ctx context.Context, course *trial.Course, lab *marks.Lab, files map[string][]byte) (*change.Program, []change.Change, error) {
+	own, given := lab.FilesOf(lab, files), make(map[string][]byte)
+	for _, name := range lab.Given {
 		if filepath.Ext(name) != ".go" {
 			continue
 		}
-		text, err := os.ReadFile(s.Course.Path(s.Lab.Dir + "/" + name))
+		text, err := os.ReadFile(course.Path(lab.Dir + "/" + name))
 		if err != nil {
 			return nil, nil, err
 		}
 		given[name] = text
 	}
-	program, err := change.Load(ctx, s.Course.Root, own, given)
+	program, err := change.Load(ctx, course.Root, own, given)
 	if err != nil {
 		return nil, nil, err
 	}
-	usual, err := s.usualValues()
-	if err != nil {
-		return nil, nil, err
-	}
-	all := slices.DeleteFunc(program.Changes(usual), func(c change.Change) bool {
-		return !s.Only.MatchString(c.String() + " " + c.Function)
-	})
-	return program, program.Draw(all, s.Changes, s.Seed), nil
+	usual, err := usualValues(course, lab)
+	return program, program.Changes(usual), err
 }
 
 // usualValues returns the values that options usually have in the tests of the lab.
-func (s *Survey) usualValues() (map[string]string, error) {
+func usualValues(course *trial.Course, lab *marks.Lab) (map[string]string, error) {
 	files := make(map[string][]byte)
-	for _, dir := range []string{s.Lab.Dir, s.Lab.Hidden()} {
-		err := filepath.WalkDir(s.Course.Path(dir), func(path string, d fs.DirEntry, err error) error {
+	for _, dir := range []string{lab.Dir, lab.Hidden()} {
+		err := filepath.WalkDir(course.Path(dir), func(path string, d fs.DirEntry, err error) error {
 			if err != nil || d.IsDir() || filepath.Ext(path) != ".go" {
 				return err
 			}

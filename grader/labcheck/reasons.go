@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"go/ast"
 	"os"
 	"path"
 	"slices"
@@ -59,8 +58,8 @@ func (r Reason) explainsChange(c change.Change) bool {
 		c.Kind == change.Order && strings.Contains(c.Text, text))
 }
 
-// reasons checks that the statements with reasons still exist.
-func (k *Check) reasons(context.Context) error {
+// reasons checks that each reason is still for a statement or a change.
+func (k *Check) reasons(ctx context.Context) error {
 	all, err := ReadReasons(k.Course, k.Lab)
 	if err != nil || all == nil {
 		return err
@@ -69,26 +68,19 @@ func (k *Check) reasons(context.Context) error {
 	if err != nil {
 		return err
 	}
-	own := source.New(k.Lab.FilesOf(k.Lab, files))
-	_, statements, err := leaveout.Switch(own)
+	_, statements, err := leaveout.Switch(source.New(k.Lab.FilesOf(k.Lab, files)))
+	if err != nil {
+		return err
+	}
+	_, changes, err := changesOf(ctx, k.Course, k.Lab, files)
 	if err != nil {
 		return err
 	}
 	var errs []error
 	for _, r := range all {
-		if !slices.ContainsFunc(statements, r.explains) && !changes(own, r) {
-			errs = append(errs, fmt.Errorf("%s: %s has no statement %q any more", ReasonsFile(k.Lab), r.function, r.text))
+		if !slices.ContainsFunc(statements, r.explains) && !slices.ContainsFunc(changes, r.explainsChange) {
+			errs = append(errs, fmt.Errorf("%s: %s has no statement or change %q any more", ReasonsFile(k.Lab), r.function, r.text))
 		}
 	}
 	return errors.Join(errs...)
-}
-
-// changes reports whether a function still has the text for whose changes a reason is: a part of a line, or "<old> → <new>".
-func changes(p *source.Package, r Reason) bool {
-	old, _, _ := strings.Cut(strings.ReplaceAll(r.text, " ↔ ", " → "), " → ")
-	return slices.ContainsFunc(p.Functions(), func(f *ast.FuncDecl) bool {
-		text := p.Files[p.Position(f.Pos()).Filename]
-		body := string(text[p.Position(f.Pos()).Offset:p.Position(f.End()).Offset])
-		return source.FuncName(f) == r.function && strings.Contains(strings.Join(strings.Fields(body), " "), strings.TrimSuffix(old, "…"))
-	})
 }

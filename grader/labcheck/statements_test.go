@@ -93,7 +93,7 @@ func TestStatements(t *testing.T) {
 	require.NoError(t, os.WriteFile(file, []byte("Counter.Add\tn < 7 → n <= 7\tIt is gone.\n"), 0o644))
 	require.ErrorContains(t, check.reasons(t.Context()), "Counter.Add has no statement")
 	require.NoError(t, os.WriteFile(file, []byte(reasons+"Counter.Add\tc.sum--\tIt is gone.\n"), 0o644))
-	require.ErrorContains(t, check.reasons(t.Context()), `Counter.Add has no statement "c.sum--" any more`)
+	require.ErrorContains(t, check.reasons(t.Context()), `Counter.Add has no statement or change "c.sum--" any more`)
 	require.NoError(t, os.WriteFile(file, []byte("Counter.Add c.sum--\n"), 0o644))
 	require.ErrorContains(t, check.reasons(t.Context()), "line 1 does not have three fields")
 }

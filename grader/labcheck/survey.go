@@ -16,6 +16,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"distlabs/grader/change"
 	"distlabs/grader/marks"
 	"distlabs/grader/say"
 	"distlabs/grader/trial"
@@ -156,10 +157,12 @@ func (s *Survey) withoutStatements(ctx context.Context) (*trial.Suite, []mistake
 
 // changed returns the solution, and one with each change that was drawn.
 func (s *Survey) changed(ctx context.Context) (*trial.Suite, []mistake, error) {
-	program, changes, err := s.draw(ctx)
+	program, changes, err := changesOf(ctx, s.Course, s.Lab, s.Files)
 	if err != nil {
 		return nil, nil, err
 	}
+	changes = slices.DeleteFunc(changes, func(c change.Change) bool { return !s.Only.MatchString(c.String() + " " + c.Function) })
+	changes = program.Draw(changes, s.Changes, s.Seed)
 	solutions := make(map[string]map[string][]byte)
 	for i, c := range changes {
 		files := maps.Clone(s.Files)
