@@ -295,7 +295,7 @@ func (s *Swarm) ExpectSlotsInUse(rule string, p labrpc.NodeID, d time.Duration, 
 
 // ExpectLuck observes a peer that receives no chunks, for some rotations of the
 // optimistic slot. One of the scripted peers must have the slot at any time, each of
-// them for about Optimistic, and at least three of them at some time.
+// them for about Optimistic, and at least three of them, if there are so many, at some time.
 func (s *Swarm) ExpectLuck(p labrpc.NodeID, rotations int, players ...labrpc.NodeID) {
 	lucky := make(map[labrpc.NodeID]bool)
 	var last labrpc.NodeID
@@ -324,7 +324,7 @@ func (s *Swarm) ExpectLuck(p labrpc.NodeID, rotations int, players ...labrpc.Nod
 				p, last, peertest.Seconds(s.Now()-since), peertest.Seconds(s.Options.Optimistic))
 		}
 	}
-	if len(lucky) < 3 {
+	if len(lucky) < min(3, len(players)) {
 		s.Failf(OptimisticUnchoke, "peer %d gave the optimistic slot to only %d of %d neighbours in %d rotations", p, len(lucky), len(players), rotations)
 	}
 }

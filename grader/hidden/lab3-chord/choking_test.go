@@ -53,17 +53,18 @@ func TestSeedsNeedNoSlot3B(t *testing.T) {
 	})
 }
 
-// Six neighbours upload nothing, and get the optimistic slot in turn. In the second run, peer 2 has this slot at first.
+// Six or two neighbours upload nothing, and get the optimistic slot in turn. In the second run, peer 2 has it at first.
 // So peers 3 to 5 get the others, and not peer 6, which is slower. Later, too, four of the five must have a slot. In
 // the third run, peers 3 to 5 keep their slots when peer 2 crashes, and peer 6 gets the optimistic one immediately. The
 // other neighbours are seeds. In the fourth run, nobody else uploads, and peer 3 gets the slot of peer 2. In the fifth
 // run, peer 2 is the only neighbour and keeps the slot.
 func TestLuckGoesAround3B(t *testing.T) {
-	runSwarm(t, lacking(6, 3), func(s *swarmtest.Swarm) {
-		for _, p := range peers(2, 3, 4, 5, 6, 7) {
+	idle := simtest.Vary(t, machines(2, 7), peers(2, 3))
+	runSwarm(t, lacking(len(idle), 3), func(s *swarmtest.Swarm) {
+		for _, p := range idle {
 			s.Play(p).ShakeHands(1)
 		}
-		s.ExpectLuck(1, 12, peers(2, 3, 4, 5, 6, 7)...)
+		s.ExpectLuck(1, 12, idle...)
 	})
 	upload := func(s *swarmtest.Swarm) {
 		s.Play(2).ShakeHands(1)

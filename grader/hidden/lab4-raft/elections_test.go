@@ -117,7 +117,7 @@ var (
 // half an hour. All times are several times as long as usual, also those between the elections of a server that
 // receives only one late vote of three.
 func TestHeartbeats4A(t *testing.T) {
-	slower := raftapi.Options{ElectionMin: 6 * time.Second, ElectionMax: 9 * time.Second, Heartbeat: 2 * time.Second}
+	slower := raftapi.Options{ElectionMin: 6000 * ms, ElectionMax: 9000 * ms, Heartbeat: 2000 * ms}
 	long := options{Servers: 2, Timing: simtest.Rarely(t, slower, slow), Limits: simtest.Limits{Virtual: 2 * time.Hour}}
 	run(t, long, func(c *cluster) {
 		leader := c.WaitForLeader()
