@@ -142,7 +142,7 @@ var AllRules = []trace.Rule{
 	{
 		Name: OneVotePerTerm, Kind: trace.Safety, Async: true,
 		Statement:   "A server votes for at most one candidate in a term, even if it crashes in between. If this candidate repeats its request, it receives the vote again.",
-		Explanation: "Two votes in one term could elect two leaders. The second request means that the first reply was lost.",
+		Explanation: "Two votes in one term could elect two leaders. A candidate repeats its request if the first reply was lost.",
 		Source:      "Raft §5.2, Figure 2",
 	},
 	{

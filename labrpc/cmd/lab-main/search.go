@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"fmt"
 	"regexp"
 	"runtime"
 	"strings"
@@ -224,10 +225,11 @@ func (s *search) countStates() (n int) {
 
 // printCounts prints what has been tried.
 func (s *search) printCounts() {
-	more := ""
-	n := s.countStates()
-	if n >= mostStates {
-		more = "more than "
+	states := "" // they are not counted when the tests themselves run
+	if n := s.countStates(); n >= mostStates {
+		states = fmt.Sprintf(" more than %d different states,", n)
+	} else if n > 0 {
+		states = fmt.Sprintf(" %d different states,", n)
 	}
-	s.session.printf("%d schedules, %s%d different states, %.0fs\n", s.runs, more, n, time.Since(s.began).Seconds())
+	s.session.printf("%d schedules,%s %.0fs\n", s.runs, states, time.Since(s.began).Seconds())
 }
