@@ -4,7 +4,6 @@ import (
 	"context"
 	"flag"
 	"fmt"
-	"regexp"
 	"runtime"
 	"runtime/pprof"
 	"slices"
@@ -119,49 +118,71 @@ func stopOf(op string) *explore.Place {
 	return at
 }
 
-// ownFrames returns the frames in the student's code, without functions that only lock or unlock a mutex.
-func ownFrames(pcs []uintptr) (own []stack.Frame) {
+// framesOf returns the frames of a stack, the innermost one first.
+func framesOf(pcs []uintptr) (all []stack.Frame) {
 	for frames, more := runtime.CallersFrames(pcs), true; more; {
 		var f runtime.Frame
 		f, more = frames.Next()
-		if s := (stack.Frame{Func: f.Function, File: f.File, Line: f.Line}); ofLab(&s) && (len(own) > 0 || !onlyLocks(&s)) {
-			own = append(own, s)
+		all = append(all, stack.Frame{Func: f.Function, File: f.File, Line: f.Line})
+	}
+	return all
+}
+
+// ownFrames returns the frames in the student's code, without functions that only lock or unlock a mutex.
+func ownFrames(pcs []uintptr) (own []stack.Frame) {
+	for _, f := range framesOf(pcs) {
+		if ofLab(&f) && (len(own) > 0 || !onlyLocks(&f)) {
+			own = append(own, f)
 		}
 	}
 	return own
 }
 
+// beginnings has the results of beginningOf, by the stack.
+var beginnings sync.Map
+
 // mayStop returns the node of the calling goroutine and the function in which it has begun. It returns Nobody if
-// the goroutine must not stop: in the constructor of a node and in Kill, and if a test that may hold a mutex has
-// called the student's code.
+// the goroutine must not stop.
 func (r *run) mayStop() (node int, where string) {
-	text := ownStack(1 << 14)
-	header, calls, _ := strings.Cut(text, "\n")
-	calls, _, allowed := strings.Cut(calls, "distlabs/labrpc/simtest.(*World).Unhurried")
-	for allowed { // without the functions of the test that Unhurried has called
-		last := strings.LastIndex(calls, "\ndistlabs/")
-		if allowed = last >= 0 && givenFrame.MatchString(calls[last+1:]); allowed {
-			calls = calls[:last]
-		}
+	var pcs [48]uintptr
+	depth := runtime.Callers(2, pcs[:])
+	begun, ok := beginnings.Load(pcs)
+	if !ok {
+		begun = beginningOf(framesOf(slices.Clone(pcs[:depth])))
+		beginnings.Store(pcs, begun)
 	}
+	if begun == "" || depth == len(pcs) {
+		return trace.Nobody, "nobody"
+	}
+	header, _, _ := strings.Cut(ownStack(1<<8), "\n")
 	node = int(number(header, `"`+labrpc.NodeLabel+`": "`))
-	if node < 0 || number(header, "synctest bubble ") != number(r.bubbleID(), "") || hurried.MatchString(calls) {
+	if node < 0 || number(header, "synctest bubble ") != number(r.bubbleID(), "") {
 		return trace.Nobody, "nobody"
 	}
-	all := parseStacks(header + "\n" + calls)
-	if len(all) == 0 {
-		return trace.Nobody, "nobody"
-	}
-	for i := range all[0].Frames {
-		if f := &all[0].Frames[i]; ofLab(f) {
-			where = f.Name()
-		}
-	}
-	return node, functionOf(where)
+	return node, begun.(string)
 }
 
-// hurried matches calls in which a goroutine must not stop.
-var hurried = regexp.MustCompile(`(?m)^distlabs/(?:labrpc\.\(\*Network\)\.boot\(|lab\d+-[^/.]+/)|\)\.Kill\(`)
+// beginningOf returns the outermost function of the student's in a stack. It returns "" if the goroutine must not stop:
+// in the constructor of a node and in Kill, and if a test that may hold a mutex has called the student's code.
+func beginningOf(frames []stack.Frame) (where string) {
+	called := false // by a test
+	for _, f := range frames {
+		switch {
+		case f.Func == "distlabs/labrpc/simtest.(*World).Unhurried":
+			return where
+		case f.Func == "distlabs/labrpc.(*Network).boot", strings.HasSuffix(f.Func, ").Kill"), called && ofLab(&f):
+			return ""
+		case ofLab(&f):
+			where = functionOf(f.Name())
+		case ofTests(&f):
+			called = true
+		}
+	}
+	if called {
+		return ""
+	}
+	return where
+}
 
 // functionOf returns the name of a function without its receiver and without closures: "solicit" for
 // "(*Raft).solicit.func1".
