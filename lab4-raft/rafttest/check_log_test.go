@@ -343,6 +343,14 @@ func TestJudgeOfSnapshots(t *testing.T) {
 			s.exchange(0, 1, snapshot(3), taken{Term: 1}, func() { trim(s, 1, 3, 1) })
 			s.exchange(0, 1, snapshot(3), taken{Term: 1}, func() { s.saveBytes(1, "", s.state(1), []byte("the same")) })
 		}, ""},
+		{"the newest snapshot is sent with an older index", func(s *history) {
+			full(s)
+			data := rafttest.Snapshot(rafttest.Log(1, 1, 1)...)
+			d := s.disks[0]
+			d.Log, d.LastIncludedIndex, d.LastIncludedTerm = nil, 3, 1
+			s.saveBytes(0, "", s.state(0), data)
+			s.exchange(0, 1, install{Term: 1, LastIncludedIndex: 2, LastIncludedTerm: 1, Data: data}, taken{Term: 1}, nil)
+		}, rafttest.SnapshotIsWhole},
 		{"an older snapshot is saved", func(s *history) {
 			full(s)
 			trim(s, 0, 2, 1)

@@ -11,7 +11,8 @@ import (
 
 // checkSnapshots checks saved snapshots:
 // [SnapshotNeverGoesBack], [SnapshotOfApplied], [SnapshotAndLogTogether],
-// [SnapshotKeepsConfig], and [LogMatching] for the last entry of a snapshot.
+// [SnapshotKeepsConfig], and [LogMatching] for the last entry of a snapshot. It checks [SnapshotIsWhole] for those
+// that are sent.
 //
 // A service may make a snapshot at any time, and a snapshot from the leader may
 // arrive at the same time. So a server may save either of them, and also another
@@ -19,12 +20,30 @@ import (
 func (s *view) checkSnapshots(e *trace.Event) *trace.RuleError {
 	m := s.server(e.Node)
 	switch {
+	case m != nil && s.sentRequest != nil && s.sentRequest.kind == installRequest:
+		return s.checkSentSnapshot(e, m)
 	case m == nil || s.newImage == nil:
 		return nil
 	case s.newImage.base == s.oldImage.base:
 		return with(s.checkSameSnapshot(e, m), m.id, s.oldImage.event)
 	}
 	return with(s.checkNewSnapshot(e, m), m.id, s.oldImage.event)
+}
+
+// checkSentSnapshot checks that a leader does not send its newest snapshot with the index of another one. A service would
+// notice this too, but most snapshots are sent to servers that are down.
+func (s *view) checkSentSnapshot(e *trace.Event, m *serverView) *trace.RuleError {
+	r, saved := s.sentRequest, m.saved
+	data := r.data
+	r.data = nil
+	if r.index == saved.base || !bytes.Equal(data, saved.snapshot) {
+		return nil
+	}
+	if made, err := readSnapshot(data); err != nil || made.Last != saved.base {
+		return nil // another service, such as that of lab 5, may have the same snapshot at two indexes
+	}
+	return with(Rules.BrokenAt(SnapshotIsWhole, e, "server %d sent server %d a snapshot with LastIncludedIndex %d, but the snapshot contains the commands up to index %d",
+		m.id, r.to, r.index, saved.base), m.id, saved.event)
 }
 
 // checkSameSnapshot checks a Save whose snapshot ends at the same index as before.

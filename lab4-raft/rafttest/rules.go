@@ -274,7 +274,7 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: SnapshotIsWhole, Kind: trace.Safety, Async: true,
-		Statement: "A service receives snapshots exactly as a service has made them, with the index and the term of their last entry.",
+		Statement: "A leader sends snapshots, and a service receives them, exactly as a service has made them, with the index and the term of their last entry.",
 		Source:    "Raft §7",
 	},
 	{

@@ -42,6 +42,7 @@ type request struct {
 	entries  []entry
 	commit   raftapi.Index
 	config   *raftapi.Config
+	data     []byte // the snapshot, until it has been checked
 
 	arrivals []arrival
 	replies  []*reply
@@ -182,6 +183,7 @@ func readRequest(p trace.Payload, r *request) error {
 			return err
 		}
 		r.term, r.name, r.index, r.indexOf, r.config = a.Term, int(a.LeaderId), a.LastIncludedIndex, a.LastIncludedTerm, a.Config
+		r.data = a.Data
 	default:
 		var a raftapi.AppendEntriesArgs
 		if err := p.Unmarshal(&a); err != nil {
