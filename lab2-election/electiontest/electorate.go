@@ -217,6 +217,14 @@ func (c *Electorate) WaitForChosen(rule string, want labrpc.NodeID) {
 	}
 }
 
+// ExpectNone ends the run with a violation of rule if process p has a coordinator. It is for the time before the first
+// election.
+func (c *Electorate) ExpectNone(rule string, p labrpc.NodeID) {
+	if chosen, ok := c.electors[p].Chosen(); ok {
+		c.Failf(rule, "before the first election, Chosen of process %d returned process %d and true; it must return false", p, chosen)
+	}
+}
+
 // Expect ends the run with a violation of rule if process p does not consider want the
 // coordinator.
 func (c *Electorate) Expect(rule string, p, want labrpc.NodeID) {

@@ -172,10 +172,12 @@ func TestCarrierDies2C(t *testing.T) {
 	})
 }
 
-// All other processes are down. In the second run there are none. The process must become the coordinator itself.
+// All other processes are down. In the second run there are none. The process has no coordinator at first, and must
+// become the coordinator itself.
 func TestAlone2C(t *testing.T) {
 	runRing(t, electiontest.Election{Processes: 8}, func(c *electiontest.Electorate) {
 		c.Crash(0, 2, 3, 4, 5, 6, 7)
+		c.ExpectNone(electiontest.Agreement, 1)
 		c.Elect(1)
 		c.WaitForCoordinator(electiontest.Agreement)
 		c.Settle()

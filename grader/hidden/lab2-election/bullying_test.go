@@ -41,10 +41,12 @@ func TestHeaviestWins2B(t *testing.T) {
 	}
 }
 
-// The weight decides, not the number. The number decides only if two weights are equal.
+// The weight decides, not the number. The number decides only if two weights are equal. At first there is no
+// coordinator.
 func TestWeightsDecide2B(t *testing.T) {
 	weights := []int{30, -5, math.MaxInt, math.MinInt, math.MaxInt, 99}
 	runBully(t, electiontest.Election{Processes: 6, Weights: weights}, func(c *electiontest.Electorate) {
+		c.ExpectNone(electiontest.Agreement, 1)
 		c.Elect(1)
 		c.WaitForChosen(electiontest.Agreement, 4)
 		c.Crash(4)

@@ -46,11 +46,15 @@ func TestKazaaHorizon3A(t *testing.T) {
 		n.ExpectReached(n.Search(5, "yesterday"), 1, 2)
 		n.ExpectReached(n.Search(6, "yesterday"), 0, 2, 3)
 	})
-	ordinary = []searchtest.Ordinary{{Knows: nodes(0)}, {Knows: nodes(6)}, {Knows: nodes(7), Share: searchtest.Songs("Yesterday.mp3")}}
+	ordinary = []searchtest.Ordinary{{Knows: nodes(6)}, {Knows: nodes(7), Share: searchtest.Songs("Yesterday.mp3")}}
 	runKazaa(t, searchtest.Kazaa{Supernodes: searchtest.RegularTree(13, 1), Ordinary: ordinary}, func(n *searchtest.Tiers) {
 		n.Crash(append(machines(1, 5), machines(8, 13)...)...)
-		n.ExpectReached(n.Search(15, "yesterday"), 0, 7)
-		n.ExpectReached(n.Search(14, "yesterday"), 6, 7)
+		n.ExpectReached(n.Search(14, "yesterday"), 0, 7)
+		sent := n.Past.Sent("Supernode.Query").From(0)
+		if first, last := sent.First(), sent.Last(); last.At-first.At >= n.Net().CallTimeout() {
+			n.Failf(searchtest.Horizon, "supernode 0 forwarded a query to supernode %d at %s, but to supernode %d only at %s; "+
+				"a neighbour that has crashed must not delay the others", first.To, first.Time(), last.To, last.Time())
+		}
 	})
 }
 

@@ -58,11 +58,11 @@ func TestListsAreEquallyLong3B(t *testing.T) {
 			}
 		}
 		s.ExpectAll(named, 1)
-		s.Sleep(o.Forget - time.Second)
+		s.Sleep(o.Forget - 5*time.Second)
 		for _, p := range machines(2, 6) {
 			s.Announce(p, s.Meta.InfoHash)
 		}
-		s.Sleep(o.Period + 2*time.Second)
+		s.Sleep(o.Period + 6*time.Second)
 		s.ExpectNamed(swarmtest.TrackerForgets, 1, s.Meta.InfoHash, machines(2, 6)...)
 	})
 }
