@@ -56,6 +56,7 @@ func TestCorruptedChunkIsRefused3B(t *testing.T) {
 		s.Play(2).Corrupt(3)
 		s.Play(2).SayUnchoke(1)
 		s.WaitFor(swarmtest.SwarmFinishes, "the download of the right chunks by peer 1", time.Minute, func() bool { return s.Missing(1) == 1 })
+		s.Sleep(time.Second) // the wrong chunk may still be on its way
 		s.Play(2).SayChoke(1)
 		s.Play(2).SayUnchoke(1)
 		s.Sleep(s.Options.Tell + time.Second)

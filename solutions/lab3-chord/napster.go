@@ -103,7 +103,9 @@ func (s *Sharer) run() {
 	args := &chordapi.RegisterArgs{From: s.env.ID(), Bandwidth: s.share.Bandwidth, Files: s.share.Files()}
 	for !s.over.Load() {
 		go s.index.Call("Index.Register", args, &chordapi.Ack{})
-		s.env.Clock().Sleep(s.o.Period)
+		if !s.env.Sleep(s.o.Period) {
+			return
+		}
 	}
 }
 
