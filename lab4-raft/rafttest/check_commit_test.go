@@ -129,6 +129,21 @@ func TestJudgeOfCommits(t *testing.T) {
 			s.exchange(0, 1, s.from(0, 1, 0, 0), added{Term: 1, Success: true}, nil)
 			s.applies(0, 1, rafttest.Command(1, 1))
 		}, ""},
+		{"a later reply overtakes that of a goroutine that has stopped", func(s *history) {
+			s.elects(0, 1, 1)
+			s.appendsOwn(0, 1)
+			s.deliver(s.request(0, 1, s.from(0, 1, 1, 0)))
+			s.takes(1, s.from(0, 1, 1, 0))
+			s.exchange(0, 1, s.from(0, 1, 0, 0), added{Term: 1, Success: true}, nil)
+			s.applies(0, 1, rafttest.Command(1, 1))
+		}, ""},
+		{"a later reply overtakes that of a goroutine that has not stored the entry yet", func(s *history) {
+			s.elects(0, 1, 1)
+			s.appendsOwn(0, 1)
+			s.deliver(s.request(0, 1, s.from(0, 1, 1, 0)))
+			s.exchange(0, 1, s.from(0, 1, 0, 0), added{Term: 1, Success: true}, nil)
+			s.applies(0, 1, rafttest.Command(1, 1))
+		}, rafttest.CommitRule},
 		{"the follower crashes after it has repeated a lost acknowledgement", func(s *history) {
 			s.elects(0, 1, 1)
 			s.appendsOwn(0, 1)

@@ -231,7 +231,7 @@ func (s *view) Observe(e *trace.Event) error {
 func (s *view) learn(e *trace.Event) {
 	from, m := s.server(e.From), s.server(e.To)
 	if a := s.sentReply; a != nil && from != nil {
-		from.match(a)
+		from.match(a, s.noDisks)
 	}
 	if r := s.arrivedRequest; r != nil && m != nil && r.kind == appendRequest && r.term >= m.term && r.term == m.matched.term {
 		m.commit = max(m.commit, min(r.commit, m.matched.index))
@@ -246,16 +246,28 @@ func (s *view) learn(e *trace.Event) {
 	}
 }
 
-// match records what a server acknowledges.
-func (m *serverView) match(a *reply) {
+// match records what a server acknowledges. A reply may also report the entries of another request, whose goroutine has
+// stored them and has stopped before its own reply.
+func (m *serverView) match(a *reply, noDisks bool) {
 	r := a.to
-	if r.kind == voteRequest || r.kind == appendRequest && !a.yes || a.term != r.term || r.term < m.matched.term {
+	if r.kind == voteRequest || a.term != r.term || r.term < m.matched.term {
 		return
 	}
 	if r.term > m.matched.term {
 		m.matched = place{term: r.term}
 	}
-	m.matched.index = max(m.matched.index, r.last())
+	if r.kind == installRequest || a.yes {
+		m.matched.index = max(m.matched.index, r.last())
+	}
+	for _, open := range m.recent {
+		if open.term != r.term || len(open.replies) > 0 {
+			continue
+		}
+		sent, _ := open.termOf(open.last())
+		if saved, ok := m.saved.termAt(open.last()); noDisks || ok && saved == sent {
+			m.matched.index = max(m.matched.index, open.last())
+		}
+	}
 }
 
 // committed returns the largest index that a server can know to be committed from

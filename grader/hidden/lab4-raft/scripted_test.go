@@ -121,7 +121,7 @@ func TestLeaderSendsItsSnapshot4D(t *testing.T) {
 		}
 		c.Peer(1).Answers(rafttest.Unwilling)
 		sent := c.Peer(1).WaitForSnapshot()
-		c.Expect(rafttest.SnapshotIsWhole, sent.Term, term)
+		c.Expect(rafttest.LeaderReplicates, sent.Term, term)
 		log = slices.DeleteFunc(log, func(e raftapi.Entry) bool { return e.Index > sent.LastIncludedIndex })
 		c.Expect(rafttest.SnapshotIsWhole, sent.Data, rafttest.Snapshot(log...))
 
