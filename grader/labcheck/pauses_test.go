@@ -1,16 +1,20 @@
 package labcheck
 
 import (
+	"maps"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/grader/handin"
 	"distlabs/grader/marks"
 	"distlabs/grader/recipe"
 	"distlabs/grader/trial"
 	"distlabs/grader/trial/trialtest"
+	"distlabs/lab4-raft/rafttest"
 	"distlabs/labrpc/cmd/support/testrun"
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/simtest"
@@ -60,6 +64,33 @@ func pausesFind(t *testing.T, lab *marks.Lab, m recipe.Mutant, bin *trial.Binary
 		}
 	}
 	t.Fatal("no run has failed")
+}
+
+// A grading finds such a program too. It gets a note with the short run, and passes.
+func TestCostlyPausesCostNoPoints(t *testing.T) {
+	trialtest.Costly(t)
+	course := theCourse(t)
+	lab, err := marks.FindLab(course.Labs, "lab4-raft")
+	require.NoError(t, err)
+	r, err := recipe.Read("testdata/pauses/lab4-raft/votes-in-two-sections.mutant", "test")
+	require.NoError(t, err)
+	reference, err := course.Reference(lab)
+	require.NoError(t, err)
+	files, err := r.Apply(reference)
+	require.NoError(t, err)
+	suite, err := course.Build(lab.Plain(), handin.Of("solution", files), lab.Hidden(), t.TempDir())
+	require.NoError(t, err)
+	tests := slices.DeleteFunc(slices.Collect(lab.Tests()), func(test marks.Test) bool { return !strings.HasPrefix(test.Name, "TestRandomSchedules") })
+	results, err := course.RunTests(t.Context(), suite, tests, marks.Plan{Runs: 100, Salt: "test"}, trial.NewSlots(2))
+	require.NoError(t, err)
+	advised := false
+	for _, o := range slices.Concat(slices.Collect(maps.Values(results))...) {
+		require.Equal(t, marks.Pass, o.Verdict, o.Line())
+		for _, note := range o.Notes {
+			advised = advised || note.Rule == rafttest.OneVotePerTerm && strings.Contains(note.Text, "the goroutine of RequestVote stopped")
+		}
+	}
+	require.True(t, advised)
 }
 
 func hasPause(steps []explore.Step) bool {
