@@ -1,6 +1,7 @@
 package rafttest
 
 import (
+	"maps"
 	"slices"
 
 	"distlabs/lab4-raft/raftapi"
@@ -27,11 +28,15 @@ type placed struct {
 }
 
 // checkLogs checks [LogMatching] for all entries that are sent
-// or saved. No exceptions are necessary: only the leader of a term creates entries
-// of this term, and there is only one.
+// or saved. Only the leader of a term creates entries of this term, and there is only one.
+//
+// A server may be elected before its term is on its disk. If it then crashes, none of its entries has left it, and it
+// may lead the same term again.
 func (s *view) checkLogs(e *trace.Event) *trace.RuleError {
 	switch m := s.server(e.Node); {
 	case m == nil:
+	case e.Kind == trace.Crash && !s.noDisks:
+		maps.DeleteFunc(s.placed, func(at place, p *placed) bool { return p.node == m.id && at.term > m.durable.term })
 	case s.sentRequest != nil:
 		before := s.sentRequest.indexOf
 		for _, n := range s.sentRequest.entries {

@@ -124,6 +124,12 @@ func TestJudgeOfLogs(t *testing.T) {
 			command(s, 1, thing{Next: &thing{}})
 		}, ""},
 		{"no command", func(s *history) { sends(s, 0, nil); command(s, 1, nil) }, ""},
+		{"the first entry was lost in a crash, together with its term", func(s *history) {
+			s.cache(0, func(d *saved) { d.CurrentTerm, d.Log = 1, []raftapi.Entry{{Index: 1, Term: 1, Command: 7}} })
+			s.crash(0)
+			s.restart(0)
+			s.save(0, func(d *saved) { d.Log = []raftapi.Entry{{Index: 1, Term: 1, Command: 8}} })
+		}, ""},
 		{"different numbers", func(s *history) { sends(s, 0, 7); command(s, 1, 8) }, rafttest.LogMatching},
 		{"different strings", func(s *history) { sends(s, 0, "x"); command(s, 1, "y") }, rafttest.LogMatching},
 		{"different structs", func(s *history) {

@@ -27,6 +27,9 @@ func (c *Cluster) state(p labrpc.NodeID) (term raftapi.Term, leader bool, b *tra
 	s := c.server(p)
 	before := s.service.latestTerm()
 	term, leader = s.raft.GetState()
+	if c.server(p) != s {
+		return term, false, nil // the server has restarted while GetState was waiting, so the result means nothing
+	}
 	if term < before && c.Up(p) {
 		return term, leader, Rules.Broken(TermsNeverDecrease, "GetState of server %d returned term %d, after it had returned term %d", p, term, before)
 	}
