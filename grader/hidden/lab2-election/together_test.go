@@ -42,6 +42,7 @@ func TestCoordinatorHoldsAndDies2D(t *testing.T) {
 // A member crashes while it waits for the lock. The next one gets it. Process 0 requests the lock again
 // at once after it has released it. Process 1 crashes again while it holds the lock, and requests it
 // after the restart. The heaviest process is neither the first nor the last one.
+// In the second run, process 1 waits for a minute. This must not delay process 2 afterwards.
 func TestWaitersDie2D(t *testing.T) {
 	runMembers(t, electiontest.Members{Count: 5, Weights: simtest.Vary(t, []int{-4, 0, 7, 7, 0}, []int{math.MinInt, -1, math.MaxInt, math.MaxInt, 0})}, func(g *electiontest.Group) {
 		g.Want(0)
@@ -62,6 +63,16 @@ func TestWaitersDie2D(t *testing.T) {
 		g.Restart(1)
 		g.Want(1)
 		g.WaitForServed(1)
+	})
+	runMembers(t, electiontest.Members{Count: 4}, func(g *electiontest.Group) {
+		g.Want(0)
+		g.WaitForHolder(0)
+		g.Want(1)
+		g.Sleep(simtest.Rarely(t, time.Minute, 0))
+		g.Want(2)
+		g.Sleep(100 * ms)
+		g.Leave(0)
+		g.WaitForServed(1, 2)
 	})
 }
 

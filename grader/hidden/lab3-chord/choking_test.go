@@ -58,6 +58,7 @@ func TestSeedsNeedNoSlot3B(t *testing.T) {
 // the third run, peers 3 to 5 keep their slots when peer 2 crashes, and peer 6 gets the optimistic one immediately. The
 // other neighbours are seeds. In the fourth run, nobody else uploads, and peer 3 gets the slot of peer 2. In the fifth
 // run, peer 2 is the only neighbour and keeps the slot.
+// In the sixth run, peer 2 is not interested any more, and peer 3 gets its slot.
 func TestLuckGoesAround3B(t *testing.T) {
 	idle := simtest.Vary(t, machines(2, 7), peers(2, 3))
 	runSwarm(t, lacking(len(idle), 3), func(s *swarmtest.Swarm) {
@@ -124,6 +125,13 @@ func TestLuckGoesAround3B(t *testing.T) {
 		s.Play(2).ShakeHands(1)
 		s.Play(2).WaitUntilUnchoked(swarmtest.OptimisticUnchoke, 1, s.Options.Choke/2)
 		s.ExpectKeepsSlots(swarmtest.OptimisticUnchoke, 1, peers(2), func() { s.Sleep(3 * s.Options.Optimistic) })
+	})
+	runSwarm(t, lacking(2, 2), func(s *swarmtest.Swarm) {
+		s.Play(2).ShakeHands(1)
+		s.Play(2).WaitUntilUnchoked(swarmtest.OptimisticUnchoke, 1, s.Options.Choke/2)
+		s.Play(3).ShakeHands(1)
+		s.Play(2).SayHave(1, 0)
+		s.Play(3).WaitUntilUnchoked(swarmtest.OptimisticUnchoke, 1, s.Options.Choke+2*time.Second)
 	})
 }
 

@@ -84,6 +84,7 @@ func TestChangesAndCrashes4E(t *testing.T) {
 
 // New servers receive the configuration with a snapshot. After a restart, when no log contains it any more, they must
 // continue without the old servers.
+// In the second run, a new server is slow and never has the latest command. The change must end nevertheless.
 func TestNewServersTakeOverASnapshot4E(t *testing.T) {
 	run(t, options{Servers: 3, More: 2, SnapshotEvery: 5}, func(c *cluster) {
 		c.CommitLongAmong(nodes(0, 1, 2), 23, 10)
@@ -97,6 +98,19 @@ func TestNewServersTakeOverASnapshot4E(t *testing.T) {
 		c.ExpectNoLeader(nodes(0, 1), 2)
 		c.Restart(2)
 		c.CommitAmong(members, "last")
+	})
+	run(t, options{Servers: 3, More: 1}, func(c *cluster) {
+		leader := c.WaitForLeader()
+		c.Slow(3, labrpc.Fixed(20*ms))
+		for deadline := c.Now() + rafttest.Patience*c.Timeout(); ; c.Sleep(15 * ms) {
+			if change := c.ChangeAt(leader, c.All()); change == raftapi.Done || change == raftapi.NotLeader {
+				break
+			}
+			if c.TryPropose(leader, c.Next()); c.Now() > deadline {
+				c.Failf(rafttest.ChangesEnd, "server %d has not added server 3 within %d election timeouts, while it got a command every 15ms "+
+					"and a round trip to server 3 took 40ms; server 3 needs only the entries that the log had at the beginning", leader, rafttest.Patience)
+			}
+		}
 	})
 }
 

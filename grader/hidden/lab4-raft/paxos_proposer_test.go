@@ -39,7 +39,15 @@ func runOldAndNew(t *testing.T, half, late int) {
 
 // The proposal with the largest number is in the last promise, after ten promises with a smaller one. The proposer must
 // propose the value of this one.
-func TestHighestNumberComesLast4P(t *testing.T) { runOldAndNew(t, 10, 10) }
+// In the second run, all acceptors have accepted the proposal with the smallest number.
+func TestHighestNumberComesLast4P(t *testing.T) {
+	runOldAndNew(t, 10, 10)
+	first := &paxosapi.Saved{Promised: 20, AcceptedNumber: 1, AcceptedValue: "old"}
+	runPaxos(t, paxostest.Setup{Proposers: 1, Acceptors: 3, Past: map[int]*paxosapi.Saved{0: first, 1: first, 2: first}}, func(s *paxostest.Synod) {
+		s.Propose(0, "own")
+		s.WaitForChosen(0)
+	})
+}
 
 // The proposal with the largest number arrives before a smaller one. The proposer must propose the value of the
 // largest.

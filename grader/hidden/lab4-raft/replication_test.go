@@ -64,6 +64,7 @@ func TestFollowerCatchesUp4B(t *testing.T) {
 
 // The logs of some servers end with dozens of different entries. The leader must find the last common one quickly. If
 // it goes back by one entry at a time, it needs too many requests or too much time. (Raft §5.3)
+// In the second run, the log of a follower is much shorter than that of a new leader.
 func TestBackUpOverLongLogs4B(t *testing.T) {
 	const many = 80
 	run(t, options{Servers: 5}, func(c *cluster) {
@@ -100,6 +101,19 @@ func TestBackUpOverLongLogs4B(t *testing.T) {
 			c.Heal()
 			c.Commit(c.Next())
 			return c.WaitForLeader()
+		})
+	})
+	run(t, options{Servers: 3}, func(c *cluster) {
+		c.Commit(c.Next())
+		leader := c.WaitForLeader()
+		rest := c.Others(leader)
+		c.Isolate(rest[0])
+		c.WaitForProposal(c.ProposeAt(leader, c.NextOnes(many+40)...), c.Others(rest[0]))
+		c.Crash(leader)
+		c.ExpectFastBackUp(rest[:1], func() labrpc.NodeID {
+			c.Rejoin(rest[0])
+			c.CommitAmong(rest, c.Next())
+			return rest[1]
 		})
 	})
 }

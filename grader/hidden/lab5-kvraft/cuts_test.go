@@ -3,6 +3,7 @@ package kvraft_test
 import (
 	"testing"
 
+	"distlabs/lab4-raft/raftapi"
 	"distlabs/lab5-kvraft/kvtest"
 	"distlabs/labrpc"
 )
@@ -46,6 +47,7 @@ func TestLongPartitions5A(t *testing.T) {
 // The leader can send to the other servers but receives nothing from them. Later a leader receives everything but
 // cannot send. In both cases it must not reply to commands that no majority has stored, and the service must go on
 // after the repair.
+// In the second run, Leader of a Raft must not name the leader of an earlier term.
 func TestOneWayCuts5A(t *testing.T) {
 	run(t, options{Servers: 3, Clients: 2}, func(c *cluster) {
 		load := c.Begin(few)
@@ -63,5 +65,16 @@ func TestOneWayCuts5A(t *testing.T) {
 			c.Idle(4)
 		}
 		load.Stop()
+	})
+	run(t, options{Servers: 3, Clients: 1}, func(c *cluster) {
+		leader := c.WaitForSteadyLeader()
+		before, _ := c.Raft(leader).GetState()
+		away := c.Others(leader)[0]
+		c.Split(away)
+		c.Idle(3)
+		if term, _ := c.Raft(away).GetState(); term > before+1 && c.Raft(away).Leader() != raftapi.Nobody {
+			c.Failf(kvtest.OnlyLeadersAnswer, "server %d is cut off and has reached term %d, which has no leader, but Leader of its Raft returns %d, not Nobody",
+				away, term, c.Raft(away).Leader())
+		}
 	})
 }
