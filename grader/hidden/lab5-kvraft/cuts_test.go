@@ -76,5 +76,6 @@ func TestOneWayCuts5A(t *testing.T) {
 			c.Failf(kvtest.OnlyLeadersAnswer, "server %d is cut off and has reached term %d, which has no leader, but Leader of its Raft returns %d, not Nobody",
 				away, term, c.Raft(away).Leader())
 		}
+		c.Heal()
 	})
 }
