@@ -2,6 +2,7 @@ package rafttest
 
 import (
 	"cmp"
+	"maps"
 	"strings"
 	"sync"
 	"testing"
@@ -211,6 +212,9 @@ func (c *Cluster) program(env *labrpc.Env) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.servers[p] = &server{raft: rf, service: m}
+	if c.o.Disk != (labrpc.Disk{}) { // it may have led a term that was not on its disk yet; then its messages count
+		maps.DeleteFunc(c.leaders, func(_ raftapi.Term, leader labrpc.NodeID) bool { return leader == p })
+	}
 }
 
 // timing returns the options of a server.
