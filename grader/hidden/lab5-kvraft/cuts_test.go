@@ -77,5 +77,6 @@ func TestOneWayCuts5A(t *testing.T) {
 				away, term, c.Raft(away).Leader())
 		}
 		c.Heal()
+		c.Idle(4) // its term causes an election
 	})
 }
