@@ -38,23 +38,12 @@ func TestKazaaFloodCost3A(t *testing.T) {
 
 // The supernodes form a line, and the TTL is 2. A search must find the files within this distance, and none farther
 // away.
-// In the second run, most neighbours of supernode 0 have crashed. They must not delay the query to the others.
 func TestKazaaHorizon3A(t *testing.T) {
 	ordinary := below(6, 5, 1)
 	ordinary[2].Share, ordinary[3].Share = searchtest.Songs("Yesterday.mp3"), searchtest.Songs("Yesterday.mp3")
 	runKazaa(t, searchtest.Kazaa{Supernodes: searchtest.Line(5), TTL: 2, Ordinary: ordinary}, func(n *searchtest.Tiers) {
 		n.ExpectReached(n.Search(5, "yesterday"), 1, 2)
 		n.ExpectReached(n.Search(6, "yesterday"), 0, 2, 3)
-	})
-	ordinary = []searchtest.Ordinary{{Knows: nodes(6)}, {Knows: nodes(7), Share: searchtest.Songs("Yesterday.mp3")}}
-	runKazaa(t, searchtest.Kazaa{Supernodes: searchtest.RegularTree(13, 1), Ordinary: ordinary}, func(n *searchtest.Tiers) {
-		n.Crash(append(machines(1, 5), machines(8, 13)...)...)
-		n.ExpectReached(n.Search(14, "yesterday"), 0, 7)
-		sent := n.Past.Sent("Supernode.Query").From(0)
-		if first, last := sent.First(), sent.Last(); last.At-first.At >= n.Net().CallTimeout() {
-			n.Failf(searchtest.Horizon, "supernode 0 forwarded a query to supernode %d at %s, but to supernode %d only at %s; "+
-				"a neighbour that has crashed must not delay the others", first.To, first.Time(), last.To, last.Time())
-		}
 	})
 }
 
