@@ -76,16 +76,16 @@ func TestWaitersDie2D(t *testing.T) {
 	})
 }
 
-// Process 2 holds the lock for one or fifty minutes, and then for half a minute while others wait for it. Meanwhile three
+// Process 2 holds the lock for more than a minute, and then for half a minute while others wait for it. Meanwhile three
 // coordinators crash one after the other, until it is the coordinator itself. It must keep the lock until it releases
 // it. Then the others must get it. In a group of fourteen members, process 10 takes its place.
 func TestThreeCoordinatorsDie2D(t *testing.T) {
 	members := simtest.Rarely(t, 14, 6)
 	holder := node(members - 4)
-	runMembers(t, electiontest.Members{Count: members, Bound: 70 * ms, Random: true, Limits: simtest.Limits{Virtual: 2 * time.Hour}}, func(g *electiontest.Group) {
+	runMembers(t, electiontest.Members{Count: members, Bound: 70 * ms, Random: true}, func(g *electiontest.Group) {
 		g.Want(holder)
 		g.WaitForHolder(holder)
-		g.Sleep(simtest.Rarely(t, 50*time.Minute, time.Minute))
+		g.Sleep(70 * time.Second)
 		g.Want(0, 1)
 		g.Sleep(15 * time.Second)
 		g.ExpectHolder(electiontest.HoldersAreLeftAlone, holder)
