@@ -61,6 +61,14 @@ func Held(n int64) {
 	}
 }
 
+// Inspected returns the result of read, with which a test reads the state of the code under test while all nodes wait.
+// The locks that read takes are no places for pauses. In a schedule, they are nine of ten locks.
+func Inspected[T any](read func() T) T {
+	Held(1)
+	defer Held(-1)
+	return read()
+}
+
 // Pause stops the calling goroutine, which belongs to a node, for d. The trace shows text. place and d identify the
 // pause; see [trace.Event.Pause].
 func (n *Network) Pause(id NodeID, place string, d time.Duration, text string) {

@@ -237,7 +237,7 @@ func (x *explored) Observe(e *trace.Event) error {
 		if !x.Up(p) {
 			continue
 		}
-		if b := x.wrong(p, x.KV(p).State()); b != nil {
+		if b := x.wrong(p, labrpc.Inspected(x.KV(p).State)); b != nil {
 			return x.orRaft(b)
 		}
 	}

@@ -2,6 +2,7 @@ package explore
 
 import (
 	"hash/fnv"
+	"slices"
 	"time"
 
 	"distlabs/labrpc/trace"
@@ -73,6 +74,19 @@ func mixed(x uint64) uint64 {
 type pausing struct {
 	Strategy
 	*Pauses
+}
+
+// CanPause reports whether goroutines may stop in the run. If not, the caller should not call Pause: to find the
+// place of a goroutine at each lock takes longer than the rest of the run.
+func (s *Scheduler) CanPause() bool {
+	strategy, ok := s.strategy.(interface{ canPause() bool })
+	return ok && strategy.canPause()
+}
+
+func (pausing) canPause() bool { return true }
+
+func (s *Script) canPause() bool {
+	return slices.ContainsFunc(s.Steps, func(step Step) bool { return step.Kind == Pause })
 }
 
 // Pause lets the strategy of the run decide whether a goroutine stops.

@@ -335,7 +335,7 @@ func (s *Scheduler) observe(now time.Duration) {
 	if s.States == nil || !s.Watch && s.Seen == nil {
 		return
 	}
-	states := s.States()
+	states := labrpc.Inspected(s.States)
 	if s.Seen != nil {
 		s.Seen[s.hash(states)] = true
 	}

@@ -28,7 +28,7 @@ const longestPause = 6
 // pauser returns what decides about the pauses of a run, or nil if there are none.
 func (x *test) pauser(seed uint64, s *explore.Scheduler) explore.Pauser {
 	switch {
-	case !x.opt.Pauses || *realFlag:
+	case !x.opt.Pauses || *realFlag, s != nil && !s.CanPause():
 		return nil
 	case s != nil:
 		return s
