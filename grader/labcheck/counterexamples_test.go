@@ -273,14 +273,15 @@ func (m *measurement) explore(c *counterexample, bin *trial.Binary, tests []stri
 	before := processorTime(m.t)
 	tests, err := testrun.Turns(tests, func(test string) *testrun.Process { return m.process(bin, test) })
 	require.NoError(m.t, err)
-	seed++
 	for turn := 0; processorTime(m.t)-before < *limit && len(tests) > 0; turn++ {
-		a, _ := m.ask(bin, tests[turn%len(tests)], simtest.Request{Seed: seed, Runs: testrun.Turn, Limit: 10 * time.Second})
-		if a.Failure != nil || a.Crash != "" {
+		test, q := testrun.TurnOf(turn, tests, seed+1)
+		if q.Limit = *limit; q.Pauses {
+			q.Limit = time.Second
+		}
+		if a, _ := m.ask(bin, test, q); a.Failure != nil || a.Crash != "" {
 			c.schedule = processorTime(m.t) - before
 			return
 		}
-		seed += uint64(a.Runs)
 	}
 }
 

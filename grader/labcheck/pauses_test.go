@@ -49,19 +49,18 @@ func TestCostlyPausesFindMutants(t *testing.T) {
 func pausesFind(t *testing.T, lab *marks.Lab, m recipe.Mutant, bin *trial.Binary) {
 	p := &testrun.Process{Lab: lab.Dir, Test: m.Head["test"], Binary: bin.Path, Dir: bin.Dir}
 	defer p.Stop()
-	for seed := uint64(1); seed < 3000; seed += 50 {
-		for _, q := range []simtest.Request{{Seed: seed, Runs: 50}, {Seed: seed, Runs: 10, Pauses: true}} {
-			found, err := p.Ask(q)
-			require.NoError(t, err)
-			if found.Failure == nil {
-				continue
-			}
-			short, err := p.Ask(simtest.Request{Seed: found.Seed, Steps: found.Steps, Script: q.Pauses, Pauses: q.Pauses,
-				Shrink: simtest.ShortBudget})
-			require.NoError(t, err)
-			require.True(t, hasPause(short.Steps) || len(short.Stops) > 0, "the short run shows no pause: %v", short.Story)
-			return
+	for turn := range 300 {
+		_, q := testrun.TurnOf(turn, []string{p.Test}, 1)
+		found, err := p.Ask(q)
+		require.NoError(t, err)
+		if found.Failure == nil {
+			continue
 		}
+		short, err := p.Ask(simtest.Request{Seed: found.Seed, Steps: found.Steps, Script: q.Pauses, Pauses: q.Pauses,
+			Shrink: simtest.ShortBudget})
+		require.NoError(t, err)
+		require.True(t, hasPause(short.Steps) || len(short.Stops) > 0, "the short run shows no pause: %v", short.Story)
+		return
 	}
 	t.Fatal("no run has failed")
 }

@@ -31,8 +31,8 @@ type Outcome struct {
 const mostSteps = 400
 
 // Random returns a random strategy. If there is a smaller test, three of four strategies use it. In
-// three of four, only two nodes at a time exchange messages. In half of them, goroutines stop now and then.
-func (t *Test) Random(seed uint64) Strategy { return t.random(seed, mostSteps, seed/16%2 > 0) }
+// three of four, only two nodes at a time exchange messages. In one of four, goroutines stop now and then.
+func (t *Test) Random(seed uint64) Strategy { return t.random(seed, mostSteps, seed/16%4 == 1) }
 
 // Pausing returns a random strategy in which goroutines stop now and then.
 func (t *Test) Pausing(seed uint64) Strategy { return t.random(seed, mostSteps, true) }

@@ -44,14 +44,9 @@ type failing struct {
 }
 
 const (
-	batch    = testrun.Turn
 	turn     = time.Second      // the longest time of a request
 	patience = 50 * time.Second // the longest time for shortening a schedule
 	budget   = 400_000          // of shortening a schedule, in events; about two seconds
-
-	// Some mistakes show only if goroutines stop while the test itself runs. So one batch in pausing consists of such runs.
-	pausing = 3
-	itself  = 10 // the number of runs, which take longer than schedules
 
 	mostStates = 1_000_000 // so many hashes need about 40 MB
 )
@@ -78,15 +73,16 @@ func (s *search) find(ctx context.Context) error {
 			p := s.start("")
 			defer func() { p.Stop() }()
 			for {
-				number, test := s.take()
-				if test == "" {
+				number, ok := s.take()
+				if !ok {
 					return
 				}
+				test, q := testrun.TurnOf(number, s.tests, s.seed)
 				if p.Test != test {
 					p.Stop()
 					p = s.start(test)
 				}
-				s.run(p, number)
+				s.run(p, number, q)
 			}
 		})
 	}
@@ -94,16 +90,15 @@ func (s *search) find(ctx context.Context) error {
 	return s.err
 }
 
-// take returns the next batch and its test, or "" if there is none.
-func (s *search) take() (number int, test string) {
+// take returns the next batch, if there is one.
+func (s *search) take() (number int, ok bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.over(s.next) {
-		return 0, ""
+		return 0, false
 	}
-	number = s.next
 	s.next++
-	return number, s.tests[number%len(s.tests)]
+	return s.next - 1, true
 }
 
 // over reports whether a batch is not needed any more. s.mu must be held.
@@ -115,21 +110,17 @@ func (s *search) over(number int) bool {
 func (s *search) left() time.Duration { return s.limit - time.Since(s.began) }
 
 // run runs a batch.
-func (s *search) run(p *testrun.Process, number int) {
-	for done := 0; done < batch; {
-		first := s.seed + uint64(number*batch+done)
-		q := simtest.Request{Seed: first, Runs: batch - done, Limit: min(turn, s.left())}
-		if q.Pauses = (number+number/len(s.tests))%pausing == 0; q.Pauses {
-			done, q.Runs = batch, min(q.Runs, itself)
-		}
+func (s *search) run(p *testrun.Process, number int, q simtest.Request) {
+	for q.Runs > 0 {
+		q.Limit = min(turn, s.left())
 		a, err := p.Ask(q)
 		if a.Crash != "" || a.Failure != nil {
-			a.Runs = int(a.Seed-first) + 1
+			a.Runs = int(a.Seed-q.Seed) + 1
 		}
-		done += a.Runs
-		if !s.record(p.Test, number, a, err, q.Pauses && len(a.Steps) == 0) {
+		if !s.record(p.Test, number, a, err, q.Pauses && len(a.Steps) == 0) || q.Pauses {
 			return
 		}
+		q.Seed, q.Runs = q.Seed+uint64(a.Runs), q.Runs-a.Runs
 	}
 }
 
@@ -182,7 +173,7 @@ func shorten(p *testrun.Process, a testrun.Response) testrun.Response {
 	}
 	began, seed := time.Now(), a.Seed
 	for range others {
-		b, err := p.Ask(simtest.Request{Seed: seed + 1, Runs: batch, Limit: turn})
+		b, err := p.Ask(simtest.Request{Seed: seed + 1, Runs: testrun.Turn, Limit: turn})
 		if err != nil || time.Since(began) > patience/4 {
 			break
 		}
