@@ -148,6 +148,18 @@ func (n *Tiers) ExpectOneSupernode() {
 	}
 }
 
+// ExpectLastSupernode fails the test if an ordinary node reports another supernode than last during two periods. No
+// supernode is up, and last is the one that has responded last.
+func (n *Tiers) ExpectLastSupernode(m, last labrpc.NodeID) {
+	const looks = 40
+	for range looks {
+		if s, ok := n.nodes[m].Supernode(); ok && s != last {
+			n.Failf(BelongsToOne, "node %d belongs to supernode %d, which is down. The last one that has responded is %d", m, s, last)
+		}
+		n.Sleep(2 * n.Options.Period / looks)
+	}
+}
+
 // ExpectNoSupernode starts a search at an ordinary node while all supernodes that it knows are
 // down. The search must return and find nothing.
 func (n *Tiers) ExpectNoSupernode(m labrpc.NodeID, query string) {

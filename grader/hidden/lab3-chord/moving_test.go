@@ -272,8 +272,9 @@ func TestJoinsAndCrashes3D(t *testing.T) {
 			c.Failf(chordtest.JoinSucceeds, "a minute after its successor, node 12, crashed, node 8 has not joined through node 4")
 		}
 	})
-	circle.Played = on(4, 10, 12)
+	circle.Played = on(0, 4, 10, 12)
 	runRing(t, circle, func(c *chordtest.Ring) {
+		c.Play(0).IsBetween(0, 0)
 		joined := make(chan error)
 		go func() { joined <- c.Node(8).Join(4) }()
 		c.Play(12).WaitFor(chordtest.JoinSucceeds, "Notify")
@@ -282,6 +283,9 @@ func TestJoinsAndCrashes3D(t *testing.T) {
 			c.Failf(chordtest.JoinSucceeds, "Join of node 8 returned nil, although all nodes of the ring had crashed")
 		}
 		expectOutside(c, chordtest.JoinSucceeds, 10, 8, "Join returned an error")
+		if c.Play(0).Got("Notify") > 0 {
+			c.Failf(chordtest.JoinSucceeds, "after its successor had crashed, node 8 notified node 0, which is in no ring and which no reply has named")
+		}
 	})
 	circle = chordtest.RingSetup{Machines: 37, Members: on(0, 4, 9), Numbered: true, Bits: 4, Played: on(10, 36)}
 	runRing(t, circle, func(c *chordtest.Ring) {

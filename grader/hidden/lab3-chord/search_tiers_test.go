@@ -51,7 +51,8 @@ func TestKazaaHorizon3A(t *testing.T) {
 // named. The node notices it only when it searches. It must publish to the only one left that it knew from the beginning,
 // and then search there, without more Connects than there are supernodes. Node 16 has heard of the two that are left only
 // from its supernode. In the second run, node 2 knows only supernode 1, which is down. It must not use supernode 0. Node 4
-// uses supernode 0 in the meantime, and must return to supernode 1, which has restarted, when supernode 0 crashes.
+// uses supernode 0 in the meantime, and must return to supernode 1, which has restarted, when supernode 0 crashes. In
+// the end, both are down.
 func TestKazaaSearchFindsASupernode3A(t *testing.T) {
 	k := searchtest.Kazaa{Supernodes: searchtest.RegularTree(13, 1), Ordinary: []searchtest.Ordinary{
 		{Knows: machines(1, 12)},
@@ -85,6 +86,8 @@ func TestKazaaSearchFindsASupernode3A(t *testing.T) {
 		n.Crash(0)
 		n.WaitForPeriod()
 		n.ExpectSupernode(4, 1)
+		n.Crash(1)
+		n.ExpectLastSupernode(4, 1)
 	})
 }
 

@@ -10,12 +10,26 @@ import (
 
 // Server 0 has C_old,new in its log and does not know whether it is committed. It must become the leader only with a
 // majority of Old and one of New. (Raft §6)
+//
+// In the second run, server 0 loses an election, and the winner makes it the only server. Then a refusal of a vote arrives. The
+// election is over, so its own vote must not make server 0 a second leader of this term.
 func TestElectionNeedsBothMajorities4E(t *testing.T) {
 	run(t, joining(3, 2), func(c *cluster) {
 		c.TeachLog(0, rafttest.With(rafttest.Log(1), 1, joint))
 		c.NotElectedBy(0, 1, 1, 2)
 		c.NotElectedBy(0, c.Term(0)+1, 3, 4)
 		c.ElectedBy(0, c.Term(0)+1, 1, 3)
+	})
+	run(t, alone(2), func(c *cluster) {
+		c.Link(2, 0, labrpc.Link{Delay: labrpc.Fixed(c.Heartbeat())})
+		c.Answer(rafttest.Unwilling, 2)
+		term := c.Peer(2).WaitForVoteRequest(0).Term
+		log := rafttest.With(rafttest.With(nil, term, raftapi.Config{Old: oldServers, New: nodes(0)}), term, raftapi.Config{Old: nodes(0)})
+		c.Peer(1).AppendEntries(0, raftapi.AppendEntriesArgs{Term: term, LeaderId: 1, Entries: log, LeaderCommit: 1})
+		c.Sleep(2 * c.Heartbeat())
+		if now, leads := c.State(0); leads && now == term {
+			c.Failf(rafttest.ElectionSafety, "server 0 reports that it is the leader of term %d, but it has accepted entries from server 1 as the leader of this term", term)
+		}
 	})
 }
 

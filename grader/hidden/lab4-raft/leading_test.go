@@ -28,6 +28,12 @@ func (f *plain) lose() {
 	f.loses = true
 }
 
+func (f *plain) length() int {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return len(f.log)
+}
+
 func (f *plain) script() rafttest.Script { return rafttest.Script{Vote: f.vote, Append: f.append} }
 
 func (f *plain) vote(a raftapi.RequestVoteArgs) raftapi.RequestVoteReply {
@@ -158,12 +164,17 @@ func TestAcknowledgedIsWhatWasSent4B(t *testing.T) {
 }
 
 // A reply to an old heartbeat arrives late. The leader must not send entries again that the follower has acknowledged
-// since.
+// since. If there are no new commands, the refused heartbeat has the same PrevLogIndex as the next one.
 func TestLateAnswersChangeNothing4B(t *testing.T) {
 	for _, tc := range []struct {
-		name string
-		log  []raftapi.Entry
-	}{{"a success", rafttest.Log(1, 1)}, {"a refusal", nil}} {
+		name, reply string
+		log         []raftapi.Entry
+		commands    []any
+	}{
+		{"a success", "a success", rafttest.Log(1, 1), []any{"a", "b", "c", "d"}},
+		{"a refusal", "a refusal", nil, []any{"a", "b", "c", "d"}},
+		{"no new commands", "a refusal", nil, nil},
+	} {
 		t.Run(tc.name, func(t *testing.T) {
 			run(t, alone(2), func(c *cluster) {
 				c.Teach(0, 1, 1)
@@ -176,15 +187,22 @@ func TestLateAnswersChangeNothing4B(t *testing.T) {
 				c.Peer(1).WaitForAppend("any contents", func(raftapi.AppendEntriesArgs) bool { return true })
 				c.Link(1, 0, labrpc.Link{})
 
-				c.Peer(2).Answers(rafttest.Silent)
-				last := c.ProposeAt(0, "a", "b", "c", "d")
-				c.WaitForProposal(last, c.Group(0)) // now the leader has the acknowledgement of server 1
-				c.Peer(1).Forget()
-				c.Sleep(500 * ms) // now the late reply has arrived
+				acknowledged := 2
+				if tc.commands == nil {
+					c.Peer(1).WaitForAppend("entry 2", func(raftapi.AppendEntriesArgs) bool { return follower.length() >= 2 })
+					c.Sleep(c.Heartbeat())
+				} else {
+					c.Peer(2).Answers(rafttest.Silent)
+					last := c.ProposeAt(0, tc.commands...)
+					c.WaitForProposal(last, c.Group(0))
+					acknowledged = last.Index
+				}
+				c.Peer(1).Forget() // now the leader has the acknowledgement of server 1
+				c.Sleep(500 * ms)  // now the late reply has arrived
 				for _, a := range c.Peer(1).Appends() {
-					if len(a.Entries) > 0 && a.PrevLogIndex < last.Index {
+					if len(a.Entries) > 0 && a.PrevLogIndex < acknowledged {
 						c.Failf(rafttest.MatchGoesForward, "server 1 had acknowledged all entries up to index %d of the leader of term %d, but after %s to an older request arrived late, the leader sent entries from index %d on",
-							last.Index, a.Term, tc.name, a.PrevLogIndex+1)
+							acknowledged, a.Term, tc.reply, a.PrevLogIndex+1)
 					}
 				}
 			})

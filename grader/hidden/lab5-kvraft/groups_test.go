@@ -190,6 +190,8 @@ func TestGroupRestarts5E(t *testing.T) {
 // A client has read the place of a shard. Before its next request arrives, another client moves the shard.
 // Then the same happens before the last request of a move, and the place becomes the same as before. No change
 // may be lost.
+//
+// In some runs, the other client is faster twelve times in a row. Move must not give up.
 func TestPlaceHasChanged5E(t *testing.T) {
 	runGroups(t, 3, options{Clients: 3}, func(c *cluster) {
 		load := c.Begin(kvtest.Load{Clients: 4, Keys: 12, Think: 40 * ms, Hosts: []int{1, 2}})
@@ -218,6 +220,20 @@ func TestPlaceHasChanged5E(t *testing.T) {
 		c.User(1).Append(kvtest.KeyIn(shard, "x"))
 		load.Stop()
 	})
+	if simtest.Rarely(t, true, false) {
+		runGroups(t, 3, options{Clients: 2}, func(c *cluster) {
+			c.User(0).Move(0, 2)
+			for _, p := range c.Group(0) {
+				c.Net().SetLink(c.Host(0), p, labrpc.Link{Delay: labrpc.Fixed(200 * ms)})
+			}
+			late := c.User(0).BeginMove(0, 1)
+			for i := range 12 {
+				late.WaitForRequests(min(1+i, 2)) // until it has read the place
+				c.User(1).BeginMove(0, 3-i%2).Wait()
+			}
+			late.Complete()
+		})
+	}
 }
 
 // Group 1 gives a large shard away. Its servers must not keep the contents, also if the first client has
