@@ -1,6 +1,7 @@
 package kvraft_test
 
 import (
+	"slices"
 	"testing"
 
 	"distlabs/lab4-raft/raftapi"
@@ -47,7 +48,7 @@ func TestLongPartitions5A(t *testing.T) {
 // The leader can send to the other servers but receives nothing from them. Later a leader receives everything but
 // cannot send. In both cases it must not reply to commands that no majority has stored, and the service must go on
 // after the repair.
-// In the second run, Leader of a Raft must not name the leader of an earlier term.
+// In the second run, Leader of a follower must name the current leader, and never that of an earlier term.
 func TestOneWayCuts5A(t *testing.T) {
 	run(t, options{Servers: 3, Clients: 2}, func(c *cluster) {
 		load := c.Begin(few)
@@ -67,6 +68,10 @@ func TestOneWayCuts5A(t *testing.T) {
 		load.Stop()
 	})
 	run(t, options{Servers: 3, Clients: 1}, func(c *cluster) {
+		c.WaitFor(kvtest.OnlyLeadersAnswer, "a state in which Raft.Leader of each follower returns the current leader", 10*c.Timeout(), func() bool {
+			leader, ok := c.Leader()
+			return ok && !slices.ContainsFunc(c.Others(leader), func(p labrpc.NodeID) bool { return c.Raft(p).Leader() != leader })
+		})
 		leader := c.WaitForSteadyLeader()
 		before, _ := c.Raft(leader).GetState()
 		away := c.Others(leader)[0]
