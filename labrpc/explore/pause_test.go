@@ -51,3 +51,17 @@ func TestScriptRepeatsPauses(t *testing.T) {
 	require.Equal(t, 11*time.Millisecond, s.Pause(at, time.Second, on))
 	require.Zero(t, s.Pause(at, time.Second, on), "only once")
 }
+
+// A run looks for the places of goroutines only if one of them can stop.
+func TestOnlySomeSchedulesCanPause(t *testing.T) {
+	test, pausing := &Test{Pauses: true}, 0
+	for seed := range uint64(640) {
+		if New(test.Random(seed), seed).CanPause() {
+			pausing++
+		}
+	}
+	require.Equal(t, 160, pausing)
+	require.False(t, New((&Test{}).Pausing(1), 1).CanPause())
+	require.False(t, New(Replay([]Step{{Kind: Deliver}}), 1).CanPause())
+	require.True(t, New(Replay([]Step{{Kind: Deliver}, {Kind: Pause}}), 1).CanPause())
+}

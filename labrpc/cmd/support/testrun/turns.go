@@ -14,21 +14,19 @@ import (
 // nodes of one test may never show a fault, but a new process needs time to start.
 const Turn = 50
 
-// Some mistakes show only if goroutines stop while the test itself runs. So one turn in pausing consists of such runs.
-const (
-	pausing = 4
-	itself  = 10 // the number of runs, which take longer than schedules
-)
+// Some mistakes show only if goroutines stop while a test itself runs, and then soon. So every second turn consists of a few
+// such runs, which take longer than schedules.
+const pausingRuns = 3
 
 // TurnOf returns the test and the request of a turn of a search. The tests are the result of [Turns], and seed is that of
 // the first schedule of the search.
 func TurnOf(number int, tests []string, seed uint64) (test string, q simtest.Request) {
-	round, place := number/len(tests), number%len(tests)
-	q = simtest.Request{Seed: seed + uint64(number*Turn), Runs: Turn}
-	if (round+place)%pausing == pausing-1 {
-		q.Runs, q.Pauses = itself, true
+	q = simtest.Request{Seed: seed + uint64(number/2*Turn), Runs: Turn}
+	if number%2 == 1 {
+		q.Runs, q.Pauses = pausingRuns, true
+		tests = slices.Compact(slices.Sorted(slices.Values(tests)))
 	}
-	return tests[place], q
+	return tests[number/2%len(tests)], q
 }
 
 // Turns returns the tests in the order in which random schedules use their nodes, without those
