@@ -1,6 +1,7 @@
 package chord_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -73,6 +74,7 @@ func TestRingShrinks3D(t *testing.T) {
 
 // All nodes except one crash. It must then be a ring of its own, and own all keys, for minutes. In the second run, it
 // looks up its fingers first, and finds no node. In the third run, all successors of a node crash, but not its fingers.
+// In the last run, no node is left to reply to a lookup. Put must return an error, or store the value on the node itself.
 func TestOneIsLeft3D(t *testing.T) {
 	runRing(t, moving(3), func(c *chordtest.Ring) {
 		c.Crash(0, 1)
@@ -95,6 +97,12 @@ func TestOneIsLeft3D(t *testing.T) {
 		c.Crash(2, 3)
 		c.Node(1).Stabilise()
 		c.ExpectSuccessors(chordtest.RingHeals, 1, 4, 5)
+	})
+	runRing(t, chordtest.RingSetup{Machines: 8, Numbered: true, Bits: 3, Successors: 2}, func(c *chordtest.Ring) {
+		c.Crash(0, 2, 3, 4, 5, 6, 7)
+		if key := c.KeysFor(7)[0]; c.Node(1).Put(key, "kept") == nil && !slices.Contains(c.Node(1).State().Keys, key) {
+			c.Failf(chordtest.EachKeyAtItsOwner, "Put of node 1 returned nil, although all other nodes had crashed and node 1 does not store the key %q", key)
+		}
 	})
 }
 

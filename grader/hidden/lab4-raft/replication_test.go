@@ -64,7 +64,7 @@ func TestFollowerCatchesUp4B(t *testing.T) {
 
 // The logs of some servers end with dozens of different entries. The leader must find the last common one quickly. If
 // it goes back by one entry at a time, it needs too many requests or too much time. (Raft §5.3)
-// In the second run, the log of a follower is much shorter than that of a new leader.
+// In the second run, the log of a follower is much shorter than that of a new leader, or empty.
 func TestBackUpOverLongLogs4B(t *testing.T) {
 	const many = 80
 	run(t, options{Servers: 5}, func(c *cluster) {
@@ -104,7 +104,9 @@ func TestBackUpOverLongLogs4B(t *testing.T) {
 		})
 	})
 	run(t, options{Servers: 3}, func(c *cluster) {
-		c.Commit(c.Next())
+		if simtest.Vary(t, true, false) {
+			c.Commit(c.Next())
+		}
 		leader := c.WaitForLeader()
 		rest := c.Others(leader)
 		c.Isolate(rest[0])
