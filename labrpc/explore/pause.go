@@ -34,6 +34,8 @@ type Pauses struct {
 	seed    uint64
 	longest uint64             // the longest pause is 2^longest ms
 	places  map[uint64]visited // by hash
+	only    []string           // the names of the places that have pauses; nil means all
+	weight  uint64             // the n-th visit has a pause with the probability weight/(n+weight)
 }
 
 // A visited place has had n visits.
@@ -44,15 +46,27 @@ type visited struct {
 
 // NewPauses returns the pauses of a run. The longest one is 2^longest ms.
 func NewPauses(seed uint64, longest int) *Pauses {
-	return &Pauses{seed, uint64(longest), make(map[uint64]visited)}
+	return &Pauses{seed: seed, longest: uint64(longest), places: make(map[uint64]visited), weight: 1}
 }
+
+// Only limits the pauses to the places with these names, and returns p. The fewer they are, the more pauses each one has.
+func (p *Pauses) Only(names []string) *Pauses {
+	p.only, p.weight = names, uint64(1+focus/len(names))
+	return p
+}
+
+// focus is the weight that the places of Only share. A run has about a hundred places.
+const focus = 100
 
 // Pause implements [Pauser].
 func (p *Pauses) Pause(at *Place, now time.Duration, node func() int) (length time.Duration) {
+	if p.only != nil && !slices.Contains(p.only, at.Name) {
+		return 0
+	}
 	v := p.places[at.hash]
 	v.n++
 	random := mixed(p.seed ^ at.hash ^ v.n<<40)
-	if random%(v.n+1) == 0 && now >= v.again && node() >= 0 {
+	if random%(v.n+p.weight) < p.weight && now >= v.again && node() >= 0 {
 		random = mixed(random)
 		shortest := uint64(1) << (random >> 32 % p.longest)
 		length = time.Duration(shortest+random>>40%shortest) * time.Millisecond

@@ -65,3 +65,18 @@ func TestOnlySomeSchedulesCanPause(t *testing.T) {
 	require.False(t, New(Replay([]Step{{Kind: Deliver}}), 1).CanPause())
 	require.True(t, New(Replay([]Step{{Kind: Deliver}, {Kind: Pause}}), 1).CanPause())
 }
+
+// Only leaves out the other places, and gives more pauses to the remaining ones.
+func TestPausesAtOnePlace(t *testing.T) {
+	one, other := NewPlace("after Unlock at raft.go:7"), NewPlace("after Unlock at raft.go:9")
+	count := func(p *Pauses, at *Place) (n int) {
+		for now := time.Duration(0); now < time.Minute; now += time.Second {
+			if p.Pause(at, now, func() int { return 0 }) > 0 {
+				n++
+			}
+		}
+		return n
+	}
+	require.Zero(t, count(NewPauses(1, 6).Only([]string{one.Name}), other))
+	require.Greater(t, count(NewPauses(1, 6).Only([]string{one.Name}), one), 3*count(NewPauses(1, 6), one))
+}

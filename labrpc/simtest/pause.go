@@ -33,34 +33,11 @@ func (x *test) pauser(seed uint64, s *explore.Scheduler) explore.Pauser {
 	case s != nil:
 		return s
 	case x.stops != nil:
-		return &explore.Script{Steps: x.stops}
+		return x.stops
 	case x.pauses || *pausesFlag:
 		return explore.NewPauses(seed, longestPause)
 	}
 	return nil
-}
-
-// necessary leaves out pauses of the test without which it still fails. It returns the steps of the shorter run,
-// and a line for each pause.
-func (x *test) necessary(seed uint64, f *Failure, steps []explore.Step) (_ []explore.Step, stops []string) {
-	defer func() { x.stops = nil }()
-	isPause := func(s explore.Step) bool { return s.Kind == explore.Pause }
-	only := func(steps []explore.Step) []explore.Step {
-		return slices.DeleteFunc(slices.Clone(steps), func(s explore.Step) bool { return !isPause(s) })
-	}
-	explore.Shrink(only(steps), ShortBudget, func(fewer []explore.Step) ([]explore.Step, bool, int) {
-		x.stops = fewer
-		r, ended := x.run(seed, nil)
-		fails := ended && r.failure != nil && r.failure.Like(*f)
-		if fails {
-			steps = r.steps()
-		}
-		return only(steps), fails, int(r.log.Len())
-	})
-	for _, s := range only(steps) {
-		stops = append(stops, fmt.Sprintf("    %6.3fs  %s: %s", s.At.Seconds(), x.opt.names()[s.To], s.Summary))
-	}
-	return steps, stops
 }
 
 // allowPauses lets goroutines of the nodes stop during the run, until release is called.

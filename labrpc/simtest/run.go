@@ -45,7 +45,7 @@ type test struct {
 	schedule *Schedule      // that the nodes follow instead; nil except in Follow
 	limits   Limits
 	pauses   bool           // see [Request.Pauses]
-	stops    []explore.Step // the only pauses, instead of random ones; may be nil
+	stops    explore.Pauser // of the next run, instead of random pauses; may be nil
 	result   Result         // what is known before a run
 }
 

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/trace"
@@ -63,21 +64,21 @@ func (r *Result) AddShort(a Reply, diagram func(*os.File) error, dir string) err
 
 // Short returns what [Failure.Short] contains after a search with the flag -sim.shrink for a run
 // that violates a rule.
-func (a *Reply) Short(rule string) []string {
+func (a *Reply) Short(rule string) (lines []string) {
+	if len(a.Stops) > 0 {
+		lines = append([]string{"The test also fails if goroutines stop only at these places. The last pause at each:"}, a.Stops...)
+	}
 	if a.Failed == 0 || a.Failure == nil {
-		if len(a.Stops) == 0 {
-			return nil
-		}
-		return append([]string{"The test fails if goroutines stop at these times:"}, a.Stops...)
+		return lines
 	}
 	if a.Failed < a.Repeated {
-		return []string{fmt.Sprintf("The same messages do not always lead to this failure: it fails in %d of %d repetitions.", a.Failed, a.Repeated)}
+		return append(lines, fmt.Sprintf("The same messages do not always lead to this failure: it fails in %d of %d repetitions.", a.Failed, a.Repeated))
 	}
 	heading := "A short run that violates the same rule:"
 	if a.Failure.Rule != rule {
 		heading = "A short run that violates another rule:"
 	}
-	return append(append([]string{heading}, a.LastSteps()...),
+	return append(slices.Concat(lines, []string{heading}, a.LastSteps()),
 		fmt.Sprintf("    %6.3fs  %s violated: %s", a.Failure.At.Seconds(), a.Failure.Rule, a.Failure.Text))
 }
 

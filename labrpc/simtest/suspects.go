@@ -1,0 +1,75 @@
+package simtest
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"time"
+
+	"distlabs/labrpc/explore"
+)
+
+// A run of a test has hundreds of pauses, at dozens of places. Without one of them, all later events have other times, so
+// one run does not show which pause matters. Therefore the test runs again with new pauses at fewer and fewer places.
+
+const (
+	fewSuspects  = 3                // places
+	suspectsTime = 15 * time.Second // the longest time of the search, in real time
+	suspectTries = 6                // of so few places, after which the search assumes that the failure needs all of them
+	mostSuspects = 8                // the number of places that a failure shows
+)
+
+// suspects looks for a run of the test that fails in the same way as r, with pauses at few places, and returns it. If r has
+// passed, any failure counts. It returns r if there is no other run.
+func (x *test) suspects(seed uint64, r *run) *run {
+	defer func() { x.stops = nil }()
+	random := rand.New(rand.NewPCG(seed, 0))
+	var groups [][]string // of places that have not been tried yet
+	for began, tries := time.Now(), 0; time.Since(began) < suspectsTime; tries++ {
+		if len(groups) == 0 {
+			var places []string
+			for _, pause := range r.lastPauses() {
+				places = append(places, pause.Method)
+			}
+			if len(places) < 2 || len(places) <= fewSuspects && tries >= suspectTries {
+				break
+			}
+			random.Shuffle(len(places), func(i, j int) { places[i], places[j] = places[j], places[i] })
+			groups = slices.Collect(slices.Chunk(places, (len(places)+2)/3))
+		}
+		x.stops, groups = explore.NewPauses(random.Uint64(), longestPause).Only(groups[0]), groups[1:]
+		next, ended := x.run(seed, nil)
+		if !ended {
+			break // its goroutines may still run
+		}
+		if f := next.failure; f != nil && f.Repeatable() && (r.failure == nil || f.Like(*r.failure)) {
+			r, groups, tries = next, nil, 0
+		}
+	}
+	return r
+}
+
+// lastPauses returns the last pause at each place, in the order of their times.
+func (r *run) lastPauses() (last []explore.Step) {
+	for _, step := range r.steps() {
+		if step.Kind == explore.Pause {
+			last = append(slices.DeleteFunc(last, func(s explore.Step) bool { return s.Method == step.Method }), step)
+		}
+	}
+	return last
+}
+
+// stopLines returns a line for each place at which goroutines have stopped in a run that has failed.
+func (r *run) stopLines() (lines []string) {
+	if r.failure == nil {
+		return nil
+	}
+	last := r.lastPauses()
+	if more := len(last) - mostSuspects; more > 0 {
+		lines, last = []string{fmt.Sprintf("    … %d other places", more)}, last[more:]
+	}
+	for _, s := range last {
+		lines = append(lines, fmt.Sprintf("    %6.3fs  %s: %s", s.At.Seconds(), r.opt.names()[s.To], s.Summary))
+	}
+	return lines
+}
