@@ -66,9 +66,9 @@ func (r *Result) AddShort(a Reply, diagram func(*os.File) error, dir string) err
 // that violates a rule.
 func (a *Reply) Short(rule string) (lines []string) {
 	if len(a.Stops) > 0 {
-		lines = append([]string{"The test also fails if goroutines stop only at these places. The last pause at each:"}, a.Stops...)
+		lines = append([]string{"In another run, the test fails although goroutines stop only at these places. The last pause at each:"}, a.Stops...)
 	}
-	if a.Failed == 0 || a.Failure == nil {
+	if a.Failed == 0 || a.Failure == nil || lines != nil && len(a.StorySteps) > 10*mostSteps { // its last steps would not show the pauses
 		return lines
 	}
 	if a.Failed < a.Repeated {
