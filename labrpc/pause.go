@@ -62,7 +62,7 @@ func Held(n int64) {
 }
 
 // Inspected returns the result of read, with which a test reads the state of the code under test while all nodes wait.
-// The locks that read takes are no places for pauses. In a schedule, they are nine of ten locks.
+// Meanwhile, MayPause returns immediately. This saves time, because such reads take most of the locks in a schedule.
 func Inspected[T any](read func() T) T {
 	Held(1)
 	defer Held(-1)

@@ -12,11 +12,13 @@ import (
 // A run of a test has hundreds of pauses, at dozens of places. Without one of them, all later events have other times, so
 // one run does not show which pause matters. Therefore the test runs again with new pauses at fewer and fewer places.
 
+// The search ends after suspectsTime of real time. It ends earlier if at most fewSuspects places remain, and the test has
+// passed suspectTries times with only some of them. A failure shows at most mostSuspects places.
 const (
-	fewSuspects  = 3                // places
-	suspectsTime = 15 * time.Second // the longest time of the search, in real time
-	suspectTries = 6                // of so few places, after which the search assumes that the failure needs all of them
-	mostSuspects = 8                // the number of places that a failure shows
+	suspectsTime = 15 * time.Second
+	fewSuspects  = 3
+	suspectTries = 6
+	mostSuspects = 8
 )
 
 // suspects looks for a run of the test that fails in the same way as r, with pauses at few places, and returns it. If r has
