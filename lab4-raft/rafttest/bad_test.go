@@ -16,7 +16,7 @@ var verdict = regexp.MustCompile(`(?m)^\s+([A-Z]\w+)(?: violated)? at \d+\.\d+s:
 // starts. If a test waits for something that no Raft can do, no rule is violated.
 func TestBadRaftsAreNamed(t *testing.T) {
 	bin := filepath.Join(t.TempDir(), "bad.exe")
-	out, err := exec.Command("go", "test", "-c", "-o", bin, "./testdata/bad").CombinedOutput()
+	out, err := exec.Command("go", "test", "-c", "-vet=off", "-o", bin, "./testdata/bad").CombinedOutput()
 	require.NoError(t, err, string(out))
 	out, err = exec.Command(bin, "-test.run=TestGood").CombinedOutput()
 	require.NoError(t, err, string(out))
