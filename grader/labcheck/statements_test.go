@@ -61,19 +61,28 @@ func TestStatements(t *testing.T) {
 
 	mistakes = t.TempDir()
 	require.NoError(t, os.WriteFile(filepath.Join(mistakes, "list.txt"), nil, 0o644))
+	write := func(name, program string) {
+		dir := filepath.Join(mistakes, name)
+		require.NoError(t, os.CopyFS(dir, os.DirFS(course.Path(lab.Solution()))))
+		require.NoError(t, os.WriteFile(filepath.Join(dir, "counter.go"), []byte(program), 0o644))
+	}
 	for name, program := range map[string]string{
 		"1": strings.Replace(text, "n < 0", "n <= 0", 1),
 		"2": strings.Replace(text, "c.sum += n", "c.sum++", 1),
 		"3": strings.Replace(text, "c.sum += n", "c.add()", 1) + "\nfunc (c *Counter) add() { c.sum++ }\n", // cannot share a binary
 	} {
-		dir := filepath.Join(mistakes, name)
-		require.NoError(t, os.CopyFS(dir, os.DirFS(course.Path(lab.Solution()))))
-		require.NoError(t, os.WriteFile(filepath.Join(dir, "counter.go"), []byte(program), 0o644))
+		write(name, program)
 	}
 	unexplained, out = survey(0)
 	require.Equal(t, 1, unexplained, out)
 	require.Contains(t, out, "1\n    no test fails (in this program)\n")
 	require.Contains(t, out, "3 programs; tests fail for 2,")
+	mistakes = t.TempDir()
+	for name, path := range map[string]string{"1": "math/rand", "2": "math/rand/v2"} { // they do not compile together
+		write(name, strings.NewReplacer(`import "sync"`, `import ("sync"; "`+path+`")`, "c.sum += n", "c.sum += rand.Int()").Replace(text))
+	}
+	_, out = survey(0)
+	require.Contains(t, out, "2 programs; tests fail for 2,")
 	mistakes = ""
 
 	file := course.Path(ReasonsFile(lab))

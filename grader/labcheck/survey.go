@@ -3,6 +3,7 @@ package labcheck
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"maps"
@@ -203,6 +204,10 @@ func (s *Survey) written(ctx context.Context) (*trial.Suite, []mistake, error) {
 		programs[f.Name()] = sub.Files
 	}
 	shared, names, err := s.share(ctx, programs)
+	if trouble := new(marks.Trouble); errors.As(err, &trouble) {
+		// For example, one program adds a field to a struct for which the solution has a literal without keys.
+		shared, names, err = s.share(ctx, nil)
+	}
 	if err != nil {
 		return nil, nil, err
 	}

@@ -18,8 +18,8 @@ import (
 )
 
 // Building a suite takes more processor time than its runs. Solutions that differ from
-// the reference only in the bodies of functions can share a binary: a function that
-// differs has all of its bodies, and an environment variable chooses one.
+// the reference only in the bodies of functions, and in further fields, can share a binary:
+// a function that differs has all of its bodies, and an environment variable chooses one.
 //
 //	func (c *Counter) Add(n int) {
 //		if graderSolution == "adds-one" {
@@ -41,7 +41,7 @@ func (c *Course) BuildShared(lab *marks.Lab, base map[string][]byte, solutions m
 		if err != nil {
 			return nil, nil, fmt.Errorf("%s: %w", name, err)
 		}
-		merged[name] = &mergedFile{sourceFile: file, others: make(map[string][]otherBody)}
+		merged[name] = newMergedFile(file)
 	}
 	var shared []string
 	for _, solution := range slices.Sorted(maps.Keys(solutions)) {
@@ -83,8 +83,9 @@ type sourceFile struct {
 	start     token.Pos
 	header    token.Pos // the end of the package clause
 	imports   []string
-	outline   []string                 // the other declarations, without the bodies of functions
+	outline   []string                 // the other declarations, without the bodies of functions and of private structs
 	functions map[string]*ast.FuncDecl // by FuncName
+	structs   map[string]*privateStruct
 }
 
 func parseSource(text []byte) (*sourceFile, error) {
@@ -92,12 +93,17 @@ func parseSource(text []byte) (*sourceFile, error) {
 	if err != nil {
 		return nil, err
 	}
-	f := &sourceFile{text: text, start: file.FileStart, header: file.Name.End(), functions: make(map[string]*ast.FuncDecl)}
+	f := &sourceFile{text: text, start: file.FileStart, header: file.Name.End(),
+		functions: make(map[string]*ast.FuncDecl), structs: make(map[string]*privateStruct)}
 	for _, spec := range file.Imports {
 		f.imports = append(f.imports, f.between(spec.Pos(), spec.End()))
 	}
 	for _, decl := range file.Decls {
 		if d, ok := decl.(*ast.GenDecl); ok && d.Tok == token.IMPORT {
+			continue
+		}
+		if name, s := privateStructOf(decl); s != nil {
+			f.structs[name], f.outline = s, append(f.outline, name)
 			continue
 		}
 		if d, ok := decl.(*ast.FuncDecl); ok && d.Name.Name != "init" && !hasLabel(d) && !returnsRedeclared(d) {
@@ -171,11 +177,16 @@ func (f *sourceFile) body(function string) (text string, line int) {
 	return f.between(body.Lbrace+1, body.Rbrace), 1 + strings.Count(f.between(f.start, body.Lbrace), "\n")
 }
 
-// A mergedFile is a file of the base solution with function bodies of others.
+// A mergedFile is a file of the base solution with function bodies and fields of others.
 type mergedFile struct {
 	*sourceFile
 	newImports []string
+	newFields  map[string][]field     // by struct
 	others     map[string][]otherBody // by function
+}
+
+func newMergedFile(base *sourceFile) *mergedFile {
+	return &mergedFile{sourceFile: base, newFields: make(map[string][]field), others: make(map[string][]otherBody)}
 }
 
 type otherBody struct {
@@ -184,21 +195,35 @@ type otherBody struct {
 }
 
 // addSolution adds a solution to the merged files. It returns false if the solution
-// differs from the base in more than the bodies of functions.
+// differs from the base in more than the bodies of functions and further fields.
 func addSolution(merged map[string]*mergedFile, solution string, files map[string][]byte) bool {
 	if len(files) != len(merged) {
 		return false
 	}
 	parsed := make(map[string]*sourceFile)
+	fields := make(map[*privateStruct][]field)
 	for name, text := range files {
+		to := merged[name]
+		if to != nil && bytes.Equal(text, to.text) {
+			continue
+		}
 		file, err := parseSource(text)
-		if err != nil || merged[name] == nil || !slices.Equal(file.outline, merged[name].outline) {
+		if err != nil || to == nil || !slices.Equal(file.outline, to.outline) {
 			return false
+		}
+		for typ, s := range file.structs {
+			var ok bool
+			if fields[s], ok = s.moreFields(to.structs[typ], to.newFields[typ]); !ok {
+				return false
+			}
 		}
 		parsed[name] = file
 	}
 	for name, file := range parsed {
 		to := merged[name]
+		for typ, s := range file.structs {
+			to.newFields[typ] = fields[s]
+		}
 		for _, spec := range file.imports {
 			if !slices.Contains(to.imports, spec) && !slices.Contains(to.newImports, spec) {
 				to.newImports = append(to.newImports, spec)
@@ -217,31 +242,37 @@ func addSolution(merged map[string]*mergedFile, solution string, files map[strin
 // source returns the text of the file, whose place in the course is path. Line
 // directives give each statement the position that it has in its own solution.
 func (f *mergedFile) source(path string) []byte {
-	var b bytes.Buffer
-	fmt.Fprintf(&b, "//line %s:1\n%s", path, f.between(f.start, f.header))
+	inserted := make(map[token.Pos]string)
 	for _, spec := range f.newImports {
-		fmt.Fprintf(&b, "; import %s", spec)
+		inserted[f.header] += "; import " + spec
 	}
-	written := f.header
-	for _, function := range slices.SortedFunc(maps.Keys(f.others), func(a, b string) int {
-		return int(f.functions[a].Pos() - f.functions[b].Pos())
-	}) {
-		decl := f.functions[function]
-		b.WriteString(f.between(written, decl.Body.Lbrace+1))
-		written = decl.Body.Lbrace + 1
-		end := "return\n}"
-		if names := resultNames(decl); len(names) > 0 {
-			// x, ok := f() may declare ok again in the new block, and not use it.
-			end = strings.Repeat("_, ", len(names)-1) + "_ = " + strings.Join(names, ", ") + "\n}"
-		} else if decl.Type.Results != nil {
-			end = "}"
-		}
-		for _, other := range f.others[function] {
-			fmt.Fprintf(&b, "\nif graderSolution == %q {\n//line %s:%d\n%s\n%s", other.solution, path, other.line, other.text, end)
-		}
-		_, line := f.body(function)
-		fmt.Fprintf(&b, "\n//line %s:%d\n", path, line)
+	for typ, fields := range f.newFields {
+		inserted[f.structs[typ].Fields.Opening+1] = declare(fields)
 	}
-	b.WriteString(f.between(written, f.start+token.Pos(len(f.text))))
-	return b.Bytes()
+	for function := range f.others {
+		inserted[f.functions[function].Body.Lbrace+1] = f.otherBodies(function, path)
+	}
+	text, written := fmt.Appendf(nil, "//line %s:1\n", path), f.start
+	for _, at := range slices.Sorted(maps.Keys(inserted)) {
+		text, written = append(text, f.between(written, at)+inserted[at]...), at
+	}
+	return append(text, f.text[written-f.start:]...)
+}
+
+// otherBodies returns the statements that precede the base's body of a function.
+func (f *mergedFile) otherBodies(function, path string) string {
+	decl, end := f.functions[function], "return\n}"
+	if names := resultNames(decl); len(names) > 0 {
+		// x, ok := f() may declare ok again in the new block, and not use it.
+		end = strings.Repeat("_, ", len(names)-1) + "_ = " + strings.Join(names, ", ") + "\n}"
+	} else if decl.Type.Results != nil {
+		end = "}"
+	}
+	var b strings.Builder
+	for _, other := range f.others[function] {
+		fmt.Fprintf(&b, "\nif graderSolution == %q {\n//line %s:%d\n%s\n%s", other.solution, path, other.line, other.text, end)
+	}
+	_, line := f.body(function)
+	fmt.Fprintf(&b, "\n//line %s:%d\n", path, line)
+	return b.String()
 }

@@ -60,25 +60,22 @@ func TestResultsInASharedBinary(t *testing.T) {
 	merge := func(base, old, new string) (text []byte, shared bool) {
 		file, err := parseSource([]byte(base))
 		require.NoError(t, err)
-		merged := map[string]*mergedFile{"p.go": {sourceFile: file, others: make(map[string][]otherBody)}}
+		merged := map[string]*mergedFile{"p.go": newMergedFile(file)}
 		shared = addSolution(merged, "other", map[string][]byte{"p.go": []byte(strings.Replace(base, old, new, 1))})
 		return merged["p.go"].source("/p.go"), shared
 	}
 	text, shared := merge(reads, "if !ok {", "if m > 1 {")
 	require.True(t, shared)
-	set := token.NewFileSet()
-	file, err := parser.ParseFile(set, "p.go", append(text, "\nvar graderSolution string\n"...), 0)
-	require.NoError(t, err)
-	_, err = new(types.Config).Check("p", set, []*ast.File{file}, nil)
-	require.NoError(t, err)
+	requireCompiles(t, text)
 	_, shared = merge(strings.Replace(reads, "return 0, false", "return", 1), "if !ok {", "if m > 1 {")
 	require.False(t, shared, "the compiler refuses a return without values where a result has been declared again")
 }
 
-// Two solutions cannot share a binary if they differ in more than the bodies of functions,
+// Two solutions cannot share a binary if they differ in more than the bodies of functions and further fields,
 // or if both have a label in a function.
 func TestWhatCanBeShared(t *testing.T) {
-	const base = "package p\n\nimport \"os\"\n\ntype T struct{ n int }\n\nfunc (t *T) Add() { t.n++ }\n\nfunc Get() int {\nl:\n\tfor {\n\t\tbreak l\n\t}\n\treturn os.Getpid()\n}\n"
+	const base = "package p\n\nimport \"os\"\n\ntype T struct{ n int }\n\ntype point struct{ x, y int }\n\ntype Args struct{ N int }\n\ntype Reply struct{}\n\n" +
+		"func (t *T) Add() { t.n++ }\n\nfunc Get() int {\nl:\n\tfor {\n\t\tbreak l\n\t}\n\treturn os.Getpid()\n}\n"
 	for _, tc := range []struct {
 		old, new string
 		shared   bool
@@ -86,13 +83,20 @@ func TestWhatCanBeShared(t *testing.T) {
 		{"t.n++", "t.n--", true},
 		{"import \"os\"", "// A comment.\nimport (\n\t\"errors\"\n\t\"os\"\n)", true},
 		{"n int", "n int64", false},
+		{"n int", "m []string; n, k int", true},
+		{"n int", "m int", false},
+		{"n int", "n, M int", false},
+		{"n int", "n int; error", false},
+		{"x, y int", "y, x int", false},
+		{"N int", "N, m int", false},
+		{"struct{}", "struct{ m int }", false},
 		{"Add()", "Add(n int)", false},
 		{"os.Getpid()", "0", false},
 		{"func Get", "func More() {}\n\nfunc Get", false},
 	} {
 		file, err := parseSource([]byte(base))
 		require.NoError(t, err)
-		merged := map[string]*mergedFile{"p.go": {sourceFile: file, others: make(map[string][]otherBody)}}
+		merged := map[string]*mergedFile{"p.go": newMergedFile(file)}
 		changed := strings.Replace(base, tc.old, tc.new, 1)
 		require.NotEqual(t, base, changed)
 		require.Equal(t, tc.shared, addSolution(merged, "other", map[string][]byte{"p.go": []byte(changed)}), tc.new)
@@ -101,4 +105,30 @@ func TestWhatCanBeShared(t *testing.T) {
 			require.NoError(t, err)
 		}
 	}
+}
+
+// Solutions may add the same field, but not different fields with the same name.
+func TestFieldsInASharedBinary(t *testing.T) {
+	const base = "package p\n\ntype T struct {\n\tn int\n}\n\nfunc (t *T) Add() { t.n++ }\n"
+	file, err := parseSource([]byte(base))
+	require.NoError(t, err)
+	merged := map[string]*mergedFile{"p.go": newMergedFile(file)}
+	add := func(name, fields, body string) bool {
+		text := strings.NewReplacer("n int", "n int\n"+fields, "t.n++", body).Replace(base)
+		return addSolution(merged, name, map[string][]byte{"p.go": []byte(text)})
+	}
+	require.True(t, add("counts", "calls int", "t.calls++"))
+	require.True(t, add("remembers", "calls int\nlast struct {\nn int\nok bool\n}", "t.last.n = t.calls"))
+	require.False(t, add("lists", "done bool\ncalls []int", "t.calls = nil"))
+	require.True(t, add("ends", "done chan int", "close(t.done)"), "a solution that was refused has added nothing")
+	requireCompiles(t, merged["p.go"].source("/p.go"))
+}
+
+func requireCompiles(t *testing.T, merged []byte) {
+	t.Helper()
+	set := token.NewFileSet()
+	file, err := parser.ParseFile(set, "p.go", append(merged, "\nvar graderSolution string\n"...), 0)
+	require.NoError(t, err)
+	_, err = new(types.Config).Check("p", set, []*ast.File{file}, nil)
+	require.NoError(t, err)
 }
