@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -23,7 +24,8 @@ import (
 	"distlabs/grader/trial"
 )
 
-// A Family soaks each of the correct solutions that the variants of a lab make.
+// A Family soaks each of the correct solutions that the variants of a lab make, and those of the labs
+// that it builds on.
 type Family struct {
 	Course   *trial.Course
 	Lab      *marks.Lab
@@ -47,6 +49,11 @@ func (f *Family) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	more, err := onVariants(f.Course, f.Lab, variety.reference)
+	if err != nil {
+		return err
+	}
+	family = append(family, more...)
 	begin := time.Now()
 	soaks, sum := make([]*Soak, len(family)), 0
 	for i, c := range family {
@@ -77,6 +84,32 @@ func (f *Family) Run(ctx context.Context) error {
 	err = errors.Join(workers.Wait(), broken)
 	f.Progress.End()
 	return errors.Join(err, f.print(variety, family, tallies, time.Since(begin)))
+}
+
+// onVariants returns the reference of a lab on a few solutions of each lab that it builds on. Together they have each
+// alternative of that lab.
+func onVariants(course *trial.Course, lab *marks.Lab, reference map[string][]byte) (all []Combination, err error) {
+	for _, owner := range course.LabsOf(lab)[1:] {
+		variety, err := readVariants(course, owner)
+		if err != nil {
+			return nil, err
+		}
+		few, err := variety.few()
+		if err != nil {
+			return nil, err
+		}
+		for _, c := range few {
+			files := maps.Clone(reference)
+			for base := range lab.FilesOf(owner, reference) {
+				delete(files, lab.Named(owner, base))
+			}
+			for base, text := range owner.FilesOf(owner, c.Files) {
+				files[lab.Named(owner, base)] = text
+			}
+			all = append(all, Combination{Variants: c.Variants, Of: owner.Dir, Files: files})
+		}
+	}
+	return all, nil
 }
 
 // soakOf returns the soak of one solution.
@@ -139,7 +172,7 @@ func (f *Family) print(variety *Variety, family []Combination, tallies []report.
 	for _, choice := range variety.choices() {
 		name := choice[1].Choice
 		row(name, "as the reference", func(c Combination) bool {
-			return !slices.ContainsFunc(c.Variants, func(v *Variant) bool { return v.Choice == name || v.Choice == "" })
+			return c.Of == "" && !slices.ContainsFunc(c.Variants, func(v *Variant) bool { return v.Choice == name || v.Choice == "" })
 		})
 		for _, v := range choice[1:] {
 			row(name, v.Name, hasVariant(v))
@@ -149,6 +182,9 @@ func (f *Family) print(variety *Variety, family []Combination, tallies []report.
 		if v.Choice == "" {
 			row("(alone)", v.Name, hasVariant(v))
 		}
+	}
+	for _, dir := range f.Lab.On {
+		row("(built on)", "variants of "+dir, func(c Combination) bool { return c.Of == dir })
 	}
 	if err := table.Flush(); err != nil {
 		return err

@@ -3,12 +3,14 @@ package labcheck
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/disk"
+	"distlabs/grader/marks"
 	"distlabs/grader/say"
 	"distlabs/grader/trial/trialtest"
 )
@@ -86,6 +88,32 @@ func Greet(name string) string { return "hello, " + name }
 	require.NoError(t, err)
 	require.Len(t, files, 6)
 	require.True(t, disk.Exists(files[0]))
+}
+
+// Students run lab 5 on their own Raft, so its family has each alternative of lab 4.
+func TestFamilyOfALabOnAnother(t *testing.T) {
+	trialtest.Slow(t)
+	course := theCourse(t)
+	lab, err := marks.FindLab(course.Labs, "lab5-kvraft")
+	require.NoError(t, err)
+	raft := course.LabsOf(lab)[1]
+	reference, err := course.Reference(lab)
+	require.NoError(t, err)
+	variety, err := readVariants(course, raft)
+	require.NoError(t, err)
+	family, err := onVariants(course, lab, reference)
+	require.NoError(t, err)
+	var used []string
+	for _, c := range family {
+		alone, err := variety.combination(c.Variants...)
+		require.NoError(t, err)
+		require.Equal(t, alone.Files, lab.FilesOf(raft, c.Files))
+		require.Equal(t, lab.FilesOf(lab, reference), lab.FilesOf(lab, c.Files))
+		used = append(used, strings.Split(strings.TrimPrefix(c.Name(), "lab4-raft/"), "+")...)
+	}
+	for _, v := range variety.all {
+		require.Equal(t, v.Choice != "", slices.Contains(used, v.Name), v.Name)
+	}
 }
 
 func TestVariantsThatDoNotFit(t *testing.T) {

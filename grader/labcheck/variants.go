@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -130,20 +131,18 @@ func (v *Variety) choices() [][]*Variant {
 // that is a whole program.
 type Combination struct {
 	Variants []*Variant // sorted by name; none: the reference
+	Of       string     // the folder of the variants' lab, if this lab only builds on it
 	Files    map[string][]byte
 	Parts    []string // those that it has; none is all
 }
 
 // Name names the variants.
 func (c Combination) Name() string {
-	if len(c.Variants) == 0 {
-		return "reference"
-	}
 	var names []string
 	for _, v := range c.Variants {
 		names = append(names, v.Name)
 	}
-	return strings.Join(names, "+")
+	return path.Join(c.Of, cmp.Or(strings.Join(names, "+"), "reference"))
 }
 
 // family returns each variant without a choice, and combinations that cover all pairs of
