@@ -24,17 +24,19 @@ func install(c *cluster, server labrpc.NodeID, term raftapi.Term, log []raftapi.
 }
 
 // A snapshot ends in the middle of a log that matches it. The entries after it
-// remain. (Raft, Figure 13, step 6)
+// remain, also if the snapshot comes from a new leader. (Raft, Figure 13, step 6)
 func TestSnapshotKeepsWhatFollows4D(t *testing.T) {
-	run(t, alone(2), func(c *cluster) {
-		log := rafttest.Log(1, 1, 1, 2, 2)
-		c.Teach(0, 1, 1, 1, 2, 2)
-		install(c, 0, 2, log[:3])
-		c.WaitForAgreementAmong(c.Group(0), rafttest.Command(3, 1))
-		c.ExpectEntry(rafttest.SnapshotKeepsWhatFollows, 0, 2, 5, 2, true)
-		send(c, 0, 2, log, 5, 5)
-		c.WaitForAgreementAmong(c.Group(0), rafttest.Command(5, 2))
-	})
+	for _, term := range []raftapi.Term{2, 3} {
+		run(t, alone(2), func(c *cluster) {
+			log := rafttest.Log(1, 1, 1, 2, 2)
+			c.Teach(0, 1, 1, 1, 2, 2)
+			install(c, 0, term, log[:3])
+			c.WaitForAgreementAmong(c.Group(0), rafttest.Command(3, 1))
+			c.ExpectEntry(rafttest.SnapshotKeepsWhatFollows, 0, term, 5, 2, true)
+			send(c, 0, term, log, 5, 5)
+			c.WaitForAgreementAmong(c.Group(0), rafttest.Command(5, 2))
+		})
+	}
 }
 
 // A snapshot arrives late: the server has already executed more commands than it

@@ -90,6 +90,7 @@ func TestCommitReachesAsFarAsTheLastNewEntry4B(t *testing.T) {
 		c.Teach(0, 1, 1, 2, 2, 2)
 		leader := rafttest.Log(1, 1, 3, 3)
 		send(c, 0, 3, leader[:2], 2, 4)
+		c.WaitForAgreementAmong(c.Group(0), rafttest.Command(2, 1))
 		c.Sleep(20 * ms)
 		c.ExpectNotExecuted(rafttest.CommitWithinReach, rafttest.Command(3, 2), rafttest.Command(4, 2))
 		send(c, 0, 3, leader[:3], 2, 4)

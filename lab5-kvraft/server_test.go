@@ -96,14 +96,16 @@ func TestSerialsAreAClientsOwn5A(t *testing.T) {
 	})
 }
 
-// A leader is deposed while requests are waiting. It must reply NotLeader, although nothing
+// A leader is deposed twice while requests are waiting. It must reply NotLeader, although nothing
 // more is committed.
 func TestDeposedLeaderLetsClientsGo5A(t *testing.T) {
 	onLogs(t, 1, func(s *stage) {
-		s.Log(0).Lead(1)
-		a := s.Client().Propose(0, 1, kvtest.Append("x", "a"))
-		b := s.Client().Propose(0, 1, kvtest.Append("y", "b"))
-		s.Log(0).Depose()
-		s.ExpectSentAway(kvtest.AnswersAfterExecution, a, b)
+		for _, term := range []int{1, 3} {
+			s.Log(0).Lead(term)
+			a := s.Client().Propose(0, 1, kvtest.Append("x", "a"))
+			b := s.Client().Propose(0, 1, kvtest.Append("y", "b"))
+			s.Log(0).Depose()
+			s.ExpectSentAway(kvtest.AnswersAfterExecution, a, b)
+		}
 	})
 }

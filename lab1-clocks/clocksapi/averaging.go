@@ -6,7 +6,7 @@ import "time"
 type Averaging struct {
 	// Outlier is the largest difference from the median at which a clock counts.
 	// The median of an even number of clocks is the earlier of the two in the
-	// middle. Outlier is positive.
+	// middle. Outlier is positive, and at most a year.
 	Outlier time.Duration
 }
 

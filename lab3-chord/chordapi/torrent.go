@@ -68,7 +68,7 @@ type AnnounceReply struct {
 	Peers []labrpc.NodeID
 }
 
-// HandshakeArgs makes the sender and the receiver neighbours. Both are choked.
+// HandshakeArgs makes the sender and the receiver neighbours. New neighbours are choked.
 type HandshakeArgs struct {
 	From labrpc.NodeID
 	Have []bool // the bitfield: whether the sender has each chunk

@@ -357,6 +357,15 @@ func TestJudgeOfSnapshots(t *testing.T) {
 			s.saveBytes(0, "", s.state(0), data)
 			s.exchange(0, 1, install{Term: 1, LastIncludedIndex: 2, LastIncludedTerm: 1, Data: data}, taken{Term: 1}, nil)
 		}, rafttest.SnapshotIsWhole},
+		{"an older snapshot is saved with the index of the newest one", func(s *history) {
+			full(s)
+			log, d := rafttest.Log(1, 1, 1), s.disks[1]
+			s.exchange(0, 1, snapshot(3), taken{Term: 1}, func() {
+				d.Log, d.LastIncludedIndex, d.LastIncludedTerm = nil, 3, 1
+				s.saveBytes(1, "", s.state(1), rafttest.Snapshot(log...))
+			})
+			s.saveBytes(1, "", s.state(1), rafttest.Snapshot(log[:2]...))
+		}, rafttest.SnapshotNeverGoesBack},
 		{"an older snapshot is saved", func(s *history) {
 			full(s)
 			trim(s, 0, 2, 1)

@@ -39,11 +39,20 @@ func (s *view) checkSentSnapshot(e *trace.Event, m *serverView) *trace.RuleError
 	if r.index == saved.base || !bytes.Equal(data, saved.snapshot) {
 		return nil
 	}
-	if made, err := readSnapshot(data); err != nil || made.Last != saved.base {
+	if endOf(data) != saved.base {
 		return nil // another service, such as that of lab 5, may have the same snapshot at two indexes
 	}
 	return with(Rules.BrokenAt(SnapshotIsWhole, e, "server %d sent server %d a snapshot with LastIncludedIndex %d, but the snapshot contains the commands up to index %d",
 		m.id, r.to, r.index, saved.base), m.id, saved.event)
+}
+
+// endOf returns the index of the last command in a snapshot, or -1 if it is of another service than that of this package.
+func endOf(data []byte) raftapi.Index {
+	made, err := readSnapshot(data)
+	if err != nil || len(made.Commands) == 0 {
+		return -1
+	}
+	return made.Last
 }
 
 // checkSameSnapshot checks a Save whose snapshot ends at the same index as before.
@@ -57,6 +66,8 @@ func (s *view) checkSameSnapshot(e *trace.Event, m *serverView) *trace.RuleError
 		return Rules.BrokenAt(SnapshotAndLogTogether, e, "server %d saved its state without the snapshot up to index %d, and so deleted this snapshot: Save replaces both", m.id, d.base)
 	case m.sentSnapshot(d.base) == nil:
 		return Rules.BrokenAt(SnapshotAndLogTogether, e, "server %d saved a new snapshot, but the log that it saved with it still begins after index %d, where the old snapshot ended", m.id, d.base)
+	case endOf(was.snapshot) == d.base && endOf(d.snapshot) > 0 && endOf(d.snapshot) < d.base:
+		return Rules.BrokenAt(SnapshotNeverGoesBack, e, "server %d replaced its snapshot up to index %d by an older one, which contains only the commands up to index %d", m.id, d.base, endOf(d.snapshot))
 	}
 	return nil // the leader's snapshot of the same entries, in which a map may have another order
 }

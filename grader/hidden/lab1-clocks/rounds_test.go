@@ -11,6 +11,7 @@ import (
 
 // One clock is wrong by an hour or by years. It must not count for the average, but it must be adjusted. Another one
 // differs from the median by exactly Outlier, so it counts. Hundreds of machines may already have the average time.
+// In the second run, all adjustments are 0. They must be sent too.
 func TestOutlierIsLeftOut1B(t *testing.T) {
 	const year = 365 * 24 * time.Hour
 	machines := []clockstest.Hardware{
@@ -23,6 +24,12 @@ func TestOutlierIsLeftOut1B(t *testing.T) {
 	runGroup(t, clockstest.Averaging{Machines: machines, Outlier: time.Minute, Averager: simtest.Vary(t, 0, 1)}, func(g *clockstest.Group) {
 		g.Round()
 		g.Expect(clockstest.OutlierLeftOut, 10*time.Second, ms, 0, 1, 2, 3, 4) // a sum of hundreds of times is not exact in floats
+	})
+	runGroup(t, clockstest.Averaging{Machines: make([]clockstest.Hardware, 3)}, func(g *clockstest.Group) {
+		g.Round()
+		if sent := g.Net().Counts().Methods["Machine.Adjust"].Requests; sent < 2 {
+			g.Failf(clockstest.AdjustOnce, "two machines with the average time replied, but the averager sent %d adjustments; a machine that receives none still accepts a late one of an earlier round", sent)
+		}
 	})
 }
 

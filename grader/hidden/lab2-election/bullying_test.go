@@ -73,8 +73,8 @@ func TestTenIsMoreThanNine2B(t *testing.T) {
 // Process 2 takes over from process 1 and sends its VICTORY late. Process 1 must not send one. In the second run,
 // process 2 has just won another election. Its VICTORY ends the election of process 1, and the TAKE-OVER that follows
 // has no effect, not even on the next election. In the third run, process 2 sends one TAKE-OVER after the other and no
-// VICTORY. Process 1 must start again nevertheless, as often as necessary. In the fourth run, T2 of an election that has
-// ended expires during the next one, and must have no effect.
+// VICTORY. Process 1 must start again nevertheless, as often as necessary, and keep its last coordinator. In the fourth
+// run, T2 of an election that has ended expires during the next one, and must have no effect.
 func TestTakenOverIsOutOfTheRace2B(t *testing.T) {
 	runBully(t, electiontest.Election{Processes: 3, Played: nodes(0, 2)}, func(c *electiontest.Electorate) {
 		c.Elect(1)
@@ -103,6 +103,7 @@ func TestTakenOverIsOutOfTheRace2B(t *testing.T) {
 		c.ExpectSent(electiontest.BullyCount, 2, "Bully.Election")
 	})
 	runBully(t, electiontest.Election{Processes: 3, Played: nodes(0, 2)}, func(c *electiontest.Electorate) {
+		c.Play(2).SayVictory(1)
 		c.Elect(1)
 		c.Play(2).WaitFor(electiontest.HeavierOnly, "ELECTION")
 		go func() {
@@ -113,6 +114,7 @@ func TestTakenOverIsOutOfTheRace2B(t *testing.T) {
 		}()
 		c.WaitUntilSent(electiontest.SecondTimeout, 6, "Bully.Election")
 		c.WaitUntilSent(electiontest.SecondTimeout, 12, "Bully.Election")
+		c.Expect(electiontest.Agreement, 1, 2)
 	})
 	runBully(t, electiontest.Election{Processes: 2, Played: nodes(1)}, func(c *electiontest.Electorate) {
 		c.Elect(0)

@@ -57,7 +57,7 @@ func TestSeedsNeedNoSlot3B(t *testing.T) {
 // So peers 3 to 5 get the others, and not peer 6, which is slower. Later, too, four of the five must have a slot. In
 // the third run, peers 3 to 5 keep their slots when peer 2 crashes, and peer 6 gets the optimistic one immediately. The
 // other neighbours are seeds. In the fourth run, nobody else uploads, and peer 3 gets the slot of peer 2. In the fifth
-// run, peer 2 is the only neighbour and keeps the slot.
+// run, peer 2 is the only neighbour and keeps the slot, also after another Handshake.
 // In the sixth run, peer 2 is not interested any more, and peer 3 gets its slot.
 func TestLuckGoesAround3B(t *testing.T) {
 	idle := simtest.Vary(t, machines(2, 7), peers(2, 3))
@@ -124,6 +124,9 @@ func TestLuckGoesAround3B(t *testing.T) {
 	runSwarm(t, lacking(1, 2), func(s *swarmtest.Swarm) {
 		s.Play(2).ShakeHands(1)
 		s.Play(2).WaitUntilUnchoked(swarmtest.OptimisticUnchoke, 1, s.Options.Choke/2)
+		before := s.Play(2).Got("Unchoke")
+		s.Play(2).ShakeHands(1)
+		s.WaitFor(swarmtest.OptimisticUnchoke, "another Unchoke after the second Handshake of peer 2", s.Options.Choke/2, func() bool { return s.Play(2).Got("Unchoke") > before })
 		s.ExpectKeepsSlots(swarmtest.OptimisticUnchoke, 1, peers(2), func() { s.Sleep(3 * s.Options.Optimistic) })
 	})
 	runSwarm(t, lacking(2, 2), func(s *swarmtest.Swarm) {

@@ -51,7 +51,7 @@ func TestRarityFollowsTheNews3B(t *testing.T) {
 // Peer 1 downloads chunks from peer 2. It must announce each of them to peers 2 and 3, and all of them to peer 4, which
 // arrives later. It needs only one neighbour, but must accept the others too. In the second run, peer 2 is the last of
 // eleven neighbours. It refuses a request and then unchokes peer 1 again. The Unchoke overtakes the empty reply, and
-// peer 1 must continue. In the third run, peer 2 receives eleven chunks after it has unchoked peer 1. In the fourth
+// peer 1 must continue. In the third run, peer 2 receives twelve chunks after it has unchoked peer 1. In the fourth
 // run, peer 2 restarts before its first chunk has arrived. In the fifth run, it announces a chunk again that was wrong.
 // In the sixth run, peer 1 receives its chunks while its Handshake is on the way to peer 3, which must learn of them
 // too.
@@ -76,11 +76,15 @@ func TestNeighboursAreToldOfChunks3B(t *testing.T) {
 		s.Sleep(s.Options.Tell + time.Second)
 		s.ExpectKnows(2, 1, 0, 3)
 	})
-	runSwarm(t, swarmtest.Crowd{Peers: 2, Chunks: 12, Held: map[labrpc.NodeID][]int{2: {0}}, Played: peers(2)}, func(s *swarmtest.Swarm) {
+	runSwarm(t, swarmtest.Crowd{Peers: 3, Chunks: 13, Held: map[labrpc.NodeID][]int{2: {0}}, Played: peers(2, 3)}, func(s *swarmtest.Swarm) {
 		s.Play(2).ShakeHands(1)
 		s.Play(2).SayUnchoke(1)
-		s.WaitFor(swarmtest.SwarmFinishes, "the arrival of chunk 0", 5*time.Second, func() bool { return s.Missing(1) == 11 })
+		s.WaitFor(swarmtest.SwarmFinishes, "the arrival of chunk 0", 5*time.Second, func() bool { return s.Missing(1) == 12 })
 		s.Play(2).SayHave(1, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11)
+		s.WaitFor(swarmtest.SwarmFinishes, "the arrival of chunks 1 to 11", 5*time.Second, func() bool { return s.Missing(1) == 1 })
+		s.Play(2).SayHave(3, 12) // as before a restart, after which peer 1 learns of this chunk only from the Handshake
+		s.Play(2).ShakeHands(1)
+		s.Play(2).SayUnchoke(1)
 		s.WaitForFile(swarmtest.SwarmFinishes, 5*time.Second, 1)
 	})
 	o := chordapi.UsualSwarm()

@@ -65,6 +65,7 @@ func TestNewerTermInAReply4A(t *testing.T) {
 			term, leads := c.State(0)
 			return term >= 20 && !leads
 		})
+		expectVoteIsFree(c, 20)
 		c.Peer(2).Forget()
 		c.Peer(2).WaitForVoteRequest(0)
 		c.MakeCandidate(0, 30)
@@ -99,14 +100,25 @@ func expectLeaderKeepsItsVote(c *cluster) {
 	}
 }
 
-// The peers can be reached only when half of the election is over. The candidate still requests their votes.
+// expectVoteIsFree checks that server 0, which a reply with this term has just deposed, has not voted in it.
+func expectVoteIsFree(c *cluster, term raftapi.Term) {
+	c.Idle(0.55)                                                     // a server that has just been the leader may refuse its vote
+	if reply := ask(c, 2, 0, term, 99, term-1); reply.Term == term { // otherwise it has started another election
+		c.ExpectVote(rafttest.NewerTermTakenUp, reply, true)
+	}
+}
+
+// The peers can be reached only when half of the election is over. The candidate still requests their votes, although
+// it has refused its own to another candidate of the same term.
 func expectVotesAreRequestedAgain(c *cluster) {
 	term := c.MakeCandidate(0, 1)
-	c.Sleep(distant.ElectionMin / 2)
+	c.Sleep(10 * distant.Heartbeat)
+	c.ExpectAtLeast(rafttest.CandidateAsksAll, int64(len(c.Peer(1).Votes())), 4, "vote requests were sent to server 1, which did not reply, in ten heartbeat intervals")
+	c.ExpectVote(rafttest.OneVotePerTerm, ask(c, 2, 0, term, 0, 0), false)
 	c.Answer(rafttest.Voting, 1, 2)
 	c.Sleep(4 * distant.Heartbeat)
 	if now, leads := c.State(0); now != term || !leads {
-		c.Failf(rafttest.CandidateAsksAll, "server 0 has not won the election of term %d, although its peers have replied to all requests for %v", term, 4*distant.Heartbeat)
+		c.Failf(rafttest.CandidateAsksAll, "server 0 has not won the election of term %d, although its peers have granted all requests for %v; a request of another candidate of the same term does not end an election", term, 4*distant.Heartbeat)
 	}
 }
 

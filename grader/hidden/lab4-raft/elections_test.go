@@ -1,6 +1,7 @@
 package raft_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -11,7 +12,7 @@ import (
 )
 
 // Three of seven servers are isolated, several times. The other four must elect a leader each time, and never may there
-// be two leaders in a term.
+// be two leaders in a term. In the second run, the first timeouts of servers that start together must differ.
 func TestManyElections4A(t *testing.T) {
 	run(t, options{Servers: 7}, func(c *cluster) {
 		c.WaitForLeader()
@@ -22,6 +23,19 @@ func TestManyElections4A(t *testing.T) {
 			c.Heal()
 		}
 		c.WaitForLeader()
+	})
+	t.Run("the first timeouts", func(t *testing.T) {
+		run(t, options{Servers: 12, Timing: distant}, func(c *cluster) {
+			for _, p := range c.All() {
+				c.Isolate(p)
+			}
+			began := func(p labrpc.NodeID) bool { return c.Term(p) > 0 }
+			c.WaitFor(rafttest.CandidateAsksAll, "the first election", rafttest.Patience*c.Timeout(), func() bool { return slices.ContainsFunc(c.All(), began) })
+			c.Sleep(50 * ms) // twelve random timeouts are so close in less than one of a billion runs
+			if !slices.ContainsFunc(c.All(), func(p labrpc.NodeID) bool { return !began(p) }) {
+				c.Failf(rafttest.ElectionTimeouts, "twelve servers started their first elections within 50ms; the first timeout must also be random between %v and %v", distant.ElectionMin, distant.ElectionMax)
+			}
+		})
 	})
 }
 

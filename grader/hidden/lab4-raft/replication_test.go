@@ -107,16 +107,21 @@ func TestBackUpOverLongLogs4B(t *testing.T) {
 		if simtest.Vary(t, true, false) {
 			c.Commit(c.Next())
 		}
-		leader := c.WaitForLeader()
-		rest := c.Others(leader)
-		c.Isolate(rest[0])
-		c.WaitForProposal(c.ProposeAt(leader, c.NextOnes(many+40)...), c.Others(rest[0]))
-		c.Crash(leader)
-		c.ExpectFastBackUp(rest[:1], func() labrpc.NodeID {
-			c.Rejoin(rest[0])
-			c.CommitAmong(rest, c.Next())
-			return rest[1]
-		})
+		expectShortLogCatchesUp(c)
+	})
+}
+
+// The log of a follower is much shorter than that of a new leader. There are three servers.
+func expectShortLogCatchesUp(c *cluster) {
+	leader := c.WaitForLeader()
+	rest := c.Others(leader)
+	c.Isolate(rest[0])
+	c.WaitForProposal(c.ProposeAt(leader, c.NextOnes(120)...), c.Others(rest[0]))
+	c.Crash(leader)
+	c.ExpectFastBackUp(rest[:1], func() labrpc.NodeID {
+		c.Rejoin(rest[0])
+		c.CommitAmong(rest, c.Next())
+		return rest[1]
 	})
 }
 

@@ -37,18 +37,30 @@ func TestConflictIsRemoved4B(t *testing.T) {
 	})
 }
 
-// A leader must send a new command to all followers.
+// A leader must send a new command to all followers, with what it knew to be committed before its election. The
+// requests are lost. It must repeat them, although further commands arrive all the time.
 func TestLeaderSendsWhatItWasGiven4B(t *testing.T) {
 	run(t, alone(11), func(c *cluster) {
-		c.Teach(0, 1, 2)
-		term := c.MakeLeader(0, 2)
+		send(c, 0, 2, rafttest.Log(1, 2), 0, 2)
+		c.WaitForAgreementAmong(c.Group(0), rafttest.Command(2, 2))
+		term := c.MakeLeader(0, c.Term(0))
 		followers := &plain{log: rafttest.Log(1, 2), loses: true}
 		c.Answer(followers.script(), c.Others(0)...)
 		c.ProposeAt(0, "x")
 		for _, p := range c.Others(0) {
-			c.Peer(p).WaitForAppend("x in its own term", func(a raftapi.AppendEntriesArgs) bool {
+			sent := c.Peer(p).WaitForAppend("x in its own term", func(a raftapi.AppendEntriesArgs) bool {
 				return len(a.Entries) > 0 && a.Entries[len(a.Entries)-1].Command == "x" && a.Term == term
 			})
+			if sent.LeaderCommit < 2 {
+				c.Failf(rafttest.CommitNeverDecreases, "server 0 had applied the entries up to index 2 before its election, but sent a new entry with LeaderCommit %d", sent.LeaderCommit)
+			}
+		}
+		c.Answer((&plain{log: rafttest.Log(1, 2)}).script(), c.Others(0)...)
+		for began := c.Now(); !c.Executed(0, "x"); c.Sleep(c.Heartbeat() / 2) {
+			if c.Now()-began > rafttest.Patience*c.Timeout() {
+				c.Failf(rafttest.LeaderReplicates, "the first requests with x were lost, and server 0 has not committed x in %d election timeouts, in which it accepted a command every %v", rafttest.Patience, c.Heartbeat()/2)
+			}
+			c.ProposeAt(0, c.Next())
 		}
 	})
 }
@@ -85,8 +97,8 @@ func TestFollowerTakesASnapshotAndGoesOn4D(t *testing.T) {
 			}
 		})
 	})
-	// Two snapshots arrive while the service executes a command. It must receive the second
-	// one, whether it receives the first one or not.
+	// Two snapshots arrive while the service executes a command, and a command between them. It must receive the
+	// second snapshot last, whether it receives the rest or not.
 	t.Run("two snapshots", func(t *testing.T) {
 		o := alone(2)
 		o.ServiceTime = 30 * ms
@@ -95,6 +107,7 @@ func TestFollowerTakesASnapshotAndGoesOn4D(t *testing.T) {
 			send(c, 0, 2, log[:1], 0, 1)
 			c.Sleep(10 * ms)
 			install(c, 0, 2, log[:3])
+			send(c, 0, 2, log[:4], 3, 4)
 			c.Sleep(10 * ms)
 			install(c, 0, 2, log[:5])
 			c.WaitForAgreementAmong(c.Group(0), rafttest.Command(5, 2))
@@ -141,17 +154,26 @@ func TestLeaderSendsItsSnapshot4D(t *testing.T) {
 			}
 		}
 
-		// The reply to another snapshot has a larger term. The leader must step down.
-		c.Link(1, 0, rafttest.Good)
-		c.Peer(1).Answers(rafttest.Script{Append: rafttest.Unwilling.Append, Snapshot: func(a raftapi.InstallSnapshotArgs) raftapi.InstallSnapshotReply {
-			return raftapi.InstallSnapshotReply{Term: a.Term + 1}
-		}})
-		c.Peer(1).Forget()
-		c.Peer(1).WaitForSnapshot()
-		c.Peer(1).Answers(rafttest.Silent)
-		c.Idle(0.5)
-		if now, leads := c.State(0); leads && now == term {
-			c.Failf(rafttest.StepsDown, "server 1 replied to a snapshot of server 0, the leader of term %d, with term %d, but server 0 still leads term %d", term, term+1, now)
+		// Another snapshot is refused with a larger term. When the reply arrives, server 0 leads this term. The reply
+		// confirms nothing.
+		refuseSnapshot := func(with raftapi.Term) {
+			c.Peer(1).Answers(rafttest.Script{Append: rafttest.Unwilling.Append, Snapshot: func(raftapi.InstallSnapshotArgs) raftapi.InstallSnapshotReply {
+				return raftapi.InstallSnapshotReply{Term: with}
+			}})
+			c.Peer(1).Forget()
+			c.Peer(1).WaitForSnapshot()
+			c.Peer(1).Answers(rafttest.Silent)
 		}
+		c.Link(1, 0, labrpc.Link{Delay: labrpc.Fixed(600 * ms)})
+		refuseSnapshot(term + 6)
+		c.Link(1, 0, rafttest.Good)
+		term = c.MakeLeader(0, term+5)
+		c.Peer(2).Answers(rafttest.Willing)
+		c.Sleep(600 * ms)
+
+		// The next refusal arrives in time. The leader must step down.
+		refuseSnapshot(term + 5)
+		c.WaitFor(rafttest.StepsDown, "the change of server 0 to the larger term in the reply to its snapshot", c.Timeout()/2, func() bool { return c.Term(0) > term })
+		expectVoteIsFree(c, term+5)
 	})
 }

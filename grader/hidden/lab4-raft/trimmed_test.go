@@ -35,4 +35,12 @@ func TestFollowerTrimsFirst4D(t *testing.T) {
 			c.ExpectLast(rafttest.ConflictRemoved, 0, 2, 6, 2)
 		})
 	})
+	// The leader must go back quickly too if the indexes are larger than the length of its log.
+	t.Run("far behind", func(t *testing.T) {
+		run(t, options{Servers: 3}, func(c *cluster) {
+			c.WaitForProposal(c.ProposeAt(c.WaitForLeader(), c.NextOnes(130)...), c.All())
+			c.Trim(c.All()...)
+			expectShortLogCatchesUp(c)
+		})
+	})
 }
