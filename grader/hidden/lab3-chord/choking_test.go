@@ -124,6 +124,7 @@ func TestLuckGoesAround3B(t *testing.T) {
 	runSwarm(t, lacking(1, 2), func(s *swarmtest.Swarm) {
 		s.Play(2).ShakeHands(1)
 		s.Play(2).WaitUntilUnchoked(swarmtest.OptimisticUnchoke, 1, s.Options.Choke/2)
+		s.Sleep(time.Second) // the Unchoke has been acknowledged
 		before := s.Play(2).Got("Unchoke")
 		s.Play(2).ShakeHands(1)
 		s.WaitFor(swarmtest.OptimisticUnchoke, "another Unchoke after the second Handshake of peer 2", s.Options.Choke/2, func() bool { return s.Play(2).Got("Unchoke") > before })

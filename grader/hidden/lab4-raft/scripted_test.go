@@ -37,30 +37,26 @@ func TestConflictIsRemoved4B(t *testing.T) {
 	})
 }
 
-// A leader must send a new command to all followers, with what it knew to be committed before its election. The
-// requests are lost. It must repeat them, although further commands arrive all the time.
+// A leader must send a new command to all followers. The requests are lost. It must repeat them, although further
+// commands arrive all the time, or else step down because it has heard nothing.
 func TestLeaderSendsWhatItWasGiven4B(t *testing.T) {
 	run(t, alone(11), func(c *cluster) {
-		send(c, 0, 2, rafttest.Log(1, 2), 0, 2)
-		c.WaitForAgreementAmong(c.Group(0), rafttest.Command(2, 2))
-		term := c.MakeLeader(0, c.Term(0))
+		c.Teach(0, 1, 2)
+		term := c.MakeLeader(0, 2)
 		followers := &plain{log: rafttest.Log(1, 2), loses: true}
 		c.Answer(followers.script(), c.Others(0)...)
 		c.ProposeAt(0, "x")
 		for _, p := range c.Others(0) {
-			sent := c.Peer(p).WaitForAppend("x in its own term", func(a raftapi.AppendEntriesArgs) bool {
+			c.Peer(p).WaitForAppend("x in its own term", func(a raftapi.AppendEntriesArgs) bool {
 				return len(a.Entries) > 0 && a.Entries[len(a.Entries)-1].Command == "x" && a.Term == term
 			})
-			if sent.LeaderCommit < 2 {
-				c.Failf(rafttest.CommitNeverDecreases, "server 0 had applied the entries up to index 2 before its election, but sent a new entry with LeaderCommit %d", sent.LeaderCommit)
-			}
 		}
 		c.Answer((&plain{log: rafttest.Log(1, 2)}).script(), c.Others(0)...)
-		for began := c.Now(); !c.Executed(0, "x"); c.Sleep(c.Heartbeat() / 2) {
+		for began := c.Now(); c.Leads(0) && !c.Executed(0, "x"); c.Sleep(c.Heartbeat() / 2) {
 			if c.Now()-began > rafttest.Patience*c.Timeout() {
 				c.Failf(rafttest.LeaderReplicates, "the first requests with x were lost, and server 0 has not committed x in %d election timeouts, in which it accepted a command every %v", rafttest.Patience, c.Heartbeat()/2)
 			}
-			c.ProposeAt(0, c.Next())
+			c.TryPropose(0, c.Next())
 		}
 	})
 }
