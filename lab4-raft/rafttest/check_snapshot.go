@@ -46,7 +46,7 @@ func (s *view) checkSentSnapshot(e *trace.Event, m *serverView) *trace.RuleError
 		m.id, r.to, r.index, saved.base), m.id, saved.event)
 }
 
-// endOf returns the index of the last command in a snapshot, or -1 if it is of another service than that of this package.
+// endOf returns the index of the last command in a snapshot, or -1 if another service, such as that of lab 5, has made it.
 func endOf(data []byte) raftapi.Index {
 	made, err := readSnapshot(data)
 	if err != nil || len(made.Commands) == 0 {

@@ -102,7 +102,8 @@ func expectLeaderKeepsItsVote(c *cluster) {
 
 // expectVoteIsFree checks that server 0, which a reply with this term has just deposed, has not voted in it.
 func expectVoteIsFree(c *cluster, term raftapi.Term) {
-	c.Idle(0.55)                                                     // a server that has just been the leader may refuse its vote
+	// A server that has just been the leader may refuse its vote.
+	c.Idle(0.55)
 	if reply := ask(c, 2, 0, term, 99, term-1); reply.Term == term { // otherwise it has started another election
 		c.ExpectVote(rafttest.NewerTermTakenUp, reply, true)
 	}

@@ -93,8 +93,8 @@ func TestFollowerTakesASnapshotAndGoesOn4D(t *testing.T) {
 			}
 		})
 	})
-	// Two snapshots arrive while the service executes a command, and a command between them. It must receive the
-	// second snapshot last, whether it receives the rest or not.
+	// Two snapshots arrive while the service executes a command. Another command is committed between them. The
+	// service must receive the second snapshot last, whether it receives the first one and this command or not.
 	t.Run("two snapshots", func(t *testing.T) {
 		o := alone(2)
 		o.ServiceTime = 30 * ms
@@ -150,8 +150,6 @@ func TestLeaderSendsItsSnapshot4D(t *testing.T) {
 			}
 		}
 
-		// Another snapshot is refused with a larger term. When the reply arrives, server 0 leads this term. The reply
-		// confirms nothing.
 		refuseSnapshot := func(with raftapi.Term) {
 			c.Peer(1).Answers(rafttest.Script{Append: rafttest.Unwilling.Append, Snapshot: func(raftapi.InstallSnapshotArgs) raftapi.InstallSnapshotReply {
 				return raftapi.InstallSnapshotReply{Term: with}
@@ -160,6 +158,9 @@ func TestLeaderSendsItsSnapshot4D(t *testing.T) {
 			c.Peer(1).WaitForSnapshot()
 			c.Peer(1).Answers(rafttest.Silent)
 		}
+
+		// Another snapshot is refused with a larger term. When the reply arrives, server 0 leads this term. The reply
+		// confirms nothing.
 		c.Link(1, 0, labrpc.Link{Delay: labrpc.Fixed(600 * ms)})
 		refuseSnapshot(term + 6)
 		c.Link(1, 0, rafttest.Good)
