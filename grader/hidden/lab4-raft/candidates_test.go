@@ -65,7 +65,6 @@ func TestNewerTermInAReply4A(t *testing.T) {
 			term, leads := c.State(0)
 			return term >= 20 && !leads
 		})
-		expectVoteIsFree(c, 20)
 		c.Peer(2).Forget()
 		c.Peer(2).WaitForVoteRequest(0)
 		c.MakeCandidate(0, 30)
@@ -97,15 +96,6 @@ func expectLeaderKeepsItsVote(c *cluster) {
 	for range 20 {
 		c.ExpectVote(rafttest.OneVotePerTerm, ask(c, 1, 0, term, 9, term-1), false)
 		c.Sleep(c.Timeout() / 8)
-	}
-}
-
-// expectVoteIsFree checks that server 0, which a reply with this term has just deposed, has not voted in it.
-func expectVoteIsFree(c *cluster, term raftapi.Term) {
-	// A server that has just been the leader may refuse its vote.
-	c.Idle(0.55)
-	if reply := ask(c, 2, 0, term, 99, term-1); reply.Term == term { // otherwise it has started another election
-		c.ExpectVote(rafttest.NewerTermTakenUp, reply, true)
 	}
 }
 

@@ -24,15 +24,17 @@ func TestManyElections4A(t *testing.T) {
 		}
 		c.WaitForLeader()
 	})
+	// Because of the scripted server, this is skipped for a Raft with its own messages, which also has its own timeouts.
 	t.Run("the first timeouts", func(t *testing.T) {
-		run(t, options{Servers: 12, Timing: distant}, func(c *cluster) {
-			for _, p := range c.All() {
+		run(t, options{Servers: 13, Played: nodes(12), Timing: distant}, func(c *cluster) {
+			servers := c.Others(12)
+			for _, p := range servers {
 				c.Isolate(p)
 			}
 			began := func(p labrpc.NodeID) bool { return c.Term(p) > 0 }
-			c.WaitFor(rafttest.CandidateAsksAll, "the first election", rafttest.Patience*c.Timeout(), func() bool { return slices.ContainsFunc(c.All(), began) })
+			c.WaitFor(rafttest.CandidateAsksAll, "the first election", rafttest.Patience*c.Timeout(), func() bool { return slices.ContainsFunc(servers, began) })
 			c.Sleep(50 * ms) // twelve random timeouts are so close in less than one of a billion runs
-			if !slices.ContainsFunc(c.All(), func(p labrpc.NodeID) bool { return !began(p) }) {
+			if !slices.ContainsFunc(servers, func(p labrpc.NodeID) bool { return !began(p) }) {
 				c.Failf(rafttest.ElectionTimeouts, "twelve servers started their first elections within 50ms; the first timeout must also be random between %v and %v", distant.ElectionMin, distant.ElectionMax)
 			}
 		})

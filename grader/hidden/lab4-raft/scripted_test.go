@@ -168,9 +168,13 @@ func TestLeaderSendsItsSnapshot4D(t *testing.T) {
 		c.Peer(2).Answers(rafttest.Willing)
 		c.Sleep(600 * ms)
 
-		// The next refusal arrives in time. The leader must step down.
+		// The next refusal arrives in time. The leader must step down, and has not voted in the new term.
 		refuseSnapshot(term + 5)
 		c.WaitFor(rafttest.StepsDown, "the change of server 0 to the larger term in the reply to its snapshot", c.Timeout()/2, func() bool { return c.Term(0) > term })
-		expectVoteIsFree(c, term+5)
+		// A server that has just been the leader may refuse its vote.
+		c.Idle(0.55)
+		if reply := ask(c, 2, 0, term+5, 99, term+4); reply.Term == term+5 { // otherwise it has started another election
+			c.ExpectVote(rafttest.NewerTermTakenUp, reply, true)
+		}
 	})
 }
