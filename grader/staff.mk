@@ -111,12 +111,11 @@ endif
 ifeq ($(LAB),)
 # One run without and one with the race detector. The seeds are the same each time. make check uses
 # more of them. Many tests wait for programs that they start, so the targets run at the same time. What they
-# share is compiled before, because go commands that run at the same time would all compile it. With GOGC, the compiler
-# collects garbage less often.
+# share is compiled before, because go commands that run at the same time would all compile it.
 test: CHECK_RUNS = 2
 test: gofmt compiled
 	@go build -race $(unchecked) ./labrpc/simtest
-	@GOGC=300 $(MAKE) --no-print-directory -j3 packages race check CHECK_RUNS=$(CHECK_RUNS)
+	@$(MAKE) --no-print-directory -j3 packages race check CHECK_RUNS=$(CHECK_RUNS)
 gofmt staticcheck vet packages race quick: | out
 
 # There is no such folder in a new clone.
