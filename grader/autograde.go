@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"distlabs/grader/batch"
@@ -100,6 +101,10 @@ func (a *autogradeCommand) Run(ctx context.Context, course *trial.Course) error 
 	if err == nil && cards[0].Broken != "" {
 		err = errors.New(cards[0].Broken)
 	}
+	stopped := limited.Err() != nil
+	if err == nil {
+		err = confirmFailures(limited, grading, cards[0])
+	}
 	if err != nil {
 		if failed := os.Remove(a.Results); !disk.Missing(failed) {
 			err = errors.Join(err, failed)
@@ -107,10 +112,22 @@ func (a *autogradeCommand) Run(ctx context.Context, course *trial.Course) error 
 		return err
 	}
 	why := ""
-	if limited.Err() != nil {
+	if stopped {
 		why = fmt.Sprintf("the grading was stopped at its limit of %.3g min", a.Budget.Minutes())
 	}
 	return r.write(cards[0], why)
+}
+
+// confirmFailures returns an error if the reference, too, fails a test that the submission has failed.
+func confirmFailures(ctx context.Context, grading *batch.Grading, submission *marks.Grade) error {
+	reference, err := class.ReferenceAfter(ctx, grading, submission)
+	if reference == nil {
+		return err
+	}
+	if failed := report.FailedTests(reference); failed != nil {
+		return fmt.Errorf("there is no result, because %s fails %s, too", class.Reference, strings.Join(failed, ", "))
+	}
+	return nil
 }
 
 // submission returns the submission with the times in Gradescope's file. An error in a file

@@ -8,7 +8,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"time"
 
 	"distlabs/grader/class"
@@ -31,7 +30,7 @@ type gradeCommand struct {
 	DB           string `placeholder:"FILE" help:"The file for the results of runs (default: grader.db in the report's folder)."`
 }
 
-// Run grades submissions. It fails if the grader could not decide about one.
+// Run grades submissions. It fails if the grader could not decide about one, or if the reference fails.
 func (g *gradeCommand) Run(ctx context.Context, course *trial.Course) error {
 	if store.IsServer(g.DB) {
 		return fmt.Errorf("-db %s is a server; grader batch and grader worker use one", store.Public(g.DB))
@@ -115,30 +114,19 @@ func (g *gradeOptions) grade(ctx context.Context, course *trial.Course) error {
 		before = fmt.Sprintf("; %d runs had been made before", r.Made)
 	}
 	fmt.Printf("graded %d %s in %s%s\nreport: %s\n", len(r.Grades), say.Plural(len(r.Grades), "submission"), say.Round(time.Since(begin)), before, page)
-	for _, line := range slices.Concat(r.Report.Imports(r.Grades), report.Untimed(r.Grades), failedReference(r.Report.Reference)) {
+	lines := report.Untimed(r.Grades)
+	withheld := r.Report.Withheld()
+	if withheld == nil {
+		lines = append(r.Report.Imports(r.Grades), lines...)
+	}
+	for _, line := range lines {
 		fmt.Println(line)
 	}
 	broken := len(slices.DeleteFunc(slices.Clone(r.Grades), func(g *marks.Grade) bool { return g.Verdict() != marks.Broken }))
 	if broken > 0 {
 		err = fmt.Errorf("the grader could not decide about %d submissions, which is not the students' fault: see the report; -broken-again makes the runs concerned again", broken)
 	}
-	return errors.Join(c.Preview.Err(), err)
-}
-
-// failedReference returns a warning if our solution has failed tests.
-func failedReference(g *marks.Grade) []string {
-	var failed []string
-	if g != nil {
-		g.EachTest(func(t marks.TestScore) {
-			if t.Verdict == marks.Fail {
-				failed = append(failed, t.Test)
-			}
-		})
-	}
-	if failed == nil {
-		return nil
-	}
-	return []string{fmt.Sprintf("%s failed %s: look at instructor.html before you publish the grades, because these tests may be wrong", class.Reference, strings.Join(failed, ", "))}
+	return errors.Join(c.Preview.Err(), err, withheld)
 }
 
 // enqueue adds the runs of submissions to the queue, and prints how to continue.

@@ -23,6 +23,8 @@ type regradeCommand struct {
 	DB             string `placeholder:"ADDRESS" help:"The database with the results of runs (default: the file of the report, or the server in GRADER_DB)."`
 	Jobs           int    `help:"Processes at the same time (default: as many as there are processors, and 1 GB of memory each)."`
 	sandboxOptions `embed:""`
+
+	DespiteReference bool `help:"Write the files for upload even if the reference solution fails a test."`
 }
 
 // databaseOf returns the address of the database of a report, unless a command names another one.
@@ -54,6 +56,7 @@ func (r *regradeCommand) Run(ctx context.Context, course *trial.Course) error {
 		return err
 	}
 	again.Out, again.Jobs = r.New, r.Jobs
+	again.DespiteReference = r.DespiteReference // the staff has accepted only the failures of the old grading
 	gradeErr := again.grade(ctx, course)
 	if ctx.Err() != nil {
 		return gradeErr

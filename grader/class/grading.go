@@ -50,7 +50,7 @@ func (c *Class) Grade(ctx context.Context) (r *Result, err error) {
 			c.describe(grade)
 			return alone(c.Out, func() error { return pages.Student(grade) })
 		}
-		if !grade.Unfinished(c.Lab) {
+		if !grade.Unfinished(c.Lab) || report.FailedTests(grade) != nil {
 			pages.Reference = grade
 		}
 		return nil
@@ -59,8 +59,14 @@ func (c *Class) Grade(ctx context.Context) (r *Result, err error) {
 		return nil, err
 	}
 	grades = slices.DeleteFunc(grades, c.isReference)
+	made := grading.AlreadyMade()
+	if len(grades) == 1 && !c.gradesReference() {
+		if pages.Reference, err = ReferenceAfter(ctx, grading, grades[0]); err != nil {
+			return nil, err
+		}
+	}
 	pages.Stopped = ctx.Err() != nil
-	return &Result{pages, grades, grading.AlreadyMade()}, alone(c.Out, func() error {
+	return &Result{Report: pages, Grades: grades, Made: made}, alone(c.Out, func() error {
 		if err := pages.Class(grades); err != nil {
 			return err
 		}

@@ -30,6 +30,8 @@ type Options struct {
 	UploadLimit  int      `json:"upload_limit,omitempty" placeholder:"MB" help:"The largest file that Moodle accepts. A larger feedback-moodle.zip is divided."`
 	Paths        []string `json:"paths" arg:"" name:"path" help:"A student's folder, archive or bare git repository, a folder with several, or an export of Gradescope, Canvas or Moodle."`
 
+	DespiteReference bool `json:"despite_reference,omitempty" help:"Write the files for upload even if the reference solution fails a test."`
+
 	DB        Database          `json:"db,omitzero" kong:"-"` // the results of runs
 	Batch     string            `json:"-" kong:"-"`           // the name of the batch in the database; "" for that of the lab
 	Elsewhere bool              `json:"-" kong:"-"`           // workers make the runs, and this process makes none

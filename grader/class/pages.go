@@ -19,6 +19,7 @@ func NewReport(c *trial.Course, lab *marks.Lab, o Options) (*report.Report, erro
 		return nil, fmt.Errorf("the report would replace the folder %s, which no grading created: name another folder with -o", students)
 	}
 	r := &report.Report{Out: o.Out, Lab: lab, Plan: o.plan(), UploadLimit: o.UploadLimit, When: time.Now(), Checks: resultsOf(c, "check"), Soaks: resultsOf(c, "soak")}
+	r.DespiteReference = o.DespiteReference
 	var err error
 	if r.Moodle, err = report.ReadMoodle(o.Out); err != nil { // before a change moves the file
 		return nil, err

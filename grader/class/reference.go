@@ -1,25 +1,70 @@
 package class
 
 import (
+	"context"
 	"path"
 	"slices"
 
+	"distlabs/grader/batch"
 	"distlabs/grader/disk"
 	"distlabs/grader/handin"
 	"distlabs/grader/marks"
+	"distlabs/grader/report"
 	"distlabs/grader/trial"
 )
 
 // Reference is the name of our solution among the submissions of a class.
 const Reference = "the reference solution"
 
-// withReference returns the submissions with our solution, so that the page for the instructor shows whether it passes on
-// this computer and with these seeds. A single submission is graded alone.
+// gradesReference reports whether our solution is graded along with the submissions, which shows whether it passes on this
+// computer and with these seeds. For a single submission, that would double the time: see [ReferenceAfter]. Workers may end
+// when the queue is empty, so they get all runs at once.
+func (c *Class) gradesReference() bool {
+	return (len(c.HandIns) > 1 || c.Elsewhere) && hasReference(c.course, c.Lab)
+}
+
+// hasReference reports whether the course has our solution. That of an autograder does not.
+func hasReference(course *trial.Course, lab *marks.Lab) bool {
+	return disk.Exists(course.Path(lab.Solution()))
+}
+
+// withReference returns the submissions, with our solution if it is graded along with them.
 func (c *Class) withReference() []handin.HandIn {
-	if len(c.HandIns) < 2 || !disk.Exists(c.course.Path(c.Lab.Solution())) {
+	if !c.gradesReference() {
 		return c.HandIns
 	}
 	return append(slices.Clone(c.HandIns), SolutionOf(c.course, c.Lab))
+}
+
+// ReferenceAfter runs the tests that a submission has failed on our solution, with the same seeds. It returns nil if none has
+// failed, or if the course does not have our solution. The grading must have ended, and cannot be used afterwards.
+func ReferenceAfter(ctx context.Context, grading *batch.Grading, submission *marks.Grade) (*marks.Grade, error) {
+	failed := report.FailedTests(submission)
+	if submission.Trouble != nil || failed == nil || !hasReference(grading.Course, grading.Lab) || ctx.Err() != nil {
+		return nil, nil
+	}
+	grading.Lab = withTests(grading.Lab, failed)
+	grading.SoFar = nil
+	reference := []handin.HandIn{SolutionOf(grading.Course, grading.Lab)}
+	grades, err := grading.Grade(ctx, reference, func(*marks.Grade) error { return nil })
+	if err != nil {
+		return nil, err
+	}
+	return grades[0], nil
+}
+
+// withTests returns a lab with only some of its tests.
+func withTests(lab *marks.Lab, names []string) *marks.Lab {
+	some := *lab
+	some.Parts = nil
+	for _, part := range lab.Parts {
+		part.Needs = nil
+		part.Tests = slices.DeleteFunc(slices.Clone(part.Tests), func(t marks.Test) bool { return !slices.Contains(names, t.Name) })
+		if len(part.Tests) > 0 {
+			some.Parts = append(some.Parts, part)
+		}
+	}
+	return &some
 }
 
 // SolutionOf returns our solution as a submission. The folder also has those of the labs that the lab builds on.

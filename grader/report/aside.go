@@ -4,6 +4,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"distlabs/grader/decision"
 	"distlabs/grader/disk"
@@ -12,7 +13,7 @@ import (
 // ClassFiles returns the names of the files that Class writes.
 func ClassFiles() []string {
 	names := []string{"index.html", "instructor.html", "handout.html", testsPage, moodleFile, filepath.FromSlash(membersFile), moreFeedback}
-	for _, f := range classFormats {
+	for _, f := range slices.Concat(classFormats, uploadFormats) {
 		names = append(names, f.Name)
 	}
 	for _, f := range feedbackFormats {
@@ -24,7 +25,7 @@ func ClassFiles() []string {
 // Move moves a report, with its decisions by hand, into a new folder. more are files that belong to it.
 // All other files stay, such as the results of runs.
 func Move(out, to string, more ...string) error {
-	names := append(more, "staff", "students", decision.OverridesFile, decision.CorrectionsFile, CorrectedFolder, BeforeFolder, referenceFile)
+	names := append(more, "staff", "students", decision.OverridesFile, decision.CorrectionsFile, CorrectedFolder, BeforeFolder, referenceFile, earlierUploads)
 	err := os.MkdirAll(to, 0o755)
 	for _, name := range append(names, ClassFiles()...) {
 		if from := filepath.Join(out, name); err == nil && disk.Exists(from) {

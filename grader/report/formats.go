@@ -39,9 +39,13 @@ type classFormat struct {
 var classFormats = []classFormat{
 	{"grades.csv", "for programs", writeGrades},
 	{"grades-excel.csv", "for Excel", writeExcel},
+	{"junit.xml", "JUnit", writeClassJUnit},
+}
+
+// uploadFormats are the files with grades for a platform. They may be withheld: see [Report.Withheld].
+var uploadFormats = []classFormat{
 	{"canvas.csv", "for Canvas", writeCanvas},
 	{"moodle.csv", "for Moodle", writeMoodle},
-	{"junit.xml", "JUnit", writeClassJUnit},
 }
 
 func writeJSON[T any](w io.Writer, v T) error {

@@ -60,8 +60,19 @@ func Untimed(grades []*marks.Grade) (lines []string) {
 }
 
 // Imports returns what the staff must set in Moodle and Canvas, so that these import all grades as they are. It returns
-// nothing about a platform from which neither the submissions nor the roster come.
+// nothing about a platform from which neither the submissions nor the roster come. If the files for upload are withheld, it returns only the reason.
 func (r *Report) Imports(grades []*marks.Grade) (lines []string) {
+	if r.Reference == nil { // the report was opened, and not written
+		if err := r.reference(); err != nil {
+			return []string{err.Error()}
+		}
+	}
+	if err := r.Withheld(); err != nil {
+		return []string{err.Error()}
+	}
+	if failed := r.referenceFailed(); failed != "" {
+		lines = append(lines, failed+": look at instructor.html before you publish them")
+	}
 	var moodle, canvas, late *marks.Grade // a student from each platform, and one who lost points
 	unknown := 0
 	students := r.Roster.Each(r.Lab, grades)

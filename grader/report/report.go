@@ -61,7 +61,8 @@ type Report struct {
 	Moodle     *Moodle          // the grades in Moodle; nil for those that the folder has
 	Reference  *marks.Grade     // of our solution in the same grading; nil for that of an earlier one, if any
 
-	UploadLimit int // the largest file that Moodle accepts, in MB; 0 if it is not known
+	UploadLimit      int  // the largest file that Moodle accepts, in MB; 0 if it is not known
+	DespiteReference bool // the files for upload are written even if the reference has failed
 
 	written     map[string]bool         // the students, by Slug, whose pages this report has written
 	submissions []*marks.Grade          // of the class
@@ -194,23 +195,18 @@ func (r *Report) Class(grades []*marks.Grade) error {
 		}
 	}
 	students := r.Roster.Each(r.Lab, grades)
-	if err := r.inMoodle(students); err != nil {
+	if err := r.reference(); err != nil {
 		return err
 	}
-	for _, f := range classFormats {
-		if err := disk.Create(filepath.Join(r.Out, f.Name), func(w io.Writer) error { return f.write(w, r, students) }); err != nil {
-			return err
-		}
+	if err := r.writeFormats(classFormats, students); err != nil {
+		return err
 	}
-	feedback, err := r.feedback(students)
+	uploads, err := r.uploads(students)
 	if err != nil {
 		return err
 	}
 	class := classView(r, grades)
-	class.Formats = append(slices.Clone(class.Formats), feedback...)
-	if err := r.reference(); err != nil {
-		return err
-	}
+	class.Formats = slices.Concat(class.Formats, uploads)
 	view, err := instructor(r, grades)
 	if err != nil {
 		return err
@@ -218,6 +214,33 @@ func (r *Report) Class(grades []*marks.Grade) error {
 	return errors.Join(r.handout(r.Out), r.page("tests.html", filepath.Join(r.Out, testsPage), r), writeMembers(r.Out, grades),
 		r.page("instructor.html", filepath.Join(r.Out, "instructor.html"), view),
 		r.page("index.html", filepath.Join(r.Out, "index.html"), class))
+}
+
+// uploads writes the files for the platforms, unless they are withheld, and returns them.
+func (r *Report) uploads(students []*marks.Grade) ([]classFormat, error) {
+	if r.Withheld() != nil {
+		return nil, r.withholdUploads()
+	}
+	if err := os.RemoveAll(filepath.Join(r.Out, earlierUploads)); err != nil {
+		return nil, err
+	}
+	if err := r.inMoodle(students); err != nil {
+		return nil, err
+	}
+	if err := r.writeFormats(uploadFormats, students); err != nil {
+		return nil, err
+	}
+	feedback, err := r.feedback(students)
+	return slices.Concat(uploadFormats, feedback), err
+}
+
+func (r *Report) writeFormats(formats []classFormat, students []*marks.Grade) error {
+	for _, f := range formats {
+		if err := disk.Create(filepath.Join(r.Out, f.Name), func(w io.Writer) error { return f.write(w, r, students) }); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func (r *Report) page(name, to string, data any) error {

@@ -1,0 +1,96 @@
+package report
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"distlabs/grader/disk"
+	"distlabs/grader/marks"
+)
+
+// If the reference solution fails a test, the test or the computer is at fault, and the grades may be wrong. The files for
+// upload are then withheld until the staff accepts the grades.
+
+// earlierUploads is the folder into which the files for upload of an earlier grading are moved.
+const earlierUploads = "earlier-uploads"
+
+// FailedTests returns the tests that a result has failed, in the parts that are not stubs.
+func FailedTests(g *marks.Grade) (tests []string) {
+	for _, part := range g.Parts {
+		for _, t := range part.Tests {
+			if t.Verdict == marks.Fail && !g.Unwritten(part) {
+				tests = append(tests, t.Test)
+			}
+		}
+	}
+	return tests
+}
+
+// referenceFailures returns the tests that the reference has failed, without those that count for nobody.
+func (r *Report) referenceFailures() (tests []string) {
+	if r.Reference == nil {
+		return nil
+	}
+	failed := FailedTests(r.Reference)
+	for test := range r.Lab.Tests() {
+		if test.Points > 0 && slices.Contains(failed, test.Name) {
+			tests = append(tests, test.Name)
+		}
+	}
+	return tests
+}
+
+// referenceFailed returns a sentence about the failures of the reference, or "".
+func (r *Report) referenceFailed() string {
+	const most = 5
+	tests := r.referenceFailures()
+	if tests == nil {
+		return ""
+	}
+	names := strings.Join(tests[:min(len(tests), most)], ", ")
+	if len(tests) > most {
+		names += fmt.Sprintf(" and %d more tests", len(tests)-most)
+	}
+	return "the reference solution failed " + names + ", so the grades may be wrong"
+}
+
+// Withheld returns an error that explains why the report has no files for upload, or nil if it has them. The result is
+// valid after [Report.Class].
+func (r *Report) Withheld() error {
+	failed := r.referenceFailed()
+	if failed == "" || r.DespiteReference {
+		return nil
+	}
+	return fmt.Errorf("%s. The files for upload were not written. See %s; then correct the cause, or grade again with -despite-reference",
+		failed, filepath.Join(r.Out, "instructor.html"))
+}
+
+// withholdUploads moves the files for upload of an earlier grading aside, so that they are not taken for today's.
+func (r *Report) withholdUploads() error {
+	names := []string{moreFeedback}
+	for _, f := range uploadFormats {
+		names = append(names, f.Name)
+	}
+	for _, f := range feedbackFormats {
+		names = append(names, f.Name)
+	}
+	names = slices.DeleteFunc(names, func(name string) bool { return !disk.Exists(filepath.Join(r.Out, name)) })
+	if r.Moodle != nil && len(r.Moodle.Grades) > 0 { // it describes earlier uploads, and stays valid
+		if err := r.Moodle.Write(r.Out); err != nil {
+			return err
+		}
+	}
+	if len(names) == 0 {
+		return nil
+	}
+	aside := filepath.Join(r.Out, earlierUploads)
+	err := errors.Join(os.RemoveAll(aside), os.Mkdir(aside, 0o755))
+	for _, name := range names {
+		err = errors.Join(err, os.Rename(filepath.Join(r.Out, name), filepath.Join(aside, name)))
+	}
+	return err
+}
