@@ -8,7 +8,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"unicode"
 )
 
 // A Row is the entry of one student in a roster or a list.
@@ -23,6 +22,8 @@ type Row struct {
 	Status   string // in Moodle's grading worksheet; see Extended
 	Grade    string // in Moodle's grading worksheet; see Graded
 	GradedAt string // when it was changed there, as written
+	Comment  string // for the student, in Moodle's grading worksheet
+	Due      string // the due date in Moodle's grading worksheet, if the assignment has overrides; see DueAt
 	Frozen   bool   // the grade was overridden in Moodle's gradebook, so that worksheets cannot change it
 	Line     int
 	lines    int // how many more lines it has
@@ -33,68 +34,6 @@ func (r Row) String() string {
 	return cmp.Or(r.Who, r.Name, r.Email, r.Login, r.Number, r.Canvas, r.Moodle)
 }
 
-// A column is the meaning of a column.
-type column int
-
-const (
-	who column = iota
-	name
-	first
-	last
-	number
-	login
-	email
-	anyID
-	canvas
-	moodle
-	role
-	handIn
-	deadline
-	handedIn
-	group // this and the following ones are in Moodle's grading worksheet
-	grade
-	maximum
-	modified
-	submitted
-	status
-	columns // their number
-)
-
-// headings has the meaning of each known heading, in lower case and without spaces and punctuation.
-// They are from Canvas's gradebook, Gradescope's roster and grades, Moodle's participants and grading
-// worksheet, the roster of GitHub Classroom, and the lists in this project's manual.
-var headings = map[string]column{
-	"student": who, "who": who,
-	"name": name, "fullname": name, "studentname": name,
-	"firstname": first, "givenname": first,
-	"lastname": last, "surname": last, "familyname": last,
-	"sid": number, "studentid": number, "studentnumber": number, "sisuserid": number, "idnumber": number, "matriculationnumber": number,
-	"sisloginid": login, "login": login, "loginid": login, "username": login, "netid": login, "githubusername": login,
-	"email": email, "emailaddress": email, "mail": email,
-	"id": anyID, "canvasid": canvas, "canvasuserid": canvas,
-	"identifier": moodle, "participant": moodle, "participantnumber": moodle, "moodleid": moodle,
-	"role": role, "roles": role,
-	"handin": handIn, "submission": handIn,
-	"deadline": deadline, "duedate": deadline, "extension": deadline, "extendedto": deadline,
-	"handedin": handedIn, "submittedat": handedIn, "submissiontime": handedIn,
-
-	// Moodle's grading worksheet, in English, German, Spanish, French, Italian, Portuguese, Dutch and Russian.
-	"status": status, "estado": status, "estatus": status, "statut": status, "stato": status, "статус": status, "состояние": status,
-	"group": group, "grade": grade, "maximumgrade": maximum, "lastmodifiedgrade": modified, "lastmodifiedsubmission": submitted,
-	"vollständigername": name, "idnummer": number, "anmeldename": login, "emailadresse": email, "gruppe": group, "bewertung": grade, "bestwertung": maximum, "zuletztgeändertbewertung": modified, "zuletztgeändertabgabe": submitted,
-	"identificador": anyID, "nombrecompleto": name, "direccióndecorreo": email, "direccióndecorreoelectrónico": email, "direcciónemail": email,
-	"grupo": group, "calificación": grade, "calificaciónmáxima": maximum, "últimamodificacióncalificación": modified, "últimamodificaciónentrega": submitted,
-	"identifiant": anyID, "nomcomplet": name, "adressedecourriel": email, "groupe": group, "note": grade, "notemaximale": maximum, "dernièremodificationnote": modified, "dernièremodificationtravailremis": submitted,
-	"identificativo": anyID, "nomeecognome": name, "indirizzoemail": email, "gruppo": group, "valutazione": grade, "valutazionemassima": maximum, "ultimamodificavalutazione": modified, "ultimamodificaconsegna": submitted,
-	"númerodeidentificação": anyID, "nomecompleto": name, "endereçodeemail": email, "nota": grade, "notamáxima": maximum, "últimamodificaçãonota": modified, "últimamodificaçãotrabalho": submitted, "últimamodificaçãoenvio": submitted,
-	"identificatie": anyID, "volledigenaam": name, "emailadres": email, "groep": group, "beoordeling": grade, "cijfer": grade, "maximaalcijfer": maximum,
-	"laatstgewijzigdbeoordeling": modified, "laatstgewijzigdcijfer": modified, "laatstgewijzigdinzending": submitted,
-	"идентификатор": anyID, "полноеимя": name, "адресэлектроннойпочты": email, "группа": group, "оценка": grade, "максимальнаяоценка": maximum, "последнееизменениеоценка": modified, "последнееизменениеответ": submitted,
-}
-
-// identify are the columns that identify students. A list needs one of them.
-var identify = []column{who, name, last, number, login, email, anyID, canvas, moodle}
-
 // staff are the roles of people who submit nothing.
 var staff = []string{"instructor", "ta", "teaching assistant", "reader", "teacher", "non-editing teacher", "manager", "observer", "designer", "admin"}
 
@@ -102,10 +41,17 @@ var staff = []string{"instructor", "ta", "teaching assistant", "reader", "teache
 type List struct {
 	Rows      []Row
 	Skipped   []string   // rows that are not students, with the reason
+	Unused    []string   // columns and cells with known headings that have no effect, with the reason
 	Headings  []string   // those of the columns that are used
 	HandIns   bool       // it has a column for the submissions
 	Deadlines bool       // it has a column for deadlines, or one for times of submission
+	Times     bool       // it is a grading worksheet that shows who has submitted, and when
+	Gradebook bool       // it has the columns of Canvas's gradebook
 	Worksheet *Worksheet // nil if it is not a grading worksheet of Moodle
+
+	path        string
+	table       *table
+	testStudent *Row // of Canvas, if it is among the skipped rows
 }
 
 // Read reads a list of students that a platform or a spreadsheet has saved. The text may be UTF-8,
@@ -116,33 +62,101 @@ func Read(path string) (*List, error) {
 	if err != nil {
 		return nil, err
 	}
-	heads, records := t.heads, t.rows
-	at, _ := meanings(heads.cells)
-	l := &List{HandIns: at[handIn] >= 0, Deadlines: at[deadline] >= 0 || at[handedIn] >= 0, Worksheet: worksheetOf(heads, records, at)}
-	for i := range heads.cells {
+	at, _ := meanings(t.heads.cells)
+	sheet := layoutOf(t, &at)
+	l := &List{
+		HandIns:   at[handIn] >= 0,
+		Deadlines: at[deadline] >= 0 || at[handedIn] >= 0 || at[due] >= 0,
+		Times:     at[submitted] >= 0,
+		Gradebook: letters(t.heads.cell(at[canvas])) == "id",
+		Worksheet: worksheetOf(t, at, sheet),
+		path:      path,
+		table:     t,
+	}
+	for i := range t.heads.cells {
 		if slices.Contains(at[:], i) {
-			l.Headings = append(l.Headings, heads.cell(i))
+			l.Headings = append(l.Headings, t.heads.cell(i))
+		} else {
+			l.unusedColumn(i, at)
 		}
 	}
 	seen := make(map[Row]int) // the line
-	for _, r := range records {
+	for _, r := range t.rows {
 		row, why := rowOf(r, at)
-		if why == "" {
-			same := row
-			same.Line = 0
-			if line, twice := seen[same]; twice {
-				why = fmt.Sprintf("it is the same as line %d", line)
-			} else {
-				seen[same] = r.line
-			}
+		row.Frozen = no.MatchString(r.cell(sheet.changeable))
+		row.Comment = r.cell(sheet.comment)
+		same := row
+		same.Line = 0
+		if line, twice := seen[same]; twice && why == "" {
+			why = fmt.Sprintf("it is the same as line %d", line)
+		}
+		if why == isTestStudent {
+			l.testStudent = &row
 		}
 		if why != "" {
-			l.Skipped = append(l.Skipped, fmt.Sprintf("%s, line %d: %s", path, r.line, why))
+			l.Skipped = append(l.Skipped, l.about(r.line, why))
 			continue
 		}
+		seen[same] = r.line
+		l.unusedCells(r, at)
 		l.Rows = append(l.Rows, row)
 	}
 	return l, nil
+}
+
+// about returns a message about a line.
+func (l *List) about(line int, text string) string {
+	return fmt.Sprintf("%s, line %d: %s", l.path, line, text)
+}
+
+// unusedColumn reports a column that is not read, if its heading is known and it is not empty.
+func (l *List) unusedColumn(i int, at [columns]int) {
+	heads := l.table.heads
+	c, known := headings[letters(heads.cell(i))]
+	if !known || !slices.ContainsFunc(l.table.rows, func(r record) bool { return r.cell(i) != "" }) {
+		return
+	}
+	why := "another column is used in its place"
+	switch {
+	case at[c] >= 0:
+		why = fmt.Sprintf("the column %q is used in its place", heads.cell(at[c]))
+	case c >= group && l.Worksheet == nil:
+		why = "the file is not a complete grading worksheet of Moodle"
+	}
+	l.Unused = append(l.Unused, fmt.Sprintf("%s: the column %q, because %s", l.path, heads.cell(i), why))
+}
+
+// unusedCells reports the cells of a student that are not read.
+func (l *List) unusedCells(r record, at [columns]int) {
+	unused := func(c column, why string) {
+		text := fmt.Sprintf("%q in the column %q, because %s", r.cell(at[c]), l.table.heads.cell(at[c]), why)
+		l.Unused = append(l.Unused, l.about(r.line, text))
+	}
+	if rounded.MatchString(r.cell(at[number])) {
+		unused(number, "a spreadsheet has shortened the number")
+	}
+	if whole := r.cell(at[name]); whole != "" && r.cell(at[first]) != "" && r.cell(at[last]) != "" {
+		for _, c := range []column{first, last} {
+			if !strings.Contains(Fold(whole), Fold(r.cell(at[c]))) {
+				unused(c, "the student's name is "+whole)
+			}
+		}
+	}
+	if _, ok := readNumber(r.cell(at[maximum])); !ok && r.cell(at[maximum]) != "" {
+		unused(maximum, "it is not a number")
+	}
+}
+
+// AddTestStudent adds the row of Canvas's test student if one of the submissions is of this student, as in a rehearsal
+// with "Student View".
+func (l *List) AddTestStudent(all []Team) {
+	if l.testStudent == nil || len(Find(*l.testStudent, all)) == 0 {
+		return
+	}
+	skipped := l.about(l.testStudent.Line, isTestStudent)
+	l.Skipped = slices.DeleteFunc(l.Skipped, func(line string) bool { return line == skipped })
+	l.Rows = append(l.Rows, *l.testStudent)
+	l.testStudent = nil
 }
 
 // titles is the number of lines that may be above the headings.
@@ -178,74 +192,71 @@ func tableOf(text string) (t *table, err error) {
 		text = "\n" + rest // Excel's mark; line numbers stay the same
 	}
 	most := 0
-	var errs []error
+	readable := false // with some separator
+	var furthest error
+	longest := -1 // the number of rows before this error
 	for _, separator := range separators {
 		all, bad := parse(text, separator)
-		if bad != nil {
-			errs = append(errs, bad)
-			continue
+		if bad == nil {
+			readable = true
+		} else if len(all) > longest {
+			furthest, longest = bad, len(all)
 		}
 		for i, r := range all[:min(titles, len(all))] {
 			columns, found := meanings(r.cells)
-			if found > most && slices.ContainsFunc(identify, func(c column) bool { return columns[c] >= 0 }) {
-				most, t = found, &table{separator, all[:i], r, all[i+1:]}
+			better := found > most || found == most && err != nil && bad == nil
+			if better && slices.ContainsFunc(identify, func(c column) bool { return columns[c] >= 0 }) {
+				most, err = found, bad
+				t = &table{separator: separator, titles: all[:i], heads: r, rows: all[i+1:]}
 			}
 		}
 	}
 	switch {
 	case t != nil:
-		return t, nil
-	case len(errs) > 0:
-		return nil, errs[0]
+		return t, err
+	case !readable && longest == 0:
+		return nil, furthest
 	case strings.TrimSpace(text) == "":
 		return nil, errors.New("it is empty")
 	}
 	line, _, _ := strings.Cut(strings.TrimSpace(text), "\n")
-	return nil, fmt.Errorf("no line has headings of columns that identify students, such as student, name, email, SID, Student ID or Username; it begins with %q", line)
-}
-
-// meanings returns the index of each column, or -1, and the number of known headings.
-func meanings(cells []string) (at [columns]int, found int) {
-	for c := range at {
-		at[c] = -1
-	}
-	for i, cell := range cells {
-		if c, ok := headings[letters(cell)]; ok && at[c] < 0 {
-			at[c] = i
-			found++
-		}
-	}
-	if slices.ContainsFunc(cells, func(s string) bool { return strings.HasPrefix(s, "SIS ") }) && at[canvas] < 0 {
-		at[canvas], at[anyID] = at[anyID], -1 // Canvas's gradebook calls its own number ID
-	}
-	if slices.ContainsFunc(cells, func(s string) bool { return letters(s) == "githubusername" }) && at[anyID] < 0 {
-		at[anyID], at[moodle] = at[moodle], -1 // in GitHub Classroom, teachers choose the identifiers
-	}
-	if at[moodle] < 0 && at[modified] >= 0 {
-		at[moodle], at[anyID] = at[anyID], -1 // in most languages, the heading of participant numbers is that of any identifier
-	}
-	if !isWorksheet(at) {
-		at[group], at[submitted], at[status], at[grade], at[modified] = -1, -1, -1, -1, -1 // of another kind
-	}
-	return at, found
+	return nil, fmt.Errorf("no line has headings of columns that identify students, "+
+		"such as student, name, email, SID, Student ID or Username; it begins with %q", line)
 }
 
 // rounded matches a number that a spreadsheet has shortened, so that its last digits are lost.
 var rounded = regexp.MustCompile(`^\d([.,]\d+)?E\+\d+$`)
 
+// isTestStudent is the reason to skip the student of Canvas's "Student View".
+const isTestStudent = "it is Canvas's test student"
+
 // rowOf returns the row of a student, or the reason why a record is none.
 func rowOf(r record, at [columns]int) (row Row, why string) {
 	get := func(c column) string { return r.cell(at[c]) }
-	row = Row{Line: r.line, lines: strings.Count(strings.Join(r.cells, ""), "\n"), Who: get(who), HandIn: get(handIn), Deadline: get(deadline), HandedIn: get(handedIn), Group: get(group), Modified: get(submitted), Status: get(status), Grade: get(grade), GradedAt: get(modified), Person: Person{
-		Name: get(name), Number: get(number), Login: get(login), Email: get(email), Canvas: get(canvas), Moodle: participant.ReplaceAllString(get(moodle), "$2")}}
-	if next := at[maximum] + 1; isWorksheet(at) && next > 0 && next != at[submitted] && next != at[modified] {
-		row.Frozen = no.MatchString(r.cell(next)) // the column "Grade can be changed"
+	row = Row{
+		Person: Person{
+			Name:   fullName(get(name), get(first), get(last)),
+			Number: strings.TrimPrefix(get(number), "#"), // Brightspace writes it before identifiers
+			Login:  strings.TrimPrefix(get(login), "#"),
+			Email:  get(email),
+			Canvas: get(canvas),
+			Moodle: participant.ReplaceAllString(get(moodle), "$2"),
+		},
+		Who:      get(who),
+		HandIn:   get(handIn),
+		Group:    get(group),
+		Deadline: get(deadline),
+		HandedIn: get(handedIn),
+		Modified: get(submitted),
+		Status:   get(status),
+		Grade:    get(grade),
+		GradedAt: get(modified),
+		Due:      get(due),
+		Line:     r.line,
+		lines:    strings.Count(strings.Join(r.cells, ""), "\n"),
 	}
 	if rounded.MatchString(row.Number) {
 		row.Number = ""
-	}
-	if row.Name == "" {
-		row.Name = strings.TrimSpace(get(first) + " " + get(last))
 	}
 	if id := get(anyID); id != "" || row.Canvas != "" {
 		// If there is a column with identifiers, the column student has names.
@@ -257,7 +268,7 @@ func rowOf(r record, at [columns]int) (row Row, why string) {
 	case name == "pointspossible":
 		return row, "it has the points of the assignments"
 	case at[canvas] >= 0 && (name == "studenttest" || name == "teststudent"):
-		return row, "it is Canvas's test student"
+		return row, isTestStudent
 	}
 	if slices.Contains(staff, strings.ToLower(get(role))) {
 		return row, fmt.Sprintf("%s has the role %s", row, get(role))
@@ -265,12 +276,20 @@ func rowOf(r record, at [columns]int) (row Row, why string) {
 	return row, ""
 }
 
-// letters returns the letters and digits of s in lower case.
-func letters(s string) string {
-	return strings.Map(func(r rune) rune {
-		if !unicode.IsLetter(r) && !unicode.IsDigit(r) {
-			return -1
-		}
-		return unicode.ToLower(r)
-	}, s)
+// fullName returns the name of a student. Next to only a first or only a last name, the column name has the other one,
+// as in "Name;Vorname" and "Nome,Cognome", unless it contains both.
+func fullName(name, first, last string) string {
+	has := func(part string) bool {
+		words := " " + Fold(strings.ReplaceAll(name, ",", " ")) + " "
+		return strings.Contains(words, " "+Fold(part)+" ")
+	}
+	switch {
+	case name == "":
+		return strings.TrimSpace(first + " " + last)
+	case first != "" && last == "" && !has(first):
+		return first + " " + name
+	case last != "" && first == "" && !has(last):
+		return name + " " + last
+	}
+	return name
 }

@@ -89,7 +89,7 @@ func notText(text []byte) string {
 	return ""
 }
 
-// parse returns the rows that are not empty.
+// parse returns the rows that are not empty. With an error, it returns those before it.
 func parse(text string, separator rune) ([]record, error) {
 	r := csv.NewReader(strings.NewReader(formula.ReplaceAllString(text, `$1"$2`)))
 	r.Comma, r.TrimLeadingSpace, r.FieldsPerRecord = separator, separator != '\t', -1
@@ -100,7 +100,7 @@ func parse(text string, separator rune) ([]record, error) {
 			if len(cells) == 0 && !errors.As(err, new(*csv.ParseError)) {
 				return all, nil // the end
 			}
-			return nil, err
+			return all, err
 		}
 		line, _ := r.FieldPos(0)
 		if strings.TrimSpace(strings.Join(cells, "")) != "" {

@@ -17,6 +17,8 @@ type Worksheet struct {
 
 	Participant string  // the text before a participant number
 	Max         float64 // the maximum grade of the assignment; 0 if it is unknown
+	Scale       bool    // the assignment has a scale in place of points
+	Workflow    bool    // it has a marking workflow, so students see a grade only when it is released
 }
 
 // Blank returns a worksheet in English.
@@ -25,17 +27,40 @@ func Blank() Worksheet {
 		Modified: "Last modified (grade)", Feedback: "Feedback comments", Participant: "Participant "}
 }
 
-// moodleTime matches a time in a grading worksheet, such as "Monday, 30 November 2026, 11:10 PM" and
-// "lundi 30 novembre 2026, 23:10".
-var moodleTime = regexp.MustCompile(`(?i)(\d{1,2})\.? (?:de )?(\p{L}+) (?:de )?(\d{4})\D+(\d{1,2}):(\d{2})(?: ([ap])m)?`)
-
-// months are the beginnings of the names of the months in the languages of the worksheets, in lower case.
-var months = [...]string{"jan ene gen янв", "feb fév fev фев", "mar mär maa мар", "apr avr abr апр", "may mai mag mei мая май", "jun juin giu июн", "jul juil lug июл",
-	"aug aoû ago авг", "sep set сен", "oct okt ott out окт", "nov ноя", "dec dez déc dic дек"}
-
 // Submitted returns the time of submission in Moodle's grading worksheet, in the time zone of the course. It
 // returns the zero time if there is none.
 func (r Row) Submitted(zone *time.Location) time.Time { return readMoodleTime(r.Modified, zone) }
+
+// HasSubmitted reports whether Moodle's grading worksheet shows a submission, a draft or a new attempt.
+func (r Row) HasSubmitted() bool { return filled(r.Modified) || r.IsDraft() || r.IsReopened() }
+
+// filled reports whether a cell of a worksheet has a value.
+func filled(cell string) bool { return cell != "" && cell != "-" }
+
+// The first words of two statuses, in the languages of the worksheets.
+var (
+	draft    = regexp.MustCompile(`(?i)^(draft|entwurf|borrador|brouillon|bozza|rascunho|kladwerk|concept|черновик)`)
+	reopened = regexp.MustCompile(`(?i)^(reopened|erneut geöffnet|re-?abi?ert|rouvert|riapert|heropend|возобновл)`)
+)
+
+// IsDraft reports whether the student has uploaded files to Moodle, but has not submitted them.
+func (r Row) IsDraft() bool { return draft.MatchString(r.Status) }
+
+// IsReopened reports whether the student has a new attempt in Moodle, and has not used it.
+func (r Row) IsReopened() bool { return reopened.MatchString(r.Status) }
+
+// DueAt returns the student's due date in Moodle's grading worksheet: the last moment of the minute, in the time zone
+// of the course. It returns the zero time if there is none, and an error if the date cannot be read.
+func (r Row) DueAt(zone *time.Location) (time.Time, error) {
+	at := readMoodleTime(r.Due, zone)
+	switch {
+	case !at.IsZero():
+		return at.Add(time.Minute - 1), nil
+	case filled(r.Due):
+		return at, fmt.Errorf("the due date cannot be read: %q", r.Due)
+	}
+	return at, nil
+}
 
 // dated matches a status with a date or a time of day. A status of Moodle also contains lengths of time, such as "2 mins 47
 // secs late", but the only date in it is that of an extension.
@@ -55,43 +80,26 @@ func (r Row) Extended(zone *time.Location) (time.Time, error) {
 }
 
 // Graded returns the grade in Moodle, according to its grading worksheet. It reports false if there is none.
-func (r Row) Graded() (float64, bool) {
-	points, err := strconv.ParseFloat(strings.Replace(r.Grade, ",", ".", 1), 64)
-	return points, err == nil
+func (r Row) Graded() (float64, bool) { return readNumber(r.Grade) }
+
+// readNumber reads a number with a decimal point or a decimal comma.
+func readNumber(text string) (float64, bool) {
+	number, err := strconv.ParseFloat(strings.Replace(text, ",", ".", 1), 64)
+	return number, err == nil
 }
 
 // LastGraded returns when the grade was changed in Moodle, by the clock of the person who has downloaded the worksheet. It returns
 // the zero time if there is no grade.
 func (r Row) LastGraded() time.Time { return readMoodleTime(r.GradedAt, time.UTC) }
 
-// readMoodleTime returns the time in a cell of a grading worksheet, or the zero time.
-func readMoodleTime(text string, zone *time.Location) time.Time {
-	m := moodleTime.FindStringSubmatch(text)
-	if m == nil {
-		return time.Time{}
-	}
-	month := slices.IndexFunc(months[:], func(names string) bool {
-		return slices.ContainsFunc(strings.Fields(names), func(name string) bool { return strings.HasPrefix(strings.ToLower(m[2]), name) })
-	})
-	if month < 0 {
-		return time.Time{}
-	}
-	number := func(i int) int { n, _ := strconv.Atoi(m[i]); return n } // digits
-	hour := number(4)
-	if m[6] != "" {
-		hour %= 12
-	}
-	if strings.EqualFold(m[6], "p") {
-		hour += 12
-	}
-	return time.Date(number(3), time.Month(month+1), number(1), hour, number(5), 0, 0, zone)
-}
-
 // isWorksheet reports whether a table is a grading worksheet of Moodle.
 func isWorksheet(at [columns]int) bool { return at[moodle] >= 0 && at[grade] >= 0 && at[modified] >= 0 }
 
-// no matches the word in the languages of the worksheets.
-var no = regexp.MustCompile(`(?i)^(no|nein|non|não|nee|нет)$`)
+// These words in the languages of the worksheets.
+var (
+	yes = regexp.MustCompile(`(?i)^(yes|ja|sí|si|oui|sì|sim|да)$`)
+	no  = regexp.MustCompile(`(?i)^(no|nein|non|não|nee|нет)$`)
+)
 
 // participant matches a participant number with the word before it, such as "Participant 81001" and
 // "Teilnehmer/in81001".
@@ -100,25 +108,121 @@ var participant = regexp.MustCompile(`^(\D+)(\d+)$`)
 // comments matches the heading of the comments, which follows that of the last modification.
 var comments = regexp.MustCompile(`(?i)[ck]omm?ent|opmerk|коммент`)
 
-// worksheetOf returns the worksheet with these headings and rows, or nil.
-func worksheetOf(heads record, rows []record, at [columns]int) *Worksheet {
+// Translators change Moodle's headings, but the order of the columns is the same in all languages. Those in brackets
+// depend on the assignment:
+//
+//	identifier, [name, other identifiers], status, [opens, due, cut-off], [group], [marker],
+//	grade, maximum or scale, [state of the workflow], grade can be changed,
+//	submitted, [online text], modified, [comment]
+
+// completeTimes finds one of the two columns with times by the other: their headings differ only in the parentheses.
+func completeTimes(cells []string, at *[columns]int) {
+	alike := func(i, j int) bool {
+		one, _, ok := strings.Cut(cells[i], "(")
+		other, _, also := strings.Cut(cells[j], "(")
+		return ok && also && letters(one) == letters(other)
+	}
+	for i := range cells {
+		switch {
+		case at[submitted] < 0 && i < at[modified] && alike(i, at[modified]):
+			at[submitted] = i
+		case at[modified] < 0 && at[submitted] >= 0 && i > at[submitted] && alike(i, at[submitted]):
+			at[modified] = i
+		}
+	}
+	if before := at[maximum] - 1; at[grade] < 0 && at[modified] >= 0 && before >= 0 && isFree(*at, before) {
+		at[grade] = before
+	}
+}
+
+// isFree reports whether a column has no meaning yet.
+func isFree(at [columns]int, i int) bool { return !slices.Contains(at[:], i) }
+
+// completeWorksheet finds the columns of a worksheet whose headings are unknown, or mean something else in other lists.
+func completeWorksheet(cells []string, at *[columns]int) {
+	if i := headed(cells, "duedate"); i >= 0 {
+		at[due] = i
+		at[deadline] = -1
+		for j, cell := range slices.Backward(cells) {
+			if j != i && headings[letters(cell)] == deadline {
+				at[deadline] = j // the staff have added it
+			}
+		}
+	}
+	if s := at[status]; s >= 0 && s+3 < at[grade] && at[due] < 0 && isFree(*at, s+1) && isFree(*at, s+3) {
+		at[due] = s + 2
+		if at[deadline] == at[due] {
+			at[deadline] = -1
+		}
+	}
+	if next := at[moodle] + 1; at[name] < 0 && at[last] < 0 && next < at[status] && isFree(*at, next) {
+		at[name] = next
+	}
+	if i := headed(cells, "númerodeidentificação"); i >= 0 && at[number] < 0 && isFree(*at, i) {
+		at[number] = i
+	}
+}
+
+// A layout has the columns of a worksheet that are found by their cells or their neighbours. Each can be -1.
+type layout struct{ workflow, changeable, comment int }
+
+// layoutOf finds these columns, and also the maximum or the scale if its heading is unknown.
+func layoutOf(t *table, at *[columns]int) layout {
+	l := layout{workflow: -1, changeable: -1, comment: -1}
+	if !isWorksheet(*at) {
+		return l
+	}
+	if next := at[modified] + 1; comments.MatchString(t.heads.cell(next)) {
+		l.comment = next
+	}
+	some := func(i int, is func(string) bool) bool {
+		return slices.ContainsFunc(t.rows, func(r record) bool { return is(r.cell(i)) })
+	}
+	end := at[modified]
+	if at[submitted] >= 0 {
+		end = at[submitted]
+	}
+	for i := at[grade] + 1; i < end; i++ {
+		if isFree(*at, i) && (some(i, yes.MatchString) || some(i, no.MatchString)) {
+			l.changeable = i
+		}
+	}
+	next := at[grade] + 1
+	if at[maximum] < 0 && at[scale] < 0 && next < end && next != l.changeable && isFree(*at, next) {
+		if some(next, func(cell string) bool { _, ok := readNumber(cell); return ok }) {
+			at[maximum] = next
+		} else if some(next, filled) {
+			at[scale] = next
+		}
+	}
+	if l.changeable == next+2 && isFree(*at, next+1) {
+		l.workflow = next + 1
+	}
+	return l
+}
+
+// worksheetOf returns the worksheet in a table, or nil.
+func worksheetOf(t *table, at [columns]int, l layout) *Worksheet {
 	if !isWorksheet(at) {
 		return nil
 	}
 	w := Blank()
-	for c, heading := range map[column]*string{moodle: &w.Identifier, name: &w.Name, email: &w.Email, grade: &w.Grade, maximum: &w.Maximum, modified: &w.Modified} {
+	for c, heading := range map[column]*string{
+		moodle: &w.Identifier, name: &w.Name, email: &w.Email,
+		grade: &w.Grade, maximum: &w.Maximum, modified: &w.Modified,
+	} {
 		if at[c] >= 0 {
-			*heading = heads.cell(at[c])
+			*heading = t.heads.cell(at[c])
 		}
 	}
-	if w.Feedback = heads.cell(at[modified] + 1); !comments.MatchString(w.Feedback) {
-		w.Feedback = ""
-	}
-	for _, r := range slices.Backward(rows) {
+	w.Feedback = t.heads.cell(l.comment)
+	w.Scale = at[scale] >= 0
+	w.Workflow = l.workflow >= 0
+	for _, r := range slices.Backward(t.rows) {
 		if m := participant.FindStringSubmatch(r.cell(at[moodle])); m != nil {
 			w.Participant = m[1]
 		}
-		if most, err := strconv.ParseFloat(strings.Replace(r.cell(at[maximum]), ",", ".", 1), 64); err == nil && most > 0 {
+		if most, ok := readNumber(r.cell(at[maximum])); ok && most > 0 {
 			w.Max = most
 		}
 	}

@@ -1,0 +1,141 @@
+package people
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+)
+
+// A column is the meaning of a column.
+type column int
+
+const (
+	who column = iota
+	name
+	first
+	last
+	number
+	login
+	email
+	anyID
+	canvas
+	moodle
+	role
+	handIn
+	deadline
+	handedIn
+	group // this and the following ones are in Moodle's grading worksheet
+	grade
+	maximum
+	scale
+	modified
+	submitted
+	status
+	due
+	columns // their number
+)
+
+// headingsOf has the known headings of each column, in lower case and without spaces and punctuation. They are from
+// the gradebooks of Canvas and Brightspace, Gradescope's roster and grades, the roster of GitHub Classroom, the lists
+// in this project's manual, and Moodle's participants and grading worksheet in English, German, Spanish, French,
+// Italian, Portuguese, Dutch and Russian.
+var headingsOf = [columns]string{
+	who: "student who",
+	name: "name fullname studentname vollständigername nombre nombrecompleto nom nomcomplet nome nomeecognome " +
+		"nomecompleto naam volledigenaam имя полноеимя фио",
+	first: "firstname givenname vorname prénom voornaam",
+	last: "lastname surname familyname nachname familienname apellido apellidos nomdefamille cognome apelido " +
+		"sobrenome achternaam фамилия",
+	number: "sid studentid studentnumber sisuserid idnumber matriculationnumber orgdefinedid idnummer " +
+		"matrikelnummer matrikelnr matrikel matrnr númerodeid numérodidentification numéroétudiant " +
+		"codiceidentificativo matricola matrícula studentnummer индивидуальныйномер",
+	login: "sisloginid login loginid username netid githubusername anmeldename benutzername nombredeusuario " +
+		"nomdutilisateur nomedeutilizador identificaçãodeusuário gebruikersnaam логин",
+	email: "email emailaddress mail emailadresse direccióndecorreo direccióndecorreoelectrónico direcciónemail " +
+		"correoelectrónico adressedecourriel courriel indirizzoemail endereçodeemail emailadres " +
+		"адресэлектроннойпочты",
+	anyID:    "id identificador identifiant identificativo númerodeidentificação identificatie идентификатор",
+	canvas:   "canvasid canvasuserid",
+	moodle:   "identifier participant participantnumber moodleid",
+	role:     "role roles",
+	handIn:   "handin submission",
+	deadline: "deadline duedate extension extendedto",
+	handedIn: "handedin submittedat submissiontime",
+
+	group: "group gruppe grupo groupe gruppo groep группа группы",
+	grade: "grade bewertung calificación note valutazione voto nota avaliação beoordeling cijfer оценка",
+	maximum: "maximumgrade bestwertung calificaciónmáxima notemaximale valutazionemassima notamáxima " +
+		"maximaalcijfer максимальнаяоценка",
+	scale: "scale skala bewertungsskala escala barème scala schaal шкала",
+	modified: "lastmodifiedgrade zuletztgeändertbewertung últimamodificacióncalificación dernièremodificationnote " +
+		"ultimamodificavalutazione últimamodificaçãonota últimaatualizaçãoavaliação laatstgewijzigdbeoordeling " +
+		"laatstgewijzigdcijfer последнееизменениеоценка",
+	submitted: "lastmodifiedsubmission zuletztgeändertabgabe últimamodificaciónentrega últimamodificaciónenvío " +
+		"dernièremodificationtravailremis ultimamodificaconsegna últimamodificaçãotrabalho últimamodificaçãoenvio " +
+		"últimaatualizaçãosubmissão laatstgewijzigdinzending последнееизменениеответ",
+	status: "status estado estatus statut stato статус состояние",
+	due:    "fälligkeitsdatum fechadeentrega datederemise termineconsegne datadeentrega uitersteinleverdatum",
+}
+
+// headings has the meaning of each known heading.
+var headings = func() map[string]column {
+	all := make(map[string]column)
+	for c, words := range headingsOf {
+		for word := range strings.FieldsSeq(words) {
+			all[word] = column(c)
+		}
+	}
+	return all
+}()
+
+// identify are the columns that identify students. A list needs one of them.
+var identify = []column{who, name, last, number, login, email, anyID, canvas, moodle}
+
+// meanings returns the index of each column, or -1, and the number of known headings.
+func meanings(cells []string) (at [columns]int, found int) {
+	for c := range at {
+		at[c] = -1
+	}
+	for i, cell := range cells {
+		if c, ok := headings[letters(cell)]; ok && at[c] < 0 {
+			at[c] = i
+			found++
+		}
+	}
+	withSIS := slices.ContainsFunc(cells, func(s string) bool { return strings.HasPrefix(s, "SIS ") })
+	withScores := at[who] == 0 && headed(cells, "section") > 0 && slices.ContainsFunc(cells, assignment.MatchString)
+	if (withSIS || withScores) && at[canvas] < 0 {
+		at[canvas], at[anyID] = at[anyID], -1 // Canvas's gradebook calls its own number ID
+	}
+	if headed(cells, "githubusername") >= 0 && at[anyID] < 0 {
+		at[anyID], at[moodle] = at[moodle], -1 // in GitHub Classroom, teachers choose the identifiers
+	}
+	completeTimes(cells, &at)
+	if at[moodle] < 0 && at[modified] >= 0 {
+		// In most languages, the heading of participant numbers is that of any identifier.
+		at[moodle], at[anyID] = at[anyID], -1
+	}
+	if isWorksheet(at) {
+		completeWorksheet(cells, &at)
+		return at, found
+	}
+	for c := group; c < columns; c++ {
+		at[c] = -1 // of another kind
+	}
+	return at, found
+}
+
+// headed returns the index of the first column with a heading, or -1.
+func headed(cells []string, heading string) int {
+	return slices.IndexFunc(cells, func(s string) bool { return letters(s) == heading })
+}
+
+// letters returns the letters and digits of s in lower case.
+func letters(s string) string {
+	return strings.Map(func(r rune) rune {
+		if !unicode.IsLetter(r) && !unicode.IsDigit(r) {
+			return -1
+		}
+		return unicode.ToLower(r)
+	}, s)
+}
