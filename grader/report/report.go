@@ -65,6 +65,7 @@ type Report struct {
 	DespiteReference bool // the files for upload are written even if the reference has failed
 
 	written     map[string]bool         // the students, by Slug, whose pages this report has written
+	omitted     []omission              // the rows that the files for the platforms leave out
 	submissions []*marks.Grade          // of the class
 	shown       map[string]*marks.Grade // what the students may see of them, by Slug
 }
