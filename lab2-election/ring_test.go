@@ -2,8 +2,10 @@ package election_test
 
 import (
 	"testing"
+	"time"
 
 	"distlabs/lab2-election/electiontest"
+	"distlabs/labrpc"
 )
 
 // An election takes two messages for each process.
@@ -52,7 +54,9 @@ func TestEveryoneIsOnTheList2C(t *testing.T) {
 }
 
 // Processes crash and restart during elections. After one more election without crashes, all
-// agree.
+// agree. In the second run, process 1 crashes while its ELECTION is on its way, and restarts at
+// once. The old ELECTION returns to it with process 4 on the list, which is down. Process 1 must
+// recognise by the round that the message is old.
 func TestCrashesDuringElections2C(t *testing.T) {
 	runRing(t, electiontest.Election{Processes: 6, Random: true, Duplicate: 0.1}, func(c *electiontest.Electorate) {
 		for range 5 {
@@ -62,5 +66,15 @@ func TestCrashesDuringElections2C(t *testing.T) {
 			c.WaitForCoordinator(electiontest.Agreement)
 			c.Settle()
 		}
+	})
+	runRing(t, electiontest.Election{Processes: 5}, func(c *electiontest.Electorate) {
+		c.Elect(1)
+		c.Sleep(45 * time.Millisecond) // process 4 has sent it on
+		c.Crash(4, 1)
+		c.Restart(1)
+		quick := labrpc.Fixed(100 * time.Microsecond) // a COORDINATOR can overtake the new ELECTION
+		c.Net().SetLinks(labrpc.Link{Delay: quick})
+		c.Settle()
+		c.Expect(electiontest.Agreement, 0, 3)
 	})
 }

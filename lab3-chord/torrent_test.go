@@ -47,6 +47,7 @@ func TestThreeDownloadFromASeed3B(t *testing.T) {
 
 // Peer 2 sends a corrupted chunk 3. Peer 1 downloads all other chunks from it, and chunk
 // 3 from peer 3, which arrives later. Peer 2 chokes and unchokes peer 1, which must not request chunk 3 from it again.
+// In the second run, peer 2 announces the wrong chunk again, in a Have and in a Handshake.
 func TestCorruptedChunkIsRefused3B(t *testing.T) {
 	crowd := swarmtest.Crowd{Peers: 4, Chunks: 6, Seeds: peers(2, 3), Played: peers(2, 4), Late: peers(3)}
 	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
@@ -64,6 +65,16 @@ func TestCorruptedChunkIsRefused3B(t *testing.T) {
 		s.ExpectAsked(swarmtest.ChunksAreChecked, 2, 3, 1)
 		s.Join(3)
 		s.WaitForFile(swarmtest.ChunksAreChecked, time.Minute, 1)
+	})
+	runSwarm(t, swarmtest.Crowd{Peers: 2, Chunks: 3, Seeds: peers(2), Played: peers(2)}, func(s *swarmtest.Swarm) {
+		s.Play(2).Corrupt(1)
+		s.Play(2).ShakeHands(1)
+		s.Play(2).SayUnchoke(1)
+		s.Sleep(s.Options.Tell + time.Second)
+		s.Play(2).SayHave(1, 1)
+		s.Play(2).ShakeHands(1)
+		s.Sleep(s.Options.Tell + time.Second)
+		s.ExpectAsked(swarmtest.ChunksAreChecked, 2, 1, 1)
 	})
 }
 

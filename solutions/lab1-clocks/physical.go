@@ -138,8 +138,8 @@ func (c *Client) drift(d time.Duration) time.Duration {
 // ResyncInterval returns how much true time may pass between two corrections so
 // that two clocks never differ by more than skew. After a correction each clock
 // may be wrong by residual, and then it gains or loses up to drift seconds a
-// second. ResyncInterval returns 0 if no interval is short enough, also if residual is
-// clocksapi.UnknownError. drift is positive.
+// second. ResyncInterval returns 0 if no interval is short enough. drift is
+// positive.
 func ResyncInterval(skew, residual time.Duration, drift float64) time.Duration {
 	return max(0, time.Duration(math.Round((float64(skew)-2*float64(residual))/(2*drift))))
 }

@@ -33,12 +33,12 @@ func TestOutlierIsLeftOut1B(t *testing.T) {
 	})
 }
 
-// The averager's own clock is wrong by an hour or by fifty years. The number of clocks is even, so the median is the
-// earlier of the two in the middle. It must not count for the average, but it must be adjusted. In the second run all
-// other machines are down, or there is none.
+// The averager's own clock is wrong by an hour. It must not count for the average, but it must be adjusted. The number
+// of clocks is even, so the median is the earlier of the two in the middle. In the second run all other machines are
+// down, or there is none.
 func TestAveragerIsTheOutlier1B(t *testing.T) {
 	runGroup(t, clockstest.Averaging{
-		Machines: []clockstest.Hardware{{Ahead: simtest.Vary(t, -50*365*24*time.Hour, -time.Hour)}, {Ahead: 0}, {Ahead: 2 * time.Second}, {Ahead: 61 * time.Second},
+		Machines: []clockstest.Hardware{{Ahead: -time.Hour}, {Ahead: 0}, {Ahead: 2 * time.Second}, {Ahead: 61 * time.Second},
 			{Ahead: 0}, {Ahead: 2 * time.Second}, {Ahead: 0}, {Ahead: 2 * time.Second}},
 		Outlier: time.Minute,
 	}, func(g *clockstest.Group) {

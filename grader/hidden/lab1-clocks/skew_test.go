@@ -26,7 +26,6 @@ func TestResyncInterval1A(t *testing.T) {
 			{time.Minute, 0, 1e-3, 30_000 * time.Second},
 			{ms, 500 * time.Microsecond, 1e-5, 0},
 			{ms, time.Second, 1e-5, 0},
-			{ms, clocksapi.UnknownError, 1e-5, 0},
 		} {
 			s.ExpectInterval(fmt.Sprintf("ResyncInterval(%v, %v, %g)", x.skew, x.residual, x.drift),
 				clocks.ResyncInterval(x.skew, x.residual, x.drift), x.want)

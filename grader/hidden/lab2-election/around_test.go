@@ -76,8 +76,7 @@ func TestMessagesAreRemoved2C(t *testing.T) {
 
 // The messages from process 2 to process 0 arrive again 9 ms later. Then process 1, which was on the list, has crashed,
 // and process 0 has started its next election. No message takes longer than the bound. The old messages must not change
-// the result of the new election: process 2 is the coordinator. In the second run, process 1 crashes while its ELECTION
-// is on its way, and restarts at once. The old ELECTION returns to it with process 4 on the list, which is down.
+// the result of the new election: process 2 is the coordinator.
 func TestMessagesOfAnEarlierRound2C(t *testing.T) {
 	runRing(t, electiontest.Election{Processes: 3, Weights: []int{0, 2, 1}}, func(c *electiontest.Electorate) {
 		quick := labrpc.Fixed(ms / 10)
@@ -89,15 +88,6 @@ func TestMessagesOfAnEarlierRound2C(t *testing.T) {
 		c.Elect(0)
 		c.Settle()
 		c.WaitForChosen(electiontest.Agreement, 2)
-	})
-	runRing(t, electiontest.Election{Processes: 5}, func(c *electiontest.Electorate) {
-		c.Elect(1)
-		c.Sleep(45 * ms) // process 4 has sent it on
-		c.Crash(4, 1)
-		c.Restart(1)
-		c.Net().SetLinks(labrpc.Link{Delay: labrpc.Fixed(ms / 10)}) // a COORDINATOR can overtake the new ELECTION
-		c.Settle()
-		c.Expect(electiontest.Agreement, 0, 3)
 	})
 }
 

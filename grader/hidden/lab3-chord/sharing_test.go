@@ -52,9 +52,8 @@ func TestRarityFollowsTheNews3B(t *testing.T) {
 // arrives later. It needs only one neighbour, but must accept the others too. In the second run, peer 2 is the last of
 // eleven neighbours. It refuses a request and then unchokes peer 1 again. The Unchoke overtakes the empty reply, and
 // peer 1 must continue. In the third run, peer 2 receives twelve chunks after it has unchoked peer 1. In the fourth
-// run, peer 2 restarts before its first chunk has arrived. In the fifth run, it announces a chunk again that was wrong.
-// In the sixth run, peer 1 receives its chunks while its Handshake is on the way to peer 3, which must learn of them
-// too.
+// run, peer 2 restarts before its first chunk has arrived. In the fifth run, peer 1 receives its chunks while its
+// Handshake is on the way to peer 3, which must learn of them too.
 func TestNeighboursAreToldOfChunks3B(t *testing.T) {
 	crowd := swarmtest.Crowd{Peers: 4, Chunks: 12, Held: map[labrpc.NodeID][]int{2: {0, 1, 2, 3, 4, 5, 6, 7, 8, 9}}, Played: peers(2, 3, 4), Options: chordapi.UsualSwarm()}
 	crowd.Options.View = 1
@@ -94,16 +93,6 @@ func TestNeighboursAreToldOfChunks3B(t *testing.T) {
 		s.Crash(2)
 		s.Join(2)
 		s.WaitForFile(swarmtest.SwarmFinishes, time.Minute, 2)
-	})
-	runSwarm(t, swarmtest.Crowd{Peers: 2, Chunks: 3, Seeds: peers(2), Played: peers(2)}, func(s *swarmtest.Swarm) {
-		s.Play(2).Corrupt(1)
-		s.Play(2).ShakeHands(1)
-		s.Play(2).SayUnchoke(1)
-		s.Sleep(s.Options.Tell + time.Second)
-		s.Play(2).SayHave(1, 1)
-		s.Play(2).ShakeHands(1)
-		s.Sleep(s.Options.Tell + time.Second)
-		s.ExpectAsked(swarmtest.ChunksAreChecked, 2, 1, 1)
 	})
 	runSwarm(t, swarmtest.Crowd{Peers: 3, Chunks: 2, Seeds: peers(2), Late: peers(1), Played: peers(2, 3)}, func(s *swarmtest.Swarm) {
 		s.Announce(3, s.Meta.InfoHash)
