@@ -280,7 +280,11 @@ func (c *Cluster) Trim(servers ...labrpc.NodeID) {
 // waits until the call has returned. call may use other steps of the test.
 func (c *Cluster) FromService(server labrpc.NodeID, method string, call func()) {
 	m := c.server(server).service
-	c.between(m, Agreement, "returned from "+method+", which its service has called", func() { m.ask(method, call) })
+	rule := Agreement
+	if method == "Kill" {
+		rule = KilledIsSilent
+	}
+	c.between(m, rule, "returned from "+method+", which its service has called", func() { m.ask(method, call) })
 }
 
 // between makes a service call f between two receives, and waits for it.

@@ -37,19 +37,21 @@ func TestAllCrashAtAnyMoment4C(t *testing.T) {
 		c.Commit("last")
 		c.ExpectExecuted(append(executed, "first")...)
 	})
-	run(t, options{Servers: 1, Timing: simtest.Vary(t, raftapi.Options{}, slow)}, func(c *cluster) {
-		var commands []any
-		for i, text := range simtest.Texts() {
-			commands = append(commands, text, i-1)
-		}
-		for some := range slices.Chunk(commands, 6) {
-			for _, command := range some {
-				c.Commit(command)
+	t.Run("one server", func(t *testing.T) {
+		run(t, options{Servers: 1, Timing: simtest.Vary(t, raftapi.Options{}, slow)}, func(c *cluster) {
+			var commands []any
+			for i, text := range simtest.Texts() {
+				commands = append(commands, text, i-1)
 			}
-			c.CrashAll()
-			c.RestartAll()
-		}
-		c.Commit("last")
-		c.ExpectExecuted(commands...)
+			for some := range slices.Chunk(commands, 6) {
+				for _, command := range some {
+					c.Commit(command)
+				}
+				c.CrashAll()
+				c.RestartAll()
+			}
+			c.Commit("last")
+			c.ExpectExecuted(commands...)
+		})
 	})
 }

@@ -47,6 +47,8 @@ func TestOneSlowDisk4C(t *testing.T) {
 		c.CommitQuickly(c.Group(leader), 10, c.Quick(10))
 		c.Crash(slow)
 		c.Restart(slow)
+		c.Idle(2)
+		c.SetDisk(labrpc.Fixed(0), slow) // a leader may stop waiting for a reply after an election timeout
 		c.Commit(2)
 	})
 }

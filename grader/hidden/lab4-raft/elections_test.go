@@ -143,18 +143,20 @@ func TestHeartbeats4A(t *testing.T) {
 		c.Sleep(10 * c.Heartbeat())
 		c.ExpectAtLeast(rafttest.HeartbeatRate, c.Since(before).Requests, 4, "heartbeats were sent in ten intervals")
 	})
-	o := alone(3)
-	o.Timing = slow
-	run(t, o, func(c *cluster) {
-		c.Link(3, 0, labrpc.Link{Delay: labrpc.Fixed(450 * ms)})
-		c.Peer(3).Answers(rafttest.Voting)
-		began := c.Peer(1).WaitForElections(20)
-		for i, at := range began[1:] {
-			if took := at - began[i]; took < slow.ElectionMin*9/10 || took > slow.ElectionMax+slow.Heartbeat {
-				c.Failf(rafttest.ElectionTimeouts, "server 0 started an election %v after the one before; its election timeouts are %v to %v",
-					took, slow.ElectionMin, slow.ElectionMax)
+	t.Run("one late vote", func(t *testing.T) {
+		o := alone(3)
+		o.Timing = slow
+		run(t, o, func(c *cluster) {
+			c.Link(3, 0, labrpc.Link{Delay: labrpc.Fixed(450 * ms)})
+			c.Peer(3).Answers(rafttest.Voting)
+			began := c.Peer(1).WaitForElections(20)
+			for i, at := range began[1:] {
+				if took := at - began[i]; took < slow.ElectionMin*9/10 || took > slow.ElectionMax+slow.Heartbeat {
+					c.Failf(rafttest.ElectionTimeouts, "server 0 started an election %v after the one before; its election timeouts are %v to %v",
+						took, slow.ElectionMin, slow.ElectionMax)
+				}
 			}
-		}
+		})
 	})
 }
 

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"distlabs/lab4-raft/raftapi"
 	"distlabs/lab4-raft/rafttest"
 	"distlabs/labrpc"
 	"distlabs/labrpc/simtest"
@@ -171,12 +172,14 @@ func TestFollowerHearsNothing4B(t *testing.T) {
 	})
 }
 
-// A follower is slow. The others must not wait for it, and it must receive all entries. In the first run, the leader is
-// the only server, so it waits for nobody.
+// A follower is slow. The others must not wait for it, and it must receive all entries. A leader that is the only
+// server waits for nobody.
 func TestSlowFollower4B(t *testing.T) {
-	run(t, options{Servers: 1}, func(c *cluster) {
-		c.Commit(1)
-		c.Commit(2)
+	t.Run("one server", func(t *testing.T) {
+		run(t, options{Servers: 1}, func(c *cluster) {
+			c.Commit(1)
+			c.Commit(2)
+		})
 	})
 	run(t, options{Servers: 3}, func(c *cluster) {
 		c.Commit(1)
@@ -184,6 +187,8 @@ func TestSlowFollower4B(t *testing.T) {
 		slow := c.Any(1, c.Others(leader))[0]
 		c.SlowDown(slow, 250*ms)
 		c.CommitQuickly(c.Group(leader), 10, c.Quick(10))
+		c.Idle(2)
+		c.Slow(slow, labrpc.Fixed(0)) // a leader may stop waiting for a reply after an election timeout
 		c.Commit(c.Next())
 	})
 }
@@ -192,8 +197,12 @@ func TestSlowFollower4B(t *testing.T) {
 // majority may be executed. All times are as usual or several times as long, or a reply takes longer than
 // three heartbeat intervals.
 func TestTwoLeadersTakeCommands4B(t *testing.T) {
-	far := options{Servers: 5, Timing: distant, Link: labrpc.Link{Delay: labrpc.Fixed(90 * ms)}}
-	run(t, simtest.Vary(t, options{Servers: 5}, far, options{Servers: 5, Timing: slow}), func(c *cluster) {
+	timing, far := simtest.Vary(t, raftapi.Options{}, distant, slow), simtest.Vary(t, false, true, false)
+	run(t, options{Servers: 5, Timing: timing}, func(c *cluster) {
+		if far {
+			// A Raft with its own messages keeps its own timeouts, which may be much shorter.
+			c.SetLinks(labrpc.Link{Delay: labrpc.Fixed(min(90*ms, c.Timeout()*9/200))})
+		}
 		c.Commit(1)
 		old := c.WaitForLeader()
 		minority := c.Group(old, c.Any(1, c.Others(old))[0])
@@ -225,8 +234,11 @@ func TestSlowServices4B(t *testing.T) {
 	})
 	// A service needs seconds for a command. Its server waits and leaves none out.
 	t.Run("for seconds", func(t *testing.T) {
-		run(t, options{Servers: 3, ServiceTime: 2500 * ms}, func(c *cluster) {
-			c.WaitForProposal(c.ProposeAt(c.WaitForLeader(), 1, 2), c.All())
+		const serviceTime = 2500 * ms
+		run(t, options{Servers: 3, ServiceTime: serviceTime}, func(c *cluster) {
+			last := c.ProposeAt(c.WaitForLeader(), 1, 2)
+			c.Sleep(serviceTime) // the limit of the next step depends only on the election timeouts
+			c.WaitForProposal(last, c.All())
 			c.WaitForAgreement(1)
 		})
 	})

@@ -88,7 +88,8 @@ func TestAllRestartFromSnapshots4D(t *testing.T) {
 
 // Two followers are down. The leader's log must remain short nevertheless, because a follower can receive a snapshot
 // later. One of them returns, with a slow disk. It must receive the snapshot although the other one is still down, and
-// heartbeats while it saves it.
+// heartbeats while it saves it. Then the disk is fast again, because a follower may save at every request, and a leader
+// may stop waiting for a reply after an election timeout.
 func TestLogIsTrimmedWhileAFollowerIsAway4D(t *testing.T) {
 	run(t, options{Servers: 5, SnapshotEvery: 10}, func(c *cluster) {
 		const size = 500
@@ -100,8 +101,12 @@ func TestLogIsTrimmedWhileAFollowerIsAway4D(t *testing.T) {
 			c.CommitLongAmong(c.Others(down...), 9, size)
 		}
 		c.ExpectTrimmed(25 * size)
-		c.Net().SetDisk(down[1], labrpc.Disk{Latency: labrpc.Fixed(2 * c.Timeout())})
+		// A Call ends after a second, however long the election timeouts are.
+		latency := min(2*c.Timeout(), 600*ms)
+		c.Net().SetDisk(down[1], labrpc.Disk{Latency: labrpc.Fixed(latency)})
 		c.Restart(down[1])
+		c.Idle(4)
+		c.Net().SetDisk(down[1], labrpc.Disk{})
 		c.Commit("last")
 		c.ExpectLeader(leader, term)
 	})

@@ -34,14 +34,17 @@ func scenarios(t *testing.T) (files []string) {
 	return files
 }
 
-// A pace is the heartbeat interval and the smallest election timeout in
+// A pace is the heartbeat interval, and the smallest and the largest election timeout, in
 // milliseconds.
-type pace struct{ heartbeat, timeout int }
+type pace struct{ heartbeat, timeout, longest int }
 
-var paces = []pace{{100, 300}, {20, 300}, {20, 60}, {250, 1500}}
+var paces = []pace{{100, 300, 600}, {20, 300, 600}, {20, 60, 120}, {250, 1500, 3000}}
+
+// env returns the environment variable that selects the pace.
+func (p pace) env() string { return fmt.Sprintf("PACE=%d %d %d", p.heartbeat, p.timeout, p.longest) }
 
 // timing contains the replacements with which environment variables determine the
-// pace.
+// pace, and whether a follower saves a repeated snapshot.
 var timing = []struct{ file, old, new string }{{
 	file: "raft.go",
 	old: `
@@ -51,9 +54,17 @@ const (
 )`,
 	new: "",
 }, {
+	file: "raft.go",
+	old:  "rand.Int63n(int64(timeout))",
+	new:  "rand.Int63n(int64(Longest - timeout))",
+}, {
+	file: "snapshot.go",
+	old:  "args.UpTo <= rf.committed",
+	new:  "args.UpTo < rf.committed || args.UpTo == rf.committed && !savesAgain",
+}, {
 	file: "run_test.go",
 	old:  "raftapi.Options{ElectionMin: 300 * ms, ElectionMax: 600 * ms, Heartbeat: 100 * ms}",
-	new:  "raftapi.Options{ElectionMin: raft.Timeout, ElectionMax: 2 * raft.Timeout, Heartbeat: raft.Heartbeat}",
+	new:  "raftapi.Options{ElectionMin: raft.Timeout, ElectionMax: raft.Longest, Heartbeat: raft.Heartbeat}",
 }}
 
 const fromEnvironment = `package raft
@@ -66,18 +77,41 @@ import (
 
 var fault = os.Getenv("FAULT")
 
-var heartbeat, timeout = 100 * time.Millisecond, 300 * time.Millisecond
+var savesAgain = os.Getenv("SAVES_AGAIN") != ""
 
-var Heartbeat, Timeout = times()
+var heartbeat, timeout, Longest = times()
 
-func times() (time.Duration, time.Duration) {
-	var beat, least int
-	if n, _ := fmt.Sscan(os.Getenv("PACE"), &beat, &least); n == 2 {
-		heartbeat, timeout = time.Duration(beat)*time.Millisecond, time.Duration(least)*time.Millisecond
+var Heartbeat, Timeout = heartbeat, timeout
+
+func times() (beat, least, most time.Duration) {
+	if n, _ := fmt.Sscan(os.Getenv("PACE"), &beat, &least, &most); n != 3 {
+		beat, least, most = 100, 300, 600
 	}
-	return heartbeat, timeout
+	return beat * time.Millisecond, least * time.Millisecond, most * time.Millisecond
 }
 `
+
+// partlySkipped are tests of which only some runs need the messages of lab 4, or have a single server.
+var partlySkipped = []string{"TestHeartbeats4A", "TestSlowFollower4B", "TestAllCrashAtAnyMoment4C"}
+
+// A variant is another correct form of the classic Raft, with a test whose delays must fit it.
+type variant struct {
+	name  string
+	env   string // the environment variable that selects it
+	test  string
+	seeds []int
+}
+
+var variants = []variant{{
+	name: "saves a repeated snapshot", env: "SAVES_AGAIN=1",
+	test: "TestLogIsTrimmedWhileAFollowerIsAway4D", seeds: []int{100, 101},
+}, {
+	name: "short timeouts and a long link", env: pace{heartbeat: 50, timeout: 150, longest: 300}.env(),
+	test: "TestTwoLeadersTakeCommands4B", seeds: []int{776, 791},
+}, {
+	name: "short timeouts and a slow service", env: pace{heartbeat: 50, timeout: 150, longest: 250}.env(),
+	test: "TestSlowServices4B", seeds: []int{101},
+}}
 
 // A fault is a mistake in the classic Raft: it replaces some statements of a file.
 type fault struct {
@@ -134,11 +168,24 @@ func TestScenarios(t *testing.T) {
 	for _, p := range paces {
 		t.Run(fmt.Sprintf("heartbeat %d, timeout %d", p.heartbeat, p.timeout), func(t *testing.T) {
 			cmd := exec.Command(bin, "-test.run=4[A-E]$", "-test.skip=^TestOwn", "-test.v") // without the hints for students
-			cmd.Env = append(os.Environ(), fmt.Sprintf("PACE=%d %d", p.heartbeat, p.timeout))
+			cmd.Env = append(os.Environ(), p.env())
 			out, err := cmd.CombinedOutput()
 			require.NoError(t, err, failures(string(out)))
 			for test, why := range map[string]string{"TestConflictInTheMiddle4B": "the test has scripted servers", "TestPartitionDuringAChange4E": "the test changes the configuration"} {
 				require.Regexp(t, `(?s)=== RUN +`+test+`\n[^\n]*not for a Raft with its own messages: `+why+`[^\n]*\n--- SKIP: `+test, string(out))
+			}
+			for _, test := range partlySkipped {
+				require.Contains(t, string(out), "--- PASS: "+test+" ")
+			}
+		})
+	}
+	for _, v := range variants {
+		t.Run(v.name, func(t *testing.T) {
+			for _, seed := range v.seeds {
+				cmd := exec.Command(bin, "-test.run=^"+v.test+"$", fmt.Sprint("-sim.seed=", seed))
+				cmd.Env = append(os.Environ(), v.env)
+				out, err := cmd.CombinedOutput()
+				require.NoError(t, err, string(out))
 			}
 		})
 	}
@@ -173,21 +220,20 @@ func build(t *testing.T) (bin string) {
 		replace[absolute(t, filepath.Base(file))] = absolute(t, file)
 	}
 	sources := map[string]string{"fault.go": fromEnvironment}
+	edit := func(file, old, new string) {
+		if sources[file] == "" {
+			text, err := os.ReadFile(file)
+			require.NoError(t, err)
+			sources[file] = string(text)
+		}
+		require.Equal(t, 1, strings.Count(sources[file], old), old)
+		sources[file] = strings.Replace(sources[file], old, new, 1)
+	}
 	for _, e := range timing {
-		text, err := os.ReadFile(e.file)
-		require.NoError(t, err)
-		require.Equal(t, 1, strings.Count(string(text), e.old), e.old)
-		sources[e.file] = strings.Replace(string(text), e.old, e.new, 1)
+		edit(e.file, e.old, e.new)
 	}
 	for _, f := range faults {
-		if sources[f.file] == "" {
-			text, err := os.ReadFile(f.file)
-			require.NoError(t, err)
-			sources[f.file] = string(text)
-		}
-		require.Equal(t, 1, strings.Count(sources[f.file], f.old), f.name)
-		either := fmt.Sprintf("\nif fault == %q {%s\n} else {%s\n}", f.name, f.new, f.old)
-		sources[f.file] = strings.Replace(sources[f.file], f.old, either, 1)
+		edit(f.file, f.old, fmt.Sprintf("\nif fault == %q {%s\n} else {%s\n}", f.name, f.new, f.old))
 	}
 	for name, text := range sources {
 		at := filepath.Join(dir, name)
