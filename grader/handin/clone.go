@@ -131,20 +131,78 @@ func (h HandIn) AtCommit(commit Commit) HandIn {
 		note = fmt.Sprintf("the current files were graded, with uncommitted changes in %s%s. The last commit is %s of %s",
 			few(commit.Uncommitted), unknown, commit.ID, say.Time(commit.At))
 	default:
-		h.Revision = Revision{Name: commit.ID}
-		if h.At.IsZero() {
-			h.At = commit.At
-		}
-		if !h.Deadline.IsZero() {
-			h.At = h.At.In(h.Deadline.Location()) // the course's time zone
-		}
-		note = fmt.Sprintf("commit %s of %s, by the clock of the committer", commit.ID, say.Time(commit.At.In(h.At.Location())))
-		onTime := h.Deadline.IsZero() || !commit.At.After(h.Deadline)
-		if onTime && (commit.Latest.After(commit.At.Add(clocks)) || !h.Deadline.IsZero() && commit.Latest.After(h.Deadline)) {
-			h.Doubts = append(slices.Clone(h.Doubts), fmt.Sprintf("commit %s is dated %s, but it is based on a commit of %s. "+
-				"Students can set the date of a commit: ask the student, and look up the time of the push on the server", commit.ID, say.Time(commit.At.In(h.At.Location())), say.Time(commit.Latest.In(h.At.Location()))))
-		}
+		h, note = h.committed(commit)
 	}
 	h.Notes = append(slices.Clone(h.Notes), note)
 	return h
+}
+
+// committed returns the submission with the time of its commit, unless it has a time, and a note about the commit.
+func (h HandIn) committed(commit Commit) (_ HandIn, note string) {
+	zone := commit.At.Location()
+	if !h.Deadline.IsZero() {
+		zone = h.Deadline.Location() // that of the course
+	} else if !h.At.IsZero() {
+		zone = h.At.Location()
+	}
+	at := func(t time.Time) string { return say.Time(t.In(zone)) }
+	h.Revision = Revision{Name: commit.ID}
+	h.Doubts = slices.Clone(h.Doubts)
+	note = fmt.Sprintf("commit %s of %s, by the clock of the committer", commit.ID, at(commit.At))
+
+	done := &node{id: commit.ID, authored: commit.At, committed: commit.At}
+	latest, first := commit.Latest, bound{}
+	if past := commit.history; past != nil && past.since != nil {
+		done, latest, first = past.since, past.latest, past.first
+	}
+	if done.id != commit.ID {
+		note += fmt.Sprintf("; its graded files are unchanged since commit %s of %s", short(done.id), at(done.committed))
+	}
+	if commit.unsearched != "" {
+		first.why = "the history cannot be searched (" + commit.unsearched + ")"
+	}
+	if h.At.IsZero() {
+		h.At, h.Earliest, h.Unsure = done.committed, first.at, first.why
+	}
+	h.At = h.At.In(zone)
+
+	const lookUp = "look up the time of the push on the server"
+	doubt := func(format string, args ...any) { h.Doubts = append(h.Doubts, fmt.Sprintf(format, args...)) }
+	late := func(t time.Time) bool { return !h.Deadline.IsZero() && t.After(h.Deadline) }
+	earliest := h
+	earliest.At = h.Earliest
+	switch {
+	case !late(done.committed) && (latest.After(done.committed.Add(clocks)) || late(latest)):
+		doubt("commit %s is dated %s, but it is based on a commit of %s. "+
+			"Students can set the date of a commit: ask the student, and %s", done.id, at(done.committed), at(latest), lookUp)
+	case !late(done.committed) && late(done.authored):
+		doubt("commit %s is dated %s, but its author's date is %s. It loses no points: %s",
+			done.id, at(done.committed), at(done.authored), lookUp)
+	case late(h.At) && h.Unsure != "" && !late(h.Earliest):
+		doubt("commit %s of %s is after the deadline, but %s. It loses no points: %s, "+
+			"and write it into the column handed in of a list (-extensions)", done.id, at(h.At), h.Unsure, lookUp)
+	case late(h.At) && h.Unsure != "" && earliest.DaysLate() != h.DaysLate():
+		doubt("commit %s of %s may be less late, because %s: %s, "+
+			"and write it into the column handed in of a list (-extensions)", done.id, at(h.At), h.Unsure, lookUp)
+	}
+	if commit.unsearched != "" && !late(h.At) {
+		doubt("%s", first.why)
+	}
+	if past := commit.history; past != nil && past.missed != nil {
+		other := short(past.missed.id)
+		doubt("commit %s of %s is from before the deadline, too, and has work on the lab that the graded commit lacks. "+
+			"The history cannot show when it was pushed. To grade it: %s. To let it count, repeat this command with -commit %s",
+			other, at(past.missed.began()), h.command(other), say.Quote(h.Student+"="+other))
+	}
+	return h, note
+}
+
+// command returns the command that grades a commit of the repository alone.
+func (h HandIn) command(commit string) string {
+	lab := "LAB"
+	if len(h.labs) > 0 {
+		lab = h.labs[0]
+	}
+	out := filepath.Join("out", say.Slug(h.Student)+"-"+commit)
+	return fmt.Sprintf("%s grade -lab %s -revision %s -o %s %s", say.Grader(), lab, commit, say.Quote(out), say.Quote(h.Path))
 }

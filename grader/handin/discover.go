@@ -46,6 +46,10 @@ type HandIn struct {
 	People   []people.Person // the student, or the members of the group
 	Groups   bool            // the export has submissions of groups, and does not name their members
 
+	// If Unsure is not empty, it explains why the submission may be older than At, but not older than Earliest.
+	Unsure   string
+	Earliest time.Time
+
 	Due      time.Time // the due date in the export; zero if there is none
 	Deadline time.Time // zero if there is none
 	Revision Revision  // of a repository

@@ -104,9 +104,13 @@ func SameText(a, b []byte) bool {
 }
 
 // Nested returns why the folders of labs are missing, if git did not add them because each has a
-// repository of its own.
+// repository of its own, or if archives are nested too deeply.
 func (t *Tree) Nested(labs []string) (lines []string) {
 	for _, l := range t.LeftOut {
+		if l.Why == tooDeep {
+			lines = append(lines, fmt.Sprintf("The archive %s is inside two other archives, which is nested too deeply. "+
+				"Submit one archive of the .go files", say.Plain(l.Path)))
+		}
 		if l.Why == submodule && (slices.Contains(labs, path.Base(l.Path)) || len(t.files) == 0) {
 			lines = append(lines, fmt.Sprintf("The folder %s has a git repository of its own, so git did not add its files to the submission. "+
 				"Delete the folder %[1]s/.git, then run: git rm --cached %[1]s && git add %[1]s && git commit -m \"Add %[1]s\" && git push", l.Path))

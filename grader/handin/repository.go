@@ -48,7 +48,9 @@ type Commit struct {
 	Uncommitted []string  // the .go files of a clone that differ from the commit
 	Latest      time.Time // the latest date of a commit on which it is based; zero if it is not known
 
-	unread string // why the commit is unknown
+	unread     string   // why the commit is unknown
+	history    *history // nil unless HandIn.ReadHistory was called
+	unsearched string   // why that has failed
 }
 
 // A Revision selects a commit of a repository: the one of that name, or the last one on its
@@ -243,6 +245,8 @@ func (g *git) copyRefs(from string) error {
 		os.WriteFile(filepath.Join(g.dir, "config"), []byte(config), 0o644))
 }
 
+var errNoGit = errors.New("the submission is a git repository, but git is not installed on the grader's machine")
+
 // errGit is the error if git fails, because an object is missing or damaged.
 var errGit = errors.New("git cannot read it")
 
@@ -250,7 +254,7 @@ var errGit = errors.New("git cannot read it")
 func (g *git) run(input string, most int64, args ...string) (string, error) {
 	program, err := exec.LookPath("git")
 	if err != nil {
-		return "", errors.New("the submission is a git repository, but git is not installed on the grader's machine")
+		return "", errNoGit
 	}
 	cmd := exec.Command(program, append([]string{
 		"-c", "core.commitGraph=false", "-c", "core.multiPackIndex=false", "--git-dir=" + g.dir}, args...)...)
@@ -337,7 +341,16 @@ func (g *git) shallow() string {
 	if !isFile(filepath.Join(g.dir, "shallow")) {
 		return ""
 	}
-	return "; it is a shallow clone, which has only the newest commits: run git fetch --unshallow in it"
+	return "; " + isShallow
+}
+
+const isShallow = "it is a shallow clone, which has only the newest commits: run git fetch --unshallow in it"
+
+// IsStaffFault reports whether the text of an error of [HandIn.Read] is about the clone that the staff have made or
+// about their computer, and not about the student's work.
+func IsStaffFault(text string) bool {
+	return strings.Contains(text, isShallow) || strings.Contains(text, errOldGit.Error()) ||
+		strings.Contains(text, errNoGit.Error())
 }
 
 // last returns the hash and time of a commit, or of the last one before a time if it is not

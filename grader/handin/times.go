@@ -10,8 +10,54 @@ import (
 	"time"
 )
 
-// dateLayouts are the formats of a date. Those with slashes may have the day or the month first.
-var dateLayouts = []string{"2006-1-2", "2006/1/2", "2.1.2006", "2 Jan 2006", "2 January 2006", "Jan 2, 2006", "January 2, 2006", "2/1/2006", "1/2/2006"}
+// dateLayouts are the formats of a date that can be read in only one way.
+var dateLayouts = []string{
+	"2006-1-2", "2006/1/2", "2.1.2006", "2.1.06", "2 Jan 2006", "2 January 2006", "Jan 2, 2006", "January 2, 2006",
+	"2-Jan-2006", "2-Jan-06",
+}
+
+// A dateOrder is the order of day and month in dates such as 3/4/2026.
+type dateOrder int
+
+const (
+	anyOrder dateOrder = iota
+	dayFirst
+	monthFirst
+)
+
+// layouts returns the formats of a date in this order.
+func (o dateOrder) layouts() []string {
+	layouts := slices.Clone(dateLayouts)
+	if o != monthFirst {
+		layouts = append(layouts, "2/1/2006", "2/1/06", "2-1-2006")
+	}
+	if o != dayFirst {
+		layouts = append(layouts, "1/2/2006", "1/2/06", "1-2-2006")
+	}
+	return layouts
+}
+
+// orderIn returns the order of the dates in a list. A date such as 12/13/2026 decides it for all, unless another one
+// contradicts it.
+func orderIn(cells []string) dateOrder {
+	var day, month bool // a date has it first
+	for _, cell := range cells {
+		if !strings.ContainsAny(cell, "/-") {
+			continue
+		}
+		_, notDay := dayFirst.parse(cell, time.UTC)
+		_, notMonth := monthFirst.parse(cell, time.UTC)
+		day = day || notDay == nil && notMonth != nil
+		month = month || notMonth == nil && notDay != nil
+	}
+	switch {
+	case day && !month:
+		return dayFirst
+	case month && !day:
+		return monthFirst
+	}
+	return anyOrder
+}
 
 // clockLayouts are the formats of a time of day. Without seconds it stands for the whole minute.
 var clockLayouts = []struct {
@@ -25,10 +71,13 @@ var clockLayouts = []struct {
 // parseTime parses a deadline. A time without seconds means the end of the minute, and a date the
 // end of the day. zone is used if the text has no zone. A date that can be read in two ways, such as
 // 3/4/2026, is an error.
-func parseTime(s string, zone *time.Location) (time.Time, error) {
-	s = strings.Join(strings.Fields(s), " ")
-	if utc, ok := strings.CutSuffix(s, " UTC"); ok {
-		s, zone = utc, time.UTC
+func parseTime(s string, zone *time.Location) (time.Time, error) { return anyOrder.parse(s, zone) }
+
+// parse is like parseTime, for a date in this order.
+func (o dateOrder) parse(s string, zone *time.Location) (time.Time, error) {
+	text := strings.ToUpper(strings.Join(strings.Fields(s), " "))
+	if utc, ok := strings.CutSuffix(text, " UTC"); ok {
+		text, zone = utc, time.UTC
 	}
 	var found []time.Time
 	add := func(at time.Time) {
@@ -36,14 +85,14 @@ func parseTime(s string, zone *time.Location) (time.Time, error) {
 			found = append(found, at)
 		}
 	}
-	for _, date := range dateLayouts {
-		if day, err := time.ParseInLocation(date, s, zone); err == nil {
+	for _, date := range o.layouts() {
+		if day, err := time.ParseInLocation(date, text, zone); err == nil {
 			add(day.AddDate(0, 0, 1).Add(-1))
 		}
 		for _, between := range []string{"T", " ", ", "} {
 			for _, clock := range clockLayouts {
 				for _, z := range []string{"", "Z07:00", " Z07:00", "-0700", " -0700"} {
-					if at, err := time.ParseInLocation(date+between+clock.layout+z, s, zone); err == nil {
+					if at, err := time.ParseInLocation(date+between+clock.layout+z, text, zone); err == nil {
 						add(at.Add(max(0, clock.lasts-1)))
 					}
 				}

@@ -1,6 +1,7 @@
 package handin
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -27,7 +28,9 @@ func TestTimesAsPeopleWriteThem(t *testing.T) {
 		"30 November 2026 at 23:59":  "",
 		"3/4/2026":                   "",
 		"3/4/2026 12:00":             "",
-		"30.11.26":                   "",
+		"30.11.26":                   "2026-11-30T23:59:59.999999999+01:00",
+		"11/30/26 11:59 pm":          "2026-11-30T23:59:59.999999999+01:00",
+		"3/4/26":                     "",
 		"tomorrow":                   "",
 		"2026-02-30":                 "",
 		"2026-11-30T23:59 somewhere": "",
@@ -136,5 +139,25 @@ func TestDaysLateInTheChangedHour(t *testing.T) {
 			require.Equal(t, 1, HandIn{Deadline: deadline, At: until}.DaysLate(), night)
 			require.Equal(t, 2, HandIn{Deadline: deadline, At: until.Add(1)}.DaysLate(), night)
 		}
+	}
+}
+
+// One date of a list can decide the order of day and month for all.
+func TestOrderOfDayAndMonth(t *testing.T) {
+	for other, want := range map[string]string{
+		"12/13/2026 12:00":    "2026-12-04",
+		"13/12/26":            "2026-04-12",
+		"12/12/2026":          "",
+		"13.12.2026":          "",
+		"2 days":              "",
+		"12/13/26 ; 13/12/26": "",
+	} {
+		at, err := orderIn(append(strings.Split(other, " ; "), "12/4/26")).parse("12/4/26", time.UTC)
+		if want == "" {
+			require.ErrorContains(t, err, "can be 12 April 2026 or 4 December 2026", other)
+			continue
+		}
+		require.NoError(t, err, other)
+		require.Equal(t, want, at.Format(time.DateOnly), other)
 	}
 }

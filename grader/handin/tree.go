@@ -135,6 +135,9 @@ func (t *Tree) take(name string, mode fs.FileMode, f *file) error {
 // submodule is the reason to leave out a folder of a commit.
 const submodule = "a repository of its own, whose files are not in the submission"
 
+// tooDeep is the reason to leave out an archive inside maxDepth others.
+const tooDeep = "an archive inside two other archives is not unpacked; submit its files"
+
 // inside returns the path of a file as an unpacker writes it: below the folder, without control
 // characters.
 func inside(name string) string {
@@ -153,8 +156,12 @@ func (t *Tree) pass(name string, open opener) error {
 		t.leave(name, "no .go file")
 		return nil
 	}
+	if t.depth >= maxDepth {
+		t.leave(name, tooDeep)
+		return nil
+	}
 	t.leave(name, "an archive inside the submission is not unpacked; submit its files")
-	if t.depth >= maxDepth || len(t.packed) >= maxPacked {
+	if len(t.packed) >= maxPacked {
 		return nil
 	}
 	if t.streamed {

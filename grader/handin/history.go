@@ -1,0 +1,276 @@
+package handin
+
+import (
+	"bytes"
+	"fmt"
+	"maps"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"distlabs/grader/sandbox"
+	"distlabs/grader/say"
+)
+
+// All labs share a repository, so the last commit is often about the next lab. The time of submission is that of the
+// first commit, along the first parents, since which all graded files have had their present contents.
+
+// maxCommits is the number of the newest commits that are searched.
+const maxCommits = 2000
+
+// A history has what a repository shows about the work on a lab.
+type history struct {
+	since  *node     // the commit that completed the work
+	latest time.Time // of the commits on which it is based
+	first  bound     // the work may have been complete since then
+	missed *node     // a commit from before the deadline with work that the graded one lacks; may be nil
+}
+
+// A bound is the earliest time at which a version of the files can have existed.
+type bound struct {
+	at  time.Time // zero if nothing limits it
+	why string    // it can be before the date of the commit; "" if it is that date
+}
+
+// A node is a commit in the graph of a repository.
+type node struct {
+	id                  string
+	authored, committed time.Time
+	parents             []*node
+	cut                 bool   // its parents are missing
+	version             string // the contents of the graded files in it
+}
+
+// began returns the earlier one of its dates.
+func (n *node) began() time.Time {
+	return slices.MinFunc([]time.Time{n.authored, n.committed}, time.Time.Compare)
+}
+
+// ReadHistory searches a repository for the time since which the files of a submission have been as they are, and for
+// work from before the deadline that its commit lacks. [HandIn.AtCommit] uses the results. Files that are the same as
+// the stubs do not count. If the history cannot be searched, the date of the commit remains the time of submission.
+func (h HandIn) ReadHistory(box sandbox.Sandbox, sub *Submission, stubs map[string][]byte) {
+	if sub.Commit == nil || sub.Commit.ID == "" || len(sub.Commit.Uncommitted) > 0 {
+		return
+	}
+	var paths []string
+	for name, text := range sub.Files {
+		if !SameText(text, stubs[name]) {
+			paths = append(paths, sub.Paths[name])
+		}
+	}
+	slices.Sort(paths)
+	found := new(history)
+	err := inRepository(box, gitDir(h.home()), func(g *git) error {
+		if err := g.since(found, sub.Commit.ID, paths); err != nil || h.Revision.Before.IsZero() {
+			return err
+		}
+		return g.missed(found, h, sub, stubs)
+	})
+	sub.Commit.history = found
+	if err != nil {
+		sub.Commit.unsearched = pathless(err, h.Path).Error()
+	}
+}
+
+// graph returns the newest commits that revisions select, children before their parents.
+func (g *git) graph(revisions ...string) ([]*node, error) {
+	args := []string{"log", "--topo-order", fmt.Sprint("--max-count=", maxCommits), "--format=%H %at %ct %P"}
+	text, err := g.run("", maxRefBytes, slices.Concat(args, revisions, []string{"--"})...)
+	if err != nil {
+		return nil, err
+	}
+	shallow, _ := os.ReadFile(filepath.Join(g.dir, "shallow")) // a complete repository has none
+	var all []*node
+	byID := make(map[string]*node)
+	parents := make(map[*node][]string)
+	for line := range strings.Lines(text) {
+		fields := strings.Fields(line)
+		if len(fields) < 3 {
+			return nil, fmt.Errorf("commit %s has no date", strings.Join(fields, " "))
+		}
+		n := &node{id: fields[0], authored: unixTime(fields[1]), committed: unixTime(fields[2])}
+		n.cut = bytes.Contains(shallow, []byte(n.id))
+		all = append(all, n)
+		byID[n.id] = n
+		parents[n] = fields[3:]
+	}
+	for n, ids := range parents {
+		for _, id := range ids {
+			if parent := byID[id]; parent != nil {
+				n.parents = append(n.parents, parent)
+			} else {
+				n.cut = true
+			}
+		}
+	}
+	return all, nil
+}
+
+func unixTime(seconds string) time.Time {
+	n, _ := strconv.ParseInt(seconds, 10, 64) // git has written it
+	return time.Unix(n, 0)
+}
+
+// since finds the commit that has given files the contents that they have in another commit.
+func (g *git) since(found *history, id string, paths []string) error {
+	all, err := g.graph(id)
+	if err != nil || len(all) == 0 {
+		return err
+	}
+	if err := g.versions(all, paths); err != nil {
+		return err
+	}
+	n := all[0]
+	for len(n.parents) > 0 && n.parents[0].version == n.version {
+		n = n.parents[0]
+	}
+	found.since = n
+	found.latest = g.latest(n.id)
+	bounds := make(map[*node]bound)
+	for _, n := range slices.Backward(all) {
+		bounds[n] = boundOf(n, bounds)
+	}
+	found.first = bounds[all[0]]
+	return nil
+}
+
+// versions sets the versions of commits, the first of which is the graded one.
+func (g *git) versions(all []*node, paths []string) error {
+	if len(paths) == 0 {
+		return nil
+	}
+	var names strings.Builder
+	for _, n := range all {
+		for _, name := range paths {
+			fmt.Fprintf(&names, "%s:%s\n", n.id, name)
+		}
+	}
+	text, err := g.run(names.String(), 2*int64(names.Len())+maxRefBytes, "cat-file", "--batch-check=%(objectname)")
+	if err != nil {
+		return err
+	}
+	const missing = " missing"
+	lines := strings.Split(text, "\n")
+	if len(lines) < len(all)*len(paths) {
+		return errGit
+	}
+	for i, n := range all {
+		for _, line := range lines[i*len(paths):][:len(paths)] {
+			if strings.HasSuffix(line, missing) {
+				line = missing
+			}
+			n.version += line + " "
+		}
+	}
+	if strings.Contains(all[0].version, missing) { // the files are in an archive, which any commit may have changed
+		for _, n := range all {
+			n.version = n.id
+		}
+	}
+	return nil
+}
+
+// boundOf returns since when the version in a commit can have existed. known has the bounds of its parents.
+func boundOf(n *node, known map[*node]bound) bound {
+	if n.cut {
+		return bound{why: "the clone has only the newest commits (git fetch --unshallow gets the others)"}
+	}
+	var same, all []bound
+	for i, parent := range n.parents {
+		b := known[parent]
+		if b.why == "" && (i > 0 || parent.version != n.version) {
+			b.why = fmt.Sprintf("commit %s merges work of %s", short(n.id), say.Time(b.at.UTC()))
+		}
+		all = append(all, b)
+		if parent.version == n.version {
+			same = append(same, b)
+		}
+	}
+	byTime := func(a, b bound) int { return a.at.Compare(b.at) }
+	own := bound{at: n.began()}
+	if n.authored.Before(n.committed) {
+		own.why = fmt.Sprintf("the author's date of commit %s is %s", short(n.id), say.Time(n.authored.UTC()))
+	}
+	switch {
+	case same != nil:
+		return slices.MinFunc(same, byTime)
+	case len(all) > 1: // the merge may only have combined the work of both sides
+		return slices.MinFunc([]bound{own, slices.MaxFunc(all, byTime)}, byTime)
+	}
+	return own
+}
+
+// short returns the beginning of the name of a commit.
+func short(id string) string { return id[:min(len(id), 12)] }
+
+// missed finds the newest commit from before the deadline that has work on the lab which the graded commit lacks.
+// On a branch that was never merged, only work counts that is newer than the graded work.
+func (g *git) missed(found *history, h HandIn, sub *Submission, stubs map[string][]byte) error {
+	tip, err := g.find(Revision{Name: h.Revision.Name})
+	if err != nil {
+		return err
+	}
+	revisions := []string{tip.ID, "--branches", "--remotes", "^" + sub.Commit.ID}
+	all, err := g.graph(revisions...)
+	if err != nil || len(all) == 0 {
+		return err
+	}
+	work, err := g.work(revisions, h.labs, sub, stubs)
+	if err != nil {
+		return err
+	}
+	merged := make(map[*node]bool)
+	for _, n := range all {
+		merged[n] = merged[n] || n.id == tip.ID
+		for _, parent := range n.parents {
+			merged[parent] = merged[parent] || merged[n]
+		}
+	}
+	has := make(map[*node]bool) // such work
+	for _, n := range slices.Backward(all) {
+		if n.began().After(h.Revision.Before) {
+			continue
+		}
+		own := work[n.id] && (merged[n] || found.since == nil || n.began().After(found.since.began()))
+		has[n] = own || slices.ContainsFunc(n.parents, func(parent *node) bool { return has[parent] })
+		adds := own || has[n] && len(n.parents) > 1
+		if adds && (found.missed == nil || !n.began().Before(found.missed.began())) {
+			found.missed = n
+		}
+	}
+	return nil
+}
+
+// work returns the commits that give a file of the labs other contents than it has in a submission or in the stubs.
+func (g *git) work(revisions, labs []string, sub *Submission, stubs map[string][]byte) (map[string]bool, error) {
+	args := []string{"log", "--no-merges", "--full-history", "--raw", "--no-abbrev", "--no-renames", "--format=%H"}
+	args = slices.Concat(args, revisions, []string{"--", ":(exclude,glob)**/*_test.go"})
+	for _, lab := range labs {
+		args = append(args, ":(glob)**/"+lab+"/*.go")
+	}
+	for _, name := range sub.Paths {
+		args = append(args, ":(glob)"+path.Join(path.Dir(name), "*.go"))
+	}
+	text, err := g.run("", maxRefBytes, args...)
+	known := map[string]bool{strings.Repeat("0", len(sub.Commit.ID)): true} // a deleted file
+	for _, file := range slices.AppendSeq(slices.Collect(maps.Values(sub.Files)), maps.Values(stubs)) {
+		known[blobID(file, sub.Commit.ID)] = true
+		known[blobID(pointerTo(file), sub.Commit.ID)] = true
+	}
+	work := make(map[string]bool)
+	commit := ""
+	for line := range strings.Lines(text) {
+		switch fields := strings.Fields(line); {
+		case len(fields) == 1:
+			commit = fields[0]
+		case len(fields) > 4 && !known[fields[3]]: // both modes, the old and the new contents, the kind of change
+			work[commit] = true
+		}
+	}
+	return work, err
+}
