@@ -2,13 +2,35 @@ package report
 
 import (
 	"cmp"
+	"errors"
 	"maps"
+	"path/filepath"
 	"slices"
 
 	"distlabs/grader/decision"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
 )
+
+// classScript is the file with the students of the class page, for the staff's pages of students.
+const classScript = "class.js"
+
+// classPages writes the pages about the whole class. more are the files that it has besides classFormats.
+func (r *Report) classPages(grades []*marks.Grade, more []classFormat) error {
+	class := classView(r, grades)
+	class.Formats = append(slices.Clone(class.Formats), more...)
+	view, err := instructor(r, grades)
+	if err != nil {
+		return err
+	}
+	return errors.Join(
+		r.handout(r.Out),
+		r.page("tests.html", filepath.Join(r.Out, testsPage), r),
+		writeMembers(r.Out, grades),
+		r.page("instructor.html", filepath.Join(r.Out, "instructor.html"), view),
+		r.page("index.html", filepath.Join(r.Out, "index.html"), class),
+	)
+}
 
 // A ClassView is the page of the class.
 type ClassView struct {

@@ -3,38 +3,28 @@
 package report
 
 import (
-	"embed"
-	"errors"
-	"fmt"
-	"html/template"
 	"io"
 	"os"
-	"path"
 	"path/filepath"
 	"slices"
-	"strconv"
-	"strings"
 	"time"
 
 	"distlabs/grader/decision"
 	"distlabs/grader/disk"
 	"distlabs/grader/marks"
-	"distlabs/grader/say"
 )
-
-//go:embed *.html *.css
-var templates embed.FS
 
 // A Report writes the results of a class into a folder. Only the files in the folder students are for
 // students:
 //
 //	index.html              the class
+//	class.js                its students, so that the staff's page of a student can lead to the next one
 //	instructor.html         how good the tests are; see instructor.go
 //	handout.html            the lab's handout, which explains the rules
 //	tests.html              the sources of the tests
 //	grades.csv, ...         the class for other programs; see formats.go
 //	staff/NAME/index.html   the results of all tests, and the same for other programs
-//	staff/drawing-SUM.js    the script with which the diagrams show a moment, also in students/NAME
+//	staff/NAME/drawing-*.js the script with which the diagrams show a moment, also in students/NAME
 //	staff/NAME/traces/      the diagrams and other files of failures, also beside the code
 //	staff/NAME/code.html    the graded files, which the folder _code has too
 //	_before/NAME/           the staff's pages about the student's own files, if corrected ones were graded
@@ -70,114 +60,6 @@ type Report struct {
 	shown       map[string]*marks.Grade // what the students may see of them, by Slug
 }
 
-var pages = template.Must(template.New("report").Funcs(template.FuncMap{
-	"style":   Style,
-	"share":   share,
-	"glyph":   glyph,
-	"plain":   say.Plain,
-	"shown":   shown,
-	"seconds": func(d time.Duration) string { return fmt.Sprintf("%.3f s", d.Seconds()) },
-	"nodes":   nodes,
-	"seeds":   seeds,
-	"plural":  say.Plural,
-	"onWhat":  (*marks.Grade).OnWhat,
-	"verdict": (*marks.Grade).Verdict,
-	"counted": marks.TestScore.Counted,
-	"base":    path.Base,
-	"isShort": isShort,
-	"points":  pointsOn,
-	"taken":   (*marks.Lateness).Taken,
-	"tests":   testsOf,
-	"name":    decision.NameOf,
-	"untimed": untimed,
-	"beside":  beside,
-	"enough":  func() int { return enough },
-	"inc":     func(i int) int { return i + 1 },
-	"usual":   func() string { return marks.Policy{}.String() },
-	"link":    linkTo,
-	"later":   func(g *marks.Grade) int { _, points := g.Held(); return points },
-}).ParseFS(templates, "*.html"))
-
-// Student writes the two folders of a student. It must be called while the files of the student's runs
-// still exist.
-func (r *Report) Student(g *marks.Grade) error {
-	overrides, err := decision.ReadOverrides(r.Out)
-	if err != nil {
-		return err
-	}
-	decision.Apply(g, overrides)
-	staff, student := filepath.Join(r.Out, "staff", g.Slug), filepath.Join(r.Out, "students", g.Slug)
-	if g.Corrected == nil {
-		if err := os.RemoveAll(filepath.Join(r.Out, BeforeFolder, g.Slug)); err != nil {
-			return err
-		}
-	}
-	for _, dir := range []string{staff, student} {
-		if err := errors.Join(os.RemoveAll(dir), os.MkdirAll(dir, 0o755)); err != nil {
-			return err
-		}
-	}
-	if err = errors.Join(writeDrawing(filepath.Dir(staff)), writeDrawing(student)); err == nil {
-		err = takeTraces(g, staff)
-	}
-	var shown *marks.Grade
-	if err == nil {
-		shown, err = r.disclosure().ForStudent(g)
-	}
-	if err == nil {
-		err = copyTraces(shown, staff, student)
-	}
-	if err != nil {
-		return fmt.Errorf("report on %s: %w", g.Student, err)
-	}
-	if r.written == nil {
-		r.written = make(map[string]bool)
-	}
-	r.written[g.Slug] = true
-	p := newProgram(g, staff)
-	return errors.Join(r.code(p, staff), r.folder(staff, g, p), r.folder(student, shown, nil))
-}
-
-// disclosure returns what students may see.
-func (r *Report) disclosure() *decision.Disclosure {
-	if r.Disclosure == nil {
-		return &decision.Disclosure{Lab: r.Lab, Early: true}
-	}
-	return r.Disclosure
-}
-
-// folder writes the page of a student, and the files for other programs. The staff's page has the student's program.
-func (r *Report) folder(dir string, g *marks.Grade, code *program) error {
-	staff := code != nil
-	p := &gradePage{Report: r, Grade: g, Staff: staff, Formats: studentFormats, folder: dir, program: code}
-	if staff {
-		p.Formats = staffFormats
-	}
-	for _, f := range p.Formats {
-		if err := disk.Create(filepath.Join(dir, f.Name), func(w io.Writer) error { return f.write(w, g) }); err != nil {
-			return err
-		}
-	}
-	if r.Handout != nil && staff {
-		p.Handout = "../../handout.html"
-	} else if r.Handout != nil {
-		p.Handout = "handout.html"
-		if err := r.handout(dir); err != nil {
-			return err
-		}
-	}
-	return r.page("student.html", filepath.Join(dir, "index.html"), p)
-}
-
-// handout writes the handout into a folder, if there is one. Each student's folder has a copy, because it
-// is handed out alone.
-func (r *Report) handout(dir string) error {
-	if r.Handout == nil {
-		return nil
-	}
-	return r.page("handout.html", filepath.Join(dir, "handout.html"), r)
-}
-
 // Class writes the pages and files about the whole class.
 func (r *Report) Class(grades []*marks.Grade) error {
 	overrides, err := decision.ReadOverrides(r.Out) // there may be new ones
@@ -206,15 +88,7 @@ func (r *Report) Class(grades []*marks.Grade) error {
 	if err != nil {
 		return err
 	}
-	class := classView(r, grades)
-	class.Formats = slices.Concat(class.Formats, uploads)
-	view, err := instructor(r, grades)
-	if err != nil {
-		return err
-	}
-	return errors.Join(r.handout(r.Out), r.page("tests.html", filepath.Join(r.Out, testsPage), r), writeMembers(r.Out, grades),
-		r.page("instructor.html", filepath.Join(r.Out, "instructor.html"), view),
-		r.page("index.html", filepath.Join(r.Out, "index.html"), class))
+	return r.classPages(grades, uploads)
 }
 
 // uploads writes the files for the platforms, unless they are withheld, and returns them.
@@ -242,54 +116,4 @@ func (r *Report) writeFormats(formats []classFormat, students []*marks.Grade) er
 		}
 	}
 	return nil
-}
-
-func (r *Report) page(name, to string, data any) error {
-	return disk.Create(to, func(w io.Writer) error { return pages.ExecuteTemplate(w, name, data) })
-}
-
-// pointsOn returns the points on the student's own files or on the reference, or "" if the submission did
-// not run there.
-func pointsOn(g *marks.Grade, on marks.Ground) string {
-	if g.Ground != on {
-		g = g.Other
-	}
-	if g == nil {
-		return ""
-	}
-	return strconv.Itoa(g.Points)
-}
-
-// Style returns the style sheet, which each page contains.
-func Style() (template.CSS, error) {
-	text, err := templates.ReadFile("style.css")
-	return template.CSS(text), err
-}
-
-// share returns part of whole in percent, at most 100.
-func share(part, whole int) int {
-	if whole == 0 {
-		return 0
-	}
-	return min(100, part*100/whole)
-}
-
-// glyph returns a symbol for a verdict, for readers who do not see its colour.
-func glyph(v marks.Verdict) string {
-	return [...]string{marks.Pass: "✓", marks.Fail: "✗", marks.Skipped: "–", marks.Broken: "!"}[v]
-}
-
-func nodes(ids []int) string { return say.Plural(len(ids), "node") + " " + list(ids) }
-
-// seeds returns the first seeds that failed.
-func seeds(all []uint64) string {
-	const most = 8
-	if len(all) > most {
-		return list(all[:most]) + ", …"
-	}
-	return list(all)
-}
-
-func list[T any](all []T) string {
-	return strings.Trim(strings.ReplaceAll(fmt.Sprint(all), " ", ", "), "[]")
 }

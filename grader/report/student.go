@@ -1,0 +1,93 @@
+package report
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+
+	"distlabs/grader/decision"
+	"distlabs/grader/disk"
+	"distlabs/grader/marks"
+)
+
+// Student writes the two folders of a student. It must be called while the files of the student's runs
+// still exist.
+func (r *Report) Student(g *marks.Grade) error {
+	overrides, err := decision.ReadOverrides(r.Out)
+	if err != nil {
+		return err
+	}
+	decision.Apply(g, overrides)
+	staff, student := filepath.Join(r.Out, "staff", g.Slug), filepath.Join(r.Out, "students", g.Slug)
+	if g.Corrected == nil {
+		if err := os.RemoveAll(filepath.Join(r.Out, BeforeFolder, g.Slug)); err != nil {
+			return err
+		}
+	}
+	for _, dir := range []string{staff, student} {
+		if err := errors.Join(os.RemoveAll(dir), os.MkdirAll(dir, 0o755)); err != nil {
+			return err
+		}
+	}
+	if err = errors.Join(writeDrawing(filepath.Dir(staff)), writeDrawing(student)); err == nil {
+		err = takeTraces(g, staff)
+	}
+	var shown *marks.Grade
+	if err == nil {
+		shown, err = r.disclosure().ForStudent(g)
+	}
+	if err == nil {
+		err = copyTraces(shown, staff, student)
+	}
+	if err != nil {
+		return fmt.Errorf("report on %s: %w", g.Student, err)
+	}
+	if r.written == nil {
+		r.written = make(map[string]bool)
+	}
+	r.written[g.Slug] = true
+	p := newProgram(g, staff)
+	return errors.Join(r.code(p, staff), r.folder(staff, g, p), r.folder(student, shown, nil))
+}
+
+// disclosure returns what students may see.
+func (r *Report) disclosure() *decision.Disclosure {
+	if r.Disclosure == nil {
+		return &decision.Disclosure{Lab: r.Lab, Early: true}
+	}
+	return r.Disclosure
+}
+
+// folder writes the page of a student, and the files for other programs. The staff's page has the student's program.
+func (r *Report) folder(dir string, g *marks.Grade, code *program) error {
+	staff := code != nil
+	p := &gradePage{Report: r, Grade: g, Staff: staff, Formats: studentFormats, folder: dir, program: code}
+	if staff {
+		p.Formats = staffFormats
+	}
+	for _, f := range p.Formats {
+		if err := disk.Create(filepath.Join(dir, f.Name), func(w io.Writer) error { return f.write(w, g) }); err != nil {
+			return err
+		}
+	}
+	if r.Handout != nil && staff {
+		p.Handout = "../../handout.html"
+	} else if r.Handout != nil {
+		p.Handout = "handout.html"
+		if err := r.handout(dir); err != nil {
+			return err
+		}
+	}
+	return r.page("student.html", filepath.Join(dir, "index.html"), p)
+}
+
+// handout writes the handout into a folder, if there is one. Each student's folder has a copy, because it
+// is handed out alone.
+func (r *Report) handout(dir string) error {
+	if r.Handout == nil {
+		return nil
+	}
+	return r.page("handout.html", filepath.Join(dir, "handout.html"), r)
+}

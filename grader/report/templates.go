@@ -1,0 +1,98 @@
+package report
+
+import (
+	"embed"
+	"fmt"
+	"html/template"
+	"io"
+	"path"
+	"strconv"
+	"strings"
+	"time"
+
+	"distlabs/grader/decision"
+	"distlabs/grader/disk"
+	"distlabs/grader/marks"
+	"distlabs/grader/say"
+)
+
+//go:embed *.html *.css
+var templates embed.FS
+
+var pages = template.Must(template.New("report").Funcs(template.FuncMap{
+	"style":   Style,
+	"share":   share,
+	"glyph":   glyph,
+	"plain":   say.Plain,
+	"shown":   shown,
+	"seconds": func(d time.Duration) string { return fmt.Sprintf("%.3f s", d.Seconds()) },
+	"nodes":   nodes,
+	"seeds":   seeds,
+	"plural":  say.Plural,
+	"onWhat":  (*marks.Grade).OnWhat,
+	"verdict": (*marks.Grade).Verdict,
+	"counted": marks.TestScore.Counted,
+	"base":    path.Base,
+	"isShort": isShort,
+	"points":  pointsOn,
+	"taken":   (*marks.Lateness).Taken,
+	"tests":   testsOf,
+	"name":    decision.NameOf,
+	"untimed": untimed,
+	"beside":  beside,
+	"enough":  func() int { return enough },
+	"inc":     func(i int) int { return i + 1 },
+	"usual":   func() string { return marks.Policy{}.String() },
+	"link":    linkTo,
+	"later":   func(g *marks.Grade) int { _, points := g.Held(); return points },
+}).ParseFS(templates, "*.html"))
+
+func (r *Report) page(name, to string, data any) error {
+	return disk.Create(to, func(w io.Writer) error { return pages.ExecuteTemplate(w, name, data) })
+}
+
+// pointsOn returns the points on the student's own files or on the reference, or "" if the submission did
+// not run there.
+func pointsOn(g *marks.Grade, on marks.Ground) string {
+	if g.Ground != on {
+		g = g.Other
+	}
+	if g == nil {
+		return ""
+	}
+	return strconv.Itoa(g.Points)
+}
+
+// Style returns the style sheet, which each page contains.
+func Style() (template.CSS, error) {
+	text, err := templates.ReadFile("style.css")
+	return template.CSS(text), err
+}
+
+// share returns part of whole in percent, at most 100.
+func share(part, whole int) int {
+	if whole == 0 {
+		return 0
+	}
+	return min(100, part*100/whole)
+}
+
+// glyph returns a symbol for a verdict, for readers who do not see its colour.
+func glyph(v marks.Verdict) string {
+	return [...]string{marks.Pass: "✓", marks.Fail: "✗", marks.Skipped: "–", marks.Broken: "!"}[v]
+}
+
+func nodes(ids []int) string { return say.Plural(len(ids), "node") + " " + list(ids) }
+
+// seeds returns the first seeds that failed.
+func seeds(all []uint64) string {
+	const most = 8
+	if len(all) > most {
+		return list(all[:most]) + ", …"
+	}
+	return list(all)
+}
+
+func list[T any](all []T) string {
+	return strings.Trim(strings.ReplaceAll(fmt.Sprint(all), " ", ", "), "[]")
+}
