@@ -18,9 +18,13 @@ type checker struct {
 	// Results that are kept, so that no code is read twice:
 	remote    map[*ast.FuncDecl]*ast.CallExpr // see callWithin
 	unlocks   map[*ast.FuncDecl]bool          // see unlocksFirst
+	readLocks map[*ast.FuncDecl][]string      // see readLocksOf
 	uses      map[ast.Node][]lockUse          // see lockUses
 	traits    map[ast.Node]trait              // see traitsOf
 	refs      map[types.Type]bool             // see isOrHoldsRef
+	mutexes   map[types.Type]bool             // see containsMutex
+	embeds    map[types.Type]bool             // see embedsHarness
+	declared  map[string]bool                 // see declares
 	plain     map[types.Type]bool             // types without state
 	unchanged map[types.Object]bool           // variables that refer to the data of others and do not change it
 
@@ -38,9 +42,19 @@ type checker struct {
 // newChecker returns a checker that has found the syntax errors.
 func newChecker(lab course.Lab, p *source.Package) *checker {
 	k := &checker{
-		Package: p, lab: lab, lists: make(map[types.Object]bool),
-		remote: make(map[*ast.FuncDecl]*ast.CallExpr), unlocks: make(map[*ast.FuncDecl]bool), uses: make(map[ast.Node][]lockUse), traits: make(map[ast.Node]trait), refs: make(map[types.Type]bool),
-		plain: make(map[types.Type]bool), unchanged: make(map[types.Object]bool),
+		Package:   p,
+		lab:       lab,
+		lists:     make(map[types.Object]bool),
+		remote:    make(map[*ast.FuncDecl]*ast.CallExpr),
+		unlocks:   make(map[*ast.FuncDecl]bool),
+		readLocks: make(map[*ast.FuncDecl][]string),
+		uses:      make(map[ast.Node][]lockUse),
+		traits:    make(map[ast.Node]trait),
+		refs:      make(map[types.Type]bool),
+		mutexes:   make(map[types.Type]bool),
+		embeds:    make(map[types.Type]bool),
+		plain:     make(map[types.Type]bool),
+		unchanged: make(map[types.Object]bool),
 	}
 	for _, e := range p.Errors {
 		k.add(ruleSyntax, e.Pos, "The file has a syntax error: %s", e.Text)

@@ -107,15 +107,11 @@ func (k *checker) checkSelectors() {
 			if !ok {
 				return true
 			}
-			// This check uses only the name, so that no error of the type checker can
-			// bypass it. A variable with the name of the package is reported as well.
 			if x, ok := ast.Unparen(sel.X).(*ast.Ident); ok {
-				path := k.Imported(x)
-				if slices.Contains(harnessOnly[path], sel.Sel.Name) {
-					k.add(ruleHarness, sel.Pos(), "%s.%s is for tests", x.Name, sel.Sel.Name)
-				}
-				k.checkPartly(sel, path)
+				k.checkHarness(x, sel)
+				k.checkPartly(sel, k.Imported(x))
 			}
+			k.checkHarnessMember(sel)
 			path, name := k.Qualified(sel)
 			switch path {
 			case "math/rand", "math/rand/v2":

@@ -22,7 +22,8 @@ import (
 //   - testing belongs to the harness.
 //
 // A few functions of os, reflect, runtime and others are allowed: see partly.go. The
-// shared variables of the allowed packages must not be changed: see shared.go.
+// shared variables of the allowed packages must not be changed: see shared.go. Of labrpc
+// and labgob, only the names in allowed.go may be used.
 //
 // math/rand and crypto/rand are allowed because many programs from other courses use
 // them, and the test sets their seed. A node could only find out that other nodes use
@@ -61,12 +62,6 @@ func renamed(l course.Lab, p string) string {
 		}
 	}
 	return ""
-}
-
-// harnessOnly are names in the allowed packages that only the harness may use.
-var harnessOnly = map[string][]string{
-	"distlabs/labrpc": {"SetHost", "New", "MakeNetwork", "RaceEnabled"},
-	"distlabs/labgob": {"Listen"},
 }
 
 // insteadOf returns what to use instead of a package.

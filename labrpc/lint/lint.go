@@ -89,6 +89,7 @@ func (f Finding) Refusal() string {
 func check(lab course.Lab, files map[string][]byte) *checker {
 	k := refuse(lab, files)
 	k.checkLocks()
+	k.checkCopies()
 	k.checkLoops()
 	k.checkHandlers()
 	k.checkNames()

@@ -71,6 +71,7 @@ func (k *checker) stmt(s ast.Stmt, h held) (held, bool) {
 				return held{}, true
 			}
 			if l := k.Lock(call); l != nil {
+				k.checkReadLocks(call, h)
 				k.unclear = k.unclear || fn != nil && !isNamedLock(fn)
 				h = maps.Clone(h)
 				if l.Unlocks {
@@ -235,8 +236,8 @@ func join(ends []held, on []bool) (held, bool) {
 	return out, true
 }
 
-// look warns of each wait in a statement or expression, and in the functions of the
-// package that it calls.
+// look warns of each wait and each nested RLock in a statement or expression, and in the
+// functions of the package that it calls.
 func (k *checker) look(n ast.Node, h held) {
 	if len(h) == 0 || n == nil {
 		return
@@ -244,6 +245,7 @@ func (k *checker) look(n ast.Node, h held) {
 	for _, w := range k.Blocked(n) {
 		k.warn(w, h)
 	}
+	k.checkReadLocks(n, h)
 }
 
 func (k *checker) warn(w source.Wait, h held) {

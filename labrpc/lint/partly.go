@@ -19,7 +19,7 @@ var partly = map[string][]string{
 	"runtime/debug": {"PrintStack"},
 }
 
-// checkPartly reports forbidden names of the packages in partly. Like checkSelectors, it
+// checkPartly reports forbidden names of the packages in partly. Like checkHarness, it
 // uses only the name.
 func (k *checker) checkPartly(sel *ast.SelectorExpr, path string) {
 	names := partly[path]
@@ -31,21 +31,32 @@ func (k *checker) checkPartly(sel *ast.SelectorExpr, path string) {
 		k.add(ruleImport, sel.Pos(), "%s is not allowed; of package %s you may use only %s%s",
 			source.Text(sel), path, strings.Join(names, ", "), insteadOf(path))
 	case path == "os" && strings.HasPrefix(sel.Sel.Name, "Std") && !k.isPrintedTo(sel):
-		k.add(ruleImport, sel.Pos(), "%s may only be used for output: fmt.Fprintf(%[1]s, …), log.New(%[1]s, …), log.SetOutput(%[1]s)", source.Text(sel))
+		k.add(ruleImport, sel.Pos(), "%s may only be used for output: fmt.Fprintf(%[1]s, …), %[1]s.WriteString(…), "+
+			"or as the first argument of a function such as log.New, slog.NewTextHandler or tabwriter.NewWriter", source.Text(sel))
 	case path == "os" && strings.HasSuffix(strings.ToLower(sel.Sel.Name), "env") && !k.readsSetting(sel):
 		k.add(ruleImport, sel.Pos(), `%s may only read a variable of your own, with its name in quotes, as in os.Getenv("VERBOSE")`, source.Text(sel))
 	}
 }
 
-// isPrintedTo reports whether a file is the first argument of a function that only
-// writes to it.
+// printers are the functions that only write to their first argument.
+var printers = []string{
+	"bufio.NewWriter", "bufio.NewWriterSize", "encoding/json.NewEncoder", "fmt.Fprint", "fmt.Fprintf", "fmt.Fprintln",
+	"io.WriteString", "log.New", "log.SetOutput", "log/slog.NewJSONHandler", "log/slog.NewTextHandler",
+	"text/tabwriter.NewWriter",
+}
+
+// isPrintedTo reports whether a file is only written to: with one of its methods, or as the first argument of one of
+// the printers.
 func (k *checker) isPrintedTo(file *ast.SelectorExpr) bool {
+	if method, ok := k.up(file).(*ast.SelectorExpr); ok {
+		return method.Sel.Name == "Write" || method.Sel.Name == "WriteString"
+	}
 	call, ok := k.up(file).(*ast.CallExpr)
 	if !ok || len(call.Args) == 0 || call.Args[0] != file {
 		return false
 	}
 	path, name := k.Qualified(call.Fun)
-	return slices.Contains([]string{"fmt.Fprint", "fmt.Fprintf", "fmt.Fprintln", "log.New", "log.SetOutput"}, path+"."+name)
+	return slices.Contains(printers, path+"."+name)
 }
 
 // readsSetting reports whether a function of package os is called with a literal name.

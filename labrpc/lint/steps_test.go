@@ -24,6 +24,14 @@ var shapes = map[string]func(n int) string{
 		}
 		return b.String()
 	},
+	"a chain of methods under read locks": func(n int) string {
+		var b strings.Builder
+		b.WriteString("type S struct{ a, b *S; mu time.Time }\n")
+		for i := range n {
+			fmt.Fprintf(&b, "func (s *S) f%d() { s.mu.RLock(); s.a.f%d(); s.b.f%d(); s.mu.RUnlock() }\n", i, i+1, i+1)
+		}
+		return b.String()
+	},
 	"handlers that call each other": func(n int) string {
 		var b strings.Builder
 		for i := range n {
