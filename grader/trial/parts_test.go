@@ -81,14 +81,15 @@ func TestAFileThatDoesNotCompileCostsWhatNeedsIt(t *testing.T) {
 	}
 }
 
-// If a file only lacks one that was left out, the report says so.
+// If a file only lacks one that was left out, the report says so, and shows no error in it.
 func TestAFileThatNeedsOneThatWasLeftOut(t *testing.T) {
 	course := toyCourse(t)
 	lab := &course.Labs[0]
 	sub := handin.Of("ada", map[string][]byte{
 		"counter.go": []byte("package toy\n\ntype Counter struct{ n int }\n\nfunc NewCounter() *Counter { return new(Counter) }\n\n" +
 			"func (c *Counter) Add(n int) { c.n += n }\n\nfunc (c *Counter) Value() int { return c.n }\n"),
-		"greet.go": []byte("package toy\n\nfunc Greet(name string) string { return hello() + name }\n"),
+		"greet.go": []byte("package toy\n\nfunc Greet(name string) string { return hello() + name }\n\nfunc hand() {}\n"),
+		"wave.go":  []byte("package toy\n\nfunc wave() { hand() }\n"),
 		"hello.go": []byte("package toy\n\nfunc hello() string { return one }\n"),
 	})
 	trouble := new(marks.Trouble)
@@ -98,7 +99,9 @@ func TestAFileThatNeedsOneThatWasLeftOut(t *testing.T) {
 	grade := marks.Score(lab, sub, marks.Plan{}, warnings, nil, nil)
 	require.Equal(t, []marks.Refused{
 		{Path: "hello.go", Cause: marks.CauseCompile, Lines: []string{"hello.go:3:30: undefined: one"}},
-		{Path: "greet.go", Cause: marks.CauseCompile, Needs: "hello.go", Lines: []string{"greet.go:3:41: undefined: hello"}},
+		{Path: "greet.go", Cause: marks.CauseCompile, Needs: "hello.go"},
+		{Path: "wave.go", Cause: marks.CauseCompile, Needs: "hello.go"},
 	}, grade.Refused())
+	require.Empty(t, grade.OtherWarnings())
 	require.Equal(t, "greet.go does not compile without hello.go", grade.Refused()[1].Short())
 }

@@ -97,10 +97,11 @@ func (c *Course) VetParts(ctx context.Context, sub *handin.Submission, lab *mark
 // Rest removes the files that a trouble names from a submission, and those that the compiler names
 // then, if the other files compile with stubs in their place. The parts that do not need the removed
 // files then keep their points. It returns the errors and the warnings, or, if nothing of the lab
-// itself would remain, the trouble.
+// itself would remain, the trouble. Errors that appear only with the stubs are not returned, because the
+// student's program does not have them.
 func (c *Course) Rest(ctx context.Context, sub *handin.Submission, lab *marks.Lab, trouble *marks.Trouble) (warnings []string, err error) {
 	rest, found := sub, trouble
-	var needs []string // what was left out before, if this may have caused the trouble
+	var needs []string // the files with errors of their own, if their absence may have caused the trouble
 	for {
 		less, err := c.without(rest, lab, found, needs)
 		if err != nil {
@@ -110,13 +111,17 @@ func (c *Course) Rest(ctx context.Context, sub *handin.Submission, lab *marks.La
 			return nil, trouble
 		}
 		rest = less
-		warnings = append(warnings, found.Lines...)
+		if needs == nil {
+			warnings = append(warnings, found.Lines...)
+		}
 		more, err := c.Vet(ctx, rest, lab)
 		needs = nil
 		if err == nil {
 			err = c.compiles(ctx, rest, lab)
 			for _, r := range marks.RefusedIn(rest.LeftOut) {
-				needs = append(needs, filepath.Base(r.Path))
+				if r.Needs == "" {
+					needs = append(needs, filepath.Base(r.Path))
+				}
 			}
 		}
 		if ctx.Err() != nil {
