@@ -82,6 +82,7 @@ func (c *Course) Read(from handin.HandIn, lab *marks.Lab) (*handin.Submission, e
 			}
 		}
 	}
+	from.For(lab.Dirs()).ReadHistory(c.Sandbox, sub, stubs)
 	if missing == nil {
 		return sub, nil
 	}
