@@ -31,7 +31,8 @@ type Hunt struct {
 }
 
 // enoughRuns is how often tests are run on a mutant that was not caught in fewer runs. Some
-// mutants fail only if two goroutines happen to run at the same time.
+// mutants fail only if two goroutines happen to run at the same time, and with a rare value some
+// violate another rule first.
 const enoughRuns = 20
 
 // mutants runs the hidden suite on all mutants. It must catch each one by the rule that the
@@ -111,7 +112,7 @@ func (k *Check) hunt(ctx context.Context, m recipe.Mutant, suite *trial.Suite) (
 		return nil, err
 	}
 	h := huntOf(m, results)
-	if !h.Caught && !h.Other && !k.Verbose && plan.Runs < enoughRuns {
+	if !h.Caught && !k.Verbose && plan.Runs < enoughRuns {
 		plan.Runs = enoughRuns
 		if results, err = k.runTests(ctx, suite, tests, plan, 1); err != nil {
 			return nil, err
