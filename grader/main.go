@@ -45,6 +45,7 @@ import (
 // commands is the command line.
 type commands struct {
 	Course string `env:"DISTLABS_COURSE" placeholder:"DIR" help:"The folder of the course (default: the checkout with the working directory, or else the course that was installed with this program)."`
+	AnyGo  bool   `name:"any-go" help:"Grade without trying a version of Go with which the course was not tested. The grades may be wrong."`
 
 	Grade      gradeCommand      `cmd:"" help:"Grade submissions, and write a report on the class."`
 	Batch      batchCommand      `cmd:"" help:"Add the runs of submissions to a PostgreSQL database, from which workers take them, and write the report."`
@@ -93,11 +94,12 @@ func main() {
 		kong.Description("Grades submissions of the labs."))
 	line, err := parser.Parse(longFlags(os.Args[1:]))
 	parser.FatalIfErrorf(err)
-	err = continueWithServers(line.Selected().Target.Addr().Interface(), c.Course)
+	command := line.Selected().Target.Addr().Interface()
+	err = continueWithServers(command, c.Course)
 	os.Unsetenv(course.Variable) // programs that verify a release would use it
 	line.BindTo(ctx, (*context.Context)(nil))
 	if err == nil {
-		err = line.BindToProvider(func() (*trial.Course, error) { return openCourse(c.Course) })
+		err = line.BindToProvider(func() (*trial.Course, error) { return c.courseFor(ctx, command) })
 	}
 	if err == nil {
 		err = line.Run()
@@ -110,6 +112,15 @@ func main() {
 		fmt.Fprintln(os.Stderr, "grader:", err)
 		os.Exit(1)
 	}
+}
+
+// courseFor opens the course. For a command that writes scores, it fails if the course does not work with the version of Go.
+func (c *commands) courseFor(ctx context.Context, command any) (*trial.Course, error) {
+	opened, err := openCourse(c.Course)
+	if scoring, ok := command.(scoringCommand); ok && scoring.writesScores() && !c.AnyGo && err == nil {
+		err = tryGo(ctx, opened)
+	}
+	return opened, err
 }
 
 // longFlags returns the arguments with --lab in place of -lab, so that long flags can have one dash, like

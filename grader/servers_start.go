@@ -84,7 +84,7 @@ func programWithServers(named string) (string, error) {
 	if !disk.Exists(program) {
 		fmt.Fprintln(os.Stderr, "Go compiles the packages for PostgreSQL, which takes about half a minute. This happens only once.")
 	}
-	build := exec.Command("go", "build", serversTag, "-o", program, "./grader")
+	build := exec.Command("go", "build", "-buildvcs=false", serversTag, "-o", program, "./grader")
 	build.Dir, build.Stderr = root, os.Stderr
 	if err := build.Run(); err != nil {
 		return "", errors.Join(errors.New("go cannot build it"), err)

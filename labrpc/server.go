@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"reflect"
+	"runtime"
 	"runtime/debug"
 	"runtime/pprof"
 	"slices"
@@ -234,9 +235,12 @@ func (c *call) request() wire.Message { return c.args }
 func handlerPanic(method string, node NodeID, value any, text []byte) Problem {
 	e := stack.ExplainCaught(value)
 	p := Problem{Rule: "HandlerPanic", Node: node, Text: fmt.Sprintf("%s panicked: %s", method, e.Text), Why: e.Why}
-	frames := stack.Goroutines(string(text))[0].Frames
-	begin := slices.IndexFunc(frames, func(f stack.Frame) bool { return f.Func == "panic" })
-	for _, f := range frames[begin+1:] { // those of the code that panicked
+	own := stack.Goroutines(string(text))
+	if len(own) == 0 || len(own[0].Frames) == 0 {
+		p.Detail = []string{"The place is not known: " + stack.Unreadable("stacks", runtime.Version()) + "."}
+		return p
+	}
+	for _, f := range own[0].Panicking() {
 		if f.Func == "reflect.Value.call" || strings.HasPrefix(f.Func, "distlabs/labrpc.") {
 			break
 		}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"os/exec"
 	"strings"
 
 	"distlabs/grader/marks"
@@ -52,12 +51,11 @@ func (c *Course) buildBox(dir string) sandbox.Box {
 // [sandbox.Scratch]. It first downloads the modules that the lab's suite needs, because
 // a sandbox has no network.
 func (c *Course) Confine(ctx context.Context, s sandbox.Sandbox, lab *marks.Lab) error {
-	cmd := exec.CommandContext(ctx, "go", "list", "-deps", "-test", "-f", "", "./"+lab.Hidden(), "./"+lab.Dir)
-	cmd.Dir = c.Root
+	cmd := c.Go(ctx, "list", "-deps", "-test", "-f", "", "./"+lab.Hidden(), "./"+lab.Dir)
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return fmt.Errorf("download the modules for the suite of %s: %w\n%s", lab.Dir, err, out)
 	}
-	out, err := exec.CommandContext(ctx, "go", "env", "GOROOT", "GOMODCACHE", "GOCACHE").Output()
+	out, err := c.Go(ctx, "env", "GOROOT", "GOMODCACHE", "GOCACHE").Output()
 	lines := strings.Split(strings.TrimSpace(string(out)), "\n")
 	if err != nil || len(lines) != 3 {
 		return fmt.Errorf("go env printed %q: %w", out, err)

@@ -68,15 +68,6 @@ const (
 	maxCompileErrors = 20      // lines in a report
 )
 
-// unwatched are packages that are built without the race detector, which makes a run up to a quarter faster.
-// They process what the network reports, and do not read memory to which the student's code may write.
-//
-// Such a package must not use atomics to order accesses to other memory: the detector would not see them, and would
-// report races that do not exist. For the same reason it must not use sync.Map. It would contain generic functions of
-// package sync, and the linker could choose them for the whole program. Nor may the student's code call functions that
-// access its memory for it, as Call does: the report of a race would lack the line of the call.
-var unwatched = []string{"labrpc/trace", "lab2-election/electiontest", "lab4-raft/rafttest"}
-
 // Build prepares a suite with the submission in place of the lab's stubs. suite is a
 // package relative to the course, and dir an absolute path
 // of an empty or a new folder.
@@ -159,8 +150,19 @@ func (s *Suite) compile(ctx context.Context, to string, race bool) (*Binary, err
 	return nil, &marks.Trouble{Cause: marks.CauseCompile, Text: doesNotCompile, Lines: s.compileErrors(output)}
 }
 
-// localGo is the environment variable with which the go command does not download another version of itself.
-const localGo = "GOTOOLCHAIN=local"
+// Go returns a go command that runs in the course's folder, outside the sandbox. It is the first one in the PATH, and does
+// not download another version of itself.
+func (c *Course) Go(ctx context.Context, args ...string) *exec.Cmd {
+	cmd := exec.CommandContext(ctx, "go", args...)
+	cmd.Dir, cmd.Env = c.Root, c.goEnvironment()
+	return cmd
+}
+
+// goEnvironment returns the environment of the go command. If the course's path has a symbolic link, the command finds the
+// files of an overlay only if PWD has the same path.
+func (c *Course) goEnvironment() []string {
+	return append(os.Environ(), "PWD="+c.Root, "CGO_ENABLED=1", "GOFLAGS=-buildvcs=false", "GOTOOLCHAIN=local", "GOWORK=off")
+}
 
 const doesNotCompile = "the code does not compile"
 
@@ -183,9 +185,8 @@ func (s *Suite) compileErrors(output string) (lines []string) {
 
 // goVersion returns the version of Go that compiles submissions.
 func (c *Course) goVersion() string {
-	cmd := exec.Command("go", "env", "GOVERSION")
-	cmd.Dir, cmd.Env = c.Root, append(os.Environ(), localGo)
-	out, _ := cmd.Output() // after an error, it is probably the version that compiled the grader
+	// After an error, it is probably the version that compiled the grader.
+	out, _ := c.Go(context.Background(), "env", "GOVERSION").Output()
 	return cmp.Or(strings.TrimSpace(string(out)), runtime.Version())
 }
 
@@ -196,17 +197,11 @@ var goPosition = regexp.MustCompile(`(?m)^\S+\.go:\d+`)
 // package lint.
 const Tag = "-tags=grader"
 
-// buildFlags returns the arguments of go test -c. The race detector's build would also
-// check uses of package unsafe, which no submission may import; a run is a tenth faster
-// without that.
+// buildFlags returns the arguments of go test -c.
 func buildFlags(race bool) []string {
-	const unchecked = "-d=checkptr=0"
 	flags := []string{"-mod=readonly", Tag, "-vet=off", "-ldflags=-s -w"}
 	if race {
-		flags = append(flags, "-race", "-gcflags=all="+unchecked)
-		for _, name := range unwatched {
-			flags = append(flags, "-gcflags=distlabs/"+name+"="+unchecked+" -race=false")
-		}
+		flags = append(flags, "-race")
 	}
 	return flags
 }
@@ -216,10 +211,7 @@ func buildFlags(race bool) []string {
 func (c *Course) compile(ctx context.Context, suite, to, overlay string, race bool) (string, error) {
 	args := append([]string{"test", "-c"}, buildFlags(race)...)
 	cmd := exec.Command("go", append(args, "-overlay="+overlay, "-o", to, "./"+suite)...)
-	cmd.Dir = c.Root
-	// If the course's path has a symbolic link, the go command finds the files of the
-	// overlay only if PWD has the same path.
-	cmd.Env = append(os.Environ(), "PWD="+c.Root, "CGO_ENABLED=1", "GOFLAGS=-buildvcs=false", localGo, "GOWORK=off")
+	cmd.Dir, cmd.Env = c.Root, c.goEnvironment()
 	var box sandbox.Box
 	if c.Sandbox != nil {
 		cmd.Env = append(cmd.Env, "GOPROXY=off", "GOTELEMETRY=off", "GOTMPDIR="+filepath.Dir(to))
@@ -241,6 +233,11 @@ func (c *Course) compile(ctx context.Context, suite, to, overlay string, race bo
 		fault := computer.Fault(output)
 		if fault == "" && neverStarted(output) {
 			fault = output
+		}
+		if fault == "" && race {
+			if err := computer.TryRaceDetector(ctx, c.Go); err != nil {
+				fault = "the race detector needs a C compiler that works: " + err.Error()
+			}
 		}
 		if fault != "" {
 			return output, fmt.Errorf("this computer cannot compile it: %s", fault)

@@ -1,8 +1,6 @@
 package trial
 
 import (
-	"path/filepath"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -10,24 +8,6 @@ import (
 	"distlabs/grader/handin"
 	"distlabs/grader/marks"
 )
-
-// Packages that are built without the race detector must not synchronize by atomics.
-func TestUnwatchedPackagesUseNoAtomics(t *testing.T) {
-	course := &Course{Root: "../.."}
-	for _, name := range unwatched {
-		files, err := goFiles(course.Path(name))
-		require.NoError(t, err)
-		require.NotEmpty(t, files, name)
-		for file, text := range files {
-			if strings.HasSuffix(file, "_test.go") { // not a part of a student's program
-				continue
-			}
-			for _, word := range []string{`"sync/atomic"`, "sync.Once"} { // a Once is an atomic where the compiler inlines it
-				require.NotContains(t, string(text), word, filepath.Join(name, file))
-			}
-		}
-	}
-}
 
 // If a submission uses a function that the grader's version of Go does not have, the message names this version.
 func TestVersionInCompileErrors(t *testing.T) {

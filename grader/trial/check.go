@@ -2,6 +2,7 @@ package trial
 
 import (
 	"cmp"
+	"debug/buildinfo"
 	"fmt"
 	"regexp"
 	"slices"
@@ -61,7 +62,9 @@ func (c *Course) Check(run marks.Run, lab *marks.Lab, p *Ending) marks.Outcome {
 		o.Fail(race)
 	case found:
 		broken = "the race detector reported a race without a line of the student's: " + strings.Join(race.Detail, "; ")
-	case raced != nil:
+	case raced != nil && p.Stderr != "" && int64(len(p.Stderr)) < lab.Limits.Output:
+		broken = "there was a data race, but " + p.unreadable("the reports of the race detector")
+	case raced != nil: // the report is lost, for example because the submission has printed too much
 		o.Fail(*raced)
 	}
 	if p.Killed == "" && (p.Exit == exitPanic || p.Signal != "") {
@@ -71,6 +74,8 @@ func (c *Course) Check(run marks.Run, lab *marks.Lab, p *Ending) marks.Outcome {
 			broken = "the computer had less for the process than the lab allows: " + lacked
 		case p.Exit == exitPanic && students:
 			o.Fail(panicked)
+		case p.Exit == exitPanic && found && stack.Goroutines(p.Stderr) == nil:
+			broken = "a goroutine panicked (" + panicked.Text + "), but " + p.unreadable("stacks")
 		case p.Exit == exitPanic && found:
 			broken = "a goroutine panicked without a line of the student's or of the test: " + panicked.Text
 		}
@@ -100,7 +105,7 @@ func (c *Course) checkKilled(o *marks.Outcome, lab *marks.Lab, p *Ending) (broke
 			return busy
 		}
 		where := c.busy(lab, p.Stderr)
-		if !inInit.MatchString(p.Stderr) { // else the place explains it
+		if !p.initializes() { // else the place explains it
 			where = append(where, fmt.Sprintf("in %v it had %v of processor time", p.Real.Round(time.Second), p.Used.Round(time.Millisecond)))
 		}
 		o.Fail(marks.Failure{Cause: marks.CauseTimeout, Rule: "Timeout",
@@ -118,10 +123,19 @@ func (c *Course) checkKilled(o *marks.Outcome, lab *marks.Lab, p *Ending) (broke
 	return ""
 }
 
-var (
-	running = regexp.MustCompile(`(?m)^goroutine [1-9]\d* .*\[(running|runnable)`)
-	inInit  = regexp.MustCompile(`(?m)^\S+\.init(\.\d+)?\(`)
-)
+// initializes reports whether the process was killed while it initialized packages.
+func (p *Ending) initializes() bool {
+	return slices.ContainsFunc(stack.Goroutines(p.Stderr), stack.Goroutine.Initializes)
+}
+
+// unreadable returns the message for a text of the process that cannot be read.
+func (p *Ending) unreadable(what string) string {
+	version := "this version of Go"
+	if info, err := buildinfo.ReadFile(p.binary); err == nil {
+		version = info.GoVersion
+	}
+	return stack.Unreadable(what, version)
+}
 
 // initShare is the part of its time that a process may take before its test begins. The
 // reference takes a thousandth.
@@ -131,9 +145,11 @@ const initShare = 50
 // blame if it had the processors for its whole time, if all of its goroutines wait, or if
 // it is still initializing packages, as the stacks show.
 func (p *Ending) starved(shot marks.Shot, limit time.Duration) string {
-	waits := strings.Contains(p.Stderr, "\ngoroutine ") && !running.MatchString(p.Stderr)
+	goroutines := stack.Goroutines(p.Stderr)
+	runs := func(g stack.Goroutine) bool { return g.ID > 0 && g.Runs() } // 0 is that of the runtime
+	waits := len(goroutines) > 0 && !slices.ContainsFunc(goroutines, runs)
 	enough := limit * time.Duration(max(1, shot.Processors))
-	if inInit.MatchString(p.Stderr) {
+	if p.initializes() {
 		enough = limit / initShare
 	}
 	if !shot.RealTime && (waits || p.Used >= enough) {

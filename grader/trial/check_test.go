@@ -71,6 +71,8 @@ func TestCheck(t *testing.T) {
 		{"race", sandbox.Process{Stdout: failed, Stderr: race(student), Exit: 66}, good, marks.Fail, marks.CauseRace, "read at counter.go:31 in (*Counter).Add, write at counter.go:12 in New"},
 		{"race in the record", sandbox.Process{Stdout: failed, Stderr: race(student), Exit: 66}, record(marks.CauseRace, "DataRace"), marks.Fail, marks.CauseRace, "read at counter.go:31"},
 		{"race whose report is lost", sandbox.Process{Stdout: failed, Exit: 66}, record(marks.CauseRace, "DataRace"), marks.Fail, marks.CauseRace, "a sentence"},
+		{"race whose report has another format", sandbox.Process{Stdout: failed, Stderr: "RACE: counter.go:31\n", Exit: 66}, record(marks.CauseRace, "DataRace"), marks.Broken, marks.CauseGrader, "cannot read the reports"},
+		{"panic whose stack has another format", sandbox.Process{Stderr: strings.ReplaceAll(panics(student), "goroutine", "task"), Exit: 2}, nil, marks.Broken, marks.CauseGrader, "cannot read stacks"},
 		{"race of the framework in the record", sandbox.Process{Stdout: failed, Stderr: race(framework), Exit: 66}, record(marks.CauseRace, "DataRace"), marks.Broken, marks.CauseGrader, ""},
 		{"race in a library that the student calls", sandbox.Process{Stdout: failed, Stderr: library, Exit: 66}, good, marks.Fail, marks.CauseRace, "write at counter.go:12 in New"},
 		{"race on what a Call sends", sandbox.Process{Stdout: failed, Stderr: sends, Exit: 66}, good, marks.Fail, marks.CauseRace, "read at counter.go:31 in (*Counter).Send, write at counter.go:12 in New"},

@@ -26,6 +26,8 @@ type Ending struct {
 	Forged    string            // why the statement cannot be trusted, or ""
 	Records   []*simtest.Result // in the statement
 	Lacked    string            // what the run needed and this computer does not have, or ""
+
+	binary string // the path of the program
 }
 
 // over reports whether all tests of the process ended.
@@ -118,7 +120,7 @@ func (c *Course) Execute(ctx context.Context, bin *Binary, runs []marks.Run, dir
 		cmd.Env = append(cmd.Env, "GOGC=300", fmt.Sprintf("GOMEMLIMIT=%d", limits.Memory/4*3))
 	}
 	ended, err := sandbox.RunIn(ctx, c.Sandbox, cmd, bin.boxOf(dir), limits, dir)
-	p := new(Ending)
+	p := &Ending{binary: bin.Path}
 	p.Statement, p.Forged = l.end()
 	if err == nil {
 		err = sandbox.Sweep(dir)

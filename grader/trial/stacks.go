@@ -112,13 +112,15 @@ func (c *Course) panicked(lab *marks.Lab, stderr string) (f marks.Failure, found
 	lines := strings.Split(stderr, "\n")
 	var places []string // the student's lines in the stack below
 	for at, end := len(lines)-1, len(lines); at >= 0; at-- {
-		switch line := lines[at]; {
+		line := lines[at]
+		_, isHeader := stack.ParseHeader(line)
+		switch {
 		case line == "":
 			end = at
-		case strings.HasPrefix(line, "goroutine "):
+		case isHeader:
 			places, mine = c.places(lab, strings.Join(lines[at:end], "\n"))
 			end = at
-		case strings.HasPrefix(line, "panic: ") || strings.HasPrefix(line, "fatal error: "):
+		case stack.IsEnding(line):
 			if mine {
 				return panicOf(line, places), true, true
 			}
@@ -187,8 +189,8 @@ func (c *Course) busy(lab *marks.Lab, stderr string) []string {
 	var places []string
 	for _, g := range stack.Goroutines(stderr) {
 		state := g.State
-		if strings.HasPrefix(state, "runn") {
-			state = "running" // or "runnable"
+		if g.Runs() {
+			state = "running"
 		}
 		for _, frame := range g.Stack() {
 			if c.students(lab, frame) {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -371,19 +372,19 @@ func callers(g *goroutine) []string {
 
 // panicked shortens the stack of a panic in a handler. Each line has the form "function
 // at file:line".
-func panicked(stack []string) []string {
-	var text strings.Builder
-	text.WriteString("goroutine 1 [running]:\n")
-	for _, line := range stack {
+func panicked(lines []string) []string {
+	var g goroutine
+	for _, line := range lines {
 		function, place, _ := strings.Cut(line, " at ")
-		fmt.Fprintf(&text, "%s\n\t%s\n", function, place)
-	}
-	for _, g := range parseStacks(text.String()) {
-		if s := g.studentFrame(); s != nil {
-			return append([]string{"at " + s.String()}, callers(&g)...)
+		if colon := strings.LastIndexByte(place, ':'); colon >= 0 {
+			number, _ := strconv.Atoi(place[colon+1:])
+			g.Frames = append(g.Frames, stack.Frame{Func: function, File: place[:colon], Line: number})
 		}
 	}
-	return stack
+	if s := g.studentFrame(); s != nil {
+		return append([]string{"at " + s.String()}, callers(&g)...)
+	}
+	return lines
 }
 
 // waiting lists where the test and the code under test wait.
@@ -393,7 +394,7 @@ func waiting(inside []goroutine) []string {
 	for i := range inside {
 		g := &inside[i]
 		what := "runs"
-		if !g.runs() {
+		if !g.Runs() {
 			what = "waits for " + waitsIn(g)
 		}
 		text := fmt.Sprintf("%s %s at %s", subject(g), what, g.place())

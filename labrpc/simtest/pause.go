@@ -131,9 +131,9 @@ func (r *run) mayStop() (node int, where string) {
 	if begun == "" || depth == len(pcs) {
 		return trace.Nobody, "nobody"
 	}
-	header, _, _ := strings.Cut(ownStack(1<<8), "\n")
-	node = int(number(header, `"`+labrpc.NodeLabel+`": "`))
-	if node < 0 || number(header, "synctest bubble ") != number(r.bubbleID(), "") {
+	self, _ := stack.Self()
+	node = labelledNode(self)
+	if node < 0 || r.unreadable.Load() || self.Bubble() != r.bubbleID() {
 		return trace.Nobody, "nobody"
 	}
 	return node, begun.(string)

@@ -41,7 +41,7 @@ var program = sync.OnceValues(func() (bin string, err error) {
 	bin = filepath.Join(programDir, "pitfalls.exe")
 	args := []string{"test", "-vet=off", "-c", "-o", bin}
 	if labrpc.RaceEnabled {
-		args = append(args, "-race", "-gcflags=std=-d=checkptr=0") // as make test compiles the standard library
+		args = append(args, "-race")
 	}
 	out, err := exec.Command("go", append(args, "./testdata/pitfalls")...).CombinedOutput()
 	if err != nil {
@@ -228,6 +228,7 @@ var volatile = []struct {
 	{regexp.MustCompile(`RealBudget at \d+\.\d+s`), "RealBudget at #s"},                               //
 	{regexp.MustCompile(`node 1 (?:runs|waits for a sleep) at node.go:25`), "node 1 # at node.go:25"}, // TestPolling may be in either state
 	{regexp.MustCompile(`goroutine \d+`), "goroutine #"},                                              // of a panic
+	{regexp.MustCompile(`\] \{node: (\d+)\}:`), ` labels:{"node": "$1"}]:`},                           // Go 1.27
 	{regexp.MustCompile(`0x[0-9a-f]+\??`), "0x#"},                                                     //
 	{regexp.MustCompile(`(?m)^\t/.*/testdata/`), "\t…/testdata/"},                                     //
 	{regexp.MustCompile(`(?m)^(\s*(?:trace|see): +).*[/\\](\w+\.html)$`), "${1}DIR/$2"},               //

@@ -71,8 +71,7 @@ func (r *run) supervise() (ended bool) {
 		}
 		defer r.leftovers()
 		synctest.Test(r.t, func(*testing.T) {
-			b := bubbleOf()
-			r.bubble.Store(&b)
+			r.enter()
 			r.inside()
 		})
 	}()
@@ -87,7 +86,11 @@ func (r *run) supervise() (ended bool) {
 			continue
 		}
 		if !*realFlag {
-			if f := dog.look(); f != nil {
+			f := dog.look()
+			if r.unreadable.Load() && dog.looks >= patience {
+				f = stoppedUnexplained()
+			}
+			if f != nil {
 				r.late(f)
 				return false
 			}

@@ -54,6 +54,6 @@ func TestPrintOverlay(t *testing.T) {
 
 func BenchmarkOwnStack(b *testing.B) {
 	for b.Loop() {
-		number(ownStack(1<<8), `"node": "`)
+		bubbleOf()
 	}
 }

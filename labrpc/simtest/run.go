@@ -76,6 +76,8 @@ type run struct {
 	paused   atomic.Bool // a goroutine has stopped between two critical sections
 	adopted  atomic.Bool // MakeNetwork has returned net
 
+	unreadable atomic.Bool // stacks cannot be read, so bubble is not known
+
 	mu      sync.Mutex // protects the fields below
 	failure *Failure
 	notes   []Note

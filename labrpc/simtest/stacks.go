@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"distlabs/labrpc"
 	"distlabs/labrpc/stack"
 )
 
@@ -33,15 +34,6 @@ func (g *goroutine) durable() bool { return strings.HasSuffix(g.State, "(durable
 
 // waits returns what it waits for.
 func (g *goroutine) waits() string { return strings.TrimSuffix(g.State, " (durable)") }
-
-// runs reports whether it could use a processor.
-func (g *goroutine) runs() bool {
-	switch g.State {
-	case "running", "runnable", "preempted", "copystack":
-		return true
-	}
-	return false
-}
 
 // waitsForMachine reports whether it waits only because the machine is busy: for the
 // garbage collector, or until its output is read.
@@ -93,11 +85,7 @@ func (g *goroutine) keepsTime() bool {
 	return slices.ContainsFunc(g.Frames, func(f stack.Frame) bool { return f.Func == "internal/synctest.Run" })
 }
 
-var (
-	labName    = regexp.MustCompile(`^lab\d+-[^/]+$`)
-	bubblePart = regexp.MustCompile(`synctest bubble (\d+)`)
-	nodePart   = regexp.MustCompile(`"node": ?"(\d+)"`)
-)
+var labName = regexp.MustCompile(`^lab\d+-[^/]+$`)
 
 // dump returns all goroutines.
 func dump() []goroutine { return parseStacks(allStacks()) }
@@ -107,11 +95,11 @@ func dump() []goroutine { return parseStacks(allStacks()) }
 func dumpOf(bubble string) []goroutine {
 	var own strings.Builder
 	for block := range strings.SplitSeq(allStacks(), "\n\n") {
-		if header, _, _ := strings.Cut(block, "\n"); strings.Contains(header, "synctest bubble "+bubble) {
+		if g, ok := stack.ParseHeader(block); ok && g.Bubble() == bubble {
 			own.WriteString(block + "\n\n")
 		}
 	}
-	return slices.DeleteFunc(parseStacks(own.String()), func(g goroutine) bool { return g.bubble != bubble })
+	return parseStacks(own.String())
 }
 
 // allStacks returns the stacks of all goroutines as text.
@@ -128,13 +116,17 @@ func allStacks() string {
 
 // bubbleOf returns the number of the calling goroutine's bubble, or "".
 func bubbleOf() string {
-	buf := make([]byte, 1<<12)
-	buf = buf[:runtime.Stack(buf, false)]
-	line, _, _ := strings.Cut(string(buf), "\n")
-	if m := bubblePart.FindStringSubmatch(line); m != nil {
-		return m[1]
+	self, _ := stack.Self() // see stacksAreReadable
+	return self.Bubble()
+}
+
+// labelledNode returns the node to which a goroutine belongs according to its label, or -1.
+func labelledNode(g stack.Goroutine) int {
+	node, err := strconv.Atoi(g.Label(labrpc.NodeLabel))
+	if err != nil {
+		return -1
 	}
-	return ""
+	return node
 }
 
 // parseStacks parses a dump. If the runtime left out frames of a deep stack, only those
@@ -142,15 +134,9 @@ func bubbleOf() string {
 func parseStacks(text string) []goroutine {
 	var all []goroutine
 	for _, parsed := range stack.Goroutines(text) {
-		g := goroutine{Goroutine: parsed, node: -1}
+		g := goroutine{Goroutine: parsed, bubble: parsed.Bubble(), node: labelledNode(parsed)}
 		if g.Gap >= 0 {
 			g.Frames, g.Creator = g.Frames[:g.Gap], stack.Frame{}
-		}
-		if b := bubblePart.FindStringSubmatch(g.Status); b != nil {
-			g.bubble = b[1]
-		}
-		if n := nodePart.FindStringSubmatch(g.Status); n != nil {
-			g.node, _ = strconv.Atoi(n[1])
 		}
 		all = append(all, g)
 	}

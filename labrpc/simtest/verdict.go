@@ -22,7 +22,7 @@ import (
 // fail makes f the failure of the run, unless the run has failed already.
 func (r *run) fail(f *Failure) (first bool) {
 	at := r.pulse().now
-	inside := *realFlag || bubbleOf() == r.bubbleID()
+	inside := *realFlag || !r.unreadable.Load() && bubbleOf() == r.bubbleID()
 	if net := r.net.Load(); inside && net != nil {
 		at = net.Now()
 	}
@@ -131,9 +131,7 @@ func (r *run) bodyPanic(p any) {
 	e := stack.ExplainCaught(p)
 	f := &Failure{Cause: Panicked, Rule: BodyPanic, Text: "the test panicked: " + e.Text, Why: e.Why}
 	for _, g := range parseStacks(string(debug.Stack())) {
-		if at := slices.IndexFunc(g.Frames, func(f stack.Frame) bool { return f.Func == "panic" }); at >= 0 {
-			g.Frames = g.Frames[at+1:] // the frames below belong to the code that panicked
-		}
+		g.Frames = g.Panicking()
 		if s := g.studentFrame(); s != nil {
 			f.Text = fmt.Sprintf("%s panicked: %s", s, e.Text)
 			f.Detail = callers(&g)

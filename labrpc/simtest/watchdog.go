@@ -125,7 +125,7 @@ func (w *watchdog) sight(inside []goroutine) {
 	}
 	for _, g := range inside {
 		if g.harness() {
-			if g.runs() && !g.keepsTime() {
+			if g.Runs() && !g.keepsTime() {
 				w.others++
 			}
 			continue
@@ -141,7 +141,7 @@ func (w *watchdog) sight(inside []goroutine) {
 		switch {
 		case g.durable(), sleeps(&g):
 			s.waited = append(s.waited, g)
-		case g.runs():
+		case g.Runs():
 			s.ran = append(s.ran, g)
 		}
 	}
@@ -152,7 +152,7 @@ func (w *watchdog) sight(inside []goroutine) {
 func frozen(inside []goroutine) (stuck []goroutine) {
 	for _, g := range inside {
 		switch {
-		case g.runs(), g.waitsForMachine():
+		case g.Runs(), g.waitsForMachine():
 			return nil
 		case !g.durable() && g.State != "synctest.Run" && g.State != "synctest.Wait":
 			stuck = append(stuck, g)

@@ -51,7 +51,7 @@ distlabs/lab4-raft/rafttest.(*Cluster).watch(0xc000)
 func TestParseStacks(t *testing.T) {
 	all := parseStacks(stacks)
 	require.Len(t, all, 4)
-	require.True(t, all[0].runs())
+	require.True(t, all[0].Runs())
 	require.Equal(t, "", all[0].bubble)
 
 	waiter := all[1]

@@ -7,9 +7,9 @@ import (
 	"strings"
 )
 
-// Source is the source of this file. It can change what the grader stores about a run.
+// Source is the source of this package. It can change what the grader stores about a run.
 //
-//go:embed endings.go
+//go:embed *.go
 var Source embed.FS
 
 // Rules of failures that end a process before its tests.
@@ -86,6 +86,22 @@ func Explain(line string) *Ending {
 		}
 	}
 	return nil
+}
+
+// IsEnding reports whether a line is the first of a panic or of a fatal error.
+func IsEnding(line string) bool {
+	return strings.HasPrefix(line, "panic: ") || strings.HasPrefix(line, "fatal error: ")
+}
+
+// FromEnding returns the output of a process from its first panic or fatal error on, or "" if it has none.
+func FromEnding(output string) string {
+	for line := range strings.Lines(output) {
+		if IsEnding(line) {
+			break
+		}
+		output = output[len(line):]
+	}
+	return output
 }
 
 var repanicked = regexp.MustCompile(` \[recovered.*`)

@@ -1,6 +1,8 @@
 // Package stack parses the stacks of goroutines and the reports of data races, as the
 // Go runtime and the race detector print them.
 //
+// Go does not promise these formats, so no other package reads them.
+//
 // It also explains panics, fatal errors and other early ends of a process. All these
 // messages are in one table, in endings.go. To add one, add an entry there.
 package stack
@@ -55,8 +57,20 @@ func (g Goroutine) Stack() []Frame {
 	return append(slices.Clip(g.Frames), g.Creator)
 }
 
+// Panicking returns the frames of the code that has panicked, if the stack is that of a deferred call. Otherwise it returns
+// all frames.
+func (g Goroutine) Panicking() []Frame {
+	at := slices.IndexFunc(g.Frames, func(f Frame) bool { return f.Func == "panic" })
+	return g.Frames[at+1:]
+}
+
+// Initializes reports whether the goroutine is initializing a package.
+func (g Goroutine) Initializes() bool {
+	return slices.ContainsFunc(g.Frames, func(f Frame) bool { return initFunc.MatchString(f.Func) })
+}
+
 var (
-	header   = regexp.MustCompile(`^goroutine (\d+) (?:gp=\S+ m=\S+ (?:mp=\S+ )?)?\[(.*)\]:$`)
+	initFunc = regexp.MustCompile(`\.init(\.\d+)?$`)
 	call     = regexp.MustCompile(`^(.*)\((?:\{?(0x[0-9a-f]+)([,})?]))?[^()]*\)?$`)
 	position = regexp.MustCompile(`^\s+(.+):(\d+)(?: \+0x[0-9a-f]+)?$`)
 	access   = regexp.MustCompile(`^(?:Previous )?((?i:atomic )?(?i:read|write)) at 0x[0-9a-f]+ by `)
@@ -67,14 +81,10 @@ func Goroutines(text string) []Goroutine {
 	var all []Goroutine
 	for block := range strings.SplitSeq(text, "\n\n") {
 		lines := strings.Split(strings.Trim(block, "\n"), "\n")
-		m := header.FindStringSubmatch(lines[0])
-		if m == nil {
+		g, ok := ParseHeader(lines[0])
+		if !ok {
 			continue
 		}
-		g := Goroutine{Status: m[2]}
-		g.ID, _ = strconv.ParseInt(m[1], 10, 64)
-		g.State, _, _ = strings.Cut(g.Status, ",")
-		g.State, _, _ = strings.Cut(g.State, " labels:")
 		g.Frames, g.Gap = frames(lines[1:])
 		if last := len(g.Frames) - 1; last >= 0 {
 			if creator, ok := strings.CutPrefix(g.Frames[last].Func, "created by "); ok {

@@ -5,13 +5,13 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"runtime"
 	"slices"
 	"strings"
 	"time"
 
+	"distlabs/labrpc/cmd/support/computer"
 	"distlabs/labrpc/course"
 	"distlabs/labrpc/files"
 )
@@ -42,8 +42,7 @@ func (s source) build(ctx context.Context, dir string) (string, error) {
 	if err := copyLast(dir, part); err != nil {
 		return "", err
 	}
-	cmd := exec.CommandContext(ctx, "go", "build", "-ldflags=-s -w", "-overlay", s.overlay, "-o", part, "./"+s.lab+"/"+programDir)
-	cmd.Dir = s.root
+	cmd := computer.Go(ctx, s.root, "build", "-ldflags=-s -w", "-overlay", s.overlay, "-o", part, "./"+s.lab+"/"+programDir)
 	out, err := cmd.CombinedOutput()
 	if ctx.Err() != nil {
 		return "", ctx.Err()

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"distlabs/labrpc/cmd/support/computer"
 	"distlabs/labrpc/cmd/support/testrun"
 	"distlabs/labrpc/course"
 	"distlabs/labrpc/lint"
@@ -47,8 +48,13 @@ func build(ctx context.Context, s session, l lab, o buildOptions) (*binary, erro
 		defer notice.Stop()
 	}
 	out, err := b.compile(ctx, l, o, folder)
-	if err != nil && b.race && noRace.MatchString(out) {
-		return nil, whyNoDetector(out)
+	if err != nil && b.race {
+		if failed := computer.TryRaceDetector(ctx, l.goCommand); failed != nil && ctx.Err() == nil {
+			return nil, whyNoDetector(failed.Error())
+		}
+	}
+	if err == nil {
+		s.goTrial.warn(ctx, s, l, b.race)
 	}
 	if ctx.Err() != nil {
 		return nil, errors.New("interrupted")
@@ -67,10 +73,6 @@ func build(ctx context.Context, s session, l lab, o buildOptions) (*binary, erro
 
 // debuggable lets a debugger show all variables.
 const debuggable = "-gcflags=all=-N -l"
-
-// unchecked leaves out the checks of package unsafe, which -race adds. Students' files cannot import it,
-// and a run is a tenth faster.
-const unchecked = "-gcflags=all=-d=checkptr=0"
 
 // compile runs go test -c, which writes the tests to a folder, and returns its output.
 func (b *binary) compile(ctx context.Context, l lab, o buildOptions, folder string) (string, error) {
@@ -95,9 +97,6 @@ func (b *binary) compileWith(ctx context.Context, l lab, o buildOptions, folder 
 	}
 	if b.race {
 		args, name = append(args, "-race"), name+"-race"
-		if !o.debug { // only one of the flags for the compiler has an effect
-			args = append(args, unchecked)
-		}
 	}
 	if o.overlay != "" {
 		name += "-overlay"
@@ -127,8 +126,7 @@ func (b *binary) compileWith(ctx context.Context, l lab, o buildOptions, folder 
 		name += ".exe"
 	}
 	b.path = filepath.Join(folder, name)
-	cmd := exec.CommandContext(ctx, "go", append(args, "-o", b.path, "./"+l.rel(b.dir))...)
-	cmd.Dir = l.root
+	cmd := l.goCommand(ctx, append(args, "-o", b.path, "./"+l.rel(b.dir))...)
 	out, err := cmd.CombinedOutput()
 	if errors.Is(err, exec.ErrNotFound) {
 		return "the go command is not in the PATH; install Go from go.dev/dl", err
@@ -138,8 +136,7 @@ func (b *binary) compileWith(ctx context.Context, l lab, o buildOptions, folder 
 
 // compileAlone compiles the package of a lab without its tests, as the grader does.
 func (l lab) compileAlone(ctx context.Context, overlay string) error {
-	cmd := exec.CommandContext(ctx, "go", "build", "-overlay="+overlay, "./"+l.name)
-	cmd.Dir = l.root
+	cmd := l.goCommand(ctx, "build", "-overlay="+overlay, "./"+l.name)
 	out, err := cmd.CombinedOutput()
 	if ctx.Err() != nil {
 		return ctx.Err()

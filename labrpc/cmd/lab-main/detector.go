@@ -1,17 +1,18 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
 	"runtime"
+	"slices"
 	"strings"
-)
 
-// noRace matches the errors of go if the race detector is not available.
-var noRace = regexp.MustCompile(`-race requires cgo|-race is not supported|C compiler|cgo: exec|executable file not found|build constraints exclude all Go files in .*runtime/(race|cgo)`)
+	"distlabs/labrpc/cmd/support/computer"
+)
 
 // A noDetector explains why the race detector is not available, and what to do.
 type noDetector string
@@ -25,18 +26,41 @@ var errNoDetector = noDetector("the race detector is not available")
 // Is makes [errors.Is] find errNoDetector.
 func (e noDetector) Is(err error) bool { return err == errNoDetector }
 
-// whyNoDetector returns the reason. out is the output of go.
+// whyNoDetector returns the reason. out is the output of go for an empty program.
 func whyNoDetector(out string) error {
+	if computer.Fault(out) != "" {
+		return errors.New(out)
+	}
 	if strings.Contains(out, "-race is not supported") {
 		return noDetector(fmt.Sprintf("Go has no race detector for %s/%s", runtime.GOOS, runtime.GOARCH))
 	}
-	for _, compiler := range []string{"gcc", "clang"} {
-		if _, err := exec.LookPath(compiler); err == nil && strings.Contains(out, "CGO_ENABLED=1") {
-			return noDetector("the race detector needs cgo; set the environment variable CGO_ENABLED to 1")
+	release, _ := os.ReadFile("/etc/os-release") // only Linux has it
+	install := "to install one, " + installCompiler(runtime.GOOS, string(release))
+	switch {
+	case !hasCCompiler():
+		return noDetector("the race detector needs a C compiler; " + install)
+	case strings.Contains(out, "CGO_ENABLED=1"):
+		return noDetector("the race detector needs cgo; set the environment variable CGO_ENABLED to 1")
+	}
+	return noDetector(fmt.Sprintf("the race detector needs a C compiler that works, and this one fails (%s); %s", firstError(out), install))
+}
+
+// hasCCompiler reports whether a C compiler is installed. It may not work.
+func hasCCompiler() bool {
+	return slices.ContainsFunc([]string{os.Getenv("CC"), "gcc", "clang"}, func(name string) bool {
+		_, err := exec.LookPath(name)
+		return err == nil
+	})
+}
+
+// firstError returns the first line of the output of go that is not a heading.
+func firstError(out string) string {
+	for line := range strings.Lines(out) {
+		if !strings.HasPrefix(line, "# ") {
+			return strings.TrimSpace(line)
 		}
 	}
-	release, _ := os.ReadFile("/etc/os-release") // only Linux has it
-	return noDetector("the race detector needs a C compiler; to install one, " + installCompiler(runtime.GOOS, string(release)))
+	return out
 }
 
 var (

@@ -80,6 +80,7 @@ type session struct {
 	ci       bool     // a workflow reads the output, and needs one result for each test
 
 	programs   *programs       // for the tests that are compiled
+	goTrial    *goTrial        // of the version of Go
 	terminated context.Context // Ctrl-C does not end it; nil if the first Ctrl-C ends the whole command
 }
 
@@ -143,7 +144,7 @@ func run(ctx context.Context, s session, args []string) int {
 			if c.name != args[0] {
 				continue
 			}
-			s.args, s.programs = args, new(programs)
+			s.args, s.programs, s.goTrial = args, new(programs), new(goTrial)
 			defer s.programs.close()
 			err := c.run(ctx, s, args[1:])
 			switch {

@@ -4,7 +4,6 @@ import (
 	"bufio"
 	"context"
 	"fmt"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -17,7 +16,7 @@ const manyPackages = 20
 // and shows how far it is. This takes long the first time, because Go keeps the results only of
 // packages that were compiled before. After an error, the build that follows reports it.
 func (s session) prepare(ctx context.Context, l lab, o buildOptions) error {
-	kind, flags, purpose := "race", []string{"-race", unchecked}, "the race detector, which finds data races"
+	kind, flags, purpose := "race", []string{"-race"}, "the race detector, which finds data races"
 	if o.debug {
 		kind, flags, purpose = "debug", []string{debuggable}, "a debugger"
 	}
@@ -26,8 +25,7 @@ func (s session) prepare(ctx context.Context, l lab, o buildOptions) error {
 		return err
 	}
 	flags = append(flags, "-overlay", o.overlay)
-	list := exec.CommandContext(ctx, "go", slices.Concat([]string{"list"}, flags, []string{"-deps", "-test", "-f", "{{if .Stale}}{{.ImportPath}}{{end}}", "./" + l.name})...)
-	list.Dir = l.root
+	list := l.goCommand(ctx, slices.Concat([]string{"list"}, flags, []string{"-deps", "-test", "-f", "{{if .Stale}}{{.ImportPath}}{{end}}", "./" + l.name})...)
 	out, _ := list.Output()
 	stale := make(map[string]bool)
 	args := append([]string{"build", "-v"}, flags...)
@@ -41,8 +39,7 @@ func (s session) prepare(ctx context.Context, l lab, o buildOptions) error {
 		return nil
 	}
 	s.printf("Go compiles the course for %s. This happens only once.\n", purpose)
-	build := exec.CommandContext(ctx, "go", args...)
-	build.Dir = l.root
+	build := l.goCommand(ctx, args...)
 	names, err := build.StderrPipe()
 	if err == nil {
 		err = build.Start()

@@ -75,8 +75,7 @@ func (l lab) program(ctx context.Context, name string) (path string, err error) 
 	if runtime.GOOS == "windows" {
 		path += ".exe"
 	}
-	cmd := exec.CommandContext(ctx, "go", "build", "-o", path, "./labrpc/cmd/"+name)
-	cmd.Dir = l.root
+	cmd := l.goCommand(ctx, "build", "-o", path, "./labrpc/cmd/"+name)
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return "", fmt.Errorf("compile %s: %w\n%s", name, err, out)
 	}

@@ -4,22 +4,21 @@ import (
 	"context"
 	"fmt"
 	"go/version"
-	"os/exec"
 	"regexp"
 	"strings"
 
 	"distlabs/labrpc/source"
 )
 
-// newer matches a finding of go vet: the file, and what is newer than the module's version of Go.
-var newer = regexp.MustCompile(`(?m)^(?:\./)?(\S+\.go):\d+:\d+: .* requires go\S+ or later.*$`)
+// newer matches a finding of go vet, with its file. With -stdversion, each is about something that is newer than the module's
+// version of Go, in words that depend on the version.
+var newer = regexp.MustCompile(`(?m)^(?:\./)?(\S+\.go):\d+:\d+: .*$`)
 
 // checkVersion returns an error if the lab uses functions that are newer than the version of Go in go.mod,
 // because the grader may have that version. The compiler does not report them.
 func (l lab) checkVersion(ctx context.Context, overlay string) error {
 	run := func(args ...string) (string, error) {
-		cmd := exec.CommandContext(ctx, "go", args...)
-		cmd.Dir = l.root
+		cmd := l.goCommand(ctx, args...)
 		out, err := cmd.CombinedOutput()
 		return string(out), err
 	}

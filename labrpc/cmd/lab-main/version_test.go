@@ -22,12 +22,12 @@ func TestNewerFunctions(t *testing.T) {
 	} {
 		require.NoError(t, os.WriteFile(filepath.Join(root, name), []byte(text), 0o666))
 	}
-	const want = "lab6-new does not compile with go1.24, the version of the course, which the grader may have:\n" +
-		"lab6-new/new.go:5:35: sync.Go requires go1.25 or later (file is go1.24)\n"
+	const want = `lab6-new does not compile with go1.24, the version of the course, which the grader may have:\n` +
+		`lab6-new/new.go:5:35: sync\.\S*Go requires go1.25 or later .*\n$`
 	for _, command := range []string{"test", "lint"} {
 		status, printed := runLab(t.Context(), root, command+" lab6-new")
 		require.Equal(t, 2, status)
-		require.Equal(t, "lab "+command+": "+want, printed)
+		require.Regexp(t, "^lab "+command+": "+want, printed)
 	}
 	require.NoError(t, os.WriteFile(filepath.Join(root, "go.mod"), []byte("module course\n\ngo 1.25\n"), 0o666))
 	status, printed := runLab(t.Context(), root, "lint lab6-new")

@@ -7,6 +7,7 @@ package main
 
 import (
 	"bufio"
+	"context"
 	"errors"
 	"fmt"
 	"hash/fnv"
@@ -85,6 +86,7 @@ func built() (path string, err error) {
 	if err := compile(root, unfinished); err != nil {
 		return "", err
 	}
+	download(root)
 	if err := files.Rename(unfinished, path); err != nil {
 		return "", fmt.Errorf("keep the command: %w", err)
 	}
@@ -93,8 +95,7 @@ func built() (path string, err error) {
 
 // compile compiles lab-main. On a terminal it counts the packages.
 func compile(root, path string) error {
-	cmd := exec.Command("go", "build", "-v", "-o", path, "./labrpc/cmd/lab-main")
-	cmd.Dir = root
+	cmd := computer.Go(context.Background(), root, "build", "-v", "-o", path, "./labrpc/cmd/lab-main")
 	out, err := cmd.StderrPipe()
 	if err == nil {
 		err = cmd.Start()
@@ -119,6 +120,12 @@ func compile(root, path string) error {
 		return fmt.Errorf("compile lab-main: %w\n%s", err, printed.String())
 	}
 	return nil
+}
+
+// download downloads the modules that the other commands and the tests of all labs need, so that these work without a
+// network later. After an error, the command that needs a module tries again, and reports it.
+func download(root string) {
+	_ = computer.Go(context.Background(), root, "list", "-e", "-deps", "-test", "-f", "", "./lab...").Run()
 }
 
 // course returns the folder of the course that contains this program.

@@ -1,5 +1,5 @@
 // Package computer recognises errors of the go command that the computer causes, such as a full disk, so that they are not
-// mistaken for errors in a student's code.
+// mistaken for errors in a student's code. It also starts the go command so that it avoids some of these errors.
 //
 // The program lab uses this package before anything else is compiled, so it imports little.
 package computer
@@ -12,7 +12,7 @@ import (
 
 // Source is the source of this package. It can change what the grader stores about a run.
 //
-//go:embed fault.go
+//go:embed fault.go gocommand.go
 var Source embed.FS
 
 // A kind is a kind of faults.

@@ -63,8 +63,7 @@ func compile(t *testing.T) binaries {
 		}
 		c.race, c.plain = filepath.Join(c.dir, "race.exe"), filepath.Join(c.dir, "plain.exe")
 		c.err = errors.Join(
-			goTest("-race", "-gcflags=std=-d=checkptr=0", "-c", "-o", c.race, // as make test compiles the standard library
-				"./"+programs),
+			goTest("-race", "-c", "-o", c.race, "./"+programs),
 			goTest("-c", "-o", c.plain, "./"+programs))
 	})
 	if err := compiled.err; err != nil {

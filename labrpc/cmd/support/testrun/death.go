@@ -25,10 +25,7 @@ func failureOf(line string) *simtest.Failure {
 	return f
 }
 
-var (
-	runtimeLine = regexp.MustCompile(`(?m)^(?:panic: |fatal error: ).*`)
-	failedLine  = regexp.MustCompile(`(?m)^\s*--- FAIL: `)
-)
+var failedLine = regexp.MustCompile(`(?m)^\s*--- FAIL: `)
 
 // Code finds the lines of a program in a stack. The zero value finds none.
 type Code struct {
@@ -75,16 +72,17 @@ func (r *Record) Death(code Code) *Death {
 // DeathIn returns the panic or fatal error in the output of a process, or the state that it consists of, or nil.
 func DeathIn(output string, code Code) *Death {
 	output = strings.ReplaceAll(output, "\r\n", "\n")
-	at := runtimeLine.FindStringIndex(output)
-	if at == nil {
+	ending := stack.FromEnding(output)
+	if ending == "" {
 		if f := failureOf(output); f != nil {
 			return &Death{Failure: f}
 		}
 		return nil
 	}
-	d := &Death{Failure: failureOf(output[at[0]:at[1]])}
+	line, stacks, _ := strings.Cut(ending, "\n")
+	d := &Death{Failure: failureOf(line)}
 	if code.Own != nil {
-		d.locate(stack.Goroutines(output[at[1]:]), code)
+		d.locate(stack.Goroutines(stacks), code)
 	}
 	return d
 }
@@ -95,7 +93,7 @@ func (d *Death) locate(all []stack.Goroutine, code Code) {
 	stuck := d.Rule == stack.Timeout
 	if stuck {
 		waits := func(g stack.Goroutine) int {
-			if strings.HasPrefix(g.State, "runn") { // running or runnable
+			if g.Runs() {
 				return 0
 			}
 			return 1

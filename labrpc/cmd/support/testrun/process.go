@@ -307,8 +307,8 @@ func exists(path string) bool {
 
 // crash returns why the process has ended, or "" if the test or a user has ended it.
 func (r *Record) crash() string {
-	if at := runtimeLine.FindStringIndex(r.Errors); at != nil {
-		parts := strings.SplitN(r.Errors[at[0]:], "\n\n", 3)
+	if ending := stack.FromEnding(r.Errors); ending != "" {
+		parts := strings.SplitN(ending, "\n\n", 3)
 		return strings.Join(parts[:min(2, len(parts))], "\n\n") // with the goroutine that has panicked
 	}
 	switch {

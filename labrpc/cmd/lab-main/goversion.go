@@ -1,0 +1,44 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"os/exec"
+	"sync"
+
+	"distlabs/labrpc/cmd/support/computer"
+	"distlabs/labrpc/cmd/support/goversion"
+)
+
+// goCommand returns a go command that runs in the course's folder.
+func (l lab) goCommand(ctx context.Context, args ...string) *exec.Cmd {
+	return computer.Go(ctx, l.root, args...)
+}
+
+// A goTrial tries a version of Go with which the course was not tested, at most once in a command.
+type goTrial struct {
+	mu     sync.Mutex // protects the fields below
+	plain  bool       // it has been tried without the race detector
+	race   bool       // and with it
+	failed bool
+}
+
+// warn prints a warning if the course does not work with the version of Go. If that cannot be decided, it prints nothing.
+func (t *goTrial) warn(ctx context.Context, s session, l lab, race bool) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	tried := &t.plain
+	if race {
+		tried = &t.race
+	}
+	if *tried || t.failed {
+		return
+	}
+	*tried = true
+	compiler := goversion.Go{Root: l.root, Command: l.goCommand, Begin: func(string) {}}
+	err := compiler.Try(ctx, race)
+	if t.failed = errors.As(err, new(*goversion.Failure)); t.failed {
+		newest := goversion.Tested[len(goversion.Tested)-1]
+		s.fail("warning: %v. Results may be wrong. To use a tested version, set the environment variable GOTOOLCHAIN to %s.\n", err, newest)
+	}
+}

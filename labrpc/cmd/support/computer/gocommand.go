@@ -1,0 +1,54 @@
+package computer
+
+import (
+	"context"
+	"errors"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+)
+
+// Go returns a go command for the students' programs, which runs in dir. args begins with build, test, list, vet or env.
+//
+// The command does not ask git for the version of the checkout, which fails if that belongs to another user. If the C
+// compiler does not work, it compiles as if there were none.
+func Go(ctx context.Context, dir string, args ...string) *exec.Cmd {
+	compiles := args[0] != "env"
+	if compiles {
+		args = slices.Insert(slices.Clone(args), 1, "-buildvcs=false")
+	}
+	cmd := exec.CommandContext(ctx, "go", args...)
+	cmd.Dir = dir
+	if compiles && !slices.Contains(args, "-race") && !cgoWorks() {
+		cmd.Env = append(cmd.Environ(), "CGO_ENABLED=0")
+	}
+	return cmd
+}
+
+// cgoWorks reports whether Go can use the C compiler. Package net uses it if there is one.
+var cgoWorks = sync.OnceValue(func() bool { return exec.Command("go", "build", "runtime/cgo").Run() == nil })
+
+// A Command returns a go command with these arguments.
+type Command func(ctx context.Context, args ...string) *exec.Cmd
+
+// TryRaceDetector builds an empty program with the race detector. If that fails, the error has the output of the go command.
+// After a build that has failed, this shows whether the program or the computer is at fault.
+func TryRaceDetector(ctx context.Context, goCommand Command) error {
+	dir, err := os.MkdirTemp("", "race-")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(dir)
+	program := filepath.Join(dir, "main.go")
+	if err := os.WriteFile(program, []byte("package main\n\nfunc main() {}\n"), 0o666); err != nil {
+		return err
+	}
+	out, err := goCommand(ctx, "build", "-race", "-o", filepath.Join(dir, "main.exe"), program).CombinedOutput()
+	if err != nil && len(out) > 0 {
+		return errors.New(strings.TrimSpace(string(out)))
+	}
+	return err
+}
