@@ -28,11 +28,14 @@ import (
 	"distlabs/labrpc/stack"
 )
 
-// The outcome of a run is stored under a hash of everything that it can depend on: the
-// submission's files, the files of the course that are compiled with them, the toolchain,
-// the grader's code for building, running and checking (without comments), the lab and the test
-// without their points and titles, and the number of the run. So no run is made twice, and a
-// change makes exactly the affected runs again.
+// The outcome of a run is stored under a hash of everything that it can depend on:
+//
+//   - the submission's files, and the files of the course that are compiled with them;
+//   - the toolchain;
+//   - the grader's code for building, running and checking, and the packages that it imports, without comments;
+//   - the lab and the test without their points and titles, and the number of the run.
+//
+// So no run is made twice, and a change makes the affected runs again.
 
 // keyOf returns the hash of some values.
 func keyOf(values ...any) string {
@@ -89,7 +92,7 @@ func codeOf(text []byte) string {
 // sources are the files that are compiled with a submission: the hidden suite, the packages
 // that it imports or that a submission may import, and the stubs.
 type sources struct {
-	sum   string            // a hash, with the toolchain
+	sum   string            // a hash, with the toolchain and the packages that package trial imports
 	texts map[string]string // by absolute path; "" for a missing file
 }
 
@@ -105,10 +108,7 @@ func (s *sources) changed() string {
 
 func sourcesOf(ctx context.Context, c *trial.Course, lab *marks.Lab) (*sources, error) {
 	goCommand := func(args ...string) (string, error) {
-		cmd := exec.CommandContext(ctx, "go", args...)
-		cmd.Dir = c.Root
-		cmd.Env = append(os.Environ(), "GOTOOLCHAIN=local", "GOWORK=off")
-		out, err := cmd.Output()
+		out, err := c.Go(ctx, args...).Output()
 		if exit := new(exec.ExitError); errors.As(err, &exit) {
 			err = fmt.Errorf("%w\n%s", err, exit.Stderr)
 		}
@@ -144,7 +144,11 @@ func sourcesOf(ctx context.Context, c *trial.Course, lab *marks.Lab) (*sources, 
 		}
 	}
 	s := &sources{texts: make(map[string]string)}
-	hashed := []string{toolchain, c.Main}
+	imported, err := importedCode(trial.Source, c.Root)
+	if err != nil {
+		return nil, fmt.Errorf("read the packages that build and check submissions: %w", err)
+	}
+	hashed := []string{toolchain, c.Main, keyOf(imported)}
 	for _, path := range slices.Sorted(maps.Keys(paths)) {
 		text, err := os.ReadFile(path)
 		if err != nil && !disk.Missing(err) {
