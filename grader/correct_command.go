@@ -23,7 +23,7 @@ type correctCommand struct {
 	By             string   `help:"The name of the person who decided (default: your login)."`
 	DB             string   `placeholder:"ADDRESS" help:"The database with the results of runs (default: the file of the report, or the server in GRADER_DB)."`
 	Undo           bool     `help:"Grade the student's own files again."`
-	Roster         string   `placeholder:"FILE" help:"A new grading worksheet of Moodle, or another roster, in place of that of the report. moodle.csv then does not replace grades that were changed in Moodle."`
+	Roster         string   `placeholder:"FILE" help:"A new grading worksheet of Moodle, or another roster, in place of that of the report. The files for upload then do not replace grades that were changed by hand."`
 	Jobs           int      `help:"Processes at the same time (default: as many as there are processors, and 1 GB of memory each)."`
 	Student        string   `arg:"" help:"The student's name, number or e-mail address, or the name of the student's folder in the report."`
 	Files          []string `arg:"" optional:"" help:"The corrected copies. Each replaces the file of the same name; those of another lab are in a folder with its name, such as lab4-raft/raft.go."`

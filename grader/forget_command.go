@@ -332,7 +332,10 @@ func (r *storedReport) erase(course *trial.Course, f *forgetCommand) error {
 func (r *storedReport) rewrite(course *trial.Course, f *forgetCommand, without *marks.Grade) error {
 	r.kept.LeftOut = slices.DeleteFunc(r.kept.LeftOut, func(line string) bool { return f.in([]byte(line)) })
 	r.kept.Paths = slices.DeleteFunc(r.kept.Paths, func(path string) bool { return !disk.Exists(path) && r.grade != nil && path == r.grade.HandIn })
-	if err := r.kept.Write(); err != nil {
+	if without != nil {
+		r.kept.Changed = slices.DeleteFunc(r.kept.Changed, func(slug string) bool { return slug == without.Slug })
+	}
+	if err := errors.Join(r.kept.Write(), forgetAbsent(r.dir, f.of)); err != nil {
 		return err
 	}
 	if err := os.Remove(filepath.Join(r.dir, class.DiffFile)); err != nil && !disk.Missing(err) {
@@ -359,7 +362,24 @@ func (r *storedReport) rewrite(course *trial.Course, f *forgetCommand, without *
 	if err != nil {
 		return err
 	}
+	pages.Uploads.Forget(f.of)
+	if without != nil {
+		pages.Uploads.Forget(people.Person{Name: without.Student})
+		for _, p := range slices.Concat(without.People, without.Roster) {
+			pages.Uploads.Forget(p)
+		}
+	}
 	return pages.Class(grades)
+}
+
+// forgetAbsent deletes the decisions that were made about a student without a submission.
+func forgetAbsent(out string, student people.Person) error {
+	all, err := decision.ReadOverrides(out)
+	others := slices.DeleteFunc(slices.Clone(all), func(o decision.Override) bool { return o.Absent.Is(student) })
+	if len(others) == len(all) {
+		return err
+	}
+	return decision.WriteOverrides(out, others)
 }
 
 // left returns the text files below the folder with the reports, and next to the lists, that still have the name or an

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"os/user"
 	"path/filepath"
@@ -11,7 +12,6 @@ import (
 	"distlabs/grader/class"
 	"distlabs/grader/decision"
 	"distlabs/grader/marks"
-	"distlabs/grader/report"
 	"distlabs/grader/say"
 	"distlabs/grader/trial"
 )
@@ -22,9 +22,10 @@ type overrideCommand struct {
 	By       string `help:"The name of the person who decided (default: your login)."`
 	LeaveOut bool   `help:"With everybody: the test does not count, and its points leave the maximum."`
 	Undo     bool   `help:"Remove the decision."`
-	Roster   string `placeholder:"FILE" help:"A new grading worksheet of Moodle, or another roster, in place of that of the report. moodle.csv then does not replace grades that were changed in Moodle."`
+	Replace  bool   `help:"Without a test: the files for upload get the student's points, although they have left the student out."`
+	Roster   string `placeholder:"FILE" help:"A new grading worksheet of Moodle, or another roster, in place of that of the report. The files for upload then do not replace grades that were changed by hand."`
 	Student  string `arg:"" help:"The student's name, number or e-mail address, or the name of the student's folder in the report; or the word everybody."`
-	Test     string `arg:"" help:"The hidden test."`
+	Test     string `arg:"" optional:"" help:"The hidden test."`
 	Points   *int   `arg:"" optional:"" help:"The points of the test. Everybody gets all of them."`
 }
 
@@ -33,8 +34,14 @@ const everybody = "everybody"
 
 // Run stores the decision, writes the report again, and prints the new points.
 func (o *overrideCommand) Run(course *trial.Course) error {
+	switch {
+	case o.Replace && (o.Test != "" || o.Undo || o.LeaveOut):
+		return errors.New("-replace needs only the student: grader override -replace STUDENT")
+	case !o.Replace && o.Test == "":
+		return errors.New("the test is missing: grader override STUDENT TEST POINTS -reason REASON")
+	}
 	var err error
-	if o.Report, err = reportWith(course, o.Report, o.Test, ""); err != nil {
+	if o.Report, err = reportWith(course, o.Report, o.Test, o.Student); err != nil {
 		return err
 	}
 	stored, err := class.Open(course, o.Report)
@@ -46,9 +53,12 @@ func (o *overrideCommand) Run(course *trial.Course) error {
 			return err
 		}
 	}
+	if o.Replace {
+		return o.replace(stored)
+	}
 	concerned, grade := stored.Grades, new(marks.Grade)
 	if o.Student != everybody {
-		if grade, err = report.Find(stored.Grades, o.Student); err != nil {
+		if grade, err = stored.Find(o.Student); err != nil {
 			return err
 		}
 		concerned = []*marks.Grade{grade}
@@ -80,12 +90,31 @@ func (o *overrideCommand) Run(course *trial.Course) error {
 		fmt.Printf("%s, for everybody: the maximum is %d points, before %d; ", o.Test, pages.Lab.Points(), decision.Counting(stored.Lab, before).Points())
 		o.sayForAll(concerned, was, all)
 	} else {
+		if decision.Absent(grade) {
+			decision.ApplyToAbsent(grade, all)
+		}
 		now := resultOf(grade, o.Test)
 		fmt.Printf("%s: %s earns %d of %d points, before %d; total %d points, before %d\n", say.Plain(decision.NameOf(grade)),
 			o.Test, now.earned, test.Points, was[0].earned, now.total, was[0].total)
 	}
 	fmt.Println("stored in", filepath.Join(o.Report, decision.OverridesFile))
 	for _, line := range slices.Concat(pages.Imports(stored.Grades), o.notRun(pages.Lab, concerned)) {
+		fmt.Println(line)
+	}
+	return nil
+}
+
+// replace adds a student to the files for upload.
+func (o *overrideCommand) replace(stored *class.Stored) error {
+	if err := stored.Changeable("override"); err != nil {
+		return err
+	}
+	pages, g, err := stored.Replace(o.Student)
+	if err != nil {
+		return err
+	}
+	fmt.Printf("%s: the files for upload now have %d of %d points\n", say.Plain(g.Student), g.Points, g.Max)
+	for _, line := range pages.Imports(stored.Grades) {
 		fmt.Println(line)
 	}
 	return nil
@@ -137,7 +166,7 @@ func (o *overrideCommand) decide(before []decision.Override, grade *marks.Grade,
 		}
 		err = o.checkForAll(test.Points)
 	} else {
-		made.Student, made.ID = grade.Student, grade.ID
+		made = made.For(grade)
 		if err = o.checkForOne(before, test.Points); err == nil {
 			made.Points = *o.Points
 		}

@@ -21,6 +21,7 @@ type regradeCommand struct {
 	Old            string `arg:"" help:"The folder of the report."`
 	New            string `arg:"" help:"A new folder, for the new report and the differences."`
 	DB             string `placeholder:"ADDRESS" help:"The database with the results of runs (default: the file of the report, or the server in GRADER_DB)."`
+	Roster         string `placeholder:"FILE" help:"A new grading worksheet of Moodle, or another roster, in place of that of the report."`
 	Jobs           int    `help:"Processes at the same time (default: as many as there are processors, and 1 GB of memory each)."`
 	sandboxOptions `embed:""`
 
@@ -56,6 +57,7 @@ func (r *regradeCommand) Run(ctx context.Context, course *trial.Course) error {
 		return err
 	}
 	again.Out, again.Jobs = r.New, r.Jobs
+	again.Roster = cmp.Or(r.Roster, kept.Roster)
 	again.DespiteReference = r.DespiteReference // the staff has accepted only the failures of the old grading
 	gradeErr := again.grade(ctx, course)
 	if ctx.Err() != nil {

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"distlabs/grader/class"
-	"distlabs/grader/report"
 	"distlabs/grader/say"
 	"distlabs/grader/trial"
 )
@@ -32,7 +31,7 @@ func reportWith(c *trial.Course, named, test, student string) (string, error) {
 		if test != "" {
 			_, err = stored.Lab.Test(test)
 		} else {
-			_, err = report.Find(stored.Grades, student)
+			_, err = stored.Find(student)
 		}
 		if err == nil {
 			found, newest = dir, stored.When

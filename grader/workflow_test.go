@@ -109,7 +109,11 @@ func TestWorkflowSavesTheCache(t *testing.T) {
 	require.Equal(t, restore.With["key"], save.With["key"])
 	require.Equal(t, restore.With["path"], save.With["path"])
 	require.Contains(t, save.With["key"], "github.run_id")
-	require.True(t, strings.HasPrefix(save.With["key"], restore.With["restore-keys"]))
+	prefixes := strings.Fields(restore.With["restore-keys"])
+	require.Len(t, prefixes, 2, "those of this lab, and of any lab")
+	for _, prefix := range prefixes {
+		require.True(t, strings.HasPrefix(save.With["key"], prefix), prefix)
+	}
 }
 
 // A workflow for some parts runs only their tests.

@@ -42,8 +42,9 @@ type Class struct {
 	Aside   string          // where Grade moves the report of another class that is in the folder; "" if there is none
 
 	course      *trial.Course
+	deadlines   *handin.Deadlines
+	continues   bool                           // the report in Aside is of the same class and lab
 	leftOut     []string                       // files that are not graded, with the reason
-	uncertain   []string                       // cases that the staff must decide
 	uploads     map[string][]string            // to Canvas, by the ID of the submission
 	corrections map[string]decision.Correction // by the ID of the submission
 }
@@ -73,8 +74,12 @@ func Find(ctx context.Context, course *trial.Course, lab *marks.Lab, o Options, 
 	if err := c.timeByRoster(dated); err != nil {
 		return nil, err
 	}
-	if c.Preview, err = newPreview(lab, dated, c.Roster, &o.Dates, c.leftOut, c.uncertain); err != nil || o.Out == "" {
+	if c.Preview, err = newPreview(lab, dated, c.Roster, &o.Dates, c.leftOut, c.deadlines.Uncertain); err != nil {
 		return c, err
+	}
+	c.Preview.useDeadlines(c.deadlines)
+	if o.Out == "" {
+		return c, nil
 	}
 	if err := c.propose(); err != nil {
 		return nil, err
@@ -93,7 +98,7 @@ func Find(ctx context.Context, course *trial.Course, lab *marks.Lab, o Options, 
 		return nil, err
 	}
 	if c.Preview.Unfit == nil {
-		if c.Aside, err = c.other(); err != nil || c.Aside != "" {
+		if c.Aside, err = c.other(); err != nil || c.Aside != "" && !c.continues {
 			return c, err
 		}
 	}
@@ -133,9 +138,13 @@ func find(course *trial.Course, lab *marks.Lab, o Options) (*Class, error) {
 		return nil, err
 	}
 	all := handin.Teams(c.HandIns)
+	c.Roster.List().AddTestStudent(all)
 	c.Members = c.Roster.Members(all)
-	unknown, uncertain, err := c.Date(c.HandIns, c.Roster.Students(all))
-	c.leftOut, c.uncertain = append(c.leftOut, unknown...), uncertain
+	students := c.Roster.Students(all)
+	if c.deadlines, err = c.Apply(c.HandIns, students, o.Roster); err != nil {
+		return nil, err
+	}
+	c.leftOut = append(c.leftOut, c.deadlines.Unknown...)
 	for i, h := range c.HandIns {
 		if h.Canvas != "" {
 			c.uploads[h.ID] = h.Uploads()
@@ -144,7 +153,17 @@ func find(course *trial.Course, lab *marks.Lab, o Options) (*Class, error) {
 			c.HandIns[i].Revision = handin.Revision{Name: commit}
 		}
 	}
-	return c, err
+	for student, commit := range o.Commit {
+		found := []int{slices.IndexFunc(c.HandIns, func(h handin.HandIn) bool { return h.Student == student })}
+		if found[0] < 0 {
+			found = people.Find(people.Row{Who: student}, students[:len(all)])
+		}
+		if len(found) != 1 {
+			return nil, fmt.Errorf("-commit: %s fits %d submissions", say.Plain(student), len(found))
+		}
+		c.HandIns[found[0]].Revision = handin.Revision{Name: commit}
+	}
+	return c, nil
 }
 
 // date reads submissions, to find out their times and what cannot be graded.

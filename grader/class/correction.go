@@ -105,6 +105,7 @@ func (s *Stored) replace(c *Class, old, again *marks.Grade, by *decision.Correct
 		return err
 	}
 	kept.LeftOut, kept.Roster = c.leftOut, s.Roster // there may be a new one
+	kept.addChanged(s.Grades, old)
 	pages, err := kept.Pages(s.course, s.Lab)
 	if err != nil {
 		return err
@@ -238,17 +239,19 @@ func (c *Class) copied(own handin.HandIn, dir string) (handin.HandIn, error) {
 	if err != nil || len(copies) != 1 {
 		return own, errors.Join(fmt.Errorf("the corrected copy for %s cannot be read", say.Plain(own.Student)), err)
 	}
+	own = c.reader().Date(own, c.Lab) // only a repository has the time of its commit
 	h := copies[0]
+	h.Unsure, h.Earliest, h.Doubts = own.Unsure, own.Earliest, own.Doubts
 	h.Student, h.ID, h.Keys, h.At, h.Marked, h.Notes = own.Student, own.ID, own.Keys, own.At, own.Marked, own.Notes
 	h.Canvas, h.Group, h.People, h.Groups, h.Due, h.Deadline = own.Canvas, own.Group, own.People, own.Groups, own.Due, own.Deadline
 	return h, nil
 }
 
-// CopyDecisions copies the decisions in a report to a new one, and what it knows about the grades in Moodle.
+// CopyDecisions copies the decisions in a report to a new one, and the grades that it has written for upload.
 func CopyDecisions(from, to string) error {
-	moodle, err := report.ReadMoodle(from)
-	if err == nil && len(moodle.Grades) > 0 {
-		err = moodle.Write(to)
+	uploads, err := report.ReadUploads(from)
+	if err == nil {
+		err = uploads.Write(to)
 	}
 	if err != nil {
 		return err

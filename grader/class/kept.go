@@ -18,6 +18,7 @@ type Kept struct {
 	When    time.Time `json:"when"`
 	Sandbox string    `json:"sandbox,omitempty"`
 	Stopped bool      `json:"stopped,omitempty"`
+	Changed []string  `json:"changed,omitempty"` // the folders of the students whose pages have changed since
 }
 
 // KeptFile is its name in the report's folder. Only staff may read it, because the salt determines the seeds.

@@ -30,6 +30,10 @@ type Options struct {
 	UploadLimit  int      `json:"upload_limit,omitempty" placeholder:"MB" help:"The largest file that Moodle accepts. A larger feedback-moodle.zip is divided."`
 	Paths        []string `json:"paths" arg:"" name:"path" help:"A student's folder, archive or bare git repository, a folder with several, or an export of Gradescope, Canvas or Moodle."`
 
+	Complete bool `json:"complete,omitempty" help:"The export has all submissions, so students on the roster without one get 0 in the files for upload. Moodle's grading worksheet does not need it."`
+
+	Commit map[string]string `json:"-" placeholder:"STUDENT=REV" help:"Grade this commit of a student's repository. The flag can be repeated."`
+
 	DespiteReference bool `json:"despite_reference,omitempty" help:"Write the files for upload even if the reference solution fails a test."`
 
 	DB        Database          `json:"db,omitzero" kong:"-"` // the results of runs

@@ -5,9 +5,11 @@ import (
 	"path/filepath"
 	"slices"
 
+	"distlabs/grader/decision"
 	"distlabs/grader/disk"
 	"distlabs/grader/handin"
 	"distlabs/grader/marks"
+	"distlabs/grader/people"
 	"distlabs/grader/report"
 )
 
@@ -22,6 +24,7 @@ func (c *Class) other() (string, error) {
 	if err != nil || !isOther(kept, grades, c.Lab, c.HandIns) {
 		return "", err
 	}
+	c.continues = c.isPartOf(kept, grades)
 	name := fmt.Sprintf("%s-%s", kept.Lab, kept.When.Format("2006-01-02-1504"))
 	to := filepath.Join(c.Out, name)
 	for n := 2; disk.Exists(to); n++ {
@@ -30,7 +33,8 @@ func (c *Class) other() (string, error) {
 	return to, nil
 }
 
-// moveOther moves the report of another class to its new folder.
+// moveOther moves the report of another class to its new folder. After a partial export of the same class, the new
+// report gets a copy of its decisions.
 func (c *Class) moveOther() error {
 	if c.Aside == "" {
 		return nil
@@ -38,25 +42,44 @@ func (c *Class) moveOther() error {
 	if err := report.Move(c.Out, c.Aside, KeptFile, DiffFile); err != nil {
 		return fmt.Errorf("keep the report of other students or of another lab in %s: %w", c.Out, err)
 	}
+	if c.continues {
+		return CopyDecisions(c.Aside, c.Out)
+	}
 	return nil
+}
+
+// isPartOf reports whether the class is that of a report, although the export lacks most of its submissions: the
+// roster still has their students.
+func (c *Class) isPartOf(kept *Kept, grades []*marks.Grade) bool {
+	if isOtherLab(kept, grades, c.Lab) || len(c.Roster.List().Rows) == 0 {
+		return false
+	}
+	all := make([]people.Team, len(grades))
+	for i, g := range grades {
+		all[i] = decision.TeamOf(g)
+	}
+	places, left := c.Roster.Places(all)
+	return 2*len(left) < len(grades) && !ofOther(places)
 }
 
 // isOther reports whether a new grading would lose results of a report. A class stays the same if some
 // students leave it, but not if most of them are missing.
 func isOther(kept *Kept, grades []*marks.Grade, lab *marks.Lab, found []handin.HandIn) bool {
-	if kept.Lab != lab.Dir {
-		return true
-	}
 	missing := 0
 	for _, g := range grades {
 		if !slices.ContainsFunc(found, func(h handin.HandIn) bool { return h.ID == g.ID || h.Student == g.Student }) {
 			missing++
 		}
-		if slices.ContainsFunc(g.Parts, func(old marks.PartScore) bool {
-			return !slices.ContainsFunc(lab.Parts, func(p marks.Part) bool { return p.Name == old.Name })
-		}) {
-			return true
-		}
 	}
-	return 2*missing > len(grades)
+	return isOtherLab(kept, grades, lab) || 2*missing > len(grades)
+}
+
+// isOtherLab reports whether a report is about another lab, or has parts that are not graded now.
+func isOtherLab(kept *Kept, grades []*marks.Grade, lab *marks.Lab) bool {
+	notGraded := func(old marks.PartScore) bool {
+		return !slices.ContainsFunc(lab.Parts, func(p marks.Part) bool { return p.Name == old.Name })
+	}
+	return kept.Lab != lab.Dir || slices.ContainsFunc(grades, func(g *marks.Grade) bool {
+		return slices.ContainsFunc(g.Parts, notGraded)
+	})
 }

@@ -20,8 +20,10 @@ func NewReport(c *trial.Course, lab *marks.Lab, o Options) (*report.Report, erro
 	}
 	r := &report.Report{Out: o.Out, Lab: lab, Plan: o.plan(), UploadLimit: o.UploadLimit, When: time.Now(), Checks: resultsOf(c, "check"), Soaks: resultsOf(c, "soak")}
 	r.DespiteReference = o.DespiteReference
+	r.Dates = o.Dates
+	r.Complete = o.Complete
 	var err error
-	if r.Moodle, err = report.ReadMoodle(o.Out); err != nil { // before a change moves the file
+	if r.Uploads, err = report.ReadUploads(o.Out); err != nil { // before a change moves the file
 		return nil, err
 	}
 	if r.Disclosure, err = NewDisclosure(c, lab, true); err != nil {

@@ -21,15 +21,17 @@ import (
 type Preview struct {
 	lab       *marks.Lab
 	handIns   []handin.HandIn
-	places    []decision.Place // of the students on the roster
-	others    []int            // submissions of students who are not on the roster
-	LeftOut   []string         // files that are not graded, with the reason
-	uncertain []string         // cases that the staff must decide
-	skipped   []string         // rows of the roster that are no students
-	warnings  []string         // about the course itself
-	extended  []string         // the extensions that Moodle has granted
-	proposal  string           // how to agree with proposed submissions
-	Unfit     error            // no row of the roster fits any submission
+	places    []decision.Place  // of the students on the roster
+	others    []int             // submissions of students who are not on the roster
+	LeftOut   []string          // files that are not graded, with the reason
+	uncertain []string          // cases that the staff must decide
+	skipped   []string          // rows of the roster that are no students
+	warnings  []string          // about the course itself
+	extended  []string          // the extensions that Moodle has granted
+	unused    []string          // cells of the lists that have no effect
+	deadlines []handin.Deadline // of the submissions, and then of the places without one; may be nil
+	proposal  string            // how to agree with proposed submissions
+	Unfit     error             // no row of the roster fits any submission
 	zone      *time.Location
 }
 
@@ -50,8 +52,36 @@ func newPreview(lab *marks.Lab, handIns []handin.HandIn, roster *decision.Roster
 		}
 	}
 	p.extended = roster.Extended(zone)
-	p.warnings = slices.Concat(p.aboutMoodle(), p.aboutGroups(), handin.Attempts(handIns))
+	p.unused = slices.Clone(roster.List().Unused)
+	p.warnings = slices.Concat(p.aboutMoodle(), p.aboutGroups(), handin.Attempts(handIns), p.aboutRows(roster.List()))
 	return p, nil
+}
+
+// useDeadlines adds where the deadlines come from, and the times in lists that have no effect.
+func (p *Preview) useDeadlines(d *handin.Deadlines) {
+	p.deadlines = d.Of
+	p.unused = append(p.unused, d.Unused...)
+}
+
+// aboutRows returns warnings about what the roster shows besides its students.
+func (p *Preview) aboutRows(roster *people.List) (warnings []string) {
+	for i, row := range roster.Rows {
+		switch place := p.places[i]; {
+		case place.Of >= 0 && row.IsDraft():
+			warnings = append(warnings, fmt.Sprintf("the files of %s are only a draft in Moodle: the student has not "+
+				"submitted them. They are graded like a submission", say.Plain(place.Student)))
+		case place.Of < 0 && place.Unclear == "" && row.HandIn != "" && !strings.EqualFold(row.HandIn, "none"):
+			warnings = append(warnings, say.Plain(fmt.Sprintf("line %d of the roster names the submission %q for %s, "+
+				"but there is no such submission", row.Line, row.HandIn, place.Student)))
+		}
+	}
+	if sheet := roster.Worksheet; sheet != nil && sheet.Scale {
+		warnings = append(warnings, "the assignment in Moodle has a scale, which is not supported: moodle.csv will have no grades")
+	}
+	if sheet := roster.Worksheet; sheet != nil && sheet.Workflow {
+		warnings = append(warnings, "the assignment in Moodle has a marking workflow, which hides the grades until you release them")
+	}
+	return warnings
 }
 
 // groupName matches the name of a submission that is probably of a group, such as team7 and ada-and-grace.
@@ -110,25 +140,31 @@ func ofOther(places []decision.Place) bool {
 // Write prints a line for each student, then the summary.
 func (p *Preview) Write(w io.Writer) error {
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	fmt.Fprintf(table, "student\tidentifiers\tsubmission\tsubmitted\tlate\n")
+	fmt.Fprintf(table, "student\tidentifiers\tsubmission\tsubmitted\tdeadline\tlate\n")
+	// of is an index in the deadlines, which begin with those of the submissions.
 	row := func(student string, person people.Person, of int) {
-		cells := []string{student, person.IDs(), "none", "", ""}
-		if of >= 0 {
+		where, submitted, late := "none", "", ""
+		if of < len(p.handIns) {
 			h := p.handIns[of]
-			cells[2] = h.Where()
+			where, late = h.Where(), p.howLate(h)
 			if !h.At.IsZero() {
-				cells[3] = say.Time(h.At.In(p.zone))
-			}
-			if p.late(h) {
-				cells[4] = "late"
-			} else if h.At.IsZero() || h.Deadline.IsZero() {
-				cells[4] = "unknown"
+				submitted = say.Time(h.At.In(p.zone))
 			}
 		}
-		fmt.Fprintln(table, say.Plain(cells[0])+"\t"+say.Plain(cells[1])+"\t"+say.Plain(cells[2])+"\t"+cells[3]+"\t"+cells[4])
+		cells := []string{student, person.IDs(), where, submitted, p.deadlineOf(of), late}
+		for i, cell := range cells {
+			cells[i] = say.Plain(cell)
+		}
+		fmt.Fprintln(table, strings.Join(cells, "\t"))
 	}
+	absent := len(p.handIns)
 	for _, place := range p.places {
-		row(cmp.Or(place.Person.Name, place.Student), place.Person, place.Of)
+		of := place.Of
+		if of < 0 {
+			of = absent
+			absent++
+		}
+		row(cmp.Or(place.Person.Name, place.Student), place.Person, of)
 	}
 	for _, i := range p.others {
 		h := p.handIns[i]
@@ -163,6 +199,34 @@ func (p *Preview) late(h handin.HandIn) bool {
 	return l != nil && l.Late
 }
 
+// deadlineOf returns the deadline with an index, and where it comes from.
+func (p *Preview) deadlineOf(i int) string {
+	switch {
+	case i >= len(p.deadlines):
+		return ""
+	case p.deadlines[i].Open != "":
+		return "unknown"
+	case p.deadlines[i].At.IsZero():
+		return "none"
+	}
+	return fmt.Sprintf("%s (%s)", say.Time(p.deadlines[i].At), p.deadlines[i].From)
+}
+
+// howLate returns by how much a submission is late, or "" if it is on time.
+func (p *Preview) howLate(h handin.HandIn) string {
+	l := p.lab.Late.Lateness(h)
+	timed := l != nil && l.HandedIn != "" && l.Deadline != ""
+	switch {
+	case timed && l.Late:
+		return say.Length(h.At.Sub(h.Deadline)) + " late"
+	case timed:
+		return ""
+	case p.late(h):
+		return "late"
+	}
+	return "unknown"
+}
+
 // Summary prints everything that the staff should look at, and the numbers.
 func (p *Preview) Summary(w io.Writer) error {
 	for _, line := range p.warnings {
@@ -171,7 +235,10 @@ func (p *Preview) Summary(w io.Writer) error {
 	for _, line := range p.LeftOut {
 		fmt.Fprintln(w, "left out:", say.Plain(line))
 	}
-	late := 0
+	for _, line := range p.unused {
+		fmt.Fprintln(w, "no effect:", say.Plain(line))
+	}
+	late, untimed := 0, 0
 	for _, h := range p.handIns {
 		if h.Faulty != "" {
 			fmt.Fprintf(w, "cannot be graded: %s: %s\n", say.Plain(h.Student), say.Plain(h.Faulty))
@@ -181,6 +248,8 @@ func (p *Preview) Summary(w io.Writer) error {
 		}
 		if p.late(h) {
 			late++
+		} else if !h.Deadline.IsZero() && p.howLate(h) != "" {
+			untimed++
 		}
 	}
 	for _, line := range p.uncertain {
@@ -216,11 +285,13 @@ func (p *Preview) Summary(w io.Writer) error {
 		}
 	}
 	list("not on the roster", others)
-	noDeadline := ""
+	unknown := ""
 	if !slices.ContainsFunc(p.handIns, func(h handin.HandIn) bool { return !h.Deadline.IsZero() }) {
-		noDeadline = " (there is no deadline: set it with -deadline)"
+		unknown = " (there is no deadline: set it with -deadline)"
+	} else if untimed > 0 {
+		unknown = fmt.Sprintf(", %d with an unknown time", untimed)
 	}
-	_, err := fmt.Fprintf(w, "%s: %d %s, %d late%s; times are in the zone %s\n", p.lab.Dir, len(p.handIns), say.Plural(len(p.handIns), "submission"), late, noDeadline, time.Now().In(p.zone).Format("MST, UTC-07:00"))
+	_, err := fmt.Fprintf(w, "%s: %d %s, %d late%s; times are in the zone %s\n", p.lab.Dir, len(p.handIns), say.Plural(len(p.handIns), "submission"), late, unknown, time.Now().In(p.zone).Format("MST, UTC-07:00"))
 	return err
 }
 

@@ -43,8 +43,8 @@ func TestPreview(t *testing.T) {
 	const uncertain = 11
 	require.Regexp(t, `^uncertain: Kim Lee .*\(17\).*\(18\); add student numbers or e-mail addresses to the roster$`, lines[uncertain])
 	require.Equal(t, []string{
-		"student identifiers submission submitted late",
-		"Ada 1001, ada@example.org class/ada 2026-12-01 01:59 CET late",
+		"student identifiers submission submitted deadline late",
+		"Ada 1001, ada@example.org class/ada 2026-12-01 01:59 CET 1 h late",
 		"Cy 1003 none",
 		"Kim Lee none",
 		"Prof none",

@@ -10,6 +10,7 @@ import (
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
 	"distlabs/grader/report"
+	"distlabs/grader/say"
 	"distlabs/grader/trial"
 )
 
@@ -65,6 +66,7 @@ func (s *Stored) UseRoster(file string) error {
 	for i, g := range s.Grades {
 		all[i] = decision.TeamOf(g)
 	}
+	roster.List().AddTestStudent(all)
 	if err := roster.Unfit(all); err != nil {
 		return err
 	}
@@ -83,17 +85,81 @@ func (k *Kept) Pages(course *trial.Course, lab *marks.Lab) (*report.Report, erro
 	}
 	r.When, r.Stopped, r.Sandbox, r.LeftOut = k.When, k.Stopped, k.Sandbox, k.LeftOut
 	r.Disclosure.Early = !k.Over
+	r.Changed = k.Changed
 	r.Roster, err = decision.ReadRoster(k.Roster)
 	return r, err
 }
 
-// Override replaces the decisions about tests, and writes the pages of the class and of the concerned students again.
-func (s *Stored) Override(all []decision.Override, concerned []*marks.Grade) (*report.Report, error) {
+// Find returns the result of a submission, or else of a student on the roster without one.
+func (s *Stored) Find(student string) (*marks.Grade, error) {
+	g, missing := report.Find(s.Grades, student)
+	if len(report.Matches(s.Grades, student)) > 0 || s.Roster == "" {
+		return g, missing
+	}
 	pages, err := s.Pages(s.course, s.Lab)
 	if err != nil {
 		return nil, err
 	}
-	return pages, changeReport(s.Out, func(c *change) error {
+	if g, err = pages.FindStudent(s.Grades, student); err != nil {
+		return nil, err
+	}
+	if decision.Submitted(g) { // only a new roster has this name
+		return report.Find(s.Grades, g.Slug)
+	}
+	if !decision.Absent(g) {
+		return nil, fmt.Errorf("%s has no result yet: %s", say.Plain(student), g.Broken)
+	}
+	return g, nil
+}
+
+// addChanged adds students to those whose pages have changed since the grading. grades are all results.
+func (k *Kept) addChanged(grades []*marks.Grade, changed ...*marks.Grade) {
+	if k.Changed == nil && report.HasChangedPages(k.Out) { // earlier versions have not kept the students
+		for _, g := range grades {
+			if g.DecidedByHand() > 0 || g.Corrected != nil {
+				k.Changed = append(k.Changed, g.Slug)
+			}
+		}
+	}
+	for _, g := range changed {
+		k.Changed = append(k.Changed, g.Slug)
+	}
+	slices.Sort(k.Changed)
+	k.Changed = slices.Compact(k.Changed)
+}
+
+// Override replaces the decisions about tests, and writes the pages of the class and of the concerned students again.
+func (s *Stored) Override(all []decision.Override, concerned []*marks.Grade) (*report.Report, error) {
+	concerned = slices.DeleteFunc(slices.Clone(concerned), decision.Absent) // they have no pages
+	s.addChanged(s.Grades, concerned...)
+	pages, err := s.Pages(s.course, s.Lab)
+	if err != nil {
+		return nil, err
+	}
+	return pages, s.write(pages, all, concerned)
+}
+
+// Replace writes the files for upload again, with a student whom they have left out. It returns this student's result.
+func (s *Stored) Replace(student string) (*report.Report, *marks.Grade, error) {
+	all, err := decision.ReadOverrides(s.Out)
+	if err != nil {
+		return nil, nil, err
+	}
+	s.addChanged(s.Grades)
+	pages, err := s.Pages(s.course, s.Lab)
+	if err != nil {
+		return nil, nil, err
+	}
+	g, err := pages.Replace(s.Grades, student)
+	if err != nil {
+		return nil, nil, err
+	}
+	return pages, g, s.write(pages, all, nil)
+}
+
+// write stores the decisions about tests, and writes the pages of the class and of some students.
+func (s *Stored) write(pages *report.Report, all []decision.Override, concerned []*marks.Grade) error {
+	return changeReport(s.Out, func(c *change) error {
 		paths := append(report.ClassFiles(), KeptFile, decision.OverridesFile)
 		for _, g := range concerned {
 			paths = append(paths, foldersOf(g)...)

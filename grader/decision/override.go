@@ -7,6 +7,7 @@ import (
 
 	"distlabs/grader/disk"
 	"distlabs/grader/marks"
+	"distlabs/grader/people"
 )
 
 // An Override is a person's decision about the points of a test, for one student or for everybody. It is stored in the
@@ -21,6 +22,8 @@ type Override struct {
 	Reason    string    `json:"reason"`
 	By        string    `json:"by"`
 	When      time.Time `json:"when"`
+
+	Absent people.Person `json:"absent,omitzero"` // the student, if the decision is about one without a submission
 }
 
 // OverridesFile is the file with the overrides, in the folder of a report.
@@ -41,10 +44,27 @@ func WriteOverrides(out string, all []Override) error {
 	return disk.WriteJSON(filepath.Join(out, OverridesFile), all)
 }
 
+// For returns the override for the student of a result.
+func (o Override) For(g *marks.Grade) Override {
+	o.Student, o.ID = g.Student, g.ID
+	if Absent(g) {
+		o.ID = "no submission" // so that earlier versions do not apply it by the name
+		o.Absent = g.People[0]
+	}
+	return o
+}
+
+// IsOfAbsent reports whether the override is about a student without a submission. It does not count for a later
+// submission.
+func (o Override) IsOfAbsent() bool { return o.Absent != people.Person{} }
+
 // Of reports whether the override is only about the student of a result.
 func (o Override) Of(g *marks.Grade) bool {
 	if o.Everybody {
 		return false
+	}
+	if o.IsOfAbsent() || !Submitted(g) {
+		return Absent(g) && slices.ContainsFunc(g.People, o.Absent.Is)
 	}
 	if o.ID != "" && g.ID != "" {
 		return o.ID == g.ID
@@ -79,6 +99,15 @@ func Apply(g *marks.Grade, all []Override) {
 	if g.Other != nil {
 		Apply(g.Other, slices.DeleteFunc(slices.Clone(all), func(o Override) bool { return !o.Everybody }))
 	}
+}
+
+// ApplyToAbsent applies the overrides about a student without a submission. Those for everybody give no points to such
+// a student.
+func ApplyToAbsent(g *marks.Grade, all []Override) {
+	Apply(g, slices.DeleteFunc(slices.Clone(all), func(o Override) bool {
+		score, err := g.ScoreOf(o.Test)
+		return o.Everybody || err != nil || score.Max == 0 // the test does not count
+	}))
 }
 
 func (o Override) apply(ts *marks.TestScore) {

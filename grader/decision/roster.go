@@ -3,9 +3,11 @@ package decision
 import (
 	"cmp"
 	"fmt"
+	"os"
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"distlabs/grader/handin"
 	"distlabs/grader/marks"
@@ -24,6 +26,8 @@ import (
 type Roster struct {
 	file string // "" if there is none
 	list *people.List
+
+	saved time.Time // when the file was written
 }
 
 // ReadRoster reads a roster. Without a file it is empty.
@@ -35,8 +39,26 @@ func ReadRoster(file string) (*Roster, error) {
 	if err != nil {
 		return nil, fmt.Errorf("the roster: %w", err)
 	}
-	return &Roster{file, list}, nil
+	r := &Roster{file: file, list: list, saved: time.Now()}
+	if info, err := os.Stat(file); err == nil && info.ModTime().Before(r.saved) {
+		r.saved = info.ModTime()
+	}
+	return r, nil
 }
+
+// List returns the rows of the roster. Without a roster, the list is empty.
+func (r *Roster) List() *people.List {
+	if r == nil || r.list == nil {
+		return new(people.List)
+	}
+	return r.list
+}
+
+// File returns the file of the roster, or "".
+func (r *Roster) File() string { return r.file }
+
+// Saved returns when the file was written. It cannot show anything that has happened since.
+func (r *Roster) Saved() time.Time { return r.saved }
 
 // Skipped returns the rows that are not students, with the reason.
 func (r *Roster) Skipped() []string { return r.list.Skipped }
@@ -251,6 +273,9 @@ func (r *Roster) Students(all []people.Team) []people.Team {
 func Submitted(g *marks.Grade) bool {
 	return g.Trouble == nil || g.Trouble.Text != people.NothingSubmitted
 }
+
+// Absent reports whether a result of Each is that of a student for whom no submission was found.
+func Absent(g *marks.Grade) bool { return !Submitted(g) && g.Broken == "" }
 
 // Worksheet returns what Moodle expects in a grading worksheet. It is in English unless the roster is a worksheet in
 // another language.

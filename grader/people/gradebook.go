@@ -20,14 +20,25 @@ func (l *List) Scores(titles ...string) map[int]string {
 				found = append(found, i)
 			}
 		}
-		if len(found) != 1 {
-			continue
+		if len(found) == 1 {
+			return l.cells(found[0])
 		}
-		scores := make(map[int]string)
-		for _, r := range l.table.rows {
-			scores[r.line] = r.cell(found[0])
-		}
-		return scores
 	}
 	return nil
+}
+
+// LastCells returns the cells of the last column, by the lines of the rows.
+func (l *List) LastCells() map[int]string {
+	if l.table == nil {
+		return nil
+	}
+	return l.cells(len(l.table.heads.cells) - 1)
+}
+
+func (l *List) cells(column int) map[int]string {
+	cells := make(map[int]string)
+	for _, r := range l.table.rows {
+		cells[r.line] = r.cell(column)
+	}
+	return cells
 }

@@ -81,6 +81,15 @@ func (p Person) Contradicts(other Person) bool {
 	return differ(p.Number, other.Number) || differ(p.Canvas, other.Canvas)
 }
 
+// Is reports whether two records are of the same person: by an identifier, or else by the name if no identifier differs.
+func (p Person) Is(other Person) bool {
+	if p.Shares(other) {
+		return !p.Contradicts(other)
+	}
+	otherNumber := p.Moodle != "" && other.Moodle != ""
+	return p.Name != "" && named(p.Name)(other) && !p.differs(other) && !otherNumber
+}
+
 // differs reports whether two records have different identifiers of the same kind. Those of Moodle depend on the assignment.
 func (p Person) differs(other Person) bool {
 	differ := func(a, b string) bool { return a != "" && b != "" && !sameID(a, b) }

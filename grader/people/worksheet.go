@@ -32,13 +32,17 @@ func Blank() Worksheet {
 func (r Row) Submitted(zone *time.Location) time.Time { return readMoodleTime(r.Modified, zone) }
 
 // HasSubmitted reports whether Moodle's grading worksheet shows a submission, a draft or a new attempt.
-func (r Row) HasSubmitted() bool { return filled(r.Modified) || r.IsDraft() || r.IsReopened() }
+func (r Row) HasSubmitted() bool {
+	return filled(r.Modified) || handedOver.MatchString(r.Status) || r.IsDraft() || r.IsReopened()
+}
 
 // filled reports whether a cell of a worksheet has a value.
 func filled(cell string) bool { return cell != "" && cell != "-" }
 
-// The first words of two statuses, in the languages of the worksheets.
+// The first words of some statuses, in the languages of the worksheets.
 var (
+	handedOver = regexp.MustCompile(
+		`(?i)^(submitted|zur bewertung|enviado|remis|consegnato|submetido|opdracht ingestuurd|отправлено)`)
 	draft    = regexp.MustCompile(`(?i)^(draft|entwurf|borrador|brouillon|bozza|rascunho|kladwerk|concept|черновик)`)
 	reopened = regexp.MustCompile(`(?i)^(reopened|erneut geöffnet|re-?abi?ert|rouvert|riapert|heropend|возобновл)`)
 )

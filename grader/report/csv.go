@@ -79,15 +79,15 @@ func personOf(g *marks.Grade) people.Person {
 // user ID or the login. Any other column is an assignment, and may have more points than possible, so bonus points
 // count.
 //
-// Students with withheld points or unfinished tests have no line, and Canvas does not change their grades. An empty
-// cell would remove them.
+// The function decide selects the students. Canvas does not change the grades of those without a line; an empty cell
+// would remove them.
 func writeCanvas(w io.Writer, r *Report, grades []*marks.Grade) error {
 	rows := [][]string{
 		{"Student", "ID", "SIS User ID", "SIS Login ID", "Section", r.Lab.Title},
 		{"    Points Possible", "", "", "", "", strconv.Itoa(r.Lab.Points())},
 	}
-	for _, g := range settled(r, grades) {
-		p := personOf(g)
+	for _, u := range r.writtenFor(canvas, grades) {
+		g, p := u.grade, u.student
 		login := p.Login
 		if p.Canvas == "" && p.Number == "" {
 			login = cmp.Or(login, p.Email, g.Student)

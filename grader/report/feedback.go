@@ -66,22 +66,36 @@ func (r *Report) feedback(students []*marks.Grade) (written []classFormat, err e
 			}
 			written = append(written, classFormat{Name: part, What: what})
 		}
-		if len(r.written) == len(r.submissions) {
+		if r.Changed == nil && len(r.written) == len(r.submissions) {
 			continue
 		}
-		maps.DeleteFunc(pages, func(_ string, g *marks.Grade) bool { return !r.written[g.Slug] })
-		parts, err = r.zipPages(pages, 0, func(int) string { return moreFeedback + "/" + name + "-changed.zip" })
+		maps.DeleteFunc(pages, func(_ string, g *marks.Grade) bool {
+			return !r.written[g.Slug] && !slices.Contains(r.Changed, g.Slug)
+		})
+		parts, err = r.zipPages(pages, most, func(part int) string {
+			if part == 1 {
+				return fmt.Sprintf("%s/%s-changed.zip", moreFeedback, name)
+			}
+			return fmt.Sprintf("%s/%s-changed-%d.zip", moreFeedback, name, part)
+		})
 		if err != nil {
 			return nil, err
 		}
 		for _, part := range parts {
-			written = append(written, classFormat{Name: part, What: "only those that the last command has changed"})
+			written = append(written, classFormat{Name: part, What: "only those that have changed since the grading"})
 		}
 	}
 	return written, nil
 }
 
-// pagesForMoodle returns the files for "Upload multiple feedback files in a zip". Moodle finds the student by the second part
+// HasChangedPages reports whether the report in a folder has a .zip with pages that have changed since the grading.
+func HasChangedPages(out string) bool {
+	return slices.ContainsFunc(feedbackFormats, func(f feedbackFormat) bool {
+		return disk.Exists(filepath.Join(out, moreFeedback, strings.TrimSuffix(f.Name, ".zip")+"-changed.zip"))
+	})
+}
+
+// pagesForMoodle returns the files for "Upload feedback files in a zip". Moodle finds the student by the second part
 // of a file's name:
 //
 //	Ada Lovelace_81_assignfeedback_file_report.html

@@ -84,8 +84,8 @@ func TestMoodleTakesThePages(t *testing.T) {
 
 	// Submissions from elsewhere go by the participant numbers of the worksheet, unless the assignment has groups.
 	for group, want := range map[string]int{"": 1, "Team 1": 0} {
-		r := &Report{Out: t.TempDir(), Lab: importedLab(), Roster: readRoster(t, "Identifier,Full name,Email address,Status,Group,Grade,Maximum Grade,Last modified (grade),Feedback comments\n"+
-			"Participant 81,Ada,,,"+group+",,60,-,\nParticipant 82,Ben,,,"+group+",,60,-,\n")}
+		r := &Report{Out: t.TempDir(), Lab: importedLab(), Roster: readRoster(t, "Identifier,Full name,Email address,Status,Group,Grade,Maximum Grade,Last modified (submission),Last modified (grade),Feedback comments\n"+
+			"Participant 81,Ada,,,"+group+",,60,-,-,\nParticipant 82,Ben,,,"+group+",,60,-,-,\n")}
 		grades := graded(t, r, handintest.Zip(t, filepath.Join(t.TempDir(), "Ada.zip"), handintest.File("counter.go")), map[string][]string{"Ada": {"TestCounts0A"}})
 		if want == 0 {
 			require.NoFileExists(t, filepath.Join(r.Out, "feedback-moodle.zip"))

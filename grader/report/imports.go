@@ -31,15 +31,14 @@ func few(grades []*marks.Grade) string {
 
 // Untimed returns lines about the submissions whose time is not known, for the end of a grading.
 func Untimed(grades []*marks.Grade) (lines []string) {
-	var late []*marks.Grade
-	others := 0
+	var late, others []*marks.Grade
 	for _, g := range grades {
 		switch {
 		case !untimed(g):
 		case g.Lateness.Late:
 			late = append(late, g)
 		default:
-			others++
+			others = append(others, g)
 		}
 	}
 	if n := len(late); n > 0 {
@@ -50,8 +49,9 @@ func Untimed(grades []*marks.Grade) (lines []string) {
 			lines = append(lines, fmt.Sprintf("%d submissions were late, but their times are not known, so they have lost no points: %s", n, names))
 		}
 	}
-	if others > 0 {
-		lines = append(lines, fmt.Sprintf("%d %s without a time of submission: counted as on time", others, say.Plural(others, "submission")))
+	if n := len(others); n > 0 {
+		lines = append(lines, fmt.Sprintf("%d %s without a time of submission may be late, but no points were subtracted: %s",
+			n, say.Plural(n, "submission"), few(others)))
 	}
 	if lines != nil {
 		lines = append(lines, "To add times, use Moodle's grading worksheet as the roster, or a list with the columns student and handed in (-extensions)")
@@ -59,70 +59,94 @@ func Untimed(grades []*marks.Grade) (lines []string) {
 	return lines
 }
 
-// Imports returns what the staff must set in Moodle and Canvas, so that these import all grades as they are. It returns
-// nothing about a platform from which neither the submissions nor the roster come. If the files for upload are withheld, it returns only the reason.
+// Imports returns what the staff must know before they upload the files for Moodle and Canvas: the settings with which
+// these import all grades as they are, and the students who are left out. It returns nothing about a platform that the
+// class does not use. If the files for upload are withheld, it returns only the reason.
 func (r *Report) Imports(grades []*marks.Grade) (lines []string) {
-	if r.Reference == nil { // the report was opened, and not written
-		if err := r.reference(); err != nil {
-			return []string{err.Error()}
-		}
+	students, err := r.students(grades)
+	if err == nil && r.Reference == nil { // the report was opened, and not written
+		err = r.reference()
 	}
-	if err := r.Withheld(); err != nil {
+	if err == nil && r.shown == nil {
+		err = r.show(grades)
+	}
+	if err == nil {
+		err = r.Withheld()
+	}
+	if err != nil {
 		return []string{err.Error()}
 	}
 	if failed := r.referenceFailed(); failed != "" {
 		lines = append(lines, failed+": look at instructor.html before you publish them")
 	}
-	var moodle, canvas, late *marks.Grade // a student from each platform, and one who lost points
-	unknown := 0
-	students := r.Roster.Each(r.Lab, grades)
-	for _, g := range settled(r, students) {
-		p := personOf(g)
-		if p.Moodle != "" || p.MoodleFolder != "" {
-			moodle = g
-		}
-		if p.Moodle == "" && p.MoodleFolder != "" {
-			unknown++
-		}
-		if p.Canvas != "" {
-			canvas = g
-			if g.Lateness != nil && g.Lateness.Points > 0 {
-				late = g
-			}
-		}
+	return slices.Concat(lines, r.aboutMoodle(students), r.aboutPages(students), r.aboutCanvas(students),
+		r.outdated, r.omissionLines(r.omissions(students)))
+}
+
+// aboutMoodle returns the settings that moodle.csv needs.
+func (r *Report) aboutMoodle(students []*marks.Grade) (lines []string) {
+	sheet := r.Roster.Worksheet()
+	if !slices.Contains(r.platforms(students), moodle) || len(students) == 0 || sheet.Scale {
+		return nil
 	}
-	if unknown > 0 {
-		lines = append(lines, fmt.Sprintf("moodle.csv does not have %d %s: the number in the name of a folder can be that of a group. Use Moodle's grading worksheet as the roster",
-			unknown, say.Plural(unknown, "student")))
+	switch most := maximum(students[0]); {
+	case sheet.Max == 0:
+		lines = append(lines, fmt.Sprintf(
+			"moodle.csv: the maximum grade of the assignment in Moodle must be %d, or grades are wrong or missing", most))
+	case sheet.Max != float64(most):
+		lines = append(lines, fmt.Sprintf(
+			"moodle.csv: %d points are converted to %s, the maximum grade of the assignment in Moodle", most, decimal(sheet.Max)))
 	}
-	if moodle != nil {
-		most, of := maximum(moodle), r.Roster.Worksheet().Max
-		switch {
-		case of == 0:
-			lines = append(lines, fmt.Sprintf("moodle.csv: the maximum grade of the assignment in Moodle must be %d, or grades are wrong or missing", most))
-		case of != float64(most):
-			lines = append(lines, fmt.Sprintf("moodle.csv: %d points are converted to %s, the maximum grade of the assignment in Moodle", most, decimal(of)))
-		}
-		lines = append(lines, `moodle.csv: when you upload it, tick "Allow updating records that have been modified more recently in Moodle than in the spreadsheet"`)
+	lines = append(lines, `moodle.csv: when you upload it, tick "Allow updating records that have been modified `+
+		`more recently in Moodle than in the spreadsheet"`)
+	if sheet.Workflow {
+		lines = append(lines, "moodle.csv: the assignment has a marking workflow, so students see nothing and the "+
+			`gradebook stays empty until you set the state of their grades to "Released"`)
 	}
-	lines = slices.Concat(lines, r.changedInMoodle(students), r.frozen(students))
+	return lines
+}
+
+// aboutPages returns what the staff must know about feedback-moodle.zip.
+func (r *Report) aboutPages(students []*marks.Grade) (lines []string) {
 	if pages, groups, without := r.moodlePages(students); groups {
 		if len(pages) > 0 {
-			lines = append(lines, "feedback-moodle.zip: before you confirm the upload, Moodle lists the students who get a page. If members of groups are missing there, do not confirm: older versions of Moodle take the number of a group for that of another student")
+			lines = append(lines, "feedback-moodle.zip: before you confirm the upload, Moodle lists the students who get "+
+				"a page. If members of groups are missing there, do not confirm: older versions of Moodle take the number "+
+				"of a group for that of another student")
 		}
 		if len(without) > 0 {
-			lines = append(lines, fmt.Sprintf("feedback-moodle.zip has no page for %s: Moodle finds students only by their group. Give them their pages from the folder students yourself", few(without)))
+			lines = append(lines, fmt.Sprintf("feedback-moodle.zip has no page for %s: Moodle finds students only by "+
+				"their group. Give them their pages from the folder students yourself", few(without)))
 		}
 	}
 	const usual = 2 // MB; the limit of a new installation of Moodle
-	if info, err := os.Stat(filepath.Join(r.Out, feedbackFormats[0].Name)); err == nil && r.UploadLimit == 0 && info.Size() > usual<<20 {
-		lines = append(lines, fmt.Sprintf("%s has %d MB. If Moodle accepts only smaller files, repeat the command with -upload-limit and the number of MB that Moodle shows in the form", info.Name(), info.Size()>>20))
+	info, err := os.Stat(filepath.Join(r.Out, feedbackFormats[0].Name))
+	if err == nil && r.UploadLimit == 0 && info.Size() > usual<<20 {
+		lines = append(lines, fmt.Sprintf("%s has %d MB. If Moodle accepts only smaller files, repeat the command with "+
+			"-upload-limit and the number of MB that Moodle shows in the form", info.Name(), info.Size()>>20))
 	}
-	if canvas != nil {
+	return lines
+}
+
+// aboutCanvas returns the settings that canvas.csv needs.
+func (r *Report) aboutCanvas(students []*marks.Grade) (lines []string) {
+	var known, late bool // a student is from Canvas, and has lost points
+	for _, g := range settled(r, students) {
+		if personOf(g).Canvas != "" {
+			known = true
+			late = late || g.Lateness != nil && g.Lateness.Points > 0
+		}
+	}
+	if known {
 		lines = append(lines, fmt.Sprintf("canvas.csv: the assignment in Canvas must have %d points", r.Lab.Points()))
 	}
-	if late != nil {
-		lines = append(lines, "canvas.csv: late submissions have already lost points here. Switch off Canvas's own deduction before the import: Grades, Settings, Late Policies")
+	if late {
+		lines = append(lines, "canvas.csv: late submissions have already lost points here. "+
+			"Switch off Canvas's own deduction before the import: Grades, Settings, Late Policies")
+	}
+	if known && r.canvasScores() == nil {
+		lines = append(lines, fmt.Sprintf("canvas.csv may replace grades that were entered by hand, and those of excused "+
+			"students: the roster is not a gradebook of Canvas with exactly one assignment %q", r.Lab.Title))
 	}
 	return lines
 }

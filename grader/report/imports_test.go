@@ -123,6 +123,7 @@ func TestMoodleImportsAllGrades(t *testing.T) {
 		name, group, _ := strings.Cut(student, ",")
 		worksheet += fmt.Sprintf("Teilnehmer/in%d,\"%s\",,\"Zur Bewertung abgegeben\",\"%s\",,\"100,00\",Ja,\"Montag, 30. November 2026, 15:04\",-,\n", 17+i, name, group)
 	}
+	worksheet = regexp.MustCompile(`(Eve Eck.*,Ja,)".*"`).ReplaceAllString(worksheet, "$1-") // she has not submitted
 	r := &Report{Out: t.TempDir(), Lab: importedLab(), Roster: readRoster(t, worksheet)}
 	grades := graded(t, r, export, map[string][]string{"Team 1": {"TestCounts0A", "TestTwice0A", "TestGreets0B"}, "late team": {"TestCounts0A"}})
 	require.Equal(t, []int{66, 35}, []int{grades[0].Points, grades[1].Points})
@@ -182,7 +183,7 @@ func TestMoodleWithoutAWorksheet(t *testing.T) {
 	r = &Report{Out: t.TempDir(), Lab: importedLab()}
 	grades = graded(t, r, export, passed)
 	require.NotContains(t, readFile(t, r.Out, "moodle.csv"), "81")
-	require.Contains(t, r.Imports(grades)[0], "1 student")
+	require.Contains(t, strings.Join(r.Imports(grades), "\n"), "Ada Lovelace: the participant number is not known")
 }
 
 // A grade that falls to 0 replaces the old one, whatever the maximum of the assignment is, and a later one replaces it again.
@@ -219,7 +220,7 @@ func TestCanvasImportsAllGrades(t *testing.T) {
 	export := handintest.Zip(t, filepath.Join(t.TempDir(), "submissions.zip"), files...)
 	roster := "Student,ID,SIS User ID,SIS Login ID,Section,hand_in\n\"Lovelace, Ada\",501,s1,ada,DS,\n\"Late, Bit\",502,s2,bit,DS,\n" +
 		"\"Cap, Cleo\",503,s3,cleo,DS,team_7\n\"Dash, Dan\",504,s4,dan,DS,team_7\n\"Eck, Eve\",505,s5,eve,DS,\n"
-	r := &Report{Out: t.TempDir(), Lab: importedLab(), Roster: readRoster(t, roster)}
+	r := &Report{Out: t.TempDir(), Lab: importedLab(), Roster: readRoster(t, roster), Complete: true}
 	grades := graded(t, r, export, map[string][]string{
 		"lovelaceada": {"TestCounts0A", "TestTwice0A", "TestGreets0B"}, "latebit": {"TestCounts0A"}, "team_7": {"TestTwice0A"}})
 	canvas := &canvasCourse{students: make(map[string]string), possible: make(map[string]float64), scores: make(map[string]map[string]float64)}
@@ -235,9 +236,10 @@ func TestCanvasImportsAllGrades(t *testing.T) {
 	canvas.upload(t, readFile(t, r.Out, "canvas.csv"))
 	require.Equal(t, map[string]float64{"501": 66, "502": 35, "503": 55, "504": 55, "505": 0}, canvas.scores["Lab 0: a toy"])
 	lines := r.Imports(grades)
-	require.Len(t, lines, 2)
+	require.Len(t, lines, 3)
 	require.Contains(t, lines[0], "60 points")
 	require.Contains(t, lines[1], "Late Policies")
+	require.Contains(t, lines[2], "excused")
 
 	// Without a roster, Canvas finds the students by the ids in the export, or by the login.
 	alone := &Report{Out: t.TempDir(), Lab: importedLab()}

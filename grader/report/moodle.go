@@ -16,7 +16,7 @@ import (
 // moodleTime is the layout of a time in a grading worksheet. Moodle reads it in English only.
 const moodleTime = "Monday, 2 January 2006, 3:04 PM"
 
-// writeMoodle writes moodle.csv, a grading worksheet for Moodle. It has the students with a known participant number.
+// writeMoodle writes moodle.csv, a grading worksheet for Moodle. The function decide selects its students.
 //
 // Moodle ignores grades above the maximum of the assignment, so bonus points only replace other points here. If the
 // maximum is known and differs from that of the lab, the points are converted. Moodle also ignores a grade that is older
@@ -28,25 +28,35 @@ func writeMoodle(w io.Writer, r *Report, grades []*marks.Grade) error {
 	if sheet.Feedback != "" {
 		rows[0] = append(rows[0], sheet.Feedback)
 	}
-	for _, g := range settled(r, grades) {
-		p := personOf(g)
-		if p.Moodle == "" || r.byHand(g) {
-			continue
-		}
-		points, of := inScale(r, g)
-		row := []string{sheet.Participant + p.Moodle, known(cmp.Or(p.Name, g.Student)), known(p.Email), moodleGrade(points), decimal(of), now}
+	for _, u := range r.writtenFor(moodle, grades) {
+		p, today := u.student, u.today
+		row := []string{sheet.Participant + p.Moodle, known(p.Name), known(p.Email), moodleGrade(today.grade), decimal(today.of), now}
 		if sheet.Feedback != "" {
-			text := ""
-			if shown := r.shown[g.Slug]; !decision.Submitted(g) {
-				text = "Nothing was submitted."
-			} else if shown != nil {
-				text = comment(shown)
-			}
-			row = append(row, cell(text))
+			row = append(row, cell(today.comment))
 		}
 		rows = append(rows, row)
 	}
 	return csv.NewWriter(w).WriteAll(rows)
+}
+
+// nothingSubmitted is the comment for a student without a submission.
+const nothingSubmitted = "Nothing was submitted."
+
+// commentFor returns the comment for a student.
+func (r *Report) commentFor(g *marks.Grade) string {
+	if !decision.Submitted(g) {
+		sentences := []string{nothingSubmitted}
+		g.EachTest(func(t marks.TestScore) {
+			if t.ByHand != nil {
+				sentences = append(sentences, t.Test+", "+strings.TrimRight(t.ByHand.Says(t.Points, t.Max), ".")+".")
+			}
+		})
+		return inWorksheet.Replace(strings.Join(sentences, " "))
+	}
+	if shown := r.shown[g.Slug]; shown != nil {
+		return comment(shown)
+	}
+	return ""
 }
 
 // inScale returns the points of a result in the scale of the assignment in Moodle, and the maximum of that.
@@ -56,7 +66,7 @@ func inScale(r *Report, g *marks.Grade) (points, of float64) {
 	if of != float64(most) {
 		points *= of / float64(most)
 	}
-	return points, of
+	return rounded(points), of
 }
 
 // known returns a text that Moodle knows and ignores, without backslashes; see inWorksheet.
@@ -86,5 +96,8 @@ func moodleGrade(points float64) string {
 
 // decimal writes a number with at most two decimals. Moodle reads a point in all languages.
 func decimal(x float64) string {
-	return strconv.FormatFloat(math.Round(100*x)/100, 'f', -1, 64)
+	return strconv.FormatFloat(rounded(x), 'f', -1, 64)
 }
+
+// rounded rounds to two decimals.
+func rounded(x float64) float64 { return math.Round(100*x) / 100 }

@@ -1,5 +1,108 @@
 package report
 
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"distlabs/grader/decision"
+	"distlabs/grader/handin"
+	"distlabs/grader/marks"
+	"distlabs/grader/say"
+)
+
+// A cause is the reason why the file for a platform leaves out a student.
+type cause int
+
+const (
+	write cause = iota // the student is not left out
+	unidentified
+	unclear
+	unread
+	pointsWithheld
+	unfinished
+	onScale
+	frozen
+	excused
+	gradeByHand
+	commentByHand
+	reopened
+	notExported
+	gradedBefore
+	hasGrade
+	deadlineOpen
+	notDue
+	unconfirmed
+)
+
+// An explanation has the words for a cause.
+type explanation struct {
+	reason, advice string
+	command        string // the arguments of override, or ""; with replace, Report.Replace removes the cause
+}
+
+const (
+	replace    = "-replace STUDENT"
+	givePoints = "STUDENT TEST POINTS -reason REASON"
+	orReplace  = ". To upload 0, or the points that you have given, anyway"
+)
+
+var explanations = map[cause]explanation{
+	unidentified: {"the participant number is not known, and the number of a folder can be that of a group",
+		"Use Moodle's grading worksheet as the roster (-roster)", ""},
+	unclear: {"it is not clear which submission is the student's",
+		"Name it in the column hand_in of the roster, and grade again", ""},
+	unread:         {"the repository cannot be read here", "Correct this, and grade again", ""},
+	pointsWithheld: {"the grader could not decide about some points", "Grade again with -broken-again, or decide", givePoints},
+	unfinished:     {"the grading was stopped", "Repeat the grade command", ""},
+	onScale: {"the assignment has a scale, and scales are not supported",
+		`Set its type of grade to "Point", and use a new worksheet as the roster (-roster)`, ""},
+	frozen: {"the grade was overridden or locked in Moodle's gradebook",
+		`Remove the tick "Override" in "Single view", and use a new worksheet as the roster (-roster)`, ""},
+	excused:       {"the student is excused", "To upload the points anyway", replace},
+	gradeByHand:   {"the grade is not from this report", "To replace it", replace},
+	commentByHand: {"the comment is not from this report", "To replace it and the grade", replace},
+	reopened: {"the attempt was reopened, and the export has no new one",
+		"Grade again when the student has submitted" + orReplace, replace},
+	notExported: {"the student has submitted, but is not in the export",
+		"Grade an export with this student" + orReplace, replace},
+	gradedBefore: {"a submission was graded before, but is not in this export",
+		"Grade an export with this student" + orReplace, replace},
+	hasGrade:     {"the student has a grade, but no submission", "To replace it", replace},
+	deadlineOpen: {"the student's deadline is not known", "Write it into the list of extensions" + orReplace, replace},
+	notDue: {"nothing was submitted, but the student's deadline had not passed",
+		"Grade a new export after it" + orReplace, replace},
+	unconfirmed: {"no submission was found, but the roster cannot show whether there is one",
+		"If the export has all submissions, repeat the grade command with -complete. To give only this student 0", replace},
+}
+
+// openIn returns why the points of a student are not final or cannot be uploaded, or write.
+func (r *Report) openIn(p *platform, g *marks.Grade) cause {
+	switch {
+	case !decision.Submitted(g) && !decision.Absent(g):
+		return unclear
+	case p == moodle && personOf(g).Moodle == "":
+		return unidentified
+	case g.Trouble != nil && handin.IsStaffFault(g.Trouble.Text) && !allDecided(g):
+		return unread
+	case g.Withheld > 0:
+		return pointsWithheld
+	case g.Unfinished(r.Lab):
+		return unfinished
+	}
+	return write
+}
+
+// allDecided reports whether the staff have decided about all tests of a result.
+func allDecided(g *marks.Grade) bool {
+	tests := 0
+	g.EachTest(func(marks.TestScore) { tests++ })
+	return g.DecidedByHand() == tests
+}
+
 // An omission is a student whom a file for a platform leaves out. The student's grade there stays as it is.
 type omission struct {
 	Student  string // as the roster names the student
@@ -9,4 +112,149 @@ type omission struct {
 	Detail   string // may be ""
 	Advice   string // how the staff can decide; Command continues it
 	Command  string // may be ""
+
+	cause cause
+}
+
+// omissions returns the students who are left out of the files for the platforms that the class uses.
+func (r *Report) omissions(students []*marks.Grade) (all []omission) {
+	for _, p := range r.platforms(students) {
+		for _, u := range r.rowsFor(p, students) {
+			if u.cause == write {
+				continue
+			}
+			s, e := u.student, explanations[u.cause]
+			all = append(all, omission{
+				Student:  say.Plain(u.grade.Student),
+				Platform: p.name,
+				File:     p.file,
+				Reason:   e.reason,
+				Detail:   say.Plain(r.detailOf(p, u)),
+				Advice:   e.advice,
+				Command:  r.overrideCommand(e.command, cmp.Or(s.Email, s.Number, s.Login, s.Moodle, s.Canvas, u.grade.Student)),
+				cause:    u.cause,
+			})
+		}
+	}
+	return all
+}
+
+// overrideCommand returns the command with these arguments for a student, or "" if there are none.
+func (r *Report) overrideCommand(arguments, student string) string {
+	if arguments == "" {
+		return ""
+	}
+	arguments = strings.Replace(arguments, "STUDENT", say.Quote(say.Plain(student)), 1)
+	return fmt.Sprintf("%s override -r %s %s", say.Grader(), say.Quote(r.Out), arguments)
+}
+
+// detailOf returns the values that explain why a student is left out, or "".
+func (r *Report) detailOf(p *platform, u uploadRow) string {
+	switch u.cause {
+	case unread:
+		return u.grade.Trouble.Text
+	case frozen:
+		return fmt.Sprintf("an upload cannot change the grade of %s to %s", u.grade.Student, decimal(u.today.grade))
+	case deadlineOpen:
+		return u.today.deadline.Open
+	case notDue:
+		detail := "deadline " + say.Time(u.today.deadline.At)
+		if u.today.deadline.At.Before(time.Now()) {
+			detail += ", after the export"
+		}
+		return detail
+	case gradeByHand, commentByHand, reopened, notExported, gradedBefore, hasGrade:
+		if u.now.Grade != "" {
+			return fmt.Sprintf("%s in %s, %s here", u.now.shown(), p.name, decimal(u.today.grade))
+		}
+		if u.today.graded || u.today.decided {
+			return decimal(u.today.grade) + " here"
+		}
+	}
+	return ""
+}
+
+// omissionLines returns the list of omissions for the terminal. Many students with the same reason share their lines.
+func (r *Report) omissionLines(all []omission) (lines []string) {
+	const most = 3 // students with the same reason who have lines of their own
+	for _, p := range []*platform{moodle, canvas} {
+		byCause := make(map[cause][]omission)
+		n := 0
+		for _, o := range all {
+			if o.File == p.file {
+				byCause[o.cause] = append(byCause[o.cause], o)
+				n++
+			}
+		}
+		if n > 0 {
+			lines = append(lines, fmt.Sprintf("%s leaves out %d %s, whose %s in %s will not change:",
+				p.file, n, say.Plural(n, "student"), say.Plural(n, "grade"), p.name))
+		}
+		for _, c := range slices.Sorted(maps.Keys(byCause)) {
+			same := byCause[c]
+			if len(same) <= most {
+				for _, o := range same {
+					lines = append(lines, o.line(o.name(), o.Command))
+				}
+				continue
+			}
+			var names []string
+			for _, o := range same {
+				names = append(names, o.name())
+			}
+			command := r.overrideCommand(explanations[c].command, "STUDENT")
+			lines = append(lines, same[0].line(strings.Join(names, "; "), command))
+		}
+	}
+	return lines
+}
+
+func (o omission) name() string {
+	if o.Detail == "" {
+		return o.Student
+	}
+	return fmt.Sprintf("%s (%s)", o.Student, o.Detail)
+}
+
+func (o omission) line(students, command string) string {
+	line := fmt.Sprintf("  %s: %s. %s", students, o.Reason, o.Advice)
+	if command != "" {
+		line += ": " + command
+	}
+	return line
+}
+
+// Replace decides that the next files for upload have the points of a student, whatever the platform shows now. It
+// returns the student's result. [Report.Class] stores the decision.
+func (r *Report) Replace(grades []*marks.Grade, name string) (*marks.Grade, error) {
+	students, err := r.students(grades)
+	if err != nil {
+		return nil, err
+	}
+	if err := r.show(grades); err != nil {
+		return nil, err
+	}
+	g, err := findStudent(students, name)
+	if err != nil {
+		return nil, err
+	}
+	decided := false
+	var refusal error
+	for _, p := range r.platforms(students) {
+		u := r.rowsFor(p, []*marks.Grade{g})[0]
+		switch e := explanations[u.cause]; {
+		case u.cause == write:
+		case e.command != replace:
+			refusal = fmt.Errorf("%s cannot have %s, because %s. %s", p.file, say.Plain(g.Student), e.reason, e.advice)
+		default:
+			before := r.Uploads.of(p, u.student)
+			before.Replace = u.now.entry.key()
+			before.Without = u.now.submissionKey()
+			decided = true
+		}
+	}
+	if !decided {
+		return nil, cmp.Or(refusal, fmt.Errorf("%s is not left out of the files for upload", say.Plain(g.Student)))
+	}
+	return g, nil
 }

@@ -11,6 +11,7 @@ import (
 
 	"distlabs/grader/decision"
 	"distlabs/grader/disk"
+	"distlabs/grader/handin"
 	"distlabs/grader/marks"
 )
 
@@ -23,6 +24,7 @@ import (
 //	handout.html            the lab's handout, which explains the rules
 //	tests.html              the sources of the tests
 //	grades.csv, ...         the class for other programs; see formats.go
+//	uploads.json            all grades that the files for the platforms have had; see uploads.go
 //	staff/NAME/index.html   the results of all tests, and the same for other programs
 //	staff/NAME/drawing-*.js the script with which the diagrams show a moment, also in students/NAME
 //	staff/NAME/traces/      the diagrams and other files of failures, also beside the code
@@ -48,16 +50,23 @@ type Report struct {
 	LeftOut    []string         // files that were not graded, with the reason
 	Sandbox    string           // a description of the sandbox; "" for none
 	Roster     *decision.Roster // the students of the course; may be nil
-	Moodle     *Moodle          // the grades in Moodle; nil for those that the folder has
+	Uploads    *Uploads         // nil for those that the folder has
+	Moodle     *Moodle          // of an earlier version, if Uploads is nil and the folder has none
 	Reference  *marks.Grade     // of our solution in the same grading; nil for that of an earlier one, if any
+
+	Dates    handin.Dates // of the grading, for the deadlines of students without a submission
+	Complete bool         // the staff have confirmed that the export has all submissions
+	Changed  []string     // the students, by Slug, whose pages have changed since the grading
 
 	UploadLimit      int  // the largest file that Moodle accepts, in MB; 0 if it is not known
 	DespiteReference bool // the files for upload are written even if the reference has failed
 
-	written     map[string]bool         // the students, by Slug, whose pages this report has written
-	omitted     []omission              // the rows that the files for the platforms leave out
-	submissions []*marks.Grade          // of the class
-	shown       map[string]*marks.Grade // what the students may see of them, by Slug
+	written     map[string]bool                  // the students, by Slug, whose pages this report has written
+	omitted     []omission                       // the rows that the files for the platforms leave out
+	outdated    []string                         // decisions and cells of the roster that have no effect
+	deadlines   map[*marks.Grade]handin.Deadline // of the students without a submission
+	submissions []*marks.Grade                   // of the class
+	shown       map[string]*marks.Grade          // what the students may see of them, by Slug
 }
 
 // Class writes the pages and files about the whole class.
@@ -66,18 +75,17 @@ func (r *Report) Class(grades []*marks.Grade) error {
 	if err != nil {
 		return err
 	}
-	r.Lab = decision.Counting(r.Lab, overrides)
 	for _, g := range grades {
 		decision.Apply(g, overrides)
 	}
-	r.Roster.Name(grades)
-	r.submissions, r.shown = grades, make(map[string]*marks.Grade)
-	for _, g := range grades {
-		if r.shown[g.Slug], err = r.disclosure().ForStudent(g); err != nil {
-			return err
-		}
+	students, err := r.students(grades)
+	if err != nil {
+		return err
 	}
-	students := r.Roster.Each(r.Lab, grades)
+	r.Roster.Name(grades)
+	if err := r.show(grades); err != nil {
+		return err
+	}
 	if err := r.reference(); err != nil {
 		return err
 	}
@@ -91,6 +99,17 @@ func (r *Report) Class(grades []*marks.Grade) error {
 	return r.classPages(grades, uploads)
 }
 
+// show determines what the students may see of the results of the class.
+func (r *Report) show(grades []*marks.Grade) (err error) {
+	r.submissions, r.shown = grades, make(map[string]*marks.Grade)
+	for _, g := range grades {
+		if r.shown[g.Slug], err = r.disclosure().ForStudent(g); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // uploads writes the files for the platforms, unless they are withheld, and returns them.
 func (r *Report) uploads(students []*marks.Grade) ([]classFormat, error) {
 	if r.Withheld() != nil {
@@ -99,9 +118,10 @@ func (r *Report) uploads(students []*marks.Grade) ([]classFormat, error) {
 	if err := os.RemoveAll(filepath.Join(r.Out, earlierUploads)); err != nil {
 		return nil, err
 	}
-	if err := r.inMoodle(students); err != nil {
+	if err := r.recordUploads(students); err != nil {
 		return nil, err
 	}
+	r.omitted = r.omissions(students)
 	if err := r.writeFormats(uploadFormats, students); err != nil {
 		return nil, err
 	}

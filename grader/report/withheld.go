@@ -79,10 +79,8 @@ func (r *Report) withholdUploads() error {
 		names = append(names, f.Name)
 	}
 	names = slices.DeleteFunc(names, func(name string) bool { return !disk.Exists(filepath.Join(r.Out, name)) })
-	if r.Moodle != nil && len(r.Moodle.Grades) > 0 { // it describes earlier uploads, and stays valid
-		if err := r.Moodle.Write(r.Out); err != nil {
-			return err
-		}
+	if err := r.Uploads.Write(r.Out); err != nil { // the earlier files may have been uploaded
+		return err
 	}
 	if len(names) == 0 {
 		return nil

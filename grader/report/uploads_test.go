@@ -2,8 +2,6 @@ package report
 
 import (
 	"fmt"
-	"os"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -45,14 +43,12 @@ func (c *moodleClass) write() string {
 		g.Points, g.People = points, []people.Person{{Name: name}}
 		grades = append(grades, g)
 	}
-	students := r.Roster.Each(r.Lab, grades)
-	require.NoError(c, r.inMoodle(students))
-	f, err := os.Create(filepath.Join(c.out, "moodle.csv"))
+	students, err := r.students(grades)
 	require.NoError(c, err)
-	require.NoError(c, writeMoodle(f, r, students))
-	require.NoError(c, f.Close())
-	reporttest.MoodleTakes(c.T, readFile(c.T, f.Name()))
-	return strings.Join(append(r.changedInMoodle(students), r.frozen(students)...), "\n")
+	require.NoError(c, r.recordUploads(students))
+	require.NoError(c, r.writeFormats(uploadFormats, students))
+	reporttest.MoodleTakes(c.T, readFile(c.T, c.out, "moodle.csv"))
+	return strings.Join(r.omissionLines(r.omissions(students)), "\n")
 }
 
 func (c *moodleClass) upload() {
@@ -87,7 +83,7 @@ func TestGradesChangedInMoodle(t *testing.T) {
 			c.change(81, grade(54))
 			c.download()
 			c.points[82] = 45
-			require.Contains(t, c.write(), fmt.Sprintf("1 student whose grade was changed in Moodle, so it stays: Ada (%s in Moodle, %s here).", decimal(grade(54)), decimal(most)))
+			require.Contains(t, c.write(), fmt.Sprintf("Ada (%s in Moodle, %s here): the grade is not from this report", decimal(grade(54)), decimal(most)))
 			require.Contains(t, c.write(), "Ada", "the same worksheet again")
 
 			// This file is not uploaded. The next one has Cy's points, too.
@@ -98,7 +94,7 @@ func TestGradesChangedInMoodle(t *testing.T) {
 			shown(54, 45, 15)
 			require.Equal(t, "by hand", c.moodle.Students[81].Comment)
 
-			// A grade that is set back to an earlier one was changed, too.
+			// A grade that is set back to an earlier one stays because of its comment.
 			c.download()
 			require.NotContains(t, c.write(), "Ben")
 			c.change(82, grade(30))
@@ -111,7 +107,9 @@ func TestGradesChangedInMoodle(t *testing.T) {
 			require.Contains(t, c.write(), "2 students")
 			c.sheet = newest
 
-			// The staff decides to replace Ada's grade, and gives Ben in the report the points that he has in Moodle.
+			// The staff delete Ada's grade in the worksheet, and Ben's comment in Moodle.
+			c.moodle.Students[82].Comment = ""
+			c.download()
 			c.sheet = regexp.MustCompile(`(Participant 81,.*?,,,,)[0-9.]+`).ReplaceAllString(c.sheet, "$1")
 			c.points[82] = 30
 			require.Empty(t, c.write())
@@ -123,36 +121,22 @@ func TestGradesChangedInMoodle(t *testing.T) {
 	}
 }
 
-// A report without the file about the grades in Moodle uses its moodle.csv. A student with withheld points keeps the old grade,
-// and one who has left the class is forgotten.
-func TestGradesInMoodleOfOldReports(t *testing.T) {
-	c := newMoodleClass(t, 100)
-	require.Empty(t, c.write())
-	c.upload()
-	require.NoError(t, os.Remove(filepath.Join(c.out, moodleFile)))
-	c.change(82, 12.34)
-	c.download()
-	require.Contains(t, c.write(), "Ben (12.34 in Moodle, 50 here)")
-	known, err := ReadMoodle(c.out)
-	require.NoError(t, err)
-	require.Len(t, known.Grades, 3)
-
-	delete(c.points, 82)
-	delete(c.moodle.Students, 82)
-	c.download()
-	require.Empty(t, c.write())
-	require.NotContains(t, readFile(t, c.out, moodleFile), "82")
-
-	none, err := ReadMoodle(t.TempDir())
-	require.NoError(t, err)
-	require.Empty(t, none.Grades)
-}
-
-// A report that has nothing to do with Moodle has no such file.
-func TestNoGradesInMoodle(t *testing.T) {
-	r := &Report{Out: t.TempDir(), Lab: importedLab(), Roster: readRoster(t, "name\nAda\n")}
-	require.NoError(t, r.inMoodle(r.Roster.Each(r.Lab, nil)))
-	require.NoFileExists(t, filepath.Join(r.Out, moodleFile))
+// Moodle exports a comment in other forms than it was uploaded in.
+func TestCommentsInOtherForms(t *testing.T) {
+	ours := inWorksheet.Replace(`1 of 2 tests failed. a.go:3: "x" <unfair> & \n.`)
+	before := record{Comments: digestsOf(ours)}
+	for shown, want := range map[string]cause{
+		ours:                  write,
+		"<p>" + ours + "</p>": write,
+		`1 of 2 tests failed. a.go:3: "x" <unfair> & \n.`: write,
+		`1 of 2 tests failed.  a.go:3: "x"  & \n.`:        write,
+		"<p>&nbsp;<br></p>":                               write,
+		ours + " See me.":                                 commentByHand,
+		":-)":                                             commentByHand,
+	} {
+		now := standing{entry: entry{Comment: digestsOf(shown)}}
+		require.Equal(t, want, now.foreign(before, result{}), shown)
+	}
 }
 
 // A grade that was overridden in the gradebook stays, and the command says what to do, unless it is right.
@@ -164,7 +148,7 @@ func TestGradesThatMoodleDoesNotChange(t *testing.T) {
 	c.download()
 	require.Empty(t, c.write())
 	c.points[83] = 60
-	require.Contains(t, c.write(), "cannot change the grade of Cy,")
+	require.Contains(t, c.write(), "cannot change the grade of Cy ")
 	c.upload()
 	require.Zero(t, c.moodle.Shown()[83])
 	c.moodle.Students[83].Overridden = false

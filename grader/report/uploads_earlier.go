@@ -1,0 +1,170 @@
+package report
+
+import (
+	"cmp"
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"distlabs/grader/decision"
+	"distlabs/grader/disk"
+	"distlabs/grader/marks"
+	"distlabs/grader/people"
+)
+
+// Earlier versions have kept only the last grades: in moodle.json, or in the files for upload themselves. The grades
+// before these follow from the results and the decisions in the report.
+
+// moodleFile has the Moodle of such a report.
+const moodleFile = "moodle.json"
+
+// A Moodle has what earlier versions have stored about the grades in Moodle. [ReadUploads] imports it.
+type Moodle struct {
+	Latest time.Time               `json:"latest,omitzero"` // the last change of a grade in a worksheet
+	Max    float64                 `json:"max"`             // of the assignment when moodle.csv was written
+	Grades map[string]*MoodleGrade `json:"grades"`          // by participant number
+}
+
+// A MoodleGrade is the grade of a student.
+type MoodleGrade struct {
+	Written float64 `json:"written"`           // in the last moodle.csv that has the student
+	Seen    string  `json:"seen,omitempty"`    // the grade and its time in the last worksheet with the student
+	Changed float64 `json:"changed,omitempty"` // the grade that somebody has given the student in Moodle since
+	ByHand  bool    `json:"by_hand,omitempty"` // there is such a grade
+}
+
+// ReadMoodle reads moodle.json in the folder of a report, or else the grades in moodle.csv. There may be neither.
+func ReadMoodle(out string) (*Moodle, error) {
+	m := &Moodle{Grades: make(map[string]*MoodleGrade)}
+	if err := disk.ReadJSON(filepath.Join(out, moodleFile), m); !disk.Missing(err) {
+		return m, err
+	}
+	list, err := lastUpload(out, moodle)
+	if err != nil || list.Worksheet == nil {
+		return m, err
+	}
+	m.Max = list.Worksheet.Max
+	for _, row := range list.Rows {
+		if points, ok := row.Graded(); ok {
+			m.Grades[row.Moodle] = &MoodleGrade{Written: points}
+		}
+	}
+	return m, nil
+}
+
+// Write writes it into the folder of a report.
+func (m *Moodle) Write(out string) error { return disk.WriteJSON(filepath.Join(out, moodleFile), m) }
+
+// lastUpload reads the file for a platform. If there is none, the list is empty.
+func lastUpload(out string, p *platform) (*people.List, error) {
+	file := filepath.Join(out, p.file)
+	if _, err := os.Stat(file); disk.Missing(err) {
+		return new(people.List), nil
+	}
+	return people.Read(file)
+}
+
+// importEarlier reads what an earlier version has left in a folder.
+func (u *Uploads) importEarlier(out string) error {
+	m, err := ReadMoodle(out)
+	if err != nil {
+		return err
+	}
+	u.importMoodle(m)
+	list, err := lastUpload(out, moodle)
+	if err != nil {
+		return err
+	}
+	for _, row := range list.Rows {
+		if r := u.find(moodle, row.Person); r != nil {
+			r.Student = row.Person
+			r.Comments = digestsOf(row.Comment)
+		}
+	}
+	if len(m.Grades) > 0 {
+		return nil // the class does not use canvas.csv
+	}
+	if list, err = lastUpload(out, canvas); err != nil {
+		return err
+	}
+	scores := list.LastCells()
+	for _, row := range list.Rows {
+		if points, err := strconv.ParseFloat(scores[row.Line], 64); err == nil {
+			row.Name = cmp.Or(row.Name, row.Who)
+			u.of(canvas, row.Person).importGrade(sentGrade{Grade: points})
+		}
+	}
+	return nil
+}
+
+func (u *Uploads) importMoodle(m *Moodle) {
+	u.all.Latest = m.Latest
+	for number, g := range m.Grades {
+		if number == "" {
+			continue
+		}
+		r := u.of(moodle, people.Person{Moodle: number})
+		r.importGrade(sentGrade{Grade: rounded(g.Written), Of: m.Max})
+		if g.ByHand {
+			r.ByHand = &entry{Grade: decimal(g.Changed), At: people.Row{GradedAt: g.Seen}.LastGraded()}
+		} else {
+			r.Seen = g.Seen
+		}
+	}
+}
+
+func (r *record) importGrade(last sentGrade) {
+	r.add(last, "")
+	r.Graded = last.Grade > 0
+	r.Imported = true
+}
+
+// ourBeginning matches the first sentence of most comments of the grader.
+var ourBeginning = regexp.MustCompile(`^(<p>)?\d+ of \d+ tests (passed|failed)\.`)
+
+// completeImported adds to an imported record what the report has written for a student before its last file.
+func (r *Report) completeImported(p *platform, before *record, g *marks.Grade, row people.Row) error {
+	if strings.TrimSpace(row.Grade+" "+row.GradedAt) == before.Seen && ourBeginning.MatchString(row.Comment) {
+		if points, ok := row.Graded(); ok {
+			before.add(sentGrade{Grade: points}, row.Comment)
+		}
+	}
+	before.Imported, before.Seen = false, ""
+	if !decision.Submitted(g) {
+		return nil
+	}
+	all, err := decision.ReadOverrides(r.Out)
+	if err != nil {
+		return err
+	}
+	all = slices.DeleteFunc(all, func(o decision.Override) bool { return !o.Everybody && o.ID != g.ID })
+	card, err := json.Marshal(g)
+	if err != nil {
+		return err
+	}
+	cards := [][]byte{card}
+	if uncorrected, err := os.ReadFile(filepath.Join(r.Out, BeforeFolder, g.Slug, CardFile)); err == nil {
+		cards = append(cards, uncorrected)
+	}
+	for _, card := range cards {
+		for n := range len(all) + 1 {
+			then := new(marks.Grade)
+			if err := json.Unmarshal(card, then); err != nil {
+				return err
+			}
+			decision.Apply(then, all[:n])
+			shown, err := r.disclosure().ForStudent(then)
+			if err != nil {
+				return err
+			}
+			grade, of := p.points(r, then)
+			before.add(sentGrade{Grade: grade, Of: of}, comment(shown))
+		}
+	}
+	return nil
+}
