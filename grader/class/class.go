@@ -71,9 +71,6 @@ func Find(ctx context.Context, course *trial.Course, lab *marks.Lab, o Options, 
 		}
 		c.date(needed, dated)
 	}
-	if err := c.timeByRoster(dated); err != nil {
-		return nil, err
-	}
 	if c.Preview, err = newPreview(lab, dated, c.Roster, &o.Dates, c.leftOut, c.deadlines.Uncertain); err != nil {
 		return c, err
 	}
@@ -145,6 +142,9 @@ func find(course *trial.Course, lab *marks.Lab, o Options) (*Class, error) {
 		return nil, err
 	}
 	c.leftOut = append(c.leftOut, c.deadlines.Unknown...)
+	if err := c.timeByRoster(); err != nil {
+		return nil, err
+	}
 	for i, h := range c.HandIns {
 		if h.Canvas != "" {
 			c.uploads[h.ID] = h.Uploads()
@@ -184,15 +184,15 @@ func (c *Class) reader() *trial.Course {
 	return &trial.Course{Root: c.course.Root, Labs: c.course.Labs, Sandbox: c.Box}
 }
 
-// timeByRoster adds the times of submissions that only the roster has, also to copies of the submissions.
-func (c *Class) timeByRoster(copies []handin.HandIn) error {
+// timeByRoster adds the times of submissions that only Moodle's grading worksheet has.
+func (c *Class) timeByRoster() error {
 	zone, err := c.In()
 	if err != nil {
 		return err
 	}
 	for i, at := range c.Roster.Times(handin.Teams(c.HandIns), zone) {
 		if c.HandIns[i].At.IsZero() {
-			c.HandIns[i].At, copies[i].At = at, at
+			c.HandIns[i].At = at
 		}
 	}
 	return nil

@@ -59,9 +59,6 @@ func (s *Stored) Correct(ctx context.Context, student *marks.Grade, by *decision
 	if c.Box, err = box(ctx); err != nil {
 		return err
 	}
-	if err := c.timeByRoster(c.HandIns); err != nil {
-		return err
-	}
 	outdated, err := c.correct(others)
 	if err != nil {
 		return err

@@ -52,10 +52,13 @@ func (n *node) began() time.Time {
 
 // ReadHistory searches a repository for the time since which the files of a submission have been as they are, and for
 // work from before the deadline that its commit lacks. [HandIn.AtCommit] uses the results. Files that are the same as
-// the stubs do not count. If the history cannot be searched, the date of the commit remains the time of submission.
+// the stubs do not count. If the history cannot be searched, the submission loses no points for lateness.
 func (h HandIn) ReadHistory(box sandbox.Sandbox, sub *Submission, stubs map[string][]byte) {
 	if sub.Commit == nil || sub.Commit.ID == "" || len(sub.Commit.Uncommitted) > 0 {
 		return
+	}
+	if !h.At.IsZero() && h.Revision.Before.IsZero() {
+		return // a list or the platform has the time
 	}
 	var paths []string
 	for name, text := range sub.Files {
@@ -245,6 +248,25 @@ func (g *git) missed(found *history, h HandIn, sub *Submission, stubs map[string
 	}
 	return nil
 }
+
+// elsewhereBefore returns a sentence about the newest commit from before a time, which is not among the first parents
+// of a revision. It returns "" if there is none.
+func (g *git) elsewhereBefore(revision string, before time.Time) string {
+	tip, err := g.find(Revision{Name: revision})
+	if err != nil {
+		return "" // the caller has an error anyway
+	}
+	all, _ := g.graph(tip.ID, "--branches", "--remotes")
+	all = slices.DeleteFunc(all, func(n *node) bool { return n.began().After(before) })
+	if len(all) == 0 {
+		return ""
+	}
+	n := slices.MaxFunc(all, func(a, b *node) int { return a.began().Compare(b.began()) })
+	return fmt.Sprintf("; commit %s of %s %s, with -commit STUDENT=%[1]s",
+		short(n.id), say.Time(n.began().In(before.Location())), mayBeInTime)
+}
+
+const mayBeInTime = "may have been pushed in time: the staff can grade it"
 
 // work returns the commits that give a file of the labs other contents than it has in a submission or in the stubs.
 func (g *git) work(revisions, labs []string, sub *Submission, stubs map[string][]byte) (map[string]bool, error) {

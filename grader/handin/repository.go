@@ -310,7 +310,8 @@ func (g *git) find(at Revision) (*Commit, error) {
 	case err != nil:
 		return nil, err
 	case line == "":
-		return nil, fmt.Errorf("the repository has no commit before %s%s", say.Time(at.Before), g.shallow())
+		return nil, fmt.Errorf("the repository has no commit before %s%s%s",
+			say.Time(at.Before), g.shallow(), g.elsewhereBefore(at.Name, at.Before))
 	}
 	id, date, _ := strings.Cut(line, " ")
 	seconds, err := strconv.ParseInt(date, 10, 64)
@@ -346,11 +347,11 @@ func (g *git) shallow() string {
 
 const isShallow = "it is a shallow clone, which has only the newest commits: run git fetch --unshallow in it"
 
-// IsStaffFault reports whether the text of an error of [HandIn.Read] is about the clone that the staff have made or
-// about their computer, and not about the student's work.
-func IsStaffFault(text string) bool {
-	return strings.Contains(text, isShallow) || strings.Contains(text, errOldGit.Error()) ||
-		strings.Contains(text, errNoGit.Error())
+// NeedsStaff reports whether the text of an error of [HandIn.Read] leaves open what the student has submitted: the
+// cause is the staff's clone or computer, or a commit that only the staff can decide about.
+func NeedsStaff(text string) bool {
+	causes := []string{isShallow, mayBeInTime, errOldGit.Error(), errNoGit.Error()}
+	return slices.ContainsFunc(causes, func(cause string) bool { return strings.Contains(text, cause) })
 }
 
 // last returns the hash and time of a commit, or of the last one before a time if it is not

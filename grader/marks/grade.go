@@ -56,6 +56,7 @@ type Grade struct {
 	Sandbox string `json:"sandbox"` // a description of the sandbox
 
 	Harness string `json:"harness,omitempty"` // the version of the course, as in a student's run.json
+	Go      string `json:"go,omitempty"`      // the version of Go that compiled the submission
 
 	HandIn   string   `json:"hand_in,omitempty"`  // the path of the submission; only staff may see it
 	Uploads  []string `json:"uploads,omitempty"`  // its uploaded files in an export of Canvas; only staff may see them

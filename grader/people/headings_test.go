@@ -81,6 +81,7 @@ func TestTimesOfMoodle(t *testing.T) {
 		"Freitag, 4. Dezember 2026, 19:05 Uhr",
 		"viernes, 4 de diciembre de 2026, 7:05 p.\u00a0m.",
 		"vendredi 4 décembre 2026, 19 h 05",
+		"Verlängerung bis Freitag, 4. Dezember 2026, 19:05 gewährt",
 		"sexta, 4 dez. 2026, 19:05",
 		"sexta-feira, 4 de dezembro de 2026 às 19:05",
 		"пятница, 4 декабря 2026 г., 19:05",

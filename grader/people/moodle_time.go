@@ -21,6 +21,14 @@ var moodleTimes = []*regexp.Regexp{
 	regexp.MustCompile(`(?P<month>\p{L}+)\.? (?P<day>\d{1,2}),? ` + clockPattern),
 }
 
+// Words after a time of day.
+var (
+	morning      = regexp.MustCompile(`^(a\.? ?m\b|до полудня|vorm\.)`)
+	afternoon    = regexp.MustCompile(`^(p\.? ?m\b|после полудня|nachm\.)`)
+	oClock       = regexp.MustCompile(`^(h|hs|hrs|uhr|uur)\b`)
+	abbreviation = regexp.MustCompile(`^\p{L}{1,3}($|[. ])`)
+)
+
 // months are the beginnings of the names of the months in the languages of the worksheets, in lower case.
 var months = [...]string{
 	"jan jän ene gen янв", "feb fév fev фев", "mar mär mrz maa mrt мар", "apr avr abr апр",
@@ -53,14 +61,13 @@ func timeOf(part func(name string) string, zone *time.Location) time.Time {
 	if month < 0 || hour > 23 || number("minute") > 59 {
 		return time.Time{}
 	}
-	switch letters(part("half")) {
-	case "", "h", "hs", "hrs", "uhr", "uur":
-	case "am", "дополудня":
+	switch half := part("half"); {
+	case morning.MatchString(half):
 		hour %= 12
-	case "pm", "послеполудня":
+	case afternoon.MatchString(half):
 		hour = hour%12 + 12
-	default:
-		return time.Time{} // the word may mean the afternoon
+	case hour <= 12 && abbreviation.MatchString(half) && !oClock.MatchString(half):
+		return time.Time{} // it may mean the afternoon
 	}
 	at := time.Date(number("year"), time.Month(month+1), number("day"), hour, number("minute"), 0, 0, zone)
 	if at.Day() != number("day") {

@@ -55,7 +55,7 @@ var explanations = map[cause]explanation{
 		"Use Moodle's grading worksheet as the roster (-roster)", ""},
 	unclear: {"it is not clear which submission is the student's",
 		"Name it in the column hand_in of the roster, and grade again", ""},
-	unread:         {"the repository cannot be read here", "Correct this, and grade again", ""},
+	unread:         {"no commit of the repository could be graded", "Remove the cause, and grade again", ""},
 	pointsWithheld: {"the grader could not decide about some points", "Grade again with -broken-again, or decide", givePoints},
 	unfinished:     {"the grading was stopped", "Repeat the grade command", ""},
 	onScale: {"the assignment has a scale, and scales are not supported",
@@ -86,7 +86,7 @@ func (r *Report) openIn(p *platform, g *marks.Grade) cause {
 		return unclear
 	case p == moodle && personOf(g).Moodle == "":
 		return unidentified
-	case g.Trouble != nil && handin.IsStaffFault(g.Trouble.Text) && !allDecided(g):
+	case g.Trouble != nil && handin.NeedsStaff(g.Trouble.Text) && !allDecided(g):
 		return unread
 	case g.Withheld > 0:
 		return pointsWithheld
