@@ -114,7 +114,8 @@ func (c *canvasModel) file(student int) string {
 }
 
 func (c *canvasModel) roster([]*pupil) string {
-	text := "Student,ID,SIS User ID,SIS Login ID,Section,Quiz (6),Lab 0: a toy (7)\n    Points Possible,,,,,5.00,10.00\n"
+	text := "Student,ID,SIS User ID,SIS Login ID,Section,Quiz (6),Lab 0: a toy (7)\n" +
+		"    Points Possible,,,,,5.00,10.00\n"
 	for i, grade := range c.grades {
 		if points, err := strconv.ParseFloat(grade, 64); err == nil {
 			grade = fmt.Sprintf("%.2f", points)

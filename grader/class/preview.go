@@ -76,10 +76,12 @@ func (p *Preview) aboutRows(roster *people.List) (warnings []string) {
 		}
 	}
 	if sheet := roster.Worksheet; sheet != nil && sheet.Scale {
-		warnings = append(warnings, "the assignment in Moodle has a scale, which is not supported: moodle.csv will have no grades")
+		warnings = append(warnings,
+			"the assignment in Moodle has a scale, which is not supported: moodle.csv will have no grades")
 	}
 	if sheet := roster.Worksheet; sheet != nil && sheet.Workflow {
-		warnings = append(warnings, "the assignment in Moodle has a marking workflow, which hides the grades until you release them")
+		warnings = append(warnings,
+			"the assignment in Moodle has a marking workflow, which hides the grades until you release them")
 	}
 	return warnings
 }
@@ -291,7 +293,8 @@ func (p *Preview) Summary(w io.Writer) error {
 	} else if untimed > 0 {
 		unknown = fmt.Sprintf(", %d with an unknown time", untimed)
 	}
-	_, err := fmt.Fprintf(w, "%s: %d %s, %d late%s; times are in the zone %s\n", p.lab.Dir, len(p.handIns), say.Plural(len(p.handIns), "submission"), late, unknown, time.Now().In(p.zone).Format("MST, UTC-07:00"))
+	_, err := fmt.Fprintf(w, "%s: %d %s, %d late%s; times are in the zone %s\n", p.lab.Dir,
+		len(p.handIns), say.Plural(len(p.handIns), "submission"), late, unknown, time.Now().In(p.zone).Format("MST, UTC-07:00"))
 	return err
 }
 

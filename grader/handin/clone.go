@@ -156,7 +156,8 @@ func (h HandIn) committed(commit Commit) (_ HandIn, note string) {
 		done, latest, first = past.since, past.latest, past.first
 	}
 	if done.id != commit.ID {
-		note += fmt.Sprintf("; its graded files are unchanged since commit %s of %s", short(done.id), at(done.committed))
+		note += fmt.Sprintf("; its graded files are unchanged since commit %s of %s",
+			short(done.id), at(done.committed))
 	}
 	if commit.unsearched != "" {
 		first.why = "the history cannot be searched (" + commit.unsearched + ")"
@@ -174,7 +175,8 @@ func (h HandIn) committed(commit Commit) (_ HandIn, note string) {
 	switch {
 	case !late(done.committed) && (latest.After(done.committed.Add(clocks)) || late(latest)):
 		doubt("commit %s is dated %s, but it is based on a commit of %s. "+
-			"Students can set the date of a commit: ask the student, and %s", done.id, at(done.committed), at(latest), lookUp)
+			"Students can set the date of a commit: ask the student, and %s",
+			done.id, at(done.committed), at(latest), lookUp)
 	case !late(done.committed) && late(done.authored):
 		doubt("commit %s is dated %s, but its author's date is %s. It loses no points: %s",
 			done.id, at(done.committed), at(done.authored), lookUp)
@@ -190,8 +192,9 @@ func (h HandIn) committed(commit Commit) (_ HandIn, note string) {
 	}
 	if past := commit.history; past != nil && past.missed != nil {
 		other := short(past.missed.id)
-		doubt("commit %s of %s is from before the deadline, too, and has work on the lab that the graded commit lacks. "+
-			"The history cannot show when it was pushed. To grade it: %s. To let it count, repeat this command with -commit %s",
+		doubt("commit %s of %s is from before the deadline, too, and has work on the lab that the graded commit "+
+			"lacks. The history cannot show when it was pushed. To grade it: %s. "+
+			"To let it count, repeat this command with -commit %s",
 			other, at(past.missed.began()), h.command(other), say.Quote(h.Student+"="+other))
 	}
 	return h, note
@@ -204,5 +207,6 @@ func (h HandIn) command(commit string) string {
 		lab = h.labs[0]
 	}
 	out := filepath.Join("out", say.Slug(h.Student)+"-"+commit)
-	return fmt.Sprintf("%s grade -lab %s -revision %s -o %s %s", say.Grader(), lab, commit, say.Quote(out), say.Quote(h.Path))
+	return fmt.Sprintf("%s grade -lab %s -revision %s -o %s %s",
+		say.Grader(), lab, commit, say.Quote(out), say.Quote(h.Path))
 }

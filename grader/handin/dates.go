@@ -17,7 +17,8 @@ type Dates struct {
 	Revision       string `json:"revision,omitempty" placeholder:"REV" help:"The revision of git repositories that is graded (default: HEAD)."`
 	BeforeDeadline bool   `json:"before_deadline,omitempty" help:"Grade the last commit before the student's deadline in git repositories."`
 
-	Due time.Time `json:"due,omitzero" kong:"-"` // the earliest due date in the export, for students without a submission
+	// Due is the earliest due date in the export, for students without a submission. Apply sets it.
+	Due time.Time `json:"due,omitzero" kong:"-"`
 
 	last time.Time // the latest deadline in the list, including students without a submission
 }

@@ -108,8 +108,8 @@ func SameText(a, b []byte) bool {
 func (t *Tree) Nested(labs []string) (lines []string) {
 	for _, l := range t.LeftOut {
 		if l.Why == tooDeep {
-			lines = append(lines, fmt.Sprintf("The archive %s is inside two other archives, which is nested too deeply. "+
-				"Submit one archive of the .go files", say.Plain(l.Path)))
+			lines = append(lines, fmt.Sprintf("The archive %s is inside two other archives, "+
+				"which is nested too deeply. Submit one archive of the .go files", say.Plain(l.Path)))
 		}
 		if l.Why == submodule && (slices.Contains(labs, path.Base(l.Path)) || len(t.files) == 0) {
 			lines = append(lines, fmt.Sprintf("The folder %s has a git repository of its own, so git did not add its files to the submission. "+

@@ -97,7 +97,8 @@ func TestTimesOfMoodle(t *testing.T) {
 func TestColumnsOfAWorksheetByTheirPlaces(t *testing.T) {
 	const date = `"Freitag, 4. Dezember 2026, 19:05"`
 	read := func(limit string) *List {
-		list, err := Read(write(t, "ID,a,Status,b,c,d,Bewertung,e,f,g,Zuletzt geändert (h),Zuletzt geändert (Bewertung)\n"+
+		list, err := Read(write(t, "ID,a,Status,b,c,d,Bewertung,e,f,g,"+
+			"Zuletzt geändert (h),Zuletzt geändert (Bewertung)\n"+
 			"Teilnehmer/in7,Ada,Entwurf (nicht abgegeben),,"+date+",,,"+limit+",Unbewertet,Nein,"+date+",-\n"))
 		require.NoError(t, err)
 		return list

@@ -81,7 +81,8 @@ func (p Person) Contradicts(other Person) bool {
 	return differ(p.Number, other.Number) || differ(p.Canvas, other.Canvas)
 }
 
-// Is reports whether two records are of the same person: by an identifier, or else by the name if no identifier differs.
+// Is reports whether two records are of the same person: by an identifier, or else by the name if no
+// identifier differs.
 func (p Person) Is(other Person) bool {
 	if p.Shares(other) {
 		return !p.Contradicts(other)

@@ -50,7 +50,8 @@ func Untimed(grades []*marks.Grade) (lines []string) {
 		}
 	}
 	if n := len(others); n > 0 {
-		lines = append(lines, fmt.Sprintf("%d %s without a time of submission may be late, but no points were subtracted: %s",
+		lines = append(lines, fmt.Sprintf("%d %s without a time of submission may be late, "+
+			"but no points were subtracted: %s",
 			n, say.Plural(n, "submission"), few(others)))
 	}
 	if lines != nil {
@@ -92,10 +93,12 @@ func (r *Report) aboutMoodle(students []*marks.Grade) (lines []string) {
 	switch most := maximum(students[0]); {
 	case sheet.Max == 0:
 		lines = append(lines, fmt.Sprintf(
-			"moodle.csv: the maximum grade of the assignment in Moodle must be %d, or grades are wrong or missing", most))
+			"moodle.csv: the maximum grade of the assignment in Moodle must be %d, or grades are wrong or missing",
+			most))
 	case sheet.Max != float64(most):
 		lines = append(lines, fmt.Sprintf(
-			"moodle.csv: %d points are converted to %s, the maximum grade of the assignment in Moodle", most, decimal(sheet.Max)))
+			"moodle.csv: %d points are converted to %s, the maximum grade of the assignment in Moodle",
+			most, decimal(sheet.Max)))
 	}
 	lines = append(lines, `moodle.csv: when you upload it, tick "Allow updating records that have been modified `+
 		`more recently in Moodle than in the spreadsheet"`)
@@ -110,9 +113,9 @@ func (r *Report) aboutMoodle(students []*marks.Grade) (lines []string) {
 func (r *Report) aboutPages(students []*marks.Grade) (lines []string) {
 	if pages, groups, without := r.moodlePages(students); groups {
 		if len(pages) > 0 {
-			lines = append(lines, "feedback-moodle.zip: before you confirm the upload, Moodle lists the students who get "+
-				"a page. If members of groups are missing there, do not confirm: older versions of Moodle take the number "+
-				"of a group for that of another student")
+			lines = append(lines, "feedback-moodle.zip: before you confirm the upload, Moodle lists the students "+
+				"who get a page. If members of groups are missing there, do not confirm: older versions of Moodle "+
+				"take the number of a group for that of another student")
 		}
 		if len(without) > 0 {
 			lines = append(lines, fmt.Sprintf("feedback-moodle.zip has no page for %s: Moodle finds students only by "+
@@ -122,8 +125,8 @@ func (r *Report) aboutPages(students []*marks.Grade) (lines []string) {
 	const usual = 2 // MB; the limit of a new installation of Moodle
 	info, err := os.Stat(filepath.Join(r.Out, feedbackFormats[0].Name))
 	if err == nil && r.UploadLimit == 0 && info.Size() > usual<<20 {
-		lines = append(lines, fmt.Sprintf("%s has %d MB. If Moodle accepts only smaller files, repeat the command with "+
-			"-upload-limit and the number of MB that Moodle shows in the form", info.Name(), info.Size()>>20))
+		lines = append(lines, fmt.Sprintf("%s has %d MB. If Moodle accepts only smaller files, repeat the "+
+			"command with -upload-limit and the number of MB that Moodle shows in the form", info.Name(), info.Size()>>20))
 	}
 	return lines
 }
@@ -145,8 +148,8 @@ func (r *Report) aboutCanvas(students []*marks.Grade) (lines []string) {
 			"Switch off Canvas's own deduction before the import: Grades, Settings, Late Policies")
 	}
 	if known && r.canvasScores() == nil {
-		lines = append(lines, fmt.Sprintf("canvas.csv may replace grades that were entered by hand, and those of excused "+
-			"students: the roster is not a gradebook of Canvas with exactly one assignment %q", r.Lab.Title))
+		lines = append(lines, fmt.Sprintf("canvas.csv may replace grades that were entered by hand, and those of "+
+			"excused students: the roster is not a gradebook of Canvas with exactly one assignment %q", r.Lab.Title))
 	}
 	return lines
 }

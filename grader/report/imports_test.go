@@ -123,7 +123,8 @@ func TestMoodleImportsAllGrades(t *testing.T) {
 		name, group, _ := strings.Cut(student, ",")
 		worksheet += fmt.Sprintf("Teilnehmer/in%d,\"%s\",,\"Zur Bewertung abgegeben\",\"%s\",,\"100,00\",Ja,\"Montag, 30. November 2026, 15:04\",-,\n", 17+i, name, group)
 	}
-	worksheet = regexp.MustCompile(`Zur Bewertung abgegeben(","Standard.*,Ja,)".*"`).ReplaceAllString(worksheet, "Keine Abgabe$1-")
+	eve := regexp.MustCompile(`Zur Bewertung abgegeben(","Standard.*,Ja,)".*"`)
+	worksheet = eve.ReplaceAllString(worksheet, "Keine Abgabe$1-")
 	r := &Report{Out: t.TempDir(), Lab: importedLab(), Roster: readRoster(t, worksheet)}
 	grades := graded(t, r, export, map[string][]string{"Team 1": {"TestCounts0A", "TestTwice0A", "TestGreets0B"}, "late team": {"TestCounts0A"}})
 	require.Equal(t, []int{66, 35}, []int{grades[0].Points, grades[1].Points})

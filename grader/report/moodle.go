@@ -30,7 +30,8 @@ func writeMoodle(w io.Writer, r *Report, grades []*marks.Grade) error {
 	}
 	for _, u := range r.writtenFor(moodle, grades) {
 		p, today := u.student, u.today
-		row := []string{sheet.Participant + p.Moodle, known(p.Name), known(p.Email), moodleGrade(today.grade), decimal(today.of), now}
+		row := []string{sheet.Participant + p.Moodle, known(p.Name), known(p.Email),
+			moodleGrade(today.grade), decimal(today.of), now}
 		if sheet.Feedback != "" {
 			row = append(row, cell(today.comment))
 		}

@@ -55,9 +55,10 @@ var explanations = map[cause]explanation{
 		"Use Moodle's grading worksheet as the roster (-roster)", ""},
 	unclear: {"it is not clear which submission is the student's",
 		"Name it in the column hand_in of the roster, and grade again", ""},
-	unread:         {"no commit of the repository could be graded", "Remove the cause, and grade again", ""},
-	pointsWithheld: {"the grader could not decide about some points", "Grade again with -broken-again, or decide", givePoints},
-	unfinished:     {"the grading was stopped", "Repeat the grade command", ""},
+	unread: {"no commit of the repository could be graded", "Remove the cause, and grade again", ""},
+	pointsWithheld: {"the grader could not decide about some points",
+		"Grade again with -broken-again, or decide", givePoints},
+	unfinished: {"the grading was stopped", "Repeat the grade command", ""},
 	onScale: {"the assignment has a scale, and scales are not supported",
 		`Set its type of grade to "Point", and use a new worksheet as the roster (-roster)`, ""},
 	frozen: {"the grade was overridden or locked in Moodle's gradebook",
@@ -76,7 +77,8 @@ var explanations = map[cause]explanation{
 	notDue: {"nothing was submitted, but the student's deadline had not passed",
 		"Grade a new export after it" + orReplace, replace},
 	unconfirmed: {"no submission was found, but the roster cannot show whether there is one",
-		"If the export has all submissions, repeat the grade command with -complete. To give only this student 0", replace},
+		"If the export has all submissions, repeat the grade command with -complete. To give only this student 0",
+		replace},
 }
 
 // openIn returns why the points of a student are not final or cannot be uploaded, or write.
@@ -124,6 +126,7 @@ func (r *Report) omissions(students []*marks.Grade) (all []omission) {
 				continue
 			}
 			s, e := u.student, explanations[u.cause]
+			id := cmp.Or(s.Email, s.Number, s.Login, s.Moodle, s.Canvas, u.grade.Student)
 			all = append(all, omission{
 				Student:  say.Plain(u.grade.Student),
 				Platform: p.name,
@@ -131,7 +134,7 @@ func (r *Report) omissions(students []*marks.Grade) (all []omission) {
 				Reason:   e.reason,
 				Detail:   say.Plain(r.detailOf(p, u)),
 				Advice:   e.advice,
-				Command:  r.overrideCommand(e.command, cmp.Or(s.Email, s.Number, s.Login, s.Moodle, s.Canvas, u.grade.Student)),
+				Command:  r.overrideCommand(e.command, id),
 				cause:    u.cause,
 			})
 		}

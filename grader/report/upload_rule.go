@@ -108,10 +108,11 @@ func (s standing) foreign(before record, today result) cause {
 		comments = append(comments, s.Comment...)
 		grades = append(grades, 0)
 	}
+	ours := func(digest string) bool { return slices.Contains(comments, digest) }
 	switch {
 	case s.Grade != "" && !slices.ContainsFunc(grades, s.shows):
 		return gradeByHand
-	case s.Comment != nil && !slices.ContainsFunc(s.Comment, func(d string) bool { return slices.Contains(comments, d) }):
+	case s.Comment != nil && !slices.ContainsFunc(s.Comment, ours):
 		return commentByHand
 	}
 	return write

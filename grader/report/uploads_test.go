@@ -83,7 +83,8 @@ func TestGradesChangedInMoodle(t *testing.T) {
 			c.change(81, grade(54))
 			c.download()
 			c.points[82] = 45
-			require.Contains(t, c.write(), fmt.Sprintf("Ada (%s in Moodle, %s here): the grade is not from this report", decimal(grade(54)), decimal(most)))
+			require.Contains(t, c.write(), fmt.Sprintf("Ada (%s in Moodle, %s here): the grade is not from this report",
+				decimal(grade(54)), decimal(most)))
 			require.Contains(t, c.write(), "Ada", "the same worksheet again")
 
 			// This file is not uploaded. The next one has Cy's points, too.
