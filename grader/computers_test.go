@@ -15,7 +15,9 @@ import (
 // that differ from ours. The programs are in $BIN, and the course is in $COURSE.
 func TestCostlyComputers(t *testing.T) {
 	trialtest.Costly(t)
-	root, bin := trialtest.Root(t), t.TempDir()
+	root := trialtest.Root(t)
+	bin := filepath.Join(root, "out", "_computers") // a sandbox hides the folder for temporary files
+	t.Cleanup(func() { os.RemoveAll(bin) })
 	output(t, root, "go", "build", "-buildvcs=false", "-o", filepath.Join(bin, "grader"), "./grader")
 	output(t, root, "go", "build", "-buildvcs=false", "-o", filepath.Join(bin, "lab"), "./labrpc/cmd/lab-main")
 	names := []string{"GOROOT", "GOCACHE", "GOMODCACHE"}
