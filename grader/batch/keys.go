@@ -94,6 +94,8 @@ func codeOf(text []byte) string {
 type sources struct {
 	sum   string            // a hash, with the toolchain and the packages that package trial imports
 	texts map[string]string // by absolute path; "" for a missing file
+
+	version string // of Go
 }
 
 // changed returns the path of a file that has changed since, or "".
@@ -144,6 +146,7 @@ func sourcesOf(ctx context.Context, c *trial.Course, lab *marks.Lab) (*sources, 
 		}
 	}
 	s := &sources{texts: make(map[string]string)}
+	s.version, _, _ = strings.Cut(toolchain, "\n")
 	imported, err := importedCode(trial.Source, c.Root)
 	if err != nil {
 		return nil, fmt.Errorf("read the packages that build and check submissions: %w", err)
