@@ -122,8 +122,9 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: LighterYields, Kind: trace.Safety,
-		Statement: "A coordinator accepts the VICTORY of a heavier process. A process that receives the VICTORY of a lighter one does not accept it, and starts an election.",
-		Source:    "van Steen and Tanenbaum, §5.4.1",
+		Statement: "A coordinator accepts the VICTORY of a heavier process. A process that receives the VICTORY " +
+			"of a lighter one does not accept it, and starts an election.",
+		Source: "van Steen and Tanenbaum, §5.4.1",
 	},
 	{
 		Name: BullyCount, Kind: trace.Safety,

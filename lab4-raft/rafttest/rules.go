@@ -189,7 +189,8 @@ var AllRules = []trace.Rule{
 		Name: KilledIsSilent, Kind: trace.Safety,
 		Statement: "After Kill, a server sends no more requests. It may still send its service the commands that it has already taken from its log, but no others.",
 		Explanation: "Another server may have been started in its place. Every goroutine must check whether the server was killed, and Kill must wake those that wait. " +
-			"Kill must not wait for the goroutine that sends to applyCh, because the service receives nothing while it calls Kill.",
+			"Kill must not wait for the goroutine that sends to applyCh, because the service receives nothing " +
+			"while it calls Kill.",
 	},
 	{
 		Name: AcceptsWhatFits, Kind: trace.Safety,
@@ -390,9 +391,10 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: MatchGoesForward, Kind: trace.Safety,
-		Statement:   "A leader does not send entries again that a follower has acknowledged, even if an old reply arrives late.",
-		Explanation: "A success or a refusal may be the reply to an old request. So matchIndex never decreases, and nextIndex stays above it.",
-		Source:      "Raft, Figure 2",
+		Statement: "A leader does not send entries again that a follower has acknowledged, even if an old reply arrives late.",
+		Explanation: "A success or a refusal may be the reply to an old request. So matchIndex never decreases, " +
+			"and nextIndex stays above it.",
+		Source: "Raft, Figure 2",
 	},
 	{
 		Name: LogIsTrimmed, Kind: trace.Safety,

@@ -15,8 +15,10 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-const undecided = `%[1]s.%[2]s is new. Decide whether a student's code may use it, and add %[2]q to one table in labrpc/lint/allowed.go:
-  - to harnessOnly[%[1]q] if it changes or shows how a run is made (pauses, faults, the trace, other nodes), or returns a value that can;
+const undecided = `%[1]s.%[2]s is new. Decide whether a student's code may use it,
+and add %[2]q to one table in labrpc/lint/allowed.go:
+  - to harnessOnly[%[1]q] if it changes or shows how a run is made (pauses, faults, the trace, other nodes),
+    or returns a value that can;
   - to allowed[%[1]q] if it is harmless. If it is a type, its methods and fields then need a decision too.
 Until then, the grader refuses submissions that use it. If no other package needs the name, do not export it.`
 
@@ -47,7 +49,8 @@ func TestEachExportedNameIsDecided(t *testing.T) {
 	for _, table := range []map[string][]string{allowed, harnessOnly} {
 		for owner, names := range table {
 			for _, name := range names {
-				assert.Contains(t, exported[owner], name, "%s.%s does not exist, or its type is not allowed; remove it from allowed.go", owner, name)
+				assert.Contains(t, exported[owner], name,
+					"%s.%s does not exist, or its type is not allowed; remove it from allowed.go", owner, name)
 			}
 		}
 	}
@@ -68,7 +71,8 @@ func TestHarnessMethodsHaveSignatures(t *testing.T) {
 			}
 			listed, err := types.Eval(token.NewFileSet(), pkg, token.NoPos, harnessSignatures[name])
 			if err != nil || !types.Identical(listed.Type, member.Type()) {
-				t.Errorf("add %q: %q to harnessSignatures in labrpc/lint/allowed.go", name, types.TypeString(member.Type(), types.RelativeTo(pkg)))
+				t.Errorf("add %q: %q to harnessSignatures in labrpc/lint/allowed.go",
+					name, types.TypeString(member.Type(), types.RelativeTo(pkg)))
 			}
 		}
 	}

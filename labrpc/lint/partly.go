@@ -32,7 +32,8 @@ func (k *checker) checkPartly(sel *ast.SelectorExpr, path string) {
 			source.Text(sel), path, strings.Join(names, ", "), insteadOf(path))
 	case path == "os" && strings.HasPrefix(sel.Sel.Name, "Std") && !k.isPrintedTo(sel):
 		k.add(ruleImport, sel.Pos(), "%s may only be used for output: fmt.Fprintf(%[1]s, …), %[1]s.WriteString(…), "+
-			"or as the first argument of a function such as log.New, slog.NewTextHandler or tabwriter.NewWriter", source.Text(sel))
+			"or as the first argument of a function such as log.New, slog.NewTextHandler or tabwriter.NewWriter",
+			source.Text(sel))
 	case path == "os" && strings.HasSuffix(strings.ToLower(sel.Sel.Name), "env") && !k.readsSetting(sel):
 		k.add(ruleImport, sel.Pos(), `%s may only read a variable of your own, with its name in quotes, as in os.Getenv("VERBOSE")`, source.Text(sel))
 	}

@@ -52,10 +52,12 @@ var (
 		"Write your code without it." + mayUse}
 	ruleRenamed = rule{name: "ForbiddenImport", why: "The grader compiles your files in the module distlabs. " +
 		"If go.mod has another name in its first line, also run: go mod edit -module distlabs"}
-	ruleHarness = rule{name: "HarnessOnly", why: "It controls the simulated network or the test, or shows how your code is tested. " +
+	ruleHarness = rule{name: "HarnessOnly", why: "It controls the simulated network or the test, or shows how " +
+		"your code is tested. " +
 		"Use only the arguments of your node's constructor." + mayUse}
-	ruleUnlisted = rule{name: "HarnessOnly", why: "Check the spelling; go doc lists the names of a package or a type." + mayUse}
-	ruleShared   = rule{name: "SharedState", why: "All nodes run in one process and share the packages that they import, which real machines cannot do. " +
+	ruleUnlisted = rule{name: "HarnessOnly", why: "Check the spelling; go doc lists the names of a package or a type." +
+		mayUse}
+	ruleShared = rule{name: "SharedState", why: "All nodes run in one process and share the packages that they import, which real machines cannot do. " +
 		"Keep everything that changes in the struct of your node." + mayUse}
 	ruleLogger = rule{name: "SharedState", warning: true, harmless: true, why: "All nodes print with the same logger, so the last change applies to all of them. " +
 		"Use env.Logf, which also prints the node, or create a logger with log.New." + mayUse}
@@ -68,9 +70,11 @@ var (
 		"Copy the values that you need, unlock, wait, lock again, and check whether the state has changed." + locks}
 	ruleUnlock = rule{name: MissingUnlock, warning: true, why: "The next Lock then waits for ever, and virtual time stops. " +
 		"Unlock before each return, or write defer Unlock directly after Lock." + locks}
-	ruleCopy = rule{name: "CopiedMutex", warning: true, why: "The copy protects nothing, and it stays locked for ever if the mutex was locked at that moment. " +
+	ruleCopy = rule{name: "CopiedMutex", warning: true, why: "The copy protects nothing, and it stays locked " +
+		"for ever if the mutex was locked at that moment. " +
 		"Write * before the type." + locks}
-	ruleTwice = rule{name: "NestedRLock", warning: true, why: "RLock waits while a goroutine holds Lock or waits for it, and that goroutine cannot continue before this one unlocks. " +
+	ruleTwice = rule{name: "NestedRLock", warning: true, why: "RLock waits while a goroutine holds Lock or " +
+		"waits for it, and that goroutine cannot continue before this one unlocks. " +
 		"Lock only once: call a function that expects the mutex to be held." + locks}
 	ruleHandler = rule{name: HandlerWaits, warning: true, why: "Its caller waits as long, and the caller's Call returns false if this takes longer than the timeout. " +
 		"This is a mistake if the reply does not need the result: start a goroutine for the call, and return. " +
