@@ -124,8 +124,8 @@ func expectOldLeadersDoNotCount(c *cluster) {
 	c.ExpectVote(rafttest.NewerTermTakenUp, ask(c, 1, 0, term+100, 9, term), true)
 }
 
-// The votes for term 2 arrive when the candidate is already in term 3. They must not count: it must not become the
-// leader.
+// The votes of the first election arrive when the candidate has already started the next one. They must not count: it
+// must not become the leader.
 func TestLateVotesDoNotCount4A(t *testing.T) {
 	run(t, alone(4), func(c *cluster) {
 		for _, p := range c.Others(0) {
