@@ -57,6 +57,7 @@ func TestPagesInABrowser(t *testing.T) {
 		"an event in the address": choosesTheEventInTheAddress,
 		"odd traces":              drawsOddTraces,
 		"the first evidence":      opensAtTheFirstEvidence,
+		"repeated calls":          foldsRepeatedCalls,
 		"ten thousand events":     drawsTenThousandEvents,
 		"the picture":             showsAMoment,
 	} {

@@ -48,7 +48,8 @@ const textMax = 2000
 // Time runs from top to bottom, and each node has a lane. The order of events is
 // exact. Distances are proportional to time, except that long pauses are shortened
 // and many events in a short time are spread out. The background is shaded while
-// links are cut.
+// links are cut. Each event that is evidence has its whole label. Repeated calls without
+// an effect are folded, until the reader unfolds them.
 //
 // The page opens at the first event that is evidence of the violation, or with
 // page.html#event=812 at event 812. It draws only the visible part, so it can show ten
@@ -108,7 +109,7 @@ func pageTemplate() *template.Template { return template.Must(template.New("page
 // pageScript returns all parts of the script.
 func pageScript() string {
 	var all strings.Builder
-	for _, part := range []string{"data", "layout", "thin", "draw", "legend", "overview", "filter", "view", "inspect", "moments", "start"} {
+	for _, part := range []string{"data", "fold", "layout", "thin", "draw", "legend", "overview", "filter", "view", "inspect", "moments", "start"} {
 		js, err := pageScripts.ReadFile("page/" + part + ".js")
 		if err != nil {
 			panic(err) // cannot happen, because the files are embedded

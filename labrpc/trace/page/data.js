@@ -25,6 +25,8 @@ function read(text) {
     return before;
   });
   data.saveOf = savesOf(data.events);
+  data.calls = callsOf(data);
+  data.fold = foldOf(data);
   return data;
 }
 

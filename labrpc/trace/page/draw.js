@@ -41,23 +41,28 @@ function fit(text, width, bold) {
   return low > 0 ? chars.slice(0, low).join("").trimEnd() + "…" : "";
 }
 
-// fitLabel is fit for the label of a message. If there is no room, it first omits clauses at
-// the end: "append 4–5 after 3 (term 2), commit index 3" becomes "append 4–5 after 3".
-function fitLabel(text, width, bold) {
-  const ends = [text.length];
+// clausesOf returns the beginnings of a label that end with a clause, the shortest first. The last one is the whole label.
+function clausesOf(text) {
+  const beginnings = [];
   let depth = 0, quoted = false;
   for (let i = 0; i < text.length; i++) {
     const c = text[i];
     if (c === '"' && text[i - 1] !== "\\") quoted = !quoted;
     if (quoted) continue;
-    if (depth === 0 && i > 0 && /^(, | \(| \{)/.test(text.slice(i, i + 2))) ends.push(i);
+    if (depth === 0 && i > 0 && /^(, | \(| \{)/.test(text.slice(i, i + 2))) beginnings.push(text.slice(0, i));
     if ("([{".includes(c)) depth++; else if (")]}".includes(c)) depth--;
   }
-  const first = ends[1] || text.length;
-  for (const end of [ends[0], ...ends.slice(1).reverse()]) {
-    if (measure(text.slice(0, end), bold) <= width) return text.slice(0, end);
-  }
-  return fit(text.slice(0, first), width, bold);
+  return [...beginnings, text];
+}
+
+// fitLabel is fit for the label of a message. If there is no room, it first omits clauses at
+// the end: "append 4–5 after 3 (term 2), commit index 3" becomes "append 4–5 after 3". A message
+// that has only a method and fields keeps the first fields, if there is room for some.
+function fitLabel(text, width, bold) {
+  const clauses = clausesOf(text), best = clauses.findLast(clause => measure(clause, bold) <= width);
+  if (best === undefined) return width < 30 ? "" : fit(clauses[0], width, bold);
+  const onlyMethod = best === clauses[0] && text.startsWith(" {", best.length);
+  return onlyMethod && width - measure(best, bold) > 60 ? fit(text, width, bold) : best;
 }
 
 // The shapes of events, centred at 0, 0.
@@ -120,7 +125,7 @@ function placeOf(a, columns, zoom) {
   }
   if (x2 === undefined || a.kind === " flying") return {x1, y1, x2: x1 + side * 46, y2: Math.min(y2, y1 + 14)};
   if (x1 === undefined || !a.known) x1 = x2 - (a.from === a.to ? 0 : side * 40);
-  return {x1, y1: Math.abs(x2 - x1) <= 40 ? Math.max(y1, y2 - 24) : y1, x2, y2};
+  return {x1, y1: x1 !== x2 && Math.abs(x2 - x1) <= 40 ? Math.max(y1, y2 - 24) : y1, x2, y2};
 }
 
 // drawArrows draws the messages, and returns them with their places.
@@ -136,6 +141,7 @@ function drawArrows(layer, {single, bundles}, columns, zoom) {
     if (!at) continue;
     const cls = "arrow" + (a.reply ? " reply" : "") + a.kind + (a.known ? "" : " flying"), nodes = [];
     const head = a.kind === "" || a.kind === " dup" ? {"marker-end": `url(#m-${a.kind ? "dup" : a.reply ? "reply" : "req"})`} : {};
+    if (a.cited) nodes.push(make(layer, "path", {class: "glow", d: segment(at, 0)}));
     if (a.kind === " dup") nodes.push(make(layer, "path", {class: cls, d: segment(at, -2.2)}));
     nodes.push(make(layer, "path", {class: cls, d: segment(at, a.kind === " dup" ? 2.2 : 0), ...head}));
     if (a.kind === " lost") nodes.push(make(layer, "path", {class: "cross", d: CROSS, transform: `translate(${at.cross},${at.y2})`}));
@@ -188,12 +194,45 @@ function drawCrowd(layer, crowd, columns) {
   }
 }
 
+// roomsOf returns the width that each label may have. A label may cross the next lanes, up to the next event at its height.
+function roomsOf(g, data, columns, zoom, marked) {
+  const margin = TEXT + 8 + 11 * Math.max(0, g.keys.length - 1) + (g.keys.length ? 5 : 0), widest = 260;
+  const events = [...marked].filter(i => !isWide(data, data.events[i]) && data.events[i].kind !== "drop").sort((a, b) => a - b);
+  const xOf = i => columns.x[data.lane.get(data.events[i].node)];
+  const rooms = new Map();
+  events.forEach((i, at) => {
+    let room = Math.min(Math.max(widest, columns.laneWidth - margin), columns.width - xOf(i) - TEXT - 2);
+    for (const step of [-1, 1]) {
+      for (let k = at + step; k >= 0 && k < events.length; k += step) {
+        const other = events[k], distance = Math.abs(g.y[other] - g.y[i]) * zoom;
+        if (distance >= ROW - 2) break;
+        const inTheWay = xOf(other) > xOf(i) && (g.labels[other] || distance < DOT);
+        if (inTheWay) room = Math.min(room, xOf(other) - xOf(i) - margin);
+      }
+    }
+    rooms.set(i, room);
+  });
+  return rooms;
+}
+
+// drawCited draws the label of evidence at x on a plate, on the right side if it fits there.
+function drawCited(group, label, x, columns) {
+  const gap = 16, padding = 5;
+  const right = Math.min(columns.width - x, columns.sight - 40) - gap - 2 * padding;
+  const left = Math.min(x, columns.sight - 40) - gap - 2 * padding;
+  const toRight = measure(label, true) <= right || right >= left;
+  const text = fitLabel(label, toRight ? right : left, true), width = measure(text, true) + 2 * padding;
+  const start = toRight ? gap : -gap - width;
+  make(group, "rect", {class: "plate", x: start, y: -9, width, height: 18, rx: 4});
+  make(group, "text", {class: "cited", x: start + padding, y: 4}, text);
+}
+
 // drawEvents draws marks and labels, and returns the groups by event.
 function drawEvents(layer, g, data, columns, zoom, {marks: marked, labels}) {
-  const room = columns.laneWidth - TEXT - 8 - 11 * Math.max(0, g.keys.length - 1) - (g.keys.length ? 5 : 0);
+  const rooms = roomsOf(g, data, columns, zoom, marked);
   const groups = new Map(), last = i => data.events[i].kind === "violation"; // draw the violation last, above the others
   for (const i of [...marked].sort((a, b) => last(a) - last(b) || a - b)) {
-    const e = data.events[i], wide = isWide(data, e), y = g.y[i] * zoom, label = labels.has(i) ? labelOf(e) : "";
+    const e = data.events[i], wide = isWide(data, e), y = g.y[i] * zoom, label = labels.has(i) ? g.labels[i] : "";
     const x = wide ? 0 : e.kind === "drop" ? dropX(data, e, columns) : columns.x[data.lane.get(e.node)];
     const group = make(layer, "g", {class: "ev " + e.kind + (e.reply ? " reply" : "") + (e.value === "cached" ? " cached" : "") + (wide ? " wide" : "") + (data.rings.has(i) ? " evidence" : ""), id: "ev-" + i, role: "img", "data-i": i,
       "aria-label": wordsOf(data, e), transform: `translate(${x},${y})`});
@@ -210,9 +249,10 @@ function drawEvents(layer, g, data, columns, zoom, {marks: marked, labels}) {
       const save = data.saveOf.get(i);
       if (save !== undefined) make(group, "path", {class: "writing", d: `M4,0H8V${g.y[save] * zoom - y}H4`});
       if (e.kind !== "drop") make(group, "path", {class: "mark", d: markOf(e.kind)});
-      if (data.rings.has(i)) make(group, "circle", {class: "culprit", r: 12});
+      if (data.rings.has(i)) make(group, "circle", {class: "culprit", r: 10});
       make(group, "circle", {class: "hit", r: e.kind === "drop" ? 9 : 7.5});
-      if (label) make(group, "text", {x: TEXT, y: e.kind === "send" ? 1 : 4}, (e.label ? fitLabel : fit)(label, room, e.kind === "state" || data.rings.has(i)));
+      if (label && data.rings.has(i)) drawCited(group, label, x, columns);
+      else if (label) make(group, "text", {x: TEXT, y: e.kind === "send" ? 1 : 4}, (isMessage(e) || e.label ? fitLabel : fit)(label, rooms.get(i), e.kind === "state"));
     }
     groups.set(i, group);
   }

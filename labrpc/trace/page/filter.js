@@ -1,14 +1,18 @@
 
 // The functions that select the events to show.
 
-// newFilter returns a filter that hides nothing.
-const newFilter = () => ({nodes: new Set(), methods: new Set(), kinds: new Set(), onlyMatches: false, only: null});
+// newFilter returns a filter that hides only repeated messages.
+const newFilter = () => ({nodes: new Set(), methods: new Set(), kinds: new Set(), onlyMatches: false, only: null, fold: true});
+
+// isFolded returns whether repeated messages are hidden. A search and a set of selected events include them.
+const isFolded = (filter, matches) => filter.fold && !matches && !filter.only;
 
 // shownOf returns for each event whether it is drawn. The violation and the
 // selected event keep are always drawn.
 function shownOf(data, filter, matches, keep) {
   return data.events.map((e, i) => {
     if (i === keep || e.kind === "violation") return true;
+    if (isFolded(filter, matches) && data.fold.events.has(i)) return false;
     if (filter.only && !filter.only.has(i)) return false;
     if (filter.onlyMatches && matches && !matches.has(i)) return false;
     if (isMessage(e)) {

@@ -34,7 +34,9 @@ function newInspector(data, makeView) {
   inspector.choose = function (i, go) {
     inspector.chosen = i;
     inspector.past = followed(i);
-    if (i >= 0 && view.filter.nodes.delete(data.events[i].node)) inspector.changed();
+    const unfolds = view.filter.fold && data.fold.events.has(i);
+    if (unfolds) view.filter.fold = false;
+    if (i >= 0 && view.filter.nodes.delete(data.events[i].node) || unfolds) inspector.changed();
     else if (i >= 0 && !view.isShown(i)) view.arrange(i);
     tell(i);
     if (i >= 0 && go) view.bring(i, besideOf(i));
@@ -58,8 +60,8 @@ function newInspector(data, makeView) {
   // toEvidence scrolls to the first evidence, or to the violation if there is none.
   inspector.toEvidence = () => {
     const [first] = evidenceOf(data);
-    if (first !== undefined) view.bring(first, data.events[first].node, 0.2);
-    else if (data.violation >= 0) view.bring(data.violation, besideOf(data.violation), 0.72);
+    if (first !== undefined) view.bringAll(first, Math.max(first, data.violation), data.events[first].node);
+    else if (data.violation >= 0) view.bring(data.violation, besideOf(data.violation), 0.88);
   };
 
   function tell(i) {

@@ -5,6 +5,8 @@
 const ROW = 16;     // smallest distance between two texts in a lane
 const DOT = 9;      // smallest distance between two marks in a lane
 const SILENCE = 64; // largest height of a pause
+const CITED = 22;   // smallest distance between the label of evidence and other texts
+const NARROW = 50;  // smallest width of a lane, if all lanes are then visible
 const TEXT = 13;    // distance of texts from the line of a lane
 
 // isWide returns whether an event has a line across all lanes.
@@ -25,11 +27,11 @@ function scaleOf(data) {
   return spans.length ? 44 / spans[spans.length >> 1] : 1;
 }
 
-// layout returns the height y of each event at a zoom of 1, the shortened pauses,
+// layout returns the height y of each event at a zoom of 1, its label, the shortened pauses,
 // the arrows of messages, and the bands of states. Only the events in shown take
 // space. Heights are whole pixels and never decrease.
-function layout(data, shown) {
-  const {events, lane} = data, scale = scaleOf(data);
+function layout(data, shown, folded) {
+  const {events, lane} = data, scale = scaleOf(data), labels = labelsOf(data, shown, folded);
   const y = [], gaps = [];
   const lastDot = data.lanes.map(() => 0), lastText = data.lanes.map(() => 0);
   let at = 14, before = null;
@@ -41,11 +43,13 @@ function layout(data, shown) {
     if (wide) {
       top = Math.max(top, at + 18, Math.max(0, ...lastText) + 20);
     } else {
+      const send = causeOf(data, i);
+      if (e.kind === "deliver" && send >= 0 && top - y[send] > FAR) labels[i] ||= "← " + contentsOf(data, i);
+      if (data.rings.has(i)) top = Math.max(top, at + 14, Math.max(0, ...lastText) + CITED);
       if (e.kind !== "drop") {
         top = Math.max(top, lastDot[own] + DOT);
-        if (labelOf(e)) top = Math.max(top, lastText[own] + ROW);
+        if (labels[i]) top = Math.max(top, lastText[own] + ROW);
       }
-      const send = causeOf(data, i);
       if (OUTCOMES.has(e.kind) && send >= 0) top = Math.max(top, y[send] + 16);
     }
     top = Math.ceil(top);
@@ -54,9 +58,12 @@ function layout(data, shown) {
     if (wide) {
       const next = top + (e.kind === "violation" ? 10 : 4);
       for (let l = 0; l < lastText.length; l++) lastText[l] = lastDot[l] = next;
+    } else if (data.rings.has(i)) { // its label may cross all lanes
+      lastText.fill(top + CITED - ROW);
+      lastDot.fill(top + CITED - ROW);
     } else if (e.kind !== "drop") {
       lastDot[own] = top;
-      if (labelOf(e)) lastText[own] = top;
+      if (labels[i]) lastText[own] = top;
     }
     at = top;
     before = before === null ? e.at : Math.max(before, e.at);
@@ -64,7 +71,7 @@ function layout(data, shown) {
   const height = at + 40, keys = bandKeys(data);
   // Hidden events at the end must not affect the last pixels of the lanes.
   for (let i = shown.lastIndexOf(true) + 1; i < events.length; i++) y[i] = height;
-  return {shown, y, gaps, height, keys, order: events.map((_, i) => i).filter(i => shown[i]),
+  return {shown, y, labels, gaps, height, keys, order: events.map((_, i) => i).filter(i => shown[i]),
           arrows: arrowsOf(data, shown, y), bands: bandsOf(data, keys, y, height),
           downs: downsOf(data, y, height), cuts: cutsOf(data, y, height)};
 }
@@ -76,7 +83,8 @@ function columnsOf(data, hidden, keys, available, zoom) {
   const axis = Math.max(available < 520 ? 50 : 74, 12 + 7 * digits), inset = 16 + 11 * keys.length;
   const room = available - axis - 4, seen = data.lanes.filter(l => !hidden.has(l.node)).length;
   const least = available < 520 ? 78 : 112;
-  const even = Math.floor(Math.min(420, Math.max(least + inset, (room - inset) / Math.max(1, seen))));
+  const share = (room - inset) / Math.max(1, seen);
+  const even = Math.floor(Math.min(420, available >= 520 && share >= NARROW ? share : Math.max(least + inset, share)));
   const laneWidth = Math.floor(even * Math.min(3, Math.max(1, zoom)));
   const width = Math.max(laneWidth * seen + inset, Math.min(room, 640));
   let next = 0;
@@ -93,11 +101,13 @@ function arrowsOf(data, shown, y) {
     const send = causeOf(data, i);
     if (send >= 0) ended.add(send);
     arrows.push({i, from: data.lane.get(e.from), to: data.lane.get(e.to), reply: !!e.reply, known: send >= 0,
+                 cited: data.rings.has(i) || data.rings.has(send),
                  kind: {deliver: "", duplicate: " dup", drop: " lost"}[e.kind], top: send < 0 ? Math.max(2, y[i] - 24) : y[send], bottom: y[i]});
   });
   data.events.forEach((e, i) => {
     if (!shown[i] || e.kind !== "send" || ended.has(i) || e.from === e.to) return;
-    arrows.push({i, from: data.lane.get(e.from), to: data.lane.get(e.to), reply: !!e.reply, known: true, kind: " flying", top: y[i], bottom: y[i] + 14});
+    arrows.push({i, from: data.lane.get(e.from), to: data.lane.get(e.to), reply: !!e.reply, known: true,
+                 cited: data.rings.has(i), kind: " flying", top: y[i], bottom: y[i] + 14});
   });
   return arrows;
 }

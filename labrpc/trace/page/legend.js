@@ -30,12 +30,14 @@ function drawHeads(heads, data, columns) {
   heads.style.width = columns.axis + columns.width + "px";
   const corner = element(heads, "span", "s", "corner");
   corner.style.width = columns.axis + "px";
+  // Narrow lanes have the first letter and the number: "s 10".
+  const fits = data.lanes.every(l => measure(l.name, true) * 14 / 11.5 <= columns.laneWidth - 8) || columns.laneWidth > 100;
   data.lanes.forEach((l, i) => {
     if (columns.x[i] === undefined) return;
-    const head = element(heads, "span", l.name);
+    const head = element(heads, "span", fits ? l.name : l.name.replace(/^(\S)\S* (\d+)$/u, "$1 $2"));
     head.title = l.name;
     head.style.left = columns.axis + columns.x[i] - 5 + "px";
-    head.style.maxWidth = columns.laneWidth - 12 + "px";
+    head.style.maxWidth = columns.laneWidth - 6 + "px";
   });
 }
 
@@ -68,6 +70,13 @@ function drawLegend(parent, data, colours) {
   if (data.events.length > 200) row("many events: zoom in to see each of them", svg => make(svg, "path", {class: "crowd", d: "M12,2h16v3h-16zM12,6h10v3h-10zM12,10h24v3h-24z"}));
   if (data.cut || has(e => e.cut)) row("links are cut", svg => make(svg, "rect", {class: "cut", width: 46, height: 18}));
   if (data.evidence.length) row("evidence of the violation", svg => make(svg, "circle", {class: "culprit", r: 8, cx: 23, cy: 9}));
+  const sign = (text, words) => {
+    const line = element(parent, "div", undefined, "row");
+    element(line, "span", text, "sign");
+    element(line, "span", words);
+  };
+  if (has(e => e.kind === "send")) sign("3×", "three equal messages");
+  if (data.fold.events.size > 0) sign("again", "the count includes folded repetitions");
   for (const [key, values] of colours.seen) {
     element(parent, "h3", key);
     if (!colours.first.has(key)) { row(values.size + " values, alternating", svg => {
@@ -75,7 +84,8 @@ function drawLegend(parent, data, colours) {
     }); continue; }
     for (const value of values.keys()) row(value || "(empty)", svg => make(svg, "rect", {class: colours.classOf(key, value), x: 18, width: 10, height: 18, rx: 2}));
   }
-  const keys = [["+ −", "zoom (also Ctrl and mouse wheel, or the wheel over the times)"], ["0", "show the whole run"], ["1", "show every event with its text"], ["V", "go to the violation"], ["P", "show this moment as a picture"], ["/", "search"],
+  const keys = [["+ −", "zoom (also Ctrl and mouse wheel, or the wheel over the times)"], ["0", "show the whole run"], ["1", "show every event with its text"], ["V", "go to the violation"],
+    ["E", "show only the evidence"], ["P", "show this moment as a picture"], ["/", "search"],
     ["arrows", "scroll, or go to the next event if one is selected"], ["Esc", "clear the selection"]];
   element(parent, "h3", "Keys");
   for (const [key, does] of keys) {

@@ -26,15 +26,42 @@ function drawHeader(data, go) {
   if (data.violation >= 0) {
     const shown = evidenceOf(data);
     byId("evidence").hidden = shown.length === 0;
-    for (const i of shown.slice(0, 12)) {
-      const e = data.events[i];
-      element(byId("evidence"), "button", "event " + e.id + ", " + roughly(e) + "s, " + nameOf(data, e.node)).addEventListener("click", () => go(i));
+    for (const i of shown) {
+      const e = data.events[i], button = element(byId("evidence"), "button");
+      element(button, "small", roughly(e) + "s, " + nameOf(data, e.node) + ", event " + e.id);
+      element(button, "span", citedLabelOf(data, i));
+      button.addEventListener("click", () => go(i));
     }
     byId("goto").hidden = false;
     byId("goto").addEventListener("click", () => go(data.violation));
   }
   byId("empty").hidden = data.events.length > 0;
   byId("tools").hidden = data.events.length === 0;
+}
+
+// wireFolding connects the buttons that hide repeated messages, and all events but the evidence. It returns a function that
+// updates them.
+function wireFolding(data, inspector) {
+  const byId = id => document.getElementById(id), {filter} = inspector.view;
+  const around = aroundEvidence(data), repeated = [...data.fold.before.values()].reduce((sum, n) => sum + n, 0);
+  byId("repeats").hidden = repeated === 0;
+  byId("repeats").textContent = "Unfold " + repeated.toLocaleString("en") + " repeated";
+  byId("repeats").addEventListener("click", () => {
+    filter.fold = !filter.fold;
+    if (data.fold.events.has(inspector.chosen)) inspector.chosen = -1;
+    inspector.changed();
+  });
+  byId("focus").hidden = data.violation < 0 || data.rings.size === 0;
+  byId("focus").addEventListener("click", () => {
+    if (byId("focus").hidden) return;
+    filter.only = filter.only === around ? null : around;
+    inspector.changed();
+    inspector.toEvidence();
+  });
+  return () => {
+    byId("repeats").setAttribute("aria-pressed", !filter.fold);
+    byId("focus").setAttribute("aria-pressed", filter.only === around);
+  };
 }
 
 // wireSearch connects the search field and its buttons.
@@ -75,6 +102,7 @@ function wireKeys(inspector, inPicture) {
     const {chosen} = inspector;
     const acts = {"+": () => view.zoomBy(1.5), "=": () => view.zoomBy(1.5), "-": () => view.zoomBy(1 / 1.5), "0": view.fit, "1": () => view.zoomTo(1),
       "v": () => inspector.toViolation(), "V": () => inspector.toViolation(), "/": () => byId("search").focus(), "p": () => byId("moment").click(), "P": () => byId("moment").click(),
+      "e": () => byId("focus").click(), "E": () => byId("focus").click(),
       "Escape": () => { byId("filter").open = false; inspector.choose(-1); }};
     if (!event.target.closest("button, summary")) {
       const walk = key => () => inspector.walk(key);
@@ -96,14 +124,18 @@ function start() {
     if (!inspector) return;
     const {view} = inspector, total = data.events.length;
     byId("zoom").textContent = (view.zoom < 0.1 ? (100 * view.zoom).toFixed(1) : Math.round(100 * view.zoom)) + " %";
-    const words = view.shown < total ? [view.shown.toLocaleString("en") + " of " + total.toLocaleString("en") + " events"] : [];
+    const folded = isFolded(view.filter, view.matches) ? data.fold.events.size : 0; // their button has the number
+    const words = view.shown < total - folded ? [view.shown.toLocaleString("en") + " of " + total.toLocaleString("en") + " events"] : [];
     if (view.crowded) words.push("crowded: zoom in to see each event");
     if (byId("status").textContent !== words.join("; ")) byId("status").textContent = words.join("; ");
   };
   inspector = newInspector(data, (hold, dress) => newView(data, hold, () => { dress(); status(); }));
   const {view} = inspector;
+  const updateFolding = wireFolding(data, inspector);
+  updateFolding();
   const changed = () => {
     view.arrange(inspector.chosen);
+    updateFolding();
     const hidden = view.filter.nodes.size + view.filter.methods.size + view.filter.kinds.size + (view.filter.onlyMatches ? 1 : 0);
     byId("filter").firstChild.textContent = hidden ? "Filter (" + hidden + ")" : "Filter";
   };

@@ -55,10 +55,11 @@ function thin(data, g, zoom, top, bottom, special) {
       }
       marks.add(i);
       if (!wide) dots.get(place).add(dot);
-      if (!wide && !labelOf(e)) continue;
-      if (zoom >= 1 || lanes.every(l => free(rows[l], row))) {
+      if (!wide && !g.labels[i]) continue;
+      const crossed = data.rings.has(i) ? everyLane : lanes;
+      if (zoom >= 1 || crossed.every(l => free(rows[l], row))) {
         labels.add(i);
-        for (const l of lanes) {
+        for (const l of crossed) {
           rows[l].add(row);
           if (e.kind === "violation") rows[l].add(row - 1).add(row + 1);
         }
@@ -76,7 +77,7 @@ function thinArrows(g, zoom, top, bottom, special, density) {
   if (seen.length <= MANY) return {single: seen, bundles: new Map()};
   const single = [], bundles = new Map(), taken = new Set();
   for (const a of seen) {
-    if (special.has(a.i)) { single.push(a); continue; }
+    if (special.has(a.i) || a.cited) { single.push(a); continue; }
     if (density > SOLID) continue;
     const place = [a.from, a.to, a.kind, Math.round(a.top * zoom / 5), Math.round(a.bottom * zoom / 5)].join(" ");
     if (taken.has(place)) continue;

@@ -55,7 +55,7 @@ function newView(data, hold, drawn) {
   view.arrange = function (keep) {
     const anchor = g && keep !== undefined && keep >= 0 && g.shown[keep] ? keep : g ? g.order[firstAtOrAfter(g, scroll.scrollTop / view.zoom)] : undefined;
     const offset = anchor === undefined ? 0 : view.yOf(anchor) - scroll.scrollTop;
-    g = layout(data, shownOf(data, view.filter, view.matches, keep));
+    g = layout(data, shownOf(data, view.filter, view.matches, keep), isFolded(view.filter, view.matches));
     view.shown = g.order.length;
     if (!colours) colours = coloursOf(g.keys, g.bands);
     view.zoom = Math.min(MAX_ZOOM, Math.max(leastZoom(), view.zoom));
@@ -105,6 +105,13 @@ function newView(data, hold, drawn) {
     const x = view.xOf(node), left = scroll.scrollLeft, room = scroll.clientWidth - columns.axis;
     if (x !== undefined && (x < left + 20 || x + 90 > left + room)) scroll.scrollLeft = x - room / 2;
     refresh(false);
+  };
+
+  // bringAll scrolls to event first, and shows the events up to last as well if they fit.
+  view.bringAll = function (first, last, node) {
+    const spare = sight() - (view.yOf(last) - view.yOf(first)) - 32;
+    const above = spare < 16 ? 0.1 * sight() : Math.max(16, Math.min(spare, 0.6 * sight()));
+    view.bring(first, node, above / sight());
   };
 
   // eventAt returns the event or message at a point of the screen, or -1.
