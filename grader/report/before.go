@@ -15,7 +15,8 @@ const CorrectedFolder = "_corrected"
 // BeforeFolder has the staff's pages about the students' own files, for those whose corrected files were graded.
 const BeforeFolder = "_before"
 
-// KeepBefore copies the staff's pages of a student, with the failures and diagrams, to that folder.
+// KeepBefore copies the staff's pages of a student, with the failures and diagrams, to that folder. The diagrams of an
+// old report use a script in the folder above it.
 func KeepBefore(staff, to string) error {
 	return errors.Join(os.CopyFS(to, os.DirFS(staff)), writeDrawing(filepath.Dir(to)))
 }

@@ -33,9 +33,15 @@ type HistogramTick struct {
 
 const histogramBars = 10
 
-// histogram returns the histogram of sorted points. The maximum is most.
-func histogram(points []int, most int) *Histogram {
-	const top, high, below, gap = 22, 130, 40, 0.6
+// The heights of the highest bar, in pixels.
+const (
+	labBarHeight  = 110
+	partBarHeight = 36
+)
+
+// histogram returns the histogram of sorted points. The maximum is most, and the highest bar is high pixels high.
+func histogram(points []int, most, high int) *Histogram {
+	const top, below, gap = 20, 40, 0.6
 	h := &Histogram{Base: top + high, Height: top + high + below, Bars: make([]HistogramBar, histogramBars)}
 	bound := func(i int) string { return fmt.Sprintf("%.4g", float64(i*most)/histogramBars) }
 	highest := 0
@@ -49,7 +55,7 @@ func histogram(points []int, most int) *Histogram {
 	}
 	for i := range h.Bars {
 		b := &h.Bars[i]
-		b.Height = b.Count * high / max(1, highest)
+		b.Height = max(b.Count*high/max(1, highest), min(b.Count, 2)) // a single student is visible
 		b.Y = h.Base - b.Height
 	}
 	for i := range histogramBars + 1 {

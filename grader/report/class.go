@@ -24,15 +24,17 @@ func (r *Report) classPages(grades []*marks.Grade, more []classFormat) error {
 		return err
 	}
 	return errors.Join(
+		r.renew(grades),
 		r.handout(r.Out),
 		r.page("tests.html", filepath.Join(r.Out, testsPage), r),
 		writeMembers(r.Out, grades),
 		r.page("instructor.html", filepath.Join(r.Out, "instructor.html"), view),
+		class.writeScript(filepath.Join(r.Out, classScript)),
 		r.page("index.html", filepath.Join(r.Out, "index.html"), class),
 	)
 }
 
-// A ClassView is the page of the class.
+// A ClassView is the class page. Its statistics, from Mean to Tests, cover only the submissions whose tests were run.
 type ClassView struct {
 	Report   *Report
 	Formats  []classFormat
@@ -48,24 +50,30 @@ type ClassView struct {
 	Tests    []TestView
 	Unclear  []decision.Absence // students on the roster whose submission is not clear
 	Absent   []decision.Absence // students on the roster without a submission
+
+	tested []*marks.Grade // those of Grades whose tests were run
+	table  *studentTable
 }
 
 // A TestView has the results of the class in a test.
 type TestView struct {
 	Part, Name string
 	Points     int
-	Of         int    // students
+	Of         int    // students who have worked on the part
 	By         [4]int // of these, by verdict
 }
 
 // Passed returns how many students passed.
 func (t TestView) Passed() int { return t.By[marks.Pass] }
 
+// Failed returns how many students failed.
+func (t TestView) Failed() int { return t.By[marks.Fail] }
+
 // Bar returns a bar with the share of each verdict.
 func (t TestView) Bar() []BarPart {
 	var parts []BarPart
 	at := 0.0
-	for _, v := range []marks.Verdict{marks.Pass, marks.Fail, marks.Broken, marks.Skipped} {
+	for _, v := range []marks.Verdict{marks.Fail, marks.Broken, marks.Pass, marks.Skipped} {
 		if t.By[v] == 0 {
 			continue
 		}
@@ -89,7 +97,7 @@ type RuleView struct {
 	Cause  marks.Cause
 	Why    string // from the first failure
 	Grades []*marks.Grade
-	Of     int      // all submissions
+	Of     int      // all submissions whose tests were run
 	Tests  []string // with such failures, the most frequent first
 }
 
@@ -98,91 +106,161 @@ func (r RuleView) Share() int { return share(len(r.Grades), r.Of) }
 
 func classView(r *Report, grades []*marks.Grade) *ClassView {
 	grades = slices.SortedStableFunc(slices.Values(grades), func(a, b *marks.Grade) int {
-		return cmp.Compare(people.Fold(decision.NameOf(a)), people.Fold(decision.NameOf(b)))
+		return compareNames(decision.NameOf(a), decision.NameOf(b))
 	})
-	v := &ClassView{Report: r, Formats: classFormats, Grades: grades, Rules: brokenRules(grades), Unbegun: unbegun(r.Lab, grades)}
-	all := make([]people.Team, len(grades))
-	for i, g := range grades {
-		all[i] = decision.TeamOf(g)
-	}
-	v.Unclear, v.Absent = r.Roster.Absences(all)
-	points := make([]int, 0, len(grades))
-	sum := 0
+	v := &ClassView{Report: r, Formats: classFormats, Grades: grades}
+	v.Unclear, v.Absent = r.Roster.Absences(teamsOf(grades))
 	for _, g := range grades {
-		points = append(points, g.Points)
-		sum += g.Points
 		v.Withheld += g.Withheld
-		if g.Complete() {
-			v.Full++
-		}
 		if g.Verdict() == marks.Broken {
 			v.Broken++
 		}
+		if wasTested(g) {
+			v.tested = append(v.tested, g)
+		}
+	}
+	v.countPoints()
+	v.countTests()
+	v.Rules = brokenRules(v.tested)
+	v.Unbegun = unbegun(r.Lab, v.tested)
+	v.table = newStudentTable(v)
+	return v
+}
+
+func compareNames(a, b string) int { return cmp.Compare(people.Fold(a), people.Fold(b)) }
+
+func teamsOf(grades []*marks.Grade) []people.Team {
+	teams := make([]people.Team, len(grades))
+	for i, g := range grades {
+		teams[i] = decision.TeamOf(g)
+	}
+	return teams
+}
+
+// wasTested reports whether the tests ran on a submission. They do not if it does not compile, for example.
+func wasTested(g *marks.Grade) bool { return g.Trouble == nil && g.Broken == "" }
+
+// countPoints leaves out bonus points, which would hide the missing ones.
+func (v *ClassView) countPoints() {
+	var points []int
+	sum := 0
+	for _, g := range v.tested {
+		points = append(points, g.Regular())
+		sum += g.Regular()
+		if g.Complete() {
+			v.Full++
+		}
 	}
 	slices.Sort(points)
-	v.Mean, v.Median = float64(sum)/float64(max(1, len(points))), median(points)
-	v.Points = histogram(points, r.Lab.Points())
-	for i, part := range r.Lab.Parts {
+	v.Mean = float64(sum) / float64(max(1, len(points)))
+	v.Median = median(points)
+	v.Points = histogram(points, v.Report.Lab.Points(), labBarHeight)
+}
+
+func (v *ClassView) countTests() {
+	for i, part := range v.Report.Lab.Parts {
 		for j, test := range part.Tests {
-			t := TestView{Part: part.Name, Name: test.Name, Points: test.Points, Of: len(grades)}
-			for _, g := range grades {
-				t.By[g.Parts[i].Tests[j].Counted()]++
+			t := TestView{Part: part.Name, Name: test.Name, Points: test.Points}
+			for _, g := range v.tested {
+				if g.Tried(g.Parts[i]) {
+					t.Of++
+					t.By[g.Parts[i].Tests[j].Counted()]++
+				}
 			}
 			v.Tests = append(v.Tests, t)
 		}
 	}
-	return v
 }
+
+// Tested returns the number of submissions whose tests were run.
+func (v *ClassView) Tested() int { return len(v.tested) }
+
+// Untested returns the number of the other submissions.
+func (v *ClassView) Untested() int { return len(v.Grades) - len(v.tested) }
+
+// HasBonus reports whether a student has bonus points.
+func (v *ClassView) HasBonus() bool {
+	return slices.ContainsFunc(v.tested, func(g *marks.Grade) bool { return g.Bonus() > 0 })
+}
+
+// Table returns the table of students.
+func (v *ClassView) Table() *studentTable { return v.table }
 
 // Columns returns the number of columns in the table of students.
-func (v *ClassView) Columns() int {
-	n := 3 + len(v.Report.Lab.Parts)
-	if len(v.Report.Lab.On) > 0 {
-		n += 2
-	}
-	return n
+func (v *ClassView) Columns() int { return len(v.table.Columns) }
+
+// TestsByFailures returns the tests, those that most students failed first.
+func (v *ClassView) TestsByFailures() []TestView {
+	return slices.SortedStableFunc(slices.Values(v.Tests), func(a, b TestView) int { return b.Failed() - a.Failed() })
 }
 
-// brokenRules returns the rules by which submissions failed, the most frequent first.
-func brokenRules(grades []*marks.Grade) []RuleView {
-	type key struct {
-		cause marks.Cause
-		rule  string
-	}
-	var rules []RuleView
-	index := make(map[key]int)
-	tests := make(map[key]map[string]int) // how many submissions failed each test by the rule
-	add := func(g *marks.Grade, cause marks.Cause, rule, why string) key {
-		k := key{cause, rule}
-		i, known := index[k]
-		if !known {
-			i = len(rules)
-			index[k], tests[k] = i, make(map[string]int)
-			rules = append(rules, RuleView{Rule: rule, Cause: cause, Why: why, Of: len(grades)})
-		}
-		if r := &rules[i]; !slices.Contains(r.Grades, g) {
-			r.Grades = append(r.Grades, g)
-		}
-		return k
-	}
-	for _, g := range grades {
-		if g.Trouble != nil {
-			add(g, g.Trouble.Cause, g.Trouble.Text, "")
-		}
-		for _, r := range g.Refused() {
-			add(g, r.Cause, r.Rule(), "")
-		}
-		g.EachTried(func(t marks.TestScore) {
-			for _, e := range t.Evidence {
-				if !e.Cause.Ours() {
-					tests[add(g, e.Cause, e.Rule, e.Why)][t.Test]++
-				}
+// A partView has the results of the class in a part.
+type partView struct {
+	marks.Part
+	Max       int
+	Full      int // students with all points
+	Histogram *Histogram
+}
+
+// Parts returns the results in each part.
+func (v *ClassView) Parts() (parts []partView) {
+	for i, part := range v.Report.Lab.Parts {
+		p := partView{Part: part, Max: maxOf(part)}
+		var points []int
+		for _, g := range v.tested {
+			points = append(points, g.Parts[i].Points)
+			if g.Parts[i].Points >= p.Max {
+				p.Full++
 			}
+		}
+		slices.Sort(points)
+		p.Histogram = histogram(points, p.Max, partBarHeight)
+		parts = append(parts, p)
+	}
+	return parts
+}
+
+func maxOf(part marks.Part) (points int) {
+	for _, test := range part.Tests {
+		points += test.Points
+	}
+	return points
+}
+
+// eachViolation calls visit with each failure that is the student's fault, in the parts that the student has worked on.
+func eachViolation(g *marks.Grade, visit func(test string, e marks.Evidence)) {
+	g.EachTried(func(t marks.TestScore) {
+		for _, e := range t.Evidence {
+			if !e.Cause.Ours() {
+				visit(t.Test, e)
+			}
+		}
+	})
+}
+
+// brokenRules returns the rules by which submissions failed tests, the most frequent first.
+func brokenRules(grades []*marks.Grade) []RuleView {
+	var rules []RuleView
+	index := make(map[string]int)
+	tests := make(map[string]map[string]int) // by rule: how many submissions failed each test by it
+	for _, g := range grades {
+		eachViolation(g, func(test string, e marks.Evidence) {
+			if _, known := index[e.Rule]; !known {
+				index[e.Rule] = len(rules)
+				tests[e.Rule] = make(map[string]int)
+				rules = append(rules, RuleView{Rule: e.Rule, Cause: e.Cause, Why: e.Why, Of: len(grades)})
+			}
+			if r := &rules[index[e.Rule]]; !slices.Contains(r.Grades, g) {
+				r.Grades = append(r.Grades, g)
+			}
+			tests[e.Rule][test]++
 		})
 	}
 	for i := range rules {
-		in := tests[key{rules[i].Cause, rules[i].Rule}]
-		rules[i].Tests = slices.SortedFunc(maps.Keys(in), func(a, b string) int { return cmp.Or(in[b]-in[a], cmp.Compare(a, b)) })
+		in := tests[rules[i].Rule]
+		rules[i].Tests = slices.SortedFunc(maps.Keys(in), func(a, b string) int {
+			return cmp.Or(in[b]-in[a], cmp.Compare(a, b))
+		})
 	}
 	slices.SortStableFunc(rules, func(a, b RuleView) int { return len(b.Grades) - len(a.Grades) })
 	return rules
@@ -206,7 +284,7 @@ func unbegun(lab *marks.Lab, grades []*marks.Grade) (parts []RuleView) {
 
 // rulesOfTests returns the rules by which tests of a submission failed, those with the most tests first.
 func rulesOfTests(g *marks.Grade) []RuleView {
-	rules := slices.DeleteFunc(brokenRules([]*marks.Grade{g}), func(r RuleView) bool { return len(r.Tests) == 0 })
+	rules := brokenRules([]*marks.Grade{g})
 	slices.SortStableFunc(rules, func(a, b RuleView) int { return len(b.Tests) - len(a.Tests) })
 	return rules
 }

@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"crypto/sha256"
 	"encoding/base64"
+	"encoding/json"
+	"errors"
 	"fmt"
 	"html/template"
 	"os"
@@ -14,13 +16,14 @@ import (
 	"sync"
 
 	"distlabs/grader/disk"
+	"distlabs/grader/marks"
 	drawing "distlabs/labrpc/stage"
 )
 
-// A diagram of package trace contains a script that draws the moments of the run. A report has this script in one file for
-// the staff, and in one for each student. A page that is a single file has it once for all of its diagrams.
+// A diagram of package trace contains a script that draws the moments of the run. A report has this script once in each folder
+// of a student. A page that is a single file has it once for all of its diagrams.
 
-// drawingFile is the name of this file. It depends on the script, because folder staff also keeps the diagrams of earlier versions.
+// drawingFile is the name of this file. It depends on the script, because a report may keep the diagrams of earlier versions.
 var drawingFile = sync.OnceValue(func() string {
 	return fmt.Sprintf("drawing-%.4x.js", sha256.Sum256([]byte(drawing.Script())))
 })
@@ -29,19 +32,48 @@ func writeDrawing(dir string) error {
 	return disk.WriteAll(dir, map[string][]byte{drawingFile(): []byte(drawing.Script())})
 }
 
-// shareDrawing makes a diagram use the script in the folder up. A diagram with another script stays as it is, because the
+// writeDrawings writes the script into both folders of a student, if there are diagrams. The staff's copy also has the staff's
+// commands that repeat the runs, because the diagrams are shared with the student.
+func writeDrawings(g *marks.Grade, staff, student string) error {
+	commands := make(map[string]string) // by diagram
+	for ; g != nil; g = g.Other {
+		for _, e := range g.Failures() {
+			for _, name := range diagramsOf(*e) {
+				commands[name] = e.Again
+			}
+		}
+	}
+	if len(commands) == 0 {
+		return nil
+	}
+	list, err := json.Marshal(commands)
+	if err != nil {
+		return err
+	}
+	setCommand, err := script("command.js")
+	if err != nil {
+		return err
+	}
+	text := fmt.Appendf(nil, "%s\n%s\nsetCommand(%s);\n", drawing.Script(), setCommand, list)
+	return errors.Join(disk.WriteAll(staff, map[string][]byte{drawingFile(): text}), writeDrawing(student))
+}
+
+// shareDrawing makes the diagram in a file use the script of its folder. A diagram with another script stays as it is, because the
 // student's code could write it.
 //
 // The page allows this script by a number that depends on its contents, so that no text in it can contain the number.
-func shareDrawing(page []byte, up string) []byte {
+func shareDrawing(page []byte, file string) []byte {
 	before, after, found := bytes.Cut(page, []byte(`<script id="drawing">`+drawing.Script()+`</script>`))
+	if !found && usesDrawing(page) {
+		return nearer(page, file) // it comes from a report
+	}
 	if !found {
 		return page
 	}
 	sum := sha256.Sum256(page)
 	nonce := base64.StdEncoding.EncodeToString(sum[:])
 	before = bytes.Replace(before, []byte("script-src "), []byte("script-src 'nonce-"+nonce+"' "), 1)
-	return fmt.Appendf(before, `<script id="drawing" src="%s%s" nonce="%s"></script>%s`, up, drawingFile(), nonce, after)
+	return fmt.Appendf(before, `<script id="drawing" src="%s%s" nonce="%s"></script>%s`, above(file), drawingFile(), nonce, after)
 }
 
 // above returns the path from a file of a student to the folder of the student.
@@ -50,7 +82,14 @@ func above(file string) string { return strings.Repeat("../", strings.Count(file
 // sharedDrawing matches what shareDrawing has written.
 var sharedDrawing = regexp.MustCompile(`<script id="drawing" src="((?:\.\./)*)(drawing-[0-9a-f]+\.js)" nonce="[^"]*"></script>`)
 
-// nearer makes a diagram of the staff use the script in the student's own folder.
+// usesDrawing reports whether a diagram uses the file that writeDrawings writes.
+func usesDrawing(page []byte) bool {
+	m := sharedDrawing.FindSubmatch(page)
+	return m != nil && string(m[2]) == drawingFile()
+}
+
+// nearer makes a diagram use the script in the folder of its student. In old reports, the staff's diagrams use one for all
+// students.
 func nearer(page []byte, file string) []byte {
 	at := sharedDrawing.FindSubmatchIndex(page)
 	if at == nil {

@@ -111,15 +111,15 @@ func TestClassView(t *testing.T) {
 	for _, r := range v.Rules {
 		rules = append(rules, r.Rule)
 	}
-	require.Equal(t, []string{"B", "A", "no globals"}, rules)
+	require.Equal(t, []string{"B", "A"}, rules, "a submission that was not run has violated no rule")
 	require.Len(t, v.Rules[0].Grades, 2)
 	require.Equal(t, []string{"TestCountsForTwo0A", "TestCountsUp0A"}, v.Rules[0].Tests)
-	require.Equal(t, [4]int{marks.Pass: 2, marks.Fail: 2}, v.Tests[0].By)
-	require.Equal(t, [4]int{marks.Pass: 1, marks.Fail: 1, marks.Skipped: 2}, v.Tests[2].By)
+	require.Equal(t, [4]int{marks.Pass: 2, marks.Fail: 1}, v.Tests[0].By)
+	require.Equal(t, [4]int{marks.Pass: 1, marks.Skipped: 2}, v.Tests[2].By)
 	counts := make([]int, 0, histogramBars)
 	for _, b := range v.Points.Bars {
 		counts = append(counts, b.Count)
 	}
-	require.Equal(t, []int{2, 0, 0, 0, 1, 0, 0, 0, 0, 1}, counts, "0, 0, 4 and all of 10 points")
-	require.Equal(t, HistogramTick{20, "2", "middle"}, v.Points.Median)
+	require.Equal(t, []int{1, 0, 0, 0, 1, 0, 0, 0, 0, 1}, counts, "0, 4 and all of 10 points")
+	require.Equal(t, HistogramTick{40, "4", "middle"}, v.Points.Median)
 }

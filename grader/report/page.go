@@ -1,7 +1,9 @@
 package report
 
 import (
+	"fmt"
 	"html/template"
+	"maps"
 	"os"
 	"path"
 	"path/filepath"
@@ -9,6 +11,7 @@ import (
 	"strings"
 
 	"distlabs/grader/marks"
+	"distlabs/grader/say"
 	"distlabs/labrpc/simtest"
 )
 
@@ -125,6 +128,82 @@ type gradeView struct {
 
 // View returns one of the results of the page.
 func (p *gradePage) View(g *marks.Grade, prefix string) gradeView { return gradeView{g, p, prefix} }
+
+// A testView is a test on a page.
+type testView struct {
+	marks.TestScore
+	Page   *gradePage
+	Prefix string // see gradeView
+}
+
+// comesFirst reports whether the page shows a test among the failures. It does not show there what fails only because the
+// submission was not run or the part was not written.
+func (v gradeView) comesFirst(part marks.PartScore, t marks.TestScore) bool {
+	failed := t.Verdict == marks.Fail || t.Verdict == marks.Broken || len(t.Evidence) > 0
+	return failed && wasTested(v.Grade) && v.Tried(part)
+}
+
+// Failed returns the tests that the page shows first.
+func (v gradeView) Failed() (tests []testView) {
+	for _, part := range v.Parts {
+		for _, t := range part.Tests {
+			if v.comesFirst(part, t) {
+				tests = append(tests, testView{TestScore: t, Page: v.Page, Prefix: v.Prefix})
+			}
+		}
+	}
+	return tests
+}
+
+// A fold has the tests of a part that are not among the failures.
+type fold struct {
+	Summary string // such as "21 passed, 2 skipped"
+	Tests   []testView
+}
+
+// Fold returns the other tests of a part.
+func (v gradeView) Fold(part marks.PartScore) fold {
+	var f fold
+	by := make(map[string]int)
+	for _, t := range part.Tests {
+		if v.comesFirst(part, t) {
+			continue
+		}
+		f.Tests = append(f.Tests, testView{TestScore: t, Page: v.Page, Prefix: v.Prefix})
+		by[outcomeOf(t)]++
+	}
+	var counts []string
+	for _, outcome := range slices.Sorted(maps.Keys(by)) {
+		counts = append(counts, fmt.Sprintf("%d %s %s", by[outcome], say.Plural(by[outcome], "test"), outcome))
+	}
+	f.Summary = strings.Join(counts, ", ")
+	return f
+}
+
+// outcomeOf returns the words that follow "2 tests" in the summary of a fold.
+func outcomeOf(t marks.TestScore) string {
+	switch {
+	case t.Held:
+		return "shown after the deadline"
+	case t.Verdict == marks.Pass && len(t.Notes) > 0:
+		return "passed with a note"
+	case t.Verdict == marks.Pass:
+		return "passed"
+	case t.Verdict == marks.Broken:
+		return "without a verdict"
+	case t.Runs == 0:
+		return "not run"
+	}
+	return "failed"
+}
+
+// File returns the address of a submitted file on the page with the code, or "" if the reader has no such page.
+func (p *gradePage) File(name string) string {
+	if _, kept := p.Grade.Code[name]; !kept || !p.Staff {
+		return ""
+	}
+	return codePage + "#" + name
+}
 
 // A ruleLink has the name of a rule, its statement, and the place that explains it.
 type ruleLink struct {

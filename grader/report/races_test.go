@@ -50,8 +50,8 @@ func TestDataRacesAreExplained(t *testing.T) {
 	}
 	require.NoError(t, r.Class([]*marks.Grade{g}))
 	class := readFile(t, r.Out, "index.html")
-	require.NotContains(t, class, `<a class="fail"`, "the tests count as passed")
-	require.Contains(t, class, `title="TestCountsUp0A: pass, with a data race"`)
+	require.NotContains(t, class, `"test":[0`, "the tests count as passed")
+	require.Contains(t, class, `✗ DataRace</span>`)
 	require.Equal(t, marks.Pass, g.Verdict())
 }
 

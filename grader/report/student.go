@@ -1,6 +1,7 @@
 package report
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -31,15 +32,13 @@ func (r *Report) Student(g *marks.Grade) error {
 			return err
 		}
 	}
-	if err = errors.Join(writeDrawing(filepath.Dir(staff)), writeDrawing(student)); err == nil {
-		err = takeTraces(g, staff)
-	}
+	err = takeTraces(g, staff)
 	var shown *marks.Grade
 	if err == nil {
 		shown, err = r.disclosure().ForStudent(g)
 	}
 	if err == nil {
-		err = copyTraces(shown, staff, student)
+		err = shareTraces(g, shown, staff, student)
 	}
 	if err != nil {
 		return fmt.Errorf("report on %s: %w", g.Student, err)
@@ -48,8 +47,38 @@ func (r *Report) Student(g *marks.Grade) error {
 		r.written = make(map[string]bool)
 	}
 	r.written[g.Slug] = true
+	return r.studentPages(g, shown, staff, student)
+}
+
+// studentPages writes everything in the two folders of a student except the files of failures.
+func (r *Report) studentPages(g, shown *marks.Grade, staff, student string) error {
 	p := newProgram(g, staff)
 	return errors.Join(r.code(p, staff), r.folder(staff, g, p), r.folder(student, shown, nil))
+}
+
+// renew writes the pages of those students again whose pages are from an earlier version of the grader. Their results
+// stay the same, so the folders are valid even if the command is interrupted and undone.
+func (r *Report) renew(grades []*marks.Grade) error {
+	for _, g := range grades {
+		staff, student := filepath.Join(r.Out, "staff", g.Slug), filepath.Join(r.Out, "students", g.Slug)
+		page, err := os.ReadFile(filepath.Join(staff, "index.html"))
+		if disk.Missing(err) || bytes.Contains(page, []byte(`<script src="../../`+classScript)) {
+			continue
+		}
+		if err == nil {
+			g.Code, err = ReadCode(staff)
+		}
+		if err == nil {
+			err = shareTraces(g, r.shown[g.Slug], staff, student)
+		}
+		if err == nil {
+			err = r.studentPages(g, r.shown[g.Slug], staff, student)
+		}
+		if err != nil {
+			return fmt.Errorf("renew the pages of %s: %w", g.Student, err)
+		}
+	}
+	return nil
 }
 
 // disclosure returns what students may see.

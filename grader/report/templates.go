@@ -16,11 +16,12 @@ import (
 	"distlabs/grader/say"
 )
 
-//go:embed *.html *.css
+//go:embed *.html *.css *.js
 var templates embed.FS
 
 var pages = template.Must(template.New("report").Funcs(template.FuncMap{
 	"style":   Style,
+	"script":  script,
 	"share":   share,
 	"glyph":   glyph,
 	"plain":   say.Plain,
@@ -34,7 +35,6 @@ var pages = template.Must(template.New("report").Funcs(template.FuncMap{
 	"counted": marks.TestScore.Counted,
 	"base":    path.Base,
 	"isShort": isShort,
-	"points":  pointsOn,
 	"taken":   (*marks.Lateness).Taken,
 	"tests":   testsOf,
 	"name":    decision.NameOf,
@@ -51,22 +51,23 @@ func (r *Report) page(name, to string, data any) error {
 	return disk.Create(to, func(w io.Writer) error { return pages.ExecuteTemplate(w, name, data) })
 }
 
-// pointsOn returns the points on the student's own files or on the reference, or "" if the submission did
-// not run there.
-func pointsOn(g *marks.Grade, on marks.Ground) string {
-	if g.Ground != on {
-		g = g.Other
-	}
-	if g == nil {
-		return ""
-	}
-	return strconv.Itoa(g.Points)
-}
-
 // Style returns the style sheet, which each page contains.
 func Style() (template.CSS, error) {
 	text, err := templates.ReadFile("style.css")
 	return template.CSS(text), err
+}
+
+// script returns the contents of script files, one after another.
+func script(names ...string) (template.JS, error) {
+	var all []byte
+	for _, name := range names {
+		text, err := templates.ReadFile(name)
+		if err != nil {
+			return "", err
+		}
+		all = append(all, text...)
+	}
+	return template.JS(all), nil
 }
 
 // share returns part of whole in percent, at most 100.
@@ -95,4 +96,12 @@ func seeds(all []uint64) string {
 
 func list[T any](all []T) string {
 	return strings.Trim(strings.ReplaceAll(fmt.Sprint(all), " ", ", "), "[]")
+}
+
+// pointsOn is numberOn as a text, which is "" if the submission did not run there.
+func pointsOn(g *marks.Grade, on marks.Ground) string {
+	if points := numberOn(g, on); points != unknown {
+		return strconv.Itoa(points)
+	}
+	return ""
 }

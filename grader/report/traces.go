@@ -1,6 +1,7 @@
 package report
 
 import (
+	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -46,29 +47,54 @@ func takeTrace(e *marks.Evidence, dir, to string) error {
 		if data, err = withCommand(data, e.Again); err != nil {
 			return "", err
 		}
-		return name, disk.WriteAll(dir, map[string][]byte{name: shareDrawing(data, above(name)+"../")})
+		return name, disk.WriteAll(dir, map[string][]byte{name: shareDrawing(data, name)})
 	})
 }
 
-// copyTraces copies the files that a student may see from the staff's folder to the student's.
-func copyTraces(shown *marks.Grade, staff, student string) error {
+// shareTraces gives the student those files in the staff's folder that the student may see, and writes the scripts of the
+// diagrams into both folders.
+func shareTraces(g, shown *marks.Grade, staff, student string) error {
 	var all error
-	for g := shown; g != nil; g = g.Other {
-		for _, e := range g.Failures() {
+	for each := shown; each != nil; each = each.Other {
+		for _, e := range each.Failures() {
 			_ = e.MapFiles(func(name string) (string, error) {
-				text, err := os.ReadFile(filepath.Join(staff, name))
-				if err == nil {
-					text, err = withCommand(text, e.Again)
-				}
-				if err == nil {
-					err = disk.WriteAll(student, map[string][]byte{name: nearer(decision.Redact(g, text), name)})
-				}
-				all = errors.Join(all, err)
+				all = errors.Join(all, shareTrace(each, e.Again, name, staff, student))
 				return name, nil
 			})
 		}
 	}
-	return all
+	return errors.Join(all, writeDrawings(g, staff, student))
+}
+
+// shareTrace gives the student a file of the staff, with the student's command. If nothing must be hidden from the student,
+// both folders get the same file, which is stored once: each is still complete if the other one is moved or deleted.
+func shareTrace(shown *marks.Grade, command, name, staff, student string) error {
+	staffs, students := filepath.Join(staff, filepath.FromSlash(name)), filepath.Join(student, filepath.FromSlash(name))
+	old, err := os.ReadFile(staffs)
+	if disk.Missing(err) {
+		return nil // the staff have deleted it
+	}
+	if err != nil {
+		return err
+	}
+	text, err := withCommand(nearer(old, name), command)
+	if err != nil {
+		return err
+	}
+	redacted := decision.Redact(shown, text)
+	if err := disk.Replace(students, redacted); err != nil {
+		return err
+	}
+	// With the script of today, the staff get their own command from it.
+	sameForBoth := bytes.Equal(redacted, old) || bytes.Equal(redacted, text) && usesDrawing(text)
+	if !sameForBoth {
+		return nil
+	}
+	link := staffs + ".link"
+	if os.Link(students, link) != nil {
+		return nil // the file system has no hard links, so the staff keep their copy
+	}
+	return os.Rename(link, staffs)
 }
 
 // replay matches the command in a diagram (package trace) that repeats the run. The diagram escapes this text

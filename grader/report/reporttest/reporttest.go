@@ -3,6 +3,7 @@ package reporttest
 
 import (
 	"io/fs"
+	"net/url"
 	"os"
 	"path/filepath"
 	"strings"
@@ -55,7 +56,9 @@ func LinksLead(t *testing.T, dir string) {
 		if strings.HasPrefix(l.to, "data:image/") || strings.HasPrefix(l.to, "https://") {
 			continue
 		}
-		file, place, _ := strings.Cut(l.to, "#")
+		address, err := url.Parse(l.to)
+		require.NoError(t, err, "%s links to %s", l.page, l.to)
+		file, place := address.Path, address.Fragment
 		at := l.page
 		if file != "" {
 			at = filepath.Join(filepath.Dir(l.page), file)

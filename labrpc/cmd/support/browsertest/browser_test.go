@@ -1,6 +1,7 @@
 package browsertest
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"testing"
@@ -28,4 +29,12 @@ func TestLoad(t *testing.T) {
 	write("d")
 	p.Navigate(FileURL(file, ""))
 	require.Equal(t, "d", p.Text("p"))
+}
+
+func TestAuditorFindsPaleText(t *testing.T) {
+	auditor := NewAuditor(t)
+	const page = `data:text/html,<html lang="en"><title>A page</title><p style="color: %s">A text</p>`
+	b := Open(t)
+	require.Contains(t, auditor.Serious(b.Open(t, fmt.Sprintf(page, "silver"), 400, 300)), "color-contrast")
+	require.Empty(t, auditor.Serious(b.Open(t, fmt.Sprintf(page, "black"), 400, 300)))
 }

@@ -107,7 +107,15 @@ func (p *Tab) Text(selector string) string {
 // Settle waits until the page has been drawn after scrolling or resizing.
 func (p *Tab) Settle() {
 	p.t.Helper()
-	p.Eval("new Promise(done => requestAnimationFrame(() => requestAnimationFrame(() => requestAnimationFrame(() => done()))))")
+	p.Eval(drawn)
+}
+
+const drawn = "new Promise(done => requestAnimationFrame(() => requestAnimationFrame(() => requestAnimationFrame(() => done()))))"
+
+// react waits until the page has been drawn after an input, or until the input has led to another page.
+func (p *Tab) react() {
+	p.t.Helper()
+	_, _ = p.eval(drawn) // fails if another document replaces this one
 }
 
 // Until waits until the value of a script is true. The page may be loaded again meanwhile.
@@ -130,7 +138,7 @@ func (p *Tab) Click(selector string) {
 	for _, kind := range []string{"mousePressed", "mouseReleased"} {
 		p.Do("Input.dispatchMouseEvent", map[string]any{"type": kind, "x": at[0], "y": at[1], "button": "left", "clickCount": 1})
 	}
-	p.Settle()
+	p.react()
 }
 
 // Key presses a key, such as "v" or "ArrowUp".
@@ -140,9 +148,25 @@ func (p *Tab) Key(name string) {
 	if len(name) == 1 {
 		press["text"] = name
 	}
+	if name == "Enter" {
+		press["text"] = "\r"
+	}
+	if code, known := keyCodes[name]; known {
+		press["windowsVirtualKeyCode"] = code
+	}
 	p.Do("Input.dispatchKeyEvent", press)
 	p.Do("Input.dispatchKeyEvent", map[string]any{"type": "keyUp", "key": name})
-	p.Settle()
+	p.react()
+}
+
+// keyCodes has the keys that the browser itself must handle.
+var keyCodes = map[string]int{"Tab": 9, "Enter": 13, "Escape": 27}
+
+// Theme makes the page use the colour scheme "light" or "dark".
+func (p *Tab) Theme(scheme string) {
+	p.t.Helper()
+	feature := map[string]string{"name": "prefers-color-scheme", "value": scheme}
+	p.Do("Emulation.setEmulatedMedia", map[string]any{"features": []any{feature}})
 }
 
 // Wheel turns the mouse wheel at a point, with or without Ctrl.

@@ -1,0 +1,114 @@
+package report
+
+import (
+	"bytes"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"distlabs/grader/decision"
+	"distlabs/grader/handin"
+	"distlabs/grader/marks"
+	"distlabs/grader/marks/markstest"
+	"distlabs/labrpc/trace"
+)
+
+// failedWith returns a result whose first test has failed with a diagram that contains a text. The student may see it.
+func failedWith(t *testing.T, lab *marks.Lab, student, text string) *marks.Grade {
+	var diagram bytes.Buffer
+	run := trace.Trace{Events: []trace.Event{{ID: 1, Kind: trace.Violation, Key: "Counts", Text: text}}}
+	require.NoError(t, trace.WriteHTML(&diagram, run, trace.HTMLOptions{}))
+	f := marks.Failure{Cause: marks.CauseViolation, Rule: "Counts", Trace: filepath.Join(t.TempDir(), "trace.html")}
+	require.NoError(t, os.WriteFile(f.Trace, diagram.Bytes(), 0o644))
+	results := marks.Results{"TestCountsUp0A": {{Verdict: marks.Fail, Failures: []marks.Failure{f}}}}
+	g := marks.Score(lab, &handin.Submission{Student: student}, marks.Plan{Runs: 1}, nil, results, nil)
+	g.Parts[0].Tests[0].Tells = marks.TellAll
+	stage(g, "class/"+student)
+	return g
+}
+
+const firstDiagram = "traces/TestCountsUp0A-0.html"
+
+func isStoredOnce(t *testing.T, out, student string) bool {
+	staffs, err := os.Stat(filepath.Join(out, "staff", student, firstDiagram))
+	require.NoError(t, err)
+	students, err := os.Stat(filepath.Join(out, "students", student, firstDiagram))
+	require.NoError(t, err)
+	return os.SameFile(staffs, students)
+}
+
+func TestDiagramsAreStoredOnce(t *testing.T) {
+	lab := markstest.Toy()
+	out := reportOn(t, lab, failedWith(t, lab, "ada", "it is 2"), failedWith(t, lab, "ben", "at secret_test.go:7"))
+	require.True(t, isStoredOnce(t, out, "ada"))
+	require.Contains(t, readFile(t, out, "staff", "ada", drawingFile()), "replay class/ada")
+	for _, file := range []string{firstDiagram, drawingFile(), "index.html"} {
+		require.NotRegexp(t, `class/ada|\bben\b|class\.js`, readFile(t, out, "students", "ada", file))
+	}
+
+	require.False(t, isStoredOnce(t, out, "ben"), "it names a hidden test")
+	require.Contains(t, readFile(t, out, "staff", "ben", firstDiagram), "secret_test.go")
+	require.NotContains(t, readFile(t, out, "students", "ben", firstDiagram), "secret_test.go")
+}
+
+// A command that writes the class page also renews the folders that it does not change.
+func TestOldPagesAreRenewed(t *testing.T) {
+	lab := markstest.Toy()
+	out := reportOn(t, lab, failedWith(t, lab, "ada", "it is 2"))
+	staff := filepath.Join(out, "staff", "ada")
+	old := strings.Replace(readFile(t, staff, firstDiagram), `src="../drawing`, `src="../../drawing`, 1)
+	require.NoError(t, os.Remove(filepath.Join(staff, firstDiagram)))
+	require.NoError(t, os.WriteFile(filepath.Join(staff, firstDiagram), []byte(old), 0o644))
+	require.NoError(t, os.WriteFile(filepath.Join(staff, "index.html"), []byte("an old page"), 0o644))
+
+	grades, err := ReadGrades(out)
+	require.NoError(t, err)
+	r := &Report{Out: out, Lab: lab, Disclosure: &decision.Disclosure{Lab: lab}}
+	require.NoError(t, r.Class(grades))
+	require.Contains(t, readFile(t, staff, "index.html"), "Failed tests")
+	require.True(t, isStoredOnce(t, out, "ada"))
+	require.Contains(t, readFile(t, staff, firstDiagram), `src="../drawing`)
+}
+
+func TestWhatNeedsADecision(t *testing.T) {
+	lab := markstest.Toy()
+	ada, ben := failedWith(t, lab, "ada", ""), failedWith(t, lab, "ben", "")
+	r := &Report{Out: "out", Lab: lab}
+	require.Empty(t, classView(r, []*marks.Grade{ada, ben}).Questions())
+
+	r.Reference = failedWith(t, lab, "reference", "")
+	r.omitted = []omission{
+		{Student: "ada", File: "moodle.csv", Reason: "it is excused", Advice: "To replace it", Command: "replace ada"},
+		{Student: "cleo", File: "moodle.csv", Reason: "it is a draft", Advice: "Wait"},
+		{Student: "ben", File: "moodle.csv", Reason: "it is excused", Advice: "To replace it", Command: "replace ben"},
+	}
+	ada.BreakAll("the disk is full")
+	ben.Lateness = &marks.Lateness{Late: true}
+	var titles []string
+	for _, q := range classView(r, []*marks.Grade{ada, ben}).Questions() {
+		titles = append(titles, q.Title)
+	}
+	require.Equal(t, []string{
+		"The reference solution failed, so the files for upload were not written",
+		"Points are withheld: 1 submission",
+		"Left out of moodle.csv, because it is excused: 2 students",
+		"Left out of moodle.csv, because it is a draft: 1 student",
+		"Late: 1 submission",
+		"The time of submission is uncertain: 1 submission",
+	}, titles)
+}
+
+// The lecture gets a short run if there is one, and else the smallest diagram.
+func TestRunForTheLecture(t *testing.T) {
+	lab := markstest.Toy()
+	grades := []*marks.Grade{failedWith(t, lab, "ada", "a longer text"), failedWith(t, lab, "ben", "a text")}
+	r := &Report{Out: reportOn(t, lab, grades...)}
+	require.Equal(t, "staff/ben/"+firstDiagram+"?lecture", r.lectureRuns(grades).byRule["Counts"].Href)
+
+	require.NoError(t, os.WriteFile(filepath.Join(r.Out, "staff", "ada", "short.html"), make([]byte, 1<<20), 0o644))
+	grades[0].Parts[0].Tests[0].Evidence[0].Files = []string{"short.html"}
+	require.Equal(t, "staff/ada/short.html?lecture", r.lectureRuns(grades).byTest["TestCountsUp0A"].Href)
+}

@@ -1,0 +1,67 @@
+package report
+
+import (
+	"net/url"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+
+	"distlabs/grader/marks"
+	"distlabs/grader/say"
+)
+
+// A lectureRun is a failed run of a student that an instructor can show.
+type lectureRun struct {
+	Href  string `json:"href"`
+	Short bool   `json:"short"` // it has only the steps that lead to the violation
+	Text  string `json:"text"`  // the failure
+
+	size int64 // of the diagram, which grows with the number of events
+}
+
+// lectureRuns has the best run for each rule and each test that has a diagram.
+type lectureRuns struct{ byRule, byTest map[string]*lectureRun }
+
+func (r *Report) lectureRuns(grades []*marks.Grade) lectureRuns {
+	runs := lectureRuns{byRule: make(map[string]*lectureRun), byTest: make(map[string]*lectureRun)}
+	for _, g := range grades {
+		eachViolation(g, func(test string, e marks.Evidence) {
+			run := r.lectureRunOf(g, test, e)
+			if run.betterThan(runs.byRule[e.Rule]) {
+				runs.byRule[e.Rule] = run
+			}
+			if run.betterThan(runs.byTest[test]) {
+				runs.byTest[test] = run
+			}
+		})
+	}
+	return runs
+}
+
+// lectureRunOf returns the short run of a failure, or else its whole run, or nil if it has no diagram.
+func (r *Report) lectureRunOf(g *marks.Grade, test string, e marks.Evidence) *lectureRun {
+	run := &lectureRun{Text: say.Plain(e.Rule) + " in " + test + "."}
+	file := e.Trace
+	if i := slices.IndexFunc(e.Files, isShort); i >= 0 {
+		file, run.Short = e.Files[i], true
+	}
+	address := url.URL{Path: path.Join("staff", g.Slug, file), RawQuery: "lecture"}
+	info, err := os.Stat(filepath.Join(r.Out, filepath.FromSlash(address.Path)))
+	if file == "" || err != nil {
+		return nil
+	}
+	run.Href, run.size = address.String(), info.Size()
+	return run
+}
+
+// betterThan reports whether a run is easier to follow than another one. Both may be nil.
+func (run *lectureRun) betterThan(other *lectureRun) bool {
+	switch {
+	case run == nil || other == nil:
+		return run != nil
+	case run.Short != other.Short:
+		return run.Short
+	}
+	return run.size < other.size
+}

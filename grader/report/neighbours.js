@@ -1,0 +1,28 @@
+
+// showNeighbours adds links and keys to the staff's page of a student. They lead to the previous and the next student of the
+// selection in the address, and back to the class page.
+function showNeighbours(data) {
+  const nav = document.querySelector(".neighbours"), back = nav.querySelector("a");
+  const query = new URLSearchParams(location.search);
+  const withKey = (link, key) => {
+    link.append(" ");
+    add(link, "kbd", key);
+    link.setAttribute("aria-keyshortcuts", key);
+    onKey(key, () => link.click());
+  };
+  back.href += suffixOf(query) + "#students";
+  withKey(back, "c");
+
+  const students = select(data, query).filter(s => s.slug);
+  const at = students.findIndex(s => s.slug === nav.dataset.student);
+  const link = (student, words, rel, key) => {
+    if (!student) return;
+    const href = "../../staff/" + encodeURIComponent(student.slug) + "/index.html" + suffixOf(query);
+    withKey(add(nav, "a", words + student.name, {href, rel}), key);
+  };
+  const selection = ["q", ...FILTERS].map(f => query.get(f)).filter(value => value).join(", ");
+  const position = at < 0 ? "not among the " + students.length : at + 1 + " of " + students.length;
+  link(students[at - 1], "Previous: ", "prev", "p");
+  add(nav, "span", position + (selection ? " with " + selection : ""), {className: "soft"});
+  link(students[at + 1], "Next: ", "next", "n");
+}

@@ -1,0 +1,295 @@
+package report
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"distlabs/grader/decision"
+	"distlabs/grader/disk"
+	"distlabs/grader/marks"
+	"distlabs/grader/say"
+)
+
+// A studentTable has a row for each student. The class page shows it, and the scripts get it as JSON, to search, sort and
+// filter it: see filter.js.
+type studentTable struct {
+	Columns []column            `json:"columns"`
+	Choices map[string][]choice `json:"choices"` // by filter
+	Rows    []*studentRow       `json:"students"`
+}
+
+// The filters, as an address names them.
+const (
+	byRule   = "rule"
+	byTest   = "test"
+	byPart   = "part"
+	byStatus = "status"
+)
+
+// A column is a column of the table.
+type column struct {
+	Name    string `json:"name"` // in an address
+	Heading string `json:"-"`
+	Note    string `json:"-"` // below the heading
+	Number  bool   `json:"-"`
+}
+
+// A choice is a value of a filter.
+type choice struct {
+	Name  string      `json:"name"`            // in an address
+	Label string      `json:"label,omitempty"` // on the page; "" for the name
+	About string      `json:"about,omitempty"`
+	Href  string      `json:"href,omitempty"` // the place that explains it
+	Run   *lectureRun `json:"run,omitempty"`
+}
+
+// A studentRow is a submission, or a student without one.
+type studentRow struct {
+	Name  string           `json:"name"`
+	Slug  string           `json:"slug,omitempty"` // "" without a submission
+	Words string           `json:"words"`          // other names that the search finds
+	Keys  []int            `json:"keys"`           // by column: the values to sort by
+	Has   map[string][]int `json:"has"`            // by filter: the indexes of the choices that select the row
+
+	Grade    *marks.Grade    `json:"-"` // nil without a submission
+	Cells    []numberCell    `json:"-"` // between the points and the findings
+	Findings []marks.Finding `json:"-"`
+}
+
+// A numberCell is a number in a row.
+type numberCell struct {
+	Text    string
+	Verdict marks.Verdict // only Fail and Broken are marked
+}
+
+// Marked reports whether the cell has a sign.
+func (c numberCell) Marked() bool { return c.Verdict == marks.Fail || c.Verdict == marks.Broken }
+
+// unknown is the key of a cell without a number. It sorts before all points.
+const unknown = -1
+
+// A status is a choice of the filter byStatus.
+type status struct {
+	name, label string
+	has         func(g *marks.Grade) bool // nil if it is for students without a submission
+}
+
+const (
+	statusAbsent  = "absent"
+	statusUnclear = "unclear"
+)
+
+var statuses = []status{
+	{"complete", "all points", (*marks.Grade).Complete},
+	{"incomplete", "points are missing", func(g *marks.Grade) bool { return !g.Complete() }},
+	{"not-run", "not run", func(g *marks.Grade) bool { return !wasTested(g) }},
+	{"file-refused", "a file was refused", func(g *marks.Grade) bool { return len(g.Refused()) > 0 }},
+	{"not-written", "a part is not written", func(g *marks.Grade) bool { return g.NotWritten() != nil }},
+	{"withheld", "points are withheld", func(g *marks.Grade) bool { return g.Withheld > 0 }},
+	{"late", "late", isLate},
+	{"corrected", "corrected", func(g *marks.Grade) bool { return g.Corrected != nil }},
+	{"by-hand", "decided by hand", func(g *marks.Grade) bool { return g.DecidedByHand() > 0 }},
+	{statusUnclear, "submission not clear", nil},
+	{statusAbsent, "no submission", nil},
+}
+
+func isLate(g *marks.Grade) bool { return g.Lateness != nil && g.Lateness.Late }
+
+func newStudentTable(v *ClassView) *studentTable {
+	t := &studentTable{Columns: columnsOf(v.Report.Lab), Choices: choicesOf(v), Rows: []*studentRow{}}
+	for _, g := range v.Grades {
+		t.Rows = append(t.Rows, t.rowOf(v.Report.Lab, g))
+	}
+	for _, a := range v.Unclear {
+		t.Rows = append(t.Rows, t.rowWithout(a.Student, statusUnclear, marks.Broken))
+	}
+	for _, a := range v.Absent {
+		t.Rows = append(t.Rows, t.rowWithout(a.Student, statusAbsent, marks.Skipped))
+	}
+	slices.SortStableFunc(t.Rows, func(a, b *studentRow) int { return compareNames(a.Name, b.Name) })
+
+	// The first and the last column have texts. Their keys are ranks.
+	var findings []string
+	for _, row := range t.Rows {
+		findings = append(findings, row.firstFinding())
+	}
+	slices.Sort(findings)
+	for i, row := range t.Rows {
+		rank, _ := slices.BinarySearch(findings, row.firstFinding())
+		row.Keys = slices.Concat([]int{i}, row.Keys, []int{rank})
+	}
+	return t
+}
+
+func columnsOf(lab *marks.Lab) []column {
+	columns := []column{{Name: "name", Heading: "Student"}, {Name: "points", Heading: "Points", Number: true}}
+	if len(lab.On) > 0 {
+		columns = append(columns,
+			column{Name: "own", Heading: "Own", Number: true},
+			column{Name: "reference", Heading: "Reference", Number: true})
+	}
+	for _, part := range lab.Parts {
+		c := column{Name: part.Name, Heading: part.Name, Note: fmt.Sprintf("of %d", maxOf(part)), Number: true}
+		if part.Bonus {
+			c.Note = fmt.Sprintf("%d bonus", maxOf(part))
+		}
+		columns = append(columns, c)
+	}
+	return append(columns,
+		column{Name: "passed", Heading: "Tests", Note: "passed", Number: true},
+		column{Name: "findings", Heading: "Findings"})
+}
+
+func choicesOf(v *ClassView) map[string][]choice {
+	r := v.Report
+	runs := r.lectureRuns(v.tested)
+	choices := map[string][]choice{byRule: {}, byTest: {}, byPart: {}}
+	for _, rule := range v.Rules {
+		link := linkTo(r, "handout.html", rule.Rule, rule.Why)
+		c := choice{Name: rule.Rule, About: link.Says, Href: link.Href, Run: runs.byRule[rule.Rule]}
+		choices[byRule] = append(choices[byRule], c)
+	}
+	for _, test := range v.Tests {
+		c := choice{Name: test.Name, Run: runs.byTest[test.Name]}
+		if source, known := r.Tests[test.Name]; known {
+			c.About = source.About
+			c.Href = testsPage + "#" + test.Name
+		}
+		choices[byTest] = append(choices[byTest], c)
+	}
+	for _, part := range r.Lab.Parts {
+		choices[byPart] = append(choices[byPart], choice{Name: part.Name})
+	}
+	for _, s := range statuses {
+		choices[byStatus] = append(choices[byStatus], choice{Name: s.name, Label: s.label})
+	}
+	return choices
+}
+
+// rowOf returns the row of a submission, without the keys of the first and the last column.
+func (t *studentTable) rowOf(lab *marks.Lab, g *marks.Grade) *studentRow {
+	row := &studentRow{
+		Name:     say.Plain(decision.NameOf(g)),
+		Slug:     g.Slug,
+		Words:    otherNames(g),
+		Keys:     []int{g.Regular()<<16 + g.Bonus()}, // bonus points decide only between equal points
+		Has:      make(map[string][]int),
+		Grade:    g,
+		Findings: g.Found(),
+	}
+	if len(lab.On) > 0 {
+		row.addCell(numberOn(g, marks.Own), marks.Pass)
+		row.addCell(numberOn(g, marks.Reference), marks.Pass)
+	}
+	passed := 0
+	for _, part := range g.Parts {
+		row.addCell(part.Points, verdictOf(g, part))
+		if part.Points < part.Max {
+			t.choose(row, byPart, part.Name)
+		}
+		for _, test := range part.Tests {
+			switch {
+			case test.Counted() == marks.Pass:
+				passed++
+			case test.Counted() == marks.Fail && wasTested(g) && g.Tried(part):
+				t.choose(row, byTest, test.Test)
+			}
+		}
+	}
+	row.addCell(passed, marks.Pass)
+	if wasTested(g) {
+		eachViolation(g, func(_ string, e marks.Evidence) { t.choose(row, byRule, e.Rule) })
+	}
+	for _, s := range statuses {
+		if s.has != nil && s.has(g) {
+			t.choose(row, byStatus, s.name)
+		}
+	}
+	return row
+}
+
+// rowWithout is rowOf for a student without a submission.
+func (t *studentTable) rowWithout(student, status string, v marks.Verdict) *studentRow {
+	row := &studentRow{Name: say.Plain(student), Keys: []int{unknown}, Has: make(map[string][]int)}
+	const others = 3 // the name, the points and the findings
+	for range len(t.Columns) - others {
+		row.addCell(unknown, marks.Skipped)
+	}
+	t.choose(row, byStatus, status)
+	row.Findings = []marks.Finding{{What: t.Choices[byStatus][row.Has[byStatus][0]].Label, Verdict: v}}
+	return row
+}
+
+// choose lets a choice of a filter select a row.
+func (t *studentTable) choose(row *studentRow, filter, name string) {
+	i := slices.IndexFunc(t.Choices[filter], func(c choice) bool { return c.Name == name })
+	if i >= 0 && !slices.Contains(row.Has[filter], i) {
+		row.Has[filter] = append(row.Has[filter], i)
+	}
+}
+
+func (row *studentRow) addCell(number int, v marks.Verdict) {
+	c := numberCell{Text: strconv.Itoa(number), Verdict: v}
+	if number == unknown {
+		c.Text = "–"
+	}
+	row.Cells = append(row.Cells, c)
+	row.Keys = append(row.Keys, number)
+}
+
+func (row *studentRow) firstFinding() string {
+	if len(row.Findings) == 0 {
+		return ""
+	}
+	return strings.ToLower(row.Findings[0].What)
+}
+
+// verdictOf returns how the table marks a part. A bonus part that the student has not worked on is no failure.
+func verdictOf(g *marks.Grade, part marks.PartScore) marks.Verdict {
+	switch {
+	case part.Withheld > 0:
+		return marks.Broken
+	case part.Points >= part.Max:
+		return marks.Pass
+	case part.Bonus && !g.Tried(part):
+		return marks.Skipped
+	}
+	return marks.Fail
+}
+
+// numberOn returns the points on the student's own files or on the reference, or unknown if the submission did not run there.
+func numberOn(g *marks.Grade, on marks.Ground) int {
+	if g.Ground != on {
+		g = g.Other
+	}
+	if g == nil {
+		return unknown
+	}
+	return g.Points
+}
+
+// otherNames returns the name of a submission and the identifiers of its students.
+func otherNames(g *marks.Grade) string {
+	names := []string{g.Student, g.Slug}
+	for _, p := range slices.Concat(g.People, g.Roster) {
+		names = append(names, p.Name, p.Number, p.Login, p.Email)
+	}
+	slices.Sort(names)
+	return say.Plain(strings.TrimSpace(strings.Join(slices.Compact(names), " ")))
+}
+
+// writeScript writes the script with which the staff's page of a student leads to the next one.
+func (v *ClassView) writeScript(file string) error {
+	code, err := script("filter.js", "neighbours.js")
+	if err != nil {
+		return err
+	}
+	table, err := json.Marshal(v.table)
+	if err != nil {
+		return err
+	}
+	return disk.Replace(file, fmt.Appendf(nil, "%s\nshowNeighbours(%s);\n", code, table))
+}
