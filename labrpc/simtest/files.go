@@ -32,6 +32,9 @@ const (
 type files struct {
 	t     *testing.T
 	crash *os.File // nil in a row, where a run that passes has no files
+
+	// taken is true if an earlier run of the same test has failed. The folder keeps the files of that run.
+	taken bool
 }
 
 func openFiles(t *testing.T) (*files, error) {
@@ -64,6 +67,11 @@ func (f *files) write(r *Result, log *trace.Log, place int64, artifacts []artifa
 	} else if r.Passed {
 		data, err := json.Marshal(r)
 		return "", errors.Join(err, report("", data))
+	}
+	if _, missing := os.Stat(filepath.Join(f.t.ArtifactDir(), TraceFile)); missing == nil {
+		f.taken = true
+		data, jsonErr := json.Marshal(r)
+		return "only the first failure of a test has one", errors.Join(err, jsonErr, report(f.t.ArtifactDir(), data))
 	}
 	if r.Failure != nil {
 		r.Failure.Trace = TraceFile

@@ -31,6 +31,9 @@ func (x *test) shorten(r *run) {
 	if *shrinkFlag == 0 || *realFlag || f == nil || !f.Repeatable() || x.opt.Explore == nil {
 		return
 	}
+	if r.files != nil && r.files.taken {
+		return
+	}
 	if events := r.log.Trace().Events; len(events) == 0 || events[0].ID != 1 {
 		return // the beginning is missing
 	}

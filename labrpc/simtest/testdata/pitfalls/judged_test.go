@@ -84,3 +84,10 @@ func TestTwoWorlds(t *testing.T) {
 	world(t, func(w *simtest.World) { w.Failf("AtMostOneLine", "node 1 said twice.") })
 	world(t, func(w *simtest.World) { w.Sleep(time.Second) })
 }
+
+// A test goes on with its next scenario after one has failed.
+func TestFailsTwiceAndPasses(t *testing.T) {
+	world(t, func(w *simtest.World) { w.Failf("First", "the first scenario has failed") })
+	world(t, func(w *simtest.World) { w.Failf("Second", "the second scenario has failed") })
+	world(t, func(w *simtest.World) {})
+}
