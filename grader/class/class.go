@@ -1,6 +1,7 @@
 // Package class grades a class, and changes its report afterwards:
 //
 //	options.go     the options of a grading, and which of them are kept
+//	command.go     the command that repeats a grading
 //	class.go       finds the submissions, their students and times, and the decisions about them
 //	preview.go     lists what was found, before anything is run
 //	grading.go     grades the class, and writes the report

@@ -20,6 +20,7 @@ func NewReport(c *trial.Course, lab *marks.Lab, o Options) (*report.Report, erro
 	}
 	r := &report.Report{Out: o.Out, Lab: lab, Plan: o.plan(), UploadLimit: o.UploadLimit, When: time.Now(), Checks: resultsOf(c, "check"), Soaks: resultsOf(c, "soak")}
 	r.DespiteReference = o.DespiteReference
+	r.Arguments = o.arguments()
 	r.Dates = o.Dates
 	r.Complete = o.Complete
 	var err error

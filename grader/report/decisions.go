@@ -21,7 +21,7 @@ type question struct {
 
 // An openCase is a student whom a question concerns.
 type openCase struct {
-	Student  string
+	Student  string // or a test; may be ""
 	Slug     string // "" without a page
 	Text     string
 	Commands []string
@@ -31,7 +31,7 @@ type openCase struct {
 func (v *ClassView) Questions() []*question {
 	all := []*question{v.failedReference(), v.withheldPoints(), v.uncertainMatches()}
 	all = append(all, v.omittedRows()...)
-	all = append(all, v.lateSubmissions(), v.uncertainTimes())
+	all = append(all, v.lateSubmissions(), v.uncertainTimes(), v.withoutEffect())
 	return slices.DeleteFunc(all, func(q *question) bool { return q == nil })
 }
 
@@ -48,9 +48,16 @@ func caseOf(g *marks.Grade, text string) openCase {
 	return openCase{Student: decision.NameOf(g), Slug: g.Slug, Text: text}
 }
 
-// gradeCommand returns the command that grades the class again, with further flags.
-func (r *Report) gradeCommand(flags string) string {
-	return fmt.Sprintf("%s grade %s -lab %s -o %s …", say.Grader(), flags, r.Lab.Dir, say.Quote(r.Out))
+// gradeCommand returns the command that grades the class again, with a further flag and its value, which may be "".
+// If the grading had this flag already, it keeps its value: the staff then edit that file.
+func (r *Report) gradeCommand(flag string) string {
+	name, _, _ := strings.Cut(flag, " ")
+	words := []string{say.Grader(), "grade"}
+	had := slices.ContainsFunc(r.Arguments, func(a string) bool { return a == name || strings.HasPrefix(a, name+" ") })
+	if flag != "" && !had {
+		words = append(words, flag)
+	}
+	return strings.Join(append(words, r.Arguments...), " ")
 }
 
 // overrideTest returns the command that decides about a test.
@@ -130,6 +137,14 @@ func (v *ClassView) uncertainMatches() *question {
 	return q.counted("student")
 }
 
+// flagFor has the flags that the advice for a cause needs, if it is to grade again.
+var flagFor = map[cause]string{
+	unidentified: "-roster FILE",
+	unclear:      "-roster FILE",
+	onScale:      "-roster FILE",
+	frozen:       "-roster FILE",
+}
+
 // omittedRows returns a question for each file for upload and each reason why it leaves students out.
 func (v *ClassView) omittedRows() []*question {
 	var all []*question
@@ -138,14 +153,14 @@ func (v *ClassView) omittedRows() []*question {
 		i := slices.IndexFunc(all, func(q *question) bool { return q.Title == title })
 		if i < 0 {
 			i = len(all)
-			all = append(all, &question{Title: title, Advice: "The upload does not change their grades in " + o.Platform + "."})
+			advice := fmt.Sprintf("The upload does not change their grades in %s. %s:", o.Platform, o.Advice)
+			all = append(all, &question{Title: title, Advice: advice})
 		}
-		c := openCase{Student: o.Student, Text: o.Advice + "."}
+		c := openCase{Student: o.Student, Text: o.Detail}
 		if o.Command != "" {
-			c.Text, c.Commands = o.Advice+":", []string{o.Command}
-		}
-		if o.Detail != "" {
-			c.Text = o.Detail + ". " + c.Text
+			c.Commands = []string{o.Command}
+		} else {
+			all[i].Command = v.Report.gradeCommand(flagFor[o.cause])
 		}
 		all[i].Cases = append(all[i].Cases, c)
 	}
@@ -158,7 +173,7 @@ func (v *ClassView) omittedRows() []*question {
 func (v *ClassView) lateSubmissions() *question {
 	q := &question{
 		Title:   "Late",
-		Advice:  "To grant an extension, write a list with the columns student and deadline, and grade again:",
+		Advice:  "To grant an extension, add the student to a list with the columns student and deadline, and grade again:",
 		Command: v.Report.gradeCommand("-extensions FILE"),
 		Status:  "late",
 	}
@@ -173,7 +188,7 @@ func (v *ClassView) lateSubmissions() *question {
 func (v *ClassView) uncertainTimes() *question {
 	q := &question{
 		Title:   "The time of submission is uncertain",
-		Advice:  "To set the time, write a list with the columns student and handed in, and grade again:",
+		Advice:  "To set the time, add the student to a list with the columns student and handed in, and grade again:",
 		Command: v.Report.gradeCommand("-extensions FILE"),
 	}
 	for _, g := range v.Grades {
@@ -185,4 +200,16 @@ func (v *ClassView) uncertainTimes() *question {
 		}
 	}
 	return q.counted("submission")
+}
+
+func (v *ClassView) withoutEffect() *question {
+	q := &question{
+		Title:   "Without an effect",
+		Advice:  "These decisions or cells of the roster were not used. Correct the cause, and grade again:",
+		Command: v.Report.gradeCommand(""),
+	}
+	for _, sentence := range v.Report.outdated {
+		q.Cases = append(q.Cases, openCase{Text: sentence})
+	}
+	return q.counted("case")
 }

@@ -58,6 +58,8 @@ type Report struct {
 	Complete bool         // the staff have confirmed that the export has all submissions
 	Changed  []string     // the students, by Slug, whose pages have changed since the grading
 
+	Arguments []string // of the grade command that repeats the grading: each flag with its value, and the paths
+
 	UploadLimit      int  // the largest file that Moodle accepts, in MB; 0 if it is not known
 	DespiteReference bool // the files for upload are written even if the reference has failed
 

@@ -1,0 +1,57 @@
+package class
+
+import (
+	"fmt"
+	"maps"
+	"path/filepath"
+	"reflect"
+	"slices"
+	"strings"
+
+	"distlabs/grader/say"
+)
+
+// arguments returns what follows "grader grade" in a command that repeats the grading: each flag with its value, and then the
+// paths.
+func (o Options) arguments() []string {
+	all := keptFlags(reflect.ValueOf(o))
+	for _, student := range slices.Sorted(maps.Keys(o.Commit)) {
+		all = append(all, "-commit "+say.Quote(student+"="+o.Commit[student]))
+	}
+	if db := string(o.DB); !o.DB.IsZero() && db != filepath.Join(o.Out, "grader.db") {
+		all = append(all, "-db "+say.Quote(db))
+	}
+	all = append(all, "-o "+say.Quote(o.Out))
+	for _, path := range o.Paths {
+		all = append(all, say.Quote(path))
+	}
+	return all
+}
+
+// keptFlags returns the flags of a struct that a report keeps and that do not have their default. A flag has the name of its
+// key in JSON.
+func keptFlags(options reflect.Value) (flags []string) {
+	for field, value := range options.Fields() {
+		if field.Anonymous {
+			flags = append(flags, keptFlags(value)...)
+			continue
+		}
+		key, _, _ := strings.Cut(field.Tag.Get("json"), ",")
+		_, isArgument := field.Tag.Lookup("arg")
+		if key == "-" || field.Tag.Get("help") == "" || isArgument || value.IsZero() {
+			continue
+		}
+		flag := "-" + strings.ReplaceAll(key, "_", "-")
+		switch v := value.Interface().(type) {
+		case bool:
+			flags = append(flags, flag)
+		case []string:
+			flags = append(flags, flag+" "+say.Quote(strings.Join(v, ",")))
+		default:
+			if text := fmt.Sprint(v); text != field.Tag.Get("default") {
+				flags = append(flags, flag+" "+say.Quote(text))
+			}
+		}
+	}
+	return flags
+}
