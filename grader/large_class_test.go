@@ -25,8 +25,8 @@ import (
 // largeClass is the number of submissions in the report of largeReport.
 const largeClass = 300
 
-// mistakes are the stored runs of mutants in testdata/failures. Each student whose number is a multiple of every has the
-// mistake.
+// mistakes are the stored runs of mutants in testdata/failures. Each student whose number is a multiple of every has
+// the mistake.
 var mistakes = []struct {
 	run   string
 	every int
@@ -54,16 +54,17 @@ func storedFailure(t *testing.T, run string) (test string, f marks.Failure) {
 		At:    v.At,
 		Trace: filepath.Join(t.TempDir(), "trace.html"),
 	}
-	require.NoError(t, disk.Create(f.Trace, func(w io.Writer) error { return trace.WriteHTML(w, tr, trace.HTMLOptions{}) }))
+	draw := func(w io.Writer) error { return trace.WriteHTML(w, tr, trace.HTMLOptions{}) }
+	require.NoError(t, disk.Create(f.Trace, draw))
 	test, _, _ = strings.Cut(tr.Header.Test, "/")
 	return test, f
 }
 
-// largeReport writes the report on a class of 300 in lab 4, from the stored runs and without running a test. To be quick, it
-// writes the folders of only the first students.
+// largeReport writes the report on a class of 300 in lab 4, from the stored runs and without running a test. To be
+// quick, it writes the folders of only the first students.
 //
-// Student 2 has withheld points, each 25th submission is late, each 37th does not compile, and two more students on the roster
-// have not submitted. Some of the students without a mistake have not written all parts.
+// Student 2 has withheld points, each 25th submission is late, each 37th does not compile, and two more students on
+// the roster have not submitted. Some of the students without a mistake have not written all parts.
 func largeReport(t *testing.T, folders int) *report.Report {
 	course := theCourse(t)
 	lab, err := marks.FindLab(course.Labs, "lab4-raft")
@@ -119,7 +120,7 @@ func largeReport(t *testing.T, folders int) *report.Report {
 		g.Code, g.HandIn = code, "class/"+g.Student
 		g.AddCommands()
 		if n%25 == 0 {
-			g.BeLate(&marks.Lateness{HandedIn: "2026-01-01T14:00:00Z", Late: true, Cost: 10, Says: "Submitted 2 h late."})
+			g.BeLate(&marks.Lateness{HandedIn: "2026-01-01T14:00:00Z", Late: true, Cost: 10, Says: "2 h late."})
 		}
 		if n <= folders {
 			require.NoError(t, r.Student(g))

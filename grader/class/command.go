@@ -11,8 +11,8 @@ import (
 	"distlabs/grader/say"
 )
 
-// arguments returns what follows "grader grade" in a command that repeats the grading: each flag with its value, and then the
-// paths.
+// arguments returns what follows "grader grade" in a command that repeats the grading: each flag with its value, and
+// then the paths.
 func (o Options) arguments() []string {
 	all := keptFlags(reflect.ValueOf(o))
 	for _, student := range slices.Sorted(maps.Keys(o.Commit)) {
@@ -28,8 +28,8 @@ func (o Options) arguments() []string {
 	return all
 }
 
-// keptFlags returns the flags of a struct that a report keeps and that do not have their default. A flag has the name of its
-// key in JSON.
+// keptFlags returns the flags of a struct that a report keeps and that do not have their default. A flag has the name
+// of its key in JSON.
 func keptFlags(options reflect.Value) (flags []string) {
 	for field, value := range options.Fields() {
 		if field.Anonymous {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"maps"
+	"path"
 	"path/filepath"
 	"slices"
 
@@ -34,7 +35,7 @@ func (r *Report) classPages(grades []*marks.Grade, more []classFormat) error {
 	)
 }
 
-// A ClassView is the class page. Its statistics, from Mean to Tests, cover only the submissions whose tests were run.
+// A ClassView is the class page. Its statistics, from Mean to Tests, leave out the submissions that do not compile.
 type ClassView struct {
 	Report   *Report
 	Formats  []classFormat
@@ -51,7 +52,7 @@ type ClassView struct {
 	Unclear  []decision.Absence // students on the roster whose submission is not clear
 	Absent   []decision.Absence // students on the roster without a submission
 
-	tested []*marks.Grade // those of Grades whose tests were run
+	tested []*marks.Grade // those of Grades that the statistics include
 	table  *studentTable
 }
 
@@ -97,7 +98,7 @@ type RuleView struct {
 	Cause  marks.Cause
 	Why    string // from the first failure
 	Grades []*marks.Grade
-	Of     int      // all submissions whose tests were run
+	Of     int      // all submissions that are counted
 	Tests  []string // with such failures, the most frequent first
 }
 
@@ -115,7 +116,7 @@ func classView(r *Report, grades []*marks.Grade) *ClassView {
 		if g.Verdict() == marks.Broken {
 			v.Broken++
 		}
-		if wasTested(g) {
+		if isCounted(g) {
 			v.tested = append(v.tested, g)
 		}
 	}
@@ -139,6 +140,17 @@ func teamsOf(grades []*marks.Grade) []people.Team {
 
 // wasTested reports whether the tests ran on a submission. They do not if it does not compile, for example.
 func wasTested(g *marks.Grade) bool { return g.Trouble == nil && g.Broken == "" }
+
+// isCounted reports whether the statistics include a submission. They leave it out if the tests ran on a stub in place
+// of a file that was refused, because the failures are then those of the stub.
+func isCounted(g *marks.Grade) bool {
+	for _, refused := range g.Refused() {
+		if slices.ContainsFunc(g.StandIns, func(stub string) bool { return path.Base(stub) == path.Base(refused.Path) }) {
+			return false
+		}
+	}
+	return wasTested(g)
+}
 
 // countPoints leaves out bonus points, which would hide the missing ones.
 func (v *ClassView) countPoints() {
@@ -172,7 +184,7 @@ func (v *ClassView) countTests() {
 	}
 }
 
-// Tested returns the number of submissions whose tests were run.
+// Tested returns the number of submissions that the statistics include.
 func (v *ClassView) Tested() int { return len(v.tested) }
 
 // Untested returns the number of the other submissions.
@@ -227,7 +239,8 @@ func maxOf(part marks.Part) (points int) {
 	return points
 }
 
-// eachViolation calls visit with each failure that is the student's fault, in the parts that the student has worked on.
+// eachViolation calls visit with each failure that is the student's fault, in the parts that the student has worked
+// on.
 func eachViolation(g *marks.Grade, visit func(test string, e marks.Evidence)) {
 	g.EachTried(func(t marks.TestScore) {
 		for _, e := range t.Evidence {

@@ -112,3 +112,18 @@ func TestRunForTheLecture(t *testing.T) {
 	grades[0].Parts[0].Tests[0].Evidence[0].Files = []string{"short.html"}
 	require.Equal(t, "staff/ada/short.html?lecture", r.lectureRuns(grades).byTest["TestCountsUp0A"].Href)
 }
+
+// If a stub has replaced a file that does not compile, its failures are not the student's mistakes.
+func TestStatisticsLeaveOutFilesThatDoNotCompile(t *testing.T) {
+	lab := markstest.Toy()
+	ada, ben := failedWith(t, lab, "ada", ""), failedWith(t, lab, "ben", "")
+	ada.LeftOut = []handin.LeftOut{marks.Refused{Path: "lab/counter.go", Cause: marks.CauseCompile}.LeftOut()}
+	ada.StandIns = []string{"counter.go"}
+	ben.LeftOut = []handin.LeftOut{marks.Refused{Path: "lab/notes.go", Cause: marks.CauseCompile}.LeftOut()}
+	v := classView(&Report{Lab: lab}, []*marks.Grade{ada, ben})
+	require.Equal(t, 1, v.Tested())
+	require.Len(t, v.Rules, 1)
+	require.Equal(t, []*marks.Grade{ben}, v.Rules[0].Grades)
+	require.Empty(t, v.Table().Rows[0].Has[byRule])
+	require.Equal(t, []int{0}, v.Table().Rows[1].Has[byRule])
+}

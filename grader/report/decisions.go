@@ -72,8 +72,9 @@ func (v *ClassView) failedReference() *question {
 	}
 	q := &question{
 		Title: "The reference solution failed, so the files for upload were not written",
-		Advice: "The tests or the computer may be at fault, and the grades may be wrong. The page for the instructor shows the " +
-			"failures. Correct the cause and grade again, leave the tests out, or accept the grades as they are:",
+		Advice: "The tests or the computer may be at fault, and the grades may be wrong. " +
+			"The page for the instructor shows the failures. " +
+			"Correct the cause and grade again, leave the tests out, or accept the grades as they are:",
 		Command: r.gradeCommand("-despite-reference"),
 	}
 	for _, test := range r.referenceFailures() {
@@ -173,7 +174,7 @@ func (v *ClassView) omittedRows() []*question {
 func (v *ClassView) lateSubmissions() *question {
 	q := &question{
 		Title:   "Late",
-		Advice:  "To grant an extension, add the student to a list with the columns student and deadline, and grade again:",
+		Advice:  "For an extension, add the student to a list with the columns student and deadline, and grade again:",
 		Command: v.Report.gradeCommand("-extensions FILE"),
 		Status:  "late",
 	}

@@ -17,6 +17,7 @@ import (
 type Diff struct {
 	Lab      string
 	Harness  [2]string
+	Go       [2]string     // the versions that compiled the submissions; "" if not known
 	Max      [2]int        // points, without bonus points
 	Students int           // in both
 	Changed  []StudentDiff // by name
@@ -35,6 +36,7 @@ func DiffOf(lab string, old, now []*marks.Grade) *Diff {
 	d := &Diff{Lab: lab}
 	if len(old) > 0 && len(now) > 0 {
 		d.Harness, d.Max = [2]string{old[0].Harness, now[0].Harness}, [2]int{old[0].Max, now[0].Max}
+		d.Go = [2]string{old[0].Go, now[0].Go}
 	}
 	before := pairs(old, now)
 	for _, g := range now {
@@ -105,6 +107,9 @@ func (d *Diff) Write(w io.Writer) error {
 	p := printTo(&b)
 	if d.Harness[0] != d.Harness[1] {
 		p("harness %s, now %s", d.Harness[0], d.Harness[1])
+	}
+	if d.Go[0] != d.Go[1] && d.Go[0] != "" && d.Go[1] != "" {
+		p("compiled with %s, now %s", d.Go[0], d.Go[1])
 	}
 	if d.Max[0] != d.Max[1] {
 		p("the maximum was %d points, and is now %d without bonus points", d.Max[0], d.Max[1])

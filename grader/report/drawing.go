@@ -5,7 +5,6 @@ import (
 	"crypto/sha256"
 	"encoding/base64"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"html/template"
 	"os"
@@ -20,10 +19,11 @@ import (
 	drawing "distlabs/labrpc/stage"
 )
 
-// A diagram of package trace contains a script that draws the moments of the run. A report has this script once in each folder
-// of a student. A page that is a single file has it once for all of its diagrams.
+// A diagram of package trace contains a script that draws the moments of the run. A report has this script once in
+// each folder of a student. A page that is a single file has it once for all of its diagrams.
 
-// drawingFile is the name of this file. It depends on the script, because a report may keep the diagrams of earlier versions.
+// drawingFile is the name of this file. It depends on the script, because a report may keep the diagrams of earlier
+// versions.
 var drawingFile = sync.OnceValue(func() string {
 	return fmt.Sprintf("drawing-%.4x.js", sha256.Sum256([]byte(drawing.Script())))
 })
@@ -32,10 +32,9 @@ func writeDrawing(dir string) error {
 	return disk.WriteAll(dir, map[string][]byte{drawingFile(): []byte(drawing.Script())})
 }
 
-// writeDrawings writes the script into both folders of a student, if there are diagrams. The staff's copy also has the staff's
-// commands that repeat the runs, because the diagrams are shared with the student.
-func writeDrawings(g *marks.Grade, staff, student string) error {
-	commands := make(map[string]string) // by diagram
+// commandsOf returns the diagrams of a result, each with the command that repeats its run.
+func commandsOf(g *marks.Grade) map[string]string {
+	commands := make(map[string]string)
 	for ; g != nil; g = g.Other {
 		for _, e := range g.Failures() {
 			for _, name := range diagramsOf(*e) {
@@ -43,6 +42,13 @@ func writeDrawings(g *marks.Grade, staff, student string) error {
 			}
 		}
 	}
+	return commands
+}
+
+// writeStaffsDrawing writes the script into the staff's folder of a student, if there are diagrams. It also has the
+// staff's commands, because the diagrams are shared with the student.
+func writeStaffsDrawing(g *marks.Grade, staff string) error {
+	commands := commandsOf(g)
 	if len(commands) == 0 {
 		return nil
 	}
@@ -55,11 +61,11 @@ func writeDrawings(g *marks.Grade, staff, student string) error {
 		return err
 	}
 	text := fmt.Appendf(nil, "%s\n%s\nsetCommand(%s);\n", drawing.Script(), setCommand, list)
-	return errors.Join(disk.WriteAll(staff, map[string][]byte{drawingFile(): text}), writeDrawing(student))
+	return disk.Replace(filepath.Join(staff, drawingFile()), text)
 }
 
-// shareDrawing makes the diagram in a file use the script of its folder. A diagram with another script stays as it is, because the
-// student's code could write it.
+// shareDrawing makes the diagram in a file use the script of its folder. A diagram with another script stays as it is,
+// because the student's code could write it.
 //
 // The page allows this script by a number that depends on its contents, so that no text in it can contain the number.
 func shareDrawing(page []byte, file string) []byte {
@@ -73,7 +79,26 @@ func shareDrawing(page []byte, file string) []byte {
 	sum := sha256.Sum256(page)
 	nonce := base64.StdEncoding.EncodeToString(sum[:])
 	before = bytes.Replace(before, []byte("script-src "), []byte("script-src 'nonce-"+nonce+"' "), 1)
-	return fmt.Appendf(before, `<script id="drawing" src="%s%s" nonce="%s"></script>%s`, above(file), drawingFile(), nonce, after)
+	const element = `<script id="drawing" src="%s%s" nonce="%s"></script>`
+	return fmt.Appendf(before, element+"%s", above(file), drawingFile(), nonce, after)
+}
+
+// renewDrawings makes the diagrams in a staff's folder of an earlier version use the script of that folder.
+func renewDrawings(g *marks.Grade, staff string) error {
+	if err := writeStaffsDrawing(g, staff); err != nil {
+		return err
+	}
+	for name := range commandsOf(g) {
+		file := filepath.Join(staff, filepath.FromSlash(name))
+		old, err := ReadLeft(file)
+		if err == nil && old != nil {
+			err = disk.Replace(file, shareDrawing(old, name))
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // above returns the path from a file of a student to the folder of the student.
@@ -82,14 +107,14 @@ func above(file string) string { return strings.Repeat("../", strings.Count(file
 // sharedDrawing matches what shareDrawing has written.
 var sharedDrawing = regexp.MustCompile(`<script id="drawing" src="((?:\.\./)*)(drawing-[0-9a-f]+\.js)" nonce="[^"]*"></script>`)
 
-// usesDrawing reports whether a diagram uses the file that writeDrawings writes.
+// usesDrawing reports whether a diagram uses the script of this version, from a file.
 func usesDrawing(page []byte) bool {
 	m := sharedDrawing.FindSubmatch(page)
 	return m != nil && string(m[2]) == drawingFile()
 }
 
-// nearer makes a diagram use the script in the folder of its student. In old reports, the staff's diagrams use one for all
-// students.
+// nearer makes a diagram use the script in the folder of its student. In old reports, the staff's diagrams use one for
+// all students.
 func nearer(page []byte, file string) []byte {
 	at := sharedDrawing.FindSubmatchIndex(page)
 	if at == nil {

@@ -1,6 +1,6 @@
 "use strict";
-// The students that an address selects. The class page and the staff's page of a student use the same functions, so that both
-// have the same students in the same order. data is a studentTable of table.go.
+// The students that an address selects. The class page and the staff's page of a student use the same functions, so
+// that both have the same students in the same order. data is a studentTable of table.go.
 
 const FILTERS = ["rule", "test", "part", "status"];
 
@@ -40,7 +40,8 @@ function add(parent, name, text, properties) {
 // onKey calls act if a key is pressed alone, and not in a field.
 function onKey(key, act) {
   addEventListener("keydown", event => {
-    if (event.key !== key || event.ctrlKey || event.metaKey || event.altKey || event.target.closest("input, select")) return;
+    const modified = event.ctrlKey || event.metaKey || event.altKey;
+    if (event.key !== key || modified || event.target.closest("input, select")) return;
     event.preventDefault();
     act();
   });

@@ -15,8 +15,12 @@ import (
 type lectureRun struct {
 	Href  string `json:"href"`
 	Short bool   `json:"short"` // it has only the steps that lead to the violation
-	Text  string `json:"text"`  // the failure
+	Text  string `json:"text"`  // the rule and the test
 
+	// Anonymous is false for a diagram of an earlier version, which always shows the command with the student's name.
+	Anonymous bool `json:"anonymous"`
+
+	file string
 	size int64 // of the diagram, which grows with the number of events
 }
 
@@ -36,6 +40,12 @@ func (r *Report) lectureRuns(grades []*marks.Grade) lectureRuns {
 			}
 		})
 	}
+	for _, best := range []map[string]*lectureRun{runs.byRule, runs.byTest} {
+		for _, run := range best {
+			text, err := os.ReadFile(run.file)
+			run.Anonymous = err == nil && usesDrawing(text)
+		}
+	}
 	return runs
 }
 
@@ -47,7 +57,8 @@ func (r *Report) lectureRunOf(g *marks.Grade, test string, e marks.Evidence) *le
 		file, run.Short = e.Files[i], true
 	}
 	address := url.URL{Path: path.Join("staff", g.Slug, file), RawQuery: "lecture"}
-	info, err := os.Stat(filepath.Join(r.Out, filepath.FromSlash(address.Path)))
+	run.file = filepath.Join(r.Out, filepath.FromSlash(address.Path))
+	info, err := os.Stat(run.file)
 	if file == "" || err != nil {
 		return nil
 	}

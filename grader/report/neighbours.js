@@ -1,6 +1,6 @@
 
-// showNeighbours adds links and keys to the staff's page of a student. They lead to the previous and the next student of the
-// selection in the address, and back to the class page.
+// showNeighbours adds links and keys to the staff's page of a student. They lead to the previous and the next student
+// of the selection in the address, and back to the class page.
 function showNeighbours(data) {
   const nav = document.querySelector(".neighbours"), back = nav.querySelector("a");
   const query = new URLSearchParams(location.search);

@@ -136,8 +136,8 @@ type testView struct {
 	Prefix string // see gradeView
 }
 
-// comesFirst reports whether the page shows a test among the failures. It does not show there what fails only because the
-// submission was not run or the part was not written.
+// comesFirst reports whether the page shows a test among the failures. It does not show there what fails only because
+// the submission was not run or the part was not written.
 func (v gradeView) comesFirst(part marks.PartScore, t marks.TestScore) bool {
 	failed := t.Verdict == marks.Fail || t.Verdict == marks.Broken || len(t.Evidence) > 0
 	return failed && wasTested(v.Grade) && v.Tried(part)

@@ -38,7 +38,7 @@ func (r *Report) Student(g *marks.Grade) error {
 		shown, err = r.disclosure().ForStudent(g)
 	}
 	if err == nil {
-		err = shareTraces(g, shown, staff, student)
+		err = shareTraces(shown, staff, student)
 	}
 	if err != nil {
 		return fmt.Errorf("report on %s: %w", g.Student, err)
@@ -69,7 +69,10 @@ func (r *Report) renew(grades []*marks.Grade) error {
 			g.Code, err = ReadCode(staff)
 		}
 		if err == nil {
-			err = shareTraces(g, r.shown[g.Slug], staff, student)
+			err = renewDrawings(g, staff)
+		}
+		if err == nil {
+			err = shareTraces(r.shown[g.Slug], staff, student)
 		}
 		if err == nil {
 			err = r.studentPages(g, r.shown[g.Slug], staff, student)

@@ -13,8 +13,8 @@ import (
 	"distlabs/grader/say"
 )
 
-// A studentTable has a row for each student. The class page shows it, and the scripts get it as JSON, to search, sort and
-// filter it: see filter.js.
+// A studentTable has a row for each student. The class page shows it, and the scripts get it as JSON, to search, sort
+// and filter it: see filter.js.
 type studentTable struct {
 	Columns []column            `json:"columns"`
 	Choices map[string][]choice `json:"choices"` // by filter
@@ -83,10 +83,9 @@ const (
 )
 
 var statuses = []status{
-	{"complete", "all points", (*marks.Grade).Complete},
+	{"complete", "all points", func(g *marks.Grade) bool { return isCounted(g) && g.Complete() }},
 	{"incomplete", "points are missing", func(g *marks.Grade) bool { return !g.Complete() }},
-	{"not-run", "not run", func(g *marks.Grade) bool { return !wasTested(g) }},
-	{"file-refused", "a file was refused", func(g *marks.Grade) bool { return len(g.Refused()) > 0 }},
+	{"not-run", "does not compile or run", func(g *marks.Grade) bool { return !isCounted(g) }},
 	{"not-written", "a part is not written", func(g *marks.Grade) bool { return g.NotWritten() != nil }},
 	{"withheld", "points are withheld", func(g *marks.Grade) bool { return g.Withheld > 0 }},
 	{"late", "late", isLate},
@@ -184,7 +183,7 @@ func (t *studentTable) rowOf(lab *marks.Lab, g *marks.Grade) *studentRow {
 		row.addCell(numberOn(g, marks.Own), marks.Pass)
 		row.addCell(numberOn(g, marks.Reference), marks.Pass)
 	}
-	passed := 0
+	passed, counted := 0, isCounted(g)
 	for _, part := range g.Parts {
 		row.addCell(part.Points, verdictOf(g, part))
 		if part.Points < part.Max {
@@ -194,13 +193,13 @@ func (t *studentTable) rowOf(lab *marks.Lab, g *marks.Grade) *studentRow {
 			switch {
 			case test.Counted() == marks.Pass:
 				passed++
-			case test.Counted() == marks.Fail && wasTested(g) && g.Tried(part):
+			case test.Counted() == marks.Fail && counted && g.Tried(part):
 				t.choose(row, byTest, test.Test)
 			}
 		}
 	}
 	row.addCell(passed, marks.Pass)
-	if wasTested(g) {
+	if counted {
 		eachViolation(g, func(_ string, e marks.Evidence) { t.choose(row, byRule, e.Rule) })
 	}
 	for _, s := range statuses {
@@ -260,7 +259,8 @@ func verdictOf(g *marks.Grade, part marks.PartScore) marks.Verdict {
 	return marks.Fail
 }
 
-// numberOn returns the points on the student's own files or on the reference, or unknown if the submission did not run there.
+// numberOn returns the points on the student's own files or on the reference, or unknown if the submission did not run
+// there.
 func numberOn(g *marks.Grade, on marks.Ground) int {
 	if g.Ground != on {
 		g = g.Other

@@ -35,20 +35,19 @@ function showChosen(query) {
     if (choice.href) add(about, "a", filter === "rule" ? "Handout" : "Source", {href: choice.href, className: "small"});
     if (!choice.run) continue;
     const run = add(card, "p", "", {className: "small"});
-    const link = add(run, "a", choice.run.short ? "Show a short run" : "Show the shortest run", {href: choice.run.href});
-    link.className = "lecture";
+    const words = choice.run.short ? "Show a short run" : "Show the shortest run";
+    const link = add(run, "a", words, {href: choice.run.href, className: "lecture"});
     link.addEventListener("click", showRun);
-    add(run, "span", " without names, for the lecture: " + choice.run.text, {className: "soft"});
+    const purpose = choice.run.anonymous ? " without names, for the lecture: " : ", which names the student: ";
+    add(run, "span", purpose + choice.run.text, {className: "soft"});
   }
 }
 
 // showRun shows a diagram over the whole page, so that neither the table nor the address names a student.
 function showRun(event) {
   event.preventDefault();
-  const frame = Object.assign(document.createElement("iframe"), {src: event.target.href, title: "The diagram of the run"});
-  frame.allowFullscreen = true;
   byId("lecture").querySelector("iframe")?.remove();
-  byId("lecture").append(frame);
+  add(byId("lecture"), "iframe", "", {title: "The diagram of the run", allowFullscreen: true, src: event.target.href});
   byId("lecture").showModal();
 }
 

@@ -172,8 +172,16 @@ func writeFoot(g *marks.Grade, p printer) {
 	if g.Harness == "" {
 		p("(%s)", g.Sandbox)
 	} else {
-		p("(%s; harness %s)", g.Sandbox, g.Harness)
+		p("(%s; harness %s)", g.Sandbox, versionsOf(g))
 	}
+}
+
+// versionsOf returns the version of the harness, and that of Go if it is known.
+func versionsOf(g *marks.Grade) string {
+	if g.Go == "" {
+		return g.Harness
+	}
+	return g.Harness + ", " + g.Go
 }
 
 // testsOf returns how many tests failed. Like the verdict of the result, it leaves out bonus parts, unless only these were

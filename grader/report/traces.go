@@ -17,8 +17,8 @@ import (
 
 // takeTraces copies the traces and other files of all failures into the folder traces of a student's
 // folder, and puts their new names into the result.
-func takeTraces(g *marks.Grade, dir string) error {
-	for folder := "traces"; g != nil; g = g.Other {
+func takeTraces(all *marks.Grade, dir string) error {
+	for g, folder := all, "traces"; g != nil; g = g.Other {
 		for t, e := range g.Failures() {
 			if err := takeTrace(e, dir, fmt.Sprintf("%s/%s-%d", folder, t.Test, e.Seed)); err != nil {
 				return err
@@ -28,7 +28,7 @@ func takeTraces(g *marks.Grade, dir string) error {
 			folder += "/" + string(g.Other.Ground)
 		}
 	}
-	return nil
+	return writeStaffsDrawing(all, dir)
 }
 
 // takeTrace copies the files of a failure to places below dir that begin with to. It removes the names of
@@ -51,9 +51,9 @@ func takeTrace(e *marks.Evidence, dir, to string) error {
 	})
 }
 
-// shareTraces gives the student those files in the staff's folder that the student may see, and writes the scripts of the
-// diagrams into both folders.
-func shareTraces(g, shown *marks.Grade, staff, student string) error {
+// shareTraces gives the student those files in the staff's folder that the student may see, and the script of the
+// diagrams.
+func shareTraces(shown *marks.Grade, staff, student string) error {
 	var all error
 	for each := shown; each != nil; each = each.Other {
 		for _, e := range each.Failures() {
@@ -63,11 +63,15 @@ func shareTraces(g, shown *marks.Grade, staff, student string) error {
 			})
 		}
 	}
-	return errors.Join(all, writeDrawings(g, staff, student))
+	if len(commandsOf(shown)) > 0 {
+		all = errors.Join(all, writeDrawing(student))
+	}
+	return all
 }
 
-// shareTrace gives the student a file of the staff, with the student's command. If nothing must be hidden from the student,
-// both folders get the same file, which is stored once: each is still complete if the other one is moved or deleted.
+// shareTrace gives the student a file of the staff, with the student's command. If nothing must be hidden from the
+// student, both folders get the same file, which is stored once: each is still complete if the other one is moved or
+// deleted.
 func shareTrace(shown *marks.Grade, command, name, staff, student string) error {
 	staffs, students := filepath.Join(staff, filepath.FromSlash(name)), filepath.Join(student, filepath.FromSlash(name))
 	old, err := os.ReadFile(staffs)

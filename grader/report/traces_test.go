@@ -48,6 +48,14 @@ func TestDiffOfAChangedTable(t *testing.T) {
 	require.Regexp(t, `TestA0A +pass 1/1, now skipped 0/0`, text.String())
 }
 
+func TestDiffNamesAnotherVersionOfGo(t *testing.T) {
+	for old, says := range map[string]bool{"go1.26.8": true, "go1.27.0": false, "": false} {
+		var text strings.Builder
+		require.NoError(t, DiffOf("lab0-toy", []*marks.Grade{{Go: old}}, []*marks.Grade{{Go: "go1.27.0"}}).Write(&text))
+		require.Equal(t, says, strings.Contains(text.String(), "compiled with "+old+", now go1.27.0"), old)
+	}
+}
+
 // A diagram offers only the command that its reader can use, whatever the run says.
 func TestADiagramHasTheCommandOfItsReader(t *testing.T) {
 	const ours, text = "go run ./grader rerun 'ada' <&>", `"replay":"x" \"replay\":"y"`

@@ -10,8 +10,8 @@ import (
 	"distlabs/labrpc/trace"
 )
 
-// heartbeats returns a run with twelve equal calls. The receiver applies a command during the fifth, and the arrival of the
-// ninth reply is evidence.
+// heartbeats returns a run with twelve equal calls. The receiver applies a command during the fifth, and the arrival
+// of the ninth reply is evidence.
 func heartbeats() trace.Trace {
 	tr := trace.Trace{Header: trace.Header{Nodes: []string{"leader", "follower"}}}
 	add := func(e trace.Event) int64 {

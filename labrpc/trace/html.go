@@ -109,7 +109,9 @@ func pageTemplate() *template.Template { return template.Must(template.New("page
 // pageScript returns all parts of the script.
 func pageScript() string {
 	var all strings.Builder
-	for _, part := range []string{"data", "fold", "layout", "thin", "draw", "legend", "overview", "filter", "view", "inspect", "moments", "start"} {
+	for _, part := range []string{
+		"data", "fold", "layout", "thin", "draw", "legend", "overview", "filter", "view", "inspect", "moments", "start",
+	} {
 		js, err := pageScripts.ReadFile("page/" + part + ".js")
 		if err != nil {
 			panic(err) // cannot happen, because the files are embedded

@@ -41,7 +41,8 @@ function fit(text, width, bold) {
   return low > 0 ? chars.slice(0, low).join("").trimEnd() + "…" : "";
 }
 
-// clausesOf returns the beginnings of a label that end with a clause, the shortest first. The last one is the whole label.
+// clausesOf returns the beginnings of a label that end with a clause, the shortest first. The last one is the whole
+// label.
 function clausesOf(text) {
   const beginnings = [];
   let depth = 0, quoted = false;
@@ -194,10 +195,12 @@ function drawCrowd(layer, crowd, columns) {
   }
 }
 
-// roomsOf returns the width that each label may have. A label may cross the next lanes, up to the next event at its height.
+// roomsOf returns the width that each label may have. A label may cross the next lanes, up to the next event at its
+// height.
 function roomsOf(g, data, columns, zoom, marked) {
   const margin = TEXT + 8 + 11 * Math.max(0, g.keys.length - 1) + (g.keys.length ? 5 : 0), widest = 260;
-  const events = [...marked].filter(i => !isWide(data, data.events[i]) && data.events[i].kind !== "drop").sort((a, b) => a - b);
+  const isInLane = i => !isWide(data, data.events[i]) && data.events[i].kind !== "drop";
+  const events = [...marked].filter(isInLane).sort((a, b) => a - b);
   const xOf = i => columns.x[data.lane.get(data.events[i].node)];
   const rooms = new Map();
   events.forEach((i, at) => {
@@ -251,8 +254,12 @@ function drawEvents(layer, g, data, columns, zoom, {marks: marked, labels}) {
       if (e.kind !== "drop") make(group, "path", {class: "mark", d: markOf(e.kind)});
       if (data.rings.has(i)) make(group, "circle", {class: "culprit", r: 10});
       make(group, "circle", {class: "hit", r: e.kind === "drop" ? 9 : 7.5});
-      if (label && data.rings.has(i)) drawCited(group, label, x, columns);
-      else if (label) make(group, "text", {x: TEXT, y: e.kind === "send" ? 1 : 4}, (isMessage(e) || e.label ? fitLabel : fit)(label, rooms.get(i), e.kind === "state"));
+      if (label && data.rings.has(i)) {
+        drawCited(group, label, x, columns);
+      } else if (label) {
+        const shorten = isMessage(e) || e.label ? fitLabel : fit;
+        make(group, "text", {x: TEXT, y: e.kind === "send" ? 1 : 4}, shorten(label, rooms.get(i), e.kind === "state"));
+      }
     }
     groups.set(i, group);
   }

@@ -2,7 +2,9 @@
 // The functions that select the events to show.
 
 // newFilter returns a filter that hides only repeated messages.
-const newFilter = () => ({nodes: new Set(), methods: new Set(), kinds: new Set(), onlyMatches: false, only: null, fold: true});
+const newFilter = () => ({
+  nodes: new Set(), methods: new Set(), kinds: new Set(), onlyMatches: false, only: null, fold: true,
+});
 
 // isFolded returns whether repeated messages are hidden. A search and a set of selected events include them.
 const isFolded = (filter, matches) => filter.fold && !matches && !filter.only;

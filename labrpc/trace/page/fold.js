@@ -15,8 +15,8 @@ function callsOf(data) {
   return calls;
 }
 
-// seriesOf returns the series of calls from one node to another that have the same request and the same outcome. A crash, a
-// restart or a change of the links ends all series. Each call is a list of events.
+// seriesOf returns the series of calls from one node to another that have the same request and the same outcome. A
+// crash, a restart or a change of the links ends all series. Each call is a list of events.
 function seriesOf(data) {
   const {calls} = data, open = new Map(), all = [];
   const describe = i => {
@@ -37,8 +37,8 @@ function seriesOf(data) {
   return all;
 }
 
-// foldOf returns the events of repeated calls, and for the start of each call that follows such calls their number. The first
-// and the last call of a series stay, and so does each call that is evidence or has an effect.
+// foldOf returns the events of repeated calls, and for the start of each call that follows such calls their number.
+// The first and the last call of a series stay, and so does each call that is evidence or has an effect.
 function foldOf(data) {
   const series = seriesOf(data).filter(calls => calls.length > 3);
   const repeated = new Set(series.flat(2)), stays = new Set(data.rings);
@@ -78,14 +78,16 @@ function citedLabelOf(data, i) {
   const e = data.events[i];
   if (!isMessage(e)) return labelOf(e);
   const from = nameOf(data, e.from), to = nameOf(data, e.to);
-  const route = {send: "to " + to, deliver: "from " + from, duplicate: "again from " + from, drop: "lost", timeout: "timed out"};
+  const route = {
+    send: "to " + to, deliver: "from " + from, duplicate: "again from " + from, drop: "lost", timeout: "timed out",
+  };
   const request = e.reply ? data.calls.get(e.call)?.[0] : undefined;
   const answers = request === undefined ? "" : " (reply to " + clausesOf(contentsOf(data, request))[0] + ")";
   return route[e.kind] + ": " + contentsOf(data, i) + answers;
 }
 
-// labelsOf returns the label of each event that is shown. Equal messages that a node sends at once share the label of the
-// first one, which also counts the folded ones before them.
+// labelsOf returns the label of each event that is shown. Equal messages that a node sends at once share the label of
+// the first one, which also counts the folded ones before them.
 function labelsOf(data, shown, folded) {
   const groups = [], open = new Map(); // by node: the equal messages that it has sent last
   const labels = data.events.map((e, i) => {

@@ -31,7 +31,8 @@ function drawHeads(heads, data, columns) {
   const corner = element(heads, "span", "s", "corner");
   corner.style.width = columns.axis + "px";
   // Narrow lanes have the first letter and the number: "s 10".
-  const fits = data.lanes.every(l => measure(l.name, true) * 14 / 11.5 <= columns.laneWidth - 8) || columns.laneWidth > 100;
+  const widthOf = name => measure(name, true) * 14 / 11.5; // the names have a larger font than labels
+  const fits = columns.laneWidth > 100 || data.lanes.every(l => widthOf(l.name) <= columns.laneWidth - 8);
   data.lanes.forEach((l, i) => {
     if (columns.x[i] === undefined) return;
     const head = element(heads, "span", fits ? l.name : l.name.replace(/^(\S)\S* (\d+)$/u, "$1 $2"));
@@ -84,7 +85,8 @@ function drawLegend(parent, data, colours) {
     }); continue; }
     for (const value of values.keys()) row(value || "(empty)", svg => make(svg, "rect", {class: colours.classOf(key, value), x: 18, width: 10, height: 18, rx: 2}));
   }
-  const keys = [["+ −", "zoom (also Ctrl and mouse wheel, or the wheel over the times)"], ["0", "show the whole run"], ["1", "show every event with its text"], ["V", "go to the violation"],
+  const keys = [["+ −", "zoom (also Ctrl and mouse wheel, or the wheel over the times)"], ["0", "show the whole run"],
+    ["1", "show every event with its text"], ["V", "go to the violation"],
     ["E", "show only the evidence"], ["P", "show this moment as a picture"], ["/", "search"],
     ["arrows", "scroll, or go to the next event if one is selected"], ["Esc", "clear the selection"]];
   element(parent, "h3", "Keys");

@@ -39,8 +39,8 @@ function drawHeader(data, go) {
   byId("tools").hidden = data.events.length === 0;
 }
 
-// wireFolding connects the buttons that hide repeated messages, and all events but the evidence. It returns a function that
-// updates them.
+// wireFolding connects the buttons that hide repeated messages, and all events but the evidence. It returns a function
+// that updates them.
 function wireFolding(data, inspector) {
   const byId = id => document.getElementById(id), {filter} = inspector.view;
   const around = aroundEvidence(data), repeated = [...data.fold.before.values()].reduce((sum, n) => sum + n, 0);
@@ -125,7 +125,8 @@ function start() {
     const {view} = inspector, total = data.events.length;
     byId("zoom").textContent = (view.zoom < 0.1 ? (100 * view.zoom).toFixed(1) : Math.round(100 * view.zoom)) + " %";
     const folded = isFolded(view.filter, view.matches) ? data.fold.events.size : 0; // their button has the number
-    const words = view.shown < total - folded ? [view.shown.toLocaleString("en") + " of " + total.toLocaleString("en") + " events"] : [];
+    const count = view.shown.toLocaleString("en") + " of " + total.toLocaleString("en") + " events";
+    const words = view.shown < total - folded ? [count] : [];
     if (view.crowded) words.push("crowded: zoom in to see each event");
     if (byId("status").textContent !== words.join("; ")) byId("status").textContent = words.join("; ");
   };

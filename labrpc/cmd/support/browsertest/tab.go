@@ -110,7 +110,8 @@ func (p *Tab) Settle() {
 	p.Eval(drawn)
 }
 
-const drawn = "new Promise(done => requestAnimationFrame(() => requestAnimationFrame(() => requestAnimationFrame(() => done()))))"
+const drawn = `new Promise(done =>
+	requestAnimationFrame(() => requestAnimationFrame(() => requestAnimationFrame(() => done()))))`
 
 // react waits until the page has been drawn after an input, or until the input has led to another page.
 func (p *Tab) react() {
