@@ -163,6 +163,9 @@ func (r *Report) completeImported(p *platform, before *record, g *marks.Grade, r
 				return err
 			}
 			grade, of := p.points(r, then)
+			if last := before.Grades[0]; last.Of > 0 && of > 0 { // its file may have had another maximum
+				grade, of = rounded(grade*last.Of/of), last.Of
+			}
 			before.add(sentGrade{Grade: grade, Of: of}, comment(shown))
 		}
 	}
