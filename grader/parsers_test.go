@@ -15,6 +15,7 @@ import (
 var parsers = map[string]string{
 	"distlabs/labrpc/source":          "the students' programs",
 	"distlabs/labrpc/trace/tracetest": "the rules of a lab, for its tests",
+	"distlabs/grader/batch":           "the imports of the course's packages, for the key of a run",
 	"distlabs/grader/change":          "correct solutions, with the exact types of everything, to change them",
 	"distlabs/grader/labcheck":        "stubs and references, to make a program with some parts",
 	"distlabs/grader/release":         "public tests, stubs and references",
