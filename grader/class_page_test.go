@@ -275,6 +275,6 @@ func TestPictureOfTheClassPage(t *testing.T) {
 	}
 	b := browsertest.Open(t)
 	index := filepath.Join(largeReport(t, 20).Out, "index.html")
-	p := b.Open(t, browsertest.FileURL(index, "?rule=ElectionQuorum"), 1280, 1340)
+	p := b.Open(t, browsertest.FileURL(index, "?rule=ElectionQuorum"), 1280, 1400)
 	require.NoError(t, os.WriteFile(*picture, []byte(p.Keep("class.png")), 0o644))
 }

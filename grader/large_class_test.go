@@ -89,6 +89,8 @@ func largeReport(t *testing.T, folders int) *report.Report {
 		failed[i] = marks.Results{test: {{Verdict: marks.Fail, Failures: []marks.Failure{f}}}}
 	}
 
+	stub := marks.Failure{Cause: marks.CauseViolation, Rule: "LeaderElected", Text: "no server is the leader"}
+
 	var grades []*marks.Grade
 	for n := 1; n <= largeClass; n++ {
 		results := maps.Clone(passed)
@@ -101,7 +103,7 @@ func largeReport(t *testing.T, folders int) *report.Report {
 		}
 		for _, part := range lab.Parts[written:] {
 			for _, test := range part.Tests {
-				delete(results, test.Name)
+				results[test.Name] = []marks.Outcome{{Verdict: marks.Fail, Failures: []marks.Failure{stub}}}
 			}
 		}
 		if n == 2 {
