@@ -191,10 +191,10 @@ func TestReportsNameTheHarness(t *testing.T) {
 	require.NoError(t, err)
 	var text strings.Builder
 	require.NoError(t, report.WriteText(&text, cards[0]))
-	require.Contains(t, text.String(), "; harness "+course.Harness+")")
+	require.Contains(t, text.String(), "; harness "+course.Harness+", go1.")
 	pages := &report.Report{Out: t.TempDir(), Lab: &toys.Labs[0]}
 	require.NoError(t, pages.Student(cards[0]))
 	page, err := os.ReadFile(filepath.Join(pages.Out, "students", "reference", "index.html"))
 	require.NoError(t, err)
-	require.Contains(t, string(page), "Harness "+course.Harness+".")
+	require.Contains(t, string(page), "Harness "+course.Harness+", go1.")
 }
