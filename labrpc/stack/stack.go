@@ -72,7 +72,7 @@ func (g Goroutine) Initializes() bool {
 var (
 	initFunc = regexp.MustCompile(`\.init(\.\d+)?$`)
 	call     = regexp.MustCompile(`^(.*)\((?:\{?(0x[0-9a-f]+)([,})?]))?[^()]*\)?$`)
-	position = regexp.MustCompile(`^\s+(.+):(\d+)(?: \+0x[0-9a-f]+)?$`)
+	position = regexp.MustCompile(`^\s+(.+):(\d+)(?: \+0x[0-9a-f]+)?(?: fp=\S+ sp=\S+ pc=\S+)?$`)
 	access   = regexp.MustCompile(`^(?:Previous )?((?i:atomic )?(?i:read|write)) at 0x[0-9a-f]+ by `)
 )
 

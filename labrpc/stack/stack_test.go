@@ -45,6 +45,17 @@ goroutine of mine
 	require.Len(t, g.Stack(), 2)
 }
 
+// After SIGQUIT and fatal errors, the runtime also prints registers.
+func TestGoroutinesWithRegisters(t *testing.T) {
+	all := Goroutines(`goroutine 1 gp=0x1 m=nil [sleep, locked to thread]:
+distlabs/lab4-raft.init.0()
+	/course/lab4-raft/raft.go:5 +0x1a fp=0xc0001 sp=0xc0002 pc=0x3
+`)
+	require.Len(t, all, 1)
+	require.Equal(t, "raft.go:5, in init.0", all[0].Frames[0].String())
+	require.True(t, all[0].Initializes())
+}
+
 func TestRaces(t *testing.T) {
 	reports := Races(`==================
 WARNING: DATA RACE
