@@ -28,12 +28,13 @@ func hasReference(course *trial.Course, lab *marks.Lab) bool {
 	return disk.Exists(course.Path(lab.Solution()))
 }
 
-// withReference returns the submissions, with our solution if it is graded along with them.
+// withReference returns the submissions, with our solution if it is graded along with them. It comes first, so that
+// its result is also known if the grading is stopped.
 func (c *Class) withReference() []handin.HandIn {
 	if !c.gradesReference() {
 		return c.HandIns
 	}
-	return append(slices.Clone(c.HandIns), SolutionOf(c.course, c.Lab))
+	return append([]handin.HandIn{SolutionOf(c.course, c.Lab)}, c.HandIns...)
 }
 
 // ReferenceAfter runs the tests that a submission has failed on our solution, with the same seeds. It returns nil if none has
