@@ -19,7 +19,8 @@ type prepared struct {
 	sub      *handin.Submission
 	warnings []string
 	task     *Task
-	err      error // why it cannot be run; a *marks.Trouble is the student's mistake
+	version  string // of Go; "" if nothing was compiled
+	err      error  // why it cannot be run; a *marks.Trouble is the student's mistake
 }
 
 // prepare vets a submission, creates its task, and builds the binaries that the task
@@ -42,6 +43,7 @@ func (g *Grading) prepare(ctx context.Context, on marks.Ground, sub *handin.Subm
 		with, p.err = g.sources()
 	}
 	if p.err == nil {
+		p.version = with.version
 		p.task = g.task(with.sum, on, lab, p.sub)
 		p.err = g.addBinaries(ctx, p, lab, scratch)
 	}

@@ -248,9 +248,7 @@ func (g *Grading) score(p *prepared, results marks.Results) *marks.Grade {
 	errors.As(p.err, &trouble)
 	grade := marks.Score(g.Lab, p.sub, g.Plan, p.warnings, results, trouble)
 	grade.Sandbox, grade.Harness = sandbox.InWords(g.Course.Sandbox), g.Course.Harness
-	if with, err := g.sources(); err == nil { // otherwise p has the error
-		grade.Go = with.version
-	}
+	grade.Go = p.version
 	grade.Code = make(map[string][]byte)
 	for name, path := range p.sub.Paths {
 		grade.Code[path] = p.sub.Files[name]

@@ -91,7 +91,7 @@ func TestCheckOfSpoiltLabs(t *testing.T) {
 			"fails 1 of 1 variants", "unlocks-by-hand: TestCountsUp0A"},
 		{"a mutant that is stale", mutants, "grader/mutants/lab0-toy/adds-one.mutant", mutant("Counts", "gone"), "adds-one is stale", ""},
 		{"a mutant that breaks another rule", mutants, "grader/mutants/lab0-toy/adds-one.mutant", mutant("Other", "\tc.sum += n"), "1 of 1 mutants escaped",
-			"not by Other: TestCountsUp0A failed by Counts (after Add(2) and Add(3) the counter shows 2) in 2 runs"},
+			"not by Other: TestCountsUp0A failed by Counts (after Add(2) and Add(3) the counter shows 2) in 20 runs"},
 		{"a message without a fact", mutants, "grader/mutants/lab0-toy/adds-one.mutant", mutant("Counts\nshows: shows 2\nshows: Add(3)\nshows: Add(4)", "\tc.sum += n"),
 			"the messages for 1 of 1 mutants lack a fact", `adds-one was caught, but "Add(4)" is not in the message of TestCountsUp0A`},
 		{"a mutant that no test sees", mutants, "grader/mutants/lab0-toy/adds-one.mutant", strings.Replace(mutant("Counts", "\tc.sum += n"), "c.sum++", "c.sum += n + 0", 1),

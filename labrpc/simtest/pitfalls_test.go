@@ -76,7 +76,7 @@ func start(t *testing.T, test string, args ...string) process {
 	two <- struct{}{}
 	defer func() { <-two }()
 	p := process{dir: t.TempDir()}
-	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), 8*time.Minute) // only against a hang
 	defer cancel()
 	cmd := exec.CommandContext(ctx, bin, append([]string{"-test.run", test, "-test.v", "-test.cpu", "1",
 		"-test.artifacts", "-test.outputdir", p.dir}, args...)...)
