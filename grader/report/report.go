@@ -67,6 +67,7 @@ type Report struct {
 	omitted     []omission                       // the rows that the files for the platforms leave out
 	outdated    []string                         // decisions and cells of the roster that have no effect
 	deadlines   map[*marks.Grade]handin.Deadline // of the students without a submission
+	absent      []*marks.Grade                   // their results, in the order of the roster
 	submissions []*marks.Grade                   // of the class
 	shown       map[string]*marks.Grade          // what the students may see of them, by Slug
 }

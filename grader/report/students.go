@@ -37,9 +37,11 @@ func (r *Report) students(grades []*marks.Grade) ([]*marks.Grade, error) {
 	}
 	r.Roster.List().AddTestStudent(teams)
 	students := r.Roster.Each(r.Lab, grades)
+	r.absent = nil
 	for _, g := range students {
 		if decision.Absent(g) {
 			decision.ApplyToAbsent(g, overrides)
+			r.absent = append(r.absent, g)
 		}
 	}
 	r.outdated = outdatedDecisions(overrides, students)

@@ -54,7 +54,7 @@ type studentRow struct {
 	Keys  []int            `json:"keys"`           // by column: the values to sort by
 	Has   map[string][]int `json:"has"`            // by filter: the indexes of the choices that select the row
 
-	Grade    *marks.Grade    `json:"-"` // nil without a submission
+	Grade    *marks.Grade    `json:"-"` // nil without a submission, unless the staff have given points
 	Cells    []numberCell    `json:"-"` // between the points and the findings
 	Findings []marks.Finding `json:"-"`
 }
@@ -79,6 +79,7 @@ type status struct {
 
 const (
 	statusAbsent  = "absent"
+	statusByHand  = "by-hand"
 	statusUnclear = "unclear"
 )
 
@@ -90,7 +91,7 @@ var statuses = []status{
 	{"withheld", "points are withheld", func(g *marks.Grade) bool { return g.Withheld > 0 }},
 	{"late", "late", isLate},
 	{"corrected", "corrected", func(g *marks.Grade) bool { return g.Corrected != nil }},
-	{"by-hand", "decided by hand", func(g *marks.Grade) bool { return g.DecidedByHand() > 0 }},
+	{statusByHand, "decided by hand", func(g *marks.Grade) bool { return g.DecidedByHand() > 0 }},
 	{statusUnclear, "submission not clear", nil},
 	{statusAbsent, "no submission", nil},
 }
@@ -105,8 +106,12 @@ func newStudentTable(v *ClassView) *studentTable {
 	for _, a := range v.Unclear {
 		t.Rows = append(t.Rows, t.rowWithout(a.Student, statusUnclear, marks.Broken))
 	}
-	for _, a := range v.Absent {
-		t.Rows = append(t.Rows, t.rowWithout(a.Student, statusAbsent, marks.Skipped))
+	for i, a := range v.Absent {
+		row := t.rowWithout(a.Student, statusAbsent, marks.Skipped)
+		if results := v.Report.absent; i < len(results) && results[i].DecidedByHand() > 0 {
+			t.addDecided(row, results[i])
+		}
+		t.Rows = append(t.Rows, row)
 	}
 	slices.SortStableFunc(t.Rows, func(a, b *studentRow) int { return compareNames(a.Name, b.Name) })
 
@@ -174,7 +179,7 @@ func (t *studentTable) rowOf(lab *marks.Lab, g *marks.Grade) *studentRow {
 		Name:     say.Plain(decision.NameOf(g)),
 		Slug:     g.Slug,
 		Words:    otherNames(g),
-		Keys:     []int{g.Regular()<<16 + g.Bonus()}, // bonus points decide only between equal points
+		Keys:     []int{pointsKey(g)},
 		Has:      make(map[string][]int),
 		Grade:    g,
 		Findings: g.Found(),
@@ -221,6 +226,21 @@ func (t *studentTable) rowWithout(student, status string, v marks.Verdict) *stud
 	row.Findings = []marks.Finding{{What: t.Choices[byStatus][row.Has[byStatus][0]].Label, Verdict: v}}
 	return row
 }
+
+// addDecided adds the points that the staff have given to a student without a submission.
+func (t *studentTable) addDecided(row *studentRow, g *marks.Grade) {
+	row.Grade = g
+	row.Keys[0] = pointsKey(g)
+	for _, part := range g.Parts {
+		i := slices.IndexFunc(t.Columns, func(c column) bool { return c.Name == part.Name })
+		row.Keys[i-1] = part.Points                     // the name has no key yet
+		row.Cells[i-2].Text = strconv.Itoa(part.Points) // the name and the points have no cells
+	}
+	t.choose(row, byStatus, statusByHand)
+}
+
+// pointsKey returns the key of the column with the points. Bonus points decide only between equal points.
+func pointsKey(g *marks.Grade) int { return g.Regular()<<16 + g.Bonus() }
 
 // choose lets a choice of a filter select a row.
 func (t *studentTable) choose(row *studentRow, filter, name string) {
