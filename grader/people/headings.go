@@ -43,12 +43,15 @@ var headingsOf = [columns]string{
 	who: "student who",
 	name: "name fullname studentname vollständigername nombre nombrecompleto nom nomcomplet nome nomeecognome " +
 		"nomecompleto naam volledigenaam имя полноеимя фио",
-	first: "firstname givenname vorname prénom voornaam",
+	first: "firstname givenname vorname prénom prenom voornaam",
 	last: "lastname surname familyname nachname familienname apellido apellidos nomdefamille cognome apelido " +
 		"sobrenome achternaam фамилия",
 	number: "sid studentid studentnumber sisuserid idnumber matriculationnumber orgdefinedid idnummer " +
-		"matrikelnummer matrikelnr matrikel matrnr númerodeid numérodidentification numéroétudiant " +
-		"codiceidentificativo matricola matrícula studentnummer индивидуальныйномер",
+		"studentno studentidnumber matrikelnummer matrikelnr matrikel matrnr mtknr númerodeid númerodeestudiante " +
+		"númerodematrícula numérodidentification numéroétudiant numérodétudiant numeroetudiant nétudiant " +
+		"codeétudiant matricule codiceidentificativo matricola numerodimatricola matrícula matricula " +
+		"númerodealuno númerodeestudante studentnummer studentnr индивидуальныйномер номерстуденческогобилета " +
+		"номерзачетнойкнижки номерзачётнойкнижки",
 	login: "sisloginid login loginid username netid githubusername anmeldename benutzername nombredeusuario " +
 		"nomdutilisateur nomedeutilizador identificaçãodeusuário gebruikersnaam логин",
 	email: "email emailaddress mail emailadresse direccióndecorreo direccióndecorreoelectrónico direcciónemail " +

@@ -50,6 +50,10 @@ func TestListsOfRegistrars(t *testing.T) {
 		"OrgDefinedId,Last Name,First Name,End-of-Line Indicator\r\n#0091,Ny,Ada,#\r\n",
 		"Matrikelnummer;Nachname;Vorname\n0091;Ny;Ada\n",
 		"\"Matr.-Nr.\";\"Name\";\"Vorname\"\n\"0091\";\"Ny\";\"Ada\"\n",
+		"mtknr\tnachname\tvorname\n0091\tNy\tAda\n",
+		"N° étudiant;Nom;Prenom\n0091;Ny;Ada\n",
+		"Número de aluno;Nome;Apelido\n0091;Ada;Ny\n",
+		"Номер студенческого билета;Фамилия;Имя\n0091;Ny;Ada\n",
 		"Nome,Cognome,Matricola\nAda,Ny,0091\n",
 		"Name,Last name,SID\nAda Ny,Ny,0091\n",
 	} {
@@ -113,4 +117,31 @@ func TestColumnsOfAWorksheetByTheirPlaces(t *testing.T) {
 	require.Equal(t, row.Submitted(time.UTC), due.Truncate(time.Minute))
 	require.False(t, list.Worksheet.Scale)
 	require.True(t, read("3 2 1").Worksheet.Scale)
+}
+
+func TestWorksheetInAnotherLanguage(t *testing.T) {
+	const head = "Identificador,Nom complet,Qualificació,Modificació (tramesa),Modificació (qualificació)\n"
+	list, err := Read(write(t, head+"Participant7,Ada,50,-,-\n"))
+	require.NoError(t, err)
+	require.Nil(t, list.Worksheet)
+	require.Len(t, list.Unused, 1)
+	require.Contains(t, list.Unused[0], "switch Moodle to English")
+
+	list, err = Read(write(t, "Login,Name,Lab (first try),Lab (second try)\nada7,Ada,50,60\n"))
+	require.NoError(t, err)
+	require.Empty(t, list.Unused)
+}
+
+func TestTitleOfTheAssignmentInCanvas(t *testing.T) {
+	for headings, want := range map[string]string{
+		"Lab 1 quiz (1),Lab 1 (2)":                    "second",
+		"Lab 10 (1),Lab 1: Logical time (2)":          "second",
+		"Lab1 - Time (1),Lab 1 Current Score":         "first",
+		"Lab 1 quiz (1),Lab 1: Logical time (2)":      "",
+		"Lab 10 (1),Assignment 1: Logical clocks (2)": "",
+	} {
+		list, err := Read(write(t, "Student,ID,SIS User ID,"+headings+"\nAda,501,s1,first,second\n"))
+		require.NoError(t, err)
+		require.Equal(t, want, list.Scores("Lab 1: clocks", "Lab 1")[2], headings)
+	}
 }

@@ -80,6 +80,10 @@ func Read(path string) (*List, error) {
 			l.unusedColumn(i, at)
 		}
 	}
+	if l.Worksheet == nil && resemblesWorksheet(t) {
+		l.Unused = append(l.Unused, path+": the times, extensions and grades of this grading worksheet, because its "+
+			"headings are not known; switch Moodle to English, and download it again")
+	}
 	seen := make(map[Row]int) // the line
 	for _, r := range t.rows {
 		row, why := rowOf(r, at)

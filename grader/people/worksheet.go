@@ -44,7 +44,8 @@ var (
 	handedOver = regexp.MustCompile(
 		`(?i)^(submitted|zur bewertung|enviado|remis|consegnato|submetido|opdracht ingestuurd|отправлено)`)
 	draft    = regexp.MustCompile(`(?i)^(draft|entwurf|borrador|brouillon|bozza|rascunho|kladwerk|concept|черновик)`)
-	reopened = regexp.MustCompile(`(?i)^(reopened|erneut geöffnet|re-?abi?ert|rouvert|riapert|heropend|возобновл)`)
+	reopened = regexp.MustCompile(
+		`(?i)^(reopened|erneut geöffnet|re-?abi?ert|rouvert|réouvert|riapert|heropend|возобновл)`)
 )
 
 // IsDraft reports whether the student has uploaded files to Moodle, but has not submitted them.
@@ -121,22 +122,41 @@ var comments = regexp.MustCompile(`(?i)[ck]omm?ent|opmerk|коммент`)
 
 // completeTimes finds one of the two columns with times by the other: their headings differ only in the parentheses.
 func completeTimes(cells []string, at *[columns]int) {
-	alike := func(i, j int) bool {
-		one, _, ok := strings.Cut(cells[i], "(")
-		other, _, also := strings.Cut(cells[j], "(")
-		return ok && also && letters(one) == letters(other)
-	}
 	for i := range cells {
 		switch {
-		case at[submitted] < 0 && i < at[modified] && alike(i, at[modified]):
+		case at[submitted] < 0 && i < at[modified] && alike(cells[i], cells[at[modified]]):
 			at[submitted] = i
-		case at[modified] < 0 && at[submitted] >= 0 && i > at[submitted] && alike(i, at[submitted]):
+		case at[modified] < 0 && at[submitted] >= 0 && i > at[submitted] && alike(cells[i], cells[at[submitted]]):
 			at[modified] = i
 		}
 	}
 	if before := at[maximum] - 1; at[grade] < 0 && at[modified] >= 0 && before >= 0 && isFree(*at, before) {
 		at[grade] = before
 	}
+}
+
+// alike reports whether two headings differ only in their parentheses.
+func alike(a, b string) bool {
+	one, _, ok := strings.Cut(a, "(")
+	other, _, also := strings.Cut(b, "(")
+	return ok && also && letters(one) == letters(other)
+}
+
+// resemblesWorksheet reports whether a table has the form of a grading worksheet, whatever its language: participant
+// numbers in the first column, and two columns with times whose headings are alike.
+func resemblesWorksheet(t *table) bool {
+	if len(t.rows) == 0 || !participant.MatchString(t.rows[0].cell(0)) {
+		return false
+	}
+	isTime := func(i int) bool { return t.rows[0].cell(i) == "-" || dated.MatchString(t.rows[0].cell(i)) }
+	for i, one := range t.heads.cells {
+		for j, other := range t.heads.cells[:i] {
+			if alike(one, other) && isTime(i) && isTime(j) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // isFree reports whether a column has no meaning yet.

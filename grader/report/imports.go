@@ -102,6 +102,10 @@ func (r *Report) aboutMoodle(students []*marks.Grade) (lines []string) {
 	}
 	lines = append(lines, `moodle.csv: when you upload it, tick "Allow updating records that have been modified `+
 		`more recently in Moodle than in the spreadsheet"`)
+	if r.Roster.List().Worksheet == nil {
+		lines = append(lines, "moodle.csv may replace grades and comments that were entered by hand: "+
+			"the roster is not a grading worksheet of Moodle")
+	}
 	if sheet.Workflow {
 		lines = append(lines, "moodle.csv: the assignment has a marking workflow, so students see nothing and the "+
 			`gradebook stays empty until you set the state of their grades to "Released"`)

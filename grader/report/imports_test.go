@@ -180,6 +180,7 @@ func TestMoodleWithoutAWorksheet(t *testing.T) {
 	grades := graded(t, r, export, passed)
 	require.Equal(t, map[int]float64{81: 60}, reporttest.MoodleTakes(t, readFile(t, r.Out, "moodle.csv")))
 	require.Contains(t, r.Imports(grades)[0], "must be 60")
+	require.Contains(t, strings.Join(r.Imports(grades), "\n"), "may replace grades and comments")
 
 	r = &Report{Out: t.TempDir(), Lab: importedLab()}
 	grades = graded(t, r, export, passed)
