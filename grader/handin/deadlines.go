@@ -50,7 +50,7 @@ type dating struct {
 
 	general []time.Time              // the deadline of each student without an extension
 	listed  map[people.Member]string // the line with the deadline of a student; the index -1 is a whole group
-	timed   map[int]string           // the list with the time of a submission
+	timed   map[int]entry            // the row with the time of a submission
 }
 
 // Apply sets the deadlines of submissions, the times of submission that lists have, and the revision that is graded.
@@ -63,7 +63,7 @@ func (o *Dates) Apply(handIns []HandIn, students []people.Team, roster string) (
 		students: students,
 		roster:   roster,
 		listed:   make(map[people.Member]string),
-		timed:    make(map[int]string),
+		timed:    make(map[int]entry),
 	}
 	var err error
 	if d.zone, err = o.In(); err != nil {
@@ -202,6 +202,9 @@ func (d *dating) checkLater(e entry, until, deadline time.Time) error {
 // useDeadline gives a student the deadline in a row.
 func (d *dating) useDeadline(e entry, student people.Member) error {
 	i, until := student.Of, e.until
+	if line := d.listed[student]; line != "" {
+		d.unused(e, "the earlier one of two deadlines", line+" has one, too")
+	}
 	d.listed[student] = e.line()
 	if e.more != nil && d.general[i].IsZero() {
 		why := fmt.Sprintf("%s has %s more, but there is no deadline; use -deadline", e, e.Deadline)
@@ -221,13 +224,41 @@ func (d *dating) useDeadline(e entry, student people.Member) error {
 // useTime gives a submission the time in a row. For a group, the last time in a list counts.
 func (d *dating) useTime(e entry, i int) {
 	d.Of[i].HandedIn = true
-	switch from := d.timed[i]; {
+	other, twice := d.timed[i]
+	switch {
 	case i >= len(d.handIns):
-	case from != "" && from != e.file:
-		d.unused(e, "the time of submission", from+" has one")
-	case from == "" || e.handedIn.After(d.handIns[i].At):
+		return
+	case twice && other.file != e.file:
+		d.unused(e, "the time of submission", other.file+" has one")
+		return
+	case twice && !other.handedIn.Equal(e.handedIn):
+		d.unused(e, "the earlier one of two times of submission", other.line()+" has one, too")
+	}
+	if !twice || e.handedIn.After(other.handedIn) {
 		d.handIns[i].At = e.handedIn
-		d.timed[i] = e.file
+		d.timed[i] = e
+	}
+}
+
+// doubtTime marks the time of a submission as uncertain if its row leaves open how late it is.
+func doubtTime(h *HandIn, e entry) {
+	if h.Deadline.IsZero() {
+		return
+	}
+	if h.At.Before(h.Deadline.AddDate(-1, 0, 0)) {
+		h.Doubts = append(h.Doubts, fmt.Sprintf("%s: %q is read as %s, more than a year before the deadline. "+
+			"Write it as 2026-11-30T23:59", e.line(), e.HandedIn, say.Time(h.At)))
+	}
+	if strings.Contains(e.HandedIn, ":") {
+		return
+	}
+	year, month, day := e.handedIn.Date()
+	earliest := *h
+	earliest.At = time.Date(year, month, day, 0, 0, 0, 0, e.handedIn.Location())
+	if earliest.DaysLate() != h.DaysLate() {
+		h.Earliest = earliest.At
+		h.Unsure = fmt.Sprintf("%s: %q has no time of day", e.line(), e.HandedIn)
+		h.Doubts = append(h.Doubts, h.Unsure+", so it is not certain how late the submission is. Add the time")
 	}
 }
 
@@ -378,7 +409,7 @@ func (d *dating) useRoster() error {
 
 // matters reports whether the time of a submission is needed from the roster.
 func (d *dating) matters(i int) bool {
-	return i < len(d.handIns) && !d.Of[i].At.IsZero() && cmp.Or(d.timed[i], d.roster) == d.roster
+	return i < len(d.handIns) && !d.Of[i].At.IsZero() && cmp.Or(d.timed[i].file, d.roster) == d.roster
 }
 
 // useMoodle applies the extensions and the due dates in Moodle's grading worksheet. If a date cannot be read, the
@@ -429,8 +460,8 @@ func (d *dating) checkMoodleTimes() error {
 			continue
 		}
 		switch {
-		case d.timed[i] != "":
-			d.unused(e, "the time of submission in Moodle", d.timed[i]+" has one")
+		case d.timed[i].file != "":
+			d.unused(e, "the time of submission in Moodle", d.timed[i].file+" has one")
 		case !e.Submitted(d.zone).IsZero():
 		case d.matters(i) && d.handIns[i].At.IsZero():
 			return e.fail(fmt.Errorf("the time of submission cannot be read: %q; download the worksheet in English, "+
@@ -460,6 +491,9 @@ func (d *dating) finish() error {
 		h.Deadline = d.Of[i].At
 		if !h.At.IsZero() {
 			h.At = h.At.In(d.zone)
+		}
+		if e, ok := d.timed[i]; ok {
+			doubtTime(h, e)
 		}
 		h.Revision.Name = d.dates.Revision
 		if d.dates.BeforeDeadline && d.Of[i].Open == "" {

@@ -13,7 +13,7 @@ import (
 // dateLayouts are the formats of a date that can be read in only one way.
 var dateLayouts = []string{
 	"2006-1-2", "2006/1/2", "2.1.2006", "2.1.06", "2 Jan 2006", "2 January 2006", "Jan 2, 2006", "January 2, 2006",
-	"2-Jan-2006", "2-Jan-06",
+	"2-Jan-2006", "2-Jan-06", "2 Jan 06", "Jan 2, 06", "Monday, 2 January 2006", "Monday, January 2, 2006",
 }
 
 // A dateOrder is the order of day and month in dates such as 3/4/2026.
@@ -29,10 +29,10 @@ const (
 func (o dateOrder) layouts() []string {
 	layouts := slices.Clone(dateLayouts)
 	if o != monthFirst {
-		layouts = append(layouts, "2/1/2006", "2/1/06", "2-1-2006")
+		layouts = append(layouts, "2/1/2006", "2/1/06", "2-1-2006", "2-1-06")
 	}
 	if o != dayFirst {
-		layouts = append(layouts, "1/2/2006", "1/2/06", "1-2-2006")
+		layouts = append(layouts, "1/2/2006", "1/2/06", "1-2-2006", "1-2-06")
 	}
 	return layouts
 }
@@ -182,7 +182,7 @@ var (
 
 // parseLonger parses a length of time, such as 90m, 1h30m, 2d, 2 days, or 1 week and 12 hours.
 func parseLonger(s string) (l longer, err error) {
-	rest := strings.ToLower(strings.TrimSpace(s))
+	rest := strings.ToLower(strings.Join(strings.Fields(s), " ")) // there can be non-breaking spaces
 	if d, err := time.ParseDuration(rest); err == nil && d >= 0 && rest != "0" {
 		return longer{exact: d}, nil
 	}

@@ -102,7 +102,7 @@ func (l Late) Lateness(h handin.HandIn) *Lateness {
 		n.Says = fmt.Sprintf("Submitted on %s, %s after %s, which is still on time.", say.Time(h.At), say.Length(by), say.Time(h.Deadline))
 	case h.Unsure != "" && !h.Earliest.After(h.Deadline.Add(l.Grace)):
 		n.HandedIn = ""
-		n.Says = fmt.Sprintf("The deadline was %s. The repository does not show whether the submission was on time.",
+		n.Says = fmt.Sprintf("The deadline was %s. It is not certain whether the submission was on time.",
 			say.Time(h.Deadline))
 	default:
 		n.Late, n.Cost = true, l.costs(h.DaysLate())
