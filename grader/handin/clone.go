@@ -152,8 +152,10 @@ func (h HandIn) committed(commit Commit) (_ HandIn, note string) {
 
 	done := &node{id: commit.ID, authored: commit.At, committed: commit.At}
 	latest, first := commit.Latest, bound{}
+	var resets []reset
 	if past := commit.history; past != nil && past.since != nil {
 		done, latest, first = past.since, past.latest, past.first
+		resets = past.resets
 	}
 	if done.id != commit.ID {
 		note += fmt.Sprintf("; its graded files are unchanged since commit %s of %s",
@@ -186,6 +188,12 @@ func (h HandIn) committed(commit Commit) (_ HandIn, note string) {
 	case late(h.At) && h.Unsure != "" && earliest.DaysLate() != h.DaysLate():
 		doubt("commit %s of %s may be less late, because %s: %s, "+
 			"and write it into the column handed in of a list (-extensions)", done.id, at(h.At), h.Unsure, lookUp)
+	}
+	for _, r := range resets {
+		if late(r.by.committed) && !late(h.At) {
+			doubt("commit %s of %s has replaced %s by the stub. This may be an update of the course, "+
+				"so it loses no points", short(r.by.id), at(r.by.committed), r.file)
+		}
 	}
 	if commit.unsearched != "" && !late(h.At) {
 		doubt("%s", first.why)

@@ -27,6 +27,7 @@ type history struct {
 	since  *node     // the commit that completed the work
 	latest time.Time // of the commits on which it is based
 	first  bound     // the work may have been complete since then
+	resets []reset   // after since
 	missed *node     // a commit from before the deadline with work that the graded one lacks; may be nil
 }
 
@@ -60,16 +61,9 @@ func (h HandIn) ReadHistory(box sandbox.Sandbox, sub *Submission, stubs map[stri
 	if !h.At.IsZero() && h.Revision.Before.IsZero() {
 		return // a list or the platform has the time
 	}
-	var paths []string
-	for name, text := range sub.Files {
-		if !SameText(text, stubs[name]) {
-			paths = append(paths, sub.Paths[name])
-		}
-	}
-	slices.Sort(paths)
 	found := new(history)
 	err := inRepository(box, gitDir(h.home()), func(g *git) error {
-		if err := g.since(found, sub.Commit.ID, paths); err != nil || h.Revision.Before.IsZero() {
+		if err := g.since(found, h.labs, sub, stubs); err != nil || h.Revision.Before.IsZero() {
 			return err
 		}
 		return g.missed(found, h, sub, stubs)
@@ -119,18 +113,26 @@ func unixTime(seconds string) time.Time {
 	return time.Unix(n, 0)
 }
 
-// since finds the commit that has given files the contents that they have in another commit.
-func (g *git) since(found *history, id string, paths []string) error {
-	all, err := g.graph(id)
+// since finds the commit that has given the files of a submission their contents.
+func (g *git) since(found *history, labs []string, sub *Submission, stubs map[string][]byte) error {
+	all, err := g.graph(sub.Commit.ID)
 	if err != nil || len(all) == 0 {
 		return err
 	}
-	if err := g.versions(all, paths); err != nil {
+	folders := foldersOf(labs, sub, stubs)
+	if err := g.versions(all, folders, stubs); err != nil {
 		return err
 	}
 	n := all[0]
 	for len(n.parents) > 0 && n.parents[0].version == n.version {
 		n = n.parents[0]
+	}
+	for _, f := range folders {
+		resets, err := g.resets(f, all[0], n)
+		if err != nil {
+			return err
+		}
+		found.resets = append(found.resets, resets...)
 	}
 	found.since = n
 	found.latest = g.latest(n.id)
@@ -139,42 +141,6 @@ func (g *git) since(found *history, id string, paths []string) error {
 		bounds[n] = boundOf(n, bounds)
 	}
 	found.first = bounds[all[0]]
-	return nil
-}
-
-// versions sets the versions of commits, the first of which is the graded one.
-func (g *git) versions(all []*node, paths []string) error {
-	if len(paths) == 0 {
-		return nil
-	}
-	var names strings.Builder
-	for _, n := range all {
-		for _, name := range paths {
-			fmt.Fprintf(&names, "%s:%s\n", n.id, name)
-		}
-	}
-	text, err := g.run(names.String(), 2*int64(names.Len())+maxRefBytes, "cat-file", "--batch-check=%(objectname)")
-	if err != nil {
-		return err
-	}
-	const missing = " missing"
-	lines := strings.Split(text, "\n")
-	if len(lines) < len(all)*len(paths) {
-		return errGit
-	}
-	for i, n := range all {
-		for _, line := range lines[i*len(paths):][:len(paths)] {
-			if strings.HasSuffix(line, missing) {
-				line = missing
-			}
-			n.version += line + " "
-		}
-	}
-	if strings.Contains(all[0].version, missing) { // the files are in an archive, which any commit may have changed
-		for _, n := range all {
-			n.version = n.id
-		}
-	}
 	return nil
 }
 

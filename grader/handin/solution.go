@@ -10,10 +10,14 @@ import (
 // place of the student's files. The folder remains if there are no such files: a student's folder may
 // have the name reference, too.
 func withoutSolution(dirs []string, lab string) []string {
-	isSolution := func(dir string) bool { return path.Base(dir) == lab && path.Base(path.Dir(dir)) == "reference" }
 	return slices.DeleteFunc(slices.Clone(dirs), func(dir string) bool {
-		return isSolution(dir) && slices.ContainsFunc(dirs, func(other string) bool {
-			return path.Base(other) == lab && !isSolution(other) || other == path.Dir(path.Dir(dir))
+		return isSolution(dir, lab) && slices.ContainsFunc(dirs, func(other string) bool {
+			return path.Base(other) == lab && !isSolution(other, lab) || other == path.Dir(path.Dir(dir))
 		})
 	})
+}
+
+// isSolution reports whether a folder has the path at which a release hands out our solution of a lab.
+func isSolution(dir, lab string) bool {
+	return path.Base(dir) == lab && path.Base(path.Dir(dir)) == "reference"
 }
