@@ -58,17 +58,27 @@ func (g *git) versions(all []*node, folders []*labFolder, stubs map[string][]byt
 			}
 			return nil
 		}
-		deleted, err := g.deleted(f, all, stubs)
+		f.addToVersions(f.work)
+	}
+	// The work was not complete as long as it had further files.
+	written := all[0].unchangedSince()
+	for _, f := range folders {
+		deleted, err := g.deleted(f.files[written], f.files[all[0]], stubs)
 		if err != nil {
 			return err
 		}
-		for _, n := range all {
-			for _, name := range slices.Concat(f.work, deleted) {
-				n.version += f.files[n][name] + " "
-			}
-		}
+		f.addToVersions(deleted)
 	}
 	return nil
+}
+
+// addToVersions adds the contents of files to the version of each commit.
+func (f *labFolder) addToVersions(names []string) {
+	for n, ids := range f.files {
+		for _, name := range names {
+			n.version += ids[name] + " "
+		}
+	}
 }
 
 // readFolder finds the files of a lab in each commit. If a commit lacks the present folder, they are in the uppermost
@@ -133,27 +143,21 @@ func (g *git) pathsOf(f *labFolder, last *node) ([]string, error) {
 	return slices.Compact(paths), err
 }
 
-// deleted returns the files that the graded commit no longer has, if their last contents would have been graded.
-func (g *git) deleted(f *labFolder, all []*node, stubs map[string][]byte) (names []string, err error) {
-	seen := maps.Clone(f.files[all[0]])
+// deleted returns the files that a folder no longer has, and that would have been graded. then and now have the ids of
+// its files.
+func (g *git) deleted(then, now map[string]string, stubs map[string][]byte) (names []string, err error) {
 	texts := slices.Collect(maps.Values(stubs))
-	for _, n := range all {
-		for _, name := range slices.Sorted(maps.Keys(f.files[n])) {
-			if seen[name] != "" {
-				continue
-			}
-			seen[name] = f.files[n][name]
-			if f.files[all[0]][original(name)] != "" {
-				continue // a copy such as "raft (1).go"
-			}
-			text, err := g.blob(seen[name])
-			if err != nil {
-				return nil, err
-			}
-			isStub := slices.ContainsFunc(texts, func(stub []byte) bool { return SameText(text, stub) })
-			if !isStub && source.Excluded(name, text) == "" {
-				names = append(names, name)
-			}
+	for _, name := range slices.Sorted(maps.Keys(then)) {
+		if now[name] != "" || now[original(name)] != "" { // it can be a copy such as "raft (1).go"
+			continue
+		}
+		text, err := g.blob(then[name])
+		if err != nil {
+			return nil, err
+		}
+		isStub := slices.ContainsFunc(texts, func(stub []byte) bool { return SameText(text, stub) })
+		if !isStub && source.Excluded(name, text) == "" {
+			names = append(names, name)
 		}
 	}
 	return names, nil

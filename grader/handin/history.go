@@ -51,6 +51,14 @@ func (n *node) began() time.Time {
 	return slices.MinFunc([]time.Time{n.authored, n.committed}, time.Time.Compare)
 }
 
+// unchangedSince returns the first commit, along the first parents, since which the version has been that of n.
+func (n *node) unchangedSince() *node {
+	for len(n.parents) > 0 && n.parents[0].version == n.version {
+		n = n.parents[0]
+	}
+	return n
+}
+
 // ReadHistory searches a repository for the time since which the files of a submission have been as they are, and for
 // work from before the deadline that its commit lacks. [HandIn.AtCommit] uses the results. Files that are the same as
 // the stubs do not count. If the history cannot be searched, the submission loses no points for lateness.
@@ -123,10 +131,7 @@ func (g *git) since(found *history, labs []string, sub *Submission, stubs map[st
 	if err := g.versions(all, folders, stubs); err != nil {
 		return err
 	}
-	n := all[0]
-	for len(n.parents) > 0 && n.parents[0].version == n.version {
-		n = n.parents[0]
-	}
+	n := all[0].unchangedSince()
 	for _, f := range folders {
 		resets, err := g.resets(f, all[0], n)
 		if err != nil {
