@@ -115,6 +115,7 @@ func TestCheckOfSpoiltLabs(t *testing.T) {
 // check tests this only with more runs than make test uses.
 func TestCostlyPartsAndVariants(t *testing.T) {
 	trialtest.Costly(t)
+	t.Parallel()
 	course := theCourse(t)
 	for i := range course.Labs {
 		t.Run(course.Labs[i].Dir, func(t *testing.T) {

@@ -126,10 +126,23 @@ func TestCostlyExploringFindsMutants(t *testing.T) {
 	}
 }
 
-// binariesOf returns a function that returns the tests of a lab with a mutant, and with some other files
-// replaced or added. Most mutants share a binary: the function sets the environment variable that selects one of
-// them.
+// binariesOf is buildMutants for tests that start a binary by its path. The function that it returns also sets the
+// environment variable that selects the mutant, so the test cannot be parallel.
 func binariesOf(t *testing.T, course *trial.Course, lab *marks.Lab, mutants []recipe.Mutant, others map[string]string) func(recipe.Mutant) *trial.Binary {
+	binary := buildMutants(t, course, lab, mutants, others)
+	return func(m recipe.Mutant) *trial.Binary {
+		bin := binary(m)
+		for _, variable := range bin.Env {
+			key, value, _ := strings.Cut(variable, "=")
+			t.Setenv(key, value)
+		}
+		return bin
+	}
+}
+
+// buildMutants returns a function that returns the tests of a lab with a mutant, and with some other files
+// replaced or added. Most mutants share a binary, in which its Env selects one of them.
+func buildMutants(t *testing.T, course *trial.Course, lab *marks.Lab, mutants []recipe.Mutant, others map[string]string) func(recipe.Mutant) *trial.Binary {
 	reference, err := course.Reference(lab)
 	require.NoError(t, err)
 	files := make(map[string]map[string][]byte)
@@ -147,10 +160,6 @@ func binariesOf(t *testing.T, course *trial.Course, lab *marks.Lab, mutants []re
 		}
 		bin, err := shared.Solution(m.Name, t.TempDir()).Binary(t.Context(), false)
 		require.NoError(t, err)
-		for _, variable := range bin.Env {
-			key, value, _ := strings.Cut(variable, "=")
-			t.Setenv(key, value)
-		}
 		return bin
 	}
 }

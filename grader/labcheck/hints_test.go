@@ -150,10 +150,12 @@ const hintRuns = 20
 // three other solutions.
 func TestCostlyHintsFindMistakes(t *testing.T) {
 	trialtest.Costly(t)
+	t.Parallel()
 	course := theCourse(t)
 	for i := range course.Labs {
 		lab := &course.Labs[i]
 		t.Run(lab.Dir, func(t *testing.T) {
+			t.Parallel()
 			hints, file := readHints(t, course, lab)
 			own := map[string]string{path.Join(lab.Hidden(), marks.OwnTests): file}
 			variety, err := readVariants(course, lab)
@@ -175,7 +177,7 @@ func TestCostlyHintsFindMistakes(t *testing.T) {
 			mutants = slices.DeleteFunc(mutants, func(m recipe.Mutant) bool {
 				return !slices.ContainsFunc(hints, func(h *hint) bool { return h.mutant == m.Name })
 			})
-			binary := binariesOf(t, course, lab, mutants, own)
+			binary := buildMutants(t, course, lab, mutants, own)
 			for _, h := range hints {
 				t.Run(h.part+" "+h.also, func(t *testing.T) {
 					m := mutants[slices.IndexFunc(mutants, func(m recipe.Mutant) bool { return m.Name == h.mutant })]
