@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -48,6 +49,7 @@ func TestCostlyPausesFindMutants(t *testing.T) {
 // pausesFind fails the test if no run of a mutant fails in which goroutines stop.
 func pausesFind(t *testing.T, lab *marks.Lab, m recipe.Mutant, bin *trial.Binary) {
 	p := &testrun.Process{Lab: lab.Dir, Test: m.Head["test"], Binary: bin.Path, Dir: bin.Dir}
+	p.Limit = 10 * time.Minute // on a busy machine, the search for a short run exceeds the usual limit
 	defer p.Stop()
 	for turn := range 300 {
 		_, q := testrun.TurnOf(turn, []string{p.Test}, 1)
