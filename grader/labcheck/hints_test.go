@@ -146,6 +146,9 @@ func TestHintsFitTheirExamples(t *testing.T) {
 // hintRuns is how often a student runs a test that follows a hint, at least.
 const hintRuns = 20
 
+// correctRuns is how often such a test runs on each correct solution. With hintRuns, that takes a quarter of an hour.
+const correctRuns = 5
+
 // The test that follows a row compiles, fails on the mutant, and passes on the reference and on
 // three other solutions.
 func TestCostlyHintsFindMistakes(t *testing.T) {
@@ -167,7 +170,7 @@ func TestCostlyHintsFindMistakes(t *testing.T) {
 					bin := binaryWith(t, course, lab, solution.Files, own)
 					for _, h := range hints {
 						if h.name != "" { // the check of the lab runs the public tests
-							require.Empty(t, violated(t, course, bin, []string{h.name}), "%s: %s", h.part, h.also)
+							require.Empty(t, violated(t, course, bin, []string{h.name}, correctRuns), "%s: %s", h.part, h.also)
 						}
 					}
 				})
@@ -185,7 +188,7 @@ func TestCostlyHintsFindMistakes(t *testing.T) {
 					if h.name == "" {
 						tests = publicTests(t, course, lab, h.part)
 					}
-					require.NotEmpty(t, violated(t, course, binary(m), tests), "%s is not found", h.mutant)
+					require.NotEmpty(t, violated(t, course, binary(m), tests, hintRuns), "%s is not found", h.mutant)
 				})
 			}
 		})
@@ -206,9 +209,9 @@ func publicTests(t *testing.T, course *trial.Course, lab *marks.Lab, part string
 
 // violated runs each test with some seeds, until one run fails, and returns the rule that it violated, or "". A run
 // that a busy machine has prevented does not count.
-func violated(t *testing.T, course *trial.Course, bin *trial.Binary, tests []string) (rule string) {
+func violated(t *testing.T, course *trial.Course, bin *trial.Binary, tests []string, runs uint64) (rule string) {
 	for _, test := range tests {
-		for seed := range uint64(hintRuns) {
+		for seed := range runs {
 			o, err := course.RunOnce(t.Context(), bin, marks.Test{Name: test}, marks.Shot{Seed: seed + 1, Processors: 1})
 			require.NoError(t, err)
 			switch o.Verdict {
