@@ -2,9 +2,12 @@ package browsertest
 
 import (
 	"fmt"
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 )
@@ -25,10 +28,34 @@ func TestLoad(t *testing.T) {
 	require.Equal(t, "b", p.Text("p"))
 	p.Eval("setTimeout(() => location.reload(), 50)")
 	write("c")
-	p.Until(`document.querySelector("p")?.textContent === "c"`)
+	p.Until(`document.querySelector("p").textContent === "c"`)
 	write("d")
 	p.Navigate(FileURL(file, ""))
 	require.Equal(t, "d", p.Text("p"))
+}
+
+// After a click on a link, the next command reads the whole new document, also if it arrives slowly.
+func TestClickWaitsForTheNextPage(t *testing.T) {
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		fmt.Fprint(w, `<!DOCTYPE html><a href="/next">next</a> <a id="here" href="#here">here</a>`)
+		if r.URL.Path == "/next" {
+			w.(http.Flusher).Flush()
+			time.Sleep(300 * time.Millisecond)
+			fmt.Fprint(w, "<h1>Next</h1>")
+		}
+	}))
+	t.Cleanup(server.Close)
+	p := Open(t).Open(t, server.URL, 300, 300)
+	p.Click("#here")
+	require.Equal(t, "#here", p.Eval("location.hash"))
+	p.Click("a")
+	require.Equal(t, "Next", p.Text("h1"))
+}
+
+func TestUntilWaitsForAnElement(t *testing.T) {
+	p := Open(t).Open(t, "about:blank", 300, 300)
+	p.Eval(`setTimeout(() => document.body.innerHTML = "<h1>Late</h1>", 200)`)
+	p.Until(`document.querySelector("h1").textContent === "Late"`)
 }
 
 func TestAuditorFindsPaleText(t *testing.T) {

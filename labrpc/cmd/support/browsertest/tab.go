@@ -48,6 +48,16 @@ func (p *Tab) handle(m message) {
 		if json.Unmarshal(m.Params, &e) == nil && e.Name == "load" && e.FrameID == p.frame {
 			p.loaded = e.LoaderID
 		}
+	case "Page.frameRequestedNavigation":
+		var e struct{ FrameID, Disposition string }
+		if json.Unmarshal(m.Params, &e) == nil && e.Disposition == "currentTab" && e.FrameID == p.frame {
+			p.leaving = true
+		}
+	case "Page.frameStoppedLoading", "Page.navigatedWithinDocument":
+		var e struct{ FrameID string }
+		if json.Unmarshal(m.Params, &e) == nil && e.FrameID == p.frame {
+			p.leaving = false
+		}
 	case "Runtime.consoleAPICalled", "Runtime.exceptionThrown", "Log.entryAdded":
 		p.console = append(p.console, m.Method+" "+string(m.Params))
 	}
@@ -73,10 +83,11 @@ func (p *Tab) Do(method string, params any) json.RawMessage {
 func (p *Tab) Eval(script string) any {
 	p.t.Helper()
 	value, err := p.eval(script)
-	require.NoError(p.t, err)
+	require.NoError(p.t, err, script)
 	return value
 }
 
+// eval returns an error if the script throws an exception, or if another document replaces this one.
 func (p *Tab) eval(script string) (any, error) {
 	p.t.Helper()
 	var got struct {
@@ -88,7 +99,9 @@ func (p *Tab) eval(script string) (any, error) {
 		return nil, err
 	}
 	require.NoError(p.t, json.Unmarshal(result, &got))
-	require.Empty(p.t, string(got.ExceptionDetails), "%s", script)
+	if len(got.ExceptionDetails) > 0 {
+		return nil, fmt.Errorf("exception: %s", got.ExceptionDetails)
+	}
 	return got.Result.Value, nil
 }
 
@@ -113,17 +126,19 @@ func (p *Tab) Settle() {
 const drawn = `new Promise(done =>
 	requestAnimationFrame(() => requestAnimationFrame(() => requestAnimationFrame(() => done()))))`
 
-// react waits until the page has been drawn after an input, or until the input has led to another page.
+// react waits until the page has been drawn after an input, or until the page to which the input leads has been loaded.
 func (p *Tab) react() {
 	p.t.Helper()
 	_, _ = p.eval(drawn) // fails if another document replaces this one
+	p.wait(func() bool { return !p.leaving })
 }
 
-// Until waits until the value of a script is true. The page may be loaded again meanwhile.
+// Until waits until the value of a script is true. Meanwhile the page may be loaded again, and the script may
+// throw exceptions, for example because an element does not exist yet.
 func (p *Tab) Until(script string) {
 	p.t.Helper()
 	for began := time.Now(); ; time.Sleep(10 * time.Millisecond) {
-		value, err := p.eval("!!(" + script + ")") // fails while another document replaces this one
+		value, err := p.eval("!!(" + script + ")")
 		if err == nil && value == true {
 			return
 		}
