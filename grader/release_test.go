@@ -8,8 +8,6 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -58,77 +56,6 @@ func TestCostlyTheReleaseIsFit(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, back, len(made.Files), "no other files remain")
 	t.Log(out.String())
-}
-
-// possibleReleases returns the options for each set of labs, and for each part alone.
-func possibleReleases(source *release.Course) (all []release.Options) {
-	for set := range 1 << len(source.Labs) {
-		var labs []string
-		for i, lab := range source.Labs {
-			if set>>i&1 == 1 {
-				labs = append(labs, lab.Dir)
-			}
-		}
-		all = append(all, release.Options{Labs: labs})
-	}
-	for _, lab := range source.Labs {
-		for _, part := range lab.Parts {
-			all = append(all, release.Options{Labs: []string{lab.Dir}, Parts: []string{part.Name}})
-		}
-	}
-	return all
-}
-
-// The commands of the page testing.md work in each release: they name labs, parts, tests and
-// schedules that it contains.
-func TestTestingPageFitsEachRelease(t *testing.T) {
-	trialtest.Slow(t)
-	source, err := courseNow(theCourse(t))
-	require.NoError(t, err)
-	const page = "handouts/testing.md"
-	for _, options := range possibleReleases(source) {
-		made, err := source.Release(options)
-		require.NoError(t, err)
-		text := string(made.Files[page])
-		if slices.Contains(options.Labs, "lab2-election") && options.Parts == nil {
-			require.Equal(t, string(source.Tree[page]), text)
-		}
-		var public strings.Builder
-		for name, file := range made.Files {
-			if strings.HasSuffix(name, "_test.go") {
-				public.Write(file)
-			}
-		}
-		for _, m := range regexp.MustCompile(`\bTest\w+\d[A-Z]\b`).FindAllString(text, -1) {
-			require.True(t, m[:7] == "TestOwn" || strings.Contains(public.String(), "func "+m+"("), "%v: %s", options, m)
-		}
-		for _, m := range regexp.MustCompile(`(?:-part |PART=)(\w+)`).FindAllStringSubmatch(text, -1) {
-			require.Regexp(t, `func Test[A-Z]\w+`+m[1]+`\(`, public.String(), "%v", options)
-		}
-		for _, m := range regexp.MustCompile(`(?:lab (\w+) |LAB=)?(lab\d-\w+)(/schedules/[\w.-]+)?`).FindAllStringSubmatch(text, -1) {
-			require.NotEmpty(t, made.Files.Below(m[2]), "%v: %s", options, m[0])
-			require.True(t, m[3] == "" || made.Files[m[2]+m[3]] != nil, "%v: %s", options, m[0])
-			if m[1] == "explore" || m[1] == "debug" {
-				require.NotEqual(t, "lab1-clocks", m[2], "%v: %s", options, m[0])
-			}
-		}
-		if len(options.Labs) > 0 && !strings.Contains(text, "use lab 2") {
-			require.NotRegexp(t, "lab2|2A|GRANT|late-grant|AtMostOneHolder", text, "%v", options)
-		}
-		// The failure explains its rule like the lab's handout.
-		rule := regexp.MustCompile(`(?m)^FAIL  Test.*s  (\w+)$`).FindStringSubmatch(text)
-		require.NotNil(t, rule, "%v", options)
-		if rule[1] != "NameOfTheRule" {
-			var statement string
-			for _, lab := range source.Labs {
-				if _, row, ok := strings.Cut(string(made.Files["handouts/"+lab.Dir+".md"]), "\n| `"+rule[1]+"` | "); ok {
-					statement, _, _ = strings.Cut(row, " |\n")
-				}
-			}
-			require.NotEmpty(t, statement, "%v: %s", options, rule[1])
-			require.Contains(t, text, "\n      "+statement, "%v", options)
-		}
-	}
 }
 
 // Each lab and each part can be released alone: the remaining public tests use nothing that

@@ -3,43 +3,58 @@ package release
 import (
 	_ "embed"
 	"fmt"
+	"maps"
 	"path"
 	"regexp"
 	"slices"
 	"strings"
 	"text/template"
+
+	"distlabs/grader/internal/handout"
 )
 
-// pages adds the common page, the handouts of the released labs, and all files of the folder
-// handouts to which these link, such as quizzes and figures.
+// testingPage explains the commands. It applies to all labs.
+const testingPage = "handouts/testing.md"
+
+// pages adds the common page, the handouts of the released labs, and all files of the folder handouts to which
+// these link, such as quizzes and figures. The pages describe only the released labs, with the course's points.
 func (r *Release) pages() error {
-	next := []string{testingPage}
-	later := make(map[string]bool) // pages of labs that are not released
-	for _, lab := range r.course.Labs {
-		later[lab.Dir+".md"] = true
+	files := make(Tree)
+	pages := make(Tree)
+	for _, name := range r.course.Tree.Below("handouts") {
+		switch path.Ext(name) {
+		case ".md":
+			pages[name] = r.course.Tree[name]
+		case ".go": // tests of the pages
+		default:
+			files[name] = r.course.Tree[name]
+		}
 	}
+	course := handout.Course{All: r.course.Labs, Used: r.labs}
+	fitted, err := course.Fit(pages)
+	if err != nil {
+		return err
+	}
+	maps.Copy(files, fitted)
+
+	next := []string{testingPage}
 	for _, lab := range r.labs {
-		page := "handouts/" + lab.Dir + ".md"
-		if r.course.Tree[page] == nil {
+		page := handout.Entrance(lab.Dir)
+		if files[page] == nil {
 			return fmt.Errorf("%s has no handout: write %s", lab.Dir, page)
 		}
 		next = append(next, page)
-		delete(later, lab.Dir+".md")
 	}
 	for len(next) > 0 {
-		page := next[0]
+		name := next[0]
 		next = next[1:]
-		text, ok := r.course.Tree[page]
-		if !ok || r.Files[page] != nil || path.Ext(page) == ".go" || !strings.HasPrefix(page, "handouts/") || later[path.Base(page)] {
-			continue
+		if files[name] != nil && r.Files[name] == nil {
+			r.Files[name] = files[name]
+			next = append(next, links(name, files[name])...)
 		}
-		r.Files[page] = text
-		next = append(next, links(page, text)...)
 	}
 	return nil
 }
-
-var link = regexp.MustCompile(`\]\(([^)\s]+)\)`)
 
 // links returns the paths in the course to which a page links.
 func links(page string, text []byte) []string {
@@ -47,10 +62,9 @@ func links(page string, text []byte) []string {
 		return nil
 	}
 	var targets []string
-	for _, m := range link.FindAllSubmatch(text, -1) {
-		target, _, _ := strings.Cut(string(m[1]), "#")
-		if target != "" && !strings.Contains(target, "://") {
-			targets = append(targets, path.Join(path.Dir(page), target))
+	for _, link := range handout.Parse(text, make(handout.IDs)).Links() {
+		if target, _, ok := handout.Target(page, link); ok {
+			targets = append(targets, target)
 		}
 	}
 	return targets

@@ -1,7 +1,6 @@
 package release
 
 import (
-	"distlabs/labrpc/course"
 	"fmt"
 	"go/ast"
 	"go/parser"
@@ -10,6 +9,8 @@ import (
 	"strings"
 
 	"golang.org/x/tools/imports"
+
+	"distlabs/labrpc/course"
 )
 
 // chooseParts removes the public tests of parts that are not released. The student's files with
@@ -66,4 +67,11 @@ func onlyParts(lab string, text []byte, parts []string) ([]byte, error) {
 		return nil, nil
 	}
 	return imports.Process("", left, nil)
+}
+
+// hasTest reports whether the release contains a public test.
+func (r *Release) hasTest(lab, test string) bool {
+	return slices.ContainsFunc(r.Files.directly(lab), func(name string) bool {
+		return strings.Contains(string(r.Files[name]), "func "+test+"(")
+	})
 }

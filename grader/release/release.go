@@ -46,7 +46,7 @@ const solutions = "reference"
 type Course struct {
 	Tree  Tree
 	Labs  []Lab
-	Names []string // of the staff; a release contains them only in LICENSE
+	Names []string // of the staff; a release contains them only in LICENSE and in its pages
 }
 
 // A Release is the set of files that students get.
@@ -100,7 +100,7 @@ func (c *Course) Release(o Options) (*Release, error) {
 	r.Files["update/main.go"] = update
 	r.Files[versionFile] = []byte(r.Version + "\n")
 	r.Files[".gitignore"] = []byte("/out/\n_artifacts/\n*.test\n")
-	for _, step := range []func() error{r.chooseParts, r.schedules, r.makefile, r.pages, r.testing, r.readme} {
+	for _, step := range []func() error{r.chooseParts, r.schedules, r.makefile, r.pages, r.readme} {
 		if err := step(); err != nil {
 			return nil, err
 		}

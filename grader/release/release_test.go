@@ -154,7 +154,7 @@ func TestLeaksAreFound(t *testing.T) {
 			"lab1-toy/toytest/rules.go:6", "solutions/lab1-toy/toy.go"},
 		{"a hidden test", "handouts/more.md", "See TestManyWords1B.\n", "handouts/more.md:1", "TestManyWords1B"},
 		{"a folder of the staff", "labrpc/doc.go", "package labrpc // see grader/hidden\n", "labrpc/doc.go:1", "grader/hidden"},
-		{"a person", "handouts/more.md", "Ask Ada Staff.\n", "handouts/more.md:1", "Ada Staff"},
+		{"a person", "labrpc/doc.go", "package labrpc // by Ada Staff\n", "labrpc/doc.go:1", "Ada Staff"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			course := toy(t)
@@ -184,8 +184,21 @@ func TestDanglingLinksAreFound(t *testing.T) {
 	course.Tree["handouts/more.md"] = []byte("[x](../solutions/lab1-toy/toy.go) [y](lab2-shop.md) [z](#here)\n")
 	found := released(t, course, Options{Labs: []string{"lab1-toy"}}).dangling()
 	require.ErrorContains(t, found, "handouts/more.md links to solutions/lab1-toy/toy.go")
-	require.ErrorContains(t, found, "handouts/more.md links to handouts/lab2-shop.md")
-	require.Equal(t, 1, strings.Count(found.Error(), "\n"))
+	require.NotContains(t, found.Error(), "\n", "a link to a lab that is not released becomes text")
+}
+
+// An instructor can add a section with a name, an address, code and a file.
+func TestInstructorsSectionIsReleased(t *testing.T) {
+	const section = "\n## Help\n\nAsk [Ada Staff](mailto:ada@example.org), or read [the plan](<our plan.pdf> \"PDF\").\n" +
+		"\nCall `handlers[i](args)`.\n"
+	course := toy(t)
+	course.Names = append(course.Names, "ada@example.org")
+	course.Tree["handouts/our plan.pdf"] = []byte("%PDF")
+	course.Tree["handouts/lab1-toy.md"] = append(course.Tree["handouts/lab1-toy.md"], section...)
+	r := released(t, course, Options{})
+	require.NoError(t, r.Check())
+	require.Contains(t, string(r.Files["handouts/lab1-toy.md"]), section)
+	require.Contains(t, r.Files, "handouts/our plan.pdf")
 }
 
 // The same files give the same archive. Every release has the version of the course, which

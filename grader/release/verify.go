@@ -49,8 +49,8 @@ func (r *Release) Verify(ctx context.Context, dir string, out io.Writer) (err er
 	return nil
 }
 
-// Check returns an error if the release contains a solution, a hidden test, a name of the staff, or a
-// link to a file that is not released.
+// Check returns an error if the release contains a solution, a hidden test, a name of the staff outside of the
+// pages, or a link to a file that is not released.
 func (r *Release) Check() error { return errors.Join(r.leaks(), r.dangling()) }
 
 // outcome matches a result that "lab test" prints.
@@ -143,13 +143,19 @@ func (r *Release) leaks() error {
 				}
 			}
 			for _, person := range r.course.Names {
-				if name != "LICENSE" && strings.Contains(line, person) {
+				if !mayNameStaff(name) && strings.Contains(line, person) {
 					add(i, "names", person)
 				}
 			}
 		}
 	}
 	return errors.Join(found...)
+}
+
+// mayNameStaff reports whether a file may have a name or an address of the staff: the licence, and the pages
+// in which instructors write how to reach them.
+func mayNameStaff(name string) bool {
+	return name == "LICENSE" || name == "README.md" || strings.HasPrefix(name, "handouts/")
 }
 
 // secretLines returns the long lines of the functions of all solutions that are not released,

@@ -1,24 +1,22 @@
 package report
 
 import (
-	"bytes"
+	"cmp"
 	"encoding/base64"
+	"errors"
 	"fmt"
 	"html"
 	"html/template"
 	"os"
+	"path"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/extension"
-	table "github.com/yuin/goldmark/extension/ast"
-	"github.com/yuin/goldmark/parser"
-	"github.com/yuin/goldmark/text"
-
 	"distlabs/grader/disk"
+	"distlabs/grader/internal/handout"
+	"distlabs/grader/marks"
 	"distlabs/grader/say"
 )
 
@@ -32,138 +30,124 @@ type Handout struct {
 	sections   map[string]string // by rule: the heading of the section, such as "4B: log replication"
 }
 
-// ReadHandout reads a lab's handout and other pages in Markdown as one page. It returns nil if there is no handout.
+// ReadHandout reads a lab's handout and other pages in Markdown as one page. The file is the entrance of the
+// handout; the other pages of the lab follow it. It returns nil if there is no handout.
 //
 // The page contains its figures, and only the text of links to the course's files, because a report may be anywhere.
 func ReadHandout(file string, more ...string) (*Handout, error) {
-	var source []byte
-	for i, name := range append([]string{file}, more...) {
-		page, err := os.ReadFile(name)
-		if disk.Missing(err) {
-			if i == 0 {
-				return nil, nil
-			}
-			continue
+	return ReadHandoutOf(nil, nil, file, more...)
+}
+
+// ReadHandoutOf is like [ReadHandout] for a course that uses only some of all labs and parts, or other points.
+func ReadHandoutOf(all, used []marks.Lab, file string, more ...string) (*Handout, error) {
+	dir := filepath.Dir(file)
+	names, sources, err := readPages(file, more)
+	if err != nil || names == nil {
+		return nil, err
+	}
+	course := handout.Course{All: all, Used: used}
+	if sources, err = course.Fit(sources); err != nil {
+		return nil, err
+	}
+	names = slices.DeleteFunc(names, func(name string) bool { return sources[name] == nil })
+
+	h := &Handout{
+		rules:      make(map[string]string),
+		Headings:   make(map[string]string),
+		statements: make(map[string]string),
+		sections:   make(map[string]string),
+	}
+	ids := make(handout.IDs)
+	pages := make(map[string]*handout.Page)
+	for _, name := range names {
+		pages[name] = handout.Parse(handout.WithoutMoved(sources[name]), ids)
+		h.addPlaces(pages[name])
+	}
+	for _, name := range names {
+		for rule, heading := range pages[name].Mentions {
+			h.rules[rule] = cmp.Or(h.rules[rule], heading)
 		}
+	}
+
+	h.Body = template.HTML("<style>" + handout.Style + "</style>\n")
+	for _, name := range names {
+		body, err := pages[name].Render(handout.Addresses{
+			Link:   func(destination string) string { return linkWithin(pages, name, destination) },
+			Figure: func(destination string) (string, error) { return includeFigure(dir, destination) },
+		})
 		if err != nil {
-			return nil, err
+			return nil, fmt.Errorf("%s: %w", name, err)
 		}
-		source = append(append(source, page...), '\n')
+		h.Body += body
 	}
-	md := goldmark.New(goldmark.WithExtensions(extension.GFM), goldmark.WithParserOptions(parser.WithAutoHeadingID()))
-	doc := md.Parser().Parse(text.NewReader(source))
-	h := &Handout{rules: make(map[string]string), Headings: make(map[string]string), statements: make(map[string]string), sections: make(map[string]string)}
-	h.find(doc, source)
-	if err := includeFigures(doc, source, filepath.Dir(file)); err != nil {
-		return nil, fmt.Errorf("%s: %w", file, err)
-	}
-	var page bytes.Buffer
-	if err := md.Renderer().Render(&page, source, doc); err != nil {
-		return nil, fmt.Errorf("%s: %w", file, err)
-	}
-	h.Body = template.HTML(page.String())
+	h.Body += template.HTML("<script>" + handout.Script + "</script>\n")
 	return h, nil
 }
 
-// ruleName matches the name of a rule.
-var ruleName = regexp.MustCompile(`^[A-Z][A-Za-z0-9]+$`)
-
-// find records the places of the headings and the rules. The place of a rule is its row in a table, or else the heading
-// before its first mention.
-func (h *Handout) find(doc ast.Node, source []byte) {
-	heading, section := "", ""
-	named := make(map[string]string)
-	_ = ast.Walk(doc, func(n ast.Node, entering bool) (ast.WalkStatus, error) {
-		if !entering {
-			return ast.WalkContinue, nil
+// readPages reads the pages of the handout with an entrance, and those of more that exist. It returns their paths in
+// the course, in order, or nil if the entrance does not exist.
+func readPages(entrance string, more []string) (names []string, sources map[string][]byte, err error) {
+	sources = make(map[string][]byte)
+	read := func(name, file string) []byte {
+		text, failure := os.ReadFile(file)
+		if failure == nil {
+			sources[name] = text
+		} else if !disk.Missing(failure) {
+			err = errors.Join(err, failure)
 		}
-		switch n := n.(type) {
-		case *ast.Heading:
-			if id, ok := n.AttributeString("id"); ok {
-				heading = string(id.([]byte))
-				h.Headings[words(n, source)] = heading
-			}
-			if n.Level <= 2 {
-				section = words(n, source)
-			}
-		case *table.TableRow:
-			name := words(n.FirstChild(), source)
-			if ruleName.MatchString(name) && h.rules[name] == "" && n.FirstChild().NextSibling() != nil {
-				n.SetAttributeString("id", []byte("rule-"+name))
-				h.rules[name], h.statements[name] = "rule-"+name, words(n.FirstChild().NextSibling(), source)
-				h.sections[name] = section
-			}
-		case *ast.CodeSpan:
-			if name := words(n, source); named[name] == "" {
-				named[name] = heading
-			}
-		}
-		return ast.WalkContinue, nil
+		return sources[name]
+	}
+	lab := strings.TrimSuffix(filepath.Base(entrance), ".md")
+	if read(handout.Entrance(lab), entrance) == nil {
+		return nil, nil, err
+	}
+	names = handout.PagesOf(lab, func(name string) []byte {
+		return read(name, filepath.Join(filepath.Dir(entrance), path.Base(name)))
 	})
-	for name, at := range named {
-		if ruleName.MatchString(name) && h.rules[name] == "" {
-			h.rules[name] = at
+	for _, file := range more {
+		if name := "handouts/" + filepath.Base(file); sources[name] == nil && read(name, file) != nil {
+			names = append(names, name)
+		}
+	}
+	return names, sources, err
+}
+
+// addPlaces records the headings of a page, and the rules in its tables.
+func (h *Handout) addPlaces(page *handout.Page) {
+	for _, heading := range page.Headings {
+		h.Headings[heading.Text] = heading.ID
+	}
+	for _, rule := range page.Rules {
+		if h.rules[rule.Name] == "" {
+			h.rules[rule.Name] = rule.ID
+			h.statements[rule.Name] = rule.Statement
+			h.sections[rule.Name] = rule.Section
 		}
 	}
 }
 
-// words returns the text of a node.
-func words(n ast.Node, source []byte) string {
-	var b strings.Builder
-	_ = ast.Walk(n, func(n ast.Node, entering bool) (ast.WalkStatus, error) {
-		switch n := n.(type) {
-		case *ast.Text:
-			if entering {
-				b.Write(n.Value(source))
-				if n.SoftLineBreak() {
-					b.WriteByte(' ')
-				}
-			}
-		case *ast.String:
-			if entering {
-				b.Write(n.Value)
-			}
-		}
-		return ast.WalkContinue, nil
-	})
-	return b.String()
+// linkWithin returns the address of a link in a document that has these pages, or "" if it leads to another file of
+// the course.
+func linkWithin(pages map[string]*handout.Page, from, destination string) string {
+	file, fragment, inCourse := handout.Target(from, destination)
+	if !inCourse {
+		return destination
+	}
+	if page := pages[file]; page != nil && page.ID(fragment) != "" {
+		return "#" + page.ID(fragment)
+	}
+	return ""
 }
 
-// includeFigures includes the figures, and replaces links to files by their text.
-func includeFigures(doc ast.Node, source []byte, dir string) error {
-	var links, images []ast.Node
-	_ = ast.Walk(doc, func(n ast.Node, entering bool) (ast.WalkStatus, error) {
-		switch n := n.(type) {
-		case *ast.Link:
-			if to := string(n.Destination); entering && !strings.HasPrefix(to, "#") && !strings.Contains(to, "://") {
-				links = append(links, n)
-			}
-		case *ast.Image:
-			if entering {
-				images = append(images, n)
-			}
-		}
-		return ast.WalkContinue, nil
-	})
-	for _, n := range images {
-		image := n.(*ast.Image)
-		figure, err := os.ReadFile(filepath.Join(dir, filepath.FromSlash(string(image.Destination))))
-		if err != nil {
-			return err
-		}
-		tag := ast.NewString([]byte(fmt.Sprintf(`<img alt="%s" src="data:image/svg+xml;base64,%s">`,
-			html.EscapeString(words(image, source)), base64.StdEncoding.EncodeToString(figure))))
-		tag.SetCode(true) // else it would be escaped
-		n.Parent().ReplaceChild(n.Parent(), n, tag)
+// includeFigure returns an address that contains the figure to which a page in a folder refers.
+func includeFigure(dir, destination string) (string, error) {
+	name, _, _ := handout.Target("", destination)
+	figure, err := os.ReadFile(filepath.Join(dir, filepath.FromSlash(name)))
+	kind := strings.ToLower(strings.TrimPrefix(path.Ext(name), "."))
+	if kind == "svg" {
+		kind = "svg+xml"
 	}
-	for _, n := range links {
-		parent := n.Parent()
-		for child := n.FirstChild(); child != nil; child = n.FirstChild() {
-			parent.InsertBefore(parent, n, child)
-		}
-		parent.RemoveChild(parent, n)
-	}
-	return nil
+	return "data:image/" + kind + ";base64," + base64.StdEncoding.EncodeToString(figure), err
 }
 
 // cited matches a reference to a heading of the handout.

@@ -1,0 +1,233 @@
+package handout
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"distlabs/grader/marks"
+)
+
+// A Course is what the pages are adapted to. The zero value keeps all text and all points as they are.
+type Course struct {
+	All  []marks.Lab // the labs and parts that the pages describe
+	Used []marks.Lab // the labs and parts that students have, with their points
+}
+
+// Fit returns the pages, which are named by their paths in the course, as students get them.
+//
+// It corrects the points and the word "(bonus)" in the row of each part, the sentence "This is a bonus part." in
+// its section, and the cost of data races. It removes the pages, sections and rows of labs and parts that are not
+// used, and replaces links to them by their text. Other text can be marked with a list of labs and parts, of which
+// one must be used:
+//
+//	Text.<!-- if lab2-election --> A sentence in a line.<!-- end -->
+//	A line, or a heading with its section. <!-- only 4E 5D -->
+//
+// The first two comments may also be on lines of their own, around other lines.
+func (c *Course) Fit(pages map[string][]byte) (map[string][]byte, error) {
+	kept := make(map[string][]line)
+	gone := make(map[string]bool) // pages, and places as PAGE#FRAGMENT
+	for name, text := range pages {
+		lines := split(string(text))
+		if err := c.cut(lines); err != nil {
+			return nil, fmt.Errorf("%s:%w", name, err)
+		}
+		if c.inMissingLab(name) || !c.isEntrance(name) && needless(lines) {
+			gone[name] = true
+			continue
+		}
+		fragments := make(IDs)
+		for _, l := range lines {
+			if l.level() > 0 {
+				gone[name+"#"+fragments.add(slug(l.heading()))] = l.cut
+			}
+		}
+		c.correctPoints(name, lines)
+		kept[name] = lines
+	}
+	fitted := make(map[string][]byte)
+	for name, lines := range kept {
+		unlink(lines, func(destination string) bool {
+			file, fragment, ok := Target(name, destination)
+			return ok && (gone[file] || gone[file+"#"+fragment] || c.inMissingLab(file))
+		})
+		fitted[name] = join(lines)
+	}
+	return fitted, nil
+}
+
+// needless reports whether the title of a page is cut, or all of the parts that it describes.
+func needless(lines []line) bool {
+	if len(lines) > 0 && lines[0].level() == 1 && lines[0].cut {
+		return true
+	}
+	parts := slices.DeleteFunc(slices.Clone(lines), func(l line) bool { return l.level() == 0 || l.subject() == "" })
+	return len(parts) > 0 && !slices.ContainsFunc(parts, func(l line) bool { return !l.cut })
+}
+
+func (c *Course) isEntrance(page string) bool {
+	return slices.ContainsFunc(c.All, func(lab marks.Lab) bool { return page == Entrance(lab.Dir) })
+}
+
+// find returns the part with a name, or reports whether there is a lab with this name.
+func find(labs []marks.Lab, name string) (part *marks.Part, found bool) {
+	for _, lab := range labs {
+		if lab.Dir == name {
+			return nil, true
+		}
+		for i := range lab.Parts {
+			if lab.Parts[i].Name == name {
+				return &lab.Parts[i], true
+			}
+		}
+	}
+	return nil, false
+}
+
+// missing reports whether a name is that of a lab or a part that is not used.
+func (c *Course) missing(name string) bool {
+	_, exists := find(c.All, name)
+	_, used := find(c.Used, name)
+	return exists && !used
+}
+
+// inMissingLab reports whether a file is in the folder or the handout of a lab that is not used.
+func (c *Course) inMissingLab(file string) bool {
+	folder, _, _ := strings.Cut(file, "/")
+	return slices.ContainsFunc(c.All, func(lab marks.Lab) bool {
+		return (folder == lab.Dir || BelongsTo(file, lab.Dir)) && c.missing(lab.Dir)
+	})
+}
+
+var (
+	blockBegin = regexp.MustCompile(`^\s*<!-- if ([^>]+) -->\s*$`)
+	blockEnd   = regexp.MustCompile(`^\s*<!-- end -->\s*$`)
+	span       = regexp.MustCompile(`<!-- if ([^>]+) -->(.*?)<!-- end -->`)
+	only       = regexp.MustCompile(` ?<!-- only ([^>]+) -->`)
+	anyMark    = regexp.MustCompile(`<!-- (if [^>]+|end) -->`)
+	// rowName matches the first word of a row.
+	rowName = regexp.MustCompile("^\\| *[*\\[`]*([\\w-]+)")
+)
+
+// cut removes the marks, and marks the lines that students do not get. An error begins with a line number.
+func (c *Course) cut(lines []line) error {
+	fails := func(condition string) bool {
+		return !slices.ContainsFunc(strings.Fields(condition), func(name string) bool { return !c.missing(name) })
+	}
+	var open []int // the lines at which blocks begin
+	for i := range lines {
+		l := &lines[i]
+		switch {
+		case l.code:
+			continue
+		case blockBegin.MatchString(l.text):
+			open = append(open, i)
+			l.cut = true
+			continue
+		case blockEnd.MatchString(l.text) && len(open) > 0:
+			begin := open[len(open)-1]
+			open = open[:len(open)-1]
+			if fails(blockBegin.FindStringSubmatch(lines[begin].text)[1]) {
+				cutAll(lines[begin:i])
+			}
+			l.cut = true
+			continue
+		}
+		l.text = span.ReplaceAllStringFunc(l.text, func(marked string) string {
+			if m := span.FindStringSubmatch(marked); !fails(m[1]) {
+				return m[2]
+			}
+			return ""
+		})
+		if mark := anyMark.FindString(l.text); mark != "" {
+			return fmt.Errorf("%d: %s must be one of a pair in this line, or on a line of its own", i+1, mark)
+		}
+		subject := l.subject()
+		if m := only.FindStringSubmatch(l.text); m != nil {
+			subject = m[1]
+			l.text = only.ReplaceAllString(l.text, "")
+		}
+		if subject != "" && fails(subject) {
+			cutAll(lines[i:endOf(lines, i)])
+		}
+	}
+	if len(open) > 0 {
+		return fmt.Errorf("%d: no line <!-- end --> follows", open[0]+1)
+	}
+	return nil
+}
+
+const bonusSentence = "This is a bonus part."
+
+var (
+	// partRow matches the row of a part up to its points.
+	partRow      = regexp.MustCompile(`^(\|[^|]*?) *\| *\d+ *\|`)
+	raceSentence = regexp.MustCompile(`([Dd]ata races cost )\d+( % of the points of a part, once)`)
+)
+
+// correctPoints writes the points of the course into a page.
+func (c *Course) correctPoints(page string, lines []line) {
+	raceCost := c.raceCost(page)
+	for i := range lines {
+		l := &lines[i]
+		if l.code || l.cut {
+			continue
+		}
+		if raceCost > 0 && strings.Contains(l.text, "ata races cost") {
+			l.text = raceSentence.ReplaceAllString(l.text, "${1}"+strconv.Itoa(raceCost)+"${2}")
+		}
+		part, _ := find(c.Used, l.subject())
+		if part == nil {
+			continue
+		}
+		if l.level() > 0 {
+			correctBonus(lines[i:endOf(lines, i)], part.Bonus)
+		} else if m := partRow.FindStringSubmatch(l.text); m != nil && countsPoints(lines, i) {
+			title := strings.Replace(m[1], " (bonus)", "", 1)
+			if part.Bonus {
+				title += " (bonus)"
+			}
+			l.text = fmt.Sprintf("%s | %d |%s", title, part.Points(), l.text[len(m[0]):])
+		}
+	}
+}
+
+// countsPoints reports whether the second column of the table with this row has the heading "points".
+func countsPoints(lines []line, row int) bool {
+	for row > 0 && strings.HasPrefix(lines[row-1].text, "|") {
+		row--
+	}
+	cells := strings.Split(lines[row].text, "|")
+	return len(cells) > 2 && strings.EqualFold(strings.TrimSpace(cells[2]), "points")
+}
+
+// correctBonus adds bonusSentence to the section of a part, or removes it.
+func correctBonus(section []line, bonus bool) {
+	i := slices.IndexFunc(section, func(l line) bool { return strings.Contains(l.text, bonusSentence) })
+	switch {
+	case i < 0 && bonus:
+		section[0].text += "\n\n" + bonusSentence
+	case i >= 0 && !bonus:
+		before, after, _ := strings.Cut(section[i].text, bonusSentence)
+		section[i].text = before + strings.TrimPrefix(after, " ")
+		section[i].cut = section[i].cut || section[i].text == ""
+	}
+}
+
+// raceCost returns what data races cost in the labs to which a page applies, or 0 if they differ.
+func (c *Course) raceCost(page string) int {
+	var costs []int
+	for _, lab := range c.Used {
+		if BelongsTo(page, lab.Dir) {
+			return lab.RaceCost
+		}
+		costs = append(costs, lab.RaceCost)
+	}
+	if costs = slices.Compact(costs); len(costs) != 1 {
+		return 0
+	}
+	return costs[0]
+}

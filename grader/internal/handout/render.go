@@ -1,0 +1,160 @@
+package handout
+
+import (
+	"bytes"
+	_ "embed"
+	"fmt"
+	"html"
+	"html/template"
+	"regexp"
+	"strings"
+
+	"github.com/yuin/goldmark"
+	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/extension"
+	table "github.com/yuin/goldmark/extension/ast"
+	"github.com/yuin/goldmark/renderer"
+	"github.com/yuin/goldmark/util"
+)
+
+// Script unfolds the place to which a link leads, and everything before the page is printed. It belongs at the
+// end of each document with rendered pages.
+//
+//go:embed unfold.js
+var Script string
+
+// Style is the style sheet for rendered pages in an element of the class "handout". It uses the colours of
+// the reports' style sheet.
+//
+//go:embed style.css
+var Style string
+
+// Addresses translate the destinations in a page into addresses in the HTML document.
+type Addresses struct {
+	Link   func(destination string) string // "" leaves only the text of the link
+	Figure func(destination string) (string, error)
+}
+
+// Render returns the page as HTML. A figure from another web site becomes a link, so that the document loads
+// nothing from elsewhere. Render may be called only once.
+func (p *Page) Render(to Addresses) (template.HTML, error) {
+	for _, n := range nodes(p.doc) {
+		switch n := n.(type) {
+		case *ast.Link:
+			if address := to.Link(string(n.Destination)); address != "" {
+				n.Destination = []byte(address)
+			} else {
+				replaceByChildren(n)
+			}
+		case *ast.Image:
+			if _, _, local := Target("", string(n.Destination)); !local {
+				link := ast.NewLink()
+				link.Destination = n.Destination
+				n.Parent().InsertBefore(n.Parent(), n, link)
+				link.AppendChild(link, n)
+				replaceByChildren(n)
+				continue
+			}
+			address, err := to.Figure(string(n.Destination))
+			if err != nil {
+				return "", err
+			}
+			// The renderer would refuse the address of an SVG figure that is part of the document.
+			tag := fmt.Sprintf(`<img alt="%s" src="%s">`, html.EscapeString(p.words(n)), html.EscapeString(address))
+			verbatim := ast.NewString([]byte(tag))
+			verbatim.SetCode(true)
+			n.Parent().ReplaceChild(n.Parent(), n, verbatim)
+		case *table.TableRow:
+			p.labelCells(n)
+		}
+	}
+	blocks := new(blockRenderer)
+	options := goldmark.WithRendererOptions(renderer.WithNodeRenderers(util.Prioritized(blocks, 0)))
+	var body bytes.Buffer
+	err := goldmark.New(goldmark.WithExtensions(extension.GFM), options).Renderer().Render(&body, p.source, p.doc)
+	body.WriteString(strings.Repeat("</details>\n", blocks.openFolds))
+	return template.HTML(body.String()), err
+}
+
+func replaceByChildren(n ast.Node) {
+	parent := n.Parent()
+	for n.HasChildren() {
+		parent.InsertBefore(parent, n, n.FirstChild())
+	}
+	parent.RemoveChild(parent, n)
+}
+
+// labelCells gives each cell the heading of its column. A narrow screen shows the cells below each other.
+func (p *Page) labelCells(row *table.TableRow) {
+	heading := row.Parent().FirstChild().FirstChild()
+	for cell := row.FirstChild(); cell != nil && heading != nil; cell = cell.NextSibling() {
+		if label := p.words(heading); label != "" {
+			cell.SetAttributeString("data-label", []byte(label))
+		}
+		heading = heading.NextSibling()
+	}
+}
+
+// A blockRenderer renders the code and the HTML of one page.
+type blockRenderer struct {
+	openFolds int
+}
+
+func (r *blockRenderer) RegisterFuncs(kinds renderer.NodeRendererFuncRegisterer) {
+	register := func(kind ast.NodeKind, render func(n ast.Node, source []byte) string) {
+		kinds.Register(kind, func(w util.BufWriter, source []byte, n ast.Node, entering bool) (ast.WalkStatus, error) {
+			if !entering {
+				return ast.WalkContinue, nil
+			}
+			_, err := w.WriteString(render(n, source))
+			return ast.WalkSkipChildren, err
+		})
+	}
+	register(ast.KindFencedCodeBlock, codeBlock)
+	register(ast.KindCodeBlock, codeBlock)
+	register(ast.KindHTMLBlock, r.htmlBlock)
+	register(ast.KindRawHTML, func(n ast.Node, source []byte) string {
+		return html.EscapeString(comment.ReplaceAllString(string(n.(*ast.RawHTML).Segments.Value(source)), ""))
+	})
+}
+
+func codeBlock(n ast.Node, source []byte) string {
+	language := ""
+	if fenced, ok := n.(*ast.FencedCodeBlock); ok {
+		language = string(fenced.Language(source))
+	}
+	code := Coloured(n.Lines().Value(source), language)
+	return `<pre tabindex="0"><code>` + string(code) + "</code></pre>\n" // the keyboard can scroll it
+}
+
+var (
+	comment = regexp.MustCompile(`(?s)<!--.*?-->`)
+	// foldOrText matches a tag of a fold, a summary with its text, or other text up to the next tag.
+	foldOrText = regexp.MustCompile(`(?s)<details(?: open)?>|</details>|<summary>(.*?)</summary>|<?[^<]+|<`)
+	// codeInSummary matches code in the escaped text of a summary.
+	codeInSummary = regexp.MustCompile("`([^`]+)`|&lt;code&gt;(.*?)&lt;/code&gt;")
+)
+
+func (r *blockRenderer) htmlBlock(n ast.Node, source []byte) string {
+	text := string(n.Lines().Value(source))
+	if block := n.(*ast.HTMLBlock); block.HasClosure() {
+		text += string(block.ClosureLine.Value(source))
+	}
+	var b strings.Builder
+	for _, m := range foldOrText.FindAllStringSubmatch(comment.ReplaceAllString(text, ""), -1) {
+		switch piece, summary := m[0], m[1]; {
+		case piece == "<details>" || piece == "<details open>":
+			r.openFolds++
+			b.WriteString(piece)
+		case piece == "</details>" && r.openFolds > 0:
+			r.openFolds--
+			b.WriteString(piece)
+		case summary != "" && r.openFolds > 0:
+			escaped := html.EscapeString(html.UnescapeString(summary))
+			fmt.Fprintf(&b, "<summary>%s</summary>", codeInSummary.ReplaceAllString(escaped, "<code>$1$2</code>"))
+		default:
+			b.WriteString(html.EscapeString(piece))
+		}
+	}
+	return b.String()
+}
