@@ -4,6 +4,8 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -111,8 +113,10 @@ func TestCheckOfSpoiltLabs(t *testing.T) {
 	}
 }
 
-// Each part of a lab earns its points without the others, and the variants have no data race. make
-// check tests this only with more runs than make test uses.
+// Each part of a lab earns its points without the others. Each alternative passes, and so does the solution from the
+// steps of the handout. make check tests this only with more runs than make test uses.
+//
+// A run under the race detector costs as much as six others, so only the largest combination has one.
 func TestCostlyPartsAndVariants(t *testing.T) {
 	trialtest.Costly(t)
 	t.Parallel()
@@ -126,7 +130,15 @@ func TestCostlyPartsAndVariants(t *testing.T) {
 			require.NoError(t, err)
 			few, err := variety.few()
 			require.NoError(t, err)
-			require.NoError(t, errors.Join(check.parts(t.Context()), check.solutionsPass(t.Context(), check.Lab.UnderRace(), few)), out.String())
+			steps, err := variety.matching(regexp.MustCompile("^follows-the-steps$"))
+			require.NoError(t, err)
+			largest := min(1, len(few))
+			err = errors.Join(
+				check.parts(t.Context()),
+				check.solutionsPass(t.Context(), check.Lab.UnderRace(), few[:largest]),
+				check.solutionsPass(t.Context(), check.Lab.Plain(), slices.Concat(few[largest:], steps)),
+			)
+			require.NoError(t, err, out.String())
 		})
 	}
 }

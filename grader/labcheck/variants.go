@@ -157,9 +157,11 @@ func (v *Variety) family() ([]Combination, error) {
 	return v.combinations(append(all, combine(v.choices(), true)...))
 }
 
-// few returns a few combinations that cover each alternative.
+// few returns a few combinations that cover each alternative. Those with the most variants come first.
 func (v *Variety) few() ([]Combination, error) {
-	return v.combinations(combine(v.choices(), false))
+	few, err := v.combinations(combine(v.choices(), false))
+	slices.SortStableFunc(few, func(a, b Combination) int { return len(b.Variants) - len(a.Variants) })
+	return few, err
 }
 
 // matching returns the variants whose names match, each by itself.
@@ -245,7 +247,6 @@ func (k *Check) variants(ctx context.Context) error {
 	default:
 		on = k.Lab.Plain()
 		combinations, err = variety.few()
-		slices.SortStableFunc(combinations, func(a, b Combination) int { return len(b.Variants) - len(a.Variants) })
 		combinations = combinations[:min(1, len(combinations))]
 	}
 	if err != nil {
