@@ -63,7 +63,8 @@ func (r *Runner) Work(ctx context.Context) (err error) {
 	}
 	longest := chunkTime
 	for i := range r.Labs { // another process may start at the end, and waits for a slot first
-		longest = max(longest, chunkTime+chunksPerJob*trial.LongestGroup(&r.Labs[i]))
+		step := 2 * trial.LongestGroup(&r.Labs[i]) // a run under the race detector may be repeated without it
+		longest = max(longest, chunkTime+chunksPerJob*step)
 	}
 	desk := store.Desk{Name: r.Name, Places: chunksPerJob * r.Jobs, Longest: longest, Log: r.Log}
 	return r.Store.Work(ctx, Version(), desk, r.do)
@@ -193,6 +194,9 @@ func (w *work) binary(ctx context.Context, race bool) (*trial.Binary, error) {
 		return nil, err
 	}
 	path, from := filepath.Join(w.dir, name), *w.task.binary(race)
+	if from == "" {
+		return nil, fmt.Errorf("the task has no %s", name)
+	}
 	var err error
 	if filepath.IsAbs(from) {
 		err = os.Link(from, path)

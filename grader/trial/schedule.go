@@ -88,7 +88,11 @@ func (c *Course) runNext(ctx context.Context, s Schedule, runs []marks.Run) (mad
 	if err != nil {
 		return nil, nil, err
 	}
-	return c.RunSome(ctx, bin, runs)
+	made, together, err = c.RunSome(ctx, bin, runs)
+	if err == nil {
+		err = c.repeatExhausted(ctx, s, runs, made)
+	}
+	return made, together, err
 }
 
 // RunTests runs tests of a suite as often as the plan requires. A test whose result is
