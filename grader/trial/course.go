@@ -12,6 +12,7 @@ import (
 	"distlabs/grader/marks"
 	"distlabs/grader/sandbox"
 	"distlabs/grader/skip"
+	"distlabs/labrpc/course"
 )
 
 // A Course is the folder with the course's Go module, and its labs.
@@ -103,11 +104,11 @@ func (c *Course) OnReference(sub *handin.Submission, lab *marks.Lab) (*handin.Su
 }
 
 // PublicTests returns the absolute paths of the files with the lab's public tests, without
-// [marks.OwnTests].
+// [marks.OwnTests] and the further tests, which earn no points.
 func (c *Course) PublicTests(lab *marks.Lab) ([]string, error) {
 	files, err := filepath.Glob(filepath.Join(c.Path(lab.Dir), "*_test.go"))
 	return slices.DeleteFunc(files, func(file string) bool {
-		return slices.Contains([]string{skip.File, marks.OwnTests}, filepath.Base(file))
+		return slices.Contains([]string{skip.File, marks.OwnTests, course.FurtherTests}, filepath.Base(file))
 	}), err
 }
 

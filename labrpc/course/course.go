@@ -15,20 +15,70 @@ import (
 	"strings"
 )
 
-// A Lab describes what the student's files of a lab may use.
+// A Lab describes what the student's files of a lab may use, and what "lab test" must know about its parts.
 type Lab struct {
 	Dir      string   // the folder of the lab, which is also its name: "lab1-clocks"
 	On       []string // the folders of the labs that it builds on
 	Imports  []string // packages that its files may import, in addition to those of all labs
 	OwnClock bool     // nodes may read the time only from their own inexact clock
+	Stubs    []Stubs  // of the parts that can be bonus parts
+	Searched []string // the parts in which "lab test" searches random schedules; nil means all
+}
+
+// Stubs names the code that shows whether a student has begun a part.
+type Stubs struct {
+	Part  string
+	Names []string // the types and the methods that belong only to this part: "Acceptor", "Raft.ChangeServers"
+	Calls string   // a method that only this part calls, if it has no stubs of its own in the lab's folder
 }
 
 // special has a row for each lab whose fields besides Dir are not empty. The instructors' table of labs,
 // which students do not have, contains the same values for On and Imports; a test compares them.
-var special = []Lab{
-	{Dir: "lab1-clocks", OwnClock: true},
-	{Dir: "lab5-kvraft", On: []string{"lab4-raft"}},
-}
+var special = []Lab{{
+	Dir:      "lab1-clocks",
+	OwnClock: true,
+	Searched: []string{"1C"}, // only the rules of Lamport clocks do not depend on time
+	Stubs: []Stubs{
+		{Part: "1A", Names: []string{"TimeServer", "Client"}},
+		{Part: "1B", Names: []string{"Machine", "Averager"}},
+		{Part: "1C", Names: []string{"LamportClock"}},
+		{Part: "1D", Names: []string{"VectorClock"}},
+	},
+}, {
+	Dir: "lab2-election",
+	Stubs: []Stubs{
+		{Part: "2A", Names: []string{"Coordinator", "Client"}},
+		{Part: "2B", Names: []string{"Bully"}},
+		{Part: "2C", Names: []string{"Ring"}},
+		{Part: "2D", Names: []string{"Member"}},
+	},
+}, {
+	Dir: "lab3-chord",
+	Stubs: []Stubs{
+		{Part: "3A", Names: []string{"Library", "Index", "Sharer", "Servent", "Supernode", "OrdinaryNode"}},
+		{Part: "3B", Names: []string{"Tracker", "Torrent"}},
+		{Part: "3C", Names: []string{"Chord"}},
+		{Part: "3D", Names: []string{"Chord.Stabilise", "Chord.CheckPredecessor", "Chord.Leave"}},
+		{Part: "3E", Names: []string{"Trackerless"}},
+		{Part: "3K", Names: []string{"Kademlia"}},
+	},
+}, {
+	Dir: "lab4-raft",
+	Stubs: []Stubs{
+		{Part: "4D", Names: []string{"Raft.Snapshot", "Raft.InstallSnapshot"}},
+		{Part: "4E", Names: []string{"Raft.ChangeServers"}},
+		{Part: "4P", Names: []string{"Acceptor", "Proposer"}},
+	},
+}, {
+	Dir: "lab5-kvraft",
+	On:  []string{"lab4-raft"},
+	Stubs: []Stubs{
+		{Part: "5B", Calls: "Snapshot"},
+		{Part: "5C", Calls: "ReadIndex"},
+		{Part: "5D", Names: []string{"KV.ChangeServers", "Clerk.ChangeServers"}},
+		{Part: "5E", Names: []string{"ShardClerk"}},
+	},
+}}
 
 // Find returns the lab in a folder.
 func Find(dir string) Lab {
@@ -77,6 +127,13 @@ func PartOf(lab, test string) string {
 	}
 	return part
 }
+
+// FurtherTests is the file in a lab's folder with situations that the hidden tests also check. "lab test" runs
+// its tests after the others have passed. They earn no points, and the grader ignores the file.
+const FurtherTests = "further_test.go"
+
+// IsFurther reports whether a test has a name that is reserved for [FurtherTests].
+func IsFurther(test string) bool { return strings.HasPrefix(test, "TestFurther") }
 
 // Variable is the environment variable that names the folder of the course, as the flag -course of the
 // commands does.

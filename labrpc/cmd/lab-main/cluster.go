@@ -19,10 +19,10 @@ func cluster(ctx context.Context, s session, args []string) error {
 	fs.String("part", "", "the `part` that runs, such as 2C, in labs with several programs")
 	fs.Bool("fast-reads", false, "reads add no entries to the log (5C)")
 	fs.Float64("max-drift", 0, "leaders have leases, and clocks are wrong by at most this factor (5C)")
-	fs.Duration("delay", 0, "show the messages on their way: each takes this `time`, and all timeouts are longer (labs 2, 4 and 5)")
-	fs.Duration("chaos", 0, "let nodes fail for this time while clients run, and check the results (lab 5)")
+	fs.Duration("delay", 0, "show the messages on their way: each takes this `time`, and all timeouts are longer (not for Chord)")
+	fs.Duration("chaos", 0, "let nodes fail for this time while clients run, and check the results (only for the key-value service)")
 	fs.Uint64("seed", 0, "the seed `N` of the faults of -chaos (default: random)")
-	names, err := parse(&s, fs, args, 1, 100, "lab cluster lab5-kvraft -nodes 3")
+	names, err := parse(&s, fs, args, 1, 100, "lab cluster LAB -nodes 3")
 	if err != nil {
 		return err
 	}

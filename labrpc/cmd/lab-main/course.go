@@ -3,7 +3,6 @@ package main
 import (
 	"fmt"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -165,35 +164,4 @@ func (l lab) hasPart(parts []why.Part, name string) error {
 
 func (l lab) noPart(name string, parts []string) error {
 	return fmt.Errorf("%s has no part %s; the parts are: %s", l.name, name, strings.Join(parts, ", "))
-}
-
-// choose returns the tests of a part whose names match a regular expression. Both may be
-// "".
-func (l lab) choose(tests []string, part, run string) ([]string, error) {
-	var parts, chosen []string
-	part = strings.ToUpper(part)
-	re, err := regexp.Compile(run)
-	if err != nil {
-		return nil, fmt.Errorf("-run %s: %w", run, err)
-	}
-	for _, t := range tests {
-		p := l.partOf(t)
-		if p != "" && !slices.Contains(parts, p) {
-			parts = append(parts, p)
-		}
-		if (part == "" || p == part) && re.MatchString(t) {
-			chosen = append(chosen, t)
-		}
-	}
-	slices.Sort(parts)
-	slices.SortStableFunc(chosen, func(a, b string) int { return strings.Compare(l.partOf(a), l.partOf(b)) })
-	switch {
-	case len(tests) == 0:
-		return nil, fmt.Errorf("%s has no tests", l.name)
-	case part != "" && !slices.Contains(parts, part):
-		return nil, l.noPart(part, parts)
-	case len(chosen) == 0:
-		return nil, fmt.Errorf("no test of %s matches %q; the tests are: %s", strings.TrimSpace(l.name+" "+part), run, strings.Join(tests, ", "))
-	}
-	return chosen, nil
 }

@@ -21,7 +21,7 @@ func debug(ctx context.Context, s session, args []string) error {
 	b.define(fs)
 	r.defineForSchedules(fs)
 	port := fs.Int("port", 0, "the port of the page (default: any free port)")
-	names, err := parse(&s, fs, args, 1, 2, "lab debug lab4-raft TestInitialElection4A")
+	names, err := parse(&s, fs, args, 1, 2, "lab debug LAB TEST")
 	if err != nil {
 		return err
 	}

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -23,7 +24,7 @@ func exploreLab(ctx context.Context, s session, args []string) error {
 	c.define(fs)
 	r.defineForSchedules(fs)
 	limit := fs.Duration("time", time.Minute, "how long to search")
-	names, err := parse(&s, fs, args, 1, 1, "lab explore lab4-raft -part 4C")
+	names, err := parse(&s, fs, args, 1, 1, "lab explore LAB -part PART")
 	if err != nil {
 		return err
 	}
@@ -31,31 +32,23 @@ func exploreLab(ctx context.Context, s session, args []string) error {
 	if err != nil {
 		return err
 	}
-	chosen, err := l.choose(bin.tests, c.part, c.run)
+	chosen, leftOut, err := c.apply(l, bin)
 	if err != nil {
 		return err
 	}
-	return s.search(ctx, l, bin, chosen, r.seed, *limit)
-}
-
-// explorable reports whether the nodes of a lab's tests can follow schedules. Those of lab 1 cannot.
-func (l lab) explorable() bool {
-	worlds, _ := filepath.Glob(filepath.Join(l.dir, "*", "explore.go")) // the pattern is correct
-	return worlds != nil
-}
-
-// searched returns the tests that "lab test" searches, and for how long. In lab 1, only the rules of Lamport
-// clocks do not depend on time.
-func (l lab) searched(tests []string) ([]string, time.Duration) {
-	if l.explorable() {
-		return tests, exploring
+	s.printLeftOut(leftOut)
+	tests, _ := splitFurther(chosen) // their nodes are like those of the public tests
+	tried, err := s.search(ctx, l, bin, tests, r.seed, *limit)
+	if err == nil {
+		s.printf("%s\n", tried)
 	}
-	return slices.DeleteFunc(slices.Clone(tests), func(t string) bool { return l.partOf(t) != "1C" }), exploring / 4
+	return err
 }
 
 // search runs the schedules of the lab, and then random ones with the nodes of some tests. It prints the
-// first that fails, and returns errFailed.
-func (s session) search(ctx context.Context, l lab, bin *binary, tests []string, seed *uint64, limit time.Duration) error {
+// first that fails, and returns errFailed. If none fails, it returns what it has tried, in one line.
+func (s session) search(ctx context.Context, l lab, bin *binary, tests []string, seed *uint64,
+	limit time.Duration) (tried string, err error) {
 	s.printf("Searching for %.0fs in random schedules: messages arrive in any order, and are lost where the tests allow it. Ctrl-C ends the search.\n", limit.Seconds())
 	first := uint64(1)
 	if seed != nil {
@@ -66,15 +59,15 @@ func (s session) search(ctx context.Context, l lab, bin *binary, tests []string,
 	}}
 	f, err := s.follow(ctx, l, bin, tests, h.start)
 	if err != nil {
-		return err
+		return "", err
 	}
 	if f != nil {
 		s.printFinding(f)
-		return errFailed
+		return "", errFailed
 	}
 	for f == nil || !f.repeats() && ctx.Err() == nil && h.left() > 0 { // another one may be repeatable
 		if err := h.find(ctx); err != nil {
-			return err
+			return "", err
 		}
 		if h.found == nil {
 			break
@@ -83,7 +76,7 @@ func (s session) search(ctx context.Context, l lab, bin *binary, tests []string,
 		case ctx.Err() != nil:
 			continue
 		case err != nil:
-			return err
+			return "", err
 		case !written:
 			part := l.partOf(h.found.test)
 			s.printf("Part %s is left out, because none of its tests passes.\n", part)
@@ -97,29 +90,28 @@ func (s session) search(ctx context.Context, l lab, bin *binary, tests []string,
 			if ctx.Err() != nil || err == nil && o.passed {
 				continue
 			} else if err != nil {
-				return err
+				return "", err
 			}
 			h.printCounts()
 			s.printResult(o, false)
 			s.printFailure(o)
-			return errFailed
+			return "", errFailed
 		}
 		s.printf("Found a failure; looking for a shorter run …\n")
 		if f, err = h.shorten(l); err != nil {
-			return err
+			return "", err
 		}
 	}
-	h.printCounts()
 	switch {
 	case f == nil:
-		s.printf("No schedule violated a safety rule or panicked.\n")
-		return nil
+		return h.counts() + "; none violated a safety rule or panicked", nil
 	case !f.repeats() && f.Failure != nil && (f.Failure.Cause == simtest.Stalled || f.Failure.Cause == simtest.Budget):
-		s.printf("A schedule did not end, but each of its %d repetitions did. The machine may have been too busy.\n", f.Repeated)
-		return nil
+		const text = "%s; one did not end, but each of its %d repetitions did: the machine may have been too busy"
+		return fmt.Sprintf(text, h.counts(), f.Repeated), nil
 	}
+	h.printCounts()
 	s.printFinding(f)
-	return errFailed
+	return "", errFailed
 }
 
 // shorten shortens the schedule that was found.

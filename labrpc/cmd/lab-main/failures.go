@@ -66,7 +66,11 @@ func (o *outcome) failure() simtest.Failure {
 
 // explainsMore compares two failures.
 func explainsMore(a, b *outcome) int {
-	return cmp.Or(cmp.Compare(a.vagueness(), b.vagueness()), cmp.Compare(a.steps(), b.steps()), cmp.Compare(a.at(), b.at()))
+	return cmp.Or(
+		cmp.Compare(a.vagueness(), b.vagueness()),
+		ownLast(a.job.test, b.job.test), // the handout describes the public tests
+		cmp.Compare(a.steps(), b.steps()),
+		cmp.Compare(a.at(), b.at()))
 }
 
 // vagueness is larger the less a failure shows about its cause.
@@ -188,18 +192,4 @@ func (o *outcome) sameLoop(p *outcome) bool {
 	return slices.ContainsFunc(inFunction.FindAllStringSubmatch(strings.Join(p.lines, "\n"), -1), func(f []string) bool {
 		return slices.ContainsFunc(mine, func(m []string) bool { return m[1] == f[1] })
 	})
-}
-
-// printLeaks mentions the notes about goroutines that did not end, because they may be far above.
-func (s session) printLeaks(all []*outcome) {
-	leaks := 0
-	for _, o := range all {
-		if slices.ContainsFunc(o.notes(), func(n string) bool { return strings.HasPrefix(n, simtest.LeakedGoroutines+":") }) {
-			leaks++
-		}
-	}
-	if leaks > 0 {
-		s.printf("%s in %s, see the notes above: after Kill, every goroutine must return. In loops, use env.Sleep, which returns false after Kill or a crash.\n",
-			simtest.LeakedGoroutines, plural(leaks, "test"))
-	}
 }

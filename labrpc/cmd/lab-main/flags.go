@@ -26,7 +26,7 @@ type buildOptions struct {
 
 func (o *buildOptions) define(fs *flag.FlagSet) {
 	fs.BoolFunc("race", "run the tests only with the race detector (default: \"lab test\" runs them without it first, "+
-		"and again with it if all have passed)", func(s string) error {
+		"and if all have passed, with it and with other seeds)", func(s string) error {
 		yes, err := strconv.ParseBool(s)
 		o.race = &yes
 		return err
@@ -68,7 +68,7 @@ func (o *runOptions) define(fs *flag.FlagSet) {
 		return nil
 	})
 	fs.BoolVar(&o.realtime, "realtime", false, "run in real time instead of virtual time")
-	fs.BoolVar(&o.pauses, "pauses", false, "in labs 4 and 5, let goroutines stop between critical sections; "+
+	fs.BoolVar(&o.pauses, "pauses", false, "where the lab allows it, let goroutines stop between critical sections; "+
 		"then only rules count that do not depend on time")
 	fs.IntVar(&o.jobs, "jobs", runtime.NumCPU(), "the number of tests that run at the same time")
 	fs.DurationVar(&o.limit, "limit", 2*time.Minute, "stop a test after this much real time")
@@ -85,14 +85,6 @@ func (o *runOptions) defineForSchedules(fs *flag.FlagSet) {
 
 // hidden is the description of flags that the help leaves out.
 const hidden = ""
-
-// A choice are the flags that choose tests.
-type choice struct{ part, run string }
-
-func (c *choice) define(fs *flag.FlagSet) {
-	fs.StringVar(&c.part, "part", "", "run only the tests of this `part`, such as 1C")
-	fs.StringVar(&c.run, "run", "", "run only the tests whose names match this `regexp`")
-}
 
 // compile finds a lab and compiles its tests.
 func (o *buildOptions) compile(ctx context.Context, s session, name string) (lab, *binary, error) {
@@ -139,7 +131,7 @@ func (s *session) defineCourse(fs *flag.FlagSet) {
 // parse parses flags before, between and after the names, and returns the names. Their
 // number must be between least and most. All commands have the flag -course, which it
 // stores in s.
-func parse(s *session, fs *flag.FlagSet, args []string, least, most int, example string) ([]string, error) {
+func parse(s *session, fs *flag.FlagSet, args []string, least, most int, usage string) ([]string, error) {
 	s.defineCourse(fs)
 	var names []string
 	for {
@@ -156,10 +148,10 @@ func parse(s *session, fs *flag.FlagSet, args []string, least, most int, example
 		args = fs.Args()[1:]
 	}
 	if len(names) < least {
-		return nil, fmt.Errorf("an argument is missing; example: %s", example)
+		return nil, fmt.Errorf("an argument is missing; usage: %s", usage)
 	}
 	if len(names) > most {
-		return nil, fmt.Errorf("unexpected argument %q; example: %s", names[most], example)
+		return nil, fmt.Errorf("unexpected argument %q; usage: %s", names[most], usage)
 	}
 	return names, nil
 }

@@ -10,7 +10,6 @@ import (
 	"path/filepath"
 	"regexp"
 	"runtime"
-	"slices"
 	"strings"
 	"testing"
 
@@ -28,6 +27,12 @@ func world(t *testing.T) string {
 	root, err := filepath.EvalSymlinks(t.TempDir())
 	require.NoError(t, err)
 	require.NoError(t, os.CopyFS(root, os.DirFS(filepath.Join("testdata", "world"))))
+	writeModule(t, root)
+	return root
+}
+
+// writeModule makes a folder a module that uses the packages of this one.
+func writeModule(t *testing.T, root string) {
 	main, err := filepath.Abs(filepath.Join("..", "..", ".."))
 	require.NoError(t, err)
 	for _, name := range []string{"go.mod", "go.sum"} {
@@ -38,7 +43,6 @@ func world(t *testing.T) string {
 		}
 		require.NoError(t, os.WriteFile(filepath.Join(root, name), text, 0o666))
 	}
-	return root
 }
 
 // testCourse copies the course of testdata into a temporary folder. Each lab also has files that go does not compile.
@@ -90,7 +94,7 @@ func TestTranscripts(t *testing.T) {
 			"lint lab1-fake", "lint lab2/", "test lab1 -package nowhere"},
 		"outcomes": {"test lab1-fake -part 1a", "test -part 1B lab1-fake/ -race", "test lab1-fake -part 1C -limit 2s -jobs 1",
 			"test lab1 -run (Passes|Sometimes)1[AD] -seed 3", "test lab1 -run Subtests1F", "test lab1 -part 1G -race=false", "test lab1 -run Asserts -v -race=false", "test lab1 -part 1H -race=false -jobs 1",
-			"test lab4-own", "test lab4-own -part 4B", "test lab4-own -run Races", "test lab4-own -debug", "test lab4-own -debug -run TestEasy4A -seed 5"},
+			"test lab4-own", "test lab4-own -part 4b,4A -race=false", "test lab4-own -part 4A,4Z", "test lab4-own -run Races", "test lab4-own -debug", "test lab4-own -debug -run TestEasy4A -seed 5"},
 		"broken": {"test lab2-broken", "test lab2-broken -overlay overlay.json", "lint lab2-broken -overlay overlay.json",
 			"test lab2-broken -overlay worse.json", "test lab5-apart", "lint lab5-apart", "test lab1 -package lab3-quiet"},
 		"stress": {"stress lab1 -part 1D -runs 20 -jobs 1", "stress lab1 -run Stalls|Sometimes -runs 6 -seed 11 -jobs 1", "stress lab1 -run Passes -runs 3"},
@@ -143,7 +147,7 @@ func TestRealWorld(t *testing.T) {
 		{"test lab1 -part 1A -race=false", statusFailed, []string{
 			`PASS  TestEchoes1A .* \(10\.\d*s virtual\)`, `FAIL  TestBreaksARule1A `, `      TotalOrder violated at 1\.\d*s: a word came twice\n`,
 			`reproduce:  go run ./labrpc/cmd/lab replay lab1-real TestBreaksARule1A -seed \d+\n`,
-			`trace:      out/test/lab1-real/TestBreaksARule1A/trace.html\n      see:        out/test/lab1-real/TestBreaksARule1A/words.html\n`, `real 1A: 1 of 2 tests passed\n`}},
+			`trace:      out/test/lab1-real/TestBreaksARule1A/trace.html\n      diagram:    out/test/lab1-real/TestBreaksARule1A/words.html\n`, `real 1A: 1 of 2 tests passed\n`}},
 		{"show lab1", statusOK, []string{`lab1-real TestBreaksARule1A, seed \d+`, `violation .*a word came twice`}},
 		{"test lab1 -run Handler|Goroutine|Stalls|Process -race=false", statusFailed, []string{
 			`Exit: the process ended with status 1 before the test was over\. The last line that it printed: \S*s .*the node has no word\n      .*log\.Fatal`,
@@ -152,7 +156,7 @@ func TestRealWorld(t *testing.T) {
 			`replay lab1-real TestPanicsInGoroutine1B -seed \d+\n      trace:      out/test/lab1-real/TestPanicsInGoroutine1B/trace\.html\n`}},
 		{"show lab1 TestPanicsInGoroutine1B", statusOK, []string{`Node\.Echo request 1`}},
 		{"test lab1 -part 1D -race=false", statusFailed, []string{
-			`A short run that violates the same rule:\n *1 .*open\n *2 .*write\n`, `see:        out/test/lab1-real/TestBreaksARuleOrPanics1D/short\.html\n`}},
+			`A short run that violates the same rule:\n *1 .*open\n *2 .*write\n`, `short run:  out/test/lab1-real/TestBreaksARuleOrPanics1D/short\.html\n`}},
 		{"replay lab1 TestBreaksARule1A -times 3", statusFailed, []string{`3 of 3 .*\nseed \d+: TotalOrder in 3 of 3 runs\n$`}},
 		{"replay lab1 TestPanicsInGoroutine1B -times 2 -seed 5", statusFailed, []string{`2 of 2 .*\nseed 5: Panic in 2 of 2 runs\n$`}},
 		{"stress lab1 -run Echoes -runs 5 -seed 100", statusOK, []string{`TestEchoes1A: 0 of 5 runs failed\n`}},
@@ -190,27 +194,15 @@ func TestEndsBeforeTheTests(t *testing.T) {
 	require.Regexp(t, `ended before the first test, in an init function or .*: exit status 2\npanic: boom\n[^$]*lab1-fake/start\.go:3`, printed)
 }
 
-// The examples in messages exist in the course, and name the lab that was given.
-func TestExamplesExist(t *testing.T) {
-	root, err := filepath.Abs(filepath.Join("..", "..", ".."))
-	require.NoError(t, err)
+// Without its arguments, each command shows how it is used.
+func TestUsageOfCommands(t *testing.T) {
 	for _, c := range commands() {
 		if c.name == "kv" { // it needs no arguments
 			continue
 		}
-		status, printed := runLab(t.Context(), root, c.name)
-		_, example, ok := strings.Cut(printed, "; example: lab ")
-		require.True(t, ok, printed)
+		status, printed := runLab(t.Context(), t.TempDir(), c.name)
 		require.Equal(t, statusBroken, status)
-		words := strings.Fields(example)
-		require.Equal(t, c.name, words[0])
-		require.DirExists(t, filepath.Join(root, words[1]))
-		if len(words) < 3 || !strings.HasPrefix(words[2], "Test") {
-			continue
-		}
-		files, err := filepath.Glob(filepath.Join(root, words[1], "*_test.go"))
-		require.NoError(t, err)
-		require.True(t, slices.ContainsFunc(files, func(file string) bool { return contains(file, "func "+words[2]+"(") }), example)
+		require.Contains(t, printed, "; usage: lab "+c.name+" ")
 	}
 }
 

@@ -17,7 +17,7 @@ import (
 func lintLab(ctx context.Context, s session, args []string) error {
 	fs := newFlags("lint")
 	overlay := fs.String("overlay", "", "replace source files as described in this `file` (see -overlay in go help build)")
-	names, err := parse(&s, fs, args, 1, 1, "lab lint lab1-clocks")
+	names, err := parse(&s, fs, args, 1, 1, "lab lint LAB")
 	if err != nil {
 		return err
 	}

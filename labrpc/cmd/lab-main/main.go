@@ -7,10 +7,10 @@
 //	go run ./labrpc/cmd/lab show lab1-clocks TestConcurrentEvents1D
 //	go run ./labrpc/cmd/lab lint lab1-clocks
 //
-// Flags may come before or after the names. The command test runs the tests without the race
-// detector first, and again with it if all have passed. Each test runs in its own process, on one
-// processor: if it hangs or panics, the other tests continue, and its seed repeats the
-// run.
+// Flags may come before or after the names. If the public tests pass, the command test continues
+// with the further tests, the race detector, other seeds and random schedules. Each test runs in
+// its own process, on one processor: if it hangs or panics, the other tests continue, and its seed
+// repeats the run.
 //
 // The course is the folder given by -course or by the environment variable
 // DISTLABS_COURSE; otherwise the checkout that contains the working directory; otherwise
@@ -38,9 +38,7 @@ import (
 )
 
 func main() {
-	terminated, stopAll := signal.NotifyContext(context.Background(), syscall.SIGTERM)
-	defer stopAll()
-	ctx, stop := signal.NotifyContext(terminated, os.Interrupt)
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	dir, err := os.Getwd()
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "lab:", err)
@@ -53,8 +51,19 @@ func main() {
 	if err != nil {
 		program = "" // no course is installed with it
 	}
-	status := run(ctx, session{paper: paperOf(os.Stdout), errPaper: paperOf(os.Stderr), terminated: terminated, dir: dir, course: os.Getenv(course.Variable), program: program,
-		in: os.Stdin, out: os.Stdout, err: os.Stderr, terminal: isTerminal(os.Stdout) && showsColours(os.Stdout), ci: os.Getenv("CI") != ""}, os.Args[1:])
+	s := session{
+		dir:      dir,
+		course:   os.Getenv(course.Variable),
+		program:  program,
+		in:       os.Stdin,
+		out:      os.Stdout,
+		err:      os.Stderr,
+		paper:    paperOf(os.Stdout),
+		errPaper: paperOf(os.Stderr),
+		terminal: isTerminal(os.Stdout) && showsColours(os.Stdout),
+		ci:       os.Getenv("CI") != "",
+	}
+	status := run(ctx, s, os.Args[1:])
 	stop()
 	os.Exit(status)
 }
@@ -79,9 +88,8 @@ type session struct {
 	terminal bool     // use colours, and show the progress in one line
 	ci       bool     // a workflow reads the output, and needs one result for each test
 
-	programs   *programs       // for the tests that are compiled
-	goTrial    *goTrial        // of the version of Go
-	terminated context.Context // Ctrl-C does not end it; nil if the first Ctrl-C ends the whole command
+	programs *programs // for the tests that are compiled
+	goTrial  *goTrial  // of the version of Go
 }
 
 func (s session) printf(format string, args ...any) {
@@ -123,15 +131,15 @@ type command struct {
 
 func commands() []command {
 	return []command{
-		{"test", "LAB [-part 1C] [-run REGEXP]", "run the public tests", test},
-		{"stress", "LAB [-part 1C] [-run REGEXP] [-runs 200]", "run the public tests with many seeds", stress},
+		{"test", "LAB [-part PART] [-run REGEXP]", "run the tests, and look for mistakes that they miss", test},
+		{"stress", "LAB [-part PART] [-run REGEXP] [-runs 200]", "run the tests with many seeds", stress},
 		{"replay", "LAB TEST -seed N [-times 20]", "run one test many times with the same seed", replay},
-		{"explore", "LAB [-part 1C] [-time 60s]", "search for a short run that violates a rule", exploreLab},
+		{"explore", "LAB [-part PART] [-time 60s]", "search for a short run that violates a rule", exploreLab},
 		{"debug", "LAB TEST [-seed N]", "step through a run in the browser", debug},
 		{"cluster", "LAB [-nodes 3] | status | kill N | …", "run the nodes as processes, with your code", cluster},
 		{"kv", "[put KEY VALUE | get KEY | …]", "use the service that lab cluster runs", kv},
-		{"why", "LAB FILE:LINE | LAB -part 1C", "show what goes wrong without a line of your program", whyLab},
-		{"quiz", "LAB [-part 4B]", "answer questions about your program", quizLab},
+		{"why", "LAB FILE:LINE | LAB -part PART", "show what goes wrong without a line of your program", whyLab},
+		{"quiz", "LAB [-part PART]", "answer questions about your program", quizLab},
 		{"show", "LAB [TEST] | DIR | FILE", "print the events of a failed run", show},
 		{"lint", "LAB", "look for mistakes without running the code", lintLab},
 	}
@@ -171,7 +179,7 @@ func run(ctx context.Context, s session, args []string) int {
 func usage(w io.Writer, self string) {
 	fmt.Fprintf(w, "Usage: %s COMMAND …\n", self)
 	for _, c := range commands() {
-		fmt.Fprintf(w, "  %-8s%-42s%s\n", c.name, c.args, c.what)
+		fmt.Fprintf(w, "  %-8s%-44s%s\n", c.name, c.args, c.what)
 	}
 	fmt.Fprintf(w, "%s COMMAND -h prints the flags of a command.\n", self)
 }

@@ -111,16 +111,6 @@ func (o *outcome) stuck() bool {
 	return o.rule == stack.Timeout || o.failure().Cause == simtest.Stalled || o.failure().Rule == simtest.RealBudget
 }
 
-// notes returns the remarks that cost no points.
-func (o *outcome) notes() (notes []string) {
-	for _, r := range o.results {
-		for _, n := range r.Notes {
-			notes = append(notes, n.Rule+": "+n.Text)
-		}
-	}
-	return notes
-}
-
 // again returns the command that reproduces the failure.
 func (o *outcome) again() string {
 	cmd := o.job.lab.self + " replay " + o.job.lab.name + " " + o.job.test
@@ -161,6 +151,9 @@ func skipped(log string) bool {
 
 var place = regexp.MustCompile(`^[\w.-]+\.go:\d+: ?`)
 
+// printedApart matches the lines of package simtest that this program prints in its own way.
+var printedApart = regexp.MustCompile(`^ *(reproduce:  |trace:      |see:        )|^[\w.-]+\.go:\d+: note: `)
+
 // failureLines returns the lines that a failed test has printed.
 func failureLines(log string) (lines []string) {
 	for line := range strings.Lines(log) {
@@ -169,7 +162,7 @@ func failureLines(log string) (lines []string) {
 			continue
 		}
 		line = strings.TrimPrefix(line, "    ")
-		if strings.TrimSpace(line) == "" {
+		if strings.TrimSpace(line) == "" || printedApart.MatchString(line) {
 			continue
 		}
 		lines = append(lines, place.ReplaceAllString(line, ""))

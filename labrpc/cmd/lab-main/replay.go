@@ -23,7 +23,7 @@ func replay(ctx context.Context, s session, args []string) error {
 	b.define(fs)
 	r.define(fs)
 	times := fs.Int("times", 20, "the number of runs")
-	names, err := parse(&s, fs, args, 1, 2, "lab replay lab1-clocks TestConcurrentEvents1D -seed 17")
+	names, err := parse(&s, fs, args, 1, 2, "lab replay LAB TEST -seed 17")
 	if err != nil {
 		return err
 	}
@@ -114,6 +114,9 @@ func (c *comparison) print(s session, given *uint64) error {
 		c.failed.keepLive()
 		s.printResult(c.failed, false)
 		s.printFailure(c.failed)
+		var remarks notes
+		remarks.addOutcome(c.failed)
+		s.printNotes(remarks)
 	}
 	switch {
 	case !c.recorded:

@@ -45,7 +45,7 @@ func TestSchedulesOfTheLab(t *testing.T) {
 	search := func(tests ...string) (string, error) {
 		printed := new(strings.Builder)
 		bin := &binary{path: program, dir: dir, tests: []string{"TestThreeRequests", "TestAnyRequests", "TestOfAnUnwrittenPart"}}
-		err := session{out: printed}.search(t.Context(), l, bin, tests, nil, 100*time.Millisecond)
+		_, err := session{out: printed}.search(t.Context(), l, bin, tests, nil, 100*time.Millisecond)
 		return printed.String(), err
 	}
 	for _, test := range []string{"TestThreeRequests", "TestAnyRequests"} {

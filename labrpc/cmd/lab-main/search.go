@@ -215,12 +215,15 @@ func (s *search) countStates() (n int) {
 }
 
 // printCounts prints what has been tried.
-func (s *search) printCounts() {
+func (s *search) printCounts() { s.session.printf("%s\n", s.counts()) }
+
+// counts describes what has been tried.
+func (s *search) counts() string {
 	states := "" // they are not counted when the tests themselves run
 	if n := s.countStates(); n >= mostStates {
 		states = fmt.Sprintf(" more than %d different states,", n)
 	} else if n > 0 {
 		states = fmt.Sprintf(" %d different states,", n)
 	}
-	s.session.printf("%d schedules,%s %.0fs\n", s.runs, states, time.Since(s.began).Seconds())
+	return fmt.Sprintf("%d schedules,%s %.0fs", s.runs, states, time.Since(s.began).Seconds())
 }

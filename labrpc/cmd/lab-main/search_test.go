@@ -89,7 +89,7 @@ func searching(t *testing.T, test string) (dir, printed string) {
 	dir = t.TempDir()
 	l := lab{name: "lab0-counter", root: dir, dir: dir, out: filepath.Join(dir, "out"), self: "./start lab"}
 	var out strings.Builder
-	err = session{out: &out}.search(t.Context(), l, &binary{path: program, dir: dir}, []string{test}, nil, time.Minute)
+	_, err = session{out: &out}.search(t.Context(), l, &binary{path: program, dir: dir}, []string{test}, nil, time.Minute)
 	require.ErrorIs(t, err, errFailed, out.String())
 	require.Contains(t, out.String(), "./start lab debug lab0-counter out/explore/lab0-counter/schedule.json")
 	return dir, out.String()

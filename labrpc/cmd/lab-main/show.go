@@ -31,7 +31,7 @@ func show(ctx context.Context, s session, args []string) error {
 	window := fs.Int("window", 40, "the number of events before and after the failure")
 	event := fs.Int64("event", 0, "print only the event with this `number`, with its complete contents")
 	all := fs.Bool("all", false, "print all events")
-	names, err := parse(&s, fs, args, 1, 2, "lab show lab1-clocks TestConcurrentEvents1D")
+	names, err := parse(&s, fs, args, 1, 2, "lab show LAB TEST")
 	if err != nil {
 		return err
 	}

@@ -22,7 +22,7 @@ func stress(ctx context.Context, s session, args []string) error {
 	c.define(fs)
 	r.define(fs)
 	runs := fs.Int("runs", 200, "the number of runs of each test; the first seed is that of -seed, or 1")
-	names, err := parse(&s, fs, args, 1, 1, "lab stress lab1-clocks")
+	names, err := parse(&s, fs, args, 1, 1, "lab stress LAB")
 	if err != nil {
 		return err
 	}
@@ -33,10 +33,11 @@ func stress(ctx context.Context, s session, args []string) error {
 	if err != nil {
 		return err
 	}
-	chosen, err := l.choose(bin.tests, c.part, c.run)
+	chosen, leftOut, err := c.apply(l, bin)
 	if err != nil {
 		return err
 	}
+	s.printLeftOut(leftOut)
 	dir := filepath.Join(l.out, "stress", l.name)
 	if err := files.RemoveAll(dir); err != nil {
 		return fmt.Errorf("remove the files of earlier runs: %w", err)
@@ -111,6 +112,7 @@ func stress(ctx context.Context, s session, args []string) error {
 	} else if err != nil {
 		return err
 	}
+	s.printNotes(t.notes)
 	if t.print(s, l) {
 		return errFailed
 	}
@@ -128,8 +130,9 @@ type tally struct {
 	tests []string
 	parts map[string][]string // the tests of each part; nil if the student has selected tests
 
-	mu sync.Mutex // protects of
-	of map[string]*testTally
+	mu    sync.Mutex // protects the fields below
+	of    map[string]*testTally
+	notes notes
 }
 
 // A testTally counts the results of one test.
@@ -202,6 +205,7 @@ func (t *tally) add(o *outcome) {
 	defer t.mu.Unlock()
 	c := t.of[o.job.test]
 	c.ran++
+	t.notes.addOutcome(o)
 	if o.skipped {
 		c.idle++
 	}

@@ -17,7 +17,7 @@ func whyLab(ctx context.Context, s session, args []string) error {
 	defineOverlay(fs, &o.overlay)
 	limit := fs.Duration("time", 0, "how long to search, with all conditions of the line (default: about 4s)")
 	part := fs.String("part", "", "write a page with the answers for all lines that the tests of this `part` run")
-	names, err := parse(&s, fs, args, 1, 2, "lab why lab4-raft FILE.go:57")
+	names, err := parse(&s, fs, args, 1, 2, "lab why LAB FILE.go:57")
 	if err != nil {
 		return err
 	}

@@ -7,12 +7,14 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/skip"
+	"distlabs/labrpc/course"
 )
 
 // suite contains the folders of the public and the hidden tests. The tests of Raft run here
@@ -25,7 +27,8 @@ func scenarios(t *testing.T) (files []string) {
 		all, err := filepath.Glob(filepath.Join(dir, "*_test.go"))
 		require.NoError(t, err)
 		for _, file := range all {
-			if base := filepath.Base(file); base != "run_test.go" && base != skip.File && !strings.HasPrefix(base, "paxos") {
+			base := filepath.Base(file)
+			if !slices.Contains([]string{"run_test.go", skip.File, course.FurtherTests}, base) && !strings.HasPrefix(base, "paxos") {
 				files = append(files, file)
 			}
 		}
@@ -167,7 +170,7 @@ func TestScenarios(t *testing.T) {
 	bin := build(t)
 	for _, p := range paces {
 		t.Run(fmt.Sprintf("heartbeat %d, timeout %d", p.heartbeat, p.timeout), func(t *testing.T) {
-			cmd := exec.Command(bin, "-test.run=4[A-E]$", "-test.skip=^TestOwn", "-test.v") // without the hints for students
+			cmd := exec.Command(bin, "-test.run=4[A-E]$", "-test.skip=^TestOwn", "-test.v") // without the example for students
 			cmd.Env = append(os.Environ(), p.env())
 			out, err := cmd.CombinedOutput()
 			require.NoError(t, err, failures(string(out)))

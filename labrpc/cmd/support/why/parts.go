@@ -26,10 +26,10 @@ type Part struct {
 	Tests []string // in the order of the test binary
 }
 
-// Parts returns the parts of the lab, by name.
+// Parts returns the parts of the lab, by name. The further tests are left out: the answers are about the public ones.
 func (l Local) Parts(ctx context.Context) (parts []Part, err error) {
 	tests, err := l.tests().List(ctx)
-	for _, test := range tests {
+	for _, test := range slices.DeleteFunc(tests, course.IsFurther) {
 		name := course.PartOf(filepath.Base(l.Dir), test)
 		at := slices.IndexFunc(parts, func(p Part) bool { return p.Name == name })
 		if at < 0 {

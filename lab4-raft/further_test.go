@@ -1,0 +1,258 @@
+// This file has the further tests: situations that the hidden tests also check. "lab test" runs
+// them when the other tests have passed. They earn no points, and the grader ignores this file.
+// Updates of the course replace it, so write your own tests in own_test.go. Names that begin with
+// TestFurther or further are reserved for this file.
+
+package raft_test
+
+import (
+	"sync"
+	"testing"
+
+	"distlabs/lab4-raft/paxostest"
+	"distlabs/lab4-raft/raftapi"
+	"distlabs/lab4-raft/rafttest"
+	"distlabs/labrpc"
+)
+
+// Replies arrive late or twice, when the candidate is already in another term. They must not count there.
+func TestFurtherLateVotes4A(t *testing.T) {
+	slow := labrpc.Link{Delay: labrpc.Uniform(50*ms, 300*ms), Duplicate: 0.5}
+	run(t, options{Servers: 5, Link: slow}, func(c *cluster) {
+		c.Idle(15) // election timeouts
+		c.SetLinks(rafttest.Good)
+		c.WaitForLeader()
+	})
+}
+
+// Two of four servers are not a majority, and must not elect a leader.
+func TestFurtherEvenNumberOfServers4A(t *testing.T) {
+	run(t, options{Servers: 4}, func(c *cluster) {
+		c.WaitForLeader()
+		c.Partition(nodes(0, 1), nodes(2, 3))
+		c.Idle(5)
+		c.Heal()
+		c.WaitForLeader()
+	})
+}
+
+// A leader that has been killed must send no more messages.
+func TestFurtherKilledLeader4A(t *testing.T) {
+	run(t, options{Servers: 3}, func(c *cluster) {
+		leader := c.WaitForLeader()
+		c.Kill(leader)
+		c.ExpectSilence(leader)
+	})
+}
+
+// The log of an old leader ends with 80 entries that the others do not have. The new leader must
+// find the last common entry with a few requests. (Raft §5.3)
+func TestFurtherLongConflict4B(t *testing.T) {
+	run(t, options{Servers: 5}, func(c *cluster) {
+		first := c.WaitForLeader()
+		c.Isolate(first)
+		c.ProposeAt(first, c.NextOnes(80)...)
+
+		others := c.Others(first)
+		second := c.WaitForLeaderAmong(others)
+		c.WaitForProposal(c.ProposeAt(second, c.NextOnes(80)...), others)
+
+		c.Crash(second) // the next leader begins at the end of its log
+		c.WaitForLeaderAmong(others)
+		c.ExpectFastBackUp(c.Group(first), func() labrpc.NodeID {
+			c.Heal()
+			c.Commit("x")
+			return c.WaitForLeader()
+		})
+	})
+}
+
+// Leaders are cut off before their entries are committed. Later leaders must replace these entries.
+func TestFurtherLeadersAreCutOff4B(t *testing.T) {
+	run(t, options{Servers: 5}, func(c *cluster) {
+		c.LeadersFail(20, c.Isolate, c.Rejoin)
+		c.Heal()
+		c.Commit("x")
+	})
+}
+
+// A service is slow, and calls its server meanwhile. The server must not hold its mutex while it
+// sends to applyCh.
+func TestFurtherSlowService4B(t *testing.T) {
+	run(t, options{Servers: 3, ServiceTime: 8 * ms}, func(c *cluster) {
+		c.CommitLong(9, 1)
+	})
+}
+
+// The refusal of an old request arrives after the follower has acknowledged all entries. The leader
+// must not decrease nextIndex below matchIndex + 1, and so must not send these entries again.
+func TestFurtherLateRefusal4B(t *testing.T) {
+	run(t, alone(2), func(c *cluster) {
+		c.Teach(0, 1, 1)
+		c.MakeLeader(0, 1)
+		c.Peer(2).Answers(rafttest.Willing)
+
+		c.Link(1, 0, labrpc.Link{Delay: labrpc.Fixed(400 * ms)})
+		c.Peer(1).Answers(furtherEmptyFollower())
+		c.Peer(1).Forget()
+		c.Peer(1).WaitForAppend("any contents", func(raftapi.AppendEntriesArgs) bool { return true })
+		c.Link(1, 0, labrpc.Link{}) // only the first refusal is slow
+
+		c.Peer(2).Answers(rafttest.Silent) // a commit now needs server 1
+		last := c.ProposeAt(0, "a", "b")
+		c.WaitForProposal(last, c.Group(0))
+
+		c.Peer(1).Forget()
+		c.Sleep(500 * ms) // the refusal arrives
+		for _, request := range c.Peer(1).Appends() {
+			if len(request.Entries) > 0 && request.PrevLogIndex < last.Index {
+				c.Failf(rafttest.MatchGoesForward, "server 1 had acknowledged all entries up to index %d, "+
+					"but after an old refusal arrived, the leader decreased nextIndex and sent entries from index %d on",
+					last.Index, request.PrevLogIndex+1)
+			}
+		}
+	})
+}
+
+// furtherEmptyFollower returns the script of a follower that begins with an empty log, and has only
+// one leader.
+func furtherEmptyFollower() rafttest.Script {
+	var mu sync.Mutex
+	length := 0 // of its log; guarded by mu
+	script := rafttest.Willing
+	script.Append = func(request raftapi.AppendEntriesArgs) raftapi.AppendEntriesReply {
+		mu.Lock()
+		defer mu.Unlock()
+		if request.PrevLogIndex > length {
+			return raftapi.AppendEntriesReply{Term: request.Term}
+		}
+		length = max(length, request.PrevLogIndex+len(request.Entries))
+		return raftapi.AppendEntriesReply{Term: request.Term, Success: true}
+	}
+	return script
+}
+
+// A leader crashes just before it saves a new entry, and then a follower does. Neither may have
+// reported that it has the entry.
+func TestFurtherCrashBeforeSave4C(t *testing.T) {
+	run(t, options{Servers: 3}, func(c *cluster) {
+		leader := c.WaitForLeader()
+		c.CrashAt(leader, labrpc.BeforeSave(1))
+		c.TryPropose(leader, "a")
+		c.Idle(2)
+		c.RestartAll()
+
+		leader = c.WaitForLeader()
+		c.CrashAt(c.Others(leader)[0], labrpc.BeforeSave(1))
+		c.TryPropose(leader, "b")
+		c.Idle(2)
+		c.RestartAll()
+		c.Commit("c")
+	})
+}
+
+// Leaders crash before their entries are committed. A later leader must not commit an entry of an
+// old term because a majority has stored it. (Raft, Figure 8)
+func TestFurtherEntriesOfOldTerms4C(t *testing.T) {
+	run(t, options{Servers: 5}, func(c *cluster) {
+		c.LeadersFail(40, c.Crash, c.Restart)
+		c.RestartAll()
+		c.Commit("x")
+	})
+}
+
+// Disks are slow, and lose in a crash what they have not written yet.
+func TestFurtherSlowDisks4C(t *testing.T) {
+	slow := labrpc.Disk{Latency: labrpc.Uniform(1*ms, 30*ms)}
+	run(t, options{Servers: 3, Disk: slow}, func(c *cluster) {
+		c.LeadersFail(40, c.Crash, c.Restart)
+		c.RestartAll()
+		c.Commit("x")
+	})
+}
+
+// A snapshot arrives while the service is still executing older commands. It must not receive these
+// commands after the snapshot.
+func TestFurtherSnapshotForABusyService4D(t *testing.T) {
+	run(t, options{Servers: 3, SnapshotEvery: 3, ServiceTime: 30 * ms}, func(c *cluster) {
+		leader := c.WaitForLeader()
+		c.ProposeAt(leader, c.NextOnes(60)...)
+		c.Idle(0.3)
+		c.Isolate(c.Others(leader)[0])
+		c.ProposeAt(leader, c.NextOnes(9)...)
+		c.Idle(3)
+		c.Heal()
+		c.Commit("x")
+	})
+}
+
+// Servers crash while they save and send snapshots.
+func TestFurtherCrashesDuringSnapshots4D(t *testing.T) {
+	run(t, options{Servers: 3, SnapshotEvery: 3}, func(c *cluster) {
+		clients := c.StartClients(3)
+		c.Churn(20)
+		clients.Stop()
+		c.WaitForLeader()
+	})
+}
+
+// A leader removes itself, and crashes when only its own log has C_new. The other server needs it
+// to complete the change.
+func TestFurtherRemovedLeaderCrashes4E(t *testing.T) {
+	run(t, options{Servers: 2}, func(c *cluster) {
+		leader := c.WaitForLeader()
+		c.CrashAt(leader, labrpc.AfterSave(2))
+		c.BeginChange(c.Others(leader))
+		c.Idle(2)
+		c.RestartAll()
+		c.Change(c.Others(leader))
+	})
+}
+
+// A leader that is cut off begins a change, and the next leader removes this entry from its log.
+// The server must then use the configuration before it.
+func TestFurtherConfigurationIsRemoved4E(t *testing.T) {
+	run(t, options{Servers: 3, More: 2}, func(c *cluster) {
+		c.Change(c.All())
+		for range 10 {
+			leader := c.WaitForLeader()
+			c.Isolate(leader)
+			c.ChangeAt(leader, c.Any(3, c.All()))
+			c.CommitAmong(c.Others(leader), "x")
+			c.Heal()
+			c.Commit("y")
+			c.Crash(c.Any(2, c.All())...)
+			c.Commit("z")
+			c.RestartAll()
+		}
+	})
+}
+
+// Servers crash and make snapshots during many changes.
+func TestFurtherManyChanges4E(t *testing.T) {
+	run(t, options{Servers: 3, More: 2, SnapshotEvery: 3}, func(c *cluster) {
+		clients := c.StartClients(3)
+		for range 10 {
+			c.TryChange(c.Any(3, c.All()))
+			c.Idle(c.Rand().Float64() / 2)
+			c.Crash(c.Any(1, c.All())...)
+			c.Idle(1)
+			c.RestartAll()
+		}
+		clients.Stop()
+		c.Change(c.All())
+		c.Commit("x")
+	})
+}
+
+// An acceptor crashes after it has promised. It must still refuse a proposal with a smaller number.
+func TestFurtherAcceptorRestarts4P(t *testing.T) {
+	setup := paxostest.Setup{Proposers: 2, Acceptors: 3, Played: []labrpc.NodeID{0, 1}}
+	runPaxos(t, setup, func(s *paxostest.Synod) {
+		acceptor := s.Acceptor(1)
+		s.ExpectTold(acceptor, s.Prepare(1, acceptor, 20), 0, "")
+		s.Crash(acceptor)
+		s.Restart(acceptor)
+		s.ExpectRefused(acceptor, s.Accept(0, acceptor, 10, "late").Accepted)
+	})
+}

@@ -1,0 +1,248 @@
+// This file has the further tests: situations that the hidden tests also check. "lab test" runs
+// them when the other tests have passed. They earn no points, and the grader ignores this file.
+// Updates of the course replace it, so write your own tests in own_test.go. Names that begin with
+// TestFurther or further are reserved for this file.
+
+package kvraft_test
+
+import (
+	"testing"
+
+	"distlabs/lab4-raft/raftapi"
+	"distlabs/lab5-kvraft/kvapi"
+	"distlabs/lab5-kvraft/kvtest"
+	"distlabs/labrpc"
+)
+
+// The leader and a client are cut off, and the other servers change a key. The old leader must not
+// answer a Get from its own state.
+func TestFurtherLeaderIsCutOff5A(t *testing.T) {
+	run(t, options{Servers: 3, Clients: 2}, func(c *cluster) {
+		c.User(0).Put("x", "old")
+		leader := c.WaitForLeader()
+		c.Split(leader, c.Host(0))
+		c.Press(1, kvtest.Put("x", "new"), c.Others(leader)...)
+		c.Try(0, kvtest.Get("x"), leader)
+		c.Idle(4) // election timeouts
+		c.Heal()
+		c.User(0).Append("x")
+	})
+}
+
+// The node of some clients crashes during their calls. Its new clients need new ids.
+func TestFurtherClientsCrash5A(t *testing.T) {
+	run(t, options{Servers: 3, Clients: 2}, func(c *cluster) {
+		load := c.Begin(kvtest.Load{Clients: 4, Keys: 2, Think: 100 * ms})
+		c.Idle(4)
+		c.CrashHost(0)
+		c.User(0).Append("k0")
+		load.Stop()
+	})
+}
+
+// Two servers name each other as the leader. The clerk must also try the third one.
+func TestFurtherServersNameEachOther5A(t *testing.T) {
+	onServers(t, 3, func(p *play) {
+		clerk := p.Clerk()
+		p.Answer(kvtest.PointsTo(1), kvtest.PointsTo(0), kvtest.Leads)
+		p.Call("Append(x, a)", func() { clerk.Append("x", "a") }).ExpectEnd(soon)
+	})
+}
+
+// A late copy of a client's first command reaches a new leader that has not executed its log yet.
+// The copy enters the log behind the client's second command. The server must not execute it again,
+// and must not reply Done with the result of the second command: the reply is Old.
+func TestFurtherLateCopyInTheLog5A(t *testing.T) {
+	onLogs(t, 2, func(s *stage) {
+		s.Log(0).Lead(1)
+		client := s.Client()
+		client.Do(0, 1, kvtest.Append("x", "a"))
+		client.Do(0, 2, kvtest.Append("x", "b"))
+
+		s.Log(1).Follow(s.Log(0))
+		s.Restart(1)
+		s.Log(1).Lead(2)
+		late := client.Ask(1, 1, kvtest.Append("x", "a"))
+		s.Settle()
+		s.Log(1).Commit()
+		s.ExpectHeld(kvtest.ExactlyOnce, 1, "x", kvapi.Value{Value: "ab", Version: 2})
+		s.Log(1).Depose()
+		s.ExpectReleased(late, kvapi.Result{OK: true, Version: 1})
+	})
+}
+
+// The leader is cut off while the others make snapshots. It must then use the snapshot that it receives.
+func TestFurtherPartitionAndSnapshots5B(t *testing.T) {
+	run(t, options{Servers: 3, Clients: 2, KV: often}, func(c *cluster) {
+		load := c.Begin(kvtest.Load{Clients: 4, Keys: 2, Think: 100 * ms})
+		c.Idle(2)
+		c.Split(c.WaitForLeader())
+		c.Idle(6)
+		c.Heal()
+		load.Stop()
+	})
+}
+
+// The log must stay short during hundreds of commands.
+func TestFurtherManyCommands5B(t *testing.T) {
+	onTrimmedLogs(t, 1, 1000, func(s *stage) {
+		s.Log(0).Lead(1)
+		client := s.Client()
+		for serial := range int64(200) {
+			client.Do(0, serial+1, kvtest.Put("x", "a"))
+			s.ExpectTrimmed(0, 4000)
+		}
+	})
+}
+
+// The leader crashes immediately after it has replied to a write. The next leader must not answer a
+// read before it has committed an entry of its own term.
+func TestFurtherReadAfterACrash5C(t *testing.T) {
+	run(t, options{Servers: 3, Clients: 2, KV: fast}, func(c *cluster) {
+		leader := c.WaitForLeader()
+		c.Press(0, kvtest.Put("x", "a"), leader)
+		c.Crash(leader)
+		c.Press(1, kvtest.Get("x"), c.Others(leader)...)
+	})
+}
+
+// furtherLeases describes servers that read with leases, and whose clocks may drift by 20 %.
+func furtherLeases() options {
+	o := options{Servers: 3, Clients: 2, KV: fast}
+	o.Timing.MaxDrift = 0.2
+	return o
+}
+
+// furtherReadFromOldLeader writes to the next leader, and then reads from the old one.
+func furtherReadFromOldLeader(c *cluster, old labrpc.NodeID) {
+	c.WaitForLeader(c.Others(old)...)
+	c.Press(1, kvtest.Put("k0", "new"), c.Others(old)...)
+	c.Try(0, kvtest.Get("k0"), old)
+	c.Idle(4)
+}
+
+// The clock of a leader that is cut off is slow. Its lease must end before another server is elected.
+func TestFurtherLeaseWithASlowClock5C(t *testing.T) {
+	run(t, furtherLeases(), func(c *cluster) {
+		load := c.Begin(kvtest.Load{Clients: 3, Keys: 2, Think: 100 * ms, Gets: 80})
+		for range 3 {
+			leader := c.WaitForLeader()
+			c.SetDrift(leader, -0.2)
+			c.Split(leader, c.Host(0))
+			furtherReadFromOldLeader(c, leader)
+			c.Heal()
+			c.Idle(3)
+		}
+		load.Stop()
+	})
+}
+
+// Replies to the leader are slow, and still arrive after it has been cut off. A lease begins when
+// the request is sent, not when the reply arrives.
+func TestFurtherLeaseWithSlowReplies5C(t *testing.T) {
+	run(t, furtherLeases(), func(c *cluster) {
+		load := c.Begin(kvtest.Load{Clients: 3, Keys: 2, Think: 100 * ms, Gets: 80})
+		for range 3 {
+			leader := c.WaitForLeader()
+			for _, follower := range c.Others(leader) {
+				c.Net().SetLink(follower, leader, labrpc.Link{Delay: labrpc.Fixed(900 * ms)})
+			}
+			c.Sleep(100 * ms)
+			for _, follower := range c.Others(leader) {
+				c.Net().Cut(leader, follower)
+			}
+			furtherReadFromOldLeader(c, leader)
+			c.Heal()
+			c.Net().SetLinks(kvtest.Good)
+			c.Idle(3)
+		}
+		load.Stop()
+	})
+}
+
+// The leader itself is replaced, and is switched off as soon as ChangeServers has returned.
+func TestFurtherLeaderIsReplaced5D(t *testing.T) {
+	run(t, options{Servers: 3, More: 1, Clients: 2}, func(c *cluster) {
+		load := c.Begin(busy)
+		c.Idle(4)
+		leader := c.WaitForLeader()
+		c.User(0).ChangeServers(c.Others(leader)...)
+		c.Crash(leader)
+		c.Idle(4)
+		load.Stop()
+	})
+}
+
+// A change is refused, and then under way. ChangeServers must return only when it is done.
+func TestFurtherChangeTakesTime5D(t *testing.T) {
+	onServers(t, 3, func(p *play) {
+		clerk := p.Clerk()
+		p.Changing(1, raftapi.Refused, raftapi.UnderWay, raftapi.Done)
+		p.Call("ChangeServers", func() { clerk.ChangeServers([]labrpc.NodeID{0, 1}) }).ExpectEnd(soon)
+	})
+}
+
+// A client crashes after a group has frozen a shard. Another client must complete this move before
+// it begins its own.
+func TestFurtherMoveIsInterrupted5E(t *testing.T) {
+	runGroups(t, 3, options{Clients: 2}, func(c *cluster) {
+		load := c.Begin(few)
+		for shard := range 3 {
+			c.BreakMove(1, shard, 1+(shard+1)%3)
+			c.User(0).Move(shard, 1+(shard+2)%3)
+		}
+		load.Stop()
+	})
+}
+
+// All servers of a group restart, and no client moves a shard. The group must serve its shards again.
+func TestFurtherGroupRestarts5E(t *testing.T) {
+	runGroups(t, 2, options{Clients: 1}, func(c *cluster) {
+		key := kvtest.KeyIn(0, "x")
+		c.User(0).Put(key, "a")
+		c.Crash(c.Group(1)...)
+		c.Restart(c.Group(1)...)
+		c.User(0).Append(key)
+	})
+}
+
+// A slow and a quick client move the same shard at the same time, to different groups.
+func TestFurtherConcurrentMoves5E(t *testing.T) {
+	runGroups(t, 3, options{Clients: 3}, func(c *cluster) {
+		for _, server := range c.Servers() {
+			c.Net().SetLink(c.Host(0), server, labrpc.Link{Delay: labrpc.Uniform(0, 100*ms)})
+		}
+		load := c.Begin(few)
+		slow, quick := c.User(0), c.User(1)
+		for i := range 10 {
+			late := slow.BeginMove(0, 1+i%3)
+			quick.BeginMove(0, 1+(i+1)%3).Wait()
+			quick.BeginMove(0, 1+(i+2)%3).Wait()
+			late.Wait()
+		}
+		load.Stop()
+	})
+}
+
+// Shards move back and forth while the network loses, repeats and delays messages.
+func TestFurtherMovesOnABadNetwork5E(t *testing.T) {
+	runGroups(t, 2, options{Clients: 2, Link: kvtest.Bad, KV: often}, func(c *cluster) {
+		load := c.Begin(steady)
+		for i := range 12 {
+			c.User(0).Move(i%4, 1+i/4%2)
+		}
+		c.Net().SetLinks(kvtest.Good)
+		load.Stop()
+	})
+}
+
+// No group has the shard yet. A call must wait until the shard has been moved to one.
+func TestFurtherShardWithoutAGroup5E(t *testing.T) {
+	runGroups(t, 2, options{Clients: 2, NoHome: 1}, func(c *cluster) {
+		early := c.User(0).Ask(kvtest.Append(kvtest.KeyIn(0, "x"), "a"))
+		c.Idle(2)
+		c.ExpectOpen(kvtest.OneGroupServes, "no group has the shard", early)
+		c.User(1).Move(0, 2)
+		early.Wait()
+	})
+}

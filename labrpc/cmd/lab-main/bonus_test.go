@@ -1,0 +1,57 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"distlabs/labrpc/course"
+)
+
+// Each bonus part of the course is recognised in the stubs, and no part in the reference.
+func TestStubsAreRecognised(t *testing.T) {
+	root := filepath.Join("..", "..", "..")
+	names, err := course.Labs(root)
+	require.NoError(t, err)
+	var allBonus []string
+	for _, name := range names {
+		var parts []string
+		for _, stubs := range course.Find(name).Stubs {
+			parts = append(parts, stubs.Part)
+		}
+		l := lab{name: name, root: root, dir: filepath.Join(root, name)}
+		bonus, err := l.bonusParts()
+		require.NoError(t, err)
+		require.Subset(t, parts, bonus, "package course must name the stubs of each bonus part")
+		allBonus = append(allBonus, bonus...)
+
+		stubs, err := l.notBegun(parts)
+		require.NoError(t, err)
+		require.Equal(t, parts, stubs)
+
+		l.dir = filepath.Join(root, "solutions", name)
+		stubs, err = l.notBegun(parts)
+		require.NoError(t, err)
+		require.Empty(t, stubs)
+	}
+	require.Contains(t, allBonus, "4E")
+}
+
+// A part counts as begun with its first statement, wherever that is, and whatever the comments say.
+func TestWhatBeginsAPart(t *testing.T) {
+	for code, begun := range map[string]bool{
+		"func (a *Acceptor) Prepare() {}":                                          false,
+		"func (p *Proposer) Propose() (string, bool) { return \"\", false }":       false,
+		"func (rf *Raft) Start() { rf.n++ }":                                       false,
+		"func (a *Acceptor) Prepare() {\n// Your code here (4P).\na.promised++\n}": true,
+		"func (p *Proposer) Propose() (string, bool) { return p.propose() }":       true,
+	} {
+		l := lab{name: "lab4-raft", dir: t.TempDir()}
+		require.NoError(t, os.WriteFile(filepath.Join(l.dir, "mine.go"), []byte("package raft\n\n"+code), 0o666))
+		stubs, err := l.notBegun([]string{"4P"})
+		require.NoError(t, err)
+		require.Equal(t, begun, len(stubs) == 0, code)
+	}
+}

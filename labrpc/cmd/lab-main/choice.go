@@ -1,0 +1,129 @@
+package main
+
+import (
+	"cmp"
+	"flag"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"distlabs/labrpc/course"
+)
+
+// A choice are the flags that choose tests.
+type choice struct{ part, run string }
+
+func (c *choice) define(fs *flag.FlagSet) {
+	fs.Func("part", "run only the tests of these `parts`, separated by commas "+
+		"(default: all except bonus parts that are still stubs)", func(list string) error {
+		c.part = strings.Join(partsIn(c.part+","+list), ",")
+		return nil
+	})
+	fs.StringVar(&c.run, "run", "", "run only the tests whose names match this `regexp`")
+}
+
+// partsIn returns the parts in a list such as "3d,3C", in order.
+func partsIn(list string) []string {
+	parts := strings.Fields(strings.ToUpper(strings.ReplaceAll(list, ",", " ")))
+	slices.Sort(parts)
+	return slices.Compact(parts)
+}
+
+// apply returns the chosen tests of a lab. Without -part, it leaves out the bonus parts that are still
+// stubs, unless no test would remain.
+func (c choice) apply(l lab, bin *binary) (tests, leftOut []string, err error) {
+	tests, err = l.choose(bin.tests, c.part, c.run)
+	if err != nil || c.part != "" {
+		return tests, nil, err
+	}
+	bonus, err := l.bonusParts()
+	if err != nil {
+		return nil, nil, err
+	}
+	stubs, err := l.notBegun(bonus)
+	if err != nil {
+		return nil, nil, err
+	}
+	var written []string
+	for _, test := range tests {
+		if part := l.partOf(test); slices.Contains(stubs, part) {
+			leftOut = append(leftOut, part)
+		} else {
+			written = append(written, test)
+		}
+	}
+	if written == nil {
+		return tests, nil, nil
+	}
+	return written, slices.Compact(leftOut), nil
+}
+
+// choose returns the tests of the parts in a list whose names match a regular expression. Both may be "". The
+// tests are in the order of their parts, and the student's own ones are the last of each part.
+func (l lab) choose(tests []string, list, run string) ([]string, error) {
+	re, err := regexp.Compile(run)
+	if err != nil {
+		return nil, fmt.Errorf("-run %s: %w", run, err)
+	}
+	if len(tests) == 0 {
+		return nil, fmt.Errorf("%s has no tests", l.name)
+	}
+	parts, all := partsIn(list), l.partsOf(tests)
+	for _, part := range parts {
+		if !slices.Contains(all, part) {
+			return nil, l.noPart(part, all)
+		}
+	}
+	var chosen []string
+	for _, test := range tests {
+		if (len(parts) == 0 || slices.Contains(parts, l.partOf(test))) && re.MatchString(test) {
+			chosen = append(chosen, test)
+		}
+	}
+	if len(chosen) == 0 {
+		where := strings.TrimSpace(l.name + " " + list)
+		return nil, fmt.Errorf("no test of %s matches %q; the tests are: %s", where, run, strings.Join(tests, ", "))
+	}
+	slices.SortStableFunc(chosen, func(a, b string) int {
+		return cmp.Or(strings.Compare(l.partOf(a), l.partOf(b)), ownLast(a, b))
+	})
+	return chosen, nil
+}
+
+// partsOf returns the parts of some tests, in order.
+func (l lab) partsOf(tests []string) (parts []string) {
+	for _, test := range tests {
+		if part := l.partOf(test); part != "" {
+			parts = append(parts, part)
+		}
+	}
+	slices.Sort(parts)
+	return slices.Compact(parts)
+}
+
+// ownLast compares two tests so that those of the student come after those of the course.
+func ownLast(a, b string) int {
+	switch aOwn, bOwn := strings.HasPrefix(a, "TestOwn"), strings.HasPrefix(b, "TestOwn"); {
+	case aOwn == bOwn:
+		return 0
+	case aOwn:
+		return 1
+	}
+	return -1
+}
+
+// splitFurther separates the further tests from the others, if there are others.
+func splitFurther(tests []string) (first, further []string) {
+	for _, test := range tests {
+		if course.IsFurther(test) {
+			further = append(further, test)
+		} else {
+			first = append(first, test)
+		}
+	}
+	if first == nil {
+		return further, nil
+	}
+	return first, further
+}

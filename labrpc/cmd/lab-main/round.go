@@ -1,0 +1,111 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"sync"
+	"sync/atomic"
+)
+
+// A round contains the results of some tests, each of which has run once.
+type round struct {
+	passed, skipped int
+	all             []*outcome
+}
+
+// count describes how many of n tests have passed: "12 of 14 tests passed, 2 skipped".
+func (r round) count(n int) string {
+	text := fmt.Sprintf("%d of %d tests passed", r.passed, n)
+	if r.skipped > 0 {
+		text += fmt.Sprintf(", %d skipped", r.skipped)
+	}
+	if left := n - len(r.all); left > 0 {
+		text += fmt.Sprintf(", %d not run", left)
+	}
+	return text
+}
+
+// errSameLoop ends the tests after two that stopped in the same loop. Each of them takes many seconds.
+var errSameLoop = errors.New("the same BusyLoop has ended two tests, and each takes many seconds")
+
+// runAll runs each test once and calls done with the outcomes in the order of the tests. Then it
+// prints the failures.
+func (s session) runAll(ctx context.Context, l lab, bin *binary, tests []string, o runOptions, done func(*outcome)) (sum round, err error) {
+	run := func(ctx context.Context, i int) (*outcome, error) {
+		return job{bin: bin, lab: l, test: tests[i], runOptions: o, live: true, shorten: true,
+			dir: filepath.Join(l.out, "test", l.name, tests[i])}.run(ctx)
+	}
+	running, stop := context.WithCancelCause(ctx)
+	defer stop(nil)
+	err = inOrder(running, len(tests), o.jobs, run, func(res *outcome) {
+		if !o.again && slices.ContainsFunc(sum.all, res.sameLoop) {
+			stop(errSameLoop)
+		}
+		sum.all = append(sum.all, res)
+		switch {
+		case res.skipped:
+			sum.skipped++
+		case res.passed:
+			sum.passed++
+		}
+		res.keepLive()
+		done(res)
+		if res.passed {
+			os.RemoveAll(res.job.dir) // an error only wastes space
+		}
+	})
+	s.printFailures(sum.all)
+	if left := len(tests) - len(sum.all); errors.Is(err, errSameLoop) {
+		if left > 0 {
+			s.printf("%s not run, because %v\n", plural(left, "test"), err)
+		}
+		return sum, nil
+	}
+	if len(sum.all) < len(tests) && ctx.Err() != nil {
+		s.printf("interrupted after %d of %d tests\n", len(sum.all), len(tests))
+		return sum, errFailed
+	}
+	return sum, err
+}
+
+// inOrder makes n runs, some of them at the same time, and calls done with the outcomes in the
+// order of their numbers. It returns early if run returns an error, or if ctx ends.
+func inOrder[T any](ctx context.Context, n, parallel int, run func(context.Context, int) (T, error), done func(T)) error {
+	ctx, cancel := context.WithCancelCause(ctx)
+	outcomes := make([]chan T, n)
+	for i := range outcomes {
+		outcomes[i] = make(chan T, 1)
+	}
+	var started atomic.Int64
+	var workers sync.WaitGroup
+	defer workers.Wait()
+	defer cancel(nil)
+	for range max(1, min(parallel, n)) {
+		workers.Go(func() {
+			for i := int(started.Add(1)) - 1; i < n && ctx.Err() == nil; i = int(started.Add(1)) - 1 {
+				o, err := run(ctx, i)
+				if err != nil {
+					cancel(err)
+					return
+				}
+				outcomes[i] <- o
+			}
+		})
+	}
+	for _, o := range outcomes {
+		if ctx.Err() != nil { // done may have ended it
+			return context.Cause(ctx)
+		}
+		select {
+		case o := <-o:
+			done(o)
+		case <-ctx.Done():
+			return context.Cause(ctx)
+		}
+	}
+	return nil
+}

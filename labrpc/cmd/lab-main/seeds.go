@@ -1,0 +1,160 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"distlabs/labrpc/cmd/support/testrun"
+)
+
+const (
+	// mostSeeds is the number of other seeds for a test. A mistake that appears in one run of five passes
+	// all of them with a probability of about 1 %.
+	mostSeeds = 20
+
+	// seedTime is the time on each processor for the runs with other seeds. Slow tests get fewer seeds.
+	seedTime = 2500 * time.Millisecond
+)
+
+// A series is the runs of one test with the seeds from 1 on, in one process. They are always the same, so
+// that a failure appears again until the mistake is corrected.
+type series struct {
+	test   string
+	seeds  int
+	record *testrun.Record // nil before it has run
+}
+
+// planSeries divides processor time among the tests that have passed and depend on a seed. Each gets an equal
+// share, and at least one seed; the time that quick tests do not need goes to the others.
+func planSeries(ran []*outcome, budget time.Duration) (plan []series) {
+	random := slices.DeleteFunc(slices.Clone(ran), func(o *outcome) bool { return o.skipped || o.best == nil })
+	quickestFirst := slices.SortedStableFunc(slices.Values(random), func(a, b *outcome) int {
+		return cmp.Compare(a.Used, b.Used)
+	})
+	seeds := make(map[*outcome]int)
+	for i, o := range quickestFirst {
+		share := budget / time.Duration(len(random)-i)
+		seeds[o] = min(max(int(share/max(o.Used, time.Millisecond)), 1), mostSeeds)
+		budget -= time.Duration(seeds[o]) * o.Used
+	}
+	for _, o := range random {
+		plan = append(plan, series{test: o.job.test, seeds: seeds[o]})
+	}
+	return plan
+}
+
+// trySeeds runs the tests, which have passed, with other seeds, until one run fails.
+func (t *testCommand) trySeeds(ctx context.Context) error {
+	plan := planSeries(t.ran, t.timeFor(seedTime)*time.Duration(max(1, t.runs.jobs)))
+	if len(plan) == 0 {
+		return nil
+	}
+	t.printf("Running the tests with other seeds …\n")
+	running, stop := context.WithCancelCause(ctx)
+	defer stop(nil)
+	run := func(ctx context.Context, i int) (series, error) { return t.runSeries(ctx, plan[i]) }
+	passed := 0
+	err := inOrder(running, len(plan), t.runs.jobs, run, func(s series) {
+		passed += s.passed()
+		for _, result := range s.record.Results {
+			t.notes.add(s.test, &result.Seed, result.Notes)
+		}
+		if err := t.checkSeries(ctx, s); err != nil {
+			stop(err)
+		}
+	})
+	switch err = cmp.Or(err, context.Cause(running)); {
+	case ctx.Err() != nil && !errors.Is(err, errFailed):
+		t.summary.add("other seeds: interrupted after %s", plural(passed, "run"))
+		return errFailed
+	case err == nil:
+		t.summary.add("other seeds: %s of %s passed", plural(passed, "run"), plural(len(plan), "test"))
+	}
+	return err
+}
+
+// runSeries runs a series, until one of its runs fails.
+func (t *testCommand) runSeries(ctx context.Context, s series) (_ series, err error) {
+	tests := testrun.Tests{Tests: []string{s.test}, Limit: t.runs.limit, Pauses: t.runs.pauses, First: true}
+	for seed := range uint64(s.seeds) {
+		tests.Seeds = append(tests.Seeds, seed+1)
+	}
+	s.record, err = testrun.Binary{Path: t.bin.path, Dir: t.bin.dir, Env: t.bin.env}.Test(ctx, tests)
+	return s, err
+}
+
+// passed returns the number of seeds that have passed. A run may have several results, or none if it was skipped.
+func (s series) passed() int {
+	passed := make(map[uint64]bool)
+	for _, result := range s.record.Results {
+		passed[result.Seed] = true
+	}
+	for _, result := range s.record.Results {
+		if !result.Passed {
+			delete(passed, result.Seed)
+		}
+	}
+	return len(passed)
+}
+
+// checkSeries prints the failure of a series, if it has one, and then returns errFailed.
+func (t *testCommand) checkSeries(ctx context.Context, s series) error {
+	if s.record.Exit == 0 && !s.record.Slow {
+		return nil
+	}
+	o, err := t.repeat(ctx, s)
+	if err != nil || o == nil || o.failure().Cause.Ours() {
+		return err
+	}
+	t.printResult(o, false)
+	t.printFailure(o)
+	t.summary.add("other seeds: %s failed with seed %d", s.test, *o.job.seed)
+	return errFailed
+}
+
+// repeat returns the run that has ended a series, or nil if the series was only too slow. The run is repeated in a
+// process of its own, which writes its trace and looks for a short run.
+func (t *testCommand) repeat(ctx context.Context, s series) (*outcome, error) {
+	j := job{bin: t.bin, lab: t.lab, test: s.test, runOptions: t.runs, live: true, shorten: true}
+	j.dir = filepath.Join(t.lab.out, "test", t.lab.name, s.test)
+	first := &outcome{Record: *s.record}
+	suspects := []uint64{1}
+	if n := len(s.record.Results); n > 0 {
+		last := s.record.Results[n-1].Seed
+		suspects = []uint64{last, min(last+1, uint64(s.seeds))} // a run that panics leaves no result
+	}
+	for _, result := range s.record.Results {
+		if !result.Passed {
+			first.best, suspects = &result, []uint64{result.Seed}
+			break
+		}
+	}
+	for _, seed := range suspects {
+		j.seed = &seed
+		o, err := j.run(ctx)
+		if err != nil {
+			return nil, err
+		}
+		if !o.passed {
+			o.keepLive()
+			return o, nil
+		}
+	}
+	if err := os.RemoveAll(j.dir); err != nil || s.record.Slow {
+		return nil, err
+	}
+
+	// The failure depends on more than the seed. Only the output of the series shows it.
+	first.job = j
+	first.decide()
+	first.add("The same seed did not fail again. The run may depend on the order of a map, or of goroutines.")
+	if err := os.MkdirAll(j.dir, 0o777); err != nil {
+		return nil, err
+	}
+	return first, os.WriteFile(filepath.Join(j.dir, outputFile), []byte(first.Printed()), 0o666)
+}

@@ -1,0 +1,165 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"distlabs/labrpc/course"
+)
+
+// A step of "lab test" prints its failures, and adds one line to the summary. It returns errFailed if the
+// program has a mistake; the later steps are then not taken.
+type step func(context.Context) error
+
+// steps returns the steps of the command. Those whose failures are easiest to understand come first.
+func (t *testCommand) steps() []step {
+	steps := []step{t.runTests}
+	if len(t.further) > 0 && !t.ci { // a workflow reports the tests that earn points
+		steps = append(steps, t.runFurther)
+	}
+	if !t.once {
+		steps = append(steps, t.findRaces)
+	}
+	if t.thorough() {
+		steps = append(steps, t.trySeeds, t.search)
+	}
+	return steps
+}
+
+// thorough reports whether the command takes all steps. It does not if the student has selected certain runs.
+func (t *testCommand) thorough() bool {
+	return !t.once && t.choice.run == "" && t.runs.seed == nil && !t.runs.realtime
+}
+
+// runTests runs the public tests and the student's own. It also fails if the grader would refuse the files.
+func (t *testCommand) runTests(ctx context.Context) error {
+	r, err := t.runOnce(ctx, t.tests)
+	if err != nil {
+		return err
+	}
+	t.summary.heading = t.title() + ": " + r.count(len(t.tests)) + withHarness()
+	if r.passed+r.skipped < len(t.tests) || t.findings.errors > 0 {
+		return errFailed
+	}
+	return nil
+}
+
+// runFurther runs the further tests.
+func (t *testCommand) runFurther(ctx context.Context) error {
+	file := t.lab.shown(filepath.Join(t.lab.dir, course.FurtherTests))
+	t.printf("Running the further tests in %s …\n", file)
+	r, err := t.runOnce(ctx, t.further)
+	if err != nil {
+		return err
+	}
+	t.summary.add("further tests: %s", r.count(len(t.further)))
+	if r.passed+r.skipped < len(t.further) {
+		t.summary.add("The hidden tests check the same situations. The comments in %s describe them.", file)
+		return errFailed
+	}
+	return nil
+}
+
+// runOnce runs tests for the first time, and prints the result of each.
+func (t *testCommand) runOnce(ctx context.Context, tests []string) (round, error) {
+	return t.runAll(ctx, t.lab, t.bin, tests, t.runs, func(o *outcome) {
+		t.ran = append(t.ran, o)
+		t.notes.addOutcome(o)
+		t.printResult(o, t.runs.verbose)
+	})
+}
+
+// findRaces runs the tests, which have passed, again with the race detector, and prints only failures.
+func (t *testCommand) findRaces(ctx context.Context) error {
+	o := t.build.raced()
+	t.printf("Running the tests again with the race detector …\n")
+	if err := t.prepare(ctx, t.lab, o); err != nil {
+		return err
+	}
+	bin, err := build(ctx, t.session, t.lab, o)
+	if errors.Is(err, errNoDetector) {
+		t.summary.add("data races: not checked, because %v\n%s", err, t.lab.graderChecks())
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	tests := slices.Concat(t.tests, t.further)
+	bar := t.bar(len(tests))
+	slow := 0
+	runs := t.runs
+	runs.again = true
+	r, err := t.runAll(ctx, t.lab, bin, tests, runs, func(res *outcome) {
+		if !res.passed {
+			bar.end()
+			t.printResult(res, false)
+		}
+		if res.late {
+			slow++
+		}
+		if bar.step(!res.passed && !res.late); bar.done == len(tests) {
+			bar.end()
+		}
+	})
+	switch failed := len(tests) - r.passed - r.skipped - slow; {
+	case err != nil:
+		return err
+	case failed > 0:
+		t.summary.add("data races: %s failed with the race detector", plural(failed, "test"))
+		if costs := t.lab.raceCosts(); costs != "" {
+			t.summary.add("%s", costs)
+		}
+		return errFailed
+	case slow > 0:
+		t.summary.add("data races: none, but %s did not finish", plural(slow, "slow test"))
+	default:
+		t.summary.add("data races: none")
+	}
+	return nil
+}
+
+// searchTime is how long "lab test" searches in random schedules. Most mistakes that the search finds at all
+// appear within a second.
+const searchTime = 3 * time.Second
+
+// searched returns the tests whose nodes the search uses.
+func (t *testCommand) searched() []string {
+	parts := course.Find(t.lab.name).Searched
+	return slices.DeleteFunc(slices.Clone(t.tests), func(test string) bool {
+		return parts != nil && !slices.Contains(parts, t.lab.partOf(test))
+	})
+}
+
+// timeFor returns the time for a step. It is shorter in a lab most of whose parts have no schedules, because
+// their programs have few different runs.
+func (t *testCommand) timeFor(usual time.Duration) time.Duration {
+	if course.Find(t.lab.name).Searched != nil {
+		return usual / 4
+	}
+	return usual
+}
+
+// search searches in random schedules.
+func (t *testCommand) search(ctx context.Context) error {
+	tests := t.searched()
+	if len(tests) == 0 {
+		return nil
+	}
+	tried, err := t.session.search(ctx, t.lab, t.bin, tests, nil, t.timeFor(searchTime))
+	switch {
+	case errors.Is(err, errFailed):
+		t.summary.add("search: a schedule failed")
+		return err
+	case errors.Is(err, errScripts):
+		t.summary.add("search: none, because the nodes of these tests cannot follow schedules")
+	case err != nil: // it is no fault of the tested program
+		t.summary.add("search: ended early: %v", err)
+	default:
+		t.summary.add("search: %s", tried)
+		t.summary.searched = true
+	}
+	return nil
+}

@@ -1,0 +1,107 @@
+package main
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"distlabs/labrpc/course"
+	"distlabs/labrpc/simtest"
+)
+
+// A summary contains the results of the steps of "lab test", for its last screen.
+type summary struct {
+	heading  string   // the result of the public tests; "" if they were interrupted
+	lines    []string // the results of the other steps
+	searched bool     // the nodes of the tests can follow schedules
+}
+
+func (s *summary) add(format string, args ...any) {
+	s.lines = append(s.lines, fmt.Sprintf(format, args...))
+}
+
+// printSummary prints what has passed and what was tried. After a complete success, it adds what to do next.
+func (t *testCommand) printSummary(passed bool) {
+	if t.summary.heading == "" {
+		return
+	}
+	if len(t.summary.lines) > 0 {
+		t.printf("\n")
+	}
+	t.printNotes(t.notes)
+	t.printf("%s\n", t.summary.heading)
+	for _, line := range t.summary.lines {
+		t.printf("%s\n", line)
+	}
+	t.printLeftOut(t.leftOut)
+	if t.lab.elsewhere(t.session) { // the first lines may be far above
+		t.printf("tested: %s, not the files in this folder; see the first lines\n", t.lab.dir)
+	}
+	switch bad := t.findings; { // they may be far above
+	case bad.errors > 0:
+		t.printf("lint found %s, printed above: the grader does not run this code and gives no points\n",
+			plural(bad.errors, "error"))
+	case bad.warnings > 0:
+		t.printf("lint found %s, printed above; %s\n", plural(bad.warnings, "warning"),
+			cmp.Or(explained(t.ran, bad.found), bad.costs()))
+	}
+	if passed && t.thorough() {
+		t.printNext()
+	}
+}
+
+// printNext prints what to do when all steps have passed.
+func (t *testCommand) printNext() {
+	l := t.lab
+	switch next := t.nextPart(); {
+	case next != "":
+		t.printf("\nAll checks passed. Continue with part %s.\n", next)
+	case t.choice.part != "":
+		t.printf("\nAll checks passed. Before you submit, test all parts together: run the same command without -part.\n")
+	default:
+		t.printf("\nAll checks passed. You can submit your files.\n")
+	}
+	flags := l.flags()
+	if t.choice.part != "" {
+		flags = " -part " + t.choice.part + flags
+	}
+	t.printf("The hidden tests try more situations and seeds. To look for rare mistakes:\n")
+	t.printf("    with more seeds:  %s stress %s%s\n", l.self, l.name, flags)
+	if t.summary.searched {
+		t.printf("    a longer search:  %s explore %s%s -time 5m\n", l.self, l.name, t.searchedFlags())
+	}
+}
+
+// searchedFlags returns the flags with which "lab explore" continues the search.
+func (t *testCommand) searchedFlags() string {
+	if t.choice.part == "" && course.Find(t.lab.name).Searched == nil {
+		return t.lab.flags()
+	}
+	return " -part " + strings.Join(t.lab.partsOf(t.searched()), ",") + t.lab.flags()
+}
+
+// nextPart returns the first required part after those that were chosen, or "".
+func (t *testCommand) nextPart() string {
+	chosen := partsIn(t.choice.part)
+	if len(chosen) == 0 {
+		return ""
+	}
+	for _, part := range t.lab.partsOf(t.bin.tests) {
+		if part > slices.Max(chosen) && !slices.Contains(t.bonus, part) {
+			return part
+		}
+	}
+	return ""
+}
+
+// title returns the lab with the parts that were chosen: "raft 4B".
+func (t *testCommand) title() string { return strings.TrimSpace(t.lab.short() + " " + t.choice.part) }
+
+// withHarness returns the version of the release, if there is one.
+func withHarness() string {
+	if simtest.Harness() == "" {
+		return ""
+	}
+	return fmt.Sprintf(" (harness %s)", simtest.Harness())
+}
