@@ -50,6 +50,10 @@
 // What the code under test prints with package log appears in the trace, with its node and
 // the virtual time. For package fmt, the student's files are compiled with [PrintOverlay].
 //
+// With "go test -count=20", each test runs with twenty seeds, and a failure prints its own. The flag
+// -sim.seed=N selects one seed for all runs. Outside the race detector, the tests of a lab use one
+// processor unless -cpu or GOMAXPROCS is set. See plain.go.
+//
 // In a debugger, the watchdog and the limits of real time are off. On Linux an attached
 // debugger is detected. Elsewhere give the test the flag -sim.debug, as in
 // "dlv test ./lab2-election -- -test.run TestSecondClientWaits2A -sim.debug".

@@ -24,7 +24,7 @@ const (
 	whyOutside  = `A package-level variable is created before the test and shared by all nodes, which real machines cannot do. Create it in the constructor of your node and keep it in the struct. (handout "What your code may use")`
 	whySocket   = `Nodes may communicate only through env.Peers(). A real connection runs in real time, which the test does not control. (handout "What your code may use")`
 	whyParallel = `The test and everything that it starts run in virtual time, and cannot wait for goroutines outside the test. (handout "Virtual time")`
-	whyMessages = `Messages are encoded with gob. Only fields whose names begin with a capital letter are sent, fields with the value zero are omitted, and functions and channels cannot be sent. (handout "Messages")`
+	whyMessages = `Messages are encoded with gob. Functions and channels cannot be sent, and a type that is stored in an interface must be registered with labgob.Register. (handout "Messages")`
 )
 
 // whyMisuse explains each wrong use of the network and of gob, except panics: see [stack.ExplainCaught].
@@ -32,9 +32,9 @@ var whyMisuse = map[string]string{
 	"WrongSignature":         `A method that other nodes call has the form func (t *T) Name(args *A, reply *R). (handout "Messages")`,
 	"UnknownService":         `Call needs the name "Type.Method", with the type of the value that the receiver has passed to env.Serve. (handout "Messages")`,
 	"Unsendable":             whyMessages,
-	"Unreadable":             whyMessages,
-	labgob.LowerCaseField:    whyMessages,
-	labgob.DecodeIntoNonZero: whyMessages,
+	"Unreadable":             `The arguments and the reply of a Call must have the types that the method declares. (handout "Messages")`,
+	labgob.LowerCaseField:    `Messages are encoded with gob. Only fields whose names begin with a capital letter are sent. (handout "Messages")`,
+	labgob.DecodeIntoNonZero: `Messages are encoded with gob, which omits fields with the value zero. The variable then keeps its old value of this field. (handout "Messages")`,
 }
 
 // mostLines is the maximum length of a list of goroutines.
@@ -201,7 +201,7 @@ func holders(g *goroutine, inside []goroutine) (lines []string, why string) {
 		slices.Sort(some)
 		lines = append(lines, slices.Compact(some)...)
 		if rank == 2 && (m == nil || m.mayBeHeld(g)) {
-			own = itself(g)
+			own = itself(g, m)
 			lines = append(lines, own...)
 		}
 	}
@@ -220,7 +220,7 @@ func holders(g *goroutine, inside []goroutine) (lines []string, why string) {
 		}
 	}
 	last := "a function returned without its Unlock."
-	if len(g.Frames) > 0 && itself(g) == nil && (m == nil || m.mayBeHeld(g)) {
+	if len(g.Frames) > 0 && itself(g, m) == nil && (m == nil || m.mayBeHeld(g)) {
 		last = "this goroutine has locked it already, or " + last
 	}
 	switch {
@@ -232,13 +232,15 @@ func holders(g *goroutine, inside []goroutine) (lines []string, why string) {
 	return []string{"No other goroutine waits in a method of the same type: " + last}, whyUnlock
 }
 
-// itself reports whether g may hold the lock that it waits for: whether it is in a
-// method that another method of the same object called.
-func itself(g *goroutine) (lines []string) {
+// itself returns a line if g may hold the lock that it waits for: if it is in a method that another method
+// of the same object has called. If the sources show which of these callers has locked m, the line names only
+// this one. m may be nil.
+func itself(g *goroutine, m *mutex) []string {
 	inner := g.lockFrame()
 	if inner == nil || *inner == g.Creator || receiver(inner) == "" {
 		return nil
 	}
+	var callers []string
 	outside := false
 	for i := range g.Frames {
 		f := &g.Frames[i]
@@ -246,11 +248,20 @@ func itself(g *goroutine) (lines []string) {
 			outside = true
 			continue
 		}
-		if outside && ofLab(f) && receiver(f) == receiver(inner) && (f.Arg == inner.Arg || f.Arg == "" || inner.Arg == "") {
-			lines = append(lines, fmt.Sprintf("It may be held by this goroutine itself, since %s, which called %s.", f, inner.Name()))
+		if !outside || !ofLab(f) {
+			continue
+		}
+		if m != nil && m.lockedIn(f) {
+			return []string{fmt.Sprintf("It may be held by this goroutine itself, which has locked it before %s.", f)}
+		}
+		if receiver(f) == receiver(inner) && (f.Arg == inner.Arg || f.Arg == "" || inner.Arg == "") {
+			callers = append(callers, f.String())
 		}
 	}
-	return lines
+	if callers == nil {
+		return nil
+	}
+	return []string{"It may be held by this goroutine itself, if a caller has locked it: " + strings.Join(callers, "; ") + "."}
 }
 
 // sameType reports whether h is in a method of the type whose method needs the lock that g

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"encoding/json"
 	"errors"
-	"flag"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -37,9 +36,11 @@ type files struct {
 	taken bool
 }
 
+// keepsArtifacts reports whether package testing keeps the files that tests write.
+func keepsArtifacts() bool { return testFlag("artifacts") == "true" }
+
 func openFiles(t *testing.T) (*files, error) {
-	keep := flag.Lookup("test.artifacts")
-	if keep == nil || keep.Value.String() != "true" {
+	if !keepsArtifacts() {
 		return nil, nil
 	}
 	f := &files{t: t}

@@ -14,7 +14,7 @@ import (
 // A wrong value is reported by each test, in one sentence. An error of package flag
 // would print the descriptions of all flags.
 var (
-	seedFlag   = flag.String("sim.seed", "", "the seed of the run (default: computed from the test's name); with -sim.row one for each run, as in 7,9,12 or TestX=7,9,TestY=12")
+	seedFlag   = flag.String("sim.seed", "", "the seed of the run (default: computed from the test's name; with -count, the later runs have 1, 2, 3 and so on); with -sim.row one for each run, as in 7,9,12 or TestX=7,9,TestY=12")
 	realFlag   = flag.Bool("sim.realtime", false, "run in real time the tests that support it")
 	traceFlag  = flag.String("sim.trace", "", "write the events of the run to this `file` while they happen, as JSON lines")
 	logFlag    = flag.Bool("sim.log", false, "also print the lines of Env.Logf")
@@ -109,6 +109,9 @@ func seedOf(t *testing.T) (uint64, error) {
 	given, err := givenSeeds(t.Name())
 	if err != nil {
 		return 0, err
+	}
+	if len(given) == 0 && *rowFlag == "" && followed == nil {
+		return seedOfRepetition(t), nil
 	}
 	if len(given) == 0 {
 		given = []uint64{seedOfName(t.Name())}

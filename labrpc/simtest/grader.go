@@ -2,6 +2,8 @@
 
 package simtest
 
+import "distlabs/labrpc/stack"
+
 // The grader checks the student's files before it builds a suite, and its sandbox does not have them.
 // Without package lint, linking a suite takes a fifth less time.
 
@@ -11,6 +13,7 @@ func mutexOf(*goroutine) *mutex { return nil }
 
 type mutex struct{}
 
-func (*mutex) mayBeHeld(*goroutine) bool { return false }
-func (*mutex) isHeld(*goroutine) bool    { return false }
-func (*mutex) withoutUnlock() []string   { return nil }
+func (*mutex) mayBeHeld(*goroutine) bool  { return false }
+func (*mutex) lockedIn(*stack.Frame) bool { return false }
+func (*mutex) isHeld(*goroutine) bool     { return false }
+func (*mutex) withoutUnlock() []string    { return nil }

@@ -84,6 +84,12 @@ func (m *mutex) lines(g *goroutine) (lines []source.Line) {
 // mayBeHeld reports whether a goroutine may hold the mutex where it waits.
 func (m *mutex) mayBeHeld(g *goroutine) bool { return m.program.MayHold(m.field, m.lines(g)) }
 
+// lockedIn reports whether the function of a frame has locked the mutex before the line of the frame.
+func (m *mutex) lockedIn(f *stack.Frame) bool {
+	at := lineOf(f)
+	return path.Dir(at.File) == m.lab && m.program.MayHold(m.field, []source.Line{at})
+}
+
 // isHeld reports whether lint has found that a goroutine holds the mutex where it waits.
 func (m *mutex) isHeld(g *goroutine) bool {
 	lines := m.lines(g)

@@ -43,6 +43,16 @@ func (c *Coordinator) tell() {
 	c.client.Call("Client.Tell", 0, 0) // holds
 	c.mu.Unlock()
 }
+
+func (c *Coordinator) Release(args, reply *int) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.next() // has locked
+}
+
+func (c *Coordinator) next() {
+	c.Request(nil, nil) // locks nothing
+}
 `
 
 // If the sources are there, only goroutines that can hold the mutex are named, and the return
@@ -83,4 +93,16 @@ func TestTheSourcesShowWhoHoldsAMutex(t *testing.T) {
 		require.Equal(t, tc.lines, lines)
 		require.Equal(t, tc.why, why)
 	}
+
+	// The goroutine holds the mutex itself. Of its two callers, only one has locked it.
+	caller := func(method, text string) string {
+		return fmt.Sprintf("distlabs/lab2-election.(*Coordinator).%s(0xc000116000)\n\t/course/lab2-election/coordinator.go:%d +0x1\n",
+			method, line(text))
+	}
+	all := parseStacks(strings.TrimSuffix(waiter, "\n") + caller("next", "// locks nothing") + caller("Release", "// has locked"))
+	lines, why := holders(&all[0], all)
+	require.Len(t, lines, 2)
+	require.Contains(t, lines[0], fmt.Sprintf("coordinator.go:%d, in (*Coordinator).Release", line("// has locked")))
+	require.NotContains(t, lines[0], "next")
+	require.Equal(t, whyTwice, why)
 }

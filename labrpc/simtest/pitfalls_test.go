@@ -66,7 +66,17 @@ type process struct {
 // two limits the number of processes that run at the same time.
 var two = make(chan struct{}, 2)
 
+// start runs tests as the command lab does.
 func start(t *testing.T, test string, args ...string) process {
+	t.Helper()
+	dir := t.TempDir()
+	p := startPlain(t, test, append([]string{"-test.artifacts", "-test.outputdir", dir}, args...)...)
+	p.dir = dir
+	return p
+}
+
+// startPlain runs tests as "go test -v" does.
+func startPlain(t *testing.T, test string, args ...string) (p process) {
 	t.Helper()
 	if _, err := exec.LookPath("go"); err != nil {
 		t.Skip("needs the go command")
@@ -75,11 +85,9 @@ func start(t *testing.T, test string, args ...string) process {
 	require.NoError(t, err)
 	two <- struct{}{}
 	defer func() { <-two }()
-	p := process{dir: t.TempDir()}
 	ctx, cancel := context.WithTimeout(t.Context(), 8*time.Minute) // only against a hang
 	defer cancel()
-	cmd := exec.CommandContext(ctx, bin, append([]string{"-test.run", test, "-test.v", "-test.cpu", "1",
-		"-test.artifacts", "-test.outputdir", p.dir}, args...)...)
+	cmd := exec.CommandContext(ctx, bin, append([]string{"-test.run", test, "-test.v", "-test.cpu", "1"}, args...)...)
 	cmd.Env = append(os.Environ(), "GOMAXPROCS=1", "GORACE=atexit_sleep_ms=0", "GOTRACEBACK=single")
 	var out, errs bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &errs

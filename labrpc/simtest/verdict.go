@@ -167,61 +167,6 @@ func (r *run) bodyLeft(returned bool) {
 		Why: "Do not call runtime.Goexit in a method that the test calls. Return instead."})
 }
 
-// leak describes the goroutines of the code under test that an earlier run of this row
-// left. Later runs do not read the stacks again: this takes longer than a run, because
-// the runtime returns the goroutines of all runs together.
-var leak string
-
-// leftovers handles goroutines that remain in the bubble, which synctest reports by a
-// panic. They are a note, or a failure in labs that forbid them.
-func (r *run) leftovers() {
-	p := recover()
-	if p == nil {
-		return
-	}
-	if !strings.Contains(fmt.Sprint(p), "blocked goroutines remain") {
-		e := stack.ExplainCaught(p)
-		r.fail(&Failure{Cause: Panicked, Rule: BodyPanic, Text: "the test panicked: " + e.Text, Why: e.Why})
-		return
-	}
-	if r.schedule != nil {
-		return // one of thousands of runs
-	}
-	if leak != "" && !r.opt.LeaksFail {
-		if !r.failed() {
-			r.note(LeakedGoroutines, "goroutines still waited after the end of the test, "+leak)
-		}
-		return
-	}
-	places := make(map[string]int)
-	var left []goroutine
-	for _, g := range r.mine() {
-		if s := g.studentFrame(); s != nil && !g.waitsInCourse() && !(g.body() && r.failed()) { // the test itself, if it was interrupted
-			left = append(left, g)
-			places[fmt.Sprintf("%s waits for %s at %s", subject(&g), waitsIn(&g), s)]++
-		}
-	}
-	if left == nil {
-		return // all remaining goroutines belong to the test
-	}
-	if *rowFlag != "" {
-		leak = fmt.Sprintf("as they did after %s: %s", r.t.Name(), strings.Join(counted(places), " "))
-	}
-	text := fmt.Sprintf("%d goroutines still waited", len(left))
-	if len(left) == 1 {
-		text = "a goroutine still waited"
-	}
-	text += fmt.Sprintf(" %s after the end of the test, when Kill had been called on every node", span(drain))
-	detail := counted(places)
-	f := &Failure{Cause: Leaked, Rule: LeakedGoroutines, Text: text + ".", Nodes: nodesOf(left...), Detail: detail,
-		Why: `After Kill, every goroutine of the node must return, including those that wait. In a loop, replace time.Sleep by env.Sleep, which returns false after Kill: for env.Sleep(interval) { … } (handout "Virtual time")`}
-	switch {
-	case !r.opt.LeaksFail && r.failed(): // an interrupted run leaves many goroutines
-	case !r.opt.LeaksFail, !r.fail(f):
-		r.note(LeakedGoroutines, text+": "+strings.Join(detail, " "))
-	}
-}
-
 // An eventBudget counts the events of a run and ends it when there are too many.
 type eventBudget struct {
 	limit  int64
@@ -310,12 +255,14 @@ func (r *run) conclude(ended bool) {
 	if err := appendToRow(res); err != nil {
 		r.t.Errorf("the run's result could not be written: %v", err)
 	}
-	for _, n := range res.Notes {
-		r.t.Logf("note: %s: %s", n.Rule, n.Text)
-	}
+	printNotes(r.t, res)
 	if f := res.Failure; f != nil {
 		text := "\n" + f.String()
-		if f.Cause != Refused {
+		switch {
+		case f.Cause == Refused:
+		case plain():
+			text += plainPointers(res)
+		default:
 			text += "\ntrace:      " + trace
 		}
 		for _, name := range f.Files {

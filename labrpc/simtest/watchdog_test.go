@@ -135,7 +135,7 @@ distlabs/lab4-raft.(*Raft).serve(0xc000116000)
 	require.Contains(t, f.Text, "raft.go:30, in (*Raft).GetState, for a mutex")
 	require.Equal(t, []string{
 		"It may be held by a goroutine, which waits for a select at apply.go:24, in (*Raft).handOver.",
-		"It may be held by this goroutine itself, since raft.go:40, in (*Raft).Start, which called (*Raft).GetState.",
+		"It may be held by this goroutine itself, if a caller has locked it: raft.go:40, in (*Raft).Start.",
 		"It may be held by a goroutine, which waits for a select at apply.go:16, in (*Raft).apply.",
 		"If not: a function returned without its Unlock.",
 	}, f.Detail)

@@ -42,6 +42,21 @@ func (e *RuleError) Show(event *Event, format string, args ...any) {
 	}
 }
 
+// Because replaces the [Rule.Explanation] in Why by one for this cause of the violation, and returns e. The statement
+// of the rule and its source stay. The explanation must not contain values of the test, because students see it even if
+// the details of a hidden test are withheld.
+func (e *RuleError) Because(explanation string) *RuleError {
+	explained.Lock()
+	defer explained.Unlock()
+	rule, known := explained.byText[e.Why]
+	if !known {
+		rule.Statement = e.Why
+	}
+	rule.Explanation = explanation
+	e.Why = rule.String()
+	return e
+}
+
 // Cite adds events to the evidence. 0 stands for no event.
 func (e *RuleError) Cite(events ...int64) {
 	e.Evidence = append(e.Evidence, events...)
@@ -108,6 +123,9 @@ func violationIn(events []Event) int {
 
 // A Rule is a property that every correct program of a lab has. Failure messages,
 // reports and the tables of the handouts are made from it.
+//
+// Every violation shows the explanation, so it must be true whatever the mistake is. Advice that fits only one
+// mistake belongs where a checker has found this mistake: see [RuleError.Because].
 type Rule struct {
 	Name        string // the name of its constant, such as "ElectionSafety"
 	Kind        RuleKind
@@ -150,6 +168,7 @@ func Explained(rules ...Rule) Rules {
 	defer explained.Unlock()
 	for _, r := range rules {
 		texts[r.Name] = r.String()
+		explained.byText[r.String()] = r
 		if r.Kind == Liveness {
 			explained.liveness[r.Name] = true
 		}
@@ -163,9 +182,10 @@ func Explained(rules ...Rule) Rules {
 // explained has what else is known of the rules that [Explained] has returned. Rules have only their texts.
 var explained = struct {
 	sync.Mutex // protects the fields below
+	byText     map[string]Rule // by [Rule.String], because two labs may have rules of the same name
 	liveness   map[string]bool
 	async      map[string]bool // [Rule.Async]; if two labs have rules of the same name, both must have it
-}{liveness: make(map[string]bool), async: make(map[string]bool)}
+}{byText: make(map[string]Rule), liveness: make(map[string]bool), async: make(map[string]bool)}
 
 // IsLiveness reports whether a rule that [Explained] has returned is a liveness rule.
 func IsLiveness(rule string) bool {

@@ -1,0 +1,104 @@
+package simtest
+
+import (
+	"flag"
+	"fmt"
+	"os"
+	"runtime"
+	"runtime/debug"
+	"strings"
+	"testing"
+
+	"distlabs/labrpc"
+)
+
+// The command lab and the grader select seeds and processors, and read the results from files. With a plain "go test",
+// as an editor starts it, this file selects them, and the student reads the output of the process.
+
+// plain reports whether no other program reads the results of this process.
+func plain() bool { return *rowFlag == "" && !*serveFlag && !keepsArtifacts() }
+
+// announced is the last repetition that [seedOfRepetition] has announced.
+var announced int
+
+// seedOfRepetition returns the seed of a run for which none is given. The first run of a test has a seed that depends on
+// its name. With -count, the later runs have the seeds 1, 2, 3 and so on, like those of "lab stress".
+func seedOfRepetition(t *testing.T) uint64 {
+	repetition := placeOf(t)
+	if repetition == 0 {
+		return seedOfName(t.Name())
+	}
+	if repetition > announced { // a panic in a goroutine ends the process before a test can print its seed
+		announced = repetition
+		fmt.Fprintf(os.Stderr, "run %d of each test has -sim.seed=%d\n", repetition+1, repetition)
+	}
+	return uint64(repetition)
+}
+
+// useOneProcessor limits a plain test of a lab to one processor, because only then a seed repeats a run. It changes nothing if
+// the student has selected the number, or under the race detector, which finds more races with several processors.
+func useOneProcessor(t *testing.T) {
+	selected := testFlag("cpu") != "" || os.Getenv("GOMAXPROCS") != ""
+	if !plain() || selected || labrpc.RaceEnabled || *realFlag || !testsOfLab() {
+		return
+	}
+	before := runtime.GOMAXPROCS(1)
+	t.Cleanup(func() { runtime.GOMAXPROCS(before) })
+}
+
+// testsOfLab reports whether the tests of this process are in the folder of a lab, and not in a folder below it.
+func testsOfLab() bool {
+	path := testedPackage()
+	return labFolder.MatchString(path[strings.LastIndexByte(path, '/')+1:])
+}
+
+// testedPackage returns the import path of the package whose tests are running, or "." if it is unknown.
+func testedPackage() string {
+	if info, ok := debug.ReadBuildInfo(); ok {
+		if path, isTest := strings.CutSuffix(info.Path, ".test"); isTest {
+			return path
+		}
+	}
+	return "."
+}
+
+// testFlag returns the value of a flag of package testing.
+func testFlag(name string) string {
+	if f := flag.Lookup("test." + name); f != nil {
+		return f.Value.String()
+	}
+	return ""
+}
+
+// noted has the rules of the notes that this process has printed.
+var noted = make(map[string]bool)
+
+// printNotes prints the notes of a run. A plain test that passes prints only those whose rule no earlier one has printed.
+func printNotes(t *testing.T, r *Result) {
+	t.Helper()
+	for _, n := range r.Notes {
+		if !plain() || !r.Passed || !noted[n.Rule] {
+			t.Logf("note: %s: %s", n.Rule, n.Text)
+		}
+		noted[n.Rule] = true
+	}
+}
+
+// plainPointers returns the last lines of a failure of a plain test: how to get a trace, and the command that repeats the
+// run in the same way, in any folder.
+func plainPointers(r *Result) string {
+	if r.Lab == "" {
+		return "\ntrace:      add -artifacts to this command"
+	}
+	command := fmt.Sprintf(`go test %s -run "^%s$" -sim.seed=%d`, testedPackage(), r.Test, r.Seed)
+	if r.Race {
+		command += " -race"
+	}
+	if r.RealTime {
+		command += " -sim.realtime"
+	}
+	if *pausesFlag {
+		command += " -sim.pauses"
+	}
+	return "\nor:         " + command + "\ntrace:      the first command writes one; start it in the folder that has go.mod"
+}
