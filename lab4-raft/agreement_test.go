@@ -120,7 +120,8 @@ func TestOldEntriesAreNotCommittedByCounting4B(t *testing.T) {
 			}
 		}
 		if commit > 0 && !own {
-			c.Failf(rafttest.CommitRule, "the leader of term %d sent LeaderCommit %d, but no entry of its own term", term, commit)
+			c.Fail(rafttest.Rules.Broken(rafttest.CommitRule, "the leader of term %d sent LeaderCommit %d, but no entry of its own term", term, commit).
+				Because("An entry of an earlier term can still be overwritten although a majority has stored it."))
 		}
 		if !own {
 			c.ExpectNotExecuted(rafttest.CommitRule, rafttest.Command(2, 2))

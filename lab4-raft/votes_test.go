@@ -119,7 +119,9 @@ func TestOlderTermIsRefused4A(t *testing.T) {
 		c.ExpectTerms(rafttest.StaleTermRefused, 0)
 		if c.Term(0) == term {
 			c.Peer(2).WaitForVoteRequest(term) // otherwise the old requests are not the reason
-			c.Failf(rafttest.StaleTermRefused, "server 0, a candidate in term %d, received only requests of the old term 4, one every 100ms, and started no election in 2s", term)
+			c.Fail(rafttest.Rules.Broken(rafttest.StaleTermRefused, "server 0, a candidate in term %d, received only requests of the old term 4, one every 100ms, and started no election in 2s", term).
+				Because("Such a request does not restart the election timer. Otherwise a deposed leader could " +
+					"prevent elections."))
 		}
 	})
 }
@@ -168,7 +170,9 @@ func TestElectionsRepeat4A(t *testing.T) {
 			c.Failf(rafttest.ElectionTimeouts, "elections without replies started after %v to %v; election timeouts are 150ms to 300ms", shortest, longest)
 		}
 		if longest-shortest < 40*ms {
-			c.Failf(rafttest.ElectionTimeouts, "%d elections started after %v to %v; election timeouts must be random between 150ms and 300ms", elections, shortest, longest)
+			c.Fail(rafttest.Rules.Broken(rafttest.ElectionTimeouts, "%d elections started after %v to %v; election timeouts must be random between 150ms and 300ms", elections, shortest, longest).
+				Because("With equal timeouts, the servers would start their elections at the same time and split " +
+					"the votes again and again."))
 		}
 		// The average of 300 uniformly distributed numbers is in the middle of their range. It
 		// is below 40 % of the range in one of a billion runs.
@@ -179,8 +183,10 @@ func TestElectionsRepeat4A(t *testing.T) {
 		}
 		// With a heartbeat interval of 50 ms, a candidate sends three to six requests in an election.
 		if requests := len(c.Peer(1).Votes()); requests < 2*elections {
-			c.Failf(rafttest.CandidateAsksAll, "server 0 sent %d RequestVote in %d elections to server 1, which never replied; it should repeat the request in each heartbeat interval until the election is over",
-				requests, elections)
+			c.Fail(rafttest.Rules.Broken(rafttest.CandidateAsksAll, "server 0 sent %d RequestVote in %d elections to server 1, which never replied; it should repeat the request in each heartbeat interval until the election is over",
+				requests, elections).
+				Because("A Call that gets no reply returns only after a second, so the next request must not wait " +
+					"for it. Start each Call in a goroutine of its own."))
 		}
 	})
 }

@@ -18,47 +18,116 @@ const (
 	silentCount
 	outliersCount
 	laterMedian
+	hardwareClock
 )
 
-var mistakes = [...]struct{ rule, text string }{
-	ownLeftOut:     {Average, "this is the average without the averager's own clock"},
-	notCompensated: {DelayCompensated, "this is the result if RTT/2 is not added to the readings"},
-	silentCount:    {LiveOnly, "this is the average if the machines that did not reply count with the averager's own time"},
-	outliersCount:  {OutlierLeftOut, "this is the average with the clocks that differ from the median by more than Outlier"},
-	laterMedian:    {OutlierLeftOut, "this is the result if the median is the later of the two clocks in the middle"},
+// A diagnosis is the rule that a wrong clock violates, and what is known about the cause.
+type diagnosis struct {
+	rule    string
+	text    string // continues the sentence of the violation; may be ""
+	because string // replaces the explanation of the rule; may be ""
 }
 
-// wrongClock returns the violation by a machine whose clock is ahead of the true time by got, and should be ahead
-// by want. rule is what the test checks. If the messages show that another rule is violated, this one is returned:
-// a machine may have done what it must, after the averager has sent it a wrong adjustment.
-func (g *Group) wrongClock(rule string, m int, got, want, tolerance time.Duration) *trace.RuleError {
+var mistakes = [...]diagnosis{
+	ownLeftOut:     {rule: Average, text: "this is the average without the averager's own clock"},
+	notCompensated: {rule: DelayCompensated, text: "this is the result if RTT/2 is not added to the readings"},
+	silentCount: {
+		rule: LiveOnly,
+		text: "this is the average if the machines that did not reply count with the averager's own time",
+	},
+	outliersCount: {
+		rule: OutlierLeftOut,
+		text: "this is the average with the clocks that differ from the median by more than Outlier",
+	},
+	laterMedian: {
+		rule:    OutlierLeftOut,
+		text:    "this is the result if the median is the later of the two clocks in the middle",
+		because: "Of an even number of clocks, the median is the earlier of the two in the middle.",
+	},
+	hardwareClock: {
+		rule:    Average,
+		text:    "this is the result if the averager compares the readings with its hardware clock",
+		because: "The averager's own clock is that of its Machine. Unlike env.Clock(), it includes the earlier adjustments.",
+	},
+}
+
+// violation returns the violation of d.rule with the diagnosis.
+func (d diagnosis) violation(format string, args ...any) *trace.RuleError {
+	b := broken(d.rule, format, args...)
+	if d.text != "" {
+		b.Text += "; " + d.text
+	}
+	if d.because != "" {
+		b.Because(d.because)
+	}
+	return b
+}
+
+// diagnose returns why the clock of machine m is ahead of the true time by got, and not by want. rule is what the test
+// checks. It is reported only if the messages confirm it: a mistake in any step of a round fails most tests.
+func (g *Group) diagnose(rule string, m int, got, want, tolerance time.Duration) diagnosis {
+	if g.before == nil {
+		return diagnosis{rule: rule}
+	}
 	near := func(d time.Duration) bool { return (got - d).Abs() <= tolerance+rounding }
-	text := ""
 	adjusted, any := g.adjusted(m)
 	last := g.watcher.Calls(g.began).Of("Machine.Adjust").To(m).Arrived().Last()
 	switch {
-	case g.before == nil:
-	case m == g.own || any && near(adjusted):
+	case m == g.own || any && near(adjusted): // the machine has done what the averager has computed
 		var found []mistake
 		for x := range mistakes {
 			if result, ok := g.result(m, mistake(x)); ok && near(result) && (result-want).Abs() > tolerance+rounding {
 				found = append(found, mistake(x))
 			}
 		}
-		if rule == AdjustOnce || rule == RelativeToPresent { // only a machine can violate these
-			rule = Average
+		switch {
+		case len(found) == 1:
+			return mistakes[found[0]]
+		case m == g.own && near(g.before[m]):
+			return g.unadjusted(m, want, "the last round has not changed it")
+		case slices.ContainsFunc(found, func(x mistake) bool { return mistakes[x].rule == rule }):
+			return diagnosis{rule: rule}
 		}
-		if len(found) == 1 {
-			rule, text = mistakes[found[0]].rule, "; "+mistakes[found[0]].text
-		}
+		return diagnosis{rule: Average}
 	case last == nil:
-		text = "; since the last round began, it has received no adjustment"
-	case near(want-(last.Arrived.At-last.At)) && rule != AdjustOnce:
-		rule, text = RelativeToPresent, fmt.Sprintf("; this time was correct when the averager sent the adjustment, %v before it arrived", (last.Arrived.At-last.At).Round(rounding))
+		return g.unadjusted(m, want, "since the last round began, it has received no adjustment")
+	case rule == AdjustOnce:
+		return diagnosis{rule: rule}
 	}
-	b := broken(rule, "the clock of machine %d is %v %s the true time; it should be %v %s it", m, got.Abs(), direction(got), want.Abs(), direction(want))
-	b.Text += text
-	return b
+	if delay := last.Arrived.At - last.At; near(want - delay) {
+		text := fmt.Sprintf("this time was correct when the averager sent the adjustment, %v before it arrived", delay.Round(rounding))
+		return diagnosis{rule: RelativeToPresent, text: text}
+	}
+	return diagnosis{
+		rule:    RelativeToPresent,
+		text:    "this is not the result of the adjustments that it has received",
+		because: "The adjustments of earlier rounds remain in effect.",
+	}
+}
+
+// unadjusted returns the diagnosis for a machine that the last round has not adjusted.
+func (g *Group) unadjusted(m int, want time.Duration, text string) diagnosis {
+	if (g.before[m] - want).Abs() > g.outlier {
+		return diagnosis{rule: OutlierLeftOut, text: text, because: "Otherwise it would stay wrong for ever."}
+	}
+	return diagnosis{
+		rule:    Average,
+		text:    text,
+		because: "Round must adjust the averager's own machine and each one that has replied, and wait for these calls.",
+	}
+}
+
+// diagnoseApart returns why the clocks of two machines differ by more than tolerance.
+func (g *Group) diagnoseApart(rule string, least, most int, tolerance time.Duration) diagnosis {
+	if g.before == nil || g.own != least && g.own != most {
+		return diagnosis{rule: rule}
+	}
+	other := least + most - g.own
+	adjustments := g.before[g.own] - g.hardware
+	if rest := g.Ahead(g.own) - g.Ahead(other) - adjustments; rest.Abs() <= tolerance && adjustments.Abs() > tolerance {
+		return mistakes[hardwareClock]
+	}
+	return diagnosis{rule: rule}
 }
 
 // adjusted returns how far the clock of a machine must be ahead of the true time after the messages that it has
@@ -84,7 +153,14 @@ func (g *Group) adjusted(m int) (ahead time.Duration, any bool) {
 // result returns how far the clock of machine m is ahead of the true time after a round in which the averager
 // makes a mistake.
 func (g *Group) result(m int, x mistake) (ahead time.Duration, ok bool) {
-	seen, shown := []time.Duration{g.before[g.own]}, g.before[m]
+	own, shown := g.before[g.own], g.before[m]
+	if x == hardwareClock {
+		own = g.hardware
+	}
+	if m == g.own {
+		shown = own
+	}
+	seen := []time.Duration{own}
 	reads := g.watcher.Calls(g.began).Of("Machine.Read")
 	for i := range g.before {
 		if i == g.own {

@@ -213,7 +213,8 @@ func (c *Cast[S]) receive(process int, m Message[S]) S {
 	c.receives(process, m.Number)
 	stamp := c.clocks[process].Receive(m.Stamp)
 	if now := m.Stamp.String(); now != m.text {
-		fail(c.World, FrozenStamps, "Receive of process %d changed the timestamp of message %d from %s to %s", process, m.Number, m.text, now)
+		c.Fail(broken(FrozenStamps, "Receive of process %d changed the timestamp of message %d from %s to %s", process, m.Number, m.text, now).
+			Because("Receive must not change its argument, because other processes may receive the same message."))
 	}
 	c.happened(Event[S]{Process: process, Deed: Receive, Message: m.Number, Stamp: stamp})
 	return stamp

@@ -38,6 +38,7 @@ type Group struct {
 	outlier  time.Duration
 	watcher  *watcher
 	before   []time.Duration // how far each machine was ahead before the last round
+	hardware time.Duration   // how far the hardware clock of the averager was ahead then
 	began    int64           // the last event before this round
 }
 
@@ -92,6 +93,7 @@ func (g *Group) Round() {
 	for m := range g.machines {
 		g.before = append(g.before, g.Ahead(m).Round(rounding))
 	}
+	g.hardware = g.Net().ClockReading(labrpc.NodeID(g.own)).Sub(g.Net().Epoch().Add(g.Now()))
 	g.began = g.watcher.Latest()
 	begin := g.Now()
 	g.averager.Round()
@@ -100,15 +102,22 @@ func (g *Group) Round() {
 	}
 }
 
-// Expect ends the run with a violation of rule if the clock of one of the machines
-// is not ahead of the true time by want, give or take tolerance.
+// mostShown is the number of machines whose clocks a failure shows.
+const mostShown = 12
+
+// Expect ends the run if the clock of one of the machines is not ahead of the true time
+// by want, give or take tolerance. rule is what the test checks. The failure names
+// another rule if the messages show another cause.
 func (g *Group) Expect(rule string, want, tolerance time.Duration, machines ...int) {
 	for _, m := range machines {
 		got := g.Ahead(m)
 		if off := got - want; off.Abs() > tolerance+rounding {
-			b := g.wrongClock(rule, m, got, want, tolerance)
+			b := g.diagnose(rule, m, got, want, tolerance).violation(
+				"the clock of machine %d is %v %s the true time; it should be %v %s it",
+				m, got.Abs(), direction(got), want.Abs(), direction(want))
 			if g.before != nil {
-				b.Show(nil, "before the last round, the clocks of machines 0 to %d were ahead by %v", len(g.before)-1, g.before)
+				first := g.before[:min(len(g.before), mostShown)]
+				b.Show(nil, "before the last round, the clocks of machines 0 to %d were ahead by %v", len(first)-1, first)
 			}
 			g.watcher.showAdjusts(b, m)
 			g.Fail(b)
@@ -133,7 +142,9 @@ func (g *Group) ExpectTogether(rule string, tolerance time.Duration) {
 		}
 	}
 	if apart := g.Ahead(most) - g.Ahead(least); apart > tolerance+rounding {
-		fail(g.World, rule, "the clock of machine %d was %v ahead of that of machine %d; because of delays and drift they may differ by %v", most, apart, least, tolerance)
+		g.Fail(g.diagnoseApart(rule, least, most, tolerance).violation(
+			"the clock of machine %d was %v ahead of that of machine %d; because of delays and drift they may differ by %v",
+			most, apart, least, tolerance))
 	}
 }
 
@@ -172,8 +183,9 @@ func (g *Group) AdjustAtOnce(machine int, after int64) {
 		// No goroutine sends a round before all earlier ones have been sent, by itself
 		// or by goroutine 0. So the machine may not ignore any round.
 		if got, want := g.Ahead(machine)-before, time.Duration(calls)*by; (got - want).Abs() > rounding {
-			fail(g.World, AdjustOnce, "goroutines called Adjust of machine %d at the same time, each with the same %d rounds; each round must adjust the clock once, by %v, and so all together by %v, but they adjusted it by %v",
-				machine, calls, by, want, got)
+			g.Fail(broken(AdjustOnce, "goroutines called Adjust of machine %d at the same time, each with the same %d rounds; each round must adjust the clock once, by %v, and so all together by %v, but they adjusted it by %v",
+				machine, calls, by, want, got).
+				Because("Adjust must check the round and change the clock in one critical section."))
 		}
 	})
 }

@@ -57,7 +57,8 @@ func (c *ClockChecker) Observe(r Reading) error {
 	}
 	if fresh {
 		return broken(ErrorBound, "before its first Sync, client %d returned a Bound of %v; it must return clocksapi.UnknownError",
-			r.Client, r.Bound)
+			r.Client, r.Bound).
+			Because("Until an exchange has succeeded, the error of the clock is unknown.")
 	}
 	// The drift may be calculated from the true time or from the time of the clock.
 	// The results differ by a factor of r², which is allowed.
@@ -130,7 +131,9 @@ func CheckExchange(d clocksapi.Discipline, x Exchange) error {
 		return broken(LateReply, "client %d used an exchange that took %v; MaxRTT is %v", x.Client, x.Took, d.MaxRTT)
 	}
 	if off := x.Estimate.RTT - x.Took; off.Abs() > spare {
-		return broken(CristianBound, "client %d measured an RTT of %v, but the exchange took %v", x.Client, x.Estimate.RTT, x.Took)
+		return broken(CristianBound, "client %d measured an RTT of %v, but the exchange took %v", x.Client, x.Estimate.RTT, x.Took).
+			Because("Each Sync must measure its own round trip with the hardware clock, which corrections do not " +
+				"change.")
 	}
 	most := x.Took/2 - d.MinDelay + spare
 	off := x.Estimate.Time.Sub(x.True)

@@ -81,13 +81,13 @@ var AllRules = []trace.Rule{
 		// A client cannot know whether its clock is slow, nor how long the next exchange
 		// will take. It must allow for both.
 		Name: ResyncWhenDue, Kind: trace.Safety,
-		Statement:   "A client synchronises often enough that each correction starts within (δ − 2e)/(2r) of true time after the last one, but not more often than necessary.",
-		Explanation: "A slow clock shows less time than has passed.",
+		Statement: "A client synchronises often enough that each correction starts within (δ − 2e)/(2r) of true time after the last one, but not more often than necessary.",
 	},
 	{
 		Name: Monotonic, Kind: trace.Safety,
-		Statement:   "A clock never goes backwards.",
-		Explanation: "A clock that is fast must run slower until its time is correct.",
+		Statement: "A clock never goes backwards.",
+		Explanation: "A clock that is fast must run slower until its time is correct, and a new correction must " +
+			"start from the time that the clock shows.",
 	},
 	{
 		Name: SlewLimit, Kind: trace.Safety,

@@ -233,7 +233,8 @@ func (c *Cast[S]) expectCount(number func(S) uint64, numbers []uint64) {
 		texts = append(texts, stamps[len(stamps)-1].String())
 	}
 	if now := message.String(); now != sent {
-		fail(c.World, FrozenStamps, "Receive of process 0 changed the timestamp of the message from %s to %s", sent, now)
+		c.Fail(broken(FrozenStamps, "Receive of process 0 changed the timestamp of the message from %s to %s", sent, now).
+			Because("Receive must not change its argument, because other processes may receive the same message."))
 	}
 	for i, s := range stamps {
 		if now := s.String(); now != texts[i] {

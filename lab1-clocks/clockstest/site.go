@@ -307,7 +307,9 @@ func (c *Client) corrected(estimate clocksapi.Estimate) {
 func (c *Client) MustSync() clocksapi.Estimate {
 	estimate, ok := c.Sync()
 	if !ok {
-		fail(c.site.World, Synchronises, "Sync of client %d returned false, but the network lost nothing and delivered the reply in time", c.number)
+		c.site.Fail(broken(Synchronises, "Sync of client %d returned false, but the network lost nothing and delivered the reply in time", c.number).
+			Because("Sync must call Discipline.Server, and use every reply that is in time, however wrong the " +
+				"clock is."))
 	}
 	return estimate
 }
@@ -402,12 +404,18 @@ func (c *Client) ExpectDue(estimate clocksapi.Estimate) {
 	if wait < 0 {
 		fail(c.site.World, ResyncWhenDue, "Interval of client %d returned %v; if there is no time to wait, it must return 0", c.number, wait)
 	}
+	if wait > 0 && estimate.Error == clocksapi.UnknownError {
+		c.site.Fail(broken(ResyncWhenDue, "before its first Sync, Interval of client %d returned %v", c.number, wait).
+			Because("A clock whose error is clocksapi.UnknownError must be synchronised at once, so Interval must return 0."))
+	}
 	latest := time.Duration(float64(wait)/(1-d.Drift)) + d.MaxRTT // with a slow clock and a slow exchange
 	// A client may multiply by 1+r or divide by 1-r. The results differ by a factor
 	// of r².
 	if wait > 0 && latest > due+portion(2*d.Drift*d.Drift, due)+rounding {
-		fail(c.site.World, ResyncWhenDue, "Interval of client %d returned %v; if its clock is slow and the exchange takes MaxRTT, the next reply arrives %v after the last one, but it is due after %v",
-			c.number, wait, latest, due)
+		c.site.Fail(broken(ResyncWhenDue, "Interval of client %d returned %v; if its clock is slow and the exchange takes MaxRTT, the next reply arrives %v after the last one, but it is due after %v",
+			c.number, wait, latest, due).
+			Because("Interval must allow for the error e of the last estimate, for the time of the next exchange, " +
+				"and for a slow clock, which shows less time than has passed."))
 	}
 	if latest < due-portion(3*d.Drift, due)-2*d.MaxRTT {
 		fail(c.site.World, ResyncWhenDue, "Interval of client %d returned %v, so that the next reply arrives at most %v after the last one; it is due only after %v",

@@ -57,7 +57,7 @@ func (c *holderChecker) Observe(e *trace.Event) error {
 			r := history.latest(got.Node)
 			if number, grant := history.mistaken(r, got.ID); grant != nil {
 				because(b, fmt.Sprintf("process %d had sent request %d, but had received GRANTs only up to request %d when it got the lock", got.Node, r.number, number), trace.Calls{grant})
-				return b
+				return b.Because("A GRANT can arrive late or twice. Lock must wait for the GRANT with the number of its own request.")
 			}
 		}
 		because(c.wrongRelease(b, history, e))
@@ -101,6 +101,8 @@ func (c *holderChecker) wrongRelease(b *trace.RuleError, h *lockHistory, e *trac
 			case i > 0:
 				text += fmt.Sprintf(" (it was sent again at %s)", sent[i].Time())
 			}
+			b.Because("A RELEASE can arrive late or twice. It frees the lock only if it has the process and the number " +
+				"of the request that was granted last.")
 			return b, text, sent[max(0, i-1) : i+1]
 		}
 	}

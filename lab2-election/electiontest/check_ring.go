@@ -104,7 +104,8 @@ func (c *ringChecker) coordinator(e *trace.Event, args *electionapi.RingCoordina
 		return b
 	}
 	if int(args.Initiator) == e.From && !c.lists[listKey(e.From, args.Initiator, args.Living)] {
-		b := Rules.BrokenAt(ListIsTheLiving, e, "process %d sent a COORDINATOR with the list %v, but none of its ELECTIONs has returned with this list", e.From, args.Living)
+		b := Rules.BrokenAt(ListIsTheLiving, e, "process %d sent a COORDINATOR with the list %v, but none of its ELECTIONs has returned with this list", e.From, args.Living).
+			Because("The initiator must not change this list.")
 		c.showList(b, e)
 		return b
 	}
@@ -149,6 +150,8 @@ func (c *ringChecker) next(e *trace.Event) *trace.RuleError {
 				show(b, tried)
 				if tried.HandlerWasRunning() {
 					b.Text += fmt.Sprintf("; the handler of process %d had not returned", p)
+					b.Because("A handler must return at once, and send the message on in a goroutine. " +
+						"Otherwise the Call times out, and its sender concludes that the process is down.")
 				}
 			} else {
 				b.Show(nil, "process %d had sent no %s to process %d", e.From, names[e.Method], p)

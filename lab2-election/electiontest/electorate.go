@@ -221,7 +221,9 @@ func (c *Electorate) WaitForChosen(rule string, want labrpc.NodeID) {
 // election.
 func (c *Electorate) ExpectNone(rule string, p labrpc.NodeID) {
 	if chosen, ok := c.electors[p].Chosen(); ok {
-		c.Failf(rule, "before the first election, Chosen of process %d returned process %d and true; it must return false", p, chosen)
+		c.Fail(Rules.Broken(rule, "before the first election, Chosen of process %d returned process %d and true; it must return false", p, chosen).
+			Because("Until then, Chosen returns the result of the last election that has ended, or false if there " +
+				"was none."))
 	}
 }
 
@@ -231,7 +233,9 @@ func (c *Electorate) Expect(rule string, p, want labrpc.NodeID) {
 	if chosen, ok := c.electors[p].Chosen(); !ok || chosen != want {
 		text, _ := c.record.choice(int(p), c.electors[p])
 		if !c.episode.settled {
-			c.Failf(rule, "while an election is running, %s; it should have process %d until the election ends", text, want)
+			c.Fail(Rules.Broken(rule, "while an election is running, %s; it should have process %d until the election ends", text, want).
+				Because("Until then, Chosen returns the result of the last election that has ended, or false if " +
+					"there was none."))
 		}
 		c.disagree(rule, int(p), want, fmt.Sprintf("%s; it should have process %d", text, want))
 	}
@@ -253,6 +257,7 @@ func (c *Electorate) Settle() {
 			all := c.record.Calls(c.episode.begin)
 			b := c.endless(all)
 			b.Text += fmt.Sprintf(", and processes still send messages %s after the last event of the test", trace.Seconds(limit))
+			c.explain(b, all)
 			showHabits(b, all)
 			c.Fail(b)
 		}
@@ -290,6 +295,9 @@ func (c *Electorate) ExpectSent(rule string, want int, methods ...string) {
 			rule = ElectionsEnd
 		}
 		b = c.unnecessary(rule, all, surplus)
+		if rule == SecondTimeout {
+			b.Because("It must not start earlier, and T2 has no effect after its election has ended.")
+		}
 		b.Show(nil, "%s", count)
 	case known:
 		b = c.unsent(rule, all, missing)
@@ -300,6 +308,7 @@ func (c *Electorate) ExpectSent(rule string, want int, methods ...string) {
 			show(b, m)
 		}
 	}
+	c.explain(b, all)
 	showHabits(b, all)
 	c.Fail(b)
 }
@@ -342,6 +351,7 @@ func (c *Electorate) WaitUntilSent(rule string, n int, method string) {
 			show(b, last)
 			showSince(b, all, last)
 		}
+		c.explain(b, all)
 		showHabits(b, all)
 		b.Late = true
 		c.Fail(b)

@@ -139,7 +139,9 @@ func compare(sent trace.Calls, expected []step) (surplus *trace.Call, missing *s
 // first message that is not expected.
 func (c *Electorate) endless(all trace.Calls) *trace.RuleError {
 	if took := c.unfinished(all); took != nil {
-		b := Rules.Broken(ElectionsEnd, "process %d took over the election of process %d at %s, but has sent no VICTORY since", took.From, took.To, took.Time())
+		b := Rules.Broken(ElectionsEnd, "process %d took over the election of process %d at %s, but has sent no VICTORY since", took.From, took.To, took.Time()).
+			Because("A process that sends TAKE-OVER must hold an election of its own, even if it is the " +
+				"coordinator already.")
 		b.Nodes = []int{took.From, took.To}
 		show(b, all.LedTo(took.Event, 1).Last())
 		show(b, took)
@@ -228,7 +230,8 @@ func startOf(m *trace.Call) (round int64, starts bool) {
 }
 
 // unsent returns the violation of a rule by a message that has not been sent. It shows the last restart
-// of its sender, the first message that the sender received, and the first one that it sent.
+// of its sender. On the ring it shows the message that the sender should have sent on. Otherwise it shows the
+// first message that the sender received, and the first one that it sent.
 func (c *Electorate) unsent(rule string, all trace.Calls, missing *step) *trace.RuleError {
 	p := missing.from
 	b := Rules.Broken(rule, "process %d sent no %s to process %d", p, nameOf(missing.method), missing.to)
@@ -240,6 +243,10 @@ func (c *Electorate) unsent(rule string, all trace.Calls, missing *step) *trace.
 		b.Show(e, "process %d restarted at %s", p, e.Time())
 	}
 	ofThis := all.Where(func(m *trace.Call) bool { return stepOf(m).initiator == missing.initiator })
+	if missing.method == "Ring.Coordinator" {
+		showLastHop(b, ofThis, missing)
+		return b
+	}
 	received, sent := ofThis.To(p).Arrived().First(), ofThis.From(p).First()
 	show(b, received)
 	show(b, sent)
@@ -247,6 +254,21 @@ func (c *Electorate) unsent(rule string, all trace.Calls, missing *step) *trace.
 		b.Show(nil, "process %d sent and received no messages", p)
 	}
 	return b
+}
+
+// showLastHop shows the message after which a COORDINATOR is missing: the COORDINATOR that its sender has received,
+// or the ELECTION that has returned to the initiator. election has the messages of this initiator.
+func showLastHop(b *trace.RuleError, election trace.Calls, missing *step) {
+	p := missing.from
+	arrived := election.To(p).Arrived()
+	tried := election.Of(missing.method).From(p).Last()
+	if p == int(missing.initiator) {
+		show(b, arrived.Of("Ring.Election").Last())
+		show(b, tried)
+		return
+	}
+	show(b, arrived.Of(missing.method).Last())
+	show(b, tried)
 }
 
 // showLatest shows the last message that process p has received, and the last one that it has
@@ -288,6 +310,7 @@ func (c *Electorate) disagree(rule string, p int, want labrpc.NodeID, text strin
 			b.Rule, b.Why = Agreement, Rules[Agreement] // the messages were right, but the choice was not
 		}
 	}
+	c.explain(b, all)
 	showHabits(b, all)
 	b.Late = true
 	c.Fail(b)

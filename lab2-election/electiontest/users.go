@@ -165,7 +165,8 @@ func (u *Users) checkDead(x *user) {
 	}
 	u.mu.Unlock()
 	if holder >= 0 {
-		u.Failf(AtMostOneHolder, "Lock of process %d returned true after Kill, although process %d held the lock; it must return false", x.env.ID(), holder)
+		u.Fail(Rules.Broken(AtMostOneHolder, "Lock of process %d returned true after Kill, although process %d held the lock; it must return false", x.env.ID(), holder).
+			Because("A Lock that is ended by Kill has not got the lock."))
 	}
 }
 

@@ -64,8 +64,9 @@ var ringRules = []trace.Rule{
 	},
 	{
 		Name: ClosestPreceding, Kind: trace.Safety,
-		Statement:   "A node replies to Next with the owner if that is its successor, and otherwise with the closest known node before the identifier.",
-		Explanation: "A lookup that goes past the identifier has to go around the ring again.",
+		Statement: "A node replies to Next with the owner if that is its successor, and otherwise with the closest known node before the identifier.",
+		Explanation: "A lookup that goes past the identifier has to go around the ring again, and one with shorter " +
+			"steps takes more of them.",
 	},
 	{
 		Name: Iterative, Kind: trace.Safety,
@@ -109,7 +110,7 @@ var ringRules = []trace.Rule{
 	{
 		Name: NotifyMovesForward, Kind: trace.Safety,
 		Statement:   "A node replaces its predecessor only by a closer node, or after the predecessor is gone.",
-		Explanation: "A node that is farther away has not heard of the closer one yet.",
+		Explanation: "The predecessor determines which keys the node owns.",
 	},
 	{
 		Name: StabiliseMovesNearer, Kind: trace.Safety,
@@ -120,7 +121,7 @@ var ringRules = []trace.Rule{
 		// A list may also contain nodes that follow the node itself.
 		Name: ListFollowsSuccessor, Kind: trace.Safety,
 		Statement:   "A successor list consists of the successor and the successor's own list, until it is full or reaches the node itself.",
-		Explanation: "A list that is not renewed contains crashed nodes when it is needed.",
+		Explanation: "When the successor crashes, the next node of the list takes its place.",
 		Source:      "Stoica et al., section 5.2",
 	},
 	{

@@ -45,7 +45,7 @@ var tableRules = []trace.Rule{
 	{
 		Name: ClosestAreNamed, Kind: trace.Safety,
 		Statement:   "A node replies with the K contacts closest to the target, the closest first.",
-		Explanation: "If the target's bucket has too few contacts, the others come from other buckets.",
+		Explanation: "The distance is the XOR of two identifiers, and the contacts may be in any bucket.",
 	},
 	{
 		Name: HolderAnswers, Kind: trace.Safety,

@@ -142,7 +142,8 @@ func (j *floodChecker) sends(e *trace.Event) *trace.RuleError {
 		return nil
 	}
 	if int(args.From) != e.From {
-		return Rules.BrokenAt(ReversePath, e, "node %d sent %s %v to node %d with the field From = %d; it must be the node that sends the message on this hop", e.From, j.question, args.ID, e.To, args.From)
+		return Rules.BrokenAt(ReversePath, e, "node %d sent %s %v to node %d with the field From = %d; it must be the node that sends the message on this hop", e.From, j.question, args.ID, e.To, args.From).
+			Because("The receiver sends its answers to the node in this field.")
 	}
 	return j.passedOn(e, f, args)
 }
@@ -175,7 +176,8 @@ func (j *floodChecker) passedOn(e *trace.Event, f *flood, args chordapi.QueryArg
 		}
 	}
 	return Rules.BrokenAt(Horizon, e, "node %d received %s %v from %v, and forwarded it to node %d with a TTL of %d",
-		e.From, j.question, args.ID, got, e.To, args.TTL)
+		e.From, j.question, args.ID, got, e.To, args.TTL).
+		Because("Subtract 1 from the TTL first, and then decide whether to forward the message.")
 }
 
 // answered checks an answer that is sent.
@@ -195,7 +197,8 @@ func (j *floodChecker) answered(e *trace.Event, id chordapi.MessageID) *trace.Ru
 	}
 	if f.due[e.From]--; f.due[e.From] < 0 {
 		return Rules.BrokenAt(OnceEach, e, "node %d sent one %s more for %v than it had received, plus its own%v",
-			e.From, j.answer, id, f.copyAt(e.From))
+			e.From, j.answer, id, f.copyAt(e.From)).
+			Because("So it answers once, and sends each answer that it receives on once.")
 	}
 	return nil
 }

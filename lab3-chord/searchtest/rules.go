@@ -35,9 +35,10 @@ const (
 var AllRules = []trace.Rule{
 	{
 		Name: AnswerIsComplete, Kind: trace.Safety,
-		Statement:   "A search finds every matching file of all peers that are up and that it reaches.",
-		Explanation: "A search with an index reaches all registered peers.",
-		Source:      "Saroiu et al. 2002",
+		Statement: "A search finds every matching file of all peers that are up and that it reaches.",
+		Explanation: "A search with an index reaches all registered peers, and a flood reaches those within its " +
+			"TTL.",
+		Source: "Saroiu et al. 2002",
 	},
 	{
 		Name: AnswersAreTrue, Kind: trace.Safety,
@@ -46,7 +47,7 @@ var AllRules = []trace.Rule{
 	{
 		Name: NoStaleEntry, Kind: trace.Safety,
 		Statement:   "A search finds no files of peers that have left or have been silent for longer than Expiry.",
-		Explanation: "A peer that crashes cannot send a message about it.",
+		Explanation: "An index has only the files of the latest registration of each peer that is still there.",
 	},
 	{
 		Name: OneQuestion, Kind: trace.Safety,
@@ -60,9 +61,8 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: StraightFromOwner, Kind: trace.Safety,
-		Statement:   "A file is fetched completely, and directly from the peer that has it.",
-		Explanation: "An index that also carried the files would be too slow.",
-		Source:      "Saroiu et al. 2002",
+		Statement: "A file is fetched completely, and directly from the peer that has it.",
+		Source:    "Saroiu et al. 2002",
 	},
 	{
 		Name: OncePerPeriod, Kind: trace.Safety,
@@ -74,8 +74,7 @@ var AllRules = []trace.Rule{
 		// and later copies are ignored. So fewer servents may be reached than are
 		// within TTL hops.
 		Name: Horizon, Kind: trace.Safety,
-		Statement:   "A query with a TTL of t reaches the servents that are at most t hops away, and no others.",
-		Explanation: "Subtract 1 from the TTL first, and then decide whether to forward the query.",
+		Statement: "A query with a TTL of t reaches the servents that are at most t hops away, and no others.",
 	},
 	{
 		Name: OnceEach, Kind: trace.Safety,
@@ -103,9 +102,8 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: KeepsNeighbours, Kind: trace.Liveness,
-		Statement:   "A servent finds as many neighbours as its options require, replaces those that crash, and connects to no more.",
-		Explanation: "It needs to know only one other servent when it joins.",
-		Source:      "Gnutella 0.6, section 2.2.4",
+		Statement: "A servent finds as many neighbours as its options require, replaces those that crash, and connects to no more.",
+		Source:    "Gnutella 0.6, section 2.2.4",
 	},
 	{
 		Name: SupernodesOnly, Kind: trace.Safety,

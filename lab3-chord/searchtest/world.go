@@ -105,8 +105,9 @@ func (w *SearchWorld) ExpectOncePerPeriod(name string, period time.Duration) {
 	}
 	for link, times := range sent {
 		if times < periods*4/5 {
-			w.Failf(OncePerPeriod, "node %d sent %s to node %d only %d times within %d periods; a period is %s",
-				link[0], name, link[1], times, periods, peertest.Seconds(period))
+			w.Fail(Rules.Broken(OncePerPeriod, "node %d sent %s to node %d only %d times within %d periods; a period is %s",
+				link[0], name, link[1], times, periods, peertest.Seconds(period)).
+				Because("Other nodes conclude from these messages that it is up."))
 		}
 	}
 }
@@ -240,10 +241,12 @@ func (t *Transfer) Succeeds() {
 func (t *Transfer) Fails() {
 	t.wait()
 	if t.ok && t.w.item(t.hit) < 0 {
-		t.w.Failf(StraightFromOwner, "Get of node %d for %q returned true, although node %d does not have the file", t.to, t.hit.File.Name, t.hit.Owner)
+		t.w.Fail(Rules.Broken(StraightFromOwner, "Get of node %d for %q returned true, although node %d does not have the file", t.to, t.hit.File.Name, t.hit.Owner).
+			Because("Get must return false unless it has received the whole file."))
 	}
 	if t.ok && !bytes.Equal(t.data, t.content()) {
-		t.w.Failf(StraightFromOwner, "Get of node %d for %q returned %d bytes and true, although node %d crashed before it had sent the whole file", t.to, t.hit.File.Name, len(t.data), t.hit.Owner)
+		t.w.Fail(Rules.Broken(StraightFromOwner, "Get of node %d for %q returned %d bytes and true, although node %d crashed before it had sent the whole file", t.to, t.hit.File.Name, len(t.data), t.hit.Owner).
+			Because("Get must return false unless it has received the whole file."))
 	}
 	t.w.straight()
 }
@@ -270,7 +273,8 @@ func (w *SearchWorld) item(hit chordapi.Hit) int {
 func (w *SearchWorld) straight() {
 	for _, c := range w.Past.Sent("Library.Fetch") {
 		if !w.fetches[[2]labrpc.NodeID{labrpc.NodeID(c.From), labrpc.NodeID(c.To)}] {
-			w.Failf(StraightFromOwner, "node %d sent %v, which is not the owner in the hit", c.From, peertest.Sent(c))
+			w.Fail(Rules.Broken(StraightFromOwner, "node %d sent %v, which is not the owner in the hit", c.From, peertest.Sent(c)).
+				Because("An index that also carried the files would be too slow."))
 		}
 	}
 }

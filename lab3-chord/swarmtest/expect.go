@@ -53,7 +53,9 @@ func (s *Swarm) ExpectFew(p labrpc.NodeID) []labrpc.NodeID {
 		seen[other] = true
 	}
 	if len(named) != s.Options.View {
-		s.Failf(EqualView, "the tracker replied to peer %d with %d peers, not with %d of %d", p, len(named), s.Options.View, s.crowd.Peers-1)
+		s.Fail(Rules.Broken(EqualView, "the tracker replied to peer %d with %d peers, not with %d of %d", p, len(named), s.Options.View, s.crowd.Peers-1).
+			Because("If it knows enough peers, it names exactly View, so that all peers get the same number of " +
+				"neighbours."))
 	}
 	return named
 }
@@ -62,7 +64,8 @@ func (s *Swarm) ExpectFew(p labrpc.NodeID) []labrpc.NodeID {
 func (s *Swarm) ExpectAll(named map[labrpc.NodeID]bool, p labrpc.NodeID) {
 	for _, other := range s.all() {
 		if other != p && !named[other] {
-			s.Failf(EqualView, "the tracker never named peer %d to peer %d, which has announced itself many times", other, p)
+			s.Fail(Rules.Broken(EqualView, "the tracker never named peer %d to peer %d, which has announced itself many times", other, p).
+				Because("A peer that is never named is not found by new peers."))
 		}
 	}
 }
@@ -71,7 +74,8 @@ func (s *Swarm) ExpectAll(named map[labrpc.NodeID]bool, p labrpc.NodeID) {
 // chunks.
 func (s *Swarm) ExpectLost(p labrpc.NodeID) {
 	if got := s.crowd.Chunks - s.Missing(p); got > 0 {
-		s.Failf(GoneIsGone, "peer %d has %d chunks, although the tracker was down and it cannot know any other peer", p, got)
+		s.Fail(Rules.Broken(GoneIsGone, "peer %d has %d chunks, although the tracker was down and it cannot know any other peer", p, got).
+			Because("A new peer may contact only peers that the tracker has named."))
 	}
 }
 
@@ -264,8 +268,9 @@ func (s *Swarm) ExpectChokesInOrder(seed labrpc.NodeID, players ...labrpc.NodeID
 		why = peertest.Because("sent an Unchoke at %v, which overtook the Choke; it must wait until the Choke has been acknowledged",
 			peertest.MomentOf(last.Event))
 	}
-	s.Failf(SeedsTakeTurns, "peer %d sent a Choke to peer %d at %v. A moment later peer %d was no longer interested, so that peer %d must get a slot; peer %d %v",
-		seed, choked, peertest.MomentOf(first.Event), players[i], choked, seed, why)
+	s.Fail(Rules.Broken(SeedsTakeTurns, "peer %d sent a Choke to peer %d at %v. A moment later peer %d was no longer interested, so that peer %d must get a slot; peer %d %v",
+		seed, choked, peertest.MomentOf(first.Event), players[i], choked, seed, why).
+		Because("The last Choke or Unchoke that reaches a neighbour must be the last one that was sent to it."))
 }
 
 // unchoked returns those of the scripted peers that p has unchoked.
@@ -300,32 +305,45 @@ func (s *Swarm) ExpectLuck(p labrpc.NodeID, rotations int, players ...labrpc.Nod
 	lucky := make(map[labrpc.NodeID]bool)
 	var last labrpc.NodeID
 	var since, none time.Duration
+	single := s.Now() // when at most one of them was last unchoked
+	fail := func(format string, args ...any) {
+		if several := s.Now() - single; several > 2*time.Second {
+			s.Fail(Rules.Broken(TitForTat, "peer %d has had several neighbours unchoked for %s, now peers %v, although none of them uploads",
+				p, peertest.Seconds(several), s.unchoked(p, players)).
+				Because("A neighbour that has sent no chunk gets none of these slots, even if they are free. " +
+					"It can get only the optimistic slot."))
+		}
+		s.Failf(OptimisticUnchoke, format, args...)
+	}
 	most := s.Options.Optimistic + s.Options.Choke + time.Second
 	for end := s.Now() + time.Duration(rotations)*s.Options.Optimistic; s.Now() < end; s.Sleep(500 * time.Millisecond) {
 		now := s.unchoked(p, players)
+		if len(now) <= 1 {
+			single = s.Now()
+		}
 		switch {
 		case len(now) == 0:
 			if none == 0 {
 				none = s.Now()
 			}
 			if s.Now() > none+s.Options.Choke {
-				s.Failf(OptimisticUnchoke, "peer %d has had no neighbour unchoked for %s, although %d are interested",
+				fail("peer %d has had no neighbour unchoked for %s, although %d are interested",
 					p, peertest.Seconds(s.Now()-none), len(players))
 			}
 		case now[0] != last:
 			if held := s.Now() - since; last != 0 && held < s.Options.Optimistic-time.Second {
-				s.Failf(OptimisticUnchoke, "peer %d gave the optimistic slot to peer %d and, after only %s, to peer %d; each neighbour must keep it for %s",
+				fail("peer %d gave the optimistic slot to peer %d and, after only %s, to peer %d; each neighbour must keep it for %s",
 					p, last, peertest.Seconds(held), now[0], peertest.Seconds(s.Options.Optimistic))
 			}
 			last, since, none = now[0], s.Now(), 0
 			lucky[last] = true
 		case s.Now() > since+most:
-			s.Failf(OptimisticUnchoke, "peer %d has had peer %d, which uploads nothing, unchoked for %s; the optimistic slot must change every %s",
+			fail("peer %d has had peer %d, which uploads nothing, unchoked for %s; the optimistic slot must change every %s",
 				p, last, peertest.Seconds(s.Now()-since), peertest.Seconds(s.Options.Optimistic))
 		}
 	}
 	if len(lucky) < min(3, len(players)) {
-		s.Failf(OptimisticUnchoke, "peer %d gave the optimistic slot to only %d of %d neighbours in %d rotations", p, len(lucky), len(players), rotations)
+		fail("peer %d gave the optimistic slot to only %d of %d neighbours in %d rotations", p, len(lucky), len(players), rotations)
 	}
 }
 
@@ -398,8 +416,10 @@ func (s *Swarm) WaitForACopy(seed labrpc.NodeID, most int, limit time.Duration) 
 				peertest.Seconds(limit), len(lacking), s.crowd.Chunks, lacking[:min(4, len(lacking))])
 		}
 		if gave := len(s.checker.state(seed).sent); gave > most {
-			s.Failf(RarestFirst, "the seed, peer %d, has sent %d chunks, but no other peer has %d of %d chunks, such as %v; the same chunks were requested too often",
-				seed, gave, len(lacking), s.crowd.Chunks, lacking[:min(4, len(lacking))])
+			s.Fail(Rules.Broken(RarestFirst, "the seed, peer %d, has sent %d chunks, but no other peer has %d of %d chunks, such as %v; the same chunks were requested too often",
+				seed, gave, len(lacking), s.crowd.Chunks, lacking[:min(4, len(lacking))]).
+				Because("Among chunks that are equally rare, it must choose at random. Otherwise all peers request " +
+					"the same ones."))
 		}
 	}
 }

@@ -111,7 +111,9 @@ func (m *Meeting) ExpectFound(rule string, torrent chordapi.InfoHash, p labrpc.N
 func (m *Meeting) ExpectSome(torrent chordapi.InfoHash, p labrpc.NodeID, many int) {
 	peers := slices.Compact(slices.Sorted(slices.Values(m.announce(torrent, p))))
 	if len(peers) != many {
-		m.Failf(EqualView, "Announce of node %d returned %d peers, %v, not %d", p, len(peers), peers, many)
+		m.Fail(Rules.Broken(EqualView, "Announce of node %d returned %d peers, %v, not %d", p, len(peers), peers, many).
+			Because("If it knows enough peers, it names exactly View, so that all peers get the same number of " +
+				"neighbours."))
 	}
 }
 

@@ -61,7 +61,7 @@ var AllRules = []trace.Rule{
 	{
 		Name: PeersAnnounce, Kind: trace.Liveness,
 		Statement:   "A peer announces itself every Period, and looks for more neighbours while it has fewer than View.",
-		Explanation: "The tracker forgets silent peers, and new peers find only those that it names.",
+		Explanation: "The tracker forgets silent peers. A neighbour counts only as long as it replies.",
 	},
 	{
 		Name: SwarmFinishes, Kind: trace.Liveness,
@@ -78,8 +78,9 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: HaveIsTold, Kind: trace.Liveness,
-		Statement:   "A peer sends a Have for each new chunk to all its neighbours within Tell.",
-		Explanation: "Neighbours request only chunks that have been announced.",
+		Statement: "A peer sends a Have for each new chunk to all its neighbours within Tell.",
+		Explanation: "Neighbours request only chunks that have been announced: in a Have, or in the bitfield of a " +
+			"Handshake or its reply.",
 	},
 	{
 		Name: RarestFirst, Kind: trace.Safety,

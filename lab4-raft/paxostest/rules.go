@@ -88,9 +88,10 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: Termination, Kind: trace.Liveness,
-		Statement:   "After the last fault, every Propose returns if a majority of the acceptors can be reached.",
-		Explanation: "A proposer that is refused must try again with a larger number.",
-		Source:      "Lamport, Paxos Made Simple, §2.4",
+		Statement: "After the last fault, every Propose returns if a majority of the acceptors can be reached.",
+		Explanation: "A proposer must repeat requests that get no reply, and try again with a larger number if it " +
+			"is refused.",
+		Source: "Lamport, Paxos Made Simple, §2.4",
 	},
 	{
 		Name: BacksOff, Kind: trace.Safety,

@@ -64,7 +64,8 @@ func (s *Synod) Accept(p, acceptor labrpc.NodeID, n paxosapi.Number, value strin
 
 func (s *Synod) ask(p, acceptor labrpc.NodeID, method string, args, reply any) {
 	if !s.Net().Ends(p)[acceptor].Call(method, args, reply) {
-		s.Failf(Termination, "acceptor %d is up but did not reply to %s", acceptor, method)
+		s.Fail(Rules.Broken(Termination, "acceptor %d is up but did not reply to %s", acceptor, method).
+			Because("For this, an acceptor must reply to every request."))
 	}
 }
 

@@ -11,13 +11,17 @@ import (
 )
 
 // A cause is what the recent messages show about the cause of a failure: the details and the
-// evidence of a violation whose other fields are not set yet.
+// evidence of a violation whose other fields are not set yet. Its Why replaces the explanation
+// of the rule, unless it is "".
 type cause = trace.RuleError
 
 // fail is like Failf, and adds a cause to the message.
 func (c *Cluster) fail(w cause, rule, format string, args ...any) {
 	b := Rules.Broken(rule, format, args...)
 	b.Detail, b.Evidence, b.Late = w.Detail, w.Evidence, w.Late
+	if w.Why != "" {
+		b.Because(w.Why)
+	}
 	c.Fail(b)
 }
 
@@ -73,6 +77,9 @@ func (c *Cluster) causeOf(l lack) (w cause) {
 		c.replicationTo(&w, l.among, l.proposal)
 	case CandidateAsksAll, LeaderReplicates:
 		w = c.lastRequest(l.among[0], l.rule == CandidateAsksAll)
+	case KilledIsSilent:
+		w.Why = "Kill must not wait for the goroutine that sends to applyCh, because the service receives nothing " +
+			"while it calls Kill."
 	}
 	for _, m := range c.calls() {
 		if m.HandlerWasRunning() {

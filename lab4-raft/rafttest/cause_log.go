@@ -114,9 +114,29 @@ func (c *Cluster) replicationTo(w *cause, lack Group, at Proposal) {
 	}
 	if last != nil {
 		w.Show(last.Event, "last request of server %d to server %d: %s", last.from, last.to, last.text())
+		repeatedSnapshot(w, calls, last)
 	} else if to >= 0 && !c.foreign && at.Server != raftapi.Nobody {
 		w.Show(nil, "server %d has sent no AppendEntries to server %d", at.Server, lack[to])
 	}
+}
+
+// repeatedSnapshot explains that the last request of a leader is a snapshot which the follower has
+// acknowledged several times before, if this is the case.
+func repeatedSnapshot(w *cause, calls []*call, last *call) {
+	var acknowledged []*call
+	for _, m := range calls {
+		same := m.kind == installRequest && m.from == last.from && m.to == last.to && m.term == last.term && m.index == last.index
+		if same && m.Returned != nil && m.reply.term <= m.term && m.Returned.ID < last.event {
+			acknowledged = append(acknowledged, m)
+		}
+	}
+	if last.kind != installRequest || len(acknowledged) < 3 {
+		return
+	}
+	first := acknowledged[0].Returned
+	w.Show(first, "server %d has acknowledged this snapshot %d times since %s", last.to, len(acknowledged), first.Time())
+	w.Why = "After the reply to a snapshot, nextIndex must be above the last index of the snapshot, even if matchIndex " +
+		"does not change. A late refusal must not move nextIndex below matchIndex + 1."
 }
 
 // confirmed describes how much of its log each of these servers has confirmed to a

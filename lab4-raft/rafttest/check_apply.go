@@ -100,7 +100,8 @@ func (s *view) executes(e *trace.Event, v *service, index raftapi.Index) *trace.
 	v.last, v.event, v.unknown = index, e.ID, false
 
 	if other, ok := s.passed[index]; ok {
-		b := Rules.BrokenAt(StateMachineSafety, e, "server %d applied %s at index %d, but server %d skipped this index", e.Node, commandText(command), index, other.node)
+		b := Rules.BrokenAt(StateMachineSafety, e, "server %d applied %s at index %d, but server %d skipped this index", e.Node, commandText(command), index, other.node).
+			Because("A server must apply every committed command, and leave none out.")
 		return with(b, other.node, other.event)
 	}
 	other, ok := s.applied[index]
@@ -122,7 +123,8 @@ func (s *view) executes(e *trace.Event, v *service, index raftapi.Index) *trace.
 // passes records that a service has skipped an index.
 func (s *view) passes(e *trace.Event, index raftapi.Index, now execution) *trace.RuleError {
 	if other, ok := s.applied[index]; ok {
-		b := Rules.BrokenAt(StateMachineSafety, e, "server %d applied index %d and skipped index %d, where server %d applied %s", e.Node, e.N, index, other.node, commandText(other.command))
+		b := Rules.BrokenAt(StateMachineSafety, e, "server %d applied index %d and skipped index %d, where server %d applied %s", e.Node, e.N, index, other.node, commandText(other.command)).
+			Because("A server must apply every committed command, and leave none out.")
 		return with(b, other.node, other.event)
 	}
 	if _, ok := s.passed[index]; !ok {

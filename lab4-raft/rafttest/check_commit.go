@@ -96,7 +96,8 @@ func (s *view) within(e *trace.Event, m *serverView, term raftapi.Term, index ra
 		return nil
 	}
 	if alone {
-		return Rules.BrokenAt(PersistBeforePromise, e, "server %d, the only server of its configuration, %s index %d before it saved this entry", m.id, did, index)
+		return Rules.BrokenAt(PersistBeforePromise, e, "server %d, the only server of its configuration, %s index %d before it saved this entry", m.id, did, index).
+			Because("An entry must also be on the disk of the leader before the leader counts itself for it.")
 	}
 	if !leads {
 		b := Rules.BrokenAt(CommitWithinReach, e, "server %d %s index %d, but the messages of its leaders confirm only the entries up to index %d", m.id, did, index, limit)
@@ -104,21 +105,25 @@ func (s *view) within(e *trace.Event, m *serverView, term raftapi.Term, index ra
 	}
 	own := m.durable.last().index
 	if !s.noDisks && own < index && m.leads.reached(config, endless) >= index {
-		b := Rules.BrokenAt(PersistBeforePromise, e, "server %d, the leader of term %d, %s index %d before this entry was on its own disk", m.id, term, did, index)
+		b := Rules.BrokenAt(PersistBeforePromise, e, "server %d, the leader of term %d, %s index %d before this entry was on its own disk", m.id, term, did, index).
+			Because("An entry must also be on the disk of the leader before the leader counts itself for it.")
 		b.Show(nil, "Save does not wait for the disk, but messages sent afterwards do: if a leader saves an entry before it sends it, the entry is on its own disk when a follower replies")
 		return b
 	}
 	if s.noDisks {
 		own = endless
 	}
-	b := Rules.BrokenAt(CommitRule, e, "server %d, the leader of term %d, %s index %d, but %s", m.id, term, did, index, m.leads.storedBy(config, own, index))
+	b := Rules.BrokenAt(CommitRule, e, "server %d, the leader of term %d, %s index %d, but %s", m.id, term, did, index, m.leads.storedBy(config, own, index)).
+		Because("A follower counts only for the entries of a request of this term to which it has replied with " +
+			"Success. Half of the servers are not a majority.")
 	if m.leads.reached(config, own) >= index {
 		old := "an earlier term"
 		if t, ok := m.saved.termAt(index); ok {
 			old = fmt.Sprintf("term %d", t)
 		}
 		b = Rules.BrokenAt(CommitRule, e, "server %d, the leader of term %d, %s index %d, whose entry is of %s, but no entry of term %d is on a majority yet",
-			m.id, term, did, index, old, term)
+			m.id, term, did, index, old, term).
+			Because("An entry of an earlier term can still be overwritten although a majority has stored it.")
 	}
 	if a := m.leads.reply; a != nil {
 		b.Show(nil, "last reply that it received: server %d replied Success=%t to %v", a.to.to, a.yes || a.to.kind == installRequest, a.to)

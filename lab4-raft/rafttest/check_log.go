@@ -116,7 +116,8 @@ func (s *view) checkRemoval(e *trace.Event, m *serverView) *trace.RuleError {
 	var b *trace.RuleError
 	switch {
 	case was == m.restored && d.kept == 0 && d.base == was.base:
-		b = Rules.BrokenAt(PersistBeforePromise, e, "server %d has forgotten its log in a restart: the entry with index %d and term %d was on its disk, and the log that it saved next has no entry from before", m.id, old.index, old.term)
+		b = Rules.BrokenAt(PersistBeforePromise, e, "server %d has forgotten its log in a restart: the entry with index %d and term %d was on its disk, and the log that it saved next has no entry from before", m.id, old.index, old.term).
+			Because("A server that restarts must read its term, its vote and its log from its disk.")
 	case d.term == was.term && d.vote == labrpc.NodeID(m.id) && m.ballots[d.term] != nil && !follows:
 		b = Rules.BrokenAt(LeaderAppendOnly, e, "server %d, a candidate or the leader of term %d, removed the entry with index %d and term %d from its log", m.id, d.term, old.index, old.term)
 	case d.base != was.base:

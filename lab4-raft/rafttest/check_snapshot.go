@@ -59,11 +59,14 @@ func endOf(data []byte) raftapi.Index {
 func (s *view) checkSameSnapshot(e *trace.Event, m *serverView) *trace.RuleError {
 	switch d, was := s.newImage, s.oldImage; {
 	case d.baseTerm != was.baseTerm:
-		return Rules.BrokenAt(LogMatching, e, "server %d saved a snapshot up to index %d with term %d, but it had saved the same index with term %d before", m.id, d.base, d.baseTerm, was.baseTerm)
+		return Rules.BrokenAt(LogMatching, e, "server %d saved a snapshot up to index %d with term %d, but it had saved the same index with term %d before", m.id, d.base, d.baseTerm, was.baseTerm).
+			Because("A snapshot keeps the index and the term of its last entry, because the consistency check of " +
+				"the next entry needs them.")
 	case bytes.Equal(d.snapshot, was.snapshot):
 		return nil
 	case len(d.snapshot) == 0:
-		return Rules.BrokenAt(SnapshotAndLogTogether, e, "server %d saved its state without the snapshot up to index %d, and so deleted this snapshot: Save replaces both", m.id, d.base)
+		return Rules.BrokenAt(SnapshotAndLogTogether, e, "server %d saved its state without the snapshot up to index %d, and so deleted this snapshot: Save replaces both", m.id, d.base).
+			Because("So each Save must pass the current snapshot. A server that restarts reads it from its disk.")
 	case m.sentSnapshot(d.base) == nil:
 		return Rules.BrokenAt(SnapshotAndLogTogether, e, "server %d saved a new snapshot, but the log that it saved with it still begins after index %d, where the old snapshot ended", m.id, d.base)
 	case endOf(was.snapshot) == d.base && endOf(d.snapshot) > 0 && endOf(d.snapshot) < d.base:
@@ -90,7 +93,9 @@ func (s *view) checkNewSnapshot(e *trace.Event, m *serverView) *trace.RuleError 
 			return Rules.BrokenAt(SnapshotKeepsConfig, e, "server %d saved the snapshot of server %d with %s, but received it with %s", m.id, from.from, configText(d.first), configText(from.config))
 		}
 	case known && term != d.baseTerm:
-		return Rules.BrokenAt(LogMatching, e, "server %d saved a snapshot up to index %d with term %d, but this entry is of term %d", m.id, d.base, d.baseTerm, term)
+		return Rules.BrokenAt(LogMatching, e, "server %d saved a snapshot up to index %d with term %d, but this entry is of term %d", m.id, d.base, d.baseTerm, term).
+			Because("A snapshot keeps the index and the term of its last entry, because the consistency check of " +
+				"the next entry needs them.")
 	case known:
 		if want := s.orFirst(was.configAt(d.base)); !sameServers(config, want) {
 			return Rules.BrokenAt(SnapshotKeepsConfig, e, "server %d saved a snapshot up to index %d with %s, but the newest configuration in its log up to there is %s", m.id, d.base, configText(d.first), configText(want))

@@ -165,6 +165,10 @@ func (s *view) checkQuorum(e *trace.Event, m *serverView, term raftapi.Term) *tr
 	}
 	voters := slices.Sorted(maps.Keys(b.votes))
 	out := Rules.BrokenAt(ElectionQuorum, e, "server %d became the leader of term %d with %s, which is not a majority of %s", m.id, term, votesText(voters, mine), configText(config))
+	if len(config.New) > 0 {
+		out.Because("A joint configuration needs a majority of Old and a majority of New. " +
+			"It applies as soon as it is in the log.")
+	}
 	with(out, m.id, b.event)
 	for _, p := range voters {
 		with(out, int(p), b.votes[p])
@@ -239,11 +243,15 @@ func (s *view) checkReplyTerm(e *trace.Event, m *serverView, a *reply) *trace.Ru
 		return with(b, r.from, came)
 	}
 	if a.term == 0 && floor > 0 {
-		b := Rules.BrokenAt(TermsNeverDecrease, e, "server %d was in term %d when it received the %v of server %d, but %s", m.id, floor, r.kind, r.from, termNotSet)
+		b := Rules.BrokenAt(TermsNeverDecrease, e, "server %d was in term %d when it received the %v of server %d, but %s", m.id, floor, r.kind, r.from, termNotSet).
+			Because("Every reply carries the current term of its server, so that the sender of an old request " +
+				"learns of this term.")
 		return with(b, r.from, came)
 	}
 	if a.term < floor {
-		b := Rules.BrokenAt(TermsNeverDecrease, e, "server %d was in term %d when it received the %v of server %d, but replied with term %d", m.id, floor, r.kind, r.from, a.term)
+		b := Rules.BrokenAt(TermsNeverDecrease, e, "server %d was in term %d when it received the %v of server %d, but replied with term %d", m.id, floor, r.kind, r.from, a.term).
+			Because("Every reply carries the current term of its server, so that the sender of an old request " +
+				"learns of this term.")
 		return with(b, r.from, came)
 	}
 	return nil
@@ -259,11 +267,14 @@ func (s *view) checkRequestTerm(e *trace.Event, m *serverView, r *request) *trac
 	case r.term < m.start && !s.noDisks:
 		return Rules.BrokenAt(TermsNeverDecrease, e, "server %d sent %v with term %d, but its disk had term %d when it started", m.id, r.kind, r.term, m.start)
 	case r.name != m.id:
-		return Rules.BrokenAt(FollowersArePassive, e, "server %d sent %v with the number of server %d as the sender", m.id, r.kind, r.name)
+		return Rules.BrokenAt(FollowersArePassive, e, "server %d sent %v with the number of server %d as the sender", m.id, r.kind, r.name).
+			Because("The receiver takes the number of the sender from the request.")
 	case r.kind == voteRequest:
 		return nil
 	case s.newLeader != nil && !s.ran(m, r.term):
-		return Rules.BrokenAt(FollowersArePassive, e, "server %d sent %v with term %d, but it was not a candidate in this term", m.id, r.kind, r.term)
+		return Rules.BrokenAt(FollowersArePassive, e, "server %d sent %v with term %d, but it was not a candidate in this term", m.id, r.kind, r.term).
+			Because("A server that has adopted a larger term is a follower, which only replies. So check the role " +
+				"and read the term of a request in the same critical section.")
 	}
 	if h := m.deposed(r.term); h != nil && e.At-h.at > stepDownLimit {
 		b := Rules.BrokenAt(StepsDown, e, "server %d still sent %v with term %d, although it had received a message with term %d at %s", m.id, r.kind, r.term, h.term, trace.Seconds(h.at))

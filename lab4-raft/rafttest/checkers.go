@@ -318,7 +318,8 @@ func (s *view) save(e *trace.Event) *trace.RuleError {
 	}
 	var g gap
 	if errors.As(err, &g) && g.index > 0 {
-		return Rules.BrokenAt(LogMatching, e, "server %d saved a log in which the entry after index %d has index %d", m.id, g.after, g.index)
+		return Rules.BrokenAt(LogMatching, e, "server %d saved a log in which the entry after index %d has index %d", m.id, g.after, g.index).
+			Because("The entries of a log have consecutive indexes.")
 	}
 	if err != nil {
 		return Rules.BrokenAt(SavedIsReadable, e, "the state that server %d saved cannot be decoded: %v", e.Node, err)

@@ -134,7 +134,8 @@ func (c *Cluster) ExpectExecuted(commands ...any) {
 					}
 					return lack{Agreement, fmt.Sprintf("command %s has not been executed by server %d", bareText(command), p), Group{p}, Proposal{Server: raftapi.Nobody}}
 				}
-				c.Failf(StateMachineSafety, "the server that accepted command %s has executed it, but server %d has not, although it has executed later commands", bareText(command), p)
+				c.Fail(Rules.Broken(StateMachineSafety, "the server that accepted command %s has executed it, but server %d has not, although it has executed later commands", bareText(command), p).
+					Because("A server must apply every committed command, and leave none out."))
 			}
 		}
 		return lack{}

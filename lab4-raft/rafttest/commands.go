@@ -43,7 +43,8 @@ func (c *Cluster) TryPropose(server labrpc.NodeID, command any) (p Proposal, ok 
 	var term raftapi.Term
 	c.Unhurried(server, func() { index, term, ok = s.raft.Start(command) })
 	if ok && term < before && c.Up(server) {
-		c.Failf(TermsNeverDecrease, "Start of server %d returned term %d, after GetState had returned term %d", server, term, before)
+		c.Fail(Rules.Broken(TermsNeverDecrease, "Start of server %d returned term %d, after GetState had returned term %d", server, term, before).
+			Because("Start returns the current term, which is that of the new entry."))
 	}
 	if ok {
 		if b := c.rival(server, term); b != nil {

@@ -128,9 +128,13 @@ func silent(p labrpc.NodeID, from, until time.Duration) trace.Checker {
 		switch {
 		case crashed || e.Node != int(p) || e.At < from || e.At > until:
 		case e.Kind == trace.Send && !e.Reply:
-			return Rules.BrokenAt(KilledIsSilent, e, "server %d has sent %s to server %d, although it was killed", p, e.Method, e.To)
+			return Rules.BrokenAt(KilledIsSilent, e, "server %d has sent %s to server %d, although it was killed", p, e.Method, e.To).
+				Because("Every goroutine must check whether the server was killed, and Kill must wake those that " +
+					"wait.")
 		case e.Kind == trace.Apply:
-			return Rules.BrokenAt(KilledIsSilent, e, "server %d has sent its service the command at index %d, although it was killed", p, e.N)
+			return Rules.BrokenAt(KilledIsSilent, e, "server %d has sent its service the command at index %d, although it was killed", p, e.N).
+				Because("Every goroutine must check whether the server was killed, and Kill must wake those that " +
+					"wait.")
 		}
 		return nil
 	})

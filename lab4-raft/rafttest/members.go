@@ -26,9 +26,35 @@ func (c *Cluster) ChangeAt(server labrpc.NodeID, servers Group) raftapi.Change {
 // ExpectChange calls ChangeServers of one server. The test fails with a violation
 // of rule unless the result is one of want.
 func (c *Cluster) ExpectChange(rule string, server labrpc.NodeID, servers Group, want ...raftapi.Change) {
-	if got := c.ChangeAt(server, servers); !slices.Contains(want, got) {
-		c.Failf(rule, "ChangeServers of server %d for %v returned %q; it should return %q", server, servers, got, want)
+	got := c.ChangeAt(server, servers)
+	if slices.Contains(want, got) {
+		return
 	}
+	unknown := func(p labrpc.NodeID) bool { return !c.All().has(p) }
+	var w cause
+	switch {
+	case len(servers) == 0 || slices.ContainsFunc(servers, unknown):
+		w.Why = "ChangeServers also refuses a configuration that is empty or has a server that does not exist."
+	case slices.Contains(want, raftapi.NotLeader):
+		w.Why = "Only the leader can begin or continue a change."
+	case slices.Contains(want, raftapi.Refused):
+		w.Why = "While a change is in progress, ChangeServers refuses each request for other servers."
+	default:
+		w.Why = "ChangeServers returns UnderWay for the change that it begins or that is in progress, " +
+			"and Done only after the new configuration is committed."
+	}
+	c.fail(w, rule, "ChangeServers of server %d for %v returned %q; it should return %q", server, servers, got, want)
+}
+
+// withoutLeader describes why TryChange has returned raftapi.NotLeader.
+func (c *Cluster) withoutLeader() string {
+	for _, p := range c.running(c.All()) {
+		if term, leads := c.State(p); leads && c.electable(p) {
+			return fmt.Sprintf("ChangeServers of server %d returned %q, although its GetState reports that it is the leader of term %d",
+				p, raftapi.NotLeader, term)
+		}
+	}
+	return "no leader is connected with a majority: " + c.states(c.All())
 }
 
 // TryChange calls ChangeServers of all servers that report themselves as leaders
@@ -61,7 +87,11 @@ func (c *Cluster) BeginChange(servers Group) (leader labrpc.NodeID) {
 		if answer == raftapi.UnderWay || answer == raftapi.Done {
 			return lack{}
 		}
-		return lack{ChangesEnd, fmt.Sprintf("no leader has started the change to %v; the last result is %q: %s", servers, answer, c.states(c.All())), servers, Proposal{Server: p}}
+		why := fmt.Sprintf("ChangeServers of server %d returned %q", p, answer)
+		if p == raftapi.Nobody {
+			why = c.withoutLeader()
+		}
+		return lack{ChangesEnd, fmt.Sprintf("the change to %v has not begun: %s", servers, why), servers, Proposal{Server: p}}
 	})
 	return leader
 }
@@ -76,7 +106,7 @@ func (c *Cluster) Change(servers Group) {
 		case answer == raftapi.Done:
 			return lack{}
 		case p == raftapi.Nobody:
-			what = fmt.Sprintf("there is no leader to complete the change to %v: %s", servers, c.states(c.All()))
+			what = fmt.Sprintf("the change to %v is not complete: %s", servers, c.withoutLeader())
 		}
 		return lack{ChangesEnd, what, servers, Proposal{Server: p}}
 	})

@@ -118,7 +118,7 @@ var AllRules = []trace.Rule{
 	{
 		Name: StateMachineSafety, Kind: trace.Safety, Async: true,
 		Statement:   "If a server has applied an entry at an index, no other server applies a different entry at this index.",
-		Explanation: "A server may apply an entry only after it has been committed.",
+		Explanation: "A server may apply only entries that have been committed, each with its own index.",
 		Source:      "Raft, Figure 3, §5.4.3",
 	},
 	{
@@ -153,9 +153,10 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: ElectionQuorum, Kind: trace.Safety, Async: true,
-		Statement:   "A leader has received votes for its term from a majority of its configuration.",
-		Explanation: "Each server counts once, and only if its reply has arrived. Half of the servers are not a majority.",
-		Source:      "Raft §5.2",
+		Statement: "A leader has received votes for its term from a majority of its configuration.",
+		Explanation: "Each server counts once, and only with a vote for this term that has arrived. Half of the " +
+			"servers are not a majority.",
+		Source: "Raft §5.2",
 	},
 	{
 		Name: StepsDown, Kind: trace.Safety,
@@ -170,8 +171,9 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: NewerTermTakenUp, Kind: trace.Safety,
-		Statement: "A server that receives a request with a larger term adopts this term and then handles the request as usual.",
-		Source:    "Raft §5.1, Figure 2",
+		Statement:   "A server that receives a request with a larger term adopts this term and then handles the request as usual.",
+		Explanation: "It has not voted in the new term yet.",
+		Source:      "Raft §5.1, Figure 2",
 	},
 	{
 		Name: OnlyVotesDelay, Kind: trace.Liveness,
@@ -181,16 +183,13 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: ElectionTimeouts, Kind: trace.Safety,
-		Statement:   "An election starts after an election timeout, which is drawn at random from the given range for each election.",
-		Explanation: "With equal timeouts the servers would start their elections at the same time and split the votes again and again.",
-		Source:      "Raft §5.2",
+		Statement: "An election starts after an election timeout, which is drawn at random from the given range for each election.",
+		Source:    "Raft §5.2",
 	},
 	{
 		Name: KilledIsSilent, Kind: trace.Safety,
-		Statement: "After Kill, a server sends no more requests. It may still send its service the commands that it has already taken from its log, but no others.",
-		Explanation: "Another server may have been started in its place. Every goroutine must check whether the server was killed, and Kill must wake those that wait. " +
-			"Kill must not wait for the goroutine that sends to applyCh, because the service receives nothing " +
-			"while it calls Kill.",
+		Statement:   "After Kill, a server sends no more requests. It may still send its service the commands that it has already taken from its log, but no others.",
+		Explanation: "Another server may have been started in its place.",
 	},
 	{
 		Name: AcceptsWhatFits, Kind: trace.Safety,
@@ -218,9 +217,8 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: CommitRule, Kind: trace.Safety, Async: true,
-		Statement:   "A leader commits an entry of its own term when a majority of its configuration has stored it. Entries of earlier terms are committed only together with such an entry.",
-		Explanation: "An entry of an earlier term can still be overwritten although a majority has stored it.",
-		Source:      "Raft §5.4.2, Figure 8",
+		Statement: "A leader commits an entry of its own term when a majority of its configuration has stored it. Entries of earlier terms are committed only together with such an entry.",
+		Source:    "Raft §5.4.2, Figure 8",
 	},
 	{
 		Name: CommitWithinReach, Kind: trace.Safety, Async: true,
@@ -246,9 +244,10 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: SnapshotNeverGoesBack, Kind: trace.Safety, Async: true,
-		Statement:   "A snapshot never replaces a newer snapshot or the state of a service that has already executed more.",
-		Explanation: "An InstallSnapshot can arrive late.",
-		Source:      "Raft §7",
+		Statement: "A snapshot never replaces a newer snapshot or the state of a service that has already executed more.",
+		Explanation: "An InstallSnapshot can arrive late, and the service can call Snapshot after a newer snapshot " +
+			"has arrived.",
+		Source: "Raft §7",
 	},
 	{
 		Name: SnapshotKeepsWhatFollows, Kind: trace.Safety, Async: true,
@@ -281,9 +280,10 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: QuorumOfBoth, Kind: trace.Safety, Async: true,
-		Statement:   "A change from one configuration to another goes through the joint configuration C_old,new.",
-		Explanation: "After a direct change, a majority of the old servers and a majority of the new ones could each elect a leader in the same term.",
-		Source:      "Raft §6",
+		Statement: "A change from one configuration to another goes through the joint configuration C_old,new.",
+		Explanation: "In it, each decision needs a majority of the old servers and a majority of the new ones. " +
+			"Otherwise both could decide on their own.",
+		Source: "Raft §6",
 	},
 	{
 		Name: OneChangeAtATime, Kind: trace.Safety, Async: true,
@@ -314,9 +314,10 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: RemovedLeaderStepsDown, Kind: trace.Liveness,
-		Statement:   "A leader that is not in C_new continues to lead until C_new is committed, and then steps down.",
-		Explanation: "Until then, perhaps only a server of C_old can be elected.",
-		Source:      "Raft §6",
+		Statement: "A leader that is not in C_new continues to lead until C_new is committed, and then steps down.",
+		Explanation: "Before that, perhaps only a server of C_old can be elected. Afterwards, the new servers can " +
+			"elect one of their own.",
+		Source: "Raft §6",
 	},
 	{
 		Name: RemovedDoNotDisrupt, Kind: trace.Safety,
@@ -326,9 +327,10 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: ChangesEnd, Kind: trace.Liveness,
-		Statement:   "After the last fault, every change of the configuration is completed, even if the leader has changed.",
-		Explanation: "A new leader that finds an unfinished change in its log or its snapshot must complete it. ChangeServers returns Done only after the new configuration is committed.",
-		Source:      "Raft §6",
+		Statement: "After the last fault, every change of the configuration is completed, even if the leader has changed.",
+		Explanation: "A leader must continue an unfinished change, also one that it finds in its log or its " +
+			"snapshot after its election.",
+		Source: "Raft §6",
 	},
 	{
 		Name: MessageIsReadable, Kind: trace.Safety, Async: true,
@@ -386,14 +388,14 @@ var AllRules = []trace.Rule{
 	{
 		Name: BackUpIsFast, Kind: trace.Safety,
 		Statement:   "A leader finds the point where the log of a follower differs with one request per conflicting term, not one per entry.",
-		Explanation: "The follower can include information about the conflict in its reply.",
+		Explanation: "For this, a refusal can describe the conflict, and the leader must use this description.",
 		Source:      "Raft §5.3",
 	},
 	{
 		Name: MatchGoesForward, Kind: trace.Safety,
 		Statement: "A leader does not send entries again that a follower has acknowledged, even if an old reply arrives late.",
-		Explanation: "A success or a refusal may be the reply to an old request. So matchIndex never decreases, " +
-			"and nextIndex stays above it.",
+		Explanation: "A refusal or a success may be the reply to an old request. It must not move nextIndex below " +
+			"matchIndex + 1, and must not decrease matchIndex.",
 		Source: "Raft, Figure 2",
 	},
 	{

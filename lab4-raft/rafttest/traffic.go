@@ -93,9 +93,15 @@ func (c *Cluster) expectAtMost(rule string, got, limit int64, what string, why f
 // ExpectAtLeast fails the test with a violation of rule if got is smaller than
 // limit.
 func (c *Cluster) ExpectAtLeast(rule string, got, limit int64, what string) {
-	if got < limit {
-		c.Failf(rule, "%d %s; it should be at least %d", got, what, limit)
+	if got >= limit {
+		return
 	}
+	var w cause
+	if rule == CandidateAsksAll || rule == HeartbeatRate {
+		w.Why = "The interval is Options.Heartbeat. A Call that gets no reply returns only after a second, " +
+			"so the next request must not wait for it."
+	}
+	c.fail(w, rule, "%d %s; it should be at least %d", got, what, limit)
 }
 
 // ExpectFastBackUp calls f, which makes the logs of followers identical with that

@@ -125,7 +125,8 @@ func (s *view) sendRequest(e *trace.Event) *trace.RuleError {
 		}
 		if g := (gap{}); errors.As(err, &g) {
 			return Rules.BrokenAt(MessageIsReadable, e, "the %v from server %d to server %d has PrevLogIndex %d, but an entry with index %d where index %d should be",
-				kind, e.From, e.To, r.index, g.index, g.after+1)
+				kind, e.From, e.To, r.index, g.index, g.after+1).
+				Because("The entries of an AppendEntries must follow PrevLogIndex without a gap.")
 		}
 		return Rules.BrokenAt(MessageIsReadable, e, "the %v from server %d to server %d cannot be decoded: %v", kind, e.From, e.To, err)
 	}

@@ -267,7 +267,9 @@ func (c *Calling) ExpectEnd(within time.Duration) {
 func (c *Calling) stuck(within time.Duration) *trace.RuleError {
 	p := c.p
 	all := p.journal.exchanges(func(x *exchange) bool { return x.At >= c.began })
-	b := Rules.Broken(AsksUntilAnswered, "%s has not returned after %s, although a leader is up and replies. The clerk has sent %d requests.", c.what, span(within), len(all))
+	b := Rules.Broken(AsksUntilAnswered, "%s has not returned after %s, although a leader is up and replies. The clerk has sent %d requests.", c.what, span(within), len(all)).
+		Because("Servers may be down, and what they report about the leader may be outdated. So the clerk must try " +
+			"all of them in turn, wait for each Call, and pause only briefly.")
 	show(b, lastOfEach(ended(all)), nil)
 	for _, id := range p.servers {
 		if !slices.ContainsFunc(all, func(x *exchange) bool { return x.to == id }) {

@@ -28,7 +28,8 @@ func TestOutlierIsLeftOut1B(t *testing.T) {
 	runGroup(t, clockstest.Averaging{Machines: make([]clockstest.Hardware, 3)}, func(g *clockstest.Group) {
 		g.Round()
 		if sent := g.Net().Counts().Methods["Machine.Adjust"].Requests; sent < 2 {
-			g.Failf(clockstest.AdjustOnce, "two machines with the average time replied, but the averager sent %d adjustments; a machine that receives none still accepts a late one of an earlier round", sent)
+			g.Fail(clockstest.Rules.Broken(clockstest.AdjustOnce, "two machines with the average time replied, but the averager sent %d adjustments; a machine that receives none still accepts a late one of an earlier round", sent).
+				Because("An adjustment of 0 must be sent too, because it carries the number of the round."))
 		}
 	})
 }
@@ -87,7 +88,7 @@ func TestRoundsKeepMachinesTogether1B(t *testing.T) {
 		for range 20 {
 			g.Round()
 			g.Sleep(20 * time.Second)
-			g.ExpectTogether(clockstest.DelayCompensated, 10*ms+drifted+ms)
+			g.ExpectTogether(clockstest.Average, 10*ms+drifted+ms)
 		}
 	})
 }

@@ -176,7 +176,8 @@ func TestPeersMeetWithoutATracker3B(t *testing.T) {
 		s.WaitForFile(swarmtest.PeersAnnounce, 30*time.Second, 1, 3)
 		s.ExpectSent(swarmtest.PeersAnnounce, "Tracker.Announce", 0, 0)
 		if !slices.Equal(wall.Names(), peers(1, 2, 3)) {
-			s.Failf(swarmtest.PeersAnnounce, "only peers %v of 1, 2 and 3 announced themselves with the Finder in their options", wall.Names())
+			s.Fail(swarmtest.Rules.Broken(swarmtest.PeersAnnounce, "only peers %v of 1, 2 and 3 announced themselves with the Finder in their options", wall.Names()).
+				Because("If its options contain a Finder, it uses this instead of the tracker."))
 		}
 	})
 }

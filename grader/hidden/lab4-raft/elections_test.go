@@ -35,7 +35,9 @@ func TestManyElections4A(t *testing.T) {
 			c.WaitFor(rafttest.CandidateAsksAll, "the first election", rafttest.Patience*c.Timeout(), func() bool { return slices.ContainsFunc(servers, began) })
 			c.Sleep(50 * ms) // twelve random timeouts are so close in less than one of a billion runs
 			if !slices.ContainsFunc(servers, func(p labrpc.NodeID) bool { return !began(p) }) {
-				c.Failf(rafttest.ElectionTimeouts, "twelve servers started their first elections within 50ms; the first timeout must also be random between %v and %v", distant.ElectionMin, distant.ElectionMax)
+				c.Fail(rafttest.Rules.Broken(rafttest.ElectionTimeouts, "twelve servers started their first elections within 50ms; the first timeout must also be random between %v and %v", distant.ElectionMin, distant.ElectionMax).
+					Because("With equal timeouts, the servers would start their elections at the same time and " +
+						"split the votes again and again."))
 			}
 		})
 	})

@@ -50,7 +50,9 @@ func TestSnapshotOfAnOlderTerm4D(t *testing.T) {
 			c.Sleep(100 * ms)
 		}
 		if !slices.ContainsFunc(c.Peer(1).Votes(), func(a raftapi.RequestVoteArgs) bool { return a.Term > term }) {
-			c.Failf(rafttest.StaleTermRefused, "server 0, a candidate in term %d, received a snapshot of the old term 2 every 100ms, and started no election in 2s", term)
+			c.Fail(rafttest.Rules.Broken(rafttest.StaleTermRefused, "server 0, a candidate in term %d, received a snapshot of the old term 2 every 100ms, and started no election in 2s", term).
+				Because("Such a request does not restart the election timer. Otherwise a deposed leader could " +
+					"prevent elections."))
 		}
 	})
 }

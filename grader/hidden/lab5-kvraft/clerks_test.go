@@ -89,7 +89,9 @@ func TestClerkAsksTheServersItWasGiven5A(t *testing.T) {
 		}
 		for _, r := range p.Requests() {
 			if r.Server == 0 {
-				p.Failf(kvtest.AsksUntilAnswered, "a clerk that was made with the servers 3, 1 and 2 sent a request to server 0")
+				p.Fail(kvtest.Rules.Broken(kvtest.AsksUntilAnswered, "a clerk that was made with the servers 3, 1 and 2 sent a request to server 0").
+					Because("It may call only the servers in its list. A position in this list is not the number " +
+						"of a server."))
 			}
 		}
 	})
@@ -108,7 +110,8 @@ func TestClerkOutlastsASilence5A(t *testing.T) {
 		wait := func(why string, long time.Duration) {
 			p.Sleep(long)
 			if call.Ended() {
-				p.Failf(kvtest.AsksUntilAnswered, "Append(x, a) of a clerk has returned, although %s", why)
+				p.Fail(kvtest.Rules.Broken(kvtest.AsksUntilAnswered, "Append(x, a) of a clerk has returned, although %s", why).
+					Because("It never gives up, however long this takes."))
 			}
 		}
 		wait("all servers are down", 40*time.Minute)
