@@ -28,7 +28,7 @@ type autogradeCommand struct {
 	Lab            string        `required:"" help:"The lab's folder."`
 	Runs           int           `default:"10" help:"The runs of each hidden test."`
 	Race           bool          `help:"Make all runs under the race detector."`
-	Salt           string        `default:"distlabs" env:"GRADER_SALT" help:"The word from which the seeds are derived."`
+	Salt           string        `default:"distlabs" env:"GRADER_SALT" help:"The word from which the seeds are derived (default: that in grader/course.salt)."`
 	Jobs           int           `help:"Processes at the same time (default: one for each processor and each GB of memory of the container)."`
 	Budget         time.Duration `default:"9m" help:"The time for everything. Tests with too few runs then have no verdict. 0 is no limit."`
 	DB             string        `placeholder:"FILE" help:"A file for the results of runs. With it, the tests run on the stubs only the first time."`
@@ -56,6 +56,9 @@ func (a *autogradeCommand) Run(ctx context.Context, course *trial.Course) error 
 	submitted, err := a.submission()
 	if err != nil {
 		return err
+	}
+	if stated := course.Settings.Lab(lab.Dir); stated != nil && submitted.Deadline.IsZero() {
+		submitted.Deadline = stated.Deadline // only Gradescope has the extensions, so its due date comes first
 	}
 	r := resultsFile{path: a.Results, lab: lab}
 	if r.teller, err = class.NewDisclosure(course, lab, false); err != nil {
@@ -190,13 +193,15 @@ func (r *resultsFile) missing(card *marks.Grade) string {
 		waits := slices.ContainsFunc(r.lab.Parts[i].Needs, func(need string) bool { return failed[need] })
 		failed[part.Name] = waits
 		all += len(part.Tests)
+		weight := 0
 		for _, t := range part.Tests {
 			failed[part.Name] = failed[part.Name] || t.Verdict == marks.Fail && !t.OnlyRaced()
 			if t.Verdict == marks.Skipped && !waits {
 				tests++
-				points += t.Max
+				weight += t.Max
 			}
 		}
+		points += part.AtStake(weight)
 	}
 	if tests == 0 {
 		return "all tests have a verdict, although some may have had fewer runs than planned"

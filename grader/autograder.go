@@ -20,6 +20,7 @@ import (
 
 	"distlabs/grader/class"
 	"distlabs/grader/disk"
+	"distlabs/grader/internal/settings"
 	"distlabs/grader/marks"
 	"distlabs/grader/say"
 	"distlabs/grader/skip"
@@ -40,7 +41,7 @@ type gradescopeCommand struct {
 	// and 145 s for that of lab 5, which may run on two Rafts.
 	Runs   int           `default:"10" help:"The runs of each hidden test. 10 fit into half a processor and ten minutes."`
 	Race   bool          `help:"Make all runs under the race detector."`
-	Salt   string        `default:"distlabs" env:"GRADER_SALT" help:"The word from which the seeds are derived. Choose a secret one."`
+	Salt   string        `default:"distlabs" env:"GRADER_SALT" help:"The word from which the seeds are derived (default: one that is derived from grader/course.salt)."`
 	Budget time.Duration `default:"9m" help:"The time for one submission. Choose a minute less than the assignment's timeout in Gradescope."`
 	Out    string        `short:"o" placeholder:"FILE" help:"The .zip (default: out/gradescope-LAB.zip)."`
 }
@@ -141,7 +142,7 @@ func goRelease(version string) (string, error) {
 
 // inAutograder reports whether the autograder of a lab needs a file of the course: the
 // framework, the stubs and public tests of all labs, the hidden tests of the lab and of those
-// that it builds on, and our solutions of these. It must not contain the lab's own solution.
+// that it builds on, our solutions of these, and the settings. It must not contain the lab's own solution.
 func inAutograder(lab *marks.Lab, name string) bool {
 	dir := path.Dir(name)
 	top, _, _ := strings.Cut(name, "/")
@@ -154,5 +155,5 @@ func inAutograder(lab *marks.Lab, name string) bool {
 		return slices.Contains(lab.On, path.Base(dir)) && path.Dir(dir) == top && path.Ext(name) == ".go"
 	}
 	hidden := path.Dir(dir) == "grader/hidden" && slices.Contains(lab.Dirs(), path.Base(dir))
-	return strings.HasPrefix(name, "lab") || hidden || slices.Contains([]string{"go.mod", "go.sum", "LICENSE"}, name)
+	return strings.HasPrefix(name, "lab") || hidden || slices.Contains([]string{"go.mod", "go.sum", "LICENSE", settings.File}, name)
 }

@@ -35,6 +35,15 @@ type classroom50Plan struct {
 	Package string              `json:"package"`
 	Only    string              `json:"only"` // a regular expression for the tests
 	Tests   []classroom50Test   `json:"tests"`
+	Scaled  []classroom50Part   `json:"scaled,omitempty"`
+}
+
+// A classroom50Part is a part whose tests have weights in place of points.
+type classroom50Part struct {
+	Name    string   `json:"name"`
+	Points  int      `json:"points"`
+	Weights int      `json:"weights"` // of all its tests, also of those that are not run
+	Tests   []string `json:"tests"`   // that are run
 }
 
 type classroom50Test struct {
@@ -76,8 +85,9 @@ func (k *classroom50Command) Run(ctx context.Context, course *trial.Course) erro
 		fmt.Fprintf(os.Stderr, "grader: %s, and everybody can read it on your GitHub Pages\n", line)
 	}
 	points := 0
-	for _, test := range plan.Tests {
-		points += test.Points
+	for _, part := range lab.Parts {
+		_, weight := plan.testsOf(part)
+		points += part.Earns(weight)
 	}
 	fmt.Printf("%s: %d tests, %d points. Copy the folder to CLASSROOM/autograders/ASSIGNMENT in your repository classroom50.\n", k.Out, len(plan.Tests), points)
 	if k.Hidden {
@@ -95,7 +105,7 @@ func newClassroom50(c *trial.Course, lab *marks.Lab, parts []string, hidden bool
 	if err != nil {
 		return nil, nil, err
 	}
-	plan := &classroom50Plan{Lab: lab.Dir, Given: make(map[string][]string), Package: lab.Dir, Only: onlyParts(parts)}
+	plan := &classroom50Plan{Lab: lab.Dir, Given: make(map[string][]string), Package: lab.Dir, Only: onlyTests(c, lab, parts)}
 	for _, owner := range c.LabsOf(lab) {
 		plan.Given[owner.Dir] = append([]string{}, owner.Given...)
 	}
@@ -121,7 +131,24 @@ func newClassroom50(c *trial.Course, lab *marks.Lab, parts []string, hidden bool
 	for _, test := range tests {
 		plan.Tests = append(plan.Tests, classroom50Test{test.Name, test.Points})
 	}
+	for _, part := range lab.Parts {
+		if names, _ := plan.testsOf(part); part.Scaled() && names != nil {
+			scaled := classroom50Part{Name: part.Name, Points: part.Points(), Weights: part.Weights(), Tests: names}
+			plan.Scaled = append(plan.Scaled, scaled)
+		}
+	}
 	return made, plan, nil
+}
+
+// testsOf returns the tests of a part that are run, and the sum of their weights.
+func (p *classroom50Plan) testsOf(part marks.Part) (names []string, weight int) {
+	for _, test := range part.Tests {
+		if slices.Contains(p.Tests, classroom50Test{test.Name, test.Points}) {
+			names = append(names, test.Name)
+			weight += test.Points
+		}
+	}
+	return names, weight
 }
 
 // writeClassroom50 replaces an autograder in the folder. It returns an error if the folder

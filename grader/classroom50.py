@@ -83,7 +83,18 @@ def test(lab, plan):
     for t in plan["tests"]:
         passed = found.get(t["name"]) == "PASS"
         tests.append({"test-name": t["name"], "passed": passed, "score": t["points"] if passed else 0, "max-score": t["points"]})
+    for part in plan.get("scaled", []):
+        tests = scale(part, tests)
     return tests, output
+
+
+def scale(part, tests):
+    """Replaces the tests of a part, which have weights, by one entry with the points of the part."""
+    own = [t for t in tests if t["test-name"] in part["tests"]]
+    entry = {"test-name": "Part " + part["name"], "passed": all(t["passed"] for t in own)}
+    for key in ("score", "max-score"):
+        entry[key] = part["points"] * sum(t[key] for t in own) // part["weights"]
+    return [t for t in tests if t not in own] + [entry]
 
 
 def body(plan, result, output):

@@ -15,6 +15,7 @@ import (
 	"distlabs/grader/class"
 	"distlabs/grader/disk"
 	"distlabs/grader/marks"
+	"distlabs/grader/trial"
 	"distlabs/grader/trial/trialtest"
 )
 
@@ -28,12 +29,17 @@ type classroom50Run struct {
 // newClassroom50Run writes the bundle for some parts of a lab.
 func newClassroom50Run(t *testing.T, dir string, hidden bool, parts ...string) *classroom50Run {
 	t.Helper()
-	if _, err := exec.LookPath("python3"); err != nil {
-		t.Skip("python3 is not installed")
-	}
 	course := theCourse(t)
 	lab, err := class.Lab(course, dir, parts, false)
 	require.NoError(t, err)
+	return classroom50RunOf(t, course, lab, hidden, parts...)
+}
+
+func classroom50RunOf(t *testing.T, course *trial.Course, lab *marks.Lab, hidden bool, parts ...string) *classroom50Run {
+	t.Helper()
+	if _, err := exec.LookPath("python3"); err != nil {
+		t.Skip("python3 is not installed")
+	}
 	made, plan, err := newClassroom50(course, lab, parts, hidden)
 	require.NoError(t, err)
 	r := &classroom50Run{bundle: t.TempDir(), checkout: t.TempDir(), env: append(os.Environ(), "CLASSROOM=systems", "ASSIGNMENT=clocks", "SUBMISSION_TAG=submit/1",

@@ -352,7 +352,7 @@ func (r *storedReport) rewrite(course *trial.Course, f *forgetCommand, without *
 	}
 	if len(grades) > 0 {
 		lab = lab.Of(grades[0])
-	} else if some, err := lab.Only(r.kept.Parts); err == nil {
+	} else if some, err := r.kept.GradedLab(course); err == nil {
 		lab = some
 	}
 	if !disk.Exists(r.kept.Roster) {

@@ -65,6 +65,7 @@ func (b *batchCommand) Run(ctx context.Context, course *trial.Course) error {
 // findClass finds the class, and prints what the staff should look at. With -dry-run it prints everything and returns nil.
 // reports is true if a report will be written.
 func (g *gradeOptions) findClass(ctx context.Context, course *trial.Course, reports bool) (*class.Class, error) {
+	g.UseSettings(course)
 	lab, err := g.GradedLab(course)
 	if err != nil {
 		return nil, err

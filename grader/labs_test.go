@@ -51,6 +51,10 @@ func TestTheTableIsTheSuite(t *testing.T) {
 	course := theCourse(t)
 	tests, err := filepath.Glob("hidden/*/*_test.go")
 	require.NoError(t, err)
+	own, err := readSettings(course) // an instructor's own tests have no row
+	if err != nil {
+		t.Skip("make check reports the mistake:", err)
+	}
 	var inTable, onDisk []string
 	for _, test := range tests {
 		onDisk = append(onDisk, filepath.Base(filepath.Dir(test)))
@@ -77,6 +81,7 @@ func TestTheTableIsTheSuite(t *testing.T) {
 				require.Contains(t, []marks.Disclosure{marks.TellRule, marks.TellAll, marks.TellLater}, lab.Told(test), test.Name)
 			}
 		}
+		have = slices.DeleteFunc(have, func(name string) bool { return own.Lab(lab.Dir).Names(name) && !slices.Contains(want, name) })
 		slices.Sort(want)
 		slices.Sort(have)
 		require.Equal(t, have, want, "the table of %s", lab.Dir)
@@ -88,6 +93,25 @@ func TestTheTableIsTheSuite(t *testing.T) {
 	folders, err := labcourse.Labs(course.Root)
 	require.NoError(t, err)
 	require.Equal(t, folders, inTable, "the folders of the labs, which are the students' list of labs")
+}
+
+// An update must not change the maximum of a course that states no points. To add a test to a part, give the part these
+// points in its field Worth.
+func TestPointsOfThePartsStay(t *testing.T) {
+	released := map[string]int{
+		"1A": 30, "1B": 20, "1C": 20, "1D": 30,
+		"2A": 25, "2B": 30, "2C": 20, "2D": 25,
+		"3A": 25, "3B": 23, "3C": 22, "3D": 26, "3E": 9, "3K": 13,
+		"4A": 25, "4B": 38, "4C": 21, "4D": 19, "4E": 25, "4P": 16,
+		"5A": 48, "5B": 14, "5C": 15, "5D": 14, "5E": 19,
+	}
+	for _, lab := range labs {
+		for _, part := range lab.Parts {
+			if want, ok := released[part.Name]; ok {
+				require.Equal(t, want, part.Points(), "part %s: write Worth: %d into its row", part.Name, want)
+			}
+		}
+	}
 }
 
 // The comment of a test that counts messages names them, because the report shows the comment with the failure.

@@ -24,7 +24,7 @@
 //
 // The labs, their tests and their points are in the table of labs (labs.go). Package labcheck takes the
 // reference, mutants and variants of a lab through the steps from build to check, to prove that its tests
-// are right.
+// are right. An instructor adapts the table in course.yaml (package settings).
 package main
 
 import (
@@ -44,8 +44,14 @@ import (
 
 // commands is the command line.
 type commands struct {
-	Course string `env:"DISTLABS_COURSE" placeholder:"DIR" help:"The folder of the course (default: the checkout with the working directory, or else the course that was installed with this program)."`
-	AnyGo  bool   `name:"any-go" help:"Grade without trying a version of Go with which the course was not tested. The grades may be wrong."`
+	Course     string      `env:"DISTLABS_COURSE" placeholder:"DIR" help:"The folder of the course (default: the checkout with the working directory, or else the course that was installed with this program)."`
+	AnyGo      bool        `name:"any-go" help:"Grade without trying a version of Go with which the course was not tested. The grades may be wrong."`
+	NoSettings bool        `env:"DISTLABS_NO_SETTINGS" help:"Ignore grader/course.yaml and grader/course.salt."`
+	Version    versionFlag `help:"Print the commit from which this program was built."`
+
+	Init    initCommand    `cmd:"" help:"Write grader/course.yaml with the settings of your course, and draw a secret salt. If the file exists, check it and print a summary."`
+	Changes changesCommand `cmd:"" help:"Print the tests and rules that differ between two commits of the course."`
+	Total   totalCommand   `cmd:"" help:"Calculate the course grade of each student from the reports of all labs."`
 
 	Grade      gradeCommand      `cmd:"" help:"Grade submissions, and write a report on the class."`
 	Batch      batchCommand      `cmd:"" help:"Add the runs of submissions to a PostgreSQL database, from which workers take them, and write the report."`
@@ -99,7 +105,7 @@ func main() {
 	os.Unsetenv(course.Variable) // programs that verify a release would use it
 	line.BindTo(ctx, (*context.Context)(nil))
 	if err == nil {
-		err = line.BindToProvider(func() (*trial.Course, error) { return c.courseFor(ctx, command) })
+		err = line.BindToProvider(func() (*trial.Course, error) { return c.courseFor(ctx, line) })
 	}
 	if err == nil {
 		err = line.Run()
@@ -115,8 +121,12 @@ func main() {
 }
 
 // courseFor opens the course. For a command that writes scores, it fails if the course does not work with the version of Go.
-func (c *commands) courseFor(ctx context.Context, command any) (*trial.Course, error) {
+func (c *commands) courseFor(ctx context.Context, line *kong.Context) (*trial.Course, error) {
 	opened, err := openCourse(c.Course)
+	if err == nil {
+		err = c.useSettings(line, opened)
+	}
+	command := line.Selected().Target.Addr().Interface()
 	if scoring, ok := command.(scoringCommand); ok && scoring.writesScores() && !c.AnyGo && err == nil {
 		err = tryGo(ctx, opened)
 	}

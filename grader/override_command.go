@@ -20,7 +20,7 @@ type overrideCommand struct {
 	Report   string `short:"r" placeholder:"DIR" help:"The folder of the report (default: the newest report with this test in out)."`
 	Reason   string `help:"The reason, which the student can read in the report."`
 	By       string `help:"The name of the person who decided (default: your login)."`
-	LeaveOut bool   `help:"With everybody: the test does not count, and its points leave the maximum."`
+	LeaveOut bool   `help:"With everybody: the test does not count. Its points leave the maximum, unless its part has stated points."`
 	Undo     bool   `help:"Remove the decision."`
 	Replace  bool   `help:"Without a test: the files for upload get the student's points, although they have left the student out."`
 	Roster   string `placeholder:"FILE" help:"A new grading worksheet of Moodle, or another roster, in place of that of the report. The files for upload then do not replace grades that were changed by hand."`
@@ -96,6 +96,11 @@ func (o *overrideCommand) Run(course *trial.Course) error {
 		now := resultOf(grade, o.Test)
 		fmt.Printf("%s: %s earns %d of %d points, before %d; total %d points, before %d\n", say.Plain(decision.NameOf(grade)),
 			o.Test, now.earned, test.Points, was[0].earned, now.total, was[0].total)
+	}
+	for _, part := range grade.Parts {
+		if part.Scaled() && slices.ContainsFunc(part.Tests, func(t marks.TestScore) bool { return t.Test == o.Test }) {
+			fmt.Println(part.Scaling())
+		}
 	}
 	fmt.Println("stored in", filepath.Join(o.Report, decision.OverridesFile))
 	for _, line := range slices.Concat(pages.Imports(stored.Grades), o.notRun(pages.Lab, concerned)) {
@@ -183,7 +188,7 @@ func (o *overrideCommand) checkForAll(most int) error {
 	case o.Points != nil && o.LeaveOut:
 		return o.onlyForAll()
 	case o.Points != nil && *o.Points != most:
-		return fmt.Errorf("%d: everybody gets all %d points of %s, because others would cost students who have passed it; -leave-out removes its points from the maximum", *o.Points, most, o.Test)
+		return fmt.Errorf("%d: everybody gets all %d points of %s, because others would cost students who have passed it; with -leave-out, it does not count", *o.Points, most, o.Test)
 	}
 	return nil
 }

@@ -13,13 +13,14 @@ import (
 // parsers are the packages that parse Go files, with the files that they parse. Only package source parses those of students, so that
 // all commands give the same answers about a program.
 var parsers = map[string]string{
-	"distlabs/labrpc/source":          "the students' programs",
-	"distlabs/labrpc/trace/tracetest": "the rules of a lab, for its tests",
-	"distlabs/grader/batch":           "the imports of the course's packages, for the key of a run",
-	"distlabs/grader/change":          "correct solutions, with the exact types of everything, to change them",
-	"distlabs/grader/labcheck":        "stubs and references, to make a program with some parts",
-	"distlabs/grader/release":         "public tests, stubs and references",
-	"distlabs/grader/trial":           "tests, stubs, and our own solutions that share a binary",
+	"distlabs/labrpc/source":           "the students' programs",
+	"distlabs/labrpc/trace/tracetest":  "the rules of a lab, for its tests",
+	"distlabs/grader/batch":            "the imports of the course's packages, for the key of a run",
+	"distlabs/grader/change":           "correct solutions, with the exact types of everything, to change them",
+	"distlabs/grader/internal/changes": "the tests and the table of labs in two commits",
+	"distlabs/grader/labcheck":         "stubs and references, to make a program with some parts",
+	"distlabs/grader/release":          "public tests, stubs and references",
+	"distlabs/grader/trial":            "tests, stubs, and our own solutions that share a binary",
 }
 
 func TestOnlyOnePackageParsesPrograms(t *testing.T) {

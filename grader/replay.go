@@ -78,6 +78,9 @@ func (r *replayCommand) Run(ctx context.Context, course *trial.Course) error {
 		return err
 	}
 	test, err := lab.Test(r.Test)
+	if err != nil && course.Settings.Lab(r.Lab).Names(r.Test) {
+		test, err = marks.Test{Name: r.Test}, nil // a test of the instructor
+	}
 	if err != nil {
 		return err
 	}

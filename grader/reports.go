@@ -11,6 +11,12 @@ import (
 	"distlabs/grader/trial"
 )
 
+// reportFolders returns the paths at which commands look for reports.
+func reportFolders() []string {
+	inside, _ := filepath.Glob(filepath.Join("out", "*")) // the pattern is valid
+	return append(inside, "out")
+}
+
 // reportWith returns the folder of a report. If none is named, it is the newest one in the folder out, or in one of the
 // folders in it, that has a test, or a student if test is "".
 func reportWith(c *trial.Course, named, test, student string) (string, error) {
@@ -19,11 +25,7 @@ func reportWith(c *trial.Course, named, test, student string) (string, error) {
 	}
 	found := ""
 	var newest time.Time
-	inside, err := filepath.Glob(filepath.Join("out", "*"))
-	if err != nil {
-		return "", err
-	}
-	for _, dir := range append(inside, "out") {
+	for _, dir := range reportFolders() {
 		stored, err := class.Open(c, dir)
 		if err != nil || !stored.When.After(newest) {
 			continue

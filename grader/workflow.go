@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 	"text/template"
 
@@ -41,12 +42,40 @@ func publicPart(c *trial.Course, lab *marks.Lab) ([]marks.Test, error) {
 	return tests, nil
 }
 
+// A workflowTest is a line of the workflow's table of tests.
+type workflowTest struct {
+	marks.Test
+	Part *marks.Part // nil unless the part is scaled
+}
+
+// scaledPart returns the part of a test, or nil if the test's points are not a weight.
+func scaledPart(lab *marks.Lab, test marks.Test) *marks.Part {
+	for i, part := range lab.Parts {
+		if part.Scaled() && slices.Contains(part.Tests, test) {
+			return &lab.Parts[i]
+		}
+	}
+	return nil
+}
+
 // onlyParts returns a regular expression for the tests of some parts, or "" for all tests.
 func onlyParts(parts []string) string {
 	if len(parts) == 0 {
 		return ""
 	}
 	return "(" + strings.Join(parts, "|") + ")$"
+}
+
+// onlyTests returns a regular expression for the tests that are run, or "" for all. Those of parts that the course does
+// not use are left out.
+func onlyTests(c *trial.Course, lab *marks.Lab, parts []string) string {
+	whole, err := marks.FindLab(c.Labs, lab.Dir)
+	if len(parts) == 0 && err == nil && len(lab.Parts) < len(whole.Parts) {
+		for _, part := range lab.Parts {
+			parts = append(parts, part.Name)
+		}
+	}
+	return onlyParts(parts)
 }
 
 func writeWorkflow(w io.Writer, c *trial.Course, lab *marks.Lab, parts []string) error {
@@ -58,7 +87,16 @@ func writeWorkflow(w io.Writer, c *trial.Course, lab *marks.Lab, parts []string)
 	for _, dir := range lab.Dirs() {
 		paths = append(paths, dir+"/**")
 	}
-	return workflow.Execute(w, map[string]any{"Lab": lab.Dir, "Paths": strings.Join(paths, ", "), "Tests": tests, "Only": onlyParts(parts)})
+	var lines []workflowTest
+	for _, test := range tests {
+		lines = append(lines, workflowTest{test, scaledPart(lab, test)})
+	}
+	return workflow.Execute(w, map[string]any{
+		"Lab":   lab.Dir,
+		"Paths": strings.Join(paths, ", "),
+		"Tests": lines,
+		"Only":  onlyTests(c, lab, parts),
+	})
 }
 
 type workflowCommand struct {

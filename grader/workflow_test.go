@@ -12,6 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
+	"distlabs/grader/class"
+	"distlabs/grader/internal/settings"
 	"distlabs/grader/marks"
 	"distlabs/grader/trial/trialtest"
 )
@@ -96,6 +98,40 @@ func TestWorkflowShowsPoints(t *testing.T) {
 			}
 		})
 	}
+}
+
+// The workflow and Classroom 50 calculate stated points as a grading does, and run only the parts in use.
+func TestPlatformsScaleStatedPoints(t *testing.T) {
+	course := theCourse(t)
+	var err error
+	course.Settings, err = settings.Parse([]byte("labs: {lab1-clocks: {parts: {1C: 77}}}"), course.Labs, nil)
+	require.NoError(t, err)
+	lab, err := class.Lab(course, "lab1-clocks", nil, false)
+	require.NoError(t, err)
+	tests, err := publicPart(course, lab)
+	require.NoError(t, err)
+	public := 0
+	for _, test := range tests {
+		public += test.Points
+	}
+	points, most := lab.Parts[0].Earns(tests[0].Points), lab.Parts[0].Earns(public)
+	output := "PASS  " + tests[0].Name + "  0.01s\nPASS  TestOwnIdea1C  0.01s\n"
+
+	steps := workflowOf(t, lab).Jobs["test"].Steps
+	require.Contains(t, steps[3].Run, "-run '(1C)$'")
+	temp := t.TempDir()
+	require.NoError(t, os.WriteFile(filepath.Join(temp, "tests.txt"), []byte(output), 0o644))
+	show := exec.Command("bash", "-e", "-c", steps[4].Run)
+	show.Env = append(os.Environ(), "RUNNER_TEMP="+temp, "GITHUB_STEP_SUMMARY="+filepath.Join(temp, "summary"))
+	require.NoError(t, show.Run())
+	require.Contains(t, trialtest.ReadText(t, temp, "summary"), fmt.Sprintf("%d of %d points", points, most))
+
+	r := classroom50RunOf(t, course, lab, false)
+	lab50 := "#!/bin/sh\ncat <<'END'\n" + output + "END\n"
+	require.NoError(t, os.WriteFile(filepath.Join(r.bundle, "lab"), []byte(lab50), 0o755))
+	r.env = append(r.env, standIn(t, "go", "")...)
+	result := r.grade(t)
+	require.Equal(t, []int{points, most}, []int{result.Score, result.Max})
 }
 
 // Go's cache is saved under a new key after each run, also if tests failed. The next run finds it by the beginning of the key.

@@ -82,7 +82,11 @@ func Find(ctx context.Context, course *trial.Course, lab *marks.Lab, o Options, 
 	if err := c.propose(); err != nil {
 		return nil, err
 	}
-	for _, check := range []func(*trial.Course, *marks.Lab) ([]string, error){labcheck.BrokenPromises, labcheck.SolvedStubs} {
+	checks := []func(*trial.Course, *marks.Lab) ([]string, error){labcheck.BrokenPromises, labcheck.SolvedStubs}
+	if o.Settings.Lab(lab.Dir) != nil {
+		checks = checks[1:] // a release writes the points of the settings into the handout, and compares the rest
+	}
+	for _, check := range checks {
 		warnings, err := check(course, lab)
 		if err != nil {
 			return nil, err

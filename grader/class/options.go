@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"distlabs/grader/handin"
+	"distlabs/grader/internal/settings"
 	"distlabs/grader/marks"
 	"distlabs/grader/store"
 	"distlabs/grader/trial"
@@ -16,12 +17,12 @@ import (
 // To add an option, add a field here. If it is a path that is kept, add it to absolute, too.
 type Options struct {
 	Lab          string   `json:"lab" required:"" help:"The lab, by its folder's name."`
-	Parts        []string `json:"parts,omitempty" placeholder:"PART,..." help:"Grade only these parts (default: all)."`
+	Parts        []string `json:"parts,omitempty" placeholder:"PART,..." help:"Grade only these parts (default: all that the course uses)."`
 	Runs         int      `json:"runs" default:"20" help:"How often each hidden test is run."`
 	Out          string   `json:"-" short:"o" default:"out" help:"The folder of the report."`
 	Race         bool     `json:"race,omitempty" help:"Make all runs under the race detector."`
 	All          bool     `json:"all,omitempty" help:"Also make the runs that cannot change the points."`
-	Salt         string   `json:"salt" default:"distlabs" env:"GRADER_SALT" help:"The seeds depend on it. Use a secret one for your course."`
+	Salt         string   `json:"salt" default:"distlabs" env:"GRADER_SALT" help:"The seeds depend on it. Use a secret one for your course (default: that in grader/course.salt)."`
 	Jobs         int      `json:"-" help:"Processes at the same time (default: as many as there are processors, and 1 GB of memory each)."`
 	Roster       string   `json:"roster,omitempty" placeholder:"FILE" help:"A list of the course's students, as Canvas, Gradescope, Moodle or a spreadsheet exports it. The files with grades then have a line for each. For pairs, a column hand_in can name the submission of each student."`
 	DryRun       bool     `json:"-" help:"Run nothing. Print who has submitted what and when, and what is uncertain."`
@@ -35,6 +36,8 @@ type Options struct {
 	Commit map[string]string `json:"-" placeholder:"STUDENT=REV" help:"Grade this commit of a student's repository. The flag can be repeated."`
 
 	DespiteReference bool `json:"despite_reference,omitempty" help:"Write the files for upload even if the reference solution fails a test."`
+
+	Settings *settings.Course `json:"settings,omitempty" kong:"-"` // those of course.yaml for this lab; see UseSettings
 
 	DB        Database          `json:"db,omitzero" kong:"-"` // the results of runs
 	Batch     string            `json:"-" kong:"-"`           // the name of the batch in the database; "" for that of the lab
@@ -76,14 +79,35 @@ func (o Options) absolute() (Options, error) {
 // plan returns the planned runs.
 func (o *Options) plan() marks.Plan { return marks.Plan{Runs: o.Runs, Salt: o.Salt, All: o.All} }
 
-// GradedLab returns the lab as it is graded.
-func (o *Options) GradedLab(c *trial.Course) (*marks.Lab, error) {
-	return Lab(c, o.Lab, o.Parts, o.Race)
+// UseSettings replaces the settings of the grading by those that the course has now. The flags win over them.
+func (o *Options) UseSettings(c *trial.Course) {
+	o.Settings, o.CourseZone, o.CourseDeadline = nil, "", ""
+	if c.Settings == nil {
+		return
+	}
+	kept := *c.Settings
+	kept.Labs = nil
+	if lab := c.Settings.Lab(o.Lab); lab != nil {
+		kept.Labs = []settings.Lab{*lab}
+		o.CourseDeadline = lab.Due
+	}
+	o.Settings, o.CourseZone = &kept, kept.Zone
 }
 
-// Lab returns a lab with the parts that are graded, and with all runs under the race detector if race is true.
+// GradedLab returns the lab as it is graded. It applies the settings in the options, so that a report does not change with
+// those of the course.
+func (o *Options) GradedLab(c *trial.Course) (*marks.Lab, error) {
+	return labIn(o.Settings.Apply(c.Labs, o.Parts), o.Lab, o.Parts, o.Race)
+}
+
+// Lab returns a lab with the settings of the course and the parts that are graded, and with all runs under the race
+// detector if race is true.
 func Lab(c *trial.Course, name string, parts []string, race bool) (*marks.Lab, error) {
-	lab, err := marks.FindLab(c.Labs, name)
+	return labIn(c.Settings.Apply(c.Labs, parts), name, parts, race)
+}
+
+func labIn(table []marks.Lab, name string, parts []string, race bool) (*marks.Lab, error) {
+	lab, err := marks.FindLab(table, name)
 	if err == nil {
 		lab, err = lab.Only(parts)
 	}

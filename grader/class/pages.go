@@ -30,7 +30,7 @@ func NewReport(c *trial.Course, lab *marks.Lab, o Options) (*report.Report, erro
 	if r.Disclosure, err = NewDisclosure(c, lab, true); err != nil {
 		return nil, err
 	}
-	if r.Handout, err = readHandout(c, lab); err != nil {
+	if r.Handout, err = readHandout(c, lab, o); err != nil {
 		return nil, err
 	}
 	r.Tests, err = c.Tests(lab)
@@ -38,8 +38,9 @@ func NewReport(c *trial.Course, lab *marks.Lab, o Options) (*report.Report, erro
 }
 
 // readHandout returns a lab's handout with the page about tests, which all labs have in common.
-func readHandout(c *trial.Course, lab *marks.Lab) (*report.Handout, error) {
-	return report.ReadHandout(c.Path("handouts/"+lab.Dir+".md"), c.Path("handouts/testing.md"))
+func readHandout(c *trial.Course, lab *marks.Lab, o Options) (*report.Handout, error) {
+	used := o.Settings.Apply(c.Labs, o.Parts)
+	return report.ReadHandoutOf(c.Labs, used, c.Path("handouts/"+lab.Dir+".md"), c.Path("handouts/testing.md"))
 }
 
 // NewDisclosure returns what students may see of a lab. early is true before the deadline.

@@ -90,6 +90,20 @@ func (k *Kept) Pages(course *trial.Course, lab *marks.Lab) (*report.Report, erro
 	return r, err
 }
 
+// Standings returns the lab as it was graded, also if the table has changed since, and the points of each student.
+func (s *Stored) Standings() (*marks.Lab, []report.Standing, error) {
+	lab := s.Lab
+	if len(s.Grades) > 0 {
+		lab = s.Lab.Of(s.Grades[0])
+	}
+	pages, err := s.Pages(s.course, lab)
+	if err != nil {
+		return nil, nil, err
+	}
+	students, err := pages.Standings(s.Grades)
+	return pages.Lab, students, err
+}
+
 // Find returns the result of a submission, or else of a student on the roster without one.
 func (s *Stored) Find(student string) (*marks.Grade, error) {
 	g, missing := report.Find(s.Grades, student)

@@ -89,6 +89,9 @@ func Apply(g *marks.Grade, all []Override) {
 			case own >= 0:
 				all[own].apply(ts)
 			}
+			if ts.LeftOut() {
+				ts.ByHand.KeepsMax = g.Parts[i].Worth > 0
+			}
 		}
 	}
 	g.AddUp()

@@ -1,6 +1,7 @@
 package handin
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -11,11 +12,15 @@ import (
 
 // Dates are the flags for deadlines.
 type Dates struct {
-	Deadline       string `json:"deadline,omitempty" placeholder:"TIME" help:"The deadline, such as 2026-11-30T23:59, or with a zone (default: the due dates of an export of Gradescope, if it has any)."`
-	Zone           string `json:"zone,omitempty" placeholder:"ZONE" help:"The course's time zone, such as Europe/Berlin (default: the machine's)."`
+	Deadline       string `json:"deadline,omitempty" placeholder:"TIME" help:"The deadline, such as 2026-11-30T23:59, or with a zone (default: that in course.yaml, or else the due dates of an export)."`
+	Zone           string `json:"zone,omitempty" placeholder:"ZONE" help:"The course's time zone, such as Europe/Berlin (default: that in course.yaml, or else the machine's)."`
 	Extensions     string `json:"extensions,omitempty" placeholder:"FILE" help:"A CSV file of students with their own deadline (a time, or the additional time: 48h, 2 days) or their time of submission (column: handed in)."`
 	Revision       string `json:"revision,omitempty" placeholder:"REV" help:"The revision of git repositories that is graded (default: HEAD)."`
 	BeforeDeadline bool   `json:"before_deadline,omitempty" help:"Grade the last commit before the student's deadline in git repositories."`
+
+	// CourseDeadline and CourseZone are those in course.yaml. They count if the flags are empty.
+	CourseDeadline string `json:"course_deadline,omitempty" kong:"-"`
+	CourseZone     string `json:"course_zone,omitempty" kong:"-"`
 
 	// Due is the earliest due date in the export, for students without a submission. Apply sets it.
 	Due time.Time `json:"due,omitzero" kong:"-"`
@@ -39,12 +44,13 @@ func (o *Dates) AllOver(handIns []HandIn, now time.Time) bool {
 
 // In returns the course's time zone.
 func (o *Dates) In() (*time.Location, error) {
-	if o.Zone == "" {
+	name := cmp.Or(o.Zone, o.CourseZone)
+	if name == "" {
 		return time.Local, nil
 	}
-	zone, err := time.LoadLocation(o.Zone)
+	zone, err := time.LoadLocation(name)
 	if err != nil {
-		return nil, fmt.Errorf("-zone %s is no time zone; write it as Europe/Berlin or UTC", o.Zone)
+		return nil, fmt.Errorf("-zone %s is no time zone; write it as Europe/Berlin or UTC", name)
 	}
 	return zone, nil
 }

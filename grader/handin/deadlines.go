@@ -18,7 +18,11 @@ import (
 //  1. the list of extensions
 //  2. the column deadline of the roster
 //  3. an extension or a due date in Moodle's grading worksheet, if it is after the general deadline
-//  4. the general deadline: -deadline, or else the due date in the export or in the worksheet
+//  4. the general deadline: -deadline, or else that in course.yaml, or else the due date in the export or in the
+//     worksheet
+//
+// The deadline in course.yaml does not replace the extensions in an export: those due dates that are later than its
+// earliest one.
 //
 // For a group, the latest deadline of its members counts.
 
@@ -43,7 +47,8 @@ type dating struct {
 	Deadlines
 	dates    *Dates
 	zone     *time.Location
-	deadline time.Time // of the flag, or zero
+	deadline time.Time // of the flag or of the course, or zero
+	from     string    // which of them has set it
 	handIns  []HandIn
 	students []people.Team // those of handIns, and then those without a submission
 	roster   string        // the name of its file
@@ -69,9 +74,13 @@ func (o *Dates) Apply(handIns []HandIn, students []people.Team, roster string) (
 	if d.zone, err = o.In(); err != nil {
 		return nil, err
 	}
-	if o.Deadline != "" {
-		if d.deadline, err = parseTime(o.Deadline, d.zone); err != nil {
-			return nil, fmt.Errorf("-deadline: %w", err)
+	d.from = "-deadline"
+	if o.Deadline == "" {
+		d.from = fromCourse
+	}
+	if deadline := cmp.Or(o.Deadline, o.CourseDeadline); deadline != "" {
+		if d.deadline, err = parseTime(deadline, d.zone); err != nil {
+			return nil, fmt.Errorf("%s: %w", d.from, err)
 		}
 	}
 	d.setGeneral()
@@ -110,7 +119,10 @@ func (d *dating) setGeneral() {
 		}
 		switch {
 		case !d.deadline.IsZero():
-			d.extend(i, d.deadline, "-deadline")
+			d.extend(i, d.deadline, d.from)
+			if d.from == fromCourse && exported.After(d.dates.Due) {
+				d.extend(i, exported, "extension in the export")
+			}
 		case !exported.IsZero():
 			d.extend(i, exported, "due date in the export")
 		case i < len(d.students):
@@ -123,7 +135,11 @@ func (d *dating) setGeneral() {
 	}
 }
 
-const moodleDue = "due date in Moodle"
+// Sources of a deadline.
+const (
+	moodleDue  = "due date in Moodle"
+	fromCourse = "course.yaml"
+)
 
 // dueIn returns the due date in a row of Moodle's grading worksheet. The staff may have typed it there.
 func (d *dating) dueIn(row people.Row) (time.Time, error) {
@@ -448,7 +464,8 @@ func (d *dating) useMoodle() {
 	}
 	if n := len(early); n > 0 {
 		d.Unused = append(d.Unused, fmt.Sprintf("%s: the due date of %d %s, such as %q in line %d, "+
-			"because it is before -deadline", d.roster, n, say.Plural(n, "student"), early[0].Due, early[0].Line))
+			"because it is before the deadline (%s)",
+			d.roster, n, say.Plural(n, "student"), early[0].Due, early[0].Line, d.from))
 	}
 }
 

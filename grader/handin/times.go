@@ -73,6 +73,15 @@ var clockLayouts = []struct {
 // 3/4/2026, is an error.
 func parseTime(s string, zone *time.Location) (time.Time, error) { return anyOrder.parse(s, zone) }
 
+// ParseDeadline parses a deadline as the flag -deadline has it.
+func ParseDeadline(s string, zone *time.Location) (time.Time, error) { return parseTime(s, zone) }
+
+// ParseLength parses a length of time as a list of extensions has it, such as 90m or 2 days. A day has 24 hours.
+func ParseLength(s string) (time.Duration, error) {
+	l, err := parseLonger(s)
+	return time.Duration(l.days)*24*time.Hour + l.exact, err
+}
+
 // parse is like parseTime, for a date in this order.
 func (o dateOrder) parse(s string, zone *time.Location) (time.Time, error) {
 	text := strings.ToUpper(strings.Join(strings.Fields(s), " "))

@@ -53,13 +53,12 @@ func (f *Family) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	family = append(family, more...)
+	unused := func(c Combination) bool { return len(partsOf(f.Lab, c.Parts).Parts) == 0 }
+	family = slices.DeleteFunc(append(family, more...), unused)
 	begin := time.Now()
 	soaks, sum := make([]*Soak, len(family)), 0
 	for i, c := range family {
-		if soaks[i], err = f.soakOf(c); err != nil {
-			return err
-		}
+		soaks[i] = f.soakOf(c)
 		_, _, all := soaks[i].count()
 		sum += all
 	}
@@ -113,17 +112,14 @@ func onVariants(course *trial.Course, lab *marks.Lab, reference map[string][]byt
 }
 
 // soakOf returns the soak of one solution.
-func (f *Family) soakOf(c Combination) (*Soak, error) {
-	lab, err := f.Lab.Only(c.Parts)
-	if err != nil {
-		return nil, err
-	}
+func (f *Family) soakOf(c Combination) *Soak {
+	lab := partsOf(f.Lab, c.Parts)
 	dir := filepath.Join(f.Dir, fmt.Sprintf("%x", sha256.Sum256([]byte(c.Name())))[:8])
 	s := &Soak{Course: f.Course, Lab: lab, Files: c.Files, Where: f.Course.Shorten(filepath.Join(dir, "_files")), // the go command ignores names that begin with _
 		Runs: f.Runs, Race: f.Race, Pauses: f.Pauses, Tests: f.Tests, Jobs: 1, Dir: dir, Out: io.Discard}
 	_, _, runs := s.count()
 	s.Progress = &share{Progress: f.Progress, name: c.Name(), runs: runs}
-	return s, nil
+	return s
 }
 
 // soak soaks one solution.

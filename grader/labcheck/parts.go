@@ -101,7 +101,7 @@ func partialsOf(c *trial.Course, lab *marks.Lab) ([]partial, error) {
 // build on, sorted.
 func buildsOn(c *trial.Course, lab *marks.Lab, parts ...string) ([]string, error) {
 	on := make(map[string][]string)
-	for _, owner := range c.LabsOf(lab) {
+	for _, owner := range c.LabsOf(wholeLab(c, lab)) {
 		for _, part := range owner.Parts {
 			on[part.Name] = part.On
 		}

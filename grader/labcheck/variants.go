@@ -78,7 +78,7 @@ func readVariants(c *trial.Course, lab *marks.Lab) (*Variety, error) {
 		v.all = append(v.all, &Variant{Recipe: r, Choice: r.Head["choice"], NotWith: r.List("not-with"), Parts: r.List("parts")})
 	}
 	for _, variant := range v.all {
-		if _, err := lab.Only(variant.Parts); err != nil {
+		if _, err := wholeLab(c, lab).Only(variant.Parts); err != nil {
 			return nil, fmt.Errorf("%s: parts: %w", variant.Name, err)
 		}
 		if len(variant.Parts) > 0 && (variant.Choice != "" || len(variant.Edits) > 0) {
@@ -265,11 +265,7 @@ func (k *Check) solutionsPass(ctx context.Context, lab *marks.Lab, combinations 
 	plan := marks.Plan{Runs: max(1, k.Plan.Runs/runsPerVariant), Salt: k.Plan.Salt}
 	wrong := 0
 	for _, c := range combinations {
-		has, err := k.Lab.Only(c.Parts)
-		if err != nil {
-			return err
-		}
-		tests := slices.Collect(has.Tests())
+		tests := slices.Collect(partsOf(k.Lab, c.Parts).Tests())
 		results, err := on.runSuite(ctx, "variant", c.Files, k.Lab.Hidden(), tests, plan, groupSize)
 		if err != nil {
 			return fmt.Errorf("%s: %w", c.Name(), err)

@@ -78,6 +78,8 @@ type PartScore struct {
 	Withheld int         `json:"withheld,omitempty"`
 	Tests    []TestScore `json:"tests"`
 
+	Worth int `json:"worth,omitempty"` // see Part.Worth; if it is not 0, the numbers in Tests are weights
+
 	RacePercent int `json:"race_percent,omitempty"` // see Lab.RaceCost
 	RaceCost    int `json:"race_cost,omitempty"`    // the points that data races cost, if RacePercent is not 0
 }
@@ -135,7 +137,8 @@ type ByHand struct {
 	Was      int     `json:"was"`
 	Withheld int     `json:"withheld,omitempty"`
 	Verdict  Verdict `json:"verdict"`
-	LeftOut  int     `json:"left_out,omitempty"` // the points of the test, if it no longer counts for anybody; Max is then 0
+	LeftOut  int     `json:"left_out,omitempty"`  // the points of the test, if it no longer counts for anybody; Max is then 0
+	KeepsMax bool    `json:"keeps_max,omitempty"` // it is left out of a part with stated points
 }
 
 // A Corrected describes a grading of corrected files.
@@ -166,6 +169,10 @@ func (g *Grade) Correct(c *Corrected) {
 
 // Says describes the decision without the name of the person.
 func (b *ByHand) Says(points, most int) string {
+	if b.LeftOut > 0 && b.KeepsMax {
+		return "decided by hand: the test does not count, and the other tests share the points of its part: " +
+			say.Plain(b.Reason)
+	}
 	if b.LeftOut > 0 {
 		return "decided by hand: the test does not count, and is not part of the maximum: " + say.Plain(b.Reason)
 	}
@@ -224,6 +231,9 @@ func (g *Grade) Verdict() Verdict {
 // RacePercent of those of the part, rounded up. A run that fails only by a data race counts as passed.
 // A test that fails in any other way earns nothing, as without a data race. If a run of a program
 // changes from failed to passed, with or without a data race, the points therefore never decrease.
+//
+// If the part has stated points, it earns the share of them that its tests have earned, rounded down once. Data races
+// are subtracted afterwards.
 func (ps *PartScore) AddUp() {
 	ps.Points, ps.Max, ps.Withheld = 0, 0, 0
 	cost := 0
@@ -232,6 +242,9 @@ func (ps *PartScore) AddUp() {
 		if ts.ByHand == nil {
 			cost += ts.RaceCost
 		}
+	}
+	if ps.Worth > 0 {
+		cost = ps.scale(cost)
 	}
 	ps.RaceCost = min(cost, (ps.Max*ps.RacePercent+99)/100)
 	ps.Points -= ps.RaceCost
@@ -248,6 +261,10 @@ func (ps *PartScore) Races() string {
 			tests++
 			cost += ts.RaceCost
 		}
+	}
+	if ps.Worth > 0 {
+		earned, all := ps.weights()
+		cost = share(ps.Worth, earned, all) - share(ps.Worth, earned-cost, all)
 	}
 	s := fmt.Sprintf("Part %s loses %d of its %d points because of data races: ", ps.Name, ps.RaceCost, ps.Max)
 	switch {
@@ -475,12 +492,16 @@ func (g *Grade) ScoreOf(test string) (*TestScore, error) {
 
 // Held returns how many tests the student may see only after the deadline, and their points.
 func (g *Grade) Held() (tests, points int) {
-	g.EachTest(func(t TestScore) {
-		if t.Held {
-			tests++
-			points += t.Max
+	for _, part := range g.Parts {
+		weight := 0
+		for _, t := range part.Tests {
+			if t.Held {
+				tests++
+				weight += t.Max
+			}
 		}
-	})
+		points += part.AtStake(weight)
+	}
 	return tests, points
 }
 

@@ -43,6 +43,10 @@ type Part struct {
 	On    []string // parts that it builds on, of this lab or of one that the lab builds on
 	Bonus bool     // its points are bonus points: they are added to a student's points, but not to those of the lab
 	Tests []Test
+
+	// Worth is the points of the part. The points of its tests are then weights, so a new test does not change the
+	// maximum. If Worth is 0, the part has the sum of its tests.
+	Worth int
 }
 
 // A Test is a hidden test and its points.
@@ -104,13 +108,7 @@ func (l *Lab) Points() int {
 }
 
 // Points returns the points of the part.
-func (p Part) Points() int {
-	sum := 0
-	for _, t := range p.Tests {
-		sum += t.Points
-	}
-	return sum
-}
+func (p Part) Points() int { return p.Earns(p.Weights()) }
 
 // Only returns the lab with some of its parts, or with all if none is named. The parts no
 // longer need any that are left out. A late submission costs the same share of their points
@@ -141,17 +139,17 @@ func (l *Lab) Only(parts []string) (*Lab, error) {
 	return &some, nil
 }
 
-// As returns the lab with the bonus parts that it had when a submission was graded, so that
+// As returns the lab with the bonus parts and the stated points that it had when a submission was graded, so that
 // a report that is written again keeps its maximum.
 func (l *Lab) As(g *Grade) *Lab {
-	if g.Max == l.Points() {
-		return l
-	}
 	was := *l
 	was.Parts = slices.Clone(l.Parts)
 	for i := range was.Parts {
 		part := &was.Parts[i]
-		part.Bonus = slices.ContainsFunc(g.Parts, func(p PartScore) bool { return p.Name == part.Name && p.Bonus })
+		if j := slices.IndexFunc(g.Parts, func(p PartScore) bool { return p.Name == part.Name }); j >= 0 {
+			part.Bonus = g.Parts[j].Bonus
+			part.Worth = g.Parts[j].Worth
+		}
 	}
 	return &was
 }
@@ -162,7 +160,10 @@ func (l *Lab) Of(g *Grade) *Lab {
 	was := *l
 	was.Parts = nil
 	for _, p := range g.Parts {
-		part := Part{Name: p.Name, Title: p.Title, Bonus: p.Bonus}
+		part := Part{Name: p.Name, Title: p.Title, Bonus: p.Bonus, Worth: p.Worth}
+		if i := slices.IndexFunc(l.Parts, func(now Part) bool { return now.Name == p.Name }); i >= 0 {
+			part.Needs = l.Parts[i].Needs
+		}
 		for _, t := range p.Tests {
 			test := Test{Name: t.Test, Points: t.Max, Tells: t.Tells}
 			if t.LeftOut() {

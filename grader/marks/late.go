@@ -20,6 +20,8 @@ type Late struct {
 	PerDay int           // points for each calendar day that has begun since the deadline
 	Most   int           // the maximum; 0 is no maximum
 
+	PercentOf int // if not 0, PerDay and Most are percentages of so many points; the cost is rounded down
+
 	graded, whole int // the points of the graded parts and of the whole lab; whole is 0 if all parts are graded
 }
 
@@ -38,6 +40,9 @@ func (l Late) costs(days int) int {
 	if l.Most > 0 {
 		points = min(points, l.Most)
 	}
+	if l.PercentOf > 0 {
+		points = points * l.PercentOf / 100
+	}
 	if l.whole > 0 {
 		points = points * l.graded / l.whole
 	}
@@ -49,9 +54,18 @@ func (l Late) String() string {
 	if l.PerDay == 0 || l.whole > 0 && l.graded == 0 {
 		return "A late submission loses no points."
 	}
-	s := fmt.Sprintf("A late submission loses %d %s for each day that has begun", l.PerDay, say.Plural(l.PerDay, "point"))
+	perDay := fmt.Sprintf("%d %s", l.PerDay, say.Plural(l.PerDay, "point"))
+	most := fmt.Sprint(l.Most)
+	if l.PercentOf > 0 {
+		perDay = fmt.Sprintf("%d %%", l.PerDay)
+		most += " %"
+	}
+	s := fmt.Sprintf("A late submission loses %s for each day that has begun", perDay)
 	if l.Most > 0 {
-		s += fmt.Sprintf(", at most %d", l.Most)
+		s += ", at most " + most
+	}
+	if l.PercentOf > 0 && l.whole == 0 {
+		s += fmt.Sprintf(", of the %d points of the lab, rounded down", l.PercentOf)
 	}
 	if l.whole > 0 {
 		s += fmt.Sprintf(", of the %d points of the whole lab, and the same share, rounded down, of the %d points that are graded here", l.whole, l.graded)

@@ -23,7 +23,7 @@ func Score(lab *Lab, sub *handin.Submission, plan Plan, warnings []string, resul
 	}
 	var real time.Duration
 	for _, part := range lab.Parts {
-		ps := PartScore{Name: part.Name, Title: part.Title, Bonus: part.Bonus, RacePercent: lab.RaceCost}
+		ps := PartScore{Name: part.Name, Title: part.Title, Bonus: part.Bonus, Worth: part.Worth, RacePercent: lab.RaceCost}
 		for _, test := range part.Tests {
 			ts := scoreTest(test, plan, results[test.Name], trouble, lab.RaceCost > 0)
 			ts.Tells = lab.Told(test)
@@ -54,7 +54,7 @@ func (ps *PartScore) Add(ts TestScore) {
 func (g *Grade) Unmet(part Part) string {
 	for _, need := range part.Needs {
 		for _, ps := range g.Parts {
-			if ps.Name == need && ps.Points+ps.Withheld+ps.RaceCost < ps.Max {
+			if ps.Name == need && ps.hasLost() {
 				return need
 			}
 		}

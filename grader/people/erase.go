@@ -5,6 +5,8 @@ import (
 	"os"
 	"slices"
 	"strings"
+
+	"distlabs/grader/internal/charset"
 )
 
 // RowsOf returns the rows about a student, whom who names as in a list of extensions. If none fits, those about the person
@@ -33,7 +35,7 @@ func Without(path string, rows []Row) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	text, err := encodingOf(raw).NewDecoder().Bytes(raw)
+	text, err := charset.Of(raw).NewDecoder().Bytes(raw)
 	if err != nil {
 		return nil, err
 	}
@@ -48,5 +50,5 @@ func Without(path string, rows []Row) ([]byte, error) {
 		}
 		lines = slices.Delete(lines, row.Line-1, row.Line+row.lines)
 	}
-	return encodingOf(raw).NewEncoder().Bytes([]byte(strings.Join(lines, "")))
+	return charset.Of(raw).NewEncoder().Bytes([]byte(strings.Join(lines, "")))
 }

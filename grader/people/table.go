@@ -7,11 +7,8 @@ import (
 	"fmt"
 	"regexp"
 	"strings"
-	"unicode/utf8"
 
-	"golang.org/x/text/encoding"
-	"golang.org/x/text/encoding/charmap"
-	"golang.org/x/text/encoding/unicode"
+	"distlabs/grader/internal/charset"
 )
 
 // A record is a row of a table with the number of its first line.
@@ -48,7 +45,7 @@ func decode(text []byte) (string, error) {
 	if what := notText(text); what != "" {
 		return "", fmt.Errorf("it is %s; save it as CSV (UTF-8)", what)
 	}
-	text, err := encodingOf(text).NewDecoder().Bytes(text)
+	text, err := charset.Of(text).NewDecoder().Bytes(text)
 	if err != nil {
 		return "", err
 	}
@@ -56,23 +53,6 @@ func decode(text []byte) (string, error) {
 		return "", fmt.Errorf("line %d has characters that cannot be read; save it as CSV (UTF-8)", 1+bytes.Count(text[:at], []byte("\n")))
 	}
 	return strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(string(text)), nil
-}
-
-// encodingOf returns the encoding of a text file.
-func encodingOf(text []byte) encoding.Encoding {
-	switch {
-	case bytes.HasPrefix(text, []byte("\xff\xfe")), bytes.HasPrefix(text, []byte("\xfe\xff")):
-		return unicode.UTF16(unicode.LittleEndian, unicode.ExpectBOM)
-	case len(text) > 1 && text[1] == 0:
-		return unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM)
-	case len(text) > 1 && text[0] == 0:
-		return unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM)
-	case bytes.HasPrefix(text, []byte("\xef\xbb\xbf")):
-		return unicode.UTF8BOM
-	case utf8.Valid(text):
-		return unicode.UTF8
-	}
-	return charmap.Windows1252
 }
 
 // notText returns the kind of a file that contains no text, or "".

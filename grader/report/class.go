@@ -217,7 +217,7 @@ type partView struct {
 // Parts returns the results in each part.
 func (v *ClassView) Parts() (parts []partView) {
 	for i, part := range v.Report.Lab.Parts {
-		p := partView{Part: part, Max: maxOf(part)}
+		p := partView{Part: part, Max: part.Points()}
 		var points []int
 		for _, g := range v.tested {
 			points = append(points, g.Parts[i].Points)
@@ -230,13 +230,6 @@ func (v *ClassView) Parts() (parts []partView) {
 		parts = append(parts, p)
 	}
 	return parts
-}
-
-func maxOf(part marks.Part) (points int) {
-	for _, test := range part.Tests {
-		points += test.Points
-	}
-	return points
 }
 
 // eachViolation calls visit with each failure that is the student's fault, in the parts that the student has worked

@@ -12,6 +12,7 @@ import (
 
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
+	"distlabs/grader/say"
 )
 
 // writeGrades writes grades.csv.
@@ -41,7 +42,7 @@ func gradeRows(lab *marks.Lab, grades []*marks.Grade) [][]string {
 	}
 	rows := [][]string{append(head, "late", "withheld", "verdict", "causes", "name", "sid", "login", "email", "canvas_id", "moodle_id", "moodle_folder", "correction")}
 	for _, g := range grades {
-		row := []string{cell(g.Student), strconv.Itoa(g.Points), strconv.Itoa(g.Max)}
+		row := []string{say.Cell(g.Student), strconv.Itoa(g.Points), strconv.Itoa(g.Max)}
 		if len(lab.On) > 0 {
 			row = append(row, pointsOn(g, marks.Own), pointsOn(g, marks.Reference))
 		}
@@ -55,7 +56,7 @@ func gradeRows(lab *marks.Lab, grades []*marks.Grade) [][]string {
 		row = append(row, late, strconv.Itoa(g.Withheld), g.Verdict().String(), strings.Join(g.Causes(), " "))
 		p := personOf(g)
 		for _, id := range []string{p.Name, p.Number, p.Login, p.Email, p.Canvas, p.Moodle, p.MoodleFolder} {
-			row = append(row, cell(id))
+			row = append(row, say.Cell(id))
 		}
 		correction := "" // or the points that it cost
 		if g.Corrected != nil {
@@ -92,7 +93,7 @@ func writeCanvas(w io.Writer, r *Report, grades []*marks.Grade) error {
 		if p.Canvas == "" && p.Number == "" {
 			login = cmp.Or(login, p.Email, g.Student)
 		}
-		rows = append(rows, []string{cell(g.Student), cell(p.Canvas), cell(p.Number), cell(login), "", strconv.Itoa(g.Points)})
+		rows = append(rows, []string{say.Cell(g.Student), say.Cell(p.Canvas), say.Cell(p.Number), say.Cell(login), "", strconv.Itoa(g.Points)})
 	}
 	return csv.NewWriter(w).WriteAll(rows)
 }
@@ -100,14 +101,4 @@ func writeCanvas(w io.Writer, r *Report, grades []*marks.Grade) error {
 // settled returns the results with final points.
 func settled(r *Report, grades []*marks.Grade) []*marks.Grade {
 	return slices.DeleteFunc(slices.Clone(grades), func(g *marks.Grade) bool { return g.Withheld > 0 || g.Unfinished(r.Lab) })
-}
-
-// cell changes a text that a spreadsheet would read as a formula. It replaces bytes that are no characters, for which
-// Canvas refuses the whole file; names of folders can have them.
-func cell(s string) string {
-	s = strings.ToValidUTF8(s, "\uFFFD")
-	if strings.IndexAny(s, "=+-@\t\r\n|%＝＋－＠") == 0 {
-		return "'" + s
-	}
-	return s
 }

@@ -21,6 +21,7 @@ import (
 	"distlabs/grader/marks/markstest"
 	"distlabs/grader/people"
 	"distlabs/grader/report/reporttest"
+	"distlabs/grader/say"
 )
 
 // Other programs can read the files, and text from students remains text.
@@ -154,10 +155,10 @@ func TestFormatsOfAClass(t *testing.T) {
 // No spreadsheet reads a name as a formula.
 func TestCells(t *testing.T) {
 	for _, name := range []string{"=1+1", "+1", "-1", "@A1", "\t=1", "\r=1", "\n=1", "|calc", "%0", "＝1"} {
-		require.Equal(t, "'"+name, cell(name))
+		require.Equal(t, "'"+name, say.Cell(name))
 	}
 	for _, name := range []string{"", "ada", "a=b", "Åsa", "1"} {
-		require.Equal(t, name, cell(name))
+		require.Equal(t, name, say.Cell(name))
 	}
-	require.Equal(t, "M\uFFFDller", cell("M\xfcller"), "the name of a folder in another encoding")
+	require.Equal(t, "M\uFFFDller", say.Cell("M\xfcller"), "the name of a folder in another encoding")
 }

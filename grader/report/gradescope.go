@@ -1,6 +1,7 @@
 package report
 
 import (
+	"fmt"
 	"io"
 	"strings"
 
@@ -50,11 +51,35 @@ func WriteUnfinished(w io.Writer, g *marks.Grade, why string) error {
 	result := GradescopeResults{Score: g.Points, Output: output, OutputFormat: "text", TestOutputFormat: "text",
 		TestNameFormat: "text", StdoutVisibility: "hidden", Tests: []gradescopeTest{}}
 	for _, part := range g.Parts {
-		for _, ts := range part.Tests {
-			result.Tests = append(result.Tests, gradescopeOf(ts, part.Name))
-		}
+		result.Tests = append(result.Tests, gradescopeOfPart(part)...)
 	}
 	return writeJSON(w, result)
+}
+
+// gradescopeOfPart returns the results of a part's tests. Gradescope would show weights as points, so a scaled part has
+// an entry of its own with its points, and its tests have none.
+func gradescopeOfPart(part marks.PartScore) (tests []gradescopeTest) {
+	for _, ts := range part.Tests {
+		tests = append(tests, gradescopeOf(ts, part.Name))
+	}
+	if !part.Scaled() {
+		return tests
+	}
+	whole := gradescopeTest{
+		Name:             fmt.Sprintf("Part %s: %s", part.Name, part.Title),
+		GradescopePoints: &GradescopePoints{part.Points, part.Max},
+		Output:           strings.TrimSpace(part.Scaling() + " " + part.Races()),
+		Visibility:       "visible",
+		Tags:             []string{part.Name},
+	}
+	for i, ts := range part.Tests {
+		tests[i].GradescopePoints = nil
+		tests[i].Output = strings.TrimSpace(fmt.Sprintf("weight %d\n%s", ts.Max, tests[i].Output))
+		if tests[i].Visibility != "visible" {
+			whole.Visibility = tests[i].Visibility
+		}
+	}
+	return append([]gradescopeTest{whole}, tests...)
 }
 
 func gradescopeOf(ts marks.TestScore, part string) gradescopeTest {

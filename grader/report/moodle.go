@@ -11,6 +11,7 @@ import (
 
 	"distlabs/grader/decision"
 	"distlabs/grader/marks"
+	"distlabs/grader/say"
 )
 
 // moodleTime is the layout of a time in a grading worksheet. Moodle reads it in English only.
@@ -33,7 +34,7 @@ func writeMoodle(w io.Writer, r *Report, grades []*marks.Grade) error {
 		row := []string{sheet.Participant + p.Moodle, known(p.Name), known(p.Email),
 			moodleGrade(today.grade), decimal(today.of), now}
 		if sheet.Feedback != "" {
-			row = append(row, cell(today.comment))
+			row = append(row, say.Cell(today.comment))
 		}
 		rows = append(rows, row)
 	}
@@ -71,7 +72,7 @@ func inScale(r *Report, g *marks.Grade) (points, of float64) {
 }
 
 // known returns a text that Moodle knows and ignores, without backslashes; see inWorksheet.
-func known(s string) string { return cell(strings.ReplaceAll(s, `\`, "/")) }
+func known(s string) string { return say.Cell(strings.ReplaceAll(s, `\`, "/")) }
 
 // maximum returns the points that an assignment for a result should have: those of the lab, or the bonus points if only
 // bonus parts were graded.

@@ -136,9 +136,9 @@ func columnsOf(lab *marks.Lab) []column {
 			column{Name: "reference", Heading: "Reference", Number: true})
 	}
 	for _, part := range lab.Parts {
-		c := column{Name: part.Name, Heading: part.Name, Note: fmt.Sprintf("of %d", maxOf(part)), Number: true}
+		c := column{Name: part.Name, Heading: part.Name, Note: fmt.Sprintf("of %d", part.Points()), Number: true}
 		if part.Bonus {
-			c.Note = fmt.Sprintf("%d bonus", maxOf(part))
+			c.Note = fmt.Sprintf("%d bonus", part.Points())
 		}
 		columns = append(columns, c)
 	}

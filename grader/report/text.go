@@ -256,6 +256,9 @@ func writeParts(g *marks.Grade, p printer) {
 			bonus = " bonus points"
 		}
 		p("\nPart %s, %s: %d of %d%s", part.Name, part.Title, part.Points, part.Max, bonus)
+		if part.Scaled() {
+			p("  %s", part.Scaling())
+		}
 		for _, t := range part.Tests {
 			p("  %-7s %2d/%-2d %s%s", t.Counted(), t.Points, t.Max, t.Test, passedRuns(t))
 			if t.Policy != (marks.Policy{}).String() {

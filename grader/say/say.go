@@ -114,3 +114,13 @@ func installed(program string) bool {
 	_, err := os.Stat(filepath.Join(filepath.Dir(program), "..", "share", "distlabs"))
 	return err == nil
 }
+
+// Cell changes a text that a spreadsheet would read as a formula. It replaces bytes that are no characters, for which
+// Canvas refuses the whole file; names of folders can have them.
+func Cell(s string) string {
+	s = strings.ToValidUTF8(s, "\uFFFD")
+	if strings.IndexAny(s, "=+-@\t\r\n|%＝＋－＠") == 0 {
+		return "'" + s
+	}
+	return s
+}

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"distlabs/grader/handin"
+	"distlabs/grader/internal/settings"
 	"distlabs/grader/marks"
 	"distlabs/grader/sandbox"
 	"distlabs/grader/skip"
@@ -23,6 +24,8 @@ import (
 type Course struct {
 	Root string // absolute
 	Labs []marks.Lab
+
+	Settings *settings.Course // those of the instructor, which are not applied to Labs; nil if there are none
 
 	Main    string          // the package with the function Main that every suite uses as its TestMain
 	Harness string          // the version that reports show, or ""

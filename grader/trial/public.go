@@ -2,8 +2,11 @@ package trial
 
 import (
 	"errors"
+	"maps"
 	"os"
+	"path/filepath"
 	"regexp"
+	"slices"
 
 	"distlabs/grader/marks"
 )
@@ -13,7 +16,24 @@ var testFunc = regexp.MustCompile(`(?m)^func (Test\w+)\(\w+ \*testing\.T\)`)
 // PublicNames returns the names of the tests that students have.
 func (c *Course) PublicNames(lab *marks.Lab) (map[string]bool, error) {
 	files, err := c.PublicTests(lab)
-	names := make(map[string]bool)
+	names, bad := testsIn(files)
+	return names, errors.Join(err, bad)
+}
+
+// SuiteNames returns the sorted names of the hidden and the public tests, also of those without a row in the table. It
+// returns nil if the course does not have the hidden tests of the lab, as in the autograder of another lab.
+func (c *Course) SuiteNames(lab *marks.Lab) ([]string, error) {
+	hidden, err := filepath.Glob(filepath.Join(c.Path(lab.Hidden()), "*_test.go"))
+	if hidden == nil {
+		return nil, err
+	}
+	public, err := c.PublicTests(lab)
+	names, bad := testsIn(append(hidden, public...))
+	return slices.Sorted(maps.Keys(names)), errors.Join(err, bad)
+}
+
+func testsIn(files []string) (names map[string]bool, err error) {
+	names = make(map[string]bool)
 	for _, file := range files {
 		text, bad := os.ReadFile(file)
 		err = errors.Join(err, bad)

@@ -1,0 +1,108 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"slices"
+	"strings"
+
+	"distlabs/grader/internal/settings"
+	"distlabs/grader/marks"
+	"distlabs/grader/say"
+	"distlabs/grader/trial"
+)
+
+type initCommand struct{}
+
+// Run writes the instructor's files that are missing, and prints a summary of the course. It never replaces a file.
+func (initCommand) Run(course *trial.Course) error {
+	text, err := settings.Template(course.Labs)
+	if err != nil {
+		return err
+	}
+	if err := writeNew(course, settings.File, text, 0o644, "Edit it, and commit it"); err != nil {
+		return err
+	}
+	advice := "It is the secret salt, and git ignores it. Keep a copy, and give one to everybody who grades"
+	if err := writeNew(course, settings.SaltFile, settings.NewSalt(), 0o600, advice); err != nil {
+		return err
+	}
+	if course.Settings, err = readSettings(course); err != nil {
+		return err
+	}
+	labs, err := selectLabs(course, "")
+	if err != nil {
+		return err
+	}
+	fmt.Printf("%s is valid: %s\n", settings.File, course.Settings.Name)
+	for i := range labs {
+		printLab(&labs[i], course.Settings)
+	}
+	return warnOfLabs(course, course.Settings.LabNames())
+}
+
+// writeNew writes a file of the course unless it exists.
+func writeNew(c *trial.Course, name string, text []byte, mode fs.FileMode, advice string) error {
+	f, err := os.OpenFile(c.Path(name), os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)
+	if errors.Is(err, fs.ErrExist) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	_, err = f.Write(text)
+	if err := errors.Join(err, f.Close()); err != nil {
+		return errors.Join(err, os.Remove(f.Name()))
+	}
+	fmt.Printf("wrote %s. %s.\n", c.Path(name), advice)
+	return nil
+}
+
+// printLab prints the settings of a lab.
+func printLab(lab *marks.Lab, course *settings.Course) {
+	stated := course.Lab(lab.Dir)
+	fmt.Printf("\n%s: %d points", lab.Dir, lab.Points())
+	if share := course.Share(lab.Dir); share > 0 {
+		fmt.Printf(", %.4g %% of the course grade", share)
+	}
+	fmt.Println()
+	for _, part := range lab.Parts {
+		points := say.Plural(part.Points(), "point")
+		if part.Bonus {
+			points = "bonus " + points
+		}
+		fmt.Printf("  %s: %d %s, %d %s\n", part.Name, part.Points(), points, len(part.Tests), say.Plural(len(part.Tests), "test"))
+	}
+	if dropped := stated.Dropped(); dropped != nil {
+		fmt.Printf("  dropped: %s\n", strings.Join(dropped, ", "))
+	}
+	if stated.Deadline.IsZero() {
+		fmt.Println("  no deadline")
+	} else {
+		fmt.Printf("  deadline: %s, %s. %s\n", stated.Deadline.Weekday(), say.Time(stated.Deadline), lab.Late)
+	}
+}
+
+// warnOfLabs prints the tests of some labs that are not run, and the parts that build on one that students need not
+// write.
+func warnOfLabs(c *trial.Course, dirs []string) error {
+	used := c.Settings.Apply(c.Labs, nil)
+	for i, lab := range c.Labs {
+		if !slices.Contains(dirs, lab.Dir) {
+			continue
+		}
+		warnings, err := unlistedTests(c, &lab)
+		if err != nil {
+			return err
+		}
+		if c.Settings != nil {
+			warnings = append(warnings, settings.Gaps(&used[i], used)...)
+		}
+		for _, warning := range warnings {
+			fmt.Println("warning:", warning)
+		}
+	}
+	return nil
+}

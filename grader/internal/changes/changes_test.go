@@ -1,0 +1,106 @@
+package changes
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"golang.org/x/tools/txtar"
+
+	"distlabs/grader/internal/settings"
+)
+
+const sample = `
+-- grader/labs.go --
+package main
+
+const raceCost = 20
+
+var labs = []marks.Lab{{
+	Dir: "lab1-a", RaceCost: raceCost,
+	Parts: []marks.Part{
+		{Name: "1A", Tests: []marks.Test{{Name: "TestOne1A", Points: 1}, {Name: "TestTwo1A", Points: 2}}},
+		{Name: "1B", Tests: []marks.Test{{Name: "TestOther1B", Points: 4}}},
+	},
+}}
+-- grader/hidden/lab1-a/a_test.go --
+package a_test
+
+import (
+	"distlabs/lab1-a/atest"
+	"distlabs/lab1-a/btest"
+)
+
+// The first test.
+func TestOne1A(t *testing.T) { atest.Run(t, size()) }
+func TestTwo1A(t *testing.T) { atest.Run(t, 2) }
+func TestOther1B(t *testing.T) { btest.Run(t, 9) }
+func size() int { return servers }
+
+const servers = 3
+-- lab1-a/atest/rules.go --
+package atest
+
+const Quorum = "Quorum"
+
+var AllRules = []trace.Rule{{Name: Quorum, Statement: "A majority votes."}}
+
+func check(votes int) error { return broken(Quorum, votes < 2) }
+func Run(t *testing.T, n int) { start(n) }
+-- lab1-a/btest/rules.go --
+package btest
+
+var AllRules = []trace.Rule{{Name: Other, Statement: "Only in 1B."}}
+-- labrpc/network.go --
+package labrpc
+
+// The delay.
+const delay = 10
+`
+
+func commitOf(text string) Commit {
+	files := make(map[string][]byte)
+	for _, f := range txtar.Parse([]byte(text)).Files {
+		files[f.Name] = f.Data
+	}
+	return Commit{Files: files}
+}
+
+func TestWhatHasChanged(t *testing.T) {
+	used := &settings.Course{Labs: []settings.Lab{{Dir: "lab1-a", Parts: []settings.Part{{Name: "1A", Points: 50}}}}}
+	for _, tc := range []struct{ old, now, want string }{
+		{"The first test.", "Another comment.", ""},
+		{"{ atest.Run(t, 2) }", "{\n\tatest.Run(t,\n2,\n)\n}", ""},
+		{"btest.Run(t, 9)", "btest.Run(t, 8)", ""},
+		{"Only in 1B.", "Not in use.", ""},
+		{"servers = 3", "servers = 5", "test changed: TestOne1A"},
+		{"Points: 2}", "Points: 2, RealTime: true}", "test changed: TestTwo1A"},
+		{"Points: 2}", "Points: 3}", "test changed: TestTwo1A, only its weight: 3, before 2"},
+		{`"TestTwo1A"`, `"TestNew1A"`, "test added:   TestNew1A, with weight 2\ntest removed: TestTwo1A"},
+		{"votes < 2", "votes < 3", "rule changed: Quorum, in the code that checks it"},
+		{"A majority votes.", "All vote.", "rule changed: Quorum, now: All vote."},
+		{`votes."}}`, `votes."}, {Name: New, Statement: "More."}}`, "rule added:   New: More."},
+		{"start(n)", "start(n + 1)", "code that tests share has changed: atest.Run"},
+		{"raceCost = 20", "raceCost = 30", "RaceCost has changed in labs.go"},
+	} {
+		before, now := commitOf(sample), commitOf(strings.Replace(sample, tc.old, tc.now, 1))
+		before.Settings, now.Settings = used, used
+		found, err := Compare(before, now, used)
+		require.NoError(t, err)
+		require.Equal(t, tc.want, strings.Join(found.Labs[0].Lines, "\n"), tc.now)
+		require.Equal(t, [2]int{50, 50}, found.Labs[0].Max)
+		require.Empty(t, found.Framework)
+	}
+}
+
+func TestChangesWithoutSettings(t *testing.T) {
+	now := strings.NewReplacer("Points: 4", "Points: 2 * 4", "delay = 10", "delay = 11").Replace(sample)
+	found, err := Compare(commitOf(sample), commitOf(now), nil)
+	require.NoError(t, err)
+	require.Equal(t, [2]int{7, 11}, found.Labs[0].Max)
+	require.Contains(t, found.Labs[0].Lines, "part 1B: 8 points, before 4 points")
+	require.Equal(t, []string{"labrpc"}, found.Framework)
+
+	_, err = Compare(commitOf(sample), commitOf(strings.Replace(sample, "Points: 4", "Points: some()", 1)), nil)
+	require.ErrorContains(t, err, "some()")
+}

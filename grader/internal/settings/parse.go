@@ -1,0 +1,303 @@
+package settings
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"go.yaml.in/yaml/v3"
+
+	"distlabs/grader/handin"
+	"distlabs/grader/marks"
+	"distlabs/labrpc/course"
+)
+
+// The keys of each level of the file.
+var (
+	courseKeys = []string{"name", "contact", "zone", "late", "students_see", "labs"}
+	labKeys    = []string{"deadline", "weight", "parts", "tests", "late", "students_see"}
+	partKeys   = []string{"points", "bonus"}
+	lateKeys   = []string{"per_day", "most", "grace"}
+)
+
+// dropped is the value of a test that does not count.
+const dropped = "dropped"
+
+// Suites returns the names of the hidden and public tests of a lab, or nil if they are not known.
+type Suites func(lab *marks.Lab) ([]string, error)
+
+// Parse reads the file. It returns all mistakes, each as an [*Error]. If suites is nil, any test may be named.
+func Parse(text []byte, table []marks.Lab, suites Suites) (*Course, error) {
+	top, err := document(text)
+	if err != nil {
+		return nil, err
+	}
+	p := &parser{table: table, suites: suites}
+	var keys map[string]entry
+	if top != nil {
+		keys = p.keys(entry{key: "the file", line: top.Line, value: top}, courseKeys, "name: Distributed Systems")
+	}
+	c := p.course(keys)
+	slices.SortStableFunc(p.mistakes, func(a, b *Error) int { return cmp.Compare(a.Line, b.Line) })
+	var errs []error
+	for _, mistake := range p.mistakes {
+		errs = append(errs, mistake)
+	}
+	if errs != nil {
+		return nil, errors.Join(errs...)
+	}
+	return c, nil
+}
+
+// A parser turns the nodes of the file into a Course.
+type parser struct {
+	reader
+	table  []marks.Lab
+	suites Suites
+	in     *time.Location // the zone of the course; nil if the file has none
+}
+
+// keys returns the entries below a key that have a value.
+func (p *parser) keys(e entry, names []string, example string) map[string]entry {
+	found := make(map[string]entry)
+	for _, below := range p.entries(e, example) {
+		if level := levelOf(below.key); level != "" && !slices.Contains(names, below.key) {
+			p.fail(below, "%s belongs to %s, and not to %s: check the indentation", below.key, level, e.key)
+		} else if p.known(below, "a key of "+e.key, names) && !isEmpty(below.value) {
+			found[below.key] = below
+		}
+	}
+	return found
+}
+
+// levelOf returns to what a key belongs, or "".
+func levelOf(key string) string {
+	switch {
+	case course.IsLab(key):
+		return "labs"
+	case slices.Contains(labKeys, key):
+		return "a lab"
+	case slices.Contains(courseKeys, key):
+		return "the top level"
+	case slices.Contains(partKeys, key):
+		return "a part"
+	case slices.Contains(lateKeys, key):
+		return "late"
+	}
+	return ""
+}
+
+func (p *parser) course(keys map[string]entry) *Course {
+	c := new(Course)
+	if e, ok := keys["name"]; ok {
+		c.Name = p.prose(e)
+	}
+	if e, ok := keys["contact"]; ok {
+		c.Contact = p.prose(e)
+	}
+	if e, ok := keys["zone"]; ok {
+		p.in = p.zone(e)
+		c.Zone = p.in.String()
+	}
+	var common Lab
+	p.policies(&common, keys)
+	if e, ok := keys["labs"]; ok {
+		c.Labs = p.labs(e, common)
+		return c
+	}
+	for _, row := range p.table {
+		common.Dir = row.Dir
+		c.Labs = append(c.Labs, common)
+	}
+	return c
+}
+
+// policies reads the keys that the file can have for all labs or for one.
+func (p *parser) policies(lab *Lab, keys map[string]entry) {
+	if e, ok := keys["late"]; ok {
+		lab.Late = p.late(e)
+	}
+	if e, ok := keys["students_see"]; ok {
+		lab.Sees = marks.Disclosure(p.choice(e, string(marks.TellAll), string(marks.TellRule), string(marks.TellLater)))
+	}
+}
+
+func (p *parser) late(e entry) *Late {
+	late := new(Late)
+	before := len(p.mistakes)
+	keys := p.keys(e, lateKeys, "per_day: 10")
+	if perDay, ok := keys["per_day"]; ok {
+		late.PerDay, late.Percent = p.amount(perDay, 0)
+	} else if len(p.mistakes) == before {
+		p.fail(e, "late needs per_day: the points, or the percentage, that each day costs")
+	}
+	if most, ok := keys["most"]; ok {
+		var percent bool
+		if late.Most, percent = p.amount(most, 1); percent != late.Percent && len(p.mistakes) == before {
+			p.fail(most, "per_day and most must both be points, or both have %%")
+		}
+	}
+	if grace, ok := keys["grace"]; ok && grace.value.Value != "0" {
+		var err error
+		if late.Grace, err = handin.ParseLength(p.text(grace)); err != nil {
+			p.fail(grace, "grace needs a length of time, such as 15m, 1h or 2 days, and not %q", grace.value.Value)
+		}
+	}
+	return late
+}
+
+// labs returns the labs in the order of the table.
+func (p *parser) labs(e entry, common Lab) (labs []Lab) {
+	var dirs []string
+	for _, row := range p.table {
+		dirs = append(dirs, row.Dir)
+	}
+	all := p.entries(e, dirs[0]+": ...")
+	if all == nil && e.value.Kind != yaml.ScalarNode {
+		p.fail(e, "labs is empty: name the labs that you use, or remove it to use all")
+	}
+	var unweighted []entry
+	for _, named := range all {
+		if slices.Contains(labKeys, named.key) {
+			p.fail(named, "%s belongs to a lab, and not to labs: check the indentation", named.key)
+			continue
+		}
+		if !p.known(named, "a lab", dirs) {
+			continue
+		}
+		keys := p.keys(named, labKeys, "weight: 30")
+		if _, ok := keys["weight"]; !ok {
+			unweighted = append(unweighted, named)
+		}
+		labs = append(labs, p.lab(&p.table[slices.Index(dirs, named.key)], keys, common))
+	}
+	if len(unweighted) < len(labs) && p.mistakes == nil {
+		for _, named := range unweighted {
+			p.fail(named, "%s has no weight, but other labs have one: add it, or 0 if the lab does not count", named.key)
+		}
+	}
+	slices.SortFunc(labs, func(a, b Lab) int { return slices.Index(dirs, a.Dir) - slices.Index(dirs, b.Dir) })
+	return labs
+}
+
+func (p *parser) lab(row *marks.Lab, keys map[string]entry, lab Lab) Lab {
+	lab.Dir = row.Dir
+	p.policies(&lab, keys)
+	if e, ok := keys["weight"]; ok {
+		lab.Weight = p.weight(e)
+	}
+	if e, ok := keys["deadline"]; ok {
+		lab.Due = p.text(e)
+		lab.Deadline = p.deadline(e, lab.Due)
+	}
+	if e, ok := keys["parts"]; ok {
+		lab.Parts = p.parts(e, row)
+	}
+	if e, ok := keys["tests"]; ok {
+		lab.Tests = p.tests(e, row)
+		for _, part := range lab.apply(*row, nil).Parts {
+			if len(part.Tests) == 0 {
+				p.fail(e, "all tests of %s are dropped: remove the part from parts instead", part.Name)
+			}
+		}
+	}
+	return lab
+}
+
+// deadline parses a deadline. It must not depend on the zone of the computer that grades.
+func (p *parser) deadline(e entry, text string) time.Time {
+	if e.value.Kind != yaml.ScalarNode {
+		return time.Time{}
+	}
+	zone := cmp.Or(p.in, time.UTC)
+	at, err := handin.ParseDeadline(text, zone)
+	if err != nil {
+		p.fail(e, "deadline: %v", err)
+		return time.Time{}
+	}
+	if p.in != nil {
+		return at.In(zone)
+	}
+	if elsewhere, _ := handin.ParseDeadline(text, time.FixedZone("", 3600)); !elsewhere.Equal(at) {
+		p.fail(e, `a deadline needs the time zone: add a line such as "zone: America/New_York" at the top level`)
+	}
+	return at
+}
+
+func (p *parser) parts(e entry, row *marks.Lab) (parts []Part) {
+	names := partsOf(row)
+	all := p.entries(e, names[0]+": {points: 25}")
+	if all == nil && e.value.Kind != yaml.ScalarNode {
+		p.fail(e, "parts is empty: name the parts that you use, or remove it to use all")
+	}
+	for _, named := range all {
+		if slices.Contains(labKeys, named.key) || slices.Contains(partKeys, named.key) {
+			p.fail(named, "%s belongs to %s, and not to parts: check the indentation", named.key, levelOf(named.key))
+			continue
+		}
+		if !p.known(named, "a part of "+row.Dir, names) {
+			continue
+		}
+		part := Part{Name: named.key}
+		if named.value.Kind == yaml.ScalarNode && !isEmpty(named.value) { // short for {points: N}
+			part.Points = p.points(named)
+			parts = append(parts, part)
+			continue
+		}
+		keys := p.keys(named, partKeys, "points: 25")
+		if points, ok := keys["points"]; ok {
+			part.Points = p.points(points)
+		}
+		if bonus, ok := keys["bonus"]; ok {
+			part.Bonus = p.truth(bonus)
+		}
+		parts = append(parts, part)
+	}
+	return parts
+}
+
+func partsOf(row *marks.Lab) (names []string) {
+	for _, part := range row.Parts {
+		names = append(names, part.Name)
+	}
+	return names
+}
+
+func (p *parser) tests(e entry, row *marks.Lab) (tests []Test) {
+	var suite []string
+	if p.suites != nil {
+		var err error
+		if suite, err = p.suites(row); err != nil {
+			p.fail(e, "the tests of %s cannot be read: %v", row.Dir, err)
+			return nil
+		}
+	}
+	for _, named := range p.entries(e, "TestName"+row.Parts[0].Name+": "+dropped) {
+		if suite != nil && !p.known(named, "a test in "+row.Hidden()+" or "+row.Dir, suite) {
+			continue
+		}
+		test := Test{Name: named.key, Weight: p.testWeight(named)}
+		_, notInTable := row.Test(test.Name)
+		if parts := partsOf(row); notInTable != nil && test.Weight > 0 &&
+			!slices.Contains(parts, course.PartOf(row.Dir, test.Name)) {
+			p.fail(named, "the name of %s must end in its part: %s", test.Name, strings.Join(parts, ", "))
+		}
+		tests = append(tests, test)
+	}
+	return tests
+}
+
+// testWeight returns the weight of a test, or 0 if it is dropped. After a mistake it returns 1.
+func (p *parser) testWeight(e entry) int {
+	text := strings.ToLower(e.value.Value)
+	switch {
+	case text == dropped:
+		return 0
+	case text != "0" && wholeNumber.MatchString(text):
+		return max(1, p.points(e))
+	}
+	p.fail(e, "%s needs a weight, such as 1, or the word %s, and not %q", e.key, dropped, e.value.Value)
+	return 1
+}

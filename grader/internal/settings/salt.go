@@ -1,0 +1,41 @@
+package settings
+
+import (
+	"crypto/rand"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"distlabs/grader/disk"
+	"distlabs/grader/internal/charset"
+)
+
+// SaltFile is the path of the secret salt in the folder of the course. It is never committed, installed or released.
+const SaltFile = "grader/course.salt"
+
+// DefaultSalt is the salt of a course that has none. Everybody can compute its seeds.
+const DefaultSalt = "distlabs"
+
+// NewSalt returns the contents of a new SaltFile.
+func NewSalt() []byte { return []byte(rand.Text() + "\n") }
+
+// ReadSalt returns the salt of the course in a folder, or "" if there is no such file.
+func ReadSalt(root string) (string, error) {
+	path := filepath.Join(root, SaltFile)
+	text, err := os.ReadFile(path)
+	if disk.Missing(err) {
+		return "", nil
+	}
+	if err == nil {
+		text, err = charset.Of(text).NewDecoder().Bytes(text)
+	}
+	if err != nil {
+		return "", fmt.Errorf("read the salt: %w", err)
+	}
+	salt := strings.TrimSpace(string(text))
+	if salt == "" {
+		return "", fmt.Errorf("%s is empty: restore it, or remove it and draw a new salt with grader init", path)
+	}
+	return salt, nil
+}

@@ -1,0 +1,38 @@
+package total
+
+import (
+	"encoding/csv"
+	"io"
+	"strconv"
+
+	"distlabs/grader/say"
+)
+
+// Write writes the rows as CSV. The cell of a value that is not known is empty. The columns with identifiers have the
+// headings of a roster.
+func Write(w io.Writer, labs []Lab, rows []*Row) error {
+	head := []string{"student", "percent"}
+	for _, lab := range labs {
+		head = append(head, lab.Dir, lab.Dir+" max")
+	}
+	table := [][]string{append(head, "notes", "name", "sid", "login", "email", "canvas_id")}
+	for _, row := range rows {
+		cells := []string{say.Cell(row.Student), ""}
+		if row.Grade != nil {
+			cells[1] = strconv.FormatFloat(*row.Grade, 'f', 2, 64)
+		}
+		for i, lab := range labs {
+			points := ""
+			if row.Points[i] != nil {
+				points = strconv.Itoa(*row.Points[i])
+			}
+			cells = append(cells, points, strconv.Itoa(lab.Max()))
+		}
+		p := row.Person
+		for _, text := range []string{row.Note(), p.Name, p.Number, p.Login, p.Email, p.Canvas} {
+			cells = append(cells, say.Cell(text))
+		}
+		table = append(table, cells)
+	}
+	return csv.NewWriter(w).WriteAll(table)
+}

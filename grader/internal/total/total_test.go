@@ -1,0 +1,58 @@
+package total
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"distlabs/grader/people"
+	"distlabs/grader/report"
+)
+
+// gradesOf returns the beginning of each row for two labs with 10 points: the student, the grade, and the points.
+func gradesOf(t *testing.T, o Options, first, second []report.Standing) (rows []string) {
+	t.Helper()
+	labs := []Lab{
+		{Dir: "lab1", Share: 75, Reports: []Report{{Dir: "one", Max: 10, Students: first}}},
+		{Dir: "lab2", Share: 25, Reports: []Report{{Dir: "two", Max: 10, Students: second}}},
+	}
+	var text strings.Builder
+	require.NoError(t, Write(&text, labs, Rows(labs, o)))
+	for line := range strings.Lines(text.String()) {
+		cells := strings.Split(line, ",")
+		rows = append(rows, strings.Join([]string{cells[0], cells[1], cells[2], cells[4]}, ","))
+	}
+	return rows[1:]
+}
+
+func has(points int, p people.Person) report.Standing {
+	return report.Standing{Student: p.Name, Person: p, Points: points}
+}
+
+func TestNobodyGetsThePointsOfAnother(t *testing.T) {
+	first := []report.Standing{
+		has(10, people.Person{Name: "Ada", Number: "1", Moodle: "7"}),
+		has(2, people.Person{Name: "Ada", Number: "2"}),
+		has(4, people.Person{Name: "Ben", Moodle: "8"}),
+		has(6, people.Person{Name: "Cleo", Email: "a@example.org"}),
+		has(8, people.Person{Name: "Cleo", Email: "b@example.org"}),
+	}
+	second := []report.Standing{
+		has(6, people.Person{Name: "Ada Married", Number: "02", Moodle: "8"}),
+		has(10, people.Person{Name: "Ada", Number: "1"}),
+		has(8, people.Person{Name: "Ben", Moodle: "7"}),
+		has(1, people.Person{Name: "Cleo"}),
+	}
+	want := []string{"Ada,100.00,10,10", "Ada,30.00,2,6", "Ben,50.00,4,8", "Cleo,,6,", "Cleo,,8,", "Cleo,,0,"}
+	require.Equal(t, want, gradesOf(t, Options{MissingIsZero: true}, first, second))
+}
+
+func TestUnknownPointsAreNotZero(t *testing.T) {
+	ada, ben, cleo := people.Person{Name: "=Ada"}, people.Person{Name: "Ben"}, people.Person{Name: "Cleo"}
+	first := []report.Standing{has(12, ada), has(4, ben), has(4, cleo)}
+	second := []report.Standing{has(10, ada), {Student: "Cleo", Person: cleo, Open: "withheld"}}
+	require.Equal(t, []string{"'=Ada,115.00,12,10", "Ben,,4,", "Cleo,,4,"}, gradesOf(t, Options{}, first, second))
+	require.Equal(t, []string{"'=Ada,107.50,12,10", "Ben,30.00,4,0", "Cleo,,4,"},
+		gradesOf(t, Options{Limit: 110, MissingIsZero: true}, first, second))
+}

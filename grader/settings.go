@@ -1,0 +1,117 @@
+package main
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"os"
+	"slices"
+
+	"github.com/alecthomas/kong"
+
+	"distlabs/grader/disk"
+	"distlabs/grader/internal/settings"
+	"distlabs/grader/marks"
+	"distlabs/grader/say"
+	"distlabs/grader/trial"
+)
+
+// useSettings reads the instructor's files for a command, and prints warnings about the course on standard error.
+func (c *commands) useSettings(line *kong.Context, course *trial.Course) (err error) {
+	if c.NoSettings {
+		return nil
+	}
+	if course.Settings, err = readSettings(course); err != nil {
+		return err
+	}
+	command, ok := line.Selected().Target.Addr().Interface().(classCommand)
+	if !ok {
+		return nil
+	}
+	lab, salt := command.labAndSalt()
+	if !hasSalt(line) {
+		secret, err := settings.ReadSalt(course.Root)
+		if err != nil {
+			return err
+		}
+		if _, leaves := command.(*gradescopeCommand); leaves && secret != "" {
+			secret = fmt.Sprintf("%.16x", sha256.Sum256([]byte("gradescope "+secret))) // the salt stays on this computer
+		}
+		if secret != "" {
+			*salt = secret
+		}
+	}
+	if _, inContainer := command.(*autogradeCommand); inContainer {
+		return nil
+	}
+	return warnOfCourse(course, lab, *salt)
+}
+
+// readSettings returns the settings of a course, or nil if it has no file with settings.
+func readSettings(c *trial.Course) (*settings.Course, error) {
+	text, err := os.ReadFile(c.Path(settings.File))
+	if disk.Missing(err) {
+		return nil, misnamedSettings(c)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return settings.Parse(text, c.Labs, c.SuiteNames)
+}
+
+// misnamedSettings returns an error if the settings were saved under another name, at which they would have no effect.
+func misnamedSettings(c *trial.Course) error {
+	for _, name := range []string{"grader/course.yml", "grader/course.yaml.txt", "course.yaml"} {
+		if disk.Exists(c.Path(name)) {
+			return fmt.Errorf("%s has no effect: rename it to %s", c.Path(name), c.Path(settings.File))
+		}
+	}
+	return nil
+}
+
+// A classCommand gives points to students, so it needs the secret salt. The checks of the labs do not use it, so that
+// they have the same result in every course.
+type classCommand interface {
+	labAndSalt() (lab string, salt *string)
+}
+
+func (g *gradeOptions) labAndSalt() (string, *string)      { return g.Lab, &g.Salt }
+func (g *gradescopeCommand) labAndSalt() (string, *string) { return g.Lab, &g.Salt }
+func (a *autogradeCommand) labAndSalt() (string, *string)  { return a.Lab, &a.Salt }
+
+// hasSalt reports whether the flag or the variable has a salt.
+func hasSalt(line *kong.Context) bool {
+	isSalt := func(p *kong.Path) bool { return p.Flag != nil && p.Flag.Name == "salt" }
+	return os.Getenv("GRADER_SALT") != "" || slices.ContainsFunc(line.Path, isSalt)
+}
+
+// warnOfCourse prints what may make the grades of a lab differ from those that the instructor expects.
+func warnOfCourse(c *trial.Course, dir, salt string) error {
+	lab, err := marks.FindLab(c.Labs, dir)
+	if err != nil {
+		return err
+	}
+	warnings, err := unlistedTests(c, lab)
+	if c.Settings != nil && c.Settings.Lab(dir) == nil {
+		warnings = append(warnings, fmt.Sprintf("%s is not in %s, so it has the points in labs.go", dir, settings.File))
+	}
+	if salt == settings.DefaultSalt {
+		warnings = append(warnings, fmt.Sprintf("the salt is the default one, so students can compute the seeds of "+
+			"the hidden tests. Draw a secret one with %s init, or set GRADER_SALT", say.Grader()))
+	}
+	for _, warning := range warnings {
+		fmt.Fprintln(os.Stderr, "warning:", warning)
+	}
+	return err
+}
+
+// unlistedTests returns a sentence for each test of a lab that neither the table nor the settings name.
+func unlistedTests(c *trial.Course, lab *marks.Lab) (sentences []string, err error) {
+	names, err := c.SuiteNames(lab)
+	for _, name := range names {
+		if _, unknown := lab.Test(name); unknown != nil && !c.Settings.Lab(lab.Dir).Names(name) {
+			sentences = append(sentences, fmt.Sprintf(`%s is not run, because it has no weight: add the line "%[1]s: 1" `+
+				"to the tests of %s in %s", name, lab.Dir, settings.File))
+		}
+	}
+	return sentences, err
+}
