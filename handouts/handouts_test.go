@@ -30,9 +30,39 @@ import (
 
 var update = flag.Bool("update", false, "write the tables of rules")
 
-// handouts returns the text of each lab's handout by the name of the lab.
+// handouts returns the text of each lab's handout by the name of the lab: its pages, one after the other.
 func handouts(t *testing.T) map[string]string {
-	return texts(t, "lab*.md")
+	out := make(map[string]string)
+	for _, lab := range labs(t) {
+		for _, page := range pagesOf(t, lab) {
+			out[lab] += "\n" + read(t, page)
+		}
+	}
+	return out
+}
+
+// labs returns the names of the labs.
+func labs(t *testing.T) (names []string) {
+	dirs, err := filepath.Glob("../lab[0-9]*-*")
+	require.NoError(t, err)
+	require.NotEmpty(t, dirs)
+	for _, dir := range dirs {
+		names = append(names, filepath.Base(dir))
+	}
+	return names
+}
+
+// pagesOf returns the entrance of a lab's handout, and then its other pages in the order of the links to them.
+func pagesOf(t *testing.T, lab string) []string {
+	pages := []string{lab + ".md"}
+	number, _, _ := strings.Cut(lab, "-")
+	for _, m := range link.FindAllStringSubmatch(read(t, pages[0]), -1) {
+		file, _, _ := strings.Cut(m[2], "#")
+		if strings.HasPrefix(file, number+"-") && !slices.Contains(pages, file) {
+			pages = append(pages, file)
+		}
+	}
+	return pages
 }
 
 func texts(t *testing.T, pattern string) map[string]string {
@@ -52,53 +82,7 @@ func read(t *testing.T, file string) string {
 	return string(text)
 }
 
-var heading = regexp.MustCompile(`(?m)^(#{2,3}) (.+)$`)
-
-var partRow = regexp.MustCompile(`(?m)^\| (\d+[A-Z]) `)
-
-// A handout starts with an overview that lists the parts, and has a section for each of them.
-func TestEachPartHasASection(t *testing.T) {
-	for lab, text := range handouts(t) {
-		t.Run(lab, func(t *testing.T) {
-			text, _, _ := strings.Cut(text, "\n## Beyond the public tests\n") // its table has rows of parts too
-			want := []string{"Overview"}
-			overview, _, _ := strings.Cut(text, beyond)
-			for _, m := range partRow.FindAllStringSubmatch(overview, -1) {
-				want = append(want, m[1])
-			}
-			var got []string
-			for _, m := range heading.FindAllStringSubmatch(text, -1) {
-				if name, _, _ := strings.Cut(m[2], ":"); m[1] == "##" && len(got) < len(want) {
-					got = append(got, name)
-				}
-			}
-			require.Equal(t, want, got)
-		})
-	}
-}
-
-// beyond is the heading of the section from which "lab test" prints the rows of a part.
-const beyond = "\n## Beyond the public tests\n"
-
-// The section has one to five rows for each part.
-func TestEachPartGoesBeyondThePublicTests(t *testing.T) {
-	for lab, text := range handouts(t) {
-		t.Run(lab, func(t *testing.T) {
-			overview, section, found := strings.Cut(text, beyond)
-			require.True(t, found)
-			section, _, _ = strings.Cut(section, "\n## ")
-			rows := make(map[string]int)
-			for _, m := range partRow.FindAllStringSubmatch(section, -1) {
-				rows[m[1]]++
-			}
-			for _, m := range partRow.FindAllStringSubmatch(overview, -1) {
-				require.Contains(t, []int{1, 2, 3, 4, 5}, rows[m[1]], m[1])
-				delete(rows, m[1])
-			}
-			require.Empty(t, rows, "these are not parts of the lab")
-		})
-	}
-}
+var heading = regexp.MustCompile(`(?m)^(#{1,3}) (.+)$`)
 
 var citation = regexp.MustCompile(`\(handout \\?"([^"\\]+)\\?"\)`)
 
@@ -106,14 +90,11 @@ var citation = regexp.MustCompile(`\(handout \\?"([^"\\]+)\\?"\)`)
 func TestCitedHeadingsExist(t *testing.T) {
 	roots, err := filepath.Glob("../lab*") // the labs, labrpc, labgob
 	require.NoError(t, err)
+	common, own := read(t, "testing.md"), handouts(t)
 	for _, root := range roots {
 		have := []string{"%q"} // a format
-		for _, page := range []string{"testing.md", filepath.Base(root) + ".md"} {
-			if text, err := os.ReadFile(page); err == nil {
-				for _, m := range heading.FindAllStringSubmatch(string(text), -1) {
-					have = append(have, m[2])
-				}
-			}
+		for _, m := range heading.FindAllStringSubmatch(common+own[filepath.Base(root)], -1) {
+			have = append(have, m[2])
 		}
 		require.NoError(t, filepath.WalkDir(root, func(path string, d fs.DirEntry, err error) error {
 			switch {
@@ -204,32 +185,44 @@ var ruleRow = regexp.MustCompile("(?m)^\\| `([A-Za-z0-9]+)` \\|.*$")
 // writes the statements into the tables. It adds the row of a new rule below that of the rule
 // before it in AllRules.
 func TestTablesOfRules(t *testing.T) {
-	for lab, text := range handouts(t) {
+	for lab, whole := range handouts(t) {
 		t.Run(lab, func(t *testing.T) {
 			left := slices.Clone(rules[lab])
 			require.NotEmpty(t, left)
-			for i, r := range left[1:] {
-				if *update && !strings.Contains(text, "\n| `"+r.Name+"` |") {
-					before := regexp.MustCompile("(?m)^\\| `" + left[i].Name + "` .*$")
-					text = before.ReplaceAllString(text, "$0\n| `"+r.Name+"` | |")
+			for _, page := range pagesOf(t, lab) {
+				text := read(t, page)
+				if *update {
+					text = withNewRows(text, whole, rules[lab])
 				}
+				updated := ruleRow.ReplaceAllStringFunc(text, func(row string) string {
+					name := ruleRow.FindStringSubmatch(row)[1]
+					i := slices.IndexFunc(left, func(r trace.Rule) bool { return r.Name == name })
+					require.GreaterOrEqual(t, i, 0, "%s is not a rule of the lab, or has too many rows", name)
+					row = fmt.Sprintf("| `%s` | %s |", name, left[i].Statement)
+					left = slices.Delete(left, i, i+1)
+					return row
+				})
+				if *update {
+					require.NoError(t, os.WriteFile(page, []byte(updated), 0o666))
+					continue
+				}
+				require.True(t, updated == text, "the tables of %s are out of date: go test ./handouts -update", page)
 			}
-			updated := ruleRow.ReplaceAllStringFunc(text, func(row string) string {
-				name := ruleRow.FindStringSubmatch(row)[1]
-				i := slices.IndexFunc(left, func(r trace.Rule) bool { return r.Name == name })
-				require.GreaterOrEqual(t, i, 0, "%s is not a rule of the lab, or has too many rows", name)
-				row = fmt.Sprintf("| `%s` | %s |", name, left[i].Statement)
-				left = slices.Delete(left, i, i+1)
-				return row
-			})
 			require.Empty(t, left, "these rules are missing in the handout: go test ./handouts -update")
-			if *update {
-				require.NoError(t, os.WriteFile(lab+".md", []byte(updated), 0o666))
-				return
-			}
-			require.True(t, updated == text, "the tables are out of date: go test ./handouts -update")
 		})
 	}
+}
+
+// withNewRows returns a page with an empty row for each rule that the whole handout lacks, if the page has the
+// rule before it.
+func withNewRows(page, whole string, all []trace.Rule) string {
+	for i, r := range all[1:] {
+		if !strings.Contains(whole, "\n| `"+r.Name+"` |") {
+			before := regexp.MustCompile("(?m)^\\| `" + all[i].Name + "` .*$")
+			page = before.ReplaceAllString(page, "$0\n| `"+r.Name+"` | |")
+		}
+	}
+	return page
 }
 
 // author matches the beginning of a rule's source: its authors or its title.
@@ -283,7 +276,9 @@ func TestCommandsExist(t *testing.T) {
 		return string(out)
 	}
 	makefile := read(t, "../Makefile")
-	for name, text := range handouts(t) {
+	pages := handouts(t)
+	pages["testing.md"] = read(t, "testing.md")
+	for name, text := range pages {
 		commands := command.FindAllStringSubmatch(text, -1)
 		require.NotEmpty(t, commands, name)
 		for _, m := range commands {
@@ -360,23 +355,6 @@ func TestEveryQuestionHasAnAnswer(t *testing.T) {
 		require.NotEmpty(t, asked)
 		require.Equal(t, asked, answered, lab)
 		require.Equal(t, slices.Compact(slices.Clone(asked)), asked, "duplicate number")
-	}
-}
-
-// Each part of these labs begins with questions, whose answers the staff has.
-func TestPartsBeginWithQuestions(t *testing.T) {
-	for _, lab := range []string{"lab2-election", "lab4-raft", "lab5-kvraft"} {
-		text := read(t, lab+".md")
-		answers := read(t, filepath.Join("..", "solutions", lab, "quiz.md"))
-		overview, _, _ := strings.Cut(text, beyond)
-		for _, m := range partRow.FindAllStringSubmatch(overview, -1) {
-			_, section, _ := strings.Cut(text, "\n## "+m[1]+": ")
-			paragraphs := strings.SplitN(section, "\n\n", 5)
-			require.True(t, slices.ContainsFunc(paragraphs[1:4], func(p string) bool {
-				return strings.HasPrefix(p, "**Before you write**, answer ") && strings.Contains(p, "?")
-			}), m[1])
-			require.Contains(t, answers, "\n| "+m[1]+" | ")
-		}
 	}
 }
 

@@ -5,7 +5,7 @@ import (
 	"distlabs/labrpc"
 )
 
-// Lab 5 uses the functions of this file. No test of lab 4 calls them.
+// The key-value service uses the functions of this file. No test of this lab calls them.
 
 // Leader returns the leader of the current term, or raftapi.Nobody if it is
 // unknown.

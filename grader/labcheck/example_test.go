@@ -45,7 +45,8 @@ func TestExampleOfAFailure(t *testing.T) {
 	out, err := run.CombinedOutput()
 	require.Error(t, err)
 	for _, page := range []string{"../../README.md", "../../handouts/testing.md"} {
-		example := exampleOfAFailure.FindStringSubmatch(trialtest.ReadText(t, page))
+		names := strings.NewReplacer("LAB", lab.Dir, "TEST", "TestSecondClientWaits2A")
+		example := exampleOfAFailure.FindStringSubmatch(names.Replace(trialtest.ReadText(t, page)))
 		require.NotNil(t, example, page)
 		for line := range strings.Lines(example[1]) {
 			line = strings.TrimSpace(line)

@@ -1,14 +1,18 @@
 package labcheck
 
 import (
+	"io/fs"
+	"os"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 	"golang.org/x/net/html"
 
+	"distlabs/grader/internal/handout"
 	"distlabs/grader/recipe"
 	"distlabs/grader/report"
+	"distlabs/grader/trial/trialtest"
 )
 
 // A handout can be part of a report: its links lead to places in it, and it explains the rule of
@@ -46,5 +50,39 @@ func TestHandoutsStandAlone(t *testing.T) {
 		}
 		require.True(t, ids[h.Place("NoSuchRule", `Do not. (handout "Locks and calls")`)])
 		require.Empty(t, h.Place("NoSuchRule", "Do not."))
+	}
+}
+
+// requirePlace fails the test unless a link on a page leads to a heading or a rule. It ignores links to other
+// files than pages of the folder handouts.
+func requirePlace(t *testing.T, page, link string) {
+	t.Helper()
+	file, fragment, ok := handout.Target(page, link)
+	if !ok || !strings.HasPrefix(file, "handouts/") || !strings.HasSuffix(file, ".md") {
+		return
+	}
+	target := handout.Parse([]byte(trialtest.ReadText(t, "../../"+file)), make(handout.IDs))
+	require.NotEmpty(t, target.ID(fragment), "%s: %s leads nowhere", page, link)
+}
+
+func TestLinksLeadToSectionsOfHandouts(t *testing.T) {
+	for _, pattern := range []string{"handouts/*.md", "handouts/quiz/*.md", "grader/docs/*.md", "README.md"} {
+		pages, err := fs.Glob(os.DirFS("../.."), pattern)
+		require.NoError(t, err)
+		require.NotEmpty(t, pages)
+		for _, page := range pages {
+			text := trialtest.ReadText(t, "../../"+page)
+			for _, link := range handout.Parse([]byte(text), make(handout.IDs)).Links() {
+				requirePlace(t, page, link)
+			}
+		}
+	}
+}
+
+// Students and instructors keep links to the sections of released handouts. If a section moves, its heading stays
+// on the old page, as a link to the new one.
+func TestReleasedAnchorsKeepWorking(t *testing.T) {
+	for link := range strings.FieldsSeq(trialtest.ReadText(t, "testdata/anchors.txt")) {
+		requirePlace(t, testingPage, link)
 	}
 }

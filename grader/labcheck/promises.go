@@ -1,6 +1,7 @@
 package labcheck
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -10,6 +11,7 @@ import (
 	"strings"
 
 	"distlabs/grader/disk"
+	"distlabs/grader/internal/handout"
 	"distlabs/grader/marks"
 	"distlabs/grader/trial"
 )
@@ -17,8 +19,8 @@ import (
 var (
 	// partRow matches the row of a part in a handout: its name, its title and its points.
 	partRow = regexp.MustCompile(`(?m)^\| (\d+[A-Z])\b([^|]*)\| (\d+) \|`)
-	// partSection matches the beginning of a part's section.
-	partSection = regexp.MustCompile(`(?m)^## (\d+[A-Z]): .*\n\n(.*)$`)
+	// partSection matches the beginning of a part's page or section.
+	partSection = regexp.MustCompile(`(?m)^##? (\d+[A-Z]): .*\n\n(.*)$`)
 )
 
 // testingPage is the handout that applies to all labs.
@@ -28,8 +30,8 @@ const testingPage = "handouts/testing.md"
 var raceSentence = regexp.MustCompile(`[Dd]ata races cost (\d+) % of the points of a part, once`)
 
 // raceCostOf returns what data races cost according to a handout, in percent, or 0 if it does not say it.
-func raceCostOf(handout []byte) int {
-	if m := raceSentence.FindSubmatch(handout); m != nil {
+func raceCostOf(page []byte) int {
+	if m := raceSentence.FindSubmatch(page); m != nil {
 		percent, _ := strconv.Atoi(string(m[1])) // it has only digits
 		return percent
 	}
@@ -48,12 +50,9 @@ func BrokenPromises(c *trial.Course, lab *marks.Lab) (sentences []string, err er
 
 // PromisesIn is BrokenPromises for the pages that read returns.
 func PromisesIn(read func(page string) ([]byte, error), lab *marks.Lab) (sentences []string, err error) {
-	page := "handouts/" + lab.Dir + ".md"
-	text, err := read(page)
-	if disk.Missing(err) {
-		return nil, nil
-	}
-	if err != nil {
+	page := handout.Entrance(lab.Dir)
+	text, err := readHandout(read, lab.Dir)
+	if text == nil || err != nil {
 		return nil, err
 	}
 	common, err := read(testingPage)
@@ -101,6 +100,25 @@ func PromisesIn(read func(page string) ([]byte, error), lab *marks.Lab) (sentenc
 		add("promises points for %s, which is not in the table of labs", name)
 	}
 	return sentences, nil
+}
+
+// readHandout returns the pages of a lab's handout as one text, or nil if there is no handout.
+func readHandout(read func(page string) ([]byte, error), lab string) (text []byte, err error) {
+	pages := make(map[string][]byte)
+	order := handout.PagesOf(lab, func(page string) []byte {
+		content, failure := read(page)
+		if !disk.Missing(failure) {
+			err = errors.Join(err, failure)
+		}
+		pages[page] = content
+		return content
+	})
+	for _, page := range order {
+		if pages[page] != nil {
+			text = append(append(text, pages[page]...), '\n')
+		}
+	}
+	return text, err
 }
 
 // SolvedStubs returns a sentence for each stub with code.

@@ -36,6 +36,15 @@ func TestBrokenPromises(t *testing.T) {
 			require.Equal(t, []string{"handouts/lab0-toy.md " + c.sentence}, broken)
 		})
 	}
+	handintest.Write(t, course.Root, map[string]string{
+		"handouts/lab0-toy.md":      "| 0A counting | 8 |\n| 0B [greeting](lab0-greeting.md) | 2 |\n",
+		"handouts/lab0-greeting.md": "# 0B: greeting\n\nThis is a bonus part. Greet.\n",
+	})
+	broken, err = BrokenPromises(course, lab)
+	require.NoError(t, err)
+	require.Len(t, broken, 1)
+	require.Contains(t, broken[0], "calls 0B a bonus part in the part's section", "the part has a page of its own")
+
 	lab.Parts[1].Bonus = true
 	const points = "| 0A counting | 8 |\n| 0B greeting (bonus) | 2 |\n"
 	handintest.Write(t, course.Root, map[string]string{"handouts/lab0-toy.md": strings.Replace(points, " (bonus)", "", 1)})

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"math/rand/v2"
-	"os"
 	"path/filepath"
 	"strings"
 
@@ -56,9 +55,7 @@ func (t *examiner) quiz(ctx context.Context, c *switched, part string, asPage bo
 			return err
 		}
 	}
-	if handout, err := os.ReadFile(filepath.Join(t.lab.root, "handouts", t.lab.name+".md")); err == nil { // the course may be without it
-		m.Subjects = quiz.ReadSubjects(handout)
-	}
+	m.Subjects = quiz.ReadSubjects(t.lab.handout().joined())
 	t.printf("Running the tests of your program …\n")
 	whole, err := m.Check(ctx)
 	if err != nil {

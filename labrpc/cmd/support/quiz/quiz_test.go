@@ -327,7 +327,7 @@ func TestAnswersRemain(t *testing.T) {
 }
 
 func TestSubjects(t *testing.T) {
-	s := ReadSubjects([]byte("# Lab 9\n\n## Overview\n\n## 9A: votes\n\n### Commit\n\n## 9B: log\n\n## Beyond\n"))
+	s := ReadSubjects([]byte("# Lab 9\n\n## Overview\n\n## 9A: votes\n\n### Commit\n\n# 9B: log\n\n## Beyond\n"))
 	for part, want := range map[string]string{"9A": "9A: votes", "9B": "9B: log", "9C": "9C"} {
 		require.Equal(t, want, s.of(part))
 	}

@@ -5,12 +5,12 @@ import (
 	"regexp"
 )
 
-// Subjects are the headings of the sections of a handout that describe the parts of the lab, by part.
+// Subjects are the headings of the pages or sections of a handout that describe the parts of the lab, by part.
 type Subjects map[string]string
 
-var sectionForm = regexp.MustCompile(`(?m)^## ((\w+): .*)$`)
+var sectionForm = regexp.MustCompile(`(?m)^##? ((\w+): .*)$`)
 
-// ReadSubjects finds the subjects in a handout. Without one, the subjects are the parts.
+// ReadSubjects finds the subjects in the pages of a handout. Without one, the subjects are the parts.
 func ReadSubjects(handout []byte) Subjects {
 	s := make(Subjects)
 	for _, m := range sectionForm.FindAllSubmatch(handout, -1) {

@@ -1,0 +1,88 @@
+package handouts
+
+import (
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+var (
+	// fold matches a fold, with its summary and its contents.
+	fold = regexp.MustCompile(`(?s)<details>\n<summary>([^\n]+?)</summary>\n\n(.+?)\n\n</details>\n`)
+	// partRow matches the row of a part in an overview, with its name, its title and its page.
+	partRow = regexp.MustCompile(`(?m)^\| (\d+[A-Z]) \[([^\]]+)\]\(([^)#]+)`)
+	// partHeading matches the heading of a part.
+	partHeading = regexp.MustCompile(`(?m)^##? \d+[A-Z]: `)
+)
+
+const rulesSummary = "Rules, and what the tests also accept"
+
+// visible returns what a page shows before anything is unfolded.
+func visible(page string) string { return fold.ReplaceAllString(page, "$1\n") }
+
+func TestPagesAreShort(t *testing.T) {
+	for name, text := range texts(t, "*.md") {
+		require.NotContains(t, visible(text), "details>", "%s has a fold of another form", name)
+		require.LessOrEqual(t, len(strings.Fields(visible(text))), 2500, "words that %s shows", name)
+	}
+	first, _, found := strings.Cut(read(t, "testing.md"), "\n## For look-up\n")
+	require.True(t, found)
+	require.LessOrEqual(t, len(strings.Fields(first)), 550, "words of testing.md that one needs to begin")
+}
+
+// A page that its lab's entrance does not link to would not be released.
+func TestEntrancesLeadToAllPages(t *testing.T) {
+	var linked []string
+	for _, lab := range labs(t) {
+		linked = append(linked, pagesOf(t, lab)...)
+	}
+	all, err := filepath.Glob("lab*.md")
+	require.NoError(t, err)
+	require.ElementsMatch(t, all, linked)
+}
+
+// Each part of an overview shows a question and a figure, and the command that tests it. The answer, the common
+// mistakes and the rules are folded.
+func TestPartsTeachFirst(t *testing.T) {
+	for lab, whole := range handouts(t) {
+		rows := partRow.FindAllStringSubmatch(read(t, lab+".md"), -1)
+		require.Len(t, partHeading.FindAllString(whole, -1), len(rows), "%s: parts that have a heading", lab)
+		for _, row := range rows {
+			part, title, page := row[1], row[2], row[3]
+			t.Run(part, func(t *testing.T) {
+				_, section, found := strings.Cut(read(t, page), "# "+part+": "+title+"\n")
+				require.True(t, found, "%s has no heading for the part", page)
+				section = partHeading.Split(section, 2)[0]
+
+				shown := visible(section)
+				require.Regexp(t, `\n\*\*Before you write\*\*, answer .*\?.*\n\nAnswers?\n`, shown)
+				require.Contains(t, shown, "](figures/")
+				require.Contains(t, shown, "lab test "+lab+" -part "+part+"`")
+				require.NotRegexp(t, ruleRow, shown)
+				require.NotContains(t, shown, "**Common mistake")
+				checkMarkedRules(t, section)
+			})
+		}
+	}
+}
+
+// checkMarkedRules checks that the section of a part has its rules, and states which of them demand more than
+// its steps.
+func checkMarkedRules(t *testing.T, section string) {
+	for _, m := range fold.FindAllStringSubmatch(section, -1) {
+		if m[1] == rulesSummary {
+			require.Regexp(t, ruleRow, m[2])
+			require.Regexp(t, `\*\*More than the steps:\*\*|No rule demands more than the steps`, m[2])
+			return
+		}
+	}
+	t.Errorf("there is no fold %q", rulesSummary)
+}
+
+// A release may lack any lab, so the page for all labs names none.
+func TestTestingPageFitsAllLabs(t *testing.T) {
+	require.NotRegexp(t, `\b[Ll]abs? ?\d|\b\d[A-Z]\b|\bTest\w+\d[A-Z]\b`, read(t, "testing.md"))
+}
