@@ -46,7 +46,7 @@ func (s session) printResult(o *outcome, verbose bool) {
 	}
 }
 
-// printReferences prints the command that reproduces a failure, and the paths of its files.
+// printReferences prints the command that reproduces a failure, the paths of its files, and the page that explains it.
 func (s session) printReferences(indent string, o *outcome) {
 	s.printf("%sreproduce:  %s\n", indent, o.again())
 	if len(o.failure().Short) > 0 {
@@ -66,6 +66,10 @@ func (s session) printReferences(indent string, o *outcome) {
 			label = "short run:"
 		}
 		s.printf("%s%-11s %s\n", indent, label, o.job.lab.shown(filepath.Join(o.job.dir, name)))
+	}
+	l, f := o.job.lab, o.failure()
+	if page := l.handout().pageOf(l.partOf(o.job.test), f.Rule, f.Why); page != "" {
+		s.printf("%shandout:    %s\n", indent, l.shown(filepath.Join(l.root, filepath.FromSlash(page))))
 	}
 }
 

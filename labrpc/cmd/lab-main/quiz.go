@@ -20,7 +20,7 @@ func quizLab(ctx context.Context, s session, args []string) error {
 	part := fs.String("part", "", "ask only about the tests of this `part`, such as 4B")
 	questions := fs.Int("questions", 10, "the number of questions")
 	asPage := fs.Bool("page", false, "write a page with the questions instead of asking here")
-	names, err := parse(&s, fs, args, 1, 1, "lab quiz lab4-raft")
+	names, err := parse(&s, fs, args, 1, 1, "lab quiz LAB")
 	if err != nil {
 		return err
 	}
