@@ -1,5 +1,6 @@
 // Package handouts contains the pages for students. Its tests check that everything exists
-// that the pages refer to: files, declarations, tests, commands, rules and headings.
+// that the pages refer to: files, declarations, tests, commands, rules and headings. They skip the sections
+// that an instructor has added.
 package handouts
 
 import (
@@ -35,7 +36,7 @@ func handouts(t *testing.T) map[string]string {
 	out := make(map[string]string)
 	for _, lab := range labs(t) {
 		for _, page := range pagesOf(t, lab) {
-			out[lab] += "\n" + read(t, page)
+			out[lab] += "\n" + ours(t, page)
 		}
 	}
 	return out
@@ -71,7 +72,7 @@ func texts(t *testing.T, pattern string) map[string]string {
 	require.NotEmpty(t, files)
 	out := make(map[string]string)
 	for _, file := range files {
-		out[strings.TrimSuffix(file, ".md")] = read(t, file)
+		out[strings.TrimSuffix(file, ".md")] = ours(t, file)
 	}
 	return out
 }
@@ -190,11 +191,15 @@ func TestTablesOfRules(t *testing.T) {
 			left := slices.Clone(rules[lab])
 			require.NotEmpty(t, left)
 			for _, page := range pagesOf(t, lab) {
-				text := read(t, page)
+				original, checked := read(t, page), ours(t, page)
+				text := original
 				if *update {
 					text = withNewRows(text, whole, rules[lab])
 				}
 				updated := ruleRow.ReplaceAllStringFunc(text, func(row string) string {
+					if strings.Contains(original, row) && !strings.Contains(checked, row) {
+						return row // an instructor's
+					}
 					name := ruleRow.FindStringSubmatch(row)[1]
 					i := slices.IndexFunc(left, func(r trace.Rule) bool { return r.Name == name })
 					require.GreaterOrEqual(t, i, 0, "%s is not a rule of the lab, or has too many rows", name)
@@ -277,7 +282,7 @@ func TestCommandsExist(t *testing.T) {
 	}
 	makefile := read(t, "../Makefile")
 	pages := handouts(t)
-	pages["testing.md"] = read(t, "testing.md")
+	pages["testing.md"] = ours(t, "testing.md")
 	for name, text := range pages {
 		commands := command.FindAllStringSubmatch(text, -1)
 		require.NotEmpty(t, commands, name)

@@ -28,7 +28,7 @@ func TestPagesAreShort(t *testing.T) {
 		require.NotContains(t, visible(text), "details>", "%s has a fold of another form", name)
 		require.LessOrEqual(t, len(strings.Fields(visible(text))), 2500, "words that %s shows", name)
 	}
-	first, _, found := strings.Cut(read(t, "testing.md"), "\n## For look-up\n")
+	first, _, found := strings.Cut(ours(t, "testing.md"), "\n## For look-up\n")
 	require.True(t, found)
 	require.LessOrEqual(t, len(strings.Fields(first)), 550, "words of testing.md that one needs to begin")
 }
@@ -48,7 +48,7 @@ func TestEntrancesLeadToAllPages(t *testing.T) {
 // mistakes and the rules are folded.
 func TestPartsTeachFirst(t *testing.T) {
 	for lab, whole := range handouts(t) {
-		rows := partRow.FindAllStringSubmatch(read(t, lab+".md"), -1)
+		rows := partRow.FindAllStringSubmatch(ours(t, lab+".md"), -1)
 		require.Len(t, partHeading.FindAllString(whole, -1), len(rows), "%s: parts that have a heading", lab)
 		for _, row := range rows {
 			part, title, page := row[1], row[2], row[3]
@@ -61,8 +61,8 @@ func TestPartsTeachFirst(t *testing.T) {
 				require.Regexp(t, `\n\*\*Before you write\*\*, answer .*\?.*\n\nAnswers?\n`, shown)
 				require.Contains(t, shown, "](figures/")
 				require.Contains(t, shown, "lab test "+lab+" -part "+part+"`")
-				require.NotRegexp(t, ruleRow, shown)
-				require.NotContains(t, shown, "**Common mistake")
+				require.NotRegexp(t, ruleRow, visible(ours(t, page)))
+				require.NotContains(t, visible(ours(t, page)), "**Common mistake")
 				checkMarkedRules(t, section)
 			})
 		}
@@ -84,5 +84,5 @@ func checkMarkedRules(t *testing.T, section string) {
 
 // A release may lack any lab, so the page for all labs names none.
 func TestTestingPageFitsAllLabs(t *testing.T) {
-	require.NotRegexp(t, `\b[Ll]abs? ?\d|\b\d[A-Z]\b|\bTest\w+\d[A-Z]\b`, read(t, "testing.md"))
+	require.NotRegexp(t, `\b[Ll]abs? ?\d|\b\d[A-Z]\b|\bTest\w+\d[A-Z]\b`, ours(t, "testing.md"))
 }

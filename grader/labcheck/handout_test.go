@@ -82,7 +82,7 @@ func TestLinksLeadToSectionsOfHandouts(t *testing.T) {
 // Students and instructors keep links to the sections of released handouts. If a section moves, its heading stays
 // on the old page, as a link to the new one.
 func TestReleasedAnchorsKeepWorking(t *testing.T) {
-	for link := range strings.FieldsSeq(trialtest.ReadText(t, "testdata/anchors.txt")) {
+	for link := range strings.FieldsSeq(trialtest.ReadText(t, "../../handouts/testdata/anchors.txt")) {
 		requirePlace(t, testingPage, link)
 	}
 }

@@ -75,7 +75,7 @@ func PromisesIn(read func(page string) ([]byte, error), lab *marks.Lab) (sentenc
 		sentences = append(sentences, fmt.Sprintf("%s promises that data races cost %d %% of a part in %s; the table of labs has %d %%", promised, races, lab.Dir, lab.RaceCost))
 	}
 	rows, sections := make(map[string][]string), make(map[string]string)
-	for _, m := range partRow.FindAllStringSubmatch(string(text), -1) {
+	for _, m := range partRow.FindAllStringSubmatch(overviewOf(string(text)), -1) {
 		rows[m[1]] = m
 	}
 	for _, m := range partSection.FindAllStringSubmatch(string(text), -1) {
@@ -100,6 +100,17 @@ func PromisesIn(read func(page string) ([]byte, error), lab *marks.Lab) (sentenc
 		add("promises points for %s, which is not in the table of labs", name)
 	}
 	return sentences, nil
+}
+
+// overviewOf returns the section "Overview" of a handout, or the whole handout if it has none. Other sections may
+// have tables of parts, too.
+func overviewOf(text string) string {
+	_, section, found := strings.Cut(text, "\n## Overview")
+	if !found {
+		return text
+	}
+	section, _, _ = strings.Cut(section, "\n## ")
+	return section
 }
 
 // readHandout returns the pages of a lab's handout as one text, or nil if there is no handout.

@@ -19,6 +19,7 @@ func TestBrokenPromises(t *testing.T) {
 	require.Empty(t, broken, "there is no handout")
 	for _, c := range []struct{ name, handout, sentence string }{
 		{"as in the table", "| 0A counting | 8 |\n| 0B greeting | 2 |\n\n## 0A: counting\n\nCount.\n", ""},
+		{"another table", "# Lab\n\n## Overview\n\n| 0A counting | 8 |\n| 0B greeting | 2 |\n\n## Weeks\n\n| 0A | 3 |\n", ""},
 		{"points", "| 0A counting | 9 |\n| 0B greeting | 2 |\n", "promises 9 points for 0A; the table of labs has 8"},
 		{"missing part", "| 0A counting | 8 |\n", "does not promise any points for 0B; the table of labs has 2"},
 		{"unknown part", "| 0A counting | 8 |\n| 0B greeting | 2 |\n| 0C more | 1 |\n", "promises points for 0C, which is not in the table of labs"},
