@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"distlabs/grader/disk"
+	"distlabs/grader/internal/settings"
 	"distlabs/grader/labcheck"
 	"distlabs/grader/release"
 	"distlabs/grader/say"
@@ -17,8 +18,8 @@ import (
 )
 
 type releaseCommand struct {
-	Labs    []string `placeholder:"LAB,…" help:"The labs to release, with those that they build on (default: all)."`
-	Parts   []string `placeholder:"PART,…" help:"The parts whose public tests are released (default: all)."`
+	Labs    []string `placeholder:"LAB,…" help:"The labs to release, with those that they build on (default: all that the course uses)."`
+	Parts   []string `placeholder:"PART,…" help:"The parts whose public tests are released (default: all that the course uses)."`
 	Handout []string `name:"handout-solutions" placeholder:"LAB,…" help:"Include our solutions of these labs. Use this only after their deadlines. Later releases contain them, too."`
 	Raft    bool     `name:"with-reference-raft" hidden:"" help:"The same as -handout-solutions lab4-raft."`
 	Rev     string   `default:"HEAD" help:"The commit from which the release is made."`
@@ -52,7 +53,17 @@ func (r *releaseCommand) Run(ctx context.Context, course *trial.Course) error {
 	if err != nil {
 		return err
 	}
-	if err := warnOfPromises(course, made); err != nil {
+	if err := warnOfPromises(made); err != nil {
+		return err
+	}
+	var released []string
+	for _, lab := range made.Labs() {
+		released = append(released, lab.Dir)
+	}
+	if err := reviewRelease(ctx, course, r.Branch, from.Hash, released); err != nil {
+		return err
+	}
+	if err := made.AddSite(); err != nil {
 		return err
 	}
 	if labs := made.Solutions(); len(labs) > 0 {
@@ -75,6 +86,7 @@ func (r *releaseCommand) Run(ctx context.Context, course *trial.Course) error {
 		return err
 	}
 	fmt.Printf("release: %s and %s: %d files, harness %s, from commit %.12s\n", r.Out, archive, len(made.Files), made.Version, from.Hash)
+	fmt.Printf("web site: %s\n", filepath.Join(r.Out, "site", "index.html"))
 	if !grows {
 		return nil
 	}
@@ -95,14 +107,14 @@ func (r *releaseCommand) Run(ctx context.Context, course *trial.Course) error {
 
 // warnOfPromises prints where the pages of a release differ from the table of labs. lab test prints what data races cost
 // according to these pages.
-func warnOfPromises(course *trial.Course, made *release.Release) error {
-	for i := range course.Labs {
+func warnOfPromises(made *release.Release) error {
+	for _, lab := range made.Labs() {
 		differ, err := labcheck.PromisesIn(func(page string) ([]byte, error) {
 			if text, ok := made.Files[page]; ok {
 				return text, nil
 			}
 			return nil, fs.ErrNotExist
-		}, &course.Labs[i])
+		}, &lab)
 		if err != nil {
 			return err
 		}
@@ -173,13 +185,13 @@ func (stubsCommand) Run(course *trial.Course) error {
 
 func courseNow(c *trial.Course) (*release.Course, error) {
 	tree, err := release.ReadFolder(c.Root)
-	return &release.Course{Tree: tree, Labs: c.Labs}, err
+	return &release.Course{Tree: tree, Labs: c.Labs, Settings: c.Settings}, err
 }
 
 // courseAt returns the course's repository, a commit, and the course in this commit. The
-// table of labs is that of this program.
+// table of labs is that of this program, and the settings are those on the disk.
 func courseAt(ctx context.Context, c *trial.Course, rev string) (*release.Repository, release.Commit, *release.Course, error) {
-	repo, source := &release.Repository{Dir: c.Root}, &release.Course{Labs: c.Labs}
+	repo, source := &release.Repository{Dir: c.Root}, &release.Course{Labs: c.Labs, Settings: c.Settings}
 	if err := repo.HasCourse(ctx); err != nil {
 		return nil, release.Commit{}, nil, err
 	}
@@ -190,7 +202,12 @@ func courseAt(ctx context.Context, c *trial.Course, rev string) (*release.Reposi
 	if more, err := repo.Uncommitted(ctx); err != nil {
 		return nil, from, nil, err
 	} else if more {
-		fmt.Fprintf(os.Stderr, "grader: there are uncommitted changes; they are left out, because this is made from commit %.12s\n", from.Hash)
+		warning := fmt.Sprintf("there are uncommitted changes; they are left out, because this is made from commit %.12s",
+			from.Hash)
+		if c.Settings != nil {
+			warning += "; only " + settings.File + " counts as it is now"
+		}
+		fmt.Fprintln(os.Stderr, "grader:", warning)
 	}
 	if source.Tree, err = repo.Files(ctx, from); err != nil {
 		return nil, from, nil, err

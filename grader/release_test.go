@@ -33,6 +33,7 @@ func TestCostlyTheReleaseIsFit(t *testing.T) {
 	for i := range archives {
 		made, err = source.Release(release.Options{})
 		require.NoError(t, err)
+		require.NoError(t, made.AddSite())
 		require.NoError(t, made.Tidy(t.Context()))
 		require.NoError(t, made.Files.WriteArchive(&archives[i], "distlabs"))
 	}
@@ -65,6 +66,7 @@ func TestEachLabCanBeReleasedAlone(t *testing.T) {
 	course := theCourse(t)
 	source, err := courseNow(course)
 	require.NoError(t, err)
+	source.Settings = nil // with them, a part may have no public test left
 	for _, lab := range source.Labs {
 		for _, part := range lab.Parts {
 			made, err := source.Release(release.Options{Labs: []string{lab.Dir}, Parts: []string{part.Name}})

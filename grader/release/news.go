@@ -33,6 +33,7 @@ func (r *Release) news(had, changes Tree) string {
 		old, before := had[name]
 		switch {
 		case name == "README.md" || name == versionFile || name == ".gitignore" || bytes.Equal(old, changes[name]) && before:
+		case inSite(name): // it changes with the pages
 		case r.opens(name):
 			switch {
 			case changes[name] == nil:
@@ -45,6 +46,9 @@ func (r *Release) news(had, changes Tree) string {
 		default:
 			framework = true
 		}
+	}
+	if !framework && len(added)+len(changed)+len(removed) == 0 && changes["README.md"] != nil {
+		changed = append(changed, "README.md") // for example, a deadline
 	}
 	if framework && len(had) > 0 || len(added)+len(changed)+len(removed) == 0 {
 		changed = append(changed, "the test framework")

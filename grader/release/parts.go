@@ -5,6 +5,8 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -13,18 +15,25 @@ import (
 	"distlabs/labrpc/course"
 )
 
-// chooseParts removes the public tests of parts that are not released. The student's files with
-// all parts are released at once, because a later release does not change them.
-func (r *Release) chooseParts() error {
-	if len(r.options.Parts) == 0 {
-		return nil
-	}
+// chooseTests removes the public tests of parts that are not released, and those that the course has dropped. The
+// student's files with all parts are released at once, because a later release does not change them.
+func (r *Release) chooseTests() error {
 	for _, lab := range r.labs {
+		parts := r.options.Parts
+		if len(parts) == 0 {
+			parts = partNames(lab)
+		}
+		dropped := slices.DeleteFunc(r.course.Settings.Lab(lab.Dir).Dropped(), r.refersTo)
+		remove := func(test string) bool {
+			part := course.PartOf(lab.Dir, test)
+			return part != "" && !slices.Contains(parts, part) || slices.Contains(dropped, test)
+		}
 		for _, name := range r.Files.directly(lab.Dir) {
-			if owned(lab, name) {
+			declares := func(m [][]byte) bool { return remove(string(m[1])) }
+			if owned(lab, name) || !slices.ContainsFunc(testFunction.FindAllSubmatch(r.Files[name], -1), declares) {
 				continue
 			}
-			text, err := onlyParts(lab.Dir, r.Files[name], r.options.Parts)
+			text, err := withoutTests(r.Files[name], remove)
 			if err != nil {
 				return fmt.Errorf("the public tests in %s: %w", name, err)
 			}
@@ -36,9 +45,21 @@ func (r *Release) chooseParts() error {
 	return nil
 }
 
-// onlyParts removes the tests of other parts from a test file of a lab, with their comments and with
-// the imports that only they use. It returns nil if nothing else is declared in the file.
-func onlyParts(lab string, text []byte, parts []string) ([]byte, error) {
+// refersTo reports whether a page or other code of the release needs a public test.
+func (r *Release) refersTo(test string) bool {
+	inPage := regexp.MustCompile(`\b` + regexp.QuoteMeta(test) + `\b`)
+	inCode := regexp.MustCompile(`\b` + regexp.QuoteMeta(test) + `(?:[,)]|\(t\))`)
+	for name, text := range r.Files {
+		if path.Ext(name) == ".md" && inPage.Match(text) || strings.HasSuffix(name, "_test.go") && inCode.Match(text) {
+			return true
+		}
+	}
+	return false
+}
+
+// withoutTests removes tests from a file, with their comments and with the imports that only they use. It returns nil
+// if nothing else is declared in the file.
+func withoutTests(text []byte, remove func(test string) bool) ([]byte, error) {
 	fset := token.NewFileSet()
 	file, err := parser.ParseFile(fset, "", text, parser.ParseComments)
 	if err != nil {
@@ -50,16 +71,13 @@ func onlyParts(lab string, text []byte, parts []string) ([]byte, error) {
 			continue
 		}
 		f, ok := decl.(*ast.FuncDecl)
-		if ok && f.Recv == nil {
-			part := course.PartOf(lab, f.Name.Name)
-			if strings.HasPrefix(f.Name.Name, "Test") && part != "" && !slices.Contains(parts, part) {
-				begin := f.Pos()
-				if f.Doc != nil {
-					begin = f.Doc.Pos()
-				}
-				left = slices.Concat(left[:fset.Position(begin).Offset], left[fset.Position(f.End()).Offset:])
-				continue
+		if ok && f.Recv == nil && strings.HasPrefix(f.Name.Name, "Test") && remove(f.Name.Name) {
+			begin := f.Pos()
+			if f.Doc != nil {
+				begin = f.Doc.Pos()
 			}
+			left = slices.Concat(left[:fset.Position(begin).Offset], left[fset.Position(f.End()).Offset:])
+			continue
 		}
 		kept = true
 	}

@@ -7,8 +7,8 @@
 // A file is released only if a rule of this package includes it, so that a new file of
 // the staff cannot be published by mistake. The same commit gives the same bytes.
 //
-// [Release.Verify] checks a release before it is published. [Release.Grow] commits it to a
-// branch that students merge.
+// [Release.AddSite] adds the handouts as a web site. [Release.Verify] checks a release before it is
+// published. [Release.Grow] commits it to a branch that students merge.
 package release
 
 import (
@@ -23,6 +23,7 @@ import (
 	"slices"
 	"strings"
 
+	"distlabs/grader/internal/settings"
 	"distlabs/grader/marks"
 	"distlabs/grader/skip"
 	"distlabs/labrpc/simtest"
@@ -33,8 +34,8 @@ type Lab = marks.Lab
 
 // Options select what is released.
 type Options struct {
-	Labs      []string // the labs, and those that they build on; none selects all
-	Parts     []string // the parts whose public tests are released; none selects all
+	Labs      []string // the labs, and those that they build on; none selects all that the course uses
+	Parts     []string // the parts whose public tests are released; none selects all that the course uses
 	Reference []string // released labs whose reference solution is handed out, too; none by default
 }
 
@@ -44,9 +45,10 @@ const solutions = "reference"
 
 // A Course contains everything that a release is made from.
 type Course struct {
-	Tree  Tree
-	Labs  []Lab
-	Names []string // of the staff; a release contains them only in LICENSE and in its pages
+	Tree     Tree
+	Labs     []Lab            // the whole table
+	Names    []string         // of the staff; a release contains them only in LICENSE and in its pages
+	Settings *settings.Course // nil if the course has no such file
 }
 
 // A Release is the set of files that students get.
@@ -56,7 +58,7 @@ type Release struct {
 
 	course  *Course
 	options Options
-	labs    []Lab
+	labs    []Lab // with the parts that students have, and the points of the course
 }
 
 // update is the program with which students merge a later release.
@@ -100,13 +102,16 @@ func (c *Course) Release(o Options) (*Release, error) {
 	r.Files["update/main.go"] = update
 	r.Files[versionFile] = []byte(r.Version + "\n")
 	r.Files[".gitignore"] = []byte("/out/\n_artifacts/\n*.test\n")
-	for _, step := range []func() error{r.chooseParts, r.schedules, r.makefile, r.pages, r.readme} {
+	for _, step := range []func() error{r.pages, r.readme, r.makefile, r.chooseTests, r.schedules} {
 		if err := step(); err != nil {
 			return nil, err
 		}
 	}
 	return r, nil
 }
+
+// Labs returns the released labs, with the parts and points that their handouts state.
+func (r *Release) Labs() []Lab { return r.labs }
 
 // Solutions returns the labs whose reference solutions the release contains.
 func (r *Release) Solutions() []string { return r.options.Reference }
@@ -122,48 +127,6 @@ func (r *Release) schedules() error {
 			if r.hasTest(lab.Dir, s.Test) {
 				r.Files[name] = r.course.Tree[name]
 			}
-		}
-	}
-	return nil
-}
-
-// labs returns the selected labs and those that they build on, in the table's order.
-func (c *Course) labs(o Options) ([]Lab, error) {
-	var names, parts []string
-	for _, lab := range c.Labs {
-		names = append(names, lab.Dir)
-	}
-	if err := known("lab", o.Labs, names); err != nil {
-		return nil, err
-	}
-	if len(o.Labs) > 0 {
-		names = slices.Clone(o.Labs)
-	}
-	var chosen []Lab
-	var released []string
-	for _, lab := range slices.Backward(c.Labs) { // a lab builds on earlier ones
-		if slices.Contains(names, lab.Dir) {
-			names = append(names, lab.On...)
-			chosen, released = append(chosen, lab), append(released, lab.Dir)
-			for _, part := range lab.Parts {
-				parts = append(parts, part.Name)
-			}
-		}
-	}
-	slices.Reverse(chosen)
-	slices.Reverse(released)
-	slices.Sort(parts)
-	if err := known("released lab, so its solution cannot be handed out", o.Reference, released); err != nil {
-		return nil, err
-	}
-	return chosen, known("part of the released labs", o.Parts, parts)
-}
-
-// known returns an error for the first name that is not in all.
-func known(what string, names, all []string) error {
-	for _, name := range names {
-		if !slices.Contains(all, name) {
-			return fmt.Errorf("%s is no %s; there are: %s", name, what, strings.Join(all, ", "))
 		}
 	}
 	return nil

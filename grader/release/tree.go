@@ -86,7 +86,7 @@ func (t Tree) WriteArchive(w io.Writer, folder string) error {
 	archive := tar.NewWriter(zipped)
 	for _, name := range t.paths() {
 		err := archive.WriteHeader(&tar.Header{Name: folder + "/" + name, Size: int64(len(t[name])), Mode: 0o644,
-			ModTime: time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC), Format: tar.FormatUSTAR})
+			ModTime: time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC)})
 		if err != nil {
 			return err
 		}

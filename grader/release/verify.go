@@ -67,7 +67,11 @@ func (r *Release) testStubs(ctx context.Context, dir string) error {
 	}
 	var wrong []error
 	for _, lab := range r.labs {
-		cmd := exec.CommandContext(ctx, program, "test", lab.Dir, "-race=false", "-limit="+maxReal.String())
+		parts := strings.Join(publicParts(r.Files, lab), ",") // by default, the command leaves out bonus parts
+		if parts == "" {
+			continue
+		}
+		cmd := exec.CommandContext(ctx, program, "test", lab.Dir, "-part="+parts, "-race=false", "-limit="+maxReal.String())
 		cmd.Dir, cmd.Env = dir, goEnv()
 		out, err := cmd.CombinedOutput()
 		tests := outcome.FindAllStringSubmatch(string(out), -1)
@@ -121,7 +125,7 @@ func (r *Release) leaks() error {
 	}
 	words := slices.Concat([]string{"solutions/lab", "grader/hidden", "grader/mutants", "grader/variants", "staff.mk"}, r.hiddenTests())
 	var found []error
-	for _, name := range r.Files.paths() {
+	for _, name := range slices.DeleteFunc(r.Files.paths(), inSite) { // the site is made of the other files
 		add := func(i int, what, text string) {
 			found = append(found, fmt.Errorf("%s:%d: %s %s", name, i+1, what, text))
 		}
@@ -196,7 +200,7 @@ func (r *Release) secretLines() (map[string]string, error) {
 func (r *Release) hiddenTests() []string {
 	var public bytes.Buffer
 	var hidden []string
-	for _, lab := range r.course.Labs {
+	for _, lab := range slices.Concat(r.course.Labs, r.labs) { // the latter have the instructor's own tests
 		for _, name := range r.course.Tree.directly(lab.Dir) {
 			public.Write(r.course.Tree[name])
 		}
@@ -204,7 +208,8 @@ func (r *Release) hiddenTests() []string {
 			hidden = append(hidden, test.Name)
 		}
 	}
-	return slices.DeleteFunc(hidden, func(test string) bool { return bytes.Contains(public.Bytes(), []byte("func "+test+"(")) })
+	slices.Sort(hidden)
+	return slices.DeleteFunc(slices.Compact(hidden), func(test string) bool { return bytes.Contains(public.Bytes(), []byte("func "+test+"(")) })
 }
 
 // dangling returns an error for each link of a page to a file that is not released.

@@ -1,0 +1,45 @@
+package release
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+)
+
+// staffLine is the line of the Makefile that includes the staff's targets. A release ends
+// there, and has noLab instead.
+const staffLine = "-include grader/staff.mk"
+
+const noLab = `ifeq ($(LAB),)
+test stress replay show lint:
+	@echo 'make: name the lab: make $@ LAB=%s' >&2; exit 1
+endif
+`
+
+var (
+	exampleLab  = regexp.MustCompile(`LAB=lab\d+-\w+`)
+	examplePart = regexp.MustCompile(`\d+[A-Z]\b`)
+)
+
+// makefile removes the staff's part of the Makefile. Its examples get the lab and the part with which students begin.
+func (r *Release) makefile() error {
+	body, _, found := strings.Cut(string(r.course.Tree["Makefile"]), "\n"+staffLine+"\n")
+	if !found {
+		return fmt.Errorf("the Makefile has no line %q, where the part for students ends", staffLine)
+	}
+	lab, part := r.start()
+	var kept []string
+	for line := range strings.SplitSeq(body, "\n") {
+		if strings.HasPrefix(line, "#") {
+			line = exampleLab.ReplaceAllString(line, "LAB="+lab)
+			line = examplePart.ReplaceAllString(line, part)
+		}
+		if !strings.Contains(line, "grader/") {
+			kept = append(kept, line)
+		} else if n := len(kept); kept[n-1] == "#" {
+			kept = kept[:n-1] // the empty line before it
+		}
+	}
+	r.Files["Makefile"] = fmt.Appendf(nil, "%s\n"+noLab, strings.Join(kept, "\n"), lab)
+	return nil
+}

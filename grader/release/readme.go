@@ -1,0 +1,174 @@
+package release
+
+import (
+	"bytes"
+	"cmp"
+	_ "embed"
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+	"text/template"
+
+	"distlabs/grader/say"
+)
+
+//go:embed README.md.tmpl
+var readmeSource string
+
+var readme = template.Must(template.New("README.md").Funcs(template.FuncMap{
+	"base":  path.Base,
+	"plain": plain,
+}).Parse(readmeSource))
+
+// A readmeData is the data of the README's template.
+type readmeData struct {
+	Name      string
+	Contact   string
+	First     string // the lab with which students begin
+	Part      string // the part with which they begin
+	Labs      []labRow
+	Deadlines bool     // a lab has a deadline
+	Weights   bool     // a lab has a share of the grade
+	Late      []string // the rules for late submissions
+	Open      []opened
+	Reference []handedOut
+	Version   string
+	OnSite    bool // the page is the first one of the web site
+}
+
+// A labRow is a row in the README's table of labs.
+type labRow struct {
+	Lab
+	Points   int
+	Bonus    int
+	Share    string // of the course's grade; "" if it has none
+	Deadline string // "" if it has none
+}
+
+// opened is a row in the README's table of the files that students open.
+type opened struct {
+	Lab   string
+	Stubs []stub
+	Types []string // folders
+	Rules []string
+}
+
+// A stub is a file with places for the student's code of these parts.
+type stub struct{ File, Parts string }
+
+var yourCode = regexp.MustCompile(`Your (?:code|fields) here \(([^)]+)\)`)
+
+func (r *Release) opened(lab Lab) opened {
+	o := opened{Lab: lab.Dir}
+	for _, name := range r.Files.Below(lab.Dir) {
+		dir := path.Dir(name)
+		switch {
+		case owned(lab, name):
+			var parts []string
+			for _, m := range yourCode.FindAllSubmatch(r.Files[name], -1) {
+				parts = append(parts, strings.Split(string(m[1]), ", ")...)
+			}
+			parts = slices.DeleteFunc(parts, r.lacks)
+			if slices.Sort(parts); len(parts) > 0 {
+				o.Stubs = append(o.Stubs, stub{name, strings.Join(slices.Compact(parts), ", ")})
+			}
+		case strings.HasSuffix(dir, "api") && !slices.Contains(o.Types, dir):
+			o.Types = append(o.Types, dir)
+		case path.Base(name) == "rules.go":
+			o.Rules = append(o.Rules, name)
+		}
+	}
+	slices.SortStableFunc(o.Stubs, func(a, b stub) int { return strings.Compare(a.Parts, b.Parts) })
+	return o
+}
+
+// A handedOut is a row in the README's list of solutions.
+type handedOut struct {
+	Lab string
+	For string // the lab that builds on it; "" if none does
+}
+
+// readme adds the README.
+func (r *Release) readme() (err error) {
+	r.Files["README.md"], err = r.readmeText(false)
+	return err
+}
+
+func (r *Release) readmeText(onSite bool) ([]byte, error) {
+	data := readmeData{Version: r.Version, Late: r.lateRules(), OnSite: onSite}
+	data.Name, data.Contact = r.course.nameAndContact()
+	data.First, data.Part = r.start()
+	for _, lab := range r.labs {
+		row := r.row(lab)
+		data.Labs = append(data.Labs, row)
+		data.Deadlines = data.Deadlines || row.Deadline != ""
+		data.Weights = data.Weights || row.Share != ""
+		data.Open = append(data.Open, r.opened(lab))
+	}
+	for _, dir := range r.options.Reference {
+		row := handedOut{Lab: dir}
+		for _, lab := range r.labs {
+			if slices.Contains(lab.On, dir) {
+				row.For = lab.Dir
+			}
+		}
+		data.Reference = append(data.Reference, row)
+	}
+	var page bytes.Buffer
+	err := readme.Execute(&page, data)
+	return page.Bytes(), err
+}
+
+func (c *Course) nameAndContact() (name, contact string) {
+	if c.Settings != nil {
+		name, contact = c.Settings.Name, c.Settings.Contact
+	}
+	return cmp.Or(name, "distlabs"), contact
+}
+
+func (r *Release) row(lab Lab) labRow {
+	row := labRow{Lab: lab, Points: lab.Points()}
+	for _, part := range lab.Parts {
+		if part.Bonus {
+			row.Bonus += part.Points()
+		}
+	}
+	if share := r.course.Settings.Share(lab.Dir); share > 0 {
+		row.Share = fmt.Sprintf("%.3g %%", share)
+	}
+	if stated := r.course.Settings.Lab(lab.Dir); stated != nil && !stated.Deadline.IsZero() {
+		row.Deadline = stated.Deadline.Format("Mon ") + say.Time(stated.Deadline)
+	}
+	return row
+}
+
+// lateRules returns the rule for late submissions of each lab that has one, or one rule if it applies to all labs.
+func (r *Release) lateRules() []string {
+	var rules, named []string
+	for _, lab := range r.labs {
+		if lab.Late.PerDay > 0 {
+			rules = append(rules, lab.Late.String())
+			named = append(named, lab.Dir+": "+lab.Late.String())
+		}
+	}
+	if len(rules) == len(r.labs) && len(slices.Compact(rules)) == 1 {
+		return rules[:1]
+	}
+	return named
+}
+
+// addressOrMarkup matches the address of a web site, a mail address, or a character with a meaning in Markdown.
+var addressOrMarkup = regexp.MustCompile(
+	`<?(https?://[\w./~%?=&#+:-]*[\w/]|\w[\w.+-]*@[a-zA-Z0-9-]+(?:\.[a-zA-Z0-9-]+)+)>?|[\\*_\[\]<>|&#~$` + "`]")
+
+// plain returns Markdown that shows a line of text as it is. Addresses in it become links.
+func plain(text string) string {
+	return addressOrMarkup.ReplaceAllStringFunc(text, func(found string) string {
+		if address := addressOrMarkup.FindStringSubmatch(found)[1]; address != "" {
+			return "<" + address + ">"
+		}
+		return `\` + found
+	})
+}

@@ -1,0 +1,92 @@
+package release
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"distlabs/grader/internal/settings"
+	"distlabs/grader/marks"
+)
+
+// toyWith returns the toy course with a table of points in the handout of lab 1, and with the settings in a text. Part
+// 2A builds on 1A.
+func toyWith(t *testing.T, file string) *Course {
+	t.Helper()
+	c := toy(t)
+	for _, part := range c.Labs[0].Parts {
+		for i := range part.Tests {
+			part.Tests[i].Points = 1
+		}
+	}
+	c.Labs[1].Parts = []marks.Part{{Name: "2A", On: []string{"1A"}, Tests: []marks.Test{{Name: "TestSell2A", Points: 9}}}}
+	c.Tree["handouts/lab1-toy.md"] = append(c.Tree["handouts/lab1-toy.md"],
+		"\n| part | points |\n|---|---|\n| 1A one | 1 |\n| 1B many | 3 |\n"...)
+	var err error
+	c.Settings, err = settings.Parse([]byte(file), c.Labs, nil)
+	require.NoError(t, err)
+	return c
+}
+
+func TestPagesFollowTheSettings(t *testing.T) {
+	r := released(t, toyWith(t, `
+name: "*Toys* | <b>more</b>"
+contact: Ada Staff <ada_s@example.org>, https://example.org/~a_b
+zone: UTC
+late: {per_day: 5}
+labs:
+  lab1-toy:
+    weight: 1
+    deadline: 2030-01-31 12:00
+    parts: {1A: {points: 60}, 1B: {points: 15, bonus: true}}
+    tests: {TestNothing1B: dropped}
+`), Options{})
+	require.NoError(t, r.AddSite())
+	require.NoError(t, r.Check())
+	require.Empty(t, r.Files.Below("lab2-shop"))
+	require.Equal(t, toy(t).Version(), r.Version)
+	require.Contains(t, string(r.Files["handouts/lab1-toy.md"]), "| 1A one | 60 |\n| 1B many (bonus) | 15 |\n")
+	require.False(t, r.hasTest("lab1-toy", "TestNothing1B"))
+	require.True(t, r.hasTest("lab1-toy", "TestFigure7_1B"))
+
+	require.Contains(t, string(r.Files["README.md"]), "| 60, and 15 bonus | 100 % | Thu 2030-01-31 12:00 UTC |")
+	require.Contains(t, string(r.Files["README.md"]), "\nA late submission loses 5 points")
+	start := string(r.Files["site/index.html"])
+	require.Contains(t, start, ">*Toys* | &lt;b&gt;more&lt;/b&gt;</h1>")
+	require.Contains(t, start, `<a href="mailto:ada_s@example.org">`)
+	require.Contains(t, start, `<a href="https://example.org/~a_b">`)
+	require.NotContains(t, start, "<b>more")
+	require.Contains(t, string(r.Files["site/handouts/lab1-toy.html"]), "due Thu 2030-01-31 12:00 UTC")
+}
+
+// Students get a part that is not used only if another one builds on it, or if a flag names it.
+func TestPartsThatAreNotUsed(t *testing.T) {
+	course := toyWith(t, "labs: {lab2-shop: {}}")
+	r := released(t, course, Options{})
+	require.Contains(t, string(r.Files["handouts/lab1-toy.md"]), "| 1A one | 0 |\n")
+	require.NotContains(t, string(r.Files["handouts/lab1-toy.md"]), "1B")
+	require.Equal(t, []string{"1A"}, publicParts(r.Files, r.labs[0]))
+
+	r = released(t, toyWith(t, "labs: {lab1-toy: {parts: {1A: {}}}}"), Options{Parts: []string{"1B"}})
+	require.Contains(t, string(r.Files["handouts/lab1-toy.md"]), "| 1A one | 1 |\n| 1B many | 3 |\n")
+	require.Equal(t, []string{"1B"}, publicParts(r.Files, r.labs[0]))
+}
+
+// A dropped test that a page names stays public, so that the page remains right.
+func TestADroppedTestThatIsNamed(t *testing.T) {
+	course := toyWith(t, "labs: {lab1-toy: {tests: {TestNothing1B: dropped}}}")
+	course.Tree["handouts/more.md"] = []byte("Run `TestNothing1B`.\n")
+	require.True(t, released(t, course, Options{}).hasTest("lab1-toy", "TestNothing1B"))
+}
+
+// The web site has the pages, their figures and the code to which they link, but no solution.
+func TestSiteHasNoSolution(t *testing.T) {
+	r := released(t, toy(t), Options{Reference: []string{"lab1-toy"}})
+	require.NoError(t, r.AddSite())
+	require.Contains(t, r.Files, "site/handouts/figures/toy.svg")
+	require.Contains(t, string(r.Files["site/handouts/lab1-toy.html"]), `<a href="../code/lab1-toy--toy.go.html">Count</a>`)
+	require.Contains(t, string(r.Files["site/code/lab1-toy--toy.go.html"]), "Your code here")
+	for _, name := range r.Files.Below("site") {
+		require.NotContains(t, string(r.Files[name]), "tally", name)
+	}
+}
