@@ -27,9 +27,13 @@ import (
 // can write there what they like. The flag -update writes the list again.
 const ourHeadings = "testdata/headings.txt"
 
-var headingLine = regexp.MustCompile(`(?m)^#+ .*`)
+var (
+	headingLine = regexp.MustCompile(`(?m)^#+ .*`)
+	// structure matches the lines on which other sections depend: headings, and the ends of folds and of marks.
+	structure = regexp.MustCompile(`^(#+ |</?details>|<!--)`)
+)
 
-// ourCourse returns the course without the instructor's settings and sections.
+// ourCourse returns the course without the instructor's settings, and without the text of the instructor's sections.
 func ourCourse(t *testing.T) *release.Course {
 	t.Helper()
 	source, err := courseNow(theCourse(t))
@@ -49,12 +53,10 @@ func ourCourse(t *testing.T) *release.Course {
 		var page []byte
 		ours := true
 		for line := range strings.Lines(string(source.Tree[name])) {
-			isHeading := headingLine.MatchString(line)
-			if isHeading {
+			if headingLine.MatchString(line) {
 				ours = slices.Contains(headings, strings.TrimSpace(line))
 			}
-			isStructure := isHeading || strings.HasPrefix(line, "<") // such as the end of a fold
-			if ours || isStructure {
+			if ours || structure.MatchString(line) {
 				page = append(page, line...)
 			}
 		}
@@ -67,11 +69,13 @@ func ourCourse(t *testing.T) *release.Course {
 var mention = regexp.MustCompile(`\blab\d+-|(?i:\blabs? \d+(?:(?:, | and | or | to )\d+\b)*)|` +
 	`(?:\bTest\w+|\b[Pp]arts? |PART=)\d[A-Z]\b`)
 
-// readable returns what students read in a file of a release: all of a page, a stub or a public test, and the
-// messages of the commands and the checkers.
+// readable returns what students read in a file of a release: the text of a page, a stub or a public test, or the
+// messages of a command or a checker.
 func readable(name string, text []byte) string {
 	switch {
-	case path.Ext(name) == ".md" || name == "Makefile" || course.IsLab(path.Dir(name)):
+	case path.Ext(name) == ".md":
+		return headingLine.ReplaceAllString(string(text), "") // it may be the instructor's
+	case name == "Makefile" || course.IsLab(path.Dir(name)):
 		return string(text)
 	case path.Ext(name) != ".go":
 		return ""
@@ -200,6 +204,8 @@ func TestCostlyTheSiteInABrowser(t *testing.T) {
 			p := b.Open(t, browsertest.FileURL(page, ""), 1280, 900)
 			require.True(t, visible(p, ".menu a"))
 			p.Eval(`document.querySelectorAll("main details").forEach(fold => fold.open = true)`)
+			const breaksLine = `span => getComputedStyle(span).display !== "inline"`
+			require.Equal(t, false, p.Eval(`[...document.querySelectorAll("pre span")].some(`+breaksLine+`)`))
 			for _, width := range []int{1280, 360} {
 				resize(p, width)
 				require.Equal(t, float64(width), p.Eval("document.documentElement.scrollWidth"), "it is too wide")

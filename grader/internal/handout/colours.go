@@ -11,7 +11,6 @@ import (
 )
 
 // Coloured returns code as HTML. In the languages "go" and "json", it marks keywords, literals and comments.
-// No element spans several lines.
 func Coloured(code []byte, language string) template.HTML {
 	code = bytes.ReplaceAll(code, []byte("\r"), nil) // the scanner removes them from its tokens
 	if language != "go" && language != "json" {
@@ -33,12 +32,7 @@ func Coloured(code []byte, language string) template.HTML {
 		}
 		begin := file.Offset(position)
 		b.WriteString(html.EscapeString(string(code[written:begin])))
-		for i, line := range strings.Split(text, "\n") {
-			if i > 0 {
-				b.WriteByte('\n')
-			}
-			fmt.Fprintf(&b, `<span class="%s">%s</span>`, class, html.EscapeString(line))
-		}
+		fmt.Fprintf(&b, `<span class="%s">%s</span>`, class, html.EscapeString(text))
 		written = begin + len(text)
 	}
 	b.WriteString(html.EscapeString(string(code[written:])))

@@ -40,7 +40,14 @@ func (b *builder) groupPages() {
 		rest = slices.DeleteFunc(rest, func(name string) bool { return slices.Contains(pages, name) })
 		b.labs = append(b.labs, group{Lab: lab, pages: pages})
 	}
-	b.common = rest
+	// Pages to which the first one links are more important than the others.
+	for _, link := range b.pages[home].Links() {
+		if name, _, _ := handout.Target(home, link); slices.Contains(rest, name) {
+			b.common = append(b.common, name)
+			rest = slices.DeleteFunc(rest, func(other string) bool { return other == name })
+		}
+	}
+	b.common = append(b.common, rest...)
 }
 
 // navigation returns the links around the page of a file or folder. They lead to all pages of its own lab, and to the
