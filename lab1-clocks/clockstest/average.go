@@ -45,9 +45,10 @@ var mistakes = [...]diagnosis{
 		because: "Of an even number of clocks, the median is the earlier of the two in the middle.",
 	},
 	hardwareClock: {
-		rule:    Average,
-		text:    "this is the result if the averager compares the readings with its hardware clock",
-		because: "The averager's own clock is that of its Machine. Unlike env.Clock(), it includes the earlier adjustments.",
+		rule: Average,
+		text: "this is the result if the averager compares the readings with its hardware clock",
+		because: "The averager's own clock is that of its Machine. " +
+			"Unlike env.Clock(), it includes the earlier adjustments.",
 	},
 }
 
@@ -95,7 +96,8 @@ func (g *Group) diagnose(rule string, m int, got, want, tolerance time.Duration)
 		return diagnosis{rule: rule}
 	}
 	if delay := last.Arrived.At - last.At; near(want - delay) {
-		text := fmt.Sprintf("this time was correct when the averager sent the adjustment, %v before it arrived", delay.Round(rounding))
+		text := fmt.Sprintf("this time was correct when the averager sent the adjustment, %v before it arrived",
+			delay.Round(rounding))
 		return diagnosis{rule: RelativeToPresent, text: text}
 	}
 	return diagnosis{

@@ -406,7 +406,8 @@ func (c *Client) ExpectDue(estimate clocksapi.Estimate) {
 	}
 	if wait > 0 && estimate.Error == clocksapi.UnknownError {
 		c.site.Fail(broken(ResyncWhenDue, "before its first Sync, Interval of client %d returned %v", c.number, wait).
-			Because("A clock whose error is clocksapi.UnknownError must be synchronised at once, so Interval must return 0."))
+			Because("A clock whose error is clocksapi.UnknownError must be synchronised at once, " +
+				"so Interval must return 0."))
 	}
 	latest := time.Duration(float64(wait)/(1-d.Drift)) + d.MaxRTT // with a slow clock and a slow exchange
 	// A client may multiply by 1+r or divide by 1-r. The results differ by a factor

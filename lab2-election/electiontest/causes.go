@@ -1,6 +1,7 @@
 package electiontest
 
 import (
+	"cmp"
 	"fmt"
 
 	"distlabs/lab2-election/electionapi"
@@ -35,22 +36,28 @@ func (c *Electorate) explainRemovedCoordinator(b *trace.RuleError, all trace.Cal
 		args := read(m)
 		sent[turnOf(m.From, &args)] = true
 	}
-	for _, m := range coordinators.Arrived() {
+	removed := coordinators.Arrived().Where(func(m *trace.Call) bool {
 		args := read(m)
 		ended := m.To == int(args.Initiator) || args.Hops >= len(args.Living)
 		restart := c.record.restart(m.To)
 		stayedUp := c.Up(labrpc.NodeID(m.To)) && (restart == nil || restart.ID < m.ID)
-		if ended || sent[turnOf(m.To, &args)] || !stayedUp || c.Now() <= m.Arrived.At+c.Config.Bound {
-			continue
-		}
-		b.Detail, b.Evidence, b.Nodes = nil, nil, []int{m.To}
-		show(b, m)
-		b.Show(m.Arrived, "process %d did not send this COORDINATOR on; it had hops = %d and a list of %d processes",
-			m.To, args.Hops, len(args.Living))
-		b.Because("A process must send the COORDINATOR of another initiator on as long as hops is less than the length of the list.")
-		return true
+		return !ended && !sent[turnOf(m.To, &args)] && stayedUp && c.Now() > m.Arrived.At+c.Config.Bound
+	})
+	m := removed.First()
+	if m == nil {
+		return false
 	}
-	return false
+	if len(b.Nodes) > 0 { // the process that the text names
+		m = cmp.Or(removed.To(b.Nodes[0]).First(), m)
+	}
+	args := read(m)
+	b.Detail, b.Evidence, b.Nodes = nil, nil, []int{m.To}
+	show(b, m)
+	b.Show(m.Arrived, "process %d did not send this COORDINATOR on; it had hops = %d and a list of %d processes",
+		m.To, args.Hops, len(args.Living))
+	b.Because("A process must send the COORDINATOR of another initiator on " +
+		"as long as hops is less than the length of the list.")
+	return true
 }
 
 // explainReusedRound reports whether an initiator has used the same round before and after a restart.
@@ -71,7 +78,8 @@ func (c *Electorate) explainReusedRound(b *trace.RuleError, all trace.Calls) boo
 		if before != nil {
 			because(b, fmt.Sprintf("process %d started round %d at %s, and again at %s, after its restart",
 				again.From, round, before.Time(), again.Time()), trace.Calls{before, again})
-			b.Because("Messages from before a crash can still return. So the rounds after a restart must differ from those before it.")
+			b.Because("Messages from before a crash can still return. " +
+				"So the rounds after a restart must differ from those before it.")
 			return true
 		}
 	}

@@ -53,11 +53,16 @@ func (c *holderChecker) Observe(e *trace.Event) error {
 			show(b, m)
 		}
 		history := newLockHistory(all)
+		if len(history.order) == 0 { // the messages are the student's own (2D)
+			return b.Because("A coordinator, also a new one, grants it only after the holder has released it or crashed, " +
+				"however long that takes. A GRANT of a coordinator that has been replaced must not count.")
+		}
 		for _, got := range []*trace.Event{c.holder, e} {
 			r := history.latest(got.Node)
 			if number, grant := history.mistaken(r, got.ID); grant != nil {
 				because(b, fmt.Sprintf("process %d had sent request %d, but had received GRANTs only up to request %d when it got the lock", got.Node, r.number, number), trace.Calls{grant})
-				return b.Because("A GRANT can arrive late or twice. Lock must wait for the GRANT with the number of its own request.")
+				return b.Because("A GRANT can arrive late or twice. " +
+					"Lock must wait for the GRANT with the number of its own request.")
 			}
 		}
 		because(c.wrongRelease(b, history, e))

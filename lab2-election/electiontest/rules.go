@@ -47,10 +47,8 @@ var AllRules = []trace.Rule{
 		// In 2A this does not depend on time: only the RELEASE of the holder frees the lock. All other rules of this lab rely
 		// on replies within a bound.
 		Name: AtMostOneHolder, Kind: trace.Safety, Async: true,
-		Statement: "At most one process holds the lock at any time.",
-		Explanation: "The coordinator grants it to the next process only after the holder has released it or " +
-			"crashed, however long that takes, and a process takes it only with a GRANT that is still " +
-			"valid.",
+		Statement:   "At most one process holds the lock at any time.",
+		Explanation: "The coordinator grants it to the next process only after the holder has released it or crashed, however long that takes.",
 	},
 	{
 		// The coordinator cannot know which REQUEST was sent first.

@@ -68,7 +68,7 @@ func (c *Cluster) causeOf(l lack) (w cause) {
 		w = c.lastElection(l.among)
 	case ChangesEnd:
 		if l.proposal.Server == raftapi.Nobody {
-			w = c.lastElection(c.All())
+			w = c.withoutChange()
 		} else {
 			w = c.confirmed(l.proposal.Server, l.among)
 		}

@@ -125,7 +125,8 @@ func (c *Cluster) replicationTo(w *cause, lack Group, at Proposal) {
 func repeatedSnapshot(w *cause, calls []*call, last *call) {
 	var acknowledged []*call
 	for _, m := range calls {
-		same := m.kind == installRequest && m.from == last.from && m.to == last.to && m.term == last.term && m.index == last.index
+		link := m.from == last.from && m.to == last.to
+		same := link && m.kind == installRequest && m.term == last.term && m.index == last.index
 		if same && m.Returned != nil && m.reply.term <= m.term && m.Returned.ID < last.event {
 			acknowledged = append(acknowledged, m)
 		}

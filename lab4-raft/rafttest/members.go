@@ -48,13 +48,19 @@ func (c *Cluster) ExpectChange(rule string, server labrpc.NodeID, servers Group,
 
 // withoutLeader describes why TryChange has returned raftapi.NotLeader.
 func (c *Cluster) withoutLeader() string {
-	for _, p := range c.running(c.All()) {
-		if term, leads := c.State(p); leads && c.electable(p) {
-			return fmt.Sprintf("ChangeServers of server %d returned %q, although its GetState reports that it is the leader of term %d",
-				p, raftapi.NotLeader, term)
-		}
+	if p, term, ok := c.leader(c.All()); ok {
+		return fmt.Sprintf("ChangeServers of server %d returned %q, although it is the leader of term %d",
+			p, raftapi.NotLeader, term)
 	}
-	return "no leader is connected with a majority: " + c.states(c.All())
+	return "there is no leader that a majority follows: " + c.states(c.All())
+}
+
+// withoutChange returns the cause if no server has begun or continued a change.
+func (c *Cluster) withoutChange() cause {
+	if _, _, ok := c.leader(c.All()); ok {
+		return cause{Why: "ChangeServers returns NotLeader only if the server is not the leader."}
+	}
+	return c.lastElection(c.All())
 }
 
 // TryChange calls ChangeServers of all servers that report themselves as leaders
@@ -91,7 +97,8 @@ func (c *Cluster) BeginChange(servers Group) (leader labrpc.NodeID) {
 		if p == raftapi.Nobody {
 			why = c.withoutLeader()
 		}
-		return lack{ChangesEnd, fmt.Sprintf("the change to %v has not begun: %s", servers, why), servers, Proposal{Server: p}}
+		what := fmt.Sprintf("the change to %v has not begun: %s", servers, why)
+		return lack{rule: ChangesEnd, what: what, among: servers, proposal: Proposal{Server: p}}
 	})
 	return leader
 }

@@ -261,7 +261,8 @@ func itself(g *goroutine, m *mutex) []string {
 	if callers == nil {
 		return nil
 	}
-	return []string{"It may be held by this goroutine itself, if a caller has locked it: " + strings.Join(callers, "; ") + "."}
+	list := strings.Join(callers, "; ")
+	return []string{"It may be held by this goroutine itself, if a caller has locked it: " + list + "."}
 }
 
 // sameType reports whether h is in a method of the type whose method needs the lock that g

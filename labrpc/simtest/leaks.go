@@ -65,12 +65,13 @@ func (r *run) leftovers() {
 
 // The ways to end a goroutine, for what it may wait for.
 const (
-	endSleep   = "Replace time.Sleep in a loop by env.Sleep, which returns false after Kill: for env.Sleep(interval) { … }"
-	endLoop    = "A loop of calls must check whether the node was killed, for example with env.Sleep, which then returns false."
+	endSleep   = "In a loop, use env.Sleep, which returns false after Kill: for env.Sleep(interval) { … }"
+	endLoop    = "A loop of calls must end after Kill, for example when env.Sleep returns false."
 	endReceive = "Let Kill close a channel, and receive from it too, in the same select."
-	endSend    = "Let Kill close a channel, and send in a select that also receives from it. For a single reply, a channel with a buffer is enough."
-	endCond    = "Let Kill set a flag and call Broadcast, and check the flag in the loop around Wait."
-	endGroup   = "Each goroutine of a sync.WaitGroup must return and call Done."
+	endSend    = "Let Kill close a channel, and send in a select that also receives from it. " +
+		"For a single reply, a channel with a buffer is enough."
+	endCond  = "Let Kill set a flag and call Broadcast, and check the flag in the loop around Wait."
+	endGroup = "Each goroutine of a sync.WaitGroup must return and call Done."
 )
 
 // whyLeaked returns the advice that fits what the goroutines wait for.

@@ -35,8 +35,8 @@ func seedOfRepetition(t *testing.T) uint64 {
 	return uint64(repetition)
 }
 
-// useOneProcessor limits a plain test of a lab to one processor, because only then a seed repeats a run. It changes nothing if
-// the student has selected the number, or under the race detector, which finds more races with several processors.
+// useOneProcessor limits a plain test of a lab to one processor, because only then a seed repeats a run. It changes
+// nothing if the student has selected the number, or under the race detector, which finds more with several.
 func useOneProcessor(t *testing.T) {
 	selected := testFlag("cpu") != "" || os.Getenv("GOMAXPROCS") != ""
 	if !plain() || selected || labrpc.RaceEnabled || *realFlag || !testsOfLab() {
@@ -73,7 +73,7 @@ func testFlag(name string) string {
 // noted has the rules of the notes that this process has printed.
 var noted = make(map[string]bool)
 
-// printNotes prints the notes of a run. A plain test that passes prints only those whose rule no earlier one has printed.
+// printNotes prints the notes of a run. A plain test that passes leaves out those whose rule has had a note before.
 func printNotes(t *testing.T, r *Result) {
 	t.Helper()
 	for _, n := range r.Notes {
@@ -84,8 +84,8 @@ func printNotes(t *testing.T, r *Result) {
 	}
 }
 
-// plainPointers returns the last lines of a failure of a plain test: how to get a trace, and the command that repeats the
-// run in the same way, in any folder.
+// plainPointers returns the last lines of a failure of a plain test: the go command that repeats the run in any
+// folder, and how to get a trace.
 func plainPointers(r *Result) string {
 	if r.Lab == "" {
 		return "\ntrace:      add -artifacts to this command"
@@ -100,5 +100,6 @@ func plainPointers(r *Result) string {
 	if *pausesFlag {
 		command += " -sim.pauses"
 	}
-	return "\nor:         " + command + "\ntrace:      the first command writes one; start it in the folder that has go.mod"
+	return "\nor:         " + command +
+		"\ntrace:      the first command writes one; start it in the folder that has go.mod"
 }

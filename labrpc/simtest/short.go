@@ -50,9 +50,12 @@ func (x *test) shorten(r *run) {
 
 // AddShort adds the reply to a request with Shrink to the failure of the result, and writes the result
 // into a folder. If there is a short run, diagram writes the diagram next to it. If the failure depends on
-// the test's script, nothing changes.
+// the test's script, or the short run has no steps and would only repeat the failure, nothing changes.
 func (r *Result) AddShort(a Reply, diagram func(*os.File) error, dir string) error {
 	f := r.Failure
+	if a.Failure != nil && a.Failure.Text == f.Text && len(a.Story) == 0 && len(a.Stops) == 0 {
+		return nil
+	}
 	if f.Short = a.Short(f.Rule); f.Short == nil {
 		return nil
 	}

@@ -25,3 +25,12 @@ func TestLastSteps(t *testing.T) {
 	require.Equal(t, long.Story[2*220:], short[1:])
 	require.Contains(t, short[0], "220 earlier steps in "+ShortFile)
 }
+
+func TestShortRunWithoutStepsIsLeftOut(t *testing.T) {
+	f := Failure{Cause: Violation, Rule: "FreeRunning", Text: "the clock showed the zero time"}
+	result := Result{Failure: &f}
+	same := f
+	require.NoError(t, result.AddShort(Reply{Failure: &same, Failed: 3, Repeated: 3}, nil, t.TempDir()))
+	require.Empty(t, f.Short)
+	require.Empty(t, f.Files)
+}

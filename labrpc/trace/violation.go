@@ -181,7 +181,7 @@ func Explained(rules ...Rule) Rules {
 
 // explained has what else is known of the rules that [Explained] has returned. Rules have only their texts.
 var explained = struct {
-	sync.Mutex // protects the fields below
+	sync.Mutex                 // protects the fields below
 	byText     map[string]Rule // by [Rule.String], because two labs may have rules of the same name
 	liveness   map[string]bool
 	async      map[string]bool // [Rule.Async]; if two labs have rules of the same name, both must have it
