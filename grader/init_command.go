@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -36,7 +37,7 @@ func (initCommand) Run(course *trial.Course) error {
 	if err != nil {
 		return err
 	}
-	fmt.Printf("%s is valid: %s\n", settings.File, course.Settings.Name)
+	fmt.Printf("%s is valid: %s\n", settings.File, cmp.Or(course.Settings.Name, "the course has no name"))
 	for i := range labs {
 		printLab(&labs[i], course.Settings)
 	}

@@ -66,7 +66,7 @@ func (p *gradePage) Diagram() *diagram {
 		if i := slices.IndexFunc(e.Files, isShort); i >= 0 {
 			return p.frame(&diagram{Test: t.Test, Seed: e.Seed, Path: e.Files[i], Short: true, Whole: e.Trace, Of: e})
 		}
-		if first == nil && e.Trace != "" {
+		if e.Trace != "" && (first == nil || len(first.Of.Evidence) == 0 && len(e.Evidence) > 0) {
 			first = &diagram{Test: t.Test, Seed: e.Seed, Path: e.Trace, Of: e}
 		}
 	}

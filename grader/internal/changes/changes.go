@@ -204,6 +204,7 @@ func (l *Lab) compareTests(before, now map[string]test) {
 }
 
 func (l *Lab) compareRules(before, now *suite) {
+	var checked []string
 	for _, name := range differing(before.rules, now.rules) {
 		old, was := before.rules[name]
 		r, is := now.rules[name]
@@ -215,8 +216,11 @@ func (l *Lab) compareRules(before, now *suite) {
 		case old.statement != r.statement:
 			l.add("rule changed: %s, now: %s", name, r.statement)
 		default:
-			l.add("rule changed: %s, in the code that checks it", name)
+			checked = append(checked, name)
 		}
+	}
+	for some := range slices.Chunk(checked, 4) {
+		l.add("rule changed, in the code that checks it: %s", strings.Join(some, ", "))
 	}
 	const most = 6
 	if names := differing(before.shared, now.shared); len(names) > most {

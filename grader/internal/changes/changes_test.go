@@ -77,7 +77,7 @@ func TestWhatHasChanged(t *testing.T) {
 		{"Points: 2}", "Points: 2, RealTime: true}", "test changed: TestTwo1A"},
 		{"Points: 2}", "Points: 3}", "test changed: TestTwo1A, only its weight: 3, before 2"},
 		{`"TestTwo1A"`, `"TestNew1A"`, "test added:   TestNew1A, with weight 2\ntest removed: TestTwo1A"},
-		{"votes < 2", "votes < 3", "rule changed: Quorum, in the code that checks it"},
+		{"votes < 2", "votes < 3", "rule changed, in the code that checks it: Quorum"},
 		{"A majority votes.", "All vote.", "rule changed: Quorum, now: All vote."},
 		{`votes."}}`, `votes."}, {Name: New, Statement: "More."}}`, "rule added:   New: More."},
 		{"start(n)", "start(n + 1)", "code that tests share has changed: atest.Run"},

@@ -72,7 +72,7 @@ func TestSettingsWinOverTheTable(t *testing.T) {
 	require.Equal(t, labs, kept.Apply(table, nil), "as a report keeps them")
 }
 
-// An empty file changes nothing. That of init changes no points, and its comments are valid lines.
+// A file without keys changes nothing. That of init changes no points, and its comments are valid lines.
 func TestDefaults(t *testing.T) {
 	table := markstest.Toys()
 	empty, err := parse("# nothing\n")
@@ -135,6 +135,7 @@ func TestMistakesHaveALineAndARemedy(t *testing.T) {
 		line       int
 		says       string
 	}{
+		{sample, "\n", 1, "empty"},
 		{"contact:", "contakt:", 2, "did you mean contact?"},
 		{"zone:", "timezone:", 3, "did you mean zone?"},
 		{"Europe/Berlin", "Europe/Berln", 3, "did you mean Europe/Berlin?"},

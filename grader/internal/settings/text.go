@@ -55,6 +55,9 @@ func linesOf(raw []byte) ([]string, error) {
 		return nil, fmt.Errorf("read %s: %w", File, err)
 	}
 	text := strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(strings.TrimRight(string(decoded), "\x1a"))
+	if strings.TrimSpace(text) == "" { // an editor may have failed to save it
+		return nil, &Error{1, "the file is empty: restore it, or remove it to use our labs and points"}
+	}
 	lines := strings.Split(text, "\n")
 	for i, line := range lines {
 		rest := strings.TrimLeftFunc(line, unicode.IsSpace)

@@ -7,10 +7,9 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode"
 
 	"go.yaml.in/yaml/v3"
-
-	"distlabs/grader/say"
 )
 
 // An entry is a key with its value.
@@ -84,7 +83,8 @@ func (r *reader) text(e entry) string {
 		r.fail(e, "%s needs a single value: if it has brackets or a colon, put it in double quotes", e.key)
 		return ""
 	}
-	return say.Plain(strings.Join(strings.Fields(e.value.Value), " "))
+	separates := func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) }
+	return strings.Join(strings.FieldsFunc(e.value.Value, separates), " ")
 }
 
 var numberSign = regexp.MustCompile(`^#[^ #]`)
