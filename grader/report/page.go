@@ -50,8 +50,8 @@ type diagram struct {
 	Of    *marks.Evidence
 }
 
-// Diagram returns the first diagram of a short run, or else that of the first failed run with a trace, or nil. It leaves out
-// parts that the student has not written.
+// Diagram returns the first diagram of a short run, or else that of the first failed run with a trace, preferably
+// one whose failure cites events, or nil. It leaves out parts that the student has not written.
 func (p *gradePage) Diagram() *diagram {
 	if p.Grade.AllStubs {
 		return nil
