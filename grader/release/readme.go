@@ -19,6 +19,7 @@ var readmeSource string
 
 var readme = template.Must(template.New("README.md").Funcs(template.FuncMap{
 	"base":  path.Base,
+	"dir":   path.Dir,
 	"plain": plain,
 }).Parse(readmeSource))
 
