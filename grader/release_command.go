@@ -202,8 +202,7 @@ func courseAt(ctx context.Context, c *trial.Course, rev string) (*release.Reposi
 	if more, err := repo.Uncommitted(ctx); err != nil {
 		return nil, from, nil, err
 	} else if more {
-		warning := fmt.Sprintf("there are uncommitted changes; they are left out, because this is made from commit %.12s",
-			from.Hash)
+		warning := "there are uncommitted changes; they are left out, because this is made from commit " + from.Hash[:12]
 		if c.Settings != nil {
 			warning += "; only " + settings.File + " counts as it is now"
 		}

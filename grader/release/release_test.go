@@ -189,8 +189,8 @@ func TestDanglingLinksAreFound(t *testing.T) {
 
 // An instructor can add a section with a name, an address, code and a file.
 func TestInstructorsSectionIsReleased(t *testing.T) {
-	const section = "\n## Help\n\nAsk [Ada Staff](mailto:ada@example.org), or read [the plan](<our plan.pdf> \"PDF\").\n" +
-		"\nCall `handlers[i](args)`.\n"
+	const section = "\n## Help\n\nAsk [Ada Staff](mailto:ada@example.org).\n" +
+		"\nRead [the plan](<our plan.pdf> \"PDF\"). Call `handlers[i](args)`.\n"
 	course := toy(t)
 	course.Names = append(course.Names, "ada@example.org")
 	course.Tree["handouts/our plan.pdf"] = []byte("%PDF")

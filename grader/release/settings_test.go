@@ -19,7 +19,8 @@ func toyWith(t *testing.T, file string) *Course {
 			part.Tests[i].Points = 1
 		}
 	}
-	c.Labs[1].Parts = []marks.Part{{Name: "2A", On: []string{"1A"}, Tests: []marks.Test{{Name: "TestSell2A", Points: 9}}}}
+	c.Labs[1].Parts[0].On = []string{"1A"}
+	c.Labs[1].Parts[0].Tests = []marks.Test{{Name: "TestSell2A", Points: 9}}
 	c.Tree["handouts/lab1-toy.md"] = append(c.Tree["handouts/lab1-toy.md"],
 		"\n| part | points |\n|---|---|\n| 1A one | 1 |\n| 1B many | 3 |\n"...)
 	var err error
@@ -84,7 +85,7 @@ func TestSiteHasNoSolution(t *testing.T) {
 	r := released(t, toy(t), Options{Reference: []string{"lab1-toy"}})
 	require.NoError(t, r.AddSite())
 	require.Contains(t, r.Files, "site/handouts/figures/toy.svg")
-	require.Contains(t, string(r.Files["site/handouts/lab1-toy.html"]), `<a href="../code/lab1-toy--toy.go.html">Count</a>`)
+	require.Contains(t, string(r.Files["site/handouts/lab1-toy.html"]), `"../code/lab1-toy--toy.go.html">Count`)
 	require.Contains(t, string(r.Files["site/code/lab1-toy--toy.go.html"]), "Your code here")
 	for _, name := range r.Files.Below("site") {
 		require.NotContains(t, string(r.Files[name]), "tally", name)

@@ -71,7 +71,8 @@ func (r *Release) testStubs(ctx context.Context, dir string) error {
 		if parts == "" {
 			continue
 		}
-		cmd := exec.CommandContext(ctx, program, "test", lab.Dir, "-part="+parts, "-race=false", "-limit="+maxReal.String())
+		args := []string{"test", lab.Dir, "-part=" + parts, "-race=false", "-limit=" + maxReal.String()}
+		cmd := exec.CommandContext(ctx, program, args...)
 		cmd.Dir, cmd.Env = dir, goEnv()
 		out, err := cmd.CombinedOutput()
 		tests := outcome.FindAllStringSubmatch(string(out), -1)
@@ -209,7 +210,9 @@ func (r *Release) hiddenTests() []string {
 		}
 	}
 	slices.Sort(hidden)
-	return slices.DeleteFunc(slices.Compact(hidden), func(test string) bool { return bytes.Contains(public.Bytes(), []byte("func "+test+"(")) })
+	return slices.DeleteFunc(slices.Compact(hidden), func(test string) bool {
+		return bytes.Contains(public.Bytes(), []byte("func "+test+"("))
+	})
 }
 
 // dangling returns an error for each link of a page to a file that is not released.
