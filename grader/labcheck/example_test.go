@@ -56,7 +56,11 @@ func TestExampleOfAFailure(t *testing.T) {
 		}
 	}
 	if *update {
-		page := browsertest.Open(t).Open(t, browsertest.FileURL(filepath.Join(dir, "out/test/lab2-election/TestSecondClientWaits2A/trace.html"), ""), 1000, 560)
+		// Like the page, the picture names no lab, because a release may not have this one.
+		diagram := filepath.Join(dir, "out/test/lab2-election/TestSecondClientWaits2A/trace.html")
+		placeholders := strings.NewReplacer(lab.Dir, "LAB", "TestSecondClientWaits2A", "TEST")
+		require.NoError(t, os.WriteFile(diagram, []byte(placeholders.Replace(trialtest.ReadText(t, diagram))), 0o644))
+		page := browsertest.Open(t).Open(t, browsertest.FileURL(diagram, ""), 1000, 560)
 		require.NoError(t, os.WriteFile(course.Path("handouts/figures/trace.png"), []byte(page.Keep("trace.png")), 0o644))
 	}
 }

@@ -63,6 +63,7 @@ var yourCode = regexp.MustCompile(`Your (?:code|fields) here \(([^)]+)\)`)
 
 func (r *Release) opened(lab Lab) opened {
 	o := opened{Lab: lab.Dir}
+	needed := make(map[string]bool) // by a package that stubs import: one of them belongs to a part that students have
 	for _, name := range r.Files.Below(lab.Dir) {
 		dir := path.Dir(name)
 		switch {
@@ -71,7 +72,13 @@ func (r *Release) opened(lab Lab) opened {
 			for _, m := range yourCode.FindAllSubmatch(r.Files[name], -1) {
 				parts = append(parts, strings.Split(string(m[1]), ", ")...)
 			}
+			if parts == nil {
+				continue
+			}
 			parts = slices.DeleteFunc(parts, r.lacks)
+			for _, m := range ownImport.FindAllSubmatch(r.Files[name], -1) {
+				needed[string(m[1])] = needed[string(m[1])] || len(parts) > 0
+			}
 			if slices.Sort(parts); len(parts) > 0 {
 				o.Stubs = append(o.Stubs, stub{name, strings.Join(slices.Compact(parts), ", ")})
 			}
@@ -79,6 +86,12 @@ func (r *Release) opened(lab Lab) opened {
 			o.Types = append(o.Types, dir)
 		case path.Base(name) == "rules.go":
 			o.Rules = append(o.Rules, name)
+		}
+	}
+	for dir, is := range needed {
+		if topic, ok := strings.CutSuffix(dir, "api"); ok && !is {
+			o.Types = slices.DeleteFunc(o.Types, func(name string) bool { return name == dir })
+			o.Rules = slices.DeleteFunc(o.Rules, func(name string) bool { return path.Dir(name) == topic+"test" })
 		}
 	}
 	slices.SortStableFunc(o.Stubs, func(a, b stub) int { return strings.Compare(a.Parts, b.Parts) })

@@ -91,3 +91,14 @@ func TestSiteHasNoSolution(t *testing.T) {
 		require.NotContains(t, string(r.Files[name]), "tally", name)
 	}
 }
+
+// The README does not list the stubs, the types and the rules of a part that is not used.
+func TestFilesOfUnusedPartsAreNotListed(t *testing.T) {
+	course := toyWith(t, "labs: {lab1-toy: {parts: {1A: {}}}}")
+	course.Tree["lab1-toy/many.go"] = []byte(`import "distlabs/lab1-toy/manyapi" // Your code here (1B).`)
+	course.Tree["lab1-toy/manyapi/api.go"] = []byte("package manyapi")
+	course.Tree["lab1-toy/manytest/rules.go"] = []byte("package manytest")
+	readme := string(released(t, course, Options{}).Files["README.md"])
+	require.NotContains(t, readme, "lab1-toy/many")
+	require.Contains(t, readme, "[toytest/rules.go](lab1-toy/toytest/rules.go)")
+}

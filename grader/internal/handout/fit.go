@@ -26,13 +26,14 @@ type Course struct {
 //	Text.<!-- if lab2-election --> A sentence in a line.<!-- end -->
 //	A line, or a heading with its section. <!-- only 4E 5D -->
 //
-// The first two comments may also be on lines of their own, around other lines.
+// The first two comments may also be on lines of their own, around other lines. In place of the list, "bonus"
+// demands that the lab of the page has a bonus part.
 func (c *Course) Fit(pages map[string][]byte) (map[string][]byte, error) {
 	kept := make(map[string][]line)
 	gone := make(map[string]bool) // pages, and places as PAGE#FRAGMENT
 	for name, text := range pages {
 		lines := split(string(text))
-		if err := c.cut(lines); err != nil {
+		if err := c.cut(name, lines); err != nil {
 			return nil, fmt.Errorf("%s:%w", name, err)
 		}
 		if c.inMissingLab(name) || !c.isEntrance(name) && needless(lines) {
@@ -94,6 +95,13 @@ func (c *Course) missing(name string) bool {
 	return exists && !used
 }
 
+// lacksBonus reports whether a page belongs to a lab without bonus parts.
+func (c *Course) lacksBonus(page string) bool {
+	return slices.ContainsFunc(c.Used, func(lab marks.Lab) bool {
+		return BelongsTo(page, lab.Dir) && !slices.ContainsFunc(lab.Parts, func(p marks.Part) bool { return p.Bonus })
+	})
+}
+
 // inMissingLab reports whether a file is in the folder or the handout of a lab that is not used.
 func (c *Course) inMissingLab(file string) bool {
 	folder, _, _ := strings.Cut(file, "/")
@@ -113,8 +121,11 @@ var (
 )
 
 // cut removes the marks, and marks the lines that students do not get. An error begins with a line number.
-func (c *Course) cut(lines []line) error {
+func (c *Course) cut(page string, lines []line) error {
 	fails := func(condition string) bool {
+		if condition == "bonus" {
+			return c.lacksBonus(page)
+		}
 		return !slices.ContainsFunc(strings.Fields(condition), func(name string) bool { return !c.missing(name) })
 	}
 	var open []int // the lines at which blocks begin
@@ -145,12 +156,12 @@ func (c *Course) cut(lines []line) error {
 		if mark := anyMark.FindString(l.text); mark != "" {
 			return fmt.Errorf("%d: %s must be one of a pair in this line, or on a line of its own", i+1, mark)
 		}
-		subject := l.subject()
+		unwanted := c.missing(l.subject())
 		if m := only.FindStringSubmatch(l.text); m != nil {
-			subject = m[1]
+			unwanted = unwanted || fails(m[1])
 			l.text = only.ReplaceAllString(l.text, "")
 		}
-		if subject != "" && fails(subject) {
+		if unwanted {
 			cutAll(lines[i:endOf(lines, i)])
 		}
 	}

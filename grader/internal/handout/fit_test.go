@@ -55,3 +55,14 @@ func TestMarksMustBePairs(t *testing.T) {
 		require.ErrorContains(t, err, "handouts/a.md:2: ")
 	}
 }
+
+func TestTextAboutBonusParts(t *testing.T) {
+	const page = "handouts/lab1-toy.md"
+	for bonus, want := range map[bool]string{true: "Begin. Some parts are optional.\n", false: "Begin.\n"} {
+		c := Course{Used: []marks.Lab{{Dir: "lab1-toy", Parts: []marks.Part{part("1A", 1, bonus)}}}}
+		text := []byte("Begin.<!-- if bonus --> Some parts are optional.<!-- end -->")
+		fitted, err := c.Fit(map[string][]byte{page: text})
+		require.NoError(t, err)
+		require.Equal(t, want, string(fitted[page]))
+	}
+}

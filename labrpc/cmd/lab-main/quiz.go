@@ -17,7 +17,7 @@ func quizLab(ctx context.Context, s session, args []string) error {
 	var o buildOptions
 	fs := newFlags("quiz")
 	defineOverlay(fs, &o.overlay)
-	part := fs.String("part", "", "ask only about the tests of this `part`, such as 4B")
+	part := fs.String("part", "", "ask only about the tests of this `part`")
 	questions := fs.Int("questions", 10, "the number of questions")
 	asPage := fs.Bool("page", false, "write a page with the questions instead of asking here")
 	names, err := parse(&s, fs, args, 1, 1, "lab quiz LAB")
