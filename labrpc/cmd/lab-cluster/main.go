@@ -83,7 +83,7 @@ func run(ctx context.Context, args []string, in io.Reader, out io.Writer) error 
 	fs.BoolVar(&o.fresh, "fresh", false, "delete the data of the last time")
 	fs.StringVar(&o.addresses, "addresses", "", "a `file` with the address of each node")
 	fs.StringVar(&o.here, "here", "", "the `nodes` of -addresses that run on this computer, such as 0,1")
-	fs.StringVar(&o.options.Part, "part", "", "the `part` of the lab that runs, such as 2C")
+	fs.StringVar(&o.options.Part, "part", "", "the `part` of the lab that runs")
 	fs.BoolVar(&o.options.FastReads, "fast-reads", false, "reads add no entries to the log")
 	fs.Float64Var(&o.options.MaxDrift, "max-drift", 0, "use leases; the clocks are wrong by at most this factor")
 	fs.DurationVar(&o.options.Delay, "delay", 0, "show the messages on their way: each takes this `time`, and all timeouts are longer")

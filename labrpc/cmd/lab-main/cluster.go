@@ -16,7 +16,7 @@ func cluster(ctx context.Context, s session, args []string) error {
 	overlay := fs.String("overlay", "", "replace source files as described in this `file` (see -overlay in go help build)")
 	addresses := fs.String("addresses", "", "spread the nodes over several computers: a `file` with the address of each node")
 	fs.String("here", "", "the `nodes` of -addresses that run on this computer, such as 0,1 (default: all)")
-	fs.String("part", "", "the `part` that runs, such as 2C, in labs with several programs")
+	fs.String("part", "", "the `part` that runs, in labs with several programs")
 	fs.Bool("fast-reads", false, "reads add no entries to the log (5C)")
 	fs.Float64("max-drift", 0, "leaders have leases, and clocks are wrong by at most this factor (5C)")
 	fs.Duration("delay", 0, "show the messages on their way: each takes this `time`, and all timeouts are longer (not for Chord)")
