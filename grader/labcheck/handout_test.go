@@ -36,7 +36,7 @@ func TestHandoutsStandAlone(t *testing.T) {
 				case "src":
 					require.True(t, strings.HasPrefix(a.Val, "data:"), a.Val)
 				case "href":
-					require.True(t, strings.HasPrefix(a.Val, "#") || strings.HasPrefix(a.Val, "https://"), a.Val)
+					require.Regexp(t, `^(#|[a-z]+:)`, a.Val, "an instructor may add links to other sites and to addresses")
 				}
 			}
 		}

@@ -162,7 +162,8 @@ func (r *reader) zone(e entry) *time.Location {
 	if len(name) <= len("CEST") && !strings.EqualFold(name, "UTC") {
 		r.fail(e, "%q is not the name of a time zone: write it as America/New_York, Europe/Berlin or UTC", name)
 	} else {
-		r.fail(e, "%q is not a time zone; did you mean %s?", name, nearest(name, zoneNames()))
+		r.fail(e, "%q is not a time zone; did you mean %s? A zone is named after its largest city",
+			name, nearest(name, zoneNames()))
 	}
 	return time.UTC
 }
