@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/handin"
@@ -166,18 +167,21 @@ func furtherTestsPass(t *testing.T, lab *marks.Lab, bin testrun.Binary, parts []
 		return !labcourse.IsFurther(test) || len(parts) > 0 && !slices.Contains(parts, labcourse.PartOf(lab.Dir, test))
 	})
 	require.NotEmpty(t, tests)
-	runs := []testrun.Tests{{Tests: tests, Limit: time.Hour}}
-	for seed := range uint64(*furtherSeeds) {
-		runs = append(runs, testrun.Tests{Tests: tests, Limit: time.Hour, Seeds: []uint64{seed + 1}})
+	var runs []testrun.Tests // a process for each, because a correct program may leave goroutines
+	for _, test := range tests {
+		runs = append(runs, testrun.Tests{Tests: []string{test}, Limit: time.Hour})
+		for seed := range uint64(*furtherSeeds) {
+			runs = append(runs, testrun.Tests{Tests: []string{test}, Limit: time.Hour, Seeds: []uint64{seed + 1}})
+		}
 	}
 	for _, run := range runs {
 		record, err := bin.Test(t.Context(), run)
 		require.NoError(t, err)
-		require.GreaterOrEqual(t, len(record.Results), len(tests), record.Printed())
+		require.NotEmpty(t, record.Results, record.Printed())
 		for _, result := range record.Results {
-			require.True(t, result.Passed, "%s: %v", result.Test, result.Failure)
+			assert.True(t, result.Passed, "%s: %v", result.Test, result.Failure)
 		}
-		require.Zero(t, record.Exit, record.Printed())
+		assert.Zero(t, record.Exit, record.Printed())
 	}
 }
 
