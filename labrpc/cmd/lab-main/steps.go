@@ -121,8 +121,7 @@ func (t *testCommand) findRaces(ctx context.Context) error {
 	return nil
 }
 
-// searchTime is how long "lab test" searches in random schedules. Most mistakes that the search finds at all
-// appear within a second.
+// searchTime is how long "lab test" searches in random schedules. "lab explore" searches for longer.
 const searchTime = 3 * time.Second
 
 // searched returns the tests whose nodes the search uses.
