@@ -23,7 +23,8 @@ func TestPlanSeries(t *testing.T) {
 	skipped, plain := ranFor("TestSkipped", ms), ranFor("TestWithoutNetwork", ms)
 	skipped.skipped = true
 	plain.best = nil
-	ran := []*outcome{ranFor("TestSlow", 100*ms), ranFor("TestQuick", 10*ms), skipped, plain, ranFor("TestHuge", time.Minute)}
+	slow, quick, huge := ranFor("TestSlow", 100*ms), ranFor("TestQuick", 10*ms), ranFor("TestHuge", time.Minute)
+	ran := []*outcome{slow, quick, skipped, plain, huge}
 	want := []series{{test: "TestSlow", seeds: 5}, {test: "TestQuick", seeds: mostSeeds}, {test: "TestHuge", seeds: 1}}
 	require.Equal(t, want, planSeries(ran, 1200*ms))
 }
