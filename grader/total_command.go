@@ -110,8 +110,8 @@ func totalOf(row *marks.Lab, share float64, reports []*class.Stored) (total.Lab,
 		}
 	}
 	if missing != nil {
-		return lab, fmt.Errorf("no report has %s of %s: grade it, or name the folders of all reports",
-			strings.Join(missing, ", "), row.Dir)
+		return lab, fmt.Errorf("no report has %s of %s: grade it, or name the folders of all reports. "+
+			"For a grade without this lab, give it the weight 0 in %s", strings.Join(missing, ", "), row.Dir, settings.File)
 	}
 	if lab.Max() == 0 {
 		return lab, fmt.Errorf("%s has only bonus points, so it has no percentage: give it the weight 0", row.Dir)
