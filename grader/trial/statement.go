@@ -70,29 +70,32 @@ func (l *listener) end() (said attest.Statement, forged string) {
 }
 
 // recordsOf returns the results in a statement, one for each test and subtest. Their files get
-// absolute paths, which must be below dir.
-func recordsOf(s attest.Statement, dir string) ([]*simtest.Result, error) {
-	var records []*simtest.Result
+// absolute paths, which must be below dir. ahead is true if the last one was sent ahead of runs that
+// cost no points; see [simtest.Attested].
+func recordsOf(s attest.Statement, dir string) (records []*simtest.Result, ahead bool, err error) {
 	for i, text := range s.Records {
 		name := fmt.Sprintf("record %d", i)
 		var attested simtest.Attested
 		if err := json.Unmarshal(text, &attested); err != nil {
-			return nil, fmt.Errorf("%s: %w", name, err)
+			return nil, false, fmt.Errorf("%s: %w", name, err)
 		}
 		r, err := simtest.ParseResult(attested.Result, name)
 		if err != nil {
-			return nil, err
+			return nil, false, err
 		}
 		if f := r.Failure; f != nil {
 			if rel, err := filepath.Rel(dir, attested.Dir); err != nil || !filepath.IsLocal(rel) {
-				return nil, fmt.Errorf("%s has its files in %s, which is not in its folder", name, attested.Dir)
+				return nil, false, fmt.Errorf("%s has its files in %s, which is not in its folder", name, attested.Dir)
 			}
 			if f.Trace != "" {
 				f.Trace = simtest.HTMLFile
 			}
 			_ = f.MapFiles(func(name string) (string, error) { return filepath.Join(attested.Dir, filepath.Base(name)), nil })
 		}
-		records = append(records, r)
+		if ahead {
+			records = records[:len(records)-1]
+		}
+		records, ahead = append(records, r), attested.Ahead
 	}
-	return records, nil
+	return records, ahead, nil
 }

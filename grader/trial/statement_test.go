@@ -98,7 +98,7 @@ func statementOf(t *testing.T, dir string, result any) attest.Statement {
 
 // A failure is kept as it was reported, and its files get absolute paths.
 func TestRecords(t *testing.T) {
-	records, err := recordsOf(statementOf(t, "/left/_artifacts/1", simtest.Result{
+	records, _, err := recordsOf(statementOf(t, "/left/_artifacts/1", simtest.Result{
 		Schema: simtest.ResultSchema, Test: "TestX1A/b", Seed: 1 << 63,
 		Failure: &simtest.Failure{Cause: simtest.Stalled, Rule: simtest.StoppedClock, Text: "time stopped", Why: "because",
 			At: time.Minute, Nodes: []int{2}, Detail: []string{"here"}, Again: "again", Trace: simtest.TraceFile, Files: []string{"history.html"}},
@@ -108,18 +108,52 @@ func TestRecords(t *testing.T) {
 		At: time.Minute, Nodes: []int{2}, Detail: []string{"here"}, Again: "again", Trace: "/left/_artifacts/1/trace.html", Files: []string{"/left/_artifacts/1/history.html"}}}}, records)
 }
 
+// The next record replaces one that was sent ahead. Without one, the test has passed, however its process has ended.
+func TestRecordSentAhead(t *testing.T) {
+	record := func(ahead bool, note string) []byte {
+		result, err := json.Marshal(simtest.Result{Schema: simtest.ResultSchema, Passed: true, Notes: []marks.Note{{Rule: note}}})
+		require.NoError(t, err)
+		text, err := json.Marshal(simtest.Attested{Result: result, Ahead: ahead})
+		require.NoError(t, err)
+		return text
+	}
+	s := attest.Statement{Started: true, Records: [][]byte{record(true, "Panic"), record(false, "CommitRule")}}
+	records, ahead, err := recordsOf(s, "/left")
+	require.NoError(t, err)
+	require.False(t, ahead)
+	require.Len(t, records, 1)
+	require.Equal(t, "CommitRule", records[0].Notes[0].Rule)
+
+	p := &Ending{Statement: attest.Statement{Started: true, Records: s.Records[:1]}}
+	p.Exit, p.Stderr = exitPanic, "panic: index out of range\n"
+	p.Records, ahead, err = recordsOf(p.Statement, "/left")
+	require.NoError(t, err)
+	require.True(t, ahead)
+	p.forgetEnd()
+	course := toyCourse(t)
+	o := course.Check(marks.Run{}, &course.Labs[0], p)
+	require.Equal(t, marks.Pass, o.Verdict)
+	require.Equal(t, []marks.Note{{Rule: "Panic"}}, o.Notes)
+
+	p.Exit, p.Killed = exitPanic, sandbox.Timeout
+	p.forgetEnd()
+	o = course.Check(marks.Run{}, &course.Labs[0], p)
+	require.Equal(t, marks.Pass, o.Verdict)
+	require.Empty(t, o.Notes, "the program has not panicked")
+}
+
 // A record may only name files in its own folder, and must have the schema of this version.
 func TestRefusedRecords(t *testing.T) {
 	failure := &simtest.Failure{Trace: "/etc/passwd", Files: []string{"../../x.html"}}
 	result := simtest.Result{Schema: simtest.ResultSchema, Failure: failure}
-	records, err := recordsOf(statementOf(t, "/left/_artifacts/1", result), "/left")
+	records, _, err := recordsOf(statementOf(t, "/left/_artifacts/1", result), "/left")
 	require.NoError(t, err)
 	require.Equal(t, "/left/_artifacts/1/trace.html", records[0].Failure.Trace)
 	require.Equal(t, []string{"/left/_artifacts/1/x.html"}, records[0].Failure.Files)
-	_, err = recordsOf(statementOf(t, "/left/../etc", result), "/left")
+	_, _, err = recordsOf(statementOf(t, "/left/../etc", result), "/left")
 	require.ErrorContains(t, err, "not in its folder")
-	_, err = recordsOf(attest.Statement{Records: [][]byte{[]byte("{")}}, "/left")
+	_, _, err = recordsOf(attest.Statement{Records: [][]byte{[]byte("{")}}, "/left")
 	require.Error(t, err)
-	_, err = recordsOf(statementOf(t, "/left", map[string]any{"schema": 2, "seed": "1"}), "/left")
+	_, _, err = recordsOf(statementOf(t, "/left", map[string]any{"schema": 2, "seed": "1"}), "/left")
 	require.ErrorContains(t, err, "has schema 2, and this program reads schema 1")
 }

@@ -25,7 +25,7 @@ func (r *run) leftovers() {
 		r.fail(&Failure{Cause: Panicked, Rule: BodyPanic, Text: "the test panicked: " + e.Text, Why: e.Why})
 		return
 	}
-	if r.schedule != nil {
+	if r.schedule != nil || r.generated {
 		return // one of thousands of runs
 	}
 	if leak != "" && !r.opt.LeaksFail {

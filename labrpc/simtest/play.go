@@ -257,6 +257,9 @@ func (r *run) drains() time.Duration {
 	return drain
 }
 
+// generatedBeat replaces [nextBeat] in generated runs. Their events show that time passes.
+const generatedBeat = 500 * time.Millisecond
+
 // beat shows the watchdog that virtual time passes. It ends the run when its virtual
 // time is over, or after a failure that was found outside the bubble.
 func (r *run) beat(net *labrpc.Network, ended chan struct{}) {
@@ -271,6 +274,9 @@ func (r *run) beat(net *labrpc.Network, ended chan struct{}) {
 		now := net.Now()
 		r.shown.Store(int64(now))
 		next := nextBeat(now)
+		if r.generated {
+			next = generatedBeat
+		}
 		if left := r.limits.Virtual - now; left >= 0 {
 			next = min(next, left)
 		}

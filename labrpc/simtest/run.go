@@ -66,6 +66,8 @@ type run struct {
 	schedule *explore.Scheduler // nil if the test's function decides what happens
 	pauser   explore.Pauser     // decides where goroutines of the nodes stop; nil if they do not
 
+	generated bool // it is one of the runs of a Generator
+
 	net      atomic.Pointer[labrpc.Network] // set before the body runs
 	shown    atomic.Int64                   // virtual time of the last heartbeat
 	watch    eventBudget
@@ -127,6 +129,9 @@ func Run(t *testing.T, o Options, body func(w *World)) {
 	}
 	if exploring > 0 && !labrpc.RaceEnabled && ended && !r.failed() {
 		r, ended = x.explore(r, exploring)
+	}
+	if advice != nil && !labrpc.RaceEnabled && ended && !r.failed() {
+		x.generate(r, advice)
 	}
 	endless = endless || !ended || r.failed() && r.failure.Rule == RealBudget
 	r.conclude(ended)

@@ -1,0 +1,281 @@
+package simtest
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"distlabs/labrpc"
+	"distlabs/labrpc/explore"
+	"distlabs/labrpc/trace"
+)
+
+// A Generator returns the generated run of a seed. The same seed must give the same run.
+type Generator func(seed uint64) Generated
+
+// A Generated describes a run whose steps were drawn at random. It must remain a correct test if any of them are left
+// out, because a failure is shortened in this way.
+type Generated struct {
+	Options Options
+	Steps   int                     // they have the numbers 0 to Steps-1
+	Play    func(w *World, p *Plot) // calls [Plot.Take] before each step
+}
+
+// The counters of generated runs in [Result.Counts].
+const (
+	GeneratedSteps    = "generated steps"    // without those that shorten a failure
+	GeneratedFailures = "generated failures" // that are only a note; see [Advise]
+)
+
+// Generate makes generated runs until one fails or they have taken this number of steps. The runs depend on the seed of
+// the test, which has one result. Its failure is that of a short run, and has the story of this run.
+//
+// Under the race detector, which takes several times as long, there is only one run.
+func Generate(t *testing.T, steps int, generator Generator) {
+	t.Helper()
+	options := generator(0).Options
+	if *serveFlag || refusal() != nil {
+		Run(t, options, func(*World) {}) // reports that there are no schedules, or why the code is refused
+		return
+	}
+	if labrpc.RaceEnabled {
+		steps = 1
+	}
+	journal, err := openJournal(*journalFlag)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer journal.close()
+	g := &generation{test: newTest(t, options, nil), generator: generator, journal: journal}
+	loud := silence()
+	if g.search(steps) {
+		g.shorten()
+	}
+	loud()
+	decides, err := g.show()
+	if err != nil {
+		t.Fatal(err)
+	}
+	decides.count(GeneratedSteps, g.steps)
+	endless = endless || !decides.ended
+	decides.conclude(decides.ended)
+}
+
+// A generation is the generated runs of one test and seed.
+type generation struct {
+	*test
+	generator Generator
+	journal   *journal
+
+	runs   uint64 // that the search has made
+	steps  int    // that they have taken
+	budget int    // that remains for shortening
+	finding
+}
+
+// A finding is a generated run and its result.
+type finding struct {
+	seed uint64
+	trial
+	made *attempt // nil if another process has made the run
+}
+
+// An attempt is a generated run that has been made.
+type attempt struct {
+	*run
+	plot  *Plot
+	ended bool // it was not abandoned
+}
+
+// search makes runs until one fails, which it reports, or until they have taken this number of steps.
+func (g *generation) search(steps int) (failed bool) {
+	for {
+		g.finding = g.next()
+		g.steps += max(1, len(g.Taken))
+		if g.Cause != "" || g.steps >= steps {
+			return g.Cause != ""
+		}
+	}
+}
+
+// next makes the next run, with all of its steps.
+func (g *generation) next() finding {
+	seed := derived(g.result.Seed, "generated") + g.runs
+	g.runs++
+	all := make([]int, g.generator(seed).Steps)
+	for i := range all {
+		all[i] = i
+	}
+	return g.try(seed, all)
+}
+
+// try makes the run of a seed with some of its steps, unless the journal has the result.
+func (g *generation) try(seed uint64, steps []int) finding {
+	f := finding{seed: seed}
+	f.trial = g.journal.next(steps, func() trial {
+		a := g.prepare(seed, &Plot{steps: steps})
+		a.newLog(trace.Options{})
+		a.ended = a.play()
+		f.made = a
+		t := a.plot.trial()
+		if a.failed() {
+			t.Cause = a.failure.Cause
+		}
+		return t
+	})
+	return f
+}
+
+// prepare returns the run of a seed with a plot. It has no log yet.
+func (g *generation) prepare(seed uint64, plot *Plot) *attempt {
+	generated := g.generator(seed)
+	r := g.begin(g.result.Seed, nil)
+	r.opt, r.generated, r.pauser = generated.Options, true, nil
+	r.body = func(w *World) {
+		plot.world = w
+		generated.Play(w, plot)
+	}
+	return &attempt{run: r, plot: plot}
+}
+
+// The budget for shortening a failure, and the costs of a run. Costs are not times, so that the short run is the same
+// on every machine.
+const (
+	shortenBudget = 20_000 // at most about two seconds
+	runCost       = 5      // and 1 for each step
+	panicCost     = 200    // it may end the process
+	stallCost     = 7000   // the watchdog needs a second to prove it
+)
+
+// shortEnough is the number of lines of a story with which the search for a shorter one ends.
+const shortEnough = 12
+
+// shorten replaces the finding by a short run that fails by the same kind of cause. The rule may change: that of the
+// shortest run is the closest to the mistake. If the story stays long, other runs may have a shorter one.
+func (g *generation) shorten() {
+	spins := g.Cause == Stalled && g.made != nil && g.made.failure.Rule != StoppedClock
+	if spins || g.Cause == Budget || g.Cause.Ours() {
+		return // each further run would take seconds of processor time
+	}
+	g.budget = shortenBudget
+	g.finding = g.reduce(g.finding)
+	for g.Lines > shortEnough && g.budget > 0 {
+		if other := g.pay(g.next()); other.Cause == g.Cause {
+			if other = g.reduce(other); other.Lines < g.Lines {
+				g.finding = other
+			}
+		}
+	}
+}
+
+// reduce removes ranges of steps from a run as long as it fails by the same kind of cause.
+func (g *generation) reduce(f finding) finding {
+	for before := len(f.Taken) + 1; len(f.Taken) < before; {
+		before = len(f.Taken)
+		for size := before; size > 0; size /= 2 {
+			for end := len(f.Taken); end > 0 && g.budget > 0; end = min(end-size, len(f.Taken)) {
+				fewer := slices.Concat(f.Taken[:max(0, end-size)], f.Taken[end:])
+				if shorter := g.pay(g.try(f.seed, fewer)); shorter.Cause == f.Cause {
+					f = shorter
+				}
+			}
+		}
+	}
+	return f
+}
+
+// pay subtracts the cost of a run from the budget, and returns the run.
+func (g *generation) pay(f finding) finding {
+	g.budget -= runCost + len(f.Taken)
+	switch f.Cause {
+	case Panicked:
+		g.budget -= panicCost
+	case Stalled, Budget, Undecided:
+		g.budget -= stallCost
+	}
+	return f
+}
+
+// show returns the run that decides the result, with its files open. If the search has failed, this is a repetition of
+// the short run, with a complete trace.
+func (g *generation) show() (a *attempt, err error) {
+	if g.made != nil && (g.Cause == "" || !g.made.ended) {
+		a = g.made
+		a.addStory()
+		a.files, err = openFiles(g.t)
+		return a, err
+	}
+	for range explore.Replays {
+		g.journal.beginStory()
+		a = g.prepare(g.seed, &Plot{steps: g.Taken, shown: true, journal: g.journal})
+		if err := a.open(); err != nil {
+			return nil, err
+		}
+		if a.ended = a.play(); a.failed() {
+			break
+		}
+	}
+	if !a.failed() && g.made != nil {
+		g.made.files = a.files
+		a = g.made
+		a.failure.Detail = append(a.failure.Detail, "The same steps do not always lead to this failure.")
+	}
+	a.addStory()
+	return a, nil
+}
+
+// addStory adds the story of the run to its failure, if it has one.
+func (a *attempt) addStory() {
+	if a.failed() {
+		a.failure.Short = storyOf(a.plot.lines())
+	}
+}
+
+func (r *run) count(name string, n int) { (&World{run: r}).Count(name, int64(n)) }
+
+// An Advice describes generated runs whose failures cost no points.
+type Advice struct {
+	Steps     int
+	Generator Generator
+	Again     string // a test of the students that calls [Generate] with this generator and at least these steps
+}
+
+// advice is what follows each of the next runs, or nil; see Advise.
+var advice *Advice
+
+// Advise runs a test, which must make one run. If it passes, generated runs follow, as in [Generate]. A failure in them
+// is a note in the result of the test, also if it ends the process (see [Attested]). It is not shortened: the note has
+// the command that does this. Under the race detector, there are no generated runs.
+func Advise(t *testing.T, a Advice, test func(*testing.T)) {
+	t.Helper()
+	advice = &a
+	defer func() { advice = nil }()
+	test(t)
+}
+
+// abandoned reports whether a generated run of Advise has been abandoned in this process. Each further one could take
+// seconds.
+var abandoned bool
+
+// generate makes the generated runs of an advice after a run that has passed.
+func (x *test) generate(passed *run, a *Advice) {
+	if abandoned || *realFlag || x.t.Failed() {
+		return
+	}
+	command := again(&Result{Lab: x.result.Lab, Test: a.Again, Seed: x.result.Seed})
+	ending := "This happened in a generated run, and costs no points. For a short run: " + command
+	if err := passed.reportAhead(Note{Rule: "Panic", Text: "Your program ended the process. " + ending}); err != nil {
+		x.t.Error(err)
+		return
+	}
+	loud := silence()
+	defer loud()
+	g := &generation{test: x, generator: a.Generator, journal: new(journal)}
+	if g.search(a.Steps) && !g.Cause.Ours() {
+		f := g.made.failure
+		passed.note(f.Rule, fmt.Sprintf("%s %s", sentence(f.Text), ending))
+		passed.count(GeneratedFailures, 1)
+	}
+	passed.count(GeneratedSteps, g.steps)
+	abandoned = !g.made.ended
+}

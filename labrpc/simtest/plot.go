@@ -1,0 +1,99 @@
+package simtest
+
+import (
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+)
+
+// A Plot selects the steps of a generated run, and records its story. See [Generated].
+type Plot struct {
+	steps   []int    // that the run may take, in ascending order
+	shown   bool     // see Shown
+	journal *journal // receives the story immediately; may be nil
+	world   *World
+
+	mu    sync.Mutex // protects the fields below, because an abandoned run may continue
+	took  []int
+	story []storyLine
+}
+
+// A storyLine is a line of a story. It is formatted only if the run fails.
+type storyLine struct {
+	at     time.Duration
+	format string
+	args   []any
+}
+
+func (l storyLine) String() string {
+	return fmt.Sprintf("    %6.3fs  %.200s", l.at.Seconds(), fmt.Sprintf(l.format, l.args...))
+}
+
+// Take reports whether the run has a step. If so, the caller must take it. Steps are taken in ascending order, and the
+// caller may skip some without calling Take. After a failure, Take ends the calling goroutine.
+func (p *Plot) Take(step int) bool {
+	p.world.alive()
+	if _, has := slices.BinarySearch(p.steps, step); !has {
+		return false
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.took = append(p.took, step)
+	return true
+}
+
+// Tell adds a line to the story of the run. The first line is its introduction. The arguments must not change.
+func (p *Plot) Tell(format string, args ...any) {
+	if p.world.run.failed() {
+		return
+	}
+	line := storyLine{at: p.world.Now(), format: format, args: args}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.story = append(p.story, line)
+	if p.journal != nil {
+		p.journal.write(journalLine{Story: p.text(len(p.story) - 1)})
+	}
+}
+
+// Shown reports whether the run is repeated for its diagram. Only then is it worth adding notes to the trace.
+func (p *Plot) Shown() bool { return p.shown }
+
+// trial returns the result of the run, without its cause.
+func (p *Plot) trial() trial {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return trial{Taken: slices.Clone(p.took), Lines: len(p.story)}
+}
+
+// lines returns the text of the story.
+func (p *Plot) lines() (lines []string) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for i := range p.story {
+		lines = append(lines, p.text(i))
+	}
+	return lines
+}
+
+// text returns a line of the story. p.mu must be held.
+func (p *Plot) text(i int) string {
+	if line := p.story[i]; i == 0 {
+		return fmt.Sprintf(line.format, line.args...)
+	}
+	return p.story[i].String()
+}
+
+// mostStoryLines is the number of lines of a story in a failure, after its introduction.
+const mostStoryLines = 2 * mostSteps
+
+// storyOf returns the introduction and the last lines of a story.
+func storyOf(lines []string) []string {
+	earlier := len(lines) - 1 - mostStoryLines
+	if earlier <= 1 {
+		return lines
+	}
+	omitted := fmt.Sprintf("    … %d earlier lines; the trace has the whole run", earlier)
+	return slices.Concat(lines[:1], []string{omitted}, lines[1+earlier:])
+}
