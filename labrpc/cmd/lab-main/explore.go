@@ -37,7 +37,19 @@ func exploreLab(ctx context.Context, s session, args []string) error {
 		return err
 	}
 	s.printLeftOut(leftOut)
-	tests, _ := splitFurther(chosen) // their nodes are like those of the public tests
+	generated, others := splitGenerated(chosen)
+	if generated != nil {
+		share := *limit
+		if others != nil {
+			share /= generatedShare
+		}
+		g := generation{session: s, lab: l, bin: bin, tests: generated, others: others}
+		if err := g.search(ctx, r.seed, share); err != nil || others == nil || ctx.Err() != nil {
+			return err
+		}
+		*limit -= share
+	}
+	tests, _ := splitFurther(others) // their nodes are like those of the public tests
 	tried, err := s.search(ctx, l, bin, tests, r.seed, *limit)
 	if err == nil {
 		s.printf("%s\n", tried)

@@ -64,7 +64,7 @@ func (o *outcome) decide() {
 	case dead != nil:
 		o.rule, o.text = dead.Rule, dead.Text
 		dead.Traffic = o.traffic
-		o.add("%s", strings.Join(dead.Lines(o.job.lab.place), "\n"))
+		o.add("%s", strings.Join(append(dead.Lines(o.job.lab.place), o.Story...), "\n"))
 	case o.race:
 		o.rule, o.text = simtest.DataRace, races[0].Text()
 	default:

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"time"
 
+	"distlabs/labrpc/explore"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/switches"
 )
@@ -58,6 +59,7 @@ type Record struct {
 	Results []simtest.Result // of the runs that have ended, in their order
 	Reached []int            // the numbers of the statements that the tests have reached
 	Diagram []byte           // of the last failure, as a page
+	Story   []string         // of the generated run that has failed, also if it has ended the process; only with Live
 
 	Output string        // what the tests have printed, as with -test.v
 	Errors string        // what the Go runtime has printed, such as a panic that has ended the process, or data races
@@ -116,7 +118,8 @@ func (b Binary) Test(ctx context.Context, t Tests) (*Record, error) {
 	if t.Files != "" { // the process ends itself; otherwise it does not react any more
 		limit += 10 * time.Second
 	}
-	r, err := b.run(ctx, limit, env, t.args(row, scratch)...)
+	start := func() (*Record, error) { return b.run(ctx, limit, env, t.args(row, scratch)...) }
+	r, err := untilShown(filepath.Join(scratch, journalFile), min(t.Limit, mostShortening), start)
 	if err != nil {
 		return nil, err
 	}
@@ -139,6 +142,28 @@ func (b Binary) Test(ctx context.Context, t Tests) (*Record, error) {
 	return r, nil
 }
 
+// journalFile is the file of the flag -sim.journal.
+const journalFile = "journal"
+
+// mostShortening is the time after which no further process continues to shorten a generated run.
+const mostShortening = 20 * time.Second
+
+// untilShown starts a process. If a generated run ends it by a panic, further processes shorten this run, and the last
+// one repeats the short run. The result is that of the last process.
+func untilShown(journal string, limit time.Duration, start func() (*Record, error)) (*Record, error) {
+	for began := time.Now(); ; {
+		r, err := start()
+		if err != nil {
+			return nil, err
+		}
+		var unfinished bool
+		r.Story, unfinished, err = simtest.ReadStory(journal)
+		if err != nil || !unfinished || r.Exit != explore.Interrupted || time.Since(began) > limit {
+			return r, err
+		}
+	}
+}
+
 // args returns the arguments of the process.
 func (t Tests) args(row, scratch string) []string {
 	args := []string{"-test.run", "^(" + strings.Join(t.Tests, "|") + ")$", "-test.count", strconv.Itoa(max(1, len(t.Seeds))), "-test.cpu", "1", "-test.v", "-test.paniconexit0"}
@@ -158,6 +183,7 @@ func (t Tests) args(row, scratch string) []string {
 	add(t.All, "-sim.all")
 	add(t.Diagram, "-test.artifacts", "-test.outputdir", scratch)
 	add(t.Live, "-sim.trace", filepath.Join(t.Files, TraceFile))
+	add(t.Live, "-sim.journal", filepath.Join(scratch, journalFile))
 	return args
 }
 

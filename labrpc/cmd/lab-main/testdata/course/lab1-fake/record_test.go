@@ -13,6 +13,7 @@ import (
 var (
 	seed      = flag.Uint64("sim.seed", 4711, "")
 	traceFile = flag.String("sim.trace", "", "")
+	_         = flag.String("sim.journal", "", "")
 	_         = flag.Bool("sim.log", false, "")
 	_         = flag.Bool("sim.realtime", false, "")
 	_         = flag.Int("sim.shrink", 0, "")

@@ -12,6 +12,7 @@ import (
 var (
 	_ = flag.Uint64("sim.seed", 0, "")
 	_ = flag.String("sim.trace", "", "")
+	_ = flag.String("sim.journal", "", "")
 	_ = flag.Bool("sim.log", false, "")
 	_ = flag.Int("sim.shrink", 0, "")
 )
