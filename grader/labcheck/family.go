@@ -24,8 +24,8 @@ import (
 	"distlabs/grader/trial"
 )
 
-// A Family soaks each of the correct solutions that the variants of a lab make, and those of the labs
-// that it builds on.
+// A Family soaks each of the correct solutions that the variants of a lab make, those of the labs
+// that it builds on, and the reference with only some of its parts.
 type Family struct {
 	Course   *trial.Course
 	Lab      *marks.Lab
@@ -53,8 +53,12 @@ func (f *Family) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	unfinished, err := unfinishedOf(f.Course, f.Lab)
+	if err != nil {
+		return err
+	}
 	unused := func(c Combination) bool { return len(partsOf(f.Lab, c.Parts).Parts) == 0 }
-	family = slices.DeleteFunc(append(family, more...), unused)
+	family = slices.DeleteFunc(slices.Concat(family, more, unfinished), unused)
 	begin := time.Now()
 	soaks, sum := make([]*Soak, len(family)), 0
 	for i, c := range family {
@@ -82,7 +86,13 @@ func (f *Family) Run(ctx context.Context) error {
 	}
 	err = errors.Join(workers.Wait(), broken)
 	f.Progress.End()
-	return errors.Join(err, f.print(variety, family, tallies, time.Since(begin)))
+	err = errors.Join(err, f.print(variety, family, tallies, time.Since(begin)))
+	var steps int64
+	for _, s := range soaks {
+		steps += s.steps()
+	}
+	printSteps(f.Out, f.Lab, steps)
+	return err
 }
 
 // onVariants returns the reference of a lab on a few solutions of each lab that it builds on. Together they have each
@@ -107,6 +117,27 @@ func onVariants(course *trial.Course, lab *marks.Lab, reference map[string][]byt
 			}
 			all = append(all, Combination{Variants: c.Variants, Of: owner.Dir, Files: files})
 		}
+	}
+	return all, nil
+}
+
+// unfinishedOf returns the reference with only one part and those that it builds on, for each part that leaves out another
+// one. A program is omitted if a test of its parts uses further ones.
+func unfinishedOf(course *trial.Course, lab *marks.Lab) (all []Combination, err error) {
+	partials, err := partialsOf(course, lab)
+	if err != nil {
+		return nil, err
+	}
+	for _, p := range partials {
+		has := partsOf(lab, p.parts)
+		if len(has.Parts) == len(lab.Parts) || len(slices.Collect(has.Tests())) != len(p.tests) {
+			continue
+		}
+		files, err := withParts(course, lab, p.parts)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, Combination{Files: files, Parts: p.parts, unfinished: true})
 	}
 	return all, nil
 }
@@ -168,7 +199,7 @@ func (f *Family) print(variety *Variety, family []Combination, tallies []report.
 	for _, choice := range variety.choices() {
 		name := choice[1].Choice
 		row(name, "as the reference", func(c Combination) bool {
-			return c.Of == "" && !slices.ContainsFunc(c.Variants, func(v *Variant) bool { return v.Choice == name || v.Choice == "" })
+			return c.Of == "" && !c.unfinished && !slices.ContainsFunc(c.Variants, func(v *Variant) bool { return v.Choice == name || v.Choice == "" })
 		})
 		for _, v := range choice[1:] {
 			row(name, v.Name, hasVariant(v))
@@ -182,6 +213,7 @@ func (f *Family) print(variety *Variety, family []Combination, tallies []report.
 	for _, dir := range f.Lab.On {
 		row("(built on)", "variants of "+dir, func(c Combination) bool { return c.Of == dir })
 	}
+	row("(unfinished)", "the reference with some parts", func(c Combination) bool { return c.unfinished })
 	if err := table.Flush(); err != nil {
 		return err
 	}

@@ -65,7 +65,7 @@ func Greet(name string) string { return "hello, " + name }
 	}
 	var out, said strings.Builder
 	f := &Family{Course: course, Lab: &course.Labs[0], Runs: 3, Jobs: 2, Dir: t.TempDir(), Out: &out, Progress: listener{said: &said}}
-	require.ErrorContains(t, f.Run(t.Context()), "fails 1 of 7 correct solutions")
+	require.ErrorContains(t, f.Run(t.Context()), "fails 1 of 9 correct solutions")
 	var table []string
 	for line := range strings.Lines(out.String()) {
 		table = append(table, strings.Join(strings.Fields(line), " "))
@@ -79,9 +79,10 @@ func Greet(name string) string { return "hello, " + name }
 		"greeting prints 1 9 3",
 		"(alone) only-greets 1 3 0",
 		"(alone) unlocks-by-hand 1 9 0",
+		"(unfinished) the reference with some parts 2 9 0",
 		"3 of 9 runs failed: prints",
-	}, table[:9])
-	require.Contains(t, table[9], "7 solutions, 57 runs, 3 failed")
+	}, table[:10])
+	require.Contains(t, table[10], "9 solutions, 66 runs, 3 failed")
 	require.Contains(t, said.String(), "go run ./grader replay -lab lab0-toy -test TestGreets0B -seed")
 
 	files, err := filepath.Glob(filepath.Join(f.Dir, "*", "_files", course.Labs[0].Dir, "greet.go"))

@@ -21,6 +21,7 @@ import (
 	"distlabs/grader/report"
 	"distlabs/grader/say"
 	"distlabs/grader/trial"
+	"distlabs/labrpc/simtest"
 )
 
 // A Soak runs a lab's hidden suite on a correct solution with thousands of seeds. It stores its
@@ -71,6 +72,7 @@ func (s *Soak) Run(ctx context.Context) error {
 	err := tests.Wait()
 	s.Progress.End()
 	done, failed, all := s.count()
+	defer printSteps(s.Out, s.Lab, s.steps())
 	if err != nil {
 		s.printf("%s, %s: %d of %d runs are done, %d of them failed; the same command continues there\n", s.Lab.Dir, s.kind(), done, all, failed)
 		return err
@@ -83,21 +85,23 @@ func (s *Soak) Run(ctx context.Context) error {
 }
 
 // soakTest runs groups of seeds until none is left. A run that fails after others in the same
-// process, and not alone, counts as failed, because a correct solution leaves nothing behind.
+// process, and not alone, counts as failed, because a correct solution leaves nothing behind. So does
+// one with a note from generated runs, which costs no points.
 func (s *Soak) soakTest(ctx context.Context, test marks.Test, slots trial.Slots) error {
 	var open []marks.Run // of the group: without an outcome yet
 	var failed []report.SoakFail
+	var steps int64
 	seeds := 0
 	return s.Course.RunAll(ctx, trial.Schedule{
 		Slots:  slots,
 		Binary: func(context.Context, bool) (*trial.Binary, error) { return s.bin, nil },
 		Next: func() ([]marks.Run, error) {
 			if len(open) == 0 {
-				if err := s.store(test, seeds, failed); err != nil {
+				if err := s.store(test, seeds, steps, failed); err != nil {
 					return nil, err
 				}
 				open = s.group(test)
-				seeds, failed = len(open), nil
+				seeds, steps, failed = len(open), 0, nil
 			}
 			return slices.Clone(open), nil
 		},
@@ -108,13 +112,22 @@ func (s *Soak) soakTest(ctx context.Context, test marks.Test, slots trial.Slots)
 				text = o.Failures[0].Rule + ": " + o.Failures[0].Text
 			} else if together != nil && !together.Failures[0].Cause.Ours() {
 				text = together.Failures[0].Rule + ": " + together.Failures[0].Text + " (after other runs in the same process; alone it passes)"
+			} else if o.Counts[simtest.GeneratedFailures] > 0 {
+				text = generatedNote(o.Notes)
 			}
+			steps += o.Counts[simtest.GeneratedSteps]
 			if text != "" {
 				failed = append(failed, report.SoakFail{Test: run.Test.Name, Seed: run.Seed, Processors: run.Processors, Text: text})
 			}
 			return nil
 		},
 	})
+}
+
+// generatedNote returns the note of a generated run that has failed. It is the last one.
+func generatedNote(notes []marks.Note) string {
+	note := notes[len(notes)-1]
+	return note.Rule + ": " + note.Text
 }
 
 // group returns the next runs of a test, or none at the end.
@@ -133,7 +146,7 @@ func (s *Soak) group(test marks.Test) (runs []marks.Run) {
 }
 
 // store stores the results of a group.
-func (s *Soak) store(test marks.Test, seeds int, failed []report.SoakFail) error {
+func (s *Soak) store(test marks.Test, seeds int, steps int64, failed []report.SoakFail) error {
 	if seeds == 0 {
 		return nil
 	}
@@ -144,6 +157,9 @@ func (s *Soak) store(test marks.Test, seeds int, failed []report.SoakFail) error
 		s.Progress.Say("%s", s.describe(f))
 	}
 	s.state.Done[test.Name] += seeds
+	if steps > 0 {
+		s.state.Steps[test.Name] += steps
+	}
 	s.state.Failed = append(s.state.Failed, failed...)
 	return disk.WriteJSON(s.stateFile(), &s.state)
 }
@@ -228,6 +244,9 @@ func (s *Soak) load() error {
 	if s.state.Binary != sum || s.state.After != s.After {
 		s.state = report.Soaked{Binary: sum, After: s.After, Done: make(map[string]int)}
 	}
+	if s.state.Steps == nil {
+		s.state.Steps = make(map[string]int64)
+	}
 	return nil
 }
 
@@ -252,6 +271,23 @@ func (s *Soak) tests() func(yield func(marks.Test) bool) {
 				return
 			}
 		}
+	}
+}
+
+// steps returns the number of steps that the generated runs of the selected tests have taken.
+func (s *Soak) steps() (sum int64) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for t := range s.tests() {
+		sum += s.state.Steps[t.Name]
+	}
+	return sum
+}
+
+// printSteps prints the number of generated steps, if there are any.
+func printSteps(w io.Writer, lab *marks.Lab, steps int64) {
+	if steps > 0 {
+		fmt.Fprintf(w, "%s: these runs include %d generated steps\n", lab.Dir, steps)
 	}
 }
 

@@ -134,10 +134,15 @@ type Combination struct {
 	Of       string     // the folder of the variants' lab, if this lab only builds on it
 	Files    map[string][]byte
 	Parts    []string // those that it has; none is all
+
+	unfinished bool // it is the reference with only Parts
 }
 
 // Name names the variants.
 func (c Combination) Name() string {
+	if c.unfinished {
+		return "reference with only " + strings.Join(c.Parts, ", ")
+	}
 	var names []string
 	for _, v := range c.Variants {
 		names = append(names, v.Name)

@@ -13,6 +13,8 @@ type Soaked struct {
 	After  int            `json:"after"`  // the number of seeds at the beginning that another soak runs
 	Done   map[string]int `json:"done"`   // by test: the number of finished seeds after these
 	Failed []SoakFail     `json:"failed"`
+
+	Steps map[string]int64 `json:"steps,omitempty"` // by test: the steps of generated runs with these seeds
 }
 
 // A SoakFail is a run that failed.
