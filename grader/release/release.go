@@ -145,11 +145,14 @@ func owned(lab Lab, name string) bool {
 }
 
 // given reports whether a file of the lab's folder is released and belongs to the course:
-// a public test, a file in Given, a source of the packages that end in api and test, or a part
-// of the program that "lab cluster" runs.
+// a public test, a file in Given, a source of the packages that end in api and test or are below
+// internal, or a part of the program that "lab cluster" runs.
 func given(lab Lab, name string) bool {
 	if strings.HasPrefix(name, lab.Dir+"/live/") {
 		return !strings.HasSuffix(name, "_test.go")
+	}
+	if strings.HasPrefix(name, lab.Dir+"/internal/") {
+		return isSource(name)
 	}
 	dir := path.Dir(name)
 	if dir == lab.Dir {

@@ -38,6 +38,12 @@ type Options struct {
 
 	SnapshotEvery int // number of commands after which services make a snapshot; 0 means never
 
+	// Generated is a number of steps in which one server runs alone. The test plays the other servers and the
+	// service, draws inputs of its part (4A to 4D) that a correct cluster could produce, and compares all that the
+	// server does with a specification. If the test also has a function, the steps follow it, and a failure in them
+	// is only a note. The other options do not apply to them.
+	Generated int
+
 	RealTime bool           // the test may also run in real time, for the race detector
 	Limits   simtest.Limits // zero fields mean the defaults
 }
@@ -83,7 +89,14 @@ func Run[R raftapi.Raft](t *testing.T, newRaft Maker[R], o Options, body func(c 
 	maker := func(env *labrpc.Env, ro raftapi.Options, applyCh chan raftapi.ApplyMsg) raftapi.Raft {
 		return newRaft(env, ro, applyCh)
 	}
-	run(t, maker, false, o, body)
+	switch {
+	case o.Generated == 0:
+		run(t, maker, false, o, body)
+	case body == nil:
+		generate(t, maker, o.Generated, nil)
+	default:
+		generate(t, maker, o.Generated, func(t *testing.T) { run(t, maker, false, o, body) })
+	}
 }
 
 // RunForeign runs body with servers whose messages and saved states may have any
@@ -180,7 +193,7 @@ func ofPart(test, part string) bool {
 // package raftapi, or does not fit a Raft for other labs, or "".
 func (o Options) needsWire(test string) string {
 	switch {
-	case len(o.Played) > 0:
+	case len(o.Played) > 0 || o.Generated > 0 && o.Servers == 0:
 		return "the test has scripted servers, which use the messages of package raftapi"
 	case o.More > 0 || changes(test):
 		return "the test changes the configuration with the methods of package raftapi"

@@ -1,0 +1,128 @@
+package solotest
+
+// The specification decides whether an observation is a violation. Often several rules could explain it, because the
+// mistake has happened earlier. This file selects the rule from what the server has received and shown.
+
+// clues describe inputs after which a mistake shows only later.
+type clues struct {
+	delay    clue // the last input since the timer has restarted; it must not restart the timer
+	wrongLog clue // the last request after which the log had to keep or to lose its end
+}
+
+// A clue is an input, and the rule that the server violates if it handles the input wrongly.
+type clue struct {
+	rule string // "" if there is no such input
+	text string
+	log  *entry // that the server would then have
+}
+
+// noTimerRestart records an input that must not restart the election timer.
+func (s *spec) noTimerRestart(rule, input string) { s.delay = clue{rule: rule, text: input} }
+
+// violatesByNoElection reports that the election timer has not expired in time.
+func (s *spec) violatesByNoElection() {
+	const text = "your server has not started an election in time (ElectionMax is %v)"
+	if s.delay.rule != "" {
+		s.violates(s.delay.rule, text+"; it has received %s, which must not restart the timer",
+			s.ElectionMax, s.delay.text)
+	}
+	s.violates(candidateAsksAll, text, s.ElectionMax)
+}
+
+// suspect records the log that a server has if it accepts a request and treats the end of its log wrongly.
+func (s *spec) suspect(before *entry, m request) {
+	switch {
+	case m.last.has(before):
+	case !before.has(m.last):
+		s.wrongLog = clue{rule: conflictRemoved, text: "kept the entries that conflict with a request", log: before}
+	case m.method == installSnapshot:
+		s.wrongLog = clue{rule: snapshotKeepsWhatFollows, text: "removed the entries after a snapshot", log: m.last}
+	case s.wrongLog.rule == "" || m.last != m.prev:
+		s.wrongLog = clue{rule: appendKeepsWhatFits, text: "removed the entries after those of a request", log: m.last}
+	}
+}
+
+// violatesByLog reports an observation that agrees with none of the logs that the server may have.
+func (s *spec) violatesByLog(agrees func(log *entry) bool, rule, format string, args ...any) {
+	format += ", but its own log must be %v"
+	args = append(args, s.logs[0])
+	if wrong := s.wrongLog; wrong.rule != "" && agrees(wrong.log) {
+		s.violates(wrong.rule, format+"; it acts as if it had %s", append(args, wrong.text)...)
+	}
+	s.violates(rule, format, args...)
+}
+
+// ruleOfIndex returns the rule that a leader violates if Start returns a wrong index.
+func (s *spec) ruleOfIndex(index int, command any) string {
+	if log := s.logs[0]; index <= log.index && !log.hasCommand(index, command) {
+		return leaderAppendOnly
+	}
+	return leaderTakesCommands
+}
+
+// ruleOfRole returns the rule by which the server commits entries in its role.
+func (s *spec) ruleOfRole() string {
+	if s.role == leader {
+		return commitRule
+	}
+	return commitWithinReach
+}
+
+// ruleOfCommit returns the rule that the server violates if it commits an index too early. This is the usual one,
+// unless only the leader's own disk lacks the entry.
+func (s *spec) ruleOfCommit(index int, usual string) string {
+	log := s.logs[0]
+	if e := log.upTo(s.storedByMajority(log.index)); s.role == leader && e.term == s.term && e.index >= index {
+		return persistBeforePromise
+	}
+	return usual
+}
+
+// ruleOfCommand returns the rule that the server violates if it applies a command that is not the committed one.
+func (s *spec) ruleOfCommand(index int, command any) string {
+	switch wrong := s.wrongLog; {
+	case s.logs[0].hasCommand(index, command):
+		return s.ruleOfRole()
+	case wrong.rule != "" && wrong.log.hasCommand(index, command):
+		return wrong.rule
+	}
+	return stateMachineSafety
+}
+
+// ruleOfMixture returns the rule that the server violates if next, which may be nil, follows a log to which it does not
+// belong.
+func (s *spec) ruleOfMixture(log, next *entry) string {
+	ofOtherLog := next != nil && next.prev != log && next.index == log.index+1
+	switch m := s.pending; {
+	case !ofOtherLog:
+		return logMatching
+	case m != nil && m.method == appendEntries && !s.logs[0].has(m.prev):
+		return consistencyCheck
+	case m != nil && m.method != requestVote, s.wrongLog.rule == conflictRemoved:
+		return conflictRemoved
+	}
+	return logMatching
+}
+
+// ruleOfLoss returns the rule that the server violates if it saves a log without entries that it has confirmed.
+func (s *spec) ruleOfLoss() string {
+	switch m := s.pending; {
+	case m != nil && m.term < s.term && m.method != requestVote:
+		return staleTermRefused
+	case m != nil && m.method == appendEntries:
+		return appendKeepsWhatFits
+	case m != nil && m.method == installSnapshot, s.disk.snapshot == s.disk.log && s.disk.log != empty:
+		return snapshotKeepsWhatFollows
+	case s.hasWon():
+		return leaderAppendOnly
+	}
+	return persistBeforePromise
+}
+
+// ruleOfUnsaved returns the rule that the server violates if its disk lacks entries that it confirms.
+func (s *spec) ruleOfUnsaved() string {
+	if !s.promised.log.has(s.disk.log) {
+		return conflictRemoved
+	}
+	return persistBeforePromise
+}

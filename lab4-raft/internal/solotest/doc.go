@@ -1,0 +1,29 @@
+// Package solotest tests one Raft server (parts 4A to 4D) in a generated environment. The test plays the other
+// servers and the service, draws inputs that a correct cluster could produce, and compares everything that the
+// server does with a specification. Tests use it through package rafttest:
+//
+//	rafttest.Run(t, raft.MakeWith, rafttest.Options{Generated: 1000}, nil)
+//
+// Start reading at spec.go.
+//
+//	spec.go       what one server may do
+//	knowledge.go  the bookkeeping of the specification
+//	blame.go      which rule an observation violates, if several are possible
+//	names.go      the names of the rules
+//	log.go        the logs of a run, as one tree
+//	message.go    requests and replies
+//	peers.go      the other servers
+//	generator.go  draws the setup and the steps of a run
+//	steps.go      the steps with at most one input
+//	sequences.go  the steps with several inputs
+//	run.go        lets time pass, and passes observations to the specification
+//	wire.go       sends and receives messages
+//	service.go    calls the server's methods, and receives its commands
+//
+// Inputs are legal by construction: the other servers win elections and commit entries by the rules of Figure 2. The
+// network may delay a message without limit, so each request that a leader could have sent may arrive at any
+// later time.
+//
+// The server receives one input at a time, so the test does not look for races inside it. It also leaves sizes,
+// long durations, the distribution of timeouts, and a program's own fields and methods to the tests of clusters.
+package solotest

@@ -1,0 +1,21 @@
+package solotest_test
+
+import (
+	"os"
+	"regexp"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"distlabs/lab4-raft/rafttest"
+)
+
+func TestRulesAreThoseOfTheLab(t *testing.T) {
+	source, err := os.ReadFile("names.go")
+	require.NoError(t, err)
+	names := regexp.MustCompile(`= "(\w+)"`).FindAllStringSubmatch(string(source), -1)
+	require.NotEmpty(t, names)
+	for _, name := range names {
+		require.Contains(t, rafttest.Rules, name[1])
+	}
+}

@@ -1,0 +1,258 @@
+package solotest
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"distlabs/lab4-raft/raftapi"
+	"distlabs/labrpc"
+)
+
+// A history tells the specification what server 0 of three receives and shows.
+type history struct{ spec }
+
+// A violation is the rule that a history has violated.
+type violation string
+
+func (*history) violates(rule, _ string, _ ...any) { panic(violation(rule)) }
+
+func (*history) tell(string, ...any) {}
+
+// ruleOf returns the rule that a history violates, or "".
+func ruleOf(part string, events func(*history)) (rule string) {
+	h := new(history)
+	options := raftapi.Options{ElectionMin: 150 * ms, ElectionMax: 300 * ms, Heartbeat: 50 * ms}
+	options.Servers = []labrpc.NodeID{0, 1, 2}
+	h.spec = newSpec(setup{Options: options, part: part, servers: 3}, h)
+	h.now = ms
+	h.onStart(0)
+	defer func() {
+		if p := recover(); p != nil {
+			rule = string(p.(violation))
+		}
+	}()
+	events(h)
+	return ""
+}
+
+// log returns the log with entries of these terms. The command of an entry is ten times its index plus its term.
+func (h *history) log(terms ...int) *entry {
+	log := empty
+	for _, term := range terms {
+		next := h.tree[place{log.index + 1, term}]
+		if next == nil {
+			next = h.tree.add(log, term, 10*(log.index+1)+term)
+		}
+		log = next
+	}
+	return log
+}
+
+func (h *history) after(d time.Duration) {
+	h.now += d
+	h.onTime(true)
+}
+
+func (h *history) exchange(m request, term int, yes bool) {
+	h.onRequest(m)
+	h.onReply(reply{method: m.method, term: term, yes: yes})
+}
+
+func bid(from labrpc.NodeID, term int, log *entry) request {
+	return request{method: requestVote, from: from, term: term, prev: empty, last: log}
+}
+
+// entries returns an AppendEntries of server 1 with the entries of a log after an index.
+func entries(term int, log *entry, after int) request {
+	return request{method: appendEntries, from: 1, term: term, prev: log.upTo(after), last: log}
+}
+
+// own turns a request into one of the server.
+func own(to labrpc.NodeID, m request) request {
+	m.from, m.to = 0, to
+	return m
+}
+
+func (h *history) send(m request) { h.onSend(m, h.now) }
+
+// lead lets the server win the next term with the vote of server 1.
+func (h *history) lead() {
+	h.now += 200 * ms
+	m := own(1, bid(0, h.term+1, h.logs[0]))
+	h.send(m)
+	h.onAnswer(m, h.now, reply{term: m.term, yes: true})
+	h.onGetState(m.term, true)
+}
+
+// propose lets the leader append a command, and returns its log.
+func (h *history) propose() *entry {
+	index := h.logs[0].index + 1
+	h.onStartCommand(10*index+h.term, index, h.term, true)
+	return h.logs[0]
+}
+
+// confirm lets the leader send a request to server 1, which replies immediately.
+func (h *history) confirm(m request, yes bool) {
+	h.now += ms
+	h.send(own(1, m))
+	h.onAnswer(own(1, m), h.now, reply{term: m.term, yes: yes})
+}
+
+func (h *history) apply(e *entry) {
+	h.onApply(raftapi.ApplyMsg{CommandValid: true, Command: e.command, CommandIndex: e.index})
+}
+
+func (h *history) save(term int, vote labrpc.NodeID, log, base *entry) {
+	saved := raftapi.Saved{CurrentTerm: term, VotedFor: vote}
+	saved.LastIncludedIndex, saved.LastIncludedTerm = base.index, base.term
+	saved.Log = entries(term, log, base.index).args().(raftapi.AppendEntriesArgs).Entries
+	h.onSave(saved, []byte(base.snapshot()))
+}
+
+// store lets the server save, confirm and apply a log of term 1 that is committed.
+func (h *history) store(log *entry) {
+	h.onCommitIndex(log)
+	h.save(1, raftapi.Nobody, log, empty)
+	h.exchange(entries(1, log, 0), 1, true)
+	for index := range log.index {
+		h.apply(log.upTo(index + 1))
+	}
+}
+
+// In each case, the server is correct if wrong is false. Otherwise it differs in one point, and violates the rule.
+func TestHistories(t *testing.T) {
+	for _, tc := range []struct {
+		name, part, rule string
+		events           func(h *history, wrong bool)
+	}{
+		{"a request of an old term", partA, staleTermRefused, func(h *history, wrong bool) {
+			h.exchange(entries(2, empty, 0), 2, true)
+			h.exchange(entries(1, empty, 0), 2, wrong)
+		}},
+		{"two candidates", partA, oneVotePerTerm, func(h *history, wrong bool) {
+			h.exchange(bid(1, 1, empty), 1, true)
+			h.exchange(bid(2, 1, empty), 1, wrong)
+		}},
+		{"a follower ignores a candidate", partA, newerTermTakenUp, func(h *history, wrong bool) {
+			h.exchange(entries(1, empty, 0), 1, true)
+			h.after(either(wrong, 250*ms, 140*ms))
+			h.exchange(bid(2, 2, empty), 1, false)
+		}},
+		{"an early election", partA, electionTimeouts, func(h *history, wrong bool) {
+			h.after(either(wrong, 140*ms, 150*ms))
+			h.onGetState(1, false)
+		}},
+		{"an election after two timeouts", partA, onlyVotesDelay, func(h *history, wrong bool) {
+			h.exchange(bid(1, 1, empty), 1, true)
+			h.after(200 * ms)
+			h.exchange(bid(2, 1, empty), 1, false)
+			h.after(either(wrong, 600*ms, 400*ms))
+		}},
+		{"a vote during a PreVote", partA, electionTimeouts, func(h *history, wrong bool) {
+			h.after(200 * ms)
+			if !wrong {
+				h.onOwnMethod()
+			}
+			h.exchange(bid(1, 1, empty), 1, true)
+			h.after(40 * ms)
+			h.onGetState(2, false)
+		}},
+		{"the timer expires before a request is handled", partA, electionTimeouts, func(h *history, wrong bool) {
+			h.after(either(wrong, 100*ms, 200*ms))
+			h.exchange(entries(1, empty, 0), 1, true)
+			h.send(own(1, bid(0, 1, empty)))
+		}},
+		{"a late reply with a larger term", partA, stepsDown, func(h *history, wrong bool) {
+			h.lead()
+			h.onAnswer(own(2, either(wrong, entries(1, empty, 0), bid(0, 1, empty))), h.now, reply{term: 5})
+			h.after(lag + ms)
+		}},
+		{"a leader without replies steps down", partA, fewElections, func(h *history, wrong bool) {
+			h.lead()
+			h.now += either(wrong, 100*ms, 150*ms)
+			h.onGetState(1, false)
+		}},
+		{"every second heartbeat", partA, heartbeatRate, func(h *history, wrong bool) {
+			h.lead()
+			h.after(either(wrong, 200*ms, 100*ms))
+		}},
+		{"an entry without a command", partB, leaderTakesCommands, func(h *history, wrong bool) {
+			h.lead()
+			h.onStartCommand("x", either(wrong, 3, 2), 1, true)
+		}},
+		{"an entry of an earlier term", partB, commitRule, func(h *history, wrong bool) {
+			log := h.log(1)
+			h.exchange(entries(1, log, 0), 1, true)
+			h.lead()
+			if !wrong {
+				log = h.propose()
+			}
+			h.confirm(entries(2, log, 0), true)
+			h.apply(h.log(1))
+		}},
+		{"a late refusal", partB, matchGoesForward, func(h *history, wrong bool) {
+			h.lead()
+			first := h.propose()
+			h.confirm(entries(1, first, 0), true)
+			h.now += lag + ms
+			h.onAnswer(own(1, entries(1, first, 1)), h.now-lag-2*ms, reply{term: 1})
+			second := h.propose()
+			h.send(own(1, either(wrong, entries(1, second, 0), entries(1, first, 0)))) // only a repetition is allowed
+		}},
+		{"a refusal removes what does not match", partB, voteUpToDate, func(h *history, wrong bool) {
+			h.exchange(entries(1, h.log(1, 1, 1), 0), 1, true)
+			h.exchange(entries(2, h.log(1, 2), 2), 2, false)
+			h.now += 200 * ms
+			h.send(own(1, bid(0, 3, either(wrong, empty, h.log(1)))))
+		}},
+		{"an old request", partB, appendKeepsWhatFits, func(h *history, wrong bool) {
+			h.exchange(entries(1, h.log(1, 1), 0), 1, true)
+			h.exchange(entries(1, h.log(1), 0), 1, true)
+			h.exchange(entries(1, h.log(1, 1), 2), 1, !wrong)
+		}},
+		{"a conflict", partB, conflictRemoved, func(h *history, wrong bool) {
+			h.exchange(entries(1, h.log(1, 1), 0), 1, true)
+			h.exchange(entries(2, h.log(2), 0), 2, true)
+			h.now += 200 * ms
+			h.send(own(1, bid(0, 3, either(wrong, h.log(1, 1), h.log(2)))))
+		}},
+		{"a command that is not committed", partB, commitWithinReach, func(h *history, wrong bool) {
+			h.onCommitIndex(h.log(1))
+			h.exchange(entries(1, h.log(1, 1), 0), 1, true)
+			h.apply(either(wrong, h.log(1, 1), h.log(1)))
+		}},
+		{"a vote on the disk", partC, persistBeforePromise, func(h *history, wrong bool) {
+			h.save(1, either(wrong, raftapi.Nobody, 1), empty, empty)
+			h.exchange(bid(1, 1, empty), 1, true)
+		}},
+		{"a snapshot is saved with the next reply", partD, logIsTrimmed, func(h *history, wrong bool) {
+			log := h.log(1, 1)
+			h.store(log)
+			h.onSnapshot(log)
+			h.after(lag + ms)
+			if !wrong {
+				h.save(1, raftapi.Nobody, log, log)
+			}
+			h.exchange(entries(1, log, 2), 1, true)
+		}},
+		{"the entries after a snapshot", partD, snapshotKeepsWhatFollows, func(h *history, wrong bool) {
+			h.store(h.log(1, 1))
+			h.onRequest(request{method: installSnapshot, from: 1, term: 1, prev: empty, last: h.log(1), commit: 1})
+			h.save(1, raftapi.Nobody, either(wrong, h.log(1), h.log(1, 1)), h.log(1))
+		}},
+	} {
+		t.Run(tc.name, func(t *testing.T) {
+			require.Empty(t, ruleOf(tc.part, func(h *history) { tc.events(h, false) }))
+			require.Equal(t, tc.rule, ruleOf(tc.part, func(h *history) { tc.events(h, true) }))
+		})
+	}
+}
+
+func either[T any](wrong bool, ifWrong, otherwise T) T {
+	if wrong {
+		return ifWrong
+	}
+	return otherwise
+}
