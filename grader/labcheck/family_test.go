@@ -87,7 +87,7 @@ func Greet(name string) string { return "hello, " + name }
 
 	files, err := filepath.Glob(filepath.Join(f.Dir, "*", "_files", course.Labs[0].Dir, "greet.go"))
 	require.NoError(t, err)
-	require.Len(t, files, 6)
+	require.Len(t, files, 8)
 	require.True(t, disk.Exists(files[0]))
 }
 
