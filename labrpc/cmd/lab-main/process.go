@@ -72,6 +72,9 @@ func (o *outcome) shorten() error {
 	if err != nil {
 		return nil // for example, the test's nodes cannot follow schedules
 	}
+	if a.Failure != nil && a.Failure.Text == o.failure().Text && len(a.Steps) <= 1 && len(a.Stops) == 0 {
+		return nil // the run would only repeat the message
+	}
 	return o.best.AddShort(a.Reply, func(w *os.File) error {
 		diagram, err := p.Diagram()
 		if err == nil {

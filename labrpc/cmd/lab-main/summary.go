@@ -81,14 +81,18 @@ func (t *testCommand) searchedFlags() string {
 	return " -part " + strings.Join(t.lab.partsOf(t.searched()), ",") + t.lab.flags()
 }
 
-// nextPart returns the first required part after those that were chosen, or "".
+// nextPart returns the first required part that is still stubs or comes after those that were chosen, or "".
 func (t *testCommand) nextPart() string {
 	chosen := partsIn(t.choice.part)
 	if len(chosen) == 0 {
 		return ""
 	}
-	for _, part := range t.lab.partsOf(t.bin.tests) {
-		if part > slices.Max(chosen) && !slices.Contains(t.bonus, part) {
+	others := slices.DeleteFunc(t.lab.partsOf(t.bin.tests), func(part string) bool {
+		return slices.Contains(chosen, part) || slices.Contains(t.bonus, part)
+	})
+	stubs, _ := t.lab.notBegun(others) // after an error, the order of the parts decides
+	for _, part := range others {
+		if slices.Contains(stubs, part) || part > slices.Max(chosen) {
 			return part
 		}
 	}
