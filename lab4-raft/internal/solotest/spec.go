@@ -682,11 +682,16 @@ func (s *spec) outcomes(m request, accepted bool) (logs []*entry) {
 		case !accepted && !fits && log.index >= m.prev.index:
 			// Freedom: a follower that refuses may remove its entry at PrevLogIndex, and all entries after it.
 			logs = append(logs, log, log.upTo(m.prev.index-1))
-		case !accepted && !fits:
+		case !accepted && (!fits || s.beginsInSnapshot(m)):
 			logs = append(logs, log)
 		}
 	}
 	return logs
+}
+
+// beginsInSnapshot: Freedom: a follower may refuse a PrevLogIndex that is before the end of its snapshot.
+func (s *spec) beginsInSnapshot(m request) bool {
+	return m.method == appendEntries && m.prev.index < max(s.disk.snapshot.index, s.trimmed.index)
 }
 
 // onLeaderRequest: the server may save entries and apply commands before it replies.

@@ -237,6 +237,13 @@ func TestHistories(t *testing.T) {
 			}
 			h.exchange(entries(1, log, 2), 1, true)
 		}},
+		{"a request that begins in the snapshot", partD, acceptsWhatFits, func(h *history, wrong bool) {
+			log := h.log(1, 1)
+			h.store(log)
+			h.onSnapshot(log)
+			h.save(1, raftapi.Nobody, log, log)
+			h.exchange(entries(1, log, either(wrong, 2, 1)), 1, false)
+		}},
 		{"the entries after a snapshot", partD, snapshotKeepsWhatFollows, func(h *history, wrong bool) {
 			h.store(h.log(1, 1))
 			h.onRequest(request{method: installSnapshot, from: 1, term: 1, prev: empty, last: h.log(1), commit: 1})
