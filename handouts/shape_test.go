@@ -82,7 +82,8 @@ func checkMarkedRules(t *testing.T, section string) {
 	t.Errorf("there is no fold %q", rulesSummary)
 }
 
-// A release may lack any lab, so the page for all labs names none.
+// A release may lack any lab, so the page for all labs names none, except in lines that a release leaves out.
 func TestTestingPageFitsAllLabs(t *testing.T) {
-	require.NotRegexp(t, `\b[Ll]abs? ?\d|\b\d[A-Z]\b|\bTest\w+\d[A-Z]\b`, ours(t, "testing.md"))
+	always := regexp.MustCompile(`(?m)^.*<!-- only .*$`).ReplaceAllString(ours(t, "testing.md"), "")
+	require.NotRegexp(t, `\b[Ll]abs? ?\d|\b\d[A-Z]\b|\bTest\w+\d[A-Z]\b`, always)
 }
