@@ -33,7 +33,7 @@ func TestCostlyBadRaftsGetASentence(t *testing.T) {
 		{"lea", "TestSnapshotsTrimTheLog4D", "StoppedClock", "in (*Raft).Snapshot, for a mutex",
 			`which waits for a select at apply\.go:\d+, in \(\*Raft\)\.handOver`},
 		{"nora", "TestServersAreAdded4E", "StoppedClock", "in (*Raft).GetState, for a mutex",
-			`by this goroutine itself, since members\.go:\d+, in \(\*Raft\)\.ChangeServers`},
+			`by this goroutine itself, if a caller has locked it: members\.go:\d+, in \(\*Raft\)\.ChangeServers`},
 		{"pia", "TestInitialElection4A", "Panic", "send on closed channel", `(?m)^at election\.go:\d+ in \(\*Raft\)\.voted$`},
 		{"hugo", "TestNewServerWaitsAndVotes4E", "BusyLoop", "and never waits", `(?m)^called from election\.go:\d+, in \(\*Raft\)\.watch$`},
 	})
