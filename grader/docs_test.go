@@ -22,7 +22,10 @@ func staffPages(t *testing.T) []string {
 	pages, err := filepath.Glob("docs/*.md")
 	require.NoError(t, err)
 	require.NotEmpty(t, pages)
-	return append(pages, "../README.md")
+	forMaintainers, err := filepath.Glob("docs/maintainers/*.md")
+	require.NoError(t, err)
+	require.NotEmpty(t, forMaintainers)
+	return slices.Concat(pages, forMaintainers, []string{"../README.md"})
 }
 
 var (
@@ -69,7 +72,7 @@ var (
 // The diagram of packages has only arrows that are imports. Each import between two of its
 // packages is an arrow or follows from several arrows. All packages are in the table.
 func TestDiagramOfPackages(t *testing.T) {
-	page := trialtest.ReadText(t, "docs/architecture.md")
+	page := trialtest.ReadText(t, "docs/maintainers/architecture.md")
 	diagram := diagramOfPackages.FindStringSubmatch(page)
 	require.NotNil(t, diagram)
 	drawn := make(map[string][]string)

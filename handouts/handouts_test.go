@@ -336,7 +336,7 @@ func TestGoIsQuoted(t *testing.T) {
 		}
 		return nil
 	}))
-	for _, pattern := range []string{"*.md", "quiz/*.md", "../grader/docs/*.md"} {
+	for _, pattern := range []string{"*.md", "quiz/*.md", "../grader/docs/*.md", "../grader/docs/*/*.md"} {
 		for name, text := range texts(t, pattern) {
 			for _, m := range goBlock.FindAllStringSubmatch(text, -1) {
 				require.True(t, strings.Contains(code.String(), "\n"+m[1]), "no Go file contains this code of %s:\n%s", name, m[1])

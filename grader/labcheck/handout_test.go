@@ -66,7 +66,8 @@ func requirePlace(t *testing.T, page, link string) {
 }
 
 func TestLinksLeadToSectionsOfHandouts(t *testing.T) {
-	for _, pattern := range []string{"handouts/*.md", "handouts/quiz/*.md", "grader/docs/*.md", "README.md"} {
+	patterns := []string{"handouts/*.md", "handouts/quiz/*.md", "grader/docs/*.md", "grader/docs/*/*.md", "README.md"}
+	for _, pattern := range patterns {
 		pages, err := fs.Glob(os.DirFS("../.."), pattern)
 		require.NoError(t, err)
 		require.NotEmpty(t, pages)
