@@ -186,7 +186,7 @@ func (w *World) Pauses() bool { return w.run.pauser != nil }
 
 // excuses reports whether a violation does not count because of a pause.
 func (r *run) excuses(b *trace.RuleError) bool {
-	return r.paused.Load() && (b.Late || !trace.IsAsync(b.Rule))
+	return r.paused.Load() && (b.Late || !b.Async())
 }
 
 // excuse removes the failure of the run if a pause may be the reason.
@@ -194,7 +194,11 @@ func (r *run) excuse() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	f := r.failure
-	if f == nil || !r.paused.Load() || f.Cause == Panicked || f.Cause == Misuse || f.Cause == Violation && !f.Liveness && trace.IsAsync(f.Rule) {
+	if f == nil || !r.paused.Load() {
+		return
+	}
+	holdsAlways := f.Cause == Violation && !f.Liveness && f.Async
+	if holdsAlways || f.Cause == Panicked || f.Cause == Misuse {
 		return
 	}
 	r.notes = append(r.notes, Note{f.Rule, "does not count after a pause: " + f.Text})

@@ -108,6 +108,8 @@ type Failure struct {
 	Short    []string      `json:"short,omitempty"`    // a short run that violates the same rule, or else another one, step by step
 	Form     string        `json:"form,omitempty"`     // the format of Text, without its values
 	Values   []string      `json:"values,omitempty"`   // in Form
+
+	Async bool `json:"-"` // see [trace.Rule.Async]; only the process that made the run needs it
 }
 
 // A Note is a remark that costs no points.

@@ -80,9 +80,20 @@ func (r *run) failureOf(err error) *Failure {
 	f := &Failure{Cause: Violation, Rule: Assertion, Text: err.Error()}
 	var b *trace.RuleError
 	if errors.As(err, &b) {
-		f.Rule, f.Text, f.Why, f.Nodes, f.Evidence = b.Rule, b.Text, b.Why, b.Nodes, b.Evidence
-		f.Detail, f.At, f.Liveness = b.Detail, b.At, b.Late || trace.IsLiveness(b.Rule)
-		f.Form, f.Values = b.Form, b.Values
+		f = &Failure{
+			Cause:    Violation,
+			Rule:     b.Rule,
+			Text:     b.Text,
+			Why:      b.Why,
+			Liveness: b.Late || b.Kind() == trace.Liveness,
+			At:       b.At,
+			Nodes:    b.Nodes,
+			Evidence: b.Evidence,
+			Detail:   b.Detail,
+			Form:     b.Form,
+			Values:   b.Values,
+			Async:    b.Async(),
+		}
 		if b.Undecided {
 			f.Cause = Undecided
 		}
