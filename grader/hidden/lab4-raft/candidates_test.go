@@ -18,11 +18,15 @@ func TestRefusedCandidatesDoNotDelay4B(t *testing.T) {
 		for round := range 20 {
 			term += 100
 			candidate := labrpc.NodeID(2 + round%3)
-			c.ExpectVote(rafttest.VoteUpToDate, ask(c, candidate, 0, term, []raftapi.Index{2, 1e9}[round%2], 2-round%2), false)
+			lastIndex := []raftapi.Index{2, 1e9}[round%2]
+			lastTerm := 2 - round%2
+			c.ExpectVote(rafttest.VoteUpToDate, ask(c, candidate, 0, term, lastIndex, lastTerm), false)
 			c.Sleep(100 * ms)
 		}
 		if len(c.Peer(1).Votes()) == 0 {
-			c.Failf(rafttest.OnlyVotesDelay, "server 0 refused a vote request every 100ms because its own log was more up to date, and started no election in 2s")
+			c.Failf(rafttest.OnlyVotesDelay,
+				"server 0 refused a vote request every 100ms because its own log was more up to date, "+
+					"and started no election in 2s")
 		}
 	})
 	t.Run("refused entries delay", func(t *testing.T) { run(t, alone(2), expectRefusedAppendsDelay) })
@@ -32,13 +36,17 @@ func TestRefusedCandidatesDoNotDelay4B(t *testing.T) {
 // delay elections like heartbeats. (Raft §5.2)
 func expectRefusedAppendsDelay(c *cluster) {
 	term := c.MakeCandidate(0, 1)
+	mismatch := raftapi.AppendEntriesArgs{Term: term, LeaderId: 1, PrevLogIndex: 9, PrevLogTerm: 1}
 	for range 20 {
-		reply, _ := c.Peer(1).AppendEntries(0, raftapi.AppendEntriesArgs{Term: term, LeaderId: 1, PrevLogIndex: 9, PrevLogTerm: 1})
+		reply, _ := c.Peer(1).AppendEntries(0, mismatch)
 		c.ExpectSuccess(rafttest.ConsistencyCheck, reply, false)
 		c.Sleep(100 * ms)
 		for _, a := range c.Peer(1).Votes() {
 			if a.Term > term {
-				c.Failf(rafttest.ElectionTimeouts, "server 0 received an AppendEntries from the leader of term %d every 100ms, but started an election in term %d; each of them restarts the election timer, also if the logs differ", term, a.Term)
+				c.Failf(rafttest.ElectionTimeouts,
+					"server 0 received an AppendEntries from the leader of term %d every 100ms, but started an "+
+						"election in term %d; each of them restarts the election timer, also if the logs differ",
+					term, a.Term)
 			}
 		}
 	}
@@ -50,7 +58,9 @@ func expectRefusedAppendsDelay(c *cluster) {
 func TestNewerTermInAReply4A(t *testing.T) {
 	refuses := func(term raftapi.Term) rafttest.Script {
 		return rafttest.Script{
-			Vote: func(raftapi.RequestVoteArgs) raftapi.RequestVoteReply { return raftapi.RequestVoteReply{Term: term} },
+			Vote: func(raftapi.RequestVoteArgs) raftapi.RequestVoteReply {
+				return raftapi.RequestVoteReply{Term: term}
+			},
 			Append: func(raftapi.AppendEntriesArgs) raftapi.AppendEntriesReply {
 				return raftapi.AppendEntriesReply{Term: term}
 			},
@@ -61,18 +71,20 @@ func TestNewerTermInAReply4A(t *testing.T) {
 		c.Sleep(2 * c.Timeout()) // its election timer would have expired
 		c.Answer(rafttest.Silent, 2)
 		c.Peer(1).Answers(refuses(20))
-		c.WaitFor(rafttest.StepsDown, "the step of server 0 from leader to follower after a reply with term 20", 3*c.Timeout(), func() bool {
+		steppedDown := func() bool {
 			term, leads := c.State(0)
 			return term >= 20 && !leads
-		})
+		}
+		c.WaitFor(rafttest.StepsDown, "the step of server 0 from leader to follower after a reply with term 20",
+			3*c.Timeout(), steppedDown)
 		c.Peer(2).Forget()
 		c.Peer(2).WaitForVoteRequest(0)
 		c.MakeCandidate(0, 30)
 		const far = 1 << 40
 		c.Peer(1).Answers(refuses(far))
-		c.WaitFor(rafttest.StepsDown, "the change of server 0 to a much larger term after a reply with this term", 2*c.Timeout(), func() bool {
-			return c.Term(0) >= far
-		})
+		adopted := func() bool { return c.Term(0) >= far }
+		c.WaitFor(rafttest.StepsDown, "the change of server 0 to a much larger term after a reply with this term",
+			2*c.Timeout(), adopted)
 		if reply := ask(c, 2, 0, far, 9, 49); reply.Term == far { // otherwise it has started another election
 			c.ExpectVote(rafttest.NewerTermTakenUp, reply, true) // it has not voted in this term
 		}
@@ -104,12 +116,16 @@ func expectLeaderKeepsItsVote(c *cluster) {
 func expectVotesAreRequestedAgain(c *cluster) {
 	term := c.MakeCandidate(0, 1)
 	c.Sleep(10 * distant.Heartbeat)
-	c.ExpectAtLeast(rafttest.CandidateAsksAll, int64(len(c.Peer(1).Votes())), 4, "vote requests were sent to server 1, which did not reply, in ten heartbeat intervals")
+	c.ExpectAtLeast(rafttest.CandidateAsksAll, int64(len(c.Peer(1).Votes())), 4,
+		"vote requests were sent to server 1, which did not reply, in ten heartbeat intervals")
 	c.ExpectVote(rafttest.OneVotePerTerm, ask(c, 2, 0, term, 0, 0), false)
 	c.Answer(rafttest.Voting, 1, 2)
 	c.Sleep(4 * distant.Heartbeat)
 	if now, leads := c.State(0); now != term || !leads {
-		c.Failf(rafttest.CandidateAsksAll, "server 0 has not won the election of term %d, although its peers have granted all requests for %v; a request of another candidate of the same term does not end an election", term, 4*distant.Heartbeat)
+		c.Failf(rafttest.CandidateAsksAll,
+			"server 0 has not won the election of term %d, although its peers have granted all requests for %v; "+
+				"a request of another candidate of the same term does not end an election",
+			term, 4*distant.Heartbeat)
 	}
 }
 
@@ -138,7 +154,9 @@ func TestLateVotesDoNotCount4A(t *testing.T) {
 		}
 		c.Sleep(550 * ms)
 		if now, leads := c.State(0); leads {
-			c.Failf(rafttest.ElectionQuorum, "server 0 reports that it is the leader of term %d, but it has received only votes for term %d", now, term)
+			c.Failf(rafttest.ElectionQuorum,
+				"server 0 reports that it is the leader of term %d, but it has received only votes for term %d",
+				now, term)
 		}
 	})
 }
@@ -153,7 +171,10 @@ func TestOneVoterIsOneVote4A(t *testing.T) {
 		for range 8 {
 			c.Idle(0.25)
 			if term, leads := c.State(0); leads {
-				c.Failf(rafttest.ElectionQuorum, "server 0 reports that it is the leader of term %d, but of five servers it has only its own vote and that of server 1, which was granted %d times", term, len(c.Peer(1).Votes()))
+				c.Failf(rafttest.ElectionQuorum,
+					"server 0 reports that it is the leader of term %d, "+
+						"but of five servers it has only its own vote and that of server 1, which was granted %d times",
+					term, len(c.Peer(1).Votes()))
 			}
 		}
 	})

@@ -24,7 +24,8 @@ func TestManyElections4A(t *testing.T) {
 		}
 		c.WaitForLeader()
 	})
-	// Because of the scripted server, this is skipped for a Raft with its own messages, which also has its own timeouts.
+	// Because of the scripted server, this is skipped for a Raft with its own messages, which also has
+	// its own timeouts.
 	t.Run("the first timeouts", func(t *testing.T) {
 		run(t, options{Servers: 13, Played: nodes(12), Timing: distant}, func(c *cluster) {
 			servers := c.Others(12)
@@ -32,10 +33,15 @@ func TestManyElections4A(t *testing.T) {
 				c.Isolate(p)
 			}
 			began := func(p labrpc.NodeID) bool { return c.Term(p) > 0 }
-			c.WaitFor(rafttest.CandidateAsksAll, "the first election", rafttest.Patience*c.Timeout(), func() bool { return slices.ContainsFunc(servers, began) })
+			anyBegan := func() bool { return slices.ContainsFunc(servers, began) }
+			c.WaitFor(rafttest.CandidateAsksAll, "the first election", rafttest.Patience*c.Timeout(), anyBegan)
 			c.Sleep(50 * ms) // twelve random timeouts are so close in less than one of a billion runs
-			if !slices.ContainsFunc(servers, func(p labrpc.NodeID) bool { return !began(p) }) {
-				c.Fail(rafttest.Rules.Broken(rafttest.ElectionTimeouts, "twelve servers started their first elections within 50ms; the first timeout must also be random between %v and %v", distant.ElectionMin, distant.ElectionMax).
+			allBegan := !slices.ContainsFunc(servers, func(p labrpc.NodeID) bool { return !began(p) })
+			if allBegan {
+				c.Fail(rafttest.Rules.Broken(rafttest.ElectionTimeouts,
+					"twelve servers started their first elections within 50ms; "+
+						"the first timeout must also be random between %v and %v",
+					distant.ElectionMin, distant.ElectionMax).
 					Because("With equal timeouts, the servers would start their elections at the same time and " +
 						"split the votes again and again."))
 			}
@@ -124,8 +130,8 @@ func TestLeaderStaysOnASlowNetwork4A(t *testing.T) {
 	})
 }
 
-// Unusual times. Their ratios differ too. A server may check its timer every 50 ms, so ElectionMax must be at least 150 ms
-// above ElectionMin. Otherwise all servers would become candidates at the same time, again and again.
+// Unusual times. Their ratios differ too. A server may check its timer every 50 ms, so ElectionMax must be at least
+// 150 ms above ElectionMin. Otherwise all servers would become candidates at the same time, again and again.
 var (
 	slow    = raftapi.Options{ElectionMin: 600 * ms, ElectionMax: 900 * ms, Heartbeat: 200 * ms}
 	distant = raftapi.Options{ElectionMin: 1000 * ms, ElectionMax: 2000 * ms, Heartbeat: 50 * ms}
@@ -154,7 +160,8 @@ func TestHeartbeats4A(t *testing.T) {
 			began := c.Peer(1).WaitForElections(20)
 			for i, at := range began[1:] {
 				if took := at - began[i]; took < slow.ElectionMin*9/10 || took > slow.ElectionMax+slow.Heartbeat {
-					c.Failf(rafttest.ElectionTimeouts, "server 0 started an election %v after the one before; its election timeouts are %v to %v",
+					c.Failf(rafttest.ElectionTimeouts,
+						"server 0 started an election %v after the one before; its election timeouts are %v to %v",
 						took, slow.ElectionMin, slow.ElectionMax)
 				}
 			}

@@ -30,7 +30,8 @@ func TestFigure8Schedule4C(t *testing.T) {
 		c.Crash(s5)
 
 		// (c) The servers with x return. One of them is elected and replicates x to a third.
-		s3, s4 := c.Rest(c.Group(s1, s2, s5))[0], c.Rest(c.Group(s1, s2, s5))[1]
+		rest := c.Rest(c.Group(s1, s2, s5))
+		s3, s4 := rest[0], rest[1]
 		c.Restart(s1, s2)
 		c.Partition(c.Group(s1, s2, s3))
 		c.WaitForLeaderAmong(c.Group(s1, s2, s3))

@@ -56,7 +56,8 @@ func TestRestartedAcceptorRemembers4P(t *testing.T) {
 // promise and accept it again if a request is repeated.
 func TestPromisedProposalIsAccepted4P(t *testing.T) {
 	twice := labrpc.Link{Duplicate: 1}
-	runPaxos(t, paxostest.Setup{Proposers: 2, Acceptors: 1, Played: []labrpc.NodeID{0, 1}, Link: twice}, func(s *paxostest.Synod) {
+	o := paxostest.Setup{Proposers: 2, Acceptors: 1, Played: []labrpc.NodeID{0, 1}, Link: twice}
+	runPaxos(t, o, func(s *paxostest.Synod) {
 		a := s.Acceptor(0)
 		s.ExpectPromised(a, s.Prepare(1, a, 20))
 		s.ExpectRefused(a, s.Prepare(0, a, 10).Promised)

@@ -43,7 +43,8 @@ func runOldAndNew(t *testing.T, half, late int) {
 func TestHighestNumberComesLast4P(t *testing.T) {
 	runOldAndNew(t, 10, 10)
 	first := &paxosapi.Saved{Promised: 20, AcceptedNumber: 1, AcceptedValue: "old"}
-	runPaxos(t, paxostest.Setup{Proposers: 1, Acceptors: 3, Past: map[int]*paxosapi.Saved{0: first, 1: first, 2: first}}, func(s *paxostest.Synod) {
+	past := map[int]*paxosapi.Saved{0: first, 1: first, 2: first}
+	runPaxos(t, paxostest.Setup{Proposers: 1, Acceptors: 3, Past: past}, func(s *paxostest.Synod) {
 		s.Propose(0, "own")
 		s.WaitForChosen(0)
 	})
@@ -53,10 +54,11 @@ func TestHighestNumberComesLast4P(t *testing.T) {
 // largest.
 func TestHighestNumberComesFirst4P(t *testing.T) { runOldAndNew(t, 2, 0) }
 
-// Only one of three acceptors is up, or two of four, and they are slow. Each must count once, even if the proposer repeats its
-// requests, so no value is chosen. Then another one restarts and messages become fast, because some proposers give up a number if a
-// reply takes too long. In the second run, two acceptors have accepted the same value, but in different proposals. The
-// proposer must let them accept it in one, because only then is it chosen. Each string is a value.
+// Only one of three acceptors is up, or two of four, and they are slow. Each must count once, even if the proposer
+// repeats its requests, so no value is chosen. Then another one restarts and messages become fast, because some
+// proposers give up a number if a reply takes too long. In the second run, two acceptors have accepted the same
+// value, but in different proposals. The proposer must let them accept it in one, because only then is it chosen.
+// Each string is a value.
 func TestOneAcceptorIsNoMajority4P(t *testing.T) {
 	slow := labrpc.Link{Delay: labrpc.Fixed(200 * time.Millisecond), Duplicate: 0.5}
 	runPaxos(t, paxostest.Setup{Proposers: 1, Acceptors: simtest.Vary(t, 3, 4), Link: slow}, func(s *paxostest.Synod) {
@@ -131,8 +133,8 @@ func TestKilledProposerIsSilent4P(t *testing.T) {
 	})
 }
 
-// After a first proposal, random schedules follow: messages arrive in any order or never, and proposers and acceptors crash
-// and restart at any time. Only one value may be chosen.
+// After a first proposal, random schedules follow: messages arrive in any order or never, and proposers and acceptors
+// crash and restart at any time. Only one value may be chosen.
 func TestRandomSchedules4P(t *testing.T) {
 	simtest.Explore(t, 300, func(t *testing.T) {
 		runPaxos(t, paxostest.Setup{Proposers: 2, Acceptors: 3}, func(s *paxostest.Synod) {

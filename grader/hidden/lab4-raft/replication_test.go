@@ -22,8 +22,10 @@ func TestRequestsOfReplication4B(t *testing.T) {
 			c.Commit(10 + i)
 		}
 		took := c.Now() - began
-		c.ExpectAtMost(rafttest.RPCBudget, c.Since(before).Requests, 2*(2*commands)+2*int64(took/c.Heartbeat()+1),
-			fmt.Sprintf("requests were sent for %d commands in %v, with a heartbeat of %v", commands, took, c.Heartbeat()))
+		limit := 2*(2*commands) + 2*int64(took/c.Heartbeat()+1)
+		what := fmt.Sprintf("requests were sent for %d commands in %v, with a heartbeat of %v",
+			commands, took, c.Heartbeat())
+		c.ExpectAtMost(rafttest.RPCBudget, c.Since(before).Requests, limit, what)
 	})
 }
 
@@ -128,7 +130,12 @@ func expectShortLogCatchesUp(c *cluster) {
 
 // Requests arrive twice, and replies late and out of order. No command may be lost or executed twice.
 func TestRepeatedAndReorderedMessages4B(t *testing.T) {
-	link := labrpc.Link{Delay: labrpc.Uniform(1*ms, 10*ms), Duplicate: 0.5, Reorder: 0.3, ReorderBy: labrpc.Uniform(10*ms, 60*ms)}
+	link := labrpc.Link{
+		Delay:     labrpc.Uniform(1*ms, 10*ms),
+		Duplicate: 0.5,
+		Reorder:   0.3,
+		ReorderBy: labrpc.Uniform(10*ms, 60*ms),
+	}
 	run(t, options{Servers: 3, Link: link}, func(c *cluster) {
 		clients := c.StartClients(2)
 		c.Idle(5)
@@ -197,7 +204,8 @@ func TestSlowFollower4B(t *testing.T) {
 // majority may be executed. All times are as usual or several times as long, or a reply takes longer than
 // three heartbeat intervals.
 func TestTwoLeadersTakeCommands4B(t *testing.T) {
-	timing, far := simtest.Vary(t, raftapi.Options{}, distant, slow), simtest.Vary(t, false, true, false)
+	timing := simtest.Vary(t, raftapi.Options{}, distant, slow)
+	far := simtest.Vary(t, false, true, false)
 	run(t, options{Servers: 5, Timing: timing}, func(c *cluster) {
 		if far {
 			// A Raft with its own messages keeps its own timeouts, which may be much shorter.

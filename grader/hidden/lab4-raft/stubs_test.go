@@ -33,8 +33,10 @@ var (
 
 	alone   func(peers int) options
 	joining func(servers, more int) options
-	ask     func(c *cluster, candidate, server labrpc.NodeID, term raftapi.Term, index raftapi.Index, last raftapi.Term) raftapi.RequestVoteReply
-	send    func(c *cluster, server labrpc.NodeID, term raftapi.Term, log []raftapi.Entry, prev int, commit raftapi.Index) raftapi.AppendEntriesReply
+	ask     func(c *cluster, candidate, server labrpc.NodeID,
+		term raftapi.Term, index raftapi.Index, last raftapi.Term) raftapi.RequestVoteReply
+	send func(c *cluster, server labrpc.NodeID, term raftapi.Term,
+		log []raftapi.Entry, prev int, commit raftapi.Index) raftapi.AppendEntriesReply
 	install func(c *cluster, server labrpc.NodeID, term raftapi.Term, log []raftapi.Entry)
 )
 

@@ -11,8 +11,8 @@ import (
 // Server 0 has C_old,new in its log and does not know whether it is committed. It must become the leader only with a
 // majority of Old and one of New. (Raft §6)
 //
-// In the second run, server 0 loses an election, and the winner makes it the only server. Then a refusal of a vote arrives. The
-// election is over, so its own vote must not make server 0 a second leader of this term.
+// In the second run, server 0 loses an election, and the winner makes it the only server. Then a refusal of a vote
+// arrives. The election is over, so its own vote must not make server 0 a second leader of this term.
 func TestElectionNeedsBothMajorities4E(t *testing.T) {
 	run(t, joining(3, 2), func(c *cluster) {
 		c.TeachLog(0, rafttest.With(rafttest.Log(1), 1, joint))
@@ -24,11 +24,15 @@ func TestElectionNeedsBothMajorities4E(t *testing.T) {
 		c.Link(2, 0, labrpc.Link{Delay: labrpc.Fixed(c.Heartbeat())})
 		c.Answer(rafttest.Unwilling, 2)
 		term := c.Peer(2).WaitForVoteRequest(0).Term
-		log := rafttest.With(rafttest.With(nil, term, raftapi.Config{Old: oldServers, New: nodes(0)}), term, raftapi.Config{Old: nodes(0)})
+		log := rafttest.With(nil, term, raftapi.Config{Old: oldServers, New: nodes(0)})
+		log = rafttest.With(log, term, raftapi.Config{Old: nodes(0)})
 		c.Peer(1).AppendEntries(0, raftapi.AppendEntriesArgs{Term: term, LeaderId: 1, Entries: log, LeaderCommit: 1})
 		c.Sleep(2 * c.Heartbeat())
 		if now, leads := c.State(0); leads && now == term {
-			c.Failf(rafttest.ElectionSafety, "server 0 reports that it is the leader of term %d, but it has accepted entries from server 1 as the leader of this term", term)
+			c.Failf(rafttest.ElectionSafety,
+				"server 0 reports that it is the leader of term %d, "+
+					"but it has accepted entries from server 1 as the leader of this term",
+				term)
 		}
 	})
 }
@@ -37,7 +41,8 @@ func TestElectionNeedsBothMajorities4E(t *testing.T) {
 // not enough if it does not contain a majority of the three and one of the nine.
 func TestOneMajorityIsNotTwo4E(t *testing.T) {
 	run(t, joining(3, 9), func(c *cluster) {
-		c.TeachLog(0, rafttest.With(rafttest.Log(1), 1, raftapi.Config{Old: oldServers, New: nodes(3, 4, 5, 6, 7, 8, 9, 10, 11)}))
+		nine := nodes(3, 4, 5, 6, 7, 8, 9, 10, 11)
+		c.TeachLog(0, rafttest.With(rafttest.Log(1), 1, raftapi.Config{Old: oldServers, New: nine}))
 		c.NotElectedBy(0, 1, 3, 4, 5, 6, 7, 8)
 		c.NotElectedBy(0, c.Term(0)+1, 1, 2, 3, 4, 5, 6)
 		c.ElectedBy(0, c.Term(0)+1, 2, 3, 4, 5, 6, 7)
@@ -75,7 +80,8 @@ func TestRemovedConfigurationIsForgotten4E(t *testing.T) {
 	run(t, joining(3, 2), func(c *cluster) {
 		changed := rafttest.With(rafttest.With(rafttest.Log(1), 1, joint), 1, confirmed)
 		send(c, 0, 1, rafttest.With(changed, 1, raftapi.Config{Old: newServers, New: oldServers}), 0, 3)
-		c.ExpectSuccess(rafttest.AcceptsWhatFits, send(c, 0, 2, append(changed, rafttest.Log(1, 1, 1, 2)[3]), 3, 3), true)
+		replaced := append(changed, rafttest.Log(1, 1, 1, 2)[3])
+		c.ExpectSuccess(rafttest.AcceptsWhatFits, send(c, 0, 2, replaced, 3, 3), true)
 		c.NotElectedBy(0, 2, 1, 2)
 		c.ElectedBy(0, c.Term(0)+1, 3)
 	})
@@ -83,7 +89,9 @@ func TestRemovedConfigurationIsForgotten4E(t *testing.T) {
 	o.SnapshotEvery = 3
 	run(t, o, func(c *cluster) {
 		send(c, 0, 1, rafttest.With(rafttest.Log(1, 1, 1), 1, joint), 0, 3)
-		c.WaitFor(rafttest.LogIsTrimmed, "the Save of the snapshot without the entries that it contains", rafttest.Patience*c.Timeout(), func() bool { return len(c.Terms(0)) == 1 })
+		trimmed := func() bool { return len(c.Terms(0)) == 1 }
+		c.WaitFor(rafttest.LogIsTrimmed, "the Save of the snapshot without the entries that it contains",
+			rafttest.Patience*c.Timeout(), trimmed)
 		c.ExpectSuccess(rafttest.AcceptsWhatFits, send(c, 0, 2, rafttest.Log(1, 1, 1, 2), 3, 3), true)
 		c.NotElectedBy(0, 2, 3, 4)
 		c.ElectedBy(0, c.Term(0)+1, 2)
@@ -132,7 +140,8 @@ func TestCandidateDoesNotDisturbALeader4E(t *testing.T) {
 	run(t, o, func(c *cluster) {
 		removed := c.Peer(3)
 		asks := func(term raftapi.Term) raftapi.RequestVoteReply {
-			reply, _ := removed.RequestVote(0, raftapi.RequestVoteArgs{Term: term, CandidateId: 3, LastLogIndex: 9, LastLogTerm: 1})
+			args := raftapi.RequestVoteArgs{Term: term, CandidateId: 3, LastLogIndex: 9, LastLogTerm: 1}
+			reply, _ := removed.RequestVote(0, args)
 			return reply
 		}
 		c.Teach(0, 1)

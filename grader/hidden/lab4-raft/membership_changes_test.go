@@ -106,9 +106,13 @@ func TestNewServersTakeOverASnapshot4E(t *testing.T) {
 			if change := c.ChangeAt(leader, c.All()); change == raftapi.Done || change == raftapi.NotLeader {
 				break
 			}
-			if c.TryPropose(leader, c.Next()); c.Now() > deadline {
-				c.Failf(rafttest.ChangesEnd, "server %d has not added server 3 within %d election timeouts, while it got a command every 15ms "+
-					"and a round trip to server 3 took 40ms; server 3 needs only the entries that the log had at the beginning", leader, rafttest.Patience)
+			c.TryPropose(leader, c.Next())
+			if c.Now() > deadline {
+				c.Failf(rafttest.ChangesEnd,
+					"server %d has not added server 3 within %d election timeouts, "+
+						"while it got a command every 15ms and a round trip to server 3 took 40ms; "+
+						"server 3 needs only the entries that the log had at the beginning",
+					leader, rafttest.Patience)
 			}
 		}
 	})

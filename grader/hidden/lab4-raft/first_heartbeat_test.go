@@ -23,11 +23,15 @@ func TestNewLeaderSendsHeartbeats4A(t *testing.T) {
 			c.Peer(1).WaitForAppend("any contents", func(raftapi.AppendEntriesArgs) bool { return true })
 			// One loop may count the votes and another send the heartbeats, each once in an interval.
 			if took := f.waited(); took > 2*c.Heartbeat() {
-				c.Failf(rafttest.HeartbeatRate, "server 0 received the votes of all servers, but sent its first heartbeat %v later; it should send it immediately", took)
+				c.Failf(rafttest.HeartbeatRate,
+					"server 0 received the votes of all servers, but sent its first heartbeat %v later; "+
+						"it should send it immediately",
+					took)
 			}
 			c.Peer(1).Forget()
 			c.Sleep(10 * c.Heartbeat())
-			c.ExpectAtLeast(rafttest.HeartbeatRate, int64(len(c.Peer(1).Appends())), 4, "heartbeats were sent to server 1 in ten intervals")
+			c.ExpectAtLeast(rafttest.HeartbeatRate, int64(len(c.Peer(1).Appends())), 4,
+				"heartbeats were sent to server 1 in ten intervals")
 		}
 	})
 }

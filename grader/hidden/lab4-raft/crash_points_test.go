@@ -10,8 +10,13 @@ import (
 // A follower crashes just before or after it saves an entry, or just before or after it replies. An entry that it has
 // confirmed must still be in its log after the restart.
 func TestFollowerCrashesAtEachPoint4C(t *testing.T) {
-	for _, point := range []labrpc.CrashPoint{labrpc.BeforeSave(1), labrpc.AfterSave(1),
-		labrpc.BeforeReply("Raft.AppendEntries", 1), labrpc.AfterReply("Raft.AppendEntries", 1)} {
+	points := []labrpc.CrashPoint{
+		labrpc.BeforeSave(1),
+		labrpc.AfterSave(1),
+		labrpc.BeforeReply("Raft.AppendEntries", 1),
+		labrpc.AfterReply("Raft.AppendEntries", 1),
+	}
+	for _, point := range points {
 		t.Run(point.String(), func(t *testing.T) {
 			run(t, options{Servers: 3}, func(c *cluster) {
 				c.Commit("before")
@@ -34,8 +39,14 @@ func TestFollowerCrashesAtEachPoint4C(t *testing.T) {
 // A leader crashes just before or after it saves a command, or while it sends the command to the followers. The command
 // may be lost only if it was not committed, and the servers must agree about it.
 func TestLeaderCrashesAtEachPoint4C(t *testing.T) {
-	for _, point := range []labrpc.CrashPoint{labrpc.BeforeSave(1), labrpc.AfterSave(1),
-		labrpc.BeforeRequest("Raft.AppendEntries", 1), labrpc.AfterRequest("Raft.AppendEntries", 1), labrpc.AfterRequest("Raft.AppendEntries", 2)} {
+	points := []labrpc.CrashPoint{
+		labrpc.BeforeSave(1),
+		labrpc.AfterSave(1),
+		labrpc.BeforeRequest("Raft.AppendEntries", 1),
+		labrpc.AfterRequest("Raft.AppendEntries", 1),
+		labrpc.AfterRequest("Raft.AppendEntries", 2),
+	}
+	for _, point := range points {
 		t.Run(point.String(), func(t *testing.T) {
 			run(t, options{Servers: 3}, func(c *cluster) {
 				c.Commit("before")

@@ -1,80 +1,14 @@
 package raft_test
 
 import (
-	"runtime"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/lab4-raft/rafttest"
 	"distlabs/labrpc"
 )
-
-// A plain follower keeps a log by the rules of Figure 2. Its refusals contain no
-// information about the conflict.
-type plain struct {
-	mu       sync.Mutex
-	loses    bool            // requests with entries are lost; heartbeats arrive, so that the leader need not step down; guarded by mu
-	log      []raftapi.Entry // guarded by mu
-	refusals int             // guarded by mu
-}
-
-// lose makes the follower lose all entries from now on.
-func (f *plain) lose() {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	f.loses = true
-}
-
-func (f *plain) length() int {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	return len(f.log)
-}
-
-func (f *plain) script() rafttest.Script { return rafttest.Script{Vote: f.vote, Append: f.append} }
-
-func (f *plain) vote(a raftapi.RequestVoteArgs) raftapi.RequestVoteReply {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	var last raftapi.Entry
-	if n := len(f.log); n > 0 {
-		last = f.log[n-1]
-	}
-	return raftapi.RequestVoteReply{Term: a.Term, VoteGranted: a.LastLogTerm > last.Term || a.LastLogTerm == last.Term && a.LastLogIndex >= last.Index}
-}
-
-func (f *plain) append(a raftapi.AppendEntriesArgs) raftapi.AppendEntriesReply {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	if f.loses && len(a.Entries) > 0 {
-		runtime.Goexit() // sends no reply
-	}
-	if n := a.PrevLogIndex; n > len(f.log) || n > 0 && f.log[n-1].Term != a.PrevLogTerm {
-		f.refusals++
-		return raftapi.AppendEntriesReply{Term: a.Term}
-	}
-	for _, e := range a.Entries {
-		if e.Index <= len(f.log) && f.log[e.Index-1].Term != e.Term {
-			f.log = f.log[:e.Index-1]
-		}
-		if e.Index > len(f.log) {
-			f.log = append(f.log, e)
-		}
-	}
-	return raftapi.AppendEntriesReply{Term: a.Term, Success: true}
-}
-
-func (f *plain) terms() (terms []raftapi.Term, refusals int) {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	for _, e := range f.log {
-		terms = append(terms, e.Term)
-	}
-	return terms, f.refusals
-}
 
 // The leader of Figure 7 must make the logs of all followers identical with its own, although their refusals contain no
 // information about the conflict. (Raft §5.3) It must not wait for a new command before it sends the entries that a
@@ -100,18 +34,23 @@ func TestLeaderOfFigure7_4B(t *testing.T) {
 			return len(terms) >= 10 && slices.Equal(terms[:10], []raftapi.Term{1, 1, 1, 4, 4, 5, 5, 6, 6, 6})
 		}
 		c.WaitForLeaderAmong(c.Group(0))
-		c.Peer(2).WaitForAppend("the entries that its log lacks, which must not wait for a new command", func(raftapi.AppendEntriesArgs) bool {
+		caughtUp := func(raftapi.AppendEntriesArgs) bool {
 			terms, _ := followers[1].terms()
 			return matches(terms)
-		})
+		}
+		c.Peer(2).WaitForAppend("the entries that its log lacks, which must not wait for a new command", caughtUp)
 		term := c.ProposeAt(0, "new").Term
 		for i, f := range followers {
-			c.Peer(labrpc.NodeID(i+1)).WaitForAppend("all entries that its log lacks", func(raftapi.AppendEntriesArgs) bool {
+			hasAll := func(raftapi.AppendEntriesArgs) bool {
 				terms, _ := f.terms()
 				return matches(terms) && terms[len(terms)-1] == term
-			})
+			}
+			c.Peer(labrpc.NodeID(i+1)).WaitForAppend("all entries that its log lacks", hasAll)
 			if _, refusals := f.terms(); refusals > 14 {
-				c.Failf(rafttest.BackUpIsFast, "server %d refused %d AppendEntries until its log matched that of the leader; for eleven entries at most eleven steps back are necessary", i+1, refusals)
+				c.Failf(rafttest.BackUpIsFast,
+					"server %d refused %d AppendEntries until its log matched that of the leader; "+
+						"for eleven entries at most eleven steps back are necessary",
+					i+1, refusals)
 			}
 		}
 	})
@@ -123,14 +62,19 @@ func TestOnlySuccessCounts4B(t *testing.T) {
 	for _, tc := range []struct {
 		name   string
 		script rafttest.Script
-	}{{"refused", rafttest.Unwilling}, {"unanswered", lossy.script()}} {
+	}{
+		{"refused", rafttest.Unwilling},
+		{"unanswered", lossy.script()},
+	} {
 		t.Run(tc.name, func(t *testing.T) {
 			run(t, alone(2), func(c *cluster) {
 				c.Teach(0, 1, 1) // from server 2
 				c.MakeLeader(0, 1)
 				c.Peer(1).Answers(tc.script)
 				c.ProposeAt(0, "x")
-				c.Peer(1).WaitForAppend("any entries", func(a raftapi.AppendEntriesArgs) bool { return len(a.Entries) > 0 })
+				c.Peer(1).WaitForAppend("any entries", func(a raftapi.AppendEntriesArgs) bool {
+					return len(a.Entries) > 0
+				})
 				c.TryPropose(0, "y") // a leader without replies may have stepped down
 				c.Idle(1)
 				c.ExpectNotExecuted(rafttest.CommitRule, "x", "y")
@@ -189,7 +133,9 @@ func TestLateAnswersChangeNothing4B(t *testing.T) {
 
 				acknowledged := 2
 				if tc.commands == nil {
-					c.Peer(1).WaitForAppend("entry 2", func(raftapi.AppendEntriesArgs) bool { return follower.length() >= 2 })
+					c.Peer(1).WaitForAppend("entry 2", func(raftapi.AppendEntriesArgs) bool {
+						return follower.length() >= 2
+					})
 					c.Sleep(c.Heartbeat())
 				} else {
 					c.Peer(2).Answers(rafttest.Silent)
@@ -201,7 +147,9 @@ func TestLateAnswersChangeNothing4B(t *testing.T) {
 				c.Sleep(500 * ms)  // now the late reply has arrived
 				for _, a := range c.Peer(1).Appends() {
 					if len(a.Entries) > 0 && a.PrevLogIndex < acknowledged {
-						c.Failf(rafttest.MatchGoesForward, "server 1 had acknowledged all entries up to index %d of the leader of term %d, but after %s to an older request arrived late, the leader sent entries from index %d on",
+						c.Failf(rafttest.MatchGoesForward,
+							"server 1 had acknowledged all entries up to index %d of the leader of term %d, but "+
+								"after %s to an older request arrived late, the leader sent entries from index %d on",
 							acknowledged, a.Term, tc.reply, a.PrevLogIndex+1)
 					}
 				}
@@ -259,7 +207,9 @@ func TestAcknowledgedInThisTerm4B(t *testing.T) {
 		c.ExpectNotExecuted(rafttest.CommitRule, "x")
 		old := &plain{log: rafttest.Log(term, term, term, term, term)}
 		c.Peer(1).Answers(old.script())
-		c.Peer(1).WaitForAppend("the first entry", func(a raftapi.AppendEntriesArgs) bool { return a.PrevLogIndex == 0 && len(a.Entries) > 0 })
+		c.Peer(1).WaitForAppend("the first entry", func(a raftapi.AppendEntriesArgs) bool {
+			return a.PrevLogIndex == 0 && len(a.Entries) > 0
+		})
 	})
 }
 
@@ -283,16 +233,19 @@ func TestOldLeaderFinishesACommit4B(t *testing.T) {
 		}
 		// The entry is so long that the counted bytes show when it has been sent.
 		x := strings.Repeat("x", 10_000)
-		before, sent := c.Count(), false
+		before := c.Count()
+		sent := false
 		c.ProposeAt(old, x)
-		c.WaitFor(rafttest.LeaderReplicates, "the request with the new command to two followers", rafttest.Patience*c.Timeout(), func() bool {
+		sentOrDeposed := func() bool {
 			now := c.Count()
 			sent = !slices.ContainsFunc(near, func(p labrpc.NodeID) bool {
 				link := [2]labrpc.NodeID{old, p}
 				return now.Links[link].Bytes-before.Links[link].Bytes < int64(len(x))
 			})
 			return sent || !c.Leads(old)
-		})
+		}
+		c.WaitFor(rafttest.LeaderReplicates, "the request with the new command to two followers",
+			rafttest.Patience*c.Timeout(), sentOrDeposed)
 		c.Sleep(10 * ms) // the near servers have it, and their replies are on their way
 		for _, p := range near {
 			c.Cut(old, p)

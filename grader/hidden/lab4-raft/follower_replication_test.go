@@ -31,7 +31,10 @@ func TestFollowersOfFigure7_4B(t *testing.T) {
 					prev--
 				}
 				if refused := len(leader) - 1 - prev; refused != f.refusals {
-					c.Failf(rafttest.ConsistencyCheck, "server 0, whose log had the terms %v, refused %d AppendEntries until one matched; it should refuse %d", f.log, refused, f.refusals)
+					c.Failf(rafttest.ConsistencyCheck,
+						"server 0, whose log had the terms %v, refused %d AppendEntries until one matched; "+
+							"it should refuse %d",
+						f.log, refused, f.refusals)
 				}
 				c.ExpectWholeLog(rafttest.ConflictRemoved, 0, 8, 1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8)
 			})

@@ -17,14 +17,20 @@ func TestLongAndShortCommands4B(t *testing.T) {
 		c.Commit("first")
 		away := c.Others(c.WaitForLeader())[0]
 		c.Isolate(away)
-		commands := []any{strings.Repeat("a", 600), strings.Repeat("b", 600), strings.Repeat("c", 600), strings.Repeat("d", 200_000)}
+		commands := []any{
+			strings.Repeat("a", 600),
+			strings.Repeat("b", 600),
+			strings.Repeat("c", 600),
+			strings.Repeat("d", 200_000),
+		}
 		for _, number := range simtest.Numbers() {
 			commands = append(commands, number)
 		}
 		for _, text := range simtest.Texts() {
 			commands = append(commands, text)
 		}
-		c.WaitForProposal(c.ProposeAt(c.WaitForLeaderAmong(c.Others(away)), commands...), c.Others(away))
+		leader := c.WaitForLeaderAmong(c.Others(away))
+		c.WaitForProposal(c.ProposeAt(leader, commands...), c.Others(away))
 		c.Heal()
 		c.Commit("last")
 	})

@@ -17,7 +17,11 @@ func TestSnapshotReplacesWhatDoesNotFit4D(t *testing.T) {
 		name  string
 		terms []raftapi.Term
 		after raftapi.Index // the snapshot replaces this many further entries at the beginning
-	}{{"too short", []raftapi.Term{1, 1}, 0}, {"far too short", []raftapi.Term{1, 1}, 5_000_000}, {"another entry", []raftapi.Term{1, 1, 2, 2, 2, 2}, 0}} {
+	}{
+		{name: "too short", terms: []raftapi.Term{1, 1}},
+		{name: "far too short", terms: []raftapi.Term{1, 1}, after: 5_000_000},
+		{name: "another entry", terms: []raftapi.Term{1, 1, 2, 2, 2, 2}},
+	} {
 		t.Run(tc.name, func(t *testing.T) {
 			run(t, alone(2), func(c *cluster) {
 				log := rafttest.Log(1, 1, 3, 3, 9)
@@ -50,7 +54,10 @@ func TestSnapshotOfAnOlderTerm4D(t *testing.T) {
 			c.Sleep(100 * ms)
 		}
 		if !slices.ContainsFunc(c.Peer(1).Votes(), func(a raftapi.RequestVoteArgs) bool { return a.Term > term }) {
-			c.Fail(rafttest.Rules.Broken(rafttest.StaleTermRefused, "server 0, a candidate in term %d, received a snapshot of the old term 2 every 100ms, and started no election in 2s", term).
+			c.Fail(rafttest.Rules.Broken(rafttest.StaleTermRefused,
+				"server 0, a candidate in term %d, received a snapshot of the old term 2 every 100ms, "+
+					"and started no election in 2s",
+				term).
 				Because("Such a request does not restart the election timer. Otherwise a deposed leader could " +
 					"prevent elections."))
 		}
@@ -67,7 +74,9 @@ func TestSnapshotKeepsTheTermOfItsEnd4D(t *testing.T) {
 	run(t, o, func(c *cluster) {
 		send(c, 0, 2, rafttest.Log(1, 1, 2), 0, 3)
 		c.WaitForAgreementAmong(c.Group(0), rafttest.Command(3, 2))
-		c.WaitFor(rafttest.LogIsTrimmed, "the Save of the snapshot without the entries that it contains", rafttest.Patience*c.Timeout(), func() bool { return len(c.Terms(0)) == 0 })
+		trimmed := func() bool { return len(c.Terms(0)) == 0 }
+		c.WaitFor(rafttest.LogIsTrimmed, "the Save of the snapshot without the entries that it contains",
+			rafttest.Patience*c.Timeout(), trimmed)
 		c.Idle(1.1) // a server that has just heard from a leader may refuse its vote
 		asked := c.Term(0) + 9
 		c.ExpectVote(rafttest.VoteUpToDate, ask(c, 2, 0, asked, 2, 2), false)
@@ -82,9 +91,8 @@ func TestSnapshotKeepsTheTermOfItsEnd4D(t *testing.T) {
 		}
 		c.MakeLeader(0, 60)
 		c.Answer(rafttest.Willing, 1, 2)
-		c.Peer(1).WaitForAppend("PrevLogIndex 3, which a follower that has everything accepts, so it needs no snapshot", func(a raftapi.AppendEntriesArgs) bool {
-			return a.PrevLogIndex >= 3
-		})
+		c.Peer(1).WaitForAppend("PrevLogIndex 3, which a follower that has everything accepts, so it needs no snapshot",
+			func(a raftapi.AppendEntriesArgs) bool { return a.PrevLogIndex >= 3 })
 		c.ProposeAt(0, "x")
 		c.Peer(1).WaitForAppend("x after entry 3 of term 2", func(a raftapi.AppendEntriesArgs) bool {
 			return a.PrevLogIndex == 3 && a.PrevLogTerm == 2 && len(a.Entries) > 0
@@ -115,5 +123,36 @@ func TestSnapshotKeepsTheTermOfItsEnd4D(t *testing.T) {
 			returned.Store(true)
 		}()
 		c.WaitFor(rafttest.KilledIsSilent, "the return of Snapshot after Kill", c.Timeout(), returned.Load)
+	})
+}
+
+// A follower receives only snapshots from its leader. Each one must restart its election timer, also if the follower
+// does not need it. (Raft, Figure 13, step 1) The first one must also end the election of a candidate of the same term.
+func TestSnapshotsDelayElections4D(t *testing.T) {
+	run(t, alone(2), func(c *cluster) {
+		term := c.MakeCandidate(0, 1)
+		log := rafttest.Log(slices.Repeat([]raftapi.Term{1}, 20)...)
+		for round := range 2 * len(log) {
+			install(c, 0, term, log[:min(round+1, len(log))])
+			if round == 0 {
+				c.Peer(1).Forget()
+			}
+			c.Sleep(100 * ms)
+			for _, a := range c.Peer(1).Votes() {
+				if a.Term == term {
+					c.Failf(rafttest.StepsDown,
+						"server 0 received a snapshot from the leader of its term %d, "+
+							"but then requested the vote of server 1 again",
+						term)
+				}
+				if a.Term > term {
+					c.Failf(rafttest.ElectionTimeouts,
+						"server 0 received a snapshot from the leader of term %d every 100ms, but started an "+
+							"election in term %d; each snapshot restarts the election timer, "+
+							"whose timeout is at least 150ms",
+						term, a.Term)
+				}
+			}
+		}
 	})
 }

@@ -24,14 +24,20 @@ func TestCandidateSaysHowFarItsLogGoes4B(t *testing.T) {
 }
 
 // A server with the log 1 1 2 4 receives the entries of a leader with the log 1 1 3. It must replace its entries from
-// index 3 on, so that both logs are equal. The entries at index 3 have the same command, because a client may repeat it.
+// index 3 on, so that both logs are equal. The entries at index 3 have the same command, because a
+// client may repeat it.
 func TestConflictIsRemoved4B(t *testing.T) {
 	run(t, alone(2), func(c *cluster) {
 		c.Teach(0, 1, 1, 2, 4)
 		c.Hail(0, 5)
 		entry := raftapi.Entry{Index: 3, Term: 3, Command: rafttest.Command(3, 2)}
-		reply, _ := c.LeaderOf(5).AppendEntries(0, raftapi.AppendEntriesArgs{Term: 5, LeaderId: 1, PrevLogIndex: 2, PrevLogTerm: 1,
-			Entries: []raftapi.Entry{entry}})
+		reply, _ := c.LeaderOf(5).AppendEntries(0, raftapi.AppendEntriesArgs{
+			Term:         5,
+			LeaderId:     1,
+			PrevLogIndex: 2,
+			PrevLogTerm:  1,
+			Entries:      []raftapi.Entry{entry},
+		})
 		c.ExpectSuccess(rafttest.AcceptsWhatFits, reply, true)
 		c.ExpectWholeLog(rafttest.ConflictRemoved, 0, 5, 1, 1, 3)
 	})
@@ -54,7 +60,10 @@ func TestLeaderSendsWhatItWasGiven4B(t *testing.T) {
 		c.Answer((&plain{log: rafttest.Log(1, 2)}).script(), c.Others(0)...)
 		for began := c.Now(); c.Leads(0) && !c.Executed(0, "x"); c.Sleep(c.Heartbeat() / 2) {
 			if c.Now()-began > rafttest.Patience*c.Timeout() {
-				c.Failf(rafttest.LeaderReplicates, "the first requests with x were lost, and server 0 has not committed x in %d election timeouts, in which it accepted a command every %v", rafttest.Patience, c.Heartbeat()/2)
+				c.Failf(rafttest.LeaderReplicates,
+					"the first requests with x were lost, and server 0 has not committed x in %d election timeouts, "+
+						"in which it accepted a command every %v",
+					rafttest.Patience, c.Heartbeat()/2)
 			}
 			c.TryPropose(0, c.Next())
 		}
@@ -64,11 +73,23 @@ func TestLeaderSendsWhatItWasGiven4B(t *testing.T) {
 // A follower without entries receives a snapshot and the entry after it. It must pass on both, in this order.
 func TestFollowerTakesASnapshotAndGoesOn4D(t *testing.T) {
 	run(t, alone(2), func(c *cluster) {
-		leader, log := c.LeaderOf(2), rafttest.Log(1, 1, 2, 2)
-		leader.InstallSnapshot(0, raftapi.InstallSnapshotArgs{Term: 2, LeaderId: leader.ID(), LastIncludedIndex: 3, LastIncludedTerm: 2,
-			Data: rafttest.Snapshot(log[:3]...)})
-		reply, _ := leader.AppendEntries(0, raftapi.AppendEntriesArgs{Term: 2, LeaderId: leader.ID(), PrevLogIndex: 3, PrevLogTerm: 2,
-			Entries: log[3:], LeaderCommit: 4})
+		leader := c.LeaderOf(2)
+		log := rafttest.Log(1, 1, 2, 2)
+		leader.InstallSnapshot(0, raftapi.InstallSnapshotArgs{
+			Term:              2,
+			LeaderId:          leader.ID(),
+			LastIncludedIndex: 3,
+			LastIncludedTerm:  2,
+			Data:              rafttest.Snapshot(log[:3]...),
+		})
+		reply, _ := leader.AppendEntries(0, raftapi.AppendEntriesArgs{
+			Term:         2,
+			LeaderId:     leader.ID(),
+			PrevLogIndex: 3,
+			PrevLogTerm:  2,
+			Entries:      log[3:],
+			LeaderCommit: 4,
+		})
 		c.ExpectSuccess(rafttest.AcceptsWhatFits, reply, true)
 		for _, e := range log {
 			c.WaitForAgreement(e.Command)
@@ -79,7 +100,8 @@ func TestFollowerTakesASnapshotAndGoesOn4D(t *testing.T) {
 	// snapshot of its own before it receives the newer one, the older one has no effect.
 	t.Run("slow service", func(t *testing.T) {
 		o := alone(2)
-		o.ServiceTime, o.SnapshotEvery = 30*ms, 3
+		o.ServiceTime = 30 * ms
+		o.SnapshotEvery = 3
 		run(t, o, func(c *cluster) {
 			log := rafttest.Log(2, 2, 2, 2, 2, 2, 2, 2, 20, 20)
 			send(c, 0, 2, log[:5], 0, 5)
@@ -146,14 +168,17 @@ func TestLeaderSendsItsSnapshot4D(t *testing.T) {
 		c.Sleep(300 * ms)
 		for _, a := range c.Peer(1).Appends() {
 			if a.PrevLogIndex > sent.LastIncludedIndex && len(a.Entries) > 0 {
-				c.Failf(rafttest.LeaderReplicates, "server 1 confirmed a snapshot up to index %d, but the leader continues after index %d", sent.LastIncludedIndex, a.PrevLogIndex)
+				c.Failf(rafttest.LeaderReplicates,
+					"server 1 confirmed a snapshot up to index %d, but the leader continues after index %d",
+					sent.LastIncludedIndex, a.PrevLogIndex)
 			}
 		}
 
 		refuseSnapshot := func(with raftapi.Term) {
-			c.Peer(1).Answers(rafttest.Script{Append: rafttest.Unwilling.Append, Snapshot: func(raftapi.InstallSnapshotArgs) raftapi.InstallSnapshotReply {
+			refuse := func(raftapi.InstallSnapshotArgs) raftapi.InstallSnapshotReply {
 				return raftapi.InstallSnapshotReply{Term: with}
-			}})
+			}
+			c.Peer(1).Answers(rafttest.Script{Append: rafttest.Unwilling.Append, Snapshot: refuse})
 			c.Peer(1).Forget()
 			c.Peer(1).WaitForSnapshot()
 			c.Peer(1).Answers(rafttest.Silent)
@@ -170,10 +195,13 @@ func TestLeaderSendsItsSnapshot4D(t *testing.T) {
 
 		// The next refusal arrives in time. The leader must step down, and has not voted in the new term.
 		refuseSnapshot(term + 5)
-		c.WaitFor(rafttest.StepsDown, "the change of server 0 to the larger term in the reply to its snapshot", c.Timeout()/2, func() bool { return c.Term(0) > term })
+		adopted := func() bool { return c.Term(0) > term }
+		c.WaitFor(rafttest.StepsDown, "the change of server 0 to the larger term in the reply to its snapshot",
+			c.Timeout()/2, adopted)
 		// A server that has just been the leader may refuse its vote.
 		c.Idle(0.55)
-		if reply := ask(c, 2, 0, term+5, 99, term+4); reply.Term == term+5 { // otherwise it has started another election
+		reply := ask(c, 2, 0, term+5, 99, term+4)
+		if reply.Term == term+5 { // otherwise it has started another election
 			c.ExpectVote(rafttest.NewerTermTakenUp, reply, true)
 		}
 	})
