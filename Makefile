@@ -1,9 +1,10 @@
 # Short commands for students. Without make, use those in handouts/testing.md.
-#
-#	make test   LAB=lab1-clocks PART=1C      the public tests of a part
-#	make stress LAB=lab1-clocks RUNS=200     the same with many seeds
+
+## For students
+#	make test   LAB=lab1-clocks PART=1C      run the public tests of a part
+#	make stress LAB=lab1-clocks RUNS=200     run them with many seeds
 #	make replay LAB=lab1-clocks TEST=TestX1C SEED=8146
-#	make show   LAB=lab1-clocks TEST=TestX1C the events of the last failure
+#	make show   LAB=lab1-clocks TEST=TestX1C show the events of the last failure
 #	make lint   LAB=lab1-clocks              look for mistakes in the code
 #
 # Without LAB, these targets are the commands for the staff in grader/staff.mk.
@@ -24,12 +25,14 @@ unexport DISTLABS_COURSE
 .PHONY: help test stress replay show lint
 
 help:
-	@sed -n 's/^#\t/    /p' $(MAKEFILE_LIST)
+	@awk '/^## / { print (n++ ? "\n" : "") substr($$0, 4) } /^#\t/ { print "    " substr($$0, 3) }' \
+		$(filter %.mk,$(MAKEFILE_LIST)) $(firstword $(MAKEFILE_LIST))
 
 ifneq ($(LAB),)
 test stress replay lint: | out/bin
 out/bin:
-	@echo 'Go compiles the course, which may take some minutes. This happens only once.'
+	@echo 'The first time, Go compiles for some minutes before the first result.'
+	@mkdir -p out/bin
 test:
 	$(lab) test $(LAB) $(only) $(overlay)
 stress:
