@@ -199,16 +199,15 @@ const Tag = "-tags=grader"
 
 // buildFlags returns the arguments of go test -c.
 func buildFlags(race bool) []string {
-	flags := []string{"-mod=readonly", Tag, "-vet=off", "-ldflags=-s -w"}
-	if race {
-		flags = append(flags, "-race")
-	}
-	return flags
+	// The tests are compiled again with each submission, and runs spend little time in them.
+	const quickly = "-gcflags=./grader/hidden/...=-N -l -dwarf=false"
+	return append(computer.TestFlags(race), "-mod=readonly", Tag, quickly)
 }
 
 // compile runs go test -c, in the sandbox if there is one, and returns its output. It
 // returns a *marks.Trouble if the build needs too much time or memory.
 func (c *Course) compile(ctx context.Context, suite, to, overlay string, race bool) (string, error) {
+	defer computer.Compiling("the tests")()
 	args := append([]string{"test", "-c"}, buildFlags(race)...)
 	cmd := exec.Command("go", append(args, "-overlay="+overlay, "-o", to, "./"+suite)...)
 	cmd.Dir, cmd.Env = c.Root, c.goEnvironment()

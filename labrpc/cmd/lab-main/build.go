@@ -4,12 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"runtime"
 	"strings"
-	"time"
 
 	"distlabs/labrpc/cmd/support/computer"
 	"distlabs/labrpc/cmd/support/testrun"
@@ -43,10 +43,7 @@ func build(ctx context.Context, s session, l lab, o buildOptions) (*binary, erro
 		return nil, err
 	}
 	b := &binary{dir: dir, race: o.race != nil && *o.race}
-	if s.terminal {
-		notice := time.AfterFunc(3*time.Second, func() { s.printf("Compiling the tests …\n") })
-		defer notice.Stop()
-	}
+	defer computer.Compiling("the tests")()
 	out, err := b.compile(ctx, l, o, folder)
 	if err != nil && b.race {
 		if failed := computer.TryRaceDetector(ctx, l.goCommand); failed != nil && ctx.Err() == nil {
@@ -89,14 +86,13 @@ func (b *binary) compile(ctx context.Context, l lab, o buildOptions, folder stri
 func (b *binary) compileWith(ctx context.Context, l lab, o buildOptions, folder string,
 	change func(lab, base, into string) (string, error)) (string, error) {
 	name := strings.NewReplacer("/", "-", "..", "").Replace(l.rel(b.dir))
-	args := []string{"test", "-c", "-vet=off"}
+	args := append([]string{"test", "-c"}, computer.TestFlags(b.race)...)
 	if o.debug {
-		args, name = append(args, debuggable), name+"-debug"
-	} else {
-		args = append(args, "-ldflags=-s -w") // debug information takes long to link
+		args = append(args, debuggable, "-ldflags=") // with debug information
+		name += "-debug"
 	}
 	if b.race {
-		args, name = append(args, "-race"), name+"-race"
+		name += "-race"
 	}
 	if o.overlay != "" {
 		name += "-overlay"
@@ -144,19 +140,22 @@ func (l lab) compileAlone(ctx context.Context, overlay string) error {
 	if err == nil {
 		return l.checkVersion(ctx, overlay)
 	}
-	files, err := filepath.Glob(filepath.Join(l.dir, "*.go"))
+	files, err := fs.Glob(os.DirFS(l.dir), "*.go")
 	if err != nil {
 		return err
 	}
-	excluded := make(map[string][]byte)
-	for _, file := range files {
+	excluded := make(map[string][]byte) // the compiler reports the other files
+	for _, base := range files {
+		file := filepath.Join(l.dir, base)
 		text, err := os.ReadFile(file)
-		if name := l.rel(file); err == nil && source.Excluded(name, text) != "" { // the compiler reports the other files
+		if name := l.rel(file); err == nil && source.Excluded(name, text) != "" {
 			excluded[name] = text
 		}
 	}
 	lines := strings.Split(cleanBuildOutput(string(out), l, overlay), "\n")
-	return fmt.Errorf("%s does not compile as the grader compiles it, without its tests:\n%s", l.name, strings.Join(append(lines, lint.Explain(lines, excluded)...), "\n"))
+	lines = append(lines, lint.Explain(lines, excluded)...)
+	return fmt.Errorf("%s does not compile as the grader compiles it, without its tests:\n%s",
+		l.name, strings.Join(lines, "\n"))
 }
 
 // cleanBuildOutput removes the headings of go, and replaces the paths of an overlay by

@@ -30,7 +30,9 @@ func main() {
 		fmt.Fprintln(os.Stderr, "lab:", computer.Explain(err))
 		os.Exit(2)
 	}
-	os.Exit(run(exec.Command(program, os.Args[1:]...)))
+	cmd := exec.Command(program, os.Args[1:]...)
+	cmd.Env = append(os.Environ(), fmt.Sprint("DISTLABS_STARTER=", os.Getpid())) // lab-main ends with this process
+	os.Exit(run(cmd))
 }
 
 // run runs a command and returns its exit status. The command also receives the signals that would end
@@ -70,8 +72,9 @@ func built() (path string, err error) {
 	if _, err := os.Stat(path); err == nil {
 		return path, nil
 	}
-	fmt.Fprintln(os.Stderr, "Go compiles the command lab, which may take some minutes.\nThis happens again only after an update.")
-	old, err := filepath.Glob(filepath.Join(dir, "lab-main-*"))
+	fmt.Fprintln(os.Stderr, "Go compiles the command lab, which may take some minutes.")
+	fmt.Fprintln(os.Stderr, "This happens again only after an update.")
+	old, err := fs.Glob(os.DirFS(dir), "lab-main-*")
 	if err == nil {
 		err = os.MkdirAll(dir, 0o777)
 	}
@@ -79,7 +82,7 @@ func built() (path string, err error) {
 		return "", fmt.Errorf("create the folder for the command: %w", err)
 	}
 	for _, name := range old {
-		os.Remove(name) // fails on Windows if the program is running
+		os.Remove(filepath.Join(dir, name)) // fails on Windows if the program is running
 	}
 	unfinished := filepath.Join(dir, fmt.Sprintf("lab-%d%s", os.Getpid(), suffix))
 	defer os.Remove(unfinished) // has no effect after the renaming
@@ -154,7 +157,9 @@ func versionOf(root string) (string, error) {
 				return err
 			case d.IsDir() && d.Name() == "testdata":
 				return filepath.SkipDir
-			case d.IsDir(), strings.HasSuffix(path, "_test.go"), strings.HasPrefix(d.Name(), "."): // such as those of editors
+			case d.IsDir(), strings.HasSuffix(path, "_test.go"):
+				return nil
+			case strings.HasPrefix(d.Name(), "."): // such as the temporary files of editors
 				return nil
 			}
 			info, err := d.Info()

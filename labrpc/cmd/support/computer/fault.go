@@ -1,5 +1,6 @@
-// Package computer recognises errors of the go command that the computer causes, such as a full disk, so that they are not
-// mistaken for errors in a student's code. It also starts the go command so that it avoids some of these errors.
+// Package computer recognises errors of the go command that the computer causes, such as a full disk, so that they
+// are not mistaken for errors in a student's code. It also starts the go command so that it avoids some of these
+// errors, has the flags of all builds of tests, and explains long compilations.
 //
 // The program lab uses this package before anything else is compiled, so it imports little.
 package computer
