@@ -13,7 +13,7 @@ import (
 
 // Source is the source of this package. It can change what the grader stores about a run.
 //
-//go:embed fault.go gocommand.go
+//go:embed fault.go flags.go gocommand.go
 var Source embed.FS
 
 // A kind is a kind of faults.
