@@ -169,7 +169,11 @@ func TestRefusalsNameThePlace(t *testing.T) {
 		value any
 		names []string
 	}{
-		{"unregistered", state{Log: []record{{}, {Command: stranger{}}}}, []string{"state.Log[1].Command", "labgob.Register(labgob_test.stranger{})"}},
+		{
+			what:  "unregistered",
+			value: state{Log: []record{{}, {Command: stranger{}}}},
+			names: []string{"state.Log[1].Command", "labgob.Register(labgob_test.stranger{})"},
+		},
 		{"channel", struct{ A struct{ C chan int } }{}, []string{"A.C", "chan"}},
 		{"function", []func(){}, []string{"func"}},
 		{"mutex", struct{ Mu sync.Mutex }{}, []string{"Mu", "sync.Mutex"}},
@@ -199,7 +203,18 @@ func TestOldContentThatSurvivesIsTold(t *testing.T) {
 		field string
 	}{
 		{"all is overwritten", full(), ""},
-		{"the sender has no such field", oldState{1, 2, []record{{1, "a"}}, map[string]int{"a": 2}, &record{Term: 1}, time.Unix(2, 0).UTC()}, ""},
+		{
+			what: "the sender has no such field",
+			sent: oldState{
+				Term:  1,
+				Vote:  2,
+				Log:   []record{{1, "a"}},
+				Index: map[string]int{"a": 2},
+				Peer:  &record{Term: 1},
+				At:    time.Unix(2, 0).UTC(),
+			},
+			field: "",
+		},
 		{"number", with(func(s *state) { s.Vote = 0 }), "Vote"},
 		{"empty slice", with(func(s *state) { s.Log = nil }), "Log"},
 		{"field of an element", with(func(s *state) { s.Log = []record{{1, "a"}, {0, "b"}} }), "Term"},

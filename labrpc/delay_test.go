@@ -46,12 +46,30 @@ func TestDelaysAreDistributedAsTheySay(t *testing.T) {
 		below           func(x float64) float64 // the share of delays below x ms
 	}{
 		{Fixed(7 * ms), "7ms", 7, 0, nil},
-		{Uniform(2*ms, 8*ms), "2ms–8ms", 5, 6 / math.Sqrt(12), func(x float64) float64 { return min(max((x-2)/6, 0), 1) }},
+		{
+			d:         Uniform(2*ms, 8*ms),
+			text:      "2ms–8ms",
+			mean:      5,
+			deviation: 6 / math.Sqrt(12),
+			below:     func(x float64) float64 { return min(max((x-2)/6, 0), 1) },
+		},
 		{Normal(50*ms, 5*ms), "50ms ± 5ms", 50, 5, func(x float64) float64 { return normalShare((x - 50) / 5) }},
-		{Exponential(4 * ms), "exponential, 4ms on average", 4, 4, func(x float64) float64 { return 1 - math.Exp(-x/4) }},
+		{
+			d:         Exponential(4 * ms),
+			text:      "exponential, 4ms on average",
+			mean:      4,
+			deviation: 4,
+			below:     func(x float64) float64 { return 1 - math.Exp(-x/4) },
+		},
 		// Half of the delays are negative and become 0. The rest has half of a
 		// normal distribution.
-		{Normal(0, 10*ms), "0s ± 10ms", 10 / math.Sqrt(2*math.Pi), 10 * math.Sqrt(0.5-1/(2*math.Pi)), func(x float64) float64 { return normalShare(x / 10) }},
+		{
+			d:         Normal(0, 10*ms),
+			text:      "0s ± 10ms",
+			mean:      10 / math.Sqrt(2*math.Pi),
+			deviation: 10 * math.Sqrt(0.5-1/(2*math.Pi)),
+			below:     func(x float64) float64 { return normalShare(x / 10) },
+		},
 	} {
 		t.Run(c.text, func(t *testing.T) {
 			require.Equal(t, c.text, c.d.String())

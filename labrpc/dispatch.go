@@ -206,7 +206,7 @@ func (n *Network) handle(o *op) {
 func (n *Network) take(d Decision) {
 	c := d.Take
 	if n.cfg.Record {
-		n.steps = append(n.steps, Step{c.ID, d.Act, n.at})
+		n.steps = append(n.steps, Step{ID: c.ID, Act: d.Act, At: n.at})
 	}
 	if d.Act == Duplicate {
 		n.deliver(c)

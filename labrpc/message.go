@@ -213,7 +213,7 @@ func (n *Network) deliver(c *Choice) {
 	}
 	node.server.count.Add(1)
 	c.call.handler = node.inc
-	n.startHandler(job{c.call, node.server, node.inc})
+	n.startHandler(job{c: c.call, server: node.server, inc: node.inc})
 }
 
 // drop loses a message.

@@ -12,8 +12,8 @@ import (
 	kvraft "distlabs/solutions/lab5-kvraft"
 )
 
-// A shard is already in the group to which a client moves it, and another client moves it away before the first one has the
-// reply that says so. Move may return then.
+// A shard is already in the group to which a client moves it, and another client moves it away
+// before the first one has the reply that says so. Move may return then.
 func TestShardLeavesDuringAMove5E(t *testing.T) {
 	for wait := range 3 {
 		t.Run(fmt.Sprint(wait), func(t *testing.T) {

@@ -170,7 +170,7 @@ func (d *decoder) slice(n *receiver, p unsafe.Pointer) {
 	if h.cap >= count {
 		h.len = count
 	} else {
-		*h = sliceHeader{reflect.MakeSlice(n.typ, count, count).UnsafePointer(), count, count}
+		*h = sliceHeader{data: reflect.MakeSlice(n.typ, count, count).UnsafePointer(), len: count, cap: count}
 	}
 	d.elements(n, h.data, count)
 }

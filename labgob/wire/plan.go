@@ -175,7 +175,7 @@ func (c *sendCompiler) compile(t reflect.Type) (*sender, int) {
 		for f := range b.Fields() {
 			if f.IsExported() {
 				node, indir := c.compile(f.Type)
-				n.fields = append(n.fields, sentField{f.Name, f.Offset, indir, node})
+				n.fields = append(n.fields, sentField{name: f.Name, off: f.Offset, indir: indir, node: node})
 				static = static && node.static
 			}
 		}

@@ -239,7 +239,7 @@ func describe(roots map[string]*sender) []byte {
 			t.Enc = n.raw.Enc
 		}
 		for _, f := range n.fields {
-			t.Fields = append(t.Fields, describedField{f.name, index(f.node), f.indir > 0})
+			t.Fields = append(t.Fields, describedField{Name: f.name, Type: index(f.node), Pointer: f.indir > 0})
 		}
 		d.Types = append(d.Types, t)
 	}

@@ -65,7 +65,11 @@ func TestWhatCannotTravelIsNamed(t *testing.T) {
 		value any
 		names []string
 	}{
-		{"unregistered", []entry{{}, {Command: unknown{1}}}, []string{"[]wire_test.entry[1].Command", "wire_test.unknown", "labgob.Register(wire_test.unknown{})"}},
+		{
+			what:  "unregistered",
+			value: []entry{{}, {Command: unknown{1}}},
+			names: []string{"[]wire_test.entry[1].Command", "wire_test.unknown", "labgob.Register(wire_test.unknown{})"},
+		},
 		{"deeper", map[string]any{"k": []any{&unknown{}}}, []string{"[k][0]", "wire_test.unknown"}},
 		{"channel", &withChan{}, []string{"wire_test.withChan.Entries[].Done", "chan"}},
 		{"function", withFunc{}, []string{"wire_test.withFunc.F[]", "func"}},
@@ -161,7 +165,12 @@ func TestOldContentThatSurvivesIsTold(t *testing.T) {
 		field string // of the only complaint, or "" for none
 	}{
 		{"all is overwritten", full(), ""},
-		{"the sender has no such field", smallBag{2, []Base{{2, "b"}}, map[string]int{"a": 2}, &Base{ID: 2}}, ""},
+		{"the sender has no such field", smallBag{
+			N:    2,
+			List: []Base{{2, "b"}},
+			Map:  map[string]int{"a": 2},
+			Ptr:  &Base{ID: 2},
+		}, ""},
 		{"zero number", func() any { b := full(); b.N = 0; return b }(), "N"},
 		{"field of an element", func() any { b := full(); b.List[0].Name = ""; return b }(), "Name"},
 		{"empty slice", func() any { b := full(); b.List = nil; return b }(), "List"},
@@ -255,12 +264,16 @@ func TestTextIsForReading(t *testing.T) {
 		want  string
 	}{
 		{&ask{Term: 3, Key: "x"}, 100, `{Term:3 Candidate:0 Key:"x"}`},
-		{entry{1, 2, Base{ID: 4}}, 100, `{Term:1 Index:2 Command:Base{ID:4 Name:""}}`},
+		{entry{Term: 1, Index: 2, Command: Base{ID: 4}}, 100, `{Term:1 Index:2 Command:Base{ID:4 Name:""}}`},
 		{map[int]bool{300: true, -2: false, 40: true}, 100, `map[-2:false 40:true 300:true]`},
 		{[]any{1.5, nil, "é", []byte{0xff}}, 100, `[1.5 nil "é" 0xff]`},
 		{pair{A: &one}, 100, `{A:1 B:nil}`},
 		{strings.Repeat("é", 50), 10, `"éééé…`},
-		{struct{ At time.Time }{time.Date(2000, 1, 1, 0, 0, 0, 50_000_000, time.UTC)}, 100, `{At:2000-01-01T00:00:00.05Z}`},
+		{
+			value: struct{ At time.Time }{time.Date(2000, 1, 1, 0, 0, 0, 50_000_000, time.UTC)},
+			max:   100,
+			want:  `{At:2000-01-01T00:00:00.05Z}`,
+		},
 		{version{7}, 3, `0x0…`},
 	} {
 		m, err := wire.Marshal(c.value)
@@ -323,16 +336,31 @@ func TestSummary(t *testing.T) {
 	}{
 		{fruitapi.OrderArgs{Fruit: "apple", Number: 3}, like, "order 3 apple", `{Fruit:"apple" Number:3}`},
 		{&own{Fruit: "apple", Number: 3}, like, "order 3 apple", `{Priority:0 Fruit:"apple" Note:"" Number:3}`},
-		{own{Fruit: "apple", Number: 3, Priority: 1, Note: "soon"}, like, `order 3 apple {Priority:1 Note:"soon"}`, `{Priority:1 Fruit:"apple" Note:"soon" Number:3}`},
+		{
+			value:   own{Fruit: "apple", Number: 3, Priority: 1, Note: "soon"},
+			like:    like,
+			summary: `order 3 apple {Priority:1 Note:"soon"}`,
+			full:    `{Priority:1 Fruit:"apple" Note:"soon" Number:3}`,
+		},
 		{struct{ A, B struct{ N int } }{B: struct{ N int }{1}}, like, "{A:{N:0} B:{N:1}}", "{A:{N:0} B:{N:1}}"},
-		{struct {
-			fruitapi.OrderArgs
-			Fruit  string
-			Number int
-			A, B   struct{ N int }
-		}{Number: 3, B: struct{ N int }{1}}, like, "order 3  {B:{N:1}}", `{OrderArgs:{Fruit:"" Number:0} Fruit:"" Number:3 A:{N:0} B:{N:1}}`},
+		{
+			value: struct {
+				fruitapi.OrderArgs
+				Fruit  string
+				Number int
+				A, B   struct{ N int }
+			}{Number: 3, B: struct{ N int }{1}},
+			like:    like,
+			summary: "order 3  {B:{N:1}}",
+			full:    `{OrderArgs:{Fruit:"" Number:0} Fruit:"" Number:3 A:{N:0} B:{N:1}}`,
+		},
 		{struct{ Fruit, Amount int }{Amount: 3}, like, "{Fruit:0 Amount:3}", "{Fruit:0 Amount:3}"},
-		{struct{ Fruit, Number int }{Number: 3}, like, "{Fruit:0 Number:3}", "{Fruit:0 Number:3}"}, // another type of Fruit
+		{
+			value:   struct{ Fruit, Number int }{Number: 3},
+			like:    like,
+			summary: "{Fruit:0 Number:3}",
+			full:    "{Fruit:0 Number:3}",
+		}, // another type of Fruit
 		{7, like, "7", "7"},
 		{[]any{fruitapi.Sale{Client: 1, Price: 4}}, nil, "[4]", "[Sale{Client:1 Serial:0 Weight:0 Price:4}]"},
 	} {

@@ -48,7 +48,8 @@ type Program struct {
 	// Watch receives the events of the node's network, such as the messages that the node sends, without their
 	// numbers and times. It must not block. It may be nil.
 	Watch func(trace.Event)
-	// Shows reports whether the page shows a message that the node sends. It must not block. If it is nil, the page shows none.
+	// Shows reports whether the page shows a message that the node sends. It must not block. If it
+	// is nil, the page shows none.
 	Shows func(message trace.Event, o Options) bool
 	// Commands are the functions of clients by their names.
 	Commands map[string]Command

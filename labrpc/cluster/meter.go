@@ -14,8 +14,8 @@ const (
 	Measuring = 5 * time.Second
 	// measureEvery is how often it reports the results.
 	measureEvery = 500 * time.Millisecond
-	// readShare limits the processor time for describing the saved state, which may be large: after it has taken a second,
-	// there is none for readShare seconds.
+	// readShare limits the processor time for describing the saved state, which may be large: after
+	// it has taken a second, there is none for readShare seconds.
 	readShare = 50
 )
 

@@ -26,8 +26,9 @@ import (
 
 const nodeCommand = "node"
 
-// An Order is what the program that has started a node writes to its standard input, as JSON. The first
-// one has Start. Each has all other fields. The node ends when its standard input is closed, so it does not outlive that program.
+// An Order is what the program that has started a node writes to its standard input, as JSON. The
+// first one has Start. Each has all other fields. The node ends when its standard input is closed,
+// so it does not outlive that program.
 type Order struct {
 	Start     *Start   `json:",omitempty"`
 	Addresses []string // of all nodes; "" if unknown

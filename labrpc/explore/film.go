@@ -37,8 +37,8 @@ type Offer struct {
 	Last  int  `json:"last"`
 }
 
-// act adds a step if a node has sent a new message by itself since the last one, for example after a timeout. A repeated
-// message is no step.
+// act adds a step if a node has sent a new message by itself since the last one, for example after
+// a timeout. A repeated message is no step.
 func (s *Scheduler) act(now time.Duration) {
 	f := s.Film
 	if len(f.Moments) <= len(s.steps) || now <= f.Moments[len(s.steps)].At+effect {
@@ -66,7 +66,15 @@ type content struct {
 	hash     uint64
 }
 
-func contentOf(s *Step) content { return content{s.From, s.To, s.Method, s.Reply, s.content()} }
+func contentOf(s *Step) content {
+	return content{
+		from:   s.From,
+		to:     s.To,
+		method: s.Method,
+		reply:  s.Reply,
+		hash:   s.content(),
+	}
+}
 
 // sorted returns the choices, and the messages that cannot arrive yet, in the order in which they were added.
 func (v *View) sorted() []*labrpc.Choice {

@@ -35,7 +35,14 @@ type request struct {
 	content  uint64
 }
 
-func requestOf(c *labrpc.Choice) request { return request{c.From, c.To, c.Method, hashOf(c.Payload())} }
+func requestOf(c *labrpc.Choice) request {
+	return request{
+		from:    c.From,
+		to:      c.To,
+		method:  c.Method,
+		content: hashOf(c.Payload()),
+	}
+}
 
 // message returns the next message that arrives before the goal is reached, or nil if there is
 // none. If a node has repeated a request, only the latest one arrives. latest has the number

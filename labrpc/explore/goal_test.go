@@ -21,12 +21,28 @@ func TestStepsByHand(t *testing.T) {
 		misfit string
 		calls  int
 	}{
-		"one message":    {add + `{"kind": "deliver", "method": "Counter.Add", "from": 1, "to": 0}`, "", 1},
-		"twice":          {add + `{"kind": "duplicate", "method": "Counter.Add", "from": 1, "to": 0}, {"kind": "deliver", "method": "Counter.Add", "from": 1, "to": 0}`, "", 2},
-		"until a state":  {add + `{"kind": "wait", "until": {"0": "calls 1"}, "senders": [1], "receivers": [0]}`, "", 1},
-		"for some time":  {add + `{"kind": "wait", "for_ms": 40000, "senders": [1], "receivers": [0]}`, "", 1},
-		"never sent":     {add + `{"kind": "deliver", "method": "Counter.Take", "from": 1, "to": 0}`, "Step 2 .* Counter.Take .* Possible were: .*Counter.Add", 0},
-		"not reached":    {add + `{"kind": "wait", "until": {"0": "calls 1"}}`, "Step 2 .* calls 1.* node 0 has calls 0", 0},
+		"one message": {add + `{"kind": "deliver", "method": "Counter.Add", "from": 1, "to": 0}`, "", 1},
+		"twice": {
+			steps:  add + `{"kind": "duplicate", "method": "Counter.Add", "from": 1, "to": 0}, {"kind": "deliver", "method": "Counter.Add", "from": 1, "to": 0}`,
+			misfit: "",
+			calls:  2,
+		},
+		"until a state": {
+			steps:  add + `{"kind": "wait", "until": {"0": "calls 1"}, "senders": [1], "receivers": [0]}`,
+			misfit: "",
+			calls:  1,
+		},
+		"for some time": {add + `{"kind": "wait", "for_ms": 40000, "senders": [1], "receivers": [0]}`, "", 1},
+		"never sent": {
+			steps:  add + `{"kind": "deliver", "method": "Counter.Take", "from": 1, "to": 0}`,
+			misfit: "Step 2 .* Counter.Take .* Possible were: .*Counter.Add",
+			calls:  0,
+		},
+		"not reached": {
+			steps:  add + `{"kind": "wait", "until": {"0": "calls 1"}}`,
+			misfit: "Step 2 .* calls 1.* node 0 has calls 0",
+			calls:  0,
+		},
 		"unknown action": {`{"kind": "act", "method": "subtract", "to": 1}`, "Step 1 .* subtract .* add node 1", 0},
 		"unknown node":   {`{"kind": "wait", "until": {"7": "calls 1"}}`, "Step 1 ", 0},
 	} {

@@ -28,8 +28,8 @@ type Pauser interface {
 	Pause(at *Place, now time.Duration, node func() int) time.Duration
 }
 
-// Pauses selects pauses at random. The first visit of a place has a pause in half of the runs, the second one in a third,
-// and so on. So a place that is seldom visited has about as many pauses as one in a loop.
+// Pauses selects pauses at random. The first visit of a place has a pause in half of the runs, the second
+// one in a third, and so on. So a place that is seldom visited has about as many pauses as one in a loop.
 type Pauses struct {
 	seed    uint64
 	longest uint64             // the longest pause is 2^longest ms
@@ -49,7 +49,8 @@ func NewPauses(seed uint64, longest int) *Pauses {
 	return &Pauses{seed: seed, longest: uint64(longest), places: make(map[uint64]visited), weight: 1}
 }
 
-// Only limits the pauses to the places with these names, and returns p. The fewer they are, the more pauses each one has.
+// Only limits the pauses to the places with these names, and returns p. The fewer they are, the
+// more pauses each one has.
 func (p *Pauses) Only(names []string) *Pauses {
 	p.only, p.weight = names, uint64(1+focus/len(names))
 	return p

@@ -15,7 +15,7 @@ type Trial func(steps []Step) (taken []Step, fails bool, cost int)
 // or until the trials have cost more than budget. The result is the same on every machine
 // if the costs are. Another call may remove more.
 func Shrink(steps []Step, budget int, try Trial) []Step {
-	s := shrinker{steps, budget, try}
+	s := shrinker{steps: steps, budget: budget, try: try}
 	s.keep(s.without(func(_ int, step *Step) bool { return step.Kind == Drop }))
 	s.removeNodes()
 	s.removeRanges()

@@ -11,10 +11,9 @@ import (
 	"distlabs/labrpc/trace"
 )
 
-// Trace returns the trace of a run with only the events that matter for its schedule:
-// messages that arrived, actions, states and what was applied, and the events with the
-// given IDs. It also returns the new IDs of these events, and the states for [trace.HTMLOptions]: the given ones, or else
-// those that the scheduler has observed.
+// Trace returns the trace of a run with only the events that matter for its schedule: messages that arrived, actions,
+// states and what was applied, and the events with the given IDs. It also returns the new IDs of these events, and
+// the states for [trace.HTMLOptions]: the given ones, or else those that the scheduler has observed.
 func (s *Scheduler) Trace(t trace.Trace, evidence []int64, states []trace.Event) (short trace.Trace, ids []int64, observed []trace.Event) {
 	arrived := make(map[int64]bool) // the events that sent these messages
 	for i := range t.Events {

@@ -67,7 +67,8 @@ const (
 	pause    = 10 * time.Millisecond
 )
 
-// retry calls f until it succeeds or fails for another reason than a file that is in use, but not much longer than patience.
+// retry calls f until it succeeds or fails for another reason than a file that is in use, but not
+// much longer than patience.
 func retry(inUse func(error) bool, f func() error) error {
 	for began := time.Now(); ; time.Sleep(pause) {
 		if err := f(); err == nil || !inUse(err) || time.Since(began) > patience {

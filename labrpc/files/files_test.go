@@ -75,7 +75,8 @@ func TestRenameAndRemoveAll(t *testing.T) {
 	require.NoError(t, RemoveAll(dir))
 }
 
-// An operation is repeated for two seconds while another program uses the file, and no longer. Other errors are returned at once.
+// An operation is repeated for two seconds while another program uses the file, and no longer.
+// Other errors are returned at once.
 func TestRetry(t *testing.T) {
 	used, other := errors.New("in use"), errors.New("no such file")
 	for _, c := range []struct {

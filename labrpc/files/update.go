@@ -15,8 +15,8 @@ var ErrLocked = errors.New("another process uses it")
 // turn is how long Update waits for other processes. Each of them needs some milliseconds.
 const turn = 20 * time.Second
 
-// Update changes a file that several processes use, and creates it with its folder if necessary: change receives the old contents, or nil,
-// and returns the new ones. Meanwhile, no other call changes the file.
+// Update changes a file that several processes use, and creates it with its folder if necessary: change
+// receives the old contents, or nil, and returns the new ones. Meanwhile, no other call changes the file.
 func Update(path string, change func(old []byte) ([]byte, error)) error {
 	if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
 		return err

@@ -128,9 +128,9 @@ func objectsOf[S comparable, I any, O comparable](m *Model[S, I, O], calls []*re
 func eventsOf[I, O any](calls []*record[I, O]) []event[I, O] {
 	events := make([]event[I, O], 0, 2*len(calls))
 	for _, r := range calls {
-		events = append(events, event[I, O]{r.call, false, r})
+		events = append(events, event[I, O]{number: r.call, returns: false, record: r})
 		if !r.open(atEnd) {
-			events = append(events, event[I, O]{r.ret, true, r})
+			events = append(events, event[I, O]{number: r.ret, returns: true, record: r})
 		}
 	}
 	slices.SortFunc(events, func(a, b event[I, O]) int { return int(a.number - b.number) })
@@ -152,8 +152,8 @@ func (o *object[S, I, O]) before(p *object[S, I, O]) bool {
 
 // decide sets the object's verdict, and takes the steps that it uses from left.
 //
-// If calls are open, each of them might take effect at any time, so there may be too many orders to try all. But in most
-// histories, hardly any return needs several of them. So the search tries orders with few of them first.
+// If calls are open, each of them might take effect at any time, so there may be too many orders to try all. But in
+// most histories, hardly any return needs several of them. So the search tries orders with few of them first.
 func (o *object[S, I, O]) decide(left *int) {
 	for _, most := range []int{1, 2, maxSlots} {
 		share := min(*left, effort/3+perCall*len(o.calls))

@@ -122,7 +122,7 @@ func (h *History[S, I, O]) Client(number int) *Client[S, I, O] {
 // Mark adds an event at the present time to the picture of the history, such as a
 // fault that the test causes. lane is the name of the line that shows it.
 func (h *History[S, I, O]) Mark(lane, what string) {
-	h.mark(fault{h.now(), lane, what})
+	h.mark(fault{at: h.now(), lane: lane, what: what})
 }
 
 func (h *History[S, I, O]) mark(f fault) {

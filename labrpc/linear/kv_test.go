@@ -34,7 +34,7 @@ var kv = linear.Model[held, command, result]{
 	Step: func(s held, c command) (held, result) {
 		switch c.op {
 		case "Get":
-			return s, result{s.value, s.version, s.version > 0}
+			return s, result{value: s.value, version: s.version, ok: s.version > 0}
 		case "Put":
 			s = held{c.value, s.version + 1}
 		case "Append":
@@ -110,13 +110,20 @@ func (s *scene) do(client int, c command, r result) {
 	s.end(client, r)
 }
 
-func getX() command                         { return command{op: "Get", key: "x"} }
-func putX(v string) command                 { return command{op: "Put", key: "x", value: v} }
-func appendX(v string) command              { return command{op: "Append", key: "x", value: v} }
-func deleteX() command                      { return command{op: "Delete", key: "x"} }
-func swapX(version int64, v string) command { return command{"CompareAndSwap", "x", v, version} }
+func getX() command            { return command{op: "Get", key: "x"} }
+func putX(v string) command    { return command{op: "Put", key: "x", value: v} }
+func appendX(v string) command { return command{op: "Append", key: "x", value: v} }
+func deleteX() command         { return command{op: "Delete", key: "x"} }
+func swapX(version int64, v string) command {
+	return command{
+		op:      "CompareAndSwap",
+		key:     "x",
+		value:   v,
+		version: version,
+	}
+}
 
-func is(value string, version int64) result { return result{value, version, true} }
+func is(value string, version int64) result { return result{value: value, version: version, ok: true} }
 func made(version int64) result             { return result{version: version, ok: true} }
 func refused(version int64) result          { return result{version: version} }
 

@@ -18,11 +18,11 @@ func (l *level[S]) push(c config[S], depth int) bool {
 	return true
 }
 
-// order looks for a valid order of events. It returns the index of the first event that fits none, or len(events). It goes back to
-// an earlier event if a later one does not fit.
+// order looks for a valid order of events. It returns the index of the first event that fits none,
+// or len(events). It goes back to an earlier event if a later one does not fit.
 //
-// Just before the return of a call, at most most other calls may take effect. If orders were left out for this reason and none was
-// found, complete is false.
+// Just before the return of a call, at most most other calls may take effect. If orders were left
+// out for this reason and none was found, complete is false.
 func (s *search[S, I, O]) order(events []event[I, O], most int) (fits int, complete bool, err error) {
 	levels := make([]level[S], 1, 1+len(events))
 	for _, c := range s.configs {

@@ -116,7 +116,13 @@ type sign struct {
 
 type picture []sign
 
-func (p *picture) add(l lane, proves bool, e trace.Event) { *p = append(*p, sign{e, l, proves}) }
+func (p *picture) add(l lane, proves bool, e trace.Event) {
+	*p = append(*p, sign{
+		Event:  e,
+		lane:   l,
+		proves: proves,
+	})
+}
 
 // trace returns the events in the order of time, with the violation at the end. Nodes come first,
 // and then the clients. Events of the network and the test have no lane.

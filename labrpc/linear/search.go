@@ -191,7 +191,7 @@ type cut[S comparable, I any, O comparable] struct {
 
 // cut returns the present state of the search.
 func (s *search[S, I, O]) cut(next, begun int) cut[S, I, O] {
-	return cut[S, I, O]{next, begun, slices.Clone(s.configs), slices.Clone(s.slots)}
+	return cut[S, I, O]{next: next, begun: begun, configs: slices.Clone(s.configs), open: slices.Clone(s.slots)}
 }
 
 // resume makes a new search continue at a cut.

@@ -45,7 +45,7 @@ func (s *store) Do(args *DoArgs, reply *DoReply) {
 	if args.Op != "Get" {
 		s.before[args.Key], s.now[args.Key] = s.now[args.Key], next
 	}
-	*reply = DoReply{out.value, out.version, out.ok}
+	*reply = DoReply{Value: out.value, Version: out.version, OK: out.ok}
 }
 
 // watched runs clients of a store and checks their history.
@@ -67,8 +67,8 @@ func watched(t *testing.T, stale bool) {
 					c := command{op: []string{"Append", "Get"}[call%2], key: []string{"x", "y<"}[call/2%2], value: "v"}
 					op := client.Begin(c.key, c)
 					var reply DoReply
-					if w.Net().Ends(2)[0].Call("store.Do", &DoArgs{c.op, c.key, c.value}, &reply) {
-						op.End(result{reply.Value, reply.Version, reply.OK})
+					if w.Net().Ends(2)[0].Call("store.Do", &DoArgs{Op: c.op, Key: c.key, Value: c.value}, &reply) {
+						op.End(result{value: reply.Value, version: reply.Version, ok: reply.OK})
 					}
 				}
 			})
@@ -109,7 +109,11 @@ func TestWatchedSilent(t *testing.T) {
 		w.Net().Start(0, func(env *labrpc.Env) {
 			env.Serve(&store{now: make(map[string]held), before: make(map[string]held)})
 		})
-		require.True(w, w.Net().Ends(1)[0].Call("store.Do", &DoArgs{"Append", "x", "v"}, new(DoReply)))
+		require.True(w, w.Net().Ends(1)[0].Call("store.Do", &DoArgs{
+			Op:    "Append",
+			Key:   "x",
+			Value: "v",
+		}, new(DoReply)))
 		op := h.Client(0).Begin("x", command{op: "Get", key: "x"})
 		w.Sleep(time.Millisecond)
 		op.End(result{version: 7})

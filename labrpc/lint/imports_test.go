@@ -35,8 +35,16 @@ func TestStrangers(t *testing.T) {
 		{"a computed name", "import \"os\"\nfunc f(s string) { os.LookupEnv(s) }", "os.LookupEnv"},
 		{"the function as a value", "import \"os\"\nfunc f() { get := os.Getenv; get(\"GORACE\") }", "os.Getenv"},
 		{"printing to stderr", "import (\n\"fmt\"\n\"os\"\n)\nfunc f() { fmt.Fprintln(os.Stderr, 1) }", ""},
-		{"slog to stderr", "import (\n\"log/slog\"\n\"os\"\n)\nfunc f() { slog.New(slog.NewJSONHandler(os.Stderr, nil)) }", ""},
-		{"a table to stdout", "import (\n\"os\"\n\"text/tabwriter\"\n)\nfunc f() { tabwriter.NewWriter(os.Stdout, 0, 8, 1, ' ', 0) }", ""},
+		{
+			name: "slog to stderr",
+			code: "import (\n\"log/slog\"\n\"os\"\n)\nfunc f() { slog.New(slog.NewJSONHandler(os.Stderr, nil)) }",
+			want: "",
+		},
+		{
+			name: "a table to stdout",
+			code: "import (\n\"os\"\n\"text/tabwriter\"\n)\nfunc f() { tabwriter.NewWriter(os.Stdout, 0, 8, 1, ' ', 0) }",
+			want: "",
+		},
 		{"writing to stderr", "import \"os\"\nfunc f() { os.Stderr.WriteString(\"x\") }", ""},
 		{"the descriptor of stderr", "import \"os\"\nfunc f() { os.Stderr.Fd() }", "os.Stderr"},
 		{"closing stderr", "import \"os\"\nfunc f() { os.Stderr.Close() }", "os.Stderr"},

@@ -8,12 +8,12 @@ import (
 	"strings"
 )
 
-// lacking matches a compiler error about something that another package does not have: a function such as slices.Sorted,
-// or a method such as Go of sync.WaitGroup.
+// lacking matches a compiler error about something that another package does not have: a function
+// such as slices.Sorted, or a method such as Go of sync.WaitGroup.
 var lacking = regexp.MustCompile(`undefined: (\w+)\.(\w+)$|undefined \(type \*?(\w+)\.(\w+) has no field or method (\w+)`)
 
-// ExplainVersion returns a line about compiler errors that a program for a newer version of Go may cause, or none. version
-// is that of the grader.
+// ExplainVersion returns a line about compiler errors that a program for a newer version of Go may
+// cause, or none. version is that of the grader.
 func ExplainVersion(errors []string, version string) []string {
 	var names []string
 	for _, line := range errors {

@@ -154,7 +154,7 @@ func (k *checker) lockUses(fn ast.Node) []lockUse {
 	k.inspect(fn, func(n ast.Node) bool {
 		if call, ok := n.(*ast.CallExpr); ok {
 			if l := k.Lock(call); l != nil {
-				uses = append(uses, lockUse{call.Pos(), l.Field, l.Unlocks})
+				uses = append(uses, lockUse{at: call.Pos(), field: l.Field, unlocks: l.Unlocks})
 			}
 		}
 		return true

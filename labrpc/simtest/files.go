@@ -110,7 +110,8 @@ type Attested struct {
 	Ahead bool `json:"ahead,omitempty"`
 }
 
-// reportAhead sends the grader the result that a run which has passed has if the process ends now. It has a further note.
+// reportAhead sends the grader the result that a run which has passed has if the process ends now.
+// It has a further note.
 func (r *run) reportAhead(note Note) error {
 	res := r.result
 	res.Passed, res.Notes = true, append(slices.Clone(r.notes), note)

@@ -82,7 +82,12 @@ func TestTheSourcesShowWhoHoldsAMutex(t *testing.T) {
 		{coordinator, other, []string{forgets}, whyUnlock},
 		{coordinator, other + holder, []string{forgets, holds}, whyUnlock},
 		{correct, other + holder, []string{holds, "If not: a function returned without its Unlock."}, whyLocks},
-		{correct, other, []string{"No other waiting goroutine can hold it: a function returned without its Unlock."}, whyUnlock},
+		{
+			program: correct,
+			others:  other,
+			lines:   []string{"No other waiting goroutine can hold it: a function returned without its Unlock."},
+			why:     whyUnlock,
+		},
 	} {
 		dir := filepath.Join(t.TempDir(), "lab2-election")
 		require.NoError(t, os.Mkdir(dir, 0o755))

@@ -21,8 +21,8 @@ func plain() bool { return *rowFlag == "" && !*serveFlag && !keepsArtifacts() }
 // announced is the last repetition that [seedOfRepetition] has announced.
 var announced int
 
-// seedOfRepetition returns the seed of a run for which none is given. The first run of a test has a seed that depends on
-// its name. With -count, the later runs have the seeds 1, 2, 3 and so on, like those of "lab stress".
+// seedOfRepetition returns the seed of a run for which none is given. The first run of a test has a seed that depends
+// on its name. With -count, the later runs have the seeds 1, 2, 3 and so on, like those of "lab stress".
 func seedOfRepetition(t *testing.T) uint64 {
 	repetition := placeOf(t)
 	if repetition == 0 {

@@ -89,8 +89,8 @@ var exploring int
 //		simtest.Explore(t, 100_000, TestBasicAgreement4B)
 //	}
 //
-// The schedules depend on the seed of the test. They may cost this number of events, and not a time, so
-// that the result is the same on every machine. Under the race detector, which takes several times as long, there are none.
+// The schedules depend on the seed of the test. They may cost this number of events, and not a time, so that the
+// result is the same on every machine. Under the race detector, which takes several times as long, there are none.
 func Explore(t *testing.T, events int, test func(*testing.T)) {
 	t.Helper()
 	exploring = events

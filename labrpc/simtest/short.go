@@ -13,8 +13,8 @@ import (
 
 var shrinkFlag = flag.Int("sim.shrink", 0, "after the violation of a rule, look for a short run that violates it; the `cost` of the search is at most this number of events (0: no search)")
 
-// ShortBudget is the cost of the search after a failed test, in events. The students' commands and the grader use the same, so that they
-// find the same runs, on every machine. It takes at most about two seconds of processor time.
+// ShortBudget is the cost of the search after a failed test, in events. The students' commands and the grader use the
+// same, so that they find the same runs, on every machine. It takes at most about two seconds of processor time.
 const ShortBudget = 250_000
 
 // ShortFile is the diagram of the short run that -sim.shrink has found.

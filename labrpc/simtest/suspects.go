@@ -9,11 +9,12 @@ import (
 	"distlabs/labrpc/explore"
 )
 
-// A run of a test has hundreds of pauses, at dozens of places. Without one of them, all later events have other times, so
-// one run does not show which pause matters. Therefore the test runs again with new pauses at fewer and fewer places.
+// A run of a test has hundreds of pauses, at dozens of places. Without one of them, all later
+// events have other times, so one run does not show which pause matters. Therefore the test runs
+// again with new pauses at fewer and fewer places.
 
-// The search ends after suspectsTime of real time. It ends earlier if at most fewSuspects places remain, and the test has
-// passed suspectTries times with only some of them. A failure shows at most mostSuspects places.
+// The search ends after suspectsTime of real time. It ends earlier if at most fewSuspects places remain, and
+// the test has passed suspectTries times with only some of them. A failure shows at most mostSuspects places.
 const (
 	suspectsTime = 15 * time.Second
 	fewSuspects  = 3
@@ -21,8 +22,8 @@ const (
 	mostSuspects = 8
 )
 
-// suspects looks for a run of the test that fails in the same way as r, with pauses at few places, and returns it. If r has
-// passed, any failure counts. It returns r if there is no other run.
+// suspects looks for a run of the test that fails in the same way as r, with pauses at few places,
+// and returns it. If r has passed, any failure counts. It returns r if there is no other run.
 func (x *test) suspects(seed uint64, r *run) *run {
 	defer func() { x.stops = nil }()
 	random := rand.New(rand.NewPCG(seed, 0))

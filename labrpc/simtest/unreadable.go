@@ -10,8 +10,8 @@ import (
 	"distlabs/labrpc/stack"
 )
 
-// Go does not promise the format of stacks. If a new version changes it, a run can still check the rules of its lab. But
-// printed lines have no node, goroutines do not pause, and a stopped clock cannot be explained.
+// Go does not promise the format of stacks. If a new version changes it, a run can still check the rules of its
+// lab. But printed lines have no node, goroutines do not pause, and a stopped clock cannot be explained.
 
 // unreadableStacks is the rule of the note that every run then has, and of the failure of a run whose time has stopped.
 const unreadableStacks = "UnreadableStacks"

@@ -12,8 +12,9 @@ import (
 	"unicode/utf8"
 )
 
-// Authors of tests easily use the values that come to mind first. A program with a mistake then passes, because the mistake
-// needs an empty key or another option. This file has the unusual values, and [Unused] names those that no test uses.
+// Authors of tests easily use the values that come to mind first. A program with a mistake then
+// passes, because the mistake needs an empty key or another option. This file has the unusual
+// values, and [Unused] names those that no test uses.
 
 // Texts returns unusual keys, names, contents and commands. All of them differ.
 func Texts() []string {
@@ -24,16 +25,16 @@ func Texts() []string {
 // Numbers returns unusual numbers, in ascending order.
 func Numbers() []int { return []int{math.MinInt, -1, 0, 1, math.MaxInt} }
 
-// Vary returns one of at most 20 values. The number of the run selects it, so that 20 runs use all of them: the first run
-// of a test uses the first value. The last two digits of the run's seed are this number.
+// Vary returns one of at most 20 values. The number of the run selects it, so that 20 runs use all of them: the
+// first run of a test uses the first value. The last two digits of the run's seed are this number.
 func Vary[V any](t *testing.T, values ...V) V {
 	t.Helper()
 	return values[seedFor(t)%100%uint64(len(values))]
 }
 
-// Rarely returns the first value in the first run of a test and in every fourth one after it, and otherwise the second
-// value. It is for hundreds of processes and minutes of waiting, which need much processor time. A mistake that depends on
-// them fails in each of these runs, and none of 20 is under the race detector.
+// Rarely returns the first value in the first run of a test and in every fourth one after it, and otherwise the
+// second value. It is for hundreds of processes and minutes of waiting, which need much processor time. A
+// mistake that depends on them fails in each of these runs, and none of 20 is under the race detector.
 func Rarely[V any](t *testing.T, unusual, usual V) V {
 	t.Helper()
 	return Vary(t, unusual, usual, usual, usual)
@@ -76,9 +77,9 @@ var (
 	}
 )
 
-// Uses records a value that a test uses, so that [Unused] can name the kinds of values that no test uses. The type of the
-// value determines its kinds: string, int, time.Duration or [Amount]. what is for example "key". Of a struct, such as
-// the options of a node, each exported field should have at least two values.
+// Uses records a value that a test uses, so that [Unused] can name the kinds of values that no test uses.
+// The type of the value determines its kinds: string, int, time.Duration or [Amount]. what is for example
+// "key". Of a struct, such as the options of a node, each exported field should have at least two values.
 func (w *World) Uses(what string, value any) {
 	switch v := value.(type) {
 	case string:
@@ -103,7 +104,8 @@ func (w *World) Uses(what string, value any) {
 	}
 }
 
-// The beginnings of the names of the counts in a result, as in "uses value key: empty" and "uses field Options.Slots: 3".
+// The beginnings of the names of the counts in a result, as in "uses value key: empty" and
+// "uses field Options.Slots: 3".
 const (
 	usesValue = "uses value "
 	usesField = "uses field "
@@ -132,8 +134,9 @@ func (w *World) first(u use) bool {
 	return !before
 }
 
-// Unused returns what is missing in the counts of some results, see [World.Uses]: the kinds of values that were not used,
-// and the fields that always had the same value. If this applies to all fields of a struct, it returns only its name.
+// Unused returns what is missing in the counts of some results, see [World.Uses]: the kinds of
+// values that were not used, and the fields that always had the same value. If this applies to all
+// fields of a struct, it returns only its name.
 func Unused(counts map[string]int64) (missing []string) {
 	fields := make(map[string][]string) // the values of each field
 	for name, n := range counts {

@@ -62,8 +62,8 @@ func WriteOverlay(replace map[string]string, name string) error {
 	return nil
 }
 
-// Copy copies the student's files in some folders into another one, and returns an overlay with which the go command and Read use the
-// copies. The student may save a file after that.
+// Copy copies the student's files in some folders into another one, and returns an overlay with
+// which the go command and Read use the copies. The student may save a file after that.
 func Copy(dirs []string, overlay map[string]string, into string) (map[string]string, error) {
 	copied := maps.Clone(overlay)
 	for _, dir := range dirs {

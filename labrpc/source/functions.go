@@ -64,7 +64,8 @@ func Called(call *ast.CallExpr) *ast.Ident {
 	return nil
 }
 
-// Declaration returns the declaration of the function or method that an identifier names, or nil if it is not in the package.
+// Declaration returns the declaration of the function or method that an identifier names, or nil if
+// it is not in the package.
 func (p *Package) Declaration(id *ast.Ident) *ast.FuncDecl {
 	obj := p.Info.Uses[id]
 	if f, ok := obj.(*types.Func); ok {
@@ -83,8 +84,8 @@ func (p *Package) IsBuiltin(call *ast.CallExpr, name string) bool {
 	return builtin
 }
 
-// Field returns the field that an expression such as rf.log[2] is or belongs to, and its name, such as "rf.log", or nil. The fields of
-// types from other packages are unknown: for c.last.Time, it returns c.last.
+// Field returns the field that an expression such as rf.log[2] is or belongs to, and its name, such as
+// "rf.log", or nil. The fields of types from other packages are unknown: for c.last.Time, it returns c.last.
 func (p *Package) Field(n ast.Expr) (field *types.Var, name string) {
 	field, at := p.field(n)
 	if field == nil {

@@ -7,8 +7,9 @@ import (
 	"strings"
 )
 
-// IsHandler reports whether other nodes call a method: it has the form func (t *T) Name(args *A, reply *R), and its name is
-// in a string such as "Raft.RequestVote". A method that is in no such string may be one that only wraps a Call.
+// IsHandler reports whether other nodes call a method: it has the form func (t *T) Name(args *A,
+// reply *R), and its name is in a string such as "Raft.RequestVote". A method that is in no such
+// string may be one that only wraps a Call.
 func (p *Package) IsHandler(fn *ast.FuncDecl) bool {
 	if !hasHandlerForm(fn) {
 		return false

@@ -24,9 +24,9 @@ func (p *Package) Locked(at Line) (mutex *types.Var) {
 	return nil
 }
 
-// MayHold reports whether a goroutine may hold a mutex, given the lines of the calls that it is in, the outermost first. It
-// follows the calls of Lock and Unlock in the order of the text, and so it can be wrong about a function that locks or unlocks
-// in one branch only.
+// MayHold reports whether a goroutine may hold a mutex, given the lines of the calls that it is in,
+// the outermost first. It follows the calls of Lock and Unlock in the order of the text, and so it
+// can be wrong about a function that locks or unlocks in one branch only.
 func (p *Package) MayHold(mutex *types.Var, calls []Line) (holds bool) {
 	for _, at := range calls {
 		fn, loop := p.around(at)

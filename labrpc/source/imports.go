@@ -74,8 +74,8 @@ func (p *Package) namesType(e ast.Expr) bool {
 	return false
 }
 
-// Imported returns the path of the package that an identifier names according to the imports of its file, or "". A variable may
-// have the same name.
+// Imported returns the path of the package that an identifier names according to the imports of its
+// file, or "". A variable may have the same name.
 func (p *Package) Imported(id *ast.Ident) string { return p.places[id].imports[id.Name] }
 
 // importNames returns the import paths of a file by their names in the file.
@@ -161,8 +161,8 @@ func declare(p *types.Package) {
 	_ = types.NewChecker(&conf, fset, p, nil).Files([]*ast.File{f})
 }
 
-// WithImport returns a file that imports the package to instead of from. It returns false if the file does not import from, or if
-// its imports have a syntax error.
+// WithImport returns a file that imports the package to instead of from. It returns false if the
+// file does not import from, or if its imports have a syntax error.
 func WithImport(text []byte, from, to string) (changed []byte, ok bool) {
 	set := token.NewFileSet()
 	f, err := parser.ParseFile(set, "", text, parser.ImportsOnly)

@@ -15,12 +15,12 @@ type Lock struct {
 	rest string   // from there to the mutex, such as ".mu"; may be ""
 }
 
-// Mutex returns the mutex as the program names it at the call, such as "rf.mu". The text is made only when it is needed, because
-// a long chain of calls has many long ones.
+// Mutex returns the mutex as the program names it at the call, such as "rf.mu". The text is made
+// only when it is needed, because a long chain of calls has many long ones.
 func (l *Lock) Mutex() string { return types.ExprString(l.of) + l.rest }
 
-// Lock returns what a call does with a mutex, or nil. A method of the program is such a call, too, if it leaves a mutex of
-// its receiver locked, or unlocks one that is locked: rf.lock().
+// Lock returns what a call does with a mutex, or nil. A method of the program is such a call, too,
+// if it leaves a mutex of its receiver locked, or unlocks one that is locked: rf.lock().
 func (p *Package) Lock(call *ast.CallExpr) *Lock {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -35,7 +35,7 @@ func (p *Package) lock(call *ast.CallExpr) *Lock {
 	}
 	if fn := p.Declaration(sel.Sel); fn != nil {
 		if l := p.left(fn); l != nil {
-			return &Lock{l.Field, l.Unlocks, sel.X, l.rest}
+			return &Lock{Field: l.Field, Unlocks: l.Unlocks, of: sel.X, rest: l.rest}
 		}
 	}
 	if len(call.Args) > 0 {
@@ -44,20 +44,21 @@ func (p *Package) lock(call *ast.CallExpr) *Lock {
 	switch sel.Sel.Name {
 	case "Lock", "RLock", "Unlock", "RUnlock":
 		field, _ := p.field(sel.X)
-		return &Lock{field, strings.HasSuffix(sel.Sel.Name, "Unlock"), sel.X, ""}
+		return &Lock{Field: field, Unlocks: strings.HasSuffix(sel.Sel.Name, "Unlock"), of: sel.X, rest: ""}
 	}
 	return nil
 }
 
-// Leaves returns the mutex that a method leaves locked, or unlocks for its caller, or nil. The mutex belongs to its receiver.
+// Leaves returns the mutex that a method leaves locked, or unlocks for its caller, or nil. The
+// mutex belongs to its receiver.
 func (p *Package) Leaves(fn *ast.FuncDecl) *Lock {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.left(fn)
 }
 
-// left is Leaves. The caller holds p.mu. Functions that both lock and unlock are not examined further: few of them change
-// the state of a mutex.
+// left is Leaves. The caller holds p.mu. Functions that both lock and unlock are not examined
+// further: few of them change the state of a mutex.
 func (p *Package) left(fn *ast.FuncDecl) *Lock {
 	if l, known := p.locking[fn]; known || fn.Body == nil || fn.Recv == nil || len(fn.Recv.List[0].Names) == 0 {
 		return l
@@ -90,6 +91,6 @@ func (p *Package) left(fn *ast.FuncDecl) *Lock {
 	if !ok || rest != "" && rest[0] != '.' {
 		return nil
 	}
-	p.locking[fn] = &Lock{first.Field, first.Unlocks, receiver, rest}
+	p.locking[fn] = &Lock{Field: first.Field, Unlocks: first.Unlocks, of: receiver, rest: rest}
 	return p.locking[fn]
 }

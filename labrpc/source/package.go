@@ -8,8 +8,8 @@
 // A command reads a program once and passes the Package on. Then all of its parts work with the same files, also if the
 // student saves one meanwhile, and give the same answer to a question such as "does this wait?".
 //
-// The program may contain errors. The packages that it imports are not read: they contain only opaque types, one for each
-// name that the program uses as a type.
+// The program may contain errors. The packages that it imports are not read: they contain only
+// opaque types, one for each name that the program uses as a type.
 package source
 
 import (
@@ -200,7 +200,8 @@ func (p *Package) Position(at token.Pos) token.Position { return p.Set.PositionF
 // Parent returns the node around a node, or nil.
 func (p *Package) Parent(n ast.Node) ast.Node { return p.parents[n] }
 
-// Outermost returns the outermost function around an identifier, an *ast.FuncDecl or *ast.FuncLit, or nil at package level.
+// Outermost returns the outermost function around an identifier, an *ast.FuncDecl or *ast.FuncLit,
+// or nil at package level.
 func (p *Package) Outermost(id *ast.Ident) ast.Node { return p.places[id].fn }
 
 // Uses returns the identifiers that refer to an object, in the order of the program.

@@ -9,9 +9,10 @@ import (
 	"slices"
 )
 
-// WithPauses returns the files of a program that change so that its goroutines can stop between critical sections. They import
-// packages sync and sync/atomic of the course, and call functions of package labrpc after a receive and at the beginning of a
-// goroutine. Each line stays where it is. Files in different folders belong to different packages.
+// WithPauses returns the files of a program that change so that its goroutines can stop between
+// critical sections. They import packages sync and sync/atomic of the course, and call functions of
+// package labrpc after a receive and at the beginning of a goroutine. Each line stays where it is.
+// Files in different folders belong to different packages.
 func WithPauses(files map[string][]byte) (changed map[string][]byte) {
 	changed = make(map[string][]byte)
 	packages := make(map[string]map[string][]byte)
@@ -62,7 +63,7 @@ func (p *Package) withStops(name, alias string, starts map[*ast.FuncDecl]bool) [
 	if f == nil || slices.ContainsFunc(p.Errors, func(e Error) bool { return f.FileStart <= e.Pos && e.Pos <= f.FileEnd }) {
 		return text
 	}
-	in := &insertion{p, f, alias, make(map[int]string)}
+	in := &insertion{Package: p, file: f, alias: alias, added: make(map[int]string)}
 	p.inspect(f, func(n ast.Node) bool {
 		switch n := n.(type) {
 		case *ast.FuncDecl:
@@ -116,7 +117,8 @@ func (in *insertion) after(s ast.Stmt) {
 	in.stop(s.End(), "AfterReceive")
 }
 
-// receive adds a stop after a receive that is not a case of a select. If it has two results, the stop is a statement of its own.
+// receive adds a stop after a receive that is not a case of a select. If it has two results, the
+// stop is a statement of its own.
 func (in *insertion) receive(n *ast.UnaryExpr) {
 	around := in.parents[n]
 	for _, ok := around.(*ast.ParenExpr); ok; _, ok = around.(*ast.ParenExpr) {

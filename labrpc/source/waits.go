@@ -7,7 +7,8 @@ import (
 	"strings"
 )
 
-// A Wait is something for which a goroutine may wait in virtual time: a remote call, a sleep, a channel, a WaitGroup or a Cond.
+// A Wait is something for which a goroutine may wait in virtual time: a remote call, a sleep, a
+// channel, a WaitGroup or a Cond.
 type Wait struct {
 	At     ast.Node // nil if there is no wait
 	Blocks bool     // others that need a lock that the goroutine holds wait as well, see [Package.Waits]
@@ -76,8 +77,8 @@ func (p *Package) Waits(n ast.Node) Wait {
 	return Wait{}
 }
 
-// Blocked returns the waits in a node during which a lock that the goroutine holds stays locked, also those in the functions
-// of the package that it calls.
+// Blocked returns the waits in a node during which a lock that the goroutine holds stays locked,
+// also those in the functions of the package that it calls.
 func (p *Package) Blocked(n ast.Node) (all []Wait) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -99,8 +100,8 @@ func (p *Package) Blocked(n ast.Node) (all []Wait) {
 	return all
 }
 
-// blockedIn returns the first wait of Blocked in the body of a function. It returns none if the function first unlocks a
-// mutex. Each function is read only once, so for recursive functions the result may be incomplete.
+// blockedIn returns the first wait of Blocked in the body of a function. It returns none if the function first
+// unlocks a mutex. Each function is read only once, so for recursive functions the result may be incomplete.
 func (p *Package) blockedIn(fn *ast.FuncDecl) (what Wait) {
 	if what, known := p.blocks[fn]; known || fn.Body == nil {
 		return what
@@ -132,7 +133,8 @@ func (p *Package) blockedIn(fn *ast.FuncDecl) (what Wait) {
 	return what
 }
 
-// MayWait reports whether a goroutine may wait when it executes a node, also in the functions of the package that it calls.
+// MayWait reports whether a goroutine may wait when it executes a node, also in the functions of
+// the package that it calls.
 func (p *Package) MayWait(n ast.Node) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -23,9 +23,9 @@ const (
 // Late is the state of a process that has exceeded its limit, which follows.
 const Late = "timed out after "
 
-// endings has the messages about panics and about processes that end before their tests. This is the only place: all commands
-// that run tests and the grader print them, also if the panic was caught. To add a message, add an entry. The first one that
-// matches counts.
+// endings has the messages about panics and about processes that end before their tests. This is
+// the only place: all commands that run tests and the grader print them, also if the panic was
+// caught. To add a message, add an entry. The first one that matches counts.
 var endings = []struct {
 	// match matches the line that the Go runtime prints, which begins with "panic: " or "fatal error: ". If it prints
 	// none, match matches the state of the process, such as "exit status 3" or "signal: killed".
@@ -34,32 +34,76 @@ var endings = []struct {
 	text  string // what happened, in one sentence; $1 is the first group of match
 	why   string // what to do, or ""
 }{
-	{`^(?:panic: test )?timed out after (.+)`, Timeout,
-		"the test did not end within $1 of real time and was stopped", ""},
-	{`^fatal error: (?:runtime: )?(?:out of memory|cannot allocate memory)`, OutOfMemory,
-		"the program ran out of memory", "Look for a list, a map or a number of goroutines that always grows."},
-	{`^signal: killed`, OutOfMemory,
-		"the system ended the process, probably because the computer had no memory left", "Look for a list, a map or a number of goroutines that always grows. If there is none, close other programs, and run the test again."},
-	{`^(fatal error: stack overflow)`, Panic,
-		"$1", "A function calls itself without end."},
-	{`^(fatal error: concurrent map .+)`, Panic,
-		"$1", "Two goroutines use a map at the same time. Protect it with a mutex."},
-	{`^(fatal error: sync: R?[Uu]nlock of unlocked .+)`, Panic,
-		"$1", "The code unlocks a mutex that is not locked. Either a Lock is missing, or it unlocks twice, for example before a return and again with defer."},
-	{`^panic: (.*close of closed channel.*)`, Panic,
-		"$1", "A channel can be closed only once. If several goroutines or calls may close it, use a sync.Once."},
-	{`^panic: (.*closed channel.*)`, Panic,
-		"$1", "Do not close a channel to which several goroutines send. Use another channel, which you only close, to stop the receiver."},
-	{`^panic: (.*entry in nil map.*)`, Panic,
-		"$1", "Create the map with make before the code writes to it, for example in the constructor of the node."},
-	{`^panic: (.*nil pointer dereference.*)`, Panic,
-		"$1", "A pointer or an interface is nil. Check where it gets its value, and whether this code can run earlier."},
-	{`^panic: unexpected call to os\.Exit\((0)\) during test`, Exit, ended, whyExit},
-	{`^exit status (\w+)`, Exit, ended, whyExit},
-	{`^signal: (.+)`, Exit,
-		"a signal ($1) ended the process before the test was over", ""},
-	{`^panic: ?(.*)`, Panic, "$1", whyPanic},
-	{`^(fatal error:.*)`, Panic, "$1", whyPanic},
+	{
+		match: `^(?:panic: test )?timed out after (.+)`,
+		rule:  Timeout,
+		text:  "the test did not end within $1 of real time and was stopped",
+		why:   "",
+	},
+	{
+		match: `^fatal error: (?:runtime: )?(?:out of memory|cannot allocate memory)`,
+		rule:  OutOfMemory,
+		text:  "the program ran out of memory",
+		why:   "Look for a list, a map or a number of goroutines that always grows.",
+	},
+	{
+		match: `^signal: killed`,
+		rule:  OutOfMemory,
+		text:  "the system ended the process, probably because the computer had no memory left",
+		why:   "Look for a list, a map or a number of goroutines that always grows. If there is none, close other programs, and run the test again.",
+	},
+	{
+		match: `^(fatal error: stack overflow)`,
+		rule:  Panic,
+		text:  "$1",
+		why:   "A function calls itself without end.",
+	},
+	{
+		match: `^(fatal error: concurrent map .+)`,
+		rule:  Panic,
+		text:  "$1",
+		why:   "Two goroutines use a map at the same time. Protect it with a mutex.",
+	},
+	{
+		match: `^(fatal error: sync: R?[Uu]nlock of unlocked .+)`,
+		rule:  Panic,
+		text:  "$1",
+		why:   "The code unlocks a mutex that is not locked. Either a Lock is missing, or it unlocks twice, for example before a return and again with defer.",
+	},
+	{
+		match: `^panic: (.*close of closed channel.*)`,
+		rule:  Panic,
+		text:  "$1",
+		why:   "A channel can be closed only once. If several goroutines or calls may close it, use a sync.Once.",
+	},
+	{
+		match: `^panic: (.*closed channel.*)`,
+		rule:  Panic,
+		text:  "$1",
+		why:   "Do not close a channel to which several goroutines send. Use another channel, which you only close, to stop the receiver.",
+	},
+	{
+		match: `^panic: (.*entry in nil map.*)`,
+		rule:  Panic,
+		text:  "$1",
+		why:   "Create the map with make before the code writes to it, for example in the constructor of the node.",
+	},
+	{
+		match: `^panic: (.*nil pointer dereference.*)`,
+		rule:  Panic,
+		text:  "$1",
+		why:   "A pointer or an interface is nil. Check where it gets its value, and whether this code can run earlier.",
+	},
+	{match: `^panic: unexpected call to os\.Exit\((0)\) during test`, rule: Exit, text: ended, why: whyExit},
+	{match: `^exit status (\w+)`, rule: Exit, text: ended, why: whyExit},
+	{
+		match: `^signal: (.+)`,
+		rule:  Exit,
+		text:  "a signal ($1) ended the process before the test was over",
+		why:   "",
+	},
+	{match: `^panic: ?(.*)`, rule: Panic, text: "$1", why: whyPanic},
+	{match: `^(fatal error:.*)`, rule: Panic, text: "$1", why: whyPanic},
 }
 
 const (
@@ -75,8 +119,8 @@ type Ending struct {
 	Why  string // what to do, or ""
 }
 
-// Explain returns the message for a line that the Go runtime has printed, or for the state of a process. It returns nil for
-// other lines.
+// Explain returns the message for a line that the Go runtime has printed, or for the state of a
+// process. It returns nil for other lines.
 func Explain(line string) *Ending {
 	line = strings.TrimSpace(repanicked.ReplaceAllString(line, ""))
 	for _, e := range endings {

@@ -15,8 +15,8 @@ import (
 // The functions in this file run in students' goroutines. They do not use the packages regexp and fmt, whose shared
 // buffers would order these goroutines for the race detector.
 
-// ParseHeader returns the goroutine that the first line of a text describes, without its frames. It returns false if that
-// line is not a header.
+// ParseHeader returns the goroutine that the first line of a text describes, without its frames. It
+// returns false if that line is not a header.
 func ParseHeader(text string) (g Goroutine, ok bool) {
 	line, _, _ := strings.Cut(text, "\n")
 	line, hasPrefix := strings.CutPrefix(line, "goroutine ")
@@ -63,8 +63,8 @@ func (g Goroutine) Bubble() string {
 	return number
 }
 
-// Label returns the value of a label that package pprof has set, or "". Neither key nor value may contain punctuation. The
-// runtime prints labels only with GODEBUG=tracebacklabels=1.
+// Label returns the value of a label that package pprof has set, or "". Neither key nor value may
+// contain punctuation. The runtime prints labels only with GODEBUG=tracebacklabels=1.
 func (g Goroutine) Label(key string) string {
 	_, labels, _ := strings.Cut(g.Status, labelsMark)
 	for label := range strings.SplitSeq(strings.TrimSuffix(labels, "}"), ", ") {

@@ -57,8 +57,8 @@ func (g Goroutine) Stack() []Frame {
 	return append(slices.Clip(g.Frames), g.Creator)
 }
 
-// Panicking returns the frames of the code that has panicked, if the stack is that of a deferred call. Otherwise it returns
-// all frames.
+// Panicking returns the frames of the code that has panicked, if the stack is that of a deferred
+// call. Otherwise it returns all frames.
 func (g Goroutine) Panicking() []Frame {
 	at := slices.IndexFunc(g.Frames, func(f Frame) bool { return f.Func == "panic" })
 	return g.Frames[at+1:]

@@ -31,7 +31,12 @@ goroutine of mine
 	require.EqualValues(t, 9, g.ID)
 	require.Equal(t, "running", g.State)
 	require.Equal(t, -1, g.Gap)
-	require.Equal(t, Frame{"distlabs/lab4-raft.(*Raft).Start", "0xc000116000", "C:/course/lab4-raft/raft.go", 40}, g.Frames[1])
+	require.Equal(t, Frame{
+		Func: "distlabs/lab4-raft.(*Raft).Start",
+		Arg:  "0xc000116000",
+		File: "C:/course/lab4-raft/raft.go",
+		Line: 40,
+	}, g.Frames[1])
 	require.Equal(t, "raft.go:40, in (*Raft).Start", g.Frames[1].String())
 	require.Empty(t, g.Frames[0].Arg, "a value that may be stale")
 	require.Equal(t, "Make", g.Creator.Name())

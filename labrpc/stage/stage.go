@@ -1,8 +1,9 @@
 // Package stage draws a run as a picture that one can play: the nodes on a circle, the messages between them, and the
 // logs or states of the nodes. All pages use it.
 //
-// The scripts in the folder page are modules: stage.js draws one moment, scene.js describes a moment of a run for it, and
-// player.js has the buttons and keys. The comment of scene.js describes a run. A page without modules uses [Script].
+// The scripts in the folder page are modules: stage.js draws one moment, scene.js describes a
+// moment of a run for it, and player.js has the buttons and keys. The comment of scene.js describes
+// a run. A page without modules uses [Script].
 package stage
 
 import (
@@ -25,7 +26,8 @@ func Files() fs.FS {
 	return page
 }
 
-// Style is the style sheet. It needs the colours of the page: --bg, --ink, --soft, --line, --panel, --new, --bad and --pick.
+// Style is the style sheet. It needs the colours of the page: --bg, --ink, --soft, --line, --panel,
+// --new, --bad and --pick.
 var Style = sync.OnceValue(func() string { return read("stage.css") })
 
 // surplus matches what only a module may contain, comments and indentation. Each diagram contains the script.

@@ -74,7 +74,8 @@ func If(n uint16) byte {
 	return leftOut[n]
 }
 
-// Decides returns 0. The program calls it if a condition has a value that differs from the one that it has if it is left out.
+// Decides returns 0. The program calls it if a condition has a value that differs from the one that
+// it has if it is left out.
 //
 //go:norace
 func Decides(n uint16) byte {
@@ -119,8 +120,8 @@ func Begin() {
 	needed = maps.Clone(initial)
 }
 
-// Needed returns the statements that may have changed the current run, in ascending order. Without the others, it is the same. A
-// negative number is that of a condition that was false.
+// Needed returns the statements that may have changed the current run, in ascending order. Without
+// the others, it is the same. A negative number is that of a condition that was false.
 func Needed() []int {
 	mu.Lock()
 	defer mu.Unlock()

@@ -149,10 +149,14 @@ func drawsOddTraces(t *testing.T, b *browsertest.Browser) {
 		marks int
 		words string
 	}{
-		"empty":    {trace.Trace{}, 0, `<p id="empty">`},
-		"one node": {trace.Trace{Header: trace.Header{Nodes: []string{"a"}}, Events: []trace.Event{{ID: 1, Kind: trace.Send, From: 0, To: 0}, {ID: 2, Kind: trace.Deliver, Cause: 1}}}, 2, "seed 0, 1 node, 2 events"},
-		"long":     {long(1000, 800), 300, "In this page: 300 events. Left out: 574 before and 126 after these."},
-		"hostile":  {hostile(), len(hostile().Events), "id=\"verdict\""},
+		"empty": {trace.Trace{}, 0, `<p id="empty">`},
+		"one node": {
+			trace: trace.Trace{Header: trace.Header{Nodes: []string{"a"}}, Events: []trace.Event{{ID: 1, Kind: trace.Send, From: 0, To: 0}, {ID: 2, Kind: trace.Deliver, Cause: 1}}},
+			marks: 2,
+			words: "seed 0, 1 node, 2 events",
+		},
+		"long":    {long(1000, 800), 300, "In this page: 300 events. Left out: 574 before and 126 after these."},
+		"hostile": {hostile(), len(hostile().Events), "id=\"verdict\""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			file, _ := savePage(t, c.trace, trace.HTMLOptions{Max: 300})

@@ -21,8 +21,8 @@ type HTMLOptions struct {
 	Title string // the heading; "" means lab and test
 	About string // the line below it; "" means the seed and the size of the run
 
-	// Steps is the number of steps if the run has followed a schedule. The line then names them instead of the seed, which alone does
-	// not repeat the run.
+	// Steps is the number of steps if the run has followed a schedule. The line then names them
+	// instead of the seed, which alone does not repeat the run.
 	Steps int
 
 	// Violation is shown after the event that is its Cause. Nil means the first
@@ -30,8 +30,8 @@ type HTMLOptions struct {
 	Violation *Event
 	Evidence  []int64 // the IDs of events that are marked as evidence, in addition to that cause and Header.Evidence
 
-	// States are further states of the nodes, which only the picture of a moment shows: events of kind State in the order
-	// of the run. The Cause of each is the event before it.
+	// States are further states of the nodes, which only the picture of a moment shows: events of
+	// kind State in the order of the run. The Cause of each is the event before it.
 	States []Event
 
 	Replay     string // the command that repeats the run; may be ""
@@ -75,8 +75,18 @@ func WriteHTML(w io.Writer, t Trace, opt HTMLOptions) error {
 		Rule, At, Text      string // of the violation; At is "" if there is none
 		Rows                []row
 	}{
-		clean(shorten(cmp.Or(opt.Title, title(t)), textMax)), template.CSS(style), template.JS(script), template.JS(data), template.JS(stage.Script()),
-		sum(style), sum(script), sum(stage.Script()), "", "", "", t.Header.rows(all, f),
+		Title:      clean(shorten(cmp.Or(opt.Title, title(t)), textMax)),
+		Style:      template.CSS(style),
+		Script:     template.JS(script),
+		Data:       template.JS(data),
+		Drawing:    template.JS(stage.Script()),
+		StyleSum:   sum(style),
+		ScriptSum:  sum(script),
+		DrawingSum: sum(stage.Script()),
+		Rule:       "",
+		At:         "",
+		Text:       "",
+		Rows:       t.Header.rows(all, f),
 	}
 	if f.at >= 0 {
 		v := &all[f.at]

@@ -19,8 +19,8 @@ type Rule struct {
 	Explanation string // why it must hold; may be ""
 	Source      string // the paper and its section, such as "Raft §5.4.1"; may be ""
 
-	// Async means that the rule also holds in an asynchronous system, where a goroutine may stop for any time between two
-	// critical sections. Only such rules count in a run after its first pause.
+	// Async means that the rule also holds in an asynchronous system, where a goroutine may stop for any
+	// time between two critical sections. Only such rules count in a run after its first pause.
 	Async bool
 }
 
@@ -57,8 +57,8 @@ func Explained(rules ...Rule) Rules {
 	return texts
 }
 
-// Broken returns the violation of a rule. Values with a method Evidence, which returns the ID of an event, add this event
-// to the evidence.
+// Broken returns the violation of a rule. Values with a method Evidence, which returns the ID of an
+// event, add this event to the evidence.
 func (r Rules) Broken(rule, format string, args ...any) *RuleError {
 	b := &RuleError{Rule: rule, Text: fmt.Sprintf(format, args...), Why: r[rule], Form: format}
 	b.declared = declared.find(rule, b.Why)

@@ -17,7 +17,11 @@ func TestListsAreShortenedInTheMiddle(t *testing.T) {
 		want string
 	}{
 		{"[1 2 3]", 7, "[1 2 3]"},
-		{"{Term:3 Entries:[1 " + numbers + " 2] Commit:7}", 60, "{Term:3 Entries:[1 0 0 0 … 34 more … 0 0 0 2] Commit:7}"},
+		{
+			text: "{Term:3 Entries:[1 " + numbers + " 2] Commit:7}",
+			max:  60,
+			want: "{Term:3 Entries:[1 0 0 0 … 34 more … 0 0 0 2] Commit:7}",
+		},
 		{"{Term:3 Entries:[1 " + numbers + " 2] Commit:7}", 51, "{Term:3 Entries:[1 0 … 38 more … 0 2] Commit:7}"},
 		{"[1 0 … 38 more … 0 2]", 22, "[1 … 40 more … 2]"},
 		{`[{A:[1 2] B:"] x"} {A:[]} f(x, "y") {} {A:[3 4]}]`, 44, `[{A:[1 2] B:"] x"} … 3 more … {A:[3 4]}]`},

@@ -10,8 +10,8 @@ import (
 // busy is the number of messages from which on a run is busy with messages.
 const busy = 1000
 
-// Traffic describes the messages of a run that has not ended: "20,000 messages so far, most of them Torrent.Have". It returns
-// "" if there are few.
+// Traffic describes the messages of a run that has not ended: "20,000 messages so far, most of them
+// Torrent.Have". It returns "" if there are few.
 func (t Trace) Traffic() string {
 	counts, total := make(map[string]int), 0
 	for i := range t.Events {

@@ -33,7 +33,8 @@ func TestUnchecked(t *testing.T) {
 	require.ErrorIs(t, err, limit.err, "limits still apply")
 }
 
-// A violation that does not count neither ends the run nor stops the other checkers, one of which knows which nodes are up.
+// A violation that does not count neither ends the run nor stops the other checkers, one of which
+// knows which nodes are up.
 func TestExcused(t *testing.T) {
 	rule, later := &failing{err: &RuleError{Rule: "InTime"}}, new(failing)
 	log := NewLog(Header{}, Options{Excuse: func(b *RuleError) bool { return b.Rule == "InTime" }})

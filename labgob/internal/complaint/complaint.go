@@ -60,7 +60,7 @@ func Listen(f func(Complaint)) (stop func()) {
 // Raise reports c to every listener that has not received it yet, or to standard error
 // if there are no listeners.
 func Raise(c Complaint) {
-	at := place{c.Rule, c.Type, c.Field, c.Where}
+	at := place{rule: c.Rule, typ: c.Type, field: c.Field, where: c.Where}
 	var reports []func(Complaint)
 	mu.Lock()
 	to := listeners

@@ -3,8 +3,8 @@
 //	faults := chaos.Faults{Cluster: control, Rand: r, Report: func(node int, what string) { … }}
 //	err := faults.Run(ctx) // until ctx is done; afterwards all nodes run and reach each other
 //
-// Most faults concern a leader, because others do less harm. If the cluster has several services, each fault selects one
-// of them at random.
+// Most faults concern a leader, because others do less harm. If the cluster has several services,
+// each fault selects one of them at random.
 package chaos
 
 import (

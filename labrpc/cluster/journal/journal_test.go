@@ -68,7 +68,7 @@ func TestWritesShareSyncs(t *testing.T) {
 	m := newMachine(1)
 	l, err := m.open()
 	require.NoError(t, err)
-	s := slow{m.files[1], make(chan bool), make(chan bool)}
+	s := slow{simulated: m.files[1], begun: make(chan bool), end: make(chan bool)}
 	l.files[1] = s
 	last := int64(0)
 	j := start(l, io.NopCloser(nil), func(number int64) {

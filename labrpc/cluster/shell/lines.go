@@ -23,7 +23,7 @@ func readHistory(path string, commands []string) *typed {
 	for i, line := range lines {
 		lines[i] = strings.TrimSuffix(line, "\n")
 	}
-	return &typed{path, lines[max(0, len(lines)-maxLines):], commands}
+	return &typed{path: path, lines: lines[max(0, len(lines)-maxLines):], commands: commands}
 }
 
 // Add adds a line. If it cannot be written, it is only missing the next time.

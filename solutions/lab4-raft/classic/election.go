@@ -18,7 +18,7 @@ func (rf *Raft) stand() {
 	rf.persist()
 	rf.rest()
 	last := rf.log.last()
-	args := &AskVoteArgs{rf.era, rf.me, last, rf.log.era(last)}
+	args := &AskVoteArgs{Era: rf.era, From: rf.me, Last: last, LastEra: rf.log.era(last)}
 	votes := 1
 	for peer := range rf.peers {
 		if peer == rf.me {

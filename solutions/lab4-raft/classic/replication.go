@@ -41,12 +41,18 @@ func (rf *Raft) bring(peer, era int) (more bool) {
 		return false
 	}
 	if rf.next[peer] <= rf.log.Base {
-		args := &TakeSnapshotArgs{era, rf.log.Base, rf.log.era(rf.log.Base), rf.snapshot}
+		args := &TakeSnapshotArgs{Era: era, UpTo: rf.log.Base, UpToEra: rf.log.era(rf.log.Base), Image: rf.snapshot}
 		rf.mu.Unlock()
 		return rf.sendSnapshot(peer, args)
 	}
 	after := rf.next[peer] - 1
-	args := &ReplicateArgs{era, after, rf.log.era(after), rf.log.from(after + 1), rf.committed}
+	args := &ReplicateArgs{
+		Era:       era,
+		After:     after,
+		AfterEra:  rf.log.era(after),
+		Records:   rf.log.from(after + 1),
+		Committed: rf.committed,
+	}
 	rf.mu.Unlock()
 	return rf.sendRecords(peer, args)
 }

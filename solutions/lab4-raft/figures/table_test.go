@@ -47,25 +47,29 @@ type tolerance struct {
 var untested = tolerance{text: "-"}
 
 func within(published, share float64) tolerance {
-	return tolerance{published * (1 - share), published * (1 + share), fmt.Sprintf("±%.0f %%", 100*share)}
+	return tolerance{
+		low:  published * (1 - share),
+		high: published * (1 + share),
+		text: fmt.Sprintf("±%.0f %%", 100*share),
+	}
 }
 
 func factor(published, by float64) tolerance {
-	return tolerance{published / by, published * by, fmt.Sprintf("factor %.0f", by)}
+	return tolerance{low: published / by, high: published * by, text: fmt.Sprintf("factor %.0f", by)}
 }
 
 func atMost(limit float64) tolerance {
-	return tolerance{math.Inf(-1), limit, "≤ " + number(limit)}
+	return tolerance{low: math.Inf(-1), high: limit, text: "≤ " + number(limit)}
 }
 
 func atLeast(limit float64) tolerance {
-	return tolerance{limit, math.Inf(1), "≥ " + number(limit)}
+	return tolerance{low: limit, high: math.Inf(1), text: "≥ " + number(limit)}
 }
 
 // errors3 returns three standard errors of a share p in the given number of runs.
 func errors3(p float64, runs int) tolerance {
 	e := 3 * math.Sqrt(p*(1-p)/float64(runs))
-	return tolerance{p - e, p + e, fmt.Sprintf("±%.2f pp", 100*e)}
+	return tolerance{low: p - e, high: p + e, text: fmt.Sprintf("±%.2f pp", 100*e)}
 }
 
 func (t tolerance) verdict(measured float64) string {
