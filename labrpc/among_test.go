@@ -42,7 +42,8 @@ func TestSectionsHaveTheirOwnNumbers(t *testing.T) {
 			w.Net().Start(id, func(env *labrpc.Env) { envs[id] = env })
 		}
 		second := func(id labrpc.NodeID) *labrpc.Env { return envs[id].Section(3, 3) }
-		require.Equal(w, []labrpc.NodeID{0, 2, 1, 6}, []labrpc.NodeID{second(3).ID(), second(5).ID(), envs[1].Section(0, 3).ID(), second(6).ID()})
+		ids := []labrpc.NodeID{second(3).ID(), second(5).ID(), envs[1].Section(0, 3).ID(), second(6).ID()}
+		require.Equal(w, []labrpc.NodeID{0, 2, 1, 6}, ids)
 		require.Len(w, second(6).Peers(), 3)
 		require.GreaterOrEqual(w, int(second(1).ID()), 3, "a node of another service is no peer")
 		for _, id := range []labrpc.NodeID{3, 6} {

@@ -48,7 +48,8 @@ func (e *ClientEnd) Call(method string, args, reply any) bool {
 	n := e.net
 	msg, err := wire.Marshal(args)
 	if err != nil {
-		n.problem(Problem{Rule: "Unsendable", Node: e.from, Text: fmt.Sprintf("the arguments of %s cannot be sent: %v", method, err)})
+		text := fmt.Sprintf("the arguments of %s cannot be sent: %v", method, err)
+		n.problem(Problem{Rule: "Unsendable", Node: e.from, Text: text})
 		return false
 	}
 	c := newCall(e, method, msg)
@@ -64,7 +65,8 @@ func (e *ClientEnd) Call(method string, args, reply any) bool {
 		return false
 	}
 	if err := answer.Unmarshal(reply); err != nil {
-		n.problem(Problem{Rule: "Unreadable", Node: e.from, Text: fmt.Sprintf("the reply of %s does not fit the caller's variable: %v", method, err)})
+		text := fmt.Sprintf("the reply of %s does not fit the caller's variable: %v", method, err)
+		n.problem(Problem{Rule: "Unreadable", Node: e.from, Text: text})
 		return false
 	}
 	return true
@@ -99,7 +101,13 @@ func (c *call) waits() bool { return !c.finished && (c.end.inc == nil || !c.end.
 
 //go:norace
 func newCall(e *ClientEnd, method string, args wire.Message) *call {
-	return &call{end: e, method: cloneString(method), args: args, done: make(chan struct{}, 1), expire: Choice{index: -1}}
+	return &call{
+		end:    e,
+		method: cloneString(method),
+		args:   args,
+		done:   make(chan struct{}, 1),
+		expire: Choice{index: -1},
+	}
 }
 
 //go:norace

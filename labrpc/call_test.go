@@ -73,7 +73,8 @@ func TestArgumentsAreCopiedWhenSent(t *testing.T) {
 	if labrpc.RaceEnabled {
 		t.Skip("this test has a data race")
 	}
-	simtest.Run(t, simtest.Options{Nodes: 2, Link: labrpc.Link{Delay: labrpc.Fixed(time.Second / 4)}}, func(w *simtest.World) {
+	link := labrpc.Link{Delay: labrpc.Fixed(time.Second / 4)}
+	simtest.Run(t, simtest.Options{Nodes: 2, Link: link}, func(w *simtest.World) {
 		d := &depot{make(chan *Cargo, 1)}
 		w.Net().Start(1, func(env *labrpc.Env) { env.Serve(d) })
 		sent := cargo()
@@ -113,7 +114,8 @@ func TestArgumentsMayBePassedByValue(t *testing.T) {
 }
 
 func TestCleanupAnswersManyCalls(t *testing.T) {
-	withDesk(t, simtest.Options{CallTimeout: time.Minute, Link: labrpc.Link{Delay: labrpc.Uniform(0, time.Second)}}, func(w *simtest.World, d *desk, end *labrpc.ClientEnd) {
+	o := simtest.Options{CallTimeout: time.Minute, Link: labrpc.Link{Delay: labrpc.Uniform(0, time.Second)}}
+	withDesk(t, o, func(w *simtest.World, d *desk, end *labrpc.ClientEnd) {
 		d.takes(10 * time.Second)
 		done := make(chan bool, 100)
 		for range 100 {

@@ -31,7 +31,16 @@ const (
 	Durable
 )
 
-var actNames = [...]string{Deliver: "deliver", Drop: "drop", Duplicate: "duplicate", Expire: "expire", Crash: "crash", Restart: "restart", Command: "command", Durable: "durable"}
+var actNames = [...]string{
+	Deliver:   "deliver",
+	Drop:      "drop",
+	Duplicate: "duplicate",
+	Expire:    "expire",
+	Crash:     "crash",
+	Restart:   "restart",
+	Command:   "command",
+	Durable:   "durable",
+}
 
 func (a Act) String() string {
 	if int(a) < len(actNames) && actNames[a] != "" {

@@ -39,7 +39,13 @@ func (n *Network) MakeEnd(name any) *ClientEnd {
 		}
 		named := &classicEnd{}
 		n.ends[name] = named
-		end = &ClientEnd{net: n, from: trace.Nobody, to: trace.Nobody, named: named, stream: &stream{key: uint64(len(n.ends)) << 48}}
+		end = &ClientEnd{
+			net:    n,
+			from:   trace.Nobody,
+			to:     trace.Nobody,
+			named:  named,
+			stream: &stream{key: uint64(len(n.ends)) << 48},
+		}
 	})
 	if end == nil {
 		panic(fmt.Sprintf("labrpc: MakeEnd: the name %v is already in use", name))

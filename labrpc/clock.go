@@ -154,7 +154,8 @@ func (a *alarms) renew(now time.Duration) {
 	for size < 4*(ahead+1) {
 		size *= 2
 	}
-	a.taken, a.used = make([]time.Duration, size), 0
+	a.taken = make([]time.Duration, size)
+	a.used = 0
 	for _, t := range old {
 		if t != 0 && t >= now {
 			a.take(t)

@@ -118,7 +118,9 @@ func (a *pendingCrash) before() bool { return a != nil && !a.after }
 //go:norace
 func (nd *node) point(of action, method string, save int64) *pendingCrash {
 	for _, a := range nd.crashes {
-		if a.of == of && (a.method == "" || a.method == method) && (of != actionSave || save > a.saves) {
+		sameMethod := a.method == "" || a.method == method
+		earlierSave := of == actionSave && save <= a.saves
+		if a.of == of && sameMethod && !earlierSave {
 			a.seen++
 		}
 	}

@@ -77,7 +77,8 @@ func TestCrashBetweenTwoSaves(t *testing.T) {
 	for _, disk := range []labrpc.Disk{{}, slowDisk} {
 		for k, want := range []string{"old, ", "old, snapshot", "log behind it, snapshot"} {
 			seen := &collector{}
-			simtest.Run(t, simtest.Options{Nodes: 2, CallTimeout: 50 * time.Millisecond, Checkers: []trace.Checker{seen}}, func(w *simtest.World) {
+			o := simtest.Options{Nodes: 2, CallTimeout: 50 * time.Millisecond, Checkers: []trace.Checker{seen}}
+			simtest.Run(t, o, func(w *simtest.World) {
 				w.Net().Disk(1).Save([]byte("old"), nil)
 				w.Net().SetDisk(1, disk)
 				w.Net().Start(1, func(env *labrpc.Env) { env.Serve(&archive{env}) })
@@ -98,7 +99,8 @@ func TestCrashBetweenTwoSaves(t *testing.T) {
 				require.EqualValues(w, 3, w.Net().Disk(1).Saves(), "a lost Save counts, too")
 			})
 			applied := seen.count(trace.Apply)
-			require.Equal(t, map[bool]int{true: 1}[disk != labrpc.Disk{}], applied, "on a slow disk the node crashes later")
+			require.Equal(t, map[bool]int{true: 1}[disk != labrpc.Disk{}], applied,
+				"on a slow disk the node crashes later")
 		}
 	}
 }

@@ -36,7 +36,13 @@ func Uniform(min, max time.Duration) Delay { return Delay{Min: min, Max: max} }
 // mean, the average is therefore larger than mean, and the standard deviation
 // smaller than stddev.
 func Normal(mean, stddev time.Duration) Delay {
-	return Delay{Min: max(0, mean-tails*stddev), Max: max(0, mean+tails*stddev), shape: normal, mean: mean, spread: stddev}
+	return Delay{
+		Min:    max(0, mean-tails*stddev),
+		Max:    max(0, mean+tails*stddev),
+		shape:  normal,
+		mean:   mean,
+		spread: stddev,
+	}
 }
 
 // Exponential returns delays with an exponential distribution. Delays above

@@ -88,7 +88,8 @@ func TestDelaysAreDistributedAsTheySay(t *testing.T) {
 				// probability of one in a million.
 				for i := 0; i < len(drawn); i += 50 {
 					if drawn[i] > 0 {
-						require.InDelta(t, c.below(float64(drawn[i])/float64(ms)), float64(i)/float64(len(drawn)), 0.012, "%v", drawn[i])
+						share := float64(i) / float64(len(drawn))
+						require.InDelta(t, c.below(float64(drawn[i])/float64(ms)), share, 0.012, "%v", drawn[i])
 					}
 				}
 			}

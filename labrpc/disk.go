@@ -88,7 +88,15 @@ func (d *disk) save(n *Network, inc *incarnation, i *Image) bool {
 	if owned {
 		d.cache = i
 		d.saves++
-		n.mail.put(op{kind: opEvent, inc: inc, event: &trace.Event{Kind: trace.Save, Node: int(inc.id()), Life: inc.number, N: d.saves, Bytes: size(i.state) + size(i.snapshot), Payload: i}})
+		saved := &trace.Event{
+			Kind:    trace.Save,
+			Node:    int(inc.id()),
+			Life:    inc.number,
+			N:       d.saves,
+			Bytes:   size(i.state) + size(i.snapshot),
+			Payload: i,
+		}
+		n.mail.put(op{kind: opEvent, inc: inc, event: saved})
 		if d.write != nil {
 			unhide()
 			d.write(d.saves, outside.Contents{State: i.state, Snapshot: i.snapshot})
@@ -104,7 +112,9 @@ func (d *disk) save(n *Network, inc *incarnation, i *Image) bool {
 func (d *disk) read() (cache, durable *Image, saves int64) {
 	hide()
 	d.mu.Lock()
-	cache, durable, saves = d.cache, d.durable, d.saves
+	cache = d.cache
+	durable = d.durable
+	saves = d.saves
 	d.mu.Unlock()
 	unhide()
 	return cache, durable, saves
@@ -186,8 +196,13 @@ func (n *Network) awaitDisk(nd *node) {
 		return
 	}
 	w := &d.writes[0]
-	d.done = &Choice{ID: newChance(n.cfg.Seed, diskKey, uint64(nd.id), uint64(w.number)).state, Act: Durable, At: w.at, To: nd.id,
-		fn: func() { n.written(nd) }}
+	d.done = &Choice{
+		ID:  newChance(n.cfg.Seed, diskKey, uint64(nd.id), uint64(w.number)).state,
+		Act: Durable,
+		At:  w.at,
+		To:  nd.id,
+		fn:  func() { n.written(nd) },
+	}
 	n.pending.add(d.done)
 }
 
@@ -202,7 +217,8 @@ func (n *Network) written(nd *node) {
 		n.crashAt(nd, at)
 		return
 	}
-	d.writes, d.done = d.writes[1:], nil
+	d.writes = d.writes[1:]
+	d.done = nil
 	d.keep(w.image)
 	n.event(trace.Event{Kind: trace.Durable, Node: int(nd.id), Life: nd.inc.number, N: w.number, Payload: w.image})
 	if at != nil {
@@ -239,7 +255,9 @@ func (n *Network) lose(nd *node, inc *incarnation) {
 	if d.done != nil {
 		n.pending.remove(d.done)
 	}
-	d.writes, d.held, d.done = nil, nil, nil
+	d.writes = nil
+	d.held = nil
+	d.done = nil
 	d.belongTo(nil)
 	for _, w := range writes {
 		n.event(trace.Event{Kind: trace.Refused, Node: int(nd.id), Life: inc.number, Text: lostWrite(w.number)})

@@ -49,7 +49,8 @@ type office struct {
 func withClerk(t *testing.T, d labrpc.Disk, body func(o *office)) []trace.Event {
 	t.Helper()
 	seen := &collector{}
-	simtest.Run(t, simtest.Options{Nodes: 2, CallTimeout: 100 * time.Millisecond, Checkers: []trace.Checker{seen}}, func(w *simtest.World) {
+	options := simtest.Options{Nodes: 2, CallTimeout: 100 * time.Millisecond, Checkers: []trace.Checker{seen}}
+	simtest.Run(t, options, func(w *simtest.World) {
 		o := &office{World: w, desk: &desk{w: w}, seen: seen}
 		w.Net().SetDisk(1, d)
 		w.Net().Start(0, func(env *labrpc.Env) { env.Serve(o.desk) })
@@ -83,7 +84,8 @@ func story(events []trace.Event) []string {
 		case e.Kind == trace.Crash:
 			lines = append(lines, strings.TrimSpace("crash "+e.Text))
 		default:
-			lines = append(lines, strings.Join(strings.Fields(fmt.Sprintln(e.Kind, e.Method, writeNumber.FindString(e.Text))), " "))
+			words := strings.Fields(fmt.Sprintln(e.Kind, e.Method, writeNumber.FindString(e.Text)))
+			lines = append(lines, strings.Join(words, " "))
 		}
 	}
 	return lines
@@ -191,7 +193,8 @@ func TestOnlyWhatComesAfterASaveIsHeld(t *testing.T) {
 			go env.Peers()[0].Call("desk.Ask", &Slip{2}, new(Slip))
 		})
 		began := w.Now()
-		require.True(w, w.Net().Ends(0)[1].Call("clerk.Peek", &Slip{3}, new(Slip)), "the reply may depend on what was saved")
+		require.True(w, w.Net().Ends(0)[1].Call("clerk.Peek", &Slip{3}, new(Slip)),
+			"the reply may depend on what was saved")
 		require.InDelta(w, writes10ms, w.Now()-began, 10)
 		w.Sleep(time.Millisecond)
 		require.Equal(w, []int{1, 2}, d.asked())
@@ -265,7 +268,8 @@ func TestWritesKeepTheirOrder(t *testing.T) {
 		require.InDelta(o, held+writes10ms, o.desk.askedAt()[0], 10)
 		require.Equal(o, "2", o.onDisk())
 	})
-	require.Equal(t, []string{"save 1 cached", "save 2 cached", "durable 1", "send desk.Ask", "durable 2", "reply to clerk.Pass"}, story(events))
+	want := []string{"save 1 cached", "save 2 cached", "durable 1", "send desk.Ask", "durable 2", "reply to clerk.Pass"}
+	require.Equal(t, want, story(events))
 }
 
 func TestCrashBetweenTwoWrites(t *testing.T) {
@@ -284,7 +288,12 @@ func TestLatencyIsTheSeeds(t *testing.T) {
 	latencies := func(seed uint64, noise bool) []time.Duration {
 		seen := &collector{}
 		synctest.Test(t, func(t *testing.T) {
-			n := labrpc.New(labrpc.Config{Nodes: []string{"a", "b"}, Seed: seed, Log: trace.NewLog(trace.Header{}, trace.Options{}), Settle: synctest.Wait})
+			n := labrpc.New(labrpc.Config{
+				Nodes:  []string{"a", "b"},
+				Seed:   seed,
+				Log:    trace.NewLog(trace.Header{}, trace.Options{}),
+				Settle: synctest.Wait,
+			})
 			n.Watch(seen)
 			var envs []*labrpc.Env
 			for id := range labrpc.NodeID(2) {
@@ -339,7 +348,12 @@ func (hasty) Next(now time.Duration, pending *labrpc.Pending) labrpc.Decision {
 func TestDiskDoneIsAChoice(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		seen := &collector{}
-		n := labrpc.New(labrpc.Config{Nodes: []string{"a"}, Log: trace.NewLog(trace.Header{}, trace.Options{}), Scheduler: hasty{}, Record: true})
+		n := labrpc.New(labrpc.Config{
+			Nodes:     []string{"a"},
+			Log:       trace.NewLog(trace.Header{}, trace.Options{}),
+			Scheduler: hasty{},
+			Record:    true,
+		})
 		n.Watch(seen)
 		n.SetDisk(0, labrpc.Disk{Latency: labrpc.Fixed(time.Hour)})
 		n.Start(0, func(env *labrpc.Env) {

@@ -268,7 +268,8 @@ func (n *Network) nodeEvent(inc *incarnation, e trace.Event) {
 		case trace.Save: // it was only in the cache
 			e = trace.Event{Kind: trace.Refused, Node: e.Node, Life: e.Life, Text: lostWrite(e.N)}
 		case trace.Apply:
-			e = trace.Event{Kind: trace.Refused, Node: e.Node, Life: e.Life, Text: fmt.Sprintf("applied %d after the crash", e.N)}
+			text := fmt.Sprintf("applied %d after the crash", e.N)
+			e = trace.Event{Kind: trace.Refused, Node: e.Node, Life: e.Life, Text: text}
 		}
 	}
 	if e.Kind == trace.Save {

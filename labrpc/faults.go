@@ -94,7 +94,8 @@ type Classic struct {
 func (f *Classic) Message(_, _ NodeID, reply bool, c *chance) outcome {
 	var out outcome
 	if f.Unreliable {
-		out.lost, out.lossKnown = c.hits(0.1), true
+		out.lost = c.hits(0.1)
+		out.lossKnown = true
 		if !reply {
 			out.delay = Uniform(0, 26*time.Millisecond).draw(c)
 		}

@@ -113,7 +113,8 @@ func TestUniformDelayStaysWithinItsBounds(t *testing.T) {
 func TestLossAnswersAtTheTimeout(t *testing.T) {
 	for name, lost := range map[string][2]labrpc.NodeID{"request": {0, 1}, "reply": {1, 0}} {
 		t.Run(name, func(t *testing.T) {
-			withDesk(t, simtest.Options{CallTimeout: 700 * time.Millisecond}, func(w *simtest.World, d *desk, end *labrpc.ClientEnd) {
+			o := simtest.Options{CallTimeout: 700 * time.Millisecond}
+			withDesk(t, o, func(w *simtest.World, d *desk, end *labrpc.ClientEnd) {
 				w.Net().SetLink(lost[0], lost[1], labrpc.Link{Loss: 1})
 				ok, took := ask(w, end, 1)
 				require.False(w, ok)
@@ -148,7 +149,8 @@ func TestCallReturnsWithinItsTimeoutWhateverTheHandlerDoes(t *testing.T) {
 }
 
 func TestLossRateIsTheLinks(t *testing.T) {
-	withDesk(t, simtest.Options{Link: labrpc.Link{Loss: 0.2}, CallTimeout: 100 * time.Millisecond}, func(w *simtest.World, d *desk, end *labrpc.ClientEnd) {
+	o := simtest.Options{Link: labrpc.Link{Loss: 0.2}, CallTimeout: 100 * time.Millisecond}
+	withDesk(t, o, func(w *simtest.World, d *desk, end *labrpc.ClientEnd) {
 		good := 0
 		for n := range 4000 {
 			if ok, _ := ask(w, end, n); ok {
@@ -182,8 +184,10 @@ func TestDuplicateRunsTheHandlerAgain(t *testing.T) {
 func TestReorderHoldsSomeMessages(t *testing.T) {
 	for name, from := range map[string]labrpc.NodeID{"requests": 0, "replies": 1} {
 		t.Run(name, func(t *testing.T) {
-			withDesk(t, simtest.Options{CallTimeout: 5 * time.Second}, func(w *simtest.World, d *desk, end *labrpc.ClientEnd) {
-				w.Net().SetLink(from, 1-from, labrpc.Link{Reorder: 0.5, ReorderBy: labrpc.Uniform(100*time.Millisecond, 300*time.Millisecond)})
+			o := simtest.Options{CallTimeout: 5 * time.Second}
+			withDesk(t, o, func(w *simtest.World, d *desk, end *labrpc.ClientEnd) {
+				by := labrpc.Uniform(100*time.Millisecond, 300*time.Millisecond)
+				w.Net().SetLink(from, 1-from, labrpc.Link{Reorder: 0.5, ReorderBy: by})
 				answers := make(chan int, 40)
 				for n := range 40 {
 					go func() {
@@ -250,7 +254,8 @@ func TestSlowMachineSlowsItsMessagesOnly(t *testing.T) {
 
 // SetSlow does not change messages that are under way.
 func TestSlowIsForWhatSetsOut(t *testing.T) {
-	withDesk(t, simtest.Options{Link: labrpc.Link{Delay: labrpc.Fixed(10 * time.Millisecond)}}, func(w *simtest.World, d *desk, end *labrpc.ClientEnd) {
+	o := simtest.Options{Link: labrpc.Link{Delay: labrpc.Fixed(10 * time.Millisecond)}}
+	withDesk(t, o, func(w *simtest.World, d *desk, end *labrpc.ClientEnd) {
 		go func() {
 			w.Sleep(5 * time.Millisecond)
 			w.Net().SetSlow(1, labrpc.Fixed(50*time.Millisecond))
@@ -263,7 +268,8 @@ func TestSlowIsForWhatSetsOut(t *testing.T) {
 }
 
 func TestCutIsOneWay(t *testing.T) {
-	withDesk(t, simtest.Options{CallTimeout: 100 * time.Millisecond}, func(w *simtest.World, d *desk, end *labrpc.ClientEnd) {
+	o := simtest.Options{CallTimeout: 100 * time.Millisecond}
+	withDesk(t, o, func(w *simtest.World, d *desk, end *labrpc.ClientEnd) {
 		w.Net().Cut(1, 0) // requests arrive, replies do not
 		ok, _ := ask(w, end, 1)
 		require.False(w, ok)
@@ -341,7 +347,10 @@ func TestTraceTellsWhatBecameOfAMessage(t *testing.T) {
 			require.Equal(t, e.Call, cause.Call)
 		}
 	}
-	require.Equal(t, []trace.Kind{trace.Send, trace.Deliver, trace.Send, trace.Deliver, trace.Send, trace.Drop, trace.Timeout}, kinds)
+	want := []trace.Kind{
+		trace.Send, trace.Deliver, trace.Send, trace.Deliver, trace.Send, trace.Drop, trace.Timeout,
+	}
+	require.Equal(t, want, kinds)
 }
 
 // A collector records all events.

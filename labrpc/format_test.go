@@ -26,12 +26,14 @@ type formatTerm int
 func FuzzSprintf(f *testing.F) {
 	var none any
 	values := []any{
-		0, -7, uint8(200), int64(1) << 40, formatTerm(3), true, "word", "a \"quote\"\n", []int{1, -2}, []string{}, []string(nil),
-		[]byte("bytes"), formatEntry{1, "x", []string{"a", "b"}}, formatEntry{}, []formatEntry{{2, 3, nil}}, formatRole(1),
-		struct{ A, B formatRole }{}, []any{1, "two", none}, &formatEntry{Term: 1}, map[string]int{"a": 1}, 1.5, errors.New("broken"),
-		time.Second, time.Unix(0, 0), [2]int{3, 4}, none, uintptr(9), 'x', struct{}{}, NodeID(2),
+		0, -7, uint8(200), int64(1) << 40, formatTerm(3), true, "word", "a \"quote\"\n", []int{1, -2},
+		[]string{}, []string(nil), []byte("bytes"), formatEntry{1, "x", []string{"a", "b"}}, formatEntry{},
+		[]formatEntry{{2, 3, nil}}, formatRole(1), struct{ A, B formatRole }{}, []any{1, "two", none},
+		&formatEntry{Term: 1}, map[string]int{"a": 1}, 1.5, errors.New("broken"), time.Second, time.Unix(0, 0),
+		[2]int{3, 4}, none, uintptr(9), 'x', struct{}{}, NodeID(2),
 	}
-	for _, format := range []string{"", "plain", "%d", "%v and %+v", "%s", "%q", "%t", "100%% %d%%", "%", "%5d", "%x", "%!", "a%"} {
+	formats := []string{"", "plain", "%d", "%v and %+v", "%s", "%q", "%t", "100%% %d%%", "%", "%5d", "%x", "%!", "a%"}
+	for _, format := range formats {
 		for i := range values {
 			f.Add(format, i, i+1)
 		}

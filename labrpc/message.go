@@ -34,7 +34,16 @@ func (n *Network) request(c *call) {
 		s.sent++
 	}
 	c.id = c.chance.state
-	c.expire = Choice{index: -1, ID: c.id ^ 1, Act: Expire, At: even(n.at + n.timeout), From: e.from, To: c.to, Method: c.method, call: c}
+	c.expire = Choice{
+		index:  -1,
+		ID:     c.id ^ 1,
+		Act:    Expire,
+		At:     even(n.at + n.timeout),
+		From:   e.from,
+		To:     c.to,
+		Method: c.method,
+		call:   c,
+	}
 	switch {
 	case refused:
 		n.event(trace.Event{Kind: trace.Refused, Node: int(e.from), Life: e.inc.number, Method: c.method,
@@ -65,7 +74,13 @@ func (n *Network) sendRequest(c *call, reachable bool) {
 	n.await(c)
 	f := n.cfg.Faults.Message(e.from, c.to, false, &c.chance)
 	f.lost = f.lost || !reachable
-	c.message = Choice{From: e.from, To: c.to, Method: c.method, call: c, carry: carried{cause: c.send, lossKnown: f.lossKnown}}
+	c.message = Choice{
+		From:   e.from,
+		To:     c.to,
+		Method: c.method,
+		call:   c,
+		carry:  carried{cause: c.send, lossKnown: f.lossKnown},
+	}
 	n.launch(&c.message, f, n.at)
 }
 
@@ -111,8 +126,18 @@ func (n *Network) unanswered(c *call) {
 //go:norace
 func (n *Network) sendReply(c *call, msg wire.Message, inc *incarnation) {
 	from := inc.id()
-	send := n.event(trace.Event{Kind: trace.Send, Node: int(from), Life: inc.number, From: int(from), To: int(c.end.from), Call: c.number,
-		Reply: true, Method: c.method, Bytes: msg.Size(), Payload: msg})
+	send := n.event(trace.Event{
+		Kind:    trace.Send,
+		Node:    int(from),
+		Life:    inc.number,
+		From:    int(from),
+		To:      int(c.end.from),
+		Call:    c.number,
+		Reply:   true,
+		Method:  c.method,
+		Bytes:   msg.Size(),
+		Payload: msg,
+	})
 	n.count(c.end.stream, c.method, from, func(t *Tally) { t.Replies++; t.Bytes += int64(msg.Size()) })
 	if c.answered {
 		n.event(trace.Event{Kind: trace.Drop, Node: int(c.end.from), Cause: send, From: int(from), To: int(c.end.from),
@@ -125,7 +150,14 @@ func (n *Network) sendReply(c *call, msg wire.Message, inc *incarnation) {
 	if back.index >= 0 {
 		back = new(Choice) // the request is still there, to be delivered again
 	}
-	*back = Choice{From: from, To: c.end.from, Method: c.method, Reply: true, call: c, carry: carried{cause: send, lossKnown: f.lossKnown}}
+	*back = Choice{
+		From:   from,
+		To:     c.end.from,
+		Method: c.method,
+		Reply:  true,
+		call:   c,
+		carry:  carried{cause: send, lossKnown: f.lossKnown},
+	}
 	n.launch(back, f, n.at)
 }
 
@@ -138,7 +170,8 @@ func (n *Network) launch(c *Choice, f outcome, now time.Duration) {
 		c.ID ^= 4
 	}
 	f.delay += n.slow(c.From, &c.call.chance) + n.slow(c.To, &c.call.chance)
-	c.Act, c.At = Deliver, even(now+f.delay)
+	c.Act = Deliver
+	c.At = even(now + f.delay)
 	if f.delay == 0 {
 		c.At = now
 	}

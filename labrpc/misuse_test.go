@@ -46,7 +46,10 @@ func TestMisuseIsASentence(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			var got []labrpc.Problem
 			synctest.Test(t, func(t *testing.T) {
-				n := labrpc.New(labrpc.Config{Nodes: []string{"a", "b"}, OnProblem: func(p labrpc.Problem) { got = append(got, p) }})
+				n := labrpc.New(labrpc.Config{
+					Nodes:     []string{"a", "b"},
+					OnProblem: func(p labrpc.Problem) { got = append(got, p) },
+				})
 				defer n.Cleanup()
 				n.Start(1, func(env *labrpc.Env) { env.Serve(&shop{}) })
 				end := n.Ends(0)[1]
@@ -90,7 +93,10 @@ func (booth) Ignores(method string) bool { return method == "Buy" }
 func TestIgnoredMethodIsNoMistake(t *testing.T) {
 	var got []string
 	synctest.Test(t, func(t *testing.T) {
-		n := labrpc.New(labrpc.Config{Nodes: []string{"a", "b"}, OnProblem: func(p labrpc.Problem) { got = append(got, p.Text) }})
+		n := labrpc.New(labrpc.Config{
+			Nodes:     []string{"a", "b"},
+			OnProblem: func(p labrpc.Problem) { got = append(got, p.Text) },
+		})
 		defer n.Cleanup()
 		n.Start(1, func(env *labrpc.Env) { env.Serve(booth{}) })
 		end := n.Ends(0)[1]

@@ -104,7 +104,13 @@ func New(cfg Config) *Network {
 	if cfg.CallTimeout == 0 {
 		cfg.CallTimeout = DefaultCallTimeout
 	}
-	n := &Network{cfg: cfg, timeout: cfg.CallTimeout, start: time.Now(), jobs: make(chan job), stopped: make(chan struct{})}
+	n := &Network{
+		cfg:     cfg,
+		timeout: cfg.CallTimeout,
+		start:   time.Now(),
+		jobs:    make(chan job),
+		stopped: make(chan struct{}),
+	}
 	switch cfg.Scheduler.(type) {
 	case ByTime, *Replay:
 	default:
@@ -218,7 +224,9 @@ func (n *Network) record(inc *incarnation, e trace.Event) {
 //
 //go:norace
 func keepEvent(e trace.Event) *trace.Event {
-	e.Key, e.Value, e.Text = cloneString(e.Key), cloneString(e.Value), cloneString(e.Text)
+	e.Key = cloneString(e.Key)
+	e.Value = cloneString(e.Value)
+	e.Text = cloneString(e.Text)
 	return &e
 }
 

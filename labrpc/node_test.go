@@ -19,7 +19,8 @@ import (
 // goroutines do afterwards has no effect.
 func TestPastLifeIsRefused(t *testing.T) {
 	seen := &collector{}
-	simtest.Run(t, simtest.Options{Nodes: 2, CallTimeout: 100 * time.Millisecond, Checkers: []trace.Checker{seen}}, func(w *simtest.World) {
+	o := simtest.Options{Nodes: 2, CallTimeout: 100 * time.Millisecond, Checkers: []trace.Checker{seen}}
+	simtest.Run(t, o, func(w *simtest.World) {
 		d := &desk{w: w}
 		w.Net().Start(1, func(env *labrpc.Env) { env.Serve(d) })
 		var envs []*labrpc.Env
@@ -54,7 +55,8 @@ func TestPastLifeIsRefused(t *testing.T) {
 // problem.
 func TestMessageToAStartingMachineIsLost(t *testing.T) {
 	seen := &collector{}
-	simtest.Run(t, simtest.Options{Nodes: 2, CallTimeout: 100 * time.Millisecond, Checkers: []trace.Checker{seen}}, func(w *simtest.World) {
+	o := simtest.Options{Nodes: 2, CallTimeout: 100 * time.Millisecond, Checkers: []trace.Checker{seen}}
+	simtest.Run(t, o, func(w *simtest.World) {
 		d := &desk{w: w}
 		go w.Net().Start(1, func(env *labrpc.Env) {
 			time.Sleep(time.Second)
@@ -77,7 +79,9 @@ func TestApplyIsInTheNameOfALife(t *testing.T) {
 	seen := &collector{}
 	var problems []string
 	n := labrpc.New(labrpc.Config{
-		Nodes: []string{"a"}, Log: trace.NewLog(trace.Header{}, trace.Options{}), OnProblem: func(p labrpc.Problem) { problems = append(problems, p.Rule) },
+		Nodes:     []string{"a"},
+		Log:       trace.NewLog(trace.Header{}, trace.Options{}),
+		OnProblem: func(p labrpc.Problem) { problems = append(problems, p.Rule) },
 	})
 	n.Watch(seen)
 	var envs []*labrpc.Env
@@ -115,7 +119,8 @@ func TestApplyIsInTheNameOfALife(t *testing.T) {
 }
 
 func TestCrashedServerDoesNotReply(t *testing.T) {
-	withDesk(t, simtest.Options{CallTimeout: 200 * time.Millisecond}, func(w *simtest.World, d *desk, end *labrpc.ClientEnd) {
+	o := simtest.Options{CallTimeout: 200 * time.Millisecond}
+	withDesk(t, o, func(w *simtest.World, d *desk, end *labrpc.ClientEnd) {
 		d.takes(50 * time.Millisecond)
 		go func() {
 			w.Sleep(10 * time.Millisecond)

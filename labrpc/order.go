@@ -38,10 +38,16 @@ type rank struct {
 
 //go:norace
 func (a *rank) compare(b *rank) int {
-	if c := cmp.Or(cmp.Compare(a.node, b.node), cmp.Compare(a.part, b.part), cmp.Compare(a.class, b.class)); c != 0 || a.class == 0 {
+	c := cmp.Or(cmp.Compare(a.node, b.node), cmp.Compare(a.part, b.part), cmp.Compare(a.class, b.class))
+	if c != 0 || a.class == 0 {
 		return c
 	}
-	return cmp.Or(cmp.Compare(a.kind, b.kind), cmp.Compare(a.id, b.id), cmp.Compare(a.method, b.method), cmp.Compare(a.hash, b.hash))
+	return cmp.Or(
+		cmp.Compare(a.kind, b.kind),
+		cmp.Compare(a.id, b.id),
+		cmp.Compare(a.method, b.method),
+		cmp.Compare(a.hash, b.hash),
+	)
 }
 
 // inOrder sorts ops that happened at the same time, so that their order does not
@@ -89,13 +95,22 @@ func (n *Network) sort(ops []op) {
 		r := rank{op: ops[i], kind: ops[i].kind, class: 2}
 		switch o := &r.op; o.kind {
 		case opCall:
-			r.node, r.id, r.method, r.hash = o.call.end.from, n.streamOf(o.call.end).key, o.call.method, o.call.args.Hash()
+			r.node = o.call.end.from
+			r.id = n.streamOf(o.call.end).key
+			r.method = o.call.method
+			r.hash = o.call.args.Hash()
 		case opReply:
-			r.node, r.id, r.method, r.hash = o.inc.id(), o.call.id, o.call.method, o.msg.Hash()
+			r.node = o.inc.id()
+			r.id = o.call.id
+			r.method = o.call.method
+			r.hash = o.msg.Hash()
 		case opDead:
-			r.node, r.id, r.method = o.inc.id(), o.call.id, o.call.method
+			r.node = o.inc.id()
+			r.id = o.call.id
+			r.method = o.call.method
 		case opEvent:
-			r.node, r.class = NodeID(o.event.Node), 0
+			r.node = NodeID(o.event.Node)
+			r.class = 0
 			if o.event.Kind == trace.State {
 				r.class, r.method = 1, o.event.Key
 			}

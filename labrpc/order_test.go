@@ -17,7 +17,8 @@ func orderedLife(id NodeID) *incarnation { return &incarnation{node: &node{id: i
 func callOp(t *testing.T, from NodeID, number uint64, term int) op {
 	msg, err := wire.Marshal(term)
 	require.NoError(t, err)
-	return op{kind: opCall, call: &call{end: &ClientEnd{from: from, stream: &stream{key: number}}, method: "raft.Vote", args: msg}}
+	end := &ClientEnd{from: from, stream: &stream{key: number}}
+	return op{kind: opCall, call: &call{end: end, method: "raft.Vote", args: msg}}
 }
 
 func eventOp(id NodeID, kind trace.Kind, text string) op {
@@ -31,7 +32,8 @@ func TestOrderDependsOnTheContentsOnly(t *testing.T) {
 	require.NoError(t, err)
 	ops := []op{
 		callOp(t, 0, 1, 7), callOp(t, 0, 2, 7), callOp(t, 0, 2, 8), callOp(t, 1, 1<<32, 7),
-		{kind: opReply, inc: orderedLife(0), call: &call{id: 5}, msg: msg}, {kind: opReply, inc: orderedLife(0), call: &call{id: 4}, msg: msg},
+		{kind: opReply, inc: orderedLife(0), call: &call{id: 5}, msg: msg},
+		{kind: opReply, inc: orderedLife(0), call: &call{id: 4}, msg: msg},
 		{kind: opDead, inc: orderedLife(2), call: &call{id: 3}},
 		eventOp(1, trace.LogLine, "one line of node 1"),
 	}

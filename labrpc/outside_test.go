@@ -117,7 +117,8 @@ func TestACarrierReportsALoss(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		n := labrpc.New(labrpc.Config{Nodes: []string{"S0", "S1"}})
 		defer n.Cleanup()
-		outside.Of(n).Away(1, func(_ int, _ string, _ wire.Message, answer outside.Receiver) { answer(wire.Message{}, false) })
+		refuse := func(_ int, _ string, _ wire.Message, answer outside.Receiver) { answer(wire.Message{}, false) }
+		outside.Of(n).Away(1, refuse)
 		began := time.Now()
 		n.Start(0, func(env *labrpc.Env) { require.False(t, env.Peer(1).Call("Safe.Keep", &Note{}, new(Note))) })
 		require.Less(t, time.Since(began), time.Millisecond)

@@ -28,7 +28,8 @@ func TestPendingGoesByTimeThenByArrival(t *testing.T) {
 			in = append(in[:i], in[i+1:]...)
 		default:
 			c := p.Earliest()
-			require.False(t, c.At < last.At || c.At == last.At && c.seq < last.seq && last.index < 0, "%v after %v", c, last)
+			early := c.At < last.At || c.At == last.At && c.seq < last.seq && last.index < 0
+			require.False(t, early, "%v after %v", c, last)
 			p.remove(c)
 			last = *c
 			for i := range in {

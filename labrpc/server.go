@@ -106,7 +106,8 @@ func MakeService(rcvr any) *Service {
 		}
 		h := handler{fn: m.Func, rcvr: svc.rcvr, args: m.Type.In(1), reply: m.Type.In(2).Elem()}
 		if h.args.Kind() == reflect.Pointer {
-			h.args, h.byPointer = h.args.Elem(), true
+			h.args = h.args.Elem()
+			h.byPointer = true
 		}
 		svc.methods[m.Name] = h
 	}
@@ -118,7 +119,8 @@ func MakeService(rcvr any) *Service {
 func (s *Server) handler(svcMeth string) (handler, *Problem) {
 	dot := strings.LastIndexByte(svcMeth, '.')
 	if dot < 0 {
-		return handler{}, &Problem{Rule: "UnknownService", Text: fmt.Sprintf("the method of a Call must have the form %q, not %q", "Type.Method", svcMeth)}
+		text := fmt.Sprintf("the method of a Call must have the form %q, not %q", "Type.Method", svcMeth)
+		return handler{}, &Problem{Rule: "UnknownService", Text: text}
 	}
 	services := *s.known()
 	svc, ok := services[svcMeth[:dot]]
@@ -135,7 +137,8 @@ func (s *Server) handler(svcMeth string) (handler, *Problem) {
 	}
 	if form, ok := svc.others[svcMeth[dot+1:]]; ok {
 		return handler{}, &Problem{Rule: "WrongSignature", Text: fmt.Sprintf(
-			"%s cannot be called by other nodes: it is a %s, but must be a func(args *A, reply *R) without a result", svcMeth, form)}
+			"%s cannot be called by other nodes: it is a %s, "+
+				"but must be a func(args *A, reply *R) without a result", svcMeth, form)}
 	}
 	return handler{}, &Problem{Rule: "UnknownService", Text: fmt.Sprintf(
 		"%s was called, but %s has no such method; it has: %s", svcMeth, svc.name, list(svc.methods))}
@@ -211,7 +214,8 @@ func (n *Network) serve(j job) {
 	}
 	args := reflect.New(h.args)
 	if err := c.request().UnmarshalValue(args); err != nil {
-		n.problem(Problem{Rule: "Unreadable", Node: inc.id(), Text: fmt.Sprintf("the arguments of %s do not fit its handler: %v", c.method, err)})
+		text := fmt.Sprintf("the arguments of %s do not fit its handler: %v", c.method, err)
+		n.problem(Problem{Rule: "Unreadable", Node: inc.id(), Text: text})
 		return
 	}
 	if !h.byPointer {
@@ -221,7 +225,8 @@ func (n *Network) serve(j job) {
 	h.fn.Call([]reflect.Value{h.rcvr, args, reply})
 	msg, err := wire.MarshalReply(reply.Interface(), c.method)
 	if err != nil {
-		n.problem(Problem{Rule: "Unsendable", Node: inc.id(), Text: fmt.Sprintf("the reply of %s cannot be sent: %v", c.method, err)})
+		text := fmt.Sprintf("the reply of %s cannot be sent: %v", c.method, err)
+		n.problem(Problem{Rule: "Unsendable", Node: inc.id(), Text: text})
 		return
 	}
 	answered = true

@@ -41,7 +41,8 @@ func TestIsolatedServersDoNotCount4B(t *testing.T) {
 		for _, servers := range []int{3, 4, 5, 7} {
 			for _, who := range []string{"leader", "follower"} {
 				for _, timeouts := range []float64{0, 3} {
-					t.Run(fmt.Sprintf("%s/%d servers/%s/%v timeouts", name, servers, who, timeouts), func(t *testing.T) {
+					subtest := fmt.Sprintf("%s/%d servers/%s/%v timeouts", name, servers, who, timeouts)
+					t.Run(subtest, func(t *testing.T) {
 						rafttest.Run(t, raft.MakeWith, rafttest.Options{Servers: servers}, func(c *cluster) {
 							leader := c.WaitForLeader()
 							away := leader

@@ -20,7 +20,8 @@ func TestShardLeavesDuringAMove5E(t *testing.T) {
 			made := kvtest.Sharded(kvtest.Of(raft.MakeWith, kvraft.MakeKV, kvraft.MakeClerk), kvraft.MakeShardClerk)
 			kvtest.Run(t, made, kvtest.Options{Servers: 3, Groups: 2, Clients: 2}, func(c *kvtest.Cluster) {
 				for _, p := range c.Group(0) {
-					c.Net().SetLink(p, c.Host(0), labrpc.Link{Delay: labrpc.Fixed(time.Duration(wait) * 80 * time.Millisecond)})
+					delay := labrpc.Fixed(time.Duration(wait) * 80 * time.Millisecond)
+					c.Net().SetLink(p, c.Host(0), labrpc.Link{Delay: delay})
 				}
 				for shard := range 3 {
 					home := c.HomeOf(shard)

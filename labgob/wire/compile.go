@@ -115,12 +115,15 @@ func newReceivePlan(from *sendPlan, t reflect.Type) *receivePlan {
 		name := shape.Base.String()
 		if shape.Base.Kind() != reflect.Struct || shape.Dec != gobtype.No {
 			if !compatible(from.root, t, make(map[reflect.Type]any)) {
-				panic(fmt.Errorf("labgob: a %s was sent and cannot be received as a %s; use the same type on both sides", from, shape.Base))
+				panic(fmt.Errorf("labgob: a %s was sent and cannot be received as a %s; "+
+					"use the same type on both sides", from, shape.Base))
 			}
 		}
 		plan.root = c.compile(from.root, t, name)
-		if plan.root.op == opStruct && plan.root.matched == 0 && shape.Base.NumField() > 0 && len(from.root.fields) > 0 {
-			panic(fmt.Errorf("labgob: a %s was sent and cannot be received as a %s: no fields matched; fields are matched by name", from, shape.Base))
+		bothHaveFields := plan.root.op == opStruct && shape.Base.NumField() > 0 && len(from.root.fields) > 0
+		if bothHaveFields && plan.root.matched == 0 {
+			panic(fmt.Errorf("labgob: a %s was sent and cannot be received as a %s: "+
+				"no fields matched; fields are matched by name", from, shape.Base))
 		}
 	})
 	return plan

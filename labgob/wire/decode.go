@@ -55,7 +55,8 @@ func (d *decoder) float() float64 {
 }
 
 func (d *decoder) overflow(n *receiver, x any) {
-	d.fail(fmt.Errorf("labgob: %v is too large for %s, which has type %s; use the same type on both sides", x, n.name, n.typ))
+	d.fail(fmt.Errorf("labgob: %v is too large for %s, which has type %s; use the same type on both sides",
+		x, n.name, n.typ))
 }
 
 func (d *decoder) int(n *receiver, p unsafe.Pointer) {
@@ -327,7 +328,9 @@ func (d *decoder) iface(n *receiver, p unsafe.Pointer) {
 		return
 	}
 	if !named.typ.AssignableTo(n.typ) {
-		d.fail(fmt.Errorf("labgob: a %s was sent in an interface and cannot be stored in %s, because it does not have the methods of %s; use the same type on both sides", named.typ, n.name, n.typ))
+		d.fail(fmt.Errorf("labgob: a %s was sent in an interface and cannot be stored in %s, "+
+			"because it does not have the methods of %s; use the same type on both sides",
+			named.typ, n.name, n.typ))
 	}
 	reflect.NewAt(n.typ, p).Elem().Set(v.Elem())
 }
@@ -337,7 +340,8 @@ func (d *decoder) unknown(from, length int) {
 	if d.from == nil {
 		d.fail(errDamaged)
 	}
-	d.fail(fmt.Errorf("labgob: another process has sent a %s in an interface, and this process has not registered that type; call labgob.Register in func init()",
+	d.fail(fmt.Errorf("labgob: another process has sent a %s in an interface, "+
+		"and this process has not registered that type; call labgob.Register in func init()",
 		readString(d.buf, from, length)))
 }
 

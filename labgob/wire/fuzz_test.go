@@ -41,7 +41,8 @@ var basic = []reflect.Type{
 // behind has the types of the values in random interfaces.
 var behind = []reflect.Type{
 	reflect.TypeFor[int](), reflect.TypeFor[string](), reflect.TypeFor[entry](), reflect.TypeFor[*tree](),
-	reflect.TypeFor[[]string](), reflect.TypeFor[map[string]any](), reflect.TypeFor[[]any](), reflect.TypeFor[time.Time](),
+	reflect.TypeFor[[]string](), reflect.TypeFor[map[string]any](), reflect.TypeFor[[]any](),
+	reflect.TypeFor[time.Time](),
 	reflect.TypeFor[uint16](), reflect.TypeFor[Base](),
 }
 
@@ -65,7 +66,10 @@ func (m maker) typ(depth int) reflect.Type {
 	case 2:
 		return reflect.ArrayOf(m.IntN(4), m.typ(depth-1))
 	case 3:
-		keys := []reflect.Type{reflect.TypeFor[string](), reflect.TypeFor[int](), reflect.TypeFor[term](), reflect.TypeFor[[2]int8](), reflect.TypeFor[uint8](), reflect.TypeFor[Base]()}
+		keys := []reflect.Type{
+			reflect.TypeFor[string](), reflect.TypeFor[int](), reflect.TypeFor[term](),
+			reflect.TypeFor[[2]int8](), reflect.TypeFor[uint8](), reflect.TypeFor[Base](),
+		}
 		return reflect.MapOf(keys[m.IntN(len(keys))], m.typ(depth-1))
 	}
 	var fields []reflect.StructField

@@ -181,7 +181,8 @@ func (c *sendCompiler) compile(t reflect.Type) (*sender, int) {
 		}
 		n.static = static
 	case reflect.Interface:
-		n.op, n.empty = opInterface, b.NumMethod() == 0
+		n.op = opInterface
+		n.empty = b.NumMethod() == 0
 	default:
 		panic(fmt.Errorf("labgob: a %s cannot be encoded", b))
 	}
@@ -290,7 +291,8 @@ func (c *receiveCompiler) compile(from *sender, t reflect.Type, what string) *re
 	}
 	b := shape.Base
 	if b.Kind() == reflect.Struct && from.op != opStruct {
-		panic(fmt.Errorf("labgob: %s was sent as a %s and cannot be received as the struct %s; use the same type on both sides", what, from, b))
+		panic(fmt.Errorf("labgob: %s was sent as a %s and cannot be received as the struct %s; "+
+			"use the same type on both sides", what, from, b))
 	}
 	if n := c.done[typePair{from, b}]; n != nil {
 		return n
@@ -324,10 +326,16 @@ func (c *receiveCompiler) fields(n *receiver, from *sender, b reflect.Type) {
 		}
 		place := b.String() + "." + sent.name
 		if !compatible(sent.node, f.Type, make(map[reflect.Type]any)) {
-			panic(fmt.Errorf("labgob: field %s of %s was sent as a %s and cannot be received as a %s in %s; use the same type on both sides",
+			panic(fmt.Errorf("labgob: field %s of %s was sent as a %s and cannot be received as a %s in %s; "+
+				"use the same type on both sides",
 				sent.name, from, sent.node, f.Type, b))
 		}
-		to := storedField{name: sent.name, typ: f.Type, node: c.compile(sent.node, f.Type, place), pointer: f.Type.Kind() == reflect.Pointer}
+		to := storedField{
+			name:    sent.name,
+			typ:     f.Type,
+			node:    c.compile(sent.node, f.Type, place),
+			pointer: f.Type.Kind() == reflect.Pointer,
+		}
 		if off, direct := offset(b, f.Index); direct {
 			to.off = off
 		} else {

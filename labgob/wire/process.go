@@ -42,7 +42,8 @@ func (w *Writer) Append(b []byte, m Message) []byte {
 	number, known := w.numbers[plan]
 	if n := gobtype.Registered(nil); n != w.registered {
 		names, known = describeRegistered(), false
-		w.registered, w.numbers = n, make(map[*sendPlan]uint64)
+		w.registered = n
+		w.numbers = make(map[*sendPlan]uint64)
 	}
 	if !known {
 		number = uint64(len(w.numbers) + 1)
@@ -234,7 +235,14 @@ func describe(roots map[string]*sender) []byte {
 	}
 	for i := 0; i < len(queue); i++ {
 		n := queue[i]
-		t := describedType{Op: n.op, Name: n.typ.String(), Size: n.size, Length: n.length, Key: index(n.key), Elem: index(n.elem)}
+		t := describedType{
+			Op:     n.op,
+			Name:   n.typ.String(),
+			Size:   n.size,
+			Length: n.length,
+			Key:    index(n.key),
+			Elem:   index(n.elem),
+		}
 		if n.op == opSelf {
 			t.Enc = n.raw.Enc
 		}
@@ -270,7 +278,11 @@ func (d *dialect) read(text []byte) (map[string]*sendPlan, error) {
 	}
 	for i, t := range described.Types {
 		n := nodes[i]
-		n.op, n.away, n.size, n.length, n.raw.Enc = t.Op, t.Name, t.Size, t.Length, t.Enc
+		n.op = t.Op
+		n.away = t.Name
+		n.size = t.Size
+		n.length = t.Length
+		n.raw.Enc = t.Enc
 		valid = valid && t.Op <= opSelf && t.Length >= 0
 		switch t.Op {
 		case opMap:

@@ -36,8 +36,17 @@ func init() {
 }
 
 func sampleOrder() order {
-	return order{ID: -7, Paid: true, Price: 2.5, Weights: [2]uint8{1, 2}, Notes: map[string][]byte{"a": {1}, "b": nil},
-		Next: &order{ID: 8, Extra: line{"tea", 3}}, Placed: time.Unix(1000, 5).UTC(), Extra: &order{Extra: []string{"x"}}, Lines: []line{{"milk", 1}, {}}}
+	return order{
+		ID:      -7,
+		Paid:    true,
+		Price:   2.5,
+		Weights: [2]uint8{1, 2},
+		Notes:   map[string][]byte{"a": {1}, "b": nil},
+		Next:    &order{ID: 8, Extra: line{"tea", 3}},
+		Placed:  time.Unix(1000, 5).UTC(),
+		Extra:   &order{Extra: []string{"x"}},
+		Lines:   []line{{"milk", 1}, {}},
+	}
 }
 
 // pass sends messages through one connection, and changes their bytes on the way.
@@ -81,7 +90,8 @@ func TestFieldsOfAnotherVersion(t *testing.T) {
 	require.Equal(t, line{Goods: "tea"}, got.Next.Extra)
 
 	var wrong struct{ ID string }
-	require.ErrorContains(t, pass(t, same, sampleOrder())[0].Unmarshal(&wrong), "field ID of wire_test.order was sent as a int64")
+	received := pass(t, same, sampleOrder())[0]
+	require.ErrorContains(t, received.Unmarshal(&wrong), "field ID of wire_test.order was sent as a int64")
 }
 
 // Types are described once, and registered types again when there are more.

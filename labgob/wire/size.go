@@ -14,7 +14,9 @@ type preamble struct {
 }
 
 // basicTypes has the numbers that gob documents.
-var basicTypes = map[op]int64{opBool: 1, opInt: 2, opUint: 3, opFloat: 4, opBytes: 5, opString: 6, opComplex: 7, opInterface: 8}
+var basicTypes = map[op]int64{
+	opBool: 1, opInt: 2, opUint: 3, opFloat: 4, opBytes: 5, opString: 6, opComplex: 7, opInterface: 8,
+}
 
 // A place is a type that no other package can use.
 type place int8

@@ -23,7 +23,8 @@ func prints(t reflect.Type) bool {
 // calls it. This is so for messages and for structs with more than three fields: that of a
 // command in lab 5 omits the client and the serial number, which show whether it is a retry.
 func summarizes(t reflect.Type) bool {
-	return t.Kind() == reflect.Struct && (t.NumField() > 3 || strings.HasSuffix(t.Name(), "Args") || strings.HasSuffix(t.Name(), "Reply"))
+	isMessage := strings.HasSuffix(t.Name(), "Args") || strings.HasSuffix(t.Name(), "Reply")
+	return t.Kind() == reflect.Struct && (t.NumField() > 3 || isMessage)
 }
 
 // prints reports whether the String method of a type describes its values.
@@ -81,7 +82,8 @@ func (r *renderer) printed(n *sender) bool {
 	if plan.err != nil {
 		return false
 	}
-	v, d := reflect.New(n.typ), decoder{buf: r.buf, pos: r.pos}
+	v := reflect.New(n.typ)
+	d := decoder{buf: r.buf, pos: r.pos}
 	if caught(func() { d.value(plan.root, v.UnsafePointer()) }) != nil {
 		return false
 	}

@@ -81,7 +81,9 @@ func (m *message) room() []byte { return m.space[:0] }
 
 //go:norace
 func (m *message) seal(plan *sendPlan, body []byte, size int) {
-	m.plan, m.body, m.size = plan, body, size
+	m.plan = plan
+	m.body = body
+	m.size = size
 }
 
 //go:norace
@@ -114,7 +116,8 @@ func (m Message) UnmarshalValue(ptr reflect.Value) error {
 		return errors.New("labgob: the message is empty")
 	}
 	if ptr.Kind() != reflect.Pointer || ptr.IsNil() {
-		return fmt.Errorf("labgob: a %s can only be stored through a pointer that is not nil; pass the address of a variable", plan)
+		return fmt.Errorf("labgob: a %s can only be stored through a pointer that is not nil; "+
+			"pass the address of a variable", plan)
 	}
 	t := ptr.Type().Elem()
 	to := receivePlanFor(plan, t)

@@ -68,7 +68,9 @@ func TestWhatCannotTravelIsNamed(t *testing.T) {
 		{
 			what:  "unregistered",
 			value: []entry{{}, {Command: unknown{1}}},
-			names: []string{"[]wire_test.entry[1].Command", "wire_test.unknown", "labgob.Register(wire_test.unknown{})"},
+			names: []string{
+				"[]wire_test.entry[1].Command", "wire_test.unknown", "labgob.Register(wire_test.unknown{})",
+			},
 		},
 		{"deeper", map[string]any{"k": []any{&unknown{}}}, []string{"[k][0]", "wire_test.unknown"}},
 		{"channel", &withChan{}, []string{"wire_test.withChan.Entries[].Done", "chan"}},

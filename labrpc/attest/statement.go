@@ -51,7 +51,8 @@ func Read(from io.Reader, key []byte) (Statement, error) {
 		case kind == recorded && s.Started && !s.Ended:
 			s.Records = append(s.Records, body)
 		case kind == ended && s.Started && !s.Ended && length == 1:
-			s.Ended, s.Status = true, int(body[0])
+			s.Ended = true
+			s.Status = int(body[0])
 		default:
 			return s, fmt.Errorf("%w: message %d is in the wrong place", ErrForged, count)
 		}

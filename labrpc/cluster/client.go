@@ -42,7 +42,8 @@ func Join(dir string) (*Client, error) {
 		out.Servers = append(out.Servers, labrpc.NodeID(i))
 	}
 	seam := outside.Of(n)
-	seam.SetDisk(m.Node, outside.Contents{}, m.Life, func(number int64, _ outside.Contents) { seam.Written(m.Node, number) })
+	written := func(number int64, _ outside.Contents) { seam.Written(m.Node, number) }
+	seam.SetDisk(m.Node, outside.Contents{}, m.Life, written)
 	n.Start(labrpc.NodeID(m.Node), func(env *labrpc.Env) { out.Env = env })
 	for _, s := range services {
 		out.Services = append(out.Services, section(out.Env, s))

@@ -77,13 +77,18 @@ type Command func(c *Client, args []string) error
 type Options struct {
 	Part        string        // of the lab, such as "2B"; "" if it cannot be selected
 	Groups      int           // of servers; there is also a placement service then. 0 if there is only one service
-	Group       int           // of this server, from 1; 0 if it belongs to the placement service or if there are no groups
+	Group       int           // of this server, from 1; 0 if it is in the placement service or there are no groups
 	First       bool          // no other node is running
 	DiskLatency time.Duration // see journal.Slow
 	FastReads   bool          // reads add no entries to the log
 	MaxDrift    float64       // above 0, a leader has leases
-	MaxState    int           // the size of the log in bytes above which a server makes a snapshot; larger for large stores
-	Delay       time.Duration // of each message to another server, so that one can watch it; timeouts must be longer by some multiples of it
+
+	// MaxState is the size of the log in bytes above which a server makes a snapshot. It is larger for large stores.
+	MaxState int
+
+	// Delay is added to each message to another server, so that one can watch it. Timeouts must be longer by some
+	// multiples of it.
+	Delay time.Duration
 }
 
 // CallTimeout returns the longest time that a Call waits. It includes the delays of the request and of the reply.
@@ -133,7 +138,8 @@ func newTransport(n *labrpc.Network, key string) *transport.Transport {
 	var printed sync.Map
 	t.TooLarge = func(method string, size int) {
 		if _, again := printed.LoadOrStore(method, true); !again {
-			fmt.Fprintf(os.Stderr, "A message is lost, because it is too large: %s has %d MB. The limit is %d MB.\n", method, size>>20, transport.MaxMessage>>20)
+			fmt.Fprintf(os.Stderr, "A message is lost, because it is too large: %s has %d MB. The limit is %d MB.\n",
+				method, size>>20, transport.MaxMessage>>20)
 		}
 	}
 	return t

@@ -16,7 +16,8 @@ const createNoWindow = 0x08000000 // the process has a console of its own, which
 func TestNodeSurvivesInterrupts(t *testing.T) {
 	if os.Getenv("NODE") == "1" {
 		surviveInterrupts()
-		sent, _, err := syscall.NewLazyDLL("kernel32.dll").NewProc("GenerateConsoleCtrlEvent").Call(syscall.CTRL_C_EVENT, 0)
+		generate := syscall.NewLazyDLL("kernel32.dll").NewProc("GenerateConsoleCtrlEvent")
+		sent, _, err := generate.Call(syscall.CTRL_C_EVENT, 0)
 		require.NotZero(t, sent, err)
 		time.Sleep(time.Second) // otherwise, Windows ends the process now
 		return

@@ -56,7 +56,8 @@ func (m *meter) answered(from int, took time.Duration) {
 func (m *meter) take() (count int, times []time.Duration) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	count, times = m.count, slices.Clone(m.times[:min(m.count, len(m.times))])
+	count = m.count
+	times = slices.Clone(m.times[:min(m.count, len(m.times))])
 	m.count = 0
 	return count, times
 }
@@ -74,11 +75,13 @@ func (m *meter) read() *control.Measured {
 	case was && passed < measureEvery:
 		return m.result
 	}
-	m.began, m.result = now, &control.Measured{Saved: m.describe(now)}
+	m.began = now
+	m.result = &control.Measured{Saved: m.describe(now)}
 	if count, times := m.take(); was && count > 0 {
 		slices.Sort(times)
 		m.result.Requests = float64(count) / passed.Seconds()
-		m.result.Median, m.result.Most = times[len(times)/2], times[len(times)*99/100]
+		m.result.Median = times[len(times)/2]
+		m.result.Most = times[len(times)*99/100]
 	}
 	return m.result
 }

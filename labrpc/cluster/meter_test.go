@@ -29,7 +29,13 @@ func TestMeter(t *testing.T) {
 			m.answered(2, time.Hour)
 		}
 		time.Sleep(measureEvery)
-		require.Equal(t, &control.Measured{Requests: 200, Median: 50 * time.Millisecond, Most: 99 * time.Millisecond, Saved: describe(state)}, m.read())
+		want := &control.Measured{
+			Requests: 200,
+			Median:   50 * time.Millisecond,
+			Most:     99 * time.Millisecond,
+			Saved:    describe(state),
+		}
+		require.Equal(t, want, m.read())
 		time.Sleep(Measuring)
 		require.Nil(t, m.read())
 		m.answered(3, time.Second)

@@ -135,7 +135,8 @@ func runNode(p Program) error {
 	if len(state) > 0 {
 		rehearse(p, s)
 	}
-	seen, sent := states{latest: make(map[string]string)}, messages{node: s.Node}
+	seen := states{latest: make(map[string]string)}
+	sent := messages{node: s.Node}
 	seam.Watch(func(e trace.Event) {
 		seen.event(e)
 		if p.Shows != nil && p.Shows(e, s.Options) {
@@ -152,7 +153,8 @@ func runNode(p Program) error {
 		go c.run()
 	}
 	go t.Serve(me, l)
-	go report(answers, Output{Address: l.Addr().String(), State: control.State{Life: disk.Starts()}}, &seen, &sent, m, &c)
+	listening := Output{Address: l.Addr().String(), State: control.State{Life: disk.Starts()}}
+	go report(answers, listening, &seen, &sent, m, &c)
 	for o := first; ; {
 		c.order(o.Servers)
 		if o.Measure {
@@ -200,7 +202,8 @@ func sizeWarning() func(size int) {
 	return func(size int) {
 		if size > largeSnapshot && !warned {
 			warned = true
-			fmt.Fprintf(os.Stderr, "The snapshot has %d MB. It contains the whole store, so the service becomes slow; see the limits in handouts/cluster.md.\n", size>>20)
+			fmt.Fprintf(os.Stderr, "The snapshot has %d MB. It contains the whole store, "+
+				"so the service becomes slow; see the limits in handouts/cluster.md.\n", size>>20)
 		}
 	}
 }
@@ -248,7 +251,8 @@ func report(out *json.Encoder, a Output, seen *states, sent *messages, m *meter,
 		}
 		a.Measured = m.read()
 		a.Changes = c.try(current(a.Measured, m.servers))
-		a.States, a.Messages = seen.read(), sent.list()
+		a.States = seen.read()
+		a.Messages = sent.list()
 		if c.server.Describe != nil {
 			a.Description = c.server.Describe()
 		}

@@ -14,8 +14,9 @@ func TestOwnModule(t *testing.T) {
 	for _, dir := range []string{"lab1-clocks", "lab1-clocks/clocksapi", "labrpc", ""} {
 		root := t.TempDir()
 		for name, text := range map[string]string{
-			"go.mod":                        "module distlabs\n",
-			"lab1-clocks/clock.go":          "package clocks\n\nimport (\n\t_ \"distlabs/lab1-clocks/clocksapi\"\n\t_ \"distlabs/labrpc/trace\"\n)\n",
+			"go.mod": "module distlabs\n",
+			"lab1-clocks/clock.go": "package clocks\n\nimport (\n" +
+				"\t_ \"distlabs/lab1-clocks/clocksapi\"\n\t_ \"distlabs/labrpc/trace\"\n)\n",
 			"lab1-clocks/clocksapi/time.go": "package clocksapi\n",
 			"labrpc/trace/event.go":         "package trace\n",
 			filepath.Join(dir, "go.mod"):    "module distlabs\n",

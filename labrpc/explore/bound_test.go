@@ -60,7 +60,14 @@ func TestLeast(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const least = 10 * time.Millisecond
 		deliver := explore.Step{Kind: explore.Deliver, At: explore.Soon, From: 0, To: 1, Method: "Counter.Add"}
-		reply := explore.Step{Kind: explore.Deliver, At: explore.Soon, From: 1, To: 0, Method: "Counter.Add", Reply: true}
+		reply := explore.Step{
+			Kind:   explore.Deliver,
+			At:     explore.Soon,
+			From:   1,
+			To:     0,
+			Method: "Counter.Add",
+			Reply:  true,
+		}
 		s := explore.New(&explore.Script{Steps: []explore.Step{deliver, reply}, Settle: time.Second}, 1)
 		s.Least = least
 		net := labrpc.New(labrpc.Config{Nodes: []string{"a", "b"}, Scheduler: s, Settle: synctest.Wait})

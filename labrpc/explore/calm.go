@@ -1,7 +1,6 @@
 package explore
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -32,7 +31,10 @@ func (c *Calm) Next(v *View) (*Step, time.Duration) {
 		if step, until := c.Script.Next(v); step != nil || until > v.Now {
 			return step, until
 		}
-		c.begun, c.steps, c.newest, c.acted = true, calmSteps, v.newest(), v.Now
+		c.begun = true
+		c.steps = calmSteps
+		c.newest = v.newest()
+		c.acted = v.Now
 	}
 	if c.steps--; c.steps < 0 || v.Now > longest {
 		return nil, 0
@@ -47,7 +49,7 @@ func (c *Calm) Next(v *View) (*Step, time.Duration) {
 		return m.Act == labrpc.Command || m.Number() <= c.newest || v.s.down[int(m.To)]
 	})
 	if len(messages) > 0 {
-		step := v.step(slices.MinFunc(messages, func(a, b *labrpc.Choice) int { return cmp.Compare(a.Number(), b.Number()) }))
+		step := v.step(slices.MinFunc(messages, byNumber))
 		return &step, 0
 	}
 	if v.Now < c.acted+calmPause {

@@ -17,7 +17,7 @@ type Film struct {
 
 	newest uint64           // the number of the newest message so far
 	states map[int][]State  // in the moment before the last one
-	latest []uint64         // the numbers of the choices in the last moment; a choice itself may become that of the reply
+	latest []uint64         // the numbers of the last moment's choices; a choice may be reused for the reply
 	offers map[uint64]int   // their positions in Choices
 	sent   map[content]bool // the messages so far
 }
@@ -51,7 +51,16 @@ func (s *Scheduler) act(now time.Duration) {
 		f.newest = c.Number()
 		if sent := s.view.step(c); !f.sent[contentOf(&sent)] {
 			sent.describe()
-			s.steps = append(s.steps, Step{Kind: Wait, At: now, From: sent.From, To: sent.From, Method: sent.Method, Reply: sent.Reply, Summary: sent.Summary, Changes: s.changed})
+			s.steps = append(s.steps, Step{
+				Kind:    Wait,
+				At:      now,
+				From:    sent.From,
+				To:      sent.From,
+				Method:  sent.Method,
+				Reply:   sent.Reply,
+				Summary: sent.Summary,
+				Changes: s.changed,
+			})
 			s.changed = false
 			return
 		}
@@ -78,8 +87,10 @@ func contentOf(s *Step) content {
 
 // sorted returns the choices, and the messages that cannot arrive yet, in the order in which they were added.
 func (v *View) sorted() []*labrpc.Choice {
-	return slices.SortedFunc(slices.Values(slices.Concat(v.pending, v.early)), func(a, b *labrpc.Choice) int { return cmp.Compare(a.Number(), b.Number()) })
+	return slices.SortedFunc(slices.Values(slices.Concat(v.pending, v.early)), byNumber)
 }
+
+func byNumber(a, b *labrpc.Choice) int { return cmp.Compare(a.Number(), b.Number()) }
 
 // record updates the moment after the last step. What happens long after the step belongs to the next one.
 func (s *Scheduler) record(now time.Duration) {
@@ -92,7 +103,8 @@ func (s *Scheduler) record(now time.Duration) {
 	if now > m.At+effect {
 		return
 	}
-	m.Down, m.States = slices.Sorted(maps.Keys(s.down)), make(map[int][]State)
+	m.Down = slices.Sorted(maps.Keys(s.down))
+	m.States = make(map[int][]State)
 	for node, states := range s.states {
 		if !slices.Equal(states, f.states[node]) {
 			m.States[node] = states
@@ -140,7 +152,9 @@ func (f *Film) Complete() {
 func (f *Film) end() {
 	now := len(f.Moments) - 1
 	if f.states == nil {
-		f.states, f.offers, f.sent = make(map[int][]State), make(map[uint64]int), make(map[content]bool)
+		f.states = make(map[int][]State)
+		f.offers = make(map[uint64]int)
+		f.sent = make(map[content]bool)
 	}
 	if now < 0 {
 		return

@@ -50,7 +50,12 @@ func TestFilmHasEveryMessage(t *testing.T) {
 	for _, o := range film.Choices {
 		offers[fmt.Sprintf("%s %s %v", o.Step.Kind, o.Step.Method, o.Step.Reply)] = [2]int{o.First, o.Last}
 	}
-	require.Equal(t, map[string][2]int{"act crash false": {0, 4}, "deliver Counter.Add false": {1, 1}, "deliver Counter.Add true": {2, 2}}, offers)
+	want := map[string][2]int{
+		"act crash false":           {0, 4},
+		"deliver Counter.Add false": {1, 1},
+		"deliver Counter.Add true":  {2, 2},
+	}
+	require.Equal(t, want, offers)
 
 	_, again := play(steps[:3])
 	require.Equal(t, steps[:3], again[:3])

@@ -96,7 +96,10 @@ func (v *View) states(node int) (texts []string) {
 const (
 	patience = 30 * time.Second      // the longest time that a step written by hand waits
 	look     = 10 * time.Millisecond // a node may reach its state without a message
-	delay    = time.Millisecond      // of messages before a goal is reached; without it, nodes that send without a pause would stop the clock
+
+	// delay is that of messages before a goal is reached. Without it, nodes that send without a pause would stop
+	// the clock.
+	delay = time.Millisecond
 )
 
 // byHand returns the choice of a step that was written by hand, or nil and the time until which
@@ -127,7 +130,9 @@ func (s *Script) byHand(v *View, step *Step) (found *Step, until time.Duration, 
 	}
 	switch {
 	case v.Now >= deadline:
-		s.Misfit = fmt.Sprintf("The schedule does not fit this program. Step %d was not possible within %v: %v. %s.", s.next+1, patience, step, v.instead(step))
+		s.Misfit = fmt.Sprintf("The schedule does not fit this program. "+
+			"Step %d was not possible within %v: %v. %s.",
+			s.next+1, patience, step, v.instead(step))
 		return nil, 0, false
 	case until > v.Now:
 		return nil, until, false
@@ -149,7 +154,8 @@ func (v *View) instead(step *Step) string {
 		return "Instead, " + strings.Join(there, "; ")
 	}
 	for _, c := range v.Choices() {
-		if text := c.String(); c.To == step.To && (c.Kind == Act) == (step.Kind == Act) && !slices.Contains(there, text) {
+		alternative := c.To == step.To && (c.Kind == Act) == (step.Kind == Act)
+		if text := c.String(); alternative && !slices.Contains(there, text) {
 			there = append(there, text)
 		}
 	}

@@ -23,7 +23,8 @@ func TestStepsByHand(t *testing.T) {
 	}{
 		"one message": {add + `{"kind": "deliver", "method": "Counter.Add", "from": 1, "to": 0}`, "", 1},
 		"twice": {
-			steps:  add + `{"kind": "duplicate", "method": "Counter.Add", "from": 1, "to": 0}, {"kind": "deliver", "method": "Counter.Add", "from": 1, "to": 0}`,
+			steps: add + `{"kind": "duplicate", "method": "Counter.Add", "from": 1, "to": 0}, ` +
+				`{"kind": "deliver", "method": "Counter.Add", "from": 1, "to": 0}`,
 			misfit: "",
 			calls:  2,
 		},
@@ -73,8 +74,11 @@ func follow(t *testing.T, steps []explore.Step) (script *explore.Script, calls i
 		counter := new(Counter)
 		net.Start(0, func(env *labrpc.Env) { env.Serve(counter) })
 		net.Start(1, func(env *labrpc.Env) {})
-		s.States = func() [][]explore.State { return [][]explore.State{{{Key: "calls", Value: fmt.Sprint(counter.calls)}}} }
-		s.Offer(explore.Option{Name: "add", Node: 1, Do: func(string) { go net.Ends(1)[0].Call("Counter.Add", new(Nothing), new(Nothing)) }})
+		s.States = func() [][]explore.State {
+			return [][]explore.State{{{Key: "calls", Value: fmt.Sprint(counter.calls)}}}
+		}
+		add := func(string) { go net.Ends(1)[0].Call("Counter.Add", new(Nothing), new(Nothing)) }
+		s.Offer(explore.Option{Name: "add", Node: 1, Do: add})
 		s.Play(net)
 		calls, taken = counter.calls, s.Steps()
 	})

@@ -52,7 +52,8 @@ func NewPauses(seed uint64, longest int) *Pauses {
 // Only limits the pauses to the places with these names, and returns p. The fewer they are, the
 // more pauses each one has.
 func (p *Pauses) Only(names []string) *Pauses {
-	p.only, p.weight = names, uint64(1+focus/len(names))
+	p.only = names
+	p.weight = uint64(1 + focus/len(names))
 	return p
 }
 
@@ -116,7 +117,8 @@ func (s *Scheduler) Pause(at *Place, now time.Duration, node func() int) time.Du
 // pauseOf returns the step of a pause.
 func pauseOf(e *trace.Event) (step Step, ok bool) {
 	place, length := e.Pause()
-	return Step{Kind: Pause, At: e.At, From: e.Node, To: e.Node, Method: place, Arg: length, Summary: e.Text}, place != ""
+	step = Step{Kind: Pause, At: e.At, From: e.Node, To: e.Node, Method: place, Arg: length, Summary: e.Text}
+	return step, place != ""
 }
 
 // Pause implements [Pauser]. The next steps of the script can be pauses: those that follow a message are reached
@@ -124,7 +126,8 @@ func pauseOf(e *trace.Event) (step Step, ok bool) {
 func (s *Script) Pause(at *Place, now time.Duration, node func() int) time.Duration {
 	for i := s.next; i < len(s.Steps) && s.Steps[i].Kind == Pause; i++ {
 		step := &s.Steps[i]
-		if step.Method != at.Name || s.paused[i] || step.At != Soon && now+late < step.At+s.delay || node() != step.To {
+		early := step.At != Soon && now+late < step.At+s.delay
+		if step.Method != at.Name || s.paused[i] || early || node() != step.To {
 			continue
 		}
 		length, err := time.ParseDuration(step.Arg)

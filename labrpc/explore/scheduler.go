@@ -54,7 +54,16 @@ func (v *View) Choices() []Step {
 }
 
 func (v *View) step(c *labrpc.Choice) Step {
-	s := Step{Kind: Deliver, At: v.Now, From: int(c.From), To: int(c.To), Method: c.Method, Reply: c.Reply, Call: c.Call(), choice: c}
+	s := Step{
+		Kind:   Deliver,
+		At:     v.Now,
+		From:   int(c.From),
+		To:     int(c.To),
+		Method: c.Method,
+		Reply:  c.Reply,
+		Call:   c.Call(),
+		choice: c,
+	}
 	if c.Act == labrpc.Command {
 		s.Kind, s.From = Act, int(c.To)
 	}
@@ -133,14 +142,17 @@ type Scheduler struct {
 	options  map[offer]*offered
 	sorted   []*offered // the options by name and node
 	down     map[int]bool
-	events   int64          // the number of events so far
-	before   int64          // the number of events before Play; -1 until then
-	states   [][]State      // at the last step, by node
-	changed  bool           // a state has changed long after the last step, so that the next one will show it
-	changes  []trace.Event  // states and actions that are not in the trace; Cause is the event before
-	observed []trace.Event  // all states, with the event before as Cause
-	arrived  time.Duration  // when a message arrived without a step. The next step is later, so that a replay has the same order
-	finish   *labrpc.Choice // makes Play return; nil before Play and after the end
+	events   int64         // the number of events so far
+	before   int64         // the number of events before Play; -1 until then
+	states   [][]State     // at the last step, by node
+	changed  bool          // a state has changed long after the last step, so that the next one will show it
+	changes  []trace.Event // states and actions that are not in the trace; Cause is the event before
+	observed []trace.Event // all states, with the event before as Cause
+
+	// arrived is when a message arrived without a step. The next step is later, so that a replay has the same order.
+	arrived time.Duration
+
+	finish *labrpc.Choice // makes Play return; nil before Play and after the end
 }
 
 // A State is a value that can be observed about a node, such as its role.
@@ -225,7 +237,10 @@ func (s *Scheduler) Observe(e *trace.Event) error {
 // Next implements [labrpc.Scheduler].
 func (s *Scheduler) Next(now time.Duration, pending *labrpc.Pending) labrpc.Decision {
 	v := &s.view
-	v.Now, v.Taken, v.pending, v.early = now, len(s.steps), v.pending[:0], v.early[:0]
+	v.Now = now
+	v.Taken = len(s.steps)
+	v.pending = v.pending[:0]
+	v.early = v.early[:0]
 	var due *labrpc.Choice  // what the schedule does not decide, such as the timeout of a call
 	var late *labrpc.Choice // a message that has to arrive now
 	later := now + time.Hour
@@ -240,7 +255,8 @@ func (s *Scheduler) Next(now time.Duration, pending *labrpc.Pending) labrpc.Deci
 		message := c.Act == labrpc.Deliver || c.Act == labrpc.Drop
 		if message && !s.aside(int(c.From), int(c.To)) {
 			if s.Least > 0 && c.At+s.Least > now {
-				v.early, later = append(v.early, c), min(later, c.At+s.Least)
+				v.early = append(v.early, c)
+				later = min(later, c.At+s.Least)
 				continue
 			}
 			v.pending = append(v.pending, c)
@@ -267,7 +283,8 @@ func (s *Scheduler) Next(now time.Duration, pending *labrpc.Pending) labrpc.Deci
 		}
 		switch {
 		case o != nil && o.Down == s.down[int(c.To)] && (o.If == nil || o.If()):
-			v.pending, o.choice = append(v.pending, c), c
+			v.pending = append(v.pending, c)
+			o.choice = c
 		case o != nil:
 		case c.Method == finish:
 			s.finish = c
@@ -350,7 +367,15 @@ func (s *Scheduler) observe(now time.Duration) {
 			if s.states != nil && s.states[node][i] == state {
 				continue
 			}
-			s.observed = append(s.observed, trace.Event{At: now, Kind: trace.State, Node: node, Cause: s.events, Key: state.Key, Value: state.Value})
+			change := trace.Event{
+				At:    now,
+				Kind:  trace.State,
+				Node:  node,
+				Cause: s.events,
+				Key:   state.Key,
+				Value: state.Value,
+			}
+			s.observed = append(s.observed, change)
 			if s.states == nil {
 				continue
 			}
@@ -360,7 +385,7 @@ func (s *Scheduler) observe(now time.Duration) {
 				s.changed = true
 			}
 			if !state.Known {
-				s.changes = append(s.changes, trace.Event{At: now, Kind: trace.State, Node: node, Cause: s.events, Key: state.Key, Value: state.Value})
+				s.changes = append(s.changes, change)
 			}
 		}
 	}
@@ -394,7 +419,13 @@ func (s *Scheduler) take(step *Step) labrpc.Decision {
 		}
 		o.arg = step.Arg
 		if kind := trace.Kind(step.Method); kind != trace.Crash && kind != trace.Restart {
-			s.changes = append(s.changes, trace.Event{At: s.view.Now, Kind: trace.Note, Node: step.To, Cause: s.events, Text: strings.TrimSpace(step.Method + " " + step.Arg)})
+			s.changes = append(s.changes, trace.Event{
+				At:    s.view.Now,
+				Kind:  trace.Note,
+				Node:  step.To,
+				Cause: s.events,
+				Text:  strings.TrimSpace(step.Method + " " + step.Arg),
+			})
 		}
 	} else if step.Kind == Drop && s.Bound > 0 || step.Kind == Duplicate && s.Once {
 		step.Kind = Deliver
@@ -406,12 +437,18 @@ func (s *Scheduler) take(step *Step) labrpc.Decision {
 	taken := *step
 	taken.choice = nil
 	s.add(taken)
-	act := map[Kind]labrpc.Act{Deliver: labrpc.Deliver, Drop: labrpc.Drop, Duplicate: labrpc.Duplicate, Act: labrpc.Command}[step.Kind]
+	act := map[Kind]labrpc.Act{
+		Deliver:   labrpc.Deliver,
+		Drop:      labrpc.Drop,
+		Duplicate: labrpc.Duplicate,
+		Act:       labrpc.Command,
+	}[step.Kind]
 	return labrpc.Decision{Take: step.choice, Act: act}
 }
 
 func (s *Scheduler) add(taken Step) {
-	taken.Changes, s.changed = s.changed, false
+	taken.Changes = s.changed
+	s.changed = false
 	s.steps = append(s.steps, taken)
 	if s.Journal != nil {
 		json.NewEncoder(s.Journal).Encode(taken) // without it, only a panic cannot be shown

@@ -32,7 +32,8 @@ func needing(runs *int, calls ...int64) *Test {
 // A process that continues a search makes the runs again that are not in the journal, and finds the same.
 func TestSearch(t *testing.T) {
 	runs, again := 0, 0
-	s := Search{Test: needing(&runs, 17, 60, 199), Rule: "InOrder", Budget: 100_000, Journal: filepath.Join(t.TempDir(), "trials")}
+	journal := filepath.Join(t.TempDir(), "trials")
+	s := Search{Test: needing(&runs, 17, 60, 199), Rule: "InOrder", Budget: 100_000, Journal: journal}
 	next := s
 	short, err := s.Shorten(schedule(200), 1)
 	require.NoError(t, err)
@@ -60,7 +61,11 @@ func TestSearchWithoutResult(t *testing.T) {
 
 // A failure that is found at the end of a run has an earlier time. The steps after it do not matter.
 func TestStepsUpToFailure(t *testing.T) {
-	steps := []Step{{Kind: Deliver, At: 1 * time.Second}, {Kind: Deliver, At: 2 * time.Second}, {Kind: Deliver, At: 3 * time.Second}}
+	steps := []Step{
+		{Kind: Deliver, At: 1 * time.Second},
+		{Kind: Deliver, At: 2 * time.Second},
+		{Kind: Deliver, At: 3 * time.Second},
+	}
 	require.Equal(t, steps[:2], UpTo(2*time.Second, steps))
 	late := UpTo(2500*time.Millisecond, steps)
 	require.Equal(t, steps[:2], late[:2])

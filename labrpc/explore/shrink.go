@@ -65,7 +65,8 @@ func (s *shrinker) removeNodes() {
 		last = max(last, step.From, step.To)
 	}
 	for node := last; node >= 0; node-- {
-		if rest := s.without(func(_ int, step *Step) bool { return step.From == node || step.To == node }); len(rest) < len(s.steps) {
+		rest := s.without(func(_ int, step *Step) bool { return step.From == node || step.To == node })
+		if len(rest) < len(s.steps) {
 			s.keep(rest)
 		}
 	}

@@ -24,7 +24,8 @@ func needs(calls ...int64) Trial {
 
 func schedule(length int) (steps []Step) {
 	for i := range length {
-		steps = append(steps, Step{Kind: Deliver, At: time.Duration(i) * time.Second, From: i % 3, To: (i + 1) % 3, Call: int64(i + 1)})
+		at := time.Duration(i) * time.Second
+		steps = append(steps, Step{Kind: Deliver, At: at, From: i % 3, To: (i + 1) % 3, Call: int64(i + 1)})
 	}
 	return steps
 }

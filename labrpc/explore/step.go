@@ -129,7 +129,8 @@ func FromTrace(events []trace.Event, actions []Action) (steps []Step) {
 	take := func(until int64) {
 		for len(actions) > 0 && actions[0].After < until {
 			a := actions[0]
-			steps = append(steps, Step{Kind: Act, At: a.At, From: int(a.Node), To: int(a.Node), Method: a.Name, Arg: a.Arg})
+			node := int(a.Node)
+			steps = append(steps, Step{Kind: Act, At: a.At, From: node, To: node, Method: a.Name, Arg: a.Arg})
 			actions = actions[1:]
 		}
 	}
@@ -149,7 +150,16 @@ func FromTrace(events []trace.Event, actions []Action) (steps []Step) {
 			if !e.Reply {
 				first[e.Call] = len(steps)
 			}
-			steps = append(steps, Step{Kind: Deliver, At: e.At, From: e.From, To: e.To, Method: e.Method, Reply: e.Reply, Call: e.Call, Hash: hashes[e.Cause]})
+			steps = append(steps, Step{
+				Kind:   Deliver,
+				At:     e.At,
+				From:   e.From,
+				To:     e.To,
+				Method: e.Method,
+				Reply:  e.Reply,
+				Call:   e.Call,
+				Hash:   hashes[e.Cause],
+			})
 		case trace.Crash, trace.Restart:
 			steps = append(steps, Step{Kind: Act, At: e.At, From: e.Node, To: e.Node, Method: string(e.Kind)})
 		}

@@ -14,7 +14,9 @@ import (
 // Trace returns the trace of a run with only the events that matter for its schedule: messages that arrived, actions,
 // states and what was applied, and the events with the given IDs. It also returns the new IDs of these events, and
 // the states for [trace.HTMLOptions]: the given ones, or else those that the scheduler has observed.
-func (s *Scheduler) Trace(t trace.Trace, evidence []int64, states []trace.Event) (short trace.Trace, ids []int64, observed []trace.Event) {
+func (s *Scheduler) Trace(
+	t trace.Trace, evidence []int64, states []trace.Event,
+) (short trace.Trace, ids []int64, observed []trace.Event) {
 	arrived := make(map[int64]bool) // the events that sent these messages
 	for i := range t.Events {
 		e := &t.Events[i]
@@ -28,7 +30,9 @@ func (s *Scheduler) Trace(t trace.Trace, evidence []int64, states []trace.Event)
 		keep[id] = true
 	}
 	known := make(map[string]string)
-	log, renumbered, changes := trace.NewLog(t.Header, trace.Options{}), make(map[int64]int64), s.changes
+	log := trace.NewLog(t.Header, trace.Options{})
+	renumbered := make(map[int64]int64)
+	changes := s.changes
 	add := func(e trace.Event) {
 		if e.Kind == trace.State {
 			key := fmt.Sprint(e.Node, " ", e.Key)
@@ -104,7 +108,7 @@ type StoryStep struct {
 	Reply      string        `json:"reply,omitempty"`      // "granted, term 1"; "" if it has no contents
 	ReplyAt    time.Duration `json:"reply_ns,omitempty"`   // if it arrived later than the request
 	After      []string      `json:"after,omitempty"`      // changes after the reply
-	Unanswered bool          `json:"unanswered,omitempty"` // no reply has arrived, although there are replies with contents
+	Unanswered bool          `json:"unanswered,omitempty"` // no reply has arrived, although replies have contents
 }
 
 // add adds a change, or replaces the last one.
@@ -172,7 +176,8 @@ func Story(t trace.Trace) (steps []StoryStep) {
 		if e.Kind == trace.Deliver || e.Kind == trace.Duplicate {
 			nodes = []string{name(e.From), name(e.To)}
 		}
-		steps = append(steps, StoryStep{Number: len(steps) + 1, At: e.At, Nodes: nodes, Text: fmt.Sprintf(format, args...)})
+		text := fmt.Sprintf(format, args...)
+		steps = append(steps, StoryStep{Number: len(steps) + 1, At: e.At, Nodes: nodes, Text: text})
 	}
 	for i := range t.Events {
 		e := &t.Events[i]
@@ -191,7 +196,8 @@ func Story(t trace.Trace) (steps []StoryStep) {
 			case e.Reply && last.Call == e.Call && content == "reply": // only an acknowledgement
 				last = e
 			case e.Reply && last.Call == e.Call:
-				step, text := &steps[len(steps)-1], strings.TrimPrefix(content, "reply ")
+				step := &steps[len(steps)-1]
+				text := strings.TrimPrefix(content, "reply ")
 				if step.Reply != "" {
 					step.add(false, "again reply: "+text)
 				} else if step.Reply = text; e.At-last.At >= time.Millisecond {
@@ -199,7 +205,8 @@ func Story(t trace.Trace) (steps []StoryStep) {
 				}
 				last, states = e, nil
 			case e.Reply:
-				begin(e, "%s → %s: reply to %s: %s", name(e.From), name(e.To), requests[e.Call], strings.TrimPrefix(content, "reply "))
+				reply := strings.TrimPrefix(content, "reply ")
+				begin(e, "%s → %s: reply to %s: %s", name(e.From), name(e.To), requests[e.Call], reply)
 			case e.Kind == trace.Duplicate:
 				begin(e, "%s → %s: again %s", name(e.From), name(e.To), content)
 			default:
@@ -211,7 +218,8 @@ func Story(t trace.Trace) (steps []StoryStep) {
 		case trace.Note:
 			begin(e, "%s: %s", name(e.Node), e.Text)
 		case trace.State, trace.Apply:
-			if e.At-last.At > effect || e.Node != last.Node && (last.Call == 0 || e.Node != last.From && e.Node != last.To) {
+			elsewhere := e.Node != last.Node && (last.Call == 0 || e.Node != last.From && e.Node != last.To)
+			if e.At-last.At > effect || elsewhere {
 				continue // a timer that changed nothing else
 			}
 			step := &steps[len(steps)-1]

@@ -48,7 +48,10 @@ func TestTraceHasOnlyChangedStates(t *testing.T) {
 func TestStoryHasTheTimesOfReplies(t *testing.T) {
 	var events []trace.Event
 	call := func(number int64, at, replied time.Duration) {
-		e := trace.Event{Kind: trace.Send, At: at, From: 0, To: 1, Call: number, Method: "Raft.RequestVote", Payload: trace.Rendered("vote")}
+		e := trace.Event{
+			Kind: trace.Send, At: at, From: 0, To: 1, Call: number, Method: "Raft.RequestVote",
+			Payload: trace.Rendered("vote"),
+		}
 		add := func(e trace.Event) int64 {
 			e.ID = int64(len(events)) + 1
 			events = append(events, e)
@@ -58,7 +61,10 @@ func TestStoryHasTheTimesOfReplies(t *testing.T) {
 		e.Kind, e.Payload = trace.Deliver, nil
 		add(e)
 		if replied > 0 {
-			r := trace.Event{Kind: trace.Send, At: at, From: 1, To: 0, Call: number, Method: e.Method, Reply: true, Payload: trace.Rendered("granted")}
+			r := trace.Event{
+				Kind: trace.Send, At: at, From: 1, To: 0, Call: number, Method: e.Method, Reply: true,
+				Payload: trace.Rendered("granted"),
+			}
 			r.Cause = add(r)
 			r.Kind, r.At, r.Payload = trace.Deliver, replied, nil
 			add(r)

@@ -39,7 +39,8 @@ func (t *Test) Pausing(seed uint64) Strategy { return t.random(seed, mostSteps, 
 
 // random returns a random strategy with at most this number of steps.
 func (t *Test) random(seed uint64, most int, pauses bool) Strategy {
-	size, small := t.Size, t.Smaller != nil && seed/4%4 > 0
+	size := t.Size
+	small := t.Smaller != nil && seed/4%4 > 0
 	if small {
 		size = *t.Smaller
 	}

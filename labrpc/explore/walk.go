@@ -101,7 +101,8 @@ func (w *Walk) arriving(v *View) []*labrpc.Choice {
 			continue
 		}
 		w.newest = max(w.newest, c.Number())
-		now := v.s.Bound > 0 || (all || c.Number() > w.old) && !(w.requests && c.Reply) && (c.From < 0 || w.open(int(c.From), int(c.To)))
+		eligible := (all || c.Number() > w.old) && !(w.requests && c.Reply)
+		now := v.s.Bound > 0 || eligible && (c.From < 0 || w.open(int(c.From), int(c.To)))
 		if now && !v.s.down[int(c.To)] {
 			w.messages = append(w.messages, c)
 		}
@@ -118,13 +119,18 @@ func (s *Scheduler) client(node int) bool {
 // connect selects which pairs of nodes can exchange messages.
 func (w *Walk) connect(v *View) func(a, b int) bool {
 	r := v.Rand
-	x, y, sides := r.IntN(w.Nodes), r.IntN(w.Nodes), r.Uint64()
+	x := r.IntN(w.Nodes)
+	y := r.IntN(w.Nodes)
+	sides := r.Uint64()
 	switch kind := r.IntN(3); {
 	case v.s.Aside != nil: // there are few messages, so only x is cut off
 		return func(a, b int) bool { return a != x && b != x }
 	case w.Pairs:
 		messages := slices.DeleteFunc(v.Choices(), func(s Step) bool {
-			return s.Kind == Act || s.From < 0 || v.s.down[s.To] || w.open != nil && w.open(s.From, s.To)
+			if s.Kind == Act || s.From < 0 || v.s.down[s.To] {
+				return true
+			}
+			return w.open != nil && w.open(s.From, s.To)
 		})
 		if len(messages) == 0 {
 			w.left = 0 // select the pair when there is a message

@@ -12,5 +12,7 @@ const (
 
 // inUse reports whether an operation may have failed because another program has opened the file.
 func inUse(err error) bool {
-	return errors.Is(err, syscall.ERROR_ACCESS_DENIED) || errors.Is(err, sharingViolation) || errors.Is(err, folderNotEmpty)
+	return errors.Is(err, syscall.ERROR_ACCESS_DENIED) ||
+		errors.Is(err, sharingViolation) ||
+		errors.Is(err, folderNotEmpty)
 }

@@ -67,7 +67,8 @@ func TestSameOutput(t *testing.T) {
 	defer func() { os.Stdout = stdout }()
 	want := ""
 	for _, a := range [][]any{
-		{}, {1, 2}, {"a", 2}, {1, "b"}, {"a", "b"}, {nil, nil}, {"100%", named{3}, []string{"x"}}, {errors.New("no"), 1.5, true, named{4}},
+		{}, {1, 2}, {"a", 2}, {1, "b"}, {"a", "b"}, {nil, nil},
+		{"100%", named{3}, []string{"x"}}, {errors.New("no"), 1.5, true, named{4}},
 	} {
 		Print(a...)
 		Println(a...)

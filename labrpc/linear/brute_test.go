@@ -44,7 +44,8 @@ func random(r *rand.Rand, clients, calls int) []interval {
 		case !busy && calls > 0:
 			calls--
 			open[client] = len(hs)
-			ops := []command{getX(), getX(), putX(string(rune('a' + calls%26))), appendX(string(rune('a' + calls%26))), swapX(int64(r.IntN(3)), "s"), deleteX()}
+			letter := string(rune('a' + calls%26))
+			ops := []command{getX(), getX(), putX(letter), appendX(letter), swapX(int64(r.IntN(3)), "s"), deleteX()}
 			hs = append(hs, interval{client: client, in: ops[r.IntN(len(ops))], call: at, ret: never})
 		case busy && !happened[i]:
 			state, hs[i].out = kv.Step(state, hs[i].in)
@@ -203,7 +204,8 @@ func TestAsAllOrders(t *testing.T) {
 		match := explained.FindStringSubmatch(report.Breach.Text)
 		require.NotNil(t, match, report.Breach.Text)
 		if at := missed(hs, wrong); at != never {
-			require.Equal(t, fmt.Sprintf("%.3fs", at.Seconds()), match[1], "history %d: %s: %+v", n, report.Breach.Text, hs)
+			require.Equal(t, fmt.Sprintf("%.3fs", at.Seconds()), match[1],
+				"history %d: %s: %+v", n, report.Breach.Text, hs)
 		}
 		must, named := right(hs, wrong), make(map[string]bool)
 		for text := range strings.SplitSeq(match[2], " or ") {

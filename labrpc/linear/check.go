@@ -70,7 +70,8 @@ func (h *History[S, I, O]) Check() *Report {
 		}
 	}
 	if worst != nil {
-		report.Verdict, worst.name = worst.verdict, h.name
+		report.Verdict = worst.verdict
+		worst.name = h.name
 		report.Breach, report.Picture = worst.violation(h.sortedFaults())
 		if h.Explain != nil && worst.verdict == Illegal && !worst.stale {
 			report.Breach.Detail = append(report.Breach.Detail, h.Explain(worst.key, report.Breach.At)...)

@@ -11,8 +11,14 @@ import (
 	"distlabs/labrpc/trace"
 )
 
-var whyOrder = trace.Explained(trace.Rule{Name: Linearizable, Kind: trace.Safety, Async: true, Source: "Herlihy and Wing, 1990",
-	Statement: "The calls of all clients must be linearizable: each call must seem to take effect at one instant between its beginning and its return."})[Linearizable]
+var whyOrder = trace.Explained(trace.Rule{
+	Name:   Linearizable,
+	Kind:   trace.Safety,
+	Async:  true,
+	Source: "Herlihy and Wing, 1990",
+	Statement: "The calls of all clients must be linearizable: " +
+		"each call must seem to take effect at one instant between its beginning and its return.",
+})[Linearizable]
 
 const (
 	whyOpen  = "A call that has not returned may or may not have taken effect, so the checker has to try both."
@@ -26,17 +32,28 @@ func (o *object[S, I, O]) violation(faults []fault) (b *trace.RuleError, picture
 	case o.verdict == Illegal:
 		e, err := o.explain()
 		if err == nil {
-			return &trace.RuleError{Rule: Linearizable, Text: e.text(), Why: whyOrder, At: e.call.returnedAt, Detail: e.table(), Evidence: e.evidence()},
-				func(w io.Writer) error { return e.draw(w, faults) }
+			b = &trace.RuleError{
+				Rule:     Linearizable,
+				Text:     e.text(),
+				Why:      whyOrder,
+				At:       e.call.returnedAt,
+				Detail:   e.table(),
+				Evidence: e.evidence(),
+			}
+			return b, func(w io.Writer) error { return e.draw(w, faults) }
 		}
-		return &trace.RuleError{Rule: Linearizable, Why: whyOrder,
-			Text: fmt.Sprintf("there is no valid order of the %d calls of %s. Too many of them run at the same time to find the wrong one.", len(o.calls), o.key)}, nil
+		text := fmt.Sprintf("there is no valid order of the %d calls of %s. "+
+			"Too many of them run at the same time to find the wrong one.", len(o.calls), o.key)
+		return &trace.RuleError{Rule: Linearizable, Why: whyOrder, Text: text}, nil
 	case o.undecidedByOpen():
-		return &trace.RuleError{Rule: CallsReturn, Why: whyOpen, Undecided: true,
-			Text: fmt.Sprintf("%d of the %d calls of %s have not returned. These are too many to decide whether the results of the other calls are right.", o.open, len(o.calls), o.key)}, nil
+		text := fmt.Sprintf("%d of the %d calls of %s have not returned. "+
+			"These are too many to decide whether the results of the other calls are right.",
+			o.open, len(o.calls), o.key)
+		return &trace.RuleError{Rule: CallsReturn, Why: whyOpen, Undecided: true, Text: text}, nil
 	}
-	return &trace.RuleError{Rule: Linearizable, Why: whyLimit, Undecided: true,
-		Text: fmt.Sprintf("the checker cannot decide whether there is a valid order of the %d calls of %s: %v", len(o.calls), o.key, o.why)}, nil
+	text := fmt.Sprintf("the checker cannot decide whether there is a valid order of the %d calls of %s: %v",
+		len(o.calls), o.key, o.why)
+	return &trace.RuleError{Rule: Linearizable, Why: whyLimit, Undecided: true, Text: text}, nil
 }
 
 const (
@@ -62,7 +79,12 @@ type explanation[S comparable, I any, O comparable] struct {
 
 // explain goes through the object's events once more, up to the wrong return.
 func (o *object[S, I, O]) explain() (*explanation[S, I, O], error) {
-	e := &explanation[S, I, O]{object: o, call: o.events[o.wrong].record, left: effort + perCall*len(o.calls), changes: make(map[*record[I, O]]bool)}
+	e := &explanation[S, I, O]{
+		object:  o,
+		call:    o.events[o.wrong].record,
+		left:    effort + perCall*len(o.calls),
+		changes: make(map[*record[I, O]]bool),
+	}
 	s := newSearch(o.model, o.horizon, &e.left)
 	s.blank = e.call
 	running := 0 // calls that have begun and return before the wrong one
@@ -94,7 +116,8 @@ func (o *object[S, I, O]) explain() (*explanation[S, I, O], error) {
 	missed := e.findMissed()
 	e.from = e.recent(missed)
 	if missed != nil {
-		o.stale, e.contrary = true, []*record[I, O]{missed}
+		o.stale = true
+		e.contrary = []*record[I, O]{missed}
 	} else {
 		e.contrary = e.findContrary()
 	}
@@ -201,7 +224,8 @@ func (e *explanation[S, I, O]) findMissed() *record[I, O] {
 func (e *explanation[S, I, O]) fitsFrom(moved int) bool {
 	next := sort.Search(len(e.cuts), func(i int) bool { return e.cuts[i].next > moved })
 	from := e.cuts[next-1]
-	events := slices.DeleteFunc(slices.Clone(e.events[from.next:e.wrong+1]), func(event event[I, O]) bool { return event.record == e.call && !event.returns })
+	begins := func(event event[I, O]) bool { return event.record == e.call && !event.returns }
+	events := slices.DeleteFunc(slices.Clone(e.events[from.next:e.wrong+1]), begins)
 	return e.fit(from, slices.Insert(events, moved-from.next, event[I, O]{record: e.call}))
 }
 
@@ -242,7 +266,9 @@ func (e *explanation[S, I, O]) described(r *record[I, O], returned string) strin
 	if reply := r.cause(); reply != nil {
 		from = " from " + e.name(labrpc.NodeID(reply.From))
 	}
-	return fmt.Sprintf("client %d's %s %s %s%s at %s", r.client, short(e.model.Input(r.in)), returned, short(e.model.Output(r.in, r.out)), from, trace.Seconds(r.returnedAt))
+	input, output := short(e.model.Input(r.in)), short(e.model.Output(r.in, r.out))
+	return fmt.Sprintf("client %d's %s %s %s%s at %s",
+		r.client, input, returned, output, from, trace.Seconds(r.returnedAt))
 }
 
 // evidence returns the IDs of the replies with the results that exclude each other. The

@@ -151,13 +151,18 @@ func (c *Client[S, I, O]) Begin(key string, in I) Op[S, I, O] {
 // End records that the call has returned out. A call without End is open: it may
 // have taken effect at any time after it began, or not at all.
 func (o Op[S, I, O]) End(out O) {
-	number, at, reply := o.c.h.number(), o.c.h.now(), o.c.h.latestReply()
+	number := o.c.h.number()
+	at := o.c.h.now()
+	reply := o.c.h.latestReply()
 	o.c.mu.Lock()
 	defer o.c.mu.Unlock()
 	if !o.r.open(atEnd) {
 		panic("linear: a call of " + o.r.key + " ended twice")
 	}
-	o.r.ret, o.r.out, o.r.returnedAt, o.r.reply = number, out, at, reply
+	o.r.ret = number
+	o.r.out = out
+	o.r.returnedAt = at
+	o.r.reply = reply
 }
 
 // number returns the next number. The race detector must not take the counter for a
@@ -191,7 +196,8 @@ func (h *History[S, I, O]) Open() []string {
 	var open []string
 	for _, r := range h.calls() {
 		if r.open(atEnd) {
-			open = append(open, fmt.Sprintf("client %d's %s, called at %s", r.client, h.model.Input(r.in), trace.Seconds(r.calledAt)))
+			input := h.model.Input(r.in)
+			open = append(open, fmt.Sprintf("client %d's %s, called at %s", r.client, input, trace.Seconds(r.calledAt)))
 		}
 	}
 	return open

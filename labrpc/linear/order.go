@@ -68,7 +68,8 @@ func (s *search[S, I, O]) order(events []event[I, O], most int) (fits int, compl
 				continue
 			}
 			others := slices.SortedFunc(s.used.without(c.done).without(only(slot)).all, func(a, b int) int {
-				return int(s.slots[b].call - s.slots[a].call) // a call that has begun long ago has probably taken effect, or never will
+				// A call that has begun long ago has probably taken effect, or never will.
+				return int(s.slots[b].call - s.slots[a].call)
 			})
 			for _, other := range others {
 				if next, ok := s.step(c.state, s.slots[other]); ok && next != c.state {
@@ -113,7 +114,8 @@ func (s *search[S, I, O]) pass(c config[S], e event[I, O]) (after config[S], ok 
 		c = s.settled(config[S]{next, c.done.with(slot)}, s.used)
 	}
 	c.done = c.done.without(only(slot))
-	s.slots[slot], s.used = nil, s.used.without(only(slot))
+	s.slots[slot] = nil
+	s.used = s.used.without(only(slot))
 	return c, true, nil
 }
 
@@ -123,7 +125,8 @@ func (s *search[S, I, O]) undo(e event[I, O]) {
 	if e.returns {
 		s.place(e.record, slot)
 	} else {
-		s.slots[slot], s.used = nil, s.used.without(only(slot))
+		s.slots[slot] = nil
+		s.used = s.used.without(only(slot))
 	}
 }
 

@@ -32,7 +32,9 @@ func (e *explanation[S, I, O]) draw(w io.Writer, faults []fault) error {
 		switch {
 		case !shown[r]:
 		case event.returns:
-			p.add(running[r], e.remark(r) != "", trace.Event{At: event.at(), Kind: trace.State, Key: "call", Label: "→ " + short(e.model.Output(r.in, r.out))})
+			label := "→ " + short(e.model.Output(r.in, r.out))
+			proves := e.remark(r) != ""
+			p.add(running[r], proves, trace.Event{At: event.at(), Kind: trace.State, Key: "call", Label: label})
 			delete(running, r)
 		default:
 			l := lane{r.client, fmt.Sprintf("client %d", r.client)}
@@ -40,17 +42,20 @@ func (e *explanation[S, I, O]) draw(w io.Writer, faults []fault) error {
 				l.name = fmt.Sprintf("client %d (%d)", r.client, n) // a client with several calls at a time
 			}
 			running[r] = l
-			p.add(l, false, trace.Event{At: event.at(), Kind: trace.State, Key: "call", Value: e.role(r), Label: short(e.model.Input(r.in))})
+			label := short(e.model.Input(r.in))
+			p.add(l, false, trace.Event{At: event.at(), Kind: trace.State, Key: "call", Value: e.role(r), Label: label})
 		}
 	}
 	begin, end := p[0].At, e.call.returnedAt
-	first, _ := slices.BinarySearchFunc(faults, begin, func(f fault, t time.Duration) int { return cmp.Compare(f.at, t) })
+	byTime := func(f fault, t time.Duration) int { return cmp.Compare(f.at, t) }
+	first, _ := slices.BinarySearchFunc(faults, begin, byTime)
 	for _, f := range faults[max(0, first-earlierFaults):] {
 		if f.at <= end {
 			p.add(lane{noClient, f.lane}, false, f.event())
 		}
 	}
-	return trace.WriteHTML(w, p.trace(trace.Event{At: end, Kind: trace.Violation, Node: trace.Nobody, Key: Linearizable, Text: e.text()}), trace.HTMLOptions{
+	violation := trace.Event{At: end, Kind: trace.Violation, Node: trace.Nobody, Key: Linearizable, Text: e.text()}
+	return trace.WriteHTML(w, p.trace(violation), trace.HTMLOptions{
 		Title: "The calls of " + e.key,
 		About: e.beginning(from) + " Each bar is a call of a client, from its beginning to its return."})
 }
@@ -133,13 +138,16 @@ func (p picture) trace(violation trace.Event) (t trace.Trace) {
 			lanes = append(lanes, e.lane)
 		}
 	}
-	slices.SortFunc(lanes, func(a, b lane) int { return cmp.Or(cmp.Compare(a.client, b.client), cmp.Compare(a.name, b.name)) })
+	slices.SortFunc(lanes, func(a, b lane) int {
+		return cmp.Or(cmp.Compare(a.client, b.client), cmp.Compare(a.name, b.name))
+	})
 	for _, l := range lanes {
 		t.Header.Nodes = append(t.Header.Nodes, l.name)
 	}
 	slices.SortStableFunc(p, func(a, b sign) int { return cmp.Compare(a.At, b.At) })
 	for _, e := range p {
-		e.ID, e.Node = int64(len(t.Events)+1), slices.Index(lanes, e.lane)
+		e.ID = int64(len(t.Events) + 1)
+		e.Node = slices.Index(lanes, e.lane)
 		if e.proves {
 			t.Header.Evidence = append(t.Header.Evidence, e.ID)
 		}

@@ -43,7 +43,13 @@ var (
 )
 
 func newSearch[S comparable, I any, O comparable](m *Model[S, I, O], horizon int64, steps *int) *search[S, I, O] {
-	return &search[S, I, O]{model: m, steps: steps, horizon: horizon, slot: make(map[*record[I, O]]int), configs: []config[S]{{state: m.Init}}}
+	return &search[S, I, O]{
+		model:   m,
+		steps:   steps,
+		horizon: horizon,
+		slot:    make(map[*record[I, O]]int),
+		configs: []config[S]{{state: m.Init}},
+	}
 }
 
 // next processes one event and reports whether it fits an order.
@@ -72,7 +78,9 @@ func (s *search[S, I, O]) place(r *record[I, O], slot int) {
 	for len(s.slots) <= slot {
 		s.slots = append(s.slots, nil)
 	}
-	s.slots[slot], s.slot[r], s.used = r, slot, s.used.with(slot)
+	s.slots[slot] = r
+	s.slot[r] = slot
+	s.used = s.used.with(slot)
 }
 
 // ret keeps the configurations in which r has taken effect, or can do so now. If
@@ -94,7 +102,8 @@ func (s *search[S, I, O]) ret(r *record[I, O]) (ok bool, err error) {
 		return false, nil
 	}
 	s.configs = left.list
-	s.slots[slot], s.used = nil, s.used.without(only(slot))
+	s.slots[slot] = nil
+	s.used = s.used.without(only(slot))
 	delete(s.slot, r)
 	return true, nil
 }

@@ -79,9 +79,11 @@ func (e *explanation[S, I, O]) beginning(c cut[S, I, O]) string {
 }
 
 func (e *explanation[S, I, O]) row(r *record[I, O]) string {
-	end, out := trace.Seconds(r.returnedAt), short(e.model.Output(r.in, r.out))
+	end := trace.Seconds(r.returnedAt)
+	out := short(e.model.Output(r.in, r.out))
 	if r.open(e.horizon) {
 		end, out = "…", notReturned
 	}
-	return fmt.Sprintf("client %d\t%s\t%s to %s\t%s%s", r.client, short(e.model.Input(r.in)), trace.Seconds(r.calledAt), end, out, e.remark(r))
+	return fmt.Sprintf("client %d\t%s\t%s to %s\t%s%s",
+		r.client, short(e.model.Input(r.in)), trace.Seconds(r.calledAt), end, out, e.remark(r))
 }

@@ -51,7 +51,8 @@ func (s *store) Do(args *DoArgs, reply *DoReply) {
 // watched runs clients of a store and checks their history.
 func watched(t *testing.T, stale bool) {
 	names := []string{"the store", "another", "clients"}
-	simtest.Run(t, simtest.Options{Lab: "lab0-linear", Nodes: 3, Names: names, Link: labrpc.Link{Delay: labrpc.Uniform(time.Millisecond, 9*time.Millisecond)}}, func(w *simtest.World) {
+	link := labrpc.Link{Delay: labrpc.Uniform(time.Millisecond, 9*time.Millisecond)}
+	simtest.Run(t, simtest.Options{Lab: "lab0-linear", Nodes: 3, Names: names, Link: link}, func(w *simtest.World) {
 		h := linear.NewHistory(kv, w.Now)
 		h.Watch(w)
 		w.Net().Start(0, func(env *labrpc.Env) {
@@ -165,7 +166,8 @@ func watchedBy(t *testing.T, test string) (r *simtest.Result, picture []byte) {
 	bin, err := os.Executable()
 	require.NoError(t, err)
 	dir := t.TempDir()
-	cmd := exec.CommandContext(t.Context(), bin, "-test.run", "^"+test+"$", "-test.artifacts", "-test.outputdir", dir, "-test.cpu", "1")
+	cmd := exec.CommandContext(t.Context(), bin, "-test.run", "^"+test+"$",
+		"-test.artifacts", "-test.outputdir", dir, "-test.cpu", "1")
 	cmd.Env = append(os.Environ(), child+"=1")
 	out, err := cmd.CombinedOutput()
 	var exit *exec.ExitError

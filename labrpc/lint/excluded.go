@@ -25,7 +25,8 @@ func (k *checker) checkNames() {
 // what the student's files use, the public tests may compile, and the submission does not.
 
 // undefined matches compiler errors about names that are not declared.
-var undefined = regexp.MustCompile(`undefined: (\w+)$|undefined \(type \*?(\w+)(?:\[.*\])? has no field or method (\w+)`)
+var undefined = regexp.MustCompile(`undefined: (\w+)$|` +
+	`undefined \(type \*?(\w+)(?:\[.*\])? has no field or method (\w+)`)
 
 // Explain returns a line for each name that compiler errors call undefined and that an excluded file
 // declares. excluded has the texts of such files.
@@ -47,7 +48,8 @@ func Explain(errors []string, excluded map[string][]byte) (lines []string) {
 			}
 		}
 		if missing != nil {
-			lines = append(lines, fmt.Sprintf("%s declares %s, but is left out: %s. Move the declaration to another file, or rename this one.",
+			lines = append(lines, fmt.Sprintf("%s declares %s, but is left out: %s. "+
+				"Move the declaration to another file, or rename this one.",
 				name, strings.Join(missing, ", "), source.Excluded(name, excluded[name])))
 		}
 	}

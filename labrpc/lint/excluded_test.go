@@ -13,9 +13,16 @@ import (
 // The names of files limit them to systems as the go command defines it.
 func TestNamesThatLimitAFile(t *testing.T) {
 	for name, system := range map[string]string{
-		"clock_windows.go": "windows", "raft_js.go": "js", "raft_linux_arm64.go": "arm64", "a.b_windows.go": "", "windows.go": "", "my_windows_time.go": "", "time_" + runtime.GOOS + ".go": runtime.GOOS,
+		"clock_windows.go":             "windows",
+		"raft_js.go":                   "js",
+		"raft_linux_arm64.go":          "arm64",
+		"a.b_windows.go":               "",
+		"windows.go":                   "",
+		"my_windows_time.go":           "",
+		"time_" + runtime.GOOS + ".go": runtime.GOOS,
 	} {
-		found := lint.Check(course.Find("lab1-clocks"), map[string][]byte{"lab1-clocks/" + name: []byte("package clocks\n")})
+		files := map[string][]byte{"lab1-clocks/" + name: []byte("package clocks\n")}
+		found := lint.Check(course.Find("lab1-clocks"), files)
 		if system == "" {
 			require.Empty(t, found, name)
 			continue
@@ -35,9 +42,12 @@ func TestExplain(t *testing.T) {
 		"lab/broken.go":  []byte("packag"),
 	}
 	for errors, want := range map[string]string{
-		"lab/a.go:3:4: undefined: later":                                               "lab/a_test.go declares later, but is left out: the grader uses its own tests",
-		"lab/a.go:3:4: b.open undefined (type *Box[int] has no field or method open)":  "lab/t_plan9.go declares Box.open, but is left out: its name limits it to plan9",
-		"lab/a.go:3:4: undefined: limit":                                               "lab/ignored.go declares limit, but is left out: its build constraint excludes it",
+		"lab/a.go:3:4: undefined: later": "lab/a_test.go declares later, but is left out: " +
+			"the grader uses its own tests",
+		"lab/a.go:3:4: b.open undefined (type *Box[int] has no field or method open)": "lab/t_plan9.go " +
+			"declares Box.open, but is left out: its name limits it to plan9",
+		"lab/a.go:3:4: undefined: limit": "lab/ignored.go declares limit, but is left out: " +
+			"its build constraint excludes it",
 		"lab/a.go:3:4: undefined: other":                                               "",
 		`lab/a.go:3:4: cannot use "undefined: later" (untyped string constant) as int`: "",
 	} {

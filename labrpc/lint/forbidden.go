@@ -23,24 +23,32 @@ func (k *checker) checkImports() {
 			case p == "os/exec" || p == "unsafe" || p == "syscall" || p == "plugin" ||
 				strings.HasPrefix(p, "golang.org/x/sys/"):
 				k.add(ruleImport, s.Pos(), "Package %s gives access to the operating system or to any memory", p)
-			case p == "distlabs/labrpc/simtest" || p == "distlabs/labrpc/attest" || p == "testing" || strings.HasPrefix(p, "testing/") ||
-				p == "distlabs/solutions" || strings.HasPrefix(p, "distlabs/solutions/") ||
-				p == "distlabs/grader" || strings.HasPrefix(p, "distlabs/grader/"):
+			case isForTests(p):
 				k.add(ruleImport, s.Pos(), "Package %s is for tests, not for submissions", p)
 			case slices.Contains([]string{"net/http", "net/rpc", "net/smtp", "crypto/tls", "log/syslog"}, p) ||
 				strings.HasPrefix(p, "net/http/") || strings.HasPrefix(p, "net/rpc/"):
 				k.add(ruleNetwork, s.Pos(), "Package %s opens real connections", p)
 			case renamed(k.lab, p) != "":
-				k.add(ruleRenamed, s.Pos(), `Package %s is %s in the course: run gofmt -w -r '"%[1]s" -> "%[2]s"' . in its folder`, p, renamed(k.lab, p))
+				k.add(ruleRenamed, s.Pos(),
+					`Package %s is %s in the course: run gofmt -w -r '"%[1]s" -> "%[2]s"' . in its folder`,
+					p, renamed(k.lab, p))
 			case !mayImport(k.lab, p) && partly[p] == nil:
 				k.add(ruleImport, s.Pos(), "Package %s is not allowed in this lab%s", p, insteadOf(p))
 			case s.Name != nil && s.Name.Name == ".":
-				k.add(ruleImport, s.Pos(), `The import of %q with a dot hides what you use of the package; remove the dot`, p)
+				k.add(ruleImport, s.Pos(),
+					`The import of %q with a dot hides what you use of the package; remove the dot`, p)
 			case p == "crypto/rand":
 				k.add(ruleRandom, s.Pos(), "All nodes share the random numbers of package crypto/rand")
 			}
 		}
 	}
+}
+
+// isForTests reports whether a package belongs to the tests, the solutions or the grader.
+func isForTests(path string) bool {
+	within := func(root string) bool { return path == root || strings.HasPrefix(path, root+"/") }
+	return path == "distlabs/labrpc/simtest" || path == "distlabs/labrpc/attest" ||
+		within("testing") || within("distlabs/solutions") || within("distlabs/grader")
 }
 
 // checkDirectives reports comments that are instructions for the compiler, except for
@@ -54,7 +62,8 @@ func (k *checker) checkDirectives() {
 				switch {
 				case strings.HasPrefix(word, "//go:build"):
 					if strings.TrimSpace(rest) != "ignore" {
-						k.add(ruleDirect, c.Pos(), "The build constraint %q excludes the file from some builds", strings.TrimSpace(rest))
+						k.add(ruleDirect, c.Pos(), "The build constraint %q excludes the file from some builds",
+							strings.TrimSpace(rest))
 					}
 				case strings.HasPrefix(word, "//go:embed"):
 					k.add(ruleDirect, c.Pos(), "//go:embed copies a file into the program")

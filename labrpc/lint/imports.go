@@ -21,7 +21,7 @@ import (
 //   - unique returns the first of two equal values, such as 0 and -0, to all nodes.
 //   - testing belongs to the harness.
 //
-// A few functions of os, reflect, runtime and others are allowed: see partly.go. The
+// A few functions of os, reflect, runtime and others are allowed: see restricted_packages.go. The
 // shared variables of the allowed packages must not be changed: see shared.go. Of labrpc
 // and labgob, only the names in allowed.go may be used.
 //
@@ -34,8 +34,9 @@ var common = []string{
 	"crypto/md5", "crypto/rand", "crypto/sha1", "crypto/sha256", "crypto/sha512",
 	"encoding", "encoding/base64", "encoding/binary", "encoding/gob", "encoding/hex", "encoding/json",
 	"errors", "fmt", "hash", "hash/adler32", "hash/crc32", "hash/crc64", "hash/fnv", "io", "iter", "log", "log/slog",
-	"maps", "math", "math/big", "math/bits", "math/cmplx", "math/rand", "math/rand/v2", "path", "regexp", "slices", "sort",
-	"strconv", "strings", "sync", "sync/atomic", "text/tabwriter", "time", "unicode", "unicode/utf16", "unicode/utf8",
+	"maps", "math", "math/big", "math/bits", "math/cmplx", "math/rand", "math/rand/v2", "path", "regexp", "slices",
+	"sort", "strconv", "strings", "sync", "sync/atomic", "text/tabwriter", "time", "unicode", "unicode/utf16",
+	"unicode/utf8",
 	"distlabs/labgob", "distlabs/labrpc",
 }
 

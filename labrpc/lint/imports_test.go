@@ -42,7 +42,8 @@ func TestStrangers(t *testing.T) {
 		},
 		{
 			name: "a table to stdout",
-			code: "import (\n\"os\"\n\"text/tabwriter\"\n)\nfunc f() { tabwriter.NewWriter(os.Stdout, 0, 8, 1, ' ', 0) }",
+			code: "import (\n\"os\"\n\"text/tabwriter\"\n)\n" +
+				"func f() { tabwriter.NewWriter(os.Stdout, 0, 8, 1, ' ', 0) }",
 			want: "",
 		},
 		{"writing to stderr", "import \"os\"\nfunc f() { os.Stderr.WriteString(\"x\") }", ""},

@@ -119,9 +119,12 @@ func (k *checker) traitsOfCall(call *ast.CallExpr) trait {
 
 // quickMethods are methods of other packages that do not wait. Lock is one of them,
 // because locks are held only for a moment; otherwise there is another warning.
-var quickMethods = []string{"Lock", "Unlock", "RLock", "RUnlock", "TryLock", "Load", "Store", "Swap", "Add", "CompareAndSwap",
-	"Signal", "Broadcast", "Done", "Err", "Logf", "State", "ID", "Now", "Since", "Sub", "Before", "After", "Unix", "UnixNano",
-	"Int64N", "IntN", "Intn", "Int63n", "Float64", "ReadRaftState", "ReadSnapshot", "RaftStateSize", "Save"}
+var quickMethods = []string{
+	"Lock", "Unlock", "RLock", "RUnlock", "TryLock", "Load", "Store", "Swap", "Add", "CompareAndSwap",
+	"Signal", "Broadcast", "Done", "Err", "Logf", "State", "ID", "Now", "Since", "Sub", "Before", "After",
+	"Unix", "UnixNano", "Int64N", "IntN", "Intn", "Int63n", "Float64", "ReadRaftState", "ReadSnapshot",
+	"RaftStateSize", "Save",
+}
 
 // callsUnknown reports whether a call of a function outside the package may wait.
 func (k *checker) callsUnknown(call *ast.CallExpr, path, name string) bool {
@@ -150,8 +153,9 @@ func (k *checker) asksOthers(cond ast.Expr) bool {
 			if sel, ok := call.Fun.(*ast.SelectorExpr); ok && path == "" {
 				name = sel.Sel.Name
 			}
-			found = found || path == "time" || strings.HasPrefix(name, "Load") || strings.EqualFold(name, "killed") ||
-				path == "" && slices.Contains([]string{"Now", "Err"}, name)
+			readsState := strings.HasPrefix(name, "Load") || strings.EqualFold(name, "killed")
+			readsClockOrContext := path == "time" || path == "" && slices.Contains([]string{"Now", "Err"}, name)
+			found = found || readsState || readsClockOrContext
 		}
 		return !found
 	})

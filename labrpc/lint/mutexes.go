@@ -92,7 +92,8 @@ func (k *checker) eachReadLock(n ast.Node, found func(call *ast.CallExpr, mutex 
 // as in ".mu". A method that first unlocks the mutex of its caller has none.
 func (k *checker) readLocksOf(fn *ast.FuncDecl) []string {
 	locks, known := k.readLocks[fn]
-	if known || fn.Body == nil || fn.Recv == nil || len(fn.Recv.List) == 0 || len(fn.Recv.List[0].Names) == 0 {
+	namesReceiver := fn.Recv != nil && len(fn.Recv.List) > 0 && len(fn.Recv.List[0].Names) > 0
+	if known || fn.Body == nil || !namesReceiver {
 		return locks
 	}
 	k.readLocks[fn] = nil // for recursive calls

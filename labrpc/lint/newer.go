@@ -10,7 +10,8 @@ import (
 
 // lacking matches a compiler error about something that another package does not have: a function
 // such as slices.Sorted, or a method such as Go of sync.WaitGroup.
-var lacking = regexp.MustCompile(`undefined: (\w+)\.(\w+)$|undefined \(type \*?(\w+)\.(\w+) has no field or method (\w+)`)
+var lacking = regexp.MustCompile(`undefined: (\w+)\.(\w+)$|` +
+	`undefined \(type \*?(\w+)\.(\w+) has no field or method (\w+)`)
 
 // ExplainVersion returns a line about compiler errors that a program for a newer version of Go may
 // cause, or none. version is that of the grader.
@@ -22,12 +23,14 @@ func ExplainVersion(errors []string, version string) []string {
 			continue
 		}
 		standard := func(p string) bool { return !strings.HasPrefix(p, "distlabs/") && path.Base(p) == m[1]+m[3] }
-		if name := strings.Trim(strings.Join(m[1:], "."), "."); slices.ContainsFunc(common, standard) && !slices.Contains(names, name) {
+		name := strings.Trim(strings.Join(m[1:], "."), ".")
+		if slices.ContainsFunc(common, standard) && !slices.Contains(names, name) {
 			names = append(names, name)
 		}
 	}
 	if names == nil {
 		return nil
 	}
-	return []string{fmt.Sprintf("The grader compiles with %s, which does not have %s. If a newer version of Go has it, write the code without it.", version, strings.Join(names, ", "))}
+	return []string{fmt.Sprintf("The grader compiles with %s, which does not have %s. "+
+		"If a newer version of Go has it, write the code without it.", version, strings.Join(names, ", "))}
 }

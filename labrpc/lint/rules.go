@@ -32,57 +32,148 @@ const (
 )
 
 var (
-	ruleState = rule{name: "PackageState", why: "All nodes run in one process and would share the variable, which real machines cannot do, and it would survive a crash. " +
-		"Keep the value in the struct of your node." + mayUse}
-	ruleChannel = rule{name: "PackageChannel", why: "All nodes would share the channel, and virtual time stops while a goroutine waits for it. " +
-		"Create it in the constructor of your node and keep it in the struct." + mayUse}
-	ruleLock = rule{name: "PackageLock", why: "All nodes would share it, and virtual time stops while a goroutine waits for it. " +
-		"Keep it in the struct of your node, next to the fields that it protects." + mayUse}
-	ruleTimer = rule{name: "PackageTimer", why: "It is created before the test, so it runs in real time instead of virtual time. " +
-		"Create it in the goroutine that waits for it." + mayUse}
-	ruleWallClock = rule{name: "PackageTimer", warning: true, why: "The program starts before the test, and virtual time begins at another date, so a difference between the two times is meaningless. " +
-		"Read the time in the constructor of your node." + mayUse}
-	ruleInit = rule{name: "InitGoroutine", why: "It runs outside the test, in real time, and all nodes share it. " +
-		"Start goroutines where your node starts." + mayUse}
-	ruleRandom = rule{name: "GlobalRandom", warning: true, harmless: true, why: "This costs no points, but the same seed may not repeat a failure. " +
-		`Use env.Rand(). (handout "Virtual time")`}
-	ruleNetwork = rule{name: "RealNetwork", why: "A goroutine that waits for a real connection stops virtual time, and the tests cannot check the messages. " +
-		"Use Call on one of env.Peers()." + mayUse}
-	ruleImport = rule{name: "ForbiddenImport", why: "Nodes may communicate only through messages, which the tests can check. " +
-		"Write your code without it." + mayUse}
-	ruleRenamed = rule{name: "ForbiddenImport", why: "The grader compiles your files in the module distlabs. " +
-		"If go.mod has another name in its first line, also run: go mod edit -module distlabs"}
-	ruleHarness = rule{name: "HarnessOnly", why: "It controls the simulated network or the test, or shows how " +
-		"your code is tested. " +
-		"Use only the arguments of your node's constructor." + mayUse}
-	ruleUnlisted = rule{name: "HarnessOnly", why: "Check the spelling; go doc lists the names of a package or a type." +
-		mayUse}
-	ruleShared = rule{name: "SharedState", why: "All nodes run in one process and share the packages that they import, which real machines cannot do. " +
-		"Keep everything that changes in the struct of your node." + mayUse}
-	ruleLogger = rule{name: "SharedState", warning: true, harmless: true, why: "All nodes print with the same logger, so the last change applies to all of them. " +
-		"Use env.Logf, which also prints the node, or create a logger with log.New." + mayUse}
-	ruleLength = rule{name: "TooLong", why: "Lint and the grader do not read more. Our solutions have a few dozen kB. " +
-		"Remove unused code, and compute long tables instead of writing them down." + mayUse}
-	ruleDirect = rule{name: "Directive", why: "It changes how the compiler, the race detector or the error messages treat your code. Remove the line." + mayUse}
-	ruleClock  = rule{name: "PerfectTime", why: "In this lab each node has its own clock, which is not exact, but package time gives all nodes the same exact time. " +
-		"Use env.Clock(): Now reads the time, and Sleep waits." + mayUse}
-	ruleWait = rule{name: LockHeld, warning: true, why: "Virtual time stops if another goroutine needs the lock meanwhile, and two nodes that call each other wait for ever. " +
-		"Copy the values that you need, unlock, wait, lock again, and check whether the state has changed." + locks}
-	ruleUnlock = rule{name: MissingUnlock, warning: true, why: "The next Lock then waits for ever, and virtual time stops. " +
-		"Unlock before each return, or write defer Unlock directly after Lock." + locks}
-	ruleCopy = rule{name: "CopiedMutex", warning: true, why: "The copy protects nothing, and it stays locked " +
-		"for ever if the mutex was locked at that moment. " +
-		"Write * before the type." + locks}
-	ruleTwice = rule{name: "NestedRLock", warning: true, why: "RLock waits while a goroutine holds Lock or " +
-		"waits for it, and that goroutine cannot continue before this one unlocks. " +
-		"Lock only once: call a function that expects the mutex to be held." + locks}
-	ruleHandler = rule{name: HandlerWaits, warning: true, why: "Its caller waits as long, and the caller's Call returns false if this takes longer than the timeout. " +
-		"This is a mistake if the reply does not need the result: start a goroutine for the call, and return. " +
-		"If the reply needs the result, as in a recursive lookup, the code may be right."}
-	ruleSpin = rule{name: "BusyLoop", warning: true, why: "Virtual time passes only while all goroutines wait, so it stops here. " +
-		"Sleep in the loop, or wait for a channel or a sync.Cond." + locks}
-	ruleSystem = rule{name: "OneSystem", warning: true, why: "The grader may run on another system, and then leaves the file out. Rename it."}
-	ruleSyntax = rule{name: Syntax, warning: true, why: "The rest of the file was not checked. Correct the error and run lint again."}
+	ruleState = rule{
+		name: "PackageState",
+		why: "All nodes run in one process and would share the variable, which real machines cannot do, " +
+			"and it would survive a crash. Keep the value in the struct of your node." + mayUse,
+	}
+	ruleChannel = rule{
+		name: "PackageChannel",
+		why: "All nodes would share the channel, and virtual time stops while a goroutine waits for it. " +
+			"Create it in the constructor of your node and keep it in the struct." + mayUse,
+	}
+	ruleLock = rule{
+		name: "PackageLock",
+		why: "All nodes would share it, and virtual time stops while a goroutine waits for it. " +
+			"Keep it in the struct of your node, next to the fields that it protects." + mayUse,
+	}
+	ruleTimer = rule{
+		name: "PackageTimer",
+		why: "It is created before the test, so it runs in real time instead of virtual time. " +
+			"Create it in the goroutine that waits for it." + mayUse,
+	}
+	ruleWallClock = rule{
+		name:    "PackageTimer",
+		warning: true,
+		why: "The program starts before the test, and virtual time begins at another date, " +
+			"so a difference between the two times is meaningless. " +
+			"Read the time in the constructor of your node." + mayUse,
+	}
+	ruleInit = rule{
+		name: "InitGoroutine",
+		why: "It runs outside the test, in real time, and all nodes share it. " +
+			"Start goroutines where your node starts." + mayUse,
+	}
+	ruleRandom = rule{
+		name:     "GlobalRandom",
+		warning:  true,
+		harmless: true,
+		why: "This costs no points, but the same seed may not repeat a failure. Use env.Rand(). " +
+			`(handout "Virtual time")`,
+	}
+	ruleNetwork = rule{
+		name: "RealNetwork",
+		why: "A goroutine that waits for a real connection stops virtual time, " +
+			"and the tests cannot check the messages. Use Call on one of env.Peers()." + mayUse,
+	}
+	ruleImport = rule{
+		name: "ForbiddenImport",
+		why: "Nodes may communicate only through messages, which the tests can check. " +
+			"Write your code without it." + mayUse,
+	}
+	ruleRenamed = rule{
+		name: "ForbiddenImport",
+		why: "The grader compiles your files in the module distlabs. " +
+			"If go.mod has another name in its first line, also run: go mod edit -module distlabs",
+	}
+	ruleHarness = rule{
+		name: "HarnessOnly",
+		why: "It controls the simulated network or the test, or shows how your code is tested. " +
+			"Use only the arguments of your node's constructor." + mayUse,
+	}
+	ruleUnlisted = rule{
+		name: "HarnessOnly",
+		why:  "Check the spelling; go doc lists the names of a package or a type." + mayUse,
+	}
+	ruleShared = rule{
+		name: "SharedState",
+		why: "All nodes run in one process and share the packages that they import, " +
+			"which real machines cannot do. Keep everything that changes in the struct of your node." + mayUse,
+	}
+	ruleLogger = rule{
+		name:     "SharedState",
+		warning:  true,
+		harmless: true,
+		why: "All nodes print with the same logger, so the last change applies to all of them. " +
+			"Use env.Logf, which also prints the node, or create a logger with log.New." + mayUse,
+	}
+	ruleLength = rule{
+		name: "TooLong",
+		why: "Lint and the grader do not read more. Our solutions have a few dozen kB. " +
+			"Remove unused code, and compute long tables instead of writing them down." + mayUse,
+	}
+	ruleDirect = rule{
+		name: "Directive",
+		why: "It changes how the compiler, the race detector or the error messages treat your code. " +
+			"Remove the line." + mayUse,
+	}
+	ruleClock = rule{
+		name: "PerfectTime",
+		why: "In this lab each node has its own clock, which is not exact, " +
+			"but package time gives all nodes the same exact time. Use env.Clock(): " +
+			"Now reads the time, and Sleep waits." + mayUse,
+	}
+	ruleWait = rule{
+		name:    LockHeld,
+		warning: true,
+		why: "Virtual time stops if another goroutine needs the lock meanwhile, " +
+			"and two nodes that call each other wait for ever. " +
+			"Copy the values that you need, unlock, wait, lock again, " +
+			"and check whether the state has changed." + locks,
+	}
+	ruleUnlock = rule{
+		name:    MissingUnlock,
+		warning: true,
+		why: "The next Lock then waits for ever, and virtual time stops. " +
+			"Unlock before each return, or write defer Unlock directly after Lock." + locks,
+	}
+	ruleCopy = rule{
+		name:    "CopiedMutex",
+		warning: true,
+		why: "The copy protects nothing, and it stays locked for ever if the mutex was locked at that " +
+			"moment. Write * before the type." + locks,
+	}
+	ruleTwice = rule{
+		name:    "NestedRLock",
+		warning: true,
+		why: "RLock waits while a goroutine holds Lock or waits for it, " +
+			"and that goroutine cannot continue before this one unlocks. Lock only once: " +
+			"call a function that expects the mutex to be held." + locks,
+	}
+	ruleHandler = rule{
+		name:    HandlerWaits,
+		warning: true,
+		why: "Its caller waits as long, and the caller's Call returns false if this takes longer than " +
+			"the timeout. This is a mistake if the reply does not need the result: " +
+			"start a goroutine for the call, and return. " +
+			"If the reply needs the result, as in a recursive lookup, the code may be right.",
+	}
+	ruleSpin = rule{
+		name:    "BusyLoop",
+		warning: true,
+		why: "Virtual time passes only while all goroutines wait, so it stops here. " +
+			"Sleep in the loop, or wait for a channel or a sync.Cond." + locks,
+	}
+	ruleSystem = rule{
+		name:    "OneSystem",
+		warning: true,
+		why:     "The grader may run on another system, and then leaves the file out. Rename it.",
+	}
+	ruleSyntax = rule{
+		name:    Syntax,
+		warning: true,
+		why:     "The rest of the file was not checked. Correct the error and run lint again.",
+	}
 )
 
 // add records the violation of a rule. The format describes it in a sentence without the

@@ -19,22 +19,30 @@ import (
 // is gob.Register in init, which runs before all nodes. For the same reasons some uses
 // of the others are allowed: see harmless.
 var sharedBy = map[string]string{
-	"distlabs/labgob.Register":     "changes a list that all nodes share and can read; call it in func init()",
-	"distlabs/labgob.RegisterName": "changes a list that all nodes share and can read; call labgob.Register in func init()",
-	"encoding/gob.Register":        "changes a list that all nodes share and can read; call it in func init()",
-	"encoding/gob.RegisterName":    "changes a list that all nodes share and can read; call gob.Register in func init()",
-	"fmt.ScanState":                "is reused by all nodes; parse the text with strings or strconv",
-	"fmt.State":                    "is reused by all nodes; write a method String",
-	"log.Default":                  "returns the logger that all nodes share; call log.Printf, or env.Logf",
-	"log.Flags":                    "reads the logger that all nodes share; set all flags, as in log.SetFlags(log.Lmicroseconds)",
-	"log.Prefix":                   "reads the logger that all nodes share; keep the text in your node",
-	"log.SetOutput":                "changes the logger that all nodes share; only io.Discard, os.Stdout and os.Stderr are allowed",
-	"log.SetPrefix":                "changes the logger that all nodes share",
-	"log.Writer":                   "returns the output of the logger that all nodes share; call log.Printf, or env.Logf",
-	"log/slog.Default":             "returns the logger that all nodes share; call slog.Info, or slog.With",
-	"log/slog.SetDefault":          "changes the logger that all nodes share; keep your logger in the struct of your node",
-	"log/slog.SetLogLoggerLevel":   "changes the logger that all nodes share; use slog.Info for the lines that you want to see",
+	"distlabs/labgob.Register":     changesList + "; call it in func init()",
+	"distlabs/labgob.RegisterName": changesList + "; call labgob.Register in func init()",
+	"encoding/gob.Register":        changesList + "; call it in func init()",
+	"encoding/gob.RegisterName":    changesList + "; call gob.Register in func init()",
+
+	"fmt.ScanState": "is reused by all nodes; parse the text with strings or strconv",
+	"fmt.State":     "is reused by all nodes; write a method String",
+
+	"log.Default":   "returns " + sharedLogger + "; call log.Printf, or env.Logf",
+	"log.Flags":     "reads " + sharedLogger + "; set all flags, as in log.SetFlags(log.Lmicroseconds)",
+	"log.Prefix":    "reads " + sharedLogger + "; keep the text in your node",
+	"log.SetOutput": "changes " + sharedLogger + "; only io.Discard, os.Stdout and os.Stderr are allowed",
+	"log.SetPrefix": "changes " + sharedLogger,
+	"log.Writer":    "returns the output of " + sharedLogger + "; call log.Printf, or env.Logf",
+
+	"log/slog.Default":           "returns " + sharedLogger + "; call slog.Info, or slog.With",
+	"log/slog.SetDefault":        "changes " + sharedLogger + "; keep your logger in the struct of your node",
+	"log/slog.SetLogLoggerLevel": "changes " + sharedLogger + "; use slog.Info for the lines that you want to see",
 }
+
+const (
+	changesList  = "changes a list that all nodes share and can read"
+	sharedLogger = "the logger that all nodes share"
+)
 
 // checkShared reports code that changes variables of imported packages, or reads those
 // that other nodes may have changed.

@@ -35,7 +35,8 @@ var shapes = map[string]func(n int) string{
 	"handlers that call each other": func(n int) string {
 		var b strings.Builder
 		for i := range n {
-			fmt.Fprintf(&b, "func (s *S) F%d(a *A, b *B) { s.F%d(a, b); s.F%d(a, b); s.Call(\"S.F%d\", a, b) }\n", i, i+1, i*7%n, i)
+			fmt.Fprintf(&b, "func (s *S) F%d(a *A, b *B) { s.F%d(a, b); s.F%d(a, b); s.Call(\"S.F%d\", a, b) }\n",
+				i, i+1, i*7%n, i)
 		}
 		return b.String()
 	},
@@ -46,7 +47,8 @@ var shapes = map[string]func(n int) string{
 		return "var x = " + strings.Repeat("g(time.Now, ", n) + strings.Repeat(")", n) + "\n"
 	},
 	"locks of locks": func(n int) string {
-		return "type T struct{ mu *T }\nfunc (t *T) Lock() *T { return t }\nfunc f(t *T) { t" + strings.Repeat(".mu.Lock()", n) + " }\n"
+		return "type T struct{ mu *T }\nfunc (t *T) Lock() *T { return t }\nfunc f(t *T) { t" +
+			strings.Repeat(".mu.Lock()", n) + " }\n"
 	},
 	"loops in loops": func(n int) string {
 		return "func f() {" + strings.Repeat(" for { mu.Lock();", n) + strings.Repeat("}", n) + "}\n"
@@ -55,11 +57,13 @@ var shapes = map[string]func(n int) string{
 		return "func f() {" + strings.Repeat(" mu.Lock(); _ = func() {", n) + strings.Repeat("}", n) + "}\n"
 	},
 	"returns without an unlock": func(n int) string {
-		return "func (s *S) F() {\n s.mu.Lock()\n" + strings.Repeat(" if s.n > 0 { return }\n", n) + " s.mu.Unlock()\n}\n" +
+		return "func (s *S) F() {\n s.mu.Lock()\n" + strings.Repeat(" if s.n > 0 { return }\n", n) +
+			" s.mu.Unlock()\n}\n" +
 			"func (s *S) g() {\n" + strings.Repeat(" s.F()\n", n) + "}\n"
 	},
 	"loops beside each other": func(n int) string {
-		return strings.Repeat("func f() { for !killed() { g() } }\n", n) + "func g() {" + strings.Repeat("n++\n", n) + "}\n"
+		return strings.Repeat("func f() { for !killed() { g() } }\n", n) +
+			"func g() {" + strings.Repeat("n++\n", n) + "}\n"
 	},
 	"receives from receives": func(n int) string {
 		return "func f() { select { case " + strings.Repeat("<-", n) + "c: } }\n"
@@ -99,7 +103,8 @@ func TestWorkGrowsWithTheText(t *testing.T) {
 	const n = 500
 	for name, shape := range shapes {
 		steps := func(n int) int {
-			k := check(course.Find("lab1-clocks"), map[string][]byte{"x.go": []byte("package x\n\nimport (\"io\"; \"time\")\n\n" + shape(n))})
+			text := []byte("package x\n\nimport (\"io\"; \"time\")\n\n" + shape(n))
+			k := check(course.Find("lab1-clocks"), map[string][]byte{"x.go": text})
 			return k.steps + k.Steps()
 		}
 		once, twice := steps(n), steps(2*n)
@@ -128,7 +133,8 @@ func TestWhatIsTooMuch(t *testing.T) {
 	require.Len(t, found, 1)
 	require.Equal(t, "a.go:1:1: TooLong", found[0].String()[:17])
 
-	deep := "package x\n\nimport \"os\"\n\nvar x = " + strings.Repeat("(", 200_000) + "1" + strings.Repeat(")", 200_000) + "\n"
+	nested := strings.Repeat("(", 200_000) + "1" + strings.Repeat(")", 200_000)
+	deep := "package x\n\nimport \"os\"\n\nvar x = " + nested + "\n"
 	found = Check(course.Lab{}, map[string][]byte{"a.go": []byte(deep)})
 	require.Len(t, found, 1)
 	require.Equal(t, "Syntax", found[0].Rule)

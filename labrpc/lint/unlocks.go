@@ -26,7 +26,10 @@ type exit struct {
 // function is left out if anything else may unlock the mutex: a deferred call, another
 // goroutine, or a caller.
 func (k *checker) function(fn ast.Node, body *ast.BlockStmt) {
-	k.exits, k.breaks, k.far, k.unclear = nil, nil, nil, false
+	k.exits = nil
+	k.breaks = nil
+	k.far = nil
+	k.unclear = false
 	end, on := k.block(body.List, held{})
 	if on {
 		k.exits = append(k.exits, exit{body.Rbrace, end})
@@ -52,7 +55,8 @@ func (k *checker) function(fn ast.Node, body *ast.BlockStmt) {
 	}
 	for _, e := range exits {
 		mutex := slices.Sorted(maps.Keys(e.held))[0]
-		k.add(ruleUnlock, e.at, "%s returns here, but %s is still locked (since line %d)", name, source.Shorten(mutex), k.Position(e.held[mutex]).Line)
+		k.add(ruleUnlock, e.at, "%s returns here, but %s is still locked (since line %d)",
+			name, source.Shorten(mutex), k.Position(e.held[mutex]).Line)
 	}
 }
 
@@ -123,8 +127,10 @@ func (k *checker) callerUnlocks(fn *ast.FuncDecl) bool {
 			continue
 		}
 		uses := k.lockUses(outer)
-		next, _ := slices.BinarySearchFunc(uses, id.End(), func(u lockUse, end token.Pos) int { return int(u.at - end) })
-		if next < len(uses) && uses[next].unlocks && slices.ContainsFunc(mine[:min(len(mine), manyLocks)], func(u lockUse) bool { return u.field == uses[next].field }) {
+		byPosition := func(u lockUse, end token.Pos) int { return int(u.at - end) }
+		next, _ := slices.BinarySearchFunc(uses, id.End(), byPosition)
+		sameField := func(u lockUse) bool { return u.field == uses[next].field }
+		if next < len(uses) && uses[next].unlocks && slices.ContainsFunc(mine[:min(len(mine), manyLocks)], sameField) {
 			return true
 		}
 	}

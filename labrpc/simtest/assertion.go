@@ -10,7 +10,8 @@ import (
 // Unreadable returns the error of a checker that cannot decode a message. The run fails,
 // but no rule of the lab is violated.
 func Unreadable(e *trace.Event, err error) *trace.RuleError {
-	return trace.Rules{}.BrokenAt(Assertion, e, "the checker cannot decode %s from node %d to node %d: %v", e.Method, e.From, e.To, err)
+	return trace.Rules{}.BrokenAt(Assertion, e, "the checker cannot decode %s from node %d to node %d: %v",
+		e.Method, e.From, e.To, err)
 }
 
 // assertion turns the message of an assertion library into a failure. testify writes

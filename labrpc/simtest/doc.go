@@ -54,7 +54,7 @@
 //
 // With "go test -count=20", each test runs with twenty seeds, and a failure prints its own. The flag
 // -sim.seed=N selects one seed for all runs. Outside the race detector, the tests of a lab use one
-// processor unless -cpu or GOMAXPROCS is set. See plain.go.
+// processor unless -cpu or GOMAXPROCS is set. See go_test_defaults.go.
 //
 // In a debugger, the watchdog and the limits of real time are off. On Linux an attached
 // debugger is detected. Elsewhere give the test the flag -sim.debug, as in

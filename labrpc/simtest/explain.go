@@ -8,34 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"distlabs/labgob"
 	"distlabs/labrpc/stack"
 )
-
-// The explanations of failures that can occur in every lab.
-const (
-	whyLocks    = `Do not hold a mutex while you wait for a Call, a channel or a timer. In real time, others that need the mutex would wait as long as you do. In a test, virtual time does not pass while a goroutine waits for a mutex, so neither wait ends. Copy the values that you need, unlock, wait, lock again, and check whether the state has changed. (handout "Locks and calls")`
-	whyTwice    = `A goroutine that locks a mutex again waits for itself. Unlock before you call a method that locks the same mutex, or move the common statements to a method that is called with the mutex locked. (handout "Locks and calls")`
-	whyUnlock   = `Unlock before each return, or write defer Unlock directly after Lock. (handout "Locks and calls")`
-	whyOrder    = `Do not hold a lock while you wait for a channel, not even a lock that only keeps several goroutines in order. Let one goroutine send. (handout "Locks and calls")`
-	whyLoops    = `Virtual time passes only while every goroutine waits. Wait for a channel or a sync.Cond, or sleep in the loop: for env.Sleep(10 * time.Millisecond) { … } (handout "Locks and calls")`
-	whyPolling  = `Do not check for a change again and again without a pause. Wait for a channel or a sync.Cond, or sleep for some milliseconds in the loop: for env.Sleep(10 * time.Millisecond) { … } (handout "Locks and calls")`
-	whyEndless  = `A loop of calls must also end if the expected reply never arrives. Wait between two attempts, and stop when the node is killed: for env.Sleep(10 * time.Millisecond) { … } A message that is passed on needs a rule that stops it, such as a list of the nodes that have seen it. (handout "Locks and calls")`
-	whyOutside  = `A package-level variable is created before the test and shared by all nodes, which real machines cannot do. Create it in the constructor of your node and keep it in the struct. (handout "What your code may use")`
-	whySocket   = `Nodes may communicate only through env.Peers(). A real connection runs in real time, which the test does not control. (handout "What your code may use")`
-	whyParallel = `The test and everything that it starts run in virtual time, and cannot wait for goroutines outside the test. (handout "Virtual time")`
-	whyMessages = `Messages are encoded with gob. Functions and channels cannot be sent, and a type that is stored in an interface must be registered with labgob.Register. (handout "Messages")`
-)
-
-// whyMisuse explains each wrong use of the network and of gob, except panics: see [stack.ExplainCaught].
-var whyMisuse = map[string]string{
-	"WrongSignature":         `A method that other nodes call has the form func (t *T) Name(args *A, reply *R). (handout "Messages")`,
-	"UnknownService":         `Call needs the name "Type.Method", with the type of the value that the receiver has passed to env.Serve. (handout "Messages")`,
-	"Unsendable":             whyMessages,
-	"Unreadable":             `The arguments and the reply of a Call must have the types that the method declares. (handout "Messages")`,
-	labgob.LowerCaseField:    `Messages are encoded with gob. Only fields whose names begin with a capital letter are sent. (handout "Messages")`,
-	labgob.DecodeIntoNonZero: `Messages are encoded with gob, which omits fields with the value zero. The variable then keeps its old value of this field. (handout "Messages")`,
-}
 
 // mostLines is the maximum length of a list of goroutines.
 const mostLines = 6
@@ -72,9 +46,15 @@ func (w *watchdog) explainSpin(inside []goroutine, had time.Duration) *Failure {
 		return nil
 	case len(most.waited) > 0:
 		g := usual(most.waited)
-		return &Failure{Cause: Stalled, Rule: TinySleeps, Nodes: nodesOf(*g),
-			Text:   fmt.Sprintf("%s waits at %s for such short times that virtual time hardly passes.", subject(g), g.place()),
-			Detail: append(callers(g), spent(had)), Why: whyPolling}
+		return &Failure{
+			Cause: Stalled,
+			Rule:  TinySleeps,
+			Nodes: nodesOf(*g),
+			Text: fmt.Sprintf("%s waits at %s for such short times that virtual time hardly passes.",
+				subject(g), g.place()),
+			Detail: append(callers(g), spent(had)),
+			Why:    whyPolling,
+		}
 	case float64(len(most.ran)) < mostDumps*float64(w.dumps):
 		return nil
 	}
@@ -86,7 +66,8 @@ func (w *watchdog) explainSpin(inside []goroutine, had time.Duration) *Failure {
 
 // spent reports the measured processor time and its limit.
 func spent(had time.Duration) string {
-	return fmt.Sprintf("The run had %.1fs of processor time without progress; the limit is %.1fs.", had.Seconds(), (patience * look).Seconds())
+	return fmt.Sprintf("The run had %.1fs of processor time without progress; the limit is %.1fs.",
+		had.Seconds(), (patience * look).Seconds())
 }
 
 // sleeps reports whether a goroutine is in time.Sleep or Env.Sleep, also if it is about
@@ -112,12 +93,15 @@ func explainFreeze(stuck, inside []goroutine) *Failure {
 		place = s.String()
 	}
 	set := func(why, format string, args ...any) {
-		f.Text = fmt.Sprintf("%s waits at %s, %s. Virtual time has stopped.", subject(&g), place, fmt.Sprintf(format, args...))
+		f.Text = fmt.Sprintf("%s waits at %s, %s. Virtual time has stopped.",
+			subject(&g), place, fmt.Sprintf(format, args...))
 		f.Why = why
 	}
 	switch h := sender(&g, inside); {
 	case h != nil:
-		f.Text = fmt.Sprintf("%s waits for %s at %s, and may hold the lock that %s needs at %s. Virtual time has stopped.", subject(h), waitsIn(h), h.place(), subject(&g), place)
+		f.Text = fmt.Sprintf("%s waits for %s at %s, and may hold the lock that %s needs at %s. "+
+			"Virtual time has stopped.",
+			subject(h), waitsIn(h), h.place(), subject(&g), place)
 		f.Detail = []string{"If not: another goroutine holds it, or a function returned without its Unlock."}
 		f.Why = whyOrder
 	case strings.HasPrefix(g.State, "sync.Mutex"):
@@ -164,7 +148,12 @@ func sender(g *goroutine, inside []goroutine) *goroutine {
 	for i := range inside {
 		h := &inside[i]
 		what := waitsIn(h)
-		if s := h.studentFrame(); s != nil && h.durable() && h.node == g.node && s.Func == lock.Func && s.Line > lock.Line && (what == "a channel send" || what == "a select") {
+		s := h.studentFrame()
+		if s == nil || !h.durable() || h.node != g.node {
+			continue
+		}
+		afterLock := s.Func == lock.Func && s.Line > lock.Line
+		if afterLock && (what == "a channel send" || what == "a select") {
 			return h
 		}
 	}
@@ -184,7 +173,8 @@ func holders(g *goroutine, inside []goroutine) (lines []string, why string) {
 		for i := range inside {
 			h := &inside[i]
 			s := h.studentFrame()
-			if !h.durable() || s == nil || *s == h.Creator || node >= 0 && h.node >= 0 && h.node != node {
+			ofOtherNode := node >= 0 && h.node >= 0 && h.node != node
+			if !h.durable() || s == nil || *s == h.Creator || ofOtherNode {
 				continue
 			}
 			if m != nil && !m.mayBeHeld(h) || m == nil && !sameType(g, h) {
@@ -192,7 +182,8 @@ func holders(g *goroutine, inside []goroutine) (lines []string, why string) {
 			}
 			what := waitsIn(h)
 			if m != nil && rank == 0 && m.isHeld(h) {
-				found = append(found, fmt.Sprintf("It is probably held by %s, which waits for %s at %s.", subject(h), what, s))
+				line := fmt.Sprintf("It is probably held by %s, which waits for %s at %s.", subject(h), what, s)
+				found = append(found, line)
 			}
 			if holderRank(h, what) == rank {
 				some = append(some, fmt.Sprintf("It may be held by %s, which waits for %s at %s.", subject(h), what, s))
@@ -340,7 +331,9 @@ func waitsIn(g *goroutine) string {
 		switch {
 		case strings.HasSuffix(f.Func, "(*ClientEnd).Call"): // it may sleep
 			return "a Call"
-		case strings.HasSuffix(f.Func, "(*Clock).Sleep"), strings.HasSuffix(f.Func, "(*Env).Sleep"), f.Func == "time.Sleep":
+		case strings.HasSuffix(f.Func, "(*Clock).Sleep"),
+			strings.HasSuffix(f.Func, "(*Env).Sleep"),
+			f.Func == "time.Sleep":
 			what = "a sleep"
 		case ofLab(f):
 			return what

@@ -59,12 +59,15 @@ func openFiles(t *testing.T) (*files, error) {
 
 // write writes the files of the run. place is the event after which the run failed, or 0 for the
 // last event. observer may be nil. It returns the path of the trace, for the message.
-func (f *files) write(r *Result, log *trace.Log, place int64, artifacts []artifact, observer func() Observer) (where string, err error) {
+func (f *files) write(
+	r *Result, log *trace.Log, place int64, artifacts []artifact, observer func() Observer,
+) (where string, err error) {
 	if f == nil {
 		return "the command above writes one", nil
 	}
 	if f.crash != nil {
-		err = errors.Join(debug.SetCrashOutput(nil, debug.CrashOptions{}), f.crash.Close(), disk.RemoveAll(f.crash.Name()))
+		stopped := debug.SetCrashOutput(nil, debug.CrashOptions{})
+		err = errors.Join(stopped, f.crash.Close(), disk.RemoveAll(f.crash.Name()))
 	} else if r.Passed {
 		data, err := json.Marshal(r)
 		return "", errors.Join(err, report("", data))
@@ -87,7 +90,8 @@ func (f *files) write(r *Result, log *trace.Log, place int64, artifacts []artifa
 		return "", errors.Join(err, jsonErr)
 	}
 	dir := f.t.ArtifactDir()
-	return filepath.Join(dir, HTMLFile), errors.Join(err, os.WriteFile(filepath.Join(dir, ResultFile), append(data, '\n'), 0o644), report(dir, data))
+	err = errors.Join(err, os.WriteFile(filepath.Join(dir, ResultFile), append(data, '\n'), 0o644), report(dir, data))
+	return filepath.Join(dir, HTMLFile), err
 }
 
 // report sends the result to the grader, if it started this process, with the folder of
@@ -102,7 +106,9 @@ func report(dir string, result []byte) error {
 
 // An Attested is a record that a process sends to the grader (package attest).
 type Attested struct {
-	Dir    string          `json:"dir"`    // the test's artifact directory, below go test's -outputdir; "" if there are no files
+	// Dir is the test's artifact directory, below go test's -outputdir. It is "" if there are no files.
+	Dir string `json:"dir"`
+
 	Result json.RawMessage `json:"result"` // as in run.json
 
 	// Ahead means that the test has passed, and that runs follow which cost no points (see [Advise]). The next record
@@ -114,9 +120,11 @@ type Attested struct {
 // It has a further note.
 func (r *run) reportAhead(note Note) error {
 	res := r.result
-	res.Passed, res.Notes = true, append(slices.Clone(r.notes), note)
+	res.Passed = true
+	res.Notes = append(slices.Clone(r.notes), note)
 	res.Counts = map[string]int64{GeneratedFailures: 1}
-	res.Events, res.Hash = r.log.Len(), fmt.Sprintf("%016x", r.log.Hash())
+	res.Events = r.log.Len()
+	res.Hash = fmt.Sprintf("%016x", r.log.Hash())
 	data, err := json.Marshal(res)
 	if err == nil {
 		data, err = json.Marshal(Attested{Result: data, Ahead: true})
@@ -130,7 +138,14 @@ func (r *run) reportAhead(note Note) error {
 func (f *files) writeTrace(fail *Failure, log *trace.Log, place int64, observer func() Observer) error {
 	t := log.Trace()
 	t.Header.Evidence = fail.Evidence
-	v := trace.Event{Kind: trace.Violation, At: fail.At, Node: trace.Nobody, Key: fail.Rule, Text: fail.Text, Cause: log.Len()}
+	v := trace.Event{
+		Kind:  trace.Violation,
+		At:    fail.At,
+		Node:  trace.Nobody,
+		Key:   fail.Rule,
+		Text:  fail.Text,
+		Cause: log.Len(),
+	}
 	if len(fail.Evidence) > 0 {
 		v.Cause = fail.Evidence[len(fail.Evidence)-1]
 	}
@@ -146,7 +161,12 @@ func (f *files) writeTrace(fail *Failure, log *trace.Log, place int64, observer 
 		f.create(TraceFile, func(w *os.File) error { return trace.Write(w, t.Header, t.Events) }),
 		f.create(TextFile, func(w *os.File) error { return trace.WriteText(w, t, trace.TextOptions{}) }),
 		f.create(HTMLFile, func(w *os.File) error {
-			return trace.WriteHTML(w, t, trace.HTMLOptions{Violation: &v, Evidence: fail.Evidence, Replay: fail.Again, States: states})
+			return trace.WriteHTML(w, t, trace.HTMLOptions{
+				Violation: &v,
+				Evidence:  fail.Evidence,
+				Replay:    fail.Again,
+				States:    states,
+			})
 		}))
 }
 
@@ -240,7 +260,8 @@ func ParseResult(data []byte, name string) (*Result, error) {
 // readable returns an error if this program does not support the version of the result.
 func (r *Result) readable(path string) error {
 	if r.Schema != ResultSchema {
-		return fmt.Errorf("%s has schema %d, and this program reads schema %d: run the test again", path, r.Schema, ResultSchema)
+		return fmt.Errorf("%s has schema %d, and this program reads schema %d: run the test again",
+			path, r.Schema, ResultSchema)
 	}
 	return nil
 }

@@ -14,14 +14,24 @@ import (
 // A wrong value is reported by each test, in one sentence. An error of package flag
 // would print the descriptions of all flags.
 var (
-	seedFlag   = flag.String("sim.seed", "", "the seed of the run (default: computed from the test's name; with -count, the later runs have 1, 2, 3 and so on); with -sim.row one for each run, as in 7,9,12 or TestX=7,9,TestY=12")
-	realFlag   = flag.Bool("sim.realtime", false, "run in real time the tests that support it")
-	traceFlag  = flag.String("sim.trace", "", "write the events of the run to this `file` while they happen, as JSON lines")
-	logFlag    = flag.Bool("sim.log", false, "also print the lines of Env.Logf")
-	rowFlag    = flag.String("sim.row", "", "with -test.count: run all seeds given by -sim.seed, and append each result to this `file` as a line of JSON")
-	debugFlag  = flag.Bool("sim.debug", false, "for debuggers: no limits of real time (not necessary on Linux, where an attached debugger is detected)")
-	allFlag    = flag.Bool("sim.all", false, "continue after violations of rules, and list all violated ones in the result; the failure is the first violation. After a run that does not end, the other tests are skipped")
-	budgetFlag = flag.String("sim.budget", "", "the `limits` of each run, as in virtual=600s,real=60s,events=5000000 (each is optional)")
+	seedFlag = flag.String("sim.seed", "",
+		"the seed of the run (default: computed from the test's name; "+
+			"with -count, the later runs have 1, 2, 3 and so on); "+
+			"with -sim.row one for each run, as in 7,9,12 or TestX=7,9,TestY=12")
+	realFlag  = flag.Bool("sim.realtime", false, "run in real time the tests that support it")
+	traceFlag = flag.String("sim.trace", "",
+		"write the events of the run to this `file` while they happen, as JSON lines")
+	logFlag = flag.Bool("sim.log", false, "also print the lines of Env.Logf")
+	rowFlag = flag.String("sim.row", "",
+		"with -test.count: run all seeds given by -sim.seed, and append each result to this `file` as a line of "+
+			"JSON")
+	debugFlag = flag.Bool("sim.debug", false,
+		"for debuggers: no limits of real time (not necessary on Linux, where an attached debugger is detected)")
+	allFlag = flag.Bool("sim.all", false,
+		"continue after violations of rules, and list all violated ones in the result; "+
+			"the failure is the first violation. After a run that does not end, the other tests are skipped")
+	budgetFlag = flag.String("sim.budget", "",
+		"the `limits` of each run, as in virtual=600s,real=60s,events=5000000 (each is optional)")
 )
 
 // Limits are the limits of a run. Zero means the default.
@@ -37,7 +47,11 @@ var defaultLimits = Limits{Virtual: 10 * time.Minute, Real: time.Minute, Events:
 const wallClock = 10 * time.Second
 
 func (l Limits) over(base Limits) Limits {
-	return Limits{Virtual: cmp.Or(l.Virtual, base.Virtual), Real: cmp.Or(l.Real, base.Real), Events: cmp.Or(l.Events, base.Events)}
+	return Limits{
+		Virtual: cmp.Or(l.Virtual, base.Virtual),
+		Real:    cmp.Or(l.Real, base.Real),
+		Events:  cmp.Or(l.Events, base.Events),
+	}
 }
 
 // limitsOf returns the limits of a run: those of the flag, otherwise those of the test,

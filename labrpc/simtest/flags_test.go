@@ -53,7 +53,8 @@ func TestASeedRepeats(t *testing.T) {
 	require.Equal(t, drew("default"), drew("again"))
 	require.Equal(t, drew("seven"), drew("seven again"))
 	require.NotEqual(t, drew("seven"), drew("default"))
-	require.Len(t, traces["seven"].Events, int(runs["seven"].Events), "-sim.trace contains all events, even if the run passes")
+	require.Len(t, traces["seven"].Events, int(runs["seven"].Events),
+		"-sim.trace contains all events, even if the run passes")
 }
 
 func TestABadFlagIsTold(t *testing.T) {

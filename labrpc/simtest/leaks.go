@@ -37,7 +37,11 @@ func (r *run) leftovers() {
 	places := make(map[string]int)
 	var left []goroutine
 	for _, g := range r.mine() {
-		if s := g.studentFrame(); s != nil && !g.waitsInCourse() && !(g.body() && r.failed()) { // the test itself, if it was interrupted
+		s := g.studentFrame()
+		if s == nil || g.waitsInCourse() {
+			continue
+		}
+		if interruptedTest := g.body() && r.failed(); !interruptedTest {
 			left = append(left, g)
 			places[fmt.Sprintf("%s waits for %s at %s", subject(&g), waitsIn(&g), s)]++
 		}
@@ -46,7 +50,8 @@ func (r *run) leftovers() {
 		return // all remaining goroutines belong to the test
 	}
 	if *rowFlag != "" {
-		leak = fmt.Sprintf("as they did after %s: %s %s", r.t.Name(), strings.Join(counted(places), " "), whyLeaked(left))
+		leak = fmt.Sprintf("as they did after %s: %s %s",
+			r.t.Name(), strings.Join(counted(places), " "), whyLeaked(left))
 	}
 	text := fmt.Sprintf("%d goroutines still waited", len(left))
 	if len(left) == 1 {

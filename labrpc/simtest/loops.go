@@ -55,7 +55,8 @@ type repeated struct {
 // Observe counts a request if its sender did not pause.
 func (l *loops) Observe(e *trace.Event) error {
 	for top := max(e.Node, e.From, e.To); top >= len(l.heard); {
-		l.heard, l.down = append(l.heard, -1), append(l.down, 0)
+		l.heard = append(l.heard, -1)
+		l.down = append(l.down, 0)
 	}
 	switch {
 	case e.Kind == trace.Crash:
@@ -139,17 +140,21 @@ func (l *loops) describe(n int, inside []goroutine) (lines []string) {
 // frequent place is the likeliest.
 func (l *loops) sentence(r *repeated, inside []goroutine) string {
 	e := r.last
-	callers := slices.DeleteFunc(slices.Clone(inside), func(g goroutine) bool { return !calls(&g) || g.node >= 0 && g.node != e.From })
+	callers := slices.DeleteFunc(slices.Clone(inside), func(g goroutine) bool {
+		return !calls(&g) || g.node >= 0 && g.node != e.From
+	})
 	place := ""
 	if len(callers) > 0 {
 		place = " at " + usual(callers).place()
 	}
 	last := l.reply[pairHash(e.From, e.To, e.Method)%uint64(len(l.reply))]
 	answer := ""
-	if last != nil && last.From == e.To && last.To == e.From && last.Method == e.Method && last.Payload != nil {
+	isReply := last != nil && last.From == e.To && last.To == e.From && last.Method == e.Method
+	if isReply && last.Payload != nil {
 		answer = ", and the last reply was " + last.Payload.Text(mostAnswer)
 	}
-	return fmt.Sprintf("node %d has called %s of node %d%s %d times since %s, with the same arguments and without a pause%s",
+	return fmt.Sprintf("node %d has called %s of node %d%s %d times since %s, "+
+		"with the same arguments and without a pause%s",
 		e.From, e.Method, e.To, place, r.times, trace.Seconds(r.since), answer)
 }
 

@@ -17,7 +17,8 @@ func repeat(l *loops, most int, pause time.Duration, before func()) int {
 		at := time.Duration(i) * time.Millisecond
 		before()
 		l.Observe(&trace.Event{Kind: trace.Deliver, At: at, Node: 1, From: 0, To: 1, Reply: true, Method: "Node.Next"})
-		if l.Observe(&trace.Event{Kind: trace.Send, At: at + pause, Node: 1, From: 1, To: 0, Method: "Node.Next"}) != nil {
+		send := &trace.Event{Kind: trace.Send, At: at + pause, Node: 1, From: 1, To: 0, Method: "Node.Next"}
+		if l.Observe(send) != nil {
 			return i + 1
 		}
 	}
@@ -43,7 +44,8 @@ func TestOnlyEndlessLoopsAreStopped(t *testing.T) {
 	l = &loops{stacks: func() []goroutine { return byTest }}
 	require.Equal(t, fewRepeats, repeat(l, most, 0, idle), "the test waits for a method that does not return")
 	l = &loops{stacks: func() []goroutine { return byTest }}
-	require.Equal(t, maxRepeats, repeat(l, most, 0, func() { l.active.Store(true) }), "the test calls a method again and again")
+	require.Equal(t, maxRepeats, repeat(l, most, 0, func() { l.active.Store(true) }),
+		"the test calls a method again and again")
 	l = &loops{stacks: func() []goroutine { return byNode }}
 	require.Equal(t, most, repeat(l, most, 1, idle), "heartbeats")
 }

@@ -64,15 +64,19 @@ func TestTheSourcesShowWhoHoldsAMutex(t *testing.T) {
 	calls := func(id int, method, text string) string {
 		return fmt.Sprintf("goroutine %d [chan receive (durable), synctest bubble 7 labels:{\"node\": \"0\"}]:\n"+
 			"distlabs/labrpc.(*ClientEnd).Call(0xc000)\n\t/course/labrpc/call.go:12 +0x1\n"+
-			"distlabs/lab2-election.(*Coordinator).%s(0xc000116000)\n\t/course/lab2-election/coordinator.go:%d +0x1\n\n", id, method, line(text))
+			"distlabs/lab2-election.(*Coordinator).%s(0xc000116000)\n"+
+			"\t/course/lab2-election/coordinator.go:%d +0x1\n\n", id, method, line(text))
 	}
 	waiter := fmt.Sprintf("goroutine 7 [sync.Mutex.Lock, synctest bubble 7 labels:{\"node\": \"0\"}]:\n"+
 		"sync.(*Mutex).Lock(...)\n\t/usr/local/go/src/sync/mutex.go:46\n"+
-		"distlabs/lab2-election.(*Coordinator).Request(0xc000116000)\n\t/course/lab2-election/coordinator.go:%d +0x1\n\n", line("// locks"))
+		"distlabs/lab2-election.(*Coordinator).Request(0xc000116000)\n"+
+		"\t/course/lab2-election/coordinator.go:%d +0x1\n\n", line("// locks"))
 	other, holder := calls(8, "grant", "// holds another"), calls(9, "tell", "// holds\n")
 
-	forgets := fmt.Sprintf("coordinator.go:%d: Request returns here, but c.mu is still locked (since line %d).", line("return"), line("// locks"))
-	holds := fmt.Sprintf("It is probably held by a goroutine of node 0, which waits for a Call at coordinator.go:%d, in (*Coordinator).tell.", line("// holds\n"))
+	forgets := fmt.Sprintf("coordinator.go:%d: Request returns here, but c.mu is still locked (since line %d).",
+		line("return"), line("// locks"))
+	holds := fmt.Sprintf("It is probably held by a goroutine of node 0, "+
+		"which waits for a Call at coordinator.go:%d, in (*Coordinator).tell.", line("// holds\n"))
 	correct := strings.Replace(coordinator, "return\n", "c.mu.Unlock(); return\n", 1)
 	for _, tc := range []struct {
 		program, others string
@@ -101,10 +105,12 @@ func TestTheSourcesShowWhoHoldsAMutex(t *testing.T) {
 
 	// The goroutine holds the mutex itself. Of its two callers, only one has locked it.
 	caller := func(method, text string) string {
-		return fmt.Sprintf("distlabs/lab2-election.(*Coordinator).%s(0xc000116000)\n\t/course/lab2-election/coordinator.go:%d +0x1\n",
+		return fmt.Sprintf("distlabs/lab2-election.(*Coordinator).%s(0xc000116000)\n"+
+			"\t/course/lab2-election/coordinator.go:%d +0x1\n",
 			method, line(text))
 	}
-	all := parseStacks(strings.TrimSuffix(waiter, "\n") + caller("next", "// locks nothing") + caller("Release", "// has locked"))
+	callers := caller("next", "// locks nothing") + caller("Release", "// has locked")
+	all := parseStacks(strings.TrimSuffix(waiter, "\n") + callers)
 	lines, why := holders(&all[0], all)
 	require.Len(t, lines, 2)
 	require.Contains(t, lines[0], fmt.Sprintf("coordinator.go:%d, in (*Coordinator).Release", line("// has locked")))

@@ -13,7 +13,9 @@ import (
 // follow offers the actions that the test takes, and calls [explore.Scheduler.Play]. It is
 // nil if the test cannot do without its script. Each run needs new checkers, which start
 // adds with [World.Check].
-func RunNodes[N any](t *testing.T, o Options, start func(w *World) N, follow func(N, *explore.Scheduler), body func(N)) {
+func RunNodes[N any](
+	t *testing.T, o Options, start func(w *World) N, follow func(N, *explore.Scheduler), body func(N),
+) {
 	t.Helper()
 	own := o
 	own.Observer = nil // the scheduler observes more
@@ -49,14 +51,16 @@ func (o Options) nodesOnly(s *explore.Scheduler) (Options, func(w *World)) {
 
 // explorable returns the test for package explore, which runs it many times.
 func (x *test) explorable() *explore.Test {
-	e := &explore.Test{Size: x.opt.size(), Pauses: x.opt.Pauses, Run: func(strategy explore.Strategy, seed uint64) explore.Outcome {
+	e := &explore.Test{Size: x.opt.size(), Pauses: x.opt.Pauses}
+	e.Run = func(strategy explore.Strategy, seed uint64) explore.Outcome {
 		r, ended := x.run(seed, explore.New(strategy, seed))
 		o := explore.Outcome{Steps: r.steps(), Events: r.log.Len(), Hung: !ended}
 		if f := r.failure; f != nil {
-			o.Rule, o.Violation = f.Rule, f.Cause == Violation
+			o.Rule = f.Rule
+			o.Violation = f.Cause == Violation
 		}
 		return o
-	}}
+	}
 	if small, _ := x.opt.Explore(true); small.Smaller != "" {
 		size := small.size()
 		e.Smaller = &size

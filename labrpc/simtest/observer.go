@@ -29,7 +29,14 @@ func statesIn(events []trace.Event, observer func() Observer) (changes []trace.E
 		for node, states := range now {
 			for n, state := range states {
 				if before == nil || n >= len(before[node]) || before[node][n] != state {
-					changes = append(changes, trace.Event{At: e.At, Kind: trace.State, Node: node, Cause: e.ID, Key: state.Key, Value: state.Value})
+					changes = append(changes, trace.Event{
+						At:    e.At,
+						Kind:  trace.State,
+						Node:  node,
+						Cause: e.ID,
+						Key:   state.Key,
+						Value: state.Value,
+					})
 				}
 			}
 		}

@@ -172,11 +172,16 @@ func TestPitfalls(t *testing.T) {
 		{test: "TestLowerCase", rule: "LowerCaseField"},
 		{test: "TestNonZero", rule: "DecodeIntoNonZero"},
 		{test: "TestUnsendable", rule: "Unsendable"},
-		{test: "TestTwoSections", args: []string{"-sim.pauses", "-sim.seed=9", "-sim.shrink=100000"}, rule: "OneHolder"},
+		{
+			test: "TestTwoSections",
+			args: []string{"-sim.pauses", "-sim.seed=9", "-sim.shrink=100000"},
+			rule: "OneHolder",
+		},
 	}
 	for _, c := range cases {
 		t.Run(c.test, func(t *testing.T) {
-			if testing.Short() && slices.Contains([]string{simtest.BusyLoop, simtest.TinySleeps, simtest.RealBudget, simtest.EndlessLoop}, c.rule) {
+			slow := []string{simtest.BusyLoop, simtest.TinySleeps, simtest.RealBudget, simtest.EndlessLoop}
+			if testing.Short() && slices.Contains(slow, c.rule) {
 				t.Skip("takes seconds of processor time")
 			}
 			if labrpc.RaceEnabled && slices.Contains(c.args, "-sim.pauses") {
@@ -203,7 +208,8 @@ func TestPitfalls(t *testing.T) {
 				require.NotNil(t, r.Failure)
 				require.Equal(t, c.rule, r.Failure.Rule)
 				require.Contains(t, p.out, r.Failure.Text, "the printed failure is the recorded one")
-				for _, name := range []string{simtest.TraceFile, simtest.TextFile, simtest.HTMLFile, simtest.DigestFile} {
+				written := []string{simtest.TraceFile, simtest.TextFile, simtest.HTMLFile, simtest.DigestFile}
+				for _, name := range written {
 					require.NotEmpty(t, p.file(t, name), "%s is written", name)
 				}
 				require.Empty(t, p.file(t, simtest.CrashFile), "there was no panic")
@@ -222,28 +228,40 @@ func TestPrintsAreInTheTrace(t *testing.T) {
 			lines = append(lines, fmt.Sprintf("%d %v %s", e.Node, e.At.Round(time.Millisecond), e.Text))
 		}
 	}
-	require.Equal(t, []string{"1 15ms add 3", "1 30ms I count 0 1 2", "1 30ms counted to 3", "1 30ms that was all", "1 30ms good bye"}, lines)
+	want := []string{
+		"1 15ms add 3", "1 30ms I count 0 1 2", "1 30ms counted to 3", "1 30ms that was all",
+		"1 30ms good bye",
+	}
+	require.Equal(t, want, lines)
 }
 
 var volatile = []struct {
 	pattern *regexp.Regexp
 	with    string
 }{
-	{regexp.MustCompile(`(?m)^\d{4}/\d\d/\d\d \d\d:\d\d:\d\d `), "DATE "},                             // of package log
-	{regexp.MustCompile(`\(\d+\.\d+s\)`), "(#s)"},                                                     // how long a test took
-	{regexp.MustCompile(`in which \d+\.\d+s of`), "in which #s of"},                                   // how fast the machine is
-	{regexp.MustCompile(`had \d+\.\d+s of`), "had #s of"},                                             //
-	{regexp.MustCompile(`RealBudget at \d+\.\d+s`), "RealBudget at #s"},                               //
-	{regexp.MustCompile(`node 1 (?:runs|waits for a sleep) at node.go:25`), "node 1 # at node.go:25"}, // TestPolling may be in either state
-	{regexp.MustCompile(`goroutine \d+`), "goroutine #"},                                              // of a panic
-	{regexp.MustCompile(`\] \{node: (\d+)\}:`), ` labels:{"node": "$1"}]:`},                           // Go 1.27
-	{regexp.MustCompile(`0x[0-9a-f]+\??`), "0x#"},                                                     //
-	{regexp.MustCompile(`(?m)^\t/.*/testdata/`), "\t…/testdata/"},                                     //
-	{regexp.MustCompile(`(?m)^(\s*(?:trace|see): +).*[/\\](\w+\.html)$`), "${1}DIR/$2"},               //
-	{regexp.MustCompile(`(?m)^(?:=== .*|PASS|FAIL)\n`), ""},                                           // lines of package testing
-	{regexp.MustCompile(`\{\.\.\.\}|\(\.\.\.\)|\(0x#(?:, 0x#)*\)`), "(…)"},                            // inlined or not
-	{regexp.MustCompile(`(?m)^(\t\S+\.go:\d+) \+0x#$`), "$1"},                                         //
-	{regexp.MustCompile(`(?m)^exit status \d+\n`), ""},                                                //
+	// The date of package log.
+	{regexp.MustCompile(`(?m)^\d{4}/\d\d/\d\d \d\d:\d\d:\d\d `), "DATE "},
+	// How long a test took.
+	{regexp.MustCompile(`\(\d+\.\d+s\)`), "(#s)"},
+	// How fast the machine is.
+	{regexp.MustCompile(`in which \d+\.\d+s of`), "in which #s of"},
+	{regexp.MustCompile(`had \d+\.\d+s of`), "had #s of"},
+	{regexp.MustCompile(`RealBudget at \d+\.\d+s`), "RealBudget at #s"},
+	// TestPolling may be in either state.
+	{regexp.MustCompile(`node 1 (?:runs|waits for a sleep) at node.go:25`), "node 1 # at node.go:25"},
+	// The stacks of a panic.
+	{regexp.MustCompile(`goroutine \d+`), "goroutine #"},
+	// The labels as Go 1.27 prints them.
+	{regexp.MustCompile(`\] \{node: (\d+)\}:`), ` labels:{"node": "$1"}]:`},
+	{regexp.MustCompile(`0x[0-9a-f]+\??`), "0x#"},
+	{regexp.MustCompile(`(?m)^\t/.*/testdata/`), "\t…/testdata/"},
+	{regexp.MustCompile(`(?m)^(\s*(?:trace|see): +).*[/\\](\w+\.html)$`), "${1}DIR/$2"},
+	// The lines of package testing.
+	{regexp.MustCompile(`(?m)^(?:=== .*|PASS|FAIL)\n`), ""},
+	// A call may be inlined or not.
+	{regexp.MustCompile(`\{\.\.\.\}|\(\.\.\.\)|\(0x#(?:, 0x#)*\)`), "(…)"},
+	{regexp.MustCompile(`(?m)^(\t\S+\.go:\d+) \+0x#$`), "$1"},
+	{regexp.MustCompile(`(?m)^exit status \d+\n`), ""},
 }
 
 // output returns what the process printed, without the parts that differ between runs.

@@ -156,16 +156,21 @@ func (r *run) realSpent(elapsed, had time.Duration) *Failure {
 	case elapsed <= limit:
 		return nil
 	case *realFlag || had > limit:
-		return &Failure{Cause: Budget, Rule: RealBudget,
-			Text:   fmt.Sprintf("the run had not ended after %s of real time, in which %s of virtual time passed.", span(limit), trace.Seconds(r.pulse().now)),
+		return &Failure{
+			Cause: Budget,
+			Rule:  RealBudget,
+			Text: fmt.Sprintf("the run had not ended after %s of real time, in which %s of virtual time passed.",
+				span(limit), trace.Seconds(r.pulse().now)),
 			Detail: waiting(r.mine()),
-			Why:    "Loops with very short sleeps and long computations take much real time. " + whyPolling}
+			Why:    "Loops with very short sleeps and long computations take much real time. " + whyPolling,
+		}
 	case elapsed > max(starved*limit, time.Minute), r.atDeadline():
 		return &Failure{Cause: Undecided, Rule: RealBudget,
 			Text: fmt.Sprintf("this machine was too busy: the run had %s of processor time in %s, and its limit is %s.",
 				span(had), span(elapsed.Round(time.Second)), span(limit)),
 			Detail: waiting(r.mine()),
-			Why:    "Run the test again when the machine is less busy. If the result is the same, a goroutine probably waits for something outside the test."}
+			Why: "Run the test again when the machine is less busy. " +
+				"If the result is the same, a goroutine probably waits for something outside the test."}
 	}
 	return nil
 }
@@ -200,8 +205,16 @@ func (r *run) inside() {
 	r.stop = stop
 	r.mu.Unlock()
 	w := &World{run: r, rand: randv2.New(randv2.NewPCG(r.result.Seed, 0x6c61_6273)), uses: make(map[use]bool)}
-	cfg := labrpc.Config{Nodes: r.names(), PrintLogs: *logFlag, Seed: r.result.Seed, Faults: r.opt.Faults, CallTimeout: r.opt.CallTimeout,
-		Log: r.log, OnProblem: r.problem, OnBreach: r.violation}
+	cfg := labrpc.Config{
+		Nodes:       r.names(),
+		PrintLogs:   *logFlag,
+		Seed:        r.result.Seed,
+		Faults:      r.opt.Faults,
+		CallTimeout: r.opt.CallTimeout,
+		Log:         r.log,
+		OnProblem:   r.problem,
+		OnBreach:    r.violation,
+	}
 	if !*realFlag {
 		cfg.Settle = synctest.Wait
 	}
@@ -287,7 +300,8 @@ func (r *run) beat(net *labrpc.Network, ended chan struct{}) {
 			r.fail(&Failure{Cause: Budget, Rule: VirtualBudget,
 				Text:   fmt.Sprintf("the test had not ended after %s of virtual time.", span(r.limits.Virtual)),
 				Detail: append(waiting(r.mine()), repeats...),
-				Why:    `The test waits for something that never happens, while timers let virtual time pass. Or its own steps take longer than its limit. (handout "Reading a failure")`})
+				Why: `The test waits for something that never happens, while timers let virtual time pass. ` +
+					`Or its own steps take longer than its limit. (handout "Reading a failure")`})
 		}
 		r.halt()
 	}

@@ -26,7 +26,8 @@ func TestPrintOverlay(t *testing.T) {
 	stub := write("lab7-none/stub.go", "package none\n")
 	removed := write("lab7-none/removed.go", "package none\nimport \"fmt\"\n")
 	solution := write("solutions/stub.go", "package none\nimport \"fmt\"\nvar _ = fmt.Sprint\n")
-	base := write("overlay.json", `{"Replace": {"lab7-none/stub.go": "solutions/stub.go", "`+filepath.ToSlash(removed)+`": "", "lab7-none/more.go": "solutions/stub.go"}}`)
+	base := write("overlay.json", `{"Replace": {"lab7-none/stub.go": "solutions/stub.go", "`+
+		filepath.ToSlash(removed)+`": "", "lab7-none/more.go": "solutions/stub.go"}}`)
 
 	path, err := PrintOverlay(lab, base, into)
 	require.NoError(t, err)

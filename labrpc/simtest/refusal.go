@@ -34,13 +34,18 @@ func refusalIn(dir string) *Failure {
 	}
 	var refused []lint.Finding
 	for _, lab := range course.Find(name).Folders() {
-		refused = append(refused, lint.Refused(course.Find(lab), studentFiles(filepath.Join(filepath.Dir(dir), lab)))...)
+		own := studentFiles(filepath.Join(filepath.Dir(dir), lab))
+		refused = append(refused, lint.Refused(course.Find(lab), own)...)
 	}
 	if refused == nil {
 		return nil
 	}
-	f := &Failure{Cause: Refused, Rule: refused[0].Rule, Text: lint.Refusal + ". The grader does not run it, and gives no points.",
-		Again: "go run ./labrpc/cmd/lab lint " + name}
+	f := &Failure{
+		Cause: Refused,
+		Rule:  refused[0].Rule,
+		Text:  lint.Refusal + ". The grader does not run it, and gives no points.",
+		Again: "go run ./labrpc/cmd/lab lint " + name,
+	}
 	for _, r := range refused {
 		f.Detail = append(f.Detail, r.Refusal())
 	}

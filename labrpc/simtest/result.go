@@ -39,7 +39,7 @@ func (c Cause) OfCode() bool { return c != Violation && c != Asserted }
 
 // Rules of failures that can occur in every lab.
 const (
-	StoppedClock     = "StoppedClock"     // a goroutine waits for a lock or for something outside the test, so virtual time stops
+	StoppedClock     = "StoppedClock"     // a goroutine waits for a lock or for something outside the test
 	BusyLoop         = "BusyLoop"         // a goroutine runs without waiting
 	TinySleeps       = "TinySleeps"       // a goroutine sleeps for such short times that virtual time hardly passes
 	VirtualBudget    = "VirtualBudget"    // the run did not end within its virtual time
@@ -55,7 +55,8 @@ const (
 )
 
 // CallReadsLater explains a data race in which Call reads what another goroutine writes.
-const CallReadsLater = "Call reads its arguments after you have unlocked the mutex. A slice in the arguments still shares its array with your variable: pass a copy, made with slices.Clone."
+const CallReadsLater = "Call reads its arguments after you have unlocked the mutex. " +
+	"A slice in the arguments still shares its array with your variable: pass a copy, made with slices.Clone."
 
 // Protect says what to do about a data race.
 const Protect = "Protect variables that several goroutines use with a mutex, or send the values through a channel."
@@ -85,7 +86,8 @@ type Result struct {
 
 	Hash string `json:"hash"` // of the events, to compare runs
 
-	Needed []int `json:"needed,omitempty"` // the statements that the run depends on, if the program has switches (see package leaveout)
+	// Needed are the statements that the run depends on, if the program has switches (see package leaveout).
+	Needed []int `json:"needed,omitempty"`
 }
 
 // A Failure is something that went wrong in a run. A [Result] has the first one. The reports of the
@@ -105,7 +107,7 @@ type Failure struct {
 	Again    string        `json:"again"`              // the command that reproduces it
 	Trace    string        `json:"trace,omitempty"`    // a file next to run.json
 	Files    []string      `json:"files,omitempty"`    // further files next to it: see World.Artifact
-	Short    []string      `json:"short,omitempty"`    // a short run that violates the same rule, or else another one, step by step
+	Short    []string      `json:"short,omitempty"`    // the steps of a short run that violates this or another rule
 	Form     string        `json:"form,omitempty"`     // the format of Text, without its values
 	Values   []string      `json:"values,omitempty"`   // in Form
 

@@ -14,8 +14,14 @@ import (
 // The grader and the lab command read run.json. A change of its format needs a new
 // ResultSchema.
 func TestTheFormOfAResult(t *testing.T) {
-	for name, test := range map[string]string{"passed": "TestLeak", "stalled": "TestLockOverSleep", "violation": "TestCheckerBeforeStall",
-		"afterwards": "TestJudgedAfterwards", "undecided": "TestUndecided", "late": "TestLate"} {
+	for name, test := range map[string]string{
+		"passed":     "TestLeak",
+		"stalled":    "TestLockOverSleep",
+		"violation":  "TestCheckerBeforeStall",
+		"afterwards": "TestJudgedAfterwards",
+		"undecided":  "TestUndecided",
+		"late":       "TestLate",
+	} {
 		p := start(t, "^"+test+"$")
 		data, err := os.ReadFile(p.file(t, simtest.ResultFile))
 		require.NoError(t, err)

@@ -17,7 +17,8 @@ import (
 // files.
 func TestARow(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "row")
-	p := start(t, "^(TestHealthy|TestRelock)$", "-test.count=3", "-sim.seed=TestHealthy=7,9,TestRelock=5,4,8", "-sim.row="+path)
+	p := start(t, "^(TestHealthy|TestRelock)$",
+		"-test.count=3", "-sim.seed=TestHealthy=7,9,TestRelock=5,4,8", "-sim.row="+path)
 	require.Equal(t, 1, p.exit, p.out+p.errs)
 
 	row, err := simtest.ReadRow(path)
@@ -54,7 +55,8 @@ func TestARow(t *testing.T) {
 // In tests where they cost points, each run lists its own.
 func TestARowThatLeavesGoroutines(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "row")
-	start(t, "^(TestLeak|TestLeakFails)$", "-test.count=2", "-sim.seed=TestLeak=1,2,TestLeakFails=3,4", "-sim.row="+path)
+	start(t, "^(TestLeak|TestLeakFails)$",
+		"-test.count=2", "-sim.seed=TestLeak=1,2,TestLeakFails=3,4", "-sim.row="+path)
 	row, err := simtest.ReadRow(path)
 	require.NoError(t, err)
 	require.Len(t, row, 4)

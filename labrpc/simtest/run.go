@@ -29,11 +29,11 @@ type Options struct {
 	CallTimeout time.Duration   // default: labrpc.DefaultCallTimeout
 	Limits      Limits          // of the run
 	Checkers    []trace.Checker // observe every event
-	Observer    func() Observer // returns what observes the states of the nodes, for the diagram of a run that has failed; may be nil
+	Observer    func() Observer // observes the nodes' states for the diagram of a failed run; may be nil
 	LeaksFail   bool            // the run fails if goroutines remain at the end
 	RealTime    bool            // the test may also run in real time, where only a data race can fail it
 	Explore     Explorable      // the same nodes without the script of the test; may be nil
-	Pauses      bool            // goroutines of the nodes can stop for a while: the rules of the lab say which of them hold then (see [trace.Rule])
+	Pauses      bool            // the nodes' goroutines can stop for a while; see [trace.Rule.Async]
 	Smaller     string          // only in the result of Explore(true): how this test is smaller, such as "3 servers"
 }
 
@@ -161,9 +161,23 @@ func newTest(t *testing.T, o Options, body func(w *World)) *test {
 	if (followed != nil || exploring > 0) && o.Explore == nil {
 		t.Fatalf("%s cannot follow a schedule: the test itself decides which messages your program receives", t.Name())
 	}
-	return &test{t: t, opt: o, body: body, schedule: followed, limits: limits,
-		result: Result{Schema: ResultSchema, Lab: cmp.Or(o.Lab, labOfCaller()), Test: t.Name(), Harness: Harness(), Seed: seed,
-			Processors: runtime.GOMAXPROCS(0), Race: labrpc.RaceEnabled, RealTime: *realFlag}}
+	return &test{
+		t:        t,
+		opt:      o,
+		body:     body,
+		schedule: followed,
+		limits:   limits,
+		result: Result{
+			Schema:     ResultSchema,
+			Lab:        cmp.Or(o.Lab, labOfCaller()),
+			Test:       t.Name(),
+			Harness:    Harness(),
+			Seed:       seed,
+			Processors: runtime.GOMAXPROCS(0),
+			Race:       labrpc.RaceEnabled,
+			RealTime:   *realFlag,
+		},
+	}
 }
 
 // begin returns a new run. The test's function decides what happens, or else s, with the same nodes.
@@ -171,7 +185,8 @@ func (x *test) begin(seed uint64, s *explore.Scheduler) *run {
 	switches.Begin()
 	r := &run{t: x.t, opt: x.opt, body: x.body, limits: x.limits, result: x.result, schedule: s,
 		began: time.Now(), before: ProcessorTime(), races: races(), had: x.t.Failed()}
-	r.result.Seed, r.pauser = seed, x.pauser(seed, s)
+	r.result.Seed = seed
+	r.pauser = x.pauser(seed, s)
 	if s != nil {
 		r.opt, r.body = x.opt.nodesOnly(s)
 	}

@@ -18,7 +18,8 @@ func (e *echo) Say(args *text, reply *text) { reply.S = args.S + "!" }
 
 func TestVirtualTimePasses(t *testing.T) {
 	began := time.Now()
-	simtest.Run(t, simtest.Options{Nodes: 2, Link: labrpc.Link{Delay: labrpc.Uniform(time.Millisecond, 9*time.Millisecond)}}, func(w *simtest.World) {
+	link := labrpc.Link{Delay: labrpc.Uniform(time.Millisecond, 9*time.Millisecond)}
+	simtest.Run(t, simtest.Options{Nodes: 2, Link: link}, func(w *simtest.World) {
 		for id := range labrpc.NodeID(2) {
 			w.Net().Start(id, func(env *labrpc.Env) { env.Serve(&echo{env}) })
 		}
@@ -42,7 +43,8 @@ func TestRequestUnderWayAtTheEnd(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			returned := false
-			simtest.Run(t, simtest.Options{Nodes: 2, Link: labrpc.Link{Delay: labrpc.Fixed(time.Second)}}, func(w *simtest.World) {
+			link := labrpc.Link{Delay: labrpc.Fixed(time.Second)}
+			simtest.Run(t, simtest.Options{Nodes: 2, Link: link}, func(w *simtest.World) {
 				go func() {
 					if returned = true; !w.Net().Ends(0)[1].Call("echo.Say", &text{"hi"}, new(text)) {
 						fail(w)

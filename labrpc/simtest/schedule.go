@@ -149,8 +149,9 @@ func (x *test) advise(passed *run, events int) {
 		for _, line := range a.LastSteps() {
 			steps = append(steps, strings.Join(strings.Fields(line), " "))
 		}
-		passed.note(a.Failure.Rule, fmt.Sprintf("%s This happens only if a goroutine stops between two critical sections, "+
-			"and costs no points. The run: %s", sentence(a.Failure.Text), strings.Join(steps, "; ")))
+		passed.note(a.Failure.Rule, fmt.Sprintf(
+			"%s This happens only if a goroutine stops between two critical sections, "+
+				"and costs no points. The run: %s", sentence(a.Failure.Text), strings.Join(steps, "; ")))
 		return
 	}
 }

@@ -11,7 +11,9 @@ import (
 	"distlabs/labrpc/trace"
 )
 
-var shrinkFlag = flag.Int("sim.shrink", 0, "after the violation of a rule, look for a short run that violates it; the `cost` of the search is at most this number of events (0: no search)")
+var shrinkFlag = flag.Int("sim.shrink", 0,
+	"after the violation of a rule, look for a short run that violates it; "+
+		"the `cost` of the search is at most this number of events (0: no search)")
 
 // ShortBudget is the cost of the search after a failed test, in events. The students' commands and the grader use the
 // same, so that they find the same runs, on every machine. It takes at most about two seconds of processor time.
@@ -72,13 +74,17 @@ func (r *Result) AddShort(a Reply, diagram func(*os.File) error, dir string) err
 // that violates a rule.
 func (a *Reply) Short(rule string) (lines []string) {
 	if len(a.Stops) > 0 {
-		lines = append([]string{"In another run, the test fails although goroutines stop only at these places. The last pause at each:"}, a.Stops...)
+		heading := "In another run, the test fails although goroutines stop only at these places. " +
+			"The last pause at each:"
+		lines = append([]string{heading}, a.Stops...)
 	}
-	if a.Failed == 0 || a.Failure == nil || lines != nil && len(a.StorySteps) > 10*mostSteps { // its last steps would not show the pauses
+	tooLong := lines != nil && len(a.StorySteps) > 10*mostSteps // its last steps would not show the pauses
+	if a.Failed == 0 || a.Failure == nil || tooLong {
 		return lines
 	}
 	if a.Failed < a.Repeated {
-		return append(lines, fmt.Sprintf("The same messages do not always lead to this failure: it fails in %d of %d repetitions.", a.Failed, a.Repeated))
+		return append(lines, fmt.Sprintf("The same messages do not always lead to this failure: "+
+			"it fails in %d of %d repetitions.", a.Failed, a.Repeated))
 	}
 	heading := "A short run that violates the same rule:"
 	if a.Failure.Rule != rule {
@@ -98,7 +104,8 @@ func (a *Reply) LastSteps() []string {
 	if earlier <= 0 {
 		return a.Story
 	}
-	return append([]string{fmt.Sprintf("    … %d earlier steps in %s", earlier, ShortFile)}, explore.Lines(a.StorySteps[earlier:])...)
+	omitted := fmt.Sprintf("    … %d earlier steps in %s", earlier, ShortFile)
+	return append([]string{omitted}, explore.Lines(a.StorySteps[earlier:])...)
 }
 
 // diagram writes the diagram of a run that followed a schedule.
@@ -112,10 +119,19 @@ func (r *run) diagram(w *os.File) error {
 	if r.failure == nil {
 		return trace.WriteHTML(w, t, trace.HTMLOptions{States: states, Steps: len(r.steps())})
 	}
-	v := trace.Event{ID: int64(len(t.Events)) + 1, Kind: trace.Violation, At: r.failure.At, Node: trace.Nobody, Key: r.failure.Rule, Text: r.failure.Text, Cause: int64(len(t.Events))}
+	v := trace.Event{
+		ID:    int64(len(t.Events)) + 1,
+		Kind:  trace.Violation,
+		At:    r.failure.At,
+		Node:  trace.Nobody,
+		Key:   r.failure.Rule,
+		Text:  r.failure.Text,
+		Cause: int64(len(t.Events)),
+	}
 	if len(evidence) > 0 {
 		v.Cause = evidence[len(evidence)-1]
 	}
 	t.Events = append(t.Events, v)
-	return trace.WriteHTML(w, t, trace.HTMLOptions{Violation: &v, Evidence: evidence, States: states, Steps: len(r.steps())})
+	options := trace.HTMLOptions{Violation: &v, Evidence: evidence, States: states, Steps: len(r.steps())}
+	return trace.WriteHTML(w, t, options)
 }

@@ -136,7 +136,8 @@ func parseStacks(text string) []goroutine {
 	for _, parsed := range stack.Goroutines(text) {
 		g := goroutine{Goroutine: parsed, bubble: parsed.Bubble(), node: labelledNode(parsed)}
 		if g.Gap >= 0 {
-			g.Frames, g.Creator = g.Frames[:g.Gap], stack.Frame{}
+			g.Frames = g.Frames[:g.Gap]
+			g.Creator = stack.Frame{}
 		}
 		all = append(all, g)
 	}
@@ -235,7 +236,10 @@ func ofLab(f *stack.Frame) bool {
 // new folder of the course, such as a Raft from another course.
 func ofOwnFolder(f *stack.Frame) bool {
 	m := topFolder.FindStringSubmatch(f.Func)
-	return m != nil && !labName.MatchString(m[1]) && !slices.Contains(stack.CourseFolders, m[1]) && strings.Contains(f.File, "/"+m[1]+"/")
+	if m == nil || labName.MatchString(m[1]) || slices.Contains(stack.CourseFolders, m[1]) {
+		return false
+	}
+	return strings.Contains(f.File, "/"+m[1]+"/")
 }
 
 // The package of a lab is labN-name. The packages below it, such as raftapi and

@@ -21,7 +21,8 @@ const unreadableStacks = "UnreadableStacks"
 var stacksAreReadable = sync.OnceValue(func() (readable bool) {
 	pprof.Do(context.Background(), pprof.Labels(labrpc.NodeLabel, "7"), func(context.Context) {
 		own := parseStacks(stack.Text(1 << 12))
-		readable = len(own) == 1 && own[0].Runs() && own[0].bubble != "" && own[0].node == 7 && len(own[0].Frames) > 0
+		readable = len(own) == 1 && own[0].Runs() &&
+			own[0].bubble != "" && own[0].node == 7 && len(own[0].Frames) > 0
 	})
 	return readable
 })
@@ -44,6 +45,7 @@ func stoppedUnexplained() *Failure {
 		Cause: Undecided,
 		Rule:  unreadableStacks,
 		Text:  "virtual time has stopped, and " + stack.Unreadable("stacks", runtime.Version()) + ".",
-		Why:   "To see the cause, use a version of Go that the README names. A goroutine may hold a mutex while it waits.",
+		Why: "To see the cause, use a version of Go that the README names. " +
+			"A goroutine may hold a mutex while it waits.",
 	}
 }

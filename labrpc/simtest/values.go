@@ -18,8 +18,10 @@ import (
 
 // Texts returns unusual keys, names, contents and commands. All of them differ.
 func Texts() []string {
-	return []string{"", "x", "X", "/x", "x/", "a/../x", " x", "x ", "x,y;z=1:\"2\"|3", "x\ny\tz", "x\x00", "\xff\xfe", "ä", "a\u0308",
-		strings.Repeat("long", 20_000)}
+	return []string{
+		"", "x", "X", "/x", "x/", "a/../x", " x", "x ", "x,y;z=1:\"2\"|3", "x\ny\tz", "x\x00", "\xff\xfe", "ä",
+		"a\u0308", strings.Repeat("long", 20_000),
+	}
 }
 
 // Numbers returns unusual numbers, in ascending order.

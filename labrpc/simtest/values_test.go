@@ -30,8 +30,12 @@ func TestUnused(t *testing.T) {
 	w.Uses("number of nodes", Amount(1))
 	w.Uses("Options", options{Slots: 3, View: 25})
 	w.Uses("Options", options{Slots: 4, View: 25, ID: new(int), own: 1})
-	require.Equal(t, []string{"Options.View other than 25", "delay: negative", "delay: zero", "key: empty", "key: longer than 64 KiB",
-		"key: not text", "key: one byte", "key: with separators", "number of nodes: hundreds", "weight: negative", "weight: the largest"},
+	want := []string{
+		"Options.View other than 25", "delay: negative", "delay: zero", "key: empty",
+		"key: longer than 64 KiB", "key: not text", "key: one byte", "key: with separators",
+		"number of nodes: hundreds", "weight: negative", "weight: the largest",
+	}
+	require.Equal(t, want,
 		Unused(w.run.result.Counts))
 
 	w = &World{run: new(run), uses: make(map[use]bool)}

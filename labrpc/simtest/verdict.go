@@ -174,8 +174,12 @@ func (r *run) bodyLeft(returned bool) {
 	if returned || r.failed() || r.t.Failed() || r.t.Skipped() {
 		return
 	}
-	r.fail(&Failure{Cause: Panicked, Rule: BodyPanic, Text: "a function that the test called ended the goroutine of the test.",
-		Why: "Do not call runtime.Goexit in a method that the test calls. Return instead."})
+	r.fail(&Failure{
+		Cause: Panicked,
+		Rule:  BodyPanic,
+		Text:  "a function that the test called ended the goroutine of the test.",
+		Why:   "Do not call runtime.Goexit in a method that the test calls. Return instead.",
+	})
 }
 
 // An eventBudget counts the events of a run and ends it when there are too many.
@@ -225,7 +229,8 @@ func (b *eventBudget) explain(log *trace.Log) *Failure {
 	for _, act := range slices.SortedFunc(maps.Keys(acts), func(a, b string) int {
 		return cmp.Or(cmp.Compare(acts[b], acts[a]), strings.Compare(a, b))
 	}) {
-		lines = append(lines, fmt.Sprintf("%.0f %% of the last actions: %s.", 100*float64(acts[act])/float64(total), act))
+		percent := 100 * float64(acts[act]) / float64(total)
+		lines = append(lines, fmt.Sprintf("%.0f %% of the last actions: %s.", percent, act))
 	}
 	return &Failure{Cause: Budget, Rule: EventBudget, Text: fmt.Sprintf("the run had more than %d events.", b.limit),
 		Detail: atMost(lines), Why: "A node repeats the same action without end. " + whyPolling}
@@ -239,7 +244,9 @@ func (r *run) conclude(ended bool) {
 	}
 	res := &r.result
 	r.mu.Lock()
-	res.Failure, res.Notes, res.Virtual = r.failure, r.notes, r.ended
+	res.Failure = r.failure
+	res.Notes = r.notes
+	res.Virtual = r.ended
 	r.mu.Unlock()
 	if !r.over.Load() {
 		res.Virtual = r.pulse().now
@@ -249,8 +256,10 @@ func (r *run) conclude(ended bool) {
 	}
 	r.checkOutside()
 	res.addAll(r.log.Violations(), r.failureOf)
-	res.Real, res.Used = time.Since(r.began), ProcessorTime()-r.before
-	res.Events, res.Hash = r.log.Len(), fmt.Sprintf("%016x", r.log.Hash())
+	res.Real = time.Since(r.began)
+	res.Used = ProcessorTime() - r.before
+	res.Events = r.log.Len()
+	res.Hash = fmt.Sprintf("%016x", r.log.Hash())
 	res.Passed = res.Failure == nil
 	res.Needed = switches.Needed()
 	if f := res.Failure; f != nil {
@@ -296,19 +305,28 @@ func (f *Failure) addTraffic(t trace.Trace) {
 func (r *run) checkOutside() {
 	res := &r.result
 	if *realFlag && res.Failure != nil {
-		res.Notes = append(res.Notes, Note{res.Failure.Rule, "in real time, where only data races count: " + res.Failure.Text})
+		text := "in real time, where only data races count: " + res.Failure.Text
+		res.Notes = append(res.Notes, Note{res.Failure.Rule, text})
 		res.Failure = nil
 	}
-	raced := &Failure{Cause: Raced, Rule: DataRace,
-		Text: "two goroutines used the same variable without a lock, and at least one of them wrote to it. The report of the race detector names both places in the code.",
-		Why:  Protect + ` (handout "Reading a failure")`}
+	raced := &Failure{
+		Cause: Raced,
+		Rule:  DataRace,
+		Text: "two goroutines used the same variable without a lock, and at least one of them wrote to it. " +
+			"The report of the race detector names both places in the code.",
+		Why: Protect + ` (handout "Reading a failure")`,
+	}
 	switch {
 	case races() > r.races && res.Failure != nil:
 		res.Notes = append(res.Notes, Note{raced.Rule, raced.Text})
 	case races() > r.races:
 		res.Failure = raced
 	case res.Failure == nil && r.t.Failed() && !r.had:
-		res.Failure = &Failure{Cause: Asserted, Rule: Assertion, Text: "the test called t.Error or t.Fatal, and printed the reason."}
+		res.Failure = &Failure{
+			Cause: Asserted,
+			Rule:  Assertion,
+			Text:  "the test called t.Error or t.Fatal, and printed the reason.",
+		}
 	default:
 		return
 	}
@@ -320,7 +338,8 @@ func (r *run) checkOutside() {
 // addAll adds the violations that have not ended the run.
 func (r *Result) addAll(all []*trace.RuleError, failureOf func(error) *Failure) {
 	if r.Failure != nil && *allFlag {
-		r.Violated, r.Cut = []string{r.Failure.Rule}, true
+		r.Violated = []string{r.Failure.Rule}
+		r.Cut = true
 	}
 	for _, v := range slices.Backward(all) {
 		r.Failure = failureOf(v)
@@ -330,9 +349,11 @@ func (r *Result) addAll(all []*trace.RuleError, failureOf func(error) *Failure) 
 
 // again returns the command that reproduces a run.
 func again(r *Result) string {
-	command, pauses := fmt.Sprintf("go run ./labrpc/cmd/lab replay %s %s -seed %d", r.Lab, r.Test, r.Seed), " -pauses"
+	command := fmt.Sprintf("go run ./labrpc/cmd/lab replay %s %s -seed %d", r.Lab, r.Test, r.Seed)
+	pauses := " -pauses"
 	if r.Lab == "" {
-		command, pauses = fmt.Sprintf("go test -run \"^%s$\" -count=1 -cpu=1 -sim.seed=%d", r.Test, r.Seed), " -sim.pauses"
+		command = fmt.Sprintf("go test -run \"^%s$\" -count=1 -cpu=1 -sim.seed=%d", r.Test, r.Seed)
+		pauses = " -sim.pauses"
 	}
 	if *pausesFlag {
 		command += pauses

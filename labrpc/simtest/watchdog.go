@@ -21,8 +21,12 @@ const (
 	look       = 50 * time.Millisecond // real time between two looks of the watchdog
 	suspicious = 8                     // looks without progress before the first dump
 	between    = 12                    // looks between two dumps
-	patience   = 100                   // looks, or the same length of processor time, before a running goroutine or one that waits for the system is a failure
-	mostDumps  = 0.75                  // the minimum share of dumps in which an endless loop is running
+
+	// patience is the number of looks, or the same length of processor time, before a running goroutine or one
+	// that waits for the system is a failure.
+	patience = 100
+
+	mostDumps = 0.75 // the minimum share of dumps in which an endless loop is running
 
 	// Progress means at least this much virtual time for each look of processor time, or
 	// this many events: 1% of the time, or 200 events a second.
@@ -103,8 +107,9 @@ func (w *watchdog) look() *Failure {
 	w.frozen = frozen(inside)
 	w.sight(inside)
 	defer func() { w.before += w.used() - used }() // the time for reading the stacks does not count
+	unchanged := w.frozen != nil && stood && same(w.frozen, before)
 	switch {
-	case w.frozen != nil && stood && same(w.frozen, before) && (w.looks >= patience || !slices.ContainsFunc(w.frozen, system)):
+	case unchanged && (w.looks >= patience || !slices.ContainsFunc(w.frozen, system)):
 		return explainFreeze(w.frozen, inside)
 	case had >= patience && w.frozen == nil:
 		return w.explainSpin(inside, time.Duration(had*float64(look)))

@@ -143,7 +143,8 @@ distlabs/lab4-raft.(*Raft).serve(0xc000116000)
 
 // A Call of a killed node sleeps.
 func TestASleepInACallIsACall(t *testing.T) {
-	sleep := "goroutine 7 [sleep (durable), synctest bubble 7]:\ntime.Sleep(0x1)\n\t/usr/local/go/src/runtime/time.go:300 +0x1\n"
+	sleep := "goroutine 7 [sleep (durable), synctest bubble 7]:\n" +
+		"time.Sleep(0x1)\n\t/usr/local/go/src/runtime/time.go:300 +0x1\n"
 	tick := "distlabs/lab2-election.(*Member).tick(0xc000116000)\n\t/course/lab2-election/member.go:139 +0x1\n"
 	call := "distlabs/labrpc.(*ClientEnd).Call(0xc000, {0x1, 0x2})\n\t/course/labrpc/call.go:12 +0x1\n"
 	require.Equal(t, "a Call", waitsIn(&parseStacks(sleep + call + tick)[0]))
@@ -207,7 +208,9 @@ distlabs/lab2-election.(*Coordinator).grantNext(0xc000116000)
 	require.Equal(t, whyLocks, why)
 
 	lines, why = holders(&all[0], all[:2])
-	require.Equal(t, []string{"No other goroutine waits in a method of the same type: this goroutine has locked it already, or a function returned without its Unlock."}, lines)
+	want := []string{"No other goroutine waits in a method of the same type: " +
+		"this goroutine has locked it already, or a function returned without its Unlock."}
+	require.Equal(t, want, lines)
 	require.Equal(t, whyUnlock, why)
 }
 
@@ -281,8 +284,10 @@ func TestWhatTakesLongIsNoBusyLoop(t *testing.T) {
 // continues when the machine has time.
 func TestWaitingForTheMachineIsNoFailure(t *testing.T) {
 	for _, text := range []string{
-		"goroutine 5 [GC assist wait, synctest bubble 7]:\ndistlabs/lab4-raft.(*Raft).save()\n\t/course/lab4-raft/raft.go:9\n",
-		"goroutine 5 [syscall, synctest bubble 7]:\nos.(*File).Write(0xc0001)\n\t/go/file.go:9\ndistlabs/lab4-raft.(*Raft).print()\n\t/course/lab4-raft/raft.go:9\n",
+		"goroutine 5 [GC assist wait, synctest bubble 7]:\n" +
+			"distlabs/lab4-raft.(*Raft).save()\n\t/course/lab4-raft/raft.go:9\n",
+		"goroutine 5 [syscall, synctest bubble 7]:\nos.(*File).Write(0xc0001)\n\t/go/file.go:9\n" +
+			"distlabs/lab4-raft.(*Raft).print()\n\t/course/lab4-raft/raft.go:9\n",
 	} {
 		w := watched(func() []goroutine { return parseStacks(text) }, 0)
 		for range patient {
@@ -368,7 +373,8 @@ func TestTheHarnessIsNotAccused(t *testing.T) {
 func TestASleeperIsNotAccusedOfWhatTheTestComputes(t *testing.T) {
 	sleeper := parseStacks("goroutine 8 [sleep (durable), synctest bubble 7]:\ntime.Sleep(0x1)\n\t/go/time.go:1\n" +
 		"distlabs/lab4-raft.(*Raft).ticker(0xc000116000)\n\t/course/lab4-raft/raft.go:88\n")[0]
-	checker := parseStacks("goroutine 9 [running, synctest bubble 7]:\ndistlabs/lab4-raft_test.check()\n\t/course/lab4-raft/a_test.go:8\n")[0]
+	checker := parseStacks("goroutine 9 [running, synctest bubble 7]:\n" +
+		"distlabs/lab4-raft_test.check()\n\t/course/lab4-raft/a_test.go:8\n")[0]
 
 	w := watchdog{}
 	for range 9 {
@@ -384,9 +390,12 @@ func TestASleeperIsNotAccusedOfWhatTheTestComputes(t *testing.T) {
 
 func TestAssertionsAreToldInASentence(t *testing.T) {
 	for text, want := range map[string]Failure{
-		"\n\tError Trace:\t/course/lab1/clock_test.go:12\n\tError:      \tNot equal: \n\t            \texpected: 1\n\t            \tactual  : 2\n\tMessages:   \tskew of node 2\n": {
+		"\n\tError Trace:\t/course/lab1/clock_test.go:12\n\tError:      \tNot equal: \n" +
+			"\t            \texpected: 1\n\t            \tactual  : 2\n\tMessages:   \tskew of node 2\n": {
 			Text: "clock_test.go:12: skew of node 2: Not equal:", Detail: []string{"expected: 1", "actual  : 2"}},
-		"\n\tError Trace:\t/a_test.go:3\n\t            \t/b.go:9\n\tError:      \tShould be true\n": {Text: "a_test.go:3: Should be true"},
+		"\n\tError Trace:\t/a_test.go:3\n\t            \t/b.go:9\n\tError:      \tShould be true\n": {
+			Text: "a_test.go:3: Should be true",
+		},
 		"the skew is 3s\n  node 1\n": {Text: "the skew is 3s", Detail: []string{"node 1"}},
 		"":                           {Text: "the test failed without a message"},
 	} {

@@ -13,7 +13,10 @@ import (
 // Beside a file that is open in an editor, there may be others, which go ignores.
 func TestFilesOfEditors(t *testing.T) {
 	dir := t.TempDir()
-	for _, name := range []string{"raft.go", "raft_test.go", "_raft_old.go", ".raft.go.swp", "raft.go~", "raft.go___jb_tmp___", "#raft.go#", "4913", ".idea/raft.go"} {
+	for _, name := range []string{
+		"raft.go", "raft_test.go", "_raft_old.go", ".raft.go.swp", "raft.go~", "raft.go___jb_tmp___",
+		"#raft.go#", "4913", ".idea/raft.go",
+	} {
 		require.NoError(t, os.MkdirAll(filepath.Join(dir, filepath.Dir(name)), 0o777))
 		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte("package raft\n"), 0o666))
 	}

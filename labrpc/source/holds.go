@@ -16,7 +16,8 @@ type Line struct {
 func (p *Package) Locked(at Line) (mutex *types.Var) {
 	if fn, _ := p.around(at); fn != nil {
 		for _, call := range p.lockCalls(fn) {
-			if l := p.Lock(call); !l.Unlocks && p.Position(call.Pos()).Line <= at.Line && at.Line <= p.Position(call.End()).Line {
+			inCall := p.Position(call.Pos()).Line <= at.Line && at.Line <= p.Position(call.End()).Line
+			if l := p.Lock(call); !l.Unlocks && inCall {
 				return l.Field
 			}
 		}
@@ -72,7 +73,10 @@ func (p *Package) after(call *ast.CallExpr, mutex *types.Var, at Line, holds boo
 	case *ast.CommClause:
 		list = block.Body
 	}
-	if len(list) == 0 || p.Position(list[0].Pos()).Line <= at.Line && at.Line <= p.Position(list[len(list)-1].End()).Line {
+	if len(list) == 0 {
+		return false
+	}
+	if p.Position(list[0].Pos()).Line <= at.Line && at.Line <= p.Position(list[len(list)-1].End()).Line {
 		return false
 	}
 	switch last := list[len(list)-1].(type) {

@@ -68,7 +68,8 @@ func (p *Package) left(fn *ast.FuncDecl) *Lock {
 	p.inspect(fn.Body, func(n ast.Node) bool {
 		if call, ok := n.(*ast.CallExpr); ok {
 			if l := p.lock(call); l != nil {
-				locks, unlocks = locks || !l.Unlocks, unlocks || l.Unlocks
+				locks = locks || !l.Unlocks
+				unlocks = unlocks || l.Unlocks
 			}
 		}
 		return !locks || !unlocks

@@ -83,8 +83,11 @@ func New(files map[string][]byte) *Package {
 			Implicits: make(map[ast.Node]types.Object),
 		},
 		parents: make(map[ast.Node]ast.Node), places: make(map[*ast.Ident]*place), chosen: make(map[ast.Node]bool),
-		uses: make(map[types.Object][]*ast.Ident), decls: make(map[types.Object]*ast.FuncDecl),
-		blocks: make(map[*ast.FuncDecl]Wait), pauses: make(map[*ast.FuncDecl]bool), locking: make(map[*ast.FuncDecl]*Lock),
+		uses:    make(map[types.Object][]*ast.Ident),
+		decls:   make(map[types.Object]*ast.FuncDecl),
+		blocks:  make(map[*ast.FuncDecl]Wait),
+		pauses:  make(map[*ast.FuncDecl]bool),
+		locking: make(map[*ast.FuncDecl]*Lock),
 	}
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		f, err := parser.ParseFile(p.Set, name, files[name], parser.ParseComments|parser.SkipObjectResolution)

@@ -152,7 +152,14 @@ func TestWithImport(t *testing.T) {
 }
 
 func TestExcluded(t *testing.T) {
-	for name, why := range map[string]string{"lab/raft.go": "", "lab/raft_test.go": "its own tests", "lab/_raft.go": "begin with _", "lab/.#raft.go": "begin with .", "lab/_raft_test.go": "its own tests", "lab/raft_plan9.go": "limits it to plan9"} {
+	for name, why := range map[string]string{
+		"lab/raft.go":       "",
+		"lab/raft_test.go":  "its own tests",
+		"lab/_raft.go":      "begin with _",
+		"lab/.#raft.go":     "begin with .",
+		"lab/_raft_test.go": "its own tests",
+		"lab/raft_plan9.go": "limits it to plan9",
+	} {
 		got := Excluded(name, []byte("package raft\n"))
 		require.Contains(t, got, why)
 		require.Equal(t, why == "", got == "", name)

@@ -25,7 +25,8 @@ func WithPauses(files map[string][]byte) (changed map[string][]byte) {
 	}
 	for _, texts := range packages {
 		alias := "pausing"
-		for slices.ContainsFunc(slices.Collect(maps.Values(texts)), func(text []byte) bool { return bytes.Contains(text, []byte(alias)) }) {
+		hasAlias := func(text []byte) bool { return bytes.Contains(text, []byte(alias)) }
+		for slices.ContainsFunc(slices.Collect(maps.Values(texts)), hasAlias) {
 			alias += "_"
 		}
 		p := New(texts)
@@ -60,7 +61,8 @@ type insertion struct {
 // withStops returns a file with calls of labrpc.MayPause and labrpc.Received. The file imports package labrpc as alias.
 func (p *Package) withStops(name, alias string, starts map[*ast.FuncDecl]bool) []byte {
 	f, text := p.File(name), p.Files[name]
-	if f == nil || slices.ContainsFunc(p.Errors, func(e Error) bool { return f.FileStart <= e.Pos && e.Pos <= f.FileEnd }) {
+	inFile := func(e Error) bool { return f.FileStart <= e.Pos && e.Pos <= f.FileEnd }
+	if f == nil || slices.ContainsFunc(p.Errors, inFile) {
 		return text
 	}
 	in := &insertion{Package: p, file: f, alias: alias, added: make(map[int]string)}

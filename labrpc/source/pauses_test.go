@@ -25,13 +25,17 @@ func TestWithPauses(t *testing.T) {
 		{"go func() {}()", `go func() { pausing.MayPause(pausing.AfterGo);}()`},
 	} {
 		in := "package raft\n\nfunc f(c chan int, s []int, n int, ok bool) {\n\t" + c.text + "\n}\n"
-		want := strings.Replace(strings.Replace(in, c.text, c.want, 1), "raft\n", "raft; import pausing \"distlabs/labrpc\"\n", 1)
+		want := strings.Replace(in, c.text, c.want, 1)
+		want = strings.Replace(want, "raft\n", "raft; import pausing \"distlabs/labrpc\"\n", 1)
 		if c.text == c.want {
 			want = ""
 		}
 		require.Equal(t, want, string(WithPauses(map[string][]byte{"a.go": []byte(in)})["a.go"]))
 	}
-	require.Empty(t, WithPauses(map[string][]byte{"a.go": []byte("package raft\nfunc f(c chan int) { <-c"), "b.go": []byte("package raft\nvar x = 1\n")}))
+	require.Empty(t, WithPauses(map[string][]byte{
+		"a.go": []byte("package raft\nfunc f(c chan int) { <-c"),
+		"b.go": []byte("package raft\nvar x = 1\n"),
+	}))
 }
 
 // unusual compiles without pauses, so it must compile with them.
@@ -94,7 +98,9 @@ func last(c chan any, f chan func() error) any {
 	if v, ok := (<-c).(string); ok { return v }
 	for { switch { case true: <-c } }
 }
-`, "b.go": "package raft\r\n\r\nimport . \"distlabs/labrpc\"\r\n\r\nvar pausing_ = 1\r\n\r\nfunc (s server) run() {\r\n\tfor v := range s.in {\r\n\t\tgo s.run()\r\n\t\t_ = v\r\n\t}\r\n\tHeld(0)\r\n}\r\n",
+`, "b.go": "package raft\r\n\r\nimport . \"distlabs/labrpc\"\r\n\r\nvar pausing_ = 1\r\n\r\n" +
+	"func (s server) run() {\r\n\tfor v := range s.in {\r\n\t\tgo s.run()\r\n\t\t_ = v\r\n\t}\r\n" +
+	"\tHeld(0)\r\n}\r\n",
 	"c.go": "package raft\n\ntype server struct{ in chan int }\n"}
 
 func TestUnusualProgramsHavePauses(t *testing.T) {
@@ -123,7 +129,8 @@ func check(t *testing.T, files map[string][]byte) {
 	}
 	packages := make(importer)
 	for path, text := range map[string]string{
-		"distlabs/labrpc":      "package labrpc; const AfterGo, AfterReceive = `1`, `2`; func MayPause(string) {}; func Held(int64) {}; func Received[T any](v T) T { return v }",
+		"distlabs/labrpc": "package labrpc; const AfterGo, AfterReceive = `1`, `2`; " +
+			"func MayPause(string) {}; func Held(int64) {}; func Received[T any](v T) T { return v }",
 		"sync":                 "package sync; type Mutex struct{}",
 		"distlabs/labrpc/sync": "package sync; type Mutex struct{}",
 	} {

@@ -38,7 +38,6 @@ var endings = []struct {
 		match: `^(?:panic: test )?timed out after (.+)`,
 		rule:  Timeout,
 		text:  "the test did not end within $1 of real time and was stopped",
-		why:   "",
 	},
 	{
 		match: `^fatal error: (?:runtime: )?(?:out of memory|cannot allocate memory)`,
@@ -50,7 +49,8 @@ var endings = []struct {
 		match: `^signal: killed`,
 		rule:  OutOfMemory,
 		text:  "the system ended the process, probably because the computer had no memory left",
-		why:   "Look for a list, a map or a number of goroutines that always grows. If there is none, close other programs, and run the test again.",
+		why: "Look for a list, a map or a number of goroutines that always grows. " +
+			"If there is none, close other programs, and run the test again.",
 	},
 	{
 		match: `^(fatal error: stack overflow)`,
@@ -68,7 +68,8 @@ var endings = []struct {
 		match: `^(fatal error: sync: R?[Uu]nlock of unlocked .+)`,
 		rule:  Panic,
 		text:  "$1",
-		why:   "The code unlocks a mutex that is not locked. Either a Lock is missing, or it unlocks twice, for example before a return and again with defer.",
+		why: "The code unlocks a mutex that is not locked. Either a Lock is missing, or it unlocks twice, " +
+			"for example before a return and again with defer.",
 	},
 	{
 		match: `^panic: (.*close of closed channel.*)`,
@@ -80,7 +81,8 @@ var endings = []struct {
 		match: `^panic: (.*closed channel.*)`,
 		rule:  Panic,
 		text:  "$1",
-		why:   "Do not close a channel to which several goroutines send. Use another channel, which you only close, to stop the receiver.",
+		why: "Do not close a channel to which several goroutines send. " +
+			"Use another channel, which you only close, to stop the receiver.",
 	},
 	{
 		match: `^panic: (.*entry in nil map.*)`,
@@ -92,7 +94,8 @@ var endings = []struct {
 		match: `^panic: (.*nil pointer dereference.*)`,
 		rule:  Panic,
 		text:  "$1",
-		why:   "A pointer or an interface is nil. Check where it gets its value, and whether this code can run earlier.",
+		why: "A pointer or an interface is nil. Check where it gets its value, " +
+			"and whether this code can run earlier.",
 	},
 	{match: `^panic: unexpected call to os\.Exit\((0)\) during test`, rule: Exit, text: ended, why: whyExit},
 	{match: `^exit status (\w+)`, rule: Exit, text: ended, why: whyExit},
@@ -100,7 +103,6 @@ var endings = []struct {
 		match: `^signal: (.+)`,
 		rule:  Exit,
 		text:  "a signal ($1) ended the process before the test was over",
-		why:   "",
 	},
 	{match: `^panic: ?(.*)`, rule: Panic, text: "$1", why: whyPanic},
 	{match: `^(fatal error:.*)`, rule: Panic, text: "$1", why: whyPanic},
@@ -109,7 +111,8 @@ var endings = []struct {
 const (
 	ended    = "the process ended with status $1 before the test was over"
 	whyExit  = "One process runs all nodes: os.Exit and log.Fatal end them all, and the test. Return an error instead."
-	whyPanic = `A panic would end a real server. Check what the code assumes at this place. (handout "Reading a failure")`
+	whyPanic = `A panic would end a real server. Check what the code assumes at this place. ` +
+		`(handout "Reading a failure")`
 )
 
 // An Ending is the message about a panic, or about a process that ended before its tests.

@@ -16,22 +16,56 @@ func TestExplain(t *testing.T) {
 		"panic: ":             {stack.Panic, "", general},
 		"panic: \xff":         {stack.Panic, "\xff", general},
 		"panic: two\nlines\n": {stack.Panic, "two\nlines", general},
-		"panic: assignment to entry in nil map [recovered, repanicked]":           {stack.Panic, "assignment to entry in nil map", "with make"},
-		"panic: runtime error: invalid memory address or nil pointer dereference": {stack.Panic, "runtime error: invalid memory address or nil pointer dereference", "is nil"},
-		"panic: close of closed channel":                                          {stack.Panic, "close of closed channel", "sync.Once"},
-		"panic: send on closed channel":                                           {stack.Panic, "send on closed channel", "to which several goroutines send"},
-		"fatal error: ":                                                           {stack.Panic, "fatal error:", general},
-		"fatal error: all goroutines are asleep - deadlock!":                      {stack.Panic, "fatal error: all goroutines are asleep - deadlock!", general},
-		"fatal error: concurrent map writes":                                      {stack.Panic, "fatal error: concurrent map writes", "Protect it with a mutex"},
-		"fatal error: stack overflow":                                             {stack.Panic, "fatal error: stack overflow", "calls itself"},
-		"fatal error: out of memory":                                              {stack.OutOfMemory, "the program ran out of memory", grows},
-		"fatal error: runtime: cannot allocate memory":                            {stack.OutOfMemory, "the program ran out of memory", grows},
-		"signal: killed":                                                          {stack.OutOfMemory, "the system ended the process, probably because the computer had no memory left", "close other programs"},
-		"panic: test timed out after 2m0s":                                        {stack.Timeout, "the test did not end within 2m0s of real time and was stopped", ""},
-		stack.Late + "3s":                                                         {stack.Timeout, "the test did not end within 3s of real time and was stopped", ""},
-		"exit status 3":                                                           {stack.Exit, "the process ended with status 3 before the test was over", exits},
-		"panic: unexpected call to os.Exit(0) during test":                        {stack.Exit, "the process ended with status 0 before the test was over", exits},
-		"signal: segmentation fault (core dumped)":                                {stack.Exit, "a signal (segmentation fault (core dumped)) ended the process before the test was over", ""},
+		"panic: assignment to entry in nil map [recovered, repanicked]": {
+			stack.Panic, "assignment to entry in nil map", "with make",
+		},
+		"panic: runtime error: invalid memory address or nil pointer dereference": {
+			stack.Panic, "runtime error: invalid memory address or nil pointer dereference", "is nil",
+		},
+		"panic: close of closed channel": {
+			stack.Panic, "close of closed channel", "sync.Once",
+		},
+		"panic: send on closed channel": {
+			stack.Panic, "send on closed channel", "to which several goroutines send",
+		},
+		"fatal error: ": {
+			stack.Panic, "fatal error:", general,
+		},
+		"fatal error: all goroutines are asleep - deadlock!": {
+			stack.Panic, "fatal error: all goroutines are asleep - deadlock!", general,
+		},
+		"fatal error: concurrent map writes": {
+			stack.Panic, "fatal error: concurrent map writes", "Protect it with a mutex",
+		},
+		"fatal error: stack overflow": {
+			stack.Panic, "fatal error: stack overflow", "calls itself",
+		},
+		"fatal error: out of memory": {
+			stack.OutOfMemory, "the program ran out of memory", grows,
+		},
+		"fatal error: runtime: cannot allocate memory": {
+			stack.OutOfMemory, "the program ran out of memory", grows,
+		},
+		"signal: killed": {
+			stack.OutOfMemory,
+			"the system ended the process, probably because the computer had no memory left",
+			"close other programs",
+		},
+		"panic: test timed out after 2m0s": {
+			stack.Timeout, "the test did not end within 2m0s of real time and was stopped", "",
+		},
+		stack.Late + "3s": {
+			stack.Timeout, "the test did not end within 3s of real time and was stopped", "",
+		},
+		"exit status 3": {
+			stack.Exit, "the process ended with status 3 before the test was over", exits,
+		},
+		"panic: unexpected call to os.Exit(0) during test": {
+			stack.Exit, "the process ended with status 0 before the test was over", exits,
+		},
+		"signal: segmentation fault (core dumped)": {
+			stack.Exit, "a signal (segmentation fault (core dumped)) ended the process before the test was over", "",
+		},
 	} {
 		got := stack.Explain(line)
 		require.NotNil(t, got, line)
@@ -44,7 +78,9 @@ func TestExplain(t *testing.T) {
 
 // Mutex and RWMutex end the process with different lines.
 func TestAdviceAboutUnlock(t *testing.T) {
-	for _, what := range []string{"unlock of unlocked mutex", "Unlock of unlocked RWMutex", "RUnlock of unlocked RWMutex"} {
+	for _, what := range []string{
+		"unlock of unlocked mutex", "Unlock of unlocked RWMutex", "RUnlock of unlocked RWMutex",
+	} {
 		require.Contains(t, stack.Explain("fatal error: sync: "+what).Why, "a mutex that is not locked", what)
 	}
 }

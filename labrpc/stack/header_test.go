@@ -31,7 +31,10 @@ func TestParseHeader(t *testing.T) {
 		require.True(t, ok && g.Runs(), line)
 		require.Empty(t, g.Bubble(), line)
 	}
-	for _, line := range []string{"", "goroutine of mine [x]:", "goroutine 1 [running", "goroutine 1 [running] <a>:", "routine 1 [running]:"} {
+	for _, line := range []string{
+		"", "goroutine of mine [x]:", "goroutine 1 [running", "goroutine 1 [running] <a>:",
+		"routine 1 [running]:",
+	} {
 		_, ok := ParseHeader(line)
 		require.False(t, ok, line)
 	}

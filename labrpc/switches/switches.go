@@ -13,8 +13,12 @@ import (
 
 // The environment variables.
 const (
-	Variable = "DISTLABS_LEAVE_OUT" // the numbers of the statements that are left out, such as "17" or "17,18"; with "-17" the condition 17 is always true; none if it is not set
-	Reached  = "DISTLABS_REACHED"   // a file to which the program appends the number of each statement that it reaches, in a line of its own
+	// Variable holds the numbers of the statements that are left out, such as "17" or "17,18". With "-17" the
+	// condition 17 is always true. If it is not set, nothing is left out.
+	Variable = "DISTLABS_LEAVE_OUT"
+
+	// Reached names a file to which the program appends the number of each statement that it reaches, one a line.
+	Reached = "DISTLABS_REACHED"
 )
 
 // The types of the functions that the program calls. It may declare uint16 and byte itself.

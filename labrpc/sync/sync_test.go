@@ -75,7 +75,8 @@ func (o onlyStandard) Import(path string) (*types.Package, error) {
 func signature(t types.Type) string {
 	s := t.(*types.Signature)
 	short := func(p *types.Package) string { return p.Name() }
-	return types.TypeString(types.NewTuple(unnamed(s.Params())...), short) + types.TypeString(types.NewTuple(unnamed(s.Results())...), short)
+	return types.TypeString(types.NewTuple(unnamed(s.Params())...), short) +
+		types.TypeString(types.NewTuple(unnamed(s.Results())...), short)
 }
 
 func unnamed(of *types.Tuple) (all []*types.Var) {

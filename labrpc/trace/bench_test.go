@@ -11,8 +11,14 @@ import (
 // sampleEvents returns typical events for the benchmarks.
 func sampleEvents() []trace.Event {
 	return []trace.Event{
-		{Kind: trace.Send, Node: 0, Life: 1, From: 0, To: 1, Call: 7, Method: "Raft.AppendEntries", Bytes: 120, Payload: hashed(3)},
-		{Kind: trace.Deliver, Node: 1, Life: 1, Cause: 1, From: 0, To: 1, Call: 7, Method: "Raft.AppendEntries", Bytes: 120, Payload: hashed(3)},
+		{
+			Kind: trace.Send, Node: 0, Life: 1, From: 0, To: 1, Call: 7, Method: "Raft.AppendEntries",
+			Bytes: 120, Payload: hashed(3),
+		},
+		{
+			Kind: trace.Deliver, Node: 1, Life: 1, Cause: 1, From: 0, To: 1, Call: 7,
+			Method: "Raft.AppendEntries", Bytes: 120, Payload: hashed(3),
+		},
 		{Kind: trace.State, Node: 1, Life: 1, Key: "role", Value: "follower"},
 		{Kind: trace.Save, Node: 1, Life: 1, N: 12},
 	}

@@ -83,18 +83,23 @@ func drawsAllEvents(t *testing.T, b *browsertest.Browser) {
 		"election narrow": {election(), 500, 2},
 	} {
 		t.Run(name, func(t *testing.T) {
-			file, _ := savePage(t, c.trace, trace.HTMLOptions{Replay: "go test ./lab -sim.seed=1", Evidence: []int64{1, 2}})
+			options := trace.HTMLOptions{Replay: "go test ./lab -sim.seed=1", Evidence: []int64{1, 2}}
+			file, _ := savePage(t, c.trace, options)
 			dom, console := browse(t, b, file, "", c.width)
 			require.Empty(t, console)
 			plot, want := plotOf(t, dom), kindCounts(c.trace)
 			require.NotZero(t, want[trace.Deliver])
-			require.Equal(t, want[trace.Deliver], countOf(t, `class="arrow( reply)?"[^>]*marker-end`, plot), "an arrow for each delivery")
+			require.Equal(t, want[trace.Deliver], countOf(t, `class="arrow( reply)?"[^>]*marker-end`, plot),
+				"an arrow for each delivery")
 			require.Equal(t, want[trace.Drop], countOf(t, `class="cross"`, plot), "a cross for each loss")
 			require.Equal(t, want[trace.Drop], countOf(t, `class="arrow( reply)? lost"`, plot))
-			require.Equal(t, 2*want[trace.Duplicate], countOf(t, `class="arrow( reply)? dup"`, plot), "two lines for each duplicate")
-			require.Equal(t, want[trace.Durable], countOf(t, `class="writing"`, plot), "a line from each save to its durable event")
+			require.Equal(t, 2*want[trace.Duplicate], countOf(t, `class="arrow( reply)? dup"`, plot),
+				"two lines for each duplicate")
+			require.Equal(t, want[trace.Durable], countOf(t, `class="writing"`, plot),
+				"a line from each save to its durable event")
 			require.Equal(t, 1, countOf(t, `class="ev violation wide"`, plot))
-			require.Equal(t, c.rings, countOf(t, `class="culprit"`, plot), "rings: two of evidence, and the cause if it is known")
+			require.Equal(t, c.rings, countOf(t, `class="culprit"`, plot),
+				"rings: two of evidence, and the cause if it is known")
 			require.Equal(t, len(c.trace.Events), countOf(t, `<g class="ev `, plot), "a mark for each event")
 			require.Equal(t, min(1, want[trace.Crash]), min(1, countOf(t, `class="lane down"`, plot)))
 			textsDoNotOverlap(t, plot)
@@ -151,7 +156,10 @@ func drawsOddTraces(t *testing.T, b *browsertest.Browser) {
 	}{
 		"empty": {trace.Trace{}, 0, `<p id="empty">`},
 		"one node": {
-			trace: trace.Trace{Header: trace.Header{Nodes: []string{"a"}}, Events: []trace.Event{{ID: 1, Kind: trace.Send, From: 0, To: 0}, {ID: 2, Kind: trace.Deliver, Cause: 1}}},
+			trace: trace.Trace{Header: trace.Header{Nodes: []string{"a"}}, Events: []trace.Event{
+				{ID: 1, Kind: trace.Send, From: 0, To: 0},
+				{ID: 2, Kind: trace.Deliver, Cause: 1},
+			}},
 			marks: 2,
 			words: "seed 0, 1 node, 2 events",
 		},
@@ -175,12 +183,19 @@ func opensAtTheFirstEvidence(t *testing.T, b *browsertest.Browser) {
 	tr := long(1000, 800)
 	contents := "[" + strings.Repeat("1234 ", 500) + "1234]"
 	tr.Events[299].Payload = plain(contents)
-	tr.Events[399] = trace.Event{ID: 400, At: tr.Events[399].At, Kind: trace.Note, Node: trace.Nobody, Text: "all faults end"}
+	tr.Events[399] = trace.Event{
+		ID:   400,
+		At:   tr.Events[399].At,
+		Kind: trace.Note,
+		Node: trace.Nobody,
+		Text: "all faults end",
+	}
 	tr.Header.Evidence = []int64{400, 300}
 	file, _ := savePage(t, tr, trace.HTMLOptions{})
 	p := b.Open(t, browsertest.FileURL(file, ""), 1200, 900)
 	for _, scheme := range []string{"light", "dark"} {
-		p.Do("Emulation.setEmulatedMedia", map[string]any{"features": []map[string]string{{"name": "prefers-color-scheme", "value": scheme}}})
+		features := []map[string]string{{"name": "prefers-color-scheme", "value": scheme}}
+		p.Do("Emulation.setEmulatedMedia", map[string]any{"features": features})
 		p.Keep(scheme + ".png")
 	}
 	require.True(t, inSight(p, "#ev-299.evidence .culprit"))
@@ -201,7 +216,8 @@ func showsAMoment(t *testing.T, b *browsertest.Browser) {
 	var states []trace.Event
 	for _, e := range tr.Events {
 		if e.Kind == trace.Deliver {
-			states = append(states, trace.Event{Kind: trace.State, Node: 0, Cause: e.ID, Key: "log", Value: "terms 1 2"})
+			state := trace.Event{Kind: trace.State, Node: 0, Cause: e.ID, Key: "log", Value: "terms 1 2"}
+			states = append(states, state)
 			break
 		}
 	}
@@ -219,6 +235,7 @@ func showsAMoment(t *testing.T, b *browsertest.Browser) {
 	p.Key("ArrowRight")
 	require.NotEqual(t, "The nodes have started.", p.Eval(`document.querySelector(".said").lastChild.textContent`))
 	p.Key("Escape")
-	require.True(t, p.Eval(`document.getElementById("theatre").hidden && document.activeElement.id === "moment"`).(bool))
+	const closed = `document.getElementById("theatre").hidden && document.activeElement.id === "moment"`
+	require.True(t, p.Eval(closed).(bool))
 	require.Empty(t, p.Complaints())
 }

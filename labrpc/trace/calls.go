@@ -134,7 +134,11 @@ func (calls Calls) LedTo(e *Event, n int) (chain Calls) {
 		var last *Event
 		for _, c := range calls {
 			for _, arrived := range []*Event{c.Arrived, c.Returned} {
-				if arrived == nil || arrived.Node != node || arrived.ID >= before || last != nil && arrived.ID < last.ID || arrived == c.Returned && c.isAck() {
+				if arrived == nil || arrived.Node != node || arrived.ID >= before {
+					continue
+				}
+				older := last != nil && arrived.ID < last.ID
+				if older || arrived == c.Returned && c.isAck() {
 					continue
 				}
 				from, last = c, arrived

@@ -70,7 +70,10 @@ func (s *story) call(from, to int, method, reply string) {
 	s.t.Helper()
 	s.calls++
 	m := trace.Event{Node: from, From: from, To: to, Call: s.calls, Method: method}
-	back := trace.Event{Node: to, From: to, To: from, Call: s.calls, Method: method, Reply: true, Payload: trace.Rendered(reply)}
+	back := trace.Event{
+		Node: to, From: to, To: from, Call: s.calls, Method: method, Reply: true,
+		Payload: trace.Rendered(reply),
+	}
 	for _, m := range []trace.Event{m, back} {
 		m.Kind = trace.Send
 		sent := s.add(m)

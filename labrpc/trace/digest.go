@@ -134,7 +134,8 @@ func ReadDigest(r io.Reader) (*Digest, error) {
 	word := func(i int) uint64 { return binary.LittleEndian.Uint64(head[8*i:]) }
 	d := &Digest{stride: int64(word(1)), total: int64(word(2)), final: word(3)}
 	if d.stride <= 0 || d.stride&(d.stride-1) != 0 || d.total < 0 || d.total/d.stride > digestMax {
-		return nil, fmt.Errorf("the digest is damaged: %d events in strides of %d; record the run again", d.total, d.stride)
+		return nil, fmt.Errorf("the digest is damaged: %d events in strides of %d; record the run again",
+			d.total, d.stride)
 	}
 	rest := make([]byte, 8)
 	for range d.total / d.stride {

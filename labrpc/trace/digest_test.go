@@ -45,7 +45,8 @@ func TestAReplaySaysWhereItDiverged(t *testing.T) {
 		{"long, same", full + 1, full + 1, 0, true, false, "same run"},
 		{"long", full + 1, full + 1, 1001, false, true, "diverged between events 1001 and 1002"},
 		{"long, at the last", full + 1, full + 1, full + 1, false, false, fmt.Sprintf("diverged at event %d", full+1)},
-		{"long, goes on", full + 1, full + 2, 0, false, true, fmt.Sprintf("diverged between events %d and %d", full+1, full+2)},
+		{"long, goes on", full + 1, full + 2, 0, false, true,
+			fmt.Sprintf("diverged between events %d and %d", full+1, full+2)},
 		{"short against long", 101, full + 1, 0, false, true, "diverged between events 101 and 102"},
 	}
 	for _, c := range cases {

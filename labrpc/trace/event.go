@@ -79,12 +79,14 @@ type Event struct {
 	Method  string  `json:"method,omitempty"` // "Raft.RequestVote"
 	Bytes   int     `json:"bytes,omitempty"`  // the size of the message as gob
 	Payload Payload `json:"-"`
-	Label   string  `json:"label,omitempty"` // what diagrams show at the event; "" means that it follows from the other fields, see Summary
+	Label   string  `json:"label,omitempty"` // shown in diagrams; if "", it follows from the other fields, see Summary
 
 	N     int64  `json:"n,omitempty"`     // of a write, its number on this node; of an applied command, its index
 	Key   string `json:"key,omitempty"`   // of a state or violation
 	Value string `json:"value,omitempty"` // of a state; of a write, Cached or ""
-	Text  string `json:"text,omitempty"`  // of a log line, note, partition, refusal or violation; of a timeout, HandlerRunning or ""
+
+	// Text is that of a log line, note, partition, refusal or violation. Of a timeout, it is HandlerRunning or "".
+	Text string `json:"text,omitempty"`
 }
 
 // Time returns the time of the event as messages show it: "0.045s".
@@ -118,7 +120,7 @@ type Header struct {
 	Processors int      `json:"processors,omitempty"` // GOMAXPROCS of the run
 	Race       bool     `json:"race,omitempty"`       // whether the race detector was on
 	Nodes      []string `json:"nodes,omitempty"`      // the names of the nodes
-	Evidence   []int64  `json:"evidence,omitempty"`   // the IDs of the events that show the violation, if they are known
+	Evidence   []int64  `json:"evidence,omitempty"`   // the IDs of the events that show the violation, if known
 }
 
 // Schema is the version of the trace format that this package writes. It also reads

@@ -37,7 +37,9 @@ func heartbeats() trace.Trace {
 			tr.Header.Evidence = []int64{arrival}
 		}
 	}
-	add(trace.Event{At: 2 * time.Second, Kind: trace.Violation, Node: trace.Nobody, Key: "Rule", Text: "it is violated"})
+	add(trace.Event{
+		At: 2 * time.Second, Kind: trace.Violation, Node: trace.Nobody, Key: "Rule", Text: "it is violated",
+	})
 	return tr
 }
 

@@ -34,9 +34,12 @@ type HTMLOptions struct {
 	// kind State in the order of the run. The Cause of each is the event before it.
 	States []Event
 
-	Replay     string // the command that repeats the run; may be ""
-	Max        int    // the largest number of events, chosen around the violation; 0 means 20,000
-	PayloadMax int    // the largest size of a payload in bytes; 0 means [DefaultPayloadMax], and more for the events that matter for the violation
+	Replay string // the command that repeats the run; may be ""
+	Max    int    // the largest number of events, chosen around the violation; 0 means 20,000
+
+	// PayloadMax is the largest size of a payload in bytes. 0 means [DefaultPayloadMax], and more for the events
+	// that matter for the violation.
+	PayloadMax int
 }
 
 // textMax is the largest size of a text in a page, in bytes.
@@ -83,14 +86,13 @@ func WriteHTML(w io.Writer, t Trace, opt HTMLOptions) error {
 		StyleSum:   sum(style),
 		ScriptSum:  sum(script),
 		DrawingSum: sum(stage.Script()),
-		Rule:       "",
-		At:         "",
-		Text:       "",
 		Rows:       t.Header.rows(all, f),
 	}
 	if f.at >= 0 {
 		v := &all[f.at]
-		page.Rule, page.At, page.Text = clean(shorten(v.Key, textMax)), times(all)[f.at], clean(shorten(v.Text, textMax))
+		page.Rule = clean(shorten(v.Key, textMax))
+		page.At = times(all)[f.at]
+		page.Text = clean(shorten(v.Text, textMax))
 	}
 	var out bytes.Buffer
 	if err := pageTemplate().Execute(&out, page); err != nil {
@@ -155,7 +157,14 @@ func (h Header) rows(events []Event, f failure) []row {
 	rows, at := []row{}, times(events)
 	for i := from; i < min(len(events), from+size); i++ {
 		e := &events[i]
-		rows = append(rows, row{ID: e.ID, Time: at[i], Node: h.name(e.Node), Kind: e.Kind, What: shorten(h.what(e, 100), textMax), Shows: f.shownBy(e)})
+		rows = append(rows, row{
+			ID:    e.ID,
+			Time:  at[i],
+			Node:  h.name(e.Node),
+			Kind:  e.Kind,
+			What:  shorten(h.what(e, 100), textMax),
+			Shows: f.shownBy(e),
+		})
 	}
 	return rows
 }

@@ -97,10 +97,14 @@ func TestAWindowKnowsWhatNodesWereBefore(t *testing.T) {
 
 func TestShadingFollowsTheCuts(t *testing.T) {
 	var tr trace.Trace
-	texts := []string{"cut a to b", "cut b to a", "mended a to b", "mended b to a", "groups [[0] [1]]", "cut a to b", "groups [[0 1]]", "healed", "cut a to b"}
+	texts := []string{
+		"cut a to b", "cut b to a", "mended a to b", "mended b to a", "groups [[0] [1]]", "cut a to b",
+		"groups [[0 1]]", "healed", "cut a to b",
+	}
 	want := []bool{true, true, true, false, true, true, true, false, true}
 	for i, text := range texts {
-		tr.Events = append(tr.Events, trace.Event{ID: int64(i + 1), Kind: trace.Partition, Node: trace.Nobody, Text: text})
+		e := trace.Event{ID: int64(i + 1), Kind: trace.Partition, Node: trace.Nobody, Text: text}
+		tr.Events = append(tr.Events, e)
 	}
 	for i, e := range dataOf(t, tr, trace.HTMLOptions{}).Events {
 		require.Equal(t, want[i], e.Cut, "after %q", texts[i])
@@ -130,10 +134,12 @@ func TestLanes(t *testing.T) {
 		}
 		return names
 	}
-	require.Equal(t, []string{"a", "b"}, names(trace.NewLog(twoNodes, trace.Options{}).Trace()), "a run without events has all lanes")
+	require.Equal(t, []string{"a", "b"}, names(trace.NewLog(twoNodes, trace.Options{}).Trace()),
+		"a run without events has all lanes")
 	require.Equal(t, []string{"test", "a"}, names(trace.Trace{Header: twoNodes, Events: []trace.Event{
 		{ID: 1, Kind: trace.Send, Node: trace.Nobody, From: trace.Nobody, To: 0}}}), "the test sends a message")
-	require.Equal(t, []string{"node 3", "node 90"}, names(trace.Trace{Header: trace.Header{Nodes: make([]string, 100)}, Events: []trace.Event{
+	hundred := trace.Header{Nodes: make([]string, 100)}
+	require.Equal(t, []string{"node 3", "node 90"}, names(trace.Trace{Header: hundred, Events: []trace.Event{
 		{ID: 1, Kind: trace.Drop, Node: trace.Nobody, From: 3, To: 90}}}), "only the nodes with events")
 }
 
@@ -141,12 +147,16 @@ func TestLanes(t *testing.T) {
 func hostile() trace.Trace {
 	words := []string{
 		`</script><script>console.error("pwned")</script>`, `<!--<script>`, `"><img src=x onerror=console.error(1)>`,
-		"\x1b[2J\x07", "\u202egnp.exe", "line\nbreak\r\n\u2028\u2029", "{{.Title}} ${1} `", "\xff\xfe\x00", "' onclick='alert(1)", "]]>", "&lt;b&gt;",
+		"\x1b[2J\x07", "\u202egnp.exe", "line\nbreak\r\n\u2028\u2029", "{{.Title}} ${1} `", "\xff\xfe\x00",
+		"' onclick='alert(1)", "]]>", "&lt;b&gt;",
 		strings.Repeat("long ", 2000),
 	}
 	var tr trace.Trace
 	tr.Header = trace.Header{Lab: words[0], Test: words[1], Nodes: words}
-	kinds := []trace.Kind{trace.Send, trace.Deliver, trace.Drop, trace.Duplicate, trace.Timeout, trace.State, trace.LogLine, trace.Note, trace.Partition, trace.Violation, trace.Save, trace.Durable, trace.Apply, trace.Refused}
+	kinds := []trace.Kind{
+		trace.Send, trace.Deliver, trace.Drop, trace.Duplicate, trace.Timeout, trace.State, trace.LogLine,
+		trace.Note, trace.Partition, trace.Violation, trace.Save, trace.Durable, trace.Apply, trace.Refused,
+	}
 	for _, kind := range kinds {
 		for i, w := range words {
 			id := int64(len(tr.Events) + 1)
@@ -159,7 +169,8 @@ func hostile() trace.Trace {
 
 func TestWhatStudentsWriteStaysText(t *testing.T) {
 	words := hostile().Header.Nodes
-	_, content := savePage(t, hostile(), trace.HTMLOptions{Title: strings.Join(words, " "), Replay: strings.Join(words, " ")})
+	text := strings.Join(words, " ")
+	_, content := savePage(t, hostile(), trace.HTMLOptions{Title: text, Replay: text})
 	require.Equal(t, 3, strings.Count(content, "<script"), "the page's own scripts")
 	require.Equal(t, 3, strings.Count(content, "</script"))
 	for _, bad := range []string{"<img", "<!--", "\u202e", "\x1b"} {

@@ -12,7 +12,11 @@ import (
 )
 
 func TestATraceSurvivesWritingAndReading(t *testing.T) {
-	for name, want := range map[string]trace.Trace{"lamport": lamport(), "election": election(), "no events": trace.NewLog(twoNodes, trace.Options{}).Trace()} {
+	for name, want := range map[string]trace.Trace{
+		"lamport":   lamport(),
+		"election":  election(),
+		"no events": trace.NewLog(twoNodes, trace.Options{}).Trace(),
+	} {
 		t.Run(name, func(t *testing.T) {
 			var file bytes.Buffer
 			require.NoError(t, trace.Write(&file, want.Header, want.Events))

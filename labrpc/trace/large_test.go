@@ -33,7 +33,10 @@ func (l large) open(t *testing.T, width, height int) *browsertest.Tab {
 
 func drawsTenThousandEvents(t *testing.T, b *browsertest.Browser) {
 	l := large{trace: busy(10_000), b: b}
-	file, content := savePage(t, l.trace, trace.HTMLOptions{Evidence: []int64{l.trace.Events[4980].ID}, Replay: "go test ./lab4-raft -sim.seed=11"})
+	file, content := savePage(t, l.trace, trace.HTMLOptions{
+		Evidence: []int64{l.trace.Events[4980].ID},
+		Replay:   "go test ./lab4-raft -sim.seed=11",
+	})
 	require.Less(t, len(content), 4<<20, "the page of %d events", len(l.trace.Events))
 	l.file = file
 	for name, try := range map[string]func(*testing.T, large){
@@ -149,7 +152,9 @@ func pans(t *testing.T, l large) {
 	p.Key("ArrowDown")
 	require.InDelta(t, start+60, top(), 1)
 	mouse := func(kind string, x, y int) {
-		p.Do("Input.dispatchMouseEvent", map[string]any{"type": kind, "x": x, "y": y, "button": "left", "buttons": 1, "clickCount": 1})
+		p.Do("Input.dispatchMouseEvent", map[string]any{
+			"type": kind, "x": x, "y": y, "button": "left", "buttons": 1, "clickCount": 1,
+		})
 	}
 	mouse("mousePressed", 180, 400)
 	mouse("mouseMoved", 180, 350)
@@ -168,14 +173,16 @@ func filters(t *testing.T, l large) {
 	p.Click("#filter summary")
 	p.Keep("filter.png")
 	p.Click(`#filter input[data-value="1"]`)
-	require.Equal(t, "s0s2s3s4", p.Eval(`[...document.querySelectorAll("#heads span:not(.corner)")].map(s => s.textContent).join("")`))
+	heads := p.Eval(`[...document.querySelectorAll("#heads span:not(.corner)")].map(s => s.textContent).join("")`)
+	require.Equal(t, "s0s2s3s4", heads)
 	others := 0
 	for _, e := range tr.Events {
 		if e.Node != 1 || e.Kind == trace.Drop || e.Kind == trace.Violation {
 			others++
 		}
 	}
-	require.Contains(t, strings.ReplaceAll(p.Text("#status"), ",", ""), fmt.Sprintf("%d of %d events", others, len(tr.Events)))
+	status := strings.ReplaceAll(p.Text("#status"), ",", "")
+	require.Contains(t, status, fmt.Sprintf("%d of %d events", others, len(tr.Events)))
 	require.NotZero(t, p.Eval(`[...document.querySelectorAll(".ev")].length`))
 
 	p.Click(`#filter input[data-value="1"]`)
@@ -233,14 +240,18 @@ func tellsWhatIsClicked(t *testing.T, l large) {
 	require.Greater(t, p.Count(".ev.past"), 1)
 
 	// The request and the reply were each sent and delivered.
-	p.Eval(`[...document.querySelectorAll("#detail .follow button")].find(b => b.textContent === "events of this call").click()`)
+	follow := func(button string) {
+		p.Eval(fmt.Sprintf(`[...document.querySelectorAll("#detail .follow button")]
+			.find(b => b.textContent === %q).click()`, button))
+	}
+	follow("events of this call")
 	require.Equal(t, 4, p.Count(".ev.past"))
 	require.Equal(t, 2, p.Count(".arrow.past"))
-	p.Eval(`[...document.querySelectorAll("#detail .follow button")].find(b => b.textContent === "hide all others").click()`)
+	follow("hide all others")
 	p.Settle()
 	p.Keep("call.png")
 	require.Contains(t, p.Text("#status"), "5 of", "the call and the violation")
-	p.Eval(`[...document.querySelectorAll("#detail .follow button")].find(b => b.textContent === "hide all others").click()`)
+	follow("hide all others")
 
 	// The left arrow selects the cause, and Escape clears the selection. A click on
 	// an arrow selects the delivery.
@@ -250,12 +261,15 @@ func tellsWhatIsClicked(t *testing.T, l large) {
 	require.Zero(t, p.Count(".chosen"))
 	require.NotContains(t, p.Eval("location.hash"), "event")
 	at := p.Eval(fmt.Sprintf(`(() => {
-		const a = document.getElementById("ev-%d").getBoundingClientRect(), b = document.getElementById("ev-%d").querySelector(".mark").getBoundingClientRect();
+		const a = document.getElementById("ev-%d").getBoundingClientRect();
+		const b = document.getElementById("ev-%d").querySelector(".mark").getBoundingClientRect();
 		const c = document.getElementById("ev-%[1]d").querySelector(".mark").getBoundingClientRect();
 		return [b.x + 4 + (c.x - b.x) * 0.55, b.y + 4 + (c.y - b.y) * 0.55];
 	})()`, i, e.Cause-1)).([]any)
 	for _, kind := range []string{"mousePressed", "mouseReleased"} {
-		p.Do("Input.dispatchMouseEvent", map[string]any{"type": kind, "x": at[0], "y": at[1], "button": "left", "clickCount": 1})
+		p.Do("Input.dispatchMouseEvent", map[string]any{
+			"type": kind, "x": at[0], "y": at[1], "button": "left", "clickCount": 1,
+		})
 	}
 	p.Settle()
 	require.Equal(t, fmt.Sprintf("Event %d: deliver", e.ID), p.Text("#detail h2"))
@@ -298,7 +312,8 @@ func phoneAndDark(t *testing.T, l large) {
 	require.Greater(t, p.Eval(`document.getElementById("scroll").clientHeight`), 250.0, "the diagram keeps its share")
 	p.Keep("phone.png")
 	light := p.Eval(`getComputedStyle(document.documentElement).backgroundColor`)
-	p.Do("Emulation.setEmulatedMedia", map[string]any{"features": []map[string]string{{"name": "prefers-color-scheme", "value": "dark"}}})
+	features := []map[string]string{{"name": "prefers-color-scheme", "value": "dark"}}
+	p.Do("Emulation.setEmulatedMedia", map[string]any{"features": features})
 	require.NotEqual(t, light, p.Eval(`getComputedStyle(document.documentElement).backgroundColor`))
 	p.Keep("dark.png")
 }

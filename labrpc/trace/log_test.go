@@ -167,7 +167,8 @@ func TestHashSeesWhatAReplayMustRepeat(t *testing.T) {
 		require.NotContains(t, seen, h, "%s does not change the hash (like %s)", name, seen[h])
 		seen[h] = name
 	}
-	require.Equal(t, hash(func(e *trace.Event) { e.Payload = nil }), hash(func(e *trace.Event) { e.Payload = plain("x") }))
+	without := hash(func(e *trace.Event) { e.Payload = nil })
+	require.Equal(t, without, hash(func(e *trace.Event) { e.Payload = plain("x") }))
 }
 
 func TestStreamWritesTheRunAsItHappens(t *testing.T) {

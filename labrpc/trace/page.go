@@ -22,7 +22,9 @@ type page struct {
 	Cut       bool        `json:"cut"`       // whether links are cut before the first event
 	Evidence  []int64     `json:"evidence"`  // the IDs of the events to mark
 	Unnoticed []Kind      `json:"unnoticed"` // the kinds that a node does not notice
-	States    [][4]int64  `json:"states"`    // HTMLOptions.States: the event before, the node, and the numbers of key and value in Words
+
+	// States are HTMLOptions.States: the event before, the node, and the numbers of key and value in Words.
+	States [][4]int64 `json:"states"`
 }
 
 // A lane is a node and its state before the first event.
@@ -73,7 +75,13 @@ func pageOf(t Trace, events []Event, f failure, opt HTMLOptions) page {
 	}
 	shown := events[from:min(len(events), from+opt.Max)]
 
-	p := page{Run: clean(shorten(opt.About, textMax)), Replay: clean(shorten(opt.Replay, textMax)), Violation: -1, Evidence: f.evidence, Events: []pageEvent{}}
+	p := page{
+		Run:       clean(shorten(opt.About, textMax)),
+		Replay:    clean(shorten(opt.Replay, textMax)),
+		Violation: -1,
+		Evidence:  f.evidence,
+		Events:    []pageEvent{},
+	}
 	if len(shown) > 0 {
 		p.Before, p.After = from, len(events)-from-len(shown)
 		if first := events[0].ID; first > 1 {
@@ -103,7 +111,9 @@ func pageOf(t Trace, events []Event, f failure, opt HTMLOptions) page {
 	}
 	for _, s := range opt.States {
 		if len(shown) > 0 && s.Cause <= shown[len(shown)-1].ID {
-			p.States = append(p.States, [4]int64{s.Cause, int64(s.Node), int64(words.of(clean(shorten(s.Key, textMax)))), int64(words.of(clean(shorten(s.Value, textMax))))})
+			key := words.of(clean(shorten(s.Key, textMax)))
+			value := words.of(clean(shorten(s.Value, textMax)))
+			p.States = append(p.States, [4]int64{s.Cause, int64(s.Node), int64(key), int64(value)})
 		}
 	}
 	p.Words = words.all

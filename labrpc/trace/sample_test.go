@@ -100,12 +100,15 @@ func lamport() trace.Trace {
 			tick(from, 0)
 			w.calls++
 			stamp := clock[from]
+			text := []string{"hello", "how are you", "</script>"}[i%3]
 			m := trace.Event{From: from, To: to, Call: w.calls, Method: "Clock.Post", Bytes: 31,
-				Payload: trace.Rendered(fmt.Sprintf("{Time:%d Text:%q}", stamp, []string{"hello", "how are you", "</script>"}[i%3]))}
+				Payload: trace.Rendered(fmt.Sprintf("{Time:%d Text:%q}", stamp, text))}
 			w.message(m, func() {
 				tick(to, stamp)
 				if i == 4 {
-					w.add(trace.Event{Kind: trace.LogLine, Node: to, Text: "a message from the past; ignoring its time"})
+					w.add(trace.Event{
+						Kind: trace.LogLine, Node: to, Text: "a message from the past; ignoring its time",
+					})
 				}
 			})
 		})
@@ -114,7 +117,8 @@ func lamport() trace.Trace {
 	last := w.log.Len()
 	w.add(trace.Event{Kind: trace.Violation, Node: 1, Cause: last - 3, Key: "ClockCondition",
 		Text: "alice's post 9 happened before bob got it, but has time 12 where bob has 11"})
-	w.after(2*time.Millisecond, func() { w.add(trace.Event{Kind: trace.Note, Node: trace.Nobody, Text: "the test ends"}) })
+	note := trace.Event{Kind: trace.Note, Node: trace.Nobody, Text: "the test ends"}
+	w.after(2*time.Millisecond, func() { w.add(note) })
 	w.run()
 	return w.log.Trace()
 }
@@ -185,7 +189,8 @@ func election() trace.Trace {
 
 // long is a run of n events of two nodes. It has at most one violation.
 func long(n, violation int) trace.Trace {
-	w := newWorld(trace.Header{Lab: "lab4-raft", Test: "TestLong4A", Seed: 3, Nodes: []string{"a", "b"}}, trace.Options{})
+	header := trace.Header{Lab: "lab4-raft", Test: "TestLong4A", Seed: 3, Nodes: []string{"a", "b"}}
+	w := newWorld(header, trace.Options{})
 	for i := 0; int(w.log.Len()) < n; i++ {
 		w.now += 700 * time.Microsecond
 		if int(w.log.Len()) == violation-1 {
@@ -242,7 +247,9 @@ func busy(n int) trace.Trace {
 		votes := 0
 		for p := range 5 {
 			if p != node {
-				call(p, "Raft.RequestVote", fmt.Sprintf("{Term:%d CandidateID:%d LastLogIndex:%d LastLogTerm:%d}", term, node, index, term-1),
+				args := fmt.Sprintf("{Term:%d CandidateID:%d LastLogIndex:%d LastLogTerm:%d}",
+					term, node, index, term-1)
+				call(p, "Raft.RequestVote", args,
 					fmt.Sprintf("{Term:%d VoteGranted:true}", term), func() {
 						if votes++; votes == 2 {
 							w.state(node, "role", "leader")
@@ -276,11 +283,14 @@ func busy(n int) trace.Trace {
 				Text: fmt.Sprintf("index %d is \"x%d\" on s1 and \"x%d\" on s3", index, index, index-1)})
 		}
 		index++
-		w.add(trace.Event{Kind: trace.Apply, Node: leader, N: int64(index), Payload: trace.Rendered(fmt.Sprintf("x%d", index))})
+		command := trace.Rendered(fmt.Sprintf("x%d", index))
+		w.add(trace.Event{Kind: trace.Apply, Node: leader, N: int64(index), Payload: command})
 		for p := range 5 {
 			if p != leader {
-				call(p, "Raft.AppendEntries", fmt.Sprintf("{Term:%d LeaderID:%d PrevLogIndex:%d PrevLogTerm:%d Entries:[{Term:%d Command:x%d}] LeaderCommit:%d}",
-					term, leader, index-1, term, term, index, index-2), fmt.Sprintf("{Term:%d Success:true}", term), func() {})
+				args := fmt.Sprintf("{Term:%d LeaderID:%d PrevLogIndex:%d PrevLogTerm:%d "+
+					"Entries:[{Term:%d Command:x%d}] LeaderCommit:%d}",
+					term, leader, index-1, term, term, index, index-2)
+				call(p, "Raft.AppendEntries", args, fmt.Sprintf("{Term:%d Success:true}", term), func() {})
 			}
 		}
 		w.run()

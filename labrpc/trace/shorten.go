@@ -100,7 +100,8 @@ func (l *lists) list(out []byte) []byte {
 	out = append(out, l.next())
 	var starts, counts []int // where each element begins in out, and how many it stands for
 	for l.at < len(l.text) && l.text[l.at] != ']' {
-		starts, counts = append(starts, len(out)), append(counts, 1)
+		starts = append(starts, len(out))
+		counts = append(counts, 1)
 		if strings.HasPrefix(l.text[l.at:], "… ") {
 			if m := missing.FindStringSubmatch(l.text[l.at:]); m != nil {
 				counts[len(counts)-1], _ = strconv.Atoi(m[1]) // a number that is too large is the largest int

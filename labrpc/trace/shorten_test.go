@@ -35,7 +35,10 @@ func TestListsAreShortenedInTheMiddle(t *testing.T) {
 }
 
 func FuzzShorten(f *testing.F) {
-	for _, s := range []string{"[1 2 3 4 5 6 7 8]", "]]) [", `["a b`, "[… 3 more … 4 5 6 7]", "[{( 1 2 3", "{a:[[1 2 3 4 5] [] 6 7 8 9]}"} {
+	for _, s := range []string{
+		"[1 2 3 4 5 6 7 8]", "]]) [", `["a b`, "[… 3 more … 4 5 6 7]", "[{( 1 2 3",
+		"{a:[[1 2 3 4 5] [] 6 7 8 9]}",
+	} {
 		f.Add(s, 12)
 	}
 	f.Fuzz(func(t *testing.T, s string, max int) {

@@ -37,7 +37,10 @@ func TestMessagesHaveSummaries(t *testing.T) {
 		{trace.Event{Kind: trace.Send, Payload: message(struct{ No, Price int }{0, 7})}, "Offer {No:0 Price:7}"},
 		{trace.Event{Kind: trace.Send, Payload: message(struct{ No int }{0})}, "Offer {No:0}"},
 		{trace.Event{Kind: trace.Send, Payload: message(struct{}{})}, "Offer"},
-		{trace.Event{Kind: trace.Send, Reply: true, Payload: message(more{Price: 7})}, "reply {Number:0 Price:7 Weight:0}"},
+		{
+			trace.Event{Kind: trace.Send, Reply: true, Payload: message(more{Price: 7})},
+			"reply {Number:0 Price:7 Weight:0}",
+		},
 		{trace.Event{Kind: trace.Send, Payload: trace.Rendered("{No:3}")}, "Offer {No:3}"}, // of an old file
 		{trace.Event{Kind: trace.Apply, Payload: message("x")}, `"x"`},
 		{trace.Event{Kind: trace.Deliver}, ""},

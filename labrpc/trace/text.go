@@ -16,8 +16,10 @@ import (
 type TextOptions struct {
 	// Around selects the events around an ID, and for a violation also those around its
 	// evidence. 0 means all events.
-	Around     int64
-	Window     int   // the number of events around that ID, three quarters of them before it; 0 means 40, and 1 shows one event with its complete contents
+	Around int64
+	// Window is the number of events around that ID, three quarters of them before it. 0 means 40, and 1 shows one
+	// event with its complete contents.
+	Window     int
 	Nodes      []int // if not empty, show only these nodes and their messages
 	Colour     bool  // use ANSI colours
 	PayloadMax int   // the largest size of a payload in bytes; 0 means 100, and more for evidence
@@ -32,7 +34,8 @@ func WriteText(w io.Writer, t Trace, opt TextOptions) error {
 	}
 	out := bufio.NewWriter(w)
 	fmt.Fprintf(out, "%s, %s\n", title(t), strings.Join(facts(t), ", "))
-	f, at := failureOf(t.Events, violationIn(t.Events), t.Header.Evidence), times(t.Events)
+	f := failureOf(t.Events, violationIn(t.Events), t.Header.Evidence)
+	at := times(t.Events)
 	if f.at >= 0 {
 		v := &t.Events[f.at]
 		fmt.Fprintf(out, "%s at %ss: %s\n", clean(v.Key), at[f.at], clean(v.Text))

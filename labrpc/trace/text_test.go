@@ -26,7 +26,8 @@ func golden(t *testing.T, name, got string) {
 	}
 	want, err := os.ReadFile(file)
 	require.NoError(t, err)
-	require.Empty(t, cmp.Diff(strings.ReplaceAll(string(want), "\r\n", "\n"), got), "go test -update rewrites %s; review it as prose", file)
+	require.Empty(t, cmp.Diff(strings.ReplaceAll(string(want), "\r\n", "\n"), got),
+		"go test -update rewrites %s; review it as prose", file)
 }
 
 func textOf(t *testing.T, tr trace.Trace, opt trace.TextOptions) string {
@@ -93,7 +94,8 @@ func TestTextShowsTheEvidence(t *testing.T) {
 func TestTimesHaveMicrosecondsOnlyWhereTheyAreNeeded(t *testing.T) {
 	var tr trace.Trace
 	for i, at := range []time.Duration{0, 1_200_000, 1_400_000, 1_400_000, 1_600_000, 3_499_999, 9_000_000} {
-		tr.Events = append(tr.Events, trace.Event{ID: int64(i + 1), At: at, Kind: trace.Note, Node: trace.Nobody, Text: "x"})
+		e := trace.Event{ID: int64(i + 1), At: at, Kind: trace.Note, Node: trace.Nobody, Text: "x"}
+		tr.Events = append(tr.Events, e)
 	}
 	var got []string
 	for _, line := range strings.Split(textOf(t, tr, trace.TextOptions{}), "\n")[2:9] {

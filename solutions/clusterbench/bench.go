@@ -117,17 +117,21 @@ func (b *bench) print(out io.Writer) {
 	for _, r := range b.rows {
 		all = append(all, r.results...)
 	}
-	fmt.Fprintf(out, "\n%s; %d processors, of which other work used %.0f %%; values of %d bytes; medians of %d turns of %v.\n",
+	fmt.Fprintf(out, "\n%s; %d processors, of which other work used %.0f %%; "+
+		"values of %d bytes; medians of %d turns of %v.\n",
 		versions(), runtime.NumCPU(), 100*median(all).others, b.size, b.rounds, b.turn)
 	for _, heading := range []string{"Durable writes", "Linearizable reads"} {
 		fmt.Fprintf(out, "\n%s:\n\n", heading)
 		line := "| %7v | %7v | %-17v | %12v | %9v | %18v | %12v |\n"
-		fmt.Fprintf(out, line, "keys", "clients", "system", "operations/s", "median ms", "99th percentile ms", "processor µs")
+		fmt.Fprintf(out, line,
+			"keys", "clients", "system", "operations/s", "median ms", "99th percentile ms", "processor µs")
 		fmt.Fprintf(out, line, "---:", "---:", "---", "---:", "---:", "---:", "---:")
 		for _, r := range b.rows {
 			if r.write == (heading == "Durable writes") {
 				m := median(r.results)
-				fmt.Fprintf(out, line, r.keys, r.clients, r.name, math.Round(m.rate), fmt.Sprintf("%.2f", m.middle), fmt.Sprintf("%.2f", m.slow), math.Round(m.processor))
+				middle, slow := fmt.Sprintf("%.2f", m.middle), fmt.Sprintf("%.2f", m.slow)
+				fmt.Fprintf(out, line, r.keys, r.clients, r.name,
+					math.Round(m.rate), middle, slow, math.Round(m.processor))
 			}
 		}
 	}

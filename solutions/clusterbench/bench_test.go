@@ -85,8 +85,13 @@ func (m *memory) get(key string) (string, error) {
 
 func TestResults(t *testing.T) {
 	m := &memory{data: make(map[string]string), failures: 1}
-	b := &bench{settings: settings{turn: 20 * time.Millisecond, rounds: 2, size: 10},
-		systems: []running{{kind: kind{name: "memory"}, system: m}, {kind: kind{name: "reader", readsOnly: true}, system: m}}}
+	b := &bench{
+		settings: settings{turn: 20 * time.Millisecond, rounds: 2, size: 10},
+		systems: []running{
+			{kind: kind{name: "memory"}, system: m},
+			{kind: kind{name: "reader", readsOnly: true}, system: m},
+		},
+	}
 	for _, task := range plan([]int{1, 4}, []int{50, 60}) {
 		require.NoError(t, b.measure(task))
 	}

@@ -42,7 +42,9 @@ func startEtcd(_ settings, dir string) (system, error) {
 	}
 	e.group, err = startGroup(dir, "etcd", func(i int) []string {
 		return []string{
-			"--name", fmt.Sprint("node", i), "--data-dir", filepath.Join(dir, fmt.Sprint("node", i)), "--log-level", "error",
+			"--name", fmt.Sprint("node", i),
+			"--data-dir", filepath.Join(dir, fmt.Sprint("node", i)),
+			"--log-level", "error",
 			"--listen-client-urls", "http://" + e.addresses[i], "--advertise-client-urls", "http://" + e.addresses[i],
 			"--listen-peer-urls", "http://" + peers[i], "--initial-advertise-peer-urls", "http://" + peers[i],
 			"--initial-cluster", strings.Join(all, ","),
@@ -72,7 +74,11 @@ func (e *etcd) connect(clients int) ([]client, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	defer cancel()
 	for _, address := range e.addresses {
-		c, err := clientv3.New(clientv3.Config{Endpoints: []string{address}, DialTimeout: patience, Logger: zap.NewNop()})
+		c, err := clientv3.New(clientv3.Config{
+			Endpoints:   []string{address},
+			DialTimeout: patience,
+			Logger:      zap.NewNop(),
+		})
 		if err != nil {
 			return nil, err
 		}

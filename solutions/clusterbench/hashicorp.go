@@ -116,7 +116,8 @@ func serveHashicorp(args []string) error {
 		return err
 	}
 	config := raft.DefaultConfig()
-	config.LocalID, config.LogLevel = raft.ServerID(id), "ERROR"
+	config.LocalID = raft.ServerID(id)
+	config.LogLevel = "ERROR"
 	config.BatchApplyCh = true // more writes share a sync
 	s := &Store{data: make(map[string]string)}
 	if s.raft, err = raft.NewRaft(config, machine{s}, disk, disk, snapshots, transport); err != nil {
@@ -124,7 +125,8 @@ func serveHashicorp(args []string) error {
 	}
 	var all raft.Configuration
 	for i, peer := range peers {
-		all.Servers = append(all.Servers, raft.Server{ID: raft.ServerID(fmt.Sprint(i)), Address: raft.ServerAddress(peer)})
+		server := raft.Server{ID: raft.ServerID(fmt.Sprint(i)), Address: raft.ServerAddress(peer)}
+		all.Servers = append(all.Servers, server)
 	}
 	if err := s.raft.BootstrapCluster(all).Error(); err != nil {
 		return err
@@ -147,7 +149,8 @@ func startHashicorp(_ settings, dir string) (system, error) {
 	}
 	h := &hashicorp{addresses: addresses[:replicas]}
 	h.group, err = startGroup(dir, "hashicorp", func(i int) []string {
-		return append([]string{filepath.Join(dir, fmt.Sprint("node", i)), fmt.Sprint(i), h.addresses[i]}, addresses[replicas:]...)
+		data := filepath.Join(dir, fmt.Sprint("node", i))
+		return append([]string{data, fmt.Sprint(i), h.addresses[i]}, addresses[replicas:]...)
 	})
 	if err != nil {
 		return nil, err

@@ -55,8 +55,10 @@ func run(args []string) error {
 	var s settings
 	fs := flag.NewFlagSet("cluster-bench", flag.ContinueOnError)
 	fs.StringVar(&s.starter, "starter", "out/cluster-bench/lab-cluster", "the `program` lab-cluster")
-	fs.StringVar(&s.overlay, "overlay", "out/_overlay/lab5-kvraft/overlay.json", "the `file` that replaces the stubs by the reference solution")
-	fs.DurationVar(&s.turn, "turn", 1500*time.Millisecond, "how long each system runs before the next one takes its turn")
+	fs.StringVar(&s.overlay, "overlay", "out/_overlay/lab5-kvraft/overlay.json",
+		"the `file` that replaces the stubs by the reference solution")
+	fs.DurationVar(&s.turn, "turn", 1500*time.Millisecond,
+		"how long each system runs before the next one takes its turn")
 	fs.IntVar(&s.rounds, "rounds", 3, "the number of turns; the results are their medians")
 	fs.IntVar(&s.size, "size", 100, "the size of the values in `bytes`")
 	only := fs.String("systems", "", "measure only these `systems`, such as reference,etcd")

@@ -21,7 +21,8 @@ type reference struct {
 // leases. In both cases reads add no entries to the log.
 func startReference(drift float64) func(settings, string) (system, error) {
 	return func(s settings, dir string) (system, error) {
-		p, err := start(filepath.Join(dir, "log"), s.starter, "-out", dir, "-overlay", s.overlay, "-nodes", fmt.Sprint(replicas),
+		p, err := start(filepath.Join(dir, "log"), s.starter,
+			"-out", dir, "-overlay", s.overlay, "-nodes", fmt.Sprint(replicas),
 			"-fast-reads", "-max-drift", fmt.Sprint(drift), lab)
 		if err != nil {
 			return nil, err

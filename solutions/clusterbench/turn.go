@@ -26,15 +26,20 @@ type result struct {
 }
 
 func (r result) String() string {
-	return fmt.Sprintf("%7.0f/s, median %.2f ms, 99 %% in %.2f ms, processor %.0f µs and %.0f µs for the client, other work %.0f %%",
+	return fmt.Sprintf("%7.0f/s, median %.2f ms, 99 %% in %.2f ms, "+
+		"processor %.0f µs and %.0f µs for the client, other work %.0f %%",
 		r.rate, r.middle, r.slow, r.processor, r.clients, 100*r.others)
 }
 
 // median returns the median of each field.
 func median(results []result) (m result) {
 	for _, field := range []func(*result) *float64{
-		func(r *result) *float64 { return &r.rate }, func(r *result) *float64 { return &r.middle }, func(r *result) *float64 { return &r.slow },
-		func(r *result) *float64 { return &r.processor }, func(r *result) *float64 { return &r.clients }, func(r *result) *float64 { return &r.others },
+		func(r *result) *float64 { return &r.rate },
+		func(r *result) *float64 { return &r.middle },
+		func(r *result) *float64 { return &r.slow },
+		func(r *result) *float64 { return &r.processor },
+		func(r *result) *float64 { return &r.clients },
+		func(r *result) *float64 { return &r.others },
 	} {
 		var values []float64
 		for _, r := range results {

@@ -28,7 +28,11 @@ type term struct {
 
 // before reports whether t is earlier than o.
 func (t term) before(o term) bool {
-	return cmp.Or(cmp.Compare(t.Number, o.Number), cmp.Compare(t.Coordinator, o.Coordinator), cmp.Compare(t.Life, o.Life)) < 0
+	return cmp.Or(
+		cmp.Compare(t.Number, o.Number),
+		cmp.Compare(t.Coordinator, o.Coordinator),
+		cmp.Compare(t.Life, o.Life),
+	) < 0
 }
 
 // A lockState is the coordinator's information about the lock. Member.mu guards it.

@@ -111,7 +111,9 @@ func (r *Ring) collected(args *electionapi.RingElectionArgs) {
 		return
 	}
 	r.learn(args.List)
-	go r.pass("Ring.Coordinator", &electionapi.RingCoordinatorArgs{Initiator: r.id, Round: r.round, Living: args.List, Hops: 1})
+	go r.pass("Ring.Coordinator", &electionapi.RingCoordinatorArgs{
+		Initiator: r.id, Round: r.round, Living: args.List, Hops: 1,
+	})
 }
 
 // Coordinator handles a COORDINATOR. The heaviest process in args.Living becomes the

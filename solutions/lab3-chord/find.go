@@ -8,7 +8,9 @@ import (
 
 // find follows the path from start to the owner of id, which is the first node for which
 // visit returns true. It does not call the nodes in avoid.
-func (c *Chord) find(start chordapi.Contact, id chordapi.ID, visit func(owner chordapi.Contact) bool, avoid ...chordapi.Contact) (chordapi.Lookup, error) {
+func (c *Chord) find(
+	start chordapi.Contact, id chordapi.ID, visit func(owner chordapi.Contact) bool, avoid ...chordapi.Contact,
+) (chordapi.Lookup, error) {
 	timeouts := 0
 	path := []chordapi.Contact{start} // each node was named by the one before it
 	for len(path) > 0 {
@@ -33,7 +35,9 @@ func (c *Chord) find(start chordapi.Contact, id chordapi.ID, visit func(owner ch
 }
 
 // next requests one step of a lookup from a node.
-func (c *Chord) next(at chordapi.Contact, id chordapi.ID, avoid []chordapi.Contact) (reply chordapi.NextReply, answered bool) {
+func (c *Chord) next(
+	at chordapi.Contact, id chordapi.ID, avoid []chordapi.Contact,
+) (reply chordapi.NextReply, answered bool) {
 	args := &chordapi.NextArgs{ID: id, Avoid: avoid}
 	if at == c.self {
 		c.Next(args, &reply)

@@ -19,7 +19,13 @@ func (t *Torrent) neighbour(id labrpc.NodeID) *neighbour {
 			return n
 		}
 	}
-	n := &neighbour{id: id, end: t.env.Peer(id), have: make([]bool, len(t.chunks)), wrong: make([]bool, len(t.chunks)), wants: len(t.got)}
+	n := &neighbour{
+		id:    id,
+		end:   t.env.Peer(id),
+		have:  make([]bool, len(t.chunks)),
+		wrong: make([]bool, len(t.chunks)),
+		wants: len(t.got),
+	}
 	t.neighbours = append(t.neighbours, n)
 	return n
 }

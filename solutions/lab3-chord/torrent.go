@@ -56,7 +56,8 @@ type neighbour struct {
 func NewTorrent(env *labrpc.Env, meta chordapi.Metainfo, chunks [][]byte, o chordapi.SwarmOptions) *Torrent {
 	m := len(meta.Chunks)
 	t := &Torrent{env: env, meta: meta, o: o, uplink: chordapi.NewUplink(env.Clock(), o.Uplink),
-		chunks: make([][]byte, m), coming: make([]bool, m), rarity: make([]int, m), greeting: make(map[labrpc.NodeID]bool)}
+		chunks: make([][]byte, m), coming: make([]bool, m), rarity: make([]int, m),
+		greeting: make(map[labrpc.NodeID]bool)}
 	copy(t.chunks, chunks)
 	for i, c := range t.chunks {
 		if c != nil {

@@ -69,7 +69,12 @@ func (rf *Raft) ChangeServers(servers []labrpc.NodeID) raftapi.Change {
 	case same(config.Old):
 		return raftapi.Done
 	}
-	rf.change = &change{servers: servers, until: time.Now().Add(10 * rf.options.ElectionMax), goal: rf.log.last(), began: time.Now()}
+	rf.change = &change{
+		servers: servers,
+		until:   time.Now().Add(10 * rf.options.ElectionMax),
+		goal:    rf.log.last(),
+		began:   time.Now(),
+	}
 	rf.updateFollowers()
 	rf.caughtUp()
 	return raftapi.UnderWay

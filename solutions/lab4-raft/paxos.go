@@ -142,7 +142,12 @@ func (p *Proposer) attempt(n paxosapi.Number, value string) (chosen string, ok b
 	promises := p.ask(func(acceptor *labrpc.ClientEnd) (answer, bool) {
 		var r paxosapi.PrepareReply
 		ok := acceptor.Call("Acceptor.Prepare", &paxosapi.PrepareArgs{Number: n}, &r)
-		return answer{yes: r.Promised, highest: r.Highest, acceptedNumber: r.AcceptedNumber, acceptedValue: r.AcceptedValue}, ok
+		return answer{
+			yes:            r.Promised,
+			highest:        r.Highest,
+			acceptedNumber: r.AcceptedNumber,
+			acceptedValue:  r.AcceptedValue,
+		}, ok
 	})
 	if promises == nil {
 		return "", false

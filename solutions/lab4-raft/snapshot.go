@@ -50,7 +50,11 @@ func (rf *Raft) InstallSnapshot(args *InstallSnapshotArgs, reply *InstallSnapsho
 	if rf.log.has(args.LastIncludedIndex) && rf.log.at(args.LastIncludedIndex).Term == args.LastIncludedTerm {
 		rf.log.discard(args.LastIncludedIndex)
 	} else {
-		rf.log = raftLog{start: Entry{Index: args.LastIncludedIndex, Term: args.LastIncludedTerm, Config: rf.log.start.Config}}
+		rf.log = raftLog{start: Entry{
+			Index:  args.LastIncludedIndex,
+			Term:   args.LastIncludedTerm,
+			Config: rf.log.start.Config,
+		}}
 	}
 	if args.Config != nil {
 		rf.log.start.Config = args.Config

@@ -28,7 +28,11 @@ func without(p, count labrpc.NodeID) (rest []labrpc.NodeID) {
 // Node 0 is the time server, and node 2 a client.
 func TestClocksSurviveFaults(t *testing.T) {
 	site := clockstest.Physical{
-		Clients:    []clockstest.Hardware{{Ahead: -100 * ms, Drift: 1e-4}, {Ahead: 50 * ms, Drift: -1e-4}, {Ahead: 20 * ms}},
+		Clients: []clockstest.Hardware{
+			{Ahead: -100 * ms, Drift: 1e-4},
+			{Ahead: 50 * ms, Drift: -1e-4},
+			{Ahead: 20 * ms},
+		},
 		Discipline: clocksapi.Discipline{Drift: 1e-4, MinDelay: 5 * ms, MaxRTT: 60 * ms, MaxSkew: 100 * ms, Slew: 0.1},
 		Link:       labrpc.Link{Delay: labrpc.Uniform(5*ms, 20*ms)},
 		Virtual:    time.Hour,
@@ -51,8 +55,15 @@ func TestClocksSurviveFaults(t *testing.T) {
 }
 
 func TestMachinesSurviveFaults(t *testing.T) {
-	group := clockstest.Averaging{Machines: []clockstest.Hardware{{}, {Ahead: 3 * time.Second}, {Ahead: 6 * time.Second}, {Ahead: 9 * time.Second}},
-		Link: labrpc.Link{Delay: labrpc.Fixed(10 * ms)}}
+	group := clockstest.Averaging{
+		Machines: []clockstest.Hardware{
+			{},
+			{Ahead: 3 * time.Second},
+			{Ahead: 6 * time.Second},
+			{Ahead: 9 * time.Second},
+		},
+		Link: labrpc.Link{Delay: labrpc.Fixed(10 * ms)},
+	}
 	clockstest.RunAveraging(t, clocks.NewMachine, clocks.NewAverager, group, func(g *clockstest.Group) {
 		together := func() {
 			g.Round()
@@ -72,7 +83,8 @@ func TestMachinesSurviveFaults(t *testing.T) {
 
 func TestLogicalClocksSurviveFaults(t *testing.T) {
 	link := labrpc.Link{Delay: labrpc.Uniform(0, 10*ms), Loss: 0.1, Duplicate: 0.1}
-	clockstest.RunVector(t, clocks.NewVectorClock, clockstest.Processes{Count: 3, Link: link}, func(c *clockstest.Cast[clocksapi.Vector]) {
+	processes := clockstest.Processes{Count: 3, Link: link}
+	clockstest.RunVector(t, clocks.NewVectorClock, processes, func(c *clockstest.Cast[clocksapi.Vector]) {
 		c.Random(20)
 		c.Net().Crash(1)
 		c.Random(20)

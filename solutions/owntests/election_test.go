@@ -9,7 +9,8 @@ import (
 )
 
 func TestLockSurvivesFaults(t *testing.T) {
-	electiontest.RunLock(t, election.NewCoordinator, election.NewClient, electiontest.Desk{Clients: 3}, func(c *electiontest.Clients) {
+	desk := electiontest.Desk{Clients: 3}
+	electiontest.RunLock(t, election.NewCoordinator, election.NewClient, desk, func(c *electiontest.Clients) {
 		c.Net().Partition(without(3, 4), []labrpc.NodeID{3})
 		c.Want(3, 1)
 		c.WaitForServed(1)

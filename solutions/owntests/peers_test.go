@@ -40,7 +40,11 @@ func TestIndexSurvivesFaults(t *testing.T) {
 }
 
 func TestServentsSurviveFaults(t *testing.T) {
-	line := searchtest.Gnutella{Graph: searchtest.Line(5), TTL: 7, Songs: map[labrpc.NodeID]chordapi.Share{1: help, 4: help}}
+	line := searchtest.Gnutella{
+		Graph: searchtest.Line(5),
+		TTL:   7,
+		Songs: map[labrpc.NodeID]chordapi.Share{1: help, 4: help},
+	}
 	searchtest.RunGnutella(t, chord.NewLibrary, chord.NewServent, line, func(o *searchtest.Overlay) {
 		o.Net().Partition(without(4, 5), []labrpc.NodeID{4})
 		o.Search(0, "help")

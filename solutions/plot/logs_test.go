@@ -54,7 +54,11 @@ func TestLogsWithConfigurations(t *testing.T) {
 	figure(t, "lab4-joint", plot.DrawLogs("the log of a leader during a change of the configuration", 4,
 		plot.Log{Name: "step 1", Entries: []plot.Entry{command}, Note: "majority of old servers"},
 		plot.Log{Name: "step 2", Entries: []plot.Entry{command, joint, command}, Note: "both majorities"},
-		plot.Log{Name: "step 3", Entries: []plot.Entry{command, joint, command, final}, Note: "majority of new servers"},
+		plot.Log{
+			Name:    "step 3",
+			Entries: []plot.Entry{command, joint, command, final},
+			Note:    "majority of new servers",
+		},
 	))
 }
 

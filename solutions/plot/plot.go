@@ -35,8 +35,12 @@ type Point [2]float64
 
 // Sizes in the units of the SVG.
 const (
-	width, left, right  = 760.0, 75.0, 150.0
-	height, top, bottom = 330.0, 40.0, 55.0
+	width  = 760.0
+	height = 330.0
+
+	// The margins.
+	left, right = 75.0, 150.0
+	top, bottom = 40.0, 55.0
 )
 
 // place returns the position of v on the axis, from 0 to 1.
@@ -56,7 +60,8 @@ func (p *Panel) at(pt Point) (x, y float64, ok bool) {
 // Draw returns an SVG with the panels one below the other.
 func Draw(title string, panels ...Panel) string {
 	var b strings.Builder
-	fmt.Fprintf(&b, `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %.0f %.0f" role="img" aria-label="%s">`+"\n", width, height*float64(len(panels)), title)
+	fmt.Fprintf(&b, `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %.0f %.0f" role="img" aria-label="%s">`+"\n",
+		width, height*float64(len(panels)), title)
 	b.WriteString(style)
 	for i := range panels {
 		fmt.Fprintf(&b, `<g transform="translate(0 %.0f)">`+"\n", height*float64(i))
@@ -71,17 +76,22 @@ func (p *Panel) draw(b *strings.Builder) {
 	fmt.Fprintf(b, `<text x="%.0f" y="%.0f" class="title">%s</text>`+"\n", left, top-16, p.Title)
 	for _, v := range p.X.Ticks {
 		x, _, _ := p.at(Point{v, p.Y.Low})
-		fmt.Fprintf(b, `<path d="M%.1f %.1fV%.1f" class="grid"/><text x="%.1f" y="%.1f" class="mid">%s</text>`+"\n", x, top, height-bottom, x, height-bottom+18, p.X.Show(v))
+		fmt.Fprintf(b, `<path d="M%.1f %.1fV%.1f" class="grid"/><text x="%.1f" y="%.1f" class="mid">%s</text>`+"\n",
+			x, top, height-bottom, x, height-bottom+18, p.X.Show(v))
 	}
 	for _, v := range p.Y.Ticks {
 		_, y, _ := p.at(Point{p.X.Low, v})
-		fmt.Fprintf(b, `<path d="M%.1f %.1fH%.1f" class="grid"/><text x="%.1f" y="%.1f" class="end">%s</text>`+"\n", left, y, width-right, left-8, y+5, p.Y.Show(v))
+		fmt.Fprintf(b, `<path d="M%.1f %.1fH%.1f" class="grid"/><text x="%.1f" y="%.1f" class="end">%s</text>`+"\n",
+			left, y, width-right, left-8, y+5, p.Y.Show(v))
 	}
-	fmt.Fprintf(b, `<text x="%.1f" y="%.1f" class="mid">%s</text>`+"\n", left+(width-left-right)/2, height-bottom+38, p.X.Name)
-	fmt.Fprintf(b, `<text transform="translate(18 %.1f) rotate(-90)" class="mid">%s</text>`+"\n", top+(height-top-bottom)/2, p.Y.Name)
+	fmt.Fprintf(b, `<text x="%.1f" y="%.1f" class="mid">%s</text>`+"\n",
+		left+(width-left-right)/2, height-bottom+38, p.X.Name)
+	fmt.Fprintf(b, `<text transform="translate(18 %.1f) rotate(-90)" class="mid">%s</text>`+"\n",
+		top+(height-top-bottom)/2, p.Y.Name)
 	for i, s := range p.Series {
 		y := top + 14 + 24*float64(i)
-		fmt.Fprintf(b, `<path d="M%.1f %.1fh24" class="k%d"/><text x="%.1f" y="%.1f">%s</text>`+"\n", width-right+14, y-5, i, width-right+44, y, s.Name)
+		fmt.Fprintf(b, `<path d="M%.1f %.1fh24" class="k%d"/><text x="%.1f" y="%.1f">%s</text>`+"\n",
+			width-right+14, y-5, i, width-right+44, y, s.Name)
 		p.line(b, s.Line, i)
 		for _, d := range s.Dots {
 			if x, y, ok := p.at(d); ok {

@@ -65,7 +65,8 @@ type leg struct {
 func (d Diagram) legs(events []trace.Event) (out []leg) {
 	sent := make(map[int64]leg)
 	for _, e := range events {
-		kind := slices.IndexFunc(d.Kinds, func(k Kind) bool { return k.Method == e.Method && (k.Replies || !e.Reply) })
+		matches := func(k Kind) bool { return k.Method == e.Method && (k.Replies || !e.Reply) }
+		kind := slices.IndexFunc(d.Kinds, matches)
 		if kind < 0 || e.At < d.From || e.At > d.Until {
 			continue
 		}
@@ -77,12 +78,18 @@ func (d Diagram) legs(events []trace.Event) (out []leg) {
 			if !shown {
 				continue
 			}
-			l.done, l.lost = e.At, e.Kind == trace.Drop
+			l.done = e.At
+			l.lost = e.Kind == trace.Drop
 			out = append(out, l)
 		}
 	}
 	slices.SortFunc(out, func(a, b leg) int {
-		return cmp.Or(cmp.Compare(a.sent, b.sent), cmp.Compare(a.from, b.from), cmp.Compare(a.to, b.to), cmp.Compare(a.kind, b.kind))
+		return cmp.Or(
+			cmp.Compare(a.sent, b.sent),
+			cmp.Compare(a.from, b.from),
+			cmp.Compare(a.to, b.to),
+			cmp.Compare(a.kind, b.kind),
+		)
 	})
 	return out
 }
@@ -95,22 +102,27 @@ func (d Diagram) Draw(events []trace.Event) string {
 	b.WriteString(laneStyle)
 	for i, kind := range d.Kinds {
 		x := laneLeft + 10 + 190*float64(i)
-		fmt.Fprintf(&b, `<line x1="%.0f" y1="20" x2="%.0f" y2="20" class="k%d" marker-end="url(#h%d)"/><text x="%.0f" y="25">%s</text>`+"\n", x, x+34, i, i, x+44, kind.Name)
+		fmt.Fprintf(&b, `<line x1="%.0f" y1="20" x2="%.0f" y2="20" class="k%d" marker-end="url(#h%d)"/>`+
+			`<text x="%.0f" y="25">%s</text>`+"\n",
+			x, x+34, i, i, x+44, kind.Name)
 	}
 	for lane, name := range d.Lanes {
 		fmt.Fprintf(&b, `<text x="%.0f" y="%.1f" class="name">%s</text>`+"\n", laneLeft-10, d.y(lane)+5, name)
 		d.lane(&b, lane, events)
 	}
 	for _, l := range d.legs(events) {
-		x1, y1, x2, y2 := d.x(l.sent), d.y(l.from), d.x(l.done), d.y(l.to)
+		x1, y1 := d.x(l.sent), d.y(l.from)
+		x2, y2 := d.x(l.done), d.y(l.to)
 		head := fmt.Sprintf(` marker-end="url(#h%d)"`, l.kind)
 		if l.lost {
-			x2, y2, head = x1+(x2-x1)*0.7, y1+(y2-y1)*0.7, ""
+			x2, y2 = x1+(x2-x1)*0.7, y1+(y2-y1)*0.7
+			head = ""
 		}
 		if l.from == l.to {
 			continue
 		}
-		fmt.Fprintf(&b, `<line x1="%.1f" y1="%.1f" x2="%.1f" y2="%.1f" class="k%d"%s/>`+"\n", x1, y1, x2, y2, l.kind, head)
+		fmt.Fprintf(&b, `<line x1="%.1f" y1="%.1f" x2="%.1f" y2="%.1f" class="k%d"%s/>`+"\n",
+			x1, y1, x2, y2, l.kind, head)
 		if l.lost {
 			fmt.Fprintf(&b, `<path d="M%.1f %.1fl8 8m0 -8l-8 8" class="k%d"/>`+"\n", x2-4, y2-4, l.kind)
 		}

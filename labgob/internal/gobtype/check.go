@@ -44,7 +44,8 @@ func (c *checker) walk(t reflect.Type, path string) {
 	c.seen[s.Base] = true
 	switch b := s.Base; b.Kind() {
 	case reflect.Chan, reflect.Func, reflect.UnsafePointer:
-		c.fail(fmt.Errorf("labgob: %s is a %s (%s), which cannot be encoded; remove it from the value", at(c.top, path), b.Kind(), b))
+		c.fail(fmt.Errorf("labgob: %s is a %s (%s), which cannot be encoded; remove it from the value",
+			at(c.top, path), b.Kind(), b))
 	case reflect.Slice, reflect.Array:
 		c.walk(b.Elem(), path+"[]")
 	case reflect.Map:
@@ -70,7 +71,9 @@ func (c *checker) fields(b reflect.Type, path string) {
 		}
 	}
 	if encoded == 0 && b.NumField() > 0 {
-		c.fail(fmt.Errorf("labgob: %s has type %s, which has no field that begins with a capital letter, so nothing can be encoded; rename its fields, or remove it from the value", at(c.top, path), b))
+		c.fail(fmt.Errorf("labgob: %s has type %s, which has no field that begins with a capital letter, "+
+			"so nothing can be encoded; rename its fields, or remove it from the value",
+			at(c.top, path), b))
 	}
 }
 
@@ -93,8 +96,10 @@ func Complain(t reflect.Type, fields []LowerCaseField, where string) {
 	for _, f := range fields {
 		complaint.Raise(complaint.Complaint{
 			Rule: complaint.LowerCaseField, Type: t.String(), Field: f.Path, Where: where,
-			Text: fmt.Sprintf("a %s is encoded%s without its field %s, because the name of the field begins with a lower-case letter. "+
-				"Begin it with a capital letter, or remove the field from struct %s.", t, atPlace(where), f.Path, f.Struct),
+			Text: fmt.Sprintf("a %s is encoded%s without its field %s, "+
+				"because the name of the field begins with a lower-case letter. "+
+				"Begin it with a capital letter, or remove the field from struct %s.",
+				t, atPlace(where), f.Path, f.Struct),
 		})
 	}
 }
@@ -109,7 +114,8 @@ func ComplainStale(owner reflect.Type, field, where string) {
 	complaint.Raise(complaint.Complaint{
 		Rule: complaint.DecodeIntoNonZero, Type: owner.String(), Field: field, Where: where,
 		Text: fmt.Sprintf("a %s is decoded%s into a variable that is not empty, and %s keeps old content. "+
-			"Zero values are not sent, and maps keep their old entries. Decode into a new variable each time.", owner, atPlace(where), what),
+			"Zero values are not sent, and maps keep their old entries. Decode into a new variable each time.",
+			owner, atPlace(where), what),
 	})
 }
 

@@ -116,7 +116,8 @@ func NotRegistered(t reflect.Type) error {
 	default:
 		sample = "*new(" + t.String() + ")"
 	}
-	return fmt.Errorf("is an interface that holds a %s, which is not registered; call labgob.Register(%s) in func init()", t, sample)
+	return fmt.Errorf("is an interface that holds a %s, which is not registered; "+
+		"call labgob.Register(%s) in func init()", t, sample)
 }
 
 // defaultName returns the name that gob.Register gives to t. Like gob, it does not

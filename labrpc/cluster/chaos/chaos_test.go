@@ -71,7 +71,8 @@ func faults(t *testing.T, seed uint64, groups int) (story []string) {
 	synctest.Test(t, func(t *testing.T) {
 		c, began := &cluster{services: services(groups)}, time.Now()
 		var mu sync.Mutex
-		f := Faults{Cluster: c, Quiet: quiet, Rand: rand.New(rand.NewPCG(seed, 0)), Report: func(node int, what string) {
+		r := rand.New(rand.NewPCG(seed, 0))
+		f := Faults{Cluster: c, Quiet: quiet, Rand: r, Report: func(node int, what string) {
 			mu.Lock()
 			defer mu.Unlock()
 			story = append(story, fmt.Sprintf("%v %d %s", time.Since(began), node, what))
@@ -106,7 +107,12 @@ func TestFaultsEnd(t *testing.T) {
 
 func TestErrorEndsFaults(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		f := Faults{Cluster: &cluster{fails: true, services: services(0)}, Quiet: quiet, Rand: rand.New(rand.NewPCG(1, 0)), Report: func(int, string) {}}
+		f := Faults{
+			Cluster: &cluster{fails: true, services: services(0)},
+			Quiet:   quiet,
+			Rand:    rand.New(rand.NewPCG(1, 0)),
+			Report:  func(int, string) {},
+		}
 		ctx, cancel := context.WithTimeout(t.Context(), time.Hour)
 		defer cancel()
 		require.Error(t, f.Run(ctx))

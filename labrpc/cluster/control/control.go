@@ -61,7 +61,8 @@ func (s Status) Leader() int {
 func (s Status) LeaderOf(nodes []int) int {
 	leader, term := -1, -1
 	for _, i := range nodes {
-		if n := s.Nodes[i]; n.Up && !n.Paused && !n.Silent && n.Leader && n.Term > term {
+		n := s.Nodes[i]
+		if answers := n.Up && !n.Paused && !n.Silent; answers && n.Leader && n.Term > term {
 			leader, term = i, n.Term
 		}
 	}
@@ -197,7 +198,8 @@ func Find(dir string, labs ...string) (*Client, error) {
 	}
 	slices.SortFunc(paths, func(a, b string) int { return started(b).Compare(started(a)) })
 	for _, file := range paths {
-		if c, err := Open(filepath.Join(dir, path.Dir(file))); err == nil || errors.Is(err, ErrSilent) || errors.Is(err, ErrStarting) {
+		c, err := Open(filepath.Join(dir, path.Dir(file)))
+		if err == nil || errors.Is(err, ErrSilent) || errors.Is(err, ErrStarting) {
 			return c, err
 		}
 	}

@@ -31,7 +31,9 @@ func diff(b, old, next []byte) []byte {
 		for skip := 16; !found && from+skip+probe <= len(old) && at < len(next); skip *= 2 {
 			part := next[at:min(len(next), at+skip+probe+extra)]
 			if i := bytes.Index(part, old[from+skip:from+skip+probe]); i >= 0 {
-				from, at, found = from+skip, at+i, true
+				from = from + skip
+				at = at + i
+				found = true
 			}
 		}
 		if !found {
@@ -86,7 +88,8 @@ func (p *patched) patch(b []byte) (rest []byte, ok bool) {
 		if literal > uint64(len(b)) {
 			return nil, false
 		}
-		p.next, b = append(p.next, b[:literal]...), b[literal:]
+		p.next = append(p.next, b[:literal]...)
+		b = b[literal:]
 		from, length := number(), number()
 		if bad || from > uint64(len(p.text)) || length > uint64(len(p.text))-from {
 			return nil, false

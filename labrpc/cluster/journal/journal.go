@@ -74,7 +74,14 @@ func open(dir string, written func(number int64)) (*Journal, error) {
 }
 
 func start(log *log, lock io.Closer, written func(number int64)) *Journal {
-	j := &Journal{written: written, lock: lock, log: log, wake: make(chan struct{}, 1), ended: make(chan struct{}), failed: make(chan error, 1)}
+	j := &Journal{
+		written: written,
+		lock:    lock,
+		log:     log,
+		wake:    make(chan struct{}, 1),
+		ended:   make(chan struct{}),
+		failed:  make(chan error, 1),
+	}
 	go j.run()
 	return j
 }
@@ -144,7 +151,9 @@ func (j *Journal) run() {
 	for range j.wake {
 		j.mu.Lock()
 		numbers, j.waiting = j.waiting, numbers[:0]
-		next, closing, latency := j.latest, j.closing, j.latency
+		next := j.latest
+		closing := j.closing
+		latency := j.latency
 		j.latest = image{}
 		j.mu.Unlock()
 		if len(numbers) > 0 {

@@ -129,7 +129,8 @@ func parse(b []byte, at int64) (h header, payload []byte, ok bool) {
 		return h, nil, false
 	}
 	b = b[at:]
-	if _, err := binary.Decode(b, binary.LittleEndian, &h); err != nil || h.Format != format || h.Payload > uint64(len(b)-headerSize) {
+	_, err := binary.Decode(b, binary.LittleEndian, &h)
+	if err != nil || h.Format != format || h.Payload > uint64(len(b)-headerSize) {
 		return h, nil, false
 	}
 	b = b[:headerSize+h.Payload]
@@ -148,8 +149,10 @@ func (l *log) complete(contents [2][]byte) error {
 		damaged := at
 		for ; at < int64(len(b)); at += block {
 			h, _, ok := parse(b, at)
-			if ok && h.Record > 0 && (h.Epoch > l.epoch || h.Epoch == l.epoch && h.Record >= l.records) {
-				return fmt.Errorf("%s is damaged at byte %d: data follow that were written later", l.files[i].Name(), damaged)
+			later := h.Epoch > l.epoch || h.Epoch == l.epoch && h.Record >= l.records
+			if ok && h.Record > 0 && later {
+				return fmt.Errorf("%s is damaged at byte %d: data follow that were written later",
+					l.files[i].Name(), damaged)
 			}
 		}
 	}
@@ -182,7 +185,13 @@ func (l *log) append(from, to image) error {
 	b := append(l.buffer[:0], make([]byte, headerSize)...)
 	b = diff(b, from.state, to.state)
 	b = diff(b, from.snapshot, to.snapshot)
-	h := header{Format: format, Epoch: l.epoch, Record: l.records, Starts: l.starts, Payload: uint64(len(b) - headerSize)}
+	h := header{
+		Format:  format,
+		Epoch:   l.epoch,
+		Record:  l.records,
+		Starts:  l.starts,
+		Payload: uint64(len(b) - headerSize),
+	}
 	if _, err := binary.Encode(b, binary.LittleEndian, h); err != nil {
 		return err
 	}

@@ -195,7 +195,8 @@ func FuzzOpen(f *testing.F) {
 		for _, file := range [][]byte{a, b} { // make the checksums right, so that more is read
 			for at := 0; at+headerSize <= len(file); at += block {
 				if n := binary.LittleEndian.Uint64(file[at+32:]); n <= uint64(len(file)-at-headerSize) {
-					binary.LittleEndian.PutUint32(file[at:], crc32.Checksum(file[at+4:at+headerSize+int(n)], castagnoli))
+					sum := crc32.Checksum(file[at+4:at+headerSize+int(n)], castagnoli)
+					binary.LittleEndian.PutUint32(file[at:], sum)
 				}
 			}
 		}

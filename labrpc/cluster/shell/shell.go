@@ -71,7 +71,8 @@ func words(line string) (words []string, err error) {
 		if err != nil {
 			return nil, err
 		}
-		words, line = append(words, word), line[len(quoted):]
+		words = append(words, word)
+		line = line[len(quoted):]
 	}
 	return words, nil
 }
@@ -116,13 +117,15 @@ func (s shell) script(in io.Reader) error {
 
 // interactive executes what is typed until the end of the input.
 func (s shell) interactive(history string) error {
-	fmt.Fprintln(s.out, "The Tab key completes commands and keys. Ctrl-D ends. \"run FILE\" executes the commands in a file. Commands:\n"+s.usage)
+	fmt.Fprintln(s.out, "The Tab key completes commands and keys. Ctrl-D ends. "+
+		"\"run FILE\" executes the commands in a file. Commands:\n"+s.usage)
 	t := term.NewTerminal(struct {
 		io.Reader
 		io.Writer
 	}{os.Stdin, os.Stdout}, "> ")
 	h := readHistory(history, s.commands())
-	t.History, t.AutoCompleteCallback = h, h.complete
+	t.History = h
+	t.AutoCompleteCallback = h.complete
 	for {
 		line, err := readLine(t)
 		if errors.Is(err, io.EOF) {
@@ -133,7 +136,8 @@ func (s shell) interactive(history string) error {
 			return err
 		}
 		if cut(line) {
-			fmt.Fprintf(s.out, "This command was not executed: a typed line can only have %d characters. Write it to a file, and enter: run FILE\n", maxTyped-1)
+			fmt.Fprintf(s.out, "This command was not executed: a typed line can only have %d characters. "+
+				"Write it to a file, and enter: run FILE\n", maxTyped-1)
 		} else if err := s.line(line); err != nil {
 			fmt.Fprintln(s.out, err)
 		}

@@ -73,7 +73,13 @@ func TestCompletionAndHistory(t *testing.T) {
 	require.Equal(t, 3, h.Len())
 	require.Equal(t, "get pear", h.At(0))
 	for line, want := range map[string]string{
-		"p": "put ", "x": "x", "": "", "get p": "get pear ", "get a": "get ap", "get app": "get apple ", "put apple 1": "put apple 1",
+		"p":           "put ",
+		"x":           "x",
+		"":            "",
+		"get p":       "get pear ",
+		"get a":       "get ap",
+		"get app":     "get apple ",
+		"put apple 1": "put apple 1",
 	} {
 		completed, pos, ok := h.complete(line, len(line), '\t')
 		require.True(t, ok)

@@ -132,7 +132,8 @@ func (r *reader) read() (f frame, err error) {
 	}
 	number, n := binary.Uvarint(b)
 	next(n)
-	f.number, f.lost = number, len(b) > 0 && b[0] != 0
+	f.number = number
+	f.lost = len(b) > 0 && b[0] != 0
 	next(1)
 	from, n := binary.Varint(b)
 	next(n)

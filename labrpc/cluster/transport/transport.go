@@ -86,7 +86,13 @@ type Transport struct {
 
 // New returns a transport without connections.
 func New(n *labrpc.Network, key string) *Transport {
-	return &Transport{seam: outside.Of(n), hello: "distlabs cluster 1 " + key, most: MaxMessage, peers: make(map[labrpc.NodeID]*peer), accepted: make(map[net.Conn]bool)}
+	return &Transport{
+		seam:     outside.Of(n),
+		hello:    "distlabs cluster 1 " + key,
+		most:     MaxMessage,
+		peers:    make(map[labrpc.NodeID]*peer),
+		accepted: make(map[net.Conn]bool),
+	}
 }
 
 // fits reports whether a message can be sent.
@@ -256,7 +262,13 @@ func (p *peer) connection(large bool) *connection {
 	defer p.mu.Unlock()
 	c := p.conns[large]
 	if c == nil {
-		c = &connection{peer: p, large: large, out: newQueue(), opened: make(chan struct{}), calls: make(map[uint64]outside.Receiver)}
+		c = &connection{
+			peer:   p,
+			large:  large,
+			out:    newQueue(),
+			opened: make(chan struct{}),
+			calls:  make(map[uint64]outside.Receiver),
+		}
 		p.conns[large] = c
 		go c.run(p.address)
 	}
@@ -265,7 +277,8 @@ func (p *peer) connection(large bool) *connection {
 
 // send sends a request. It is an outside.Carrier.
 func (p *peer) send(from int, method string, args wire.Message, answer outside.Receiver) {
-	if !p.t.fits(method, args) || !p.connection(args.Size() > large).send(frame{from: from, method: method, message: args}, answer) {
+	request := frame{from: from, method: method, message: args}
+	if !p.t.fits(method, args) || !p.connection(args.Size() > large).send(request, answer) {
 		fail(answer)
 	}
 }

@@ -159,7 +159,11 @@ func TestSlowReceiver(t *testing.T) {
 // Strangers, such as a browser or a damaged connection, do not disturb a node.
 func TestStrangers(t *testing.T) {
 	address, _ := serve(t, "key", "127.0.0.1:0", &Echo{})
-	for _, text := range []string{"GET / HTTP/1.1\r\n\r\n", "distlabs cluster 1 key\n\xff\xff\xff\xff", "distlabs cluster 1 key\n\x03\x00\x00\x00\xff\xff\xff"} {
+	for _, text := range []string{
+		"GET / HTTP/1.1\r\n\r\n",
+		"distlabs cluster 1 key\n\xff\xff\xff\xff",
+		"distlabs cluster 1 key\n\x03\x00\x00\x00\xff\xff\xff",
+	} {
 		conn, err := net.Dial("tcp", address)
 		require.NoError(t, err)
 		_, err = conn.Write([]byte(text))

@@ -46,7 +46,8 @@ func bully(t *testing.T, n, i int) {
 		begin := time.Now()
 		messages := []string{"Bully.Election", "Bully.TakeOver", "Bully.Victory"}
 		want, sent := (n-1-i)*(n-1-i)+n-2, int64(0)
-		electiontest.RunBully(t, election.NewBully, electiontest.Election{Processes: n, Limits: limits}, func(c *electiontest.Electorate) {
+		o := electiontest.Election{Processes: n, Limits: limits}
+		electiontest.RunBully(t, election.NewBully, o, func(c *electiontest.Electorate) {
 			c.Crash(labrpc.NodeID(n - 1))
 			c.Elect(labrpc.NodeID(i))
 			c.WaitForCoordinator(electiontest.Agreement)
@@ -54,7 +55,8 @@ func bully(t *testing.T, n, i int) {
 			sent = c.Sent(messages...)
 			c.ExpectSent(electiontest.BullyCount, want, messages...)
 		})
-		t.Logf("bully, %4d processes, process %3d starts: %7d messages, formula %7d (%v)", n, i, sent, want, time.Since(begin).Round(time.Millisecond))
+		t.Logf("bully, %4d processes, process %3d starts: %7d messages, formula %7d (%v)",
+			n, i, sent, want, time.Since(begin).Round(time.Millisecond))
 	})
 }
 
@@ -73,7 +75,8 @@ func ring(t *testing.T, n, initiators int) {
 		begin := time.Now()
 		messages := []string{"Ring.Election", "Ring.Coordinator"}
 		want, sent := 2*initiators*n, int64(0) // n-1 processes are up, and 1 is down
-		electiontest.RunRing(t, election.NewRing, electiontest.Election{Processes: n, Limits: limits}, func(c *electiontest.Electorate) {
+		o := electiontest.Election{Processes: n, Limits: limits}
+		electiontest.RunRing(t, election.NewRing, o, func(c *electiontest.Electorate) {
 			c.Crash(labrpc.NodeID(n - 1))
 			for i := range initiators {
 				c.Elect(labrpc.NodeID(i))
@@ -83,6 +86,7 @@ func ring(t *testing.T, n, initiators int) {
 			sent = c.Sent(messages...)
 			c.ExpectSent(electiontest.RingCount, want, messages...)
 		})
-		t.Logf("ring, %4d processes, %2d initiators: %6d messages, formula %6d (%v)", n, initiators, sent, want, time.Since(begin).Round(time.Millisecond))
+		t.Logf("ring, %4d processes, %2d initiators: %6d messages, formula %6d (%v)",
+			n, initiators, sent, want, time.Since(begin).Round(time.Millisecond))
 	})
 }

@@ -39,7 +39,8 @@ func bar(e trace.Event) (begins, ends bool) {
 // Process 1 gets the lock, process 2 waits for it, and process 1 releases it.
 func TestHandoutLock(t *testing.T) {
 	r := plottest.Record(t)
-	electiontest.RunLock(t, election.NewCoordinator, election.NewClient, electiontest.Desk{Clients: 2}, func(c *electiontest.Clients) {
+	desk := electiontest.Desk{Clients: 2}
+	electiontest.RunLock(t, election.NewCoordinator, election.NewClient, desk, func(c *electiontest.Clients) {
 		c.Check(r)
 		c.WantInTurn(1, 2)
 		c.Sleep(20 * ms)
@@ -49,12 +50,23 @@ func TestHandoutLock(t *testing.T) {
 	})
 	figure(t, "lab2-lock", plot.Diagram{Title: "two clients and the coordinator of a lock", Until: 95 * ms,
 		Lanes: []string{"coordinator", "process 1", "process 2"},
-		Kinds: []plot.Kind{{Method: "Coordinator.Request", Name: "REQUEST"}, {Method: "Client.Grant", Name: "GRANT"}, {Method: "Coordinator.Release", Name: "RELEASE"}}}, r)
+		Kinds: []plot.Kind{
+			{Method: "Coordinator.Request", Name: "REQUEST"},
+			{Method: "Client.Grant", Name: "GRANT"},
+			{Method: "Coordinator.Release", Name: "RELEASE"},
+		}}, r)
 }
 
 var (
-	bullying = []plot.Kind{{Method: "Bully.Election", Name: "ELECTION"}, {Method: "Bully.TakeOver", Name: "TAKE-OVER"}, {Method: "Bully.Victory", Name: "VICTORY"}}
-	circling = []plot.Kind{{Method: "Ring.Election", Name: "ELECTION"}, {Method: "Ring.Coordinator", Name: "COORDINATOR"}}
+	bullying = []plot.Kind{
+		{Method: "Bully.Election", Name: "ELECTION"},
+		{Method: "Bully.TakeOver", Name: "TAKE-OVER"},
+		{Method: "Bully.Victory", Name: "VICTORY"},
+	}
+	circling = []plot.Kind{
+		{Method: "Ring.Election", Name: "ELECTION"},
+		{Method: "Ring.Coordinator", Name: "COORDINATOR"},
+	}
 )
 
 func TestHandoutBully(t *testing.T) {
@@ -67,11 +79,17 @@ func TestHandoutBully(t *testing.T) {
 		c.WaitForCoordinator(electiontest.Agreement)
 		c.Settle()
 	})
-	figure(t, "lab2-bully", plot.Diagram{Title: "process 4 of 0 to 7 holds an election, process 7 is down, process 6 wins",
-		Until: 60 * ms, Lanes: processes, Kinds: bullying}, r)
+	figure(t, "lab2-bully", plot.Diagram{
+		Title: "process 4 of 0 to 7 holds an election, process 7 is down, process 6 wins",
+		Until: 60 * ms,
+		Lanes: processes,
+		Kinds: bullying,
+	}, r)
 }
 
-var processes = []string{"process 0", "process 1", "process 2", "process 3", "process 4", "process 5", "process 6", "process 7"}
+var processes = []string{
+	"process 0", "process 1", "process 2", "process 3", "process 4", "process 5", "process 6", "process 7",
+}
 
 func TestHandoutRing(t *testing.T) {
 	r := plottest.Record(t)
@@ -82,8 +100,12 @@ func TestHandoutRing(t *testing.T) {
 		c.WaitForCoordinator(electiontest.Agreement)
 		c.Settle()
 	})
-	figure(t, "lab2-ring", plot.Diagram{Title: "process 1 of 0 to 4 holds an election on the ring, process 4 is down, process 3 wins",
-		Until: 140 * ms, Lanes: processes[:5], Kinds: circling}, r)
+	figure(t, "lab2-ring", plot.Diagram{
+		Title: "process 1 of 0 to 4 holds an election on the ring, process 4 is down, process 3 wins",
+		Until: 140 * ms,
+		Lanes: processes[:5],
+		Kinds: circling,
+	}, r)
 }
 
 // All messages from process 2 to process 1 are lost. So process 1 concludes that process 2 is
@@ -100,6 +122,10 @@ func TestHandoutTwoCoordinators(t *testing.T) {
 		c.Expect(electiontest.Agreement, 1, 1)
 		c.Expect(electiontest.Agreement, 2, 2)
 	})
-	figure(t, "lab2-two-coordinators", plot.Diagram{Title: "all messages from process 2 to process 1 are lost: both are coordinator",
-		Until: 65 * ms, Lanes: processes[:4], Kinds: bullying}, r)
+	figure(t, "lab2-two-coordinators", plot.Diagram{
+		Title: "all messages from process 2 to process 1 are lost: both are coordinator",
+		Until: 65 * ms,
+		Lanes: processes[:4],
+		Kinds: bullying,
+	}, r)
 }

@@ -78,7 +78,11 @@ func TestFigurePathLength(t *testing.T) {
 func TestHandoutPath(t *testing.T) {
 	text, err := os.ReadFile("testdata/path.tsv")
 	require.NoError(t, err)
-	mean, low, high, half, often := plot.Series{Name: "mean"}, plot.Series{Name: "1 % below"}, plot.Series{Name: "99 % below"}, plot.Series{Name: "½ log₂ N"}, plot.Series{Name: "N = 4096"}
+	mean := plot.Series{Name: "mean"}
+	low := plot.Series{Name: "1 % below"}
+	high := plot.Series{Name: "99 % below"}
+	half := plot.Series{Name: "½ log₂ N"}
+	often := plot.Series{Name: "N = 4096"}
 	for line := range strings.Lines(string(text)) {
 		fields := strings.Split(strings.TrimSpace(strings.TrimPrefix(line, "pdf\t")), "\t")
 		var v []float64
@@ -88,7 +92,8 @@ func TestHandoutPath(t *testing.T) {
 			v = append(v, x)
 		}
 		if strings.HasPrefix(line, "pdf") {
-			often.Line, often.Dots = append(often.Line, plot.Point{v[0], v[1]}), append(often.Dots, plot.Point{v[0], v[1]})
+			often.Line = append(often.Line, plot.Point{v[0], v[1]})
+			often.Dots = append(often.Dots, plot.Point{v[0], v[1]})
 			continue
 		}
 		mean.Dots = append(mean.Dots, plot.Point{v[0], v[1]})
@@ -99,10 +104,16 @@ func TestHandoutPath(t *testing.T) {
 	plain := func(v float64) string { return strconv.FormatFloat(v, 'f', -1, 64) }
 	handout(t, "lab3-path", "how many nodes a lookup passes",
 		plot.Panel{Title: "How many nodes a lookup passes", Series: []plot.Series{mean, half, low, high},
-			X: plot.Axis{Name: "nodes", Low: 7, High: 20_000, Log: true, Ticks: []float64{8, 32, 128, 512, 2048, 8192}, Show: plain},
+			X: plot.Axis{
+				Name: "nodes", Low: 7, High: 20_000, Log: true, Ticks: []float64{8, 32, 128, 512, 2048, 8192},
+				Show: plain,
+			},
 			Y: plot.Axis{Name: "hops", Low: 0, High: 12, Ticks: []float64{0, 2, 4, 6, 8, 10, 12}, Show: plain}},
 		plot.Panel{Title: "How often", Series: []plot.Series{often},
 			X: plot.Axis{Name: "hops", Low: 0, High: 12, Ticks: []float64{0, 2, 4, 6, 8, 10, 12}, Show: plain},
-			Y: plot.Axis{Name: "share of the lookups", Low: 0, High: 0.25, Ticks: []float64{0, 0.05, 0.1, 0.15, 0.2, 0.25},
-				Show: func(v float64) string { return fmt.Sprintf("%.0f %%", 100*v) }}})
+			Y: plot.Axis{
+				Name: "share of the lookups", Low: 0, High: 0.25,
+				Ticks: []float64{0, 0.05, 0.1, 0.15, 0.2, 0.25},
+				Show:  func(v float64) string { return fmt.Sprintf("%.0f %%", 100*v) },
+			}})
 }

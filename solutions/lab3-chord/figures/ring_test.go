@@ -30,7 +30,8 @@ func onRing(t *testing.T, size int, body func(r *ring)) {
 			Faults:      &labrpc.Links{Default: labrpc.Link{Delay: labrpc.Fixed(time.Millisecond)}},
 			CallTimeout: 500 * time.Millisecond, OnProblem: func(p labrpc.Problem) { panic(p.Text) }})
 		for i := range size {
-			r.members = append(r.members, chordapi.Contact{ID: chord.Hash(chordapi.Address(labrpc.NodeID(i)), o.Bits), Machine: labrpc.NodeID(i)})
+			id := chord.Hash(chordapi.Address(labrpc.NodeID(i)), o.Bits)
+			r.members = append(r.members, chordapi.Contact{ID: id, Machine: labrpc.NodeID(i)})
 		}
 		slices.SortFunc(r.members, func(a, b chordapi.Contact) int { return a.ID.Compare(b.ID) })
 		for i := range r.nodes {
@@ -53,7 +54,8 @@ func anyID(r *rand.Rand) chordapi.ID {
 
 // owner returns the owner of an identifier.
 func (r *ring) owner(id chordapi.ID) labrpc.NodeID {
-	first, _ := slices.BinarySearchFunc(r.members, id, func(m chordapi.Contact, id chordapi.ID) int { return m.ID.Compare(id) })
+	byID := func(m chordapi.Contact, id chordapi.ID) int { return m.ID.Compare(id) }
+	first, _ := slices.BinarySearchFunc(r.members, id, byID)
 	return r.members[first%len(r.members)].Machine
 }
 

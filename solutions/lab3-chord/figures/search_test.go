@@ -108,7 +108,8 @@ func kazaa(t *testing.T, n int) (c costs) {
 			s := w.Search(labrpc.NodeID(supernodes+asker), treasure(owner))
 			return min((1+len(s.Reached))*n/supernodes, n-1), len(s.Hits) == 1
 		})
-		c.messages = float64(w.Sent("Supernode.Search", "Supernode.Query", "Supernode.Hit", "OrdinaryNode.Hit")) / searches
+		sent := w.Sent("Supernode.Search", "Supernode.Query", "Supernode.Hit", "OrdinaryNode.Hit")
+		c.messages = float64(sent) / searches
 	})
 	return c
 }
@@ -126,7 +127,8 @@ func TestFigureSearch(t *testing.T) {
 		for _, n := range sizes {
 			t.Run(fmt.Sprintf("%s %d", system.name, n), func(t *testing.T) {
 				c := system.measure(t, n)
-				fmt.Fprintf(&tsv, "%s\t%d\t%.6g\t%.6g\t%.6g\n", system.name, n, c.messages, c.scope, float64(c.found)/searches)
+				fmt.Fprintf(&tsv, "%s\t%d\t%.6g\t%.6g\t%.6g\n",
+					system.name, n, c.messages, c.scope, float64(c.found)/searches)
 			})
 		}
 	}
@@ -154,10 +156,16 @@ func TestHandoutSearch(t *testing.T) {
 		}
 	}
 	number := func(v float64) string { return strconv.FormatFloat(v, 'f', -1, 64) }
-	peers := plot.Axis{Name: "peers", Low: 10, High: 20_000, Log: true, Ticks: []float64{16, 64, 256, 1024, 4096, 16384}, Show: number}
+	peers := plot.Axis{
+		Name: "peers", Low: 10, High: 20_000, Log: true, Ticks: []float64{16, 64, 256, 1024, 4096, 16384},
+		Show: number,
+	}
 	handout(t, "lab3-search", "cost and reach of a search in Napster, Gnutella and KaZaA",
 		plot.Panel{Title: "Messages for one search", X: peers, Series: cost,
-			Y: plot.Axis{Name: "messages", Low: 1, High: 100_000, Log: true, Ticks: []float64{1, 10, 100, 1000, 10_000, 100_000}, Show: number}},
+			Y: plot.Axis{
+				Name: "messages", Low: 1, High: 100_000, Log: true,
+				Ticks: []float64{1, 10, 100, 1000, 10_000, 100_000}, Show: number,
+			}},
 		plot.Panel{Title: "Peers that a search reaches", X: peers, Series: scope,
 			Y: plot.Axis{Name: "fraction of the peers", Low: 0, High: 1.05, Ticks: []float64{0, 0.2, 0.4, 0.6, 0.8, 1},
 				Show: func(v float64) string { return fmt.Sprintf("%.0f %%", 100*v) }}})
@@ -177,9 +185,13 @@ func TestHandoutFlood(t *testing.T) {
 		o.Get(0, s.Hits[0]).Succeeds()
 	})
 	for hop := range 3 { // each takes 10 ms; servent 0 has the first lane
-		r.Events = append(r.Events, trace.Event{At: from + time.Duration(hop)*10*time.Millisecond, Method: fmt.Sprintf("TTL %d", chordapi.DefaultTTL-hop)})
+		r.Events = append(r.Events, trace.Event{
+			At:     from + time.Duration(hop)*10*time.Millisecond,
+			Method: fmt.Sprintf("TTL %d", chordapi.DefaultTTL-hop),
+		})
 	}
-	d := plot.Diagram{Title: "servent 0 searches for a file of servent 4", From: from - 2*time.Millisecond, Until: from + 75*time.Millisecond,
+	d := plot.Diagram{Title: "servent 0 searches for a file of servent 4",
+		From: from - 2*time.Millisecond, Until: from + 75*time.Millisecond,
 		Lanes: []string{"servent 0", "servent 1", "servent 2", "servent 3", "servent 4"},
 		Kinds: []plot.Kind{{Method: "Servent.Query", Name: "QUERY"}, {Method: "Servent.Hit", Name: "HIT"}},
 		Label: func(e trace.Event) string {

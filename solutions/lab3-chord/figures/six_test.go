@@ -33,9 +33,16 @@ func TestHandoutSix(t *testing.T) {
 		return e.Kind == trace.Deliver && !e.Reply && e.Method == method
 	}
 	i := slices.IndexFunc(r.Events, func(e trace.Event) bool { return arrives(e, "Chord.NewSuccessor") })
-	d := plot.Diagram{Title: "node 6 joins through node 1", From: from - 2*time.Millisecond, Until: r.Events[i].At + 12*time.Millisecond, // without the finger table
-		Kinds: []plot.Kind{{Method: "Chord.Next", Name: "Next", Replies: true}, {Method: "Chord.Notify", Name: "Notify", Replies: true}, {Method: "Chord.Take", Name: "Take"}},
-		Dot:   func(e trace.Event) bool { return arrives(e, "Chord.NewSuccessor") },
+	d := plot.Diagram{
+		Title: "node 6 joins through node 1",
+		From:  from - 2*time.Millisecond,
+		Until: r.Events[i].At + 12*time.Millisecond, // without the finger table
+		Kinds: []plot.Kind{
+			{Method: "Chord.Next", Name: "Next", Replies: true},
+			{Method: "Chord.Notify", Name: "Notify", Replies: true},
+			{Method: "Chord.Take", Name: "Take"},
+		},
+		Dot: func(e trace.Event) bool { return arrives(e, "Chord.NewSuccessor") },
 		Label: func(e trace.Event) string {
 			switch {
 			case e.Kind == trace.Deliver && e.Reply && e.Method == "Chord.Next" && e.From == lane[4]:

@@ -91,7 +91,10 @@ func TestHandoutSwarm(t *testing.T) {
 	show := func(v float64) string { return strconv.FormatFloat(v, 'f', -1, 64) }
 	handout(t, "lab3-swarm", "time until all peers have the file, compared with the lower bound",
 		plot.Panel{Title: "Time until all peers have the file", Series: series,
-			X: plot.Axis{Name: "peers, in addition to one seed", Low: 4, High: 120, Log: true, Ticks: []float64{5, 10, 20, 50, 100}, Show: show},
+			X: plot.Axis{
+				Name: "peers, in addition to one seed", Low: 4, High: 120, Log: true,
+				Ticks: []float64{5, 10, 20, 50, 100}, Show: show,
+			},
 			Y: plot.Axis{Name: "time / lower bound", Low: 0, High: 2, Ticks: []float64{0, 0.5, 1, 1.5, 2}, Show: show}})
 }
 

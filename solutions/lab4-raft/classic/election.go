@@ -14,7 +14,9 @@ type AskVoteReply struct {
 
 // stand starts an election. The caller must hold rf.mu.
 func (rf *Raft) stand() {
-	rf.role, rf.era, rf.choice = candidate, rf.era+1, rf.me
+	rf.role = candidate
+	rf.era++
+	rf.choice = rf.me
 	rf.persist()
 	rf.rest()
 	last := rf.log.last()

@@ -62,8 +62,16 @@ type Raft struct {
 
 // Make returns a server that continues from the state on its disk.
 func Make(peers []*labrpc.ClientEnd, me int, persister *labrpc.Persister, applyCh chan raftapi.ApplyMsg) *Raft {
-	rf := &Raft{peers: peers, me: me, disk: persister, applyCh: applyCh, choice: none, log: journal{Records: make([]Record, 1)},
-		next: make([]int, len(peers)), match: make([]int, len(peers))}
+	rf := &Raft{
+		peers:   peers,
+		me:      me,
+		disk:    persister,
+		applyCh: applyCh,
+		choice:  none,
+		log:     journal{Records: make([]Record, 1)},
+		next:    make([]int, len(peers)),
+		match:   make([]int, len(peers)),
+	}
 	rf.news = sync.NewCond(&rf.mu)
 	rf.restore()
 	rf.committed, rf.applied = rf.log.Base, rf.log.Base
@@ -160,7 +168,9 @@ func (rf *Raft) observe(era int) (later bool) {
 	if rf.role == leader {
 		rf.rest()
 	}
-	rf.era, rf.choice, rf.role = era, none, follower
+	rf.era = era
+	rf.choice = none
+	rf.role = follower
 	rf.persist()
 	return true
 }
@@ -202,11 +212,20 @@ func (rf *Raft) batch() (out []raftapi.ApplyMsg) {
 	}
 	if base := rf.log.Base; rf.applied < base {
 		rf.applied = base
-		return []raftapi.ApplyMsg{{SnapshotValid: true, Snapshot: rf.snapshot, SnapshotTerm: rf.log.era(base), SnapshotIndex: base}}
+		return []raftapi.ApplyMsg{{
+			SnapshotValid: true,
+			Snapshot:      rf.snapshot,
+			SnapshotTerm:  rf.log.era(base),
+			SnapshotIndex: base,
+		}}
 	}
 	for rf.applied < rf.committed {
 		rf.applied++
-		out = append(out, raftapi.ApplyMsg{CommandValid: true, Command: rf.log.at(rf.applied).Command, CommandIndex: rf.applied})
+		out = append(out, raftapi.ApplyMsg{
+			CommandValid: true,
+			Command:      rf.log.at(rf.applied).Command,
+			CommandIndex: rf.applied,
+		})
 	}
 	return out
 }

@@ -28,7 +28,8 @@ func scenarios(t *testing.T) (files []string) {
 		require.NoError(t, err)
 		for _, file := range all {
 			base := filepath.Base(file)
-			if !slices.Contains([]string{"run_test.go", skip.File, course.FurtherTests}, base) && !strings.HasPrefix(base, "paxos") {
+			other := slices.Contains([]string{"run_test.go", skip.File, course.FurtherTests}, base)
+			if !other && !strings.HasPrefix(base, "paxos") {
 				files = append(files, file)
 			}
 		}
@@ -156,7 +157,12 @@ var faults = []fault{{
 }, {
 	name: "does not send the snapshot to its service", file: "raft.go",
 	old: `
-		return []raftapi.ApplyMsg{{SnapshotValid: true, Snapshot: rf.snapshot, SnapshotTerm: rf.log.era(base), SnapshotIndex: base}}`,
+		return []raftapi.ApplyMsg{{
+			SnapshotValid: true,
+			Snapshot:      rf.snapshot,
+			SnapshotTerm:  rf.log.era(base),
+			SnapshotIndex: base,
+		}}`,
 	new: `
 		return []raftapi.ApplyMsg{}`,
 	test: "TestFollowerTakesOverASnapshot4D", rule: "StateMachineSafety",
@@ -170,12 +176,18 @@ func TestScenarios(t *testing.T) {
 	bin := build(t)
 	for _, p := range paces {
 		t.Run(fmt.Sprintf("heartbeat %d, timeout %d", p.heartbeat, p.timeout), func(t *testing.T) {
-			cmd := exec.Command(bin, "-test.run=4[A-E]$", "-test.skip=^TestOwn", "-test.v") // without the example for students
+			// TestOwn is the example for students.
+			cmd := exec.Command(bin, "-test.run=4[A-E]$", "-test.skip=^TestOwn", "-test.v")
 			cmd.Env = append(os.Environ(), p.env())
 			out, err := cmd.CombinedOutput()
 			require.NoError(t, err, failures(string(out)))
-			for test, why := range map[string]string{"TestConflictInTheMiddle4B": "the test has scripted servers", "TestPartitionDuringAChange4E": "the test changes the configuration"} {
-				require.Regexp(t, `(?s)=== RUN +`+test+`\n[^\n]*not for a Raft with its own messages: `+why+`[^\n]*\n--- SKIP: `+test, string(out))
+			for test, why := range map[string]string{
+				"TestConflictInTheMiddle4B":    "the test has scripted servers",
+				"TestPartitionDuringAChange4E": "the test changes the configuration",
+			} {
+				skipped := `(?s)=== RUN +` + test + `\n[^\n]*not for a Raft with its own messages: ` + why +
+					`[^\n]*\n--- SKIP: ` + test
+				require.Regexp(t, skipped, string(out))
 			}
 			for _, test := range partlySkipped {
 				require.Contains(t, string(out), "--- PASS: "+test+" ")

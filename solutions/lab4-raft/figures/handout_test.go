@@ -104,7 +104,10 @@ var shares = plot.Axis{Name: "share of elections", Low: 0, High: 1, Ticks: []flo
 	Show: func(v float64) string { return fmt.Sprintf("%.0f %%", 100*v) }}
 
 func milliseconds(low, high float64, log bool, ticks ...float64) plot.Axis {
-	return plot.Axis{Name: "ms", Low: low, High: high, Log: log, Ticks: ticks, Show: func(v float64) string { return strconv.FormatFloat(v, 'f', -1, 64) }}
+	return plot.Axis{
+		Name: "ms", Low: low, High: high, Log: log, Ticks: ticks,
+		Show: func(v float64) string { return strconv.FormatFloat(v, 'f', -1, 64) },
+	}
 }
 
 // Figure 16 of the paper. Lines are measured, dots are published.
@@ -150,9 +153,13 @@ func TestHandoutWAN(t *testing.T) {
 		all = append(all, s)
 	}
 	handout(t, "lab4-wan", "time until a leader is elected on a wide-area network, measured and published",
-		plot.Panel{Title: "Wide-area network: time until a leader is elected", X: milliseconds(300, 3000, false, 300, 500, 1000, 1500, 2000, 2500, 3000),
-			Y: plot.Axis{Name: "elections that take longer", Low: 0.0004, High: 1, Log: true, Ticks: []float64{0.001, 0.01, 0.1, 1},
-				Show: func(v float64) string { return strconv.FormatFloat(100*v, 'f', -1, 64) + " %" }}, Series: all})
+		plot.Panel{Title: "Wide-area network: time until a leader is elected",
+			X: milliseconds(300, 3000, false, 300, 500, 1000, 1500, 2000, 2500, 3000),
+			Y: plot.Axis{
+				Name: "elections that take longer", Low: 0.0004, High: 1, Log: true,
+				Ticks: []float64{0.001, 0.01, 0.1, 1},
+				Show:  func(v float64) string { return strconv.FormatFloat(100*v, 'f', -1, 64) + " %" },
+			}, Series: all})
 }
 
 // Split votes. Lines are computed with the formula, dots are measured.
@@ -175,6 +182,9 @@ func TestHandoutSplit(t *testing.T) {
 	}
 	handout(t, "lab4-split", "how often a vote splits, by formula and measured",
 		plot.Panel{Title: "How often the first vote splits", Y: shares, Series: all,
-			X: plot.Axis{Name: "one-way latency, as a share of the timeouts' range", Low: 0, High: 0.25, Ticks: []float64{0, 0.05, 0.1, 0.15, 0.2, 0.25},
-				Show: func(v float64) string { return strconv.FormatFloat(v, 'f', -1, 64) }}})
+			X: plot.Axis{
+				Name: "one-way latency, as a share of the timeouts' range", Low: 0, High: 0.25,
+				Ticks: []float64{0, 0.05, 0.1, 0.15, 0.2, 0.25},
+				Show:  func(v float64) string { return strconv.FormatFloat(v, 'f', -1, 64) },
+			}})
 }

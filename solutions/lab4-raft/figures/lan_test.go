@@ -71,7 +71,13 @@ var lanLines = []lanLine{
 var lanSteps = []struct {
 	line         string
 	limit, share float64
-}{{"150-151", 200, 0.025}, {"150-155", 200, 0.29}, {"150-175", 200, 0.84}, {"150-200", 200, 0.92}, {"150-300", 300, 0.976}}
+}{
+	{"150-151", 200, 0.025},
+	{"150-155", 200, 0.29},
+	{"150-175", 200, 0.84},
+	{"150-200", 200, 0.92},
+	{"150-300", 300, 0.976},
+}
 
 // lanLimit is the time after which an election counts as endless.
 const lanLimit = 100 * time.Second
@@ -79,8 +85,17 @@ const lanLimit = 100 * time.Second
 func (l *lanLine) name() string { return fmt.Sprintf("%d-%d", l.min, l.max) }
 
 func (l *lanLine) conditions(d disk) conditions {
-	return conditions{servers: 5, failed: 1, logs: []int{0, 4, 3, 2, 1}, min: time.Duration(l.min) * ms, max: time.Duration(l.max) * ms,
-		link: lanLink, disk: d, limit: lanLimit, heartbeat: true}
+	return conditions{
+		servers:   5,
+		failed:    1,
+		logs:      []int{0, 4, 3, 2, 1},
+		min:       time.Duration(l.min) * ms,
+		max:       time.Duration(l.max) * ms,
+		link:      lanLink,
+		disk:      d,
+		limit:     lanLimit,
+		heartbeat: true,
+	}
 }
 
 // measure returns the times in ms from the crash until the other servers have
@@ -138,7 +153,11 @@ func measureLAN(t *testing.T, d disk) *lanResults {
 
 // lanTable compares the results of each disk with the published ones.
 func lanTable(results []*lanResults) *table {
-	out := &table{title: "Time without a leader after a crash, in ms (Raft, Figure 16), 1000 elections a line, 100 of 150-150", show: number, notes: lanNotes}
+	out := &table{
+		title: "Time without a leader after a crash, in ms (Raft, Figure 16), 1000 elections a line, 100 of 150-150",
+		show:  number,
+		notes: lanNotes,
+	}
 	for _, d := range lanDisks {
 		out.columns = append(out.columns, d.name)
 	}
@@ -231,7 +250,9 @@ func TestFigureLAN(t *testing.T) {
 				if !d.disk.overlapped && l.p99 == 0 {
 					return // the results differ too much, see the table
 				}
-				require.Equal(t, "yes", factor(l.quantiles[3], 3).verdict(s.quantile(0.5)), "p50 is %v, published are %v", s.quantile(0.5), l.quantiles[3])
+				median := s.quantile(0.5)
+				require.Equal(t, "yes", factor(l.quantiles[3], 3).verdict(median),
+					"p50 is %v, published are %v", median, l.quantiles[3])
 			})
 		}
 	}

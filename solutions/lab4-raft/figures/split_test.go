@@ -36,7 +36,8 @@ var splitCases = []splitCase{
 	{3, 3, 0.2, ""}, {3, 2, 0.2, ""},
 	{5, 5, 0.2, ""}, {5, 4, 0.2, "18.1 % [V]"}, {5, 3, 0.2, "about half [V]"},
 	{7, 7, 0.2, ""}, {7, 6, 0.2, "~10 % [V]"}, {7, 5, 0.2, ""}, {7, 4, 0.2, ""},
-	{9, 9, 0.2, ""}, {9, 8, 0.2, ""}, {9, 7, 0.2, "~15 % [V]"}, {9, 6, 0.2, "~35 % [V]"}, {9, 5, 0.2, "nearly 70 % [V]"},
+	{9, 9, 0.2, ""}, {9, 8, 0.2, ""}, {9, 7, 0.2, "~15 % [V]"},
+	{9, 6, 0.2, "~35 % [V]"}, {9, 5, 0.2, "nearly 70 % [V]"},
 	{5, 5, 0.05, ""}, {5, 4, 0.05, ""}, {5, 3, 0.05, ""}, {9, 5, 0.05, ""},
 	{5, 5, 0.15, ""}, {5, 4, 0.15, ""}, {5, 3, 0.15, ""}, {9, 5, 0.15, ""},
 }
@@ -64,7 +65,15 @@ func choose(n, k int) float64 {
 
 func (c *splitCase) conditions() conditions {
 	l := time.Duration(c.l * float64(unit))
-	return conditions{servers: c.n, failed: c.n - c.s, min: unit, max: 2 * unit, link: labrpc.Fixed(l), limit: time.Minute, oneTerm: true}
+	return conditions{
+		servers: c.n,
+		failed:  c.n - c.s,
+		min:     unit,
+		max:     2 * unit,
+		link:    labrpc.Fixed(l),
+		limit:   time.Minute,
+		oneTerm: true,
+	}
 }
 
 // split returns the share of elections whose first term has no leader.
@@ -79,9 +88,14 @@ func split(t *testing.T, c conditions, seed uint64, runs int) float64 {
 }
 
 func splitTable(t *testing.T) (*table, *curves) {
-	out := &table{title: "Votes that split (dissertation §9.1 to §9.3), 10 000 elections a line", columns: []string{"measured"}, show: percentage,
-		notes: []string{"l=0.1 to 0.2: there is no closed form. What is printed with ~ is rounded; drawing timeouts and delays for\n" +
-			"three servers 100 000 times, without a network, gives 38.4 % [C], and 16.5 % [C] for four."}}
+	out := &table{
+		title:   "Votes that split (dissertation §9.1 to §9.3), 10 000 elections a line",
+		columns: []string{"measured"},
+		show:    percentage,
+		notes: []string{"l=0.1 to 0.2: there is no closed form. What is printed with ~ is rounded; " +
+			"drawing timeouts and delays for\n" +
+			"three servers 100 000 times, without a network, gives 38.4 % [C], and 16.5 % [C] for four."},
+	}
 	drawn := &curves{}
 	for i, c := range splitCases {
 		p, published := c.formula(), percentage(c.formula())+" [C]"
@@ -96,8 +110,17 @@ func splitTable(t *testing.T) (*table, *curves) {
 		s int
 		p float64
 	}{{4, 0.16}, {3, 0.40}} {
-		varied := conditions{servers: 5, failed: 5 - c.s, min: unit, max: 2 * unit, link: labrpc.Uniform(unit/10, unit/5), limit: time.Minute, oneTerm: true}
-		out.add(fmt.Sprintf("n=5 s=%d l=0.1 to 0.2", c.s), "split", fmt.Sprintf("~%.0f %% [V]", 100*c.p), errors3(c.p, splitRuns),
+		varied := conditions{
+			servers: 5,
+			failed:  5 - c.s,
+			min:     unit,
+			max:     2 * unit,
+			link:    labrpc.Uniform(unit/10, unit/5),
+			limit:   time.Minute,
+			oneTerm: true,
+		}
+		out.add(fmt.Sprintf("n=5 s=%d l=0.1 to 0.2", c.s), "split", fmt.Sprintf("~%.0f %% [V]", 100*c.p),
+			errors3(c.p, splitRuns),
 			split(t, varied, uint64(100+i), splitRuns))
 	}
 	return out, drawn
@@ -105,8 +128,12 @@ func splitTable(t *testing.T) (*table, *curves) {
 
 // wholeTable measures elections that continue until there is a leader.
 func wholeTable(t *testing.T, runs int) *table {
-	out := &table{title: fmt.Sprintf("Times in units of the range (dissertation §9.1 to §9.3), n=5, l=0.1, %d elections a line", runs),
-		columns: []string{"measured"}, show: func(v float64) string { return fmt.Sprintf("%.3f", v) }}
+	out := &table{
+		title: fmt.Sprintf("Times in units of the range (dissertation §9.1 to §9.3), "+
+			"n=5, l=0.1, %d elections a line", runs),
+		columns: []string{"measured"},
+		show:    func(v float64) string { return fmt.Sprintf("%.3f", v) },
+	}
 	for _, s := range []int{4, 3} {
 		c := splitCase{n: 5, s: s, l: 0.1}
 		whole := c.conditions()
@@ -120,12 +147,15 @@ func wholeTable(t *testing.T, runs int) *table {
 		}
 		first := newSample(candidate)
 		if s == 4 {
-			out.add(c.name(), "first timeout ≤ 1/4", "0.684 [C], 0.68 [V]", errors3(1-math.Pow(0.75, 4), runs), first.below(0.25))
+			out.add(c.name(), "first timeout ≤ 1/4", "0.684 [C], 0.68 [V]",
+				errors3(1-math.Pow(0.75, 4), runs), first.below(0.25))
 		}
 		mean := 1 / float64(s+1)
 		spread := 3 * math.Sqrt(float64(s)/float64((s+1)*(s+1)*(s+2))/float64(runs)) // the variance of the least of s
-		out.add(c.name(), "mean first timeout", fmt.Sprintf("%.3f [C]", mean), tolerance{mean - spread, mean + spread, fmt.Sprintf("±%.3f", spread)}, first.mean())
-		out.add(c.name(), "mean term of the leader", fmt.Sprintf("%.3f [C]", 1/(1-c.formula())), untested, newSample(terms).mean())
+		tolerated := tolerance{low: mean - spread, high: mean + spread, text: fmt.Sprintf("±%.3f", spread)}
+		out.add(c.name(), "mean first timeout", fmt.Sprintf("%.3f [C]", mean), tolerated, first.mean())
+		out.add(c.name(), "mean term of the leader", fmt.Sprintf("%.3f [C]", 1/(1-c.formula())),
+			untested, newSample(terms).mean())
 		// On average, the crash happens half a heartbeat interval after the heartbeat.
 		down := newSample(leader).mean() - 0.25
 		expected := (1+mean+c.l)/(1-c.formula()) + c.l - 0.25
@@ -160,7 +190,8 @@ func TestSplitVoteFormula(t *testing.T) {
 		l, p float64
 	}{
 		{5, 4, 0.01, 0.0006}, {5, 4, 0.1, 0.0523}, {5, 4, 0.2, 0.1808}, {5, 3, 0.2, 0.4880}, {5, 5, 0.1, 0.0086},
-		{3, 3, 0.1, 0.0280}, {3, 2, 0.2, 0.3600}, {7, 4, 0.2, 0.5904}, {9, 9, 0.1, 0.0009}, {9, 7, 0.2, 0.1480}, {9, 5, 0.1, 0.4095},
+		{3, 3, 0.1, 0.0280}, {3, 2, 0.2, 0.3600}, {7, 4, 0.2, 0.5904}, {9, 9, 0.1, 0.0009},
+		{9, 7, 0.2, 0.1480}, {9, 5, 0.1, 0.4095},
 	} {
 		require.InDelta(t, c.p, splitVote(c.n, c.s, c.l), 0.00005, "%+v", c)
 	}

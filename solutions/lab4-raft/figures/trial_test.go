@@ -61,8 +61,13 @@ type outcome struct {
 // hold runs one election.
 func (c *conditions) hold(t *testing.T, seed uint64) (out outcome) {
 	synctest.Test(t, func(t *testing.T) {
-		s := &spectator{conditions: c, done: make(chan struct{}), asked: make(map[int64]raftapi.Term), came: make(map[int64]time.Duration),
-			followers: make(map[raftapi.Term]int)}
+		s := &spectator{
+			conditions: c,
+			done:       make(chan struct{}),
+			asked:      make(map[int64]raftapi.Term),
+			came:       make(map[int64]time.Duration),
+			followers:  make(map[raftapi.Term]int),
+		}
 		log := trace.NewLog(trace.Header{}, trace.Options{Keep: 1})
 		log.Watch(s)
 		n := labrpc.New(labrpc.Config{Nodes: make([]string, c.servers), Seed: seed, Settle: synctest.Wait, Log: log,
@@ -80,7 +85,8 @@ func (c *conditions) hold(t *testing.T, seed uint64) (out outcome) {
 		}
 		if c.heartbeat {
 			for id := c.failed; id < c.servers; id++ {
-				go n.Ends(0)[id].Call("Raft.AppendEntries", &raftapi.AppendEntriesArgs{Term: 1}, &raftapi.AppendEntriesReply{})
+				args := &raftapi.AppendEntriesArgs{Term: 1}
+				go n.Ends(0)[id].Call("Raft.AppendEntries", args, &raftapi.AppendEntriesReply{})
 			}
 		}
 		select {

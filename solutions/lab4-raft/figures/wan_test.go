@@ -48,7 +48,14 @@ func (l *wanLine) name() string {
 }
 
 func (l *wanLine) measure(t *testing.T, trials int) sample {
-	c := conditions{servers: 5, failed: l.failed, min: 300 * ms, max: 600 * ms, link: labrpc.Uniform(30*ms, 40*ms), limit: time.Minute}
+	c := conditions{
+		servers: 5,
+		failed:  l.failed,
+		min:     300 * ms,
+		max:     600 * ms,
+		link:    labrpc.Uniform(30*ms, 40*ms),
+		limit:   time.Minute,
+	}
 	if l.differ {
 		c.logs = []int{1, 2, 3, 4, 5} // only the order of the remaining servers matters
 	}
@@ -66,8 +73,12 @@ func (l *wanLine) measure(t *testing.T, trials int) sample {
 const wanMore = 50_000
 
 func wanTable(samples map[string]sample, more sample) *table {
-	out := &table{title: "Time until a leader is elected, in ms (dissertation §9.4), 10 000 elections a line", columns: []string{"measured"}, show: number,
-		notes: []string{"Nothing is fitted. p99.9 of 10 000 elections rests on ten of them."}}
+	out := &table{
+		title:   "Time until a leader is elected, in ms (dissertation §9.4), 10 000 elections a line",
+		columns: []string{"measured"},
+		show:    number,
+		notes:   []string{"Nothing is fitted. p99.9 of 10 000 elections rests on ten of them."},
+	}
 	for _, l := range wanLines {
 		s := samples[l.name()]
 		row := func(what string, published, by, measured float64) {
@@ -85,10 +96,12 @@ func wanTable(samples map[string]sample, more sample) *table {
 		row("p99", l.p99, 0.06, s.quantile(0.99))
 		row("p99.9", l.p999, 0.15, s.quantile(0.999))
 		if !math.IsNaN(l.limit) {
-			out.add(l.name(), "p99.9", fmt.Sprintf("within %s [V]", number(l.limit)), atMost(l.limit), s.quantile(0.999))
+			published := fmt.Sprintf("within %s [V]", number(l.limit))
+			out.add(l.name(), "p99.9", published, atMost(l.limit), s.quantile(0.999))
 		}
 	}
-	out.add(wanLines[1].name(), fmt.Sprintf("p99.9 of %d", wanMore), "1382 [D], within 1500 [V]", untested, more.quantile(0.999))
+	out.add(wanLines[1].name(), fmt.Sprintf("p99.9 of %d", wanMore), "1382 [D], within 1500 [V]",
+		untested, more.quantile(0.999))
 	return out
 }
 
@@ -108,7 +121,8 @@ func TestFigureWAN(t *testing.T) {
 	for _, l := range wanLines {
 		t.Run(l.name(), func(t *testing.T) {
 			s := l.measure(t, 100)
-			require.Equal(t, "yes", within(l.mean, 0.25).verdict(s.mean()), "the mean is %v, published are %v", s.mean(), l.mean)
+			require.Equal(t, "yes", within(l.mean, 0.25).verdict(s.mean()),
+				"the mean is %v, published are %v", s.mean(), l.mean)
 			require.GreaterOrEqual(t, s.quantile(0), 300.0+2*30, "a timeout and a round trip")
 		})
 	}

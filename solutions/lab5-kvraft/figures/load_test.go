@@ -80,7 +80,8 @@ func (m measurement) each() time.Duration {
 // inVirtualTime measures on a network where a message takes oneWay.
 func (l load) inVirtualTime(t *testing.T) (m measurement) {
 	synctest.Test(t, func(*testing.T) {
-		m = l.measure(labrpc.Config{Settle: synctest.Wait, Faults: &labrpc.Links{Default: labrpc.Link{Delay: labrpc.Fixed(oneWay)}}}, window)
+		links := &labrpc.Links{Default: labrpc.Link{Delay: labrpc.Fixed(oneWay)}}
+		m = l.measure(labrpc.Config{Settle: synctest.Wait, Faults: links}, window)
 		time.Sleep(drain)
 	})
 	return m
@@ -128,8 +129,12 @@ func (l load) measure(cfg labrpc.Config, window time.Duration) measurement {
 	before, did, at := n.Counts(), done.Load(), n.Now()
 	n.Sleep(window)
 	after := n.Counts()
-	m := measurement{took: n.Now() - at, operations: done.Load() - did, requests: after.Total.Requests - before.Total.Requests,
-		bytes: after.Total.Bytes - before.Total.Bytes}
+	m := measurement{
+		took:       n.Now() - at,
+		operations: done.Load() - did,
+		requests:   after.Total.Requests - before.Total.Requests,
+		bytes:      after.Total.Bytes - before.Total.Bytes,
+	}
 	m.between = m.requests - (after.Methods["KV.Do"].Requests - before.Methods["KV.Do"].Requests)
 	stop.Store(true)
 	clients.Wait()

@@ -38,10 +38,13 @@ func TestHandoutMove(t *testing.T) {
 		serial := int64(0)
 		do := func(service int, op kvapi.Op, version kvapi.Version, value string) kvapi.Result {
 			serial++
-			command := kvapi.Command{Client: 1, Serial: serial, Op: op, Key: kvapi.PlaceKey(3), Version: version, Value: value}
+			command := kvapi.Command{
+				Client: 1, Serial: serial, Op: op, Key: kvapi.PlaceKey(3), Version: version, Value: value,
+			}
 			for {
 				var reply kvapi.DoReply
-				if s.envs[client].Peers()[int(first)+service].Call("KV.Do", &kvapi.DoArgs{Command: command}, &reply) && reply.Status == kvapi.Done {
+				server := s.envs[client].Peers()[int(first)+service]
+				if server.Call("KV.Do", &kvapi.DoArgs{Command: command}, &reply) && reply.Status == kvapi.Done {
 					return reply.Result
 				}
 			}
@@ -74,7 +77,11 @@ func TestHandoutMove(t *testing.T) {
 		return dots[e.ID]
 	}
 	svg := d.Draw(s.record.Events)
-	require.Equal(t, []string{"1>1, version 2", "1>2, version 3", "2>2, version 4", "Freeze, move 3", "Forget, move 3", "Take, move 3"}, shown, "in the order of the lanes")
+	want := []string{
+		"1>1, version 2", "1>2, version 3", "2>2, version 4", "Freeze, move 3", "Forget, move 3",
+		"Take, move 3",
+	}
+	require.Equal(t, want, shown, "in the order of the lanes")
 	plottest.Figure(t, "lab5-kvraft", "lab5-move", svg)
 }
 

@@ -228,7 +228,8 @@ func TestHandoutDeposed(t *testing.T) {
 	})
 	began := s.began("Put")
 	d := s.diagram("A deposed leader does not answer a read", began-20*ms, began+620*ms, asking,
-		plot.Kind{Method: "Raft.AppendEntries", Name: "AppendEntries"}, plot.Kind{Method: "Raft.RequestVote", Name: "RequestVote"})
+		plot.Kind{Method: "Raft.AppendEntries", Name: "AppendEntries"},
+		plot.Kind{Method: "Raft.RequestVote", Name: "RequestVote"})
 	require.Equal(t, []string{`Put(x, "new") → 2`, `Get(x) → "new"`}, s.results())
 	s.show("lab5-deposed", d)
 }

@@ -121,7 +121,10 @@ func TestFigureThroughput(t *testing.T) {
 	if *full {
 		most = 100
 	}
-	out := table{title: "Operations of the reference. A message takes 1 ms, a disk takes no time, and values have 16 bytes.", columns: virtual}
+	out := table{
+		title:   "Operations of the reference. A message takes 1 ms, a disk takes no time, and values have 16 bytes.",
+		columns: virtual,
+	}
 	for _, l := range loads(most) {
 		out.add(l, l.inVirtualTime(t))
 	}
@@ -141,7 +144,8 @@ func TestFigureThroughput(t *testing.T) {
 				tolerance = 0.1
 			}
 			require.InDelta(t, want[i], got, 0.03+tolerance*want[i],
-				"%s, %s: %s is out of date: go test ./solutions/lab5-kvraft/figures -run Figure -full -update", row[:3], virtual[i].name, resultsFile)
+				"%s, %s: %s is out of date: go test ./solutions/lab5-kvraft/figures -run Figure -full -update",
+				row[:3], virtual[i].name, resultsFile)
 		}
 	}
 }
@@ -165,7 +169,9 @@ func TestFigureWallClock(t *testing.T) {
 	if !*full {
 		t.Skip("runs only with -full: it takes a minute, and the results depend on the computer")
 	}
-	out := table{title: fmt.Sprintf("Operations of the reference in real time, on %d processors of %s/%s.", runtime.GOMAXPROCS(0), runtime.GOOS, runtime.GOARCH),
+	title := fmt.Sprintf("Operations of the reference in real time, on %d processors of %s/%s.",
+		runtime.GOMAXPROCS(0), runtime.GOOS, runtime.GOARCH)
+	out := table{title: title,
 		columns: []column{
 			{"in a second", 0, func(_ load, m measurement) float64 { return float64(m.operations) / m.took.Seconds() }},
 			{"µs each takes", 0, func(l load, m measurement) float64 {
@@ -195,9 +201,13 @@ func TestHandoutThroughput(t *testing.T) {
 		}
 	}
 	clients := plot.Axis{Name: "clients", Low: 1, High: 100, Log: true, Ticks: []float64{1, 10, 100}, Show: short}
-	plottest.Figure(t, "lab5-kvraft", "lab5-throughput", plot.Draw("Operations per round-trip time, and requests per operation, by the number of clients",
+	title := "Operations per round-trip time, and requests per operation, by the number of clients"
+	plottest.Figure(t, "lab5-kvraft", "lab5-throughput", plot.Draw(title,
 		plot.Panel{Title: "Operations per round-trip time", X: clients, Series: speed,
-			Y: plot.Axis{Name: "operations", Low: 0.4, High: 120, Log: true, Ticks: []float64{0.5, 1, 2, 5, 10, 20, 50, 100}, Show: short}},
+			Y: plot.Axis{
+				Name: "operations", Low: 0.4, High: 120, Log: true,
+				Ticks: []float64{0.5, 1, 2, 5, 10, 20, 50, 100}, Show: short,
+			}},
 		plot.Panel{Title: "Requests per operation, with 3 and 5 servers", X: clients, Series: cost,
 			Y: plot.Axis{Name: "requests", Low: 0, High: 6, Ticks: []float64{0, 1, 2, 3, 4, 5, 6}, Show: short}}))
 }
@@ -210,7 +220,8 @@ func TestHandoutTable(t *testing.T) {
 	for i, name := range []string{"Put", "Get through the log", "Get with ReadIndex", "Get with a lease"} {
 		alone := values[load{kind: kinds[i], servers: 3, clients: 1}.String()]
 		among := values[load{kind: kinds[i], servers: 3, clients: 100}.String()]
-		row := fmt.Sprintf("| %s | %.1f | %.1f | %.1f | %.2f | %.0f | %.0f |", name, alone[1], among[1], alone[2], among[2], alone[4], among[4])
+		row := fmt.Sprintf("| %s | %.1f | %.1f | %.1f | %.2f | %.0f | %.0f |",
+			name, alone[1], among[1], alone[2], among[2], alone[4], among[4])
 		require.Contains(t, string(page), "\n"+row+"\n")
 	}
 }

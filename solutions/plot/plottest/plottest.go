@@ -41,5 +41,6 @@ func Record(t *testing.T) *plot.Record {
 // its file without the extension. The test must be in the folder figures of the lab.
 func Figure(t *testing.T, lab, name, svg string) {
 	t.Helper()
-	Current(t, "../../../handouts/figures/"+name+".svg", svg, "go test ./solutions/"+lab+"/figures -run Handout -update")
+	again := "go test ./solutions/" + lab + "/figures -run Handout -update"
+	Current(t, "../../../handouts/figures/"+name+".svg", svg, again)
 }

@@ -16,23 +16,32 @@ import (
 var plainTypes = map[string][]string{
 	"time.Duration": nil, "time.Month": nil, "time.Weekday": nil,
 	"encoding/binary.ByteOrder": nil, "reflect.Type": nil, "reflect.Kind": nil,
-	"time.Time": {"Add", "After", "Append", "Before", "Clock", "Compare", "Date", "Day", "Equal", "Format", "GoString", "GobEncode",
-		"Hour", "ISOWeek", "In", "Is", "Local", "Location", "Marshal", "Minute", "Month", "Nanosecond", "Round", "Second", "String", "Sub",
-		"Truncate", "UTC", "Unix", "Weekday", "Year", "Zone"},
-	"regexp.Regexp": {"Append", "Expand", "Find", "LiteralPrefix", "Marshal", "Match", "NumSubexp", "Replace", "Split", "String",
-		"Subexp"},
+	"time.Time": {
+		"Add", "After", "Append", "Before", "Clock", "Compare", "Date", "Day", "Equal", "Format", "GoString",
+		"GobEncode", "Hour", "ISOWeek", "In", "Is", "Local", "Location", "Marshal", "Minute", "Month",
+		"Nanosecond", "Round", "Second", "String", "Sub", "Truncate", "UTC", "Unix", "Weekday", "Year", "Zone",
+	},
+	"regexp.Regexp": {
+		"Append", "Expand", "Find", "LiteralPrefix", "Marshal", "Match", "NumSubexp", "Replace", "Split",
+		"String", "Subexp",
+	},
 	"strings.Replacer": {"Replace", "WriteString"},
 	"log.Logger":       {"Fatal", "Output", "Panic", "Print"},
-	"net/netip.Addr": {"Append", "As", "BitLen", "Compare", "Is", "Less", "Marshal", "Next", "Prefix", "Prev", "String", "Unmap",
-		"WithZone", "Zone"},
+	"net/netip.Addr": {
+		"Append", "As", "BitLen", "Compare", "Is", "Less", "Marshal", "Next", "Prefix", "Prev", "String",
+		"Unmap", "WithZone", "Zone",
+	},
 }
 
 // isOurs reports whether a name of this module is a type without state, or a function
 // that returns plain data. These are the names in the api packages of the labs, and a
 // few in labrpc.
 func isOurs(path, name string) bool {
-	return strings.HasPrefix(path, "distlabs/") && strings.HasSuffix(path, "api") ||
-		path == "distlabs/labrpc" && slices.Contains([]string{"NodeID", "Link", "Disk", "Delay", "Fixed", "Uniform", "Normal", "Exponential"}, name)
+	if path == "distlabs/labrpc" {
+		plain := []string{"NodeID", "Link", "Disk", "Delay", "Fixed", "Uniform", "Normal", "Exponential"}
+		return slices.Contains(plain, name)
+	}
+	return strings.HasPrefix(path, "distlabs/") && strings.HasSuffix(path, "api")
 }
 
 // plainName returns the name of a type in plainTypes, and whether it is there.
@@ -65,9 +74,12 @@ func isPlainPointer(t *types.Pointer) bool {
 
 // purePackages have functions and values without state. This does not apply to names
 // that begin with New or Make.
-var purePackages = []string{"bytes", "cmp", "context", "encoding/base64", "encoding/binary", "encoding/hex", "errors", "fmt", "hash/crc32",
-	"io", "maps", "math", "math/bits", "math/cmplx", "net/netip", "os", "path", "reflect", "regexp", "slices", "sort",
-	"strconv", "strings", "time", "unicode", "unicode/utf8", "crypto/sha1", "crypto/sha256"}
+var purePackages = []string{
+	"bytes", "cmp", "context", "encoding/base64", "encoding/binary", "encoding/hex", "errors", "fmt",
+	"hash/crc32", "io", "maps", "math", "math/bits", "math/cmplx", "net/netip", "os", "path", "reflect",
+	"regexp", "slices", "sort", "strconv", "strings", "time", "unicode", "unicode/utf8", "crypto/sha1",
+	"crypto/sha256",
+}
 
 // isPure reports whether a name of another package is a value, function or type without
 // state.
@@ -76,7 +88,7 @@ func isPure(path, name string) bool {
 	case "errors.New", "strings.NewReplacer", "log.New", "log.Flags":
 		return true
 	case "os.Getenv", "os.LookupEnv", "os.Stderr", "os.Stdout":
-		return true // see partly.go for their allowed uses
+		return true // see restricted_packages.go for their allowed uses
 	case "context.Background", "context.TODO", "context.Canceled", "context.DeadlineExceeded":
 		return true // other contexts have state
 	case "io.EOF", "io.Discard":
@@ -99,7 +111,10 @@ func isPure(path, name string) bool {
 }
 
 // keepers are functions without state whose result may refer to their arguments.
-var keepers = []string{"cmp.Or", "errors.AsType", "errors.Join", "errors.Unwrap", "fmt.Errorf", "log.New", "slices.Insert", "slices.Replace"}
+var keepers = []string{
+	"cmp.Or", "errors.AsType", "errors.Join", "errors.Unwrap", "fmt.Errorf", "log.New", "slices.Insert",
+	"slices.Replace",
+}
 
 // changedByStranger checks e.M(…), where M is a method of another package.
 func (k *checker) changedByStranger(sel *ast.SelectorExpr, e ast.Expr, shared bool) *change {
@@ -109,7 +124,9 @@ func (k *checker) changedByStranger(sel *ast.SelectorExpr, e ast.Expr, shared bo
 	}
 	name, _ := plainName(t)
 	reads := plainTypes[name]
-	if !shared && !isPointer || reads == nil || slices.ContainsFunc(reads, func(p string) bool { return strings.HasPrefix(sel.Sel.Name, p) }) {
+	onlyReads := reads == nil ||
+		slices.ContainsFunc(reads, func(prefix string) bool { return strings.HasPrefix(sel.Sel.Name, prefix) })
+	if onlyReads || !shared && !isPointer {
 		return nil
 	}
 	return &change{sel.Pos(), "calls its method " + sel.Sel.Name + ", which changes it"}

@@ -40,13 +40,16 @@ func (x *test) suspects(seed uint64, r *run) *run {
 			random.Shuffle(len(places), func(i, j int) { places[i], places[j] = places[j], places[i] })
 			groups = slices.Collect(slices.Chunk(places, (len(places)+2)/3))
 		}
-		x.stops, groups = explore.NewPauses(random.Uint64(), longestPause).Only(groups[0]), groups[1:]
+		x.stops = explore.NewPauses(random.Uint64(), longestPause).Only(groups[0])
+		groups = groups[1:]
 		next, ended := x.run(seed, nil)
 		if !ended {
 			break // its goroutines may still run
 		}
 		if f := next.failure; f != nil && f.Repeatable() && (r.failure == nil || f.Like(*r.failure)) {
-			r, groups, tries = next, nil, 0
+			r = next
+			groups = nil
+			tries = 0
 		}
 	}
 	return r
@@ -69,7 +72,8 @@ func (r *run) stopLines() (lines []string) {
 	}
 	last := r.lastPauses()
 	if more := len(last) - mostSuspects; more > 0 {
-		lines, last = []string{fmt.Sprintf("    … %d other places", more)}, last[more:]
+		lines = []string{fmt.Sprintf("    … %d other places", more)}
+		last = last[more:]
 	}
 	for _, s := range last {
 		lines = append(lines, fmt.Sprintf("    %6.3fs  %s: %s", s.At.Seconds(), r.opt.names()[s.To], s.Summary))
