@@ -37,8 +37,8 @@ func (j *checker) arrives(e *trace.Event, t *call) {
 	a.highest = max(a.highest, t.number)
 }
 
-// checkReply checks a reply: [PromiseKept], [PromiseOnDisk], [PromiseTells],
-// [RefusedForAHigher] and [RefusalTells].
+// checkReply checks the reply of an acceptor. It must not promise or accept a smaller number than before
+// ([PromiseKept]), and the number must be on its disk ([PromiseOnDisk]).
 //
 // Handlers run concurrently, so two replies may leave in another order than they
 // were made. A reply is therefore compared with what the acceptor had confirmed
@@ -48,17 +48,11 @@ func (j *checker) checkReply(e *trace.Event, r reply) *trace.RuleError {
 	if !r.yes {
 		return j.checkRefusal(e, a, r)
 	}
-	did := "accepted"
-	if r.prepare {
-		did = "promised"
-	}
 	if r.number < r.before.promised {
-		b := Rules.BrokenAt(PromiseKept, e, "acceptor %d %s number %d, but it had promised or accepted number %d before", e.Node, did, r.number, r.before.promised)
-		b.Cite(r.before.event)
-		return b
+		return promiseBroken(e, r)
 	}
 	if onDisk := max(a.disk.Promised, a.disk.AcceptedNumber); onDisk < r.number {
-		return Rules.BrokenAt(PromiseOnDisk, e, "acceptor %d replied that it has %s number %d, but the largest number on its disk is %d", e.Node, did, r.number, onDisk)
+		return numberNotOnDisk(e, r, onDisk)
 	}
 	if r.number > a.confirmed.promised {
 		a.confirmed.promised, a.confirmed.event = r.number, e.ID
@@ -66,49 +60,42 @@ func (j *checker) checkReply(e *trace.Event, r reply) *trace.RuleError {
 	if r.prepare {
 		return j.checkPromise(e, r)
 	}
-	if d := a.disk; d.AcceptedNumber < r.number || d.AcceptedNumber == r.number && d.AcceptedValue != r.call.value {
-		return Rules.BrokenAt(PromiseOnDisk, e, "acceptor %d replied that it has accepted %q with number %d, but the last accepted proposal on its disk is %s",
-			e.Node, r.call.value, r.number, acceptedText(d.AcceptedNumber, d.AcceptedValue))
+	return checkAcceptance(e, a, r)
+}
+
+// checkAcceptance checks [PromiseOnDisk] for an accepted proposal: the disk must have it, or a later one.
+func checkAcceptance(e *trace.Event, a *acceptor, r reply) *trace.RuleError {
+	older := a.disk.AcceptedNumber < r.number
+	otherValue := a.disk.AcceptedNumber == r.number && a.disk.AcceptedValue != r.call.value
+	if older || otherValue {
+		return proposalNotOnDisk(e, r, a.disk)
 	}
 	a.confirmed.accepted = max(a.confirmed.accepted, r.number)
 	return nil
 }
 
-// checkPromise checks the accepted proposal in a promise.
+// checkPromise checks [PromiseTells]: a promise must report the last proposal that the acceptor has accepted, and
+// only one that was proposed.
 func (j *checker) checkPromise(e *trace.Event, r reply) *trace.RuleError {
 	switch {
 	case r.accepted < r.before.accepted:
-		return Rules.BrokenAt(PromiseTells, e, "acceptor %d promised number %d and reported %s as its last accepted proposal, but it had accepted number %d",
-			e.Node, r.number, acceptedText(r.accepted, r.value), r.before.accepted)
+		return promiseOmitsProposal(e, r)
 	case r.accepted != 0 && !j.values[r.accepted][r.value]:
-		return Rules.BrokenAt(PromiseTells, e, "acceptor %d promised number %d and reported %s as its last accepted proposal, but this was never proposed",
-			e.Node, r.number, acceptedText(r.accepted, r.value))
+		return promiseInventsProposal(e, r)
 	}
 	return nil
 }
 
-// checkRefusal checks a refusal. A Prepare may be refused if its number has been
-// promised already.
+// checkRefusal checks a refusal. The acceptor must have received a larger number, or the same Prepare before
+// ([RefusedForAHigher]). The refusal must report a number that the acceptor has received, and no smaller one than it
+// has promised ([RefusalTells]).
 func (j *checker) checkRefusal(e *trace.Event, a *acceptor, r reply) *trace.RuleError {
-	what := "an Accept"
-	if r.prepare {
-		what = "a Prepare"
-	}
 	twice := r.prepare && (a.times[r.number] > 1 || r.before.promised == r.number)
 	switch {
 	case a.highest <= r.number && !twice:
-		return Rules.BrokenAt(RefusedForAHigher, e, "acceptor %d refused %s with number %d, but it has not received a larger number", e.Node, what, r.number)
+		return refusedWithoutReason(e, r)
 	case r.highest < r.before.promised || r.highest > a.highest:
-		return Rules.BrokenAt(RefusalTells, e, "acceptor %d refused %s with number %d and reported %d as its largest number, but it has promised or accepted number %d",
-			e.Node, what, r.number, r.highest, r.before.promised)
+		return refusedWithWrongNumber(e, r)
 	}
 	return nil
-}
-
-// acceptedText describes the last accepted proposal of an acceptor.
-func acceptedText(n paxosapi.Number, value string) string {
-	if n == 0 {
-		return "none"
-	}
-	return proposal{n, value}.String()
 }

@@ -1,7 +1,6 @@
 package paxostest
 
 import (
-	"fmt"
 	"slices"
 
 	"distlabs/lab4-raft/paxosapi"
@@ -26,28 +25,19 @@ func (j *checker) proposes(e *trace.Event) {
 	j.own[e.Node][e.Value] = true
 }
 
-// uses records the use of a number, and checks [UniqueNumbers].
-func (j *checker) uses(e *trace.Event, t *call) (*use, *trace.RuleError) {
+// checkNumber records the use of a number, and checks [UniqueNumbers]: it must be positive, and only one incarnation
+// of one proposer may use it.
+func (j *checker) checkNumber(e *trace.Event, t *call) (*use, *trace.RuleError) {
 	u := j.numbers[t.number]
 	if u == nil {
 		u = &use{proposer: e.Node, life: e.Life, event: e.ID, promises: make(map[int]proposal)}
 		j.numbers[t.number] = u
 	}
-	var b *trace.RuleError
-	switch {
-	case j.plays(e.Node):
-	case t.number <= 0:
-		b = Rules.BrokenAt(UniqueNumbers, e, "proposer %d uses number %d, but numbers start at 1", e.Node, t.number)
-	case u.proposer != e.Node:
-		b = Rules.BrokenAt(UniqueNumbers, e, "proposer %d uses number %d, which proposer %d has used before", e.Node, t.number, u.proposer)
-		b.Nodes = append(b.Nodes, u.proposer)
-	case u.life != e.Life:
-		b = Rules.BrokenAt(UniqueNumbers, e, "proposer %d uses number %d, which it had already used before it crashed", e.Node, t.number)
+	unique := u.proposer == e.Node && u.life == e.Life
+	if j.plays(e.Node) || t.number > 0 && unique {
+		return u, nil
 	}
-	if b != nil {
-		b.Cite(u.event)
-	}
-	return u, b
+	return u, numberNotUnique(e, t, u)
 }
 
 func (j *checker) plays(node int) bool {
@@ -63,28 +53,23 @@ func (j *checker) promised(e *trace.Event, r reply) {
 	}
 }
 
-// accepts checks an Accept that is sent: [UniqueNumbers], [MajorityOfDistinct] and
-// [HighestAcceptedWins]. It considers the promises that have arrived when a
-// proposer sends its first Accept. The proposer need not have used all of them,
-// but those of a majority.
-func (j *checker) accepts(e *trace.Event, t *call) *trace.RuleError {
-	u, b := j.uses(e, t)
+// checkAccept checks an Accept that is sent. Its number must have only one value ([UniqueNumbers]), a majority must
+// have promised it ([MajorityOfDistinct]), and these promises must allow the value ([HighestAcceptedWins]). The
+// proposer need not have used all promises that have arrived, but those of a majority.
+func (j *checker) checkAccept(e *trace.Event, t *call) *trace.RuleError {
+	u, b := j.checkNumber(e, t)
 	switch {
 	case b != nil || j.plays(e.Node):
 		return b
 	case u.value != nil && *u.value != t.value:
-		b = Rules.BrokenAt(UniqueNumbers, e, "proposer %d sent Accept with the value %q and number %d, but it had sent the value %q with the same number", e.Node, t.value, t.number, *u.value)
+		return secondValue(e, t, u)
 	case !j.majority(len(u.promises)):
-		b = Rules.BrokenAt(MajorityOfDistinct, e, "proposer %d sent Accept with number %d after it had received promises from only %d of %d acceptors",
-			e.Node, t.number, len(u.promises), len(j.Acceptors))
+		return j.tooFewPromises(e, t, u)
 	case !j.allowed(e.Node, u, t.value):
-		b = Rules.BrokenAt(HighestAcceptedWins, e, "proposer %d sent Accept with the value %q and number %d, but its promises contain these accepted proposals: %s", e.Node, t.value, t.number, j.promisesText(u))
-	default:
-		u.value = &t.value
-		return nil
+		return j.valueNotAllowed(e, t, u)
 	}
-	b.Cite(u.events...)
-	return b
+	u.value = &t.value
+	return nil
 }
 
 // allowed reports whether a majority of the promises allows a value. Either one of
@@ -112,18 +97,3 @@ func upTo(u *use, n paxosapi.Number) (count int) {
 	}
 	return count
 }
-
-// promisesText describes the accepted proposals in the promises.
-func (j *checker) promisesText(u *use) (out string) {
-	for _, a := range j.Acceptors {
-		if p, ok := u.promises[int(a)]; ok {
-			if out != "" {
-				out += ", "
-			}
-			out += fmt.Sprintf("acceptor %d %s", a, acceptedText(p.number, p.value))
-		}
-	}
-	return out
-}
-
-func (p proposal) String() string { return fmt.Sprintf("%q with number %d", p.value, p.number) }

@@ -82,15 +82,21 @@ func TestChosenChecker(t *testing.T) {
 		}, paxostest.OneValueChosen},
 		{"saved but not durable", played, func(s *history) {
 			s.accepts(0, 2, 10, "x")
-			s.writes(trace.Event{Kind: trace.Save, Node: 3, Value: trace.Cached}, paxosapi.Saved{Promised: 10, AcceptedNumber: 10, AcceptedValue: "x"})
+			cached := trace.Event{Kind: trace.Save, Node: 3, Value: trace.Cached}
+			s.writes(cached, paxosapi.Saved{Promised: 10, AcceptedNumber: 10, AcceptedValue: "x"})
 			s.accepts(1, 3, 21, "y")
 			s.accepts(1, 4, 21, "y")
 			s.returns(1, "y")
 		}, ""},
-		{"accepted by one acceptor before the run", after(paxosapi.Saved{Promised: 5, AcceptedNumber: 5, AcceptedValue: "old"}), func(s *history) {
-			s.accepts(0, 3, 5, "old")
-			s.returns(0, "old")
-		}, ""},
+		{
+			"accepted by one acceptor before the run",
+			after(paxosapi.Saved{Promised: 5, AcceptedNumber: 5, AcceptedValue: "old"}),
+			func(s *history) {
+				s.accepts(0, 3, 5, "old")
+				s.returns(0, "old")
+			},
+			"",
+		},
 	})
 }
 
@@ -179,9 +185,14 @@ func TestAcceptorChecker(t *testing.T) {
 			s.accepts(0, 2, 10, "x")
 			s.promises(1, 2, 20, 10, "y")
 		}, paxostest.PromiseTells},
-		{"a promise without the proposal accepted before the run", after(paxosapi.Saved{Promised: 5, AcceptedNumber: 5}), func(s *history) {
-			s.promises(1, 2, 20, 0, "")
-		}, paxostest.PromiseTells},
+		{
+			"a promise without the proposal accepted before the run",
+			after(paxosapi.Saved{Promised: 5, AcceptedNumber: 5}),
+			func(s *history) {
+				s.promises(1, 2, 20, 0, "")
+			},
+			paxostest.PromiseTells,
+		},
 		{"a promised proposal is refused", played, func(s *history) {
 			s.promises(1, 2, 20, 0, "")
 			s.accept(1, 2, 20, "y").deliver().reply(&paxosapi.AcceptReply{Highest: 20})

@@ -56,9 +56,16 @@ type checker struct {
 func NewChecker(b Bench) trace.Checker { return trace.CheckerFunc(newChecker(b).observe) }
 
 func newChecker(b Bench) *checker {
-	j := &checker{Bench: b, calls: make(map[int64]*call), replies: make(map[int64]reply),
-		acceptors: make(map[int]*acceptor), values: make(map[paxosapi.Number]map[string]bool),
-		votes: make(map[proposal]map[int]int64), own: make(map[int]map[string]bool), numbers: make(map[paxosapi.Number]*use)}
+	j := &checker{
+		Bench:     b,
+		calls:     make(map[int64]*call),
+		replies:   make(map[int64]reply),
+		acceptors: make(map[int]*acceptor),
+		values:    make(map[paxosapi.Number]map[string]bool),
+		votes:     make(map[proposal]map[int]int64),
+		own:       make(map[int]map[string]bool),
+		numbers:   make(map[paxosapi.Number]*use),
+	}
 	for _, a := range b.Acceptors {
 		known := &acceptor{times: make(map[paxosapi.Number]int)}
 		j.acceptors[int(a)] = known
@@ -107,7 +114,7 @@ func (j *checker) observe(e *trace.Event) *trace.RuleError {
 	case e.Kind == trace.State && e.Key == proposesKey && e.Text == byTheTest:
 		j.proposes(e)
 	case e.Kind == trace.State && e.Key == returnsKey && e.Text == byTheTest:
-		return j.returned(e)
+		return j.checkResult(e)
 	case e.Method != prepareMethod && e.Method != acceptMethod:
 	case e.Kind == trace.Send && !e.Reply:
 		return j.requestSent(e)
@@ -133,7 +140,7 @@ func (j *checker) requestSent(e *trace.Event) *trace.RuleError {
 			return simtest.Unreadable(e, err)
 		}
 		t.number = args.Number
-		_, b := j.uses(e, t)
+		_, b := j.checkNumber(e, t)
 		return b
 	}
 	var args paxosapi.AcceptArgs
@@ -142,7 +149,7 @@ func (j *checker) requestSent(e *trace.Event) *trace.RuleError {
 	}
 	t.number, t.value = args.Number, args.Value
 	j.value(t.number, t.value)
-	return j.accepts(e, t)
+	return j.checkAccept(e, t)
 }
 
 // replySent decodes and checks a reply.
@@ -153,7 +160,8 @@ func (j *checker) replySent(e *trace.Event) *trace.RuleError {
 		if err := e.Payload.Unmarshal(&said); err != nil {
 			return simtest.Unreadable(e, err)
 		}
-		r.yes, r.highest, r.accepted, r.value = said.Promised, said.Highest, said.AcceptedNumber, said.AcceptedValue
+		r.yes, r.highest = said.Promised, said.Highest
+		r.accepted, r.value = said.AcceptedNumber, said.AcceptedValue
 	} else {
 		var said paxosapi.AcceptReply
 		if err := e.Payload.Unmarshal(&said); err != nil {
@@ -165,7 +173,7 @@ func (j *checker) replySent(e *trace.Event) *trace.RuleError {
 	if b := j.checkReply(e, r); b != nil || r.prepare || !r.yes {
 		return b
 	}
-	return j.accepted(e, r.number, r.call.value)
+	return j.checkChosen(e, r.number, r.call.value)
 }
 
 // saved records the state on the disk of an acceptor.
@@ -176,14 +184,15 @@ func (j *checker) saved(e *trace.Event) *trace.RuleError {
 	}
 	var s paxosapi.Saved
 	if err := labgob.NewDecoder(bytes.NewReader(image.State())).Decode(&s); err != nil {
-		return Rules.BrokenAt(PromiseOnDisk, e, "the state that acceptor %d saved cannot be decoded as a paxosapi.Saved: %v", e.Node, err).
+		return Rules.BrokenAt(PromiseOnDisk, e,
+			"the state that acceptor %d saved cannot be decoded as a paxosapi.Saved: %v", e.Node, err).
 			Because("The tests read the disks, so the saved state must have the fields of paxosapi.Saved.")
 	}
 	j.acceptors[e.Node].disk = s
 	if s.AcceptedNumber == 0 {
 		return nil
 	}
-	return j.accepted(e, s.AcceptedNumber, s.AcceptedValue)
+	return j.checkChosen(e, s.AcceptedNumber, s.AcceptedValue)
 }
 
 // A proposal is a number and a value. If all proposers are correct, each number
@@ -191,57 +200,4 @@ func (j *checker) saved(e *trace.Event) *trace.RuleError {
 type proposal struct {
 	number paxosapi.Number
 	value  string
-}
-
-func (j *checker) vote(p proposal, acceptor int, event int64) {
-	if j.votes[p] == nil {
-		j.votes[p] = make(map[int]int64)
-	}
-	if _, again := j.votes[p][acceptor]; !again {
-		j.votes[p][acceptor] = event
-	}
-}
-
-// accepted records an acceptance, and checks [OneValueChosen]. An acceptor has
-// accepted a proposal if it has replied so, or if the proposal is on its disk. So a
-// value can be chosen before a proposer has received the acceptances.
-func (j *checker) accepted(e *trace.Event, n paxosapi.Number, value string) *trace.RuleError {
-	p := proposal{n, value}
-	j.vote(p, e.Node, e.ID)
-	if !j.majority(len(j.votes[p])) {
-		return nil
-	}
-	var nodes []int
-	var events []int64
-	for _, a := range j.Acceptors {
-		event, ok := j.votes[p][int(a)]
-		if ok {
-			nodes = append(nodes, int(a))
-		}
-		if event != 0 { // 0 if it was on the disk before the run
-			events = append(events, event)
-		}
-	}
-	if j.first == nil {
-		j.first, j.firstEvents = &p, events
-	}
-	if j.first.value == value {
-		return nil
-	}
-	b := Rules.Broken(OneValueChosen, "acceptors %[3]v have chosen %[1]q with number %[2]d, but %[4]q was chosen before with number %[5]d",
-		value, n, nodes, j.first.value, j.first.number)
-	b.Nodes, b.Evidence = nodes, append(append(b.Evidence, j.firstEvents...), events...)
-	return b
-}
-
-// returned checks [ReturnedIsChosen]. A proposer may return the chosen value as soon as
-// it has found it in the promises of a majority.
-func (j *checker) returned(e *trace.Event) *trace.RuleError {
-	switch {
-	case j.first == nil:
-		return Rules.BrokenAt(ReturnedIsChosen, e, "Propose of proposer %d returned %q, but no proposal has been accepted by a majority", e.Node, e.Value)
-	case j.first.value != e.Value:
-		return Rules.BrokenAt(ReturnedIsChosen, e, "Propose of proposer %d returned %q, but %q was chosen with number %d", e.Node, e.Value, j.first.value, j.first.number)
-	}
-	return nil
 }

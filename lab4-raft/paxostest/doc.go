@@ -6,4 +6,7 @@
 // duplicate and reorder messages, and nodes can crash and restart. The checker
 // observes the messages and the acceptors' disks. The rules are in rules.go, and
 // every failure names one of them.
+//
+// The files check*.go decide whether a safety rule is violated. The files cause_*.go only describe failures that have
+// been decided.
 package paxostest

@@ -23,7 +23,9 @@ func (s *Synod) explore(x *explore.Scheduler) {
 	for i := range s.up {
 		p := labrpc.NodeID(i)
 		x.Offer(explore.Option{Name: string(trace.Crash), Node: p, Rate: 5, Do: func(string) { s.Crash(p) }})
-		x.Offer(explore.Option{Name: string(trace.Restart), Node: p, Rate: 60, Down: true, Do: func(string) { s.Restart(p) }})
+		x.Offer(explore.Option{Name: string(trace.Restart), Node: p, Rate: 60, Down: true, Do: func(string) {
+			s.Restart(p)
+		}})
 	}
 	for i := range s.proposers {
 		p, next := labrpc.NodeID(i), 0
@@ -37,7 +39,8 @@ func (s *Synod) explore(x *explore.Scheduler) {
 				value, _ := strconv.Unquote(arg) // of Arg
 				s.Propose(p, value)
 			}})
-		x.Offer(explore.Option{Name: killAction, Node: p, Do: func(string) { // not at random: killed proposers do nothing
+		// Not at random, because killed proposers do nothing.
+		x.Offer(explore.Option{Name: killAction, Node: p, Do: func(string) {
 			s.Kill(p)
 			s.waitUntilIdle(p)
 		}})
@@ -64,7 +67,10 @@ func (s *Synod) states() [][]explore.State {
 	}
 	for _, a := range s.acceptors {
 		disk := s.checker.acceptors[int(a)].disk
-		all[a] = []explore.State{{Key: "promised", Value: fmt.Sprint(disk.Promised)}, {Key: "accepted", Value: acceptedText(disk.AcceptedNumber, disk.AcceptedValue)}}
+		all[a] = []explore.State{
+			{Key: "promised", Value: fmt.Sprint(disk.Promised)},
+			{Key: "accepted", Value: acceptedText(disk.AcceptedNumber, disk.AcceptedValue)},
+		}
 	}
 	return all
 }

@@ -70,7 +70,16 @@ type call struct {
 
 func (s *history) request(p, a int, method string, args any) call {
 	s.calls++
-	e := trace.Event{Kind: trace.Send, Node: p, Life: s.lives[p] + 1, From: p, To: a, Call: s.calls, Method: method, Payload: s.message(args)}
+	e := trace.Event{
+		Kind:    trace.Send,
+		Node:    p,
+		Life:    s.lives[p] + 1,
+		From:    p,
+		To:      a,
+		Call:    s.calls,
+		Method:  method,
+		Payload: s.message(args),
+	}
 	e.ID = s.add(e)
 	return call{s, e}
 }
@@ -88,21 +97,47 @@ func (s *history) accept(p, a int, n paxosapi.Number, value string) call {
 // deliver delivers the request.
 func (c call) deliver() call {
 	e := c.send
-	c.s.add(trace.Event{Kind: trace.Deliver, Node: e.To, Cause: e.ID, From: e.From, To: e.To, Call: e.Call, Method: e.Method})
+	c.s.add(trace.Event{
+		Kind:   trace.Deliver,
+		Node:   e.To,
+		Cause:  e.ID,
+		From:   e.From,
+		To:     e.To,
+		Call:   e.Call,
+		Method: e.Method,
+	})
 	return c
 }
 
 // reply sends the reply of the acceptor.
 func (c call) reply(reply any) trace.Event {
 	e := c.send
-	answer := trace.Event{Kind: trace.Send, Node: e.To, From: e.To, To: e.From, Call: e.Call, Reply: true, Method: e.Method, Payload: c.s.message(reply)}
+	answer := trace.Event{
+		Kind:    trace.Send,
+		Node:    e.To,
+		From:    e.To,
+		To:      e.From,
+		Call:    e.Call,
+		Reply:   true,
+		Method:  e.Method,
+		Payload: c.s.message(reply),
+	}
 	answer.ID = c.s.add(answer)
 	return answer
 }
 
 // deliverReply delivers a reply to the proposer.
 func (s *history) deliverReply(e trace.Event) {
-	s.add(trace.Event{Kind: trace.Deliver, Node: e.To, Cause: e.ID, From: e.From, To: e.To, Call: e.Call, Reply: true, Method: e.Method})
+	s.add(trace.Event{
+		Kind:   trace.Deliver,
+		Node:   e.To,
+		Cause:  e.ID,
+		From:   e.From,
+		To:     e.To,
+		Call:   e.Call,
+		Reply:  true,
+		Method: e.Method,
+	})
 }
 
 // save saves the state of an acceptor.
@@ -129,7 +164,12 @@ func (i image) Unmarshal(any) error { return errors.New("bytes of the lab's own"
 func (s *history) promises(p, a int, n, accepted paxosapi.Number, value string) {
 	c := s.prepare(p, a, n).deliver()
 	s.save(a, paxosapi.Saved{Promised: n, AcceptedNumber: accepted, AcceptedValue: value})
-	s.deliverReply(c.reply(&paxosapi.PrepareReply{Promised: true, Highest: n, AcceptedNumber: accepted, AcceptedValue: value}))
+	s.deliverReply(c.reply(&paxosapi.PrepareReply{
+		Promised:       true,
+		Highest:        n,
+		AcceptedNumber: accepted,
+		AcceptedValue:  value,
+	}))
 }
 
 // accepts sends an Accept to an acceptor, which accepts it.

@@ -31,8 +31,9 @@ const (
 var AllRules = []trace.Rule{
 	{
 		Name: OneValueChosen, Kind: trace.Safety,
-		Statement: "At most one value is chosen. A value is chosen when a majority of the acceptors has accepted the same proposal.",
-		Source:    "Lamport, Paxos Made Simple, §2.1",
+		Statement: "At most one value is chosen. A value is chosen when a majority of the acceptors has " +
+			"accepted the same proposal.",
+		Source: "Lamport, Paxos Made Simple, §2.1",
 	},
 	{
 		Name: ReturnedIsChosen, Kind: trace.Safety,
@@ -41,7 +42,8 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: PromiseKept, Kind: trace.Safety,
-		Statement:   "An acceptor that has promised or accepted a number never promises or accepts a smaller one, not even after a crash.",
+		Statement: "An acceptor that has promised or accepted a number never promises or accepts a smaller one, " +
+			"not even after a crash.",
 		Explanation: "The proposer with the larger number relies on it: it may already have chosen a value.",
 		Source:      "Lamport, Paxos Made Simple, §2.2",
 	},
@@ -53,7 +55,8 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: PromiseTells, Kind: trace.Safety,
-		Statement:   "A promise contains the proposal with the largest number that the acceptor has accepted, if there is one.",
+		Statement: "A promise contains the proposal with the largest number that the acceptor has accepted, " +
+			"if there is one.",
 		Explanation: "This is how a proposer finds a value that may have been chosen.",
 		Source:      "Lamport, Paxos Made Simple, §2.2",
 	},
@@ -70,19 +73,22 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: UniqueNumbers, Kind: trace.Safety,
-		Statement:   "Each number is used by only one proposer and for one value, and not again after a restart. Numbers start at 1.",
+		Statement: "Each number is used by only one proposer and for one value, and not again after a restart. " +
+			"Numbers start at 1.",
 		Explanation: "Otherwise two different proposals could not be distinguished.",
 		Source:      "Lamport, Paxos Made Simple, §2.5",
 	},
 	{
 		Name: MajorityOfDistinct, Kind: trace.Safety,
-		Statement:   "A proposer sends Accept only after a majority of the acceptors has promised its number. Each acceptor counts once.",
+		Statement: "A proposer sends Accept only after a majority of the acceptors has promised its number. " +
+			"Each acceptor counts once.",
 		Explanation: "Two majorities have an acceptor in common.",
 		Source:      "Lamport, Paxos Made Simple, §2.2",
 	},
 	{
 		Name: HighestAcceptedWins, Kind: trace.Safety,
-		Statement:   "A proposer proposes the value with the largest number in the promises of its majority. Only if they contain no value may it propose its own.",
+		Statement: "A proposer proposes the value with the largest number in the promises of its majority. " +
+			"Only if they contain no value may it propose its own.",
 		Explanation: "The value with the largest number may have been chosen.",
 		Source:      "Lamport, Paxos Made Simple, §2.2",
 	},

@@ -60,7 +60,8 @@ func Run[A paxosapi.Acceptor, P paxosapi.Proposer](t *testing.T, newAcceptor fun
 	newProposer func(*labrpc.Env, []labrpc.NodeID) P, o Setup, body func(s *Synod)) {
 	t.Helper()
 	b := Bench{Played: o.Played, Past: make(map[labrpc.NodeID]*paxosapi.Saved)}
-	names := append(simtest.Numbered("proposer", 0, o.Proposers), simtest.Numbered("acceptor", o.Proposers, o.Proposers+o.Acceptors)...)
+	names := simtest.Numbered("proposer", 0, o.Proposers)
+	names = append(names, simtest.Numbered("acceptor", o.Proposers, o.Proposers+o.Acceptors)...)
 	for a := range o.Acceptors {
 		id := labrpc.NodeID(o.Proposers + a)
 		b.Acceptors = append(b.Acceptors, id)
@@ -72,8 +73,14 @@ func Run[A paxosapi.Acceptor, P paxosapi.Proposer](t *testing.T, newAcceptor fun
 		o.Link.Delay = labrpc.Uniform(time.Millisecond, 5*time.Millisecond)
 	}
 	start := func(w *simtest.World) *Synod {
-		s := &Synod{World: w, checker: newChecker(b), acceptors: b.Acceptors, proposers: make([]paxosapi.Proposer, o.Proposers),
-			up: make([]bool, len(names)), proposals: make([]*attempt, o.Proposers)}
+		s := &Synod{
+			World:     w,
+			checker:   newChecker(b),
+			acceptors: b.Acceptors,
+			proposers: make([]paxosapi.Proposer, o.Proposers),
+			up:        make([]bool, len(names)),
+			proposals: make([]*attempt, o.Proposers),
+		}
 		w.Uses("number of proposers", simtest.Amount(o.Proposers))
 		w.Uses("Setup", struct{ Acceptors int }{o.Acceptors})
 		w.Check(trace.CheckerFunc(s.checker.observe), &s.sent)
@@ -104,7 +111,15 @@ func Run[A paxosapi.Acceptor, P paxosapi.Proposer](t *testing.T, newAcceptor fun
 	if len(o.Played) > 0 {
 		follow = nil
 	}
-	simtest.RunNodes(t, simtest.Options{Lab: lab, Rules: Rules, Nodes: len(names), Names: names, Link: o.Link, RealTime: o.RealTime}, start, follow, body)
+	options := simtest.Options{
+		Lab:      lab,
+		Rules:    Rules,
+		Nodes:    len(names),
+		Names:    names,
+		Link:     o.Link,
+		RealTime: o.RealTime,
+	}
+	simtest.RunNodes(t, options, start, follow, body)
 }
 
 // remember writes the state of an acceptor to its disk before the run.
@@ -139,7 +154,13 @@ func (s *Synod) Propose(p labrpc.NodeID, value string) {
 		current := s.proposals[p] == a // false if the proposer has crashed since
 		s.mu.Unlock()
 		if ok && current {
-			s.Net().Record(trace.Event{Kind: trace.State, Node: int(p), Key: returnsKey, Value: chosen, Text: byTheTest})
+			s.Net().Record(trace.Event{
+				Kind:  trace.State,
+				Node:  int(p),
+				Key:   returnsKey,
+				Value: chosen,
+				Text:  byTheTest,
+			})
 		}
 		s.mu.Lock()
 		defer s.mu.Unlock()
@@ -163,11 +184,7 @@ func (s *Synod) WaitForChosen(proposers ...labrpc.NodeID) string {
 	for _, p := range proposers {
 		for deadline := s.Now() + patience; !s.last(p).done; s.Sleep(5 * time.Millisecond) {
 			if s.Now() >= deadline {
-				if why := s.hopeless(p); why != "" {
-					s.Errorf("The test waits for the Propose of proposer %d, but %s", p, why)
-					s.FailNow()
-				}
-				s.Fail(s.sent.describe(p, Rules.Broken(Termination, "Propose of proposer %d has not returned after %v", p, patience)))
+				s.failUndecided(p)
 			}
 		}
 		if !s.last(p).ok {
@@ -175,19 +192,6 @@ func (s *Synod) WaitForChosen(proposers ...labrpc.NodeID) string {
 		}
 	}
 	return s.last(proposers[0]).chosen
-}
-
-// hopeless returns the reason why the Propose of a proposer cannot return under the present conditions, or "".
-func (s *Synod) hopeless(p labrpc.NodeID) string {
-	near := s.Net().Connected(p)
-	reached := slices.DeleteFunc(slices.Clone(s.acceptors), func(a labrpc.NodeID) bool { return !s.up[a] || !slices.Contains(near, a) })
-	switch {
-	case !s.up[p]:
-		return "it has crashed"
-	case 2*len(reached) <= len(s.acceptors):
-		return fmt.Sprintf("it can reach only %d of %d acceptors", len(reached), len(s.acceptors))
-	}
-	return ""
 }
 
 // ExpectUndecided fails the test with a violation of rule if the last Propose of
@@ -235,18 +239,23 @@ func (s *Synod) Kill(p labrpc.NodeID) {
 func (s *Synod) ExpectKilled(p labrpc.NodeID) {
 	s.waitUntilIdle(p)
 	if s.last(p).ok {
-		s.Failf(KilledIsSilent, "the Propose of proposer %d returned true, although the proposer was killed before a value could be chosen", p)
+		s.Failf(KilledIsSilent,
+			"the Propose of proposer %d returned true, although the proposer was killed before a value could be chosen",
+			p)
 	}
 	before := s.Sent(p, prepareMethod) + s.Sent(p, acceptMethod)
 	s.Sleep(5 * time.Second)
 	if more := s.Sent(p, prepareMethod) + s.Sent(p, acceptMethod) - before; more > 0 {
-		s.Fail(s.sent.describe(p, Rules.Broken(KilledIsSilent, "proposer %d has sent %d requests since it was killed and its Propose returned", p, more)))
+		b := Rules.Broken(KilledIsSilent,
+			"proposer %d has sent %d requests since it was killed and its Propose returned", p, more)
+		s.Fail(s.sent.describe(p, b))
 	}
 }
 
 // waitUntilIdle waits until the Propose of a killed proposer has returned.
 func (s *Synod) waitUntilIdle(p labrpc.NodeID) {
-	s.WaitFor(KilledIsSilent, fmt.Sprintf("the return of Propose on the killed proposer %d", p), patience, func() bool { return s.idle(p) })
+	what := fmt.Sprintf("the return of Propose on the killed proposer %d", p)
+	s.WaitFor(KilledIsSilent, what, patience, func() bool { return s.idle(p) })
 }
 
 // CutOff disconnects a proposer from acceptors. Requests that are on their way are

@@ -26,7 +26,9 @@ func BenchmarkJudges(b *testing.B) {
 				s.applies(p, known, rafttest.Command(known, 1))
 			}
 			if i%50 == 0 {
-				s.save(p, func(d *saved) { d.Log, d.LastIncludedIndex, d.LastIncludedTerm = d.Log[len(d.Log)-1:], i-1, 1 })
+				s.save(p, func(d *saved) {
+					d.Log, d.LastIncludedIndex, d.LastIncludedTerm = d.Log[len(d.Log)-1:], i-1, 1
+				})
 			}
 		}
 		s.after(10 * ms)

@@ -40,7 +40,8 @@ func (r *request) String() string {
 		default:
 			entries = fmt.Sprintf("entries %d to %d", r.index+1, r.last())
 		}
-		return text + fmt.Sprintf(" with PrevLogIndex %d, PrevLogTerm %d, %s and LeaderCommit %d", r.index, r.indexOf, entries, r.commit)
+		return text + fmt.Sprintf(" with PrevLogIndex %d, PrevLogTerm %d, %s and LeaderCommit %d",
+			r.index, r.indexOf, entries, r.commit)
 	}
 	return text + fmt.Sprintf(" up to index %d", r.index)
 }
@@ -83,7 +84,9 @@ func (c *Cluster) causeOf(l lack) (w cause) {
 	}
 	for _, m := range c.calls() {
 		if m.HandlerWasRunning() {
-			w.Show(m.Expired, "first call that timed out because the handler had not returned: server %d sent server %d %v", m.from, m.to, m.request)
+			w.Show(m.Expired,
+				"first call that timed out because the handler had not returned: server %d sent server %d %v",
+				m.from, m.to, m.request)
 			break
 		}
 	}
@@ -118,7 +121,8 @@ func (c *Cluster) lastRequest(to labrpc.NodeID, vote bool) (w cause) {
 // if a test has failed, to find the cause. In [Patience] election timeouts a cluster has a few
 // thousand of them.
 func newRecent() *trace.Record {
-	return &trace.Record{Keep: 1 << 14, Only: func(e *trace.Event) bool { return e.Method != "" || e.Kind == trace.Apply }}
+	isRecorded := func(e *trace.Event) bool { return e.Method != "" || e.Kind == trace.Apply }
+	return &trace.Record{Keep: 1 << 14, Only: isRecorded}
 }
 
 // A call is a request and its result.
@@ -142,7 +146,7 @@ func (c *Cluster) calls() (calls []*call) {
 	}
 	for _, m := range c.recent.Calls(0) {
 		if r := s.requests[m.Event.Call]; r != nil {
-			calls = append(calls, &call{m, r, r.replyTo(m)})
+			calls = append(calls, &call{Call: m, request: r, reply: r.replyTo(m)})
 		}
 	}
 	return calls
@@ -157,4 +161,21 @@ func (r *request) replyTo(m *trace.Call) *reply {
 	}
 	m.Returned = nil // it cannot be decoded
 	return nil
+}
+
+// with adds a server and an event to the evidence of b, which may be nil.
+func with(b *trace.RuleError, node int, event int64) *trace.RuleError {
+	if b == nil {
+		return nil
+	}
+	if node >= 0 && !slices.Contains(b.Nodes, node) {
+		b.Nodes = append(b.Nodes, node)
+	}
+	b.Cite(event)
+	return b
+}
+
+// acknowledged reports whether the sender of an AppendEntries or InstallSnapshot has received a reply that confirms it.
+func (m *call) acknowledged() bool {
+	return m.Returned != nil && (m.reply.yes || m.kind == installRequest)
 }

@@ -1,228 +1,83 @@
 package rafttest
 
 import (
-	"cmp"
-	"fmt"
 	"slices"
-	"time"
 
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/labrpc"
 	"distlabs/labrpc/trace"
 )
 
-// fits reports whether a server had to accept an AppendEntries, and why, as far as
-// earlier messages show it.
-func fits(calls []*call, asked *call) (ok bool, why string) {
-	terms := make(map[raftapi.Index]raftapi.Term) // of the entries that the server has accepted
-	last, term := 0, 0
-	for _, m := range calls {
-		if m == asked {
-			break
-		}
-		if m.to != asked.to || m.reply == nil {
-			continue
-		}
-		term = max(term, m.reply.term)
-		if m.kind != appendRequest || !m.reply.yes {
-			continue
-		}
-		for _, e := range m.entries {
-			if e.index > last || terms[e.index] != e.term {
-				terms[e.index], last = e.term, e.index
-			}
-		}
-	}
+// The functions in this file describe the violations that check_log.go has found.
+
+func entriesDiffer(e *trace.Event, n entry, old *placed, verb string) *trace.RuleError {
+	b := Rules.BrokenAt(LogMatching, e,
+		"the entry with index %d and term %d is %v, as server %d %s it, but %v on server %d",
+		n.index, n.term, n, e.Node, verb, old.entry, old.node)
+	return with(b, old.node, old.event)
+}
+
+func predecessorsDiffer(e *trace.Event, n entry, before raftapi.Term, old *placed, verb string) *trace.RuleError {
+	b := Rules.BrokenAt(LogMatching, e,
+		"the entry with index %d and term %d follows one of term %d, as server %d %s it, "+
+			"but one of term %d on server %d",
+		n.index, n.term, before, e.Node, verb, old.before, old.node)
+	return with(b, old.node, old.event)
+}
+
+func keptEntryAfterConflict(
+	e *trace.Event, m *serverView, was *image, n entry, before, previous raftapi.Term,
+) *trace.RuleError {
+	b := Rules.BrokenAt(ConflictRemoved, e,
+		"server %d saved an entry with index %d and term %d in place of one with term %d, "+
+			"but kept the old entry with index %d and term %d after it",
+		m.id, n.index-1, before, previous, n.index, n.term)
+	return with(b, m.id, was.event)
+}
+
+// removedWithoutConflict describes the removal of the entry old, which is in was and not in d. It names the rule that
+// fits the occasion: a restart, a leader's own log, a snapshot or an AppendEntries.
+func removedWithoutConflict(e *trace.Event, m *serverView, d, was *image, old entry) *trace.RuleError {
+	follows := slices.ContainsFunc(m.recent, func(r *request) bool { return r.term == d.term })
+	restarted := was == m.restored && d.kept == 0 && d.base == was.base
+	candidate := d.term == was.term && d.vote == labrpc.NodeID(m.id) && m.ballots[d.term] != nil
+	var b *trace.RuleError
 	switch {
-	case asked.term < term:
-		return false, fmt.Sprintf("its term was %d", term)
-	case asked.index > last:
-		return false, fmt.Sprintf("its log ended at index %d", last)
-	case terms[asked.index] != asked.indexOf:
-		return false, fmt.Sprintf("its entry at index %d was of term %d", asked.index, terms[asked.index])
-	case asked.index == 0:
-		return true, "any log matches PrevLogIndex 0"
+	case restarted:
+		b = Rules.BrokenAt(PersistBeforePromise, e,
+			"server %d has forgotten its log in a restart: the entry with index %d and term %d was on its disk, "+
+				"and the log that it saved next has no entry from before",
+			m.id, old.index, old.term).
+			Because("A server that restarts must read its term, its vote and its log from its disk.")
+	case candidate && !follows:
+		b = Rules.BrokenAt(LeaderAppendOnly, e,
+			"server %d, a candidate or the leader of term %d, removed the entry with index %d and term %d from its log",
+			m.id, d.term, old.index, old.term)
+	case d.base != was.base:
+		b = Rules.BrokenAt(SnapshotKeepsWhatFollows, e,
+			"server %d removed the entry with index %d and term %d when it saved a snapshot up to index %d, "+
+				"but no message that it received conflicts with this entry",
+			m.id, old.index, old.term, d.base)
+	default:
+		b = Rules.BrokenAt(AppendKeepsWhatFits, e,
+			"server %d removed the entry with index %d and term %d from its log, "+
+				"but no message that it received conflicts with this entry",
+			m.id, old.index, old.term)
+		m.withRequest(b, anyRequest)
 	}
-	return true, fmt.Sprintf("it had the entry with index %d and term %d", asked.index, asked.indexOf)
+	return with(b, m.id, was.event)
 }
 
-// lostEntry describes the first entry that a server had acknowledged to a leader
-// and that was missing when the same leader referred to it in the same term. A
-// request that the server handled in between may have deleted it.
-func lostEntry(calls []*call) (w cause) {
-	var replies []*reply
-	for _, m := range calls {
-		if m.kind == appendRequest {
-			replies = append(replies, m.replies...)
+// withRequest adds the last request of a leader that the server has received, and
+// for which match returns true, to the details and the evidence of b. It returns b.
+func (m *serverView) withRequest(b *trace.RuleError, match func(r *request) bool) *trace.RuleError {
+	for _, r := range slices.Backward(m.recent) {
+		if match(r) {
+			b.Show(nil, "it had received from server %d: %v", r.from, r)
+			return with(b, r.from, r.event)
 		}
 	}
-	slices.SortFunc(replies, func(a, b *reply) int { return cmp.Compare(a.event, b.event) })
-
-	type link struct {
-		from, to int
-		term     raftapi.Term
-	}
-	acknowledged := make(map[link]*reply) // the last one with the largest index
-	older := make(map[link]*reply)        // after it, to a request that ends before this index
-	for _, r := range replies {
-		m := r.to
-		at := link{m.from, m.to, m.term}
-		had, old := acknowledged[at], older[at]
-		switch {
-		case r.yes && (had == nil || m.last() >= had.to.last()):
-			acknowledged[at], older[at] = r, nil
-		case r.yes && (old == nil || len(m.entries) > 0):
-			older[at] = r
-		case !r.yes && r.term == m.term && had != nil && m.index <= had.to.last() && m.event > had.event:
-			w.Cite(had.event, r.event)
-			w.Show(nil, "server %d had acknowledged entry %d to server %d at %s, but no longer had it at %s", m.to, m.index, m.from, trace.Seconds(had.at), trace.Seconds(r.at))
-			if old != nil {
-				w.Cite(old.to.event, old.event)
-				w.Show(nil, "in between, at %s, it replied Success=true to an older request, which must not delete entries: %v", trace.Seconds(old.at), old.to)
-			}
-			return w
-		}
-	}
-	return w
+	return b
 }
 
-// replicationTo adds the last request with which a leader has replicated its log to one of
-// several servers that lack an entry. If the entry has been acknowledged by other servers, it
-// adds that.
-func (c *Cluster) replicationTo(w *cause, lack Group, at Proposal) {
-	calls := c.calls()
-	var have Group
-	var last *call // to the first other server in lack
-	var commit raftapi.Index
-	to := slices.IndexFunc(lack, func(p labrpc.NodeID) bool { return p != at.Server })
-	for _, m := range calls {
-		if at.Server != raftapi.Nobody && m.from != int(at.Server) || m.kind == voteRequest || m.term < at.Term {
-			continue
-		}
-		commit = max(commit, m.commit)
-		if p := labrpc.NodeID(m.to); m.Returned != nil && (m.reply.yes || m.kind == installRequest) && m.last() >= at.Index && !have.has(p) {
-			have = append(have, p)
-		}
-		onItsWay := m.reply == nil && c.Now()-m.at < c.Heartbeat()
-		if to >= 0 && m.to == int(lack[to]) && (last == nil || !onItsWay) {
-			last = m
-		}
-	}
-	slices.Sort(have)
-	if len(have) > 0 && commit < at.Index {
-		w.Show(nil, "%v confirmed the entry with index %d to server %d, whose LeaderCommit is %d", have, at.Index, at.Server, commit)
-	}
-	if last != nil {
-		w.Show(last.Event, "last request of server %d to server %d: %s", last.from, last.to, last.text())
-		repeatedSnapshot(w, calls, last)
-	} else if to >= 0 && !c.foreign && at.Server != raftapi.Nobody {
-		w.Show(nil, "server %d has sent no AppendEntries to server %d", at.Server, lack[to])
-	}
-}
-
-// repeatedSnapshot explains that the last request of a leader is a snapshot which the follower has
-// acknowledged several times before, if this is the case.
-func repeatedSnapshot(w *cause, calls []*call, last *call) {
-	var acknowledged []*call
-	for _, m := range calls {
-		link := m.from == last.from && m.to == last.to
-		same := link && m.kind == installRequest && m.term == last.term && m.index == last.index
-		if same && m.Returned != nil && m.reply.term <= m.term && m.Returned.ID < last.event {
-			acknowledged = append(acknowledged, m)
-		}
-	}
-	if last.kind != installRequest || len(acknowledged) < 3 {
-		return
-	}
-	first := acknowledged[0].Returned
-	w.Show(first, "server %d has acknowledged this snapshot %d times since %s", last.to, len(acknowledged), first.Time())
-	w.Why = "After the reply to a snapshot, nextIndex must be above the last index of the snapshot, even if matchIndex " +
-		"does not change. A late refusal must not move nextIndex below matchIndex + 1."
-}
-
-// confirmed describes how much of its log each of these servers has confirmed to a
-// leader.
-func (c *Cluster) confirmed(leader labrpc.NodeID, servers Group) (w cause) {
-	match := make(map[labrpc.NodeID]raftapi.Index)
-	for _, m := range c.calls() {
-		if m.from == int(leader) && m.kind != voteRequest && m.Returned != nil && (m.reply.yes || m.kind == installRequest) {
-			match[labrpc.NodeID(m.to)] = max(match[labrpc.NodeID(m.to)], m.last())
-		}
-	}
-	for _, p := range servers {
-		switch {
-		case p == leader:
-		case !c.Up(p):
-			w.Show(nil, "server %d is down", p)
-		default:
-			w.Show(nil, "server %d has confirmed the log of server %d up to index %d", p, leader, match[p])
-		}
-	}
-	return w
-}
-
-// firstRepeat describes the first request with which a leader sent a follower
-// entries that the follower had already confirmed, or nothing new less than a
-// heartbeat interval after another one.
-func (c *Cluster) firstRepeat(since time.Duration) (w cause) {
-	type link struct{ from, to int }
-	last := make(map[link]*call)
-	calls := c.calls()
-	for i, m := range calls {
-		if m.kind != appendRequest || m.at < since {
-			continue
-		}
-		at := link{m.from, m.to}
-		for _, b := range calls[:i] {
-			if len(m.entries) > 0 && b.kind == appendRequest && at == (link{b.from, b.to}) && b.term == m.term && b.last() > m.index &&
-				b.Returned != nil && b.Returned.ID < m.ID && b.reply.yes {
-				w.Show(b.Returned, "server %d had confirmed the log of server %d up to index %d at %s", m.to, m.from, b.last(), b.Returned.Time())
-				w.Show(m.Event, "later, server %d sent it entry %d again: %s", m.from, m.index+1, m.text())
-				return w
-			}
-		}
-		before := last[at]
-		last[at] = m
-		if before == nil || before.term != m.term || before.reply != nil && !before.reply.yes || m.last() > before.last() || m.commit > before.commit {
-			continue
-		}
-		if gap := m.at - before.at; gap < c.Heartbeat()*4/5 {
-			w.Show(before.Event, "first unnecessary request: server %d sent server %d %s", m.from, m.to, m.text())
-			w.Show(m.Event, "%v before, it had sent %s", gap.Round(ms), before.text())
-			return w
-		}
-	}
-	return w
-}
-
-// stepsBack describes the first steps with which a leader went back by one entry
-// at a time.
-func (c *Cluster) stepsBack(follower labrpc.NodeID, since time.Duration) (w cause) {
-	var refused []*call // successive steps
-	for _, m := range c.calls() {
-		if m.kind != appendRequest || m.to != int(follower) || m.at < since || m.reply == nil || m.reply.yes {
-			continue
-		}
-		if n := len(refused); n > 0 && (m.term != refused[n-1].term || m.index != refused[n-1].index-1) {
-			refused = nil
-		}
-		if refused = append(refused, m); len(refused) == 3 {
-			w.Show(refused[1].Event, "server %d went back by one entry for each refusal of server %d: PrevLogIndex %d at %s, then %d, then %d",
-				m.from, m.to, refused[0].index, trace.Seconds(refused[0].at), refused[1].index, m.index)
-			return w
-		}
-	}
-	return w
-}
-
-// confirmations describes when the followers have confirmed the entry at an index.
-func (c *Cluster) confirmations(index raftapi.Index) (w cause) {
-	known := make(map[int]bool)
-	for _, m := range c.calls() {
-		if m.kind == appendRequest && m.Returned != nil && m.reply.yes && m.last() >= index && !known[m.to] {
-			known[m.to] = true
-			w.Show(m.Returned, "server %d confirmed index %d to server %d at %s", m.to, index, m.from, m.Returned.Time())
-		}
-	}
-	return w
-}
+func anyRequest(*request) bool { return true }

@@ -14,7 +14,11 @@ func TestRefusedVotes(t *testing.T) {
 	request := func(kind requestKind, from, term, index, indexOf int, yes bool) *call {
 		event += 2
 		r := &request{kind: kind, event: event - 1, from: from, to: 1, term: term, index: index, indexOf: indexOf}
-		return &call{&trace.Call{Event: &trace.Event{ID: event - 1}}, r, &reply{event: event, to: r, term: term, yes: yes}}
+		return &call{
+			Call:    &trace.Call{Event: &trace.Event{ID: event - 1}},
+			request: r,
+			reply:   &reply{event: event, to: r, term: term, yes: yes},
+		}
 	}
 	logs := "the last entry of the voter has index 3 and term 2, that of the candidate index 3 and term 2"
 	for _, c := range []struct {
@@ -22,11 +26,31 @@ func TestRefusedVotes(t *testing.T) {
 		calls []*call // the last one is the refused vote
 		want  string
 	}{
-		{"nothing else", []*call{request(voteRequest, 0, 2, 0, 0, false)}, ""},
-		{"another candidate", []*call{request(voteRequest, 2, 2, 0, 0, false), request(voteRequest, 0, 2, 0, 0, false)}, ", because no other candidate had the vote of term 2"},
-		{"a candidate of another term", []*call{request(voteRequest, 2, 1, 0, 0, true), request(voteRequest, 0, 2, 0, 0, false)}, ""},
-		{"equal logs", []*call{request(appendRequest, 2, 2, 3, 2, true), request(voteRequest, 0, 3, 3, 2, false)}, ", because " + logs},
-		{"the voter has a newer log", []*call{request(appendRequest, 2, 2, 4, 2, true), request(voteRequest, 0, 3, 3, 2, false)}, ""},
+		{
+			name:  "nothing else",
+			calls: []*call{request(voteRequest, 0, 2, 0, 0, false)},
+			want:  "",
+		},
+		{
+			name:  "another candidate",
+			calls: []*call{request(voteRequest, 2, 2, 0, 0, false), request(voteRequest, 0, 2, 0, 0, false)},
+			want:  ", because no other candidate had the vote of term 2",
+		},
+		{
+			name:  "a candidate of another term",
+			calls: []*call{request(voteRequest, 2, 1, 0, 0, true), request(voteRequest, 0, 2, 0, 0, false)},
+			want:  "",
+		},
+		{
+			name:  "equal logs",
+			calls: []*call{request(appendRequest, 2, 2, 3, 2, true), request(voteRequest, 0, 3, 3, 2, false)},
+			want:  ", because " + logs,
+		},
+		{
+			name:  "the voter has a newer log",
+			calls: []*call{request(appendRequest, 2, 2, 4, 2, true), request(voteRequest, 0, 3, 3, 2, false)},
+			want:  "",
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			require.Equal(t, c.want, whyVote(c.calls, c.calls[len(c.calls)-1]))

@@ -1,268 +1,99 @@
 package rafttest
 
 import (
-	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 
 	"distlabs/lab4-raft/raftapi"
-	"distlabs/labrpc"
 	"distlabs/labrpc/trace"
 )
 
-// lastElection describes the last election among the servers of a group, and why
-// it has not resulted in a leader for all of them.
-func (c *Cluster) lastElection(g Group) (w cause) {
-	calls := c.calls()
-	for _, m := range slices.Backward(calls) {
-		if p := labrpc.NodeID(m.from); m.kind == voteRequest && g.has(p) && !c.scripted(p) {
-			c.describeElection(&w, calls, m, g)
-			return w
-		}
+// The functions in this file describe the violations that check_votes.go has found.
+
+func votedTwice(e *trace.Event, m *serverView, term raftapi.Term, g, old givenVote) *trace.RuleError {
+	what := "requested votes for itself"
+	if !g.own {
+		what = fmt.Sprintf("granted its vote to server %d", g.candidate)
 	}
-	if !c.foreign {
-		w.Show(nil, "%v: no RequestVote was sent", g)
+	again := ""
+	if old.life != g.life {
+		again = " before it crashed"
 	}
-	return w
+	b := Rules.BrokenAt(OneVotePerTerm, e, "server %d %s in term %d, but it had voted for server %d at %s%s",
+		m.id, what, term, old.candidate, trace.Seconds(old.at), again)
+	with(b, m.id, old.event)
+	with(b, int(old.candidate), 0)
+	return with(b, int(g.candidate), 0)
 }
 
-// describeElection describes the election of a request, and the results of the
-// candidate's requests to the other servers of a group.
-func (c *Cluster) describeElection(w *cause, calls []*call, last *call, g Group) {
-	first := last
-	for _, m := range calls {
-		if m.kind == voteRequest && m.from == last.from && m.term == last.term {
-			first = m
-			break
-		}
-	}
-	after := ""
-	if e, what := lastRestart(calls, first); e != nil && first.at-e.At < cmp.Or(c.o.Timing.ElectionMin, usualMin) {
-		after = fmt.Sprintf(", only %v after %s", (first.at - e.At).Round(ms), what)
-		w.Cite(e.ID)
-	}
-	since := ""
-	if c.Now()-last.at > 2*c.Timeout() {
-		since = "; no server has sent RequestVote since " + trace.Seconds(last.at)
-	}
-	w.Show(first.Event, "last election: at %s server %d requested votes for term %d%s%s", trace.Seconds(first.at), first.from, first.term, after, since)
-
-	results := make(map[string]Group)
-	var order []string
-	for _, p := range c.Living(g) {
-		if int(p) == first.from {
-			continue
-		}
-		what := c.voteOf(w, calls, first, p)
-		if results[what] == nil {
-			order = append(order, what)
-		}
-		results[what] = append(results[what], p)
-	}
-	for _, what := range order {
-		w.Show(nil, "%v: %s", results[what], what)
-	}
+func votedForOlderLog(e *trace.Event, m *serverView, r *request, came int64) *trace.RuleError {
+	last := m.saved.last()
+	b := Rules.BrokenAt(VoteUpToDate, e,
+		"server %d, whose last entry has index %d and term %d, voted in term %d for server %d, "+
+			"whose last entry has index %d and term %d",
+		m.id, last.index, last.term, r.term, r.from, r.index, r.indexOf)
+	return with(b, r.from, came)
 }
 
-// lastRestart returns the last event before an election that must have restarted
-// the election timer of the candidate, and its description.
-func lastRestart(calls []*call, election *call) (last *trace.Event, what string) {
-	for _, m := range calls {
-		switch {
-		case m.to != election.from || m.term >= election.term || m.from == m.to || last != nil && m.term < election.term-1:
-		case m.kind != voteRequest && m.Arrived != nil && m.Arrived.ID < election.event && (m.reply == nil || m.reply.term <= m.term):
-			if last == nil || last.ID < m.Arrived.ID {
-				last, what = m.Arrived, fmt.Sprintf("the %v of server %d had arrived", m.kind, m.from)
+func claimedNewerLog(e *trace.Event, m *serverView, r *request) *trace.RuleError {
+	b := Rules.BrokenAt(VoteUpToDate, e,
+		"server %d requested votes in term %d with a last entry of index %d and term %d, "+
+			"but its most up-to-date log ends with index %d and term %d",
+		m.id, r.term, r.index, r.indexOf, m.newest.index, m.newest.term)
+	return with(b, m.id, m.saved.event)
+}
+
+func electedBeforeOwnVoteSaved(e *trace.Event, m *serverView, term raftapi.Term, b *ballot) *trace.RuleError {
+	out := Rules.BrokenAt(PersistBeforePromise, e,
+		"server %d became the leader of term %d before its vote for itself was on disk", m.id, term)
+	return with(out, m.id, b.event)
+}
+
+// electedWithoutMajority also names the votes that the candidate may have counted wrongly: repeated ones, and late
+// ones of earlier terms. mine is whether its own vote counts.
+func electedWithoutMajority(
+	e *trace.Event, m *serverView, term raftapi.Term, config *raftapi.Config, b *ballot, mine bool,
+) *trace.RuleError {
+	voters := slices.Sorted(maps.Keys(b.votes))
+	out := Rules.BrokenAt(ElectionQuorum, e,
+		"server %d became the leader of term %d with %s, which is not a majority of %s",
+		m.id, term, votesText(voters, mine), configText(config))
+	if len(config.New) > 0 {
+		out.Because("A joint configuration needs a majority of Old and a majority of New. " +
+			"It applies as soon as it is in the log.")
+	}
+	with(out, m.id, b.event)
+	for _, p := range voters {
+		with(out, int(p), b.votes[p])
+		if n := b.replies[p]; n > 1 {
+			out.Show(nil, "server %d has granted its vote in %d replies, which count as one vote", p, n)
+		}
+	}
+	for _, t := range slices.Sorted(maps.Keys(m.ballots)) {
+		var late Group
+		for _, p := range slices.Sorted(maps.Keys(m.ballots[t].votes)) {
+			if event := m.ballots[t].votes[p]; t < term && event > b.event {
+				late = append(late, p)
+				with(out, int(p), event)
 			}
-		case m.kind == voteRequest && m.Arrived != nil && m.reply != nil && m.reply.yes && m.reply.event < election.event:
-			if last == nil || last.ID < m.Arrived.ID {
-				last, what = m.Arrived, fmt.Sprintf("the RequestVote of server %d had arrived, which it granted", m.from)
-			}
+		}
+		if late != nil {
+			out.Show(nil, "votes of %v for term %d arrived in term %d, in which they do not count", late, t, term)
 		}
 	}
-	return last, what
+	return out
 }
 
-// voteOf describes how a server has reacted to the requests of a candidate.
-func (c *Cluster) voteOf(w *cause, calls []*call, election *call, voter labrpc.NodeID) string {
-	var best *call
-	rank := func(m *call) int {
-		switch {
-		case m == nil:
-			return 0
-		case m.Returned != nil:
-			return 4
-		case m.reply != nil:
-			return 3
-		case m.Arrived != nil:
-			return 2
-		}
-		return 1
-	}
-	for _, m := range calls {
-		if m.kind == voteRequest && m.from == election.from && m.term == election.term && m.to == int(voter) && rank(m) > rank(best) {
-			best = m
-		}
-	}
+// votesText describes the votes of a candidate.
+func votesText(voters Group, own bool) string {
 	switch {
-	case best == nil:
-		return "no RequestVote was sent to it"
-	case best.HandlerWasRunning():
-		w.Cite(best.Expired.ID)
-		return fmt.Sprintf("no reply, because the handler of RequestVote had not returned at %s", best.Expired.Time())
-	case best.Arrived == nil:
-		return "the RequestVote has not arrived"
-	case best.reply == nil:
-		return "no reply, although the RequestVote arrived at " + best.Arrived.Time()
-	case best.reply.yes && best.Returned == nil:
-		return "vote granted, but the reply has not arrived"
-	case best.reply.yes:
-		for _, m := range calls {
-			if m.from == election.from && m.term > election.term && m.event < best.Returned.ID {
-				return fmt.Sprintf("vote granted, but the reply arrived at %s, when the candidate was in term %d", best.Returned.Time(), m.term)
-			}
-		}
-		return "vote granted"
+	case len(voters) == 0 && own:
+		return "only its own vote"
+	case len(voters) == 0:
+		return "no vote"
+	case own:
+		return fmt.Sprintf("its own vote and the votes of %v", voters)
 	}
-	if why := mustRefuse(calls, best); why != "" {
-		return "vote refused, because " + why
-	}
-	if best.reply.term == 0 {
-		return "vote refused, but " + termNotSet
-	}
-	if why := mayGrant(calls, best); why != "" {
-		return "vote refused, although " + why
-	}
-	return "vote refused"
-}
-
-// mustRefuse returns the reason why a server must refuse the vote that it was
-// asked for, as far as earlier messages show one, or "".
-func mustRefuse(calls []*call, asked *call) string {
-	if asked.reply.term > asked.term {
-		return fmt.Sprintf("the term was already %d", asked.reply.term)
-	}
-	for _, m := range calls {
-		if m.event > asked.reply.event {
-			break
-		}
-		switch {
-		case m.kind == voteRequest && m.term == asked.term && m.from == asked.to:
-			return "the voter was a candidate in the same term"
-		case m.kind == voteRequest && m.term == asked.term && m.from != asked.from && m.to == asked.to && m.reply != nil && m.reply.yes:
-			return fmt.Sprintf("server %d had the vote of term %d", m.from, m.term)
-		}
-	}
-	if log := knownLog(calls, asked); log.newer(place{asked.index, asked.indexOf}) {
-		return lastEntries(log, asked)
-	}
-	return ""
-}
-
-// knownLog returns the last entry that a voter had when it replied, as far as earlier messages show it.
-func knownLog(calls []*call, asked *call) (log place) {
-	for _, m := range calls {
-		if m.event > asked.reply.event {
-			break
-		}
-		switch {
-		case m.kind == voteRequest && m.from == asked.to:
-			log = place{m.index, m.indexOf}
-		case m.kind == appendRequest && m.to == asked.to && m.reply != nil && m.reply.yes:
-			if t, _ := m.termOf(m.last()); (place{m.last(), t}).newer(log) {
-				log = place{m.last(), t}
-			}
-		}
-	}
-	return log
-}
-
-func lastEntries(log place, asked *call) string {
-	return fmt.Sprintf("the last entry of the voter has index %d and term %d, that of the candidate index %d and term %d", log.index, log.term, asked.index, asked.indexOf)
-}
-
-// mayGrant returns what a server may have taken for a reason to refuse its vote, and why it is none: another
-// candidate that did not have the vote, or a log that is not more up to date. Without either it returns "".
-func mayGrant(calls []*call, asked *call) string {
-	for _, m := range calls {
-		if m.event < asked.reply.event && m.kind == voteRequest && m.term == asked.term && m.from != asked.from && m.to == asked.to {
-			return fmt.Sprintf("no other candidate had the vote of term %d", asked.term)
-		}
-	}
-	if log := knownLog(calls, asked); log != (place{}) {
-		return lastEntries(log, asked)
-	}
-	return ""
-}
-
-// whyVote returns the reason why the reply to a RequestVote is wrong, as far as
-// earlier messages show one, or "".
-func whyVote(calls []*call, asked *call) string {
-	if asked == nil || asked.kind != voteRequest || asked.reply == nil {
-		return ""
-	}
-	switch why := mustRefuse(calls, asked); {
-	case asked.reply.yes && why != "":
-		return ", because " + why
-	case !asked.reply.yes && why == "":
-		if why = mayGrant(calls, asked); why != "" {
-			return ", because " + why
-		}
-	}
-	return ""
-}
-
-// firstElection describes the first election in a term above the given one, and
-// the last message before it that restarted the candidate's timer. Without one it
-// returns "".
-func (c *Cluster) firstElection(after raftapi.Term) (what string, w cause) {
-	calls := c.calls()
-	for _, m := range calls {
-		if m.kind != voteRequest || m.term <= after {
-			continue
-		}
-		what = fmt.Sprintf("server %d started an election for term %d at %s", m.from, m.term, trace.Seconds(m.at))
-		w.Cite(m.event)
-		if e, why := lastRestart(calls, m); e != nil {
-			w.Show(e, "%v before, at %s, %s", (m.at - e.At).Round(ms), trace.Seconds(e.At), why)
-		}
-		return what, w
-	}
-	return "", w
-}
-
-// electionOf describes the election of a candidate in a term.
-func (c *Cluster) electionOf(candidate labrpc.NodeID, term raftapi.Term) (w cause) {
-	calls := c.calls()
-	for _, m := range calls {
-		if m.kind == voteRequest && m.from == int(candidate) && m.term == term {
-			c.describeElection(&w, calls, m, c.All())
-			break
-		}
-	}
-	return w
-}
-
-// deposed fails the test because a server no longer leads its term, and names the
-// first election after this term.
-func (c *Cluster) deposed(rule string, leader labrpc.NodeID, term raftapi.Term, although string) {
-	what, w := c.firstElection(term)
-	if what == "" {
-		what = "now " + c.states(c.All())
-	}
-	c.fail(w, rule, "server %d was the leader of term %d, and %s, but %s", leader, term, although, what)
-}
-
-// firstVoter describes the first reply with which a server of the leader's
-// configuration adopted the larger term of a RequestVote. Without one it returns
-// "".
-func (c *Cluster) firstVoter(leader labrpc.NodeID, term raftapi.Term) (what string, w cause) {
-	config := c.Config(leader)
-	for _, m := range c.calls() {
-		if m.kind == voteRequest && m.reply != nil && m.reply.term > term && (config == nil || slices.Contains(config.Old, labrpc.NodeID(m.to))) {
-			w.Cite(m.event, m.reply.event)
-			return fmt.Sprintf("server %d adopted the term of server %d, which sent it %v", m.to, m.from, m.request), w
-		}
-	}
-	return "", w
+	return fmt.Sprintf("the votes of %v", voters)
 }

@@ -42,9 +42,9 @@ func (s *view) checkApplied(e *trace.Event) *trace.RuleError {
 		*v = service{last: m.saved.base, unknown: s.noDisks && len(m.saved.snapshot) > 0}
 	case trace.Apply:
 		if e.Text != "" {
-			return s.restores(e, v, int(e.N))
+			return s.checkRestore(e, v, int(e.N))
 		}
-		return s.executes(e, v, int(e.N))
+		return s.checkExecution(e, v, int(e.N))
 	}
 	return nil
 }
@@ -63,69 +63,72 @@ func (s *view) forgetApplied(m *serverView) {
 	}
 }
 
-func (s *view) restores(e *trace.Event, v *service, index raftapi.Index) *trace.RuleError {
+// advance records that the service has received a command or a snapshot that ends at index.
+func (v *service) advance(index raftapi.Index, e *trace.Event) {
+	v.last = index
+	v.event = e.ID
+	v.unknown = false
+}
+
+// checkRestore checks [SnapshotNeverGoesBack]: a snapshot that a service receives must not end before the last
+// index that the service has executed.
+func (s *view) checkRestore(e *trace.Event, v *service, index raftapi.Index) *trace.RuleError {
 	if index < v.last {
-		b := Rules.BrokenAt(SnapshotNeverGoesBack, e, "the service of server %d received a snapshot up to index %d after the command at index %d", e.Node, index, v.last)
-		return with(b, e.Node, v.event)
+		return restoredOlderSnapshot(e, v, index)
 	}
-	v.last, v.event, v.unknown = index, e.ID, false
+	v.advance(index, e)
 	return nil
 }
 
-func (s *view) executes(e *trace.Event, v *service, index raftapi.Index) *trace.RuleError {
-	if index <= v.last && (!v.unknown || v.event != 0) {
-		b := Rules.BrokenAt(AppliesInOrder, e, "server %d applied the command at index %d after the one at index %d", e.Node, index, v.last)
-		if v.event == 0 {
-			b = Rules.BrokenAt(AppliesInOrder, e, "server %d applied the command at index %d, but it started with a snapshot up to index %d", e.Node, index, v.last)
-		}
-		with(b, e.Node, v.event)
-		return s.server(e.Node).withRequest(b, func(r *request) bool { return r.kind == appendRequest && r.commit < v.last })
+// checkExecution checks a command that a service receives. Its index must be larger than the one before
+// ([AppliesInOrder]). At each index, all services must execute the same command, or all must skip the index
+// ([StateMachineSafety]).
+func (s *view) checkExecution(e *trace.Event, v *service, index raftapi.Index) *trace.RuleError {
+	lastIsKnown := !v.unknown || v.event != 0
+	if lastIsKnown && index <= v.last {
+		return s.appliedOutOfOrder(e, v, index)
 	}
-	command, err := commandOf(e)
+	now, err := executionOf(e)
 	if err != nil {
-		return Rules.BrokenAt(MessageIsReadable, e, "the command that server %d applied at index %d cannot be decoded: %v", e.Node, index, err)
+		return Rules.BrokenAt(MessageIsReadable, e,
+			"the command that server %d applied at index %d cannot be decoded: %v", e.Node, index, err)
 	}
-	hash, err := hashOfCommand(command)
-	if err != nil {
-		return Rules.BrokenAt(MessageIsReadable, e, "the command that server %d applied at index %d cannot be decoded: %v", e.Node, index, err)
-	}
-	now := execution{hash, command, e.Node, e.ID}
 	if !v.unknown {
-		for i := v.last + 1; i < index; i++ {
-			if b := s.passes(e, i, now); b != nil {
+		for skipped := v.last + 1; skipped < index; skipped++ {
+			if b := s.checkSkip(e, skipped, now); b != nil {
 				return b
 			}
 		}
 	}
-	v.last, v.event, v.unknown = index, e.ID, false
+	v.advance(index, e)
 
 	if other, ok := s.passed[index]; ok {
-		b := Rules.BrokenAt(StateMachineSafety, e, "server %d applied %s at index %d, but server %d skipped this index", e.Node, commandText(command), index, other.node).
-			Because("A server must apply every committed command, and leave none out.")
-		return with(b, other.node, other.event)
+		return appliedSkippedIndex(e, index, now.command, other)
 	}
 	other, ok := s.applied[index]
 	if !ok {
 		s.applied[index] = now
-		return nil
-	}
-	if other.hash != hash {
-		when := ""
-		if other.node == e.Node {
-			when = " before it crashed"
-		}
-		b := Rules.BrokenAt(StateMachineSafety, e, "at index %d, server %d applied %s but server %d applied %s%s", index, e.Node, commandText(command), other.node, commandText(other.command), when)
-		return with(b, other.node, other.event)
+	} else if other.hash != now.hash {
+		return appliedOtherCommand(e, index, now.command, other)
 	}
 	return nil
 }
 
-// passes records that a service has skipped an index.
-func (s *view) passes(e *trace.Event, index raftapi.Index, now execution) *trace.RuleError {
+// executionOf decodes the command that a service receives.
+func executionOf(e *trace.Event) (execution, error) {
+	command, err := commandOf(e)
+	if err != nil {
+		return execution{}, err
+	}
+	hash, err := hashOfCommand(command)
+	return execution{hash: hash, command: command, node: e.Node, event: e.ID}, err
+}
+
+// checkSkip checks [StateMachineSafety] for an index that a service skips: no service may have executed a command
+// there.
+func (s *view) checkSkip(e *trace.Event, index raftapi.Index, now execution) *trace.RuleError {
 	if other, ok := s.applied[index]; ok {
-		b := Rules.BrokenAt(StateMachineSafety, e, "server %d applied index %d and skipped index %d, where server %d applied %s", e.Node, e.N, index, other.node, commandText(other.command)).
-			Because("A server must apply every committed command, and leave none out.")
-		return with(b, other.node, other.event)
+		return skippedAppliedIndex(e, index, other)
 	}
 	if _, ok := s.passed[index]; !ok {
 		s.passed[index] = now

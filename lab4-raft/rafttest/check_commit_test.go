@@ -35,7 +35,8 @@ func TestJudgeOfCommits(t *testing.T) {
 			s.elects(1, 2, 2)
 			s.request(1, 2, s.from(1, 1, 1, 1))
 		}, ""},
-		{"an old leader commits after a new one was elected", func(s *history) { // question 7 of the quiz in the Raft user study
+		// Question 7 of the quiz in the Raft user study.
+		{"an old leader commits after a new one was elected", func(s *history) {
 			s.elects(0, 1, 2)
 			s.appendsOwn(0, 1)
 			a := s.request(0, 1, s.from(0, 1, 1, 0))
@@ -115,7 +116,9 @@ func TestJudgeOfCommits(t *testing.T) {
 			s.elects(2, 2, 1)
 			s.appendsOwn(2, 2, 2)
 			s.replicates(2, 1, 2, 0, 1)
-			s.exchange(2, 0, s.from(2, 2, 2, 2), added{Term: 2}, func() { s.save(0, func(d *saved) { d.CurrentTerm = 2 }) })
+			s.exchange(2, 0, s.from(2, 2, 2, 2), added{Term: 2}, func() {
+				s.save(0, func(d *saved) { d.CurrentTerm = 2 })
+			})
 			s.elects(1, 3, 2)
 			s.applies(1, 1, rafttest.Command(1, 2))
 		}, ""},
@@ -173,7 +176,8 @@ func TestJudgeOfCommits(t *testing.T) {
 			s.replicates(0, 1, 1, 0, 1)
 			s.applies(0, 1, rafttest.Command(1, 1))
 			s.save(0, func(d *saved) { d.Log, d.LastIncludedIndex, d.LastIncludedTerm = nil, 1, 1 })
-			s.exchange(0, 2, install{Term: 1, LeaderId: 0, LastIncludedIndex: 1, LastIncludedTerm: 1, Data: []byte{1}}, taken{Term: 1}, func() {
+			snapshot := install{Term: 1, LeaderId: 0, LastIncludedIndex: 1, LastIncludedTerm: 1, Data: []byte{1}}
+			s.exchange(0, 2, snapshot, taken{Term: 1}, func() {
 				s.save(2, func(d *saved) { d.CurrentTerm, d.LastIncludedIndex, d.LastIncludedTerm = 1, 1, 1 })
 			})
 			s.request(0, 2, s.from(0, 2, 1, 1))
@@ -242,7 +246,9 @@ func TestJudgeOfCommits(t *testing.T) {
 			s.appendsOwn(0, 3)
 			s.replicates(0, 1, 0, 0, 2)
 			s.replicates(0, 1, 3, 0, 2)
-			s.exchange(0, 1, s.from(0, 2, 1, 3), added{Term: 3, Success: true}, func() { s.save(1, func(d *saved) { d.CurrentTerm = 3 }) })
+			s.exchange(0, 1, s.from(0, 2, 1, 3), added{Term: 3, Success: true}, func() {
+				s.save(1, func(d *saved) { d.CurrentTerm = 3 })
+			})
 			s.applies(1, 1, rafttest.Command(1, 1))
 			s.applies(1, 2, rafttest.Command(2, 1))
 		}, rafttest.CommitWithinReach},

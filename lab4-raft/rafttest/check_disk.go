@@ -28,7 +28,8 @@ func (s *view) checkDisks(e *trace.Event) *trace.RuleError {
 	case r != nil:
 		unsaved = m.unsaved(r)
 		if m.durable.term < r.term {
-			b = Rules.BrokenAt(PersistBeforePromise, e, "server %d sent %v with term %d, but the term on its disk is %d", m.id, r.kind, r.term, m.durable.term)
+			b = Rules.BrokenAt(PersistBeforePromise, e,
+				"server %d sent %v with term %d, but the term on its disk is %d", m.id, r.kind, r.term, m.durable.term)
 		}
 	case s.sentReply != nil && !s.sentReply.empty():
 		r := s.sentReply.to
@@ -53,32 +54,37 @@ func (m *serverView) voted(term int, candidate int) bool {
 	return ok && v.candidate == labrpc.NodeID(candidate) && v.number <= m.durable.number
 }
 
+// checkAnswer checks [PersistBeforePromise]: the term of a reply, and the vote, the entries or the snapshot that it
+// confirms, must be on disk when it leaves.
 func (s *view) checkAnswer(e *trace.Event, m *serverView, a *reply) *trace.RuleError {
 	r := a.to
+	sameTerm := m.durable.term == r.term
 	switch {
 	case m.durable.term < a.term:
-		return Rules.BrokenAt(PersistBeforePromise, e, "server %d replied to server %d with term %d, but the term on its disk is %d", m.id, r.from, a.term, m.durable.term)
-	case r.kind == voteRequest && a.yes && m.durable.term == r.term && !m.voted(r.term, r.from):
-		return Rules.BrokenAt(PersistBeforePromise, e, "server %d voted in term %d for server %d before this vote was on its disk", m.id, r.term, r.from)
-	case r.kind == appendRequest && a.yes && m.durable.term == r.term:
+		return Rules.BrokenAt(PersistBeforePromise, e,
+			"server %d replied to server %d with term %d, but the term on its disk is %d",
+			m.id, r.from, a.term, m.durable.term)
+	case r.kind == voteRequest && a.yes && sameTerm && !m.voted(r.term, r.from):
+		return Rules.BrokenAt(PersistBeforePromise, e,
+			"server %d voted in term %d for server %d before this vote was on its disk", m.id, r.term, r.from)
+	case r.kind == appendRequest && a.yes && sameTerm:
 		return s.checkSuccess(e, m, r)
-	case r.kind == installRequest && a.term == r.term && m.durable.term == r.term:
+	case r.kind == installRequest && a.term == r.term && sameTerm:
 		return s.checkInstalled(e, m, r)
 	}
 	return nil
 }
 
-// checkSuccess compares a successful AppendEntries with the disk. The follower is
-// still in the leader's term, so no other leader has removed the entries.
+// checkSuccess compares a successful AppendEntries with the disk. The log must have the entry before the new ones
+// ([LogMatching]), all new ones ([PersistBeforePromise]), and no others in their place ([ConflictRemoved]). The
+// follower is still in the leader's term, so no other leader has removed the entries.
 func (s *view) checkSuccess(e *trace.Event, m *serverView, r *request) *trace.RuleError {
 	d := m.durable
 	if last := d.last().index; r.index > last {
-		return Rules.BrokenAt(LogMatching, e, "server %d accepted the AppendEntries of server %d of term %d with PrevLogIndex %d and PrevLogTerm %d, but its log ends at index %d",
-			m.id, r.from, r.term, r.index, r.indexOf, last)
+		return acceptedBeyondLog(e, m, r, last)
 	}
 	if t, ok := d.termAt(r.index); ok && t != r.indexOf {
-		return Rules.BrokenAt(LogMatching, e, "server %d accepted the AppendEntries of server %d of term %d with PrevLogIndex %d and PrevLogTerm %d, but its own entry at index %d is of term %d",
-			m.id, r.from, r.term, r.index, r.indexOf, r.index, t)
+		return acceptedMismatch(e, m, r, t)
 	}
 	for i := len(r.entries) - 1; i >= 0; i-- {
 		n := &r.entries[i]
@@ -88,10 +94,9 @@ func (s *view) checkSuccess(e *trace.Event, m *serverView, r *request) *trace.Ru
 		old, ok := d.at(n.index)
 		switch {
 		case !ok:
-			return Rules.BrokenAt(PersistBeforePromise, e, "server %d acknowledged to server %d the entry with index %d and term %d before it was on disk", m.id, r.from, n.index, n.term)
+			return acknowledgedUnsaved(e, m, r, n)
 		case old.term != n.term:
-			return Rules.BrokenAt(ConflictRemoved, e, "server %d acknowledged to server %d the entry with index %d and term %d, but the entry at index %d on its disk is still of term %d",
-				m.id, r.from, n.index, n.term, n.index, old.term)
+			return keptConflict(e, m, r, n, old)
 		}
 	}
 	return nil
@@ -100,8 +105,12 @@ func (s *view) checkSuccess(e *trace.Event, m *serverView, r *request) *trace.Ru
 // checkInstalled compares the reply to a snapshot with the disk. For the leader,
 // the reply confirms all entries that the snapshot contains.
 func (s *view) checkInstalled(e *trace.Event, m *serverView, r *request) *trace.RuleError {
-	if t, ok := m.durable.termAt(r.index); m.durable.base >= r.index || ok && t == r.indexOf {
+	t, ok := m.durable.termAt(r.index)
+	inLog := ok && t == r.indexOf
+	inSnapshot := m.durable.base >= r.index
+	if inLog || inSnapshot {
 		return nil
 	}
-	return Rules.BrokenAt(PersistBeforePromise, e, "server %d acknowledged the snapshot of server %d up to index %d before it was on disk", m.id, r.from, r.index)
+	return Rules.BrokenAt(PersistBeforePromise, e,
+		"server %d acknowledged the snapshot of server %d up to index %d before it was on disk", m.id, r.from, r.index)
 }

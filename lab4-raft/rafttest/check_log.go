@@ -2,10 +2,8 @@ package rafttest
 
 import (
 	"maps"
-	"slices"
 
 	"distlabs/lab4-raft/raftapi"
-	"distlabs/labrpc"
 	"distlabs/labrpc/trace"
 )
 
@@ -40,7 +38,7 @@ func (s *view) checkLogs(e *trace.Event) *trace.RuleError {
 	case s.sentRequest != nil:
 		before := s.sentRequest.indexOf
 		for _, n := range s.sentRequest.entries {
-			if b := s.notePlace(e, n, before, "sent"); b != nil {
+			if b := s.checkPlace(e, n, before, "sent"); b != nil {
 				return b
 			}
 			before = n.term
@@ -51,19 +49,21 @@ func (s *view) checkLogs(e *trace.Event) *trace.RuleError {
 	return nil
 }
 
+// checkSaved checks [LogMatching] for the entries that are new in the saved state d. If one of them has stayed from
+// the state before, although the entry before it was replaced, the server violates [ConflictRemoved] instead.
 func (s *view) checkSaved(e *trace.Event, m *serverView, d, was *image) *trace.RuleError {
 	before := d.baseTerm
 	if d.kept > 0 {
 		before = d.log[d.kept-1].term
 	}
 	for _, n := range d.log[d.kept:] {
-		if b := s.notePlace(e, n, before, "saved"); b != nil {
+		if b := s.checkPlace(e, n, before, "saved"); b != nil {
 			old, ok := was.at(n.index)
-			previous, also := was.termAt(n.index - 1)
-			if ok && also && n.index-1 > d.base && old.term == n.term && old.hash == n.hash && previous != before {
-				b := Rules.BrokenAt(ConflictRemoved, e, "server %d saved an entry with index %d and term %d in place of one with term %d, but kept the old entry with index %d and term %d after it",
-					m.id, n.index-1, before, previous, n.index, n.term)
-				return with(b, m.id, was.event)
+			stayed := ok && old.term == n.term && old.hash == n.hash
+			previous, ok := was.termAt(n.index - 1)
+			previousReplaced := ok && n.index-1 > d.base && previous != before
+			if stayed && previousReplaced {
+				return keptEntryAfterConflict(e, m, was, n, before, previous)
 			}
 			return b
 		}
@@ -72,24 +72,20 @@ func (s *view) checkSaved(e *trace.Event, m *serverView, d, was *image) *trace.R
 	return nil
 }
 
-// notePlace compares an entry with the one that was observed first at its place.
-func (s *view) notePlace(e *trace.Event, n entry, before raftapi.Term, verb string) *trace.RuleError {
+// checkPlace checks [LogMatching]: an entry must have the same contents as the first one that was observed with its
+// index and term, and must follow an entry of the same term. verb is "sent" or "saved", for the message.
+func (s *view) checkPlace(e *trace.Event, n entry, before raftapi.Term, verb string) *trace.RuleError {
 	at := place{n.index, n.term}
 	old := s.placed[at]
-	var b *trace.RuleError
 	switch {
 	case old == nil:
-		s.placed[at] = &placed{n, before, e.Node, e.ID}
-		return nil
+		s.placed[at] = &placed{entry: n, before: before, node: e.Node, event: e.ID}
 	case old.hash != n.hash:
-		b = Rules.BrokenAt(LogMatching, e, "the entry with index %d and term %d is %v, as server %d %s it, but %v on server %d", n.index, n.term, n, e.Node, verb, old.entry, old.node)
+		return entriesDiffer(e, n, old, verb)
 	case old.before != before:
-		b = Rules.BrokenAt(LogMatching, e, "the entry with index %d and term %d follows one of term %d, as server %d %s it, but one of term %d on server %d",
-			n.index, n.term, before, e.Node, verb, old.before, old.node)
-	default:
-		return nil
+		return predecessorsDiffer(e, n, before, old, verb)
 	}
-	return with(b, old.node, old.event)
+	return nil
 }
 
 // checkRemovals checks entries that are removed from a log:
@@ -100,49 +96,20 @@ func (s *view) notePlace(e *trace.Event, n entry, before raftapi.Term, verb stri
 // with it.
 func (s *view) checkRemovals(e *trace.Event) *trace.RuleError {
 	m := s.server(e.Node)
-	if m == nil || s.newImage == nil || s.newImage.base == s.oldImage.base && s.newImage.kept == len(s.oldImage.log) {
+	d, was := s.newImage, s.oldImage
+	if m == nil || d == nil {
 		return nil
 	}
-	return s.checkRemoval(e, m)
-}
-
-func (s *view) checkRemoval(e *trace.Event, m *serverView) *trace.RuleError {
-	d, was := s.newImage, s.oldImage
+	onlyAppended := d.base == was.base && d.kept == len(was.log)
+	if onlyAppended {
+		return nil
+	}
 	old, gone := removed(d, was)
 	if !gone || m.mayRemove(was, old.index) {
 		return nil
 	}
-	follows := slices.ContainsFunc(m.recent, func(r *request) bool { return r.term == d.term })
-	var b *trace.RuleError
-	switch {
-	case was == m.restored && d.kept == 0 && d.base == was.base:
-		b = Rules.BrokenAt(PersistBeforePromise, e, "server %d has forgotten its log in a restart: the entry with index %d and term %d was on its disk, and the log that it saved next has no entry from before", m.id, old.index, old.term).
-			Because("A server that restarts must read its term, its vote and its log from its disk.")
-	case d.term == was.term && d.vote == labrpc.NodeID(m.id) && m.ballots[d.term] != nil && !follows:
-		b = Rules.BrokenAt(LeaderAppendOnly, e, "server %d, a candidate or the leader of term %d, removed the entry with index %d and term %d from its log", m.id, d.term, old.index, old.term)
-	case d.base != was.base:
-		b = Rules.BrokenAt(SnapshotKeepsWhatFollows, e, "server %d removed the entry with index %d and term %d when it saved a snapshot up to index %d, but no message that it received conflicts with this entry",
-			m.id, old.index, old.term, d.base)
-	default:
-		b = Rules.BrokenAt(AppendKeepsWhatFits, e, "server %d removed the entry with index %d and term %d from its log, but no message that it received conflicts with this entry", m.id, old.index, old.term)
-		m.withRequest(b, anyRequest)
-	}
-	return with(b, m.id, was.event)
+	return removedWithoutConflict(e, m, d, was, old)
 }
-
-// withRequest adds the last request of a leader that the server has received, and
-// for which match returns true, to the details and the evidence of b. It returns b.
-func (m *serverView) withRequest(b *trace.RuleError, match func(r *request) bool) *trace.RuleError {
-	for _, r := range slices.Backward(m.recent) {
-		if match(r) {
-			b.Show(nil, "it had received from server %d: %v", r.from, r)
-			return with(b, r.from, r.event)
-		}
-	}
-	return b
-}
-
-func anyRequest(*request) bool { return true }
 
 // removed returns the first entry of an image that is in neither the log nor the
 // snapshot of the next one.
@@ -153,7 +120,9 @@ func removed(d, was *image) (first entry, gone bool) {
 	}
 	for i := from; i < len(was.log); i++ {
 		old := was.log[i]
-		if now, ok := d.at(old.index); old.index > d.base && (!ok || now.term != old.term || now.hash != old.hash) {
+		now, ok := d.at(old.index)
+		stays := ok && now.term == old.term && now.hash == old.hash
+		if old.index > d.base && !stays {
 			return old, true
 		}
 	}

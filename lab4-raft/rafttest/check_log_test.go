@@ -63,18 +63,26 @@ func TestJudgeOfPromises(t *testing.T) {
 			s.exchange(0, 1, s.ballot(0, 1), voted{Term: 1, VoteGranted: true}, func() { s.votes(1, 0, 1) })
 			s.request(0, 1, appends{Term: 1, LeaderId: 0})
 		}, rafttest.PersistBeforePromise},
-		{"a leader has not saved its vote when it reaches a larger term, and then its old message leaves", func(s *history) {
-			s.exchange(0, 1, s.ballot(0, 1), voted{Term: 1, VoteGranted: true}, func() { s.votes(1, 0, 1) })
-			s.save(0, func(d *saved) { d.CurrentTerm = 2 })
-			s.request(0, 1, appends{Term: 1, LeaderId: 0})
-		}, ""},
+		{
+			"a leader has not saved its vote when it reaches a larger term, and then its old message leaves",
+			func(s *history) {
+				s.exchange(0, 1, s.ballot(0, 1), voted{Term: 1, VoteGranted: true}, func() { s.votes(1, 0, 1) })
+				s.save(0, func(d *saved) { d.CurrentTerm = 2 })
+				s.request(0, 1, appends{Term: 1, LeaderId: 0})
+			},
+			"",
+		},
 		{"a voter saves several changes together, and the last one is a larger term", func(s *history) {
 			s.runs(0, 1)
-			s.exchange(0, 1, s.ballot(0, 1), voted{Term: 1, VoteGranted: true}, func() { s.save(1, func(d *saved) { d.CurrentTerm = 2 }) })
+			s.exchange(0, 1, s.ballot(0, 1), voted{Term: 1, VoteGranted: true}, func() {
+				s.save(1, func(d *saved) { d.CurrentTerm = 2 })
+			})
 		}, ""},
 		{"a vote is saved after the reply", func(s *history) {
 			s.runs(0, 1)
-			s.exchange(0, 1, s.ballot(0, 1), voted{Term: 1, VoteGranted: true}, func() { s.save(1, func(d *saved) { d.CurrentTerm = 1 }) })
+			s.exchange(0, 1, s.ballot(0, 1), voted{Term: 1, VoteGranted: true}, func() {
+				s.save(1, func(d *saved) { d.CurrentTerm = 1 })
+			})
 		}, rafttest.PersistBeforePromise},
 		{"a term is not saved", func(s *history) {
 			s.runs(0, 1)
@@ -88,11 +96,14 @@ func TestJudgeOfPromises(t *testing.T) {
 		{"one of several entries is not saved", func(s *history) {
 			s.elects(0, 1, 1)
 			s.appendsOwn(0, 1, 1)
-			s.exchange(0, 1, s.from(0, 1, 2, 0), added{Term: 1, Success: true}, func() { s.takes(1, s.from(0, 1, 1, 0)) })
+			s.exchange(0, 1, s.from(0, 1, 2, 0), added{Term: 1, Success: true}, func() {
+				s.takes(1, s.from(0, 1, 1, 0))
+			})
 		}, rafttest.PersistBeforePromise},
 		{"a snapshot is not saved", func(s *history) {
 			s.elects(0, 1, 1)
-			s.exchange(0, 1, install{Term: 1, LeaderId: 0, LastIncludedIndex: 3, LastIncludedTerm: 1, Data: []byte{3}}, taken{Term: 1}, nil)
+			snapshot := install{Term: 1, LeaderId: 0, LastIncludedIndex: 3, LastIncludedTerm: 1, Data: []byte{3}}
+			s.exchange(0, 1, snapshot, taken{Term: 1}, nil)
 		}, rafttest.PersistBeforePromise},
 		{"a leader counts an entry that it has not saved", func(s *history) {
 			s.elects(0, 1, 1)
@@ -112,7 +123,12 @@ func TestJudgeOfLogs(t *testing.T) {
 		s.request(p, 1, appends{Term: 1, LeaderId: 0, Entries: []raftapi.Entry{{Index: 1, Term: 1, Command: c}}})
 	}
 	big := func() thing {
-		return thing{Key: "k", Values: []int{0, 1}, Counts: map[string]int{"a": 1, "b": 2, "c": 0}, Next: &thing{Key: "n"}}
+		return thing{
+			Key:    "k",
+			Values: []int{0, 1},
+			Counts: map[string]int{"a": 1, "b": 2, "c": 0},
+			Next:   &thing{Key: "n"},
+		}
 	}
 	check(t, three, []testCase{
 		{"equal numbers", func(s *history) { sends(s, 0, 7); command(s, 1, 7) }, ""},
@@ -150,13 +166,17 @@ func TestJudgeOfLogs(t *testing.T) {
 		{"success without the entry at PrevLogIndex", func(s *history) {
 			s.save(0, func(d *saved) { d.CurrentTerm, d.Log = 1, entries(1, 1, 1) })
 			s.elects(0, 2, 2)
-			s.exchange(0, 1, s.from(0, 3, 2, 0), added{Term: 2, Success: true}, func() { s.save(1, func(d *saved) { d.CurrentTerm = 2 }) })
+			s.exchange(0, 1, s.from(0, 3, 2, 0), added{Term: 2, Success: true}, func() {
+				s.save(1, func(d *saved) { d.CurrentTerm = 2 })
+			})
 		}, rafttest.LogMatching},
 		{"success with another entry at PrevLogIndex", func(s *history) {
 			s.save(0, func(d *saved) { d.CurrentTerm, d.Log = 2, entries(1, 2) })
 			s.save(1, func(d *saved) { d.CurrentTerm, d.Log = 1, entries(1, 1) })
 			s.elects(0, 3, 2)
-			s.exchange(0, 1, s.from(0, 2, 1, 0), added{Term: 3, Success: true}, func() { s.save(1, func(d *saved) { d.CurrentTerm = 3 }) })
+			s.exchange(0, 1, s.from(0, 2, 1, 0), added{Term: 3, Success: true}, func() {
+				s.save(1, func(d *saved) { d.CurrentTerm = 3 })
+			})
 		}, rafttest.LogMatching},
 		{"a gap", func(s *history) {
 			s.save(0, func(d *saved) { d.CurrentTerm, d.Log = 1, append(entries(1, 1), entries(3, 1)...) })
@@ -257,7 +277,9 @@ func TestJudgeOfAppending(t *testing.T) {
 			s.runs(0, 3)
 			s.request(0, 1, s.ballot(0, 3))
 			s.elects(1, 3, 2)
-			s.exchange(1, 0, s.from(1, 1, 1, 0), success, func() { s.save(0, func(d *saved) { d.Log = entries(1, 2) }) })
+			s.exchange(1, 0, s.from(1, 1, 1, 0), success, func() {
+				s.save(0, func(d *saved) { d.Log = entries(1, 2) })
+			})
 		}, ""},
 	})
 }
@@ -355,7 +377,8 @@ func TestJudgeOfSnapshots(t *testing.T) {
 			d := s.disks[0]
 			d.Log, d.LastIncludedIndex, d.LastIncludedTerm = nil, 3, 1
 			s.saveBytes(0, "", s.state(0), data)
-			s.exchange(0, 1, install{Term: 1, LastIncludedIndex: 2, LastIncludedTerm: 1, Data: data}, taken{Term: 1}, nil)
+			snapshot := install{Term: 1, LastIncludedIndex: 2, LastIncludedTerm: 1, Data: data}
+			s.exchange(0, 1, snapshot, taken{Term: 1}, nil)
 		}, rafttest.SnapshotIsWhole},
 		{"an older snapshot is saved with the index of the newest one", func(s *history) {
 			full(s)
@@ -415,7 +438,10 @@ func TestJudgeOfConfigsInSnapshots(t *testing.T) {
 	trim := func(s *history, c *config) {
 		s.elects(0, 1, 1)
 		s.save(0, func(d *saved) {
-			d.Log = []raftapi.Entry{{Index: 1, Term: 1, Config: &config{Old: nodes(0, 1, 2), New: nodes(0, 1)}}, {Index: 2, Term: 1, Command: 5}}
+			d.Log = []raftapi.Entry{
+				{Index: 1, Term: 1, Config: &config{Old: nodes(0, 1, 2), New: nodes(0, 1)}},
+				{Index: 2, Term: 1, Command: 5},
+			}
 		})
 		s.replicates(0, 1, 2, 0, 1)
 		s.applies(0, 2, 5)

@@ -30,8 +30,8 @@ func (s *view) checkSnapshots(e *trace.Event) *trace.RuleError {
 	return with(s.checkNewSnapshot(e, m), m.id, s.oldImage.event)
 }
 
-// checkSentSnapshot checks that a leader does not send its newest snapshot with the index of another one. A service would
-// notice this too, but most snapshots are sent to servers that are down.
+// checkSentSnapshot checks that a leader does not send its newest snapshot with the index of another one. A service
+// would notice this too, but most snapshots are sent to servers that are down.
 func (s *view) checkSentSnapshot(e *trace.Event, m *serverView) *trace.RuleError {
 	r, saved := s.sentRequest, m.saved
 	data := r.data
@@ -42,11 +42,11 @@ func (s *view) checkSentSnapshot(e *trace.Event, m *serverView) *trace.RuleError
 	if endOf(data) != saved.base {
 		return nil // another service, such as that of lab 5, may have the same snapshot at two indexes
 	}
-	return with(Rules.BrokenAt(SnapshotIsWhole, e, "server %d sent server %d a snapshot with LastIncludedIndex %d, but the snapshot contains the commands up to index %d",
-		m.id, r.to, r.index, saved.base), m.id, saved.event)
+	return sentSnapshotWithWrongIndex(e, m, r)
 }
 
-// endOf returns the index of the last command in a snapshot, or -1 if another service, such as that of lab 5, has made it.
+// endOf returns the index of the last command in a snapshot, or -1 if another service, such as that of
+// lab 5, has made it.
 func endOf(data []byte) raftapi.Index {
 	made, err := readSnapshot(data)
 	if err != nil || len(made.Commands) == 0 {
@@ -55,27 +55,29 @@ func endOf(data []byte) raftapi.Index {
 	return made.Last
 }
 
-// checkSameSnapshot checks a Save whose snapshot ends at the same index as before.
+// checkSameSnapshot checks a Save whose snapshot ends at the same index as before. The term of this index must stay
+// ([LogMatching]). The snapshot must stay too, unless the leader has sent another one of the same entries
+// ([SnapshotAndLogTogether], [SnapshotNeverGoesBack]).
 func (s *view) checkSameSnapshot(e *trace.Event, m *serverView) *trace.RuleError {
 	switch d, was := s.newImage, s.oldImage; {
 	case d.baseTerm != was.baseTerm:
-		return Rules.BrokenAt(LogMatching, e, "server %d saved a snapshot up to index %d with term %d, but it had saved the same index with term %d before", m.id, d.base, d.baseTerm, was.baseTerm).
-			Because("A snapshot keeps the index and the term of its last entry, because the consistency check of " +
-				"the next entry needs them.")
+		return snapshotTermChanged(e, m, d, was)
 	case bytes.Equal(d.snapshot, was.snapshot):
 		return nil
 	case len(d.snapshot) == 0:
-		return Rules.BrokenAt(SnapshotAndLogTogether, e, "server %d saved its state without the snapshot up to index %d, and so deleted this snapshot: Save replaces both", m.id, d.base).
-			Because("So each Save must pass the current snapshot. A server that restarts reads it from its disk.")
+		return snapshotDeleted(e, m, d)
 	case m.sentSnapshot(d.base) == nil:
-		return Rules.BrokenAt(SnapshotAndLogTogether, e, "server %d saved a new snapshot, but the log that it saved with it still begins after index %d, where the old snapshot ended", m.id, d.base)
+		return snapshotWithOldLog(e, m, d)
 	case endOf(was.snapshot) == d.base && endOf(d.snapshot) > 0 && endOf(d.snapshot) < d.base:
-		return Rules.BrokenAt(SnapshotNeverGoesBack, e, "server %d replaced its snapshot up to index %d by an older one, which contains only the commands up to index %d", m.id, d.base, endOf(d.snapshot))
+		return snapshotReplacedByOlder(e, m, d)
 	}
 	return nil // the leader's snapshot of the same entries, in which a map may have another order
 }
 
-// checkNewSnapshot checks a Save whose snapshot ends at another index than before.
+// checkNewSnapshot checks a Save whose snapshot ends at another index than before. The index must be larger
+// ([SnapshotNeverGoesBack]), and the snapshot must be there ([SnapshotAndLogTogether]). It must come from a leader or
+// contain only applied entries ([SnapshotOfApplied]). It must have the term ([LogMatching]) and the configuration
+// ([SnapshotKeepsConfig]) of its last entry.
 func (s *view) checkNewSnapshot(e *trace.Event, m *serverView) *trace.RuleError {
 	d, was := s.newImage, s.oldImage
 	config := s.orFirst(d.first)
@@ -83,22 +85,20 @@ func (s *view) checkNewSnapshot(e *trace.Event, m *serverView) *trace.RuleError 
 	term, known := was.termAt(d.base)
 	switch {
 	case d.base < was.base:
-		return Rules.BrokenAt(SnapshotNeverGoesBack, e, "server %d saved a snapshot up to index %d, but it had saved one up to index %d before", m.id, d.base, was.base)
+		return snapshotIndexDecreased(e, m, d, was)
 	case len(d.snapshot) == 0:
-		return Rules.BrokenAt(SnapshotAndLogTogether, e, "server %d saved a log without the entries up to index %d, but no snapshot of them", m.id, d.base)
+		return trimmedWithoutSnapshot(e, m, d)
 	case from == nil && d.base > m.applied:
-		return Rules.BrokenAt(SnapshotOfApplied, e, "server %d saved a snapshot up to index %d, but its service has executed only the entries up to index %d", m.id, d.base, m.applied)
+		return snapshotOfUnapplied(e, m, d)
 	case from != nil && d.baseTerm == from.indexOf:
-		if want := s.orFirst(from.config); !sameServers(config, want) {
-			return Rules.BrokenAt(SnapshotKeepsConfig, e, "server %d saved the snapshot of server %d with %s, but received it with %s", m.id, from.from, configText(d.first), configText(from.config))
+		if !sameServers(config, s.orFirst(from.config)) {
+			return snapshotWithoutLeadersConfig(e, m, d, from)
 		}
 	case known && term != d.baseTerm:
-		return Rules.BrokenAt(LogMatching, e, "server %d saved a snapshot up to index %d with term %d, but this entry is of term %d", m.id, d.base, d.baseTerm, term).
-			Because("A snapshot keeps the index and the term of its last entry, because the consistency check of " +
-				"the next entry needs them.")
+		return snapshotWithWrongTerm(e, m, d, term)
 	case known:
 		if want := s.orFirst(was.configAt(d.base)); !sameServers(config, want) {
-			return Rules.BrokenAt(SnapshotKeepsConfig, e, "server %d saved a snapshot up to index %d with %s, but the newest configuration in its log up to there is %s", m.id, d.base, configText(d.first), configText(want))
+			return snapshotWithWrongConfig(e, m, d, want)
 		}
 	}
 	return nil

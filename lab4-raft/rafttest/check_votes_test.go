@@ -248,7 +248,13 @@ func TestJudgeOfVotesAmongChanges(t *testing.T) {
 			s.runs(0, 5)
 			c := s.request(0, 1, s.ballot(0, 5))
 			s.deliver(c)
-			s.deliver(s.request(2, 1, appends{Term: 4, LeaderId: 2, PrevLogIndex: 1, PrevLogTerm: 1, Entries: entries(2, 2)}))
+			s.deliver(s.request(2, 1, appends{
+				Term:         4,
+				LeaderId:     2,
+				PrevLogIndex: 1,
+				PrevLogTerm:  1,
+				Entries:      entries(2, 2),
+			}))
 			s.save(1, func(d *saved) { d.CurrentTerm, d.Log = 4, entries(1, 1, 2) })
 			s.votes(1, 0, 5)
 			s.save(1, func(d *saved) { d.Log = entries(1, 1, 2, 5) })
@@ -416,14 +422,17 @@ func TestJudgesWithoutDisks(t *testing.T) {
 			s.appendsOwn(0, 1)
 			s.replicates(0, 1, 1, 0, 1)
 			s.applies(0, 1, rafttest.Command(1, 1))
-			s.exchange(1, 0, vote{Term: 2, CandidateId: 1, LastLogIndex: 1, LastLogTerm: 1}, voted{Term: 2, VoteGranted: true}, nil)
+			request := vote{Term: 2, CandidateId: 1, LastLogIndex: 1, LastLogTerm: 1}
+			s.exchange(1, 0, request, voted{Term: 2, VoteGranted: true}, nil)
 			s.request(1, 0, appends{Term: 2, LeaderId: 1, PrevLogIndex: 1, PrevLogTerm: 1})
 		}, ""},
 		{"all is saved, and a log loses matching entries", func(s *history) {
 			s.elects(0, 1, 1)
 			s.appendsOwn(0, 1, 1)
 			s.replicates(0, 1, 2, 0, 1)
-			s.exchange(0, 1, s.from(0, 1, 1, 0), added{Term: 1, Success: true}, func() { s.save(1, func(d *saved) { d.Log = d.Log[:1] }) })
+			s.exchange(0, 1, s.from(0, 1, 1, 0), added{Term: 1, Success: true}, func() {
+				s.save(1, func(d *saved) { d.Log = d.Log[:1] })
+			})
 		}, rafttest.AppendKeepsWhatFits},
 		{"a leader without enough votes", func(s *history) {
 			s.request(0, 1, vote{Term: 1, CandidateId: 0})

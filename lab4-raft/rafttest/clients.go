@@ -128,14 +128,12 @@ func (c *Cluster) ExpectExecuted(commands ...any) {
 				if history[hash] {
 					continue
 				}
-				if index := c.placeOf(command, hash); index == 0 || last < index {
-					if !present.has(p) {
-						continue
-					}
-					return lack{Agreement, fmt.Sprintf("command %s has not been executed by server %d", bareText(command), p), Group{p}, Proposal{Server: raftapi.Nobody}}
+				if index := c.placeOf(command, hash); index != 0 && index <= last {
+					c.Fail(skippedCommand(p, command))
 				}
-				c.Fail(Rules.Broken(StateMachineSafety, "the server that accepted command %s has executed it, but server %d has not, although it has executed later commands", bareText(command), p).
-					Because("A server must apply every committed command, and leave none out."))
+				if present.has(p) {
+					return notExecutedBy(p, command)
+				}
 			}
 		}
 		return lack{}

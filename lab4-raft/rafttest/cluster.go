@@ -28,10 +28,13 @@ type Options struct {
 	More    int             // number of additional servers, which are in no configuration at first (4E)
 	Played  []labrpc.NodeID // scripted servers, see [Cluster.Peer]
 
-	Timing  raftapi.Options // replaces the fields of raftapi.DefaultOptions where it is not zero, except Servers; all limits depend on it
-	Link    labrpc.Link     // the initial link between all servers; zero means [Good]
-	Faults  labrpc.Faults   // a complete fault model, instead of Link
-	Instant bool            // messages take no time; instead of Link
+	// Timing replaces the fields of raftapi.DefaultOptions where it is not zero, except Servers. All limits depend
+	// on it.
+	Timing raftapi.Options
+
+	Link    labrpc.Link   // the initial link between all servers; zero means [Good]
+	Faults  labrpc.Faults // a complete fault model, instead of Link
+	Instant bool          // messages take no time; instead of Link
 
 	Disk        labrpc.Disk   // of every server
 	ServiceTime time.Duration // time that the slowest service needs to execute a command
@@ -105,7 +108,10 @@ func Run[R raftapi.Raft](t *testing.T, newRaft Maker[R], o Options, body func(c 
 //
 // Tests that need the messages or methods of package raftapi are skipped: those
 // with scripted servers, and those that change the configuration.
-func RunForeign(t *testing.T, newRaft func(env *labrpc.Env, applyCh chan raftapi.ApplyMsg) raftapi.Raft, o Options, body func(c *Cluster)) {
+func RunForeign(
+	t *testing.T, newRaft func(env *labrpc.Env, applyCh chan raftapi.ApplyMsg) raftapi.Raft,
+	o Options, body func(c *Cluster),
+) {
 	t.Helper()
 	maker := func(env *labrpc.Env, _ raftapi.Options, applyCh chan raftapi.ApplyMsg) raftapi.Raft {
 		return newRaft(env, applyCh)
@@ -136,17 +142,48 @@ func (o Options) world(foreign, volatile bool) simtest.Options {
 	for p := range o.Servers {
 		servers = append(servers, labrpc.NodeID(p))
 	}
-	return simtest.Options{Lab: lab, Rules: Rules, Nodes: nodes, Names: simtest.Numbered("server", 0, nodes), Link: o.Link, Faults: o.Faults,
-		RealTime: o.RealTime, Pauses: true, Limits: o.Limits, Observer: func() simtest.Observer { return NewObserver(servers, nodes) },
-		Checkers: NewCheckers(CheckerOptions{Servers: servers, Machines: nodes, Played: o.Played, Volatile: volatile, BlackBox: foreign})}
+	checkers := NewCheckers(CheckerOptions{
+		Servers:  servers,
+		Machines: nodes,
+		Played:   o.Played,
+		Volatile: volatile,
+		BlackBox: foreign,
+	})
+	return simtest.Options{
+		Lab:      lab,
+		Rules:    Rules,
+		Nodes:    nodes,
+		Names:    simtest.Numbered("server", 0, nodes),
+		Link:     o.Link,
+		Faults:   o.Faults,
+		RealTime: o.RealTime,
+		Pauses:   true,
+		Limits:   o.Limits,
+		Observer: func() simtest.Observer { return NewObserver(servers, nodes) },
+		Checkers: checkers,
+	}
 }
 
 // newCluster returns the cluster of a test. Its servers have not been started.
 func newCluster(w *simtest.World, maker Maker[raftapi.Raft], foreign bool, o Options, test string) *Cluster {
 	nodes := o.Servers + o.More
-	c := &Cluster{World: w, o: o, maker: maker, foreign: foreign, changes: changes(test), next: 100, recent: newRecent(), silence: make(chan struct{}), ends: make([][]*labrpc.ClientEnd, nodes),
-		servers: make([]*server, nodes), up: make([]bool, nodes), peers: make([]*Peer, nodes),
-		leaders: make(map[raftapi.Term]labrpc.NodeID), places: make(map[uint64]raftapi.Index), included: make(map[raftapi.Index]raftapi.Term)}
+	c := &Cluster{
+		World:    w,
+		o:        o,
+		maker:    maker,
+		foreign:  foreign,
+		changes:  changes(test),
+		next:     100,
+		recent:   newRecent(),
+		silence:  make(chan struct{}),
+		ends:     make([][]*labrpc.ClientEnd, nodes),
+		servers:  make([]*server, nodes),
+		up:       make([]bool, nodes),
+		peers:    make([]*Peer, nodes),
+		leaders:  make(map[raftapi.Term]labrpc.NodeID),
+		places:   make(map[uint64]raftapi.Index),
+		included: make(map[raftapi.Index]raftapi.Term),
+	}
 	w.Check(c.recent)
 	w.AtEnd(c.end)
 	return c
@@ -217,7 +254,11 @@ func (c *Cluster) program(env *labrpc.Env) {
 	m := newStateMachine(c, env)
 	go m.run(applyCh, c.silence)
 	timing := c.timing(env)
-	c.Uses("Options", struct{ ElectionMin, ElectionMax, Heartbeat time.Duration }{timing.ElectionMin, timing.ElectionMax, timing.Heartbeat})
+	c.Uses("Options", struct{ ElectionMin, ElectionMax, Heartbeat time.Duration }{
+		ElectionMin: timing.ElectionMin,
+		ElectionMax: timing.ElectionMax,
+		Heartbeat:   timing.Heartbeat,
+	})
 	c.Uses("Cluster", struct{ Servers int }{c.o.Servers})
 	rf := c.maker(env, timing, applyCh)
 	m.begin(rf)
@@ -238,7 +279,8 @@ func (c *Cluster) timing(env *labrpc.Env) raftapi.Options {
 		o.Servers = nil
 	}
 	t := c.o.Timing
-	o.ElectionMin, o.ElectionMax = cmp.Or(t.ElectionMin, o.ElectionMin), cmp.Or(t.ElectionMax, o.ElectionMax)
+	o.ElectionMin = cmp.Or(t.ElectionMin, o.ElectionMin)
+	o.ElectionMax = cmp.Or(t.ElectionMax, o.ElectionMax)
 	o.Heartbeat = cmp.Or(t.Heartbeat, o.Heartbeat)
 	return o
 }

@@ -27,7 +27,8 @@ type Proposal struct {
 }
 
 func (p Proposal) String() string {
-	return fmt.Sprintf("command %s, which server %d accepted as the leader of term %d for index %d,", bareText(p.Command), p.Server, p.Term, p.Index)
+	return fmt.Sprintf("command %s, which server %d accepted as the leader of term %d for index %d,",
+		bareText(p.Command), p.Server, p.Term, p.Index)
 }
 
 // TryPropose proposes a command to a server. ok is false if the server does not
@@ -43,7 +44,8 @@ func (c *Cluster) TryPropose(server labrpc.NodeID, command any) (p Proposal, ok 
 	var term raftapi.Term
 	c.Unhurried(server, func() { index, term, ok = s.raft.Start(command) })
 	if ok && term < before && c.Up(server) {
-		c.Fail(Rules.Broken(TermsNeverDecrease, "Start of server %d returned term %d, after GetState had returned term %d", server, term, before).
+		c.Fail(Rules.Broken(TermsNeverDecrease,
+			"Start of server %d returned term %d, after GetState had returned term %d", server, term, before).
 			Because("Start returns the current term, which is that of the new entry."))
 	}
 	if ok {
@@ -52,7 +54,7 @@ func (c *Cluster) TryPropose(server labrpc.NodeID, command any) (p Proposal, ok 
 		}
 		c.Acted(commandAction, server, argOf(command))
 	}
-	return Proposal{command, server, index, term}, ok
+	return Proposal{Command: command, Server: server, Index: index, Term: term}, ok
 }
 
 // ProposeAt proposes commands to a server, which must accept them. It returns the
@@ -61,7 +63,8 @@ func (c *Cluster) ProposeAt(server labrpc.NodeID, commands ...any) (p Proposal) 
 	for _, command := range commands {
 		var ok bool
 		if p, ok = c.TryPropose(server, command); !ok {
-			c.Failf(LeaderTakesCommands, "server %d did not accept command %s, although it had reported that it is the leader: %s",
+			c.Failf(LeaderTakesCommands,
+				"server %d did not accept command %s, although it had reported that it is the leader: %s",
 				server, bareText(command), c.states(Group{server}))
 		}
 	}
@@ -96,16 +99,21 @@ func (c *Cluster) commit(leaders, g Group, command any) raftapi.Index {
 	proposed := false
 	c.waitAny(func() lack {
 		if proposed {
-			if l := c.missing(at, g); l.what == "" || !c.lost(at) && c.electable(at.Server) {
+			l := c.missing(at, g)
+			if l.what == "" || !c.lost(at) && c.electable(at.Server) {
 				return l
 			}
 		}
 		leader, _, ok := c.leader(leaders)
 		if !ok {
-			return lack{LeaderElected, fmt.Sprintf("there is no leader that could accept command %s: %s", bareText(command), c.states(leaders)), leaders, Proposal{}}
+			what := fmt.Sprintf("there is no leader that could accept command %s: %s",
+				bareText(command), c.states(leaders))
+			return lack{rule: LeaderElected, what: what, among: leaders}
 		}
-		if at, proposed = c.TryPropose(leader, command); !proposed {
-			return lack{LeaderTakesCommands, fmt.Sprintf("no server accepts command %s: %s", bareText(command), c.states(leaders)), leaders, Proposal{}}
+		at, proposed = c.TryPropose(leader, command)
+		if !proposed {
+			what := fmt.Sprintf("no server accepts command %s: %s", bareText(command), c.states(leaders))
+			return lack{rule: LeaderTakesCommands, what: what, among: leaders}
 		}
 		return c.missing(at, g)
 	})
@@ -135,15 +143,10 @@ func (c *Cluster) missing(p Proposal, g Group) lack {
 			without = append(without, q)
 		}
 	}
-	switch {
-	case without == nil && have == nil:
-		return lack{Agreement, fmt.Sprintf("%v cannot be executed by %v: server %d is not connected with a server of this group that is up and in its configuration", p, g, p.Server), g, p}
-	case without == nil:
+	if have != nil && without == nil {
 		return lack{}
-	case have == nil:
-		return lack{Agreement, fmt.Sprintf("%v has not been executed by %v", p, without), without, p}
 	}
-	return lack{Agreement, fmt.Sprintf("%v has been executed by %v, but not by %v", p, have, without), without, p}
+	return proposalNotExecuted(p, g, have, without)
 }
 
 // has reports whether a server has executed a proposal.
@@ -191,9 +194,15 @@ func (c *Cluster) agreement(group func() Group, command any) (index raftapi.Inde
 		}
 		switch {
 		case without != nil:
-			return lack{Agreement, fmt.Sprintf("command %s has not been executed by %v", bareText(command), without), without, Proposal{Server: raftapi.Nobody}}
+			return lack{
+				rule:     Agreement,
+				what:     fmt.Sprintf("command %s has not been executed by %v", bareText(command), without),
+				among:    without,
+				proposal: Proposal{Server: raftapi.Nobody},
+			}
 		case len(places) > 1:
-			return lack{Agreement, fmt.Sprintf("command %s has different indexes on different servers", bareText(command)), nil, Proposal{}}
+			what := fmt.Sprintf("command %s has different indexes on different servers", bareText(command))
+			return lack{rule: Agreement, what: what}
 		}
 		return lack{}
 	})
@@ -212,7 +221,8 @@ func (c *Cluster) ExpectNotExecuted(rule string, commands ...any) {
 	for _, p := range c.running(c.All()) {
 		for _, command := range commands {
 			if index, ok := c.server(p).service.find(command); ok {
-				c.Failf(rule, "server %d executed command %s at index %d, although it cannot have been committed", p, bareText(command), index)
+				c.Failf(rule, "server %d executed command %s at index %d, although it cannot have been committed",
+					p, bareText(command), index)
 			}
 		}
 	}
@@ -250,7 +260,8 @@ func Together(things ...func()) {
 // ExpectRising fails the test unless the indexes increase.
 func (c *Cluster) ExpectRising(indexes ...raftapi.Index) {
 	if !slices.IsSortedFunc(indexes, func(a, b raftapi.Index) int { return cmp.Or(cmp.Compare(a, b), -1) }) {
-		c.Failf(LeaderTakesCommands, "commands that were committed one after the other have the indexes %v, which should increase", indexes)
+		c.Failf(LeaderTakesCommands,
+			"commands that were committed one after the other have the indexes %v, which should increase", indexes)
 	}
 }
 
@@ -300,7 +311,8 @@ func (c *Cluster) between(m *stateMachine, rule, what string, f func()) {
 		case <-done:
 			return lack{}
 		default:
-			return lack{rule: rule, what: fmt.Sprintf("server %d has not %s", m.env.ID(), what), among: Group{m.env.ID()}}
+			what := fmt.Sprintf("server %d has not %s", m.env.ID(), what)
+			return lack{rule: rule, what: what, among: Group{m.env.ID()}}
 		}
 	})
 }
@@ -310,7 +322,9 @@ func (c *Cluster) between(m *stateMachine, rule, what string, f func()) {
 func (c *Cluster) ExpectTrimmed(limit int) {
 	for _, p := range c.running(c.All()) {
 		if size := c.Net().Disk(p).RaftStateSize(); size > limit {
-			c.Failf(LogIsTrimmed, "the state on the disk of server %d has %d bytes without the snapshot; it should have at most %d", p, size, limit)
+			c.Failf(LogIsTrimmed,
+				"the state on the disk of server %d has %d bytes without the snapshot; it should have at most %d",
+				p, size, limit)
 		}
 	}
 }
@@ -319,16 +333,17 @@ func (c *Cluster) ExpectTrimmed(limit int) {
 // fails if this takes longer than limit.
 func (c *Cluster) CommitQuickly(g Group, count int, limit time.Duration) {
 	began := c.Now()
-	slow, why := "", cause{} // the first command that took too long
+	var first slowCommand
 	for range count {
 		proposed := c.Now()
 		index := c.CommitAmong(g, c.Next())
-		if took := c.Now() - proposed; slow == "" && took > limit/time.Duration(count) {
-			slow = fmt.Sprintf("; the first slow one was proposed at %s for index %d and took %s", trace.Seconds(proposed), index, trace.Seconds(took))
-			why = c.confirmations(index)
+		if took := c.Now() - proposed; first.text == "" && took > limit/time.Duration(count) {
+			first = c.describeSlow(index, proposed, took)
 		}
 	}
 	if took := c.Now() - began; took > limit {
-		c.fail(why, Progress, "%d commands, one after the other, took %s until %v had executed them; they should take at most %s%s", count, trace.Seconds(took), g, trace.Seconds(limit), slow)
+		c.fail(first.cause, Progress,
+			"%d commands, one after the other, took %s until %v had executed them; they should take at most %s%s",
+			count, trace.Seconds(took), g, trace.Seconds(limit), first.text)
 	}
 }

@@ -36,7 +36,9 @@ func (c *Cluster) ExpectLog(rule string, server labrpc.NodeID, leads raftapi.Ter
 		}
 	}
 	if whole && len(got) < last && !hasLast() {
-		c.Failf(AppendKeepsWhatFits, "server %d had an entry with index %d and term %d, but removed it after heartbeats with a smaller PrevLogIndex that matched its log",
+		c.Failf(AppendKeepsWhatFits,
+			"server %d had an entry with index %d and term %d, "+
+				"but removed it after heartbeats with a smaller PrevLogIndex that matched its log",
 			server, last, want[last-1])
 	}
 	c.expectTerms(rule, server, got, want)

@@ -16,6 +16,10 @@
 // receive. Liveness rules are checked when the faults have stopped, with limits
 // that depend on the election timeouts: see [Patience].
 //
+// The files check_*.go decide whether a safety rule is violated, from the state of the run in view.go. The files
+// cause*.go only describe failures that have been decided.
+//
+
 // [RunForeign] runs a Raft with its own messages and its own format on disk.
 //
 // A test must not hold a lock that another goroutine needs while it calls methods

@@ -2,107 +2,25 @@ package rafttest
 
 import (
 	"fmt"
-	"reflect"
-	"slices"
-	"strings"
 
 	"distlabs/lab4-raft/raftapi"
-	"distlabs/labrpc"
 )
-
-// lastAsked returns the last call of a scripted server that has ended, or nil if it is not
-// known, and all recent calls.
-func (c *Cluster) lastAsked() (last *call, calls []*call) {
-	calls = c.calls()
-	for _, m := range slices.Backward(calls) {
-		if c.scripted(labrpc.NodeID(m.from)) && (m.Returned != nil || m.Expired != nil) {
-			return m, calls
-		}
-	}
-	return nil, calls
-}
-
-// returned reports whether the call returned this value.
-func (m *call) returned(got any) bool {
-	if got == nil || m == nil || m.Returned == nil {
-		return false
-	}
-	reply := reflect.New(reflect.TypeOf(got))
-	return m.Replied.Payload.Unmarshal(reply.Interface()) == nil && same(got, reply.Elem().Interface())
-}
-
-// evidence returns the events of a call, which may be nil.
-func (m *call) evidence() (w cause) {
-	if m != nil {
-		w.Cite(m.event)
-		if m.reply != nil {
-			w.Cite(m.reply.event)
-		}
-	}
-	return w
-}
 
 // Expect fails the test with a violation of rule unless got equals want. The
 // message includes the last request of a scripted server, which got usually depends
 // on.
 func (c *Cluster) Expect(rule string, got, want any) {
-	if same(got, want) {
-		return
+	if !same(got, want) {
+		c.failResult(rule, got, want)
 	}
-	if asked, ok := got.(raftapi.RequestVoteArgs); ok {
-		c.Failf(rule, "server %d requested votes with %s; it should be %s", asked.CandidateId, fields(got), fields(want))
-	}
-	last, calls := c.lastAsked()
-	if last.returned(got) {
-		why := ""
-		if reply, ok := got.(raftapi.RequestVoteReply); ok {
-			wanted := want.(raftapi.RequestVoteReply)
-			c.expectNoElection(labrpc.NodeID(last.to), reply.Term, wanted.Term)
-			if wanted.VoteGranted && !reply.VoteGranted {
-				c.expectVoter(last, calls)
-			}
-			if wanted.VoteGranted != reply.VoteGranted {
-				why = whyVote(calls, last)
-			}
-			why += hint(reply.Term, wanted.Term)
-		}
-		c.expectReply(rule, last, fields(got), fields(want)+why)
-	}
-	text := ""
-	if last != nil {
-		text = fmt.Sprintf("; the last request of a scripted server was from server %d to server %d: %s", last.from, last.to, last.text())
-	}
-	c.fail(last.evidence(), rule, "the result is %s; it should be %s%s", fields(got), fields(want), text)
 }
 
 // ExpectReplyTerm is like Expect, for the term in the last reply to a scripted server.
 func (c *Cluster) ExpectReplyTerm(rule string, got, want raftapi.Term) {
 	if got != want {
 		last, _ := c.lastAsked()
-		c.expectReply(rule, last, fmt.Sprintf("Term=%d", got), fmt.Sprintf("Term=%d%s", want, hint(got, want)))
+		c.failReply(rule, last, fmt.Sprintf("Term=%d", got), fmt.Sprintf("Term=%d%s", want, hint(got, want)))
 	}
-}
-
-// termNotSet explains a reply with term 0, which no server is in after its first election.
-const termNotSet = "the reply has Term 0: is reply.Term set?"
-
-// hint returns termNotSet for a sentence if a reply has no term, but should have one.
-func hint(got, want raftapi.Term) string {
-	if got != 0 || want == 0 {
-		return ""
-	}
-	return "; " + termNotSet
-}
-
-// fields returns a value with the names of its fields. The String methods of messages omit some.
-func fields(v any) string {
-	if c, ok := v.(*raftapi.Config); ok {
-		return configText(c)
-	}
-	if reflect.ValueOf(v).Kind() != reflect.Struct {
-		return fmt.Sprintf("%+v", v)
-	}
-	return strings.ReplaceAll(fmt.Sprintf("%#v", v), "raftapi.", "")
 }
 
 // ExpectVote fails the test with a violation of rule unless a server has granted
@@ -110,50 +28,13 @@ func fields(v any) string {
 // directly after [Peer.RequestVote].
 func (c *Cluster) ExpectVote(rule string, reply raftapi.RequestVoteReply, want bool) {
 	if reply.VoteGranted != want {
-		last, calls := c.lastAsked()
-		if want && last != nil {
-			c.expectNoElection(labrpc.NodeID(last.to), reply.Term, last.term)
-			c.expectVoter(last, calls)
-		}
-		c.expectReply(rule, last, fmt.Sprintf("VoteGranted=%t", !want), fmt.Sprintf("VoteGranted=%t", want)+whyVote(calls, last))
+		c.failVote(rule, reply, want)
 	}
 }
 
 // ExpectSuccess is like ExpectVote, for the reply to [Peer.AppendEntries].
 func (c *Cluster) ExpectSuccess(rule string, reply raftapi.AppendEntriesReply, want bool) {
 	if reply.Success != want {
-		last, calls := c.lastAsked()
-		should := fmt.Sprintf("Success=%t", want)
-		if last != nil {
-			if ok, why := fits(calls, last); ok == want {
-				should += ", because " + why
-			}
-		}
-		c.expectReply(rule, last, fmt.Sprintf("Success=%t", !want), should)
+		c.failSuccess(rule, want)
 	}
-}
-
-// expectNoElection fails the test if a server is in a later term than it can know from others. It has then started an election too
-// early, and refuses requests for this reason and no other.
-func (c *Cluster) expectNoElection(server labrpc.NodeID, now, known raftapi.Term) {
-	if now > known {
-		c.Failf(ElectionTimeouts, "server %d started an election for term %d before its election timeout was over; no other server is in a term above %d", server, now, known)
-	}
-}
-
-// expectVoter fails the test if a server has refused its vote because it was a candidate itself, too early.
-func (c *Cluster) expectVoter(asked *call, calls []*call) {
-	if slices.ContainsFunc(calls, func(m *call) bool { return m.kind == voteRequest && m.from == asked.to && m.term == asked.term }) {
-		c.Failf(ElectionTimeouts, "server %d started an election for term %d before its election timeout was over, and voted for itself", asked.to, asked.term)
-	}
-}
-
-func (c *Cluster) expectReply(rule string, last *call, got, want string) {
-	if last == nil {
-		c.Failf(rule, "the reply is %s; it should be %s", got, want)
-	}
-	if last.Returned == nil {
-		got = "nothing"
-	}
-	c.fail(last.evidence(), rule, "server %d replied %s to server %d, which had sent it %v; it should reply %s", last.to, got, last.from, last.request, want)
 }

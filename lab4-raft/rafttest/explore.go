@@ -1,13 +1,11 @@
 package rafttest
 
 import (
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"math"
 	"math/rand/v2"
 	"slices"
-	"strings"
 	"time"
 
 	"distlabs/lab4-raft/raftapi"
@@ -83,7 +81,10 @@ func (c *Cluster) offer(s *explore.Scheduler, p labrpc.NodeID, volatile bool) {
 	up := func() bool { return c.Up(p) }
 	next := 0
 	s.Offer(explore.Option{Name: commandAction, Node: p, Rate: 20,
-		Arg: func(*rand.Rand) string { next++; return argOf(fmt.Sprintf("%c%d", 'a'+p, next)) },
+		Arg: func(*rand.Rand) string {
+			next++
+			return argOf(fmt.Sprintf("%c%d", 'a'+p, next))
+		},
 		Do: func(arg string) {
 			if up() {
 				c.TryPropose(p, commandOfArg(arg))
@@ -146,26 +147,6 @@ func commandOfArg(arg string) any {
 	return arg
 }
 
-// states returns what can be observed about the servers. The states that disks show are the last ones, because they end when the disks
-// are ignored.
-func (s *view) states() [][]explore.State {
-	all := make([][]explore.State, len(s.servers))
-	for i, m := range s.servers {
-		all[i] = []explore.State{{Key: "role", Value: m.role()}, {Key: "term", Value: fmt.Sprint(m.term)},
-			{Key: "commit index", Value: fmt.Sprint(m.commit), Known: true}, applied(m)}
-		if s.noDisks { // then the log is unknown
-			continue
-		}
-		last := "none"
-		if p := m.saved.last(); p.index > 0 {
-			last = fmt.Sprintf("%d of term %d", p.index, p.term)
-		}
-		all[i] = append(all[i], explore.State{Key: "last entry", Value: last}, explore.State{Key: "last command", Value: m.saved.lastCommand()},
-			explore.State{Key: "log", Value: m.saved.terms(), Known: true}, explore.State{Key: "commands", Value: m.saved.commands(), Known: true}, explore.State{Key: "vote", Value: m.saved.voted(), Known: true})
-	}
-	return all
-}
-
 // reported returns a function that returns what servers with their own messages report about
 // themselves. For a server that is down, this is its last report.
 func (c *Cluster) reported(seen *view) func() [][]explore.State {
@@ -177,7 +158,11 @@ func (c *Cluster) reported(seen *view) func() [][]explore.State {
 			if leads {
 				role = "leader"
 			}
-			last[p] = []explore.State{{Key: "role", Value: role}, {Key: "term", Value: fmt.Sprint(term)}, applied(seen.servers[p])}
+			last[p] = []explore.State{
+				{Key: "role", Value: role},
+				{Key: "term", Value: fmt.Sprint(term)},
+				applied(seen.servers[p]),
+			}
 		}
 		return slices.Clone(last)
 	}
@@ -208,49 +193,4 @@ func (c reportChecker) Observe(e *trace.Event) error {
 func (c *Cluster) startApart(p labrpc.NodeID) {
 	now := c.Now()
 	time.Sleep(now.Truncate(ms) + ms + time.Duration(p+1) - now)
-}
-
-// lastCommand returns the last command of a log as text.
-func (i *image) lastCommand() string {
-	for _, e := range slices.Backward(i.log) {
-		if e.config == nil && e.command != nil {
-			return bareText(e.command)
-		}
-	}
-	return "none"
-}
-
-// terms returns the terms of the entries, such as "snapshot up to 2, terms 1 1 2". It omits the first ones of a long log:
-// "entries up to 240, terms … 5 5 6".
-func (i *image) terms() string {
-	var all []string
-	if i.base > 0 {
-		all = append(all, fmt.Sprintf("snapshot up to %d", i.base))
-	}
-	if last := i.log[max(0, len(i.log)-mostShown):]; len(last) > 0 {
-		terms := "terms"
-		if len(i.log) == 1 {
-			terms = "term"
-		} else if len(last) < len(i.log) {
-			terms = fmt.Sprintf("entries up to %d, terms …", i.last().index)
-		}
-		for _, e := range last {
-			terms += fmt.Sprint(" ", e.term)
-		}
-		all = append(all, terms)
-	}
-	return cmp.Or(strings.Join(all, ", "), "empty")
-}
-
-// voted returns the candidate that has received the vote in the term of the image.
-func (i *image) voted() string {
-	if i.vote == raftapi.Nobody {
-		return "none"
-	}
-	return fmt.Sprintf("server %d", i.vote)
-}
-
-// applied returns the index up to which a server has applied its log.
-func applied(m *serverView) explore.State {
-	return explore.State{Key: "applied", Value: fmt.Sprint(m.applied), Known: true}
 }

@@ -97,7 +97,7 @@ func (d *dictator) apply() {
 		log := d.log
 		d.mu.Unlock()
 		for ; applied < len(log); applied++ {
-			d.applyCh <- applyMsg{true, log[applied], applied + 1}
+			d.applyCh <- applyMsg{CommandValid: true, Command: log[applied], CommandIndex: applied + 1}
 		}
 	}
 }
@@ -128,7 +128,8 @@ func adapt(env *labrpc.Env, applyCh chan raftapi.ApplyMsg) raftapi.Raft {
 
 // A Raft with its own messages, disk format and constructor works with RunForeign.
 func TestForeignRaft(t *testing.T) {
-	rafttest.RunForeign(t, adapt, rafttest.Options{Servers: 3, Link: labrpc.Link{Delay: labrpc.Fixed(0)}, Instant: true}, func(c *rafttest.Cluster) {
+	o := rafttest.Options{Servers: 3, Link: labrpc.Link{Delay: labrpc.Fixed(0)}, Instant: true}
+	rafttest.RunForeign(t, adapt, o, func(c *rafttest.Cluster) {
 		leader := c.WaitForLeader()
 		c.Expect(rafttest.ElectionSafety, leader, labrpc.NodeID(0))
 		c.ExpectRising(c.Commit("a"), c.Commit("b"), c.Commit(3))
@@ -163,7 +164,10 @@ func TestNoCommandsDuringARestart(t *testing.T) {
 		return explore.Step{Kind: explore.Act, At: at, Method: method, Arg: arg}
 	}
 	schedule := simtest.Schedule{Test: t.Name(), Seed: 1, Steps: []explore.Step{
-		act(1*time.Second, "crash", ""), act(2*time.Second, "restart", ""), act(2*time.Second+time.Millisecond, "command", "1")}}
+		act(1*time.Second, "crash", ""),
+		act(2*time.Second, "restart", ""),
+		act(2*time.Second+time.Millisecond, "command", "1"),
+	}}
 	file := filepath.Join(t.TempDir(), "schedule.json")
 	require.NoError(t, schedule.Write(file))
 
@@ -175,7 +179,9 @@ func TestNoCommandsDuringARestart(t *testing.T) {
 		return &dreamer{env, &late}
 	}
 	simtest.Follow(t, file, func(t *testing.T) {
-		rafttest.RunForeign(t, slow, rafttest.Options{Servers: 3}, func(*rafttest.Cluster) { t.Error("the script of the test runs") })
+		rafttest.RunForeign(t, slow, rafttest.Options{Servers: 3}, func(*rafttest.Cluster) {
+			t.Error("the script of the test runs")
+		})
 	})
 	require.EqualValues(t, 4, started.Load())
 	require.Empty(t, late)

@@ -147,27 +147,61 @@ func (s *history) request(from, to int, args any) *call {
 	m, err := wire.Marshal(args)
 	require.NoError(s.t, err)
 	s.calls++
-	c := &call{Event: trace.Event{Kind: trace.Send, Node: from, From: from, To: to, Call: s.calls, Method: method, Payload: m}}
+	c := &call{Event: trace.Event{
+		Kind:    trace.Send,
+		Node:    from,
+		From:    from,
+		To:      to,
+		Call:    s.calls,
+		Method:  method,
+		Payload: m,
+	}}
 	c.ID = s.add(c.Event)
 	return c
 }
 
 // deliver delivers a request, possibly as a duplicate.
 func (s *history) deliver(c *call) {
-	s.add(trace.Event{Kind: trace.Deliver, Node: c.To, From: c.From, To: c.To, Call: c.Call, Method: c.Method, Cause: c.ID})
+	s.add(trace.Event{
+		Kind:   trace.Deliver,
+		Node:   c.To,
+		From:   c.From,
+		To:     c.To,
+		Call:   c.Call,
+		Method: c.Method,
+		Cause:  c.ID,
+	})
 }
 
 // reply sends a reply.
 func (s *history) reply(c *call, reply any) {
 	m, err := wire.Marshal(reply)
 	require.NoError(s.t, err)
-	c.answer = trace.Event{Kind: trace.Send, Node: c.To, From: c.To, To: c.From, Call: c.Call, Method: c.Method, Reply: true, Payload: m}
+	c.answer = trace.Event{
+		Kind:    trace.Send,
+		Node:    c.To,
+		From:    c.To,
+		To:      c.From,
+		Call:    c.Call,
+		Method:  c.Method,
+		Reply:   true,
+		Payload: m,
+	}
 	c.answer.ID = s.add(c.answer)
 }
 
 // deliverReply delivers a reply.
 func (s *history) deliverReply(c *call) {
-	s.add(trace.Event{Kind: trace.Deliver, Node: c.From, From: c.To, To: c.From, Call: c.Call, Method: c.Method, Reply: true, Cause: c.answer.ID})
+	s.add(trace.Event{
+		Kind:   trace.Deliver,
+		Node:   c.From,
+		From:   c.To,
+		To:     c.From,
+		Call:   c.Call,
+		Method: c.Method,
+		Reply:  true,
+		Cause:  c.answer.ID,
+	})
 }
 
 // exchange delivers a request and its reply. In between it calls do for the

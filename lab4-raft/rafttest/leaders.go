@@ -1,11 +1,8 @@
 package rafttest
 
 import (
-	"cmp"
 	"fmt"
-	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"distlabs/lab4-raft/raftapi"
@@ -31,7 +28,8 @@ func (c *Cluster) state(p labrpc.NodeID) (term raftapi.Term, leader bool, b *tra
 		return term, false, nil // the server has restarted while GetState was waiting, so the result means nothing
 	}
 	if term < before && c.Up(p) {
-		return term, leader, Rules.Broken(TermsNeverDecrease, "GetState of server %d returned term %d, after it had returned term %d", p, term, before)
+		return term, leader, Rules.Broken(TermsNeverDecrease,
+			"GetState of server %d returned term %d, after it had returned term %d", p, term, before)
 	}
 	s.service.hearTerm(term)
 	if leader {
@@ -52,7 +50,8 @@ func (c *Cluster) rival(p labrpc.NodeID, term raftapi.Term) *trace.RuleError {
 	if !ok || first == p {
 		return nil
 	}
-	b := Rules.Broken(ElectionSafety, "servers %d and %d both report that they are the leader of term %d", first, p, term)
+	b := Rules.Broken(ElectionSafety, "servers %d and %d both report that they are the leader of term %d",
+		first, p, term)
 	b.Nodes = []int{int(first), int(p)}
 	return b
 }
@@ -100,13 +99,15 @@ func (c *Cluster) WaitForLeaderAmong(g Group) labrpc.NodeID {
 		}
 		if !ok || slices.ContainsFunc(c.reached(l, g), func(p labrpc.NodeID) bool { return c.Term(p) != t }) {
 			term = 0
-			return lack{LeaderElected, fmt.Sprintf("there is no leader, although a majority is up and connected: %s", c.states(g)), g, Proposal{}}
+			what := fmt.Sprintf("there is no leader, although a majority is up and connected: %s", c.states(g))
+			return lack{rule: LeaderElected, what: what, among: g}
 		}
 		if t != term {
 			leader, term, since = l, t, c.Now()
 		}
 		if c.Now() < since+c.settled() {
-			return lack{LeaderElected, fmt.Sprintf("server %d has only just become the leader", leader), g, Proposal{}}
+			what := fmt.Sprintf("server %d has only just become the leader", leader)
+			return lack{rule: LeaderElected, what: what, among: g}
 		}
 		return lack{}
 	})
@@ -128,7 +129,8 @@ func (c *Cluster) leader(g Group) (leader labrpc.NodeID, term raftapi.Term, ok b
 			leader, term, ok = p, t, true
 		}
 	}
-	return leader, term, ok && !slices.ContainsFunc(c.reached(leader, g), func(p labrpc.NodeID) bool { return c.Term(p) > term })
+	inLargerTerm := func(p labrpc.NodeID) bool { return c.Term(p) > term }
+	return leader, term, ok && !slices.ContainsFunc(c.reached(leader, g), inLargerTerm)
 }
 
 // earlierLeader returns the leader of the largest term in a group that is not connected with a majority.
@@ -157,60 +159,6 @@ func (c *Cluster) reached(leader labrpc.NodeID, g Group) Group {
 	})
 }
 
-// hopeless returns the reason why a correct Raft elects no leader in a group under the present
-// conditions, or "".
-func (c *Cluster) hopeless(g Group) string {
-	if !slices.ContainsFunc(c.running(g), c.electable) {
-		return "no majority is up and connected"
-	}
-	if leader, term, ok := c.leader(c.All()); ok && !g.has(leader) {
-		return fmt.Sprintf("server %d, which is not among them, is the leader of term %d", leader, term)
-	}
-	for _, p := range c.running(c.All()) {
-		if c.electable(p) || !c.Leads(p) {
-			continue
-		}
-		follows := make(map[labrpc.NodeID]bool)
-		for _, m := range c.calls() {
-			if m.from == int(p) && m.kind == appendRequest && m.Arrived != nil && c.Now()-m.Arrived.At < c.Timeout() {
-				follows[labrpc.NodeID(m.to)] = true
-			}
-		}
-		if !HasMajority(c.config(p), func(q labrpc.NodeID) bool { return q != p && !follows[q] }) {
-			return fmt.Sprintf("the heartbeats of server %d prevent an election, although the replies to them are lost", p)
-		}
-	}
-	return ""
-}
-
-// states describes the terms and the leaders of a group, for messages.
-func (c *Cluster) states(g Group) string {
-	type state struct {
-		term  raftapi.Term
-		leads bool
-	}
-	groups := make(map[state]Group)
-	for _, p := range c.running(g) {
-		term, leads := c.State(p)
-		groups[state{term, leads}] = append(groups[state{term, leads}], p)
-	}
-	var out []string
-	for _, s := range slices.SortedFunc(maps.Keys(groups), func(a, b state) int { return cmp.Compare(groups[a][0], groups[b][0]) }) {
-		switch g := groups[s]; {
-		case s.leads:
-			out = append(out, fmt.Sprintf("%v is the leader of term %d", g, s.term))
-		case len(g) == 1:
-			out = append(out, fmt.Sprintf("%v is in term %d and not the leader", g, s.term))
-		default:
-			out = append(out, fmt.Sprintf("%v are in term %d and not the leader", g, s.term))
-		}
-	}
-	if out == nil {
-		return "none of its servers is up"
-	}
-	return strings.Join(out, "; ")
-}
-
 // ExpectNoLeader fails the test if a server of a group that cannot elect a leader
 // reports itself as one, now or within the given number of election timeouts.
 func (c *Cluster) ExpectNoLeader(g Group, timeouts float64) {
@@ -218,76 +166,14 @@ func (c *Cluster) ExpectNoLeader(g Group, timeouts float64) {
 	for range int(timeouts * looks) {
 		for _, p := range c.running(g) {
 			if term, leads := c.State(p); leads {
-				c.fail(c.electionOf(p, term), ElectionQuorum, "server %d reports that it is the leader of term %d, although it cannot have the votes of a majority", p, term)
+				c.fail(c.electionOf(p, term), ElectionQuorum,
+					"server %d reports that it is the leader of term %d, "+
+						"although it cannot have the votes of a majority",
+					p, term)
 			}
 		}
 		c.Idle(1.0 / looks)
 	}
-}
-
-// wait waits until missing returns "". If this takes longer than [Patience], the
-// test fails with a violation of rule, and the text describes what is missing.
-func (c *Cluster) wait(rule string, missing func() string) {
-	c.waitAny(func() lack { return lack{rule: rule, what: missing(), among: c.All()} })
-}
-
-// A lack is something that has not happened yet.
-type lack struct {
-	rule     string
-	what     string   // "" if nothing is missing
-	among    Group    // the servers that should elect a leader or execute proposal
-	proposal Proposal // if the rule is Agreement
-}
-
-// waitAny is like wait, but missing returns more about the cause.
-func (c *Cluster) waitAny(missing func() lack) {
-	deadline := c.Now() + c.patience()
-	for pause := ms; ; pause = min(2*pause, 16*ms) {
-		l := missing()
-		if l.what == "" {
-			return
-		}
-		if c.Now() >= deadline {
-			if l.rule == LeaderElected && l.among != nil {
-				if why := c.hopeless(l.among); why != "" {
-					c.Errorf("The test waits until one of %v is a leader that is connected with a majority, but %s: %s", l.among, why, c.states(c.All()))
-					c.FailNow()
-				}
-			}
-			w := c.causeOf(l)
-			w.Late = true
-			w.Detail = append(w.Detail, c.senders()...)
-			c.fail(w, l.rule, "after %d election timeouts %s", Patience, l.what+c.unanswered())
-		}
-		c.Sleep(pause)
-	}
-}
-
-// senders returns the places where servers wait for a channel while their services wait for
-// them: probably for applyCh.
-func (c *Cluster) senders() (lines []string) {
-	for _, p := range c.running(c.All()) {
-		if c.server(p).service.waitsFor() == "" {
-			continue
-		}
-		for _, place := range c.Where(p) {
-			if strings.HasSuffix(place, "waits: chan send") || strings.HasSuffix(place, "waits: select") {
-				lines = append(lines, fmt.Sprintf("server %d: %s", p, place))
-			}
-		}
-	}
-	return lines
-}
-
-// unanswered describes the services that wait for a call of their server, or
-// returns "".
-func (c *Cluster) unanswered() (said string) {
-	for _, p := range c.running(c.All()) {
-		if method := c.server(p).service.waitsFor(); method != "" {
-			said += fmt.Sprintf("; the service of server %d waits for %s to return and receives no messages until then", p, method)
-		}
-	}
-	return said
 }
 
 // ExpectLeader fails the test unless a server is still the leader of a term. Call

@@ -1,7 +1,6 @@
 package rafttest
 
 import (
-	"fmt"
 	"slices"
 
 	"distlabs/lab4-raft/raftapi"
@@ -68,12 +67,13 @@ func (s *view) count(m *serverView, a *reply, e *trace.Event) {
 	}
 	if a.term > r.term {
 		if l.newer == nil {
-			l.newer = &learnedTerm{a.term, e.At, e.ID}
+			l.newer = &learnedTerm{term: a.term, at: e.At, event: e.ID}
 		}
 		return
 	}
 	l.reply = a
-	if r.kind == appendRequest && !a.yes || l.match[r.to] >= r.last() {
+	refused := r.kind == appendRequest && !a.yes
+	if refused || l.match[r.to] >= r.last() {
 		return
 	}
 	l.match[r.to] = r.last()
@@ -116,29 +116,6 @@ func (l *leadership) reached(c *raftapi.Config, own raftapi.Index) raftapi.Index
 		}
 		return 0
 	})
-}
-
-// storedBy describes which servers of a configuration have stored an entry that the leader must not
-// commit yet, for the end of a sentence. For the leader itself, own is the last index.
-func (l *leadership) storedBy(c *raftapi.Config, own, index raftapi.Index) string {
-	among := func(servers []labrpc.NodeID) (have Group) {
-		for _, p := range servers {
-			if l.reached(&raftapi.Config{Old: []labrpc.NodeID{p}}, own) >= index {
-				have = append(have, p)
-			}
-		}
-		return have
-	}
-	const shown = "as far as the replies to it show"
-	old := among(c.Old)
-	switch {
-	case len(c.New) > 0:
-		return fmt.Sprintf("it needs a majority of both configurations: %s, the entry is on %v of the old one (%v) and on %v of the new one (%v)",
-			shown, old, Group(c.Old), among(c.New), Group(c.New))
-	case len(old) == 1:
-		return fmt.Sprintf("only %v of %d has stored this entry, %s", old, len(c.Old), shown)
-	}
-	return fmt.Sprintf("only %v of %d have stored this entry, %s", old, len(c.Old), shown)
 }
 
 // quorumIndex returns the largest index that a majority of Old has reached and, if

@@ -26,41 +26,9 @@ func (c *Cluster) ChangeAt(server labrpc.NodeID, servers Group) raftapi.Change {
 // ExpectChange calls ChangeServers of one server. The test fails with a violation
 // of rule unless the result is one of want.
 func (c *Cluster) ExpectChange(rule string, server labrpc.NodeID, servers Group, want ...raftapi.Change) {
-	got := c.ChangeAt(server, servers)
-	if slices.Contains(want, got) {
-		return
+	if got := c.ChangeAt(server, servers); !slices.Contains(want, got) {
+		c.failChange(rule, server, servers, got, want)
 	}
-	unknown := func(p labrpc.NodeID) bool { return !c.All().has(p) }
-	var w cause
-	switch {
-	case len(servers) == 0 || slices.ContainsFunc(servers, unknown):
-		w.Why = "ChangeServers also refuses a configuration that is empty or has a server that does not exist."
-	case slices.Contains(want, raftapi.NotLeader):
-		w.Why = "Only the leader can begin or continue a change."
-	case slices.Contains(want, raftapi.Refused):
-		w.Why = "While a change is in progress, ChangeServers refuses each request for other servers."
-	default:
-		w.Why = "ChangeServers returns UnderWay for the change that it begins or that is in progress, " +
-			"and Done only after the new configuration is committed."
-	}
-	c.fail(w, rule, "ChangeServers of server %d for %v returned %q; it should return %q", server, servers, got, want)
-}
-
-// withoutLeader describes why TryChange has returned raftapi.NotLeader.
-func (c *Cluster) withoutLeader() string {
-	if p, term, ok := c.leader(c.All()); ok {
-		return fmt.Sprintf("ChangeServers of server %d returned %q, although it is the leader of term %d",
-			p, raftapi.NotLeader, term)
-	}
-	return "there is no leader that a majority follows: " + c.states(c.All())
-}
-
-// withoutChange returns the cause if no server has begun or continued a change.
-func (c *Cluster) withoutChange() cause {
-	if _, _, ok := c.leader(c.All()); ok {
-		return cause{Why: "ChangeServers returns NotLeader only if the server is not the leader."}
-	}
-	return c.lastElection(c.All())
 }
 
 // TryChange calls ChangeServers of all servers that report themselves as leaders
@@ -108,14 +76,15 @@ func (c *Cluster) BeginChange(servers Group) (leader labrpc.NodeID) {
 func (c *Cluster) Change(servers Group) {
 	c.waitAny(func() lack {
 		answer, p := c.TryChange(servers)
-		what := fmt.Sprintf("the change to %v is not complete: ChangeServers of server %d returned %q", servers, p, answer)
-		switch {
-		case answer == raftapi.Done:
+		if answer == raftapi.Done {
 			return lack{}
-		case p == raftapi.Nobody:
+		}
+		what := fmt.Sprintf("the change to %v is not complete: ChangeServers of server %d returned %q",
+			servers, p, answer)
+		if p == raftapi.Nobody {
 			what = fmt.Sprintf("the change to %v is not complete: %s", servers, c.withoutLeader())
 		}
-		return lack{ChangesEnd, what, servers, Proposal{Server: p}}
+		return lack{rule: ChangesEnd, what: what, among: servers, proposal: Proposal{Server: p}}
 	})
 }
 
@@ -154,7 +123,8 @@ func (c *Cluster) otherConfig(p labrpc.NodeID, want raftapi.Config) string {
 	if sameServers(&got, &want) {
 		return ""
 	}
-	return fmt.Sprintf("the newest configuration on the disk of server %d is %s; it should be %s", p, configText(&got), configText(&want))
+	return fmt.Sprintf("the newest configuration on the disk of server %d is %s; it should be %s",
+		p, configText(&got), configText(&want))
 }
 
 // ExpectUndisturbed waits for the given number of election timeouts. The test
@@ -163,11 +133,7 @@ func (c *Cluster) ExpectUndisturbed(leader labrpc.NodeID, timeouts float64) {
 	term := c.Term(leader)
 	c.Idle(timeouts)
 	if now, leads := c.State(leader); !leads || now != term {
-		what, w := c.firstVoter(leader, term)
-		if what == "" {
-			what = "now " + c.states(c.All())
-		}
-		c.fail(w, RemovedDoNotDisrupt, "server %d was the leader of term %d, and no server of its configuration has failed since then, but %s", leader, term, what)
+		c.failDisturbed(leader, term)
 	}
 }
 
@@ -175,7 +141,9 @@ func (c *Cluster) ExpectUndisturbed(leader labrpc.NodeID, timeouts float64) {
 func (c *Cluster) WaitUntilItStepsDown(p labrpc.NodeID) {
 	c.wait(RemovedLeaderStepsDown, func() string {
 		if term, leads := c.State(p); leads {
-			return fmt.Sprintf("server %d is still the leader of term %d, although C_new is committed and does not contain it", p, term)
+			return fmt.Sprintf("server %d is still the leader of term %d, "+
+				"although C_new is committed and does not contain it",
+				p, term)
 		}
 		return ""
 	})
@@ -185,7 +153,9 @@ func (c *Cluster) WaitUntilItStepsDown(p labrpc.NodeID) {
 // the leader of a term. Call it before C_new is committed.
 func (c *Cluster) ExpectStillLeads(p labrpc.NodeID, term raftapi.Term) {
 	if now, leads := c.State(p); !leads || now != term {
-		c.Failf(RemovedLeaderStepsDown, "server %d, the leader of term %d, stepped down before C_new was committed; now %s", p, term, c.states(Group{p}))
+		c.Failf(RemovedLeaderStepsDown,
+			"server %d, the leader of term %d, stepped down before C_new was committed; now %s",
+			p, term, c.states(Group{p}))
 	}
 }
 
@@ -200,7 +170,9 @@ func With(log []raftapi.Entry, term raftapi.Term, config raftapi.Config) []rafta
 func (c *Cluster) ElectedBy(server labrpc.NodeID, after raftapi.Term, voters ...labrpc.NodeID) (term raftapi.Term) {
 	c.set(server, after, Silent)
 	c.Answer(Voting, voters...)
-	return c.waitUntilElected(ConfigOnReceipt, server, after, fmt.Sprintf("server %d has the votes of %v, which are enough for its newest configuration", server, Group(voters)))
+	why := fmt.Sprintf("server %d has the votes of %v, which are enough for its newest configuration",
+		server, Group(voters))
+	return c.waitUntilElected(ConfigOnReceipt, server, after, why)
 }
 
 // NotElectedBy makes a server start elections in which only these peers vote for
@@ -247,7 +219,8 @@ func NotNew() Script {
 func (p *Peer) ExpectSnapshotWith(want raftapi.Config) {
 	a := p.WaitForSnapshot()
 	if a.Config == nil || !sameServers(a.Config, &want) {
-		p.c.Failf(SnapshotKeepsConfig, "server %d sent server %d an InstallSnapshot up to index %d with %s; it should be sent with %s",
+		p.c.Failf(SnapshotKeepsConfig,
+			"server %d sent server %d an InstallSnapshot up to index %d with %s; it should be sent with %s",
 			a.LeaderId, p.id, a.LastIncludedIndex, configText(a.Config), configText(&want))
 	}
 }

@@ -14,7 +14,13 @@ var (
 	Good = labrpc.Link{Delay: labrpc.Uniform(1*ms, 5*ms)}
 	// Bad is a link that loses 10 % of the messages, duplicates 10 % of the requests
 	// and delays 20 % of the messages.
-	Bad = labrpc.Link{Delay: labrpc.Uniform(1*ms, 25*ms), Loss: 0.1, Duplicate: 0.1, Reorder: 0.2, ReorderBy: labrpc.Uniform(20*ms, 200*ms)}
+	Bad = labrpc.Link{
+		Delay:     labrpc.Uniform(1*ms, 25*ms),
+		Loss:      0.1,
+		Duplicate: 0.1,
+		Reorder:   0.2,
+		ReorderBy: labrpc.Uniform(20*ms, 200*ms),
+	}
 )
 
 // usualMin is the smallest election timeout for which the delays in the tests are
@@ -72,9 +78,10 @@ func (c *Cluster) Isolate(servers ...labrpc.NodeID) {
 	if groups == nil {
 		groups = []Group{c.All()}
 	}
+	isolated := Group(servers)
 	var left []Group
 	for _, g := range groups {
-		left = append(left, slices.DeleteFunc(slices.Clone(g), func(p labrpc.NodeID) bool { return slices.Contains(servers, p) }))
+		left = append(left, slices.DeleteFunc(slices.Clone(g), isolated.has))
 	}
 	c.Partition(left...)
 }

@@ -1,7 +1,11 @@
 package rafttest
 
 import (
+	"cmp"
 	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
 
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/labrpc"
@@ -13,7 +17,8 @@ import (
 // apply show. So it does not depend on the names in a student's program.
 type Observer struct{ view *view }
 
-// NewObserver returns an Observer for one run, which must observe all of its events in order. machines is the number of nodes.
+// NewObserver returns an Observer for one run, which must observe all of its events in order. machines is the
+// number of nodes.
 func NewObserver(servers []labrpc.NodeID, machines int) Observer {
 	return Observer{newView(CheckerOptions{Servers: servers, Machines: machines})}
 }
@@ -27,10 +32,12 @@ func (o Observer) Observe(e *trace.Event) error {
 // States returns the states of the servers.
 func (o Observer) States() [][]explore.State { return o.view.states() }
 
-// Committed returns the index up to which a server knows that its own log is committed, as far as the messages show it now.
+// Committed returns the index up to which a server knows that its own log is committed, as far as the
+// messages show it now.
 func (o Observer) Committed(server int) raftapi.Index {
 	m := o.view.servers[server]
-	index := min(m.commit, m.matched.index) // the log of the server may differ from its leader's until it has confirmed it
+	// The log of the server may differ from its leader's until it has confirmed it.
+	index := min(m.commit, m.matched.index)
 	if m.leads != nil {
 		index = max(index, m.leads.bound)
 	}
@@ -74,4 +81,78 @@ func (i *image) commands() string {
 		i.texts = string(text)
 	}
 	return i.texts
+}
+
+// states returns what can be observed about the servers. The states that disks show are the last ones, because they
+// end when the disks are ignored.
+func (s *view) states() [][]explore.State {
+	all := make([][]explore.State, len(s.servers))
+	for i, m := range s.servers {
+		all[i] = []explore.State{
+			{Key: "role", Value: m.role()},
+			{Key: "term", Value: fmt.Sprint(m.term)},
+			{Key: "commit index", Value: fmt.Sprint(m.commit), Known: true},
+			applied(m),
+		}
+		if s.noDisks { // then the log is unknown
+			continue
+		}
+		last := "none"
+		if p := m.saved.last(); p.index > 0 {
+			last = fmt.Sprintf("%d of term %d", p.index, p.term)
+		}
+		all[i] = append(all[i],
+			explore.State{Key: "last entry", Value: last},
+			explore.State{Key: "last command", Value: m.saved.lastCommand()},
+			explore.State{Key: "log", Value: m.saved.terms(), Known: true},
+			explore.State{Key: "commands", Value: m.saved.commands(), Known: true},
+			explore.State{Key: "vote", Value: m.saved.voted(), Known: true},
+		)
+	}
+	return all
+}
+
+// lastCommand returns the last command of a log as text.
+func (i *image) lastCommand() string {
+	for _, e := range slices.Backward(i.log) {
+		if e.config == nil && e.command != nil {
+			return bareText(e.command)
+		}
+	}
+	return "none"
+}
+
+// terms returns the terms of the entries, such as "snapshot up to 2, terms 1 1 2". It omits the first ones of a long
+// log: "entries up to 240, terms … 5 5 6".
+func (i *image) terms() string {
+	var all []string
+	if i.base > 0 {
+		all = append(all, fmt.Sprintf("snapshot up to %d", i.base))
+	}
+	if last := i.log[max(0, len(i.log)-mostShown):]; len(last) > 0 {
+		terms := "terms"
+		if len(i.log) == 1 {
+			terms = "term"
+		} else if len(last) < len(i.log) {
+			terms = fmt.Sprintf("entries up to %d, terms …", i.last().index)
+		}
+		for _, e := range last {
+			terms += fmt.Sprint(" ", e.term)
+		}
+		all = append(all, terms)
+	}
+	return cmp.Or(strings.Join(all, ", "), "empty")
+}
+
+// voted returns the candidate that has received the vote in the term of the image.
+func (i *image) voted() string {
+	if i.vote == raftapi.Nobody {
+		return "none"
+	}
+	return fmt.Sprintf("server %d", i.vote)
+}
+
+// applied returns the index up to which a server has applied its log.
+func applied(m *serverView) explore.State {
+	return explore.State{Key: "applied", Value: fmt.Sprint(m.applied), Known: true}
 }

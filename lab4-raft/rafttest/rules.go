@@ -1,10 +1,6 @@
 package rafttest
 
-import (
-	"slices"
-
-	"distlabs/labrpc/trace"
-)
+import "distlabs/labrpc/trace"
 
 // The five properties of the paper's Figure 3.
 const (
@@ -94,9 +90,10 @@ const (
 var AllRules = []trace.Rule{
 	{
 		Name: ElectionSafety, Kind: trace.Safety, Async: true,
-		Statement:   "A term has at most one leader.",
-		Explanation: "A leader needs the votes of a majority, two majorities have a server in common, and this server votes only once in a term.",
-		Source:      "Raft, Figure 3, §5.2",
+		Statement: "A term has at most one leader.",
+		Explanation: "A leader needs the votes of a majority, two majorities have a server in common, " +
+			"and this server votes only once in a term.",
+		Source: "Raft, Figure 3, §5.2",
 	},
 	{
 		Name: LeaderAppendOnly, Kind: trace.Safety, Async: true,
@@ -105,9 +102,11 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: LogMatching, Kind: trace.Safety, Async: true,
-		Statement:   "If two logs have an entry with the same index and term, this entry and all entries before it are identical in both logs.",
-		Explanation: "Only the leader of a term creates entries of this term, and a follower appends entries only if its log has the entry before them.",
-		Source:      "Raft, Figure 3, §5.3",
+		Statement: "If two logs have an entry with the same index and term, " +
+			"this entry and all entries before it are identical in both logs.",
+		Explanation: "Only the leader of a term creates entries of this term, " +
+			"and a follower appends entries only if its log has the entry before them.",
+		Source: "Raft, Figure 3, §5.3",
 	},
 	{
 		Name: LeaderCompleteness, Kind: trace.Safety, Async: true,
@@ -117,7 +116,8 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: StateMachineSafety, Kind: trace.Safety, Async: true,
-		Statement:   "If a server has applied an entry at an index, no other server applies a different entry at this index.",
+		Statement: "If a server has applied an entry at an index, " +
+			"no other server applies a different entry at this index.",
 		Explanation: "A server may apply only entries that have been committed, each with its own index.",
 		Source:      "Raft, Figure 3, §5.4.3",
 	},
@@ -129,7 +129,8 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: FollowersArePassive, Kind: trace.Safety, Async: true,
-		Statement:   "Only a candidate sends RequestVote, and only a server that was a candidate in a term sends AppendEntries and InstallSnapshot in it. Each sends them in its own name.",
+		Statement: "Only a candidate sends RequestVote, and only a server that was a candidate in a term sends " +
+			"AppendEntries and InstallSnapshot in it. Each sends them in its own name.",
 		Explanation: "A follower only replies to requests.",
 		Source:      "Raft §5.1",
 	},
@@ -141,15 +142,19 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: OneVotePerTerm, Kind: trace.Safety, Async: true,
-		Statement:   "A server votes for at most one candidate in a term, even if it crashes in between. If this candidate repeats its request, it receives the vote again.",
-		Explanation: "Two votes in one term could elect two leaders. A candidate repeats its request if the first reply was lost.",
-		Source:      "Raft §5.2, Figure 2",
+		Statement: "A server votes for at most one candidate in a term, even if it crashes in between. " +
+			"If this candidate repeats its request, it receives the vote again.",
+		Explanation: "Two votes in one term could elect two leaders. " +
+			"A candidate repeats its request if the first reply was lost.",
+		Source: "Raft §5.2, Figure 2",
 	},
 	{
 		Name: VoteUpToDate, Kind: trace.Safety, Async: true,
-		Statement:   "A server votes only for a candidate whose log is at least as up to date as its own, and a candidate reports its last entry correctly.",
-		Explanation: "The log whose last entry has the larger term is more up to date. If the terms are equal, it is the longer log. This rule prevents a leader that lacks committed entries.",
-		Source:      "Raft §5.4.1",
+		Statement: "A server votes only for a candidate whose log is at least as up to date as its own, " +
+			"and a candidate reports its last entry correctly.",
+		Explanation: "The log whose last entry has the larger term is more up to date. " +
+			"If the terms are equal, it is the longer log. This rule prevents a leader that lacks committed entries.",
+		Source: "Raft §5.4.1",
 	},
 	{
 		Name: ElectionQuorum, Kind: trace.Safety, Async: true,
@@ -160,8 +165,9 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: StepsDown, Kind: trace.Safety,
-		Statement: "A candidate or leader that learns of a larger term becomes a follower. So does a candidate that hears from the leader of its own term.",
-		Source:    "Raft §5.1, §5.2",
+		Statement: "A candidate or leader that learns of a larger term becomes a follower. " +
+			"So does a candidate that hears from the leader of its own term.",
+		Source: "Raft §5.1, §5.2",
 	},
 	{
 		Name: PersistBeforePromise, Kind: trace.Safety, Async: true,
@@ -171,7 +177,8 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: NewerTermTakenUp, Kind: trace.Safety,
-		Statement:   "A server that receives a request with a larger term adopts this term and then handles the request as usual.",
+		Statement: "A server that receives a request with a larger term adopts this term and then handles " +
+			"the request as usual.",
 		Explanation: "It has not voted in the new term yet.",
 		Source:      "Raft §5.1, Figure 2",
 	},
@@ -183,23 +190,27 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: ElectionTimeouts, Kind: trace.Safety,
-		Statement: "An election starts after an election timeout, which is drawn at random from the given range for each election.",
-		Source:    "Raft §5.2",
+		Statement: "An election starts after an election timeout, " +
+			"which is drawn at random from the given range for each election.",
+		Source: "Raft §5.2",
 	},
 	{
 		Name: KilledIsSilent, Kind: trace.Safety,
-		Statement:   "After Kill, a server sends no more requests. It may still send its service the commands that it has already taken from its log, but no others.",
+		Statement: "After Kill, a server sends no more requests. " +
+			"It may still send its service the commands that it has already taken from its log, but no others.",
 		Explanation: "Another server may have been started in its place.",
 	},
 	{
 		Name: AcceptsWhatFits, Kind: trace.Safety,
-		Statement:   "A server accepts an AppendEntries of the current leader if its log has the entry at PrevLogIndex with the term PrevLogTerm.",
+		Statement: "A server accepts an AppendEntries of the current leader if its log has the entry at PrevLogIndex " +
+			"with the term PrevLogTerm.",
 		Explanation: "The leader takes a refusal as a sign that the logs differ.",
 		Source:      "Raft §5.3",
 	},
 	{
 		Name: ConsistencyCheck, Kind: trace.Safety,
-		Statement:   "A server refuses an AppendEntries if its log has no entry at PrevLogIndex with the term PrevLogTerm.",
+		Statement: "A server refuses an AppendEntries if its log has no entry at PrevLogIndex with " +
+			"the term PrevLogTerm.",
 		Explanation: "This check is what makes Log Matching hold.",
 		Source:      "Raft §5.3, Figure 2",
 	},
@@ -211,18 +222,21 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: ConflictRemoved, Kind: trace.Safety, Async: true,
-		Statement:   "An entry that has the same index as a new entry but another term is removed, together with all entries after it.",
+		Statement: "An entry that has the same index as a new entry but another term is removed, " +
+			"together with all entries after it.",
 		Explanation: "It comes from a deposed leader.",
 		Source:      "Raft §5.3, Figure 2",
 	},
 	{
 		Name: CommitRule, Kind: trace.Safety, Async: true,
-		Statement: "A leader commits an entry of its own term when a majority of its configuration has stored it. Entries of earlier terms are committed only together with such an entry.",
-		Source:    "Raft §5.4.2, Figure 8",
+		Statement: "A leader commits an entry of its own term when a majority of its configuration has stored it. " +
+			"Entries of earlier terms are committed only together with such an entry.",
+		Source: "Raft §5.4.2, Figure 8",
 	},
 	{
 		Name: CommitWithinReach, Kind: trace.Safety, Async: true,
-		Statement:   "A follower commits only entries that its leader has committed, and none after the last entry that the message confirms: the smaller one of LeaderCommit and PrevLogIndex + len(Entries).",
+		Statement: "A follower commits only entries that its leader has committed, and none after the last entry " +
+			"that the message confirms: the smaller one of LeaderCommit and PrevLogIndex + len(Entries).",
 		Explanation: "Later entries in its log may come from a deposed leader.",
 		Source:      "Raft, Figure 2",
 	},
@@ -233,7 +247,8 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: AppliesInOrder, Kind: trace.Safety, Async: true,
-		Statement:   "A server sends the commands to its service in the order of their indexes, each once after each start. Each message contains either a command or a snapshot.",
+		Statement: "A server sends the commands to its service in the order of their indexes, " +
+			"each once after each start. Each message contains either a command or a snapshot.",
 		Explanation: "State machines that execute the same commands in the same order have the same state.",
 		Source:      "Raft §2",
 	},
@@ -244,7 +259,8 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: SnapshotNeverGoesBack, Kind: trace.Safety, Async: true,
-		Statement: "A snapshot never replaces a newer snapshot or the state of a service that has already executed more.",
+		Statement: "A snapshot never replaces a newer snapshot or the state of a service that has " +
+			"already executed more.",
 		Explanation: "An InstallSnapshot can arrive late, and the service can call Snapshot after a newer snapshot " +
 			"has arrived.",
 		Source: "Raft §7",
@@ -257,7 +273,8 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: SnapshotOfApplied, Kind: trace.Safety, Async: true,
-		Statement:   "A server saves only snapshots of entries that its service has executed, and snapshots that it has received from a leader.",
+		Statement: "A server saves only snapshots of entries that its service has executed, " +
+			"and snapshots that it has received from a leader.",
 		Explanation: "A snapshot replaces the entries for good, so they must be committed.",
 		Source:      "Raft §7",
 	},
@@ -275,8 +292,9 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: SnapshotIsWhole, Kind: trace.Safety, Async: true,
-		Statement: "A leader sends snapshots, and a service receives them, exactly as a service has made them, with the index and the term of their last entry.",
-		Source:    "Raft §7",
+		Statement: "A leader sends snapshots, and a service receives them, exactly as a service has made them, " +
+			"with the index and the term of their last entry.",
+		Source: "Raft §7",
 	},
 	{
 		Name: QuorumOfBoth, Kind: trace.Safety, Async: true,
@@ -292,8 +310,9 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: ConfigOnReceipt, Kind: trace.Safety,
-		Statement: "A server uses the newest configuration in its log, whether it is committed or not. If this entry is removed, it uses the one before.",
-		Source:    "Raft §6",
+		Statement: "A server uses the newest configuration in its log, whether it is committed or not. " +
+			"If this entry is removed, it uses the one before.",
+		Source: "Raft §6",
 	},
 	{
 		Name: NewServersCatchUp, Kind: trace.Safety,
@@ -321,13 +340,15 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: RemovedDoNotDisrupt, Kind: trace.Safety,
-		Statement:   "A server that leads, or has heard from a leader within the smallest election timeout, ignores RequestVote, including its term.",
+		Statement: "A server that leads, or has heard from a leader within the smallest election timeout, " +
+			"ignores RequestVote, including its term.",
 		Explanation: "Removed servers receive no heartbeats and start elections. They must not depose the leader.",
 		Source:      "Raft §6",
 	},
 	{
 		Name: ChangesEnd, Kind: trace.Liveness,
-		Statement: "After the last fault, every change of the configuration is completed, even if the leader has changed.",
+		Statement: "After the last fault, every change of the configuration is completed, " +
+			"even if the leader has changed.",
 		Explanation: "A leader must continue an unfinished change, also one that it finds in its log or its " +
 			"snapshot after its election.",
 		Source: "Raft §6",
@@ -344,9 +365,10 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: LeaderElected, Kind: trace.Liveness,
-		Statement:   "After the last fault, a majority that is up and connected elects a leader.",
-		Explanation: "Check which servers started elections, whether their logs allowed them to win, and whether refused requests restarted an election timer.",
-		Source:      "Raft §5.2",
+		Statement: "After the last fault, a majority that is up and connected elects a leader.",
+		Explanation: "Check which servers started elections, whether their logs allowed them to win, " +
+			"and whether refused requests restarted an election timer.",
+		Source: "Raft §5.2",
 	},
 	{
 		Name: FewElections, Kind: trace.Safety,
@@ -356,13 +378,15 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: CandidateAsksAll, Kind: trace.Liveness,
-		Statement: "A server that does not hear from a leader starts an election in a new term and sends RequestVote to all other servers. It repeats the request to those that have not replied.",
-		Source:    "Raft §5.2",
+		Statement: "A server that does not hear from a leader starts an election in a new term and sends RequestVote " +
+			"to all other servers. It repeats the request to those that have not replied.",
+		Source: "Raft §5.2",
 	},
 	{
 		Name: LeaderReplicates, Kind: trace.Liveness,
-		Statement: "A leader sends each follower the entries or the snapshot that it lacks, and repeats this until they have arrived.",
-		Source:    "Raft §5.3, §7",
+		Statement: "A leader sends each follower the entries or the snapshot that it lacks, " +
+			"and repeats this until they have arrived.",
+		Source: "Raft §5.3, §7",
 	},
 	{
 		Name: Progress, Kind: trace.Liveness,
@@ -377,7 +401,8 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: ByteBudget, Kind: trace.Safety,
-		Statement:   "If commands are proposed one after the other and the network neither loses nor reorders anything, a leader sends each command only once to each follower.",
+		Statement: "If commands are proposed one after the other and the network neither loses nor reorders " +
+			"anything, a leader sends each command only once to each follower.",
 		Explanation: "Until a follower has replied, the leader may send a command again together with later ones.",
 		Source:      "Raft §5.3, Figure 2",
 	},
@@ -387,13 +412,15 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: BackUpIsFast, Kind: trace.Safety,
-		Statement:   "A leader finds the point where the log of a follower differs with one request per conflicting term, not one per entry.",
+		Statement: "A leader finds the point where the log of a follower differs with one request per conflicting " +
+			"term, not one per entry.",
 		Explanation: "For this, a refusal can describe the conflict, and the leader must use this description.",
 		Source:      "Raft §5.3",
 	},
 	{
 		Name: MatchGoesForward, Kind: trace.Safety,
-		Statement: "A leader does not send entries again that a follower has acknowledged, even if an old reply arrives late.",
+		Statement: "A leader does not send entries again that a follower has acknowledged, " +
+			"even if an old reply arrives late.",
 		Explanation: "A refusal or a success may be the reply to an old request. It must not move nextIndex below " +
 			"matchIndex + 1, and must not decrease matchIndex.",
 		Source: "Raft, Figure 2",
@@ -406,26 +433,16 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: LeaderTakesCommands, Kind: trace.Safety,
-		Statement: "A server that reports itself as the leader accepts commands. Each of them gets an entry of its own, even if it equals an earlier one.",
-		Source:    "Raft §5.3",
+		Statement: "A server that reports itself as the leader accepts commands. " +
+			"Each of them gets an entry of its own, even if it equals an earlier one.",
+		Source: "Raft §5.3",
 	},
 	{
 		Name: Agreement, Kind: trace.Liveness,
-		Statement: "A command that a leader has accepted is executed by all servers that are up and connected with it, if it stays the leader.",
-		Source:    "Raft §5.3",
+		Statement: "A command that a leader has accepted is executed by all servers that are up and connected with " +
+			"it, if it stays the leader.",
+		Source: "Raft §5.3",
 	},
-}
-
-// with adds a server and an event to the evidence of b, which may be nil.
-func with(b *trace.RuleError, node int, event int64) *trace.RuleError {
-	if b == nil {
-		return nil
-	}
-	if node >= 0 && !slices.Contains(b.Nodes, node) {
-		b.Nodes = append(b.Nodes, node)
-	}
-	b.Cite(event)
-	return b
 }
 
 // Rules are the texts that a failure shows.

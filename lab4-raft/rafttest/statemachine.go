@@ -38,11 +38,18 @@ type stateMachine struct {
 
 // newStateMachine returns a service that starts from the snapshot on the disk.
 func newStateMachine(c *Cluster, env *labrpc.Env) *stateMachine {
-	m := &stateMachine{c: c, env: env, began: make(chan struct{}), calls: make(chan func(), 1), commands: make(map[raftapi.Index]any)}
+	m := &stateMachine{
+		c:        c,
+		env:      env,
+		began:    make(chan struct{}),
+		calls:    make(chan func(), 1),
+		commands: make(map[raftapi.Index]any),
+	}
 	if data := env.Persister().ReadSnapshot(); len(data) > 0 {
 		s, err := readSnapshot(data)
 		if err != nil {
-			c.Failf(SnapshotIsWhole, "server %d has a snapshot on its disk that was not made by a service: %v", env.ID(), err)
+			c.Failf(SnapshotIsWhole, "server %d has a snapshot on its disk that was not made by a service: %v",
+				env.ID(), err)
 		}
 		m.restore(s)
 	}
@@ -81,14 +88,19 @@ func (m *stateMachine) run(applyCh <-chan raftapi.ApplyMsg, silence <-chan struc
 // farthest is an index that no run reaches.
 const farthest = 10_000_000
 
+// take executes a message of the server. The message must contain either a command with a possible index, or a
+// snapshot ([AppliesInOrder]).
 func (m *stateMachine) take(msg raftapi.ApplyMsg) {
 	switch {
 	case msg.CommandValid && msg.SnapshotValid:
 		m.fails(AppliesInOrder, "server %d sent its service a command and a snapshot in one message", m.env.ID())
 	case msg.CommandValid && (msg.CommandIndex < 1 || msg.CommandIndex > farthest):
-		m.fails(AppliesInOrder, "server %d sent its service command %s with the impossible index %d", m.env.ID(), bareText(msg.Command), msg.CommandIndex)
+		m.fails(AppliesInOrder, "server %d sent its service command %s with the impossible index %d",
+			m.env.ID(), bareText(msg.Command), msg.CommandIndex)
 	case msg.CommandValid && msg.Command == nil && !m.c.foreign:
-		m.fails(AppliesInOrder, "server %d sent its service the entry at index %d, which has no command; such entries are skipped", m.env.ID(), msg.CommandIndex)
+		m.fails(AppliesInOrder,
+			"server %d sent its service the entry at index %d, which has no command; such entries are skipped",
+			m.env.ID(), msg.CommandIndex)
 	case msg.CommandValid:
 		m.env.Apply(int64(msg.CommandIndex), msg.Command, "")
 		m.think()
@@ -96,7 +108,8 @@ func (m *stateMachine) take(msg raftapi.ApplyMsg) {
 	case msg.SnapshotValid:
 		m.install(msg)
 	default:
-		m.fails(AppliesInOrder, "server %d sent its service a message with neither a command nor a snapshot", m.env.ID())
+		m.fails(AppliesInOrder, "server %d sent its service a message with neither a command nor a snapshot",
+			m.env.ID())
 	}
 }
 
@@ -214,6 +227,8 @@ func (m *stateMachine) copy() snapshot {
 	return s
 }
 
+// install replaces the state by a snapshot from the server. It must be one that a service has made, with the index and
+// the term of its last entry ([SnapshotIsWhole]).
 func (m *stateMachine) install(msg raftapi.ApplyMsg) {
 	m.env.Apply(int64(msg.SnapshotIndex), nil, "snapshot")
 	s, err := readSnapshot(msg.Snapshot)
@@ -222,11 +237,18 @@ func (m *stateMachine) install(msg raftapi.ApplyMsg) {
 	m.c.mu.Unlock()
 	switch {
 	case err != nil:
-		m.fails(SnapshotIsWhole, "server %d sent its service a snapshot that was not made by a service: %v", m.env.ID(), err)
+		m.fails(SnapshotIsWhole, "server %d sent its service a snapshot that was not made by a service: %v",
+			m.env.ID(), err)
 	case s.Last != msg.SnapshotIndex:
-		m.fails(SnapshotIsWhole, "server %d sent its service a snapshot with index %d, but the snapshot contains the commands up to index %d", m.env.ID(), msg.SnapshotIndex, s.Last)
+		m.fails(SnapshotIsWhole,
+			"server %d sent its service a snapshot with index %d, "+
+				"but the snapshot contains the commands up to index %d",
+			m.env.ID(), msg.SnapshotIndex, s.Last)
 	case known && msg.SnapshotTerm != term:
-		m.fails(SnapshotIsWhole, "server %d sent its service a snapshot with SnapshotTerm %d, but the last entry in the snapshot, with index %d, has term %d", m.env.ID(), msg.SnapshotTerm, msg.SnapshotIndex, term)
+		m.fails(SnapshotIsWhole,
+			"server %d sent its service a snapshot with SnapshotTerm %d, "+
+				"but the last entry in the snapshot, with index %d, has term %d",
+			m.env.ID(), msg.SnapshotTerm, msg.SnapshotIndex, term)
 	default:
 		m.mu.Lock()
 		defer m.mu.Unlock()
@@ -328,7 +350,9 @@ func (c *Cluster) expectOneHistory() {
 		for _, index := range slices.Sorted(maps.Keys(all)) {
 			a, inFirst := want[index]
 			b, inOther := got[index]
-			if index <= min(reach, last) && (inFirst != inOther || !same(a, b)) {
+			bothPassed := index <= min(reach, last)
+			differs := inFirst != inOther || !same(a, b)
+			if bothPassed && differs {
 				c.Failf(StateMachineSafety, "at index %d, server %d executed %s but server %d executed %s", index,
 					first, executedText(a, inFirst), p, executedText(b, inOther))
 			}
@@ -337,11 +361,4 @@ func (c *Cluster) expectOneHistory() {
 			first, want, reach = p, got, last
 		}
 	}
-}
-
-func executedText(command any, ok bool) string {
-	if !ok {
-		return "nothing"
-	}
-	return "command " + bareText(command)
 }

@@ -22,7 +22,10 @@ func (c *Cluster) Count() labrpc.Counts { return c.Net().Counts() }
 func (c *Cluster) Since(before labrpc.Counts) Traffic {
 	now := c.Net().Counts()
 	others := c.otherMethods(before, now)
-	return Traffic{now.Total.Requests - before.Total.Requests - others.Requests, now.Total.Bytes - before.Total.Bytes - others.Bytes}
+	return Traffic{
+		Requests: now.Total.Requests - before.Total.Requests - others.Requests,
+		Bytes:    now.Total.Bytes - before.Total.Bytes - others.Bytes,
+	}
 }
 
 // SentTo returns how many requests one server has sent to another since an earlier
@@ -63,12 +66,15 @@ func (c *Cluster) ExpectHeartbeats(leader labrpc.NodeID, timeouts float64) {
 		limit *= 2
 	}
 	for _, p := range c.Others(leader) {
-		c.expectAtMost(HeartbeatRate, c.SentTo(before, leader, p), limit,
-			fmt.Sprintf("requests were sent to server %d in %s without new commands, with a heartbeat interval of %v", p, trace.Seconds(took), c.Heartbeat()),
-			func() cause { return c.firstRepeat(began) })
-		if !c.foreign {
-			c.expectAtMost(FollowersArePassive, c.SentTo(before, p, leader), 0, fmt.Sprintf("requests were sent by the follower %d", p),
-				func() cause { return c.firstRequest(Group{p}, began) })
+		if sent := c.SentTo(before, leader, p); sent > limit {
+			what := fmt.Sprintf("requests were sent to server %d in %s without new commands, "+
+				"with a heartbeat interval of %v",
+				p, trace.Seconds(took), c.Heartbeat())
+			c.failTooMany(c.firstRepeat(began), HeartbeatRate, sent, limit, what)
+		}
+		if sent := c.SentTo(before, p, leader); sent > 0 && !c.foreign {
+			what := fmt.Sprintf("requests were sent by the follower %d", p)
+			c.failTooMany(c.firstRequest(Group{p}, began), FollowersArePassive, sent, 0, what)
 		}
 	}
 }
@@ -76,32 +82,17 @@ func (c *Cluster) ExpectHeartbeats(leader labrpc.NodeID, timeouts float64) {
 // ExpectAtMost fails the test with a violation of rule if got is larger than
 // limit. The text what describes the number, for example "requests were sent".
 func (c *Cluster) ExpectAtMost(rule string, got, limit int64, what string) {
-	c.expectAtMost(rule, got, limit, what, func() cause {
-		if limit == 0 {
-			return c.firstRequest(c.unscripted(), 0)
-		}
-		return c.firstRepeat(0)
-	})
-}
-
-func (c *Cluster) expectAtMost(rule string, got, limit int64, what string, why func() cause) {
 	if got > limit {
-		c.fail(why(), rule, "%d %s; it should be at most %d", got, what, limit)
+		c.failTooMany(c.firstSurplus(limit), rule, got, limit, what)
 	}
 }
 
 // ExpectAtLeast fails the test with a violation of rule if got is smaller than
 // limit.
 func (c *Cluster) ExpectAtLeast(rule string, got, limit int64, what string) {
-	if got >= limit {
-		return
+	if got < limit {
+		c.failTooFew(rule, got, limit, what)
 	}
-	var w cause
-	if rule == CandidateAsksAll || rule == HeartbeatRate {
-		w.Why = "The interval is Options.Heartbeat. A Call that gets no reply returns only after a second, " +
-			"so the next request must not wait for it."
-	}
-	c.fail(w, rule, "%d %s; it should be at least %d", got, what, limit)
 }
 
 // ExpectFastBackUp calls f, which makes the logs of followers identical with that
@@ -119,13 +110,17 @@ func (c *Cluster) ExpectFastBackUp(followers Group, f func() (leader labrpc.Node
 	leader := f()
 	took := c.Now() - began
 	if took > limit*c.Timeout() {
-		c.fail(c.stepsBack(followers[0], began), BackUpIsFast, "it took %s until the logs of %v matched that of their leader; it should take at most %d election timeouts, %s",
+		c.fail(c.stepsBack(followers[0], began), BackUpIsFast,
+			"it took %s until the logs of %v matched that of their leader; "+
+				"it should take at most %d election timeouts, %s",
 			trace.Seconds(took), followers, limit, trace.Seconds(limit*c.Timeout()))
 	}
 	for _, p := range followers {
 		most := int64(took/c.Heartbeat()) + steps
-		c.expectAtMost(BackUpIsFast, c.SentTo(before, leader, p), most,
-			fmt.Sprintf("requests were sent to server %d, in %s, until its log matched that of its leader", p, trace.Seconds(took)),
-			func() cause { return c.stepsBack(p, began) })
+		if sent := c.SentTo(before, leader, p); sent > most {
+			what := fmt.Sprintf("requests were sent to server %d, in %s, until its log matched that of its leader",
+				p, trace.Seconds(took))
+			c.failTooMany(c.stepsBack(p, began), BackUpIsFast, sent, most, what)
+		}
 	}
 }

@@ -171,7 +171,12 @@ func TestClosesItsChannel(t *testing.T) {
 func TestHandsOverBoth(t *testing.T) {
 	run(t, rafttest.Options{}, func(f *fake) {
 		f.apply = func(index int, command any) {
-			f.applyCh <- raftapi.ApplyMsg{CommandValid: true, Command: command, CommandIndex: index, SnapshotValid: true}
+			f.applyCh <- raftapi.ApplyMsg{
+				CommandValid:  true,
+				Command:       command,
+				CommandIndex:  index,
+				SnapshotValid: true,
+			}
 		}
 	}, commit)
 }
@@ -189,7 +194,12 @@ func TestHandsOverAFunction(t *testing.T) {
 func TestMakesUpASnapshot(t *testing.T) {
 	run(t, rafttest.Options{}, func(f *fake) {
 		f.apply = func(index int, _ any) {
-			f.applyCh <- raftapi.ApplyMsg{SnapshotValid: true, Snapshot: []byte("made up"), SnapshotIndex: index, SnapshotTerm: 1}
+			f.applyCh <- raftapi.ApplyMsg{
+				SnapshotValid: true,
+				Snapshot:      []byte("made up"),
+				SnapshotIndex: index,
+				SnapshotTerm:  1,
+			}
 		}
 	}, commit)
 }

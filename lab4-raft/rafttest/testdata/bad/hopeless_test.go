@@ -41,7 +41,8 @@ func TestLeaderHearsNothing(t *testing.T) {
 }
 
 func TestEarlierSerial(t *testing.T) {
-	kvtest.OnLogs(t, kvtest.Of(raft.MakeWith, kvraft.MakeKV, kvraft.MakeClerk), 1, kvapi.Options{}, func(s *kvtest.Stage) {
+	made := kvtest.Of(raft.MakeWith, kvraft.MakeKV, kvraft.MakeClerk)
+	kvtest.OnLogs(t, made, 1, kvapi.Options{}, func(s *kvtest.Stage) {
 		s.Log(0).Lead(1)
 		c := s.Client()
 		c.Do(0, 1, kvtest.Append("x", "a"))
@@ -51,7 +52,8 @@ func TestEarlierSerial(t *testing.T) {
 }
 
 func TestProposerIsCutOff(t *testing.T) {
-	paxostest.Run(t, raft.NewAcceptor, raft.NewProposer, paxostest.Setup{Proposers: 1, Acceptors: 4}, func(s *paxostest.Synod) {
+	o := paxostest.Setup{Proposers: 1, Acceptors: 4}
+	paxostest.Run(t, raft.NewAcceptor, raft.NewProposer, o, func(s *paxostest.Synod) {
 		s.CutOff(0, s.Acceptor(0), s.Acceptor(2))
 		s.Propose(0, "a")
 		s.WaitForChosen(0)
@@ -59,7 +61,8 @@ func TestProposerIsCutOff(t *testing.T) {
 }
 
 func TestServiceHasNoMajority(t *testing.T) {
-	kvtest.Run(t, kvtest.Of(raft.MakeWith, kvraft.MakeKV, kvraft.MakeClerk), kvtest.Options{Servers: 3, Clients: 1}, func(c *kvtest.Cluster) {
+	made := kvtest.Of(raft.MakeWith, kvraft.MakeKV, kvraft.MakeClerk)
+	kvtest.Run(t, made, kvtest.Options{Servers: 3, Clients: 1}, func(c *kvtest.Cluster) {
 		c.Crash(0, 1)
 		c.WaitForLeader()
 	})

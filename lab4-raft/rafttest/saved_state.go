@@ -43,7 +43,8 @@ func readSave(e *trace.Event, before *image) (*image, error) {
 		return nil, fmt.Errorf("the image is a %T", e.Payload)
 	}
 	out := blank()
-	out.event, out.number, out.snapshot = e.ID, e.N, saved.Snapshot()
+	out.event, out.number = e.ID, e.N
+	out.snapshot = saved.Snapshot()
 	if len(saved.State()) == 0 {
 		return out, nil
 	}
@@ -52,7 +53,8 @@ func readSave(e *trace.Event, before *image) (*image, error) {
 		return nil, err
 	}
 	out.term, out.vote = state.CurrentTerm, state.VotedFor
-	out.base, out.baseTerm, out.first = state.LastIncludedIndex, state.LastIncludedTerm, state.Config
+	out.base, out.baseTerm = state.LastIncludedIndex, state.LastIncludedTerm
+	out.first = state.Config
 	for _, e := range state.Log {
 		if e.Index <= out.base && len(out.log) == 0 {
 			continue

@@ -60,11 +60,15 @@ func (c *Cluster) append(server labrpc.NodeID, args raftapi.AppendEntriesArgs) {
 	reply, ok := leader.AppendEntries(server, args)
 	switch {
 	case !ok:
-		c.Failf(AcceptsWhatFits, "server %d did not reply to an AppendEntries of the leader of term %d", server, args.Term)
+		c.Failf(AcceptsWhatFits, "server %d did not reply to an AppendEntries of the leader of term %d",
+			server, args.Term)
 	case reply.Term < args.Term:
-		c.Failf(NewerTermTakenUp, "server %d replied to an AppendEntries of the leader of term %d with term %d", server, args.Term, reply.Term)
+		c.Failf(NewerTermTakenUp, "server %d replied to an AppendEntries of the leader of term %d with term %d",
+			server, args.Term, reply.Term)
 	case !reply.Success && len(args.Entries) > 0: // in 4A a heartbeat may be refused
-		c.Failf(AcceptsWhatFits, "server %d refused an AppendEntries of the leader of term %d with PrevLogIndex %d and PrevLogTerm %d, although it has this entry, and replied with term %d",
+		c.Failf(AcceptsWhatFits,
+			"server %d refused an AppendEntries of the leader of term %d with PrevLogIndex %d and PrevLogTerm %d, "+
+				"although it has this entry, and replied with term %d",
 			server, args.Term, args.PrevLogIndex, args.PrevLogTerm, reply.Term)
 	}
 }
@@ -85,7 +89,9 @@ func (c *Cluster) MakeLeader(server labrpc.NodeID, after raftapi.Term) (term raf
 
 // waitUntilElected waits until a server leads a term above the given one, and returns the term.
 // why is the reason why it must win its election.
-func (c *Cluster) waitUntilElected(rule string, server labrpc.NodeID, after raftapi.Term, why string) (term raftapi.Term) {
+func (c *Cluster) waitUntilElected(
+	rule string, server labrpc.NodeID, after raftapi.Term, why string,
+) (term raftapi.Term) {
 	c.wait(rule, func() string {
 		var leads bool
 		if term, leads = c.State(server); leads && term > after {
@@ -113,23 +119,20 @@ func (c *Cluster) set(server labrpc.NodeID, term raftapi.Term, s Script) {
 // must be at least as large as the server's term.
 func (c *Cluster) Fits(server labrpc.NodeID, leads raftapi.Term, index raftapi.Index, term raftapi.Term) bool {
 	leader := c.LeaderOf(leads)
-	reply, ok := leader.AppendEntries(server, raftapi.AppendEntriesArgs{Term: leads, LeaderId: leader.id, PrevLogIndex: index, PrevLogTerm: term})
+	heartbeat := raftapi.AppendEntriesArgs{Term: leads, LeaderId: leader.id, PrevLogIndex: index, PrevLogTerm: term}
+	reply, ok := leader.AppendEntries(server, heartbeat)
 	return ok && reply.Success
 }
 
 // ExpectEntry fails the test with a violation of rule unless a server has an entry
 // with this index and term, or does not have it if want is false. See
 // [Cluster.Fits].
-func (c *Cluster) ExpectEntry(rule string, server labrpc.NodeID, leads raftapi.Term, index raftapi.Index, term raftapi.Term, want bool) {
-	if c.Fits(server, leads, index, term) == want {
-		return
+func (c *Cluster) ExpectEntry(
+	rule string, server labrpc.NodeID, leads raftapi.Term, index raftapi.Index, term raftapi.Term, want bool,
+) {
+	if c.Fits(server, leads, index, term) != want {
+		c.failEntry(rule, server, index, term, want)
 	}
-	state := "has no entry"
-	if !want {
-		state = "still has the entry"
-	}
-	last, _ := c.lastAsked()
-	c.fail(last.evidence(), rule, "server %d %s with index %d and term %d", server, state, index, term)
 }
 
 // ExpectWholeLog fails the test with a violation of rule unless the log of a server
@@ -147,11 +150,16 @@ func (c *Cluster) ExpectWholeLog(rule string, server labrpc.NodeID, leads raftap
 		switch {
 		case c.Fits(server, leads, i+1, term):
 		case whole && !c.Fits(server, leads, last, want[last-1]):
-			c.Failf(AppendKeepsWhatFits, "server %d had an entry with index %d and term %d, but removed entries after heartbeats with a smaller PrevLogIndex that matched its log",
+			c.Failf(AppendKeepsWhatFits,
+				"server %d had an entry with index %d and term %d, "+
+					"but removed entries after heartbeats with a smaller PrevLogIndex that matched its log",
 				server, last, want[last-1])
 		default:
 			c.expectNoElection(server, c.Term(server), leads)
-			c.Failf(rule, "the log of server %d should have entries of the terms %v, but it has no entry with index %d and term %d", server, want, i+1, term)
+			c.Failf(rule,
+				"the log of server %d should have entries of the terms %v, "+
+					"but it has no entry with index %d and term %d",
+				server, want, i+1, term)
 		}
 	}
 	c.ExpectLast(rule, server, leads, last, want[last-1])
@@ -161,44 +169,16 @@ func (c *Cluster) ExpectWholeLog(rule string, server labrpc.NodeID, leads raftap
 // server that is not the leader has this index and term. No peer replies until the
 // server has started an election in a term above after and reported its last entry.
 // It returns this term.
-func (c *Cluster) ExpectLast(rule string, server labrpc.NodeID, after raftapi.Term, index raftapi.Index, term raftapi.Term) raftapi.Term {
+func (c *Cluster) ExpectLast(
+	rule string, server labrpc.NodeID, after raftapi.Term, index raftapi.Index, term raftapi.Term,
+) raftapi.Term {
 	c.set(server, 0, Silent)
 	asked := c.LeaderOf(after).WaitForVoteRequest(after)
 	if asked.LastLogIndex != index || asked.LastLogTerm != term {
-		c.Failf(rule, "the last entry of server %d has index %d and term %d; it should have index %d and term %d", server, asked.LastLogIndex, asked.LastLogTerm, index, term)
+		c.Failf(rule, "the last entry of server %d has index %d and term %d; it should have index %d and term %d",
+			server, asked.LastLogIndex, asked.LastLogTerm, index, term)
 	}
 	return asked.Term
-}
-
-// CrashNear makes a server crash when it reaches a point in its execution, see
-// [Cluster.ExpectCrash]. In a Raft with its own messages, any method counts.
-func (c *Cluster) CrashNear(p labrpc.NodeID, point labrpc.CrashPoint) {
-	if c.foreign {
-		point = point.OfAnyMethod()
-	}
-	c.CrashAt(p, point)
-}
-
-// ExpectCrash waits until a server has reached the point that was set with
-// CrashNear. A correct program may save and send less often than the test expects.
-// Then its server is crashed wherever it is, without a failure, so no rule can be
-// violated here.
-func (c *Cluster) ExpectCrash(_ string, p labrpc.NodeID) {
-	for deadline := c.Now() + 4*c.Timeout(); c.Up(p); c.Sleep(ms) {
-		if c.Now() >= deadline {
-			c.Notef("server %d did not reach the point at which it was to crash, and was crashed at another one", p)
-			c.Net().CancelCrash(p)
-			c.Crash(p)
-		}
-	}
-}
-
-// CommitWhileUp commits new commands among the other servers until a server has
-// crashed, but not more than most.
-func (c *Cluster) CommitWhileUp(p labrpc.NodeID, most int) {
-	for i := 0; i < most && c.Up(p); i++ {
-		c.CommitAmong(c.Others(p), c.Next())
-	}
 }
 
 // Snapshot returns the snapshot of a service that has executed a log.

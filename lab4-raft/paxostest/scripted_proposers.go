@@ -18,7 +18,8 @@ func (s *Synod) Outbid(p, by labrpc.NodeID, proposals int) {
 	s.WaitUntilSent(p, prepareMethod, 1)
 	for done := 0; len(s.sent.proposals(int(p))) < proposals; s.Sleep(time.Millisecond) {
 		if s.Now() > patience {
-			s.Failf(Termination, "proposer %d has made only %d proposals within %v; all were refused, and it should have made %d",
+			s.Failf(Termination,
+				"proposer %d has made only %d proposals within %v; all were refused, and it should have made %d",
 				p, len(s.sent.proposals(int(p))), patience, proposals)
 		}
 		if now := s.Sent(p, acceptMethod); now > done {
@@ -28,13 +29,20 @@ func (s *Synod) Outbid(p, by labrpc.NodeID, proposals int) {
 			}
 		}
 	}
+	s.expectRandomPauses(p)
+}
+
+// expectRandomPauses checks [BacksOff]: the intervals between the proposals of a proposer must differ by at least a
+// millisecond.
+func (s *Synod) expectRandomPauses(p labrpc.NodeID) {
 	begun := s.sent.proposals(int(p))
 	var paces []time.Duration
 	for i := 1; i < len(begun); i++ {
 		paces = append(paces, begun[i]-begun[i-1])
 	}
 	if least, most := slices.Min(paces), slices.Max(paces); most-least < time.Millisecond {
-		s.Failf(BacksOff, "proposer %d started a new proposal every %v after refusals; the pauses should be random", p, least.Round(time.Millisecond))
+		s.Failf(BacksOff, "proposer %d started a new proposal every %v after refusals; the pauses should be random",
+			p, least.Round(time.Millisecond))
 	}
 }
 
@@ -73,7 +81,8 @@ func (s *Synod) ask(p, acceptor labrpc.NodeID, method string, args, reply any) {
 // acceptor has promised.
 func (s *Synod) ExpectPromised(acceptor labrpc.NodeID, reply paxosapi.PrepareReply) {
 	if !reply.Promised {
-		s.Failf(RefusedForAHigher, "acceptor %d refused a Prepare, although it has not received a larger number", acceptor)
+		s.Failf(RefusedForAHigher, "acceptor %d refused a Prepare, although it has not received a larger number",
+			acceptor)
 	}
 }
 
@@ -81,7 +90,8 @@ func (s *Synod) ExpectPromised(acceptor labrpc.NodeID, reply paxosapi.PrepareRep
 // acceptor has accepted.
 func (s *Synod) ExpectAccepted(acceptor labrpc.NodeID, reply paxosapi.AcceptReply) {
 	if !reply.Accepted {
-		s.Failf(RefusedForAHigher, "acceptor %d refused an Accept, although it has not received a larger number", acceptor)
+		s.Failf(RefusedForAHigher, "acceptor %d refused an Accept, although it has not received a larger number",
+			acceptor)
 	}
 }
 

@@ -1,7 +1,6 @@
 package rafttest
 
 import (
-	"errors"
 	"time"
 
 	"distlabs/lab4-raft/raftapi"
@@ -67,8 +66,10 @@ func (r *request) termOf(i raftapi.Index) (t raftapi.Term, ok bool) {
 // reply.
 func (s *view) retries(r *request) bool {
 	for _, o := range s.requests {
-		if o != r && !o.answered && o.kind == r.kind && o.from == r.from && o.life == r.life && o.to == r.to && o.term == r.term &&
-			o.index == r.index && len(o.entries) == len(r.entries) && o.commit == r.commit {
+		sameLink := o.from == r.from && o.life == r.life && o.to == r.to
+		sameEntries := o.index == r.index && len(o.entries) == len(r.entries)
+		sameContents := o.kind == r.kind && o.term == r.term && sameEntries && o.commit == r.commit
+		if o != r && !o.answered && sameLink && sameContents {
 			return true
 		}
 	}
@@ -123,12 +124,7 @@ func (s *view) sendRequest(e *trace.Event) *trace.RuleError {
 		if m == nil || m.played {
 			return nil
 		}
-		if g := (gap{}); errors.As(err, &g) {
-			return Rules.BrokenAt(MessageIsReadable, e, "the %v from server %d to server %d has PrevLogIndex %d, but an entry with index %d where index %d should be",
-				kind, e.From, e.To, r.index, g.index, g.after+1).
-				Because("The entries of an AppendEntries must follow PrevLogIndex without a gap.")
-		}
-		return Rules.BrokenAt(MessageIsReadable, e, "the %v from server %d to server %d cannot be decoded: %v", kind, e.From, e.To, err)
+		return unreadableRequest(e, r, err)
 	}
 	if len(s.requests) >= max(s.mostRequests, requestsMax) {
 		s.forget(e.At)
@@ -141,7 +137,12 @@ func (s *view) sendRequest(e *trace.Event) *trace.RuleError {
 		s.candidates[candidacy{m.id, r.term}] = true
 		if m.ballots[r.term] == nil {
 			config, _ := s.config(m)
-			m.ballots[r.term] = &ballot{config: config, event: e.ID, votes: make(map[labrpc.NodeID]int64), replies: make(map[labrpc.NodeID]int)}
+			m.ballots[r.term] = &ballot{
+				config:  config,
+				event:   e.ID,
+				votes:   make(map[labrpc.NodeID]int64),
+				replies: make(map[labrpc.NodeID]int),
+			}
 		}
 	default:
 		s.lead(m, r)
@@ -177,20 +178,28 @@ func readRequest(p trace.Payload, r *request) error {
 		if err := p.Unmarshal(&a); err != nil {
 			return err
 		}
-		r.term, r.name, r.index, r.indexOf = a.Term, int(a.CandidateId), a.LastLogIndex, a.LastLogTerm
+		r.term = a.Term
+		r.name = int(a.CandidateId)
+		r.index, r.indexOf = a.LastLogIndex, a.LastLogTerm
 	case installRequest:
 		var a raftapi.InstallSnapshotArgs
 		if err := p.Unmarshal(&a); err != nil {
 			return err
 		}
-		r.term, r.name, r.index, r.indexOf, r.config = a.Term, int(a.LeaderId), a.LastIncludedIndex, a.LastIncludedTerm, a.Config
+		r.term = a.Term
+		r.name = int(a.LeaderId)
+		r.index, r.indexOf = a.LastIncludedIndex, a.LastIncludedTerm
+		r.config = a.Config
 		r.data = a.Data
 	default:
 		var a raftapi.AppendEntriesArgs
 		if err := p.Unmarshal(&a); err != nil {
 			return err
 		}
-		r.term, r.name, r.index, r.indexOf, r.commit = a.Term, int(a.LeaderId), a.PrevLogIndex, a.PrevLogTerm, a.LeaderCommit
+		r.term = a.Term
+		r.name = int(a.LeaderId)
+		r.index, r.indexOf = a.PrevLogIndex, a.PrevLogTerm
+		r.commit = a.LeaderCommit
 		if len(a.Entries) > 0 {
 			r.entries = make([]entry, 0, len(a.Entries))
 		}
@@ -218,7 +227,7 @@ func (s *view) getRequest(e *trace.Event) {
 	if m == nil {
 		return
 	}
-	r.arrivals = append(r.arrivals, arrival{e.ID, m.life, m.term, m.saved.last()})
+	r.arrivals = append(r.arrivals, arrival{event: e.ID, life: m.life, term: m.term, last: m.saved.last()})
 	if r.kind == voteRequest {
 		return // a server that has heard from a leader may ignore it, whatever its term (Raft §6)
 	}
@@ -249,7 +258,8 @@ func (s *view) sendReply(e *trace.Event) *trace.RuleError {
 		if m == nil || m.played {
 			return nil
 		}
-		return Rules.BrokenAt(MessageIsReadable, e, "the reply to %v from server %d to server %d cannot be decoded: %v", r.kind, e.From, e.To, err)
+		return Rules.BrokenAt(MessageIsReadable, e, "the reply to %v from server %d to server %d cannot be decoded: %v",
+			r.kind, e.From, e.To, err)
 	}
 	r.replies = append(r.replies, a)
 	s.sentReply = a

@@ -59,7 +59,9 @@ func (c *Cluster) Churn(acts int) {
 	for range acts {
 		present := slices.DeleteFunc(c.All(), gone)
 		p := c.Any(1, c.All())[0]
-		if n := len(c.All()); len(present)-1 <= n/2 && c.Rand().IntN(4) > 0 && len(present) < n {
+		n := len(c.All())
+		lastMajority := len(present)-1 <= n/2
+		if lastMajority && c.Rand().IntN(4) > 0 && len(present) < n {
 			p = c.Any(1, c.Rest(present))[0]
 		}
 		switch {

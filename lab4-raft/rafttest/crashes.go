@@ -57,7 +57,9 @@ func (c *Cluster) CrashAt(p labrpc.NodeID, point labrpc.CrashPoint) {
 func (c *Cluster) WaitForCrash(rule string, p labrpc.NodeID) {
 	c.wait(rule, func() string {
 		if c.Up(p) {
-			return fmt.Sprintf("server %d has not reached the point at which it was to crash, because it has saved or sent less than expected", p)
+			return fmt.Sprintf("server %d has not reached the point at which it was to crash, "+
+				"because it has saved or sent less than expected",
+				p)
 		}
 		return ""
 	})
@@ -119,23 +121,50 @@ func (c *Cluster) ExpectSilence(servers ...labrpc.NodeID) {
 	c.Idle(4)
 }
 
-// silent returns a checker of [KilledIsSilent] for a server that has been killed. It ends
-// when the server crashes.
+// silent returns a checker of [KilledIsSilent] for a server that has been killed: between from and until, it must
+// send no request and apply nothing. The checker ends when the server crashes.
 func silent(p labrpc.NodeID, from, until time.Duration) trace.Checker {
 	crashed := false
 	return trace.CheckerFunc(func(e *trace.Event) *trace.RuleError {
 		crashed = crashed || e.Kind == trace.Crash && e.Node == int(p)
-		switch {
-		case crashed || e.Node != int(p) || e.At < from || e.At > until:
-		case e.Kind == trace.Send && !e.Reply:
-			return Rules.BrokenAt(KilledIsSilent, e, "server %d has sent %s to server %d, although it was killed", p, e.Method, e.To).
-				Because("Every goroutine must check whether the server was killed, and Kill must wake those that " +
-					"wait.")
-		case e.Kind == trace.Apply:
-			return Rules.BrokenAt(KilledIsSilent, e, "server %d has sent its service the command at index %d, although it was killed", p, e.N).
-				Because("Every goroutine must check whether the server was killed, and Kill must wake those that " +
-					"wait.")
+		if crashed || e.Node != int(p) || e.At < from || e.At > until {
+			return nil
+		}
+		sendsRequest := e.Kind == trace.Send && !e.Reply
+		if sendsRequest || e.Kind == trace.Apply {
+			return activeAfterKill(e)
 		}
 		return nil
 	})
+}
+
+// CrashNear makes a server crash when it reaches a point in its execution, see
+// [Cluster.ExpectCrash]. In a Raft with its own messages, any method counts.
+func (c *Cluster) CrashNear(p labrpc.NodeID, point labrpc.CrashPoint) {
+	if c.foreign {
+		point = point.OfAnyMethod()
+	}
+	c.CrashAt(p, point)
+}
+
+// ExpectCrash waits until a server has reached the point that was set with
+// CrashNear. A correct program may save and send less often than the test expects.
+// Then its server is crashed wherever it is, without a failure, so no rule can be
+// violated here.
+func (c *Cluster) ExpectCrash(_ string, p labrpc.NodeID) {
+	for deadline := c.Now() + 4*c.Timeout(); c.Up(p); c.Sleep(ms) {
+		if c.Now() >= deadline {
+			c.Notef("server %d did not reach the point at which it was to crash, and was crashed at another one", p)
+			c.Net().CancelCrash(p)
+			c.Crash(p)
+		}
+	}
+}
+
+// CommitWhileUp commits new commands among the other servers until a server has
+// crashed, but not more than most.
+func (c *Cluster) CommitWhileUp(p labrpc.NodeID, most int) {
+	for i := 0; i < most && c.Up(p); i++ {
+		c.CommitAmong(c.Others(p), c.Next())
+	}
 }

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"distlabs/lab4-raft/paxosapi"
-	"distlabs/labrpc"
 	"distlabs/labrpc/trace"
 )
 
@@ -35,7 +34,9 @@ func (s *sent) Observe(e *trace.Event) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.known == nil {
-		s.count, s.begun, s.known = make(map[request]int), make(map[int][]time.Duration), make(map[[2]int64]bool)
+		s.count = make(map[request]int)
+		s.begun = make(map[int][]time.Duration)
+		s.known = make(map[[2]int64]bool)
 	}
 	s.count[request{e.From, e.Method}]++
 	var args paxosapi.PrepareArgs
@@ -59,21 +60,4 @@ func (s *sent) proposals(proposer int) []time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return slices.Clone(s.begun[proposer])
-}
-
-// describe adds the last request of a proposer and the last one with a reply to the details
-// and the evidence of b, and returns b.
-func (s *sent) describe(p labrpc.NodeID, b *trace.RuleError) *trace.RuleError {
-	sent := s.Calls(0).From(int(p))
-	last := sent.Last()
-	if last == nil {
-		b.Show(nil, "it has sent no request")
-		return b
-	}
-	b.Show(last.Event, "last request, to node %d: %s %s, %v", last.To, last.Method, last.Payload.Text(200), last)
-	b.Nodes = append(b.Nodes, last.From, last.To)
-	if replied := sent.Where(func(c *trace.Call) bool { return c.Returned != nil }).Last(); replied != nil {
-		b.Show(replied.Returned, "last reply, from node %d at %s: %s", replied.To, replied.Returned.Time(), replied.Replied.Payload.Text(200))
-	}
-	return b
 }

@@ -19,13 +19,17 @@ func (p *Peer) RequestVote(to labrpc.NodeID, args raftapi.RequestVoteArgs) (repl
 }
 
 // AppendEntries sends entries or a heartbeat to a server and waits for the reply.
-func (p *Peer) AppendEntries(to labrpc.NodeID, args raftapi.AppendEntriesArgs) (reply raftapi.AppendEntriesReply, ok bool) {
+func (p *Peer) AppendEntries(
+	to labrpc.NodeID, args raftapi.AppendEntriesArgs,
+) (reply raftapi.AppendEntriesReply, ok bool) {
 	ok = p.end(to).Call("Raft.AppendEntries", &args, &reply)
 	return reply, ok
 }
 
 // InstallSnapshot sends a snapshot to a server and waits for the reply.
-func (p *Peer) InstallSnapshot(to labrpc.NodeID, args raftapi.InstallSnapshotArgs) (reply raftapi.InstallSnapshotReply, ok bool) {
+func (p *Peer) InstallSnapshot(
+	to labrpc.NodeID, args raftapi.InstallSnapshotArgs,
+) (reply raftapi.InstallSnapshotReply, ok bool) {
 	p.c.mu.Lock()
 	p.c.included[args.LastIncludedIndex] = args.LastIncludedTerm
 	p.c.mu.Unlock()
@@ -66,7 +70,8 @@ func (p *Peer) aside() string {
 func (p *Peer) Forget() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.votes, p.appends, p.images, p.other = nil, nil, nil, ""
+	p.votes, p.appends, p.images = nil, nil, nil
+	p.other = ""
 }
 
 // WaitForVoteRequest waits until the peer receives a vote request with a term
@@ -86,7 +91,9 @@ func (p *Peer) WaitForAppend(what string, cond func(a raftapi.AppendEntriesArgs)
 // WaitForSnapshot waits until the peer receives a snapshot, and returns the
 // request.
 func (p *Peer) WaitForSnapshot() raftapi.InstallSnapshotArgs {
-	return await(p, LeaderReplicates, "an InstallSnapshot", &p.images, func(raftapi.InstallSnapshotArgs) bool { return true })
+	return await(p, LeaderReplicates, "an InstallSnapshot", &p.images, func(raftapi.InstallSnapshotArgs) bool {
+		return true
+	})
 }
 
 // await waits for the first recorded request for which cond returns true.
@@ -98,7 +105,8 @@ func await[A any](p *Peer, rule, what string, kept *[]A, cond func(A) bool) (arg
 				return lack{}
 			}
 		}
-		return lack{rule: rule, what: fmt.Sprintf("the scripted server %d has not received %s%s", p.id, what, p.aside()), among: Group{p.id}}
+		what := fmt.Sprintf("the scripted server %d has not received %s%s", p.id, what, p.aside())
+		return lack{rule: rule, what: what, among: Group{p.id}}
 	})
 	return args
 }
@@ -129,7 +137,9 @@ func (p *Peer) WaitForElections(count int) []time.Duration {
 				seen = len(began)
 				return lack{}
 			}
-			return lack{rule: CandidateAsksAll, what: fmt.Sprintf("the scripted server %d has not received a RequestVote with a term above %d%s", p.id, term, p.aside()), among: Group{p.id}}
+			what := fmt.Sprintf("the scripted server %d has not received a RequestVote with a term above %d%s",
+				p.id, term, p.aside())
+			return lack{rule: CandidateAsksAll, what: what, among: Group{p.id}}
 		})
 	}
 	p.Answers(Silent)

@@ -1,0 +1,110 @@
+package rafttest
+
+import (
+	"fmt"
+
+	"distlabs/lab4-raft/raftapi"
+	"distlabs/labrpc"
+	"distlabs/labrpc/trace"
+)
+
+// The functions in this file describe the violations that check_commit.go has found. Their parameter did is what
+// the server has done with an index, such as "applied".
+
+func committedUnsavedAlone(e *trace.Event, m *serverView, index raftapi.Index, did string) *trace.RuleError {
+	return Rules.BrokenAt(PersistBeforePromise, e,
+		"server %d, the only server of its configuration, %s index %d before it saved this entry", m.id, did, index).
+		Because("An entry must also be on the disk of the leader before the leader counts itself for it.")
+}
+
+func committedBeyondLeader(e *trace.Event, m *serverView, index, limit raftapi.Index, did string) *trace.RuleError {
+	b := Rules.BrokenAt(CommitWithinReach, e,
+		"server %d %s index %d, but the messages of its leaders confirm only the entries up to index %d",
+		m.id, did, index, limit)
+	return m.withRequest(b, anyRequest)
+}
+
+func committedBeforeOwnDisk(e *trace.Event, m *serverView, index raftapi.Index, did string) *trace.RuleError {
+	b := Rules.BrokenAt(PersistBeforePromise, e,
+		"server %d, the leader of term %d, %s index %d before this entry was on its own disk",
+		m.id, m.leads.term, did, index).
+		Because("An entry must also be on the disk of the leader before the leader counts itself for it.")
+	b.Show(nil,
+		"Save does not wait for the disk, but messages sent afterwards do: "+
+			"if a leader saves an entry before it sends it, the entry is on its own disk when a follower replies")
+	return b
+}
+
+// committedWithoutMajority distinguishes an entry that too few servers have stored from one of an earlier term.
+func (s *view) committedWithoutMajority(
+	e *trace.Event, m *serverView, index raftapi.Index, did string,
+) *trace.RuleError {
+	config, _ := s.config(m)
+	term := m.leads.term
+	own := m.durable.last().index
+	if s.noDisks {
+		own = endless
+	}
+	b := Rules.BrokenAt(CommitRule, e, "server %d, the leader of term %d, %s index %d, but %s",
+		m.id, term, did, index, m.leads.storedBy(config, own, index)).
+		Because("A follower counts only for the entries of a request of this term to which it has replied with " +
+			"Success. Half of the servers are not a majority.")
+	if m.leads.reached(config, own) >= index {
+		old := "an earlier term"
+		if t, ok := m.saved.termAt(index); ok {
+			old = fmt.Sprintf("term %d", t)
+		}
+		b = Rules.BrokenAt(CommitRule, e,
+			"server %d, the leader of term %d, %s index %d, whose entry is of %s, "+
+				"but no entry of term %d is on a majority yet",
+			m.id, term, did, index, old, term).
+			Because("An entry of an earlier term can still be overwritten although a majority has stored it.")
+	}
+	if a := m.leads.reply; a != nil {
+		b.Show(nil, "last reply that it received: server %d replied Success=%t to %v",
+			a.to.to, a.yes || a.to.kind == installRequest, a.to)
+		with(b, a.to.to, a.event)
+	} else {
+		b.Show(nil, "it has received no reply from a follower in this term")
+	}
+	return with(b, m.id, m.leads.event)
+}
+
+func commitDecreased(e *trace.Event, m *serverView, r *request, before sentCommit) *trace.RuleError {
+	b := Rules.BrokenAt(CommitNeverDecreases, e,
+		"server %d sent LeaderCommit %d to server %d, but it had sent %d at %s",
+		m.id, r.commit, r.to, before.index, trace.Seconds(before.at))
+	return with(b, m.id, before.event)
+}
+
+func leaderLacksEntry(e *trace.Event, m *serverView, term raftapi.Term, c commit) *trace.RuleError {
+	b := Rules.BrokenAt(LeaderCompleteness, e,
+		"server %d became the leader of term %d without the entry with index %d and term %d, "+
+			"which server %d knew to be committed in term %d",
+		m.id, term, c.place.index, c.place.term, c.node, c.term)
+	return with(b, c.node, c.event)
+}
+
+// storedBy describes which servers of a configuration have stored an entry that the leader must not
+// commit yet, for the end of a sentence. For the leader itself, own is the last index.
+func (l *leadership) storedBy(c *raftapi.Config, own, index raftapi.Index) string {
+	among := func(servers []labrpc.NodeID) (have Group) {
+		for _, p := range servers {
+			if l.reached(&raftapi.Config{Old: []labrpc.NodeID{p}}, own) >= index {
+				have = append(have, p)
+			}
+		}
+		return have
+	}
+	const shown = "as far as the replies to it show"
+	old := among(c.Old)
+	switch {
+	case len(c.New) > 0:
+		return fmt.Sprintf("it needs a majority of both configurations: "+
+			"%s, the entry is on %v of the old one (%v) and on %v of the new one (%v)",
+			shown, old, Group(c.Old), among(c.New), Group(c.New))
+	case len(old) == 1:
+		return fmt.Sprintf("only %v of %d has stored this entry, %s", old, len(c.Old), shown)
+	}
+	return fmt.Sprintf("only %v of %d have stored this entry, %s", old, len(c.Old), shown)
+}

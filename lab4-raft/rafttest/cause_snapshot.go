@@ -1,0 +1,83 @@
+package rafttest
+
+import (
+	"distlabs/lab4-raft/raftapi"
+	"distlabs/labrpc/trace"
+)
+
+// The functions in this file describe the violations that check_snapshot.go has found. d is the state that the
+// server saves, and was is the one before.
+
+func sentSnapshotWithWrongIndex(e *trace.Event, m *serverView, r *request) *trace.RuleError {
+	b := Rules.BrokenAt(SnapshotIsWhole, e,
+		"server %d sent server %d a snapshot with LastIncludedIndex %d, "+
+			"but the snapshot contains the commands up to index %d",
+		m.id, r.to, r.index, m.saved.base)
+	return with(b, m.id, m.saved.event)
+}
+
+func snapshotTermChanged(e *trace.Event, m *serverView, d, was *image) *trace.RuleError {
+	return Rules.BrokenAt(LogMatching, e,
+		"server %d saved a snapshot up to index %d with term %d, but it had saved the same index with term %d before",
+		m.id, d.base, d.baseTerm, was.baseTerm).
+		Because("A snapshot keeps the index and the term of its last entry, because the consistency check of " +
+			"the next entry needs them.")
+}
+
+func snapshotDeleted(e *trace.Event, m *serverView, d *image) *trace.RuleError {
+	return Rules.BrokenAt(SnapshotAndLogTogether, e,
+		"server %d saved its state without the snapshot up to index %d, and so deleted this snapshot: "+
+			"Save replaces both",
+		m.id, d.base).
+		Because("So each Save must pass the current snapshot. A server that restarts reads it from its disk.")
+}
+
+func snapshotWithOldLog(e *trace.Event, m *serverView, d *image) *trace.RuleError {
+	return Rules.BrokenAt(SnapshotAndLogTogether, e,
+		"server %d saved a new snapshot, "+
+			"but the log that it saved with it still begins after index %d, where the old snapshot ended",
+		m.id, d.base)
+}
+
+func snapshotReplacedByOlder(e *trace.Event, m *serverView, d *image) *trace.RuleError {
+	return Rules.BrokenAt(SnapshotNeverGoesBack, e,
+		"server %d replaced its snapshot up to index %d by an older one, "+
+			"which contains only the commands up to index %d",
+		m.id, d.base, endOf(d.snapshot))
+}
+
+func snapshotIndexDecreased(e *trace.Event, m *serverView, d, was *image) *trace.RuleError {
+	return Rules.BrokenAt(SnapshotNeverGoesBack, e,
+		"server %d saved a snapshot up to index %d, but it had saved one up to index %d before", m.id, d.base, was.base)
+}
+
+func trimmedWithoutSnapshot(e *trace.Event, m *serverView, d *image) *trace.RuleError {
+	return Rules.BrokenAt(SnapshotAndLogTogether, e,
+		"server %d saved a log without the entries up to index %d, but no snapshot of them", m.id, d.base)
+}
+
+func snapshotOfUnapplied(e *trace.Event, m *serverView, d *image) *trace.RuleError {
+	return Rules.BrokenAt(SnapshotOfApplied, e,
+		"server %d saved a snapshot up to index %d, but its service has executed only the entries up to index %d",
+		m.id, d.base, m.applied)
+}
+
+func snapshotWithoutLeadersConfig(e *trace.Event, m *serverView, d *image, from *request) *trace.RuleError {
+	return Rules.BrokenAt(SnapshotKeepsConfig, e,
+		"server %d saved the snapshot of server %d with %s, but received it with %s",
+		m.id, from.from, configText(d.first), configText(from.config))
+}
+
+func snapshotWithWrongTerm(e *trace.Event, m *serverView, d *image, term raftapi.Term) *trace.RuleError {
+	return Rules.BrokenAt(LogMatching, e,
+		"server %d saved a snapshot up to index %d with term %d, but this entry is of term %d",
+		m.id, d.base, d.baseTerm, term).
+		Because("A snapshot keeps the index and the term of its last entry, because the consistency check of " +
+			"the next entry needs them.")
+}
+
+func snapshotWithWrongConfig(e *trace.Event, m *serverView, d *image, want *raftapi.Config) *trace.RuleError {
+	return Rules.BrokenAt(SnapshotKeepsConfig, e,
+		"server %d saved a snapshot up to index %d with %s, but the newest configuration in its log up to there is %s",
+		m.id, d.base, configText(d.first), configText(want))
+}

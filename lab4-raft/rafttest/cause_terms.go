@@ -1,0 +1,53 @@
+package rafttest
+
+import (
+	"fmt"
+
+	"distlabs/labrpc/trace"
+)
+
+// The functions in this file describe the violations that check_terms.go has found.
+
+func acceptedStaleTerm(e *trace.Event, m *serverView, r *request, came arrival) *trace.RuleError {
+	b := Rules.BrokenAt(StaleTermRefused, e, "server %d, in term %d, accepted the %v of server %d of term %d",
+		m.id, came.term, r.kind, r.from, r.term)
+	return with(b, r.from, came.event)
+}
+
+func repliedWithOlderTerm(e *trace.Event, m *serverView, a *reply, came arrival) *trace.RuleError {
+	r := a.to
+	what := fmt.Sprintf("replied with term %d", a.term)
+	if a.term == 0 {
+		what = termNotSet
+	}
+	b := Rules.BrokenAt(TermsNeverDecrease, e, "server %d was in term %d when it received the %v of server %d, but %s",
+		m.id, came.term, r.kind, r.from, what).
+		Because("Every reply carries the current term of its server, so that the sender of an old request " +
+			"learns of this term.")
+	return with(b, r.from, came.event)
+}
+
+func sentTermBeforeStart(e *trace.Event, m *serverView, r *request) *trace.RuleError {
+	return Rules.BrokenAt(TermsNeverDecrease, e,
+		"server %d sent %v with term %d, but its disk had term %d when it started", m.id, r.kind, r.term, m.start)
+}
+
+func sentInOtherName(e *trace.Event, m *serverView, r *request) *trace.RuleError {
+	return Rules.BrokenAt(FollowersArePassive, e, "server %d sent %v with the number of server %d as the sender",
+		m.id, r.kind, r.name).
+		Because("The receiver takes the number of the sender from the request.")
+}
+
+func ledWithoutElection(e *trace.Event, m *serverView, r *request) *trace.RuleError {
+	return Rules.BrokenAt(FollowersArePassive, e,
+		"server %d sent %v with term %d, but it was not a candidate in this term", m.id, r.kind, r.term).
+		Because("A server that has adopted a larger term is a follower, which only replies. So check the role " +
+			"and read the term of a request in the same critical section.")
+}
+
+func ledAfterLargerTerm(e *trace.Event, m *serverView, r *request, h *learnedTerm) *trace.RuleError {
+	b := Rules.BrokenAt(StepsDown, e,
+		"server %d still sent %v with term %d, although it had received a message with term %d at %s",
+		m.id, r.kind, r.term, h.term, trace.Seconds(h.at))
+	return with(b, m.id, h.event)
+}

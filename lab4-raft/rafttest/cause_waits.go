@@ -1,0 +1,141 @@
+package rafttest
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"distlabs/lab4-raft/raftapi"
+	"distlabs/labrpc"
+)
+
+// The functions in this file describe what a test has waited for in vain.
+
+func notExecutedBy(p labrpc.NodeID, command any) lack {
+	return lack{
+		rule:     Agreement,
+		what:     fmt.Sprintf("command %s has not been executed by server %d", bareText(command), p),
+		among:    Group{p},
+		proposal: Proposal{Server: raftapi.Nobody},
+	}
+}
+
+// proposalNotExecuted describes a proposal for the group g. Of the servers that the leader reaches, have has executed
+// it and without has not.
+func proposalNotExecuted(p Proposal, g, have, without Group) lack {
+	l := lack{rule: Agreement, among: without, proposal: p}
+	switch {
+	case without == nil:
+		l.among = g
+		l.what = fmt.Sprintf("%v cannot be executed by %v: server %d is not connected with a server of this group "+
+			"that is up and in its configuration",
+			p, g, p.Server)
+	case have == nil:
+		l.what = fmt.Sprintf("%v has not been executed by %v", p, without)
+	default:
+		l.what = fmt.Sprintf("%v has been executed by %v, but not by %v", p, have, without)
+	}
+	return l
+}
+
+// failWait fails the test because something has not happened in time. If a correct Raft could not have done it, the
+// test itself is wrong, and no rule is violated.
+func (c *Cluster) failWait(l lack) {
+	if l.rule == LeaderElected && l.among != nil {
+		if why := c.hopeless(l.among); why != "" {
+			c.Errorf("The test waits until one of %v is a leader that is connected with a majority, but %s: %s",
+				l.among, why, c.states(c.All()))
+			c.FailNow()
+		}
+	}
+	w := c.causeOf(l)
+	w.Late = true
+	w.Detail = append(w.Detail, c.senders()...)
+	c.fail(w, l.rule, "after %d election timeouts %s", Patience, l.what+c.unanswered())
+}
+
+// hopeless returns the reason why a correct Raft elects no leader in a group under the present
+// conditions, or "".
+func (c *Cluster) hopeless(g Group) string {
+	if !slices.ContainsFunc(c.running(g), c.electable) {
+		return "no majority is up and connected"
+	}
+	if leader, term, ok := c.leader(c.All()); ok && !g.has(leader) {
+		return fmt.Sprintf("server %d, which is not among them, is the leader of term %d", leader, term)
+	}
+	for _, p := range c.running(c.All()) {
+		if c.electable(p) || !c.Leads(p) {
+			continue
+		}
+		follows := make(map[labrpc.NodeID]bool)
+		for _, m := range c.calls() {
+			if m.from == int(p) && m.kind == appendRequest && m.Arrived != nil && c.Now()-m.Arrived.At < c.Timeout() {
+				follows[labrpc.NodeID(m.to)] = true
+			}
+		}
+		if !HasMajority(c.config(p), func(q labrpc.NodeID) bool { return q != p && !follows[q] }) {
+			return fmt.Sprintf("the heartbeats of server %d prevent an election, although the replies to them are lost",
+				p)
+		}
+	}
+	return ""
+}
+
+// states describes the terms and the leaders of a group, for messages.
+func (c *Cluster) states(g Group) string {
+	type state struct {
+		term  raftapi.Term
+		leads bool
+	}
+	groups := make(map[state]Group)
+	for _, p := range c.running(g) {
+		term, leads := c.State(p)
+		groups[state{term, leads}] = append(groups[state{term, leads}], p)
+	}
+	var out []string
+	byFirstServer := func(a, b state) int { return cmp.Compare(groups[a][0], groups[b][0]) }
+	for _, s := range slices.SortedFunc(maps.Keys(groups), byFirstServer) {
+		switch g := groups[s]; {
+		case s.leads:
+			out = append(out, fmt.Sprintf("%v is the leader of term %d", g, s.term))
+		case len(g) == 1:
+			out = append(out, fmt.Sprintf("%v is in term %d and not the leader", g, s.term))
+		default:
+			out = append(out, fmt.Sprintf("%v are in term %d and not the leader", g, s.term))
+		}
+	}
+	if out == nil {
+		return "none of its servers is up"
+	}
+	return strings.Join(out, "; ")
+}
+
+// senders returns the places where servers wait for a channel while their services wait for
+// them: probably for applyCh.
+func (c *Cluster) senders() (lines []string) {
+	for _, p := range c.running(c.All()) {
+		if c.server(p).service.waitsFor() == "" {
+			continue
+		}
+		for _, place := range c.Where(p) {
+			if strings.HasSuffix(place, "waits: chan send") || strings.HasSuffix(place, "waits: select") {
+				lines = append(lines, fmt.Sprintf("server %d: %s", p, place))
+			}
+		}
+	}
+	return lines
+}
+
+// unanswered describes the services that wait for a call of their server, or
+// returns "".
+func (c *Cluster) unanswered() (said string) {
+	for _, p := range c.running(c.All()) {
+		if method := c.server(p).service.waitsFor(); method != "" {
+			said += fmt.Sprintf("; the service of server %d waits for %s to return and receives no messages until then",
+				p, method)
+		}
+	}
+	return said
+}
