@@ -100,7 +100,8 @@ func TestPeersAreTheServers(t *testing.T) {
 		peers = append(peers, len(env.Peers()))
 		return &Raft{}
 	}
-	kvtest.Run(t, kvtest.Of(raft, newKV, newClerk), kvtest.Options{Servers: 1, More: 1, Clients: 2}, func(c *kvtest.Cluster) {
+	o := kvtest.Options{Servers: 1, More: 1, Clients: 2}
+	kvtest.Run(t, kvtest.Of(raft, newKV, newClerk), o, func(c *kvtest.Cluster) {
 		c.Crash(1)
 		c.Restart(1)
 		c.User(1).Put("x", "a")
@@ -128,7 +129,8 @@ func TestCrashedClientsHaveNoResults(t *testing.T) {
 // The clerks of this test never return when their node crashes. The load must not wait for them.
 func TestLoadDoesNotWaitForCrashedClients(t *testing.T) {
 	raft := func(*labrpc.Env, raftapi.Options, chan raftapi.ApplyMsg) *Raft { return &Raft{} }
-	kvtest.Run(t, kvtest.Of(raft, newKV, newPersistentClerk), kvtest.Options{Servers: 1, Clients: 2}, func(c *kvtest.Cluster) {
+	made := kvtest.Of(raft, newKV, newPersistentClerk)
+	kvtest.Run(t, made, kvtest.Options{Servers: 1, Clients: 2}, func(c *kvtest.Cluster) {
 		load := c.Begin(kvtest.Load{Clients: 4, Keys: 1})
 		for range 3 {
 			c.Idle(1)

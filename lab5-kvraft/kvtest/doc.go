@@ -7,4 +7,7 @@
 //     all calls must be linearizable.
 //   - [OnLogs] runs servers whose Raft is scripted by the test, see [Log].
 //   - [OnServers] runs clerks whose servers are scripted by the test, see [Play].
+//
+// The files check_*.go and the methods Expect… decide whether a rule is violated. The files cause*.go only describe
+// failures that have been decided.
 package kvtest

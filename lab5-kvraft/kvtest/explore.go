@@ -1,10 +1,7 @@
 package kvtest
 
 import (
-	"cmp"
-	"errors"
 	"fmt"
-	"maps"
 	"math/rand/v2"
 	"regexp"
 	"slices"
@@ -18,6 +15,7 @@ import (
 	"distlabs/lab5-kvraft/kvapi"
 	"distlabs/labrpc"
 	"distlabs/labrpc/explore"
+	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/trace"
 )
 
@@ -102,8 +100,16 @@ func (s *scripted) open(host int) bool { return s.host == host && s.done.Load() 
 
 // explore runs a schedule with the actions that tests take.
 func (c *Cluster) explore(s *explore.Scheduler) {
-	x := &explored{c, make(chan struct{}), make([][]*User, c.o.Clients), make([]bool, c.o.Clients), new(User), make(map[string]bool), make(map[int]*scripted), nil, nil, nil}
-	x.commits = &commits{make(map[int]raftapi.Index), make(map[int64]raftapi.Index)}
+	x := &explored{
+		Cluster:  c,
+		over:     make(chan struct{}),
+		clients:  make([][]*User, c.o.Clients),
+		random:   make([]bool, c.o.Clients),
+		values:   new(User),
+		used:     make(map[string]bool),
+		scripted: make(map[int]*scripted),
+		commits:  &commits{known: make(map[int]raftapi.Index), reach: make(map[int64]raftapi.Index)},
+	}
 	if s.Watch {
 		c.Check(x.commits)
 	}
@@ -191,35 +197,11 @@ func (x *explored) prepare(s *explore.Scheduler) {
 		x.Sleep(ms)
 	}
 	for i, key := range []string{randomKey, otherKey} {
-		for move := x.client(0, 0).BeginMove(kvapi.ShardOf(key), 1+i%x.o.Groups); !move.Returned() && x.Now() < deadline; {
+		move := x.client(0, 0).BeginMove(kvapi.ShardOf(key), 1+i%x.o.Groups)
+		for !move.Returned() && x.Now() < deadline {
 			x.Sleep(ms)
 		}
 	}
-}
-
-// orRaft returns the first rule of Raft that the servers below the service have violated before b, or
-// else b. The states of two services differ if they received different commands.
-func (x *explored) orRaft(b *trace.RuleError) *trace.RuleError {
-	if x.o.Groups > 0 {
-		return b // the checkers follow one Raft
-	}
-	checkers := rafttest.NewCheckers(rafttest.CheckerOptions{Servers: x.Servers()[:x.o.Servers], Machines: len(x.Servers())})
-	for _, e := range x.events {
-		for _, checker := range checkers {
-			var raft *trace.RuleError
-			// The trace does not show what a service receives from its Raft, so each snapshot would violate SnapshotOfApplied.
-			if !errors.As(checker.Observe(e), &raft) || raft.Rule == rafttest.SnapshotOfApplied {
-				continue
-			}
-			if raft.Rule == rafttest.MessageIsReadable {
-				return b // the Raft has messages of its own
-			}
-			raft.At = e.At
-			raft.Detail = append(raft.Detail, fmt.Sprintf("Therefore the service violated %s: %s", b.Rule, b.Text))
-			return raft
-		}
-	}
-	return b
 }
 
 // longestRandom is the virtual time after which a random schedule ends. Clients and leaders
@@ -286,7 +268,8 @@ func (x *explored) sharers() []labrpc.NodeID {
 }
 
 // callForm matches the texts of calls, such as `Append(x, "a") by client 1`.
-var callForm = regexp.MustCompile(`^(\w+)\((.*?)(?:, version (\d+))?(?:, (".*"))?\) by client (\d+)(?: to server (\d+))?$`)
+var callForm = regexp.MustCompile(
+	`^(\w+)\((.*?)(?:, version (\d+))?(?:, (".*"))?\) by client (\d+)(?: to server (\d+))?$`)
 
 // call begins a call, unless the previous call of the same client has not returned. It waits
 // for a random call to return: the check of the history takes long if many calls are open.
@@ -308,7 +291,7 @@ func (x *explored) call(host int, text string) {
 		}
 		if x.scripted[number] == nil {
 			send, done := x.sender(host, command, number)
-			x.scripted[number] = &scripted{host, command.String(), send, done}
+			x.scripted[number] = &scripted{host: host, what: command.String(), send: send, done: done}
 		}
 		go x.scripted[number].send(labrpc.NodeID(server))
 		return
@@ -357,69 +340,27 @@ func (x *explored) client(host, number int) *User {
 	}
 }
 
-// addLogs adds what the messages and disks of the servers show.
-func (x *explored) addLogs(all [][]explore.State) {
-	for i, states := range x.logs.States() {
-		for _, s := range states {
-			switch s.Key {
-			case "role":
-				if s.Value == "candidate" && all[i][0].Value == "follower" {
-					all[i][0] = s
-				}
-			case "log", "commands":
-				all[i] = append(all[i], s)
+// explorable returns the service of a test for runs in which a schedule decides what happens.
+func explorable(made Made, o Options) simtest.Explorable {
+	return func(small bool) (simtest.Options, func(*simtest.World, *explore.Scheduler)) {
+		o := o
+		if small {
+			o.Servers = min(o.Servers, smallServers)
+			o.KV.MaxState = min(o.KV.MaxState, smallState)
+		}
+		own := o.world()
+		own.Observer = nil // the scheduler observes more
+		if small {
+			own.CallTimeout = smallTimeout
+			own.Smaller = fmt.Sprintf("%d servers, MaxState = %d, and a timeout of %v for calls",
+				o.Servers, o.KV.MaxState, smallTimeout)
+			o.aside = o.Groups > 0
+			if o.aside {
+				own.Smaller += fmt.Sprintf("; group 1 has shard %d, group %d has shard %d, "+
+					"and messages between servers are no steps",
+					kvapi.ShardOf(randomKey), 1+1%o.Groups, kvapi.ShardOf(otherKey))
 			}
 		}
+		return own, func(w *simtest.World, s *explore.Scheduler) { startCluster(w, made, o).explore(s) }
 	}
-}
-
-// keys returns the keys of a server as a state. Those of the placement service are the places of shards.
-func (x *explored) keys(p labrpc.NodeID, data map[string]kvapi.Value) explore.State {
-	state, texts := "keys", []string(nil)
-	if x.o.Groups > 0 && x.service(p) == 0 {
-		state = "places of shards, with versions"
-	}
-	for _, key := range slices.Sorted(maps.Keys(data)) {
-		text := key + " = " + held(data[key])
-		if state != "keys" {
-			text = fmt.Sprintf("%s: %s (%d)", strings.TrimPrefix(key, "shard"), data[key].Value, data[key].Version)
-		}
-		texts = append(texts, text)
-	}
-	return explore.State{Key: state, Value: cmp.Or(strings.Join(texts, ", "), "none")}
-}
-
-// observe returns what can be observed about the servers, and the calls that clients wait for.
-func (x *explored) observe() [][]explore.State {
-	all := make([][]explore.State, x.Host(x.o.Clients))
-	for i := range x.nodes {
-		role, term, executed, data, p := "follower", 0, 0, map[string]kvapi.Value(nil), labrpc.NodeID(i)
-		if x.Up(p) {
-			now, leads := x.Raft(p).GetState()
-			if term = now; leads {
-				role = "leader"
-			}
-			s := x.KV(p).State()
-			executed, data = s.Index, s.Data
-		}
-		all[i] = []explore.State{{Key: "role", Value: role}, {Key: "term", Value: fmt.Sprint(term)},
-			{Key: "commit index", Value: fmt.Sprint(max(executed, x.commits.known[i])), Known: true},
-			{Key: "applied", Value: fmt.Sprint(executed)}, x.keys(p, data)}
-	}
-	if x.logs != nil {
-		x.addLogs(all)
-	}
-	for host, clients := range x.clients {
-		calls := []string{"none"}
-		for _, k := range clients {
-			if running := k.call.Load(); running != nil {
-				calls = append(calls, running.what)
-			}
-		}
-		if len(calls) > 1 {
-			calls = calls[1:]
-		}
-		all[x.Host(host)] = []explore.State{{Key: "waits for", Value: strings.Join(calls, ", ")}}
-	}
-	return all
 }

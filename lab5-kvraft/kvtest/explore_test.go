@@ -46,7 +46,9 @@ func TestFollowSchedule(t *testing.T) {
 			return kv
 		}, newClerk)
 	simtest.Follow(t, file, func(t *testing.T) {
-		kvtest.Run(t, made, kvtest.Options{Servers: 1, Clients: 1}, func(*kvtest.Cluster) { t.Error("the script of the test runs") })
+		kvtest.Run(t, made, kvtest.Options{Servers: 1, Clients: 1}, func(*kvtest.Cluster) {
+			t.Error("the script of the test runs")
+		})
 	})
 	require.Equal(t, map[string]kvapi.Value{"x": {Value: "cdee", Version: 5}}, kv.State().Data)
 }
@@ -69,7 +71,10 @@ func TestFollowClockDrift(t *testing.T) {
 		return &Raft{}
 	}
 	simtest.Follow(t, file, func(t *testing.T) {
-		kvtest.Run(t, kvtest.Of(raft, newKV, newClerk), kvtest.Options{Servers: 1, Clients: 1, Timing: raftapi.Options{MaxDrift: 0.2}}, func(*kvtest.Cluster) { t.Error("the script of the test runs") })
+		o := kvtest.Options{Servers: 1, Clients: 1, Timing: raftapi.Options{MaxDrift: 0.2}}
+		kvtest.Run(t, kvtest.Of(raft, newKV, newClerk), o, func(*kvtest.Cluster) {
+			t.Error("the script of the test runs")
+		})
 	})
 	require.InDelta(t, 2*time.Second, ahead, float64(time.Millisecond))
 }
@@ -92,7 +97,8 @@ func TestFollowSmallSchedule(t *testing.T) {
 			return servers[len(servers)-1]
 		}, newClerk)
 	simtest.Follow(t, file, func(t *testing.T) {
-		kvtest.Run(t, made, kvtest.Options{Servers: 5, Clients: 1, KV: kvapi.Options{MaxState: 1000}}, func(*kvtest.Cluster) { t.Error("the script of the test runs") })
+		o := kvtest.Options{Servers: 5, Clients: 1, KV: kvapi.Options{MaxState: 1000}}
+		kvtest.Run(t, made, o, func(*kvtest.Cluster) { t.Error("the script of the test runs") })
 	})
 	require.Len(t, servers, 3)
 	require.Equal(t, map[string]kvapi.Value{"x": {Value: "a", Version: 1}}, servers[0].State().Data)
@@ -121,7 +127,9 @@ func changesOf(t *testing.T) (changes [][]labrpc.NodeID) {
 	made := kvtest.Of(func(*labrpc.Env, raftapi.Options, chan raftapi.ApplyMsg) *Raft { return &Raft{} }, newKV,
 		func(env *labrpc.Env, servers []labrpc.NodeID) admin { return admin{newClerk(env, servers), &changes} })
 	simtest.Follow(t, file, func(t *testing.T) {
-		kvtest.Run(t, made, kvtest.Options{Servers: 3, Clients: 1}, func(*kvtest.Cluster) { t.Error("the script of the test runs") })
+		kvtest.Run(t, made, kvtest.Options{Servers: 3, Clients: 1}, func(*kvtest.Cluster) {
+			t.Error("the script of the test runs")
+		})
 	})
 	return changes
 }

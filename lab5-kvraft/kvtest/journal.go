@@ -1,7 +1,6 @@
 package kvtest
 
 import (
-	"cmp"
 	"fmt"
 	"reflect"
 	"slices"
@@ -22,7 +21,8 @@ type journal struct {
 }
 
 func newJournal(name func(labrpc.NodeID) string) *journal {
-	return &journal{trace.Record{Only: func(e *trace.Event) bool { return strings.HasPrefix(e.Method, "KV.") }}, name}
+	ofService := func(e *trace.Event) bool { return strings.HasPrefix(e.Method, "KV.") }
+	return &journal{Record: trace.Record{Only: ofService}, name: name}
 }
 
 // An exchange is a request of a client and its reply.
@@ -43,7 +43,8 @@ func (x *exchange) ended() bool { return x.Returned != nil || x.Lost != nil || x
 // exchanges returns the exchanges that match, in the order in which they began.
 func (j *journal) exchanges(match func(x *exchange) bool) (all []*exchange) {
 	for _, c := range j.Calls(0) {
-		x := &exchange{Call: c, from: labrpc.NodeID(c.From), to: labrpc.NodeID(c.To), server: j.name(labrpc.NodeID(c.To))}
+		to := labrpc.NodeID(c.To)
+		x := &exchange{Call: c, from: labrpc.NodeID(c.From), to: to, server: j.name(to)}
 		x.readRequest()
 		if match(x) {
 			x.readReply()
@@ -51,6 +52,11 @@ func (j *journal) exchanges(match func(x *exchange) bool) (all []*exchange) {
 		}
 	}
 	return all
+}
+
+// withCommand returns the exchanges in which a node has sent a command, with any id.
+func (j *journal) withCommand(from labrpc.NodeID, command kvapi.Command) []*exchange {
+	return j.exchanges(func(x *exchange) bool { return x.from == from && unidentified(x.command) == command })
 }
 
 func (x *exchange) readRequest() {
@@ -78,7 +84,8 @@ func (x *exchange) readReply() {
 			return
 		}
 	} else if x.Replied.Payload.Unmarshal(&do) == nil {
-		x.status, x.answer, leader = do.Status, fmt.Sprintf("%q", do.Status), do.Leader
+		x.status = do.Status
+		x.answer, leader = fmt.Sprintf("%q", do.Status), do.Leader
 	}
 	switch {
 	case do.Status == kvapi.Done:
@@ -99,7 +106,8 @@ func (x *exchange) String() string {
 	case x.Arrived == nil:
 		return fmt.Sprintf("%s: %s was sent to %s and has not arrived", x.Time(), x.what, x.server)
 	case x.Replied == nil && x.HandlerWasRunning():
-		return fmt.Sprintf("%s: %s received %s. At %s its handler had not returned", x.Arrived.Time(), x.server, x.what, x.Expired.Time())
+		return fmt.Sprintf("%s: %s received %s. At %s its handler had not returned",
+			x.Arrived.Time(), x.server, x.what, x.Expired.Time())
 	case x.Replied == nil:
 		return fmt.Sprintf("%s: %s received %s and has not replied", x.Arrived.Time(), x.server, x.what)
 	}
@@ -107,7 +115,8 @@ func (x *exchange) String() string {
 	if x.ended() && x.Returned == nil {
 		lost = "; the client did not get this reply"
 	}
-	return fmt.Sprintf("%s: %s received %s. At %s it replied %s%s", x.Arrived.Time(), x.server, x.what, x.Replied.Time(), x.answer, lost)
+	return fmt.Sprintf("%s: %s received %s. At %s it replied %s%s",
+		x.Arrived.Time(), x.server, x.what, x.Replied.Time(), x.answer, lost)
 }
 
 // like reports whether two exchanges differ only in their times.
@@ -127,65 +136,6 @@ func (x *exchange) events() (ids []int64) {
 		return []int64{x.ID}
 	}
 	return ids
-}
-
-func span(d time.Duration) string { return fmt.Sprintf("%gs", d.Round(ms).Seconds()) }
-
-// executedAgain returns the first two exchanges with the same command and different results.
-func executedAgain(all []*exchange) (pair []*exchange) {
-	first := make(map[kvapi.Command]*exchange)
-	for _, x := range all {
-		if x.status != kvapi.Done {
-			continue
-		}
-		if before := first[x.command]; before != nil && before.answer != x.answer {
-			return []*exchange{before, x}
-		}
-		first[x.command] = cmp.Or(first[x.command], x)
-	}
-	return nil
-}
-
-// show adds exchanges and proposals to the details and the evidence of a violation, in the
-// order of time. Of equal exchanges that follow each other it shows the first. If there are
-// too many lines, it omits the earliest.
-func show(b *trace.RuleError, exchanges []*exchange, proposed []proposal) {
-	const most = 6
-	type line struct {
-		at   time.Duration
-		text string
-		ids  []int64
-	}
-	var lines []line
-	for i := 0; i < len(exchanges); {
-		x, first := exchanges[i], i
-		for i < len(exchanges) && exchanges[i].like(x) {
-			i++
-		}
-		text := x.String()
-		if all := i - first; all > 1 {
-			text += fmt.Sprintf(". The same happened until %s, %d times in all", exchanges[i-1].Time(), all)
-		}
-		lines = append(lines, line{x.At, text, x.events()})
-	}
-	for _, p := range proposed {
-		lines = append(lines, line{p.at, p.String(), nil})
-	}
-	slices.SortStableFunc(lines, func(a, b line) int { return cmp.Compare(a.at, b.at) })
-	for _, l := range lines[max(0, len(lines)-most):] {
-		b.Show(nil, "%s", l.text)
-		b.Cite(l.ids...)
-	}
-}
-
-// lastOfEach returns the last exchange with each server.
-func lastOfEach(all []*exchange) (last []*exchange) {
-	for i, x := range all {
-		if !slices.ContainsFunc(all[i+1:], func(later *exchange) bool { return later.to == x.to }) {
-			last = append(last, x)
-		}
-	}
-	return last
 }
 
 // commandsIn returns the commands in an entry of the log, whose type is the student's. It
@@ -228,7 +178,8 @@ type proposal struct {
 }
 
 func (p proposal) String() string {
-	return fmt.Sprintf("%s: %s passed %s to its Raft, for index %d in term %d", trace.Seconds(p.at), p.server, identified(p.command), p.index, p.term)
+	return fmt.Sprintf("%s: %s passed %s to its Raft, for index %d in term %d",
+		trace.Seconds(p.at), p.server, identified(p.command), p.index, p.term)
 }
 
 // proposals has those of one incarnation of a server. Each incarnation has a lock of its
@@ -251,28 +202,6 @@ func (s *proposals) all() []proposal {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return slices.Clone(s.list)
-}
-
-// loggedAgain describes the last change of a key that was passed to a Raft more than once
-// before this time. This is allowed, but a server may have executed it twice.
-func (c *Cluster) loggedAgain(key string, before time.Duration) (lines []string) {
-	all := c.proposed(func(p proposal) bool { return changes(key)(p.command) && p.at <= before })
-	slices.SortStableFunc(all, func(a, b proposal) int { return cmp.Compare(a.at, b.at) })
-	same := func(a, b proposal) bool {
-		return a.command == b.command || a.command.Value != "" && unidentified(a.command) == unidentified(b.command) // values are unique
-	}
-	for i := len(all) - 1; i >= 0; i-- {
-		if !slices.ContainsFunc(all[:i], func(p proposal) bool { return same(p, all[i]) }) {
-			continue
-		}
-		for _, p := range all[:i+1] {
-			if same(p, all[i]) {
-				lines = append(lines, p.String())
-			}
-		}
-		return append([]string{"The last change of this key that is in the log more than once:"}, lines...)
-	}
-	return nil
 }
 
 // proposed returns the proposals that match.

@@ -142,17 +142,22 @@ func (r *Running) Stop() {
 // Wait waits until all clients have finished. All faults must be over. It fails the run if
 // no call returns for too long.
 func (r *Running) Wait() {
-	limit, left := r.c.patience(), searches
+	limit := r.c.patience()
+	left := searches
 	running := func(k *loader) bool { return !k.finished.Load() }
 	for seen, since := -1, r.c.Now(); slices.ContainsFunc(r.clients, running); r.c.Sleep(5 * time.Millisecond) {
 		if ops := r.Ops(); ops != seen {
-			seen, since, left = ops, r.c.Now(), searches
+			seen = ops
+			since = r.c.Now()
+			left = searches
 		}
 		if r.c.Now() <= since+limit {
 			continue
 		}
-		waiting := slices.IndexFunc(r.clients, func(k *loader) bool { return running(k) && k.call.Load() != nil && !k.searching(limit) })
-		if left--; waiting < 0 && left > 0 {
+		stuck := func(k *loader) bool { return running(k) && k.call.Load() != nil && !k.searching(limit) }
+		waiting := slices.IndexFunc(r.clients, stuck)
+		left--
+		if waiting < 0 && left > 0 {
 			since = r.c.Now()
 			continue
 		}

@@ -166,7 +166,8 @@ func fromDifference(a, b string) (string, string) {
 	for same < min(len(a), len(b)) && a[same] == b[same] {
 		same++
 	}
-	if same -= before; same <= 0 || max(len(a), len(b)) <= longest {
+	same -= before
+	if same <= 0 || max(len(a), len(b)) <= longest {
 		return a, b
 	}
 	cut := func(s string) string { return "…" + strings.ToValidUTF8(s[same:min(len(s), same+longest-3)], "") }

@@ -1,7 +1,6 @@
 package kvtest
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 	"time"
@@ -26,18 +25,15 @@ type states map[labrpc.NodeID]struct {
 	copied map[string]kvapi.Value
 }
 
-// add adds the state of a server. It returns a violation if the map of the server's last state has
-// changed since.
+// add adds the state of a server, and checks that State returns a copy ([StateTellsItsIndex]): the map of the server's
+// last state must not have changed since.
 func (all states) add(server labrpc.NodeID, name string, s kvapi.State) (b *trace.RuleError) {
 	last, known := all[server]
 	if known && last.Index == s.Index {
 		return nil
 	}
 	if key, differs := difference(last.copied, last.Data); differs {
-		b = Rules.Broken(StateTellsItsIndex, "State of %s returned index %d with key %s = %s. Later commands have changed the same map, where the key is %s now. State must return a copy.",
-			name, last.Index, kvapi.KeyText(key), held(last.copied[key]), held(last.Data[key])).
-			Because("The caller reads the map while the server executes further commands.")
-		b.Nodes = []int{int(server)}
+		b = mapNotCopied(server, name, last.Index, key, last.copied[key], last.Data[key])
 	}
 	last.State, last.copied = s, maps.Clone(s.Data)
 	all[server] = last
@@ -65,19 +61,16 @@ func (c *Cluster) look(p labrpc.NodeID) kvapi.State {
 	return s
 }
 
-// wrong returns a violation if another server had a different state at the same index, or
-// if a token was appended twice. Otherwise it returns nil.
+// wrong checks the state of a server, and returns a violation or nil. No value may contain a token twice, because
+// each one is appended once ([ExactlyOnce]). The state must equal the first one that any server of the service has
+// returned for the same index ([SameLogSameState]).
 func (c *Cluster) wrong(p labrpc.NodeID, s kvapi.State) *trace.RuleError {
 	if b := c.states.add(p, c.journal.name(p), s); b != nil {
 		return b
 	}
 	for key, v := range s.Data {
 		if token, twice := repeated(v.Value); twice {
-			b := Rules.Broken(ExactlyOnce, "on %s, the value of key %s contains %q twice, but it was appended once", c.journal.name(p), kvapi.KeyText(key), token+tokenEnd)
-			b.Nodes = []int{int(p)}
-			show(b, c.journal.exchanges(func(x *exchange) bool { return x.command.Value == token+tokenEnd }),
-				c.proposed(func(p proposal) bool { return p.command.Value == token+tokenEnd }))
-			return b
+			return c.tokenTwice(p, key, token+tokenEnd)
 		}
 	}
 	life := c.node(p)
@@ -86,31 +79,13 @@ func (c *Cluster) wrong(p labrpc.NodeID, s kvapi.State) *trace.RuleError {
 	pair := [2]labrpc.NodeID{min(then.server, p), max(then.server, p)}
 	switch {
 	case !known:
-		c.seen[at] = sight{p, life, c.Now(), c.states[p].copied}
+		c.seen[at] = sight{server: p, life: life, at: c.Now(), data: c.states[p].copied}
 	case maps.Equal(then.data, s.Data):
 		c.same[pair] = max(c.same[pair], s.Index)
 	case then.life == life:
-		key, _ := difference(then.data, s.Data)
-		b := Rules.Broken(SameLogSameState, "on %s, key %s was %s at %s and is %s now, but the server has executed no command in between: State returned index %d both times",
-			c.journal.name(p), kvapi.KeyText(key), held(then.data[key]), trace.Seconds(then.at), held(s.Data[key]), s.Index)
-		b.Nodes, b.Why = []int{int(p)}, "Only the execution of a command may change the state, and it must change the index at the same time. (package kvapi, State)"
-		return b
+		return c.changedWithoutCommand(p, then, s)
 	default:
-		key, _ := difference(then.data, s.Data)
-		before := c.same[pair]
-		one, other := c.journal.name(then.server), c.journal.name(p)
-		if one == other {
-			one, other = one+" before a restart", other+" after it"
-		}
-		b := Rules.Broken(SameLogSameState, "after index %d, key %s is %s on %s and %s on %s", s.Index, kvapi.KeyText(key), held(then.data[key]), one, held(s.Data[key]), other)
-		if before > 0 {
-			b.Show(nil, "after index %d, both had the same state", before)
-		}
-		b.Nodes = slices.Compact([]int{int(pair[0]), int(pair[1])})
-		show(b, nil, c.proposed(func(p proposal) bool {
-			return p.service == at.service && changes(key)(p.command) && p.index > before && p.index <= s.Index
-		}))
-		return b
+		return c.statesDiffer(p, then, s, pair)
 	}
 	return nil
 }
@@ -174,11 +149,7 @@ func (c *Cluster) expectOneState(service int) {
 			return
 		}
 		if p := c.living(service)[behind]; c.Now() > deadline {
-			b := Rules.Broken(Progress, "%s is up but has executed the log only up to index %d, and another server up to index %d, %s after the last fault",
-				c.journal.name(p), executed[p], far, span(limit))
-			b.Nodes, b.Detail = []int{int(p)}, c.progress()
-			b.Detail = append(b.Detail, places(fmt.Sprint("server ", p), c.Where(p))...)
-			c.Fail(b)
+			c.Fail(c.serverBehind(p, executed[p], far, limit))
 		}
 	}
 }

@@ -11,7 +11,6 @@ import (
 	"distlabs/lab5-kvraft/kvapi"
 	"distlabs/labrpc"
 	"distlabs/labrpc/simtest"
-	"distlabs/labrpc/trace"
 )
 
 // A Play runs clerks with scripted servers. The servers record all requests and share one
@@ -73,10 +72,23 @@ type Change struct {
 // message takes 0.1 ms.
 func OnServers(t *testing.T, made Made, servers int, body func(p *Play)) {
 	t.Helper()
-	options := simtest.Options{Lab: lab, Rules: Rules, Nodes: servers + 1, Names: append(simtest.Numbered("server", 0, servers), "clients"),
-		Link: labrpc.Link{Delay: labrpc.Fixed(ms / 10)}, Limits: simtest.Limits{Virtual: time.Hour}}
+	options := simtest.Options{
+		Lab:    lab,
+		Rules:  Rules,
+		Nodes:  servers + 1,
+		Names:  append(simtest.Numbered("server", 0, servers), "clients"),
+		Link:   labrpc.Link{Delay: labrpc.Fixed(ms / 10)},
+		Limits: simtest.Limits{Virtual: time.Hour},
+	}
 	simtest.Run(t, options, func(w *simtest.World) {
-		p := &Play{World: w, made: made, journal: newJournal(w.NodeName), scripts: make([]Script, servers), keys: make(Model), results: make(map[kvapi.Command]kvapi.Result)}
+		p := &Play{
+			World:   w,
+			made:    made,
+			journal: newJournal(w.NodeName),
+			scripts: make([]Script, servers),
+			keys:    make(Model),
+			results: make(map[kvapi.Command]kvapi.Result),
+		}
 		w.Check(p.journal)
 		for i := range servers {
 			id := labrpc.NodeID(i)
@@ -116,7 +128,7 @@ func (s scriptedServer) Do(args *kvapi.DoArgs, reply *kvapi.DoReply) {
 	at := s.p.Now()
 	s.p.mu.Lock()
 	defer s.p.mu.Unlock()
-	s.p.requests = append(s.p.requests, Request{at, s.id, args.Command})
+	s.p.requests = append(s.p.requests, Request{At: at, Server: s.id, Command: args.Command})
 	out, answers := s.p.scripts[s.id](s.p, args.Command)
 	if !answers {
 		runtime.Goexit()
@@ -220,7 +232,7 @@ type Calling struct {
 // Call runs f, which calls a clerk, and does not wait for it. what describes the call in
 // messages, for example "Put(x, a)".
 func (p *Play) Call(what string, f func()) *Calling {
-	c := &Calling{p, what, p.Now(), make(chan struct{})}
+	c := &Calling{p: p, what: what, began: p.Now(), done: make(chan struct{})}
 	go func() {
 		defer close(c.done)
 		defer p.Recover()
@@ -262,37 +274,15 @@ func (c *Calling) ExpectEnd(within time.Duration) {
 	}
 }
 
-// stuck returns the violation of a call that has not returned, with its last request to each
-// server and the places where the clerk waits.
-func (c *Calling) stuck(within time.Duration) *trace.RuleError {
-	p := c.p
-	all := p.journal.exchanges(func(x *exchange) bool { return x.At >= c.began })
-	b := Rules.Broken(AsksUntilAnswered, "%s has not returned after %s, although a leader is up and replies. The clerk has sent %d requests.", c.what, span(within), len(all)).
-		Because("Servers may be down, and what they report about the leader may be outdated. So the clerk must try " +
-			"all of them in turn, wait for each Call, and pause only briefly.")
-	show(b, lastOfEach(ended(all)), nil)
-	for _, id := range p.servers {
-		if !slices.ContainsFunc(all, func(x *exchange) bool { return x.to == id }) {
-			b.Show(nil, "no request was sent to server %d", id)
-		}
-	}
-	b.Detail = append(b.Detail, places("clients", p.Where(labrpc.NodeID(len(p.servers))))...)
-	return b
-}
-
 // ExpectPauses fails the run if more than 1,000 requests per second have arrived since this
 // time.
 func (p *Play) ExpectPauses(since time.Duration) {
 	all := p.journal.exchanges(func(x *exchange) bool { return true })
 	all = slices.DeleteFunc(all, func(x *exchange) bool { return x.Arrived == nil || x.Arrived.At < since })
 	most := int(1000 * (p.Now() - since).Seconds())
-	if len(all) <= most {
-		return
+	if len(all) > most {
+		p.Fail(tooManyRequests(all, most, since))
 	}
-	b := Rules.Broken(ClerksPause, "a clerk sent %d requests between %s and %s, although no server replied %q; expected at most %d",
-		most+1, trace.Seconds(since), all[most].Time(), kvapi.Done, most)
-	show(b, all[most-1:most+1], nil)
-	p.Fail(b)
 }
 
 // ExpectOneCommand returns the command of all recorded requests. It fails the run if they
@@ -301,17 +291,9 @@ func (p *Play) ExpectOneCommand() kvapi.Command {
 	all := p.Requests()
 	first := all[0]
 	for _, r := range all {
-		if r.Command == first.Command {
-			continue
+		if r.Command != first.Command {
+			p.Fail(p.commandChanged(first, r))
 		}
-		rule := SameIDAgain
-		if r.Command.Op != first.Command.Op {
-			rule = AppendIsOneCommand
-		}
-		b := Rules.Broken(rule, "for one call, a clerk sent %s to server %d at %s, and then %s to server %d at %s",
-			identified(first.Command), first.Server, trace.Seconds(first.At), identified(r.Command), r.Server, trace.Seconds(r.At))
-		show(b, p.journal.exchanges(func(x *exchange) bool { return x.command == first.Command || x.command == r.Command }), nil)
-		p.Fail(b)
 	}
 	return first.Command
 }

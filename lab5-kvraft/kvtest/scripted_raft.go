@@ -36,7 +36,8 @@ func (r *scriptedRaft) Start(command any) (raftapi.Index, raftapi.Term, bool) {
 		err = r.l.save()
 	}
 	if err != nil {
-		r.fail(CommandsTravel, "server %d passed a %T to Start, which cannot be encoded with labgob: %v", r.l.id, command, err)
+		r.fail(CommandsTravel, "server %d passed a %T to Start, which cannot be encoded with labgob: %v",
+			r.l.id, command, err)
 		return 0, r.l.term, false
 	}
 	return r.l.last(), r.l.term, true
@@ -52,7 +53,9 @@ func (r *scriptedRaft) Leader() labrpc.NodeID {
 
 func (r *scriptedRaft) ReadIndex() (raftapi.Index, bool) {
 	r.l.mu.Lock()
-	answer, index, leads := r.l.reads, r.l.lastCommand(r.l.committed), r.l.leader == r.l.id
+	answer := r.l.reads
+	index := r.l.lastCommand(r.l.committed)
+	leads := r.l.leader == r.l.id
 	r.l.mu.Unlock()
 	began := r.l.s.Now()
 	if answer != nil {
@@ -60,7 +63,7 @@ func (r *scriptedRaft) ReadIndex() (raftapi.Index, bool) {
 	}
 	r.l.mu.Lock()
 	defer r.l.mu.Unlock()
-	r.l.readings = append(r.l.readings, reading{began, index, leads})
+	r.l.readings = append(r.l.readings, reading{began: began, index: index, ok: leads})
 	return index, leads
 }
 
@@ -85,7 +88,9 @@ func (r *scriptedRaft) Snapshot(index raftapi.Index, snapshot []byte) {
 		r.fail(LogIsTrimmed, "server %d made a snapshot, although Options.MaxState is 0", r.l.id)
 		return
 	case index > r.l.handed:
-		r.fail(SnapshotOfExecuted, "server %d made a snapshot up to index %d, but has received the log only up to index %d", r.l.id, index, r.l.handed)
+		r.fail(SnapshotOfExecuted,
+			"server %d made a snapshot up to index %d, but has received the log only up to index %d",
+			r.l.id, index, r.l.handed)
 		return
 	}
 	r.l.entries = slices.Clone(r.l.entries[index-r.l.base:])
@@ -147,7 +152,12 @@ func (r *scriptedRaft) next() (m raftapi.ApplyMsg, ok bool) {
 	}
 	if l.install {
 		l.install = false
-		return raftapi.ApplyMsg{SnapshotValid: true, Snapshot: slices.Clone(l.snapshot), SnapshotTerm: l.term, SnapshotIndex: l.base}, true
+		return raftapi.ApplyMsg{
+			SnapshotValid: true,
+			Snapshot:      slices.Clone(l.snapshot),
+			SnapshotTerm:  l.term,
+			SnapshotIndex: l.base,
+		}, true
 	}
 	for l.handed < l.committed {
 		l.handed++

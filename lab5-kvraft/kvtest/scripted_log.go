@@ -83,7 +83,7 @@ type disk struct {
 // save writes the log to the server's disk. l.mu must be held.
 func (l *Log) save() error {
 	var b bytes.Buffer
-	if err := labgob.NewEncoder(&b).Encode(&disk{l.term, l.base, l.entries}); err != nil {
+	if err := labgob.NewEncoder(&b).Encode(&disk{Term: l.term, Base: l.base, Entries: l.entries}); err != nil {
 		return err
 	}
 	l.raft.env.Persister().Save(b.Bytes(), l.snapshot)
@@ -95,8 +95,11 @@ func (l *Log) begin(env *labrpc.Env, maxState int, applyCh chan raftapi.ApplyMsg
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	r := &scriptedRaft{l: l, env: env, maxState: maxState, wake: make(chan struct{}, 1), done: make(chan struct{})}
-	l.raft, l.leader, l.install = r, raftapi.Nobody, false
-	l.entries, l.base, l.snapshot = nil, 0, env.Persister().ReadSnapshot()
+	l.raft = r
+	l.leader = raftapi.Nobody
+	l.install = false
+	l.entries, l.base = nil, 0
+	l.snapshot = env.Persister().ReadSnapshot()
 	if data := env.Persister().ReadRaftState(); len(data) > 0 {
 		var d disk
 		if err := labgob.NewDecoder(bytes.NewReader(data)).Decode(&d); err != nil {
@@ -168,52 +171,17 @@ func (l *Log) follow(leader *Log, install bool) {
 	}
 	l.do(func() {
 		if install || l.committed < base {
-			l.base, l.snapshot, l.entries, l.install = base, snapshot, nil, true
+			l.base, l.snapshot = base, snapshot
+			l.entries = nil
+			l.install = true
 			l.committed, l.handed = base, base
 		}
 		keep := max(base, l.committed) - l.base // committed entries are the same in both logs
 		l.recordReplaced(keep, entries[l.base+keep-base:])
 		l.entries = append(l.entries[:keep:keep], entries[l.base+keep-base:]...)
-		l.term, l.leader, l.committed = term, leader.id, max(l.committed, committed)
+		l.term, l.leader = term, leader.id
+		l.committed = max(l.committed, committed)
 	}, "has the log of server %d, committed up to index %d", leader.id, committed)
-}
-
-// recordReplaced describes the entries after the first keep ones that have other commands in
-// the log of a new leader. l.mu must be held.
-func (l *Log) recordReplaced(keep int, by []entry) {
-	for i, old := range l.entries[min(keep, len(l.entries)):] {
-		now := "no entry"
-		if i < len(by) {
-			if by[i].Term == old.Term {
-				continue
-			}
-			now = "an entry without a command of a client"
-			for _, c := range commandsIn(by[i].Command) {
-				now = identified(c)
-			}
-		}
-		for _, c := range commandsIn(old.Command) {
-			l.replaced = append(l.replaced, fmt.Sprintf("log of server %d, index %d: %s was replaced by %s", l.id, l.base+keep+1+i, identified(c), now))
-		}
-	}
-}
-
-// whyNoRead returns the reason why the server could not answer a read that arrived at this
-// time, for the end of a sentence.
-func (l *Log) whyNoRead(arrived time.Duration) string {
-	executed := l.s.servers[l.id].State().Index
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	for _, r := range l.readings {
-		switch {
-		case r.began < arrived:
-		case !r.ok:
-			return "ReadIndex returned false"
-		default:
-			return fmt.Sprintf("ReadIndex returned index %d and the server has executed the log only up to index %d", r.index, executed)
-		}
-	}
-	return "no call of ReadIndex that began after the arrival of the read has returned"
 }
 
 // Commit commits the whole log.
@@ -310,45 +278,6 @@ func (l *Log) indexOf(c kvapi.Command) (index raftapi.Index) {
 		}
 	}
 	return index
-}
-
-// describe describes the snapshot, if there is one, entries that were replaced, and the
-// entries with commands that match. It omits the earliest.
-func (l *Log) describe(match func(kvapi.Command) bool) (lines []string) {
-	const most = 3
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	for i, e := range l.entries {
-		index, state := l.base+1+i, "not committed"
-		switch {
-		case index <= l.taken:
-			state = "received by the service"
-		case index <= l.committed:
-			state = "committed, but not received by the service"
-		}
-		for _, c := range commandsIn(e.Command) {
-			if match(c) {
-				lines = append(lines, fmt.Sprintf("log of server %d, index %d: %s, %s", l.id, index, identified(c), state))
-			}
-		}
-	}
-	lines = append(slices.Clone(l.replaced), lines...)
-	lines = lines[max(0, len(lines)-most):]
-	if l.base > 0 {
-		lines = append([]string{fmt.Sprintf("log of server %d: the snapshot contains everything up to index %d", l.id, l.base)}, lines...)
-	}
-	return lines
-}
-
-// untaken describes a message that the service has not received, for the end of a
-// sentence. It returns "" if there is none.
-func (l *Log) untaken() string {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if l.taken < l.handed {
-		return fmt.Sprintf(" and has not received index %d from applyCh", l.handed)
-	}
-	return ""
 }
 
 // lastCommand returns the index of the last command up to index. l.mu must be held.

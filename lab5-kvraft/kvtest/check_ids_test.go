@@ -36,7 +36,13 @@ func TestIDsAreNew(t *testing.T) {
 			for i, c := range tc.asked {
 				args, err := wire.Marshal(&kvapi.DoArgs{Command: c})
 				require.NoError(t, err)
-				_, err = log.Add(trace.Event{Kind: trace.Send, Node: 5 + i, From: 5 + i, Method: "KV.Do", Payload: args})
+				_, err = log.Add(trace.Event{
+					Kind:    trace.Send,
+					Node:    5 + i,
+					From:    5 + i,
+					Method:  "KV.Do",
+					Payload: args,
+				})
 				if violation == nil {
 					violation = err
 				}

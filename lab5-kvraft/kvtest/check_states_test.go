@@ -44,8 +44,13 @@ func TestStatesAtOneIndex(t *testing.T) {
 		{"of another server", 1, "b", []int{0, 1}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			all := &Cluster{nodes: []*node{{}, {up: true}}, journal: newJournal(func(p labrpc.NodeID) string { return fmt.Sprint("server ", p) }), states: make(states), same: make(map[[2]labrpc.NodeID]raftapi.Index)}
-			all.seen = map[logIndex]sight{{0, 7}: {0, all.nodes[0], time.Second, dataOf("a")}}
+			all := &Cluster{
+				nodes:   []*node{{}, {up: true}},
+				journal: newJournal(func(p labrpc.NodeID) string { return fmt.Sprint("server ", p) }),
+				states:  make(states),
+				same:    make(map[[2]labrpc.NodeID]raftapi.Index),
+			}
+			all.seen = map[logIndex]sight{{0, 7}: {server: 0, life: all.nodes[0], at: time.Second, data: dataOf("a")}}
 			b := all.wrong(c.server, kvapi.State{Index: 7, Data: dataOf(c.value)})
 			if c.nodes == nil {
 				require.Nil(t, b)
@@ -53,7 +58,8 @@ func TestStatesAtOneIndex(t *testing.T) {
 			}
 			require.Equal(t, SameLogSameState, b.Rule)
 			require.Equal(t, c.nodes, b.Nodes)
-			require.Equal(t, len(c.nodes) > 1, b.Why == Rules.Broken(SameLogSameState, "").Why, "the execution may be deterministic if it is one server")
+			require.Equal(t, len(c.nodes) > 1, b.Why == Rules.Broken(SameLogSameState, "").Why,
+				"the execution may be deterministic if it is one server")
 		})
 	}
 }

@@ -138,10 +138,7 @@ func (c *Cluster) expectForgotten() {
 		for _, key := range slices.Sorted(maps.Keys(c.KV(p).State().Data)) {
 			shard := kvapi.ShardOf(key)
 			if now, _ := c.place(shard); now.From == now.To && now.To != c.service(p) {
-				b := Rules.Broken(ShardIsForgotten, "%s still has key %s of shard %d, which is in group %d", c.journal.name(p), kvapi.KeyText(key), shard, now.To)
-				b.Nodes = []int{int(p)}
-				c.showMove(b, shard)
-				c.Fail(b)
+				c.Fail(c.keyNotForgotten(p, key, now))
 			}
 		}
 	}
@@ -152,19 +149,8 @@ func (c *Cluster) expectForgotten() {
 func (c *Cluster) ExpectSmall(rule string, group, limit int, although string) {
 	for _, p := range c.Group(group) {
 		disk := c.Net().Disk(p)
-		if disk.SnapshotSize()+disk.RaftStateSize() <= limit {
-			continue
+		if disk.SnapshotSize()+disk.RaftStateSize() > limit {
+			c.Fail(c.diskTooLarge(rule, p, limit, although))
 		}
-		b := Rules.Broken(rule, "%s has a snapshot of %d bytes and a log of %d bytes, although %s; expected at most %d",
-			c.journal.name(p), disk.SnapshotSize(), disk.RaftStateSize(), although, limit)
-		size := 0
-		for key, v := range c.KV(p).State().Data {
-			size += len(key) + len(v.Value)
-		}
-		if size < limit {
-			b.Show(nil, "State returns keys and values of only %d bytes, so the rest is elsewhere in the snapshot, for example the result of Freeze in a session", size)
-		}
-		b.Nodes = []int{int(p)}
-		c.Fail(b)
 	}
 }

@@ -24,7 +24,11 @@ func TestRaftIsBlamedFirst(t *testing.T) {
 	}{
 		{"no message", nil, SameLogSameState},
 		{"a candidate", []any{&raftapi.RequestVoteArgs{Term: 1}}, SameLogSameState},
-		{"a follower replicates a log", []any{&raftapi.AppendEntriesArgs{Term: 1, LeaderId: 0}}, rafttest.FollowersArePassive},
+		{
+			name: "a follower replicates a log",
+			sent: []any{&raftapi.AppendEntriesArgs{Term: 1, LeaderId: 0}},
+			rule: rafttest.FollowersArePassive,
+		},
 		{"messages of another Raft", []any{&struct{ Epoch string }{"x"}}, SameLogSameState},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -36,7 +40,18 @@ func TestRaftIsBlamedFirst(t *testing.T) {
 				if _, ok := message.(*raftapi.RequestVoteArgs); ok {
 					method = "Raft.RequestVote"
 				}
-				x.events = append(x.events, &trace.Event{ID: int64(i + 1), At: time.Second, Kind: trace.Send, Node: i, From: i, To: 2, Life: 1, Call: int64(i + 1), Method: method, Payload: payload})
+				x.events = append(x.events, &trace.Event{
+					ID:      int64(i + 1),
+					At:      time.Second,
+					Kind:    trace.Send,
+					Node:    i,
+					From:    i,
+					To:      2,
+					Life:    1,
+					Call:    int64(i + 1),
+					Method:  method,
+					Payload: payload,
+				})
 			}
 			b := x.orRaft(Rules.Broken(SameLogSameState, "two states differ"))
 			require.Equal(t, c.rule, b.Rule)
@@ -61,7 +76,11 @@ func (s savedSnapshot) Snapshot() []byte { return []byte("the keys") }
 func TestRaftIsNotBlamedForASnapshot(t *testing.T) {
 	x := &explored{Cluster: &Cluster{o: Options{Servers: 3}, nodes: make([]*node, 3)}}
 	var state bytes.Buffer
-	require.NoError(t, labgob.NewEncoder(&state).Encode(raftapi.Saved{CurrentTerm: 1, LastIncludedIndex: 1, LastIncludedTerm: 1}))
+	require.NoError(t, labgob.NewEncoder(&state).Encode(raftapi.Saved{
+		CurrentTerm:       1,
+		LastIncludedIndex: 1,
+		LastIncludedTerm:  1,
+	}))
 	x.events = []*trace.Event{{ID: 1, Kind: trace.Save, Life: 1, N: 1, Payload: savedSnapshot{state: state.Bytes()}}}
 	require.Equal(t, SameLogSameState, x.orRaft(Rules.Broken(SameLogSameState, "two states differ")).Rule)
 }

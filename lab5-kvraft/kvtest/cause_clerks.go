@@ -1,0 +1,79 @@
+package kvtest
+
+import (
+	"slices"
+	"time"
+
+	"distlabs/lab5-kvraft/kvapi"
+	"distlabs/labrpc"
+	"distlabs/labrpc/trace"
+)
+
+// The functions in this file describe failures of clerks.
+
+func idUsedAgain(first, now request, name func(labrpc.NodeID) string) *trace.RuleError {
+	b := Rules.BrokenAt(NewIDForNew, now.sent, "a clerk on %s sent %s, but a clerk on %s had used this id for %v at %s",
+		name(labrpc.NodeID(now.sent.Node)), identified(now.command),
+		name(labrpc.NodeID(first.sent.Node)), first.command, first.sent.Time())
+	b.Evidence = []int64{first.sent.ID, now.sent.ID}
+	return b
+}
+
+func idChanged(first, now request, name func(labrpc.NodeID) string) *trace.RuleError {
+	b := Rules.BrokenAt(SameIDAgain, now.sent, "for one call, a clerk on %s sent %s to %s at %s, and then %s to %s",
+		name(labrpc.NodeID(now.sent.Node)),
+		identified(first.command), name(labrpc.NodeID(first.sent.To)), first.sent.Time(),
+		identified(now.command), name(labrpc.NodeID(now.sent.To)))
+	b.Evidence = []int64{first.sent.ID, now.sent.ID}
+	return b
+}
+
+// stuck returns the violation of a call that has not returned, with its last request to each
+// server and the places where the clerk waits.
+func (c *Calling) stuck(within time.Duration) *trace.RuleError {
+	p := c.p
+	all := p.journal.exchanges(func(x *exchange) bool { return x.At >= c.began })
+	b := Rules.Broken(AsksUntilAnswered,
+		"%s has not returned after %s, although a leader is up and replies. The clerk has sent %d requests.",
+		c.what, span(within), len(all)).
+		Because("Servers may be down, and what they report about the leader may be outdated. So the clerk must try " +
+			"all of them in turn, wait for each Call, and pause only briefly.")
+	show(b, lastOfEach(ended(all)), nil)
+	for _, id := range p.servers {
+		if !slices.ContainsFunc(all, func(x *exchange) bool { return x.to == id }) {
+			b.Show(nil, "no request was sent to server %d", id)
+		}
+	}
+	b.Detail = append(b.Detail, places("clients", p.Where(labrpc.NodeID(len(p.servers))))...)
+	return b
+}
+
+func tooManyRequests(all []*exchange, most int, since time.Duration) *trace.RuleError {
+	b := Rules.Broken(ClerksPause,
+		"a clerk sent %d requests between %s and %s, although no server replied %q; expected at most %d",
+		most+1, trace.Seconds(since), all[most].Time(), kvapi.Done, most)
+	show(b, all[most-1:most+1], nil)
+	return b
+}
+
+// commandChanged describes two requests for one append that have different ids or operations.
+func (p *Play) commandChanged(first, r Request) *trace.RuleError {
+	rule := SameIDAgain
+	if r.Command.Op != first.Command.Op {
+		rule = AppendIsOneCommand
+	}
+	b := Rules.Broken(rule, "for one call, a clerk sent %s to server %d at %s, and then %s to server %d at %s",
+		identified(first.Command), first.Server, trace.Seconds(first.At),
+		identified(r.Command), r.Server, trace.Seconds(r.At))
+	either := func(x *exchange) bool { return x.command == first.Command || x.command == r.Command }
+	show(b, p.journal.exchanges(either), nil)
+	return b
+}
+
+// returnedEarly describes a call that has returned, as a violation of rule. because is the reason why it cannot.
+func (c *Cluster) returnedEarly(rule string, p *Pending, because string) *trace.RuleError {
+	b := Rules.Broken(rule, "client %d's %v has returned %s, although %s",
+		p.k.number, p.command, key.Output(p.command, p.result), because)
+	show(b, c.journal.withCommand(p.k.host, p.command), nil)
+	return b
+}

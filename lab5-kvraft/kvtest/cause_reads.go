@@ -1,0 +1,60 @@
+package kvtest
+
+import (
+	"fmt"
+	"time"
+
+	"distlabs/lab5-kvraft/kvapi"
+	"distlabs/labrpc/trace"
+)
+
+// The functions in this file describe the failures that reads.go has found.
+
+// readsInLog describes a log that has grown by more than most entries. It names the first read in the log, if its
+// entry can be decoded.
+func (c *Cluster) readsInLog(grown, writes, reads, most int64) *trace.RuleError {
+	b := Rules.Broken(ReadsNeedNoEntry, "the log grew by %d entries during %d writes and %d reads; expected at most %d",
+		grown, writes, reads, most)
+	if logged := c.proposed(func(p proposal) bool { return p.command.Op == kvapi.Get }); len(logged) > 0 {
+		first := logged[0]
+		b.Text = fmt.Sprintf("%s passed %v to its Raft at %s, for index %d. %d reads followed.",
+			first.server, first.command, trace.Seconds(first.at), first.index, len(logged)-1)
+		show(b, c.journal.exchanges(func(x *exchange) bool { return x.command == first.command }), nil)
+	}
+	return b
+}
+
+// withEarlyMessage adds the first message that a read has caused to b, if there is one, and returns b.
+func (c *Cluster) withEarlyMessage(
+	b *trace.RuleError, messages *trace.Record, heartbeat time.Duration,
+) *trace.RuleError {
+	if e := earlyMessage(messages.Since(0), len(c.nodes), heartbeat/2); e != nil {
+		b.Text = fmt.Sprintf("at %s, after the arrival of a read, "+
+			"server %d sent %s to server %d earlier than the next heartbeat. In total, %s",
+			e.Time(), e.From, e.Method, e.To, b.Text)
+		b.Nodes = []int{e.From}
+		b.Evidence = []int64{e.Cause, e.ID}
+	}
+	return b
+}
+
+// earlyMessage returns the first message between servers that follows the previous one too soon
+// to be a heartbeat, and directly follows a request of a client. It returns nil if there is none.
+func earlyMessage(events []*trace.Event, servers int, interval time.Duration) *trace.Event {
+	last := make(map[[2]int]time.Duration) // by sender and receiver
+	read := int64(0)                       // the latest arrival of a request of a client
+	for _, e := range events {
+		if e.Kind == trace.Deliver && !e.Reply && e.Method == "KV.Do" {
+			read = e.ID
+		}
+		if e.Kind != trace.Send || e.Reply || e.From >= servers || e.To >= servers {
+			continue
+		}
+		link := [2]int{e.From, e.To}
+		if before, known := last[link]; known && e.At-before < interval && e.Cause == read {
+			return e
+		}
+		last[link] = e.At
+	}
+	return nil
+}

@@ -1,0 +1,148 @@
+package kvtest
+
+import (
+	"fmt"
+	"slices"
+
+	"distlabs/lab4-raft/raftapi"
+	"distlabs/lab5-kvraft/kvapi"
+	"distlabs/labrpc"
+	"distlabs/labrpc/trace"
+)
+
+// The functions in this file describe failures of servers whose Raft and clients are scripted.
+
+// failf fails the run with the violation of a rule, and with what is known about the command.
+func (a *Asked) failf(rule, format string, args ...any) {
+	a.s.fail(Rules.Broken(rule, format, args...), a.is, a.Server)
+}
+
+// failLate fails the run because a late copy of a command was answered with Done and the wrong result. It also
+// shows the latest command of the client.
+func (a *Asked) failLate(rule string, got, want kvapi.Result) {
+	serial := a.s.latest[a.Command.Client]
+	b := Rules.Broken(rule, "%v, which replied %s; expected %q, because the client has already sent serial %d, "+
+		"or else the result of the first execution, %s", a, a.text(got), kvapi.Old, serial, a.text(want)).
+		Because("A session has only the result of the latest command. If it has a larger serial than the request, " +
+			"the reply is Old. This also applies to a request that is already waiting.")
+	latest := a.s.journal.exchanges(func(x *exchange) bool {
+		return x.command.Client == a.Command.Client && x.command.Serial == serial
+	})
+	if len(latest) > 0 {
+		b.Show(latest[0].Arrived, "the later command, at %v", latest[0])
+	}
+	a.s.fail(b, a.is, a.Server)
+}
+
+// text describes a result of the command.
+func (a *Asked) text(r kvapi.Result) string { return key.Output(a.Command, r) }
+
+// failElsewhere fails the run because a server refuses a command on a shard that its group has. after is the last
+// event that could be the reason, or "".
+func (a *Asked) failElsewhere(rule, after string) {
+	b := Rules.Broken(rule, "%v, which replied %q%s, although its group has taken shard %d and not given it away",
+		a, kvapi.Elsewhere, after, kvapi.ShardOf(a.Command.Key))
+	if rule == OneGroupServes {
+		b.Because("If the group has the shard, it must execute the command.")
+	}
+	a.s.fail(b, a.is, a.Server)
+}
+
+// failOld fails the run because a server has replied Old. If the client has sent a later command, the reply is right
+// and the test is wrong.
+func (a *Asked) failOld() {
+	s := a.s
+	if latest := s.latest[a.Command.Client]; latest > a.Command.Serial {
+		s.Errorf("The test expects a result of %v, but the client has sent serial %d before. "+
+			"The server may have only the result of this one, and reply Old: use ExpectOld.",
+			a, latest)
+		s.FailNow()
+	}
+	a.failf(OldResponse, "%v, which replied Old, although this is the client's latest command", a)
+}
+
+// failDone fails the run because a server has replied with a result. because is the reason why it must not.
+func (a *Asked) failDone(rule string, result kvapi.Result, because string) {
+	if rule == ReadsAreRecent && a.Command.Op == kvapi.Get {
+		because = a.s.logs[a.Server].whyNoRead(a.at)
+	}
+	a.failf(rule, "%v, which replied %s, although %s", a, a.text(result), because)
+}
+
+// failOtherResult fails the run because a waiting request was answered with the result of another command.
+func (a *Asked) failOtherResult(got, want kvapi.Result) {
+	if a.s.latest[a.Command.Client] > a.Command.Serial {
+		a.failLate(AnswersItsOwn, got, want)
+	}
+	a.failf(AnswersItsOwn, "%v, which replied %s; expected %s, or another status than Done",
+		a, a.text(got), a.text(want))
+}
+
+// wrongHint describes a reply to what that names hint as the leader.
+func wrongHint(server labrpc.NodeID, what string, hint, leader labrpc.NodeID) *trace.RuleError {
+	want := fmt.Sprintf("server %d, which its Raft reports, or none", leader)
+	if leader == raftapi.Nobody {
+		want = fmt.Sprintf("none (%d), which its Raft reports", leader)
+	}
+	return Rules.Broken(OnlyLeadersAnswer,
+		"server %d is not the leader and replied to %s that server %d is the leader; expected %s",
+		server, what, hint, want).
+		Because("Clerks send their next request to this server. A reply that names none must have raftapi.Nobody, " +
+			"because 0 is a server.")
+}
+
+// role describes a server that must not answer new commands, for a sentence.
+func (s *Stage) role(server labrpc.NodeID) string {
+	if slices.Contains(s.killed, server) {
+		return "was killed"
+	}
+	if _, leads := s.logs[server].leads(); leads {
+		return "leads again, in a later term,"
+	}
+	return "is not the leader"
+}
+
+// fail fails the run with the requests that belong to the violation, and their entries in the
+// logs of these servers. If a command was executed twice, it shows only this command.
+func (s *Stage) fail(b *trace.RuleError, about func(c kvapi.Command) bool, servers ...labrpc.NodeID) {
+	times := make(map[kvapi.Command]int)
+	all := s.journal.exchanges(func(x *exchange) bool {
+		times[x.command]++
+		return about(x.command)
+	})
+	again := slices.DeleteFunc(slices.Clone(all), func(x *exchange) bool { return times[x.command] == 1 })
+	if len(again) > 0 {
+		all = again
+	}
+	if pair := executedAgain(all); pair != nil {
+		all = pair
+	}
+	all = all[max(0, len(all)-4):]
+	show(b, all, nil)
+	for _, p := range servers {
+		b.Nodes = append(b.Nodes, int(p))
+		b.Detail = append(b.Detail, s.logs[p].describe(func(c kvapi.Command) bool {
+			return slices.ContainsFunc(all, func(x *exchange) bool { return x.command == c })
+		})...)
+	}
+	s.Fail(b)
+}
+
+// expectedExecution returns the rule by which a server must have executed its log up to due, and the reason. base is
+// the end of its snapshot.
+func expectedExecution(server labrpc.NodeID, due, base raftapi.Index) (rule, because string) {
+	if due == base {
+		return SnapshotOfExecuted, fmt.Sprintf("server %d has a snapshot up to index %d", server, due)
+	}
+	return StateTellsItsIndex, fmt.Sprintf("the commands up to index %d are committed on server %d", due, server)
+}
+
+// executedTooLittle describes a server whose state has only this index.
+func (s *Stage) executedTooLittle(server labrpc.NodeID, index raftapi.Index, onlySnapshot bool, because string) string {
+	if onlySnapshot {
+		return fmt.Sprintf("%s, but with this snapshot its state is that of index %d%s",
+			because, index, s.logs[server].untaken())
+	}
+	return fmt.Sprintf("%s, but it has executed the log only up to index %d%s",
+		because, index, s.logs[server].untaken())
+}

@@ -1,0 +1,107 @@
+package kvtest
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"distlabs/lab5-kvraft/kvapi"
+	"distlabs/labrpc"
+	"distlabs/labrpc/trace"
+)
+
+// The functions in this file describe failures of shards and their moves.
+
+// incomplete describes a Move that has returned, although the shard has the place now.
+func (m *Moving) incomplete(now kvapi.Place, version kvapi.Version, want kvapi.Place) *trace.RuleError {
+	got := held(kvapi.Value{Value: now.String(), Version: version})
+	b := Rules.Broken(MovesEnd,
+		"client %d's Move(%d, %d) has returned, but the placement service has %s for key %s; expected %q",
+		m.k.number, m.shard, m.group, got, kvapi.PlaceKey(m.shard), want)
+	m.k.c.showMove(b, m.shard)
+	return b
+}
+
+// notSoon describes a call that has not returned within limit, as a violation of rule.
+func (c *Cluster) notSoon(rule string, limit time.Duration, a *Pending, although string) *trace.RuleError {
+	b := c.stuck(a.k, limit)
+	b.Rule, b.Why = rule, Rules.Broken(rule, "").Why
+	b.Text = fmt.Sprintf("client %d's %v has not returned within %s, although %s",
+		a.k.number, a.command, span(limit), although)
+	c.showMove(b, kvapi.ShardOf(a.command.Key))
+	return b
+}
+
+// steps returns a line for each step of moves of a shard that a group has taken up to a time, in the
+// order of the first replies.
+func (c *Cluster) steps(shard int, before time.Duration) (lines []string) {
+	var steps []*exchange
+	ofShard := func(x *exchange) bool { return isStep(x.command) && kvapi.ShardOf(x.command.Key) == shard }
+	for _, x := range c.journal.exchanges(ofShard) {
+		if x.status == kvapi.Done && x.Replied.At <= before {
+			steps = append(steps, x)
+		}
+	}
+	slices.SortStableFunc(steps, func(a, b *exchange) int { return cmp.Compare(a.Replied.ID, b.Replied.ID) })
+	known := make(map[string]bool)
+	for _, x := range steps {
+		if step := fmt.Sprintf("group %d replied to %v", c.service(x.to), x.command); !known[step] {
+			known[step] = true
+			lines = append(lines, fmt.Sprintf("%s: %s", x.Replied.Time(), step))
+		}
+	}
+	return lines[max(0, len(lines)-6):]
+}
+
+// showMove adds the last steps of a shard's moves to a violation, and the place that the placement
+// service has.
+func (c *Cluster) showMove(b *trace.RuleError, shard int) {
+	for _, line := range c.steps(shard, c.Now()) {
+		b.Show(nil, "%s", line)
+	}
+	if now, move := c.place(shard); now.From != now.To {
+		b.Show(nil,
+			"so move %d of shard %d, from group %d to group %d, is not complete. "+
+				"Any client must be able to complete it",
+			move, shard, now.From, now.To)
+	}
+}
+
+// explain returns lines about a key whose history is not linearizable.
+func (c *Cluster) explain(key string, at time.Duration) (lines []string) {
+	if steps := c.steps(kvapi.ShardOf(key), at); len(steps) > 0 {
+		heading := fmt.Sprintf("The last steps of moves of shard %d, which has this key:", kvapi.ShardOf(key))
+		lines = append([]string{heading}, steps...)
+	}
+	return append(lines, c.loggedAgain(key, at)...)
+}
+
+// keyNotForgotten describes a key that a server still has, although its shard has the place now.
+func (c *Cluster) keyNotForgotten(p labrpc.NodeID, key string, now kvapi.Place) *trace.RuleError {
+	shard := kvapi.ShardOf(key)
+	b := Rules.Broken(ShardIsForgotten, "%s still has key %s of shard %d, which is in group %d",
+		c.journal.name(p), kvapi.KeyText(key), shard, now.To)
+	b.Nodes = []int{int(p)}
+	c.showMove(b, shard)
+	return b
+}
+
+// diskTooLarge describes a server with more than limit bytes on its disk, as a violation of rule.
+func (c *Cluster) diskTooLarge(rule string, p labrpc.NodeID, limit int, although string) *trace.RuleError {
+	disk := c.Net().Disk(p)
+	b := Rules.Broken(rule, "%s has a snapshot of %d bytes and a log of %d bytes, although %s; expected at most %d",
+		c.journal.name(p), disk.SnapshotSize(), disk.RaftStateSize(), although, limit)
+	size := 0
+	for key, v := range c.KV(p).State().Data {
+		size += len(key) + len(v.Value)
+	}
+	if size < limit {
+		b.Show(nil,
+			"State returns keys and values of only %d bytes, so the rest is elsewhere in the snapshot, "+
+				"for example the result of Freeze in a session",
+			size)
+	}
+	b.Nodes = []int{int(p)}
+	return b
+}

@@ -1,0 +1,100 @@
+package kvtest
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"distlabs/lab4-raft/raftapi"
+	"distlabs/lab4-raft/rafttest"
+	"distlabs/lab5-kvraft/kvapi"
+	"distlabs/labrpc"
+	"distlabs/labrpc/trace"
+)
+
+// The functions in this file describe the violations that check_states.go has found.
+
+// orRaft returns the first rule of Raft that the servers below the service have violated before b, or
+// else b. The states of two services differ if they received different commands.
+func (x *explored) orRaft(b *trace.RuleError) *trace.RuleError {
+	if x.o.Groups > 0 {
+		return b // the checkers follow one Raft
+	}
+	checkers := rafttest.NewCheckers(rafttest.CheckerOptions{
+		Servers:  x.Servers()[:x.o.Servers],
+		Machines: len(x.Servers()),
+	})
+	for _, e := range x.events {
+		for _, checker := range checkers {
+			var raft *trace.RuleError
+			// The trace does not show what a service receives from its Raft, so each snapshot would violate
+			// SnapshotOfApplied.
+			if !errors.As(checker.Observe(e), &raft) || raft.Rule == rafttest.SnapshotOfApplied {
+				continue
+			}
+			if raft.Rule == rafttest.MessageIsReadable {
+				return b // the Raft has messages of its own
+			}
+			raft.At = e.At
+			raft.Detail = append(raft.Detail, fmt.Sprintf("Therefore the service violated %s: %s", b.Rule, b.Text))
+			return raft
+		}
+	}
+	return b
+}
+
+func mapNotCopied(
+	server labrpc.NodeID, name string, index raftapi.Index, key string, then, now kvapi.Value,
+) *trace.RuleError {
+	b := Rules.Broken(StateTellsItsIndex,
+		"State of %s returned index %d with key %s = %s. "+
+			"Later commands have changed the same map, where the key is %s now. State must return a copy.",
+		name, index, kvapi.KeyText(key), held(then), held(now)).
+		Because("The caller reads the map while the server executes further commands.")
+	b.Nodes = []int{int(server)}
+	return b
+}
+
+func (c *Cluster) tokenTwice(p labrpc.NodeID, key, token string) *trace.RuleError {
+	b := Rules.Broken(ExactlyOnce, "on %s, the value of key %s contains %q twice, but it was appended once",
+		c.journal.name(p), kvapi.KeyText(key), token)
+	b.Nodes = []int{int(p)}
+	show(b, c.journal.exchanges(func(x *exchange) bool { return x.command.Value == token }),
+		c.proposed(func(p proposal) bool { return p.command.Value == token }))
+	return b
+}
+
+// changedWithoutCommand describes two states that one incarnation has returned for the same index.
+func (c *Cluster) changedWithoutCommand(p labrpc.NodeID, then sight, s kvapi.State) *trace.RuleError {
+	key, _ := difference(then.data, s.Data)
+	b := Rules.Broken(SameLogSameState,
+		"on %s, key %s was %s at %s and is %s now, but the server has executed no command in between: "+
+			"State returned index %d both times",
+		c.journal.name(p), kvapi.KeyText(key), held(then.data[key]), trace.Seconds(then.at), held(s.Data[key]), s.Index)
+	b.Nodes = []int{int(p)}
+	b.Why = "Only the execution of a command may change the state, and it must change the index at the same time. " +
+		"(package kvapi, State)"
+	return b
+}
+
+// statesDiffer describes the states that a pair of servers has returned for the same index, with the commands since
+// they last had the same state.
+func (c *Cluster) statesDiffer(p labrpc.NodeID, then sight, s kvapi.State, pair [2]labrpc.NodeID) *trace.RuleError {
+	key, _ := difference(then.data, s.Data)
+	before := c.same[pair]
+	one, other := c.journal.name(then.server), c.journal.name(p)
+	if one == other {
+		one, other = one+" before a restart", other+" after it"
+	}
+	b := Rules.Broken(SameLogSameState, "after index %d, key %s is %s on %s and %s on %s",
+		s.Index, kvapi.KeyText(key), held(then.data[key]), one, held(s.Data[key]), other)
+	if before > 0 {
+		b.Show(nil, "after index %d, both had the same state", before)
+	}
+	b.Nodes = slices.Compact([]int{int(pair[0]), int(pair[1])})
+	service := c.service(p)
+	show(b, nil, c.proposed(func(p proposal) bool {
+		return p.service == service && changes(key)(p.command) && p.index > before && p.index <= s.Index
+	}))
+	return b
+}
