@@ -120,7 +120,8 @@ func TestOldEntriesAreNotCommittedByCounting4B(t *testing.T) {
 			}
 		}
 		if commit > 0 && !own {
-			c.Fail(rafttest.Rules.Broken(rafttest.CommitRule, "the leader of term %d sent LeaderCommit %d, but no entry of its own term", term, commit).
+			c.Fail(rafttest.Rules.Broken(rafttest.CommitRule,
+				"the leader of term %d sent LeaderCommit %d, but no entry of its own term", term, commit).
 				Because("An entry of an earlier term can still be overwritten although a majority has stored it."))
 		}
 		if !own {
@@ -140,7 +141,8 @@ func TestConcurrentStarts4B(t *testing.T) {
 		seen := make(map[int]bool)
 		for _, p := range proposals {
 			if seen[p.Index] {
-				c.Failf(rafttest.LeaderTakesCommands, "server %d returned the same index %d for two commands", leader, p.Index)
+				c.Failf(rafttest.LeaderTakesCommands, "server %d returned the same index %d for two commands",
+					leader, p.Index)
 			}
 			seen[p.Index] = true
 			c.WaitForProposal(p, c.All())

@@ -26,8 +26,8 @@ var (
 )
 
 // Server 0 is the leader and not in C_new. It must remain the leader until C_new is committed, and must not count
-// itself. Then it must step down. (Question 8 of the quiz in the Raft user study.) The same applies if it restarts and is
-// elected again, because perhaps only its own log has C_new.
+// itself. Then it must step down. (Question 8 of the quiz in the Raft user study.) The same applies if it restarts
+// and is elected again, because perhaps only its own log has C_new.
 func TestRemovedLeaderWaitsForCommitment4E(t *testing.T) {
 	run(t, joining(3, 0), func(c *cluster) {
 		term := c.MakeLeader(0, 0)
@@ -150,7 +150,14 @@ func TestNewLeaderEndsAChange4E(t *testing.T) {
 				install(c, 0, 1, log)
 			} else {
 				c.TeachLog(0, log)
-				c.LeaderOf(1).AppendEntries(0, raftapi.AppendEntriesArgs{Term: 1, LeaderId: 2, PrevLogIndex: 2, PrevLogTerm: 1, LeaderCommit: 2})
+				heartbeat := raftapi.AppendEntriesArgs{
+					Term:         1,
+					LeaderId:     2,
+					PrevLogIndex: 2,
+					PrevLogTerm:  1,
+					LeaderCommit: 2,
+				}
+				c.LeaderOf(1).AppendEntries(0, heartbeat)
 			}
 			c.MakeLeader(0, 1)
 			c.Answer(rafttest.Willing, 1, 2, 3, 4)
@@ -169,23 +176,24 @@ func TestNewServerWaitsAndVotes4E(t *testing.T) {
 	run(t, o, func(c *cluster) {
 		before := c.Count()
 		c.Idle(5)
-		c.ExpectAtMost(rafttest.NewServersWait, c.Since(before).Requests, 0, "requests were sent by a server without a configuration")
+		c.ExpectAtMost(rafttest.NewServersWait, c.Since(before).Requests, 0,
+			"requests were sent by a server without a configuration")
 		c.ExpectTerm(rafttest.NewServersWait, 3, 0) // a larger term would depose the leader that adds the server
-		reply, _ := c.Peer(1).RequestVote(3, raftapi.RequestVoteArgs{Term: 7, CandidateId: 1, LastLogIndex: 4, LastLogTerm: 2})
+		reply := ask(c, 1, 3, 7, 4, 2)
 		c.Expect(rafttest.AnyoneMayVote, reply, raftapi.RequestVoteReply{Term: 7, VoteGranted: true})
 		install(c, 3, 7, rafttest.With(rafttest.Log(1, 1, 1), 1, raftapi.Config{Old: c.All()}))
 		c.ElectedBy(3, 7, 0, 1)
 	})
 	run(t, joining(3, 1), func(c *cluster) {
 		c.Idle(1)
-		reply, _ := c.Peer(3).RequestVote(0, raftapi.RequestVoteArgs{Term: 70, CandidateId: 3, LastLogIndex: 4, LastLogTerm: 2})
+		reply := ask(c, 3, 0, 70, 4, 2)
 		c.Expect(rafttest.AnyoneMayVote, reply, raftapi.RequestVoteReply{Term: 70, VoteGranted: true})
 	})
 }
 
 // A snapshot contains a configuration. The server must use it, also after a crash, and send it to others with the
-// snapshot. If the log has a newer configuration after the snapshot, the server must use the newer one. The same applies
-// if an AppendEntries arrives late that ends before the newer configuration.
+// snapshot. If the log has a newer configuration after the snapshot, the server must use the newer one. The same
+// applies if an AppendEntries arrives late that ends before the newer configuration.
 func TestSnapshotHasTheConfiguration4E(t *testing.T) {
 	run(t, joining(3, 2), func(c *cluster) {
 		install(c, 0, 1, rafttest.With(rafttest.Log(1, 1, 1), 1, confirmed))

@@ -106,8 +106,9 @@ func TestFurtherLateRefusal4B(t *testing.T) {
 		c.Sleep(500 * ms) // the refusal arrives
 		for _, request := range c.Peer(1).Appends() {
 			if len(request.Entries) > 0 && request.PrevLogIndex < last.Index {
-				c.Failf(rafttest.MatchGoesForward, "server 1 had acknowledged all entries up to index %d, "+
-					"but after an old refusal arrived, the leader decreased nextIndex and sent entries from index %d on",
+				c.Failf(rafttest.MatchGoesForward,
+					"server 1 had acknowledged all entries up to index %d, but after an old refusal arrived, "+
+						"the leader decreased nextIndex and sent entries from index %d on",
 					last.Index, request.PrevLogIndex+1)
 			}
 		}

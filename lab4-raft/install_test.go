@@ -16,10 +16,17 @@ func install(c *cluster, server labrpc.NodeID, term raftapi.Term, log []raftapi.
 	for _, e := range log {
 		config = cmp.Or(e.Config, config)
 	}
-	reply, ok := c.LeaderOf(term).InstallSnapshot(server, raftapi.InstallSnapshotArgs{Term: term, LeaderId: c.LeaderOf(term).ID(),
-		LastIncludedIndex: last.Index, LastIncludedTerm: last.Term, Config: config, Data: rafttest.Snapshot(log...)})
+	reply, ok := c.LeaderOf(term).InstallSnapshot(server, raftapi.InstallSnapshotArgs{
+		Term:              term,
+		LeaderId:          c.LeaderOf(term).ID(),
+		LastIncludedIndex: last.Index,
+		LastIncludedTerm:  last.Term,
+		Config:            config,
+		Data:              rafttest.Snapshot(log...),
+	})
 	if ok && reply.Term < term {
-		c.Failf(rafttest.NewerTermTakenUp, "server %d replied to an InstallSnapshot of the leader of term %d with term %d", server, term, reply.Term)
+		c.Failf(rafttest.NewerTermTakenUp,
+			"server %d replied to an InstallSnapshot of the leader of term %d with term %d", server, term, reply.Term)
 	}
 }
 
@@ -50,7 +57,9 @@ func TestLateSnapshotChangesNothing4D(t *testing.T) {
 		c.Sleep(20 * ms)
 		c.ExpectEntry(rafttest.SnapshotNeverGoesBack, 0, 2, 5, 2, true)
 		if !c.Executed(0, rafttest.Command(5, 2)) {
-			c.Failf(rafttest.SnapshotNeverGoesBack, "the service of server 0 had executed the commands up to index 5, but has lost command 5 since a snapshot up to index 3 arrived")
+			c.Failf(rafttest.SnapshotNeverGoesBack,
+				"the service of server 0 had executed the commands up to index 5, "+
+					"but has lost command 5 since a snapshot up to index 3 arrived")
 		}
 		send(c, 0, 2, log, 5, 6)
 		c.WaitForAgreementAmong(c.Group(0), rafttest.Command(6, 2))

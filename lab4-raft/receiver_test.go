@@ -22,8 +22,15 @@ func alone(peers int) options {
 
 // send sends a server the entries of a log after the first prev ones, from the
 // leader of a term.
-func send(c *cluster, server labrpc.NodeID, term raftapi.Term, log []raftapi.Entry, prev int, commit raftapi.Index) raftapi.AppendEntriesReply {
-	args := raftapi.AppendEntriesArgs{Term: term, LeaderId: c.LeaderOf(term).ID(), Entries: log[prev:], LeaderCommit: commit}
+func send(
+	c *cluster, server labrpc.NodeID, term raftapi.Term, log []raftapi.Entry, prev int, commit raftapi.Index,
+) raftapi.AppendEntriesReply {
+	args := raftapi.AppendEntriesArgs{
+		Term:         term,
+		LeaderId:     c.LeaderOf(term).ID(),
+		Entries:      log[prev:],
+		LeaderCommit: commit,
+	}
 	if prev > 0 {
 		args.PrevLogIndex, args.PrevLogTerm = log[prev-1].Index, log[prev-1].Term
 	}
@@ -110,7 +117,8 @@ func TestLogSurvivesCrash4C(t *testing.T) {
 		c.Restart(0)
 		c.ExpectWholeLog(rafttest.PersistBeforePromise, 0, 2, 1, 1, 2, 2, 2)
 		c.Hail(0, 9)
-		c.ExpectSuccess(rafttest.AcceptsWhatFits, send(c, 0, 9, rafttest.Log(1, 1, 9, 9, 9), 2, 0), true) // as many as before
+		replaced := rafttest.Log(1, 1, 9, 9, 9) // as many entries as before
+		c.ExpectSuccess(rafttest.AcceptsWhatFits, send(c, 0, 9, replaced, 2, 0), true)
 		c.Crash(0)
 		c.Restart(0)
 		c.ExpectWholeLog(rafttest.PersistBeforePromise, 0, 9, 1, 1, 9, 9, 9)

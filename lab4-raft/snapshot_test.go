@@ -29,7 +29,10 @@ func TestFollowerTakesOverASnapshot4D(t *testing.T) {
 		c.Heal()
 		c.Commit("last")
 		if !c.Executed(behind, "first") {
-			c.Failf(rafttest.SnapshotIsWhole, "server %d has executed the last command, but the snapshot that it received does not contain the first one", behind)
+			c.Failf(rafttest.SnapshotIsWhole,
+				"server %d has executed the last command, "+
+					"but the snapshot that it received does not contain the first one",
+				behind)
 		}
 	})
 }

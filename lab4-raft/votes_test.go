@@ -11,7 +11,9 @@ import (
 
 // ask requests the vote of a server for a scripted candidate whose last entry has
 // this index and term.
-func ask(c *cluster, candidate, server labrpc.NodeID, term raftapi.Term, index raftapi.Index, last raftapi.Term) raftapi.RequestVoteReply {
+func ask(
+	c *cluster, candidate, server labrpc.NodeID, term raftapi.Term, index raftapi.Index, last raftapi.Term,
+) raftapi.RequestVoteReply {
 	reply, _ := c.Peer(candidate).RequestVote(server,
 		raftapi.RequestVoteArgs{Term: term, CandidateId: candidate, LastLogIndex: index, LastLogTerm: last})
 	return reply
@@ -26,9 +28,10 @@ func TestOneVoteATerm4A(t *testing.T) {
 		c.ExpectVote(rafttest.OneVotePerTerm, ask(c, 1, 0, term, 0, 0), false) // the server has voted for itself
 		for range 3 {
 			term++
-			c.Expect(rafttest.NewerTermTakenUp, ask(c, 1, 0, term, 0, 0), raftapi.RequestVoteReply{Term: term, VoteGranted: true})
+			granted := raftapi.RequestVoteReply{Term: term, VoteGranted: true}
+			c.Expect(rafttest.NewerTermTakenUp, ask(c, 1, 0, term, 0, 0), granted)
 			c.Expect(rafttest.OneVotePerTerm, ask(c, 2, 0, term, 0, 0), raftapi.RequestVoteReply{Term: term})
-			c.Expect(rafttest.OneVotePerTerm, ask(c, 1, 0, term, 0, 0), raftapi.RequestVoteReply{Term: term, VoteGranted: true})
+			c.Expect(rafttest.OneVotePerTerm, ask(c, 1, 0, term, 0, 0), granted)
 		}
 		for range 3 {
 			c.Idle(1.1) // a server that has just heard from a leader may refuse its vote
@@ -77,7 +80,9 @@ func TestVoteFollowsTheLog4B(t *testing.T) {
 				term := c.Term(p) + 2 // the server may start an election with the next term
 				reply := ask(c, 5, p, term, len(other), other[len(other)-1])
 				if want := votes[candidate][voter]; reply.VoteGranted != want {
-					c.Failf(rafttest.VoteUpToDate, "server %d has a log with the terms %v; for a candidate with the terms %v its reply was VoteGranted=%t, but should be %t",
+					c.Failf(rafttest.VoteUpToDate,
+						"server %d has a log with the terms %v; "+
+							"for a candidate with the terms %v its reply was VoteGranted=%t, but should be %t",
 						p, log, other, reply.VoteGranted, want)
 				}
 				if reply.VoteGranted {
@@ -96,7 +101,8 @@ func TestVoteFollowsTheLog4B(t *testing.T) {
 func TestNewerTermIsProcessed4A(t *testing.T) {
 	run(t, alone(2), func(c *cluster) {
 		term := c.MakeCandidate(0, 3)
-		c.Expect(rafttest.NewerTermTakenUp, ask(c, 2, 0, term+6, 0, 0), raftapi.RequestVoteReply{Term: term + 6, VoteGranted: true})
+		granted := raftapi.RequestVoteReply{Term: term + 6, VoteGranted: true}
+		c.Expect(rafttest.NewerTermTakenUp, ask(c, 2, 0, term+6, 0, 0), granted)
 		reply, _ := c.Peer(1).AppendEntries(0, raftapi.AppendEntriesArgs{Term: term + 9, LeaderId: 1})
 		c.ExpectReplyTerm(rafttest.NewerTermTakenUp, reply.Term, term+9)
 	})
@@ -109,7 +115,8 @@ func TestOlderTermIsRefused4A(t *testing.T) {
 		term := c.MakeCandidate(0, 5)
 		c.Expect(rafttest.StaleTermRefused, ask(c, 2, 0, 3, 9, 3), raftapi.RequestVoteReply{Term: term})
 		for range 20 {
-			reply, _ := c.Peer(1).AppendEntries(0, raftapi.AppendEntriesArgs{Term: 4, LeaderId: 1, Entries: rafttest.Log(4)})
+			stale := raftapi.AppendEntriesArgs{Term: 4, LeaderId: 1, Entries: rafttest.Log(4)}
+			reply, _ := c.Peer(1).AppendEntries(0, stale)
 			c.ExpectSuccess(rafttest.StaleTermRefused, reply, false)
 			if reply.Term < term {
 				c.ExpectReplyTerm(rafttest.StaleTermRefused, reply.Term, term)
@@ -119,7 +126,10 @@ func TestOlderTermIsRefused4A(t *testing.T) {
 		c.ExpectTerms(rafttest.StaleTermRefused, 0)
 		if c.Term(0) == term {
 			c.Peer(2).WaitForVoteRequest(term) // otherwise the old requests are not the reason
-			c.Fail(rafttest.Rules.Broken(rafttest.StaleTermRefused, "server 0, a candidate in term %d, received only requests of the old term 4, one every 100ms, and started no election in 2s", term).
+			c.Fail(rafttest.Rules.Broken(rafttest.StaleTermRefused,
+				"server 0, a candidate in term %d, received only requests of the old term 4, one every 100ms, "+
+					"and started no election in 2s",
+				term).
 				Because("Such a request does not restart the election timer. Otherwise a deposed leader could " +
 					"prevent elections."))
 		}
@@ -141,12 +151,18 @@ func TestCandidateYieldsToLeader4A(t *testing.T) {
 		for _, p := range c.Others(0) {
 			for _, a := range c.Peer(p).Votes() {
 				if a.Term == term {
-					c.Failf(rafttest.StepsDown, "server 0 received a heartbeat from the leader of its term %d, but then requested the vote of server %d again", term, p)
+					c.Failf(rafttest.StepsDown,
+						"server 0 received a heartbeat from the leader of its term %d, "+
+							"but then requested the vote of server %d again",
+						term, p)
 				}
 			}
 		}
 		if now, leads := c.State(0); leads && now == term {
-			c.Failf(rafttest.StepsDown, "server 0 received a heartbeat from server 1, the leader of term %d, but then counted votes and became the leader of term %d", term, now)
+			c.Failf(rafttest.StepsDown,
+				"server 0 received a heartbeat from server 1, the leader of term %d, "+
+					"but then counted votes and became the leader of term %d",
+				term, now)
 		}
 	})
 }
@@ -158,7 +174,9 @@ func TestElectionsRepeat4A(t *testing.T) {
 		const elections = 300
 		began := c.Peer(1).WaitForElections(elections + 1)
 		if began[0] < 130*ms {
-			c.Failf(rafttest.ElectionTimeouts, "server 0 started its first election %v after its start; election timeouts are 150ms to 300ms", began[0])
+			c.Failf(rafttest.ElectionTimeouts,
+				"server 0 started its first election %v after its start; election timeouts are 150ms to 300ms",
+				began[0])
 		}
 		shortest, longest := time.Hour, time.Duration(0)
 		for i, at := range began[1:] {
@@ -167,10 +185,14 @@ func TestElectionsRepeat4A(t *testing.T) {
 		}
 		const look = 50 * ms // the longest interval at which a server may check its timer
 		if shortest < 130*ms || longest > 300*ms+look {
-			c.Failf(rafttest.ElectionTimeouts, "elections without replies started after %v to %v; election timeouts are 150ms to 300ms", shortest, longest)
+			c.Failf(rafttest.ElectionTimeouts,
+				"elections without replies started after %v to %v; election timeouts are 150ms to 300ms",
+				shortest, longest)
 		}
 		if longest-shortest < 40*ms {
-			c.Fail(rafttest.Rules.Broken(rafttest.ElectionTimeouts, "%d elections started after %v to %v; election timeouts must be random between 150ms and 300ms", elections, shortest, longest).
+			c.Fail(rafttest.Rules.Broken(rafttest.ElectionTimeouts,
+				"%d elections started after %v to %v; election timeouts must be random between 150ms and 300ms",
+				elections, shortest, longest).
 				Because("With equal timeouts, the servers would start their elections at the same time and split " +
 					"the votes again and again."))
 		}
@@ -178,12 +200,16 @@ func TestElectionsRepeat4A(t *testing.T) {
 		// is below 40 % of the range in one of a billion runs.
 		average := (began[elections] - began[0]) / elections
 		if average < shortest+(longest-shortest)*40/100 {
-			c.Failf(rafttest.ElectionTimeouts, "%d elections started after %v to %v, and after %v on average; the timeout must be drawn once for each election, not each time that the server checks its timer",
+			c.Failf(rafttest.ElectionTimeouts,
+				"%d elections started after %v to %v, and after %v on average; "+
+					"the timeout must be drawn once for each election, not each time that the server checks its timer",
 				elections, shortest, longest, average)
 		}
 		// With a heartbeat interval of 50 ms, a candidate sends three to six requests in an election.
 		if requests := len(c.Peer(1).Votes()); requests < 2*elections {
-			c.Fail(rafttest.Rules.Broken(rafttest.CandidateAsksAll, "server 0 sent %d RequestVote in %d elections to server 1, which never replied; it should repeat the request in each heartbeat interval until the election is over",
+			c.Fail(rafttest.Rules.Broken(rafttest.CandidateAsksAll,
+				"server 0 sent %d RequestVote in %d elections to server 1, which never replied; "+
+					"it should repeat the request in each heartbeat interval until the election is over",
 				requests, elections).
 				Because("A Call that gets no reply returns only after a second, so the next request must not wait " +
 					"for it. Start each Call in a goroutine of its own."))
@@ -202,7 +228,10 @@ func TestVotesDelayElections4A(t *testing.T) {
 			c.Sleep(100 * ms)
 			for _, a := range c.Peer(1).Votes() {
 				if a.Term > first {
-					c.Failf(rafttest.ElectionTimeouts, "server 0 granted its vote every 100ms, but started an election in term %d; each vote restarts the election timer, whose timeout is at least 150ms", a.Term)
+					c.Failf(rafttest.ElectionTimeouts,
+						"server 0 granted its vote every 100ms, but started an election in term %d; "+
+							"each vote restarts the election timer, whose timeout is at least 150ms",
+						a.Term)
 				}
 			}
 		}

@@ -1,6 +1,7 @@
 package kvraft_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -18,7 +19,8 @@ func TestClerkReturnsWhatItWasTold5A(t *testing.T) {
 		ck := p.Clerk()
 		expect := func(what string, got, want kvapi.Result) {
 			if got != want {
-				p.Failf(kvtest.AsksUntilAnswered, "%s of a clerk returned %+v; expected %+v, as in the reply", what, got, want)
+				p.Failf(kvtest.AsksUntilAnswered, "%s of a clerk returned %+v; expected %+v, as in the reply",
+					what, got, want)
 			}
 		}
 		get := func() (r kvapi.Result) {
@@ -67,7 +69,11 @@ func TestClerkFindsTheLeader5A(t *testing.T) {
 	for _, tc := range []struct {
 		name   string
 		others kvtest.Script
-	}{{"they know", kvtest.PointsTo(1)}, {"they do not know", kvtest.PointsTo(raftapi.Nobody)}, {"they are down", nil}} {
+	}{
+		{"they know", kvtest.PointsTo(1)},
+		{"they do not know", kvtest.PointsTo(raftapi.Nobody)},
+		{"they are down", nil},
+	} {
 		t.Run(tc.name, func(t *testing.T) {
 			onServers(t, 3, func(p *play) {
 				if tc.others == nil {
@@ -94,7 +100,7 @@ func TestClerkPauses5A(t *testing.T) {
 		name    string
 		scripts []kvtest.Script
 	}{
-		{"nobody", []kvtest.Script{kvtest.PointsTo(raftapi.Nobody), kvtest.PointsTo(raftapi.Nobody), kvtest.PointsTo(raftapi.Nobody)}},
+		{"nobody", slices.Repeat([]kvtest.Script{kvtest.PointsTo(raftapi.Nobody)}, 3)},
 		{"others", []kvtest.Script{kvtest.PointsTo(1), kvtest.PointsTo(2), kvtest.PointsTo(0)}},
 	} {
 		t.Run(tc.name, func(t *testing.T) {

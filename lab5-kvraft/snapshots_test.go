@@ -39,7 +39,8 @@ func TestLaggardGetsASnapshot5B(t *testing.T) {
 
 // Servers crash and restart from their snapshots.
 func TestCrashesAndSnapshots5B(t *testing.T) {
-	run(t, options{Servers: 3, Clients: 2, KV: often, Disk: labrpc.Disk{Latency: labrpc.Uniform(0, 8*ms)}}, func(c *cluster) {
+	disk := labrpc.Disk{Latency: labrpc.Uniform(0, 8*ms)}
+	run(t, options{Servers: 3, Clients: 2, KV: often, Disk: disk}, func(c *cluster) {
 		load := c.Begin(kvtest.Load{Clients: 6, Keys: 3, Think: 60 * ms})
 		for range 3 {
 			c.Idle(3)

@@ -26,7 +26,8 @@ func TestShardFreezesInTheLog5E(t *testing.T) {
 		contents := s.Client().Do(1, 1, kvtest.Step(kvapi.Freeze, shard, 3, "")).Value // of another client
 		mover.Do(2, 1, kvtest.Step(kvapi.Take, shard, 3, contents))
 		s.ExpectHeld(kvtest.ShardIsComplete, 2, "x", kvapi.Value{Value: "\x00ä\xff", Version: 2})
-		s.ExpectResult(kvtest.RefusalIsNoResult, b.Ask(2, 1, kvtest.Append("x", "b")), kvapi.Result{OK: true, Version: 3})
+		repeated := b.Ask(2, 1, kvtest.Append("x", "b"))
+		s.ExpectResult(kvtest.RefusalIsNoResult, repeated, kvapi.Result{OK: true, Version: 3})
 	})
 }
 
@@ -41,7 +42,9 @@ func TestStepsAreRepeated5E(t *testing.T) {
 		one.Do(1, 2, kvtest.Step(kvapi.Freeze, shard, 3, "")) // and crashes
 		frozen := two.Do(1, 1, kvtest.Step(kvapi.Freeze, shard, 3, ""))
 		if !frozen.OK {
-			s.Failf(kvtest.MovesEnd, "the second Freeze of move 3 returned OK = false, although the group still has the shard. The client that sent the first one may have crashed.")
+			s.Failf(kvtest.MovesEnd,
+				"the second Freeze of move 3 returned OK = false, although the group still has the shard. "+
+					"The client that sent the first one may have crashed.")
 		}
 		two.Do(2, 1, kvtest.Step(kvapi.Take, shard, 3, frozen.Value))
 		s.ExpectHeld(kvtest.ShardIsComplete, 2, "x", kvapi.Value{Value: "a", Version: 1})
@@ -50,7 +53,9 @@ func TestStepsAreRepeated5E(t *testing.T) {
 		two.Do(1, 2, kvtest.Step(kvapi.Forget, shard, 3, ""))
 		s.ExpectIgnored(1, kvtest.Step(kvapi.Forget, shard, 3, ""), "x", false)
 		if one.Do(1, 3, kvtest.Step(kvapi.Freeze, shard, 3, "")).OK {
-			s.Failf(kvtest.StaleStepsAreIgnored, "the Freeze of move 3 returned OK = true, although the group has already deleted the shard. The client would send empty contents to the new group.")
+			s.Failf(kvtest.StaleStepsAreIgnored,
+				"the Freeze of move 3 returned OK = true, although the group has already deleted the shard. "+
+					"The client would send empty contents to the new group.")
 		}
 	})
 }
@@ -88,17 +93,22 @@ func TestStaleSteps5E(t *testing.T) {
 			s.Restart(server)
 			s.Log(server).Lead(2)
 		}
-		s.ExpectResult(kvtest.SnapshotHasShards, s.Client().Ask(1, 1, kvtest.Get(x)), kvapi.Result{OK: true, Version: 2, Value: "new"})
-		s.ExpectElsewhere(kvtest.SnapshotHasShards, s.Client().Ask(1, 1, kvtest.Get(kvtest.KeyIn((shard+1)%kvapi.Shards, "x"))), "the group has never had the shard, and has restarted from a snapshot")
+		want := kvapi.Result{OK: true, Version: 2, Value: "new"}
+		s.ExpectResult(kvtest.SnapshotHasShards, s.Client().Ask(1, 1, kvtest.Get(x)), want)
+		foreign := s.Client().Ask(1, 1, kvtest.Get(kvtest.KeyIn((shard+1)%kvapi.Shards, "x")))
+		s.ExpectElsewhere(kvtest.SnapshotHasShards, foreign,
+			"the group has never had the shard, and has restarted from a snapshot")
 		sendStale()
 		s.Log(0).Install(s.Log(1)) // another server of group 1
 		s.Log(0).Lead(3)
-		s.ExpectResult(kvtest.SnapshotHasShards, s.Client().Ask(0, 1, kvtest.Get(x)), kvapi.Result{OK: true, Version: 2, Value: "new"})
+		s.ExpectResult(kvtest.SnapshotHasShards, s.Client().Ask(0, 1, kvtest.Get(x)), want)
 
 		s.Client().Do(0, 1, kvtest.Step(kvapi.Freeze, shard, 7, "")) // and the client crashes
 		s.ExpectIgnored(0, kvtest.Step(kvapi.Forget, shard, 3, ""), x, false)
 		if !s.Client().Do(0, 1, kvtest.Step(kvapi.Freeze, shard, 7, "")).OK {
-			s.Failf(kvtest.StaleStepsAreIgnored, "the second Freeze of move 7 returned OK = false. Only the Forget of move 3 arrived after the first one, so the group must still have the contents.")
+			s.Failf(kvtest.StaleStepsAreIgnored,
+				"the second Freeze of move 7 returned OK = false. "+
+					"Only the Forget of move 3 arrived after the first one, so the group must still have the contents.")
 		}
 	})
 }
@@ -163,7 +173,9 @@ func TestLateCopiesAfterAMove5E(t *testing.T) {
 
 		move(shard)
 		s.ExpectOld(kvtest.SessionsMoveAlong, a.Ask(2, 1, kvtest.Append("x", "a")), kvapi.Result{OK: true, Version: 1})
-		s.ExpectResult(kvtest.SessionsMoveAlong, b.Ask(2, 2, kvtest.Append("x", "b")), kvapi.Result{OK: true, Version: 2})
+		repeated := b.Ask(2, 2, kvtest.Append("x", "b"))
+		s.ExpectResult(kvtest.SessionsMoveAlong, repeated, kvapi.Result{OK: true, Version: 2})
+
 		s.ExpectHeld(kvtest.SessionsMoveAlong, 2, "x", kvapi.Value{Value: "ab", Version: 2})
 		s.ExpectOld(kvtest.ExactlyOnce, b.Ask(1, 1, kvtest.Append(z, "b")), kvapi.Result{OK: true, Version: 2})
 		s.ExpectHeld(kvtest.ExactlyOnce, 1, z, kvapi.Value{Value: "ab", Version: 2})

@@ -119,7 +119,11 @@ type Options struct {
 // DefaultOptions returns a configuration of all peers, election timeouts of 150 to
 // 300 ms (Raft §9.3) and a heartbeat interval of 50 ms.
 func DefaultOptions(env *labrpc.Env) Options {
-	o := Options{ElectionMin: 150 * time.Millisecond, ElectionMax: 300 * time.Millisecond, Heartbeat: 50 * time.Millisecond}
+	o := Options{
+		ElectionMin: 150 * time.Millisecond,
+		ElectionMax: 300 * time.Millisecond,
+		Heartbeat:   50 * time.Millisecond,
+	}
 	for p := range env.Peers() {
 		o.Servers = append(o.Servers, labrpc.NodeID(p))
 	}

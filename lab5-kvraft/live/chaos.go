@@ -47,13 +47,14 @@ func underFaults(c *cluster.Client, args []string) error {
 		l.Mark(lane, what)
 		fmt.Printf("%7.1fs  %s: %s\n", time.Since(l.began).Seconds(), lane, what)
 	}
-	f := chaos.Faults{Cluster: c.Control, Rand: rand.New(rand.NewPCG(*seed, 0)), Quiet: l.Quiet, Report: func(node int, what string) {
+	markFault := func(node int, what string) {
 		lane := "network"
 		if node != chaos.Network {
 			lane = s.Nodes[node].Name
 		}
 		mark(lane, what)
-	}}
+	}
+	f := chaos.Faults{Cluster: c.Control, Rand: rand.New(rand.NewPCG(*seed, 0)), Quiet: l.Quiet, Report: markFault}
 	ctx, cancel := context.WithTimeout(context.Background(), *length)
 	defer cancel()
 	moved := make(chan struct{}) // closed when the moves are complete
@@ -72,14 +73,17 @@ func underFaults(c *cluster.Client, args []string) error {
 		open = append(open, "Move")
 	}
 	if len(open) > 0 {
-		fmt.Printf("%v after the last fault, these calls have not returned:\n    %s\n", patience, strings.Join(open, "\n    "))
+		fmt.Printf("%v after the last fault, these calls have not returned:\n    %s\n",
+			patience, strings.Join(open, "\n    "))
 	}
 	began := time.Now()
 	report := l.Check()
-	fmt.Printf("%d calls on %d keys were checked in %v.\n", report.Calls, report.Keys, time.Since(began).Round(100*time.Millisecond))
+	fmt.Printf("%d calls on %d keys were checked in %v.\n",
+		report.Calls, report.Keys, time.Since(began).Round(100*time.Millisecond))
 	switch b := report.Breach; {
 	case report.Verdict == linear.Illegal:
-		return fmt.Errorf("%w\nrepeat:   -seed %d makes the same faults, but processes run differently each time", violation(report, picture), *seed)
+		return fmt.Errorf("%w\nrepeat:   -seed %d makes the same faults, but processes run differently each time",
+			violation(report, picture), *seed)
 	case len(open) > 0:
 		return errors.New("the service does not recover from faults: " + why(c, needsAll(c)))
 	case report.Verdict != linear.Legal:

@@ -43,7 +43,13 @@ func Start(seed uint64, newClerk func() clerk) *Load {
 	l := &Load{began: time.Now(), stop: make(chan struct{})}
 	l.history = kvtest.NewHistory(func() time.Duration { return time.Since(l.began) })
 	for number := 1; number <= clients; number++ {
-		client := &client{l, newClerk(), l.history.Client(number), number, rand.New(rand.NewPCG(seed, uint64(number)))}
+		client := &client{
+			l:      l,
+			do:     newClerk(),
+			record: l.history.Client(number),
+			number: number,
+			Rand:   rand.New(rand.NewPCG(seed, uint64(number))),
+		}
 		l.done.Go(client.run)
 	}
 	return l

@@ -16,13 +16,19 @@ import (
 var node raftnode.Node
 
 func main() {
-	cluster.Main(cluster.Program{Serve: serve, Shows: raftnode.Shows, Watch: node.Watch, Commands: map[string]cluster.Command{"kv": kv, "distribute": distribute, "chaos": underFaults}})
+	cluster.Main(cluster.Program{
+		Serve:    serve,
+		Shows:    raftnode.Shows,
+		Watch:    node.Watch,
+		Commands: map[string]cluster.Command{"kv": kv, "distribute": distribute, "chaos": underFaults},
+	})
 }
 
 func serve(env *labrpc.Env, o cluster.Options) cluster.Server {
 	applied := make(chan raftapi.ApplyMsg)
 	rf := raft.MakeWith(env, raftnode.Options(env, o), applied)
-	service := kvraft.MakeKV(env, kvapi.Options{MaxState: o.MaxState, FastReads: o.FastReads, Sharded: o.Group > 0}, rf, applied)
+	options := kvapi.Options{MaxState: o.MaxState, FastReads: o.FastReads, Sharded: o.Group > 0}
+	service := kvraft.MakeKV(env, options, rf, applied)
 	env.Serve(rf)
 	env.Serve(service)
 	s := node.Server(rf)

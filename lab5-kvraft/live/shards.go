@@ -98,7 +98,11 @@ func newShards(c *cluster.Client) *shards {
 	for i := range c.Services[0].Peers() {
 		servers = append(servers, labrpc.NodeID(i))
 	}
-	return &shards{kvraft.MakeShardClerk(c.Services), clerkOf(c.Services[0], servers), len(c.Services) - 1}
+	return &shards{
+		ShardClerk: kvraft.MakeShardClerk(c.Services),
+		placement:  clerkOf(c.Services[0], servers),
+		groups:     len(c.Services) - 1,
+	}
 }
 
 // place reads the place of a shard.
@@ -111,7 +115,8 @@ func (s *shards) place(shard int) place {
 func (s *shards) move(shard, group int) error {
 	s.Move(shard, group)
 	if p := s.place(shard); p.From == 0 {
-		return fmt.Errorf("Move(%d, %d) has returned, but %s. This needs part 5E: lab test lab5-kvraft -part 5E", shard, group, p.text(shard))
+		return fmt.Errorf("Move(%d, %d) has returned, but %s. This needs part 5E: lab test lab5-kvraft -part 5E",
+			shard, group, p.text(shard))
 	}
 	return nil // another client may have moved it since
 }

@@ -54,7 +54,13 @@ func parse(args []string, usage string) (c kvapi.Command, err error) {
 	ops := map[string]struct {
 		op   kvapi.Op
 		args int
-	}{"put": {kvapi.Put, 2}, "get": {kvapi.Get, 1}, "append": {kvapi.Append, 2}, "cas": {kvapi.CompareAndSwap, 3}, "delete": {kvapi.Delete, 1}}
+	}{
+		"put":    {kvapi.Put, 2},
+		"get":    {kvapi.Get, 1},
+		"append": {kvapi.Append, 2},
+		"cas":    {kvapi.CompareAndSwap, 3},
+		"delete": {kvapi.Delete, 1},
+	}
 	o, ok := ops[args[0]]
 	if !ok {
 		return c, fmt.Errorf("there is no command %s; the commands are:\n%s", args[0], usage)

@@ -51,11 +51,31 @@ func TestWhyThereIsNoAnswer(t *testing.T) {
 		sides [][]int
 		want  string
 	}{
-		{[]control.Node{down, up, paused}, nil, "node 0 is down; node 2 is paused; a majority is missing (2 of 3 nodes needed, 1 running and connected)"},
-		{[]control.Node{up, up, remote}, nil, "node 2 does not answer (no route); the nodes have not elected a leader"},
-		{[]control.Node{up, leader, up}, nil, "node 1 is the leader of term 4, but it has not executed the command"},
-		{[]control.Node{up, leader, up}, [][]int{{0}, {1}, {2}}, "there is a partition (0 | 1 | 2); a majority is missing (2 of 3 nodes needed, 1 running and connected)"},
-		{[]control.Node{up, up, down}, [][]int{{0}, {1, 2}}, "node 2 is down; there is a partition (0 | 1, 2); a majority is missing (2 of 3 nodes needed, 1 running and connected)"},
+		{
+			nodes: []control.Node{down, up, paused},
+			want: "node 0 is down; node 2 is paused; " +
+				"a majority is missing (2 of 3 nodes needed, 1 running and connected)",
+		},
+		{
+			nodes: []control.Node{up, up, remote},
+			want:  "node 2 does not answer (no route); the nodes have not elected a leader",
+		},
+		{
+			nodes: []control.Node{up, leader, up},
+			want:  "node 1 is the leader of term 4, but it has not executed the command",
+		},
+		{
+			nodes: []control.Node{up, leader, up},
+			sides: [][]int{{0}, {1}, {2}},
+			want: "there is a partition (0 | 1 | 2); " +
+				"a majority is missing (2 of 3 nodes needed, 1 running and connected)",
+		},
+		{
+			nodes: []control.Node{up, up, down},
+			sides: [][]int{{0}, {1, 2}},
+			want: "node 2 is down; there is a partition (0 | 1, 2); " +
+				"a majority is missing (2 of 3 nodes needed, 1 running and connected)",
+		},
 	} {
 		require.Equal(t, c.want, reasonOf(c.nodes, 0, c.sides, needs{shard: 3}))
 	}
@@ -72,18 +92,61 @@ func TestWhyThereIsNoAnswer(t *testing.T) {
 		needs needs
 		want  string
 	}{
-		{-1, nil, needs{shard: 0}, "shard 0 is in group 1; group 1, server 0 is the leader of term 4, but it has not executed the command"},
-		{5, nil, needs{shard: 0}, "shard 0 is in group 1; group 1, server 0 is the leader of term 4, but it has not executed the command"},
-		{3, nil, needs{shard: 0}, "shard 0 is in group 1; group 1, server 1 is down; a majority of group 1 is missing (2 of 2 nodes needed, 1 running and connected)"},
-		{5, nil, needs{shard: 0, groups: []int{2}}, "shard 0 is in group 1; group 2, server 1 is down; a majority of group 2 is missing (2 of 2 nodes needed, 1 running and connected)"},
-		{0, nil, needs{shard: -1}, "placement, server 0 is down; a majority of the placement service is missing (2 of 2 nodes needed, 1 running and connected)"},
-		{-1, nil, needs{shard: 1}, "shard 1 is moving from group 1 to group 2; if the client that moves it has crashed, complete the move: lab kv move 1 2"},
-		{-1, nil, needs{shard: 2}, "no group has shard 2; the shards are distributed after the start of the cluster"},
-		{-1, [][]int{{2}, {0, 1, 3, 4, 5}}, needs{shard: 0}, "shard 0 is in group 1; there is a partition (group 1, server 0 | placement; group 1, server 1; group 2); a majority of group 1 is missing (2 of 2 nodes needed, 1 running and connected)"},
+		{
+			down:  -1,
+			needs: needs{shard: 0},
+			want: "shard 0 is in group 1; group 1, server 0 is the leader of term 4, " +
+				"but it has not executed the command",
+		},
+		{
+			down:  5,
+			needs: needs{shard: 0},
+			want: "shard 0 is in group 1; group 1, server 0 is the leader of term 4, " +
+				"but it has not executed the command",
+		},
+		{
+			down:  3,
+			needs: needs{shard: 0},
+			want: "shard 0 is in group 1; group 1, server 1 is down; " +
+				"a majority of group 1 is missing (2 of 2 nodes needed, 1 running and connected)",
+		},
+		{
+			down:  5,
+			needs: needs{shard: 0, groups: []int{2}},
+			want: "shard 0 is in group 1; group 2, server 1 is down; " +
+				"a majority of group 2 is missing (2 of 2 nodes needed, 1 running and connected)",
+		},
+		{
+			down:  0,
+			needs: needs{shard: -1},
+			want: "placement, server 0 is down; a majority of the placement service is missing (2 of 2 nodes needed, " +
+				"1 running and connected)",
+		},
+		{
+			down:  -1,
+			needs: needs{shard: 1},
+			want: "shard 1 is moving from group 1 to group 2; " +
+				"if the client that moves it has crashed, complete the move: lab kv move 1 2",
+		},
+		{
+			down:  -1,
+			needs: needs{shard: 2},
+			want:  "no group has shard 2; the shards are distributed after the start of the cluster",
+		},
+		{
+			down:  -1,
+			sides: [][]int{{2}, {0, 1, 3, 4, 5}},
+			needs: needs{shard: 0},
+			want: "shard 0 is in group 1; there is a partition (group 1, server 0 | placement; group 1, server 1; " +
+				"group 2); a majority of group 1 is missing (2 of 2 nodes needed, 1 running and connected)",
+		},
 	} {
 		nodes := slices.Clone(working)
 		if c.down >= 0 {
-			nodes[c.down] = control.Node{Here: true, State: control.State{Description: control.Description{Page: nodes[c.down].Page}}}
+			nodes[c.down] = control.Node{
+				Here:  true,
+				State: control.State{Description: control.Description{Page: nodes[c.down].Page}},
+			}
 		}
 		require.Equal(t, c.want, reasonOf(nodes, 2, c.sides, c.needs))
 	}
@@ -123,7 +186,11 @@ func (f fakeGroups) Move(shard, group int) {
 func TestCommandsForShards(t *testing.T) {
 	var out strings.Builder
 	placement := newStore()
-	s := &service{shards: &shards{fakeGroups{store: placement}, placement.do, 2}, out: &out}
+	s := &service{shards: &shards{
+		ShardClerk: fakeGroups{store: placement},
+		placement:  placement.do,
+		groups:     2,
+	}, out: &out}
 	count, err := distributeShards(func() *shards { return s.shards })
 	require.NoError(t, err)
 	require.Equal(t, kvapi.Shards, count)
@@ -148,6 +215,6 @@ func TestCommandsForShards(t *testing.T) {
 	require.Zero(t, count, "all have a group")
 
 	unplaced := newStore()
-	s.shards = &shards{fakeGroups{store: unplaced, broken: true}, unplaced.do, 2}
+	s.shards = &shards{ShardClerk: fakeGroups{store: unplaced, broken: true}, placement: unplaced.do, groups: 2}
 	require.ErrorContains(t, s.execute([]string{"move", "3", "2"}), "no group has shard 3. This needs part 5E")
 }

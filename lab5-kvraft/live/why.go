@@ -51,7 +51,8 @@ func reason(s control.Status, n needs, reach func(node int) error) string {
 		if p.To == 0 {
 			hint = "the shards are distributed after the start of the cluster"
 		} else if p.From != p.To {
-			hint = fmt.Sprintf("if the client that moves it has crashed, complete the move: lab kv move %d %d", n.shard, p.To)
+			hint = fmt.Sprintf("if the client that moves it has crashed, complete the move: lab kv move %d %d",
+				n.shard, p.To)
 		}
 	}
 	last := "" // about the last service that works
@@ -110,9 +111,11 @@ func state(s control.Status, service control.Service, reach func(node int) error
 	}
 	last := "the nodes" + service.Of() + " have not elected a leader"
 	if majority := len(service.Nodes)/2 + 1; most < majority {
-		last = fmt.Sprintf("a majority%s is missing (%d of %d nodes needed, %d running and connected)", service.Of(), majority, len(service.Nodes), most)
+		last = fmt.Sprintf("a majority%s is missing (%d of %d nodes needed, %d running and connected)",
+			service.Of(), majority, len(service.Nodes), most)
 	} else if leader := service.Leader; leader >= 0 {
-		last = fmt.Sprintf("%s is the leader of term %d, but it has not executed the command", s.Nodes[leader].Name, s.Nodes[leader].Term)
+		last = fmt.Sprintf("%s is the leader of term %d, but it has not executed the command",
+			s.Nodes[leader].Name, s.Nodes[leader].Term)
 		leads = true
 	}
 	return strings.Join(append(causes, last), "; "), leads

@@ -18,14 +18,15 @@ import (
 // Server 2 is the leader. The others name each other, themselves or a crashed server. The clerk must find server 2
 // nevertheless, and not ask the same servers in a circle.
 func TestClerkBelievesNoOldHints5A(t *testing.T) {
+	to, leads := kvtest.PointsTo, kvtest.Script(kvtest.Leads)
 	for _, tc := range []struct {
 		name    string
 		scripts []kvtest.Script
 	}{
-		{"in a circle", []kvtest.Script{kvtest.PointsTo(1), kvtest.PointsTo(0), kvtest.Leads, kvtest.PointsTo(raftapi.Nobody)}},
-		{"in a larger circle", []kvtest.Script{kvtest.PointsTo(1), kvtest.PointsTo(3), kvtest.Leads, kvtest.PointsTo(0)}},
-		{"to who is dead", []kvtest.Script{kvtest.PointsTo(4), kvtest.PointsTo(4), kvtest.Leads, kvtest.PointsTo(4)}},
-		{"to itself", []kvtest.Script{kvtest.PointsTo(0), kvtest.PointsTo(1), kvtest.Leads, kvtest.PointsTo(3)}},
+		{"in a circle", []kvtest.Script{to(1), to(0), leads, to(raftapi.Nobody)}},
+		{"in a larger circle", []kvtest.Script{to(1), to(3), leads, to(0)}},
+		{"to who is dead", []kvtest.Script{to(4), to(4), leads, to(4)}},
+		{"to itself", []kvtest.Script{to(0), to(1), leads, to(3)}},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			onServers(t, 5, func(p *play) {
@@ -49,7 +50,7 @@ func TestClerkLeavesADeadLeader5A(t *testing.T) {
 		p.Net().SetLinks(labrpc.Link{Delay: labrpc.Fixed(simtest.Vary(t, 400*time.Millisecond, time.Millisecond))})
 		ck := p.Clerk()
 		for leader := range 3 {
-			scripts := []kvtest.Script{kvtest.PointsTo(0), kvtest.PointsTo(0), kvtest.PointsTo(0)} // the other servers name server 0
+			scripts := slices.Repeat([]kvtest.Script{kvtest.PointsTo(0)}, 3) // the other servers name server 0
 			scripts[leader] = kvtest.Leads
 			p.Answer(scripts...)
 			p.Call("Append(x, a)", func() { ck.Append("x", "a") }).ExpectEnd(2 * time.Minute)
@@ -89,7 +90,8 @@ func TestClerkAsksTheServersItWasGiven5A(t *testing.T) {
 		}
 		for _, r := range p.Requests() {
 			if r.Server == 0 {
-				p.Fail(kvtest.Rules.Broken(kvtest.AsksUntilAnswered, "a clerk that was made with the servers 3, 1 and 2 sent a request to server 0").
+				p.Fail(kvtest.Rules.Broken(kvtest.AsksUntilAnswered,
+					"a clerk that was made with the servers 3, 1 and 2 sent a request to server 0").
 					Because("It may call only the servers in its list. A position in this list is not the number " +
 						"of a server."))
 			}
@@ -110,7 +112,8 @@ func TestClerkOutlastsASilence5A(t *testing.T) {
 		wait := func(why string, long time.Duration) {
 			p.Sleep(long)
 			if call.Ended() {
-				p.Fail(kvtest.Rules.Broken(kvtest.AsksUntilAnswered, "Append(x, a) of a clerk has returned, although %s", why).
+				p.Fail(kvtest.Rules.Broken(kvtest.AsksUntilAnswered,
+					"Append(x, a) of a clerk has returned, although %s", why).
 					Because("It never gives up, however long this takes."))
 			}
 		}
@@ -149,14 +152,22 @@ func TestClerksHaveIDsOfTheirOwn5A(t *testing.T) {
 					c := p.ExpectOneCommand()
 					switch {
 					case i == 0 && clients[c.Client] || seen[id{c.Client, c.Serial}]:
-						p.Failf(kvtest.NewIDForNew, "a new clerk sent a command with client %d and serial %d, but another clerk already uses client %d", c.Client, c.Serial, c.Client)
+						p.Failf(kvtest.NewIDForNew,
+							"a new clerk sent a command with client %d and serial %d, "+
+								"but another clerk already uses client %d",
+							c.Client, c.Serial, c.Client)
 					case i > 0 && (c.Client != last.Client || c.Serial <= last.Serial):
-						p.Failf(kvtest.NewIDForNew, "a clerk sent a command with client %d and serial %d, and the next one with client %d and serial %d; expected the same client and a larger serial",
+						p.Failf(kvtest.NewIDForNew,
+							"a clerk sent a command with client %d and serial %d, and the next one with client %d "+
+								"and serial %d; expected the same client and a larger serial",
 							last.Client, last.Serial, c.Client, c.Serial)
 					case c.Serial < 1:
-						p.Failf(kvtest.NewIDForNew, "a clerk sent a command with serial %d; expected at least 1", c.Serial)
+						p.Failf(kvtest.NewIDForNew, "a clerk sent a command with serial %d; expected at least 1",
+							c.Serial)
 					}
-					seen[id{c.Client, c.Serial}], clients[c.Client], last = true, true, c
+					seen[id{c.Client, c.Serial}] = true
+					clients[c.Client] = true
+					last = c
 				}
 			}
 		}
@@ -179,7 +190,8 @@ func TestAppendLosesNothing5A(t *testing.T) {
 		})
 		p.Call("Append(x, a)", func() { ck.Append("x", "a") }).ExpectEnd(soon)
 		if got := p.Held("x").Value; !strings.Contains(got, "a") || !strings.Contains(got, "b") {
-			p.Failf(kvtest.AppendIsOneCommand, "a clerk appended %q and another client %q at the same time, but the key is %q", "a", "b", got)
+			p.Failf(kvtest.AppendIsOneCommand,
+				"a clerk appended %q and another client %q at the same time, but the key is %q", "a", "b", got)
 		}
 	})
 }
@@ -204,7 +216,8 @@ func TestManyClerks5A(t *testing.T) {
 			c := r.Command
 			other, used := seen[id{c.Client, c.Serial}]
 			if used && other != c {
-				p.Failf(kvtest.NewIDForNew, "two of %d clerks sent commands with client %d and serial %d: Append(x, %s) and Append(x, %s)",
+				p.Failf(kvtest.NewIDForNew,
+					"two of %d clerks sent commands with client %d and serial %d: Append(x, %s) and Append(x, %s)",
 					clerks, c.Client, c.Serial, other.Value, c.Value)
 			}
 			seen[id{c.Client, c.Serial}] = c

@@ -15,9 +15,13 @@ const drift = 0.2
 // leased is a service with leases. The election timeouts of server 0 vary little and the network is fast,
 // so that it is elected soon after the lease of another leader ends.
 func leased() options {
-	return options{Servers: 3, Clients: 2, KV: fast,
-		Timing: raftapi.Options{ElectionMin: 150 * ms, ElectionMax: 165 * ms, Heartbeat: 40 * ms, MaxDrift: drift},
-		Link:   labrpc.Link{Delay: labrpc.Uniform(200*time.Microsecond, 500*time.Microsecond)}}
+	return options{
+		Servers: 3,
+		Clients: 2,
+		KV:      fast,
+		Timing:  raftapi.Options{ElectionMin: 150 * ms, ElectionMax: 165 * ms, Heartbeat: 40 * ms, MaxDrift: drift},
+		Link:    labrpc.Link{Delay: labrpc.Uniform(200*time.Microsecond, 500*time.Microsecond)},
+	}
 }
 
 // readers are clients that read without pausing.

@@ -73,7 +73,8 @@ type (
 	}
 )
 
-// read decodes a saved state. ok is false if the state has another form than raftapi.Saved. If only the commands do, they are nil.
+// read decodes a saved state. ok is false if the state has another form than raftapi.Saved. If only the
+// commands do, they are nil.
 func read(state []byte) (s disk[entry], ok bool) {
 	if gob.NewDecoder(bytes.NewReader(state)).Decode(&s) == nil {
 		return s, true
@@ -101,7 +102,10 @@ func (n *Node) describe(state []byte) *control.Saved {
 			newest = e.Config
 		}
 	}
-	s := &control.Saved{Value: control.Value{Name: "log", Text: fmt.Sprintf("%d entries", last)}, Log: n.end(base, last, log)}
+	s := &control.Saved{
+		Value: control.Value{Name: "log", Text: fmt.Sprintf("%d entries", last)},
+		Log:   n.end(base, last, log),
+	}
 	if base > 0 {
 		s.Text += fmt.Sprintf(", %d of them in the snapshot", base)
 	}
@@ -123,7 +127,13 @@ const (
 func (n *Node) end(base, last int, log []entry) *control.Log {
 	n.commit = max(n.commit, base, n.committed(log))
 	shown := log[max(0, len(log)-mostShown):]
-	l := &control.Log{Base: base, From: last - len(shown), Terms: []int{}, Commands: []string{}, Commit: min(n.commit, last)}
+	l := &control.Log{
+		Base:     base,
+		From:     last - len(shown),
+		Terms:    []int{},
+		Commands: []string{},
+		Commit:   min(n.commit, last),
+	}
 	for _, e := range shown {
 		text := ""
 		if e.Config != nil {
@@ -139,8 +149,8 @@ func (n *Node) end(base, last int, log []entry) *control.Log {
 	return l
 }
 
-// committed returns the index up to which the latest AppendEntries shows that the entries of this log are committed: the log has the
-// last entry that the leader assumes or sends there.
+// committed returns the index up to which the latest AppendEntries shows that the entries of this log are committed:
+// the log has the last entry that the leader assumes or sends there.
 func (n *Node) committed(log []entry) int {
 	m := n.latest.Load()
 	var args raftapi.AppendEntriesArgs

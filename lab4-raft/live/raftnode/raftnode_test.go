@@ -41,7 +41,11 @@ func encode(t *testing.T, state any) []byte {
 }
 
 func TestLogOfStudents(t *testing.T) {
-	entries := []logEntry{{Index: 4, Term: 1}, {Index: 5, Term: 1, Command: put{"x"}}, {Index: 6, Term: 2, Config: &servers{Old: []int{0, 1}, New: []int{1, 2}}}}
+	entries := []logEntry{
+		{Index: 4, Term: 1},
+		{Index: 5, Term: 1, Command: put{"x"}},
+		{Index: 6, Term: 2, Config: &servers{Old: []int{0, 1}, New: []int{1, 2}}},
+	}
 	log := func(text string, servers ...int) *control.Saved {
 		return &control.Saved{Value: control.Value{Name: "log", Text: text}, Servers: servers}
 	}
@@ -68,14 +72,26 @@ func TestLogOfStudents(t *testing.T) {
 // The picture shows the last entries, and as committed those of which the latest AppendEntries shows it.
 func TestPictureOfALog(t *testing.T) {
 	var n Node
-	state := encode(t, saved{LastIncludedIndex: 1, Log: []logEntry{{Index: 1, Term: 1}, {Index: 2, Term: 1, Command: put{"x"}}, {Index: 3, Term: 2, Config: &servers{}}, {Index: 4, Term: 2}}})
+	log := []logEntry{
+		{Index: 1, Term: 1},
+		{Index: 2, Term: 1, Command: put{"x"}},
+		{Index: 3, Term: 2, Config: &servers{}},
+		{Index: 4, Term: 2},
+	}
+	state := encode(t, saved{LastIncludedIndex: 1, Log: log})
 	commit := func(prev raftapi.Index, term raftapi.Term, commit raftapi.Index, entries ...raftapi.Entry) int {
-		m, err := wire.Marshal(&raftapi.AppendEntriesArgs{PrevLogIndex: prev, PrevLogTerm: term, LeaderCommit: commit, Entries: entries})
+		m, err := wire.Marshal(&raftapi.AppendEntriesArgs{
+			PrevLogIndex: prev,
+			PrevLogTerm:  term,
+			LeaderCommit: commit,
+			Entries:      entries,
+		})
 		require.NoError(t, err)
 		n.Watch(trace.Event{Kind: trace.Send, Method: "Raft.AppendEntries", Payload: m})
 		return n.describe(state).Log.Commit
 	}
-	require.Equal(t, &control.Log{Base: 1, From: 1, Terms: []int{1, 2, 2}, Commands: []string{"{x}", "servers", ""}, Commit: 1}, n.describe(state).Log)
+	want := &control.Log{Base: 1, From: 1, Terms: []int{1, 2, 2}, Commands: []string{"{x}", "servers", ""}, Commit: 1}
+	require.Equal(t, want, n.describe(state).Log)
 	require.Equal(t, 1, commit(4, 1, 4), "the log of the leader differs")
 	require.Equal(t, 2, commit(2, 1, 4), "the rest could differ")
 	require.Equal(t, 3, commit(2, 1, 4, raftapi.Entry{Index: 3, Term: 2}))

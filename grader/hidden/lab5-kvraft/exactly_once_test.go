@@ -85,9 +85,11 @@ func TestSerialsMayHaveGaps5A(t *testing.T) {
 		s.Log(0).Lead(1)
 		c := s.Client()
 		for i, serial := range []int64{1, 2, 5, 6, 1 << 40} {
-			s.ExpectResult(kvtest.EveryCommandCounts, c.Ask(0, serial, kvtest.Append("x", "a")), kvapi.Result{OK: true, Version: int64(i) + 1})
+			asked := c.Ask(0, serial, kvtest.Append("x", "a"))
+			s.ExpectResult(kvtest.EveryCommandCounts, asked, kvapi.Result{OK: true, Version: int64(i) + 1})
 		}
-		s.ExpectResult(kvtest.EveryCommandCounts, s.Client().Ask(0, 40, kvtest.Append("x", "a")), kvapi.Result{OK: true, Version: 6})
+		other := s.Client().Ask(0, 40, kvtest.Append("x", "a"))
+		s.ExpectResult(kvtest.EveryCommandCounts, other, kvapi.Result{OK: true, Version: 6})
 		s.Sleep(simtest.Rarely(t, 50*time.Minute, time.Minute))
 		c.Again(0, 1<<40, kvtest.Append("x", "a"))
 		s.ExpectHeld(kvtest.ExactlyOnce, 0, "x", kvapi.Value{Value: "aaaaaa", Version: 6})
@@ -109,7 +111,8 @@ func TestLostCommandIsExecutedLater5A(t *testing.T) {
 		s.ExpectSentAway(kvtest.AnswersItsOwn, lost)
 		s.ExpectSentTo(1, lost)
 		s.Log(0).Lead(3)
-		s.ExpectResult(kvtest.EveryCommandCounts, c.Ask(0, 1, kvtest.Append("x", "a")), kvapi.Result{OK: true, Version: 1})
+		again := c.Ask(0, 1, kvtest.Append("x", "a"))
+		s.ExpectResult(kvtest.EveryCommandCounts, again, kvapi.Result{OK: true, Version: 1})
 		s.ExpectHeld(kvtest.ExactlyOnce, 0, "x", kvapi.Value{Value: "a", Version: 1})
 	})
 }
@@ -169,7 +172,9 @@ func TestFollowerSendsClientsAway5A(t *testing.T) {
 		c := s.Client()
 		s.ExpectSentAway(kvtest.OnlyLeadersAnswer, c.Ask(1, 1, kvtest.Append("x", "a")))
 		s.Log(1).Follow(s.Log(0))
-		s.ExpectSentAway(kvtest.OnlyLeadersAnswer, c.Ask(1, 1, kvtest.Append("x", "a")), s.Client().Ask(1, 1, kvtest.Get("x")))
+		write := c.Ask(1, 1, kvtest.Append("x", "a"))
+		read := s.Client().Ask(1, 1, kvtest.Get("x"))
+		s.ExpectSentAway(kvtest.OnlyLeadersAnswer, write, read)
 		s.ExpectResult(kvtest.ResultsAreRight, c.Ask(0, 1, kvtest.Append("x", "a")), kvapi.Result{OK: true, Version: 1})
 		s.Log(1).Follow(s.Log(0))
 		s.Log(1).Lead(2)
@@ -192,7 +197,8 @@ func TestCommandIsCommittedAtOnce5A(t *testing.T) {
 		s.ExpectDone(s.Client().Propose(0, 1, kvtest.Append("x", "a")))
 		s.Log(0).CommitsAtOnce()
 		for i := range 20 {
-			s.ExpectResult(kvtest.EveryCommandCounts, s.Client().Ask(0, 1, kvtest.Append("x", "a")), kvapi.Result{OK: true, Version: int64(i) + 3})
+			asked := s.Client().Ask(0, 1, kvtest.Append("x", "a"))
+			s.ExpectResult(kvtest.EveryCommandCounts, asked, kvapi.Result{OK: true, Version: int64(i) + 3})
 		}
 	})
 }
@@ -214,7 +220,8 @@ func TestManyClientsAtOnce5A(t *testing.T) {
 			s.ExpectDone(a)
 			v := s.Result(a).Version
 			if v < 1 || v > kvapi.Version(clients) {
-				s.Failf(kvtest.AnswersItsOwn, "%v, which replied version %d; expected a version from 1 to %d", a, v, clients)
+				s.Failf(kvtest.AnswersItsOwn, "%v, which replied version %d; expected a version from 1 to %d",
+					a, v, clients)
 			}
 			if other := versions[v]; other != nil {
 				s.Failf(kvtest.AnswersItsOwn, "%v and %v, which replied version %d to both", other, a, v)

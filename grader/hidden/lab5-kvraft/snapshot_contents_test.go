@@ -45,12 +45,14 @@ func TestInstalledSnapshotRemembers5B(t *testing.T) {
 		s.ExpectHeld(kvtest.SnapshotOfExecuted, 1, "x", kvapi.Value{Value: "b", Version: 1})
 		s.ExpectSame(kvtest.SnapshotReplaces, 0, 1)
 		s.Log(1).Lead(2)
-		first, second := a.Again(1, 1, kvtest.Append("x", "a")), b.Again(1, 1, kvtest.Delete("x"))
+		first := a.Again(1, 1, kvtest.Append("x", "a"))
+		second := b.Again(1, 1, kvtest.Delete("x"))
 		s.ExpectHeld(kvtest.ExactlyOnce, 1, "x", kvapi.Value{Value: "b", Version: 1})
 		s.ExpectResult(kvtest.OldResponse, first, kvapi.Result{OK: true, Version: 1})
 		s.ExpectResult(kvtest.OldResponse, second, kvapi.Result{OK: true})
 		for i, text := range read {
-			s.ExpectResult(kvtest.OldResponse, readers[i].Ask(1, 1, kvtest.Get(text)), kvapi.Result{OK: true, Value: text, Version: 1})
+			again := readers[i].Ask(1, 1, kvtest.Get(text))
+			s.ExpectResult(kvtest.OldResponse, again, kvapi.Result{OK: true, Value: text, Version: 1})
 		}
 	})
 	for _, last := range [][]kvapi.Op{{kvapi.Delete}, {kvapi.Delete, kvapi.Put}} {
@@ -73,7 +75,8 @@ func TestInstalledSnapshotRemembers5B(t *testing.T) {
 					do(kvapi.Command{Op: op, Key: key})
 				}
 			}
-			reader, end := s.Client(), s.Log(0).Last()
+			reader := s.Client()
+			end := s.Log(0).Last()
 			for serial := range int64(20) { // fills the log, but adds no key
 				reader.Do(0, serial+1, kvtest.Get(strings.Repeat("k", 500)))
 				s.Sleep(100 * time.Millisecond)
@@ -211,7 +214,12 @@ func TestLogIsTrimmedUnderLoad5B(t *testing.T) {
 // A third one deletes a hundred long keys. The snapshot must contain only the last result of each client, and no
 // deleted key.
 func TestSnapshotHasOneResultOfAClient5B(t *testing.T) {
-	const length, reads, deleted, most = 200, 200, 100, 8000
+	const (
+		length  = 200 // bytes of the value that is read
+		reads   = 200
+		deleted = 100  // keys
+		most    = 8000 // bytes of the snapshot
+	)
 	onTrimmedLogs(t, 1, 2000, func(s *stage) {
 		s.Log(0).Lead(1)
 		c := s.Client()
@@ -228,7 +236,11 @@ func TestSnapshotHasOneResultOfAClient5B(t *testing.T) {
 		}
 		s.FillUntilTrimmed(0, s.Log(0).Last())
 		if _, size := s.Log(0).Trimmed(); size > most {
-			s.Failf(kvtest.SnapshotIsSmall, "a client has read a value of %d bytes %d times, a CompareAndSwap with a value of %d bytes has failed, %d keys of 100 bytes were deleted, and there is only one other key, with 50 bytes. The snapshot of server 0 has %d bytes; expected at most %d",
+			s.Failf(kvtest.SnapshotIsSmall,
+				"a client has read a value of %d bytes %d times, "+
+					"a CompareAndSwap with a value of %d bytes has failed, %d keys of 100 bytes were deleted, "+
+					"and there is only one other key, with 50 bytes. The snapshot of server 0 has %d bytes; "+
+					"expected at most %d",
 				length, reads, 2*most, deleted, size, most)
 		}
 	})

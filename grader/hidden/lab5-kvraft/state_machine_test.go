@@ -32,7 +32,8 @@ func TestResults5A(t *testing.T) {
 		}
 		s.ExpectAll(kvtest.ResultsAreRight, 0, m)
 
-		reader, long := s.Client(), slices.MaxFunc(simtest.Texts(), func(a, b string) int { return cmp.Compare(len(a), len(b)) })
+		reader := s.Client()
+		long := slices.MaxFunc(simtest.Texts(), func(a, b string) int { return cmp.Compare(len(a), len(b)) })
 		want := reader.Do(0, 1, kvtest.Get(long))
 		c.Do(0, 200, kvtest.Delete(long))
 		s.ExpectResult(kvtest.OldResponse, reader.Ask(0, 1, kvtest.Get(long)), want)
@@ -68,13 +69,17 @@ func TestSwapOfAVersionToCome5A(t *testing.T) {
 		s.ExpectResult(kvtest.JudgedWhenExecuted, put, kvapi.Result{OK: true, Version: 1})
 		s.ExpectResult(kvtest.JudgedWhenExecuted, swap, kvapi.Result{OK: true, Version: 2})
 		if got := s.Result(read).Version; got != 1 && got != 2 {
-			s.Failf(kvtest.JudgedWhenExecuted, "a Get that is in the log after a Put and next to a CompareAndSwap returned version %d; expected 1 or 2", got)
+			s.Failf(kvtest.JudgedWhenExecuted,
+				"a Get that is in the log after a Put and next to a CompareAndSwap returned version %d; "+
+					"expected 1 or 2",
+				got)
 		}
 	})
 }
 
-// A leader is deposed while 260 clients wait, and must reply to all of them. Then the next leader commits their commands
-// together. Both servers must execute them in the order of the log, and still know the first client afterwards.
+// A leader is deposed while 260 clients wait, and must reply to all of them. Then the next leader commits
+// their commands together. Both servers must execute them in the order of the log, and still know the
+// first client afterwards.
 func TestCommandsAreExecutedInOrder5A(t *testing.T) {
 	const entries = 260
 	onLogs(t, 2, func(s *stage) {
@@ -120,7 +125,8 @@ func TestSameLogSameState5A(t *testing.T) {
 		for serial := int64(1); serial <= commands; serial++ {
 			i := s.Rand().IntN(clients)
 			command := s.AnyCommand(m)
-			last[i], results[i] = all[i].Ask(0, serial, command), m.Execute(command)
+			last[i] = all[i].Ask(0, serial, command)
+			results[i] = m.Execute(command)
 			s.ExpectResult(kvtest.ResultsAreRight, last[i], results[i])
 			s.Sleep(time.Duration(s.Rand().IntN(2000)) * time.Millisecond)
 		}
@@ -179,12 +185,14 @@ func TestIndexesMayHaveGaps5A(t *testing.T) {
 		s.Log(0).Lead(1)
 		s.Log(0).Skip()
 		c := s.Client()
-		s.ExpectResult(kvtest.EveryCommandCounts, c.Ask(0, 1, kvtest.Append("x", "a")), kvapi.Result{OK: true, Version: 1})
+		first := c.Ask(0, 1, kvtest.Append("x", "a"))
+		s.ExpectResult(kvtest.EveryCommandCounts, first, kvapi.Result{OK: true, Version: 1})
 		s.Log(0).Skip()
 		s.Log(0).Skip()
 		s.Log(1).Follow(s.Log(0))
 		s.WaitForExecution(1)
-		s.ExpectResult(kvtest.EveryCommandCounts, c.Ask(0, 2, kvtest.Append("x", "b")), kvapi.Result{OK: true, Version: 2})
+		second := c.Ask(0, 2, kvtest.Append("x", "b"))
+		s.ExpectResult(kvtest.EveryCommandCounts, second, kvapi.Result{OK: true, Version: 2})
 		s.Log(1).Follow(s.Log(0))
 		s.ExpectSame(kvtest.SameLogSameState, 0, 1)
 	})
@@ -207,7 +215,9 @@ func TestKilledServerExecutesNothing5A(t *testing.T) {
 		s.ExpectReleased(next, kvapi.Result{OK: true, Version: 2})
 		s.ExpectSentAway(kvtest.KilledIsSilent, later, s.Client().Ask(0, 1, kvtest.Append("x", "d")))
 		if v := s.Server(0).State().Data["x"].Value; v != "a" && v != "ab" {
-			s.Failf(kvtest.KilledIsSilent, "server 0 was killed when key x was %q. Afterwards two commands that appended %q and %q were committed, and key x is %q; expected %q or %q",
+			s.Failf(kvtest.KilledIsSilent,
+				"server 0 was killed when key x was %q. Afterwards two commands that appended %q and %q were "+
+					"committed, and key x is %q; expected %q or %q",
 				"a", "b", "c", v, "a", "ab")
 		}
 	})

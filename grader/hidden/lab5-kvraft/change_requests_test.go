@@ -26,10 +26,12 @@ func TestRaftDecidesChanges5D(t *testing.T) {
 		for _, says := range []raftapi.Change{raftapi.Refused, raftapi.UnderWay, raftapi.UnderWay, raftapi.Done} {
 			s.Log(0).Changes(says)
 			if got := s.ChangeServers(0, servers...).Change; got != says {
-				s.Failf(kvtest.RaftDecidesChanges, "the Raft of server 0 returned %q for a change, but the server replied %q", says, got)
+				s.Failf(kvtest.RaftDecidesChanges,
+					"the Raft of server 0 returned %q for a change, but the server replied %q", says, got)
 			}
 			if got := s.Log(0).Wanted(); !sameServers(got, servers) {
-				s.Failf(kvtest.RaftDecidesChanges, "server 0 received a change to the servers %v, but passed %v to its Raft", servers, got)
+				s.Failf(kvtest.RaftDecidesChanges,
+					"server 0 received a change to the servers %v, but passed %v to its Raft", servers, got)
 			}
 		}
 		if got := s.ChangeServers(1, servers...).Change; got != raftapi.NotLeader {
@@ -57,14 +59,17 @@ func TestClerkAsksUntilTheChangeIsDone5D(t *testing.T) {
 			p.Changing(1, says)
 			p.Sleep(simtest.Vary(t, time.Minute, 5*time.Second))
 			if call.Ended() {
-				p.Failf(kvtest.ChangesEnd, "ChangeServers of a clerk has returned, although the leader has only replied %q", says)
+				p.Failf(kvtest.ChangesEnd,
+					"ChangeServers of a clerk has returned, although the leader has only replied %q", says)
 			}
 		}
 		p.Changing(2, raftapi.UnderWay, raftapi.UnderWay, raftapi.Done)
 		call.ExpectEnd(2 * time.Minute)
 		for _, change := range p.Changes() {
 			if !sameServers(change.Servers, servers) {
-				p.Failf(kvtest.ChangesEnd, "ChangeServers was called with the servers %v, but the clerk sent server %d a change to %v", servers, change.Server, change.Servers)
+				p.Failf(kvtest.ChangesEnd,
+					"ChangeServers was called with the servers %v, but the clerk sent server %d a change to %v",
+					servers, change.Server, change.Servers)
 			}
 		}
 	})

@@ -51,7 +51,8 @@ func TestFrozenShardIsKept5E(t *testing.T) {
 		mover.Do(1, 5, kvtest.Step(kvapi.Take, shard, 5, contents))
 		mover.Do(2, 3, kvtest.Step(kvapi.Forget, shard, 5, ""))
 		mover.Do(1, 6, kvtest.Step(kvapi.Freeze, shard, 7, ""))
-		s.ExpectElsewhere(kvtest.OneGroupServes, s.Client().Ask(1, 1, kvtest.Get("x")), "the group has frozen the shard")
+		get := s.Client().Ask(1, 1, kvtest.Get("x"))
+		s.ExpectElsewhere(kvtest.OneGroupServes, get, "the group has frozen the shard")
 
 		other := s.Client()
 		other.Do(1, 1, kvtest.Step(kvapi.Forget, shard, 3, "")) // a late copy
@@ -60,7 +61,9 @@ func TestFrozenShardIsKept5E(t *testing.T) {
 		s.Log(1).Lead(2)
 		frozen := other.Do(1, 2, kvtest.Step(kvapi.Freeze, shard, 7, ""))
 		if !frozen.OK {
-			s.Failf(kvtest.MovesEnd, "the second Freeze of move 7 returned OK = false, although the group has frozen the shard and not deleted it since")
+			s.Failf(kvtest.MovesEnd,
+				"the second Freeze of move 7 returned OK = false, "+
+					"although the group has frozen the shard and not deleted it since")
 		}
 		other.Do(2, 1, kvtest.Step(kvapi.Take, shard, 7, frozen.Value))
 		s.ExpectHeld(kvtest.ShardIsComplete, 2, "x", kvapi.Value{Value: "a", Version: 1})
@@ -77,7 +80,8 @@ func TestFrozenShardIsKept5E(t *testing.T) {
 // and find the shard also if a client has crashed after Take.
 func TestFirstMove5E(t *testing.T) {
 	runGroups(t, 2, options{Clients: 2, NoHome: 1}, func(c *cluster) {
-		x, a := kvtest.KeyIn(0, "x"), c.User(0)
+		x := kvtest.KeyIn(0, "x")
+		a := c.User(0)
 		early := a.Ask(kvtest.Append(x, "a"))
 		c.Idle(2)
 		c.ExpectOpen(kvtest.OneGroupServes, "no group has the shard", early)
@@ -99,11 +103,13 @@ func TestFirstMove5E(t *testing.T) {
 func TestGroupWithoutShards5E(t *testing.T) {
 	onGroups(t, 1000, func(s *stage) {
 		for range 100 {
-			s.ExpectElsewhere(kvtest.OneGroupServes, s.Client().Ask(1, 1, kvtest.Put("x", strings.Repeat("a", 50))), "the group has no shard")
+			put := s.Client().Ask(1, 1, kvtest.Put("x", strings.Repeat("a", 50)))
+			s.ExpectElsewhere(kvtest.OneGroupServes, put, "the group has no shard")
 		}
 		s.Restart(1)
 		s.Log(1).Lead(2)
-		s.ExpectElsewhere(kvtest.SnapshotHasShards, s.Client().Ask(1, 1, kvtest.Put("x", "a")), "the group has never had a shard, and has restarted")
+		put := s.Client().Ask(1, 1, kvtest.Put("x", "a"))
+		s.ExpectElsewhere(kvtest.SnapshotHasShards, put, "the group has never had a shard, and has restarted")
 	})
 }
 

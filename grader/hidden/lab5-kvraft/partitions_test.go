@@ -18,12 +18,14 @@ func TestCutOffLeaderAnswersNobody5A(t *testing.T) {
 		leader := c.WaitForLeader()
 		near := c.Others(leader)[0]
 		c.Split(leader, near, c.Host(0))
-		reads, writes := k.Ask(kvtest.Get("x")), c.User(0)
+		reads := k.Ask(kvtest.Get("x"))
+		writes := c.User(0)
 		appends := writes.Ask(writes.Token("x"))
 		c.WaitForLeader(c.Others(leader, near)...)
 		c.User(1).Put("x", "new")
 		c.Idle(8)
-		c.ExpectOpen(kvtest.AnswersAfterExecution, "the client can only reach a minority of the servers", reads, appends)
+		c.ExpectOpen(kvtest.AnswersAfterExecution, "the client can only reach a minority of the servers",
+			reads, appends)
 		c.Heal()
 		reads.Wait()
 		appends.Wait()
@@ -68,17 +70,22 @@ func TestOneWayCuts5A(t *testing.T) {
 		load.Stop()
 	})
 	run(t, options{Servers: 3, Clients: 1}, func(c *cluster) {
-		c.WaitFor(kvtest.OnlyLeadersAnswer, "a state in which Raft.Leader of each follower returns the current leader", 10*c.Timeout(), func() bool {
+		allNameTheLeader := func() bool {
 			leader, ok := c.Leader()
-			return ok && !slices.ContainsFunc(c.Others(leader), func(p labrpc.NodeID) bool { return c.Raft(p).Leader() != leader })
-		})
+			namesOther := func(p labrpc.NodeID) bool { return c.Raft(p).Leader() != leader }
+			return ok && !slices.ContainsFunc(c.Others(leader), namesOther)
+		}
+		c.WaitFor(kvtest.OnlyLeadersAnswer, "a state in which Raft.Leader of each follower returns the current leader",
+			10*c.Timeout(), allNameTheLeader)
 		leader := c.WaitForSteadyLeader()
 		before, _ := c.Raft(leader).GetState()
 		away := c.Others(leader)[0]
 		c.Split(away)
 		c.Idle(3)
 		if term, _ := c.Raft(away).GetState(); term > before+1 && c.Raft(away).Leader() != raftapi.Nobody {
-			c.Failf(kvtest.OnlyLeadersAnswer, "server %d is cut off and has reached term %d, which has no leader, but Leader of its Raft returns %d, not Nobody",
+			c.Failf(kvtest.OnlyLeadersAnswer,
+				"server %d is cut off and has reached term %d, which has no leader, "+
+					"but Leader of its Raft returns %d, not Nobody",
 				away, term, c.Raft(away).Leader())
 		}
 		c.Heal()
