@@ -22,7 +22,8 @@ const ownTest = "TestTwoFollowersCatchUp4B"
 // exampleOfAdapting returns the block of code on this page that begins with a word.
 func exampleOfAdapting(t *testing.T, word string) string {
 	t.Helper()
-	m := regexp.MustCompile("(?s)```\\w*\n(" + word + ".*?)```").FindStringSubmatch(trialtest.ReadText(t, "docs/adapting.md"))
+	block := regexp.MustCompile("(?s)```\\w*\n(" + word + ".*?)```")
+	m := block.FindStringSubmatch(trialtest.ReadText(t, "docs/adapting.md"))
 	require.NotNil(t, m, word)
 	return m[1]
 }
@@ -48,17 +49,20 @@ func TestExampleOfSettings(t *testing.T) {
 // The example of an own test passes on the reference.
 func TestCostlyExampleOfAnOwnTest(t *testing.T) {
 	trialtest.Costly(t)
-	course, dir := theCourse(t), t.TempDir()
+	course := theCourse(t)
+	dir := t.TempDir()
 	const name = "TestOfTheManual4B" // the instructor may have copied the example
 	example := filepath.Join(dir, "example_test.go")
-	require.NoError(t, os.WriteFile(example, []byte(strings.Replace(exampleOfAdapting(t, "package"), ownTest, name, 1)), 0o644))
+	source := strings.Replace(exampleOfAdapting(t, "package"), ownTest, name, 1)
+	require.NoError(t, os.WriteFile(example, []byte(source), 0o644))
 	require.NoError(t, (&overlayCommand{Lab: "lab4-raft", Out: dir}).Run(course))
 	file := filepath.Join(dir, "lab4-raft", "overlay.json")
 	var overlay struct{ Replace map[string]string }
 	require.NoError(t, disk.ReadJSON(file, &overlay))
 	overlay.Replace[course.Path("grader/hidden/lab4-raft/manual_test.go")] = example
 	require.NoError(t, disk.WriteJSON(file, overlay))
-	out, err := exec.Command("go", "test", "-v", "-vet=off", "-overlay", file, "-run", name, "./hidden/lab4-raft").CombinedOutput()
+	cmd := exec.Command("go", "test", "-v", "-vet=off", "-overlay", file, "-run", name, "./hidden/lab4-raft")
+	out, err := cmd.CombinedOutput()
 	require.NoError(t, err, "%s", out)
 	require.Contains(t, string(out), "--- PASS: "+name)
 }

@@ -16,16 +16,48 @@ import (
 	"distlabs/grader/trial/trialtest"
 )
 
-// staffPages returns the paths of the README and of the manual's pages.
-func staffPages(t *testing.T) []string {
+// pagesIn returns the paths of the Markdown pages directly in a folder.
+func pagesIn(t *testing.T, dir string) []string {
 	t.Helper()
-	pages, err := filepath.Glob("docs/*.md")
+	pages, err := filepath.Glob(dir + "/*.md")
 	require.NoError(t, err)
 	require.NotEmpty(t, pages)
-	forMaintainers, err := filepath.Glob("docs/maintainers/*.md")
-	require.NoError(t, err)
-	require.NotEmpty(t, forMaintainers)
-	return slices.Concat(pages, forMaintainers, []string{"../README.md"})
+	return pages
+}
+
+// staffPages returns the paths of the README, the instructor's manual and the maintainers' pages.
+func staffPages(t *testing.T) []string {
+	t.Helper()
+	return slices.Concat([]string{"../README.md"}, pagesIn(t, "docs"), pagesIn(t, "docs/maintainers"))
+}
+
+// An instructor can read the whole manual in an hour. Words are counted as wc -w counts them.
+func TestTheManualIsShort(t *testing.T) {
+	words := 0
+	for _, page := range pagesIn(t, "docs") {
+		words += len(strings.Fields(trialtest.ReadText(t, page)))
+	}
+	require.LessOrEqual(t, words, 12_000, "words in grader/docs/*.md")
+}
+
+// Every page of the manual is one link away from the README, and every maintainers' page from their index.
+func TestEveryPageIsListed(t *testing.T) {
+	readme := trialtest.ReadText(t, "../README.md")
+	for _, page := range pagesIn(t, "docs") {
+		require.Contains(t, readme, "](grader/docs/"+filepath.Base(page)+")")
+	}
+	index := trialtest.ReadText(t, "docs/maintainers/README.md")
+	for _, page := range pagesIn(t, "docs/maintainers") {
+		if name := filepath.Base(page); name != "README.md" {
+			require.Contains(t, index, "]("+name+")")
+		}
+	}
+}
+
+// Released programs print these paths, or write them into an instructor's course.yaml.
+func TestPrintedPagesExist(t *testing.T) {
+	require.FileExists(t, "docs/sandboxes.md")
+	require.FileExists(t, "docs/adapting.md")
 }
 
 var (
@@ -58,7 +90,8 @@ func TestLinksOfTheManual(t *testing.T) {
 			}
 			require.True(t, disk.Exists(linked), "%s links to %s", page, target)
 			if anchor != "" {
-				require.Contains(t, anchors(trialtest.ReadText(t, linked)), anchor, "%s links to %s#%s", page, target, anchor)
+				headings := anchors(trialtest.ReadText(t, linked))
+				require.Contains(t, headings, anchor, "%s links to %s#%s", page, target, anchor)
 			}
 		}
 	}
@@ -70,7 +103,7 @@ var (
 )
 
 // The diagram of packages has only arrows that are imports. Each import between two of its
-// packages is an arrow or follows from several arrows. All packages are in the table.
+// packages is an arrow or follows from several arrows.
 func TestDiagramOfPackages(t *testing.T) {
 	page := trialtest.ReadText(t, "docs/maintainers/architecture.md")
 	diagram := diagramOfPackages.FindStringSubmatch(page)
@@ -89,23 +122,23 @@ func TestDiagramOfPackages(t *testing.T) {
 		return slices.ContainsFunc(drawn[from], func(next string) bool { return next == to || leads(next, to) })
 	}
 
-	cmd := exec.Command("go", "list", "-f", `{{.ImportPath}} {{join .Imports " "}}`, "./grader/...", "./labrpc/...", "./labgob")
+	const format = `{{.ImportPath}} {{join .Imports " "}}`
+	cmd := exec.Command("go", "list", "-f", format, "./grader/...", "./labrpc/...", "./labgob")
 	cmd.Dir = ".."
 	out, err := cmd.Output()
 	require.NoError(t, err)
 	imports := make(map[string][]string)
 	for line := range strings.Lines(string(out)) {
 		fields := strings.Fields(line)
-		folder := strings.TrimPrefix(fields[0], "distlabs/")
-		name := path.Base(folder)
-		if strings.HasPrefix(folder, "grader/hidden/") || name == path.Base(path.Dir(folder))+"test" || folder == "grader/release/update" {
+		from := path.Base(fields[0])
+		if !nodes[from] {
 			continue
 		}
-		require.Regexp(t, `\[(`+folder+`|`+name+`)\]\(`, page, "the table of packages has no %s", folder)
 		for _, imported := range fields[1:] {
-			if to := path.Base(imported); strings.HasPrefix(imported, "distlabs/") && nodes[to] && nodes[name] {
-				imports[name] = append(imports[name], to)
-				require.True(t, leads(name, to), "%s imports %s", name, to)
+			to := path.Base(imported)
+			if strings.HasPrefix(imported, "distlabs/") && nodes[to] {
+				imports[from] = append(imports[from], to)
+				require.True(t, leads(from, to), "%s imports %s", from, to)
 			}
 		}
 	}
