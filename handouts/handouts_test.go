@@ -53,7 +53,7 @@ func labs(t *testing.T) (names []string) {
 	return names
 }
 
-// pagesOf returns the entrance of a lab's handout, and then its other pages in the order of the links to them.
+// pagesOf returns a lab's overview page, followed by the pages that it links to, in order.
 func pagesOf(t *testing.T, lab string) []string {
 	pages := []string{lab + ".md"}
 	number, _, _ := strings.Cut(lab, "-")
@@ -91,7 +91,8 @@ var citation = regexp.MustCompile(`\(handout \\?"([^"\\]+)\\?"\)`)
 func TestCitedHeadingsExist(t *testing.T) {
 	roots, err := filepath.Glob("../lab*") // the labs, labrpc, labgob
 	require.NoError(t, err)
-	common, own := read(t, "testing.md"), handouts(t)
+	common := read(t, "testing.md")
+	own := handouts(t)
 	for _, root := range roots {
 		have := []string{"%q"} // a format
 		for _, m := range heading.FindAllStringSubmatch(common+own[filepath.Base(root)], -1) {
@@ -303,12 +304,13 @@ func TestCommandsExist(t *testing.T) {
 }
 
 var (
-	unixCommand = regexp.MustCompile("(?m)(?:^|`)(?:awk|bash|cat|chmod|cp|diff|export|find|grep|head|ls|mv|rm|sed|sh|tail|touch) .*")
-	unixSyntax  = regexp.MustCompile(`[<>'$\\]`)
+	unixCommand = regexp.MustCompile("(?m)(?:^|`)" +
+		"(?:awk|bash|cat|chmod|cp|diff|export|find|grep|head|ls|mv|rm|sed|sh|tail|touch) .*")
+	unixSyntax = regexp.MustCompile(`[<>'$\\]`)
 )
 
-// The shells of Windows have all commands that the pages for students name. They do not replace patterns such as *.md, so
-// the command lab does it.
+// The students' pages use only commands that Windows shells also have. Those shells do not expand patterns such as
+// *.md, so lab does it itself.
 func TestCommandsWorkOnWindows(t *testing.T) {
 	for _, pattern := range []string{"*.md", "quiz/*.md", "../grader/release/README.md.tmpl"} {
 		for name, text := range texts(t, pattern) {
@@ -339,7 +341,8 @@ func TestGoIsQuoted(t *testing.T) {
 	for _, pattern := range []string{"*.md", "quiz/*.md", "../grader/docs/*.md", "../grader/docs/*/*.md"} {
 		for name, text := range texts(t, pattern) {
 			for _, m := range goBlock.FindAllStringSubmatch(text, -1) {
-				require.True(t, strings.Contains(code.String(), "\n"+m[1]), "no Go file contains this code of %s:\n%s", name, m[1])
+				quoted := strings.Contains(code.String(), "\n"+m[1])
+				require.True(t, quoted, "no Go file contains this code of %s:\n%s", name, m[1])
 			}
 		}
 	}
@@ -356,7 +359,8 @@ func TestEveryQuestionHasAnAnswer(t *testing.T) {
 			}
 			return out
 		}
-		asked, answered := numbers(filepath.Join("quiz", lab+".md")), numbers(filepath.Join("..", "solutions", lab, "quiz.md"))
+		asked := numbers(filepath.Join("quiz", lab+".md"))
+		answered := numbers(filepath.Join("..", "solutions", lab, "quiz.md"))
 		require.NotEmpty(t, asked)
 		require.Equal(t, asked, answered, lab)
 		require.Equal(t, slices.Compact(slices.Clone(asked)), asked, "duplicate number")

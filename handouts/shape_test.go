@@ -33,7 +33,7 @@ func TestPagesAreShort(t *testing.T) {
 	require.LessOrEqual(t, len(strings.Fields(first)), 550, "words of testing.md that one needs to begin")
 }
 
-// A page that its lab's entrance does not link to would not be released.
+// A page that its lab's overview does not link to would not be released.
 func TestEntrancesLeadToAllPages(t *testing.T) {
 	var linked []string
 	for _, lab := range labs(t) {
