@@ -189,7 +189,8 @@ func TestLongFlagsMayHaveOneDash(t *testing.T) {
 
 // The manual has the hours of each part, and the README those of each lab without its bonus parts.
 func TestInstructorsKnowTheHours(t *testing.T) {
-	page, front := trialtest.ReadText(t, "docs/course.md"), trialtest.ReadText(t, "../README.md")
+	page := trialtest.ReadText(t, "docs/course.md")
+	front := trialtest.ReadText(t, "../README.md")
 	hours := func(text, row string) (n int) { // 0 if there is no such row
 		if m := regexp.MustCompile(`(?m)^\| ` + row + ` \| (\d+) \|`).FindStringSubmatch(text); m != nil {
 			n, _ = strconv.Atoi(m[1])
@@ -238,15 +239,16 @@ func TestInstructorsKnowThePointsOfEachLab(t *testing.T) {
 		if bonus == 0 {
 			cell = " "
 		}
-		if !regexp.MustCompile(fmt.Sprintf(`(?m)^\| %d, [^|]+\| %d \|%s\|`, i+1, lab.Points(), cell)).MatchString(page) {
+		row := regexp.MustCompile(fmt.Sprintf(`(?m)^\| %d, [^|]+\| %d \|%s\|`, i+1, lab.Points(), cell))
+		if !row.MatchString(page) {
 			t.Errorf("docs/points.md must have %d points and %d bonus points for %s", lab.Points(), bonus, lab.Dir)
 		}
 	}
-	row := regexp.MustCompile(`(?m)^\| required parts \| (all except [^|]+) \|`).FindStringSubmatch(trialtest.ReadText(t, "docs/course.md"))
+	requiredParts := regexp.MustCompile(`(?m)^\| required parts \| (all except [^|]+) \|`)
+	row := requiredParts.FindStringSubmatch(trialtest.ReadText(t, "docs/course.md"))
 	require.NotNil(t, row, "docs/course.md has no row with the required parts")
-	if named := regexp.MustCompile(`\b\d[A-Z]\b`).FindAllString(row[1], -1); !slices.Equal(named, bonusParts) {
-		t.Errorf("docs/course.md names the bonus parts %s; the table of labs has %s", strings.Join(named, ", "), strings.Join(bonusParts, ", "))
-	}
+	named := regexp.MustCompile(`\b\d[A-Z]\b`).FindAllString(row[1], -1)
+	require.Equal(t, bonusParts, named, "the bonus parts in labs.go and in docs/course.md")
 }
 
 var (
