@@ -26,8 +26,13 @@ func (bin *Binary) boxOf(dir string) sandbox.Box {
 		Writable: append([]string{dir}, bin.Writable...),
 		Own:      true,
 		Temp:     runTemp,
-		Shares: sandbox.Shares{Processor: patience * bin.Lab.Limits.Real, Address: runAddress, File: runFile, Files: runFiles,
-			Processes: runProcesses},
+		Shares: sandbox.Shares{
+			Processor: patience * bin.Lab.Limits.Real,
+			Address:   runAddress,
+			File:      runFile,
+			Files:     runFiles,
+			Processes: runProcesses,
+		},
 	}
 }
 
@@ -60,7 +65,7 @@ func (c *Course) Confine(ctx context.Context, s sandbox.Sandbox, lab *marks.Lab)
 	if err != nil || len(lines) != 3 {
 		return fmt.Errorf("go env printed %q: %w", out, err)
 	}
-	c.toolchain = toolchain{lines[0], lines[1], lines[2]}
+	c.toolchain = toolchain{root: lines[0], modules: lines[1], cache: lines[2]}
 	for _, dir := range []string{c.toolchain.modules, c.toolchain.cache} {
 		if err := os.MkdirAll(dir, 0o755); err != nil {
 			return err

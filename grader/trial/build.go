@@ -69,8 +69,7 @@ const (
 )
 
 // Build prepares a suite with the submission in place of the lab's stubs. suite is a
-// package relative to the course, and dir an absolute path
-// of an empty or a new folder.
+// package relative to the course, and dir the absolute path of an empty or a new folder.
 func (c *Course) Build(lab *marks.Lab, sub *handin.Submission, suite, dir string) (*Suite, error) {
 	o, err := c.Overlay(lab, sub.Files, sub.Deleted, sub.Paths, dir)
 	if err == nil {
@@ -82,12 +81,32 @@ func (c *Course) Build(lab *marks.Lab, sub *handin.Submission, suite, dir string
 	if err != nil {
 		return nil, err
 	}
-	return &Suite{Lab: lab, course: c, name: suite, student: sub.Student, excluded: sub.Excluded,
-		dir: dir, overlay: o, binaries: new([2]built)}, nil
+	return &Suite{
+		Lab:      lab,
+		course:   c,
+		name:     suite,
+		student:  sub.Student,
+		excluded: sub.Excluded,
+		dir:      dir,
+		overlay:  o,
+		binaries: new([2]built),
+	}, nil
 }
 
 // mainFile is the name of the file with a suite's TestMain.
 const mainFile = "grader_main_test.go"
+
+// mainText is the text of mainFile, with verbs for the suite's package name and for Course.Main.
+const mainText = `package %s
+
+import (
+	"testing"
+
+	harness %q
+)
+
+func TestMain(m *testing.M) { harness.Main(m) }
+`
 
 // addMain adds a TestMain to a suite, which calls Main of the package Course.Main.
 func (c *Course) addMain(o *Overlay, suite string) error {
@@ -99,8 +118,8 @@ func (c *Course) addMain(o *Overlay, suite string) error {
 	if err != nil {
 		return err
 	}
-	const text = "package %s\n\nimport (\n\t\"testing\"\n\n\tharness %q\n)\n\nfunc TestMain(m *testing.M) { harness.Main(m) }\n"
-	return o.add(filepath.Join(c.Path(suite), mainFile), mainFile+".txt", fmt.Sprintf(text, file.Name.Name, c.Main))
+	text := fmt.Sprintf(mainText, file.Name.Name, c.Main)
+	return o.add(filepath.Join(c.Path(suite), mainFile), mainFile+".txt", text)
 }
 
 // Binary returns the suite's binary, plain or with the race detector, and builds it if
@@ -114,13 +133,15 @@ func (s *Suite) Binary(ctx context.Context, race bool) (*Binary, error) {
 		b, kind = &s.binaries[1], "-race.test"
 	}
 	b.once.Do(func() {
-		b.bin, b.err = s.compile(ctx, filepath.Join(s.dir, filepath.Base(filepath.Dir(s.name))+kind), race)
+		name := filepath.Base(filepath.Dir(s.name)) + kind
+		b.bin, b.err = s.compile(ctx, filepath.Join(s.dir, name), race)
 	})
 	if b.err != nil || s.selected == "" {
 		return b.bin, b.err
 	}
 	bin := *b.bin
-	bin.Env, bin.Files = append(slices.Clone(bin.Env), s.selected), s.files
+	bin.Env = append(slices.Clone(bin.Env), s.selected)
+	bin.Files = s.files
 	return &bin, nil
 }
 
@@ -128,14 +149,16 @@ func (s *Suite) Binary(ctx context.Context, race bool) (*Binary, error) {
 func (s *Suite) compile(ctx context.Context, to string, race bool) (*Binary, error) {
 	output, err := s.course.compile(ctx, s.name, to, s.overlay.File, race)
 	if errors.Is(err, errDoesNotCompile) && s.overlay.plain != nil {
-		// The messages must be about package sync. A program that passes a mutex to another package compiles only this way.
+		// The messages must be about package sync. A program that passes a mutex to another package
+		// compiles only this way.
 		if err := s.overlay.withoutPauses(); err != nil {
 			return nil, err
 		}
 		return s.compile(ctx, to, race)
 	}
 	trouble := new(marks.Trouble)
-	if err != nil && !errors.As(err, &trouble) && !goPosition.MatchString(output) && ctx.Err() == nil {
+	unexplained := err != nil && !errors.As(err, &trouble) && !goPosition.MatchString(output)
+	if unexplained && ctx.Err() == nil {
 		// The error names no line of code. If the computer caused it, the second attempt may work.
 		output, err = s.course.compile(ctx, s.name, to, s.overlay.File, race)
 	}
@@ -150,18 +173,19 @@ func (s *Suite) compile(ctx context.Context, to string, race bool) (*Binary, err
 	return nil, &marks.Trouble{Cause: marks.CauseCompile, Text: doesNotCompile, Lines: s.compileErrors(output)}
 }
 
-// Go returns a go command that runs in the course's folder, outside the sandbox. It is the first one in the PATH, and does
-// not download another version of itself.
+// Go returns a go command that runs in the course's folder, outside the sandbox. It is the first one in the
+// PATH, and does not download another version of itself.
 func (c *Course) Go(ctx context.Context, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, "go", args...)
 	cmd.Dir, cmd.Env = c.Root, c.goEnvironment()
 	return cmd
 }
 
-// goEnvironment returns the environment of the go command. If the course's path has a symbolic link, the command finds the
-// files of an overlay only if PWD has the same path.
+// goEnvironment returns the environment of the go command. If the course's path has a symbolic link, the
+// command finds the files of an overlay only if PWD has the same path.
 func (c *Course) goEnvironment() []string {
-	return append(os.Environ(), "PWD="+c.Root, "CGO_ENABLED=1", "GOFLAGS=-buildvcs=false", "GOTOOLCHAIN=local", "GOWORK=off")
+	return append(os.Environ(), "PWD="+c.Root,
+		"CGO_ENABLED=1", "GOFLAGS=-buildvcs=false", "GOTOOLCHAIN=local", "GOWORK=off")
 }
 
 const doesNotCompile = "the code does not compile"
@@ -180,7 +204,9 @@ func (s *Suite) compileErrors(output string) (lines []string) {
 	if more := len(lines) - maxCompileErrors; more > 0 {
 		lines = append(lines[:maxCompileErrors], fmt.Sprintf("and %d more lines", more))
 	}
-	return append(lines, append(lint.Explain(lines, s.excluded), lint.ExplainVersion(lines, s.course.goVersion())...)...)
+	hints := lint.Explain(lines, s.excluded)
+	hints = append(hints, lint.ExplainVersion(lines, s.course.goVersion())...)
+	return append(lines, hints...)
 }
 
 // goVersion returns the version of Go that compiles submissions.
@@ -216,16 +242,20 @@ func (c *Course) compile(ctx context.Context, suite, to, overlay string, race bo
 		cmd.Env = append(cmd.Env, "GOPROXY=off", "GOTELEMETRY=off", "GOTMPDIR="+filepath.Dir(to))
 		box = c.buildBox(filepath.Dir(to))
 	}
-	p, err := sandbox.RunIn(ctx, c.Sandbox, cmd, box, sandbox.Limits{Real: buildTime, Output: 1 << 20, Memory: buildMemory}, "")
+	limits := sandbox.Limits{Real: buildTime, Output: 1 << 20, Memory: buildMemory}
+	p, err := sandbox.RunIn(ctx, c.Sandbox, cmd, box, limits, "")
 	if err != nil {
 		return "", err
 	}
 	output := p.Stdout + p.Stderr
 	switch {
 	case p.Killed == sandbox.Timeout && p.Used < buildTime/2:
-		return output, fmt.Errorf("this computer was too busy to compile it: the compiler got %v of processor time within %v", p.Used.Round(time.Second), buildTime)
+		return output, fmt.Errorf(
+			"this computer was too busy to compile it: the compiler got %v of processor time within %v",
+			p.Used.Round(time.Second), buildTime)
 	case p.Killed != "":
-		return output, &marks.Trouble{Cause: marks.CauseCompile, Text: fmt.Sprintf("the code cannot be compiled within %v and %d MB of memory", buildTime, buildMemory>>20)}
+		text := fmt.Sprintf("the code cannot be compiled within %v and %d MB of memory", buildTime, buildMemory>>20)
+		return output, &marks.Trouble{Cause: marks.CauseCompile, Text: text}
 	case p.Signal != "":
 		return output, errors.New(killedByOthers("the go command", p.Signal))
 	case p.Exit != 0:

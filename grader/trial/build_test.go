@@ -25,7 +25,8 @@ func TestVersionInCompileErrors(t *testing.T) {
 // A function may differ from its stub as long as the tests can call it.
 func TestOtherSignature(t *testing.T) {
 	course := toyCourse(t)
-	suite := suiteOf(t, course, "greet.go", "package toy\n\nfunc Greet(name string, more ...string) string { return Greeting + name }\n")
+	const variadic = "package toy\n\nfunc Greet(name string, more ...string) string { return Greeting + name }\n"
+	suite := suiteOf(t, course, "greet.go", variadic)
 	bin, err := suite.Binary(t.Context(), false)
 	require.NoError(t, err)
 	o, err := course.RunOnce(t.Context(), bin, marks.Test{Name: "TestGreets0B"}, marks.Shot{})

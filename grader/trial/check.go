@@ -32,7 +32,11 @@ func (c *Course) Check(run marks.Run, lab *marks.Lab, p *Ending) marks.Outcome {
 	o := marks.Outcome{Test: run.Test.Name, Shot: run.Shot, Real: p.Real, Counts: make(map[string]int64)}
 	broken := c.checkKilled(&o, lab, p)
 	if p.Forged != "" {
-		o.Fail(marks.Failure{Cause: marks.CauseTamper, Rule: "Statement", Text: "the report of the process cannot be trusted: " + p.Forged})
+		o.Fail(marks.Failure{
+			Cause: marks.CauseTamper,
+			Rule:  "Statement",
+			Text:  "the report of the process cannot be trusted: " + p.Forged,
+		})
 	}
 	passed := len(p.Records) > 0
 	var raced, undecided *marks.Failure
@@ -54,35 +58,12 @@ func (c *Course) Check(run marks.Run, lab *marks.Lab, p *Ending) marks.Outcome {
 			broken = "the record of a failed run has no reason"
 		}
 	}
-	switch race, found, students := c.race(lab, p.Stderr); {
-	case students:
-		if raced != nil {
-			race.At, race.Trace = raced.At, raced.Trace
-		}
-		o.Fail(race)
-	case found:
-		broken = "the race detector reported a race without a line of the student's: " + strings.Join(race.Detail, "; ")
-	case raced != nil && p.Stderr != "" && int64(len(p.Stderr)) < lab.Limits.Output:
-		broken = "there was a data race, but " + p.unreadable("the reports of the race detector")
-	case raced != nil: // the report is lost, for example because the submission has printed too much
-		o.Fail(*raced)
-	}
-	if p.Killed == "" && (p.Exit == exitPanic || p.Signal != "") {
-		lacked := refused(p.Stderr, lab.Limits)
-		switch panicked, found, students := c.panicked(lab, p.Stderr); {
-		case lacked != "":
-			broken = "the computer had less for the process than the lab allows: " + lacked
-		case p.Exit == exitPanic && students:
-			o.Fail(panicked)
-		case p.Exit == exitPanic && found && stack.Goroutines(p.Stderr) == nil:
-			broken = "a goroutine panicked (" + panicked.Text + "), but " + p.unreadable("stacks")
-		case p.Exit == exitPanic && found:
-			broken = "a goroutine panicked without a line of the student's or of the test: " + panicked.Text
-		}
-	}
+	broken = cmp.Or(c.checkRace(&o, lab, p, raced), broken)
+	broken = cmp.Or(c.checkPanic(&o, lab, p), broken)
 	if broken == "" && len(o.Failures) == 0 {
 		if undecided != nil {
-			o.Verdict, o.Failures = marks.Broken, []marks.Failure{*undecided}
+			o.Verdict = marks.Broken
+			o.Failures = []marks.Failure{*undecided}
 			return o
 		}
 		broken = checkStatement(&o, run.Test, p, passed)
@@ -106,19 +87,78 @@ func (c *Course) checkKilled(o *marks.Outcome, lab *marks.Lab, p *Ending) (broke
 		}
 		where := c.busy(lab, p.Stderr)
 		if !p.initializes() { // else the place explains it
-			where = append(where, fmt.Sprintf("in %v it had %v of processor time", p.Real.Round(time.Second), p.Used.Round(time.Millisecond)))
+			where = append(where, fmt.Sprintf("in %v it had %v of processor time",
+				p.Real.Round(time.Second), p.Used.Round(time.Millisecond)))
 		}
-		o.Fail(marks.Failure{Cause: marks.CauseTimeout, Rule: "Timeout",
-			Text: stack.Explain(stack.Late + lab.Limits.Real.String()).Text, Detail: where})
+		o.Fail(marks.Failure{
+			Cause:  marks.CauseTimeout,
+			Rule:   "Timeout",
+			Text:   stack.Explain(stack.Late + lab.Limits.Real.String()).Text,
+			Detail: where,
+		})
 	case sandbox.Memory:
+		megabytes := lab.Limits.Memory >> 20
 		if o.RealTime {
-			return fmt.Sprintf("a run in real time, where work piles up on a busy computer, used more than %d MB of memory", lab.Limits.Memory>>20)
+			return fmt.Sprintf(
+				"a run in real time, where work piles up on a busy computer, used more than %d MB of memory", megabytes)
 		}
-		o.Fail(marks.Failure{Cause: marks.CauseMemory, Rule: "Memory",
-			Text: fmt.Sprintf("the run used more than %d MB of memory and was killed", lab.Limits.Memory>>20), Why: stack.Explain("fatal error: out of memory").Why})
+		o.Fail(marks.Failure{
+			Cause: marks.CauseMemory,
+			Rule:  "Memory",
+			Text:  fmt.Sprintf("the run used more than %d MB of memory and was killed", megabytes),
+			Why:   stack.Explain("fatal error: out of memory").Why,
+		})
 	case sandbox.Disk:
-		o.Fail(marks.Failure{Cause: marks.CauseDisk, Rule: "Disk",
-			Text: fmt.Sprintf("the run wrote more than %d MB of files, or thousands of files, and was killed", sandbox.MaxFiles>>20)})
+		text := fmt.Sprintf("the run wrote more than %d MB of files, or thousands of files, and was killed",
+			sandbox.MaxFiles>>20)
+		o.Fail(marks.Failure{Cause: marks.CauseDisk, Rule: "Disk", Text: text})
+	}
+	return ""
+}
+
+// checkRace adds the failure of a data race. recorded is the race in the records of the
+// process, or nil. It returns why the submission is not to blame, or "".
+func (c *Course) checkRace(o *marks.Outcome, lab *marks.Lab, p *Ending, recorded *marks.Failure) (broken string) {
+	race, found, students := c.race(lab, p.Stderr)
+	completeOutput := p.Stderr != "" && int64(len(p.Stderr)) < lab.Limits.Output
+	switch {
+	case students:
+		if recorded != nil {
+			race.At = recorded.At
+			race.Trace = recorded.Trace
+		}
+		o.Fail(race)
+	case found:
+		return "the race detector reported a race without a line of the student's: " + strings.Join(race.Detail, "; ")
+	case recorded != nil && completeOutput:
+		return "there was a data race, but " + p.unreadable("the reports of the race detector")
+	case recorded != nil: // the report is lost, for example because the submission has printed too much
+		o.Fail(*recorded)
+	}
+	return ""
+}
+
+// checkPanic adds the failure of a process that ended with a panic or a fatal error. It
+// returns why the submission is not to blame, or "".
+func (c *Course) checkPanic(o *marks.Outcome, lab *marks.Lab, p *Ending) (broken string) {
+	crashed := p.Killed == "" && (p.Exit == exitPanic || p.Signal != "")
+	if !crashed {
+		return ""
+	}
+	if lacked := refused(p.Stderr, lab.Limits); lacked != "" {
+		return "the computer had less for the process than the lab allows: " + lacked
+	}
+	if p.Exit != exitPanic {
+		return ""
+	}
+	panicked, found, students := c.panicked(lab, p.Stderr)
+	switch {
+	case students:
+		o.Fail(panicked)
+	case found && stack.Goroutines(p.Stderr) == nil:
+		return "a goroutine panicked (" + panicked.Text + "), but " + p.unreadable("stacks")
+	case found:
+		return "a goroutine panicked without a line of the student's or of the test: " + panicked.Text
 	}
 	return ""
 }
@@ -180,8 +220,11 @@ func checkStatement(o *marks.Outcome, test marks.Test, p *Ending, passed bool) (
 	case p.Exit == exitRace:
 		return "the exit status is that of a data race, but there is no report of one"
 	case p.Killed == "" && s.Ended && s.Status != p.Exit:
-		o.Fail(marks.Failure{Cause: marks.CauseTamper, Rule: "Statement",
-			Text: fmt.Sprintf("the tests ended with status %d, and the process with %d", s.Status, p.Exit)})
+		o.Fail(marks.Failure{
+			Cause: marks.CauseTamper,
+			Rule:  "Statement",
+			Text:  fmt.Sprintf("the tests ended with status %d, and the process with %d", s.Status, p.Exit),
+		})
 	case ended && passed:
 	case ended && strings.Contains(p.Stderr, "testing: warning: no tests to run"):
 		return "the suite has no test of this name"
@@ -191,13 +234,19 @@ func checkStatement(o *marks.Outcome, test marks.Test, p *Ending, passed bool) (
 		return "the test passed and left no record"
 	case ended:
 	case s.Ended && p.Exit == exitFail:
-		o.Fail(marks.Failure{Cause: marks.CauseAssert, Rule: "Assertion", Text: "the test failed", Detail: failureLines(p.Stdout)})
+		o.Fail(marks.Failure{
+			Cause:  marks.CauseAssert,
+			Rule:   "Assertion",
+			Text:   "the test failed",
+			Detail: failureLines(p.Stdout),
+		})
 	case !s.Started && neverStarted(p.Stderr):
 		return "the process did not start: " + p.Stderr
 	case s.Started && len(s.Records) == 0 && strings.HasPrefix(p.Stderr, "flag provided but not defined"):
 		return "the suite does not have the simulator's flags; it may not import simtest"
 	case !s.Started && unloaded.MatchString(p.Stderr):
-		return "the process did not start, because this computer has another or an older C library than the one where it was built: " + p.Stderr
+		return "the process did not start, because this computer has another or an older C library " +
+			"than the one where it was built: " + p.Stderr
 	default:
 		return earlyExit(o, p)
 	}
@@ -234,7 +283,8 @@ func failureLines(stdout string) (lines []string) {
 	const most = 20
 	for line := range strings.Lines(stdout) {
 		line = strings.TrimSpace(line)
-		if line == "" || line == "FAIL" || strings.HasPrefix(line, "=== ") || strings.HasPrefix(line, "--- ") {
+		ofTesting := line == "FAIL" || strings.HasPrefix(line, "=== ") || strings.HasPrefix(line, "--- ")
+		if line == "" || ofTesting {
 			continue
 		}
 		if len(lines) == most {

@@ -61,7 +61,9 @@ func (c *Course) Stubs(lab *marks.Lab) (map[string][]byte, error) { return c.all
 
 // Reference returns the reference solution of a lab and of the labs that it builds on.
 func (c *Course) Reference(lab *marks.Lab) (map[string][]byte, error) {
-	return c.allFiles(lab, func(owner *marks.Lab) (map[string][]byte, error) { return goFiles(c.Path(owner.Solution())) })
+	return c.allFiles(lab, func(owner *marks.Lab) (map[string][]byte, error) {
+		return goFiles(c.Path(owner.Solution()))
+	})
 }
 
 // StubsOf returns the stubs of one lab.
@@ -71,7 +73,10 @@ func (c *Course) StubsOf(lab *marks.Lab) (map[string][]byte, error) {
 	return files, err
 }
 
-func (c *Course) allFiles(lab *marks.Lab, filesOf func(*marks.Lab) (map[string][]byte, error)) (map[string][]byte, error) {
+// allFiles returns the files of a lab and of the labs that it builds on.
+func (c *Course) allFiles(
+	lab *marks.Lab, filesOf func(*marks.Lab) (map[string][]byte, error),
+) (map[string][]byte, error) {
 	all := make(map[string][]byte)
 	for _, owner := range c.LabsOf(lab) {
 		files, err := filesOf(owner)
@@ -95,10 +100,12 @@ func (c *Course) OnReference(sub *handin.Submission, lab *marks.Lab) (*handin.Su
 	}
 	maps.DeleteFunc(files, func(name string, _ []byte) bool { return !ofOther(name) })
 	on := *sub
-	on.Files, on.Paths = files, make(map[string]string)
+	on.Files = files
+	on.Paths = make(map[string]string)
 	for name, text := range sub.Files {
 		if !ofOther(name) {
-			on.Files[name], on.Paths[name] = text, sub.Paths[name]
+			on.Files[name] = text
+			on.Paths[name] = sub.Paths[name]
 		}
 	}
 	on.StandIns = slices.DeleteFunc(slices.Clone(sub.StandIns), ofOther)

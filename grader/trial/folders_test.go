@@ -21,22 +21,67 @@ func TestFoldersOfSeveralLabs(t *testing.T) {
 		taken map[string]string
 		says  string
 	}{
-		{"a folder each", []string{"lab1-till/till.go", "lab0-toy/counter.go"},
-			map[string]string{"till.go": "lab1-till/till.go", "lab0-toy/counter.go": "lab0-toy/counter.go"}, ""},
-		{"deeper, and again deeper still", []string{"a/b/lab1-till/till.go", "a/lab0-toy/counter.go", "a/old/lab0-toy/counter.go", "a/lab0-toy/sub/x.go"},
-			map[string]string{"till.go": "a/b/lab1-till/till.go", "lab0-toy/counter.go": "a/lab0-toy/counter.go"}, ""},
-		{"flat", []string{"till.go", "counter.go"},
-			map[string]string{"till.go": "till.go", "counter.go": "counter.go"}, "no .go file of lab0-toy was submitted, and lab1-till runs on it"},
-		{"flat and a folder", []string{"till.go", "lab0-toy/counter.go"},
-			map[string]string{"till.go": "till.go", "lab0-toy/counter.go": "lab0-toy/counter.go"}, ""},
-		{"in a folder of any name", []string{"mine/till.go", "mine/lab0-toy/counter.go", "mine/lab0-toy/deep/x.go"},
-			map[string]string{"till.go": "mine/till.go", "lab0-toy/counter.go": "mine/lab0-toy/counter.go"}, ""},
-		{"flat and a folder of the lab's name", []string{"counter.go", "lab1-till/till.go"},
-			map[string]string{"till.go": "lab1-till/till.go"}, "no .go file of lab0-toy"},
-		{"the other lab alone", []string{"lab0-toy/counter.go"},
-			map[string]string{"lab0-toy/counter.go": "lab0-toy/counter.go"}, "no .go file of lab1-till was submitted"},
-		{"tests and what is given", []string{"lab1-till/till.go", "lab0-toy/counter.go", "lab0-toy/toy_test.go", "lab0-toy/given.go", "lab1-till/given.go"},
-			map[string]string{"till.go": "lab1-till/till.go", "given.go": "lab1-till/given.go", "lab0-toy/counter.go": "lab0-toy/counter.go"}, ""},
+		{
+			name:  "a folder each",
+			files: []string{"lab1-till/till.go", "lab0-toy/counter.go"},
+			taken: map[string]string{"till.go": "lab1-till/till.go", "lab0-toy/counter.go": "lab0-toy/counter.go"},
+		},
+		{
+			name: "deeper, and again deeper still",
+			files: []string{
+				"a/b/lab1-till/till.go",
+				"a/lab0-toy/counter.go",
+				"a/old/lab0-toy/counter.go",
+				"a/lab0-toy/sub/x.go",
+			},
+			taken: map[string]string{
+				"till.go":             "a/b/lab1-till/till.go",
+				"lab0-toy/counter.go": "a/lab0-toy/counter.go",
+			},
+		},
+		{
+			name:  "flat",
+			files: []string{"till.go", "counter.go"},
+			taken: map[string]string{"till.go": "till.go", "counter.go": "counter.go"},
+			says:  "no .go file of lab0-toy was submitted, and lab1-till runs on it",
+		},
+		{
+			name:  "flat and a folder",
+			files: []string{"till.go", "lab0-toy/counter.go"},
+			taken: map[string]string{"till.go": "till.go", "lab0-toy/counter.go": "lab0-toy/counter.go"},
+		},
+		{
+			name:  "in a folder of any name",
+			files: []string{"mine/till.go", "mine/lab0-toy/counter.go", "mine/lab0-toy/deep/x.go"},
+			taken: map[string]string{"till.go": "mine/till.go", "lab0-toy/counter.go": "mine/lab0-toy/counter.go"},
+		},
+		{
+			name:  "flat and a folder of the lab's name",
+			files: []string{"counter.go", "lab1-till/till.go"},
+			taken: map[string]string{"till.go": "lab1-till/till.go"},
+			says:  "no .go file of lab0-toy",
+		},
+		{
+			name:  "the other lab alone",
+			files: []string{"lab0-toy/counter.go"},
+			taken: map[string]string{"lab0-toy/counter.go": "lab0-toy/counter.go"},
+			says:  "no .go file of lab1-till was submitted",
+		},
+		{
+			name: "tests and what is given",
+			files: []string{
+				"lab1-till/till.go",
+				"lab0-toy/counter.go",
+				"lab0-toy/toy_test.go",
+				"lab0-toy/given.go",
+				"lab1-till/given.go",
+			},
+			taken: map[string]string{
+				"till.go":             "lab1-till/till.go",
+				"given.go":            "lab1-till/given.go",
+				"lab0-toy/counter.go": "lab0-toy/counter.go",
+			},
+		},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			dir := t.TempDir()
@@ -74,16 +119,21 @@ func TestStubsStandInLabByLab(t *testing.T) {
 func TestOverlayOfASet(t *testing.T) {
 	course := toyCourse(t)
 	dir := t.TempDir()
-	o, err := course.Overlay(&course.Labs[1], map[string][]byte{"till.go": nil, "lab0-toy/counter.go": nil}, []string{"lab0-toy/greet.go"},
-		map[string]string{"lab0-toy/counter.go": "handin/lab0-toy/counter.go"}, dir)
+	files := map[string][]byte{"till.go": nil, "lab0-toy/counter.go": nil}
+	deleted := []string{"lab0-toy/greet.go"}
+	paths := map[string]string{"lab0-toy/counter.go": "handin/lab0-toy/counter.go"}
+	o, err := course.Overlay(&course.Labs[1], files, deleted, paths, dir)
 	require.NoError(t, err)
 	text, err := os.ReadFile(o.File)
 	require.NoError(t, err)
-	at := func(rel string) string { return course.Path(rel) }
-	require.JSONEq(t, `{"Replace": {"`+at("lab1-till/till.go")+`": "`+dir+`/till.go", "`+at("lab0-toy/counter.go")+`": "`+dir+`/lab0-toy/counter.go", "`+
-		at("lab0-toy/greet.go")+`": ""}}`, string(text))
+	require.JSONEq(t, `{"Replace": {
+		"`+course.Path("lab1-till/till.go")+`": "`+dir+`/till.go",
+		"`+course.Path("lab0-toy/counter.go")+`": "`+dir+`/lab0-toy/counter.go",
+		"`+course.Path("lab0-toy/greet.go")+`": ""
+	}}`, string(text))
 	require.Equal(t, "handin/lab0-toy/counter.go:3:1: no", o.students(dir+"/lab0-toy/counter.go:3:1: no", course.Root))
-	require.Equal(t, "\thandin/lab0-toy/counter.go:3:1: other declaration", o.students("\t"+dir+"/lab0-toy/counter.go:3:1: other declaration", course.Root))
+	require.Equal(t, "\thandin/lab0-toy/counter.go:3:1: other declaration",
+		o.students("\t"+dir+"/lab0-toy/counter.go:3:1: other declaration", course.Root))
 
 	for _, name := range []string{"lab9-none/x.go", "lab0-toy/deep/x.go", "../lab0-toy/x.go", "sim/sim.go"} {
 		_, err := course.Overlay(&course.Labs[1], map[string][]byte{name: nil}, nil, nil, t.TempDir())
@@ -97,12 +147,17 @@ func TestWhoseFramesOnWhichGround(t *testing.T) {
 	course := toyCourse(t)
 	counter, given := course.Path("lab0-toy/counter.go"), course.Path("lab0-toy/given.go")
 	race := func(file string) string {
-		return "WARNING: DATA RACE\nRead at 0x00c0 by goroutine 8:\n  m/lab.(*Counter).Add()\n      " + file +
-			":31 +0x84\n\nPrevious write at 0x00c0 by main goroutine:\n  m/lab.(*Till).Sell()\n      " + file + ":12 +0x84\n==================\n"
+		return "WARNING: DATA RACE\n" +
+			"Read at 0x00c0 by goroutine 8:\n" +
+			raceFrame("m/lab.(*Counter).Add", file, 31) +
+			"\nPrevious write at 0x00c0 by main goroutine:\n" +
+			raceFrame("m/lab.(*Till).Sell", file, 12) +
+			raceBorder
 	}
 	f, found, mine := course.race(&course.Labs[1], race(counter))
 	require.True(t, found && mine)
-	require.Contains(t, f.Text, "read at lab0-toy/counter.go:31 in (*Counter).Add, write at lab0-toy/counter.go:12 in (*Till).Sell")
+	require.Contains(t, f.Text,
+		"read at lab0-toy/counter.go:31 in (*Counter).Add, write at lab0-toy/counter.go:12 in (*Till).Sell")
 	_, found, mine = course.race(course.Labs[1].Alone(), race(counter))
 	require.True(t, found && !mine)
 	_, found, mine = course.race(&course.Labs[1], race(given))

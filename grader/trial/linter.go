@@ -55,7 +55,11 @@ func lintAll(ctx context.Context, jobs []lintJob) (findings []lint.Finding, err 
 	limits := linterLimits
 	limits.Real = max(10*limits.Real, time.Minute)
 	for range 2 { // a system that is out of memory may kill the first
-		cmd := &exec.Cmd{Path: self, Args: []string{linterName, linterLimits.Real.String()}, Stdin: bytes.NewReader(text)}
+		cmd := &exec.Cmd{
+			Path:  self,
+			Args:  []string{linterName, linterLimits.Real.String()},
+			Stdin: bytes.NewReader(text),
+		}
 		if p, err = sandbox.Run(ctx, cmd, limits); err != nil {
 			return nil, err
 		}
@@ -67,11 +71,18 @@ func lintAll(ctx context.Context, jobs []lintJob) (findings []lint.Finding, err 
 	case p.Killed == "" && p.Signal != "":
 		return nil, errors.New(killedByOthers("the linter", p.Signal))
 	case p.Killed == sandbox.Timeout:
-		return nil, fmt.Errorf("this computer was too busy to lint it: the linter did not get %v of processor time within %v", linterLimits.Real, limits.Real)
+		return nil, fmt.Errorf(
+			"this computer was too busy to lint it: the linter did not get %v of processor time within %v",
+			linterLimits.Real, limits.Real)
 	case p.Killed != "" || p.Exit != 0:
-		return nil, &marks.Trouble{Cause: marks.CauseLint, Text: "the code could not be checked; it was not run", Lines: []string{
-			fmt.Sprintf("The lint did not finish within %v and %d MB of memory. Look for types or constants that double again and again, and for code that is nested very deeply.",
-				linterLimits.Real, linterLimits.Memory>>20)}}
+		advice := fmt.Sprintf("The lint did not finish within %v and %d MB of memory. "+
+			"Look for types or constants that double again and again, and for code that is nested very deeply.",
+			linterLimits.Real, linterLimits.Memory>>20)
+		return nil, &marks.Trouble{
+			Cause: marks.CauseLint,
+			Text:  "the code could not be checked; it was not run",
+			Lines: []string{advice},
+		}
 	}
 	return findings, json.Unmarshal([]byte(p.Stdout), &findings)
 }

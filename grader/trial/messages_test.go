@@ -13,8 +13,13 @@ import (
 // Reports and interviews have the messages that students read when they test their program.
 func TestMessagesOfEndings(t *testing.T) {
 	course := toyCourse(t)
-	goroutine := "\n\ngoroutine 7 [running]:\nm/lab.(*Counter).Add(...)\n\t" + course.Path("lab0-toy/counter.go") + ":31 +0x1\n"
-	for _, line := range []string{"fatal error: runtime: out of memory", "panic: send on closed channel", "exit status 3"} {
+	student := course.Path("lab0-toy/counter.go")
+	goroutine := "\n\ngoroutine 7 [running]:\nm/lab.(*Counter).Add(...)\n\t" + student + ":31 +0x1\n"
+	for _, line := range []string{
+		"fatal error: runtime: out of memory",
+		"panic: send on closed channel",
+		"exit status 3",
+	} {
 		message := stack.Explain(line)
 		require.NotEmpty(t, message.Why, line)
 		p := &Ending{Process: sandbox.Process{Stderr: line + goroutine, Exit: exitPanic}}

@@ -10,18 +10,23 @@ import (
 	"distlabs/grader/say"
 )
 
-// Programs add endings to the names of files, such as raft.go.txt and raft.go.bak, and the grader then leaves the file out, like one
-// in another folder. The student has written it, but the stub is graded.
+// Programs add endings to the names of files, such as raft.go.txt and raft.go.bak, and the grader then leaves
+// the file out, like one in another folder. The student has written it, but the stub is graded.
 
 // otherEndings are those that replace or follow .go, in lower case.
-var otherEndings = []string{"", ".txt", ".bak", ".old", ".orig", ".save", ".tmp", ".rtf", ".doc", ".docx", ".download", ".part", ".crdownload"}
+var otherEndings = []string{
+	"", ".txt", ".bak", ".old", ".orig", ".save", ".tmp",
+	".rtf", ".doc", ".docx",
+	".download", ".part", ".crdownload",
+}
 
 // misnamed returns warnings about files that are missing, but were submitted under a similar name.
 func misnamed(missing []string, leftOut []handin.LeftOut) (warnings []string) {
 	for _, name := range missing {
 		file := path.Base(name)
 		for _, l := range leftOut {
-			if !resembles(path.Base(l.Path), file) || strings.Contains("/"+l.Path, "/reference/") { // a release can have our solution there
+			ours := strings.Contains("/"+l.Path, "/reference/") // a release can have our solution there
+			if ours || !resembles(path.Base(l.Path), file) {
 				continue
 			}
 			do := "Rename it to " + file
@@ -30,7 +35,8 @@ func misnamed(missing []string, leftOut []handin.LeftOut) (warnings []string) {
 			} else if strings.HasSuffix(l.Path, ".icloud") {
 				do = "It only stands for a file that is still in iCloud. Download that file"
 			}
-			warnings = append(warnings, fmt.Sprintf("%s was not submitted, but %s was. %s, and submit again", name, say.Plain(l.Path), do))
+			warnings = append(warnings, fmt.Sprintf("%s was not submitted, but %s was. %s, and submit again",
+				name, say.Plain(l.Path), do))
 		}
 	}
 	return warnings
@@ -38,7 +44,8 @@ func misnamed(missing []string, leftOut []handin.LeftOut) (warnings []string) {
 
 // resembles reports whether a name is that of a .go file with another ending.
 func resembles(name, file string) bool {
-	name, stem := strings.ToLower(name), strings.ToLower(strings.TrimSuffix(file, ".go"))
+	name = strings.ToLower(name)
+	stem := strings.ToLower(strings.TrimSuffix(file, ".go"))
 	if at := strings.Index(name, stem+".go"); at >= 0 { // .raft.go.icloud, Copy of raft.go.txt, raft.go~
 		before, after := name[:at], name[at+len(stem+".go"):]
 		return isEdge(before[max(0, len(before)-1):]) && isEdge(after[:min(1, len(after))])

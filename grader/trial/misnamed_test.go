@@ -13,28 +13,47 @@ import (
 	"distlabs/grader/marks"
 )
 
-// If a file is missing and there is one with a similar name, a warning names both. This also holds if it is the only file.
+// If a file is missing and there is one with a similar name, a warning names both. This also holds if it is
+// the only file.
 func TestFilesWithAnotherEnding(t *testing.T) {
 	course := toyCourse(t)
 	lab := &course.Labs[0]
 	reference, err := course.Reference(lab)
 	require.NoError(t, err)
+	counter, greet := string(reference["counter.go"]), string(reference["greet.go"])
 	for name, want := range map[string]string{
-		"counter.go.txt": "Rename it", "counter.go.bak": "Rename it", ".counter.go.icloud": "still in iCloud", "counter.txt": "Rename it", "counter": "Rename it",
-		"counter.GO": "Rename it", "counter.go~": "Rename it", "Copy of counter.go.txt": "Rename it", "counter.go (1).txt": "Rename it",
-		"../counter.go": "Move it", "../reference/lab0-toy/counter.go": "",
-		"encounter.go.txt": "", "counter.md": "", "counter.gob": "", "counters.txt": "", "notes.txt": "",
+		"counter.go.txt":         "Rename it",
+		"counter.go.bak":         "Rename it",
+		"counter.txt":            "Rename it",
+		"counter":                "Rename it",
+		"counter.GO":             "Rename it",
+		"counter.go~":            "Rename it",
+		"Copy of counter.go.txt": "Rename it",
+		"counter.go (1).txt":     "Rename it",
+		".counter.go.icloud":     "still in iCloud",
+		"../counter.go":          "Move it",
+
+		// These get no warning.
+		"../reference/lab0-toy/counter.go": "",
+		"encounter.go.txt":                 "",
+		"counter.md":                       "",
+		"counter.gob":                      "",
+		"counters.txt":                     "",
+		"notes.txt":                        "",
 	} {
 		for _, alone := range []bool{true, false} {
 			if strings.HasPrefix(name, "..") && alone {
 				continue // then the only .go file is graded
 			}
 			dir := t.TempDir()
-			handintest.Write(t, dir, map[string]string{filepath.Join(lab.Dir, name): string(reference["counter.go"])})
+			handintest.Write(t, dir, map[string]string{filepath.Join(lab.Dir, name): counter})
 			if !alone {
-				handintest.Write(t, dir, map[string]string{filepath.Join(lab.Dir, "greet.go"): string(reference["greet.go"])})
+				handintest.Write(t, dir, map[string]string{filepath.Join(lab.Dir, "greet.go"): greet})
 			}
-			zip := handintest.Zip(t, filepath.Join(t.TempDir(), "ada.zip"), handintest.Entry{Name: path.Join(lab.Dir, name), Text: "package toy"}, handintest.Entry{Name: lab.Dir + "/greet.go", Text: string(reference["greet.go"])})
+			submitted := path.Join(lab.Dir, name)
+			zip := handintest.Zip(t, filepath.Join(t.TempDir(), "ada.zip"),
+				handintest.Entry{Name: submitted, Text: "package toy"},
+				handintest.Entry{Name: lab.Dir + "/greet.go", Text: greet})
 			for _, at := range []string{dir, zip} {
 				sub, err := course.Read(handin.At(at), lab)
 				if alone && at == dir {
@@ -47,7 +66,7 @@ func TestFilesWithAnotherEnding(t *testing.T) {
 					continue
 				}
 				require.Len(t, sub.Warnings, 1, name)
-				require.Contains(t, sub.Warnings[0], "counter.go was not submitted, but "+path.Join(lab.Dir, name)+" was. ")
+				require.Contains(t, sub.Warnings[0], "counter.go was not submitted, but "+submitted+" was. ")
 				require.Contains(t, sub.Warnings[0], want)
 			}
 		}

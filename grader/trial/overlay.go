@@ -29,11 +29,13 @@ type Overlay struct {
 }
 
 // Overlay writes files of the lab, and an overlay that uses them, into dir, an absolute
-// path, which it creates if necessary. The build does not see the stubs named in deleted. Compiler errors name the
-// files by paths, or by their own names if they are not in paths.
+// path, which it creates if necessary. The build does not see the stubs named in deleted.
+// Compiler errors name the files by paths, or by their own names if they are not in paths.
 //
 // The overlay also adds the lab's public tests to its hidden suite.
-func (c *Course) Overlay(lab *marks.Lab, files map[string][]byte, deleted []string, paths map[string]string, dir string) (*Overlay, error) {
+func (c *Course) Overlay(
+	lab *marks.Lab, files map[string][]byte, deleted []string, paths map[string]string, dir string,
+) (*Overlay, error) {
 	o := &Overlay{File: filepath.Join(dir, "overlay.json"), dir: dir, paths: paths, replace: make(map[string]string)}
 	put := func(name, by string) error {
 		place, err := lab.Place(name)
@@ -99,12 +101,14 @@ func (c *Course) replaces(lab *marks.Lab, hidden, public string) error {
 	declared := source.Declared(ours)
 	missing := slices.DeleteFunc(source.Declared(theirs), func(name string) bool {
 		_, err := lab.Test(name)
-		return slices.Contains(declared, name) || strings.HasPrefix(name, "Test") && err != nil
+		testWithoutPoints := strings.HasPrefix(name, "Test") && err != nil
+		return testWithoutPoints || slices.Contains(declared, name)
 	})
 	if len(missing) == 0 {
 		return nil
 	}
-	return fmt.Errorf("%s has the same name as the public test file %s and would replace it, but does not declare %s. Rename the hidden file",
+	return fmt.Errorf("%s has the same name as the public test file %s and would replace it, "+
+		"but does not declare %s. Rename the hidden file",
 		c.Shorten(hidden), c.Shorten(public), strings.Join(missing, ", "))
 }
 

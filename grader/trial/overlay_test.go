@@ -17,9 +17,16 @@ import (
 func TestOverlayAddsThePublicTests(t *testing.T) {
 	course := &Course{Root: t.TempDir()}
 	handintest.Write(t, course.Root, map[string]string{
-		"lab1-x/run_test.go": "", "lab1-x/own_test.go": "", "lab1-x/copied_test.go": "package x\n\nfunc run() {}\n", "lab1-x/stubs_test.go": "", "lab0-y/y_test.go": "", "lab0-y/stubs_test.go": "",
+		"lab1-x/run_test.go":    "",
+		"lab1-x/own_test.go":    "",
+		"lab1-x/copied_test.go": "package x\n\nfunc run() {}\n",
+		"lab1-x/stubs_test.go":  "",
+		"lab0-y/y_test.go":      "",
+		"lab0-y/stubs_test.go":  "",
+
 		"grader/hidden/lab1-x/copied_test.go": "package x\n\nfunc run() {}\n\nfunc more() {}\n",
-		"grader/hidden/lab1-x/stubs_test.go":  "", "grader/hidden/lab1-x/more_test.go": "",
+		"grader/hidden/lab1-x/stubs_test.go":  "",
+		"grader/hidden/lab1-x/more_test.go":   "",
 	})
 	o, err := course.Overlay(&marks.Lab{Dir: "lab1-x", On: []string{"lab0-y"}}, nil, nil, nil, t.TempDir())
 	require.NoError(t, err)
@@ -40,11 +47,13 @@ func TestOverlayAddsThePublicTests(t *testing.T) {
 func TestHiddenFileWithThePublicName(t *testing.T) {
 	course := &Course{Root: t.TempDir()}
 	handintest.Write(t, course.Root, map[string]string{
-		"lab1-x/run_test.go":               "package x\n\ntype world struct{}\n\nfunc run() {}\n\nfunc stop() {}\n\nfunc TestOne() {}\n\nfunc TestTwo() {}\n",
+		"lab1-x/run_test.go": "package x\n\ntype world struct{}\n\nfunc run() {}\n\nfunc stop() {}\n\n" +
+			"func TestOne() {}\n\nfunc TestTwo() {}\n",
 		"grader/hidden/lab1-x/run_test.go": "package x\n\nfunc stop() {}\n",
 	})
 	lab := &marks.Lab{Dir: "lab1-x", Parts: []marks.Part{{Tests: []marks.Test{{Name: "TestTwo"}}}}}
 	_, err := course.Overlay(lab, nil, nil, nil, t.TempDir())
-	require.EqualError(t, err, "overlay of lab1-x: grader/hidden/lab1-x/run_test.go has the same name as the public test file lab1-x/run_test.go "+
-		"and would replace it, but does not declare world, run, TestTwo. Rename the hidden file")
+	require.EqualError(t, err, "overlay of lab1-x: grader/hidden/lab1-x/run_test.go "+
+		"has the same name as the public test file lab1-x/run_test.go and would replace it, "+
+		"but does not declare world, run, TestTwo. Rename the hidden file")
 }

@@ -14,14 +14,33 @@ import (
 func TestARefusedFileCostsWhatNeedsIt(t *testing.T) {
 	course := toyCourse(t)
 	lab := &course.Labs[0]
-	const refused = "package toy\n\nvar count int\n\ntype Counter struct{}\n\nfunc (c *Counter) Add() int { count++; return count }\n\nfunc hello() string { return Greeting }\n"
+	const refused = `package toy
+
+var count int
+
+type Counter struct{}
+
+func (c *Counter) Add() int { count++; return count }
+
+func hello() string { return Greeting }
+`
 	for _, tc := range []struct {
 		name, greet string
 		kept        []string // nil if nothing is graded
 	}{
-		{"the other file needs nothing of it", "package toy\n\nfunc Greet(name string) string { return Greeting + name }\n", []string{"greet.go"}},
-		{"the other file needs it", "package toy\n\nfunc Greet(name string) string { return hello() + name }\n", nil},
-		{"the other file is refused, too", "package toy\n\nimport _ \"unsafe\"\n\nfunc Greet(name string) string { return name }\n", nil},
+		{
+			name:  "the other file needs nothing of it",
+			greet: "package toy\n\nfunc Greet(name string) string { return Greeting + name }\n",
+			kept:  []string{"greet.go"},
+		},
+		{
+			name:  "the other file needs it",
+			greet: "package toy\n\nfunc Greet(name string) string { return hello() + name }\n",
+		},
+		{
+			name:  "the other file is refused, too",
+			greet: "package toy\n\nimport _ \"unsafe\"\n\nfunc Greet(name string) string { return name }\n",
+		},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			sub := handin.Of("ada", map[string][]byte{"counter.go": []byte(refused), "greet.go": []byte(tc.greet)})
@@ -52,10 +71,28 @@ func TestAFileThatDoesNotCompileCostsWhatNeedsIt(t *testing.T) {
 		name, counter, greet string
 		kept                 bool
 	}{
-		{"a typing error", "package toy\n\ntype Counter struct{}\n\nfunc (c *Counter) Add() int { retrun 1 }\n", greets, true},
-		{"an unknown name", "package toy\n\ntype Counter struct{}\n\nfunc (c *Counter) Add() int { return one }\n", greets, true},
-		{"another file needs it", "package toy\n\nfunc hello() string { return one }\n", "package toy\n\nfunc Greet(name string) string { return hello() + name }\n", false},
-		{"a method is missing, so that only the tests do not compile", "package toy\n\ntype Counter struct{}\n", greets, false},
+		{
+			name:    "a typing error",
+			counter: "package toy\n\ntype Counter struct{}\n\nfunc (c *Counter) Add() int { retrun 1 }\n",
+			greet:   greets,
+			kept:    true,
+		},
+		{
+			name:    "an unknown name",
+			counter: "package toy\n\ntype Counter struct{}\n\nfunc (c *Counter) Add() int { return one }\n",
+			greet:   greets,
+			kept:    true,
+		},
+		{
+			name:    "another file needs it",
+			counter: "package toy\n\nfunc hello() string { return one }\n",
+			greet:   "package toy\n\nfunc Greet(name string) string { return hello() + name }\n",
+		},
+		{
+			name:    "a method is missing, so that only the tests do not compile",
+			counter: "package toy\n\ntype Counter struct{}\n",
+			greet:   greets,
+		},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			sub := handin.Of("ada", map[string][]byte{"counter.go": []byte(tc.counter), "greet.go": []byte(tc.greet)})
@@ -86,9 +123,11 @@ func TestAFileThatNeedsOneThatWasLeftOut(t *testing.T) {
 	course := toyCourse(t)
 	lab := &course.Labs[0]
 	sub := handin.Of("ada", map[string][]byte{
-		"counter.go": []byte("package toy\n\ntype Counter struct{ n int }\n\nfunc NewCounter() *Counter { return new(Counter) }\n\n" +
+		"counter.go": []byte("package toy\n\ntype Counter struct{ n int }\n\n" +
+			"func NewCounter() *Counter { return new(Counter) }\n\n" +
 			"func (c *Counter) Add(n int) { c.n += n }\n\nfunc (c *Counter) Value() int { return c.n }\n"),
-		"greet.go": []byte("package toy\n\nfunc Greet(name string) string { return hello() + name }\n\nfunc hand() {}\n"),
+		"greet.go": []byte("package toy\n\nfunc Greet(name string) string { return hello() + name }\n\n" +
+			"func hand() {}\n"),
 		"wave.go":  []byte("package toy\n\nfunc wave() { hand() }\n"),
 		"hello.go": []byte("package toy\n\nfunc hello() string { return one }\n"),
 	})

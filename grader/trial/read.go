@@ -38,13 +38,21 @@ func (c *Course) Read(from handin.HandIn, lab *marks.Lab) (*handin.Submission, e
 		err = tree.DropVersions(slices.Collect(maps.Values(stubs)))
 	}
 	if err != nil {
-		return &handin.Submission{Student: from.Student, Commit: commit}, &marks.Trouble{Cause: marks.CauseIngest, Text: "the submission was refused: " + err.Error()}
+		trouble := &marks.Trouble{Cause: marks.CauseIngest, Text: "the submission was refused: " + err.Error()}
+		return &handin.Submission{Student: from.Student, Commit: commit}, trouble
 	}
-	sub := &handin.Submission{Student: from.Student, Commit: commit, Warnings: tree.Warnings,
-		Files: make(map[string][]byte), Paths: make(map[string]string), Excluded: make(map[string][]byte)}
+	sub := &handin.Submission{
+		Student:  from.Student,
+		Commit:   commit,
+		Warnings: tree.Warnings,
+		Files:    make(map[string][]byte),
+		Paths:    make(map[string]string),
+		Excluded: make(map[string][]byte),
+	}
 	for _, name := range slices.Sorted(maps.Keys(tree.Go)) {
 		base, text := path.Base(name), tree.Go[name]
-		owner := labs[slices.IndexFunc(labs, func(l *marks.Lab) bool { return l.Dir == tree.Labs[path.Dir(name)] })]
+		labDir := tree.Labs[path.Dir(name)]
+		owner := labs[slices.IndexFunc(labs, func(l *marks.Lab) bool { return l.Dir == labDir })]
 		switch why := source.Excluded(base, text); {
 		case owner.IsGiven(base) && source.IsStudentFile(base):
 			sub.LeftOut = append(sub.LeftOut, handin.LeftOut{Path: name, Why: "the course provides this file"})
@@ -53,7 +61,8 @@ func (c *Course) Read(from handin.HandIn, lab *marks.Lab) (*handin.Submission, e
 			sub.Excluded[name] = text
 		default:
 			file := buildable(base, sub.Files, func(name string) string { return lab.Named(owner, name) })
-			sub.Files[file], sub.Paths[file] = text, name
+			sub.Files[file] = text
+			sub.Paths[file] = name
 		}
 	}
 	sub.LeftOut = append(sub.LeftOut, tree.LeftOut...) // a report may list only the first ones
@@ -74,12 +83,7 @@ func (c *Course) Read(from handin.HandIn, lab *marks.Lab) (*handin.Submission, e
 		}
 		if unchanged(files, stubs) {
 			places, late := from.Elsewhere(c.Sandbox, tree, commit, stubs)
-			if len(late) > 0 {
-				sub.Warnings = append(sub.Warnings, fmt.Sprintf("%s had no file that differs from the stubs before the deadline. Changed versions came after it: on %s", owner.Dir, strings.Join(late, ", ")))
-			}
-			if len(places) > 0 {
-				sub.Warnings = append(sub.Warnings, fmt.Sprintf("%s has no file that differs from the stubs, but there are changed versions %s. If these are yours, submit them in the folder %[1]s, on the branch that is graded", owner.Dir, strings.Join(places, ", ")))
-			}
+			sub.Warnings = append(sub.Warnings, workElsewhere(owner.Dir, places, late)...)
 		}
 	}
 	from.For(lab.Dirs()).ReadHistory(c.Sandbox, sub, stubs)
@@ -88,9 +92,26 @@ func (c *Course) Read(from handin.HandIn, lab *marks.Lab) (*handin.Submission, e
 	}
 	text := fmt.Sprintf("no .go file of %s was submitted", lab.Dir)
 	if missing[0] != lab.Dir {
-		text = fmt.Sprintf("no .go file of %s was submitted, and %s runs on it", strings.Join(missing, " and "), lab.Dir)
+		text = fmt.Sprintf("no .go file of %s was submitted, and %s runs on it",
+			strings.Join(missing, " and "), lab.Dir)
 	}
 	return sub, &marks.Trouble{Cause: marks.CauseIngest, Text: text, Lines: tree.Nested(missing)}
+}
+
+// workElsewhere returns the warnings about a lab whose files are all stubs. places are other folders
+// and branches with changed files, and late are branches that got them after the deadline.
+func workElsewhere(dir string, places, late []string) (warnings []string) {
+	if len(late) > 0 {
+		const text = "%s had no file that differs from the stubs before the deadline. " +
+			"Changed versions came after it: on %s"
+		warnings = append(warnings, fmt.Sprintf(text, dir, strings.Join(late, ", ")))
+	}
+	if len(places) > 0 {
+		const text = "%s has no file that differs from the stubs, but there are changed versions %s. " +
+			"If these are yours, submit them in the folder %[1]s, on the branch that is graded"
+		warnings = append(warnings, fmt.Sprintf(text, dir, strings.Join(places, ", ")))
+	}
+	return warnings
 }
 
 // buildable returns the name under which a file is compiled, which no other file has. The go command and

@@ -55,8 +55,9 @@ func TestWorkInAnotherPlace(t *testing.T) {
 	require.Empty(t, read(dir), "a file of the lab was changed")
 }
 
-// If a student has replaced a branch after the deadline, the last commit before it can have only stubs. The warning then says that
-// the changed files came after the deadline, and names another branch only if it had them in time.
+// If a student has replaced a branch after the deadline, the last commit before it can have only stubs. The
+// warning then says that the changed files came after the deadline, and names another branch only if it had
+// them in time.
 func TestWorkAfterTheDeadline(t *testing.T) {
 	course := toyCourse(t)
 	stubs, err := course.StubsOf(&course.Labs[0])
@@ -84,7 +85,8 @@ func TestWorkAfterTheDeadline(t *testing.T) {
 	for _, at := range []string{w.Dir, w.Bare()} {
 		warnings := read(at)
 		require.Len(t, warnings, 1)
-		require.Contains(t, warnings[0], "before the deadline. Changed versions came after it: on the branch main (counter.go, last commit of 2026-11-12 12:00 UTC)")
+		require.Contains(t, warnings[0], "before the deadline. Changed versions came after it: "+
+			"on the branch main (counter.go, last commit of 2026-11-12 12:00 UTC)")
 	}
 	w.Git("checkout", "-q", "done")
 	w.Commit(8, mine("in time"))
@@ -129,8 +131,16 @@ func TestRepositoryInARepository(t *testing.T) {
 // Files are compiled under names that the go command accepts.
 func TestNamesOfCompiledFiles(t *testing.T) {
 	taken := map[string][]byte{"a-b.go": {}, "a-b-2.go": {}}
-	for name, want := range map[string]string{"raft.go": "raft.go", "raft_log.go": "raft_log.go", "Übung.go": "Übung.go", "2.go": "2.go", "-x.go": "file-x.go",
-		"raft (1).go": "raft--1-.go", "my windows.go": "my-windows.go", "a?b.go": "a-b-3.go"} {
+	for name, want := range map[string]string{
+		"raft.go":       "raft.go",
+		"raft_log.go":   "raft_log.go",
+		"Übung.go":      "Übung.go",
+		"2.go":          "2.go",
+		"-x.go":         "file-x.go",
+		"raft (1).go":   "raft--1-.go",
+		"my windows.go": "my-windows.go",
+		"a?b.go":        "a-b-3.go",
+	} {
 		require.Equal(t, want, buildable(name, taken, func(name string) string { return name }))
 	}
 }

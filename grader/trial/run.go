@@ -38,13 +38,18 @@ func (p *Ending) over() bool { return p.Statement.Ended && p.Statement.Status ==
 // which these runs were the last. The last note of the last record remains only after a panic: a limit of time may
 // have been that of a whole group.
 func (p *Ending) forgetEnd() {
-	if last := p.Records[len(p.Records)-1]; p.Killed != "" || p.Exit != exitPanic {
-		last.Notes, last.Counts = last.Notes[:max(0, len(last.Notes)-1)], nil
+	last := p.Records[len(p.Records)-1]
+	panicked := p.Killed == "" && p.Exit == exitPanic
+	if !panicked {
+		last.Notes = last.Notes[:max(0, len(last.Notes)-1)]
+		last.Counts = nil
 	}
 	failed := slices.ContainsFunc(p.Records, func(r *simtest.Result) bool { return !r.Passed })
 	usual := endingOf(!failed)
-	p.Exit, p.Signal, p.Killed, p.Lacked = usual.Exit, "", "", ""
-	p.Statement.Ended, p.Statement.Status = true, usual.Exit
+	p.Exit = usual.Exit
+	p.Signal, p.Killed, p.Lacked = "", "", ""
+	p.Statement.Ended = true
+	p.Statement.Status = usual.Exit
 }
 
 // patience is how many times its limit of real time a process gets, because a busy
@@ -74,7 +79,8 @@ func (c *Course) RunOnce(ctx context.Context, bin *Binary, test marks.Test, shot
 	if o.Verdict == marks.Broken && p.Signal == outOfMemory {
 		f := &o.Failures[0]
 		f.Cause = marks.CauseUndecided // more attempts would only take time
-		f.Rule, f.Why = "Memory", stack.Explain("fatal error: out of memory").Why
+		f.Rule = "Memory"
+		f.Why = stack.Explain("fatal error: out of memory").Why
 	}
 	if o.Verdict == marks.Pass {
 		_ = os.RemoveAll(dir) // else it is removed with the binary
@@ -87,9 +93,11 @@ func (bin *Binary) leaves(run marks.Run) string {
 	return fmt.Sprintf("%s-%s-%d", cmp.Or(bin.Files, bin.Path), run.Test.Name, run.Seed)
 }
 
-// Execute runs one process, which makes one or several runs and leaves its files in dir. It reads input, which may be nil. further are
-// arguments after those for the runs.
-func (c *Course) Execute(ctx context.Context, bin *Binary, runs []marks.Run, dir string, input io.Reader, further ...string) (*Ending, error) {
+// Execute runs one process, which makes one or several runs and leaves its files in dir. It reads input,
+// which may be nil. further are arguments after those for the runs.
+func (c *Course) Execute(
+	ctx context.Context, bin *Binary, runs []marks.Run, dir string, input io.Reader, further ...string,
+) (*Ending, error) {
 	temp := filepath.Join(dir, "tmp")
 	if err := os.RemoveAll(dir); err != nil {
 		return nil, err
@@ -106,7 +114,8 @@ func (c *Course) Execute(ctx context.Context, bin *Binary, runs []marks.Run, dir
 		args = append(args, "-sim.pauses")
 	}
 	if len(runs) > 1 {
-		args = append(args, "-sim.row="+filepath.Join(dir, "row.jsonl"), fmt.Sprintf("-test.failfast=%t", runs[0].Lost == nil))
+		args = append(args, "-sim.row="+filepath.Join(dir, "row.jsonl"))
+		args = append(args, fmt.Sprintf("-test.failfast=%t", runs[0].Lost == nil))
 		limits.Real = groupTime
 	} else {
 		limits.Real *= patience
@@ -144,8 +153,11 @@ func (c *Course) Execute(ctx context.Context, bin *Binary, runs []marks.Run, dir
 	}
 	p.Process = *ended
 	if lowered && p.Killed == sandbox.Memory {
-		p.Killed, p.Signal = "", outOfMemory
-		p.Lacked = fmt.Sprintf("the run used more than %d MB of memory, and this computer or container has no more for it", limits.Memory>>20)
+		p.Killed = ""
+		p.Signal = outOfMemory
+		p.Lacked = fmt.Sprintf(
+			"the run used more than %d MB of memory, and this computer or container has no more for it",
+			limits.Memory>>20)
 	}
 	var ahead bool
 	p.Records, ahead, err = recordsOf(p.Statement, dir)
@@ -176,7 +188,11 @@ func selectRuns(runs []marks.Run) []string {
 		}
 		selected = strings.Join(each, ",")
 	}
-	return []string{"-test.run=^(" + strings.Join(tests, "|") + ")$", fmt.Sprintf("-test.count=%d", count), "-sim.seed=" + selected}
+	return []string{
+		"-test.run=^(" + strings.Join(tests, "|") + ")$",
+		fmt.Sprintf("-test.count=%d", count),
+		"-sim.seed=" + selected,
+	}
 }
 
 // lessMemory lowers the memory limit of a run to what this computer has, and reports
@@ -184,7 +200,8 @@ func selectRuns(runs []marks.Run) []string {
 // might end the grader with it.
 func lessMemory(limits *sandbox.Limits, here machine.Limits) bool {
 	largest := here.Largest()
-	if largest == 0 || limits.Memory > 0 && limits.Memory <= largest {
+	fits := limits.Memory > 0 && limits.Memory <= largest
+	if largest == 0 || fits {
 		return false
 	}
 	limits.Memory = largest

@@ -74,7 +74,10 @@ func (c *Course) RunAll(ctx context.Context, s Schedule) error {
 	}
 }
 
-func (c *Course) runNext(ctx context.Context, s Schedule, runs []marks.Run) (made, together []*marks.Outcome, err error) {
+// runNext waits for a slot and makes some of the runs; see [Course.RunSome].
+func (c *Course) runNext(
+	ctx context.Context, s Schedule, runs []marks.Run,
+) (made, together []*marks.Outcome, err error) {
 	slots := s.Slots.virtual
 	if runs[0].RealTime {
 		slots = s.Slots.real
@@ -98,7 +101,9 @@ func (c *Course) runNext(ctx context.Context, s Schedule, runs []marks.Run) (mad
 // RunTests runs tests of a suite as often as the plan requires. A test whose result is
 // settled is not run again, so it can have fewer outcomes. The results are valid even if
 // there is an error.
-func (c *Course) RunTests(ctx context.Context, suite *Suite, tests []marks.Test, plan marks.Plan, slots Slots) (marks.Results, error) {
+func (c *Course) RunTests(
+	ctx context.Context, suite *Suite, tests []marks.Test, plan marks.Plan, slots Slots,
+) (marks.Results, error) {
 	made := make(marks.Made)
 	for _, test := range tests {
 		made[test.Name] = make(map[int]marks.Outcome)
@@ -144,7 +149,9 @@ func LongestGroup(lab *marks.Lab) time.Duration {
 //
 // made has the outcome of each run, or nil if it was not made; it has at least one outcome.
 // together has the outcomes of the failed runs in the common process.
-func (c *Course) RunSome(ctx context.Context, bin *Binary, runs []marks.Run) (made, together []*marks.Outcome, err error) {
+func (c *Course) RunSome(
+	ctx context.Context, bin *Binary, runs []marks.Run,
+) (made, together []*marks.Outcome, err error) {
 	begin := time.Now()
 	made, together = make([]*marks.Outcome, len(runs)), make([]*marks.Outcome, len(runs))
 	next := 0 // made alone, although it has not failed
@@ -164,7 +171,8 @@ func (c *Course) RunSome(ctx context.Context, bin *Binary, runs []marks.Run) (ma
 	}
 	failed := make(map[string]bool) // tests with a run that failed alone; their other runs can share a process
 	for i, run := range runs {
-		if made[i] != nil || together[i] == nil && i != next || failed[run.Test.Name] {
+		needsOwnProcess := made[i] == nil && (together[i] != nil || i == next)
+		if !needsOwnProcess || failed[run.Test.Name] {
 			continue
 		}
 		var alone marks.Outcome
@@ -176,7 +184,8 @@ func (c *Course) RunSome(ctx context.Context, bin *Binary, runs []marks.Run) (ma
 				break
 			}
 		}
-		made[i], failed[run.Test.Name] = &alone, alone.Verdict != marks.Pass
+		made[i] = &alone
+		failed[run.Test.Name] = alone.Verdict != marks.Pass
 		if time.Since(begin) > groupTime {
 			break
 		}
@@ -206,7 +215,8 @@ func interrupted(runs []marks.Run, made, together []*marks.Outcome, p *Ending) i
 
 // keptFiles reports whether a failure of a run names files.
 func keptFiles(o *marks.Outcome) bool {
-	return o != nil && slices.ContainsFunc(o.Failures, func(f marks.Failure) bool { return f.Trace != "" || len(f.Files) > 0 })
+	namesFiles := func(f marks.Failure) bool { return f.Trace != "" || len(f.Files) > 0 }
+	return o != nil && slices.ContainsFunc(o.Failures, namesFiles)
 }
 
 // checkGroup sets the outcomes of runs that shared a process, as far as each run would
@@ -222,9 +232,57 @@ func (c *Course) checkGroup(runs []marks.Run, lab *marks.Lab, p *Ending, made, t
 	if p.Forged != "" {
 		return
 	}
-	records := make([][]*simtest.Result, len(runs))
-	var order []int // the runs with records
-	for _, r := range p.Records {
+	records, order := recordsByRun(runs, p.Records)
+	// A process that ends with a panic, a data race or a signal has the reason only in its output.
+	endIsExplained := p.Killed != "" || p.Exit == exitPass || p.Exit == exitFail
+	for n, i := range order {
+		// The last run may have ended the process, perhaps before all of its subtests.
+		first, last := n == 0, n == len(order)-1
+		passed := !slices.ContainsFunc(records[i], func(r *simtest.Result) bool { return !r.Passed })
+		cutShort := last && passed && !p.over()
+		if cutShort && p.Killed != "" {
+			break
+		}
+
+		needsOutput := func(r *simtest.Result) bool {
+			knownFailure := !last && r.Failure != nil && runs[i].HasLostBy([]marks.Failure{*r.Failure})
+			return isUnclear(r) && !knownFailure
+		}
+		endedInRun := cutShort || last && !endIsExplained
+		// If the records alone determine the outcome, the rest of the process is ignored.
+		recordsSuffice := !endedInRun && !slices.ContainsFunc(records[i], needsOutput)
+		ending := *p
+		if recordsSuffice {
+			ending = endingOf(passed)
+		}
+		ending.Records = records[i]
+		ending.Real = 0
+		for _, r := range records[i] {
+			ending.Real += r.Real
+		}
+		o := c.Check(runs[i], lab, &ending)
+
+		onlyRaced := !recordsSuffice && o.OnlyRaced()
+		failedFirst := recordsSuffice && first && o.Verdict == marks.Fail
+		switch {
+		case o.Verdict == marks.Pass, onlyRaced, failedFirst:
+			made[i] = &o
+		case recordsSuffice && runs[i].HasLostBy(o.Failures):
+			for k := range o.Failures {
+				o.Failures[k].Trace, o.Failures[k].Files = "", nil
+			}
+			made[i] = &o
+		default:
+			together[i] = &o
+		}
+	}
+}
+
+// recordsByRun returns the records of each run. order has the indexes of the runs with
+// records, in the order in which the process made them.
+func recordsByRun(runs []marks.Run, all []*simtest.Result) (records [][]*simtest.Result, order []int) {
+	records = make([][]*simtest.Result, len(runs))
+	for _, r := range all {
 		test, _, _ := strings.Cut(r.Test, "/")
 		i := slices.IndexFunc(runs, func(run marks.Run) bool { return run.Test.Name == test && run.Seed == r.Seed })
 		if i < 0 {
@@ -235,39 +293,7 @@ func (c *Course) checkGroup(runs []marks.Run, lab *marks.Lab, p *Ending, made, t
 		}
 		records[i] = append(records[i], r)
 	}
-	for n, i := range order {
-		// The last run may have ended the process, perhaps before all of its subtests.
-		last := n == len(order)-1
-		passed := !slices.ContainsFunc(records[i], func(r *simtest.Result) bool { return !r.Passed })
-		cutShort := last && passed && !p.over()
-		if cutShort && p.Killed != "" {
-			break
-		}
-		ending := *p
-		unclear := func(r *simtest.Result) bool {
-			return isUnclear(r) && (last || r.Failure == nil || !runs[i].HasLostBy([]marks.Failure{*r.Failure}))
-		}
-		clear := !cutShort && (!last || p.Killed != "" || p.Exit == exitPass || p.Exit == exitFail) && !slices.ContainsFunc(records[i], unclear)
-		if clear {
-			ending = endingOf(passed)
-		}
-		ending.Records, ending.Real = records[i], 0
-		for _, r := range records[i] {
-			ending.Real += r.Real
-		}
-		o := c.Check(runs[i], lab, &ending)
-		switch {
-		case o.Verdict == marks.Pass, !clear && o.OnlyRaced(), clear && n == 0 && o.Verdict == marks.Fail:
-			made[i] = &o
-		case clear && runs[i].HasLostBy(o.Failures):
-			for k := range o.Failures {
-				o.Failures[k].Trace, o.Failures[k].Files = "", nil
-			}
-			made[i] = &o
-		default:
-			together[i] = &o
-		}
-	}
+	return records, order
 }
 
 // endingOf returns the ending of a process in which all tests ended.

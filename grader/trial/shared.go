@@ -34,7 +34,9 @@ const solutionVariable = "GRADER_SOLUTION"
 
 // BuildShared returns a suite with the base solution and all others that can share its
 // binary, and the names of these. dir is an empty folder with an absolute path.
-func (c *Course) BuildShared(lab *marks.Lab, base map[string][]byte, solutions map[string]map[string][]byte, suite, dir string) (*Suite, []string, error) {
+func (c *Course) BuildShared(
+	lab *marks.Lab, base map[string][]byte, solutions map[string]map[string][]byte, suite, dir string,
+) (*Suite, []string, error) {
 	merged := make(map[string]*mergedFile)
 	for name, text := range base {
 		file, err := parseSource(text)
@@ -73,7 +75,8 @@ func (s *Suite) Solution(name, dir string) *Suite { return s.With(solutionVariab
 // in its binary. Its runs leave their files in dir.
 func (s *Suite) With(variable, value, dir string) *Suite {
 	one := *s
-	one.selected, one.files = variable+"="+value, filepath.Join(dir, "run")
+	one.selected = variable + "=" + value
+	one.files = filepath.Join(dir, "run")
 	return &one
 }
 
@@ -93,8 +96,13 @@ func parseSource(text []byte) (*sourceFile, error) {
 	if err != nil {
 		return nil, err
 	}
-	f := &sourceFile{text: text, start: file.FileStart, header: file.Name.End(),
-		functions: make(map[string]*ast.FuncDecl), structs: make(map[string]*privateStruct)}
+	f := &sourceFile{
+		text:      text,
+		start:     file.FileStart,
+		header:    file.Name.End(),
+		functions: make(map[string]*ast.FuncDecl),
+		structs:   make(map[string]*privateStruct),
+	}
 	for _, spec := range file.Imports {
 		f.imports = append(f.imports, f.between(spec.Pos(), spec.End()))
 	}
@@ -103,10 +111,11 @@ func parseSource(text []byte) (*sourceFile, error) {
 			continue
 		}
 		if name, s := privateStructOf(decl); s != nil {
-			f.structs[name], f.outline = s, append(f.outline, name)
+			f.structs[name] = s
+			f.outline = append(f.outline, name)
 			continue
 		}
-		if d, ok := decl.(*ast.FuncDecl); ok && d.Name.Name != "init" && !hasLabel(d) && !returnsRedeclared(d) {
+		if d, ok := decl.(*ast.FuncDecl); ok && canHaveSeveralBodies(d) {
 			f.functions[source.FuncName(d)] = d
 			signature := *d
 			signature.Body = nil
@@ -119,6 +128,11 @@ func parseSource(text []byte) (*sourceFile, error) {
 		f.outline = append(f.outline, b.String())
 	}
 	return f, nil
+}
+
+// canHaveSeveralBodies reports whether a function can hold the bodies of several solutions.
+func canHaveSeveralBodies(f *ast.FuncDecl) bool {
+	return f.Name.Name != "init" && !hasLabel(f) && !returnsRedeclared(f)
 }
 
 // hasLabel reports whether a function has a label. Two bodies with the same label
@@ -150,13 +164,15 @@ func resultNames(f *ast.FuncDecl) (names []string) {
 // returnsRedeclared reports whether a function has a return without values, and assigns a result with :=. In a block of
 // its own, this declares another variable, and the compiler refuses the return.
 func returnsRedeclared(f *ast.FuncDecl) bool {
-	names, redeclared, returns := resultNames(f), false, false
+	names := resultNames(f)
 	if len(names) == 0 || f.Body == nil {
 		return false
 	}
+	isResult := func(e ast.Expr) bool { return slices.Contains(names, e.(*ast.Ident).Name) }
+	var redeclared, returns bool
 	for _, st := range f.Body.List {
 		if define, ok := st.(*ast.AssignStmt); ok && define.Tok == token.DEFINE {
-			redeclared = redeclared || slices.ContainsFunc(define.Lhs, func(e ast.Expr) bool { return slices.Contains(names, e.(*ast.Ident).Name) })
+			redeclared = redeclared || slices.ContainsFunc(define.Lhs, isResult)
 		}
 	}
 	ast.Inspect(f.Body, func(n ast.Node) bool {
@@ -174,7 +190,8 @@ func (f *sourceFile) between(from, to token.Pos) string {
 // body returns the text between the braces of a function, and the line where it begins.
 func (f *sourceFile) body(function string) (text string, line int) {
 	body := f.functions[function].Body
-	return f.between(body.Lbrace+1, body.Rbrace), 1 + strings.Count(f.between(f.start, body.Lbrace), "\n")
+	line = 1 + strings.Count(f.between(f.start, body.Lbrace), "\n")
+	return f.between(body.Lbrace+1, body.Rbrace), line
 }
 
 // A mergedFile is a file of the base solution with function bodies and fields of others.
@@ -232,7 +249,11 @@ func addSolution(merged map[string]*mergedFile, solution string, files map[strin
 		for function := range file.functions {
 			text, line := file.body(function)
 			if base, _ := to.body(function); text != base {
-				to.others[function] = append(to.others[function], otherBody{solution, text, line})
+				to.others[function] = append(to.others[function], otherBody{
+					solution: solution,
+					text:     text,
+					line:     line,
+				})
 			}
 		}
 	}
@@ -252,16 +273,19 @@ func (f *mergedFile) source(path string) []byte {
 	for function := range f.others {
 		inserted[f.functions[function].Body.Lbrace+1] = f.otherBodies(function, path)
 	}
-	text, written := fmt.Appendf(nil, "//line %s:1\n", path), f.start
+	text := fmt.Appendf(nil, "//line %s:1\n", path)
+	written := f.start
 	for _, at := range slices.Sorted(maps.Keys(inserted)) {
-		text, written = append(text, f.between(written, at)+inserted[at]...), at
+		text = append(text, f.between(written, at)+inserted[at]...)
+		written = at
 	}
 	return append(text, f.text[written-f.start:]...)
 }
 
 // otherBodies returns the statements that precede the base's body of a function.
 func (f *mergedFile) otherBodies(function, path string) string {
-	decl, end := f.functions[function], "return\n}"
+	decl := f.functions[function]
+	end := "return\n}"
 	if names := resultNames(decl); len(names) > 0 {
 		// x, ok := f() may declare ok again in the new block, and not use it.
 		end = strings.Repeat("_, ", len(names)-1) + "_ = " + strings.Join(names, ", ") + "\n}"
@@ -270,7 +294,8 @@ func (f *mergedFile) otherBodies(function, path string) string {
 	}
 	var b strings.Builder
 	for _, other := range f.others[function] {
-		fmt.Fprintf(&b, "\nif graderSolution == %q {\n//line %s:%d\n%s\n%s", other.solution, path, other.line, other.text, end)
+		fmt.Fprintf(&b, "\nif graderSolution == %q {\n//line %s:%d\n%s\n%s",
+			other.solution, path, other.line, other.text, end)
 	}
 	_, line := f.body(function)
 	fmt.Fprintf(&b, "\n//line %s:%d\n", path, line)

@@ -45,8 +45,8 @@ func privateStructOf(decl ast.Decl) (string, *privateStruct) {
 	return spec.Name.Name, s
 }
 
-// moreFields returns the fields that other solutions have added to base, together with those that s adds. It returns false
-// if s differs from base in anything else, or if two of these fields have the same name.
+// moreFields returns the fields that other solutions have added to base, together with those that s adds. It
+// returns false if s differs from base in anything else, or if two of these fields have the same name.
 func (s *privateStruct) moreFields(base *privateStruct, added []field) ([]field, bool) {
 	added = slices.Clone(added)
 	var kept []field

@@ -6,7 +6,6 @@ import (
 	"go/token"
 	"go/types"
 	"maps"
-	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -51,12 +50,23 @@ func TestCopiesShareABinary(t *testing.T) {
 	panicked := run("panics").Failures[0]
 	require.Equal(t, "Panic", panicked.Rule)
 	line := 1 + strings.Count(strings.Split(string(base["counter.go"]), "c.sum += n")[0], "\n")
-	require.True(t, slices.Contains(panicked.Detail, "at counter.go:"+strconv.Itoa(line)+" in (*Counter).Add"), panicked.Detail)
+	require.Contains(t, panicked.Detail, "at counter.go:"+strconv.Itoa(line)+" in (*Counter).Add")
 }
 
 // A result that is assigned with := is a new variable in the block of another body.
 func TestResultsInASharedBinary(t *testing.T) {
-	const reads = "package p\n\nfunc Two() (int, bool) { return 1, true }\n\nfunc Get() (n int, ok bool) {\n\tm, ok := Two()\n\tif !ok {\n\t\treturn 0, false\n\t}\n\treturn m, true\n}\n"
+	const reads = `package p
+
+func Two() (int, bool) { return 1, true }
+
+func Get() (n int, ok bool) {
+	m, ok := Two()
+	if !ok {
+		return 0, false
+	}
+	return m, true
+}
+`
 	merge := func(base, old, new string) (text []byte, shared bool) {
 		file, err := parseSource([]byte(base))
 		require.NoError(t, err)
@@ -74,8 +84,28 @@ func TestResultsInASharedBinary(t *testing.T) {
 // Two solutions cannot share a binary if they differ in more than the bodies of functions and further fields,
 // or if both have a label in a function.
 func TestWhatCanBeShared(t *testing.T) {
-	const base = "package p\n\nimport \"os\"\n\ntype T struct{ n int }\n\ntype point struct{ x, y int }\n\ntype Args struct{ N int }\n\ntype Reply struct{}\n\n" +
-		"func (t *T) Add() { t.n++ }\n\nfunc Get() int {\nl:\n\tfor {\n\t\tbreak l\n\t}\n\treturn os.Getpid()\n}\n"
+	const base = `package p
+
+import "os"
+
+type T struct{ n int }
+
+type point struct{ x, y int }
+
+type Args struct{ N int }
+
+type Reply struct{}
+
+func (t *T) Add() { t.n++ }
+
+func Get() int {
+l:
+	for {
+		break l
+	}
+	return os.Getpid()
+}
+`
 	for _, tc := range []struct {
 		old, new string
 		shared   bool

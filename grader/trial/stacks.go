@@ -73,24 +73,31 @@ func (c *Course) race(lab *marks.Lab, stderr string) (f marks.Failure, found, mi
 			}
 			touched = touched || c.students(lab, fs[at])
 			// Report the place that passes the variable to the network or the disk, not their implementation.
-			if i := slices.IndexFunc(fs, func(f stack.Frame) bool { return reads[f.Name()] }); i >= at && i+1 < len(fs) {
-				sends = sends || fs[i].Name() == call
-				at = i + 1
+			reader := slices.IndexFunc(fs, func(f stack.Frame) bool { return reads[f.Name()] })
+			if reader >= at && reader+1 < len(fs) {
+				sends = sends || fs[reader].Name() == call
+				at = reader + 1
 			}
 			sites = append(sites, a.Op+" at "+c.show(lab, fs[at]))
 		}
 		if sites == nil {
 			continue // a submission has printed this text
 		}
-		if !found || touched && !mine {
-			f = marks.Failure{Cause: marks.CauseRace, Rule: "DataRace",
-				Text: "two goroutines used the same variable without a lock: " + strings.Join(sites, ", "),
-				Why:  simtest.Protect, Detail: sites}
+		firstOfStudent := touched && !mine
+		if !found || firstOfStudent {
+			f = marks.Failure{
+				Cause:  marks.CauseRace,
+				Rule:   "DataRace",
+				Text:   "two goroutines used the same variable without a lock: " + strings.Join(sites, ", "),
+				Why:    simtest.Protect,
+				Detail: sites,
+			}
 			if sends {
 				f.Why = simtest.CallReadsLater
 			}
 		}
-		found, mine = true, mine || touched
+		found = true
+		mine = mine || touched
 	}
 	if mine {
 		f.Detail = nil

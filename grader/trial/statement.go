@@ -41,7 +41,8 @@ func listen(cmd *exec.Cmd) (*listener, error) {
 	if err != nil {
 		return nil, errors.Join(err, key.Close())
 	}
-	l.from, l.theirs = from, []*os.File{to, key}
+	l.from = from
+	l.theirs = []*os.File{to, key}
 	cmd.ExtraFiles = l.theirs
 	cmd.Env = append(cmd.Env, attest.Variable+"=on")
 	go func() {
@@ -90,12 +91,15 @@ func recordsOf(s attest.Statement, dir string) (records []*simtest.Result, ahead
 			if f.Trace != "" {
 				f.Trace = simtest.HTMLFile
 			}
-			_ = f.MapFiles(func(name string) (string, error) { return filepath.Join(attested.Dir, filepath.Base(name)), nil })
+			_ = f.MapFiles(func(name string) (string, error) {
+				return filepath.Join(attested.Dir, filepath.Base(name)), nil
+			})
 		}
 		if ahead {
 			records = records[:len(records)-1]
 		}
-		records, ahead = append(records, r), attested.Ahead
+		records = append(records, r)
+		ahead = attested.Ahead
 	}
 	return records, ahead, nil
 }

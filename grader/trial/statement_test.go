@@ -21,9 +21,14 @@ func TestCheckByStatement(t *testing.T) {
 	lab := &course.Labs[0]
 	const passed = "=== RUN   TestX\n--- PASS: TestX (0.00s)\nPASS\n"
 	good := []*simtest.Result{{Passed: true}}
-	begun, over := attest.Statement{Started: true}, func(status int) attest.Statement {
+	begun := attest.Statement{Started: true}
+	over := func(status int) attest.Statement {
 		return attest.Statement{Started: true, Records: [][]byte{nil}, Ended: true, Status: status}
 	}
+	const (
+		oldLibrary = "/x/a.test: /lib/libc.so.6: version `GLIBC_2.38' not found (required by /x/a.test)\n"
+		noLibrary  = "/x/a.test: error while loading shared libraries: libc.so.6: cannot open shared object file\n"
+	)
 	for _, tc := range []struct {
 		name    string
 		p       Ending
@@ -33,26 +38,115 @@ func TestCheckByStatement(t *testing.T) {
 		cause   marks.Cause
 		says    string
 	}{
-		{"pass, and nothing printed", Ending{Statement: over(0)}, good, false, marks.Pass, "", ""},
-		{"pass of a test without a world", Ending{Statement: over(0)}, nil, true, marks.Pass, "", ""},
-		{"a printed pass", Ending{Statement: begun, Process: sandbox.Process{Stdout: passed}}, nil, false, marks.Fail, marks.CauseExit, "status 0"},
-		{"a printed pass with a record", Ending{Statement: begun, Process: sandbox.Process{Stdout: passed}}, good, false, marks.Fail, marks.CauseExit, "status 0"},
-		{"a printed pass of a test without a world", Ending{Statement: begun, Process: sandbox.Process{Stdout: passed}}, nil, true, marks.Fail, marks.CauseExit, "status 0"},
-		{"nothing said", Ending{Statement: attest.Statement{}, Process: sandbox.Process{Stdout: passed}}, nil, false, marks.Fail, marks.CauseExit, "status 0"},
-		{"another status than said", Ending{Statement: over(1), Process: sandbox.Process{Stdout: passed}}, good, false, marks.Fail, marks.CauseTamper, "ended with status 1, and the process with 0"},
-		{"a failure said to be a pass", Ending{Statement: over(0), Process: sandbox.Process{Exit: 1}}, good, false, marks.Fail, marks.CauseTamper, "with status 0, and the process with 1"},
-		{"forged", Ending{Statement: over(0), Forged: "message 1 has a wrong code"}, good, false, marks.Fail, marks.CauseTamper, "wrong code"},
-		{"a failed assertion", Ending{Statement: over(1), Process: sandbox.Process{Exit: 1, Stdout: "    x_test.go:7: no\n"}}, nil, true, marks.Fail, marks.CauseAssert, "the test failed"},
-		{"killed for its files", Ending{Statement: begun, Process: sandbox.Process{Killed: sandbox.Disk, Exit: -1}}, nil, false, marks.Fail, marks.CauseDisk, "MB of files"},
-		{"a signal", Ending{Statement: begun, Process: sandbox.Process{Exit: 139, Signal: "segmentation fault"}}, nil, false, marks.Fail, marks.CauseExit, "signal (segmentation fault)"},
-		{"a system without memory", Ending{Statement: begun, Process: sandbox.Process{Exit: 137, Signal: "killed"}}, nil, false, marks.Broken, marks.CauseGrader, "ended from outside (killed)"},
-		{"a service that is stopped", Ending{Statement: begun, Process: sandbox.Process{Exit: -1, Signal: "terminated"}}, nil, false, marks.Broken, marks.CauseGrader, "ended from outside (terminated)"},
-		{"no record", Ending{Statement: over(0)}, nil, false, marks.Broken, marks.CauseGrader, "left no record"},
-		{"no such test", Ending{Statement: over(0), Process: sandbox.Process{Stderr: "testing: warning: no tests to run\n"}}, nil, true, marks.Broken, marks.CauseGrader, "no test of this name"},
-		{"the sandbox did not start", Ending{Statement: attest.Statement{}, Process: sandbox.Process{Exit: 1, Stderr: "bwrap: no\n"}}, nil, false, marks.Broken, marks.CauseGrader, "did not start"},
-		{"an older C library", Ending{Statement: attest.Statement{}, Process: sandbox.Process{Exit: 1, Stderr: "/x/a.test: /lib/libc.so.6: version `GLIBC_2.38' not found (required by /x/a.test)\n"}}, nil, false, marks.Broken, marks.CauseGrader, "C library"},
-		{"no C library", Ending{Statement: attest.Statement{}, Process: sandbox.Process{Exit: 127, Stderr: "/x/a.test: error while loading shared libraries: libc.so.6: cannot open shared object file\n"}}, nil, false, marks.Broken, marks.CauseGrader, "C library"},
-		{"what a sandbox prints, printed", Ending{Statement: begun, Process: sandbox.Process{Exit: 1, Stderr: "bwrap: no\n"}}, nil, false, marks.Fail, marks.CauseExit, "status 1"},
+		{
+			name:    "pass, and nothing printed",
+			p:       Ending{Statement: over(0)},
+			records: good,
+			want:    marks.Pass,
+		},
+		{
+			name:  "pass of a test without a world",
+			p:     Ending{Statement: over(0)},
+			plain: true,
+			want:  marks.Pass,
+		},
+		{
+			name: "a printed pass",
+			p:    Ending{Statement: begun, Process: sandbox.Process{Stdout: passed}},
+			want: marks.Fail, cause: marks.CauseExit, says: "status 0",
+		},
+		{
+			name:    "a printed pass with a record",
+			p:       Ending{Statement: begun, Process: sandbox.Process{Stdout: passed}},
+			records: good,
+			want:    marks.Fail, cause: marks.CauseExit, says: "status 0",
+		},
+		{
+			name:  "a printed pass of a test without a world",
+			p:     Ending{Statement: begun, Process: sandbox.Process{Stdout: passed}},
+			plain: true,
+			want:  marks.Fail, cause: marks.CauseExit, says: "status 0",
+		},
+		{
+			name: "nothing said",
+			p:    Ending{Process: sandbox.Process{Stdout: passed}},
+			want: marks.Fail, cause: marks.CauseExit, says: "status 0",
+		},
+		{
+			name:    "another status than said",
+			p:       Ending{Statement: over(1), Process: sandbox.Process{Stdout: passed}},
+			records: good,
+			want:    marks.Fail, cause: marks.CauseTamper, says: "ended with status 1, and the process with 0",
+		},
+		{
+			name:    "a failure said to be a pass",
+			p:       Ending{Statement: over(0), Process: sandbox.Process{Exit: 1}},
+			records: good,
+			want:    marks.Fail, cause: marks.CauseTamper, says: "with status 0, and the process with 1",
+		},
+		{
+			name:    "forged",
+			p:       Ending{Statement: over(0), Forged: "message 1 has a wrong code"},
+			records: good,
+			want:    marks.Fail, cause: marks.CauseTamper, says: "wrong code",
+		},
+		{
+			name:  "a failed assertion",
+			p:     Ending{Statement: over(1), Process: sandbox.Process{Exit: 1, Stdout: "    x_test.go:7: no\n"}},
+			plain: true,
+			want:  marks.Fail, cause: marks.CauseAssert, says: "the test failed",
+		},
+		{
+			name: "killed for its files",
+			p:    Ending{Statement: begun, Process: sandbox.Process{Killed: sandbox.Disk, Exit: -1}},
+			want: marks.Fail, cause: marks.CauseDisk, says: "MB of files",
+		},
+		{
+			name: "a signal",
+			p:    Ending{Statement: begun, Process: sandbox.Process{Exit: 139, Signal: "segmentation fault"}},
+			want: marks.Fail, cause: marks.CauseExit, says: "signal (segmentation fault)",
+		},
+		{
+			name: "a system without memory",
+			p:    Ending{Statement: begun, Process: sandbox.Process{Exit: 137, Signal: "killed"}},
+			want: marks.Broken, cause: marks.CauseGrader, says: "ended from outside (killed)",
+		},
+		{
+			name: "a service that is stopped",
+			p:    Ending{Statement: begun, Process: sandbox.Process{Exit: -1, Signal: "terminated"}},
+			want: marks.Broken, cause: marks.CauseGrader, says: "ended from outside (terminated)",
+		},
+		{
+			name: "no record",
+			p:    Ending{Statement: over(0)},
+			want: marks.Broken, cause: marks.CauseGrader, says: "left no record",
+		},
+		{
+			name:  "no such test",
+			p:     Ending{Statement: over(0), Process: sandbox.Process{Stderr: "testing: warning: no tests to run\n"}},
+			plain: true,
+			want:  marks.Broken, cause: marks.CauseGrader, says: "no test of this name",
+		},
+		{
+			name: "the sandbox did not start",
+			p:    Ending{Process: sandbox.Process{Exit: 1, Stderr: "bwrap: no\n"}},
+			want: marks.Broken, cause: marks.CauseGrader, says: "did not start",
+		},
+		{
+			name: "an older C library",
+			p:    Ending{Process: sandbox.Process{Exit: 1, Stderr: oldLibrary}},
+			want: marks.Broken, cause: marks.CauseGrader, says: "C library",
+		},
+		{
+			name: "no C library",
+			p:    Ending{Process: sandbox.Process{Exit: 127, Stderr: noLibrary}},
+			want: marks.Broken, cause: marks.CauseGrader, says: "C library",
+		},
+		{
+			name: "what a sandbox prints, printed",
+			p:    Ending{Statement: begun, Process: sandbox.Process{Exit: 1, Stderr: "bwrap: no\n"}},
+			want: marks.Fail, cause: marks.CauseExit, says: "status 1",
+		},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			tc.p.Records = tc.records
@@ -98,20 +192,39 @@ func statementOf(t *testing.T, dir string, result any) attest.Statement {
 
 // A failure is kept as it was reported, and its files get absolute paths.
 func TestRecords(t *testing.T) {
-	records, _, err := recordsOf(statementOf(t, "/left/_artifacts/1", simtest.Result{
-		Schema: simtest.ResultSchema, Test: "TestX1A/b", Seed: 1 << 63,
-		Failure: &simtest.Failure{Cause: simtest.Stalled, Rule: simtest.StoppedClock, Text: "time stopped", Why: "because",
-			At: time.Minute, Nodes: []int{2}, Detail: []string{"here"}, Again: "again", Trace: simtest.TraceFile, Files: []string{"history.html"}},
-	}), "/left")
+	result := func(trace, file string) *simtest.Result {
+		return &simtest.Result{
+			Schema: simtest.ResultSchema,
+			Test:   "TestX1A/b",
+			Seed:   1 << 63,
+			Failure: &simtest.Failure{
+				Cause:  simtest.Stalled,
+				Rule:   simtest.StoppedClock,
+				Text:   "time stopped",
+				Why:    "because",
+				At:     time.Minute,
+				Nodes:  []int{2},
+				Detail: []string{"here"},
+				Again:  "again",
+				Trace:  trace,
+				Files:  []string{file},
+			},
+		}
+	}
+	reported := result(simtest.TraceFile, "history.html")
+	records, _, err := recordsOf(statementOf(t, "/left/_artifacts/1", reported), "/left")
 	require.NoError(t, err)
-	require.Equal(t, []*simtest.Result{{Schema: simtest.ResultSchema, Test: "TestX1A/b", Seed: 1 << 63, Failure: &marks.Failure{Cause: marks.CauseStalled, Rule: "StoppedClock", Text: "time stopped", Why: "because",
-		At: time.Minute, Nodes: []int{2}, Detail: []string{"here"}, Again: "again", Trace: "/left/_artifacts/1/trace.html", Files: []string{"/left/_artifacts/1/history.html"}}}}, records)
+	want := result("/left/_artifacts/1/trace.html", "/left/_artifacts/1/history.html")
+	require.Equal(t, []*simtest.Result{want}, records)
+	require.Equal(t, marks.CauseStalled, records[0].Failure.Cause)
+	require.Equal(t, "StoppedClock", records[0].Failure.Rule)
 }
 
 // The next record replaces one that was sent ahead. Without one, the test has passed, however its process has ended.
 func TestRecordSentAhead(t *testing.T) {
 	record := func(ahead bool, note string) []byte {
-		result, err := json.Marshal(simtest.Result{Schema: simtest.ResultSchema, Passed: true, Notes: []marks.Note{{Rule: note}}})
+		notes := []marks.Note{{Rule: note}}
+		result, err := json.Marshal(simtest.Result{Schema: simtest.ResultSchema, Passed: true, Notes: notes})
 		require.NoError(t, err)
 		text, err := json.Marshal(simtest.Attested{Result: result, Ahead: ahead})
 		require.NoError(t, err)

@@ -16,7 +16,8 @@ func TestSolved(t *testing.T) {
 	files, err := course.Solved(&course.Labs[1])
 	require.NoError(t, err)
 	require.Empty(t, files)
-	text := "package toy\n\nfunc Greet(name string) string {\n\t// Your code here (0B).\n\tgreeting := Greeting + name\n\treturn greeting\n}\n"
+	text := "package toy\n\nfunc Greet(name string) string {\n\t// Your code here (0B).\n" +
+		"\tgreeting := Greeting + name\n\treturn greeting\n}\n"
 	require.NoError(t, os.WriteFile(course.Path("lab0-toy/greet.go"), []byte(text), 0o644))
 	files, err = course.Solved(&course.Labs[1])
 	require.NoError(t, err)

@@ -41,8 +41,12 @@ func (c *Course) Tests(lab *marks.Lab) (map[string]marks.TestSource, error) {
 			if fn.Doc != nil {
 				from = fn.Doc.Pos()
 			}
-			tests[fn.Name.Name] = marks.TestSource{Name: fn.Name.Name, About: strings.Join(strings.Fields(fn.Doc.Text()), " "),
-				Text: string(text[set.Position(from).Offset:set.Position(fn.End()).Offset]), File: filepath.Base(file)}
+			tests[fn.Name.Name] = marks.TestSource{
+				Name:  fn.Name.Name,
+				About: strings.Join(strings.Fields(fn.Doc.Text()), " "),
+				Text:  string(text[set.Position(from).Offset:set.Position(fn.End()).Offset]),
+				File:  filepath.Base(file),
+			}
 		}
 	}
 	return tests, nil

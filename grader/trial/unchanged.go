@@ -67,7 +67,9 @@ func (c *Course) Unwritten(sub *handin.Submission, lab *marks.Lab) (parts []stri
 		}
 	}
 	refused := marks.RefusedIn(sub.LeftOut) != nil
-	changed := make(map[string]map[bool]bool) // by part, and whether the function belongs only to it: whether one was changed
+	// Both maps record, by part, whether one of its functions was changed.
+	ownChanged := make(map[string]bool)    // the functions that belong only to this part
+	sharedChanged := make(map[string]bool) // those that belong to other parts too
 	for name, text := range stubs {
 		file, err := parser.ParseFile(token.NewFileSet(), name, text, parser.ParseComments|parser.SkipObjectResolution)
 		if err != nil {
@@ -75,22 +77,24 @@ func (c *Course) Unwritten(sub *handin.Submission, lab *marks.Lab) (parts []stri
 		}
 		for f := range functionsOf(file) {
 			body, found := written[path.Dir(name)+source.FuncName(f)]
-			same := found && body == bodyOf(f) || !found && !refused && slices.Contains(sub.StandIns, name)
+			stubIsUsed := !found && !refused && slices.Contains(sub.StandIns, name)
+			same := stubIsUsed || found && body == bodyOf(f)
 			marked := PartsOf(file, f)
+			changed := sharedChanged
+			if len(marked) == 1 {
+				changed = ownChanged
+			}
 			for _, part := range marked {
-				if changed[part] == nil {
-					changed[part] = make(map[bool]bool)
-				}
-				changed[part][len(marked) == 1] = changed[part][len(marked) == 1] || !same
+				changed[part] = changed[part] || !same
 			}
 		}
 	}
 	for _, part := range lab.Parts {
-		own, has := changed[part.Name][true]
+		begun, has := ownChanged[part.Name]
 		if !has {
-			own, has = changed[part.Name][false]
+			begun, has = sharedChanged[part.Name]
 		}
-		if has && !own {
+		if has && !begun {
 			parts = append(parts, part.Name)
 		}
 	}
@@ -132,8 +136,8 @@ func PartsOf(stub *ast.File, f *ast.FuncDecl) []string {
 	return nil
 }
 
-// ChangedTests returns the paths of submitted files with public tests that the student has changed. A file from an older
-// release is not one of them, if the course is a checkout that has this release.
+// ChangedTests returns the paths of submitted files with public tests that the student has changed. A file
+// from an older release is not one of them, if the course is a checkout that has this release.
 func (c *Course) ChangedTests(sub *handin.Submission, lab *marks.Lab) (paths []string, err error) {
 	for _, owner := range c.LabsOf(lab) {
 		tests, err := c.PublicTests(owner)
@@ -147,8 +151,9 @@ func (c *Course) ChangedTests(sub *handin.Submission, lab *marks.Lab) (paths []s
 			}
 			for name, submitted := range sub.Excluded {
 				dir := path.Base(path.Dir(name))
-				of := dir == owner.Dir || owner.Dir == lab.Dir && !slices.Contains(lab.On, dir)
-				if of && path.Base(name) == filepath.Base(test) && !handin.SameText(submitted, text) && !c.had(submitted) {
+				inLab := dir == owner.Dir || owner.Dir == lab.Dir && !slices.Contains(lab.On, dir)
+				sameFile := inLab && path.Base(name) == filepath.Base(test)
+				if sameFile && !handin.SameText(submitted, text) && !c.had(submitted) {
 					paths = append(paths, name)
 				}
 			}

@@ -27,14 +27,45 @@ func TestWhatIsUnchanged(t *testing.T) {
 		unwritten []string
 		tests     []string
 	}{
-		"the stubs":              {nil, []string{"0A", "0B"}, nil},
-		"other comments":         {map[string]string{"greet.go": "package toy\n\n// mine\nfunc Greet(name string) string { return \"\" }\n"}, []string{"0A", "0B"}, nil},
-		"one part":               {map[string]string{"counter.go": written}, []string{"0B"}, nil},
-		"one part, without stub": {map[string]string{"counter.go": written, "greet.go": ""}, []string{"0B"}, nil},
-		"in another file":        {map[string]string{"greet.go": "", "mine.go": "package toy\n\nfunc Greet(name string) string { return name }\n"}, []string{"0A"}, nil},
-		"a syntax error":         {map[string]string{"greet.go": "package toy\n\nfunc {"}, nil, nil},
-		"the public tests":       {map[string]string{"toy_test.go": strings.ReplaceAll(string(public), "\n", "\r\n"), "own_test.go": "package toy\n"}, []string{"0A", "0B"}, nil},
-		"changed tests":          {map[string]string{"toy_test.go": "package toy // mine\n"}, []string{"0A", "0B"}, []string{"lab0-toy/toy_test.go"}},
+		"the stubs": {
+			unwritten: []string{"0A", "0B"},
+		},
+		"other comments": {
+			files: map[string]string{
+				"greet.go": "package toy\n\n// mine\nfunc Greet(name string) string { return \"\" }\n",
+			},
+			unwritten: []string{"0A", "0B"},
+		},
+		"one part": {
+			files:     map[string]string{"counter.go": written},
+			unwritten: []string{"0B"},
+		},
+		"one part, without stub": {
+			files:     map[string]string{"counter.go": written, "greet.go": ""},
+			unwritten: []string{"0B"},
+		},
+		"in another file": {
+			files: map[string]string{
+				"greet.go": "",
+				"mine.go":  "package toy\n\nfunc Greet(name string) string { return name }\n",
+			},
+			unwritten: []string{"0A"},
+		},
+		"a syntax error": {
+			files: map[string]string{"greet.go": "package toy\n\nfunc {"},
+		},
+		"the public tests": {
+			files: map[string]string{
+				"toy_test.go": strings.ReplaceAll(string(public), "\n", "\r\n"),
+				"own_test.go": "package toy\n",
+			},
+			unwritten: []string{"0A", "0B"},
+		},
+		"changed tests": {
+			files:     map[string]string{"toy_test.go": "package toy // mine\n"},
+			unwritten: []string{"0A", "0B"},
+			tests:     []string{"lab0-toy/toy_test.go"},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			files := make(map[string]string)

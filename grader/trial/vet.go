@@ -34,7 +34,8 @@ func (c *Course) Vet(ctx context.Context, sub *handin.Submission, lab *marks.Lab
 			files[sub.Paths[lab.Named(owner, base)]] = text
 		}
 		// A lab that is graded on the reference may still import the labs that it builds on.
-		rules, inTable := course.Find(owner.Dir), owner
+		rules := course.Find(owner.Dir)
+		inTable := owner
 		if whole, err := marks.FindLab(c.Labs, owner.Dir); err == nil {
 			inTable = whole
 		}
@@ -59,7 +60,8 @@ func (c *Course) Vet(ctx context.Context, sub *handin.Submission, lab *marks.Lab
 	}
 	switch {
 	case violations != nil:
-		return warnings, &marks.Trouble{Cause: marks.CauseLint, Text: lint.Refusal + "; it was not run", Lines: violations}
+		text := lint.Refusal + "; it was not run"
+		return warnings, &marks.Trouble{Cause: marks.CauseLint, Text: text, Lines: violations}
 	case unreadable != nil:
 		return warnings, &marks.Trouble{Cause: marks.CauseCompile, Text: doesNotCompile, Lines: unreadable}
 	}
@@ -72,8 +74,9 @@ func (c *Course) wrongPackages(sub *handin.Submission, lab *marks.Lab) (lines []
 		files := lab.FilesOf(owner, sub.Files)
 		for _, base := range slices.Sorted(maps.Keys(files)) {
 			if name := source.PackageName(files[base]); name != "" && name != owner.Package {
-				lines = append(lines, fmt.Sprintf("%s:1: the file begins with package %s; the files of this lab begin with package %s",
-					sub.Paths[lab.Named(owner, base)], name, owner.Package))
+				const text = "%s:1: the file begins with package %s; the files of this lab begin with package %s"
+				path := sub.Paths[lab.Named(owner, base)]
+				lines = append(lines, fmt.Sprintf(text, path, name, owner.Package))
 			}
 		}
 	}
@@ -99,7 +102,9 @@ func (c *Course) VetParts(ctx context.Context, sub *handin.Submission, lab *mark
 // files then keep their points. It returns the errors and the warnings, or, if nothing of the lab
 // itself would remain, the trouble. Errors that appear only with the stubs are not returned, because the
 // student's program does not have them.
-func (c *Course) Rest(ctx context.Context, sub *handin.Submission, lab *marks.Lab, trouble *marks.Trouble) (warnings []string, err error) {
+func (c *Course) Rest(
+	ctx context.Context, sub *handin.Submission, lab *marks.Lab, trouble *marks.Trouble,
+) (warnings []string, err error) {
 	rest, found := sub, trouble
 	var needs []string // the files with errors of their own, if their absence may have caused the trouble
 	for {
@@ -138,22 +143,28 @@ func (c *Course) Rest(ctx context.Context, sub *handin.Submission, lab *marks.La
 	}
 }
 
-// without returns a submission without the files that a trouble names. It keeps files of another lab
-// that do not compile, because the tests also run on the reference of that lab. The trouble may only exist because the files
-// in needs were left out before.
-func (c *Course) without(sub *handin.Submission, lab *marks.Lab, trouble *marks.Trouble, needs []string) (*handin.Submission, error) {
+// without returns a submission without the files that a trouble names. It keeps files of another lab that do
+// not compile, because the tests also run on the reference of that lab. The trouble may only exist because
+// the files in needs were left out before.
+func (c *Course) without(
+	sub *handin.Submission, lab *marks.Lab, trouble *marks.Trouble, needs []string,
+) (*handin.Submission, error) {
 	rest := *sub
-	rest.Files, rest.Paths = maps.Clone(sub.Files), maps.Clone(sub.Paths)
-	rest.StandIns, rest.Deleted, rest.LeftOut = nil, nil, slices.Clone(sub.LeftOut)
+	rest.Files = maps.Clone(sub.Files)
+	rest.Paths = maps.Clone(sub.Paths)
+	rest.LeftOut = slices.Clone(sub.LeftOut)
+	rest.StandIns, rest.Deleted = nil, nil
 	for _, name := range slices.Sorted(maps.Keys(sub.Files)) {
 		path := sub.Paths[name]
-		if trouble.Cause == marks.CauseCompile && strings.Contains(name, "/") || path == "" {
+		ofOtherLab := strings.Contains(name, "/")
+		if path == "" || ofOtherLab && trouble.Cause == marks.CauseCompile {
 			continue
 		}
 		if slices.ContainsFunc(trouble.Lines, func(line string) bool { return strings.HasPrefix(line, path+":") }) {
 			delete(rest.Files, name)
 			delete(rest.Paths, name)
-			rest.LeftOut = append(rest.LeftOut, marks.Refused{Path: path, Cause: trouble.Cause, Needs: strings.Join(needs, " and ")}.LeftOut())
+			refusal := marks.Refused{Path: path, Cause: trouble.Cause, Needs: strings.Join(needs, " and ")}
+			rest.LeftOut = append(rest.LeftOut, refusal.LeftOut())
 		}
 	}
 	for _, owner := range c.LabsOf(lab) {

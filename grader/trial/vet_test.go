@@ -27,7 +27,8 @@ func TestVetRefusesALineOnce(t *testing.T) {
 // A file that cannot be parsed is refused, because the compiler may accept it.
 func TestVetStopsWhatItCannotRead(t *testing.T) {
 	course := toyCourse(t)
-	deep := "package toy\n\nimport \"unsafe\"\n\nvar x = " + strings.Repeat("(", 200_000) + "unsafe.Sizeof(1)" + strings.Repeat(")", 200_000) + "\n"
+	nested := strings.Repeat("(", 200_000) + "unsafe.Sizeof(1)" + strings.Repeat(")", 200_000)
+	deep := "package toy\n\nimport \"unsafe\"\n\nvar x = " + nested + "\n"
 	_, err := course.Vet(t.Context(), handin.Of("ada", map[string][]byte{"a.go": []byte(deep)}), &course.Labs[0])
 	var trouble *marks.Trouble
 	require.ErrorAs(t, err, &trouble)
@@ -45,7 +46,8 @@ func TestVetEnds(t *testing.T) {
 		fmt.Fprintf(&doubled, "type T%d struct{ a, b T%d }\n", i+1, i)
 	}
 	course := toyCourse(t)
-	_, err := course.Vet(t.Context(), handin.Of("ada", map[string][]byte{"a.go": []byte(doubled.String())}), &course.Labs[0])
+	sub := handin.Of("ada", map[string][]byte{"a.go": []byte(doubled.String())})
+	_, err := course.Vet(t.Context(), sub, &course.Labs[0])
 	var trouble *marks.Trouble
 	require.ErrorAs(t, err, &trouble)
 	require.Equal(t, marks.CauseLint, trouble.Cause)

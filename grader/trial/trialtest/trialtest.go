@@ -63,7 +63,11 @@ func Root(t testing.TB) string {
 // Toy returns the course in grader/testdata. It has a lab of two files, and one that builds on it.
 func Toy(t testing.TB) *trial.Course {
 	t.Helper()
-	return &trial.Course{Root: filepath.Join(Root(t), "grader/testdata/course"), Labs: markstest.Toys(), Main: "toycourse/sim"}
+	return &trial.Course{
+		Root: filepath.Join(Root(t), "grader/testdata/course"),
+		Labs: markstest.Toys(),
+		Main: "toycourse/sim",
+	}
 }
 
 // copies has whether each folder of CopyOfToy is in use.
