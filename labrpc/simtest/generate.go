@@ -130,7 +130,9 @@ func (g *generation) try(seed uint64, steps []int) finding {
 func (g *generation) prepare(seed uint64, plot *Plot) *attempt {
 	generated := g.generator(seed)
 	r := g.begin(g.result.Seed, nil)
-	r.opt, r.generated, r.pauser = generated.Options, true, nil
+	r.opt = generated.Options
+	r.generated = true
+	r.pauser = nil
 	r.body = func(w *World) {
 		plot.world = w
 		generated.Play(w, plot)
@@ -211,7 +213,8 @@ func (g *generation) show() (a *attempt, err error) {
 		if err := a.open(); err != nil {
 			return nil, err
 		}
-		if a.ended = a.play(); a.failed() {
+		a.ended = a.play()
+		if a.failed() {
 			break
 		}
 	}

@@ -12,27 +12,27 @@ func TestRandomSchedules4A(t *testing.T) {
 	anySchedule(t, 500, options{Servers: 5, Generated: 250}, func(c *cluster) { c.WaitForLeader() })
 }
 
-// After a first command, random schedules follow: messages arrive in any order or never, some servers crash, and all get
-// commands. A leader may commit an entry only when a majority has stored it, and all servers must execute the same
-// commands.
+// After a first command, random schedules follow: messages arrive in any order or never, some servers crash,
+// and all get commands. A leader may commit an entry only when a majority has stored it, and all servers must
+// execute the same commands.
 func TestRandomSchedules4B(t *testing.T) {
 	anySchedule(t, 2000, options{Servers: 3, Generated: 450}, commitFirst)
 }
 
-// After a first command, random schedules follow: messages arrive in any order or never, and servers crash and restart at
-// any time. They must keep their promises and all committed commands.
+// After a first command, random schedules follow: messages arrive in any order or never, and servers crash
+// and restart at any time. They must keep their promises and all committed commands.
 func TestRandomSchedules4C(t *testing.T) {
 	anySchedule(t, 1000, options{Servers: 5, Generated: 250}, commitFirst)
 }
 
-// After a first command, random schedules follow: messages arrive in any order or never, servers crash and restart at any
-// time, and their services often make a snapshot. All committed commands must remain.
+// After a first command, random schedules follow: messages arrive in any order or never, servers crash and
+// restart at any time, and their services often make a snapshot. All committed commands must remain.
 func TestRandomSchedules4D(t *testing.T) {
 	anySchedule(t, 500, options{Servers: 5, SnapshotEvery: 5, Generated: 450}, commitFirst)
 }
 
-// After a first command, random schedules follow: messages arrive in any order or never, servers crash and restart at any
-// time, and the configuration changes. All committed commands must remain.
+// After a first command, random schedules follow: messages arrive in any order or never, servers crash and
+// restart at any time, and the configuration changes. All committed commands must remain.
 func TestRandomSchedules4E(t *testing.T) { anySchedule(t, 400, options{Servers: 5}, commitFirst) }
 
 func commitFirst(c *cluster) { c.Commit("first") }

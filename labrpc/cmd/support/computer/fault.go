@@ -23,17 +23,35 @@ type kind struct {
 }
 
 var kinds = []kind{
-	{alternatives("no space left on device", "disk quota exceeded", "not enough space on the disk", "file too large", "signal: file size limit exceeded"),
-		"The disk is full, or your quota is used up. Delete files that you do not need. The command go clean -cache deletes what Go has compiled."},
-	{alternatives("cannot allocate memory", "signal: killed", "out of memory", "resource temporarily unavailable", "too many open files"),
-		"This computer has too little memory left. Close other programs, and run the command again."},
-	{refused("fork/exec"),
-		"No program may run in this folder. Use a copy of the course in another folder. The environment variable GOTMPDIR selects the one for Go's temporary files."},
-	{append(alternatives("read-only file system", "failed to initialize build cache", "build cache is required"),
-		refused("open", "mkdir", "write", "rename", "remove", "unlinkat", "lstat", "stat", "creating")...),
-		"You cannot use this file or folder. Use a copy of the course in a folder of your own. The environment variables GOCACHE and GOTMPDIR select other folders for Go's files."},
-	{alternatives("input/output error", "stale file handle", "stale nfs file handle", "structure needs cleaning"),
-		"The disk or the network folder does not work. Run the command again, or use a copy of the course in another folder."},
+	{
+		texts: alternatives("no space left on device", "disk quota exceeded", "not enough space on the disk",
+			"file too large", "signal: file size limit exceeded"),
+		advice: "The disk is full, or your quota is used up. Delete files that you do not need. " +
+			"The command go clean -cache deletes what Go has compiled.",
+	},
+	{
+		texts: alternatives("cannot allocate memory", "signal: killed", "out of memory",
+			"resource temporarily unavailable", "too many open files"),
+		advice: "This computer has too little memory left. Close other programs, and run the command again.",
+	},
+	{
+		texts: refused("fork/exec"),
+		advice: "No program may run in this folder. Use a copy of the course in another folder. " +
+			"The environment variable GOTMPDIR selects the one for Go's temporary files.",
+	},
+	{
+		texts: append(
+			alternatives("read-only file system", "failed to initialize build cache", "build cache is required"),
+			refused("open", "mkdir", "write", "rename", "remove", "unlinkat", "lstat", "stat", "creating")...),
+		advice: "You cannot use this file or folder. Use a copy of the course in a folder of your own. " +
+			"The environment variables GOCACHE and GOTMPDIR select other folders for Go's files.",
+	},
+	{
+		texts: alternatives("input/output error", "stale file handle", "stale nfs file handle",
+			"structure needs cleaning"),
+		advice: "The disk or the network folder does not work. " +
+			"Run the command again, or use a copy of the course in another folder.",
+	},
 }
 
 // alternatives returns texts that each consist of one part.
@@ -80,7 +98,8 @@ next:
 func isCompilers(line string) bool {
 	for {
 		_, after, found := strings.Cut(line, ".go:")
-		if !found || after != "" && '0' <= after[0] && after[0] <= '9' {
+		hasLineNumber := after != "" && '0' <= after[0] && after[0] <= '9'
+		if !found || hasLineNumber {
 			return found
 		}
 		line = after
@@ -112,8 +131,8 @@ func Fault(output string) string {
 	return line
 }
 
-// Explain returns an error that names the fault of the computer in err, such as the output of a command, and what to do. If there
-// is no such fault, it returns err.
+// Explain returns an error that names the fault of the computer in err, such as the output of a command, and
+// what to do. If there is no such fault, it returns err.
 func Explain(err error) error {
 	line, of := find(err.Error())
 	if line == "" {

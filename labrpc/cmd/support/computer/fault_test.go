@@ -9,28 +9,37 @@ import (
 
 // Errors of the computer are not errors of the code, and code cannot imitate them.
 func TestFault(t *testing.T) {
-	for line, advice := range map[string]string{
-		"compile: writing output: write $WORK/b001/_pkg_.a: no space left on device":                         "go clean -cache",
-		"go: creating work dir: mkdir /tmp/go-build1: no space left on device":                               "go clean -cache",
-		"go: failed to trim cache: write /home/ada/.cache/go-build/trim.txt: disk quota exceeded":            "go clean -cache",
-		"/usr/bin/ld: final link failed: No space left on device":                                            "go clean -cache",
-		"fork/exec /usr/local/go/pkg/tool/linux_amd64/link: cannot allocate memory":                          "Close other programs",
-		"/usr/local/go/pkg/tool/linux_amd64/link: signal: killed":                                            "Close other programs",
-		"go: creating work dir: mkdir /tmp/go-build1: read-only file system":                                 "GOTMPDIR",
-		"open /home/ada/.cache/go-build/00/00-d: permission denied":                                          "GOCACHE",
-		"build cache is required, but could not be located: GOCACHE is not defined and $HOME is not defined": "GOCACHE",
-		"fork/exec /tmp/go-build1/b001/exe/lab: permission denied":                                           "No program may run",
-		"link: mapping output file failed: input/output error":                                               "Run the command again",
+	for advice, lines := range map[string][]string{
+		"go clean -cache": {
+			"compile: writing output: write $WORK/b001/_pkg_.a: no space left on device",
+			"go: creating work dir: mkdir /tmp/go-build1: no space left on device",
+			"go: failed to trim cache: write /home/ada/.cache/go-build/trim.txt: disk quota exceeded",
+			"/usr/bin/ld: final link failed: No space left on device",
+		},
+		"Close other programs": {
+			"fork/exec /usr/local/go/pkg/tool/linux_amd64/link: cannot allocate memory",
+			"/usr/local/go/pkg/tool/linux_amd64/link: signal: killed",
+		},
+		"GOTMPDIR": {"go: creating work dir: mkdir /tmp/go-build1: read-only file system"},
+		"GOCACHE": {
+			"open /home/ada/.cache/go-build/00/00-d: permission denied",
+			"build cache is required, but could not be located: GOCACHE is not defined and $HOME is not defined",
+		},
+		"No program may run":    {"fork/exec /tmp/go-build1/b001/exe/lab: permission denied"},
+		"Run the command again": {"link: mapping output file failed: input/output error"},
 	} {
-		output := "# distlabs/lab0-toy\n" + line + "\nlab0-toy/counter.go:3:15: undefined: x\n"
-		require.Equal(t, line, Fault(output))
-		explained := Explain(errors.New("lab0-toy does not compile:\n" + output))
-		require.ErrorContains(t, explained, line)
-		require.ErrorContains(t, explained, advice)
-		require.NotContains(t, explained.Error(), "does not compile")
+		for _, line := range lines {
+			output := "# distlabs/lab0-toy\n" + line + "\nlab0-toy/counter.go:3:15: undefined: x\n"
+			require.Equal(t, line, Fault(output))
+			explained := Explain(errors.New("lab0-toy does not compile:\n" + output))
+			require.ErrorContains(t, explained, line)
+			require.ErrorContains(t, explained, advice)
+			require.NotContains(t, explained.Error(), "does not compile")
+		}
 	}
 	for _, line := range []string{
-		"lab0-toy/counter.go:3:15: cannot use \"no space left on device\" (untyped string constant) as int value in variable declaration",
+		"lab0-toy/counter.go:3:15: cannot use \"no space left on device\" (untyped string constant) " +
+			"as int value in variable declaration",
 		"lab0-toy/counter.go:3:15: cannot use \"signal: killed",
 		"lab0-toy/counter.go:3:15: cannot use `a\nno space left on device\nb`",
 		"/home/ada/my course/lab0-toy/counter.go:3:15: cannot use `a\npermission denied\nb`",

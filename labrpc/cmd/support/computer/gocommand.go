@@ -11,7 +11,8 @@ import (
 	"sync"
 )
 
-// Go returns a go command for the students' programs, which runs in dir. args begins with build, test, list, vet or env.
+// Go returns a go command for the students' programs, which runs in dir. args begins with build, test, list,
+// vet or env.
 //
 // The command does not ask git for the version of the checkout, which fails if that belongs to another user. If the C
 // compiler does not work, it compiles as if there were none.
@@ -34,8 +35,8 @@ var cgoWorks = sync.OnceValue(func() bool { return exec.Command("go", "build", "
 // A Command returns a go command with these arguments.
 type Command func(ctx context.Context, args ...string) *exec.Cmd
 
-// TryRaceDetector builds an empty program with the race detector. If that fails, the error has the output of the go command.
-// After a build that has failed, this shows whether the program or the computer is at fault.
+// TryRaceDetector builds an empty program with the race detector. If that fails, the error has the output of
+// the go command. After a build that has failed, this shows whether the program or the computer is at fault.
 func TryRaceDetector(ctx context.Context, goCommand Command) error {
 	dir, err := os.MkdirTemp("", "race-")
 	if err != nil {
