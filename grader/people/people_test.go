@@ -1,14 +1,17 @@
 package people
 
 import (
+	"encoding/json"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"unicode/utf16"
 
 	"github.com/stretchr/testify/require"
 	"golang.org/x/text/encoding/charmap"
+	"golang.org/x/tools/txtar"
 )
 
 func write(t *testing.T, text string) string {
@@ -16,6 +19,18 @@ func write(t *testing.T, text string) string {
 	path := filepath.Join(t.TempDir(), "list.csv")
 	require.NoError(t, os.WriteFile(path, []byte(text), 0o644))
 	return path
+}
+
+// readArchive returns the files of a txtar archive by name.
+func readArchive(t *testing.T, path string) map[string]string {
+	t.Helper()
+	archive, err := txtar.ParseFile(path)
+	require.NoError(t, err)
+	files := make(map[string]string)
+	for _, f := range archive.Files {
+		files[f.Name] = string(f.Data)
+	}
+	return files
 }
 
 // encodings are the encodings in which spreadsheets save text.
@@ -44,7 +59,10 @@ func inUTF16(s string, first, second int) string {
 
 // A list gives the same rows in every encoding and with every separator and line ending.
 func TestListsAsTheyAreSaved(t *testing.T) {
-	lines := []string{"", `Kurs DS26`, "", "Section|Student|Hand in|Deadline", `1|Zoë Müller|zoe|"2 days"`, "||| ", `2|"O'Neil, Bob"|bob|`, ""}
+	lines := []string{
+		"", `Kurs DS26`, "", "Section|Student|Hand in|Deadline",
+		`1|Zoë Müller|zoe|"2 days"`, "||| ", `2|"O'Neil, Bob"|bob|`, "",
+	}
 	for encoding, encode := range encodings {
 		for _, separator := range []string{",", ";", "\t"} {
 			for _, end := range []string{"\n", "\r\n", "\r"} {
@@ -68,68 +86,30 @@ func TestListsAsTheyAreSaved(t *testing.T) {
 	}
 }
 
-// Rosters and gradebooks can be used as they are downloaded from the platforms.
+// Rosters and gradebooks can be used as they are downloaded from the platforms. Each archive in testdata/lists has
+// a list, the rows that are read from it, and the reasons why other lines are skipped.
 func TestListsOfPlatforms(t *testing.T) {
-	for name, tc := range map[string]struct {
-		text    string
-		rows    []Row
-		skipped []string
-	}{
-		"Canvas's gradebook": {
-			"Student,ID,SIS User ID,SIS Login ID,Section,Lab 0 (17)\n,,,,,Manual Posting\n    Points Possible,,,,,10\n\"Lovelace, Ada\",501,s1001,ada,DS26,9\n\"Student, Test\",777,,0a1b,DS26,\n",
-			[]Row{{Person: Person{Name: "Lovelace, Ada", Canvas: "501", Number: "s1001", Login: "ada"}, Line: 4}},
-			[]string{"line 2: it names no student", "line 3: it has the points", "line 5: it is Canvas's test student"},
-		},
-		"Gradescope's roster": {
-			"First Name,Last Name,SID,Email,Role,Section\nAda,Lovelace,1001,ada@example.org,Student,\nGrace,Hopper,,grace@example.org,Instructor,\n",
-			[]Row{{Person: Person{Name: "Ada Lovelace", Number: "1001", Email: "ada@example.org"}, Line: 2}},
-			[]string{"line 3: Grace Hopper has the role Instructor"},
-		},
-		"Moodle's participants": {
-			"\ufeff\"First name\",\"Last name\",\"ID number\",\"Email address\",Groups\nAda,Lovelace,1001,ada@example.org,\n",
-			[]Row{{Person: Person{Name: "Ada Lovelace", Number: "1001", Email: "ada@example.org"}, Line: 2}}, nil,
-		},
-		"Moodle's grading worksheet": {
-			"Identifier,\"Full name\",\"Email address\",Status,Grade\n\"Participant 81001\",\"Ada Lovelace\",ada@example.org,,\n",
-			[]Row{{Person: Person{Name: "Ada Lovelace", Moodle: "81001", Email: "ada@example.org"}, Line: 2}}, nil,
-		},
-		"GitHub Classroom's roster": {
-			"\"identifier\",\"github_username\",\"github_id\",\"name\"\n\"ada@example.org\",\"ada-codes\",\"1001\",\"Ada Lovelace\"\n\"ben@example.org\",\"\",\"\",\"\"\n",
-			[]Row{{Who: "ada@example.org", Person: Person{Name: "Ada Lovelace", Login: "ada-codes"}, Line: 2}, {Who: "ben@example.org", Line: 3}}, nil,
-		},
-		"a student called Test Student in Moodle": {
-			"Identifier,Full name,Grade,Maximum grade,Last modified (grade)\nParticipant 7,Test Student,,100,-\n",
-			[]Row{{Person: Person{Name: "Test Student", Moodle: "7"}, GradedAt: "-", Line: 2}}, nil,
-		},
-		"a grade that was overridden in Moodle": {
-			"ID,Vollständiger Name,Bewertung,Bestwertung,Bewertung kann geändert werden,Zuletzt geändert (Bewertung)\nTeilnehmer/in7,Ada,\"0,00\",100,Nein,-\nTeilnehmer/in8,Ben,,100,Ja,-\n",
-			[]Row{{Person: Person{Name: "Ada", Moodle: "7"}, Grade: "0,00", GradedAt: "-", Frozen: true, Line: 2}, {Person: Person{Name: "Ben", Moodle: "8"}, GradedAt: "-", Line: 3}}, nil,
-		},
-		"a student called Test Student in Gradescope": {
-			"First Name,Last Name,SID,Email,Role,Section\nStudent,Test,1001,test@example.org,Student,\n",
-			[]Row{{Person: Person{Name: "Student Test", Number: "1001", Email: "test@example.org"}, Line: 2}}, nil,
-		},
-		"numbers that are marked as text": {
-			"name;student ID;login\nAda;=\"0012345\";=\"ada\"\nBen;\"=\"\"0012346\"\"\";'ben7\n=\"Cy\";'0012347;\n't Hooft; =\"0012348\";\n'Abd Ali;'0012349';\n",
-			[]Row{{Person: Person{Name: "Ada", Number: "0012345", Login: "ada"}, Line: 2}, {Person: Person{Name: "Ben", Number: "0012346", Login: "ben7"}, Line: 3},
-				{Person: Person{Name: "Cy", Number: "0012347"}, Line: 4}, {Person: Person{Name: "'t Hooft", Number: "0012348"}, Line: 5}, {Person: Person{Name: "'Abd Ali", Number: "0012349"}, Line: 6}}, nil,
-		},
-		"numbers that a spreadsheet has shortened": {
-			"SID,Name\n1.20231E+10,Ada Lovelace\n",
-			[]Row{{Person: Person{Name: "Ada Lovelace"}, Line: 2}}, nil,
-		},
-		"a registrar's list": {
-			"ID;Name\n0017;Ada Lovelace\n",
-			[]Row{{Who: "0017", Person: Person{Name: "Ada Lovelace"}, Line: 2}}, nil,
-		},
-	} {
-		list, err := Read(write(t, tc.text))
-		require.NoError(t, err, name)
-		require.Equal(t, tc.rows, list.Rows, name)
-		require.Len(t, list.Skipped, len(tc.skipped), name)
-		for i, why := range tc.skipped {
-			require.Contains(t, list.Skipped[i], why, name)
-		}
+	paths, err := filepath.Glob("testdata/lists/*.txtar")
+	require.NoError(t, err)
+	require.NotEmpty(t, paths)
+	for _, path := range paths {
+		t.Run(filepath.Base(path), func(t *testing.T) {
+			files := readArchive(t, path)
+			list, err := Read(write(t, files["list.csv"]))
+			require.NoError(t, err)
+
+			var rows []Row
+			decoder := json.NewDecoder(strings.NewReader(files["rows.json"]))
+			decoder.DisallowUnknownFields()
+			require.NoError(t, decoder.Decode(&rows))
+			require.Equal(t, rows, list.Rows)
+
+			skipped := slices.Collect(strings.Lines(files["skipped"]))
+			require.Len(t, list.Skipped, len(skipped))
+			for i, why := range skipped {
+				require.Contains(t, list.Skipped[i], strings.TrimSpace(why))
+			}
+		})
 	}
 }
 
@@ -148,8 +128,14 @@ func TestListsThatCannotBeRead(t *testing.T) {
 
 func TestFind(t *testing.T) {
 	all := []Team{
-		{Names: []string{"Kim Lee 1001"}, People: []Person{{Name: "Kim Lee", Number: "1001", Email: "kim.lee@example.org"}}},
-		{Names: []string{"Kim Lee 1002"}, People: []Person{{Name: "Kim Lee", Number: "1002", Email: "klee2@example.org"}}},
+		{
+			Names:  []string{"Kim Lee 1001"},
+			People: []Person{{Name: "Kim Lee", Number: "1001", Email: "kim.lee@example.org"}},
+		},
+		{
+			Names:  []string{"Kim Lee 1002"},
+			People: []Person{{Name: "Kim Lee", Number: "1002", Email: "klee2@example.org"}},
+		},
 		{Names: []string{"lovelaceada"}, People: []Person{{Name: "lovelaceada", Canvas: "501"}}},
 		{Names: []string{"Rene\u0301"}},
 		{Names: []string{"team_7"}, People: []Person{{Name: "Bo Li", Login: "bo"}, {Name: "Cy Young", Login: "cy"}}},
@@ -183,20 +169,51 @@ func TestFind(t *testing.T) {
 }
 
 func TestAssign(t *testing.T) {
-	kim, pair := Person{Name: "Kim Lee", Number: "1001"}, []Person{{Name: "Bo Li"}, {Name: "Cy Young"}}
+	kim := Person{Name: "Kim Lee", Number: "1001"}
+	pair := []Person{{Name: "Bo Li"}, {Name: "Cy Young"}}
 	for _, tc := range []struct {
 		name string
 		rows []Row
 		all  []Team
 		want [][]int
 	}{
-		{"an identifier, and another student of the same name", []Row{{Who: "Kim Lee"}, {Who: "1001"}}, []Team{{People: []Person{kim}}}, [][]int{{}, {0}}},
-		{"two of one name, one submission", []Row{{Who: "Kim Lee"}, {Who: "Kim Lee"}}, []Team{{People: []Person{kim}}}, [][]int{{0, -1}, {0, -1}}},
-		{"one of the name, two submissions", []Row{{Who: "Kim Lee"}}, []Team{{People: []Person{kim}}, {People: []Person{{Name: "Kim Lee"}}}}, [][]int{{0, 1}}},
-		{"two of one name, one of them in a pair", []Row{{Who: "Bo Li"}, {Who: "Bo Li"}}, []Team{{People: pair}}, [][]int{{0, -1}, {0, -1}}},
-		{"a pair with one name", []Row{{Who: "Bo Li"}, {Who: "Bo Li"}}, []Team{{People: []Person{{Name: "Bo Li"}, {Name: "Bo Li"}}}}, [][]int{{0}, {0}}},
+		{
+			name: "an identifier, and another student of the same name",
+			rows: []Row{{Who: "Kim Lee"}, {Who: "1001"}},
+			all:  []Team{{People: []Person{kim}}},
+			want: [][]int{{}, {0}},
+		},
+		{
+			name: "two of one name, one submission",
+			rows: []Row{{Who: "Kim Lee"}, {Who: "Kim Lee"}},
+			all:  []Team{{People: []Person{kim}}},
+			want: [][]int{{0, -1}, {0, -1}},
+		},
+		{
+			name: "one of the name, two submissions",
+			rows: []Row{{Who: "Kim Lee"}},
+			all:  []Team{{People: []Person{kim}}, {People: []Person{{Name: "Kim Lee"}}}},
+			want: [][]int{{0, 1}},
+		},
+		{
+			name: "two of one name, one of them in a pair",
+			rows: []Row{{Who: "Bo Li"}, {Who: "Bo Li"}},
+			all:  []Team{{People: pair}},
+			want: [][]int{{0, -1}, {0, -1}},
+		},
+		{
+			name: "a pair with one name",
+			rows: []Row{{Who: "Bo Li"}, {Who: "Bo Li"}},
+			all:  []Team{{People: []Person{{Name: "Bo Li"}, {Name: "Bo Li"}}}},
+			want: [][]int{{0}, {0}},
+		},
 		{"a pair", []Row{{Who: "Bo Li"}, {Who: "Cy Young"}}, []Team{{People: pair}}, [][]int{{0}, {0}}},
-		{"a pair that the roster names", []Row{{Who: "a", HandIn: "x"}, {Who: "b", HandIn: "x"}}, []Team{{Names: []string{"x"}}}, [][]int{{0}, {0}}},
+		{
+			name: "a pair that the roster names",
+			rows: []Row{{Who: "a", HandIn: "x"}, {Who: "b", HandIn: "x"}},
+			all:  []Team{{Names: []string{"x"}}},
+			want: [][]int{{0}, {0}},
+		},
 	} {
 		got := Assign(tc.rows, tc.all)
 		require.Len(t, got, len(tc.want))
@@ -231,17 +248,60 @@ func TestAssignSimilarNames(t *testing.T) {
 		{"one fits", rows("Max Mueller", "Ada Lovelace"), of("Ada Lovelace", "Max Müller"), [][]int{{1}, {0}}},
 		{"both are there", rows("Max Mueller", "Max Müller"), of("Max Müller", "Max Mueller"), [][]int{{1}, {0}}},
 		{"the other one has submitted nothing", rows("Max Mueller", "Max Müller"), of("Max Müller"), [][]int{nil, {0}}},
-		{"two students, one submission", rows("Max Mueller", "Max Müller"), of("Max Muller"), [][]int{{0, -1}, {0, -1}}},
-		{"two students, one submission of another name", rows("Jo Smith (she/her)", "Jo Smith (he/him)"), of("Jo Smith"), [][]int{{0, -1}, {0, -1}}},
+		{
+			name: "two students, one submission",
+			rows: rows("Max Mueller", "Max Müller"),
+			all:  of("Max Muller"),
+			want: [][]int{{0, -1}, {0, -1}},
+		},
+		{
+			name: "two students, one submission of another name",
+			rows: rows("Jo Smith (she/her)", "Jo Smith (he/him)"),
+			all:  of("Jo Smith"),
+			want: [][]int{{0, -1}, {0, -1}},
+		},
 		{"one student, two submissions", rows("Thi Ha"), of("Thị Hà", "Thị Hạ"), [][]int{{0, 1}}},
-		{"one of two submissions has a student", rows("Thi Ha", "Thị Hà"), of("Thị Hà", "Thị Hạ"), [][]int{{0, 1}, {0}}},
-		{"a student who has submitted under two names", rows("Thị Hà", "Thị Hạ"), of("Thị Hà", "Thi Ha"), [][]int{{0}, {0, 1}}},
+		{
+			name: "one of two submissions has a student",
+			rows: rows("Thi Ha", "Thị Hà"),
+			all:  of("Thị Hà", "Thị Hạ"),
+			want: [][]int{{0, 1}, {0}},
+		},
+		{
+			name: "a student who has submitted under two names",
+			rows: rows("Thị Hà", "Thị Hạ"),
+			all:  of("Thị Hà", "Thi Ha"),
+			want: [][]int{{0}, {0, 1}},
+		},
 		{"a pair", rows("Mei Lin Wu", "Max Mueller"), []Team{pair}, [][]int{{0}, {0}}},
 		{"a member whom the roster has", rows("Max Müller", "Max Mueller"), []Team{pair}, [][]int{{0}, nil}},
-		{"another number", []Row{{Person: known("Max Mueller", "1", "")}}, []Team{{People: []Person{known("Max Müller", "2", "")}}}, [][]int{nil}},
-		{"another address", []Row{{Person: known("Max Mueller", "", "m1@example.org")}}, []Team{{People: []Person{known("Max Müller", "1", "m2@example.org")}}}, [][]int{nil}},
-		{"Canvas", rows("Mueller, Max", "O’Brien, Conor"), []Team{{People: []Person{{Name: "müllermax", Canvas: "5"}}}, {People: []Person{{Name: "obrienconor", Canvas: "6"}}}}, [][]int{{0}, {1}}},
-		{"the column hand_in", []Row{{Who: "a", HandIn: "max mueller"}, {Who: "b", HandIn: "Max Müller"}}, of("Max Müller"), [][]int{{0}, {0}}},
+		{
+			name: "another number",
+			rows: []Row{{Person: known("Max Mueller", "1", "")}},
+			all:  []Team{{People: []Person{known("Max Müller", "2", "")}}},
+			want: [][]int{nil},
+		},
+		{
+			name: "another address",
+			rows: []Row{{Person: known("Max Mueller", "", "m1@example.org")}},
+			all:  []Team{{People: []Person{known("Max Müller", "1", "m2@example.org")}}},
+			want: [][]int{nil},
+		},
+		{
+			name: "Canvas",
+			rows: rows("Mueller, Max", "O’Brien, Conor"),
+			all: []Team{
+				{People: []Person{{Name: "müllermax", Canvas: "5"}}},
+				{People: []Person{{Name: "obrienconor", Canvas: "6"}}},
+			},
+			want: [][]int{{0}, {1}},
+		},
+		{
+			name: "the column hand_in",
+			rows: []Row{{Who: "a", HandIn: "max mueller"}, {Who: "b", HandIn: "Max Müller"}},
+			all:  of("Max Müller"),
+			want: [][]int{{0}, {0}},
+		},
 		{"logins", []Row{{Who: "joana"}, {Who: "an-ali"}}, of("joan.a", "anali"), [][]int{nil, nil}},
 	} {
 		got := Assign(tc.rows, tc.all)
@@ -266,15 +326,62 @@ func TestNumbersInNamesOfFolders(t *testing.T) {
 		want   [][]int
 		moodle string // the participant number of the first row's student
 	}{
-		{"a group whose id is a participant number", []Row{row("Ada Lovelace", "17")}, []Team{folder("Team 1", "17")}, [][]int{nil}, "17"},
-		{"the student", []Row{row("Bob O'Neil", "17")}, []Team{folder("Team 1", "17"), folder("Bob ONeil", "17")}, [][]int{{1}}, "17"},
+		{
+			name:   "a group whose id is a participant number",
+			rows:   []Row{row("Ada Lovelace", "17")},
+			all:    []Team{folder("Team 1", "17")},
+			want:   [][]int{nil},
+			moodle: "17",
+		},
+		{
+			name:   "the student",
+			rows:   []Row{row("Bob O'Neil", "17")},
+			all:    []Team{folder("Team 1", "17"), folder("Bob ONeil", "17")},
+			want:   [][]int{{1}},
+			moodle: "17",
+		},
 		{"last name first", []Row{row("Ada Lovelace", "17")}, []Team{folder("Lovelace Ada", "17")}, [][]int{{0}}, "17"},
-		{"the group before the name", []Row{row("Ada Lovelace", "17")}, []Team{folder("Team 1-Ada Lovelace", "17")}, [][]int{{0}}, "17"},
-		{"a roster without numbers", []Row{row("Ada Lovelace", "")}, []Team{folder("Ada Lovelace", "17")}, [][]int{{0}}, "17"},
-		{"a group that the roster names", []Row{{HandIn: "Team 1", Person: Person{Name: "Ada Lovelace"}}}, []Team{folder("Team 1", "17")}, [][]int{{0}}, ""},
-		{"students of the same name", []Row{row("Kim Lee", "18"), row("Kim Lee", "17")}, []Team{folder("Kim Lee", "17")}, [][]int{nil, {0}}, "18"},
-		{"one who is not on the roster", []Row{row("Kim Lee", "18"), row("Ada", "5")}, []Team{folder("Kim Lee", "17"), folder("Ada", "5")}, [][]int{nil, {1}}, "18"},
-		{"the roster of another assignment", []Row{row("Kim Lee", "18")}, []Team{folder("Kim Lee", "17")}, [][]int{{0}}, "18"},
+		{
+			name:   "the group before the name",
+			rows:   []Row{row("Ada Lovelace", "17")},
+			all:    []Team{folder("Team 1-Ada Lovelace", "17")},
+			want:   [][]int{{0}},
+			moodle: "17",
+		},
+		{
+			name:   "a roster without numbers",
+			rows:   []Row{row("Ada Lovelace", "")},
+			all:    []Team{folder("Ada Lovelace", "17")},
+			want:   [][]int{{0}},
+			moodle: "17",
+		},
+		{
+			name: "a group that the roster names",
+			rows: []Row{{HandIn: "Team 1", Person: Person{Name: "Ada Lovelace"}}},
+			all:  []Team{folder("Team 1", "17")},
+			want: [][]int{{0}},
+		},
+		{
+			name:   "students of the same name",
+			rows:   []Row{row("Kim Lee", "18"), row("Kim Lee", "17")},
+			all:    []Team{folder("Kim Lee", "17")},
+			want:   [][]int{nil, {0}},
+			moodle: "18",
+		},
+		{
+			name:   "one who is not on the roster",
+			rows:   []Row{row("Kim Lee", "18"), row("Ada", "5")},
+			all:    []Team{folder("Kim Lee", "17"), folder("Ada", "5")},
+			want:   [][]int{nil, {1}},
+			moodle: "18",
+		},
+		{
+			name:   "the roster of another assignment",
+			rows:   []Row{row("Kim Lee", "18")},
+			all:    []Team{folder("Kim Lee", "17")},
+			want:   [][]int{{0}},
+			moodle: "18",
+		},
 		{"anonymous grading", []Row{row("", "17")}, []Team{anonymous}, [][]int{{0}}, "17"},
 	} {
 		got := Assign(tc.rows, tc.all)
