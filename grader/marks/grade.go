@@ -3,13 +3,10 @@ package marks
 import (
 	"fmt"
 	"iter"
-	"maps"
 	"slices"
-	"strings"
 
 	"distlabs/grader/handin"
 	"distlabs/grader/people"
-	"distlabs/grader/say"
 )
 
 // gradeSchema is the version of card.json.
@@ -18,18 +15,19 @@ const gradeSchema = 1
 // A Grade is the result of one submission. The file card.json and all pages of a report are
 // made from it.
 type Grade struct {
-	Schema       int              `json:"schema"`
-	Lab          string           `json:"lab"`
-	Student      string           `json:"student"`
-	Points       int              `json:"points"`             // with bonus points, so it can exceed Max
-	Max          int              `json:"max"`                // without bonus points
-	Withheld     int              `json:"withheld,omitempty"` // points that a person must decide about, because the grader could not
-	Files        []string         `json:"files,omitempty"`    // that were graded, by their paths in the submission
-	StandIns     []string         `json:"stand_ins,omitempty"`
-	Deleted      []string         `json:"stubs_left_out,omitempty"`
-	Stubs        []string         `json:"unchanged_stubs,omitempty"` // submitted files that are the same as the stubs
-	AllStubs     bool             `json:"all_stubs,omitempty"`       // all submitted files of the lab itself are
-	ChangedTests []string         `json:"changed_tests,omitempty"`   // files with public tests that the student has changed; only staff may see it
+	Schema   int      `json:"schema"`
+	Lab      string   `json:"lab"`
+	Student  string   `json:"student"`
+	Points   int      `json:"points"`             // with bonus points, so it can exceed Max
+	Max      int      `json:"max"`                // without bonus points
+	Withheld int      `json:"withheld,omitempty"` // points that a person must decide about
+	Files    []string `json:"files,omitempty"`    // that were graded, by their paths in the submission
+	StandIns []string `json:"stand_ins,omitempty"`
+	Deleted  []string `json:"stubs_left_out,omitempty"`
+	Stubs    []string `json:"unchanged_stubs,omitempty"` // submitted files that are the same as the stubs
+	AllStubs bool     `json:"all_stubs,omitempty"`       // all submitted files of the lab itself are
+	// Public test files that the student changed; staff only.
+	ChangedTests []string         `json:"changed_tests,omitempty"`
 	LeftOut      []handin.LeftOut `json:"left_out,omitempty"`
 	Trouble      *Trouble         `json:"trouble,omitempty"` // why nothing was run
 	Broken       string           `json:"broken,omitempty"`  // why the grader could not grade it
@@ -41,16 +39,17 @@ type Grade struct {
 	Ground Ground   `json:"ground,omitempty"`    // whose files of those labs it ran on
 	Other  *Grade   `json:"other,omitempty"`     // the result on the other files, if any; it does not count
 
-	ID        string          `json:"id,omitempty"`        // the grader's identifier of the student
-	Group     []string        `json:"group,omitempty"`     // the students who submitted together, as Gradescope names them
-	Canvas    string          `json:"canvas_id,omitempty"` // the student's number in Canvas, if the submission comes from there
-	People    []people.Person `json:"people,omitempty"`    // the students with their identifiers; only staff may see it
-	Roster    []people.Person `json:"roster,omitempty"`    // the students as the roster names them
-	Keys      []string        `json:"keys,omitempty"`      // other names by which a roster may refer to the submission; only staff may see them
-	Lateness  *Lateness       `json:"lateness,omitempty"`  // nil if nothing is known about it
-	Corrected *Corrected      `json:"corrected,omitempty"` // nil if the student's own files were graded
-	Doubts    []string        `json:"doubts,omitempty"`    // about the time of submission, only for the staff
-	Source    []string        `json:"source,omitempty"`    // which of several submissions was graded, in sentences
+	ID     string          `json:"id,omitempty"`        // the grader's identifier of the student
+	Group  []string        `json:"group,omitempty"`     // the students who submitted together, as in Gradescope
+	Canvas string          `json:"canvas_id,omitempty"` // the student's number, if the submission is from Canvas
+	People []people.Person `json:"people,omitempty"`    // the students with their identifiers; only staff may see it
+	Roster []people.Person `json:"roster,omitempty"`    // the students as the roster names them
+	// Other names that a roster may use for the submission; staff only.
+	Keys      []string   `json:"keys,omitempty"`
+	Lateness  *Lateness  `json:"lateness,omitempty"`  // nil if nothing is known about it
+	Corrected *Corrected `json:"corrected,omitempty"` // nil if the student's own files were graded
+	Doubts    []string   `json:"doubts,omitempty"`    // about the time of submission, only for the staff
+	Source    []string   `json:"source,omitempty"`    // which of several submissions was graded, in sentences
 
 	Mix     string `json:"runs"`    // a description of the runs
 	Sandbox string `json:"sandbox"` // a description of the sandbox
@@ -74,7 +73,7 @@ type PartScore struct {
 	Points   int         `json:"points"`
 	Max      int         `json:"max"`
 	Bonus    bool        `json:"bonus,omitempty"` // its points are bonus points
-	Stubs    bool        `json:"stubs,omitempty"` // the student has not written it: its functions are those of the stubs
+	Stubs    bool        `json:"stubs,omitempty"` // not written: its functions are those of the stubs
 	Withheld int         `json:"withheld,omitempty"`
 	Tests    []TestScore `json:"tests"`
 
@@ -86,22 +85,25 @@ type PartScore struct {
 
 // A TestScore is the score of one test after all its runs.
 type TestScore struct {
-	Test     string       `json:"test"`
-	Verdict  Verdict      `json:"verdict"`
-	Points   int          `json:"points"`
-	Max      int          `json:"max"`
-	Withheld int          `json:"withheld,omitempty"`
-	Runs     int          `json:"runs"`                // that were made
-	Passed   int          `json:"passed"`              // of these
-	Raced    int          `json:"raced,omitempty"`     // of these: failed only by a data race, and count as passed
-	RaceCost int          `json:"race_cost,omitempty"` // the points that the test would lose if they counted as failed
-	Planned  int          `json:"planned"`
-	AtLeast  float64      `json:"at_least,omitempty"` // a lower bound of the share of all seeds that pass, with 95 % confidence; 0 unless all runs were made
-	Policy   string       `json:"policy"`             // what the test earns, in words
-	Remark   string       `json:"remark,omitempty"`   // why runs were not made
-	Tells    Disclosure   `json:"tells,omitempty"`    // what the student may see of the failures
-	Held     bool         `json:"held,omitempty"`     // the student may see the result only after the deadline
-	ByHand   *ByHand      `json:"by_hand,omitempty"`  // nil if the runs decided the points
+	Test     string  `json:"test"`
+	Verdict  Verdict `json:"verdict"`
+	Points   int     `json:"points"`
+	Max      int     `json:"max"`
+	Withheld int     `json:"withheld,omitempty"`
+	Runs     int     `json:"runs"`                // that were made
+	Passed   int     `json:"passed"`              // of these
+	Raced    int     `json:"raced,omitempty"`     // of these: failed only by a data race, and count as passed
+	RaceCost int     `json:"race_cost,omitempty"` // the points that the test would lose if they counted as failed
+	Planned  int     `json:"planned"`
+
+	// AtLeast is a lower bound of the share of all seeds that pass, with 95 % confidence. It is 0 if runs are missing.
+	AtLeast float64 `json:"at_least,omitempty"`
+
+	Policy   string       `json:"policy"`            // what the test earns, in words
+	Remark   string       `json:"remark,omitempty"`  // why runs were not made
+	Tells    Disclosure   `json:"tells,omitempty"`   // what the student may see of the failures
+	Held     bool         `json:"held,omitempty"`    // the student may see the result only after the deadline
+	ByHand   *ByHand      `json:"by_hand,omitempty"` // nil if the runs decided the points
 	Evidence []Evidence   `json:"evidence,omitempty"`
 	Notes    []NotesCount `json:"notes,omitempty"`
 }
@@ -127,67 +129,6 @@ func (e Evidence) Shot() Shot {
 type NotesCount struct {
 	Note
 	Count int `json:"count"`
-}
-
-// A ByHand is a person's decision about the points of a test, and the result that it
-// replaced.
-type ByHand struct {
-	Reason   string  `json:"reason"`
-	By       string  `json:"by"`
-	Was      int     `json:"was"`
-	Withheld int     `json:"withheld,omitempty"`
-	Verdict  Verdict `json:"verdict"`
-	LeftOut  int     `json:"left_out,omitempty"`  // the points of the test, if it no longer counts for anybody; Max is then 0
-	KeepsMax bool    `json:"keeps_max,omitempty"` // it is left out of a part with stated points
-}
-
-// A Corrected describes a grading of corrected files.
-type Corrected struct {
-	Files  []string `json:"files"`
-	Reason string   `json:"reason"`
-	By     string   `json:"by,omitempty"`
-	Cost   int      `json:"cost,omitempty"`   // in points
-	Points int      `json:"points,omitempty"` // that were subtracted, at most those that were earned
-
-	Changed []string `json:"changed,omitempty"` // the lines that differ, after "-" and "+"; earlier versions did not store them
-}
-
-// Says describes the correction without the name of the person.
-func (c *Corrected) Says() string {
-	s := fmt.Sprintf("Graded with a corrected copy of %s: %s.", strings.Join(c.Files, ", "), strings.TrimRight(say.Plain(c.Reason), "."))
-	if c.Points > 0 {
-		s += fmt.Sprintf(" The correction costs %d %s.", c.Points, say.Plural(c.Points, "point"))
-	}
-	return s
-}
-
-// Correct subtracts the points that the correction costs.
-func (g *Grade) Correct(c *Corrected) {
-	c.Points = min(c.Cost, g.Points)
-	g.Corrected, g.Points = c, g.Points-c.Points
-}
-
-// Says describes the decision without the name of the person.
-func (b *ByHand) Says(points, most int) string {
-	if b.LeftOut > 0 && b.KeepsMax {
-		return "decided by hand: the test does not count, and the other tests share the points of its part: " +
-			say.Plain(b.Reason)
-	}
-	if b.LeftOut > 0 {
-		return "decided by hand: the test does not count, and is not part of the maximum: " + say.Plain(b.Reason)
-	}
-	return fmt.Sprintf("decided by hand: %d of %d points instead of %d: %s", points, most, b.Was, say.Plain(b.Reason))
-}
-
-// DecidedByHand returns the number of tests that a person decided about.
-func (g *Grade) DecidedByHand() int {
-	n := 0
-	g.EachTest(func(t TestScore) {
-		if t.ByHand != nil {
-			n++
-		}
-	})
-	return n
 }
 
 // Bonus returns how many of the points are bonus points. A late submission loses these
@@ -306,50 +247,11 @@ func (ts TestScore) Counted() Verdict {
 	return ts.Verdict
 }
 
-// LeftOut reports whether a person decided that the test does not count.
-func (ts *TestScore) LeftOut() bool { return ts.ByHand != nil && ts.ByHand.LeftOut > 0 }
-
 // EachTest calls visit with each test.
 func (g *Grade) EachTest(visit func(TestScore)) {
 	for _, p := range g.Parts {
 		for _, t := range p.Tests {
 			visit(t)
-		}
-	}
-}
-
-// Tried reports whether the student has probably worked on a part. A bonus part without
-// points does not count, unless only bonus parts were graded.
-func (g *Grade) Tried(p PartScore) bool {
-	return p.Points+p.Withheld > 0 || !g.Unwritten(p) && (!p.Bonus || g.Max == 0)
-}
-
-// Unwritten reports whether the student has not begun a part.
-func (g *Grade) Unwritten(p PartScore) bool {
-	return g.Trouble == nil && (p.Stubs || g.AllStubs) && p.Points+p.Withheld == 0
-}
-
-// NotWritten returns the names of the parts that the student has not begun, without bonus parts unless only these were
-// graded.
-func (g *Grade) NotWritten() (parts []string) {
-	for _, p := range g.Parts {
-		if g.Unwritten(p) && (!p.Bonus || g.Max == 0) {
-			parts = append(parts, p.Name)
-		}
-	}
-	return parts
-}
-
-// EachTried calls visit with each test of the parts that the student has tried. It leaves out tests that a person decided
-// about, because their failures no longer explain the points.
-func (g *Grade) EachTried(visit func(TestScore)) {
-	for _, p := range g.Parts {
-		if g.Tried(p) {
-			for _, t := range p.Tests {
-				if t.ByHand == nil {
-					visit(t)
-				}
-			}
 		}
 	}
 }
@@ -368,80 +270,6 @@ func (g *Grade) Failures() iter.Seq2[*TestScore, *Evidence] {
 			}
 		}
 	}
-}
-
-// Causes returns the sorted causes of all failures, each once, without untried bonus parts.
-func (g *Grade) Causes() []string {
-	found := make(map[string]bool)
-	if g.Trouble != nil {
-		found[string(g.Trouble.Cause)] = true
-	}
-	for _, r := range g.Refused() {
-		found[string(r.Cause)] = true
-	}
-	g.EachTried(func(t TestScore) {
-		for _, e := range t.Evidence {
-			found[string(e.Cause)] = true
-		}
-	})
-	return slices.Sorted(maps.Keys(found))
-}
-
-// A Finding is the name of a problem in a submission.
-type Finding struct {
-	What    string
-	Verdict Verdict // Fail; Broken for the grader's fault; Skipped for a note, which costs no points
-}
-
-// Found returns the rules that the submission broke, other problems and notes, each once. It
-// returns only the first few, and leaves out untried bonus parts.
-func (g *Grade) Found() []Finding {
-	const most = 4
-	var all []Finding
-	add := func(what string, v Verdict) {
-		if f := (Finding{what, v}); !slices.Contains(all, f) {
-			all = append(all, f)
-		}
-	}
-	if g.Trouble != nil {
-		add(string(g.Trouble.Cause), Fail)
-	}
-	if g.Broken != "" {
-		add(string(CauseGrader), Broken)
-	}
-	for _, r := range g.Refused() {
-		add(r.Short(), Fail)
-	}
-	if len(g.ChangedTests) > 0 {
-		add("changed public tests", Skipped)
-	}
-	if g.AllStubs {
-		add("unchanged stubs", Fail)
-		return all
-	}
-	if parts := g.NotWritten(); parts != nil {
-		add("not written: "+strings.Join(parts, ", "), Skipped)
-	}
-	g.EachTried(func(t TestScore) {
-		for _, e := range t.Evidence {
-			if e.Cause.Ours() {
-				add(e.Rule, Broken)
-			} else {
-				add(e.Rule, Fail)
-			}
-		}
-	})
-	g.EachTried(func(t TestScore) {
-		for _, n := range t.Notes {
-			if !slices.Contains(all, Finding{n.Rule, Fail}) {
-				add("note: "+n.Rule, Skipped)
-			}
-		}
-	})
-	if more := len(all) - most; more > 0 {
-		all = append(all[:most], Finding{fmt.Sprintf("%d more", more), Skipped})
-	}
-	return all
 }
 
 // Complete reports whether the submission has all points that are not bonus points, also after deductions.
@@ -473,7 +301,8 @@ func (g *Grade) WasRun(part string) bool {
 func (g *Grade) Fits(lab *Lab) bool {
 	return slices.EqualFunc(g.Parts, lab.Parts, func(p PartScore, part Part) bool {
 		return p.Name == part.Name && slices.EqualFunc(p.Tests, part.Tests, func(t TestScore, test Test) bool {
-			return t.Test == test.Name && (t.Max == test.Points || t.LeftOut() && t.ByHand.LeftOut == test.Points)
+			samePoints := t.Max == test.Points || t.LeftOut() && t.ByHand.LeftOut == test.Points
+			return t.Test == test.Name && samePoints
 		})
 	})
 }
@@ -512,7 +341,10 @@ func (g *Grade) BreakAll(why string) {
 		p := &g.Parts[i]
 		for j := range p.Tests {
 			t := &p.Tests[j]
-			t.Verdict, t.Points, t.RaceCost, t.Remark = Broken, 0, 0, "the grader could not decide: "+why
+			t.Verdict = Broken
+			t.Points = 0
+			t.RaceCost = 0
+			t.Remark = "the grader could not decide: " + why
 			t.withhold(t.Max)
 		}
 	}

@@ -1,0 +1,283 @@
+package handin
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"distlabs/grader/disk"
+	"distlabs/grader/people"
+	"distlabs/grader/say"
+)
+
+// This file reads deadlines and times of submission from the list of extensions and from the roster.
+
+// An entry has the times in a row of a list.
+type entry struct {
+	people.Row
+	file     string
+	until    time.Time // zero if the row has no deadline, or an additional time
+	more     *longer
+	handedIn time.Time
+}
+
+func (e entry) line() string { return fmt.Sprintf("%s, line %d", e.file, e.Line) }
+
+func (e entry) String() string { return fmt.Sprintf("%s: %s", e.line(), e.Row) }
+
+// fail returns an error about the row.
+func (e entry) fail(err error) error { return fmt.Errorf("%s, %s: %w", e.line(), e.Row, err) }
+
+// useList applies the list of extensions.
+func (d *dating) useList() error {
+	file := d.dates.Extensions
+	list, err := people.Read(file)
+	if err != nil {
+		return err
+	}
+	if !list.Deadlines {
+		return fmt.Errorf("%s has neither a column deadline nor a column handed in", file)
+	}
+	if disk.Same(d.roster, file) {
+		return nil // useRoster reads the same cells
+	}
+	d.Unknown = slices.Clone(list.Skipped)
+	d.Unused = slices.Clone(list.Unused)
+	if list.Worksheet != nil {
+		d.Unused = append(d.Unused, file+": Moodle's extensions, times and grades, because it is not the roster")
+	}
+	index := people.NewIndex(d.students)
+	order := orderOf(list.Rows)
+	for _, row := range list.Rows {
+		e := entry{Row: row, file: file}
+		if err := d.readDeadline(&e, order); err != nil {
+			return err
+		}
+		if row.Deadline == "" {
+			if e.until, err = d.dueIn(row); err != nil {
+				return e.fail(err)
+			}
+		}
+		if row.HandedIn != "" {
+			if e.handedIn, err = order.parse(row.HandedIn, d.zone); err != nil {
+				return e.fail(err)
+			}
+		}
+		if err := d.useEntry(e, index.Find(row)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// useEntry applies a row of the list of extensions to the students whom it fits.
+func (d *dating) useEntry(e entry, found []int) error {
+	if len(found) == 0 {
+		d.Unknown = append(d.Unknown, fmt.Sprintf("%s fits no submission", e))
+		return nil
+	}
+	if len(found) > 1 && !e.IsIn(d.students, found) {
+		var names []string
+		for _, i := range found {
+			names = append(names, say.Plain(d.students[i].String()))
+			if i >= len(d.handIns) {
+				d.Of[i].Open = fmt.Sprintf("%s fits several students", e)
+			}
+		}
+		d.Uncertain = append(d.Uncertain, fmt.Sprintf("%s fits several students, so none of them has the extension: "+
+			"%s; add a student number or an e-mail address", e, strings.Join(names, "; ")))
+		return nil
+	}
+	for _, i := range found {
+		switch none := d.students[i].None; {
+		case none == "" || len(found) > 1: // the student may be in several submissions
+		case none == people.NothingSubmitted:
+			d.Unknown = append(d.Unknown, fmt.Sprintf("%s has submitted nothing", e))
+		default:
+			d.Uncertain = append(d.Uncertain, fmt.Sprintf("%s has no extension yet: %s", e, none))
+		}
+		if e.more != nil || !e.until.IsZero() {
+			_, at := e.Student(d.students[i])
+			if at >= len(d.students[i].Rows) {
+				at = -1 // the row names the group
+			}
+			if err := d.useDeadline(e, people.Member{Of: i, At: at}); err != nil {
+				return err
+			}
+		}
+		if !e.handedIn.IsZero() {
+			d.useTime(e, i)
+		}
+	}
+	return nil
+}
+
+// useRoster applies the columns deadline and handed in of the roster.
+func (d *dating) useRoster() error {
+	var all []people.Row
+	for e := range d.rows {
+		all = append(all, e.Row)
+	}
+	order := orderOf(all)
+	for e, student := range d.rows {
+		if e.Deadline == "" {
+			continue
+		}
+		if line := d.listedIn(student); line != "" {
+			d.unused(e, "the deadline", line+" has one")
+			continue
+		}
+		if err := d.readDeadline(&e, order); err != nil {
+			return err
+		}
+		if err := d.useDeadline(e, student); err != nil {
+			return err
+		}
+	}
+	for e, student := range d.rows {
+		if e.HandedIn == "" {
+			continue
+		}
+		var err error
+		if e.handedIn, err = order.parse(e.HandedIn, d.zone); err != nil {
+			if d.matters(student.Of) {
+				return e.fail(err)
+			}
+			d.unused(e, "the time of submission", err.Error())
+			continue
+		}
+		if d.students[student.Of].None != "" {
+			d.unused(e, "the time of submission", "no submission was found")
+		}
+		d.useTime(e, student.Of)
+	}
+	return nil
+}
+
+// rows yields the rows of the roster, with their students.
+func (d *dating) rows(yield func(entry, people.Member) bool) {
+	for i, s := range d.students {
+		for at, row := range s.Rows {
+			if !yield(entry{Row: row, file: d.roster}, people.Member{Of: i, At: at}) {
+				return
+			}
+		}
+	}
+}
+
+// orderOf returns the order of day and month in the rows of a list.
+func orderOf(rows []people.Row) dateOrder {
+	var cells []string
+	for _, row := range rows {
+		cells = append(cells, row.Deadline, row.HandedIn)
+	}
+	return orderIn(cells)
+}
+
+// readDeadline reads the deadline in a row.
+func (d *dating) readDeadline(e *entry, order dateOrder) (err error) {
+	if more, notLonger := parseLonger(e.Deadline); notLonger == nil {
+		e.more = &more
+	} else if e.Deadline != "" {
+		e.until, err = order.parse(e.Deadline, d.zone)
+	}
+	if err != nil {
+		return e.fail(err)
+	}
+	until := e.until
+	if e.more != nil && !d.deadline.IsZero() {
+		until = e.more.after(d.deadline, d.zone)
+	}
+	if until.After(d.dates.last) { // also if the row fits nobody
+		d.dates.last = until
+	}
+	return d.checkLater(*e, until, d.deadline)
+}
+
+// checkLater returns an error if an extension ends before the deadline, because its date must be wrong.
+func (d *dating) checkLater(e entry, until, deadline time.Time) error {
+	if until.IsZero() || !until.Before(deadline.Truncate(time.Minute)) {
+		return nil
+	}
+	return e.fail(fmt.Errorf("the extension ends at %s, before the deadline, %s; correct the date, or remove the line",
+		say.Time(until.In(d.zone)), say.Time(deadline.In(d.zone))))
+}
+
+// useDeadline gives a student the deadline in a row.
+func (d *dating) useDeadline(e entry, student people.Member) error {
+	i, until := student.Of, e.until
+	if line := d.listed[student]; line != "" {
+		d.unused(e, "the earlier one of two deadlines", line+" has one, too")
+	}
+	d.listed[student] = e.line()
+	if e.more != nil && d.general[i].IsZero() {
+		why := fmt.Sprintf("%s has %s more, but there is no deadline; use -deadline", e, e.Deadline)
+		d.Of[i].Open = why
+		if i < len(d.handIns) {
+			d.Uncertain = append(d.Uncertain, why)
+		}
+		return nil
+	}
+	if e.more != nil {
+		until = e.more.after(d.general[i], d.zone)
+	}
+	d.extend(i, until, e.line())
+	return d.checkLater(e, until, d.general[i])
+}
+
+// listedIn returns the line that has set the deadline of a student, or "".
+func (d *dating) listedIn(student people.Member) string {
+	return cmp.Or(d.listed[student], d.listed[people.Member{Of: student.Of, At: -1}])
+}
+
+// useTime gives a submission the time in a row. For a group, the last time in a list counts.
+func (d *dating) useTime(e entry, i int) {
+	d.Of[i].HandedIn = true
+	other, twice := d.timed[i]
+	switch {
+	case i >= len(d.handIns):
+		return
+	case twice && other.file != e.file:
+		d.unused(e, "the time of submission", other.file+" has one")
+		return
+	case twice && !other.handedIn.Equal(e.handedIn):
+		d.unused(e, "the earlier one of two times of submission", other.line()+" has one, too")
+	}
+	if !twice || e.handedIn.After(other.handedIn) {
+		d.handIns[i].At = e.handedIn
+		d.timed[i] = e
+	}
+}
+
+// matters reports whether the time of a submission is needed from the roster.
+func (d *dating) matters(i int) bool {
+	return i < len(d.handIns) && !d.Of[i].At.IsZero() && cmp.Or(d.timed[i].file, d.roster) == d.roster
+}
+
+// doubtTime marks the time of a submission as uncertain if its row leaves open how late it is.
+func doubtTime(h *HandIn, e entry) {
+	if h.Deadline.IsZero() {
+		return
+	}
+	if h.At.Before(h.Deadline.AddDate(-1, 0, 0)) {
+		h.Doubts = append(h.Doubts, fmt.Sprintf("%s: %q is read as %s, more than a year before the deadline. "+
+			"Write it as 2026-11-30T23:59", e.line(), e.HandedIn, say.Time(h.At)))
+	}
+	if strings.Contains(e.HandedIn, ":") {
+		return
+	}
+	year, month, day := e.handedIn.Date()
+	earliest := *h
+	earliest.At = time.Date(year, month, day, 0, 0, 0, 0, e.handedIn.Location())
+	if earliest.DaysLate() != h.DaysLate() {
+		h.Earliest = earliest.At
+		h.Unsure = fmt.Sprintf("%s: %q has no time of day", e.line(), e.HandedIn)
+		h.Doubts = append(h.Doubts, h.Unsure+", so it is not certain how late the submission is. Add the time")
+	}
+}
+
+func (d *dating) unused(e entry, what, why string) {
+	d.Unused = append(d.Unused, fmt.Sprintf("%s: %s of %s, because %s", e.line(), what, e.Row, why))
+}

@@ -1,0 +1,119 @@
+package marks
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+)
+
+// A Finding is the name of a problem in a submission.
+type Finding struct {
+	What    string
+	Verdict Verdict // Fail; Broken for the grader's fault; Skipped for a note, which costs no points
+}
+
+// Found returns the rules that the submission broke, other problems and notes, each once. It
+// returns only the first few, and leaves out untried bonus parts.
+func (g *Grade) Found() []Finding {
+	const most = 4
+	var all []Finding
+	add := func(what string, v Verdict) {
+		if f := (Finding{what, v}); !slices.Contains(all, f) {
+			all = append(all, f)
+		}
+	}
+	if g.Trouble != nil {
+		add(string(g.Trouble.Cause), Fail)
+	}
+	if g.Broken != "" {
+		add(string(CauseGrader), Broken)
+	}
+	for _, r := range g.Refused() {
+		add(r.Short(), Fail)
+	}
+	if len(g.ChangedTests) > 0 {
+		add("changed public tests", Skipped)
+	}
+	if g.AllStubs {
+		add("unchanged stubs", Fail)
+		return all
+	}
+	if parts := g.NotWritten(); parts != nil {
+		add("not written: "+strings.Join(parts, ", "), Skipped)
+	}
+	g.EachTried(func(t TestScore) {
+		for _, e := range t.Evidence {
+			if e.Cause.Ours() {
+				add(e.Rule, Broken)
+			} else {
+				add(e.Rule, Fail)
+			}
+		}
+	})
+	g.EachTried(func(t TestScore) {
+		for _, n := range t.Notes {
+			if !slices.Contains(all, Finding{n.Rule, Fail}) {
+				add("note: "+n.Rule, Skipped)
+			}
+		}
+	})
+	if more := len(all) - most; more > 0 {
+		all = append(all[:most], Finding{fmt.Sprintf("%d more", more), Skipped})
+	}
+	return all
+}
+
+// Causes returns the sorted causes of all failures, each once, without untried bonus parts.
+func (g *Grade) Causes() []string {
+	found := make(map[string]bool)
+	if g.Trouble != nil {
+		found[string(g.Trouble.Cause)] = true
+	}
+	for _, r := range g.Refused() {
+		found[string(r.Cause)] = true
+	}
+	g.EachTried(func(t TestScore) {
+		for _, e := range t.Evidence {
+			found[string(e.Cause)] = true
+		}
+	})
+	return slices.Sorted(maps.Keys(found))
+}
+
+// Tried reports whether the student has probably worked on a part. A bonus part without
+// points does not count, unless only bonus parts were graded.
+func (g *Grade) Tried(p PartScore) bool {
+	required := !p.Bonus || g.Max == 0
+	return p.Points+p.Withheld > 0 || required && !g.Unwritten(p)
+}
+
+// Unwritten reports whether the student has not begun a part.
+func (g *Grade) Unwritten(p PartScore) bool {
+	return g.Trouble == nil && (p.Stubs || g.AllStubs) && p.Points+p.Withheld == 0
+}
+
+// NotWritten returns the names of the parts that the student has not begun, without bonus parts unless only these were
+// graded.
+func (g *Grade) NotWritten() (parts []string) {
+	for _, p := range g.Parts {
+		if g.Unwritten(p) && (!p.Bonus || g.Max == 0) {
+			parts = append(parts, p.Name)
+		}
+	}
+	return parts
+}
+
+// EachTried calls visit with each test of the parts that the student has tried. It leaves out tests that a person
+// decided about, because their failures no longer explain the points.
+func (g *Grade) EachTried(visit func(TestScore)) {
+	for _, p := range g.Parts {
+		if g.Tried(p) {
+			for _, t := range p.Tests {
+				if t.ByHand == nil {
+					visit(t)
+				}
+			}
+		}
+	}
+}
