@@ -29,14 +29,53 @@ type openCase struct {
 
 // Questions returns what needs a decision, the most urgent first.
 func (v *ClassView) Questions() []*question {
-	all := []*question{v.failedReference(), v.withheldPoints(), v.uncertainMatches()}
+	r := v.Report
+	all := []*question{
+		v.failedReference(),
+		withCount("submission", &question{
+			Title:   "Points are withheld",
+			Advice:  "The grader could not decide. Set the points of each test, or run these tests again:",
+			Command: r.gradeCommand("-broken-again"),
+			Status:  "withheld",
+			Cases:   v.withheldPoints(),
+		}),
+		withCount("student", &question{
+			Title: "The submission is uncertain",
+			Advice: "Name the submission of each of these students in the column hand_in of the roster, " +
+				"and grade again:",
+			Command: r.gradeCommand("-roster FILE"),
+			Cases:   v.uncertainMatches(),
+		}),
+	}
 	all = append(all, v.omittedRows()...)
-	all = append(all, v.lateSubmissions(), v.uncertainTimes(), v.withoutEffect())
+	all = append(all,
+		withCount("submission", &question{
+			Title: "Late",
+			Advice: "For an extension, add the student to a list with the columns student and deadline, " +
+				"and grade again:",
+			Command: r.gradeCommand("-extensions FILE"),
+			Status:  "late",
+			Cases:   v.lateSubmissions(),
+		}),
+		withCount("submission", &question{
+			Title: "The time of submission is uncertain",
+			Advice: "To set the time, add the student to a list with the columns student and handed in, " +
+				"and grade again:",
+			Command: r.gradeCommand("-extensions FILE"),
+			Cases:   v.uncertainTimes(),
+		}),
+		withCount("case", &question{
+			Title:   "Without an effect",
+			Advice:  "These decisions or cells of the roster were not used. Correct the cause, and grade again:",
+			Command: r.gradeCommand(""),
+			Cases:   v.withoutEffect(),
+		}),
+	)
 	return slices.DeleteFunc(all, func(q *question) bool { return q == nil })
 }
 
-// counted returns the question with the number of its cases in the title, or nil if it has none.
-func (q *question) counted(noun string) *question {
+// withCount adds the number of cases to the title of q and returns it. It returns nil if q has no cases.
+func withCount(noun string, q *question) *question {
 	if len(q.Cases) == 0 {
 		return nil
 	}
@@ -84,13 +123,7 @@ func (v *ClassView) failedReference() *question {
 	return q
 }
 
-func (v *ClassView) withheldPoints() *question {
-	q := &question{
-		Title:   "Points are withheld",
-		Advice:  "The grader could not decide. Set the points of each test, or make these runs again:",
-		Command: v.Report.gradeCommand("-broken-again"),
-		Status:  "withheld",
-	}
+func (v *ClassView) withheldPoints() (cases []openCase) {
 	for _, g := range v.Grades {
 		if g.Withheld == 0 {
 			continue
@@ -112,30 +145,25 @@ func (v *ClassView) withheldPoints() *question {
 		for _, test := range tests {
 			c.Commands = append(c.Commands, v.Report.overrideTest(say.Quote(g.Slug), test, "POINTS"))
 		}
-		q.Cases = append(q.Cases, c)
+		cases = append(cases, c)
 	}
-	return q.counted("submission")
+	return cases
 }
 
-func (v *ClassView) uncertainMatches() *question {
-	q := &question{
-		Title:   "The submission is uncertain",
-		Advice:  "Name the submission of each of these students in the column hand_in of the roster, and grade again:",
-		Command: v.Report.gradeCommand("-roster FILE"),
-	}
+func (v *ClassView) uncertainMatches() (cases []openCase) {
 	for _, a := range v.Unclear {
-		q.Cases = append(q.Cases, openCase{Student: a.Student, Text: a.Why})
+		cases = append(cases, openCase{Student: a.Student, Text: a.Why})
 	}
 	if roster := v.Report.Roster; roster != nil {
 		places, _ := roster.Places(teamsOf(v.Grades))
 		for _, p := range places {
 			if p.Of >= 0 && p.Similar != "" {
 				text := fmt.Sprintf("got the points of %s, whose name is only similar", p.Similar)
-				q.Cases = append(q.Cases, openCase{Student: p.Student, Slug: v.Grades[p.Of].Slug, Text: text})
+				cases = append(cases, openCase{Student: p.Student, Slug: v.Grades[p.Of].Slug, Text: text})
 			}
 		}
 	}
-	return q.counted("student")
+	return cases
 }
 
 // flagFor has the flags that the advice for a cause needs, if it is to grade again.
@@ -166,51 +194,35 @@ func (v *ClassView) omittedRows() []*question {
 		all[i].Cases = append(all[i].Cases, c)
 	}
 	for _, q := range all {
-		q.counted("student")
+		withCount("student", q)
 	}
 	return all
 }
 
-func (v *ClassView) lateSubmissions() *question {
-	q := &question{
-		Title:   "Late",
-		Advice:  "For an extension, add the student to a list with the columns student and deadline, and grade again:",
-		Command: v.Report.gradeCommand("-extensions FILE"),
-		Status:  "late",
-	}
+func (v *ClassView) lateSubmissions() (cases []openCase) {
 	for _, g := range v.Grades {
 		if isLate(g) {
-			q.Cases = append(q.Cases, caseOf(g, g.Lateness.Says+g.Lateness.Taken()))
+			cases = append(cases, caseOf(g, g.Lateness.Says+g.Lateness.Taken()))
 		}
 	}
-	return q.counted("submission")
+	return cases
 }
 
-func (v *ClassView) uncertainTimes() *question {
-	q := &question{
-		Title:   "The time of submission is uncertain",
-		Advice:  "To set the time, add the student to a list with the columns student and handed in, and grade again:",
-		Command: v.Report.gradeCommand("-extensions FILE"),
-	}
+func (v *ClassView) uncertainTimes() (cases []openCase) {
 	for _, g := range v.Grades {
 		switch {
 		case len(g.Doubts) > 0:
-			q.Cases = append(q.Cases, caseOf(g, strings.Join(g.Doubts, " ")))
+			cases = append(cases, caseOf(g, strings.Join(g.Doubts, " ")))
 		case untimed(g):
-			q.Cases = append(q.Cases, caseOf(g, "The time is not known, so it has lost no points."))
+			cases = append(cases, caseOf(g, "The time is not known, so it has lost no points."))
 		}
 	}
-	return q.counted("submission")
+	return cases
 }
 
-func (v *ClassView) withoutEffect() *question {
-	q := &question{
-		Title:   "Without an effect",
-		Advice:  "These decisions or cells of the roster were not used. Correct the cause, and grade again:",
-		Command: v.Report.gradeCommand(""),
-	}
+func (v *ClassView) withoutEffect() (cases []openCase) {
 	for _, sentence := range v.Report.outdated {
-		q.Cases = append(q.Cases, openCase{Text: sentence})
+		cases = append(cases, openCase{Text: sentence})
 	}
-	return q.counted("case")
+	return cases
 }
