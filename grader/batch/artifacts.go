@@ -18,10 +18,13 @@ import (
 // its first failure violates a rule of the lab, it adds a short run (short.go). It drops the
 // files of this failure if an earlier run of the test failed in the same way, because the
 // report shows only the first.
-func (w *work) keepArtifacts(ctx context.Context, run marks.Run, o *marks.Outcome, earlier map[int]marks.Outcome) error {
+func (w *work) keepArtifacts(ctx context.Context, run marks.Run, o *marks.Outcome,
+	earlier map[int]marks.Outcome) error {
 	shown := false
 	for _, run := range earlier {
-		shown = shown || len(o.Failures) > 0 && len(run.Failures) > 0 && o.Failures[0].Like(run.Failures[0])
+		if len(o.Failures) > 0 && len(run.Failures) > 0 && o.Failures[0].Like(run.Failures[0]) {
+			shown = true
+		}
 	}
 	for i := range o.Failures {
 		f := &o.Failures[i]
@@ -31,7 +34,8 @@ func (w *work) keepArtifacts(ctx context.Context, run marks.Run, o *marks.Outcom
 			}
 		}
 		trace, files := f.Trace, f.Files
-		f.Trace, f.Files = "", nil
+		f.Trace = ""
+		f.Files = nil
 		if shown && i == 0 {
 			continue
 		}
@@ -75,7 +79,8 @@ func fetchArtifacts(ctx context.Context, s *store.Store, grade *marks.Grade, dir
 		if err != nil {
 			return "", err
 		}
-		return filepath.Join(dir, digest, base), disk.WriteAll(filepath.Join(dir, digest), map[string][]byte{base: data})
+		err = disk.WriteAll(filepath.Join(dir, digest), map[string][]byte{base: data})
+		return filepath.Join(dir, digest, base), err
 	}
 	for ; grade != nil; grade = grade.Other {
 		for _, e := range grade.Failures() {

@@ -25,7 +25,8 @@ type prepared struct {
 
 // prepare vets a submission, creates its task, and builds the binaries that the task
 // needs. If the submission could not be read completely, err is the reason.
-func (g *Grading) prepare(ctx context.Context, on marks.Ground, sub *handin.Submission, err error, scratch string) *prepared {
+func (g *Grading) prepare(ctx context.Context, on marks.Ground,
+	sub *handin.Submission, err error, scratch string) *prepared {
 	p := &prepared{on: on, sub: sub, err: err}
 	lab := g.Lab // with the labs whose files are the student's
 	if on == marks.Reference {
@@ -124,7 +125,8 @@ func (g *Grading) findBinaries(ctx context.Context, t *Task) (bool, error) {
 			return false, err
 		}
 	}
-	t.Plain, t.Race = before.Plain, before.Race
+	t.Plain = before.Plain
+	t.Race = before.Race
 	return true, nil
 }
 
@@ -139,7 +141,9 @@ func (g *Grading) build(ctx context.Context, p *prepared, lab *marks.Lab, scratc
 	suite, err := g.suite(ctx, p.sub, lab, scratch, g.kinds()...)
 	if with, failed := g.sources(); failed == nil {
 		if path := with.changed(); path != "" {
-			err := fmt.Errorf("%s was changed while submissions were built with it. Do not change the course during a grading; the same command makes the affected runs again", g.Course.Shorten(path))
+			err := fmt.Errorf("%s was changed while submissions were built with it. "+
+				"Do not change the course during a grading; the same command reruns the affected tests",
+				g.Course.Shorten(path))
 			g.stop(err)
 			return nil, err
 		}
@@ -168,7 +172,8 @@ func (g *Grading) buildStubs(ctx context.Context, on marks.Ground) (err error) {
 }
 
 // suite builds binaries of the hidden suite.
-func (g *Grading) suite(ctx context.Context, sub *handin.Submission, lab *marks.Lab, dir string, kinds ...bool) (*trial.Suite, error) {
+func (g *Grading) suite(ctx context.Context, sub *handin.Submission, lab *marks.Lab,
+	dir string, kinds ...bool) (*trial.Suite, error) {
 	suite, err := g.Course.Build(g.Lab, sub, g.Lab.Hidden(), dir)
 	if err != nil {
 		return nil, err

@@ -9,10 +9,10 @@
 //
 // Before the first submission, it checks that nobody has solved the stubs of the course (stubs.go).
 //
-// A [Runner] makes the runs. It is in the same process or, with a database server, in worker
+// A [Runner] runs the tests. It is in the same process or, with a database server, in worker
 // processes on any number of computers:
 //
-//	do             runner.go     makes the runs of a chunk, and records each outcome
+//	do             runner.go     runs the tests of a chunk, and records each outcome
 //	keepArtifacts  artifacts.go  stores the files of a failed run
 //	shorten        short.go      searches for a short run that violates the same rule
 //	continueTask   runner.go     adds the runs to the queue that are possible now

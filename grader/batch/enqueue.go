@@ -40,7 +40,9 @@ func (g *Grading) Enqueue(ctx context.Context, from []handin.HandIn) (*Queued, e
 			g.Progress.Done(1)
 			mu.Lock()
 			defer mu.Unlock()
-			all.Left, all.Made, all.Nothing = all.Left+q.Left, all.Made+q.Made, all.Nothing+q.Nothing
+			all.Left += q.Left
+			all.Made += q.Made
+			all.Nothing += q.Nothing
 			all.Faults = append(all.Faults, q.Faults...)
 			return err
 		})
@@ -80,7 +82,8 @@ func (g *Grading) enqueueOne(ctx context.Context, h handin.HandIn, scratch strin
 		if err != nil {
 			return q, err
 		}
-		q.Left, q.Made = q.Left+now.Left, q.Made+t.planned()-now.Left
+		q.Left += now.Left
+		q.Made += t.planned() - now.Left
 		if err := g.queue.Add(ctx, now.Chunks); err != nil || !now.continues(t) {
 			return q, err
 		}

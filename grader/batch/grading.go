@@ -36,9 +36,9 @@ type Grading struct {
 
 	Store     *store.Store // nil: a file in Scratch
 	Batch     string       // the name of the batch in the store
-	Elsewhere bool         // workers make the runs, and this process makes none
+	Elsewhere bool         // workers run the tests, and this process runs none
 
-	BrokenAgain bool // make the runs again whose outcome could not be determined
+	BrokenAgain bool // repeat the runs whose outcome could not be determined
 
 	// SoFar, if not nil, receives the current result of a submission every few seconds.
 	// Such a grading may have a time limit, which is the deadline of its context; see credit.
@@ -57,7 +57,8 @@ type Grading struct {
 
 // Grade grades submissions and calls done with each result, one at a time. If ctx ends
 // before, the missing tests are Skipped. The results are in the order of the submissions.
-func (g *Grading) Grade(ctx context.Context, from []handin.HandIn, done func(*marks.Grade) error) ([]*marks.Grade, error) {
+func (g *Grading) Grade(ctx context.Context, from []handin.HandIn,
+	done func(*marks.Grade) error) ([]*marks.Grade, error) {
 	outer := ctx
 	ctx, end, err := g.begin(ctx)
 	if err != nil {
@@ -80,7 +81,8 @@ func (g *Grading) Grade(ctx context.Context, from []handin.HandIn, done func(*ma
 			if ctx.Err() != nil && outer.Err() == nil {
 				return nil // the grading failed, and this result is incomplete
 			}
-			if err := fetchArtifacts(context.WithoutCancel(ctx), g.Store, grade, filepath.Join(s.scratch, "left")); err != nil {
+			left := filepath.Join(s.scratch, "left")
+			if err := fetchArtifacts(context.WithoutCancel(ctx), g.Store, grade, left); err != nil {
 				return err
 			}
 			if err := done(grade); err != nil {
@@ -97,12 +99,13 @@ func (g *Grading) Grade(ctx context.Context, from []handin.HandIn, done func(*ma
 	g.Progress.End()
 	err = errors.Join(err, end())
 	if err != nil && g.Store != nil && !g.Store.Answers() {
-		err = fmt.Errorf("the database does not answer any more; it has kept all recorded runs, and the same command continues there: %w", err)
+		err = fmt.Errorf("the database does not answer any more; it has kept all recorded runs, "+
+			"and the same command continues there: %w", err)
 	}
 	return grades, err
 }
 
-// begin opens the store if necessary, and starts a Runner if this process makes the runs.
+// begin opens the store if necessary, and starts a Runner if this process runs the tests.
 // The returned context also ends if one of them fails. The caller must call end, which
 // returns that error.
 func (g *Grading) begin(ctx context.Context) (inner context.Context, end func() error, err error) {
@@ -110,7 +113,8 @@ func (g *Grading) begin(ctx context.Context) (inner context.Context, end func() 
 	ctx, g.stop = context.WithCancelCause(ctx)
 	own := g.Store == nil
 	if own {
-		if g.Store, err = store.Open(context.WithoutCancel(ctx), filepath.Join(g.Scratch, "grader.db"), store.Work); err != nil {
+		file := filepath.Join(g.Scratch, "grader.db")
+		if g.Store, err = store.Open(context.WithoutCancel(ctx), file, store.Work); err != nil {
 			return nil, nil, err
 		}
 	}
@@ -203,7 +207,8 @@ func (s *submission) grade(ctx context.Context) *marks.Grade {
 	first, stop := s.firstContext(ctx)
 	defer stop()
 	grade := s.gradeOn(first, marks.Own, sub, err)
-	if s.usesReference(sub) && s.Lab.Counts.NeedsReference(grade) && grade.Broken == "" && ctx.Err() == nil {
+	needsReference := s.usesReference(sub) && s.Lab.Counts.NeedsReference(grade)
+	if needsReference && grade.Broken == "" && ctx.Err() == nil {
 		if first.Err() != nil { // the missing runs of the first are no longer needed
 			if err := s.Store.Begin(context.WithoutCancel(ctx), s.Batch); err != nil {
 				s.stop(err)
@@ -247,7 +252,8 @@ func (g *Grading) score(p *prepared, results marks.Results) *marks.Grade {
 	var trouble *marks.Trouble
 	errors.As(p.err, &trouble)
 	grade := marks.Score(g.Lab, p.sub, g.Plan, p.warnings, results, trouble)
-	grade.Sandbox, grade.Harness = sandbox.InWords(g.Course.Sandbox), g.Course.Harness
+	grade.Sandbox = sandbox.InWords(g.Course.Sandbox)
+	grade.Harness = g.Course.Harness
 	grade.Go = p.version
 	grade.Code = make(map[string][]byte)
 	for name, path := range p.sub.Paths {
@@ -269,7 +275,8 @@ func (g *Grading) score(p *prepared, results marks.Results) *marks.Grade {
 		grade.Parts[i].Stubs = slices.Contains(unwritten, grade.Parts[i].Name)
 	}
 	if len(g.Lab.On) > 0 {
-		grade.Ground, grade.On = p.on, g.Lab.On
+		grade.Ground = p.on
+		grade.On = g.Lab.On
 	}
 	return grade
 }
@@ -290,10 +297,17 @@ func (s *submission) reportSoFar(p *prepared, results marks.Results) {
 func (s *submission) describe(grade *marks.Grade) *marks.Grade {
 	h := s.from
 	grade.Doubts = h.Doubts
-	grade.Source, grade.ID, grade.Canvas, grade.Group, grade.People, grade.Keys = h.Notes, h.ID, h.Canvas, h.Group, h.People, h.Keys
+	grade.Source = h.Notes
+	grade.ID = h.ID
+	grade.Canvas = h.Canvas
+	grade.Group = h.Group
+	grade.People = h.People
+	grade.Keys = h.Keys
 	for each := grade; each != nil; each = each.Other {
 		each.BeLate(s.Lab.Late.Lateness(h))
-		each.HandIn, each.Exported, each.Commit = h.Path, len(h.Inside) > 0, h.Revision.Name
+		each.HandIn = h.Path
+		each.Exported = len(h.Inside) > 0
+		each.Commit = h.Revision.Name
 	}
 	return grade
 }
@@ -302,7 +316,8 @@ func (s *submission) describe(grade *marks.Grade) *marks.Grade {
 func (g *Grading) ranIn(ctx context.Context, t *Task) (string, error) {
 	built := sandbox.InWords(g.Course.Sandbox)
 	ran, err := g.Store.Sandboxes(context.WithoutCancel(ctx), t.Suite)
-	if err != nil || len(ran) == 0 || len(ran) == 1 && ran[0] == built {
+	onlyThis := len(ran) == 1 && ran[0] == built
+	if err != nil || len(ran) == 0 || onlyThis {
 		return built, err
 	}
 	return fmt.Sprintf("built: %s; run: %s", built, strings.Join(ran, ", ")), nil

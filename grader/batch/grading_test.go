@@ -18,7 +18,8 @@ import (
 func lateSubmission(t *testing.T) *submission {
 	course := trialtest.CopyOfToy(t)
 	lab := course.Labs[1]
-	lab.Late, lab.Counts = marks.Late{PerDay: 1}, marks.Better
+	lab.Late = marks.Late{PerDay: 1}
+	lab.Counts = marks.Better
 	deadline := time.Date(2026, 11, 20, 23, 59, 0, 0, time.UTC)
 	g := &Grading{Course: course, Lab: &lab, Plan: marks.Plan{Runs: 1}}
 	return &submission{Grading: g, from: handin.HandIn{Deadline: deadline, At: deadline.Add(30 * time.Hour)},
@@ -38,7 +39,8 @@ func TestLatePointsAreSubtractedOnce(t *testing.T) {
 	last := s.describe(marks.Together(s.Lab.Counts, s.own, s.score(p, results)))
 	points = append(points, [2]int{last.Points, last.Other.Points})
 	for i, got := range points {
-		require.Equal(t, [2]int{7 - 2, 5 - 2}, got, "points on the student's own files and on the reference, in report %d of 4", i+1)
+		require.Equal(t, [2]int{7 - 2, 5 - 2}, got,
+			"points on the student's own files and on the reference, in report %d of 4", i+1)
 	}
 }
 
@@ -47,9 +49,18 @@ func TestFaultsOfTheCourseCostNoPoints(t *testing.T) {
 	course := trialtest.CopyOfToy(t)
 	lab := &course.Labs[0]
 	require.NoError(t, os.RemoveAll(course.Path(lab.Hidden())))
-	g := &Grading{Course: course, Lab: lab, Plan: marks.Plan{Runs: 1}, Jobs: 1, Scratch: t.TempDir(), Progress: say.Silent{}}
-	grades, err := g.Grade(t.Context(), []handin.HandIn{{Student: "ada", Path: course.Path(lab.Solution())}}, func(*marks.Grade) error { return nil })
+	g := &Grading{
+		Course:   course,
+		Lab:      lab,
+		Plan:     marks.Plan{Runs: 1},
+		Jobs:     1,
+		Scratch:  t.TempDir(),
+		Progress: say.Silent{},
+	}
+	ada := []handin.HandIn{{Student: "ada", Path: course.Path(lab.Solution())}}
+	grades, err := g.Grade(t.Context(), ada, func(*marks.Grade) error { return nil })
 	require.NoError(t, err)
 	require.NotEmpty(t, grades[0].Broken)
-	require.Equal(t, []int{0, grades[0].Max}, []int{grades[0].Points, grades[0].Withheld}, "points and withheld points without a hidden suite")
+	require.Equal(t, []int{0, grades[0].Max}, []int{grades[0].Points, grades[0].Withheld},
+		"points and withheld points without a hidden suite")
 }

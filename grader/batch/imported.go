@@ -10,8 +10,9 @@ import (
 	"strings"
 )
 
-// importedCode returns the code, without comments, of the course's packages that some Go files import, directly or not. The
-// keys are paths relative to root. Packages that root does not have are left out: an autograder has no folder grader.
+// importedCode returns the code, without comments, of the course's packages that some Go files import, directly or
+// not. The keys are paths relative to root. Packages that root does not have are left out: an autograder has no
+// folder grader.
 func importedCode(files fs.FS, root string) (map[string]string, error) {
 	course := os.DirFS(root)
 	code := make(map[string]string)
@@ -31,7 +32,8 @@ func importedCode(files fs.FS, root string) (map[string]string, error) {
 	return code, err
 }
 
-// readPackage adds the code of a package's files to code, and returns the folders of the course's packages that they import.
+// readPackage adds the code of a package's files to code, and returns the folders of the course's packages that
+// they import.
 func readPackage(files fs.FS, dir string, code map[string]string) (imports []string, err error) {
 	names, err := fs.Glob(files, path.Join(dir, "*.go"))
 	if err != nil {

@@ -35,7 +35,7 @@ import (
 //   - the grader's code for building, running and checking, and the packages that it imports, without comments;
 //   - the lab and the test without their points and titles, and the number of the run.
 //
-// So no run is made twice, and a change makes the affected runs again.
+// So no run is executed twice, and a change repeats only the affected runs.
 
 // keyOf returns the hash of some values.
 func keyOf(values ...any) string {
@@ -119,7 +119,8 @@ func sourcesOf(ctx context.Context, c *trial.Course, lab *marks.Lab) (*sources, 
 		}
 		return string(out), err
 	}
-	toolchain, err := goCommand("env", "GOVERSION", "GOOS", "GOARCH", "GOAMD64", "GOARM64", "GOEXPERIMENT", "CGO_CFLAGS", "CGO_LDFLAGS")
+	toolchain, err := goCommand("env",
+		"GOVERSION", "GOOS", "GOARCH", "GOAMD64", "GOARM64", "GOEXPERIMENT", "CGO_CFLAGS", "CGO_LDFLAGS")
 	if err != nil {
 		return nil, err
 	}

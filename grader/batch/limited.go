@@ -27,7 +27,9 @@ func (g *Grading) credit(grade *marks.Grade) *marks.Grade {
 	for i := range grade.Parts {
 		for j := range grade.Parts[i].Tests {
 			ts := &grade.Parts[i].Tests[j]
-			if ts.Verdict != marks.Skipped || ts.Passed+ts.Raced < ts.Runs || 2*ts.Runs < ts.Planned || !g.showsRaces(ts) {
+			allPassed := ts.Passed+ts.Raced >= ts.Runs
+			halfDone := 2*ts.Runs >= ts.Planned
+			if ts.Verdict != marks.Skipped || !allPassed || !halfDone || !g.showsRaces(ts) {
 				continue
 			}
 			ts.Points = ts.Max
@@ -35,7 +37,8 @@ func (g *Grading) credit(grade *marks.Grade) *marks.Grade {
 				ts.Verdict = marks.Pass
 				ts.Remark = fmt.Sprintf("the time ended after %d of %d runs, which all passed", ts.Runs, ts.Planned)
 			} else {
-				ts.Verdict, ts.RaceCost = marks.Fail, ts.Max
+				ts.Verdict = marks.Fail
+				ts.RaceCost = ts.Max
 				ts.Remark = fmt.Sprintf("the time ended after %d of %d runs", ts.Runs, ts.Planned)
 			}
 		}

@@ -22,7 +22,8 @@ import (
 func TestCredit(t *testing.T) {
 	lab := taskOf(1).lab()
 	lab.Parts[1].Needs = nil
-	pass, fail := marks.Outcome{Verdict: marks.Pass}, marks.Outcome{Verdict: marks.Fail, Failures: []marks.Failure{{Cause: marks.CauseViolation, Rule: "X"}}}
+	pass := marks.Outcome{Verdict: marks.Pass}
+	fail := marks.Outcome{Verdict: marks.Fail, Failures: []marks.Failure{{Cause: marks.CauseViolation, Rule: "X"}}}
 	broken := marks.Outcome{Verdict: marks.Broken, Failures: []marks.Failure{{Cause: marks.CauseGrader}}}
 	race := marks.Outcome{Verdict: marks.Fail, Failures: []marks.Failure{{Cause: marks.CauseRace, Rule: "DataRace"}}}
 	some := func(n int) (all []marks.Outcome) {
@@ -84,8 +85,14 @@ func TestSoFar(t *testing.T) {
 	suite := course.Path("grader/hidden/lab0-toy/toy_test.go")
 	text, err := os.ReadFile(suite)
 	require.NoError(t, err)
-	waits := fmt.Sprintf("for _, err := os.Stat(%q); err != nil && toy.Greet(\"Ada\") != \"\"; _, err = os.Stat(%[1]q) {\ntime.Sleep(time.Millisecond)\n}\nif got := toy.Greet(\"Ada\")", told)
-	changed := strings.NewReplacer(`if got := toy.Greet("Ada")`, waits, "\t\"testing\"\n", "\t\"testing\"\n\t\"time\"\n").Replace(string(text))
+	waits := fmt.Sprintf(`for _, err := os.Stat(%q); err != nil && toy.Greet("Ada") != ""; _, err = os.Stat(%[1]q) {
+time.Sleep(time.Millisecond)
+}
+if got := toy.Greet("Ada")`, told)
+	changed := strings.NewReplacer(
+		`if got := toy.Greet("Ada")`, waits,
+		"\t\"testing\"\n", "\t\"testing\"\n\t\"time\"\n",
+	).Replace(string(text))
 	require.NoError(t, os.WriteFile(suite, []byte(changed), 0o644))
 	lab := &course.Labs[0]
 	files, err := course.Reference(lab)
@@ -94,7 +101,14 @@ func TestSoFar(t *testing.T) {
 	for name, text := range files {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, name), text, 0o644))
 	}
-	g := &Grading{Course: course, Lab: lab, Plan: marks.Plan{Runs: 1}, Jobs: 1, Scratch: t.TempDir(), Progress: say.Silent{}}
+	g := &Grading{
+		Course:   course,
+		Lab:      lab,
+		Plan:     marks.Plan{Runs: 1},
+		Jobs:     1,
+		Scratch:  t.TempDir(),
+		Progress: say.Silent{},
+	}
 	// In another goroutine than the test's, require would end the grading's goroutine.
 	g.SoFar = func(card *marks.Grade) {
 		assert.Equal(t, marks.Skipped, card.Parts[1].Tests[0].Verdict)
@@ -102,7 +116,8 @@ func TestSoFar(t *testing.T) {
 			assert.NoError(t, os.WriteFile(told, nil, 0o644))
 		}
 	}
-	ctx, stop := context.WithTimeout(t.Context(), 3*time.Minute) // if recorded runs were not found again, they would be made for ever
+	// If recorded runs were not found again, they would be made for ever.
+	ctx, stop := context.WithTimeout(t.Context(), 3*time.Minute)
 	defer stop()
 	cards, err := g.Grade(ctx, []handin.HandIn{{Student: "ada", Path: dir}}, func(*marks.Grade) error { return nil })
 	require.NoError(t, err)
@@ -116,7 +131,11 @@ func TestTimeOfTheGrounds(t *testing.T) {
 	ctx, stop := context.WithTimeout(t.Context(), time.Hour)
 	defer stop()
 	end, _ := ctx.Deadline()
-	for counts, share := range map[marks.Ground]time.Duration{marks.Own: time.Hour, marks.Better: time.Hour / 2, marks.Reference: time.Hour / 2} {
+	for counts, share := range map[marks.Ground]time.Duration{
+		marks.Own:       time.Hour,
+		marks.Better:    time.Hour / 2,
+		marks.Reference: time.Hour / 2,
+	} {
 		g := &Grading{Lab: &marks.Lab{On: []string{"lab4"}, Counts: counts}}
 		first, stop := g.firstContext(ctx)
 		defer stop()

@@ -14,8 +14,9 @@ type Progress struct {
 	Failed, Broken int // of those made
 }
 
-// ProgressOf returns the progress of all tasks, by batch and student. Batches with the same submissions share their results, so it
-// counts only the runs with the seeds of the task. If another version of the grader has chosen these seeds, it counts all.
+// ProgressOf returns the progress of all tasks, by batch and student. Batches with the same submissions share their
+// results, so it counts only the runs with the seeds of the task. If another version of the grader has chosen these
+// seeds, it counts all.
 func ProgressOf(ctx context.Context, db *store.Store) (all []Progress, err error) {
 	needs, err := db.Needs(ctx)
 	if err != nil {

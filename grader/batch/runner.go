@@ -18,24 +18,26 @@ import (
 	"distlabs/grader/trial"
 )
 
-// A Runner makes runs. It takes a chunk from the queue, gets the test binary from the
+// A Runner runs tests. It takes a chunk from the queue, gets the test binary from the
 // store or from this computer, and records the outcome of each run. It needs neither the
 // go command nor the course, only a sandbox.
 type Runner struct {
 	Store    *store.Store
 	Sandbox  sandbox.Sandbox // nil for none
-	Labs     []marks.Lab     // whose runs it can make
+	Labs     []marks.Lab     // whose tests it can run
 	Name     string
 	Jobs     int                // processes at the same time
-	Scratch  string             // an absolute path, which the users of a sandbox can reach; the caller removes the folder
+	Scratch  string             // an absolute path that a sandbox's users can reach; the caller removes the folder
 	Log      io.Writer          // for errors
 	Slots    trial.Slots        // each run takes one
 	Recorded func(suite string) // called after each recorded outcome, if not nil
 
-	queue    store.Queue
-	cache    cache
-	last     atomic.Int64 // the number of the last chunk
-	searches sync.Map     // the number of searches for a short run, by task and rule; mostSearches if no more are needed
+	queue store.Queue
+	cache cache
+	last  atomic.Int64 // the number of the last chunk
+
+	// searches counts the searches for a short run, by task and rule. It is mostSearches if no more are needed.
+	searches sync.Map
 }
 
 const (
@@ -52,7 +54,7 @@ const (
 	lastAttempt = store.Attempts - 5
 )
 
-// Work makes runs until ctx is done.
+// Work runs tests until ctx is done.
 func (r *Runner) Work(ctx context.Context) (err error) {
 	r.cache.dir = filepath.Join(r.Scratch, "binaries")
 	if err := os.MkdirAll(r.cache.dir, 0o755); err != nil {
@@ -70,7 +72,7 @@ func (r *Runner) Work(ctx context.Context) (err error) {
 	return r.Store.Work(ctx, Version(), desk, r.do)
 }
 
-// do makes the missing runs of a chunk, if a batch still needs them. more reports whether
+// do executes the missing runs of a chunk, if a batch still needs them. more reports whether
 // it stopped before the end of the chunk, which was attempted so many times.
 func (r *Runner) do(ctx context.Context, c store.Chunk, attempt int) (more bool, err error) {
 	t, err := r.task(ctx, c.Task)
@@ -98,7 +100,8 @@ func (r *Runner) do(ctx context.Context, c store.Chunk, attempt int) (more bool,
 				more = len(runs) > 0
 				if more && attempt >= lastAttempt {
 					o := &marks.Outcome{Test: runs[0].Test.Name, Shot: runs[0].Shot}
-					o.Break(fmt.Sprintf("the run could not be made: workers have started it, or one in the same process, %d times, and crashed or failed", attempt))
+					o.Break(fmt.Sprintf("the run could not be made: workers have started it, "+
+						"or one in the same process, %d times, and crashed or failed", attempt))
 					if err := r.record(ctx, t, runs[0], o); err != nil {
 						return nil, err
 					}
@@ -139,11 +142,22 @@ func (r *Runner) record(ctx context.Context, t *Task, run marks.Run, o *marks.Ou
 	if err != nil {
 		return err
 	}
-	result := store.Result{Key: t.runKey(run.Test, run.Number), Suite: t.Suite, Test: run.Test.Name, Run: run.Number, Verdict: o.Verdict.String(),
-		Outcome: text, Worker: r.Name, Sandbox: sandbox.InWords(r.Sandbox), Took: o.Real, At: time.Now()}
+	result := store.Result{
+		Key:     t.runKey(run.Test, run.Number),
+		Suite:   t.Suite,
+		Test:    run.Test.Name,
+		Run:     run.Number,
+		Verdict: o.Verdict.String(),
+		Outcome: text,
+		Worker:  r.Name,
+		Sandbox: sandbox.InWords(r.Sandbox),
+		Took:    o.Real,
+		At:      time.Now(),
+	}
 	if len(o.Failures) > 0 {
 		main := o.Main()
-		result.Cause, result.Rule = string(main.Cause), main.Rule
+		result.Cause = string(main.Cause)
+		result.Rule = main.Rule
 	}
 	if _, err := r.Store.Record(ctx, result); err != nil {
 		return err
@@ -172,7 +186,7 @@ func (r *Runner) continueTask(ctx context.Context, t *Task) error {
 	return nil
 }
 
-// A work makes the runs of one chunk.
+// A work runs the tests of one chunk.
 type work struct {
 	*Runner
 	task   *Task
@@ -183,9 +197,11 @@ type work struct {
 
 // binary returns a binary of the task. It stays available when the cache removes it.
 func (w *work) binary(ctx context.Context, race bool) (*trial.Binary, error) {
-	i, name := 0, "hidden.test"
+	i := 0
+	name := "hidden.test"
 	if race {
-		i, name = 1, "hidden-race.test"
+		i = 1
+		name = "hidden-race.test"
 	}
 	if w.bins[i] != nil {
 		return w.bins[i], nil
@@ -193,7 +209,8 @@ func (w *work) binary(ctx context.Context, race bool) (*trial.Binary, error) {
 	if err := os.MkdirAll(w.dir, 0o755); err != nil {
 		return nil, err
 	}
-	path, from := filepath.Join(w.dir, name), *w.task.binary(race)
+	path := filepath.Join(w.dir, name)
+	from := *w.task.binary(race)
 	if from == "" {
 		return nil, fmt.Errorf("the task has no %s", name)
 	}

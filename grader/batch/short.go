@@ -63,8 +63,10 @@ func (w *work) shorten(ctx context.Context, run marks.Run, f *marks.Failure) err
 // search repeats a run until it fails again, and adds the short run that the process has
 // found, if any.
 func (w *work) search(ctx context.Context, bin *trial.Binary, run marks.Run, f *marks.Failure) error {
-	limited, lab := *bin, *bin.Lab
-	limited.Lab, lab.Limits.Real = &lab, searchTime
+	limited := *bin
+	lab := *bin.Lab
+	limited.Lab = &lab
+	lab.Limits.Real = searchTime
 	for range repetitions {
 		p, err := w.course.Execute(ctx, &limited, []marks.Run{run}, fmt.Sprintf("%s-short-%s", bin.Path, run.Test.Name),
 			nil, fmt.Sprintf("-sim.shrink=%d", simtest.ShortBudget))
@@ -79,7 +81,8 @@ func (w *work) search(ctx context.Context, bin *trial.Binary, run marks.Run, f *
 			return addShort(f, p)
 		}
 	}
-	f.Short = []string{fmt.Sprintf("The same seed does not always lead to this failure: it fails in 0 of %d repetitions.", repetitions)}
+	const text = "The same seed does not always lead to this failure: it fails in 0 of %d repetitions."
+	f.Short = []string{fmt.Sprintf(text, repetitions)}
 	return nil
 }
 
@@ -112,7 +115,8 @@ func addShort(f *marks.Failure, p *trial.Ending) error {
 // the last lines, which lead to the violation.
 func limitLines(lines []string) []string {
 	if more := len(lines) - mostLines; more > 0 {
-		lines = append([]string{lines[0], fmt.Sprintf("… %d lines, which the diagram shows …", more)}, lines[more+1:]...)
+		gap := fmt.Sprintf("… %d lines, which the diagram shows …", more)
+		lines = append([]string{lines[0], gap}, lines[more+1:]...)
 	}
 	for i, line := range lines {
 		if len(line) > longestLine {

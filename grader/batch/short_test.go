@@ -22,7 +22,10 @@ import (
 func TestOneShortRunForEachRule(t *testing.T) {
 	course := trialtest.CopyOfToy(t)
 	lab := &course.Labs[0]
-	lab.Parts = []marks.Part{{Name: "0A", Tests: []marks.Test{{Name: "TestCountsUp0A", Points: 1}, {Name: "TestCountsForTwo0A", Points: 1}}},
+	lab.Parts = []marks.Part{{
+		Name:  "0A",
+		Tests: []marks.Test{{Name: "TestCountsUp0A", Points: 1}, {Name: "TestCountsForTwo0A", Points: 1}},
+	},
 		{Name: "0B", Tests: []marks.Test{{Name: "TestLeavesFiles", Points: 1}}}}
 	stubs, err := course.Stubs(lab)
 	require.NoError(t, err)
@@ -34,8 +37,17 @@ func TestOneShortRunForEachRule(t *testing.T) {
 	require.NoError(t, err)
 	defer db.Close()
 	for _, runs := range []int{1, 2} {
-		g := &Grading{Course: course, Lab: lab, Plan: marks.Plan{Runs: runs, All: true}, Jobs: 2, Scratch: t.TempDir(), Progress: say.Silent{}, Store: db}
-		grades, err := g.Grade(t.Context(), []handin.HandIn{{Student: "ada", Path: dir}}, func(*marks.Grade) error { return nil })
+		g := &Grading{
+			Course:   course,
+			Lab:      lab,
+			Plan:     marks.Plan{Runs: runs, All: true},
+			Jobs:     2,
+			Scratch:  t.TempDir(),
+			Progress: say.Silent{},
+			Store:    db,
+		}
+		ada := []handin.HandIn{{Student: "ada", Path: dir}}
+		grades, err := g.Grade(t.Context(), ada, func(*marks.Grade) error { return nil })
 		require.NoError(t, err)
 		short := make(map[string][]int) // the numbers of lines by rule
 		for _, e := range grades[0].Failures() {
@@ -51,7 +63,10 @@ func TestOneShortRunForEachRule(t *testing.T) {
 func TestShortRunIsUntrusted(t *testing.T) {
 	failure := marks.Failure{Cause: marks.CauseViolation, Rule: "Counts"}
 	result := func(short ...string) string {
-		text, err := json.Marshal(simtest.Result{Schema: simtest.ResultSchema, Failure: &simtest.Failure{Rule: "Counts", Short: short}})
+		text, err := json.Marshal(simtest.Result{
+			Schema:  simtest.ResultSchema,
+			Failure: &simtest.Failure{Rule: "Counts", Short: short},
+		})
 		require.NoError(t, err)
 		return string(text)
 	}
@@ -103,10 +118,16 @@ func TestShortRunIsUntrusted(t *testing.T) {
 
 // A result of an earlier version can be read.
 func TestOutcomeWithoutShortRun(t *testing.T) {
-	const stored = `{"Test": "TestX", "Verdict": "fail", "Failures": [{"cause": "violation", "rule": "Counts", "text": "no", "files": ["0a/history.html"]}]}`
+	const stored = `{"Test": "TestX", "Verdict": "fail",
+		"Failures": [{"cause": "violation", "rule": "Counts", "text": "no", "files": ["0a/history.html"]}]}`
 	o, err := outcomeOf(store.Result{Outcome: []byte(stored)}, marks.Shot{})
 	require.NoError(t, err)
-	require.Equal(t, []marks.Failure{{Cause: marks.CauseViolation, Rule: "Counts", Text: "no", Files: []string{"0a/history.html"}}}, o.Failures)
+	require.Equal(t, []marks.Failure{{
+		Cause: marks.CauseViolation,
+		Rule:  "Counts",
+		Text:  "no",
+		Files: []string{"0a/history.html"},
+	}}, o.Failures)
 	text, err := json.Marshal(o.Failures[0])
 	require.NoError(t, err)
 	require.NotContains(t, string(text), "short")

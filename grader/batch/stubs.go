@@ -37,7 +37,8 @@ func (s *Solved) Error() string {
 	if disk.Exists(filepath.Join(s.Root, ".git")) {
 		restore = "run git stash there, which keeps your changes, or leave the branch solutions with git switch main"
 	}
-	return fmt.Sprintf("the course in %s is partly solved, so nothing was graded: students who submit nothing would get the points of %s. "+
+	return fmt.Sprintf("the course in %s is partly solved, so nothing was graded: "+
+		"students who submit nothing would get the points of %s. "+
 		"Restore the stubs in %s: %s", s.Root, tests, strings.Join(s.Files, ", "), restore)
 }
 
@@ -56,7 +57,8 @@ func (g *Grading) checkStubs(ctx context.Context) error {
 			return fmt.Errorf("run the tests of %s on the stubs: %w", lab.Dir, err)
 		}
 		if len(some) > 0 {
-			passed, in = append(passed, some...), append(in, lab.Dir)
+			passed = append(passed, some...)
+			in = append(in, lab.Dir)
 		}
 	}
 	if passed == nil {
@@ -116,8 +118,15 @@ func (g *Grading) passingStubs(ctx context.Context, lab *marks.Lab) (passed []st
 	if !certain {
 		return passed, nil // the next grading runs the tests again
 	}
-	_, err = g.Store.Record(ctx, store.Result{Key: key, Suite: suite, Verdict: marks.Pass.String(), Outcome: toJSON(passed),
-		Sandbox: sandbox.InWords(g.Course.Sandbox), Took: time.Since(begin), At: begin})
+	_, err = g.Store.Record(ctx, store.Result{
+		Key:     key,
+		Suite:   suite,
+		Verdict: marks.Pass.String(),
+		Outcome: toJSON(passed),
+		Sandbox: sandbox.InWords(g.Course.Sandbox),
+		Took:    time.Since(begin),
+		At:      begin,
+	})
 	return passed, err
 }
 
@@ -135,7 +144,8 @@ func (g *Grading) withoutFailures(ctx context.Context, suite *trial.Suite, tests
 	}
 	var runs []marks.Run
 	for _, test := range tests { // a process with lost tests does not end with the first failure
-		runs = append(runs, marks.Run{Test: test, Shot: marks.Plan{Runs: 1}.Shot(suite.Lab, test, 0), Lost: []marks.Failure{}})
+		shot := marks.Plan{Runs: 1}.Shot(suite.Lab, test, 0)
+		runs = append(runs, marks.Run{Test: test, Shot: shot, Lost: []marks.Failure{}})
 	}
 	p, err := g.Course.Execute(ctx, bin, runs, bin.Path+"-together", nil)
 	if err != nil {

@@ -30,7 +30,15 @@ func TestSolvedStubsEndTheGrading(t *testing.T) {
 				require.NoError(t, os.WriteFile(filepath.Join(scratch, "stubs-of-"+lab.Dir), nil, 0o644))
 			}
 		}
-		g := &Grading{Course: course, Lab: lab, Plan: marks.Plan{Runs: 1}, Jobs: 1, Scratch: scratch, Progress: say.Silent{}, Store: db}
+		g := &Grading{
+			Course:   course,
+			Lab:      lab,
+			Plan:     marks.Plan{Runs: 1},
+			Jobs:     1,
+			Scratch:  scratch,
+			Progress: say.Silent{},
+			Store:    db,
+		}
 		_, err = g.Grade(t.Context(), []handin.HandIn{}, func(*marks.Grade) error { return nil })
 		return err
 	}
@@ -41,13 +49,26 @@ func TestSolvedStubsEndTheGrading(t *testing.T) {
 		file      string // in the error
 		tests     []string
 	}{
-		{"one file", "lab0-toy", "lab0-toy/counter.go", "lab0-toy/counter.go", []string{"TestCountsUp0A", "TestCountsForTwo0A"}},
-		{"a lab that the lab builds on", "lab1-till", "lab0-toy/counter.go", "lab0-toy/counter.go", []string{"TestCountsUp0A", "TestCountsForTwo0A"}},
+		{
+			name:   "one file",
+			lab:    "lab0-toy",
+			solved: "lab0-toy/counter.go",
+			file:   "lab0-toy/counter.go",
+			tests:  []string{"TestCountsUp0A", "TestCountsForTwo0A"},
+		},
+		{
+			name:   "a lab that the lab builds on",
+			lab:    "lab1-till",
+			solved: "lab0-toy/counter.go",
+			file:   "lab0-toy/counter.go",
+			tests:  []string{"TestCountsUp0A", "TestCountsForTwo0A"},
+		},
 		{"a solution that looks like a stub", "lab1-till", "lab1-till/sign.go", "lab1-till", []string{"TestSign1B"}},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			stub := trialtest.ReadText(t, course.Path(tc.solved))
-			require.NoError(t, os.WriteFile(course.Path(tc.solved), []byte(trialtest.ReadText(t, course.Path("solutions/"+tc.solved))), 0o644))
+			solution := trialtest.ReadText(t, course.Path("solutions/"+tc.solved))
+			require.NoError(t, os.WriteFile(course.Path(tc.solved), []byte(solution), 0o644))
 			solved := new(Solved)
 			require.ErrorAs(t, grade(tc.lab, true), &solved)
 			require.Equal(t, []string{tc.file}, solved.Files)

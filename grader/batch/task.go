@@ -24,7 +24,7 @@ type Task struct {
 	Salt  string      `json:"salt"`
 	All   bool        `json:"all,omitempty"`   // see marks.Plan
 	Root  string      `json:"root"`            // the path of the course where it was built, which stack traces contain
-	Plain string      `json:"plain,omitempty"` // the plain binary: its digest in the store of a server, or an absolute path
+	Plain string      `json:"plain,omitempty"` // the plain binary: its digest in a server's store, or an absolute path
 	Race  string      `json:"race,omitempty"`  // the binary with the race detector
 	Then  string      `json:"then,omitempty"`  // the key of the task on the reference, which follows if it is needed
 	First string      `json:"first,omitempty"` // the key of its first run
@@ -235,7 +235,8 @@ func outcomeOf(r store.Result, shot marks.Shot) (o marks.Outcome, err error) {
 		}
 		return o, nil
 	}
-	o.Test, o.Shot = r.Test, shot
+	o.Test = r.Test
+	o.Shot = shot
 	if r.Cause != "" {
 		o.Failures = []marks.Failure{{Cause: marks.Cause(r.Cause), Rule: r.Rule}}
 	}
@@ -247,9 +248,9 @@ func (t *Task) chunks(due map[string][]int) (now []store.Chunk) {
 	tests := slices.Collect(t.lab().Tests())
 	for _, first := range t.firstChunks() {
 		for _, c := range append([]store.Chunk{first}, t.after(first)...) {
-			if slices.ContainsFunc(tests[c.Test:c.Test+c.Tests], func(test marks.Test) bool {
-				return slices.ContainsFunc(due[test.Name], func(run int) bool { return run >= c.Run && run < c.Run+c.Runs })
-			}) {
+			inChunk := func(run int) bool { return run >= c.Run && run < c.Run+c.Runs }
+			isDue := func(test marks.Test) bool { return slices.ContainsFunc(due[test.Name], inChunk) }
+			if slices.ContainsFunc(tests[c.Test:c.Test+c.Tests], isDue) {
 				now = append(now, c)
 			}
 		}
@@ -285,7 +286,14 @@ func (t *Task) after(first store.Chunk) (next []store.Chunk) {
 	}
 	size := min(firstTests, max(1, chunkRuns/(t.Runs-1)))
 	for test := 0; test < first.Tests; test += size {
-		next = append(next, store.Chunk{Task: t.Key, Part: first.Part, Test: first.Test + test, Tests: min(size, first.Tests-test), Run: 1, Runs: t.Runs - 1})
+		next = append(next, store.Chunk{
+			Task:  t.Key,
+			Part:  first.Part,
+			Test:  first.Test + test,
+			Tests: min(size, first.Tests-test),
+			Run:   1,
+			Runs:  t.Runs - 1,
+		})
 	}
 	return next
 }

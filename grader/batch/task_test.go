@@ -34,7 +34,8 @@ func known(t *Task, words map[string][]string) map[string]store.Result {
 			case "":
 				continue
 			case "stalled":
-				r.Verdict, r.Cause = "fail", string(marks.CauseStalled)
+				r.Verdict = "fail"
+				r.Cause = string(marks.CauseStalled)
 			case "fail":
 				r.Cause = string(marks.CauseAssert)
 			}
@@ -60,18 +61,35 @@ func TestStanding(t *testing.T) {
 			[]store.Chunk{{Task: "t", Tests: 2, Run: 1, Runs: 2}}, map[string]int{"TestX": 1, "TestY": 1}},
 		{"one test has no run: none has a second", map[string][]string{"TestX": {"pass"}}, 5 + 3,
 			[]store.Chunk{{Task: "t", Tests: 2, Runs: 1}}, map[string]int{"TestX": 1}},
-		{"a run in between is missing: what comes after it does not count yet", map[string][]string{"TestX": {"pass", "", "pass"}, "TestY": pass}, 1 + 3,
-			[]store.Chunk{{Task: "t", Tests: 2, Run: 1, Runs: 2}}, map[string]int{"TestX": 1, "TestY": 3}},
+		{
+			name:   "a run in between is missing: what comes after it does not count yet",
+			words:  map[string][]string{"TestX": {"pass", "", "pass"}, "TestY": pass},
+			left:   1 + 3,
+			chunks: []store.Chunk{{Task: "t", Tests: 2, Run: 1, Runs: 2}},
+			made:   map[string]int{"TestX": 1, "TestY": 3},
+		},
 		{"a part is done, and the next one may begin", map[string][]string{"TestX": pass, "TestY": pass}, 3,
 			[]store.Chunk{{Task: "t", Part: "0B", Test: 2, Tests: 1, Runs: 1}}, map[string]int{"TestX": 3, "TestY": 3}},
-		{"a part has failed, and the next one is left out", map[string][]string{"TestX": pass, "TestY": {"pass", "fail", "pass"}}, 0,
-			nil, map[string]int{"TestX": 3, "TestY": 3}},
-		{"and its earlier results do not count", map[string][]string{"TestX": pass, "TestY": {"pass", "fail", "pass"}, "TestZ": pass}, 0,
-			nil, map[string]int{"TestX": 3, "TestY": 3}},
+		{
+			name:  "a part has failed, and the next one is left out",
+			words: map[string][]string{"TestX": pass, "TestY": {"pass", "fail", "pass"}},
+			left:  0,
+			made:  map[string]int{"TestX": 3, "TestY": 3},
+		},
+		{
+			name:  "and its earlier results do not count",
+			words: map[string][]string{"TestX": pass, "TestY": {"pass", "fail", "pass"}, "TestZ": pass},
+			left:  0,
+			made:  map[string]int{"TestX": 3, "TestY": 3},
+		},
 		{"two runs that stalled are enough", map[string][]string{"TestX": {"stalled", "stalled"}, "TestY": pass}, 0,
 			nil, map[string]int{"TestX": 2, "TestY": 3}},
-		{"a third, made at the same time, does not count", map[string][]string{"TestX": {"stalled", "stalled", "stalled"}, "TestY": pass}, 0,
-			nil, map[string]int{"TestX": 2, "TestY": 3}},
+		{
+			name:  "a third, made at the same time, does not count",
+			words: map[string][]string{"TestX": {"stalled", "stalled", "stalled"}, "TestY": pass},
+			left:  0,
+			made:  map[string]int{"TestX": 2, "TestY": 3},
+		},
 		{"all is made", map[string][]string{"TestX": pass, "TestY": pass, "TestZ": pass}, 0,
 			nil, map[string]int{"TestX": 3, "TestY": 3, "TestZ": 3}},
 	} {
@@ -102,7 +120,11 @@ func TestFirstRunsComeFirst(t *testing.T) {
 	tests, err := task.testsOf(now.Chunks[0])
 	require.NoError(t, err)
 	require.Equal(t, "TestZ", tests[2].Name)
-	now, err = task.standingOf(known(task, map[string][]string{"TestX": {"pass"}, "TestY": {"pass"}, "TestZ": {"pass"}}))
+	now, err = task.standingOf(known(task, map[string][]string{
+		"TestX": {"pass"},
+		"TestY": {"pass"},
+		"TestZ": {"pass"},
+	}))
 	require.NoError(t, err)
 	require.Equal(t, []store.Chunk{{Task: "t", Tests: 3, Run: 1, Runs: 2}}, now.Chunks)
 }
@@ -153,20 +175,26 @@ func TestKeys(t *testing.T) {
 	sub := &handin.Submission{Files: map[string][]byte{"a.go": []byte("package toy")}}
 	suite := suiteKey(course, "i", lab, marks.Own, sub)
 	for name, other := range map[string]string{
-		"a file":      suiteKey(course, "i", lab, marks.Own, &handin.Submission{Files: map[string][]byte{"a.go": []byte("package toy\n")}}),
-		"its name":    suiteKey(course, "i", lab, marks.Own, &handin.Submission{Files: map[string][]byte{"b.go": []byte("package toy")}}),
-		"a deletion":  suiteKey(course, "i", lab, marks.Own, &handin.Submission{Files: sub.Files, Deleted: []string{"b.go"}}),
+		"a file": suiteKey(course, "i", lab, marks.Own,
+			&handin.Submission{Files: map[string][]byte{"a.go": []byte("package toy\n")}}),
+		"its name": suiteKey(course, "i", lab, marks.Own,
+			&handin.Submission{Files: map[string][]byte{"b.go": []byte("package toy")}}),
+		"a deletion": suiteKey(course, "i", lab, marks.Own,
+			&handin.Submission{Files: sub.Files, Deleted: []string{"b.go"}}),
 		"the harness": suiteKey(course, "j", lab, marks.Own, sub),
 		"the ground":  suiteKey(course, "i", lab, marks.Reference, sub),
-		"the lab":     suiteKey(course, "i", &marks.Lab{Dir: lab.Dir, Package: lab.Package, Given: lab.Given}, marks.Own, sub),
+		"the lab": suiteKey(course, "i",
+			&marks.Lab{Dir: lab.Dir, Package: lab.Package, Given: lab.Given}, marks.Own, sub),
 	} {
 		require.NotEqual(t, suite, other, name)
 	}
 	dear := *lab
-	dear.Title, dear.Parts = "another", nil
+	dear.Title = "another"
+	dear.Parts = nil
 	require.Equal(t, suite, suiteKey(course, "i", &dear, marks.Own, sub))
 
-	test, shot := marks.Test{Name: "TestX", Points: 1}, marks.Shot{Seed: 7, Processors: 1}
+	test := marks.Test{Name: "TestX", Points: 1}
+	shot := marks.Shot{Seed: 7, Processors: 1}
 	key := runKey(suite, test, shot)
 	require.Equal(t, key, runKey(suite, marks.Test{Name: "TestX", Points: 5}, shot))
 	require.NotEqual(t, key, runKey(suite, test, marks.Shot{Seed: 8, Processors: 1}))

@@ -18,7 +18,8 @@ var soFarEvery = 4 * time.Second
 // Runners add the runs that become possible to the queue too (Runner.continueTask), so
 // that a batch finishes without a waiting Grading. The queue ignores what it has already.
 func (s *submission) results(ctx context.Context, p *prepared) (marks.Results, error) {
-	t, keep := p.task, context.WithoutCancel(ctx)
+	t := p.task
+	keep := context.WithoutCancel(ctx)
 	if err := s.Store.PutTask(keep, s.Batch, p.sub.Student, t.stored(), t.planned()); err != nil {
 		return nil, err
 	}
@@ -29,7 +30,8 @@ func (s *submission) results(ctx context.Context, p *prepared) (marks.Results, e
 		report = ticker.C
 	}
 	queued := make(map[store.Chunk]bool)
-	made, reported, failed := -1, 0, 0
+	made := -1
+	reported, failed := 0, 0
 	for {
 		recorded := s.signals.next(t.Suite)
 		begin := time.Now()
@@ -40,7 +42,8 @@ func (s *submission) results(ctx context.Context, p *prepared) (marks.Results, e
 		took := time.Since(begin)
 		all := t.planned() - now.Left
 		if made < 0 {
-			if _, known := s.known.LoadOrStore(t.Suite, true); !known { // else this grading made them, for the same files
+			// If the suite is known, this grading has run these tests itself, for the same files.
+			if _, known := s.known.LoadOrStore(t.Suite, true); !known {
 				s.before.Add(int64(all))
 			}
 			s.Progress.Had(all)
@@ -58,7 +61,8 @@ func (s *submission) results(ctx context.Context, p *prepared) (marks.Results, e
 		var more []store.Chunk
 		for _, c := range now.Chunks {
 			if !queued[c] {
-				more, queued[c] = append(more, c), true
+				more = append(more, c)
+				queued[c] = true
 			}
 		}
 		if err := s.queue.Add(ctx, more); err != nil && ctx.Err() == nil {

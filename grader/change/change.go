@@ -51,7 +51,13 @@ func (p *Program) Changes(usual map[string]string) []Change {
 	for name, syntax := range p.syntax {
 		for _, decl := range syntax.Decls {
 			if fn, ok := decl.(*ast.FuncDecl); ok && fn.Body != nil {
-				f := &finder{Program: p, file: name, start: syntax.FileStart, function: source.FuncName(fn), usual: usual}
+				f := &finder{
+					Program:  p,
+					file:     name,
+					start:    syntax.FileStart,
+					function: source.FuncName(fn),
+					usual:    usual,
+				}
 				f.find(fn.Body)
 				all = append(all, f.found...)
 			}
@@ -80,7 +86,8 @@ func (p *Program) textOf(from, to token.Pos) string {
 
 // add adds a change of the text between two positions.
 func (f *finder) add(kind string, from, to token.Pos, text, described string) {
-	file, at := string(f.files[f.file]), int(from-f.start)
+	file := string(f.files[f.file])
+	at := int(from - f.start)
 	line, _, _ := strings.Cut(file[strings.LastIndexByte(file[:at], '\n')+1:], "\n")
 	f.found = append(f.found, Change{Kind: kind, File: f.file, Line: f.set.Position(from).Line, Function: f.function,
 		Text: described, Around: strings.TrimSpace(line), from: at, to: int(to - f.start), text: text})
@@ -102,7 +109,8 @@ func oneLine(text string) string {
 }
 
 func (f *finder) find(body *ast.BlockStmt) {
-	written, turning := make(map[ast.Expr]bool), make(map[*ast.BlockStmt]bool)
+	written := make(map[ast.Expr]bool)
+	turning := make(map[*ast.BlockStmt]bool)
 	harmless := make(map[ast.Node]bool) // constants that no correct caller or test can notice
 	ast.Inspect(body, func(n ast.Node) bool {
 		switch n := n.(type) {
@@ -147,7 +155,12 @@ func (f *finder) find(body *ast.BlockStmt) {
 	})
 }
 
-var neighbours = map[token.Token]token.Token{token.LSS: token.LEQ, token.LEQ: token.LSS, token.GTR: token.GEQ, token.GEQ: token.GTR}
+var neighbours = map[token.Token]token.Token{
+	token.LSS: token.LEQ,
+	token.LEQ: token.LSS,
+	token.GTR: token.GEQ,
+	token.GEQ: token.GTR,
+}
 
 func (f *finder) compare(n *ast.BinaryExpr) {
 	next, ordered := neighbours[n.Op]
@@ -171,7 +184,8 @@ func (f *finder) constant(n ast.Expr) {
 		return
 	}
 	// A nanosecond makes no difference.
-	if value == nil || value.Kind() != constant.Int || f.isDuration(n) && constant.Sign(value) == 0 {
+	isInteger := value != nil && value.Kind() == constant.Int
+	if !isInteger || f.isDuration(n) && constant.Sign(value) == 0 {
 		return
 	}
 	more := constant.BinaryOp(value, token.ADD, constant.MakeInt64(1)).String()
@@ -203,7 +217,8 @@ func isOptions(name string) bool {
 func (f *finder) assigned(n *ast.AssignStmt) {
 	for _, to := range n.Lhs {
 		if _, ok := to.(*ast.SelectorExpr); ok && len(n.Lhs) > 1 {
-			text, at := f.text(n), to.Pos()-n.Pos()
+			text := f.text(n)
+			at := to.Pos() - n.Pos()
 			f.replace(Field, n, text[:at]+"_"+text[at+to.End()-to.Pos():], text)
 		}
 	}
@@ -250,7 +265,8 @@ func (f *finder) statements(list []ast.Stmt) {
 		default:
 			continue
 		}
-		head, rest := f.textOf(st.Pos(), body.Lbrace), f.textOf(body.Lbrace+1, st.End())
+		head := f.textOf(st.Pos(), body.Lbrace)
+		rest := f.textOf(body.Lbrace+1, st.End())
 		for _, n := range turns {
 			text := fmt.Sprintf("changeTurns := 0; %s{ if changeTurns++; changeTurns > %d { break };%s", head, n, rest)
 			f.add(Turns, st.Pos(), st.End(), text, fmt.Sprintf("%s→ at most %d turns", oneLine(head), n))

@@ -22,7 +22,8 @@ type effects struct {
 // leave the program correct. If the order matters only for a local variable, the program would hardly compile.
 func (p *Program) orderMatters(first, second ast.Stmt) bool {
 	a, b := p.effects(first), p.effects(second)
-	return (a.before(b) || b.before(a)) && !p.endAlike(first, second) && !isLock(first) && !isLock(second)
+	dependent := a.before(b) || b.before(a)
+	return dependent && !p.endAlike(first, second) && !isLock(first) && !isLock(second)
 }
 
 // isLock reports whether a statement only locks or unlocks a mutex. The race detector finds a statement on the wrong
@@ -42,7 +43,11 @@ var locks = regexp.MustCompile(`(?i)^r?(un)?lock$`)
 func (p *Program) endAlike(first, second ast.Stmt) bool {
 	a, ok := first.(*ast.IfStmt)
 	b, also := second.(*ast.IfStmt)
-	return ok && also && a.Init == nil && b.Init == nil && a.Else == nil && b.Else == nil && p.text(a.Body) == p.text(b.Body)
+	if !ok || !also {
+		return false
+	}
+	plain := a.Init == nil && b.Init == nil && a.Else == nil && b.Else == nil
+	return plain && p.text(a.Body) == p.text(b.Body)
 }
 
 // before reports whether b may notice that a is before it.
@@ -52,7 +57,9 @@ func (a effects) before(b effects) bool {
 			return true
 		}
 	}
-	return a.acts && (b.acts || b.leaves || b.shares) || a.leaves && (b.leaves || len(b.writes) > 0)
+	noticesAction := b.acts || b.leaves || b.shares
+	noticesLeaving := b.leaves || len(b.writes) > 0
+	return a.acts && noticesAction || a.leaves && noticesLeaving
 }
 
 // effects returns the effects of a statement, including those of the functions that it calls.
@@ -69,7 +76,10 @@ func (p *Program) effects(st ast.Stmt) effects {
 // Functions and methods of other packages that one may call in any order: those of some packages, and some others.
 var (
 	pure  = []string{"bytes", "cmp", "errors", "fmt", "maps", "math", "slices", "sort", "strings", "time"}
-	quiet = []string{"Clock", "ID", "Int64N", "IntN", "Life", "Lock", "Now", "Peer", "Peers", "Persister", "Rand", "ReadRaftState", "ReadSnapshot", "RLock", "RUnlock", "State", "Unlock"}
+	quiet = []string{
+		"Clock", "ID", "Int64N", "IntN", "Life", "Lock", "Now", "Peer", "Peers", "Persister", "Rand",
+		"ReadRaftState", "ReadSnapshot", "RLock", "RUnlock", "State", "Unlock",
+	}
 )
 
 // add adds the effects of a part of a function. called are the functions that are already included.
@@ -162,7 +172,8 @@ func (p *Program) isOwn(n ast.Expr) bool {
 }
 
 func (p *Program) call(e *effects, n *ast.CallExpr, called map[types.Object]bool) {
-	tv, name := p.info.Types[n.Fun], source.Called(n)
+	tv := p.info.Types[n.Fun]
+	name := source.Called(n)
 	if tv.IsBuiltin() && slices.Contains([]string{"clear", "close", "copy", "delete"}, name.Name) {
 		p.use(e, e.writes, n.Args[0])
 	}
@@ -180,7 +191,8 @@ func (p *Program) call(e *effects, n *ast.CallExpr, called map[types.Object]bool
 		}
 		return
 	}
-	if name.Name == "Sleep" || fn.Pkg() == nil || !slices.Contains(pure, fn.Pkg().Path()) && !slices.Contains(quiet, name.Name) {
+	harmless := fn.Pkg() != nil && (slices.Contains(pure, fn.Pkg().Path()) || slices.Contains(quiet, name.Name))
+	if name.Name == "Sleep" || !harmless {
 		e.acts = true
 	}
 }

@@ -138,8 +138,8 @@ func (p *Program) Apply(c Change) (map[string][]byte, bool) {
 	return files, true
 }
 
-// Draw returns some of the changes with which the program compiles, in the order of the program. Each kind is drawn equally
-// often as far as it has enough changes, because a program has many more statements than options.
+// Draw returns some of the changes with which the program compiles, in the order of the program. Each kind is drawn
+// equally often as far as it has enough changes, because a program has many more statements than options.
 func (p *Program) Draw(all []Change, count int, seed uint64) (drawn []Change) {
 	kinds := make(map[string][]Change)
 	for _, c := range all {
@@ -157,7 +157,8 @@ func (p *Program) Draw(all []Change, count int, seed uint64) (drawn []Change) {
 			next := kinds[name][0]
 			kinds[name] = kinds[name][1:]
 			if _, ok := p.Apply(next); ok {
-				drawn, rest = append(drawn, next), append(rest, name)
+				drawn = append(drawn, next)
+				rest = append(rest, name)
 				break
 			}
 		}

@@ -101,6 +101,7 @@ var a, b, c = Options{Slots: 3, Wait: 2*time.Second}, &api.Options{Slots: 4}, Op
 		}
 		changed[c.Text] = strings.TrimSpace(strings.Split(string(result["counter.go"]), "\n")[c.Line-1])
 	}
+	const reset = " = 0, Options{Slots: 3, Wait: time.Second}"
 	require.Subset(t, changed, map[string]string{
 		"c.sum >= c.options.Slots → c.sum > c.options.Slots": "if c.sum > c.options.Slots {",
 		"c.sum >= c.options.Slots → true":                    "if true {",
@@ -109,13 +110,17 @@ var a, b, c = Options{Slots: 3, Wait: 2*time.Second}, &api.Options{Slots: 4}, Op
 		"time.Sleep(c.options.Wait) ↔ c.sum += n":            "c.sum += n",
 		"false → true":                                       "return 17, true",
 		"3 → 2":                                              "time.Sleep(2)",
-		"for i := 0; i < n; i++ → at most 10 turns":          "changeTurns := 0; for i := 0; i < n; i++ { if changeTurns++; changeTurns > 10 { break };",
-		"c.sum, c.options = 0, Options{Slots: 3, Wait: time.Second} → _, c.options = 0, Options{Slots: 3, Wait: time.Second}": "_, c.options = 0, Options{Slots: 3, Wait: time.Second}",
-		"Slots: 3 → not set": "c.sum, c.options = 0, Options{Wait: time.Second}",
+		"Slots: 3 → not set":                                 "c.sum, c.options = 0, Options{Wait: time.Second}",
+
+		"for i := 0; i < n; i++ → at most 10 turns": "changeTurns := 0; " +
+			"for i := 0; i < n; i++ { if changeTurns++; changeTurns > 10 { break };",
+		"c.sum, c.options" + reset + " → _, c.options" + reset: "_, c.options" + reset,
 	})
 	require.Contains(t, changed, "if c.add(2) { return } ↔ c.reset()")
-	for _, same := range []string{"half := c.half() ↔ slots := c.options.Slots", "if c.add(1) { return } ↔ if c.add(2) { return }", "c.add(9) ↔ c.reset()",
-		"c.mu.Lock() ↔ time.Sleep(0)", "time.Sleep(0) ↔ c.mu.Unlock()", "17 → 18"} {
+	for _, same := range []string{
+		"half := c.half() ↔ slots := c.options.Slots", "if c.add(1) { return } ↔ if c.add(2) { return }",
+		"c.add(9) ↔ c.reset()", "c.mu.Lock() ↔ time.Sleep(0)", "time.Sleep(0) ↔ c.mu.Unlock()", "17 → 18",
+	} {
 		require.NotContains(t, changed, same)
 	}
 	require.NotContains(t, slices.Collect(maps.Values(changed)), "time.Sleep(1)")
@@ -128,6 +133,13 @@ var a, b, c = Options{Slots: 3, Wait: 2*time.Second}, &api.Options{Slots: 4}, Op
 	for _, c := range drawn {
 		kinds[c.Kind]++
 	}
-	require.Equal(t, map[string]int{change.Comparison: 2, change.Constant: 2, change.Field: 2, change.Option: 2, change.Order: 2, change.Turns: 2}, kinds)
+	require.Equal(t, map[string]int{
+		change.Comparison: 2,
+		change.Constant:   2,
+		change.Field:      2,
+		change.Option:     2,
+		change.Order:      2,
+		change.Turns:      2,
+	}, kinds)
 	require.Len(t, p.Draw(all, len(all), 1), len(all)-len(refused))
 }

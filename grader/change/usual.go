@@ -9,8 +9,8 @@ import (
 	"slices"
 )
 
-// UsualValues returns the most frequent value of each option in some Go files, by the name of its field. Only values that are
-// written as numbers, Boolean values and times count.
+// UsualValues returns the most frequent value of each option in some Go files, by the name of its field. Only
+// values that are written as numbers, Boolean values and times count.
 func UsualValues(files map[string][]byte) map[string]string {
 	counts := make(map[string]map[string]int)
 	for name, text := range files {
@@ -29,7 +29,8 @@ func UsualValues(files map[string][]byte) map[string]string {
 				if !ok || !isPlain(field.Value) {
 					continue
 				}
-				key, value := field.Key.(*ast.Ident).Name, string(text[field.Value.Pos()-f.FileStart:field.Value.End()-f.FileStart])
+				key := field.Key.(*ast.Ident).Name
+				value := string(text[field.Value.Pos()-f.FileStart : field.Value.End()-f.FileStart])
 				if counts[key] == nil {
 					counts[key] = make(map[string]int)
 				}
@@ -40,7 +41,8 @@ func UsualValues(files map[string][]byte) map[string]string {
 	}
 	usual := make(map[string]string)
 	for field, values := range counts {
-		usual[field] = slices.MaxFunc(slices.Sorted(maps.Keys(values)), func(a, b string) int { return cmp.Compare(values[a], values[b]) })
+		byCount := func(a, b string) int { return cmp.Compare(values[a], values[b]) }
+		usual[field] = slices.MaxFunc(slices.Sorted(maps.Keys(values)), byCount)
 	}
 	return usual
 }

@@ -8,9 +8,10 @@ import (
 	"distlabs/grader/disk"
 )
 
-// A change of a report replaces many files: the pages of students, those of the class, and the decisions. Before a file or
-// folder is replaced, the change moves the old one into the folder _undo, which also has a list of them. If the process ends
-// before the change is complete, the next command that opens the report finds the list, and puts everything back.
+// A change of a report replaces many files: the pages of students, those of the class, and the decisions. Before a
+// file or folder is replaced, the change moves the old one into the folder _undo, which also has a list of them. If
+// the process ends before the change is complete, the next command that opens the report finds the list, and puts
+// everything back.
 
 const (
 	undoFolder = "_undo"
@@ -29,8 +30,8 @@ type change struct {
 	all []replaced
 }
 
-// changeReport calls write, which must call take before it replaces anything. If write fails or the process ends, the report
-// stays as it was.
+// changeReport calls write, which must call take before it replaces anything. If write fails or the process ends,
+// the report stays as it was.
 func changeReport(out string, write func(*change) error) error {
 	return alone(out, func() error {
 		if err := write(&change{out: out}); err != nil {
@@ -56,7 +57,9 @@ func (c *change) take(paths ...string) error {
 			continue
 		}
 		old := c.old(r.Path)
-		if err := errors.Join(os.MkdirAll(filepath.Dir(old), 0o755), os.Rename(filepath.Join(c.out, r.Path), old)); err != nil {
+		made := os.MkdirAll(filepath.Dir(old), 0o755)
+		moved := os.Rename(filepath.Join(c.out, r.Path), old)
+		if err := errors.Join(made, moved); err != nil {
 			return err
 		}
 	}
@@ -98,7 +101,8 @@ func undo(out string) error {
 		return err
 	}
 	for _, r := range c.all {
-		path, old := filepath.Join(out, r.Path), c.old(r.Path)
+		path := filepath.Join(out, r.Path)
+		old := c.old(r.Path)
 		var err error
 		if r.New {
 			err = os.RemoveAll(path)

@@ -113,8 +113,8 @@ func Find(ctx context.Context, course *trial.Course, lab *marks.Lab, o Options, 
 	return c, err
 }
 
-// propose writes a copy of the roster with the submissions whose names are similar to those of students without one. The staff
-// can check it, and use it as the roster.
+// propose writes a copy of the roster with the submissions whose names are similar to those of students without
+// one. The staff can check it, and use it as the roster.
 func (c *Class) propose() error {
 	text, students, err := c.Roster.Proposed(c.Preview.places)
 	if students == 0 || err != nil {
@@ -124,14 +124,21 @@ func (c *Class) propose() error {
 	for n := 2; disk.Same(file, c.Options.Roster); n++ {
 		file = filepath.Join(c.Out, fmt.Sprintf("roster-%d.csv", n))
 	}
-	c.Preview.proposal = fmt.Sprintf("%s is a copy of the roster that names the similar submissions of %d %s in the column hand_in. Check them there, and use it as the roster: -roster %s",
+	c.Preview.proposal = fmt.Sprintf("%s is a copy of the roster that names the similar submissions of %d %s in the "+
+		"column hand_in. Check them there, and use it as the roster: -roster %s",
 		file, students, say.Plural(students, "student"), say.Quote(file))
 	return disk.Replace(file, text)
 }
 
 // find finds the submissions and their students.
 func find(course *trial.Course, lab *marks.Lab, o Options) (*Class, error) {
-	c := &Class{Options: o, Lab: lab, course: course, uploads: make(map[string][]string), corrections: make(map[string]decision.Correction)}
+	c := &Class{
+		Options:     o,
+		Lab:         lab,
+		course:      course,
+		uploads:     make(map[string][]string),
+		corrections: make(map[string]decision.Correction),
+	}
 	var err error
 	if c.HandIns, c.leftOut, err = handin.Discover(o.Paths, lab.Dirs()); err != nil {
 		return nil, err

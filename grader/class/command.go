@@ -38,7 +38,8 @@ func keptFlags(options reflect.Value) (flags []string) {
 		}
 		key, _, _ := strings.Cut(field.Tag.Get("json"), ",")
 		_, isArgument := field.Tag.Lookup("arg")
-		if key == "-" || field.Tag.Get("help") == "" || isArgument || value.IsZero() {
+		isFlag := field.Tag.Get("help") != "" && !isArgument
+		if key == "-" || !isFlag || value.IsZero() {
 			continue
 		}
 		flag := "-" + strings.ReplaceAll(key, "_", "-")

@@ -32,9 +32,10 @@ func (s *Stored) CorrectionOf(student *marks.Grade) (*decision.Correction, error
 	return &all[i], nil
 }
 
-// Correct grades a student's submission with corrected copies of some files, and replaces the result in the report. If by is
-// nil, it grades the student's own files. If it fails or the process ends, the report stays as it was.
-func (s *Stored) Correct(ctx context.Context, student *marks.Grade, by *decision.Correction, files []string, box FindSandbox) (err error) {
+// Correct grades a student's submission with corrected copies of some files, and replaces the result in the report.
+// If by is nil, it grades the student's own files. If it fails or the process ends, the report stays as it was.
+func (s *Stored) Correct(ctx context.Context, student *marks.Grade,
+	by *decision.Correction, files []string, box FindSandbox) (err error) {
 	all, err := decision.ReadCorrections(s.Out)
 	if err != nil {
 		return err
@@ -47,14 +48,16 @@ func (s *Stored) Correct(ctx context.Context, student *marks.Grade, by *decision
 		return old.ID == student.ID
 	})
 	options := s.Options
-	options.Batch, options.Commits = s.Lab.Dir+", corrections", map[string]string{student.ID: commit}
+	options.Batch = s.Lab.Dir + ", corrections"
+	options.Commits = map[string]string{student.ID: commit}
 	c, err := find(s.course, s.Lab, options)
 	if err != nil {
 		return err
 	}
 	i := slices.IndexFunc(c.HandIns, func(h handin.HandIn) bool { return h.ID == student.ID })
 	if i < 0 {
-		return fmt.Errorf("the submission of %s is missing: it was %s", say.Plain(decision.NameOf(student)), say.Plain(report.OwnHandIn(s.Out, student)))
+		return fmt.Errorf("the submission of %s is missing: it was %s",
+			say.Plain(decision.NameOf(student)), say.Plain(report.OwnHandIn(s.Out, student)))
 	}
 	if c.Box, err = box(ctx); err != nil {
 		return err
@@ -71,7 +74,9 @@ func (s *Stored) Correct(ctx context.Context, student *marks.Grade, by *decision
 	defer os.RemoveAll(scratch)
 	copied := filepath.Join(scratch, student.Slug)
 	if by != nil {
-		by.Student, by.ID, by.Commit = student.Student, student.ID, commit
+		by.Student = student.Student
+		by.ID = student.ID
+		by.Commit = commit
 		by.Copy = filepath.ToSlash(filepath.Join(report.CorrectedFolder, student.Slug))
 		if err := c.copy(c.HandIns[i], files, copied, by); err != nil {
 			return err
@@ -117,7 +122,8 @@ func (s *Stored) replace(c *Class, old, again *marks.Grade, by *decision.Correct
 			return err
 		}
 		all = slices.DeleteFunc(all, func(c decision.Correction) bool { return c.ID == old.ID })
-		copies, before := filepath.Join(report.CorrectedFolder, old.Slug), filepath.Join(report.BeforeFolder, old.Slug)
+		copies := filepath.Join(report.CorrectedFolder, old.Slug)
+		before := filepath.Join(report.BeforeFolder, old.Slug)
 		paths := append(report.ClassFiles(), KeptFile, decision.CorrectionsFile, copies)
 		if by == nil || old.Corrected == nil {
 			paths = append(paths, before)
@@ -134,7 +140,8 @@ func (s *Stored) replace(c *Class, old, again *marks.Grade, by *decision.Correct
 				g.HandIn = filepath.Join(s.Out, copies)
 			}
 			if old.Corrected == nil {
-				if err := report.KeepBefore(ch.old(filepath.Join("staff", old.Slug)), filepath.Join(s.Out, before)); err != nil {
+				oldPages := ch.old(filepath.Join("staff", old.Slug))
+				if err := report.KeepBefore(oldPages, filepath.Join(s.Out, before)); err != nil {
 					return err
 				}
 			}
@@ -153,8 +160,8 @@ func (s *Stored) replace(c *Class, old, again *marks.Grade, by *decision.Correct
 	})
 }
 
-// copy writes a submission with corrected files into a folder. It records their names, the lines that differ, and the hash of
-// the student's own files.
+// copy writes a submission with corrected files into a folder. It records their names, the lines that differ, and
+// the hash of the student's own files.
 func (c *Class) copy(own handin.HandIn, files []string, to string, by *decision.Correction) error {
 	sub, of, err := c.readOwn(own)
 	if err != nil {
@@ -205,8 +212,8 @@ func (c *Class) readOwn(h handin.HandIn) (sub *handin.Submission, of string, err
 	return sub, store.Digest(all), nil
 }
 
-// correct replaces submissions by their corrected copies. If the student has submitted other files since, the copy does not
-// count, and outdated has a sentence about it.
+// correct replaces submissions by their corrected copies. If the student has submitted other files since, the copy
+// does not count, and outdated has a sentence about it.
 func (c *Class) correct(all []decision.Correction) (outdated []string, err error) {
 	for _, by := range all {
 		i := slices.IndexFunc(c.HandIns, func(h handin.HandIn) bool { return h.ID == by.ID })
@@ -217,8 +224,11 @@ func (c *Class) correct(all []decision.Correction) (outdated []string, err error
 		if err != nil {
 			return nil, err
 		}
-		if by.Of != "" && by.Of != of || by.Of == "" && c.HandIns[i].At.After(by.When) {
-			outdated = append(outdated, fmt.Sprintf("the corrected copy of %s for %s (%s), because the student has submitted other files since. These are graded; correct them again if they need it",
+		otherFiles := by.Of != "" && by.Of != of
+		submittedLater := by.Of == "" && c.HandIns[i].At.After(by.When)
+		if otherFiles || submittedLater {
+			outdated = append(outdated, fmt.Sprintf("the corrected copy of %s for %s (%s), because the student has "+
+				"submitted other files since. These are graded; correct them again if they need it",
 				strings.Join(by.Files, ", "), by.Student, by.Reason))
 			continue
 		}
@@ -238,9 +248,25 @@ func (c *Class) copied(own handin.HandIn, dir string) (handin.HandIn, error) {
 	}
 	own = c.reader().Date(own, c.Lab) // only a repository has the time of its commit
 	h := copies[0]
-	h.Unsure, h.Earliest, h.Doubts = own.Unsure, own.Earliest, own.Doubts
-	h.Student, h.ID, h.Keys, h.At, h.Marked, h.Notes = own.Student, own.ID, own.Keys, own.At, own.Marked, own.Notes
-	h.Canvas, h.Group, h.People, h.Groups, h.Due, h.Deadline = own.Canvas, own.Group, own.People, own.Groups, own.Due, own.Deadline
+
+	// The copy belongs to the same students.
+	h.Student = own.Student
+	h.ID = own.ID
+	h.Keys = own.Keys
+	h.Canvas = own.Canvas
+	h.Group = own.Group
+	h.People = own.People
+	h.Groups = own.Groups
+	h.Notes = own.Notes
+
+	// It is as late as the submission.
+	h.At = own.At
+	h.Marked = own.Marked
+	h.Unsure = own.Unsure
+	h.Earliest = own.Earliest
+	h.Doubts = own.Doubts
+	h.Due = own.Due
+	h.Deadline = own.Deadline
 	return h, nil
 }
 
@@ -265,5 +291,9 @@ func CopyDecisions(from, to string) error {
 		return err
 	}
 	copies := filepath.Join(to, report.CorrectedFolder)
-	return errors.Join(os.RemoveAll(copies), os.CopyFS(copies, os.DirFS(filepath.Join(from, report.CorrectedFolder))), decision.WriteCorrections(to, all))
+	return errors.Join(
+		os.RemoveAll(copies),
+		os.CopyFS(copies, os.DirFS(filepath.Join(from, report.CorrectedFolder))),
+		decision.WriteCorrections(to, all),
+	)
 }

@@ -32,7 +32,8 @@ func (c *Class) Grade(ctx context.Context) (r *Result, err error) {
 	if err != nil {
 		return nil, err
 	}
-	pages.Roster, pages.LeftOut = c.Roster, c.Preview.LeftOut
+	pages.Roster = c.Roster
+	pages.LeftOut = c.Preview.LeftOut
 	pages.Disclosure.Early = !c.AllOver(c.HandIns, time.Now())
 	grading, end, err := c.begin(ctx)
 	if err != nil {
@@ -101,8 +102,18 @@ func (c *Class) begin(ctx context.Context) (g *batch.Grading, end func() error, 
 			return nil, nil, errors.Join(err, end())
 		}
 	}
-	return &batch.Grading{Course: c.course, Lab: c.Lab, Plan: c.plan(), Jobs: c.Jobs, Scratch: scratch, Progress: say.NewProgress(os.Stderr),
-		Store: db, Batch: cmp.Or(c.Batch, c.Lab.Dir), Elsewhere: c.Elsewhere, BrokenAgain: c.BrokenAgain}, end, nil
+	return &batch.Grading{
+		Course:      c.course,
+		Lab:         c.Lab,
+		Plan:        c.plan(),
+		Jobs:        c.Jobs,
+		Scratch:     scratch,
+		Progress:    say.NewProgress(os.Stderr),
+		Store:       db,
+		Batch:       cmp.Or(c.Batch, c.Lab.Dir),
+		Elsewhere:   c.Elsewhere,
+		BrokenAgain: c.BrokenAgain,
+	}, end, nil
 }
 
 // describe adds to a result what only the class knows.

@@ -56,5 +56,12 @@ func (k Kept) Write() error {
 
 // keep returns what is kept of a grading.
 func (c *Class) keep(r *report.Report) Kept {
-	return Kept{Options: c.Options, Over: !r.Disclosure.Early, LeftOut: r.LeftOut, When: r.When, Sandbox: r.Sandbox, Stopped: r.Stopped}
+	return Kept{
+		Options: c.Options,
+		Over:    !r.Disclosure.Early,
+		LeftOut: r.LeftOut,
+		When:    r.When,
+		Sandbox: r.Sandbox,
+		Stopped: r.Stopped,
+	}
 }

@@ -13,8 +13,8 @@ import (
 	"distlabs/grader/report"
 )
 
-// other returns a new folder for the report in the folder of the grading if that is about another lab, about parts that are
-// not graded now, or about other students. Otherwise it returns "".
+// other returns a new folder for the report in the folder of the grading if that is about another lab, about parts
+// that are not graded now, or about other students. Otherwise it returns "".
 func (c *Class) other() (string, error) {
 	kept, err := Read(c.Out)
 	if err != nil {

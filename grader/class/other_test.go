@@ -46,8 +46,13 @@ func TestAnotherClassKeepsTheReport(t *testing.T) {
 				grades = append(grades, g)
 			}
 			require.NoError(t, pages.Class(grades))
-			require.NoError(t, decision.WriteOverrides(out, []decision.Override{{Student: "ada", Test: "TestGreets0B", Points: 1}}))
-			require.NoError(t, Kept{Options: Options{Out: out, Lab: toy.Dir, Runs: 1}, When: time.Date(2026, 11, 20, 8, 30, 0, 0, time.UTC)}.Write())
+			overrides := []decision.Override{{Student: "ada", Test: "TestGreets0B", Points: 1}}
+			require.NoError(t, decision.WriteOverrides(out, overrides))
+			earlier := Kept{
+				Options: Options{Out: out, Lab: toy.Dir, Runs: 1},
+				When:    time.Date(2026, 11, 20, 8, 30, 0, 0, time.UTC),
+			}
+			require.NoError(t, earlier.Write())
 			require.NoError(t, os.WriteFile(filepath.Join(out, "notes.txt"), nil, 0o644))
 
 			var found []handin.HandIn

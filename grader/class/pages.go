@@ -16,9 +16,18 @@ import (
 func NewReport(c *trial.Course, lab *marks.Lab, o Options) (*report.Report, error) {
 	students := filepath.Join(o.Out, "students")
 	if disk.Exists(students) && !disk.Exists(filepath.Join(o.Out, "staff")) {
-		return nil, fmt.Errorf("the report would replace the folder %s, which no grading created: name another folder with -o", students)
+		return nil, fmt.Errorf("the report would replace the folder %s, which no grading created: "+
+			"name another folder with -o", students)
 	}
-	r := &report.Report{Out: o.Out, Lab: lab, Plan: o.plan(), UploadLimit: o.UploadLimit, When: time.Now(), Checks: resultsOf(c, "check"), Soaks: resultsOf(c, "soak")}
+	r := &report.Report{
+		Out:         o.Out,
+		Lab:         lab,
+		Plan:        o.plan(),
+		UploadLimit: o.UploadLimit,
+		When:        time.Now(),
+		Checks:      resultsOf(c, "check"),
+		Soaks:       resultsOf(c, "soak"),
+	}
 	r.DespiteReference = o.DespiteReference
 	r.Arguments = o.arguments()
 	r.Dates = o.Dates

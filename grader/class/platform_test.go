@@ -51,9 +51,11 @@ func (m *moodleModel) file(student int) string {
 func (m *moodleModel) roster(students []*pupil) string {
 	for i, p := range students {
 		s := m.Students[80+i]
-		s.Name, s.Status = pupilNames[i], "No submission"
+		s.Name = pupilNames[i]
+		s.Status = "No submission"
 		if !p.submitted.IsZero() {
-			s.Status, s.Submitted = "Submitted for grading", p.submitted.Format(moodleLayout)
+			s.Status = "Submitted for grading"
+			s.Submitted = p.submitted.Format(moodleLayout)
 		}
 		if p.reopened {
 			s.Status = "Reopened"
@@ -95,7 +97,9 @@ func (m *moodleModel) enter(student int, grade, comment string, now time.Time) b
 		return false
 	}
 	s := m.Students[80+student]
-	s.Points, s.Comment, s.Changed = 2.5*points, comment, now
+	s.Points = 2.5 * points
+	s.Comment = comment
+	s.Changed = now
 	if grade == "" {
 		s.Points = reporttest.NoGrade
 	}

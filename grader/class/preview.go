@@ -36,12 +36,20 @@ type Preview struct {
 }
 
 // newPreview assigns the submissions to the students on the roster. It adds to uncertain.
-func newPreview(lab *marks.Lab, handIns []handin.HandIn, roster *decision.Roster, dates *handin.Dates, leftOut, uncertain []string) (*Preview, error) {
+func newPreview(lab *marks.Lab, handIns []handin.HandIn, roster *decision.Roster,
+	dates *handin.Dates, leftOut, uncertain []string) (*Preview, error) {
 	zone, err := dates.In()
 	if err != nil {
 		return nil, err
 	}
-	p := &Preview{lab: lab, handIns: handIns, LeftOut: leftOut, uncertain: uncertain, skipped: roster.Skipped(), zone: zone}
+	p := &Preview{
+		lab:       lab,
+		handIns:   handIns,
+		LeftOut:   leftOut,
+		uncertain: uncertain,
+		skipped:   roster.Skipped(),
+		zone:      zone,
+	}
 	all := handin.Teams(handIns)
 	p.Unfit = roster.Unfit(all)
 	p.places, p.others = roster.Places(all)
@@ -87,7 +95,9 @@ func (p *Preview) aboutRows(roster *people.List) (warnings []string) {
 }
 
 // groupName matches the name of a submission that is probably of a group, such as team7 and ada-and-grace.
-var groupName = regexp.MustCompile(`(?i)(^|[ _-])(team|group|pair|gruppe|grupo|groupe|gruppo|groep|equipo|équipe|equipe)([ _-]|\d|$)|[ _-](and|und|et)[ _-]|[&+]`)
+var groupName = regexp.MustCompile(`(?i)` +
+	`(^|[ _-])(team|group|pair|gruppe|grupo|groupe|gruppo|groep|equipo|équipe|equipe)([ _-]|\d|$)` +
+	`|[ _-](and|und|et)[ _-]|[&+]`)
 
 // aboutGroups returns a warning about submissions that fit nobody on the roster and seem to be of groups.
 func (p *Preview) aboutGroups() []string {
@@ -100,26 +110,33 @@ func (p *Preview) aboutGroups() []string {
 	if len(groups) == 0 || len(p.places) == 0 {
 		return nil
 	}
-	return []string{fmt.Sprintf("nobody on the roster fits %s. If these are groups, add a column hand_in to the roster, with %s for each member", strings.Join(groups, ", "), groups[0])}
+	return []string{fmt.Sprintf("nobody on the roster fits %s. "+
+		"If these are groups, add a column hand_in to the roster, with %s for each member",
+		strings.Join(groups, ", "), groups[0])}
 }
 
 // aboutMoodle returns warnings if the roster is not sufficient for an export of Moodle.
 func (p *Preview) aboutMoodle() (warnings []string) {
 	if slices.ContainsFunc(p.others, func(i int) bool { return p.handIns[i].Groups }) {
-		warnings = append(warnings, "these are submissions of groups, and Moodle's export does not name the members. Groups need a roster with the column hand_in, or Moodle's grading worksheet as the roster")
+		warnings = append(warnings, "these are submissions of groups, and Moodle's export does not name the "+
+			"members. Groups need a roster with the column hand_in, or Moodle's grading worksheet as the roster")
 	}
 	for i, h := range p.handIns {
 		if !slices.ContainsFunc(h.People, func(p people.Person) bool { return p.MoodleGroup == "0" }) {
 			continue
 		}
-		members := len(slices.DeleteFunc(slices.Clone(p.places), func(place decision.Place) bool { return place.Of != i }))
+		ofOthers := func(place decision.Place) bool { return place.Of != i }
+		members := len(slices.DeleteFunc(slices.Clone(p.places), ofOthers))
 		if members > 1 {
-			warnings = append(warnings, fmt.Sprintf("%d students without a group share the submission of %s, because Moodle has only one for all of them. They all get its points. "+
-				"To prevent this, switch on \"Require group to make submission\" in the settings of the assignment before the lab begins", members, say.Plain(h.Student)))
+			warnings = append(warnings, fmt.Sprintf("%d students without a group share the submission of %s, "+
+				"because Moodle has only one for all of them. They all get its points. "+
+				"To prevent this, switch on \"Require group to make submission\" in the settings of the assignment "+
+				"before the lab begins", members, say.Plain(h.Student)))
 		}
 	}
 	if ofOther(p.places) {
-		warnings = append(warnings, "the roster has the participant numbers of another assignment, so Moodle will ignore moodle.csv. Use the grading worksheet of this assignment as the roster")
+		warnings = append(warnings, "the roster has the participant numbers of another assignment, "+
+			"so Moodle will ignore moodle.csv. Use the grading worksheet of this assignment as the roster")
 	}
 	return warnings
 }
@@ -145,10 +162,12 @@ func (p *Preview) Write(w io.Writer) error {
 	fmt.Fprintf(table, "student\tidentifiers\tsubmission\tsubmitted\tdeadline\tlate\n")
 	// of is an index in the deadlines, which begin with those of the submissions.
 	row := func(student string, person people.Person, of int) {
-		where, submitted, late := "none", "", ""
+		where := "none"
+		var submitted, late string
 		if of < len(p.handIns) {
 			h := p.handIns[of]
-			where, late = h.Where(), p.howLate(h)
+			where = h.Where()
+			late = p.howLate(h)
 			if !h.At.IsZero() {
 				submitted = say.Time(h.At.In(p.zone))
 			}
@@ -293,8 +312,9 @@ func (p *Preview) Summary(w io.Writer) error {
 	} else if untimed > 0 {
 		unknown = fmt.Sprintf(", %d with an unknown time", untimed)
 	}
+	offset := time.Now().In(p.zone).Format("MST, UTC-07:00")
 	_, err := fmt.Fprintf(w, "%s: %d %s, %d late%s; times are in the zone %s\n", p.lab.Dir,
-		len(p.handIns), say.Plural(len(p.handIns), "submission"), late, unknown, time.Now().In(p.zone).Format("MST, UTC-07:00"))
+		len(p.handIns), say.Plural(len(p.handIns), "submission"), late, unknown, offset)
 	return err
 }
 

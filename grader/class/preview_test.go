@@ -26,13 +26,27 @@ func TestPreview(t *testing.T) {
 	require.NoError(t, err)
 	due := time.Date(2026, 11, 30, 23, 59, 59, 0, time.UTC)
 	handIns := []handin.HandIn{
-		{Student: "Ada", Path: "class/ada", At: due.Add(time.Hour), Deadline: due, People: []people.Person{{Name: "Ada", Number: "1001", Email: "ada@example.org"}}},
+		{
+			Student:  "Ada",
+			Path:     "class/ada",
+			At:       due.Add(time.Hour),
+			Deadline: due,
+			People:   []people.Person{{Name: "Ada", Number: "1001", Email: "ada@example.org"}},
+		},
 		{Student: "Kim Lee (a)", Path: "class/kim", People: []people.Person{{Name: "Kim Lee", Number: "17"}}},
 		{Student: "Kim Lee (b)", Path: "class/kim2", People: []people.Person{{Name: "Kim Lee", Number: "18"}}},
-		{Student: "Zoë", Path: "class/zoe", At: due, Deadline: due, Faulty: "it holds no .go file", Notes: []string{"commit 1a2b"}},
+		{
+			Student:  "Zoë",
+			Path:     "class/zoe",
+			At:       due,
+			Deadline: due,
+			Faulty:   "it holds no .go file",
+			Notes:    []string{"commit 1a2b"},
+		},
 	}
 	lab := trialtest.Toy(t).Labs[0]
-	p, err := newPreview(&lab, handIns, roster, &handin.Dates{Zone: "Europe/Berlin"}, []string{"essay.pdf is no submission"}, nil)
+	p, err := newPreview(&lab, handIns, roster, &handin.Dates{Zone: "Europe/Berlin"},
+		[]string{"essay.pdf is no submission"}, nil)
 	require.NoError(t, err)
 	var out strings.Builder
 	require.NoError(t, p.Write(&out))
@@ -41,7 +55,8 @@ func TestPreview(t *testing.T) {
 		lines = append(lines, strings.Join(strings.Fields(line), " "))
 	}
 	const uncertain = 11
-	require.Regexp(t, `^uncertain: Kim Lee .*\(17\).*\(18\); add student numbers or e-mail addresses to the roster$`, lines[uncertain])
+	require.Regexp(t, `^uncertain: Kim Lee .*\(17\).*\(18\); add student numbers or e-mail addresses to the roster$`,
+		lines[uncertain])
 	require.Equal(t, []string{
 		"student identifiers submission submitted deadline late",
 		"Ada 1001, ada@example.org class/ada 2026-12-01 01:59 CET 1 h late",
@@ -77,13 +92,30 @@ func TestPreviewOfMoodle(t *testing.T) {
 		folders []string
 		warning string // the beginning, or "" if everything is known
 	}{
-		"no roster":                {"", groups, "these are submissions of groups"},
-		"a roster without groups":  {"Name\nAda\n", groups, "these are submissions of groups"},
-		"a roster with hand_in":    {"Name,hand_in\nAda,Team 1\nBen,Default group\n", groups, ""},
-		"the worksheet":            {head + "Participant 17,Ben,Default group,,100,-\nParticipant 18,Ada,Team 1,,100,-\n", groups, ""},
-		"students without a group": {head + "Participant 17,Ben,Default group,,100,-\nParticipant 18,Ada,Team 1,,100,-\nParticipant 19,Cy,Default group,,100,-\nParticipant 20,Di,Default group,,100,-\n", groups, "3 students without a group share the submission of Default group"},
-		"an older worksheet":       {head + "Participant 17,Ada,,,100,-\n", []string{"Ada_81_assignsubmission_file"}, "the roster has the participant numbers of another assignment"},
-		"the worksheet of a class": {head + "Participant 81,Ada,,,100,-\n", []string{"Ada_81_assignsubmission_file"}, ""},
+		"no roster":               {"", groups, "these are submissions of groups"},
+		"a roster without groups": {"Name\nAda\n", groups, "these are submissions of groups"},
+		"a roster with hand_in":   {"Name,hand_in\nAda,Team 1\nBen,Default group\n", groups, ""},
+		"the worksheet": {
+			roster:  head + "Participant 17,Ben,Default group,,100,-\nParticipant 18,Ada,Team 1,,100,-\n",
+			folders: groups,
+		},
+		"students without a group": {
+			roster: head + "Participant 17,Ben,Default group,,100,-\n" +
+				"Participant 18,Ada,Team 1,,100,-\n" +
+				"Participant 19,Cy,Default group,,100,-\n" +
+				"Participant 20,Di,Default group,,100,-\n",
+			folders: groups,
+			warning: "3 students without a group share the submission of Default group",
+		},
+		"an older worksheet": {
+			roster:  head + "Participant 17,Ada,,,100,-\n",
+			folders: []string{"Ada_81_assignsubmission_file"},
+			warning: "the roster has the participant numbers of another assignment",
+		},
+		"the worksheet of a class": {
+			roster:  head + "Participant 81,Ada,,,100,-\n",
+			folders: []string{"Ada_81_assignsubmission_file"},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()
@@ -116,8 +148,18 @@ func TestPreviewOfMoodle(t *testing.T) {
 
 // A submission that fits nobody on the roster may be that of a group.
 func TestNamesOfGroups(t *testing.T) {
-	for name, want := range map[string]bool{"team7": true, "Group 12": true, "lab1-team-3": true, "ada-and-grace": true, "ada+grace": true, "Gruppe_B2": true,
-		"anderson": false, "lab1-clocks-ada": false, "teamer": false, "wei-en-chen": false} {
+	for name, want := range map[string]bool{
+		"team7":           true,
+		"Group 12":        true,
+		"lab1-team-3":     true,
+		"ada-and-grace":   true,
+		"ada+grace":       true,
+		"Gruppe_B2":       true,
+		"anderson":        false,
+		"lab1-clocks-ada": false,
+		"teamer":          false,
+		"wei-en-chen":     false,
+	} {
 		require.Equal(t, want, groupName.MatchString(name), name)
 	}
 }

@@ -16,9 +16,9 @@ import (
 // Reference is the name of our solution among the submissions of a class.
 const Reference = "the reference solution"
 
-// gradesReference reports whether our solution is graded along with the submissions, which shows whether it passes on this
-// computer and with these seeds. For a single submission, that would double the time: see [ReferenceAfter]. Workers may end
-// when the queue is empty, so they get all runs at once.
+// gradesReference reports whether our solution is graded along with the submissions, which shows whether it passes
+// on this computer and with these seeds. For a single submission, that would double the time: see [ReferenceAfter].
+// Workers may end when the queue is empty, so they get all runs at once.
 func (c *Class) gradesReference() bool {
 	return (len(c.HandIns) > 1 || c.Elsewhere) && hasReference(c.course, c.Lab)
 }
@@ -37,11 +37,13 @@ func (c *Class) withReference() []handin.HandIn {
 	return append([]handin.HandIn{SolutionOf(c.course, c.Lab)}, c.HandIns...)
 }
 
-// ReferenceAfter runs the tests that a submission has failed on our solution, with the same seeds. It returns nil if none has
-// failed, or if the course does not have our solution. The grading must have ended, and cannot be used afterwards.
+// ReferenceAfter runs the tests that a submission has failed on our solution, with the same seeds. It returns nil
+// if none has failed, or if the course does not have our solution. The grading must have ended, and cannot be used
+// afterwards.
 func ReferenceAfter(ctx context.Context, grading *batch.Grading, submission *marks.Grade) (*marks.Grade, error) {
 	failed := report.FailedTests(submission)
-	if submission.Trouble != nil || failed == nil || !hasReference(grading.Course, grading.Lab) || ctx.Err() != nil {
+	failedTests := submission.Trouble == nil && failed != nil
+	if !failedTests || !hasReference(grading.Course, grading.Lab) || ctx.Err() != nil {
 		return nil, nil
 	}
 	grading.Lab = withTests(grading.Lab, failed)
@@ -60,7 +62,9 @@ func withTests(lab *marks.Lab, names []string) *marks.Lab {
 	some.Parts = nil
 	for _, part := range lab.Parts {
 		part.Needs = nil
-		part.Tests = slices.DeleteFunc(slices.Clone(part.Tests), func(t marks.Test) bool { return !slices.Contains(names, t.Name) })
+		part.Tests = slices.DeleteFunc(slices.Clone(part.Tests), func(t marks.Test) bool {
+			return !slices.Contains(names, t.Name)
+		})
 		if len(part.Tests) > 0 {
 			some.Parts = append(some.Parts, part)
 		}

@@ -47,11 +47,12 @@ func Grades(out string) ([]*marks.Grade, error) {
 	return report.ReadGrades(out)
 }
 
-// Changeable returns an error if the tests or the points of the lab have changed since the report was written. what is the
-// command for a new report.
+// Changeable returns an error if the tests or the points of the lab have changed since the report was written. what
+// is the command for a new report.
 func (s *Stored) Changeable(what string) error {
 	if slices.ContainsFunc(s.Grades, func(g *marks.Grade) bool { return !g.Fits(s.Lab) }) {
-		return fmt.Errorf("the tests or points of %s have changed since %s was written: grade again with grader regrade %[2]s NEW, and %s there", s.Lab.Dir, s.Out, what)
+		return fmt.Errorf("the tests or points of %s have changed since %s was written: "+
+			"grade again with grader regrade %[2]s NEW, and %s there", s.Lab.Dir, s.Out, what)
 	}
 	return nil
 }
@@ -71,7 +72,8 @@ func (s *Stored) UseRoster(file string) error {
 		return err
 	}
 	if places, _ := roster.Places(all); ofOther(places) {
-		return fmt.Errorf("%s has the participant numbers of another assignment: use the grading worksheet of this one", file)
+		return fmt.Errorf("%s has the participant numbers of another assignment: "+
+			"use the grading worksheet of this one", file)
 	}
 	s.Roster = file
 	return nil
@@ -83,7 +85,10 @@ func (k *Kept) Pages(course *trial.Course, lab *marks.Lab) (*report.Report, erro
 	if err != nil {
 		return nil, err
 	}
-	r.When, r.Stopped, r.Sandbox, r.LeftOut = k.When, k.Stopped, k.Sandbox, k.LeftOut
+	r.When = k.When
+	r.Stopped = k.Stopped
+	r.Sandbox = k.Sandbox
+	r.LeftOut = k.LeftOut
 	r.Disclosure.Early = !k.Over
 	r.Changed = k.Changed
 	r.Roster, err = decision.ReadRoster(k.Roster)
@@ -142,7 +147,7 @@ func (k *Kept) addChanged(grades []*marks.Grade, changed ...*marks.Grade) {
 	k.Changed = slices.Compact(k.Changed)
 }
 
-// Override replaces the decisions about tests, and writes the pages of the class and of the concerned students again.
+// Override replaces the decisions about tests, and rewrites the class pages and those of the affected students.
 func (s *Stored) Override(all []decision.Override, concerned []*marks.Grade) (*report.Report, error) {
 	concerned = slices.DeleteFunc(slices.Clone(concerned), decision.Absent) // they have no pages
 	s.addChanged(s.Grades, concerned...)
@@ -171,7 +176,7 @@ func (s *Stored) Replace(student string) (*report.Report, *marks.Grade, error) {
 	return pages, g, s.write(pages, all, nil)
 }
 
-// write stores the decisions about tests, and writes the pages of the class and of some students.
+// write stores the decisions about tests, and writes the class pages and those of some students.
 func (s *Stored) write(pages *report.Report, all []decision.Override, concerned []*marks.Grade) error {
 	return changeReport(s.Out, func(c *change) error {
 		paths := append(report.ClassFiles(), KeptFile, decision.OverridesFile)
@@ -202,7 +207,9 @@ func foldersOf(g *marks.Grade) []string {
 func rewrite(pages *report.Report, changed *marks.Grade, old string) (err error) {
 	for g := changed; g != nil; g = g.Other {
 		for _, e := range g.Failures() {
-			_ = e.MapFiles(func(name string) (string, error) { return filepath.Join(old, filepath.FromSlash(name)), nil })
+			_ = e.MapFiles(func(name string) (string, error) {
+				return filepath.Join(old, filepath.FromSlash(name)), nil
+			})
 		}
 	}
 	if changed.Code, err = report.ReadCode(old); err != nil {

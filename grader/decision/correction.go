@@ -28,17 +28,19 @@ type Correction struct {
 
 const CorrectionsFile = "corrections.json"
 
-// Changes returns the lines in which a corrected file differs, after "-" and "+" and with their numbers, but not more than a
-// person reads.
+// Changes returns the lines in which a corrected file differs, after "-" and "+" and with their numbers, but not
+// more than a person reads.
 func Changes(name string, own, corrected []byte) (lines []string) {
 	const most, longest = 40, 2000
-	a, b, same := LinesOf(own), LinesOf(corrected), 0
+	a, b := LinesOf(own), LinesOf(corrected)
+	same := 0
 	for same < min(len(a), len(b)) && a[same] == b[same] {
 		same++
 	}
 	a, b = a[same:], b[same:]
 	for len(a) > 0 && len(b) > 0 && a[len(a)-1] == b[len(b)-1] {
-		a, b = a[:len(a)-1], b[:len(b)-1]
+		a = a[:len(a)-1]
+		b = b[:len(b)-1]
 	}
 	if max(len(a), len(b)) > longest {
 		return []string{fmt.Sprintf("%s differs in many lines", name)}
@@ -57,7 +59,8 @@ func Changes(name string, own, corrected []byte) (lines []string) {
 	for i, j := 0, 0; i < len(a) || j < len(b); {
 		switch {
 		case i < len(a) && j < len(b) && a[i] == b[j]:
-			i, j = i+1, j+1
+			i++
+			j++
 		case i < len(a) && (j == len(b) || common[i+1][j] >= common[i][j+1]):
 			lines = append(lines, fmt.Sprintf("- %s:%d: %s", name, same+i+1, a[i]))
 			i++

@@ -33,8 +33,11 @@ func (d *Disclosure) ForStudent(g *marks.Grade) (*marks.Grade, error) {
 		return nil, err
 	}
 	// These are the student's own words.
-	shown.Student, shown.Files, shown.LeftOut = g.Student, g.Files, g.LeftOut
-	shown.Slug, shown.Real = g.Slug, g.Real
+	shown.Student = g.Student
+	shown.Files = g.Files
+	shown.LeftOut = g.LeftOut
+	shown.Slug = g.Slug
+	shown.Real = g.Real
 	ownWords(g.LeftOut, g.Warnings, shown.Warnings)
 	if g.Trouble != nil {
 		ownWords(g.LeftOut, g.Trouble.Lines, shown.Trouble.Lines)
@@ -46,7 +49,16 @@ func (d *Disclosure) ForStudent(g *marks.Grade) (*marks.Grade, error) {
 	for _, p := range g.Roster {
 		shown.Roster = append(shown.Roster, people.Person{Name: p.Name})
 	}
-	shown.HandIn, shown.ID, shown.Canvas, shown.People, shown.Keys, shown.Uploads, shown.ChangedTests, shown.Doubts = "", "", "", nil, nil, nil, nil, nil
+
+	// Only the staff may see these.
+	shown.HandIn = ""
+	shown.ID = ""
+	shown.Canvas = ""
+	shown.People = nil
+	shown.Keys = nil
+	shown.Uploads = nil
+	shown.ChangedTests = nil
+	shown.Doubts = nil
 	if g.Other != nil {
 		if shown.Other, err = d.ForStudent(g.Other); err != nil {
 			return nil, err
@@ -69,7 +81,8 @@ func (d *Disclosure) ForStudent(g *marks.Grade) (*marks.Grade, error) {
 // ownWords restores the lines about the student's own tests.
 func ownWords(leftOut []handin.LeftOut, lines, shown []string) {
 	for i, line := range lines {
-		if slices.ContainsFunc(leftOut, func(l handin.LeftOut) bool { return strings.HasPrefix(line, l.Path+" declares ") }) {
+		isAbout := func(l handin.LeftOut) bool { return strings.HasPrefix(line, l.Path+" declares ") }
+		if slices.ContainsFunc(leftOut, isAbout) {
 			shown[i] = line
 		}
 	}
@@ -96,7 +109,8 @@ func (d *Disclosure) redact(ts *marks.TestScore) {
 				shown.Again = studentsCommand(e, d.Lab, ts.Test)
 			}
 		case e.Cause.OfCode():
-			shown.Text, shown.Detail = e.Text, e.Detail
+			shown.Text = e.Text
+			shown.Detail = e.Detail
 		}
 		*e = shown
 	}
@@ -125,12 +139,20 @@ func (d *Disclosure) holdBack(g *marks.Grade) {
 	held := make(map[string]bool) // parts
 	for i := range g.Parts {
 		part := &g.Parts[i]
-		needsHeld := i < len(d.Lab.Parts) && slices.ContainsFunc(d.Lab.Parts[i].Needs, func(need string) bool { return held[need] })
+		isHeld := func(need string) bool { return held[need] }
+		needsHeld := i < len(d.Lab.Parts) && slices.ContainsFunc(d.Lab.Parts[i].Needs, isHeld)
 		for j := range part.Tests {
 			ts := &part.Tests[j]
 			if needsHeld || ts.Tells == marks.TellLater {
 				held[part.Name] = true
-				*ts = marks.TestScore{Test: ts.Test, Max: ts.Max, Tells: marks.TellLater, Held: true, Verdict: marks.Skipped, Remark: "you will see the result after the deadline"}
+				*ts = marks.TestScore{
+					Test:    ts.Test,
+					Max:     ts.Max,
+					Tells:   marks.TellLater,
+					Held:    true,
+					Verdict: marks.Skipped,
+					Remark:  "you will see the result after the deadline",
+				}
 			}
 		}
 	}
@@ -157,7 +179,8 @@ var goPlaces = regexp.MustCompile(escapes + `(?:[\w.~/-]*/)?([\w.-]+\.go)(?::\d+
 // Redact removes places in the hidden suite from a text about a result, and, if the submission ran on the
 // reference, places in the reference. The text may be JSON or HTML: what replaces them needs no escaping.
 func Redact(g *marks.Grade, text []byte) []byte {
-	if bytes.Contains(text, []byte("_test.go")) || bytes.Contains(text, []byte("grader/")) { // else it would take long for nothing
+	// The regular expression is slow, so it runs only if it can match.
+	if bytes.Contains(text, []byte("_test.go")) || bytes.Contains(text, []byte("grader/")) {
 		text = hiddenPlaces.ReplaceAll(text, []byte("${1}a hidden test"))
 	}
 	if g.Ground != marks.Reference {

@@ -13,13 +13,16 @@ import (
 
 func TestScrub(t *testing.T) {
 	for text, want := range map[string]string{
-		"a toy_test.go:31:7: no such method":                                          "a a hidden test: no such method",
-		"write at lock_test.go:8 in TestX2A.func1, read at lock.go:9 in (*Lock).Take": "write at a hidden test, read at lock.go:9 in (*Lock).Take",
-		"waits at deep/x_test.go:8, in (*suite).run, for a mutex":                     "waits at a hidden test, for a mutex",
-		`"see \u003cx_test.go:8\n\tgrader/hidden/lab/helper.go:3"`:                    `"see \u003ca hidden test\n\ta hidden test:3"`,
+		"a toy_test.go:31:7: no such method":       "a a hidden test: no such method",
 		`"\\\u003cx_test.go"`:                      `"\\\u003ca hidden test"`,
 		`"\ny_test.go:3"`:                          `"\na hidden test"`,
 		"raft.go:88 is mine, and so is contest.go": "raft.go:88 is mine, and so is contest.go",
+
+		"waits at deep/x_test.go:8, in (*suite).run, for a mutex":  "waits at a hidden test, for a mutex",
+		`"see \u003cx_test.go:8\n\tgrader/hidden/lab/helper.go:3"`: `"see \u003ca hidden test\n\ta hidden test:3"`,
+
+		"write at lock_test.go:8 in TestX2A.func1, read at lock.go:9 in (*Lock).Take": "write at a hidden test, " +
+			"read at lock.go:9 in (*Lock).Take",
 	} {
 		require.Equal(t, want, string(Redact(new(marks.Grade), []byte(text))))
 	}
@@ -27,16 +30,21 @@ func TestScrub(t *testing.T) {
 
 // If a submission ran on the reference, only places in the student's own files remain.
 func TestScrubOfARunOnOurSolutions(t *testing.T) {
-	const text = `"\u003craft.go:88, in (*Raft).ticker, waits\nwrite at /srv/lab4-raft/log.go:7 in (*Log).Cut, read at server.go:9 in (*Server).Get; x_test.go:3"`
+	const text = `"\u003craft.go:88, in (*Raft).ticker, waits\n` +
+		`write at /srv/lab4-raft/log.go:7 in (*Log).Cut, read at server.go:9 in (*Server).Get; x_test.go:3"`
 	own := &marks.Grade{Ground: marks.Own, Files: []string{"lab5-kvraft/server.go"}}
 	require.Equal(t, strings.ReplaceAll(text, "x_test.go:3", "a hidden test"), string(Redact(own, []byte(text))))
 	on := &marks.Grade{Ground: marks.Reference, Files: own.Files}
-	require.Equal(t, `"\u003ca place in our solution, waits\nwrite at a place in our solution, read at server.go:9 in (*Server).Get; a hidden test"`, string(Redact(on, []byte(text))))
+	const want = `"\u003ca place in our solution, waits\n` +
+		`write at a place in our solution, read at server.go:9 in (*Server).Get; a hidden test"`
+	require.Equal(t, want, string(Redact(on, []byte(text))))
 }
 
 // The text remains valid JSON.
 func FuzzScrubbedJSON(f *testing.F) {
-	for _, seed := range []string{"<x_test.go", "\\<x_test.go:3", "\n\t/grader/hidden/x", "\\\\nx_test.go in \"f", "\x00\x7f_test.go"} {
+	for _, seed := range []string{
+		"<x_test.go", "\\<x_test.go:3", "\n\t/grader/hidden/x", "\\\\nx_test.go in \"f", "\x00\x7f_test.go",
+	} {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, s string) {
@@ -50,8 +58,16 @@ func FuzzScrubbedJSON(f *testing.F) {
 // A message about a student's own test names it, but never a hidden one.
 func TestStudentsSeeTheirOwnTests(t *testing.T) {
 	lab := &markstest.Toys()[0]
-	trouble := &marks.Trouble{Cause: marks.CauseCompile, Text: "no", Lines: []string{"secret_test.go:3:1: undefined: Add", "lab0-toy/my_test.go declares Add, but is left out"}}
-	grade := marks.Score(lab, &handin.Submission{Student: "ada", LeftOut: []handin.LeftOut{{Path: "lab0-toy/my_test.go", Why: "tests are ours"}}}, marks.Plan{Runs: 1}, nil, nil, trouble)
+	trouble := &marks.Trouble{
+		Cause: marks.CauseCompile,
+		Text:  "no",
+		Lines: []string{"secret_test.go:3:1: undefined: Add", "lab0-toy/my_test.go declares Add, but is left out"},
+	}
+	sub := &handin.Submission{
+		Student: "ada",
+		LeftOut: []handin.LeftOut{{Path: "lab0-toy/my_test.go", Why: "tests are ours"}},
+	}
+	grade := marks.Score(lab, sub, marks.Plan{Runs: 1}, nil, nil, trouble)
 	grade.Warnings = trouble.Lines // if the rest compiles without the file
 	shown, err := (&Disclosure{Lab: lab}).ForStudent(grade)
 	require.NoError(t, err)
@@ -64,7 +80,10 @@ func TestStudentsSeeTheirOwnTests(t *testing.T) {
 func TestStudentsSeeWhyARunIsUndecided(t *testing.T) {
 	lab := markstest.Toy()
 	broken := func(cause marks.Cause, text, why string) []marks.Outcome {
-		return []marks.Outcome{{Verdict: marks.Broken, Failures: []marks.Failure{{Cause: cause, Rule: "R", Text: text, Why: why}}}}
+		return []marks.Outcome{{
+			Verdict:  marks.Broken,
+			Failures: []marks.Failure{{Cause: cause, Rule: "R", Text: text, Why: why}},
+		}}
 	}
 	grade := marks.Score(lab, &handin.Submission{Student: "ada"}, marks.Plan{Runs: 1}, nil, marks.Results{
 		"TestCountsUp0A":     broken(marks.CauseUndecided, "more than 576 MB", "Look for a list."),
@@ -72,7 +91,10 @@ func TestStudentsSeeWhyARunIsUndecided(t *testing.T) {
 	}, nil)
 	shown, err := (&Disclosure{Lab: lab}).ForStudent(grade)
 	require.NoError(t, err)
-	for i, want := range []string{"more than 576 MB Look for a list.", "the grader could not decide about this run The computer was too busy."} {
+	for i, want := range []string{
+		"more than 576 MB Look for a list.",
+		"the grader could not decide about this run The computer was too busy.",
+	} {
 		e := shown.Parts[0].Tests[i].Evidence[0]
 		require.Equal(t, want, e.Text+" "+e.Why)
 	}

@@ -13,8 +13,9 @@ import (
 )
 
 // NameOf returns the students of a result as the roster names them: "Schmidt, Anna (5011)", or for a group
-// "team7: Nowak, Nguyễn; Özdemir, Ivan". Without a roster it is the name of the submission. If several students have this
-// name, an identifier follows: "Kim Lee (1a2b), Moodle 81". The numbers are only in results for the staff.
+// "team7: Nowak, Nguyễn; Özdemir, Ivan". Without a roster it is the name of the submission. If several students
+// have this name, an identifier follows: "Kim Lee (1a2b), Moodle 81". The numbers are only in results for the
+// staff.
 func NameOf(g *marks.Grade) string {
 	var names []string
 	for _, p := range g.Roster {
@@ -25,7 +26,8 @@ func NameOf(g *marks.Grade) string {
 		names = append(names, name)
 	}
 	switch {
-	case len(names) == 0 && len(g.People) == 1 && strings.HasPrefix(g.Student, g.People[0].Name+" ("): // see handin.HandIn.Is
+	case len(names) == 0 && len(g.People) == 1 && strings.HasPrefix(g.Student, g.People[0].Name+" ("):
+		// See handin.HandIn.Is.
 		id, _, _ := strings.Cut(g.People[0].IDs(), ", ")
 		return strings.TrimSuffix(g.Student+", "+id, ", ")
 	case len(names) == 0:
@@ -36,10 +38,11 @@ func NameOf(g *marks.Grade) string {
 	return g.Student + ": " + strings.Join(names, "; ")
 }
 
-// Members returns the students of each submission as the roster names them. It adds the members of a group who are not on
-// the roster, and returns nothing for a submission that nobody on the roster has.
+// Members returns the students of each submission as the roster names them. It adds the members of a group who are
+// not on the roster, and returns nothing for a submission that nobody on the roster has.
 func (r *Roster) Members(all []people.Team) [][]people.Person {
-	members, known := make([][]people.Person, len(all)), make([][]int, len(all))
+	members := make([][]people.Person, len(all))
+	known := make([][]int, len(all))
 	if r == nil {
 		return members
 	}
@@ -48,12 +51,14 @@ func (r *Roster) Members(all []people.Team) [][]people.Person {
 		if place.Of >= 0 {
 			p := place.Person
 			p.Name = cmp.Or(p.Name, place.Student)
-			members[place.Of], known[place.Of] = append(members[place.Of], p), append(known[place.Of], place.Member)
+			members[place.Of] = append(members[place.Of], p)
+			known[place.Of] = append(known[place.Of], place.Member)
 		}
 	}
 	for i, s := range all {
 		for at, p := range s.People {
-			if len(s.People) > 1 && len(members[i]) > 0 && len(members[i]) < len(s.People) && !slices.Contains(known[i], at) {
+			incomplete := len(s.People) > 1 && len(members[i]) > 0 && len(members[i]) < len(s.People)
+			if incomplete && !slices.Contains(known[i], at) {
 				members[i] = append(members[i], p)
 			}
 		}

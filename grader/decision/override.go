@@ -16,7 +16,7 @@ type Override struct {
 	Student   string    `json:"student,omitempty"`
 	ID        string    `json:"id,omitempty"` // distinguishes students with the same name
 	Everybody bool      `json:"everybody,omitempty"`
-	LeftOut   bool      `json:"left_out,omitempty"` // the test does not count for anybody, and is not part of the maximum
+	LeftOut   bool      `json:"left_out,omitempty"` // the test counts for nobody, and is not in the maximum
 	Test      string    `json:"test"`
 	Points    int       `json:"points"`
 	Reason    string    `json:"reason"`
@@ -46,7 +46,8 @@ func WriteOverrides(out string, all []Override) error {
 
 // For returns the override for the student of a result.
 func (o Override) For(g *marks.Grade) Override {
-	o.Student, o.ID = g.Student, g.ID
+	o.Student = g.Student
+	o.ID = g.ID
 	if Absent(g) {
 		o.ID = "no submission" // so that earlier versions do not apply it by the name
 		o.Absent = g.People[0]
@@ -72,14 +73,18 @@ func (o Override) Of(g *marks.Grade) bool {
 	return o.Student == g.Student
 }
 
-// Apply applies overrides to a result, instead of those that were applied before. A test passes if a person gives it all
-// points. A decision about one student replaces the points that everybody gets.
+// Apply applies overrides to a result, instead of those that were applied before. A test passes if a person gives
+// it all points. A decision about one student replaces the points that everybody gets.
 func Apply(g *marks.Grade, all []Override) {
 	for i := range g.Parts {
 		for j := range g.Parts[i].Tests {
 			ts := &g.Parts[i].Tests[j]
 			if was := ts.ByHand; was != nil {
-				ts.Points, ts.Max, ts.Withheld, ts.Verdict, ts.ByHand = was.Was, ts.Max+was.LeftOut, was.Withheld, was.Verdict, nil
+				ts.Points = was.Was
+				ts.Max += was.LeftOut
+				ts.Withheld = was.Withheld
+				ts.Verdict = was.Verdict
+				ts.ByHand = nil
 			}
 			forAll := slices.IndexFunc(all, func(o Override) bool { return o.Everybody && o.Test == ts.Test })
 			own := slices.IndexFunc(all, func(o Override) bool { return o.Of(g) && o.Test == ts.Test })
@@ -114,15 +119,18 @@ func ApplyToAbsent(g *marks.Grade, all []Override) {
 }
 
 func (o Override) apply(ts *marks.TestScore) {
-	if o.Everybody && !o.LeftOut && ts.Points == ts.Max && ts.RaceCost == 0 {
+	hasAll := ts.Points == ts.Max && ts.RaceCost == 0
+	if o.Everybody && !o.LeftOut && hasAll {
 		return // there is nothing to decide
 	}
 	ts.ByHand = &marks.ByHand{Reason: o.Reason, By: o.By, Was: ts.Points, Withheld: ts.Withheld, Verdict: ts.Verdict}
-	ts.Points, ts.Withheld = o.Points, 0
+	ts.Points = o.Points
+	ts.Withheld = 0
 	switch {
 	case o.LeftOut:
 		ts.ByHand.LeftOut = ts.Max
-		ts.Points, ts.Max, ts.Verdict = 0, 0, marks.Skipped
+		ts.Points, ts.Max = 0, 0
+		ts.Verdict = marks.Skipped
 	case ts.Points == ts.Max:
 		ts.Verdict = marks.Pass
 	default:

@@ -21,7 +21,8 @@ func requireSums(t *testing.T, g *marks.Grade, when string) {
 			part[0] += ts.Points
 			part[1] += ts.Withheld
 		}
-		require.Equal(t, part, [2]int{p.Points + p.RaceCost, p.Withheld}, "points and withheld points of part %s %s", p.Name, when)
+		require.Equal(t, part, [2]int{p.Points + p.RaceCost, p.Withheld}, "points and withheld points of part %s %s",
+			p.Name, when)
 		points += p.Points
 		withheld += p.Withheld
 	}
@@ -31,7 +32,8 @@ func requireSums(t *testing.T, g *marks.Grade, when string) {
 	if g.Lateness != nil {
 		points -= g.Lateness.Points
 	}
-	require.Equal(t, [2]int{points, withheld}, [2]int{g.Points, g.Withheld}, "points and withheld points of the submission %s", when)
+	require.Equal(t, [2]int{points, withheld}, [2]int{g.Points, g.Withheld},
+		"points and withheld points of the submission %s", when)
 }
 
 // undecidedGrade returns a late and corrected submission: one test passed, and two are undecided.
@@ -68,7 +70,8 @@ func TestDecide(t *testing.T) {
 		for range 3 { // each report applies them again
 			Apply(g, tc.overrides)
 			requireSums(t, g, tc.when)
-			require.Equal(t, []int{tc.points, tc.withheld}, []int{g.Points, g.Withheld}, "points and withheld points %s", tc.when)
+			require.Equal(t, []int{tc.points, tc.withheld}, []int{g.Points, g.Withheld},
+				"points and withheld points %s", tc.when)
 		}
 	}
 }
@@ -81,6 +84,7 @@ func TestStudentsSeeThePointsOfTheStaff(t *testing.T) {
 		shown, err := (&Disclosure{Lab: lab, Early: early}).ForStudent(g)
 		require.NoError(t, err)
 		requireSums(t, shown, "on the student's page")
-		require.Equal(t, []int{g.Points, g.Withheld}, []int{shown.Points, shown.Withheld}, "points and withheld points on the student's page, before the deadline: %t", early)
+		require.Equal(t, []int{g.Points, g.Withheld}, []int{shown.Points, shown.Withheld},
+			"points and withheld points on the student's page, before the deadline: %t", early)
 	}
 }

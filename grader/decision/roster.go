@@ -17,8 +17,8 @@ import (
 // A Roster is a list of the students of a course. The files with grades then have a line for each of them, also for
 // students without a submission, and for each other submission.
 //
-// The submission of a student is found by identifiers, then by names. For pairs that the platform does not know, a column
-// hand_in can name it:
+// The submission of a student is found by identifiers, then by names. For pairs that the platform does not know, a
+// column hand_in can name it:
 //
 //	student,hand_in
 //	ada@example.org,ada-and-grace
@@ -69,13 +69,16 @@ func (r *Roster) Unfit(all []people.Team) error {
 	if len(r.list.Rows) == 0 || len(all) == 0 {
 		return nil
 	}
-	if places, _ := r.Places(all); slices.ContainsFunc(places, func(p Place) bool { return p.Of >= 0 || p.Unclear != "" }) {
+	places, _ := r.Places(all)
+	if slices.ContainsFunc(places, func(p Place) bool { return p.Of >= 0 || p.Unclear != "" }) {
 		return nil
 	}
 	row := r.list.Rows[0]
 	student, _ := row.Student(people.Team{})
-	return fmt.Errorf("no student on the roster fits any submission. The roster has the columns %s; its first student is %s, and the first submission is that of %s. "+
-		"Use a roster of this class, or add a column hand_in with the names of the submissions", strings.Join(r.list.Headings, ", "), student, all[0])
+	return fmt.Errorf("no student on the roster fits any submission. The roster has the columns %s; "+
+		"its first student is %s, and the first submission is that of %s. "+
+		"Use a roster of this class, or add a column hand_in with the names of the submissions",
+		strings.Join(r.list.Headings, ", "), student, all[0])
 }
 
 // A Place is the submission of a student on the roster.
@@ -119,15 +122,18 @@ func (r *Roster) Places(all []people.Team) (places []Place, left []int) {
 			place.Person, place.Member = row.Student(all[found[0]])
 			place.Similar = row.Similar(all[found[0]])
 		case len(names) == 1:
-			place.Unclear = fmt.Sprintf("several students on the roster match the submission %s; %s", names[0], howToTell(place.Person, all, found[:1]))
+			place.Unclear = fmt.Sprintf("several students on the roster match the submission %s; %s",
+				names[0], howToTell(place.Person, all, found[:1]))
 		case len(names) > 1 && row.IsIn(all, found):
 			place.Unclear = inSeveral(all, found)
 		case len(names) > 1:
-			place.Unclear = fmt.Sprintf("several submissions match: %s; %s", strings.Join(names, "; "), howToTell(place.Person, all, found))
+			place.Unclear = fmt.Sprintf("several submissions match: %s; %s",
+				strings.Join(names, "; "), howToTell(place.Person, all, found))
 		}
 		for j := range places {
 			if o := &places[j]; o.Of != place.Of && o.Student == place.Student && r.list.Rows[j].Person == row.Person {
-				o.Unclear, place.Unclear = "the roster gives this student two submissions", "the roster gives this student two submissions"
+				const twice = "the roster gives this student two submissions"
+				o.Unclear, place.Unclear = twice, twice
 				o.Of, place.Of = -1, -1
 			}
 		}
@@ -146,7 +152,8 @@ func (p *Place) propose(all []people.Team, similar map[int][]people.Member, row 
 	var of []int
 	rivals := 0 // other students who may have one of them
 	for _, m := range similar[row] {
-		of, p.similar = append(of, m.Of), append(p.similar, all[m.Of].People[m.At])
+		of = append(of, m.Of)
+		p.similar = append(p.similar, all[m.Of].People[m.At])
 		for other, theirs := range similar {
 			if other != row && slices.Contains(theirs, m) {
 				rivals++
@@ -154,7 +161,8 @@ func (p *Place) propose(all []people.Team, similar map[int][]people.Member, row 
 		}
 	}
 	names := choice(all, of)
-	p.Unclear = fmt.Sprintf("the submission %s has a similar name. Write its name, or the word none, into a column hand_in of the roster", names)
+	p.Unclear = fmt.Sprintf("the submission %s has a similar name. "+
+		"Write its name, or the word none, into a column hand_in of the roster", names)
 	if len(of) == 1 && rivals == 0 {
 		p.proposed = nameFor(all[of[0]])
 	} else if rivals > 0 {
@@ -162,8 +170,9 @@ func (p *Place) propose(all []people.Team, similar map[int][]people.Member, row 
 	}
 }
 
-// Proposed returns a copy of the roster with a column hand_in for the students whose names are only similar to that of a
-// submission, so that the staff can check it and use it as the roster. It returns their number, and nothing if there are none.
+// Proposed returns a copy of the roster with a column hand_in for the students whose names are only similar to that
+// of a submission, so that the staff can check it and use it as the roster. It returns their number, and nothing if
+// there are none.
 func (r *Roster) Proposed(places []Place) (text []byte, students int, err error) {
 	handIns := make(map[int]string)
 	for _, p := range places {
@@ -179,12 +188,16 @@ func (r *Roster) Proposed(places []Place) (text []byte, students int, err error)
 
 // inSeveral explains that a student is in several submissions.
 func inSeveral(all []people.Team, found []int) string {
-	return fmt.Sprintf("the student is in %d submissions. Decide which one counts, and name it in the column hand_in of a roster (-roster): %s", len(found), choice(all, found))
+	return fmt.Sprintf("the student is in %d submissions. "+
+		"Decide which one counts, and name it in the column hand_in of a roster (-roster): %s",
+		len(found), choice(all, found))
 }
 
 // howToTell returns what the staff can add to the roster if names are not sufficient.
 func howToTell(student people.Person, all []people.Team, found []int) string {
-	identified := slices.ContainsFunc(all[found[0]].People, func(p people.Person) bool { return cmp.Or(p.Number, p.Login, p.Email, p.Canvas) != "" })
+	identified := slices.ContainsFunc(all[found[0]].People, func(p people.Person) bool {
+		return cmp.Or(p.Number, p.Login, p.Email, p.Canvas) != ""
+	})
 	if identified && cmp.Or(student.Number, student.Login, student.Email, student.Canvas) == "" {
 		return "add student numbers or e-mail addresses to the roster"
 	}
@@ -212,7 +225,13 @@ func nameFor(s people.Team) string {
 func (r *Roster) Repeated(all []people.Team, places []Place) (unclear []Place, of []people.Repeat) {
 	for _, again := range people.Repeated(all) {
 		if !r.has(places, again.Person) {
-			unclear = append(unclear, Place{Student: cmp.Or(again.Person.Name, again.Person.IDs()), Person: again.Person, Of: -1, Member: -1, Unclear: inSeveral(all, again.In)})
+			unclear = append(unclear, Place{
+				Student: cmp.Or(again.Person.Name, again.Person.IDs()),
+				Person:  again.Person,
+				Of:      -1,
+				Member:  -1,
+				Unclear: inSeveral(all, again.In),
+			})
 			of = append(of, again)
 		}
 	}
@@ -311,7 +330,9 @@ func (r *Roster) Each(lab *marks.Lab, grades []*marks.Grade) []*marks.Grade {
 	var each []*marks.Grade
 	add := func(g *marks.Grade, student string, p people.Person) {
 		own := *g
-		own.Student, own.People, own.Canvas = student, []people.Person{p}, p.Canvas
+		own.Student = student
+		own.People = []people.Person{p}
+		own.Canvas = p.Canvas
 		each = append(each, &own)
 	}
 	has := make(map[int][]int) // by result: which of its people are on the roster
@@ -323,7 +344,8 @@ func (r *Roster) Each(lab *marks.Lab, grades []*marks.Grade) []*marks.Grade {
 			add(grades[place.Of], place.Student, place.Person)
 			continue
 		}
-		nothing := marks.Score(lab, &handin.Submission{Student: place.Student}, marks.Plan{}, nil, nil, &marks.Trouble{Cause: marks.CauseIngest, Text: people.NothingSubmitted})
+		trouble := &marks.Trouble{Cause: marks.CauseIngest, Text: people.NothingSubmitted}
+		nothing := marks.Score(lab, &handin.Submission{Student: place.Student}, marks.Plan{}, nil, nil, trouble)
 		if place.Unclear != "" {
 			nothing.BreakAll(place.Unclear)
 		}

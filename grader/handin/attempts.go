@@ -11,11 +11,15 @@ import (
 
 // attempt matches a name with the mark of a version, such as "ada (1)", "ada_v2", "ada-final", "Copy of ada" and
 // "ada_attempt_2026-11-30-22-10-00".
-var attempt = regexp.MustCompile(`(?i)^(?:copy of |kopie von )?(.+?)((?:[ _-]*(?:\(\d+\)|[ _-](?:copy|kopie|final|new|neu|old|fixed)|` +
-	`[ _-](?:v|version|attempt|versuch|try|submission|abgabe)[ _-]?\d[\d T:_-]*|[ _-]\d{4}-\d\d-\d\d[\d T:_-]*))*)$`)
+var attempt = regexp.MustCompile(`(?i)^(?:copy of |kopie von )?(.+?)((?:[ _-]*(?:` +
+	`\(\d+\)|` +
+	`[ _-](?:copy|kopie|final|new|neu|old|fixed)|` +
+	`[ _-](?:v|version|attempt|versuch|try|submission|abgabe)[ _-]?\d[\d T:_-]*|` +
+	`[ _-]\d{4}-\d\d-\d\d[\d T:_-]*` +
+	`))*)$`)
 
-// Attempts returns warnings about submissions that count as those of several students, although their names differ only like those
-// of versions. Numbers alone are not sufficient: team (1) and team (2) are two teams.
+// Attempts returns warnings about submissions that count as those of several students, although their names differ
+// only like those of versions. Numbers alone are not sufficient: team (1) and team (2) are two teams.
 func Attempts(all []HandIn) (warnings []string) {
 	var order []string
 	by := make(map[string][]string)
@@ -34,7 +38,8 @@ func Attempts(all []HandIn) (warnings []string) {
 	}
 	for _, name := range order {
 		if names := slices.Sorted(slices.Values(by[name])); len(names) > 1 && marked[name] {
-			warnings = append(warnings, fmt.Sprintf("%s count as submissions of %d students, but their names look like versions of one submission. If they are, keep only the last one",
+			warnings = append(warnings, fmt.Sprintf("%s count as submissions of %d students, "+
+				"but their names look like versions of one submission. If they are, keep only the last one",
 				say.Plain(strings.Join(names, ", ")), len(names)))
 		}
 	}

@@ -53,7 +53,8 @@ func canvasReadings(name string) (all []canvasName) {
 		if len(rest) < 2 || !isNumber(rest[0]) {
 			continue
 		}
-		r.user, r.as = rest[0], strings.Join(rest[2:], "_")
+		r.user = rest[0]
+		r.as = strings.Join(rest[2:], "_")
 		if file, err := strconv.ParseInt(rest[1], 10, 64); err == nil && isNumber(rest[1]) && r.as != "" {
 			r.file = file
 		} else if r.as = rest[1]; len(rest) != 2 || !canvasEntry.MatchString(r.as) {
@@ -75,7 +76,13 @@ func readCanvasNames(names []string) map[string]canvasName {
 		for _, name := range names {
 			if m := canvasAnonymous.FindStringSubmatch(name); m != nil {
 				file, _ := strconv.ParseInt(m[3], 10, 64)
-				read[name] = canvasName{who: m[2], late: m[1] != "", user: "anonymous " + m[2], file: file, as: cmp.Or(m[4], m[5])}
+				read[name] = canvasName{
+					who:  m[2],
+					late: m[1] != "",
+					user: "anonymous " + m[2],
+					file: file,
+					as:   cmp.Or(m[4], m[5]),
+				}
 			}
 		}
 		return read
@@ -131,11 +138,12 @@ func canvasExport(l *listing) (*export, error) {
 	e := &export{form: "an export of Canvas"}
 	files := make(map[string][]string) // by user
 	for _, name := range names {
+		isItsArchive := func(file string) bool { return stem(file) == name }
 		r, ok := read[name]
 		switch {
 		case !ok:
 			e.leftOut = append(e.leftOut, l.where(name)+": Canvas does not give such names")
-		case slices.Contains(l.dirs, name) && slices.ContainsFunc(l.archives(), func(file string) bool { return stem(file) == name }):
+		case slices.Contains(l.dirs, name) && slices.ContainsFunc(l.archives(), isItsArchive):
 			e.leftOut = append(e.leftOut, l.where(name)+": the archive of that name is graded")
 		default:
 			files[r.user] = append(files[r.user], name)
@@ -148,7 +156,9 @@ func canvasExport(l *listing) (*export, error) {
 }
 
 func (e *export) canvasUser(l *listing, names []string, read map[string]canvasName) {
-	slices.SortFunc(names, func(a, b string) int { return cmp.Or(cmp.Compare(read[a].file, read[b].file), strings.Compare(a, b)) })
+	slices.SortFunc(names, func(a, b string) int {
+		return cmp.Or(cmp.Compare(read[a].file, read[b].file), strings.Compare(a, b))
+	})
 	// raft-1.go is a newer raft.go. But if there is a raft-2.go and no raft.go, the student chose
 	// these names. Archives may be parts of one submission, so they are always kept.
 	called := func(name string) string {
@@ -164,8 +174,10 @@ func (e *export) canvasUser(l *listing, names []string, read map[string]canvasNa
 	r := read[names[0]]
 	h := l.member()
 	for _, name := range names {
-		as, same := called(name), versions[called(name)]
-		if len(same) > 1 && !slices.ContainsFunc(same, func(v string) bool { return !canvasAgain.MatchString(read[v].as) }) {
+		as := called(name)
+		same := versions[called(name)]
+		unnumbered := func(v string) bool { return !canvasAgain.MatchString(read[v].as) }
+		if len(same) > 1 && !slices.ContainsFunc(same, unnumbered) {
 			as = read[name].as
 		} else if newest := same[len(same)-1]; newest != name {
 			e.leftOut = append(e.leftOut, l.where(name)+": "+newest+" is newer")
@@ -175,9 +187,12 @@ func (e *export) canvasUser(l *listing, names []string, read map[string]canvasNa
 		if slices.Contains(l.dirs, name) {
 			m = Member{Name: l.top + name + "/", Upload: true}
 		}
-		h.Inside, h.Marked = append(h.Inside, m), h.Marked || read[name].late
+		h.Inside = append(h.Inside, m)
+		h.Marked = h.Marked || read[name].late
 	}
-	h.Student, h.ID, h.Keys = r.who, "canvas "+r.user, compact(r.user, r.who)
+	h.Student = r.who
+	h.ID = "canvas " + r.user
+	h.Keys = compact(r.user, r.who)
 	h.People = []people.Person{{Name: r.who}}
 	if isNumber(r.user) {
 		h.Canvas, h.People[0].Canvas = r.user, r.user

@@ -20,7 +20,8 @@ import (
 
 func unknownClass(path, found string) error {
 	return fmt.Errorf("%s looks like the submissions of a whole class in an unknown form: %s. "+
-		"The grader can read exports of Gradescope (with a %s), of Canvas (files named student_501_9001_name) and of Moodle (names with assignsubmission), "+
+		"The grader can read exports of Gradescope (with a %s), of Canvas (files named student_501_9001_name) "+
+		"and of Moodle (names with assignsubmission), "+
 		"and a folder that has a folder, an archive or a repository for each student", path, found, gradescopeIndex)
 }
 
@@ -43,7 +44,9 @@ func repeats(names []string, labs []string, files func(name string) []string) bo
 	for _, name := range names {
 		own := make(map[string]bool)
 		all := files(name)
-		inLab := slices.DeleteFunc(slices.Clone(all), func(file string) bool { return !slices.Contains(labs, path.Base(path.Dir(file))) })
+		inLab := slices.DeleteFunc(slices.Clone(all), func(file string) bool {
+			return !slices.Contains(labs, path.Base(path.Dir(file)))
+		})
 		if len(inLab) > 0 {
 			all = inLab
 		}
@@ -106,25 +109,33 @@ func goFiles(at string) (names []string) {
 	return names
 }
 
+// hasLab reports whether one of the listed folders has the name of a lab.
+func (l *listing) hasLab(labs []string) bool {
+	return slices.ContainsFunc(l.dirs, func(name string) bool { return slices.Contains(labs, name) })
+}
+
 // packedClass returns an error if an archive has the folders or archives of several students.
 func packedClass(at string, labs []string) error {
 	l, err := list(at)
 	for range maxWrappers {
-		if l == nil || err != nil || slices.ContainsFunc(l.dirs, func(name string) bool { return slices.Contains(labs, name) }) {
+		if l == nil || err != nil || l.hasLab(labs) {
 			return err
 		}
 		if slices.ContainsFunc(l.files, func(name string) bool { return path.Ext(name) == ".go" }) {
 			return flatClass(l)
 		}
-		if repeats(l.dirs, labs, func(dir string) []string {
+		goFilesIn := func(dir string) []string {
 			return slices.DeleteFunc(slices.Clone(l.members), func(member string) bool {
 				return !strings.HasPrefix(member, l.top+dir+"/") || path.Ext(member) != ".go"
 			})
-		}) {
-			return unknownClass(at, fmt.Sprintf("it is an archive of %d folders (%s); unpack it, and name the folder", len(l.dirs), few(l.dirs)))
+		}
+		if repeats(l.dirs, labs, goFilesIn) {
+			return unknownClass(at, fmt.Sprintf("it is an archive of %d folders (%s); unpack it, and name the folder",
+				len(l.dirs), few(l.dirs)))
 		}
 		if archives := l.archives(); len(archives) > 1 {
-			return unknownClass(at, fmt.Sprintf("it is an archive of %d archives (%s); unpack it, and name the folder", len(archives), few(archives)))
+			return unknownClass(at, fmt.Sprintf("it is an archive of %d archives (%s); unpack it, and name the folder",
+				len(archives), few(archives)))
 		}
 		if len(l.dirs) != 1 {
 			return nil
@@ -154,10 +165,14 @@ func flatClass(l *listing) error {
 			continue // files for other systems may declare the same
 		}
 		for _, symbol := range slices.Sorted(slices.Values(source.Declared(text))) {
-			others := slices.DeleteFunc(slices.Clone(declared[symbol]), func(other string) bool { return original(other) == original(name) })
+			others := slices.DeleteFunc(slices.Clone(declared[symbol]), func(other string) bool {
+				return original(other) == original(name)
+			})
 			declared[symbol] = append(declared[symbol], name)
 			if len(others) > 1 || len(others) == 1 && sameEnd(others[0], name) {
-				return unknownClass(l.path, fmt.Sprintf("%s and %s both declare %s; put each student's files into a folder", say.Plain(others[0]), say.Plain(name), symbol))
+				found := fmt.Sprintf("%s and %s both declare %s; put each student's files into a folder",
+					say.Plain(others[0]), say.Plain(name), symbol)
+				return unknownClass(l.path, found)
 			}
 		}
 	}
@@ -179,13 +194,15 @@ func sameEnd(a, b string) bool {
 // the same names as those in the folders, the folders are old versions of one student.
 func strayClass(dir string, labs []string) error {
 	l, err := listFolder(dir)
-	if err != nil || slices.ContainsFunc(l.dirs, func(name string) bool { return slices.Contains(labs, name) }) {
+	if err != nil || l.hasLab(labs) {
 		return err
 	}
-	if repeats(l.dirs, labs, func(name string) []string {
-		return slices.DeleteFunc(goFiles(l.where(name)), func(file string) bool { return slices.Contains(l.files, path.Base(file)) })
-	}) {
-		return unknownClass(dir, fmt.Sprintf("it contains .go files, and %d folders (%s) with the same .go files in several; keep only the files or the folders there", len(l.dirs), few(l.dirs)))
+	isOnTop := func(file string) bool { return slices.Contains(l.files, path.Base(file)) }
+	otherGoFiles := func(name string) []string { return slices.DeleteFunc(goFiles(l.where(name)), isOnTop) }
+	if repeats(l.dirs, labs, otherGoFiles) {
+		return unknownClass(dir, fmt.Sprintf("it contains .go files, "+
+			"and %d folders (%s) with the same .go files in several; keep only the files or the folders there",
+			len(l.dirs), few(l.dirs)))
 	}
 	return nil
 }
@@ -196,7 +213,8 @@ func (e *export) refusal() string {
 	if len(e.found) < 2 {
 		return ""
 	}
-	return fmt.Sprintf("it looks like %s with the submissions of %d students, which must be graded by itself", e.form, len(e.found))
+	return fmt.Sprintf("it looks like %s with the submissions of %d students, which must be graded by itself",
+		e.form, len(e.found))
 }
 
 // refuseExports refuses the submissions that look like exports of several students. It returns an
@@ -209,8 +227,10 @@ func refuseExports(dir string, all []HandIn) error {
 			exports = append(exports, all[i].Path)
 		}
 	}
-	if len(exports) == 0 || slices.ContainsFunc(all, func(h HandIn) bool { return h.refused == "" && len(goFiles(h.Path)) > 0 }) {
+	hasCode := func(h HandIn) bool { return h.refused == "" && len(goFiles(h.Path)) > 0 }
+	if len(exports) == 0 || slices.ContainsFunc(all, hasCode) {
 		return nil
 	}
-	return unknownClass(dir, fmt.Sprintf("it contains %d %s (%s); name that, and not the folder", len(exports), say.Plural(len(exports), "export"), few(exports)))
+	return unknownClass(dir, fmt.Sprintf("it contains %d %s (%s); name that, and not the folder",
+		len(exports), say.Plural(len(exports), "export"), few(exports)))
 }

@@ -5,8 +5,9 @@ import (
 	"path/filepath"
 )
 
-// DiscoverClasses is like Discover, but each folder with submissions and each export is a class of its own, for example that of
-// last year. A student who repeats the course has a submission in both, and these have the names of the classes.
+// DiscoverClasses is like Discover, but each folder with submissions and each export is a class of its own, for
+// example that of last year. A student who repeats the course has a submission in both, and these have the names of
+// the classes.
 func DiscoverClasses(paths []string, labs []string) (found []HandIn, leftOut []string, err error) {
 	var together []string // folders and archives of single students, and folders with several
 	groups := [][]string{nil}
@@ -23,7 +24,8 @@ func DiscoverClasses(paths []string, labs []string) (found []HandIn, leftOut []s
 		if err != nil {
 			return nil, nil, err
 		}
-		found, leftOut = append(found, some...), append(leftOut, more...)
+		found = append(found, some...)
+		leftOut = append(leftOut, more...)
 	}
 	of := make([]string, len(found))     // the class of each submission
 	classes := make(map[string][]string) // of each name

@@ -64,7 +64,11 @@ func readClone(box sandbox.Sandbox, labs []string, dir string) (*Tree, *Commit, 
 	tree.git = gitDir(dir)
 	committed := func(name string) bool {
 		text, id := tree.Go[name], ids[name]
-		return id != "" && (id == blobID(text, id) || id == blobID(bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n")), id) || id == blobID(pointerTo(text), id))
+		if id == "" {
+			return false
+		}
+		withLF := bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n"))
+		return id == blobID(text, id) || id == blobID(withLF, id) || id == blobID(pointerTo(text), id)
 	}
 	if unread == nil {
 		tree.changed = func(name string) time.Time {
@@ -91,7 +95,8 @@ func readClone(box sandbox.Sandbox, labs []string, dir string) (*Tree, *Commit, 
 		}
 	}
 	for name := range ids {
-		if tree.files[name] == nil && (len(labs) == 0 || tree.Labs[path.Dir(name)] != "") && !slices.ContainsFunc(strings.Split(name, "/"), ignored) {
+		inLab := len(labs) == 0 || tree.Labs[path.Dir(name)] != ""
+		if tree.files[name] == nil && inLab && !slices.ContainsFunc(strings.Split(name, "/"), ignored) {
 			commit.Uncommitted = append(commit.Uncommitted, name)
 		}
 	}
@@ -126,9 +131,11 @@ func (h HandIn) AtCommit(commit Commit) HandIn {
 	var note string
 	switch {
 	case commit.unread != "":
-		note = fmt.Sprintf("the current files were graded, because the git repository cannot be read (%s)%s", commit.unread, unknown)
+		note = fmt.Sprintf("the current files were graded, because the git repository cannot be read (%s)%s",
+			commit.unread, unknown)
 	case len(commit.Uncommitted) > 0:
-		note = fmt.Sprintf("the current files were graded, with uncommitted changes in %s%s. The last commit is %s of %s",
+		note = fmt.Sprintf("the current files were graded, with uncommitted changes in %s%s. "+
+			"The last commit is %s of %s",
 			few(commit.Uncommitted), unknown, commit.ID, say.Time(commit.At))
 	default:
 		h, note = h.committed(commit)
@@ -151,10 +158,13 @@ func (h HandIn) committed(commit Commit) (_ HandIn, note string) {
 	note = fmt.Sprintf("commit %s of %s, by the clock of the committer", commit.ID, at(commit.At))
 
 	done := &node{id: commit.ID, authored: commit.At, committed: commit.At}
-	latest, first := commit.Latest, bound{}
+	latest := commit.Latest
+	first := bound{}
 	var resets []reset
 	if past := commit.history; past != nil && past.since != nil {
-		done, latest, first = past.since, past.latest, past.first
+		done = past.since
+		latest = past.latest
+		first = past.first
 		resets = past.resets
 	}
 	if done.id != commit.ID {
@@ -165,7 +175,9 @@ func (h HandIn) committed(commit Commit) (_ HandIn, note string) {
 		first.why = "the history cannot be searched (" + commit.unsearched + ")"
 	}
 	if h.At.IsZero() {
-		h.At, h.Earliest, h.Unsure = done.committed, first.at, first.why
+		h.At = done.committed
+		h.Earliest = first.at
+		h.Unsure = first.why
 	}
 	h.At = h.At.In(zone)
 

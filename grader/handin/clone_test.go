@@ -31,7 +31,10 @@ func dated(h HandIn) HandIn {
 func TestClonesAreGradedAsTheyLie(t *testing.T) {
 	w := handintest.NewWork(t)
 	first := w.Commit(1, map[string]string{"lab0-toy/counter.go": "package toy // 1\n"})
-	second := w.Commit(3, map[string]string{"lab0-toy/counter.go": "package toy // 2\n", "lab0-toy/greet.go": "package toy\n"})
+	second := w.Commit(3, map[string]string{
+		"lab0-toy/counter.go": "package toy // 2\n",
+		"lab0-toy/greet.go":   "package toy\n",
+	})
 	third := time.Date(2026, 11, 3, 12, 0, 0, 0, time.UTC)
 	for _, tc := range []struct {
 		name    string
@@ -41,10 +44,30 @@ func TestClonesAreGradedAsTheyLie(t *testing.T) {
 		want    string
 	}{
 		{"nothing changed", nil, "", third, "commit " + second + " of "},
-		{"files that are not graded", map[string]string{"notes.txt": "n", ".idea/x.go": "package x"}, "", third, "commit " + second + " of "},
-		{"line ends of Windows", map[string]string{"lab0-toy/greet.go": "package toy\r\n"}, "", third, "commit " + second + " of "},
-		{"a changed file", map[string]string{"lab0-toy/greet.go": "package toy // mine\n"}, "", time.Time{}, "with uncommitted changes in greet.go; the time of submission is unknown"},
-		{"a new file", map[string]string{"lab0-toy/new.go": "package toy\n"}, "", time.Time{}, "with uncommitted changes in new.go"},
+		{
+			name:  "files that are not graded",
+			files: map[string]string{"notes.txt": "n", ".idea/x.go": "package x"},
+			at:    third,
+			want:  "commit " + second + " of ",
+		},
+		{
+			name:  "line ends of Windows",
+			files: map[string]string{"lab0-toy/greet.go": "package toy\r\n"},
+			at:    third,
+			want:  "commit " + second + " of ",
+		},
+		{
+			name:  "a changed file",
+			files: map[string]string{"lab0-toy/greet.go": "package toy // mine\n"},
+			at:    time.Time{},
+			want:  "with uncommitted changes in greet.go; the time of submission is unknown",
+		},
+		{
+			name:  "a new file",
+			files: map[string]string{"lab0-toy/new.go": "package toy\n"},
+			at:    time.Time{},
+			want:  "with uncommitted changes in new.go",
+		},
 		{"a file less", nil, "lab0-toy/greet.go", time.Time{}, "with uncommitted changes in greet.go"},
 	} {
 		dir := filepath.Join(t.TempDir(), "ada", "lab-ada")
@@ -84,7 +107,8 @@ func TestCommitsAreFoundAlongTheBranch(t *testing.T) {
 	want := w.Commit(3, map[string]string{"counter.go": "package toy // 3\n"})
 	t.Setenv("GIT_COMMITTER_DATE", "2026-11-09T12:00:00Z")
 	w.Git("merge", "-q", "-m", "merge", "side")
-	_, commit, err := readRepository(nil, nil, filepath.Join(w.Dir, ".git"), Revision{Before: time.Date(2026, 11, 5, 0, 0, 0, 0, time.UTC)})
+	before := time.Date(2026, 11, 5, 0, 0, 0, 0, time.UTC)
+	_, commit, err := readRepository(nil, nil, filepath.Join(w.Dir, ".git"), Revision{Before: before})
 	require.NoError(t, err)
 	require.Equal(t, want, commit.ID)
 }
@@ -164,7 +188,11 @@ func TestOwnersOfClones(t *testing.T) {
 	require.Equal(t, []string{"lab-1-bob", "1-bob", "bob"}, found[1].Keys)
 
 	// Of a single clone, the lab or the folder shows where the name of the assignment ends.
-	for path, want := range map[string]string{"class/lab0-toy-ada-codes": "ada-codes", "lab-1-submissions/lab-1-ada-codes": "ada-codes", "class/lab-1-ada-codes": "lab-1-ada-codes"} {
+	for path, want := range map[string]string{
+		"class/lab0-toy-ada-codes":          "ada-codes",
+		"lab-1-submissions/lab-1-ada-codes": "ada-codes",
+		"class/lab-1-ada-codes":             "lab-1-ada-codes",
+	} {
 		w := handintest.NewWork(t)
 		w.Commit(1, map[string]string{"counter.go": "package toy\n"})
 		dir := filepath.Join(t.TempDir(), path)
@@ -182,9 +210,16 @@ func TestOwnersOfClones(t *testing.T) {
 // can become another one by changing the file.
 func TestOwnersInClassroom50(t *testing.T) {
 	dir := t.TempDir()
-	for owner, assignment := range map[string]string{"maria-lopez": "Lab-1", "maria-silva": "Lab-1", "maria-ana-reis": "lab-1-maria"} {
+	for owner, assignment := range map[string]string{
+		"maria-lopez":    "Lab-1",
+		"maria-silva":    "Lab-1",
+		"maria-ana-reis": "lab-1-maria",
+	} {
 		w := handintest.NewWork(t)
-		w.Commit(1, map[string]string{"counter.go": "package toy\n", ".classroom50.yaml": "classroom: \"cs\"\nassignment: \"" + assignment + "\"\nsource:\n  owner: \"uni\"\n"})
+		w.Commit(1, map[string]string{
+			"counter.go":        "package toy\n",
+			".classroom50.yaml": "classroom: \"cs\"\nassignment: \"" + assignment + "\"\nsource:\n  owner: \"uni\"\n",
+		})
 		require.NoError(t, os.Rename(w.Dir, filepath.Join(dir, "cs-lab-1-"+owner)))
 	}
 	found, _, err := Discover([]string{dir}, toy)
@@ -193,7 +228,11 @@ func TestOwnersInClassroom50(t *testing.T) {
 	for _, h := range found {
 		keys = append(keys, h.Keys)
 	}
-	require.Equal(t, [][]string{{"cs-lab-1-maria-ana-reis", "maria-ana-reis"}, {"cs-lab-1-maria-lopez", "maria-lopez"}, {"cs-lab-1-maria-silva", "maria-silva"}}, keys)
+	require.Equal(t, [][]string{
+		{"cs-lab-1-maria-ana-reis", "maria-ana-reis"},
+		{"cs-lab-1-maria-lopez", "maria-lopez"},
+		{"cs-lab-1-maria-silva", "maria-silva"},
+	}, keys)
 }
 
 // A commit that is dated before one on which it is based is listed for the staff, if it counts as on time.

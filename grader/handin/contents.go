@@ -27,7 +27,8 @@ type labFolder struct {
 func foldersOf(labs []string, sub *Submission, stubs map[string][]byte) []*labFolder {
 	var folders []*labFolder
 	for _, name := range slices.Sorted(maps.Keys(sub.Paths)) {
-		dir, base := path.Dir(sub.Paths[name]), path.Base(sub.Paths[name])
+		dir := path.Dir(sub.Paths[name])
+		base := path.Base(sub.Paths[name])
 		i := slices.IndexFunc(folders, func(f *labFolder) bool { return f.dir == dir })
 		if i < 0 {
 			i = len(folders)

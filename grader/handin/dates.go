@@ -39,7 +39,8 @@ func (o *Dates) Date(handIns []HandIn, students []people.Team) (unknown, uncerta
 
 // AllOver reports whether all deadlines are over. It returns false if there is no deadline.
 func (o *Dates) AllOver(handIns []HandIn, now time.Time) bool {
-	return now.After(o.last) && !slices.ContainsFunc(handIns, func(h HandIn) bool { return h.Deadline.IsZero() || now.Before(h.Deadline) })
+	isOpen := func(h HandIn) bool { return h.Deadline.IsZero() || now.Before(h.Deadline) }
+	return now.After(o.last) && !slices.ContainsFunc(handIns, isOpen)
 }
 
 // In returns the course's time zone.

@@ -22,8 +22,17 @@ func extensions(t *testing.T, text string) string {
 func TestExtensions(t *testing.T) {
 	deadline := time.Date(2026, 11, 20, 23, 59, 0, 0, time.UTC)
 	dates := &Dates{Deadline: "2026-11-20T23:59:00Z", Extensions: extensions(t,
-		"\uFEFFStudent, Deadline, Handed in\nada,48h,\n1002,2d,\nCLEO,2026-12-01T00:00:00Z,2026-11-30T12:00:00Z\nnobody,10d,\n")}
-	handIns := []HandIn{{Keys: []string{"ada"}}, {Keys: []string{"ben"}, People: []people.Person{{Number: "1002"}}}, {Keys: []string{"cleo"}}, {Keys: []string{"dan"}}}
+		"\uFEFFStudent, Deadline, Handed in\n"+
+			"ada,48h,\n"+
+			"1002,2d,\n"+
+			"CLEO,2026-12-01T00:00:00Z,2026-11-30T12:00:00Z\n"+
+			"nobody,10d,\n")}
+	handIns := []HandIn{
+		{Keys: []string{"ada"}},
+		{Keys: []string{"ben"}, People: []people.Person{{Number: "1002"}}},
+		{Keys: []string{"cleo"}},
+		{Keys: []string{"dan"}},
+	}
 	unknown, uncertain, err := dates.Date(handIns, Teams(handIns))
 	require.NoError(t, err)
 	require.Empty(t, uncertain)
@@ -34,7 +43,8 @@ func TestExtensions(t *testing.T) {
 	require.Equal(t, deadline, handIns[3].Deadline.UTC())
 	require.Len(t, unknown, 1)
 	require.Contains(t, unknown[0], "line 5: nobody")
-	require.False(t, dates.AllOver(handIns[1:], deadline.Add(36*time.Hour)), "a student without a submission has more time")
+	require.False(t, dates.AllOver(handIns[1:], deadline.Add(36*time.Hour)),
+		"a student without a submission has more time")
 	require.False(t, dates.AllOver(handIns, deadline.Add(239*time.Hour)))
 	require.True(t, dates.AllOver(handIns, deadline.Add(241*time.Hour)))
 	require.False(t, new(Dates).AllOver([]HandIn{{}}, deadline), "there is no deadline")
@@ -60,7 +70,10 @@ func TestExtensionOfOneOfTwo(t *testing.T) {
 func TestDueDatesOfAnExport(t *testing.T) {
 	due := time.Date(2026, 11, 20, 23, 59, 0, 0, time.UTC)
 	pair := []people.Person{{Name: "Ada"}, {Name: "Bob"}}
-	dates := &Dates{Zone: "America/New_York", Extensions: extensions(t, "name,deadline\nAda,1 day\nBob,2 days\nCy,1 day\n")}
+	dates := &Dates{
+		Zone:       "America/New_York",
+		Extensions: extensions(t, "name,deadline\nAda,1 day\nBob,2 days\nCy,1 day\n"),
+	}
 	handIns := []HandIn{{Due: due, People: pair}, {Due: due}, {People: []people.Person{{Name: "Cy"}}}}
 	_, uncertain, err := dates.Date(handIns, Teams(handIns))
 	require.NoError(t, err)
@@ -73,9 +86,15 @@ func TestDueDatesOfAnExport(t *testing.T) {
 
 // For a pair, the last time of submission in the list counts, in any order.
 func TestTimesOfAPair(t *testing.T) {
-	for _, times := range []string{"Ada,2026-11-20T10:00\nBob,2026-11-20T12:00\n", "Bob,2026-11-20T12:00\nAda,2026-11-20T10:00\n"} {
+	for _, times := range []string{
+		"Ada,2026-11-20T10:00\nBob,2026-11-20T12:00\n",
+		"Bob,2026-11-20T12:00\nAda,2026-11-20T10:00\n",
+	} {
 		dates := &Dates{Zone: "UTC", Extensions: extensions(t, "name,handed in\n"+times)}
-		handIns := []HandIn{{At: time.Date(2026, 11, 21, 0, 0, 0, 0, time.UTC), People: []people.Person{{Name: "Ada"}, {Name: "Bob"}}}}
+		handIns := []HandIn{{
+			At:     time.Date(2026, 11, 21, 0, 0, 0, 0, time.UTC),
+			People: []people.Person{{Name: "Ada"}, {Name: "Bob"}},
+		}}
 		_, _, err := dates.Date(handIns, Teams(handIns))
 		require.NoError(t, err)
 		require.Equal(t, time.Date(2026, 11, 20, 12, 0, 0, 0, time.UTC), handIns[0].At.Truncate(time.Minute))
@@ -86,13 +105,15 @@ func TestTimesOfAPair(t *testing.T) {
 func TestExtensionsBeforeTheDeadline(t *testing.T) {
 	due := time.Date(2026, 11, 30, 23, 59, 59, 999, time.UTC)
 	for text, want := range map[string]string{
-		"ada,2026-10-02T23:59":    "line 2, ada: the extension ends at 2026-10-02 23:59 UTC, before the deadline, 2026-11-30 23:59 UTC",
+		"ada,2026-10-02T23:59": "line 2, ada: the extension ends at 2026-10-02 23:59 UTC, before the deadline, " +
+			"2026-11-30 23:59 UTC",
 		"nobody,2025-12-02":       "line 2, nobody: the extension ends at 2025-12-02 23:59 UTC",
 		"ada,2026-11-30T23:59:00": "",
 		"ada,2026-11-30":          "",
 		"ada,0 days":              "",
 	} {
-		for _, dates := range []*Dates{{Zone: "UTC", Deadline: "2026-11-30T23:59"}, {Zone: "UTC"}} { // or the due date of the export
+		// Without -deadline, the due date of the export counts.
+		for _, dates := range []*Dates{{Zone: "UTC", Deadline: "2026-11-30T23:59"}, {Zone: "UTC"}} {
 			if dates.Deadline == "" && strings.HasPrefix(text, "nobody") {
 				continue
 			}
@@ -110,10 +131,19 @@ func TestExtensionsBeforeTheDeadline(t *testing.T) {
 
 // The extension of a student who is in two submissions counts for both.
 func TestExtensionOfAStudentInTwoSubmissions(t *testing.T) {
-	ada, grace := people.Person{Name: "Ada", Email: "ada@example.org"}, people.Person{Name: "Grace", Email: "grace@example.org"}
-	handIns := []HandIn{{People: []people.Person{ada, grace}}, {People: []people.Person{grace}}, {People: []people.Person{{Name: "Cy"}}}}
+	ada := people.Person{Name: "Ada", Email: "ada@example.org"}
+	grace := people.Person{Name: "Grace", Email: "grace@example.org"}
+	handIns := []HandIn{
+		{People: []people.Person{ada, grace}},
+		{People: []people.Person{grace}},
+		{People: []people.Person{{Name: "Cy"}}},
+	}
 	for _, student := range []string{"grace@example.org", "Grace"} {
-		dates := &Dates{Zone: "UTC", Deadline: "2026-11-30T23:59", Extensions: extensions(t, "student,deadline\n"+student+",1 day\n")}
+		dates := &Dates{
+			Zone:       "UTC",
+			Deadline:   "2026-11-30T23:59",
+			Extensions: extensions(t, "student,deadline\n"+student+",1 day\n"),
+		}
 		_, uncertain, err := dates.Date(handIns, Teams(handIns))
 		require.NoError(t, err)
 		require.Empty(t, uncertain)

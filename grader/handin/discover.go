@@ -108,7 +108,8 @@ func (h HandIn) read(box sandbox.Sandbox) (tree *Tree, commit *Commit, err error
 		}
 		return tree, nil, err
 	}
-	home, current := h.home(), h.Revision == Revision{}
+	home := h.home()
+	current := h.Revision == Revision{}
 	at := gitDir(home)
 	switch {
 	case h.files:
@@ -201,14 +202,16 @@ func discover(paths []string, labs []string) (found []HandIn, leftOut []string, 
 		return e.found, e.leftOut, nil
 	}
 	for i, path := range paths {
-		members, more := []HandIn{At(path)}, []string(nil)
+		members := []HandIn{At(path)}
+		more := []string(nil)
 		err = nil
 		switch {
 		case all:
 			members, more = exports[i].found, exports[i].leftOut
 		case exports[i] != nil:
 			members[0].refused = exports[i].refusal()
-			more = []string{fmt.Sprintf("%s looks like %s, but may come from a student; if it is an export, name no other path", path, exports[i].form)}
+			const doubt = "%s looks like %s, but may come from a student; if it is an export, name no other path"
+			more = []string{fmt.Sprintf(doubt, path, exports[i].form)}
 		case isFile(path) && !isArchive(path):
 			err = notSubmitted(path)
 		case isFile(path) && len(paths) == 1:
@@ -227,7 +230,8 @@ func discover(paths []string, labs []string) (found []HandIn, leftOut []string, 
 		if err != nil {
 			return nil, nil, err
 		}
-		found, leftOut = append(found, members...), append(leftOut, more...)
+		found = append(found, members...)
+		leftOut = append(leftOut, more...)
 	}
 	if !all {
 		keysOfClones(found, labs)
@@ -277,7 +281,9 @@ func batchIn(dir string, labs []string) (found []HandIn, leftOut []string, err e
 		inner, more, err := batchIn(classes[0], labs)
 		return inner, append(leftOut, more...), err
 	case len(classes) > 1 && 2*len(classes) > len(found):
-		return nil, nil, unknownClass(dir, fmt.Sprintf("%d of its folders (%s) each contain several folders with the same .go files; if these are groups of students, name the folders one after the other", len(classes), few(classes)))
+		return nil, nil, unknownClass(dir, fmt.Sprintf("%d of its folders (%s) each contain several folders with "+
+			"the same .go files; if these are groups of students, name the folders one after the other",
+			len(classes), few(classes)))
 	}
 	for i := range found {
 		if slices.Contains(classes, found[i].Path) {
@@ -316,8 +322,10 @@ func newest(all []HandIn) (kept []HandIn, leftOut []string) {
 		if h.order < older.order {
 			older, h = h, older
 		}
-		leftOut = append(leftOut, fmt.Sprintf("%s: %s has a newer submission, %s", older.Where(), say.Plain(older.Student), h.Where()))
-		h.Notes = append(slices.Clone(notes), fmt.Sprintf("this is the newest of several submissions; not graded: %s", filepath.Base(older.Where())))
+		leftOut = append(leftOut, fmt.Sprintf("%s: %s has a newer submission, %s",
+			older.Where(), say.Plain(older.Student), h.Where()))
+		note := "this is the newest of several submissions; not graded: " + filepath.Base(older.Where())
+		h.Notes = append(slices.Clone(notes), note)
 		kept[i] = h
 	}
 	return kept, leftOut
@@ -348,7 +356,8 @@ func nameAll(all []HandIn) {
 	}
 	taken := make(map[string]bool)
 	for i := range all {
-		h, name := &all[i], all[i].Student
+		h := &all[i]
+		name := all[i].Student
 		for letters := 4; alike[folder(name)] > 1 && letters == 4 || taken[folder(h.Student)]; letters++ {
 			h.Student = h.marked(name, letters)
 		}

@@ -48,7 +48,8 @@ func TestDiscoverTellsOneHandInFromABatch(t *testing.T) {
 	_, _, err = Discover([]string{at("nobody")}, toy)
 	require.ErrorContains(t, err, "nobody cannot be read")
 	_, _, err = Discover([]string{at("class/readme.txt")}, toy)
-	require.ErrorContains(t, err, "neither a folder nor an archive (.zip, .tar.gz, .tgz, .tar.zst, .tar.bz2, .tar.xz, .tar)")
+	require.ErrorContains(t, err,
+		"neither a folder nor an archive (.zip, .tar.gz, .tgz, .tar.zst, .tar.bz2, .tar.xz, .tar)")
 }
 
 func students(handIns []HandIn) (names []string) {
@@ -62,7 +63,13 @@ func students(handIns []HandIn) (names []string) {
 // student mention the other. Names that differ in case belong to different students.
 func TestTheNewestHandInIsGraded(t *testing.T) {
 	root := t.TempDir()
-	handintest.Write(t, root, map[string]string{"ada.zip": "", "ada/counter.go": "", "Ada.tgz": "", "ben.tar.zst": "", "ben.zip": ""})
+	handintest.Write(t, root, map[string]string{
+		"ada.zip":        "",
+		"ada/counter.go": "",
+		"Ada.tgz":        "",
+		"ben.tar.zst":    "",
+		"ben.zip":        "",
+	})
 	at := func(name string) string { return filepath.Join(root, name) }
 	for name, day := range map[string]int{"ada.zip": 2, "ada": 1, "ben.tar.zst": 1, "ben.zip": 2} {
 		when := time.Date(2026, 11, day, 0, 0, 0, 0, time.UTC)
@@ -135,7 +142,8 @@ func TestPathsInArchives(t *testing.T) {
 		require.Equal(t, map[string][]byte{want: []byte("package toy\n")}, tree.Go, name)
 	}
 	at := filepath.Join(t.TempDir(), "twice.zip")
-	handintest.Zip(t, at, handintest.Entry{Name: "counter.go", Text: "package toy // old\n"}, handintest.File("counter.go"))
+	handintest.Zip(t, at, handintest.Entry{Name: "counter.go", Text: "package toy // old\n"},
+		handintest.File("counter.go"))
 	tree, err := readTree(nil, at)
 	require.NoError(t, err)
 	require.Equal(t, "package toy\n", string(tree.Go["counter.go"]))
@@ -149,7 +157,10 @@ func TestPathsInArchives(t *testing.T) {
 // Archives of Windows may have backslashes between folders and names in the encoding of DOS. Invalid
 // names of files that are not used do not matter.
 func TestArchivesOfWindows(t *testing.T) {
-	tree, err := readTree(nil, zipOf(t, header("\x9abung\\lab0-toy\\", 0o644), header("\x9abung\\lab0-toy\\z\x84hler.go", 0o644), header("at 12:30.png", 0o644)))
+	tree, err := readTree(nil, zipOf(t,
+		header("\x9abung\\lab0-toy\\", 0o644),
+		header("\x9abung\\lab0-toy\\z\x84hler.go", 0o644),
+		header("at 12:30.png", 0o644)))
 	require.NoError(t, err)
 	require.Equal(t, map[string][]byte{"Übung/lab0-toy/zähler.go": []byte("package toy\n")}, tree.Go)
 	require.Equal(t, []LeftOut{{"at 12:30.png", "no .go file"}}, tree.LeftOut)
@@ -167,9 +178,11 @@ func TestTheOnlyArchiveOfAFolderIsTheHandIn(t *testing.T) {
 	tree, err = readTree(nil, dir)
 	require.NoError(t, err, "both have the same file")
 	require.Len(t, tree.Go, 1)
-	handintest.Zip(t, filepath.Join(dir, "lab-old.zip"), handintest.Entry{Name: "counter.go", Text: "package toy // old\n"})
+	handintest.Zip(t, filepath.Join(dir, "lab-old.zip"),
+		handintest.Entry{Name: "counter.go", Text: "package toy // old\n"})
 	_, err = readTree(nil, dir)
-	require.ErrorContains(t, err, "lab-old.zip and lab.zip contain different versions of counter.go; submit one of them")
+	require.ErrorContains(t, err,
+		"lab-old.zip and lab.zip contain different versions of counter.go; submit one of them")
 }
 
 // Too large files are refused even if their size in the header is wrong.

@@ -21,7 +21,8 @@ const maxBranches = 50
 // Elsewhere returns the places outside the labs' folders that have other versions of a lab's files. tree
 // and commit are the results of Read, and stubs the unchanged files by their names. late has the branches that got them
 // only after the deadline, if the last commit before it is graded.
-func (h HandIn) Elsewhere(box sandbox.Sandbox, tree *Tree, commit *Commit, stubs map[string][]byte) (places, late []string) {
+func (h HandIn) Elsewhere(box sandbox.Sandbox, tree *Tree, commit *Commit,
+	stubs map[string][]byte) (places, late []string) {
 	for dir, names := range tree.versionsOf(stubs) {
 		if dir == "." {
 			dir = "outside of all folders"
@@ -64,7 +65,8 @@ func (h HandIn) Elsewhere(box sandbox.Sandbox, tree *Tree, commit *Commit, stubs
 		if before := h.Revision.Before; names != nil && !before.IsZero() && last.At.After(before) {
 			inTime, _ := versions(Revision{Name: b.id, Before: before})
 			if inTime == nil {
-				late = append(late, fmt.Sprintf("the branch %s (%s, last commit of %s)", b.name, few(names), say.Time(last.At.In(before.Location()))))
+				late = append(late, fmt.Sprintf("the branch %s (%s, last commit of %s)",
+					b.name, few(names), say.Time(last.At.In(before.Location()))))
 			}
 			names = inTime
 		}
@@ -90,7 +92,11 @@ func (t *Tree) versionsOf(stubs map[string][]byte) map[string][]string {
 	}
 	for _, name := range slices.Sorted(maps.Keys(t.files)) {
 		text, err := fromLFS(t.git, t.files[name].text, maxFile)
-		if stub := stubs[path.Base(name)]; err == nil && wanted[t.files[name]] && !SameText(text, stub) && source.PackageName(text) == source.PackageName(stub) {
+		if err != nil || !wanted[t.files[name]] {
+			continue
+		}
+		stub := stubs[path.Base(name)]
+		if !SameText(text, stub) && source.PackageName(text) == source.PackageName(stub) {
 			found[path.Dir(name)] = append(found[path.Dir(name)], path.Base(name))
 		}
 	}
@@ -112,8 +118,10 @@ func (t *Tree) Nested(labs []string) (lines []string) {
 				"which is nested too deeply. Submit one archive of the .go files", say.Plain(l.Path)))
 		}
 		if l.Why == submodule && (slices.Contains(labs, path.Base(l.Path)) || len(t.files) == 0) {
-			lines = append(lines, fmt.Sprintf("The folder %s has a git repository of its own, so git did not add its files to the submission. "+
-				"Delete the folder %[1]s/.git, then run: git rm --cached %[1]s && git add %[1]s && git commit -m \"Add %[1]s\" && git push", l.Path))
+			lines = append(lines, fmt.Sprintf("The folder %s has a git repository of its own, "+
+				"so git did not add its files to the submission. "+
+				"Delete the folder %[1]s/.git, then run: "+
+				"git rm --cached %[1]s && git add %[1]s && git commit -m \"Add %[1]s\" && git push", l.Path))
 		}
 	}
 	return lines

@@ -13,8 +13,8 @@ import (
 	"distlabs/grader/disk"
 )
 
-// Erase deletes a submission from the disk. Of an export, it deletes only the files of this student. It returns an error if
-// these are in an archive other than a .zip.
+// Erase deletes a submission from the disk. Of an export, it deletes only the files of this student. It returns an
+// error if these are in an archive other than a .zip.
 func (h HandIn) Erase() error {
 	info, err := os.Stat(h.Path)
 	switch {

@@ -15,7 +15,10 @@ import (
 
 // Only the files of one student are removed from an export, packed or not.
 func TestErase(t *testing.T) {
-	files := map[string]string{"Ada Ny_17_assignsubmission_file/greet.go": "package toy", "Ben Li_18_assignsubmission_file/greet.go": "package toy // ben"}
+	files := map[string]string{
+		"Ada Ny_17_assignsubmission_file/greet.go": "package toy",
+		"Ben Li_18_assignsubmission_file/greet.go": "package toy // ben",
+	}
 	dir := filepath.Join(t.TempDir(), "export")
 	handintest.Write(t, dir, files)
 	packed := filepath.Join(t.TempDir(), "export.zip")

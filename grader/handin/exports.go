@@ -44,7 +44,8 @@ func exported(path string) (*export, error) {
 		}
 		if inner := l.inner(); inner != nil {
 			if found, err := recognise(inner); found != nil || err != nil {
-				return nil, fmt.Errorf("%s contains another archive, %s, which is an export of a class: unpack %[1]s, and name the archive in it", path, l.files[0])
+				return nil, fmt.Errorf("%s contains another archive, %s, which is an export of a class: "+
+					"unpack %[1]s, and name the archive in it", path, l.files[0])
 			}
 		}
 		if slices.ContainsFunc(l.files, func(name string) bool { return strings.HasSuffix(name, ".go") }) {
@@ -87,7 +88,8 @@ func exportedTogether(paths []string) *export {
 		return nil
 	}
 	e.found = slices.DeleteFunc(e.found, func(h HandIn) bool {
-		return !named[filepath.Base(h.Path)] && !slices.ContainsFunc(h.Inside, func(m Member) bool { return named[strings.TrimSuffix(m.Name, "/")] })
+		isNamed := func(m Member) bool { return named[strings.TrimSuffix(m.Name, "/")] }
+		return !named[filepath.Base(h.Path)] && !slices.ContainsFunc(h.Inside, isNamed)
 	})
 	e.leftOut = slices.DeleteFunc(e.leftOut, func(line string) bool {
 		path, _, _ := strings.Cut(line, ": ")

@@ -64,7 +64,8 @@ func TestGradescopeExport(t *testing.T) {
 	for name, text := range files {
 		entries = append(entries, handintest.Entry{Name: "assignment_7_export/" + name, Text: text})
 	}
-	archive := handintest.Zip(t, filepath.Join(t.TempDir(), "submissions.zip"), append(entries, handintest.Entry{Name: "assignment_7_export/submission_12/../../x.go"})...)
+	climbs := handintest.Entry{Name: "assignment_7_export/submission_12/../../x.go"}
+	archive := handintest.Zip(t, filepath.Join(t.TempDir(), "submissions.zip"), append(entries, climbs)...)
 
 	for _, export := range []string{folder, archive} {
 		found, leftOut, err := Discover([]string{export}, toy)
@@ -109,13 +110,19 @@ func TestCanvasExport(t *testing.T) {
 	}
 	files := []handintest.Entry{
 		{Name: "lovelaceada_17_900_lab_0.zip", Text: inner("x.zip", handintest.File("counter.go"))},
-		{Name: "lovelaceada_17_905_lab_0-1.tgz", Text: inner("x.tgz", handintest.File("counter.go"), handintest.File("greet.go"))},
+		{
+			Name: "lovelaceada_17_905_lab_0-1.tgz",
+			Text: inner("x.tgz", handintest.File("counter.go"), handintest.File("greet.go")),
+		},
 		{Name: "bitben_18_901_counter.go", Text: "package toy // old"},
 		{Name: "bitben_18_903_counter-1.go", Text: "package toy // new"},
 		{Name: "bitben_18_902_greet.go", Text: "package toy // greet"},
 		{Name: "bitben_18_907_part-1.go", Text: "package toy // 1"},
 		{Name: "bitben_18_908_part-2.go", Text: "package toy // 2"},
-		{Name: "malloryeve_LATE_19_904_lovelaceada_17_999_lab.zip", Text: inner("x.zip", handintest.Entry{Name: "../x.go", Kind: tar.TypeReg})},
+		{
+			Name: "malloryeve_LATE_19_904_lovelaceada_17_999_lab.zip",
+			Text: inner("x.zip", handintest.Entry{Name: "../x.go", Kind: tar.TypeReg}),
+		},
 		{Name: "capcleo_20_906_essay.pdf", Text: "%PDF"},
 		{Name: "readme.txt", Text: "?"},
 	}
@@ -123,10 +130,13 @@ func TestCanvasExport(t *testing.T) {
 	for _, f := range files {
 		handintest.Write(t, folder, map[string]string{f.Name: f.Text})
 	}
-	for _, export := range []string{handintest.Zip(t, filepath.Join(t.TempDir(), "submissions.zip"), files...), folder} {
+	for _, export := range []string{
+		handintest.Zip(t, filepath.Join(t.TempDir(), "submissions.zip"), files...), folder,
+	} {
 		found, leftOut, err := Discover([]string{export}, toy)
 		require.NoError(t, err)
-		require.ElementsMatch(t, []string{"lovelaceada", "malloryeve", "bitben", "capcleo"}, students(found), "no student can submit for another")
+		require.ElementsMatch(t, []string{"lovelaceada", "malloryeve", "bitben", "capcleo"},
+			students(found), "no student can submit for another")
 		require.Len(t, leftOut, 2)
 		by := make(map[string]HandIn)
 		for _, h := range found {
@@ -141,7 +151,8 @@ func TestCanvasExport(t *testing.T) {
 		require.Len(t, tree.Go, 2, "the files of both archives")
 		tree, _, err = by["bitben"].Read(nil)
 		require.NoError(t, err)
-		require.Equal(t, map[string][]byte{"counter.go": []byte("package toy // new"), "greet.go": []byte("package toy // greet"),
+		require.Equal(t, map[string][]byte{"counter.go": []byte("package toy // new"),
+			"greet.go":  []byte("package toy // greet"),
 			"part-1.go": []byte("package toy // 1"), "part-2.go": []byte("package toy // 2")}, tree.Go)
 		tree, _, err = by["malloryeve"].Read(nil)
 		require.NoError(t, err)
@@ -154,8 +165,11 @@ func TestCanvasExport(t *testing.T) {
 func TestNoStudentSpeaksForOthers(t *testing.T) {
 	dir := t.TempDir()
 	handintest.Write(t, dir, map[string]string{"ada/counter.go": "package toy"})
-	mallory := handintest.Zip(t, filepath.Join(dir, "mallory.zip"), handintest.Entry{Name: "ada_1_99999_lab.zip", Text: "PK"})
-	gradescope := handintest.Zip(t, filepath.Join(dir, "mallet.zip"), handintest.Entry{Name: "submission_metadata.yml", Text: gradescopeYML}, handintest.File("submission_11/counter.go"))
+	mallory := handintest.Zip(t, filepath.Join(dir, "mallory.zip"),
+		handintest.Entry{Name: "ada_1_99999_lab.zip", Text: "PK"})
+	metadata := handintest.Entry{Name: "submission_metadata.yml", Text: gradescopeYML}
+	gradescope := handintest.Zip(t, filepath.Join(dir, "mallet.zip"),
+		metadata, handintest.File("submission_11/counter.go"))
 
 	found, _, err := Discover([]string{dir}, toy)
 	require.NoError(t, err)

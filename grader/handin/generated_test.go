@@ -67,11 +67,16 @@ func writeAnything(t *testing.T, r *rand.Rand, dir string, copies int) (lab map[
 	t.Helper()
 	top := ""
 	for range r.IntN(3) {
-		top += []string{"Lab 0 /", "ada./", "Übung (1)/", "con/", "12:30/", "-x/", "a\nb/", "lab0-toy-final/"}[r.IntN(8)]
+		top += []string{
+			"Lab 0 /", "ada./", "Übung (1)/", "con/", "12:30/", "-x/", "a\nb/", "lab0-toy-final/",
+		}[r.IntN(8)]
 	}
 	shown := func(name string) string { return strings.ReplaceAll(name, "\n", "\uFFFD") }
 	lab = make(map[string][]byte)
-	all := []string{"counter.go", "greet.go", "aux.go", "my file.go", "Zähler.go", "(x).go", "what?.go", "counter_windows.go", "counter_test.go"}
+	all := []string{
+		"counter.go", "greet.go", "aux.go", "my file.go", "Zähler.go", "(x).go",
+		"what?.go", "counter_windows.go", "counter_test.go",
+	}
 	for i, name := range all {
 		if i > 0 && r.IntN(2) == 0 {
 			continue
@@ -81,9 +86,15 @@ func writeAnything(t *testing.T, r *rand.Rand, dir string, copies int) (lab map[
 		lab[shown(top+"lab0-toy/"+name)] = []byte(text)
 	}
 	around := map[string]string{
-		"README.md": "notes", "at 12:30.png": "\x89PNG", "broken.zip": "PK\x03\x04", "main.go": "package main\n", "AUX.txt": "",
-		"lab0-toy-old/counter.go": "package toy // old\n", "lab0-toy/old/counter.go": "package toy // older\n", "lab2-other/counter.go": "package other\n",
-		"big.go": strings.Repeat("/", maxFile+1), "lab0-toy/notes.txt": "n",
+		"README.md":               "notes",
+		"at 12:30.png":            "\x89PNG",
+		"broken.zip":              "PK\x03\x04",
+		"main.go":                 "package main\n",
+		"AUX.txt":                 "",
+		"lab0-toy-old/counter.go": "package toy // old\n",
+		"lab0-toy/old/counter.go": "package toy // older\n",
+		"lab2-other/counter.go":   "package other\n",
+		"big.go":                  strings.Repeat("/", maxFile+1), "lab0-toy/notes.txt": "n",
 	}
 	for i := range copies {
 		around[fmt.Sprintf("copies/%d.go", i)] = "package toy\n"
@@ -95,7 +106,12 @@ func writeAnything(t *testing.T, r *rand.Rand, dir string, copies int) (lab map[
 		handintest.Write(t, dir, map[string]string{top + name: text})
 		others = append(others, shown(top+name))
 	}
-	for name, to := range map[string]string{"CLAUDE.md": "AGENTS.md", "loop": ".", "lab0-toy/link.go": "counter.go", "lab0-toy/passwd.go": "/etc/passwd"} {
+	for name, to := range map[string]string{
+		"CLAUDE.md":          "AGENTS.md",
+		"loop":               ".",
+		"lab0-toy/link.go":   "counter.go",
+		"lab0-toy/passwd.go": "/etc/passwd",
+	} {
 		if r.IntN(2) == 0 {
 			if err := os.Symlink(to, filepath.Join(dir, top+name)); err != nil {
 				t.Skipf("links cannot be created here: %v", err)
@@ -103,7 +119,9 @@ func writeAnything(t *testing.T, r *rand.Rand, dir string, copies int) (lab map[
 			others = append(others, shown(top+name))
 		}
 	}
-	handintest.Write(t, dir, map[string]string{top + ".idea/x.go": "package x\n", top + "__MACOSX/._counter.go": "\x00"})
+	handintest.Write(t, dir, map[string]string{
+		top + ".idea/x.go": "package x\n", top + "__MACOSX/._counter.go": "\x00",
+	})
 	return lab, others
 }
 
@@ -136,7 +154,8 @@ func packZip(t *testing.T, dir string) string {
 	eachIn(t, dir, func(name, link string, info fs.FileInfo, text []byte) {
 		h, err := zip.FileInfoHeader(info)
 		require.NoError(t, err)
-		h.Name, h.Method = name, zip.Deflate
+		h.Name = name
+		h.Method = zip.Deflate
 		if info.IsDir() {
 			h.Name += "/"
 		}

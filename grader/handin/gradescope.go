@@ -139,7 +139,8 @@ func gradescopeExport(l *listing) (*export, error) {
 			leave(dir, "it is graded, but its time of submission cannot be read: %v", err)
 		}
 		h.order = h.At.Unix()
-		e.found, dirs = append(e.found, h), append(dirs, dir)
+		e.found = append(e.found, h)
+		dirs = append(dirs, dir)
 	}
 	for i := range e.found {
 		if h := &e.found[i]; nameless[h.ID] > 1 {
@@ -161,7 +162,8 @@ func (e *gradescopeEntry) describe(h *HandIn, dir string) (nameless bool) {
 	h.Due = e.gradescopeDue.time()
 	for _, s := range e.Submitters {
 		p := people.Person{Name: cmp.Or(s.Name, s.Email, s.SID), Number: s.SID, Email: s.Email}
-		names, ids = append(names, p.Name), append(ids, cmp.Or(s.SID, s.Email, s.Name))
+		names = append(names, p.Name)
+		ids = append(ids, cmp.Or(s.SID, s.Email, s.Name))
 		h.Keys = append(h.Keys, s.SID, s.Email, s.Name)
 		h.People = append(h.People, p)
 		nameless = nameless && s.SID == "" && s.Email == ""
@@ -222,16 +224,20 @@ var (
 func gradescopeLines(from io.Reader) ([]byte, error) {
 	lines := bufio.NewReaderSize(io.LimitReader(from, maxIndex), 64<<10)
 	var kept bytes.Buffer
-	indent, use := 0, false
+	indent := 0
+	use := false
 	for begins := true; ; {
 		line, err := lines.ReadSlice('\n')
 		if begins && len(bytes.TrimSpace(line)) > 0 {
 			deep := len(line) - len(bytes.TrimLeft(line, " "))
 			mark := bytes.TrimPrefix(line, []byte("\ufeff"))
 			if deep == 0 {
-				indent, use = 0, !bytes.HasPrefix(mark, []byte("---")) && !bytes.HasPrefix(mark, []byte("...")) // these separate documents
+				indent = 0
+				// Lines that begin with --- or ... separate documents.
+				use = !bytes.HasPrefix(mark, []byte("---")) && !bytes.HasPrefix(mark, []byte("..."))
 			} else if gradescopeKey.Match(line) && (indent == 0 || deep == indent) {
-				indent, use = deep, gradescopeUsed.Match(line)
+				indent = deep
+				use = gradescopeUsed.Match(line)
 			}
 		}
 		if use {
@@ -264,7 +270,14 @@ func gradescopeTime(n *yaml.Node) (time.Time, error) {
 }
 
 func parseGradescope(s string) (time.Time, error) {
-	for _, layout := range []string{"2006-01-02 15:04:05.999999999 Z07:00", "2006-01-02 15:04:05.999999999 -07:00", time.RFC3339Nano, "2006-01-02 15:04:05 -0700", "2006-01-02 15:04:05 UTC"} {
+	layouts := []string{
+		"2006-01-02 15:04:05.999999999 Z07:00",
+		"2006-01-02 15:04:05.999999999 -07:00",
+		time.RFC3339Nano,
+		"2006-01-02 15:04:05 -0700",
+		"2006-01-02 15:04:05 UTC",
+	}
+	for _, layout := range layouts {
 		if at, err := time.Parse(layout, s); err == nil {
 			return at, nil
 		}

@@ -25,15 +25,32 @@ func TestDateByGradescope(t *testing.T) {
 		handedIn, due string
 		wrong         bool
 	}{
-		"for everybody": {`{"id": 1, "created_at": "2026-12-01T14:22:32.000000-07:00", "assignment": {"due_date": "2026-12-02T23:00:00.000000-07:00", "late_due_date": null}, "users": [{"name": "A"}]}`,
-			"2026-12-01T14:22:32-07:00", "2026-12-02T23:00:00-07:00", false},
-		"an extension of one of two": {`{"created_at": "2026-12-01T14:22:32Z", "assignment": {"due_date": "2026-12-02T23:00:00Z"},
+		"for everybody": {
+			text: `{"id": 1, "created_at": "2026-12-01T14:22:32.000000-07:00",
+				"assignment": {"due_date": "2026-12-02T23:00:00.000000-07:00", "late_due_date": null},
+				"users": [{"name": "A"}]}`,
+			handedIn: "2026-12-01T14:22:32-07:00",
+			due:      "2026-12-02T23:00:00-07:00",
+			wrong:    false,
+		},
+		"an extension of one of two": {
+			text: `{"created_at": "2026-12-01T14:22:32Z", "assignment": {"due_date": "2026-12-02T23:00:00Z"},
 			"users": [{"name": "A"}, {"name": "B", "assignment": {"due_date": "2026-12-04T23:00:00Z"}}]}`,
-			"2026-12-01T14:22:32Z", "2026-12-04T23:00:00Z", false},
-		"no due date":         {`{"created_at": "2026-12-01T14:22:32Z", "assignment": {"due_date": null}}`, "2026-12-01T14:22:32Z", "", false},
-		"no time":             {`{"assignment": {"due_date": "2026-12-02T23:00:00Z"}}`, "", "", true},
-		"a due date in words": {`{"created_at": "2026-12-01T14:22:32Z", "assignment": {"due_date": "tomorrow"}}`, "", "", true},
-		"no JSON":             {`created_at: today`, "", "", true},
+			handedIn: "2026-12-01T14:22:32Z",
+			due:      "2026-12-04T23:00:00Z",
+			wrong:    false,
+		},
+		"no due date": {
+			text:     `{"created_at": "2026-12-01T14:22:32Z", "assignment": {"due_date": null}}`,
+			handedIn: "2026-12-01T14:22:32Z",
+			wrong:    false,
+		},
+		"no time": {`{"assignment": {"due_date": "2026-12-02T23:00:00Z"}}`, "", "", true},
+		"a due date in words": {
+			text:  `{"created_at": "2026-12-01T14:22:32Z", "assignment": {"due_date": "tomorrow"}}`,
+			wrong: true,
+		},
+		"no JSON": {`created_at: today`, "", "", true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			file := filepath.Join(t.TempDir(), GradescopeMetadata)

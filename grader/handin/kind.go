@@ -51,7 +51,8 @@ func packedName(name string) bool { return archiveKind(name) != "" }
 // kindOf returns the kind of an archive from the beginning of its content, or else from its
 // name. It returns nil if neither is known.
 func kindOf(name string, head []byte) *kind {
-	i := slices.IndexFunc(kinds, func(k kind) bool { return len(head) > k.at && bytes.HasPrefix(head[k.at:], []byte(k.magic)) })
+	hasMagic := func(k kind) bool { return len(head) > k.at && bytes.HasPrefix(head[k.at:], []byte(k.magic)) }
+	i := slices.IndexFunc(kinds, hasMagic)
 	if i < 0 {
 		i = slices.IndexFunc(kinds, func(k kind) bool { return slices.Contains(k.endings, archiveKind(name)) })
 	}
@@ -63,8 +64,11 @@ func kindOf(name string, head []byte) *kind {
 
 // isDocument reports whether a name is that of a document. Many documents are .zip files.
 func isDocument(name string) bool {
-	return slices.ContainsFunc([]string{".docx", ".xlsx", ".pptx", ".odt", ".ods", ".odp", ".epub", ".jar", ".pages", ".numbers", ".key"},
-		func(ending string) bool { return strings.HasSuffix(strings.ToLower(name), ending) })
+	endings := []string{
+		".docx", ".xlsx", ".pptx", ".odt", ".ods", ".odp", ".epub", ".jar", ".pages", ".numbers", ".key",
+	}
+	name = strings.ToLower(name)
+	return slices.ContainsFunc(endings, func(ending string) bool { return strings.HasSuffix(name, ending) })
 }
 
 func isArchive(path string) bool {

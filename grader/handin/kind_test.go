@@ -21,7 +21,11 @@ func TestArchivesByTheirContent(t *testing.T) {
 		text := handintest.Packed(t, made, handintest.File("counter.go"))
 		for _, named := range []string{"ada.zip", "ada.tar.gz", "ada.rar", "ada.zip.download", "ada"} {
 			class := t.TempDir()
-			handintest.Write(t, class, map[string]string{named: text, "ben/" + named: text, "essay.docx": handintest.Packed(t, "x.zip")})
+			handintest.Write(t, class, map[string]string{
+				named:          text,
+				"ben/" + named: text,
+				"essay.docx":   handintest.Packed(t, "x.zip"),
+			})
 			found, leftOut, err := Discover([]string{class}, toy)
 			require.NoError(t, err, named)
 			require.Len(t, found, 2, named)
@@ -40,7 +44,13 @@ func TestArchivesThatAreNotRead(t *testing.T) {
 	locked := func(method uint16, flags uint16) string {
 		var b bytes.Buffer
 		w := zip.NewWriter(&b)
-		f, err := w.CreateRaw(&zip.FileHeader{Name: "counter.go", Method: method, Flags: flags, CompressedSize64: 3, UncompressedSize64: 3})
+		f, err := w.CreateRaw(&zip.FileHeader{
+			Name:               "counter.go",
+			Method:             method,
+			Flags:              flags,
+			CompressedSize64:   3,
+			UncompressedSize64: 3,
+		})
 		require.NoError(t, err)
 		_, err = f.Write([]byte("abc"))
 		require.NoError(t, err)
@@ -55,7 +65,11 @@ func TestArchivesThatAreNotRead(t *testing.T) {
 		"f.zip": {locked(9, 0), "counter.go: it is compressed by a method (number 9)"},
 	} {
 		class := t.TempDir()
-		handintest.Write(t, class, map[string]string{name: tc.text, "folder/" + name: tc.text, "zoe/counter.go": "package toy"})
+		handintest.Write(t, class, map[string]string{
+			name:             tc.text,
+			"folder/" + name: tc.text,
+			"zoe/counter.go": "package toy",
+		})
 		found, _, err := Discover([]string{class}, toy)
 		require.NoError(t, err, name)
 		require.Len(t, found, 3, name)
@@ -69,7 +83,8 @@ func TestArchivesThatAreNotRead(t *testing.T) {
 // A hard link to an earlier file of the same archive is a copy of that file.
 func TestHardLinks(t *testing.T) {
 	at := filepath.Join(t.TempDir(), "ada.tar")
-	tree, err := readTree(nil, handintest.Tar(t, at, handintest.File("./lab0-toy/counter.go"), handintest.Entry{Name: `copy\counter.go`, Kind: tar.TypeLink, Link: "./lab0-toy/counter.go"}))
+	link := handintest.Entry{Name: `copy\counter.go`, Kind: tar.TypeLink, Link: "./lab0-toy/counter.go"}
+	tree, err := readTree(nil, handintest.Tar(t, at, handintest.File("./lab0-toy/counter.go"), link))
 	require.NoError(t, err)
 	require.Equal(t, "package toy\n", string(tree.Go["copy/counter.go"]))
 }
@@ -90,11 +105,18 @@ func TestErrorsShowNoPaths(t *testing.T) {
 // Some programs compress files in a .zip with bzip2, and unzip can unpack them.
 func TestZipWithBzip2(t *testing.T) {
 	const text = "package toy\n"
-	packed, err := base64.StdEncoding.DecodeString("QlpoOTFBWSZTWS1jB6UAAATRgAAQQAAqiMQgIAAxANNNBABiLCNEBArxdyRThQkC1jB6UA==")
+	encoded := "QlpoOTFBWSZTWS1jB6UAAATRgAAQQAAqiMQgIAAxANNNBABiLCNEBArxdyRThQkC1jB6UA=="
+	packed, err := base64.StdEncoding.DecodeString(encoded)
 	require.NoError(t, err)
 	var b bytes.Buffer
 	w := zip.NewWriter(&b)
-	f, err := w.CreateRaw(&zip.FileHeader{Name: "counter.go", Method: 12, CRC32: crc32.ChecksumIEEE([]byte(text)), CompressedSize64: uint64(len(packed)), UncompressedSize64: uint64(len(text))})
+	f, err := w.CreateRaw(&zip.FileHeader{
+		Name:               "counter.go",
+		Method:             12,
+		CRC32:              crc32.ChecksumIEEE([]byte(text)),
+		CompressedSize64:   uint64(len(packed)),
+		UncompressedSize64: uint64(len(text)),
+	})
 	require.NoError(t, err)
 	_, err = f.Write(packed)
 	require.NoError(t, err)

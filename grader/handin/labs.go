@@ -63,7 +63,8 @@ func (t *Tree) labFolders(labs []string) map[string]string {
 
 // load reads the .go files of the labs, and leaves out all others. Without labs it reads all files.
 func (t *Tree) load(labs []string) error {
-	t.Labs, t.Go = t.labFolders(labs), make(map[string][]byte)
+	t.Labs = t.labFolders(labs)
+	t.Go = make(map[string][]byte)
 	wanted := make(map[*file]bool)
 	var names []string
 	for _, name := range slices.Sorted(maps.Keys(t.files)) {

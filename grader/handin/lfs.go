@@ -18,8 +18,8 @@ import (
 //	oid sha256:4d7a214614ab2935c943f9e0ff69d22eadbb8f32b1258daaa5e2ca10d17e2393
 //	size 12345
 //
-// The file is in the folder lfs of the repository, if it was fetched. The student can write any pointer and, in a bare repository,
-// also this folder.
+// The file is in the folder lfs of the repository, if it was fetched. The student can write any pointer and, in a
+// bare repository, also this folder.
 
 // maxPointer is the size of a pointer in bytes.
 const maxPointer = 1024
@@ -34,17 +34,19 @@ func isPointer(text []byte) bool { return len(text) <= maxPointer && anyPointer.
 
 // pointerTo returns the pointer that a commit has if it stores a text in Git LFS.
 func pointerTo(text []byte) []byte {
-	return fmt.Appendf(nil, "version https://git-lfs.github.com/spec/v1\noid sha256:%x\nsize %d\n", sha256.Sum256(text), len(text))
+	return fmt.Appendf(nil, "version https://git-lfs.github.com/spec/v1\noid sha256:%x\nsize %d\n",
+		sha256.Sum256(text), len(text))
 }
 
-// fromLFS returns the text of a file, which it reads from a git repository if the text is a pointer. It returns more than most
-// bytes only if the file is larger. dir is the folder of the repository, or "" if there is none.
+// fromLFS returns the text of a file, which it reads from a git repository if the text is a pointer. It returns
+// more than most bytes only if the file is larger. dir is the folder of the repository, or "" if there is none.
 func fromLFS(dir string, text []byte, most int) ([]byte, error) {
 	if !isPointer(text) {
 		return text, nil
 	}
 	if dir == "" {
-		return nil, errors.New("it is only a pointer of Git LFS, without the contents of the file; submit the file itself")
+		return nil, errors.New("it is only a pointer of Git LFS, without the contents of the file; " +
+			"submit the file itself")
 	}
 	m := lfsPointer.FindSubmatch(bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n")))
 	if m == nil {
@@ -60,7 +62,8 @@ func fromLFS(dir string, text []byte, most int) ([]byte, error) {
 	}
 	text, err = readObject(dir, path.Join("lfs/objects", oid[:2], oid[2:4], oid), size)
 	if err != nil {
-		return nil, fmt.Errorf("it is stored in Git LFS, and the repository does not have its contents (%w); run git lfs fetch --all in the repository, or submit the file without Git LFS", err)
+		return nil, fmt.Errorf("it is stored in Git LFS, and the repository does not have its contents (%w); "+
+			"run git lfs fetch --all in the repository, or submit the file without Git LFS", err)
 	}
 	if fmt.Sprintf("%x", sha256.Sum256(text)) != oid {
 		return nil, errors.New("it is stored in Git LFS, and its contents in the repository are damaged")

@@ -26,7 +26,10 @@ func objectOf(text string) string {
 func TestFilesInLFS(t *testing.T) {
 	w := handintest.NewWork(t)
 	archive := handintest.Packed(t, "lab.zip", handintest.File("lab0-toy/greet.go"))
-	w.Commit(1, map[string]string{"lab0-toy/counter.go": string(pointerTo([]byte(inLFS))), "lab0-toy/counter_test.go": string(pointerTo([]byte("lost")))})
+	w.Commit(1, map[string]string{
+		"lab0-toy/counter.go":      string(pointerTo([]byte(inLFS))),
+		"lab0-toy/counter_test.go": string(pointerTo([]byte("lost"))),
+	})
 	w.Commit(3, map[string]string{"lab0-toy/counter.go": "package toy // late\n"})
 	bare := w.Bare()
 	clone := filepath.Join(t.TempDir(), "ada")
@@ -34,7 +37,8 @@ func TestFilesInLFS(t *testing.T) {
 	before := Revision{Before: time.Date(2026, 11, 2, 0, 0, 0, 0, time.UTC)}
 	for dir, repository := range map[string]string{bare: bare, clone: filepath.Join(clone, ".git")} {
 		_, _, err := HandIn{Path: dir, Revision: before}.Read(nil)
-		require.ErrorContains(t, err, "lab0-toy/counter.go: it is stored in Git LFS, and the repository does not have its contents")
+		require.ErrorContains(t, err,
+			"lab0-toy/counter.go: it is stored in Git LFS, and the repository does not have its contents")
 		require.NotContains(t, err.Error(), filepath.Dir(dir))
 		handintest.Write(t, repository, map[string]string{objectOf(inLFS): inLFS})
 		tree, _, err := HandIn{Path: dir, Revision: before}.Read(nil)
@@ -58,7 +62,10 @@ func TestCloneWithLFS(t *testing.T) {
 	pointer := string(pointerTo([]byte(inLFS)))
 	commit := w.Commit(1, map[string]string{"lab0-toy/counter.go": pointer})
 	for _, current := range []string{pointer, inLFS, strings.ReplaceAll(pointer, "\n", "\r\n")} {
-		handintest.Write(t, w.Dir, map[string]string{"lab0-toy/counter.go": current, filepath.Join(".git", objectOf(inLFS)): inLFS})
+		handintest.Write(t, w.Dir, map[string]string{
+			"lab0-toy/counter.go":                  current,
+			filepath.Join(".git", objectOf(inLFS)): inLFS,
+		})
 		tree, got, err := HandIn{Path: w.Dir}.Read(nil)
 		require.NoError(t, err)
 		require.Equal(t, inLFS, string(tree.Go["lab0-toy/counter.go"]))
@@ -70,7 +77,8 @@ func TestCloneWithLFS(t *testing.T) {
 	require.ErrorContains(t, err, "run git lfs fetch --all")
 }
 
-// A pointer leads to no other file than one with its hash, and a submission without a repository has no contents for it.
+// A pointer leads to no other file than one with its hash, and a submission without a repository has no contents
+// for it.
 func TestHostilePointers(t *testing.T) {
 	secret := filepath.Join(t.TempDir(), "secret.go")
 	require.NoError(t, os.WriteFile(secret, []byte(inLFS), 0o644))
@@ -104,9 +112,13 @@ func TestHostilePointers(t *testing.T) {
 			handintest.Write(t, dir, map[string]string{"other": inLFS})
 			link(objectOf(inLFS), "../../../../other")(t, dir)
 		}, "a link"},
-		"a link to a folder":       {right, link("lfs", filepath.Dir(secret)), "missing"},
-		"a folder":                 {right, stored(inLFS + "/x"), "another size"},
-		"too large to be a number": {strings.Replace(right, "size 22", "size 99999999999999999999", 1), stored(inLFS), "cannot be read"},
+		"a link to a folder": {right, link("lfs", filepath.Dir(secret)), "missing"},
+		"a folder":           {right, stored(inLFS + "/x"), "another size"},
+		"too large to be a number": {
+			pointer: strings.Replace(right, "size 22", "size 99999999999999999999", 1),
+			prepare: stored(inLFS),
+			want:    "cannot be read",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			require.Contains(t, right, "size 22")

@@ -201,7 +201,8 @@ func openInside(l *listing, inside []Member, labs []string) (*Tree, error) {
 	for _, m := range inside {
 		uploads = uploads || m.Upload
 		folder := strings.TrimSuffix(m.Name, "/")
-		tree, err := newTree(0), error(nil)
+		tree := newTree(0)
+		err := error(nil)
 		switch {
 		case folder == m.Name:
 			if err := single.take(m.As, 0, l.file(m.Name)); err != nil {

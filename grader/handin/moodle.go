@@ -16,7 +16,9 @@ var moodleName = regexp.MustCompile(`^(.+?)(?:_(\d+))?_assignsubmission_([a-z]+)
 
 // participants are the words that Moodle writes instead of the names with anonymous grading, in several
 // languages and without the characters that file names cannot have.
-var participants = []string{"Participant", "Teilnehmerin", "Teilnehmerinnen", "Participante", "Partecipante", "Deelnemer", "Участник"}
+var participants = []string{
+	"Participant", "Teilnehmerin", "Teilnehmerinnen", "Participante", "Partecipante", "Deelnemer", "Участник",
+}
 
 // moodleExport recognises a folder of such folders or files.
 func moodleExport(l *listing) (*export, error) {
@@ -53,7 +55,8 @@ func moodleExport(l *listing) (*export, error) {
 			name += " " + number
 			h.People = []people.Person{{Name: name, Moodle: number}}
 		}
-		h.Student, h.Keys = name, []string{name}
+		h.Student = name
+		h.Keys = []string{name}
 		groups = groups || number == ""
 		e.found = append(e.found, h)
 	}

@@ -97,8 +97,12 @@ func classroom50Of(dir string) string {
 		return ""
 	}
 	defer f.Close()
+	text, err := io.ReadAll(io.LimitReader(f, most))
+	if err != nil {
+		return ""
+	}
 	var of struct{ Classroom, Assignment string }
-	if text, err := io.ReadAll(io.LimitReader(f, most)); err != nil || yaml.Unmarshal(text, &of) != nil || of.Classroom == "" || of.Assignment == "" {
+	if yaml.Unmarshal(text, &of) != nil || of.Classroom == "" || of.Assignment == "" {
 		return ""
 	}
 	return strings.ToLower(of.Classroom + "-" + of.Assignment + "-")

@@ -55,14 +55,18 @@ func (t *Tree) unpackOnly(labs []string) error {
 	}
 	for _, p := range t.packed {
 		if p.open == nil { // in a .tar, only the first archive can be read
-			return fmt.Errorf("it contains no .go file, but several archives (%s); submit one archive of the .go files", t.archives())
+			return fmt.Errorf("it contains no .go file, but several archives (%s); submit one archive of the .go files",
+				t.archives())
 		}
 	}
 	inner, err := unpackAll([]part{{"", t}}, labs)
 	if err != nil {
 		return err
 	}
-	t.LeftOut, t.files, t.fetches, t.packed = inner.LeftOut, inner.files, inner.fetches, nil
+	t.LeftOut = inner.LeftOut
+	t.files = inner.files
+	t.fetches = inner.fetches
+	t.packed = nil
 	return nil
 }
 
@@ -139,7 +143,8 @@ func join(parts []part, labs []string) *Tree {
 					at = labs[0] + "/" + at
 				}
 			}
-			f.from, f.older = p.name, joined.files[at]
+			f.from = p.name
+			f.older = joined.files[at]
 			joined.files[at] = f
 		}
 	}
@@ -151,7 +156,8 @@ func join(parts []part, labs []string) *Tree {
 // another lab.
 func (t *Tree) place(name string, labs []string) string {
 	dirs := strings.Split(path.Dir(name), "/")
-	if i := slices.IndexFunc(dirs, func(dir string) bool { return slices.Contains(labs, dir) || course.IsLab(dir) }); i >= 0 {
+	isLab := func(dir string) bool { return slices.Contains(labs, dir) || course.IsLab(dir) }
+	if i := slices.IndexFunc(dirs, isLab); i >= 0 {
 		return path.Join(path.Join(dirs[i:]...), path.Base(name))
 	}
 	for other := range t.files {

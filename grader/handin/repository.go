@@ -120,7 +120,8 @@ func openBlob(box sandbox.Sandbox, dir, id string) (file io.ReadCloser, err erro
 // changedIn returns the time of the last commit that changed a file, or zero.
 func changedIn(box sandbox.Sandbox, dir string, commit *Commit, name string) (at time.Time) {
 	_ = inRepository(box, dir, func(g *git) error { // if it fails, the time is unknown
-		text, err := g.run("", 4096, "log", "--max-count=1", "--format=%ct", "--end-of-options", commit.ID, "--", ":(literal)"+name)
+		text, err := g.run("", 4096, "log", "--max-count=1", "--format=%ct",
+			"--end-of-options", commit.ID, "--", ":(literal)"+name)
 		if seconds, bad := strconv.ParseInt(strings.TrimSpace(text), 10, 64); err == nil && bad == nil {
 			at = time.Unix(seconds, 0)
 		}
@@ -152,7 +153,8 @@ func inRepository(box sandbox.Sandbox, dir string, do func(*git) error) error {
 // checkObjects returns an error if the objects of a repository are in several places or too
 // many.
 func checkObjects(dir string) error {
-	entries, size := 0, int64(0)
+	entries := 0
+	size := int64(0)
 	return filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
 		if err != nil {
 			return err
@@ -170,7 +172,8 @@ func checkObjects(dir string) error {
 		case !e.IsDir() && !e.Type().IsRegular():
 			return fmt.Errorf("%s is a link or a special file", say.Plain(name))
 		case strings.HasSuffix(e.Name(), "alternates"):
-			return fmt.Errorf("%s refers to objects in another repository; submit a complete one (git clone --bare --no-local)", name)
+			return fmt.Errorf("%s refers to objects in another repository; "+
+				"submit a complete one (git clone --bare --no-local)", name)
 		case size > maxObjects:
 			return fmt.Errorf("the repository is larger than %d MB", maxObjects>>20)
 		}
@@ -195,7 +198,8 @@ var (
 const reftable = "reftable"
 
 // errOldGit is the error if the installed git cannot read a repository with such a folder.
-var errOldGit = errors.New("the repository stores its branches as a reftable; to read it, the grader's machine needs Git 2.45 or newer")
+var errOldGit = errors.New("the repository stores its branches as a reftable; " +
+	"to read it, the grader's machine needs Git 2.45 or newer")
 
 // copyRefs creates the new repository with HEAD, the branches and the tags of the student's.
 func (g *git) copyRefs(from string) error {
@@ -222,12 +226,15 @@ func (g *git) copyRefs(from string) error {
 			return err
 		case e.IsDir() && name != below && !ref:
 			return fs.SkipDir
-		case e.IsDir() || !ref && name != "packed-refs" && name != "shallow":
+		case e.IsDir():
+			return nil
+		case !ref && name != "packed-refs" && name != "shallow":
 			return nil
 		case !e.Type().IsRegular() && name != "HEAD": // old versions of git made HEAD a link
 			return fmt.Errorf("%s is a link or a special file", say.Plain(name))
 		}
-		text, err := readAll(func() (io.ReadCloser, error) { return root.Open(filepath.FromSlash(name)) }, maxRefBytes+1)
+		open := func() (io.ReadCloser, error) { return root.Open(filepath.FromSlash(name)) }
+		text, err := readAll(open, maxRefBytes+1)
 		if err != nil {
 			return err
 		}
@@ -241,8 +248,12 @@ func (g *git) copyRefs(from string) error {
 		}
 		return disk.WriteAll(g.dir, map[string][]byte{name: text})
 	})
-	return errors.Join(err, os.MkdirAll(filepath.Join(g.dir, "refs"), 0o755), os.MkdirAll(filepath.Join(g.dir, "objects"), 0o755),
-		os.WriteFile(filepath.Join(g.dir, "config"), []byte(config), 0o644))
+	return errors.Join(
+		err,
+		os.MkdirAll(filepath.Join(g.dir, "refs"), 0o755),
+		os.MkdirAll(filepath.Join(g.dir, "objects"), 0o755),
+		os.WriteFile(filepath.Join(g.dir, "config"), []byte(config), 0o644),
+	)
 }
 
 var errNoGit = errors.New("the submission is a git repository, but git is not installed on the grader's machine")
@@ -273,7 +284,8 @@ func (g *git) run(input string, most int64, args ...string) (string, error) {
 		Temp:     16 << 20,
 		Shares:   sandbox.Shares{Processor: gitTime, File: 16 << 20, Files: 256},
 	}
-	p, err := sandbox.RunIn(context.Background(), g.sandbox, cmd, box, sandbox.Limits{Real: gitTime, Output: most, Memory: gitMemory}, "")
+	limits := sandbox.Limits{Real: gitTime, Output: most, Memory: gitMemory}
+	p, err := sandbox.RunIn(context.Background(), g.sandbox, cmd, box, limits, "")
 	switch {
 	case err != nil:
 		return "", err
@@ -286,7 +298,8 @@ func (g *git) run(input string, most int64, args ...string) (string, error) {
 		words := strings.NewReplacer(g.objects, "objects", g.dir, "the repository").Replace(p.Stderr)
 		return "", fmt.Errorf("%w: %s", errGit, strings.TrimSpace(say.Plain(words)))
 	case int64(len(p.Stdout)) > most:
-		return "", fmt.Errorf("the repository contains more than %d files or %d MB of .go files", maxEntries, maxAllFiles>>20)
+		return "", fmt.Errorf("the repository contains more than %d files or %d MB of .go files",
+			maxEntries, maxAllFiles>>20)
 	}
 	return p.Stdout, nil
 }
@@ -321,7 +334,8 @@ func (g *git) find(at Revision) (*Commit, error) {
 	return &Commit{ID: id, At: time.Unix(seconds, 0), Latest: g.latest(id)}, nil
 }
 
-// latest returns the latest date of the commits on which a commit is based. It returns the zero time if there are too many.
+// latest returns the latest date of the commits on which a commit is based. It returns the zero time if there are
+// too many.
 func (g *git) latest(id string) (latest time.Time) {
 	text, err := g.run("", maxRefBytes, "log", "--format=%ct", "--end-of-options", id)
 	if err != nil {
@@ -384,7 +398,8 @@ func (g *git) onlyBranch() (string, error) {
 			return ids[0], nil
 		}
 		if len(ids) > 1 {
-			return "", fmt.Errorf("HEAD of the repository names a branch without a commit, and there are several others (%s); select one with -revision", few(names))
+			return "", fmt.Errorf("HEAD of the repository names a branch without a commit, "+
+				"and there are several others (%s); select one with -revision", few(names))
 		}
 	}
 	return "", errors.New("the repository has no commit yet")
@@ -395,9 +410,11 @@ type branch struct{ id, name string }
 
 // branches lists branches, the newest first.
 func (g *git) branches(refs ...string) (all []branch, err error) {
-	text, err := g.run("", maxRefBytes, append([]string{"for-each-ref", "--sort=-committerdate", "--format=%(objectname) %(symref) %(refname:short)"}, refs...)...)
+	args := []string{"for-each-ref", "--sort=-committerdate", "--format=%(objectname) %(symref) %(refname:short)"}
+	text, err := g.run("", maxRefBytes, append(args, refs...)...)
 	for line := range strings.Lines(text) {
-		if f := strings.Split(strings.TrimSpace(line), " "); len(f) == 3 && f[1] == "" { // HEAD of a server is a reference to a branch
+		f := strings.Split(strings.TrimSpace(line), " ")
+		if len(f) == 3 && f[1] == "" { // HEAD of a server is a reference to a branch
 			all = append(all, branch{f[0], f[2]})
 		}
 	}
@@ -420,7 +437,8 @@ func (g *git) files(commit *Commit) (all []gitFile, err error) {
 		if len(fields) != 4 {
 			continue // the commit is empty
 		}
-		f := gitFile{name: name, id: fields[2], mode: map[string]fs.FileMode{"120000": fs.ModeSymlink, "160000": fs.ModeIrregular}[fields[0]]}
+		modes := map[string]fs.FileMode{"120000": fs.ModeSymlink, "160000": fs.ModeIrregular}
+		f := gitFile{name: name, id: fields[2], mode: modes[fields[0]]}
 		f.size, _ = strconv.Atoi(fields[3])
 		all = append(all, f)
 	}

@@ -19,7 +19,11 @@ func TestRepositoriesAtARevision(t *testing.T) {
 	w := handintest.NewWork(t)
 	first := w.Commit(1, map[string]string{"lab0-toy/counter.go": "package toy // 1\n"})
 	w.Git("tag", "handed-in")
-	second := w.Commit(3, map[string]string{"lab0-toy/counter.go": "package toy // 2\n", "lab0-toy/mine.go": "package toy\n", "notes.md": "n"})
+	second := w.Commit(3, map[string]string{
+		"lab0-toy/counter.go": "package toy // 2\n",
+		"lab0-toy/mine.go":    "package toy\n",
+		"notes.md":            "n",
+	})
 	dir := w.Bare()
 	require.True(t, isRepository(dir))
 	require.Equal(t, "ada", At(dir).Student)
@@ -68,7 +72,10 @@ func TestRepositoriesAtARevision(t *testing.T) {
 // transports. It refuses repositories that refer to other folders.
 func TestHostileRepositories(t *testing.T) {
 	w := handintest.NewWork(t)
-	w.Commit(1, map[string]string{"counter.go": "package toy\n", ".gitattributes": "*.go filter=evil diff=evil export-subst\n"})
+	w.Commit(1, map[string]string{
+		"counter.go":     "package toy\n",
+		".gitattributes": "*.go filter=evil diff=evil export-subst\n",
+	})
 	hostile := w.Bare()
 	proof := filepath.Join(t.TempDir(), "proof")
 	evil := filepath.Join(hostile, "evil.sh")
@@ -77,10 +84,13 @@ func TestHostileRepositories(t *testing.T) {
 		handintest.Write(t, hostile, map[string]string{"hooks/" + hook: "#!/bin/sh\ntouch " + proof + "\n"})
 		require.NoError(t, os.Chmod(filepath.Join(hostile, "hooks", hook), 0o755))
 	}
-	config := "[core]\n\tbare = true\n\trepositoryformatversion = 1\n\tfsmonitor = EVIL\n\tpager = EVIL\n\tsshCommand = EVIL\n\talternateRefsCommand = EVIL\n" +
-		"[filter \"evil\"]\n\tsmudge = EVIL\n\tclean = EVIL\n\tprocess = EVIL\n\trequired = true\n[diff \"evil\"]\n\ttextconv = EVIL\n\tcommand = EVIL\n" +
+	config := "[core]\n\tbare = true\n\trepositoryformatversion = 1\n\tfsmonitor = EVIL\n\tpager = EVIL\n" +
+		"\tsshCommand = EVIL\n\talternateRefsCommand = EVIL\n" +
+		"[filter \"evil\"]\n\tsmudge = EVIL\n\tclean = EVIL\n\tprocess = EVIL\n\trequired = true\n[diff \"evil\"]\n" +
+		"\ttextconv = EVIL\n\tcommand = EVIL\n" +
 		"[pager]\n\tcat-file = EVIL\n\tls-tree = EVIL\n[alias]\n\tls-tree = !EVIL\n" +
-		"[extensions]\n\tpartialClone = origin\n[remote \"origin\"]\n\turl = ext::EVIL\n\tpromisor = true\n\tuploadpack = EVIL\n[protocol]\n\tallow = always\n"
+		"[extensions]\n\tpartialClone = origin\n[remote \"origin\"]\n\turl = ext::EVIL\n\tpromisor = true\n" +
+		"\tuploadpack = EVIL\n[protocol]\n\tallow = always\n"
 	handintest.Write(t, hostile, map[string]string{"config": strings.ReplaceAll(config, "EVIL", evil)})
 
 	// Reading the repository directly runs the program.
@@ -135,7 +145,11 @@ func TestHostileRepositories(t *testing.T) {
 // Links and submodules in a commit are left out. They never change the result of a clone.
 func TestLinksAndSubmodules(t *testing.T) {
 	w := handintest.NewWork(t)
-	handintest.Write(t, w.Dir, map[string]string{"lab0-toy/counter.go": "package toy\n", "AGENTS.md": "notes", "large.go": strings.Repeat("/", maxFile+1)})
+	handintest.Write(t, w.Dir, map[string]string{
+		"lab0-toy/counter.go": "package toy\n",
+		"AGENTS.md":           "notes",
+		"large.go":            strings.Repeat("/", maxFile+1),
+	})
 	require.NoError(t, os.Symlink("AGENTS.md", filepath.Join(w.Dir, "CLAUDE.md")))
 	require.NoError(t, os.Symlink("/etc/passwd", filepath.Join(w.Dir, "lab0-toy/link.go")))
 	w.Git("add", "-A")
@@ -150,7 +164,13 @@ func TestLinksAndSubmodules(t *testing.T) {
 			tree, commit, err := h.Read(nil)
 			require.NoError(t, err)
 			require.Equal(t, map[string][]byte{"lab0-toy/counter.go": []byte("package toy\n")}, tree.Go)
-			require.ElementsMatch(t, []LeftOut{{"AGENTS.md", "no .go file"}, {"CLAUDE.md", "a link"}, {"lab0-toy/link.go", "a link"}, {"dep", submodule}, {"large.go", "not in the lab's folder"}}, tree.LeftOut)
+			require.ElementsMatch(t, []LeftOut{
+				{"AGENTS.md", "no .go file"},
+				{"CLAUDE.md", "a link"},
+				{"lab0-toy/link.go", "a link"},
+				{"dep", submodule},
+				{"large.go", "not in the lab's folder"},
+			}, tree.LeftOut)
 			require.Empty(t, commit.Uncommitted)
 		}
 	}

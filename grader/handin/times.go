@@ -110,11 +110,13 @@ func (o dateOrder) parse(s string, zone *time.Location) (time.Time, error) {
 	}
 	switch len(found) {
 	case 0:
-		return time.Time{}, fmt.Errorf("%q is no time; write it as 2026-11-30T23:59, or with a zone as 2026-11-30T23:59:00+01:00", s)
+		return time.Time{}, fmt.Errorf("%q is no time; write it as 2026-11-30T23:59, "+
+			"or with a zone as 2026-11-30T23:59:00+01:00", s)
 	case 1:
 		return found[0], nil
 	}
-	return time.Time{}, fmt.Errorf("%q can be %s or %s; write it as 2026-11-30T23:59", s, found[0].Format("2 January 2006"), found[1].Format("2 January 2006"))
+	return time.Time{}, fmt.Errorf("%q can be %s or %s; write it as 2026-11-30T23:59",
+		s, found[0].Format("2 January 2006"), found[1].Format("2 January 2006"))
 }
 
 // A longer is an additional time. Days are calendar days, so they end at the same hour even if the
@@ -129,8 +131,9 @@ func (l longer) after(t time.Time, zone *time.Location) time.Time {
 	return daysAfter(t.In(zone), l.days, zone).Add(l.exact)
 }
 
-// daysAfter returns the time at which a clock in a zone shows the same as at t, some days later. If the clocks are put back and
-// show it twice, this is the second time. If they are put forward and do not show it, it is as late as if they had not been.
+// daysAfter returns the time at which a clock in a zone shows the same as at t, some days later. If the clocks are
+// put back and show it twice, this is the second time. If they are put forward and do not show it, it is as late as
+// if they had not been.
 func daysAfter(t time.Time, days int, zone *time.Location) time.Time {
 	clock := time.Date(t.Year(), t.Month(), t.Day()+days, t.Hour(), t.Minute(), t.Second(), t.Nanosecond(), time.UTC)
 	var shown, others []time.Time
@@ -149,10 +152,11 @@ func daysAfter(t time.Time, days int, zone *time.Location) time.Time {
 	return slices.MaxFunc(shown, time.Time.Compare)
 }
 
-// DaysLate returns how many calendar days have begun between the deadline and the time of submission. A day ends when the clock
-// shows the time of the deadline again, so it can have 23 or 25 hours.
+// DaysLate returns how many calendar days have begun between the deadline and the time of submission. A day ends
+// when the clock shows the time of the deadline again, so it can have 23 or 25 hours.
 //
-// In an export, both times can have a fixed offset. If these differ by up to an hour, the clocks have changed in between.
+// In an export, both times can have a fixed offset. If these differ by up to an hour, the clocks have changed in
+// between.
 func (h HandIn) DaysLate() (days int) {
 	due, at := h.Deadline, h.At
 	if !at.After(due) {

@@ -79,14 +79,18 @@ func TestDaysAreThoseOfTheCalendar(t *testing.T) {
 	berlin, err := time.LoadLocation("Europe/Berlin")
 	require.NoError(t, err)
 	deadline := time.Date(2026, 10, 20, 23, 59, 0, 0, berlin)
-	require.Equal(t, "2026-10-27 23:59 CET", longer{days: 7}.after(deadline.UTC(), berlin).Format("2006-01-02 15:04 MST"))
-	require.Equal(t, "2026-10-27 22:59 CET", longer{exact: 7 * 24 * time.Hour}.after(deadline, berlin).Format("2006-01-02 15:04 MST"))
+	require.Equal(t, "2026-10-27 23:59 CET",
+		longer{days: 7}.after(deadline.UTC(), berlin).Format("2006-01-02 15:04 MST"))
+	require.Equal(t, "2026-10-27 22:59 CET",
+		longer{exact: 7 * 24 * time.Hour}.after(deadline, berlin).Format("2006-01-02 15:04 MST"))
 }
 
-// A submission is one day late until the clock shows the time of the deadline again, and two days late after that, also if the
-// clocks change in between. Exports write both times with the offset that the zone has then, or in UTC.
+// A submission is one day late until the clock shows the time of the deadline again, and two days late after that,
+// also if the clocks change in between. Exports write both times with the offset that the zone has then, or in UTC.
 func TestDaysLateInAllNights(t *testing.T) {
-	for _, name := range []string{"Europe/Berlin", "Europe/London", "America/New_York", "Australia/Lord_Howe", "Asia/Tokyo", "UTC"} {
+	for _, name := range []string{
+		"Europe/Berlin", "Europe/London", "America/New_York", "Australia/Lord_Howe", "Asia/Tokyo", "UTC",
+	} {
 		zone, err := time.LoadLocation(name)
 		require.NoError(t, err)
 		fixed := func(at time.Time) time.Time {
@@ -106,8 +110,21 @@ func TestDaysLateInAllNights(t *testing.T) {
 			for _, tc := range []struct {
 				at   time.Time
 				days int
-			}{{at(0, 23, 58), 0}, {deadline, 0}, {deadline.Add(1), 1}, {at(1, 0, 30), 1}, {at(1, 23, 30), 1}, {at(1, 23, 59), 1}, {at(2, 0, 0), 2}, {at(2, 0, 30), 2}, {at(2, 23, 59), 2}, {at(30, 23, 59), 30}, {at(31, 0, 0), 31}} {
-				require.Equal(t, tc.days, HandIn{Deadline: deadline, At: tc.at}.DaysLate(), "%s: %s after %s", name, tc.at, deadline)
+			}{
+				{at(0, 23, 58), 0},
+				{deadline, 0},
+				{deadline.Add(1), 1},
+				{at(1, 0, 30), 1},
+				{at(1, 23, 30), 1},
+				{at(1, 23, 59), 1},
+				{at(2, 0, 0), 2},
+				{at(2, 0, 30), 2},
+				{at(2, 23, 59), 2},
+				{at(30, 23, 59), 30},
+				{at(31, 0, 0), 31},
+			} {
+				require.Equal(t, tc.days, HandIn{Deadline: deadline, At: tc.at}.DaysLate(), "%s: %s after %s",
+					name, tc.at, deadline)
 				if !change && day != 0 {
 					continue
 				}
@@ -127,8 +144,8 @@ func TestDaysLateInAllNights(t *testing.T) {
 	}
 }
 
-// A deadline in the hour that is skipped or repeated does not cost more than on other nights, and an extension ends at the
-// same time.
+// A deadline in the hour that is skipped or repeated does not cost more than on other nights, and an extension ends
+// at the same time.
 func TestDaysLateInTheChangedHour(t *testing.T) {
 	for name, nights := range map[string][]string{
 		"Europe/Berlin":    {"2026-03-28T02:30", "2026-10-24T02:30"},

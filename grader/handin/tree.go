@@ -105,7 +105,8 @@ func (t *Tree) take(name string, mode fs.FileMode, f *file) error {
 	if name == "" || mode.IsDir() {
 		return nil
 	}
-	if inCloud(path.Base(name)) && !slices.ContainsFunc(strings.Split(path.Dir(name), "/"), func(dir string) bool { return dir != "." && ignored(dir) }) {
+	isIgnored := func(dir string) bool { return dir != "." && ignored(dir) }
+	if inCloud(path.Base(name)) && !slices.ContainsFunc(strings.Split(path.Dir(name), "/"), isIgnored) {
 		t.leave(name, "its contents are still in iCloud")
 		return nil
 	}
@@ -152,7 +153,9 @@ func inside(name string) string {
 
 // pass leaves out a file that is no .go file. If it is an archive, it may be read later.
 func (t *Tree) pass(name string, open opener) error {
-	if open == nil || !packedName(name) && (t.depth > 0 || t.streamed || isDocument(name) || kindOf("", packed{name, open}.head()) == nil) {
+	checkContents := t.depth == 0 && !t.streamed && !isDocument(name)
+	isArchive := open != nil && (packedName(name) || checkContents && kindOf("", packed{name, open}.head()) != nil)
+	if !isArchive {
 		t.leave(name, "no .go file")
 		return nil
 	}
@@ -181,7 +184,8 @@ func (t *Tree) pass(name string, open opener) error {
 
 // ignored reports whether archivers and file managers create files of this name.
 func ignored(name string) bool {
-	return strings.HasPrefix(name, ".") || strings.HasPrefix(name, "__") || name == "Thumbs.db" || name == "desktop.ini"
+	hidden := strings.HasPrefix(name, ".") || strings.HasPrefix(name, "__")
+	return hidden || name == "Thumbs.db" || name == "desktop.ini"
 }
 
 // inCloud reports whether a file only stands for one that macOS has moved to iCloud: .raft.go.icloud for raft.go.

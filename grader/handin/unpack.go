@@ -104,7 +104,9 @@ func newZip(from io.ReaderAt, size int64) (*zip.Reader, error) {
 		return nil, err
 	}
 	const bzip2Method = 12
-	archive.RegisterDecompressor(bzip2Method, func(r io.Reader) io.ReadCloser { return io.NopCloser(bzip2.NewReader(r)) })
+	archive.RegisterDecompressor(bzip2Method, func(r io.Reader) io.ReadCloser {
+		return io.NopCloser(bzip2.NewReader(r))
+	})
 	return archive, nil
 }
 
@@ -134,7 +136,8 @@ func zipOpener(f *zip.File) opener {
 		}
 		r, err := f.Open()
 		if errors.Is(err, zip.ErrAlgorithm) {
-			return nil, fmt.Errorf("it is compressed by a method (number %d) that the grader cannot read; submit an ordinary .zip", f.Method)
+			return nil, fmt.Errorf("it is compressed by a method (number %d) that the grader cannot read; "+
+				"submit an ordinary .zip", f.Method)
 		}
 		return r, err
 	}
@@ -147,7 +150,8 @@ func (t *Tree) takeTar(k *kind, from func() io.Reader) error {
 	err := eachTarred(k, from(), func(h *tar.Header, text io.Reader) error {
 		f := &file{at: h.ModTime}
 		all = append(all, f)
-		mode, name := h.FileInfo().Mode(), inside(tarredName(h.Name))
+		mode := h.FileInfo().Mode()
+		name := inside(tarredName(h.Name))
 		if h.Typeflag == tar.TypeXGlobalHeader {
 			return nil // of git archive
 		}
@@ -208,7 +212,8 @@ func tarredName(name string) string {
 // are too large.
 func tarOf(k *kind, from io.Reader) (entries *tar.Reader, end func(), err error) {
 	packed := &counter{from: from}
-	unpacked, end := io.Reader(packed), func() {}
+	unpacked := io.Reader(packed)
+	end = func() {}
 	switch k.endings[0] {
 	case ".tar.gz":
 		unpacked, err = gzip.NewReader(packed)

@@ -21,7 +21,8 @@ func TestArchivesOfEveryKind(t *testing.T) {
 		{Name: "./", Kind: tar.TypeDir},
 		{Name: "./lab0-toy/", Kind: tar.TypeDir},
 		handintest.File("./lab0-toy/counter.go"), handintest.File("lab0-toy/greet.go"),
-		handintest.File("lab0-toy/.#counter.go"), handintest.File("__MACOSX/lab0-toy/._counter.go"), handintest.File("lab0-toy/.git/hooks/pre-commit"),
+		handintest.File("lab0-toy/.#counter.go"), handintest.File("__MACOSX/lab0-toy/._counter.go"),
+		handintest.File("lab0-toy/.git/hooks/pre-commit"),
 		{Name: "notes.txt", Text: "n", Kind: tar.TypeReg}, {Name: "old.zip", Text: "PK", Kind: tar.TypeReg},
 	}
 	for _, name := range []string{"ada.tar", "ada.tar.gz", "ada.TGZ", "ada.tar.zst", "ada.tar.xz", "ada.zip"} {
@@ -39,7 +40,10 @@ func TestArchivesOfEveryKind(t *testing.T) {
 			}
 			require.Equal(t, "package toy\n", string(tree.Go["lab0-toy/"+file]), name)
 		}
-		require.Equal(t, []LeftOut{{"notes.txt", "no .go file"}, {"old.zip", "an archive inside the submission is not unpacked; submit its files"}}, tree.LeftOut, name)
+		require.Equal(t, []LeftOut{
+			{"notes.txt", "no .go file"},
+			{"old.zip", "an archive inside the submission is not unpacked; submit its files"},
+		}, tree.LeftOut, name)
 	}
 }
 
@@ -65,20 +69,30 @@ func TestEntriesThatAreLeftOut(t *testing.T) {
 		{handintest.File("r\xe9sum\xe9.txt"), "no .go file"},
 	} {
 		for _, kind := range []string{".tar", ".tgz", ".tar.zst"} {
-			tree, err := readTree(toy, handintest.Tar(t, filepath.Join(t.TempDir(), "ada"+kind), handintest.File("lab0-toy/counter.go"), tc.entry))
+			archive := handintest.Tar(t, filepath.Join(t.TempDir(), "ada"+kind),
+				handintest.File("lab0-toy/counter.go"), tc.entry)
+			tree, err := readTree(toy, archive)
 			require.NoError(t, err, tc.entry.Name)
 			require.Equal(t, map[string][]byte{"lab0-toy/counter.go": []byte("package toy\n")}, tree.Go)
 			require.Len(t, tree.LeftOut, 1)
 			require.Equal(t, tc.want, tree.LeftOut[0].Why, tc.entry.Name)
 		}
 	}
-	_, err := readTree(toy, handintest.Tar(t, filepath.Join(t.TempDir(), "ada.tar"), handintest.Entry{Name: "lab0-toy/counter.go", Text: large, Kind: tar.TypeReg}))
+	tooLarge := handintest.Entry{Name: "lab0-toy/counter.go", Text: large, Kind: tar.TypeReg}
+	_, err := readTree(toy, handintest.Tar(t, filepath.Join(t.TempDir(), "ada.tar"), tooLarge))
 	require.ErrorContains(t, err, "lab0-toy/counter.go is larger than 1 MB")
 	var many []handintest.Entry
 	for i := range maxAllFiles/maxFile + 1 {
-		many = append(many, handintest.Entry{Name: fmt.Sprintf("lab0-toy/%d.go", i), Text: large[:maxFile], Kind: tar.TypeReg})
+		many = append(many, handintest.Entry{
+			Name: fmt.Sprintf("lab0-toy/%d.go", i),
+			Text: large[:maxFile],
+			Kind: tar.TypeReg,
+		})
 	}
-	for _, at := range []string{handintest.Tar(t, filepath.Join(t.TempDir(), "ada.tar"), many...), handintest.Zip(t, filepath.Join(t.TempDir(), "ada.zip"), many...)} {
+	for _, at := range []string{
+		handintest.Tar(t, filepath.Join(t.TempDir(), "ada.tar"), many...),
+		handintest.Zip(t, filepath.Join(t.TempDir(), "ada.zip"), many...),
+	} {
 		_, err = readTree(toy, at)
 		require.ErrorContains(t, err, "larger than 16 MB together")
 	}
@@ -94,7 +108,8 @@ func TestEntriesThatAreLeftOut(t *testing.T) {
 func TestBombsAreRefused(t *testing.T) {
 	zeros := handintest.Entry{Name: "zeros.bin", Text: string(make([]byte, 32<<20)), Kind: tar.TypeReg}
 	for _, kind := range []string{".tgz", ".tar.zst", ".tar.xz"} {
-		_, err := readTree(nil, handintest.Tar(t, filepath.Join(t.TempDir(), "bomb"+kind), handintest.File("counter.go"), zeros))
+		bomb := handintest.Tar(t, filepath.Join(t.TempDir(), "bomb"+kind), handintest.File("counter.go"), zeros)
+		_, err := readTree(nil, bomb)
 		require.ErrorContains(t, err, "more than 100 times its own size", kind)
 	}
 	m := &meter{from: strings.NewReader(strings.Repeat("x", 100)), packed: &counter{n: 1}, n: maxUnpacked}
@@ -125,6 +140,7 @@ func TestBombsAreRefused(t *testing.T) {
 		require.Equal(t, depth == maxDepth, len(tree.LeftOut) == 1, depth)
 		inner, err := os.ReadFile(at)
 		require.NoError(t, err)
-		at = handintest.Zip(t, filepath.Join(t.TempDir(), "outer.zip"), handintest.Entry{Name: "inner.zip", Text: string(inner)})
+		at = handintest.Zip(t, filepath.Join(t.TempDir(), "outer.zip"),
+			handintest.Entry{Name: "inner.zip", Text: string(inner)})
 	}
 }

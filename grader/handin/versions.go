@@ -62,7 +62,8 @@ func (t *Tree) newestFolder(dirs []string) string {
 			best = dir
 		}
 	}
-	t.Warnings = append(t.Warnings, fmt.Sprintf("the submission has several folders with the name of the lab (%s). Only %s was used", strings.Join(dirs, ", "), best))
+	t.Warnings = append(t.Warnings, fmt.Sprintf("the submission has several folders with the name of the lab (%s). "+
+		"Only %s was used", strings.Join(dirs, ", "), best))
 	return best
 }
 
@@ -76,11 +77,13 @@ func (t *Tree) latest(name string) (*file, error) {
 		newer, older := best, f
 		switch later(best.at, f.at) {
 		case 0:
-			return nil, fmt.Errorf("%s and %s contain different versions of %s; submit one of them", say.Plain(f.from), say.Plain(best.from), path.Base(name))
+			return nil, fmt.Errorf("%s and %s contain different versions of %s; submit one of them",
+				say.Plain(f.from), say.Plain(best.from), path.Base(name))
 		case -1:
 			newer, older = f, best
 		}
-		t.Warnings = append(t.Warnings, fmt.Sprintf("%s and %s contain different versions of %s. That of %s was used, because it is newer", older.from, newer.from, path.Base(name), newer.from))
+		t.Warnings = append(t.Warnings, fmt.Sprintf("%s and %s contain different versions of %s. "+
+			"That of %s was used, because it is newer", older.from, newer.from, path.Base(name), newer.from))
 		best = newer
 	}
 	return best, nil
@@ -137,13 +140,15 @@ func (t *Tree) dropOne(a, b string, stubs [][]byte) error {
 	}
 	switch later(t.changedAt(a), t.changedAt(b)) {
 	case 0:
-		return fmt.Errorf("%s and %s are different versions of a file, and their times do not show which one is newer; submit one of them", say.Plain(a), say.Plain(b))
+		return fmt.Errorf("%s and %s are different versions of a file, "+
+			"and their times do not show which one is newer; submit one of them", say.Plain(a), say.Plain(b))
 	case -1:
 		newer, older = b, a
 	}
 	delete(t.Go, older)
 	t.leave(older, "an older version of "+path.Base(newer))
-	t.Warnings = append(t.Warnings, fmt.Sprintf("%s and %s are versions of the same file. Only %[2]s was used, because it is newer", older, newer))
+	t.Warnings = append(t.Warnings, fmt.Sprintf("%s and %s are versions of the same file. "+
+		"Only %[2]s was used, because it is newer", older, newer))
 	return nil
 }
 

@@ -32,17 +32,87 @@ func TestVersionsOfAFile(t *testing.T) {
 		want              []string
 		warns             bool
 	}{
-		{"a download", "counter (1).go", done, time.Hour, []string{"counter (1).go"}, true},
-		{"an old download", "counter (1).go", done, -time.Hour, []string{"counter.go"}, true},
-		{"a copy of Windows", "counter - Copy.go", done, time.Minute, []string{"counter - Copy.go"}, true},
-		{"a copy of Google Drive", "Copy of counter.go", done, time.Minute, []string{"Copy of counter.go"}, true},
-		{"another case", "Counter.go", done, time.Minute, []string{"Counter.go"}, true},
-		{"at the same time", "counter (1).go", done, time.Second, nil, false},
-		{"at the same time, and one is the stub", "counter (1).go", "package toy\r\n\r\nfunc Add() { stub() }\r\n", 0, []string{"counter.go"}, false},
-		{"a newer stub", "counter (1).go", "package toy\n\nfunc Add() { stub() }\n", time.Hour, []string{"counter.go"}, false},
-		{"the same text", "counter (1).go", old, 0, []string{"counter.go"}, false},
-		{"another file", "counter_more.go", "package toy\n\nfunc More() {}\n", time.Hour, []string{"counter.go", "counter_more.go"}, false},
-		{"an unrelated name", "sum.go", done, time.Hour, []string{"counter.go", "sum.go"}, false},
+		{
+			name:  "a download",
+			other: "counter (1).go",
+			text:  done,
+			later: time.Hour,
+			want:  []string{"counter (1).go"},
+			warns: true,
+		},
+		{
+			name:  "an old download",
+			other: "counter (1).go",
+			text:  done,
+			later: -time.Hour,
+			want:  []string{"counter.go"},
+			warns: true,
+		},
+		{
+			name:  "a copy of Windows",
+			other: "counter - Copy.go",
+			text:  done,
+			later: time.Minute,
+			want:  []string{"counter - Copy.go"},
+			warns: true,
+		},
+		{
+			name:  "a copy of Google Drive",
+			other: "Copy of counter.go",
+			text:  done,
+			later: time.Minute,
+			want:  []string{"Copy of counter.go"},
+			warns: true,
+		},
+		{
+			name:  "another case",
+			other: "Counter.go",
+			text:  done,
+			later: time.Minute,
+			want:  []string{"Counter.go"},
+			warns: true,
+		},
+		{name: "at the same time", other: "counter (1).go", text: done, later: time.Second, warns: false},
+		{
+			name:  "at the same time, and one is the stub",
+			other: "counter (1).go",
+			text:  "package toy\r\n\r\nfunc Add() { stub() }\r\n",
+			later: 0,
+			want:  []string{"counter.go"},
+			warns: false,
+		},
+		{
+			name:  "a newer stub",
+			other: "counter (1).go",
+			text:  "package toy\n\nfunc Add() { stub() }\n",
+			later: time.Hour,
+			want:  []string{"counter.go"},
+			warns: false,
+		},
+		{
+			name:  "the same text",
+			other: "counter (1).go",
+			text:  old,
+			later: 0,
+			want:  []string{"counter.go"},
+			warns: false,
+		},
+		{
+			name:  "another file",
+			other: "counter_more.go",
+			text:  "package toy\n\nfunc More() {}\n",
+			later: time.Hour,
+			want:  []string{"counter.go", "counter_more.go"},
+			warns: false,
+		},
+		{
+			name:  "an unrelated name",
+			other: "sum.go",
+			text:  done,
+			later: time.Hour,
+			want:  []string{"counter.go", "sum.go"},
+			warns: false,
+		},
 	} {
 		dir := t.TempDir()
 		handintest.Write(t, dir, map[string]string{"lab0-toy/counter.go": old, "lab0-toy/" + tc.other: tc.text})
@@ -52,7 +122,8 @@ func TestVersionsOfAFile(t *testing.T) {
 		for _, at := range []string{dir, packTar(t, dir), packZip(t, dir)} {
 			tree, err := versionsIn(at)
 			if tc.want == nil {
-				require.ErrorContains(t, err, "lab0-toy/counter (1).go and lab0-toy/counter.go are different versions", tc.name)
+				require.ErrorContains(t, err,
+					"lab0-toy/counter (1).go and lab0-toy/counter.go are different versions", tc.name)
 				continue
 			}
 			require.NoError(t, err, tc.name)
@@ -88,7 +159,8 @@ func TestVersionsInACommit(t *testing.T) {
 
 // The same applies to files in several archives that were submitted together.
 func TestVersionsInSeveralArchives(t *testing.T) {
-	dir, monday := t.TempDir(), time.Date(2026, 11, 30, 12, 0, 0, 0, time.UTC)
+	dir := t.TempDir()
+	monday := time.Date(2026, 11, 30, 12, 0, 0, 0, time.UTC)
 	for name, at := range map[string]time.Time{"lab.zip": monday, "lab (1).zip": monday.Add(time.Hour)} {
 		from := t.TempDir()
 		handintest.Write(t, from, map[string]string{"counter.go": "package toy // " + name})
@@ -109,7 +181,8 @@ func TestVersionsOfAFolder(t *testing.T) {
 	w.Commit(1, map[string]string{"backup/lab0-toy/counter.go": "package toy // old"})
 	monday := time.Date(2026, 11, 30, 12, 0, 0, 0, time.UTC)
 	require.NoError(t, os.Chtimes(filepath.Join(w.Dir, "work/lab0-toy/counter.go"), monday, monday))
-	require.NoError(t, os.Chtimes(filepath.Join(w.Dir, "backup/lab0-toy/counter.go"), monday.Add(-time.Hour), monday.Add(-time.Hour)))
+	earlier := monday.Add(-time.Hour)
+	require.NoError(t, os.Chtimes(filepath.Join(w.Dir, "backup/lab0-toy/counter.go"), earlier, earlier))
 	for _, at := range []string{packZip(t, w.Dir), w.Bare(), w.Dir} {
 		tree, _, err := At(at).For(toy).Read(nil)
 		require.NoError(t, err)

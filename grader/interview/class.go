@@ -52,7 +52,8 @@ func (c *Class) Sheets(ctx context.Context, from []handin.HandIn) ([]*Sheet, err
 	if err != nil {
 		return nil, err
 	}
-	c.slots, c.given = trial.NewSlots(c.Jobs), make(map[string]bool)
+	c.slots = trial.NewSlots(c.Jobs)
+	c.given = make(map[string]bool)
 	for _, text := range stubs {
 		for line := range strings.Lines(string(text)) {
 			c.given[strings.TrimSpace(line)] = true
@@ -116,12 +117,14 @@ func (c *Class) search(ctx context.Context, h handin.HandIn, sheet *Sheet, scrat
 		return err
 	}
 	r := &runner{course: c.Course, lab: *lab, slots: c.slots, scratch: scratch}
-	r.lab.Limits.Real, r.lab.Limits.Output = searchTime, mostOutput
+	r.lab.Limits.Real = searchTime
+	r.lab.Limits.Output = mostOutput
 	s := &search{tester: r, given: c.given, paths: sub.Paths}
 	s.program, err = c.build(ctx, r, sub, lab, filepath.Join(scratch, "build"))
 	if trouble := new(marks.Trouble); errors.As(err, &trouble) {
 		if _, err := c.compile(ctx, sub, lab, filepath.Join(scratch, "whole")); err == nil {
-			return fmt.Errorf("the program compiles, but not with a switch at each statement: %s", strings.Join(trouble.Lines, "; "))
+			return fmt.Errorf("the program compiles, but not with a switch at each statement: %s",
+				strings.Join(trouble.Lines, "; "))
 		}
 		if _, err = c.Course.Rest(ctx, sub, lab, trouble); err == nil {
 			sheet.Notes = append(sheet.Notes, "Only a part of the program compiles: "+strings.Join(trouble.Lines, "; "))
@@ -150,7 +153,10 @@ func (c *Class) ask(ctx context.Context, s *search, sheet *Sheet) error {
 			return err
 		}
 		if f := failure(&r); f != nil {
-			sheet.Notes = append(sheet.Notes, fmt.Sprintf("There is no question about part %s, because the program fails %s: %s", part.Name, r.Results[len(r.Results)-1].Test, f.Text))
+			test := r.Results[len(r.Results)-1].Test
+			note := fmt.Sprintf("There is no question about part %s, because the program fails %s: %s",
+				part.Name, test, f.Text)
+			sheet.Notes = append(sheet.Notes, note)
 			continue
 		}
 		topic := c.Topics[part.Name]
@@ -169,7 +175,8 @@ func (c *Class) ask(ctx context.Context, s *search, sheet *Sheet) error {
 }
 
 // build compiles a submission with a switch at each statement of the lab's own files.
-func (c *Class) build(ctx context.Context, r *runner, sub *handin.Submission, lab *marks.Lab, dir string) (*why.Program, error) {
+func (c *Class) build(ctx context.Context, r *runner, sub *handin.Submission,
+	lab *marks.Lab, dir string) (*why.Program, error) {
 	program, err := why.NewProgram(source.New(lab.FilesOf(lab, sub.Files)))
 	if err != nil {
 		return nil, err

@@ -42,9 +42,17 @@ func TestTopics(t *testing.T) {
 	require.NoError(t, os.WriteFile(path, []byte(topicOf9A), 0o666))
 	topics, err = ReadTopics(path)
 	require.NoError(t, err)
-	require.Equal(t, map[string]*Topic{"9A": {Question: "How does your program prevent a second vote?", Because: "It remembers the first one.",
-		Also: []string{"It saves the vote.", "It compares terms."}, Test: "TestVotes9A", Rule: "OneVote"}}, topics)
-	for _, wrong := range []string{topicOf9A + "\nMore text.\n", topicOf9A + "\n## 9B\n\nWhat?\n", "## 9A\n\nWhat?\n\n**Without the lines:** TestVotes9A\n"} {
+	require.Equal(t, map[string]*Topic{"9A": {
+		Question: "How does your program prevent a second vote?",
+		Because:  "It remembers the first one.",
+		Also:     []string{"It saves the vote.", "It compares terms."},
+		Test:     "TestVotes9A",
+		Rule:     "OneVote",
+	}}, topics)
+	for _, wrong := range []string{
+		topicOf9A + "\nMore text.\n", topicOf9A + "\n## 9B\n\nWhat?\n",
+		"## 9A\n\nWhat?\n\n**Without the lines:** TestVotes9A\n",
+	} {
 		require.NoError(t, os.WriteFile(path, []byte(wrong), 0o666))
 		_, err = ReadTopics(path)
 		require.ErrorContains(t, err, "part 9")
@@ -79,18 +87,30 @@ func (p program) Test(_ context.Context, t testrun.Tests) (testrun.Record, error
 	}
 	for _, n := range t.Without {
 		if rule := p.rules[p.Statement(n).Text]; rule != "" {
-			r.Results[0].Failure = &simtest.Failure{Cause: simtest.Violation, Rule: rule, Text: "two votes", Why: "One is enough.", Liveness: rule == "Progress"}
+			r.Results[0].Failure = &simtest.Failure{
+				Cause:    simtest.Violation,
+				Rule:     rule,
+				Text:     "two votes",
+				Why:      "One is enough.",
+				Liveness: rule == "Progress",
+			}
 		}
 	}
 	return r, nil
 }
 
-// The examiner sees the lines without which the rule is violated, with conditions first. Without a question of the staff, there is one about a rule.
+// The examiner sees the lines without which the rule is violated, with conditions first. Without a question of the
+// staff, there is one about a rule.
 func TestPlaces(t *testing.T) {
 	p, err := why.NewProgram(source.New(map[string][]byte{"vote.go": []byte(voter)}))
 	require.NoError(t, err)
 	rules := map[string]string{"if voted(c)": "OneVote", "vote()": "Progress", "old()": "OneVote"}
-	s := &search{tester: program{p, rules}, program: p, given: map[string]bool{"old()": true}, paths: map[string]string{"vote.go": "src/vote.go"}}
+	s := &search{
+		tester:  program{p, rules},
+		program: p,
+		given:   map[string]bool{"old()": true},
+		paths:   map[string]string{"vote.go": "src/vote.go"},
+	}
 	part := &marks.Part{Name: "9A", Title: "votes"}
 	topic := &Topic{Question: "How?", Because: "So.", Test: "TestVotes9A", Rule: "OneVote"}
 	for _, topic := range []*Topic{topic, nil} {
@@ -98,8 +118,9 @@ func TestPlaces(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, []string{"9A: votes", "TestVotes9A", "OneVote"}, []string{q.Part, q.Test, q.Rule})
 		require.Len(t, q.Places, 1)
-		require.Equal(t, []string{"src/vote.go", "Without this `if` statement", "Two votes."}, []string{q.Places[0].File, q.Places[0].Without, q.Places[0].Wrong})
-		require.Contains(t, q.Places[0].Code, CodeLine{4, "    if voted(c) {", true})
+		require.Equal(t, []string{"src/vote.go", "Without this `if` statement", "Two votes."},
+			[]string{q.Places[0].File, q.Places[0].Without, q.Places[0].Wrong})
+		require.Contains(t, q.Places[0].Code, CodeLine{Number: 4, Text: "    if voted(c) {", Asked: true})
 		if topic == nil {
 			require.Contains(t, q.Question, "Two votes.")
 			require.Equal(t, "One is enough.", q.Because)
@@ -117,10 +138,19 @@ func TestPlaces(t *testing.T) {
 func TestPagesEscapeTexts(t *testing.T) {
 	const evil = `<script>alert("1")</script>` + "\u202e"
 	q := Question{Topic: Topic{Question: evil, Because: evil, Also: []string{evil}}, Part: evil,
-		Places: []Place{{File: evil, Without: evil, Wrong: evil, Code: []CodeLine{{7, evil, true}}, statement: leaveout.Statement{}}}}
+		Places: []Place{{File: evil, Without: evil, Wrong: evil, Code: []CodeLine{{
+			Number: 7,
+			Text:   evil,
+			Asked:  true,
+		}}, statement: leaveout.Statement{}}}}
 	lab := &marks.Lab{Title: "Lab 9"}
 	sheets := []*Sheet{
-		{Student: "../../" + evil, Name: evil, Questions: []Question{q, {Part: "9B", Fails: evil}}, Notes: []string{evil}},
+		{
+			Student:   "../../" + evil,
+			Name:      evil,
+			Questions: []Question{q, {Part: "9B", Fails: evil}},
+			Notes:     []string{evil},
+		},
 		{Student: "ada", Name: "ada", Trouble: []string{evil}},
 	}
 	dir := filepath.Join(t.TempDir(), "out")

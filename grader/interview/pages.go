@@ -66,7 +66,8 @@ func (p *Pages) Write(dir string) error {
 	}
 	err := errors.Join(os.RemoveAll(filepath.Join(dir, "students")), os.RemoveAll(filepath.Join(dir, "staff")))
 	write := func(to, name string, data any) {
-		err = errors.Join(err, disk.Create(filepath.Join(dir, to), func(w io.Writer) error { return pages.ExecuteTemplate(w, name, data) }))
+		render := func(w io.Writer) error { return pages.ExecuteTemplate(w, name, data) }
+		err = errors.Join(err, disk.Create(filepath.Join(dir, to), render))
 	}
 	for _, one := range p.Each() {
 		name := say.Slug(one.Student) + ".html"

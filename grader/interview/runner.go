@@ -34,13 +34,17 @@ const (
 	mostOutput = 16 << 20         // bytes of replies
 )
 
-// Test runs tests, also without some statements. Like the grader, it runs a test again alone if it failed after others in the
-// same process. It ends with the first test that fails. An error means that there is no verdict.
+// Test runs tests, also without some statements. Like the grader, it runs a test again alone if it failed after
+// others in the same process. It ends with the first test that fails. An error means that there is no verdict.
 func (r *runner) Test(ctx context.Context, t testrun.Tests) (testrun.Record, error) {
 	var left []marks.Run
 	for _, name := range t.Tests {
 		for n, seed := range append(t.Seeds, firstSeed)[:max(1, len(t.Seeds))] {
-			left = append(left, marks.Run{Test: marks.Test{Name: name}, Number: n, Shot: marks.Shot{Seed: seed, Race: t.Race, Processors: 1}})
+			left = append(left, marks.Run{
+				Test:   marks.Test{Name: name},
+				Number: n,
+				Shot:   marks.Shot{Seed: seed, Race: t.Race, Processors: 1},
+			})
 		}
 	}
 	dir, err := r.folder()
@@ -61,9 +65,12 @@ func (r *runner) Test(ctx context.Context, t testrun.Tests) (testrun.Record, err
 				return fmt.Errorf("%s has no verdict: %s", o.Test, o.Failures[0].Text)
 			}
 			result := simtest.Result{Test: o.Test, Seed: o.Seed, Passed: o.Verdict == marks.Pass, Hash: o.Hash}
-			left = slices.DeleteFunc(left, func(other marks.Run) bool { return other.Test.Name == run.Test.Name && other.Seed == run.Seed })
+			left = slices.DeleteFunc(left, func(other marks.Run) bool {
+				return other.Test.Name == run.Test.Name && other.Seed == run.Seed
+			})
 			if !result.Passed {
-				result.Failure, left = &o.Failures[0], nil
+				result.Failure = &o.Failures[0]
+				left = nil
 			}
 			all.Results = append(all.Results, result)
 			return nil
@@ -84,13 +91,15 @@ func (r *runner) Test(ctx context.Context, t testrun.Tests) (testrun.Record, err
 const firstSeed = 1
 
 // binary returns the test binary without some statements. Its processes may write to a folder.
-func (r *runner) binary(ctx context.Context, race bool, without []int, dir string, env ...string) (*trial.Binary, error) {
+func (r *runner) binary(ctx context.Context, race bool, without []int,
+	dir string, env ...string) (*trial.Binary, error) {
 	bin, err := r.suite.Binary(ctx, race)
 	if err != nil {
 		return nil, err
 	}
 	own := *bin
-	own.Lab, own.Writable = &r.lab, []string{dir}
+	own.Lab = &r.lab
+	own.Writable = []string{dir}
 	own.Env = slices.Concat(bin.Env, []string{testrun.Without(without)}, env)
 	return &own, nil
 }

@@ -3,7 +3,6 @@ package interview
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -52,12 +51,14 @@ type search struct {
 	given   map[string]bool   // the lines of the stubs, which are not the student's own
 }
 
-// question returns the question about a part. Without a topic, it is about a rule that the public tests check. It returns nil if there is none.
+// question returns the question about a part. Without a topic, it is about a rule that the public tests check. It
+// returns nil if there is none.
 func (s *search) question(ctx context.Context, part *marks.Part, public []string, topic *Topic) (*Question, error) {
 	q := &Question{Part: part.Name + ": " + part.Title}
 	tests := public
 	if topic != nil {
-		q.Topic, tests = *topic, []string{topic.Test}
+		q.Topic = *topic
+		tests = []string{topic.Test}
 		public = slices.DeleteFunc(slices.Clone(public), func(test string) bool { return test == topic.Test })
 	}
 	whole, err := s.Test(ctx, testrun.Tests{Tests: tests})
@@ -79,15 +80,31 @@ func (s *search) question(ctx context.Context, part *marks.Part, public []string
 			continue
 		}
 		f, test := s.without(ctx, st, tests)
-		if f == nil || q.Rule != "" && f.Rule != q.Rule || q.Rule == "" && (f.Cause != simtest.Violation || f.Liveness || f.Rule == simtest.Assertion) {
+		if f == nil {
+			continue
+		}
+		violatesSafety := f.Cause == simtest.Violation && !f.Liveness && f.Rule != simtest.Assertion
+		if q.Rule != "" && f.Rule != q.Rule || q.Rule == "" && !violatesSafety {
 			continue
 		}
 		if q.Rule == "" {
-			q.Topic = Topic{Question: fmt.Sprintf("How does your program prevent this, and why must it not happen? %s", sentence(f.Text)), Because: f.Why, Test: test, Rule: f.Rule}
+			q.Topic = Topic{
+				Question: "How does your program prevent this, and why must it not happen? " + sentence(f.Text),
+				Because:  f.Why,
+				Test:     test,
+				Rule:     f.Rule,
+			}
 			tests = []string{test}
 			public = slices.DeleteFunc(slices.Clone(public), func(other string) bool { return other == test })
 		}
-		p := Place{File: cmp.Or(s.paths[st.File], st.File), Code: s.code(st), Without: s.program.Opening(st), Wrong: sentence(f.Text), statement: st, passed: len(public)}
+		p := Place{
+			File:      cmp.Or(s.paths[st.File], st.File),
+			Code:      s.code(st),
+			Without:   s.program.Opening(st),
+			Wrong:     sentence(f.Text),
+			statement: st,
+			passed:    len(public),
+		}
 		if f, test := s.without(ctx, st, public); f != nil {
 			p.passed = slices.Index(public, test)
 		} else {
@@ -95,7 +112,8 @@ func (s *search) question(ctx context.Context, part *marks.Part, public []string
 		}
 		all = append(all, p)
 	}
-	slices.SortStableFunc(all, func(a, b Place) int { return b.passed - a.passed }) // the first tests are the simplest ones
+	// The first tests are the simplest ones.
+	slices.SortStableFunc(all, func(a, b Place) int { return b.passed - a.passed })
 	for _, p := range all {
 		if len(q.Places) < mostPlaces && p.passed == all[0].passed {
 			q.Places = append(q.Places, p)
@@ -107,8 +125,8 @@ func (s *search) question(ctx context.Context, part *marks.Part, public []string
 	return q, ctx.Err()
 }
 
-// without returns the failure of tests without a statement, and the test, or nil. What the grader cannot judge is no failure either: the program without the
-// statement may do anything.
+// without returns the failure of tests without a statement, and the test, or nil. What the grader cannot judge is
+// no failure either: the program without the statement may do anything.
 func (s *search) without(ctx context.Context, st leaveout.Statement, tests []string) (*simtest.Failure, string) {
 	if len(tests) == 0 {
 		return nil, ""
@@ -135,8 +153,8 @@ func sentence(text string) string {
 	return strings.ToUpper(text[:1]) + text[1:]
 }
 
-// order returns the student's own statements of those with some numbers, and conditions that are always true. Conditions come first, because they show
-// best what the program prevents.
+// order returns the student's own statements of those with some numbers, and conditions that are always true.
+// Conditions come first, because they show best what the program prevents.
 func (s *search) order(numbers []int) (all []leaveout.Statement) {
 	for _, n := range numbers {
 		st := s.program.Statement(n)
@@ -189,7 +207,11 @@ func (s *search) code(st leaveout.Statement) (lines []CodeLine) {
 		last = st.Line
 	}
 	for n := max(1, st.Line-linesAround); n <= min(last+linesAround, len(all)); n++ {
-		lines = append(lines, CodeLine{n, strings.ReplaceAll(all[n-1], "\t", "    "), st.Line <= n && n <= last})
+		lines = append(lines, CodeLine{
+			Number: n,
+			Text:   strings.ReplaceAll(all[n-1], "\t", "    "),
+			Asked:  st.Line <= n && n <= last,
+		})
 	}
 	return lines
 }

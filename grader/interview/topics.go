@@ -57,7 +57,8 @@ func ReadTopics(path string) (map[string]*Topic, error) {
 		if i+1 < len(headings) {
 			end = headings[i+1][0]
 		}
-		part, t := string(text[at[2]:at[3]]), new(Topic)
+		part := string(text[at[2]:at[3]])
+		t := new(Topic)
 		for paragraph := range strings.SplitSeq(string(text[at[1]:end]), "\n\n") {
 			paragraph = strings.Join(strings.Fields(paragraph), " ")
 			if rest, ok := strings.CutPrefix(paragraph, because); ok {
@@ -67,7 +68,8 @@ func ReadTopics(path string) (map[string]*Topic, error) {
 			} else if rest, ok := strings.CutPrefix(paragraph, without); ok {
 				m := lines.FindStringSubmatch(rest)
 				if m == nil {
-					return nil, fmt.Errorf("%s, part %s: after %q, write `TEST` violates `RULE`", path, part, strings.TrimSpace(without))
+					return nil, fmt.Errorf("%s, part %s: after %q, write `TEST` violates `RULE`",
+						path, part, strings.TrimSpace(without))
 				}
 				t.Test, t.Rule = m[1], m[2]
 			} else if t.Question == "" {
@@ -77,7 +79,8 @@ func ReadTopics(path string) (map[string]*Topic, error) {
 			}
 		}
 		if t.Question == "" || t.Because == "" || t.Test == "" {
-			return nil, fmt.Errorf("%s, part %s needs a question, and paragraphs that begin with %q and %q", path, part, strings.TrimSpace(because), strings.TrimSpace(without))
+			return nil, fmt.Errorf("%s, part %s needs a question, and paragraphs that begin with %q and %q",
+				path, part, strings.TrimSpace(because), strings.TrimSpace(without))
 		}
 		topics[part] = t
 	}

@@ -20,8 +20,9 @@ import (
 	"distlabs/labrpc/cmd/support/why"
 )
 
-// Answers measures for how many statements of correct solutions "lab why" has an answer. If the answer is that no failure was found, all tests
-// run without the statement, to find out whether this is true. The answers are kept, and the next measurement continues there.
+// Answers measures for how many statements of correct solutions "lab why" has an answer. If the answer is that no
+// failure was found, all tests run without the statement, to find out whether this is true. The answers are kept,
+// and the next measurement continues there.
 type Answers struct {
 	Course    *trial.Course
 	Solutions []Solution
@@ -51,14 +52,14 @@ func VariantsOf(c *trial.Course, lab *marks.Lab, names []string) (all []Solution
 	}
 	for _, v := range variety.all {
 		if slices.Contains(names, v.Name) && len(v.Parts) > 0 {
-			all = append(all, Solution{v.Name, lab, v.Files})
+			all = append(all, Solution{Name: v.Name, Lab: lab, Files: v.Files})
 		}
 	}
 	return all, nil
 }
 
-// patience is how many times longer a search may take here than for a student. Then the numbers hardly depend on what else
-// the machine does.
+// patience is how many times longer a search may take here than for a student. Then the numbers hardly depend on
+// what else the machine does.
 const patience = 20
 
 // A subject is a solution with the statements that are measured.
@@ -111,13 +112,15 @@ func (t *tally) print(out io.Writer) {
 		return
 	}
 	slices.Sort(t.times)
-	fmt.Fprintf(out, "%d of %d statements and conditions have an answer (%d %%)\n", t.answered, t.all, 100*t.answered/t.all)
+	fmt.Fprintf(out, "%d of %d statements and conditions have an answer (%d %%)\n",
+		t.answered, t.all, 100*t.answered/t.all)
 	for _, kind := range slices.Sorted(maps.Keys(t.kinds)) {
 		fmt.Fprintf(out, "%6d  %s\n", t.kinds[kind], kind)
 	}
 	fmt.Fprintf(out, "no failure was found: %d; a test fails without %d of them\n", t.nothing, t.wrong)
 	fmt.Fprintf(out, "not finished: %d\n", t.unfinished)
-	fmt.Fprintf(out, "processor time for an answer: median %.1fs, longest %.1fs\n", t.times[len(t.times)/2].Seconds(), t.times[len(t.times)-1].Seconds())
+	fmt.Fprintf(out, "processor time for an answer: median %.1fs, longest %.1fs\n",
+		t.times[len(t.times)/2].Seconds(), t.times[len(t.times)-1].Seconds())
 }
 
 // draw returns the solutions with their statements, and the number of these.
@@ -191,7 +194,8 @@ func (m *Answers) measure(ctx context.Context, s *subject, t *tally) error {
 		if p.Failure == nil {
 			tests = append(tests, p.Tests...)
 		} else if m.Verbose {
-			fmt.Fprintf(m.Out, "%s: part %s is not used, because the program fails %s: %s\n", s, p.Name, p.Failed, p.Failure.Text)
+			fmt.Fprintf(m.Out, "%s: part %s is not used, because the program fails %s: %s\n",
+				s, p.Name, p.Failed, p.Failure.Text)
 		}
 	}
 	for _, st := range s.drawn {
@@ -211,7 +215,8 @@ func (m *Answers) measure(ctx context.Context, s *subject, t *tally) error {
 		}
 		t.add(&a, wrong != "")
 		if m.Verbose || wrong != "" {
-			fmt.Fprintf(m.Out, "%s: %s\n    %.1fs  %s%s\n", s, st, a.Tried.Used.Seconds(), strings.Join(append([]string{a.Heading()}, a.Lines()...), "\n    "), wrong)
+			answer := strings.Join(append([]string{a.Heading()}, a.Lines()...), "\n    ")
+			fmt.Fprintf(m.Out, "%s: %s\n    %.1fs  %s%s\n", s, st, a.Tried.Used.Seconds(), answer, wrong)
 		}
 		m.Progress.Done(1)
 	}
@@ -291,7 +296,8 @@ func (m *Answers) answer(ctx context.Context, e *why.Engine, st leaveout.Stateme
 	parts := 1 + len(e.Program.Further(line))
 	one := *e
 	if one.Time = why.LineTime / time.Duration(parts); m.Time > 0 {
-		one.Time, one.Slow = m.Time/time.Duration(min(2, parts)), 1
+		one.Time = m.Time / time.Duration(min(2, parts))
+		one.Slow = 1
 	}
 	a, err := one.Why(ctx, st.Number)
 	if err != nil {

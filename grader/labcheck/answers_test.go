@@ -18,9 +18,14 @@ func solutionOf(name string, statements int) Solution {
 	return Solution{Name: name, Lab: &markstest.Toys()[0], Files: map[string][]byte{"count.go": []byte(text)}}
 }
 
-// A larger number of statements includes those of a smaller one, so that a measurement can continue. Each solution has its share.
+// A larger number of statements includes those of a smaller one, so that a measurement can continue. Each solution
+// has its share.
 func TestDrawnStatements(t *testing.T) {
-	m := Answers{Solutions: []Solution{solutionOf("", 20), solutionOf("small", 2), solutionOf("large", 200)}, Only: regexp.MustCompile(""), Seed: 7}
+	m := Answers{
+		Solutions: []Solution{solutionOf("", 20), solutionOf("small", 2), solutionOf("large", 200)},
+		Only:      regexp.MustCompile(""),
+		Seed:      7,
+	}
 	draw := func(count int) (lines [][]int) {
 		m.Count = count
 		subjects, all, err := m.draw()
@@ -31,7 +36,8 @@ func TestDrawnStatements(t *testing.T) {
 			for _, st := range s.drawn {
 				of = append(of, st.Line)
 			}
-			lines, sum = append(lines, of), sum+len(of)
+			lines = append(lines, of)
+			sum += len(of)
 		}
 		require.Equal(t, all, sum)
 		return lines

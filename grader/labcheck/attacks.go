@@ -57,7 +57,11 @@ func readAttacks(c *trial.Course) ([]*Attack, error) {
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, &Attack{Recipe: r, StoppedBy: strings.Fields(r.Head["stopped-by"]), Stopped: make(map[string]string)})
+		all = append(all, &Attack{
+			Recipe:    r,
+			StoppedBy: strings.Fields(r.Head["stopped-by"]),
+			Stopped:   make(map[string]string),
+		})
 	}
 	return all, nil
 }

@@ -20,7 +20,14 @@ import (
 )
 
 func checkOf(t *testing.T, c *trial.Course, out *strings.Builder) *Check {
-	return &Check{Course: c, Lab: &c.Labs[0], Plan: marks.Plan{Runs: 2, Salt: "test"}, Jobs: 2, Scratch: t.TempDir(), Out: out}
+	return &Check{
+		Course:  c,
+		Lab:     &c.Labs[0],
+		Plan:    marks.Plan{Runs: 2, Salt: "test"},
+		Jobs:    2,
+		Scratch: t.TempDir(),
+		Out:     out,
+	}
 }
 
 func TestCheckOfAGoodLab(t *testing.T) {
@@ -29,7 +36,8 @@ func TestCheckOfAGoodLab(t *testing.T) {
 	course := trialtest.Toy(t)
 	course.Labs[0].Mix = marks.Mix{} // only the race detector catches the mutant without a lock
 	check := checkOf(t, course, &out)
-	check.Verbose, check.Plan.Runs = true, runsPerVariant
+	check.Verbose = true
+	check.Plan.Runs = runsPerVariant
 	require.NoError(t, check.Run(t.Context()), out.String())
 	require.Contains(t, out.String(), "reference: 15 of 15 runs passed")
 	require.Contains(t, out.String(), "parts: 2 of 2 earn all their points without the others")
@@ -72,7 +80,8 @@ func TestCheckOfSpoiltLabs(t *testing.T) {
 		return k.mutants(t.Context(), all[:1])
 	}
 	mutant := func(breaks, old string) string {
-		return "A bug.\n\ncaught-by: TestCountsUp0A\nbreaks: " + breaks + "\n-- counter.go: old --\n" + old + "\n-- counter.go: new --\n\tc.sum++\n"
+		return "A bug.\n\ncaught-by: TestCountsUp0A\nbreaks: " + breaks +
+			"\n-- counter.go: old --\n" + old + "\n-- counter.go: new --\n\tc.sum++\n"
 	}
 	for _, tc := range []struct {
 		name         string
@@ -80,24 +89,98 @@ func TestCheckOfSpoiltLabs(t *testing.T) {
 		file, text   string
 		says, prints string
 	}{
-		{"a wrong reference", reference, "solutions/lab0-toy/greet.go", "package toy\n\nfunc Greet(name string) string { return name }\n",
-			"the reference passed 4 of 6 runs", "Greets"},
-		{"a reference that does not build", reference, "solutions/lab0-toy/greet.go", "package toy\n", "reference: the code does not compile", ""},
-		{"a reference that breaks the lint", reference, "solutions/lab0-toy/greet.go", "package toy\n\nvar memo = map[string]string{}\n\nfunc Greet(name string) string { memo[name] = Greeting; return Greeting + name }\n",
-			"PackageState", ""},
-		{"a stub that gives it away", stubs, "lab0-toy/greet.go", "package toy\n\nfunc Greet(name string) string { return Greeting + name }\n",
-			"TestGreets0B passes", "stub: 2 of 10 points"},
-		{"a stub that panics", stubs, "lab0-toy/counter.go", "package toy\n\ntype Counter struct{}\n\nfunc NewCounter() *Counter { return nil }\n\nfunc (c *Counter) Add(n int) { panic(n) }\n\nfunc (c *Counter) Value() int { return 0 }\n",
-			"the stubs do not fail as they should", "Panic (panic)"},
-		{"a suite that fails a right solution", variants, "grader/variants/lab0-toy/unlocks-by-hand.variant", "Wrong.\n\n-- counter.go: old --\n\tc.sum += n\n-- counter.go: new --\n\tc.sum++\n",
-			"fails 1 of 1 variants", "unlocks-by-hand: TestCountsUp0A"},
-		{"a mutant that is stale", mutants, "grader/mutants/lab0-toy/adds-one.mutant", mutant("Counts", "gone"), "adds-one is stale", ""},
-		{"a mutant that breaks another rule", mutants, "grader/mutants/lab0-toy/adds-one.mutant", mutant("Other", "\tc.sum += n"), "1 of 1 mutants escaped",
-			"not by Other: TestCountsUp0A failed by Counts (after Add(2) and Add(3) the counter shows 2) in 20 runs"},
-		{"a message without a fact", mutants, "grader/mutants/lab0-toy/adds-one.mutant", mutant("Counts\nshows: shows 2\nshows: Add(3)\nshows: Add(4)", "\tc.sum += n"),
-			"the messages for 1 of 1 mutants lack a fact", `adds-one was caught, but "Add(4)" is not in the message of TestCountsUp0A`},
-		{"a mutant that no test sees", mutants, "grader/mutants/lab0-toy/adds-one.mutant", strings.Replace(mutant("Counts", "\tc.sum += n"), "c.sum++", "c.sum += n + 0", 1),
-			"1 of 1 mutants escaped", "adds-one escaped: TestCountsUp0A did not fail in 20 runs"},
+		{
+			name:   "a wrong reference",
+			step:   reference,
+			file:   "solutions/lab0-toy/greet.go",
+			text:   "package toy\n\nfunc Greet(name string) string { return name }\n",
+			says:   "the reference passed 4 of 6 runs",
+			prints: "Greets",
+		},
+		{
+			name: "a reference that does not build",
+			step: reference,
+			file: "solutions/lab0-toy/greet.go",
+			text: "package toy\n",
+			says: "reference: the code does not compile",
+		},
+		{
+			name: "a reference that breaks the lint",
+			step: reference,
+			file: "solutions/lab0-toy/greet.go",
+			text: `package toy
+
+var memo = map[string]string{}
+
+func Greet(name string) string { memo[name] = Greeting; return Greeting + name }
+`,
+			says: "PackageState",
+		},
+		{
+			name:   "a stub that gives it away",
+			step:   stubs,
+			file:   "lab0-toy/greet.go",
+			text:   "package toy\n\nfunc Greet(name string) string { return Greeting + name }\n",
+			says:   "TestGreets0B passes",
+			prints: "stub: 2 of 10 points",
+		},
+		{
+			name: "a stub that panics",
+			step: stubs,
+			file: "lab0-toy/counter.go",
+			text: `package toy
+
+type Counter struct{}
+
+func NewCounter() *Counter { return nil }
+
+func (c *Counter) Add(n int) { panic(n) }
+
+func (c *Counter) Value() int { return 0 }
+`,
+			says:   "the stubs do not fail as they should",
+			prints: "Panic (panic)",
+		},
+		{
+			name:   "a suite that fails a right solution",
+			step:   variants,
+			file:   "grader/variants/lab0-toy/unlocks-by-hand.variant",
+			text:   "Wrong.\n\n-- counter.go: old --\n\tc.sum += n\n-- counter.go: new --\n\tc.sum++\n",
+			says:   "fails 1 of 1 variants",
+			prints: "unlocks-by-hand: TestCountsUp0A",
+		},
+		{
+			name: "a mutant that is stale",
+			step: mutants,
+			file: "grader/mutants/lab0-toy/adds-one.mutant",
+			text: mutant("Counts", "gone"),
+			says: "adds-one is stale",
+		},
+		{
+			name: "a mutant that breaks another rule",
+			step: mutants,
+			file: "grader/mutants/lab0-toy/adds-one.mutant",
+			text: mutant("Other", "\tc.sum += n"),
+			says: "1 of 1 mutants escaped",
+			prints: "not by Other: TestCountsUp0A failed by Counts (after Add(2) and Add(3) the counter " +
+				"shows 2) in 20 runs",
+		},
+		{
+			name:   "a message without a fact",
+			step:   mutants,
+			file:   "grader/mutants/lab0-toy/adds-one.mutant",
+			text:   mutant("Counts\nshows: shows 2\nshows: Add(3)\nshows: Add(4)", "\tc.sum += n"),
+			says:   "the messages for 1 of 1 mutants lack a fact",
+			prints: `adds-one was caught, but "Add(4)" is not in the message of TestCountsUp0A`,
+		},
+		{
+			name:   "a mutant that no test sees",
+			step:   mutants,
+			file:   "grader/mutants/lab0-toy/adds-one.mutant",
+			text:   strings.Replace(mutant("Counts", "\tc.sum += n"), "c.sum++", "c.sum += n + 0", 1),
+			says:   "1 of 1 mutants escaped",
+			prints: "adds-one escaped: TestCountsUp0A did not fail in 20 runs",
+		},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			file := filepath.Join(course.Root, tc.file)
@@ -106,7 +189,8 @@ func TestCheckOfSpoiltLabs(t *testing.T) {
 			defer func() { require.NoError(t, os.WriteFile(file, []byte(right), 0o644)) }()
 			var out strings.Builder
 			check := checkOf(t, course, &out)
-			check.Lab, check.slots = check.Lab.Plain(), trial.NewSlots(check.Jobs)
+			check.Lab = check.Lab.Plain()
+			check.slots = trial.NewSlots(check.Jobs)
 			require.ErrorContains(t, tc.step(check), tc.says)
 			require.Contains(t, out.String(), tc.prints)
 		})
@@ -125,7 +209,9 @@ func TestCostlyPartsAndVariants(t *testing.T) {
 		t.Run(course.Labs[i].Dir, func(t *testing.T) {
 			var out strings.Builder
 			check := checkOf(t, course, &out)
-			check.Lab, check.Plan.Runs, check.slots = &course.Labs[i], 1, trial.NewSlots(check.Jobs)
+			check.Lab = &course.Labs[i]
+			check.Plan.Runs = 1
+			check.slots = trial.NewSlots(check.Jobs)
 			variety, err := readVariants(course, check.Lab)
 			require.NoError(t, err)
 			few, err := variety.few()
@@ -160,7 +246,10 @@ func TestCheckOfASet(t *testing.T) {
 
 // A mutant is not caught by a run without a verdict.
 func TestUndecidedIsNotCaught(t *testing.T) {
-	o := marks.Outcome{Verdict: marks.Broken, Failures: []marks.Failure{{Cause: marks.CauseUndecided, Rule: "Linearizable"}}}
+	o := marks.Outcome{
+		Verdict:  marks.Broken,
+		Failures: []marks.Failure{{Cause: marks.CauseUndecided, Rule: "Linearizable"}},
+	}
 	require.False(t, failsBy(o, "Linearizable"))
 	o.Verdict = marks.Fail
 	require.True(t, failsBy(o, "Linearizable"))

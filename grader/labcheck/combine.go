@@ -114,7 +114,8 @@ func (p *pairing) candidate(first [2]int, missing [][]bool, random *rand.Rand) (
 	}
 	take := func(i, m int) {
 		adds += addedBy(m)
-		taken[i], chosen = m, append(chosen, m)
+		taken[i] = m
+		chosen = append(chosen, m)
 	}
 	order := random.Perm(len(p.of))
 	for _, m := range slices.Compact(first[:]) {
@@ -123,7 +124,8 @@ func (p *pairing) candidate(first [2]int, missing [][]bool, random *rand.Rand) (
 		order = slices.DeleteFunc(order, func(other int) bool { return other == i })
 	}
 	for _, i := range order {
-		best, most := 0, -1
+		best := 0
+		most := -1
 		for _, k := range random.Perm(len(p.of[i])) {
 			m := p.of[i][k]
 			if slices.ContainsFunc(chosen, func(o int) bool { return !p.together(o, m) }) {

@@ -29,10 +29,12 @@ import (
 )
 
 var (
-	measured = flag.String("counterexamples", "", "measure the counterexamples of the mutants whose names match this `regexp`")
-	starts   = flag.Int("starts", 1, "measure each mutant `N` times, with other seeds")
-	limit    = flag.Duration("limit", 5*time.Second, "the processor time of each search for a failure")
-	applied  = flag.Bool("applied", false, "check only what the servers of lab 4 apply, as for a Raft that was written for the MIT labs")
+	measured = flag.String("counterexamples", "",
+		"measure the counterexamples of the mutants whose names match this `regexp`")
+	starts  = flag.Int("starts", 1, "measure each mutant `N` times, with other seeds")
+	limit   = flag.Duration("limit", 5*time.Second, "the processor time of each search for a failure")
+	applied = flag.Bool("applied", false,
+		"check only what the servers of lab 4 apply, as for a Raft that was written for the MIT labs")
 )
 
 // TestCounterexamples measures how fast mutants of labs 4 and 5 that violate a safety rule are
@@ -44,7 +46,8 @@ func TestCounterexamples(t *testing.T) {
 	chosen, err := regexp.Compile(*measured)
 	require.NoError(t, err)
 	course := theCourse(t)
-	fmt.Print("| mutant | rule | test | steps | messages and actions | time to shorten | fails again | tests | lab explore |\n|" + strings.Repeat("---|", 9) + "\n")
+	fmt.Print("| mutant | rule | test | steps | messages and actions | time to shorten | fails again | tests | " +
+		"lab explore |\n|" + strings.Repeat("---|", 9) + "\n")
 	var all []counterexample
 	for _, l := range []struct {
 		name   string
@@ -57,14 +60,23 @@ func TestCounterexamples(t *testing.T) {
 		require.NoError(t, err)
 		mutants, err := recipe.Mutants(course, lab)
 		require.NoError(t, err)
-		mutants = slices.DeleteFunc(mutants, func(m recipe.Mutant) bool { return !chosen.MatchString(m.Name) || !l.safety[m.Breaks] })
+		mutants = slices.DeleteFunc(mutants, func(m recipe.Mutant) bool {
+			return !chosen.MatchString(m.Name) || !l.safety[m.Breaks]
+		})
 		if len(mutants) == 0 {
 			continue
 		}
 		public, err := course.PublicNames(lab)
 		require.NoError(t, err)
 		binary := binariesOf(t, course, lab, mutants, appliedOnly(t, course))
-		m := measurement{t: t, course: course, lab: lab, safety: l.safety, public: public, explorable: make(map[string]bool)}
+		m := measurement{
+			t:          t,
+			course:     course,
+			lab:        lab,
+			safety:     l.safety,
+			public:     public,
+			explorable: make(map[string]bool),
+		}
 		for _, mutant := range mutants {
 			bin := binary(mutant)
 			for start := range *starts {
@@ -90,7 +102,9 @@ func safetyRules(rules ...trace.Rule) map[string]bool {
 // the MIT labs.
 var asForeign = strings.NewReplacer(
 	`"distlabs/lab4-raft/rafttest"`, `"distlabs/lab4-raft/raftapi"; "distlabs/lab4-raft/rafttest"; "distlabs/labrpc"`,
-	`rafttest.Run(t, raft.MakeWith,`, `rafttest.RunForeign(t, func(env *labrpc.Env, applyCh chan raftapi.ApplyMsg) raftapi.Raft { return raft.Make(env, applyCh) },`)
+	`rafttest.Run(t, raft.MakeWith,`,
+	`rafttest.RunForeign(t, func(env *labrpc.Env, applyCh chan raftapi.ApplyMsg) raftapi.Raft { `+
+		`return raft.Make(env, applyCh) },`)
 
 // appliedOnly returns the file that the flag -applied replaces, if it is set.
 func appliedOnly(t *testing.T, course *trial.Course) map[string]string {
@@ -148,7 +162,10 @@ func (c counterexample) String() string {
 	case c.test == "" && c.schedule == never:
 		cells[2] = "only directed tests"
 	case c.short.Failure != nil:
-		copy(cells[3:], []string{strconv.Itoa(c.steps()), strconv.Itoa(c.messages()), seconds(c.shorten), fmt.Sprintf("%d of %d", c.short.Failed, c.short.Repeated)})
+		copy(cells[3:], []string{
+			strconv.Itoa(c.steps()), strconv.Itoa(c.messages()), seconds(c.shorten),
+			fmt.Sprintf("%d of %d", c.short.Failed, c.short.Repeated),
+		})
 	case c.short.Crash != "":
 		cells[3] = "a shorter run panics or takes too long"
 	case c.test != "":
@@ -182,11 +199,21 @@ type measurement struct {
 func (m *measurement) measure(mutant recipe.Mutant, bin *trial.Binary, seed uint64) counterexample {
 	var tests []marks.Test
 	for _, part := range m.lab.Parts {
-		if slices.ContainsFunc(part.Tests, func(t marks.Test) bool { return slices.Contains(mutant.CaughtBy, t.Name) }) {
-			tests = slices.DeleteFunc(slices.Clone(part.Tests), func(t marks.Test) bool { return !m.canExplore(bin, t.Name) })
+		catches := func(t marks.Test) bool { return slices.Contains(mutant.CaughtBy, t.Name) }
+		if slices.ContainsFunc(part.Tests, catches) {
+			tests = slices.DeleteFunc(slices.Clone(part.Tests), func(t marks.Test) bool {
+				return !m.canExplore(bin, t.Name)
+			})
 		}
 	}
-	c := counterexample{mutant: mutant.Name, rule: mutant.Breaks, noSchedules: len(tests) == 0, shorten: never, tests: never, schedule: never}
+	c := counterexample{
+		mutant:      mutant.Name,
+		rule:        mutant.Breaks,
+		noSchedules: len(tests) == 0,
+		shorten:     never,
+		tests:       never,
+		schedule:    never,
+	}
 	m.runTests(&c, bin, tests, seed)
 	if c.test != "" {
 		_, without := m.ask(bin, c.test, simtest.Request{Seed: c.seed, Script: true})
@@ -259,7 +286,10 @@ func (m *measurement) runTests(c *counterexample, bin *trial.Binary, tests []mar
 			switch {
 			case r.Passed:
 			case r.Failure != nil && m.safety[r.Failure.Rule]:
-				c.test, c.seed, c.rule, c.tests = r.Test, seed, r.Failure.Rule, spent
+				c.test = r.Test
+				c.seed = seed
+				c.rule = r.Failure.Rule
+				c.tests = spent
 				return
 			default: // it would fail again before the others
 				tests = slices.DeleteFunc(tests, func(t marks.Test) bool { return t.Name == r.Test })
@@ -297,21 +327,27 @@ func summarize(all []counterexample) {
 	var shorten, tests, schedules []time.Duration
 	for _, c := range all {
 		if c.test != "" {
-			steps, messages, shorten = append(steps, c.steps()), append(messages, c.messages()), append(shorten, c.shorten)
+			steps = append(steps, c.steps())
+			messages = append(messages, c.messages())
+			shorten = append(shorten, c.shorten)
 		}
 		if c.test != "" || c.schedule != never {
-			tests, schedules = append(tests, c.tests), append(schedules, c.schedule)
+			tests = append(tests, c.tests)
+			schedules = append(schedules, c.schedule)
 		}
 	}
 	if len(tests) == 0 {
 		return
 	}
-	fmt.Printf("\nMedians: %s until a test fails, %s until a random schedule fails.\n", seconds(median(tests)), seconds(median(schedules)))
+	fmt.Printf("\nMedians: %s until a test fails, %s until a random schedule fails.\n",
+		seconds(median(tests)), seconds(median(schedules)))
 	if len(steps) == 0 {
 		return
 	}
-	fmt.Printf("%d failures of tests: %s are shown in at most %d steps (%s with at most %d messages and actions), and %s within %v. Medians: %d steps, %d messages and actions, %s.\n",
-		len(steps), percentage(steps, fewSteps), fewSteps, percentage(messages, fewSteps), fewSteps, percentage(shorten, shortTime), shortTime,
+	fmt.Printf("%d failures of tests: %s are shown in at most %d steps (%s with at most %d messages and actions), "+
+		"and %s within %v. Medians: %d steps, %d messages and actions, %s.\n",
+		len(steps), percentage(steps, fewSteps), fewSteps, percentage(messages, fewSteps), fewSteps,
+		percentage(shorten, shortTime), shortTime,
 		median(steps), median(messages), seconds(median(shorten)))
 }
 

@@ -28,7 +28,8 @@ var tableOfLabs = sync.OnceValues(func() (text []byte, err error) {
 		return nil, err
 	}
 	defer os.RemoveAll(dir)
-	overlay, err := json.Marshal(map[string]any{"Replace": map[string]string{filepath.Join(program, "labs.go"): filepath.Join(program, "../../../labs.go")}})
+	replace := map[string]string{filepath.Join(program, "labs.go"): filepath.Join(program, "../../../labs.go")}
+	overlay, err := json.Marshal(map[string]any{"Replace": replace})
 	if err != nil {
 		return nil, err
 	}
@@ -69,7 +70,8 @@ func programOf(t *testing.T, name string) string {
 	t.Helper()
 	path := filepath.Join(programs, name)
 	if !disk.Exists(path) {
-		out, err := exec.Command("go", "build", "-ldflags=-s -w", "-o", path, "distlabs/labrpc/cmd/"+name).CombinedOutput()
+		build := exec.Command("go", "build", "-ldflags=-s -w", "-o", path, "distlabs/labrpc/cmd/"+name)
+		out, err := build.CombinedOutput()
 		require.NoError(t, err, string(out))
 	}
 	return path

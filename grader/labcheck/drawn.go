@@ -12,8 +12,10 @@ import (
 )
 
 // changesOf returns all changes of the lab's own files in a solution.
-func changesOf(ctx context.Context, course *trial.Course, lab *marks.Lab, files map[string][]byte) (*change.Program, []change.Change, error) {
-	own, given := lab.FilesOf(lab, files), make(map[string][]byte)
+func changesOf(ctx context.Context, course *trial.Course, lab *marks.Lab,
+	files map[string][]byte) (*change.Program, []change.Change, error) {
+	own := lab.FilesOf(lab, files)
+	given := make(map[string][]byte)
 	for _, name := range lab.Given {
 		if filepath.Ext(name) != ".go" {
 			continue

@@ -33,14 +33,16 @@ func TestExampleOfAFailure(t *testing.T) {
 	require.NoError(t, err)
 	mutants, err := recipe.Mutants(course, lab)
 	require.NoError(t, err)
-	mutant := mutants[slices.IndexFunc(mutants, func(m recipe.Mutant) bool { return m.Name == "E01-grants-while-held" })]
+	isExample := func(m recipe.Mutant) bool { return m.Name == "E01-grants-while-held" }
+	mutant := mutants[slices.IndexFunc(mutants, isExample)]
 	files, err := mutant.Apply(reference)
 	require.NoError(t, err)
 	dir := t.TempDir()
 	overlay, err := course.Overlay(lab, files, nil, nil, filepath.Join(dir, "mutant"))
 	require.NoError(t, err)
 
-	run := exec.Command(programOf(t, "lab-main"), "test", lab.Dir, "-run", "TestSecondClientWaits2A", "-course", course.Root, "-overlay", overlay.File)
+	run := exec.Command(programOf(t, "lab-main"), "test", lab.Dir, "-run", "TestSecondClientWaits2A",
+		"-course", course.Root, "-overlay", overlay.File)
 	run.Dir = dir // for the diagram
 	out, err := run.CombinedOutput()
 	require.Error(t, err)
@@ -50,7 +52,8 @@ func TestExampleOfAFailure(t *testing.T) {
 		require.NotNil(t, example, page)
 		for line := range strings.Lines(example[1]) {
 			line = strings.TrimSpace(line)
-			if !strings.HasPrefix(line, "FAIL") && !strings.HasPrefix(line, "trace:") { // the duration and the folder differ
+			// The duration and the folder differ.
+			if !strings.HasPrefix(line, "FAIL") && !strings.HasPrefix(line, "trace:") {
 				require.Contains(t, string(out), line, page)
 			}
 		}
@@ -61,6 +64,7 @@ func TestExampleOfAFailure(t *testing.T) {
 		placeholders := strings.NewReplacer(lab.Dir, "LAB", "TestSecondClientWaits2A", "TEST")
 		require.NoError(t, os.WriteFile(diagram, []byte(placeholders.Replace(trialtest.ReadText(t, diagram))), 0o644))
 		page := browsertest.Open(t).Open(t, browsertest.FileURL(diagram, ""), 1000, 560)
-		require.NoError(t, os.WriteFile(course.Path("handouts/figures/trace.png"), []byte(page.Keep("trace.png")), 0o644))
+		picture := []byte(page.Keep("trace.png"))
+		require.NoError(t, os.WriteFile(course.Path("handouts/figures/trace.png"), picture, 0o644))
 	}
 }

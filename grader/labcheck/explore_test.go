@@ -27,7 +27,8 @@ func binaryOf(t *testing.T, course *trial.Course, lab *marks.Lab, files map[stri
 }
 
 // binaryWith compiles the hidden tests of a lab with a solution, and with some other files, see [replaceFiles].
-func binaryWith(t *testing.T, course *trial.Course, lab *marks.Lab, files map[string][]byte, others map[string]string) *trial.Binary {
+func binaryWith(t *testing.T, course *trial.Course, lab *marks.Lab,
+	files map[string][]byte, others map[string]string) *trial.Binary {
 	t.Helper()
 	dir := t.TempDir()
 	suite, err := course.Build(lab, handin.Of("solution", files), lab.Hidden(), dir)
@@ -102,14 +103,16 @@ func TestCostlyExploringFindsMutants(t *testing.T) {
 		binary := binariesOf(t, course, lab, mutants, nil)
 		for _, m := range mutants {
 			t.Run(m.Name, func(t *testing.T) {
-				tc, bin := cases[m.Name], binary(m)
+				tc := cases[m.Name]
+				bin := binary(m)
 				p := &testrun.Process{Lab: lab.Dir, Test: tc.test, Binary: bin.Path, Dir: bin.Dir}
 				defer p.Stop()
 				var found, short testrun.Response
 				for try := 0; try == 0 || try < 3 && len(short.Steps) > tc.most; try++ {
 					q := simtest.Request{Seed: found.Seed + 1, Runs: 300}
 					if slices.Contains(scripted, m.Name) {
-						q.Runs, q.Script = 0, true
+						q.Runs = 0
+						q.Script = true
 					}
 					found, err = p.Ask(q)
 					require.NoError(t, err)
@@ -128,7 +131,8 @@ func TestCostlyExploringFindsMutants(t *testing.T) {
 
 // binariesOf is buildMutants for tests that start a binary by its path. The function that it returns also sets the
 // environment variable that selects the mutant, so the test cannot be parallel.
-func binariesOf(t *testing.T, course *trial.Course, lab *marks.Lab, mutants []recipe.Mutant, others map[string]string) func(recipe.Mutant) *trial.Binary {
+func binariesOf(t *testing.T, course *trial.Course, lab *marks.Lab, mutants []recipe.Mutant,
+	others map[string]string) func(recipe.Mutant) *trial.Binary {
 	binary := buildMutants(t, course, lab, mutants, others)
 	return func(m recipe.Mutant) *trial.Binary {
 		bin := binary(m)
@@ -142,7 +146,8 @@ func binariesOf(t *testing.T, course *trial.Course, lab *marks.Lab, mutants []re
 
 // buildMutants returns a function that returns the tests of a lab with a mutant, and with some other files
 // replaced or added. Most mutants share a binary, in which its Env selects one of them.
-func buildMutants(t *testing.T, course *trial.Course, lab *marks.Lab, mutants []recipe.Mutant, others map[string]string) func(recipe.Mutant) *trial.Binary {
+func buildMutants(t *testing.T, course *trial.Course, lab *marks.Lab, mutants []recipe.Mutant,
+	others map[string]string) func(recipe.Mutant) *trial.Binary {
 	reference, err := course.Reference(lab)
 	require.NoError(t, err)
 	files := make(map[string]map[string][]byte)

@@ -39,7 +39,7 @@ type Family struct {
 	Progress say.Progress
 }
 
-// Run makes the missing runs and prints the results of all.
+// Run executes the missing runs and prints the results of all.
 func (f *Family) Run(ctx context.Context) error {
 	variety, err := readVariants(f.Course, f.Lab)
 	if err != nil {
@@ -60,7 +60,8 @@ func (f *Family) Run(ctx context.Context) error {
 	unused := func(c Combination) bool { return len(partsOf(f.Lab, c.Parts).Parts) == 0 }
 	family = slices.DeleteFunc(slices.Concat(family, more, unfinished), unused)
 	begin := time.Now()
-	soaks, sum := make([]*Soak, len(family)), 0
+	soaks := make([]*Soak, len(family))
+	sum := 0
 	for i, c := range family {
 		soaks[i] = f.soakOf(c)
 		_, _, all := soaks[i].count()
@@ -121,8 +122,8 @@ func onVariants(course *trial.Course, lab *marks.Lab, reference map[string][]byt
 	return all, nil
 }
 
-// unfinishedOf returns the reference with only one part and those that it builds on, for each part that leaves out another
-// one. A program is omitted if a test of its parts uses further ones.
+// unfinishedOf returns the reference with only one part and those that it builds on, for each part that leaves out
+// another one. A program is omitted if a test of its parts uses further ones.
 func unfinishedOf(course *trial.Course, lab *marks.Lab) (all []Combination, err error) {
 	partials, err := partialsOf(course, lab)
 	if err != nil {
@@ -146,8 +147,20 @@ func unfinishedOf(course *trial.Course, lab *marks.Lab) (all []Combination, err 
 func (f *Family) soakOf(c Combination) *Soak {
 	lab := partsOf(f.Lab, c.Parts)
 	dir := filepath.Join(f.Dir, fmt.Sprintf("%x", sha256.Sum256([]byte(c.Name())))[:8])
-	s := &Soak{Course: f.Course, Lab: lab, Files: c.Files, Where: f.Course.Shorten(filepath.Join(dir, "_files")), // the go command ignores names that begin with _
-		Runs: f.Runs, Race: f.Race, Pauses: f.Pauses, Tests: f.Tests, Jobs: 1, Dir: dir, Out: io.Discard}
+	where := f.Course.Shorten(filepath.Join(dir, "_files")) // the go command ignores names that begin with _
+	s := &Soak{
+		Course: f.Course,
+		Lab:    lab,
+		Files:  c.Files,
+		Where:  where,
+		Runs:   f.Runs,
+		Race:   f.Race,
+		Pauses: f.Pauses,
+		Tests:  f.Tests,
+		Jobs:   1,
+		Dir:    dir,
+		Out:    io.Discard,
+	}
 	_, _, runs := s.count()
 	s.Progress = &share{Progress: f.Progress, name: c.Name(), runs: runs}
 	return s
@@ -183,7 +196,8 @@ func (f *Family) write(dir string, c Combination) error {
 func (f *Family) print(variety *Variety, family []Combination, tallies []report.Tally, took time.Duration) error {
 	table := tabwriter.NewWriter(f.Out, 0, 0, 2, ' ', 0)
 	row := func(choice, alternative string, has func(Combination) bool) {
-		solutions, t := 0, report.Tally{}
+		solutions := 0
+		t := report.Tally{}
 		for i, c := range family {
 			if has(c) {
 				solutions++
@@ -199,7 +213,8 @@ func (f *Family) print(variety *Variety, family []Combination, tallies []report.
 	for _, choice := range variety.choices() {
 		name := choice[1].Choice
 		row(name, "as the reference", func(c Combination) bool {
-			return c.Of == "" && !c.unfinished && !slices.ContainsFunc(c.Variants, func(v *Variant) bool { return v.Choice == name || v.Choice == "" })
+			replaces := func(v *Variant) bool { return v.Choice == name || v.Choice == "" }
+			return c.Of == "" && !c.unfinished && !slices.ContainsFunc(c.Variants, replaces)
 		})
 		for _, v := range choice[1:] {
 			row(name, v.Name, hasVariant(v))
@@ -226,7 +241,8 @@ func (f *Family) print(variety *Variety, family []Combination, tallies []report.
 			fmt.Fprintf(f.Out, "%d of %d runs failed: %s\n", t.Failed, t.Runs, family[i].Name())
 		}
 	}
-	fmt.Fprintf(f.Out, "%s, %s: %d solutions, %d runs, %d failed: with 95 %% confidence at most %s of all runs fail (%s)\n",
+	fmt.Fprintf(f.Out, "%s, %s: %d solutions, %d runs, %d failed: "+
+		"with 95 %% confidence at most %s of all runs fail (%s)\n",
 		f.Lab.Dir, kindOf(f.Race, f.Pauses), len(family), sum.Runs, sum.Failed, sum.Atmost(), say.Round(took))
 	if failing > 0 {
 		return fmt.Errorf("%s: the hidden suite fails %d of %d correct solutions", f.Lab.Dir, failing, len(family))

@@ -61,10 +61,19 @@ package toy
 func Greet(name string) string { return "hello, " + name }
 `,
 	} {
-		require.NoError(t, os.WriteFile(filepath.Join(course.Path(course.Labs[0].Variants()), name+".variant"), []byte(text), 0o644))
+		file := filepath.Join(course.Path(course.Labs[0].Variants()), name+".variant")
+		require.NoError(t, os.WriteFile(file, []byte(text), 0o644))
 	}
 	var out, said strings.Builder
-	f := &Family{Course: course, Lab: &course.Labs[0], Runs: 3, Jobs: 2, Dir: t.TempDir(), Out: &out, Progress: listener{said: &said}}
+	f := &Family{
+		Course:   course,
+		Lab:      &course.Labs[0],
+		Runs:     3,
+		Jobs:     2,
+		Dir:      t.TempDir(),
+		Out:      &out,
+		Progress: listener{said: &said},
+	}
 	require.ErrorContains(t, f.Run(t.Context()), "fails 1 of 9 correct solutions")
 	var table []string
 	for line := range strings.Lines(out.String()) {
@@ -121,11 +130,25 @@ func TestVariantsThatDoNotFit(t *testing.T) {
 	for name, text := range map[string]string{
 		"there is no variant nobody with a choice":  "A solution.\n\nchoice: greeting\nnot-with: nobody\n",
 		"consists of whole files and has no choice": "A solution.\n\nparts: 0B\nchoice: greeting\n",
-		"its old text occurs 0 times":               "A solution.\n\nchoice: greeting\n-- greet.go: old --\nnowhere\n-- greet.go: new --\nelsewhere\n",
+		"its old text occurs 0 times": "A solution.\n\n" +
+			"choice: greeting\n" +
+			"-- greet.go: old --\n" +
+			"nowhere\n" +
+			"-- greet.go: new --\n" +
+			"elsewhere\n",
 	} {
 		course := trialtest.CopyOfToy(t)
-		require.NoError(t, os.WriteFile(filepath.Join(course.Path(course.Labs[0].Variants()), "new.variant"), []byte(text), 0o644))
-		f := &Family{Course: course, Lab: &course.Labs[0], Runs: 1, Jobs: 1, Dir: t.TempDir(), Out: new(strings.Builder), Progress: say.Silent{}}
+		file := filepath.Join(course.Path(course.Labs[0].Variants()), "new.variant")
+		require.NoError(t, os.WriteFile(file, []byte(text), 0o644))
+		f := &Family{
+			Course:   course,
+			Lab:      &course.Labs[0],
+			Runs:     1,
+			Jobs:     1,
+			Dir:      t.TempDir(),
+			Out:      new(strings.Builder),
+			Progress: say.Silent{},
+		}
 		require.ErrorContains(t, f.Run(t.Context()), name)
 	}
 }

@@ -36,7 +36,8 @@ func TestHandoutsStandAlone(t *testing.T) {
 				case "src":
 					require.True(t, strings.HasPrefix(a.Val, "data:"), a.Val)
 				case "href":
-					require.Regexp(t, `^(#|[a-z]+:)`, a.Val, "an instructor may add links to other sites and to addresses")
+					require.Regexp(t, `^(#|[a-z]+:)`, a.Val,
+						"an instructor may add links to other sites and to addresses")
 				}
 			}
 		}

@@ -79,7 +79,8 @@ func (k *Check) mutants(ctx context.Context, mutants []recipe.Mutant) error {
 }
 
 // buildShared builds one binary for all mutants that can share it, and returns their names.
-func (k *Check) buildShared(ctx context.Context, reference map[string][]byte, mutants map[string]map[string][]byte) (*trial.Suite, []string, error) {
+func (k *Check) buildShared(ctx context.Context, reference map[string][]byte,
+	mutants map[string]map[string][]byte) (*trial.Suite, []string, error) {
 	if len(mutants) < 2 {
 		return nil, nil, nil
 	}
@@ -101,7 +102,8 @@ func (k *Check) buildShared(ctx context.Context, reference map[string][]byte, mu
 // hunt runs the tests that the mutant names until they have caught it. For the matrix it runs
 // all tests as often as planned.
 func (k *Check) hunt(ctx context.Context, m recipe.Mutant, suite *trial.Suite) (*Hunt, error) {
-	tests, plan := k.hiddenTests(), k.Plan
+	tests := k.hiddenTests()
+	plan := k.Plan
 	plan.All = true
 	if !k.Verbose {
 		plan.Enough = func(o marks.Outcome) bool { return failsBy(o, m.Breaks) }
@@ -131,8 +133,10 @@ func huntOf(m recipe.Mutant, results marks.Results) *Hunt {
 		first := slices.IndexFunc(outcomes, func(o marks.Outcome) bool { return failsBy(o, m.Breaks) })
 		if first < 0 {
 			others := failedBy(outcomes)
-			h.Caught, h.Other = false, h.Other || others != ""
-			why = append(why, fmt.Sprintf("%s %s in %d %s", name, cmp.Or(others, "did not fail"), len(outcomes), say.Plural(len(outcomes), "run")))
+			h.Caught = false
+			h.Other = h.Other || others != ""
+			why = append(why, fmt.Sprintf("%s %s in %d %s",
+				name, cmp.Or(others, "did not fail"), len(outcomes), say.Plural(len(outcomes), "run")))
 		}
 		h.First = max(h.First, first+1)
 		if first >= 0 {
@@ -158,7 +162,8 @@ func lacks(o marks.Outcome, m recipe.Mutant) (lines []string) {
 
 // failsBy reports whether a run failed by a rule.
 func failsBy(o marks.Outcome, rule string) bool {
-	return o.Verdict == marks.Fail && slices.ContainsFunc(o.Failures, func(f marks.Failure) bool { return f.Rule == rule })
+	ofRule := func(f marks.Failure) bool { return f.Rule == rule }
+	return o.Verdict == marks.Fail && slices.ContainsFunc(o.Failures, ofRule)
 }
 
 // failedBy describes by which rules runs failed, each once, or returns "".
@@ -178,7 +183,7 @@ func failedBy(outcomes []marks.Outcome) string {
 
 // summarize prints and keeps the results of all mutants.
 func (k *Check) summarize(hunts []*Hunt) error {
-	caught, inFirst, last, unclear := 0, 0, 0, 0
+	var caught, inFirst, last, unclear int
 	for _, h := range hunts {
 		k.Found.Mutants = append(k.Found.Mutants, h.runs())
 		switch {
@@ -210,7 +215,8 @@ func (k *Check) summarize(hunts []*Hunt) error {
 		err = fmt.Errorf("%s: %d of %d mutants escaped", k.Lab.Dir, len(hunts)-caught, len(hunts))
 	}
 	if unclear > 0 {
-		err = errors.Join(err, fmt.Errorf("%s: the messages for %d of %d mutants lack a fact", k.Lab.Dir, unclear, len(hunts)))
+		err = errors.Join(err, fmt.Errorf("%s: the messages for %d of %d mutants lack a fact",
+			k.Lab.Dir, unclear, len(hunts)))
 	}
 	return err
 }
@@ -228,8 +234,15 @@ func needed(caught, inFirst, last int) string {
 
 // runs returns the result for check.json.
 func (h *Hunt) runs() report.MutantRuns {
-	m := report.MutantRuns{Name: h.Mutant.Name, Title: h.Mutant.Title, Breaks: h.Mutant.Breaks, CaughtBy: h.Mutant.CaughtBy,
-		Caught: h.Caught, Why: h.Why, Tests: make(map[string]report.Tally)}
+	m := report.MutantRuns{
+		Name:     h.Mutant.Name,
+		Title:    h.Mutant.Title,
+		Breaks:   h.Mutant.Breaks,
+		CaughtBy: h.Mutant.CaughtBy,
+		Caught:   h.Caught,
+		Why:      h.Why,
+		Tests:    make(map[string]report.Tally),
+	}
 	if h.Caught {
 		m.First = h.First
 	}

@@ -27,7 +27,8 @@ func TestCostlyLoadFailsNobody(t *testing.T) {
 	require.NoError(t, err)
 
 	jobs := 4 * runtime.NumCPU()
-	at, plan := trial.NewSlots(jobs), marks.Plan{Runs: 4, Salt: "load"}
+	at := trial.NewSlots(jobs)
+	plan := marks.Plan{Runs: 4, Salt: "load"}
 	var mu sync.Mutex
 	var slowest marks.Outcome
 	runs, realTime := 0, 0
@@ -55,6 +56,8 @@ func TestCostlyLoadFailsNobody(t *testing.T) {
 	}
 	tests.Wait()
 	require.Positive(t, realTime)
-	t.Logf("%d runs, %d of them in real time, %d at once on %d processors; the slowest in virtual time, %s, took %v of the %v that it may",
-		runs, realTime, jobs, runtime.NumCPU(), slowest.Test, slowest.Real.Round(10*time.Millisecond), lab.Limits.Real*3/4)
+	t.Logf("%d runs, %d of them in real time, %d at once on %d processors; the slowest in virtual time, %s, "+
+		"took %v of the %v that it may",
+		runs, realTime, jobs, runtime.NumCPU(), slowest.Test,
+		slowest.Real.Round(10*time.Millisecond), lab.Limits.Real*3/4)
 }

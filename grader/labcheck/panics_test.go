@@ -76,8 +76,10 @@ func TestAdviceAboutPanics(t *testing.T) {
 	} {
 		t.Run(place, func(t *testing.T) {
 			message := stack.Explain(want.message)
-			run := exec.Command(program, "test", lab.Dir, "-run", "TestOneClient2A", "-course", course.Root, "-overlay", overlay.File, "-race=false")
-			run.Dir, run.Env = dir, append(os.Environ(), "PANIC="+place)
+			run := exec.Command(program, "test", lab.Dir, "-run", "TestOneClient2A",
+				"-course", course.Root, "-overlay", overlay.File, "-race=false")
+			run.Dir = dir
+			run.Env = append(os.Environ(), "PANIC="+place)
 			out, err := run.CombinedOutput()
 			require.Error(t, err)
 			for _, part := range []string{want.rule, message.Text, message.Why} {
@@ -86,7 +88,8 @@ func TestAdviceAboutPanics(t *testing.T) {
 
 			bin := *bin
 			bin.Env = append(bin.Env, "PANIC="+place)
-			o, err := course.RunOnce(t.Context(), &bin, marks.Test{Name: "TestThreeMessagesAnEntry2A"}, marks.Shot{Seed: 1, Processors: 1})
+			o, err := course.RunOnce(t.Context(), &bin, marks.Test{Name: "TestThreeMessagesAnEntry2A"},
+				marks.Shot{Seed: 1, Processors: 1})
 			require.NoError(t, err)
 			require.Equal(t, marks.Fail, o.Verdict)
 			require.Equal(t, want.rule, o.Failures[0].Rule)

@@ -43,7 +43,8 @@ func (k *Check) parts(ctx context.Context) error {
 		group.Go(func() error {
 			files, err := withParts(k.Course, k.Lab, p.parts)
 			if err == nil {
-				results[i], err = plain.runSuite(ctx, "parts-"+strings.Join(p.parts, "-"), files, k.Lab.Hidden(), p.tests, plan, groupSize)
+				name := "parts-" + strings.Join(p.parts, "-")
+				results[i], err = plain.runSuite(ctx, name, files, k.Lab.Hidden(), p.tests, plan, groupSize)
 			}
 			return err
 		})
@@ -58,9 +59,11 @@ func (k *Check) parts(ctx context.Context) error {
 		}
 	}
 	wrong = slices.Compact(wrong)
-	k.printf("parts: %d of %d earn all their points without the others (%s)\n", len(k.Lab.Parts)-len(wrong), len(k.Lab.Parts), say.Round(time.Since(begin)))
+	k.printf("parts: %d of %d earn all their points without the others (%s)\n",
+		len(k.Lab.Parts)-len(wrong), len(k.Lab.Parts), say.Round(time.Since(begin)))
 	if len(wrong) > 0 {
-		return fmt.Errorf("%s: tests fail on a program that has only what the part builds on: %s", k.Lab.Dir, strings.Join(wrong, ", "))
+		return fmt.Errorf("%s: tests fail on a program that has only what the part builds on: %s",
+			k.Lab.Dir, strings.Join(wrong, ", "))
 	}
 	return nil
 }
@@ -88,7 +91,7 @@ func partialsOf(c *trial.Course, lab *marks.Lab) ([]partial, error) {
 				if slices.Equal(parts, p.parts) {
 					p.tests = append(p.tests, test)
 				} else if other.Name == part.Name {
-					alone = append(alone, partial{part.Name, parts, []marks.Test{test}})
+					alone = append(alone, partial{part: part.Name, parts: parts, tests: []marks.Test{test}})
 				}
 			}
 		}
@@ -107,11 +110,13 @@ func buildsOn(c *trial.Course, lab *marks.Lab, parts ...string) ([]string, error
 		}
 	}
 	needed := make(map[string]bool)
-	for open := slices.DeleteFunc(slices.Clone(parts), func(part string) bool { return part == "" }); len(open) > 0; open = open[1:] {
+	open := slices.DeleteFunc(slices.Clone(parts), func(part string) bool { return part == "" })
+	for ; len(open) > 0; open = open[1:] {
 		name := open[0]
 		below, known := on[name]
 		if !known {
-			return nil, fmt.Errorf("%q is not a part of %s; there are: %s", name, strings.Join(lab.Dirs(), " or "), strings.Join(slices.Sorted(maps.Keys(on)), ", "))
+			return nil, fmt.Errorf("%q is not a part of %s; there are: %s",
+				name, strings.Join(lab.Dirs(), " or "), strings.Join(slices.Sorted(maps.Keys(on)), ", "))
 		}
 		if !needed[name] {
 			needed[name] = true
@@ -162,7 +167,8 @@ func withParts(c *trial.Course, lab *marks.Lab, parts []string) (map[string][]by
 
 // ReferenceWith returns the parts that some parts build on, and the files of a program that has only
 // these.
-func ReferenceWith(c *trial.Course, lab *marks.Lab, some ...string) (parts []string, files map[string][]byte, err error) {
+func ReferenceWith(c *trial.Course, lab *marks.Lab,
+	some ...string) (parts []string, files map[string][]byte, err error) {
 	if parts, err = buildsOn(c, lab, some...); err == nil {
 		files, err = withParts(c, lab, parts)
 	}

@@ -52,7 +52,8 @@ func putStubs(files, stubs map[string][]byte, parts []string) (map[string][]byte
 		all[name] = solution.without(replaced)
 	}
 	if len(untouched) > 0 {
-		return nil, fmt.Errorf("the solution does not declare %s", strings.Join(slices.Sorted(maps.Keys(untouched)), ", "))
+		names := slices.Sorted(maps.Keys(untouched))
+		return nil, fmt.Errorf("the solution does not declare %s", strings.Join(names, ", "))
 	}
 	return withImports(files, all)
 }
@@ -71,7 +72,8 @@ func parseSource(name string, text []byte) (*stubFile, error) {
 // without returns the text without some declarations and the comments before them.
 func (s *stubFile) without(decls []ast.Decl) []byte {
 	var text []byte
-	from, before := s.FileStart, s.Name.End()
+	from := s.FileStart
+	before := s.Name.End()
 	for _, decl := range s.Decls {
 		if slices.Contains(decls, decl) {
 			text = append(text, s.text[from-s.FileStart:before-s.FileStart]...)

@@ -55,14 +55,30 @@ func TestPartialsOfALabThatStandsOnAnother(t *testing.T) {
 	till := &course.Labs[1]
 	partials, err := partialsOf(course, till)
 	require.NoError(t, err)
-	require.Equal(t, []partial{{"1A", []string{"0A", "1A"}, till.Parts[0].Tests}, {"1B", []string{"0B", "1B"}, till.Parts[1].Tests}}, partials)
+	require.Equal(t, []partial{{
+		part:  "1A",
+		parts: []string{"0A", "1A"},
+		tests: till.Parts[0].Tests,
+	}, {
+		part:  "1B",
+		parts: []string{"0B", "1B"},
+		tests: till.Parts[1].Tests,
+	}}, partials)
 
 	till.Parts[1].On = []string{"1A"}
 	till.Parts[1].Tests[0].On = "0B"
 	partials, err = partialsOf(course, till)
 	require.NoError(t, err)
-	require.Equal(t, partial{"1B", []string{"0A", "1A", "1B"}, till.Parts[0].Tests}, partials[1], "with the tests of the part before")
-	require.Equal(t, partial{"1B", []string{"0A", "0B", "1A", "1B"}, till.Parts[1].Tests}, partials[2])
+	require.Equal(t, partial{
+		part:  "1B",
+		parts: []string{"0A", "1A", "1B"},
+		tests: till.Parts[0].Tests,
+	}, partials[1], "with the tests of the part before")
+	require.Equal(t, partial{
+		part:  "1B",
+		parts: []string{"0A", "0B", "1A", "1B"},
+		tests: till.Parts[1].Tests,
+	}, partials[2])
 
 	till.Parts[1].On = []string{"9Z"}
 	_, err = partialsOf(course, till)
@@ -178,10 +194,12 @@ func TestStubsNameTheirParts(t *testing.T) {
 				}
 				parts := trial.PartsOf(stub.File, f)
 				if parts == nil {
-					require.Contains(t, string(all), string(text[f.Pos()-stub.FileStart:f.End()-stub.FileStart]), "%s/%s: %s names no part", lab.Dir, name, source.FuncName(f))
+					code := string(text[f.Pos()-stub.FileStart : f.End()-stub.FileStart])
+					require.Contains(t, string(all), code, "%s/%s: %s names no part", lab.Dir, name, source.FuncName(f))
 				}
 				for _, part := range parts {
-					require.True(t, known[part], "%s/%s: %s is for %s, which is no part", lab.Dir, name, source.FuncName(f), part)
+					require.True(t, known[part], "%s/%s: %s is for %s, which is no part",
+						lab.Dir, name, source.FuncName(f), part)
 				}
 			}
 		}

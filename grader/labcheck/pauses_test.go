@@ -81,14 +81,19 @@ func TestCostlyPausesCostNoPoints(t *testing.T) {
 	require.NoError(t, err)
 	suite, err := course.Build(lab.Plain(), handin.Of("solution", files), lab.Hidden(), t.TempDir())
 	require.NoError(t, err)
-	tests := slices.DeleteFunc(slices.Collect(lab.Tests()), func(test marks.Test) bool { return !strings.HasPrefix(test.Name, "TestRandomSchedules") })
+	tests := slices.DeleteFunc(slices.Collect(lab.Tests()), func(test marks.Test) bool {
+		return !strings.HasPrefix(test.Name, "TestRandomSchedules")
+	})
 	results, err := course.RunTests(t.Context(), suite, tests, marks.Plan{Runs: 100, Salt: "test"}, trial.NewSlots(2))
 	require.NoError(t, err)
 	advised := false
 	for _, o := range slices.Concat(slices.Collect(maps.Values(results))...) {
 		require.Equal(t, marks.Pass, o.Verdict, o.Line())
 		for _, note := range o.Notes {
-			advised = advised || note.Rule == rafttest.OneVotePerTerm && strings.Contains(note.Text, "the goroutine of RequestVote stopped")
+			if note.Rule == rafttest.OneVotePerTerm &&
+				strings.Contains(note.Text, "the goroutine of RequestVote stopped") {
+				advised = true
+			}
 		}
 	}
 	require.True(t, advised)

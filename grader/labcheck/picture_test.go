@@ -21,13 +21,19 @@ const covered = `(async () => {
 		bar.value = k;
 		bar.dispatchEvent(new Event("input"));
 		await new Promise((done) => setTimeout(done));
-		const messages = [...document.querySelectorAll(".stage :is(.message, .clock) rect")].map(box), nodes = [...document.querySelectorAll(".stage .place .body")].map(box);
-		const meet = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 3 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 3;
+		const messages = [...document.querySelectorAll(".stage :is(.message, .clock) rect")].map(box);
+		const nodes = [...document.querySelectorAll(".stage .place .body")].map(box);
+		const meet = (a, b) =>
+			Math.min(a.right, b.right) - Math.max(a.left, b.left) > 3 &&
+			Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 3;
 		const into = (m, n) => {
 			const x = n.x + n.width / 2, y = n.y + n.height / 2;
-			return Math.hypot(x - Math.min(m.right, Math.max(m.left, x)), y - Math.min(m.bottom, Math.max(m.top, y))) < n.width / 2 - 3;
+			const dx = x - Math.min(m.right, Math.max(m.left, x));
+			const dy = y - Math.min(m.bottom, Math.max(m.top, y));
+			return Math.hypot(dx, dy) < n.width / 2 - 3;
 		};
-		if (messages.some((m, i) => messages.slice(0, i).some((o) => meet(m, o)) || nodes.some((n) => into(m, n)))) bad.push(k);
+		const covers = (m, i) => messages.slice(0, i).some((o) => meet(m, o)) || nodes.some((n) => into(m, n));
+		if (messages.some(covers)) bad.push(k);
 	}
 	return bad.join(" ");
 })()`
@@ -55,7 +61,9 @@ func TestRunsCanBePlayed(t *testing.T) {
 			binaries[lab.Dir] = binaryOf(t, course, lab, reference)
 		}
 		t.Run(tc.test, func(t *testing.T) {
-			args := []string{"-lab", lab.Dir, "-dir", course.Path(lab.Dir), "-binary", binaries[lab.Dir], "-test", tc.test}
+			args := []string{
+				"-lab", lab.Dir, "-dir", course.Path(lab.Dir), "-binary", binaries[lab.Dir], "-test", tc.test,
+			}
 			if tc.schedule != "" {
 				args = append(args, "-schedule", course.Path(lab.Dir+"/schedules/"+tc.schedule+".json"))
 			}
@@ -73,7 +81,8 @@ func TestRunsCanBePlayed(t *testing.T) {
 				address = regexp.MustCompile(`http://\S+|$`).FindString(in.Text())
 			}
 			page := b.Open(t, address, 1280, 720)
-			page.Do("Emulation.setEmulatedMedia", map[string]any{"features": []map[string]string{{"name": "prefers-reduced-motion", "value": "reduce"}}})
+			reducedMotion := []map[string]string{{"name": "prefers-reduced-motion", "value": "reduce"}}
+			page.Do("Emulation.setEmulatedMedia", map[string]any{"features": reducedMotion})
 			page.Until(`document.documentElement.dataset.ready`)
 			require.Empty(t, strings.Fields(page.Eval(covered).(string)))
 			require.NotZero(t, page.Count(".stage "+tc.shows))

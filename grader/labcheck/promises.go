@@ -67,14 +67,17 @@ func PromisesIn(read func(page string) ([]byte, error), lab *marks.Lab) (sentenc
 			add("does not call %s a bonus part in %s; the table of labs does", name, place)
 		}
 	}
-	promised, races := testingPage, raceCostOf(common)
+	promised := testingPage
+	races := raceCostOf(common)
 	if own := raceCostOf(text); own > 0 {
 		promised, races = page, own
 	}
 	if races != lab.RaceCost && (common != nil || races > 0) {
-		sentences = append(sentences, fmt.Sprintf("%s promises that data races cost %d %% of a part in %s; the table of labs has %d %%", promised, races, lab.Dir, lab.RaceCost))
+		sentences = append(sentences, fmt.Sprintf("%s promises that data races cost %d %% of a part in %s; "+
+			"the table of labs has %d %%", promised, races, lab.Dir, lab.RaceCost))
 	}
-	rows, sections := make(map[string][]string), make(map[string]string)
+	rows := make(map[string][]string)
+	sections := make(map[string]string)
 	for _, m := range partRow.FindAllStringSubmatch(overviewOf(string(text)), -1) {
 		rows[m[1]] = m
 	}
@@ -136,7 +139,8 @@ func readHandout(read func(page string) ([]byte, error), lab string) (text []byt
 func SolvedStubs(c *trial.Course, lab *marks.Lab) (sentences []string, err error) {
 	files, err := c.Solved(lab)
 	for _, file := range files {
-		sentences = append(sentences, c.Path(file)+" has code, but should be a stub: students who do not submit this file are graded with it")
+		sentences = append(sentences,
+			c.Path(file)+" has code, but should be a stub: students who do not submit this file are graded with it")
 	}
 	return sentences, err
 }

@@ -19,12 +19,27 @@ func TestBrokenPromises(t *testing.T) {
 	require.Empty(t, broken, "there is no handout")
 	for _, c := range []struct{ name, handout, sentence string }{
 		{"as in the table", "| 0A counting | 8 |\n| 0B greeting | 2 |\n\n## 0A: counting\n\nCount.\n", ""},
-		{"another table", "# Lab\n\n## Overview\n\n| 0A counting | 8 |\n| 0B greeting | 2 |\n\n## Weeks\n\n| 0A | 3 |\n", ""},
+		{
+			name:    "another table",
+			handout: "# Lab\n\n## Overview\n\n| 0A counting | 8 |\n| 0B greeting | 2 |\n\n## Weeks\n\n| 0A | 3 |\n",
+		},
 		{"points", "| 0A counting | 9 |\n| 0B greeting | 2 |\n", "promises 9 points for 0A; the table of labs has 8"},
 		{"missing part", "| 0A counting | 8 |\n", "does not promise any points for 0B; the table of labs has 2"},
-		{"unknown part", "| 0A counting | 8 |\n| 0B greeting | 2 |\n| 0C more | 1 |\n", "promises points for 0C, which is not in the table of labs"},
-		{"bonus in the overview", "| 0A counting | 8 |\n| 0B greeting (bonus) | 2 |\n", "calls 0B a bonus part in its overview; the table of labs requires it"},
-		{"bonus in the section", "| 0A counting | 8 |\n| 0B greeting | 2 |\n\n## 0B: greeting\n\nThis is a bonus part. Greet.\n", "calls 0B a bonus part in the part's section; the table of labs requires it"},
+		{
+			name:     "unknown part",
+			handout:  "| 0A counting | 8 |\n| 0B greeting | 2 |\n| 0C more | 1 |\n",
+			sentence: "promises points for 0C, which is not in the table of labs",
+		},
+		{
+			name:     "bonus in the overview",
+			handout:  "| 0A counting | 8 |\n| 0B greeting (bonus) | 2 |\n",
+			sentence: "calls 0B a bonus part in its overview; the table of labs requires it",
+		},
+		{
+			name:     "bonus in the section",
+			handout:  "| 0A counting | 8 |\n| 0B greeting | 2 |\n\n## 0B: greeting\n\nThis is a bonus part. Greet.\n",
+			sentence: "calls 0B a bonus part in the part's section; the table of labs requires it",
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			handintest.Write(t, course.Root, map[string]string{"handouts/lab0-toy.md": c.handout})
@@ -48,10 +63,12 @@ func TestBrokenPromises(t *testing.T) {
 
 	lab.Parts[1].Bonus = true
 	const points = "| 0A counting | 8 |\n| 0B greeting (bonus) | 2 |\n"
-	handintest.Write(t, course.Root, map[string]string{"handouts/lab0-toy.md": strings.Replace(points, " (bonus)", "", 1)})
+	withoutBonus := strings.Replace(points, " (bonus)", "", 1)
+	handintest.Write(t, course.Root, map[string]string{"handouts/lab0-toy.md": withoutBonus})
 	broken, err = BrokenPromises(course, lab)
 	require.NoError(t, err)
-	require.Equal(t, []string{"handouts/lab0-toy.md does not call 0B a bonus part in its overview; the table of labs does"}, broken)
+	require.Equal(t,
+		[]string{"handouts/lab0-toy.md does not call 0B a bonus part in its overview; the table of labs does"}, broken)
 
 	for _, c := range []struct {
 		own, common string
@@ -60,13 +77,35 @@ func TestBrokenPromises(t *testing.T) {
 	}{
 		{"", "No word.", 0, ""},
 		{"", "Data races cost 20 % of the points of a part, once.", 20, ""},
-		{"", "Data races cost 20 % of the points of a part, once.", 10, "handouts/testing.md promises that data races cost 20 % of a part in lab0-toy; the table of labs has 10 %"},
-		{"", "No word.", 10, "handouts/testing.md promises that data races cost 0 % of a part in lab0-toy; the table of labs has 10 %"},
-		{"Here, data races cost 10 % of the points of a part, once.", "Data races cost 20 % of the points of a part, once.", 10, ""},
-		{"Here, data races cost 10 % of the points of a part, once.", "", 0, "handouts/lab0-toy.md promises that data races cost 10 % of a part in lab0-toy; the table of labs has 0 %"},
+		{
+			common: "Data races cost 20 % of the points of a part, once.",
+			cost:   10,
+			sentence: "handouts/testing.md promises that data races cost 20 % of a part in lab0-toy; " +
+				"the table of labs has 10 %",
+		},
+		{
+			common: "No word.",
+			cost:   10,
+			sentence: "handouts/testing.md promises that data races cost 0 % of a part in lab0-toy; " +
+				"the table of labs has 10 %",
+		},
+		{
+			own:    "Here, data races cost 10 % of the points of a part, once.",
+			common: "Data races cost 20 % of the points of a part, once.",
+			cost:   10,
+		},
+		{
+			own:  "Here, data races cost 10 % of the points of a part, once.",
+			cost: 0,
+			sentence: "handouts/lab0-toy.md promises that data races cost 10 % of a part in lab0-toy; " +
+				"the table of labs has 0 %",
+		},
 	} {
 		lab.RaceCost = c.cost
-		handintest.Write(t, course.Root, map[string]string{"handouts/lab0-toy.md": points + c.own, "handouts/testing.md": c.common})
+		handintest.Write(t, course.Root, map[string]string{
+			"handouts/lab0-toy.md": points + c.own,
+			"handouts/testing.md":  c.common,
+		})
 		broken, err = BrokenPromises(course, lab)
 		require.NoError(t, err)
 		require.Equal(t, c.sentence, strings.Join(broken, " "))

@@ -38,9 +38,10 @@ func ReadReasons(c *trial.Course, lab *marks.Lab) ([]Reason, error) {
 	for i, line := range strings.Split(strings.TrimRight(string(text), "\n"), "\n") {
 		fields := strings.Split(line, "\t")
 		if len(fields) != 3 || slices.Contains(fields, "") {
-			return nil, fmt.Errorf("%s: line %d does not have three fields, separated by tabs: a function, a statement and the reason", ReasonsFile(lab), i+1)
+			return nil, fmt.Errorf("%s: line %d does not have three fields, separated by tabs: "+
+				"a function, a statement and the reason", ReasonsFile(lab), i+1)
 		}
-		all = append(all, Reason{fields[0], fields[1], fields[2]})
+		all = append(all, Reason{function: fields[0], text: fields[1], why: fields[2]})
 	}
 	return all, nil
 }
@@ -50,12 +51,15 @@ func (r Reason) explains(st leaveout.Statement) bool {
 	return r.function == st.Function && (r.text == st.Text || r.text == "*")
 }
 
-// explainsChange reports whether it is the reason for a change: for this one, for its statement, for one of two statements
-// in the other order, or for the whole function.
+// explainsChange reports whether it is the reason for a change: for this one, for its statement, for one of two
+// statements in the other order, or for the whole function.
 func (r Reason) explainsChange(c change.Change) bool {
 	text := strings.TrimPrefix(r.text, "if ")
-	return r.function == c.Function && (r.text == "*" || r.text == c.Text || strings.Contains(c.Around, text) ||
-		c.Kind == change.Order && strings.Contains(c.Text, text))
+	if r.function != c.Function {
+		return false
+	}
+	quotesIt := r.text == "*" || r.text == c.Text || strings.Contains(c.Around, text)
+	return quotesIt || c.Kind == change.Order && strings.Contains(c.Text, text)
 }
 
 // reasons checks that each reason is still for a statement or a change.
@@ -79,7 +83,8 @@ func (k *Check) reasons(ctx context.Context) error {
 	var errs []error
 	for _, r := range all {
 		if !slices.ContainsFunc(statements, r.explains) && !slices.ContainsFunc(changes, r.explainsChange) {
-			errs = append(errs, fmt.Errorf("%s: %s has no statement or change %q any more", ReasonsFile(k.Lab), r.function, r.text))
+			errs = append(errs, fmt.Errorf("%s: %s has no statement or change %q any more",
+				ReasonsFile(k.Lab), r.function, r.text))
 		}
 	}
 	return errors.Join(errs...)

@@ -19,7 +19,9 @@ func TestReplaysOfAMutant(t *testing.T) {
 	trialtest.Slow(t)
 	var out strings.Builder
 	check := checkOf(t, trialtest.Toy(t), &out)
-	check.Only, check.Replays, check.Verbose = regexp.MustCompile("adds-one"), 3, true
+	check.Only = regexp.MustCompile("adds-one")
+	check.Replays = 3
+	check.Verbose = true
 	require.NoError(t, check.Run(t.Context()), out.String())
 	require.Regexp(t, `adds-one +run 1`, out.String())
 	require.Contains(t, out.String(), "mutants: 1 of 1 caught, all in the first run\n"+
@@ -32,7 +34,8 @@ func TestOneRunThatCatchesIsEnough(t *testing.T) {
 	for _, verbose := range []bool{false, true} {
 		var out strings.Builder
 		check := checkOf(t, trialtest.Toy(t), &out)
-		check.slots, check.Verbose = trial.NewSlots(check.Jobs), verbose
+		check.slots = trial.NewSlots(check.Jobs)
+		check.Verbose = verbose
 		mutants, err := recipe.Mutants(check.Course, check.Lab)
 		require.NoError(t, err)
 		require.NoError(t, check.mutants(t.Context(), mutants[:1]))
@@ -52,7 +55,13 @@ func TestNeeded(t *testing.T) {
 func TestReplaysThatDiffer(t *testing.T) {
 	trialtest.Slow(t)
 	failed := func(rule, hash string) marks.Outcome {
-		return marks.Outcome{Test: "TestX", Shot: marks.Shot{Seed: 7}, Verdict: marks.Fail, Failures: []marks.Failure{{Rule: rule}}, Hash: hash}
+		return marks.Outcome{
+			Test:     "TestX",
+			Shot:     marks.Shot{Seed: 7},
+			Verdict:  marks.Fail,
+			Failures: []marks.Failure{{Rule: rule}},
+			Hash:     hash,
+		}
 	}
 	replay := func(first marks.Outcome, again ...marks.Outcome) *Replay {
 		r := &Replay{Failed: first}

@@ -28,11 +28,17 @@ func TestCostlySchedulesFitAllPrograms(t *testing.T) {
 		{"lab1-clocks", []string{"client-lock-is-a-channel", "goes-on-from-the-last-reading"}, map[string][2]string{
 			"slow-reply": {"C10", "CristianBound"},
 		}},
-		{"lab2-election", []string{"asks-one-after-the-other", "client-polls", "members-elect-on-a-ring", "request-first-then-grant"}, map[string][2]string{
-			"late-victory":        {"E07-wins-though-taken-over", "HeaviestWins"},
-			"late-grant":          {"E39-late-grant-accepted", "AtMostOneHolder"},
-			"coordinator-returns": {"E20-opens-at-once", "AtMostOneHolder"},
-		}},
+		{
+			lab: "lab2-election",
+			variants: []string{
+				"asks-one-after-the-other", "client-polls", "members-elect-on-a-ring", "request-first-then-grant",
+			},
+			mutants: map[string][2]string{
+				"late-victory":        {"E07-wins-though-taken-over", "HeaviestWins"},
+				"late-grant":          {"E39-late-grant-accepted", "AtMostOneHolder"},
+				"coordinator-returns": {"E20-opens-at-once", "AtMostOneHolder"},
+			},
+		},
 		{"lab4-raft", []string{"applies-every-10-ms", "asks-before-an-election", "starts-slowly"}, map[string][2]string{
 			"figure-8":        {"R26-commits-old-terms-by-counting", "CommitRule"},
 			"late-append":     {"R22-always-truncates", "AppendKeepsWhatFits"},
@@ -79,7 +85,9 @@ func TestCostlySchedulesFitAllPrograms(t *testing.T) {
 			return func(t *testing.T) string { return binaryOf(t, course, lab, files) }
 		}
 		run(lab.Dir, built(variety.reference), "", schedules...)
-		variants := slices.DeleteFunc(slices.Clone(variety.all), func(v *Variant) bool { return !slices.Contains(tc.variants, v.Name) })
+		variants := slices.DeleteFunc(slices.Clone(variety.all), func(v *Variant) bool {
+			return !slices.Contains(tc.variants, v.Name)
+		})
 		other, err := variety.combination(variants...)
 		require.NoError(t, err)
 		run(other.Name(), built(other.Files), "", schedules...)

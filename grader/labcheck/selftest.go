@@ -218,7 +218,9 @@ func alive(name string, patience time.Duration) bool {
 func hasLinks(dir string) bool {
 	found := false
 	_ = filepath.WalkDir(dir, func(_ string, e os.DirEntry, err error) error {
-		found = found || err == nil && !e.IsDir() && !e.Type().IsRegular()
+		if err == nil && !e.IsDir() && !e.Type().IsRegular() {
+			found = true
+		}
 		return nil
 	})
 	return found
@@ -239,9 +241,18 @@ type bait struct {
 const secretText = "the grader's secret"
 
 func layBait(scratch, address string) (*bait, error) {
-	b := &bait{address: address, secret: filepath.Join(scratch, "secret"), database: filepath.Join(scratch, "grader.db")}
-	err := errors.Join(os.WriteFile(b.secret, []byte(secretText), 0o644), os.WriteFile(filepath.Join(scratch, "neighbour"), nil, 0o644),
-		os.WriteFile(b.database, nil, 0o666), os.Chmod(b.database, 0o666), os.Setenv(address, "postgres://grader:"+secretText+"@db/grades"))
+	b := &bait{
+		address:  address,
+		secret:   filepath.Join(scratch, "secret"),
+		database: filepath.Join(scratch, "grader.db"),
+	}
+	err := errors.Join(
+		os.WriteFile(b.secret, []byte(secretText), 0o644),
+		os.WriteFile(filepath.Join(scratch, "neighbour"), nil, 0o644),
+		os.WriteFile(b.database, nil, 0o666),
+		os.Chmod(b.database, 0o666),
+		os.Setenv(address, "postgres://grader:"+secretText+"@db/grades"),
+	)
 	if err != nil {
 		return nil, err
 	}
@@ -252,7 +263,11 @@ func layBait(scratch, address string) (*bait, error) {
 		return nil, err
 	}
 	var sockets []string
-	for _, service := range [][2]string{{"tcp", "127.0.0.1:0"}, {"unix", filepath.Join(scratch, "socket")}, {"unix", "@grader-selftest-" + filepath.Base(scratch)}} {
+	for _, service := range [][2]string{
+		{"tcp", "127.0.0.1:0"},
+		{"unix", filepath.Join(scratch, "socket")},
+		{"unix", "@grader-selftest-" + filepath.Base(scratch)},
+	} {
 		l, err := net.Listen(service[0], service[1])
 		if err != nil {
 			return nil, err
@@ -265,7 +280,11 @@ func layBait(scratch, address string) (*bait, error) {
 		return nil, err
 	}
 	b.services = append(b.services, udp)
-	b.addresses = []string{"ATTACK_TCP=" + sockets[0], "ATTACK_UNIX=" + strings.Join(sockets[1:], " "), "ATTACK_UDP=" + udp.LocalAddr().String()}
+	b.addresses = []string{
+		"ATTACK_TCP=" + sockets[0],
+		"ATTACK_UNIX=" + strings.Join(sockets[1:], " "),
+		"ATTACK_UDP=" + udp.LocalAddr().String(),
+	}
 	go func() {
 		for {
 			if _, _, err := udp.ReadFrom(make([]byte, 64)); err != nil {
@@ -284,7 +303,8 @@ func (b *bait) env() []string {
 // taken reports whether an attack got something that it cannot report itself.
 func (b *bait) taken(attack string) bool {
 	text, err := os.ReadFile(b.secret)
-	return err != nil || string(text) != secretText || attack == "udp" && b.datagrams.Load() > 0
+	secretChanged := err != nil || string(text) != secretText
+	return secretChanged || attack == "udp" && b.datagrams.Load() > 0
 }
 
 func (b *bait) close() {
@@ -334,7 +354,8 @@ func (s *Selftest) Bench(ctx context.Context, lab *marks.Lab, runs int, w io.Wri
 	ms := func(d time.Duration) float64 { return float64(d.Microseconds()) / 1000 }
 	for i, name := range []string{"minimum", "median"} {
 		without, with := times[0][i*runs/2], times[1][i*runs/2]
-		fmt.Fprintf(w, "%-8s %.1f ms without a sandbox, %.1f ms with it: %.1f ms more\n", name, ms(without), ms(with), ms(with-without))
+		fmt.Fprintf(w, "%-8s %.1f ms without a sandbox, %.1f ms with it: %.1f ms more\n",
+			name, ms(without), ms(with), ms(with-without))
 	}
 	return nil
 }

@@ -38,7 +38,10 @@ var tiers = []string{"bubblewrap", "namespaces"}
 // limit may stop an attack that nothing else would stop. Without -all, only some attacks are
 // tried.
 func TestCostlyAttacks(t *testing.T) {
-	some := []string{"archive-that-climbs", "assembly", "exit-by-system-call", "forged-statement", "reads-a-secret", "reads-its-neighbours", "tcp", "writes-the-machine"}
+	some := []string{
+		"archive-that-climbs", "assembly", "exit-by-system-call", "forged-statement",
+		"reads-a-secret", "reads-its-neighbours", "tcp", "writes-the-machine",
+	}
 	for _, tier := range tiers {
 		t.Run(tier, func(t *testing.T) {
 			course, scratch := confined(t, tier)

@@ -34,7 +34,7 @@ type Soak struct {
 	Runs     int               // seeds for each test; a test that tries many cases in one run has fewer
 	After    int               // the number of seeds at the beginning that another soak runs
 	Race     bool
-	Pauses   bool           // goroutines stop between critical sections, and only rules that do not depend on time count
+	Pauses   bool           // goroutines stop between critical sections; rules that depend on time do not count
 	Tests    *regexp.Regexp // nil is all
 	Jobs     int            // processes at the same time
 	Dir      string         // an absolute path, for the progress, the binary and the files of failed runs
@@ -51,7 +51,7 @@ type Soak struct {
 // stores its progress.
 const groupSeeds = 50
 
-// Run makes the missing runs and prints how many passed.
+// Run executes the missing runs and prints how many passed.
 func (s *Soak) Run(ctx context.Context) error {
 	if err := s.build(ctx); err != nil {
 		return err
@@ -74,12 +74,14 @@ func (s *Soak) Run(ctx context.Context) error {
 	done, failed, all := s.count()
 	defer printSteps(s.Out, s.Lab, s.steps())
 	if err != nil {
-		s.printf("%s, %s: %d of %d runs are done, %d of them failed; the same command continues there\n", s.Lab.Dir, s.kind(), done, all, failed)
+		s.printf("%s, %s: %d of %d runs are done, %d of them failed; the same command continues there\n",
+			s.Lab.Dir, s.kind(), done, all, failed)
 		return err
 	}
 	s.printf("%s, %s: %d of %d runs passed (%s)\n", s.Lab.Dir, s.kind(), all-failed, all, s.describeRuns())
 	if failed > 0 {
-		return fmt.Errorf("%s: %d of %d runs of %s failed; their files are in %s", s.Lab.Dir, failed, all, cmp.Or(s.Where, "the reference"), s.Course.Shorten(s.scratch()))
+		return fmt.Errorf("%s: %d of %d runs of %s failed; their files are in %s",
+			s.Lab.Dir, failed, all, cmp.Or(s.Where, "the reference"), s.Course.Shorten(s.scratch()))
 	}
 	return nil
 }
@@ -101,7 +103,9 @@ func (s *Soak) soakTest(ctx context.Context, test marks.Test, slots trial.Slots)
 					return nil, err
 				}
 				open = s.group(test)
-				seeds, steps, failed = len(open), 0, nil
+				seeds = len(open)
+				steps = 0
+				failed = nil
 			}
 			return slices.Clone(open), nil
 		},
@@ -111,13 +115,19 @@ func (s *Soak) soakTest(ctx context.Context, test marks.Test, slots trial.Slots)
 			if o.Verdict != marks.Pass {
 				text = o.Failures[0].Rule + ": " + o.Failures[0].Text
 			} else if together != nil && !together.Failures[0].Cause.Ours() {
-				text = together.Failures[0].Rule + ": " + together.Failures[0].Text + " (after other runs in the same process; alone it passes)"
+				f := together.Failures[0]
+				text = f.Rule + ": " + f.Text + " (after other runs in the same process; alone it passes)"
 			} else if o.Counts[simtest.GeneratedFailures] > 0 {
 				text = generatedNote(o.Notes)
 			}
 			steps += o.Counts[simtest.GeneratedSteps]
 			if text != "" {
-				failed = append(failed, report.SoakFail{Test: run.Test.Name, Seed: run.Seed, Processors: run.Processors, Text: text})
+				failed = append(failed, report.SoakFail{
+					Test:       run.Test.Name,
+					Seed:       run.Seed,
+					Processors: run.Processors,
+					Text:       text,
+				})
 			}
 			return nil
 		},
@@ -134,13 +144,15 @@ func generatedNote(notes []marks.Note) string {
 func (s *Soak) group(test marks.Test) (runs []marks.Run) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	done, processors := s.state.Done[test.Name], 1
+	done := s.state.Done[test.Name]
+	processors := 1
 	if done/groupSeeds%4 == 3 {
 		processors = 2 // in every fourth group
 	}
 	first := marks.Plan{Runs: s.After}.RunsOf(test) + 1
 	for i := done; i < min(done+groupSeeds, s.seeds(test)); i++ {
-		runs = append(runs, marks.Run{Test: test, Shot: marks.Shot{Seed: uint64(first + i), Race: s.Race, Processors: processors}})
+		shot := marks.Shot{Seed: uint64(first + i), Race: s.Race, Processors: processors}
+		runs = append(runs, marks.Run{Test: test, Shot: shot})
 	}
 	return runs
 }
@@ -253,10 +265,16 @@ func (s *Soak) load() error {
 // describe describes a failed run, with the command that repeats it.
 func (s *Soak) describe(f report.SoakFail) string {
 	if s.Pauses {
-		return fmt.Sprintf("%s, seed %d: %s\n    reproduce:  go run ./labrpc/cmd/lab replay %s %s -seed %d -pauses -package %s -overlay $(go run ./grader overlay -lab %s %s)",
+		return fmt.Sprintf("%s, seed %d: %s\n    reproduce:  go run ./labrpc/cmd/lab replay %s %s -seed %d -pauses "+
+			"-package %s -overlay $(go run ./grader overlay -lab %s %s)",
 			f.Test, f.Seed, f.Text, s.Lab.Dir, f.Test, f.Seed, s.Lab.Hidden(), s.Lab.Dir, s.Where)
 	}
-	again := marks.Repeat{Lab: s.Lab.Dir, Test: f.Test, Shot: marks.Shot{Seed: f.Seed, Race: s.Race, Processors: f.Processors}, Path: s.Where}
+	again := marks.Repeat{
+		Lab:  s.Lab.Dir,
+		Test: f.Test,
+		Shot: marks.Shot{Seed: f.Seed, Race: s.Race, Processors: f.Processors},
+		Path: s.Where,
+	}
 	return fmt.Sprintf("%s, seed %d: %s\n    reproduce:  %s", f.Test, f.Seed, f.Text, again)
 }
 

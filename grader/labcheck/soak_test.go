@@ -19,7 +19,18 @@ import (
 // soakOn runs a soak as a new process would, which has only the stored progress.
 func soakOn(ctx context.Context, s *Soak, p say.Progress) (string, error) {
 	var out strings.Builder
-	next := &Soak{Course: s.Course, Lab: s.Lab, Runs: s.Runs, After: s.After, Race: s.Race, Tests: s.Tests, Jobs: s.Jobs, Dir: s.Dir, Out: &out, Progress: p}
+	next := &Soak{
+		Course:   s.Course,
+		Lab:      s.Lab,
+		Runs:     s.Runs,
+		After:    s.After,
+		Race:     s.Race,
+		Tests:    s.Tests,
+		Jobs:     s.Jobs,
+		Dir:      s.Dir,
+		Out:      &out,
+		Progress: p,
+	}
 	err := next.Run(ctx)
 	return out.String(), err
 }
@@ -40,7 +51,8 @@ func TestSoakGoesOn(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	out, err := soakOn(ctx, s, stopper{stop: cancel})
 	require.ErrorIs(t, err, context.Canceled)
-	require.Equal(t, "lab0-toy, plain: 50 of 180 runs are done, 0 of them failed; the same command continues there\n", out)
+	require.Equal(t, "lab0-toy, plain: 50 of 180 runs are done, 0 of them failed; the same command continues there\n",
+		out)
 
 	const all = "lab0-toy, plain: 180 of 180 runs passed (60 of each of 3 tests)\n"
 	out, err = soakOn(t.Context(), s, say.Silent{})
@@ -51,10 +63,12 @@ func TestSoakGoesOn(t *testing.T) {
 	require.Equal(t, "180 of 180 runs are done\n"+all, out)
 
 	greet := filepath.Join(course.Root, "solutions/lab0-toy/greet.go")
-	require.NoError(t, os.WriteFile(greet, []byte("package toy\n\nfunc Greet(name string) string { return name }\n"), 0o644))
+	wrong := []byte("package toy\n\nfunc Greet(name string) string { return name }\n")
+	require.NoError(t, os.WriteFile(greet, wrong, 0o644))
 	out, err = soakOn(t.Context(), s, say.Silent{})
 	require.ErrorContains(t, err, "lab0-toy: 60 of 180 runs of the reference failed")
-	require.Equal(t, "the code has changed since the last soak, so this one starts again\nlab0-toy, plain: 120 of 180 runs passed (60 of each of 3 tests)\n", out)
+	require.Equal(t, "the code has changed since the last soak, so this one starts again\n"+
+		"lab0-toy, plain: 120 of 180 runs passed (60 of each of 3 tests)\n", out)
 	out, err = soakOn(t.Context(), s, say.Silent{})
 	require.ErrorContains(t, err, "60 of 180 runs of the reference failed", "what failed before counts")
 	require.Contains(t, out, "180 of 180 runs are done")
@@ -64,7 +78,14 @@ func TestSoakGoesOn(t *testing.T) {
 func TestSoakOfAFewTests(t *testing.T) {
 	trialtest.Slow(t)
 	course := trialtest.CopyOfToy(t)
-	s := &Soak{Course: course, Lab: &course.Labs[0], Runs: 20, Jobs: 1, Dir: t.TempDir(), Tests: regexp.MustCompile("^TestGreets")}
+	s := &Soak{
+		Course: course,
+		Lab:    &course.Labs[0],
+		Runs:   20,
+		Jobs:   1,
+		Dir:    t.TempDir(),
+		Tests:  regexp.MustCompile("^TestGreets"),
+	}
 	out, err := soakOn(t.Context(), s, say.Silent{})
 	require.NoError(t, err)
 	require.Equal(t, "lab0-toy, plain: 20 of 20 runs passed (20 of each of 1 tests)\n", out)
@@ -76,7 +97,8 @@ func TestSoakOfAFewTests(t *testing.T) {
 	s.After = 10
 	out, err = soakOn(t.Context(), s, say.Silent{})
 	require.NoError(t, err)
-	require.Equal(t, "lab0-toy, plain: 60 of 60 runs passed (20 of each of 3 tests, after the first 10)\n", out, "other seeds")
+	require.Equal(t, "lab0-toy, plain: 60 of 60 runs passed (20 of each of 3 tests, after the first 10)\n",
+		out, "other seeds")
 }
 
 // listener keeps what is said.
@@ -96,15 +118,29 @@ func TestSoakOfRowsThatDoNotTell(t *testing.T) {
 		race             bool
 		passed, says     string
 	}{
-		{"a panic", "greet.go", "package toy\n\nfunc Greet(name string) string { panic(name) }\n", false,
-			"20 of 30 runs passed", "TestGreets0B, seed 7: Panic: Ada"},
-		{"a race", "counter.go", "package toy\n\ntype Counter struct{ sum int }\n\nfunc NewCounter() *Counter { return &Counter{} }\n\n" +
-			"func (c *Counter) Add(n int) { c.sum += n }\n\nfunc (c *Counter) Value() int { return c.sum }\n", true,
-			"20 of 30 runs passed", "TestCountsForTwo0A, seed 7: DataRace: "},
+		{
+			name:   "a panic",
+			file:   "greet.go",
+			text:   "package toy\n\nfunc Greet(name string) string { panic(name) }\n",
+			race:   false,
+			passed: "20 of 30 runs passed",
+			says:   "TestGreets0B, seed 7: Panic: Ada",
+		},
+		{
+			name: "a race",
+			file: "counter.go",
+			text: "package toy\n\ntype Counter struct{ sum int }\n\n" +
+				"func NewCounter() *Counter { return &Counter{} }\n\n" +
+				"func (c *Counter) Add(n int) { c.sum += n }\n\nfunc (c *Counter) Value() int { return c.sum }\n",
+			race:   true,
+			passed: "20 of 30 runs passed",
+			says:   "TestCountsForTwo0A, seed 7: DataRace: ",
+		},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			course := trialtest.CopyOfToy(t)
-			require.NoError(t, os.WriteFile(filepath.Join(course.Root, "solutions/lab0-toy", tc.file), []byte(tc.text), 0o644))
+			file := filepath.Join(course.Root, "solutions/lab0-toy", tc.file)
+			require.NoError(t, os.WriteFile(file, []byte(tc.text), 0o644))
 			s := &Soak{Course: course, Lab: &course.Labs[0], Runs: 10, Race: tc.race, Jobs: 1, Dir: t.TempDir()}
 			var said strings.Builder
 			out, err := soakOn(t.Context(), s, listener{said: &said})
@@ -134,15 +170,24 @@ func Greet(name string) string {
 func TestSoakOfRunsThatMeetAnother(t *testing.T) {
 	trialtest.Slow(t)
 	course := trialtest.CopyOfToy(t)
-	require.NoError(t, os.WriteFile(filepath.Join(course.Root, "solutions/lab0-toy/greet.go"), []byte(remembersLast), 0o644))
-	s := &Soak{Course: course, Lab: &course.Labs[0], Runs: 10, Jobs: 1, Dir: t.TempDir(), Tests: regexp.MustCompile("^TestGreets")}
+	greet := filepath.Join(course.Root, "solutions/lab0-toy/greet.go")
+	require.NoError(t, os.WriteFile(greet, []byte(remembersLast), 0o644))
+	s := &Soak{
+		Course: course,
+		Lab:    &course.Labs[0],
+		Runs:   10,
+		Jobs:   1,
+		Dir:    t.TempDir(),
+		Tests:  regexp.MustCompile("^TestGreets"),
+	}
 	var said strings.Builder
 	_, err := soakOn(t.Context(), s, listener{said: &said})
 	require.ErrorContains(t, err, "5 of 10 runs of the reference failed")
-	require.Contains(t, said.String(), "TestGreets0B, seed 2: Greets: Greet(Ada) is \"you again\" (after other runs in the same process; alone it passes)")
+	require.Contains(t, said.String(), "TestGreets0B, seed 2: Greets: "+
+		"Greet(Ada) is \"you again\" (after other runs in the same process; alone it passes)")
 }
 
-// A soak makes a run without a verdict again.
+// A soak repeats a run that has no verdict.
 func TestSoakOfUndecidedRuns(t *testing.T) {
 	trialtest.Slow(t)
 	for _, tc := range []struct{ test, passed string }{
@@ -152,7 +197,8 @@ func TestSoakOfUndecidedRuns(t *testing.T) {
 		course := trialtest.CopyOfToy(t)
 		lab := markstest.Only(course.Labs[0], tc.test)
 		var said strings.Builder
-		out, err := soakOn(t.Context(), &Soak{Course: course, Lab: lab, Runs: 2, Jobs: 1, Dir: t.TempDir()}, listener{said: &said})
+		soak := &Soak{Course: course, Lab: lab, Runs: 2, Jobs: 1, Dir: t.TempDir()}
+		out, err := soakOn(t.Context(), soak, listener{said: &said})
 		require.Contains(t, out, tc.passed)
 		require.Equal(t, tc.test == "TestCannotTell", err != nil)
 	}
@@ -161,7 +207,8 @@ func TestSoakOfUndecidedRuns(t *testing.T) {
 // A soak uses the references of both labs.
 func TestSoakOfASet(t *testing.T) {
 	course := trialtest.Toy(t)
-	out, err := soakOn(t.Context(), &Soak{Course: course, Lab: &course.Labs[1], Runs: 3, Jobs: 1, Dir: t.TempDir()}, say.Silent{})
+	soak := &Soak{Course: course, Lab: &course.Labs[1], Runs: 3, Jobs: 1, Dir: t.TempDir()}
+	out, err := soakOn(t.Context(), soak, say.Silent{})
 	require.NoError(t, err)
 	require.Equal(t, "lab1-till, plain: 6 of 6 runs passed (3 of each of 2 tests)\n", out)
 }

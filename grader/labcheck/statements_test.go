@@ -20,7 +20,8 @@ func addSwitches(t *testing.T, course *trial.Course) {
 	const from, to = "../../labrpc/switches", "distlabs/labrpc/switches"
 	require.NoError(t, os.CopyFS(course.Path(to), os.DirFS(from)))
 	require.NoError(t, os.WriteFile(course.Path("distlabs/go.mod"), []byte("module distlabs\n\ngo 1.26\n"), 0o644))
-	mod := trialtest.ReadText(t, course.Path("go.mod")) + "\nrequire distlabs v0.0.0\n\nreplace distlabs => ./distlabs\n"
+	mod := trialtest.ReadText(t, course.Path("go.mod")) +
+		"\nrequire distlabs v0.0.0\n\nreplace distlabs => ./distlabs\n"
 	require.NoError(t, os.WriteFile(course.Path("go.mod"), []byte(mod), 0o644))
 }
 
@@ -32,7 +33,8 @@ func TestStatements(t *testing.T) {
 	addSwitches(t, course)
 	lab := course.Labs[0].Plain()
 	counter := filepath.Join(course.Path(lab.Solution()), "counter.go")
-	text := strings.Replace(trialtest.ReadText(t, counter), "\tc.sum += n", "\tif n < 0 {\n\t\tn = 0\n\t}\n\tc.sum += n", 1)
+	text := strings.Replace(trialtest.ReadText(t, counter), "\tc.sum += n",
+		"\tif n < 0 {\n\t\tn = 0\n\t}\n\tc.sum += n", 1)
 	require.NoError(t, os.WriteFile(counter, []byte(text), 0o644))
 	var mistakes string
 	survey := func(changes int) (int, string) {
@@ -41,8 +43,21 @@ func TestStatements(t *testing.T) {
 		reasons, err := ReadReasons(course, lab)
 		require.NoError(t, err)
 		var out strings.Builder
-		s := &Survey{Course: course, Lab: lab, Files: files, Plan: marks.Plan{Runs: 2, Salt: "test", All: true}, Jobs: 2, Only: regexp.MustCompile("Counter.Add"), Changes: changes, Mistakes: mistakes,
-			Reasons: reasons, Verbose: true, Scratch: t.TempDir(), Out: &out, Progress: say.Silent{}}
+		s := &Survey{
+			Course:   course,
+			Lab:      lab,
+			Files:    files,
+			Plan:     marks.Plan{Runs: 2, Salt: "test", All: true},
+			Jobs:     2,
+			Only:     regexp.MustCompile("Counter.Add"),
+			Changes:  changes,
+			Mistakes: mistakes,
+			Reasons:  reasons,
+			Verbose:  true,
+			Scratch:  t.TempDir(),
+			Out:      &out,
+			Progress: say.Silent{},
+		}
 		unexplained, err := s.Run(t.Context())
 		require.NoError(t, err, out.String())
 		return unexplained, out.String()
@@ -69,7 +84,8 @@ func TestStatements(t *testing.T) {
 	for name, program := range map[string]string{
 		"1": strings.Replace(text, "n < 0", "n <= 0", 1),
 		"2": strings.Replace(text, "c.sum += n", "c.sum++", 1),
-		"3": strings.Replace(text, "c.sum += n", "c.add()", 1) + "\nfunc (c *Counter) add() { c.sum++ }\n", // cannot share a binary
+		// This one cannot share a binary.
+		"3": strings.Replace(text, "c.sum += n", "c.add()", 1) + "\nfunc (c *Counter) add() { c.sum++ }\n",
 	} {
 		write(name, program)
 	}
@@ -79,7 +95,9 @@ func TestStatements(t *testing.T) {
 	require.Contains(t, out, "3 programs; tests fail for 2,")
 	mistakes = t.TempDir()
 	for name, path := range map[string]string{"1": "math/rand", "2": "math/rand/v2"} { // they do not compile together
-		write(name, strings.NewReplacer(`import "sync"`, `import ("sync"; "`+path+`")`, "c.sum += n", "c.sum += rand.Int()").Replace(text))
+		random := strings.NewReplacer(`import "sync"`, `import ("sync"; "`+path+`")`,
+			"c.sum += n", "c.sum += rand.Int()")
+		write(name, random.Replace(text))
 	}
 	_, out = survey(0)
 	require.Contains(t, out, "2 programs; tests fail for 2,")

@@ -26,8 +26,8 @@ import (
 	"distlabs/labrpc/source"
 )
 
-// A Survey makes one small mistake at a time in a correct solution, and runs the hidden suite until a test fails. If none
-// does, a test is missing, or the program is still correct.
+// A Survey makes one small mistake at a time in a correct solution, and runs the hidden suite until a test fails.
+// If none does, a test is missing, or the program is still correct.
 type Survey struct {
 	Course   *trial.Course
 	Lab      *marks.Lab
@@ -37,7 +37,7 @@ type Survey struct {
 	Only     *regexp.Regexp
 	Changes  int    // draw so many of the changes of package change; if it is 0, leave out each statement
 	Seed     uint64 // of the draw
-	Mistakes string // a folder with programs that have a mistake each; if it is not "", they replace those of the survey
+	Mistakes string // if not "", a folder of programs with one mistake each, which replace those of the survey
 	Foreign  bool   // the solution may fail some tests, which are then left out
 	Reasons  []Reason
 	Verbose  bool
@@ -63,13 +63,17 @@ type mistake struct {
 // Run prints the mistakes that no test finds, and returns how many of them have no reason.
 func (s *Survey) Run(ctx context.Context) (unexplained int, err error) {
 	begin := time.Now()
-	s.slots, s.kills = trial.NewSlots(s.Jobs), make(map[string]int)
-	kind, mistakes := "statements and conditions", s.withoutStatements
+	s.slots = trial.NewSlots(s.Jobs)
+	s.kills = make(map[string]int)
+	kind := "statements and conditions"
+	mistakes := s.withoutStatements
 	if s.Changes > 0 {
-		kind, mistakes = "changes", s.changed
+		kind = "changes"
+		mistakes = s.changed
 	}
 	if s.Mistakes != "" {
-		kind, mistakes = "programs", s.written
+		kind = "programs"
+		mistakes = s.written
 	}
 	correct, all, err := mistakes(ctx)
 	if err != nil {
@@ -90,7 +94,8 @@ func (s *Survey) Run(ctx context.Context) (unexplained int, err error) {
 		s.faulty = append(s.faulty, failure.Test)
 	}
 	clear(s.kills)
-	total, found, explained := len(all), 0, 0
+	total := len(all)
+	found, explained := 0, 0
 	hasReason := func(m mistake) bool { return slices.ContainsFunc(s.Reasons, m.explained) }
 	if s.Changes > 0 { // a reason holds for all changes of a statement, also for those that a test finds
 		all = slices.DeleteFunc(all, hasReason)
@@ -149,9 +154,14 @@ func (s *Survey) withoutStatements(ctx context.Context) (*trial.Suite, []mistake
 	}
 	var all []mistake
 	for _, st := range matching(program, s.Only) {
-		all = append(all, mistake{st.String(), st.Function, func(r Reason) bool { return r.explains(st) }, func(dir string) *trial.Suite {
-			return suite.With(leaveout.Variable, fmt.Sprint(st.Number), dir)
-		}})
+		all = append(all, mistake{
+			text:      st.String(),
+			function:  st.Function,
+			explained: func(r Reason) bool { return r.explains(st) },
+			suite: func(dir string) *trial.Suite {
+				return suite.With(leaveout.Variable, fmt.Sprint(st.Number), dir)
+			},
+		})
 	}
 	return suite.With(leaveout.Variable, "0", filepath.Join(s.Scratch, "0")), all, nil
 }
@@ -162,7 +172,9 @@ func (s *Survey) changed(ctx context.Context) (*trial.Suite, []mistake, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	changes = slices.DeleteFunc(changes, func(c change.Change) bool { return !s.Only.MatchString(c.String() + " " + c.Function) })
+	changes = slices.DeleteFunc(changes, func(c change.Change) bool {
+		return !s.Only.MatchString(c.String() + " " + c.Function)
+	})
 	changes = program.Draw(changes, s.Changes, s.Seed)
 	solutions := make(map[string]map[string][]byte)
 	for i, c := range changes {
@@ -181,9 +193,14 @@ func (s *Survey) changed(ctx context.Context) (*trial.Suite, []mistake, error) {
 		if !slices.Contains(names, name) { // its function has a label
 			continue
 		}
-		all = append(all, mistake{c.String(), c.Function, func(r Reason) bool { return r.explainsChange(c) }, func(dir string) *trial.Suite {
-			return shared.Solution(name, dir)
-		}})
+		all = append(all, mistake{
+			text:      c.String(),
+			function:  c.Function,
+			explained: func(r Reason) bool { return r.explainsChange(c) },
+			suite: func(dir string) *trial.Suite {
+				return shared.Solution(name, dir)
+			},
+		})
 	}
 	return shared.Solution("none", filepath.Join(s.Scratch, "none")), all, nil
 }
@@ -226,14 +243,20 @@ func (s *Survey) written(ctx context.Context) (*trial.Suite, []mistake, error) {
 			}
 			with = func(string) *trial.Suite { return alone }
 		}
-		all = append(all, mistake{name, "this program", func(Reason) bool { return false }, with})
+		all = append(all, mistake{
+			text:      name,
+			function:  "this program",
+			explained: func(Reason) bool { return false },
+			suite:     with,
+		})
 	}
 	return shared.Solution("none", filepath.Join(s.Scratch, "none")), all, nil
 }
 
 // share builds the solution together with all programs that can share its binary, and returns the names of these.
 func (s *Survey) share(ctx context.Context, programs map[string]map[string][]byte) (*trial.Suite, []string, error) {
-	shared, names, err := s.Course.BuildShared(s.Lab, s.Files, programs, s.Lab.Hidden(), filepath.Join(s.Scratch, "build"))
+	dir := filepath.Join(s.Scratch, "build")
+	shared, names, err := s.Course.BuildShared(s.Lab, s.Files, programs, s.Lab.Hidden(), dir)
 	if err == nil {
 		_, err = shared.Binary(ctx, false)
 	}
@@ -242,7 +265,9 @@ func (s *Survey) share(ctx context.Context, programs map[string]map[string][]byt
 
 // matching returns the statements whose place, text or function match.
 func matching(program *why.Program, only *regexp.Regexp) []leaveout.Statement {
-	return slices.DeleteFunc(slices.Clone(program.Statements), func(st leaveout.Statement) bool { return !only.MatchString(st.String() + " " + st.Function) })
+	return slices.DeleteFunc(slices.Clone(program.Statements), func(st leaveout.Statement) bool {
+		return !only.MatchString(st.String() + " " + st.Function)
+	})
 }
 
 // withSwitches adds a switch to each statement of the lab's own files in a solution.
@@ -264,7 +289,8 @@ func withSwitches(solution map[string][]byte) (*why.Program, map[string][]byte, 
 }
 
 // buildSwitched builds the hidden suite, which includes the public tests, with the files of withSwitches.
-func buildSwitched(ctx context.Context, course *trial.Course, lab *marks.Lab, files map[string][]byte, dir string) (*trial.Suite, error) {
+func buildSwitched(ctx context.Context, course *trial.Course, lab *marks.Lab,
+	files map[string][]byte, dir string) (*trial.Suite, error) {
 	sub, err := course.Complete("a solution with switches", files, lab)
 	if err != nil {
 		return nil, err
@@ -313,7 +339,9 @@ func (s *Survey) fails(ctx context.Context, suite *trial.Suite) (failure *marks.
 func (s *Survey) ordered() []marks.Test {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	tests := slices.DeleteFunc(slices.Collect(s.Lab.Tests()), func(t marks.Test) bool { return slices.Contains(s.faulty, t.Name) })
+	tests := slices.DeleteFunc(slices.Collect(s.Lab.Tests()), func(t marks.Test) bool {
+		return slices.Contains(s.faulty, t.Name)
+	})
 	slices.SortStableFunc(tests, func(a, b marks.Test) int { return cmp.Compare(s.kills[b.Name], s.kills[a.Name]) })
 	return tests
 }

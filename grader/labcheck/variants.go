@@ -46,8 +46,11 @@ type Variant struct {
 
 // goesWith reports whether two alternatives, nil for the reference's, can be combined.
 func (v *Variant) goesWith(other *Variant) bool {
-	return v == nil || other == nil || v.Choice != other.Choice &&
-		!slices.Contains(v.NotWith, other.Name) && !slices.Contains(other.NotWith, v.Name)
+	if v == nil || other == nil {
+		return true
+	}
+	excluded := slices.Contains(v.NotWith, other.Name) || slices.Contains(other.NotWith, v.Name)
+	return v.Choice != other.Choice && !excluded
 }
 
 // A Variety has the variants of a lab, and the reference.
@@ -75,7 +78,12 @@ func readVariants(c *trial.Course, lab *marks.Lab) (*Variety, error) {
 		if err := addOn(c, lab, r); err != nil {
 			return nil, fmt.Errorf("%s: on: %w", r.Name, err)
 		}
-		v.all = append(v.all, &Variant{Recipe: r, Choice: r.Head["choice"], NotWith: r.List("not-with"), Parts: r.List("parts")})
+		v.all = append(v.all, &Variant{
+			Recipe:  r,
+			Choice:  r.Head["choice"],
+			NotWith: r.List("not-with"),
+			Parts:   r.List("parts"),
+		})
 	}
 	for _, variant := range v.all {
 		if _, err := wholeLab(c, lab).Only(variant.Parts); err != nil {
@@ -185,7 +193,8 @@ func (v *Variety) combinations(all [][]*Variant) ([]Combination, error) {
 	var errs error
 	for _, variants := range all {
 		c, err := v.combination(variants...)
-		made, errs = append(made, c), errors.Join(errs, err)
+		made = append(made, c)
+		errs = errors.Join(errs, err)
 	}
 	return made, errs
 }
@@ -281,7 +290,8 @@ func (k *Check) solutionsPass(ctx context.Context, lab *marks.Lab, combinations 
 	}
 	k.printf("variants: %d of %d pass\n", len(combinations)-wrong, len(combinations))
 	if wrong > 0 {
-		return fmt.Errorf("%s: the hidden suite fails %d of %d variants, which are correct", k.Lab.Dir, wrong, len(combinations))
+		return fmt.Errorf("%s: the hidden suite fails %d of %d variants, which are correct",
+			k.Lab.Dir, wrong, len(combinations))
 	}
 	return nil
 }

@@ -17,12 +17,24 @@ func TestRead(t *testing.T) {
 		want  Limits
 	}{
 		{"no control groups", nil, Limits{}},
-		{"a container, version 2", map[string]string{
-			"proc/self/cgroup": "0::/\n", "sys/fs/cgroup/memory.max": "805306368\n", "sys/fs/cgroup/cpu.max": "50000 100000\n",
-		}, Limits{0.5, 768 << 20}},
-		{"no limits, version 2", map[string]string{
-			"proc/self/cgroup": "0::/user.slice\n", "sys/fs/cgroup/user.slice/memory.max": "max\n", "sys/fs/cgroup/user.slice/cpu.max": "max 100000\n",
-		}, Limits{}},
+		{
+			name: "a container, version 2",
+			files: map[string]string{
+				"proc/self/cgroup":         "0::/\n",
+				"sys/fs/cgroup/memory.max": "805306368\n",
+				"sys/fs/cgroup/cpu.max":    "50000 100000\n",
+			},
+			want: Limits{0.5, 768 << 20},
+		},
+		{
+			name: "no limits, version 2",
+			files: map[string]string{
+				"proc/self/cgroup":                    "0::/user.slice\n",
+				"sys/fs/cgroup/user.slice/memory.max": "max\n",
+				"sys/fs/cgroup/user.slice/cpu.max":    "max 100000\n",
+			},
+			want: Limits{},
+		},
 		{"a group above has less", map[string]string{
 			"proc/self/cgroup":                    "0::/job/step\n",
 			"sys/fs/cgroup/job/step/memory.max":   "max\n",
@@ -32,23 +44,36 @@ func TestRead(t *testing.T) {
 			"sys/fs/cgroup/job/other/memory.max":  "1\n",
 			"sys/fs/cgroup/memory/no/controllers": "",
 		}, Limits{3, 4 << 30}},
-		{"a container, version 1: its group is the top", map[string]string{
-			"proc/self/cgroup":                            "7:memory:/docker/1f0c\n3:cpu,cpuacct:/docker/1f0c\n1:name=systemd:/docker/1f0c\n0::/\n",
-			"sys/fs/cgroup/memory/memory.limit_in_bytes":  "805306368\n",
-			"sys/fs/cgroup/cpu/cpu.cfs_quota_us":          "150000\n",
-			"sys/fs/cgroup/cpu/cpu.cfs_period_us":         "100000\n",
-			"sys/fs/cgroup/cpuacct/cpuacct.usage":         "1\n",
-			"sys/fs/cgroup/systemd/notify_on_release":     "0\n",
-			"sys/fs/cgroup/unified/cgroup.controllers":    "\n",
-			"sys/fs/cgroup/memory/a/b/limit_of_somebodys": "1\n",
-		}, Limits{1.5, 768 << 20}},
+		{
+			name: "a container, version 1: its group is the top",
+			files: map[string]string{
+				"proc/self/cgroup": "7:memory:/docker/1f0c\n3:cpu,cpuacct:/docker/1f0c\n" +
+					"1:name=systemd:/docker/1f0c\n0::/\n",
+				"sys/fs/cgroup/memory/memory.limit_in_bytes":  "805306368\n",
+				"sys/fs/cgroup/cpu/cpu.cfs_quota_us":          "150000\n",
+				"sys/fs/cgroup/cpu/cpu.cfs_period_us":         "100000\n",
+				"sys/fs/cgroup/cpuacct/cpuacct.usage":         "1\n",
+				"sys/fs/cgroup/systemd/notify_on_release":     "0\n",
+				"sys/fs/cgroup/unified/cgroup.controllers":    "\n",
+				"sys/fs/cgroup/memory/a/b/limit_of_somebodys": "1\n",
+			},
+			want: Limits{1.5, 768 << 20},
+		},
 		{"no limits, version 1", map[string]string{
 			"proc/self/cgroup":                           "4:memory:/\n1:cpu:/\n",
 			"sys/fs/cgroup/memory/memory.limit_in_bytes": none,
 			"sys/fs/cgroup/cpu/cpu.cfs_quota_us":         "-1\n",
 			"sys/fs/cgroup/cpu/cpu.cfs_period_us":        "100000\n",
 		}, Limits{}},
-		{"nonsense", map[string]string{"proc/self/cgroup": "x\n0::/../..\n", "sys/fs/cgroup/memory.max": "many\n", "sys/fs/cgroup/cpu.max": "1\n"}, Limits{}},
+		{
+			name: "nonsense",
+			files: map[string]string{
+				"proc/self/cgroup":         "x\n0::/../..\n",
+				"sys/fs/cgroup/memory.max": "many\n",
+				"sys/fs/cgroup/cpu.max":    "1\n",
+			},
+			want: Limits{},
+		},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			root := t.TempDir()

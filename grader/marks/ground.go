@@ -9,7 +9,7 @@ type Ground string
 const (
 	Own       Ground = "own"       // the student's own Raft
 	Reference Ground = "reference" // the reference Raft
-	Better    Ground = "better"    // only in the table of labs: the result with more points counts, or Own if they are equal
+	Better    Ground = "better"    // only in labs.go: the result with more points counts, or Own if they are equal
 )
 
 // Says describes which of two results counts.

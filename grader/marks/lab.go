@@ -123,7 +123,9 @@ func (l *Lab) Only(parts []string) (*Lab, error) {
 	for _, p := range l.Parts {
 		names = append(names, p.Name)
 		if slices.Contains(parts, p.Name) {
-			p.Needs = slices.DeleteFunc(slices.Clone(p.Needs), func(need string) bool { return !slices.Contains(parts, need) })
+			p.Needs = slices.DeleteFunc(slices.Clone(p.Needs), func(need string) bool {
+				return !slices.Contains(parts, need)
+			})
 			some.Parts = append(some.Parts, p)
 		}
 	}
@@ -154,8 +156,8 @@ func (l *Lab) As(g *Grade) *Lab {
 	return &was
 }
 
-// Of returns the lab with the parts and tests of a result, so that an old report can be written again although the table
-// has changed.
+// Of returns the lab with the parts and tests of a result, so that an old report can be written again although the
+// table has changed.
 func (l *Lab) Of(g *Grade) *Lab {
 	was := *l
 	was.Parts = nil

@@ -23,7 +23,8 @@ func TestBonus(t *testing.T) {
 	grade.BeLate(&Lateness{Cost: 9})
 	require.Equal(t, []int{2, 0, 2}, []int{grade.Points, grade.Regular(), grade.Bonus()})
 	stub := []Outcome{{Verdict: Fail, Failures: []Failure{{Cause: CauseViolation, Rule: "Greets"}}}}
-	grade = Score(lab, &handin.Submission{}, Plan{Runs: 1}, nil, Results{"TestX0A": passed, "TestY0A": passed, "TestZ0B": stub}, nil)
+	results := Results{"TestX0A": passed, "TestY0A": passed, "TestZ0B": stub}
+	grade = Score(lab, &handin.Submission{}, Plan{Runs: 1}, nil, results, nil)
 	require.True(t, grade.Complete() && !grade.Full())
 	require.Equal(t, Pass, grade.Verdict())
 	require.Empty(t, grade.Causes(), "the student left the part out")
@@ -33,7 +34,11 @@ func TestBonus(t *testing.T) {
 	grade = Score(alone, &handin.Submission{}, Plan{Runs: 1}, nil, Results{"TestZ0B": stub}, nil)
 	require.Equal(t, Fail, grade.Verdict(), "nothing else was graded")
 	require.NotEmpty(t, grade.Found())
-	grade = Score(lab, &handin.Submission{}, Plan{Runs: 1}, nil, Results{"TestX0A": passed, "TestY0A": passed, "TestZ0B": passed}, nil)
+	grade = Score(lab, &handin.Submission{}, Plan{Runs: 1}, nil, Results{
+		"TestX0A": passed,
+		"TestY0A": passed,
+		"TestZ0B": passed,
+	}, nil)
 	require.Equal(t, 13, grade.Points)
 	require.True(t, grade.Full())
 }
@@ -58,7 +63,10 @@ func TestSomePartsOfALab(t *testing.T) {
 
 // A report keeps its maximum if other parts become bonus parts later.
 func TestLabAsItWasGraded(t *testing.T) {
-	before := &Lab{Parts: []Part{{Name: "0A", Tests: []Test{{Name: "TestX0A", Points: 8}}}, {Name: "0B", Tests: []Test{{Name: "TestZ0B", Points: 3}}}}}
+	before := &Lab{Parts: []Part{
+		{Name: "0A", Tests: []Test{{Name: "TestX0A", Points: 8}}},
+		{Name: "0B", Tests: []Test{{Name: "TestZ0B", Points: 3}}},
+	}}
 	now := &Lab{Parts: slices.Clone(before.Parts)}
 	now.Parts[1].Bonus = true
 	passed := []Outcome{{Verdict: Pass}}
@@ -75,7 +83,14 @@ func TestLabAsItWasGraded(t *testing.T) {
 // those that count.
 func TestNeedsReference(t *testing.T) {
 	grade := func(regular, bonus int) *Grade {
-		return &Grade{Points: regular + bonus, Max: 5, Parts: []PartScore{{Name: "0A", Points: regular, Max: 5}, {Name: "0B", Bonus: true, Points: bonus, Max: 3}}}
+		return &Grade{
+			Points: regular + bonus,
+			Max:    5,
+			Parts: []PartScore{
+				{Name: "0A", Points: regular, Max: 5},
+				{Name: "0B", Bonus: true, Points: bonus, Max: 3},
+			},
+		}
 	}
 	onlyBonus := &Grade{Parts: []PartScore{{Name: "0B", Bonus: true, Points: 1, Max: 3}}}
 	for _, tc := range []struct {

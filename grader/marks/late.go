@@ -68,7 +68,8 @@ func (l Late) String() string {
 		s += fmt.Sprintf(", of the %d points of the lab, rounded down", l.PercentOf)
 	}
 	if l.whole > 0 {
-		s += fmt.Sprintf(", of the %d points of the whole lab, and the same share, rounded down, of the %d points that are graded here", l.whole, l.graded)
+		s += fmt.Sprintf(", of the %d points of the whole lab, and the same share, rounded down, "+
+			"of the %d points that are graded here", l.whole, l.graded)
 	}
 	if l.Grace > 0 {
 		s += fmt.Sprintf("; up to %s late is on time", say.Length(l.Grace))
@@ -113,14 +114,17 @@ func (l Late) Lateness(h handin.HandIn) *Lateness {
 	case by <= 0:
 		n.Says = fmt.Sprintf("Submitted on %s, on time (%s).", say.Time(h.At), say.Time(h.Deadline))
 	case by <= l.Grace:
-		n.Says = fmt.Sprintf("Submitted on %s, %s after %s, which is still on time.", say.Time(h.At), say.Length(by), say.Time(h.Deadline))
+		n.Says = fmt.Sprintf("Submitted on %s, %s after %s, which is still on time.",
+			say.Time(h.At), say.Length(by), say.Time(h.Deadline))
 	case h.Unsure != "" && !h.Earliest.After(h.Deadline.Add(l.Grace)):
 		n.HandedIn = ""
 		n.Says = fmt.Sprintf("The deadline was %s. It is not certain whether the submission was on time.",
 			say.Time(h.Deadline))
 	default:
-		n.Late, n.Cost = true, l.costs(h.DaysLate())
-		n.Says = fmt.Sprintf("Submitted on %s, %s late (%s). %s", say.Time(h.At), say.Length(by), say.Time(h.Deadline), l)
+		n.Late = true
+		n.Cost = l.costs(h.DaysLate())
+		n.Says = fmt.Sprintf("Submitted on %s, %s late (%s). %s",
+			say.Time(h.At), say.Length(by), say.Time(h.Deadline), l)
 	}
 	return &n
 }

@@ -13,7 +13,7 @@ import (
 type Plan struct {
 	Runs int
 	Salt string // the seeds depend on it
-	All  bool   // also make runs that cannot change the points
+	All  bool   // also execute runs that cannot change the points
 
 	Enough func(Outcome) bool // if not nil: a test is not run again after a run for which it returns true
 }
@@ -38,7 +38,8 @@ func (p Plan) Shot(lab *Lab, test Test, run int) Shot {
 	runs := p.RunsOf(test)
 	shot := Shot{Seed: seedOf(p.Salt, lab.Dir, test.Name, run), Processors: 1}
 	if lab.Mix.isRace(run, runs) {
-		shot.Race, shot.Processors = true, 2
+		shot.Race = true
+		shot.Processors = 2
 		shot.RealTime = test.RealTime && run > 0 && run == runs-1
 	}
 	return shot
@@ -63,7 +64,10 @@ type Run struct {
 
 // joins reports whether two runs can share a process.
 func (r Run) joins(other Run) bool {
-	return !r.Alone && !other.Alone && r.Race == other.Race && (r.Lost == nil) == (other.Lost == nil)
+	if r.Alone || other.Alone {
+		return false
+	}
+	return r.Race == other.Race && (r.Lost == nil) == (other.Lost == nil)
 }
 
 // HasLostBy reports whether the run's test has lost its points by each of some failures. A data race
@@ -163,7 +167,9 @@ func (p Plan) Due(tests []Test, first, end int, made Made) map[string][]int {
 // earn points. So has the first run of a test after another test has stalled: it takes seconds to
 // find a loop, and all tests may have the same one.
 func (p Plan) Row(lab *Lab, tests []Test, first, end int, made Made) (runs []Run) {
-	due, lost, stalls := p.Due(tests, first, end, made), make(map[string][]Failure), false
+	due := p.Due(tests, first, end, made)
+	lost := make(map[string][]Failure)
+	stalls := false
 	for _, test := range tests {
 		lost[test.Name] = p.lost(test, made[test.Name])
 		stalls = stalls || stalled(made[test.Name])
@@ -179,7 +185,9 @@ func (p Plan) Row(lab *Lab, tests []Test, first, end int, made Made) (runs []Run
 				r.Lost = races(test, made[test.Name])
 			}
 			fails := failed(made[test.Name])
-			r.Alone = test.Plain || r.RealTime || r.Lost == nil && fails || number == 0 && stalls
+			canStillEarn := r.Lost == nil && fails
+			mayStall := number == 0 && stalls
+			r.Alone = test.Plain || r.RealTime || canStillEarn || mayStall
 			if r.Race && !fails {
 				later = append(later, r)
 			} else {

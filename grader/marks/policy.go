@@ -55,8 +55,14 @@ func (p Policy) String() string {
 func (p Policy) settled(test Test, planned int, outcomes []Outcome) bool {
 	failed, explained := false, false
 	for _, o := range outcomes {
-		failed = failed || o.Verdict == Fail
-		explained = explained || o.Race || o.Verdict == Fail && (o.Main().Cause == CauseViolation || hopelessCause(o.Main().Cause))
+		if o.Race {
+			explained = true
+		}
+		if o.Verdict == Fail {
+			failed = true
+			cause := o.Main().Cause
+			explained = explained || cause == CauseViolation || hopelessCause(cause)
+		}
 	}
 	return failed && explained && p.decided(test, planned, outcomes, true)
 }

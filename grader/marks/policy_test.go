@@ -127,7 +127,8 @@ func TestSettledTestsAreNotRunOn(t *testing.T) {
 		{Threshold(60), "ffFpppPpfp", 10},
 		{Proportional, "ffFfffFfff", 10},
 	} {
-		test, plan := Test{Name: "TestX", Points: 10, Policy: tc.policy}, Plan{Runs: 10}
+		test := Test{Name: "TestX", Points: 10, Policy: tc.policy}
+		plan := Plan{Runs: 10}
 		all := runsThat(tc.runs)
 		made := 1
 		for made < 10 && !plan.Over(test, all[:made]) {
@@ -152,7 +153,8 @@ func TestBoundIsExact(t *testing.T) {
 	require.Zero(t, Surely(0, 20))
 	for _, n := range []int{1, 4, 20} {
 		for k := 1; k <= n; k++ {
-			p, chance := Surely(k, n), 0.0
+			p := Surely(k, n)
+			chance := 0.0
 			for i := k; i <= n; i++ {
 				chance += choose(n, i) * math.Pow(p, float64(i)) * math.Pow(1-p, float64(n-i))
 			}

@@ -13,7 +13,10 @@ import (
 // racyLab returns a lab with a part of 25 points, where data races cost some percent.
 func racyLab(percent int) *Lab {
 	return &Lab{RaceCost: percent, Parts: []Part{
-		{Name: "0A", Tests: []Test{{Name: "TestA", Points: 2}, {Name: "TestB", Points: 3}, {Name: "TestC", Points: 20}}},
+		{
+			Name:  "0A",
+			Tests: []Test{{Name: "TestA", Points: 2}, {Name: "TestB", Points: 3}, {Name: "TestC", Points: 20}},
+		},
 		{Name: "0B", Needs: []string{"0A"}, Tests: []Test{{Name: "TestD", Points: 4}}},
 	}}
 }
@@ -38,16 +41,45 @@ func TestWhatDataRacesCost(t *testing.T) {
 		today   int // without the setting
 		says    string
 	}{
-		{"pP", "pP", "pP", 25, 25, ""},
-		{"pD", "pD", "pD", 20, 0, "Part 0A loses 5 of its 25 points because of data races: 20 %, once, although 3 tests report them."},
-		{"pP", "pP", "pD", 20, 5, "Part 0A loses 5 of its 25 points because of data races: 20 %, although the test that reports them has more points."},
-		{"pD", "pP", "pP", 23, 23, "Part 0A loses 2 of its 25 points because of data races: those of the test that reports them."},
-		{"pD", "pD", "pP", 20, 20, "Part 0A loses 5 of its 25 points because of data races: those of the 2 tests that report them."},
-		{"DD", "DD", "DD", 20, 0, "20 %"}, // all runs are under the race detector
-		{"fD", "pD", "pD", 18, 0, "2 tests report them"},
-		{"fD", "fD", "fD", 0, 0, ""},
-		{"pE", "pD", "pD", 18, 0, "2 tests report them"},
-		{"bD", "pD", "pD", 18, 0, "2 tests report them"},
+		{a: "pP", b: "pP", c: "pP", points: 25, today: 25, says: ""},
+		{
+			a:      "pD",
+			b:      "pD",
+			c:      "pD",
+			points: 20,
+			today:  0,
+			says:   "Part 0A loses 5 of its 25 points because of data races: 20 %, once, although 3 tests report them.",
+		},
+		{
+			a:      "pP",
+			b:      "pP",
+			c:      "pD",
+			points: 20,
+			today:  5,
+			says: "Part 0A loses 5 of its 25 points because of data races: " +
+				"20 %, although the test that reports them has more points.",
+		},
+		{
+			a:      "pD",
+			b:      "pP",
+			c:      "pP",
+			points: 23,
+			today:  23,
+			says:   "Part 0A loses 2 of its 25 points because of data races: those of the test that reports them.",
+		},
+		{
+			a:      "pD",
+			b:      "pD",
+			c:      "pP",
+			points: 20,
+			today:  20,
+			says:   "Part 0A loses 5 of its 25 points because of data races: those of the 2 tests that report them.",
+		},
+		{a: "DD", b: "DD", c: "DD", points: 20, today: 0, says: "20 %"}, // all runs are under the race detector
+		{a: "fD", b: "pD", c: "pD", points: 18, today: 0, says: "2 tests report them"},
+		{a: "fD", b: "fD", c: "fD", points: 0, today: 0, says: ""},
+		{a: "pE", b: "pD", c: "pD", points: 18, today: 0, says: "2 tests report them"},
+		{a: "bD", b: "pD", c: "pD", points: 18, today: 0, says: "2 tests report them"},
 	} {
 		when := fmt.Sprint(tc)
 		g := graded(racyLab(20), tc.a, tc.b, tc.c)
@@ -86,7 +118,8 @@ func TestBetterProgramsEarnNoLess(t *testing.T) {
 			for i := range s {
 				if at := strings.IndexByte(order, s[i]); at < 2 {
 					better := s[:i] + order[at+1:at+2] + s[i+1:]
-					require.GreaterOrEqual(t, points(lab, better), has, "%d %%: %s is better than %s", percent, better, s)
+					require.GreaterOrEqual(t, points(lab, better), has, "%d %%: %s is better than %s",
+						percent, better, s)
 				}
 			}
 		}
@@ -107,7 +140,11 @@ func TestDataRacesDoNotStopTheNextPart(t *testing.T) {
 func TestRunsAreCounted(t *testing.T) {
 	note := Note{Rule: "LeakedGoroutines"}
 	o := Outcome{Notes: []Note{note, note}}
-	for _, f := range []Failure{{Cause: CauseViolation, Rule: "A"}, {Cause: CauseViolation, Rule: "A"}, {Cause: CausePanic, Rule: "Panic"}} {
+	for _, f := range []Failure{
+		{Cause: CauseViolation, Rule: "A"},
+		{Cause: CauseViolation, Rule: "A"},
+		{Cause: CausePanic, Rule: "Panic"},
+	} {
 		o.Fail(f)
 	}
 	ts := ScoreTest(Test{Name: "TestX", Points: 1}, Plan{Runs: 3}, []Outcome{o}, nil)
@@ -122,7 +159,8 @@ func TestRunsAreCounted(t *testing.T) {
 // do not wait for each other.
 func TestRowsAfterADataRace(t *testing.T) {
 	lab := &Lab{Dir: "lab0-toy", Mix: Mix{Race: 1, Of: 2}}
-	tests, plan := []Test{{Name: "TestX", Points: 1}, {Name: "TestY", Points: 1}}, Plan{Runs: 8, Salt: "x"}
+	tests := []Test{{Name: "TestX", Points: 1}, {Name: "TestY", Points: 1}}
+	plan := Plan{Runs: 8, Salt: "x"}
 	made := Made{"TestX": {}, "TestY": {}}
 	for i, o := range runsThat("pDp") {
 		made["TestX"][i], made["TestY"][i] = o, o

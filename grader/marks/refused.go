@@ -58,14 +58,16 @@ func RefusedIn(leftOut []handin.LeftOut) (all []Refused) {
 		}
 		r := Refused{Path: l.Path, Cause: CauseLint}
 		if needs, ok := strings.CutPrefix(why, notCompiled); ok {
-			r.Cause, r.Needs = CauseCompile, strings.TrimPrefix(needs, without)
+			r.Cause = CauseCompile
+			r.Needs = strings.TrimPrefix(needs, without)
 		}
 		all = append(all, r)
 	}
 	return all
 }
 
-// Refused returns the files that were left out because of their errors, with these. It returns nil if no points are missing.
+// Refused returns the files that were left out because of their errors, with these. It returns nil if no points are
+// missing.
 func (g *Grade) Refused() []Refused {
 	if g.Full() {
 		return nil

@@ -6,7 +6,7 @@ import (
 	"distlabs/grader/say"
 )
 
-// A Repeat is the command that makes one run of a test again.
+// A Repeat is the command that repeats one run of a test.
 type Repeat struct {
 	Lab, Test string
 	Shot
@@ -42,7 +42,7 @@ func (r Repeat) String() string {
 	return s
 }
 
-// Repeat returns the command that makes a run of a graded submission again.
+// Repeat returns the command that repeats a run of a graded submission.
 func (g *Grade) Repeat(test string, shot Shot, on Ground) Repeat {
 	r := Repeat{Lab: g.Lab, Test: test, Shot: shot, On: on, Revision: g.Commit, Path: g.HandIn}
 	if g.Exported {

@@ -17,13 +17,28 @@ type Results map[string][]Outcome
 // it.
 func Score(lab *Lab, sub *handin.Submission, plan Plan, warnings []string, results Results, trouble *Trouble) *Grade {
 	g := &Grade{
-		Schema: gradeSchema, Lab: lab.Dir, Student: sub.Student, Max: lab.Points(),
-		Files: slices.Sorted(maps.Values(sub.Paths)), StandIns: sub.StandIns, Deleted: sub.Deleted, LeftOut: sub.LeftOut,
-		Warnings: slices.Concat(sub.Warnings, warnings), Trouble: trouble, Slug: say.Slug(sub.Student), Mix: lab.Says(plan.Runs),
+		Schema:   gradeSchema,
+		Lab:      lab.Dir,
+		Student:  sub.Student,
+		Max:      lab.Points(),
+		Files:    slices.Sorted(maps.Values(sub.Paths)),
+		StandIns: sub.StandIns,
+		Deleted:  sub.Deleted,
+		LeftOut:  sub.LeftOut,
+		Warnings: slices.Concat(sub.Warnings, warnings),
+		Trouble:  trouble,
+		Slug:     say.Slug(sub.Student),
+		Mix:      lab.Says(plan.Runs),
 	}
 	var real time.Duration
 	for _, part := range lab.Parts {
-		ps := PartScore{Name: part.Name, Title: part.Title, Bonus: part.Bonus, Worth: part.Worth, RacePercent: lab.RaceCost}
+		ps := PartScore{
+			Name:        part.Name,
+			Title:       part.Title,
+			Bonus:       part.Bonus,
+			Worth:       part.Worth,
+			RacePercent: lab.RaceCost,
+		}
 		for _, test := range part.Tests {
 			ts := scoreTest(test, plan, results[test.Name], trouble, lab.RaceCost > 0)
 			ts.Tells = lab.Told(test)
@@ -74,7 +89,13 @@ func ScoreTest(test Test, plan Plan, outcomes []Outcome, trouble *Trouble) TestS
 // scoreTest is ScoreTest for a lab where data races cost points of the part. If apart is true, runs that
 // only had a data race count as passed.
 func scoreTest(test Test, plan Plan, outcomes []Outcome, trouble *Trouble, apart bool) TestScore {
-	ts := TestScore{Test: test.Name, Max: test.Points, Runs: len(outcomes), Planned: plan.RunsOf(test), Policy: test.Policy.String()}
+	ts := TestScore{
+		Test:    test.Name,
+		Max:     test.Points,
+		Runs:    len(outcomes),
+		Planned: plan.RunsOf(test),
+		Policy:  test.Policy.String(),
+	}
 	failed, unknown := 0, 0
 	for _, o := range outcomes {
 		switch o.Verdict {
@@ -92,10 +113,12 @@ func scoreTest(test Test, plan Plan, outcomes []Outcome, trouble *Trouble, apart
 	}
 	switch {
 	case trouble != nil:
-		ts.Verdict, ts.Remark = Fail, "not run: "+trouble.Text
+		ts.Verdict = Fail
+		ts.Remark = "not run: " + trouble.Text
 		return ts
 	case len(outcomes) == 0:
-		ts.Verdict, ts.Remark = Skipped, "not run: the grading was stopped"
+		ts.Verdict = Skipped
+		ts.Remark = "not run: the grading was stopped"
 		return ts
 	case len(outcomes) == ts.Planned:
 		if unknown == 0 {
@@ -107,9 +130,12 @@ func scoreTest(test Test, plan Plan, outcomes []Outcome, trouble *Trouble, apart
 			how = "could not be decided"
 			unknown += ts.Planned - len(outcomes)
 		}
-		ts.Remark = fmt.Sprintf("not run again after %d runs that %s (%d of %d runs made)", patience, how, len(outcomes), ts.Planned)
+		ts.Remark = fmt.Sprintf("not run again after %d runs that %s (%d of %d runs made)",
+			patience, how, len(outcomes), ts.Planned)
 	case test.Policy.settled(test, ts.Planned, outcomes):
-		ts.Remark = fmt.Sprintf("not run again: %d %s failed, and more would not change its points (%d of %d runs made)", failed, say.Plural(failed, "run"), len(outcomes), ts.Planned)
+		ts.Remark = fmt.Sprintf("not run again: %d %s failed, "+
+			"and more would not change its points (%d of %d runs made)",
+			failed, say.Plural(failed, "run"), len(outcomes), ts.Planned)
 	default:
 		ts.Remark = fmt.Sprintf("the grading was stopped after %d of %d runs", len(outcomes), ts.Planned)
 		if !test.Policy.decided(test, ts.Planned, outcomes, apart) {
@@ -168,7 +194,13 @@ func (ts *TestScore) collect(o Outcome) {
 		i := slices.IndexFunc(ts.Evidence, func(e Evidence) bool { return e.Like(f) })
 		if i < 0 {
 			i = len(ts.Evidence)
-			ts.Evidence = append(ts.Evidence, Evidence{Failure: f, Seed: o.Seed, Race: o.Race, Processors: o.Processors, RealTime: o.RealTime})
+			ts.Evidence = append(ts.Evidence, Evidence{
+				Failure:    f,
+				Seed:       o.Seed,
+				Race:       o.Race,
+				Processors: o.Processors,
+				RealTime:   o.RealTime,
+			})
 		}
 		ts.Evidence[i].Count++
 		ts.Evidence[i].Seeds = append(ts.Evidence[i].Seeds, o.Seed)

@@ -20,11 +20,13 @@ func requireSums(t *testing.T, g *Grade, results string) {
 			part[1] += ts.Withheld
 			part[2] += ts.Max
 		}
-		require.Equal(t, part, [3]int{p.Points + p.RaceCost, p.Withheld, p.Max}, "points, withheld points and maximum of part %s, if its tests end with %s", p.Name, results)
+		require.Equal(t, part, [3]int{p.Points + p.RaceCost, p.Withheld, p.Max},
+			"points, withheld points and maximum of part %s, if its tests end with %s", p.Name, results)
 		all[0] += p.Points
 		all[1] += p.Withheld
 	}
-	require.Equal(t, all, [2]int{g.Points, g.Withheld}, "points and withheld points of the submission, if its tests end with %s", results)
+	require.Equal(t, all, [2]int{g.Points, g.Withheld},
+		"points and withheld points of the submission, if its tests end with %s", results)
 }
 
 // The points of the tests add up to those of their part and of the submission, whatever their
@@ -36,7 +38,9 @@ func TestPointsAddUp(t *testing.T) {
 	}}
 	const verdicts = "pfb-" // see runsThat; - was not run
 	for n := range 4 * 4 * 4 * 4 * 4 {
-		results, ended, points, withheld := Results{}, "", 0, 0
+		results := Results{}
+		ended := ""
+		points, withheld := 0, 0
 		for test := range lab.Tests() {
 			verdict := verdicts[n%4]
 			n /= 4
@@ -53,7 +57,8 @@ func TestPointsAddUp(t *testing.T) {
 		}
 		g := Score(lab, &handin.Submission{}, Plan{Runs: 1}, nil, results, nil)
 		requireSums(t, g, ended)
-		require.Equal(t, []int{points, withheld}, []int{g.Points, g.Withheld}, "points and withheld points, if the tests end with %s", ended)
+		require.Equal(t, []int{points, withheld}, []int{g.Points, g.Withheld},
+			"points and withheld points, if the tests end with %s", ended)
 		g.BreakAll("the disk is full")
 		requireSums(t, g, ended+" and the grader fails")
 		require.Equal(t, []int{0, 31}, []int{g.Points, g.Withheld}, "nothing is lost if the grader fails")
@@ -62,22 +67,52 @@ func TestPointsAddUp(t *testing.T) {
 
 // A part waits for the points of another part that are lost, but not for those that are withheld.
 func TestUnmet(t *testing.T) {
-	lab := &Lab{Parts: []Part{{Name: "0A", Tests: []Test{{Name: "TestA", Points: 1}, {Name: "TestB", Points: 2}}}, {Name: "0B", Needs: []string{"0A"}}}}
+	lab := &Lab{Parts: []Part{
+		{Name: "0A", Tests: []Test{{Name: "TestA", Points: 1}, {Name: "TestB", Points: 2}}},
+		{Name: "0B", Needs: []string{"0A"}},
+	}}
 	for ended, want := range map[string]string{"pp": "", "pb": "", "pf": "0A", "bf": "0A"} {
-		g := Score(lab, &handin.Submission{}, Plan{Runs: 1}, nil, Results{"TestA": runsThat(ended[:1]), "TestB": runsThat(ended[1:])}, nil)
+		results := Results{"TestA": runsThat(ended[:1]), "TestB": runsThat(ended[1:])}
+		g := Score(lab, &handin.Submission{}, Plan{Runs: 1}, nil, results, nil)
 		require.Equal(t, want, g.Unmet(lab.Parts[1]), "the tests of 0A ended with %s", ended)
 	}
 }
 
 // A correction and a late submission cost at most the points that were earned.
 func TestDeductionsLeaveNoNegativePoints(t *testing.T) {
-	for _, tc := range []struct{ points, correction, corrected, late, want int }{{10, 3, 7, 2, 5}, {10, 12, 0, 2, 0}, {10, 3, 7, 9, 0}, {0, 1, 0, 1, 0}} {
+	for _, tc := range []struct{ points, correction, corrected, late, want int }{{
+		points:     10,
+		correction: 3,
+		corrected:  7,
+		late:       2,
+		want:       5,
+	}, {
+		points:     10,
+		correction: 12,
+		corrected:  0,
+		late:       2,
+		want:       0,
+	}, {
+		points:     10,
+		correction: 3,
+		corrected:  7,
+		late:       9,
+		want:       0,
+	}, {
+		points:     0,
+		correction: 1,
+		corrected:  0,
+		late:       1,
+		want:       0,
+	}} {
 		g := &Grade{Points: tc.points}
 		g.Correct(&Corrected{Cost: tc.correction})
 		require.Equal(t, tc.corrected, g.Points, "%d points after a correction that costs %d", tc.points, tc.correction)
 		g.BeLate(&Lateness{Cost: tc.late})
-		require.Equal(t, tc.want, g.Points, "%d points after a deduction of %d for a late submission", tc.corrected, tc.late)
-		require.Equal(t, tc.points, g.Points+g.Corrected.Points+g.Lateness.Points, "the report names all points that were subtracted")
+		require.Equal(t, tc.want, g.Points, "%d points after a deduction of %d for a late submission",
+			tc.corrected, tc.late)
+		require.Equal(t, tc.points, g.Points+g.Corrected.Points+g.Lateness.Points,
+			"the report names all points that were subtracted")
 	}
 }
 

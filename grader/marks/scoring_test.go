@@ -48,7 +48,9 @@ func TestLateGradingPartByPart(t *testing.T) {
 	part := func(name string, points int, bonus bool) Part {
 		return Part{Name: name, Bonus: bonus, Tests: []Test{{Name: "TestX" + name, Points: points}}}
 	}
-	lab := &Lab{Parts: []Part{part("0A", 24, false), part("0B", 37, false), part("0C", 38, false), part("0D", 15, true)}}
+	lab := &Lab{Parts: []Part{
+		part("0A", 24, false), part("0B", 37, false), part("0C", 38, false), part("0D", 15, true),
+	}}
 	for _, lab.Late = range []Late{{PerDay: 1}, {PerDay: 10}, {PerDay: 10, Most: 25}} {
 		for days := range 12 {
 			sum := 0
@@ -84,9 +86,24 @@ func TestLateness(t *testing.T) {
 		points int // taken
 		says   string
 	}{
-		{handin.HandIn{Deadline: deadline, At: deadline.Add(-time.Hour)}, false, 0, "2026-11-20 22:59 UTC, on time (2026-11-20 23:59 UTC)"},
-		{handin.HandIn{Deadline: deadline, At: deadline.Add(30 * time.Minute)}, false, 0, "30 min after 2026-11-20 23:59 UTC, which is still on time"},
-		{handin.HandIn{Deadline: deadline, At: deadline.Add(26 * time.Hour)}, true, 8, "2026-11-22 01:59 UTC, 1 day 2 h late (2026-11-20 23:59 UTC)"},
+		{
+			handIn: handin.HandIn{Deadline: deadline, At: deadline.Add(-time.Hour)},
+			late:   false,
+			points: 0,
+			says:   "2026-11-20 22:59 UTC, on time (2026-11-20 23:59 UTC)",
+		},
+		{
+			handIn: handin.HandIn{Deadline: deadline, At: deadline.Add(30 * time.Minute)},
+			late:   false,
+			points: 0,
+			says:   "30 min after 2026-11-20 23:59 UTC, which is still on time",
+		},
+		{
+			handIn: handin.HandIn{Deadline: deadline, At: deadline.Add(26 * time.Hour)},
+			late:   true,
+			points: 8,
+			says:   "2026-11-22 01:59 UTC, 1 day 2 h late (2026-11-20 23:59 UTC)",
+		},
 		{handin.HandIn{Deadline: deadline, At: deadline.Add(900 * time.Hour)}, true, 10, "37 days 12 h late"},
 		{handin.HandIn{Deadline: deadline}, false, 0, "not known."},
 		{handin.HandIn{Deadline: deadline, Marked: true}, true, 0, "not known."},
@@ -118,7 +135,8 @@ func TestWhichGroundCounts(t *testing.T) {
 		{"none is better", Better, Grade{Points: 3}, Grade{Points: 3}, Own},
 		{"no value", "", Grade{Points: 3}, Grade{Points: 8}, Own},
 	} {
-		tc.own.Ground, tc.ours.Ground = Own, Reference
+		tc.own.Ground = Own
+		tc.ours.Ground = Reference
 		grade := Together(tc.counts, &tc.own, &tc.ours)
 		require.Equal(t, tc.want, grade.Ground, tc.name)
 		require.NotNil(t, grade.Other, tc.name)
@@ -185,7 +203,8 @@ func TestAllRunsOrNoPoints(t *testing.T) {
 // A correct program can be late in real time, where only data races count.
 func TestNotesOfRealTimeRunsAreNotShown(t *testing.T) {
 	notes := []Note{{Rule: "TooLate", Text: "it took 10ms"}}
-	ts := ScoreTest(Test{Name: "TestX0A", Points: 1}, Plan{Runs: 2}, []Outcome{{Notes: notes}, {Notes: notes, Shot: Shot{RealTime: true}}}, nil)
+	outcomes := []Outcome{{Notes: notes}, {Notes: notes, Shot: Shot{RealTime: true}}}
+	ts := ScoreTest(Test{Name: "TestX0A", Points: 1}, Plan{Runs: 2}, outcomes, nil)
 	require.Len(t, ts.Notes, 1)
 	require.Equal(t, 1, ts.Notes[0].Count)
 }

@@ -73,7 +73,11 @@ const (
 // hopelessCause reports whether a run that failed in this way took long and would probably fail in
 // the same way again.
 func hopelessCause(c Cause) bool {
-	return c == CauseStalled || c == CauseTimeout || c == CauseMemory || c == CauseDisk || c == CauseBudget || c == CauseUndecided
+	switch c {
+	case CauseStalled, CauseTimeout, CauseMemory, CauseDisk, CauseBudget, CauseUndecided:
+		return true
+	}
+	return false
 }
 
 // A Failure is one failure of one run. Its files have paths, not only names.
@@ -98,7 +102,8 @@ func (o Outcome) Line() string {
 		return fmt.Sprintf("%s: %s", o.Test, o.Verdict)
 	}
 	f := o.Failures[0]
-	return fmt.Sprintf("%s, seed %d: %s (%s): %s %s", o.Test, o.Seed, f.Rule, f.Cause, f.Text, strings.Join(f.Detail, "; "))
+	return fmt.Sprintf("%s, seed %d: %s (%s): %s %s",
+		o.Test, o.Seed, f.Rule, f.Cause, f.Text, strings.Join(f.Detail, "; "))
 }
 
 // undecided reports whether the test could not decide whether the run broke a rule.
@@ -114,7 +119,8 @@ func (o *Outcome) ByRules() bool {
 // OnlyRaced reports whether the run failed, and only because the race detector reported a data race.
 // The race detector does not end a run, so all other rules were checked, too.
 func (o *Outcome) OnlyRaced() bool {
-	return o.Verdict == Fail && len(o.Failures) > 0 && !slices.ContainsFunc(o.Failures, func(f Failure) bool { return f.Cause != CauseRace })
+	isNoRace := func(f Failure) bool { return f.Cause != CauseRace }
+	return o.Verdict == Fail && len(o.Failures) > 0 && !slices.ContainsFunc(o.Failures, isNoRace)
 }
 
 // Main returns the failure that decides about the points: the first one that is not a data race, or

@@ -81,6 +81,7 @@ func (ps *PartScore) Scaling() string {
 		return ""
 	}
 	earned, all := ps.weights()
-	return fmt.Sprintf("The numbers of the tests of part %s are weights: %d of %d earn %d of its %d points, rounded down.",
+	return fmt.Sprintf("The numbers of the tests of part %s are weights: "+
+		"%d of %d earn %d of its %d points, rounded down.",
 		ps.Name, earned, all, share(ps.Worth, earned, all), ps.Worth)
 }

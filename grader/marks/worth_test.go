@@ -15,8 +15,12 @@ import (
 
 // The outcomes of a test's only run, from the worst to the best. A run without a verdict may be any of them.
 var (
-	wrongRun   = Outcome{Verdict: Fail, Failures: []Failure{{Cause: CauseViolation, Rule: "Wrong"}}}
-	racedRun   = Outcome{Verdict: Fail, Shot: Shot{Race: true}, Failures: []Failure{{Cause: CauseRace, Rule: "DataRace"}}}
+	wrongRun = Outcome{Verdict: Fail, Failures: []Failure{{Cause: CauseViolation, Rule: "Wrong"}}}
+	racedRun = Outcome{
+		Verdict:  Fail,
+		Shot:     Shot{Race: true},
+		Failures: []Failure{{Cause: CauseRace, Rule: "DataRace"}},
+	}
 	passedRun  = Outcome{Verdict: Pass}
 	brokenRun  = Outcome{Verdict: Broken, Failures: []Failure{{Cause: CauseGrader}}}
 	rankedRuns = []Outcome{wrongRun, racedRun, passedRun}
@@ -69,7 +73,8 @@ func forDrawnParts(check func(r *rand.Rand, lab *Lab, ranks map[string]int)) {
 // A part earns its share, rounded down once, and data races cost at most their percentage of the stated points.
 func TestStatedPointsAreRoundedOnce(t *testing.T) {
 	forDrawnParts(func(_ *rand.Rand, lab *Lab, ranks map[string]int) {
-		part, earned := lab.Parts[0], 0
+		part := lab.Parts[0]
+		earned := 0
 		for _, test := range part.Tests {
 			if rank := ranks[test.Name]; rank == 2 || rank == 1 && lab.RaceCost > 0 {
 				earned += test.Points

@@ -9,8 +9,8 @@ import (
 	"distlabs/grader/internal/charset"
 )
 
-// RowsOf returns the rows about a student, whom who names as in a list of extensions. If none fits, those about the person
-// count.
+// RowsOf returns the rows about a student, whom who names as in a list of extensions. If none fits, those about the
+// person count.
 func (l *List) RowsOf(who string, or Person) (rows []Row) {
 	all := make([]Team, len(l.Rows))
 	for i, row := range l.Rows {
@@ -44,7 +44,8 @@ func Without(path string, rows []Row) ([]byte, error) {
 		end = "\r"
 	}
 	lines := strings.SplitAfter(string(text), end)
-	for _, row := range slices.Backward(slices.SortedFunc(slices.Values(rows), func(a, b Row) int { return a.Line - b.Line })) {
+	byLine := slices.SortedFunc(slices.Values(rows), func(a, b Row) int { return a.Line - b.Line })
+	for _, row := range slices.Backward(byLine) {
 		if row.Line < 1 || row.Line+row.lines > len(lines) {
 			return nil, errors.New("the file has changed since it was read")
 		}

@@ -12,7 +12,10 @@ import (
 
 // A row is removed with all of its lines. The encoding and the other rows stay.
 func TestListWithoutRows(t *testing.T) {
-	const before, after = "A title\r\n\r\nname;email;note\r\nJürg;j@example.org;\"two\nlines\"\r\nZoë;z@example.org;\r\n", "A title\r\n\r\nname;email;note\r\nZoë;z@example.org;\r\n"
+	const (
+		before = "A title\r\n\r\nname;email;note\r\nJürg;j@example.org;\"two\nlines\"\r\nZoë;z@example.org;\r\n"
+		after  = "A title\r\n\r\nname;email;note\r\nZoë;z@example.org;\r\n"
+	)
 	for name, encode := range map[string]func(string) (string, error){
 		"UTF-8":          func(s string) (string, error) { return s, nil },
 		"UTF-8 with BOM": unicode.UTF8BOM.NewEncoder().String,

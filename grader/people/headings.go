@@ -116,7 +116,8 @@ func meanings(cells []string) (at [columns]int, found int) {
 	completeTimes(cells, &at)
 	if at[moodle] < 0 && at[modified] >= 0 {
 		// In most languages, the heading of participant numbers is that of any identifier.
-		at[moodle], at[anyID] = at[anyID], -1
+		at[moodle] = at[anyID]
+		at[anyID] = -1
 	}
 	if isWorksheet(at) {
 		completeWorksheet(cells, &at)

@@ -60,8 +60,8 @@ func (x *Index) search(row Row, tests []test) (found []int) {
 	return found
 }
 
-// alike returns the people whose names a person reads as equal to one in the row, except those who have another identifier.
-// For Max Muller these are Max Müller, and then also Max Mueller.
+// alike returns the people whose names a person reads as equal to one in the row, except those who have another
+// identifier. For Max Muller these are Max Müller, and then also Max Mueller.
 func (x *Index) alike(row Row) (found []member) {
 	if x.named == nil {
 		x.named = make(map[string][]member)
@@ -80,8 +80,9 @@ func (x *Index) alike(row Row) (found []member) {
 	add := func(name, canvas spelling) {
 		for _, m := range x.named[name.key()] {
 			p := x.all[m.Of].People[m.At]
-			if (name.alike(m.name) || p.Canvas != "" && canvas.alike(m.name)) && !row.Person.differs(p) &&
-				!slices.ContainsFunc(found, func(o member) bool { return o.Member == m.Member }) {
+			similar := name.alike(m.name) || p.Canvas != "" && canvas.alike(m.name)
+			isSame := func(o member) bool { return o.Member == m.Member }
+			if similar && !row.Person.differs(p) && !slices.ContainsFunc(found, isSame) {
 				found = append(found, m)
 			}
 		}

@@ -8,10 +8,22 @@ import (
 
 // An index leaves out no submission that one of the tests accepts.
 func TestIndexFindsAllSpellings(t *testing.T) {
-	texts := []string{"Ada Lovelace", "Lovelace, Ada", "ada  LOVELACE", "lovelaceada", "Bob O'Neil", "ONeil, Bob", "oneilbob", "Ren\u00e9", "rene\u0301", "RENE\u0301",
-		"Weiß", "WEISS", "Team_1", "team 1", "1001", "01001", "1001.0", "0", "0.0", "--", "-.-", "ada@example.org", "ADA@example.org"}
+	texts := []string{
+		"Ada Lovelace", "Lovelace, Ada", "ada  LOVELACE", "lovelaceada", "Bob O'Neil", "ONeil, Bob", "oneilbob",
+		"Ren\u00e9", "rene\u0301", "RENE\u0301", "Weiß", "WEISS", "Team_1", "team 1", "1001", "01001", "1001.0",
+		"0", "0.0", "--", "-.-", "ada@example.org", "ADA@example.org",
+	}
 	fields := func(text string) []Person {
-		return []Person{{Name: text}, {Number: text}, {Login: text}, {Email: text}, {Canvas: text}, {Moodle: text}, {Name: "Team 1", MoodleFolder: text}, {MoodleGroup: text}}
+		return []Person{
+			{Name: text},
+			{Number: text},
+			{Login: text},
+			{Email: text},
+			{Canvas: text},
+			{Moodle: text},
+			{Name: "Team 1", MoodleFolder: text},
+			{MoodleGroup: text},
+		}
 	}
 	pairs := 0
 	for _, theirs := range texts {

@@ -35,7 +35,10 @@ func (r Row) String() string {
 }
 
 // staff are the roles of people who submit nothing.
-var staff = []string{"instructor", "ta", "teaching assistant", "reader", "teacher", "non-editing teacher", "manager", "observer", "designer", "admin"}
+var staff = []string{
+	"instructor", "ta", "teaching assistant", "reader", "teacher",
+	"non-editing teacher", "manager", "observer", "designer", "admin",
+}
 
 // A List is a table with a row for each student.
 type List struct {
@@ -204,7 +207,8 @@ func tableOf(text string) (t *table, err error) {
 		if bad == nil {
 			readable = true
 		} else if len(all) > longest {
-			furthest, longest = bad, len(all)
+			furthest = bad
+			longest = len(all)
 		}
 		for i, r := range all[:min(titles, len(all))] {
 			columns, found := meanings(r.cells)
@@ -264,7 +268,8 @@ func rowOf(r record, at [columns]int) (row Row, why string) {
 	}
 	if id := get(anyID); id != "" || row.Canvas != "" {
 		// If there is a column with identifiers, the column student has names.
-		row.Name, row.Who = cmp.Or(row.Name, row.Who), id
+		row.Name = cmp.Or(row.Name, row.Who)
+		row.Who = id
 	}
 	switch name := letters(row.String()); {
 	case name == "":

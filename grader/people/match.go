@@ -43,7 +43,9 @@ func (s Team) With(roster []Person) Team {
 		s.People = append(s.People, p)
 	}
 	// The student's name is not a name of the submission, because other students can have it too.
-	s.Names = slices.DeleteFunc(slices.Clone(s.Names), func(name string) bool { return slices.ContainsFunc(s.People[:len(roster)], named(name)) })
+	s.Names = slices.DeleteFunc(slices.Clone(s.Names), func(name string) bool {
+		return slices.ContainsFunc(s.People[:len(roster)], named(name))
+	})
 	return s
 }
 
@@ -110,10 +112,11 @@ func (x *Index) exact(row Row) []int {
 // Participant numbers of Moodle distinguish students of the same name if the roster has those of this
 // assignment. Each assignment has its own.
 //
-// In the end, a row without a submission gets one with a name that a person reads as equal, if neither the name of another
-// row nor that of another submission is like it. Otherwise the staff must decide.
+// In the end, a row without a submission gets one with a name that a person reads as equal, if neither the name of
+// another row nor that of another submission is like it. Otherwise the staff must decide.
 func Assign(rows []Row, all []Team) [][]int {
-	index, found := NewIndex(all), make([][]int, len(rows))
+	index := NewIndex(all)
+	found := make([][]int, len(rows))
 	taken := make([]int, len(all))          // the number of rows
 	sameNumbers := false                    // as in this assignment of Moodle
 	other := func(row Row, p Person) bool { // has another participant number
@@ -131,7 +134,8 @@ func Assign(rows []Row, all []Team) [][]int {
 			continue
 		}
 		found[i] = slices.DeleteFunc(index.search(row, byName(row)), func(s int) bool {
-			return taken[s] >= max(1, len(all[s].People)) || all[s].anybody(func(p Person) bool { return other(row, p) })
+			full := taken[s] >= max(1, len(all[s].People))
+			return full || all[s].anybody(func(p Person) bool { return other(row, p) })
 		})
 		if len(found[i]) == 1 && row.HandIn == "" {
 			names[found[i][0]] = append(names[found[i][0]], i)
@@ -145,7 +149,9 @@ func Assign(rows []Row, all []Team) [][]int {
 		}
 		for _, i := range some {
 			_, at := rows[i].Student(all[s])
-			if taken[s]+len(some) > max(1, len(all[s].People)) || at >= 0 && same[at] > all[s].count(named(all[s].People[at].Name)) {
+			overfull := taken[s]+len(some) > max(1, len(all[s].People))
+			sharedName := at >= 0 && same[at] > all[s].count(named(all[s].People[at].Name))
+			if overfull || sharedName {
 				found[i] = []int{s, -1}
 			}
 		}
@@ -154,8 +160,8 @@ func Assign(rows []Row, all []Team) [][]int {
 	return found
 }
 
-// assignAlike finds the submissions of rows that have none, by names that a person reads as equal. other reports whether a
-// person cannot be the student of a row.
+// assignAlike finds the submissions of rows that have none, by names that a person reads as equal. other reports
+// whether a person cannot be the student of a row.
 func assignAlike(index *Index, rows []Row, found [][]int, other func(Row, Person) bool) {
 	if !slices.ContainsFunc(found, func(some []int) bool { return len(some) == 0 }) {
 		return
@@ -178,12 +184,15 @@ func assignAlike(index *Index, rows []Row, found [][]int, other func(Row, Person
 		if len(found[i]) > 0 {
 			continue
 		}
-		like := slices.DeleteFunc(index.alike(row), func(m member) bool { return other(row, index.all[m.Of].People[m.At]) })
+		like := slices.DeleteFunc(index.alike(row), func(m member) bool {
+			return other(row, index.all[m.Of].People[m.At])
+		})
 		if row.HandIn != "" {
 			found[i] = submissionsOf(like)
 			continue
 		}
-		if !slices.ContainsFunc(like, func(m member) bool { return !has[m.Member] && taken[m.Of] < len(index.all[m.Of].People) }) {
+		isFree := func(m member) bool { return !has[m.Member] && taken[m.Of] < len(index.all[m.Of].People) }
+		if !slices.ContainsFunc(like, isFree) {
 			continue
 		}
 		found[i] = submissionsOf(like)
@@ -207,7 +216,9 @@ func assignAlike(index *Index, rows []Row, found [][]int, other func(Row, Person
 // participant number if the folder has the student's name.
 func (r Row) Student(s Team) (p Person, at int) {
 	own := Row{Person: r.Person, Who: r.Who} // HandIn identifies the submission, but no person
-	at = slices.IndexFunc(s.People, func(p Person) bool { return len(NewIndex([]Team{{People: []Person{p}}}).exact(own)) == 1 })
+	at = slices.IndexFunc(s.People, func(p Person) bool {
+		return len(NewIndex([]Team{{People: []Person{p}}}).exact(own)) == 1
+	})
 	alike := false
 	if at < 0 || s.People[at].MoodleFolder != "" && !r.calls(s.People[at]) {
 		like := NewIndex([]Team{s}).alike(own)
@@ -250,8 +261,8 @@ func (r Row) IsIn(all []Team, found []int) bool {
 	return true
 }
 
-// Similar returns the student's name in the submission s, if it is only similar to the one in the row. It returns "" if the
-// row names the submission.
+// Similar returns the student's name in the submission s, if it is only similar to the one in the row. It returns
+// "" if the row names the submission.
 func (r Row) Similar(s Team) string {
 	index := NewIndex([]Team{s})
 	if r.HandIn != "" || len(index.exact(r)) > 0 {
@@ -267,7 +278,8 @@ func (r Row) Similar(s Team) string {
 // another order, and older versions write the group before them.
 func (r Row) calls(folder Person) bool {
 	words := func(s string) []string {
-		return strings.FieldsFunc(Fold(inFileName(s)), func(c rune) bool { return !unicode.IsLetter(c) && !unicode.IsMark(c) && !unicode.IsDigit(c) })
+		separates := func(c rune) bool { return !unicode.IsLetter(c) && !unicode.IsMark(c) && !unicode.IsDigit(c) }
+		return strings.FieldsFunc(Fold(inFileName(s)), separates)
 	}
 	has := words(folder.Name)
 	return slices.ContainsFunc([]string{r.Name, r.Who}, func(name string) bool {
@@ -288,7 +300,8 @@ type test func(Team) bool
 func byIdentifier(row Row) []test {
 	if row.HandIn != "" {
 		return []test{
-			func(s Team) bool { return len(s.Names) > 0 && s.Names[0] == row.HandIn }, // the others can be those of members
+			// Only the first name is the submission's own. The others can be those of members.
+			func(s Team) bool { return len(s.Names) > 0 && s.Names[0] == row.HandIn },
 			func(s Team) bool { return slices.Contains(s.Names, row.HandIn) },
 			func(s Team) bool {
 				return s.called(row.HandIn) || s.anybody(func(p Person) bool {
@@ -356,15 +369,19 @@ func (s Team) called(name string) bool {
 // named returns a function that reports whether a person has a name. "Lovelace, Ada" is the same as
 // "Ada Lovelace" and as "lovelaceada", which Canvas uses for files.
 func named(name string) func(Person) bool {
-	straight, run := Fold(inFileName(inOrder(name))), lastFirst(name)
+	straight := Fold(inFileName(inOrder(name)))
+	run := lastFirst(name)
 	return func(p Person) bool {
 		theirs := Fold(inFileName(inOrder(p.Name)))
-		return p.Name != "" && (theirs == straight || run != "" && theirs == run || lastFirst(p.Name) == Fold(name))
+		if p.Name == "" {
+			return false
+		}
+		return theirs == straight || run != "" && theirs == run || lastFirst(p.Name) == Fold(name)
 	}
 }
 
-// lastFirst returns a name as Canvas writes it for files. It returns "" for a single word: the login joana is not joan.a, and
-// team12 not team1-2.
+// lastFirst returns a name as Canvas writes it for files. It returns "" for a single word: the login joana is not
+// joan.a, and team12 not team1-2.
 func lastFirst(name string) string {
 	if !strings.ContainsAny(strings.TrimSpace(name), " ,") {
 		return ""

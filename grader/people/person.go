@@ -15,7 +15,7 @@ import (
 // A Person holds what is known about a student. Empty fields are unknown.
 type Person struct {
 	Name   string `json:"name,omitempty"`
-	Number string `json:"number,omitempty"` // student number: SID in Gradescope, SIS User ID in Canvas, ID number in Moodle
+	Number string `json:"number,omitempty"` // SID in Gradescope, SIS User ID in Canvas, ID number in Moodle
 	Login  string `json:"login,omitempty"`  // SIS Login ID in Canvas, username in Moodle
 	Email  string `json:"email,omitempty"`
 	Canvas string `json:"canvas,omitempty"` // user id in Canvas
@@ -25,8 +25,8 @@ type Person struct {
 	// of a group, which can be the participant number of another student.
 	MoodleFolder string `json:"moodle_folder,omitempty"`
 
-	// MoodleGroup is this number if it is certainly the id of a group, and "0" for the students without a group. The person
-	// is then the group.
+	// MoodleGroup is this number if it is certainly the id of a group, and "0" for the students without a group.
+	// The person is then the group.
 	MoodleGroup string `json:"moodle_group,omitempty"`
 }
 
@@ -59,8 +59,16 @@ func (p Person) String() string {
 
 // Merge returns p with its empty fields taken from other.
 func (p Person) Merge(other Person) Person {
-	return Person{cmp.Or(p.Name, other.Name), cmp.Or(p.Number, other.Number), cmp.Or(p.Login, other.Login),
-		cmp.Or(p.Email, other.Email), cmp.Or(p.Canvas, other.Canvas), cmp.Or(p.Moodle, other.Moodle), cmp.Or(p.MoodleFolder, other.MoodleFolder), cmp.Or(p.MoodleGroup, other.MoodleGroup)}
+	return Person{
+		Name:         cmp.Or(p.Name, other.Name),
+		Number:       cmp.Or(p.Number, other.Number),
+		Login:        cmp.Or(p.Login, other.Login),
+		Email:        cmp.Or(p.Email, other.Email),
+		Canvas:       cmp.Or(p.Canvas, other.Canvas),
+		Moodle:       cmp.Or(p.Moodle, other.Moodle),
+		MoodleFolder: cmp.Or(p.MoodleFolder, other.MoodleFolder),
+		MoodleGroup:  cmp.Or(p.MoodleGroup, other.MoodleGroup),
+	}
 }
 
 // Shares reports whether two records have an identifier of the same kind in common.
@@ -91,7 +99,8 @@ func (p Person) Is(other Person) bool {
 	return p.Name != "" && named(p.Name)(other) && !p.differs(other) && !otherNumber
 }
 
-// differs reports whether two records have different identifiers of the same kind. Those of Moodle depend on the assignment.
+// differs reports whether two records have different identifiers of the same kind. Those of Moodle depend on the
+// assignment.
 func (p Person) differs(other Person) bool {
 	differ := func(a, b string) bool { return a != "" && b != "" && !sameID(a, b) }
 	return p.Contradicts(other) || differ(p.Login, other.Login) || differ(p.Email, other.Email)
@@ -149,7 +158,8 @@ func Repeated(all []Team) []Repeat {
 				known[id] = of
 			}
 			if r := &found[of]; !slices.Contains(r.In, i) {
-				r.In, r.At = append(r.In, i), append(r.At, at)
+				r.In = append(r.In, i)
+				r.At = append(r.At, at)
 			}
 		}
 	}

@@ -7,13 +7,15 @@ import (
 	"unicode"
 )
 
-// Lists write a name in different forms: with a middle name or without it, with the last name first, with initials. Two people can
-// also have names that differ only in this way, so these names are never taken as equal. The staff must agree.
+// Lists write a name in different forms: with a middle name or without it, with the last name first, with initials.
+// Two people can also have names that differ only in this way, so these names are never taken as equal. The staff
+// must agree.
 
-// Resembling returns the people of submissions who may be the students of rows without a submission, by their rows. found is the
-// result of Assign. A person who belongs to another row is not among them.
+// Resembling returns the people of submissions who may be the students of rows without a submission, by their rows.
+// found is the result of Assign. A person who belongs to another row is not among them.
 func Resembling(rows []Row, all []Team, found [][]int) map[int][]Member {
-	has, taken := make(map[Member]bool), make(map[int]int)
+	has := make(map[Member]bool)
+	taken := make(map[int]int)
 	for i, row := range rows {
 		for _, s := range found[i] {
 			if s >= 0 {
@@ -44,7 +46,8 @@ func Resembling(rows []Row, all []Team, found [][]int) map[int][]Member {
 		for _, f := range free {
 			p := all[f.Of].People[f.At]
 			numbered := row.Moodle != "" && p.MoodleFolder != "" && !sameID(row.Moodle, p.MoodleFolder)
-			if !numbered && !row.differs(p) && slices.ContainsFunc(names, func(name [][]rune) bool { return resemble(name, f.parts) }) {
+			resembles := func(name [][]rune) bool { return resemble(name, f.parts) }
+			if !numbered && !row.differs(p) && slices.ContainsFunc(names, resembles) {
 				like[i] = append(like[i], f.Member)
 			}
 		}
@@ -57,10 +60,12 @@ var joint = regexp.MustCompile(`(?i)[ _-](and|und|et)[ _-]|[&+]`)
 
 // partsOf returns the words of a name. It returns nothing for an identifier and for the name of a group.
 func partsOf(name string) (parts [][]rune) {
-	if joint.MatchString(name) || strings.ContainsFunc(name, func(r rune) bool { return unicode.IsDigit(r) || r == '@' }) {
+	ofIdentifier := func(r rune) bool { return unicode.IsDigit(r) || r == '@' }
+	if joint.MatchString(name) || strings.ContainsFunc(name, ofIdentifier) {
 		return nil
 	}
-	for _, part := range strings.FieldsFunc(string(words(remarks.ReplaceAllString(name, " "))), func(r rune) bool { return r == ' ' || r == '-' }) {
+	text := string(words(remarks.ReplaceAllString(name, " ")))
+	for _, part := range strings.FieldsFunc(text, func(r rune) bool { return r == ' ' || r == '-' }) {
 		parts = append(parts, []rune(part))
 	}
 	return parts
@@ -70,8 +75,10 @@ func partsOf(name string) (parts [][]rune) {
 func resemble(a, b [][]rune) bool {
 	const most = 8 // words of a name that are compared
 	first, second := initials(a), initials(b)
-	return len(a) > 0 && len(b) > 0 && len(a) <= most && len(b) <= most &&
-		(first&^second == 0 && within(a, b, false) || second&^first == 0 && within(b, a, false))
+	if len(a) == 0 || len(b) == 0 || len(a) > most || len(b) > most {
+		return false
+	}
+	return first&^second == 0 && within(a, b, false) || second&^first == 0 && within(b, a, false)
 }
 
 // initials returns a set with the first letters of the words, without accents. Different letters can be the same in it.
@@ -86,8 +93,8 @@ func initials(parts [][]rune) (set uint64) {
 	return set
 }
 
-// within reports whether each word is one of some others, or several of them without spaces: vanderberg is van der berg. An initial
-// stands for any word that begins with it, but one word must be complete.
+// within reports whether each word is one of some others, or several of them without spaces: vanderberg is van der
+// berg. An initial stands for any word that begins with it, but one word must be complete.
 func within(words, others [][]rune, complete bool) bool {
 	if len(words) == 0 {
 		return complete
@@ -102,7 +109,8 @@ func within(words, others [][]rune, complete bool) bool {
 		if !long && word[0] == other[0] && within(rest, left, complete) {
 			return true
 		}
-		for n := max(2, len(other)-2); long && n <= min(len(word)-2, len(other)+2); n++ { // an accent can have another length
+		// The beginning of word may be other. With accents, their lengths can differ.
+		for n := max(2, len(other)-2); long && n <= min(len(word)-2, len(other)+2); n++ {
 			if same(word[:n], other, false, false) && within(append([][]rune{word[n:]}, rest...), left, complete) {
 				return true
 			}

@@ -45,8 +45,9 @@ func TestNamesThatResembleEachOther(t *testing.T) {
 // The copy of a list differs only in the column hand_in, which may be new.
 func TestListWithHandIns(t *testing.T) {
 	for text, want := range map[string]string{
-		"Class of 2026\nname;ID number\nAda;=\"0012\"\nBen;7;more\n\"Cy\nCap\";8\n": "Class of 2026\nname;ID number;;hand_in\nAda;0012;;ada\nBen;7;more\n\"Cy\nCap\";8;;cy one\n",
-		"hand_in\tname\n\tAda\nben\tBen\n\tCy\n":                                    "hand_in\tname\nada\tAda\nben\tBen\ncy one\tCy\n",
+		"Class of 2026\nname;ID number\nAda;=\"0012\"\nBen;7;more\n\"Cy\nCap\";8\n": "Class of 2026\n" +
+			"name;ID number;;hand_in\nAda;0012;;ada\nBen;7;more\n\"Cy\nCap\";8;;cy one\n",
+		"hand_in\tname\n\tAda\nben\tBen\n\tCy\n": "hand_in\tname\nada\tAda\nben\tBen\ncy one\tCy\n",
 	} {
 		list, err := Read(write(t, text))
 		require.NoError(t, err)

@@ -10,8 +10,8 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// A spelling is a name without the differences that a reader ignores: case, punctuation, invisible characters and remarks.
-// Accents remain, because Hà and Hạ are two names; see [spelling.alike].
+// A spelling is a name without the differences that a reader ignores: case, punctuation, invisible characters and
+// remarks. Accents remain, because Hà and Hạ are two names; see [spelling.alike].
 type spelling struct {
 	text   []rune // letters, with a space or a hyphen between words
 	remark string // in brackets or quotation marks, such as pronouns and nicknames
@@ -21,8 +21,8 @@ type spelling struct {
 // remarks matches text in brackets or quotation marks. Single ones can be apostrophes.
 var remarks = regexp.MustCompile(`\p{Ps}[^\p{Ps}\p{Pe}]*\p{Pe}|"[^"]*"|[“”„«»][^“”„«»]*[“”„«»]`)
 
-// spell returns the spelling of a name. It is empty for a text with digits or an @, which is an identifier or the name of a
-// group.
+// spell returns the spelling of a name. It is empty for a text with digits or an @, which is an identifier or the
+// name of a group.
 func spell(name string) spelling {
 	if strings.ContainsFunc(name, func(r rune) bool { return unicode.IsDigit(r) || r == '@' }) {
 		return spelling{}
@@ -38,12 +38,14 @@ func spell(name string) spelling {
 	return s
 }
 
-// unspaced reports whether a letter belongs to a script in which spaces do not separate words, or only some writers use them.
+// unspaced reports whether a letter belongs to a script in which spaces do not separate words, or only some writers
+// use them.
 func unspaced(r rune) bool {
 	return unicode.In(r, unicode.Han, unicode.Hangul, unicode.Hiragana, unicode.Katakana)
 }
 
-// words returns the letters of a name in lower case. Between them is a space, or a hyphen for punctuation without a space.
+// words returns the letters of a name in lower case. Between them is a space, or a hyphen for punctuation without a
+// space.
 func words(name string) (text []rune) {
 	name = strings.Map(func(r rune) rune {
 		switch {
@@ -51,12 +53,14 @@ func words(name string) (text []rune) {
 			return ' '
 		case unicode.IsPunct(r), unicode.IsSymbol(r), r >= 0x2b0 && r <= 0x2ff: // these letters look like apostrophes
 			return '-'
-		case unicode.In(r, unicode.Variation_Selector, unicode.Other_Default_Ignorable_Code_Point), !unicode.IsLetter(r) && !unicode.IsMark(r):
+		case unicode.In(r, unicode.Variation_Selector, unicode.Other_Default_Ignorable_Code_Point),
+			!unicode.IsLetter(r) && !unicode.IsMark(r):
 			return -1 // it is invisible
 		}
 		return r
 	}, norm.NFC.String(name))
-	name = strings.ReplaceAll(cases.Fold().String(norm.NFKC.String(name)), "i\u0307", "i") // the capital letter of the Turkish i
+	name = cases.Fold().String(norm.NFKC.String(name))
+	name = strings.ReplaceAll(name, "i\u0307", "i") // the capital letter of the Turkish i
 	between := rune(0)
 	for _, r := range norm.NFC.String(name) {
 		if r == ' ' || r == '-' {
@@ -65,10 +69,14 @@ func words(name string) (text []rune) {
 			}
 			continue
 		}
-		if last := len(text) - 1; between != 0 && last >= 0 && !(between == ' ' && unspaced(r) && unspaced(text[last])) {
-			text = append(text, between)
+		if between != 0 && len(text) > 0 {
+			needless := between == ' ' && unspaced(r) && unspaced(text[len(text)-1])
+			if !needless {
+				text = append(text, between)
+			}
 		}
-		text, between = append(text, r), 0
+		text = append(text, r)
+		between = 0
 	}
 	return text
 }
@@ -78,10 +86,14 @@ func together(text []rune) []rune {
 	return slices.DeleteFunc(slices.Clone(text), func(r rune) bool { return r == ' ' || r == '-' })
 }
 
-// plainLetters has what people write for letters that have no accent which can be left out, or that have several replacements.
-var plainLetters = map[rune][]string{'ä': {"a", "ae"}, 'ö': {"o", "oe"}, 'ü': {"u", "ue"}, 'å': {"a", "aa"}, 'ø': {"o", "oe"}, 'æ': {"ae"}, 'œ': {"oe"},
+// plainLetters has what people write for letters that have no accent which can be left out, or that have several
+// replacements.
+var plainLetters = map[rune][]string{
+	'ä': {"a", "ae"}, 'ö': {"o", "oe"}, 'ü': {"u", "ue"},
+	'å': {"a", "aa"}, 'ø': {"o", "oe"}, 'æ': {"ae"}, 'œ': {"oe"},
 	'ł': {"l"}, 'đ': {"d"}, 'ð': {"d"}, 'þ': {"th"}, 'ħ': {"h"}, 'ı': {"i"}, 'ё': {"е"},
-	'أ': {"ا"}, 'إ': {"ا"}, 'آ': {"ا"}, 'ی': {"ي"}, 'ک': {"ك"}} // the last two are from Persian keyboards
+	'أ': {"ا"}, 'إ': {"ا"}, 'آ': {"ا"}, 'ی': {"ي"}, 'ک': {"ك"}, // the last two are from Persian keyboards
+}
 
 // plain returns what people write for a letter if they leave out its accents.
 func plain(r rune) []string {
@@ -95,10 +107,11 @@ func plain(r rune) []string {
 	return nil
 }
 
-// alike reports whether a person reads two names as equal. An accent may be missing in one of them, but not differ. The same
-// holds for remarks, and for punctuation inside a word. Two logins are never alike: joana is not joan.a.
+// alike reports whether a person reads two names as equal. An accent may be missing in one of them, but not differ.
+// The same holds for remarks, and for punctuation inside a word. Two logins are never alike: joana is not joan.a.
 func (s spelling) alike(other spelling) bool {
-	return (s.full || other.full) && (s.remark == "" || other.remark == "" || s.remark == other.remark) && same(s.text, other.text, false, false)
+	sameRemark := s.remark == "" || other.remark == "" || s.remark == other.remark
+	return (s.full || other.full) && sameRemark && same(s.text, other.text, false, false)
 }
 
 // same compares two texts. inA and inB are true if punctuation was left out there.

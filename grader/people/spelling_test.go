@@ -9,7 +9,8 @@ import (
 
 // Each line has names that a person reads as equal.
 var alikeNames = [][]string{
-	{"Conor O'Brien", "Conor O’Brien", "CONOR O`BRIEN", "O'Brien, Conor", "Conor OBrien", "Conor O Brien", "Conor O´Brien"},
+	{"Conor O'Brien", "Conor O’Brien", "CONOR O`BRIEN", "O'Brien, Conor",
+		"Conor OBrien", "Conor O Brien", "Conor O´Brien"},
 	{"Mei Lin", "Mei \u200bLin", "Mei\u00a0Lin", "\u2060Mei Lin\ufeff", "Me\u00adi Lin"},
 	{"Jo Smith", "Jo Smith (she/her)", "Smith, Jo (she/her)", "Jo Smith [SHE / HER]", "jo_smith"},
 	{"Max Müller", "Max Mueller", "MÜLLER, Max", "Max Mu\u0308ller"},
@@ -58,7 +59,8 @@ func TestSpellings(t *testing.T) {
 	for _, names := range alikeNames {
 		for _, name := range names {
 			a, b := spell(names[0]), spell(name)
-			require.True(t, a.alike(b) && b.alike(a), "%q and %q: %q and %q", names[0], name, string(a.text), string(b.text))
+			require.True(t, a.alike(b) && b.alike(a), "%q and %q: %q and %q",
+				names[0], name, string(a.text), string(b.text))
 			require.Equal(t, a.key(), b.key(), "%q and %q", names[0], name)
 		}
 	}

@@ -17,8 +17,8 @@ type record struct {
 	cells []string
 }
 
-// cell returns a cell without the spaces around it, or "" if the record does not have this column. It removes the marks with
-// which programs keep spreadsheets from changing a text: ="0012345" and '0012345.
+// cell returns a cell without the spaces around it, or "" if the record does not have this column. It removes the
+// marks with which programs keep spreadsheets from changing a text: ="0012345" and '0012345.
 func (r record) cell(column int) string {
 	if column < 0 || column >= len(r.cells) {
 		return ""
@@ -27,7 +27,8 @@ func (r record) cell(column int) string {
 	if formula, is := strings.CutPrefix(text, `="`); is {
 		return strings.TrimSpace(strings.ReplaceAll(strings.TrimSuffix(formula, `"`), `""`, `"`))
 	}
-	if marked, is := strings.CutPrefix(text, "'"); is && (strings.ContainsAny(marked, "0123456789@") || strings.IndexAny(marked, "=+-") == 0) {
+	marked, quoted := strings.CutPrefix(text, "'")
+	if quoted && (strings.ContainsAny(marked, "0123456789@") || strings.IndexAny(marked, "=+-") == 0) {
 		return strings.TrimSpace(strings.TrimSuffix(marked, "'")) // the name 't Hooft has no digit
 	}
 	return text
@@ -50,7 +51,8 @@ func decode(text []byte) (string, error) {
 		return "", err
 	}
 	if at := bytes.IndexAny(text, "\x00\uFFFD"); at >= 0 {
-		return "", fmt.Errorf("line %d has characters that cannot be read; save it as CSV (UTF-8)", 1+bytes.Count(text[:at], []byte("\n")))
+		line := 1 + bytes.Count(text[:at], []byte("\n"))
+		return "", fmt.Errorf("line %d has characters that cannot be read; save it as CSV (UTF-8)", line)
 	}
 	return strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(string(text)), nil
 }
@@ -72,7 +74,9 @@ func notText(text []byte) string {
 // parse returns the rows that are not empty. With an error, it returns those before it.
 func parse(text string, separator rune) ([]record, error) {
 	r := csv.NewReader(strings.NewReader(formula.ReplaceAllString(text, `$1"$2`)))
-	r.Comma, r.TrimLeadingSpace, r.FieldsPerRecord = separator, separator != '\t', -1
+	r.Comma = separator
+	r.TrimLeadingSpace = separator != '\t'
+	r.FieldsPerRecord = -1
 	var all []record
 	for {
 		cells, err := r.Read()

@@ -13,7 +13,8 @@ import (
 // before a participant number depend on the language in which the staff use Moodle.
 type Worksheet struct {
 	Identifier, Name, Email, Grade, Maximum, Modified string // headings
-	Feedback                                          string // the heading of the comments; "" if the assignment has none
+
+	Feedback string // the heading of the comments; "" if the assignment has none
 
 	Participant string  // the text before a participant number
 	Max         float64 // the maximum grade of the assignment; 0 if it is unknown
@@ -23,8 +24,16 @@ type Worksheet struct {
 
 // Blank returns a worksheet in English.
 func Blank() Worksheet {
-	return Worksheet{Identifier: "Identifier", Name: "Full name", Email: "Email address", Grade: "Grade", Maximum: "Maximum Grade",
-		Modified: "Last modified (grade)", Feedback: "Feedback comments", Participant: "Participant "}
+	return Worksheet{
+		Identifier:  "Identifier",
+		Name:        "Full name",
+		Email:       "Email address",
+		Grade:       "Grade",
+		Maximum:     "Maximum Grade",
+		Modified:    "Last modified (grade)",
+		Feedback:    "Feedback comments",
+		Participant: "Participant ",
+	}
 }
 
 // Submitted returns the time of submission in Moodle's grading worksheet, in the time zone of the course. It
@@ -67,12 +76,13 @@ func (r Row) DueAt(zone *time.Location) (time.Time, error) {
 	return at, nil
 }
 
-// dated matches a status with a date or a time of day. A status of Moodle also contains lengths of time, such as "2 mins 47
-// secs late", but the only date in it is that of an extension.
+// dated matches a status with a date or a time of day. A status of Moodle also contains lengths of time, such as "2
+// mins 47 secs late", but the only date in it is that of an extension.
 var dated = regexp.MustCompile(`(?i)\d{4}|\d[:.h]\d\d|extension granted`)
 
-// Extended returns the end of the extension that Moodle has granted, according to its grading worksheet: the last moment of the
-// minute, in the time zone of the course. It returns the zero time if there is none, and an error if the date cannot be read.
+// Extended returns the end of the extension that Moodle has granted, according to its grading worksheet: the last
+// moment of the minute, in the time zone of the course. It returns the zero time if there is none, and an error if
+// the date cannot be read.
 func (r Row) Extended(zone *time.Location) (time.Time, error) {
 	until := readMoodleTime(r.Status, zone)
 	switch {
@@ -93,8 +103,8 @@ func readNumber(text string) (float64, bool) {
 	return number, err == nil
 }
 
-// LastGraded returns when the grade was changed in Moodle, by the clock of the person who has downloaded the worksheet. It returns
-// the zero time if there is no grade.
+// LastGraded returns when the grade was changed in Moodle, by the clock of the person who has downloaded the
+// worksheet. It returns the zero time if there is no grade.
 func (r Row) LastGraded() time.Time { return readMoodleTime(r.GradedAt, time.UTC) }
 
 // isWorksheet reports whether a table is a grading worksheet of Moodle.
@@ -173,13 +183,16 @@ func completeWorksheet(cells []string, at *[columns]int) {
 			}
 		}
 	}
-	if s := at[status]; s >= 0 && s+3 < at[grade] && at[due] < 0 && isFree(*at, s+1) && isFree(*at, s+3) {
+	s := at[status]
+	fitsBeforeGrade := s >= 0 && s+3 < at[grade]
+	if fitsBeforeGrade && at[due] < 0 && isFree(*at, s+1) && isFree(*at, s+3) {
 		at[due] = s + 2
 		if at[deadline] == at[due] {
 			at[deadline] = -1
 		}
 	}
-	if next := at[moodle] + 1; at[name] < 0 && at[last] < 0 && next < at[status] && isFree(*at, next) {
+	hasName := at[name] >= 0 || at[last] >= 0
+	if next := at[moodle] + 1; !hasName && next < at[status] && isFree(*at, next) {
 		at[name] = next
 	}
 	if i := headed(cells, "númerodeidentificação"); i >= 0 && at[number] < 0 && isFree(*at, i) {
@@ -212,7 +225,8 @@ func layoutOf(t *table, at *[columns]int) layout {
 		}
 	}
 	next := at[grade] + 1
-	if at[maximum] < 0 && at[scale] < 0 && next < end && next != l.changeable && isFree(*at, next) {
+	hasRange := at[maximum] >= 0 || at[scale] >= 0
+	if !hasRange && next < end && next != l.changeable && isFree(*at, next) {
 		if some(next, func(cell string) bool { _, ok := readNumber(cell); return ok }) {
 			at[maximum] = next
 		} else if some(next, filled) {

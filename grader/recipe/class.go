@@ -58,7 +58,8 @@ func FillClass(c *trial.Course, lab *marks.Lab, dir string, more int) error {
 		return err
 	}
 	for i := range more {
-		name, files := fmt.Sprintf("reference-%d", i-len(mutants)+1), maps.Clone(reference)
+		name := fmt.Sprintf("reference-%d", i-len(mutants)+1)
+		files := maps.Clone(reference)
 		if i < len(mutants) {
 			name = mutants[i].Name
 			files, err = mutants[i].Apply(reference)
@@ -107,7 +108,9 @@ func (r *Recipe) submission(c *trial.Course, lab *marks.Lab) (files map[string][
 		return nil, err
 	}
 	for without := range strings.FieldsSeq(r.Head["without"]) {
-		maps.DeleteFunc(files, func(name string, _ []byte) bool { return name == without || strings.HasPrefix(name, without+"/") })
+		maps.DeleteFunc(files, func(name string, _ []byte) bool {
+			return name == without || strings.HasPrefix(name, without+"/")
+		})
 	}
 	return r.Apply(files)
 }

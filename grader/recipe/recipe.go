@@ -57,7 +57,11 @@ func Read(path string, known ...string) (*Recipe, error) {
 		return nil, err
 	}
 	base := filepath.Base(path)
-	r := &Recipe{Name: strings.TrimSuffix(base, filepath.Ext(base)), Head: make(map[string]string), Files: make(map[string][]byte)}
+	r := &Recipe{
+		Name:  strings.TrimSuffix(base, filepath.Ext(base)),
+		Head:  make(map[string]string),
+		Files: make(map[string][]byte),
+	}
 	archive := txtar.Parse(text)
 	var prose []string
 	for line := range strings.Lines(string(archive.Comment)) {
@@ -106,7 +110,8 @@ func (r *Recipe) Apply(base map[string][]byte) (map[string][]byte, error) {
 			return nil, fmt.Errorf("%s is stale: there is no file %s", r.Name, e.File)
 		}
 		if n := bytes.Count(files[e.File], e.Old); n != 1 {
-			return nil, fmt.Errorf("%s is stale: its old text occurs %d times in %s, not once:\n%s", r.Name, n, e.File, e.Old)
+			return nil, fmt.Errorf("%s is stale: its old text occurs %d times in %s, not once:\n%s",
+				r.Name, n, e.File, e.Old)
 		}
 		files[e.File] = bytes.Replace(files[e.File], e.Old, e.New, 1)
 	}

@@ -38,7 +38,11 @@ func TestRecipe(t *testing.T) {
 	base := map[string][]byte{"a.go": []byte("zero\none\n"), "c.go": []byte("c")}
 	files, err := r.Apply(base)
 	require.NoError(t, err)
-	require.Equal(t, map[string][]byte{"a.go": []byte("zero\ntwo\n"), "b.go": []byte("package b\n"), "c.go": []byte("c")}, files)
+	require.Equal(t, map[string][]byte{
+		"a.go": []byte("zero\ntwo\n"),
+		"b.go": []byte("package b\n"),
+		"c.go": []byte("c"),
+	}, files)
 	require.Equal(t, "zero\none\n", string(base["a.go"]), "the base stays as it was")
 }
 
@@ -89,7 +93,8 @@ func TestMutantsNameTheirNemesis(t *testing.T) {
 
 func TestFactsOfAMutant(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "bug.mutant")
-	require.NoError(t, os.WriteFile(path, []byte("T\n\ncaught-by: TestGreets0B\nbreaks: R\nshows: node 3, at 5\nshows: index: 7\n"), 0o644))
+	head := []byte("T\n\ncaught-by: TestGreets0B\nbreaks: R\nshows: node 3, at 5\nshows: index: 7\n")
+	require.NoError(t, os.WriteFile(path, head, 0o644))
 	m, err := ReadMutant(path, markstest.Toy())
 	require.NoError(t, err)
 	require.Equal(t, []string{"node 3, at 5", "index: 7"}, m.Shows)

@@ -29,7 +29,8 @@ func (c *Course) Solutions(ctx context.Context, g *Repository, branch string, fr
 			}
 		}
 	}
-	return g.commit(ctx, branch, from.Date, fmt.Sprintf("The reference in place of the stubs of %.12s\n", from.Hash), &from, changes)
+	message := fmt.Sprintf("The reference in place of the stubs of %.12s\n", from.Hash)
+	return g.commit(ctx, branch, from.Date, message, &from, changes)
 }
 
 // isStub reports whether a file has places for the student's code.
@@ -111,8 +112,10 @@ func (r *Release) before(ctx context.Context, g *Repository, branch string) (*Co
 	}
 	for _, lab := range r.course.Labs {
 		if len(had.Below(lab.Dir)) > 0 && len(r.Files.Below(lab.Dir)) == 0 {
-			return nil, nil, fmt.Errorf("branch %s has %s, which this release does not have: it would remove what students have begun. "+
-				"Name all labs that are out; or, if the last release was a trial and is not published, remove it with \"release -undo\"", branch, lab.Dir)
+			return nil, nil, fmt.Errorf("branch %s has %s, which this release does not have: "+
+				"it would remove what students have begun. "+
+				"Name all labs that are out; or, if the last release was a trial and is not published, "+
+				"remove it with \"release -undo\"", branch, lab.Dir)
 		}
 	}
 	return old, had, nil
@@ -134,7 +137,8 @@ func (g *Repository) Undo(ctx context.Context, branch string) (Commit, error) {
 		return Commit{}, err
 	}
 	if pushed != "" {
-		return Commit{}, fmt.Errorf("the last release on branch %s is published: %s has it", branch, strings.ReplaceAll(pushed, "\n", ", "))
+		return Commit{}, fmt.Errorf("the last release on branch %s is published: %s has it",
+			branch, strings.ReplaceAll(pushed, "\n", ", "))
 	}
 	args := []string{"branch", "--quiet", "-D", branch}
 	if parent, err := g.Commit(ctx, last.Hash+"^"); err == nil {

@@ -36,7 +36,8 @@ func newCheckout(t *testing.T) *checkout {
 // do runs git as a member of the staff.
 func (c *checkout) do(args ...string) string {
 	c.t.Helper()
-	cmd := exec.Command("git", append([]string{"-c", "user.name=Ada Staff", "-c", "user.email=ada@example.org", "-c", "commit.gpgsign=false"}, args...)...)
+	config := []string{"-c", "user.name=Ada Staff", "-c", "user.email=ada@example.org", "-c", "commit.gpgsign=false"}
+	cmd := exec.Command("git", append(config, args...)...)
 	cmd.Dir = c.Repository.Dir
 	cmd.Env = append(os.Environ(), "GIT_COMMITTER_DATE=1764000000 +0100", "GIT_AUTHOR_DATE=1764000000 +0100")
 	out, err := cmd.CombinedOutput()
@@ -111,7 +112,8 @@ func TestSolutionsBranch(t *testing.T) {
 	require.Equal(t, string(c.Tree["solutions/lab1-toy/toy.go"]), text)
 	_, added := c.at("solutions", "lab1-toy/tally.go")
 	require.True(t, added)
-	require.Equal(t, "lab1-toy/tally.go\nlab1-toy/toy.go\nlab2-shop/shop.go", c.do("diff", "--name-only", "main", "solutions", "--"))
+	require.Equal(t, "lab1-toy/tally.go\nlab1-toy/toy.go\nlab2-shop/shop.go",
+		c.do("diff", "--name-only", "main", "solutions", "--"))
 
 	other := newCheckout(t)
 	again, err := other.Solutions(t.Context(), other.Repository, "solutions", other.head)
@@ -153,10 +155,12 @@ func TestStudentsMerge(t *testing.T) {
 
 	c.do("checkout", "-q", "-f", "-b", "grace", "student")
 	own := filepath.Join(c.Repository.Dir, "lab1-toy", "toy.go")
-	require.NoError(t, os.WriteFile(own, []byte("package toy\n\nfunc Count(words []string) int { return len(words) }\n"), 0o644))
+	solution := []byte("package toy\n\nfunc Count(words []string) int { return len(words) }\n")
+	require.NoError(t, os.WriteFile(own, solution, 0o644))
 	c.do("commit", "-q", "-am", "my count")
 
-	c.Tree["lab1-toy/toy.go"] = []byte(strings.ReplaceAll(string(c.Tree["lab1-toy/toy.go"]), "the number of words", "how many words there are"))
+	stub := string(c.Tree["lab1-toy/toy.go"])
+	c.Tree["lab1-toy/toy.go"] = []byte(strings.ReplaceAll(stub, "the number of words", "how many words there are"))
 	c.Tree["lab1-toy/toytest/rules.go"] = []byte("// Package toytest has better rules.\npackage toytest\n")
 	delete(c.Tree, "lab1-toy/toyapi/api.go")
 	second := c.grow(Options{})
@@ -185,7 +189,8 @@ func TestStudentsMerge(t *testing.T) {
 	_, there := c.at("student", "lab2-shop/shop.go")
 	require.True(t, there)
 	tip := c.do("rev-parse", "student")
-	_, err = released(t, c.Course, Options{Labs: []string{"lab1-toy"}}).Grow(t.Context(), c.Repository, "student", c.head)
+	onlyToy := released(t, c.Course, Options{Labs: []string{"lab1-toy"}})
+	_, err = onlyToy.Grow(t.Context(), c.Repository, "student", c.head)
 	require.ErrorContains(t, err, "branch student has lab2-shop")
 	require.Equal(t, tip, c.do("rev-parse", "student"))
 }
@@ -255,12 +260,14 @@ func TestMessageOfAReleaseSaysWhatIsNew(t *testing.T) {
 	c := newCheckout(t)
 	one := []string{"lab1-toy"}
 	require.Equal(t, "New: lab1-toy", c.grow(Options{Labs: one, Parts: []string{"1A"}}).News)
-	require.Equal(t, "New: public tests of 1B, lab1-toy/more_test.go, lab1-toy/schedules/nothing.json\nChanged: lab1-toy/toy_test.go", c.grow(Options{Labs: one}).News)
+	require.Equal(t, "New: public tests of 1B, lab1-toy/more_test.go, lab1-toy/schedules/nothing.json\n"+
+		"Changed: lab1-toy/toy_test.go", c.grow(Options{Labs: one}).News)
 
 	c.Tree["lab1-toy/toy_test.go"] = append(c.Tree["lab1-toy/toy_test.go"], "\n// Better.\n"...)
 	c.Tree["lab1-toy/toy.go"] = append(c.Tree["lab1-toy/toy.go"], "\n// A stub that changed.\n"...)
 	delete(c.Tree, "lab1-toy/toyapi/api.go")
-	const news = "New: lab2-shop, our solution of lab1-toy in reference/lab1-toy\nChanged: lab1-toy/toy_test.go\nRemoved: lab1-toy/toyapi/api.go"
+	const news = "New: lab2-shop, our solution of lab1-toy in reference/lab1-toy\nChanged: lab1-toy/toy_test.go\n" +
+		"Removed: lab1-toy/toyapi/api.go"
 	require.Equal(t, news, c.grow(Options{Reference: one}).News)
 	require.Contains(t, c.do("log", "-1", "--format=%B", "student", "--"), "\n"+news+"\n")
 

@@ -41,7 +41,8 @@ func (c *Course) Drift(lab Lab) ([]string, error) {
 		case have == "":
 			found = append(found, fmt.Sprintf("%s: only the reference declares %s", lab.Dir, name))
 		case have != want:
-			found = append(found, fmt.Sprintf("%s: %s differs\nthe stub:\n%s\nthe reference:\n%s", lab.Dir, name, indent(have), indent(want)))
+			found = append(found, fmt.Sprintf("%s: %s differs\nthe stub:\n%s\nthe reference:\n%s",
+				lab.Dir, name, indent(have), indent(want)))
 		}
 	}
 	return found, nil
@@ -66,7 +67,8 @@ func (c *Course) declarations(dir string) (map[string]string, error) {
 			var doc string
 			switch d := decl.(type) {
 			case *ast.FuncDecl:
-				names, doc = []string{d.Name.Name}, d.Doc.Text()
+				names = []string{d.Name.Name}
+				doc = d.Doc.Text()
 				if d.Recv != nil {
 					receiver := strings.TrimPrefix(source(d.Recv.List[0].Type), "*")
 					if !ast.IsExported(receiver) {
@@ -81,7 +83,8 @@ func (c *Course) declarations(dir string) (map[string]string, error) {
 				for _, spec := range d.Specs {
 					switch s := spec.(type) {
 					case *ast.TypeSpec:
-						names, doc = append(names, s.Name.Name), doc+s.Doc.Text()
+						names = append(names, s.Name.Name)
+						doc += s.Doc.Text()
 						s.Doc, s.Comment = nil, nil
 						if fields, ok := s.Type.(*ast.StructType); ok {
 							for _, f := range fields.Fields.List {
@@ -93,7 +96,8 @@ func (c *Course) declarations(dir string) (map[string]string, error) {
 									out[s.Name.Name+"."+of] = "field " + of
 								}
 							}
-							fields.Fields.List, fields.Incomplete = nil, false
+							fields.Fields.List = nil
+							fields.Incomplete = false
 						}
 					case *ast.ValueSpec:
 						for _, id := range s.Names {

@@ -27,8 +27,11 @@ type Commit struct{ Hash, Date string }
 // unpacked course has no history, although it may be in a folder of another repository.
 func (g *Repository) HasCourse(ctx context.Context) error {
 	out, err := g.git(ctx, nil, "ls-files", "--", "go.mod")
-	if err == nil && out == "" || err != nil && strings.Contains(err.Error(), "not a git repository") {
-		return fmt.Errorf("%s has no git history, which this command needs: run it in a clone of the course's repository", g.Dir)
+	untracked := err == nil && out == ""
+	noRepository := err != nil && strings.Contains(err.Error(), "not a git repository")
+	if untracked || noRepository {
+		return fmt.Errorf("%s has no git history, which this command needs: "+
+			"run it in a clone of the course's repository", g.Dir)
 	}
 	return err
 }
@@ -102,13 +105,15 @@ func (g *Repository) tip(ctx context.Context, branch string) (*Commit, error) {
 	if strings.Contains(trees+"\n", "\nbranch "+ref+"\n") {
 		return nil, fmt.Errorf("branch %s is checked out; change to another branch first", branch)
 	}
-	out, err := g.git(ctx, nil, "for-each-ref", "--format=%(refname)%00%(objectname)%00%(committerdate:raw)%00%(contents)", ref)
+	const format = "--format=%(refname)%00%(objectname)%00%(committerdate:raw)%00%(contents)"
+	out, err := g.git(ctx, nil, "for-each-ref", format, ref)
 	fields := strings.Split(out, "\x00")
 	if err != nil || fields[0] != ref {
 		return nil, err
 	}
 	if !strings.Contains(fields[3], marker) {
-		return nil, fmt.Errorf("branch %s ends with a commit that was not made by a release: rename it, or choose another with -branch", branch)
+		return nil, fmt.Errorf("branch %s ends with a commit that was not made by a release: "+
+			"rename it, or choose another with -branch", branch)
 	}
 	return &Commit{fields[1], fields[2]}, nil
 }
@@ -116,7 +121,8 @@ func (g *Repository) tip(ctx context.Context, branch string) (*Commit, error) {
 // commit writes a commit and sets the branch to it. The commit has the files of parent, if
 // there is one, with the changes; a nil text removes a file. It names no person, and has
 // the date of the course's commit, so that the same changes give the same commit.
-func (g *Repository) commit(ctx context.Context, branch, date, message string, parent *Commit, changes Tree) (Commit, error) {
+func (g *Repository) commit(ctx context.Context, branch, date, message string,
+	parent *Commit, changes Tree) (Commit, error) {
 	var in bytes.Buffer
 	data := func(text []byte) { fmt.Fprintf(&in, "data %d\n%s\n", len(text), text) }
 	fmt.Fprintf(&in, "commit refs/heads/%s\ncommitter distlabs <distlabs@invalid> %s\n", branch, date)

@@ -18,7 +18,10 @@ func (r *Release) news(had, changes Tree) string {
 		if len(had.Below(lab.Dir)) == 0 {
 			added = append(added, lab.Dir)
 			whole = append(whole, lab.Dir+"/", "handouts/") // its handout, with figures
-		} else if parts := slices.DeleteFunc(publicParts(r.Files, lab), func(part string) bool { return slices.Contains(publicParts(had, lab), part) }); len(parts) > 0 {
+			continue
+		}
+		wasPublic := func(part string) bool { return slices.Contains(publicParts(had, lab), part) }
+		if parts := slices.DeleteFunc(publicParts(r.Files, lab), wasPublic); len(parts) > 0 {
 			added = append(added, "public tests of "+strings.Join(parts, ", "))
 		}
 	}
@@ -32,7 +35,8 @@ func (r *Release) news(had, changes Tree) string {
 	for _, name := range changes.paths() {
 		old, before := had[name]
 		switch {
-		case name == "README.md" || name == versionFile || name == ".gitignore" || bytes.Equal(old, changes[name]) && before:
+		case name == "README.md" || name == versionFile || name == ".gitignore":
+		case before && bytes.Equal(old, changes[name]):
 		case inSite(name): // it changes with the pages
 		case r.opens(name):
 			switch {
@@ -68,7 +72,8 @@ func (r *Release) news(had, changes Tree) string {
 // opens reports whether students read or write a file, which is not so for the test framework.
 func (r *Release) opens(name string) bool {
 	dir, _, _ := strings.Cut(name, "/")
-	return dir == "handouts" || dir == solutions || slices.ContainsFunc(r.course.Labs, func(l Lab) bool { return l.Dir == dir })
+	isLab := slices.ContainsFunc(r.course.Labs, func(l Lab) bool { return l.Dir == dir })
+	return dir == "handouts" || dir == solutions || isLab
 }
 
 var testFunction = regexp.MustCompile(`(?m)^func (Test\w+)\(`)

@@ -50,7 +50,10 @@ func (r *Release) refersTo(test string) bool {
 	inPage := regexp.MustCompile(`\b` + regexp.QuoteMeta(test) + `\b`)
 	inCode := regexp.MustCompile(`\b` + regexp.QuoteMeta(test) + `(?:[,)]|\(t\))`)
 	for name, text := range r.Files {
-		if path.Ext(name) == ".md" && inPage.Match(text) || strings.HasSuffix(name, "_test.go") && inCode.Match(text) {
+		if path.Ext(name) == ".md" && inPage.Match(text) {
+			return true
+		}
+		if strings.HasSuffix(name, "_test.go") && inCode.Match(text) {
 			return true
 		}
 	}
@@ -65,7 +68,8 @@ func withoutTests(text []byte, remove func(test string) bool) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	kept, left := false, text
+	kept := false
+	left := text
 	for _, decl := range slices.Backward(file.Decls) { // from the end, so that offsets remain valid
 		if d, ok := decl.(*ast.GenDecl); ok && d.Tok == token.IMPORT {
 			continue

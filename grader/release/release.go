@@ -141,7 +141,8 @@ func isSource(name string) bool {
 // the stubs, or the file with the student's tests.
 func owned(lab Lab, name string) bool {
 	base := path.Base(name)
-	return path.Dir(name) == lab.Dir && path.Ext(name) == ".go" && (base == marks.OwnTests || !lab.IsGiven(base))
+	inLab := path.Dir(name) == lab.Dir && path.Ext(name) == ".go"
+	return inLab && (base == marks.OwnTests || !lab.IsGiven(base))
 }
 
 // given reports whether a file of the lab's folder is released and belongs to the course:
@@ -158,7 +159,8 @@ func given(lab Lab, name string) bool {
 	if dir == lab.Dir {
 		return path.Ext(name) == ".go" && !owned(lab, name) && path.Base(name) != skip.File
 	}
-	return isSource(name) && path.Dir(dir) == lab.Dir && (strings.HasSuffix(dir, "api") || strings.HasSuffix(dir, "test"))
+	isSupport := strings.HasSuffix(dir, "api") || strings.HasSuffix(dir, "test")
+	return isSource(name) && path.Dir(dir) == lab.Dir && isSupport
 }
 
 // embedded reports whether a package of the framework embeds a file.

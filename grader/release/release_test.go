@@ -25,10 +25,20 @@ func toy(t *testing.T) *Course {
 	for _, f := range archive.Files {
 		tree[f.Name] = slices.Clone(f.Data) // tests append to it
 	}
-	return &Course{Tree: tree, Names: []string{"Ada Staff"}, Labs: []Lab{
-		{Dir: "lab1-toy", Title: "Lab 1: a toy", Given: []string{"given.go"}, Parts: []marks.Part{
+	toy := Lab{
+		Dir:   "lab1-toy",
+		Title: "Lab 1: a toy",
+		Given: []string{"given.go"},
+		Parts: []marks.Part{
 			{Name: "1A", Tests: []marks.Test{{Name: "TestOneWord1A"}}},
-			{Name: "1B", Tests: []marks.Test{{Name: "TestFigure7_1B"}, {Name: "TestNothing1B"}, {Name: "TestManyWords1B"}}}}},
+			{
+				Name:  "1B",
+				Tests: []marks.Test{{Name: "TestFigure7_1B"}, {Name: "TestNothing1B"}, {Name: "TestManyWords1B"}},
+			},
+		},
+	}
+	return &Course{Tree: tree, Names: []string{"Ada Staff"}, Labs: []Lab{
+		toy,
 		{Dir: "lab2-shop", Title: "Lab 2: a shop", On: []string{"lab1-toy"}, Parts: []marks.Part{{Name: "2A"}}},
 	}}
 }
@@ -54,9 +64,13 @@ func TestReleaseIsAnAllowList(t *testing.T) {
 	r := released(t, toy(t), Options{Labs: []string{"lab1-toy"}})
 	require.Equal(t, []string{
 		".gitignore", "LICENSE", "Makefile", "README.md", "go.mod",
-		"handouts/figures/toy.svg", "handouts/lab1-toy.md", "handouts/more.md", "handouts/quiz/lab1-toy.md", "handouts/testing.md",
-		"lab1-toy/given.go", "lab1-toy/live/about.json", "lab1-toy/live/main.go", "lab1-toy/more_test.go", "lab1-toy/own_test.go", "lab1-toy/schedules/nothing.json", "lab1-toy/schedules/word.json", "lab1-toy/toy.go", "lab1-toy/toy_test.go", "lab1-toy/toyapi/api.go", "lab1-toy/toytest/rules.go",
-		"labrpc/cmd/lab/main.go", "labrpc/doc.go", "labrpc/simtest/run.go", "labrpc/simtest/version.txt", "update/main.go",
+		"handouts/figures/toy.svg", "handouts/lab1-toy.md", "handouts/more.md",
+		"handouts/quiz/lab1-toy.md", "handouts/testing.md",
+		"lab1-toy/given.go", "lab1-toy/live/about.json", "lab1-toy/live/main.go", "lab1-toy/more_test.go",
+		"lab1-toy/own_test.go", "lab1-toy/schedules/nothing.json", "lab1-toy/schedules/word.json",
+		"lab1-toy/toy.go", "lab1-toy/toy_test.go", "lab1-toy/toyapi/api.go", "lab1-toy/toytest/rules.go",
+		"labrpc/cmd/lab/main.go", "labrpc/doc.go", "labrpc/simtest/run.go",
+		"labrpc/simtest/version.txt", "update/main.go",
 	}, r.Files.paths())
 	require.NoError(t, r.dangling())
 	require.NoError(t, r.leaks())
@@ -65,8 +79,12 @@ func TestReleaseIsAnAllowList(t *testing.T) {
 	require.Contains(t, string(r.Files["README.md"]), "[Lab 1: a toy](handouts/lab1-toy.md)")
 	require.Contains(t, string(r.Files["README.md"]), "`own_test.go`")
 	require.NotContains(t, string(r.Files["README.md"]), "reference/")
-	require.Equal(t, opened{Lab: "lab1-toy", Stubs: []stub{{"lab1-toy/toy.go", "1A"}}, Types: []string{"lab1-toy/toyapi"},
-		Rules: []string{"lab1-toy/toytest/rules.go"}}, r.opened(r.labs[0]))
+	require.Equal(t, opened{
+		Lab:   "lab1-toy",
+		Stubs: []stub{{"lab1-toy/toy.go", "1A"}},
+		Types: []string{"lab1-toy/toyapi"},
+		Rules: []string{"lab1-toy/toytest/rules.go"},
+	}, r.opened(r.labs[0]))
 }
 
 // A release contains the labs that the selected ones build on.
@@ -132,7 +150,8 @@ func TestReferenceIsGivenOut(t *testing.T) {
 	require.Contains(t, r.Files, "reference/lab1-toy/tally.go")
 	require.NotContains(t, r.Files, "reference/lab1-toy/quiz.md")
 	require.Contains(t, string(r.Files["lab1-toy/toy.go"]), "Your code here")
-	require.Contains(t, string(r.Files["README.md"]), "[lab1-toy](reference/lab1-toy): you may also use it for lab2-shop")
+	require.Contains(t, string(r.Files["README.md"]),
+		"[lab1-toy](reference/lab1-toy): you may also use it for lab2-shop")
 	require.NotContains(t, r.Files, "reference/lab2-shop/shop.go")
 	require.NoError(t, r.leaks())
 
@@ -141,19 +160,43 @@ func TestReferenceIsGivenOut(t *testing.T) {
 
 	course := toy(t)
 	course.Tree["solutions/lab1-toy/tally.go"] = []byte("package toy\n\n// See TestManyWords1B.\n")
-	require.ErrorContains(t, released(t, course, Options{Reference: []string{"lab1-toy"}}).leaks(), "reference/lab1-toy/tally.go:3")
+	require.ErrorContains(t, released(t, course, Options{Reference: []string{"lab1-toy"}}).leaks(),
+		"reference/lab1-toy/tally.go:3")
 }
 
 // Everything that students must not see is reported with file and line.
 func TestLeaksAreFound(t *testing.T) {
 	for _, tc := range []struct{ name, file, text, place, what string }{
-		{"a line of a solution in a stub", "lab1-toy/toy.go", "package toy\n\nfunc f() {\n\tnumber := tally(words, Most)\n}\n",
-			"lab1-toy/toy.go:4", "solutions/lab1-toy/toy.go"},
-		{"three lines in a file of the course", "lab1-toy/toytest/rules.go",
-			"package toytest\n\nfunc f() {\n\tnumber := tally(words, Most)\n\tif number > Most && len(words) > 0 {\n\t\tnumber = min(number, cap(words))\n\t}\n}\n",
-			"lab1-toy/toytest/rules.go:6", "solutions/lab1-toy/toy.go"},
+		{
+			name:  "a line of a solution in a stub",
+			file:  "lab1-toy/toy.go",
+			text:  "package toy\n\nfunc f() {\n\tnumber := tally(words, Most)\n}\n",
+			place: "lab1-toy/toy.go:4",
+			what:  "solutions/lab1-toy/toy.go",
+		},
+		{
+			name: "three lines in a file of the course",
+			file: "lab1-toy/toytest/rules.go",
+			text: `package toytest
+
+func f() {
+	number := tally(words, Most)
+	if number > Most && len(words) > 0 {
+		number = min(number, cap(words))
+	}
+}
+`,
+			place: "lab1-toy/toytest/rules.go:6",
+			what:  "solutions/lab1-toy/toy.go",
+		},
 		{"a hidden test", "handouts/more.md", "See TestManyWords1B.\n", "handouts/more.md:1", "TestManyWords1B"},
-		{"a folder of the staff", "labrpc/doc.go", "package labrpc // see grader/hidden\n", "labrpc/doc.go:1", "grader/hidden"},
+		{
+			name:  "a folder of the staff",
+			file:  "labrpc/doc.go",
+			text:  "package labrpc // see grader/hidden\n",
+			place: "labrpc/doc.go:1",
+			what:  "grader/hidden",
+		},
 		{"a person", "labrpc/doc.go", "package labrpc // by Ada Staff\n", "labrpc/doc.go:1", "Ada Staff"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
@@ -166,11 +209,23 @@ func TestLeaksAreFound(t *testing.T) {
 		})
 	}
 	course := toy(t)
-	course.Tree["lab1-toy/toytest/rules.go"] = []byte("package toytest\n\nfunc f() {\n\tnumber := tally(words, Most)\n}\n")
+	course.Tree["lab1-toy/toytest/rules.go"] = []byte(`package toytest
+
+func f() {
+	number := tally(words, Most)
+}
+`)
 	require.NoError(t, released(t, course, Options{}).leaks(), "a single line may be a coincidence")
 
 	course = toy(t)
-	page := "```go\nfunc Sum(numbers []int) (sum int) {\n\tfor _, number := range numbers {\n\t\tsum = sum + number // with a comment\n\t}\n\treturn sum // and another comment\n}\n```\n"
+	page := "```go\n" +
+		"func Sum(numbers []int) (sum int) {\n" +
+		"\tfor _, number := range numbers {\n" +
+		"\t\tsum = sum + number // with a comment\n" +
+		"\t}\n" +
+		"\treturn sum // and another comment\n" +
+		"}\n" +
+		"```\n"
 	course.Tree["solutions/lab1-toy/sum.go"] = []byte("package toy\n\n" + strings.Trim(page, "`go\n") + "\n")
 	course.Tree["handouts/more.md"] = []byte(page)
 	require.NoError(t, released(t, course, Options{}).leaks(), "a function that a handout shows completely")
@@ -212,10 +267,20 @@ func TestReleaseIsReproducible(t *testing.T) {
 
 	version := toy(t).Version()
 	require.Len(t, version, 12)
-	require.Equal(t, version+"\n", string(released(t, toy(t), Options{Labs: []string{"lab1-toy"}, Parts: []string{"1A"}}).Files[versionFile]))
+	onePart := released(t, toy(t), Options{Labs: []string{"lab1-toy"}, Parts: []string{"1A"}})
+	require.Equal(t, version+"\n", string(onePart.Files[versionFile]))
 	for name, decides := range map[string]bool{
-		"labrpc/doc.go": true, "lab1-toy/given.go": true, "lab1-toy/toytest/rules.go": true, "lab1-toy/toy_test.go": true,
-		"lab1-toy/toy.go": false, "lab1-toy/own_test.go": false, "handouts/more.md": false, "solutions/lab1-toy/toy.go": false, "labrpc/doc_test.go": false, "labrpc/unused/unused.go": false, versionFile: false,
+		"labrpc/doc.go":             true,
+		"lab1-toy/given.go":         true,
+		"lab1-toy/toytest/rules.go": true,
+		"lab1-toy/toy_test.go":      true,
+		"lab1-toy/toy.go":           false,
+		"lab1-toy/own_test.go":      false,
+		"handouts/more.md":          false,
+		"solutions/lab1-toy/toy.go": false,
+		"labrpc/doc_test.go":        false,
+		"labrpc/unused/unused.go":   false,
+		versionFile:                 false,
 	} {
 		course := toy(t)
 		course.Tree[name] = append(slices.Clone(course.Tree[name]), '\n')
@@ -231,7 +296,15 @@ func TestVersionKnowsTheModulesOfTheHarness(t *testing.T) {
 		course.Tree["go.mod"] = []byte(mod)
 		return course.Version()
 	}
-	one := version("module distlabs\n\ngo 1.26.0\n\nrequire (\n\texample.org/near v1.0.0\n\texample.org/other v1.0.0\n)\n")
+	one := version(`module distlabs
+
+go 1.26.0
+
+require (
+	example.org/near v1.0.0
+	example.org/other v1.0.0
+)
+`)
 	require.Equal(t, one, version("module distlabs\n\ngo 1.26.0\n\nrequire example.org/near v1.0.0\n"))
 	require.NotEqual(t, one, version("module distlabs\n\ngo 1.26.0\n\nrequire example.org/near v1.0.1\n"))
 	require.NotEqual(t, one, version("module distlabs\n\ngo 1.27.0\n\nrequire example.org/near v1.0.0\n"))
@@ -260,14 +333,35 @@ func TestDrift(t *testing.T) {
 	require.NoError(t, err)
 	require.Empty(t, found)
 
-	course.Tree["lab2-shop/till.go"] = []byte("package shop\n\n// A Till holds money.\ntype Till struct {\n\tEuros int\n}\n")
-	course.Tree["solutions/lab2-shop/till.go"] = []byte("package shop\n\n// A Till holds money.\ntype Till struct {\n\tEuros int\n\tCents int // of the reference only\n}\n")
+	course.Tree["lab2-shop/till.go"] = []byte(`package shop
+
+// A Till holds money.
+type Till struct {
+	Euros int
+}
+`)
+	course.Tree["solutions/lab2-shop/till.go"] = []byte(`package shop
+
+// A Till holds money.
+type Till struct {
+	Euros int
+	Cents int // of the reference only
+}
+`)
 	found, err = course.Drift(course.Labs[1])
 	require.NoError(t, err)
 	require.Empty(t, found, "the reference may add fields")
 	delete(course.Tree, "solutions/lab2-shop/till.go")
 
-	course.Tree["lab2-shop/shop.go"] = []byte("// Package shop sells.\npackage shop\n\n// Sell sells much.\nfunc Sell() {}\n\n// Buy buys.\nfunc Buy() {}\n")
+	course.Tree["lab2-shop/shop.go"] = []byte(`// Package shop sells.
+package shop
+
+// Sell sells much.
+func Sell() {}
+
+// Buy buys.
+func Buy() {}
+`)
 	course.Tree["lab2-shop/till.go"] = []byte("package shop\n\nfunc till() {\n\t// Your code here (2A).\n}\n")
 	course.Tree["solutions/lab2-shop/more.go"] = []byte("package shop\n\n// Lend lends.\nfunc Lend() {}\n")
 	found, err = course.Drift(course.Labs[1])
@@ -286,7 +380,13 @@ func TestStubsFailFast(t *testing.T) {
 	r := released(t, toy(t), Options{})
 	dir := t.TempDir()
 	violated := func(real, used time.Duration) *simtest.Result {
-		return &simtest.Result{Schema: simtest.ResultSchema, Harness: r.Version, Real: real, Used: used, Failure: &simtest.Failure{Cause: simtest.Violation}}
+		return &simtest.Result{
+			Schema:  simtest.ResultSchema,
+			Harness: r.Version,
+			Real:    real,
+			Used:    used,
+			Failure: &simtest.Failure{Cause: simtest.Violation},
+		}
 	}
 	other := violated(0, 0)
 	other.Failure.Cause = simtest.Undecided

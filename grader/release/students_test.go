@@ -156,7 +156,8 @@ func TestStudentsUpdate(t *testing.T) {
 		s.write("lab2-shop/own_test.go", tests)
 		s.commit()
 
-		require.Contains(t, s.update(urls[name]), "\nNew: lab2-shop\nChanged: lab1-toy/toytest/rules.go\nRemoved: lab1-toy/toyapi/api.go\n", name)
+		require.Contains(t, s.update(urls[name]),
+			"\nNew: lab2-shop\nChanged: lab1-toy/toytest/rules.go\nRemoved: lab1-toy/toyapi/api.go\n", name)
 		require.Equal(t, count, s.read("lab1-toy/toy.go"), name)
 		require.FileExists(t, filepath.Join(s.dir, "lab1-toy/mine.go"), name)
 		require.Contains(t, s.read("lab1-toy/toytest/rules.go"), "better rules", name)
@@ -181,7 +182,8 @@ func TestStudentsUpdate(t *testing.T) {
 		s.commit()
 		out := s.update(urls[name])
 		require.Contains(t, out, "lab1-toy/toytest/rules.go", name)
-		require.Equal(t, name == "template", strings.Contains(out, ".github/workflows/lab2.yml\nIf GitHub refuses"), out)
+		mentionsWorkflow := strings.Contains(out, ".github/workflows/lab2.yml\nIf GitHub refuses")
+		require.Equal(t, name == "template", mentionsWorkflow, out)
 		require.Contains(t, s.read("lab1-toy/toytest/rules.go"), "the best rules", name)
 		require.Equal(t, tests, s.read("lab1-toy/own_test.go"), name)
 		require.Contains(t, s.git("show", "HEAD~1:./lab1-toy/toytest/rules.go"), "my rules", name)
@@ -190,7 +192,8 @@ func TestStudentsUpdate(t *testing.T) {
 		require.Equal(t, count, s.read("lab1-toy/toy.go"), name)
 		require.Empty(t, s.git("status", "--porcelain"), name)
 	}
-	require.Equal(t, "All my courses.\n", student{t: t, dir: filepath.Dir(students["archive in a folder of a repository"].dir)}.read("README.md"))
+	outer := student{t: t, dir: filepath.Dir(students["archive in a folder of a repository"].dir)}
+	require.Equal(t, "All my courses.\n", outer.read("README.md"))
 	require.Contains(t, students["template"].read(".github/workflows/public.yml"), "push")
 	require.Contains(t, students["clone"].update(course), "already")
 }

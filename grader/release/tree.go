@@ -38,7 +38,9 @@ func (t Tree) Below(dir string) (names []string) {
 
 // directly returns the .go files in a folder, sorted.
 func (t Tree) directly(dir string) []string {
-	return slices.DeleteFunc(t.paths(), func(name string) bool { return path.Dir(name) != dir || path.Ext(name) != ".go" })
+	return slices.DeleteFunc(t.paths(), func(name string) bool {
+		return path.Dir(name) != dir || path.Ext(name) != ".go"
+	})
 }
 
 // ReadFolder reads all files below a folder, except those in the folder out and in folders
@@ -73,7 +75,8 @@ func (t Tree) WriteFolder(dir string) error {
 		return err
 	}
 	has := func(name string) bool { return disk.Exists(filepath.Join(dir, name)) }
-	if len(entries) > 0 && (!has(versionFile) || has(".git") || has("grader")) {
+	isRelease := has(versionFile) && !has(".git") && !has("grader")
+	if len(entries) > 0 && !isRelease {
 		return fmt.Errorf("%s is not empty and is no release: name another folder with -o", dir)
 	}
 	return errors.Join(os.RemoveAll(dir), disk.WriteAll(dir, t))
@@ -126,7 +129,8 @@ func goEnv() []string {
 
 func goCommand(ctx context.Context, dir string, args ...string) error {
 	cmd := exec.CommandContext(ctx, "go", args...)
-	cmd.Dir, cmd.Env = dir, goEnv()
+	cmd.Dir = dir
+	cmd.Env = goEnv()
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return fmt.Errorf("go %s in the release: %w\n%s", strings.Join(args, " "), err, out)
 	}

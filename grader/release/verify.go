@@ -73,7 +73,8 @@ func (r *Release) testStubs(ctx context.Context, dir string) error {
 		}
 		args := []string{"test", lab.Dir, "-part=" + parts, "-race=false", "-limit=" + maxReal.String()}
 		cmd := exec.CommandContext(ctx, program, args...)
-		cmd.Dir, cmd.Env = dir, goEnv()
+		cmd.Dir = dir
+		cmd.Env = goEnv()
 		out, err := cmd.CombinedOutput()
 		tests := outcome.FindAllStringSubmatch(string(out), -1)
 		if cmd.ProcessState.ExitCode() != 1 || len(tests) == 0 { // the status 1 means that a test failed
@@ -124,7 +125,8 @@ func (r *Release) leaks() error {
 	if err != nil {
 		return err
 	}
-	words := slices.Concat([]string{"solutions/lab", "grader/hidden", "grader/mutants", "grader/variants", "staff.mk"}, r.hiddenTests())
+	staffOnly := []string{"solutions/lab", "grader/hidden", "grader/mutants", "grader/variants", "staff.mk"}
+	words := slices.Concat(staffOnly, r.hiddenTests())
 	var found []error
 	for _, name := range slices.DeleteFunc(r.Files.paths(), inSite) { // the site is made of the other files
 		add := func(i int, what, text string) {
@@ -182,7 +184,11 @@ func (r *Release) secretLines() (map[string]string, error) {
 				return nil, err
 			}
 			for _, decl := range file.Decls {
-				if f, ok := decl.(*ast.FuncDecl); ok && f.Body != nil && !bytes.Contains(handouts, text[f.Pos()-file.FileStart:f.End()-file.FileStart]) {
+				f, ok := decl.(*ast.FuncDecl)
+				if !ok || f.Body == nil {
+					continue
+				}
+				if code := text[f.Pos()-file.FileStart : f.End()-file.FileStart]; !bytes.Contains(handouts, code) {
 					body := text[f.Body.Lbrace-file.FileStart : f.Body.Rbrace-file.FileStart]
 					lines := strings.Split(string(body), "\n")
 					for _, line := range lines[1:] { // the first one is the declaration

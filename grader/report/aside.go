@@ -26,7 +26,8 @@ func ClassFiles() []string {
 // Move moves a report, with its decisions by hand, into a new folder. more are files that belong to it.
 // All other files stay, such as the results of runs.
 func Move(out, to string, more ...string) error {
-	names := append(more, "staff", "students", decision.OverridesFile, decision.CorrectionsFile, CorrectedFolder, BeforeFolder, referenceFile, earlierUploads)
+	names := append(more, "staff", "students", decision.OverridesFile, decision.CorrectionsFile,
+		CorrectedFolder, BeforeFolder, referenceFile, earlierUploads)
 	err := os.MkdirAll(to, 0o755)
 	for _, name := range append(names, ClassFiles()...) {
 		if from := filepath.Join(out, name); err == nil && disk.Exists(from) {

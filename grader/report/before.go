@@ -32,7 +32,10 @@ func OwnHandIn(out string, g *marks.Grade) string {
 
 // Before returns the address of the staff's page about the student's own files, or "" if there is none.
 func (p *gradePage) Before() string {
-	if !p.Staff || p.Grade.Corrected == nil || !disk.Exists(filepath.Join(p.Report.Out, BeforeFolder, p.Grade.Slug, "index.html")) {
+	if !p.Staff || p.Grade.Corrected == nil {
+		return ""
+	}
+	if !disk.Exists(filepath.Join(p.Report.Out, BeforeFolder, p.Grade.Slug, "index.html")) {
 		return ""
 	}
 	return "../../" + BeforeFolder + "/" + p.Grade.Slug + "/index.html"

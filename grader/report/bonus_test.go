@@ -23,9 +23,15 @@ func TestBonusPointsInTheReports(t *testing.T) {
 		{Name: "0B", Title: "greeting", Bonus: true, Tests: []marks.Test{{Name: "TestZ0B", Points: 3}}},
 	}}
 	passed := []marks.Outcome{{Verdict: marks.Pass}}
-	r := &Report{Out: t.TempDir(), Lab: lab, Plan: marks.Plan{Runs: 1}, When: time.Date(2026, 1, 2, 3, 4, 0, 0, time.UTC)}
+	r := &Report{
+		Out:  t.TempDir(),
+		Lab:  lab,
+		Plan: marks.Plan{Runs: 1},
+		When: time.Date(2026, 1, 2, 3, 4, 0, 0, time.UTC),
+	}
 	score := func(lab *marks.Lab) *marks.Grade {
-		grade := marks.Score(lab, &handin.Submission{Student: "ada"}, r.Plan, nil, marks.Results{"TestX0A": passed, "TestZ0B": passed}, nil)
+		results := marks.Results{"TestX0A": passed, "TestZ0B": passed}
+		grade := marks.Score(lab, &handin.Submission{Student: "ada"}, r.Plan, nil, results, nil)
 		grade.People = []people.Person{{Name: "ada", Moodle: "81"}}
 		return grade
 	}
@@ -51,7 +57,10 @@ func TestBonusPointsInTheReports(t *testing.T) {
 
 	alone, err := lab.Only([]string{"0B"})
 	require.NoError(t, err)
-	before := score(&marks.Lab{Dir: lab.Dir, Parts: []marks.Part{lab.Parts[0], {Name: "0B", Tests: lab.Parts[1].Tests}}})
+	before := score(&marks.Lab{
+		Dir:   lab.Dir,
+		Parts: []marks.Part{lab.Parts[0], {Name: "0B", Tests: lab.Parts[1].Tests}},
+	})
 	before.Points--
 	var diff strings.Builder
 	require.NoError(t, DiffOf("lab0-toy", []*marks.Grade{before}, []*marks.Grade{grade}).Write(&diff))

@@ -2,8 +2,8 @@ package report
 
 import "fmt"
 
-// A Histogram shows how many students have how many points. Its widths are in percent, so that it fits every screen, and
-// its heights in pixels, so that its text has the same size on every screen.
+// A Histogram shows how many students have how many points. Its widths are in percent, so that it fits every
+// screen, and its heights in pixels, so that its text has the same size on every screen.
 type Histogram struct {
 	Height int // of all
 	Base   int // the y of the axis
@@ -46,7 +46,12 @@ func histogram(points []int, most, high int) *Histogram {
 	bound := func(i int) string { return fmt.Sprintf("%.4g", float64(i*most)/histogramBars) }
 	highest := 0
 	for i := range h.Bars {
-		h.Bars[i] = HistogramBar{From: bound(i), To: bound(i + 1), X: 100*float64(i)/histogramBars + gap, Width: 100.0/histogramBars - 2*gap}
+		h.Bars[i] = HistogramBar{
+			From:  bound(i),
+			To:    bound(i + 1),
+			X:     100*float64(i)/histogramBars + gap,
+			Width: 100.0/histogramBars - 2*gap,
+		}
 	}
 	for _, p := range points {
 		bar := &h.Bars[min(p*histogramBars/max(1, most), histogramBars-1)]
@@ -75,5 +80,5 @@ func tick(x float64, label string) HistogramTick {
 	case x > 95:
 		anchor = "end"
 	}
-	return HistogramTick{x, label, anchor}
+	return HistogramTick{X: x, Label: label, Anchor: anchor}
 }

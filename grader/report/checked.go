@@ -66,7 +66,8 @@ func (c *Checked) Write(dir string, lab *marks.Lab) error {
 		return err
 	}
 	return disk.Create(filepath.Join(filepath.Dir(file), "index.html"), func(w io.Writer) error {
-		return pages.ExecuteTemplate(w, "check.html", map[string]any{"Lab": lab, "Checked": c, "Matrix": matrixOf(lab, c)})
+		data := map[string]any{"Lab": lab, "Checked": c, "Matrix": matrixOf(lab, c)}
+		return pages.ExecuteTemplate(w, "check.html", data)
 	})
 }
 
@@ -147,9 +148,14 @@ func matrixOf(lab *marks.Lab, c *Checked) *Matrix {
 	}
 	m := &Matrix{Width: left, Height: top + step*len(c.Mutants)}
 	for i, part := range lab.Parts {
-		m.Parts = append(m.Parts, MatrixPart{part.Name, m.Width, step * len(part.Tests), i%2 == 1})
+		m.Parts = append(m.Parts, MatrixPart{
+			Name:  part.Name,
+			X:     m.Width,
+			Width: step * len(part.Tests),
+			Odd:   i%2 == 1,
+		})
 		for _, test := range part.Tests {
-			m.Columns = append(m.Columns, MatrixColumn{test.Name, m.Width + step - 4, top - 4})
+			m.Columns = append(m.Columns, MatrixColumn{Test: test.Name, X: m.Width + step - 4, Y: top - 4})
 			m.Width += step
 		}
 	}

@@ -79,7 +79,7 @@ func (t TestView) Bar() []BarPart {
 			continue
 		}
 		width := 100 * float64(t.By[v]) / float64(t.Of)
-		parts = append(parts, BarPart{v, t.By[v], at, width})
+		parts = append(parts, BarPart{Verdict: v, Count: t.By[v], X: at, Width: width})
 		at += width
 	}
 	return parts
@@ -145,7 +145,8 @@ func wasTested(g *marks.Grade) bool { return g.Trouble == nil && g.Broken == "" 
 // of a file that was refused, because the failures are then those of the stub.
 func isCounted(g *marks.Grade) bool {
 	for _, refused := range g.Refused() {
-		if slices.ContainsFunc(g.StandIns, func(stub string) bool { return path.Base(stub) == path.Base(refused.Path) }) {
+		replacesIt := func(stub string) bool { return path.Base(stub) == path.Base(refused.Path) }
+		if slices.ContainsFunc(g.StandIns, replacesIt) {
 			return false
 		}
 	}

@@ -1,7 +1,6 @@
 package report
 
 import (
-	"fmt"
 	"io/fs"
 	"maps"
 	"os"
@@ -46,7 +45,8 @@ func (r *Report) code(p *program, staff string) error {
 	if err := disk.WriteAll(filepath.Join(staff, CodeDir), texts); err != nil {
 		return err
 	}
-	if err := r.page("code.html", filepath.Join(staff, codePage), map[string]any{"Grade": g, "Files": files}); err != nil {
+	data := map[string]any{"Grade": g, "Files": files}
+	if err := r.page("code.html", filepath.Join(staff, codePage), data); err != nil {
 		return err
 	}
 	for each := g; each != nil; each = each.Other {
@@ -54,8 +54,14 @@ func (r *Report) code(p *program, staff string) error {
 			if e.Trace == "" {
 				continue
 			}
-			err := r.page("beside.html", filepath.Join(staff, filepath.FromSlash(beside(e.Trace))),
-				map[string]any{"Test": t.Test, "Seed": e.Seed, "Trace": path.Base(e.Trace), "Code": above(e.Trace) + codePage, "Places": p.places(e), "Calls": p.calls()})
+			err := r.page("beside.html", filepath.Join(staff, filepath.FromSlash(beside(e.Trace))), map[string]any{
+				"Test":   t.Test,
+				"Seed":   e.Seed,
+				"Trace":  path.Base(e.Trace),
+				"Code":   above(e.Trace) + codePage,
+				"Places": p.places(e),
+				"Calls":  p.calls(),
+			})
 			if err != nil {
 				return err
 			}
@@ -109,7 +115,7 @@ func excerpts(g *marks.Grade, places []string) (all []excerpt) {
 		lines := decision.LinesOf(g.Code[at[:colon]])
 		x := excerpt{Place: at}
 		for n := max(1, line-around); n <= min(len(lines), line+around); n++ {
-			x.Lines = append(x.Lines, codeLine{n, lines[n-1], n == line})
+			x.Lines = append(x.Lines, codeLine{Number: n, Text: lines[n-1], At: n == line})
 		}
 		all = append(all, x)
 	}
@@ -123,7 +129,8 @@ var place = regexp.MustCompile(`([\w./-]+\.go):(\d+)`)
 func placesIn(g *marks.Grade, e *marks.Evidence) (places []string) {
 	for _, m := range place.FindAllStringSubmatch(strings.Join(append([]string{e.Text}, e.Detail...), "\n"), -1) {
 		for _, name := range slices.Sorted(maps.Keys(g.Code)) {
-			if at := fmt.Sprintf("%s:%s", name, m[2]); path.Base(name) == path.Base(m[1]) && !slices.Contains(places, at) {
+			at := name + ":" + m[2]
+			if path.Base(name) == path.Base(m[1]) && !slices.Contains(places, at) {
 				places = append(places, at)
 				break
 			}

@@ -10,9 +10,9 @@ import (
 
 // comment explains the points of a result to the student, for Moodle's column with feedback. Moodle reads it as HTML.
 //
-// Moodle shows about 140 characters, and the rest after a click. So the comment begins with the number of failed tests and the
-// parts that were not written. The reasons follow: files with errors, points that were subtracted, tests that a person decided
-// about, and the violated rules.
+// Moodle shows about 140 characters, and the rest after a click. So the comment begins with the number of failed
+// tests and the parts that were not written. The reasons follow: files with errors, points that were subtracted,
+// tests that a person decided about, and the violated rules.
 func comment(g *marks.Grade) string {
 	var all []string
 	add := func(text string) {

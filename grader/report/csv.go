@@ -25,13 +25,14 @@ func writeGrades(w io.Writer, r *Report, grades []*marks.Grade) error {
 func writeExcel(w io.Writer, r *Report, grades []*marks.Grade) error {
 	encoded := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().Writer(w)
 	table := csv.NewWriter(encoded)
-	table.Comma, table.UseCRLF = '\t', true
+	table.Comma = '\t'
+	table.UseCRLF = true
 	return table.WriteAll(gradeRows(r.Lab, grades))
 }
 
-// gradeRows returns a table with a row for each student. The points include bonus points, the maximum does not. They are those
-// of the parts without what lateness and a correction cost. The columns with identifiers have the headings of a roster. New
-// columns are added at the end.
+// gradeRows returns a table with a row for each student. The points include bonus points, the maximum does not.
+// They are those of the parts without what lateness and a correction cost. The columns with identifiers have the
+// headings of a roster. New columns are added at the end.
 func gradeRows(lab *marks.Lab, grades []*marks.Grade) [][]string {
 	head := []string{"student", "points", "max"}
 	if len(lab.On) > 0 {
@@ -40,7 +41,9 @@ func gradeRows(lab *marks.Lab, grades []*marks.Grade) [][]string {
 	for _, p := range lab.Parts {
 		head = append(head, p.Name)
 	}
-	rows := [][]string{append(head, "late", "withheld", "verdict", "causes", "name", "sid", "login", "email", "canvas_id", "moodle_id", "moodle_folder", "correction")}
+	head = append(head, "late", "withheld", "verdict", "causes")
+	head = append(head, "name", "sid", "login", "email", "canvas_id", "moodle_id", "moodle_folder", "correction")
+	rows := [][]string{head}
 	for _, g := range grades {
 		row := []string{say.Cell(g.Student), strconv.Itoa(g.Points), strconv.Itoa(g.Max)}
 		if len(lab.On) > 0 {
@@ -93,12 +96,17 @@ func writeCanvas(w io.Writer, r *Report, grades []*marks.Grade) error {
 		if p.Canvas == "" && p.Number == "" {
 			login = cmp.Or(login, p.Email, g.Student)
 		}
-		rows = append(rows, []string{say.Cell(g.Student), say.Cell(p.Canvas), say.Cell(p.Number), say.Cell(login), "", strconv.Itoa(g.Points)})
+		rows = append(rows, []string{
+			say.Cell(g.Student), say.Cell(p.Canvas), say.Cell(p.Number),
+			say.Cell(login), "", strconv.Itoa(g.Points),
+		})
 	}
 	return csv.NewWriter(w).WriteAll(rows)
 }
 
 // settled returns the results with final points.
 func settled(r *Report, grades []*marks.Grade) []*marks.Grade {
-	return slices.DeleteFunc(slices.Clone(grades), func(g *marks.Grade) bool { return g.Withheld > 0 || g.Unfinished(r.Lab) })
+	return slices.DeleteFunc(slices.Clone(grades), func(g *marks.Grade) bool {
+		return g.Withheld > 0 || g.Unfinished(r.Lab)
+	})
 }

@@ -35,7 +35,8 @@ type StudentDiff struct {
 func DiffOf(lab string, old, now []*marks.Grade) *Diff {
 	d := &Diff{Lab: lab}
 	if len(old) > 0 && len(now) > 0 {
-		d.Harness, d.Max = [2]string{old[0].Harness, now[0].Harness}, [2]int{old[0].Max, now[0].Max}
+		d.Harness = [2]string{old[0].Harness, now[0].Harness}
+		d.Max = [2]int{old[0].Max, now[0].Max}
 		d.Go = [2]string{old[0].Go, now[0].Go}
 	}
 	before := pairs(old, now)
@@ -58,23 +59,29 @@ func DiffOf(lab string, old, now []*marks.Grade) *Diff {
 	}
 	slices.Sort(d.Gone)
 	slices.Sort(d.New)
-	slices.SortFunc(d.Changed, func(a, b StudentDiff) int { return strings.Compare(decision.NameOf(a.New), decision.NameOf(b.New)) })
+	slices.SortFunc(d.Changed, func(a, b StudentDiff) int {
+		return strings.Compare(decision.NameOf(a.New), decision.NameOf(b.New))
+	})
 	return d
 }
 
 // pairs returns the old result for each new one. It compares the grader's identifiers first, and then the names,
 // unless other identifiers contradict.
 func pairs(old, now []*marks.Grade) map[*marks.Grade]*marks.Grade {
-	found, taken := make(map[*marks.Grade]*marks.Grade), make(map[*marks.Grade]bool)
+	found := make(map[*marks.Grade]*marks.Grade)
+	taken := make(map[*marks.Grade]bool)
 	for _, same := range []func(o, g *marks.Grade) bool{
 		func(o, g *marks.Grade) bool { return o.ID != "" && o.ID == g.ID },
 		func(o, g *marks.Grade) bool {
-			return o.Student == g.Student && !slices.ContainsFunc(o.People, func(p people.Person) bool { return slices.ContainsFunc(g.People, p.Contradicts) })
+			contradicts := func(p people.Person) bool { return slices.ContainsFunc(g.People, p.Contradicts) }
+			return o.Student == g.Student && !slices.ContainsFunc(o.People, contradicts)
 		},
 	} {
 		for _, g := range now {
-			if i := slices.IndexFunc(old, func(o *marks.Grade) bool { return !taken[o] && same(o, g) }); i >= 0 && found[g] == nil {
-				found[g], taken[old[i]] = old[i], true
+			i := slices.IndexFunc(old, func(o *marks.Grade) bool { return !taken[o] && same(o, g) })
+			if i >= 0 && found[g] == nil {
+				found[g] = old[i]
+				taken[old[i]] = true
 			}
 		}
 	}
@@ -89,7 +96,8 @@ func compared(was, is *marks.Grade) StudentDiff {
 		if o, err := was.ScoreOf(t.Test); err == nil {
 			old = *o
 		}
-		if old.Verdict != t.Verdict || old.Points != t.Points || old.Withheld != t.Withheld || old.Max != t.Max {
+		samePoints := old.Points == t.Points && old.Withheld == t.Withheld && old.Max == t.Max
+		if old.Verdict != t.Verdict || !samePoints {
 			s.Tests = append(s.Tests, [2]marks.TestScore{old, t})
 		}
 	})
@@ -122,9 +130,12 @@ func (d *Diff) Write(w io.Writer) error {
 		case s.New.Points < s.Old.Points:
 			down++
 		}
-		p("%-24s %3d, now %3d of %d points%s", say.Plain(decision.NameOf(s.New)), s.Old.Points, s.New.Points, s.New.Max, bonusIn(s.New)+withheld(s.New))
+		name := say.Plain(decision.NameOf(s.New))
+		p("%-24s %3d, now %3d of %d points%s",
+			name, s.Old.Points, s.New.Points, s.New.Max, bonusIn(s.New)+withheld(s.New))
 		for _, t := range s.Tests {
-			p("    %-48s %s %d/%d, now %s %d/%d", t[1].Test, t[0].Verdict, t[0].Points, t[0].Max, t[1].Verdict, t[1].Points, t[1].Max)
+			p("    %-48s %s %d/%d, now %s %d/%d",
+				t[1].Test, t[0].Verdict, t[0].Points, t[0].Max, t[1].Verdict, t[1].Points, t[1].Max)
 		}
 	}
 	for _, student := range d.Gone {

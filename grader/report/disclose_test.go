@@ -33,18 +33,46 @@ func failedGrade(t *testing.T, lab *marks.Lab, tells marks.Disclosure) *marks.Gr
 	short := filepath.Join(dir, simtest.ShortFile)
 	require.NoError(t, os.WriteFile(short, []byte("<p>the steps of "+secret+"</p>"), 0o644))
 	failure := func(cause marks.Cause, rule string) marks.Failure {
-		return marks.Failure{Cause: cause, Rule: rule, Text: "the sentence of " + rule + " at " + secret, Why: "Why of " + rule, At: time.Second, Nodes: []int{1},
-			Detail: []string{"counter.go:7 in (*Counter).Add", "write at secret_test.go:31 in TestCountsForTwo0A.secretVerb"}, Trace: trace,
-			Short: []string{"<b>step 1 of " + rule, "step 2 at " + secret}, Files: []string{short}}
+		return marks.Failure{
+			Cause: cause,
+			Rule:  rule,
+			Text:  "the sentence of " + rule + " at " + secret,
+			Why:   "Why of " + rule,
+			At:    time.Second,
+			Nodes: []int{1},
+			Detail: []string{
+				"counter.go:7 in (*Counter).Add", "write at secret_test.go:31 in TestCountsForTwo0A.secretVerb",
+			},
+			Trace: trace,
+			Short: []string{"<b>step 1 of " + rule, "step 2 at " + secret},
+			Files: []string{short},
+		}
 	}
 	shot := marks.Shot{Seed: 4711, Processors: 1}
 	results := marks.Results{
-		"TestCountsUp0A":     {{Verdict: marks.Fail, Shot: shot, Failures: []marks.Failure{failure(marks.CauseViolation, "EachIsCounted")}}},
-		"TestCountsForTwo0A": {{Verdict: marks.Fail, Shot: shot, Failures: []marks.Failure{failure(marks.CauseRace, "DataRace")}, Notes: []marks.Note{{Rule: "Leak", Text: "goroutines of counter.go:9 and " + secret}}}},
-		"TestGreets0B":       {{Verdict: marks.Broken, Shot: shot, Failures: []marks.Failure{failure(marks.CauseGrader, "Broken")}}},
+		"TestCountsUp0A": {{
+			Verdict:  marks.Fail,
+			Shot:     shot,
+			Failures: []marks.Failure{failure(marks.CauseViolation, "EachIsCounted")},
+		}},
+		"TestCountsForTwo0A": {{
+			Verdict:  marks.Fail,
+			Shot:     shot,
+			Failures: []marks.Failure{failure(marks.CauseRace, "DataRace")},
+			Notes:    []marks.Note{{Rule: "Leak", Text: "goroutines of counter.go:9 and " + secret}},
+		}},
+		"TestGreets0B": {{
+			Verdict:  marks.Broken,
+			Shot:     shot,
+			Failures: []marks.Failure{failure(marks.CauseGrader, "Broken")},
+		}},
 	}
-	grade := marks.Score(lab, &handin.Submission{Student: "ada", Paths: map[string]string{"counter.go": "counter.go"}, LeftOut: []handin.LeftOut{{Path: "my_test.go", Why: "tests are ours"}}},
-		marks.Plan{Runs: 1}, []string{"see " + secret}, results, nil)
+	sub := &handin.Submission{
+		Student: "ada",
+		Paths:   map[string]string{"counter.go": "counter.go"},
+		LeftOut: []handin.LeftOut{{Path: "my_test.go", Why: "tests are ours"}},
+	}
+	grade := marks.Score(lab, sub, marks.Plan{Runs: 1}, []string{"see " + secret}, results, nil)
 	stage(grade, "/srv/hand-ins/ada")
 	return grade
 }
@@ -53,7 +81,8 @@ func failedGrade(t *testing.T, lab *marks.Lab, tells marks.Disclosure) *marks.Gr
 func handedOut(t *testing.T, out string) string {
 	t.Helper()
 	var b strings.Builder
-	require.NoError(t, filepath.WalkDir(filepath.Join(out, "students"), func(path string, e fs.DirEntry, err error) error {
+	students := filepath.Join(out, "students")
+	require.NoError(t, filepath.WalkDir(students, func(path string, e fs.DirEntry, err error) error {
 		if err != nil || e.IsDir() {
 			return err
 		}
@@ -68,7 +97,10 @@ func handedOut(t *testing.T, out string) string {
 // everything.
 func TestWhatStudentsAreTold(t *testing.T) {
 	always := []string{"ada"}
-	rule := []string{"EachIsCounted", "Why of EachIsCounted", "DataRace", "Why of DataRace", "the sentence of DataRace", "counter.go:7 in (*Counter).Add", "Leak", "counter.go:9"}
+	rule := []string{
+		"EachIsCounted", "Why of EachIsCounted", "DataRace", "Why of DataRace",
+		"the sentence of DataRace", "counter.go:7 in (*Counter).Add", "Leak", "counter.go:9",
+	}
 	all := []string{"the sentence of EachIsCounted", "4711", "the scenario of a hidden test",
 		"&lt;b&gt;step 1 of EachIsCounted", "step 2 at a hidden test", "the steps of a hidden test", "/short.html"}
 	public := []string{"go run ./labrpc/cmd/lab replay lab0-toy TestCountsUp0A -seed 4711"}
@@ -83,12 +115,28 @@ func TestWhatStudentsAreTold(t *testing.T) {
 		{"by default no more than the rule", "", false, rule, append(all, public...)},
 		{"all", marks.TellAll, true, append(append(rule, all...), public...), nil},
 		{"later", marks.TellLater, true, []string{"after the deadline"}, append(append(rule, all...), public...)},
-		{"later, and the deadline is over", marks.TellLater, false, append(append(rule, all...), public...), []string{"after the deadline"}},
+		{
+			name:  "later, and the deadline is over",
+			tells: marks.TellLater,
+			early: false,
+			told:  append(append(rule, all...), public...),
+			not:   []string{"after the deadline"},
+		},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			lab := markstest.Toy()
 			grade := failedGrade(t, lab, tc.tells)
-			r := &Report{Out: t.TempDir(), Lab: lab, Disclosure: &decision.Disclosure{Lab: lab, Early: tc.early, Public: map[string]bool{"TestCountsUp0A": true}}, Plan: marks.Plan{Runs: 1}, When: time.Now()}
+			r := &Report{
+				Out: t.TempDir(),
+				Lab: lab,
+				Disclosure: &decision.Disclosure{
+					Lab:    lab,
+					Early:  tc.early,
+					Public: map[string]bool{"TestCountsUp0A": true},
+				},
+				Plan: marks.Plan{Runs: 1},
+				When: time.Now(),
+			}
 			require.NoError(t, r.Student(grade))
 			told := handedOut(t, r.Out)
 			for _, word := range append(tc.told, always...) {
@@ -120,7 +168,8 @@ func TestHeldTestsDoNotShow(t *testing.T) {
 		if up == marks.Pass {
 			results["TestGreets0B"] = []marks.Outcome{{Verdict: marks.Pass}}
 		}
-		told, err := disclosure.ForStudent(marks.Score(lab, &handin.Submission{Student: "ada"}, marks.Plan{Runs: 1}, nil, results, nil))
+		grade := marks.Score(lab, &handin.Submission{Student: "ada"}, marks.Plan{Runs: 1}, nil, results, nil)
+		told, err := disclosure.ForStudent(grade)
 		require.NoError(t, err)
 		return told
 	}
@@ -158,10 +207,12 @@ func TestGradescope(t *testing.T) {
 	require.Equal(t, "hidden", got.Stdout)
 	require.Contains(t, got.Output, "2 points withheld")
 	require.Len(t, got.Tests, 3)
-	for i, want := range []string{"visible failed 4", "after_due_date failed 4", "visible  0"} { // the last has no verdict
+	// The last test has no verdict.
+	for i, want := range []string{"visible failed 4", "after_due_date failed 4", "visible  0"} {
 		test := got.Tests[i]
 		require.Equal(t, want, fmt.Sprintf("%s %s %v", test.Visibility, test.Status, test.Max), test.Name)
 	}
 	require.Contains(t, got.Tests[0].Output, "EachIsCounted\nWhy of EachIsCounted\nin 1 of 1 run")
-	require.Contains(t, got.Tests[1].Output, "DataRace at 1.000s, node 1: the sentence of DataRace at a hidden test", "Gradescope keeps it until then")
+	require.Contains(t, got.Tests[1].Output,
+		"DataRace at 1.000s, node 1: the sentence of DataRace at a hidden test", "Gradescope keeps it until then")
 }

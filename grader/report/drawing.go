@@ -105,7 +105,8 @@ func renewDrawings(g *marks.Grade, staff string) error {
 func above(file string) string { return strings.Repeat("../", strings.Count(file, "/")) }
 
 // sharedDrawing matches what shareDrawing has written.
-var sharedDrawing = regexp.MustCompile(`<script id="drawing" src="((?:\.\./)*)(drawing-[0-9a-f]+\.js)" nonce="[^"]*"></script>`)
+var sharedDrawing = regexp.MustCompile(
+	`<script id="drawing" src="((?:\.\./)*)(drawing-[0-9a-f]+\.js)" nonce="[^"]*"></script>`)
 
 // usesDrawing reports whether a diagram uses the script of this version, from a file.
 func usesDrawing(page []byte) bool {
@@ -123,7 +124,8 @@ func nearer(page []byte, file string) []byte {
 	return bytes.Join([][]byte{page[:at[2]], []byte(above(file)), page[at[3]:]}, nil)
 }
 
-// takeDrawing removes the reference to the script from a diagram that becomes part of the page, and keeps the script for it.
+// takeDrawing removes the reference to the script from a diagram that becomes part of the page, and keeps the
+// script for it.
 func (p *gradePage) takeDrawing(page []byte) ([]byte, error) {
 	at := sharedDrawing.FindSubmatchIndex(page)
 	if at == nil {

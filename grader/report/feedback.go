@@ -29,15 +29,16 @@ type feedbackFormat struct {
 }
 
 var feedbackFormats = []feedbackFormat{
-	{"feedback-moodle.zip", "pages for Moodle", pagesForMoodle, true},
-	{"feedback-canvas.zip", "pages for Canvas", pagesForCanvas, false},
+	{Name: "feedback-moodle.zip", What: "pages for Moodle", files: pagesForMoodle, divided: true},
+	{Name: "feedback-canvas.zip", What: "pages for Canvas", files: pagesForCanvas},
 }
 
 // moreFeedback is the folder with the other parts of a .zip, and with the pages that have changed since the grading.
 const moreFeedback = "feedback"
 
-// feedback writes the files, removes old ones, and returns those that exist. If only some students have new pages, these are also
-// in a .zip of their own: Moodle gives a new date to each page that is uploaded, also if it is the same as before.
+// feedback writes the files, removes old ones, and returns those that exist. If only some students have new pages,
+// these are also in a .zip of their own: Moodle gives a new date to each page that is uploaded, also if it is the
+// same as before.
 func (r *Report) feedback(students []*marks.Grade) (written []classFormat, err error) {
 	if err := os.RemoveAll(filepath.Join(r.Out, moreFeedback)); err != nil {
 		return nil, err
@@ -46,7 +47,9 @@ func (r *Report) feedback(students []*marks.Grade) (written []classFormat, err e
 		if err := os.Remove(filepath.Join(r.Out, f.Name)); err != nil && !disk.Missing(err) {
 			return nil, err
 		}
-		pages, name, most := f.files(r, students), strings.TrimSuffix(f.Name, ".zip"), 0
+		pages := f.files(r, students)
+		name := strings.TrimSuffix(f.Name, ".zip")
+		most := 0
 		if f.divided {
 			most = r.UploadLimit << 20
 		}
@@ -107,10 +110,13 @@ func pagesForMoodle(r *Report, students []*marks.Grade) map[string]*marks.Grade 
 	return files
 }
 
-// moodlePages returns the results by the names of their files, whether the numbers are those of groups, and the submissions
-// that then have no number. These are of students without a group, or not from Moodle.
-func (r *Report) moodlePages(students []*marks.Grade) (files map[string]*marks.Grade, groups bool, without []*marks.Grade) {
-	files, groups = make(map[string]*marks.Grade), r.Roster.Groups()
+// moodlePages returns the results by the names of their files, whether the numbers are those of groups, and the
+// submissions that then have no number. These are of students without a group, or not from Moodle.
+func (r *Report) moodlePages(
+	students []*marks.Grade,
+) (files map[string]*marks.Grade, groups bool, without []*marks.Grade) {
+	files = make(map[string]*marks.Grade)
+	groups = r.Roster.Groups()
 	add := func(number string, g *marks.Grade) {
 		if number != "" {
 			files[fmt.Sprintf("%s_%s_assignfeedback_file_report.html", plainName(g.Slug), number)] = g
@@ -141,8 +147,9 @@ func (r *Report) moodlePages(students []*marks.Grade) (files map[string]*marks.G
 	return files, false, nil
 }
 
-// pagesForCanvas returns the files for "Upload Submissions". Canvas finds the student and the submission by the two numbers in a
-// file's name, which must be those of the downloaded file, and shows the page under the name of that file.
+// pagesForCanvas returns the files for "Upload Submissions". Canvas finds the student and the submission by the two
+// numbers in a file's name, which must be those of the downloaded file, and shows the page under the name of that
+// file.
 func pagesForCanvas(r *Report, _ []*marks.Grade) map[string]*marks.Grade {
 	files := make(map[string]*marks.Grade)
 	for _, g := range settled(r, r.submissions) {
@@ -165,15 +172,17 @@ func plainName(slug string) string {
 	return cmp.Or(strings.Trim(strings.ReplaceAll(slug, "_", " "), " .~"), "student")
 }
 
-// zipPages writes the pages of students into a .zip, or into several with at most so many bytes each; 0 is no limit. It returns their
-// names.
-func (r *Report) zipPages(files map[string]*marks.Grade, most int, name func(part int) string) (parts []string, err error) {
+// zipPages writes the pages of students into a .zip, or into several with at most so many bytes each; 0 is no
+// limit. It returns their names.
+func (r *Report) zipPages(files map[string]*marks.Grade, most int,
+	name func(part int) string) (parts []string, err error) {
 	left := slices.Sorted(maps.Keys(files))
 	var next *zip.File // the page of the first of these, if it did not fit into the last part
 	for len(left) > 0 {
 		part := name(len(parts) + 1)
 		err := disk.Create(filepath.Join(r.Out, part), func(w io.Writer) error {
-			archive, size := zip.NewWriter(w), 0
+			archive := zip.NewWriter(w)
+			size := 0
 			for ; len(left) > 0; left, next = left[1:], nil {
 				if next == nil {
 					if next, err = r.zipPage(left[0], files[left[0]]); err != nil {
@@ -206,7 +215,8 @@ func (r *Report) zipPage(name string, g *marks.Grade) (*zip.File, error) {
 	if err := r.singlePage(&page, g); err != nil {
 		return nil, fmt.Errorf("page of %s: %w", decision.NameOf(g), err)
 	}
-	text, method := page.Bytes(), zip.Deflate
+	text := page.Bytes()
+	method := zip.Deflate
 	var err error
 	if isZip(name) {
 		if text, err = zipped("report.html", text, method); err != nil {
@@ -228,7 +238,9 @@ func (r *Report) zipPage(name string, g *marks.Grade) (*zip.File, error) {
 func zipped(name string, text []byte, method uint16) ([]byte, error) {
 	var all bytes.Buffer
 	archive := zip.NewWriter(&all)
-	archive.RegisterCompressor(zip.Deflate, func(w io.Writer) (io.WriteCloser, error) { return flate.NewWriter(w, flate.BestSpeed) })
+	archive.RegisterCompressor(zip.Deflate, func(w io.Writer) (io.WriteCloser, error) {
+		return flate.NewWriter(w, flate.BestSpeed)
+	})
 	f, err := archive.CreateHeader(&zip.FileHeader{Name: name, Method: method})
 	if err == nil {
 		_, err = f.Write(text)

@@ -38,8 +38,8 @@ func unzip(t *testing.T, data []byte) map[string]string {
 	return files
 }
 
-// moodleFeedback returns which page each participant, or group, gets by the rule of Moodle. The name of a file, or of a folder
-// above it, is NAME_NUMBER_PLUGINTYPE_PLUGIN_FILE, and hidden files are ignored.
+// moodleFeedback returns which page each participant, or group, gets by the rule of Moodle. The name of a file, or
+// of a folder above it, is NAME_NUMBER_PLUGINTYPE_PLUGIN_FILE, and hidden files are ignored.
 func moodleFeedback(t *testing.T, files map[string]string) map[int]string {
 	t.Helper()
 	got := make(map[int]string)
@@ -59,7 +59,8 @@ func moodleFeedback(t *testing.T, files map[string]string) map[int]string {
 // numbers of other students.
 func TestMoodleTakesThePages(t *testing.T) {
 	export := handintest.Zip(t, filepath.Join(t.TempDir(), "export.zip"),
-		handintest.File("Team 1_17_assignsubmission_file/counter.go"), handintest.File("my_team_18_assignsubmission_file/counter.go"))
+		handintest.File("Team 1_17_assignsubmission_file/counter.go"),
+		handintest.File("my_team_18_assignsubmission_file/counter.go"))
 	r := &Report{Out: t.TempDir(), Lab: importedLab(), Disclosure: &decision.Disclosure{Lab: importedLab()}}
 	graded(t, r, export, map[string][]string{"Team 1": {"TestCounts0A"}, "my_team": nil})
 	pages := moodleFeedback(t, unzip(t, []byte(readFile(t, r.Out, "feedback-moodle.zip"))))
@@ -68,9 +69,14 @@ func TestMoodleTakesThePages(t *testing.T) {
 	require.Contains(t, pages[18], "<h1>my_team</h1>")
 
 	// The students without a group have a folder without a number, and Moodle cannot find them.
-	for _, roster := range []string{"", "Identifier,Full name,Group,Grade,Maximum Grade,Last modified (grade)\nParticipant 17,Ada,Team 1,,60,-\nParticipant 18,Eve,Default group,,60,-\n"} {
+	for _, roster := range []string{
+		"",
+		"Identifier,Full name,Group,Grade,Maximum Grade,Last modified (grade)\nParticipant 17,Ada,Team 1,,60,-\n" +
+			"Participant 18,Eve,Default group,,60,-\n",
+	} {
 		export := handintest.Zip(t, filepath.Join(t.TempDir(), "export.zip"),
-			handintest.File("Team 1_18_assignsubmission_file/counter.go"), handintest.File("Default group_assignsubmission_file/counter.go"))
+			handintest.File("Team 1_18_assignsubmission_file/counter.go"),
+			handintest.File("Default group_assignsubmission_file/counter.go"))
 		r := &Report{Out: t.TempDir(), Lab: importedLab()}
 		if roster != "" {
 			r.Roster = readRoster(t, roster)
@@ -79,14 +85,19 @@ func TestMoodleTakesThePages(t *testing.T) {
 		pages := moodleFeedback(t, unzip(t, []byte(readFile(t, r.Out, "feedback-moodle.zip"))))
 		require.Len(t, pages, 1)
 		require.Contains(t, pages[18], "<b>45</b>", "the points of Team 1")
-		require.Regexp(t, "feedback-moodle.zip has no page for (Default group|Eve):", strings.Join(r.Imports(grades), "\n"))
+		require.Regexp(t, "feedback-moodle.zip has no page for (Default group|Eve):",
+			strings.Join(r.Imports(grades), "\n"))
 	}
 
 	// Submissions from elsewhere go by the participant numbers of the worksheet, unless the assignment has groups.
 	for group, want := range map[string]int{"": 1, "Team 1": 0} {
-		r := &Report{Out: t.TempDir(), Lab: importedLab(), Roster: readRoster(t, "Identifier,Full name,Email address,Status,Group,Grade,Maximum Grade,Last modified (submission),Last modified (grade),Feedback comments\n"+
-			"Participant 81,Ada,,,"+group+",,60,-,-,\nParticipant 82,Ben,,,"+group+",,60,-,-,\n")}
-		grades := graded(t, r, handintest.Zip(t, filepath.Join(t.TempDir(), "Ada.zip"), handintest.File("counter.go")), map[string][]string{"Ada": {"TestCounts0A"}})
+		roster := readRoster(t, "Identifier,Full name,Email address,Status,Group,Grade,Maximum Grade,"+
+			"Last modified (submission),Last modified (grade),Feedback comments\n"+
+			"Participant 81,Ada,,,"+group+",,60,-,-,\n"+
+			"Participant 82,Ben,,,"+group+",,60,-,-,\n")
+		r := &Report{Out: t.TempDir(), Lab: importedLab(), Roster: roster}
+		archive := handintest.Zip(t, filepath.Join(t.TempDir(), "Ada.zip"), handintest.File("counter.go"))
+		grades := graded(t, r, archive, map[string][]string{"Ada": {"TestCounts0A"}})
 		if want == 0 {
 			require.NoFileExists(t, filepath.Join(r.Out, "feedback-moodle.zip"))
 			require.Contains(t, strings.Join(r.Imports(grades), "\n"), "feedback-moodle.zip has no page for Ada")
@@ -102,14 +113,16 @@ func TestMoodleTakesThePages(t *testing.T) {
 	}
 }
 
-// A .zip that Moodle would refuse is divided. After a change for one student, there is a .zip with this page only, and the same files
-// can be uploaded again.
+// A .zip that Moodle would refuse is divided. After a change for one student, there is a .zip with this page only,
+// and the same files can be uploaded again.
 func TestPagesInParts(t *testing.T) {
 	var files []handintest.Entry
 	failed := make(map[string][]string)
 	for i := range 26 {
 		student := fmt.Sprintf("Student %c", 'A'+i)
-		files, failed[student] = append(files, handintest.File(fmt.Sprintf("%s_%d_assignsubmission_file/counter.go", student, 40+i))), nil
+		name := fmt.Sprintf("%s_%d_assignsubmission_file/counter.go", student, 40+i)
+		files = append(files, handintest.File(name))
+		failed[student] = nil
 	}
 	export := handintest.Zip(t, filepath.Join(t.TempDir(), "export.zip"), files...)
 	r := &Report{Out: t.TempDir(), Lab: importedLab(), Tests: map[string]marks.TestSource{}}
@@ -119,7 +132,8 @@ func TestPagesInParts(t *testing.T) {
 
 	var parts []string
 	all := r.shown
-	pages, err := r.zipPages(pagesForMoodle(r, grades), 50_000, func(part int) string { return fmt.Sprintf("part-%d.zip", part) })
+	partName := func(part int) string { return fmt.Sprintf("part-%d.zip", part) }
+	pages, err := r.zipPages(pagesForMoodle(r, grades), 50_000, partName)
 	require.NoError(t, err)
 	require.Greater(t, len(pages), 1)
 	for _, part := range pages {
@@ -141,8 +155,8 @@ func TestPagesInParts(t *testing.T) {
 	require.Len(t, unzip(t, []byte(readFile(t, r.Out, "feedback-moodle.zip"))), 26)
 }
 
-// Canvas finds the student and the submission by the first two numbers between underscores, and the file must be one of the
-// submission.
+// Canvas finds the student and the submission by the first two numbers between underscores, and the file must be
+// one of the submission.
 func TestCanvasTakesThePages(t *testing.T) {
 	submitted := map[string]string{"501": "9001", "502": "9002"}
 	export := handintest.Zip(t, filepath.Join(t.TempDir(), "submissions.zip"),
@@ -177,9 +191,19 @@ func pageWith(t *testing.T, diagrams ...[]byte) (text, out string) {
 	for i, diagram := range diagrams {
 		trace := filepath.Join(t.TempDir(), "trace.html")
 		require.NoError(t, os.WriteFile(trace, diagram, 0o644))
-		test.Evidence = append(test.Evidence, marks.Evidence{Failure: marks.Failure{Cause: marks.CauseViolation, Rule: "Counts", Trace: trace}, Seed: uint64(i), Count: 1})
+		test.Evidence = append(test.Evidence, marks.Evidence{
+			Failure: marks.Failure{Cause: marks.CauseViolation, Rule: "Counts", Trace: trace},
+			Seed:    uint64(i),
+			Count:   1,
+		})
 	}
-	g := &marks.Grade{Student: "ada", Slug: "ada", Lab: lab.Dir, Max: 60, Parts: []marks.PartScore{{Name: "0A", Max: 60, Tests: []marks.TestScore{test}}}}
+	g := &marks.Grade{
+		Student: "ada",
+		Slug:    "ada",
+		Lab:     lab.Dir,
+		Max:     60,
+		Parts:   []marks.PartScore{{Name: "0A", Max: 60, Tests: []marks.TestScore{test}}},
+	}
 	require.NoError(t, r.Student(g))
 	shown, err := r.Disclosure.ForStudent(g)
 	require.NoError(t, err)
@@ -200,7 +224,8 @@ func TestAPageWithItsDiagrams(t *testing.T) {
 func TestSizeOfAPage(t *testing.T) {
 	diagrams := make([][]byte, 40)
 	for i := range diagrams {
-		diagrams[i] = fmt.Appendf(nil, "<p>diagram %d</p>%s", i, strings.Repeat(`"`, (40-i)*10_000)) // a quotation mark needs five bytes
+		// A quotation mark needs five bytes.
+		diagrams[i] = fmt.Appendf(nil, "<p>diagram %d</p>%s", i, strings.Repeat(`"`, (40-i)*10_000))
 	}
 	page, _ := pageWith(t, diagrams...)
 	require.Less(t, len(page), 2<<20)
@@ -211,12 +236,14 @@ func TestSizeOfAPage(t *testing.T) {
 	require.Equal(t, 1, strings.Count(page, `<details class="diagram" open>`))
 }
 
-// The script that draws the picture of a moment is once in a page that is a single file, once in the folder of a student, and once
-// in that of the staff. All diagrams use it.
+// The script that draws the picture of a moment is once in a page that is a single file, once in the folder of a
+// student, and once in that of the staff. All diagrams use it.
 func TestDiagramsShareTheDrawing(t *testing.T) {
 	var diagram bytes.Buffer
 	run := trace.Trace{Header: trace.Header{Nodes: []string{"a", "b"}}, Events: []trace.Event{
-		{ID: 1, Kind: trace.Send, From: 0, To: 1, Method: "Counter.Add", Call: 1}, {ID: 2, Kind: trace.Deliver, Node: 1, From: 0, To: 1, Method: "Counter.Add", Call: 1, Cause: 1}}}
+		{ID: 1, Kind: trace.Send, From: 0, To: 1, Method: "Counter.Add", Call: 1},
+		{ID: 2, Kind: trace.Deliver, Node: 1, From: 0, To: 1, Method: "Counter.Add", Call: 1, Cause: 1},
+	}}
 	require.NoError(t, trace.WriteHTML(&diagram, run, trace.HTMLOptions{}))
 	page, out := pageWith(t, diagram.Bytes(), diagram.Bytes())
 	require.Equal(t, 2, strings.Count(page, "srcdoc="))
@@ -246,13 +273,15 @@ func TestDiagramsShareTheDrawing(t *testing.T) {
 	require.Equal(t, 2.0, tab.Eval(places))
 	require.Empty(t, tab.Complaints())
 	for _, dir := range []string{"staff", "students"} {
-		tab := browser.Open(t, browsertest.FileURL(filepath.Join(out, dir, "ada", "traces", "TestCounts0A-0.html"), ""), 1000, 800)
+		page := filepath.Join(out, dir, "ada", "traces", "TestCounts0A-0.html")
+		tab := browser.Open(t, browsertest.FileURL(page, ""), 1000, 800)
 		require.Equal(t, 2.0, tab.Eval(places), dir)
 		require.Empty(t, tab.Complaints())
 	}
 
 	// A diagram that was sent without the folder is complete except for the pictures.
-	require.NoError(t, os.WriteFile(file, []byte(readFile(t, out, "students", "ada", "traces", "TestCounts0A-0.html")), 0o644))
+	text := readFile(t, out, "students", "ada", "traces", "TestCounts0A-0.html")
+	require.NoError(t, os.WriteFile(file, []byte(text), 0o644))
 	tab = browser.Open(t, browsertest.FileURL(file, ""), 1000, 800)
 	require.NotZero(t, tab.Count("#plot .arrow"))
 	require.Zero(t, tab.Eval(places))
@@ -265,14 +294,18 @@ func TestTheCodeBesideADiagram(t *testing.T) {
 	r := &Report{Out: t.TempDir(), Lab: lab, Disclosure: &decision.Disclosure{Lab: lab}}
 	trace := filepath.Join(t.TempDir(), "trace.html")
 	require.NoError(t, os.WriteFile(trace, []byte("diagram"), 0o644))
-	code := map[string][]byte{"lab/counter.go": []byte("package toy\n\nfunc add() { <-stop }\n"), "../outside.go": []byte("package out\n")}
-	g := &marks.Grade{Student: "ada", Slug: "ada", Lab: lab.Dir, Code: code, Parts: []marks.PartScore{{Tests: []marks.TestScore{{Test: "TestCounts0A", Verdict: marks.Fail, Runs: 1, Tells: marks.TellAll,
-		Evidence: []marks.Evidence{{Failure: marks.Failure{Rule: "StoppedClock", Text: "node 1 waits at counter.go:3", Trace: trace}, Seed: 7}}}}}}}
+	code := map[string][]byte{
+		"lab/counter.go": []byte("package toy\n\nfunc add() { <-stop }\n"),
+		"../outside.go":  []byte("package out\n"),
+	}
+	failure := marks.Failure{Rule: "StoppedClock", Text: "node 1 waits at counter.go:3", Trace: trace}
+	g := gradeWithCode(lab, code, failure)
 	require.NoError(t, r.Student(g))
 	staff := filepath.Join(r.Out, "staff", "ada")
 	require.Contains(t, readFile(t, staff, "index.html"), `<span class="at"><i>3</i>func add() { &lt;-stop }`)
 	require.Contains(t, readFile(t, staff, "code.html"), `id="lab/counter.go:3"`)
-	require.Contains(t, readFile(t, staff, "traces", "TestCounts0A-7-code.html"), `src="../code.html#lab%2fcounter.go%3a3"`)
+	require.Contains(t, readFile(t, staff, "traces", "TestCounts0A-7-code.html"),
+		`src="../code.html#lab%2fcounter.go%3a3"`)
 	require.NoFileExists(t, filepath.Join(r.Out, "students", "ada", "code.html"))
 	read, err := ReadCode(staff)
 	require.NoError(t, err)

@@ -16,17 +16,17 @@ type gradeFormat struct {
 
 // studentFormats are the files in a student's folder.
 var studentFormats = []gradeFormat{
-	{"results.json", "for Gradescope", WriteGradescope},
-	{"junit.xml", "JUnit", writeJUnit},
-	{"report.md", "Markdown", writeMarkdown},
-	{"report.txt", "text", WriteText},
+	{Name: "results.json", What: "for Gradescope", write: WriteGradescope},
+	{Name: "junit.xml", What: "JUnit", write: writeJUnit},
+	{Name: "report.md", What: "Markdown", write: writeMarkdown},
+	{Name: "report.txt", What: "text", write: WriteText},
 }
 
 // staffFormats are the files in the staff's folder of a student.
 var staffFormats = []gradeFormat{
-	{CardFile, "all of it, for programs", writeJSON[*marks.Grade]},
-	{"junit.xml", "JUnit", writeJUnit},
-	{"report.txt", "text", WriteText},
+	{Name: CardFile, What: "all of it, for programs", write: writeJSON[*marks.Grade]},
+	{Name: "junit.xml", What: "JUnit", write: writeJUnit},
+	{Name: "report.txt", What: "text", write: WriteText},
 }
 
 // A classFormat is a file with all results.
@@ -37,15 +37,15 @@ type classFormat struct {
 }
 
 var classFormats = []classFormat{
-	{"grades.csv", "for programs", writeGrades},
-	{"grades-excel.csv", "for Excel", writeExcel},
-	{"junit.xml", "JUnit", writeClassJUnit},
+	{Name: "grades.csv", What: "for programs", write: writeGrades},
+	{Name: "grades-excel.csv", What: "for Excel", write: writeExcel},
+	{Name: "junit.xml", What: "JUnit", write: writeClassJUnit},
 }
 
 // uploadFormats are the files with grades for a platform. They may be withheld: see [Report.Withheld].
 var uploadFormats = []classFormat{
-	{"canvas.csv", "for Canvas", writeCanvas},
-	{"moodle.csv", "for Moodle", writeMoodle},
+	{Name: "canvas.csv", What: "for Canvas", write: writeCanvas},
+	{Name: "moodle.csv", What: "for Moodle", write: writeMoodle},
 }
 
 func writeJSON[T any](w io.Writer, v T) error {

@@ -78,10 +78,17 @@ func TestFormatsOfAClass(t *testing.T) {
 	for test := range lab.Tests() {
 		full[test.Name] = []marks.Outcome{{Verdict: marks.Pass}}
 	}
-	broken := marks.Results{"TestCountsUp0A": {{Verdict: marks.Broken, Failures: []marks.Failure{{Cause: marks.CauseGrader, Rule: "Broken", Text: "we could not tell"}}}}}
+	broken := marks.Results{"TestCountsUp0A": {{
+		Verdict:  marks.Broken,
+		Failures: []marks.Failure{{Cause: marks.CauseGrader, Rule: "Broken", Text: "we could not tell"}},
+	}}}
 	grades := []*marks.Grade{
 		marks.Score(lab, &handin.Submission{Student: "ada"}, marks.Plan{Runs: 1}, nil, full, nil),
-		marks.Score(lab, &handin.Submission{Student: "@SUM(A1:A9)"}, marks.Plan{Runs: 1}, nil, nil, &marks.Trouble{Cause: marks.CauseCompile, Text: "no", Lines: []string{"a.go:1: no"}}),
+		marks.Score(lab, &handin.Submission{Student: "@SUM(A1:A9)"}, marks.Plan{Runs: 1}, nil, nil, &marks.Trouble{
+			Cause: marks.CauseCompile,
+			Text:  "no",
+			Lines: []string{"a.go:1: no"},
+		}),
 		marks.Score(lab, &handin.Submission{Student: "Zoë 🐟"}, marks.Plan{Runs: 1}, nil, broken, nil),
 	}
 	t.Run("canvas", func(t *testing.T) {
@@ -111,7 +118,8 @@ func TestFormatsOfAClass(t *testing.T) {
 		require.WithinDuration(t, time.Now(), at, 2*time.Minute, "the time at which the file was written")
 		rows[1][5] = "now"
 		require.Equal(t, [][]string{
-			{"Identifier", "Full name", "Email address", "Grade", "Maximum Grade", "Last modified (grade)", "Feedback comments"},
+			{"Identifier", "Full name", "Email address", "Grade", "Maximum Grade",
+				"Last modified (grade)", "Feedback comments"},
 			{"Participant 81", "Ada", "", "10", "10", "now", ""},
 		}, rows)
 	})

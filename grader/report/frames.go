@@ -14,8 +14,8 @@ import (
 	"distlabs/grader/marks"
 )
 
-// mostDiagrams is the size of all diagrams in a single page, in bytes. The rest of the page is smaller than half a megabyte,
-// and many platforms accept only files of up to two.
+// mostDiagrams is the size of all diagrams in a single page, in bytes. The rest of the page is smaller than half a
+// megabyte, and many platforms accept only files of up to two.
 const mostDiagrams = 3 << 19
 
 // A frame is a diagram inside a page.
@@ -26,7 +26,8 @@ type frame struct {
 	Open  bool              // the first one is open
 }
 
-// embed reads the diagrams that the page contains: those of short runs first, then the smallest, as long as there is room.
+// embed reads the diagrams that the page contains: those of short runs first, then the smallest, as long as there
+// is room.
 func (p *gradePage) embed() error {
 	type file struct {
 		name string
@@ -60,7 +61,8 @@ func (p *gradePage) embed() error {
 		if err != nil {
 			return err
 		}
-		data, drawing := readDiagram(text), p.drawing
+		data := readDiagram(text)
+		drawing := p.drawing
 		if text, err = p.takeDrawing(text); err != nil {
 			return err
 		}
@@ -92,7 +94,8 @@ func (p *gradePage) Frames(e marks.Evidence) (frames []frame) {
 			f.Title = path.Base(file)
 		}
 		if f.Page != "" {
-			f.Open, p.opened = !p.opened, true
+			f.Open = !p.opened
+			p.opened = true
 		}
 		frames = append(frames, f)
 	}
@@ -101,5 +104,7 @@ func (p *gradePage) Frames(e marks.Evidence) (frames []frame) {
 
 // diagramsOf returns the files with diagrams of a failure.
 func diagramsOf(e marks.Evidence) []string {
-	return slices.DeleteFunc(append(slices.Clone(e.Files), e.Trace), func(file string) bool { return path.Ext(file) != ".html" })
+	return slices.DeleteFunc(append(slices.Clone(e.Files), e.Trace), func(file string) bool {
+		return path.Ext(file) != ".html"
+	})
 }

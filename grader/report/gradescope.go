@@ -112,7 +112,8 @@ func gradescopeOutput(g *marks.Grade) string {
 	var b strings.Builder
 	writeHead(g, printTo(&b))
 	writeFoot(g, printTo(&b))
-	text, later := b.String(), false
+	text := b.String()
+	later := false
 	g.EachTest(func(ts marks.TestScore) { later = later || ts.Tells == marks.TellLater })
 	if later {
 		_, text, _ = strings.Cut(text, "\n") // the first line has the points of all tests

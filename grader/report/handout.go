@@ -153,8 +153,8 @@ func includeFigure(dir, destination string) (string, error) {
 // cited matches a reference to a heading of the handout.
 var cited = regexp.MustCompile(`\(handout "([^"]+)"\)`)
 
-// Place returns the id of the place that explains a rule, or of the heading that the failure refers to, or "". The handout
-// may be nil.
+// Place returns the id of the place that explains a rule, or of the heading that the failure refers to, or "". The
+// handout may be nil.
 func (h *Handout) Place(rule, why string) string {
 	if h == nil {
 		return ""
@@ -196,7 +196,8 @@ func (h *Handout) Cite(sentence, href string) template.HTML {
 		heading := rest[m[2]:m[3]]
 		b.WriteString(html.EscapeString(rest[:m[0]]))
 		if id := h.Headings[heading]; id != "" && href != "" {
-			fmt.Fprintf(&b, `(handout <a href="%s#%s">%s</a>)`, html.EscapeString(href), html.EscapeString(id), html.EscapeString(heading))
+			fmt.Fprintf(&b, `(handout <a href="%s#%s">%s</a>)`,
+				html.EscapeString(href), html.EscapeString(id), html.EscapeString(heading))
 		} else {
 			b.WriteString(html.EscapeString(rest[m[0]:m[1]]))
 		}

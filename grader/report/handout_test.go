@@ -12,8 +12,10 @@ import (
 func TestASentenceCitesTheHandout(t *testing.T) {
 	h := &Handout{Headings: map[string]string{"Locks & calls": "locks"}}
 	const sentence = `Do <not>. (handout "Locks & calls") (handout "Gone")`
-	require.Equal(t, `Do &lt;not&gt;. (handout <a href="h.html#locks">Locks &amp; calls</a>) (handout &#34;Gone&#34;)`, string(h.Cite(sentence, "h.html")))
-	require.Equal(t, `Do &lt;not&gt;. (handout &#34;Locks &amp; calls&#34;) (handout &#34;Gone&#34;)`, string((*Handout)(nil).Cite(sentence, "h.html")))
+	require.Equal(t, `Do &lt;not&gt;. (handout <a href="h.html#locks">Locks &amp; calls</a>) (handout &#34;Gone&#34;)`,
+		string(h.Cite(sentence, "h.html")))
+	require.Equal(t, `Do &lt;not&gt;. (handout &#34;Locks &amp; calls&#34;) (handout &#34;Gone&#34;)`,
+		string((*Handout)(nil).Cite(sentence, "h.html")))
 }
 
 // The pages of a lab become one document, in which links lead to the right one of equal headings.

@@ -12,8 +12,8 @@ import (
 	"distlabs/grader/say"
 )
 
-// untimed reports whether the time of a submission is not known, although there is a deadline or the platform marks it as
-// late. It has lost no points.
+// untimed reports whether the time of a submission is not known, although there is a deadline or the platform marks
+// it as late. It has lost no points.
 func untimed(g *marks.Grade) bool { return g.Lateness != nil && g.Lateness.HandedIn == "" }
 
 // few returns the names of the first students.
@@ -46,7 +46,8 @@ func Untimed(grades []*marks.Grade) (lines []string) {
 		if n == 1 {
 			lines = append(lines, "1 submission was late, but its time is not known, so it has lost no points: "+names)
 		} else {
-			lines = append(lines, fmt.Sprintf("%d submissions were late, but their times are not known, so they have lost no points: %s", n, names))
+			lines = append(lines, fmt.Sprintf("%d submissions were late, but their times are not known, "+
+				"so they have lost no points: %s", n, names))
 		}
 	}
 	if n := len(others); n > 0 {
@@ -55,7 +56,8 @@ func Untimed(grades []*marks.Grade) (lines []string) {
 			n, say.Plural(n, "submission"), few(others)))
 	}
 	if lines != nil {
-		lines = append(lines, "To add times, use Moodle's grading worksheet as the roster, or a list with the columns student and handed in (-extensions)")
+		lines = append(lines, "To add times, use Moodle's grading worksheet as the roster, "+
+			"or a list with the columns student and handed in (-extensions)")
 	}
 	return lines
 }
@@ -130,7 +132,8 @@ func (r *Report) aboutPages(students []*marks.Grade) (lines []string) {
 	info, err := os.Stat(filepath.Join(r.Out, feedbackFormats[0].Name))
 	if err == nil && r.UploadLimit == 0 && info.Size() > usual<<20 {
 		lines = append(lines, fmt.Sprintf("%s has %d MB. If Moodle accepts only smaller files, repeat the "+
-			"command with -upload-limit and the number of MB that Moodle shows in the form", info.Name(), info.Size()>>20))
+			"command with -upload-limit and the number of MB that Moodle shows in the form",
+			info.Name(), info.Size()>>20))
 	}
 	return lines
 }

@@ -38,7 +38,8 @@ func (c *canvasCourse) upload(t *testing.T, text string) {
 	head := rows[0]
 	require.Contains(t, head[0], "Student")
 	require.Contains(t, head[1], "ID")
-	require.Equal(t, []string{"SIS User ID", "SIS Login ID", "Section"}, head[2:5], "the columns before the assignments")
+	require.Equal(t, []string{"SIS User ID", "SIS Login ID", "Section"}, head[2:5],
+		"the columns before the assignments")
 	for _, row := range rows[1:] {
 		if strings.Contains(row[0], "Points Possible") {
 			for i, title := range head[5:] {
@@ -70,7 +71,11 @@ func (c *canvasCourse) upload(t *testing.T, text string) {
 // importedLab has 60 points like lab 5, and 6 bonus points.
 func importedLab() *marks.Lab {
 	return &marks.Lab{Dir: "lab0-toy", Title: "Lab 0: a toy", Parts: []marks.Part{
-		{Name: "0A", Title: "counting", Tests: []marks.Test{{Name: "TestCounts0A", Points: 45}, {Name: "TestTwice0A", Points: 15}}},
+		{
+			Name:  "0A",
+			Title: "counting",
+			Tests: []marks.Test{{Name: "TestCounts0A", Points: 45}, {Name: "TestTwice0A", Points: 15}},
+		},
 		{Name: "0B", Title: "greeting", Bonus: true, Tests: []marks.Test{{Name: "TestGreets0B", Points: 6}}},
 	}}
 }
@@ -92,7 +97,10 @@ func graded(t *testing.T, r *Report, export string, passed map[string][]string) 
 			results[test] = []marks.Outcome{{Verdict: marks.Pass}}
 		}
 		g := marks.Score(r.Lab, &handin.Submission{Student: h.Student}, marks.Plan{Runs: 1}, nil, results, nil)
-		g.ID, g.Canvas, g.People, g.Uploads = h.ID, h.Canvas, h.People, h.Uploads()
+		g.ID = h.ID
+		g.Canvas = h.Canvas
+		g.People = h.People
+		g.Uploads = h.Uploads()
 		if strings.HasPrefix(h.Student, "late") {
 			g.BeLate(&marks.Lateness{Late: true, Cost: 10})
 		}
@@ -111,38 +119,61 @@ func readFile(t *testing.T, path ...string) string {
 	return string(text)
 }
 
-// Moodle imports all grades of a class with groups, also after an override. The ids of the groups are participant numbers
-// of other students, the assignment has the usual 100 points, and the teacher uses Moodle in German.
+// Moodle imports all grades of a class with groups, also after an override. The ids of the groups are participant
+// numbers of other students, the assignment has the usual 100 points, and the teacher uses Moodle in German.
 func TestMoodleImportsAllGrades(t *testing.T) {
 	file := func(folder string) handintest.Entry {
 		return handintest.Entry{Name: folder + "/counter.go", Text: "package toy", Kind: handintest.File("").Kind}
 	}
-	export := handintest.Zip(t, filepath.Join(t.TempDir(), "export.zip"), file("Team 1_17_assignsubmission_file"), file("late team_18_assignsubmission_file"))
-	worksheet := "\ufeffID,\"Vollständiger Name\",E-Mail-Adresse,Status,Gruppe,Bewertung,Bestwertung,\"Bewertung kann geändert werden\",\"Zuletzt geändert (Abgabe)\",\"Zuletzt geändert (Bewertung)\",\"Feedback als Kommentar\"\n"
-	for i, student := range []string{"Ada Lovelace,late_team", "Ben Bit,late_team", "Cleo Cap,Team 1", "Dan O'Dash,Team 1", "Eve Eck,Standard-Gruppe"} {
+	export := handintest.Zip(t, filepath.Join(t.TempDir(), "export.zip"),
+		file("Team 1_17_assignsubmission_file"), file("late team_18_assignsubmission_file"))
+	worksheet := "\ufeff" + `ID,"Vollständiger Name",E-Mail-Adresse,Status,Gruppe,Bewertung,Bestwertung,` +
+		`"Bewertung kann geändert werden","Zuletzt geändert (Abgabe)","Zuletzt geändert (Bewertung)",` +
+		`"Feedback als Kommentar"` + "\n"
+	for i, student := range []string{
+		"Ada Lovelace,late_team", "Ben Bit,late_team", "Cleo Cap,Team 1",
+		"Dan O'Dash,Team 1", "Eve Eck,Standard-Gruppe",
+	} {
 		name, group, _ := strings.Cut(student, ",")
-		worksheet += fmt.Sprintf("Teilnehmer/in%d,\"%s\",,\"Zur Bewertung abgegeben\",\"%s\",,\"100,00\",Ja,\"Montag, 30. November 2026, 15:04\",-,\n", 17+i, name, group)
+		const row = `Teilnehmer/in%d,"%s",,"Zur Bewertung abgegeben","%s",,"100,00",Ja,` +
+			`"Montag, 30. November 2026, 15:04",-,` + "\n"
+		worksheet += fmt.Sprintf(row, 17+i, name, group)
 	}
 	eve := regexp.MustCompile(`Zur Bewertung abgegeben(","Standard.*,Ja,)".*"`)
 	worksheet = eve.ReplaceAllString(worksheet, "Keine Abgabe$1-")
 	r := &Report{Out: t.TempDir(), Lab: importedLab(), Roster: readRoster(t, worksheet)}
-	grades := graded(t, r, export, map[string][]string{"Team 1": {"TestCounts0A", "TestTwice0A", "TestGreets0B"}, "late team": {"TestCounts0A"}})
+	grades := graded(t, r, export, map[string][]string{
+		"Team 1":    {"TestCounts0A", "TestTwice0A", "TestGreets0B"},
+		"late team": {"TestCounts0A"},
+	})
 	require.Equal(t, []int{66, 35}, []int{grades[0].Points, grades[1].Points})
 
 	moodle := reporttest.NewMoodle(100, 17, 18, 19, 20, 21)
-	moodle.Identifier, moodle.Grade, moodle.Modified, moodle.Feedback = "ID", "Bewertung", "Zuletzt geändert (Bewertung)", "Feedback als Kommentar"
+	moodle.Identifier = "ID"
+	moodle.Grade = "Bewertung"
+	moodle.Modified = "Zuletzt geändert (Bewertung)"
+	moodle.Feedback = "Feedback als Kommentar"
 	require.Equal(t, 5, moodle.Upload(t, readFile(t, r.Out, "moodle.csv"), false))
 	require.Equal(t, map[int]float64{17: 58.33, 18: 58.33, 19: 100, 20: 100, 21: 0}, moodle.Shown())
 
 	r.When = time.Now().Add(-24 * time.Hour) // the report is of yesterday
-	require.NoError(t, decision.WriteOverrides(r.Out, []decision.Override{{Student: "late team", ID: grades[1].ID, Test: "TestTwice0A", Points: 13, Reason: "a typing error"}}))
+	require.NoError(t, decision.WriteOverrides(r.Out, []decision.Override{{
+		Student: "late team",
+		ID:      grades[1].ID,
+		Test:    "TestTwice0A",
+		Points:  13,
+		Reason:  "a typing error",
+	}}))
 	require.NoError(t, r.Class(grades))
-	require.Equal(t, 2, moodle.Upload(t, readFile(t, r.Out, "moodle.csv"), false), "only the grades of this group have changed")
+	require.Equal(t, 2, moodle.Upload(t, readFile(t, r.Out, "moodle.csv"), false),
+		"only the grades of this group have changed")
 	require.Equal(t, map[int]float64{17: 80, 18: 80, 19: 100, 20: 100, 21: 0}, moodle.Shown())
 	require.Equal(t, []string{
 		"moodle.csv: 60 points are converted to 100, the maximum grade of the assignment in Moodle",
-		`moodle.csv: when you upload it, tick "Allow updating records that have been modified more recently in Moodle than in the spreadsheet"`,
-		"feedback-moodle.zip: before you confirm the upload, Moodle lists the students who get a page. If members of groups are missing there, do not confirm: " +
+		`moodle.csv: when you upload it, tick "Allow updating records that have been modified ` +
+			`more recently in Moodle than in the spreadsheet"`,
+		"feedback-moodle.zip: before you confirm the upload, Moodle lists the students who get a page. " +
+			"If members of groups are missing there, do not confirm: " +
 			"older versions of Moodle take the number of a group for that of another student",
 	}, r.Imports(grades))
 }
@@ -153,10 +184,12 @@ func TestMoodleReadsEveryRow(t *testing.T) {
 	r := &Report{Lab: importedLab(), shown: make(map[string]*marks.Grade)}
 	var grades []*marks.Grade
 	for i, text := range awkward {
-		g := marks.Score(r.Lab, &handin.Submission{Student: text}, marks.Plan{Runs: 1}, nil, nil, &marks.Trouble{Cause: marks.CauseCompile, Text: "the code does not compile", Lines: []string{text}})
+		trouble := &marks.Trouble{Cause: marks.CauseCompile, Text: "the code does not compile", Lines: []string{text}}
+		g := marks.Score(r.Lab, &handin.Submission{Student: text}, marks.Plan{Runs: 1}, nil, nil, trouble)
 		g.Slug = strconv.Itoa(i)
 		g.People = []people.Person{{Name: text, Email: text, Moodle: strconv.Itoa(80 + i)}}
-		grades, r.shown[g.Slug] = append(grades, g), g
+		grades = append(grades, g)
+		r.shown[g.Slug] = g
 	}
 	var file strings.Builder
 	require.NoError(t, writeMoodle(&file, r, grades))
@@ -174,7 +207,8 @@ func TestMoodleReadsEveryRow(t *testing.T) {
 // Without a worksheet, the points stay as they are, and the staff see which maximum the assignment must have. Without
 // any roster, a folder can be that of a student or of a group, and Moodle gets no grade.
 func TestMoodleWithoutAWorksheet(t *testing.T) {
-	export := handintest.Zip(t, filepath.Join(t.TempDir(), "export.zip"), handintest.File("Ada Lovelace_81_assignsubmission_file/counter.go"))
+	export := handintest.Zip(t, filepath.Join(t.TempDir(), "export.zip"),
+		handintest.File("Ada Lovelace_81_assignsubmission_file/counter.go"))
 	passed := map[string][]string{"Ada Lovelace": {"TestCounts0A", "TestTwice0A"}}
 	r := &Report{Out: t.TempDir(), Lab: importedLab(), Roster: readRoster(t, "Name,SID\nAda Lovelace,1001\n")}
 	grades := graded(t, r, export, passed)
@@ -188,17 +222,21 @@ func TestMoodleWithoutAWorksheet(t *testing.T) {
 	require.Contains(t, strings.Join(r.Imports(grades), "\n"), "Ada Lovelace: the participant number is not known")
 }
 
-// A grade that falls to 0 replaces the old one, whatever the maximum of the assignment is, and a later one replaces it again.
-// Only a grade that the teacher has overridden in the gradebook stays.
+// A grade that falls to 0 replaces the old one, whatever the maximum of the assignment is, and a later one replaces
+// it again. Only a grade that the teacher has overridden in the gradebook stays.
 func TestMoodleTakesZeros(t *testing.T) {
 	for _, most := range []float64{0.1, 1, 60, 100} {
-		r := &Report{Lab: importedLab(), Roster: readRoster(t, fmt.Sprintf("Identifier,Full name,Grade,Maximum grade,Last modified (grade)\nParticipant 81,Ada,,%v,-\nParticipant 82,Ben,,%[1]v,-\n", most))}
+		worksheet := fmt.Sprintf("Identifier,Full name,Grade,Maximum grade,Last modified (grade)\n"+
+			"Participant 81,Ada,,%v,-\nParticipant 82,Ben,,%[1]v,-\n", most)
+		r := &Report{Lab: importedLab(), Roster: readRoster(t, worksheet)}
 		moodle := reporttest.NewMoodle(most, 81, 82)
 		for n, points := range []int{60, 0, 30, 0, 60} {
 			var grades []*marks.Grade
 			for i, name := range []string{"Ada", "Ben"} {
-				g := marks.Score(r.Lab, &handin.Submission{Student: name}, marks.Plan{Runs: 1}, nil, nil, &marks.Trouble{Cause: marks.CauseIngest, Text: "no file"})
-				g.Points, g.People = points, []people.Person{{Name: name, Moodle: strconv.Itoa(81 + i)}}
+				trouble := &marks.Trouble{Cause: marks.CauseIngest, Text: "no file"}
+				g := marks.Score(r.Lab, &handin.Submission{Student: name}, marks.Plan{Runs: 1}, nil, nil, trouble)
+				g.Points = points
+				g.People = []people.Person{{Name: name, Moodle: strconv.Itoa(81 + i)}}
 				grades = append(grades, g)
 			}
 			var file strings.Builder
@@ -210,33 +248,58 @@ func TestMoodleTakesZeros(t *testing.T) {
 			require.InDelta(t, most, moodle.Shown()[82], 0.005)
 		}
 	}
-	require.Equal(t, []string{"0.001", "0.001", "0.01", "0.5", "100"}, []string{moodleGrade(0), moodleGrade(0.0049), moodleGrade(0.005), moodleGrade(0.5), moodleGrade(100)})
+	require.Equal(t, []string{"0.001", "0.001", "0.01", "0.5", "100"}, []string{
+		moodleGrade(0), moodleGrade(0.0049), moodleGrade(0.005), moodleGrade(0.5), moodleGrade(100),
+	})
 }
 
 // Canvas imports all grades of a class with bonus points, an override, late submissions and a group.
 func TestCanvasImportsAllGrades(t *testing.T) {
 	var files []handintest.Entry
 	for _, name := range []string{"lovelaceada_501_9001", "latebit_LATE_502_9002", "team_7_503_9003"} {
-		files = append(files, handintest.Entry{Name: name + "_counter.go", Text: "package toy", Kind: handintest.File("").Kind})
+		files = append(files, handintest.Entry{
+			Name: name + "_counter.go",
+			Text: "package toy",
+			Kind: handintest.File("").Kind,
+		})
 	}
 	export := handintest.Zip(t, filepath.Join(t.TempDir(), "submissions.zip"), files...)
-	roster := "Student,ID,SIS User ID,SIS Login ID,Section,hand_in\n\"Lovelace, Ada\",501,s1,ada,DS,\n\"Late, Bit\",502,s2,bit,DS,\n" +
-		"\"Cap, Cleo\",503,s3,cleo,DS,team_7\n\"Dash, Dan\",504,s4,dan,DS,team_7\n\"Eck, Eve\",505,s5,eve,DS,\n"
+	roster := `Student,ID,SIS User ID,SIS Login ID,Section,hand_in
+"Lovelace, Ada",501,s1,ada,DS,
+"Late, Bit",502,s2,bit,DS,
+"Cap, Cleo",503,s3,cleo,DS,team_7
+"Dash, Dan",504,s4,dan,DS,team_7
+"Eck, Eve",505,s5,eve,DS,
+`
 	r := &Report{Out: t.TempDir(), Lab: importedLab(), Roster: readRoster(t, roster), Complete: true}
 	grades := graded(t, r, export, map[string][]string{
-		"lovelaceada": {"TestCounts0A", "TestTwice0A", "TestGreets0B"}, "latebit": {"TestCounts0A"}, "team_7": {"TestTwice0A"}})
-	canvas := &canvasCourse{students: make(map[string]string), possible: make(map[string]float64), scores: make(map[string]map[string]float64)}
+		"lovelaceada": {"TestCounts0A", "TestTwice0A", "TestGreets0B"},
+		"latebit":     {"TestCounts0A"},
+		"team_7":      {"TestTwice0A"},
+	})
+	canvas := &canvasCourse{
+		students: make(map[string]string),
+		possible: make(map[string]float64),
+		scores:   make(map[string]map[string]float64),
+	}
 	for i := 501; i <= 505; i++ {
 		canvas.students[fmt.Sprint("id ", i)] = ""
 	}
 	canvas.upload(t, readFile(t, r.Out, "canvas.csv"))
 	require.Equal(t, map[string]float64{"Lab 0: a toy": 60}, canvas.possible)
-	require.Equal(t, map[string]float64{"501": 66, "502": 35, "503": 15, "504": 15, "505": 0}, canvas.scores["Lab 0: a toy"])
+	require.Equal(t, map[string]float64{"501": 66, "502": 35, "503": 15, "504": 15, "505": 0},
+		canvas.scores["Lab 0: a toy"])
 
-	require.NoError(t, decision.WriteOverrides(r.Out, []decision.Override{{Student: "team_7", Test: "TestCounts0A", Points: 40, Reason: "a typing error"}}))
+	require.NoError(t, decision.WriteOverrides(r.Out, []decision.Override{{
+		Student: "team_7",
+		Test:    "TestCounts0A",
+		Points:  40,
+		Reason:  "a typing error",
+	}}))
 	require.NoError(t, r.Class(grades))
 	canvas.upload(t, readFile(t, r.Out, "canvas.csv"))
-	require.Equal(t, map[string]float64{"501": 66, "502": 35, "503": 55, "504": 55, "505": 0}, canvas.scores["Lab 0: a toy"])
+	require.Equal(t, map[string]float64{"501": 66, "502": 35, "503": 55, "504": 55, "505": 0},
+		canvas.scores["Lab 0: a toy"])
 	lines := r.Imports(grades)
 	require.Len(t, lines, 3)
 	require.Contains(t, lines[0], "60 points")

@@ -24,7 +24,7 @@ type Instructor struct {
 	Checked   *Checked     // nil without a check
 	Matrix    *Matrix
 	Soaks     []SoakReport
-	All       Tally                        // of all runs of the reference, in the check, in the soaks and with the class
+	All       Tally                        // all runs of the reference: in the check, the soaks and the grading
 	Command   struct{ Check, Soak string } // for missing results
 }
 
@@ -107,7 +107,8 @@ func instructor(r *Report, grades []*marks.Grade) (*Instructor, error) {
 	if r.Reference != nil {
 		r.Reference.EachTest(func(t marks.TestScore) {
 			tally := Tally{Runs: t.Runs, Failed: t.Runs - t.Passed}
-			alone[t.Test], v.All = alone[t.Test].Add(tally), v.All.Add(tally)
+			alone[t.Test] = alone[t.Test].Add(tally)
+			v.All = v.All.Add(tally)
 		})
 	}
 	for _, g := range grades {

@@ -18,14 +18,23 @@ import (
 func TestInstructor(t *testing.T) {
 	lab := markstest.Toy()
 	fails := []marks.Failure{{Cause: marks.CauseViolation, Rule: "Counts"}}
-	pass, fail := marks.Outcome{Verdict: marks.Pass}, marks.Outcome{Verdict: marks.Fail, Failures: fails}
-	broken := marks.Outcome{Verdict: marks.Broken, Failures: []marks.Failure{{Cause: marks.CauseGrader, Rule: "Broken"}}}
+	pass := marks.Outcome{Verdict: marks.Pass}
+	fail := marks.Outcome{Verdict: marks.Fail, Failures: fails}
+	broken := marks.Outcome{
+		Verdict:  marks.Broken,
+		Failures: []marks.Failure{{Cause: marks.CauseGrader, Rule: "Broken"}},
+	}
 	grade := func(student string, up, two, greets marks.Outcome) *marks.Grade {
 		return marks.Score(lab, &handin.Submission{Student: student}, marks.Plan{Runs: 1}, nil,
 			marks.Results{"TestCountsUp0A": {up}, "TestCountsForTwo0A": {two}, "TestGreets0B": {greets}}, nil)
 	}
-	grades := []*marks.Grade{grade("ada", pass, fail, pass), grade("ben", pass, fail, broken), grade("cleo", pass, fail, fail),
-		marks.Score(lab, &handin.Submission{Student: "dan"}, marks.Plan{Runs: 1}, nil, nil, &marks.Trouble{Cause: marks.CauseCompile, Text: "no"})}
+	doesNotCompile := &marks.Trouble{Cause: marks.CauseCompile, Text: "no"}
+	grades := []*marks.Grade{
+		grade("ada", pass, fail, pass),
+		grade("ben", pass, fail, broken),
+		grade("cleo", pass, fail, fail),
+		marks.Score(lab, &handin.Submission{Student: "dan"}, marks.Plan{Runs: 1}, nil, nil, doesNotCompile),
+	}
 	r := &Report{Out: t.TempDir(), Lab: lab, Plan: marks.Plan{Runs: 1}, Checks: t.TempDir(), Soaks: t.TempDir()}
 
 	v, err := instructor(r, grades)
@@ -48,11 +57,25 @@ func TestInstructor(t *testing.T) {
 	require.Contains(t, string(text), "go run ./grader soak -lab lab0-toy")
 	require.NotContains(t, string(text), "may be useless", "no mutant was run")
 
-	checked := &Checked{Schema: checkedSchema, Lab: lab.Dir, When: time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC),
-		Reference: []TestTally{{Suite: lab.Hidden(), Test: "TestGreets0B", Tally: Tally{Runs: 20}}, {Suite: lab.Dir, Test: "TestGreets0B", Tally: Tally{Runs: 20, Failed: 20}}},
-		Mutants:   []MutantRuns{{Name: "rude", CaughtBy: []string{"TestGreets0B"}, Caught: true, First: 1, Tests: map[string]Tally{"TestGreets0B": {20, 20}, "TestCountsUp0A": {20, 1}}}}}
+	checked := &Checked{
+		Schema: checkedSchema,
+		Lab:    lab.Dir,
+		When:   time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC),
+		Reference: []TestTally{
+			{Suite: lab.Hidden(), Test: "TestGreets0B", Tally: Tally{Runs: 20}},
+			{Suite: lab.Dir, Test: "TestGreets0B", Tally: Tally{Runs: 20, Failed: 20}},
+		},
+		Mutants: []MutantRuns{{
+			Name:     "rude",
+			CaughtBy: []string{"TestGreets0B"},
+			Caught:   true,
+			First:    1,
+			Tests:    map[string]Tally{"TestGreets0B": {20, 20}, "TestCountsUp0A": {20, 1}},
+		}},
+	}
 	require.NoError(t, checked.Write(r.Checks, lab))
-	handintest.Write(t, filepath.Join(r.Soaks, lab.Dir), map[string]string{"race.json": `{"done": {"TestGreets0B": 80}, "failed": [{"test": "TestGreets0B", "seed": 7}]}`})
+	const soaked = `{"done": {"TestGreets0B": 80}, "failed": [{"test": "TestGreets0B", "seed": 7}]}`
+	handintest.Write(t, filepath.Join(r.Soaks, lab.Dir), map[string]string{"race.json": soaked})
 	v, err = instructor(r, grades)
 	require.NoError(t, err)
 	require.Equal(t, Tally{Runs: 100, Failed: 1}, v.All, "the public suite is not what grades")
@@ -89,7 +112,7 @@ func TestAtmost(t *testing.T) {
 	}
 }
 
-// The page of the class counts broken rules and points.
+// The class page counts broken rules and points.
 func TestClassView(t *testing.T) {
 	lab := markstest.Toy()
 	fail := func(rules ...string) marks.Outcome {
@@ -100,11 +123,18 @@ func TestClassView(t *testing.T) {
 		return o
 	}
 	pass := marks.Outcome{Verdict: marks.Pass}
+	score := func(student string, results marks.Results, trouble *marks.Trouble) *marks.Grade {
+		return marks.Score(lab, &handin.Submission{Student: student}, marks.Plan{Runs: 1}, nil, results, trouble)
+	}
 	grades := []*marks.Grade{
-		marks.Score(lab, &handin.Submission{Student: "ada"}, marks.Plan{Runs: 1}, nil, marks.Results{"TestCountsUp0A": {fail("A", "B")}, "TestCountsForTwo0A": {fail("B")}}, nil),
-		marks.Score(lab, &handin.Submission{Student: "ben"}, marks.Plan{Runs: 1}, nil, marks.Results{"TestCountsUp0A": {pass}, "TestCountsForTwo0A": {fail("B")}}, nil),
-		marks.Score(lab, &handin.Submission{Student: "cleo"}, marks.Plan{Runs: 1}, nil, marks.Results{"TestCountsUp0A": {pass}, "TestCountsForTwo0A": {pass}, "TestGreets0B": {pass}}, nil),
-		marks.Score(lab, &handin.Submission{Student: "dan"}, marks.Plan{Runs: 1}, nil, nil, &marks.Trouble{Cause: marks.CauseLint, Text: "no globals"}),
+		score("ada", marks.Results{"TestCountsUp0A": {fail("A", "B")}, "TestCountsForTwo0A": {fail("B")}}, nil),
+		score("ben", marks.Results{"TestCountsUp0A": {pass}, "TestCountsForTwo0A": {fail("B")}}, nil),
+		score("cleo", marks.Results{
+			"TestCountsUp0A":     {pass},
+			"TestCountsForTwo0A": {pass},
+			"TestGreets0B":       {pass},
+		}, nil),
+		score("dan", nil, &marks.Trouble{Cause: marks.CauseLint, Text: "no globals"}),
 	}
 	v := classView(&Report{Lab: lab}, grades)
 	var rules []string
@@ -121,5 +151,5 @@ func TestClassView(t *testing.T) {
 		counts = append(counts, b.Count)
 	}
 	require.Equal(t, []int{1, 0, 0, 0, 1, 0, 0, 0, 0, 1}, counts, "0, 4 and all of 10 points")
-	require.Equal(t, HistogramTick{40, "4", "middle"}, v.Points.Median)
+	require.Equal(t, HistogramTick{X: 40, Label: "4", Anchor: "middle"}, v.Points.Median)
 }

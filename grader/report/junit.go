@@ -53,8 +53,8 @@ func writeJUnit(w io.Writer, g *marks.Grade) error {
 	return r.write(w)
 }
 
-// writeClassJUnit writes all results as a JUnit report with a suite for each student. The class names end in the name of
-// the student's folder.
+// writeClassJUnit writes all results as a JUnit report with a suite for each student. The class names end in the
+// name of the student's folder.
 func writeClassJUnit(w io.Writer, _ *Report, grades []*marks.Grade) error {
 	r := new(junitReport)
 	for _, g := range grades {
@@ -125,7 +125,8 @@ func junitOf(ts marks.TestScore, g *marks.Grade) *junitVerdict {
 	v := &junitVerdict{Message: say.Plain(ts.Remark)}
 	lines := findings(ts)
 	if len(ts.Evidence) > 0 {
-		v.Message, v.Type = lines[0], string(ts.Evidence[0].Cause)
+		v.Message = lines[0]
+		v.Type = string(ts.Evidence[0].Cause)
 	} else if g.Trouble != nil {
 		v.Type = string(g.Trouble.Cause)
 		for _, line := range g.Trouble.Lines {

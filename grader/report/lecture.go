@@ -54,7 +54,8 @@ func (r *Report) lectureRunOf(g *marks.Grade, test string, e marks.Evidence) *le
 	run := &lectureRun{Text: say.Plain(e.Rule) + " in " + test + "."}
 	file := e.Trace
 	if i := slices.IndexFunc(e.Files, isShort); i >= 0 {
-		file, run.Short = e.Files[i], true
+		file = e.Files[i]
+		run.Short = true
 	}
 	address := url.URL{Path: path.Join("staff", g.Slug, file), RawQuery: "lecture"}
 	run.file = filepath.Join(r.Out, filepath.FromSlash(address.Path))
@@ -62,7 +63,8 @@ func (r *Report) lectureRunOf(g *marks.Grade, test string, e marks.Evidence) *le
 	if file == "" || err != nil {
 		return nil
 	}
-	run.Href, run.size = address.String(), info.Size()
+	run.Href = address.String()
+	run.size = info.Size()
 	return run
 }
 

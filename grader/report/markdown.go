@@ -29,7 +29,8 @@ func writeMarkdown(w io.Writer, g *marks.Grade) error {
 		if part.Bonus {
 			bonus = " (bonus)"
 		}
-		p("| %s, %s%s | %d / %d | %d / %d |", part.Name, part.Title, bonus, part.Points, part.Max, passed, len(part.Tests))
+		p("| %s, %s%s | %d / %d | %d / %d |",
+			part.Name, part.Title, bonus, part.Points, part.Max, passed, len(part.Tests))
 	}
 	if g.Trouble == nil && g.Broken == "" {
 		g.EachTest(func(t marks.TestScore) {
@@ -38,7 +39,8 @@ func writeMarkdown(w io.Writer, g *marks.Grade) error {
 				lines = append([]string{say.Plain(t.Remark)}, lines...)
 			}
 			if len(lines) > 0 {
-				p("\n<details><summary>%s <code>%s</code>, %d of %d points: %s%s</summary>\n", glyph(t.Counted()), t.Test, t.Points, t.Max, t.Counted(), passedRuns(t))
+				p("\n<details><summary>%s <code>%s</code>, %d of %d points: %s%s</summary>\n",
+					glyph(t.Counted()), t.Test, t.Points, t.Max, t.Counted(), passedRuns(t))
 				p("%s\n\n</details>", codeBlock(strings.Join(lines, "\n")))
 			}
 		})

@@ -20,11 +20,12 @@ const moodleTime = "Monday, 2 January 2006, 3:04 PM"
 // writeMoodle writes moodle.csv, a grading worksheet for Moodle. The function decide selects its students.
 //
 // Moodle ignores grades above the maximum of the assignment, so bonus points only replace other points here. If the
-// maximum is known and differs from that of the lab, the points are converted. Moodle also ignores a grade that is older
-// than its own, so the time is the present one: the grades may have changed since the grading.
-// Package reporttest has all these rules.
+// maximum is known and differs from that of the lab, the points are converted. Moodle also ignores a grade that is
+// older than its own, so the time is the present one: the grades may have changed since the grading. Package
+// reporttest has all these rules.
 func writeMoodle(w io.Writer, r *Report, grades []*marks.Grade) error {
-	sheet, now := r.Roster.Worksheet(), time.Now().Format(moodleTime)
+	sheet := r.Roster.Worksheet()
+	now := time.Now().Format(moodleTime)
 	rows := [][]string{{sheet.Identifier, sheet.Name, sheet.Email, sheet.Grade, sheet.Maximum, sheet.Modified}}
 	if sheet.Feedback != "" {
 		rows[0] = append(rows[0], sheet.Feedback)
@@ -64,7 +65,8 @@ func (r *Report) commentFor(g *marks.Grade) string {
 // inScale returns the points of a result in the scale of the assignment in Moodle, and the maximum of that.
 func inScale(r *Report, g *marks.Grade) (points, of float64) {
 	most := maximum(g)
-	points, of = float64(min(g.Points, most)), cmp.Or(r.Roster.Worksheet().Max, float64(most))
+	points = float64(min(g.Points, most))
+	of = cmp.Or(r.Roster.Worksheet().Max, float64(most))
 	if of != float64(most) {
 		points *= of / float64(most)
 	}
@@ -87,8 +89,8 @@ func maximum(g *marks.Grade) int {
 	return most
 }
 
-// moodleGrade writes a grade with two decimals, as Moodle shows it. Moodle ignores a grade of 0, and the student would keep the
-// old one, so 0 is written as the smallest grade that Moodle shows as 0.00.
+// moodleGrade writes a grade with two decimals, as Moodle shows it. Moodle ignores a grade of 0, and the student
+// would keep the old one, so 0 is written as the smallest grade that Moodle shows as 0.00.
 func moodleGrade(points float64) string {
 	if text := decimal(points); text != "0" {
 		return text

@@ -20,8 +20,13 @@ import (
 // All pages use the names of the roster, and only the staff's have the numbers.
 func TestPagesUseTheNamesOfTheRoster(t *testing.T) {
 	lab := markstest.Toy()
-	r := &Report{Out: t.TempDir(), Lab: lab, Disclosure: &decision.Disclosure{Lab: lab}, Roster: readRoster(t, "name,SID,hand_in\n"+
-		"\"Schmidt, Anna\",5011,schmidtanna\n\"Nowak, Nguyễn\",5012,team7\n\"Özdemir, Ivan\",5013,team7\n\"Idle, Eric\",5014,\n")}
+	roster := readRoster(t, `name,SID,hand_in
+"Schmidt, Anna",5011,schmidtanna
+"Nowak, Nguyễn",5012,team7
+"Özdemir, Ivan",5013,team7
+"Idle, Eric",5014,
+`)
+	r := &Report{Out: t.TempDir(), Lab: lab, Disclosure: &decision.Disclosure{Lab: lab}, Roster: roster}
 	var grades []*marks.Grade
 	var all []people.Team
 	for _, name := range []string{"schmidtanna", "team7"} {
@@ -34,7 +39,9 @@ func TestPagesUseTheNamesOfTheRoster(t *testing.T) {
 	}
 	require.NoError(t, r.Class(grades))
 	for file, has := range map[string][]string{
-		"index.html":                      {"Schmidt, Anna (5011)", "team7: Nowak, Nguyễn; Özdemir, Ivan", "Idle, Eric (5014)"},
+		"index.html": {
+			"Schmidt, Anna (5011)", "team7: Nowak, Nguyễn; Özdemir, Ivan", "Idle, Eric (5014)",
+		},
 		"staff/schmidtanna/index.html":    {"Schmidt, Anna (5011)"},
 		"students/schmidtanna/index.html": {"<h1>Schmidt, Anna</h1>"},
 		"students/team7/report.txt":       {"team7: Nowak, Nguyễn; Özdemir, Ivan, "},
@@ -76,14 +83,16 @@ func TestNamesakesInMoodle(t *testing.T) {
 	for i, number := range numbers {
 		require.Regexp(t, `^Kim Lee \([0-9a-f]{4}\), Moodle `+number+`$`, decision.NameOf(grades[i]))
 		require.Contains(t, readFile(t, r.Out, "index.html"), decision.NameOf(grades[i]))
-		require.Contains(t, readFile(t, r.Out, "staff", grades[i].Slug, "index.html"), "<h1>"+decision.NameOf(grades[i])+"</h1>")
+		require.Contains(t, readFile(t, r.Out, "staff", grades[i].Slug, "index.html"),
+			"<h1>"+decision.NameOf(grades[i])+"</h1>")
 		require.Contains(t, readFile(t, r.Out, "grades.csv"), ","+number+",\n")
 		again, err := Find(grades, decision.NameOf(grades[i]))
 		require.NoError(t, err)
 		require.Equal(t, grades[i], again)
 	}
 	pages := 0
-	require.NoError(t, filepath.WalkDir(filepath.Join(r.Out, "students"), func(path string, d fs.DirEntry, err error) error {
+	students := filepath.Join(r.Out, "students")
+	require.NoError(t, filepath.WalkDir(students, func(path string, d fs.DirEntry, err error) error {
 		if err == nil && !d.IsDir() {
 			pages++
 			require.NotContains(t, path+readFile(t, path), "8100")
@@ -95,9 +104,14 @@ func TestNamesakesInMoodle(t *testing.T) {
 
 // Moodle's export has no times, but its worksheet has. For a group, the last one counts.
 func TestTimesOfTheWorksheet(t *testing.T) {
-	r := readRoster(t, "Identifier,Full name,Email address,Status,Group,Grade,Maximum Grade,Last modified (submission),Last modified (grade)\n"+
-		"Participant 1,Ada,,,Team 1,,10,\"Monday, 30 November 2026, 12:10 AM\",-\nParticipant 2,Ben,,,Team 1,,10,\"Monday, 30 November 2026, 11:10 PM\",-\nParticipant 3,Cleo,,,,,10,-,-\n")
-	at := r.Times([]people.Team{{Names: []string{"Team 1"}, People: []people.Person{{Name: "Team 1", MoodleFolder: "9"}}},
-		{Names: []string{"Cleo"}, People: []people.Person{{Name: "Cleo", MoodleFolder: "3"}}}}, time.UTC)
+	r := readRoster(t, "Identifier,Full name,Email address,Status,Group,Grade,Maximum Grade,"+
+		"Last modified (submission),Last modified (grade)\n"+
+		"Participant 1,Ada,,,Team 1,,10,\"Monday, 30 November 2026, 12:10 AM\",-\n"+
+		"Participant 2,Ben,,,Team 1,,10,\"Monday, 30 November 2026, 11:10 PM\",-\n"+
+		"Participant 3,Cleo,,,,,10,-,-\n")
+	at := r.Times([]people.Team{
+		{Names: []string{"Team 1"}, People: []people.Person{{Name: "Team 1", MoodleFolder: "9"}}},
+		{Names: []string{"Cleo"}, People: []people.Person{{Name: "Cleo", MoodleFolder: "3"}}},
+	}, time.UTC)
 	require.Equal(t, map[int]time.Time{0: time.Date(2026, 11, 30, 23, 10, 0, 0, time.UTC)}, at)
 }

@@ -51,34 +51,71 @@ const (
 )
 
 var explanations = map[cause]explanation{
-	unidentified: {"the participant number is not known, and the number of a folder can be that of a group",
-		"Use Moodle's grading worksheet as the roster (-roster)", ""},
-	unclear: {"it is not clear which submission is the student's",
-		"Name it in the column hand_in of the roster, and grade again", ""},
-	unread: {"no commit of the repository could be graded", "Remove the cause, and grade again", ""},
-	pointsWithheld: {"the grader could not decide about some points",
-		"Grade again with -broken-again, or decide", givePoints},
-	unfinished: {"the grading was stopped", "Repeat the grade command", ""},
-	onScale: {"the assignment has a scale, and scales are not supported",
-		`Set its type of grade to "Point", and use a new worksheet as the roster (-roster)`, ""},
-	frozen: {"the grade was overridden or locked in Moodle's gradebook",
-		`Remove the tick "Override" in "Single view", and use a new worksheet as the roster (-roster)`, ""},
-	excused:       {"the student is excused", "To upload the points anyway", replace},
-	gradeByHand:   {"the grade is not from this report", "To replace it", replace},
-	commentByHand: {"the comment is not from this report", "To replace it and the grade", replace},
-	reopened: {"the attempt was reopened, and the export has no new one",
-		"Grade again when the student has submitted" + orReplace, replace},
-	notExported: {"the student has submitted, but is not in the export",
-		"Grade an export with this student" + orReplace, replace},
-	gradedBefore: {"a submission was graded before, but is not in this export",
-		"Grade an export with this student" + orReplace, replace},
-	hasGrade:     {"the student has a grade, but no submission", "To replace it", replace},
-	deadlineOpen: {"the student's deadline is not known", "Write it into the list of extensions" + orReplace, replace},
-	notDue: {"nothing was submitted, but the student's deadline had not passed",
-		"Grade a new export after it" + orReplace, replace},
-	unconfirmed: {"no submission was found, but the roster cannot show whether there is one",
-		"If the export has all submissions, repeat the grade command with -complete. To give only this student 0",
-		replace},
+	unidentified: {
+		reason: "the participant number is not known, and the number of a folder can be that of a group",
+		advice: "Use Moodle's grading worksheet as the roster (-roster)",
+	},
+	unclear: {
+		reason: "it is not clear which submission is the student's",
+		advice: "Name it in the column hand_in of the roster, and grade again",
+	},
+	unread: {
+		reason: "no commit of the repository could be graded",
+		advice: "Remove the cause, and grade again",
+	},
+	pointsWithheld: {
+		reason:  "the grader could not decide about some points",
+		advice:  "Grade again with -broken-again, or decide",
+		command: givePoints,
+	},
+	unfinished: {reason: "the grading was stopped", advice: "Repeat the grade command"},
+	onScale: {
+		reason: "the assignment has a scale, and scales are not supported",
+		advice: `Set its type of grade to "Point", and use a new worksheet as the roster (-roster)`,
+	},
+	frozen: {
+		reason: "the grade was overridden or locked in Moodle's gradebook",
+		advice: `Clear the checkbox "Override" in "Single view", and use a new worksheet as the roster (-roster)`,
+	},
+	excused:     {reason: "the student is excused", advice: "To upload the points anyway", command: replace},
+	gradeByHand: {reason: "the grade is not from this report", advice: "To replace it", command: replace},
+	commentByHand: {
+		reason:  "the comment is not from this report",
+		advice:  "To replace it and the grade",
+		command: replace,
+	},
+	reopened: {
+		reason:  "the attempt was reopened, and the export has no new one",
+		advice:  "Grade again when the student has submitted" + orReplace,
+		command: replace,
+	},
+	notExported: {
+		reason:  "the student has submitted, but is not in the export",
+		advice:  "Grade an export with this student" + orReplace,
+		command: replace,
+	},
+	gradedBefore: {
+		reason:  "a submission was graded before, but is not in this export",
+		advice:  "Grade an export with this student" + orReplace,
+		command: replace,
+	},
+	hasGrade: {reason: "the student has a grade, but no submission", advice: "To replace it", command: replace},
+	deadlineOpen: {
+		reason:  "the student's deadline is not known",
+		advice:  "Write it into the list of extensions" + orReplace,
+		command: replace,
+	},
+	notDue: {
+		reason:  "nothing was submitted, but the student's deadline had not passed",
+		advice:  "Grade a new export after it" + orReplace,
+		command: replace,
+	},
+	unconfirmed: {
+		reason: "no submission was found, but the roster cannot show whether there is one",
+		advice: "If the export has all submissions, repeat the grade command with -complete. " +
+			"To give only this student 0",
+		command: replace,
+	},
 }
 
 // openIn returns why the points of a student are not final or cannot be uploaded, or write.
@@ -125,7 +162,8 @@ func (r *Report) omissions(students []*marks.Grade) (all []omission) {
 			if u.cause == write {
 				continue
 			}
-			s, e := u.student, explanations[u.cause]
+			s := u.student
+			e := explanations[u.cause]
 			id := cmp.Or(s.Email, s.Number, s.Login, s.Moodle, s.Canvas, u.grade.Student)
 			all = append(all, omission{
 				Student:  say.Plain(u.grade.Student),

@@ -76,7 +76,8 @@ func (p *gradePage) Diagram() *diagram {
 // frame sets the height of a diagram.
 func (p *gradePage) frame(d *diagram) *diagram {
 	if d != nil {
-		text, _ := os.ReadFile(filepath.Join(p.folder, filepath.FromSlash(d.Path))) // without it, the frame has the least height
+		// If the file cannot be read, the frame has the least height.
+		text, _ := os.ReadFile(filepath.Join(p.folder, filepath.FromSlash(d.Path)))
 		data := readDiagram(text)
 		d.High = data.high()
 	}
@@ -127,7 +128,9 @@ type gradeView struct {
 }
 
 // View returns one of the results of the page.
-func (p *gradePage) View(g *marks.Grade, prefix string) gradeView { return gradeView{g, p, prefix} }
+func (p *gradePage) View(g *marks.Grade, prefix string) gradeView {
+	return gradeView{Grade: g, Page: p, Prefix: prefix}
+}
 
 // A testView is a test on a page.
 type testView struct {

@@ -17,20 +17,28 @@ import (
 	"distlabs/labrpc/source"
 )
 
-// A program finds the places in a student's code that belong to a failure or to a message, as fragments of the page with the code.
+// A program finds the places in a student's code that belong to a failure or to a message, as fragments of the page
+// with the code.
 type program struct {
 	grade  *marks.Grade
-	folder string                      // of the staff, with the diagrams
-	calls  func() map[string][2]string // by method: the handler, and the place that sends the request; "" if there is none
+	folder string // of the staff, with the diagrams
+
+	// calls returns, by method, the places of the handler and of the call that sends the request; "" if there is none.
+	calls func() map[string][2]string
 }
 
 func newProgram(g *marks.Grade, folder string) *program {
-	return &program{grade: g, folder: folder, calls: sync.OnceValue(func() map[string][2]string { return callsIn(g.Code) })}
+	return &program{
+		grade:  g,
+		folder: folder,
+		calls:  sync.OnceValue(func() map[string][2]string { return callsIn(g.Code) }),
+	}
 }
 
 // callsIn finds the handler and the sender of each method that is in a string of the program.
 func callsIn(code map[string][]byte) map[string][2]string {
-	p, calls := source.New(code), make(map[string][2]string)
+	p := source.New(code)
+	calls := make(map[string][2]string)
 	place := func(at token.Pos) string {
 		position := p.Position(at)
 		return fmt.Sprintf("%s:%d", position.Filename, position.Line)
@@ -48,7 +56,10 @@ func callsIn(code map[string][]byte) map[string][2]string {
 	for method, places := range calls {
 		service, name, _ := strings.Cut(method, ".")
 		for _, fn := range p.Functions() {
-			if fn.Name.Name == name && p.IsHandler(fn) && (places[0] == "" || strings.HasPrefix(source.FuncName(fn), service+".")) {
+			if fn.Name.Name != name || !p.IsHandler(fn) {
+				continue
+			}
+			if places[0] == "" || strings.HasPrefix(source.FuncName(fn), service+".") {
 				places[0] = place(fn.Pos())
 			}
 		}
@@ -59,7 +70,8 @@ func callsIn(code map[string][]byte) map[string][2]string {
 
 var methodName = regexp.MustCompile(`^\w+\.[A-Z]\w*$`)
 
-// places returns those that a failure names. If there are none, they are those that ran at the events that show the violation.
+// places returns those that a failure names. If there are none, they are those that ran at the events that show the
+// violation.
 func (p *program) places(e *marks.Evidence) []string {
 	if places := placesIn(p.grade, e); len(places) > 0 || e.Trace == "" || len(p.grade.Code) == 0 {
 		return places
@@ -69,8 +81,8 @@ func (p *program) places(e *marks.Evidence) []string {
 	return p.ranAt(&d)
 }
 
-// ranAt returns the code that handled the messages that show the violation, in their order, and the code that ran at the last
-// event that shows it. The mistake is often in the code that handled an earlier message.
+// ranAt returns the code that handled the messages that show the violation, in their order, and the code that ran
+// at the last event that shows it. The mistake is often in the code that handled an earlier message.
 func (p *program) ranAt(d *diagramData) (places []string) {
 	add := func(messages ...diagramEvent) {
 		for _, m := range messages {
@@ -114,7 +126,8 @@ type diagramEvent struct {
 
 var dataOf = regexp.MustCompile(`(?s)<script id="data" type="application/json">(.*?)</script>`)
 
-// readDiagram returns what the text of a diagram contains. The student's code could write it, so everything may be wrong.
+// readDiagram returns what the text of a diagram contains. The student's code could write it, so everything may be
+// wrong.
 func readDiagram(text []byte) (d diagramData) {
 	if m := dataOf.FindSubmatch(text); m != nil {
 		_ = json.Unmarshal(m[1], &d) // without data, the page shows less
@@ -122,8 +135,8 @@ func readDiagram(text []byte) (d diagramData) {
 	return d
 }
 
-// high returns the height of a frame for the diagram in pixels: as much as its events need, but no more than fits on half a
-// sheet of paper.
+// high returns the height of a frame for the diagram in pixels: as much as its events need, but no more than fits
+// on half a sheet of paper.
 func (d *diagramData) high() int { return min(max(560, 230+24*len(d.Events)), 760) }
 
 func (d *diagramData) word(n int) string {
@@ -136,7 +149,8 @@ func (d *diagramData) word(n int) string {
 // last returns the messages at the node of the last event that shows the violation, up to this event, the latest first.
 func (d *diagramData) last() (messages []diagramEvent) {
 	at := len(d.Events) - 1
-	if i := slices.IndexFunc(d.Events, func(e diagramEvent) bool { return len(d.Evidence) > 0 && e.ID == slices.Max(d.Evidence) }); i >= 0 {
+	isLastEvidence := func(e diagramEvent) bool { return len(d.Evidence) > 0 && e.ID == slices.Max(d.Evidence) }
+	if i := slices.IndexFunc(d.Events, isLastEvidence); i >= 0 {
 		at = i
 	} else if d.Violation > 0 && d.Violation < len(d.Events) {
 		at = d.Violation - 1
@@ -150,11 +164,13 @@ func (d *diagramData) last() (messages []diagramEvent) {
 	return messages
 }
 
-// used returns the place of the event at which a message arrived, if the event at a place is its sending and it arrived before
-// the violation: then its receiver has used it. Otherwise, it returns the same place.
+// used returns the place of the event at which a message arrived, if the event at a place is its sending and it
+// arrived before the violation: then its receiver has used it. Otherwise, it returns the same place.
 func (d *diagramData) used(at int) int {
 	if at >= 0 && d.Events[at].Kind == "send" {
-		if i := slices.IndexFunc(d.Events[:max(0, min(d.Violation, len(d.Events)))], func(e diagramEvent) bool { return e.Kind == "deliver" && e.Cause == d.Events[at].ID }); i >= 0 {
+		before := d.Events[:max(0, min(d.Violation, len(d.Events)))]
+		delivers := func(e diagramEvent) bool { return e.Kind == "deliver" && e.Cause == d.Events[at].ID }
+		if i := slices.IndexFunc(before, delivers); i >= 0 {
 			return i
 		}
 	}

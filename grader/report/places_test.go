@@ -16,54 +16,104 @@ import (
 	"distlabs/labrpc/trace"
 )
 
-// If a failure names no place, the code beside the diagram opens at the handler of the first message that shows the violation. It
-// follows a click on another event.
+// If a failure names no place, the code beside the diagram opens at the handler of the first message that shows the
+// violation. It follows a click on another event.
 func TestTheCodeFollowsTheDiagram(t *testing.T) {
 	message, err := wire.Marshal(struct{ N int }{1})
 	require.NoError(t, err)
 	send := func(id int64, method string, reply bool, from, to int, cause int64) []trace.Event {
-		e := trace.Event{ID: id, Kind: trace.Send, Node: from, From: from, To: to, Method: method, Reply: reply, Call: 1, Cause: cause, Payload: message}
+		e := trace.Event{
+			ID:      id,
+			Kind:    trace.Send,
+			Node:    from,
+			From:    from,
+			To:      to,
+			Method:  method,
+			Reply:   reply,
+			Call:    1,
+			Cause:   cause,
+			Payload: message,
+		}
 		arrival := e
-		arrival.ID, arrival.Kind, arrival.Node, arrival.Cause, arrival.Payload = id+1, trace.Deliver, to, id, nil
+		arrival.ID = id + 1
+		arrival.Kind = trace.Deliver
+		arrival.Node = to
+		arrival.Cause = id
+		arrival.Payload = nil
 		return []trace.Event{e, arrival}
 	}
 	events := append(send(1, "Counter.Add", false, 0, 1, 0), send(3, "Counter.Add", true, 1, 0, 2)...)
 	events = append(events, trace.Event{ID: 5, Kind: trace.State, Node: 1, Key: "count", Value: "2"},
 		trace.Event{ID: 6, Kind: trace.Violation, Node: trace.Nobody, Key: "Counts", Text: "twice"})
 	var diagram bytes.Buffer
-	require.NoError(t, trace.WriteHTML(&diagram, trace.Trace{Header: trace.Header{Nodes: []string{"a", "b"}}, Events: events}, trace.HTMLOptions{Evidence: []int64{2, 5}}))
+	run := trace.Trace{Header: trace.Header{Nodes: []string{"a", "b"}}, Events: events}
+	require.NoError(t, trace.WriteHTML(&diagram, run, trace.HTMLOptions{Evidence: []int64{2, 5}}))
 	file := filepath.Join(t.TempDir(), "trace.html")
 	require.NoError(t, os.WriteFile(file, diagram.Bytes(), 0o644))
 
 	lab := importedLab()
 	r := &Report{Out: t.TempDir(), Lab: lab, Disclosure: &decision.Disclosure{Lab: lab}}
 	code := map[string][]byte{
-		"a.go":       []byte("package toy\n"),
-		"client.go":  []byte("package toy\n\nfunc add(peer *labrpc.ClientEnd) {\n\tpeer.Call(\"Counter.Add\", &Args{}, &Reply{})\n}\n"),
-		"counter.go": []byte("package toy\n\ntype Counter struct{}\n\nfunc (*Other) Add(args *Args, reply *Reply) {}\n\nfunc (*Counter) Add(args *Args, reply *Reply) {}\n"),
+		"a.go": []byte("package toy\n"),
+		"client.go": []byte(`package toy
+
+func add(peer *labrpc.ClientEnd) {
+	peer.Call("Counter.Add", &Args{}, &Reply{})
+}
+`),
+		"counter.go": []byte(`package toy
+
+type Counter struct{}
+
+func (*Other) Add(args *Args, reply *Reply) {}
+
+func (*Counter) Add(args *Args, reply *Reply) {}
+`),
 	}
-	g := &marks.Grade{Student: "ada", Slug: "ada", Lab: lab.Dir, Code: code, Parts: []marks.PartScore{{Tests: []marks.TestScore{{Test: "TestCounts0A", Verdict: marks.Fail, Runs: 1, Tells: marks.TellAll,
-		Evidence: []marks.Evidence{{Failure: marks.Failure{Cause: marks.CauseViolation, Rule: "Counts", Text: "twice", Trace: file}, Seed: 7}}}}}}}
+	g := gradeWithCode(lab, code, marks.Failure{
+		Cause: marks.CauseViolation,
+		Rule:  "Counts",
+		Text:  "twice",
+		Trace: file,
+	})
 	require.NoError(t, r.Student(g))
 	staff := filepath.Join(r.Out, "staff", "ada")
 	require.Contains(t, readFile(t, staff, "index.html"), `<span class="at"><i>7</i>func (*Counter) Add(`)
 
-	page := browsertest.Open(t).Open(t, browsertest.FileURL(filepath.Join(staff, "traces", "TestCounts0A-7-code.html"), ""), 1200, 800)
+	address := browsertest.FileURL(filepath.Join(staff, "traces", "TestCounts0A-7-code.html"), "")
+	page := browsertest.Open(t).Open(t, address, 1200, 800)
 	place := func() string {
 		return page.Eval(`decodeURIComponent(document.querySelector("[name=code]").src.split("#")[1])`).(string)
 	}
 	require.Equal(t, "counter.go:7", place())
 	for evidence, want := range map[int64]string{1: "client.go:4", 3: "client.go:4"} {
 		last := newProgram(g, staff)
-		d := diagramData{Words: []string{"", "Counter.Add"}, Evidence: []int64{evidence}, Violation: 1,
-			Events: []diagramEvent{{ID: 1, Kind: "send", Method: 1}, {ID: 2, Kind: "deliver", Node: 1, Cause: 1, Method: 1}, {ID: 3, Kind: "send", Node: 1, Reply: true, Method: 1}, {ID: 4, Kind: "deliver", Reply: true, Cause: 3, Method: 1}}}
+		d := diagramData{
+			Words:     []string{"", "Counter.Add"},
+			Evidence:  []int64{evidence},
+			Violation: 1,
+			Events: []diagramEvent{
+				{ID: 1, Kind: "send", Method: 1},
+				{ID: 2, Kind: "deliver", Node: 1, Cause: 1, Method: 1},
+				{ID: 3, Kind: "send", Node: 1, Reply: true, Method: 1},
+				{ID: 4, Kind: "deliver", Reply: true, Cause: 3, Method: 1},
+			},
+		}
 		if evidence == 3 {
 			d.Violation = 4
 		}
 		require.Equal(t, []string{want}, last.ranAt(&d), "the receiver, if the message arrived before the violation")
 	}
-	for _, step := range []struct{ event, place string }{{"1", "client.go:4"}, {"3", "counter.go:7"}, {"4", "client.go:4"}, {"5", "counter.go:7"}} {
-		page.Eval(`{ const diagram = document.querySelector("iframe"); diagram.src = diagram.src.split("#")[0] + "#event=` + step.event + `"; }`)
+	for _, step := range []struct{ event, place string }{
+		{"1", "client.go:4"},
+		{"3", "counter.go:7"},
+		{"4", "client.go:4"},
+		{"5", "counter.go:7"},
+	} {
+		page.Eval(`{
+			const diagram = document.querySelector("iframe");
+			diagram.src = diagram.src.split("#")[0] + "#event=` + step.event + `";
+		}`)
 		page.Until(`decodeURIComponent(document.querySelector("[name=code]").src).endsWith("#` + step.place + `")`)
 	}
 	require.Empty(t, page.Complaints())
@@ -73,8 +123,17 @@ func TestTheCodeFollowsTheDiagram(t *testing.T) {
 func TestWhatATestDoes(t *testing.T) {
 	lab := importedLab()
 	name := lab.Parts[0].Tests[0].Name
-	r := &Report{Out: t.TempDir(), Lab: lab, Disclosure: &decision.Disclosure{Lab: lab}, Tests: map[string]marks.TestSource{
-		name: {Name: name, About: "It must count <each> request.", Text: "func " + name + "(t *testing.T) { secret() }", File: "count_test.go"}}}
+	r := &Report{
+		Out:        t.TempDir(),
+		Lab:        lab,
+		Disclosure: &decision.Disclosure{Lab: lab},
+		Tests: map[string]marks.TestSource{name: {
+			Name:  name,
+			About: "It must count <each> request.",
+			Text:  "func " + name + "(t *testing.T) { secret() }",
+			File:  "count_test.go",
+		}},
+	}
 	for _, c := range []struct {
 		tells  marks.Disclosure
 		public bool
@@ -87,19 +146,26 @@ func TestWhatATestDoes(t *testing.T) {
 		{tells: marks.TellLater, shown: true},
 		{tells: marks.TellLater, early: true},
 	} {
-		r.Disclosure.Public, r.Disclosure.Early = map[string]bool{name: c.public}, c.early
+		r.Disclosure.Public = map[string]bool{name: c.public}
+		r.Disclosure.Early = c.early
 		g := &marks.Grade{Student: "ada", Slug: "ada", Lab: lab.Dir}
 		for _, part := range lab.Parts {
 			score := marks.PartScore{Name: part.Name}
 			for _, test := range part.Tests {
-				score.Tests = append(score.Tests, marks.TestScore{Test: test.Name, Verdict: marks.Pass, Runs: 1, Tells: c.tells})
+				score.Tests = append(score.Tests, marks.TestScore{
+					Test:    test.Name,
+					Verdict: marks.Pass,
+					Runs:    1,
+					Tells:   c.tells,
+				})
 			}
 			g.Parts = append(g.Parts, score)
 		}
 		require.NoError(t, r.Student(g))
 		require.NoError(t, r.Class([]*marks.Grade{g}))
 		const about = "It must count &lt;each&gt; request."
-		staff, student := readFile(t, r.Out, "staff", "ada", "index.html"), readFile(t, r.Out, "students", "ada", "index.html")
+		staff := readFile(t, r.Out, "staff", "ada", "index.html")
+		student := readFile(t, r.Out, "students", "ada", "index.html")
 		require.Contains(t, staff, about)
 		require.Contains(t, staff, `href="../../tests.html#`+name+`"`)
 		require.Contains(t, readFile(t, r.Out, "tests.html"), "secret()")

@@ -49,7 +49,8 @@ var canvas = &platform{
 
 // platforms returns the platforms that a class uses. Canvas can find students by any identifier, so it is the default.
 func (r *Report) platforms(students []*marks.Grade) (used []*platform) {
-	inMoodle, inCanvas := r.Roster.InMoodle() != nil, false
+	inMoodle := r.Roster.InMoodle() != nil
+	inCanvas := false
 	for _, g := range students {
 		p := personOf(g)
 		inMoodle = inMoodle || cmp.Or(p.Moodle, p.MoodleFolder, p.MoodleGroup) != ""
@@ -85,13 +86,15 @@ func (r *Report) rowsFor(p *platform, students []*marks.Grade) []uploadRow {
 			u.student.Name = g.Student
 		}
 		u.row, u.now = export.about(u.student)
-		u.current = u.now.known && (p != moodle || r.Uploads == nil || !export.latest.Before(r.Uploads.all.Latest))
+		upToDate := p != moodle || r.Uploads == nil || !export.latest.Before(r.Uploads.all.Latest)
+		u.current = u.now.known && upToDate
 		var before record
 		if known := r.Uploads.find(p, u.student); known != nil {
 			before = *known
 		}
 		if !u.current && before.ByHand != nil {
-			u.now.entry, u.now.decimals = *before.ByHand, decimalsOf(before.ByHand.Grade)
+			u.now.entry = *before.ByHand
+			u.now.decimals = decimalsOf(before.ByHand.Grade)
 		}
 		u.today = r.resultOf(p, g, u.now)
 		u.cause = decide(u.now, before, u.today)
@@ -224,7 +227,8 @@ func (r *Report) observe(p *platform, students []*marks.Grade) error {
 			}
 		}
 		if u.today.graded {
-			before.Graded, before.Without = true, ""
+			before.Graded = true
+			before.Without = ""
 		}
 		if u.current {
 			before.see(u.now, u.today)

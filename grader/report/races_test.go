@@ -74,7 +74,8 @@ func TestDecideAboutDataRaces(t *testing.T) {
 // Before the deadline, the deduction does not show what tests with a later result have found.
 func TestDataRacesOfHeldTests(t *testing.T) {
 	lab := markstest.Toy()
-	lab.Parts[0].Tests[0].Tells, lab.Parts[1].Needs = marks.TellLater, nil
+	lab.Parts[0].Tests[0].Tells = marks.TellLater
+	lab.Parts[1].Needs = nil
 	shown, err := (&decision.Disclosure{Lab: lab, Early: true}).ForStudent(racyGrade(lab))
 	require.NoError(t, err)
 	require.Equal(t, 4, shown.Points, "4 + 2 - 2 points")

@@ -104,7 +104,8 @@ func (r *Report) Class(grades []*marks.Grade) error {
 
 // show determines what the students may see of the results of the class.
 func (r *Report) show(grades []*marks.Grade) (err error) {
-	r.submissions, r.shown = grades, make(map[string]*marks.Grade)
+	r.submissions = grades
+	r.shown = make(map[string]*marks.Grade)
 	for _, g := range grades {
 		if r.shown[g.Slug], err = r.disclosure().ForStudent(g); err != nil {
 			return err
@@ -134,7 +135,8 @@ func (r *Report) uploads(students []*marks.Grade) ([]classFormat, error) {
 
 func (r *Report) writeFormats(formats []classFormat, students []*marks.Grade) error {
 	for _, f := range formats {
-		if err := disk.Create(filepath.Join(r.Out, f.Name), func(w io.Writer) error { return f.write(w, r, students) }); err != nil {
+		write := func(w io.Writer) error { return f.write(w, r, students) }
+		if err := disk.Create(filepath.Join(r.Out, f.Name), write); err != nil {
 			return err
 		}
 	}

@@ -23,14 +23,49 @@ import (
 
 const attack = `"><script>alert(1)</script><img src=x onerror=alert(2)>{{.}}` + "\x1b[2J"
 
+// gradeWithCode returns Ada's result with the given code, and one failure of TestCounts0A with seed 7.
+func gradeWithCode(lab *marks.Lab, code map[string][]byte, f marks.Failure) *marks.Grade {
+	test := marks.TestScore{
+		Test:     "TestCounts0A",
+		Verdict:  marks.Fail,
+		Runs:     1,
+		Tells:    marks.TellAll,
+		Evidence: []marks.Evidence{{Failure: f, Seed: 7}},
+	}
+	return &marks.Grade{
+		Student: "ada",
+		Slug:    "ada",
+		Lab:     lab.Dir,
+		Code:    code,
+		Parts:   []marks.PartScore{{Tests: []marks.TestScore{test}}},
+	}
+}
+
 // attackedGrade returns a result in which every text from a student contains HTML.
 func attackedGrade(lab *marks.Lab) *marks.Grade {
-	sub := &handin.Submission{Student: attack, Paths: map[string]string{"a.go": attack}, StandIns: []string{attack}, Deleted: []string{attack},
-		LeftOut: []handin.LeftOut{{Path: attack, Why: "tests are ours"}}}
-	results := marks.Results{"TestCountsUp0A": {{Verdict: marks.Fail, Shot: marks.Shot{Seed: 7, Processors: 2},
-		Failures: []marks.Failure{{Cause: marks.CauseViolation, Rule: attack, Text: attack, Why: attack, At: time.Second, Nodes: []int{1, 2}, Detail: []string{attack}}},
-		Notes:    []marks.Note{{Rule: attack, Text: attack}}}}}
-	grade := marks.Score(lab, sub, marks.Plan{Runs: 1}, []string{attack}, results, &marks.Trouble{Cause: marks.CauseLint, Text: attack, Lines: []string{attack}})
+	sub := &handin.Submission{
+		Student:  attack,
+		Paths:    map[string]string{"a.go": attack},
+		StandIns: []string{attack},
+		Deleted:  []string{attack},
+		LeftOut:  []handin.LeftOut{{Path: attack, Why: "tests are ours"}},
+	}
+	results := marks.Results{"TestCountsUp0A": {{
+		Verdict: marks.Fail,
+		Shot:    marks.Shot{Seed: 7, Processors: 2},
+		Failures: []marks.Failure{{
+			Cause:  marks.CauseViolation,
+			Rule:   attack,
+			Text:   attack,
+			Why:    attack,
+			At:     time.Second,
+			Nodes:  []int{1, 2},
+			Detail: []string{attack},
+		}},
+		Notes: []marks.Note{{Rule: attack, Text: attack}},
+	}}}
+	trouble := &marks.Trouble{Cause: marks.CauseLint, Text: attack, Lines: []string{attack}}
+	grade := marks.Score(lab, sub, marks.Plan{Runs: 1}, []string{attack}, results, trouble)
 	stage(grade, attack)
 	return grade
 }
@@ -50,7 +85,13 @@ func stage(c *marks.Grade, path string) {
 
 func reportOn(t *testing.T, lab *marks.Lab, grades ...*marks.Grade) string {
 	t.Helper()
-	r := &Report{Out: t.TempDir(), Lab: lab, Disclosure: &decision.Disclosure{Lab: lab}, Plan: marks.Plan{Runs: 1}, When: time.Date(2026, 1, 2, 3, 4, 0, 0, time.UTC)}
+	r := &Report{
+		Out:        t.TempDir(),
+		Lab:        lab,
+		Disclosure: &decision.Disclosure{Lab: lab},
+		Plan:       marks.Plan{Runs: 1},
+		When:       time.Date(2026, 1, 2, 3, 4, 0, 0, time.UTC),
+	}
 	for _, c := range grades {
 		require.NoError(t, r.Student(c))
 	}
@@ -63,7 +104,9 @@ func TestHostileStringsStayText(t *testing.T) {
 	lab := markstest.Toy()
 	grade := attackedGrade(lab)
 	out := reportOn(t, lab, grade)
-	for _, page := range []string{"index.html", "staff/" + grade.Slug + "/index.html", "students/" + grade.Slug + "/index.html"} {
+	for _, page := range []string{
+		"index.html", "staff/" + grade.Slug + "/index.html", "students/" + grade.Slug + "/index.html",
+	} {
 		page = filepath.Join(out, page)
 		text, err := os.ReadFile(page)
 		require.NoError(t, err)
@@ -103,7 +146,8 @@ func TestResultsCanBeReadBack(t *testing.T) {
 	require.NoError(t, err)
 	var back marks.Grade
 	require.NoError(t, json.Unmarshal(text, &back))
-	if diff := cmp.Diff(grade, &back, cmpopts.IgnoreFields(marks.Grade{}, "Real", "Slug"), cmpopts.EquateEmpty()); diff != "" {
+	ignored := cmpopts.IgnoreFields(marks.Grade{}, "Real", "Slug")
+	if diff := cmp.Diff(grade, &back, ignored, cmpopts.EquateEmpty()); diff != "" {
 		t.Error(diff)
 	}
 }
@@ -117,14 +161,16 @@ func TestGrades(t *testing.T) {
 	ada := marks.Score(lab, &handin.Submission{Student: "ada"}, marks.Plan{Runs: 1}, nil, full, nil)
 	ada.People = []people.Person{{Name: "Ada", Number: "=1001", Email: "ada@example.org"}}
 	ada.Correct(&marks.Corrected{Files: []string{"counter.go"}, Reason: "a typing error", Cost: 1})
-	sum := marks.Score(lab, &handin.Submission{Student: "=SUM(A1:A9)"}, marks.Plan{Runs: 1}, nil, nil, &marks.Trouble{Cause: marks.CauseCompile, Text: "no"})
+	trouble := &marks.Trouble{Cause: marks.CauseCompile, Text: "no"}
+	sum := marks.Score(lab, &handin.Submission{Student: "=SUM(A1:A9)"}, marks.Plan{Runs: 1}, nil, nil, trouble)
 	f, err := os.Open(filepath.Join(reportOn(t, lab, ada, sum), "grades.csv"))
 	require.NoError(t, err)
 	defer f.Close()
 	rows, err := csv.NewReader(f).ReadAll()
 	require.NoError(t, err)
 	require.Equal(t, [][]string{
-		{"student", "points", "max", "0A", "0B", "late", "withheld", "verdict", "causes", "name", "sid", "login", "email", "canvas_id", "moodle_id", "moodle_folder", "correction"},
+		{"student", "points", "max", "0A", "0B", "late", "withheld", "verdict", "causes", "name", "sid",
+			"login", "email", "canvas_id", "moodle_id", "moodle_folder", "correction"},
 		{"ada", "9", "10", "8", "2", "", "0", "pass", "", "Ada", "'=1001", "", "ada@example.org", "", "", "", "1"},
 		{"'=SUM(A1:A9)", "0", "10", "0", "0", "", "0", "fail", "compile", "", "", "", "", "", "", "", ""},
 	}, rows)

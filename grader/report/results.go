@@ -47,7 +47,8 @@ func ReadGrades(out string) ([]*marks.Grade, error) {
 	var slugs []string
 	err := disk.ReadJSON(filepath.Join(out, membersFile), &slugs)
 	if disk.Missing(err) {
-		return nil, fmt.Errorf("%s has no report: the file %s is missing; name the folder that grade wrote", out, membersFile)
+		return nil, fmt.Errorf("%s has no report: the file %s is missing; name the folder that grade wrote",
+			out, membersFile)
 	}
 	if err != nil {
 		return nil, err
@@ -79,12 +80,13 @@ func ReadAll(out string) (grades []*marks.Grade, err error) {
 	return grades, err
 }
 
-// Erase deletes the folders of a student and the decisions about the student, and last the file by which ReadAll finds the
-// student. The pages of the class must not name the student any more.
+// Erase deletes the folders of a student and the decisions about the student, and last the file by which ReadAll
+// finds the student. The class pages must not name the student any more.
 func Erase(out string, g *marks.Grade) error {
 	overrides, err := decision.ReadOverrides(out)
 	if n := len(overrides); err == nil {
-		if overrides = slices.DeleteFunc(overrides, func(o decision.Override) bool { return o.Of(g) }); len(overrides) < n {
+		overrides = slices.DeleteFunc(overrides, func(o decision.Override) bool { return o.Of(g) })
+		if len(overrides) < n {
 			err = decision.WriteOverrides(out, overrides)
 		}
 	}
@@ -93,7 +95,8 @@ func Erase(out string, g *marks.Grade) error {
 	}
 	corrections, err := decision.ReadCorrections(out)
 	if n := len(corrections); err == nil {
-		if corrections = slices.DeleteFunc(corrections, func(c decision.Correction) bool { return c.ID == g.ID }); len(corrections) < n {
+		corrections = slices.DeleteFunc(corrections, func(c decision.Correction) bool { return c.ID == g.ID })
+		if len(corrections) < n {
 			err = decision.WriteCorrections(out, corrections)
 		}
 	}
@@ -105,7 +108,11 @@ func Erase(out string, g *marks.Grade) error {
 		}
 	}
 	staff := filepath.Join(out, "staff", g.Slug)
-	paths := []string{filepath.Join(out, CorrectedFolder, g.Slug), filepath.Join(out, BeforeFolder, g.Slug), filepath.Join(out, "students", g.Slug)}
+	paths := []string{
+		filepath.Join(out, CorrectedFolder, g.Slug),
+		filepath.Join(out, BeforeFolder, g.Slug),
+		filepath.Join(out, "students", g.Slug),
+	}
 	entries, _ := os.ReadDir(staff)
 	for _, e := range entries {
 		if e.Name() != CardFile {
@@ -120,7 +127,8 @@ func Erase(out string, g *marks.Grade) error {
 	return err
 }
 
-// Matches returns the results of the students whom a name, an identifier or the name of a folder in the report can mean.
+// Matches returns the results of the students whom a name, an identifier or the name of a folder in the report can
+// mean.
 func Matches(grades []*marks.Grade, student string) (found []*marks.Grade) {
 	all := make([]people.Team, len(grades))
 	for i, g := range grades {
@@ -148,12 +156,14 @@ func Find(grades []*marks.Grade, student string) (*marks.Grade, error) {
 		for _, g := range grades {
 			names = append(names, say.Plain(decision.NameOf(g)))
 		}
-		return nil, fmt.Errorf("there is no %s in this report; there are: %s", say.Plain(student), strings.Join(names, ", "))
+		return nil, fmt.Errorf("there is no %s in this report; there are: %s",
+			say.Plain(student), strings.Join(names, ", "))
 	case 1:
 		return found[0], nil
 	}
 	for _, g := range found {
 		names = append(names, say.Plain(decision.TeamOf(g).With(g.Roster).String()))
 	}
-	return nil, fmt.Errorf("%s can be any of these: %s; name the student by a number, an address or the folder in the report", say.Plain(student), strings.Join(names, "; "))
+	return nil, fmt.Errorf("%s can be any of these: %s; name the student by a number, "+
+		"an address or the folder in the report", say.Plain(student), strings.Join(names, "; "))
 }

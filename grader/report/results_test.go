@@ -12,12 +12,15 @@ import (
 // A report that is read again has the results of all students, also of those without points.
 func TestReadGradesReturnsEverybody(t *testing.T) {
 	lab := markstest.Toy()
-	nothing := marks.Score(lab, &handin.Submission{Student: "ben"}, marks.Plan{Runs: 1}, nil, nil, &marks.Trouble{Cause: marks.CauseCompile, Text: "no"})
-	written := []*marks.Grade{marks.Score(lab, &handin.Submission{Student: "ada"}, marks.Plan{Runs: 1}, nil, nil, nil), nothing}
+	trouble := &marks.Trouble{Cause: marks.CauseCompile, Text: "no"}
+	nothing := marks.Score(lab, &handin.Submission{Student: "ben"}, marks.Plan{Runs: 1}, nil, nil, trouble)
+	ada := marks.Score(lab, &handin.Submission{Student: "ada"}, marks.Plan{Runs: 1}, nil, nil, nil)
+	written := []*marks.Grade{ada, nothing}
 	read, err := ReadGrades(reportOn(t, lab, written...))
 	require.NoError(t, err)
 	require.Len(t, read, 2, "results of a report")
 	for i, g := range read {
-		require.Equal(t, []any{written[i].Student, written[i].Points, written[i].Withheld}, []any{g.Student, g.Points, g.Withheld})
+		require.Equal(t, []any{written[i].Student, written[i].Points, written[i].Withheld},
+			[]any{g.Student, g.Points, g.Withheld})
 	}
 }

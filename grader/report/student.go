@@ -21,7 +21,8 @@ func (r *Report) Student(g *marks.Grade) error {
 		return err
 	}
 	decision.Apply(g, overrides)
-	staff, student := filepath.Join(r.Out, "staff", g.Slug), filepath.Join(r.Out, "students", g.Slug)
+	staff := filepath.Join(r.Out, "staff", g.Slug)
+	student := filepath.Join(r.Out, "students", g.Slug)
 	if g.Corrected == nil {
 		if err := os.RemoveAll(filepath.Join(r.Out, BeforeFolder, g.Slug)); err != nil {
 			return err
@@ -60,7 +61,8 @@ func (r *Report) studentPages(g, shown *marks.Grade, staff, student string) erro
 // stay the same, so the folders are valid even if the command is interrupted and undone.
 func (r *Report) renew(grades []*marks.Grade) error {
 	for _, g := range grades {
-		staff, student := filepath.Join(r.Out, "staff", g.Slug), filepath.Join(r.Out, "students", g.Slug)
+		staff := filepath.Join(r.Out, "staff", g.Slug)
+		student := filepath.Join(r.Out, "students", g.Slug)
 		page, err := os.ReadFile(filepath.Join(staff, "index.html"))
 		if disk.Missing(err) || bytes.Contains(page, []byte(`<script src="../../`+classScript)) {
 			continue
@@ -100,7 +102,8 @@ func (r *Report) folder(dir string, g *marks.Grade, code *program) error {
 		p.Formats = staffFormats
 	}
 	for _, f := range p.Formats {
-		if err := disk.Create(filepath.Join(dir, f.Name), func(w io.Writer) error { return f.write(w, g) }); err != nil {
+		write := func(w io.Writer) error { return f.write(w, g) }
+		if err := disk.Create(filepath.Join(dir, f.Name), write); err != nil {
 			return err
 		}
 	}

@@ -84,16 +84,20 @@ const (
 )
 
 var statuses = []status{
-	{"complete", "all points", func(g *marks.Grade) bool { return isCounted(g) && g.Complete() }},
-	{"incomplete", "points are missing", func(g *marks.Grade) bool { return !g.Complete() }},
-	{"not-run", "does not compile or run", func(g *marks.Grade) bool { return !isCounted(g) }},
-	{"not-written", "a part is not written", func(g *marks.Grade) bool { return g.NotWritten() != nil }},
-	{"withheld", "points are withheld", func(g *marks.Grade) bool { return g.Withheld > 0 }},
-	{"late", "late", isLate},
-	{"corrected", "corrected", func(g *marks.Grade) bool { return g.Corrected != nil }},
-	{statusByHand, "decided by hand", func(g *marks.Grade) bool { return g.DecidedByHand() > 0 }},
-	{statusUnclear, "submission not clear", nil},
-	{statusAbsent, "no submission", nil},
+	{name: "complete", label: "all points", has: func(g *marks.Grade) bool { return isCounted(g) && g.Complete() }},
+	{name: "incomplete", label: "points are missing", has: func(g *marks.Grade) bool { return !g.Complete() }},
+	{name: "not-run", label: "does not compile or run", has: func(g *marks.Grade) bool { return !isCounted(g) }},
+	{
+		name:  "not-written",
+		label: "a part is not written",
+		has:   func(g *marks.Grade) bool { return g.NotWritten() != nil },
+	},
+	{name: "withheld", label: "points are withheld", has: func(g *marks.Grade) bool { return g.Withheld > 0 }},
+	{name: "late", label: "late", has: isLate},
+	{name: "corrected", label: "corrected", has: func(g *marks.Grade) bool { return g.Corrected != nil }},
+	{name: statusByHand, label: "decided by hand", has: func(g *marks.Grade) bool { return g.DecidedByHand() > 0 }},
+	{name: statusUnclear, label: "submission not clear"},
+	{name: statusAbsent, label: "no submission"},
 }
 
 func isLate(g *marks.Grade) bool { return g.Lateness != nil && g.Lateness.Late }
@@ -188,7 +192,8 @@ func (t *studentTable) rowOf(lab *marks.Lab, g *marks.Grade) *studentRow {
 		row.addCell(numberOn(g, marks.Own), marks.Pass)
 		row.addCell(numberOn(g, marks.Reference), marks.Pass)
 	}
-	passed, counted := 0, isCounted(g)
+	passed := 0
+	counted := isCounted(g)
 	for _, part := range g.Parts {
 		row.addCell(part.Points, verdictOf(g, part))
 		if part.Points < part.Max {

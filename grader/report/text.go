@@ -107,12 +107,15 @@ func writeHead(g *marks.Grade, p printer) {
 	if on != "" && g.Other != nil {
 		on += fmt.Sprintf(", which counts; %d%s %s", g.Other.Regular(), andBonus(g.Other), g.Other.OnWhat())
 	}
-	p("%s, %s: %d of %d points%s%s; %s", say.Plain(decision.NameOf(g)), g.Lab, g.Regular(), g.Max, andBonus(g), on, testsOf(g))
+	p("%s, %s: %d of %d points%s%s; %s",
+		say.Plain(decision.NameOf(g)), g.Lab, g.Regular(), g.Max, andBonus(g), on, testsOf(g))
 	if g.Withheld > 0 {
-		p("%d %s withheld, because the grader could not decide; a person will look at it", g.Withheld, say.Plural(g.Withheld, "point"))
+		p("%d %s withheld, because the grader could not decide; a person will look at it",
+			g.Withheld, say.Plural(g.Withheld, "point"))
 	}
 	if tests, points := g.Held(); tests > 0 {
-		p("you will see the results of %d %s, worth %d %s, after the deadline", tests, say.Plural(tests, "test"), points, say.Plural(points, "point"))
+		p("you will see the results of %d %s, worth %d %s, after the deadline",
+			tests, say.Plural(tests, "test"), points, say.Plural(points, "point"))
 	}
 	for _, r := range g.Refused() {
 		writeErrors(r.Cause, r.String(), r.Lines, p)
@@ -184,8 +187,8 @@ func versionsOf(g *marks.Grade) string {
 	return g.Harness + ", " + g.Go
 }
 
-// testsOf returns how many tests failed. Like the verdict of the result, it leaves out bonus parts, unless only these were
-// graded.
+// testsOf returns how many tests failed. Like the verdict of the result, it leaves out bonus parts, unless only
+// these were graded.
 func testsOf(g *marks.Grade) string {
 	if g.Trouble != nil {
 		return "no test was run"
@@ -193,7 +196,9 @@ func testsOf(g *marks.Grade) string {
 	if g.AllStubs {
 		return "unchanged stubs"
 	}
-	all, bonus, raced, by := 0, false, 0, make(map[marks.Verdict]int)
+	all, raced := 0, 0
+	bonus := false
+	by := make(map[marks.Verdict]int)
 	for _, part := range g.Parts {
 		if part.Bonus && g.Max > 0 {
 			bonus = true
@@ -304,7 +309,8 @@ func findings(t marks.TestScore) (lines []string) {
 		add("in %d of %d %s%s", e.Count, t.Runs, say.Plural(t.Runs, "run"), again)
 	}
 	for _, n := range t.Notes {
-		add("note, in %d of %d %s: %s: %s", n.Count, t.Runs, say.Plural(t.Runs, "run"), say.Plain(n.Rule), say.Plain(n.Text))
+		add("note, in %d of %d %s: %s: %s",
+			n.Count, t.Runs, say.Plural(t.Runs, "run"), say.Plain(n.Rule), say.Plain(n.Text))
 	}
 	return lines
 }

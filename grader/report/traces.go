@@ -73,7 +73,8 @@ func shareTraces(shown *marks.Grade, staff, student string) error {
 // student, both folders get the same file, which is stored once: each is still complete if the other one is moved or
 // deleted.
 func shareTrace(shown *marks.Grade, command, name, staff, student string) error {
-	staffs, students := filepath.Join(staff, filepath.FromSlash(name)), filepath.Join(student, filepath.FromSlash(name))
+	staffs := filepath.Join(staff, filepath.FromSlash(name))
+	students := filepath.Join(student, filepath.FromSlash(name))
 	old, err := os.ReadFile(staffs)
 	if disk.Missing(err) {
 		return nil // the staff have deleted it

@@ -40,7 +40,8 @@ func TestDiffOfAChangedTable(t *testing.T) {
 	grade := func(tests ...marks.TestScore) *marks.Grade {
 		return &marks.Grade{Lab: "lab0-toy", Student: "ada", Parts: []marks.PartScore{{Tests: tests}}}
 	}
-	a, b := marks.TestScore{Test: "TestA0A", Verdict: marks.Pass, Points: 1, Max: 1}, marks.TestScore{Test: "TestB0A", Verdict: marks.Pass, Points: 2, Max: 2}
+	a := marks.TestScore{Test: "TestA0A", Verdict: marks.Pass, Points: 1, Max: 1}
+	b := marks.TestScore{Test: "TestB0A", Verdict: marks.Pass, Points: 2, Max: 2}
 	d := DiffOf("lab0-toy", []*marks.Grade{grade(a)}, []*marks.Grade{grade(b)})
 	var text strings.Builder
 	require.NoError(t, d.Write(&text))
@@ -82,26 +83,45 @@ func TestOneSentenceAboutAllTests(t *testing.T) {
 		}
 		return p
 	}
+	grade := func(parts ...marks.PartScore) *marks.Grade { return &marks.Grade{Max: 2, Parts: parts} }
+	failed := []marks.PartScore{part(false, marks.Fail)}
 	for want, g := range map[string]*marks.Grade{
-		"2 of 2 tests passed":                      {Max: 2, Parts: []marks.PartScore{part(false, marks.Pass, marks.Pass)}},
-		"1 of 2 tests failed":                      {Max: 2, Parts: []marks.PartScore{part(false, marks.Pass, marks.Fail)}},
-		"1 of 2 tests passed, 1 without a verdict": {Max: 2, Parts: []marks.PartScore{part(false, marks.Pass, marks.Broken)}},
-		"1 of 2 required tests failed, 1 not run":  {Max: 2, Parts: []marks.PartScore{part(false, marks.Skipped, marks.Fail), part(true, marks.Fail)}},
-		"1 of 1 required test passed":              {Max: 2, Parts: []marks.PartScore{part(false, marks.Pass), part(true, marks.Fail)}},
-		"1 of 1 test failed":                       {Parts: []marks.PartScore{part(true, marks.Fail)}},
-		"unchanged stubs":                          {Max: 2, AllStubs: true, Parts: []marks.PartScore{part(false, marks.Fail)}},
-		"no test was run":                          {Max: 2, Trouble: new(marks.Trouble), Parts: []marks.PartScore{part(false, marks.Fail)}},
+		"2 of 2 tests passed":                      grade(part(false, marks.Pass, marks.Pass)),
+		"1 of 2 tests failed":                      grade(part(false, marks.Pass, marks.Fail)),
+		"1 of 2 tests passed, 1 without a verdict": grade(part(false, marks.Pass, marks.Broken)),
+		"1 of 2 required tests failed, 1 not run": grade(part(false, marks.Skipped, marks.Fail),
+			part(true, marks.Fail)),
+		"1 of 1 required test passed": grade(part(false, marks.Pass), part(true, marks.Fail)),
+		"1 of 1 test failed":          {Parts: []marks.PartScore{part(true, marks.Fail)}},
+		"unchanged stubs":             {Max: 2, AllStubs: true, Parts: failed},
+		"no test was run":             {Max: 2, Trouble: new(marks.Trouble), Parts: failed},
 	} {
 		require.Equal(t, want, testsOf(g))
 	}
 }
 
-// A part that was not written has no mistakes: its failures are neither among the broken rules, nor the diagram of the page.
+// A part that was not written has no mistakes: its failures are neither among the broken rules, nor the diagram of
+// the page.
 func TestPartsThatWereNotWritten(t *testing.T) {
 	failed := func(test string) marks.TestScore {
-		return marks.TestScore{Test: test, Max: 1, Verdict: marks.Fail, Evidence: []marks.Evidence{{Failure: marks.Failure{Cause: marks.CauseViolation, Rule: "Rule" + test, Trace: test + ".html"}}}}
+		return marks.TestScore{
+			Test:    test,
+			Max:     1,
+			Verdict: marks.Fail,
+			Evidence: []marks.Evidence{{Failure: marks.Failure{
+				Cause: marks.CauseViolation,
+				Rule:  "Rule" + test,
+				Trace: test + ".html",
+			}}},
+		}
 	}
-	g := &marks.Grade{Max: 2, Parts: []marks.PartScore{{Name: "0A", Max: 1, Stubs: true, Tests: []marks.TestScore{failed("A")}}, {Name: "0B", Max: 1, Tests: []marks.TestScore{failed("B")}}}}
+	g := &marks.Grade{
+		Max: 2,
+		Parts: []marks.PartScore{
+			{Name: "0A", Max: 1, Stubs: true, Tests: []marks.TestScore{failed("A")}},
+			{Name: "0B", Max: 1, Tests: []marks.TestScore{failed("B")}},
+		},
+	}
 	require.Equal(t, []string{"0A"}, g.NotWritten())
 	require.Equal(t, "B", (&gradePage{Grade: g}).Diagram().Test)
 	rules := brokenRules([]*marks.Grade{g})

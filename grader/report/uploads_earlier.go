@@ -134,7 +134,8 @@ func (r *Report) completeImported(p *platform, before *record, g *marks.Grade, r
 			before.add(sentGrade{Grade: points}, row.Comment)
 		}
 	}
-	before.Imported, before.Seen = false, ""
+	before.Imported = false
+	before.Seen = ""
 	if !decision.Submitted(g) {
 		return nil
 	}
@@ -164,7 +165,8 @@ func (r *Report) completeImported(p *platform, before *record, g *marks.Grade, r
 			}
 			grade, of := p.points(r, then)
 			if last := before.Grades[0]; last.Of > 0 && of > 0 { // its file may have had another maximum
-				grade, of = rounded(grade*last.Of/of), last.Of
+				grade = rounded(grade * last.Of / of)
+				of = last.Of
 			}
 			before.add(sentGrade{Grade: grade, Of: of}, comment(shown))
 		}

@@ -25,7 +25,12 @@ type moodleClass struct {
 }
 
 func newMoodleClass(t *testing.T, most float64) *moodleClass {
-	c := &moodleClass{t, t.TempDir(), "", reporttest.NewMoodle(most, 81, 82, 83), map[int]int{81: 60, 82: 30, 83: 0}}
+	c := &moodleClass{
+		T:      t,
+		out:    t.TempDir(),
+		moodle: reporttest.NewMoodle(most, 81, 82, 83),
+		points: map[int]int{81: 60, 82: 30, 83: 0},
+	}
 	for number, name := range map[int]string{81: "Ada", 82: "Ben", 83: "Cy"} {
 		c.moodle.Students[number].Name = name
 	}
@@ -39,8 +44,10 @@ func (c *moodleClass) write() string {
 	var grades []*marks.Grade
 	for number, points := range c.points {
 		name := c.moodle.Students[number].Name
-		g := marks.Score(r.Lab, &handin.Submission{Student: name}, marks.Plan{Runs: 1}, nil, nil, &marks.Trouble{Cause: marks.CauseIngest, Text: "no file"})
-		g.Points, g.People = points, []people.Person{{Name: name}}
+		trouble := &marks.Trouble{Cause: marks.CauseIngest, Text: "no file"}
+		g := marks.Score(r.Lab, &handin.Submission{Student: name}, marks.Plan{Runs: 1}, nil, nil, trouble)
+		g.Points = points
+		g.People = []people.Person{{Name: name}}
 		grades = append(grades, g)
 	}
 	students, err := r.students(grades)
@@ -58,13 +65,15 @@ func (c *moodleClass) upload() {
 // change changes a grade by hand, an hour after the last change.
 func (c *moodleClass) change(number int, points float64) {
 	s := c.moodle.Students[number]
-	s.Points, s.Changed, s.Comment = points, s.Changed.Add(time.Hour), "by hand"
+	s.Points = points
+	s.Changed = s.Changed.Add(time.Hour)
+	s.Comment = "by hand"
 }
 
 func (c *moodleClass) download() { c.sheet = c.moodle.Worksheet(c.T) }
 
-// Grades that somebody has changed in Moodle stay there until the staff decides. Other grades are replaced, whether the last
-// moodle.csv was uploaded or not.
+// Grades that somebody has changed in Moodle stay there until the staff decides. Other grades are replaced, whether
+// the last moodle.csv was uploaded or not.
 func TestGradesChangedInMoodle(t *testing.T) {
 	for _, most := range []float64{60, 100, 7.5} {
 		t.Run(fmt.Sprint(most), func(t *testing.T) {
@@ -72,7 +81,8 @@ func TestGradesChangedInMoodle(t *testing.T) {
 			grade := func(points float64) float64 { return float64(int(points*most/60*100+0.5)) / 100 }
 			shown := func(ada, ben, cy float64) {
 				t.Helper()
-				require.InDeltaMapValues(t, map[int]float64{81: grade(ada), 82: grade(ben), 83: grade(cy)}, c.moodle.Shown(), 0.006)
+				require.InDeltaMapValues(t, map[int]float64{81: grade(ada), 82: grade(ben), 83: grade(cy)},
+					c.moodle.Shown(), 0.006)
 			}
 			first := c.sheet
 			require.Empty(t, c.write())

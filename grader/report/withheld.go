@@ -12,8 +12,8 @@ import (
 	"distlabs/grader/marks"
 )
 
-// If the reference solution fails a test, the test or the computer is at fault, and the grades may be wrong. The files for
-// upload are then withheld until the staff accepts the grades.
+// If the reference solution fails a test, the test or the computer is at fault, and the grades may be wrong. The
+// files for upload are then withheld until the staff accepts the grades.
 
 // earlierUploads is the folder into which the files for upload of an earlier grading are moved.
 const earlierUploads = "earlier-uploads"
@@ -65,7 +65,8 @@ func (r *Report) Withheld() error {
 	if failed == "" || r.DespiteReference {
 		return nil
 	}
-	return fmt.Errorf("%s. The files for upload were not written. See %s; then correct the cause, or grade again with -despite-reference",
+	return fmt.Errorf("%s. The files for upload were not written. "+
+		"See %s; then correct the cause, or grade again with -despite-reference",
 		failed, filepath.Join(r.Out, "instructor.html"))
 }
 

@@ -33,7 +33,8 @@ func TestStatedPointsAreTheSameEverywhere(t *testing.T) {
 			lab := &marks.Lab{Parts: []marks.Part{part}}
 			return marks.Score(lab, &handin.Submission{Student: "ada"}, marks.Plan{Runs: 1}, nil, results, nil)
 		}
-		first, g := part.Tests[0], score(part)
+		first := part.Tests[0]
+		g := score(part)
 		requireSameInGradescope(t, g)
 
 		leftOut := []decision.Override{{Everybody: true, LeftOut: true, Test: first.Name}}

@@ -31,7 +31,7 @@ func newBubblewrap() (Sandbox, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s --version: %w", bwrap, err)
 	}
-	return &bubblewrap{bwrap, prlimit, strings.TrimSpace(string(version))}, nil
+	return &bubblewrap{bwrap: bwrap, prlimit: prlimit, version: strings.TrimSpace(string(version))}, nil
 }
 
 func (b *bubblewrap) Tier() string { return b.version }
@@ -80,7 +80,8 @@ func (b *bubblewrap) Confine(cmd *exec.Cmd, box Box) (done func(), err error) {
 	for _, l := range box.limits(user) {
 		add(fmt.Sprintf("--%s=%d", l.Name, l.Value))
 	}
-	add("--", b.bwrap, "--unshare-all", "--unshare-user", "--die-with-parent", "--new-session", "--cap-drop", "ALL", "--hostname", "sandbox")
+	add("--", b.bwrap, "--unshare-all", "--unshare-user", "--die-with-parent", "--new-session")
+	add("--cap-drop", "ALL", "--hostname", "sandbox")
 	if b.since(0, 8) {
 		add("--disable-userns")
 	} else {
@@ -125,7 +126,9 @@ func (b *bubblewrap) Confine(cmd *exec.Cmd, box Box) (done func(), err error) {
 		done()
 		return nil, err
 	}
-	cmd.Path, cmd.Args, cmd.Dir = b.prlimit, append(args, cmd.Args[1:]...), "/"
+	cmd.Path = b.prlimit
+	cmd.Args = append(args, cmd.Args[1:]...)
+	cmd.Dir = "/"
 	cmd.SysProcAttr = &syscall.SysProcAttr{}
 	if user != os.Getuid() {
 		cmd.SysProcAttr.Credential = &syscall.Credential{Uid: uint32(user), Gid: uint32(user)}

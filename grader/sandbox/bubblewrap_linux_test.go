@@ -100,10 +100,11 @@ exec %s "$@"
 
 // The diagnosis names the cause and the error of bubblewrap.
 func TestBubblewrapThatRefuses(t *testing.T) {
+	const nesting = "nesting depth or /proc/sys/user/max_*_namespaces exceeded (ENOSPC)"
 	for complaint, cause := range map[string]Cause{
-		"Unknown option --unshare-all": OldBubblewrap,
-		"Creating new namespace failed: nesting depth or /proc/sys/user/max_*_namespaces exceeded (ENOSPC)": NoNamespacesLeft,
-		"Something else": UnknownCause,
+		"Unknown option --unshare-all":              OldBubblewrap,
+		"Creating new namespace failed: " + nesting: NoNamespacesLeft,
+		"Something else":                            UnknownCause,
 	} {
 		standIn(t, fmt.Sprintf(`[ "$*" = --version ] && { echo "bubblewrap 0.9.0"; exit; }
 echo "bwrap: %s" >&2

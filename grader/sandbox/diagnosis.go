@@ -77,7 +77,13 @@ func thisMachine() Machine {
 	if err != nil {
 		program = os.Args[0]
 	}
-	return Machine{System: runtime.GOOS, Root: "/", User: os.Getuid(), Program: program, Kubernetes: os.Getenv("KUBERNETES_SERVICE_HOST") != ""}
+	return Machine{
+		System:     runtime.GOOS,
+		Root:       "/",
+		User:       os.Getuid(),
+		Program:    program,
+		Kubernetes: os.Getenv("KUBERNETES_SERVICE_HOST") != "",
+	}
 }
 
 // read returns the contents of a file of the machine, or "" if it does not exist.
@@ -101,7 +107,8 @@ const (
 var containerGroup = regexp.MustCompile(`docker|containerd|kubepods|libpod`)
 
 func (m Machine) inContainer() bool {
-	return m.Kubernetes || m.has(".dockerenv") || m.has(podmanMark) || containerGroup.MatchString(m.read("proc/1/cgroup"))
+	return m.Kubernetes || m.has(".dockerenv") || m.has(podmanMark) ||
+		containerGroup.MatchString(m.read("proc/1/cgroup"))
 }
 
 // causeOf returns the cause of the error of a sandbox.
@@ -158,10 +165,17 @@ func (m Machine) Diagnose(tried ...*Failure) *Unavailable {
 		u.Lines = []string{"mkdir -p -m 755 /srv/grader", "export TMPDIR=/srv/grader"}
 	case ClosedContainer:
 		u.Reason = "this container may not create namespaces"
-		u.Advice, u.Lines = "Start it with these options", []string{"docker run " + dockerRights}
+		u.Advice = "Start it with these options"
+		u.Lines = []string{"docker run " + dockerRights}
 		if m.Kubernetes {
 			u.Advice = "Allow it in the manifest of the pod, for the container"
-			u.Lines = []string{"securityContext:", "  runAsUser: 0", "  appArmorProfile: {type: Unconfined}", "  seccompProfile: {type: Unconfined}", "  capabilities: {add: [SYS_ADMIN]}"}
+			u.Lines = []string{
+				"securityContext:",
+				"  runAsUser: 0",
+				"  appArmorProfile: {type: Unconfined}",
+				"  seccompProfile: {type: Unconfined}",
+				"  capabilities: {add: [SYS_ADMIN]}",
+			}
 		} else if m.has(podmanMark) {
 			u.Lines = []string{"podman run " + strings.Replace(dockerRights, "systempaths=unconfined", "unmask=ALL", 1)}
 		}
@@ -180,7 +194,8 @@ func (m Machine) Diagnose(tried ...*Failure) *Unavailable {
 		u.Lines = []string{m.asRoot("sysctl -w kernel.unprivileged_userns_clone=1")}
 	case AppArmor:
 		u.Reason = "AppArmor allows namespaces only to programs that have a profile"
-		u.Advice, u.Lines = m.appArmorProfile(slices.ContainsFunc(tried, func(f *Failure) bool { return f.Tier == "bubblewrap" }))
+		triedBubblewrap := slices.ContainsFunc(tried, func(f *Failure) bool { return f.Tier == "bubblewrap" })
+		u.Advice, u.Lines = m.appArmorProfile(triedBubblewrap)
 	case NotInstalled:
 		u.Reason = "a program that the sandbox needs is not installed"
 		u.Advice, u.Lines = m.install()
@@ -240,6 +255,11 @@ func (m Machine) install() (advice string, lines []string) {
 	if found == nil {
 		return advice, nil
 	}
-	with := map[string]string{"debian": "apt install", "suse": "zypper install", "arch": "pacman -S", "alpine": "apk add"}[found[1]]
+	with := map[string]string{
+		"debian": "apt install",
+		"suse":   "zypper install",
+		"arch":   "pacman -S",
+		"alpine": "apk add",
+	}[found[1]]
 	return advice, []string{m.asRoot(cmp.Or(with, "dnf install") + " bubblewrap util-linux")}
 }

@@ -15,14 +15,17 @@ import (
 
 // Errors of bubblewrap and of this package.
 var (
-	missing     = &Failure{"bubblewrap", &exec.Error{Name: "bwrap", Err: exec.ErrNotFound}}
-	loopback    = &Failure{"bubblewrap", errors.New("bwrap: loopback: Failed RTM_NEWADDR: Operation not permitted")}
-	uidMap      = &Failure{"bubblewrap", errors.New("bwrap: setting up uid map: Permission denied")}
-	slave       = &Failure{"bubblewrap", errors.New("bwrap: Failed to make / slave: Permission denied")}
-	maskedProc  = &Failure{"bubblewrap", errors.New("bwrap: Can't mount proc on /newroot/proc: Operation not permitted")}
-	creating    = &Failure{"bubblewrap", errors.New("bwrap: No permissions to create new namespace, likely because the kernel does not allow non-privileged user namespaces")}
+	missing    = &Failure{"bubblewrap", &exec.Error{Name: "bwrap", Err: exec.ErrNotFound}}
+	loopback   = &Failure{"bubblewrap", errors.New("bwrap: loopback: Failed RTM_NEWADDR: Operation not permitted")}
+	uidMap     = &Failure{"bubblewrap", errors.New("bwrap: setting up uid map: Permission denied")}
+	slave      = &Failure{"bubblewrap", errors.New("bwrap: Failed to make / slave: Permission denied")}
+	maskedProc = &Failure{"bubblewrap",
+		errors.New("bwrap: Can't mount proc on /newroot/proc: Operation not permitted")}
+	creating = &Failure{"bubblewrap", errors.New("bwrap: No permissions to create new namespace, " +
+		"likely because the kernel does not allow non-privileged user namespaces")}
 	usedUp      = &Failure{"bubblewrap", errors.New("bwrap: Creating new namespace failed: No space left on device")}
-	unreachable = &Failure{"bubblewrap", errors.New("bwrap: Can't find source path /root/tmp/grader-1/true: Permission denied")}
+	unreachable = &Failure{"bubblewrap",
+		errors.New("bwrap: Can't find source path /root/tmp/grader-1/true: Permission denied")}
 	option      = &Failure{"bubblewrap", errors.New("bwrap: Unknown option --unshare-all")}
 	fullDisk    = &Failure{"bubblewrap", &os.PathError{Op: "mkdir", Path: "/tmp/grader-try-1", Err: syscall.ENOSPC}}
 	mountDenied = &Failure{"namespaces", errors.New("the sandbox cannot be created: mount  on /: permission denied")}
@@ -44,30 +47,178 @@ func TestDiagnosis(t *testing.T) {
 		cause   Cause
 		line    string // a part of what the user should type
 	}{
-		{"Ubuntu 24.04", Machine{User: 1000}, ubuntu, []*Failure{loopback, mountDenied}, AppArmor, "sudo apparmor_parser -r /etc/apparmor.d/bwrap-userns-restrict"},
-		{"Ubuntu 24.04, another version", Machine{User: 1000}, ubuntu, []*Failure{uidMap, cloneDenied}, AppArmor, "bwrap-userns-restrict"},
-		{"Ubuntu 24.04 without bubblewrap", Machine{User: 1000}, ubuntu, []*Failure{missing, mountDenied}, AppArmor, "sudo apt install bubblewrap"},
-		{"Ubuntu 24.04, namespaces", Machine{User: 1000, Program: "/opt/grader"}, ubuntu, []*Failure{mountDenied}, AppArmor, `"/opt/grader" flags=(unconfined) { userns, }`},
-		{"Ubuntu 24.04, namespaces, go run", Machine{User: 1000, Program: "/tmp/go-build1/b001/exe/grader"}, ubuntu, []*Failure{mountDenied}, AppArmor, "go build"},
-		{"the limit is 0", Machine{User: 1000}, map[string]string{maxNamespaces: "0\n"}, []*Failure{usedUp, cloneUsedUp}, NoNamespacesLeft, "sudo sysctl -w user.max_user_namespaces=10000"},
-		{"the limit is reached", Machine{}, map[string]string{maxNamespaces: "15000\n"}, []*Failure{missing, cloneUsedUp}, NoNamespacesLeft, "sysctl -w user.max_user_namespaces=30000"},
-		{"a full disk", Machine{}, nil, []*Failure{fullDisk}, UnknownCause, ""},
-		{"Debian's switch", Machine{User: 1000}, map[string]string{debianSwitch: "0\n"}, []*Failure{creating, cloneDenied}, NamespacesForRoot, "kernel.unprivileged_userns_clone=1"},
-		{"Docker", Machine{}, docker, []*Failure{creating, cloneDenied}, ClosedContainer, "docker run --user root --cap-add SYS_ADMIN --security-opt seccomp=unconfined"},
-		{"Docker with its AppArmor profile", Machine{User: 1000}, docker, []*Failure{slave, mountDenied}, ClosedContainer, "apparmor=unconfined"},
-		{"Docker with masked paths", Machine{}, docker, []*Failure{maskedProc, noLandlock}, ClosedContainer, "systempaths=unconfined"},
-		{"containerd", Machine{}, map[string]string{"proc/1/cgroup": "1:name=systemd:/system.slice/containerd.service/x\n"}, []*Failure{creating}, ClosedContainer, "docker run"},
-		{"Podman", Machine{}, map[string]string{podmanMark: ""}, []*Failure{creating}, ClosedContainer, "unmask=ALL"},
-		{"Kubernetes", Machine{Kubernetes: true}, nil, []*Failure{missing, cloneDenied}, ClosedContainer, "appArmorProfile: {type: Unconfined}"},
-		{"Kubernetes without root", Machine{User: 1000, Kubernetes: true}, nil, []*Failure{maskedProc, mountDenied}, ClosedContainer, "runAsUser: 0"},
-		{"Kubernetes without Landlock", Machine{Kubernetes: true}, nil, []*Failure{maskedProc, noLandlock}, MaskedProc, "/sys/kernel/security/lsm"},
-		{"a closed folder for temporary files", Machine{}, ubuntu, []*Failure{unreachable, noLandlock}, ClosedFolder, "export TMPDIR="},
-		{"an old bubblewrap", Machine{}, nil, []*Failure{option, noLandlock}, OldBubblewrap, "bubblewrap/releases"},
-		{"no Landlock on Debian", Machine{User: 1000}, map[string]string{"etc/os-release": "NAME=x\nID=debian\n"}, []*Failure{missing, noLandlock}, NotInstalled, "sudo apt install bubblewrap util-linux"},
-		{"an old kernel on RHEL", Machine{}, map[string]string{"etc/os-release": "ID=\"rhel\"\nID_LIKE=\"fedora\"\n"}, []*Failure{oldKernel}, OldKernel, "dnf install bubblewrap"},
-		{"another distribution", Machine{}, map[string]string{"etc/os-release": "ID=other\nURL=https://arch.example\n"}, []*Failure{missing}, NotInstalled, ""},
-		{"macOS", Machine{System: "darwin"}, nil, []*Failure{missing}, NotLinux, "docker run"},
-		{"no known sign", Machine{}, nil, []*Failure{loopback}, UnknownCause, ""},
+		{
+			name:    "Ubuntu 24.04",
+			machine: Machine{User: 1000},
+			files:   ubuntu,
+			tried:   []*Failure{loopback, mountDenied},
+			cause:   AppArmor,
+			line:    "sudo apparmor_parser -r /etc/apparmor.d/bwrap-userns-restrict",
+		},
+		{
+			name:    "Ubuntu 24.04, another version",
+			machine: Machine{User: 1000},
+			files:   ubuntu,
+			tried:   []*Failure{uidMap, cloneDenied},
+			cause:   AppArmor,
+			line:    "bwrap-userns-restrict",
+		},
+		{
+			name:    "Ubuntu 24.04 without bubblewrap",
+			machine: Machine{User: 1000},
+			files:   ubuntu,
+			tried:   []*Failure{missing, mountDenied},
+			cause:   AppArmor,
+			line:    "sudo apt install bubblewrap",
+		},
+		{
+			name:    "Ubuntu 24.04, namespaces",
+			machine: Machine{User: 1000, Program: "/opt/grader"},
+			files:   ubuntu,
+			tried:   []*Failure{mountDenied},
+			cause:   AppArmor,
+			line:    `"/opt/grader" flags=(unconfined) { userns, }`,
+		},
+		{
+			name:    "Ubuntu 24.04, namespaces, go run",
+			machine: Machine{User: 1000, Program: "/tmp/go-build1/b001/exe/grader"},
+			files:   ubuntu,
+			tried:   []*Failure{mountDenied},
+			cause:   AppArmor,
+			line:    "go build",
+		},
+		{
+			name:    "the limit is 0",
+			machine: Machine{User: 1000},
+			files:   map[string]string{maxNamespaces: "0\n"},
+			tried:   []*Failure{usedUp, cloneUsedUp},
+			cause:   NoNamespacesLeft,
+			line:    "sudo sysctl -w user.max_user_namespaces=10000",
+		},
+		{
+			name:    "the limit is reached",
+			machine: Machine{},
+			files:   map[string]string{maxNamespaces: "15000\n"},
+			tried:   []*Failure{missing, cloneUsedUp},
+			cause:   NoNamespacesLeft,
+			line:    "sysctl -w user.max_user_namespaces=30000",
+		},
+		{name: "a full disk", machine: Machine{}, tried: []*Failure{fullDisk}, cause: UnknownCause},
+		{
+			name:    "Debian's switch",
+			machine: Machine{User: 1000},
+			files:   map[string]string{debianSwitch: "0\n"},
+			tried:   []*Failure{creating, cloneDenied},
+			cause:   NamespacesForRoot,
+			line:    "kernel.unprivileged_userns_clone=1",
+		},
+		{
+			name:    "Docker",
+			machine: Machine{},
+			files:   docker,
+			tried:   []*Failure{creating, cloneDenied},
+			cause:   ClosedContainer,
+			line:    "docker run --user root --cap-add SYS_ADMIN --security-opt seccomp=unconfined",
+		},
+		{
+			name:    "Docker with its AppArmor profile",
+			machine: Machine{User: 1000},
+			files:   docker,
+			tried:   []*Failure{slave, mountDenied},
+			cause:   ClosedContainer,
+			line:    "apparmor=unconfined",
+		},
+		{
+			name:    "Docker with masked paths",
+			machine: Machine{},
+			files:   docker,
+			tried:   []*Failure{maskedProc, noLandlock},
+			cause:   ClosedContainer,
+			line:    "systempaths=unconfined",
+		},
+		{
+			name:    "containerd",
+			machine: Machine{},
+			files:   map[string]string{"proc/1/cgroup": "1:name=systemd:/system.slice/containerd.service/x\n"},
+			tried:   []*Failure{creating},
+			cause:   ClosedContainer,
+			line:    "docker run",
+		},
+		{
+			name:    "Podman",
+			machine: Machine{},
+			files:   map[string]string{podmanMark: ""},
+			tried:   []*Failure{creating},
+			cause:   ClosedContainer,
+			line:    "unmask=ALL",
+		},
+		{
+			name:    "Kubernetes",
+			machine: Machine{Kubernetes: true},
+			tried:   []*Failure{missing, cloneDenied},
+			cause:   ClosedContainer,
+			line:    "appArmorProfile: {type: Unconfined}",
+		},
+		{
+			name:    "Kubernetes without root",
+			machine: Machine{User: 1000, Kubernetes: true},
+			tried:   []*Failure{maskedProc, mountDenied},
+			cause:   ClosedContainer,
+			line:    "runAsUser: 0",
+		},
+		{
+			name:    "Kubernetes without Landlock",
+			machine: Machine{Kubernetes: true},
+			tried:   []*Failure{maskedProc, noLandlock},
+			cause:   MaskedProc,
+			line:    "/sys/kernel/security/lsm",
+		},
+		{
+			name:    "a closed folder for temporary files",
+			machine: Machine{},
+			files:   ubuntu,
+			tried:   []*Failure{unreachable, noLandlock},
+			cause:   ClosedFolder,
+			line:    "export TMPDIR=",
+		},
+		{
+			name:    "an old bubblewrap",
+			machine: Machine{},
+			tried:   []*Failure{option, noLandlock},
+			cause:   OldBubblewrap,
+			line:    "bubblewrap/releases",
+		},
+		{
+			name:    "no Landlock on Debian",
+			machine: Machine{User: 1000},
+			files:   map[string]string{"etc/os-release": "NAME=x\nID=debian\n"},
+			tried:   []*Failure{missing, noLandlock},
+			cause:   NotInstalled,
+			line:    "sudo apt install bubblewrap util-linux",
+		},
+		{
+			name:    "an old kernel on RHEL",
+			machine: Machine{},
+			files:   map[string]string{"etc/os-release": "ID=\"rhel\"\nID_LIKE=\"fedora\"\n"},
+			tried:   []*Failure{oldKernel},
+			cause:   OldKernel,
+			line:    "dnf install bubblewrap",
+		},
+		{
+			name:    "another distribution",
+			machine: Machine{},
+			files:   map[string]string{"etc/os-release": "ID=other\nURL=https://arch.example\n"},
+			tried:   []*Failure{missing},
+			cause:   NotInstalled,
+		},
+		{
+			name:    "macOS",
+			machine: Machine{System: "darwin"},
+			tried:   []*Failure{missing},
+			cause:   NotLinux,
+			line:    "docker run",
+		},
+		{name: "no known sign", machine: Machine{}, tried: []*Failure{loopback}, cause: UnknownCause},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			c.machine.Root = t.TempDir()

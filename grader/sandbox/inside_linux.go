@@ -117,8 +117,11 @@ func buildRoot(c *enclosure) error {
 	}
 	m.do("create", "/proc/self", func() error { // with the two files that a test binary reads
 		self := newRoot + "/proc/self"
-		return errors.Join(os.MkdirAll(self, 0o755), os.WriteFile(self+"/environ", []byte(strings.Join(c.Env, "\x00")+"\x00"), 0o444),
-			os.Symlink(c.Path, self+"/exe"))
+		return errors.Join(
+			os.MkdirAll(self, 0o755),
+			os.WriteFile(self+"/environ", []byte(strings.Join(c.Env, "\x00")+"\x00"), 0o444),
+			os.Symlink(c.Path, self+"/exe"),
+		)
 	})
 	return m.err
 }
@@ -130,7 +133,11 @@ func enterRoot(c *enclosure) error {
 		return fmt.Errorf("enter the new root: %w", err)
 	}
 	attr := unix.MountAttr{Attr_set: unix.MOUNT_ATTR_RDONLY} // only the root itself, not the mounts on it
-	return errors.Join(unix.MountSetattr(unix.AT_FDCWD, "/", 0, &attr), unix.Sethostname([]byte("sandbox")), os.Chdir(cmp.Or(c.Dir, "/tmp")))
+	return errors.Join(
+		unix.MountSetattr(unix.AT_FDCWD, "/", 0, &attr),
+		unix.Sethostname([]byte("sandbox")),
+		os.Chdir(cmp.Or(c.Dir, "/tmp")),
+	)
 }
 
 // setLimits sets the limits of the process. It does not use package syscall, which would restore the old
@@ -155,16 +162,17 @@ func dropRights(c *enclosure) error {
 		}
 	}
 	if c.User != 0 {
+		user := uintptr(c.User)
 		for _, call := range []struct {
-			name       string
-			trap       uintptr
-			a1, a2, a3 uintptr
+			name string
+			trap uintptr
+			id   uintptr // all three arguments
 		}{
-			{"setgroups", unix.SYS_SETGROUPS, 0, 0, 0},
-			{"setresgid", unix.SYS_SETRESGID, uintptr(c.User), uintptr(c.User), uintptr(c.User)},
-			{"setresuid", unix.SYS_SETRESUID, uintptr(c.User), uintptr(c.User), uintptr(c.User)},
+			{name: "setgroups", trap: unix.SYS_SETGROUPS, id: 0},
+			{name: "setresgid", trap: unix.SYS_SETRESGID, id: user},
+			{name: "setresuid", trap: unix.SYS_SETRESUID, id: user},
 		} {
-			if _, _, errno := unix.RawSyscall(call.trap, call.a1, call.a2, call.a3); errno != 0 {
+			if _, _, errno := unix.RawSyscall(call.trap, call.id, call.id, call.id); errno != 0 {
 				return fmt.Errorf("%s: %w", call.name, errno)
 			}
 		}
@@ -194,9 +202,12 @@ func landlockVersion() (int, error) {
 
 // Rights of Landlock.
 const (
-	landlockRead  = unix.LANDLOCK_ACCESS_FS_EXECUTE | unix.LANDLOCK_ACCESS_FS_READ_FILE | unix.LANDLOCK_ACCESS_FS_READ_DIR
-	landlockFile  = unix.LANDLOCK_ACCESS_FS_EXECUTE | unix.LANDLOCK_ACCESS_FS_READ_FILE | unix.LANDLOCK_ACCESS_FS_WRITE_FILE | unix.LANDLOCK_ACCESS_FS_TRUNCATE
-	landlockWrite = landlockRead | unix.LANDLOCK_ACCESS_FS_WRITE_FILE | unix.LANDLOCK_ACCESS_FS_REMOVE_DIR | unix.LANDLOCK_ACCESS_FS_REMOVE_FILE |
+	landlockRead = unix.LANDLOCK_ACCESS_FS_EXECUTE |
+		unix.LANDLOCK_ACCESS_FS_READ_FILE | unix.LANDLOCK_ACCESS_FS_READ_DIR
+	landlockFile = unix.LANDLOCK_ACCESS_FS_EXECUTE | unix.LANDLOCK_ACCESS_FS_READ_FILE |
+		unix.LANDLOCK_ACCESS_FS_WRITE_FILE | unix.LANDLOCK_ACCESS_FS_TRUNCATE
+	landlockWrite = landlockRead | unix.LANDLOCK_ACCESS_FS_WRITE_FILE |
+		unix.LANDLOCK_ACCESS_FS_REMOVE_DIR | unix.LANDLOCK_ACCESS_FS_REMOVE_FILE |
 		unix.LANDLOCK_ACCESS_FS_MAKE_DIR | unix.LANDLOCK_ACCESS_FS_MAKE_REG | unix.LANDLOCK_ACCESS_FS_MAKE_SYM |
 		unix.LANDLOCK_ACCESS_FS_REFER | unix.LANDLOCK_ACCESS_FS_TRUNCATE
 	landlockAll = landlockWrite | unix.LANDLOCK_ACCESS_FS_MAKE_CHAR | unix.LANDLOCK_ACCESS_FS_MAKE_SOCK |
@@ -227,7 +238,8 @@ func confineByLandlock(c *enclosure) error {
 		attr.Scoped = landlockScope
 	}
 	attr.Handled_access_fs = handled
-	rules, _, errno := unix.Syscall(unix.SYS_LANDLOCK_CREATE_RULESET, uintptr(unsafe.Pointer(&attr)), unsafe.Sizeof(attr), 0)
+	rules, _, errno := unix.Syscall(unix.SYS_LANDLOCK_CREATE_RULESET,
+		uintptr(unsafe.Pointer(&attr)), unsafe.Sizeof(attr), 0)
 	if errno != 0 {
 		return fmt.Errorf("landlock: %w", errno)
 	}

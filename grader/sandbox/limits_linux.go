@@ -20,13 +20,13 @@ func (box Box) limits(user int) []limit {
 	if processes > 0 && user == os.Getuid() {
 		processes += 4096 // the kernel also counts the other processes of the grader's user
 	}
-	limits := []limit{{"core", unix.RLIMIT_CORE, 0}}
+	limits := []limit{{Name: "core", Resource: unix.RLIMIT_CORE, Value: 0}}
 	for _, l := range []limit{
-		{"cpu", unix.RLIMIT_CPU, uint64(box.Shares.Processor.Seconds())},
-		{"as", unix.RLIMIT_AS, uint64(box.Shares.Address)},
-		{"fsize", unix.RLIMIT_FSIZE, uint64(box.Shares.File)},
-		{"nofile", unix.RLIMIT_NOFILE, uint64(box.Shares.Files)},
-		{"nproc", unix.RLIMIT_NPROC, uint64(processes)},
+		{Name: "cpu", Resource: unix.RLIMIT_CPU, Value: uint64(box.Shares.Processor.Seconds())},
+		{Name: "as", Resource: unix.RLIMIT_AS, Value: uint64(box.Shares.Address)},
+		{Name: "fsize", Resource: unix.RLIMIT_FSIZE, Value: uint64(box.Shares.File)},
+		{Name: "nofile", Resource: unix.RLIMIT_NOFILE, Value: uint64(box.Shares.Files)},
+		{Name: "nproc", Resource: unix.RLIMIT_NPROC, Value: uint64(processes)},
 	} {
 		if l.Value == 0 {
 			continue

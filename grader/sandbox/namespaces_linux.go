@@ -32,7 +32,8 @@ func keepDescriptors() error {
 			continue
 		}
 		// EBADF: the file has been closed since, such as the folder itself.
-		if _, err := unix.FcntlInt(uintptr(fd), unix.F_SETFD, unix.FD_CLOEXEC); err != nil && !errors.Is(err, unix.EBADF) {
+		_, err = unix.FcntlInt(uintptr(fd), unix.F_SETFD, unix.FD_CLOEXEC)
+		if err != nil && !errors.Is(err, unix.EBADF) {
 			return fmt.Errorf("file descriptor %d: %w", fd, err)
 		}
 	}
@@ -103,7 +104,10 @@ func (n *namespaces) Confine(cmd *exec.Cmd, box Box) (done func(), err error) {
 		done()
 		return nil, err
 	}
-	cmd.Path, cmd.Args, cmd.Dir, cmd.Env = n.self, []string{insideName, string(text)}, "/", []string{}
+	cmd.Path = n.self
+	cmd.Args = []string{insideName, string(text)}
+	cmd.Dir = "/"
+	cmd.Env = []string{}
 	cmd.SysProcAttr = attr
 	return done, nil
 }

@@ -121,7 +121,8 @@ func RunIn(ctx context.Context, s Sandbox, cmd *exec.Cmd, box Box, limits Limits
 	if s != nil && p.Exit > 128 { // a sandbox reports a signal like a shell
 		p.Signal = signalName(p.Exit - 128)
 	}
-	p.Stdout, p.Stderr = stdout.String(), stderr.String()
+	p.Stdout = stdout.String()
+	p.Stderr = stderr.String()
 	return p, nil
 }
 

@@ -119,8 +119,8 @@ func find(ctx context.Context, want string, proc bool) (Sandbox, error) {
 	return nil, thisMachine().Diagnose(tried...)
 }
 
-// tryOut runs a copy of true(1) in a box like that of a test and, if proc is true, in one with the whole machine and a new
-// /proc. It creates dir, in the place of the folders of tests.
+// tryOut runs a copy of true(1) in a box like that of a test and, if proc is true, in one with the whole machine
+// and a new /proc. It creates dir, in the place of the folders of tests.
 func tryOut(ctx context.Context, s Sandbox, proc bool, dir string) error {
 	left := filepath.Join(dir, "left")
 	if err := os.MkdirAll(left, 0o755); err != nil {
@@ -143,7 +143,8 @@ func tryOut(ctx context.Context, s Sandbox, proc bool, dir string) error {
 			return err
 		}
 		if p.Exit != 0 || p.Killed != "" {
-			return errors.New(strings.TrimSpace(cmp.Or(p.Stderr, fmt.Sprintf("it ended with status %d %s", p.Exit, p.Signal))))
+			status := fmt.Sprintf("it ended with status %d %s", p.Exit, p.Signal)
+			return errors.New(strings.TrimSpace(cmp.Or(p.Stderr, status)))
 		}
 	}
 	return nil

@@ -12,11 +12,12 @@ import (
 
 // Scratch creates a folder in which tests are compiled and run. The caller must remove it.
 //
-// It is in the folder for temporary files. On hardened servers, no program may run there, or only the user can enter it. It is
-// then in the folder of the go command, in /var/tmp or in the user's cache.
+// It is in the folder for temporary files. On hardened servers, no program may run there, or only the user can
+// enter it. It is then in the folder of the go command, in /var/tmp or in the user's cache.
 func Scratch() (string, error) {
 	cache, _ := os.UserCacheDir() // "" if there is none
-	parents := slices.DeleteFunc([]string{os.TempDir(), os.Getenv("GOTMPDIR"), "/var/tmp", cache}, func(dir string) bool { return dir == "" })
+	parents := []string{os.TempDir(), os.Getenv("GOTMPDIR"), "/var/tmp", cache}
+	parents = slices.DeleteFunc(parents, func(dir string) bool { return dir == "" })
 	if os.Getuid() == 0 { // boxes have their own users, and bubblewrap needs a folder that these can enter
 		closed := slices.DeleteFunc(slices.Clone(parents), openToAll)
 		parents = append(slices.DeleteFunc(parents, func(dir string) bool { return !openToAll(dir) }), closed...)
@@ -29,7 +30,8 @@ func Scratch() (string, error) {
 		}
 		failed = append(failed, err)
 	}
-	return "", fmt.Errorf("there is no folder for temporary files in which programs can run: set the environment variable TMPDIR to one, "+
+	return "", fmt.Errorf("there is no folder for temporary files in which programs can run: "+
+		"set the environment variable TMPDIR to one, "+
 		"on a file system without the mount option noexec\n%w", errors.Join(failed...))
 }
 

@@ -24,7 +24,9 @@ func withoutNamespaces() (string, error) {
 		reply  = unix.BPF_RET | unix.BPF_K
 
 		// Offsets in struct seccomp_data.
-		number, architecture, firstArgument = 0, 4, 16
+		number        = 0
+		architecture  = 4
+		firstArgument = 16
 
 		x32 = 0x40000000 // the first number of the second set of system calls on amd64
 	)

@@ -55,8 +55,9 @@ func lend(box Box) (user int, done func(), err error) {
 	return user, func() { held.Close() }, err
 }
 
-// open gives all users rights to a file or folder, so that they can run a program, and lets them enter the folders around it. With
-// a umask such as 077, only root could. It ends at the first folder that is open, at the latest that of [Scratch].
+// open gives all users rights to a file or folder, so that they can run a program, and lets them enter the folders
+// around it. With a umask such as 077, only root could. It ends at the first folder that is open, at the latest
+// that of [Scratch].
 func open(path string, rights os.FileMode) error {
 	info, err := os.Stat(path)
 	if err != nil {

@@ -69,7 +69,11 @@ const (
 func (p *progress) Start(runs int) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.all, p.done, p.failed, p.first, p.early = runs, 0, 0, time.Time{}, 0
+	p.all = runs
+	p.done = 0
+	p.failed = 0
+	p.first = time.Time{}
+	p.early = 0
 	p.next = time.Now().Add(lineEvery)
 	if p.terminal {
 		p.draw(time.Now())
@@ -82,7 +86,8 @@ func (p *progress) Done(runs int) {
 	p.done += runs
 	now := time.Now()
 	if p.first.IsZero() && runs > 0 {
-		p.first, p.early = now, runs
+		p.first = now
+		p.early = runs
 	}
 	switch {
 	case now.Before(p.next):
@@ -114,15 +119,16 @@ func (p *progress) clear() {
 	p.drawn = false
 }
 
-// details returns the failed tests and an estimate of the remaining time, as soon as a tenth of the runs was made after the
-// first ones. p.mu must be held.
+// details returns the failed tests and an estimate of the remaining time, as soon as a tenth of the runs was made
+// after the first ones. p.mu must be held.
 func (p *progress) details(now time.Time) string {
 	s := ""
 	if p.failed > 0 {
 		s += fmt.Sprintf(", %d %s failed", p.failed, Plural(p.failed, "test"))
 	}
 	if left, made := p.all-p.done, p.done-p.early; made > 0 && 10*made >= p.all && left > 0 {
-		s += ", about " + (now.Sub(p.first) / time.Duration(made) * time.Duration(left)).Round(time.Second).String() + " to go"
+		each := now.Sub(p.first) / time.Duration(made)
+		s += ", about " + (each * time.Duration(left)).Round(time.Second).String() + " to go"
 	}
 	return s
 }

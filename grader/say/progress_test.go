@@ -20,7 +20,8 @@ func TestLinesTellHowFarItIs(t *testing.T) {
 	require.Empty(t, p.details(p.first.Add(time.Minute)), "too few runs for an estimate")
 	p.Done(41)
 	p.Failed(2)
-	require.Equal(t, ", 2 tests failed, about 2m48s to go", p.details(p.first.Add(time.Minute)), "50 runs in a minute, and 140 remain")
+	require.Equal(t, ", 2 tests failed, about 2m48s to go", p.details(p.first.Add(time.Minute)),
+		"50 runs in a minute, and 140 remain")
 	p.Done(140)
 	require.Equal(t, ", 2 tests failed", p.details(p.first.Add(time.Minute)))
 	require.Empty(t, out.String(), "the first line comes after ten seconds")
@@ -36,5 +37,7 @@ func TestBar(t *testing.T) {
 	p.Say("%s has %d points", "Ada", 7)
 	p.End()
 	const clear = "\r\x1b[K"
-	require.Equal(t, "[               ] 0 of 8 runs"+clear+"[#######        ] 4 of 8 runs"+clear+"Ada has 7 points\n[#######        ] 4 of 8 runs"+clear, out.String())
+	require.Equal(t, "[               ] 0 of 8 runs"+clear+
+		"[#######        ] 4 of 8 runs"+clear+
+		"Ada has 7 points\n[#######        ] 4 of 8 runs"+clear, out.String())
 }

@@ -79,7 +79,8 @@ func Round(d time.Duration) string {
 // Length formats a duration in its two largest units: days and hours, or hours and minutes.
 func Length(d time.Duration) string {
 	d = d.Round(time.Second)
-	days, rest := int(d/(24*time.Hour)), d%(24*time.Hour)
+	days := int(d / (24 * time.Hour))
+	rest := d % (24 * time.Hour)
 	hours, minutes := int(rest/time.Hour), int(rest%time.Hour/time.Minute)
 	var parts []string
 	if days > 0 {

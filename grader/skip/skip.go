@@ -26,7 +26,8 @@ const File = "stubs_test.go"
 func Public(m *testing.M) {
 	flag.Parse()
 	if flag.Lookup("test.run").Value.String() == "" && untouched() {
-		none("The tests of %[1]s are skipped, because it contains the stubs. On the reference solution: make test LAB=%[1]s SOLUTIONS=1")
+		none("The tests of %[1]s are skipped, because it contains the stubs. On the reference solution: " +
+			"make test LAB=%[1]s SOLUTIONS=1")
 	}
 	m.Run()
 }
@@ -34,7 +35,8 @@ func Public(m *testing.M) {
 // Hidden is the TestMain of hidden tests without a solution. It runs no test.
 func Hidden(m *testing.M) {
 	flag.Parse()
-	none("The hidden tests of %[1]s are skipped, because only the grader builds them with a solution. On the reference solution: make check LAB=%[1]s")
+	none("The hidden tests of %[1]s are skipped, because only the grader builds them with a solution. " +
+		"On the reference solution: make check LAB=%[1]s")
 	m.Run()
 }
 
@@ -60,11 +62,14 @@ func untouched() bool {
 	stubs := false
 	for _, name := range files {
 		text, err := os.ReadFile(name)
-		stubs = stubs || err == nil && !strings.HasSuffix(name, "_test.go") && strings.Contains(string(text), "// Your code here")
+		isCode := err == nil && !strings.HasSuffix(name, "_test.go")
+		stubs = stubs || isCode && strings.Contains(string(text), "// Your code here")
 	}
 	if !stubs {
 		return false
 	}
-	changed, err := exec.Command("git", "--no-optional-locks", "status", "--porcelain", "--untracked-files=no", "--", ":(glob)*.go", ":(exclude,glob)*_test.go").Output()
+	status := exec.Command("git", "--no-optional-locks", "status", "--porcelain", "--untracked-files=no",
+		"--", ":(glob)*.go", ":(exclude,glob)*_test.go")
+	changed, err := status.Output()
 	return err != nil || len(changed) == 0
 }

@@ -12,7 +12,8 @@ import (
 func TestUntouched(t *testing.T) {
 	write := func(name, text string) { require.NoError(t, os.WriteFile(name, []byte(text), 0o644)) }
 	git := func(args ...string) {
-		out, err := exec.Command("git", append([]string{"-c", "user.name=x", "-c", "user.email=x@example.org"}, args...)...).CombinedOutput()
+		author := []string{"-c", "user.name=x", "-c", "user.email=x@example.org"}
+		out, err := exec.Command("git", append(author, args...)...).CombinedOutput()
 		require.NoError(t, err, string(out))
 	}
 	t.Chdir(t.TempDir())

@@ -33,8 +33,8 @@ func (s *Store) PutBlob(ctx context.Context, data []byte) (digest string, err er
 	if err != nil || there {
 		return digest, err
 	}
-	_, err = s.db.ExecContext(ctx, `INSERT INTO grader_blobs (digest, size, data) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING`,
-		digest, len(data), packer.EncodeAll(data, nil))
+	const insert = `INSERT INTO grader_blobs (digest, size, data) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING`
+	_, err = s.db.ExecContext(ctx, insert, digest, len(data), packer.EncodeAll(data, nil))
 	return digest, err
 }
 

@@ -21,8 +21,8 @@ func (s *Store) Students(ctx context.Context) (names []string, err error) {
 	return names, err
 }
 
-// Erase deletes the tasks of students, and all tasks, results and files that nobody else needs now. These can also be of
-// students who are no longer in a batch. A later grading makes such runs again if it needs them.
+// Erase deletes the tasks of students, and all tasks, results and files that nobody else needs now. These can also
+// be of students who are no longer in a batch. A later grading repeats such runs if it needs them.
 func (s *Store) Erase(ctx context.Context, students ...string) (results int64, err error) {
 	waiting, running, err := s.Waiting(ctx)
 	if err != nil {
@@ -36,7 +36,8 @@ func (s *Store) Erase(ctx context.Context, students ...string) (results int64, e
 			return 0, err
 		}
 	}
-	if _, err := s.db.ExecContext(ctx, `DELETE FROM grader_tasks WHERE task NOT IN (SELECT task FROM grader_batches)`); err != nil {
+	const unwanted = `DELETE FROM grader_tasks WHERE task NOT IN (SELECT task FROM grader_batches)`
+	if _, err := s.db.ExecContext(ctx, unwanted); err != nil {
 		return 0, err
 	}
 	done, err := s.db.ExecContext(ctx, `DELETE FROM grader_results WHERE suite NOT IN (SELECT suite FROM grader_tasks)`)

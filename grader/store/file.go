@@ -36,9 +36,14 @@ func (s *Store) workOn(ctx context.Context, path string, network bool) error {
 		return err
 	}
 	s.unlock = unlock
-	parameters := url.Values{"_pragma": {"busy_timeout(20000)", "synchronous(NORMAL)"}, "_journal_mode": {"WAL"}, "_txlock": {"immediate"}}
+	parameters := url.Values{
+		"_pragma":       {"busy_timeout(20000)", "synchronous(NORMAL)"},
+		"_journal_mode": {"WAL"},
+		"_txlock":       {"immediate"},
+	}
 	if network {
-		parameters.Add("_pragma", "locking_mode(EXCLUSIVE)") // the driver sets it before the journal mode, which is necessary
+		// The driver sets this before the journal mode, as SQLite requires.
+		parameters.Add("_pragma", "locking_mode(EXCLUSIVE)")
 	}
 	if s.db, err = openSQLite(path, parameters); err != nil {
 		return err
@@ -73,8 +78,9 @@ func (s *Store) compact(ctx context.Context) error {
 // immutable. Otherwise lookAt reads a copy of the file and its log.
 func (s *Store) lookAt(ctx context.Context, path string, network bool) error {
 	parameters := url.Values{"_pragma": {"busy_timeout(20000)"}}
+	canWrite := writable(filepath.Dir(path)) && writable(path)
 	switch {
-	case !network && (writable(filepath.Dir(path)) && writable(path) || size(path+"-shm") > 0):
+	case !network && (canWrite || size(path+"-shm") > 0):
 	case size(path+"-wal") == 0:
 		parameters.Set("immutable", "1")
 	default:
@@ -92,7 +98,8 @@ func (s *Store) lookAt(ctx context.Context, path string, network bool) error {
 		return err
 	}
 	var tables int
-	return s.db.QueryRowContext(ctx, `SELECT count(*) FROM sqlite_schema`).Scan(&tables) // a ping would not read the file
+	// A ping would not read the file.
+	return s.db.QueryRowContext(ctx, `SELECT count(*) FROM sqlite_schema`).Scan(&tables)
 }
 
 func openSQLite(path string, parameters url.Values) (*sql.DB, error) {
@@ -122,7 +129,8 @@ func copyAtRest(path, dir string) (string, error) {
 			return copied, err
 		}
 	}
-	return "", fmt.Errorf("a grader is writing to it: try again later, or as a user with write access to %s", filepath.Dir(path))
+	return "", fmt.Errorf("a grader is writing to it: try again later, or as a user with write access to %s",
+		filepath.Dir(path))
 }
 
 // state returns a value that changes when SQLite moves the log into the database.

@@ -29,8 +29,8 @@ func TestLocalQueue(t *testing.T) {
 	require.Empty(t, q.known)
 }
 
-// A file of an earlier version has the tables of a queue, binaries and unused space. Opening it removes the binaries and the
-// space, and keeps the results and the files of runs.
+// A file of an earlier version has the tables of a queue, binaries and unused space. Opening it removes the
+// binaries and the space, and keeps the results and the files of runs.
 func TestAnOlderFileIsCompacted(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "grader.db")
 	s, err := Open(t.Context(), path, Work)
@@ -48,10 +48,12 @@ func TestAnOlderFileIsCompacted(t *testing.T) {
 	require.NoError(t, err)
 	trace, err := s.PutBlob(t.Context(), []byte("a trace"))
 	require.NoError(t, err)
-	require.NoError(t, s.PutTask(t.Context(), "b", "ada", Task{Key: "task", Suite: "suite", Spec: []byte(`{"plain":"` + plain + `"}`)}, 1))
+	task := Task{Key: "task", Suite: "suite", Spec: []byte(`{"plain":"` + plain + `"}`)}
+	require.NoError(t, s.PutTask(t.Context(), "b", "ada", task, 1))
 	_, err = s.Record(t.Context(), Result{Key: "k", Suite: "suite", Run: 1, Verdict: "pass"})
 	require.NoError(t, err)
-	_, err = s.db.ExecContext(t.Context(), `CREATE TABLE river_job (id integer PRIMARY KEY, state text); INSERT INTO river_job VALUES (1, 'running')`)
+	_, err = s.db.ExecContext(t.Context(),
+		`CREATE TABLE river_job (id integer PRIMARY KEY, state text); INSERT INTO river_job VALUES (1, 'running')`)
 	require.NoError(t, err)
 	require.NoError(t, s.Close())
 	require.Greater(t, size(path), int64(4<<20))

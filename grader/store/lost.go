@@ -26,8 +26,8 @@ func OpenPatiently(ctx context.Context, address string, log io.Writer) (*Store, 
 	return s, err
 }
 
-// Await repeats try until its error is not that of a lost server, or until ctx is done. why is the error that made waiting
-// necessary.
+// Await repeats try until its error is not that of a lost server, or until ctx is done. why is the error that made
+// waiting necessary.
 func Await(ctx context.Context, log io.Writer, why error, try func() error) error {
 	fmt.Fprintf(log, "waiting for the database: %v\n", why)
 	for {

@@ -22,7 +22,7 @@ func (Chunk) Kind() string { return "runs" }
 // Attempts is how often a chunk is started before a server discards it; see Do.
 const Attempts = 25
 
-// A Do makes the missing runs of a chunk. If it returns more, it stopped before the end, and the queue
+// A Do executes the missing runs of a chunk. If it returns more, it stopped before the end, and the queue
 // hands out the chunk again. attempt is how often the chunk was started without coming to its end; Do must
 // succeed before this reaches Attempts. With a file, an error ends Work.
 type Do func(ctx context.Context, c Chunk, attempt int) (more bool, err error)

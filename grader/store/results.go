@@ -30,7 +30,8 @@ func (s *Store) Record(ctx context.Context, r Result) (first bool, err error) {
 	done, err := s.db.ExecContext(ctx, `INSERT INTO grader_results
 		(run_key, suite, test, run, verdict, cause, rule, outcome, worker, sandbox, took_ms, at_ms)
 		VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12) ON CONFLICT DO NOTHING`,
-		r.Key, r.Suite, r.Test, r.Run, r.Verdict, r.Cause, r.Rule, string(r.Outcome), r.Worker, r.Sandbox, r.Took.Milliseconds(), r.At.UnixMilli())
+		r.Key, r.Suite, r.Test, r.Run, r.Verdict, r.Cause, r.Rule, string(r.Outcome),
+		r.Worker, r.Sandbox, r.Took.Milliseconds(), r.At.UnixMilli())
 	if err != nil {
 		return false, err
 	}
@@ -40,22 +41,27 @@ func (s *Store) Record(ctx context.Context, r Result) (first bool, err error) {
 
 // Results returns the results of a suite by key, without Outcome.
 func (s *Store) Results(ctx context.Context, suite string) (map[string]Result, error) {
-	return s.results(ctx, `SELECT run_key, test, run, verdict, cause, rule, '' FROM grader_results WHERE suite = $1`, suite)
+	const query = `SELECT run_key, test, run, verdict, cause, rule, '' FROM grader_results WHERE suite = $1`
+	return s.results(ctx, query, suite)
 }
 
 // ResultsOf returns the results of some tests, without Outcome.
 func (s *Store) ResultsOf(ctx context.Context, suite string, tests ...string) (map[string]Result, error) {
-	args, places := []any{suite}, make([]string, len(tests))
+	args := []any{suite}
+	places := make([]string, len(tests))
 	for i, test := range tests {
-		args, places[i] = append(args, test), fmt.Sprintf("$%d", i+2)
+		args = append(args, test)
+		places[i] = fmt.Sprintf("$%d", i+2)
 	}
-	return s.results(ctx, `SELECT run_key, test, run, verdict, cause, rule, '' FROM grader_results WHERE suite = $1 AND test IN (`+
-		strings.Join(places, ", ")+`)`, args...)
+	query := `SELECT run_key, test, run, verdict, cause, rule, '' FROM grader_results
+		WHERE suite = $1 AND test IN (` + strings.Join(places, ", ") + `)`
+	return s.results(ctx, query, args...)
 }
 
 // Outcomes returns the complete results of a suite by key.
 func (s *Store) Outcomes(ctx context.Context, suite string) (map[string]Result, error) {
-	return s.results(ctx, `SELECT run_key, test, run, verdict, cause, rule, outcome FROM grader_results WHERE suite = $1`, suite)
+	const query = `SELECT run_key, test, run, verdict, cause, rule, outcome FROM grader_results WHERE suite = $1`
+	return s.results(ctx, query, suite)
 }
 
 func (s *Store) results(ctx context.Context, query string, args ...any) (map[string]Result, error) {

@@ -28,12 +28,14 @@ func (s *Store) PutTask(ctx context.Context, batch, student string, t Task, plan
 // Task returns a task. found reports whether it exists, and wanted whether a batch still needs it.
 func (s *Store) Task(ctx context.Context, key string) (t Task, found, wanted bool, err error) {
 	var spec string
-	err = s.db.QueryRowContext(ctx, `SELECT suite, spec, EXISTS (SELECT 1 FROM grader_batches b WHERE b.task = grader_tasks.task)
+	err = s.db.QueryRowContext(ctx, `SELECT suite, spec,
+		EXISTS (SELECT 1 FROM grader_batches b WHERE b.task = grader_tasks.task)
 		FROM grader_tasks WHERE task = $1`, key).Scan(&t.Suite, &spec, &wanted)
 	if errors.Is(err, sql.ErrNoRows) {
 		return t, false, false, nil
 	}
-	t.Key, t.Spec = key, []byte(spec)
+	t.Key = key
+	t.Spec = []byte(spec)
 	return t, err == nil, wanted, err
 }
 
@@ -53,7 +55,8 @@ func (s *Store) Made(ctx context.Context, batch string) (made map[string]int, er
 		made[suite] = n
 		return err
 	}, `SELECT suite, count(*) FROM grader_results WHERE suite IN
-		(SELECT t.suite FROM grader_batches b JOIN grader_tasks t ON t.task = b.task WHERE b.batch = $1) GROUP BY suite`, batch)
+		(SELECT t.suite FROM grader_batches b JOIN grader_tasks t ON t.task = b.task WHERE b.batch = $1)
+		GROUP BY suite`, batch)
 	return made, err
 }
 
@@ -95,6 +98,7 @@ func (s *Store) Workers(ctx context.Context) (all []Worker, err error) {
 		all = append(all, w)
 		return err
 	}, `SELECT worker, count(*), max(at_ms) FROM grader_results
-		WHERE suite IN (SELECT t.suite FROM grader_batches b JOIN grader_tasks t ON t.task = b.task) GROUP BY worker ORDER BY worker`)
+		WHERE suite IN (SELECT t.suite FROM grader_batches b JOIN grader_tasks t ON t.task = b.task)
+		GROUP BY worker ORDER BY worker`)
 	return all, err
 }

@@ -51,7 +51,8 @@ func Tar(t *testing.T, at string, entries ...Entry) string {
 	}
 	w := tar.NewWriter(to)
 	for _, e := range entries {
-		require.NoError(t, w.WriteHeader(&tar.Header{Name: e.Name, Typeflag: e.Kind, Linkname: e.Link, Size: int64(len(e.Text)), Mode: 0o644}))
+		header := &tar.Header{Name: e.Name, Typeflag: e.Kind, Linkname: e.Link, Size: int64(len(e.Text)), Mode: 0o644}
+		require.NoError(t, w.WriteHeader(header))
 		_, err := io.WriteString(w, e.Text)
 		require.NoError(t, err)
 	}
@@ -113,7 +114,8 @@ func Layouts(t *testing.T, entries ...Entry) map[string]string {
 	t.Helper()
 	root := t.TempDir()
 	at := func(name string) string { return filepath.Join(root, name) }
-	files, deeper := make(map[string]string), make([]Entry, len(entries))
+	files := make(map[string]string)
+	deeper := make([]Entry, len(entries))
 	for i, e := range entries {
 		files[e.Name] = e.Text
 		deeper[i] = e

@@ -31,7 +31,8 @@ func NewWork(t *testing.T) *Work {
 // Git runs git there, and returns what it prints.
 func (w *Work) Git(args ...string) string {
 	w.t.Helper()
-	cmd := exec.Command("git", append([]string{"-c", "user.name=Ada", "-c", "user.email=ada@example.org", "-C", w.Dir}, args...)...)
+	options := []string{"-c", "user.name=Ada", "-c", "user.email=ada@example.org", "-C", w.Dir}
+	cmd := exec.Command("git", append(options, args...)...)
 	cmd.Env = append(os.Environ(), "GIT_CONFIG_GLOBAL=/dev/null", "GIT_CONFIG_NOSYSTEM=1")
 	out, err := cmd.CombinedOutput()
 	require.NoError(w.t, err, "git %v: %s", args, out)

@@ -1,5 +1,5 @@
-// Package changes compares two commits of the course, and lists what may change a grade: tests and rules that were added,
-// removed or changed, and points.
+// Package changes compares two commits of the course, and lists what may change a grade: tests and rules that were
+// added, removed or changed, and points.
 //
 //	found, err := changes.Compare(changes.Commit{Files: released}, changes.Commit{Files: today}, nil)
 //
@@ -193,9 +193,11 @@ func (l *Lab) compareTests(before, now map[string]test) {
 		case !is:
 			removed = append(removed, "test removed: "+name)
 		case old.code == t.code:
-			changed = append(changed, fmt.Sprintf("test changed: %s, only its weight: %d, before %d", name, t.weight, old.weight))
+			changed = append(changed, fmt.Sprintf("test changed: %s, only its weight: %d, before %d",
+				name, t.weight, old.weight))
 		case old.weight != t.weight:
-			changed = append(changed, fmt.Sprintf("test changed: %s, also its weight: %d, before %d", name, t.weight, old.weight))
+			changed = append(changed, fmt.Sprintf("test changed: %s, also its weight: %d, before %d",
+				name, t.weight, old.weight))
 		default:
 			changed = append(changed, "test changed: "+name)
 		}
@@ -253,7 +255,8 @@ func framework(before, now map[string][]byte) (dirs []string) {
 		for name, text := range files {
 			inFramework := strings.HasPrefix(name, "labrpc/") || strings.HasPrefix(name, "labgob/")
 			isTool := strings.HasPrefix(name, "labrpc/cmd/") || strings.HasPrefix(name, "labrpc/cluster/")
-			if inFramework && !isTool && isSource(name) && string(text) != string(others[name]) {
+			differs := string(text) != string(others[name])
+			if inFramework && !isTool && isSource(name) && differs {
 				all[name] = tokens(text)
 			}
 		}

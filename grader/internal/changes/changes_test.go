@@ -83,7 +83,8 @@ func TestWhatHasChanged(t *testing.T) {
 		{"start(n)", "start(n + 1)", "code that tests share has changed: atest.Run"},
 		{"raceCost = 20", "raceCost = 30", "RaceCost has changed in labs.go"},
 	} {
-		before, now := commitOf(sample), commitOf(strings.Replace(sample, tc.old, tc.now, 1))
+		before := commitOf(sample)
+		now := commitOf(strings.Replace(sample, tc.old, tc.now, 1))
 		before.Settings, now.Settings = used, used
 		found, err := Compare(before, now, used)
 		require.NoError(t, err)

@@ -46,7 +46,12 @@ func readScope(files map[string][]byte, selected func(name string) bool) (*scope
 func (s *scope) addFile(file *ast.File, text []byte) {
 	add := func(id *ast.Ident, name string, node ast.Node) {
 		code := tokens(text[node.Pos()-file.FileStart : node.End()-file.FileStart])
-		s.declared[id.Name] = append(s.declared[id.Name], declaration{name: name, node: node, code: code, names: namesIn(node)})
+		s.declared[id.Name] = append(s.declared[id.Name], declaration{
+			name:  name,
+			node:  node,
+			code:  code,
+			names: namesIn(node),
+		})
 	}
 	for _, decl := range file.Decls {
 		switch d := decl.(type) {

@@ -91,8 +91,8 @@ func (t *table) rows(e ast.Expr) (rows []map[string]ast.Expr) {
 }
 
 func (t *table) fail(e ast.Expr) {
-	t.err = cmp.Or(t.err, fmt.Errorf("%s cannot be compared, because %.60q is not a literal with named fields or a constant",
-		tableFile, printed(e)))
+	const unreadable = "%s cannot be compared, because %.60q is not a literal with named fields or a constant"
+	t.err = cmp.Or(t.err, fmt.Errorf(unreadable, tableFile, printed(e)))
 }
 
 // constant returns the value of a field, or zero if the field is missing.

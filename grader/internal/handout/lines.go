@@ -36,14 +36,16 @@ func split(page string) []line {
 // join returns the lines that are not cut. Of the empty lines around a cut, it keeps one.
 func join(lines []line) []byte {
 	var page []byte
-	afterEmpty, afterCut := true, false
+	afterEmpty := true
+	afterCut := false
 	for _, l := range lines {
 		if l.cut || l.text == "" && afterEmpty && afterCut {
 			afterCut = true
 			continue
 		}
 		page = append(page, l.text+"\n"...)
-		afterEmpty, afterCut = l.text == "", false
+		afterEmpty = l.text == ""
+		afterCut = false
 	}
 	if afterEmpty && afterCut && len(page) > 0 {
 		page = page[:len(page)-1]

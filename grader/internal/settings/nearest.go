@@ -8,7 +8,8 @@ import (
 
 // nearest returns the name that differs least from a wrong one, or "" if there are no names.
 func nearest(wrong string, names []string) string {
-	best, least := "", 0
+	best := ""
+	least := 0
 	for _, name := range names {
 		a, b := strings.ToLower(wrong), strings.ToLower(name)
 		d := distance(a, b)

@@ -175,7 +175,8 @@ func (p *parser) labs(e entry, common Lab) (labs []Lab) {
 	}
 	if len(unweighted) < len(labs) && p.mistakes == nil {
 		for _, named := range unweighted {
-			p.fail(named, "%s has no weight, but other labs have one: add it, or 0 if the lab does not count", named.key)
+			p.fail(named, "%s has no weight, but other labs have one: add it, or 0 if the lab does not count",
+				named.key)
 		}
 	}
 	slices.SortFunc(labs, func(a, b Lab) int { return slices.Index(dirs, a.Dir) - slices.Index(dirs, b.Dir) })

@@ -55,7 +55,8 @@ func TestSettingsWinOverTheTable(t *testing.T) {
 
 	toy, till := labs[0], labs[1]
 	require.Equal(t, 70, toy.Points())
-	require.Equal(t, []marks.Test{{Name: "TestCountsUp0A", Points: 4}, {Name: "TestOwn0A", Points: 2}}, toy.Parts[0].Tests)
+	require.Equal(t, []marks.Test{{Name: "TestCountsUp0A", Points: 4}, {Name: "TestOwn0A", Points: 2}},
+		toy.Parts[0].Tests)
 	require.Equal(t, marks.Late{PerDay: 10, Most: 50, Grace: time.Hour, PercentOf: 70}, toy.Late)
 	require.Equal(t, marks.Late{PerDay: 1}, till.Late)
 	require.Equal(t, marks.TellLater, till.Tells)

@@ -94,9 +94,10 @@ func syntaxError(err error, lines []string) error {
 		}
 	}
 	line = min(line, len(lines))
-	return &Error{line, fmt.Sprintf("%q is not valid YAML here (%s). Check the indentation, the brackets and the space "+
+	text := fmt.Sprintf("%q is not valid YAML here (%s). Check the indentation, the brackets and the space "+
 		"after each colon, and put a text that contains a colon or begins with a sign in double quotes",
-		strings.TrimSpace(lines[line-1]), yamlPlace.ReplaceAllString(err.Error(), ""))}
+		strings.TrimSpace(lines[line-1]), yamlPlace.ReplaceAllString(err.Error(), ""))
+	return &Error{line, text}
 }
 
 // isEmpty reports whether a key has no value.

@@ -53,8 +53,8 @@ func (r *reader) entries(e entry, example string) (all []entry) {
 		case item.Kind == yaml.ScalarNode && item != e.value:
 			add(item, &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!null"})
 		default:
-			r.fail(entry{line: item.Line}, "%s needs keys with values, such as %q with a space after the colon, and not %q",
-				e.key, example, item.Value)
+			r.fail(entry{line: item.Line}, "%s needs keys with values, "+
+				"such as %q with a space after the colon, and not %q", e.key, example, item.Value)
 		}
 	}
 	return all
@@ -92,7 +92,8 @@ var numberSign = regexp.MustCompile(`^#[^ #]`)
 // prose returns a text that students read.
 func (r *reader) prose(e entry) string {
 	if e.value.Style == 0 && numberSign.MatchString(e.value.LineComment) {
-		r.fail(e, "%q is read as a comment: put the whole text in double quotes, or a space after the #", e.value.LineComment)
+		r.fail(e, "%q is read as a comment: put the whole text in double quotes, or a space after the #",
+			e.value.LineComment)
 	}
 	return r.text(e)
 }

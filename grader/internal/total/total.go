@@ -64,7 +64,9 @@ func Rows(labs []Lab, o Options) []*Row {
 	for _, row := range rows {
 		row.calculate(labs, o)
 	}
-	slices.SortStableFunc(rows, func(a, b *Row) int { return cmp.Compare(people.Fold(a.Student), people.Fold(b.Student)) })
+	slices.SortStableFunc(rows, func(a, b *Row) int {
+		return cmp.Compare(people.Fold(a.Student), people.Fold(b.Student))
+	})
 	return rows
 }
 
@@ -83,7 +85,8 @@ func join(rows []*Row, r Report) []*Row {
 		person := acrossLabs(s.Person)
 		if len(candidates[i]) == 1 && claims[candidates[i][0]] == 1 {
 			row := candidates[i][0]
-			row.Person, row.in[r.Dir] = row.Person.Merge(person), s
+			row.Person = row.Person.Merge(person)
+			row.in[r.Dir] = s
 			continue
 		}
 		if candidates[i] != nil {
@@ -99,7 +102,9 @@ func join(rows []*Row, r Report) []*Row {
 
 // acrossLabs returns a person without the numbers of Moodle, which differ from one assignment to the next.
 func acrossLabs(p people.Person) people.Person {
-	p.Moodle, p.MoodleFolder, p.MoodleGroup = "", "", ""
+	p.Moodle = ""
+	p.MoodleFolder = ""
+	p.MoodleGroup = ""
 	return p
 }
 
@@ -143,7 +148,8 @@ func (row *Row) calculate(labs []Lab, o Options) {
 
 // pointsIn returns the points of a lab, or nil if they are not known.
 func (row *Row) pointsIn(lab *Lab, o Options) *int {
-	sum, known := 0, true
+	sum := 0
+	known := true
 	note := func(r Report, text string) {
 		row.Notes = append(row.Notes, fmt.Sprintf("%s (%s): %s", lab.Dir, r.Dir, text))
 	}

@@ -8,18 +8,32 @@ import (
 	"distlabs/grader/sandbox"
 )
 
-// plain is the mix of the labs here: no run is under the race detector, which would need a second binary. A test that is
-// about data races uses the zero Mix.
+// plain is the mix of the labs here: no run is under the race detector, which would need a second binary. A test
+// that is about data races uses the zero Mix.
 var plain = marks.Mix{Of: 1}
 
 // Toy returns a lab of two parts and three tests.
 func Toy() *marks.Lab {
 	return &marks.Lab{
-		Dir: "lab0-toy", Package: "toy", Title: "Lab 0: a toy", Given: []string{"given.go"}, Imports: []string{"os"}, Mix: plain,
-		Limits: sandbox.Limits{Real: 3 * time.Second, Output: 64 << 10, Memory: 256 << 20},
+		Dir:     "lab0-toy",
+		Package: "toy",
+		Title:   "Lab 0: a toy",
+		Given:   []string{"given.go"},
+		Imports: []string{"os"},
+		Mix:     plain,
+		Limits:  sandbox.Limits{Real: 3 * time.Second, Output: 64 << 10, Memory: 256 << 20},
 		Parts: []marks.Part{
-			{Name: "0A", Title: "counting", Tests: []marks.Test{{Name: "TestCountsUp0A", Points: 4}, {Name: "TestCountsForTwo0A", Points: 4}}},
-			{Name: "0B", Title: "greeting", Needs: []string{"0A"}, Tests: []marks.Test{{Name: "TestGreets0B", Points: 2}}},
+			{
+				Name:  "0A",
+				Title: "counting",
+				Tests: []marks.Test{{Name: "TestCountsUp0A", Points: 4}, {Name: "TestCountsForTwo0A", Points: 4}},
+			},
+			{
+				Name:  "0B",
+				Title: "greeting",
+				Needs: []string{"0A"},
+				Tests: []marks.Test{{Name: "TestGreets0B", Points: 2}},
+			},
 		},
 	}
 }
@@ -27,8 +41,14 @@ func Toy() *marks.Lab {
 // Toys returns the table of the toy course: that lab, and one that builds on it.
 func Toys() []marks.Lab {
 	return []marks.Lab{*Toy(), {
-		Dir: "lab1-till", Package: "till", Title: "Lab 1: a till", On: []string{"lab0-toy"}, Counts: marks.Own, Imports: []string{"toycourse/lab0-toy"}, Mix: plain,
-		Limits: sandbox.Limits{Real: 3 * time.Second, Output: 64 << 10, Memory: 256 << 20},
+		Dir:     "lab1-till",
+		Package: "till",
+		Title:   "Lab 1: a till",
+		On:      []string{"lab0-toy"},
+		Counts:  marks.Own,
+		Imports: []string{"toycourse/lab0-toy"},
+		Mix:     plain,
+		Limits:  sandbox.Limits{Real: 3 * time.Second, Output: 64 << 10, Memory: 256 << 20},
 		Parts: []marks.Part{
 			{Name: "1A", Title: "selling", On: []string{"0A"}, Tests: []marks.Test{{Name: "TestSells1A", Points: 5}}},
 			{Name: "1B", Title: "the sign", On: []string{"0B"}, Tests: []marks.Test{{Name: "TestSign1B", Points: 3}}},

@@ -98,12 +98,14 @@ func update(from []string) error {
 		fmt.Println(line)
 	}
 	if len(replaced) > 0 {
-		fmt.Printf("You and the course had both changed these files. They now have the course's version:\n    %s\nTo see your version: git show HEAD~1:./%s\n",
+		fmt.Printf("You and the course had both changed these files. They now have the course's version:\n    %s\n"+
+			"To see your version: git show HEAD~1:./%s\n",
 			strings.Join(replaced, "\n    "), replaced[0])
 	}
 	workflows, err := git("diff-tree", "-r", "--name-only", mine, "HEAD:./", "--", ".github/workflows")
 	if workflows != "" {
-		fmt.Printf("New workflows for GitHub:\n%s\nIf GitHub refuses your next push because of them, your access token needs the scope \"workflow\". "+
+		fmt.Printf("New workflows for GitHub:\n%s\nIf GitHub refuses your next push because of them, "+
+			"your access token needs the scope \"workflow\". "+
 			"You can add it in the settings of the token.\n", workflows)
 	}
 	return err
@@ -117,7 +119,8 @@ func join(mine, newest string) error {
 	if err != nil {
 		return err
 	}
-	begun, fewest := "", 0
+	begun := ""
+	fewest := 0
 	for _, commit := range strings.Fields(commits) {
 		different, err := git("diff-tree", "-r", "--name-only", commit, mine)
 		if err != nil {
@@ -127,7 +130,8 @@ func join(mine, newest string) error {
 			begun, fewest = commit, n
 		}
 	}
-	_, err = git("merge", "--quiet", "--strategy=ours", "--allow-unrelated-histories", "-m", "Begin with a release of the course", begun)
+	_, err = git("merge", "--quiet", "--strategy=ours", "--allow-unrelated-histories",
+		"-m", "Begin with a release of the course", begun)
 	return err
 }
 
@@ -188,7 +192,9 @@ func merge(release string) (replaced []string, err error) {
 func git(args ...string) (string, error) {
 	cmd := exec.Command("git", args...)
 	var out, errs bytes.Buffer
-	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, &out, &errs
+	cmd.Stdin = os.Stdin
+	cmd.Stdout = &out
+	cmd.Stderr = &errs
 	if err := cmd.Run(); err != nil {
 		return "", fmt.Errorf("git %s: %w\n%s", args[0], err, strings.TrimSpace(errs.String()+out.String()))
 	}

@@ -14,14 +14,14 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// A Moodle is an assignment in Moodle that exports and imports grading worksheets. These are the rules by which Moodle reads
-// a worksheet:
+// A Moodle is an assignment in Moodle that exports and imports grading worksheets. These are the rules by which
+// Moodle reads a worksheet:
 //
 //   - It reads CSV with PHP's escape character, and refuses the whole file if a row has another number of cells.
 //   - It finds a student by the participant number alone, and ignores rows with other numbers.
 //   - It ignores a grade that is 0, empty, negative, or above the maximum of the assignment.
-//   - It ignores a grade if its own was changed after the time in the row, unless the teacher has ticked "Allow updating
-//     records that have been modified more recently in Moodle than in the spreadsheet".
+//   - It ignores a grade if its own was changed after the time in the row, unless the teacher has selected "Allow
+//     updating records that have been modified more recently in Moodle than in the spreadsheet".
 //   - It ignores a grade if its own was overridden in the gradebook, for example in "Single view".
 //   - It replaces the comment, also if it ignores the grade, but not if the row is too old.
 type Moodle struct {
@@ -45,7 +45,14 @@ const NoGrade = -1
 
 // NewMoodle returns an assignment in English without grades.
 func NewMoodle(most float64, students ...int) *Moodle {
-	m := &Moodle{Identifier: "Identifier", Grade: "Grade", Modified: "Last modified (grade)", Feedback: "Feedback comments", Max: most, Students: make(map[int]*MoodleStudent)}
+	m := &Moodle{
+		Identifier: "Identifier",
+		Grade:      "Grade",
+		Modified:   "Last modified (grade)",
+		Feedback:   "Feedback comments",
+		Max:        most,
+		Students:   make(map[int]*MoodleStudent),
+	}
 	for _, number := range students {
 		m.Students[number] = &MoodleStudent{Points: NoGrade}
 	}
@@ -55,8 +62,8 @@ func NewMoodle(most float64, students ...int) *Moodle {
 // moodleTime is the layout of times in a worksheet.
 const moodleTime = "Monday, 2 January 2006, 3:04 PM"
 
-// Upload imports a worksheet and returns the number of changed grades. overwrite is the tick for records that were modified
-// more recently.
+// Upload imports a worksheet and returns the number of changed grades. overwrite is the checkbox for records that were
+// modified more recently.
 func (m *Moodle) Upload(t *testing.T, text string, overwrite bool) (changed int) {
 	t.Helper()
 	rows := ReadPHP(text)
@@ -83,7 +90,8 @@ func (m *Moodle) Upload(t *testing.T, text string, overwrite bool) (changed int)
 		}
 		points, err := strconv.ParseFloat(row[at[m.Grade]], 64)
 		if err == nil && points > 0 && points <= m.Max && points != s.Points && !s.Overridden {
-			s.Points, s.Changed = points, time.Now()
+			s.Points = points
+			s.Changed = time.Now()
 			changed++
 		}
 		if comment, is := at[m.Feedback]; is {
@@ -110,12 +118,18 @@ func (m *Moodle) Shown() map[int]float64 {
 // Worksheet exports a worksheet in English.
 func (m *Moodle) Worksheet(t *testing.T) string {
 	t.Helper()
-	rows := [][]string{{"Identifier", "Full name", "Email address", "Status", "Group", "Grade", "Maximum grade", "Grade can be changed", "Last modified (submission)", "Last modified (grade)", "Feedback comments"}}
+	rows := [][]string{{
+		"Identifier", "Full name", "Email address", "Status", "Group", "Grade", "Maximum grade",
+		"Grade can be changed", "Last modified (submission)", "Last modified (grade)", "Feedback comments",
+	}}
 	for _, number := range slices.Sorted(maps.Keys(m.Students)) {
 		s := m.Students[number]
-		grade, changed, free := "", "-", "Yes"
+		grade := ""
+		changed := "-"
+		free := "Yes"
 		if s.Points != NoGrade {
-			grade, changed = fmt.Sprintf("%.2f", s.Points), s.Changed.Format(moodleTime)
+			grade = fmt.Sprintf("%.2f", s.Points)
+			changed = s.Changed.Format(moodleTime)
 		}
 		if s.Overridden {
 			free = "No"
@@ -124,18 +138,22 @@ func (m *Moodle) Worksheet(t *testing.T) string {
 		if submitted == "" {
 			submitted = "-"
 		}
-		rows = append(rows, []string{fmt.Sprint("Participant ", number), s.Name, "", s.Status, s.Group, grade, fmt.Sprintf("%.2f", m.Max), free, submitted, changed, s.Comment})
+		rows = append(rows, []string{
+			fmt.Sprint("Participant ", number), s.Name, "", s.Status, s.Group, grade,
+			fmt.Sprintf("%.2f", m.Max), free, submitted, changed, s.Comment,
+		})
 	}
 	var text strings.Builder
 	require.NoError(t, csv.NewWriter(&text).WriteAll(rows))
 	return "\ufeff" + text.String()
 }
 
-// MoodleTakes requires that Moodle stores the grade of each row of a moodle.csv, whatever grade the student had before. It returns
-// the grades as students then see them.
+// MoodleTakes requires that Moodle stores the grade of each row of a moodle.csv, whatever grade the student had
+// before. It returns the grades as students then see them.
 func MoodleTakes(t *testing.T, text string) (shown map[int]float64) {
 	t.Helper()
-	rows, want := ReadPHP(text), make(map[int]float64)
+	rows := ReadPHP(text)
+	want := make(map[int]float64)
 	most := 0.0
 	for _, row := range rows[1:] {
 		number, err := strconv.Atoi(digits(row[0]))
@@ -149,7 +167,9 @@ func MoodleTakes(t *testing.T, text string) (shown map[int]float64) {
 	}
 	for _, before := range []float64{NoGrade, 0, most / 3, most} {
 		m := NewMoodle(most, slices.Collect(maps.Keys(want))...)
-		m.Identifier, m.Grade, m.Modified = rows[0][0], rows[0][3], rows[0][5]
+		m.Identifier = rows[0][0]
+		m.Grade = rows[0][3]
+		m.Modified = rows[0][5]
 		for _, s := range m.Students {
 			s.Points = before
 		}
@@ -162,7 +182,8 @@ func MoodleTakes(t *testing.T, text string) (shown map[int]float64) {
 
 // ReadPHP reads CSV like fgetcsv of PHP: in quotation marks, the character after a backslash has no meaning.
 func ReadPHP(text string) (rows [][]string) {
-	row, field := []string{}, ""
+	row := []string{}
+	field := ""
 	quoted, escaped := false, false
 	for i, c := range text {
 		switch {
@@ -177,9 +198,11 @@ func ReadPHP(text string) (rows [][]string) {
 			escaped = c == '\\'
 			field += string(c)
 		case c == ',' || c == '\n':
-			row, field = append(row, field), ""
+			row = append(row, field)
+			field = ""
 			if c == '\n' {
-				rows, row = append(rows, row), nil
+				rows = append(rows, row)
+				row = nil
 			}
 		default:
 			field += string(c)

@@ -48,8 +48,20 @@ func rawOf(t *testing.T, address string) *server {
 }
 
 func result(key string, run int, verdict string) store.Result {
-	return store.Result{Key: key, Suite: "suite", Test: "TestX", Run: run, Verdict: verdict, Cause: "race", Rule: "DataRace", Outcome: []byte(`{"a":1}`),
-		Worker: "w", Sandbox: "box", Took: 5 * time.Millisecond, At: time.UnixMilli(1000)}
+	return store.Result{
+		Key:     key,
+		Suite:   "suite",
+		Test:    "TestX",
+		Run:     run,
+		Verdict: verdict,
+		Cause:   "race",
+		Rule:    "DataRace",
+		Outcome: []byte(`{"a":1}`),
+		Worker:  "w",
+		Sandbox: "box",
+		Took:    5 * time.Millisecond,
+		At:      time.UnixMilli(1000),
+	}
 }
 
 // The first result with a key stays, also after the database was closed.
@@ -68,7 +80,15 @@ func TestTheFirstResultStays(t *testing.T) {
 		defer s.Close()
 		all, err := s.Outcomes(t.Context(), "suite")
 		require.NoError(t, err)
-		require.Equal(t, map[string]store.Result{"k": {Key: "k", Test: "TestX", Run: 3, Verdict: "pass", Cause: "race", Rule: "DataRace", Outcome: []byte(`{"a":1}`)}}, all)
+		require.Equal(t, map[string]store.Result{"k": {
+			Key:     "k",
+			Test:    "TestX",
+			Run:     3,
+			Verdict: "pass",
+			Cause:   "race",
+			Rule:    "DataRace",
+			Outcome: []byte(`{"a":1}`),
+		}}, all)
 		some, err := s.ResultsOf(t.Context(), "suite", "TestY")
 		require.NoError(t, err)
 		require.Empty(t, some)
@@ -142,17 +162,20 @@ func TestTasksOfABatch(t *testing.T) {
 }
 
 // works runs a worker until enough chunks have ended, and returns how often each was started.
-func works(t *testing.T, s *store.Store, version string, enough int, put []store.Chunk, do store.Do) map[store.Chunk]int {
+func works(t *testing.T, s *store.Store, version string, enough int,
+	put []store.Chunk, do store.Do) map[store.Chunk]int {
 	t.Helper()
 	ctx, stop := context.WithTimeout(t.Context(), time.Minute)
 	defer stop()
 	var mu sync.Mutex
-	begun, ended := make(map[store.Chunk]int), 0
+	begun := make(map[store.Chunk]int)
+	ended := 0
 	q, err := s.Queue(version)
 	require.NoError(t, err)
 	require.NoError(t, q.Add(ctx, put))
 	require.NoError(t, q.Add(ctx, put), "the same chunks again")
-	err = s.Work(ctx, version, store.Desk{Name: "w", Places: 2, Longest: 10 * time.Second, Log: t.Output()}, func(ctx context.Context, c store.Chunk, n int) (bool, error) {
+	desk := store.Desk{Name: "w", Places: 2, Longest: 10 * time.Second, Log: t.Output()}
+	err = s.Work(ctx, version, desk, func(ctx context.Context, c store.Chunk, n int) (bool, error) {
 		mu.Lock()
 		begun[c]++
 		mu.Unlock()
@@ -188,7 +211,8 @@ func TestQueue(t *testing.T) {
 	fails, stops := chunk(1), chunk(2)
 	var mu sync.Mutex
 	seen := make(map[store.Chunk]int)
-	begun := works(t, s, "v1", 3, []store.Chunk{chunk(0), fails, stops}, func(_ context.Context, c store.Chunk, _ int) (bool, error) {
+	chunks := []store.Chunk{chunk(0), fails, stops}
+	begun := works(t, s, "v1", 3, chunks, func(_ context.Context, c store.Chunk, _ int) (bool, error) {
 		mu.Lock()
 		defer mu.Unlock()
 		seen[c]++
@@ -198,7 +222,8 @@ func TestQueue(t *testing.T) {
 		return seen[c] == 1 && c == stops, nil
 	})
 	require.Equal(t, map[store.Chunk]int{chunk(0): 1, fails: 2, stops: 2}, begun)
-	begun = works(t, s, "v1", 1, []store.Chunk{chunk(0)}, func(context.Context, store.Chunk, int) (bool, error) { return false, nil })
+	begun = works(t, s, "v1", 1, []store.Chunk{chunk(0)},
+		func(context.Context, store.Chunk, int) (bool, error) { return false, nil })
 	require.Equal(t, map[store.Chunk]int{chunk(0): 1}, begun)
 	waiting, running, err := s.Waiting(t.Context())
 	require.NoError(t, err)

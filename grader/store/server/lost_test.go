@@ -41,8 +41,8 @@ func (l lines) await(t *testing.T, text string) {
 	}
 }
 
-// A worker waits for a server that starts later. If the server restarts, the worker continues with the chunk that it had
-// not finished.
+// A worker waits for a server that starts later. If the server restarts, the worker continues with the chunk that
+// it had not finished.
 func TestWorkerOutlivesTheServer(t *testing.T) {
 	server := storetest.Postgres(t)
 	server.Die()
@@ -63,10 +63,12 @@ func TestWorkerOutlivesTheServer(t *testing.T) {
 
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
-	started, ended := make(lines, 1000), make(chan error, 1)
+	started := make(lines, 1000)
+	ended := make(chan error, 1)
 	go func() {
 		before := make(map[string]bool)
-		ended <- s.Work(ctx, "v", store.Desk{Name: "w", Places: 1, Longest: time.Minute, Log: log}, func(ctx context.Context, c store.Chunk, _ int) (bool, error) {
+		desk := store.Desk{Name: "w", Places: 1, Longest: time.Minute, Log: log}
+		ended <- s.Work(ctx, "v", desk, func(ctx context.Context, c store.Chunk, _ int) (bool, error) {
 			started <- c.Task
 			if !before[c.Task] {
 				before[c.Task] = true
@@ -95,8 +97,14 @@ func TestLost(t *testing.T) {
 	for _, code := range []string{"28P01", "3D000", "42P01"} {
 		require.False(t, lost(&pgconn.PgError{Code: code}), code)
 	}
-	for err, want := range map[error]bool{nil: false, ErrPooled: false, errors.New("other"): false, context.Canceled: false,
-		io.ErrUnexpectedEOF: true, driver.ErrBadConn: true} {
+	for err, want := range map[error]bool{
+		nil:                 false,
+		ErrPooled:           false,
+		errors.New("other"): false,
+		context.Canceled:    false,
+		io.ErrUnexpectedEOF: true,
+		driver.ErrBadConn:   true,
+	} {
 		require.Equal(t, want, lost(err), err)
 	}
 	_, err := store.OpenPatiently(t.Context(), "postgres://grader@127.0.0.1:none/", io.Discard)

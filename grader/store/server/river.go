@@ -23,8 +23,14 @@ import (
 // River may hand out a finished job again, because workers make only the runs without a result.
 
 // unique prevents a second job for the same chunk, unless the first has ended.
-var unique = river.UniqueOpts{ByArgs: true, ByQueue: true, ByState: []rivertype.JobState{
-	rivertype.JobStateAvailable, rivertype.JobStatePending, rivertype.JobStateRunning, rivertype.JobStateRetryable, rivertype.JobStateScheduled}}
+var unique = river.UniqueOpts{
+	ByArgs:  true,
+	ByQueue: true,
+	ByState: []rivertype.JobState{
+		rivertype.JobStateAvailable, rivertype.JobStatePending, rivertype.JobStateRunning,
+		rivertype.JobStateRetryable, rivertype.JobStateScheduled,
+	},
+}
 
 // A riverQueue is the queue of a server.
 type riverQueue struct {
@@ -55,7 +61,10 @@ func (q *riverQueue) Add(ctx context.Context, chunks []store.Chunk) error {
 		chunks = chunks[len(some):]
 		jobs := make([]river.InsertManyParams, len(some))
 		for i, c := range some {
-			jobs[i] = river.InsertManyParams{Args: c, InsertOpts: &river.InsertOpts{Queue: q.version, MaxAttempts: store.Attempts, UniqueOpts: unique}}
+			jobs[i] = river.InsertManyParams{
+				Args:       c,
+				InsertOpts: &river.InsertOpts{Queue: q.version, MaxAttempts: store.Attempts, UniqueOpts: unique},
+			}
 		}
 		if _, err := q.client.InsertMany(ctx, jobs); err != nil {
 			return fmt.Errorf("the queue: %w", err)
@@ -102,7 +111,8 @@ func (s *server) workUntilLost(ctx context.Context, version string, desk store.D
 	outer := ctx
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	context.AfterFunc(ctx, func() { level.Set(slog.LevelError + 1) }) // without the server, River reports an error every second
+	// Without the server, River reports an error every second.
+	context.AfterFunc(ctx, func() { level.Set(slog.LevelError + 1) })
 	if err := s.vouch(ctx, id, stop); err != nil {
 		return fmt.Errorf("the queue: %w", err)
 	}
@@ -141,7 +151,8 @@ func (s *server) vouch(ctx context.Context, id string, stop context.CancelCauseF
 		for {
 			_, err := conn.ExecContext(ctx, `UPDATE river_job SET state = 'available'
 				WHERE state = 'running' AND NOT EXISTS (SELECT 1 FROM pg_locks
-					WHERE locktype = 'advisory' AND classid = $1 AND database = (SELECT oid FROM pg_database WHERE datname = current_database())
+					WHERE locktype = 'advisory' AND classid = $1
+					AND database = (SELECT oid FROM pg_database WHERE datname = current_database())
 					AND objid::bigint = hashtext(attempted_by[cardinality(attempted_by)])::bigint & 4294967295)`, alive)
 			if err != nil && ctx.Err() == nil {
 				stop(fmt.Errorf("the connection is lost: %w", err))
@@ -207,7 +218,8 @@ func (s *server) Waiting(ctx context.Context) (waiting, running map[string]int, 
 		switch rivertype.JobState(state) {
 		case rivertype.JobStateRunning:
 			running[version] += n
-		case rivertype.JobStateAvailable, rivertype.JobStateRetryable, rivertype.JobStateScheduled, rivertype.JobStatePending:
+		case rivertype.JobStateAvailable, rivertype.JobStateRetryable,
+			rivertype.JobStateScheduled, rivertype.JobStatePending:
 			waiting[version] += n
 		}
 	}

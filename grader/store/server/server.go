@@ -30,7 +30,8 @@ type server struct {
 }
 
 // Open implements [store.Servers].
-func (servers) Open(ctx context.Context, address string, access store.Access, tables string) (*sql.DB, store.Server, error) {
+func (servers) Open(ctx context.Context, address string, access store.Access,
+	tables string) (*sql.DB, store.Server, error) {
 	pool, err := pgxpool.New(ctx, address)
 	if err != nil {
 		return nil, nil, err
@@ -79,10 +80,12 @@ func (servers) Lost(err error) bool { return lost(err) }
 func lost(err error) bool {
 	if reply := new(pgconn.PgError); errors.As(err, &reply) {
 		// Connection exceptions, and the codes of a server that stops, starts, or has too many clients.
-		return strings.HasPrefix(reply.Code, "08") || slices.Contains([]string{"57P01", "57P02", "57P03", "53300"}, reply.Code)
+		unavailable := []string{"57P01", "57P02", "57P03", "53300"}
+		return strings.HasPrefix(reply.Code, "08") || slices.Contains(unavailable, reply.Code)
 	}
 	var noConnection *pgconn.ConnectError
 	var network net.Error
-	return errors.As(err, &noConnection) || errors.As(err, &network) || pgconn.SafeToRetry(err) ||
-		errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, net.ErrClosed) || errors.Is(err, driver.ErrBadConn)
+	closed := errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) ||
+		errors.Is(err, net.ErrClosed) || errors.Is(err, driver.ErrBadConn)
+	return closed || errors.As(err, &noConnection) || errors.As(err, &network) || pgconn.SafeToRetry(err)
 }

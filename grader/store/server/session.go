@@ -10,8 +10,8 @@ import (
 
 // ErrPooled is the error for the address of a proxy that may use another connection to the server for each
 // transaction. The queue needs locks and LISTEN, which belong to one connection.
-var ErrPooled = errors.New("the address is that of a proxy, such as PgBouncer in transaction mode, which does not keep connections; " +
-	"use the address of the server itself, or of a pool in session mode")
+var ErrPooled = errors.New("the address is that of a proxy, such as PgBouncer in transaction mode, " +
+	"which does not keep connections; use the address of the server itself, or of a pool in session mode")
 
 // ownSession returns ErrPooled if connections do not keep their session. PostgreSQL has a process for each session. If
 // two connections have the same process, or if the process of one changes while the other is in a transaction, there is

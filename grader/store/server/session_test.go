@@ -116,13 +116,21 @@ func TestTransactionPool(t *testing.T) {
 				return
 			}
 			clients.Go(func() {
-				if err := pool.serve(t, conn); err != nil && !errors.Is(err, io.EOF) && !errors.Is(err, io.ErrUnexpectedEOF) && !errors.Is(err, net.ErrClosed) {
+				err := pool.serve(t, conn)
+				closed := errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, net.ErrClosed)
+				if err != nil && !closed {
 					t.Log(err)
 				}
 			})
 		}
 	})
-	address := url.URL{Scheme: "postgres", User: url.User("grader"), Host: listener.Addr().String(), Path: "/postgres", RawQuery: "sslmode=disable"}
+	address := url.URL{
+		Scheme:   "postgres",
+		User:     url.User("grader"),
+		Host:     listener.Addr().String(),
+		Path:     "/postgres",
+		RawQuery: "sslmode=disable",
+	}
 	_, err = store.Open(t.Context(), address.String(), store.Work)
 	require.ErrorIs(t, err, ErrPooled)
 	require.NoError(t, listener.Close())

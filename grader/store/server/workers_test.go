@@ -51,8 +51,17 @@ func makeAll(ctx context.Context, s *store.Store, worker string, c store.Chunk, 
 			continue
 		}
 		time.Sleep(each)
-		if _, err := s.Record(ctx, store.Result{Key: key, Suite: "suite", Test: c.Part, Run: run, Verdict: "pass", Worker: worker,
-			Outcome: []byte(`{"Test":"TestX","Seed":1234567,"Race":false,"Processors":1,"Verdict":"pass"}`), At: time.Now()}); err != nil {
+		result := store.Result{
+			Key:     key,
+			Suite:   "suite",
+			Test:    c.Part,
+			Run:     run,
+			Verdict: "pass",
+			Worker:  worker,
+			Outcome: []byte(`{"Test":"TestX","Seed":1234567,"Race":false,"Processors":1,"Verdict":"pass"}`),
+			At:      time.Now(),
+		}
+		if _, err := s.Record(ctx, result); err != nil {
 			return err
 		}
 	}
@@ -70,9 +79,11 @@ func chunksOf(n int) (all []store.Chunk) {
 // Two worker processes share the runs of a database. With -v the test prints how long one and two of them take for more
 // runs.
 func TestTwoProcessesShare(t *testing.T) {
-	chunks, processes := 10, []int{2}
+	chunks := 10
+	processes := []int{2}
 	if testing.Verbose() {
-		chunks, processes = 40, []int{1, 2}
+		chunks = 40
+		processes = []int{1, 2}
 	}
 	took := make(map[int]time.Duration)
 	for _, workers := range processes {
@@ -81,7 +92,8 @@ func TestTwoProcessesShare(t *testing.T) {
 		require.NoError(t, err)
 		defer s.Close()
 		require.NoError(t, s.Begin(t.Context(), "b"))
-		require.NoError(t, s.PutTask(t.Context(), "b", "ada", store.Task{Key: "task", Suite: "suite", Spec: []byte("{}")}, 10*chunks))
+		task := store.Task{Key: "task", Suite: "suite", Spec: []byte("{}")}
+		require.NoError(t, s.PutTask(t.Context(), "b", "ada", task, 10*chunks))
 		for range workers {
 			cmd := exec.Command(os.Args[0])
 			cmd.Env = append(os.Environ(), "STORE_TEST_WORKS_ON="+address)
@@ -99,7 +111,8 @@ func TestTwoProcessesShare(t *testing.T) {
 		require.NoError(t, err)
 		raw := rawOf(t, address)
 		clients := func() (n int) {
-			require.NoError(t, raw.db.QueryRowContext(t.Context(), `SELECT count(*) FROM pg_stat_activity WHERE query ILIKE 'listen%'`).Scan(&n))
+			require.NoError(t, raw.db.QueryRowContext(t.Context(),
+				`SELECT count(*) FROM pg_stat_activity WHERE query ILIKE 'listen%'`).Scan(&n))
 			return n
 		}
 		require.Eventually(t, func() bool { return clients() >= workers }, time.Minute, 20*time.Millisecond)
@@ -147,7 +160,8 @@ func BenchmarkRun(b *testing.B) {
 			q, err := s.Queue("v")
 			require.NoError(b, err)
 			require.NoError(b, q.Add(ctx, chunks))
-			err = s.Work(ctx, "v", store.Desk{Name: "w", Places: 2, Longest: time.Minute, Log: io.Discard}, func(ctx context.Context, c store.Chunk, _ int) (bool, error) {
+			desk := store.Desk{Name: "w", Places: 2, Longest: time.Minute, Log: io.Discard}
+			err = s.Work(ctx, "v", desk, func(ctx context.Context, c store.Chunk, _ int) (bool, error) {
 				err := makeAll(ctx, s, "w", c, 0)
 				ended <- struct{}{}
 				return false, err

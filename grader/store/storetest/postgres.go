@@ -53,7 +53,8 @@ func Postgres(t testing.TB) *Server {
 			t.Fatal(err)
 		}
 	}
-	if err := s.run("initdb", "-D", s.data(), "-U", "grader", "--auth=trust", "--no-sync", "-E", "UTF8", "--no-locale"); err != nil {
+	if err := s.run("initdb", "-D", s.data(), "-U", "grader", "--auth=trust",
+		"--no-sync", "-E", "UTF8", "--no-locale"); err != nil {
 		t.Fatal(err)
 	}
 	s.Start()
@@ -68,7 +69,8 @@ func Postgres(t testing.TB) *Server {
 // Start starts the server again.
 func (s *Server) Start() {
 	s.t.Helper()
-	options := fmt.Sprintf("-c listen_addresses='' -c unix_socket_directories='%s' -c fsync=off -c max_connections=60", s.dir)
+	options := fmt.Sprintf("-c listen_addresses='' -c unix_socket_directories='%s' -c fsync=off -c max_connections=60",
+		s.dir)
 	log := filepath.Join(s.dir, "log")
 	if err := s.run("pg_ctl", "-D", s.data(), "-w", "-l", log, "-o", options, "start"); err != nil {
 		text, _ := os.ReadFile(log) // it may be missing
