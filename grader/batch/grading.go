@@ -151,8 +151,17 @@ func (g *Grading) begin(ctx context.Context) (inner context.Context, end func() 
 	}
 	if err == nil && !g.Elsewhere {
 		name, _ := os.Hostname() // only people read it
-		runner := &Runner{Store: g.Store, Sandbox: g.Course.Sandbox, Labs: g.Course.Labs, Name: name, Jobs: g.Jobs,
-			Scratch: g.Scratch, Log: io.Discard, Slots: g.slots, Recorded: g.signals.send}
+		runner := &Runner{
+			Store:    g.Store,
+			Sandbox:  g.Course.Sandbox,
+			Labs:     g.Course.Labs,
+			Name:     name,
+			Jobs:     g.Jobs,
+			Scratch:  g.Scratch,
+			Log:      io.Discard,
+			Slots:    g.slots,
+			Recorded: g.signals.send,
+		}
 		start(runner.Work)
 	}
 	if err != nil {

@@ -22,8 +22,11 @@ func lateSubmission(t *testing.T) *submission {
 	lab.Counts = marks.Better
 	deadline := time.Date(2026, 11, 20, 23, 59, 0, 0, time.UTC)
 	g := &Grading{Course: course, Lab: &lab, Plan: marks.Plan{Runs: 1}}
-	return &submission{Grading: g, from: handin.HandIn{Deadline: deadline, At: deadline.Add(30 * time.Hour)},
-		own: &marks.Grade{Ground: marks.Own, Points: 7, Max: 8}}
+	return &submission{
+		Grading: g,
+		from:    handin.HandIn{Deadline: deadline, At: deadline.Add(30 * time.Hour)},
+		own:     &marks.Grade{Ground: marks.Own, Points: 7, Max: 8},
+	}
 }
 
 // A late submission loses its points once, in every intermediate report and in the last one.

@@ -83,8 +83,12 @@ func (r *Runner) do(ctx context.Context, c store.Chunk, attempt int) (more bool,
 	if err != nil {
 		return false, err
 	}
-	w := &work{Runner: r, task: t, course: &trial.Course{Root: t.Root, Labs: t.Labs, Sandbox: r.Sandbox},
-		dir: filepath.Join(r.Scratch, fmt.Sprintf("chunk-%d", r.last.Add(1)))}
+	w := &work{
+		Runner: r,
+		task:   t,
+		course: &trial.Course{Root: t.Root, Labs: t.Labs, Sandbox: r.Sandbox},
+		dir:    filepath.Join(r.Scratch, fmt.Sprintf("chunk-%d", r.last.Add(1))),
+	}
 	defer os.RemoveAll(w.dir)
 	begin := time.Now()
 	var made marks.Made

@@ -40,8 +40,14 @@ const (
 // task returns the task of a submission, without binaries. lab has those of its labs whose
 // files are the student's.
 func (g *Grading) task(sources string, on marks.Ground, lab *marks.Lab, sub *handin.Submission) *Task {
-	t := &Task{Suite: suiteKey(g.Course, sources, lab, on, sub), Alone: len(lab.On) < len(g.Lab.On),
-		Runs: g.Plan.Runs, Salt: g.Plan.Salt, All: g.Plan.All, Root: g.Course.Root}
+	t := &Task{
+		Suite: suiteKey(g.Course, sources, lab, on, sub),
+		Alone: len(lab.On) < len(g.Lab.On),
+		Runs:  g.Plan.Runs,
+		Salt:  g.Plan.Salt,
+		All:   g.Plan.All,
+		Root:  g.Course.Root,
+	}
 	for _, lab := range g.Course.LabsOf(g.Lab) {
 		t.Labs = append(t.Labs, *lab)
 	}

@@ -89,8 +89,17 @@ func (f *finder) add(kind string, from, to token.Pos, text, described string) {
 	file := string(f.files[f.file])
 	at := int(from - f.start)
 	line, _, _ := strings.Cut(file[strings.LastIndexByte(file[:at], '\n')+1:], "\n")
-	f.found = append(f.found, Change{Kind: kind, File: f.file, Line: f.set.Position(from).Line, Function: f.function,
-		Text: described, Around: strings.TrimSpace(line), from: at, to: int(to - f.start), text: text})
+	f.found = append(f.found, Change{
+		Kind:     kind,
+		File:     f.file,
+		Line:     f.set.Position(from).Line,
+		Function: f.function,
+		Text:     described,
+		Around:   strings.TrimSpace(line),
+		from:     at,
+		to:       int(to - f.start),
+		text:     text,
+	})
 }
 
 // replace adds a change of an expression.

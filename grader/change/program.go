@@ -75,8 +75,11 @@ func Load(ctx context.Context, root string, files, given map[string][]byte) (*Pr
 	p.config.Importer = importer.ForCompiler(p.set, "gc", func(path string) (io.ReadCloser, error) {
 		return os.Open(compiled[path])
 	})
-	p.info = &types.Info{Types: make(map[ast.Expr]types.TypeAndValue), Defs: make(map[*ast.Ident]types.Object),
-		Uses: make(map[*ast.Ident]types.Object)}
+	p.info = &types.Info{
+		Types: make(map[ast.Expr]types.TypeAndValue),
+		Defs:  make(map[*ast.Ident]types.Object),
+		Uses:  make(map[*ast.Ident]types.Object),
+	}
 	if err := p.check(p.syntax, p.info); err != nil {
 		return nil, err
 	}

@@ -58,8 +58,13 @@ func pausesFind(t *testing.T, lab *marks.Lab, m recipe.Mutant, bin *trial.Binary
 		if found.Failure == nil {
 			continue
 		}
-		short, err := p.Ask(simtest.Request{Seed: found.Seed, Steps: found.Steps, Script: q.Pauses, Pauses: q.Pauses,
-			Shrink: simtest.ShortBudget})
+		short, err := p.Ask(simtest.Request{
+			Seed:   found.Seed,
+			Steps:  found.Steps,
+			Script: q.Pauses,
+			Pauses: q.Pauses,
+			Shrink: simtest.ShortBudget,
+		})
 		require.NoError(t, err)
 		require.True(t, hasPause(short.Steps) || len(short.Stops) > 0, "the short run shows no pause: %v", short.Story)
 		return

@@ -155,8 +155,12 @@ func ReadMutant(path string, lab *marks.Lab) (Mutant, error) {
 	if err != nil {
 		return Mutant{}, err
 	}
-	m := Mutant{Recipe: r, Breaks: r.Head["breaks"], CaughtBy: r.List("caught-by"),
-		Shows: strings.FieldsFunc(r.Head["shows"], func(c rune) bool { return c == '\n' })}
+	m := Mutant{
+		Recipe:   r,
+		Breaks:   r.Head["breaks"],
+		CaughtBy: r.List("caught-by"),
+		Shows:    strings.FieldsFunc(r.Head["shows"], func(c rune) bool { return c == '\n' }),
+	}
 	if len(m.CaughtBy) == 0 || m.Breaks == "" {
 		return m, fmt.Errorf("%s: a mutant needs the lines \"caught-by: TEST\" and \"breaks: RULE\"", r.Name)
 	}

@@ -88,8 +88,12 @@ func (t Tree) WriteArchive(w io.Writer, folder string) error {
 	zipped := gzip.NewWriter(w)
 	archive := tar.NewWriter(zipped)
 	for _, name := range t.paths() {
-		err := archive.WriteHeader(&tar.Header{Name: folder + "/" + name, Size: int64(len(t[name])), Mode: 0o644,
-			ModTime: time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC)})
+		err := archive.WriteHeader(&tar.Header{
+			Name:    folder + "/" + name,
+			Size:    int64(len(t[name])),
+			Mode:    0o644,
+			ModTime: time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC),
+		})
 		if err != nil {
 			return err
 		}

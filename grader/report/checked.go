@@ -167,8 +167,14 @@ func matrixOf(lab *marks.Lab, c *Checked) *Matrix {
 		for column, test := range m.Columns {
 			t, ran := mutant.Tests[test.Test]
 			m.Partial = m.Partial || !ran
-			cell := MatrixCell{Test: test.Test, X: left + column*step + 1, Y: row.Y, Tally: t,
-				Named: slices.Contains(mutant.CaughtBy, test.Test), Shade: share(t.Failed, t.Runs)}
+			cell := MatrixCell{
+				Test:  test.Test,
+				X:     left + column*step + 1,
+				Y:     row.Y,
+				Tally: t,
+				Named: slices.Contains(mutant.CaughtBy, test.Test),
+				Shade: share(t.Failed, t.Runs),
+			}
 			if t.Failed > 0 {
 				cell.Shade = max(cell.Shade, 1)
 			}

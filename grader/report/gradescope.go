@@ -48,8 +48,15 @@ func WriteUnfinished(w io.Writer, g *marks.Grade, why string) error {
 	if why != "" {
 		output = why + "\n\n" + output
 	}
-	result := GradescopeResults{Score: g.Points, Output: output, OutputFormat: "text", TestOutputFormat: "text",
-		TestNameFormat: "text", StdoutVisibility: "hidden", Tests: []gradescopeTest{}}
+	result := GradescopeResults{
+		Score:            g.Points,
+		Output:           output,
+		OutputFormat:     "text",
+		TestOutputFormat: "text",
+		TestNameFormat:   "text",
+		StdoutVisibility: "hidden",
+		Tests:            []gradescopeTest{},
+	}
 	for _, part := range g.Parts {
 		result.Tests = append(result.Tests, gradescopeOfPart(part)...)
 	}

@@ -25,8 +25,14 @@ func TestLinksOfARunAreNotFollowed(t *testing.T) {
 	}
 	require.NoError(t, os.Mkdir(filepath.Join(dir, "folder.html"), 0o755))
 	at := func(name string) string { return filepath.Join(dir, name) }
-	e := marks.Evidence{Failure: marks.Failure{Trace: at("trace.html"),
-		Files: []string{at("history.html"), at("hidden_test.go"), at("folder.html"), at("gone.html"), at("good.html")}}}
+	e := marks.Evidence{
+		Failure: marks.Failure{
+			Trace: at("trace.html"),
+			Files: []string{
+				at("history.html"), at("hidden_test.go"), at("folder.html"), at("gone.html"), at("good.html"),
+			},
+		},
+	}
 	require.NoError(t, takeTrace(&e, out, "traces/TestX-7"))
 	require.Empty(t, e.Trace)
 	require.Equal(t, []string{"traces/TestX-7/good.html"}, e.Files)

@@ -130,8 +130,13 @@ func tryOut(ctx context.Context, s Sandbox, proc bool, dir string) error {
 	if err != nil {
 		return err
 	}
-	boxes := []Box{{ReadOnly: append(Libraries(), program), Writable: []string{left}, Own: true, Temp: 1 << 20,
-		Shares: Shares{Processor: time.Minute, Address: 6 << 30, File: 1 << 20, Files: 256, Processes: 128}}}
+	boxes := []Box{{
+		ReadOnly: append(Libraries(), program),
+		Writable: []string{left},
+		Own:      true,
+		Temp:     1 << 20,
+		Shares:   Shares{Processor: time.Minute, Address: 6 << 30, File: 1 << 20, Files: 256, Processes: 128},
+	}}
 	if proc {
 		boxes = append(boxes, Box{ReadOnly: []string{"/", dir}, Writable: []string{left}, Proc: true, Temp: 1 << 20})
 	}
