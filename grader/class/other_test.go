@@ -46,8 +46,8 @@ func TestAnotherClassKeepsTheReport(t *testing.T) {
 				grades = append(grades, g)
 			}
 			require.NoError(t, pages.Class(grades))
-			overrides := []decision.Override{{Student: "ada", Test: "TestGreets0B", Points: 1}}
-			require.NoError(t, decision.WriteOverrides(out, overrides))
+			decided := []decision.Override{{Student: "ada", Test: "TestGreets0B", Points: 1}}
+			require.NoError(t, decision.WriteOverrides(out, decided))
 			earlier := Kept{
 				Options: Options{Out: out, Lab: toy.Dir, Runs: 1},
 				When:    time.Date(2026, 11, 20, 8, 30, 0, 0, time.UTC),
