@@ -27,6 +27,8 @@ import (
 	"os/exec"
 	"slices"
 	"strings"
+
+	"distlabs/labrpc/cmd/support/computer"
 )
 
 // A Program is a correct program of one package, with the types of everything in it.
@@ -96,6 +98,7 @@ func Load(ctx context.Context, root string, files, given map[string][]byte) (*Pr
 
 // compiledPackages returns the files that describe the types of some packages and of those that they import.
 func compiledPackages(ctx context.Context, root string, imports []string) (map[string]string, error) {
+	defer computer.Compiling("the packages that the solution imports")()
 	const format = `{{if .Export}}{{.ImportPath}} {{.Export}}{{end}}`
 	list := exec.CommandContext(ctx, "go", append([]string{"list", "-export", "-deps", "-f", format}, imports...)...)
 	list.Dir = root

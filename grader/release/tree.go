@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"distlabs/grader/disk"
+	"distlabs/labrpc/cmd/support/computer"
 )
 
 // A Tree maps slash-separated paths to the contents of files.
@@ -132,6 +133,7 @@ func goEnv() []string {
 }
 
 func goCommand(ctx context.Context, dir string, args ...string) error {
+	defer computer.Compiling("the release")()
 	cmd := exec.CommandContext(ctx, "go", args...)
 	cmd.Dir = dir
 	cmd.Env = goEnv()
