@@ -11,16 +11,17 @@ import (
 	"distlabs/labrpc/course"
 )
 
-// A choice are the flags that choose tests.
+// A choice holds the flags that select tests.
 type choice struct{ part, run string }
 
 func (c *choice) define(fs *flag.FlagSet) {
-	fs.Func("part", "run only the tests of these `parts`, separated by commas "+
-		"(default: all except bonus parts that are still stubs)", func(list string) error {
+	const usage = "run only the tests of `PART`; separate several parts with commas " +
+		"(default: all parts except bonus parts that are still stubs)"
+	fs.Func("part", usage, func(list string) error {
 		c.part = strings.Join(partsIn(c.part+","+list), ",")
 		return nil
 	})
-	fs.StringVar(&c.run, "run", "", "run only the tests whose names match this `regexp`")
+	fs.StringVar(&c.run, "run", "", "run only the tests whose names match `REGEXP`")
 }
 
 // partsIn returns the parts in a list such as "3d,3C", in order.

@@ -29,8 +29,8 @@ func widthOf(f *os.File) int {
 	return int(info.right-info.left) + 1
 }
 
-// showsColours makes a console execute escape sequences, such as those for colours, and reports whether it can. Otherwise it
-// would print them.
+// showsColours makes a console execute escape sequences, such as those for colours, and reports whether it can.
+// Otherwise it would print them.
 func showsColours(f *os.File) bool {
 	var mode uint32
 	if syscall.GetConsoleMode(syscall.Handle(f.Fd()), &mode) != nil {

@@ -37,8 +37,8 @@ func (l lab) rel(path string) string {
 	return filepath.ToSlash(path)
 }
 
-// shown returns a path relative to the course's folder, for files that one opens. In the old shell of Windows, this needs
-// backslashes.
+// shown returns a path relative to the course's folder, for files that one opens. In the old shell of Windows,
+// this needs backslashes.
 func (l lab) shown(path string) string { return filepath.FromSlash(l.rel(path)) }
 
 // findCourse returns the folder of the course: the one given by -course; otherwise the
@@ -95,7 +95,14 @@ func findLab(s session, name string) (lab, error) {
 		}
 		name = begin[0]
 	}
-	l := lab{name: name, root: root, dir: filepath.Join(root, name), out: filepath.Join(root, "out"), self: s.self(), course: s.course}
+	l := lab{
+		name:   name,
+		root:   root,
+		dir:    filepath.Join(root, name),
+		out:    filepath.Join(root, "out"),
+		self:   s.self(),
+		course: s.course,
+	}
 	if !l.contains(s.dir) {
 		l.out = filepath.Join(s.dir, "out") // the course may not be writable
 	}

@@ -19,8 +19,10 @@ func debug(ctx context.Context, s session, args []string) error {
 	var r runOptions
 	fs := newFlags("debug")
 	b.define(fs)
-	r.defineForSchedules(fs)
-	port := fs.Int("port", 0, "the port of the page (default: any free port)")
+	r.defineSeed(fs, oneSeed)
+	r.definePauses(fs)
+	ignoreRunFlags(fs)
+	port := fs.Int("port", 0, "serve the page on `PORT` (default: any free port)")
 	names, err := parse(&s, fs, args, 1, 2, "lab debug LAB TEST")
 	if err != nil {
 		return err
@@ -32,7 +34,8 @@ func debug(ctx context.Context, s session, args []string) error {
 	if len(names) == 1 {
 		test := bin.playable()
 		if test == "" {
-			return fmt.Errorf("no test of %s can run step by step, because their scripts send messages themselves; open the trace of a failed test instead", l.name)
+			return fmt.Errorf("no test of %s can run step by step, because their scripts send messages themselves; "+
+				"open the trace of a failed test instead", l.name)
 		}
 		return l.nameTest("debug", test)
 	}
@@ -45,7 +48,8 @@ func debug(ctx context.Context, s session, args []string) error {
 	if err := l.has(bin.tests, test); err != nil {
 		return err
 	}
-	return s.start(ctx, l, bin, r.seed, "lab-debug", "-test", test, "-schedule", schedule, "-port", strconv.Itoa(*port),
+	return s.start(ctx, l, bin, r.seed, "lab-debug",
+		"-test", test, "-schedule", schedule, "-port", strconv.Itoa(*port),
 		fmt.Sprintf("-pauses=%t", r.pauses))
 }
 

@@ -42,7 +42,8 @@ func whyNoDetector(out string) error {
 	case strings.Contains(out, "CGO_ENABLED=1"):
 		return noDetector("the race detector needs cgo; set the environment variable CGO_ENABLED to 1")
 	}
-	return noDetector(fmt.Sprintf("the race detector needs a C compiler that works, and this one fails (%s); %s", firstError(out), install))
+	return noDetector(fmt.Sprintf("the race detector needs a C compiler that works, and this one fails (%s); %s",
+		firstError(out), install))
 }
 
 // hasCCompiler reports whether a C compiler is installed. It may not work.

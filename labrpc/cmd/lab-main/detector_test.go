@@ -30,7 +30,8 @@ func TestWhyNoDetector(t *testing.T) {
 	const noCgo = "go: -race requires cgo; enable cgo by setting CGO_ENABLED=1"
 	t.Setenv("PATH", t.TempDir())
 	require.ErrorContains(t, whyNoDetector(noCgo), "needs a C compiler")
-	require.ErrorContains(t, whyNoDetector("go: -race is not supported on windows/arm64"), "Go has no race detector for ")
+	require.ErrorContains(t, whyNoDetector("go: -race is not supported on windows/arm64"),
+		"Go has no race detector for ")
 	require.ErrorIs(t, whyNoDetector(noCgo), errNoDetector)
 	require.NotErrorIs(t, errors.New("another error"), errNoDetector)
 }
@@ -48,4 +49,10 @@ func TestRaceCosts(t *testing.T) {
 	require.Equal(t, "Data races cost 20 % of the points of a part, once.", l.raceCosts())
 	write("lab1-fake.md", "Data races cost 5 % of the points of a part, once.")
 	require.Equal(t, "Data races cost 5 % of the points of a part, once.", l.raceCosts())
+}
+
+// The real handouts contain the sentence that raceCosts looks for.
+func TestRaceCostsInOurHandouts(t *testing.T) {
+	l := lab{name: "lab4-raft", root: filepath.Join("..", "..", "..")}
+	require.NotEmpty(t, l.raceCosts())
 }

@@ -22,8 +22,9 @@ func exploreLab(ctx context.Context, s session, args []string) error {
 	fs := newFlags("explore")
 	b.define(fs)
 	c.define(fs)
-	r.defineForSchedules(fs)
-	limit := fs.Duration("time", time.Minute, "how long to search")
+	r.defineSeed(fs, firstSeed)
+	ignoreRunFlags(fs)
+	limit := fs.Duration("time", time.Minute, "search for `DURATION`, such as 30s or 5m")
 	names, err := parse(&s, fs, args, 1, 1, "lab explore LAB -part PART")
 	if err != nil {
 		return err
@@ -61,14 +62,16 @@ func exploreLab(ctx context.Context, s session, args []string) error {
 // first that fails, and returns errFailed. If none fails, it returns what it has tried, in one line.
 func (s session) search(ctx context.Context, l lab, bin *binary, tests []string, seed *uint64,
 	limit time.Duration) (tried string, err error) {
-	s.printf("Searching for %.0fs in random schedules: messages arrive in any order, and are lost where the tests allow it. Ctrl-C ends the search.\n", limit.Seconds())
+	s.printf("Searching for %.0fs in random schedules: messages arrive in any order, "+
+		"and are lost where the tests allow it. Ctrl-C ends the search.\n", limit.Seconds())
 	first := uint64(1)
 	if seed != nil {
 		first = *seed
 	}
-	h := &search{session: s, seed: first, tests: tests, limit: limit, start: func(test string) *testrun.Process {
+	start := func(test string) *testrun.Process {
 		return &testrun.Process{Lab: l.name, Test: test, Binary: bin.path, Dir: bin.dir, Env: bin.env}
-	}}
+	}
+	h := &search{session: s, seed: first, tests: tests, limit: limit, start: start}
 	f, err := s.follow(ctx, l, bin, tests, h.start)
 	if err != nil {
 		return "", err
@@ -96,9 +99,10 @@ func (s session) search(ctx context.Context, l lab, bin *binary, tests []string,
 			continue
 		}
 		if h.found.itself {
-			o, err := job{bin: bin, lab: l, test: h.found.test, runOptions: runOptions{seed: &h.found.Seed, pauses: true, limit: time.Minute},
-				live: true, shorten: true,
-				dir: filepath.Join(l.out, "explore", l.name, h.found.test)}.run(ctx)
+			j := job{bin: bin, lab: l, test: h.found.test, live: true, shorten: true}
+			j.runOptions = runOptions{seed: &h.found.Seed, pauses: true, limit: time.Minute}
+			j.dir = filepath.Join(l.out, "explore", l.name, h.found.test)
+			o, err := j.run(ctx)
 			if ctx.Err() != nil || err == nil && o.passed {
 				continue
 			} else if err != nil {
@@ -117,7 +121,7 @@ func (s session) search(ctx context.Context, l lab, bin *binary, tests []string,
 	switch {
 	case f == nil:
 		return h.counts() + "; none violated a safety rule or panicked", nil
-	case !f.repeats() && f.Failure != nil && (f.Failure.Cause == simtest.Stalled || f.Failure.Cause == simtest.Budget):
+	case !f.repeats() && f.ranTooLong():
 		const text = "%s; one did not end, but each of its %d repetitions did: the machine may have been too busy"
 		return fmt.Sprintf(text, h.counts(), f.Repeated), nil
 	}
@@ -153,6 +157,11 @@ const scheduleFile = "schedule.json"
 // repeats reports whether the schedule has failed again.
 func (f *finding) repeats() bool { return f.Failed > 0 || f.Repeated == 0 }
 
+// ranTooLong reports whether the run was stopped because it did not end.
+func (f *finding) ranTooLong() bool {
+	return f.Failure != nil && (f.Failure.Cause == simtest.Stalled || f.Failure.Cause == simtest.Budget)
+}
+
 // complete adds the story of a run that has panicked, and writes the schedule and its diagram.
 func (f *finding) complete(p *testrun.Process) error {
 	if !f.repeats() {
@@ -164,7 +173,9 @@ func (f *finding) complete(p *testrun.Process) error {
 			return err
 		}
 		if before.Crash == "" {
-			f.Story, f.StorySteps, f.last = before.Story, before.StorySteps, "    then: "+f.Steps[n].String()
+			f.Story = before.Story
+			f.StorySteps = before.StorySteps
+			f.last = "    then: " + f.Steps[n].String()
 			break
 		}
 		f.Steps = f.Steps[:n] // the last step was not necessary
@@ -198,7 +209,8 @@ func (s session) printFinding(f *finding) {
 	} else if dead := f.Death(f.lab.code()); dead != nil {
 		o.add("%s", strings.Join(dead.Lines(f.lab.place), "\n"))
 	}
-	if f.repeats() && (f.Failure == nil || f.Failure.Cause != simtest.Stalled) { // which names the line that does not end
+	stalled := f.Failure != nil && f.Failure.Cause == simtest.Stalled // its message names the line that does not end
+	if f.repeats() && !stalled {
 		steps := f.LastSteps()
 		if f.last != "" {
 			steps = append(steps, f.last)
@@ -213,7 +225,8 @@ func (s session) printFinding(f *finding) {
 	case !f.repeats():
 		o.add("None of %d repetitions of this run failed.", f.Repeated)
 	case f.Failed < f.Repeated:
-		o.add("The same messages do not always lead to this failure: it fails in %d of %d repetitions.", f.Failed, f.Repeated)
+		o.add("The same messages do not always lead to this failure: it fails in %d of %d repetitions.",
+			f.Failed, f.Repeated)
 	}
 	schedule := "a random schedule"
 	if f.name != "" {
@@ -232,4 +245,5 @@ func (s session) printFinding(f *finding) {
 	}
 }
 
-var errScripts = errors.New("these tests cannot be explored, because their scripts send messages themselves; run them with many seeds instead: lab stress")
+var errScripts = errors.New("these tests cannot be explored, because their scripts send messages themselves; " +
+	"run them with many seeds instead: lab stress")

@@ -26,7 +26,8 @@ func causes(all []*outcome) (groups []cause) {
 		}
 		at := slices.IndexFunc(groups, func(c cause) bool { return c.tests[0].like(o) })
 		if at < 0 {
-			at, groups = len(groups), append(groups, cause{})
+			at = len(groups)
+			groups = append(groups, cause{})
 		}
 		groups[at].tests = append(groups[at].tests, o)
 	}
@@ -126,7 +127,8 @@ func (s session) printFailures(all []*outcome) {
 		s.printf("      The same %s in %s. Correct this one first.\n", what, plural(len(c.tests)-1, "other test"))
 	}
 	if other != nil {
-		s.printf("\nTo see one of them in full: %s test %s -run %s%s\n", other.job.lab.self, other.job.lab.name, other.job.test, other.job.lab.flags())
+		l := other.job.lab
+		s.printf("\nTo see one of them in full: %s test %s -run %s%s\n", l.self, l.name, other.job.test, l.flags())
 	}
 	if groups != nil {
 		s.printf("\n")
@@ -189,7 +191,8 @@ func (o *outcome) sameLoop(p *outcome) bool {
 		return false
 	}
 	mine := inFunction.FindAllStringSubmatch(strings.Join(o.lines, "\n"), -1)
-	return slices.ContainsFunc(inFunction.FindAllStringSubmatch(strings.Join(p.lines, "\n"), -1), func(f []string) bool {
+	theirs := inFunction.FindAllStringSubmatch(strings.Join(p.lines, "\n"), -1)
+	return slices.ContainsFunc(theirs, func(f []string) bool {
 		return slices.ContainsFunc(mine, func(m []string) bool { return m[1] == f[1] })
 	})
 }

@@ -32,7 +32,8 @@ func TestFailuresAreSorted(t *testing.T) {
 	violation := func(rule string, steps int) simtest.Failure {
 		return simtest.Failure{Cause: simtest.Violation, Rule: rule, Why: "a reason", Short: make([]string, steps)}
 	}
-	progress := simtest.Failure{Cause: simtest.Violation, Rule: "Progress", Why: "a reason", Liveness: true, Short: make([]string, 2)}
+	progress := violation("Progress", 2)
+	progress.Liveness = true
 	early := violation("Order", 0)
 	asserted := simtest.Failure{Cause: simtest.Asserted, Rule: simtest.Assertion}
 	handler := simtest.Failure{Cause: simtest.Panicked, Rule: simtest.HandlerPanic, Why: "a reason"}
@@ -40,35 +41,77 @@ func TestFailuresAreSorted(t *testing.T) {
 	timeout.best = nil
 	first := failed("TestEarly", early, "Order")
 	first.best.Events = 10
+	const outOfRange = "Panic: index out of range [3] with length 0"
 
 	for _, c := range []struct {
 		name string
 		all  []*outcome
 		want string // the tests of each cause
-	}{
-		{"none", []*outcome{{passed: true}}, ""},
-		{"a line of code, then safety, then liveness, then a timeout",
-			[]*outcome{timeout, failed("TestLive", progress), failed("TestSafe", violation("Order", 3)), failed("TestPanics", simtest.Failure{}, "Panic: boom", "at a.go:3, in F")},
-			"TestPanics|TestSafe|TestLive|TestTimeout"},
-		{"a rule, then an index that may be wrong for this reason, then liveness",
-			[]*outcome{failed("TestLive", progress), failed("TestPanics", simtest.Failure{}, "Panic: index out of range [3] with length 0", "at a.go:3, in F"), failed("TestSafe", violation("Order", 0))},
-			"TestSafe|TestPanics|TestLive"},
-		{"the shortest run", []*outcome{failed("TestNone", violation("A", 0)), failed("TestLong", violation("B", 9)), failed("TestShort", violation("C", 2))},
-			"TestShort|TestLong|TestNone"},
-		{"the shortest run of the same rule", []*outcome{failed("TestLong", violation("A", 9)), failed("TestOther", violation("B", 4)), failed("TestShort", violation("A", 2))},
-			"TestShort TestLong|TestOther"},
-		{"the earliest event", []*outcome{failed("TestLate", violation("Order", 0)), first}, "TestEarly TestLate"},
-		{"different assertions", []*outcome{failed("TestA", asserted, "one"), failed("TestB", asserted, "two"), failed("TestC", asserted, "one")},
-			"TestA TestC|TestB"},
-		{"panics at the same line with different values", []*outcome{
-			failed("TestA", simtest.Failure{}, "Panic: index out of range [3] with length 0", "at a.go:3, in F"),
+	}{{
+		name: "none",
+		all:  []*outcome{{passed: true}},
+	}, {
+		name: "a line of code, then safety, then liveness, then a timeout",
+		all: []*outcome{
+			timeout,
+			failed("TestLive", progress),
+			failed("TestSafe", violation("Order", 3)),
+			failed("TestPanics", simtest.Failure{}, "Panic: boom", "at a.go:3, in F"),
+		},
+		want: "TestPanics|TestSafe|TestLive|TestTimeout",
+	}, {
+		name: "a rule, then an index that may be wrong for this reason, then liveness",
+		all: []*outcome{
+			failed("TestLive", progress),
+			failed("TestPanics", simtest.Failure{}, outOfRange, "at a.go:3, in F"),
+			failed("TestSafe", violation("Order", 0)),
+		},
+		want: "TestSafe|TestPanics|TestLive",
+	}, {
+		name: "the shortest run",
+		all: []*outcome{
+			failed("TestNone", violation("A", 0)),
+			failed("TestLong", violation("B", 9)),
+			failed("TestShort", violation("C", 2)),
+		},
+		want: "TestShort|TestLong|TestNone",
+	}, {
+		name: "the shortest run of the same rule",
+		all: []*outcome{
+			failed("TestLong", violation("A", 9)),
+			failed("TestOther", violation("B", 4)),
+			failed("TestShort", violation("A", 2)),
+		},
+		want: "TestShort TestLong|TestOther",
+	}, {
+		name: "the earliest event",
+		all:  []*outcome{failed("TestLate", violation("Order", 0)), first},
+		want: "TestEarly TestLate",
+	}, {
+		name: "different assertions",
+		all: []*outcome{
+			failed("TestA", asserted, "one"),
+			failed("TestB", asserted, "two"),
+			failed("TestC", asserted, "one"),
+		},
+		want: "TestA TestC|TestB",
+	}, {
+		name: "panics at the same line with different values",
+		all: []*outcome{
+			failed("TestA", simtest.Failure{}, outOfRange, "at a.go:3, in F"),
 			failed("TestB", simtest.Failure{}, "Panic: index out of range [4] with length 0", "at a.go:3, in F"),
-			failed("TestC", simtest.Failure{}, "Panic: index out of range [3] with length 0", "at a.go:5, in G")}, "TestA TestB|TestC"},
-		{"panics of handlers at different lines", []*outcome{
+			failed("TestC", simtest.Failure{}, outOfRange, "at a.go:5, in G"),
+		},
+		want: "TestA TestB|TestC",
+	}, {
+		name: "panics of handlers at different lines",
+		all: []*outcome{
 			failed("TestA", handler, "HandlerPanic at 0.1s: F panicked", "    at a.go:3"),
 			failed("TestB", handler, "HandlerPanic at 0.2s: F panicked", "    at a.go:3"),
-			failed("TestC", handler, "HandlerPanic at 0.1s: F panicked", "    at a.go:5")}, "TestA TestB|TestC"},
-	} {
+			failed("TestC", handler, "HandlerPanic at 0.1s: F panicked", "    at a.go:5"),
+		},
+		want: "TestA TestB|TestC",
+	}} {
 		t.Run(c.name, func(t *testing.T) {
 			var groups []string
 			for _, cause := range causes(c.all) {
@@ -93,18 +136,31 @@ func TestTooSlowForTheRaceDetector(t *testing.T) {
 	}
 	require.NoError(t, trace.Write(&live, trace.Header{Schema: trace.Schema}, events))
 	require.NoError(t, os.WriteFile(filepath.Join(dir, testrun.TraceFile), []byte(live.String()), 0o666))
-	const timeout = "panic: test timed out after 2s\n\ngoroutine 7 [select]:\ncourse/lab1-fake.(*Table).run()\n\t/course/lab1-fake/fake.go:29 +0x1\n"
+	const traffic = "2,000 messages so far, most of them Torrent.Have"
+	const timeout = "panic: test timed out after 2s\n\ngoroutine 7 [select]:\n" +
+		"course/lab1-fake.(*Table).run()\n\t/course/lab1-fake/fake.go:29 +0x1\n"
 	for _, c := range []struct {
 		again        bool
 		errs         string
 		word, reason string
-	}{
-		{true, timeout, "SLOW", "too slow for the race detector, which is no failure\n      2,000 messages so far, most of them Torrent.Have\n"},
-		{false, timeout, "FAIL", "Timeout: the test did not end within 2s of real time and was stopped\n      2,000 messages so far, most of them Torrent.Have.\n"},
-		{true, report(yourWrite, yourRead) + timeout, "FAIL", "DataRace: two goroutines use the same variable without a lock\n"},
-	} {
-		o := &outcome{job: job{lab: fakeLab, bin: &binary{dir: fakeLab.dir}, test: "TestA", dir: dir, runOptions: runOptions{again: c.again}},
-			Record: testrun.Record{Output: "=== RUN   TestA\n", Errors: c.errs, Exit: 2}}
+	}{{
+		again:  true,
+		errs:   timeout,
+		word:   "SLOW",
+		reason: "too slow for the race detector, which is no failure\n      " + traffic + "\n",
+	}, {
+		errs:   timeout,
+		word:   "FAIL",
+		reason: "Timeout: the test did not end within 2s of real time and was stopped\n      " + traffic + ".\n",
+	}, {
+		again:  true,
+		errs:   report(yourWrite, yourRead) + timeout,
+		word:   "FAIL",
+		reason: "DataRace: two goroutines use the same variable without a lock\n",
+	}} {
+		j := job{lab: fakeLab, bin: &binary{dir: fakeLab.dir}, test: "TestA", dir: dir}
+		j.again = c.again
+		o := &outcome{job: j, Record: testrun.Record{Output: "=== RUN   TestA\n", Errors: c.errs, Exit: 2}}
 		o.decide()
 		var out strings.Builder
 		s := session{out: &out}
@@ -123,7 +179,8 @@ func TestFailuresAreSummarised(t *testing.T) {
 		return failed(test, simtest.Failure{}, "Panic: boom", "at a.go:3, in F")
 	}
 	var out strings.Builder
-	session{out: &out}.printFailures([]*outcome{panicked("TestA"), {passed: true}, panicked("TestB"), panicked("TestC")})
+	all := []*outcome{panicked("TestA"), {passed: true}, panicked("TestB"), panicked("TestC")}
+	session{out: &out}.printFailures(all)
 	require.Equal(t, 1, strings.Count(out.String(), "Panic: boom"))
 	require.Contains(t, out.String(), "The same panic in 2 other tests. Correct this one first.\n")
 	require.Contains(t, out.String(), "test lab1-fake -run TestB")
@@ -136,18 +193,23 @@ func TestWarningsThatExplainFailures(t *testing.T) {
 	}
 	stopped := simtest.Failure{Cause: simtest.Stalled, Rule: simtest.StoppedClock}
 	progress := simtest.Failure{Cause: simtest.Violation, Rule: "Progress", Liveness: true}
+	const (
+		likely  = " at lab1-fake/fake.go:7 can be the cause of a failure"
+		certain = "the one for lab1-fake/fake.go:7 is the cause of StoppedClock"
+	)
 	for _, c := range []struct {
 		rule string
 		o    *outcome
 		want string
 	}{
-		{lint.HandlerWaits, failed("TestA", progress), "HandlerWaitsForCall at lab1-fake/fake.go:7 can be the cause of a failure"},
+		{lint.HandlerWaits, failed("TestA", progress), "HandlerWaitsForCall" + likely},
 		{lint.HandlerWaits, failed("TestA", simtest.Failure{}, "Panic: boom", "at a.go:3, in F"), ""},
 		{lint.HandlerWaits, &outcome{passed: true}, ""},
 		{lint.MissingUnlock, failed("TestA", progress), ""},
-		{lint.MissingUnlock, failed("TestA", stopped, "    fake.go:7: F returns here"), "the one for lab1-fake/fake.go:7 is the cause of StoppedClock"},
-		{lint.LockHeld, failed("TestA", stopped, "waits for a Call at fake.go:7, in F."), "the one for lab1-fake/fake.go:7 is the cause of StoppedClock"},
-		{lint.LockHeld, failed("TestA", stopped, "waits for a Call at fake.go:77, in F."), "LockHeldWhileWaiting at lab1-fake/fake.go:7 can be the cause of a failure"},
+		{lint.MissingUnlock, failed("TestA", stopped, "    fake.go:7: F returns here"), certain},
+		{lint.LockHeld, failed("TestA", stopped, "waits for a Call at fake.go:7, in F."), certain},
+		{lint.LockHeld, failed("TestA", stopped, "waits for a Call at fake.go:77, in F."),
+			"LockHeldWhileWaiting" + likely},
 		{"GlobalRandom", failed("TestA", progress), ""},
 	} {
 		require.Equal(t, c.want, explained([]*outcome{c.o}, []lint.Finding{warning(c.rule)}), c)

@@ -8,10 +8,10 @@ import (
 	"io"
 	"runtime"
 	"strconv"
-	"strings"
 	"time"
 
 	"distlabs/labrpc/cmd/support/why"
+	"distlabs/labrpc/course"
 )
 
 // buildOptions are the flags for compiling tests.
@@ -25,19 +25,18 @@ type buildOptions struct {
 }
 
 func (o *buildOptions) define(fs *flag.FlagSet) {
-	fs.BoolFunc("race", "run the tests only with the race detector (default: \"lab test\" runs them without it first, "+
-		"and if all have passed, with it and with other seeds)", func(s string) error {
+	fs.BoolFunc("race", "use the race detector in every run; -race=false never uses it", func(s string) error {
 		yes, err := strconv.ParseBool(s)
 		o.race = &yes
 		return err
 	})
 	defineOverlay(fs, &o.overlay)
-	fs.StringVar(&o.without, "without", "", "leave out the statement at this `place`, such as raft.go:57 (see lab why)")
-	fs.StringVar(&o.pkg, "package", "", "the `folder` of the tests (default: that of the lab)")
+	fs.StringVar(&o.without, "without", "", "leave out the statement at `FILE:LINE` (see lab why)")
+	fs.StringVar(&o.pkg, "package", "", "use the tests in `FOLDER` instead of the lab's tests")
 }
 
 func defineOverlay(fs *flag.FlagSet, overlay *string) {
-	fs.StringVar(overlay, "overlay", "", "replace source files as described in this `file` (see -overlay in go help build)")
+	fs.StringVar(overlay, "overlay", "", "replace source files as described in `FILE` (see go help build)")
 }
 
 // raced returns the options for the race detector.
@@ -58,8 +57,21 @@ type runOptions struct {
 	again    bool          // the tests have passed without the race detector
 }
 
+// define defines the flags of the commands that run tests with one seed.
 func (o *runOptions) define(fs *flag.FlagSet) {
-	fs.Func("seed", "the seed `N` of the run (default: computed from the test's name)", func(s string) error {
+	o.defineSeed(fs, oneSeed)
+	o.definePauses(fs)
+	o.defineProcesses(fs)
+}
+
+// The descriptions of the flag -seed.
+const (
+	oneSeed   = "run with `SEED` (default: computed from the test's name)"
+	firstSeed = "start with `SEED` and count up (default: 1)"
+)
+
+func (o *runOptions) defineSeed(fs *flag.FlagSet, usage string) {
+	fs.Func("seed", usage, func(s string) error {
 		seed, err := strconv.ParseUint(s, 10, 64)
 		if err != nil {
 			return errors.New("a seed is a whole number from 0 to 18446744073709551615")
@@ -67,24 +79,39 @@ func (o *runOptions) define(fs *flag.FlagSet) {
 		o.seed = &seed
 		return nil
 	})
+}
+
+func (o *runOptions) definePauses(fs *flag.FlagSet) {
+	fs.BoolVar(&o.pauses, "pauses", false, "pause goroutines between critical sections, if the lab supports it; "+
+		"rules that depend on timing are then not checked")
+}
+
+// defineProcesses defines the flags of the commands that start one process for each run.
+func (o *runOptions) defineProcesses(fs *flag.FlagSet) {
 	fs.BoolVar(&o.realtime, "realtime", false, "run in real time instead of virtual time")
-	fs.BoolVar(&o.pauses, "pauses", false, "where the lab allows it, let goroutines stop between critical sections; "+
-		"then only rules count that do not depend on time")
-	fs.IntVar(&o.jobs, "jobs", runtime.NumCPU(), "the number of tests that run at the same time")
-	fs.DurationVar(&o.limit, "limit", 2*time.Minute, "stop a test after this much real time")
+	fs.IntVar(&o.jobs, "jobs", runtime.NumCPU(), "run `N` tests in parallel")
+	fs.DurationVar(&o.limit, "limit", 2*time.Minute, "stop a test after `DURATION` of real time")
 }
 
-// defineForSchedules defines the flags of the commands that run schedules. They accept those of the other commands, but
-// ignore and hide those that are about the runs of tests.
-func (o *runOptions) defineForSchedules(fs *flag.FlagSet) {
-	o.define(fs)
-	for _, name := range []string{"realtime", "pauses", "jobs", "limit"} {
-		fs.Lookup(name).Usage = hidden
-	}
+// ignoreRunFlags accepts those flags of [runOptions.define] that the command has not defined. A student can then
+// replace "replay" by another command in a printed command line.
+func ignoreRunFlags(fs *flag.FlagSet) {
+	all := newFlags("")
+	new(runOptions).define(all)
+	all.VisitAll(func(f *flag.Flag) {
+		if fs.Lookup(f.Name) == nil {
+			placeholder, _ := flag.UnquoteUsage(f)
+			fs.Var(ignored{isBool: placeholder == ""}, f.Name, "")
+		}
+	})
 }
 
-// hidden is the description of flags that the help leaves out.
-const hidden = ""
+// ignored is the [flag.Value] of a flag that has no effect: it discards its argument. The help omits only these flags.
+type ignored struct{ isBool bool }
+
+func (ignored) String() string     { return "" }
+func (ignored) Set(string) error   { return nil }
+func (i ignored) IsBoolFlag() bool { return i.isBool }
 
 // compile finds a lab and compiles its tests.
 func (o *buildOptions) compile(ctx context.Context, s session, name string) (lab, *binary, error) {
@@ -92,7 +119,8 @@ func (o *buildOptions) compile(ctx context.Context, s session, name string) (lab
 	if err != nil {
 		return lab{}, nil, err
 	}
-	o.overlay, l.without = l.overlay, o.without
+	o.overlay = l.overlay
+	l.without = o.without
 	bin, err := build(ctx, s, l, *o)
 	return l, bin, err
 }
@@ -106,26 +134,18 @@ func newFlags(name string) *flag.FlagSet {
 	return fs
 }
 
-// help prints the description of a command and its flags.
-func help(s session, fs *flag.FlagSet) {
-	for _, c := range commands() {
-		if c.name == fs.Name() {
-			s.printf("Usage: lab %s %s\n\n%s%s.\n\n", c.name, c.args, strings.ToUpper(c.what[:1]), c.what[1:])
-		}
+// parseFlags parses the flags before the first other argument. For -h, it returns a [helpRequest].
+func parseFlags(fs *flag.FlagSet, args []string) error {
+	err := fs.Parse(args)
+	if errors.Is(err, flag.ErrHelp) {
+		return helpRequest{flags: fs}
 	}
-	shown := flag.NewFlagSet(fs.Name(), flag.ContinueOnError)
-	shown.SetOutput(s.out)
-	fs.VisitAll(func(f *flag.Flag) {
-		if f.Usage != hidden {
-			shown.Var(f.Value, f.Name, f.Usage)
-			shown.Lookup(f.Name).DefValue = f.DefValue
-		}
-	})
-	shown.PrintDefaults()
+	return err
 }
 
 func (s *session) defineCourse(fs *flag.FlagSet) {
-	fs.StringVar(&s.course, "course", s.course, "the `folder` of the course (default: the one that contains the working directory)")
+	usage := "use the course in `FOLDER` instead of the current one; " + course.Variable + " sets the default"
+	fs.StringVar(&s.course, "course", s.course, usage)
 }
 
 // parse parses flags before, between and after the names, and returns the names. Their
@@ -135,10 +155,7 @@ func parse(s *session, fs *flag.FlagSet, args []string, least, most int, usage s
 	s.defineCourse(fs)
 	var names []string
 	for {
-		if err := fs.Parse(args); err != nil {
-			if errors.Is(err, flag.ErrHelp) {
-				help(*s, fs)
-			}
+		if err := parseFlags(fs, args); err != nil {
 			return nil, err
 		}
 		if fs.NArg() == 0 {

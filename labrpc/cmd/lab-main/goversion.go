@@ -23,7 +23,8 @@ type goTrial struct {
 	failed bool
 }
 
-// warn prints a warning if the course does not work with the version of Go. If that cannot be decided, it prints nothing.
+// warn prints a warning if the course does not work with the version of Go. If that cannot be decided, it
+// prints nothing.
 func (t *goTrial) warn(ctx context.Context, s session, l lab, race bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -39,6 +40,7 @@ func (t *goTrial) warn(ctx context.Context, s session, l lab, race bool) {
 	err := compiler.Try(ctx, race)
 	if t.failed = errors.As(err, new(*goversion.Failure)); t.failed {
 		newest := goversion.Tested[len(goversion.Tested)-1]
-		s.fail("warning: %v. Results may be wrong. To use a tested version, set the environment variable GOTOOLCHAIN to %s.\n", err, newest)
+		s.fail("warning: %v. Results may be wrong. "+
+			"To use a tested version, set the environment variable GOTOOLCHAIN to %s.\n", err, newest)
 	}
 }

@@ -24,7 +24,7 @@ func readHandout(course fs.FS, lab string) (h handout) {
 	files, _ := fs.Glob(course, path.Join("handouts", number+"-*.md")) // the name of a lab is a valid pattern
 	for _, file := range append(files, "handouts/testing.md") {
 		if text, err := fs.ReadFile(course, file); err == nil {
-			h = append(h, handoutPage{file, "\n" + strings.ReplaceAll(string(text), "\r\n", "\n")})
+			h = append(h, handoutPage{file: file, text: "\n" + strings.ReplaceAll(string(text), "\r\n", "\n")})
 		}
 	}
 	return h

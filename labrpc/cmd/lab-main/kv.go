@@ -2,11 +2,9 @@ package main
 
 import (
 	"context"
-	"errors"
-	"flag"
 	"os"
 	"os/exec"
-	"path/filepath"
+	"slices"
 )
 
 // kv starts a client of the service that "lab cluster" runs. Flags are only possible before the command
@@ -14,10 +12,7 @@ import (
 func kv(ctx context.Context, s session, args []string) error {
 	fs := newFlags("kv")
 	s.defineCourse(fs)
-	if err := fs.Parse(args); err != nil {
-		if errors.Is(err, flag.ErrHelp) {
-			help(s, fs)
-		}
+	if err := parseFlags(fs, args); err != nil {
 		return err
 	}
 	l, err := anyLab(s)
@@ -28,7 +23,8 @@ func kv(ctx context.Context, s session, args []string) error {
 	if err != nil {
 		return err
 	}
-	cmd := exec.CommandContext(ctx, program, append([]string{"-self", l.self, "-root", l.root, "-out", filepath.Join(l.out, "cluster"), "kv"}, fs.Args()...)...)
+	args = slices.Concat(l.clusterFlags(), []string{"kv"}, fs.Args())
+	cmd := exec.CommandContext(ctx, program, args...)
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, s.out, s.err
 	if err := cmd.Run(); err != nil {

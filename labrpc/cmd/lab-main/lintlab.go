@@ -16,12 +16,13 @@ import (
 // lintLab reports mistakes in the student's files.
 func lintLab(ctx context.Context, s session, args []string) error {
 	fs := newFlags("lint")
-	overlay := fs.String("overlay", "", "replace source files as described in this `file` (see -overlay in go help build)")
+	var overlay string
+	defineOverlay(fs, &overlay)
 	names, err := parse(&s, fs, args, 1, 1, "lab lint LAB")
 	if err != nil {
 		return err
 	}
-	l, err := findTested(s, names[0], *overlay)
+	l, err := findTested(s, names[0], overlay)
 	if err != nil {
 		return err
 	}
@@ -80,7 +81,9 @@ func lintPrint(s session, l lab, overlay string) (n lintCount, err error) {
 			if err != nil {
 				return n, fmt.Errorf("lint %s: %w", name, err)
 			}
-			if path = l.rel(path); source.Excluded(path, text) == "" || source.SystemOf(filepath.Base(path)) != "" { // a name may exclude a file by mistake
+			path = l.rel(path)
+			forOneSystem := source.SystemOf(filepath.Base(path)) != "" // its name may exclude it by mistake
+			if source.Excluded(path, text) == "" || forOneSystem {
 				files[path] = text
 			}
 		}

@@ -25,7 +25,6 @@ package main
 import (
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"os"
@@ -123,65 +122,40 @@ var errFailed = errors.New("failed")
 // errBroken means that the command could not do its work, and that this has been printed.
 var errBroken = errors.New("broken")
 
-// A command is one of the subcommands.
-type command struct {
-	name, args, what string
-	run              func(context.Context, session, []string) error
-}
-
-func commands() []command {
-	return []command{
-		{"test", "LAB [-part PART] [-run REGEXP]", "run the tests, and look for mistakes that they miss", test},
-		{"stress", "LAB [-part PART] [-run REGEXP] [-runs 200]", "run the tests with many seeds", stress},
-		{"replay", "LAB TEST -seed N [-times 20]", "run one test many times with the same seed", replay},
-		{"explore", "LAB [-part PART] [-time 60s]", "search for a short run that violates a rule", exploreLab},
-		{"debug", "LAB TEST [-seed N]", "step through a run in the browser", debug},
-		{"cluster", "LAB [-nodes 3] | status | kill N | …", "run the nodes as processes, with your code", cluster},
-		{"kv", "[put KEY VALUE | get KEY | …]", "use the service that lab cluster runs", kv},
-		{"why", "LAB FILE:LINE | LAB -part PART", "show what goes wrong without a line of your program", whyLab},
-		{"quiz", "LAB [-part PART]", "answer questions about your program", quizLab},
-		{"show", "LAB [TEST] | DIR | FILE", "print the events of a failed run", show},
-		{"lint", "LAB", "look for mistakes without running the code", lintLab},
-	}
-}
-
 // run executes one command line and returns the exit status.
 func run(ctx context.Context, s session, args []string) int {
-	if len(args) > 0 {
-		for _, c := range commands() {
-			if c.name != args[0] {
-				continue
-			}
-			s.args, s.programs, s.goTrial = args, new(programs), new(goTrial)
-			defer s.programs.close()
-			err := c.run(ctx, s, args[1:])
-			switch {
-			case err == nil, errors.Is(err, flag.ErrHelp):
-				return statusOK
-			case errors.Is(err, errFailed):
-				return statusFailed
-			case errors.Is(err, errBroken):
-				return statusBroken
-			}
-			s.fail("lab %s: %v\n", c.name, computer.Explain(err))
-			return statusBroken
-		}
-		if args[0] != "help" && args[0] != "-h" && args[0] != "-help" && args[0] != "--help" {
-			fmt.Fprintf(s.err, "lab: %q is not a command\n", args[0])
-			usage(s.err, s.self())
-			return statusBroken
-		}
+	if len(args) > 1 && isHelp(args[0]) && !isHelp(args[1]) {
+		args = []string{args[1], "-h"}
 	}
-	usage(s.out, s.self())
-	return statusOK
-}
-
-func usage(w io.Writer, self string) {
-	fmt.Fprintf(w, "Usage: %s COMMAND …\n", self)
-	for _, c := range commands() {
-		fmt.Fprintf(w, "  %-8s%-44s%s\n", c.name, c.args, c.what)
+	if len(args) == 0 || isHelp(args[0]) {
+		printCommands(s.out, s.self())
+		return statusOK
 	}
-	fmt.Fprintf(w, "%s COMMAND -h prints the flags of a command.\n", self)
+	c, ok := findCommand(args[0])
+	if !ok {
+		fmt.Fprintf(s.err, "lab: %q is not a command\n", args[0])
+		printCommands(s.err, s.self())
+		return statusBroken
+	}
+	s.args = args
+	s.goTrial = new(goTrial)
+	s.programs = new(programs)
+	defer s.programs.close()
+	err := c.run(ctx, s, args[1:])
+	if help, ok := errors.AsType[helpRequest](err); ok {
+		s.printHelp(c, help.flags)
+		return statusOK
+	}
+	switch {
+	case err == nil:
+		return statusOK
+	case errors.Is(err, errFailed):
+		return statusFailed
+	case errors.Is(err, errBroken):
+		return statusBroken
+	}
+	s.fail("lab %s: %v\n", c.name, computer.Explain(err))
+	return statusBroken
 }
 
 // isTerminal reports whether a file is a terminal.

@@ -15,7 +15,8 @@ import (
 )
 
 // memory is what a program prints that has used all memory.
-const memory = "fatal error: runtime: out of memory\n\ngoroutine 9 [running]:\ncourse/lab1-fake.(*Table).Put(0x3)\n\t/course/lab1-fake/fake.go:14 +0x1\n"
+const memory = "fatal error: runtime: out of memory\n\ngoroutine 9 [running]:\n" +
+	"course/lab1-fake.(*Table).Put(0x3)\n\t/course/lab1-fake/fake.go:14 +0x1\n"
 
 // A memoryRunner runs tests that use all memory. It is a [why.Runner].
 type memoryRunner struct{ why.Runner }
@@ -24,8 +25,8 @@ func (memoryRunner) Test(context.Context, testrun.Tests) (testrun.Record, error)
 	return testrun.Record{Output: "=== RUN   TestA1A\n", Errors: memory, Exit: 2}, nil
 }
 
-// All commands print the messages of package stack about processes that end early. The tests of lab-debug and of the grader's
-// package trial check the same for their commands.
+// All commands print the messages of package stack about processes that end early. The tests of lab-debug and
+// of the grader's package trial check the same for their commands.
 func TestMessageOfEachCommand(t *testing.T) {
 	message := stack.Explain("fatal error: runtime: out of memory")
 	require.Equal(t, stack.OutOfMemory, message.Rule)
@@ -33,7 +34,9 @@ func TestMessageOfEachCommand(t *testing.T) {
 	l.out = t.TempDir()
 	died := func() *outcome {
 		seed := uint64(1)
-		o := &outcome{job: job{lab: l, bin: &binary{dir: l.dir}, test: "TestA1A", runOptions: runOptions{seed: &seed}, dir: t.TempDir()}, Record: testrun.Record{Output: "=== RUN   TestA1A\n", Errors: memory, Exit: 2}}
+		j := job{lab: l, bin: &binary{dir: l.dir}, test: "TestA1A", dir: t.TempDir()}
+		j.seed = &seed
+		o := &outcome{job: j, Record: testrun.Record{Output: "=== RUN   TestA1A\n", Errors: memory, Exit: 2}}
 		o.decide()
 		return o
 	}
@@ -53,7 +56,8 @@ func TestMessageOfEachCommand(t *testing.T) {
 		"why": func(s session) {
 			program, err := why.NewProgram(source.New(map[string][]byte{"fake.go": []byte("package fake\n")}))
 			require.NoError(t, err)
-			e := why.Engine{Program: program, Parts: []why.Part{{Name: "1A", Tests: []string{"TestA1A"}}}, Runner: memoryRunner{}}
+			parts := []why.Part{{Name: "1A", Tests: []string{"TestA1A"}}}
+			e := why.Engine{Program: program, Parts: parts, Runner: memoryRunner{}}
 			whole, err := e.Check(t.Context())
 			require.NoError(t, err)
 			x := explainer{switched: &switched{session: s, lab: l}}

@@ -44,7 +44,9 @@ func (o *outcome) decide() {
 		failure = o.best.Failure
 	}
 	dead := o.Death(code)
-	late := dead != nil && dead.Rule == stack.Timeout || failure != nil && (failure.Cause == simtest.Undecided || failure.Rule == simtest.RealBudget)
+	timedOut := dead != nil && dead.Rule == stack.Timeout
+	outOfTime := failure != nil && (failure.Cause == simtest.Undecided || failure.Rule == simtest.RealBudget)
+	late := timedOut || outOfTime
 	if late {
 		live, _ := readEnd(filepath.Join(o.job.dir, testrun.TraceFile), drawn) // the test may have no network
 		o.traffic = live.Traffic()
@@ -75,6 +77,11 @@ func (o *outcome) decide() {
 		}
 	}
 	o.late = o.job.again && late && !o.race
+	o.addRaces(races)
+}
+
+// addRaces adds the first data races to the message.
+func (o *outcome) addRaces(races []testrun.Race) {
 	const most = 3
 	for i, r := range races {
 		switch {

@@ -10,7 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// If the process that has started this program is killed, this program notices it. It cannot wait for it like for a child.
+// If the process that has started this program is killed, this program notices it. It cannot wait for it like
+// for a child.
 func TestWaitForParent(t *testing.T) {
 	again := func(role string) *exec.Cmd {
 		c := exec.Command(os.Args[0], "-test.run=^"+t.Name()+"$")

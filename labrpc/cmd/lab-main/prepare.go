@@ -4,7 +4,8 @@ import (
 	"bufio"
 	"context"
 	"fmt"
-	"path/filepath"
+	"io/fs"
+	"os"
 	"slices"
 	"strings"
 )
@@ -16,16 +17,21 @@ const manyPackages = 20
 // and shows how far it is. This takes long the first time, because Go keeps the results only of
 // packages that were compiled before. After an error, the build that follows reports it.
 func (s session) prepare(ctx context.Context, l lab, o buildOptions) error {
-	kind, flags, purpose := "race", []string{"-race"}, "the race detector, which finds data races"
+	kind := "race"
+	flags := []string{"-race"}
+	purpose := "the race detector, which finds data races"
 	if o.debug {
-		kind, flags, purpose = "debug", []string{debuggable}, "a debugger"
+		kind = "debug"
+		flags = []string{debuggable}
+		purpose = "a debugger"
 	}
-	earlier, err := filepath.Glob(filepath.Join(l.out, "bin", "*-"+kind+".test*"))
+	earlier, err := fs.Glob(os.DirFS(l.out), "bin/*-"+kind+".test*")
 	if err != nil || len(earlier) > 0 {
 		return err
 	}
 	flags = append(flags, "-overlay", o.overlay)
-	list := l.goCommand(ctx, slices.Concat([]string{"list"}, flags, []string{"-deps", "-test", "-f", "{{if .Stale}}{{.ImportPath}}{{end}}", "./" + l.name})...)
+	staleOnly := []string{"-deps", "-test", "-f", "{{if .Stale}}{{.ImportPath}}{{end}}", "./" + l.name}
+	list := l.goCommand(ctx, slices.Concat([]string{"list"}, flags, staleOnly)...)
 	out, _ := list.Output()
 	stale := make(map[string]bool)
 	args := append([]string{"build", "-v"}, flags...)

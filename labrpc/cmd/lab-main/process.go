@@ -26,7 +26,8 @@ type job struct {
 	shorten bool   // after a failure, look for a short run that fails in the same way
 }
 
-// outputFile is a file in the folder of a run, in addition to those of packages simtest and testrun: the output of the test.
+// outputFile is a file in the folder of a run, in addition to those of packages simtest and testrun: the output
+// of the test.
 const outputFile = "output.txt"
 
 // run runs the test. It returns an error only if the process cannot be started or its
@@ -38,8 +39,15 @@ func (j job) run(ctx context.Context) (*outcome, error) {
 	if err := os.MkdirAll(j.dir, 0o777); err != nil {
 		return nil, fmt.Errorf("create the folder of %s: %w", j.test, err)
 	}
-	t := testrun.Tests{Tests: []string{j.test}, Limit: j.limit, RealTime: j.realtime, Pauses: j.pauses,
-		Files: j.dir, Live: j.live, Logs: j.verbose}
+	t := testrun.Tests{
+		Tests:    []string{j.test},
+		Limit:    j.limit,
+		RealTime: j.realtime,
+		Pauses:   j.pauses,
+		Files:    j.dir,
+		Live:     j.live,
+		Logs:     j.verbose,
+	}
 	if j.seed != nil {
 		t.Seeds = []uint64{*j.seed}
 	}
@@ -68,7 +76,13 @@ func (o *outcome) shorten() error {
 	}
 	p := testrun.Process{Test: o.best.Test, Binary: o.job.bin.path, Dir: o.job.bin.dir, Env: o.job.bin.env}
 	defer p.Stop()
-	a, err := p.Ask(simtest.Request{Seed: o.best.Seed, Script: true, Pauses: o.job.pauses, Shrink: simtest.ShortBudget, Limit: patience})
+	a, err := p.Ask(simtest.Request{
+		Seed:   o.best.Seed,
+		Script: true,
+		Pauses: o.job.pauses,
+		Shrink: simtest.ShortBudget,
+		Limit:  patience,
+	})
 	if err != nil {
 		return nil // for example, the test's nodes cannot follow schedules
 	}
@@ -105,7 +119,8 @@ func (o *outcome) collect() error {
 		}
 		o.results = append(o.results, r)
 		if best < 0 || !r.Passed && o.best.Passed {
-			best, o.best = i, r
+			best = i
+			o.best = r
 		}
 	}
 	if best >= 0 {
@@ -126,7 +141,8 @@ const drawn = 16 << 20
 // keepLive handles the trace that was written while the run happened. If the run has no
 // other one, for example after a panic, it becomes the trace of the run, with a diagram.
 func (o *outcome) keepLive() {
-	live, kept := filepath.Join(o.job.dir, testrun.TraceFile), filepath.Join(o.job.dir, simtest.TraceFile)
+	live := filepath.Join(o.job.dir, testrun.TraceFile)
+	kept := filepath.Join(o.job.dir, simtest.TraceFile)
 	if !exists(live) {
 		return
 	}
@@ -148,11 +164,14 @@ func (o *outcome) keepLive() {
 	end := trace.Event{ID: 1, Kind: trace.Violation, Node: trace.Nobody, Key: o.rule, Text: o.text}
 	if n := len(t.Events); n > 0 {
 		last := t.Events[n-1]
-		end.ID, end.At, end.Cause = last.ID+1, last.At, last.ID
+		end.ID = last.ID + 1
+		end.At = last.At
+		end.Cause = last.ID
 	}
 	t.Events = append(t.Events, end)
-	draw(filepath.Join(o.job.dir, simtest.HTMLFile), t, trace.HTMLOptions{Violation: &end}) // after an error there is only the text
-	appendEvent(kept, t.Header, &end)                                                       // or only the diagram
+	// If one of these fails, the student still has the other file.
+	draw(filepath.Join(o.job.dir, simtest.HTMLFile), t, trace.HTMLOptions{Violation: &end})
+	appendEvent(kept, t.Header, &end)
 }
 
 // appendEvent adds an event to the file of a trace.

@@ -26,7 +26,8 @@ func newProgress(s session, total int, unit string) *progress {
 // bar returns a progress that is shown only on a terminal, from the beginning.
 func (s session) bar(runs int) *progress {
 	p := newProgress(s, runs, "runs")
-	if p.quiet = !s.terminal; !p.quiet {
+	p.quiet = !s.terminal
+	if !p.quiet {
 		p.draw()
 	}
 	return p
@@ -67,13 +68,18 @@ func (p *progress) left() string {
 	if p.done == 0 || p.done == p.total {
 		return ""
 	}
-	return fmt.Sprintf(", %v left", (time.Since(p.began) * time.Duration(p.total-p.done) / time.Duration(p.done)).Round(time.Second))
+	left := time.Since(p.began) * time.Duration(p.total-p.done) / time.Duration(p.done)
+	return fmt.Sprintf(", %v left", left.Round(time.Second))
 }
+
+// barLength is the length of the bar, in characters.
+const barLength = 30
 
 // draw draws the bar.
 func (p *progress) draw() {
 	full := barLength * p.done / p.total
-	p.s.printf("\r[%s%s] %s%s \x1b[K", strings.Repeat("=", full), strings.Repeat(" ", barLength-full), p.count(), p.left())
+	bar := strings.Repeat("=", full) + strings.Repeat(" ", barLength-full)
+	p.s.printf("\r[%s] %s%s \x1b[K", bar, p.count(), p.left())
 }
 
 // end clears the bar.

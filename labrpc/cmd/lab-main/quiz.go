@@ -17,9 +17,9 @@ func quizLab(ctx context.Context, s session, args []string) error {
 	var o buildOptions
 	fs := newFlags("quiz")
 	defineOverlay(fs, &o.overlay)
-	part := fs.String("part", "", "ask only about the tests of this `part`")
-	questions := fs.Int("questions", 10, "the number of questions")
-	asPage := fs.Bool("page", false, "write a page with the questions instead of asking here")
+	part := fs.String("part", "", "ask only about `PART`")
+	questions := fs.Int("questions", 10, "ask `N` questions")
+	asPage := fs.Bool("page", false, "write the quiz as a web page instead of running it in the terminal")
 	names, err := parse(&s, fs, args, 1, 1, "lab quiz LAB")
 	if err != nil {
 		return err
@@ -64,7 +64,8 @@ func (t *examiner) quiz(ctx context.Context, c *switched, part string, asPage bo
 	if err := t.printFailures(whole, m.Part); err != nil {
 		return err
 	}
-	questions, failed := make(chan quiz.Question), make(chan error, 1)
+	questions := make(chan quiz.Question)
+	failed := make(chan error, 1)
 	preparing, stop := context.WithCancel(ctx)
 	go func() { failed <- m.Prepare(preparing, questions) }()
 	if asPage {
@@ -89,7 +90,8 @@ func (t *examiner) printFailures(w why.Whole, part string) error {
 		if part != "" && p.Name != part {
 			continue
 		}
-		if all++; p.Failure != nil {
+		all++
+		if p.Failure != nil {
 			failed = append(failed, p.Name)
 			first = cmp.Or(first, &w.Parts[i])
 		}
@@ -98,9 +100,11 @@ func (t *examiner) printFailures(w why.Whole, part string) error {
 	case first == nil:
 		return nil
 	case len(failed) < all:
-		t.printf("Not built yet, or not correct: part %s. The questions are about the other parts.\n", strings.Join(failed, ", "))
+		t.printf("Not built yet, or not correct: part %s. The questions are about the other parts.\n",
+			strings.Join(failed, ", "))
 		return nil
 	}
-	t.printf("The questions need a program that passes its tests. Yours fails %s:\n    %s\n", first.Failed, strings.ReplaceAll(first.Failure.Explain(), "\n", "\n    "))
+	explanation := strings.ReplaceAll(first.Failure.Explain(), "\n", "\n    ")
+	t.printf("The questions need a program that passes its tests. Yours fails %s:\n    %s\n", first.Failed, explanation)
 	return errFailed
 }

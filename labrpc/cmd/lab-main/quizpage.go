@@ -27,7 +27,13 @@ func (t *examiner) writePage(ctx context.Context, path string, questions <-chan 
 	var all []quiz.Question
 	write := func(more bool) error {
 		var b bytes.Buffer
-		err := quizPage.Execute(&b, map[string]any{"Lab": t.lab.name, "Self": t.lab.self, "Flags": t.flags, "Questions": all, "More": more})
+		err := quizPage.Execute(&b, map[string]any{
+			"Lab":       t.lab.name,
+			"Self":      t.lab.self,
+			"Flags":     t.flags,
+			"Questions": all,
+			"More":      more,
+		})
 		if err == nil {
 			err = files.Replace(path, b.Bytes(), 0o666)
 		}

@@ -28,8 +28,10 @@ func TestPageOfQuestions(t *testing.T) {
 	require.Equal(t, 2, p.Count("form"))
 	require.Equal(t, 0, p.Count(".reason:not([hidden])"))
 	press := func(key string, code int, text string) { // with its code, a key moves the focus or presses a button
-		p.Do("Input.dispatchKeyEvent", map[string]any{"type": "keyDown", "key": key, "windowsVirtualKeyCode": code, "text": text})
-		p.Do("Input.dispatchKeyEvent", map[string]any{"type": "keyUp", "key": key, "windowsVirtualKeyCode": code})
+		down := map[string]any{"type": "keyDown", "key": key, "windowsVirtualKeyCode": code, "text": text}
+		up := map[string]any{"type": "keyUp", "key": key, "windowsVirtualKeyCode": code}
+		p.Do("Input.dispatchKeyEvent", down)
+		p.Do("Input.dispatchKeyEvent", up)
 	}
 	press("Tab", 9, "")
 	press("ArrowDown", 40, "") // the second option

@@ -83,10 +83,12 @@ func (t *examiner) next(ctx context.Context, questions <-chan quiz.Question) (q 
 		waited := time.Since(began)
 		if waited > longestWait {
 			t.clear()
-			t.printf("\nNo further question was found within %.0f seconds. The next quiz continues the search.\n", longestWait.Seconds())
+			t.printf("\nNo further question was found within %.0f seconds. The next quiz continues the search.\n",
+				longestWait.Seconds())
 			return q, false
 		}
-		text := fmt.Sprintf("Preparing a question: %.0fs, %d statements left out (Ctrl-C ends the quiz)", waited.Seconds(), t.results.Tried())
+		text := fmt.Sprintf("Preparing a question: %.0fs, %d statements left out (Ctrl-C ends the quiz)",
+			waited.Seconds(), t.results.Tried())
 		if t.terminal {
 			t.printf("\r%s\x1b[K", text)
 		} else {
@@ -107,7 +109,8 @@ func (t *examiner) noMore() string {
 	if t.asked > 0 {
 		return "\nThere are no more questions with new options. The next quiz has others.\n"
 	}
-	return fmt.Sprintf("\nNo question was found: too few lines of your program have a test that fails without them. \"%s why %s FILE:LINE%s\" shows what a line is for.\n", t.lab.self, t.lab.name, t.flags)
+	return fmt.Sprintf("\nNo question was found: too few lines of your program have a test that fails without them. "+
+		"\"%s why %s FILE:LINE%s\" shows what a line is for.\n", t.lab.self, t.lab.name, t.flags)
 }
 
 // answer reads the number of an option. ok is false if the student ends the quiz.

@@ -15,11 +15,22 @@ import (
 )
 
 func question(id string, right int) quiz.Question {
-	return quiz.Question{ID: id, Subject: "4A: votes", Ask: "Which change causes this?", Right: right, More: id, Reason: []string{"Without it, " + id + " is wrong."},
-		Facts: []string{"TestVotes fails:", "    Server 1 votes twice."},
-		Options: []quiz.Option{
-			{Lines: []string{"server 1 → server 2: vote", "→ server 2 votes twice"}, Reason: []string{"This run passes."}},
-			{Lines: []string{"server 2: crash"}, Reason: []string{"This run passes, too."}}}}
+	return quiz.Question{
+		ID:      id,
+		Subject: "4A: votes",
+		Facts:   []string{"TestVotes fails:", "    Server 1 votes twice."},
+		Ask:     "Which change causes this?",
+		Options: []quiz.Option{{
+			Lines:  []string{"server 1 → server 2: vote", "→ server 2 votes twice"},
+			Reason: []string{"This run passes."},
+		}, {
+			Lines:  []string{"server 2: crash"},
+			Reason: []string{"This run passes, too."},
+		}},
+		Right:  right,
+		Reason: []string{"Without it, " + id + " is wrong."},
+		More:   id,
+	}
 }
 
 // play returns what is printed for some input.
@@ -27,7 +38,12 @@ func play(t *testing.T, ctx context.Context, in io.Reader, all ...quiz.Question)
 	results, err := why.OpenResults(t.TempDir(), "votes")
 	require.NoError(t, err)
 	var out bytes.Buffer
-	term := &examiner{session: session{in: in, out: &out}, lab: lab{self: "lab", name: "lab4-raft"}, results: results, questions: 3}
+	term := &examiner{
+		session:   session{in: in, out: &out},
+		lab:       lab{self: "lab", name: "lab4-raft"},
+		results:   results,
+		questions: 3,
+	}
 	questions := make(chan quiz.Question, len(all))
 	for _, q := range all {
 		questions <- q
@@ -38,7 +54,8 @@ func play(t *testing.T, ctx context.Context, in io.Reader, all ...quiz.Question)
 }
 
 func TestPlay(t *testing.T) {
-	out, term := play(t, t.Context(), strings.NewReader("x\n A \na\n"), question("raft.go:8:2", 0), question("raft.go:9:2", 1))
+	typed := strings.NewReader("x\n A \na\n")
+	out, term := play(t, t.Context(), typed, question("raft.go:8:2", 0), question("raft.go:9:2", 1))
 	require.Equal(t, []int{2, 1}, []int{term.asked, term.right})
 	for _, text := range []string{
 		"Question 1 of 3 · 4A: votes\n\nTestVotes fails:\n    Server 1 votes twice.\n",
@@ -71,7 +88,10 @@ func TestEnd(t *testing.T) {
 
 // The progress changes one line of a terminal. Elsewhere, it has few lines.
 func TestPreparing(t *testing.T) {
-	for terminal, want := range map[bool]string{true: "^(\r\x1b\\[K|\rPreparing a question: [^\n]*\x1b\\[K)+$", false: "^(Preparing a question: .*\n)?$"} {
+	for terminal, want := range map[bool]string{
+		true:  "^(\r\x1b\\[K|\rPreparing a question: [^\n]*\x1b\\[K)+$",
+		false: "^(Preparing a question: .*\n)?$",
+	} {
 		results, err := why.OpenResults(t.TempDir(), "votes")
 		require.NoError(t, err)
 		var out bytes.Buffer

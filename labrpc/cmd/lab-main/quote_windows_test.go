@@ -19,7 +19,8 @@ func TestQuotedForWindows(t *testing.T) {
 	t.Setenv("QUOTED", "1")
 	for _, arg := range []string{`C:\Users\Ada`, `C:\Jörg Müller\`, "A|B", "^TestA$", "a & b", "it's", "(x86)", `\\`} {
 		c := exec.Command("cmd")
-		c.SysProcAttr = &syscall.SysProcAttr{CmdLine: `cmd /s /c "` + quote(os.Args[0]) + " -test.run=^^" + t.Name() + "$ " + quote(arg) + `"`}
+		line := quote(os.Args[0]) + " -test.run=^^" + t.Name() + "$ " + quote(arg)
+		c.SysProcAttr = &syscall.SysProcAttr{CmdLine: `cmd /s /c "` + line + `"`}
 		out, err := c.CombinedOutput()
 		require.NoError(t, err, string(out))
 		require.Equal(t, arg, string(out))

@@ -22,8 +22,8 @@ func replay(ctx context.Context, s session, args []string) error {
 	fs := newFlags("replay")
 	b.define(fs)
 	r.define(fs)
-	times := fs.Int("times", 20, "the number of runs")
-	names, err := parse(&s, fs, args, 1, 2, "lab replay LAB TEST -seed 17")
+	times := fs.Int("times", 20, "run the test `N` times")
+	names, err := parse(&s, fs, args, 1, 2, "lab replay LAB TEST -seed SEED")
 	if err != nil {
 		return err
 	}
@@ -48,8 +48,9 @@ func replay(ctx context.Context, s session, args []string) error {
 	c := &comparison{failures: make(map[string]int)}
 	bar := s.bar(*times)
 	err = inOrder(ctx, *times, r.jobs, func(ctx context.Context, i int) (*outcome, error) {
-		return job{bin: bin, lab: l, test: test, runOptions: r,
-			live: true, shorten: i == 0, dir: filepath.Join(dir, strconv.Itoa(i+1))}.run(ctx)
+		j := job{bin: bin, lab: l, test: test, runOptions: r, live: true, shorten: i == 0}
+		j.dir = filepath.Join(dir, strconv.Itoa(i+1))
+		return j.run(ctx)
 	}, func(o *outcome) {
 		c.add(o)
 		bar.step(!o.passed)
@@ -87,7 +88,8 @@ func (c *comparison) add(o *outcome) {
 		c.diverged = append(c.diverged, fmt.Sprintf("run %d %s", c.runs, how))
 	}
 	if !o.passed {
-		if c.failures[o.rule]++; c.failures[o.rule] == 1 {
+		c.failures[o.rule]++
+		if c.failures[o.rule] == 1 {
 			c.rules = append(c.rules, o.rule)
 		}
 	}
@@ -151,7 +153,9 @@ func compare(first, o *outcome) string {
 	if (a == nil) != (b == nil) {
 		return "ended in another way"
 	}
-	if n := firstDifference(filepath.Join(first.job.dir, testrun.TraceFile), filepath.Join(o.job.dir, testrun.TraceFile)); n > 0 {
+	firstTrace := filepath.Join(first.job.dir, testrun.TraceFile)
+	otherTrace := filepath.Join(o.job.dir, testrun.TraceFile)
+	if n := firstDifference(firstTrace, otherTrace); n > 0 {
 		return fmt.Sprintf("diverged at event %d", n)
 	}
 	return ""

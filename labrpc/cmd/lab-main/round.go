@@ -34,10 +34,12 @@ var errSameLoop = errors.New("the same BusyLoop has ended two tests, and each ta
 
 // runAll runs each test once and calls done with the outcomes in the order of the tests. Then it
 // prints the failures.
-func (s session) runAll(ctx context.Context, l lab, bin *binary, tests []string, o runOptions, done func(*outcome)) (sum round, err error) {
+func (s session) runAll(ctx context.Context, l lab, bin *binary, tests []string, o runOptions,
+	done func(*outcome)) (sum round, err error) {
 	run := func(ctx context.Context, i int) (*outcome, error) {
-		return job{bin: bin, lab: l, test: tests[i], runOptions: o, live: true, shorten: true,
-			dir: filepath.Join(l.out, "test", l.name, tests[i])}.run(ctx)
+		j := job{bin: bin, lab: l, test: tests[i], runOptions: o, live: true, shorten: true}
+		j.dir = filepath.Join(l.out, "test", l.name, tests[i])
+		return j.run(ctx)
 	}
 	running, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
@@ -74,7 +76,8 @@ func (s session) runAll(ctx context.Context, l lab, bin *binary, tests []string,
 
 // inOrder makes n runs, some of them at the same time, and calls done with the outcomes in the
 // order of their numbers. It returns early if run returns an error, or if ctx ends.
-func inOrder[T any](ctx context.Context, n, parallel int, run func(context.Context, int) (T, error), done func(T)) error {
+func inOrder[T any](ctx context.Context, n, parallel int,
+	run func(context.Context, int) (T, error), done func(T)) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	outcomes := make([]chan T, n)
 	for i := range outcomes {
@@ -86,7 +89,11 @@ func inOrder[T any](ctx context.Context, n, parallel int, run func(context.Conte
 	defer cancel(nil)
 	for range max(1, min(parallel, n)) {
 		workers.Go(func() {
-			for i := int(started.Add(1)) - 1; i < n && ctx.Err() == nil; i = int(started.Add(1)) - 1 {
+			for {
+				i := int(started.Add(1)) - 1
+				if i >= n || ctx.Err() != nil {
+					return
+				}
 				o, err := run(ctx, i)
 				if err != nil {
 					cancel(err)

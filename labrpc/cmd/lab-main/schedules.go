@@ -16,7 +16,8 @@ const followed = 3
 
 // follow runs the schedules of the lab, and returns the first that fails, or nil. tests are those that the
 // student has selected.
-func (s session) follow(ctx context.Context, l lab, bin *binary, tests []string, start func(test string) *testrun.Process) (*finding, error) {
+func (s session) follow(ctx context.Context, l lab, bin *binary, tests []string,
+	start func(test string) *testrun.Process) (*finding, error) {
 	schedules, err := testrun.Schedules(l.dir)
 	if err != nil {
 		return nil, fmt.Errorf("read the schedules of %s: %w", l.name, err)

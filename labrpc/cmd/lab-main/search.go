@@ -54,15 +54,18 @@ const (
 // find runs schedules until one fails, the time is over, or ctx ends. Called again, it continues with
 // the next ones.
 func (s *search) find(ctx context.Context) error {
-	if s.found = nil; s.states == nil {
-		s.ctx, s.states = ctx, make(map[string]map[uint64]bool)
+	s.found = nil
+	if s.states == nil {
+		s.ctx = ctx
+		s.states = make(map[string]map[uint64]bool)
 		var err error
 		if s.tests, err = testrun.Turns(s.tests, s.start); ctx.Err() != nil {
 			return nil // Ctrl-C also ends the processes of the tests
 		} else if err != nil {
 			return err
 		}
-		s.began, s.shown = time.Now(), time.Now() // Turns may take long on a busy machine
+		s.began = time.Now() // Turns may take long on a busy machine
+		s.shown = s.began
 	}
 	if len(s.tests) == 0 {
 		return errScripts
@@ -120,7 +123,8 @@ func (s *search) run(p *testrun.Process, number int, q simtest.Request) {
 		if !s.record(p.Test, number, a, err, q.Pauses && len(a.Steps) == 0) || q.Pauses {
 			return
 		}
-		q.Seed, q.Runs = q.Seed+uint64(a.Runs), q.Runs-a.Runs
+		q.Seed += uint64(a.Runs)
+		q.Runs -= a.Runs
 	}
 }
 
@@ -147,7 +151,7 @@ func (s *search) record(test string, number int, a testrun.Response, err error, 
 	}
 	failed := a.Crash != "" || a.Failure != nil && a.Failure.Cause != simtest.Undecided
 	if failed && (s.found == nil || number < s.found.batch) {
-		s.found = &failing{a, test, number, itself}
+		s.found = &failing{Response: a, test: test, batch: number, itself: itself}
 	}
 	if time.Since(s.shown) > 10*time.Second && s.left() > time.Second {
 		s.shown = time.Now()

@@ -32,7 +32,8 @@ func (c *atMost) Observe(e *trace.Event) error {
 	if e.Reply || e.Kind != trace.Deliver && e.Kind != trace.Duplicate {
 		return nil
 	}
-	if *c--; *c < 0 {
+	*c--
+	if *c < 0 {
 		return &trace.RuleError{Rule: "AtMost", Text: "too many requests arrived", Evidence: []int64{e.ID}}
 	}
 	return nil
@@ -46,7 +47,8 @@ func countWith(t *testing.T, nodes int, most atMost, first int) {
 	o := simtest.Options{Lab: "lab0-counter", Nodes: nodes}
 	o.Explore = func(bool) (simtest.Options, func(*simtest.World, *explore.Scheduler)) {
 		own, left := o, most
-		if first--; first >= 0 {
+		first--
+		if first >= 0 {
 			left = anyNumber
 		}
 		own.Checkers = []trace.Checker{&left}
@@ -80,68 +82,6 @@ func TestTurns(t *testing.T) {
 	turns, err := testrun.Turns([]string{"TestThreeNodes", "TestLimit", "TestAnyRequests"}, start)
 	require.NoError(t, err)
 	require.Equal(t, []string{"TestAnyRequests", "TestAnyRequests", "TestAnyRequests", "TestThreeNodes"}, turns)
-}
-
-// searching searches with the nodes of a test. It returns the folder of the course, and what was printed.
-func searching(t *testing.T, test string) (dir, printed string) {
-	program, err := os.Executable()
-	require.NoError(t, err)
-	dir = t.TempDir()
-	l := lab{name: "lab0-counter", root: dir, dir: dir, out: filepath.Join(dir, "out"), self: "./start lab"}
-	var out strings.Builder
-	_, err = session{out: &out}.search(t.Context(), l, &binary{path: program, dir: dir}, []string{test}, nil, time.Minute)
-	require.ErrorIs(t, err, errFailed, out.String())
-	require.Contains(t, out.String(), "./start lab debug lab0-counter out/explore/lab0-counter/schedule.json")
-	return dir, out.String()
-}
-
-func TestSearch(t *testing.T) {
-	dir, _ := searching(t, "TestThreeRequests")
-	require.FileExists(t, filepath.Join(dir, "out/explore/lab0-counter", simtest.ShortFile))
-	s, err := simtest.ReadSchedule(filepath.Join(dir, "out/explore/lab0-counter/schedule.json"))
-	require.NoError(t, err)
-	require.LessOrEqual(t, len(s.Steps), 8, "four requests")
-}
-
-// early runs a test whose only node fails before any message is sent.
-func early(t *testing.T, fail func()) {
-	o := simtest.Options{Lab: "lab0-counter", Nodes: 1}
-	o.Explore = func(bool) (simtest.Options, func(*simtest.World, *explore.Scheduler)) {
-		return o, func(w *simtest.World, s *explore.Scheduler) {
-			w.Net().Start(0, func(env *labrpc.Env) {
-				go func() {
-					env.Sleep(150 * time.Millisecond)
-					fail()
-				}()
-			})
-			s.Play(w.Net())
-		}
-	}
-	simtest.Run(t, o, func(*simtest.World) {})
-}
-
-func TestPanicsEarly(t *testing.T) { early(t, func() { panic("boom") }) }
-func TestExitsEarly(t *testing.T)  { early(t, func() { os.Exit(3) }) }
-func TestLocksEarly(t *testing.T) {
-	early(t, func() {
-		var mu sync.Mutex
-		mu.Lock()
-		mu.Lock()
-	})
-}
-
-// A program may fail before its first message. Then there is no run to show, but a reason.
-func TestFailsBeforeFirstMessage(t *testing.T) {
-	for test, reason := range map[string]string{
-		"TestPanicsEarly": "Panic: boom", "TestExitsEarly": "the process ended with status 3", "TestLocksEarly": "for a mutex that is locked",
-	} {
-		t.Run(test, func(t *testing.T) {
-			_, printed := searching(t, test)
-			require.Contains(t, printed, reason)
-			require.NotContains(t, printed, "The run:")
-			require.NotContains(t, printed, "too busy")
-		})
-	}
 }
 
 // On a busy machine, the process replies in time with the schedules that it has run.
@@ -198,7 +138,10 @@ func TestHang(t *testing.T) {
 	require.NoError(t, err)
 	p := &testrun.Process{Test: "TestHangsWithoutFirst", Binary: binary, Dir: t.TempDir()}
 	defer p.Stop()
-	steps := []explore.Step{{Kind: explore.Act, Method: "first"}, {Kind: explore.Act, Method: "second", At: time.Millisecond}}
+	steps := []explore.Step{
+		{Kind: explore.Act, Method: "first"},
+		{Kind: explore.Act, Method: "second", At: time.Millisecond},
+	}
 	short, err := p.Ask(simtest.Request{Steps: steps, Shrink: 20_000})
 	require.NoError(t, err)
 	require.NotNil(t, short.Failure)

@@ -130,7 +130,8 @@ func (t *testCommand) repeat(ctx context.Context, s series) (*outcome, error) {
 	}
 	for _, result := range s.record.Results {
 		if !result.Passed {
-			first.best, suspects = &result, []uint64{result.Seed}
+			first.best = &result
+			suspects = []uint64{result.Seed}
 			break
 		}
 	}

@@ -25,11 +25,11 @@ import (
 // show prints the trace of a failed run.
 func show(ctx context.Context, s session, args []string) error {
 	fs := newFlags("show")
-	diagram := fs.Bool("html", false, "print the path of the diagram instead")
+	diagram := fs.Bool("html", false, "print the path of the diagram instead of the trace")
 	open := fs.Bool("open", false, "open the diagram in a browser")
-	node := fs.String("node", "", "print only the events of these `nodes`, by number or name, such as 0,2")
-	window := fs.Int("window", 40, "the number of events before and after the failure")
-	event := fs.Int64("event", 0, "print only the event with this `number`, with its complete contents")
+	node := fs.String("node", "", "print only the events of `NODES`, by number or name, such as 0,2")
+	window := fs.Int("window", 40, "print `N` events before and after the failure")
+	event := fs.Int64("event", 0, "print only event number `N`, in full")
 	all := fs.Bool("all", false, "print all events")
 	names, err := parse(&s, fs, args, 1, 2, "lab show LAB TEST")
 	if err != nil {
@@ -59,7 +59,8 @@ func show(ctx context.Context, s session, args []string) error {
 		opt.Around = lastOf(t)
 	}
 	if *event > 0 {
-		opt.Around, opt.Window = *event, 1
+		opt.Around = *event
+		opt.Window = 1
 	}
 	if opt.Nodes, err = nodesOf(t, *node); err != nil {
 		return err

@@ -1,35 +1,40 @@
 package main
 
 import (
+	"bytes"
+	"context"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 )
 
-// Parts of which no test has passed are not run again, and their failures take one line. A test that
-// skips itself has not passed.
-func TestStressOfUnwrittenParts(t *testing.T) {
-	l := lab{name: "lab1-toy", root: t.TempDir()}
-	tally := newTally([]string{"TestOne1A", "TestTwo1A", "TestThree1A", "TestFour1B", "TestFive1B"})
-	tally.group(l)
-	seed := uint64(1)
-	add := func(test string, o outcome) {
-		o.job = job{lab: l, bin: &binary{}, test: test, runOptions: runOptions{seed: &seed}, dir: t.TempDir()}
-		tally.add(&o)
+// A cancelled stress run prints the results so far. This is not a script, because a script cannot wait for a line of
+// output.
+func TestInterruptedStressSaysWhatIsKnown(t *testing.T) {
+	if testing.Short() {
+		t.Skip("runs many processes")
 	}
-	add("TestOne1A", outcome{rule: "Agreement", text: "it failed"})
-	add("TestTwo1A", outcome{passed: true})
-	add("TestThree1A", outcome{passed: true, skipped: true})
-	add("TestFour1B", outcome{rule: "Agreement", text: "it is a stub"})
-	require.Contains(t, tally.written(), "TestFour1B", "TestFive1B may pass")
-	add("TestFive1B", outcome{rule: "Agreement", text: "it is a stub"})
-	require.Equal(t, []string{"TestOne1A", "TestTwo1A", "TestThree1A"}, tally.written())
+	root := t.TempDir()
+	require.NoError(t, addFakeLab(root))
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	out := &cancelling{cancel: cancel}
+	args := strings.Fields("stress lab1 -part 1D -runs 400 -jobs 1")
+	require.Equal(t, statusFailed, run(ctx, session{dir: root, out: out, err: out}, args))
+	require.Contains(t, out.String(), "interrupted")
+	require.Regexp(t, `TestSometimes1D: \d+ of \d\d+ runs failed\n    TotalOrder, `, out.String())
+}
 
-	var out strings.Builder
-	require.True(t, tally.print(session{out: &out}, l))
-	require.Contains(t, out.String(), "TestOne1A: 1 of 1 runs failed\n")
-	require.Contains(t, out.String(), "TestTwo1A: 0 of 1 runs failed\nTestThree1A: skipped\n")
-	require.Contains(t, out.String(), "1B: no test has passed, so they were not repeated; -part 1B shows the failures\n")
-	require.NotContains(t, out.String(), "it is a stub")
+// cancelling cancels a context when the first tenth of the runs is printed.
+type cancelling struct {
+	bytes.Buffer
+	cancel func()
+}
+
+func (c *cancelling) Write(p []byte) (int, error) {
+	if bytes.Contains(p, []byte("of 400 runs")) {
+		c.cancel()
+	}
+	return c.Buffer.Write(p)
 }

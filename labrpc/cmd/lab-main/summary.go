@@ -58,7 +58,8 @@ func (t *testCommand) printNext() {
 	case next != "":
 		t.printf("\nAll checks passed. Continue with part %s.\n", next)
 	case t.choice.part != "":
-		t.printf("\nAll checks passed. Before you submit, test all parts together: run the same command without -part.\n")
+		t.printf("\nAll checks passed. Before you submit, test all parts together: " +
+			"run the same command without -part.\n")
 	default:
 		t.printf("\nAll checks passed. You can submit your files.\n")
 	}

@@ -13,7 +13,8 @@ import (
 	"distlabs/labrpc/source"
 )
 
-// A switched program is a student's program, compiled with a switch at each statement. "lab why" and "lab quiz" leave statements out of it.
+// A switched program is a student's program, compiled with a switch at each statement. "lab why" and "lab quiz"
+// leave statements out of it.
 type switched struct {
 	session
 	lab     lab
@@ -36,11 +37,18 @@ func (s session) compileSwitched(ctx context.Context, name string, o buildOption
 	if err != nil {
 		return nil, err
 	}
-	c := &switched{session: s, lab: l, build: o, out: filepath.Join(l.out, "why", l.name), copies: filepath.Join(folder, "program")}
+	c := &switched{
+		session: s,
+		lab:     l,
+		build:   o,
+		out:     filepath.Join(l.out, "why", l.name),
+		copies:  filepath.Join(folder, "program"),
+	}
 	if err = c.read(); err == nil {
 		var bin *binary
 		if bin, err = build(ctx, s, l, c.build); err == nil {
-			c.flags, c.runner = l.flagsFor(bin), why.Local{Binary: bin.path, Dir: bin.dir}
+			c.flags = l.flagsFor(bin)
+			c.runner = why.Local{Binary: bin.path, Dir: bin.dir}
 			c.results, err = why.ResultsOf(c.out, bin.path)
 		}
 	}
@@ -95,8 +103,8 @@ func (c *switched) rel(path string) string {
 	return path
 }
 
-// read copies the student's files and reads the copies, which are also compiled: the student may save a file meanwhile, and then
-// the numbers of the statements would mean others.
+// read copies the student's files and reads the copies, which are also compiled: the student may save a file
+// meanwhile, and then the numbers of the statements would mean others.
 func (c *switched) read() error {
 	replace, err := source.ReadOverlay(c.lab.overlay, c.lab.root)
 	if err != nil {

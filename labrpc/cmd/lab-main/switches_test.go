@@ -22,8 +22,8 @@ func TestSwitchOverlay(t *testing.T) {
 	require.False(t, set)
 }
 
-// If the student saves a file while the tests compile, the answers are about the program that is compiled. This is also so for the labs
-// that it builds on, and if it is compiled a second time.
+// If the student saves a file while the tests compile, the answers are about the program that is compiled. This
+// is also so for the labs that it builds on, and if it is compiled a second time.
 func TestSavedWhileCompiling(t *testing.T) {
 	l := votingLab(t)
 	below := filepath.Join(l.root, "lab4-raft")

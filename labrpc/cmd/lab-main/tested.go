@@ -1,11 +1,10 @@
 package main
 
 import (
-	"distlabs/labrpc/course"
 	"path/filepath"
-	"regexp"
-	"runtime"
 	"strings"
+
+	"distlabs/labrpc/course"
 )
 
 // findTested returns the lab with a name whose files a command compiles or reads. An overlay may
@@ -45,25 +44,4 @@ func (l lab) forSubmission(s session) string {
 		read += " -course " + quote(l.course)
 	}
 	return strings.Join(words, " ") + ` -overlay "$(` + read + ` .)"`
-}
-
-// quote returns an argument as one word of a command.
-func quote(arg string) string { return quoteFor(runtime.GOOS, arg) }
-
-// beforeQuote matches backslashes that a program on Windows would read as half as many.
-var beforeQuote = regexp.MustCompile(`(\\*)("|$)`)
-
-// quoteFor quotes for the shells of a system. Those of Windows have only double quotes in common.
-func quoteFor(system, arg string) string {
-	if system == "windows" {
-		if arg != "" && !strings.ContainsAny(arg, " \t\n'\"$`|&;,<>()[]{}@#^%*?!") {
-			return arg
-		}
-		arg = beforeQuote.ReplaceAllString(arg, "$1$1$2")
-		return `"` + strings.ReplaceAll(arg, `"`, `\"`) + `"`
-	}
-	if arg != "" && !strings.ContainsAny(arg, " \t\n'\"\\$`|&;<>()[]{}*?!#~") {
-		return arg
-	}
-	return "'" + strings.ReplaceAll(arg, "'", `'\''`) + "'"
 }

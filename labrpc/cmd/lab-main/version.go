@@ -10,8 +10,8 @@ import (
 	"distlabs/labrpc/source"
 )
 
-// newer matches a finding of go vet, with its file. With -stdversion, each is about something that is newer than the module's
-// version of Go, in words that depend on the version.
+// newer matches a finding of go vet, with its file. With -stdversion, each is about something that is newer
+// than the module's version of Go, in words that depend on the version.
 var newer = regexp.MustCompile(`(?m)^(?:\./)?(\S+\.go):\d+:\d+: .*$`)
 
 // checkVersion returns an error if the lab uses functions that are newer than the version of Go in go.mod,
@@ -41,5 +41,6 @@ func (l lab) checkVersion(ctx context.Context, overlay string) error {
 	if lines == nil {
 		return ctx.Err()
 	}
-	return fmt.Errorf("%s does not compile with %s, the version of the course, which the grader may have:\n%s", l.name, course, strings.Join(lines, "\n"))
+	return fmt.Errorf("%s does not compile with %s, the version of the course, which the grader may have:\n%s",
+		l.name, course, strings.Join(lines, "\n"))
 }

@@ -15,9 +15,9 @@ func whyLab(ctx context.Context, s session, args []string) error {
 	var o buildOptions
 	fs := newFlags("why")
 	defineOverlay(fs, &o.overlay)
-	limit := fs.Duration("time", 0, "how long to search, with all conditions of the line (default: about 4s)")
-	part := fs.String("part", "", "write a page with the answers for all lines that the tests of this `part` run")
-	names, err := parse(&s, fs, args, 1, 2, "lab why LAB FILE.go:57")
+	limit := fs.Duration("time", 0, "search for at most `DURATION` in total (default: about 4s for a line)")
+	part := fs.String("part", "", "write a web page with the answer for every line that the tests of `PART` run")
+	names, err := parse(&s, fs, args, 1, 2, "lab why LAB FILE:LINE")
 	if err != nil {
 		return err
 	}
@@ -27,7 +27,8 @@ func whyLab(ctx context.Context, s session, args []string) error {
 			return err
 		}
 		number, _, _ := strings.Cut(strings.TrimPrefix(l.name, "lab"), "-")
-		return fmt.Errorf("give a line or a part; examples: lab why %s FILE.go:57, lab why %[1]s -part %sA", l.name, number)
+		return fmt.Errorf("give a line or a part; examples: lab why %s FILE.go:57, lab why %[1]s -part %sA",
+			l.name, number)
 	}
 	var at codePlace
 	if *part == "" {

@@ -19,14 +19,15 @@ const (
 	longest  = 2500 * time.Millisecond
 )
 
-// answer returns the answer for a statement, and keeps it. It takes at most this time. If the machine was busy and nothing was found, it
-// searches again.
+// answer returns the answer for a statement, and keeps it. It takes at most this time. If the machine was busy
+// and nothing was found, it searches again.
 func (c *explainer) answer(ctx context.Context, number int, limit time.Duration) (why.Answer, error) {
 	if a := c.results.Experiment(number).Answer; a != nil && c.final(a, limit) {
 		return *a, nil
 	}
 	engine := c.engine
-	engine.Time, engine.Slow = limit, slow
+	engine.Time = limit
+	engine.Slow = slow
 	if c.limit > 0 {
 		engine.Slow = 1 // the student's limit is real time
 	}
@@ -49,8 +50,8 @@ func (c *explainer) answer(ctx context.Context, number int, limit time.Duration)
 	return a, c.results.Save()
 }
 
-// final reports whether a known answer needs no further search. If a page has found nothing in the short time for each of its lines, a question
-// about the line continues.
+// final reports whether a known answer needs no further search. If a page has found nothing in the short time
+// for each of its lines, a question about the line continues.
 func (c *explainer) final(a *why.Answer, limit time.Duration) bool {
 	switch {
 	case a.Kind != why.Nothing && a.Kind != why.Unreached:
@@ -61,8 +62,8 @@ func (c *explainer) final(a *why.Answer, limit time.Duration) bool {
 	return c.engine.First != "" || a.Tried.Time >= limit/3
 }
 
-// share returns the time for the next answer, if n are missing and whole is the usual time for all. This is what the runs need on a
-// machine that is not busy, but the limit of a student is real time.
+// share returns the time for the next answer, if n are missing and whole is the usual time for all. This is
+// what the runs need on a machine that is not busy, but the limit of a student is real time.
 func (c *explainer) share(whole time.Duration, n int) time.Duration {
 	if c.limit > 0 {
 		return max(shortest, (c.limit-time.Since(c.began))/time.Duration(n))
@@ -72,9 +73,11 @@ func (c *explainer) share(whole time.Duration, n int) time.Duration {
 	return max(shortest, (whole-c.spent/processors)/time.Duration(n))
 }
 
-// answers returns the answers for several statements, which share what is left of the time. It looks for two at the same time, because a single
-// search does not always use both processors. done is called after each answer, with their number so far.
-func (c *explainer) answers(ctx context.Context, all []leaveout.Statement, whole time.Duration, done func(n int) error) ([]why.Answer, error) {
+// answers returns the answers for several statements, which share what is left of the time. It looks for two at
+// the same time, because a single search does not always use both processors. done is called after each answer,
+// with their number so far.
+func (c *explainer) answers(ctx context.Context, all []leaveout.Statement, whole time.Duration,
+	done func(n int) error) ([]why.Answer, error) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	answers := make([]why.Answer, len(all))
@@ -108,7 +111,8 @@ func (c *explainer) answers(ctx context.Context, all []leaveout.Statement, whole
 		if ctx.Err() != nil {
 			break
 		}
-		if slices.ContainsFunc(c.code.Same(st), func(other leaveout.Statement) bool { return slices.Contains(all[:i], other) }) {
+		isEarlier := func(other leaveout.Statement) bool { return slices.Contains(all[:i], other) }
+		if slices.ContainsFunc(c.code.Same(st), isEarlier) {
 			same = append(same, i)
 			continue
 		}

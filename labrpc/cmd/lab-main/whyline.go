@@ -24,9 +24,11 @@ import (
 func (c *explainer) line(ctx context.Context, at codePlace) error {
 	file, line, column := at.file, at.line, at.column
 	if c.code.Files[file] == nil {
-		return fmt.Errorf("your program has no file %s; its files are: %s", file, strings.Join(slices.Sorted(maps.Keys(c.code.Files)), ", "))
+		names := slices.Sorted(maps.Keys(c.code.Files))
+		return fmt.Errorf("your program has no file %s; its files are: %s", file, strings.Join(names, ", "))
 	}
-	if last := strings.Count(strings.TrimSuffix(string(c.code.Files[file]), "\n"), "\n") + 1; line < 1 || line > last {
+	last := strings.Count(strings.TrimSuffix(string(c.code.Files[file]), "\n"), "\n") + 1
+	if line < 1 || line > last {
 		return fmt.Errorf("%s has only lines 1 to %d", file, last)
 	}
 	if c.code.Line(file, line) == "" {
@@ -94,7 +96,8 @@ func (c *explainer) line(ctx context.Context, at codePlace) error {
 	if err != nil {
 		return err
 	}
-	if !first { // that nothing happens without the whole statement explains less than a rule that is violated without a part of it
+	if !first {
+		// A rule that is violated without a part of the statement explains more than a search that found nothing.
 		answers = append([]why.Answer{a}, answers...)
 		at := max(0, slices.IndexFunc(answers, func(a why.Answer) bool { return a.Kind == why.Safety }))
 		a = answers[at]
@@ -112,12 +115,13 @@ func (c *explainer) printAnswer(a *why.Answer) {
 	}
 }
 
-// printParts prints further answers about a line: about the sides of && and ||, the arguments of min and max, or a condition that is always true. The
-// explanation of a rule is left out, because it is often the same for several ones. With continues, the command that continues the search is printed if that is not finished.
+// printParts prints further answers about a line: about the sides of && and ||, the arguments of min and max,
+// or a condition that is always true. The explanation of a rule is left out, because it is often the same for
+// several ones. With continues, the command that continues the search is printed if that is not finished.
 func (c *explainer) printParts(answers []why.Answer, continues bool) {
 	unfinished := false
 	for _, a := range answers {
-		if a.Statement.Number < 0 && !a.Explains() { // nobody expects that this changes nothing
+		if a.Statement.Number < 0 && !a.Explains() { // no student would expect a failure here
 			continue
 		}
 		c.printf("\n%s\n", a.Heading())
@@ -192,18 +196,22 @@ func (c *explainer) commands(a *why.Answer) (lines []string) {
 	if a.Kind == why.Race {
 		race = " -race"
 	}
-	if schedule := filepath.Join(c.folder(a), scheduleFile); a.Short() {
-		lines = append(lines, fmt.Sprintf("step by step: %s debug %s %s%s", c.lab.self, c.lab.name, c.rel(schedule), flags))
+	if a.Short() {
+		schedule := c.rel(filepath.Join(c.folder(a), scheduleFile))
+		lines = append(lines, fmt.Sprintf("step by step: %s debug %s %s%s", c.lab.self, c.lab.name, schedule, flags))
 	} else if a.Failure != nil {
 		seed := ""
 		if a.Seed != 0 {
 			seed = fmt.Sprintf(" -seed %d", a.Seed)
 		}
-		lines = append(lines, fmt.Sprintf("reproduce:    %s replay %s %s%s%s%s", c.lab.self, c.lab.name, a.Test, seed, race, flags))
+		command := fmt.Sprintf("%s replay %s %s%s%s%s", c.lab.self, c.lab.name, a.Test, seed, race, flags)
+		lines = append(lines, "reproduce:    "+command)
 	}
+	foundNothing := a.Kind == why.Nothing || a.Kind == why.Unreached
+	tried := a.Tried.Tests + a.Tried.Schedules
 	if a.Unfinished() {
 		lines = append(lines, c.searchLonger("continue:     ", a.Statement.Place()))
-	} else if tried := a.Tried.Tests + a.Tried.Schedules; (a.Kind == why.Nothing || a.Kind == why.Unreached) && tried > 0 && c.limit < longSearch {
+	} else if foundNothing && tried > 0 && c.limit < longSearch {
 		lines = append(lines, c.searchLonger("search longer:", a.Statement.Place()))
 	}
 	if diagram := filepath.Join(c.folder(a), diagramFile); exists(diagram) {
@@ -214,7 +222,8 @@ func (c *explainer) commands(a *why.Answer) (lines []string) {
 
 // searchLonger returns the command that continues a search.
 func (c *explainer) searchLonger(label, place string) string {
-	return fmt.Sprintf("%s %s why %s %s -time %.0fs%s", label, c.lab.self, c.lab.name, place, max(longSearch, 2*c.limit).Seconds(), c.flags)
+	seconds := max(longSearch, 2*c.limit).Seconds()
+	return fmt.Sprintf("%s %s why %s %s -time %.0fs%s", label, c.lab.self, c.lab.name, place, seconds, c.flags)
 }
 
 var placeForm = regexp.MustCompile(`^(.+?):(\d+)(?::(\d+)(-\d+|=true)?)?:?$`)
@@ -223,7 +232,9 @@ var placeForm = regexp.MustCompile(`^(.+?):(\d+)(?::(\d+)(-\d+|=true)?)?:?$`)
 type codePlace struct {
 	file         string
 	line, column int
-	side         string // the whole place, if it is that of a side of && or ||, of an argument, or of a condition that is always true
+
+	// side is the whole place if it is a side of && or ||, an argument, or a condition that is always true.
+	side string
 }
 
 // parsePlace parses FILE:LINE, FILE:LINE:COLUMN or the place of a [leaveout.Statement]. The file may have a folder.

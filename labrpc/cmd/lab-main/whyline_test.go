@@ -17,9 +17,19 @@ func TestPartsHaveTheirTables(t *testing.T) {
 	c.session.out = &out
 	st, ok := c.code.At("vote.go", 5, 0)
 	require.True(t, ok)
-	violated := &simtest.Failure{Cause: simtest.Violation, Rule: "OneVote", Text: "two votes", Why: "A node votes once."}
+	violated := &simtest.Failure{
+		Cause: simtest.Violation,
+		Rule:  "OneVote",
+		Text:  "two votes",
+		Why:   "A node votes once.",
+	}
+	raced := &simtest.Failure{
+		Cause:  simtest.Raced,
+		Text:   "two goroutines use votes at the same time",
+		Detail: []string{"vote.go:5 changes it"},
+	}
 	c.printParts([]why.Answer{
-		{Statement: st, Kind: why.Race, Failure: &simtest.Failure{Cause: simtest.Raced, Text: "two goroutines use votes at the same time", Detail: []string{"vote.go:5 changes it"}}},
+		{Statement: st, Kind: why.Race, Failure: raced},
 		{Statement: st, Kind: why.Safety, Test: "TestVote9A", Failure: violated},
 		{Statement: st, Kind: why.Nothing, Tried: why.Tried{Tests: 3}},
 		{Statement: st, Kind: why.Unreached},

@@ -21,7 +21,9 @@ import (
 //go:embed page
 var pageFiles embed.FS
 
-var whyPage = template.Must(template.New("why.html").Funcs(template.FuncMap{"code": markCode}).ParseFS(pageFiles, "page/why.html"))
+var whyPage = template.Must(template.New("why.html").
+	Funcs(template.FuncMap{"code": markCode}).
+	ParseFS(pageFiles, "page/why.html"))
 
 var quoted = regexp.MustCompile("`([^`]*)`")
 
@@ -49,8 +51,8 @@ type codeLine struct {
 	Diagram  string // the path of the diagram, relative to the page
 }
 
-// page writes a page with the program, and with the answer for each line that the tests of a part run. The page grows with the answers, so that
-// it is useful when the student ends the command.
+// page writes a page with the program, and with the answer for each line that the tests of a part run. The page
+// grows with the answers, so that it is useful when the student ends the command.
 func (c *explainer) page(ctx context.Context, part string) error {
 	if err := c.lab.hasPart(c.engine.Parts, part); err != nil {
 		return err
@@ -85,7 +87,8 @@ func (c *explainer) page(ctx context.Context, part string) error {
 	}
 	c.printf("%d of %d lines have an answer.\n", p.Explained, p.Count)
 	if p.Late > 0 {
-		c.printf("There was no time for %d of the others. Repeat the command: it keeps the answers, and continues the search.\n", p.Late)
+		c.printf("There was no time for %d of the others. "+
+			"Repeat the command: it keeps the answers, and continues the search.\n", p.Late)
 	}
 	c.printf("page: %s\n", c.rel(p.path))
 	return ctx.Err()
@@ -104,7 +107,14 @@ type programPage struct {
 
 // writePage writes the page for a part with what is known about these lines, also from other commands.
 func (c *explainer) writePage(part string, lines []leaveout.Statement) (*programPage, error) {
-	p := &programPage{Lab: c.lab.name, Part: part, Self: c.lab.self, Flags: c.flags, Count: len(lines), path: filepath.Join(c.out, part+".html")}
+	p := &programPage{
+		Lab:   c.lab.name,
+		Part:  part,
+		Self:  c.lab.self,
+		Flags: c.flags,
+		Count: len(lines),
+		path:  filepath.Join(c.out, part+".html"),
+	}
 	answers := make(map[string]map[int]why.Answer) // by file and line
 	for _, st := range lines {
 		a := why.Answer{Statement: st, Kind: why.Nothing, Tried: why.Tried{Unfinished: 1}}
@@ -125,9 +135,14 @@ func (c *explainer) writePage(part string, lines []leaveout.Statement) (*program
 	for _, name := range slices.Sorted(maps.Keys(answers)) {
 		f := codeFile{Name: name}
 		for i, text := range strings.Split(strings.TrimRight(string(c.code.Files[name]), "\n"), "\n") {
-			line := codeLine{Number: i + 1, Text: strings.ReplaceAll(text, "\t", "    "), Comment: strings.HasPrefix(strings.TrimSpace(text), "//")}
+			line := codeLine{
+				Number:  i + 1,
+				Text:    strings.ReplaceAll(text, "\t", "    "),
+				Comment: strings.HasPrefix(strings.TrimSpace(text), "//"),
+			}
 			if a, ok := answers[name][i+1]; ok {
-				line.Answer, line.Commands = &a, c.commands(&a)
+				line.Answer = &a
+				line.Commands = c.commands(&a)
 				if diagram := filepath.Join(c.folder(&a), diagramFile); exists(diagram) {
 					line.Diagram = filepath.Base(c.folder(&a)) + "/" + diagramFile
 				}

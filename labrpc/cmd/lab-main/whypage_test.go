@@ -42,10 +42,16 @@ var (
 func votes(t *testing.T, run voting) *explainer {
 	p, err := why.NewProgram(source.New(map[string][]byte{"vote.go": []byte(votingProgram)}))
 	require.NoError(t, err)
-	c := &explainer{switched: &switched{session: session{out: io.Discard}, lab: lab{name: "lab9-votes", self: "lab"}, code: p, out: t.TempDir()}}
+	c := &explainer{switched: &switched{
+		session: session{out: io.Discard},
+		lab:     lab{name: "lab9-votes", self: "lab"},
+		code:    p,
+		out:     t.TempDir(),
+	}}
 	c.results, err = why.OpenResults(c.out, "votes")
 	require.NoError(t, err)
-	c.engine = why.Engine{Program: p, Parts: []why.Part{{Name: "9A", Tests: []string{"TestVote9A"}}}, Runner: run, Results: c.results}
+	parts := []why.Part{{Name: "9A", Tests: []string{"TestVote9A"}}}
+	c.engine = why.Engine{Program: p, Parts: parts, Runner: run, Results: c.results}
 	return c
 }
 
@@ -77,8 +83,21 @@ func TestPageOfAnswers(t *testing.T) {
 	c := votes(t, nil)
 	st, ok := c.code.At("vote.go", 5, 0)
 	require.True(t, ok)
-	a := why.Answer{Statement: st, Without: []int{st.Number}, Kind: why.Safety, Test: "TestVote9A", Seed: 7, Diagram: []byte("<!DOCTYPE html><p>the run"),
-		Failure: &simtest.Failure{Cause: simtest.Violation, Rule: "OneVote", Text: "node 0 voted for <b> and for c", At: time.Second, Why: "A node votes once."}}
+	a := why.Answer{
+		Statement: st,
+		Without:   []int{st.Number},
+		Kind:      why.Safety,
+		Test:      "TestVote9A",
+		Seed:      7,
+		Diagram:   []byte("<!DOCTYPE html><p>the run"),
+		Failure: &simtest.Failure{
+			Cause: simtest.Violation,
+			Rule:  "OneVote",
+			Text:  "node 0 voted for <b> and for c",
+			At:    time.Second,
+			Why:   "A node votes once.",
+		},
+	}
 	require.NoError(t, c.save(&a))
 	c.results.AddAnswer(a)
 	p, err := c.writePage("9A", []leaveout.Statement{st})
@@ -88,7 +107,8 @@ func TestPageOfAnswers(t *testing.T) {
 		page := browsertest.Open(t).Open(t, browsertest.FileURL(filepath.Join(c.out, "9A.html"), ""), width, 900)
 		require.Equal(t, 1, page.Count("details"))
 		require.Equal(t, "OneVote", page.Text(".safety .rule"))
-		require.Equal(t, "none", page.Eval(`getComputedStyle(document.querySelector(".printed")).display`), "it is for paper")
+		display := page.Eval(`getComputedStyle(document.querySelector(".printed")).display`)
+		require.Equal(t, "none", display, "it is for paper")
 		page.Click("summary")
 		page.Settle()
 		require.Contains(t, page.Text(".run"), "Without this line, OneVote is violated in TestVote9A:")
@@ -123,14 +143,18 @@ func TestInterruptedPage(t *testing.T) {
 	c.results.AddAnswer(why.Answer{Statement: lines[2], Kind: why.Stated, Text: "found by another command"})
 	require.ErrorIs(t, c.page(ctx, "9A"), context.Canceled)
 	browser := browsertest.Open(t).Open(t, browsertest.FileURL(filepath.Join(c.out, "9A.html"), ""), 1200, 900)
-	require.Equal(t, []any{"OneVote", "no time", "found by another command"}, browser.Eval(`[...document.querySelectorAll(".rule")].map(e => e.textContent)`))
+	rules := browser.Eval(`[...document.querySelectorAll(".rule")].map(e => e.textContent)`)
+	require.Equal(t, []any{"OneVote", "no time", "found by another command"}, rules)
 	require.Contains(t, browser.Text(".late"), "There was no time for 1 line")
 }
 
 func TestParsePlace(t *testing.T) {
 	for text, want := range map[string]codePlace{
-		"vote.go:5": {"vote.go", 5, 0, ""}, "lab9-votes/vote.go:5:7": {"vote.go", 5, 7, ""}, "vote.go:5:": {"vote.go", 5, 0, ""},
-		"vote.go:5:5-19": {"vote.go", 5, 5, "vote.go:5:5-19"}, "vote.go:5:5=true": {"vote.go", 5, 5, "vote.go:5:5=true"},
+		"vote.go:5":              {file: "vote.go", line: 5},
+		"vote.go:5:":             {file: "vote.go", line: 5},
+		"lab9-votes/vote.go:5:7": {file: "vote.go", line: 5, column: 7},
+		"vote.go:5:5-19":         {file: "vote.go", line: 5, column: 5, side: "vote.go:5:5-19"},
+		"vote.go:5:5=true":       {file: "vote.go", line: 5, column: 5, side: "vote.go:5:5=true"},
 	} {
 		p, err := parsePlace(text)
 		require.NoError(t, err)

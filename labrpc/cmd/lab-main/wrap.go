@@ -54,7 +54,8 @@ func (w *wrapper) wrap(b *strings.Builder, line string) {
 		switch {
 		case p == "\n":
 			b.WriteString(p)
-			w.column, w.indent, spaces = 0, "", ""
+			w.column, w.indent = 0, ""
+			spaces = ""
 		case p[0] == ' ':
 			spaces = p
 		case p[0] == '\x1b':
@@ -66,7 +67,8 @@ func (w *wrapper) wrap(b *strings.Builder, line string) {
 				w.indent = spaces
 			} else if spaces != "" && w.column+len(spaces)+size > w.width {
 				b.WriteString("\n")
-				w.column, spaces = 0, w.indent
+				w.column = 0
+				spaces = w.indent
 			}
 			b.WriteString(spaces + p)
 			w.column += len(spaces) + size

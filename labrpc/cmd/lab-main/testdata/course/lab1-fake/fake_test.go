@@ -41,7 +41,9 @@ func TestRaces1B(t *testing.T) {
 }
 
 func TestStalls1C(t *testing.T) {
-	record(t, "end", &failure{Cause: "stalled", Rule: "StoppedClock", Text: "virtual time stopped at 0.310s", At: 310_000_000})
+	record(t, "end", &failure{
+		Cause: "stalled", Rule: "StoppedClock", Text: "virtual time stopped at 0.310s", At: 310_000_000,
+	})
 }
 
 func TestHangs1C(t *testing.T) {
@@ -96,7 +98,10 @@ func TestSubtests1F(t *testing.T) {
 
 // The first two tests stop in the same loop.
 func loops(t *testing.T, line string) {
-	record(t, "end", &failure{Cause: "stalled", Rule: "BusyLoop", Text: "a goroutine of node 1 runs at fake.go:" + line + " and never waits", Detail: []string{"called from fake.go:44, in (*Table).run"}})
+	record(t, "end", &failure{
+		Cause: "stalled", Rule: "BusyLoop", Text: "a goroutine of node 1 runs at fake.go:" + line + " and never waits",
+		Detail: []string{"called from fake.go:44, in (*Table).run"},
+	})
 }
 
 func TestLoops1H(t *testing.T)      { loops(t, "50, in (*Table).step") }

@@ -32,7 +32,8 @@ type note struct{ Rule, Text string }
 
 // record writes run.json and a trace of two events; word is the text of the second one.
 func record(t *testing.T, word string, f *failure, notes ...note) {
-	events := `{"schema":1,"lab":"lab1-fake","test":"` + t.Name() + `","seed":` + fmt.Sprint(*seed) + `,"processors":1,"nodes":["alpha","beta"]}
+	events := `{"schema":1,"lab":"lab1-fake","test":"` + t.Name() + `","seed":` + fmt.Sprint(*seed) +
+		`,"processors":1,"nodes":["alpha","beta"]}
 {"id":1,"at":1000000,"kind":"log","node":0,"life":1,"text":"begin"}
 {"id":2,"at":2000000,"kind":"log","node":1,"life":1,"text":"` + word + `"}
 `

@@ -1,2 +1,0 @@
-// Package quiet has no tests.
-package quiet

@@ -1,3 +1,0 @@
-package apart
-
-func (c *Clock) print() {}
