@@ -21,7 +21,7 @@ type about struct {
 	Grows   bool     // nodes can be added, and can leave with the command "leave" of the program
 	Chaos   bool     // the program has the command "chaos", for -chaos
 	Delays  bool     // the page shows the messages, and the timeouts of the program allow for cluster.Options.Delay
-	Goal    string   // what the nodes must soon have: the title of the node that leads, or something else such as "ring"
+	Goal    string   // what the nodes must soon have: the leader's title, or something else such as "ring"
 	Reached string   // what is printed when all nodes are ready; "" if Goal is a node that leads
 	Test    string   // the arguments of "lab test" for the code that must reach the goal; the selected part follows
 	KV      []example

@@ -14,7 +14,8 @@ import (
 func TestLabsThatCanRun(t *testing.T) {
 	labs, err := readLabs(root)
 	require.NoError(t, err)
-	require.Equal(t, []string{"lab2-election", "lab3-chord", "lab4-raft", "lab5-kvraft"}, slices.Sorted(maps.Keys(labs)))
+	names := slices.Sorted(maps.Keys(labs))
+	require.Equal(t, []string{"lab2-election", "lab3-chord", "lab4-raft", "lab5-kvraft"}, names)
 	for name, a := range labs {
 		require.NotEmpty(t, a.Goal, name)
 		require.NotEmpty(t, a.Test, name)

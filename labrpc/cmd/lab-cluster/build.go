@@ -42,13 +42,15 @@ func (s source) build(ctx context.Context, dir string) (string, error) {
 	if err := copyLast(dir, part); err != nil {
 		return "", err
 	}
-	cmd := computer.Go(ctx, s.root, "build", "-ldflags=-s -w", "-overlay", s.overlay, "-o", part, "./"+s.lab+"/"+programDir)
+	pkg := "./" + s.lab + "/" + programDir
+	cmd := computer.Go(ctx, s.root, "build", "-ldflags=-s -w", "-overlay", s.overlay, "-o", part, pkg)
 	out, err := cmd.CombinedOutput()
 	if ctx.Err() != nil {
 		return "", ctx.Err()
 	}
 	if err != nil {
-		return "", fmt.Errorf("%s does not compile:\n%s", s.lab, cmp.Or(course.OwnModule(s.root, string(out)), withoutHeadings(string(out))))
+		reason := cmp.Or(course.OwnModule(s.root, string(out)), withoutHeadings(string(out)))
+		return "", fmt.Errorf("%s does not compile:\n%s", s.lab, reason)
 	}
 	return program, files.Rename(part, program)
 }
@@ -80,6 +82,7 @@ func programs(dir string) (paths []string, err error) {
 
 // withoutHeadings removes the lines of the Go command that name packages.
 func withoutHeadings(out string) string {
-	lines := slices.DeleteFunc(strings.Split(strings.TrimSpace(out), "\n"), func(line string) bool { return strings.HasPrefix(line, "# ") })
+	lines := strings.Split(strings.TrimSpace(out), "\n")
+	lines = slices.DeleteFunc(lines, func(line string) bool { return strings.HasPrefix(line, "# ") })
 	return strings.Join(lines, "\n")
 }

@@ -45,7 +45,8 @@ func kv(ctx context.Context, o settings, args []string) error {
 		return err
 	})
 	if errors.Is(err, control.ErrNone) && len(names) > 0 {
-		return fmt.Errorf("no service is running; start one with: %s cluster %s", o.self, strings.Join(selected, " or "))
+		return fmt.Errorf("no service is running; start one with: %s cluster %s",
+			o.self, strings.Join(selected, " or "))
 	}
 	if err != nil {
 		return err
@@ -55,8 +56,8 @@ func kv(ctx context.Context, o settings, args []string) error {
 	return failed(cmd.Run())
 }
 
-// find returns the control interface of the cluster that is running, see [control.Find]. If the cluster is starting, find
-// prints this and waits.
+// find returns the control interface of the cluster that is running, see [control.Find]. If the cluster is
+// starting, find prints this and waits.
 func find(dir string, labs ...string) (*control.Client, error) {
 	for printed := false; ; time.Sleep(100 * time.Millisecond) {
 		c, err := control.Find(dir, labs...)

@@ -21,16 +21,20 @@ func TestChaos(t *testing.T) { // not parallel, because all calls must return in
 	defer closed.Close()
 	for _, flags := range [][]string{nil, {"-groups", "2", "-nodes", "1"}} {
 		var printed output
-		err := run(t.Context(), append(flags, "-root", root, "-overlay", overlay(), "-out", t.TempDir(), "-chaos", "4s", "-seed", "1", "lab5-kvraft"), in, &printed)
+		args := append(flags, "-root", root, "-overlay", overlay(), "-out", t.TempDir())
+		args = append(args, "-chaos", "4s", "-seed", "1", "lab5-kvraft")
+		err := run(t.Context(), args, in, &printed)
 		require.NoError(t, err, printed.String())
 		require.Contains(t, printed.String(), "The history is linearizable")
 		require.Equal(t, flags != nil, strings.Contains(printed.String(), "moves to group"))
 	}
-	require.ErrorContains(t, run(t.Context(), []string{"-root", root, "-chaos", "4s", "lab4-raft"}, in, new(output)), "lab4-raft has none")
+	err := run(t.Context(), []string{"-root", root, "-chaos", "4s", "lab4-raft"}, in, new(output))
+	require.ErrorContains(t, err, "lab4-raft has none")
 }
 
 func TestClientWithoutCluster(t *testing.T) {
-	require.ErrorContains(t, run(t.Context(), []string{"-root", root, "-out", t.TempDir(), "kv", "get", "x"}, nil, nil), "lab cluster lab3-chord or lab5-kvraft")
+	err := run(t.Context(), []string{"-root", root, "-out", t.TempDir(), "kv", "get", "x"}, nil, nil)
+	require.ErrorContains(t, err, "lab cluster lab3-chord or lab5-kvraft")
 }
 
 // Commands wait for a cluster that is starting. A second cluster of the same lab does not start.

@@ -110,7 +110,8 @@ func startLab(t *testing.T, lab, out string, flags ...string) *running {
 	var printed output
 	ended := make(chan error, 1)
 	go func() {
-		ended <- run(t.Context(), append(append([]string{"-root", root, "-out", out, "-overlay", overlay()}, flags...), lab), in, &printed)
+		args := append([]string{"-root", root, "-out", out, "-overlay", overlay()}, flags...)
+		ended <- run(t.Context(), append(args, lab), in, &printed)
 	}()
 	r := &running{t: t, dir: dir, out: &printed}
 	r.end = sync.OnceFunc(func() {
@@ -194,7 +195,7 @@ func (r *running) do(op, key, value string) result {
 	r.t.Helper()
 	c, err := cluster.Join(r.dir)
 	require.NoError(r.t, err)
-	args := &doArgs{command{c.Env.Rand().Int64(), 1, op, key, value}}
+	args := &doArgs{command{Client: c.Env.Rand().Int64(), Serial: 1, Op: op, Key: key, Value: value}}
 	for began := time.Now(); time.Since(began) < time.Minute; time.Sleep(10 * time.Millisecond) {
 		for _, server := range c.Servers {
 			reply := new(doReply)
@@ -207,8 +208,8 @@ func (r *running) do(op, key, value string) result {
 	return result{}
 }
 
-// The value remains when the leader is killed, when all nodes are, and when the cluster ends and starts again. Then -fresh
-// deletes it. Meanwhile the tests of faults and of the page use the same cluster.
+// The value remains when the leader is killed, when all nodes are, and when the cluster ends and starts again.
+// Then -fresh deletes it. Meanwhile the tests of faults and of the page use the same cluster.
 func TestService(t *testing.T) {
 	t.Parallel()
 	out := t.TempDir()
@@ -272,7 +273,8 @@ func TestOtherNumberOfNodes(t *testing.T) {
 func TestPlaces(t *testing.T) {
 	dir := t.TempDir()
 	list := filepath.Join(dir, "addresses")
-	require.NoError(t, os.WriteFile(list, []byte("# three computers\n192.0.2.1:4000\n\n192.0.2.2:4000 # the second\n127.0.0.1:4000\n"), 0o600))
+	const addresses = "# three computers\n192.0.2.1:4000\n\n192.0.2.2:4000 # the second\n127.0.0.1:4000\n"
+	require.NoError(t, os.WriteFile(list, []byte(addresses), 0o600))
 	require.NoError(t, saved{Nodes: 5}.write(dir))
 	for _, c := range []struct {
 		flags settings
@@ -294,7 +296,11 @@ func TestPlaces(t *testing.T) {
 		{flags: settings{addresses: filepath.Join(dir, savedName)}, err: "is not an address such as"},
 	} {
 		var printed string
-		s := &starter{source: source{lab: "lab4-raft", about: aboutOf(t, "lab4-raft")}, dir: t.TempDir(), say: func(format string, args ...any) { printed += fmt.Sprintf(format, args...) }}
+		s := &starter{
+			source: source{lab: "lab4-raft", about: aboutOf(t, "lab4-raft")},
+			dir:    t.TempDir(),
+			say:    func(format string, args ...any) { printed += fmt.Sprintf(format, args...) },
+		}
 		if c.saved {
 			s.dir = dir
 		}

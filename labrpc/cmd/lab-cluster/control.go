@@ -29,7 +29,9 @@ type controller interface {
 // controls returns the control interface for requests with this key.
 func controls(c controller, key string) *localpage.Server {
 	s := localpage.New(key)
-	s.Handle("GET /status", func(w http.ResponseWriter, _ *http.Request) error { return localpage.Reply(w, c.Status()) })
+	s.Handle("GET /status", func(w http.ResponseWriter, _ *http.Request) error {
+		return localpage.Reply(w, c.Status())
+	})
 	s.Handle("POST /join", func(w http.ResponseWriter, _ *http.Request) error {
 		m, err := c.Join()
 		if err != nil {

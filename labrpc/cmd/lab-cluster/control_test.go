@@ -25,7 +25,10 @@ type fake struct {
 }
 
 func (f *fake) Status() control.Status {
-	return control.Status{Lab: "lab", Starting: f.starts, Nodes: []control.Node{{Up: true, State: control.State{Leader: true, Term: 2}}, {Up: true, State: control.State{Leader: true, Term: 3}}}}
+	return control.Status{Lab: "lab", Starting: f.starts, Nodes: []control.Node{
+		{Up: true, State: control.State{Leader: true, Term: 2}},
+		{Up: true, State: control.State{Leader: true, Term: 3}},
+	}}
 }
 
 func (f *fake) Kill(node int) error {

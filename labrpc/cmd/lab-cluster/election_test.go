@@ -53,7 +53,10 @@ func TestElections(t *testing.T) {
 // The terminal names the coordinator that remains, also if its reports have not changed since another one was named.
 func TestCoordinatorIsNamedAgain(t *testing.T) {
 	var printed []string
-	s := &starter{source: source{about: about{Goal: "coordinator"}}, say: func(format string, args ...any) { printed = append(printed, fmt.Sprintf(format, args...)) }}
+	s := &starter{
+		source: source{about: about{Goal: "coordinator"}},
+		say:    func(format string, args ...any) { printed = append(printed, fmt.Sprintf(format, args...)) },
+	}
 	for i := range 3 {
 		s.nodes = append(s.nodes, &node{number: i, serves: true, process: new(process)})
 	}

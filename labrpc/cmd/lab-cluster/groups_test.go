@@ -54,10 +54,21 @@ func TestPlacesOfGroups(t *testing.T) {
 		{flags: settings{groups: 4, nodes: 1}, nodes: 5},
 		{saved: saved{Nodes: 3, Groups: 2}, nodes: 9},
 		{saved: saved{Nodes: 3, Groups: 2}, flags: settings{groups: 2, nodes: 3}, nodes: 9},
-		{saved: saved{Nodes: 3, Groups: 2}, flags: settings{groups: 3}, err: "are of a cluster with 2 groups; use -groups 2"},
-		{saved: saved{Nodes: 3}, flags: settings{groups: 3}, err: "are of a cluster without groups; delete them with -fresh"},
+		{
+			saved: saved{Nodes: 3, Groups: 2},
+			flags: settings{groups: 3},
+			err:   "are of a cluster with 2 groups; use -groups 2",
+		},
+		{
+			saved: saved{Nodes: 3},
+			flags: settings{groups: 3},
+			err:   "are of a cluster without groups; delete them with -fresh",
+		},
 		{flags: settings{groups: -1}, err: "-groups must be at least 1"},
-		{flags: settings{groups: 30}, err: "there would be 93 nodes for the placement service and 30 groups; a cluster has at most 64"},
+		{
+			flags: settings{groups: 30},
+			err:   "there would be 93 nodes for the placement service and 30 groups; a cluster has at most 64",
+		},
 		{lab: "lab4-raft", flags: settings{groups: 2}, err: "-groups does not work with lab4-raft"},
 	} {
 		if c.lab == "" {
@@ -91,7 +102,8 @@ func TestGroups(t *testing.T) {
 		return printed.String()
 	}
 	for _, text := range []string{"group 2: shards 1, 3, 5, 7", "Group 2, server 0 is the leader of term"} {
-		require.Eventually(t, func() bool { return strings.Contains(r.out.String(), text) }, time.Minute, 10*time.Millisecond, text)
+		printed := func() bool { return strings.Contains(r.out.String(), text) }
+		require.Eventually(t, printed, time.Minute, 10*time.Millisecond, text)
 	}
 	t.Run("page", func(t *testing.T) { testPageOfGroups(t, r.in(t)) })
 	shards := []string{"shard0", "shard1"} // a key with this name is in this shard
@@ -107,7 +119,8 @@ func TestGroups(t *testing.T) {
 	require.Equal(t, "a\n", r.kv("", "get", "shard1"))
 	require.Regexp(t, `(?m)^placement, server 0 +leader(.|\n)*^group 2, server 0 +down`, command("status"))
 	require.Equal(t, "Group 2, server 0 is running again.\n", command("start", "2.0"))
-	require.Equal(t, "Only nodes on the same side reach each other: group 1 | placement; group 2\n", command("partition", "1"))
+	require.Equal(t, "Only nodes on the same side reach each other: group 1 | placement; group 2\n",
+		command("partition", "1"))
 	r.end()
 
 	r = startCluster(t, out)

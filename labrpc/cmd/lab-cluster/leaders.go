@@ -53,7 +53,8 @@ func (s *starter) checkWorks() {
 		if s.works[i] || s.ended || elsewhere {
 			continue
 		}
-		s.say("There is still no %s%s. Test your code: %s test %s", s.about.Goal, service.Of(), s.self, strings.TrimSpace(s.about.Test+" "+s.options.Part))
+		testArgs := strings.TrimSpace(s.about.Test + " " + s.options.Part)
+		s.say("There is still no %s%s. Test your code: %s test %s", s.about.Goal, service.Of(), s.self, testArgs)
 		return
 	}
 }

@@ -69,26 +69,33 @@ type settings struct {
 	seed      uint64        // of the faults
 }
 
+// define defines the flags. "lab cluster" sets the first three, and passes the others on; its help describes them.
+func (o *settings) define(fs *flag.FlagSet) {
+	fs.StringVar(&o.self, "self", "lab", "the `COMMAND` that starts the program lab")
+	fs.StringVar(&o.source.root, "root", ".", "the `FOLDER` of the course")
+	fs.StringVar(&o.out, "out", "out/cluster", "the `FOLDER` for the data of clusters")
+
+	const passedOn = "see: lab help cluster"
+	fs.StringVar(&o.source.overlay, "overlay", "", passedOn)
+	fs.IntVar(&o.nodes, "nodes", 0, passedOn)
+	fs.IntVar(&o.groups, "groups", 0, passedOn)
+	fs.BoolVar(&o.fresh, "fresh", false, passedOn)
+	fs.StringVar(&o.addresses, "addresses", "", passedOn)
+	fs.StringVar(&o.here, "here", "", passedOn)
+	fs.StringVar(&o.options.Part, "part", "", passedOn)
+	fs.BoolVar(&o.options.FastReads, "fast-reads", false, passedOn)
+	fs.Float64Var(&o.options.MaxDrift, "max-drift", 0, passedOn)
+	fs.DurationVar(&o.options.Delay, "delay", 0, passedOn)
+	fs.DurationVar(&o.chaos, "chaos", 0, passedOn)
+	fs.Uint64Var(&o.seed, "seed", mathrand.Uint64N(1_000_000), passedOn)
+}
+
 // run executes the command line. It ends when in is closed, so this program does not outlive the one that
 // has started it.
 func run(ctx context.Context, args []string, in io.Reader, out io.Writer) error {
 	o := settings{options: cluster.Options{MaxState: 64 << 10}}
 	fs := flag.NewFlagSet("lab-cluster", flag.ContinueOnError)
-	fs.StringVar(&o.self, "self", "lab", "the `command` that starts the program lab")
-	fs.StringVar(&o.source.root, "root", ".", "the `folder` of the course")
-	fs.StringVar(&o.out, "out", "out/cluster", "the `folder` for the data of clusters")
-	fs.StringVar(&o.source.overlay, "overlay", "", "replace source files as described in this `file`")
-	fs.IntVar(&o.nodes, "nodes", 0, "the number of nodes (default: as the last time, or 3)")
-	fs.IntVar(&o.groups, "groups", 0, "run this number of groups and a placement service, each with -nodes servers (default: as the last time)")
-	fs.BoolVar(&o.fresh, "fresh", false, "delete the data of the last time")
-	fs.StringVar(&o.addresses, "addresses", "", "a `file` with the address of each node")
-	fs.StringVar(&o.here, "here", "", "the `nodes` of -addresses that run on this computer, such as 0,1")
-	fs.StringVar(&o.options.Part, "part", "", "the `part` of the lab that runs")
-	fs.BoolVar(&o.options.FastReads, "fast-reads", false, "reads add no entries to the log")
-	fs.Float64Var(&o.options.MaxDrift, "max-drift", 0, "use leases; the clocks are wrong by at most this factor")
-	fs.DurationVar(&o.options.Delay, "delay", 0, "show the messages on their way: each takes this `time`, and all timeouts are longer")
-	fs.DurationVar(&o.chaos, "chaos", 0, "let nodes fail for this time while clients run, and check the results")
-	fs.Uint64Var(&o.seed, "seed", mathrand.Uint64N(1_000_000), "of the faults of -chaos")
+	o.define(fs)
 	if err := fs.Parse(args); err != nil {
 		return err
 	}
@@ -116,9 +123,11 @@ func run(ctx context.Context, args []string, in io.Reader, out io.Writer) error 
 		switch {
 		case order != nil:
 		case strings.HasPrefix(args[0], "lab"):
-			return fmt.Errorf("%s does not run as a cluster; the labs that do are: %s", args[0], strings.Join(names, ", "))
+			return fmt.Errorf("%s does not run as a cluster; the labs that do are: %s",
+				args[0], strings.Join(names, ", "))
 		default:
-			return fmt.Errorf("there is no command %s; the commands are: %s", args[0], strings.Join(slices.Sorted(maps.Keys(orders)), ", "))
+			known := slices.Sorted(maps.Keys(orders))
+			return fmt.Errorf("there is no command %s; the commands are: %s", args[0], strings.Join(known, ", "))
 		}
 		return interruptible(ctx, func() error {
 			c, err := find(o.out, selected...)
@@ -131,7 +140,8 @@ func run(ctx context.Context, args []string, in io.Reader, out io.Writer) error 
 			return order(c, out, args[1:])
 		})
 	}
-	o.source.lab, o.source.about = selected[0], labs[selected[0]]
+	o.source.lab = selected[0]
+	o.source.about = labs[selected[0]]
 	if o.options.Part, err = o.source.about.choose(o.options.Part); err != nil {
 		return err
 	}
@@ -147,8 +157,8 @@ func run(ctx context.Context, args []string, in io.Reader, out io.Writer) error 
 	return o.start(ctx, out)
 }
 
-// A message with a shorter delay than minDelay could not be followed on the page. With a longer one than maxDelay, connections
-// would seem to be broken.
+// A message with a shorter delay than minDelay could not be followed on the page. With a longer one than
+// maxDelay, connections would seem to be broken.
 const minDelay, maxDelay = time.Second, 10 * time.Second
 
 // checkDelay returns an error if the messages cannot have the selected delay.
@@ -195,11 +205,12 @@ func (o settings) start(ctx context.Context, out io.Writer) error {
 		return fmt.Errorf("delete the data of the last cluster: %w", err)
 	}
 	var printing sync.Mutex
-	s := &starter{source: o.source, self: o.self, dir: dir, key: rand.Text(), options: o.options, ctx: ctx, say: func(format string, args ...any) {
+	s := &starter{source: o.source, self: o.self, dir: dir, key: rand.Text(), options: o.options, ctx: ctx}
+	s.say = func(format string, args ...any) {
 		printing.Lock()
 		defer printing.Unlock()
 		fmt.Fprintf(out, format+"\n", args...)
-	}}
+	}
 	if err := s.place(o); err != nil {
 		return err
 	}
@@ -215,7 +226,8 @@ func (o settings) start(ctx context.Context, out io.Writer) error {
 	server := http.Server{Handler: handler, ReadHeaderTimeout: 10 * time.Second}
 	go server.Serve(l)
 	defer server.Close()
-	if err := control.Publish(dir, l.Addr().String(), key); err != nil { // now, so that other commands wait for the start
+	// Publish before the build, so that other commands wait for the start.
+	if err := control.Publish(dir, l.Addr().String(), key); err != nil {
 		return err
 	}
 	defer control.Withdraw(dir)

@@ -69,11 +69,14 @@ func readGroup(word string, services []control.Service) ([]int, error) {
 	}
 	switch {
 	case err != nil || group < 0 || server < 0:
-		return nil, fmt.Errorf("%q is no server; 2.1 is server 1 of group 2, 0.1 is server 1 of the placement service, and 2 stands for all servers of group 2", word)
+		return nil, fmt.Errorf("%q is no server; 2.1 is server 1 of group 2, "+
+			"0.1 is server 1 of the placement service, and 2 stands for all servers of group 2", word)
 	case group >= len(services):
-		return nil, fmt.Errorf("there is no group %d; the groups are 1 to %d, and 0 is the placement service", group, len(services)-1)
+		return nil, fmt.Errorf("there is no group %d; the groups are 1 to %d, and 0 is the placement service",
+			group, len(services)-1)
 	case server >= len(services[group].Nodes):
-		return nil, fmt.Errorf("%s has no server %d; its servers are 0 to %d", services[group].Name, server, len(services[group].Nodes)-1)
+		return nil, fmt.Errorf("%s has no server %d; its servers are 0 to %d",
+			services[group].Name, server, len(services[group].Nodes)-1)
 	case one:
 		return services[group].Nodes[server : server+1], nil
 	}

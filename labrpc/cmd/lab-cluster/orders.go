@@ -13,8 +13,11 @@ import (
 	"distlabs/labrpc/cluster/control"
 )
 
-// orders are the commands that change a running cluster, by name.
-var orders = map[string]func(c *control.Client, out io.Writer, args []string) error{
+// An action is a command that changes a running cluster, or prints its state.
+type action func(c *control.Client, out io.Writer, args []string) error
+
+// orders are the actions of "lab cluster", by name.
+var orders = map[string]action{
 	"status":    status,
 	"kill":      withLosses(forNodes((*control.Client).Kill, "has been killed.")),
 	"start":     forNodes((*control.Client).Start, "is running again."),
@@ -37,7 +40,7 @@ var orders = map[string]func(c *control.Client, out io.Writer, args []string) er
 }
 
 // forNodes returns a command that executes an order for each of the given nodes.
-func forNodes(order func(*control.Client, int) error, done string) func(*control.Client, io.Writer, []string) error {
+func forNodes(order func(*control.Client, int) error, done string) action {
 	return func(c *control.Client, out io.Writer, args []string) error {
 		s, err := c.Status()
 		if err != nil {
@@ -67,7 +70,7 @@ func forNodes(order func(*control.Client, int) error, done string) func(*control
 }
 
 // withLosses returns a command that also prints which files it has lost.
-func withLosses(order func(*control.Client, io.Writer, []string) error) func(*control.Client, io.Writer, []string) error {
+func withLosses(order action) action {
 	return func(c *control.Client, out io.Writer, args []string) error {
 		before, err := c.Status()
 		if err != nil {

@@ -37,7 +37,14 @@ func (s *starter) handler(key string) *localpage.Server {
 	h.Handle("GET /view", func(w http.ResponseWriter, _ *http.Request) error {
 		s.measure()
 		status := s.Status()
-		return localpage.Reply(w, view{Status: status, Leader: status.Leader(), Service: s.about.Chaos, Pauses: canPause, Grows: s.about.Grows, Delay: s.options.Delay.Milliseconds()})
+		return localpage.Reply(w, view{
+			Status:  status,
+			Leader:  status.Leader(),
+			Service: s.about.Chaos,
+			Pauses:  canPause,
+			Grows:   s.about.Grows,
+			Delay:   s.options.Delay.Milliseconds(),
+		})
 	})
 	return h
 }

@@ -30,7 +30,8 @@ func (r *running) page() (address string) {
 // until waits for a condition, but not for ever if the page is wrong.
 func until(t *testing.T, page *browsertest.Tab, condition string) {
 	t.Helper()
-	require.Eventually(t, func() bool { return page.Eval("!!(" + condition + ")").(bool) }, time.Minute, 20*time.Millisecond, condition)
+	holds := func() bool { return page.Eval("!!(" + condition + ")").(bool) }
+	require.Eventually(t, holds, time.Minute, 20*time.Millisecond, condition)
 }
 
 // The page shows what happens to the nodes, its buttons change them, and it shows when the cluster has ended.
@@ -52,7 +53,8 @@ func testPage(t *testing.T, r *running) {
 	until(`document.querySelector(".node.leader")`)
 	r.do("Put", "z", "a")
 	until(`document.querySelector(".node.leader dl").textContent.includes("entries")`)
-	until(`document.querySelectorAll("#drawing .logs tr:has(.done)").length === 3`) // each node knows that the entry is committed
+	// Each node has learned that the entry is committed.
+	until(`document.querySelectorAll("#drawing .logs tr:has(.done)").length === 3`)
 	page.Keep("light.png")
 
 	click(leader, "Kill")
@@ -67,7 +69,9 @@ func testPage(t *testing.T, r *running) {
 
 	page.Eval(`document.querySelector("#group input").click()`)
 	for _, part := range []string{"#drawing svg", "#partition"} { // the audience of a lecture sees both
-		require.Equal(t, true, page.Eval(fmt.Sprintf(`(({ top, bottom }) => 0 <= top && bottom <= innerHeight)(document.querySelector(%q).getBoundingClientRect())`, part)), part)
+		const visible = `(({ top, bottom }) => 0 <= top && bottom <= innerHeight)`
+		script := fmt.Sprintf(`%s(document.querySelector(%q).getBoundingClientRect())`, visible, part)
+		require.Equal(t, true, page.Eval(script), part)
 	}
 	page.Click("#separate")
 	until(`document.getElementById("status").textContent.includes("0 | 1, 2")`)
@@ -103,19 +107,23 @@ func testPageOfRing(t *testing.T, r *running) {
 	until(fmt.Sprintf(`document.querySelectorAll("#drawing .link.next").length === %d`, size))
 	until(`document.getElementById("latest").textContent.includes("put song")`)
 	holder := r.holders(1)["song"]
-	page.Eval(fmt.Sprintf(`document.querySelector('#drawing [aria-label^="Node %d:"]').dispatchEvent(new MouseEvent("click"))`, holder))
-	until(fmt.Sprintf(`document.querySelector("#nodes h3").textContent === "Node %d" && document.querySelector("#nodes").textContent.includes("song")`, holder))
+	selectNode(page, holder)
+	until(fmt.Sprintf(`document.querySelector("#nodes h3").textContent === "Node %d" &&
+		document.querySelector("#nodes").textContent.includes("song")`, holder))
 	page.Keep("light.png")
 	page.Click("#add")
 	status(fmt.Sprintf("The ring has %d nodes", size+1))
 	holder = r.holders(1)["song"] // the new node may have it now
-	page.Eval(fmt.Sprintf(`document.querySelector('#drawing [aria-label^="Node %d:"]').dispatchEvent(new MouseEvent("click"))`, holder))
-	until(fmt.Sprintf(`document.querySelector("#nodes h3").textContent === "Node %d" && document.querySelector("#nodes .actions").textContent.includes("Kill")`, holder))
+	selectNode(page, holder)
+	until(fmt.Sprintf(`document.querySelector("#nodes h3").textContent === "Node %d" &&
+		document.querySelector("#nodes .actions").textContent.includes("Kill")`, holder))
 	page.Click("#nodes .actions button")
 	status("Lost with its node: song.")
 	status(fmt.Sprintf("The ring has %d nodes", size))
-	page.Do("Emulation.setEmulatedMedia", map[string]any{"features": []map[string]string{{"name": "prefers-color-scheme", "value": "dark"}}})
-	page.Do("Emulation.setDeviceMetricsOverride", map[string]any{"width": 360, "height": 1400, "deviceScaleFactor": 1, "mobile": true})
+	page.Do("Emulation.setEmulatedMedia", map[string]any{
+		"features": []map[string]string{{"name": "prefers-color-scheme", "value": "dark"}},
+	})
+	page.Do("Emulation.setDeviceMetricsOverride", phone)
 	page.Settle()
 	require.Equal(t, false, page.Eval(`document.documentElement.scrollWidth > innerWidth`))
 	page.Keep("dark.png")
@@ -123,8 +131,8 @@ func testPageOfRing(t *testing.T, r *running) {
 	require.NoError(t, r.Start(holder))
 }
 
-// The page shows which group has which shard, and a click moves a shard. The move waits for a group that is down. At the end,
-// the groups have the same shards as before.
+// The page shows which group has which shard, and a click moves a shard. The move waits for a group that is
+// down. At the end, the groups have the same shards as before.
 func testPageOfGroups(t *testing.T, r *running) {
 	page := browsertest.Open(t).Open(t, r.page(), 1200, 800)
 	until := func(condition string) {
@@ -143,11 +151,12 @@ func testPageOfGroups(t *testing.T, r *running) {
 	click("Move shard 6 to group 2")
 	until(`document.querySelector("#table tr:nth-child(3)").textContent.includes("6")`)
 	click("Kill: Group 2, server 0")
-	until(`document.getElementById("status").textContent.includes("There is no leader of group 2: 0 of 1 servers are running.")`)
+	until(`document.getElementById("status").textContent
+		.includes("There is no leader of group 2: 0 of 1 servers are running.")`)
 	click("Move shard 6 to group 1")
 	until(`document.querySelectorAll("#table .moves").length === 2`)
 	until(`document.querySelector("#drawing .message").textContent.includes("shard 6")`)
-	page.Do("Emulation.setDeviceMetricsOverride", map[string]any{"width": 360, "height": 1400, "deviceScaleFactor": 1, "mobile": true})
+	page.Do("Emulation.setDeviceMetricsOverride", phone)
 	page.Settle()
 	require.Equal(t, false, page.Eval(`document.documentElement.scrollWidth > innerWidth`))
 	page.Keep("moving.png")
@@ -215,7 +224,8 @@ func testPageOfElections(t *testing.T, r *running, page *browsertest.Tab) {
 	page.Keep("messages.png")
 	until(`document.getElementById("status").textContent.includes("The coordinator is node 2")`)
 	require.NoError(t, r.Partition([]int{0, 1})) // the others are one more group
-	until(`document.getElementById("status").textContent.includes("disagree: for 0, 1 the coordinator is 1; for 2 the coordinator is 2")`)
+	until(`document.getElementById("status").textContent
+		.includes("disagree: for 0, 1 the coordinator is 1; for 2 the coordinator is 2")`)
 	until(`document.querySelectorAll(".node.leader").length === 2`)
 	page.Keep("two.png")
 	require.Empty(t, page.Complaints())
@@ -281,7 +291,8 @@ func TestSlowMessages(t *testing.T) {
 			browser := browsertest.Open(t)
 			r := startLab(t, c.lab, t.TempDir(), append(c.flags, "-delay", "1s")...)
 			page := browser.Open(t, r.page(), 1200, 800)
-			until(t, page, fmt.Sprintf(`[...document.querySelectorAll("#drawing .message text")].some((m) => m.textContent.startsWith(%q))`, c.word))
+			until(t, page, fmt.Sprintf(`[...document.querySelectorAll("#drawing .message text")]
+				.some((m) => m.textContent.startsWith(%q))`, c.word))
 			page.Keep("slow.png")
 			require.Equal(t, "Each message takes 1 s.", page.Text("#legend"))
 			leader := r.leader()
@@ -306,4 +317,13 @@ func TestDelays(t *testing.T) {
 		args := append(append([]string{"-root", root, "-out", t.TempDir()}, c.args...), c.lab)
 		require.ErrorContains(t, run(t.Context(), args, strings.NewReader(""), new(output)), c.err)
 	}
+}
+
+// phone describes the screen of a phone.
+var phone = map[string]any{"width": 360, "height": 1400, "deviceScaleFactor": 1, "mobile": true}
+
+// selectNode clicks on a node in the drawing.
+func selectNode(page *browsertest.Tab, node int) {
+	selector := fmt.Sprintf(`#drawing [aria-label^="Node %d:"]`, node)
+	page.Eval(fmt.Sprintf(`document.querySelector(%q).dispatchEvent(new MouseEvent("click"))`, selector))
 }

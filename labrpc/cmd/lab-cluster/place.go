@@ -35,11 +35,13 @@ func (s *starter) place(o settings) error {
 			return fmt.Errorf("-nodes is %d, but %s has %d addresses%s", o.nodes, o.addresses, len(addresses), of)
 		}
 		if len(addresses)%services != 0 {
-			return fmt.Errorf("%s has %d addresses%s, which must all have the same number of servers", o.addresses, len(addresses), of)
+			return fmt.Errorf("%s has %d addresses%s, which must all have the same number of servers",
+				o.addresses, len(addresses), of)
 		}
 		o.nodes = len(addresses) / services
 		s.fixed = true
-		s.key = fmt.Sprintf("%x", sha256.Sum256([]byte(fmt.Sprint(s.lab, s.options.Groups, addresses)))) // the same on all computers
+		common := fmt.Sprint(s.lab, s.options.Groups, addresses) // the same on all computers
+		s.key = fmt.Sprintf("%x", sha256.Sum256([]byte(common)))
 	}
 	switch {
 	case o.nodes < 0 || o.nodes > maxNodes:
@@ -49,7 +51,8 @@ func (s *starter) place(o settings) error {
 	case o.nodes == 0:
 		o.nodes = s.saved.Nodes
 	case s.about.Keeps && s.saved.Nodes != 0 && s.saved.Nodes != o.nodes:
-		return fmt.Errorf("the data in %s are of a cluster with -nodes %d; use the same number, or delete them with -fresh", s.dir, s.saved.Nodes)
+		return fmt.Errorf("the data in %s are of a cluster with -nodes %d; "+
+			"use the same number, or delete them with -fresh", s.dir, s.saved.Nodes)
 	}
 	s.saved.Nodes = o.nodes
 	all := o.nodes * services
@@ -76,7 +79,8 @@ func (s *starter) place(o settings) error {
 		}
 	}
 	if open := slices.IndexFunc(addresses, func(a string) bool { return !loopback(a) }); open >= 0 {
-		s.say("Warning: other computers can reach these nodes, for example at %s. There is no authentication: everyone who can reach them can read and change the data.", addresses[open])
+		s.say("Warning: other computers can reach these nodes, for example at %s. "+
+			"There is no authentication: everyone who can reach them can read and change the data.", addresses[open])
 	}
 	return nil
 }
@@ -95,7 +99,8 @@ func (s *starter) divide(groups int) error {
 	case s.saved.Nodes != 0 && s.saved.Groups == 0:
 		return fmt.Errorf("the data in %s are of a cluster without groups; delete them with -fresh", s.dir)
 	case s.saved.Nodes != 0 && s.saved.Groups != groups:
-		return fmt.Errorf("the data in %s are of a cluster with %d groups; use -groups %d, or delete them with -fresh", s.dir, s.saved.Groups, s.saved.Groups)
+		return fmt.Errorf("the data in %s are of a cluster with %d groups; use -groups %d, or delete them with -fresh",
+			s.dir, s.saved.Groups, s.saved.Groups)
 	}
 	if groups > 0 && (s.options.FastReads || s.options.MaxDrift > 0) {
 		return errors.New("-fast-reads and -max-drift do not work with groups")
@@ -140,7 +145,8 @@ func reachable(n *node, all []*node, resolve func(network, address string) (*net
 		return err
 	}
 	if a.IP.IsLoopback() {
-		return fmt.Errorf("other computers cannot reach %s, because it leads to %v here. Write the IP address that this computer has in your network", n.address, a.IP)
+		return fmt.Errorf("other computers cannot reach %s, because it leads to %v here. "+
+			"Write the IP address that this computer has in your network", n.address, a.IP)
 	}
 	return nil
 }

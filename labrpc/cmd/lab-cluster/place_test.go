@@ -34,6 +34,7 @@ func TestOthersMustReachANode(t *testing.T) {
 		} else {
 			require.ErrorContains(t, err, c.want)
 		}
-		require.NoError(t, reachable(&node{address: "ada:1"}, []*node{here, other}, resolve), "a node of another computer")
+		elsewhere := &node{address: "ada:1"}
+		require.NoError(t, reachable(elsewhere, []*node{here, other}, resolve), "a node of another computer")
 	}
 }

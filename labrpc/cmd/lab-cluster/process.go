@@ -21,8 +21,13 @@ type process struct {
 }
 
 // start starts a node. It passes on what the node reports, and the lines that the student's code prints.
-func start(program string, first cluster.Order, report func(cluster.Output), printed func(line string)) (*process, error) {
-	p := &process{cmd: exec.Command(program, cluster.Arguments...), next: make(chan cluster.Order, 1), ended: make(chan struct{})}
+func start(program string, first cluster.Order,
+	report func(cluster.Output), printed func(line string)) (*process, error) {
+	p := &process{
+		cmd:   exec.Command(program, cluster.Arguments...),
+		next:  make(chan cluster.Order, 1),
+		ended: make(chan struct{}),
+	}
 	stdin, err := p.cmd.StdinPipe()
 	if err != nil {
 		return nil, err

@@ -129,8 +129,15 @@ func (s *starter) start(n *node) error {
 		return fmt.Errorf("%s is running already", name)
 	}
 	first := s.state()
-	first.Start = &cluster.Start{Node: n.number, Nodes: s.room(), Dir: filepath.Join(s.dir, fmt.Sprint("node", n.number)),
-		Listen: n.address, AnyPort: !s.fixed, Key: s.key, Options: s.options}
+	first.Start = &cluster.Start{
+		Node:    n.number,
+		Nodes:   s.room(),
+		Dir:     filepath.Join(s.dir, fmt.Sprint("node", n.number)),
+		Listen:  n.address,
+		AnyPort: !s.fixed,
+		Key:     s.key,
+		Options: s.options,
+	}
 	first.Start.Options.First = !slices.ContainsFunc(s.nodes, func(n *node) bool { return n.process != nil || !n.here })
 	first.Addresses[n.number] = ""
 	var p *process
@@ -149,7 +156,8 @@ func (s *starter) start(n *node) error {
 	case <-p.ended:
 		return fmt.Errorf("%s has ended: %w", name, p.err)
 	case <-time.After(starting):
-		return fmt.Errorf("%s has not started within %v: MakeWith or another function of the lab does not return", name, starting)
+		return fmt.Errorf("%s has not started within %v: MakeWith or another function of the lab does not return",
+			name, starting)
 	}
 }
 
@@ -161,12 +169,14 @@ func (s *starter) reported(n *node, p *process, a cluster.Output, ready chan str
 		return
 	}
 	elected := a.Leader && (!n.report.Leader || n.report.Term != a.Term)
-	n.report, n.heard = a.State, time.Now()
+	n.report = a.State
+	n.heard = time.Now()
 	if elected {
 		s.announce(n)
 	}
 	s.announceOther()
-	if a.Ready && !s.works[0] && !slices.ContainsFunc(s.nodes, func(n *node) bool { return n.here && !n.report.Ready }) {
+	notReady := func(n *node) bool { return n.here && !n.report.Ready }
+	if a.Ready && !s.works[0] && !slices.ContainsFunc(s.nodes, notReady) {
 		s.reached(0)
 		s.say("%s", s.about.Reached)
 	}
@@ -189,7 +199,8 @@ func (s *starter) watch(n *node, p *process) {
 	}
 	s.down(n)
 	if !s.ended {
-		s.say("%s has ended (%v). To start it with your current code: %s cluster restart %s", capital(s.name(n.number)), p.err, s.self, short(n.number, s.services()))
+		s.say("%s has ended (%v). To start it with your current code: %s cluster restart %s",
+			capital(s.name(n.number)), p.err, s.self, short(n.number, s.services()))
 	}
 }
 
@@ -201,7 +212,9 @@ func (s *starter) down(n *node) {
 		}
 		s.lost[file] = true
 	}
-	n.process, n.serves, n.paused = nil, false, false
+	n.process = nil
+	n.serves = false
+	n.paused = false
 	measured := n.report.Measured
 	n.report = control.State{Description: control.Description{Page: n.report.Page}}
 	if measured != nil {
@@ -352,13 +365,14 @@ func (s *starter) pause(number int, stop bool) error {
 	if err := pause(n.process.cmd.Process, stop); err != nil {
 		return err
 	}
-	n.paused, n.heard = stop, time.Now()
+	n.paused = stop
+	n.heard = time.Now()
 	s.announceOther()
 	return nil
 }
 
-// partition returns the groups of nodes that are separated from each other, or nil. Nodes that nobody has named are one more
-// group. The caller holds s.mu.
+// partition returns the groups of nodes that are separated from each other, or nil. Nodes that nobody has named
+// are one more group. The caller holds s.mu.
 func (s *starter) partition() [][]int {
 	if len(s.groups) == 0 {
 		return nil
@@ -397,9 +411,25 @@ func (s *starter) Partition(groups ...[]int) error {
 func (s *starter) Status() control.Status {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	status := control.Status{Lab: s.lab, Title: s.about.Goal, Program: s.program, Groups: s.partition(), Servers: s.servers, Lost: s.missing(), Starting: !s.begun}
+	status := control.Status{
+		Lab:      s.lab,
+		Title:    s.about.Goal,
+		Program:  s.program,
+		Groups:   s.partition(),
+		Servers:  s.servers,
+		Lost:     s.missing(),
+		Starting: !s.begun,
+	}
 	for _, n := range s.nodes {
-		d := control.Node{Name: s.name(n.number), Address: n.address, Here: n.here, Up: n.serves, Paused: n.paused, Silent: s.silent(n), State: n.report}
+		d := control.Node{
+			Name:    s.name(n.number),
+			Address: n.address,
+			Here:    n.here,
+			Up:      n.serves,
+			Paused:  n.paused,
+			Silent:  s.silent(n),
+			State:   n.report,
+		}
 		if n.process != nil {
 			d.Process = n.process.cmd.Process.Pid
 		}
@@ -421,7 +451,14 @@ func (s *starter) Join() (control.Membership, error) {
 		return control.Membership{}, err
 	}
 	here := slices.IndexFunc(s.nodes, func(n *node) bool { return n.here })
-	return control.Membership{Node: s.room() + here, Life: s.saved.Clients, Key: s.key, Addresses: s.state().Addresses, Groups: s.options.Groups, CallTimeout: s.options.CallTimeout()}, nil
+	return control.Membership{
+		Node:        s.room() + here,
+		Life:        s.saved.Clients,
+		Key:         s.key,
+		Addresses:   s.state().Addresses,
+		Groups:      s.options.Groups,
+		CallTimeout: s.options.CallTimeout(),
+	}, nil
 }
 
 // begin builds the program and starts all nodes of this computer.

@@ -3,7 +3,7 @@
 //
 //	go run ./labrpc/cmd/lab debug lab4-raft TestInitialElection4A
 //
-// The page shows the nodes, their states and the messages under way. Each step delivers or
+// The page shows the nodes, their states and the messages in flight. Each step delivers or
 // loses a message, crashes or restarts a node, or takes another action of the test. To step
 // back, the program runs the test's nodes again with fewer steps.
 //
@@ -46,13 +46,13 @@ func run(ctx context.Context, args []string) error {
 	var port int
 	var pauses bool
 	fs := flag.NewFlagSet("lab-debug", flag.ContinueOnError)
-	fs.StringVar(&self, "self", "lab", "the `command` that starts the program lab")
-	fs.StringVar(&flags, "flags", "", "the `flags` of the commands that are printed")
-	fs.StringVar(&p.Lab, "lab", "", "the `name` of the lab")
-	fs.StringVar(&p.Dir, "dir", ".", "the `folder` of the lab")
+	fs.StringVar(&self, "self", "lab", "the `COMMAND` that starts the program lab")
+	fs.StringVar(&flags, "flags", "", "the `FLAGS` of the commands that are printed")
+	fs.StringVar(&p.Lab, "lab", "", "the `NAME` of the lab")
+	fs.StringVar(&p.Dir, "dir", ".", "the `FOLDER` of the lab")
 	fs.StringVar(&p.Binary, "binary", "", "the test binary of the lab")
-	fs.StringVar(&p.Test, "test", "", "the `name` of the test")
-	fs.StringVar(&schedule, "schedule", "", "begin with the schedule in this `file`")
+	fs.StringVar(&p.Test, "test", "", "the `NAME` of the test")
+	fs.StringVar(&schedule, "schedule", "", "begin with the schedule in this `FILE`")
 	fs.Uint64Var(&p.Seed, "seed", 0, "the seed of the run")
 	fs.BoolVar(&pauses, "pauses", false, "goroutines stop while the test itself runs")
 	fs.IntVar(&port, "port", 0, "the port of the page (default: any free port)")
@@ -64,12 +64,15 @@ func run(ctx context.Context, args []string) error {
 		return err
 	}
 	defer p.Stop()
-	s.self, s.flags, s.pauses = self, flags, pauses
+	s.self = self
+	s.flags = flags
+	s.pauses = pauses
 	if err := s.load(); errors.Is(err, testrun.ErrUnsupported) {
 		if p.Seed != 0 {
 			flags = fmt.Sprintf(" -seed %d%s", p.Seed, flags)
 		}
-		return fmt.Errorf("%w\nIf the test fails, this command prints the path of a diagram with all messages:\n    %s replay %s %s%s", err, self, p.Lab, p.Test, flags)
+		return fmt.Errorf("%w\nIf the test fails, this command prints the path of a diagram with all messages:\n"+
+			"    %s replay %s %s%s", err, self, p.Lab, p.Test, flags)
 	} else if err != nil {
 		return err
 	}

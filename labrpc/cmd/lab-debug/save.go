@@ -81,13 +81,13 @@ func withTest(path, dir, test, file, original string) ([]byte, error) {
 
 // testPackage returns the name of the package of the tests in a folder.
 func testPackage(dir string) (string, error) {
-	tests, err := filepath.Glob(filepath.Join(dir, "*_test.go"))
+	tests, err := fs.Glob(os.DirFS(dir), "*_test.go")
 	if err != nil || len(tests) == 0 {
 		return "", fmt.Errorf("%s has no tests", dir)
 	}
 	name := ""
-	for _, path := range tests {
-		text, err := os.ReadFile(path)
+	for _, file := range tests {
+		text, err := os.ReadFile(filepath.Join(dir, file))
 		if err != nil {
 			return "", fmt.Errorf("save the test: %w", err)
 		}

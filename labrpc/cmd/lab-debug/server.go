@@ -66,7 +66,8 @@ func ended(a testrun.Response) verdict {
 	if len(a.Steps) == 0 {
 		when = "before the first message"
 	}
-	return verdict{Text: strings.TrimSpace(fmt.Sprintf("Your program %s %s: %s. %s", what, when, a.Ended.Text, a.Ended.Why)), Panics: true}
+	text := fmt.Sprintf("Your program %s %s: %s. %s", what, when, a.Ended.Text, a.Ended.Why)
+	return verdict{Text: strings.TrimSpace(text), Panics: true}
 }
 
 // load runs the test's script or the schedule. The page shows the steps of this run first, and
@@ -75,7 +76,12 @@ func (s *server) load() error {
 	if slices.ContainsFunc(s.first.Steps, func(step explore.Step) bool { return step.At == explore.Soon }) {
 		return s.loadByHand()
 	}
-	a, err := s.program.Ask(simtest.Request{Seed: s.first.Seed, Steps: s.first.Steps, Script: len(s.first.Steps) == 0, Pauses: s.pauses})
+	a, err := s.program.Ask(simtest.Request{
+		Seed:   s.first.Seed,
+		Steps:  s.first.Steps,
+		Script: len(s.first.Steps) == 0,
+		Pauses: s.pauses,
+	})
 	if err != nil {
 		return err
 	}
@@ -140,7 +146,7 @@ func (s *server) begin(w http.ResponseWriter, r *http.Request) error {
 		Lab     string  `json:"lab"`
 		Verdict verdict `json:"verdict"`
 		simtest.Schedule
-	}{s.program.Lab, s.verdict, s.first})
+	}{Lab: s.program.Lab, Verdict: s.verdict, Schedule: s.first})
 }
 
 // run runs the schedule of a request.
@@ -170,7 +176,8 @@ func (s *server) save(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return localpage.Reply(w, map[string]string{"test": test, "command": fmt.Sprintf("%s test %s -run %s%s", s.self, s.program.Lab, test, s.flags)})
+	command := fmt.Sprintf("%s test %s -run %s%s", s.self, s.program.Lab, test, s.flags)
+	return localpage.Reply(w, map[string]string{"test": test, "command": command})
 }
 
 func (s *server) diagram(w http.ResponseWriter, r *http.Request) error {

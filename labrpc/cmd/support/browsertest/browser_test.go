@@ -16,7 +16,8 @@ import (
 func TestLoad(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "page.html")
 	write := func(text string) {
-		require.NoError(t, os.WriteFile(file, []byte("<!DOCTYPE html><p>"+text+"</p><iframe srcdoc=x></iframe>"), 0o666))
+		html := "<!DOCTYPE html><p>" + text + "</p><iframe srcdoc=x></iframe>"
+		require.NoError(t, os.WriteFile(file, []byte(html), 0o666))
 	}
 	write("a")
 	p := Open(t).Open(t, FileURL(file, ""), 300, 300)

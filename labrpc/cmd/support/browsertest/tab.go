@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// Navigate opens a page and waits until it has been loaded. An address that differs from the current one only in its fragment loads
-// nothing; see [Tab.Reload].
+// Navigate opens a page and waits until it has been loaded. An address that differs from the current one only
+// in its fragment loads nothing; see [Tab.Reload].
 func (p *Tab) Navigate(url string) {
 	p.t.Helper()
 	var next struct{ LoaderID, ErrorText string }
@@ -94,7 +94,11 @@ func (p *Tab) eval(script string) (any, error) {
 		Result           struct{ Value any }
 		ExceptionDetails json.RawMessage
 	}
-	result, err := p.b.call(p.session, "Runtime.evaluate", map[string]any{"expression": script, "returnByValue": true, "awaitPromise": true})
+	result, err := p.b.call(p.session, "Runtime.evaluate", map[string]any{
+		"expression":    script,
+		"returnByValue": true,
+		"awaitPromise":  true,
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -149,10 +153,20 @@ func (p *Tab) Until(script string) {
 // Click clicks in the middle of an element.
 func (p *Tab) Click(selector string) {
 	p.t.Helper()
-	at, ok := p.Eval(fmt.Sprintf("(() => { const b = document.querySelector(%q).getBoundingClientRect(); return [b.x + b.width / 2, b.y + b.height / 2]; })()", selector)).([]any)
+	const centre = `(() => {
+		const b = document.querySelector(%q).getBoundingClientRect();
+		return [b.x + b.width / 2, b.y + b.height / 2];
+	})()`
+	at, ok := p.Eval(fmt.Sprintf(centre, selector)).([]any)
 	require.True(p.t, ok)
 	for _, kind := range []string{"mousePressed", "mouseReleased"} {
-		p.Do("Input.dispatchMouseEvent", map[string]any{"type": kind, "x": at[0], "y": at[1], "button": "left", "clickCount": 1})
+		p.Do("Input.dispatchMouseEvent", map[string]any{
+			"type":       kind,
+			"x":          at[0],
+			"y":          at[1],
+			"button":     "left",
+			"clickCount": 1,
+		})
 	}
 	p.react()
 }
@@ -192,7 +206,14 @@ func (p *Tab) Wheel(x, y, delta float64, ctrl bool) {
 	if ctrl {
 		modifiers = 2
 	}
-	p.Do("Input.dispatchMouseEvent", map[string]any{"type": "mouseWheel", "x": x, "y": y, "deltaX": 0, "deltaY": delta, "modifiers": modifiers})
+	p.Do("Input.dispatchMouseEvent", map[string]any{
+		"type":      "mouseWheel",
+		"x":         x,
+		"y":         y,
+		"deltaX":    0,
+		"deltaY":    delta,
+		"modifiers": modifiers,
+	})
 	p.Settle()
 }
 
@@ -208,7 +229,13 @@ func (p *Tab) Keep(name string) string {
 func (p *Tab) Print(name string) string {
 	p.t.Helper()
 	var paper struct{ Data string }
-	require.NoError(p.t, json.Unmarshal(p.Do("Page.printToPDF", map[string]any{"printBackground": true, "preferCSSPageSize": true, "paperWidth": 8.27, "paperHeight": 11.69}), &paper))
+	reply := p.Do("Page.printToPDF", map[string]any{
+		"printBackground":   true,
+		"preferCSSPageSize": true,
+		"paperWidth":        8.27,
+		"paperHeight":       11.69,
+	})
+	require.NoError(p.t, json.Unmarshal(reply, &paper))
 	return p.save(name, paper.Data)
 }
 

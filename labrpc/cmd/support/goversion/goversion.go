@@ -22,8 +22,8 @@ import (
 // releases of these versions count as tested.
 var Tested = []string{"go1.26.8", "go1.27.3"}
 
-// isTested reports whether a version, as go env prints it, is a release of a tested one. A release candidate is not, and
-// neither is a Go with experiments ("go1.26.1-X:jsonv2").
+// isTested reports whether a version, as go env prints it, is a release of a tested one. A release candidate is
+// not, and neither is a Go with experiments ("go1.26.1-X:jsonv2").
 func isTested(version string) bool {
 	return !strings.Contains(version, "X:") && slices.ContainsFunc(Tested, func(tested string) bool {
 		return strings.HasPrefix(version, tested[:strings.LastIndexByte(tested, '.')+1])
@@ -52,8 +52,8 @@ func (f *Failure) Error() string {
 // Try checks that the course works with the version of Go, either with or without the race detector. It returns
 // immediately if the version is tested, or if it has passed before on this computer.
 //
-// It returns a *[Failure] if the course does not work. Any other error means that it could not decide, for example because
-// the computer is too busy or has no C compiler.
+// It returns a *[Failure] if the course does not work. Any other error means that it could not decide, for
+// example because the computer is too busy or has no C compiler.
 func (g Go) Try(ctx context.Context, race bool) error {
 	out, err := g.Command(ctx, "env", "GOVERSION", "GOEXPERIMENT", "GOOS", "GOARCH").Output()
 	settings := strings.Split(string(out), "\n")
@@ -85,8 +85,8 @@ func (g Go) Try(ctx context.Context, race bool) error {
 	return nil
 }
 
-// passedFile returns the path of the file that exists if today's programs have passed with some settings of Go. It returns
-// "" if the user has no cache.
+// passedFile returns the path of the file that exists if today's programs have passed with some settings of Go.
+// It returns "" if the user has no cache.
 func passedFile(settings string, race bool) string {
 	cache, err := os.UserCacheDir()
 	if err != nil {

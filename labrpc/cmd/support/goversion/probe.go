@@ -18,8 +18,8 @@ import (
 	"distlabs/labrpc/stack"
 )
 
-// The probe is a tiny lab. An overlay puts it into probeLab, a folder that does not exist. Its files are not in testdata,
-// because releases and autograders need them.
+// The probe is a tiny lab. An overlay puts it into probeLab, a folder that does not exist. Its files are not in
+// testdata, because releases and autograders need them.
 var (
 	//go:embed probe_node.go
 	probeNode string
@@ -84,8 +84,8 @@ func racesAtNode(r *testrun.Record) bool {
 // checkTime is the limit of a check. Each needs less than two seconds.
 const checkTime = 2 * time.Minute
 
-// probe compiles the probe and runs its checks. It returns why the first of them has failed, or "". An error means that it
-// could not decide.
+// probe compiles the probe and runs its checks. It returns why the first of them has failed, or "". An error
+// means that it could not decide.
 func (g Go) probe(ctx context.Context, race bool) (reason string, err error) {
 	dir, err := os.MkdirTemp("", "probe-")
 	if err != nil {

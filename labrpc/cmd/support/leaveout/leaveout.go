@@ -10,8 +10,8 @@
 // Package switches, which the program imports, also records the statements that may have changed a run. A run does not
 // depend on an if whose condition is never true.
 //
-// The sides of && and || and the two arguments of min and max have switches, too. [Always] returns the statement that makes the
-// condition of an if or a case always true.
+// The sides of && and || and the two arguments of min and max have switches, too. [Always] returns the
+// statement that makes the condition of an if or a case always true.
 //
 // Definitions, results, labelled statements and panics have no switch, and a loop, switch or select at the
 // end of a function with results has none either, because many programs would not compile without them.
@@ -35,8 +35,11 @@ import (
 
 // The environment variables of a program with switches.
 const (
-	Variable = switches.Variable // the numbers of the statements that are left out, such as "17" or "17,18"; none if it is not set
-	Reached  = switches.Reached  // a file to which the program appends the number of each statement that it reaches, in a line of its own
+	// Variable lists the numbers of the statements that are left out, such as "17" or "17,18".
+	Variable = switches.Variable
+
+	// Reached names a file. The program appends one line with the number of each statement that it reaches.
+	Reached = switches.Reached
 )
 
 // Switch returns the files of a package with a switch at each statement, and with one more file.
@@ -71,8 +74,8 @@ func Switch(p *source.Package) (map[string][]byte, []Statement, error) {
 // SwitchFile is the name of the file that Switch adds.
 const SwitchFile = "distlabs_left_out.go"
 
-// switchFile is the text of SwitchFile. The program may declare any name, also one of package builtin, so this file uses only names
-// that begin with distlabs.
+// switchFile is the text of SwitchFile. The program may declare any name, also one of package builtin, so this
+// file uses only names that begin with distlabs.
 const switchFile = `package %s
 
 import (
@@ -202,7 +205,15 @@ func (f *file) readFunction(function string, typ *ast.FuncType, body *ast.BlockS
 		case *ast.CommClause:
 			f.addStatements(n.Body, hasResults, add)
 		case *ast.IfStmt:
-			add(place{from: n.Cond.Pos(), to: n.Cond.End(), head: n.Cond.End(), end: n.End(), before: falseIfLeftOut, after: orAlwaysTrue, condition: n.Cond})
+			add(place{
+				from:      n.Cond.Pos(),
+				to:        n.Cond.End(),
+				head:      n.Cond.End(),
+				end:       n.End(),
+				before:    falseIfLeftOut,
+				after:     orAlwaysTrue,
+				condition: n.Cond,
+			})
 		case *ast.SwitchStmt:
 			if n.Tag == nil {
 				addCases(n.Body.List, add)
@@ -215,7 +226,14 @@ func (f *file) readFunction(function string, typ *ast.FuncType, body *ast.BlockS
 			if f.compares(n) {
 				f.calls = append(f.calls, n.Pos())
 				for _, arg := range n.Args {
-					add(place{from: arg.Pos(), to: arg.End(), head: arg.End(), before: numberFirst, part: true, argument: true})
+					add(place{
+						from:     arg.Pos(),
+						to:       arg.End(),
+						head:     arg.End(),
+						before:   numberFirst,
+						part:     true,
+						argument: true,
+					})
 				}
 			}
 		case *ast.GenDecl:
@@ -269,7 +287,8 @@ func (f *file) addStatements(list []ast.Stmt, hasResults bool, add func(place)) 
 
 // compares reports whether a call is min(a, b) or max(a, b), and no constant.
 func (f *file) compares(call *ast.CallExpr) bool {
-	return (f.IsBuiltin(call, "min") || f.IsBuiltin(call, "max")) && len(call.Args) == 2 && slices.ContainsFunc(call.Args, f.varies)
+	minOrMax := f.IsBuiltin(call, "min") || f.IsBuiltin(call, "max")
+	return minOrMax && len(call.Args) == 2 && slices.ContainsFunc(call.Args, f.varies)
 }
 
 // varies reports whether an expression is certainly no constant. The types of some expressions are unknown, because
@@ -311,7 +330,15 @@ func isBlank(n *ast.AssignStmt) bool {
 func addCases(clauses []ast.Stmt, add func(place)) {
 	for _, clause := range clauses {
 		for _, condition := range clause.(*ast.CaseClause).List {
-			add(place{from: condition.Pos(), to: condition.End(), head: condition.End(), end: clause.End(), before: falseIfLeftOut, after: orAlwaysTrue, condition: condition})
+			add(place{
+				from:      condition.Pos(),
+				to:        condition.End(),
+				head:      condition.End(),
+				end:       clause.End(),
+				before:    falseIfLeftOut,
+				after:     orAlwaysTrue,
+				condition: condition,
+			})
 		}
 	}
 }
@@ -328,7 +355,15 @@ func addSides(n *ast.BinaryExpr, op token.Token, sides map[ast.Expr]bool, add fu
 		if op == token.LOR {
 			before = falseIfLeftOut
 		}
-		add(place{from: side.Pos(), to: side.End(), head: side.End(), before: before, after: "))", part: true, condition: side})
+		add(place{
+			from:      side.Pos(),
+			to:        side.End(),
+			head:      side.End(),
+			before:    before,
+			after:     "))",
+			part:      true,
+			condition: side,
+		})
 	}
 }
 
@@ -341,10 +376,18 @@ func (f *file) switched(first int) []byte {
 	}
 	var all []insertion
 	for i, p := range f.places {
-		all = append(all, insertion{p.from, p.number(p.before, first+i), 1 + i}, insertion{p.to, p.number(p.ending(), first+i), -1 - i})
+		all = append(all, insertion{
+			at:    p.from,
+			text:  p.number(p.before, first+i),
+			order: 1 + i,
+		}, insertion{
+			at:    p.to,
+			text:  p.number(p.ending(), first+i),
+			order: -1 - i,
+		})
 	}
 	for _, at := range f.calls {
-		all = append(all, insertion{at, beforeCall, len(f.places) + 1})
+		all = append(all, insertion{at: at, text: beforeCall, order: len(f.places) + 1})
 	}
 	slices.SortFunc(all, func(a, b insertion) int {
 		if a.at != b.at {

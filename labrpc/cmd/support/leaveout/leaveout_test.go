@@ -96,7 +96,10 @@ func TestSwitch(t *testing.T) {
 	require.NoError(t, err, "%s", out)
 	run := func(number int) string {
 		cmd := exec.Command(filepath.Join(dir, "program"))
-		cmd.Env = []string{fmt.Sprintf("%s=%d", Variable, number), Reached + "=" + filepath.Join(dir, fmt.Sprint("reached", number))}
+		cmd.Env = []string{
+			fmt.Sprintf("%s=%d", Variable, number),
+			Reached + "=" + filepath.Join(dir, fmt.Sprint("reached", number)),
+		}
 		out, err := cmd.CombinedOutput()
 		if err != nil {
 			return "panic"

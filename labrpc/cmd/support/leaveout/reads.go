@@ -10,7 +10,8 @@ import (
 	"distlabs/labrpc/source"
 )
 
-// onlyReads returns the functions of a program that change nothing. A function is only recognized if it has one statement.
+// onlyReads returns the functions of a program that change nothing. A function is only recognized if it has one
+// statement.
 func onlyReads(p *source.Package) map[*ast.FuncDecl]bool {
 	readers := make(map[*ast.FuncDecl]bool)
 	for _, f := range p.Functions() {
@@ -49,7 +50,8 @@ func reads(p *source.Package, n ast.Expr, readers map[*ast.FuncDecl]bool) bool {
 	return only
 }
 
-// computes reports whether a call is one of a well-known function or method that does not belong to the program and changes nothing.
+// computes reports whether a call is one of a well-known function or method that does not belong to the program
+// and changes nothing.
 func computes(p *source.Package, call *ast.CallExpr) bool {
 	name := source.Called(call)
 	if name == nil {

@@ -54,13 +54,20 @@ func (rf *Raft) run(done chan bool, deadline time.Time, l *log) {
 // The arguments of min and max have switches if they are those of the language and the result is no constant.
 func TestArguments(t *testing.T) {
 	for call, want := range map[string]int{
-		"min(n, 3)": 2, "max(n, int(time.Second))": 2, "min(size, 3)": 0, "min(time.Second, 3)": 0, "max(len(table), 3)": 0, "own.min(n, 3)": 0,
+		"min(n, 3)":                2,
+		"max(n, int(time.Second))": 2,
+		"min(size, 3)":             0,
+		"min(time.Second, 3)":      0,
+		"max(len(table), 3)":       0,
+		"own.min(n, 3)":            0,
 	} {
-		text := fmt.Sprintf("package x\n\nimport \"time\"\n\nconst size = 8\n\nvar table [size]int\n\nfunc f(n int, own T) {\n\t_ = %s\n}\n", call)
+		text := fmt.Sprintf("package x\n\nimport \"time\"\n\nconst size = 8\n\nvar table [size]int\n\n"+
+			"func f(n int, own T) {\n\t_ = %s\n}\n", call)
 		_, all, err := Switch(source.New(map[string][]byte{"x.go": []byte(text)}))
 		require.NoError(t, err)
 		require.Len(t, all, want, call)
-		_, all, err = Switch(source.New(map[string][]byte{"x.go": []byte(strings.Replace(text, "{\n", "{\n\tmin, max := g, g\n", 1))}))
+		shadowed := strings.Replace(text, "{\n", "{\n\tmin, max := g, g\n", 1)
+		_, all, err = Switch(source.New(map[string][]byte{"x.go": []byte(shadowed)}))
 		require.NoError(t, err)
 		require.Empty(t, all, "%s: another function", call)
 	}

@@ -20,14 +20,17 @@ type Statement struct {
 	Of       int    // the number of the innermost statement or condition around a Part; 0 if that has no switch
 }
 
-// Always returns the statement for which the condition of an if or a case is always true, so that its body always runs. Its number
-// is negative. Switch does not return it. For other statements, ok is false.
+// Always returns the statement for which the condition of an if or a case is always true, so that its body
+// always runs. Its number is negative. Switch does not return it. For other statements, ok is false.
 func Always(s Statement) (always Statement, ok bool) {
 	text, ok := strings.CutPrefix(s.Text, "if ")
 	if !ok || s.Part {
 		return Statement{}, false
 	}
-	s.Number, s.Text, s.Part, s.Of = -s.Number, text, true, s.Number
+	s.Of = s.Number
+	s.Number = -s.Number
+	s.Text = text
+	s.Part = true
 	return s, true
 }
 
@@ -43,8 +46,9 @@ func (s Statement) String() string {
 	return fmt.Sprintf("%s:%d  %s", s.File, s.Line, text)
 }
 
-// Place returns where a statement begins, for [Find]: "election.go:57:5", or "election.go:57:5=true" for one of [Always]. A Part may begin
-// where the whole condition does, so its place also has the column after it, as if it were in one line: "election.go:57:5-12".
+// Place returns where a statement begins, for [Find]: "election.go:57:5", or "election.go:57:5=true" for one of
+// [Always]. A Part may begin where the whole condition does, so its place also has the column after it, as if
+// it were in one line: "election.go:57:5-12".
 func (s Statement) Place() string {
 	place := s.begin()
 	switch {

@@ -39,8 +39,14 @@ type Server struct {
 	key string
 }
 
-// types are the types of the files of pages. On Windows, Go would take them from the registry, which other programs change.
-var types = map[string]string{".css": "text/css", ".html": "text/html", ".js": "text/javascript", ".svg": "image/svg+xml"}
+// types are the types of the files of pages. On Windows, Go would take them from the registry, which other
+// programs change.
+var types = map[string]string{
+	".css":  "text/css",
+	".html": "text/html",
+	".js":   "text/javascript",
+	".svg":  "image/svg+xml",
+}
 
 // New returns a server without functions.
 func New(key string) *Server {
@@ -67,7 +73,8 @@ func (s *Server) Page(files fs.FS) {
 		}
 		return page
 	}
-	for pattern, page := range map[string]fs.FS{"/": below(files), "/shared/": below(shared), "/stage/": stage.Files()} {
+	pages := map[string]fs.FS{"/": below(files), "/shared/": below(shared), "/stage/": stage.Files()}
+	for pattern, page := range pages {
 		s.mux.Handle("GET "+pattern, http.StripPrefix(strings.TrimSuffix(pattern, "/"), http.FileServerFS(page)))
 	}
 }
@@ -89,7 +96,8 @@ func (s *Server) Script(name, path string) {
 func (s *Server) Handle(pattern string, f func(w http.ResponseWriter, r *http.Request) error) {
 	s.mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {
 		if subtle.ConstantTimeCompare([]byte(r.URL.Query().Get("key")), []byte(s.key)) != 1 {
-			http.Error(w, "The address of this page is incomplete or belongs to an earlier run. Open the one that the command has printed.", http.StatusForbidden)
+			http.Error(w, "The address of this page is incomplete or belongs to an earlier run. "+
+				"Open the one that the command has printed.", http.StatusForbidden)
 			return
 		}
 		if err := f(w, r); err != nil {

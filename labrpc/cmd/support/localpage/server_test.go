@@ -22,8 +22,11 @@ func TestTypesDoNotDependOnTheComputer(t *testing.T) {
 	s := New("key")
 	s.Page(fstest.MapFS{"page/index.html": {}, "page/main.js": {}, "page/own.css": {}, "page/icon.svg": {}})
 	for address, want := range map[string]string{
-		"/": "text/html; charset=utf-8", "/main.js": "text/javascript; charset=utf-8", "/own.css": "text/css; charset=utf-8",
-		"/icon.svg": "image/svg+xml", "/shared/style.css": "text/css; charset=utf-8",
+		"/":                 "text/html; charset=utf-8",
+		"/main.js":          "text/javascript; charset=utf-8",
+		"/own.css":          "text/css; charset=utf-8",
+		"/icon.svg":         "image/svg+xml",
+		"/shared/style.css": "text/css; charset=utf-8",
 	} {
 		r := httptest.NewRequest(http.MethodGet, "http://127.0.0.1:80"+address, nil)
 		w := httptest.NewRecorder()

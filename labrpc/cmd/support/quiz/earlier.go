@@ -13,12 +13,14 @@ import (
 	"distlabs/labrpc/files"
 )
 
-// namesOf returns a name for each statement, which stays the same if other lines of the program change. So the student's answers remain.
+// namesOf returns a name for each statement, which stays the same if other lines of the program change. So the
+// student's answers remain.
 func namesOf(p *why.Program) map[int]string {
 	names, times := make(map[int]string), make(map[string]int)
 	for _, st := range p.Statements {
 		name := st.Function + ": " + st.Text
-		if times[name]++; times[name] > 1 {
+		times[name]++
+		if times[name] > 1 {
 			name += fmt.Sprintf(" (%d)", times[name])
 		}
 		names[st.Number] = name
@@ -26,7 +28,8 @@ func namesOf(p *why.Program) map[int]string {
 	return names
 }
 
-// Adopt adds the student's answers in a file of an earlier version, which names statements by their places, and removes the file.
+// Adopt adds the student's answers in a file of an earlier version, which names statements by their places, and
+// removes the file.
 func Adopt(path string, p *why.Program, results *why.Results) error {
 	text, err := os.ReadFile(path)
 	if errors.Is(err, fs.ErrNotExist) {

@@ -53,12 +53,12 @@ func (m *Maker) experiment(ctx context.Context, results chan<- result) {
 
 const parallel = 2 // statements that are left out at the same time
 
-// costs are the largest processor times of the tests that are used. Fast tests show most violations. If there is none, the slower
-// ones run, too, after all statements have had their turn.
+// costs are the largest processor times of the tests that are used. Fast tests show most violations. If there
+// is none, the slower ones run, too, after all statements have had their turn.
 var costs = []time.Duration{15 * time.Millisecond, 60 * time.Millisecond}
 
-// leaveOut returns what the tests with at most this cost report without a statement. They run unless this is known. The result is nil if there are
-// none.
+// leaveOut returns what the tests with at most this cost report without a statement. They run unless this is
+// known. The result is nil if there are none.
 func (m *Maker) leaveOut(ctx context.Context, number int, cost time.Duration) (*experiment, error) {
 	v := m.Engine.Results.Experiment(number).Violations
 	if v == nil || len(v.Failures) == 0 && !v.Endless && v.Cost < cost {
@@ -76,7 +76,8 @@ func (m *Maker) leaveOut(ctx context.Context, number int, cost time.Duration) (*
 	return x, nil
 }
 
-// unset reports whether a value is a duration of many years. Then a variable was never set, which does not explain the rule.
+// unset reports whether a value is a duration of many years. Then a variable was never set, which does not
+// explain the rule.
 func unset(f *simtest.Failure) bool {
 	return slices.ContainsFunc(f.Values, func(v string) bool {
 		d, err := time.ParseDuration(v)
@@ -84,8 +85,8 @@ func unset(f *simtest.Failure) bool {
 	})
 }
 
-// order returns the statements that the tests run, in a random order in which the parts of the lab take turns. Then the first question has options
-// of the same part.
+// order returns the statements that the tests run, in a random order in which the parts of the lab take turns.
+// Then the first question has options of the same part.
 func (m *Maker) order() (all []int) {
 	turns, first := make(map[int]int), m.Rand.Perm(len(m.whole.Parts))
 	for i, p := range m.whole.Parts {
@@ -96,7 +97,8 @@ func (m *Maker) order() (all []int) {
 		for _, at := range m.Rand.Perm(len(p.Reached)) {
 			n := p.Reached[at]
 			st := m.Engine.Program.Statement(n)
-			if m.Engine.Program.Locks(st) || m.Engine.Program.Stated(st) != "" { // for example, a loop would never pause
+			if m.Engine.Program.Locks(st) || m.Engine.Program.Stated(st) != "" {
+				// Without it, a loop might never pause, for example.
 				continue
 			}
 			if _, earlier := turns[n]; earlier {

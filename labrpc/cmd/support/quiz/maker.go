@@ -42,8 +42,8 @@ const (
 	apart   = 5  // a statement is an option of at most one of so many questions
 )
 
-// Prepare sends questions until there are no more, and then closes the channel. It selects the next question while the student thinks about
-// the last one.
+// Prepare sends questions until there are no more, and then closes the channel. It selects the next question
+// while the student thinks about the last one.
 func (m *Maker) Prepare(ctx context.Context, questions chan<- Question) error {
 	defer close(questions)
 	ctx, cancel := context.WithCancel(ctx)
@@ -83,7 +83,8 @@ func (m *Maker) Prepare(ctx context.Context, questions chan<- Question) error {
 
 // group returns the options of the next question, or nil if there are too few cases. The first one is right.
 //
-// Each of them could be the right one, and the lot decides. So a student who sees only the options cannot guess better than by chance.
+// Each of them could be the right one, and the lot decides. So a student who sees only the options cannot guess
+// better than by chance.
 func (m *Maker) group(last bool) []*experiment {
 	if len(m.cases) < enough*(len(m.asked)+1) && !last {
 		return nil
@@ -106,7 +107,9 @@ func (m *Maker) best() []*experiment {
 		subjects[m.subject(group[0])]++
 	}
 	var best []*experiment
-	var least [4]int // wrong answers are repeated first; the options are about one part; the parts take turns; and the options are difficult
+	// The criteria, in order: wrong answers are repeated first; the options are about one part; the parts take
+	// turns; and the options are difficult.
+	var least [4]int
 	all := m.usable()
 	for _, first := range all {
 		group, near := m.around(first, all)
@@ -119,7 +122,8 @@ func (m *Maker) best() []*experiment {
 	return best
 }
 
-// around returns a case with others that can be options of the same question, and how difficult it is to decide between them.
+// around returns a case with others that can be options of the same question, and how difficult it is to decide
+// between them.
 func (m *Maker) around(first *experiment, all []*experiment) (group []*experiment, near int) {
 	distance := make(map[*experiment]int)
 	for _, c := range all {
@@ -142,7 +146,9 @@ func (m *Maker) usable() (all []*experiment) {
 	lately := m.asked[max(0, len(m.asked)-apart+1):]
 	for _, i := range m.Rand.Perm(len(m.cases)) {
 		same := func(o *experiment) bool { return sameLine(o, m.cases[i]) }
-		known := func(group []*experiment) bool { return same(group[0]) || sameReport(group[0].right, m.cases[i].right) }
+		known := func(group []*experiment) bool {
+			return same(group[0]) || sameReport(group[0].right, m.cases[i].right)
+		}
 		if !slices.ContainsFunc(m.asked, known) &&
 			!slices.ContainsFunc(lately, func(group []*experiment) bool { return slices.ContainsFunc(group, same) }) {
 			all = append(all, m.cases[i])
@@ -159,8 +165,9 @@ func (m *Maker) differ(a, b *experiment) bool {
 	return !a.statement.Overlaps(b.statement) && m.spares(a, b) && m.spares(b, a)
 }
 
-// spares reports whether the violation of a case does not happen without the statement of another one. Of a liveness rule, the test reports what is
-// missing, so another report is enough. If m.loose is set, the other one may violate a safety rule in other tests.
+// spares reports whether the violation of a case does not happen without the statement of another one. Of a
+// liveness rule, the test reports what is missing, so another report is enough. If m.loose is set, the other
+// one may violate a safety rule in other tests.
 func (m *Maker) spares(c, other *experiment) bool {
 	f := c.right.Failure
 	if report, ran := other.Reports[c.right.Test]; !ran && m.whole.Needs(c.right.Test, other.number) {
@@ -177,9 +184,12 @@ func (m *Maker) spares(c, other *experiment) bool {
 	return true
 }
 
-// near returns how difficult it is to decide between two cases. The part counts most, because the name of a file often reveals it.
+// near returns how difficult it is to decide between two cases. The part counts most, because the name of a
+// file often reveals it.
 func (m *Maker) near(a, b *experiment) int {
-	return 3*btoi(m.subject(a) == m.subject(b)) + btoi(m.whole.Needs(a.right.Test, b.number)) + btoi(m.whole.Needs(b.right.Test, a.number))
+	sameSubject := btoi(m.subject(a) == m.subject(b))
+	needed := btoi(m.whole.Needs(a.right.Test, b.number)) + btoi(m.whole.Needs(b.right.Test, a.number))
+	return 3*sameSubject + needed
 }
 
 func (m *Maker) partOf(a *why.Answer) string { return m.whole.Parts[m.whole.PartOf(a.Test)].Name }

@@ -56,8 +56,14 @@ func placeOf(st leaveout.Statement) string { return fmt.Sprintf("%s:%d", st.File
 // question returns the question about the first of some cases. The others are wrong options.
 func (m *Maker) question(group []*experiment) Question {
 	c, f := group[0], group[0].right.Failure
-	q := Question{ID: m.names[c.number], Subject: m.subject(c), More: c.statement.Place(), Ask: "Which change to your program causes this?"}
-	q.Facts = append([]string{fmt.Sprintf("%s violates %s after a change:", c.right.Test, f.Rule), "    " + sentence(f)}, details(f)...)
+	q := Question{
+		ID:      m.names[c.number],
+		Subject: m.subject(c),
+		More:    c.statement.Place(),
+		Ask:     "Which change to your program causes this?",
+	}
+	q.Facts = []string{fmt.Sprintf("%s violates %s after a change:", c.right.Test, f.Rule), "    " + sentence(f)}
+	q.Facts = append(q.Facts, details(f)...)
 	for n, i := range m.Rand.Perm(len(group)) {
 		option := Option{Lines: m.lines(group[i])}
 		if i == 0 {
@@ -67,7 +73,10 @@ func (m *Maker) question(group []*experiment) Question {
 		}
 		q.Options = append(q.Options, option)
 	}
-	q.Reason = []string{fmt.Sprintf("Your program needs %s for the rule %s:", placeOf(c.statement), f.Rule), "    " + f.Why}
+	q.Reason = []string{
+		fmt.Sprintf("Your program needs %s for the rule %s:", placeOf(c.statement), f.Rule),
+		"    " + f.Why,
+	}
 	if a := m.Engine.Results.Experiment(c.number).Answer; a != nil && a.Short() && a.Failure.Rule == f.Rule {
 		q.Reason = append(q.Reason, a.Heading())
 		q.Reason = append(q.Reason, a.Lines()...)
@@ -84,7 +93,8 @@ func (m *Maker) wrong(o, right *experiment) []string {
 	} else if len(rules) > 0 {
 		what = fmt.Sprintf("violates %s instead, and %s violates %s", rules[0], o.right.Test, f.Rule)
 	}
-	return append([]string{fmt.Sprintf("After the change that you chose, %s %s:", test, what), "    " + sentence(f)}, details(f)...)
+	heading := fmt.Sprintf("After the change that you chose, %s %s:", test, what)
+	return append([]string{heading, "    " + sentence(f)}, details(f)...)
 }
 
 func details(f *simtest.Failure) (lines []string) {

@@ -21,8 +21,8 @@ import (
 	"distlabs/labrpc/stack"
 )
 
-// program has a statement for each rule, and a test for each statement. Without votes(), the test of terms() also fails in the end, and
-// without waits(), the test of progress() reports the same.
+// program has a statement for each rule, and a test for each statement. Without votes(), the test of terms()
+// also fails in the end, and without waits(), the test of progress() reports the same.
 const program = `package lab
 
 func run() {
@@ -82,7 +82,12 @@ func (r runner) Test(_ context.Context, t testrun.Tests) (testrun.Record, error)
 			run.Violated = []string{rule}
 		}
 		if len(run.Violated) > 0 {
-			run.Failure = &simtest.Failure{Cause: simtest.Violation, Rule: run.Violated[0], Text: "wrong " + spaced(rule), Why: "It must be right."}
+			run.Failure = &simtest.Failure{
+				Cause: simtest.Violation,
+				Rule:  run.Violated[0],
+				Text:  "wrong " + spaced(rule),
+				Why:   "It must be right.",
+			}
 			if rule == "panics" {
 				run.Failure.Cause, run.Cut = simtest.Panicked, true
 			}
@@ -104,7 +109,10 @@ func maker(t *testing.T, folder, program string) *Maker {
 	for _, st := range p.Statements {
 		part.Tests = append(part.Tests, "Test"+strings.TrimSuffix(st.Text, "()"))
 	}
-	m := &Maker{Engine: &why.Engine{Program: p, Runner: runner{p}, Parts: []why.Part{part}, Results: results}, Rand: rand.New(rand.NewPCG(1, 2))}
+	m := &Maker{
+		Engine: &why.Engine{Program: p, Runner: runner{p}, Parts: []why.Part{part}, Results: results},
+		Rand:   rand.New(rand.NewPCG(1, 2)),
+	}
 	_, err = m.Check(t.Context())
 	require.NoError(t, err)
 	return m
@@ -148,7 +156,9 @@ func TestQuestions(t *testing.T) {
 			rule = "progress"
 		}
 		require.Contains(t, strings.Join(q.Facts, "\n"), "    Wrong "+spaced(rule)+".")
-		require.Equal(t, names[0]+"()", m.Engine.Program.Statement(slices.IndexFunc(m.Engine.Program.Statements, func(st leaveout.Statement) bool { return st.Place() == q.More })+1).Text)
+		asked := func(st leaveout.Statement) bool { return st.Place() == q.More }
+		number := slices.IndexFunc(m.Engine.Program.Statements, asked) + 1
+		require.Equal(t, names[0]+"()", m.Engine.Program.Statement(number).Text)
 		require.Contains(t, strings.Join(q.Reason, "\n"), "It must be right.")
 		for i, o := range q.Options {
 			require.Equal(t, i == q.Right, len(o.Reason) == 0)
@@ -161,7 +171,8 @@ func TestQuestions(t *testing.T) {
 			shown[name] = true
 			require.NotEqual(t, "panics", name)
 		}
-		require.False(t, slices.Contains(names, "votes") && slices.Contains(names, "terms"), "both violate the rule of terms")
+		require.False(t, slices.Contains(names, "votes") && slices.Contains(names, "terms"),
+			"both violate the rule of terms")
 	}
 }
 
@@ -184,7 +195,8 @@ func TestLot(t *testing.T) {
 	}
 }
 
-// Without the statement of a wrong option, a safety rule must not be violated, and of a liveness rule the test must report something else.
+// Without the statement of a wrong option, a safety rule must not be violated, and of a liveness rule the test
+// must report something else.
 func TestSpares(t *testing.T) {
 	m := maker(t, t.TempDir(), program)
 	for _, test := range []struct {
@@ -204,12 +216,14 @@ func TestSpares(t *testing.T) {
 		reports[test.test] = test.report
 		other := &experiment{number: 1, Violations: &why.Violations{Reports: reports}}
 		for liveness, want := range map[bool]bool{false: test.safe, true: test.live} {
-			c := &experiment{right: &why.Answer{Test: "Testvotes", Failure: &simtest.Failure{Rule: "OneVote", Form: "%d voted twice", Liveness: liveness}}}
+			failure := &simtest.Failure{Rule: "OneVote", Form: "%d voted twice", Liveness: liveness}
+			c := &experiment{right: &why.Answer{Test: "Testvotes", Failure: failure}}
 			m.loose = false
 			require.Equal(t, want, m.spares(c, other), "%v, liveness: %t", test, liveness)
 			m.loose = true
 			require.Equal(t, want || test.test == "Testlogs", m.spares(c, other), "%v, liveness: %t", test, liveness)
-			require.False(t, m.spares(c, &experiment{number: 1, Violations: new(why.Violations)}), "the test has not ended without it")
+			endless := &experiment{number: 1, Violations: new(why.Violations)}
+			require.False(t, m.spares(c, endless), "the test has not ended without it")
 		}
 	}
 }
@@ -225,7 +239,11 @@ func TestParts(t *testing.T) {
 	m := maker(t, t.TempDir(), program)
 	results, err := why.OpenResults(t.TempDir(), "hash")
 	require.NoError(t, err)
-	m.Engine.Results, m.Engine.Parts = results, []why.Part{{Name: "9A", Tests: []string{"Testwaits"}}, {Name: "9B", Tests: []string{"Testprogress"}}}
+	m.Engine.Results = results
+	m.Engine.Parts = []why.Part{
+		{Name: "9A", Tests: []string{"Testwaits"}},
+		{Name: "9B", Tests: []string{"Testprogress"}},
+	}
 	_, err = m.Check(t.Context())
 	require.NoError(t, err)
 	waits := m.Engine.Program.Statements[len(m.Engine.Program.Statements)-1]
@@ -252,12 +270,13 @@ func (r endlessRunner) Test(context.Context, testrun.Tests) (testrun.Record, err
 	return testrun.Record{Slow: true, Used: r.used}, nil
 }
 
-// A statement without which the tests do not end is not tried with slower tests, and has a longer time only if the machine is busy.
+// A statement without which the tests do not end is not tried with slower tests, and has a longer time only if
+// the machine is busy.
 func TestEndless(t *testing.T) {
 	for used, want := range map[time.Duration]int{5 * time.Second: 1, 0: 2} {
 		m := maker(t, t.TempDir(), program)
 		calls := 0
-		m.Engine.Runner = endlessRunner{m.Engine.Runner.(runner), used, &calls}
+		m.Engine.Runner = endlessRunner{runner: m.Engine.Runner.(runner), used: used, calls: &calls}
 		for _, cost := range costs {
 			x, err := m.leaveOut(t.Context(), 1, cost)
 			require.NoError(t, err)
@@ -287,7 +306,7 @@ func TestFailedPart(t *testing.T) {
 	folder := t.TempDir()
 	m := maker(t, folder, program)
 	usual, calls := m.Engine.Runner, 0
-	m.Engine.Runner = endlessRunner{usual.(runner), 0, &calls}
+	m.Engine.Runner = endlessRunner{runner: usual.(runner), used: 0, calls: &calls}
 	busy, err := why.OpenResults(folder, "another program")
 	require.NoError(t, err)
 	m.Engine.Results = busy
@@ -301,7 +320,7 @@ func TestFailedPart(t *testing.T) {
 	whole, err := m.Check(t.Context())
 	require.NoError(t, err)
 	require.Nil(t, whole.Parts[0].Failure)
-	m.Engine.Runner = endlessRunner{usual.(runner), 0, &calls}
+	m.Engine.Runner = endlessRunner{runner: usual.(runner), used: 0, calls: &calls}
 	_, err = m.Check(t.Context())
 	require.NoError(t, err)
 	require.Equal(t, 2, calls)
@@ -312,7 +331,8 @@ func TestAnswersRemain(t *testing.T) {
 	folder := t.TempDir()
 	m := maker(t, folder, program)
 	earlier := filepath.Join(folder, "quiz.json")
-	require.NoError(t, os.WriteFile(earlier, []byte(`{"program": "old", "right": {"lab.go:4:2": true, "Vote lab.go:5:2": true}}`), 0o666))
+	const answers = `{"program": "old", "right": {"lab.go:4:2": true, "Vote lab.go:5:2": true}}`
+	require.NoError(t, os.WriteFile(earlier, []byte(answers), 0o666))
 	require.NoError(t, Adopt(earlier, m.Engine.Program, m.Engine.Results))
 	require.NoFileExists(t, earlier)
 	require.NoError(t, Adopt(earlier, m.Engine.Program, m.Engine.Results))

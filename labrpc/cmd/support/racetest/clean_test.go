@@ -53,7 +53,8 @@ func TestNoFalseAlarm(t *testing.T) {
 				for _, r := range o.races {
 					t.Errorf("%s, %s: a false alarm:\n%s", p.test, s.name, r.text)
 				}
-				require.Equal(t, p.fails && s.args == nil, o.failed && len(o.races) == 0, "%s, %s:\n%s", p.test, s.name, o.output)
+				mustFail := p.fails && s.args == nil
+				require.Equal(t, mustFail, o.failed && len(o.races) == 0, "%s, %s:\n%s", p.test, s.name, o.output)
 			}
 			row = append(row, fmt.Sprintf("%d of %d", alarms, s.seeds))
 		}

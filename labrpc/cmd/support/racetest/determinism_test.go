@@ -51,7 +51,10 @@ func TestDeterminismTable(t *testing.T) {
 			each(*sameSeeds, busy, func(seed int) {
 				for run := range *sameRuns {
 					r := job{
-						binary: s.binary, pattern: "^" + p.test + "$", procs: s.procs, args: []string{"-sim.seed", fmt.Sprint(seed)},
+						binary:  s.binary,
+						pattern: "^" + p.test + "$",
+						procs:   s.procs,
+						args:    []string{"-sim.seed", fmt.Sprint(seed)},
 					}.result(t, filepath.Join(dir, fmt.Sprint(seed, "-", run)))
 					if !r.Passed {
 						t.Errorf("%s fails with seed %d: %v", p.test, seed, r.Failure)
@@ -67,7 +70,8 @@ func TestDeterminismTable(t *testing.T) {
 			}
 			// On a very busy machine the Go scheduler may interrupt a goroutine, so
 			// one seed may differ.
-			require.True(t, i >= p.sure || k >= *sameSeeds-1, "%s, %s: only %d of %d seeds repeat the run", p.name, s.name, k, *sameSeeds)
+			require.True(t, i >= p.sure || k >= *sameSeeds-1,
+				"%s, %s: only %d of %d seeds repeat the run", p.name, s.name, k, *sameSeeds)
 			row = append(row, fmt.Sprint(k))
 		}
 		rows = append(rows, row)

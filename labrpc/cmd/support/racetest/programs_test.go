@@ -21,7 +21,8 @@ import (
 )
 
 var (
-	processes  = flag.Int("race.processes", 0, "number of processes for each program with a race, in each setting; 0 repeats it until there is a report")
+	processes = flag.Int("race.processes", 0,
+		"number of processes for each program with a race, in each setting; 0 repeats it until there is a report")
 	cleanSeeds = flag.Int("race.clean", 4, "number of seeds for the programs without a race")
 	sameSeeds  = flag.Int("race.same", 3, "number of seeds with which runs are compared")
 	sameRuns   = flag.Int("race.runs", 2, "number of runs for each of these seeds")
@@ -67,7 +68,8 @@ func compile(t *testing.T) binaries {
 			goTest("-c", "-o", c.plain, "./"+programs))
 	})
 	if err := compiled.err; err != nil {
-		if strings.Contains(err.Error(), "-race is not supported") || strings.Contains(err.Error(), "-race requires cgo") {
+		text := err.Error()
+		if strings.Contains(text, "-race is not supported") || strings.Contains(text, "-race requires cgo") {
 			t.Skip(err)
 		}
 		t.Fatal(err)
@@ -102,7 +104,8 @@ type outcome struct {
 // run runs the process for at most two minutes.
 func (j job) run(t *testing.T) outcome {
 	timeout := 2 * time.Minute
-	cmd := exec.Command(j.binary, append([]string{"-test.run", j.pattern, "-test.timeout", timeout.String()}, j.args...)...)
+	args := append([]string{"-test.run", j.pattern, "-test.timeout", timeout.String()}, j.args...)
+	cmd := exec.Command(j.binary, args...)
 	cmd.Dir = programs
 	cmd.Env = append(os.Environ(), fmt.Sprintf("GOMAXPROCS=%d", j.procs), "GORACE=atexit_sleep_ms=0 halt_on_error=0")
 	cmd.Env = append(cmd.Env, j.env...)

@@ -85,7 +85,8 @@ func TestRacesAreFound(t *testing.T) {
 	require.NoError(t, err)
 	var racyTests []string
 	for _, name := range strings.Fields(string(out)) {
-		if !strings.HasPrefix(name, "TestClean") && !strings.HasPrefix(name, "TestSame") && !strings.HasPrefix(name, "TestReplay") {
+		if !strings.HasPrefix(name, "TestClean") && !strings.HasPrefix(name, "TestSame") &&
+			!strings.HasPrefix(name, "TestReplay") {
 			racyTests = append(racyTests, name)
 		}
 	}
@@ -130,14 +131,23 @@ func TestRacesAreFound(t *testing.T) {
 		var together outcome
 		if *processes == 0 {
 			together = job{
-				binary: bin.race, pattern: "^(" + strings.Join(listed, "|") + ")$", procs: s.procs, args: append([]string{"-test.v"}, s.args...),
-				env: []string{"GORACE=atexit_sleep_ms=0 halt_on_error=0 suppress_equal_stacks=0 suppress_equal_addresses=0"},
+				binary:  bin.race,
+				pattern: "^(" + strings.Join(listed, "|") + ")$",
+				procs:   s.procs,
+				args:    append([]string{"-test.v"}, s.args...),
+				env: []string{"GORACE=atexit_sleep_ms=0 halt_on_error=0 " +
+					"suppress_equal_stacks=0 suppress_equal_addresses=0"},
 			}.run(t)
 		}
 		each(n*len(rows), s.atOnce, func(i int) {
 			r := rows[i/n]
 			o := together.of(r.test)
-			j := job{binary: bin.race, pattern: "^" + r.test + "$", procs: s.procs, args: append([]string{fmt.Sprintf("-test.count=%d", s.runs)}, s.args...)}
+			j := job{
+				binary:  bin.race,
+				pattern: "^" + r.test + "$",
+				procs:   s.procs,
+				args:    append([]string{fmt.Sprintf("-test.count=%d", s.runs)}, s.args...),
+			}
 			for try := 0; try < most && len(o.races) == 0 && !o.failed && (*processes > 0 || least(r) > 0); try++ {
 				o = j.run(t)
 			}
@@ -157,7 +167,8 @@ func TestRacesAreFound(t *testing.T) {
 		for i, r := range rows {
 			cells[i+1] = append(cells[i+1], fmt.Sprint(found[i]))
 			if float64(found[i]) < least(r)*float64(n) {
-				t.Errorf("%s (%s): reported in %d of %d processes (%s), at least %.0f %% expected", r.test, r.what, found[i], n, s.name, 100*least(r))
+				t.Errorf("%s (%s): reported in %d of %d processes (%s), at least %.0f %% expected",
+					r.test, r.what, found[i], n, s.name, 100*least(r))
 			}
 		}
 	}

@@ -51,14 +51,25 @@ func (g *gossip) tell(r *rumour) {
 
 // gossiping runs five gossips, four of them with slow disks. It returns the steps and the
 // hash of the run. Every 10 ms each gossip begins the rumour that rumourOf returns.
-func gossiping(t *testing.T, scheduler labrpc.Scheduler, seed uint64, rumourOf func(id labrpc.NodeID, round int) string) (steps []labrpc.Step, hash uint64) {
+func gossiping(t *testing.T, scheduler labrpc.Scheduler, seed uint64,
+	rumourOf func(id labrpc.NodeID, round int) string) (steps []labrpc.Step, hash uint64) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 	synctest.Test(t, func(t *testing.T) {
 		log := trace.NewLog(trace.Header{Nodes: strings.Fields("a b c d e")}, trace.Options{})
 		n := labrpc.New(labrpc.Config{
-			Nodes: strings.Fields("a b c d e"), Seed: seed, Log: log, Record: true, Scheduler: scheduler, CallTimeout: 60 * time.Millisecond, Settle: synctest.Wait,
+			Nodes:       strings.Fields("a b c d e"),
+			Seed:        seed,
+			Log:         log,
+			Record:      true,
+			Scheduler:   scheduler,
+			CallTimeout: 60 * time.Millisecond,
+			Settle:      synctest.Wait,
 			Faults: &labrpc.Links{Default: labrpc.Link{
-				Delay: labrpc.Uniform(0, 9*time.Millisecond), Loss: 0.1, Duplicate: 0.2, Reorder: 0.2, ReorderBy: labrpc.Fixed(5 * time.Millisecond),
+				Delay:     labrpc.Uniform(0, 9*time.Millisecond),
+				Loss:      0.1,
+				Duplicate: 0.2,
+				Reorder:   0.2,
+				ReorderBy: labrpc.Fixed(5 * time.Millisecond),
 			}},
 		})
 		for id := range labrpc.NodeID(5) {

@@ -11,8 +11,8 @@ import (
 	"distlabs/labrpc/stack"
 )
 
-// failureOf returns the failure of a process that has ended early, with the message of [stack.Explain]. It returns nil if line is
-// not about the end of a process.
+// failureOf returns the failure of a process that has ended early, with the message of [stack.Explain]. It
+// returns nil if line is not about the end of a process.
 func failureOf(line string) *simtest.Failure {
 	e := stack.Explain(line)
 	if e == nil {
@@ -61,8 +61,11 @@ func (r *Record) Death(code Code) *Death {
 		return nil
 	}
 	d = &Death{Failure: failureOf(r.State)}
-	if printed, _, _ := strings.Cut(strings.TrimSpace(r.Errors), "\n"); !strings.Contains(r.Output, "=== RUN ") && printed != "" {
-		d.Text, d.Why = d.Text+". It printed: "+printed, ""
+	printed, _, _ := strings.Cut(strings.TrimSpace(r.Errors), "\n")
+	began := strings.Contains(r.Output, "=== RUN ")
+	if !began && printed != "" {
+		d.Text += ". It printed: " + printed
+		d.Why = ""
 	} else if last := cmp.Or(lastLine(r.Errors), lastLine(r.Output)); last != "" {
 		d.Text += ". The last line that it printed: " + last
 	}
@@ -87,8 +90,8 @@ func DeathIn(output string, code Code) *Death {
 	return d
 }
 
-// locate finds the student's lines. The first goroutine is the one that has panicked. After a timeout it may be any, and one that
-// runs explains more than one that waits.
+// locate finds the student's lines. The first goroutine is the one that has panicked. After a timeout it may be
+// any, and one that runs explains more than one that waits.
 func (d *Death) locate(all []stack.Goroutine, code Code) {
 	stuck := d.Rule == stack.Timeout
 	if stuck {
@@ -126,7 +129,8 @@ func (d *Death) locate(all []stack.Goroutine, code Code) {
 		return
 	}
 	// A step of the course may panic because of the test that calls it.
-	if t := first(frames, func(f stack.Frame) bool { return strings.HasSuffix(f.File, "_test.go") }); t != nil && *t != *d.At {
+	inTest := func(f stack.Frame) bool { return strings.HasSuffix(f.File, "_test.go") }
+	if t := first(frames, inTest); t != nil && *t != *d.At {
 		d.Callers = []stack.Frame{*t}
 	}
 }
@@ -135,7 +139,8 @@ func (d *Death) locate(all []stack.Goroutine, code Code) {
 func (d *Death) Lines(show func(stack.Frame) string) []string {
 	lines := []string{d.Rule + ": " + d.Text}
 	if d.Printed > 0 {
-		lines = append(lines, fmt.Sprintf("The program has printed %d thousand lines, which takes time. Print less, and run the test again.", d.Printed/1000))
+		lines = append(lines, fmt.Sprintf("The program has printed %d thousand lines, which takes time. "+
+			"Print less, and run the test again.", d.Printed/1000))
 	}
 	switch {
 	case d.Traffic != "": // a goroutine that handles messages explains little

@@ -18,14 +18,34 @@ func TestDeath(t *testing.T) {
 		r    testrun.Record
 		want string
 	}{
-		"passed":    {testrun.Record{Output: began + "PASS\n"}, ""},
-		"failed":    {testrun.Record{Output: began + failed, Exit: 1, State: "exit status 1"}, ""},
-		"raced":     {testrun.Record{Output: began, Exit: 66, State: "exit status 66"}, ""},
-		"panicked":  {testrun.Record{Output: began + failed, Errors: "panic: boom\n\ngoroutine 1 [running]:\n", Exit: 2, State: "exit status 2"}, "boom"},
-		"exited":    {testrun.Record{Output: began + "bye\n", Exit: 3, State: "exit status 3"}, "the process ended with status 3 before the test was over. The last line that it printed: bye"},
-		"in init":   {testrun.Record{Errors: "no disk\nusage\n", Exit: 1, State: "exit status 1"}, "the process ended with status 1 before the test was over. It printed: no disk"},
-		"too slow":  {testrun.Record{Output: began, Exit: -1, State: "signal: killed", Slow: true, Limit: 5e9}, "the test did not end within 5s of real time and was stopped"},
-		"no memory": {testrun.Record{Output: began, Exit: -1, State: "signal: killed"}, "the system ended the process, probably because the computer had no memory left"},
+		"passed": {testrun.Record{Output: began + "PASS\n"}, ""},
+		"failed": {testrun.Record{Output: began + failed, Exit: 1, State: "exit status 1"}, ""},
+		"raced":  {testrun.Record{Output: began, Exit: 66, State: "exit status 66"}, ""},
+		"panicked": {
+			testrun.Record{
+				Output: began + failed,
+				Errors: "panic: boom\n\ngoroutine 1 [running]:\n",
+				Exit:   2,
+				State:  "exit status 2",
+			},
+			"boom",
+		},
+		"exited": {
+			testrun.Record{Output: began + "bye\n", Exit: 3, State: "exit status 3"},
+			"the process ended with status 3 before the test was over. The last line that it printed: bye",
+		},
+		"in init": {
+			testrun.Record{Errors: "no disk\nusage\n", Exit: 1, State: "exit status 1"},
+			"the process ended with status 1 before the test was over. It printed: no disk",
+		},
+		"too slow": {
+			testrun.Record{Output: began, Exit: -1, State: "signal: killed", Slow: true, Limit: 5e9},
+			"the test did not end within 5s of real time and was stopped",
+		},
+		"no memory": {
+			testrun.Record{Output: began, Exit: -1, State: "signal: killed"},
+			"the system ended the process, probably because the computer had no memory left",
+		},
 	} {
 		d := c.r.Death(testrun.Code{})
 		if c.want == "" {
@@ -43,7 +63,14 @@ func TestTooMuchOutput(t *testing.T) {
 		out.Write([]byte(strings.Repeat("a line\n", 120)))
 	}
 	require.Equal(t, 120_000, out.Lines())
-	r := testrun.Record{Output: out.String(), Lines: out.Lines(), Exit: -1, Slow: true, Limit: 5 * time.Second, Used: 4 * time.Second}
+	r := testrun.Record{
+		Output: out.String(),
+		Lines:  out.Lines(),
+		Exit:   -1,
+		Slow:   true,
+		Limit:  5 * time.Second,
+		Used:   4 * time.Second,
+	}
 	require.Contains(t, r.Death(testrun.Code{}).Lines(nil)[1], "has printed 120 thousand lines")
 	r.Used = time.Minute // most of it for something else
 	require.Len(t, r.Death(testrun.Code{}).Lines(nil), 1)
@@ -53,7 +80,9 @@ func TestTooMuchOutput(t *testing.T) {
 
 // After a timeout, a goroutine that runs explains more than one that waits, and many messages more than both.
 func TestPlaceOfTimeout(t *testing.T) {
-	const output = "panic: test timed out after 2s\n\ngoroutine 1 [chan receive]:\nlab.Wait()\n\t/lab/wait.go:7 +0x1\n\ngoroutine 2 [runnable]:\nlab.Spin()\n\t/lab/spin.go:9 +0x1\n"
+	const output = "panic: test timed out after 2s\n\n" +
+		"goroutine 1 [chan receive]:\nlab.Wait()\n\t/lab/wait.go:7 +0x1\n\n" +
+		"goroutine 2 [runnable]:\nlab.Spin()\n\t/lab/spin.go:9 +0x1\n"
 	d := testrun.DeathIn(output, testrun.Code{Own: func(stack.Frame) bool { return true }})
 	lines := d.Lines(stack.Frame.String)
 	require.Equal(t, "One of your goroutines was at spin.go:9, in Spin", lines[1])

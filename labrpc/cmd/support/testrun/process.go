@@ -31,10 +31,11 @@ type Process struct {
 	Dir       string        // immutable; the folder of the lab
 	Env       []string      // immutable; further environment variables
 	Limit     time.Duration // immutable; the longest time for a request; 0 means one minute
-	Budget    string        // immutable; the limits of each run (see the flag -sim.budget of package simtest); "" means those of the test
+	Budget    string        // immutable; the limits of each run, as for -sim.budget; "" means those of the test
 
-	// Run makes a process that replies to one request, and ends. It is for a sandbox. The process needs the flag -sim.serve, reads
-	// the request from its standard input, and may write to the folder files. Binary, Dir, Env, Limit and Budget are not used then.
+	// Run makes a process that replies to one request, and ends. It is for a sandbox. The process needs the
+	// flag -sim.serve, reads the request from its standard input, and may write to the folder files. Binary,
+	// Dir, Env, Limit and Budget are not used then.
 	Run   func(request []byte, files string) (*Record, error) // immutable; nil for a process on this computer
 	Files string                                              // immutable; the folder; "" for a temporary one
 
@@ -53,7 +54,9 @@ type Process struct {
 // A Response is a reply of the process, or the reason why it has none.
 type Response struct {
 	simtest.Reply
-	Crash string           `json:"crash,omitempty"` // what the process has printed at its end: the panic with its goroutine, or else for example "exit status 3"
+
+	// Crash is the last output of the process: the panic with its goroutine, or a text such as "exit status 3".
+	Crash string           `json:"crash,omitempty"`
 	Ended *simtest.Failure `json:"ended,omitempty"` // the message about it
 }
 
@@ -85,7 +88,8 @@ func (p *Process) Ask(q simtest.Request) (Response, error) {
 	if err != nil || a.Crash == "" || q.Runs <= 1 || p.report.Slow || p.Run != nil {
 		return a, err
 	}
-	q.Seed, q.Runs = a.Seed, 1 // the journal has only the seed of the schedule
+	q.Seed = a.Seed // the journal has only the seed of the schedule
+	q.Runs = 1
 	for ; a.Repeated < repetitions; a.Repeated++ {
 		if again, err := p.ask(q); err == nil && (again.Crash != "" || again.Failure != nil) {
 			return again, nil
@@ -140,14 +144,16 @@ func (p *Process) ask(q simtest.Request) (a Response, err error) {
 	if !errors.Is(err, io.EOF) {
 		return a, err
 	}
-	if a.Crash = p.report.crash(); a.Crash == p.report.State && p.report.Exit == explore.Interrupted && exists(q.Trials) { // too often
+	a.Crash = p.report.crash()
+	if a.Crash == p.report.State && p.report.Exit == explore.Interrupted && exists(q.Trials) { // too often
 		a.Crash = ""
 	}
 	switch {
 	case p.Run != nil:
 		a.Crash = cmp.Or(a.Crash, "the process ended without a reply")
 	case a.Crash == "" || p.stopped.Load():
-		return Response{}, fmt.Errorf("the test process has ended without a reply: %s", strings.TrimSpace(p.report.Printed()))
+		printed := strings.TrimSpace(p.report.Printed())
+		return Response{}, fmt.Errorf("the test process has ended without a reply: %s", printed)
 	default:
 		a.Seed, a.Steps = readJournal(q.Journal)
 	}
@@ -160,7 +166,8 @@ func (p *Process) ask(q simtest.Request) (a Response, err error) {
 // DiagramFile is a file in [Process.Files]: the diagram of the last run.
 const DiagramFile = "diagram.html"
 
-// exchange sends a request, and returns the line with the reply. The error is [io.EOF] if the process ends instead. p.mu must be held.
+// exchange sends a request, and returns the line with the reply. The error is [io.EOF] if the process ends
+// instead. p.mu must be held.
 func (p *Process) exchange(q simtest.Request) (line []byte, err error) {
 	if p.Run != nil {
 		request, err := json.Marshal(q)
@@ -220,7 +227,9 @@ func (p *Process) start() (err error) {
 		return errors.New("start the test: it was stopped")
 	}
 	only := "^" + strings.ReplaceAll(regexp.QuoteMeta(p.Test), "/", "$/^") + "$" // with a subtest, if Test names one
-	cmd := exec.Command(p.Binary, "-test.run", only, "-test.count", "1", "-test.cpu", "1", "-test.timeout", "0", "-test.paniconexit0", "-sim.serve", "-sim.budget", p.Budget)
+	cmd := exec.Command(p.Binary,
+		"-test.run", only, "-test.count", "1", "-test.cpu", "1", "-test.timeout", "0", "-test.paniconexit0",
+		"-sim.serve", "-sim.budget", p.Budget)
 	cmd.Dir = p.Dir
 	cmd.Env = environment(append([]string{"GOGC=200"}, p.Env...)...) // new memory costs more time than its collection
 	in, err1 := cmd.StdinPipe()
@@ -236,7 +245,9 @@ func (p *Process) start() (err error) {
 	if p.running.Store(cmd.Process); p.stopped.Load() {
 		cmd.Process.Kill()
 	}
-	p.cmd, p.in, p.out = cmd, in, bufio.NewReaderSize(out, 1<<20)
+	p.cmd = cmd
+	p.in = in
+	p.out = bufio.NewReaderSize(out, 1<<20)
 	return nil
 }
 
@@ -314,7 +325,10 @@ func (r *Record) crash() string {
 	switch {
 	case r.Slow:
 		return stack.Late + r.Limit.String()
-	case r.Exit == 0, uint32(r.Exit) == interrupted, r.Exit < 0 && r.State != "signal: killed", failedLine.MatchString(r.Output):
+	case r.Exit == 0,
+		uint32(r.Exit) == interrupted,
+		r.Exit < 0 && r.State != "signal: killed",
+		failedLine.MatchString(r.Output):
 		return ""
 	}
 	return r.State

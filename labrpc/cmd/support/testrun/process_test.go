@@ -143,7 +143,8 @@ func TestExit(t *testing.T) {
 // A sandbox has a process for each request.
 func TestProcessForEachRequest(t *testing.T) {
 	binary, status := here(t).Path, ""
-	p := &testrun.Process{Test: "TestThatExits", Files: filepath.Join(t.TempDir(), "files"), Run: func(request []byte, files string) (*testrun.Record, error) {
+	p := &testrun.Process{Test: "TestThatExits", Files: filepath.Join(t.TempDir(), "files")}
+	p.Run = func(request []byte, files string) (*testrun.Record, error) {
 		cmd := exec.Command(binary, "-test.run", "^TestThatExits$", "-test.paniconexit0", "-sim.serve")
 		cmd.Env, cmd.Stdin = append(os.Environ(), ends+"="+status), bytes.NewReader(request)
 		var errs strings.Builder
@@ -152,8 +153,13 @@ func TestProcessForEachRequest(t *testing.T) {
 		if exit := new(exec.ExitError); errors.As(err, &exit) {
 			err = nil
 		}
-		return &testrun.Record{Output: "{no reply}\n" + string(out), Errors: errs.String(), Exit: cmd.ProcessState.ExitCode(), State: cmd.ProcessState.String()}, err
-	}}
+		return &testrun.Record{
+			Output: "{no reply}\n" + string(out),
+			Errors: errs.String(),
+			Exit:   cmd.ProcessState.ExitCode(),
+			State:  cmd.ProcessState.String(),
+		}, err
+	}
 	for range 2 {
 		a, err := p.Ask(simtest.Request{})
 		require.NoError(t, err)

@@ -17,8 +17,8 @@ type Race struct {
 	Call   bool           // one of them is a Call, which reads its arguments
 }
 
-// Races returns the data races in the output of a process, one for each pair of lines. Those outside the student's files
-// are returned only if there are no others.
+// Races returns the data races in the output of a process, one for each pair of lines. Those outside the
+// student's files are returned only if there are no others.
 func (r *Record) Races(code Code) []Race { return racesIn(r.Printed(), code) }
 
 func racesIn(output string, code Code) (races []Race) {
@@ -39,7 +39,9 @@ func racesIn(output string, code Code) (races []Race) {
 			r.Call = r.Call || !r.Writes[i] && first(a.Frames, isCall) != nil
 		}
 		same := func(other Race) bool {
-			return lines(other.At[0], r.At[0]) && lines(other.At[1], r.At[1]) || lines(other.At[0], r.At[1]) && lines(other.At[1], r.At[0])
+			inOrder := lines(other.At[0], r.At[0]) && lines(other.At[1], r.At[1])
+			swapped := lines(other.At[0], r.At[1]) && lines(other.At[1], r.At[0])
+			return inOrder || swapped
 		}
 		if !slices.ContainsFunc(races, same) {
 			races = append(races, r)
@@ -60,7 +62,8 @@ func isCall(f stack.Frame) bool { return f.Name() == "(*ClientEnd).Call" }
 // Text returns what has happened, in one sentence.
 func (r *Race) Text() string {
 	if !r.Yours {
-		return "two goroutines use the same variable without a lock, and neither of them in your files. Please report this to the staff of the course."
+		return "two goroutines use the same variable without a lock, and neither of them in your files. " +
+			"Please report this to the staff of the course."
 	}
 	return "two goroutines use the same variable without a lock"
 }

@@ -1,6 +1,8 @@
 package testrun
 
 import (
+	"io/fs"
+	"os"
 	"path/filepath"
 	"strings"
 
@@ -15,10 +17,11 @@ type Named struct {
 
 // Schedules returns the schedules of a lab, which describe situations that random schedules rarely reach.
 func Schedules(lab string) (all []Named, err error) {
-	paths, err := filepath.Glob(filepath.Join(lab, "schedules", "*.json"))
-	for _, path := range paths {
-		if s, err := simtest.ReadSchedule(path); err == nil { // students may add others
-			all = append(all, Named{strings.TrimSuffix(filepath.Base(path), ".json"), s})
+	dir := filepath.Join(lab, "schedules")
+	files, err := fs.Glob(os.DirFS(dir), "*.json") // the path of dir may contain [ or *
+	for _, file := range files {
+		if s, err := simtest.ReadSchedule(filepath.Join(dir, file)); err == nil { // students may add others
+			all = append(all, Named{Name: strings.TrimSuffix(file, ".json"), Schedule: s})
 		}
 	}
 	return all, err

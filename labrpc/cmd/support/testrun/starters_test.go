@@ -40,7 +40,8 @@ var starters = map[string]string{
 	"grader/store/storetest/postgres.go":        "a database",
 }
 
-// Only package testrun and the grader's package trial start tests. A new file in this list must not start any: use package testrun.
+// Only package testrun and the grader's package trial start tests. A new file in this list must not start any:
+// use package testrun.
 func TestOnlyThisPackageStartsTests(t *testing.T) {
 	root := filepath.Join("..", "..", "..", "..")
 	require.NoError(t, filepath.WalkDir(root, func(path string, d fs.DirEntry, err error) error {
@@ -58,7 +59,8 @@ func TestOnlyThisPackageStartsTests(t *testing.T) {
 		if err != nil || !startsProcess(t, string(text)) {
 			return err
 		}
-		require.NotEmpty(t, starters[filepath.ToSlash(name)], "%s starts a program. To start tests, use package testrun, which explains how they end", name)
+		require.NotEmpty(t, starters[filepath.ToSlash(name)],
+			"%s starts a program. To start tests, use package testrun, which explains how they end", name)
 		return nil
 	}))
 }
@@ -83,7 +85,8 @@ func TestStartsProcess(t *testing.T) {
 
 // startsProcess reports whether a file starts a program whose name is not a constant.
 func startsProcess(t *testing.T, text string) (starts bool) {
-	if !strings.Contains(text, "exec") && !strings.Contains(text, "syscall") && !strings.Contains(text, "StartProcess") {
+	mentions := func(word string) bool { return strings.Contains(text, word) }
+	if !mentions("exec") && !mentions("syscall") && !mentions("StartProcess") {
 		return false
 	}
 	file, err := parser.ParseFile(token.NewFileSet(), "", text, parser.SkipObjectResolution)
@@ -116,7 +119,8 @@ func startsProcess(t *testing.T, text string) (starts bool) {
 			}
 		case *ast.SelectorExpr:
 			starts = starts || !fixed[n] && isFrom(names, n, "os/exec", "Command", "CommandContext") ||
-				isFrom(names, n, "os", "StartProcess") || isFrom(names, n, "syscall", "Exec", "ForkExec", "StartProcess")
+				isFrom(names, n, "os", "StartProcess") ||
+				isFrom(names, n, "syscall", "Exec", "ForkExec", "StartProcess")
 		}
 		return true
 	})

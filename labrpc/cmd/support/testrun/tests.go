@@ -82,7 +82,9 @@ func (b Binary) List(ctx context.Context) (tests []string, err error) {
 		return nil, err
 	}
 	if r.Exit != 0 {
-		return nil, fmt.Errorf("the program ended before the first test, in an init function or the value of a package-level variable: %s\n%s", r.State, strings.TrimSpace(r.Printed()))
+		return nil, fmt.Errorf("the program ended before the first test, "+
+			"in an init function or the value of a package-level variable: %s\n%s",
+			r.State, strings.TrimSpace(r.Printed()))
 	}
 	for line := range strings.Lines(r.Output) {
 		if strings.HasPrefix(line, "Test") {
@@ -166,14 +168,21 @@ func untilShown(journal string, limit time.Duration, start func() (*Record, erro
 
 // args returns the arguments of the process.
 func (t Tests) args(row, scratch string) []string {
-	args := []string{"-test.run", "^(" + strings.Join(t.Tests, "|") + ")$", "-test.count", strconv.Itoa(max(1, len(t.Seeds))), "-test.cpu", "1", "-test.v", "-test.paniconexit0"}
+	args := []string{
+		"-test.run", "^(" + strings.Join(t.Tests, "|") + ")$",
+		"-test.count", strconv.Itoa(max(1, len(t.Seeds))),
+		"-test.cpu", "1",
+		"-test.v",
+		"-test.paniconexit0",
+	}
 	add := func(yes bool, more ...string) {
 		if yes {
 			args = append(args, more...)
 		}
 	}
 	add(t.Files == "", "-test.timeout", "0", "-sim.row", row)
-	add(t.Files != "", "-test.timeout", t.Limit.String(), "-test.artifacts", "-test.outputdir", t.Files) // at the limit, the process prints all goroutines
+	// At the limit, the process prints all goroutines.
+	add(t.Files != "", "-test.timeout", t.Limit.String(), "-test.artifacts", "-test.outputdir", t.Files)
 	add(t.Budget != "", "-sim.budget", t.Budget)
 	add(t.First, "-test.failfast")
 	add(t.Seeds != nil, "-sim.seed", join(t.Seeds))
@@ -213,12 +222,20 @@ func (b Binary) run(ctx context.Context, limit time.Duration, env []string, args
 	limited, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
 	cmd := exec.CommandContext(limited, b.Path, args...)
-	cmd.Dir, cmd.Env, cmd.WaitDelay = b.Dir, environment(env...), 2*time.Second
+	cmd.Dir = b.Dir
+	cmd.Env = environment(env...)
+	cmd.WaitDelay = 2 * time.Second
 	var out, errs Output
 	cmd.Stdout, cmd.Stderr = &out, &errs
 	began := time.Now()
 	err := cmd.Run()
-	r := &Record{Output: out.String(), Errors: errs.String(), Lines: out.Lines() + errs.Lines(), Exit: -1, Took: time.Since(began)}
+	r := &Record{
+		Output: out.String(),
+		Errors: errs.String(),
+		Lines:  out.Lines() + errs.Lines(),
+		Exit:   -1,
+		Took:   time.Since(began),
+	}
 	if s := cmd.ProcessState; s != nil { // otherwise it did not start, for example because no time was left
 		r.ended(s)
 	}

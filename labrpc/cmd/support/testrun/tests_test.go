@@ -24,7 +24,8 @@ func here(t *testing.T) testrun.Binary {
 // A process for which no time is left does not start.
 func TestNoTimeLeft(t *testing.T) {
 	for _, limit := range []time.Duration{-time.Second, 0, 1} {
-		r, err := here(t).Test(t.Context(), testrun.Tests{Tests: []string{"TestThatIsSkipped"}, Limit: limit, Reach: true})
+		tests := testrun.Tests{Tests: []string{"TestThatIsSkipped"}, Limit: limit, Reach: true}
+		r, err := here(t).Test(t.Context(), tests)
 		require.NoError(t, err)
 		require.True(t, r.Slow)
 		require.Equal(t, stack.Timeout, r.Death(testrun.Code{}).Rule)
@@ -64,7 +65,8 @@ func TestLongOutput(t *testing.T) {
 	require.Nil(t, r.Death(testrun.Code{}))
 }
 
-// If it is unknown which statements the tests have reached, this is an error, and not the answer that they have reached none.
+// If it is unknown which statements the tests have reached, this is an error, and not the answer that they have
+// reached none.
 func TestUnknownStatements(t *testing.T) {
 	_, err := runChild(t, "loses", testrun.Tests{Reach: true})
 	require.ErrorIs(t, err, os.ErrNotExist)

@@ -14,12 +14,12 @@ import (
 // nodes of one test may never show a fault, but a new process needs time to start.
 const Turn = 50
 
-// Some mistakes show only if goroutines stop while a test itself runs, and then soon. So every second turn consists of a few
-// such runs, which take longer than schedules.
+// Some mistakes show only if goroutines stop while a test itself runs, and then soon. So every second turn
+// consists of a few such runs, which take longer than schedules.
 const pausingRuns = 3
 
-// TurnOf returns the test and the request of a turn of a search. The tests are the result of [Turns], and seed is that of
-// the first schedule of the search.
+// TurnOf returns the test and the request of a turn of a search. The tests are the result of [Turns], and seed
+// is that of the first schedule of the search.
 func TurnOf(number int, tests []string, seed uint64) (test string, q simtest.Request) {
 	q = simtest.Request{Seed: seed + uint64(number/2*Turn), Runs: Turn}
 	if number%2 == 1 {

@@ -25,13 +25,22 @@ const (
 // An Answer is the reason for a statement: what goes wrong without it.
 type Answer struct {
 	Statement leaveout.Statement `json:"statement"`
-	Without   []int              `json:"without,omitempty"` // the statements that were left out: Statement, or all that lock and unlock
-	Opening   string             `json:"opening,omitempty"` // what was left out, as the beginning of a sentence: "Without this line"
-	Kind      Kind               `json:"kind"`
-	Text      string             `json:"text,omitempty"`    // if Kind is Stated; if Kind is Unreached, a rule that schedules violate with and without the statement, or ""
-	Failure   *simtest.Failure   `json:"failure,omitempty"` // without the statement
-	Test      string             `json:"test,omitempty"`    // the test that fails, or whose nodes follow the schedule
-	Seed      uint64             `json:"seed,string,omitempty"`
+
+	// Without lists the statements that were left out: Statement, or all that lock and unlock.
+	Without []int `json:"without,omitempty"`
+
+	// Opening describes what was left out, as the beginning of a sentence: "Without this line".
+	Opening string `json:"opening,omitempty"`
+
+	Kind Kind `json:"kind"`
+
+	// Text is the answer if Kind is Stated. If Kind is Unreached, it is a rule that schedules violate with and
+	// without the statement, or "".
+	Text string `json:"text,omitempty"`
+
+	Failure *simtest.Failure `json:"failure,omitempty"` // without the statement
+	Test    string           `json:"test,omitempty"`    // the test that fails, or whose nodes follow the schedule
+	Seed    uint64           `json:"seed,string,omitempty"`
 
 	// Steps are a short run that fails without the statement each time, and passes with it. There are none
 	// if only the script of the test fails.
@@ -49,10 +58,10 @@ type Tried struct {
 	Tests     int `json:"tests"`     // runs of tests
 	Schedules int `json:"schedules"` // random ones
 
-	Passed     []string `json:"passed,omitempty"`     // the tests that have passed with their usual seeds; another search need not repeat them
+	Passed     []string `json:"passed,omitempty"`     // tests that passed with their usual seeds; they are not repeated
 	Raced      []string `json:"raced,omitempty"`      // of a lock: the tests that have run with the race detector
 	Unfinished int      `json:"unfinished,omitempty"` // tests for which there was no time
-	Busy       bool     `json:"busy,omitempty"`       // other work on the machine took most of the time, so another search may find more
+	Busy       bool     `json:"busy,omitempty"`       // other work took most of the time; another search may find more
 
 	Used time.Duration `json:"used_ns"` // processor time
 	Time time.Duration `json:"time_ns"` // what the search had; see [Engine.Time]

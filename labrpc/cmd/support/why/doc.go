@@ -19,6 +19,6 @@
 // repeats the run of an answer without other statements, for example to find out whether it fails there, too.
 // [Runner.Start] returns the nodes of a test, which follow any schedule and then report their states.
 //
-// If Engine.Results is set, there is one [Experiment] for each statement, which all commands share. "lab why" explains one of them
-// ([Engine.Why]), and "lab quiz" compares many ([Engine.Violations]).
+// If Engine.Results is set, there is one [Experiment] for each statement, which all commands share. "lab why"
+// explains one of them ([Engine.Why]), and "lab quiz" compares many ([Engine.Violations]).
 package why

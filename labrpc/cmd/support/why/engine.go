@@ -26,7 +26,8 @@ type Engine struct {
 	// Results has what earlier engines have found out about the program. It may be nil.
 	Results *Results
 
-	// First is the part whose tests run first. The other tests are still necessary: the statement may be for a later part.
+	// First is the part whose tests run first. The other tests are still necessary: the statement may be for a
+	// later part.
 	First string
 
 	Time time.Duration // for one answer on two processors; default 4 s
@@ -45,8 +46,8 @@ const slow = 3
 // parallel is the number of processes that run at the same time.
 const parallel = 2
 
-// Check runs the tests of all parts with the whole program, except those that are known to pass. Parts that fail are not used for answers: a test
-// that has failed may pass the next time, because the computer was busy.
+// Check runs the tests of all parts with the whole program, except those that are known to pass. Parts that
+// fail are not used for answers: a test that has failed may pass the next time, because the computer was busy.
 func (e *Engine) Check(ctx context.Context) (Whole, error) {
 	passed := make(map[string]Checked)
 	if e.Results != nil {
@@ -81,7 +82,8 @@ func (e *Engine) check(ctx context.Context, part Part) (Checked, error) {
 	if err != nil {
 		return c, err
 	}
-	c.Reached, c.Runs = r.Reached, make(map[string]CheckedTest)
+	c.Reached = r.Reached
+	c.Runs = make(map[string]CheckedTest)
 	for _, result := range r.Results {
 		test := c.Runs[testOf(&result)]
 		test.Cost += result.Used
@@ -122,11 +124,15 @@ func (e *Engine) Why(ctx context.Context, number int) (Answer, error) {
 		if a := e.Results.Experiment(number).Answer; a != nil && a.unexplained() {
 			q.before = a.Tried
 			q.tried = a.Tried
-			q.tried.Passed, q.tried.Raced, q.tried.Unfinished = slices.Clone(a.Tried.Passed), slices.Clone(a.Tried.Raced), 0
+			q.tried.Passed = slices.Clone(a.Tried.Passed)
+			q.tried.Raced = slices.Clone(a.Tried.Raced)
+			q.tried.Unfinished = 0
 		}
 	}
 	q.tests, q.worlds = e.reaching(q.without)
-	reached := slices.ContainsFunc(e.whole.Parts, func(c Checked) bool { return slices.ContainsFunc(q.without, c.Reaches) })
+	reached := slices.ContainsFunc(e.whole.Parts, func(c Checked) bool {
+		return slices.ContainsFunc(q.without, c.Reaches)
+	})
 	if !reached { // random schedules may run it
 		q.worlds = e.worlds(func(*Checked) bool { return true })
 	}
@@ -146,16 +152,20 @@ func (e *Engine) Why(ctx context.Context, number int) (Answer, error) {
 		best.Kind, best.Text = Unreached, q.always
 	}
 	best.Tried = q.tried
-	best.Tried.Used, best.Tried.Time = q.spent, cmp.Or(e.Time, enough)
+	best.Tried.Used = q.spent
+	best.Tried.Time = cmp.Or(e.Time, enough)
 	best.Tried.Busy = best.Kind == Nothing && q.isBusy()
-	best.Statement, best.Without, best.Opening = st, q.without, e.Program.opening(st, q.without)
+	best.Statement = st
+	best.Without = q.without
+	best.Opening = e.Program.opening(st, q.without)
 	return *best, nil
 }
 
 // mostLeads is the number of earlier runs that are tried first.
 const mostLeads = 3
 
-// leads returns runs that have failed without a statement, or without the whole condition that it is a part of. They are the first that may fail now.
+// leads returns runs that have failed without a statement, or without the whole condition that it is a part of.
+// They are the first that may fail now.
 func (e *Engine) leads(st leaveout.Statement) (all []Answer) {
 	for more := e.Results != nil; more; {
 		x := e.Results.Experiment(st.Number)
@@ -184,8 +194,8 @@ func (e *Engine) situations(without []int) (all []simtest.Schedule) {
 	return all
 }
 
-// reaching returns the tests that may fail without some statements, those of First and then the fastest ones first, and for each part whose
-// tests run the first of them, a test whose nodes can follow schedules.
+// reaching returns the tests that may fail without some statements, those of First and then the fastest ones
+// first, and for each part whose tests run the first of them, a test whose nodes can follow schedules.
 func (e *Engine) reaching(without []int) (tests, worlds []string) {
 	reaches := func(part *Checked) bool { return slices.ContainsFunc(without, part.Reaches) }
 	for _, part := range e.whole.Parts {
@@ -204,7 +214,8 @@ func (e *Engine) reaching(without []int) (tests, worlds []string) {
 	return tests, e.worlds(reaches)
 }
 
-// worlds returns, for each of some parts, a test whose nodes can follow schedules, that of First first. Parts that fail have none.
+// worlds returns, for each of some parts, a test whose nodes can follow schedules, that of First first. Parts
+// that fail have none.
 func (e *Engine) worlds(of func(part *Checked) bool) (tests []string) {
 	for _, part := range e.whole.Parts {
 		if part.Failure == nil && part.World != "" && of(&part) {
@@ -232,8 +243,8 @@ func (e *Engine) batch(tests []string, time time.Duration) (next, rest []string)
 	return tests[:n:n], tests[n:]
 }
 
-// compare compares answers: the one that explains more comes first. This is a short run, or else a failure in the first part of the lab that has
-// one, because those in later parts are often consequences.
+// compare compares answers: the one that explains more comes first. This is a short run, or else a failure in
+// the first part of the lab that has one, because those in later parts are often consequences.
 func (e *Engine) compare(a, b Answer) int {
 	place := func(a *Answer) int {
 		switch {
@@ -247,8 +258,8 @@ func (e *Engine) compare(a, b Answer) int {
 	return cmp.Or(place(&a)-place(&b), a.rank()-b.rank())
 }
 
-// Without a statement, the limits of a run are this many times what the slowest of the tests needs with the whole program, and at
-// least the other constants.
+// Without a statement, the limits of a run are this many times what the slowest of the tests needs with the
+// whole program, and at least the other constants.
 const (
 	longer      = 10
 	leastReal   = time.Second
@@ -266,10 +277,17 @@ func (e *Engine) budget(tests []string) string {
 	return fmt.Sprintf("real=%v,events=%d", limit, events)
 }
 
-// Fails runs tests without some statements, each with its usual seed, until one fails. Without a lock, they also run with the race detector. It
-// returns the test that fails, or "".
-func (e *Engine) Fails(ctx context.Context, tests []string, without ...int) (test string, f *simtest.Failure, err error) {
-	t := testrun.Tests{Tests: tests, Without: without, First: true, Budget: "real=1m", Limit: time.Duration(len(tests)) * time.Minute}
+// Fails runs tests without some statements, each with its usual seed, until one fails. Without a lock, they
+// also run with the race detector. It returns the test that fails, or "".
+func (e *Engine) Fails(ctx context.Context, tests []string,
+	without ...int) (test string, f *simtest.Failure, err error) {
+	t := testrun.Tests{
+		Tests:   tests,
+		Without: without,
+		First:   true,
+		Budget:  "real=1m",
+		Limit:   time.Duration(len(tests)) * time.Minute,
+	}
 	r, err := e.Runner.Test(ctx, t)
 	if err != nil {
 		return "", nil, err
@@ -318,7 +336,8 @@ func (e *Engine) Shorten(p Nodes, test string, without []int, run simtest.Reques
 
 // rerun runs the test of an answer again.
 func (e *Engine) rerun(ctx context.Context, t testrun.Tests, a *Answer) (*simtest.Failure, testrun.Record, error) {
-	t.Tests, t.Limit = []string{a.Test}, e.slow()*again
+	t.Tests = []string{a.Test}
+	t.Limit = e.slow() * again
 	if t.Without != nil {
 		t.Budget = e.budget(t.Tests)
 	}

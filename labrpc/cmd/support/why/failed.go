@@ -31,14 +31,21 @@ func (p *Program) failed(t testrun.Tests, r *testrun.Record) (all []failedRun, o
 	done := ended(r)
 	for _, result := range r.Results {
 		if result.Failure != nil && !result.Failure.Cause.Ours() {
-			all = append(all, failedRun{testOf(&result), result.Seed, result.Events, result.Failure})
+			all = append(all, failedRun{
+				test:    testOf(&result),
+				seed:    result.Seed,
+				events:  result.Events,
+				failure: result.Failure,
+			})
 		}
 	}
 	slices.SortStableFunc(all, func(a, b failedRun) int { return cmp.Compare(a.events, b.events) })
 	f := p.death(r)
 	for _, m := range failLine.FindAllStringSubmatch(r.Output, -1) {
 		if !done[m[2]] && f == nil { // a test without a world
-			all = append(all, failedRun{test: m[2], failure: &simtest.Failure{Cause: simtest.Asserted, Rule: simtest.Assertion, Text: cmp.Or(m[1], "the test failed")}})
+			text := cmp.Or(m[1], "the test failed")
+			asserted := &simtest.Failure{Cause: simtest.Asserted, Rule: simtest.Assertion, Text: text}
+			all = append(all, failedRun{test: m[2], failure: asserted})
 		}
 	}
 	if f == nil {

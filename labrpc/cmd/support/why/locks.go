@@ -120,7 +120,9 @@ const raceBatch = batch / 10
 // the statements.
 func (q *question) races(ctx context.Context) (*Answer, error) {
 	q.racy = true
-	rest := slices.DeleteFunc(slices.Clone(q.tests), func(test string) bool { return slices.Contains(q.tried.Raced, test) })
+	rest := slices.DeleteFunc(slices.Clone(q.tests), func(test string) bool {
+		return slices.Contains(q.tried.Raced, test)
+	})
 	for len(rest) > 0 && q.spent < max(racing, q.whole/2) && time.Now().Before(q.latest) {
 		var tests []string
 		tests, rest = q.engine.batch(rest, raceBatch)
@@ -173,7 +175,11 @@ func (p *Program) race(r *testrun.Record) *simtest.Failure {
 		if !race.Writes[0] {
 			variable = p.common(b, a)
 		}
-		f := &simtest.Failure{Cause: simtest.Raced, Rule: simtest.DataRace, Text: fmt.Sprintf("%s and %s use %s at the same time", function(a), function(b), variable)}
+		f := &simtest.Failure{
+			Cause: simtest.Raced,
+			Rule:  simtest.DataRace,
+			Text:  fmt.Sprintf("%s and %s use %s at the same time", function(a), function(b), variable),
+		}
 		if function(a) == function(b) {
 			f.Text = fmt.Sprintf("two goroutines in %s use %s at the same time", function(a), variable)
 		}

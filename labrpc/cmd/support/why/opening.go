@@ -9,8 +9,8 @@ import (
 	"distlabs/labrpc/cmd/support/leaveout"
 )
 
-// leftOut returns the numbers of the statements that are left out together with a statement, and its own: a Lock and its
-// Unlock, or an Unlock and the next Lock.
+// leftOut returns the numbers of the statements that are left out together with a statement, and its own: a
+// Lock and its Unlock, or an Unlock and the next Lock.
 func (p *Program) leftOut(st leaveout.Statement) []int {
 	if h := p.held(st); h != nil && h.until != 0 {
 		return []int{st.Number, h.until}
@@ -21,8 +21,8 @@ func (p *Program) leftOut(st leaveout.Statement) []int {
 	return []int{st.Number}
 }
 
-// Same returns the other statements that are left out together with a statement, and whose answers are therefore the same: those
-// that lock and unlock a mutex in a function.
+// Same returns the other statements that are left out together with a statement, and whose answers are
+// therefore the same: those that lock and unlock a mutex in a function.
 func (p *Program) Same(st leaveout.Statement) (all []leaveout.Statement) {
 	if p.Stated(st) != "" {
 		return nil
@@ -54,7 +54,8 @@ func (p *Program) opening(st leaveout.Statement, without []int) string {
 	n, _ := p.statement(st)
 	if l := p.lockOf(n); l != nil {
 		if h := p.held(st); h != nil && h.until != 0 {
-			return fmt.Sprintf("If %s stays locked from line %d to line %d", l.Mutex(), st.Line, p.Statement(h.until).Line)
+			return fmt.Sprintf("If %s stays locked from line %d to line %d",
+				l.Mutex(), st.Line, p.Statement(h.until).Line)
 		}
 		lines := make(map[string][]int)
 		for _, n := range without {
@@ -142,7 +143,7 @@ func (p *Program) Conditions(file string, line int) (all []leaveout.Statement) {
 type holding struct {
 	mutex string
 	until int // the number of the next Lock in the same block; 0 if there is none
-	waits int // the first line after the Unlock that may wait, in the same block and before the next Lock; 0 if there is none
+	waits int // the first line that may wait between the Unlock and the next Lock in its block; 0 if there is none
 }
 
 // held returns how long a mutex stays locked without a statement that unlocks it, or nil for other statements.

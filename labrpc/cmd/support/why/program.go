@@ -22,7 +22,7 @@ func NewProgram(p *source.Package) (*Program, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Program{&syntax{p}, switched, all}, nil
+	return &Program{syntax: &syntax{p}, Switched: switched, Statements: all}, nil
 }
 
 // Statement returns the statement with a number. A negative one is that of a condition that is always true.
@@ -43,7 +43,8 @@ func (p *Program) Line(file string, line int) string {
 	return strings.TrimSpace(lines[line-1])
 }
 
-// Described returns the line of the code that a comment describes, which is the next one. Other lines are returned unchanged.
+// Described returns the line of the code that a comment describes, which is the next one. Other lines are
+// returned unchanged.
 func (p *Program) Described(file string, line int) int {
 	next := line
 	for strings.HasPrefix(p.Line(file, next), "//") {
@@ -81,7 +82,8 @@ func (p *Program) Lines(numbers []int) (all []leaveout.Statement) {
 	return all
 }
 
-// Further returns what "lab why" also explains about a statement or condition: the sides of && and ||, or a condition that is always true.
+// Further returns what "lab why" also explains about a statement or condition: the sides of && and ||, or a
+// condition that is always true.
 func (p *Program) Further(st leaveout.Statement) []leaveout.Statement {
 	sides := p.Sides(st)
 	if always, ok := p.Simple(st); ok {
@@ -108,8 +110,8 @@ func (p *Program) Sides(of leaveout.Statement) (sides []leaveout.Statement) {
 	return sides
 }
 
-// Guards reports whether a statement is the condition of an if or a case that ends with a return, a continue or a break, so that what
-// follows is not run.
+// Guards reports whether a statement is the condition of an if or a case that ends with a return, a continue or
+// a break, so that what follows is not run.
 func (p *Program) Guards(st leaveout.Statement) (yes bool) {
 	ends := func(conditions []ast.Expr, body []ast.Stmt) {
 		if len(body) == 0 {

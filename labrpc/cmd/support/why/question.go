@@ -39,8 +39,8 @@ type question struct {
 	always string // a rule that a schedule violates with the statements, too, or ""
 }
 
-// begin starts the time. Processor time counts, so that an answer depends little on what else the machine does. Unless the student has limited the
-// time, there is enough to run each test once.
+// begin starts the time. Processor time counts, so that an answer depends little on what else the machine does.
+// Unless the student has limited the time, there is enough to run each test once.
 func (q *question) begin() {
 	limit := cmp.Or(q.engine.Time, enough)
 	q.whole = parallel * limit
@@ -214,19 +214,22 @@ func (q *question) found() bool {
 	return slices.ContainsFunc(q.all, func(a Answer) bool { return a.Kind == Safety && a.Short() })
 }
 
-// runTests runs the tests until one fails, first those that have failed without some of the same code. Once all have passed, they run again with other
-// seeds.
+// runTests runs the tests until one fails, first those that have failed without some of the same code. Once all
+// have passed, they run again with other seeds.
 func (q *question) runTests(ctx context.Context) error {
 	for _, lead := range q.leads {
 		if lead.Short() {
-			if found, err := q.try(ctx, &simtest.Schedule{Test: lead.Test, Seed: lead.Seed, Steps: lead.Steps}); found || err != nil {
+			schedule := &simtest.Schedule{Test: lead.Test, Seed: lead.Seed, Steps: lead.Steps}
+			if found, err := q.try(ctx, schedule); found || err != nil {
 				return err
 			}
 		} else if _, err := q.run(ctx, []string{lead.Test}, lead.seeds()); err != nil {
 			return err
 		}
 	}
-	rest := slices.DeleteFunc(slices.Clone(q.tests), func(test string) bool { return slices.Contains(q.before.Passed, test) || q.hasFailed(test) })
+	rest := slices.DeleteFunc(slices.Clone(q.tests), func(test string) bool {
+		return slices.Contains(q.before.Passed, test) || q.hasFailed(test)
+	})
 	rest, err := q.run(ctx, rest, nil)
 	q.rest = rest
 	for n := 1; n < rounds && len(rest) == 0 && err == nil && q.left() > 0 && !q.answered() && ctx.Err() == nil; n++ {
@@ -235,12 +238,20 @@ func (q *question) runTests(ctx context.Context) error {
 	return err
 }
 
-// run runs tests, several in a process, and returns those for which there was no time. Without seeds, each has its usual one, and until one fails, only the
-// limit for the answer ends the search.
+// run runs tests, several in a process, and returns those for which there was no time. Without seeds, each has
+// its usual one, and until one fails, only the limit for the answer ends the search.
 func (q *question) run(ctx context.Context, rest []string, seeds []uint64) ([]string, error) {
-	for len(rest) > 0 && time.Now().Before(q.latest) && ctx.Err() == nil && (q.left() > 0 || seeds == nil && !q.answered()) {
+	hasTime := func() bool { return q.left() > 0 || seeds == nil && !q.answered() }
+	for len(rest) > 0 && time.Now().Before(q.latest) && ctx.Err() == nil && hasTime() {
 		tests, later := q.engine.batch(rest, batch)
-		t := testrun.Tests{Without: q.without, Tests: tests, Seeds: seeds, First: true, Budget: q.engine.budget(tests), Limit: time.Until(q.latest)}
+		t := testrun.Tests{
+			Without: q.without,
+			Tests:   tests,
+			Seeds:   seeds,
+			First:   true,
+			Budget:  q.engine.budget(tests),
+			Limit:   time.Until(q.latest),
+		}
 		r, err := q.engine.Runner.Test(ctx, t)
 		if ctx.Err() != nil {
 			return nil, nil
@@ -267,7 +278,8 @@ func (q *question) run(ctx context.Context, rest []string, seeds []uint64) ([]st
 		if late {
 			return append(unfinished(&t, &r, ""), later...), nil
 		}
-		if at := slices.IndexFunc(failed, func(f failedRun) bool { return kindOf(f.failure) == Safety && f.seed != 0 }); at >= 0 {
+		canShorten := func(f failedRun) bool { return kindOf(f.failure) == Safety && f.seed != 0 }
+		if at := slices.IndexFunc(failed, canShorten); at >= 0 {
 			p := q.engine.Runner.Start(failed[at].test, q.without)
 			_, err := q.shorten(ctx, p, failed[at].test, simtest.Request{Seed: failed[at].seed, Script: true})
 			p.Stop()
@@ -295,7 +307,8 @@ func (q *question) count(r *testrun.Record, usual bool) {
 			q.tried.Passed = append(q.tried.Passed, testOf(&result))
 		}
 	}
-	for _, m := range passLine.FindAllStringSubmatch(r.Output, -1) { // a test may have several results, and one without a network has none
+	// The output is used, because a test may have several results, and one without a network has none.
+	for _, m := range passLine.FindAllStringSubmatch(r.Output, -1) {
 		q.tried.Passed = append(q.tried.Passed, m[1])
 	}
 }
@@ -314,7 +327,8 @@ func (q *question) explore(ctx context.Context) error {
 				return err
 			}
 		}
-		done, err := q.exploreWith(ctx, q.worlds[n%len(q.worlds)], uint64(1+q.before.Schedules+n/len(q.worlds)*schedules))
+		seed := uint64(1 + q.before.Schedules + n/len(q.worlds)*schedules)
+		done, err := q.exploreWith(ctx, q.worlds[n%len(q.worlds)], seed)
 		if err != nil || done {
 			return err
 		}
@@ -369,7 +383,9 @@ func (q *question) shorten(ctx context.Context, p Nodes, test string, run simtes
 	q.mu.Lock()
 	limit := min(shortening, (q.whole-q.spent)/2)
 	q.mu.Unlock()
-	run.Shrink, run.Processor, run.Limit = shrink, limit, q.engine.slow()*shortening
+	run.Shrink = shrink
+	run.Processor = limit
+	run.Limit = q.engine.slow() * shortening
 	a, used, err := q.engine.Shorten(p, test, q.without, run)
 	q.use(used)
 	if err != nil || a == nil {
@@ -423,7 +439,9 @@ func (q *question) confirm(ctx context.Context, a *Answer) (bool, error) {
 			busy := a.Failure.Rule == stack.Timeout && without.Used < longer*q.engine.whole.Cost(a.Test)
 			return !busy, nil
 		}
-		a.Kind, a.Failure, a.Diagram = kindOf(f), f, without.Diagram
+		a.Kind = kindOf(f)
+		a.Failure = f
+		a.Diagram = without.Diagram
 		return true, nil
 	}
 	if other != nil {

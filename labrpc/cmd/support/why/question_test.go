@@ -69,7 +69,9 @@ func guard(t *testing.T, run func(testrun.Tests) simtest.Result) (e *Engine, ran
 	}
 	ran = new([]string)
 	e = &Engine{Program: p, Runner: scripted{run, ran}, Results: open(t, t.TempDir(), "one")}
-	e.whole.Parts = []Checked{{Part: Part{Name: "9A", Tests: []string{"TestA9A", "TestB9A", "TestC9A"}}, Reached: []int{1, 2, 3, 4}}}
+	e.whole.Parts = []Checked{
+		{Part: Part{Name: "9A", Tests: []string{"TestA9A", "TestB9A", "TestC9A"}}, Reached: []int{1, 2, 3, 4}},
+	}
 	return e, ran, number("if a && b"), number("a"), number("b")
 }
 
@@ -96,7 +98,8 @@ func TestLeads(t *testing.T) {
 	}
 }
 
-// Without time for all tests, the answer is not that no failure was found. The same question continues with the other tests.
+// Without time for all tests, the answer is not that no failure was found. The same question continues with the
+// other tests.
 func TestUnfinished(t *testing.T) {
 	var e *Engine
 	slow := true
@@ -107,7 +110,11 @@ func TestUnfinished(t *testing.T) {
 		return simtest.Result{Passed: true}
 	})
 	e.raced = new(sync.Map)
-	e.whole.Parts[0].Runs = map[string]CheckedTest{"TestA9A": {Cost: time.Second}, "TestB9A": {Cost: time.Second}, "TestC9A": {Cost: time.Second}} // each in its own process
+	e.whole.Parts[0].Runs = map[string]CheckedTest{ // each in its own process
+		"TestA9A": {Cost: time.Second},
+		"TestB9A": {Cost: time.Second},
+		"TestC9A": {Cost: time.Second},
+	}
 	e.Time, e.Slow = 10*time.Millisecond, 1
 	answer, err := e.Why(t.Context(), whole)
 	require.NoError(t, err)
@@ -115,7 +122,9 @@ func TestUnfinished(t *testing.T) {
 	require.Equal(t, []string{"TestA9A"}, answer.Tried.Passed)
 	require.Equal(t, 2, answer.Tried.Unfinished)
 	e.Results.AddAnswer(answer)
-	*ran, slow, e.Time = nil, false, time.Minute
+	*ran = nil
+	slow = false
+	e.Time = time.Minute
 	answer, err = e.Why(t.Context(), whole)
 	require.NoError(t, err)
 	require.False(t, answer.Unfinished())
@@ -141,14 +150,16 @@ func TestFailureHappensOnce(t *testing.T) {
 	require.Equal(t, "TestC9A", answer.Test)
 }
 
-// A test that fails in another way when it runs again has failed. This is an answer, even if there was no time for the run that explains it.
+// A test that fails in another way when it runs again has failed. This is an answer, even if there was no time
+// for the run that explains it.
 func TestOtherFailure(t *testing.T) {
 	endless := &simtest.Failure{Cause: simtest.Budget, Rule: simtest.RealBudget, Text: "the test has not ended"}
 	runs := 0
 	e, _, whole, _, _ := guard(t, func(t testrun.Tests) (r simtest.Result) {
 		if r.Passed = t.Without == nil || t.Tests[0] != "TestB9A"; !r.Passed {
 			r.Failure = &simtest.Failure{Cause: simtest.Violation, Rule: "OneVote", Text: "two votes"}
-			if runs++; runs%2 == 1 {
+			runs++
+			if runs%2 == 1 {
 				r.Failure = endless
 			}
 		}
@@ -161,12 +172,14 @@ func TestOtherFailure(t *testing.T) {
 	require.Equal(t, "OneVote", answer.Failure.Rule)
 }
 
-// A test counts as passed only if all of its runs have ended: "no failure was found" requires that all tests have passed.
+// A test counts as passed only if all of its runs have ended: "no failure was found" requires that all tests
+// have passed.
 func TestStoppedTest(t *testing.T) {
 	var r testrun.Record
 	var q question
 	r.Results = []simtest.Result{{Test: "TestA9A/one", Passed: true}, {Test: "TestB9A", Passed: true}}
-	r.Output = "=== RUN   TestB9A\n--- PASS: TestB9A (0.00s)\n=== RUN   TestC9A\n--- PASS: TestC9A (0.00s)\n=== RUN   TestA9A\n=== RUN   TestA9A/one\n=== RUN   TestA9A/two\n"
+	r.Output = "=== RUN   TestB9A\n--- PASS: TestB9A (0.00s)\n=== RUN   TestC9A\n--- PASS: TestC9A (0.00s)\n" +
+		"=== RUN   TestA9A\n=== RUN   TestA9A/one\n=== RUN   TestA9A/two\n"
 	q.count(&r, true)
 	require.Equal(t, []string{"TestB9A", "TestC9A"}, q.tried.Passed)
 }
@@ -176,7 +189,13 @@ func TestRacesUnfinished(t *testing.T) {
 	e, _, whole, _, _ := guard(t, func(testrun.Tests) simtest.Result { return simtest.Result{Passed: true} })
 	e.raced = new(sync.Map)
 	ask := func(latest time.Time, before Tried) Tried {
-		q := &question{engine: e, without: []int{whole}, tests: []string{"TestA9A", "TestB9A"}, latest: latest, tried: before}
+		q := &question{
+			engine:  e,
+			without: []int{whole},
+			tests:   []string{"TestA9A", "TestB9A"},
+			latest:  latest,
+			tried:   before,
+		}
 		found, err := q.races(t.Context())
 		require.NoError(t, err)
 		require.Nil(t, found)
@@ -195,8 +214,12 @@ func TestRacesUnfinished(t *testing.T) {
 // The page of a part starts with its tests. Within a part, the fastest ones come first.
 func TestFirstPart(t *testing.T) {
 	e, _, whole, _, _ := guard(t, nil)
-	e.whole.Parts = append(e.whole.Parts, Checked{Part: Part{Name: "9B", Tests: []string{"TestA9B", "TestB9B"}}, Reached: []int{1, 2}, World: "TestA9B",
-		Runs: map[string]CheckedTest{"TestA9B": {Cost: 2}, "TestB9B": {Cost: 1}}})
+	e.whole.Parts = append(e.whole.Parts, Checked{
+		Part:    Part{Name: "9B", Tests: []string{"TestA9B", "TestB9B"}},
+		Reached: []int{1, 2},
+		World:   "TestA9B",
+		Runs:    map[string]CheckedTest{"TestA9B": {Cost: 2}, "TestB9B": {Cost: 1}},
+	})
 	e.whole.Parts[0].World = "TestA9A"
 	tests, worlds := e.reaching([]int{whole})
 	require.Equal(t, []string{"TestA9A", "TestB9A", "TestC9A", "TestB9B", "TestA9B"}, tests)

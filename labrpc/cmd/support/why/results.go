@@ -15,8 +15,8 @@ import (
 	"distlabs/labrpc/files"
 )
 
-// Results has what is known about a student's program. All commands for a lab share its file, also at the same time. If the program changes,
-// only the student's answers remain.
+// Results has what is known about a student's program. All commands for a lab share its file, also at the same
+// time. If the program changes, only the student's answers remain.
 type Results struct {
 	path    string
 	program string
@@ -31,7 +31,7 @@ type kept struct {
 	Program     string             `json:"program"` // a hash of everything that the results depend on
 	Whole       Whole              `json:"whole"`
 	Experiments map[int]Experiment `json:"experiments"` // by the number of the statement
-	Right       map[string]bool    `json:"right"`       // the questions that the student has answered, and whether the last answer was right
+	Right       map[string]bool    `json:"right"`       // by question: whether the student's last answer was right
 }
 
 // An Experiment is what is known about the program without a statement.
@@ -45,7 +45,8 @@ const resultsFile = "results.json"
 // abandoned is the age of files that no running command needs.
 const abandoned = time.Hour
 
-// OpenResults returns the results in a folder. They are empty unless they are for the same program, which is described by a hash.
+// OpenResults returns the results in a folder. They are empty unless they are for the same program, which is
+// described by a hash.
 func OpenResults(folder, program string) (*Results, error) {
 	r := &Results{path: filepath.Join(folder, resultsFile), program: program}
 	text, err := files.Read(r.path)
@@ -68,7 +69,8 @@ func OpenResults(folder, program string) (*Results, error) {
 	return r, removeAbandoned(folder)
 }
 
-// ResultsOf returns the results for a test binary, which contains the program. Those of another version of this command are outdated.
+// ResultsOf returns the results for a test binary, which contains the program. Those of another version of this
+// command are outdated.
 func ResultsOf(folder, binary string) (*Results, error) {
 	self, err := os.Executable()
 	if err != nil {
@@ -132,8 +134,8 @@ func (r *Results) change(f func(*kept)) {
 	r.pending = append(r.pending, f)
 }
 
-// Save writes the changes, and reads those of other commands. If another command has begun with a newer version of the program, only the
-// student's answers are written.
+// Save writes the changes, and reads those of other commands. If another command has begun with a newer version
+// of the program, only the student's answers are written.
 func (r *Results) Save() error {
 	r.mu.Lock()
 	defer r.mu.Unlock()

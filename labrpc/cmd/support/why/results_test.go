@@ -57,8 +57,8 @@ func TestResultsOfSeveralCommands(t *testing.T) {
 	require.Equal(t, Safety, r.Experiment(100).Answer.Kind, "the best one stays")
 }
 
-// A command that began with an earlier version of the program continues. It keeps only the student's answers, and the newer command removes
-// none of its files.
+// A command that began with an earlier version of the program continues. It keeps only the student's answers,
+// and the newer command removes none of its files.
 func TestResultsOfAnEarlierProgram(t *testing.T) {
 	folder := t.TempDir()
 	diagram := filepath.Join(folder, "raft.go-3-2", "diagram.html")

@@ -35,7 +35,8 @@ type Local struct {
 	Slow   int    // as that of the Engine
 }
 
-// longest is the longest time for a request. The limits of its runs end it much earlier, unless the machine is very busy.
+// longest is the longest time for a request. The limits of its runs end it much earlier, unless the machine is
+// very busy.
 const longest = 20 * time.Second
 
 // The limits of a run that follows a schedule, and of one that may be slow.
@@ -46,14 +47,21 @@ const (
 
 // Start implements [Runner].
 func (l Local) Start(test string, without []int) Nodes {
-	return &testrun.Process{Test: test, Binary: l.Binary, Dir: l.Dir, Env: []string{testrun.Without(without)}, Budget: budget,
-		Limit: longest * time.Duration(cmp.Or(l.Slow, slow)) / slow}
+	return &testrun.Process{
+		Test:   test,
+		Binary: l.Binary,
+		Dir:    l.Dir,
+		Env:    []string{testrun.Without(without)},
+		Budget: budget,
+		Limit:  longest * time.Duration(cmp.Or(l.Slow, slow)) / slow,
+	}
 }
 
-// Test implements [Runner]. With the whole program, it also records the statements that are reached. This takes time, and orders
-// goroutines.
+// Test implements [Runner]. With the whole program, it also records the statements that are reached. This takes
+// time, and orders goroutines.
 func (l Local) Test(ctx context.Context, t testrun.Tests) (testrun.Record, error) {
-	t.Reach, t.Budget = t.Without == nil && !t.Race, cmp.Or(t.Budget, slowBudget)
+	t.Reach = t.Without == nil && !t.Race
+	t.Budget = cmp.Or(t.Budget, slowBudget)
 	r, err := l.tests().Test(ctx, t)
 	if err != nil {
 		return testrun.Record{}, err

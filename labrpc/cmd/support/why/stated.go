@@ -25,12 +25,15 @@ func (p *Program) Stated(st leaveout.Statement) string {
 	}
 	if h := p.held(st); h != nil && h.until == 0 {
 		if h.waits != 0 {
-			return fmt.Sprintf("Without this line, %s would stay locked while line %d waits, and the next Lock would wait for ever.", h.mutex, h.waits)
+			return fmt.Sprintf("Without this line, %s would stay locked while line %d waits, "+
+				"and the next Lock would wait for ever.", h.mutex, h.waits)
 		}
-		return fmt.Sprintf("Without this line, %s would stay locked. What follows would run with the lock, and the next Lock would wait for ever.", h.mutex)
+		return fmt.Sprintf("Without this line, %s would stay locked. "+
+			"What follows would run with the lock, and the next Lock would wait for ever.", h.mutex)
 	}
 	if loop := p.pauses(n, around); loop != nil {
-		return fmt.Sprintf("%s, the loop in lines %d to %d would never pause. Virtual time would stop.", p.opening(st, []int{st.Number}), p.lineOf(loop.Pos()), p.lineOf(loop.End()))
+		return fmt.Sprintf("%s, the loop in lines %d to %d would never pause. Virtual time would stop.",
+			p.opening(st, []int{st.Number}), p.lineOf(loop.Pos()), p.lineOf(loop.End()))
 	}
 	return ""
 }
@@ -81,7 +84,8 @@ func (s *syntax) acts(call *ast.CallExpr) bool {
 	if path, _ := s.Qualified(call.Fun); path == "strconv" {
 		return false
 	}
-	return !strings.HasPrefix(name.Name, "Sprint") && name.Name != "String" && name.Name != "Since" && name.Name != "Now"
+	return !strings.HasPrefix(name.Name, "Sprint") &&
+		name.Name != "String" && name.Name != "Since" && name.Name != "Now"
 }
 
 // pauses returns the loop in which a statement is the only one that waits, or nil. A loop that counts ends without
@@ -92,7 +96,10 @@ func (s *syntax) pauses(n ast.Node, around []ast.Node) *ast.ForStmt {
 	}
 	loop, ok := around[len(around)-2].(*ast.ForStmt)
 	_, decides := n.(*ast.IfStmt) // its body may end the loop, or the loop may end without it
-	if !ok || decides || loop.Init != nil || loop.Post != nil || !s.MayWait(n) || loop.Cond != nil && s.MayWait(loop.Cond) {
+	if !ok || decides || loop.Init != nil || loop.Post != nil {
+		return nil
+	}
+	if !s.MayWait(n) || loop.Cond != nil && s.MayWait(loop.Cond) {
 		return nil
 	}
 	if slices.ContainsFunc(loop.Body.List, func(other ast.Stmt) bool { return other != n && s.MayWait(other) }) {
@@ -101,8 +108,8 @@ func (s *syntax) pauses(n ast.Node, around []ast.Node) *ast.ForStmt {
 	return loop
 }
 
-// waitingCall returns the name of the first function called in a condition in which a goroutine may wait, or "". Without the
-// condition, it is not called either.
+// waitingCall returns the name of the first function called in a condition in which a goroutine may wait, or
+// "". Without the condition, it is not called either.
 func (s *syntax) waitingCall(condition ast.Expr) string {
 	for _, call := range calls(condition) {
 		if name := source.Called(call); name != nil && s.MayWait(call) {

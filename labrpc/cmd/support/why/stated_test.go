@@ -140,7 +140,8 @@ func TestStated(t *testing.T) {
 	require.Nil(t, pair(31))
 	fetch, _ := p.At("raft.go", 85, 0)
 	require.Contains(t, fetch.Text, "if !q.env.Call")
-	require.Empty(t, p.Stated(fetch), "without it, the loop does not end, but the reason for the condition is another one")
+	require.Empty(t, p.Stated(fetch),
+		"without it, the loop does not end, but the reason for the condition is another one")
 	require.Equal(t, 50, p.Described("raft.go", 49), "a comment belongs to the code after it")
 	require.Equal(t, 35, p.Described("raft.go", 35))
 }

@@ -41,16 +41,18 @@ func (a *Answer) unreached() string {
 	text := "No public test runs this line"
 	switch {
 	case a.Text != "":
-		return fmt.Sprintf("%s. In a random schedule, your program violates %s with it and without it; see lab explore.", text, a.Text)
+		return fmt.Sprintf("%s. In a random schedule, "+
+			"your program violates %s with it and without it; see lab explore.", text, a.Text)
 	case a.Tried.Schedules > 0:
-		text += fmt.Sprintf(", and without it, no rule was violated in %s", plural(a.Tried.Schedules, "random schedule"))
+		text += ", and without it, no rule was violated in " + plural(a.Tried.Schedules, "random schedule")
 	}
 	return text + ". A hidden test may need it."
 }
 
 // nothing returns what was tried without finding a failure.
 func (a *Answer) nothing() string {
-	tests, schedules := plural(a.Tried.Tests, "run")+" of the public tests", plural(a.Tried.Schedules, "random schedule")
+	tests := plural(a.Tried.Tests, "run") + " of the public tests"
+	schedules := plural(a.Tried.Schedules, "random schedule")
 	passed := tests + " and " + schedules + " passed"
 	switch {
 	case a.Tried.Tests == 0 && a.Tried.Schedules == 0:
@@ -86,7 +88,8 @@ func (a *Answer) nothing() string {
 	return text + " Another run may still fail."
 }
 
-// Unfinished reports whether there was no time for all tests, and none has failed so far. The same question continues the search.
+// Unfinished reports whether there was no time for all tests, and none has failed so far. The same question
+// continues the search.
 func (a *Answer) Unfinished() bool { return a.Kind == Nothing && a.Tried.Unfinished > 0 }
 
 // opening returns what was left out, as the beginning of a sentence.

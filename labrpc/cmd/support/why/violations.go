@@ -11,10 +11,13 @@ import (
 	"distlabs/labrpc/simtest"
 )
 
-// Violations are what the public tests report without a statement. The runs continue after a violation, if the test does.
+// Violations are what the public tests report without a statement. The runs continue after a violation, if the
+// test does.
 type Violations struct {
-	Failures []Answer            `json:"failures"` // one for each rule; first those in the first part of the lab that has one, and the shortest of them
-	Reports  map[string]Violated `json:"reports"`  // of the tests that have run
+	// Failures has one answer for each rule. Those of the earliest part come first, and the shortest of them first.
+	Failures []Answer `json:"failures"`
+
+	Reports map[string]Violated `json:"reports"` // of the tests that have run
 
 	Cost    time.Duration `json:"cost_ns"` // the tests with at most this processor time have run
 	Endless bool          `json:"endless"` // some of them have not ended, so slower ones would not end either
@@ -26,7 +29,8 @@ type Violated struct {
 	Form  string   `json:"form"`  // what is reported first, without its values
 }
 
-// The limits for the tests without a statement. They are used for fast tests, which need much less, unless they never end.
+// The limits for the tests without a statement. They are used for fast tests, which need much less, unless they
+// never end.
 const (
 	violationBudget = "real=1s,events=50000" // of each run
 	violationTime   = 5 * time.Second        // of all together
@@ -34,8 +38,8 @@ const (
 	busyUse         = violationTime / 2      // with less processor time than this in the usual time
 )
 
-// Violations runs the tests that depend on a statement and have at most this cost without it. The result is nil if there are none. It is added to
-// e.Results.
+// Violations runs the tests that depend on a statement and have at most this cost without it. The result is nil
+// if there are none. It is added to e.Results.
 func (e *Engine) Violations(ctx context.Context, number int, cost time.Duration) (*Violations, error) {
 	tests := e.fast(number, cost)
 	if len(tests) == 0 {
@@ -46,7 +50,8 @@ func (e *Engine) Violations(ctx context.Context, number int, cost time.Duration)
 		return nil, errors.Join(err, ctx.Err())
 	}
 	v := &Violations{Cost: cost, Reports: make(map[string]Violated)}
-	v.Endless = r.Slow || slices.ContainsFunc(r.Results, func(run simtest.Result) bool { return run.Failure != nil && run.Failure.Rule == simtest.RealBudget })
+	outOfTime := func(run simtest.Result) bool { return run.Failure != nil && run.Failure.Rule == simtest.RealBudget }
+	v.Endless = r.Slow || slices.ContainsFunc(r.Results, outOfTime)
 	if r.Slow {
 		r.Results = nil // they depend on the speed of the computer
 	}
@@ -61,16 +66,19 @@ func (e *Engine) Violations(ctx context.Context, number int, cost time.Duration)
 		}
 		report.Rules = append(report.Rules, run.Violated...)
 		v.Reports[test] = report
-		if f != nil && f.Cause == simtest.Violation && f.Rule != simtest.Assertion && !slices.ContainsFunc(v.Failures, func(a Answer) bool { return a.Failure.Rule == f.Rule }) {
-			v.Failures = append(v.Failures, Answer{Statement: e.Program.Statement(number), Failure: f, Test: test, Seed: run.Seed})
+		violatesRule := f != nil && f.Cause == simtest.Violation && f.Rule != simtest.Assertion
+		sameRule := func(a Answer) bool { return a.Failure.Rule == f.Rule }
+		if violatesRule && !slices.ContainsFunc(v.Failures, sameRule) {
+			a := Answer{Statement: e.Program.Statement(number), Failure: f, Test: test, Seed: run.Seed}
+			v.Failures = append(v.Failures, a)
 		}
 	}
 	e.Results.AddViolations(number, v)
 	return v, nil
 }
 
-// fast returns the tests that depend on a statement and have at most this cost, the fastest ones first. They are those of all parts: a line
-// that an earlier part needs is not explained by what happens in a later one.
+// fast returns the tests that depend on a statement and have at most this cost, the fastest ones first. They
+// are those of all parts: a line that an earlier part needs is not explained by what happens in a later one.
 func (e *Engine) fast(number int, cost time.Duration) []string {
 	tests, _ := e.reaching([]int{number})
 	return slices.DeleteFunc(tests, func(test string) bool { return e.whole.Cost(test) > cost })

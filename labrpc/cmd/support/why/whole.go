@@ -29,8 +29,8 @@ type CheckedTest struct {
 	Cost   time.Duration `json:"cost_ns"` // processor time
 	Events int64         `json:"events"`  // their number
 
-	// Needed are the statements that may have changed the run, in ascending order. The test passes without the others. It is nil
-	// if they are unknown.
+	// Needed are the statements that may have changed the run, in ascending order. The test passes without the
+	// others. It is nil if they are unknown.
 	Needed []int `json:"needed"`
 }
 
@@ -73,7 +73,8 @@ func (c *Checked) Reaches(number int) bool {
 	return ok
 }
 
-// needs reports whether a test of the part may fail without some statements. If this is unknown, those count that the tests of the part run.
+// needs reports whether a test of the part may fail without some statements. If this is unknown, those count
+// that the tests of the part run.
 func (c *Checked) needs(test string, without ...int) bool {
 	needed := c.Runs[test].Needed
 	if needed == nil {

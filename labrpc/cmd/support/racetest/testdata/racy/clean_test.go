@@ -52,7 +52,8 @@ func busy(t *testing.T, how ways) {
 		Lab:   "racetest",
 		Nodes: 5,
 		Link: labrpc.Link{
-			Delay: labrpc.Uniform(1*ms, 9*ms), Loss: 0.05, Duplicate: 0.1, Reorder: 0.1, ReorderBy: labrpc.Uniform(0, 30*ms),
+			Delay: labrpc.Uniform(1*ms, 9*ms), Loss: 0.05, Duplicate: 0.1, Reorder: 0.1,
+			ReorderBy: labrpc.Uniform(0, 30*ms),
 		},
 		CallTimeout: 100 * ms,
 		Checkers:    []trace.Checker{&saw{make(map[trace.Kind]int)}},
@@ -99,7 +100,11 @@ func busy(t *testing.T, how ways) {
 			w.Sleep(50 * ms)
 			net.Mend(id, (id+1)%5)
 		}
-		for id, at := range []labrpc.CrashPoint{labrpc.BeforeSave(1), labrpc.AfterReply("", 1), labrpc.BeforeRequest("", 1)} {
+		for id, at := range []labrpc.CrashPoint{
+			labrpc.BeforeSave(1),
+			labrpc.AfterReply("", 1),
+			labrpc.BeforeRequest("", 1),
+		} {
 			net.CrashAt(labrpc.NodeID(id), at)
 		}
 		w.Sleep(100 * ms)
