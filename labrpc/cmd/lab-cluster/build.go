@@ -42,6 +42,7 @@ func (s source) build(ctx context.Context, dir string) (string, error) {
 	if err := copyLast(dir, part); err != nil {
 		return "", err
 	}
+	defer computer.Compiling("your code")()
 	pkg := "./" + s.lab + "/" + programDir
 	cmd := computer.Go(ctx, s.root, "build", "-ldflags=-s -w", "-overlay", s.overlay, "-o", part, pkg)
 	out, err := cmd.CombinedOutput()

@@ -132,6 +132,7 @@ func (b *binary) compileWith(ctx context.Context, l lab, o buildOptions, folder 
 
 // compileAlone compiles the package of a lab without its tests, as the grader does.
 func (l lab) compileAlone(ctx context.Context, overlay string) error {
+	defer computer.Compiling("your code")()
 	cmd := l.goCommand(ctx, "build", "-overlay="+overlay, "./"+l.name)
 	out, err := cmd.CombinedOutput()
 	if ctx.Err() != nil {
@@ -184,7 +185,7 @@ func cleanBuildOutput(out string, l lab, overlay string) string {
 	return strings.Join(lines, "\n")
 }
 
-// list asks the binary for the names of its tests.
+// list reads the names of the binary's tests.
 func (b *binary) list(ctx context.Context) (err error) {
 	b.tests, err = testrun.Binary{Path: b.path, Dir: b.dir}.List(ctx)
 	return err

@@ -135,7 +135,8 @@ use these actions in another terminal:
   add               add a node to a ring
   leave NODES       make the nodes leave a ring
 
-NODES is a list of node numbers, such as 0,2.`
+NODES is a list of node numbers, such as 0,2. For more than two sides, give
+partition several lists.`
 
 // findCommand returns the command with a name.
 func findCommand(name string) (c command, ok bool) {

@@ -100,11 +100,11 @@ func installCompiler(system, release string) string {
 	return "install the package gcc of your system"
 }
 
-// raceCost matches what a page of the course says about the points that data races cost.
+// raceCost matches the sentence of a handout about the points that data races cost.
 var raceCost = regexp.MustCompile(`[Dd]ata races cost (\d+ % of the points of a part, once)`)
 
 // raceCosts returns a sentence with the points that data races cost, according to the handout of the
-// lab, or else to the page that applies to all labs. It returns "" if neither says it.
+// lab, or else to the page that applies to all labs. It returns "" if neither has the sentence.
 func (l lab) raceCosts() string {
 	for _, page := range []string{l.name, "testing"} {
 		text, err := os.ReadFile(filepath.Join(l.root, "handouts", page+".md"))
@@ -115,7 +115,7 @@ func (l lab) raceCosts() string {
 	return ""
 }
 
-// graderChecks returns what a student must know whose computer cannot look for data races.
+// graderChecks returns the warning for a student whose computer has no race detector.
 func (l lab) graderChecks() string {
 	return strings.TrimSpace("The grader checks them. " + l.raceCosts())
 }

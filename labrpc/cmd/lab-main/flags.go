@@ -25,7 +25,9 @@ type buildOptions struct {
 }
 
 func (o *buildOptions) define(fs *flag.FlagSet) {
-	fs.BoolFunc("race", "use the race detector in every run; -race=false never uses it", func(s string) error {
+	const race = "use the race detector in every run; -race=false never uses it " +
+		"(default: only lab test uses it, once the tests pass)"
+	fs.BoolFunc("race", race, func(s string) error {
 		yes, err := strconv.ParseBool(s)
 		o.race = &yes
 		return err

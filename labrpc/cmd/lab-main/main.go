@@ -30,6 +30,7 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
+	"strconv"
 	"syscall"
 
 	"distlabs/labrpc/cmd/support/computer"
@@ -62,10 +63,15 @@ func main() {
 		terminal: isTerminal(os.Stdout) && showsColours(os.Stdout),
 		ci:       os.Getenv("CI") != "",
 	}
+	s.starter, _ = strconv.Atoi(os.Getenv(starterVariable)) // 0 if it is not set
+	os.Unsetenv(starterVariable)                            // it does not apply to the processes that this one starts
 	status := run(ctx, s, os.Args[1:])
 	stop()
 	os.Exit(status)
 }
+
+// starterVariable is the environment variable in which the program lab passes its process ID.
+const starterVariable = "DISTLABS_STARTER"
 
 // The exit statuses.
 const (
@@ -80,6 +86,7 @@ type session struct {
 	dir      string    // the working directory
 	course   string    // the folder given by -course; may be ""
 	program  string    // the path of this program; "" if no course is installed with it
+	starter  int       // the process ID of the program lab; 0 if this program was started directly
 	in       io.Reader // what the student types
 	out, err io.Writer
 	paper    *wrapper // breaks the lines of out between words; nil if they stay whole

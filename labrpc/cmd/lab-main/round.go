@@ -74,7 +74,7 @@ func (s session) runAll(ctx context.Context, l lab, bin *binary, tests []string,
 	return sum, err
 }
 
-// inOrder makes n runs, some of them at the same time, and calls done with the outcomes in the
+// inOrder calls run n times, partly in parallel, and calls done with the outcomes in the
 // order of their numbers. It returns early if run returns an error, or if ctx ends.
 func inOrder[T any](ctx context.Context, n, parallel int,
 	run func(context.Context, int) (T, error), done func(T)) error {

@@ -9,8 +9,9 @@ import (
 	"path/filepath"
 	"runtime"
 	"strconv"
-	"strings"
 	"time"
+
+	"distlabs/labrpc/cmd/support/computer"
 )
 
 // start compiles and runs another program of the course, which runs schedules with the tests
@@ -33,10 +34,9 @@ func (s session) start(ctx context.Context, l lab, bin *binary, seed *uint64, na
 func (s session) execute(ctx context.Context, env []string, program string, args ...string) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	if strings.HasPrefix(filepath.Base(s.program), "lab-main-") { // started by the program lab
-		parent := os.Getppid()
+	if s.starter != 0 {
 		go func() {
-			waitForParent(parent)
+			waitForParent(s.starter)
 			cancel()
 		}()
 	}
@@ -75,6 +75,7 @@ func (l lab) program(ctx context.Context, name string) (path string, err error) 
 	if runtime.GOOS == "windows" {
 		path += ".exe"
 	}
+	defer computer.Compiling("the program " + name)()
 	cmd := l.goCommand(ctx, "build", "-o", path, "./labrpc/cmd/"+name)
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return "", fmt.Errorf("compile %s: %w\n%s", name, err, out)

@@ -23,7 +23,8 @@ func test(ctx context.Context, s session, args []string) error {
 	if t.lab, err = findTested(t.session, names[0], t.build.overlay); err != nil {
 		return err
 	}
-	t.build.overlay, t.lab.without = t.lab.overlay, t.build.without
+	t.build.overlay = t.lab.overlay
+	t.lab.without = t.build.without
 	t.once = t.build.race != nil || s.ci
 	if err := t.compile(ctx); err != nil {
 		return err

@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"strings"
 
+	"distlabs/labrpc/cmd/support/computer"
 	"distlabs/labrpc/source"
 )
 
@@ -31,6 +32,7 @@ func (l lab) checkVersion(ctx context.Context, overlay string) error {
 	if version.Compare(course, versions[len(versions)-1]) >= 0 {
 		return nil
 	}
+	defer computer.Compiling("the code for go vet")()
 	out, _ = run("vet", "-stdversion", "-overlay="+overlay, "./"+l.name) // it also fails if it has findings
 	var lines []string
 	for _, m := range newer.FindAllStringSubmatch(cleanBuildOutput(out, l, overlay), -1) {

@@ -28,14 +28,14 @@ const fresh = 1500;     // how long a message is drawn that takes less time
 
 let view;          // the latest one
 let rates = [];    // of the last minute: [{time, rate}]
-const working = new Map(); // what is under way at nodes, by their numbers
+const working = new Map(); // the commands in progress, by the number of the node
 let selected = 0;  // the node that is shown, if the page does not show all
 let order;         // the nodes in the order of the picture, if it is another one
 let chosen;        // the time of the entry of the history that is shown; the latest one if undefined
 
 const stage = newStage($("drawing"), { toggle: (place) => { selected = order?.[place] ?? place; draw(); } });
 
-// command executes a command, and shows its error. While it is under way, the node has this condition.
+// command executes a command, and shows its error. While it is in progress, the node has this condition.
 async function command(name, order, condition) {
   $("failure").hidden = true;
   if (condition) working.set(order.Node, condition);

@@ -1,4 +1,4 @@
-// Package testrun starts the compiled tests of a lab, and says how they ended.
+// Package testrun starts the compiled tests of a lab, and reports how they ended.
 //
 //	b := testrun.Binary{Path: "lab4-raft.test", Dir: "lab4-raft"}
 //	r, err := b.Test(ctx, testrun.Tests{Tests: []string{"TestElection4A"}, Limit: time.Minute})

@@ -193,7 +193,7 @@ func (p *Process) exchange(q simtest.Request) (line []byte, err error) {
 	running, report := p.cmd.Process, p.report // the timer may fire when the process has ended
 	limit := cmp.Or(p.Limit, patience)
 	timeout := time.AfterFunc(limit, func() { running.Kill() })
-	json.NewEncoder(p.in).Encode(q) // fails if the process has ended, and its output says why
+	json.NewEncoder(p.in).Encode(q) // fails if the process has ended, and its output has the reason
 	line, err = p.reply()
 	if !timeout.Stop() {
 		report.Slow, report.Limit = true, limit

@@ -117,7 +117,7 @@ func removeAbandoned(folder string) error {
 	return err
 }
 
-// write changes the file. r.mu must be held, unless nobody else has r.
+// write changes the file. r.mu must be held, unless r is not shared yet.
 func (r *Results) write(change func(kept) kept) error {
 	err := files.Update(r.path, func(old []byte) ([]byte, error) { return json.Marshal(change(parseKept(old))) })
 	if err != nil {

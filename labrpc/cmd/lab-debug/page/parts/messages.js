@@ -10,7 +10,7 @@ export function messageTitle(m, names) {
 // contents shows all fields of a message.
 export const contents = (m) => element("span", { class: "content" }, m.text ?? "");
 
-// messageItem shows a message under way with a button for each thing that can happen to it:
+// messageItem shows a message in flight with a button for each thing that can happen to it:
 // [{label, run}].
 export function messageItem(m, names, actions) {
   const title = messageTitle(m, names);
