@@ -25,17 +25,25 @@ import (
 )
 
 type autogradeCommand struct {
-	Lab            string        `required:"" help:"The lab's folder."`
-	Runs           int           `default:"10" help:"The runs of each hidden test."`
-	Race           bool          `help:"Make all runs under the race detector."`
-	Salt           string        `default:"distlabs" env:"GRADER_SALT" help:"The word from which the seeds are derived (default: that in grader/course.salt)."`
-	Jobs           int           `help:"Processes at the same time (default: one for each processor and each GB of memory of the container)."`
-	Budget         time.Duration `default:"9m" help:"The time for everything. Tests with too few runs then have no verdict. 0 is no limit."`
-	DB             string        `placeholder:"FILE" help:"A file for the results of runs. With it, the tests run on the stubs only the first time."`
-	Metadata       string        `placeholder:"FILE" help:"Gradescope's file with the time of submission and the due dates (default: submission_metadata.json next to the submission's folder, if it exists)."`
-	Path           string        `arg:"" help:"The folder of one submission."`
-	Results        string        `arg:"" help:"The results.json."`
+	Lab  string `required:"" placeholder:"LAB" help:"${lab}"`
+	Runs int    `default:"10" placeholder:"N" help:"How many times each test runs."`
+	Race bool   `help:"Use the race detector in all runs."`
+	Salt string `default:"distlabs" env:"GRADER_SALT" placeholder:"SALT" help:"The salt (default: grader/course.salt)."`
+	Jobs int    `placeholder:"N" help:"${jobs}"`
+
+	Budget time.Duration `default:"9m" placeholder:"DURATION" help:"The time limit, or 0 for none."`
+
+	DB       string `placeholder:"FILE" help:"A database that caches results, such as those of the stubs."`
+	Metadata string `placeholder:"FILE" help:"Gradescope's dates (default: submission_metadata.json next to PATH)."`
+	Path     string `arg:"" help:"The folder of one submission."`
+	Results  string `arg:"" help:"The results.json to write."`
+
 	sandboxOptions `embed:""`
+}
+
+func (*autogradeCommand) Help() string {
+	return "The autograder from grader gradescope runs this command. " +
+		"When the time limit is reached, tests with too few runs have no verdict."
 }
 
 // Run grades one submission and writes what the student may see. Gradescope hides the tests
@@ -61,7 +69,7 @@ func (a *autogradeCommand) Run(ctx context.Context, course *trial.Course) error 
 		submitted.Deadline = stated.Deadline // only Gradescope has the extensions, so its due date comes first
 	}
 	r := resultsFile{path: a.Results, lab: lab}
-	if r.teller, err = class.NewDisclosure(course, lab, false); err != nil {
+	if r.disclosure, err = class.NewDisclosure(course, lab, false); err != nil {
 		return err
 	}
 	scratch, err := sandbox.Scratch()
@@ -75,7 +83,8 @@ func (a *autogradeCommand) Run(ctx context.Context, course *trial.Course) error 
 	plan := marks.Plan{Runs: a.Runs, Salt: a.Salt}
 	sub, _ := course.Read(submitted, lab) // the grading reports the error
 	empty := marks.Score(lab, sub, plan, nil, nil, nil)
-	empty.Sandbox, empty.Harness = "nothing was run yet", course.Harness
+	empty.Sandbox = "nothing was run yet"
+	empty.Harness = course.Harness
 	if err := r.write(empty, notEnded); err != nil {
 		return err
 	}
@@ -85,28 +94,35 @@ func (a *autogradeCommand) Run(ctx context.Context, course *trial.Course) error 
 		limited, stop = context.WithDeadline(ctx, begin.Add(a.Budget))
 		defer stop()
 	}
-	grading := &batch.Grading{Course: course, Lab: lab, Plan: plan, Jobs: jobs(a.Jobs), Scratch: scratch, Progress: say.NewProgress(os.Stderr),
-		SoFar: func(card *marks.Grade) {
-			if err := r.write(card, notEnded); err != nil {
+	grading := &batch.Grading{
+		Course:   course,
+		Lab:      lab,
+		Plan:     plan,
+		Jobs:     jobs(a.Jobs),
+		Scratch:  scratch,
+		Progress: say.NewProgress(os.Stderr),
+		SoFar: func(grade *marks.Grade) {
+			if err := r.write(grade, notEnded); err != nil {
 				fmt.Fprintln(os.Stderr, "grader: write the result so far:", err)
 			}
-		}}
+		},
+	}
 	if a.DB != "" {
 		if grading.Store, err = store.Open(ctx, a.DB, store.Work); err != nil {
 			return err
 		}
 		defer grading.Store.Close()
 	}
-	cards, err := grading.Grade(limited, []handin.HandIn{submitted}, func(*marks.Grade) error { return nil })
+	grades, err := grading.Grade(limited, []handin.HandIn{submitted}, func(*marks.Grade) error { return nil })
 	if ctx.Err() != nil {
 		return context.Canceled // the result so far remains
 	}
-	if err == nil && cards[0].Broken != "" {
-		err = errors.New(cards[0].Broken)
+	if err == nil && grades[0].Broken != "" {
+		err = errors.New(grades[0].Broken)
 	}
 	stopped := limited.Err() != nil
 	if err == nil {
-		err = confirmFailures(limited, grading, cards[0])
+		err = confirmFailures(limited, grading, grades[0])
 	}
 	if err != nil {
 		if failed := os.Remove(a.Results); !disk.Missing(failed) {
@@ -118,7 +134,7 @@ func (a *autogradeCommand) Run(ctx context.Context, course *trial.Course) error 
 	if stopped {
 		why = fmt.Sprintf("the grading was stopped at its limit of %.3g min", a.Budget.Minutes())
 	}
-	return r.write(cards[0], why)
+	return r.write(grades[0], why)
 }
 
 // confirmFailures returns an error if the reference, too, fails a test that the submission has failed.
@@ -155,18 +171,18 @@ func (a *autogradeCommand) submission() (handin.HandIn, error) {
 
 // A resultsFile is the results.json of one submission.
 type resultsFile struct {
-	path   string
-	lab    *marks.Lab
-	teller *decision.Disclosure
+	path       string
+	lab        *marks.Lab
+	disclosure *decision.Disclosure
 }
 
 // notEnded is the reason why a result that is written during the grading is incomplete.
 const notEnded = "the grading had not ended when it was written"
 
-// write replaces the file by what the student may see of a card. why is the reason why the
-// card is incomplete, or "".
-func (r *resultsFile) write(card *marks.Grade, why string) error {
-	shown, err := r.teller.ForStudent(card)
+// write replaces the file by what the student may see of a grade. why is the reason why the
+// grade is incomplete, or "".
+func (r *resultsFile) write(grade *marks.Grade, why string) error {
+	shown, err := r.disclosure.ForStudent(grade)
 	if err != nil {
 		return err
 	}
@@ -174,7 +190,7 @@ func (r *resultsFile) write(card *marks.Grade, why string) error {
 		shown.Sandbox = "no sandbox but the container"
 	}
 	if why != "" {
-		why = fmt.Sprintf("This result is not complete: %s, and %s.", why, r.missing(card))
+		why = fmt.Sprintf("This result is not complete: %s, and %s.", why, r.missing(grade))
 	}
 	var text bytes.Buffer
 	if err := report.WriteUnfinished(&text, shown, why); err != nil {
@@ -186,16 +202,18 @@ func (r *resultsFile) write(card *marks.Grade, why string) error {
 
 // missing describes the tests that have no verdict because they had too few runs. Tests of
 // parts that need a failed part do not count.
-func (r *resultsFile) missing(card *marks.Grade) string {
-	all, tests, points := 0, 0, 0
+func (r *resultsFile) missing(grade *marks.Grade) string {
+	var all, tests, points int
 	failed := make(map[string]bool) // parts in which a test failed, and those that need them
-	for i, part := range card.Parts {
+	for i, part := range grade.Parts {
 		waits := slices.ContainsFunc(r.lab.Parts[i].Needs, func(need string) bool { return failed[need] })
 		failed[part.Name] = waits
 		all += len(part.Tests)
 		weight := 0
 		for _, t := range part.Tests {
-			failed[part.Name] = failed[part.Name] || t.Verdict == marks.Fail && !t.OnlyRaced()
+			if t.Verdict == marks.Fail && !t.OnlyRaced() {
+				failed[part.Name] = true
+			}
 			if t.Verdict == marks.Skipped && !waits {
 				tests++
 				weight += t.Max

@@ -25,6 +25,7 @@ import (
 	"distlabs/grader/say"
 	"distlabs/grader/skip"
 	"distlabs/grader/trial"
+	"distlabs/labrpc/cmd/support/computer"
 )
 
 // An autograder for Gradescope is a .zip with two scripts: setup.sh prepares an image, and
@@ -36,14 +37,22 @@ import (
 var autograderFiles embed.FS
 
 type gradescopeCommand struct {
-	Lab string `required:"" help:"The lab's folder."`
+	Lab string `required:"" placeholder:"LAB" help:"${lab}"`
 	// With half a processor, ten runs of each test take 66 s for the reference of lab 4,
 	// and 145 s for that of lab 5, which may run on two Rafts.
-	Runs   int           `default:"10" help:"The runs of each hidden test. 10 fit into half a processor and ten minutes."`
-	Race   bool          `help:"Make all runs under the race detector."`
-	Salt   string        `default:"distlabs" env:"GRADER_SALT" help:"The word from which the seeds are derived (default: one that is derived from grader/course.salt)."`
-	Budget time.Duration `default:"9m" help:"The time for one submission. Choose a minute less than the assignment's timeout in Gradescope."`
-	Out    string        `short:"o" placeholder:"FILE" help:"The .zip (default: out/gradescope-LAB.zip)."`
+	Runs int    `default:"10" placeholder:"N" help:"How many times each test runs."`
+	Race bool   `help:"Use the race detector in all runs."`
+	Salt string `default:"distlabs" env:"GRADER_SALT" placeholder:"SALT" help:"The salt (default: see above)."`
+	Out  string `short:"o" placeholder:"FILE" help:"The .zip to write (default: out/gradescope-LAB.zip)."`
+
+	Budget time.Duration `default:"9m" placeholder:"DURATION" help:"The time limit for one submission."`
+}
+
+func (*gradescopeCommand) Help() string {
+	return `Upload the .zip as the autograder of a programming assignment. Ten runs fit into half a processor and ten
+minutes. Set -budget to one minute less than the assignment's timeout.
+
+The default salt is derived from grader/course.salt, which itself stays on this computer.`
 }
 
 // Run writes the .zip.
@@ -80,13 +89,15 @@ func executable(_ string, text []byte) fs.FileMode {
 }
 
 func compileGrader(ctx context.Context, c *trial.Course) ([]byte, error) {
+	defer computer.Compiling("the grader for Gradescope")()
 	dir, err := os.MkdirTemp("", "grader-")
 	if err != nil {
 		return nil, err
 	}
 	defer os.RemoveAll(dir)
 	program := filepath.Join(dir, "grader")
-	cmd := exec.CommandContext(ctx, "go", "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o", program, "./grader")
+	cmd := exec.CommandContext(ctx, "go", "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w",
+		"-o", program, "./grader")
 	cmd.Dir = c.Root
 	cmd.Env = append(os.Environ(), "CGO_ENABLED=0", "GOOS=linux", "GOARCH=amd64", "GOWORK=off")
 	if out, err := cmd.CombinedOutput(); err != nil {
@@ -115,10 +126,18 @@ func filesOfAutograder(c *trial.Course, lab *marks.Lab, g *gradescopeCommand) (m
 	if err != nil {
 		return nil, err
 	}
+	values := map[string]any{
+		"Lab":    lab.Dir,
+		"Labs":   lab.Dirs(),
+		"Runs":   g.Runs,
+		"Race":   g.Race,
+		"Salt":   say.Quote(g.Salt),
+		"Budget": g.Budget,
+		"Go":     release,
+	}
 	for _, t := range scripts.Templates() {
 		var text bytes.Buffer
-		if err := t.Execute(&text, map[string]any{"Lab": lab.Dir, "Labs": lab.Dirs(), "Runs": g.Runs, "Race": g.Race, "Salt": say.Quote(g.Salt),
-			"Budget": g.Budget, "Go": release}); err != nil {
+		if err := t.Execute(&text, values); err != nil {
 			return nil, err
 		}
 		files[t.Name()] = text.Bytes()
@@ -135,7 +154,9 @@ var releaseOf = regexp.MustCompile(`^go1(\.\d+)+((rc|beta)\d+)?`)
 func goRelease(version string) (string, error) {
 	release := releaseOf.FindString(version)
 	if release == "" || strings.Contains(version, "devel") {
-		return "", fmt.Errorf("this grader was compiled by Go %q, which is no release that the autograder's image can download: set GOTOOLCHAIN to a release, such as GOTOOLCHAIN=go1.26.0, and run the command again", version)
+		return "", fmt.Errorf("this grader was compiled by Go %q, "+
+			"which is no release that the autograder's image can download: "+
+			"set GOTOOLCHAIN to a release, such as GOTOOLCHAIN=go1.26.0, and run the command again", version)
 	}
 	return release, nil
 }
@@ -155,5 +176,6 @@ func inAutograder(lab *marks.Lab, name string) bool {
 		return slices.Contains(lab.On, path.Base(dir)) && path.Dir(dir) == top && path.Ext(name) == ".go"
 	}
 	hidden := path.Dir(dir) == "grader/hidden" && slices.Contains(lab.Dirs(), path.Base(dir))
-	return strings.HasPrefix(name, "lab") || hidden || slices.Contains([]string{"go.mod", "go.sum", "LICENSE", settings.File}, name)
+	courseFile := slices.Contains([]string{"go.mod", "go.sum", "LICENSE", settings.File}, name)
+	return strings.HasPrefix(name, "lab") || hidden || courseFile
 }

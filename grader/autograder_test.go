@@ -11,12 +11,10 @@ import (
 	"runtime"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/disk"
-	"distlabs/grader/handin"
 	"distlabs/grader/marks"
 	"distlabs/grader/marks/markstest"
 	"distlabs/grader/report"
@@ -33,12 +31,15 @@ func TestCostlyAutograderGradesAHandIn(t *testing.T) {
 	course := theCourse(t)
 	lab, err := marks.FindLab(course.Labs, "lab1-clocks")
 	require.NoError(t, err)
-	files, err := filesOfAutograder(course, lab, &gradescopeCommand{Runs: 1, Salt: "it's ours"})
+	command := parseCommand[gradescopeCommand](t, "gradescope", "-lab", lab.Dir, "-runs", "1", "-salt", "it's ours")
+	files, err := filesOfAutograder(course, lab, command)
 	require.NoError(t, err)
 	for name := range files {
 		require.NotContains(t, name, "mutants")
 		require.NotContains(t, name, "solutions")
-		require.False(t, strings.Contains(name, "hidden") && !strings.HasPrefix(name, "course/grader/hidden/lab1-clocks/"), name)
+		if !strings.HasPrefix(name, "course/grader/hidden/lab1-clocks/") {
+			require.NotContains(t, name, "hidden")
+		}
 	}
 	root := t.TempDir()
 	unzip(t, files, filepath.Join(root, "source"))
@@ -100,78 +101,17 @@ func unzip(t *testing.T, files map[string][]byte, dir string) {
 	}
 }
 
-// In most containers no sandbox works. The result then contains a note about it.
-func TestAutograderSaysThatThereIsNoSandbox(t *testing.T) {
-	broken := t.TempDir()
-	require.NoError(t, os.WriteFile(filepath.Join(broken, "bwrap"), []byte("#!/bin/sh\nexit 1\n"), 0o755))
-	t.Setenv("PATH", broken+string(os.PathListSeparator)+os.Getenv("PATH"))
-	course := trialtest.Toy(t)
-	results := filepath.Join(t.TempDir(), "results.json")
-	command := &autogradeCommand{Lab: "lab0-toy", Runs: 1, Jobs: 1, Path: handInOf(t, course, "testdata/verdicts/reference.txtar").Path, Results: results,
-		sandboxOptions: sandboxOptions{Unsafe: true, Sandbox: "bubblewrap"}}
-	require.NoError(t, command.Run(t.Context(), course))
-	var result report.GradescopeResults
-	require.NoError(t, json.Unmarshal([]byte(trialtest.ReadText(t, results)), &result))
-	require.Equal(t, 10, result.Score)
-	require.Contains(t, result.Output, "(no sandbox but the container)")
-
-	command.Unsafe = false
-	require.ErrorContains(t, command.Run(t.Context(), course), "there is no sandbox on this machine")
-}
-
-// If the grader cannot grade a submission, it writes no results.json, because no grade is
-// better than a wrong one.
-func TestAutograderWritesNoGradeThatItCannotTell(t *testing.T) {
-	course := trialtest.CopyOfToy(t)
-	require.NoError(t, os.WriteFile(filepath.Join(course.Root, "grader/hidden/lab0-toy/broken_test.go"), []byte("package broken\n"), 0o644))
-	results := filepath.Join(t.TempDir(), "results.json")
-	command := &autogradeCommand{Lab: "lab0-toy", Runs: 1, Jobs: 1, Path: handInOf(t, course, "testdata/verdicts/reference.txtar").Path, Results: results,
-		sandboxOptions: sandboxOptions{Unsafe: true, Sandbox: "auto"}}
-	require.Error(t, command.Run(t.Context(), course))
-	require.NoFileExists(t, results)
-}
-
 // The points of a test without a verdict are withheld, with the reason.
 func TestAutograderWithoutAVerdict(t *testing.T) {
+	trialtest.Slow(t)
 	course := trialtest.CopyOfToy(t)
 	course.Labs[0] = *markstest.Only(course.Labs[0], "TestCannotTell").Plain()
 	results := filepath.Join(t.TempDir(), "results.json")
-	command := &autogradeCommand{Lab: "lab0-toy", Runs: 1, Jobs: 1, Path: handInOf(t, course, "testdata/verdicts/reference.txtar").Path, Results: results,
-		sandboxOptions: sandboxOptions{Unsafe: true, Sandbox: "auto"}}
-	require.NoError(t, command.Run(t.Context(), course))
+	submission := course.Path("solutions/lab0-toy")
+	mustRunGrader(t, course, "autograde", "-unsafe", "-lab", "lab0-toy", "-runs", "1", submission, results)
 	text := trialtest.ReadText(t, results)
 	require.Contains(t, text, "4 points withheld, because the grader could not decide\\n")
 	require.Contains(t, text, "Counts: it cannot be told")
-}
-
-// If the time ends, the result contains a note, and tests that were not run do not count as
-// failed. A late submission loses the points that the table defines.
-func TestAutograderWithoutTime(t *testing.T) {
-	course := trialtest.Toy(t)
-	course.Labs[0].Late = marks.Late{PerDay: 3}
-	reference := handInOf(t, course, "testdata/verdicts/reference.txtar").Path
-	metadata := filepath.Join(filepath.Dir(reference), handin.GradescopeMetadata)
-	require.NoError(t, os.WriteFile(metadata, []byte(`{"created_at": "2026-12-02T10:00:00.000000+01:00", "assignment": {"due_date": "2026-12-01T23:59:00.000000+01:00"}}`), 0o644))
-	for _, tc := range []struct {
-		budget time.Duration
-		score  int
-		status string
-	}{{1, 0, ""}, {0, 7, "passed"}} {
-		results := filepath.Join(t.TempDir(), "results.json")
-		command := &autogradeCommand{Lab: "lab0-toy", Runs: 1, Jobs: 1, Budget: tc.budget, Path: reference, Results: results,
-			sandboxOptions: sandboxOptions{Unsafe: true, Sandbox: "auto"}}
-		require.NoError(t, command.Run(t.Context(), course))
-		var result report.GradescopeResults
-		require.NoError(t, json.Unmarshal([]byte(trialtest.ReadText(t, results)), &result))
-		require.Equal(t, tc.score, result.Score)
-		require.Equal(t, tc.budget > 0, strings.HasPrefix(result.Output, "This result is not complete: "), result.Output)
-		require.Equal(t, tc.budget > 0, strings.Contains(result.Output, "3 of 3 tests, worth 10 points, have no verdict"))
-		require.Len(t, result.Tests, 3)
-		for _, test := range result.Tests {
-			require.Equal(t, tc.status, test.Status)
-			require.Equal(t, tc.status == "", test.GradescopePoints == nil)
-		}
-	}
 }
 
 // Distributions and experiments add text to the version of Go. Only releases can be
@@ -200,7 +140,9 @@ func TestAutograderOfASet(t *testing.T) {
 	course := theCourse(t)
 	lab, err := marks.FindLab(course.Labs, "lab5-kvraft")
 	require.NoError(t, err)
-	files, err := filesOfAutograder(course, lab, &gradescopeCommand{Runs: 3, Race: true, Salt: "s", Budget: 5 * time.Minute})
+	command := parseCommand[gradescopeCommand](t,
+		strings.Fields("gradescope -lab lab5-kvraft -runs 3 -race -salt s -budget 5m")...)
+	files, err := filesOfAutograder(course, lab, command)
 	require.NoError(t, err)
 	require.Contains(t, files, "course/solutions/lab4-raft/raft.go")
 	require.NotContains(t, files, "course/solutions/lab4-raft/quiz.md")

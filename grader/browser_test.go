@@ -38,40 +38,36 @@ func madeUpReport(t *testing.T) *report.Report {
 	r, err := class.NewReport(course, lab, class.Options{Out: t.TempDir(), Runs: 20})
 	require.NoError(t, err)
 	r.When = time.Date(2026, 1, 2, 3, 4, 0, 0, time.UTC)
-	r.Checks, r.Soaks = t.TempDir(), t.TempDir()
+	r.Checks = t.TempDir()
+	r.Soaks = t.TempDir()
 	require.NoError(t, madeUpCheck(t, course, lab).Write(r.Checks, lab))
-	handintest.Write(t, filepath.Join(r.Soaks, lab.Dir), map[string]string{"plain.json": `{"done": {"TestOneClient2A": 10000, "TestTakerDies2B": 5000}, "failed": [{"test": "TestTakerDies2B"}]}`})
+	const soak = `{"done": {"TestOneClient2A": 10000, "TestTakerDies2B": 5000},
+		"failed": [{"test": "TestTakerDies2B"}]}`
+	handintest.Write(t, filepath.Join(r.Soaks, lab.Dir), map[string]string{"plain.json": soak})
 
-	run := trace.NewLog(trace.Header{Lab: lab.Dir, Test: "TestOneClient2A", Nodes: []string{"server 0", "client 1"}}, trace.Options{})
-	_, err = run.Add(trace.Event{Kind: trace.Violation, Node: 1, Key: "AtMostOneHolder", Text: "two clients hold the lock"})
-	require.NoError(t, err)
-	diagram := filepath.Join(t.TempDir(), "trace.html")
-	short := filepath.Join(t.TempDir(), simtest.ShortFile)
-	for _, file := range []string{diagram, short} {
-		require.NoError(t, disk.Create(file, func(w io.Writer) error { return trace.WriteHTML(w, run.Trace(), trace.HTMLOptions{}) }))
-	}
-
-	fails := func(cause marks.Cause, rule, why string) marks.Failure {
-		return marks.Failure{Cause: cause, Rule: rule, Text: "at 1.284s the client 1 holds the lock since 1.100s, and client 2 since 1.200s", Why: why, At: 1284 * time.Millisecond,
-			Nodes: []int{1, 2}, Detail: []string{"a/rather/long/path/that/no/phone/can/show/in/one/line/coordinator.go:46 in (*Coordinator).grantTheLockToTheNextClientThatWaits"}, Trace: diagram,
-			Short: []string{"A short run that violates the same rule:", " 1     2 ms  client 1 → server 0: Take {Client:1 Number:7 ALongFieldThatNoPhoneCanShowInOneLine:[1 2 3 4 5 6 7 8]}", "               reply {}"}, Files: []string{short}}
-	}
+	fails := madeUpFailures(t, lab)
 	broken := fails(marks.CauseViolation, "AtMostOneHolder", `One at a time. (handout "What it must guarantee")`)
 	raced := fails(marks.CauseRace, "DataRace", "What several goroutines use must be guarded by one lock.")
-	ours := marks.Failure{Cause: marks.CauseGrader, Rule: "Broken", Text: "the race detector reported a race without a line of the student's"}
+	ours := marks.Failure{
+		Cause: marks.CauseGrader,
+		Rule:  "Broken",
+		Text:  "the race detector reported a race without a line of the student's",
+	}
+	leak := marks.Note{Rule: "LeakedGoroutines", Text: "2 goroutines still waited 3s after the test had ended"}
 	result := func(fail map[string]marks.Failure, note bool) marks.Results {
 		all := make(marks.Results)
 		for test := range lab.Tests() {
 			for run := range r.Plan.RunsOf(test) {
 				o := marks.Outcome{Verdict: marks.Pass, Shot: r.Plan.Shot(lab, test, run)}
 				if f, ok := fail[test.Name]; ok && run%2 == 0 {
-					o.Verdict, o.Failures = marks.Fail, []marks.Failure{f}
+					o.Verdict = marks.Fail
+					o.Failures = []marks.Failure{f}
 					if f.Cause.Ours() {
 						o.Verdict = marks.Broken
 					}
 				}
 				if note {
-					o.Notes = []marks.Note{{Rule: "LeakedGoroutines", Text: "2 goroutines still waited 3s after the test had ended"}}
+					o.Notes = []marks.Note{leak}
 				}
 				all[test.Name] = append(all[test.Name], o)
 			}
@@ -82,29 +78,76 @@ func madeUpReport(t *testing.T) *report.Report {
 	for test := range lab.Tests() {
 		every[test.Name] = broken
 	}
-	var cards []*marks.Grade
+	var grades []*marks.Grade
 	add := func(student string, results marks.Results, trouble *marks.Trouble) {
-		c := marks.Score(lab, &handin.Submission{Student: student, Paths: map[string]string{"coordinator.go": "a-folder/coordinator.go"}, LeftOut: []handin.LeftOut{{Path: "essay.md", Why: "no .go file"}}},
-			r.Plan, nil, results, trouble)
+		sub := &handin.Submission{
+			Student: student,
+			Paths:   map[string]string{"coordinator.go": "a-folder/coordinator.go"},
+			LeftOut: []handin.LeftOut{{Path: "essay.md", Why: "no .go file"}},
+		}
+		c := marks.Score(lab, sub, r.Plan, nil, results, trouble)
 		c.HandIn = "hand-ins/" + student
 		c.AddCommands()
 		if student == "cleo" {
-			c.Lateness = &marks.Lateness{Late: true, Points: 5, Says: "Handed in on Friday, 2026-01-02 at 14:00, 2 h late (Friday at 12:00)."}
+			const says = "Handed in on Friday, 2026-01-02 at 14:00, 2 h late (Friday at 12:00)."
+			c.Lateness = &marks.Lateness{Late: true, Points: 5, Says: says}
 		}
 		require.NoError(t, r.Student(c))
-		cards = append(cards, c)
+		grades = append(grades, c)
 	}
 	add("ada", result(nil, false), nil)
 	add("ben", result(every, true), nil)
 	add("cleo", result(map[string]marks.Failure{"TestOneClient2A": broken, "TestTakerDies2B": raced}, true), nil)
 	add("dan", result(map[string]marks.Failure{"TestTakerDies2B": ours}, false), nil)
-	add("eve", nil, &marks.Trouble{Cause: marks.CauseCompile, Text: "the code does not compile", Lines: []string{"coordinator.go:12:3: undefined: locks", strings.Repeat("long", 40)}})
-	add(hostile, result(map[string]marks.Failure{"TestOneClient2A": fails(marks.CausePanic, hostile, hostile)}, false), nil)
+	add("eve", nil, &marks.Trouble{
+		Cause: marks.CauseCompile,
+		Text:  "the code does not compile",
+		Lines: []string{"coordinator.go:12:3: undefined: locks", strings.Repeat("long", 40)},
+	})
+	markup := fails(marks.CausePanic, hostile, hostile)
+	add(hostile, result(map[string]marks.Failure{"TestOneClient2A": markup}, false), nil)
 	for i := range 7 {
-		add(fmt.Sprintf("student-%d@students.example.edu", i), result(map[string]marks.Failure{lab.Parts[1].Tests[i].Name: broken}, false), nil)
+		results := result(map[string]marks.Failure{lab.Parts[1].Tests[i].Name: broken}, false)
+		add(fmt.Sprintf("student-%d@students.example.edu", i), results, nil)
 	}
-	require.NoError(t, r.Class(cards))
+	require.NoError(t, r.Class(grades))
 	return r
+}
+
+// madeUpFailures returns a function that makes up a failure with diagrams, and with lines that are too long for a
+// phone.
+func madeUpFailures(t *testing.T, lab *marks.Lab) func(cause marks.Cause, rule, why string) marks.Failure {
+	header := trace.Header{Lab: lab.Dir, Test: "TestOneClient2A", Nodes: []string{"server 0", "client 1"}}
+	run := trace.NewLog(header, trace.Options{})
+	violation := trace.Event{Kind: trace.Violation, Node: 1, Key: "AtMostOneHolder", Text: "two clients hold the lock"}
+	_, err := run.Add(violation)
+	require.NoError(t, err)
+	draw := func(w io.Writer) error { return trace.WriteHTML(w, run.Trace(), trace.HTMLOptions{}) }
+	diagram := filepath.Join(t.TempDir(), "trace.html")
+	require.NoError(t, disk.Create(diagram, draw))
+	short := filepath.Join(t.TempDir(), simtest.ShortFile)
+	require.NoError(t, disk.Create(short, draw))
+
+	return func(cause marks.Cause, rule, why string) marks.Failure {
+		return marks.Failure{
+			Cause: cause,
+			Rule:  rule,
+			Text:  "at 1.284s the client 1 holds the lock since 1.100s, and client 2 since 1.200s",
+			Why:   why,
+			At:    1284 * time.Millisecond,
+			Nodes: []int{1, 2},
+			Detail: []string{"a/rather/long/path/that/no/phone/can/show/in/one/line/coordinator.go:46 " +
+				"in (*Coordinator).grantTheLockToTheNextClientThatWaits"},
+			Trace: diagram,
+			Short: []string{
+				"A short run that violates the same rule:",
+				" 1     2 ms  client 1 → server 0: " +
+					"Take {Client:1 Number:7 ALongFieldThatNoPhoneCanShowInOneLine:[1 2 3 4 5 6 7 8]}",
+				"               reply {}",
+			},
+			Files: []string{short},
+		}
+	}
 }
 
 // madeUpCheck returns a check in which every mutant except the first fails the tests that must
@@ -113,12 +156,26 @@ func madeUpCheck(t *testing.T, course *trial.Course, lab *marks.Lab) *report.Che
 	t.Helper()
 	mutants, err := recipe.Mutants(course, lab)
 	require.NoError(t, err)
-	c := &report.Checked{Lab: lab.Dir, When: time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC), Mix: lab.Says(20), Problems: "1 of many mutants escaped"}
+	c := &report.Checked{
+		Lab:      lab.Dir,
+		When:     time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC),
+		Mix:      lab.Says(20),
+		Problems: "1 of many mutants escaped",
+	}
 	for test := range lab.Tests() {
-		c.Reference = append(c.Reference, report.TestTally{Suite: lab.Hidden(), Test: test.Name, Tally: report.Tally{Runs: 20}})
+		passed := report.TestTally{Suite: lab.Hidden(), Test: test.Name, Tally: report.Tally{Runs: 20}}
+		c.Reference = append(c.Reference, passed)
 	}
 	for i, m := range mutants {
-		row := report.MutantRuns{Name: m.Name, Title: m.Title, Breaks: m.Breaks, CaughtBy: m.CaughtBy, Caught: i > 0, First: 1, Tests: make(map[string]report.Tally)}
+		row := report.MutantRuns{
+			Name:     m.Name,
+			Title:    m.Title,
+			Breaks:   m.Breaks,
+			CaughtBy: m.CaughtBy,
+			Caught:   i > 0,
+			First:    1,
+			Tests:    make(map[string]report.Tally),
+		}
 		for k, test := range c.Reference {
 			row.Tests[test.Test] = report.Tally{Runs: 20}
 			if k%7 == i%7 {
@@ -168,12 +225,13 @@ func TestCostlyAReportInABrowser(t *testing.T) {
 			}
 			p := b.Open(t, browsertest.FileURL(page, ""), 360, 900)
 			resize := func(width, height int) {
-				p.Do("Emulation.setDeviceMetricsOverride", map[string]any{"width": width, "height": height, "deviceScaleFactor": 1, "mobile": false})
+				metrics := map[string]any{"width": width, "height": height, "deviceScaleFactor": 1, "mobile": false}
+				p.Do("Emulation.setDeviceMetricsOverride", metrics)
 			}
 			for _, width := range []int{360, 1280} {
 				resize(width, 900)
 				p.Settle()
-				require.Equal(t, float64(width), p.Eval("document.documentElement.scrollWidth"), "it needs no horizontal scrolling")
+				require.Equal(t, float64(width), p.Eval("document.documentElement.scrollWidth"), "it is too wide")
 				p.Keep(fmt.Sprintf("%s-%d.png", name, width))
 			}
 			require.Empty(t, p.Complaints())
@@ -181,7 +239,8 @@ func TestCostlyAReportInABrowser(t *testing.T) {
 				require.True(t, strings.HasPrefix(p.Print(name+".pdf"), "%PDF-"))
 			}
 			paper := p.Eval("getComputedStyle(document.body).backgroundColor")
-			p.Do("Emulation.setEmulatedMedia", map[string]any{"features": []map[string]string{{"name": "prefers-color-scheme", "value": "dark"}}})
+			dark := []map[string]string{{"name": "prefers-color-scheme", "value": "dark"}}
+			p.Do("Emulation.setEmulatedMedia", map[string]any{"features": dark})
 			require.NotEqual(t, paper, p.Eval("getComputedStyle(document.body).backgroundColor"), "it has a dark mode")
 			p.Keep(name + "-dark.png")
 			// A sheet of paper is 794 pixels wide.

@@ -14,9 +14,9 @@ import (
 )
 
 type changesCommand struct {
-	Branch string `default:"student" help:"The branch with the releases."`
-	Old    string `arg:"" optional:"" help:"A commit of the course (default: the one from which the last release was made)."`
-	New    string `arg:"" optional:"" default:"HEAD" help:"Another one."`
+	Branch string `default:"student" placeholder:"BRANCH" help:"The branch with the releases."`
+	Old    string `arg:"" optional:"" help:"A commit of the course (default: the source of the last release)."`
+	New    string `arg:"" optional:"" default:"HEAD" help:"The commit to compare it with."`
 }
 
 // Run prints the differences that may change grades.
@@ -50,7 +50,8 @@ func (c *changesCommand) print(ctx context.Context, course *trial.Course, dirs [
 		if err != nil {
 			return err
 		}
-		hashes[i], commits[i].Settings = commit.Hash, course.Settings
+		hashes[i] = commit.Hash
+		commits[i].Settings = course.Settings
 		if commits[i].Files, err = repo.Files(ctx, commit); err != nil {
 			return err
 		}
@@ -69,7 +70,8 @@ func (c *changesCommand) print(ctx context.Context, course *trial.Course, dirs [
 		}
 	}
 	if found.Framework != nil {
-		fmt.Printf("the framework has changed, so a seed may give another run: %s\n", strings.Join(found.Framework, ", "))
+		files := strings.Join(found.Framework, ", ")
+		fmt.Printf("the framework has changed, so a seed may give another run: %s\n", files)
 	}
 	return nil
 }
@@ -94,8 +96,8 @@ func printChanges(course *trial.Course, lab changes.Lab) {
 	}
 }
 
-// reviewRelease prints what the instructor should know before a commit is released: the tests that are not run, and what
-// has changed since the last release on a branch. dirs are the released labs, or nil for all that are in use.
+// reviewRelease prints what the instructor should know before a commit is released: the tests that are not run, and
+// what has changed since the last release on a branch. dirs are the released labs, or nil for all that are in use.
 func reviewRelease(ctx context.Context, course *trial.Course, branch, commit string, dirs []string) error {
 	if dirs == nil {
 		labs, err := selectLabs(course, "")
@@ -115,7 +117,8 @@ func reviewRelease(ctx context.Context, course *trial.Course, branch, commit str
 		return err
 	}
 	compare := &changesCommand{Old: last, New: commit}
-	if err := compare.print(ctx, course, dirs); err != nil { // for example after a rebase; the release is right anyway
+	if err := compare.print(ctx, course, dirs); err != nil {
+		// This happens after a rebase, for example. The release is right anyway.
 		fmt.Println("warning: the changes since the last release are not known:", err)
 	}
 	return ctx.Err()

@@ -4,7 +4,6 @@ import (
 	"context"
 	_ "embed"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"os"
 	"path"
@@ -52,10 +51,15 @@ type classroom50Test struct {
 }
 
 type classroom50Command struct {
-	Lab    string   `required:"" help:"The lab's folder."`
-	Parts  []string `placeholder:"PART,..." help:"The parts to grade (default: all)."`
-	Hidden bool     `help:"Run the hidden tests instead of the public ones. Everybody who can read your GitHub Pages can then read them."`
-	Out    string   `short:"o" placeholder:"FOLDER" help:"The folder (default: out/classroom50-LAB). In your repository classroom50 it must be CLASSROOM/autograders/ASSIGNMENT."`
+	Lab    string   `required:"" placeholder:"LAB" help:"${lab}"`
+	Parts  []string `placeholder:"PART" help:"The parts to grade (default: all)."`
+	Hidden bool     `help:"Run the hidden tests, too. Anyone who can read your GitHub Pages can then read them."`
+	Out    string   `short:"o" placeholder:"DIR" help:"The folder to write (default: out/classroom50-LAB)."`
+}
+
+func (*classroom50Command) Help() string {
+	return "The autograder runs the public tests. " +
+		"Copy its folder to CLASSROOM/autograders/ASSIGNMENT in your repository classroom50."
 }
 
 // Run writes the folder.
@@ -67,7 +71,7 @@ func (k *classroom50Command) Run(ctx context.Context, course *trial.Course) erro
 	if k.Out == "" {
 		k.Out = filepath.Join("out", "classroom50-"+lab.Dir)
 	}
-	made, plan, err := newClassroom50(course, lab, k.Parts, k.Hidden)
+	made, plan, err := k.bundle(course, lab)
 	if err == nil {
 		err = made.Tidy(ctx)
 	}
@@ -89,14 +93,18 @@ func (k *classroom50Command) Run(ctx context.Context, course *trial.Course) erro
 		_, weight := plan.testsOf(part)
 		points += part.Earns(weight)
 	}
-	fmt.Printf("%s: %d tests, %d points. Copy the folder to CLASSROOM/autograders/ASSIGNMENT in your repository classroom50.\n", k.Out, len(plan.Tests), points)
+	fmt.Printf("%s: %d tests, %d points. "+
+		"Copy the folder to CLASSROOM/autograders/ASSIGNMENT in your repository classroom50.\n",
+		k.Out, len(plan.Tests), points)
 	if k.Hidden {
-		fmt.Fprintf(os.Stderr, "grader: %s contains the hidden tests. Classroom 50 publishes it on your GitHub Pages: use it only if students may read them.\n", k.Out)
+		fmt.Fprintf(os.Stderr, "grader: %s contains the hidden tests. "+
+			"Classroom 50 publishes it on your GitHub Pages: use it only if students may read them.\n", k.Out)
 	}
 	return nil
 }
 
-func newClassroom50(c *trial.Course, lab *marks.Lab, parts []string, hidden bool) (*release.Release, *classroom50Plan, error) {
+// bundle returns the release and the plan of the autograder.
+func (k *classroom50Command) bundle(c *trial.Course, lab *marks.Lab) (*release.Release, *classroom50Plan, error) {
 	source, err := courseNow(c)
 	if err != nil {
 		return nil, nil, err
@@ -105,12 +113,17 @@ func newClassroom50(c *trial.Course, lab *marks.Lab, parts []string, hidden bool
 	if err != nil {
 		return nil, nil, err
 	}
-	plan := &classroom50Plan{Lab: lab.Dir, Given: make(map[string][]string), Package: lab.Dir, Only: onlyTests(c, lab, parts)}
+	plan := &classroom50Plan{
+		Lab:     lab.Dir,
+		Given:   make(map[string][]string),
+		Package: lab.Dir,
+		Only:    onlyTests(c, lab, k.Parts),
+	}
 	for _, owner := range c.LabsOf(lab) {
 		plan.Given[owner.Dir] = append([]string{}, owner.Given...)
 	}
 	tests := slices.Collect(lab.Tests())
-	if hidden {
+	if k.Hidden {
 		plan.Package = lab.Hidden()
 		public, err := c.PublicTests(lab)
 		if err != nil {
@@ -166,6 +179,11 @@ func writeClassroom50(dir string, made *release.Release, plan *classroom50Plan) 
 		return err
 	}
 	course := filepath.Join(dir, "course")
-	return errors.Join(os.RemoveAll(course), disk.WriteAll(course, made.Files),
-		disk.WriteAll(dir, map[string][]byte{"autograder.py": classroom50Script, "plan.json": append(text, '\n')}))
+	if err := os.RemoveAll(course); err != nil {
+		return err
+	}
+	if err := disk.WriteAll(course, made.Files); err != nil {
+		return err
+	}
+	return disk.WriteAll(dir, map[string][]byte{"autograder.py": classroom50Script, "plan.json": append(text, '\n')})
 }

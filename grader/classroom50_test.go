@@ -7,6 +7,8 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"strconv"
+	"strings"
 	"testing"
 	"time"
 
@@ -26,24 +28,27 @@ type classroom50Run struct {
 	env              []string
 }
 
-// newClassroom50Run writes the bundle for some parts of a lab.
-func newClassroom50Run(t *testing.T, dir string, hidden bool, parts ...string) *classroom50Run {
-	t.Helper()
-	course := theCourse(t)
-	lab, err := class.Lab(course, dir, parts, false)
-	require.NoError(t, err)
-	return classroom50RunOf(t, course, lab, hidden, parts...)
-}
-
-func classroom50RunOf(t *testing.T, course *trial.Course, lab *marks.Lab, hidden bool, parts ...string) *classroom50Run {
+// newClassroom50Run writes the bundle of grader classroom50 with these flags. To save time, it does not tidy go.mod.
+func newClassroom50Run(t *testing.T, course *trial.Course, flags ...string) *classroom50Run {
 	t.Helper()
 	if _, err := exec.LookPath("python3"); err != nil {
 		t.Skip("python3 is not installed")
 	}
-	made, plan, err := newClassroom50(course, lab, parts, hidden)
+	command := parseCommand[classroom50Command](t, append([]string{"classroom50"}, flags...)...)
+	lab, err := class.Lab(course, command.Lab, command.Parts, false)
 	require.NoError(t, err)
-	r := &classroom50Run{bundle: t.TempDir(), checkout: t.TempDir(), env: append(os.Environ(), "CLASSROOM=systems", "ASSIGNMENT=clocks", "SUBMISSION_TAG=submit/1",
-		"COMMIT_URL=https://example.edu/commit", "RELEASE_URL=https://example.edu/release", "REVIEW_URL=", "PYTHONDONTWRITEBYTECODE=1")}
+	made, plan, err := command.bundle(course, lab)
+	require.NoError(t, err)
+	r := &classroom50Run{bundle: t.TempDir(), checkout: t.TempDir()}
+	r.env = append(os.Environ(),
+		"CLASSROOM=systems",
+		"ASSIGNMENT=clocks",
+		"SUBMISSION_TAG=submit/1",
+		"COMMIT_URL=https://example.edu/commit",
+		"RELEASE_URL=https://example.edu/release",
+		"REVIEW_URL=",
+		"PYTHONDONTWRITEBYTECODE=1",
+	)
 	require.NoError(t, writeClassroom50(r.bundle, made, plan))
 	require.NoError(t, writeClassroom50(r.bundle, made, plan), "again")
 	return r
@@ -70,21 +75,29 @@ func (r *classroom50Run) grade(t *testing.T) (result classroom50Result) {
 	text := []byte(trialtest.ReadText(t, filepath.Join(r.checkout, "result.json")))
 	var fields map[string]any
 	require.NoError(t, json.Unmarshal(text, &fields))
-	require.Equal(t, []string{"assignment", "classroom", "commit", "datetime", "max-score", "release", "review", "schema", "score", "submission", "tests"},
-		slices.Sorted(maps.Keys(fields)))
+	required := "assignment classroom commit datetime max-score release review schema score submission tests"
+	require.Equal(t, strings.Fields(required), slices.Sorted(maps.Keys(fields)))
 	_, err = time.Parse("2006-01-02T15:04:05Z", fields["datetime"].(string))
 	require.NoError(t, err)
-	for name, want := range map[string]string{"schema": "classroom50/result/v1", "classroom": "systems", "assignment": "clocks", "submission": "submit/1",
-		"commit": "https://example.edu/commit", "release": "https://example.edu/release", "review": "https://example.edu/commit"} {
+	for name, want := range map[string]string{
+		"schema":     "classroom50/result/v1",
+		"classroom":  "systems",
+		"assignment": "clocks",
+		"submission": "submit/1",
+		"commit":     "https://example.edu/commit",
+		"release":    "https://example.edu/release",
+		"review":     "https://example.edu/commit",
+	} {
 		require.Equal(t, want, fields[name], name)
 	}
 	require.NoError(t, json.Unmarshal(text, &result), "the points are whole numbers")
-	score, most := 0, 0
+	var score, most int
 	for _, test := range result.Tests {
 		require.NotEmpty(t, test.Name)
 		require.Positive(t, test.Max)
 		require.Equal(t, test.Passed, test.Score == test.Max)
-		score, most = score+test.Score, most+test.Max
+		score += test.Score
+		most += test.Max
 	}
 	require.Equal(t, []int{score, most}, []int{result.Score, result.Max})
 	require.FileExists(t, filepath.Join(r.checkout, "release-body.md"))
@@ -93,7 +106,8 @@ func (r *classroom50Run) grade(t *testing.T) (result classroom50Result) {
 
 func (r *classroom50Run) command() *exec.Cmd {
 	cmd := exec.Command("python3", filepath.Join(r.bundle, "autograder.py"))
-	cmd.Dir, cmd.Env = r.checkout, r.env
+	cmd.Dir = r.checkout
+	cmd.Env = r.env
 	return cmd
 }
 
@@ -101,8 +115,8 @@ func (r *classroom50Run) command() *exec.Cmd {
 // test.
 func TestCostlyClassroom50(t *testing.T) {
 	trialtest.Costly(t)
-	r := newClassroom50Run(t, "lab1-clocks", false, "1C")
 	course := theCourse(t)
+	r := newClassroom50Run(t, course, "-lab", "lab1-clocks", "-parts", "1C")
 	lab, err := marks.FindLab(course.Labs, "lab1-clocks")
 	require.NoError(t, err)
 	reference, err := course.Reference(lab)
@@ -112,7 +126,7 @@ func TestCostlyClassroom50(t *testing.T) {
 	require.NoError(t, disk.ReplaceAll(filepath.Join(r.checkout, lab.Dir), reference))
 	result := r.grade(t)
 	require.Positive(t, result.Max)
-	require.Equal(t, result.Max, result.Score, "%s", trialtest.ReadText(t, filepath.Join(r.checkout, "release-body.md")))
+	require.Equal(t, result.Max, result.Score, "%s", trialtest.ReadText(t, r.checkout, "release-body.md"))
 
 	stubs, err := course.StubsOf(lab)
 	require.NoError(t, err)
@@ -125,20 +139,24 @@ func TestCostlyClassroom50(t *testing.T) {
 // writes no result. The go command is a stand-in, which builds a stand-in for the command lab.
 func TestClassroom50Blames(t *testing.T) {
 	trialtest.Slow(t)
-	r := newClassroom50Run(t, "lab1-clocks", false)
+	r := newClassroom50Run(t, theCourse(t), "-lab", "lab1-clocks")
 	r.env = append(r.env, standIn(t, "go", `case $1 in
 build) printf '%s\n' '#!/bin/sh' "$LAB" >"$3"; chmod +x "$3" ;;
 esac
 exit "${GO_STATUS:-0}"
 `)...)
 	base := r.env
+	const (
+		passes = `echo 'PASS  TestLamportRules1C     0.01s'`
+		fails  = `echo 'FAIL  TestTotalOrder1C     0.01s'`
+	)
 	for _, c := range []struct {
 		name, lab string
 		passed    int
 	}{
-		{"a test fails", `[ $1 = lint ] || { echo 'PASS  TestLamportRules1C     0.01s'; echo 'FAIL  TestTotalOrder1C     0.01s'; exit 1; }`, 1},
+		{"a test fails", `[ $1 = lint ] || { ` + passes + `; ` + fails + `; exit 1; }`, 1},
 		{"it does not compile", `[ $1 = lint ] || { echo 'lab test: lab1-clocks does not compile'; exit 2; }`, 0},
-		{"the lint finds an error", `echo 'PASS  TestLamportRules1C     0.01s'; [ $1 != lint ]`, 0},
+		{"the lint finds an error", passes + `; [ $1 != lint ]`, 0},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r.env = append(slices.Clone(base), "LAB="+c.lab)
@@ -160,7 +178,7 @@ exit "${GO_STATUS:-0}"
 // By default a bundle does not contain the hidden tests.
 func TestClassroom50HidesTheSuite(t *testing.T) {
 	for _, hidden := range []bool{false, true} {
-		r := newClassroom50Run(t, "lab5-kvraft", hidden)
+		r := newClassroom50Run(t, theCourse(t), "-lab", "lab5-kvraft", "-hidden="+strconv.FormatBool(hidden))
 		for _, dir := range []string{"solutions", "grader/mutants"} {
 			require.NoDirExists(t, filepath.Join(r.bundle, "course", dir))
 		}

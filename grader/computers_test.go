@@ -11,8 +11,8 @@ import (
 	"distlabs/grader/trial/trialtest"
 )
 
-// TestCostlyComputers runs the scripts in testdata/computers: the programs grader and lab with the real course, on computers
-// that differ from ours. The programs are in $BIN, and the course is in $COURSE.
+// TestCostlyComputers runs the scripts in testdata/computers: the programs grader and lab with the real course, on
+// computers that differ from ours. The programs are in $BIN, and the course is in $COURSE.
 func TestCostlyComputers(t *testing.T) {
 	trialtest.Costly(t)
 	root := trialtest.Root(t)

@@ -17,17 +17,25 @@ import (
 // A correctCommand grades a corrected copy of some files of a student, for example without a typing error that
 // keeps the code from compiling.
 type correctCommand struct {
-	Report         string   `short:"r" placeholder:"DIR" help:"The folder of the report (default: the newest report of this student in out)."`
-	Reason         string   `help:"The reason, which the student can read in the report."`
-	Deduct         int      `placeholder:"POINTS" help:"The points that the student loses for the correction."`
-	By             string   `help:"The name of the person who decided (default: your login)."`
-	DB             string   `placeholder:"ADDRESS" help:"The database with the results of runs (default: the file of the report, or the server in GRADER_DB)."`
-	Undo           bool     `help:"Grade the student's own files again."`
-	Roster         string   `placeholder:"FILE" help:"A new grading worksheet of Moodle, or another roster, in place of that of the report. The files for upload then do not replace grades that were changed by hand."`
-	Jobs           int      `help:"Processes at the same time (default: as many as there are processors, and 1 GB of memory each)."`
-	Student        string   `arg:"" help:"The student's name, number or e-mail address, or the name of the student's folder in the report."`
-	Files          []string `arg:"" optional:"" help:"The corrected copies. Each replaces the file of the same name; those of another lab are in a folder with its name, such as lab4-raft/raft.go."`
+	Report  string   `short:"r" placeholder:"DIR" help:"${report}"`
+	Reason  string   `placeholder:"TEXT" help:"${reason}"`
+	Deduct  int      `placeholder:"POINTS" help:"The points that the correction costs the student."`
+	By      string   `placeholder:"NAME" help:"${by}"`
+	DB      string   `placeholder:"ADDRESS" help:"${results}"`
+	Undo    bool     `help:"Go back to the student's own files."`
+	Roster  string   `placeholder:"FILE" help:"${new_roster}"`
+	Jobs    int      `placeholder:"N" help:"${jobs}"`
+	Student string   `arg:"" help:"${student}"`
+	Files   []string `arg:"" optional:"" name:"file" help:"The corrected files."`
+
 	sandboxOptions `embed:""`
+}
+
+func (*correctCommand) Help() string {
+	return `Each FILE replaces the student's file with the same name. Put files of an earlier lab into a folder with
+that lab's name, such as lab4-raft/raft.go. The report shows the reason and the deduction.
+
+    grader correct ada fixed/raft.go -deduct 5 -reason 'a typo'`
 }
 
 // Run grades the student with the corrected files, and writes the report again.
@@ -80,7 +88,12 @@ func (k *correctCommand) Run(ctx context.Context, course *trial.Course) error {
 	if old != nil {
 		fmt.Printf("this replaces the correction of %s (%s)\n", strings.Join(old.Files, ", "), say.Plain(old.Reason))
 	}
-	by := &decision.Correction{Deduct: k.Deduct, Reason: k.Reason, By: decidedBy(k.By), When: time.Now().UTC().Round(time.Second)}
+	by := &decision.Correction{
+		Deduct: k.Deduct,
+		Reason: k.Reason,
+		By:     decidedBy(k.By),
+		When:   time.Now().UTC().Round(time.Second),
+	}
 	if err := stored.Correct(ctx, grade, by, k.Files, k.box); err != nil {
 		return err
 	}

@@ -27,8 +27,9 @@ func openCourse(named string) (*trial.Course, error) {
 		return nil, err
 	}
 	if !sameTable(root) {
-		fmt.Fprintf(os.Stderr, "grader: %s has changed since this program was built, and the program uses its own points, tests and limits. "+
-			"Run make install there, or go run ./grader.\n", filepath.Join(root, "grader", "labs.go"))
+		fmt.Fprintf(os.Stderr, "grader: %s has changed since this program was built, "+
+			"and the program uses its own points, tests and limits. Run make install there, or go run ./grader.\n",
+			filepath.Join(root, "grader", "labs.go"))
 	}
 	return courseIn(root)
 }
@@ -42,7 +43,8 @@ func locateCourse(named, dir, program string) (string, error) {
 	if named != "" {
 		root, err := filepath.Abs(named)
 		if err == nil && !isCourse(root) {
-			err = fmt.Errorf("%s is not the folder of a course: it needs the go.mod of module distlabs and a folder grader", root)
+			err = fmt.Errorf("%s is not the folder of a course: "+
+				"it needs the go.mod of module distlabs and a folder grader", root)
 		}
 		return root, err
 	}
@@ -56,7 +58,8 @@ func locateCourse(named, dir, program string) (string, error) {
 	if root := course.Root(dir, program, isCourse); root != "" {
 		return root, nil
 	}
-	return "", fmt.Errorf("%s is not in a course, and no course was installed with this program: change into the course's folder, or name it with -course or %s", dir, course.Variable)
+	return "", fmt.Errorf("%s is not in a course, and no course was installed with this program: "+
+		"change into the course's folder, or name it with -course or %s", dir, course.Variable)
 }
 
 // isCourse reports whether a folder has the course with the staff's files.

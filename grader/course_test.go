@@ -24,12 +24,23 @@ func coursesIn(t *testing.T) string {
 	t.Helper()
 	top, err := filepath.EvalSymlinks(t.TempDir())
 	require.NoError(t, err)
-	for _, dir := range []string{"checkout/grader/docs", "checkout/lab1-clocks", "prefix/bin", "prefix/share/distlabs/grader", "release/lab1-clocks", "another/grader", "empty"} {
+	for _, dir := range []string{
+		"checkout/grader/docs",
+		"checkout/lab1-clocks",
+		"prefix/bin",
+		"prefix/share/distlabs/grader",
+		"release/lab1-clocks",
+		"another/grader",
+		"empty",
+	} {
 		require.NoError(t, os.MkdirAll(filepath.Join(top, dir), 0o755))
 	}
 	for name, text := range map[string]string{
-		"checkout/go.mod": "module distlabs\n", "prefix/share/distlabs/go.mod": "// the course\nmodule distlabs\n", "prefix/bin/grader": "",
-		"release/go.mod": "module distlabs\n", "another/go.mod": "module example.org/another\n",
+		"checkout/go.mod":              "module distlabs\n",
+		"prefix/share/distlabs/go.mod": "// the course\nmodule distlabs\n",
+		"prefix/bin/grader":            "",
+		"release/go.mod":               "module distlabs\n",
+		"another/go.mod":               "module example.org/another\n",
 	} {
 		require.NoError(t, os.WriteFile(filepath.Join(top, name), []byte(text), 0o644))
 	}
@@ -45,7 +56,7 @@ func TestWhereTheCourseIs(t *testing.T) {
 		{"the checkout", "", "checkout", "prefix/bin/grader", "checkout"},
 		{"from a folder in it", "", "checkout/grader/docs", "prefix/bin/grader", "checkout"},
 		{"the installed one", "", "empty", "prefix/bin/grader", "prefix/share/distlabs"},
-		{"what students have is no course of ours", "", "release/lab1-clocks", "prefix/bin/grader", "prefix/share/distlabs"},
+		{"a release is no course", "", "release/lab1-clocks", "prefix/bin/grader", "prefix/share/distlabs"},
 		{"nor is another module", "", "another", "prefix/bin/grader", "prefix/share/distlabs"},
 		{"none is installed", "", "empty", "checkout/grader/main", ""},
 		{"a named one comes first", "prefix/share/distlabs", "checkout", "prefix/bin/grader", "prefix/share/distlabs"},

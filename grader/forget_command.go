@@ -24,18 +24,23 @@ import (
 	"distlabs/grader/trial"
 )
 
-// A forgetCommand deletes what the reports and their databases have about a student, also if the student is no longer in
-// the class. It also deletes the student's submissions and the rows in the lists that the gradings used, because the next
-// grading would read them again.
+// A forgetCommand deletes what the reports and their databases have about a student, also if the student is no longer
+// in the class. It also deletes the student's submissions and the rows in the lists that the gradings used, because the
+// next grading would read them again.
 type forgetCommand struct {
-	In      string `short:"r" placeholder:"DIR" default:"out" help:"The folder with the reports, also in folders below it."`
-	DB      string `env:"GRADER_DB" placeholder:"ADDRESS" help:"A server with results of runs. The files of the reports are found without it."`
-	Yes     bool   `help:"Delete. Without it, the command only prints what it would delete."`
-	Student string `arg:"" help:"The student's name, number or e-mail address, or the name of the student's folder in a report."`
+	In      string `short:"r" placeholder:"DIR" default:"out" help:"The folder to search for reports."`
+	DB      string `env:"GRADER_DB" placeholder:"ADDRESS" help:"A database server that also has results."`
+	Yes     bool   `help:"Really delete. Without it, the command only lists what it would delete."`
+	Student string `arg:"" help:"${student}"`
 
 	of    people.Person // what is known about the student
 	names []string      // of the student's submissions
 	all   []erasure
+}
+
+func (*forgetCommand) Help() string {
+	return "Deletes the student's code, results and pages in all reports and their databases, " +
+		"and also the submissions and the rows in rosters that these reports were made from."
 }
 
 // An erasure is a place with data about the student. The reports come last, because they lead to the other places.
@@ -64,7 +69,8 @@ func (f *forgetCommand) Run(ctx context.Context, course *trial.Course) error {
 		}
 	}
 	if len(f.all) == 0 {
-		return fmt.Errorf("there is no %s in the reports below %s, or in the lists that they name", say.Plain(f.Student), f.In)
+		return fmt.Errorf("there is no %s in the reports below %s, or in the lists that they name",
+			say.Plain(f.Student), f.In)
 	}
 	for _, e := range f.all {
 		fmt.Println(e.what)
@@ -132,14 +138,16 @@ func reportsBelow(dir string) (reports []*storedReport, rest []string, err error
 			return err
 		}
 		if e.IsDir() {
-			if slices.Contains(ours, e.Name()) && slices.ContainsFunc(reports, func(r *storedReport) bool { return r.dir == filepath.Dir(path) }) {
+			isParent := func(r *storedReport) bool { return r.dir == filepath.Dir(path) }
+			if slices.Contains(ours, e.Name()) && slices.ContainsFunc(reports, isParent) {
 				return fs.SkipDir
 			}
 			kept, err := class.Read(path)
 			if err != nil && disk.Exists(filepath.Join(path, class.KeptFile)) {
 				return err
 			}
-			if cards, _ := filepath.Glob(filepath.Join(path, "staff", "*", report.CardFile)); err == nil {
+			cards, _ := filepath.Glob(filepath.Join(path, "staff", "*", report.CardFile))
+			if err == nil {
 				reports = append(reports, &storedReport{dir: path, kept: kept})
 			} else if len(cards) > 0 {
 				reports = append(reports, &storedReport{dir: path})
@@ -176,7 +184,8 @@ func (f *forgetCommand) read(r *storedReport) error {
 	if len(some) == 0 {
 		some = r.grade.People
 	}
-	if r.rest = len(some) > 1; len(some) == 1 {
+	r.rest = len(some) > 1
+	if len(some) == 1 {
 		f.of = f.of.Merge(some[0])
 	}
 	return nil
@@ -185,7 +194,8 @@ func (f *forgetCommand) read(r *storedReport) error {
 // databases adds the databases of the reports.
 func (f *forgetCommand) databases(reports []*storedReport) {
 	erase := func(address string) {
-		f.add(store.Public(address)+": the runs of this student, and those that no grading needs now", func(ctx context.Context) error {
+		what := store.Public(address) + ": the runs of this student, and those that no grading needs now"
+		f.add(what, func(ctx context.Context) error {
 			db, err := store.Open(ctx, address, store.Work)
 			if err != nil {
 				return err
@@ -261,7 +271,8 @@ func (f *forgetCommand) submissions(course *trial.Course, reports []*storedRepor
 			}
 			paths := slices.DeleteFunc(slices.Clone(r.kept.Paths), func(path string) bool { return !disk.Exists(path) })
 			found, _, err := handin.Discover(paths, lab.Dirs())
-			if i := slices.IndexFunc(found, func(h handin.HandIn) bool { return h.ID == r.grade.ID }); err == nil && i >= 0 && f.mayErase(course, found[i].Path) {
+			i := slices.IndexFunc(found, func(h handin.HandIn) bool { return h.ID == r.grade.ID })
+			if err == nil && i >= 0 && f.mayErase(course, found[i].Path) {
 				return &found[i]
 			}
 			return nil
@@ -279,8 +290,8 @@ func (f *forgetCommand) submissions(course *trial.Course, reports []*storedRepor
 	}
 }
 
-// mayErase reports whether a submission is neither a part of the course, which somebody may have graded to try it, nor a
-// folder around the course or the reports.
+// mayErase reports whether a submission is neither a part of the course, which somebody may have graded to try it, nor
+// a folder around the course or the reports.
 func (f *forgetCommand) mayErase(course *trial.Course, path string) bool {
 	abs, err := filepath.Abs(path)
 	reports, failed := filepath.Abs(f.In)
@@ -291,13 +302,9 @@ func (f *forgetCommand) mayErase(course *trial.Course, path string) bool {
 	for _, lab := range course.Labs {
 		parts = append(parts, course.Path(lab.Dir))
 	}
-	return !isBelow(abs, course.Root) && !isBelow(abs, reports) && !slices.ContainsFunc(parts, func(part string) bool { return isBelow(part, abs) })
-}
-
-// isBelow reports whether an absolute path is a folder or something in it.
-func isBelow(dir, path string) bool {
-	below, err := filepath.Rel(dir, path)
-	return err == nil && filepath.IsLocal(below)
+	containsOurs := isBelow(abs, course.Root) || isBelow(abs, reports)
+	inCourse := slices.ContainsFunc(parts, func(part string) bool { return isBelow(part, abs) })
+	return !containsOurs && !inCourse
 }
 
 func (r *storedReport) what() string {
@@ -305,13 +312,14 @@ func (r *storedReport) what() string {
 	case r.grade == nil:
 		return r.dir + ": the lists of the class"
 	case r.rest:
-		return fmt.Sprintf("%s: nothing, because others have submitted %s too", r.dir, say.Plain(decision.NameOf(r.grade)))
+		name := say.Plain(decision.NameOf(r.grade))
+		return fmt.Sprintf("%s: nothing, because others have submitted %s too", r.dir, name)
 	}
 	return fmt.Sprintf("%s: the code, the results and the pages of %s", r.dir, say.Plain(decision.NameOf(r.grade)))
 }
 
-// erase writes the pages of the class without the student, and deletes the student's folders and decisions. An interrupted
-// command can be repeated, because it finds the student in the folder that is deleted last.
+// erase writes the pages of the class without the student, and deletes the student's folders and decisions. An
+// interrupted command can be repeated, because it finds the student in the folder that is deleted last.
 func (r *storedReport) erase(course *trial.Course, f *forgetCommand) error {
 	forgotten := r.grade
 	if r.rest {
@@ -331,7 +339,10 @@ func (r *storedReport) erase(course *trial.Course, f *forgetCommand) error {
 // rewrite writes the pages of the class without a student.
 func (r *storedReport) rewrite(course *trial.Course, f *forgetCommand, without *marks.Grade) error {
 	r.kept.LeftOut = slices.DeleteFunc(r.kept.LeftOut, func(line string) bool { return f.in([]byte(line)) })
-	r.kept.Paths = slices.DeleteFunc(r.kept.Paths, func(path string) bool { return !disk.Exists(path) && r.grade != nil && path == r.grade.HandIn })
+	r.kept.Paths = slices.DeleteFunc(r.kept.Paths, func(path string) bool {
+		isSubmission := r.grade != nil && path == r.grade.HandIn
+		return isSubmission && !disk.Exists(path)
+	})
 	if without != nil {
 		r.kept.Changed = slices.DeleteFunc(r.kept.Changed, func(slug string) bool { return slug == without.Slug })
 	}
@@ -409,19 +420,14 @@ func (f *forgetCommand) left(reports []*storedReport) (files []string) {
 func (f *forgetCommand) in(text []byte) bool {
 	var ids []string
 	for _, id := range []string{f.of.Email, f.of.Number, f.of.Login, f.of.Name} {
-		if len(id) > 3 && (id != f.of.Name || strings.Contains(id, " ")) {
+		isSingleName := id == f.of.Name && !strings.Contains(id, " ")
+		if len(id) > 3 && !isSingleName {
 			ids = append(ids, regexp.QuoteMeta(id))
 		}
 	}
-	return ids != nil && regexp.MustCompile(`(^|[^\pL\pN])(`+strings.Join(ids, "|")+`)($|[^\pL\pN])`).Match(text)
-}
-
-// relative returns a path relative to the working directory if it is below it.
-func relative(path string) string {
-	if here, err := os.Getwd(); err == nil {
-		if below, err := filepath.Rel(here, path); err == nil && filepath.IsLocal(below) {
-			return below
-		}
+	if ids == nil {
+		return false
 	}
-	return path
+	wholeWord := regexp.MustCompile(`(^|[^\pL\pN])(` + strings.Join(ids, "|") + `)($|[^\pL\pN])`)
+	return wholeWord.Match(text)
 }

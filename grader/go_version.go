@@ -29,7 +29,8 @@ func tryGo(ctx context.Context, course *trial.Course) error {
 		Flags:   []string{trial.Tag},
 		Begin: func(version string) {
 			note.Do(func() {
-				fmt.Fprintf(os.Stderr, "grader: the course was not tested with %s, so it is tried first. This may take some minutes.\n", version)
+				fmt.Fprintf(os.Stderr, "grader: the course was not tested with %s, so it is tried first. "+
+					"This may take some minutes.\n", version)
 			})
 		},
 	}
@@ -47,8 +48,8 @@ func tryGo(ctx context.Context, course *trial.Course) error {
 	return nil
 }
 
-// remedy returns what to do if the course does not work with a version of Go. The grader runs the first go command in the
-// PATH with GOTOOLCHAIN=local, so that variable alone does not select another version.
+// remedy returns what to do if the course does not work with a version of Go. The grader runs the first go command in
+// the PATH with GOTOOLCHAIN=local, so that variable alone does not select another version.
 func remedy() string {
 	newest := goversion.Tested[len(goversion.Tested)-1]
 	return fmt.Sprintf("Nothing was graded, because the grades could be wrong. Switch to %s, and repeat the command:\n"+

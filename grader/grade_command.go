@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 	"time"
 
 	"distlabs/grader/class"
@@ -27,8 +26,31 @@ type gradeOptions struct {
 
 type gradeCommand struct {
 	gradeOptions `embed:""`
-	DB           string `placeholder:"FILE" help:"The file for the results of runs (default: grader.db in the report's folder)."`
+
+	DB string `placeholder:"FILE" help:"The database for the results (default: grader.db in the report's folder)."`
 }
+
+func (*gradeCommand) Help() string {
+	return `Runs the public and the hidden tests on each submission, and writes the class page (index.html), a page for
+each student, and the files to upload. If it is interrupted, the same command continues.
+
+    grader grade -lab lab4-raft -roster class.csv -o out/lab4 export.zip
+
+` + inputHelp
+}
+
+// inputHelp describes the files that grade and batch read.
+const inputHelp = `A PATH is a student's folder, archive or git repository, a folder with several of them, or an export
+from Gradescope, Canvas or Moodle.
+
+The roster is a CSV file from Canvas, Gradescope, Moodle or a spreadsheet. The grade files then have a row for each
+student on it. For pairs, a column hand_in can name each student's submission.
+
+In the file of -extensions, a student's deadline is a time, or extra time such as 48h or 2 days. A column "handed in"
+sets the time of submission.
+
+With -complete, students on the roster without a submission get 0 in the upload files. A Moodle grading worksheet does
+not need the flag.`
 
 // Run grades submissions. It fails if the grader could not decide about one, or if the reference fails.
 func (g *gradeCommand) Run(ctx context.Context, course *trial.Course) error {
@@ -41,17 +63,24 @@ func (g *gradeCommand) Run(ctx context.Context, course *trial.Course) error {
 
 type batchCommand struct {
 	gradeOptions `embed:""`
-	DB           string `required:"" env:"GRADER_DB" placeholder:"ADDRESS" help:"The database: postgres://..., or a file."`
-	Name         string `help:"The name of the batch (default: the lab). It replaces the last batch with this name."`
-	Wait         bool   `help:"Wait for the runs, and write the report."`
-	Work         bool   `help:"Also make runs in this process; implies -wait."`
+
+	DB   string `required:"" env:"GRADER_DB" placeholder:"ADDRESS" help:"${database}"`
+	Name string `placeholder:"NAME" help:"The batch's name (default: the lab). Replaces an older batch with this name."`
+	Wait bool   `help:"Wait for the workers, then write the report."`
+	Work bool   `help:"Also run tests in this process. Implies -wait."`
+}
+
+func (*batchCommand) Help() string {
+	return "Works like grade, but puts the runs into a PostgreSQL database, where workers take them.\n\n" + inputHelp
 }
 
 // Run adds the runs of submissions to the database, and writes the report if it waits for them. With
-// a file it always makes the runs itself, because no worker can.
+// a file it always runs the tests itself, because no worker can.
 func (b *batchCommand) Run(ctx context.Context, course *trial.Course) error {
 	works := b.Work || !store.IsServer(b.DB)
-	b.Options.DB, b.Batch, b.Elsewhere = class.Database(b.DB), b.Name, !works
+	b.Options.DB = class.Database(b.DB)
+	b.Batch = b.Name
+	b.Elsewhere = !works
 	if works || b.Wait {
 		return b.grade(ctx, course)
 	}
@@ -62,8 +91,8 @@ func (b *batchCommand) Run(ctx context.Context, course *trial.Course) error {
 	return errors.Join(enqueue(ctx, c), c.Preview.Err())
 }
 
-// findClass finds the class, and prints what the staff should look at. With -dry-run it prints everything and returns nil.
-// reports is true if a report will be written.
+// findClass finds the class, and prints what the staff should look at. With -dry-run it prints everything and returns
+// nil. reports is true if a report will be written.
 func (g *gradeOptions) findClass(ctx context.Context, course *trial.Course, reports bool) (*class.Class, error) {
 	g.UseSettings(course)
 	lab, err := g.GradedLab(course)
@@ -82,7 +111,8 @@ func (g *gradeOptions) findClass(ctx context.Context, course *trial.Course, repo
 		return nil, errors.Join(c.Preview.Write(os.Stdout), c.Preview.Err())
 	}
 	if c.Aside != "" && reports {
-		fmt.Printf("%s had a report about other students, or about another lab or part. It is now %s; the new one will be %s\n",
+		fmt.Printf("%s had a report about other students, or about another lab or part. "+
+			"It is now %s; the new one will be %s\n",
 			g.Out, filepath.Join(c.Aside, "index.html"), filepath.Join(g.Out, "index.html"))
 	}
 	if err := c.Preview.Summary(os.Stdout); err != nil || c.Preview.Unfit != nil {
@@ -105,8 +135,9 @@ func (g *gradeOptions) grade(ctx context.Context, course *trial.Course) error {
 	}
 	page := filepath.Join(g.Out, "index.html")
 	if r.Report.Stopped {
-		graded := len(slices.DeleteFunc(slices.Clone(r.Grades), func(g *marks.Grade) bool { return g.Unfinished(c.Lab) }))
-		fmt.Printf("stopped: %d of %d submissions are graded. The results of all runs are in %s, and the same command continues there.\nreport so far: %s\n",
+		graded := count(r.Grades, func(g *marks.Grade) bool { return !g.Unfinished(c.Lab) })
+		fmt.Printf("stopped: %d of %d submissions are graded. "+
+			"The results of all runs are in %s, and the same command continues there.\nreport so far: %s\n",
 			graded, len(r.Grades), store.Public(string(g.Options.DB)), page)
 		return context.Canceled
 	}
@@ -114,7 +145,8 @@ func (g *gradeOptions) grade(ctx context.Context, course *trial.Course) error {
 	if r.Made > 0 {
 		before = fmt.Sprintf("; %d runs had been made before", r.Made)
 	}
-	fmt.Printf("graded %d %s in %s%s\nreport: %s\n", len(r.Grades), say.Plural(len(r.Grades), "submission"), say.Round(time.Since(begin)), before, page)
+	fmt.Printf("graded %d %s in %s%s\nreport: %s\n",
+		len(r.Grades), say.Plural(len(r.Grades), "submission"), say.Round(time.Since(begin)), before, page)
 	lines := report.Untimed(r.Grades)
 	withheld := r.Report.Withheld()
 	if withheld == nil {
@@ -123,11 +155,22 @@ func (g *gradeOptions) grade(ctx context.Context, course *trial.Course) error {
 	for _, line := range lines {
 		fmt.Println(line)
 	}
-	broken := len(slices.DeleteFunc(slices.Clone(r.Grades), func(g *marks.Grade) bool { return g.Verdict() != marks.Broken }))
+	broken := count(r.Grades, func(g *marks.Grade) bool { return g.Verdict() == marks.Broken })
 	if broken > 0 {
-		err = fmt.Errorf("the grader could not decide about %d submissions, which is not the students' fault: see the report; -broken-again makes the runs concerned again", broken)
+		err = fmt.Errorf("the grader could not decide about %d submissions, which is not the students' fault: "+
+			"see the report; -broken-again makes the runs concerned again", broken)
 	}
 	return errors.Join(c.Preview.Err(), err, withheld)
+}
+
+// count returns the number of grades that match.
+func count(grades []*marks.Grade, match func(*marks.Grade) bool) (n int) {
+	for _, g := range grades {
+		if match(g) {
+			n++
+		}
+	}
+	return n
 }
 
 // enqueue adds the runs of submissions to the queue, and prints how to continue.
@@ -145,13 +188,17 @@ func enqueue(ctx context.Context, c *class.Class) error {
 		fmt.Println("not all runs are in the queue; the same command continues there")
 		return err
 	}
-	fmt.Printf("%d submissions, %d of them with nothing to run; %d runs are in the queue, and %d were made before\n", len(c.HandIns), q.Nothing, q.Left, q.Made)
-	fmt.Printf("make the runs:     grader worker%s\nsee the progress:  grader status%[1]s\nwrite the report:  the same command with -wait\n", addressFlag(string(c.DB)))
+	fmt.Printf("%d submissions, %d of them with nothing to run; %d runs are in the queue, and %d were made before\n",
+		len(c.HandIns), q.Nothing, q.Left, q.Made)
+	flag := addressFlag(string(c.DB))
+	fmt.Printf("run the tests:     grader worker%s\n", flag)
+	fmt.Printf("see the progress:  grader status%s\n", flag)
+	fmt.Println("write the report:  the same command with -wait")
 	return nil
 }
 
-// addressFlag returns the flag with the address of a database, or "" if the commands read it from the variable. There, other users of
-// the computer cannot see the password.
+// addressFlag returns the flag with the address of a database, or "" if the commands read it from the variable. There,
+// other users of the computer cannot see the password.
 func addressFlag(db string) string {
 	if db == os.Getenv(store.AddressVariable) {
 		return ""

@@ -31,6 +31,12 @@ import (
 
 var update = flag.Bool("update", false, "write the golden reports anew; review them as prose")
 
+// These recipes describe submissions of the toy lab.
+const (
+	referenceRecipe = "testdata/verdicts/reference.txtar"
+	panicRecipe     = "testdata/verdicts/panics.txtar"
+)
+
 // handInOf writes the files of a recipe into a folder with its name.
 func handInOf(t *testing.T, c *trial.Course, recipe string) handin.HandIn {
 	t.Helper()
@@ -57,7 +63,14 @@ func gradingOf(t *testing.T, c *trial.Course, runs int) *batch.Grading {
 }
 
 func gradingFor(t *testing.T, c *trial.Course, lab *marks.Lab, runs int) *batch.Grading {
-	g := &batch.Grading{Course: c, Lab: lab, Plan: marks.Plan{Runs: runs, Salt: "test"}, Jobs: 2, Scratch: t.TempDir(), Progress: say.Silent{}}
+	g := &batch.Grading{
+		Course:   c,
+		Lab:      lab,
+		Plan:     marks.Plan{Runs: runs, Salt: "test"},
+		Jobs:     2,
+		Scratch:  t.TempDir(),
+		Progress: say.Silent{},
+	}
 	if c.Root == trialtest.Toy(t).Root {
 		var err error
 		g.Store, err = toyResults()
@@ -65,6 +78,17 @@ func gradingFor(t *testing.T, c *trial.Course, lab *marks.Lab, runs int) *batch.
 	}
 	return g
 }
+
+// gradeAll grades submissions without writing a report.
+func gradeAll(t *testing.T, g *batch.Grading, handIns ...handin.HandIn) []*marks.Grade {
+	t.Helper()
+	grades, err := g.Grade(t.Context(), handIns, discard)
+	require.NoError(t, err)
+	return grades
+}
+
+// discard is the callback of a grading without a report.
+func discard(*marks.Grade) error { return nil }
 
 // toyResults returns the store for the results of the toy course. Tests that grade the same submission share them,
 // except on a copy of the course.
@@ -106,16 +130,16 @@ func reportsOn(t *testing.T, course *trial.Course, lab *marks.Lab, pattern strin
 	require.NoError(t, err)
 	require.NotEmpty(t, recipes)
 	if testing.Short() {
+		few := []string{"reference.txtar", "panics.txtar", "counts-by-one.txtar"}
 		recipes = slices.DeleteFunc(recipes, func(recipe string) bool {
-			return !slices.Contains([]string{"reference.txtar", "panics.txtar", "counts-by-one.txtar"}, filepath.Base(recipe))
+			return !slices.Contains(few, filepath.Base(recipe))
 		})
 	}
 	var handIns []handin.HandIn
 	for _, recipe := range recipes {
 		handIns = append(handIns, writeHandIn(t, course, lab, recipe))
 	}
-	grades, err := gradingFor(t, course, lab, runs).Grade(t.Context(), handIns, func(*marks.Grade) error { return nil })
-	require.NoError(t, err)
+	grades := gradeAll(t, gradingFor(t, course, lab, runs), handIns...)
 	for i, recipe := range recipes {
 		t.Run(handIns[i].Student, func(t *testing.T) {
 			grades[i].AddCommands()
@@ -151,10 +175,10 @@ func TestStoppedGradingSkips(t *testing.T) {
 	course := trialtest.Toy(t)
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	h := handInOf(t, course, "testdata/verdicts/reference.txtar")
+	h := handInOf(t, course, referenceRecipe)
 	grading := gradingOf(t, course, 3)
 	grading.Store = nil // without earlier results
-	grades, err := grading.Grade(ctx, []handin.HandIn{h, h}, func(*marks.Grade) error { return nil })
+	grades, err := grading.Grade(ctx, []handin.HandIn{h, h}, discard)
 	require.NoError(t, err)
 	require.Len(t, grades, 2)
 	for _, c := range grades {
@@ -175,10 +199,12 @@ func TestAFullStoreEndsTheGrading(t *testing.T) {
 	raw, err := sql.Open("sqlite", file)
 	require.NoError(t, err)
 	defer raw.Close()
-	_, err = raw.ExecContext(t.Context(), "CREATE TRIGGER full BEFORE INSERT ON grader_results BEGIN SELECT RAISE(ABORT, 'the disk is full'); END")
+	_, err = raw.ExecContext(t.Context(),
+		"CREATE TRIGGER full BEFORE INSERT ON grader_results BEGIN SELECT RAISE(ABORT, 'the disk is full'); END")
 	require.NoError(t, err)
 	grading.Store = db
-	_, err = grading.Grade(t.Context(), []handin.HandIn{handInOf(t, course, "testdata/verdicts/reference.txtar")}, func(c *marks.Grade) error {
+	h := handInOf(t, course, referenceRecipe)
+	_, err = grading.Grade(t.Context(), []handin.HandIn{h}, func(c *marks.Grade) error {
 		require.Fail(t, "somebody was told", c.Student)
 		return nil
 	})
@@ -188,11 +214,10 @@ func TestAFullStoreEndsTheGrading(t *testing.T) {
 // An error of the course is never the student's fault.
 func TestOurOwnFaultsAreBroken(t *testing.T) {
 	course := trialtest.Toy(t)
-	h := handInOf(t, course, "testdata/verdicts/reference.txtar")
+	h := handInOf(t, course, referenceRecipe)
 	ours := func(change func(*marks.Lab)) *marks.Grade {
 		change(&course.Labs[0])
-		grades, err := gradingOf(t, course, 1).Grade(t.Context(), []handin.HandIn{h}, func(*marks.Grade) error { return nil })
-		require.NoError(t, err)
+		grades := gradeAll(t, gradingOf(t, course, 1), h)
 		return grades[0]
 	}
 	says := map[string]string{

@@ -16,26 +16,12 @@ import (
 	"distlabs/grader/trial/trialtest"
 )
 
-// A refused submission does not affect the others.
-func TestABadArchiveDoesNotStopTheBatch(t *testing.T) {
-	course := trialtest.Toy(t)
-	good := handInOf(t, course, "testdata/verdicts/reference.txtar")
-	bad := handin.HandIn{Student: "mallory", Path: filepath.Join(t.TempDir(), "mallory.zip")}
-	require.NoError(t, os.WriteFile(bad.Path, []byte("PK\x03\x04"), 0o644))
-	grades, err := gradingOf(t, course, 1).Grade(t.Context(), []handin.HandIn{bad, good}, func(*marks.Grade) error { return nil })
-	require.NoError(t, err)
-	require.Equal(t, marks.CauseIngest, grades[0].Trouble.Cause)
-	require.Contains(t, grades[0].Trouble.Text, "it is no readable .zip")
-	require.Equal(t, marks.Fail, grades[0].Verdict())
-	require.Equal(t, marks.Pass, grades[1].Verdict())
-}
-
-// A damaged submission in an export does not affect the others, and replay finds a submission by
-// the student's name or number.
+// A damaged archive, alone or in an export, does not affect the other submissions. replay finds a submission in an
+// export by the student's name or number.
 func TestExportsAreGraded(t *testing.T) {
 	course := trialtest.Toy(t)
 	lab := &course.Labs[0]
-	good := handInOf(t, course, "testdata/verdicts/reference.txtar")
+	good := handInOf(t, course, referenceRecipe)
 	var entries []handintest.Entry
 	for _, name := range []string{"counter.go", "greet.go"} {
 		text, err := os.ReadFile(filepath.Join(good.Path, name))
@@ -45,26 +31,40 @@ func TestExportsAreGraded(t *testing.T) {
 	nested, err := os.ReadFile(handintest.Tar(t, filepath.Join(t.TempDir(), "x.tar.zst"), entries...))
 	require.NoError(t, err)
 	export := handintest.Zip(t, filepath.Join(t.TempDir(), "export.zip"),
-		handintest.Entry{Name: "ada_LATE_1_10_lab.tar.zst", Text: string(nested)}, handintest.Entry{Name: "mallory_2_11_lab.zip", Text: "no zip"})
+		handintest.Entry{Name: "ada_LATE_1_10_lab.tar.zst", Text: string(nested)},
+		handintest.Entry{Name: "mallory_2_11_lab.zip", Text: "no zip"})
 	handIns, leftOut, err := handin.Discover([]string{export}, lab.Dirs())
 	require.NoError(t, err)
 	require.Empty(t, leftOut)
-	grades, err := gradingOf(t, course, 1).Grade(t.Context(), handIns, func(*marks.Grade) error { return nil })
-	require.NoError(t, err)
+	damaged := handin.HandIn{Student: "eve", Path: filepath.Join(t.TempDir(), "eve.zip")}
+	require.NoError(t, os.WriteFile(damaged.Path, []byte("PK\x03\x04"), 0o644))
+	all := gradeAll(t, gradingOf(t, course, 1), append([]handin.HandIn{damaged}, handIns...)...)
+	require.Equal(t, marks.CauseIngest, all[0].Trouble.Cause)
+	require.Contains(t, all[0].Trouble.Text, "it is no readable .zip")
+	require.Equal(t, marks.Fail, all[0].Verdict())
+
+	grades := all[1:] // of the export
 	require.Equal(t, marks.Pass, grades[0].Verdict())
 	require.Equal(t, " 10 of 10 points, late", report.OneLine(grades[0]))
 	require.NotContains(t, grades[0].Lateness.Says, "no points", "the staff can still enter the time")
-	require.Contains(t, strings.Join(report.Untimed(grades), "\n"), "1 submission was late, but its time is not known, so it has lost no points: ada")
+	require.Contains(t, strings.Join(report.Untimed(grades), "\n"),
+		"1 submission was late, but its time is not known, so it has lost no points: ada")
 	require.Equal(t, "1", grades[0].Canvas)
 	require.Equal(t, marks.CauseIngest, grades[1].Trouble.Cause)
-	require.Regexp(t, "-seed 7 -student ada '?"+export, replayOf(grades[0], "TestGreets0B", marks.Shot{Seed: 7, Processors: 1}, marks.Own).String())
+	again := replayOf(grades[0], "TestGreets0B", marks.Shot{Seed: 7, Processors: 1}, marks.Own)
+	require.Regexp(t, "-seed 7 -student ada '?"+export, again.String())
 
+	submissionOf := func(student string) (*handin.Submission, error) {
+		replay := parseCommand[replayCommand](t,
+			"replay", "-lab", lab.Dir, "-test", "TestGreets0B", "-seed", "7", "-student", student, export)
+		return replay.submission(course, lab)
+	}
 	for _, student := range []string{"ada", "1"} { // the name, and the number in Canvas
-		sub, err := (&replayCommand{Path: export, Student: student}).submission(course, lab)
+		sub, err := submissionOf(student)
 		require.NoError(t, err)
 		require.Len(t, sub.Files, 2)
 	}
-	_, err = (&replayCommand{Path: export, Student: "nobody"}).submission(course, lab)
+	_, err = submissionOf("nobody")
 	require.ErrorContains(t, err, "has no submission of nobody")
 }
 

@@ -17,6 +17,11 @@ import (
 
 type initCommand struct{}
 
+func (initCommand) Help() string {
+	return "Writes grader/course.yaml with the settings of your course, and grader/course.salt with a random salt. " +
+		"It never replaces these files: if they exist, it checks the settings and prints a summary."
+}
+
 // Run writes the instructor's files that are missing, and prints a summary of the course. It never replaces a file.
 func (initCommand) Run(course *trial.Course) error {
 	text, err := settings.Template(course.Labs)
@@ -74,7 +79,8 @@ func printLab(lab *marks.Lab, course *settings.Course) {
 		if part.Bonus {
 			points = "bonus " + points
 		}
-		fmt.Printf("  %s: %d %s, %d %s\n", part.Name, part.Points(), points, len(part.Tests), say.Plural(len(part.Tests), "test"))
+		tests := say.Plural(len(part.Tests), "test")
+		fmt.Printf("  %s: %d %s, %d %s\n", part.Name, part.Points(), points, len(part.Tests), tests)
 	}
 	if dropped := stated.Dropped(); dropped != nil {
 		fmt.Printf("  dropped: %s\n", strings.Join(dropped, ", "))

@@ -21,15 +21,20 @@ import (
 )
 
 type interviewCommand struct {
-	Lab            string   `required:"" help:"The lab, by its folder's name."`
-	Parts          []string `placeholder:"PART,..." help:"Ask only about programs for these parts (default: all without bonus points)."`
-	Students       []string `placeholder:"NAME,..." help:"Only these students, by the names of their submissions in the report (default: all)."`
-	Out            string   `short:"o" default:"out/interview" help:"The folder for the pages."`
-	Jobs           int      `help:"Processes at the same time (default: as many as there are processors and memory for)."`
-	Roster         string   `placeholder:"FILE" help:"As for grade."`
+	Lab      string   `required:"" placeholder:"LAB" help:"${lab}"`
+	Parts    []string `placeholder:"PART" help:"Ask only about these parts (default: all but the bonus parts)."`
+	Students []string `placeholder:"NAME" help:"Only these submissions, named as in the report (default: all)."`
+	Out      string   `short:"o" default:"out/interview" placeholder:"DIR" help:"The folder for the pages."`
+	Jobs     int      `placeholder:"N" help:"${jobs}"`
+	Roster   string   `placeholder:"FILE" help:"The roster, as for grade."`
+	Path     []string `arg:"" help:"${submissions}"`
+
 	handin.Dates   `embed:""`
-	Path           []string `arg:"" help:"As for grade."`
 	sandboxOptions `embed:""`
+}
+
+func (*interviewCommand) Help() string {
+	return "Writes two pages for each submission: the questions for the student, and the answers for the examiner."
 }
 
 // Run writes the pages with questions.
@@ -48,11 +53,11 @@ func (k *interviewCommand) Run(ctx context.Context, course *trial.Course) error 
 	if err != nil {
 		return err
 	}
-	found, names := c.HandIns, c.Members
 	if err := c.Preview.Summary(os.Stdout); err != nil || c.Preview.Unfit != nil {
 		return errors.Join(err, c.Preview.Unfit)
 	}
-	if found, names, err = selected(found, names, k.Students); err != nil {
+	found, names, err := k.selected(c)
+	if err != nil {
 		return err
 	}
 	scratch, err := sandbox.Scratch()
@@ -74,7 +79,15 @@ func (k *interviewCommand) Run(ctx context.Context, course *trial.Course) error 
 		return err
 	}
 	begin := time.Now()
-	questions := &interview.Class{Course: course, Lab: lab, Public: public, Topics: topics, Jobs: options.Jobs, Scratch: scratch, Progress: say.NewProgress(os.Stderr)}
+	questions := &interview.Class{
+		Course:   course,
+		Lab:      lab,
+		Public:   public,
+		Topics:   topics,
+		Jobs:     options.Jobs,
+		Scratch:  scratch,
+		Progress: say.NewProgress(os.Stderr),
+	}
 	sheets, err := questions.Sheets(ctx, found)
 	if err != nil {
 		return err
@@ -89,21 +102,23 @@ func (k *interviewCommand) Run(ctx context.Context, course *trial.Course) error 
 	if err := pages.Write(k.Out); err != nil {
 		return err
 	}
-	fmt.Printf("questions for %d %s in %s: %s\n", len(sheets), say.Plural(len(sheets), "submission"), say.Round(time.Since(begin)), filepath.Join(k.Out, "index.html"))
+	fmt.Printf("questions for %d %s in %s: %s\n", len(sheets), say.Plural(len(sheets), "submission"),
+		say.Round(time.Since(begin)), filepath.Join(k.Out, "index.html"))
 	return c.Preview.Err()
 }
 
 // selected returns the submissions of some students with their members, or all if no student is named.
-func selected(found []handin.HandIn, members [][]people.Person, students []string) (some []handin.HandIn, theirs [][]people.Person, err error) {
-	if len(students) == 0 {
-		return found, members, nil
+func (k *interviewCommand) selected(c *class.Class) (some []handin.HandIn, members [][]people.Person, err error) {
+	if len(k.Students) == 0 {
+		return c.HandIns, c.Members, nil
 	}
-	for _, student := range students {
-		at := slices.IndexFunc(found, func(h handin.HandIn) bool { return h.Student == student })
+	for _, student := range k.Students {
+		at := slices.IndexFunc(c.HandIns, func(h handin.HandIn) bool { return h.Student == student })
 		if at < 0 {
 			return nil, nil, fmt.Errorf("there is no submission of %s", student)
 		}
-		some, theirs = append(some, found[at]), append(theirs, members[at])
+		some = append(some, c.HandIns[at])
+		members = append(members, c.Members[at])
 	}
-	return some, theirs, nil
+	return some, members, nil
 }

@@ -17,19 +17,21 @@ import (
 	"distlabs/grader/trial/trialtest"
 )
 
-// A class gets its pages: questions for the reference and for the part of a program that compiles, and the reason why there are none
-// for the stubs. Others are not selected.
+// A class gets its pages: questions for the reference and for the part of a program that compiles, and the reason why
+// there are none for the stubs. Others are not selected.
 func TestCostlyInterview(t *testing.T) {
 	trialtest.Costly(t)
 	course := theCourse(t)
 	lab, err := marks.FindLab(course.Labs, "lab2-election")
 	require.NoError(t, err)
-	class, out := t.TempDir(), filepath.Join(t.TempDir(), "interview")
+	class := t.TempDir()
+	out := filepath.Join(t.TempDir(), "interview")
 	reference, err := course.Reference(lab)
 	require.NoError(t, err)
 	stubs, err := course.Stubs(lab)
 	require.NoError(t, err)
-	require.NoError(t, disk.Create(filepath.Join(class, "ada.zip"), func(w io.Writer) error { return disk.WriteZip(w, reference, nil) }))
+	pack := func(w io.Writer) error { return disk.WriteZip(w, reference, nil) }
+	require.NoError(t, disk.Create(filepath.Join(class, "ada.zip"), pack))
 	require.NoError(t, disk.ReplaceAll(filepath.Join(class, "ben"), stubs))
 	reference["ring.go"] = append(reference["ring.go"], "\nvar _ int = true\n"...)
 	reference["bully.go"] = append(reference["bully.go"], "\nvar _ int = true\n"...)
@@ -38,8 +40,11 @@ func TestCostlyInterview(t *testing.T) {
 	require.NoError(t, os.WriteFile(roster, []byte("name,login\nAda Lovelace,ada\n"), 0o644))
 	require.NoError(t, disk.ReplaceAll(filepath.Join(class, "grace"), reference))
 
-	k := &interviewCommand{Lab: lab.Dir, Parts: []string{"2A"}, Students: []string{"ada", "ben", "finn"}, Out: out, Roster: roster, Path: []string{class}, sandboxOptions: sandboxOptions{Sandbox: "auto", Unsafe: true}}
-	require.NoError(t, k.Run(t.Context(), course))
+	interviewWith := func(students string) error {
+		return runGrader(t.Context(), course, "interview", "-unsafe", "-lab", lab.Dir, "-parts", "2A",
+			"-students", students, "-roster", roster, "-o", out, class)
+	}
+	require.NoError(t, interviewWith("ada,ben,finn"))
 	questions := trialtest.ReadText(t, filepath.Join(out, "students", "ada.html"))
 	require.Contains(t, questions, "Ada Lovelace")
 	require.Contains(t, questions, "<h2>1. 2A: mutual exclusion")
@@ -47,12 +52,11 @@ func TestCostlyInterview(t *testing.T) {
 	require.Contains(t, answers, "<b>Because:</b>")
 	require.Contains(t, answers, "In this program: coordinator.go")
 	require.Contains(t, trialtest.ReadText(t, filepath.Join(out, "staff", "ben.html")), "unchanged stubs")
-	require.Contains(t, trialtest.ReadText(t, filepath.Join(out, "staff", "finn.html")), "Only a part of the program compiles")
+	require.Contains(t, trialtest.ReadText(t, out, "staff", "finn.html"), "Only a part of the program compiles")
 	students, err := os.ReadDir(filepath.Join(out, "students"))
 	require.NoError(t, err)
 	require.Len(t, students, 2, "ben has no questions")
-	k.Students = []string{"alan"}
-	require.ErrorContains(t, k.Run(t.Context(), course), "no submission of alan")
+	require.ErrorContains(t, interviewWith("alan"), "no submission of alan")
 }
 
 // The staff has a question for each part of each lab, and its test exists.
@@ -63,13 +67,16 @@ func TestTopicsOfAllParts(t *testing.T) {
 		require.NoError(t, err)
 		for _, part := range lab.Parts {
 			require.NotNil(t, topics[part.Name], part.Name)
-			require.True(t, slices.ContainsFunc(part.Tests, func(test marks.Test) bool { return test.Name == topics[part.Name].Test }), topics[part.Name].Test)
+			name := topics[part.Name].Test
+			inPart := slices.ContainsFunc(part.Tests, func(test marks.Test) bool { return test.Name == name })
+			require.True(t, inPart, name)
 		}
 		require.Len(t, topics, len(lab.Parts), lab.Dir)
 	}
 }
 
-// A submission of lab 5 may lack the files of lab 4. Then the questions are about a program that runs on the reference, and so does its overlay.
+// A submission of lab 5 may lack the files of lab 4. Then the questions are about a program that runs on the reference,
+// and so does its overlay.
 func TestWithoutOtherLabs(t *testing.T) {
 	course := theCourse(t)
 	lab, err := marks.FindLab(course.Labs, "lab5-kvraft")
@@ -86,9 +93,9 @@ func TestWithoutOtherLabs(t *testing.T) {
 		require.NoError(t, c.Preview.Summary(&said))
 		require.Equal(t, alone, !strings.Contains(said.String(), "cannot be graded"))
 	}
-	overlay := overlayCommand{Lab: lab.Dir, Out: t.TempDir(), Dir: dir}
-	require.NoError(t, overlay.Run(course))
-	raft, err := filepath.Glob(filepath.Join(overlay.Out, lab.Dir, "*", "election.go"))
+	out := t.TempDir()
+	mustRunGrader(t, course, "overlay", "-lab", lab.Dir, "-o", out, dir)
+	raft, err := filepath.Glob(filepath.Join(out, lab.Dir, "*", "election.go"))
 	require.NoError(t, err)
 	require.NotEmpty(t, raft)
 }

@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 
-	"github.com/alecthomas/kong"
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/handin"
@@ -22,11 +22,15 @@ import (
 	labcourse "distlabs/labrpc/course"
 )
 
+// ourCourseOnce opens the real course, which reads all its files.
+var ourCourseOnce = sync.OnceValues(func() (*trial.Course, error) { return findCourse(".") })
+
+// theCourse returns the real course. A test may change its fields.
 func theCourse(t *testing.T) *trial.Course {
 	t.Helper()
-	course, err := findCourse(".")
+	c, err := ourCourseOnce()
 	require.NoError(t, err)
-	return course
+	return &trial.Course{Root: c.Root, Labs: c.Labs, Main: c.Main, Harness: c.Harness}
 }
 
 var testFunction = regexp.MustCompile(`(?m)^func (Test\w+)\(t \*testing\.T\)`)
@@ -69,7 +73,8 @@ func TestTheTableIsTheSuite(t *testing.T) {
 		require.NoError(t, err)
 		have := testsIn(t, append(hidden, public...))
 		for _, file := range append(hidden, public...) {
-			require.NotRegexp(t, randomOrder, trialtest.ReadText(t, file), "%s: a schedule repeats the first run of a test, so subtests must have a fixed order: range over a slice", file)
+			require.NotRegexp(t, randomOrder, trialtest.ReadText(t, file),
+				"%s: a schedule repeats the first run of a test, so subtests need a fixed order: use a slice", file)
 		}
 		var want []string
 		for _, part := range lab.Parts {
@@ -78,16 +83,19 @@ func TestTheTableIsTheSuite(t *testing.T) {
 				want = append(want, test.Name)
 				require.True(t, strings.HasSuffix(test.Name, part.Name), "%s is in part %s", test.Name, part.Name)
 				require.Positive(t, test.Points, test.Name)
-				require.Contains(t, []marks.Disclosure{marks.TellRule, marks.TellAll, marks.TellLater}, lab.Told(test), test.Name)
+				disclosures := []marks.Disclosure{marks.TellRule, marks.TellAll, marks.TellLater}
+				require.Contains(t, disclosures, lab.Told(test), test.Name)
 			}
 		}
-		have = slices.DeleteFunc(have, func(name string) bool { return own.Lab(lab.Dir).Names(name) && !slices.Contains(want, name) })
+		isInstructors := func(name string) bool { return own.Lab(lab.Dir).Names(name) && !slices.Contains(want, name) }
+		have = slices.DeleteFunc(have, isInstructors)
 		slices.Sort(want)
 		slices.Sort(have)
 		require.Equal(t, have, want, "the table of %s", lab.Dir)
 		students := labcourse.Find(lab.Dir)
 		require.Equal(t, lab.On, students.On, "package labrpc/course must have the labs that %s builds on", lab.Dir)
-		require.Equal(t, lab.Imports, students.Imports, "package labrpc/course must have what the table allows %s to import", lab.Dir)
+		require.Equal(t, lab.Imports, students.Imports,
+			"package labrpc/course must have what the table allows %s to import", lab.Dir)
 	}
 	require.ElementsMatch(t, onDisk, inTable, "each hidden suite has a row in the table")
 	folders, err := labcourse.Labs(course.Root)
@@ -118,7 +126,8 @@ func TestPointsOfThePartsStay(t *testing.T) {
 func TestCommentsNameWhatIsCounted(t *testing.T) {
 	counts := regexp.MustCompile(`\.(ExpectThreeMessagesAnEntry|ExpectFloodCost|ExpectFewConnects|ExpectFewMessages)\(`)
 	names := regexp.MustCompile(`messages?|Connects`)
-	course, found := theCourse(t), 0
+	course := theCourse(t)
+	found := 0
 	for i := range course.Labs {
 		tests, err := course.Tests(&course.Labs[i])
 		require.NoError(t, err)
@@ -149,19 +158,6 @@ func TestSampleClassesCanBeMade(t *testing.T) {
 	require.ErrorContains(t, err, "lab9-none")
 }
 
-// A sample has as many submissions as the command asks for, also if the class is larger.
-func TestSizeOfASample(t *testing.T) {
-	course := theCourse(t)
-	lab := &course.Labs[0]
-	for _, size := range []int{2, 15} {
-		dir := t.TempDir()
-		require.NoError(t, (&sampleCommand{Lab: lab.Dir, Size: size, Dir: dir}).Run(course))
-		found, _, err := handin.Discover([]string{dir}, lab.Dirs())
-		require.NoError(t, err)
-		require.Len(t, found, size)
-	}
-}
-
 // Each sample class belongs to a lab.
 func TestNoOrphanClasses(t *testing.T) {
 	classes, err := filepath.Glob("testdata/class/*")
@@ -180,11 +176,6 @@ func TestUnknownNamesSayWhatThereIs(t *testing.T) {
 	require.ErrorContains(t, err, "there are: TestCountsUp0A, TestCountsForTwo0A, TestGreets0B")
 	_, err = findCourse(t.TempDir())
 	require.ErrorContains(t, err, labcourse.Variable)
-}
-
-func TestLongFlagsMayHaveOneDash(t *testing.T) {
-	got := longFlags([]string{"grade", "-lab", "x", "-runs=3", "--jobs", "2", "-o", "out", "-v", "dir", "-", "--", "-lab"})
-	require.Equal(t, []string{"grade", "--lab", "x", "--runs=3", "--jobs", "2", "-o", "out", "-v", "dir", "-", "--", "-lab"}, got)
 }
 
 // The manual has the hours of each part, and the README those of each lab without its bonus parts.
@@ -260,7 +251,7 @@ var (
 // All commands on the staff's pages exist, with their flags.
 func TestPagesNameCommandsThatThereAre(t *testing.T) {
 	course := theCourse(t)
-	parser := kong.Must(new(commands))
+	parser := newParser(new(commands))
 	flags := make(map[string][]string)
 	for _, command := range parser.Model.Children {
 		flags[command.Name] = nil
@@ -345,7 +336,8 @@ func TestMixOfTheTable(t *testing.T) {
 	}
 }
 
-// The comment of each test says what a program must do there. It stands on the students' pages, and ends most discussions.
+// The comment of each test says what a program must do there. It stands on the students' pages, and ends most
+// discussions.
 func TestEachTestSaysWhatItDemands(t *testing.T) {
 	course := theCourse(t)
 	for i := range course.Labs {

@@ -71,7 +71,8 @@ func largeReport(t *testing.T, folders int) *report.Report {
 	require.NoError(t, err)
 	r, err := class.NewReport(course, lab, class.Options{Out: t.TempDir(), Runs: 1})
 	require.NoError(t, err)
-	r.When, r.Sandbox = time.Date(2026, 1, 2, 3, 4, 0, 0, time.UTC), "sandbox"
+	r.When = time.Date(2026, 1, 2, 3, 4, 0, 0, time.UTC)
+	r.Sandbox = "sandbox"
 	code, err := course.Reference(lab)
 	require.NoError(t, err)
 	paths := make(map[string]string)
@@ -113,13 +114,15 @@ func largeReport(t *testing.T, folders int) *report.Report {
 		}
 		var trouble *marks.Trouble
 		if n%37 == 0 {
-			results, trouble = nil, &marks.Trouble{Cause: marks.CauseCompile, Text: "the code does not compile"}
+			results = nil
+			trouble = &marks.Trouble{Cause: marks.CauseCompile, Text: "the code does not compile"}
 		}
 		g := marks.Score(lab, &handin.Submission{Student: studentName(n), Paths: paths}, r.Plan, nil, results, trouble)
 		for i := written; i < len(g.Parts); i++ {
 			g.Parts[i].Stubs = true
 		}
-		g.Code, g.HandIn = code, "class/"+g.Student
+		g.Code = code
+		g.HandIn = "class/" + g.Student
 		g.AddCommands()
 		if n%25 == 0 {
 			g.BeLate(&marks.Lateness{HandedIn: "2026-01-01T14:00:00Z", Late: true, Cost: 10, Says: "2 h late."})

@@ -17,16 +17,25 @@ import (
 )
 
 type overrideCommand struct {
-	Report   string `short:"r" placeholder:"DIR" help:"The folder of the report (default: the newest report with this test in out)."`
-	Reason   string `help:"The reason, which the student can read in the report."`
-	By       string `help:"The name of the person who decided (default: your login)."`
-	LeaveOut bool   `help:"With everybody: the test does not count. Its points leave the maximum, unless its part has stated points."`
-	Undo     bool   `help:"Remove the decision."`
-	Replace  bool   `help:"Without a test: the files for upload get the student's points, although they have left the student out."`
-	Roster   string `placeholder:"FILE" help:"A new grading worksheet of Moodle, or another roster, in place of that of the report. The files for upload then do not replace grades that were changed by hand."`
-	Student  string `arg:"" help:"The student's name, number or e-mail address, or the name of the student's folder in the report; or the word everybody."`
-	Test     string `arg:"" optional:"" help:"The hidden test."`
-	Points   *int   `arg:"" optional:"" help:"The points of the test. Everybody gets all of them."`
+	Report   string `short:"r" placeholder:"DIR" help:"${report}"`
+	Reason   string `placeholder:"TEXT" help:"${reason}"`
+	By       string `placeholder:"NAME" help:"${by}"`
+	LeaveOut bool   `help:"With everybody: do not count the test."`
+	Undo     bool   `help:"Remove the override."`
+	Replace  bool   `help:"Without TEST: add the student's points to the upload files, which left the student out."`
+	Roster   string `placeholder:"FILE" help:"${new_roster}"`
+	Student  string `arg:"" help:"${student} Or the word everybody."`
+	Test     string `arg:"" optional:"" help:"The test's name."`
+	Points   *int   `arg:"" optional:"" help:"The new points for the test. Everybody always gets full points."`
+}
+
+func (*overrideCommand) Help() string {
+	return `The report shows the reason, and later gradings keep the override.
+
+    grader override ada TestInitialElection4A 2 -reason 'office hours'
+    grader override everybody TestInitialElection4A -reason 'test bug'
+
+-leave-out lowers the maximum by the test's points, unless the points of its part are fixed.`
 }
 
 // everybody is the word for all students who have submitted.
@@ -56,7 +65,8 @@ func (o *overrideCommand) Run(course *trial.Course) error {
 	if o.Replace {
 		return o.replace(stored)
 	}
-	concerned, grade := stored.Grades, new(marks.Grade)
+	concerned := stored.Grades
+	grade := new(marks.Grade)
 	if o.Student != everybody {
 		if grade, err = stored.Find(o.Student); err != nil {
 			return err
@@ -87,18 +97,20 @@ func (o *overrideCommand) Run(course *trial.Course) error {
 		return err
 	}
 	if o.Student == everybody {
-		fmt.Printf("%s, for everybody: the maximum is %d points, before %d; ", o.Test, pages.Lab.Points(), decision.Counting(stored.Lab, before).Points())
+		fmt.Printf("%s, for everybody: the maximum is %d points, before %d; ",
+			o.Test, pages.Lab.Points(), decision.Counting(stored.Lab, before).Points())
 		o.sayForAll(concerned, was, all)
 	} else {
 		if decision.Absent(grade) {
 			decision.ApplyToAbsent(grade, all)
 		}
 		now := resultOf(grade, o.Test)
-		fmt.Printf("%s: %s earns %d of %d points, before %d; total %d points, before %d\n", say.Plain(decision.NameOf(grade)),
-			o.Test, now.earned, test.Points, was[0].earned, now.total, was[0].total)
+		fmt.Printf("%s: %s earns %d of %d points, before %d; total %d points, before %d\n",
+			say.Plain(decision.NameOf(grade)), o.Test, now.earned, test.Points, was[0].earned, now.total, was[0].total)
 	}
+	isOverridden := func(t marks.TestScore) bool { return t.Test == o.Test }
 	for _, part := range grade.Parts {
-		if part.Scaled() && slices.ContainsFunc(part.Tests, func(t marks.TestScore) bool { return t.Test == o.Test }) {
+		if part.Scaled() && slices.ContainsFunc(part.Tests, isOverridden) {
 			fmt.Println(part.Scaling())
 		}
 	}
@@ -138,9 +150,14 @@ func resultOf(g *marks.Grade, test string) result {
 
 // notRun returns lines about the parts that were not run because the part of the test had not passed.
 func (o *overrideCommand) notRun(lab *marks.Lab, concerned []*marks.Grade) (lines []string) {
+	if len(concerned) == 0 {
+		return nil
+	}
+	hasTest := func(part string) bool { return strings.HasSuffix(o.Test, part) }
 	for _, part := range lab.Parts {
-		if slices.ContainsFunc(part.Needs, func(need string) bool { return strings.HasSuffix(o.Test, need) }) && len(concerned) > 0 && !concerned[0].WasRun(part.Name) {
-			lines = append(lines, fmt.Sprintf("part %s needs this part and was not run: decide about its tests too", part.Name))
+		if slices.ContainsFunc(part.Needs, hasTest) && !concerned[0].WasRun(part.Name) {
+			line := fmt.Sprintf("part %s needs this part and was not run: decide about its tests too", part.Name)
+			lines = append(lines, line)
 		}
 	}
 	return lines
@@ -148,13 +165,19 @@ func (o *overrideCommand) notRun(lab *marks.Lab, concerned []*marks.Grade) (line
 
 // decide returns the decisions with the new one, which replaces an earlier one about the same test and student, or
 // about the same test and everybody.
-func (o *overrideCommand) decide(before []decision.Override, grade *marks.Grade, test marks.Test) ([]decision.Override, error) {
-	name, forAll := say.Plain(decision.NameOf(grade)), o.Student == everybody
+func (o *overrideCommand) decide(
+	before []decision.Override, grade *marks.Grade, test marks.Test,
+) ([]decision.Override, error) {
+	forAll := o.Student == everybody
+	name := say.Plain(decision.NameOf(grade))
 	if forAll {
 		name = everybody
 	}
 	all := slices.DeleteFunc(slices.Clone(before), func(old decision.Override) bool {
-		return old.Test == o.Test && (forAll && old.Everybody || !forAll && old.Of(grade))
+		if forAll {
+			return old.Test == o.Test && old.Everybody
+		}
+		return old.Test == o.Test && old.Of(grade)
 	})
 	if o.Undo {
 		if len(all) == len(before) {
@@ -162,10 +185,16 @@ func (o *overrideCommand) decide(before []decision.Override, grade *marks.Grade,
 		}
 		return all, nil
 	}
-	made := decision.Override{Test: o.Test, Reason: o.Reason, By: decidedBy(o.By), When: time.Now().UTC().Round(time.Second)}
+	made := decision.Override{
+		Test:   o.Test,
+		Reason: o.Reason,
+		By:     decidedBy(o.By),
+		When:   time.Now().UTC().Round(time.Second),
+	}
 	var err error
 	if forAll {
-		made.Everybody, made.LeftOut = true, o.LeaveOut
+		made.Everybody = true
+		made.LeftOut = o.LeaveOut
 		if !o.LeaveOut {
 			made.Points = test.Points
 		}
@@ -188,7 +217,8 @@ func (o *overrideCommand) checkForAll(most int) error {
 	case o.Points != nil && o.LeaveOut:
 		return o.onlyForAll()
 	case o.Points != nil && *o.Points != most:
-		return fmt.Errorf("%d: everybody gets all %d points of %s, because others would cost students who have passed it; with -leave-out, it does not count", *o.Points, most, o.Test)
+		return fmt.Errorf("%d: everybody gets all %d points of %s, because others would cost students who have "+
+			"passed it; with -leave-out, it does not count", *o.Points, most, o.Test)
 	}
 	return nil
 }
@@ -203,18 +233,21 @@ func (o *overrideCommand) checkForOne(before []decision.Override, most int) erro
 	case *o.Points < 0 || *o.Points > most:
 		return fmt.Errorf("%d: %s can earn 0 to %d points", *o.Points, o.Test, most)
 	case slices.ContainsFunc(before, func(old decision.Override) bool { return old.LeftOut && old.Test == o.Test }):
-		return fmt.Errorf("%s does not count for anybody: remove this decision first, with grader override everybody %[1]s -undo", o.Test)
+		return fmt.Errorf("%s does not count for anybody: "+
+			"remove this decision first, with grader override everybody %[1]s -undo", o.Test)
 	}
 	return nil
 }
 
 func (o *overrideCommand) onlyForAll() error {
-	return fmt.Errorf("a test can only be left out for everybody: grader override everybody %s -leave-out -reason REASON", o.Test)
+	return fmt.Errorf("a test can only be left out for everybody: "+
+		"grader override everybody %s -leave-out -reason REASON", o.Test)
 }
 
-// sayForAll prints how many results a decision about everybody changes, and the students for whom another decision counts.
+// sayForAll prints how many results a decision about everybody changes, and the students for whom another decision
+// counts.
 func (o *overrideCommand) sayForAll(now []*marks.Grade, was []result, all []decision.Override) {
-	more, fewer := 0, 0
+	var more, fewer int
 	var own []string
 	for i, g := range now {
 		switch {
@@ -223,13 +256,15 @@ func (o *overrideCommand) sayForAll(now []*marks.Grade, was []result, all []deci
 		case g.Points < was[i].total:
 			fewer++
 		}
-		if !o.LeaveOut && !o.Undo && slices.ContainsFunc(all, func(d decision.Override) bool { return d.Of(g) && d.Test == o.Test }) {
+		isOwn := func(d decision.Override) bool { return d.Of(g) && d.Test == o.Test }
+		if !o.LeaveOut && !o.Undo && slices.ContainsFunc(all, isOwn) {
 			own = append(own, say.Plain(decision.NameOf(g)))
 		}
 	}
 	fmt.Printf("submissions with more points: %d, with fewer: %d\n", more, fewer)
 	if own != nil {
-		fmt.Printf("there are earlier decisions about this test, which still count, for %s; -undo removes them\n", strings.Join(own, "; "))
+		fmt.Printf("there are earlier decisions about this test, which still count, for %s; -undo removes them\n",
+			strings.Join(own, "; "))
 	}
 }
 

@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// parsers are the packages that parse Go files, with the files that they parse. Only package source parses those of students, so that
-// all commands give the same answers about a program.
+// parsers are the packages that parse Go files, with the files that they parse. Only package source parses those of
+// students, so that all commands give the same answers about a program.
 var parsers = map[string]string{
 	"distlabs/labrpc/source":           "the students' programs",
 	"distlabs/labrpc/trace/tracetest":  "the rules of a lab, for its tests",
@@ -35,5 +35,6 @@ func TestOnlyOnePackageParsesPrograms(t *testing.T) {
 		}
 	}
 	require.ElementsMatch(t, slices.Collect(maps.Keys(parsers)), found,
-		"if a new package parses the files of students, use labrpc/source there; otherwise, add it to parsers with what it parses")
+		"if a new package parses the files of students, use labrpc/source there; "+
+			"otherwise, add it to parsers with what it parses")
 }

@@ -5,7 +5,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/handin"
 	"distlabs/grader/marks"
 	"distlabs/grader/trial/trialtest"
 )
@@ -29,10 +28,12 @@ func TestADataRaceCostsOnce(t *testing.T) {
 	course := trialtest.Toy(t)
 	h := handInOf(t, course, "testdata/races/race.txtar")
 	const runs = 12 // a single run under the race detector can miss the race
-	for name, lab := range map[string]marks.Lab{"mixed": *mixed(&course.Labs[0]), "all under the race detector": *course.Labs[0].UnderRace()} {
+	for name, lab := range map[string]marks.Lab{
+		"mixed":                       *mixed(&course.Labs[0]),
+		"all under the race detector": *course.Labs[0].UnderRace(),
+	} {
 		lab.RaceCost = 20
-		grades, err := gradingFor(t, course, &lab, runs).Grade(t.Context(), []handin.HandIn{h}, func(*marks.Grade) error { return nil })
-		require.NoError(t, err)
+		grades := gradeAll(t, gradingFor(t, course, &lab, runs), h)
 		g := grades[0]
 		require.Equal(t, 8, g.Points, "%s: 10 points without 20 %% of 8", name)
 		require.Contains(t, g.Parts[0].Races(), "loses 2 of its 8 points", name)

@@ -18,14 +18,20 @@ import (
 // A regradeCommand grades the submissions of a report again, after a change of a test or of the
 // table of labs. It makes only the runs that the change affects, and keeps the decisions by hand.
 type regradeCommand struct {
-	Old            string `arg:"" help:"The folder of the report."`
-	New            string `arg:"" help:"A new folder, for the new report and the differences."`
-	DB             string `placeholder:"ADDRESS" help:"The database with the results of runs (default: the file of the report, or the server in GRADER_DB)."`
-	Roster         string `placeholder:"FILE" help:"A new grading worksheet of Moodle, or another roster, in place of that of the report."`
-	Jobs           int    `help:"Processes at the same time (default: as many as there are processors, and 1 GB of memory each)."`
-	sandboxOptions `embed:""`
+	Old    string `arg:"" help:"The report's folder."`
+	New    string `arg:"" help:"A new folder for the new report and the differences."`
+	DB     string `placeholder:"ADDRESS" help:"${results}"`
+	Roster string `placeholder:"FILE" help:"${new_roster}"`
+	Jobs   int    `placeholder:"N" help:"${jobs}"`
 
-	DespiteReference bool `help:"Write the files for upload even if the reference solution fails a test."`
+	DespiteReference bool `help:"Write the upload files even if the reference solution fails a test."`
+
+	sandboxOptions `embed:""`
+}
+
+func (*regradeCommand) Help() string {
+	return "Grades the submissions of a report again, and prints the differences. " +
+		"Only the affected tests run again. Overrides and corrections are kept."
 }
 
 // databaseOf returns the address of the database of a report, unless a command names another one.
@@ -41,10 +47,12 @@ func (r *regradeCommand) Run(ctx context.Context, course *trial.Course) error {
 	}
 	again := &gradeOptions{Options: kept.Options, sandboxOptions: r.sandboxOptions}
 	if again.DB = databaseOf(kept, r.DB); again.DB == "" {
-		return fmt.Errorf("the results of %s are on a server: name it with -db or in GRADER_DB, or name a new file with -db to make all runs again", r.Old)
+		return fmt.Errorf("the results of %s are on a server: name it with -db or in GRADER_DB, "+
+			"or name a new file with -db to make all runs again", r.Old)
 	}
 	begun, err := class.Read(r.New)
-	if entries, none := os.ReadDir(r.New); none == nil && len(entries) > 0 && (err != nil || !begun.Stopped) {
+	wasInterrupted := err == nil && begun.Stopped
+	if hasFiles(r.New) && !wasInterrupted {
 		return fmt.Errorf("%s is not empty: name a new folder, so that you can compare both reports", r.New)
 	}
 	if err := os.MkdirAll(r.New, 0o755); err != nil {
@@ -56,7 +64,8 @@ func (r *regradeCommand) Run(ctx context.Context, course *trial.Course) error {
 	if again.Commits, err = commitsOf(r.Old); err != nil {
 		return err
 	}
-	again.Out, again.Jobs = r.New, r.Jobs
+	again.Out = r.New
+	again.Jobs = r.Jobs
 	again.Roster = cmp.Or(r.Roster, kept.Roster)
 	again.DespiteReference = r.DespiteReference // the staff has accepted only the failures of the old grading
 	gradeErr := again.grade(ctx, course)
@@ -93,8 +102,8 @@ func commitsOf(out string) (map[string]string, error) {
 }
 
 type diffCommand struct {
-	Old string `arg:"" help:"The folder of a report."`
-	New string `arg:"" help:"The folder of another one, for the same lab."`
+	Old string `arg:"" help:"A report's folder."`
+	New string `arg:"" help:"The folder of another report on the same lab."`
 }
 
 // Run prints the differences between the grades in two reports.

@@ -18,24 +18,32 @@ import (
 )
 
 type releaseCommand struct {
-	Labs    []string `placeholder:"LAB,…" help:"The labs to release, with those that they build on (default: all that the course uses)."`
-	Parts   []string `placeholder:"PART,…" help:"The parts whose public tests are released (default: all that the course uses)."`
-	Handout []string `name:"handout-solutions" placeholder:"LAB,…" help:"Include our solutions of these labs. Use this only after their deadlines. Later releases contain them, too."`
+	Labs    []string `placeholder:"LAB" help:"The labs to release (default: all that the course uses)."`
+	Parts   []string `placeholder:"PART" help:"Release the public tests of these parts (default: all in use)."`
+	Handout []string `name:"handout-solutions" placeholder:"LAB" help:"Include the reference solutions of these labs."`
 	Raft    bool     `name:"with-reference-raft" hidden:"" help:"The same as -handout-solutions lab4-raft."`
-	Rev     string   `default:"HEAD" help:"The commit from which the release is made."`
-	Out     string   `short:"o" default:"out/release" help:"The folder for the release. A .tar.gz is written next to it."`
-	Branch  string   `default:"student" help:"The branch that students merge; empty for none."`
+	Rev     string   `default:"HEAD" placeholder:"REV" help:"The commit to release."`
+	Out     string   `short:"o" default:"out/release" placeholder:"DIR" help:"The folder. A .tar.gz goes next to it."`
+	Branch  string   `default:"student" placeholder:"BRANCH" help:"The branch that students merge, or '' for none."`
 	Trial   bool     `help:"Write only the folder and the archive, not the branch."`
-	Undo    bool     `help:"Make no release. Remove the last one from the branch, unless it was pushed."`
+	Undo    bool     `help:"Remove the last release from the branch, unless it was pushed."`
+}
+
+func (*releaseCommand) Help() string {
+	return `The release is verified first: it must compile, and must not leak solutions or hidden tests. It includes the
+labs that the selected labs build on.
+
+Use -handout-solutions only after the deadlines of these labs. All later releases contain the solutions, too.`
 }
 
 // Run writes a release to the folder, verifies it, and commits it to the branch. Errors in
 // the options are reported before the verification, which takes long.
 func (r *releaseCommand) Run(ctx context.Context, course *trial.Course) error {
+	repo := &release.Repository{Dir: course.Root}
 	if r.Undo {
-		return r.undo(ctx, &release.Repository{Dir: course.Root})
+		return r.undo(ctx, repo)
 	}
-	repo, from, source, err := courseAt(ctx, course, r.Rev)
+	from, source, err := courseAt(ctx, course, repo, r.Rev)
 	if err != nil {
 		return err
 	}
@@ -82,10 +90,12 @@ func (r *releaseCommand) Run(ctx context.Context, course *trial.Course) error {
 		return err
 	}
 	archive := filepath.Clean(r.Out) + ".tar.gz"
-	if err := disk.Create(archive, func(w io.Writer) error { return made.Files.WriteArchive(w, "distlabs") }); err != nil {
+	pack := func(w io.Writer) error { return made.Files.WriteArchive(w, "distlabs") }
+	if err := disk.Create(archive, pack); err != nil {
 		return err
 	}
-	fmt.Printf("release: %s and %s: %d files, harness %s, from commit %.12s\n", r.Out, archive, len(made.Files), made.Version, from.Hash)
+	fmt.Printf("release: %s and %s: %d files, harness %s, from commit %.12s\n",
+		r.Out, archive, len(made.Files), made.Version, from.Hash)
 	fmt.Printf("web site: %s\n", filepath.Join(r.Out, "site", "index.html"))
 	if !grows {
 		return nil
@@ -95,7 +105,8 @@ func (r *releaseCommand) Run(ctx context.Context, course *trial.Course) error {
 		return err
 	}
 	for _, name := range grown.Kept {
-		fmt.Printf("%s has changed, but branch %s keeps the version that students already have: tell them what to change\n", name, r.Branch)
+		fmt.Printf("%s has changed, but branch %s keeps the version that students already have: "+
+			"tell them what to change\n", name, r.Branch)
 	}
 	if grown.New {
 		fmt.Printf("branch %s: %.12s\n%s\n", r.Branch, grown.Commit.Hash, grown.News)
@@ -105,16 +116,17 @@ func (r *releaseCommand) Run(ctx context.Context, course *trial.Course) error {
 	return nil
 }
 
-// warnOfPromises prints where the pages of a release differ from the table of labs. lab test prints what data races cost
-// according to these pages.
+// warnOfPromises prints where the pages of a release differ from the table of labs. lab test prints what data races
+// cost according to these pages.
 func warnOfPromises(made *release.Release) error {
+	readPage := func(page string) ([]byte, error) {
+		if text, ok := made.Files[page]; ok {
+			return text, nil
+		}
+		return nil, fs.ErrNotExist
+	}
 	for _, lab := range made.Labs() {
-		differ, err := labcheck.PromisesIn(func(page string) ([]byte, error) {
-			if text, ok := made.Files[page]; ok {
-				return text, nil
-			}
-			return nil, fs.ErrNotExist
-		}, &lab)
+		differ, err := labcheck.PromisesIn(readPage, &lab)
 		if err != nil {
 			return err
 		}
@@ -138,19 +150,21 @@ func (r *releaseCommand) undo(ctx context.Context, repo *release.Repository) err
 }
 
 type solutionsCommand struct {
-	Rev    string `default:"HEAD" help:"The commit from which the branch is made."`
-	Branch string `default:"solutions" help:"The branch."`
+	Rev    string `default:"HEAD" placeholder:"REV" help:"The commit to start from."`
+	Branch string `default:"solutions" placeholder:"BRANCH" help:"The branch to write."`
 }
 
 // Run writes the branch with the reference solutions.
 func (s *solutionsCommand) Run(ctx context.Context, course *trial.Course) error {
-	repo, from, source, err := courseAt(ctx, course, s.Rev)
+	repo := &release.Repository{Dir: course.Root}
+	from, source, err := courseAt(ctx, course, repo, s.Rev)
 	if err != nil {
 		return err
 	}
 	made, err := source.Solutions(ctx, repo, s.Branch, from)
 	if err == nil {
-		fmt.Printf("branch %s: %.12s, which is %.12s with the reference solutions instead of the stubs\n", s.Branch, made.Hash, from.Hash)
+		fmt.Printf("branch %s: %.12s, which is %.12s with the reference solutions instead of the stubs\n",
+			s.Branch, made.Hash, from.Hash)
 	}
 	return err
 }
@@ -183,39 +197,44 @@ func (stubsCommand) Run(course *trial.Course) error {
 	return nil
 }
 
+// courseNow returns the course as it is on disk.
 func courseNow(c *trial.Course) (*release.Course, error) {
 	tree, err := release.ReadFolder(c.Root)
 	return &release.Course{Tree: tree, Labs: c.Labs, Settings: c.Settings}, err
 }
 
-// courseAt returns the course's repository, a commit, and the course in this commit. The
-// table of labs is that of this program, and the settings are those on the disk.
-func courseAt(ctx context.Context, c *trial.Course, rev string) (*release.Repository, release.Commit, *release.Course, error) {
-	repo, source := &release.Repository{Dir: c.Root}, &release.Course{Labs: c.Labs, Settings: c.Settings}
+// courseAt returns a commit, and the course in this commit. The table of labs is that of this program, and the
+// settings are those on disk.
+func courseAt(
+	ctx context.Context, c *trial.Course, repo *release.Repository, rev string,
+) (from release.Commit, source *release.Course, err error) {
 	if err := repo.HasCourse(ctx); err != nil {
-		return nil, release.Commit{}, nil, err
+		return from, nil, err
 	}
-	from, err := repo.Commit(ctx, rev)
+	if from, err = repo.Commit(ctx, rev); err != nil {
+		return from, nil, err
+	}
+	dirty, err := repo.Uncommitted(ctx)
 	if err != nil {
-		return nil, from, nil, err
+		return from, nil, err
 	}
-	if more, err := repo.Uncommitted(ctx); err != nil {
-		return nil, from, nil, err
-	} else if more {
-		warning := "there are uncommitted changes; they are left out, because this is made from commit " + from.Hash[:12]
+	if dirty {
+		warning := "there are uncommitted changes; they are left out, because this is made from commit "
+		warning += from.Hash[:12]
 		if c.Settings != nil {
 			warning += "; only " + settings.File + " counts as it is now"
 		}
 		fmt.Fprintln(os.Stderr, "grader:", warning)
 	}
+	source = &release.Course{Labs: c.Labs, Settings: c.Settings}
 	if source.Tree, err = repo.Files(ctx, from); err != nil {
-		return nil, from, nil, err
+		return from, nil, err
 	}
 	for _, lab := range c.Labs {
 		if len(source.Tree.Below(lab.Dir)) == 0 {
-			return nil, from, nil, fmt.Errorf("commit %.12s has no %s: run the grader of that commit", from.Hash, lab.Dir)
+			return from, nil, fmt.Errorf("commit %.12s has no %s: run the grader of that commit", from.Hash, lab.Dir)
 		}
 	}
 	source.Names, err = repo.Staff(ctx, from)
-	return repo, from, source, err
+	return from, source, err
 }

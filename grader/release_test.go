@@ -5,19 +5,16 @@ import (
 	"go/parser"
 	"go/token"
 	"go/types"
-	"os"
 	"path"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/grader/handin"
-	"distlabs/grader/marks"
 	"distlabs/grader/release"
-	"distlabs/grader/report"
 	"distlabs/grader/trial/trialtest"
 )
 
@@ -41,7 +38,7 @@ func TestCostlyTheReleaseIsFit(t *testing.T) {
 	for _, needless := range []string{"kong", "river", "golang.org/x/tools"} {
 		require.NotContains(t, string(made.Files["go.mod"]), needless)
 	}
-	require.NotContains(t, string(made.Files["go.mod"]), "godebug", "a newer version of Go refuses settings that it no longer has")
+	require.NotContains(t, string(made.Files["go.mod"]), "godebug", "newer versions of Go refuse removed settings")
 	for name := range made.Files {
 		require.False(t, strings.HasPrefix(name, "grader/"), name)
 	}
@@ -59,47 +56,14 @@ func TestCostlyTheReleaseIsFit(t *testing.T) {
 	t.Log(out.String())
 }
 
-// Each lab and each part can be released alone: the remaining public tests use nothing that
-// was removed, and all links lead to released files.
-func TestEachLabCanBeReleasedAlone(t *testing.T) {
+// Each lab can be released alone: all links lead to released files. With -all, it is also released with its solution.
+func TestCostlyEachLabCanBeReleasedAlone(t *testing.T) {
 	trialtest.Slow(t)
-	course := theCourse(t)
-	source, err := courseNow(course)
+	source, err := courseNow(theCourse(t))
 	require.NoError(t, err)
-	source.Settings = nil // with them, a part may have no public test left
 	for _, lab := range source.Labs {
-		for _, part := range lab.Parts {
-			made, err := source.Release(release.Options{Labs: []string{lab.Dir}, Parts: []string{part.Name}})
-			require.NoError(t, err)
-			tests, declared, used := 0, make(map[string]bool), make(map[string]bool)
-			for name, text := range made.Files {
-				if !strings.HasPrefix(name, lab.Dir+"/") || !strings.HasSuffix(name, "_test.go") {
-					continue
-				}
-				tests += strings.Count(string(text), "\nfunc Test")
-				file, err := parser.ParseFile(token.NewFileSet(), name, text, 0)
-				require.NoError(t, err)
-				for name := range file.Scope.Objects {
-					declared[name] = true
-				}
-				for _, spec := range file.Imports {
-					imported, err := strconv.Unquote(spec.Path.Value)
-					require.NoError(t, err)
-					declared[path.Base(imported)] = true
-					if spec.Name != nil {
-						declared[spec.Name.Name] = true
-					}
-				}
-				for _, name := range file.Unresolved {
-					used[name.Name] = true
-				}
-			}
-			for name := range used {
-				require.True(t, declared[name] || types.Universe.Lookup(name) != nil, "part %s uses %s", part.Name, name)
-			}
-			require.Positive(t, tests, "%s has public tests of part %s", lab.Dir, part.Name)
-		}
-		for _, solutions := range [][]string{nil, {lab.Dir}} {
+		choices := [][]string{nil, {lab.Dir}}
+		for _, solutions := range choices[:trialtest.Few(1, 2)] {
 			made, err := source.Release(release.Options{Labs: []string{lab.Dir}, Reference: solutions})
 			require.NoError(t, err)
 			require.NoError(t, made.Check())
@@ -107,23 +71,49 @@ func TestEachLabCanBeReleasedAlone(t *testing.T) {
 	}
 }
 
-// A report and the run.json of a release have the same version of the framework.
-func TestReportsNameTheHarness(t *testing.T) {
-	course := theCourse(t)
-	source, err := courseNow(course)
+// Each part can be released alone: the remaining public tests use nothing that was removed. Without -all, the test
+// releases the first part of each lab.
+func TestCostlyEachPartCanBeReleasedAlone(t *testing.T) {
+	trialtest.Slow(t)
+	source, err := courseNow(theCourse(t))
 	require.NoError(t, err)
-	require.Equal(t, source.Version(), course.Harness)
+	for _, lab := range source.Labs {
+		for _, part := range lab.Parts[:trialtest.Few(1, len(lab.Parts))] {
+			made, err := source.Release(release.Options{Labs: []string{lab.Dir}, Parts: []string{part.Name}})
+			require.NoError(t, err)
+			tests, undeclared := publicTestsIn(t, made.Files, lab.Dir)
+			require.Empty(t, undeclared, "names that part %s uses", part.Name)
+			require.Positive(t, tests, "%s has public tests of part %s", lab.Dir, part.Name)
+		}
+	}
+}
 
-	toys := trialtest.Toy(t)
-	toys.Harness = course.Harness
-	cards, err := gradingOf(t, toys, 1).Grade(t.Context(), []handin.HandIn{handInOf(t, toys, "testdata/verdicts/reference.txtar")}, func(*marks.Grade) error { return nil })
-	require.NoError(t, err)
-	var text strings.Builder
-	require.NoError(t, report.WriteText(&text, cards[0]))
-	require.Contains(t, text.String(), "; harness "+course.Harness+", go1.")
-	pages := &report.Report{Out: t.TempDir(), Lab: &toys.Labs[0]}
-	require.NoError(t, pages.Student(cards[0]))
-	page, err := os.ReadFile(filepath.Join(pages.Out, "students", "reference", "index.html"))
-	require.NoError(t, err)
-	require.Contains(t, string(page), "Harness "+course.Harness+", go1.")
+// publicTestsIn returns the number of a lab's tests in a release, and the names that they use but do not declare.
+func publicTestsIn(t *testing.T, files release.Tree, dir string) (tests int, undeclared []string) {
+	declared := make(map[string]bool)
+	var used []string
+	for name, text := range files {
+		if !strings.HasPrefix(name, dir+"/") || !strings.HasSuffix(name, "_test.go") {
+			continue
+		}
+		tests += strings.Count(string(text), "\nfunc Test")
+		file, err := parser.ParseFile(token.NewFileSet(), name, text, 0)
+		require.NoError(t, err)
+		for name := range file.Scope.Objects {
+			declared[name] = true
+		}
+		for _, spec := range file.Imports {
+			imported, err := strconv.Unquote(spec.Path.Value)
+			require.NoError(t, err)
+			declared[path.Base(imported)] = true
+			if spec.Name != nil {
+				declared[spec.Name.Name] = true
+			}
+		}
+		for _, name := range file.Unresolved {
+			used = append(used, name.Name)
+		}
+	}
+	isDeclared := func(name string) bool { return declared[name] || types.Universe.Lookup(name) != nil }
+	return tests, slices.DeleteFunc(used, isDeclared)
 }

@@ -23,18 +23,25 @@ import (
 )
 
 type replayCommand struct {
-	Lab            string       `required:"" help:"The lab, by its folder's name."`
-	Test           string       `required:"" help:"The hidden test."`
-	Seed           uint64       `required:"" help:"The seed, from the report."`
-	Race           bool         `help:"Under the race detector."`
-	Processors     int          `default:"1" help:"The number of processors."`
-	RealTime       bool         `name:"realtime" help:"On the wall clock, if the test supports it."`
-	On             marks.Ground `default:"own" enum:"own,reference" help:"For a lab that builds on others: use the student's files of these labs (own), or the reference."`
-	Out            string       `short:"o" default:"out/replay" help:"The folder for the trace if the test fails."`
-	Student        string       `placeholder:"NAME" help:"The student, if the path is an export."`
-	Revision       string       `placeholder:"REV" help:"The commit, if the path is a git repository (default: HEAD)."`
-	Path           string       `arg:"" optional:"" help:"The student's folder, archive or bare git repository, or an export (default: the reference)."`
+	Lab        string `required:"" placeholder:"LAB" help:"${lab}"`
+	Test       string `required:"" placeholder:"TEST" help:"The test's name."`
+	Seed       uint64 `required:"" placeholder:"SEED" help:"The seed, for example from a report."`
+	Race       bool   `help:"Use the race detector."`
+	Processors int    `default:"1" placeholder:"N" help:"The number of processors."`
+	RealTime   bool   `name:"realtime" help:"Run in real time, if the test supports it."`
+	Out        string `short:"o" default:"out/replay" placeholder:"DIR" help:"The folder for the trace of a failure."`
+	Student    string `placeholder:"NAME" help:"The student, if PATH is an export."`
+	Revision   string `placeholder:"REV" help:"The commit, if PATH is a git repository (default: HEAD)."`
+	Path       string `arg:"" optional:"" help:"A folder, archive, git repository or export (default: the reference)."`
+
+	On marks.Ground `default:"own" enum:"own,reference" placeholder:"WHOSE" help:"Earlier labs: own or reference."`
+
 	sandboxOptions `embed:""`
+}
+
+func (*replayCommand) Help() string {
+	return "To repeat a run from a report, grader rerun is shorter. " +
+		"If the lab builds on earlier labs, -on selects the student's own files of those or the reference."
 }
 
 // submission reads the submission.
@@ -51,7 +58,8 @@ func (r *replayCommand) submission(course *trial.Course, lab *marks.Lab) (*handi
 		if i = slices.IndexFunc(found, func(h handin.HandIn) bool { return h.Is(r.Student) }); i < 0 {
 			fit := people.Find(people.Row{Who: r.Student}, handin.Teams(found))
 			if len(fit) > 1 {
-				return nil, fmt.Errorf("%s has several submissions that fit %s; use the name in the report", r.Path, say.Plain(r.Student))
+				return nil, fmt.Errorf("%s has several submissions that fit %s; use the name in the report",
+					r.Path, say.Plain(r.Student))
 			}
 			if len(fit) == 1 {
 				i = fit[0]
@@ -70,7 +78,7 @@ const replayFile = "replay.txt"
 
 // Run runs one test once, and fails if the test does.
 func (r *replayCommand) Run(ctx context.Context, course *trial.Course) error {
-	if entries, err := os.ReadDir(r.Out); err == nil && len(entries) > 0 && !disk.Exists(filepath.Join(r.Out, replayFile)) {
+	if hasFiles(r.Out) && !disk.Exists(filepath.Join(r.Out, replayFile)) {
 		return fmt.Errorf("%s is not empty, and replay did not create it: name another folder with -o", r.Out)
 	}
 	lab, err := marks.FindLab(course.Labs, r.Lab)
@@ -79,7 +87,8 @@ func (r *replayCommand) Run(ctx context.Context, course *trial.Course) error {
 	}
 	test, err := lab.Test(r.Test)
 	if err != nil && course.Settings.Lab(r.Lab).Names(r.Test) {
-		test, err = marks.Test{Name: r.Test}, nil // a test of the instructor
+		test = marks.Test{Name: r.Test} // a test of the instructor
+		err = nil
 	}
 	if err != nil {
 		return err
@@ -105,26 +114,44 @@ func (r *replayCommand) Run(ctx context.Context, course *trial.Course) error {
 	if err != nil {
 		return err
 	}
-	run := marks.Run{Test: test, Shot: marks.Shot{Seed: r.Seed, Race: r.Race, Processors: r.Processors, RealTime: r.RealTime}}
+	run := marks.Run{Test: test, Shot: r.shot()}
 	left := filepath.Join(scratch, "left")
 	p, err := course.Execute(ctx, bin, []marks.Run{run}, left, nil)
 	if err != nil {
 		return err
 	}
-	if err := errors.Join(os.RemoveAll(r.Out), os.CopyFS(r.Out, os.DirFS(left)), os.WriteFile(filepath.Join(r.Out, replayFile), []byte(r.String()+"\n"), 0o644)); err != nil {
+	if err := r.keep(left); err != nil {
 		return err
 	}
 	o := course.Check(run, studentsLab, p)
-	fmt.Print(r.printed(course.Shorten(p.Stdout+p.Stderr)+fmt.Sprintf("%s: %s\n", o.Verdict, o.Line()), left))
+	output := course.Shorten(p.Stdout+p.Stderr) + fmt.Sprintf("%s: %s\n", o.Verdict, o.Line())
+	fmt.Print(r.printed(output, left))
 	if o.Verdict != marks.Pass {
 		return fmt.Errorf("%s: %s; its files are in %s", test.Name, o.Verdict, r.Out)
 	}
 	return nil
 }
 
-// build compiles the hidden tests with a submission. Files that the grading left out are left out here, too. If nothing of
-// the submission can be graded, the test shows why.
-func (r *replayCommand) build(ctx context.Context, course *trial.Course, lab, studentsLab *marks.Lab, sub *handin.Submission, scratch string) (*trial.Binary, error) {
+// shot returns the seed and the conditions of the run.
+func (r *replayCommand) shot() marks.Shot {
+	return marks.Shot{Seed: r.Seed, Race: r.Race, Processors: r.Processors, RealTime: r.RealTime}
+}
+
+// keep replaces the output folder by the files that the run left in another folder.
+func (r *replayCommand) keep(left string) error {
+	if err := os.RemoveAll(r.Out); err != nil {
+		return err
+	}
+	copyErr := os.CopyFS(r.Out, os.DirFS(left))
+	markErr := os.WriteFile(filepath.Join(r.Out, replayFile), []byte(r.String()+"\n"), 0o644)
+	return errors.Join(copyErr, markErr)
+}
+
+// build compiles the tests with a submission. Files that the grading left out are left out here, too. If nothing
+// of the submission can be graded, the test shows why.
+func (r *replayCommand) build(
+	ctx context.Context, course *trial.Course, lab, studentsLab *marks.Lab, sub *handin.Submission, scratch string,
+) (*trial.Binary, error) {
 	if _, err := course.VetParts(ctx, sub, studentsLab); err != nil && !errors.As(err, new(*marks.Trouble)) {
 		return nil, err
 	}
@@ -154,8 +181,8 @@ func (r *replayCommand) build(ctx context.Context, course *trial.Course, lab, st
 // studentsReplay matches the command for public tests, with which a test process says how to repeat a run.
 var studentsReplay = regexp.MustCompile(`(?m)^(\s*reproduce: +).*$`)
 
-// printed returns the output of a run with the command that repeats it, and with the present paths of its files. The run left
-// them in another folder.
+// printed returns the output of a run with the command that repeats it, and with the present paths of its files. The
+// run left them in another folder.
 func (r *replayCommand) printed(output, left string) string {
 	output = strings.ReplaceAll(output, left+string(filepath.Separator), r.Out+string(filepath.Separator))
 	return studentsReplay.ReplaceAllStringFunc(output, func(line string) string {
@@ -165,17 +192,26 @@ func (r *replayCommand) printed(output, left string) string {
 
 // String returns the command as it is typed.
 func (r *replayCommand) String() string {
-	return marks.Repeat{Lab: r.Lab, Test: r.Test, Shot: marks.Shot{Seed: r.Seed, Race: r.Race, Processors: r.Processors, RealTime: r.RealTime},
-		On: r.On, Student: r.Student, Revision: r.Revision, Path: r.Path}.String()
+	repeat := marks.Repeat{
+		Lab:      r.Lab,
+		Test:     r.Test,
+		Shot:     r.shot(),
+		On:       r.On,
+		Student:  r.Student,
+		Revision: r.Revision,
+		Path:     r.Path,
+	}
+	return repeat.String()
 }
 
 // A rerunCommand is a replay of a run in a report.
 type rerunCommand struct {
-	Report         string `short:"r" placeholder:"DIR" help:"The folder of the report (default: the newest report with this test in out)."`
-	Out            string `short:"o" default:"out/replay" help:"The folder for the trace if the test fails."`
-	Student        string `arg:"" help:"The student's name, number or e-mail address, or the name of the student's folder in the report."`
-	Test           string `arg:"" help:"The hidden test."`
-	Seed           uint64 `arg:"" optional:"" help:"The seed (default: the first that failed)."`
+	Report  string `short:"r" placeholder:"DIR" help:"${report}"`
+	Out     string `short:"o" default:"out/replay" placeholder:"DIR" help:"The folder for the trace of a failure."`
+	Student string `arg:"" help:"${student}"`
+	Test    string `arg:"" help:"The test's name."`
+	Seed    uint64 `arg:"" optional:"" help:"The seed (default: the first one that failed)."`
+
 	sandboxOptions `embed:""`
 }
 
@@ -197,7 +233,8 @@ func (r *rerunCommand) Run(ctx context.Context, course *trial.Course) error {
 	if err != nil {
 		return err
 	}
-	replay.Out, replay.sandboxOptions = r.Out, r.sandboxOptions
+	replay.Out = r.Out
+	replay.sandboxOptions = r.sandboxOptions
 	fmt.Println(replay)
 	return replay.Run(ctx, course)
 }
@@ -210,7 +247,8 @@ func replayFor(g *marks.Grade, lab *marks.Lab, name string, seed uint64, plan ma
 		return nil, err
 	}
 	if g.HandIn == "" {
-		return nil, fmt.Errorf("the report does not have the path of the submission of %s; use grader replay", say.Plain(g.Student))
+		return nil, fmt.Errorf("the report does not have the path of the submission of %s; use grader replay",
+			say.Plain(g.Student))
 	}
 	score, err := g.ScoreOf(name)
 	if err != nil {
@@ -219,7 +257,8 @@ func replayFor(g *marks.Grade, lab *marks.Lab, name string, seed uint64, plan ma
 	on := cmp.Or(g.Ground, marks.Own)
 	if seed == 0 && len(score.Evidence) == 0 && g.Other != nil {
 		if other, err := g.Other.ScoreOf(name); err == nil && len(other.Evidence) > 0 {
-			score, on = other, g.Other.Ground
+			score = other
+			on = g.Other.Ground
 		}
 	}
 	for _, e := range score.Evidence {
@@ -240,6 +279,16 @@ func replayFor(g *marks.Grade, lab *marks.Lab, name string, seed uint64, plan ma
 
 func replayOf(g *marks.Grade, test string, shot marks.Shot, on marks.Ground) *replayCommand {
 	r := g.Repeat(test, shot, on)
-	return &replayCommand{Lab: r.Lab, Test: r.Test, Seed: r.Seed, Race: r.Race, Processors: r.Processors, RealTime: r.RealTime,
-		On: r.On, Path: r.Path, Revision: r.Revision, Student: r.Student}
+	return &replayCommand{
+		Lab:        r.Lab,
+		Test:       r.Test,
+		Seed:       r.Seed,
+		Race:       r.Race,
+		Processors: r.Processors,
+		RealTime:   r.RealTime,
+		On:         r.On,
+		Path:       r.Path,
+		Revision:   r.Revision,
+		Student:    r.Student,
+	}
 }

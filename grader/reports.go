@@ -36,11 +36,13 @@ func reportWith(c *trial.Course, named, test, student string) (string, error) {
 			_, err = stored.Find(student)
 		}
 		if err == nil {
-			found, newest = dir, stored.When
+			found = dir
+			newest = stored.When
 		}
 	}
 	if found == "" {
-		return "", fmt.Errorf("no report with %s is in the folder out: name the folder of the report with -r", say.Plain(cmp.Or(test, student)))
+		return "", fmt.Errorf("no report with %s is in the folder out: name the folder of the report with -r",
+			say.Plain(cmp.Or(test, student)))
 	}
 	fmt.Println("report:", found)
 	return found, nil

@@ -13,13 +13,16 @@ import (
 
 // sandboxOptions are the flags of commands that run submissions.
 type sandboxOptions struct {
-	Sandbox string `default:"auto" enum:"auto,bubblewrap,namespaces" help:"The sandbox: bubblewrap, namespaces, or the first of them that works (auto)."`
-	Unsafe  bool   `help:"If no sandbox works, run submissions without one. Use this only for code that you trust."`
+	Sandbox string `default:"auto" enum:"auto,bubblewrap,namespaces" placeholder:"KIND" help:"${sandbox}"`
+	Unsafe  bool   `help:"If no sandbox works, run submissions without one. Only for code that you trust."`
 }
 
-// find returns the sandbox that search, a function of package sandbox, finds. If none works, it
-// returns nil with -unsafe, and otherwise an error that explains how to get one.
-func (o sandboxOptions) find(ctx context.Context, search func(ctx context.Context, want string) (sandbox.Sandbox, error)) (sandbox.Sandbox, error) {
+// A sandboxSearch is sandbox.Find or sandbox.FindForRuns.
+type sandboxSearch func(ctx context.Context, want string) (sandbox.Sandbox, error)
+
+// find returns the sandbox that search finds. If none works, it returns nil with -unsafe, and otherwise an error
+// that explains how to get one.
+func (o sandboxOptions) find(ctx context.Context, search sandboxSearch) (sandbox.Sandbox, error) {
 	s, err := search(ctx, o.Sandbox)
 	if ctx.Err() != nil {
 		return nil, context.Cause(ctx)
@@ -41,6 +44,7 @@ func (o sandboxOptions) box(ctx context.Context) (sandbox.Sandbox, error) {
 	return o.find(ctx, sandbox.Find)
 }
 
+// confine makes the course build and run the submissions of a lab in the sandbox, if there is one.
 func (o sandboxOptions) confine(ctx context.Context, course *trial.Course, lab *marks.Lab) error {
 	s, err := o.box(ctx)
 	if err != nil || s == nil {

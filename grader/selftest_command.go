@@ -13,10 +13,11 @@ import (
 )
 
 type selftestCommand struct {
+	Bench   int  `placeholder:"N" help:"Instead, time N runs of a test with the sandbox and N without it."`
+	Verbose bool `short:"v" help:"Print how each layer stopped an attack."`
+	Jobs    int  `placeholder:"N" help:"${jobs}"`
+
 	sandboxOptions `embed:""`
-	Bench          int  `placeholder:"N" help:"Instead, measure N runs of a test without a sandbox and N runs in it."`
-	Verbose        bool `short:"v" help:"Print how each layer stopped an attack."`
-	Jobs           int  `help:"Processes at the same time (default: one for each processor and each GB of memory)."`
 }
 
 // Run runs all attacks and returns an error if one of them was successful.

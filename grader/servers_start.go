@@ -13,6 +13,7 @@ import (
 	"distlabs/grader/disk"
 	"distlabs/grader/store"
 	"distlabs/grader/trial"
+	"distlabs/labrpc/cmd/support/computer"
 )
 
 // Only gradings over several computers need PostgreSQL. Its packages take long to compile, so the grader
@@ -49,7 +50,8 @@ func continueWithServers(command any, course string) error {
 	program, err := programWithServers(course)
 	if err != nil {
 		return fmt.Errorf("%s is a server, for which this program needs another one: %w.\n"+
-			"To use servers on a computer without Go, build the grader with go build %s ./grader", store.Public(c.database()), err, serversTag)
+			"To use servers on a computer without Go, build the grader with go build %s ./grader",
+			store.Public(c.database()), err, serversTag)
 	}
 	return syscall.Exec(program, append([]string{program}, os.Args[1:]...), os.Environ())
 }
@@ -81,11 +83,10 @@ func programWithServers(named string) (string, error) {
 		return "", err
 	}
 	program := filepath.Join(work, "bin", serversProgram)
-	if !disk.Exists(program) {
-		fmt.Fprintln(os.Stderr, "Go compiles the packages for PostgreSQL, which takes about half a minute. This happens only once.")
-	}
+	defer computer.Compiling("the packages for PostgreSQL")()
 	build := exec.Command("go", "build", "-buildvcs=false", serversTag, "-o", program, "./grader")
-	build.Dir, build.Stderr = root, os.Stderr
+	build.Dir = root
+	build.Stderr = os.Stderr
 	if err := build.Run(); err != nil {
 		return "", errors.Join(errors.New("go cannot build it"), err)
 	}

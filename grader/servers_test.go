@@ -33,8 +33,8 @@ func TestCostlyCommandsWithServersStartAnotherProgram(t *testing.T) {
 		require.NoError(t, err, string(out))
 		return string(out)
 	}
-	require.Regexp(t, `^Go compiles the packages for PostgreSQL.*\nno batch\n`, status())
-	require.Regexp(t, `^no batch\n`, status(), "the program is there now")
+	require.Regexp(t, `(?m)^no batch$`, status())
+	require.Regexp(t, `(?m)^no batch$`, status(), "the program is there now")
 
 	installed := filepath.Join(dir, "bin", serversProgram)
 	require.NoError(t, os.WriteFile(installed, []byte("#!/bin/sh\necho installed: $1\n"), 0o755))

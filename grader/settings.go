@@ -16,25 +16,26 @@ import (
 )
 
 // useSettings reads the instructor's files for a command, and prints warnings about the course on standard error.
-func (c *commands) useSettings(line *kong.Context, course *trial.Course) (err error) {
+func (c *commandLine) useSettings(course *trial.Course) (err error) {
 	if c.NoSettings {
 		return nil
 	}
 	if course.Settings, err = readSettings(course); err != nil {
 		return err
 	}
-	command, ok := line.Selected().Target.Addr().Interface().(classCommand)
+	command, ok := c.command.(classCommand)
 	if !ok {
 		return nil
 	}
 	lab, salt := command.labAndSalt()
-	if !hasSalt(line) {
+	if !c.hasSalt() {
 		secret, err := settings.ReadSalt(course.Root)
 		if err != nil {
 			return err
 		}
-		if _, leaves := command.(*gradescopeCommand); leaves && secret != "" {
-			secret = fmt.Sprintf("%.16x", sha256.Sum256([]byte("gradescope "+secret))) // the salt stays on this computer
+		if _, uploaded := command.(*gradescopeCommand); uploaded && secret != "" {
+			// The course's salt must stay on this computer, so Gradescope gets one that is derived from it.
+			secret = fmt.Sprintf("%.16x", sha256.Sum256([]byte("gradescope "+secret)))
 		}
 		if secret != "" {
 			*salt = secret
@@ -78,10 +79,10 @@ func (g *gradeOptions) labAndSalt() (string, *string)      { return g.Lab, &g.Sa
 func (g *gradescopeCommand) labAndSalt() (string, *string) { return g.Lab, &g.Salt }
 func (a *autogradeCommand) labAndSalt() (string, *string)  { return a.Lab, &a.Salt }
 
-// hasSalt reports whether the flag or the variable has a salt.
-func hasSalt(line *kong.Context) bool {
+// hasSalt reports whether -salt or GRADER_SALT is set.
+func (c *commandLine) hasSalt() bool {
 	isSalt := func(p *kong.Path) bool { return p.Flag != nil && p.Flag.Name == "salt" }
-	return os.Getenv("GRADER_SALT") != "" || slices.ContainsFunc(line.Path, isSalt)
+	return os.Getenv("GRADER_SALT") != "" || slices.ContainsFunc(c.parsed.Path, isSalt)
 }
 
 // warnOfCourse prints what may make the grades of a lab differ from those that the instructor expects.
@@ -92,7 +93,8 @@ func warnOfCourse(c *trial.Course, dir, salt string) error {
 	}
 	warnings, err := unlistedTests(c, lab)
 	if c.Settings != nil && c.Settings.Lab(dir) == nil {
-		warnings = append(warnings, fmt.Sprintf("%s is not in %s, so it has the points in labs.go", dir, settings.File))
+		warning := fmt.Sprintf("%s is not in %s, so it has the points in labs.go", dir, settings.File)
+		warnings = append(warnings, warning)
 	}
 	if salt == settings.DefaultSalt {
 		warnings = append(warnings, fmt.Sprintf("the salt is the default one, so students can compute the seeds of "+
@@ -108,9 +110,10 @@ func warnOfCourse(c *trial.Course, dir, salt string) error {
 func unlistedTests(c *trial.Course, lab *marks.Lab) (sentences []string, err error) {
 	names, err := c.SuiteNames(lab)
 	for _, name := range names {
-		if _, unknown := lab.Test(name); unknown != nil && !c.Settings.Lab(lab.Dir).Names(name) {
-			sentences = append(sentences, fmt.Sprintf(`%s is not run, because it has no weight: add the line "%[1]s: 1" `+
-				"to the tests of %s in %s", name, lab.Dir, settings.File))
+		_, notInTable := lab.Test(name)
+		if notInTable != nil && !c.Settings.Lab(lab.Dir).Names(name) {
+			const format = `%s is not run, because it has no weight: add the line "%[1]s: 1" to the tests of %s in %s`
+			sentences = append(sentences, fmt.Sprintf(format, name, lab.Dir, settings.File))
 		}
 	}
 	return sentences, err

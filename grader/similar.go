@@ -19,10 +19,15 @@ import (
 // similarCommand prepares submissions for a program that searches for copied code. Such a
 // program needs the stubs, too, because all submissions contain parts of them.
 type similarCommand struct {
-	Lab  string   `required:"" help:"The lab's folder."`
-	Tool string   `required:"" enum:"jplag,moss" help:"The program whose command is printed: jplag runs on your machine, and moss sends the files to Stanford."`
-	Out  string   `short:"o" default:"out/similar" help:"A new folder. It gets a folder submissions/NAME for each student and for our solution, and a folder base with the stubs."`
-	Path []string `arg:"" help:"As for grade."`
+	Lab  string   `required:"" placeholder:"LAB" help:"${lab}"`
+	Tool string   `required:"" enum:"jplag,moss" placeholder:"TOOL" help:"The checker: jplag or moss."`
+	Out  string   `short:"o" default:"out/similar" placeholder:"DIR" help:"A new folder for the files."`
+	Path []string `arg:"" help:"${submissions}"`
+}
+
+func (*similarCommand) Help() string {
+	return "Writes submissions/NAME for each student and for the reference solution, and base with the stubs. " +
+		"Then it prints the checker's command. JPlag runs on your machine; MOSS sends the files to Stanford."
 }
 
 // similarTools are the commands, to be run in the folder. MOSS does not support Go, and
@@ -55,9 +60,11 @@ func (s *similarCommand) Run(course *trial.Course) error {
 		fmt.Println("left out:", say.Plain(line))
 	}
 	if n < 2 {
-		return fmt.Errorf("there is nothing to compare: no submission has files of %s that differ from the stubs", lab.Dir)
+		return fmt.Errorf("there is nothing to compare: no submission has files of %s that differ from the stubs",
+			lab.Dir)
 	}
-	fmt.Printf("%d submissions of %s and our solution are in %s; to compare them:\n    cd %s && %s\n", n-1, lab.Dir, s.Out, say.Quote(s.Out), similarTools[s.Tool])
+	fmt.Printf("%d submissions of %s and our solution are in %s; to compare them:\n", n-1, lab.Dir, s.Out)
+	fmt.Printf("    cd %s && %s\n", say.Quote(s.Out), similarTools[s.Tool])
 	return nil
 }
 
@@ -65,8 +72,10 @@ func (s *similarCommand) Run(course *trial.Course) error {
 // files of the lab, except unchanged stubs. It leaves out files of the labs that this lab
 // builds on, which were compared when they were submitted. It returns the number of written
 // submissions and why others are missing.
-func writeSimilar(c *trial.Course, lab *marks.Lab, handIns []handin.HandIn, dir string) (written int, leftOut []string, err error) {
-	if entries, err := os.ReadDir(dir); err == nil && len(entries) > 0 {
+func writeSimilar(
+	c *trial.Course, lab *marks.Lab, handIns []handin.HandIn, dir string,
+) (written int, leftOut []string, err error) {
+	if hasFiles(dir) {
 		return 0, nil, fmt.Errorf("%s is not empty: name a new folder with -o", dir)
 	}
 	stubs, err := c.StubsOf(lab)

@@ -17,7 +17,7 @@ import (
 )
 
 type statusCommand struct {
-	DB      string `required:"" env:"GRADER_DB" placeholder:"ADDRESS" help:"The database: postgres://..., or a file."`
+	DB      string `required:"" env:"GRADER_DB" placeholder:"ADDRESS" help:"${database}"`
 	Verbose bool   `short:"v" help:"Print a line for each student."`
 }
 
@@ -84,10 +84,12 @@ func printBatch(out io.Writer, all []batch.Progress, verbose bool) {
 		sum.Failed += s.Failed
 		sum.Broken += s.Broken
 	}
-	fmt.Fprintf(out, "batch %s\t%d students\t%d of at most %d runs\t%d failed\t%d broken\n", all[0].Batch, len(students), sum.Made, sum.Planned, sum.Failed, sum.Broken)
+	fmt.Fprintf(out, "batch %s\t%d students\t%d of at most %d runs\t%d failed\t%d broken\n",
+		all[0].Batch, len(students), sum.Made, sum.Planned, sum.Failed, sum.Broken)
 	if verbose {
 		for _, s := range all {
-			fmt.Fprintf(out, "  %s\t\t%d of at most %d runs\t%d failed\t%d broken\n", say.Plain(s.Student), s.Made, s.Planned, s.Failed, s.Broken)
+			fmt.Fprintf(out, "  %s\t\t%d of at most %d runs\t%d failed\t%d broken\n",
+				say.Plain(s.Student), s.Made, s.Planned, s.Failed, s.Broken)
 		}
 	}
 }

@@ -1,14 +1,14 @@
 package main
 
 import (
-	"distlabs/grader/store"
 	"os"
 	"regexp"
 	"strings"
 	"testing"
 
-	"github.com/alecthomas/kong"
 	"github.com/stretchr/testify/require"
+
+	"distlabs/grader/store"
 )
 
 var graderLine = regexp.MustCompile(`(?m)^(?:exec "\S*/|ExecStart=\S*/)?grader"? ([a-z].*)$`)
@@ -22,8 +22,8 @@ func TestThePageOnManyMachines(t *testing.T) {
 	require.Len(t, lines, 6)
 	for _, m := range lines {
 		line, _, _ := strings.Cut(m[1], "#")
-		_, err := kong.Must(new(commands), kong.Name("grader")).Parse(longFlags(strings.Fields(line)))
-		require.NoError(t, err, line)
+		parsed := new(commandLine)
+		require.NoError(t, parsed.parse(newParser(&parsed.commands), strings.Fields(line)), line)
 	}
 }
 

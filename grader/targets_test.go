@@ -32,8 +32,10 @@ type slowTest struct {
 
 // runs reports whether the command runs everything that a test has.
 func (c *goTest) runs(pkg string, test slowTest) bool {
-	return slices.Contains(c.packages, pkg) && (c.run == nil || c.run.MatchString(test.name)) && (c.skip == nil || !c.skip.MatchString(test.name)) &&
-		!(test.short && c.short) && (!test.all || c.all)
+	selected := c.run == nil || c.run.MatchString(test.name)
+	skipped := c.skip != nil && c.skip.MatchString(test.name)
+	shortened := test.short && c.short || test.all && !c.all
+	return slices.Contains(c.packages, pkg) && selected && !skipped && !shortened
 }
 
 // The targets test and test-all run everything that each test has, and the names of the tests that depend on -all
@@ -44,13 +46,16 @@ func TestEachTestHasATarget(t *testing.T) {
 	commands := testCommands(t, root)
 	found := 0
 	for _, pkg := range strings.Fields(output(t, root, "go", "list", "./...")) {
-		if strings.Contains(pkg, "/grader/hidden/") || strings.HasPrefix(path.Base(pkg), "lab") && path.Dir(pkg) == "distlabs" {
+		isLab := strings.HasPrefix(path.Base(pkg), "lab") && path.Dir(pkg) == "distlabs"
+		if isLab || strings.Contains(pkg, "/grader/hidden/") {
 			continue // make check runs these with solutions
 		}
 		for _, test := range slowTests(t, filepath.Join(root, strings.TrimPrefix(pkg, "distlabs"))) {
 			found++
-			require.Equal(t, test.all, strings.HasPrefix(test.name, "TestCostly"), "%s: %s depends on -all if and only if its name begins with TestCostly", pkg, test.name)
-			require.True(t, slices.ContainsFunc(commands, func(c *goTest) bool { return c.runs(pkg, test) }), "no target runs all of %s in %s", test.name, pkg)
+			require.Equal(t, test.all, strings.HasPrefix(test.name, "TestCostly"),
+				"%s: %s depends on -all if and only if its name begins with TestCostly", pkg, test.name)
+			runsIt := func(c *goTest) bool { return c.runs(pkg, test) }
+			require.True(t, slices.ContainsFunc(commands, runsIt), "no target runs all of %s in %s", test.name, pkg)
 		}
 	}
 	require.Greater(t, found, 50)
@@ -126,7 +131,7 @@ func slowTests(t *testing.T, dir string) (tests []slowTest) {
 				if x, ok := n.X.(*ast.Ident); ok {
 					use := x.Name + "." + n.Sel.Name
 					test.short = test.short || use == "testing.Short" || use == "trialtest.Slow"
-					test.all = test.all || slices.Contains([]string{"trialtest.All", "trialtest.Costly", "trialtest.Few"}, use)
+					test.all = test.all || use == "trialtest.All" || use == "trialtest.Costly" || use == "trialtest.Few"
 				}
 			case *ast.Ident:
 				if called := functions[n.Name]; called != nil && !seen[n.Name] {

@@ -17,11 +17,16 @@ import (
 )
 
 type totalCommand struct {
-	Out           string   `short:"o" default:"out/course-grades.csv" placeholder:"FILE" help:"The file with a row for each student."`
-	Limit         float64  `placeholder:"PERCENT" help:"The most that a lab counts with bonus points, such as 110 (default: no limit)."`
-	MissingIsZero bool     `help:"A student without a submission in a report has 0 points there. Points that are withheld stay unknown."`
-	Roster        string   `placeholder:"FILE" help:"A list of the students, in place of the rosters of the reports."`
-	Reports       []string `arg:"" optional:"" name:"report" help:"The folder of a report (default: out, and the folders in it)."`
+	Out     string   `short:"o" default:"out/course-grades.csv" placeholder:"FILE" help:"The CSV file to write."`
+	Limit   float64  `placeholder:"PERCENT" help:"Cap each lab with its bonus points, say at 110 (default: no cap)."`
+	Roster  string   `placeholder:"FILE" help:"Use this roster instead of those of the reports."`
+	Reports []string `arg:"" optional:"" name:"report" help:"A report's folder (default: out and the folders in it)."`
+
+	MissingIsZero bool `help:"Count a missing submission as 0 points. Withheld points stay unknown."`
+}
+
+func (*totalCommand) Help() string {
+	return "The weights of the labs come from grader/course.yaml."
 }
 
 // Run writes the course grades, and prints the students who have none.
@@ -96,7 +101,8 @@ func totalOf(row *marks.Lab, share float64, reports []*class.Stored) (total.Lab,
 		}
 		for _, part := range graded.Parts {
 			if other, twice := in[part.Name]; twice {
-				return lab, fmt.Errorf("%s and %s both have part %s: name only the reports that count, as in %s total REPORT REPORT",
+				return lab, fmt.Errorf("%s and %s both have part %s: "+
+					"name only the reports that count, as in %s total REPORT REPORT",
 					other, stored.Out, part.Name, say.Grader())
 			}
 			in[part.Name] = stored.Out
@@ -111,7 +117,8 @@ func totalOf(row *marks.Lab, share float64, reports []*class.Stored) (total.Lab,
 	}
 	if missing != nil {
 		return lab, fmt.Errorf("no report has %s of %s: grade it, or name the folders of all reports. "+
-			"For a grade without this lab, give it the weight 0 in %s", strings.Join(missing, ", "), row.Dir, settings.File)
+			"For a grade without this lab, give it the weight 0 in %s",
+			strings.Join(missing, ", "), row.Dir, settings.File)
 	}
 	if lab.Max() == 0 {
 		return lab, fmt.Errorf("%s has only bonus points, so it has no percentage: give it the weight 0", row.Dir)
@@ -125,7 +132,8 @@ func (t *totalCommand) print(labs []total.Lab, rows []*total.Row) {
 		for _, r := range lab.Reports {
 			dirs = append(dirs, r.Dir)
 		}
-		fmt.Printf("%s: %.4g %% of the grade, %d points, from %s\n", lab.Dir, lab.Share, lab.Max(), strings.Join(dirs, " and "))
+		fmt.Printf("%s: %.4g %% of the grade, %d points, from %s\n",
+			lab.Dir, lab.Share, lab.Max(), strings.Join(dirs, " and "))
 	}
 	graded := 0
 	for _, row := range rows {

@@ -16,7 +16,8 @@ import (
 	"distlabs/grader/trial/trialtest"
 )
 
-// undecided is a copy of the toy course with one submission, for tests that count runs. The gradings share their results.
+// undecided is a copy of the toy course with one submission, for tests that count runs. The gradings share their
+// results.
 type undecided struct {
 	*trial.Course
 	hand  handin.HandIn
@@ -28,14 +29,17 @@ func newUndecided(t *testing.T) *undecided {
 	db, err := store.Open(t.Context(), filepath.Join(t.TempDir(), "grader.db"), store.Work)
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, db.Close()) })
-	return &undecided{course, handInOf(t, course, "testdata/verdicts/reference.txtar"), db}
+	return &undecided{Course: course, hand: handInOf(t, course, referenceRecipe), store: db}
 }
 
 // grade grades the submission with one test, and passes the result to done.
-func (u *undecided) grade(t *testing.T, test string, runs int, again bool, done func(*marks.Grade) error) (grade *marks.Grade, before int) {
+func (u *undecided) grade(
+	t *testing.T, test string, runs int, again bool, done func(*marks.Grade) error,
+) (grade *marks.Grade, before int) {
 	t.Helper()
 	g := gradingFor(t, u.Course, markstest.Only(u.Labs[0], test).Plain(), runs)
-	g.Store, g.BrokenAgain = u.store, again
+	g.Store = u.store
+	g.BrokenAgain = again
 	grades, err := g.Grade(t.Context(), []handin.HandIn{u.hand}, done)
 	require.NoError(t, err)
 	return grades[0], g.AlreadyMade()
@@ -61,12 +65,16 @@ func TestUndecidedRunsAreMadeAgain(t *testing.T) {
 		withheld int
 		remark   string
 	}{
-		{"TestCannotTell", 5, marks.Broken, 6, 2, 4, "not run again after 2 runs that could not be decided (2 of 5 runs made); a person must look at it: 4 points withheld"},
-		{"TestTellsInTheEnd", 1, marks.Pass, 3, 6, 0, ""},
-		{"TestFailsInTheEnd", 1, marks.Fail, 3, 0, 0, ""},
+		{
+			test: "TestCannotTell", runs: 5, want: marks.Broken, made: 6, points: 2, withheld: 4,
+			remark: "not run again after 2 runs that could not be decided (2 of 5 runs made); " +
+				"a person must look at it: 4 points withheld",
+		},
+		{test: "TestTellsInTheEnd", runs: 1, want: marks.Pass, made: 3, points: 6},
+		{test: "TestFailsInTheEnd", runs: 1, want: marks.Fail, made: 3},
 	} {
 		t.Run(tc.test, func(t *testing.T) {
-			grade, _ := u.grade(t, tc.test, tc.runs, false, func(*marks.Grade) error { return nil })
+			grade, _ := u.grade(t, tc.test, tc.runs, false, discard)
 			test := grade.Parts[0].Tests[0]
 			require.Equal(t, tc.want, test.Verdict, "%+v", test.Evidence)
 			require.Equal(t, tc.want, grade.Verdict())
@@ -82,12 +90,17 @@ func TestUndecidedRunsAreMadeAgain(t *testing.T) {
 // points and the files of such a run.
 func TestNothingIsRunTwice(t *testing.T) {
 	u := newUndecided(t)
-	pages := &report.Report{Out: t.TempDir(), Lab: markstest.Only(u.Labs[0], "TestCannotTell"), Plan: marks.Plan{Runs: 1}}
+	lab := markstest.Only(u.Labs[0], "TestCannotTell")
+	pages := &report.Report{Out: t.TempDir(), Lab: lab, Plan: marks.Plan{Runs: 1}}
 	for _, tc := range []struct {
 		again  bool
 		made   int // of the undecided test, in all
 		before int
-	}{{false, 3, 0}, {false, 3, 2}, {true, 6, 1}} {
+	}{
+		{made: 3},
+		{made: 3, before: 2},
+		{again: true, made: 6, before: 1},
+	} {
 		grade, before := u.grade(t, "TestCannotTell", 1, tc.again, pages.Student)
 		require.Equal(t, "a person must look at it: 4 points withheld", grade.Parts[0].Tests[0].Remark)
 		require.Equal(t, "  2 of 6 points, 4 withheld, undecided: it cannot be told", report.OneLine(grade))
@@ -108,7 +121,7 @@ func TestNothingIsRunTwice(t *testing.T) {
 func TestFilesOfAFailureAreTaken(t *testing.T) {
 	course := trialtest.Toy(t)
 	lab := markstest.Only(course.Labs[0], "TestLeavesFiles")
-	h := handInOf(t, course, "testdata/verdicts/reference.txtar")
+	h := handInOf(t, course, referenceRecipe)
 	pages := &report.Report{Out: t.TempDir(), Lab: lab, Plan: marks.Plan{Runs: 1}}
 	grades, err := gradingFor(t, course, lab, 1).Grade(t.Context(), []handin.HandIn{h}, pages.Student)
 	require.NoError(t, err)

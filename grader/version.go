@@ -55,7 +55,7 @@ func stampedCommit() string {
 	if !ok {
 		return ""
 	}
-	hash, dirty := "", ""
+	var hash, dirty string
 	for _, s := range info.Settings {
 		switch {
 		case s.Key == "vcs.revision":

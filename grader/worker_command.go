@@ -18,17 +18,19 @@ import (
 )
 
 type workerCommand struct {
-	DB             string `required:"" env:"GRADER_DB" placeholder:"ADDRESS" help:"The database: postgres://..., or a file."`
-	Jobs           int    `help:"Processes at the same time (default: as many as there are processors, and 1 GB of memory each)."`
-	Name           string `help:"The name of the worker in the database (default: the computer's name and the process's number)."`
-	Drain          bool   `help:"End when nothing is left to do."`
+	DB    string `required:"" env:"GRADER_DB" placeholder:"ADDRESS" help:"${database}"`
+	Jobs  int    `placeholder:"N" help:"${jobs}"`
+	Name  string `placeholder:"NAME" help:"The worker's name in grader status (default: host name and process ID)."`
+	Drain bool   `help:"Exit when the queue is empty."`
+
 	sandboxOptions `embed:""`
 }
 
-// Run makes runs until it is interrupted, or until none is left.
+// Run runs queued tests until it is interrupted or, with -drain, until the queue is empty.
 func (w *workerCommand) Run(ctx context.Context) (err error) {
 	if !store.IsServer(w.DB) {
-		fmt.Printf("%s is a file: grader grade and grader batch make its runs themselves. To continue an interrupted grading, repeat its command.\n", w.DB)
+		fmt.Printf("%s is a file: grader grade and grader batch make its runs themselves. "+
+			"To continue an interrupted grading, repeat its command.\n", w.DB)
 		return nil
 	}
 	box, err := w.find(ctx, sandbox.FindForRuns)
@@ -48,10 +50,19 @@ func (w *workerCommand) Run(ctx context.Context) (err error) {
 	defer os.RemoveAll(scratch)
 	host, _ := os.Hostname() // only people read it
 	var made atomic.Int64
-	runner := &batch.Runner{Store: db, Sandbox: box, Labs: labs,
-		Name: cmp.Or(w.Name, fmt.Sprintf("%s-%d", host, os.Getpid())), Jobs: jobs(w.Jobs),
-		Scratch: filepath.Clean(scratch), Log: os.Stderr, Slots: trial.NewSlots(jobs(w.Jobs)), Recorded: func(string) { made.Add(1) }}
-	fmt.Printf("worker %s: %d processes at the same time; %s; version %.12s; database %s\n", runner.Name, runner.Jobs, sandbox.InWords(box), batch.Version(), store.Public(w.DB))
+	runner := &batch.Runner{
+		Store:    db,
+		Sandbox:  box,
+		Labs:     labs,
+		Name:     cmp.Or(w.Name, fmt.Sprintf("%s-%d", host, os.Getpid())),
+		Jobs:     jobs(w.Jobs),
+		Scratch:  filepath.Clean(scratch),
+		Log:      os.Stderr,
+		Slots:    trial.NewSlots(jobs(w.Jobs)),
+		Recorded: func(string) { made.Add(1) },
+	}
+	fmt.Printf("worker %s: %d processes at the same time; %s; version %.12s; database %s\n",
+		runner.Name, runner.Jobs, sandbox.InWords(box), batch.Version(), store.Public(w.DB))
 	begin := time.Now()
 	inner, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
@@ -84,7 +95,9 @@ func waitUntilDone(ctx context.Context, db *store.Store) error {
 		if err != nil {
 			return err
 		}
-		if empty++; !none {
+		if none {
+			empty++
+		} else {
 			empty = 0
 		}
 	}

@@ -24,22 +24,31 @@ func TestWorkersGoOnAlone(t *testing.T) {
 	course := trialtest.Toy(t)
 	lab := till(course)
 	h := handInFor(t, course, lab, "testdata/sets/counts-by-one.txtar")
-	want, err := gradingFor(t, course, lab, 2).Grade(t.Context(), []handin.HandIn{h}, func(*marks.Grade) error { return nil })
-	require.NoError(t, err)
+	want := gradeAll(t, gradingFor(t, course, lab, 2), h)
 
 	db, err := store.Open(t.Context(), filepath.Join(t.TempDir(), "grader.db"), store.Work)
 	require.NoError(t, err)
 	defer db.Close()
 	grading := func() *batch.Grading {
 		g := gradingFor(t, course, lab, 2)
-		g.Store, g.Batch, g.Elsewhere = db, "b", true
+		g.Store = db
+		g.Batch = "b"
+		g.Elsewhere = true
 		return g
 	}
 	queued, err := grading().Enqueue(t.Context(), []handin.HandIn{h})
 	require.NoError(t, err)
-	require.Equal(t, &batch.Queued{Left: 4}, queued, "on the student's own ground; the other waits for what comes of it")
+	require.Equal(t, &batch.Queued{Left: 4}, queued, "only the runs on the student's own lab; the others wait for them")
 
-	r := &batch.Runner{Store: db, Labs: course.Labs, Name: "w", Jobs: 2, Scratch: t.TempDir(), Log: t.Output(), Slots: trial.NewSlots(2)}
+	r := &batch.Runner{
+		Store:   db,
+		Labs:    course.Labs,
+		Name:    "w",
+		Jobs:    2,
+		Scratch: t.TempDir(),
+		Log:     t.Output(),
+		Slots:   trial.NewSlots(2),
+	}
 	ctx, stop := context.WithTimeout(t.Context(), 5*time.Minute)
 	defer stop()
 	var rows []batch.Progress
@@ -55,7 +64,8 @@ func TestWorkersGoOnAlone(t *testing.T) {
 	require.Equal(t, 8, rows[0].Planned+rows[1].Planned)
 	require.Equal(t, 7, rows[0].Made+rows[1].Made)
 	other := grading()
-	other.Batch, other.Plan.Salt = "other", "other"
+	other.Batch = "other"
+	other.Plan.Salt = "other"
 	_, err = other.Enqueue(t.Context(), []handin.HandIn{h})
 	require.NoError(t, err)
 	rows, err = batch.ProgressOf(t.Context(), db)
@@ -63,12 +73,12 @@ func TestWorkersGoOnAlone(t *testing.T) {
 	require.Len(t, rows, 4)
 	require.Zero(t, rows[2].Made+rows[3].Made, "these are runs with other seeds")
 	last := grading()
-	grades, err := last.Grade(t.Context(), []handin.HandIn{h}, func(*marks.Grade) error { return nil })
-	require.NoError(t, err)
+	grades := gradeAll(t, last, h)
 	require.EqualValues(t, 8, last.AlreadyMade())
 	texts := make([]strings.Builder, 2)
 	for i, c := range []*marks.Grade{want[0], grades[0]} {
-		c.Real, c.Other.Real = "", "" // how long it took
+		c.Real = "" // how long it took
+		c.Other.Real = ""
 		require.NoError(t, report.WriteText(&texts[i], c))
 	}
 	require.Equal(t, texts[0].String(), texts[1].String())

@@ -100,9 +100,14 @@ func writeWorkflow(w io.Writer, c *trial.Course, lab *marks.Lab, parts []string)
 }
 
 type workflowCommand struct {
-	Lab   string   `required:"" help:"The lab's folder."`
-	Parts []string `placeholder:"PART,..." help:"The parts whose public tests are run (default: all)."`
-	Out   string   `short:"o" placeholder:"FILE" help:"The file (default: standard output). In a repository it must be .github/workflows/LAB.yml."`
+	Lab   string   `required:"" placeholder:"LAB" help:"${lab}"`
+	Parts []string `placeholder:"PART" help:"Run only the public tests of these parts (default: all)."`
+	Out   string   `short:"o" placeholder:"FILE" help:"The file to write (default: standard output)."`
+}
+
+func (*workflowCommand) Help() string {
+	return "Save it as .github/workflows/LAB.yml in the students' repository. " +
+		"It shows the points of the public tests. Students can change it, so these points are not a grade."
 }
 
 // Run writes the workflow.
@@ -124,6 +129,7 @@ type classroomCommand struct {
 // Run writes the workflow, too.
 func (k *classroomCommand) Run(course *trial.Course) error {
 	fmt.Fprintln(os.Stderr, "grader classroom is deprecated, because GitHub Classroom was closed on 28 August 2026. "+
-		"Use grader workflow, which writes the same file and needs no classroom, or grader classroom50 for Classroom 50.")
+		"Use grader workflow, which writes the same file and needs no classroom, "+
+		"or grader classroom50 for Classroom 50.")
 	return k.workflowCommand.Run(course)
 }

@@ -50,13 +50,15 @@ func standIn(t *testing.T, name, script string) (env []string) {
 	return append(os.Environ(), "PATH="+dir+string(os.PathListSeparator)+os.Getenv("PATH"))
 }
 
-// The steps of a workflow show the points of each test in the job's summary, and why the run failed. The go command is a stand-in.
+// The steps of a workflow show the points of each test in the job's summary, and why the run failed. The go command is
+// a stand-in.
 func TestWorkflowShowsPoints(t *testing.T) {
 	lab, err := marks.FindLab(theCourse(t).Labs, "lab1-clocks")
 	require.NoError(t, err)
 	tests, err := publicPart(theCourse(t), lab)
 	require.NoError(t, err)
-	all, most := "", 0
+	var all string // the output if all tests pass
+	var most int
 	for _, test := range tests {
 		all += "PASS  " + test.Name + "  0.01s\n"
 		most += test.Points
@@ -67,15 +69,33 @@ func TestWorkflowShowsPoints(t *testing.T) {
 		points       int
 		want         []string
 	}{
-		{"one passed", "PASS  " + tests[0].Name + "  0.01s\nFAIL  " + tests[1].Name + "  0.02s\n", tests[0].Points,
-			[]string{"| " + tests[0].Name + " | passed | ", "| " + tests[1].Name + " | failed | 0 of ", "| " + tests[2].Name + " | not run | 0 of "}},
-		{"does not compile", "lab test: lab1-clocks does not compile:\nlab1-clocks/vector.go:29:10: syntax error\n", 0, []string{"\n    lab1-clocks/vector.go:29:10: syntax error\n"}},
-		{"own test", all + "FAIL  TestOwnIdea1C  0.01s\n", most, []string{"Your own tests failed: TestOwnIdea1C."}},
+		{
+			name:   "one passed",
+			output: "PASS  " + tests[0].Name + "  0.01s\nFAIL  " + tests[1].Name + "  0.02s\n",
+			points: tests[0].Points,
+			want: []string{
+				"| " + tests[0].Name + " | passed | ",
+				"| " + tests[1].Name + " | failed | 0 of ",
+				"| " + tests[2].Name + " | not run | 0 of ",
+			},
+		},
+		{
+			name:   "does not compile",
+			output: "lab test: lab1-clocks does not compile:\nlab1-clocks/vector.go:29:10: syntax error\n",
+			want:   []string{"\n    lab1-clocks/vector.go:29:10: syntax error\n"},
+		},
+		{
+			name:   "own test",
+			output: all + "FAIL  TestOwnIdea1C  0.01s\n",
+			points: most,
+			want:   []string{"Your own tests failed: TestOwnIdea1C."},
+		},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			temp := t.TempDir()
 			summary := filepath.Join(temp, "summary")
-			env := append(standIn(t, "go", "echo \"$@\" >\"$RUNNER_TEMP/arguments\"\ncat <<'END'\n"+tc.output+"END\nexit 1\n"),
+			script := "echo \"$@\" >\"$RUNNER_TEMP/arguments\"\ncat <<'END'\n" + tc.output + "END\nexit 1\n"
+			env := append(standIn(t, "go", script),
 				"RUNNER_TEMP="+temp, "GITHUB_STEP_SUMMARY="+summary, "OUTCOME=failure")
 			var ended []bool
 			for _, step := range w.Jobs["test"].Steps {
@@ -91,7 +111,7 @@ func TestWorkflowShowsPoints(t *testing.T) {
 				ended = append(ended, err == nil)
 			}
 			require.Equal(t, []bool{false, true}, ended, "the tests' step fails, and the points are shown")
-			require.Equal(t, "run ./labrpc/cmd/lab test lab1-clocks\n", trialtest.ReadText(t, filepath.Join(temp, "arguments")))
+			require.Equal(t, "run ./labrpc/cmd/lab test lab1-clocks\n", trialtest.ReadText(t, temp, "arguments"))
 			shown := trialtest.ReadText(t, summary)
 			for _, text := range append(tc.want, fmt.Sprintf("lab1-clocks: %d of %d points", tc.points, most)) {
 				require.Contains(t, shown, text)
@@ -114,7 +134,8 @@ func TestPlatformsScaleStatedPoints(t *testing.T) {
 	for _, test := range tests {
 		public += test.Points
 	}
-	points, most := lab.Parts[0].Earns(tests[0].Points), lab.Parts[0].Earns(public)
+	points := lab.Parts[0].Earns(tests[0].Points)
+	most := lab.Parts[0].Earns(public)
 	output := "PASS  " + tests[0].Name + "  0.01s\nPASS  TestOwnIdea1C  0.01s\n"
 
 	steps := workflowOf(t, lab).Jobs["test"].Steps
@@ -126,7 +147,7 @@ func TestPlatformsScaleStatedPoints(t *testing.T) {
 	require.NoError(t, show.Run())
 	require.Contains(t, trialtest.ReadText(t, temp, "summary"), fmt.Sprintf("%d of %d points", points, most))
 
-	r := classroom50RunOf(t, course, lab, false)
+	r := newClassroom50Run(t, course, "-lab", lab.Dir)
 	lab50 := "#!/bin/sh\ncat <<'END'\n" + output + "END\n"
 	require.NoError(t, os.WriteFile(filepath.Join(r.bundle, "lab"), []byte(lab50), 0o755))
 	r.env = append(r.env, standIn(t, "go", "")...)
@@ -134,11 +155,13 @@ func TestPlatformsScaleStatedPoints(t *testing.T) {
 	require.Equal(t, []int{points, most}, []int{result.Score, result.Max})
 }
 
-// Go's cache is saved under a new key after each run, also if tests failed. The next run finds it by the beginning of the key.
+// Go's cache is saved under a new key after each run, also if tests failed. The next run finds it by the beginning of
+// the key.
 func TestWorkflowSavesTheCache(t *testing.T) {
 	w := workflowOf(t, &theCourse(t).Labs[0])
 	steps := w.Jobs["test"].Steps
-	restore, save := steps[2], steps[len(steps)-1]
+	restore := steps[2]
+	save := steps[len(steps)-1]
 	require.Regexp(t, "^actions/cache/restore@", restore.Uses)
 	require.Regexp(t, "^actions/cache/save@", save.Uses)
 	require.Equal(t, "always()", save.If)

@@ -16,34 +16,42 @@ import (
 //
 // To add an option, add a field here. If it is a path that is kept, add it to absolute, too.
 type Options struct {
-	Lab          string   `json:"lab" required:"" help:"The lab, by its folder's name."`
-	Parts        []string `json:"parts,omitempty" placeholder:"PART,..." help:"Grade only these parts (default: all that the course uses)."`
-	Runs         int      `json:"runs" default:"20" help:"How often each hidden test is run."`
-	Out          string   `json:"-" short:"o" default:"out" help:"The folder of the report."`
-	Race         bool     `json:"race,omitempty" help:"Make all runs under the race detector."`
-	All          bool     `json:"all,omitempty" help:"Also make the runs that cannot change the points."`
-	Salt         string   `json:"salt" default:"distlabs" env:"GRADER_SALT" help:"The seeds depend on it. Use a secret one for your course (default: that in grader/course.salt)."`
-	Jobs         int      `json:"-" help:"Processes at the same time (default: as many as there are processors, and 1 GB of memory each)."`
-	Roster       string   `json:"roster,omitempty" placeholder:"FILE" help:"A list of the course's students, as Canvas, Gradescope, Moodle or a spreadsheet exports it. The files with grades then have a line for each. For pairs, a column hand_in can name the submission of each student."`
-	DryRun       bool     `json:"-" help:"Run nothing. Print who has submitted what and when, and what is uncertain."`
-	BrokenAgain  bool     `json:"-" help:"Make the runs again whose result the grader could not determine."`
+	Lab   string   `json:"lab" required:"" placeholder:"LAB" help:"The lab, such as lab4-raft."`
+	Parts []string `json:"parts,omitempty" placeholder:"PART" help:"Grade only these parts (default: all in use)."`
+	Runs  int      `json:"runs" default:"20" placeholder:"N" help:"How many times each test runs."`
+	Out   string   `json:"-" short:"o" default:"out" placeholder:"DIR" help:"The report's folder."`
+	Race  bool     `json:"race,omitempty" help:"Use the race detector in all runs."`
+	All   bool     `json:"all,omitempty" help:"Keep running a test even when its points are settled."`
+	Salt  string   `json:"salt" default:"distlabs" env:"GRADER_SALT" placeholder:"SALT" help:"The secret salt for the seeds (default: grader/course.salt)."`
+	Jobs  int      `json:"-" placeholder:"N" help:"How many processes run in parallel (default: one per processor)."`
+
+	Roster      string `json:"roster,omitempty" placeholder:"FILE" help:"The roster or Moodle grading worksheet."`
+	DryRun      bool   `json:"-" help:"Run no tests. Show who submitted what and when, and what is unclear."`
+	BrokenAgain bool   `json:"-" help:"Repeat the runs that the grader could not decide."`
+
 	handin.Dates `json:"dates,omitzero" embed:""`
-	UploadLimit  int      `json:"upload_limit,omitempty" placeholder:"MB" help:"The largest file that Moodle accepts. A larger feedback-moodle.zip is divided."`
-	Paths        []string `json:"paths" arg:"" name:"path" help:"A student's folder, archive or bare git repository, a folder with several, or an export of Gradescope, Canvas or Moodle."`
 
-	Complete bool `json:"complete,omitempty" help:"The export has all submissions, so students on the roster without one get 0 in the files for upload. Moodle's grading worksheet does not need it."`
+	UploadLimit int `json:"upload_limit,omitempty" placeholder:"MB" help:"Split feedback-moodle.zip at this size."`
 
-	Commit map[string]string `json:"-" placeholder:"STUDENT=REV" help:"Grade this commit of a student's repository. The flag can be repeated."`
+	Paths []string `json:"paths" arg:"" name:"path" help:"Submissions or an export."`
 
-	DespiteReference bool `json:"despite_reference,omitempty" help:"Write the files for upload even if the reference solution fails a test."`
+	Complete bool `json:"complete,omitempty" help:"The export is complete: a missing submission gets 0."`
 
-	Settings *settings.Course `json:"settings,omitempty" kong:"-"` // those of course.yaml for this lab; see UseSettings
+	Commit map[string]string `json:"-" placeholder:"STUDENT=REV" help:"Grade this commit for one student. Repeatable."`
 
-	DB        Database          `json:"db,omitzero" kong:"-"` // the results of runs
-	Batch     string            `json:"-" kong:"-"`           // the name of the batch in the database; "" for that of the lab
-	Elsewhere bool              `json:"-" kong:"-"`           // workers make the runs, and this process makes none
-	Commits   map[string]string `json:"-" kong:"-"`           // the commits to grade, by the ID of the submission; others depend on the deadline
-	Alone     bool              `json:"-" kong:"-"`           // the files of the labs that the lab builds on are not needed
+	DespiteReference bool `json:"despite_reference,omitempty" help:"Write upload files even if the reference fails."`
+
+	// Settings are those of course.yaml for this lab; see UseSettings.
+	Settings *settings.Course `json:"settings,omitempty" kong:"-"`
+
+	DB        Database `json:"db,omitzero" kong:"-"` // the results of runs
+	Batch     string   `json:"-" kong:"-"`           // the name of the batch in the database; "" for that of the lab
+	Elsewhere bool     `json:"-" kong:"-"`           // workers run the tests, and this process runs none
+
+	// Commits are the commits to grade, by the ID of the submission. For other submissions, the deadline decides.
+	Commits map[string]string `json:"-" kong:"-"`
+
+	Alone bool `json:"-" kong:"-"` // the files of the labs that the lab builds on are not needed
 }
 
 // A Database is the address of the database with the results of runs: a file or a server.
@@ -81,7 +89,9 @@ func (o *Options) plan() marks.Plan { return marks.Plan{Runs: o.Runs, Salt: o.Sa
 
 // UseSettings replaces the settings of the grading by those that the course has now. The flags win over them.
 func (o *Options) UseSettings(c *trial.Course) {
-	o.Settings, o.CourseZone, o.CourseDeadline = nil, "", ""
+	o.Settings = nil
+	o.CourseZone = ""
+	o.CourseDeadline = ""
 	if c.Settings == nil {
 		return
 	}
@@ -91,11 +101,12 @@ func (o *Options) UseSettings(c *trial.Course) {
 		kept.Labs = []settings.Lab{*lab}
 		o.CourseDeadline = lab.Due
 	}
-	o.Settings, o.CourseZone = &kept, kept.Zone
+	o.Settings = &kept
+	o.CourseZone = kept.Zone
 }
 
-// GradedLab returns the lab as it is graded. It applies the settings in the options, so that a report does not change with
-// those of the course.
+// GradedLab returns the lab as it is graded. It applies the settings in the options, so that a report does not change
+// with those of the course.
 func (o *Options) GradedLab(c *trial.Course) (*marks.Lab, error) {
 	return labIn(o.Settings.Apply(c.Labs, o.Parts), o.Lab, o.Parts, o.Race)
 }

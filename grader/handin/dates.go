@@ -12,11 +12,13 @@ import (
 
 // Dates are the flags for deadlines.
 type Dates struct {
-	Deadline       string `json:"deadline,omitempty" placeholder:"TIME" help:"The deadline, such as 2026-11-30T23:59, or with a zone (default: that in course.yaml, or else the due dates of an export)."`
-	Zone           string `json:"zone,omitempty" placeholder:"ZONE" help:"The course's time zone, such as Europe/Berlin (default: that in course.yaml, or else the machine's)."`
-	Extensions     string `json:"extensions,omitempty" placeholder:"FILE" help:"A CSV file of students with their own deadline (a time, or the additional time: 48h, 2 days) or their time of submission (column: handed in)."`
-	Revision       string `json:"revision,omitempty" placeholder:"REV" help:"The revision of git repositories that is graded (default: HEAD)."`
-	BeforeDeadline bool   `json:"before_deadline,omitempty" help:"Grade the last commit before the student's deadline in git repositories."`
+	Deadline string `json:"deadline,omitempty" placeholder:"TIME" help:"The deadline, such as 2026-11-30T23:59, optionally with a zone (default: from course.yaml, or else from the export)."`
+	Zone     string `json:"zone,omitempty" placeholder:"ZONE" help:"The time zone, such as Europe/Berlin (default: from course.yaml, or else this machine's)."`
+
+	Extensions string `json:"extensions,omitempty" placeholder:"FILE" help:"A CSV file with deadline extensions."`
+	Revision   string `json:"revision,omitempty" placeholder:"REV" help:"The git revision to grade (default: HEAD)."`
+
+	BeforeDeadline bool `json:"before_deadline,omitempty" help:"Grade the last commit before each student's deadline."`
 
 	// CourseDeadline and CourseZone are those in course.yaml. They count if the flags are empty.
 	CourseDeadline string `json:"course_deadline,omitempty" kong:"-"`

@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"io/fs"
 	"maps"
@@ -25,10 +24,14 @@ import (
 )
 
 // naming has the system calls that can create, rename or remove files.
-var naming = []uint64{unix.SYS_OPENAT, unix.SYS_MKDIRAT, unix.SYS_RENAMEAT, unix.SYS_RENAMEAT2, unix.SYS_UNLINKAT, unix.SYS_LINKAT, unix.SYS_SYMLINKAT}
+var naming = []uint64{
+	unix.SYS_OPENAT, unix.SYS_MKDIRAT, unix.SYS_RENAMEAT, unix.SYS_RENAMEAT2,
+	unix.SYS_UNLINKAT, unix.SYS_LINKAT, unix.SYS_SYMLINKAT,
+}
 
-// atEachStep runs a program, and calls visit after each of its system calls that can create, rename or remove files. The program
-// makes no other such call meanwhile, so visit sees the files that would remain if the program was killed there.
+// atEachStep runs a program, and calls visit after each of its system calls that can create, rename or remove files.
+// The program makes no other such call meanwhile, so visit sees the files that would remain if the program was killed
+// there.
 func atEachStep(t *testing.T, cmd *exec.Cmd, visit func()) {
 	runtime.LockOSThread() // only this thread can trace the program
 	defer runtime.UnlockOSThread()
@@ -50,7 +53,8 @@ func atEachStep(t *testing.T, cmd *exec.Cmd, visit func()) {
 		}
 	}
 	wait(cmd.Process.Pid)
-	require.NoError(t, syscall.PtraceSetOptions(cmd.Process.Pid, unix.PTRACE_O_TRACECLONE|unix.PTRACE_O_TRACESYSGOOD|unix.PTRACE_O_EXITKILL))
+	const options = unix.PTRACE_O_TRACECLONE | unix.PTRACE_O_TRACESYSGOOD | unix.PTRACE_O_EXITKILL
+	require.NoError(t, syscall.PtraceSetOptions(cmd.Process.Pid, options))
 	for thread := cmd.Process.Pid; ; thread = wait(-1) {
 		if status.Stopped() && status.StopSignal() == systemCall && beginsNaming(t, thread) {
 			_ = syscall.PtraceSyscall(thread, 0)
@@ -66,7 +70,8 @@ func atEachStep(t *testing.T, cmd *exec.Cmd, visit func()) {
 			continue
 		}
 		signal := status.StopSignal()
-		if signal == systemCall || signal == syscall.SIGTRAP || signal == syscall.SIGSTOP { // these are for this function
+		isForTracer := signal == systemCall || signal == syscall.SIGTRAP || signal == syscall.SIGSTOP
+		if isForTracer {
 			signal = 0
 		}
 		_ = syscall.PtraceSyscall(thread, int(signal)) // the thread may have been killed
@@ -82,15 +87,16 @@ func beginsNaming(t *testing.T, thread int) bool {
 		_      [64]byte
 	}
 	const begins = 1
-	_, _, err := syscall.RawSyscall6(syscall.SYS_PTRACE, unix.PTRACE_GET_SYSCALL_INFO, uintptr(thread), unsafe.Sizeof(call), uintptr(unsafe.Pointer(&call)), 0, 0)
+	_, _, err := syscall.RawSyscall6(syscall.SYS_PTRACE, unix.PTRACE_GET_SYSCALL_INFO,
+		uintptr(thread), unsafe.Sizeof(call), uintptr(unsafe.Pointer(&call)), 0, 0)
 	if err == syscall.EIO {
 		t.Skip("this kernel is too old")
 	}
 	return call.Op == begins && slices.Contains(naming, call.Number)
 }
 
-// filesOf returns the files in a report: the inode of each path. The script of the diagrams has a name that depends on its
-// contents, so there may be more than one.
+// filesOf returns the files in a report: the inode of each path. The script of the diagrams has a name that depends on
+// its contents, so there may be more than one.
 func filesOf(t *testing.T, dir string) map[string]uint64 {
 	files := make(map[string]uint64)
 	require.NoError(t, filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
@@ -120,17 +126,15 @@ func linked(t *testing.T, dir string) string {
 
 // traced returns a command of the grader as a process.
 func traced(t *testing.T, course *trial.Course, args ...string) *exec.Cmd {
-	text, err := json.Marshal(job{Root: course.Root, Args: args})
-	require.NoError(t, err)
-	cmd := exec.Command(os.Args[0])
-	cmd.Env = append(os.Environ(), "GRADER_TEST_AS=command", "GRADER_TEST_JOB="+string(text), "TMPDIR="+t.TempDir())
+	cmd := exec.Command("grader", args...) // that of the scripts, which TestMain has put into the PATH
+	cmd.Env = append(os.Environ(), "TOY="+course.Root, "TMPDIR="+t.TempDir())
 	cmd.Stderr = os.Stderr
 	return cmd
 }
 
 // correctedClass returns the report on a class of two, one of whom has made a typing error, and a corrected file.
 func correctedClass(t *testing.T, course *trial.Course) (out, fixed string) {
-	hand := handInOf(t, course, "testdata/verdicts/reference.txtar")
+	hand := handInOf(t, course, referenceRecipe)
 	dir := t.TempDir()
 	for _, student := range []string{"ada", "ben"} {
 		require.NoError(t, os.CopyFS(filepath.Join(dir, "class", student), os.DirFS(hand.Path)))
@@ -139,14 +143,13 @@ func correctedClass(t *testing.T, course *trial.Course) (out, fixed string) {
 	broken := strings.Replace(trialtest.ReadText(t, fixed), "return", "retrun", 1)
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "class/ada/greet.go"), []byte(broken), 0o644))
 	out = filepath.Join(dir, "out")
-	grade := &gradeCommand{DB: commandResults(), gradeOptions: gradeOptions{Options: class.Options{Lab: "lab0-toy", Runs: 1, Out: out, Salt: "test", Paths: []string{filepath.Join(dir, "class")}},
-		sandboxOptions: sandboxOptions{Sandbox: "auto", Unsafe: true}}}
-	require.NoError(t, grade.Run(t.Context(), course))
+	mustRunGrader(t, course, "grade", "-unsafe", "-lab", "lab0-toy", "-runs", "1", "-db", commandResults(),
+		"-o", out, filepath.Join(dir, "class"))
 	return out, fixed
 }
 
-// A correction or an override can end at any moment. The next command finds all files of the report as they were, or all new
-// ones. It can end at any moment, too.
+// A correction or an override can end at any moment. The next command finds all files of the report as they were, or
+// all new ones. It can end at any moment, too.
 func TestChangesEndAtAnyMoment(t *testing.T) { endAtAnyMoment(t, 2) }
 
 func TestCostlyChangesEndAtAnyMoment(t *testing.T) {
@@ -159,7 +162,8 @@ func endAtAnyMoment(t *testing.T, count int) {
 	course := trialtest.Toy(t)
 	out, fixed := correctedClass(t, course)
 	other := filepath.Join(t.TempDir(), "greet.go")
-	require.NoError(t, os.WriteFile(other, []byte(strings.Replace(trialtest.ReadText(t, fixed), "return", `return "" +`, 1)), 0o644))
+	otherText := strings.Replace(trialtest.ReadText(t, fixed), "return", `return "" +`, 1)
+	require.NoError(t, os.WriteFile(other, []byte(otherText), 0o644))
 	var before map[string]uint64
 	opened := func(dir string) map[string]uint64 {
 		killed := linked(t, dir)
@@ -176,7 +180,8 @@ func endAtAnyMoment(t *testing.T, count int) {
 	}
 	for _, args := range commands[:count] {
 		before = filesOf(t, out)
-		last, moments := before, []map[string]uint64(nil)
+		last := before
+		var moments []map[string]uint64
 		atEachStep(t, traced(t, course, args...), func() {
 			if now := filesOf(t, out); !maps.Equal(now, last) {
 				last = now
@@ -204,24 +209,24 @@ func endAtAnyMoment(t *testing.T, count int) {
 func TestFailedCorrectionChangesNothing(t *testing.T) {
 	course := trialtest.Toy(t)
 	out, fixed := correctedClass(t, course)
-	correct := correctCommand{Report: out, Student: "ada", Files: []string{fixed}, Reason: "a typing error", DB: commandResults(), sandboxOptions: sandboxOptions{Unsafe: true, Sandbox: "auto"}}
-	require.NoError(t, correct.Run(t.Context(), course))
+	correct := func(ctx context.Context, db string, args ...string) error {
+		return runGrader(ctx, course, append([]string{"correct", "-unsafe", "-r", out, "-db", db, "ada"}, args...)...)
+	}
+	require.NoError(t, correct(t.Context(), commandResults(), fixed, "-reason", "a typing error"))
 	before := filesOf(t, out)
 
-	correct.Reason, correct.Deduct = "another one", 2
+	another := []string{fixed, "-reason", "another one", "-deduct", "2"}
 	stopped, stop := context.WithCancel(t.Context())
 	stop()
-	require.ErrorIs(t, correct.Run(stopped, course), context.Canceled)
+	require.ErrorIs(t, correct(stopped, commandResults(), another...), context.Canceled)
 	require.Equal(t, before, filesOf(t, out))
-	correct.DB = t.TempDir()
-	require.Error(t, correct.Run(t.Context(), course), "the database is a folder")
+	require.Error(t, correct(t.Context(), t.TempDir(), another...), "the database is a folder")
 	require.Equal(t, before, filesOf(t, out))
 
 	// Without the submission, the correction cannot be removed.
 	own := filepath.Join(filepath.Dir(out), "class/ada")
 	require.NoError(t, os.Rename(own, filepath.Join(t.TempDir(), "ada")))
-	undo := correctCommand{Report: out, Student: "ada", Undo: true, DB: commandResults(), sandboxOptions: correct.sandboxOptions}
-	require.ErrorContains(t, undo.Run(t.Context(), course), own)
+	require.ErrorContains(t, correct(t.Context(), commandResults(), "-undo"), own)
 	require.Equal(t, before, filesOf(t, out))
 }
 
@@ -230,8 +235,9 @@ func TestForgetEndsAtAnyMoment(t *testing.T) {
 	course := trialtest.Toy(t)
 	lab := &course.Labs[0]
 	out := keptReport(t, lab, gradeFor(lab, "Xiomara", "x", "TestGreets0B"), gradeFor(lab, "ben", "b"))
-	require.NoError(t, (&overrideCommand{Report: out, Student: "Xiomara", Test: "TestGreets0B", Points: points(1), Reason: "x"}).Run(course))
-	last, moments := filesOf(t, out), 0
+	mustRunGrader(t, course, "override", "-r", out, "Xiomara", "TestGreets0B", "1", "-reason", "x")
+	last := filesOf(t, out)
+	moments := 0
 	atEachStep(t, traced(t, course, "forget", "-yes", "-r", out, "Xiomara"), func() {
 		now := filesOf(t, out)
 		if maps.Equal(now, last) {
@@ -241,8 +247,7 @@ func TestForgetEndsAtAnyMoment(t *testing.T) {
 		moments++
 		killed := filepath.Join(t.TempDir(), "out")
 		require.NoError(t, os.CopyFS(killed, os.DirFS(out)))
-		repeat := forgetCommand{In: killed, Student: "Xiomara", Yes: true}
-		if err := repeat.Run(t.Context(), course); err != nil {
+		if err := runGrader(t.Context(), course, "forget", "-yes", "-r", killed, "Xiomara"); err != nil {
 			require.ErrorContains(t, err, "there is no Xiomara")
 		}
 		require.NoError(t, filepath.WalkDir(killed, func(path string, e fs.DirEntry, err error) error {

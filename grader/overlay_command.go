@@ -9,26 +9,29 @@ import (
 
 	"distlabs/grader/handin"
 	"distlabs/grader/labcheck"
-	"distlabs/grader/machine"
 	"distlabs/grader/marks"
-	"distlabs/grader/recipe"
 	"distlabs/grader/say"
 	"distlabs/grader/trial"
 )
 
 type overlayCommand struct {
-	Lab   string   `required:"" help:"The lab, by its folder's name."`
-	Out   string   `short:"o" placeholder:"DIR" help:"The folder for the overlay and its files (default: out/_overlay in a checkout, else a folder in your cache)."`
-	Parts []string `help:"Use only these parts of the reference and those that they build on; the others are stubs."`
+	Lab   string   `required:"" placeholder:"LAB" help:"${lab}"`
+	Out   string   `short:"o" placeholder:"DIR" help:"The output folder (default: out/_overlay, or one in your cache)."`
+	Parts []string `placeholder:"PART" help:"Use the reference only for these parts and those that they build on."`
 	Dir   string   `arg:"" optional:"" help:"The submission (default: the reference)."`
+}
+
+func (*overlayCommand) Help() string {
+	return "The overlay replaces the lab's stubs. The command prints its path, for go test -overlay."
 }
 
 // submission reads the submission, or returns a program with some parts.
 func (o *overlayCommand) submission(course *trial.Course, lab *marks.Lab) (*handin.Submission, error) {
 	if o.Parts == nil {
 		sub, err := course.Submission(o.Dir, lab)
-		if trouble := new(marks.Trouble); errors.As(err, &trouble) && len(lab.FilesOf(lab, sub.Files)) > 0 {
-			fmt.Fprintf(os.Stderr, "%s; the overlay has the reference instead\n", trouble.Text)
+		refused := new(marks.Trouble)
+		if errors.As(err, &refused) && len(lab.FilesOf(lab, sub.Files)) > 0 {
+			fmt.Fprintf(os.Stderr, "%s; the overlay has the reference instead\n", refused.Text)
 			return course.OnReference(sub, lab)
 		}
 		return sub, err
@@ -76,44 +79,5 @@ func (o *overlayCommand) Run(course *trial.Course) error {
 		return err
 	}
 	fmt.Println(overlay.File)
-	return nil
-}
-
-type sampleCommand struct {
-	Lab  string `required:"" help:"The lab, by its folder's name."`
-	Size int    `help:"The number of submissions (default: those of the generated class). If there are not enough, the lab's mutants are added, and then the reference."`
-	Dir  string `arg:"" help:"The folder for the class."`
-}
-
-// Run writes the sample class.
-func (s *sampleCommand) Run(course *trial.Course) error {
-	lab, err := marks.FindLab(course.Labs, s.Lab)
-	if err != nil {
-		return err
-	}
-	n, err := recipe.WriteClass(course, lab, s.Dir, s.Size)
-	if err == nil && n < s.Size {
-		n, err = s.Size, recipe.FillClass(course, lab, s.Dir, s.Size-n)
-	}
-	if err != nil {
-		return err
-	}
-	fmt.Printf("%d submissions of %s in %s\n", n, lab.Dir, s.Dir)
-	return nil
-}
-
-// jobs returns how many processes run at the same time. The default depends on the processors and
-// the memory of this computer, or of its control group.
-func jobs(n int) int {
-	if n > 0 {
-		return n
-	}
-	return machine.Here().Jobs(defaultLimits.Memory)
-}
-
-func atLeastOne(runs int) error {
-	if runs < 1 {
-		return fmt.Errorf("-runs %d: the number must be at least 1", runs)
-	}
 	return nil
 }

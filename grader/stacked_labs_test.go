@@ -46,12 +46,12 @@ func TestTheReferenceCountsAlsoBesideFullMarks(t *testing.T) {
 	course := trialtest.Toy(t)
 	till(course).Counts = marks.Reference
 	h := handInFor(t, course, till(course), "testdata/sets/reference.txtar")
-	grades, err := gradingFor(t, course, till(course), 1).Grade(t.Context(), []handin.HandIn{h}, func(*marks.Grade) error { return nil })
-	require.NoError(t, err)
+	grades := gradeAll(t, gradingFor(t, course, till(course), 1), h)
 	require.Equal(t, marks.Reference, grades[0].Ground)
 	require.Equal(t, grades[0].Max, grades[0].Points)
 	require.Equal(t, marks.Own, grades[0].Other.Ground)
-	require.Equal(t, "  8 of 8 points on the reference lab0-toy (8 on the student's own lab0-toy)", report.OneLine(grades[0]))
+	const line = "  8 of 8 points on the reference lab0-toy (8 on the student's own lab0-toy)"
+	require.Equal(t, line, report.OneLine(grades[0]))
 }
 
 // The pages show both results, with different addresses for their tests and traces.
@@ -63,7 +63,8 @@ func TestPagesOfASet(t *testing.T) {
 		handIns = append(handIns, handInFor(t, course, lab, "testdata/sets/"+name+".txtar"))
 	}
 	wrong := handInFor(t, course, lab, "testdata/sets/counts-by-one.txtar")
-	handintest.Write(t, wrong.Path, map[string]string{"sign.go": "package till\n\nfunc Sign(customer string) string { return customer }\n"})
+	const wrongSign = "package till\n\nfunc Sign(customer string) string { return customer }\n"
+	handintest.Write(t, wrong.Path, map[string]string{"sign.go": wrongSign})
 	pages := &report.Report{Out: t.TempDir(), Lab: lab, Plan: marks.Plan{Runs: 1}}
 	grades, err := gradingFor(t, course, lab, 1).Grade(t.Context(), append(handIns, wrong), pages.Student)
 	require.NoError(t, err)
@@ -75,7 +76,8 @@ func TestPagesOfASet(t *testing.T) {
 	defer f.Close()
 	root, err := html.Parse(f)
 	require.NoError(t, err)
-	ids, traces := make(map[string]int), make(map[string]int)
+	ids := make(map[string]int)
+	traces := make(map[string]int)
 	for node := range root.Descendants() {
 		for _, a := range node.Attr {
 			switch {
@@ -89,7 +91,13 @@ func TestPagesOfASet(t *testing.T) {
 			}
 		}
 	}
-	require.Equal(t, map[string]int{"TestSells1A": 1, "TestSign1B": 1, "reference": 1, "reference-TestSells1A": 1, "reference-TestSign1B": 1}, ids)
+	require.Equal(t, map[string]int{
+		"TestSells1A":           1,
+		"TestSign1B":            1,
+		"reference":             1,
+		"reference-TestSells1A": 1,
+		"reference-TestSign1B":  1,
+	}, ids)
 	require.Len(t, traces, 3, "Sells on the own counter, Sign on both")
 
 	g, err := os.Open(filepath.Join(pages.Out, "grades.csv"))
@@ -109,7 +117,8 @@ func TestPagesOfASet(t *testing.T) {
 	}, rows)
 	index, err := os.ReadFile(filepath.Join(pages.Out, "index.html"))
 	require.NoError(t, err)
-	require.Contains(t, string(index), "the student's own lab0-toy. Reference: the points on the reference solution. The first counts")
+	require.Contains(t, string(index),
+		"the student's own lab0-toy. Reference: the points on the reference solution. The first counts")
 }
 
 // A lab can only build on labs before it in the table, which also defines the result that counts.
@@ -139,8 +148,7 @@ func TestCostlyAServiceOnABadRaft(t *testing.T) {
 	some := *lab
 	some.Parts = []marks.Part{{Name: "5A", Tests: []marks.Test{test}}}
 	h := handInFor(t, course, lab, "testdata/class/lab5-kvraft/eve.txtar")
-	grades, err := gradingFor(t, course, &some, 1).Grade(t.Context(), []handin.HandIn{h}, func(*marks.Grade) error { return nil })
-	require.NoError(t, err)
+	grades := gradeAll(t, gradingFor(t, course, &some, 1), h)
 	grade := grades[0]
 	require.Zero(t, grade.Points)
 	require.Equal(t, marks.Own, grade.Ground)
@@ -160,7 +168,8 @@ func TestMissingFilesAreStubs(t *testing.T) {
 	require.NoError(t, err)
 	begun := make(map[string][]byte)
 	for _, name := range []string{"till.go", "lab0-toy/counter.go"} {
-		begun[name], whole[name] = reference[name], reference[name]
+		begun[name] = reference[name]
+		whole[name] = reference[name]
 	}
 	var both []handin.HandIn
 	for _, files := range []map[string][]byte{begun, whole} {
@@ -168,8 +177,7 @@ func TestMissingFilesAreStubs(t *testing.T) {
 		require.NoError(t, disk.ReplaceAll(dir, files))
 		both = append(both, handin.HandIn{Student: dir, Path: dir})
 	}
-	grades, err := gradingFor(t, toys, till.Plain(), 1).Grade(t.Context(), both, func(*marks.Grade) error { return nil })
-	require.NoError(t, err)
+	grades := gradeAll(t, gradingFor(t, toys, till.Plain(), 1), both...)
 	require.Equal(t, []string{"sign.go", "lab0-toy/greet.go"}, grades[0].StandIns)
 	require.Empty(t, grades[1].StandIns)
 	for _, grade := range grades {

@@ -1,0 +1,69 @@
+package main
+
+import (
+	"context"
+	"os"
+	"testing"
+
+	"github.com/rogpeppe/go-internal/testscript"
+	"github.com/stretchr/testify/require"
+
+	"distlabs/grader/sandbox"
+	"distlabs/grader/store"
+	_ "distlabs/grader/store/server" // for the tests with a server
+	"distlabs/grader/trial"
+)
+
+// TestMain also makes the test binary the processes that tests start: the inside of a sandbox, the command grader
+// of the scripts, and the jobs of batch_test.go.
+func TestMain(m *testing.M) {
+	sandbox.BecomeInside()
+	if as := os.Getenv("GRADER_TEST_AS"); as != "" {
+		helper(as)
+		return
+	}
+	testscript.Main(withToyFolder{m}, map[string]func(){"grader": scriptedGrader})
+}
+
+// withToyFolder runs the tests, and then removes their results.
+type withToyFolder struct{ *testing.M }
+
+func (m withToyFolder) Run() int {
+	// The settings of the instructor who runs the tests must not change their results.
+	os.Setenv("DISTLABS_NO_SETTINGS", "1")
+	os.Unsetenv("GRADER_SALT")
+	os.Unsetenv(store.AddressVariable)
+
+	var err error
+	if toyFolder, err = os.MkdirTemp("", "grader-test-"); err != nil {
+		panic(err)
+	}
+	defer os.RemoveAll(toyFolder)
+	defer func() { closeToyResults() }()
+	return m.M.Run()
+}
+
+// runGrader runs the grader with these arguments in this process. It is for tests that cannot be scripts, because
+// they change the table of labs or need a simulated platform.
+func runGrader(ctx context.Context, course *trial.Course, args ...string) error {
+	line := new(commandLine)
+	if err := line.parse(newParser(&line.commands), args); err != nil {
+		return err
+	}
+	line.AnyGo = true // the toy course cannot try a version of Go
+	return line.run(ctx, func(string) (*trial.Course, error) { return course, nil })
+}
+
+// mustRunGrader is like runGrader, but ends the test if the command fails.
+func mustRunGrader(t *testing.T, course *trial.Course, args ...string) {
+	t.Helper()
+	require.NoError(t, runGrader(t.Context(), course, args...), "grader %q", args)
+}
+
+// parseCommand returns the command that the arguments select, for tests of one of its steps.
+func parseCommand[C any](t *testing.T, args ...string) *C {
+	t.Helper()
+	line := new(commandLine)
+	require.NoError(t, line.parse(newParser(&line.commands), args))
+	return line.command.(*C)
+}
