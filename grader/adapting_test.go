@@ -55,7 +55,7 @@ func TestCostlyExampleOfAnOwnTest(t *testing.T) {
 	example := filepath.Join(dir, "example_test.go")
 	source := strings.Replace(exampleOfAdapting(t, "package"), ownTest, name, 1)
 	require.NoError(t, os.WriteFile(example, []byte(source), 0o644))
-	require.NoError(t, (&overlayCommand{Lab: "lab4-raft", Out: dir}).Run(course))
+	mustRunGrader(t, course, "overlay", "-lab", "lab4-raft", "-o", dir)
 	file := filepath.Join(dir, "lab4-raft", "overlay.json")
 	var overlay struct{ Replace map[string]string }
 	require.NoError(t, disk.ReadJSON(file, &overlay))
