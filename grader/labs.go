@@ -15,9 +15,8 @@ import (
 // a load of 2 there.
 var defaultLimits = sandbox.Limits{Real: 60 * time.Second, Output: 256 << 10, Memory: 1 << 30}
 
-// raceCost is what data races cost in every lab: 20 % of the points of a part, once. Such a program gives
-// the right results in all tests, but nobody can promise them for its next run: it is good work, and not
-// excellent.
+// raceCost is what data races cost in every lab: 20 % of the points of a part, once. Such a program has given
+// the right results in all tests, but a race may break its next run.
 const raceCost = 20
 
 // labs is the table of labs. TestTheTableIsTheSuite checks that the hidden suites have the same tests.

@@ -314,8 +314,8 @@ func TestNoPartBuildsOnABonusPart(t *testing.T) {
 	}
 }
 
-// At least 3 of 20 runs of each test are under the race detector on two processors. The
-// last run of a test with the mark RealTime is in real time.
+// Each test has a run under the race detector on two processors. A test with the mark RealTime has three, and the last
+// one is in real time.
 func TestMixOfTheTable(t *testing.T) {
 	plan := marks.Plan{Runs: 20}
 	for i := range labs {
@@ -329,9 +329,12 @@ func TestMixOfTheTable(t *testing.T) {
 				}
 				require.Equal(t, shot.Race, shot.Processors == 2, test.Name)
 				require.Equal(t, test.RealTime && run == runs-1, shot.RealTime, test.Name)
-				require.True(t, shot.Race || run < runs-1, test.Name)
 			}
-			require.GreaterOrEqual(t, 20*races, 3*runs, test.Name)
+			want := 1
+			if test.RealTime {
+				want = 3
+			}
+			require.Equal(t, want, races, test.Name)
 		}
 	}
 }

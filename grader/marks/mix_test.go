@@ -8,51 +8,49 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// The runs under the race detector are spread evenly and include the last one. If there
-// are several, they also include the second run.
+// A single run under the race detector is the second one, unless it uses the wall clock. Several are spread evenly from
+// the second run to the last one.
 func TestMixOfRuns(t *testing.T) {
-	kinds := func(m Mix, runs int) string {
-		s := ""
-		for run := range runs {
-			if m.isRace(run, runs) {
-				s += "r"
-			} else {
-				s += "."
-			}
-		}
-		return s
-	}
+	usual, marked := Test{}, Test{RealTime: true}
 	for _, tc := range []struct {
 		mix  Mix
-		runs int
-		want string
+		test Test
+		want string // a letter for each run
 	}{
-		{Mix{}, 20, ".r........r........r"},
-		{defaultMix, 1, "r"},
-		{defaultMix, 3, "..r"},
-		{defaultMix, 6, ".....r"},
-		{defaultMix, 10, ".r.......r"},
-		{Mix{Race: 5, Of: 20}, 20, ".r....r...r....r...r"},
-		{Mix{Race: 2, Of: 5}, 10, ".r..r..r.r"},
-		{allRace, 3, "rrr"},
+		{Mix{}, usual, "r"},
+		{Mix{}, usual, ".r."},
+		{Mix{}, usual, ".r.................."},
+		{Mix{}, usual, ".r..................r"},
+		{Mix{}, marked, "r"},
+		{Mix{}, marked, "..r"},
+		{Mix{}, marked, ".r.......r"},
+		{Mix{}, marked, ".r........r........r"},
+		{Mix{Race: 5, Of: 20}, usual, ".r....r...r....r...r"},
+		{Mix{Race: 2, Of: 5}, marked, ".r..r..r.r"},
+		{allRace, usual, "rrr"},
 	} {
-		got := kinds(tc.mix, tc.runs)
-		require.Equal(t, tc.want, got)
-		races := 0
-		for _, kind := range got {
-			if kind == 'r' {
-				races++
+		runs := len(tc.want)
+		got := []byte(strings.Repeat(".", runs))
+		for run := range runs {
+			if tc.mix.isRace(tc.test, run, runs) {
+				got[run] = 'r'
 			}
 		}
-		require.Equal(t, races, tc.mix.races(tc.runs), "%v of %d", tc.mix, tc.runs)
+		require.Equal(t, tc.want, string(got))
+		require.Equal(t, strings.Count(tc.want, "r"), tc.mix.races(tc.test, runs), "%+v", tc)
 	}
 }
 
 // Reports describe the number of runs of each kind.
 func TestMixInWords(t *testing.T) {
-	lab := &Lab{Mix: defaultMix, Parts: []Part{{Tests: []Test{{Name: "TestX"}}}}}
-	require.Equal(t, "20 runs of each test: 17 plain on one processor, 3 under the race detector on two", lab.Says(20))
+	const usual = "20 runs of each test: 19 plain on one processor, 1 under the race detector on two"
+	lab := &Lab{Parts: []Part{{Tests: []Test{{Name: "TestX"}}}}}
+	require.Equal(t, usual, lab.Says(20))
 	require.Equal(t, "1 run of each test under the race detector on two processors", lab.Says(1))
+
+	lab.Parts[0].Tests = []Test{{Name: "TestY", RealTime: true}}
+	require.Equal(t, usual+"; some tests have 3 under the race detector, the last one in real time", lab.Says(20))
+
 	lab.Parts[0].Tests = []Test{{Name: "TestX", Cases: 5}, {Name: "TestY", RealTime: true}}
 	lab.Mix = allRace
 	require.Regexp(t, "^4 runs of each test under the race detector on two processors; .* real time; fewer", lab.Says(4))
@@ -64,6 +62,7 @@ func TestRows(t *testing.T) {
 	lab := &Lab{Dir: "lab0-toy", Mix: Mix{Race: 1, Of: 4}}
 	plan := Plan{Runs: 12, Salt: "x", All: true}
 	x, y, marked := Test{Name: "TestX"}, Test{Name: "TestY"}, Test{Name: "TestR", RealTime: true}
+	plain := []int{0, 2, 3, 4, 5, 7, 8, 9, 10} // the runs without the race detector
 	half := Test{Name: "TestH", Points: 1, Policy: Threshold(50)}
 	made := func(test Test, word Verdict, runs ...int) Made {
 		m := Made{test.Name: make(map[int]Outcome)}
@@ -86,14 +85,14 @@ func TestRows(t *testing.T) {
 		{"first runs", []Test{x, y}, 0, 12, nil, "X0 Y0"},
 		{"then those that are alike", []Test{x}, 0, 12, made(x, Pass, 0), "X2 X3 X4 X5 X7 X8 X9 X10"},
 		{"of all tests", []Test{x, y}, 1, 4, nil, "X2 Y2 X3 Y3"},
-		{"those under the race detector are last", []Test{x}, 1, 12, made(x, Pass, 0, 2, 3, 4, 5, 7, 8, 9, 10), "X1 X6 X11"},
+		{"those under the race detector are last", []Test{x}, 1, 12, made(x, Pass, plain...), "X1 X6 X11"},
 		{"one that failed is alone", []Test{half, y}, 1, 6, made(half, Fail, 0), "H1"},
 		{"and is left out by the others", []Test{y, half}, 2, 6, made(half, Fail, 0, 1), "Y2 Y3 Y4 Y5"},
 		{"unless its points are lost", []Test{x, y}, 2, 6, made(x, Fail, 0, 1), "X2 X3 X4 X5"},
 		{"one in real time is alone", []Test{marked}, 11, 12, nil, "R11"},
-		{"and left out, too", []Test{marked}, 1, 12, made(marked, Pass, 0, 2, 3, 4, 5, 7, 8, 9, 10), "R1 R6"},
+		{"and left out, too", []Test{marked}, 1, 12, made(marked, Pass, plain...), "R1 R6"},
 		{"a test without records", []Test{{Name: "TestP", Plain: true}}, 1, 12, nil, "P2"},
-		{"a test that is many", []Test{{Name: "TestC", Cases: 3}, x}, 1, 3, nil, "C1 C2 X2"},
+		{"a test that is many", []Test{{Name: "TestC", Cases: 3}, x}, 2, 5, nil, "C2 X2 C3 X3 X4"},
 		{"nothing is left", []Test{x}, 0, 1, made(x, Pass, 0), ""},
 	} {
 		row := plan.Row(lab, tc.tests, tc.first, tc.end, tc.made)
@@ -127,7 +126,9 @@ func TestRowsAfterAStall(t *testing.T) {
 
 // A test that tries many cases in one run is run less often.
 func TestRunsOfATest(t *testing.T) {
-	for _, tc := range []struct{ runs, cases, want int }{{20, 0, 20}, {20, 1, 20}, {20, 5, 4}, {21, 5, 5}, {1, 5, 1}, {3, 5, 1}} {
+	for _, tc := range []struct{ runs, cases, want int }{
+		{20, 0, 20}, {20, 1, 20}, {20, 5, 4}, {21, 5, 5}, {1, 5, 1}, {3, 5, 1},
+	} {
 		require.Equal(t, tc.want, Plan{Runs: tc.runs}.RunsOf(Test{Cases: tc.cases}), "%+v", tc)
 	}
 }

@@ -37,7 +37,7 @@ type Shot struct {
 func (p Plan) Shot(lab *Lab, test Test, run int) Shot {
 	runs := p.RunsOf(test)
 	shot := Shot{Seed: seedOf(p.Salt, lab.Dir, test.Name, run), Processors: 1}
-	if lab.Mix.isRace(run, runs) {
+	if lab.Mix.isRace(test, run, runs) {
 		shot.Race = true
 		shot.Processors = 2
 		shot.RealTime = test.RealTime && run > 0 && run == runs-1
