@@ -38,8 +38,7 @@ var autograderFiles embed.FS
 
 type gradescopeCommand struct {
 	Lab string `required:"" placeholder:"LAB" help:"${lab}"`
-	// With half a processor, ten runs of each test take 66 s for the reference of lab 4,
-	// and 145 s for that of lab 5, which may run on two Rafts.
+	// Ten runs of lab 5, which may run on two Rafts, fit into the budget with half a processor.
 	Runs int    `default:"10" placeholder:"N" help:"How many times each test runs."`
 	Race bool   `help:"Use the race detector in all runs."`
 	Salt string `default:"distlabs" env:"GRADER_SALT" placeholder:"SALT" help:"The salt (default: see above)."`

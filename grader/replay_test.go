@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/grader/marks"
 	"distlabs/grader/report"
 	"distlabs/grader/trial/trialtest"
 )
@@ -24,7 +25,8 @@ func TestOutputOfAReplay(t *testing.T) {
 
 // rerun repeats a run under the same conditions, such as the race detector. The script rerun runs the command.
 func TestRerunKnowsHowARunWasMade(t *testing.T) {
-	lab := mixed(&trialtest.Toy(t).Labs[0])
+	lab := &trialtest.Toy(t).Labs[0]
+	lab.Mix = marks.Mix{Race: 1, Of: 2} // the second run and the last one, which fails
 	const hand = "class/ada"
 	out := reportOn(t, lab, gradeFor(lab, "ada", hand, "TestCountsForTwo0A"), gradeFor(lab, "grace", hand))
 	grades, err := report.ReadGrades(out)
