@@ -29,9 +29,11 @@ func TestClientLearnsTheTime1A(t *testing.T) {
 // calculate the exact time.
 func TestDelayIsCompensated1A(t *testing.T) {
 	runSite(t, clockstest.Physical{
-		Clients:    []clockstest.Hardware{{Ahead: 70 * ms}},
-		Discipline: clocksapi.Discipline{Drift: 1e-5, MinDelay: 50 * ms, MaxRTT: 200 * ms, MaxSkew: 20 * ms, Slew: 0.05},
-		Link:       labrpc.Link{Delay: labrpc.Fixed(50 * ms)},
+		Clients: []clockstest.Hardware{{Ahead: 70 * ms}},
+		Discipline: clocksapi.Discipline{
+			Drift: 1e-5, MinDelay: 50 * ms, MaxRTT: 200 * ms, MaxSkew: 20 * ms, Slew: 0.05,
+		},
+		Link: labrpc.Link{Delay: labrpc.Fixed(50 * ms)},
 	}, func(s *clockstest.Site) {
 		c := s.Client(1)
 		c.Settle(c.MustSync())
@@ -69,8 +71,13 @@ func TestBoundHoldsOnABadNetwork1A(t *testing.T) {
 	runSite(t, clockstest.Physical{
 		Clients:    []clockstest.Hardware{{Ahead: 200 * ms, Drift: 1e-3}, {Ahead: -200 * ms, Drift: -1e-3}},
 		Discipline: clocksapi.Discipline{Drift: 1e-3, MinDelay: 2 * ms, MaxRTT: 60 * ms, MaxSkew: 500 * ms, Slew: 0.1},
-		Link: labrpc.Link{Delay: labrpc.Uniform(2*ms, 20*ms), Loss: 0.3, Duplicate: 0.3,
-			Reorder: 0.3, ReorderBy: labrpc.Uniform(0, 100*ms)},
+		Link: labrpc.Link{
+			Delay:     labrpc.Uniform(2*ms, 20*ms),
+			Loss:      0.3,
+			Duplicate: 0.3,
+			Reorder:   0.3,
+			ReorderBy: labrpc.Uniform(0, 100*ms),
+		},
 	}, func(s *clockstest.Site) {
 		for range 60 {
 			s.Client(1).Sync()

@@ -10,4 +10,6 @@
 // events. The tests do: [NewLamportChecker] and [NewVectorChecker] find out what
 // happened before what by following every chain of messages in the trace. They do not
 // use the timestamps for this.
+//
+// The files check_*.go decide whether a rule is violated. The files cause*.go explain a violation after that.
 package clockstest

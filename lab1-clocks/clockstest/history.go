@@ -2,7 +2,7 @@ package clockstest
 
 import "fmt"
 
-// The kind of an event.
+// A Deed is the kind of an event.
 type Deed string
 
 const (
@@ -50,7 +50,8 @@ type History[S any] struct {
 // receives a message that has not been sent.
 func (h *History[S]) Add(e Event[S]) (int, error) {
 	if h.latest == nil {
-		h.latest, h.sent = make(map[int]int), make(map[int64]int)
+		h.latest = make(map[int]int)
+		h.sent = make(map[int64]int)
 	}
 	n := len(h.Events)
 	past := make([]bool, n)

@@ -53,21 +53,24 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: Synchronises, Kind: trace.Liveness,
-		Statement:   "If a reply arrives within MaxRTT, Sync returns true, and the clock is correct as soon as the correction is complete.",
+		Statement: "If a reply arrives within MaxRTT, Sync returns true, " +
+			"and the clock is correct as soon as the correction is complete.",
 		Explanation: "Only the error of the estimate and the drift since then may remain.",
 	},
 	{
 		// A client cannot know how the delay was divided between request and reply, nor
 		// how fast its own clock runs. It may therefore allow for twice the drift.
 		Name: CristianBound, Kind: trace.Safety,
-		Statement:   "An estimate differs from the true time by at most its Error. Error is at most RTT/2 − min plus the drift during the exchange.",
+		Statement: "An estimate differs from the true time by at most its Error. " +
+			"Error is at most RTT/2 − min plus the drift during the exchange.",
 		Explanation: "The reply was on its way for at least min and at most RTT − min.",
 		Source:      "Cristian 1989",
 	},
 	{
 		// While the server does not reply, a client has nothing but the age of its estimate.
 		Name: ErrorBound, Kind: trace.Safety,
-		Statement:   "A clock never differs from the true time by more than its Bound, and Bound is not larger than necessary.",
+		Statement: "A clock never differs from the true time by more than its Bound, " +
+			"and Bound is not larger than necessary.",
 		Explanation: "This also holds during a correction, and for as long as the server does not reply.",
 	},
 	{
@@ -81,7 +84,8 @@ var AllRules = []trace.Rule{
 		// A client cannot know whether its clock is slow, nor how long the next exchange
 		// will take. It must allow for both.
 		Name: ResyncWhenDue, Kind: trace.Safety,
-		Statement: "A client synchronises often enough that each correction starts within (δ − 2e)/(2r) of true time after the last one, but not more often than necessary.",
+		Statement: "A client synchronises often enough that each correction starts within (δ − 2e)/(2r) of true time " +
+			"after the last one, but not more often than necessary.",
 	},
 	{
 		Name: Monotonic, Kind: trace.Safety,
@@ -106,7 +110,8 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: Average, Kind: trace.Safety,
-		Statement: "After a round, every clock shows the average of the clocks that count, including the averager's own.",
+		Statement: "After a round, every clock shows the average of the clocks that count, " +
+			"including the averager's own.",
 	},
 	{
 		// If a request and its reply take different times, the assumption is wrong, but the
@@ -121,7 +126,8 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: OutlierLeftOut, Kind: trace.Safety,
-		Statement:   "A clock that differs from the median by more than Outlier does not count in the average, but it is adjusted like the others.",
+		Statement: "A clock that differs from the median by more than Outlier does not count in the average, " +
+			"but it is adjusted like the others.",
 		Explanation: "One broken clock must not change the time of all others.",
 	},
 	{
@@ -143,8 +149,9 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: LamportRules, Kind: trace.Safety,
-		Statement: "A clock starts at 0. Each event adds 1. Receiving a message first sets the clock to the maximum of its own time and the time in the message.",
-		Source:    "van Steen and Tanenbaum, §5.2.1",
+		Statement: "A clock starts at 0. Each event adds 1. " +
+			"Receiving a message first sets the clock to the maximum of its own time and the time in the message.",
+		Source: "van Steen and Tanenbaum, §5.2.1",
 	},
 	{
 		Name: ProcessOrder, Kind: trace.Safety,
@@ -163,13 +170,15 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: EveryEventCounts, Kind: trace.Safety, Async: true,
-		Statement:   "Every event has a timestamp of its own, even if several goroutines use the clock at the same time.",
+		Statement: "Every event has a timestamp of its own, " +
+			"even if several goroutines use the clock at the same time.",
 		Explanation: "Reading and changing the clock must be one step.",
 	},
 	{
 		Name: VectorRules, Kind: trace.Safety,
-		Statement: "A clock starts with zeros. Each event adds 1 to the entry of its process. Receiving a message first sets each entry to the maximum of the two vectors.",
-		Source:    "van Steen and Tanenbaum, §5.2.2",
+		Statement: "A clock starts with zeros. Each event adds 1 to the entry of its process. " +
+			"Receiving a message first sets each entry to the maximum of the two vectors.",
+		Source: "van Steen and Tanenbaum, §5.2.2",
 	},
 	{
 		Name: HappensBefore, Kind: trace.Safety,

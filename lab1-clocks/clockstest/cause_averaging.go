@@ -9,7 +9,23 @@ import (
 	"distlabs/labrpc/trace"
 )
 
-// A mistake is one of the averager, which leads to another time than the correct one.
+// mostShown is the number of machines whose clocks a failure shows.
+const mostShown = 12
+
+// wrongClock explains why the clock of machine m is ahead of the true time by got, and not by want.
+func (g *Group) wrongClock(rule string, m int, got, want, tolerance time.Duration) *trace.RuleError {
+	b := g.diagnose(rule, m, got, want, tolerance).violation(
+		"the clock of machine %d is %v %s the true time; it should be %v %s it",
+		m, got.Abs(), direction(got), want.Abs(), direction(want))
+	if g.before != nil {
+		first := g.before[:min(len(g.before), mostShown)]
+		b.Show(nil, "before the last round, the clocks of machines 0 to %d were ahead by %v", len(first)-1, first)
+	}
+	g.watcher.showAdjusts(b, m)
+	return b
+}
+
+// A mistake is an error of the averager that leads to another time than the correct one.
 type mistake int
 
 const (
@@ -77,7 +93,8 @@ func (g *Group) diagnose(rule string, m int, got, want, tolerance time.Duration)
 	case m == g.own || any && near(adjusted): // the machine has done what the averager has computed
 		var found []mistake
 		for x := range mistakes {
-			if result, ok := g.result(m, mistake(x)); ok && near(result) && (result-want).Abs() > tolerance+rounding {
+			result, ok := g.result(m, mistake(x))
+			if ok && near(result) && (result-want).Abs() > tolerance+rounding {
 				found = append(found, mistake(x))
 			}
 		}
@@ -113,9 +130,10 @@ func (g *Group) unadjusted(m int, want time.Duration, text string) diagnosis {
 		return diagnosis{rule: OutlierLeftOut, text: text, because: "Otherwise it would stay wrong for ever."}
 	}
 	return diagnosis{
-		rule:    Average,
-		text:    text,
-		because: "Round must adjust the averager's own machine and each one that has replied, and wait for these calls.",
+		rule: Average,
+		text: text,
+		because: "Round must adjust the averager's own machine and each one that has replied, " +
+			"and wait for these calls.",
 	}
 }
 
@@ -126,7 +144,8 @@ func (g *Group) diagnoseApart(rule string, least, most int, tolerance time.Durat
 	}
 	other := least + most - g.own
 	adjustments := g.before[g.own] - g.hardware
-	if rest := g.Ahead(g.own) - g.Ahead(other) - adjustments; rest.Abs() <= tolerance && adjustments.Abs() > tolerance {
+	rest := g.Ahead(g.own) - g.Ahead(other) - adjustments
+	if rest.Abs() <= tolerance && adjustments.Abs() > tolerance {
 		return mistakes[hardwareClock]
 	}
 	return diagnosis{rule: rule}
@@ -145,8 +164,10 @@ func (g *Group) adjusted(m int) (ahead time.Duration, any bool) {
 		if !e.Arrives("Machine.Adjust") || e.To != m || g.watcher.Unmarshal(e, &args) != nil || args.Round <= last {
 			continue
 		}
-		if last = args.Round; e.ID > g.began {
-			ahead, any = ahead+args.By, true
+		last = args.Round
+		if e.ID > g.began {
+			ahead += args.By
+			any = true
 		}
 	}
 	return ahead, any
@@ -168,7 +189,8 @@ func (g *Group) result(m int, x mistake) (ahead time.Duration, ok bool) {
 		if i == g.own {
 			continue
 		}
-		at, read := g.before[i], reads.To(i).First()
+		at := g.before[i]
+		read := reads.To(i).First()
 		switch replied := read != nil && read.Returned != nil; {
 		case !replied && x == silentCount:
 			at = g.before[g.own]
@@ -201,4 +223,21 @@ func (g *Group) result(m int, x mistake) (ahead time.Duration, ok bool) {
 		sum += d
 	}
 	return g.before[m] - shown + sum/time.Duration(len(seen)), true
+}
+
+// showAdjusts adds the last adjustments of a machine to a violation.
+func (w *watcher) showAdjusts(b *trace.RuleError, machine int) {
+	const most = 4
+	adjustment := func(e *trace.Event) (args clocksapi.AdjustArgs) {
+		if e.Arrives("Machine.Adjust") && e.To == machine {
+			_ = w.Unmarshal(e, &args)
+		}
+		return args
+	}
+	arrived := slices.DeleteFunc(slices.Clone(w.Since(0)), func(e *trace.Event) bool { return adjustment(e).By == 0 })
+	for _, e := range arrived[max(0, len(arrived)-most):] {
+		args := adjustment(e)
+		b.Show(e, "at %s machine %d received an adjustment of round %d by %v",
+			e.Time(), machine, args.Round, args.By.Round(rounding))
+	}
 }

@@ -36,15 +36,20 @@ type ClockChecker struct {
 	seen bool
 }
 
-// Observe checks the next reading.
+// Observe checks the next reading. Before the first Sync, the clock must show the time of its hardware clock
+// ([FreeRunning]) and Bound must be unknown. After it, the clock must be within Bound of the true time ([ErrorBound]).
 func (c *ClockChecker) Observe(r Reading) error {
-	last, first := c.last, !c.seen
-	c.last, c.seen = r, true
+	last := c.last
+	first := !c.seen
+	c.last = r
+	c.seen = true
 	fresh := !r.Set && !r.Syncing
 	if fresh {
 		if off := r.Shown.Sub(r.Hardware); off.Abs() > rounding {
 			shown, hardware := clocks(r.Shown, r.Hardware)
-			return broken(FreeRunning, "before its first Sync, the clock of client %d showed %s, but its hardware clock showed %s", r.Client, shown, hardware)
+			return broken(FreeRunning,
+				"before its first Sync, the clock of client %d showed %s, but its hardware clock showed %s",
+				r.Client, shown, hardware)
 		}
 	}
 	if !first {
@@ -56,7 +61,8 @@ func (c *ClockChecker) Observe(r Reading) error {
 		return nil
 	}
 	if fresh {
-		return broken(ErrorBound, "before its first Sync, client %d returned a Bound of %v; it must return clocksapi.UnknownError",
+		return broken(ErrorBound,
+			"before its first Sync, client %d returned a Bound of %v; it must return clocksapi.UnknownError",
 			r.Client, r.Bound).
 			Because("Until an exchange has succeeded, the error of the clock is unknown.")
 	}
@@ -69,15 +75,18 @@ func (c *ClockChecker) Observe(r Reading) error {
 	return nil
 }
 
-// rate checks how far the clock has moved between two readings.
+// rate checks how far the clock has moved between two readings. It must not go back ([Monotonic]), and may gain or
+// lose at most the share Slew of the time that its hardware clock has measured ([SlewLimit]).
 func (c *ClockChecker) rate(last, r *Reading) error {
-	moved, passed := r.Shown.Sub(last.Shown), r.Hardware.Sub(last.Hardware)
+	moved := r.Shown.Sub(last.Shown)
+	passed := r.Hardware.Sub(last.Hardware)
 	if moved < 0 {
 		return broken(Monotonic, "the clock of client %d went back by %v, from %s to %s",
 			r.Client, -moved, clock(last.Shown), clock(r.Shown))
 	}
 	if gain := moved - passed; gain.Abs() > portion(c.Slew, passed)+rounding {
-		return broken(SlewLimit, "the clock of client %d moved by %v while its hardware clock moved by %v; with s = %g they may differ by %v",
+		return broken(SlewLimit, "the clock of client %d moved by %v while its hardware clock moved by %v; "+
+			"with s = %g they may differ by %v",
 			r.Client, moved, passed, c.Slew, portion(c.Slew, passed))
 	}
 	return nil
@@ -90,7 +99,7 @@ type SkewChecker struct {
 	Worst time.Duration // the largest skew so far
 }
 
-// Observe checks the readings of all clients at one moment.
+// Observe checks the readings of all clients at one moment: the earliest and the latest may differ by MaxSkew.
 func (c *SkewChecker) Observe(at []Reading) error {
 	if len(at) == 0 {
 		return nil
@@ -107,7 +116,8 @@ func (c *SkewChecker) Observe(at []Reading) error {
 	skew := most.Shown.Sub(least.Shown)
 	c.Worst = max(c.Worst, skew)
 	if skew > c.MaxSkew+rounding {
-		return broken(SkewBound, "the clock of client %d was %v ahead of that of client %d; δ is %v", most.Client, skew, least.Client, c.MaxSkew)
+		return broken(SkewBound, "the clock of client %d was %v ahead of that of client %d; δ is %v",
+			most.Client, skew, least.Client, c.MaxSkew)
 	}
 	return nil
 }
@@ -121,7 +131,9 @@ type Exchange struct {
 	Took     time.Duration // in true time
 }
 
-// CheckExchange checks [LateReply] and [CristianBound].
+// CheckExchange checks a successful exchange. It must not have taken longer than MaxRTT ([LateReply]). The client
+// must have measured its RTT correctly, and the estimate may differ from the true time by at most its Error, which in
+// turn may be at most RTT/2 − min ([CristianBound]).
 func CheckExchange(d clocksapi.Discipline, x Exchange) error {
 	if !x.OK {
 		return nil
@@ -131,14 +143,16 @@ func CheckExchange(d clocksapi.Discipline, x Exchange) error {
 		return broken(LateReply, "client %d used an exchange that took %v; MaxRTT is %v", x.Client, x.Took, d.MaxRTT)
 	}
 	if off := x.Estimate.RTT - x.Took; off.Abs() > spare {
-		return broken(CristianBound, "client %d measured an RTT of %v, but the exchange took %v", x.Client, x.Estimate.RTT, x.Took).
+		return broken(CristianBound, "client %d measured an RTT of %v, but the exchange took %v",
+			x.Client, x.Estimate.RTT, x.Took).
 			Because("Each Sync must measure its own round trip with the hardware clock, which corrections do not " +
 				"change.")
 	}
 	most := x.Took/2 - d.MinDelay + spare
 	off := x.Estimate.Time.Sub(x.True)
 	if off.Abs() > most {
-		return broken(CristianBound, "the estimate of client %d was %v %s the true time; with an RTT of %v and min = %v it may be wrong by %v",
+		return broken(CristianBound,
+			"the estimate of client %d was %v %s the true time; with an RTT of %v and min = %v it may be wrong by %v",
 			x.Client, off.Abs(), direction(off), x.Took, d.MinDelay, most)
 	}
 	if off.Abs()-secondOrder(d, x.Took)-rounding > x.Estimate.Error {
@@ -146,7 +160,8 @@ func CheckExchange(d clocksapi.Discipline, x Exchange) error {
 			x.Client, off.Abs(), direction(off), x.Estimate.Error)
 	}
 	if x.Estimate.Error > most {
-		return broken(CristianBound, "the estimate of client %d had an Error of %v; with an RTT of %v and min = %v it must be at most %v",
+		return broken(CristianBound,
+			"the estimate of client %d had an Error of %v; with an RTT of %v and min = %v it must be at most %v",
 			x.Client, x.Estimate.Error, x.Took, d.MinDelay, most)
 	}
 	return nil
@@ -162,27 +177,4 @@ func secondOrder(d clocksapi.Discipline, rtt time.Duration) time.Duration {
 // portion returns share of d, rounded up.
 func portion(share float64, d time.Duration) time.Duration {
 	return time.Duration(math.Ceil(share * float64(d.Abs())))
-}
-
-func direction(off time.Duration) string {
-	if off < 0 {
-		return "behind"
-	}
-	return "ahead of"
-}
-
-// clocks formats two different times, with their dates if these differ.
-func clocks(a, b time.Time) (string, string) {
-	if a.UTC().YearDay() == b.UTC().YearDay() && a.UTC().Year() == b.UTC().Year() || a.IsZero() {
-		return clock(a), clock(b)
-	}
-	const layout = "2006-01-02 15:04:05.000000"
-	return a.UTC().Format(layout), b.UTC().Format(layout)
-}
-
-func clock(t time.Time) string {
-	if t.IsZero() {
-		return "the zero time"
-	}
-	return t.UTC().Format("15:04:05.000000")
 }

@@ -52,9 +52,22 @@ func RunAveraging[M MachineClock, A Averager](t *testing.T, newMachine func(*lab
 	if o.Outlier == 0 {
 		o.Outlier = 24 * time.Hour
 	}
-	options := simtest.Options{Lab: lab, Rules: Rules, Nodes: len(names), Names: names, Link: o.Link, CallTimeout: o.CallTimeout}
+	options := simtest.Options{
+		Lab:         lab,
+		Rules:       Rules,
+		Nodes:       len(names),
+		Names:       names,
+		Link:        o.Link,
+		CallTimeout: o.CallTimeout,
+	}
 	simtest.Run(t, options, func(w *simtest.World) {
-		g := &Group{World: w, own: o.Averager, outlier: o.Outlier, watcher: newWatcher(), machines: make([]MachineClock, len(o.Machines))}
+		g := &Group{
+			World:    w,
+			own:      o.Averager,
+			outlier:  o.Outlier,
+			watcher:  newWatcher(),
+			machines: make([]MachineClock, len(o.Machines)),
+		}
 		w.Check(g.watcher)
 		w.Uses("Averaging", clocksapi.Averaging{Outlier: o.Outlier})
 		w.Uses("number of machines", simtest.Amount(len(o.Machines)))
@@ -75,7 +88,9 @@ func RunAveraging[M MachineClock, A Averager](t *testing.T, newMachine func(*lab
 			shown, hw := m.Now(), w.Net().ClockReading(labrpc.NodeID(i))
 			if off := shown.Sub(hw); off.Abs() > rounding {
 				a, b := clocks(shown, hw)
-				fail(w, FreeRunning, "before the first round, the clock of machine %d showed %s, but its hardware clock showed %s", i, a, b)
+				fail(w, FreeRunning,
+					"before the first round, the clock of machine %d showed %s, but its hardware clock showed %s",
+					i, a, b)
 			}
 		}
 		body(g)
@@ -102,9 +117,6 @@ func (g *Group) Round() {
 	}
 }
 
-// mostShown is the number of machines whose clocks a failure shows.
-const mostShown = 12
-
 // Expect ends the run if the clock of one of the machines is not ahead of the true time
 // by want, give or take tolerance. rule is what the test checks. The failure names
 // another rule if the messages show another cause.
@@ -112,15 +124,7 @@ func (g *Group) Expect(rule string, want, tolerance time.Duration, machines ...i
 	for _, m := range machines {
 		got := g.Ahead(m)
 		if off := got - want; off.Abs() > tolerance+rounding {
-			b := g.diagnose(rule, m, got, want, tolerance).violation(
-				"the clock of machine %d is %v %s the true time; it should be %v %s it",
-				m, got.Abs(), direction(got), want.Abs(), direction(want))
-			if g.before != nil {
-				first := g.before[:min(len(g.before), mostShown)]
-				b.Show(nil, "before the last round, the clocks of machines 0 to %d were ahead by %v", len(first)-1, first)
-			}
-			g.watcher.showAdjusts(b, m)
-			g.Fail(b)
+			g.Fail(g.wrongClock(rule, m, got, want, tolerance))
 		}
 	}
 }
@@ -143,7 +147,8 @@ func (g *Group) ExpectTogether(rule string, tolerance time.Duration) {
 	}
 	if apart := g.Ahead(most) - g.Ahead(least); apart > tolerance+rounding {
 		g.Fail(g.diagnoseApart(rule, least, most, tolerance).violation(
-			"the clock of machine %d was %v ahead of that of machine %d; because of delays and drift they may differ by %v",
+			"the clock of machine %d was %v ahead of that of machine %d; "+
+				"because of delays and drift they may differ by %v",
 			most, apart, least, tolerance))
 	}
 }
@@ -152,7 +157,9 @@ func (g *Group) ExpectTogether(rule string, tolerance time.Duration) {
 // averager has been lost.
 func (g *Group) reached(m int) bool {
 	for _, e := range g.watcher.Since(g.began) {
-		if e.Node == m && (e.Kind == trace.Crash || e.Kind == trace.Restart) || e.Kind == trace.Drop && (e.From == m || e.To == m) && m != g.own {
+		wasDown := e.Node == m && (e.Kind == trace.Crash || e.Kind == trace.Restart)
+		lostMessage := e.Kind == trace.Drop && (e.From == m || e.To == m) && m != g.own
+		if wasDown || lostMessage {
 			return false
 		}
 	}
@@ -162,7 +169,8 @@ func (g *Group) reached(m int) bool {
 // Adjust sends an adjustment to a machine, as the averager does.
 func (g *Group) Adjust(machine int, round int64, by time.Duration) {
 	var reply clocksapi.AdjustReply
-	g.Net().Ends(labrpc.NodeID(g.own))[machine].Call("Machine.Adjust", &clocksapi.AdjustArgs{Round: round, By: by}, &reply)
+	args := &clocksapi.AdjustArgs{Round: round, By: by}
+	g.Net().Ends(labrpc.NodeID(g.own))[machine].Call("Machine.Adjust", args, &reply)
 }
 
 // AdjustAtOnce calls Adjust of a machine from several goroutines at the same time,
@@ -183,7 +191,9 @@ func (g *Group) AdjustAtOnce(machine int, after int64) {
 		// No goroutine sends a round before all earlier ones have been sent, by itself
 		// or by goroutine 0. So the machine may not ignore any round.
 		if got, want := g.Ahead(machine)-before, time.Duration(calls)*by; (got - want).Abs() > rounding {
-			g.Fail(broken(AdjustOnce, "goroutines called Adjust of machine %d at the same time, each with the same %d rounds; each round must adjust the clock once, by %v, and so all together by %v, but they adjusted it by %v",
+			g.Fail(broken(AdjustOnce, "goroutines called Adjust of machine %d at the same time, "+
+				"each with the same %d rounds; each round must adjust the clock once, by %v, "+
+				"and so all together by %v, but they adjusted it by %v",
 				machine, calls, by, want, got).
 				Because("Adjust must check the round and change the clock in one critical section."))
 		}

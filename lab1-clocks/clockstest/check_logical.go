@@ -1,10 +1,7 @@
 package clockstest
 
 import (
-	"fmt"
 	"slices"
-	"strconv"
-	"strings"
 
 	"distlabs/lab1-clocks/clocksapi"
 	"distlabs/labrpc/trace"
@@ -32,7 +29,8 @@ func (c *checker[S]) Observe(e *trace.Event) error {
 	if err != nil || !ok {
 		return err
 	}
-	ev.Process, ev.Trace = e.Node, e.ID
+	ev.Process = e.Node
+	ev.Trace = e.ID
 	n, err := c.history.Add(ev)
 	if err != nil {
 		return err
@@ -43,62 +41,20 @@ func (c *checker[S]) Observe(e *trace.Event) error {
 	return nil
 }
 
-const (
-	begin = "begin" // the note between two histories of one run
-
-	// byTheTest is the key of the test's lines. A clock may print lines of its own, such as "tick 5".
-	byTheTest = "clock"
-)
-
-// writeEvent returns an event as a log line, such as "send m3 at 5 (process 1)".
-func writeEvent[S any](e Event[S], stamp string) string {
-	if e.Deed == Tick {
-		return string(e.Deed) + " at " + stamp
-	}
-	return string(e.Deed) + " m" + strconv.FormatInt(e.Message, 10) + " at " + stamp
-}
-
-// parseEvent parses a log line of writeEvent. It returns false for other lines.
-func parseEvent[S any](line string, parse func(string) (S, error)) (e Event[S], ok bool, err error) {
-	what, stamp, _ := strings.Cut(line, " at ")
-	deed, message, _ := strings.Cut(what, " ")
-	switch e.Deed = Deed(deed); e.Deed {
-	case Tick:
-	case Send, Receive:
-		if e.Message, err = strconv.ParseInt(strings.TrimPrefix(message, "m"), 10, 64); err != nil {
-			return e, false, fmt.Errorf("log line %q has no message: %w", line, err)
-		}
-	default:
-		return e, false, nil
-	}
-	if e.Stamp, err = parse(stamp); err != nil {
-		return e, false, fmt.Errorf("log line %q has no timestamp: %w", line, err)
-	}
-	return e, true, nil
-}
-
 // NewLamportChecker returns a checker of [ProcessOrder] and [MessageOrder].
 func NewLamportChecker() trace.Checker {
 	return &checker[clocksapi.Stamp]{parse: parseStamp, check: checkLamport}
 }
 
-// checkLamport checks that event n has a larger time than every event that happened
+// checkLamport checks the clock condition: event n must have a larger time than every event that happened
 // before it.
 func checkLamport(h *History[clocksapi.Stamp], n int) *trace.RuleError {
 	b := h.Events[n]
-	for _, i := range slices.Backward(h.Past(n)) { // so that a is the event just before b, or the sending of its message
-		a := h.Events[i]
-		if a.Stamp.Time < b.Stamp.Time {
-			continue
+	// Backward, so that a is the event just before b, or the sending of its message.
+	for _, i := range slices.Backward(h.Past(n)) {
+		if a := h.Events[i]; a.Stamp.Time >= b.Stamp.Time {
+			return notLater(a, b)
 		}
-		rule := MessageOrder
-		if a.Process == b.Process {
-			rule = ProcessOrder
-		}
-		out := broken(rule, "%s at Lamport time %d, and then %s at Lamport time %d; the later event must have the larger time",
-			a.what(), a.Stamp.Time, b.what(), b.Stamp.Time)
-		out.Nodes, out.Evidence = []int{a.Process, b.Process}, []int64{a.Trace, b.Trace}
-		return out
 	}
 	return nil
 }
@@ -108,7 +64,8 @@ func NewVectorChecker() trace.Checker {
 	return &checker[clocksapi.Vector]{parse: parseVector, check: checkVector}
 }
 
-// checkVector compares the vector of event n with that of every earlier event.
+// checkVector checks [HappensBefore] for event n. The vector of an earlier event must be smaller than that of n if the
+// event happened before n. Otherwise the two vectors must be concurrent.
 func checkVector(h *History[clocksapi.Vector], n int) *trace.RuleError {
 	b := h.Events[n]
 	for i, a := range slices.Backward(h.Events[:n]) { // the nearest event first
@@ -116,13 +73,9 @@ func checkVector(h *History[clocksapi.Vector], n int) *trace.RuleError {
 		if h.HappensBefore(i, n) {
 			want = clocksapi.Before
 		}
-		got := order(a.Stamp, b.Stamp)
-		if got == want {
-			continue
+		if got := order(a.Stamp, b.Stamp); got != want {
+			return wrongRelation(a, b, got, want)
 		}
-		out := broken(HappensBefore, "%v, and %v; the relation of these events is %q, but that of their vectors is %q", a, b, want, got)
-		out.Nodes, out.Evidence = []int{a.Process, b.Process}, []int64{a.Trace, b.Trace}
-		return out
 	}
 	return nil
 }
@@ -152,30 +105,6 @@ func order(a, b clocksapi.Vector) clocksapi.Order {
 	return clocksapi.Concurrent
 }
 
-func parseStamp(s string) (out clocksapi.Stamp, err error) {
-	_, err = fmt.Sscanf(s, "%d (process %d)", &out.Time, &out.Process)
-	return out, err
-}
-
-func parseVector(s string) (out clocksapi.Vector, err error) {
-	entries, ok := strings.CutPrefix(s, "(")
-	entries, closed := strings.CutSuffix(entries, ")")
-	if !ok || !closed {
-		return nil, fmt.Errorf("%q is not a vector", s)
-	}
-	if entries == "" {
-		return nil, nil
-	}
-	for entry := range strings.SplitSeq(entries, ",") {
-		n, err := strconv.ParseUint(entry, 10, 64)
-		if err != nil {
-			return nil, err
-		}
-		out = append(out, n)
-	}
-	return out, nil
-}
-
 // CheckLess checks [TotalOrder]: less must order all events of a history by time and
 // then by process, and this order must agree with what happened before what.
 func CheckLess(h *History[clocksapi.Stamp], less func(a, b clocksapi.Stamp) bool) error {
@@ -183,13 +112,17 @@ func CheckLess(h *History[clocksapi.Stamp], less func(a, b clocksapi.Stamp) bool
 		for k, b := range h.Events {
 			if i == k {
 				if less(a.Stamp, a.Stamp) {
-					return broken(TotalOrder, "Less returns true for two equal timestamps, %v, but no event comes before itself", a.Stamp)
+					return broken(TotalOrder,
+						"Less returns true for two equal timestamps, %v, but no event comes before itself",
+						a.Stamp)
 				}
 				continue
 			}
 			want := a.Stamp.Time < b.Stamp.Time || a.Stamp.Time == b.Stamp.Time && a.Stamp.Process < b.Stamp.Process
 			if got := less(a.Stamp, b.Stamp); got != want {
-				return broken(TotalOrder, "Less returns %t for the timestamps %v and %v; by time and then by process it should be %t", got, a.Stamp, b.Stamp, want)
+				return broken(TotalOrder,
+					"Less returns %t for the timestamps %v and %v; by time and then by process it should be %t",
+					got, a.Stamp, b.Stamp, want)
 			}
 			if h.HappensBefore(i, k) && !less(a.Stamp, b.Stamp) {
 				return broken(TotalOrder, "%v, and then %v, but Less returns false for these two events", a, b)
@@ -231,16 +164,4 @@ func checkCount(numbers []uint64) error {
 		}
 	}
 	return nil
-}
-
-// Miscounted returns the violation of [EveryEventCounts] in which the events are sorted by
-// their numbers, and got is in the place of want.
-func Miscounted(events int, want, got uint64) error {
-	switch {
-	case got == 0:
-		return broken(EveryEventCounts, "a process had %d events at the same time, and one of them has the number 0; the first event has the number 1", events)
-	case got < want:
-		return broken(EveryEventCounts, "a process had %d events at the same time, and two of them have the number %d", events, got)
-	}
-	return broken(EveryEventCounts, "a process had %d events at the same time, and none of them has the number %d; the next number is %d", events, want, got)
 }

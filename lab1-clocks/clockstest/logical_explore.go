@@ -46,7 +46,9 @@ func (c *Cast[S]) explore(s *explore.Scheduler) {
 		node := labrpc.NodeID(p)
 		s.Offer(explore.Option{Name: eventAction, Node: node, Rate: 100, Do: func(string) { c.tick(p) }})
 		s.Offer(explore.Option{Name: sendAction, Node: node, Rate: 100, Do: func(string) { c.send(p) }})
-		s.Offer(explore.Option{Name: receiveAction, Node: node, Rate: 200, If: func() bool { return len(c.postedTo(p)) > 0 },
+		s.Offer(explore.Option{
+			Name: receiveAction, Node: node, Rate: 200,
+			If: func() bool { return len(c.postedTo(p)) > 0 },
 			Arg: func(r *rand.Rand) string {
 				if all := c.postedTo(p); len(all) > 0 {
 					return all[r.IntN(len(all))].String()
@@ -60,7 +62,8 @@ func (c *Cast[S]) explore(s *explore.Scheduler) {
 						return
 					}
 				}
-			}})
+			},
+		})
 	}
 	s.Offer(explore.Option{Name: beginAction, Do: func(string) { c.Begin() }}) // only tests do this
 	s.Play(c.Net())

@@ -20,11 +20,15 @@ func (s *Site) explore(x *explore.Scheduler) {
 	x.States = func() [][]explore.State {
 		all := make([][]explore.State, max(len(s.clients), int(s.Discipline.Server))+1) // the server has the true time
 		for _, c := range s.clients {
-			off, bound := c.clock.Now().Sub(s.True()).Round(time.Millisecond), "unknown"
+			off := c.clock.Now().Sub(s.True()).Round(time.Millisecond)
+			bound := "unknown"
 			if b := c.clock.Bound(); b < time.Hour {
 				bound = fmt.Sprint(b.Round(time.Millisecond))
 			}
-			all[c.number] = []explore.State{{Key: "clock", Value: fmt.Sprintf("%v %s the true time", off.Abs(), direction(off))}, {Key: "Bound", Value: bound}}
+			all[c.number] = []explore.State{
+				{Key: "clock", Value: fmt.Sprintf("%v %s the true time", off.Abs(), direction(off))},
+				{Key: "Bound", Value: bound},
+			}
 		}
 		return all
 	}

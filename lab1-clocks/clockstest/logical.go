@@ -107,8 +107,16 @@ func RunVector[C LogicalClock[clocksapi.Vector]](t *testing.T, newClock func(pro
 func runCast[S fmt.Stringer](t *testing.T, construct func(int) LogicalClock[S], wire wiring[S], rule string,
 	newChecker func() trace.Checker, o Processes, body func(c *Cast[S])) {
 	t.Helper()
-	options := simtest.Options{Lab: lab, Rules: Rules, Nodes: o.Count, Names: simtest.Numbered("process", 0, o.Count), Link: o.Link, RealTime: o.RealTime, Pauses: rule == LamportRules,
-		CallTimeout: 50 * time.Millisecond}
+	options := simtest.Options{
+		Lab:         lab,
+		Rules:       Rules,
+		Nodes:       o.Count,
+		Names:       simtest.Numbered("process", 0, o.Count),
+		Link:        o.Link,
+		RealTime:    o.RealTime,
+		Pauses:      rule == LamportRules,
+		CallTimeout: 50 * time.Millisecond,
+	}
 	start := func(w *simtest.World) *Cast[S] {
 		w.Check(newChecker())
 		w.Uses("number of processes", simtest.Amount(o.Count))
@@ -160,7 +168,10 @@ func (c *Cast[S]) begin() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.run++
-	c.history, c.texts, c.clocks, c.posted = History[S]{}, nil, nil, nil
+	c.history = History[S]{}
+	c.texts = nil
+	c.clocks = nil
+	c.posted = nil
 	for i := range c.envs {
 		c.clocks = append(c.clocks, c.construct(i))
 	}
@@ -213,7 +224,8 @@ func (c *Cast[S]) receive(process int, m Message[S]) S {
 	c.receives(process, m.Number)
 	stamp := c.clocks[process].Receive(m.Stamp)
 	if now := m.Stamp.String(); now != m.text {
-		c.Fail(broken(FrozenStamps, "Receive of process %d changed the timestamp of message %d from %s to %s", process, m.Number, m.text, now).
+		c.Fail(broken(FrozenStamps, "Receive of process %d changed the timestamp of message %d from %s to %s",
+			process, m.Number, m.text, now).
 			Because("Receive must not change its argument, because other processes may receive the same message."))
 	}
 	c.happened(Event[S]{Process: process, Deed: Receive, Message: m.Number, Stamp: stamp})
@@ -307,7 +319,8 @@ func (c *Cast[S]) Require(err error) { check(c.World, err) }
 // returns all timestamps. Each goroutine calls Tick, Send and Receive in turn. The
 // received message is from a process without earlier events.
 func (c *Cast[S]) AtOnce(goroutines, each int) []S {
-	clock, idle := c.construct(0), c.construct(1).Send()
+	clock := c.construct(0)
+	idle := c.construct(1).Send()
 	stamps := make([][]S, goroutines)
 	var all sync.WaitGroup
 	for g := range goroutines {

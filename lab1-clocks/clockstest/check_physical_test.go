@@ -55,7 +55,8 @@ func TestClockChecker(t *testing.T) {
 		{"differs from its hardware clock", FreeRunning, []Reading{fresh(0, 0, 9*ms, unknown)}},
 		{"has a bound before it was set", ErrorBound, []Reading{fresh(0, 9*ms, 9*ms, 20*ms)}},
 		{"first exchange in progress", "", []Reading{fresh(0, 0, 0, unknown), syncing}},
-		{"applies a correction", "", []Reading{at(0, 100*ms, 0, 100*ms), at(time.Second, ms, 0, ms), at(2*time.Second, 0, 0, ms)}},
+		{"applies a correction", "",
+			[]Reading{at(0, 100*ms, 0, 100*ms), at(time.Second, ms, 0, ms), at(2*time.Second, 0, 0, ms)}},
 		{"slows down as much as it may", "", []Reading{at(0, 50*ms, 0, 50*ms), at(500*ms, 0, 0, 50*ms)}},
 		{"steps back", Monotonic, []Reading{at(0, 100*ms, 0, 100*ms), at(50*ms, 0, 0, 100*ms)}},
 		{"jumps ahead", SlewLimit, []Reading{at(0, -100*ms, 0, 100*ms), at(10*ms, 0, 0, 100*ms)}},
@@ -98,8 +99,13 @@ func TestSkewChecker(t *testing.T) {
 func TestCheckExchange(t *testing.T) {
 	d := clocksapi.Discipline{Drift: 1e-5, MinDelay: 5 * ms, MaxRTT: 100 * ms}
 	exchange := func(took, off, stated time.Duration) Exchange {
-		return Exchange{Client: 1, OK: true, True: noon, Took: took,
-			Estimate: clocksapi.Estimate{Time: noon.Add(off), Error: stated, RTT: took}}
+		return Exchange{
+			Client:   1,
+			OK:       true,
+			True:     noon,
+			Took:     took,
+			Estimate: clocksapi.Estimate{Time: noon.Add(off), Error: stated, RTT: took},
+		}
 	}
 	failed := exchange(time.Second, 0, 0)
 	failed.OK = false

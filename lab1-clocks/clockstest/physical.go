@@ -1,7 +1,6 @@
 package clockstest
 
 import (
-	"errors"
 	"math"
 	"sync"
 	"sync/atomic"
@@ -11,7 +10,6 @@ import (
 	"distlabs/lab1-clocks/clocksapi"
 	"distlabs/labrpc"
 	"distlabs/labrpc/simtest"
-	"distlabs/labrpc/trace"
 )
 
 // A Hardware describes the hardware clock of a machine.
@@ -30,11 +28,13 @@ type ClientClock interface {
 
 // Physical configures a Site.
 type Physical struct {
-	Clients     []Hardware
-	Discipline  clocksapi.Discipline // of every client. If the server is not node 0, its number must be larger than those of the clients
-	Link        labrpc.Link          // between any two nodes, until the test changes it
-	CallTimeout time.Duration        // 0 means the default of the network
-	Virtual     time.Duration        // the limit of the test's virtual time; 0 means the default
+	Clients []Hardware
+	// Discipline is that of every client. If the server is not node 0, its number must be larger than those of the
+	// clients.
+	Discipline  clocksapi.Discipline
+	Link        labrpc.Link   // between any two nodes, until the test changes it
+	CallTimeout time.Duration // 0 means the default of the network
+	Virtual     time.Duration // the limit of the test's virtual time; 0 means the default
 }
 
 // A Site is a time server, whose clock shows the true time, and its clients.
@@ -48,8 +48,8 @@ type Site struct {
 	skew SkewChecker // guarded by mu
 }
 
-// A virtualMutex is a mutex, but virtual time passes while a goroutine waits for it. The clocks that a site reads in the
-// meantime may wait, too.
+// A virtualMutex is a mutex, but virtual time passes while a goroutine waits for it. The clocks that a site reads
+// in the meantime may wait, too.
 type virtualMutex chan struct{}
 
 func (t virtualMutex) Lock()   { t <- struct{}{} }
@@ -64,16 +64,31 @@ const lab = "lab1-clocks"
 func RunPhysical[S any, C ClientClock](t *testing.T, newServer func(*labrpc.Env) S,
 	newClient func(*labrpc.Env, clocksapi.Discipline) C, o Physical, body func(s *Site)) {
 	t.Helper()
-	names, server := simtest.Numbered("client", 0, len(o.Clients)+1), o.Discipline.Server
+	names := simtest.Numbered("client", 0, len(o.Clients)+1)
+	server := o.Discipline.Server
 	for len(names) <= int(server) {
 		names = append(names, "")
 	}
-	names[0], names[server] = "spare machine", "time server"
-	options := simtest.Options{Lab: lab, Rules: Rules, Nodes: len(names), Names: names, Link: o.Link,
-		CallTimeout: o.CallTimeout, Limits: simtest.Limits{Virtual: o.Virtual}}
+	names[0] = "spare machine"
+	names[server] = "time server"
+	options := simtest.Options{
+		Lab:         lab,
+		Rules:       Rules,
+		Nodes:       len(names),
+		Names:       names,
+		Link:        o.Link,
+		CallTimeout: o.CallTimeout,
+		Limits:      simtest.Limits{Virtual: o.Virtual},
+	}
 	start := func(w *simtest.World) *Site {
-		s := &Site{World: w, Discipline: o.Discipline, skew: SkewChecker{MaxSkew: o.Discipline.MaxSkew}, watcher: newWatcher(), mu: make(virtualMutex, 1),
-			clients: make([]*Client, len(o.Clients))}
+		s := &Site{
+			World:      w,
+			Discipline: o.Discipline,
+			skew:       SkewChecker{MaxSkew: o.Discipline.MaxSkew},
+			watcher:    newWatcher(),
+			mu:         make(virtualMutex, 1),
+			clients:    make([]*Client, len(o.Clients)),
+		}
 		w.Check(s.watcher)
 		w.Uses("Discipline", o.Discipline)
 		w.Uses("number of clients", simtest.Amount(len(o.Clients)))
@@ -87,8 +102,14 @@ func RunPhysical[S any, C ClientClock](t *testing.T, newServer func(*labrpc.Env)
 				killedAtTheEnd(env, clock)
 				s.mu.Lock()
 				defer s.mu.Unlock()
-				s.clients[i] = &Client{site: s, number: i + 1, env: env, apart: forever, clock: clock,
-					checker: ClockChecker{Slew: o.Discipline.Slew, Drift: o.Discipline.Drift}}
+				s.clients[i] = &Client{
+					site:    s,
+					number:  i + 1,
+					env:     env,
+					apart:   forever,
+					clock:   clock,
+					checker: ClockChecker{Slew: o.Discipline.Slew, Drift: o.Discipline.Drift},
+				}
 			})
 		}
 		s.Look()
@@ -105,24 +126,6 @@ func killedAtTheEnd(env *labrpc.Env, clock any) {
 	if _, killable := clock.(interface{ Kill() }); killable {
 		env.Serve(clock)
 	}
-}
-
-// check ends the run if err is not nil. It shows the last exchanges of the clients.
-func check(w *simtest.World, err error, clients ...*Client) {
-	if err == nil {
-		return
-	}
-	var b *trace.RuleError
-	if !errors.As(err, &b) {
-		b = &trace.RuleError{Rule: simtest.Assertion, Text: err.Error()}
-	}
-	for _, c := range clients {
-		c.site.watcher.showReply(b, c.number)
-		if c.set {
-			b.Show(nil, "the last correction of client %d began at %s; after it, Interval returned %v", c.number, trace.Seconds(c.received), c.interval.Round(rounding))
-		}
-	}
-	w.Fail(b)
 }
 
 // Client returns a client by its number, from 1. After a restart it is another one.
@@ -145,7 +148,8 @@ func (s *Site) Look() {
 		if !s.Net().Up(s.Discipline.Server) || c.neglected() {
 			c.apart = forever
 		}
-		at, apart = append(at, c.read()), max(apart, c.apart)
+		at = append(at, c.read())
+		apart = max(apart, c.apart)
 	}
 	for i, c := range s.clients {
 		check(s.World, c.checker.Observe(at[i]), c)
@@ -245,8 +249,8 @@ func (c *Client) Sync() (clocksapi.Estimate, bool) {
 	return estimate, ok
 }
 
-// Overlap calls Sync of the client twice. The second call begins while the first exchange is in progress, and may wait for
-// it. The clock must be right after each of them.
+// Overlap calls Sync of the client twice. The second call begins while the first exchange is in progress, and may
+// wait for it. The clock must be right after each of them.
 func (c *Client) Overlap(after time.Duration) {
 	s := c.site
 	c.missed()
@@ -292,7 +296,8 @@ func (c *Client) corrected(estimate clocksapi.Estimate) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	correction := estimate.Time.Sub(c.clock.Now())
-	c.received, c.interval = s.Now(), c.clock.Interval()
+	c.received = s.Now()
+	c.interval = c.clock.Interval()
 	c.settledAt = c.received + portion((1+2*s.Discipline.Drift)/s.Discipline.Slew, correction) + time.Microsecond
 	if c.apart == forever {
 		c.apart = c.settledAt
@@ -307,7 +312,9 @@ func (c *Client) corrected(estimate clocksapi.Estimate) {
 func (c *Client) MustSync() clocksapi.Estimate {
 	estimate, ok := c.Sync()
 	if !ok {
-		c.site.Fail(broken(Synchronises, "Sync of client %d returned false, but the network lost nothing and delivered the reply in time", c.number).
+		c.site.Fail(broken(Synchronises,
+			"Sync of client %d returned false, but the network lost nothing and delivered the reply in time",
+			c.number).
 			Because("Sync must call Discipline.Server, and use every reply that is in time, however wrong the " +
 				"clock is."))
 	}
@@ -360,85 +367,5 @@ func (s *Site) Readers(c *Client, readers int, every time.Duration) (stop func()
 	return func() {
 		close(over)
 		reading.Wait()
-	}
-}
-
-// Settle waits until the correction of the last exchange is complete. Then the
-// clock may be wrong only by the error of the estimate and the drift since the
-// exchange ([Synchronises]), and Bound must not be larger than that ([ErrorBound]).
-func (c *Client) Settle(estimate clocksapi.Estimate) {
-	s := c.site
-	s.Sleep(max(0, c.settledAt-s.Now()))
-	drifted := portion((1+2*s.Discipline.Drift)*s.Discipline.Drift, s.Now()-c.received) + secondOrder(s.Discipline, estimate.RTT)
-	// The client may include the duration of the exchange, and may allow for both a
-	// slow clock and a fast one.
-	known := portion(2*s.Discipline.Drift, s.Now()-c.received+estimate.RTT)
-	s.Look()
-	if off := c.clock.Now().Sub(s.True()); off.Abs() > estimate.Error+drifted+rounding {
-		fail(s.World, Synchronises, "the clock of client %d was still %v %s the true time, although its correction began at %s and should have been complete at %s; s is %g",
-			c.number, off.Abs(), direction(off), trace.Seconds(c.received), trace.Seconds(c.settledAt), s.Discipline.Slew)
-	}
-	if b := c.clock.Bound(); b > estimate.Error+known+rounding {
-		fail(s.World, ErrorBound, "client %d returned a Bound of %v after its correction was complete; the estimate's Error was %v, and with the drift since then Bound must be at most %v",
-			c.number, b, estimate.Error, estimate.Error+known)
-	}
-}
-
-// ExpectInterval ends the run with a violation of [ResyncWhenDue] if got and want
-// differ by more than a factor of 10⁻⁵: a client may round the drift to whole
-// nanoseconds a second. what is the name of the interval.
-func (s *Site) ExpectInterval(what string, got, want time.Duration) {
-	if (got - want).Abs() > portion(1e-5, want)+rounding {
-		fail(s.World, ResyncWhenDue, "%s is %v; it should be %v", what, got, want)
-	}
-}
-
-// ExpectDue ends the run with a violation of [ResyncWhenDue] if the client's
-// Interval is too long or too short after an exchange. If there is no time to wait,
-// it must be 0, and the next reply may arrive too late. Before the first exchange, the
-// estimate has the error clocksapi.UnknownError.
-func (c *Client) ExpectDue(estimate clocksapi.Estimate) {
-	d := c.site.Discipline
-	due := time.Duration(max(0, (float64(d.MaxSkew)-2*float64(estimate.Error))/(2*d.Drift)))
-	wait := c.clock.Interval()
-	if wait < 0 {
-		fail(c.site.World, ResyncWhenDue, "Interval of client %d returned %v; if there is no time to wait, it must return 0", c.number, wait)
-	}
-	if wait > 0 && estimate.Error == clocksapi.UnknownError {
-		c.site.Fail(broken(ResyncWhenDue, "before its first Sync, Interval of client %d returned %v", c.number, wait).
-			Because("A clock whose error is clocksapi.UnknownError must be synchronised at once, " +
-				"so Interval must return 0."))
-	}
-	latest := time.Duration(float64(wait)/(1-d.Drift)) + d.MaxRTT // with a slow clock and a slow exchange
-	// A client may multiply by 1+r or divide by 1-r. The results differ by a factor
-	// of r².
-	if wait > 0 && latest > due+portion(2*d.Drift*d.Drift, due)+rounding {
-		c.site.Fail(broken(ResyncWhenDue, "Interval of client %d returned %v; if its clock is slow and the exchange takes MaxRTT, the next reply arrives %v after the last one, but it is due after %v",
-			c.number, wait, latest, due).
-			Because("Interval must allow for the error e of the last estimate, for the time of the next exchange, " +
-				"and for a slow clock, which shows less time than has passed."))
-	}
-	if latest < due-portion(3*d.Drift, due)-2*d.MaxRTT {
-		fail(c.site.World, ResyncWhenDue, "Interval of client %d returned %v, so that the next reply arrives at most %v after the last one; it is due only after %v",
-			c.number, wait, latest, due)
-	}
-}
-
-// ExpectSkewAbove ends the run with a violation of [ResyncWhenDue] if the clients
-// have never differed by more than least.
-func (s *Site) ExpectSkewAbove(least time.Duration, kept Kept) {
-	if kept.Skew <= least {
-		fail(s.World, ResyncWhenDue, "the clients synchronise more often than necessary, %d times in %v: they may differ by %v, but never differed by more than %v",
-			kept.Syncs, s.Now(), s.Discipline.MaxSkew, kept.Skew)
-	}
-}
-
-// ExpectEstimate ends the run with a violation of [CristianBound] unless the
-// estimate is ahead of the true time by off. It is for an exchange in which one
-// message took MinDelay and the other one took the rest of the round trip.
-func (c *Client) ExpectEstimate(estimate clocksapi.Estimate, off time.Duration) {
-	if got := estimate.Time.Sub(c.site.True()); (got - off).Abs() > portion(c.site.Discipline.Drift, estimate.RTT)+rounding {
-		fail(c.site.World, CristianBound, "the estimate of client %d was %v %s the true time; with an RTT of %v and these delays, the server's time plus RTT/2 is %v %s it",
-			c.number, got.Abs(), direction(got), estimate.RTT, off.Abs(), direction(off))
 	}
 }

@@ -82,7 +82,8 @@ func TestLamportCheckerNamesTheCause(t *testing.T) {
 		evidence []int64
 	}{
 		{"0: tick at 1 (process 0)\n0: send m1 at 2 (process 0)\n1: receive m1 at 1 (process 1)", []int64{2, 3}},
-		{"0: tick at 3 (process 0)\n0: tick at 4 (process 0)\n1: send m1 at 1 (process 1)\n0: receive m1 at 2 (process 0)", []int64{2, 4}},
+		{"0: tick at 3 (process 0)\n0: tick at 4 (process 0)\n" +
+			"1: send m1 at 1 (process 1)\n0: receive m1 at 2 (process 0)", []int64{2, 4}},
 	} {
 		_, err := observe(NewLamportChecker(), x.story)
 		var b *trace.RuleError
@@ -200,7 +201,8 @@ func TestCheckCompare(t *testing.T) {
 		}
 		return clocksapi.Before
 	}))
-	requireRule(t, CompareExactly, CheckCompare(h, func(a, b clocksapi.Vector) clocksapi.Order { return clocksapi.Equal }))
+	alwaysEqual := func(a, b clocksapi.Vector) clocksapi.Order { return clocksapi.Equal }
+	requireRule(t, CompareExactly, CheckCompare(h, alwaysEqual))
 }
 
 func TestCheckLess(t *testing.T) {

@@ -1,0 +1,47 @@
+package clockstest
+
+import (
+	"distlabs/lab1-clocks/clocksapi"
+	"distlabs/labrpc/trace"
+)
+
+// notLater explains why event b, which happened after a, must have a larger time. The rule is [ProcessOrder] if both
+// are events of one process, and [MessageOrder] otherwise.
+func notLater(a, b Event[clocksapi.Stamp]) *trace.RuleError {
+	rule := MessageOrder
+	if a.Process == b.Process {
+		rule = ProcessOrder
+	}
+	out := broken(rule,
+		"%s at Lamport time %d, and then %s at Lamport time %d; the later event must have the larger time",
+		a.what(), a.Stamp.Time, b.what(), b.Stamp.Time)
+	out.Nodes = []int{a.Process, b.Process}
+	out.Evidence = []int64{a.Trace, b.Trace}
+	return out
+}
+
+// wrongRelation explains that the vectors of the events a and b have the relation got, and not want.
+func wrongRelation(a, b Event[clocksapi.Vector], got, want clocksapi.Order) *trace.RuleError {
+	out := broken(HappensBefore, "%v, and %v; the relation of these events is %q, but that of their vectors is %q",
+		a, b, want, got)
+	out.Nodes = []int{a.Process, b.Process}
+	out.Evidence = []int64{a.Trace, b.Trace}
+	return out
+}
+
+// Miscounted returns the violation of [EveryEventCounts] in which the events are sorted by
+// their numbers, and got is in the place of want.
+func Miscounted(events int, want, got uint64) error {
+	switch {
+	case got == 0:
+		return broken(EveryEventCounts, "a process had %d events at the same time, and one of them has the number 0; "+
+			"the first event has the number 1",
+			events)
+	case got < want:
+		return broken(EveryEventCounts, "a process had %d events at the same time, and two of them have the number %d",
+			events, got)
+	}
+	return broken(EveryEventCounts,
+		"a process had %d events at the same time, and none of them has the number %d; the next number is %d",
+		events, want, got)
+}

@@ -1,0 +1,92 @@
+package clockstest
+
+import (
+	"time"
+
+	"distlabs/lab1-clocks/clocksapi"
+	"distlabs/labrpc/trace"
+)
+
+// Settle waits until the correction of the last exchange is complete. Then the
+// clock may be wrong only by the error of the estimate and the drift since the
+// exchange ([Synchronises]), and Bound must not be larger than that ([ErrorBound]).
+func (c *Client) Settle(estimate clocksapi.Estimate) {
+	s := c.site
+	s.Sleep(max(0, c.settledAt-s.Now()))
+	drifted := portion((1+2*s.Discipline.Drift)*s.Discipline.Drift, s.Now()-c.received)
+	drifted += secondOrder(s.Discipline, estimate.RTT)
+	// The client may include the duration of the exchange, and may allow for both a
+	// slow clock and a fast one.
+	known := portion(2*s.Discipline.Drift, s.Now()-c.received+estimate.RTT)
+	s.Look()
+	if off := c.clock.Now().Sub(s.True()); off.Abs() > estimate.Error+drifted+rounding {
+		fail(s.World, Synchronises, "the clock of client %d was still %v %s the true time, "+
+			"although its correction began at %s and should have been complete at %s; s is %g",
+			c.number, off.Abs(), direction(off),
+			trace.Seconds(c.received), trace.Seconds(c.settledAt), s.Discipline.Slew)
+	}
+	if b := c.clock.Bound(); b > estimate.Error+known+rounding {
+		fail(s.World, ErrorBound, "client %d returned a Bound of %v after its correction was complete; "+
+			"the estimate's Error was %v, and with the drift since then Bound must be at most %v",
+			c.number, b, estimate.Error, estimate.Error+known)
+	}
+}
+
+// ExpectInterval ends the run with a violation of [ResyncWhenDue] if got and want
+// differ by more than a factor of 10⁻⁵: a client may round the drift to whole
+// nanoseconds a second. what is the name of the interval.
+func (s *Site) ExpectInterval(what string, got, want time.Duration) {
+	if (got - want).Abs() > portion(1e-5, want)+rounding {
+		fail(s.World, ResyncWhenDue, "%s is %v; it should be %v", what, got, want)
+	}
+}
+
+// ExpectDue ends the run with a violation of [ResyncWhenDue] if the client's
+// Interval is too long or too short after an exchange. If there is no time to wait,
+// it must be 0, and the next reply may arrive too late. Before the first exchange, the
+// estimate has the error clocksapi.UnknownError.
+func (c *Client) ExpectDue(estimate clocksapi.Estimate) {
+	d := c.site.Discipline
+	due := time.Duration(max(0, (float64(d.MaxSkew)-2*float64(estimate.Error))/(2*d.Drift)))
+	wait := c.clock.Interval()
+	latest := time.Duration(float64(wait)/(1-d.Drift)) + d.MaxRTT // with a slow clock and a slow exchange
+	// A client may multiply by 1+r or divide by 1-r. The results differ by a factor of r².
+	tooLate := latest > due+portion(2*d.Drift*d.Drift, due)+rounding
+	tooEarly := latest < due-portion(3*d.Drift, due)-2*d.MaxRTT
+	switch {
+	case wait < 0:
+		fail(c.site.World, ResyncWhenDue,
+			"Interval of client %d returned %v; if there is no time to wait, it must return 0",
+			c.number, wait)
+	case wait > 0 && estimate.Error == clocksapi.UnknownError:
+		c.site.Fail(c.waitsUnset(wait))
+	case wait > 0 && tooLate:
+		c.site.Fail(c.waitsTooLong(wait, latest, due))
+	case tooEarly:
+		fail(c.site.World, ResyncWhenDue, "Interval of client %d returned %v, "+
+			"so that the next reply arrives at most %v after the last one; it is due only after %v",
+			c.number, wait, latest, due)
+	}
+}
+
+// ExpectSkewAbove ends the run with a violation of [ResyncWhenDue] if the clients
+// have never differed by more than least.
+func (s *Site) ExpectSkewAbove(least time.Duration, kept Kept) {
+	if kept.Skew <= least {
+		fail(s.World, ResyncWhenDue, "the clients synchronise more often than necessary, %d times in %v: "+
+			"they may differ by %v, but never differed by more than %v",
+			kept.Syncs, s.Now(), s.Discipline.MaxSkew, kept.Skew)
+	}
+}
+
+// ExpectEstimate ends the run with a violation of [CristianBound] unless the
+// estimate is ahead of the true time by off. It is for an exchange in which one
+// message took MinDelay and the other one took the rest of the round trip.
+func (c *Client) ExpectEstimate(estimate clocksapi.Estimate, off time.Duration) {
+	got := estimate.Time.Sub(c.site.True())
+	if (got - off).Abs() > portion(c.site.Discipline.Drift, estimate.RTT)+rounding {
+		fail(c.site.World, CristianBound, "the estimate of client %d was %v %s the true time; "+
+			"with an RTT of %v and these delays, the server's time plus RTT/2 is %v %s it",
+			c.number, got.Abs(), direction(got), estimate.RTT, off.Abs(), direction(off))
+	}
+}
