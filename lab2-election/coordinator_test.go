@@ -68,7 +68,13 @@ func TestLateReleaseIsHarmless2A(t *testing.T) {
 // processes use the lock, one at a time. Then all messages are lost for five seconds, in which
 // the holder releases the lock and another process requests it.
 func TestLockOnABadNetwork2A(t *testing.T) {
-	bad := labrpc.Link{Delay: labrpc.Uniform(0, 10*ms), Loss: 0.25, Duplicate: 0.25, Reorder: 0.25, ReorderBy: labrpc.Uniform(10*ms, 60*ms)}
+	bad := labrpc.Link{
+		Delay:     labrpc.Uniform(0, 10*ms),
+		Loss:      0.25,
+		Duplicate: 0.25,
+		Reorder:   0.25,
+		ReorderBy: labrpc.Uniform(10*ms, 60*ms),
+	}
 	runLock(t, electiontest.Desk{Clients: 4, Link: bad}, func(c *electiontest.Clients) {
 		for p := 1; p <= 4; p++ {
 			c.Visit(node(p), 5, 10*ms)

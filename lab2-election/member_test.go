@@ -11,7 +11,8 @@ import (
 // No process has crashed. The members elect a coordinator when they first need one. While all of them use the lock
 // again and again, each must get it in turn.
 func TestMembersShareALock2D(t *testing.T) {
-	runMembers(t, electiontest.Members{Count: 4, Bound: 50 * ms, Limits: simtest.Limits{Virtual: time.Hour}}, func(g *electiontest.Group) {
+	members := electiontest.Members{Count: 4, Bound: 50 * ms, Limits: simtest.Limits{Virtual: time.Hour}}
+	runMembers(t, members, func(g *electiontest.Group) {
 		for _, p := range []int{1, 3, 0} {
 			g.Want(node(p))
 			g.WaitForHolder(node(p))

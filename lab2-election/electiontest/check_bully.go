@@ -1,7 +1,6 @@
 package electiontest
 
 import (
-	"fmt"
 	"time"
 
 	"distlabs/lab2-election/electionapi"
@@ -12,7 +11,13 @@ import (
 // NewBullyChecker returns a checker of [HeavierOnly], [TakeOverAnswers] and [HeaviestWins].
 // The test decides which messages the processes in mute send, so they are not checked.
 func NewBullyChecker(cfg electionapi.Config, mute ...labrpc.NodeID) trace.Checker {
-	c := &bullyChecker{cfg: cfg, roster: newRoster(), mute: make(map[int]bool), owed: make(map[[2]int]int), asked: make(map[[2]int]time.Duration)}
+	c := &bullyChecker{
+		cfg:    cfg,
+		roster: newRoster(),
+		mute:   make(map[int]bool),
+		owed:   make(map[[2]int]int),
+		asked:  make(map[[2]int]time.Duration),
+	}
 	for _, p := range mute {
 		c.mute[int(p)] = true
 	}
@@ -29,16 +34,20 @@ type bullyChecker struct {
 	asked  map[[2]int]time.Duration // by sender and receiver: when the last ELECTION was sent
 }
 
+// observe checks each message that a process sends, until the test cuts a link.
 func (c *bullyChecker) observe(e *trace.Event) (b *trace.RuleError) {
 	c.record.Observe(e)
 	c.roster.observe(e)
-	if c.cut = c.cut || e.Kind == trace.Partition; c.cut {
+	if e.Kind == trace.Partition {
+		c.cut = true
+	}
+	if c.cut {
 		return nil
 	}
 	switch {
 	case e.Arrives("Bully.Election"):
 		c.owed[[2]int{e.To, e.From}]++
-	case c.mute[e.From]:
+	case c.mute[e.From]: // the test has sent it
 	case e.Sends("Bully.Election"):
 		c.asked[[2]int{e.From, e.To}] = e.At
 		b = c.election(e)
@@ -53,30 +62,31 @@ func (c *bullyChecker) observe(e *trace.Event) (b *trace.RuleError) {
 	return b
 }
 
+// election checks [HeavierOnly]: the receiver of an ELECTION must be heavier than its sender.
 func (c *bullyChecker) election(e *trace.Event) *trace.RuleError {
 	if heavier(c.cfg, e.To, e.From) {
 		return nil
 	}
-	return Rules.BrokenAt(HeavierOnly, e, "%s sent ELECTION to %s, which is lighter", c.weighed(e.From), c.weighed(e.To))
+	return Rules.BrokenAt(HeavierOnly, e, "%s sent ELECTION to %s, which is lighter",
+		c.weighed(e.From), c.weighed(e.To))
 }
 
+// takeOver checks [TakeOverAnswers]: a TAKE-OVER must go to a lighter process, and each ELECTION that has arrived
+// from this process allows one.
 func (c *bullyChecker) takeOver(e *trace.Event) *trace.RuleError {
 	if !heavier(c.cfg, e.From, e.To) {
-		return Rules.BrokenAt(TakeOverAnswers, e, "%s sent TAKE-OVER to %s, which is heavier", c.weighed(e.From), c.weighed(e.To))
+		return Rules.BrokenAt(TakeOverAnswers, e, "%s sent TAKE-OVER to %s, which is heavier",
+			c.weighed(e.From), c.weighed(e.To))
 	}
 	pair := [2]int{e.From, e.To}
 	if c.owed[pair] == 0 {
-		b := Rules.BrokenAt(TakeOverAnswers, e, "process %d sent TAKE-OVER to process %d, but had received no new ELECTION from it", e.From, e.To)
-		all := c.record.messages()
-		show(b, lastOn(all[:len(all)-1], route{"Bully.TakeOver", e.From, e.To}))
-		show(b, lastOn(all, route{"Bully.Election", e.To, e.From}))
-		return b
+		return c.unaskedTakeOver(e)
 	}
 	c.owed[pair]--
 	return nil
 }
 
-// victory checks that no heavier process is up when a process sends VICTORY. If the heavier
+// victory checks [HeaviestWins]: no heavier process may be up when a process sends VICTORY. If the heavier
 // process has been up since the winner sent it an ELECTION, it has received the ELECTION and
 // has replied.
 //
@@ -89,58 +99,9 @@ func (c *bullyChecker) victory(e *trace.Event) *trace.RuleError {
 		if asked, ok := c.asked[[2]int{e.From, q}]; ok && e.At-asked < c.cfg.T2() {
 			since = asked
 		}
-		if c.mute[q] || !heavier(c.cfg, q, e.From) || !c.roster.upSince(q, since) {
-			continue
+		if !c.mute[q] && heavier(c.cfg, q, e.From) && c.roster.upSince(q, since) {
+			return c.wrongWinner(e, q)
 		}
-		b := Rules.BrokenAt(HeaviestWins, e, "%s sent VICTORY to process %d, but %s is heavier and has been up since %s",
-			c.weighed(e.From), e.To, c.weighed(q), trace.Seconds(c.roster.since[q]))
-		b.Nodes = append(b.Nodes, q)
-		c.showElection(b, e, q)
-		c.showOldTimer(b, e)
-		return b
 	}
 	return nil
-}
-
-// showOldTimer shows that a process sent a VICTORY because of the timer T1 of an election that a
-// heavier process had ended.
-func (c *bullyChecker) showOldTimer(b *trace.RuleError, victory *trace.Event) {
-	all := c.record.messages()
-	began := all.Of("Bully.Election").From(victory.From).Where(func(m *trace.Call) bool { return m.At == victory.At-c.cfg.T1() }).Last()
-	if began == nil {
-		return
-	}
-	end := all.Of("Bully.Victory").To(victory.From).Arrived().Where(func(m *trace.Call) bool {
-		return heavier(c.cfg, m.From, m.To) && m.Arrived.ID > began.ID
-	}).First()
-	if end != nil {
-		because(b, fmt.Sprintf("process %d sent VICTORY T1 after its ELECTION of %s, but the VICTORY of process %d had ended this election at %s",
-			victory.From, began.Time(), end.From, end.Arrived.Time()), trace.Calls{began, end})
-	}
-}
-
-// showElection shows the messages between the sender of a VICTORY and a heavier process q. It
-// also shows the first ELECTION of the same attempt: the sender may have sent its ELECTIONs one
-// after another, so that T1 was over too early.
-func (c *bullyChecker) showElection(b *trace.RuleError, victory *trace.Event, q int) {
-	all := c.record.messages()
-	began := victory.At - c.cfg.T2()
-	asked := lastOn(all, route{"Bully.Election", victory.From, q})
-	if asked != nil {
-		began = asked.At - c.cfg.T1()
-	}
-	show(b, all.Of("Bully.Election").From(victory.From).Where(func(m *trace.Call) bool { return m.At >= began }).First())
-	if asked == nil {
-		b.Show(nil, "process %d had sent no ELECTION to process %d", victory.From, q)
-		return
-	}
-	show(b, asked)
-	if took := lastOn(all, route{"Bully.TakeOver", q, victory.From}); took != nil && took.ID > asked.ID {
-		show(b, took)
-	}
-}
-
-// weighed returns the number of a process and its weight.
-func (c *bullyChecker) weighed(p int) string {
-	return fmt.Sprintf("process %d (weight %d)", p, c.cfg.Weights[p])
 }

@@ -1,9 +1,7 @@
 package electiontest
 
 import (
-	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 
 	"distlabs/lab2-election/electionapi"
@@ -21,7 +19,14 @@ import (
 //     acknowledging it. The process before it cannot know this, and sends the message to the
 //     next process too.
 func NewRingChecker(cfg electionapi.Config) trace.Checker {
-	c := &ringChecker{cfg: cfg, roster: newRoster(), lists: make(map[string]bool), seen: make(map[string]*trace.Event), hops: make(map[string]map[int]bool), began: make(map[string]int)}
+	c := &ringChecker{
+		cfg:    cfg,
+		roster: newRoster(),
+		lists:  make(map[string]bool),
+		seen:   make(map[string]*trace.Event),
+		hops:   make(map[string]map[int]bool),
+		began:  make(map[string]int),
+	}
 	return trace.CheckerFunc(c.observe)
 }
 
@@ -38,14 +43,19 @@ type ringChecker struct {
 	cut      bool                    // the test has cut links, so processes cannot know which others are up
 }
 
+// observe checks each message that is sent or arrives, until the test cuts a link.
 func (c *ringChecker) observe(e *trace.Event) (b *trace.RuleError) {
 	c.roster.observe(e)
-	if e.Kind == trace.Crash {
-		c.crashes++
-	}
-	c.repeated = c.repeated || e.Kind == trace.Duplicate
 	c.record.Observe(e)
-	if c.cut = c.cut || e.Kind == trace.Partition; c.cut {
+	switch e.Kind {
+	case trace.Crash:
+		c.crashes++
+	case trace.Duplicate:
+		c.repeated = true
+	case trace.Partition:
+		c.cut = true
+	}
+	if c.cut {
 		return nil
 	}
 	switch {
@@ -66,28 +76,36 @@ func (c *ringChecker) observe(e *trace.Event) (b *trace.RuleError) {
 	return b
 }
 
+// election checks [ListIsTheLiving] for an ELECTION. The initiator must send a list that contains only itself. Every
+// other process must send a list that it has received, with itself appended, and must not be on it already.
 func (c *ringChecker) election(e *trace.Event, args *electionapi.RingElectionArgs) *trace.RuleError {
 	if e.Arrives(e.Method) {
 		c.lists[listKey(e.To, args.Initiator, args.List)] = true
 		return c.passes(e, args.Initiator, args.Round)
 	}
 	if len(args.List) == 0 || args.List[len(args.List)-1] != labrpc.NodeID(e.From) {
-		return Rules.BrokenAt(ListIsTheLiving, e, "process %d sent an ELECTION with the list %v, which does not end with itself", e.From, args.List)
+		return Rules.BrokenAt(ListIsTheLiving, e,
+			"process %d sent an ELECTION with the list %v, which does not end with itself",
+			e.From, args.List)
 	}
 	rest := args.List[:len(args.List)-1]
 	switch {
 	case slices.Contains(rest, labrpc.NodeID(e.From)):
-		return Rules.BrokenAt(ListIsTheLiving, e, "process %d sent an ELECTION with the list %v, which contains itself twice", e.From, args.List)
+		return Rules.BrokenAt(ListIsTheLiving, e,
+			"process %d sent an ELECTION with the list %v, which contains itself twice",
+			e.From, args.List)
 	case int(args.Initiator) == e.From && len(rest) > 0:
-		return Rules.BrokenAt(ListIsTheLiving, e, "process %d started an ELECTION with the list %v; at the start the list must contain only the initiator", e.From, args.List)
+		return Rules.BrokenAt(ListIsTheLiving, e,
+			"process %d started an ELECTION with the list %v; at the start the list must contain only the initiator",
+			e.From, args.List)
 	case int(args.Initiator) != e.From && !c.lists[listKey(e.From, args.Initiator, rest)]:
-		b := Rules.BrokenAt(ListIsTheLiving, e, "process %d sent on an ELECTION of process %d with the list %v, but has not received one with the list %v", e.From, args.Initiator, args.List, rest)
-		c.showList(b, e)
-		return b
+		return c.inventedList(e, args, rest)
 	}
 	return c.next(e)
 }
 
+// coordinator checks a COORDINATOR. The initiator must send a list with which one of its ELECTIONs has returned
+// ([ListIsTheLiving]). The hops begin at 1, grow by 1 at each process, and end at the length of the list ([OneTurn]).
 func (c *ringChecker) coordinator(e *trace.Event, args *electionapi.RingCoordinatorArgs) *trace.RuleError {
 	if e.Arrives(e.Method) {
 		at := turnOf(e.To, args)
@@ -97,23 +115,19 @@ func (c *ringChecker) coordinator(e *trace.Event, args *electionapi.RingCoordina
 		c.hops[at][args.Hops] = true
 		return c.passes(e, args.Initiator, args.Round)
 	}
-	if received := c.hops[turnOf(e.From, args)]; int(args.Initiator) != e.From && len(received) > 0 && !received[args.Hops-1] {
-		b := Rules.BrokenAt(OneTurn, e, "process %d sent on the COORDINATOR of process %d (round %d) with hops = %d, but had received it with hops = %d; it must add 1",
-			e.From, args.Initiator, args.Round, args.Hops, slices.Max(slices.Collect(maps.Keys(received))))
-		show(b, c.record.messages().Of(e.Method).To(e.From).Arrived().Last())
-		return b
-	}
-	if int(args.Initiator) == e.From && !c.lists[listKey(e.From, args.Initiator, args.Living)] {
-		b := Rules.BrokenAt(ListIsTheLiving, e, "process %d sent a COORDINATOR with the list %v, but none of its ELECTIONs has returned with this list", e.From, args.Living).
-			Because("The initiator must not change this list.")
-		c.showList(b, e)
-		return b
-	}
-	if args.Hops < 1 {
-		return Rules.BrokenAt(OneTurn, e, "process %d sent a COORDINATOR with hops = %d; they begin at 1", e.From, args.Hops)
-	}
-	if args.Hops > len(args.Living) {
-		return Rules.BrokenAt(OneTurn, e, "process %d sent the COORDINATOR of process %d (round %d) with hops = %d, but its list has only %d processes; it must be removed when hops equals the length of the list",
+	initiates := int(args.Initiator) == e.From
+	received := c.hops[turnOf(e.From, args)]
+	switch {
+	case !initiates && len(received) > 0 && !received[args.Hops-1]:
+		return c.wrongHops(e, args, received)
+	case initiates && !c.lists[listKey(e.From, args.Initiator, args.Living)]:
+		return c.changedList(e, args)
+	case args.Hops < 1:
+		return Rules.BrokenAt(OneTurn, e, "process %d sent a COORDINATOR with hops = %d; they begin at 1",
+			e.From, args.Hops)
+	case args.Hops > len(args.Living):
+		return Rules.BrokenAt(OneTurn, e, "process %d sent the COORDINATOR of process %d (round %d) with hops = %d, "+
+			"but its list has only %d processes; it must be removed when hops equals the length of the list",
 			e.From, args.Initiator, args.Round, args.Hops, len(args.Living))
 	}
 	return c.next(e)
@@ -124,56 +138,37 @@ func turnOf(process int, args *electionapi.RingCoordinatorArgs) string {
 	return fmt.Sprint(process, args.Initiator, args.Round)
 }
 
-// showList shows the last ELECTION that the sender of e has received.
-func (c *ringChecker) showList(b *trace.RuleError, e *trace.Event) {
-	received := c.record.messages().Of("Ring.Election").To(e.From).Arrived().Last()
-	var args electionapi.RingElectionArgs
-	if received != nil && received.Payload.Unmarshal(&args) == nil {
-		b.Show(received.Arrived, "the last ELECTION that process %d received, at %s, had the list %v", e.From, received.Arrived.Time(), args.List)
-	}
-}
-
+// listKey identifies the list in an ELECTION of an initiator that has arrived at a process.
 func listKey(at int, initiator labrpc.NodeID, list []labrpc.NodeID) string {
 	return fmt.Sprint(at, initiator, list)
 }
 
-// next checks that all processes between the sender and the receiver of a message have
-// crashed at least once.
+// next checks [NextThatIsUp]: all processes between the sender and the receiver of a message must have crashed at
+// least once.
 func (c *ringChecker) next(e *trace.Event) *trace.RuleError {
 	n := len(c.cfg.Weights)
 	for p := (e.From + 1) % n; p != e.To; p = (p + 1) % n {
 		if p != e.From && !c.roster.crashed[p] {
-			b := Rules.BrokenAt(NextThatIsUp, e, "process %d sent %s to process %d, but process %d is nearer and is up", e.From, names[e.Method], e.To, p)
-			b.Nodes = append(b.Nodes, p)
-			all := c.record.messages().Of(e.Method).From(e.From).To(p)
-			if tried := cmp.Or(all.Where((*trace.Call).HandlerWasRunning).Last(), all.Last()); tried != nil {
-				show(b, tried)
-				if tried.HandlerWasRunning() {
-					b.Text += fmt.Sprintf("; the handler of process %d had not returned", p)
-					b.Because("A handler must return at once, and send the message on in a goroutine. " +
-						"Otherwise the Call times out, and its sender concludes that the process is down.")
-				}
-			} else {
-				b.Show(nil, "process %d had sent no %s to process %d", e.From, names[e.Method], p)
-			}
-			return b
+			return c.skipped(e, p)
 		}
 	}
 	return nil
 }
 
-// passes checks that a message arrives at a process only once.
+// passes checks [OneTurn]: a message may arrive at a process only once. [NewRingChecker] lists the exceptions.
 func (c *ringChecker) passes(e *trace.Event, initiator labrpc.NodeID, round int64) *trace.RuleError {
 	turn := fmt.Sprint(initiator, round)
 	if _, ok := c.began[turn]; !ok {
 		c.began[turn] = c.crashes
 	}
-	if c.repeated || c.roster.crashed[int(initiator)] || c.began[turn] != c.crashes {
+	crashInRound := c.began[turn] != c.crashes
+	if c.repeated || c.roster.crashed[int(initiator)] || crashInRound {
 		return nil
 	}
 	key := fmt.Sprint(e.Method, e.To, initiator, round)
 	if first, ok := c.seen[key]; ok {
-		b := Rules.BrokenAt(OneTurn, e, "process %d sent the %s of process %d (round %d) to process %d, which had received it at %s",
+		b := Rules.BrokenAt(OneTurn, e,
+			"process %d sent the %s of process %d (round %d) to process %d, which had received it at %s",
 			e.From, names[e.Method], initiator, round, e.To, first.Time())
 		b.Evidence = []int64{first.ID, e.Cause, e.ID}
 		return b

@@ -358,7 +358,9 @@ func TestHolderCheckerShowsTheWrongRelease(t *testing.T) {
 	s.lock(1, "free")
 	first := s.send(1, 0, "Coordinator.Release", electionapi.ReleaseArgs{Process: 1, Number: 1})
 	s.sleep(20 * ms)
-	s.add(trace.Event{Kind: trace.Timeout, Node: 1, From: 1, To: 0, Call: first.Call, Method: first.Method, Cause: first.ID})
+	s.add(trace.Event{
+		Kind: trace.Timeout, Node: 1, From: 1, To: 0, Call: first.Call, Method: first.Method, Cause: first.ID,
+	})
 	again := s.send(1, 0, "Coordinator.Release", electionapi.ReleaseArgs{Process: 1, Number: 1})
 	s.arrive(first)
 	grant(2, 1)
@@ -369,7 +371,8 @@ func TestHolderCheckerShowsTheWrongRelease(t *testing.T) {
 	var b *trace.RuleError
 	require.ErrorAs(t, s.violation, &b)
 	require.Equal(t, electiontest.AtMostOneHolder, b.Rule)
-	require.Contains(t, b.Text, "the RELEASE for request 1 of process 1 arrived at 0.060s, after the coordinator had granted request 1 of process 2 "+
+	require.Contains(t, b.Text, "the RELEASE for request 1 of process 1 arrived at 0.060s, "+
+		"after the coordinator had granted request 1 of process 2 "+
 		"(it was sent again at 0.050s, because the Call before had returned false); process 3 got the lock")
 	require.Subset(t, b.Evidence, []int64{first.ID, again.ID})
 }

@@ -28,16 +28,25 @@ type Clients struct {
 
 // RunLock runs body on a coordinator and its clients, which newCoordinator and newClient
 // create. A [NewHolderChecker] and a [NewQueueChecker] check every event.
-func RunLock[D any, C Locker](t *testing.T, newCoordinator func(*labrpc.Env) D, newClient func(*labrpc.Env, labrpc.NodeID) C,
-	o Desk, body func(c *Clients)) {
+func RunLock[D any, C Locker](t *testing.T, newCoordinator func(*labrpc.Env) D,
+	newClient func(*labrpc.Env, labrpc.NodeID) C, o Desk, body func(c *Clients)) {
 	t.Helper()
 	if o.Link == (labrpc.Link{}) {
 		o.Link.Delay = labrpc.Fixed(bound)
 	}
 	names := simtest.Numbered("process", 0, o.Clients+1)
 	names[o.Coordinator] = "coordinator"
-	options := simtest.Options{Lab: lab, Rules: Rules, Nodes: len(names), Names: names, Link: o.Link, RealTime: o.RealTime, Pauses: true,
-		CallTimeout: electionapi.Config{Bound: bound}.CallTimeout(), Limits: o.Limits}
+	options := simtest.Options{
+		Lab:         lab,
+		Rules:       Rules,
+		Nodes:       len(names),
+		Names:       names,
+		Link:        o.Link,
+		RealTime:    o.RealTime,
+		Pauses:      true,
+		CallTimeout: electionapi.Config{Bound: bound}.CallTimeout(),
+		Limits:      o.Limits,
+	}
 	start := func(w *simtest.World) *Clients {
 		w.Check(NewHolderChecker(), NewQueueChecker())
 		w.Uses("Desk", struct{ Coordinator labrpc.NodeID }{o.Coordinator})
@@ -64,11 +73,13 @@ func RunLock[D any, C Locker](t *testing.T, newCoordinator func(*labrpc.Env) D, 
 // one is sent.
 func (c *Clients) WantInTurn(clients ...labrpc.NodeID) {
 	for _, p := range clients {
-		begin, last := c.record.Latest(), newLockHistory(c.record.messages()).latest(int(p))
+		begin := c.record.Latest()
+		last := newLockHistory(c.record.messages()).latest(int(p))
 		c.Want(p)
 		c.Sleep(2 * bound) // so that messages of different clients are apart in the diagram
 		c.wait(fmt.Sprintf("the REQUEST of process %d to arrive", p), func() bool {
-			return c.record.Calls(begin).Of("Coordinator.Request").From(int(p)).Arrived().Where(func(m *trace.Call) bool {
+			requests := c.record.Calls(begin).Of("Coordinator.Request").From(int(p))
+			return requests.Arrived().Where(func(m *trace.Call) bool {
 				var args electionapi.RequestArgs
 				return m.Payload.Unmarshal(&args) == nil && args.Number != last.number
 			}).First() != nil
@@ -78,12 +89,14 @@ func (c *Clients) WantInTurn(clients ...labrpc.NodeID) {
 
 // SayRelease sends a RELEASE of a client to the coordinator.
 func (c *Clients) SayRelease(client labrpc.NodeID, number int64) {
-	c.Net().Ends(client)[c.coordinator].Call("Coordinator.Release", &electionapi.ReleaseArgs{Process: client, Number: number}, &electionapi.Ack{})
+	args := &electionapi.ReleaseArgs{Process: client, Number: number}
+	c.Net().Ends(client)[c.coordinator].Call("Coordinator.Release", args, &electionapi.Ack{})
 }
 
 // SayRequest sends a REQUEST of a client to the coordinator.
 func (c *Clients) SayRequest(client labrpc.NodeID, number int64) {
-	c.Net().Ends(client)[c.coordinator].Call("Coordinator.Request", &electionapi.RequestArgs{Process: client, Number: number}, &electionapi.Ack{})
+	args := &electionapi.RequestArgs{Process: client, Number: number}
+	c.Net().Ends(client)[c.coordinator].Call("Coordinator.Request", args, &electionapi.Ack{})
 }
 
 // SayGrant sends a GRANT of the coordinator to a client.
@@ -91,7 +104,8 @@ func (c *Clients) SayGrant(client labrpc.NodeID, number int64) {
 	c.Net().Ends(c.coordinator)[client].Call("Client.Grant", &electionapi.GrantArgs{Number: number}, &electionapi.Ack{})
 }
 
-// ExpectThreeMessagesAnEntry checks [ThreeMessages]. No process may be using the lock.
+// ExpectThreeMessagesAnEntry checks [ThreeMessages]: there must have been one REQUEST, one GRANT and one RELEASE for
+// each use of the lock. No process may be using the lock.
 func (c *Clients) ExpectThreeMessagesAnEntry() {
 	entries := c.Entries()
 	released := func() int { return len(c.record.messages().Of("Coordinator.Release")) }
@@ -102,11 +116,7 @@ func (c *Clients) ExpectThreeMessagesAnEntry() {
 	all := c.record.messages()
 	for _, method := range lockMethods {
 		if sent := len(all.Of(method)); sent != entries {
-			b := Rules.Broken(ThreeMessages, "%s messages: %d sent, %d expected, one for each use of the lock", names[method], sent, entries)
-			cause, events := newLockHistory(all).odd()
-			because(b, cause, events)
-			showHabits(b, all)
-			c.Fail(b)
+			c.Fail(notThreeMessages(all, method, sent, entries))
 		}
 	}
 }

@@ -10,4 +10,6 @@
 // Checkers of safety rules observe every event of a run: [NewHolderChecker],
 // [NewQueueChecker], [NewBullyChecker] and [NewRingChecker]. The last two are valid only if
 // no message to a process that is up is lost or takes longer than the bound.
+//
+// The files check_*.go decide whether a rule is violated. The files cause*.go explain a violation after that.
 package electiontest

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
@@ -76,7 +75,8 @@ type Electorate struct {
 
 // RunBully runs body on processes that newElector creates. A [NewBullyChecker] checks every
 // event.
-func RunBully[E Elector](t *testing.T, newElector func(*labrpc.Env, electionapi.Config) E, o Election, body func(c *Electorate)) {
+func RunBully[E Elector](t *testing.T, newElector func(*labrpc.Env, electionapi.Config) E,
+	o Election, body func(c *Electorate)) {
 	t.Helper()
 	cfg := o.config()
 	construct := func(env *labrpc.Env, cfg electionapi.Config) Elector { return newElector(env, cfg) }
@@ -87,7 +87,8 @@ func RunBully[E Elector](t *testing.T, newElector func(*labrpc.Env, electionapi.
 
 // RunRing runs body on processes that newElector creates. A [NewRingChecker] checks every
 // event.
-func RunRing[E Elector](t *testing.T, newElector func(*labrpc.Env, electionapi.Config) E, o Election, body func(c *Electorate)) {
+func RunRing[E Elector](t *testing.T, newElector func(*labrpc.Env, electionapi.Config) E,
+	o Election, body func(c *Electorate)) {
 	t.Helper()
 	cfg := o.config()
 	construct := func(env *labrpc.Env, cfg electionapi.Config) Elector { return newElector(env, cfg) }
@@ -99,19 +100,33 @@ func RunRing[E Elector](t *testing.T, newElector func(*labrpc.Env, electionapi.C
 	})
 }
 
-func runElection(t *testing.T, newElector func(*labrpc.Env, electionapi.Config) Elector, newChecker func() trace.Checker, quiet time.Duration,
-	o Election, body func(c *Electorate)) {
+func runElection(t *testing.T, newElector func(*labrpc.Env, electionapi.Config) Elector,
+	newChecker func() trace.Checker, quiet time.Duration, o Election, body func(c *Electorate)) {
 	t.Helper()
 	cfg := o.config()
-	options := simtest.Options{Lab: lab, Rules: Rules, Nodes: o.Processes, Names: simtest.Numbered("process", 0, o.Processes), Link: o.link(),
-		CallTimeout: cfg.CallTimeout(), RealTime: o.RealTime, Limits: o.Limits, Observer: observer(cfg)}
+	options := simtest.Options{
+		Lab:         lab,
+		Rules:       Rules,
+		Nodes:       o.Processes,
+		Names:       simtest.Numbered("process", 0, o.Processes),
+		Link:        o.link(),
+		CallTimeout: cfg.CallTimeout(),
+		RealTime:    o.RealTime,
+		Limits:      o.Limits,
+		Observer:    observer(cfg),
+	}
 	start := func(w *simtest.World) *Electorate {
 		use(w, cfg)
 		if !o.Unpromised {
 			w.Check(newChecker())
 		}
-		c := &Electorate{World: w, Config: cfg, quiet: quiet, electors: make([]Elector, o.Processes),
-			players: make([]*PlayedProcess, o.Processes)}
+		c := &Electorate{
+			World:    w,
+			Config:   cfg,
+			quiet:    quiet,
+			electors: make([]Elector, o.Processes),
+			players:  make([]*PlayedProcess, o.Processes),
+		}
 		w.Check(&c.record)
 		for p := range o.Processes {
 			w.Net().Start(labrpc.NodeID(p), func(env *labrpc.Env) { c.start(env, newElector, o) })
@@ -211,7 +226,9 @@ func (c *Electorate) WaitForChosen(rule string, want labrpc.NodeID) {
 		}
 		if c.Now() >= deadline {
 			text, _ := c.record.choice(p, c.electors[p])
-			c.disagree(rule, p, want, fmt.Sprintf("after %s, %s; it should have process %d, the heaviest one that is up", trace.Seconds(limit), text, want))
+			text = fmt.Sprintf("after %s, %s; it should have process %d, the heaviest one that is up",
+				trace.Seconds(limit), text, want)
+			c.Fail(c.disagreement(rule, p, want, text))
 		}
 		c.Sleep(pause)
 	}
@@ -221,7 +238,9 @@ func (c *Electorate) WaitForChosen(rule string, want labrpc.NodeID) {
 // election.
 func (c *Electorate) ExpectNone(rule string, p labrpc.NodeID) {
 	if chosen, ok := c.electors[p].Chosen(); ok {
-		c.Fail(Rules.Broken(rule, "before the first election, Chosen of process %d returned process %d and true; it must return false", p, chosen).
+		c.Fail(Rules.Broken(rule,
+			"before the first election, Chosen of process %d returned process %d and true; it must return false",
+			p, chosen).
 			Because("Until then, Chosen returns the result of the last election that has ended, or false if there " +
 				"was none."))
 	}
@@ -231,13 +250,7 @@ func (c *Electorate) ExpectNone(rule string, p labrpc.NodeID) {
 // coordinator.
 func (c *Electorate) Expect(rule string, p, want labrpc.NodeID) {
 	if chosen, ok := c.electors[p].Chosen(); !ok || chosen != want {
-		text, _ := c.record.choice(int(p), c.electors[p])
-		if !c.episode.settled {
-			c.Fail(Rules.Broken(rule, "while an election is running, %s; it should have process %d until the election ends", text, want).
-				Because("Until then, Chosen returns the result of the last election that has ended, or false if " +
-					"there was none."))
-		}
-		c.disagree(rule, int(p), want, fmt.Sprintf("%s; it should have process %d", text, want))
+		c.Fail(c.wrongChoice(rule, p, want))
 	}
 }
 
@@ -253,13 +266,9 @@ func (c *Electorate) Settle() {
 			c.episode.settled = true
 			return
 		}
-		if last = now; c.Now() >= deadline {
-			all := c.record.Calls(c.episode.begin)
-			b := c.endless(all)
-			b.Text += fmt.Sprintf(", and processes still send messages %s after the last event of the test", trace.Seconds(limit))
-			c.explain(b, all)
-			showHabits(b, all)
-			c.Fail(b)
+		last = now
+		if c.Now() >= deadline {
+			c.Fail(c.unsettled(limit))
 		}
 	}
 }
@@ -274,63 +283,12 @@ func (c *Electorate) Sent(methods ...string) int64 {
 }
 
 // ExpectSent ends the run with a violation of rule if [Electorate.Sent] does not return want. It
-// reports the first message that was not necessary or is missing.
+// reports the first message that was not necessary or is missing. [OutOfTheRace] is only about VICTORY, so
+// another unnecessary message is reported as a violation of [ElectionsEnd] instead.
 func (c *Electorate) ExpectSent(rule string, want int, methods ...string) {
-	if c.Sent(methods...) == int64(want) {
-		return
+	if c.Sent(methods...) != int64(want) {
+		c.Fail(c.wrongCount(rule, want, methods))
 	}
-	all := c.record.messages()
-	sent := all.Of(methods...)
-	expected := slices.DeleteFunc(c.expected(), func(s step) bool { return !slices.Contains(methods, s.method) })
-	surplus, missing := compare(sent, expected)
-	known := len(expected) == want
-	count := fmt.Sprintf("%s messages: %d sent, %d expected", kinds(methods), len(sent), want)
-	var b *trace.RuleError
-	switch {
-	case len(sent) > want:
-		if !known {
-			surplus = c.surplus(sent, want)
-		}
-		if rule == OutOfTheRace && surplus.Method != "Bully.Victory" {
-			rule = ElectionsEnd
-		}
-		b = c.unnecessary(rule, all, surplus)
-		if rule == SecondTimeout {
-			b.Because("It must not start earlier, and T2 has no effect after its election has ended.")
-		}
-		b.Show(nil, "%s", count)
-	case known:
-		b = c.unsent(rule, all, missing)
-		b.Show(nil, "%s", count)
-	default:
-		b = Rules.Broken(rule, "%s", count)
-		for _, m := range sent[max(0, len(sent)-4):] {
-			show(b, m)
-		}
-	}
-	c.explain(b, all)
-	showHabits(b, all)
-	c.Fail(b)
-}
-
-// surplus returns the first of these messages that was sent again without need, or the first one after the number of
-// expected ones. The messages of played processes are always expected.
-func (c *Electorate) surplus(sent trace.Calls, expected int) *trace.Call {
-	if c.ring { // each message has its round
-		seen := make(map[string]bool)
-		for _, m := range sent {
-			key := fmt.Sprint(routeOf(m), m.Payload.Text(200))
-			if seen[key] {
-				return m
-			}
-			seen[key] = true
-		}
-	}
-	own := sent.Where(func(m *trace.Call) bool { return c.players[m.From] == nil })
-	if own == nil {
-		return sent[expected]
-	}
-	return own[max(0, expected-(len(sent)-len(own)))]
 }
 
 // WaitUntilSent waits until n messages of a kind have been sent. It ends the run with a
@@ -338,31 +296,8 @@ func (c *Electorate) surplus(sent trace.Calls, expected int) *trace.Call {
 func (c *Electorate) WaitUntilSent(rule string, n int, method string) {
 	limit := 8 * c.quiet
 	for deadline := c.Now() + limit; c.Sent(method) < int64(n); c.Sleep(time.Millisecond) {
-		if c.Now() < deadline {
-			continue
+		if c.Now() >= deadline {
+			c.Fail(c.tooFewSent(rule, n, method, limit))
 		}
-		all := c.record.Calls(c.episode.begin)
-		b := Rules.Broken(rule, "%s messages: %d sent within %s, %d expected", nameOf(method), c.Sent(method), trace.Seconds(limit), n)
-		if _, missing := compare(all, c.expected()); missing != nil {
-			text := b.Text
-			b = c.unsent(rule, all, missing)
-			b.Text += "; " + text
-		} else if last := all.Of(method).Last(); last != nil {
-			show(b, last)
-			showSince(b, all, last)
-		}
-		c.explain(b, all)
-		showHabits(b, all)
-		b.Late = true
-		c.Fail(b)
 	}
-}
-
-// kinds returns the names of messages.
-func kinds(methods []string) string {
-	var out []string
-	for _, m := range methods {
-		out = append(out, nameOf(m))
-	}
-	return strings.Join(out, ", ")
 }

@@ -30,10 +30,16 @@ func (c *Clients) explore(s *explore.Scheduler) {
 
 // offer offers the use of the lock by process p.
 func (u *Users) offer(s *explore.Scheduler, p labrpc.NodeID) {
-	s.Offer(explore.Option{Name: requestAction, Node: p, Rate: 60,
-		If: func() bool { return u.state(p) == lockFree }, Do: func(string) { u.Want(p) }})
-	s.Offer(explore.Option{Name: releaseAction, Node: p, Rate: 20,
-		If: func() bool { return u.state(p) == lockHeld }, Do: func(string) { u.Leave(p) }})
+	s.Offer(explore.Option{
+		Name: requestAction, Node: p, Rate: 60,
+		If: func() bool { return u.state(p) == lockFree },
+		Do: func(string) { u.Want(p) },
+	})
+	s.Offer(explore.Option{
+		Name: releaseAction, Node: p, Rate: 20,
+		If: func() bool { return u.state(p) == lockHeld },
+		Do: func(string) { u.Leave(p) },
+	})
 }
 
 func (u *Users) lockState(p labrpc.NodeID) explore.State {

@@ -10,8 +10,8 @@ import (
 	"distlabs/labrpc/trace"
 )
 
-// elections follows the elections of a run, as far as the messages show them: which processes have started one that has not
-// ended, and which coordinator each process has learned.
+// elections follows the elections of a run, as far as the messages show them: which processes have started one
+// that has not ended, and which coordinator each process has learned.
 type elections struct {
 	cfg     electionapi.Config
 	record  record
@@ -61,15 +61,21 @@ func (x *elections) Observe(e *trace.Event) error {
 	}
 	switch {
 	case e.Kind == trace.Crash:
-		x.running[e.Node], x.chosen[e.Node] = false, -1
+		x.running[e.Node] = false
+		x.chosen[e.Node] = -1
 	case e.Sends("Bully.Election"):
-		x.any, x.running[e.From] = true, true
+		x.any = true
+		x.running[e.From] = true
 	case e.Sends("Bully.Victory"):
-		x.any, x.running[e.From], x.chosen[e.From] = true, false, labrpc.NodeID(e.From)
+		x.any = true
+		x.running[e.From] = false
+		x.chosen[e.From] = labrpc.NodeID(e.From)
 	case e.Arrives("Bully.Victory") && heavier(x.cfg, e.From, e.To):
-		x.running[e.To], x.chosen[e.To] = false, labrpc.NodeID(e.From)
+		x.running[e.To] = false
+		x.chosen[e.To] = labrpc.NodeID(e.From)
 	case e.Sends("Ring.Election") && x.record.read(e, &args) == nil && int(args.Initiator) == e.From:
-		x.any, x.running[e.From] = true, true
+		x.any = true
+		x.running[e.From] = true
 	case (e.Sends("Ring.Coordinator") || e.Arrives("Ring.Coordinator")) && x.record.read(e, &args) == nil:
 		p := e.From // the initiator knows the result when it sends the first COORDINATOR
 		if e.Kind != trace.Send {

@@ -44,11 +44,12 @@ const (
 // process cannot know, and what the checkers therefore allow.
 var AllRules = []trace.Rule{
 	{
-		// In 2A this does not depend on time: only the RELEASE of the holder frees the lock. All other rules of this lab rely
-		// on replies within a bound.
+		// In 2A this does not depend on time: only the RELEASE of the holder frees the lock. All other rules of
+		// this lab rely on replies within a bound.
 		Name: AtMostOneHolder, Kind: trace.Safety, Async: true,
-		Statement:   "At most one process holds the lock at any time.",
-		Explanation: "The coordinator grants it to the next process only after the holder has released it or crashed, however long that takes.",
+		Statement: "At most one process holds the lock at any time.",
+		Explanation: "The coordinator grants it to the next process only after the holder has released it or " +
+			"crashed, however long that takes.",
 	},
 	{
 		// The coordinator cannot know which REQUEST was sent first.
@@ -77,7 +78,8 @@ var AllRules = []trace.Rule{
 	{
 		// Until then each process may believe the last message that reached it.
 		Name: Agreement, Kind: trace.Liveness,
-		Statement: "After the last fault and one more election, all processes that are up consider the heaviest of them the coordinator.",
+		Statement: "After the last fault and one more election, " +
+			"all processes that are up consider the heaviest of them the coordinator.",
 	},
 	{
 		Name: ElectionsEnd, Kind: trace.Liveness,
@@ -116,7 +118,8 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: VictoryToAll, Kind: trace.Safety,
-		Statement:   "The winner sends VICTORY to every other process that may be up, including heavier ones that sent no TAKE-OVER.",
+		Statement: "The winner sends VICTORY to every other process that may be up, " +
+			"including heavier ones that sent no TAKE-OVER.",
 		Explanation: "A process that receives no VICTORY keeps its old coordinator or has none.",
 	},
 	{
@@ -127,8 +130,11 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: BullyCount, Kind: trace.Safety,
-		Statement:   "If only the heaviest of processes 0 to n−1 is down and only process i starts an election, the election takes (n−1−i)² + n−2 messages.",
-		Explanation: "This is one ELECTION to each heavier process, one TAKE-OVER for each ELECTION received, and one VICTORY to each other process that is not known to be down. Each process runs one election at a time.",
+		Statement: "If only the heaviest of processes 0 to n−1 is down and only process i starts an election, " +
+			"the election takes (n−1−i)² + n−2 messages.",
+		Explanation: "This is one ELECTION to each heavier process, one TAKE-OVER for each ELECTION received, " +
+			"and one VICTORY to each other process that is not known to be down. " +
+			"Each process runs one election at a time.",
 	},
 	{
 		// A successor that has ever been down may have been down when it was tried.
@@ -138,7 +144,8 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: ListIsTheLiving, Kind: trace.Safety,
-		Statement:   "The list in an ELECTION names exactly the processes that have sent it, in this order. The COORDINATOR carries the list that returned to the initiator.",
+		Statement: "The list in an ELECTION names exactly the processes that have sent it, in this order. " +
+			"The COORDINATOR carries the list that returned to the initiator.",
 		Explanation: "Each process appends only itself.",
 		Source:      "van Steen and Tanenbaum, §5.4.2",
 	},
@@ -155,7 +162,8 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: RingCount, Kind: trace.Safety,
-		Statement:   "An election takes two messages for each process that is up, and one more for each attempt to reach a process that is down.",
+		Statement: "An election takes two messages for each process that is up, " +
+			"and one more for each attempt to reach a process that is down.",
 		Explanation: "The ELECTION and the COORDINATOR each travel around the ring once.",
 	},
 }

@@ -85,7 +85,10 @@ func server(env *labrpc.Env, p process, lock func() string) cluster.Server {
 			if s.Coordinator >= 0 {
 				known = strconv.Itoa(s.Coordinator)
 			}
-			return control.Description{Columns: []control.Value{{Name: "its coordinator", Text: known}, {Name: "lock", Text: s.Lock}}, Page: s}
+			return control.Description{
+				Columns: []control.Value{{Name: "its coordinator", Text: known}, {Name: "lock", Text: s.Lock}},
+				Page:    s,
+			}
 		},
 	}
 }
@@ -122,7 +125,9 @@ func detect(env *labrpc.Env, e elector, cfg electionapi.Config) {
 		if coordinator(e) != chosen {
 			continue
 		}
-		if replied && other.Coordinator != chosen || !replied && ask == chosen {
+		disagrees := replied && other.Coordinator != chosen
+		coordinatorIsSilent := !replied && ask == chosen
+		if disagrees || coordinatorIsSilent {
 			e.Elect()
 		}
 	}

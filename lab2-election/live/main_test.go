@@ -39,7 +39,8 @@ func (v *voter) Elect() {
 func elected(voters []*voter, chosen ...labrpc.NodeID) (nodes []int) {
 	for i, v := range voters {
 		v.mu.Lock()
-		v.chosen, v.elections = chosen[i], 0
+		v.chosen = chosen[i]
+		v.elections = 0
 		v.mu.Unlock()
 	}
 	time.Sleep(time.Minute)
@@ -65,7 +66,8 @@ func TestDetect(t *testing.T) {
 		for i := range 3 {
 			v := new(voter)
 			voters = append(voters, v)
-			n.Start(labrpc.NodeID(i), func(env *labrpc.Env) { elections(env, v, electionapi.Config{Bound: boundOf(cluster.Options{})}) })
+			cfg := electionapi.Config{Bound: boundOf(cluster.Options{})}
+			n.Start(labrpc.NodeID(i), func(env *labrpc.Env) { elections(env, v, cfg) })
 		}
 		require.Empty(t, elected(voters, 2, 2, 2))
 		require.Equal(t, []int{0, 1, 2}, elected(voters, -1, -1, -1))

@@ -3,7 +3,6 @@ package electiontest
 import (
 	"distlabs/lab2-election/electionapi"
 	"distlabs/labrpc"
-	"distlabs/labrpc/trace"
 )
 
 // A PlayedProcess takes part in bully elections, but the test decides which messages it
@@ -47,15 +46,9 @@ func (b *PlayedProcess) Got(kind string) (n int) {
 func (b *PlayedProcess) WaitFor(rule, kind string) {
 	limit := 8 * b.c.quiet
 	for deadline := b.c.Now() + limit; b.Got(kind) == 0; b.c.Sleep(b.c.Config.Bound / 2) {
-		if b.c.Now() < deadline {
-			continue
+		if b.c.Now() >= deadline {
+			b.c.Fail(b.notReceived(rule, kind, limit))
 		}
-		all := b.c.record.messages()
-		failure := Rules.Broken(rule, "process %d is up, but received no %s within %s", b.id, kind, trace.Seconds(limit))
-		failure.Nodes, failure.Late = []int{int(b.id)}, true
-		show(failure, all.Where(func(m *trace.Call) bool { return nameOf(m.Method) == kind }).Last())
-		showLatest(failure, all, int(b.id))
-		b.c.Fail(failure)
 	}
 }
 

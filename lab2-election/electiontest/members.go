@@ -7,7 +7,6 @@ import (
 	"distlabs/lab2-election/electionapi"
 	"distlabs/labrpc"
 	"distlabs/labrpc/simtest"
-	"distlabs/labrpc/trace"
 )
 
 // A LockMember is a member of a group that shares a lock. See election.Member.
@@ -37,12 +36,22 @@ type Group struct {
 
 // RunMembers runs body on a group whose members newMember creates. A [NewHolderChecker]
 // checks every event.
-func RunMembers[M LockMember](t *testing.T, newMember func(*labrpc.Env, electionapi.Config) M, o Members, body func(g *Group)) {
+func RunMembers[M LockMember](t *testing.T, newMember func(*labrpc.Env, electionapi.Config) M,
+	o Members, body func(g *Group)) {
 	t.Helper()
 	e := Election{Processes: o.Count, Weights: o.Weights, Bound: o.Bound, Random: o.Random}
 	cfg := e.config()
-	options := simtest.Options{Lab: lab, Rules: Rules, Nodes: o.Count, Names: simtest.Numbered("process", 0, o.Count), Link: e.link(), RealTime: o.RealTime,
-		CallTimeout: cfg.CallTimeout(), Limits: o.Limits, Observer: observer(cfg)}
+	options := simtest.Options{
+		Lab:         lab,
+		Rules:       Rules,
+		Nodes:       o.Count,
+		Names:       simtest.Numbered("process", 0, o.Count),
+		Link:        e.link(),
+		RealTime:    o.RealTime,
+		CallTimeout: cfg.CallTimeout(),
+		Limits:      o.Limits,
+		Observer:    observer(cfg),
+	}
 	start := func(w *simtest.World) *Group {
 		w.Check(NewHolderChecker())
 		use(w, cfg)
@@ -90,20 +99,14 @@ func (g *Group) Coordinator() labrpc.NodeID {
 		if !ok {
 			return want
 		}
-		if chosen, known := g.members[p].Chosen(); g.Now() >= deadline && known && !g.anyWaits() && !present(g.Net())(chosen) {
+		chosen, known := g.members[p].Chosen()
+		if g.Now() < deadline {
+			continue
+		}
+		needNotNotice := known && !g.anyWaits() && !present(g.Net())(chosen)
+		if needNotNotice {
 			return want
 		}
-		if g.Now() >= deadline {
-			all := g.record.messages()
-			text, _ := g.record.choice(p, g.members[p])
-			b := Rules.Broken(Agreement, "after %s, %s; it should have process %d, the heaviest one that is up", trace.Seconds(patience), text, want)
-			if chosen, known := g.members[p].Chosen(); known {
-				g.record.showUnnoticed(b, int(chosen))
-			}
-			showLatest(b, all, int(want))
-			showLatest(b, all, p)
-			showHabits(b, all)
-			g.Fail(b)
-		}
+		g.Fail(g.disagreement(p, want))
 	}
 }

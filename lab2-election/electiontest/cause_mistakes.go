@@ -23,8 +23,8 @@ func (c *Electorate) explain(b *trace.RuleError, all trace.Calls) {
 	}
 }
 
-// explainRemovedCoordinator reports whether a process has removed a COORDINATOR before the end of its turn. This message
-// then replaces the evidence, because all later ones are only its consequences.
+// explainRemovedCoordinator reports whether a process has removed a COORDINATOR before the end of its turn. This
+// message then replaces the evidence, because all later ones are only its consequences.
 func (c *Electorate) explainRemovedCoordinator(b *trace.RuleError, all trace.Calls) bool {
 	coordinators := all.Of("Ring.Coordinator")
 	read := func(m *trace.Call) (args electionapi.RingCoordinatorArgs) {
@@ -51,7 +51,8 @@ func (c *Electorate) explainRemovedCoordinator(b *trace.RuleError, all trace.Cal
 		m = cmp.Or(removed.To(b.Nodes[0]).First(), m)
 	}
 	args := read(m)
-	b.Detail, b.Evidence, b.Nodes = nil, nil, []int{m.To}
+	b.Detail, b.Evidence = nil, nil
+	b.Nodes = []int{m.To}
 	show(b, m)
 	b.Show(m.Arrived, "process %d did not send this COORDINATOR on; it had hops = %d and a list of %d processes",
 		m.To, args.Hops, len(args.Living))

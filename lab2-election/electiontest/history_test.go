@@ -64,7 +64,9 @@ func (s *story) send(from, to int, method string, args any) trace.Event {
 
 // arrive delivers a message of send.
 func (s *story) arrive(e trace.Event) {
-	s.add(trace.Event{Kind: trace.Deliver, Node: e.To, From: e.From, To: e.To, Call: e.Call, Method: e.Method, Cause: e.ID})
+	s.add(trace.Event{
+		Kind: trace.Deliver, Node: e.To, From: e.From, To: e.To, Call: e.Call, Method: e.Method, Cause: e.ID,
+	})
 }
 
 // deliver sends a message that arrives 10 ms later.

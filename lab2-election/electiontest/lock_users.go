@@ -2,9 +2,7 @@ package electiontest
 
 import (
 	"fmt"
-	"maps"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -70,6 +68,13 @@ type user struct {
 
 func (x *user) holds() bool { return !x.dead && x.state == lockHeld }
 
+func (x *user) waits() bool { return !x.dead && x.state == lockWants }
+
+// askedBefore reports whether x called Lock before y. The numbers of the processes break ties.
+func (x *user) askedBefore(y *user) bool {
+	return x.since < y.since || x.since == y.since && x.env.ID() < y.env.ID()
+}
+
 // add adds a process that has started.
 func (u *Users) add(env *labrpc.Env, l Locker) {
 	u.mu.Lock()
@@ -101,7 +106,8 @@ func (u *Users) setState(x *user, state string) bool {
 	}
 	x.state = state
 	if state == lockWants {
-		x.since, x.before = u.Now(), u.entries
+		x.since = u.Now()
+		x.before = u.entries
 	}
 	u.Net().RecordAt(x.env, trace.Event{Kind: trace.State, Key: lockKey, Value: state, Text: byTheTest})
 	if state == lockHeld {
@@ -165,7 +171,9 @@ func (u *Users) checkDead(x *user) {
 	}
 	u.mu.Unlock()
 	if holder >= 0 {
-		u.Fail(Rules.Broken(AtMostOneHolder, "Lock of process %d returned true after Kill, although process %d held the lock; it must return false", x.env.ID(), holder).
+		u.Fail(Rules.Broken(AtMostOneHolder,
+			"Lock of process %d returned true after Kill, although process %d held the lock; it must return false",
+			x.env.ID(), holder).
 			Because("A Lock that is ended by Kill has not got the lock."))
 	}
 }
@@ -176,7 +184,8 @@ func (u *Users) leave(x *user) {
 	}
 	u.Acted(releaseAction, x.env.ID(), "")
 	late := time.AfterFunc(patience, func() {
-		u.Failf(NobodyWaitsForEver, "Unlock of process %d did not return within %s; it must not wait for the network", x.env.ID(), trace.Seconds(patience))
+		u.Failf(NobodyWaitsForEver, "Unlock of process %d did not return within %s; it must not wait for the network",
+			x.env.ID(), trace.Seconds(patience))
 	})
 	defer late.Stop()
 	x.locker.Unlock()
@@ -243,9 +252,11 @@ func (u *Users) wait(what string, cond func() bool) {
 	entries := -1
 	for deadline := u.Now(); ; u.Sleep(3 * time.Millisecond) {
 		u.mu.Lock()
-		done, starved := cond(), u.starved()
+		done := cond()
+		starved := u.starved()
 		if u.entries != entries || slices.ContainsFunc(u.visits, (*user).holds) {
-			entries, deadline = u.entries, u.Now()+patience
+			entries = u.entries
+			deadline = u.Now() + patience
 		}
 		u.mu.Unlock()
 		if starved != nil {
@@ -255,7 +266,7 @@ func (u *Users) wait(what string, cond func() bool) {
 			return
 		}
 		if u.Now() >= deadline {
-			u.fail(what)
+			u.Fail(u.standstill(what))
 		}
 	}
 }
@@ -266,100 +277,20 @@ func (u *Users) wait(what string, cond func() bool) {
 func (u *Users) starved() *trace.RuleError {
 	var longest *user
 	for _, x := range u.users {
-		if passed := u.entries - x.before; !x.dead && x.state == lockWants && u.Now() > x.since+patience && passed >= 10*len(u.users) {
-			if longest == nil || x.since < longest.since || x.since == longest.since && x.env.ID() < longest.env.ID() {
-				longest = x
-			}
+		overdue := x.waits() && u.Now() > x.since+patience
+		passedOver := u.entries-x.before >= 10*len(u.users)
+		if overdue && passedOver && (longest == nil || x.askedBefore(longest)) {
+			longest = x
 		}
 	}
 	if longest == nil {
 		return nil
 	}
-	b := Rules.Broken(NobodyWaitsForEver, "process %d has waited for the lock since %s, and in the meantime others have got it %d times",
+	b := Rules.Broken(NobodyWaitsForEver,
+		"process %d has waited for the lock since %s, and in the meantime others have got it %d times",
 		longest.env.ID(), trace.Seconds(longest.since), u.entries-longest.before)
 	b.Nodes = append(b.Nodes, int(longest.env.ID()))
 	return b
-}
-
-// fail ends the run, because processes wait for the lock too long.
-func (u *Users) fail(what string) {
-	lockers := make(map[labrpc.NodeID]Locker)
-	u.mu.Lock()
-	waiting := u.waiting()
-	for p, x := range u.users {
-		if !x.dead && x.state == lockWants {
-			lockers[p] = x.locker
-		}
-	}
-	u.mu.Unlock()
-	all := u.record.messages()
-	history := newLockHistory(all)
-	cause, events := history.stuck()
-	for _, p := range slices.Sorted(maps.Keys(lockers)) {
-		if text, requests := history.reused(int(p)); text != "" {
-			cause, events = text, requests
-			break
-		}
-	}
-	b := Rules.Broken(NobodyWaitsForEver, "%s", waiting)
-	because(b, cause, events)
-	if use := u.record.lastUse(); use != "" {
-		b.Show(nil, "%s", use)
-	}
-	for _, p := range slices.Sorted(maps.Keys(lockers)) {
-		b.Nodes = append(b.Nodes, int(p))
-		if m, ok := lockers[p].(LockMember); ok {
-			if e := u.record.restart(int(p)); e != nil {
-				b.Show(e, "process %d restarted at %s", p, e.Time())
-			}
-			if text, up := u.record.choice(int(p), m); up {
-				b.Show(nil, "%s", text)
-			} else {
-				b.Text += "; " + text
-			}
-			if chosen, known := m.Chosen(); known {
-				u.record.showUnnoticed(b, int(chosen))
-			}
-			showLatest(b, all, int(p))
-		}
-	}
-	showHabits(b, all)
-	b.Show(nil, "the test waited for %s, but no process got the lock for %s", what, trace.Seconds(patience))
-	u.Fail(b)
-}
-
-// waiting describes which processes wait for the lock and which one holds it. u.mu must be
-// held.
-func (u *Users) waiting() string {
-	var waiting []labrpc.NodeID
-	holder := "no process holds it"
-	for _, p := range slices.Sorted(maps.Keys(u.users)) {
-		x := u.users[p]
-		if x.dead {
-			continue
-		}
-		switch x.state {
-		case lockWants:
-			waiting = append(waiting, p)
-		case lockHeld:
-			holder = fmt.Sprintf("process %d holds it", p)
-		}
-	}
-	switch len(waiting) {
-	case 0:
-		return "no process waits for the lock, and " + holder
-	case 1:
-		return fmt.Sprintf("%s waits for the lock, and %s", namesOf(waiting), holder)
-	}
-	return fmt.Sprintf("%s wait for the lock, and %s", namesOf(waiting), holder)
-}
-
-// namesOf returns a text such as "process 1" or "processes 1, 2".
-func namesOf(processes []labrpc.NodeID) string {
-	if len(processes) == 1 {
-		return fmt.Sprintf("process %d", processes[0])
-	}
-	return "processes " + strings.ReplaceAll(strings.Trim(fmt.Sprint(processes), "[]"), " ", ", ")
 }
 
 // anyWaits reports whether a process waits for the lock.
@@ -367,7 +298,7 @@ func (u *Users) anyWaits() bool {
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	for _, x := range u.users {
-		if !x.dead && x.state == lockWants {
+		if x.waits() {
 			return true
 		}
 	}

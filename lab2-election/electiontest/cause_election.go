@@ -1,0 +1,294 @@
+package electiontest
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"distlabs/lab2-election/electionapi"
+	"distlabs/labrpc"
+	"distlabs/labrpc/trace"
+)
+
+// wrongChoice explains why process p does not consider want the coordinator at this moment.
+func (c *Electorate) wrongChoice(rule string, p, want labrpc.NodeID) *trace.RuleError {
+	text, _ := c.record.choice(int(p), c.electors[p])
+	if !c.episode.settled {
+		return Rules.Broken(rule, "while an election is running, %s; it should have process %d until the election ends",
+			text, want).
+			Because("Until then, Chosen returns the result of the last election that has ended, or false if " +
+				"there was none.")
+	}
+	return c.disagreement(rule, int(p), want, fmt.Sprintf("%s; it should have process %d", text, want))
+}
+
+// disagreement explains why process p does not consider want the coordinator. The text of the violation begins with
+// the first message that is missing, if it is known.
+func (c *Electorate) disagreement(rule string, p int, want labrpc.NodeID, text string) *trace.RuleError {
+	all := c.record.Calls(c.episode.begin)
+	b := Rules.Broken(rule, "%s", text)
+	if _, missing := compare(all, c.expected()); missing != nil {
+		b = c.unsent(rule, all, missing)
+		b.Text += "; " + text
+	} else {
+		showLatest(b, all, int(want))
+	}
+	if e := c.record.restart(int(want)); e != nil && e.ID > c.episode.begin {
+		b.Show(e, "process %d restarted at %s", want, e.Time())
+	}
+	announced := all.Of("Bully.Victory", "Ring.Coordinator").To(p).Arrived().Last()
+	show(b, announced)
+	var args electionapi.RingCoordinatorArgs
+	if c.ring && announced != nil && announced.Payload.Unmarshal(&args) == nil {
+		b.Show(nil, "the last COORDINATOR that process %d received had the list %v", p, args.Living)
+		best, _ := heaviest(c.Config, func(q labrpc.NodeID) bool { return slices.Contains(args.Living, q) })
+		if best == want && (rule == EveryElectionEnds || rule == NextThatIsUp) {
+			b.Rule, b.Why = Agreement, Rules[Agreement] // the messages were right, but the choice was not
+		}
+	}
+	c.explain(b, all)
+	showHabits(b, all)
+	b.Late = true
+	return b
+}
+
+// wrongCount explains why the number of messages of these kinds is not want.
+func (c *Electorate) wrongCount(rule string, want int, methods []string) *trace.RuleError {
+	all := c.record.messages()
+	sent := all.Of(methods...)
+	expected := slices.DeleteFunc(c.expected(), func(s step) bool { return !slices.Contains(methods, s.method) })
+	surplus, missing := compare(sent, expected)
+	known := len(expected) == want
+	count := fmt.Sprintf("%s messages: %d sent, %d expected", kinds(methods), len(sent), want)
+	var b *trace.RuleError
+	switch {
+	case len(sent) > want:
+		if !known {
+			surplus = c.surplus(sent, want)
+		}
+		if rule == OutOfTheRace && surplus.Method != "Bully.Victory" {
+			rule = ElectionsEnd
+		}
+		b = c.unnecessary(rule, all, surplus)
+		if rule == SecondTimeout {
+			b.Because("It must not start earlier, and T2 has no effect after its election has ended.")
+		}
+		b.Show(nil, "%s", count)
+	case known:
+		b = c.unsent(rule, all, missing)
+		b.Show(nil, "%s", count)
+	default:
+		b = Rules.Broken(rule, "%s", count)
+		for _, m := range sent[max(0, len(sent)-4):] {
+			show(b, m)
+		}
+	}
+	c.explain(b, all)
+	showHabits(b, all)
+	return b
+}
+
+// surplus returns the first of these messages that was sent again without need, or the first one after the number of
+// expected ones. The messages of played processes are always expected.
+func (c *Electorate) surplus(sent trace.Calls, expected int) *trace.Call {
+	if c.ring { // each message has its round
+		seen := make(map[string]bool)
+		for _, m := range sent {
+			key := fmt.Sprint(routeOf(m), m.Payload.Text(200))
+			if seen[key] {
+				return m
+			}
+			seen[key] = true
+		}
+	}
+	own := sent.Where(func(m *trace.Call) bool { return c.players[m.From] == nil })
+	if own == nil {
+		return sent[expected]
+	}
+	return own[max(0, expected-(len(sent)-len(own)))]
+}
+
+// kinds returns the names of messages.
+func kinds(methods []string) string {
+	var out []string
+	for _, m := range methods {
+		out = append(out, nameOf(m))
+	}
+	return strings.Join(out, ", ")
+}
+
+// tooFewSent explains why fewer than n messages of a kind have been sent within limit.
+func (c *Electorate) tooFewSent(rule string, n int, method string, limit time.Duration) *trace.RuleError {
+	all := c.record.Calls(c.episode.begin)
+	b := Rules.Broken(rule, "%s messages: %d sent within %s, %d expected",
+		nameOf(method), c.Sent(method), trace.Seconds(limit), n)
+	if _, missing := compare(all, c.expected()); missing != nil {
+		text := b.Text
+		b = c.unsent(rule, all, missing)
+		b.Text += "; " + text
+	} else if last := all.Of(method).Last(); last != nil {
+		show(b, last)
+		showSince(b, all, last)
+	}
+	c.explain(b, all)
+	showHabits(b, all)
+	b.Late = true
+	return b
+}
+
+// unsettled explains why processes still send messages after the test has waited for limit.
+func (c *Electorate) unsettled(limit time.Duration) *trace.RuleError {
+	all := c.record.Calls(c.episode.begin)
+	b := c.endless(all)
+	b.Text += fmt.Sprintf(", and processes still send messages %s after the last event of the test",
+		trace.Seconds(limit))
+	c.explain(b, all)
+	showHabits(b, all)
+	return b
+}
+
+// endless returns the violation of [ElectionsEnd] by processes that still send messages. If one of them
+// waits for a message that was never sent, and starts again, this is the cause. Otherwise it is the
+// first message that is not expected.
+func (c *Electorate) endless(all trace.Calls) *trace.RuleError {
+	if took := c.unfinished(all); took != nil {
+		b := Rules.Broken(ElectionsEnd,
+			"process %d took over the election of process %d at %s, but has sent no VICTORY since",
+			took.From, took.To, took.Time()).
+			Because("A process that sends TAKE-OVER must hold an election of its own, even if it is the " +
+				"coordinator already.")
+		b.Nodes = []int{took.From, took.To}
+		show(b, all.LedTo(took.Event, 1).Last())
+		show(b, took)
+		return b
+	}
+	surplus, missing := compare(c.withoutEchoes(all), c.expected())
+	switch {
+	case missing != nil:
+		return c.unsent(ElectionsEnd, all, missing)
+	case surplus == nil || c.expected() == nil:
+		surplus = all.Last()
+	}
+	return c.unnecessary(ElectionsEnd, all, surplus)
+}
+
+// unfinished returns the first TAKE-OVER of the heaviest process after which it has sent no VICTORY in
+// time, or nil.
+func (c *Electorate) unfinished(all trace.Calls) *trace.Call {
+	winner, _ := heaviest(c.Config, c.Up)
+	sent := all.From(int(winner))
+	var before int64 // the last VICTORY
+	if last := sent.Of("Bully.Victory").Last(); last != nil {
+		before = last.ID
+	}
+	return sent.Of("Bully.TakeOver").Where(func(m *trace.Call) bool {
+		return m.ID > before && c.Now() > m.At+c.quiet
+	}).First()
+}
+
+// withoutEchoes leaves out each second TAKE-OVER for an ELECTION that the network has duplicated.
+func (c *Electorate) withoutEchoes(all trace.Calls) trace.Calls {
+	doubled, seen := make(map[route]bool), make(map[route]bool)
+	for _, e := range c.record.Since(c.episode.begin) {
+		if e.Kind == trace.Duplicate && e.Arrives("Bully.Election") {
+			doubled[route{method: "Bully.TakeOver", from: e.To, to: e.From}] = true
+		}
+	}
+	return all.Where(func(m *trace.Call) bool {
+		r := routeOf(m)
+		echo := doubled[r] && seen[r]
+		seen[r] = true
+		return !echo
+	})
+}
+
+// unnecessary returns the violation of a rule by a message, with the events before it.
+func (c *Electorate) unnecessary(rule string, all trace.Calls, m *trace.Call) *trace.RuleError {
+	before := all.Where(func(o *trace.Call) bool { return o.ID < m.ID })
+	b := Rules.Broken(rule, "process %d sent an unnecessary %s to process %d at %s",
+		m.From, nameOf(m.Method), m.To, m.Time())
+	if lastOn(before, routeOf(m)) != nil {
+		b.Text = fmt.Sprintf("process %d sent %s to process %d again at %s", m.From, nameOf(m.Method), m.To, m.Time())
+	}
+	if turns, round := c.turnsBefore(before, m); turns > 0 && turns < 2 {
+		b.Text = fmt.Sprintf("process %d started round %d of its election at %s, %.1f turns after round %d; "+
+			"it must wait for two turns",
+			m.From, round, m.Time(), turns, round-1)
+	}
+	b.Nodes = []int{m.From, m.To}
+	b.Evidence = []int64{m.ID}
+	show(b, before.From(m.From).To(m.To).Last())
+	show(b, before.LedTo(m.Event, 1).Last())
+	return b
+}
+
+// turnsBefore returns the time since the start of the round before if m starts another round of an election
+// on the ring, and the number of the new round. The time is 0 if it does not, or if the test has called
+// Elect again or crashed a process.
+func (c *Electorate) turnsBefore(before trace.Calls, m *trace.Call) (turns float64, round int64) {
+	round, starts := startOf(m)
+	if !starts || c.episode.repeated || c.episode.disturbed {
+		return 0, round
+	}
+	last := before.From(m.From).Where(func(o *trace.Call) bool {
+		r, ok := startOf(o)
+		return ok && r == round-1
+	}).First()
+	if last == nil {
+		return 0, round
+	}
+	return float64(m.At-last.At) / float64(c.Config.Turn()), round
+}
+
+// startOf returns the round of an ELECTION on the ring, and whether its initiator has sent it.
+func startOf(m *trace.Call) (round int64, starts bool) {
+	var args electionapi.RingElectionArgs
+	if m.Method != "Ring.Election" || m.Payload.Unmarshal(&args) != nil {
+		return 0, false
+	}
+	return args.Round, int(args.Initiator) == m.From
+}
+
+// unsent returns the violation of a rule by a message that has not been sent. It shows the last restart
+// of its sender. On the ring it shows the message that the sender should have sent on. Otherwise it shows the
+// first message that the sender received, and the first one that it sent.
+func (c *Electorate) unsent(rule string, all trace.Calls, missing *step) *trace.RuleError {
+	p := missing.from
+	b := Rules.Broken(rule, "process %d sent no %s to process %d", p, nameOf(missing.method), missing.to)
+	if strings.HasPrefix(missing.method, "Ring.") {
+		b.Text = fmt.Sprintf("process %d did not send the %s of process %d to process %d",
+			p, nameOf(missing.method), missing.initiator, missing.to)
+	}
+	b.Nodes = []int{p, missing.to}
+	if e := c.record.restart(p); e != nil && e.ID > c.episode.begin {
+		b.Show(e, "process %d restarted at %s", p, e.Time())
+	}
+	ofThis := all.Where(func(m *trace.Call) bool { return stepOf(m).initiator == missing.initiator })
+	if missing.method == "Ring.Coordinator" {
+		showLastHop(b, ofThis, missing)
+		return b
+	}
+	received, sent := ofThis.To(p).Arrived().First(), ofThis.From(p).First()
+	show(b, received)
+	show(b, sent)
+	if received == nil && sent == nil {
+		b.Show(nil, "process %d sent and received no messages", p)
+	}
+	return b
+}
+
+// showLastHop shows the message after which a COORDINATOR is missing: the COORDINATOR that its sender has received,
+// or the ELECTION that has returned to the initiator. election has the messages of this initiator.
+func showLastHop(b *trace.RuleError, election trace.Calls, missing *step) {
+	p := missing.from
+	arrived := election.To(p).Arrived()
+	tried := election.Of(missing.method).From(p).Last()
+	if p == int(missing.initiator) {
+		show(b, arrived.Of("Ring.Election").Last())
+		show(b, tried)
+		return
+	}
+	show(b, arrived.Of(missing.method).Last())
+	show(b, tried)
+}

@@ -1,0 +1,243 @@
+package electiontest
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"distlabs/labrpc"
+	"distlabs/labrpc/trace"
+)
+
+// secondHolder explains why a process got the lock at event e while another one held it.
+func (c *holderChecker) secondHolder(e *trace.Event) *trace.RuleError {
+	b := Rules.Broken(AtMostOneHolder, "process %d got the lock while process %d held it, since %s",
+		e.Node, c.holder.Node, trace.Seconds(c.holder.At))
+	b.Nodes = []int{c.holder.Node, e.Node}
+	b.Evidence = []int64{c.holder.ID, e.ID}
+	// The GRANT, and the message that led to it.
+	all := c.record.messages()
+	for _, m := range all.LedTo(e, 2) {
+		show(b, m)
+	}
+	history := newLockHistory(all)
+	if len(history.order) == 0 { // the messages are the student's own (2D)
+		return b.Because("A coordinator, also a new one, grants it only after the holder has released it or crashed, " +
+			"however long that takes. A GRANT of a coordinator that has been replaced must not count.")
+	}
+	for _, got := range []*trace.Event{c.holder, e} {
+		r := history.latest(got.Node)
+		if number, grant := history.mistaken(r, got.ID); grant != nil {
+			cause := fmt.Sprintf("process %d had sent request %d, but had received GRANTs only up to "+
+				"request %d when it got the lock",
+				got.Node, r.number, number)
+			because(b, cause, trace.Calls{grant})
+			return b.Because("A GRANT can arrive late or twice. " +
+				"Lock must wait for the GRANT with the number of its own request.")
+		}
+	}
+	cause, events := c.wrongRelease(b, history, e)
+	because(b, cause, events)
+	return b
+}
+
+// wrongRelease returns the RELEASE that reached the coordinator between the GRANTs for the holder and for the
+// process that got the lock at event e, although it was not for the request that was granted first. There may be
+// none. It also explains why the RELEASE was sent or arrived twice. If it arrived for the first time, the first
+// GRANT was too early.
+func (c *holderChecker) wrongRelease(b *trace.RuleError, h *lockHistory, e *trace.Event) (string, trace.Calls) {
+	held, from := h.grantFor(c.holder)
+	other, to := h.grantFor(e)
+	if from == nil || to == nil {
+		return "", nil
+	}
+	if to.ID < from.ID { // the first GRANT took longer than the second one
+		held = other
+		from, to = to, from
+	}
+	for _, key := range h.order {
+		if key.method != "Coordinator.Release" || key.request == held {
+			continue
+		}
+		sent := h.sent[key]
+		for _, a := range c.record.Since(from.ID) {
+			i := slices.IndexFunc(sent, func(m *trace.Call) bool { return a.Arrives(key.method) && a.Call == m.Call })
+			if i < 0 || a.ID > to.ID {
+				continue
+			}
+			b.Cite(a.ID)
+			granted := h.sent[lockMessage{"Client.Grant", key.request}].First()
+			firstArrival := i == 0 && sent[0].Arrived == a
+			if firstArrival && granted != nil && granted.ID < from.ID {
+				return fmt.Sprintf("the coordinator granted request %d of process %d at %s, but %s arrived only at %s",
+					held.number, held.process, from.Time(), key, a.Time()), sent[:1]
+			}
+			text := fmt.Sprintf("%s arrived at %s, after the coordinator had granted request %d of process %d",
+				key, a.Time(), held.number, held.process)
+			switch {
+			case sent[i].Arrived != a:
+				text += " (the network delivered it twice)"
+			case i > 0 && sent[i-1].Expired != nil && sent[i-1].Expired.ID < sent[i].ID:
+				text += fmt.Sprintf(" (it was sent again at %s, because the Call before had returned false)",
+					sent[i].Time())
+			case i > 0:
+				text += fmt.Sprintf(" (it was sent again at %s)", sent[i].Time())
+			}
+			b.Because("A RELEASE can arrive late or twice. " +
+				"It frees the lock only if it has the process and the number of the request that was granted last.")
+			return text, sent[max(0, i-1) : i+1]
+		}
+	}
+	return "", nil
+}
+
+// overtaken explains the GRANT e for the request this, which arrived after the request first.
+func overtaken(e *trace.Event, this, first arrival) *trace.RuleError {
+	b := Rules.Broken(FirstComeFirstServed, "the coordinator granted request %d of process %d, which arrived at %s, "+
+		"before request %d of process %d, which arrived at %s",
+		this.number, this.process, trace.Seconds(this.at), first.number, first.process, trace.Seconds(first.at))
+	b.Nodes = []int{this.process, first.process}
+	b.Evidence = []int64{first.event, this.event, e.ID}
+	return b
+}
+
+// notThreeMessages explains why the number of messages of a method differs from the number of uses of the lock.
+func notThreeMessages(all trace.Calls, method string, sent, entries int) *trace.RuleError {
+	b := Rules.Broken(ThreeMessages, "%s messages: %d sent, %d expected, one for each use of the lock",
+		names[method], sent, entries)
+	cause, events := newLockHistory(all).odd()
+	because(b, cause, events)
+	showHabits(b, all)
+	return b
+}
+
+// disagreement explains why member p does not consider want the coordinator.
+func (g *Group) disagreement(p int, want labrpc.NodeID) *trace.RuleError {
+	all := g.record.messages()
+	text, _ := g.record.choice(p, g.members[p])
+	b := Rules.Broken(Agreement, "after %s, %s; it should have process %d, the heaviest one that is up",
+		trace.Seconds(patience), text, want)
+	if chosen, known := g.members[p].Chosen(); known {
+		g.record.showUnnoticed(b, int(chosen))
+	}
+	showLatest(b, all, int(want))
+	showLatest(b, all, p)
+	showHabits(b, all)
+	return b
+}
+
+// showUnnoticed adds that a process has crashed and nobody has started an election since, if this is the case.
+func (r *record) showUnnoticed(b *trace.RuleError, p int) {
+	all := r.Calls(0).Of("Bully.Election", "Ring.Election")
+	if crash := r.crash(p); crash != nil && all.First() != nil && all.Last().ID < crash.ID {
+		b.Show(crash, "no ELECTION has been sent since process %d crashed at %s", p, crash.Time())
+	}
+}
+
+// lastUse describes the last use of the lock, from the state "lock" of the processes. It returns
+// "" if there was none.
+func (r *record) lastUse() string {
+	var begin, end *trace.Event
+	for _, e := range r.Since(0) {
+		state := isLock(e)
+		switch {
+		case state && e.Value == lockHeld:
+			begin, end = e, nil
+		case begin != nil && end == nil && e.Node == begin.Node && (state || e.Kind == trace.Crash):
+			end = e
+		}
+	}
+	if begin == nil {
+		return ""
+	}
+	text := fmt.Sprintf("process %d was the last to hold the lock, from %s", begin.Node, begin.Time())
+	switch {
+	case end == nil:
+		return text
+	case end.Kind == trace.Crash:
+		return text + " until it crashed at " + end.Time()
+	}
+	return text + " until it released it at " + end.Time()
+}
+
+// standstill explains why no process has got the lock while the test waited for what.
+func (u *Users) standstill(what string) *trace.RuleError {
+	lockers := make(map[labrpc.NodeID]Locker)
+	u.mu.Lock()
+	waiting := u.waiting()
+	for p, x := range u.users {
+		if x.waits() {
+			lockers[p] = x.locker
+		}
+	}
+	u.mu.Unlock()
+	all := u.record.messages()
+	history := newLockHistory(all)
+	cause, events := history.stuck()
+	for _, p := range slices.Sorted(maps.Keys(lockers)) {
+		if text, requests := history.reused(int(p)); text != "" {
+			cause, events = text, requests
+			break
+		}
+	}
+	b := Rules.Broken(NobodyWaitsForEver, "%s", waiting)
+	because(b, cause, events)
+	if use := u.record.lastUse(); use != "" {
+		b.Show(nil, "%s", use)
+	}
+	for _, p := range slices.Sorted(maps.Keys(lockers)) {
+		b.Nodes = append(b.Nodes, int(p))
+		if m, ok := lockers[p].(LockMember); ok {
+			if e := u.record.restart(int(p)); e != nil {
+				b.Show(e, "process %d restarted at %s", p, e.Time())
+			}
+			if text, up := u.record.choice(int(p), m); up {
+				b.Show(nil, "%s", text)
+			} else {
+				b.Text += "; " + text
+			}
+			if chosen, known := m.Chosen(); known {
+				u.record.showUnnoticed(b, int(chosen))
+			}
+			showLatest(b, all, int(p))
+		}
+	}
+	showHabits(b, all)
+	b.Show(nil, "the test waited for %s, but no process got the lock for %s", what, trace.Seconds(patience))
+	return b
+}
+
+// waiting describes which processes wait for the lock and which one holds it. u.mu must be
+// held.
+func (u *Users) waiting() string {
+	var waiting []labrpc.NodeID
+	holder := "no process holds it"
+	for _, p := range slices.Sorted(maps.Keys(u.users)) {
+		x := u.users[p]
+		if x.dead {
+			continue
+		}
+		switch x.state {
+		case lockWants:
+			waiting = append(waiting, p)
+		case lockHeld:
+			holder = fmt.Sprintf("process %d holds it", p)
+		}
+	}
+	switch len(waiting) {
+	case 0:
+		return "no process waits for the lock, and " + holder
+	case 1:
+		return fmt.Sprintf("%s waits for the lock, and %s", namesOf(waiting), holder)
+	}
+	return fmt.Sprintf("%s wait for the lock, and %s", namesOf(waiting), holder)
+}
+
+// namesOf returns a text such as "process 1" or "processes 1, 2".
+func namesOf(processes []labrpc.NodeID) string {
+	if len(processes) == 1 {
+		return fmt.Sprintf("process %d", processes[0])
+	}
+	return "processes " + strings.ReplaceAll(strings.Trim(fmt.Sprint(processes), "[]"), " ", ", ")
+}

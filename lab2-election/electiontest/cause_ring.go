@@ -1,0 +1,72 @@
+package electiontest
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+
+	"distlabs/lab2-election/electionapi"
+	"distlabs/labrpc"
+	"distlabs/labrpc/trace"
+)
+
+// inventedList explains an ELECTION whose sender has not received the list rest, to which it has appended itself.
+func (c *ringChecker) inventedList(e *trace.Event, args *electionapi.RingElectionArgs,
+	rest []labrpc.NodeID) *trace.RuleError {
+	b := Rules.BrokenAt(ListIsTheLiving, e,
+		"process %d sent on an ELECTION of process %d with the list %v, but has not received one with the list %v",
+		e.From, args.Initiator, args.List, rest)
+	c.showList(b, e)
+	return b
+}
+
+// changedList explains a COORDINATOR whose list has not returned to the initiator.
+func (c *ringChecker) changedList(e *trace.Event, args *electionapi.RingCoordinatorArgs) *trace.RuleError {
+	b := Rules.BrokenAt(ListIsTheLiving, e,
+		"process %d sent a COORDINATOR with the list %v, but none of its ELECTIONs has returned with this list",
+		e.From, args.Living).
+		Because("The initiator must not change this list.")
+	c.showList(b, e)
+	return b
+}
+
+// showList shows the last ELECTION that the sender of e has received.
+func (c *ringChecker) showList(b *trace.RuleError, e *trace.Event) {
+	received := c.record.messages().Of("Ring.Election").To(e.From).Arrived().Last()
+	var args electionapi.RingElectionArgs
+	if received != nil && received.Payload.Unmarshal(&args) == nil {
+		b.Show(received.Arrived, "the last ELECTION that process %d received, at %s, had the list %v",
+			e.From, received.Arrived.Time(), args.List)
+	}
+}
+
+// wrongHops explains a COORDINATOR whose hops are not 1 more than any of those that its sender has received.
+func (c *ringChecker) wrongHops(e *trace.Event, args *electionapi.RingCoordinatorArgs,
+	received map[int]bool) *trace.RuleError {
+	b := Rules.BrokenAt(OneTurn, e, "process %d sent on the COORDINATOR of process %d (round %d) with hops = %d, "+
+		"but had received it with hops = %d; it must add 1",
+		e.From, args.Initiator, args.Round, args.Hops, slices.Max(slices.Collect(maps.Keys(received))))
+	show(b, c.record.messages().Of(e.Method).To(e.From).Arrived().Last())
+	return b
+}
+
+// skipped explains the message e, which passed over process p although p is up.
+func (c *ringChecker) skipped(e *trace.Event, p int) *trace.RuleError {
+	b := Rules.BrokenAt(NextThatIsUp, e, "process %d sent %s to process %d, but process %d is nearer and is up",
+		e.From, names[e.Method], e.To, p)
+	b.Nodes = append(b.Nodes, p)
+	all := c.record.messages().Of(e.Method).From(e.From).To(p)
+	tried := cmp.Or(all.Where((*trace.Call).HandlerWasRunning).Last(), all.Last())
+	if tried == nil {
+		b.Show(nil, "process %d had sent no %s to process %d", e.From, names[e.Method], p)
+		return b
+	}
+	show(b, tried)
+	if tried.HandlerWasRunning() {
+		b.Text += fmt.Sprintf("; the handler of process %d had not returned", p)
+		b.Because("A handler must return at once, and send the message on in a goroutine. " +
+			"Otherwise the Call times out, and its sender concludes that the process is down.")
+	}
+	return b
+}
