@@ -19,7 +19,10 @@ type songs = map[labrpc.NodeID]chordapi.Share
 // In the line 0 - 1 - 2 - 3, the query and the answer pass all servents. The file is
 // fetched directly from servent 3. The first query must take exactly three messages.
 func TestGnutellaThereAndBack3A(t *testing.T) {
-	g := searchtest.Gnutella{Graph: searchtest.Line(4), Songs: songs{1: searchtest.Songs("Girl.mp3"), 3: searchtest.Songs("Yellow Submarine.mp3")}}
+	g := searchtest.Gnutella{
+		Graph: searchtest.Line(4),
+		Songs: songs{1: searchtest.Songs("Girl.mp3"), 3: searchtest.Songs("Yellow Submarine.mp3")},
+	}
 	runGnutella(t, g, func(o *searchtest.Overlay) {
 		s := o.Search(0, "submarine")
 		o.ExpectFloodCost(s)
@@ -28,10 +31,13 @@ func TestGnutellaThereAndBack3A(t *testing.T) {
 	})
 }
 
-// The example of the handout. Servents 0, 1 and 2 form a triangle, and so do 1, 2 and 3. Half of the queries reach a servent that
-// already has the query, and end there. The search must take exactly eight messages.
+// The example of the handout. Servents 0, 1 and 2 form a triangle, and so do 1, 2 and 3. Half of the queries reach
+// a servent that already has the query, and end there. The search must take exactly eight messages.
 func TestGnutellaTriangle3A(t *testing.T) {
-	g := searchtest.Gnutella{Graph: searchtest.Graph{{1, 2}, {0, 2, 3}, {0, 1, 3}, {1, 2, 4}, {3}}, Songs: songs{4: searchtest.Songs("Girl.mp3")}}
+	g := searchtest.Gnutella{
+		Graph: searchtest.Graph{{1, 2}, {0, 2, 3}, {0, 1, 3}, {1, 2, 4}, {3}},
+		Songs: songs{4: searchtest.Songs("Girl.mp3")},
+	}
 	runGnutella(t, g, func(o *searchtest.Overlay) {
 		o.ExpectFloodCost(o.Search(0, "girl"))
 	})
@@ -52,14 +58,23 @@ func TestGnutellaHorizon3A(t *testing.T) {
 // of them once, and return all matching files. The query must take no more messages than without duplicates.
 func TestGnutellaDuplicatesAreNothingNew3A(t *testing.T) {
 	many := searchtest.Songs("Love Me Do.mp3", "All You Need Is Love.mp3", "Girl.mp3", "And I Love Her.mp3")
-	g := searchtest.Gnutella{Graph: searchtest.Circle(6), Wire: searchtest.Wire{Random: true, Duplicate: 1}, Songs: songs{0: many, 1: many, 3: many}}
+	g := searchtest.Gnutella{
+		Graph: searchtest.Circle(6),
+		Wire:  searchtest.Wire{Random: true, Duplicate: 1},
+		Songs: songs{0: many, 1: many, 3: many},
+	}
 	runGnutella(t, g, func(o *searchtest.Overlay) { o.ExpectFloodCost(o.Search(0, "LOVE mp3")) })
 }
 
-// Eight servents join, each through one other servent, and find two more neighbours. They must not send more Connects than
-// they need neighbours.
+// Eight servents join, each through one other servent, and find two more neighbours. They must not send more
+// Connects than they need neighbours.
 func TestGnutellaJoin3A(t *testing.T) {
-	g := searchtest.Gnutella{Graph: make(searchtest.Graph, 8), Neighbours: 3, Period: 400 * ms, Songs: songs{5: searchtest.Songs("Help.mp3")}}
+	g := searchtest.Gnutella{
+		Graph:      make(searchtest.Graph, 8),
+		Neighbours: 3,
+		Period:     400 * ms,
+		Songs:      songs{5: searchtest.Songs("Help.mp3")},
+	}
 	runGnutella(t, g, func(o *searchtest.Overlay) {
 		for m := labrpc.NodeID(1); m < 8; m++ {
 			o.Join(m, m/2)

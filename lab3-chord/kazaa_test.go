@@ -18,12 +18,16 @@ func nodes(m ...labrpc.NodeID) []labrpc.NodeID { return m }
 // Node 3 finds the files of node 4, which belongs to the same supernode, and those of
 // nodes 5 and 6, which belong to others. This search must take exactly four messages between supernodes.
 func TestKazaaTwoTiers3A(t *testing.T) {
-	k := searchtest.Kazaa{Supernodes: searchtest.Circle(3), Songs: songs{2: searchtest.Songs("Love Me Do.mp3")}, Ordinary: []searchtest.Ordinary{
-		{Knows: nodes(0)},
-		{Knows: nodes(0), Share: searchtest.Songs("Help.mp3", "Girl.mp3")},
-		{Knows: nodes(1), Share: searchtest.Songs("Help.mp3")},
-		{Knows: nodes(2), Share: searchtest.Songs("Help.mp3", "Michelle.mp3")},
-	}}
+	k := searchtest.Kazaa{
+		Supernodes: searchtest.Circle(3),
+		Songs:      songs{2: searchtest.Songs("Love Me Do.mp3")},
+		Ordinary: []searchtest.Ordinary{
+			{Knows: nodes(0)},
+			{Knows: nodes(0), Share: searchtest.Songs("Help.mp3", "Girl.mp3")},
+			{Knows: nodes(1), Share: searchtest.Songs("Help.mp3")},
+			{Knows: nodes(2), Share: searchtest.Songs("Help.mp3", "Michelle.mp3")},
+		},
+	}
 	runKazaa(t, k, func(n *searchtest.Tiers) {
 		s := n.Search(3, "help")
 		n.ExpectFloodCost(s)

@@ -72,8 +72,14 @@ func TestFOOIsAtNodeFour3C(t *testing.T) {
 // owner, and otherwise with the closest node before the identifier, but never with a
 // node that has the identifier itself.
 func TestStepsOfALookup3C(t *testing.T) {
-	circle := chordtest.RingSetup{Machines: 64, Members: on(0, 1, 4, 9, 13, 22, 31, 32, 40, 50, 61), Numbered: true, Bits: 6, Successors: 2,
-		Played: on(22)}
+	circle := chordtest.RingSetup{
+		Machines:   64,
+		Members:    on(0, 1, 4, 9, 13, 22, 31, 32, 40, 50, 61),
+		Numbered:   true,
+		Bits:       6,
+		Successors: 2,
+		Played:     on(22),
+	}
 	runRing(t, circle, func(c *chordtest.Ring) {
 		for _, p := range on(0, 13, 31, 50, 61) {
 			for id := range uint64(64) {

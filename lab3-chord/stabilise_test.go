@@ -9,13 +9,26 @@ import (
 
 // trio is a ring of 16 identifiers. The test checks node 8. Nodes 4 and 12 are scripted,
 // and so are the nodes that may join.
-var trio = chordtest.RingSetup{Machines: 16, Members: on(4, 8, 12), Numbered: true, Bits: 4, Successors: 3,
-	Played: on(2, 4, 5, 6, 10, 12, 14)}
+var trio = chordtest.RingSetup{
+	Machines:   16,
+	Members:    on(4, 8, 12),
+	Numbered:   true,
+	Bits:       4,
+	Successors: 3,
+	Played:     on(2, 4, 5, 6, 10, 12, 14),
+}
 
 // Several nodes join at the same place and the same time. After some rounds, the ring is
 // in order.
 func TestTwoJoinAtOnce3D(t *testing.T) {
-	circle := chordtest.RingSetup{Machines: 16, Numbered: true, Bits: 4, Members: on(0, 4, 9), Stabilise: 200 * ms, RealTime: true}
+	circle := chordtest.RingSetup{
+		Machines:  16,
+		Numbered:  true,
+		Bits:      4,
+		Members:   on(0, 4, 9),
+		Stabilise: 200 * ms,
+		RealTime:  true,
+	}
 	runRing(t, circle, func(c *chordtest.Ring) {
 		c.PutMany(20)
 		c.JoinAtOnce(4, 5, 6, 7)

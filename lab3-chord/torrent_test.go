@@ -36,10 +36,20 @@ func TestTrackerNamesTheOthers3B(t *testing.T) {
 // usual ones.
 func TestThreeDownloadFromASeed3B(t *testing.T) {
 	o := chordapi.UsualSwarm()
-	o.Period, o.Forget, o.Tell, o.Uplink = 400*ms, 1000*ms, 40*ms, 10*ms
-	o.Choke, o.Optimistic = 200*ms, 600*ms
-	crowd := swarmtest.Crowd{Peers: 4, Chunks: 20, Seeds: peers(1), Options: o, RealTime: true,
-		Link: labrpc.Link{Delay: labrpc.Uniform(1*ms, 3*ms)}}
+	o.Period = 400 * ms
+	o.Forget = 1000 * ms
+	o.Tell = 40 * ms
+	o.Uplink = 10 * ms
+	o.Choke = 200 * ms
+	o.Optimistic = 600 * ms
+	crowd := swarmtest.Crowd{
+		Peers:    4,
+		Chunks:   20,
+		Seeds:    peers(1),
+		Options:  o,
+		RealTime: true,
+		Link:     labrpc.Link{Delay: labrpc.Uniform(1*ms, 3*ms)},
+	}
 	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
 		s.WaitForFile(swarmtest.SwarmFinishes, 5*time.Second, 2, 3, 4)
 	})
@@ -56,7 +66,8 @@ func TestCorruptedChunkIsRefused3B(t *testing.T) {
 		}
 		s.Play(2).Corrupt(3)
 		s.Play(2).SayUnchoke(1)
-		s.WaitFor(swarmtest.SwarmFinishes, "the download of the right chunks by peer 1", time.Minute, func() bool { return s.Missing(1) == 1 })
+		s.WaitFor(swarmtest.SwarmFinishes, "the download of the right chunks by peer 1",
+			time.Minute, func() bool { return s.Missing(1) == 1 })
 		s.Sleep(time.Second) // the wrong chunk may still be on its way
 		s.Play(2).SayChoke(1)
 		s.Play(2).SayUnchoke(1)
@@ -81,7 +92,13 @@ func TestCorruptedChunkIsRefused3B(t *testing.T) {
 // Peer 2 has all chunks, peer 3 the first six, and peer 4 the first three. So the last
 // chunks must be requested first.
 func TestRarestFirst3B(t *testing.T) {
-	crowd := swarmtest.Crowd{Peers: 4, Chunks: 9, Seeds: peers(2), Held: map[labrpc.NodeID][]int{3: {0, 1, 2, 3, 4, 5}, 4: {0, 1, 2}}, Played: peers(2, 3, 4)}
+	crowd := swarmtest.Crowd{
+		Peers:  4,
+		Chunks: 9,
+		Seeds:  peers(2),
+		Held:   map[labrpc.NodeID][]int{3: {0, 1, 2, 3, 4, 5}, 4: {0, 1, 2}},
+		Played: peers(2, 3, 4),
+	}
 	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
 		for _, p := range peers(2, 3, 4) {
 			s.Play(p).ShakeHands(1)
@@ -186,7 +203,8 @@ func TestNeighbourDies3B(t *testing.T) {
 // which arrives later, finds no other peer.
 func TestTrackerDies3B(t *testing.T) {
 	runSwarm(t, swarmtest.Crowd{Peers: 5, Chunks: 80, Seeds: peers(1), Late: peers(5)}, func(s *swarmtest.Swarm) {
-		s.WaitFor(swarmtest.SwarmFinishes, "the first chunk of each peer", time.Minute, func() bool { return min(s.Got(2), s.Got(3), s.Got(4)) > 0 })
+		s.WaitFor(swarmtest.SwarmFinishes, "the first chunk of each peer",
+			time.Minute, func() bool { return min(s.Got(2), s.Got(3), s.Got(4)) > 0 })
 		s.CrashTracker()
 		s.Join(5)
 		s.WaitForFile(swarmtest.GoneIsGone, 4*s.Bound(), 2, 3, 4)

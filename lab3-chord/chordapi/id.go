@@ -22,7 +22,11 @@ type ID struct {
 
 // FromSum returns a SHA-1 sum as a number. Its first byte is the most significant.
 func FromSum(sum [20]byte) ID {
-	return ID{binary.BigEndian.Uint32(sum[:4]), binary.BigEndian.Uint64(sum[4:12]), binary.BigEndian.Uint64(sum[12:])}
+	return ID{
+		Hi:  binary.BigEndian.Uint32(sum[:4]),
+		Mid: binary.BigEndian.Uint64(sum[4:12]),
+		Lo:  binary.BigEndian.Uint64(sum[12:]),
+	}
 }
 
 // PowerOfTwo returns 2^i, for i from 0 to 159.
@@ -44,9 +48,12 @@ func (x ID) Low(m int) ID {
 	case m >= 128:
 		x.Hi &= 1<<(m-128) - 1
 	case m >= 64:
-		x.Hi, x.Mid = 0, x.Mid&(1<<(m-64)-1)
+		x.Hi = 0
+		x.Mid &= 1<<(m-64) - 1
 	default:
-		x.Hi, x.Mid, x.Lo = 0, 0, x.Lo&(1<<m-1)
+		x.Hi = 0
+		x.Mid = 0
+		x.Lo &= 1<<m - 1
 	}
 	return x
 }
@@ -55,7 +62,7 @@ func (x ID) Low(m int) ID {
 func (x ID) Plus(y ID) ID {
 	lo, carry := bits.Add64(x.Lo, y.Lo, 0)
 	mid, carry := bits.Add64(x.Mid, y.Mid, carry)
-	return ID{x.Hi + y.Hi + uint32(carry), mid, lo}
+	return ID{Hi: x.Hi + y.Hi + uint32(carry), Mid: mid, Lo: lo}
 }
 
 // Compare returns a negative number if x < y, a positive number if x > y, and zero if

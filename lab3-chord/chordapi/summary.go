@@ -61,7 +61,8 @@ func (NeighboursArgs) String() string { return "neighbours?" }
 
 // String returns "predecessor 3, successors [5 7]".
 func (r NeighboursReply) String() string {
-	return fmt.Sprintf("predecessor %s, successors %v", either(r.HasPredecessor, r.Predecessor.String(), "unknown"), r.Successors)
+	return fmt.Sprintf("predecessor %s, successors %v",
+		either(r.HasPredecessor, r.Predecessor.String(), "unknown"), r.Successors)
 }
 
 // String returns "notify: predecessor 3", and ", joining" if the node joins.
@@ -71,7 +72,8 @@ func (a NotifyArgs) String() string {
 
 // String returns a text such as "accepted, predecessor was 2".
 func (r NotifyReply) String() string {
-	return fmt.Sprintf("%s, predecessor was %s", either(r.Accepted, "accepted", "refused"), either(r.HasPredecessor, r.Predecessor.String(), "unknown"))
+	return fmt.Sprintf("%s, predecessor was %s",
+		either(r.Accepted, "accepted", "refused"), either(r.HasPredecessor, r.Predecessor.String(), "unknown"))
 }
 
 // String returns "new successor 3".

@@ -42,8 +42,16 @@ type SwarmOptions struct {
 // UsualSwarm returns the options that BitTorrent usually has. (Cohen, Incentives
 // Build Robustness in BitTorrent, 2003)
 func UsualSwarm() SwarmOptions {
-	return SwarmOptions{Period: 20 * time.Second, Forget: 50 * time.Second, View: 25,
-		Slots: 3, Choke: 10 * time.Second, Optimistic: 30 * time.Second, Tell: time.Second, Uplink: 500 * time.Millisecond}
+	return SwarmOptions{
+		Period:     20 * time.Second,
+		Forget:     50 * time.Second,
+		View:       25,
+		Slots:      3,
+		Choke:      10 * time.Second,
+		Optimistic: 30 * time.Second,
+		Tell:       time.Second,
+		Uplink:     500 * time.Millisecond,
+	}
 }
 
 // A Finder finds the other peers of a swarm.

@@ -330,7 +330,7 @@ func (c *Ring) Sent() int { return len(c.Past.Sent()) }
 // Deprecated: add a [trace.Record] with Check.
 func (c *Ring) SentSince(first int) (sent []Sending) {
 	for _, r := range c.Past.Sent()[first:] {
-		sent = append(sent, Sending{labrpc.NodeID(r.From), labrpc.NodeID(r.To), r.Method})
+		sent = append(sent, Sending{From: labrpc.NodeID(r.From), To: labrpc.NodeID(r.To), Method: r.Method})
 	}
 	return sent
 }

@@ -1,9 +1,11 @@
 // Package chordtest runs the student's distributed hash tables, and checks their messages, results and tables. Each
 // system has its own world:
 //
-//	Ring      ring*.go     Chord (3C, 3D)
-//	Grove     tree*.go     Kademlia (3K)
-//	Machines  machines.go  any distributed hash table (3E, 3K)
+//	Ring      ring*.go      Chord (3C, 3D)
+//	Grove     kademlia*.go  Kademlia (3K)
+//	Machines  machines.go   any distributed hash table (3E, 3K)
+//
+// The files check_*.go decide whether a rule is violated. The files cause*.go explain a violation after that.
 //
 // For example, node 8 joins, and its successor, the scripted node 12, has no keys for it:
 //

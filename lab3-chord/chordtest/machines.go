@@ -25,8 +25,12 @@ const (
 
 // tableOptions returns the options of tests in which nodes use or form any hash table.
 func tableOptions(machines int) simtest.Options {
-	return simtest.Options{Rules: Rules, Names: simtest.Numbered("node", 0, machines),
-		Link: labrpc.Link{Delay: labrpc.Uniform(tableDelay, 2*tableDelay)}, CallTimeout: tableTimeout}
+	return simtest.Options{
+		Rules:       Rules,
+		Names:       simtest.Numbered("node", 0, machines),
+		Link:        labrpc.Link{Delay: labrpc.Uniform(tableDelay, 2*tableDelay)},
+		CallTimeout: tableTimeout,
+	}
 }
 
 // Machines are the nodes of a distributed hash table, which may be a ring or a tree.
@@ -49,8 +53,14 @@ func RunTable[H Holder](t *testing.T, newHolder func(*labrpc.Env) H, machines in
 
 // prepare sets the fields of m.
 func prepare[H Holder](m *Machines, w *peertest.World, machines int, newHolder func(*labrpc.Env) H) {
-	m.table = table{World: w, rule: FoundFromAnywhere, anyNode: m.AnyUp, operate: m.operate, whereIs: m.lastMove,
-		values: make(map[string]string)}
+	m.table = table{
+		World:   w,
+		rule:    FoundFromAnywhere,
+		anyNode: m.AnyUp,
+		operate: m.operate,
+		whereIs: m.lastMove,
+		values:  make(map[string]string),
+	}
 	m.holders = make([]Holder, machines)
 	m.start = func(p labrpc.NodeID) {
 		w.Net().Start(p, func(env *labrpc.Env) {

@@ -69,14 +69,22 @@ type Ring struct {
 
 // RunRing runs body with nodes that newNode creates. Each message takes up to 10 ms, and
 // no message to a node that is up is lost.
-func RunRing[N RingNode](t *testing.T, newNode func(*labrpc.Env, chordapi.RingOptions) N, o RingSetup, body func(c *Ring)) {
+func RunRing[N RingNode](t *testing.T, newNode func(*labrpc.Env, chordapi.RingOptions) N,
+	o RingSetup, body func(c *Ring)) {
 	t.Helper()
-	options := simtest.Options{Rules: Rules, Names: simtest.Numbered("node", 0, o.Machines), RealTime: o.RealTime,
-		Limits: o.Limits, Link: labrpc.Link{Delay: labrpc.Uniform(time.Millisecond, ringDelay)}, CallTimeout: ringTimeout,
-		Observer: o.observer()}
+	options := simtest.Options{
+		Rules:       Rules,
+		Names:       simtest.Numbered("node", 0, o.Machines),
+		RealTime:    o.RealTime,
+		Limits:      o.Limits,
+		Link:        labrpc.Link{Delay: labrpc.Uniform(time.Millisecond, ringDelay)},
+		CallTimeout: ringTimeout,
+		Observer:    o.observer(),
+	}
 	start := func(w *peertest.World) *Ring {
 		c := newRing(w, o)
-		w.Check(&steps{c, make(map[int64]lookup), make(map[lookup]int)}, trace.CheckerFunc(c.follow))
+		lookups := &steps{c: c, calls: make(map[int64]lookup), count: make(map[lookup]int)}
+		w.Check(lookups, trace.CheckerFunc(c.follow))
 		members := c.truth().nodes
 		w.Uses("number of nodes", simtest.Amount(len(members)))
 		for p := range o.Machines {
@@ -115,7 +123,11 @@ func RunRing[N RingNode](t *testing.T, newNode func(*labrpc.Env, chordapi.RingOp
 
 // options returns the options of the nodes, without their identifiers.
 func (o RingSetup) options() chordapi.RingOptions {
-	return chordapi.RingOptions{Bits: cmp.Or(o.Bits, chordapi.MaxBits), Successors: cmp.Or(o.Successors, 4), Stabilise: o.Stabilise}
+	return chordapi.RingOptions{
+		Bits:       cmp.Or(o.Bits, chordapi.MaxBits),
+		Successors: cmp.Or(o.Successors, 4),
+		Stabilise:  o.Stabilise,
+	}
 }
 
 // idOf returns the identifier of a node.
@@ -132,16 +144,31 @@ func (o RingSetup) forms(p labrpc.NodeID) bool {
 }
 
 func newRing(w *peertest.World, o RingSetup) *Ring {
-	options := o.options()
-	c := &Ring{options: options, nodes: make([]RingNode, o.Machines), players: make([]*PlayedNode, o.Machines),
-		up: make([]bool, o.Machines), member: make([]bool, o.Machines), left: make(map[labrpc.NodeID]time.Duration),
-		apart: make(map[labrpc.NodeID]bool)}
-	c.table = table{World: w, rule: GetFindsWhatWasPut, anyNode: c.AnyNode, operate: c.operate, whereIs: c.whereIs,
-		values: make(map[string]string)}
+	c := &Ring{
+		options: o.options(),
+		nodes:   make([]RingNode, o.Machines),
+		players: make([]*PlayedNode, o.Machines),
+		up:      make([]bool, o.Machines),
+		member:  make([]bool, o.Machines),
+		left:    make(map[labrpc.NodeID]time.Duration),
+		apart:   make(map[labrpc.NodeID]bool),
+	}
+	c.table = table{
+		World:   w,
+		rule:    GetFindsWhatWasPut,
+		anyNode: c.AnyNode,
+		operate: c.operate,
+		whereIs: c.whereIs,
+		values:  make(map[string]string),
+	}
 	for p := range o.Machines {
 		if slices.Contains(o.Played, labrpc.NodeID(p)) {
-			c.players[p] = &PlayedNode{Script: w.Script(labrpc.NodeID(p)), c: c,
-				names: make(map[chordapi.ID]chordapi.NextReply), items: make(map[string]string)}
+			c.players[p] = &PlayedNode{
+				Script: w.Script(labrpc.NodeID(p)),
+				c:      c,
+				names:  make(map[chordapi.ID]chordapi.NextReply),
+				items:  make(map[string]string),
+			}
 		}
 		c.up[p] = true
 		c.member[p] = o.forms(labrpc.NodeID(p))
@@ -221,5 +248,5 @@ func (c *Ring) truthOf(members []labrpc.NodeID) truth {
 		nodes = append(nodes, c.Contact(p))
 	}
 	slices.SortFunc(nodes, func(a, b chordapi.Contact) int { return a.ID.Compare(b.ID) })
-	return truth{c.options.Bits, c.options.Successors, nodes}
+	return truth{bits: c.options.Bits, list: c.options.Successors, nodes: nodes}
 }

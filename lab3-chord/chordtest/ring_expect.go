@@ -38,22 +38,9 @@ func (c *Ring) ExpectPredecessor(rule string, p, predecessor labrpc.NodeID) {
 
 // ExpectAccepted fails the test with rule unless the reply to a Notify has this result.
 func (c *Ring) ExpectAccepted(rule string, reply chordapi.NotifyReply, want bool) {
-	if reply.Accepted == want {
-		return
+	if reply.Accepted != want {
+		c.Fail(c.wrongAcceptance(rule, reply, want))
 	}
-	r := c.Past.Sent("Chord.Notify").Last()
-	from, to := c.ids[r.From], c.ids[r.To]
-	why := peertest.Because("it had no predecessor")
-	if p := reply.Predecessor; reply.HasPredecessor {
-		is := "is not"
-		if onWay(from, p.ID, to) {
-			is = "is"
-		}
-		why = peertest.Because("its predecessor was node %d, and %v %s in (%v, %v)%v",
-			p.Machine, from, is, p.ID, to, c.gone(p.Machine))
-	}
-	c.Failf(rule, "at %v, node %d notified node %d, and the reply has Accepted = %t, not %t: %v",
-		peertest.MomentOf(r.Event), r.From, r.To, reply.Accepted, want, why)
 }
 
 // ExpectMine fails the test unless a node accepts a Store and a Fetch of a key, or
@@ -61,9 +48,7 @@ func (c *Ring) ExpectAccepted(rule string, reply chordapi.NotifyReply, want bool
 func (c *Ring) ExpectMine(asker *PlayedNode, p labrpc.NodeID, key string, want bool) {
 	expect := func(method string, mine bool) {
 		if mine != want {
-			owner := c.truth().owner(hashOf(key, c.options.Bits))
-			c.Failf(OwnerIsTheSuccessor, "the reply of node %d to %s for a key with the identifier %v has Mine = %t, not %t: node %d owns the identifiers in (%v, %v]",
-				p, method, hashOf(key, c.options.Bits), mine, want, owner.Machine, c.truth().beside(owner.ID, -1).ID, owner.ID)
+			c.Fail(c.wrongMine(p, method, key, want))
 		}
 	}
 	var store chordapi.StoreReply
@@ -83,12 +68,7 @@ func (c *Ring) ExpectTaken(p labrpc.NodeID, ids ...uint64) {
 	}
 	slices.Sort(got)
 	if !slices.Equal(got, ids) {
-		last := peertest.Because("no node has sent it any")
-		if c := c.Past.Sent("Chord.Take", "Chord.Leaving").To(int(p)).Last(); c != nil {
-			last = peertest.Because("node %d sent the last %v", c.From, peertest.Sent(c))
-		}
-		c.Failf(EachKeyAtItsOwner, "node %d has received keys with the identifiers %v, but it should own %v; %v",
-			p, got, ids, last)
+		c.Fail(c.wrongKeysTaken(p, got, ids))
 	}
 }
 
@@ -96,7 +76,8 @@ func (c *Ring) ExpectTaken(p labrpc.NodeID, ids ...uint64) {
 func (c *Ring) ExpectTakesOver(taken bool, p labrpc.NodeID, want bool) {
 	if taken != want {
 		r := c.Past.Sent("Chord.Leaving").Last()
-		c.Failf(LeaverHandsOver, "at %v, node %d sent its items to node %d in a Leaving, and the reply has Taken = %t, not %t; the predecessor of node %d is %s",
+		c.Failf(LeaverHandsOver, "at %v, node %d sent its items to node %d in a Leaving, "+
+			"and the reply has Taken = %t, not %t; the predecessor of node %d is %s",
 			peertest.MomentOf(r.Event), r.From, p, taken, want, p, predecessor(c.Node(p).State()))
 	}
 }

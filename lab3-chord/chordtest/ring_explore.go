@@ -34,11 +34,14 @@ type explorer struct {
 // explore runs the nodes of the ring according to a schedule.
 func (c *Ring) explore(s *explore.Scheduler) {
 	x := &explorer{Ring: c, s: s, fixed: c.options.Stabilise == 0, used: slices.Clone(c.member)}
-	s.Bound, s.Once = ringDelay, true
+	s.Bound = ringDelay
+	s.Once = true
 	s.States = x.observed
 	c.AtEnd(c.End)
 	if members, most := c.Members(), c.options.Successors+1; !x.fixed && len(members) > most {
-		x.most, x.stay = most, members // with fewer, the rules that Watch checks need not hold
+		// With fewer members, the rules that Watch checks need not hold.
+		x.most = most
+		x.stay = members
 		c.Watch()
 	}
 	for p := range labrpc.NodeID(len(c.nodes)) {
@@ -66,13 +69,15 @@ func (x *explorer) isMember(p labrpc.NodeID) bool { return slices.Contains(x.Mem
 // offerOperations offers what a user can do at a node of the ring.
 func (x *explorer) offerOperations(p labrpc.NodeID) {
 	offer := func(name string, arg func(r *rand.Rand) string, do func(arg string)) {
-		x.s.Offer(explore.Option{Name: name, Node: p, Rate: 20, Arg: arg,
+		x.s.Offer(explore.Option{
+			Name: name, Node: p, Rate: 20, Arg: arg,
 			If: func() bool { return x.user.Load() == 0 && x.free(p, &x.mover) && x.isMember(p) },
 			Do: func(arg string) {
 				x.user.Store(int64(p) + 1)
 				defer x.user.Store(0)
 				do(arg)
-			}})
+			},
+		})
 	}
 	offer(putAction, anyItem, func(arg string) {
 		key, value := itemOf(arg)
@@ -98,8 +103,8 @@ func (x *explorer) offerOperations(p labrpc.NodeID) {
 		}
 	})
 	if x.fixed {
-		offer(lookupAction, func(r *rand.Rand) string { return allOf(hashOf(fmt.Sprint(r.Uint64()), x.options.Bits)) },
-			func(arg string) { x.ExpectOwner(OwnerIsTheSuccessor, p, idOf(arg)) })
+		anyID := func(r *rand.Rand) string { return allOf(hashOf(fmt.Sprint(r.Uint64()), x.options.Bits)) }
+		offer(lookupAction, anyID, func(arg string) { x.ExpectOwner(OwnerIsTheSuccessor, p, idOf(arg)) })
 	}
 }
 
@@ -107,21 +112,24 @@ func (x *explorer) offerOperations(p labrpc.NodeID) {
 // crashes.
 func (x *explorer) offerChanges(p labrpc.NodeID) {
 	offer := func(o explore.Option, possible func() bool, do func(arg string)) {
-		o.Node, o.Rate = p, 10
+		o.Node = p
+		o.Rate = 10
 		o.If = func() bool { return x.mover.Load() == 0 && x.free(p, &x.user) && possible() }
 		o.Do = func(arg string) {
 			x.mover.Store(int64(p) + 1)
 			defer x.mover.Store(0)
-			if do(arg); !x.fixed {
+			do(arg)
+			if !x.fixed {
 				x.rounds(2, 4)
 			}
 		}
 		x.s.Offer(o)
 	}
-	offer(explore.Option{Name: joinAction, Arg: func(r *rand.Rand) string {
+	anyMember := func(r *rand.Rand) string {
 		members := x.Members()
 		return fmt.Sprint(members[r.IntN(len(members))])
-	}}, func() bool { return !x.used[p] }, func(arg string) {
+	}
+	offer(explore.Option{Name: joinAction, Arg: anyMember}, func() bool { return !x.used[p] }, func(arg string) {
 		known, _ := strconv.Atoi(arg) // of Ring.Join
 		if !x.isMember(labrpc.NodeID(known)) {
 			return
@@ -139,7 +147,8 @@ func (x *explorer) offerChanges(p labrpc.NodeID) {
 		x.waitUntilSpare(p)
 		x.Leave(p)
 	})
-	offer(explore.Option{Name: string(trace.Crash)}, func() bool { return x.user.Load() == 0 && mayGo() }, func(string) {
+	mayCrash := func() bool { return x.user.Load() == 0 && mayGo() }
+	offer(explore.Option{Name: string(trace.Crash)}, mayCrash, func(string) {
 		x.user.Store(int64(p) + 1) // until the ring has been repaired, values may be missing
 		defer x.user.Store(0)
 		goes()

@@ -50,14 +50,17 @@ func (c *Ring) ExpectInterval(name string, in func(x, a, b chordapi.ID) bool, wi
 				list = append(list, fmt.Sprint(x))
 			}
 			end := ")"
-			if inside[b] = withEnd; withEnd {
+			inside[b] = withEnd
+			if withEnd {
 				list = append(list, fmt.Sprint(b))
 				end = "]"
 			}
 			for x := range uint64(size) {
 				if in(chordapi.ID{Lo: x}, chordapi.ID{Lo: a}, chordapi.ID{Lo: b}) != inside[x] {
-					c.Failf(IntervalsWrap, "%s(%d, %d, %d) returned %t, not %t: with m = 3, the interval (%d, %d%s contains %s",
-						name, x, a, b, !inside[x], inside[x], a, b, end, cmp.Or(strings.Join(list, ", "), "no identifier"))
+					c.Failf(IntervalsWrap,
+						"%s(%d, %d, %d) returned %t, not %t: with m = 3, the interval (%d, %d%s contains %s",
+						name, x, a, b, !inside[x], inside[x], a, b, end,
+						cmp.Or(strings.Join(list, ", "), "no identifier"))
 				}
 			}
 		}

@@ -6,7 +6,6 @@ import (
 	"distlabs/lab3-chord/chordapi"
 	"distlabs/lab3-chord/peertest"
 	"distlabs/labrpc"
-	"distlabs/labrpc/trace"
 )
 
 // ExpectOwner looks up an identifier from a node, and fails the test with rule unless it
@@ -17,19 +16,10 @@ func (c *Ring) ExpectOwner(rule string, p labrpc.NodeID, id chordapi.ID) (hops i
 	before := c.Past.Requests.Latest()
 	found, err := c.Node(p).Lookup(id)
 	want := c.truth().owner(id)
-	var b *trace.RuleError
-	switch {
-	case err != nil:
-		b = Rules.Broken(rule, "Lookup(%v) of node %d returned an error: %v", id, p, err)
-	case found.Owner != want:
-		b = Rules.Broken(rule, "Lookup(%v) of node %d found node %d with the identifier %v, but node %d with the identifier %v is the owner%v",
-			id, p, found.Owner.Machine, found.Owner.ID, want.Machine, want.ID, c.gone(found.Owner.Machine))
-	default:
-		return len(c.Past.Requests.Calls(before).Of("Chord.Next"))
+	if err != nil || found.Owner != want {
+		c.Fail(c.ownerNotFound(rule, lookup{p, id}, found.Owner, want, err))
 	}
-	c.explain(b, lookup{p, id})
-	c.Fail(b)
-	return 0
+	return len(c.Past.Requests.Calls(before).Of("Chord.Next"))
 }
 
 // RandomID returns a random identifier.
@@ -46,27 +36,19 @@ func (c *Ring) ExpectShortPaths(lookups int, most float64) {
 	for done := range lookups {
 		p, id := c.AnyNode(), c.RandomID()
 		hops := c.ExpectOwner(OwnerIsTheSuccessor, p, id)
-		if total += hops; hops > longest {
-			longest, of = hops, lookup{p, id}
+		total += hops
+		if hops > longest {
+			longest = hops
+			of = lookup{p, id}
 		}
 		if float64(total) > most*float64(lookups) {
-			b := Rules.Broken(LogarithmicPath, "%d lookups among %d nodes took %d hops, which is %.1f on average, not %.1f at most; Lookup(%v) of node %d took %d",
+			b := Rules.Broken(LogarithmicPath, "%d lookups among %d nodes took %d hops, which is %.1f on average, "+
+				"not %.1f at most; Lookup(%v) of node %d took %d",
 				done+1, len(c.Members()), total, float64(total)/float64(done+1), most, of.id, of.from, longest)
 			c.explain(b, of)
 			c.Fail(b)
 		}
 	}
-}
-
-// answer describes the reply to a Next.
-func answer(r chordapi.NextReply) string {
-	switch {
-	case r.Lost:
-		return "Lost"
-	case r.Done:
-		return fmt.Sprintf("Done with node %d", r.Node.Machine)
-	}
-	return fmt.Sprintf("node %d", r.Node.Machine)
 }
 
 // ExpectRoute looks up an identifier from a node, and fails the test unless it finds the
@@ -97,9 +79,11 @@ func (c *Ring) ExpectRoute(from labrpc.NodeID, id chordapi.ID, owner labrpc.Node
 	case len(sent) < len(want):
 		c.Failf(Iterative, "Lookup(%v) of node %d returned without sending %v", id, from, want[len(sent)])
 	case found.Owner != c.Contact(owner):
-		c.Failf(Iterative, "Lookup(%v) of node %d found node %d, but nodes %v lead to node %d", id, from, found.Owner.Machine, via, owner)
+		c.Failf(Iterative, "Lookup(%v) of node %d found node %d, but nodes %v lead to node %d",
+			id, from, found.Owner.Machine, via, owner)
 	case found.Hops != len(via) || found.Timeouts != 0:
-		c.Failf(Iterative, "Lookup(%v) of node %d returned Hops = %d and Timeouts = %d, but it called %d nodes up to the owner's predecessor, and all of them replied",
+		c.Failf(Iterative, "Lookup(%v) of node %d returned Hops = %d and Timeouts = %d, "+
+			"but it called %d nodes up to the owner's predecessor, and all of them replied",
 			id, from, found.Hops, found.Timeouts, len(via))
 	}
 }
@@ -107,31 +91,16 @@ func (c *Ring) ExpectRoute(from labrpc.NodeID, id chordapi.ID, owner labrpc.Node
 // ExpectStep sends a Next from a scripted node, and fails the test unless the reply is
 // correct.
 func (c *Ring) ExpectStep(asker, p labrpc.NodeID, id chordapi.ID) {
-	got, want := c.Play(asker).Ask(p, id), c.truth().next(c.ids[p], id)
+	got := c.Play(asker).Ask(p, id)
+	want := c.truth().next(c.ids[p], id)
 	if got != want {
-		why := c.whyWrong(p, id, got)
-		switch {
-		case why != "":
-		case want.Done:
-			why = fmt.Sprintf("%v is in (%v, %v], so the successor is the owner", id, c.ids[p], want.Node.ID)
-		case got.Done:
-			why = fmt.Sprintf("%v is not in (%v, %v], which the successor owns", id, c.ids[p], c.truth().beside(c.ids[p], 1).ID)
-		case got.Lost:
-			why = "it has successors"
-		default:
-			why = fmt.Sprintf("node %d, which it knows, is in (%v, %v)", want.Node.Machine, got.Node.ID, id)
-		}
-		c.Failf(ClosestPreceding, "node %d replied to Next for %v with %s, not with %s: %s", p, id, answer(got), answer(want), why)
+		c.Fail(c.wrongStep(p, id, got, want))
 	}
 }
 
 // ExpectAnswer fails the test with rule unless the reply to a Next is the expected one.
 func (c *Ring) ExpectAnswer(rule string, got, want chordapi.NextReply) {
 	if got != want {
-		var asked chordapi.NextArgs
-		last := c.Past.Sent("Chord.Next").Last()
-		_ = last.Payload.Unmarshal(&asked)
-		c.Failf(rule, "node %d replied to Next for %v with %s, not with %s; the nodes to avoid were: %s",
-			last.To, asked.ID, answer(got), answer(want), machines(asked.Avoid))
+		c.Fail(c.wrongAnswer(rule, got, want))
 	}
 }

@@ -30,8 +30,12 @@ type neighbours struct {
 // observer returns the function that creates an observer. The nodes that form the ring at first know each other.
 func (o RingSetup) observer() func() simtest.Observer {
 	return func() simtest.Observer {
-		x := &ringObserver{most: o.options().Successors, nodes: make([]neighbours, o.Machines),
-			asked: make(map[int64]*trace.Event), news: make(map[int64]chordapi.Contact)}
+		x := &ringObserver{
+			most:  o.options().Successors,
+			nodes: make([]neighbours, o.Machines),
+			asked: make(map[int64]*trace.Event),
+			news:  make(map[int64]chordapi.Contact),
+		}
 		t := truth{bits: o.options().Bits, list: x.most}
 		for p := range labrpc.NodeID(o.Machines) {
 			x.ids = append(x.ids, o.idOf(p))
@@ -66,7 +70,9 @@ func (x *ringObserver) Observe(e *trace.Event) error {
 			x.follow(e.Node, chordapi.Contact{ID: x.ids[s.To], Machine: labrpc.NodeID(s.To)}, reply.Successors)
 		}
 	case e.Kind == trace.Timeout:
-		n.successors = slices.DeleteFunc(slices.Clone(n.successors), func(c chordapi.Contact) bool { return int(c.Machine) == e.To })
+		n.successors = slices.DeleteFunc(slices.Clone(n.successors), func(c chordapi.Contact) bool {
+			return int(c.Machine) == e.To
+		})
 		if n.predecessor != nil && int(n.predecessor.Machine) == e.To {
 			n.predecessor = nil
 		}
@@ -93,7 +99,8 @@ func (x *ringObserver) Observe(e *trace.Event) error {
 		}
 	case e.Kind == trace.Deliver && e.Reply && e.Method == "Chord.Notify" && n.predecessor == nil:
 		var reply chordapi.NotifyReply
-		if x.record.Unmarshal(e, &reply) == nil && reply.Accepted && reply.HasPredecessor && int(reply.Predecessor.Machine) != e.Node {
+		accepted := x.record.Unmarshal(e, &reply) == nil && reply.Accepted
+		if accepted && reply.HasPredecessor && int(reply.Predecessor.Machine) != e.Node {
 			n.predecessor = &reply.Predecessor
 		}
 	case e.Kind == trace.Send && e.Reply && e.Method == "Chord.Notify":
@@ -102,10 +109,12 @@ func (x *ringObserver) Observe(e *trace.Event) error {
 	return nil
 }
 
-// follow records that the next node after node p is first, which has these successors. If p knows a nearer one, nothing changes.
+// follow records that the next node after node p is first, which has these successors. If p knows a nearer one,
+// nothing changes.
 func (x *ringObserver) follow(p int, first chordapi.Contact, rest []chordapi.Contact) {
-	n, own := &x.nodes[p], x.ids[p]
-	if int(first.Machine) == p || len(n.successors) > 0 && n.successors[0] != first && !onWay(first.ID, own, n.successors[0].ID) {
+	n := &x.nodes[p]
+	knowsNearer := len(n.successors) > 0 && n.successors[0] != first && !onWay(first.ID, x.ids[p], n.successors[0].ID)
+	if int(first.Machine) == p || knowsNearer {
 		return
 	}
 	list := []chordapi.Contact{first}
@@ -152,7 +161,11 @@ func (x *ringObserver) States() [][]explore.State {
 		if s.HasPredecessor {
 			s.Predecessor = *n.predecessor
 		}
-		all[p] = []explore.State{{Key: "predecessor", Value: predecessor(s)}, {Key: "successors", Value: machines(n.successors)}, {Key: "identifier", Value: allOf(x.ids[p]), Known: true}}
+		all[p] = []explore.State{
+			{Key: "predecessor", Value: predecessor(s)},
+			{Key: "successors", Value: machines(n.successors)},
+			{Key: "identifier", Value: allOf(x.ids[p]), Known: true},
+		}
 	}
 	return all
 }

@@ -12,8 +12,8 @@ import (
 	"distlabs/labrpc/trace"
 )
 
-// The diagram of a run shows the successors that the messages show: node 6 joins the ring of nodes 0, 1 and 4, node 0 leaves, and
-// node 1 crashes.
+// The diagram of a run shows the successors that the messages show: node 6 joins the ring of nodes 0, 1 and 4,
+// node 0 leaves, and node 1 crashes.
 func TestRingObserver(t *testing.T) {
 	o := RingSetup{Machines: 7, Members: []labrpc.NodeID{0, 1, 4}, Numbered: true, Bits: 3}
 	x := o.observer()()
@@ -49,14 +49,21 @@ func TestRingObserver(t *testing.T) {
 	expect(4, "node 1", "0 1")
 	expect(6, "unknown", "none")
 
-	call(6, 0, "Chord.Neighbours", chordapi.NeighboursArgs{}, chordapi.NeighboursReply{Successors: []chordapi.Contact{at(1), at(4)}})
-	call(6, 0, "Chord.Notify", chordapi.NotifyArgs{Node: at(6), Joining: true}, chordapi.NotifyReply{Accepted: true, HasPredecessor: true, Predecessor: at(4)})
+	call(6, 0, "Chord.Neighbours", chordapi.NeighboursArgs{},
+		chordapi.NeighboursReply{Successors: []chordapi.Contact{at(1), at(4)}})
+	call(6, 0, "Chord.Notify", chordapi.NotifyArgs{Node: at(6), Joining: true},
+		chordapi.NotifyReply{Accepted: true, HasPredecessor: true, Predecessor: at(4)})
 	call(6, 4, "Chord.NewSuccessor", chordapi.NewSuccessorArgs{Node: at(6)}, chordapi.Ack{})
 	expect(6, "node 4", "0 1 4")
 	expect(0, "node 6", "1 4")
 	expect(4, "node 1", "6 0 1")
 
-	leaving := chordapi.LeavingArgs{Node: at(0), HasPredecessor: true, Predecessor: at(6), Successors: []chordapi.Contact{at(1), at(4)}}
+	leaving := chordapi.LeavingArgs{
+		Node:           at(0),
+		HasPredecessor: true,
+		Predecessor:    at(6),
+		Successors:     []chordapi.Contact{at(1), at(4)},
+	}
 	call(0, 1, "Chord.Leaving", leaving, chordapi.LeavingReply{Taken: true})
 	call(0, 6, "Chord.Leaving", leaving, chordapi.LeavingReply{})
 	expect(1, "node 6", "4 0")

@@ -59,8 +59,3 @@ func (u *RingUsers) use(p labrpc.NodeID) {
 		u.c.Sleep(ringDelay)
 	}
 }
-
-// failMeanwhile fails the test because a Get on a changing ring has returned a wrong result.
-func (c *Ring) failMeanwhile(p labrpc.NodeID, key, got, want string) {
-	c.failKey(GetFindsWhatWasPut, key, "while nodes joined and left, Get(%q) of node %d returned %s, not the latest value, %q", key, p, got, want)
-}

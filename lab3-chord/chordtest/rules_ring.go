@@ -48,14 +48,16 @@ var ringRules = []trace.Rule{
 	},
 	{
 		Name: FingerTable, Kind: trace.Safety,
-		Statement:   "Row i of the finger table of node n holds the first node whose identifier is n + 2^(i−1) or follows it.",
+		Statement: "Row i of the finger table of node n holds the first node whose identifier is " +
+			"n + 2^(i−1) or follows it.",
 		Explanation: "Row 1 is the successor.",
 		Source:      "Stoica et al., Table 1",
 	},
 	{
 		Name: Neighbours, Kind: trace.Safety,
-		Statement: "A node knows its predecessor and its successor. Until a node joins or leaves, its successor list contains the next nodes in order, as many as it holds.",
-		Source:    "Stoica et al., section 5.2",
+		Statement: "A node knows its predecessor and its successor. " +
+			"Until a node joins or leaves, its successor list contains the next nodes in order, as many as it holds.",
+		Source: "Stoica et al., section 5.2",
 	},
 	{
 		Name: OwnerIsTheSuccessor, Kind: trace.Safety,
@@ -64,7 +66,8 @@ var ringRules = []trace.Rule{
 	},
 	{
 		Name: ClosestPreceding, Kind: trace.Safety,
-		Statement: "A node replies to Next with the owner if that is its successor, and otherwise with the closest known node before the identifier.",
+		Statement: "A node replies to Next with the owner if that is its successor, " +
+			"and otherwise with the closest known node before the identifier.",
 		Explanation: "A lookup that goes past the identifier has to go around the ring again, and one with shorter " +
 			"steps takes more of them.",
 	},
@@ -120,7 +123,8 @@ var ringRules = []trace.Rule{
 	{
 		// A list may also contain nodes that follow the node itself.
 		Name: ListFollowsSuccessor, Kind: trace.Safety,
-		Statement:   "A successor list consists of the successor and the successor's own list, until it is full or reaches the node itself.",
+		Statement: "A successor list consists of the successor and the successor's own list, " +
+			"until it is full or reaches the node itself.",
 		Explanation: "When the successor crashes, the next node of the list takes its place.",
 		Source:      "Stoica et al., section 5.2",
 	},

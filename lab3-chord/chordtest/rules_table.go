@@ -38,7 +38,8 @@ var tableRules = []trace.Rule{
 	},
 	{
 		Name: StoredAgain, Kind: trace.Liveness,
-		Statement:   "A value remains available while nodes come and go, if one of its K nodes stays up until the next refresh.",
+		Statement: "A value remains available while nodes come and go, " +
+			"if one of its K nodes stays up until the next refresh.",
 		Explanation: "The K closest nodes change, so the value must be stored again.",
 		Source:      "Maymounkov and Mazières, 2.5",
 	},
@@ -77,13 +78,15 @@ var tableRules = []trace.Rule{
 	},
 	{
 		Name: BucketsAreRefreshed, Kind: trace.Liveness,
-		Statement:   "At each refresh, a node looks up an ID in every bucket from that of its closest neighbour on. Join does this for the buckets beyond it.",
+		Statement: "At each refresh, a node looks up an ID in every bucket from that of its closest neighbour on. " +
+			"Join does this for the buckets beyond it.",
 		Explanation: "Otherwise a bucket that is not used does not learn of new nodes.",
 		Source:      "Maymounkov and Mazières, 2.3",
 	},
 	{
 		Name: AlphaAtATime, Kind: trace.Safety,
-		Statement:   "A lookup starts with requests to the Alpha closest known nodes, and sends the next one after a reply.",
+		Statement: "A lookup starts with requests to the Alpha closest known nodes, " +
+			"and sends the next one after a reply.",
 		Explanation: "One request at a time is slow, and requests to all nodes at once are a flood.",
 	},
 	{

@@ -17,10 +17,12 @@ import (
 // and [Machines] extend it.
 type table struct {
 	*peertest.World
-	rule    string                                                                            // violated if an operation fails
-	anyNode func() labrpc.NodeID                                                              // returns a random node of the table
-	operate func(p labrpc.NodeID, operation string, call func(node chordapi.DHT) error) error // calls an operation on node p
-	whereIs func(key string) peertest.Reason                                                  // returns a sentence about the messages that contained a key
+	rule    string                           // violated if an operation fails
+	anyNode func() labrpc.NodeID             // returns a random node of the table
+	whereIs func(key string) peertest.Reason // returns a sentence about the messages that contained a key
+
+	// operate calls an operation on node p.
+	operate func(p labrpc.NodeID, operation string, call func(node chordapi.DHT) error) error
 
 	mu     sync.Mutex        // protects the fields below
 	values map[string]string // the latest value of each key, except those that may have been lost
@@ -126,14 +128,6 @@ func (t *table) expectResult(rule string, p labrpc.NodeID, key, want string, sto
 	}
 }
 
-// something describes the result of a Get.
-func something(value string, found bool) string {
-	if !found {
-		return "no value"
-	}
-	return fmt.Sprintf("%q", value)
-}
-
 // expectAll fails the test with rule unless a random node finds each value.
 func (t *table) expectAll(rule string) {
 	for _, key := range t.Keys() {
@@ -153,13 +147,6 @@ func (t *table) Owner(p labrpc.NodeID, key string) (owner labrpc.NodeID) {
 	return owner
 }
 
-// failKey fails the test with a sentence about the place of a key.
-func (t *table) failKey(rule, key, format string, args ...any) {
-	b := Rules.Broken(rule, format, args...)
-	t.whereIs(key).Explain(b)
-	t.Fail(b)
-}
-
 // moves returns the requests that contained a key and a value.
 func (t *table) moves(key string) trace.Calls {
 	return t.Past.Sent("Chord.Store", "Kademlia.Store", "Chord.Take", "Chord.Leaving").Where(func(c *trace.Call) bool {
@@ -167,17 +154,10 @@ func (t *table) moves(key string) trace.Calls {
 			Key   string
 			Items []chordapi.Item
 		}
-		return c.Payload.Unmarshal(&args) == nil && (strings.HasSuffix(c.Method, ".Store") && args.Key == key ||
-			slices.ContainsFunc(args.Items, func(i chordapi.Item) bool { return i.Key == key }))
+		if c.Payload.Unmarshal(&args) != nil {
+			return false
+		}
+		stores := strings.HasSuffix(c.Method, ".Store") && args.Key == key
+		return stores || slices.ContainsFunc(args.Items, func(i chordapi.Item) bool { return i.Key == key })
 	})
-}
-
-// lastMove returns a sentence about the last message that contained a key.
-func (t *table) lastMove(key string) peertest.Reason {
-	last := t.moves(key).Last()
-	if last == nil {
-		return peertest.Because("No message contained this key and a value.")
-	}
-	return peertest.Because("The last message with this key and a value was that of node %d, %v%s.",
-		last.From, peertest.Sent(last), t.Past.Unanswered(last))
 }

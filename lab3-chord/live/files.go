@@ -57,8 +57,8 @@ const (
 	Leave Op = "leave"
 )
 
-// A Request is an operation of a client. It may take longer than the call timeout, so the client repeats the request until
-// there is a reply.
+// A Request is an operation of a client. It may take longer than the call timeout, so the client repeats the
+// request until there is a reply.
 type Request struct {
 	ID         int64 // random
 	Op         Op
@@ -165,8 +165,13 @@ const maxSteps = 100
 func (w *watcher) begin(node labrpc.NodeID, key string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.on, w.node, w.key, w.id = true, node, key, chordapi.FromSum(sha1.Sum([]byte(key)))
-	w.calls, w.steps, w.owner = nil, nil, -1
+	w.on = true
+	w.node = node
+	w.key = key
+	w.id = chordapi.FromSum(sha1.Sum([]byte(key)))
+	w.calls = nil
+	w.steps = nil
+	w.owner = -1
 }
 
 func (w *watcher) end() (steps []step, owner int) {
@@ -187,7 +192,8 @@ func (w *watcher) event(e trace.Event) {
 	case e.Sends("Chord.Next"):
 		var args chordapi.NextArgs
 		if e.Payload.Unmarshal(&args) == nil && args.ID == w.id && len(w.steps) < maxSteps {
-			w.calls, w.steps = append(w.calls, e.Call), append(w.steps, step{Node: e.To})
+			w.calls = append(w.calls, e.Call)
+			w.steps = append(w.steps, step{Node: e.To})
 		}
 	case e.Sends("Chord.Store"), e.Sends("Chord.Fetch"):
 		var args chordapi.FetchArgs

@@ -103,8 +103,10 @@ func TestRequests(t *testing.T) {
 	require.Equal(t, Result{Lookup: lookup{What: "put song", From: 5, Owner: 5}}, do(2, Put, "song", "la"))
 	do(2, Put, "song", "la")
 	require.Equal(t, 1, s.puts)
-	require.Equal(t, Result{Value: "la", Found: true, Lookup: lookup{What: "get song", From: 5, Owner: 5}}, do(3, Get, "song", ""))
-	require.Equal(t, Result{Err: "there is no owner", Lookup: lookup{What: "put ", From: 5, Owner: -1}}, do(4, Put, "", ""))
+	require.Equal(t, Result{Value: "la", Found: true, Lookup: lookup{What: "get song", From: 5, Owner: 5}},
+		do(3, Get, "song", ""))
+	require.Equal(t, Result{Err: "there is no owner", Lookup: lookup{What: "put ", From: 5, Owner: -1}},
+		do(4, Put, "", ""))
 	for id := range int64(20) {
 		do(100+id, Get, "song", "")
 	}

@@ -21,7 +21,11 @@ import (
 var observed watcher
 
 func main() {
-	cluster.Main(cluster.Program{Serve: serve, Watch: observed.event, Commands: map[string]cluster.Command{"kv": shellOf, "leave": leave}})
+	cluster.Main(cluster.Program{
+		Serve:    serve,
+		Watch:    observed.event,
+		Commands: map[string]cluster.Command{"kv": shellOf, "leave": leave},
+	})
 }
 
 const (
@@ -147,14 +151,27 @@ const maxKeys = 100
 // describe reports the tables of the node.
 func (f *Files) describe() control.Description {
 	r := f.node.State()
-	s := state{ID: hex(r.Self.ID), Predecessor: -1, Successors: machines(r.Successors), Files: len(r.Keys),
-		Keys: r.Keys[:min(len(r.Keys), maxKeys)], Lookups: f.lookups()}
+	s := state{
+		ID:          hex(r.Self.ID),
+		Predecessor: -1,
+		Successors:  machines(r.Successors),
+		Files:       len(r.Keys),
+		Keys:        r.Keys[:min(len(r.Keys), maxKeys)],
+		Lookups:     f.lookups(),
+	}
 	if r.HasPredecessor {
 		s.Predecessor = int(r.Predecessor.Machine)
 	}
 	s.Fingers = slices.Compact(slices.Sorted(slices.Values(machines(r.Fingers))))
-	return control.Description{Ready: len(s.Successors) > 0, Files: s.Keys, Page: s, Columns: []control.Value{
-		{Name: "successors", Text: strings.Trim(fmt.Sprint(s.Successors), "[]")}, {Name: "files", Text: strconv.Itoa(s.Files)}}}
+	return control.Description{
+		Ready: len(s.Successors) > 0,
+		Files: s.Keys,
+		Page:  s,
+		Columns: []control.Value{
+			{Name: "successors", Text: strings.Trim(fmt.Sprint(s.Successors), "[]")},
+			{Name: "files", Text: strconv.Itoa(s.Files)},
+		},
+	}
 }
 
 func machines(contacts []chordapi.Contact) (numbers []int) {

@@ -91,7 +91,8 @@ func (p *person) get(name string) error {
 		return fmt.Errorf("there is no file %s; \"store\" uses names without folders, such as %s", name, base)
 	}
 	if !r.Found {
-		return fmt.Errorf("there is no file %s. It belongs to node %d, which does not have it. %s", name, r.Lookup.Owner, pathOf(r.Lookup))
+		return fmt.Errorf("there is no file %s. It belongs to node %d, which does not have it. %s",
+			name, r.Lookup.Owner, pathOf(r.Lookup))
 	}
 	if p.terminal && !strings.HasSuffix(r.Value, "\n") {
 		r.Value += "\n"

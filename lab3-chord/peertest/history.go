@@ -77,8 +77,9 @@ func newHistory(w *simtest.World) *History {
 	h := &History{Latest: trace.Record{Keep: 20_000}}
 	h.Requests.Only = func(e *trace.Event) bool { return e.Kind == trace.Send && !e.Reply }
 	h.faults.Only = func(e *trace.Event) bool {
-		return e.Kind == trace.Crash || e.Kind == trace.Restart || e.Kind == trace.Partition ||
-			e.Kind == trace.Timeout && e.Text == trace.HandlerRunning && e.Method != "Torrent.Request" // this handler waits for the uplink
+		fault := e.Kind == trace.Crash || e.Kind == trace.Restart || e.Kind == trace.Partition
+		slowHandler := e.Kind == trace.Timeout && e.Text == trace.HandlerRunning
+		return fault || slowHandler && e.Method != "Torrent.Request" // this handler waits for the uplink
 	}
 	w.Check(&h.Requests, &h.faults, &h.Latest)
 	return h

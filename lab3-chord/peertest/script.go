@@ -21,7 +21,8 @@ type Script struct {
 func (w *World) Script(p labrpc.NodeID) *Script {
 	s := &Script{World: w, Node: p}
 	s.Messages.Only = func(e *trace.Event) bool {
-		return e.To == int(p) && !e.Reply && (e.Kind == trace.Send || e.Kind == trace.Deliver || e.Kind == trace.Duplicate)
+		request := e.To == int(p) && !e.Reply
+		return request && (e.Kind == trace.Send || e.Kind == trace.Deliver || e.Kind == trace.Duplicate)
 	}
 	w.Check(&s.Messages)
 	return s

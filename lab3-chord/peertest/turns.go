@@ -12,8 +12,8 @@ import (
 // Turns offers actions to a schedule that may not all happen at the same time.
 type Turns struct {
 	s      *explore.Scheduler
-	shared atomic.Int32 // the number of actions under way that can happen together
-	alone  atomic.Bool  // an action is under way that excludes all others
+	shared atomic.Int32 // the number of running actions that can happen together
+	alone  atomic.Bool  // an action is running that excludes all others
 }
 
 // NewTurns returns Turns that allow no action until prepare has returned, which may be nil.

@@ -29,7 +29,8 @@ type World struct {
 func Run[W any](t *testing.T, o simtest.Options, start func(w *World) W, follow func(W, *explore.Scheduler),
 	body func(W)) {
 	t.Helper()
-	o.Lab, o.Nodes = "lab3-chord", len(o.Names)
+	o.Lab = "lab3-chord"
+	o.Nodes = len(o.Names)
 	simtest.RunNodes(t, o, func(w *simtest.World) W {
 		return start(&World{World: w, Rules: o.Rules, Past: newHistory(w)})
 	}, follow, body)
@@ -97,7 +98,11 @@ func (w *World) Until(limit, period time.Duration, cond func() bool, why func() 
 // Settle is like Until, and waits until bad returns no violation.
 func (w *World) Settle(limit, period time.Duration, bad func() *trace.RuleError) {
 	var b *trace.RuleError
-	w.Until(limit, period, func() bool { b = bad(); return b == nil }, func() *trace.RuleError { return b })
+	good := func() bool {
+		b = bad()
+		return b == nil
+	}
+	w.Until(limit, period, good, func() *trace.RuleError { return b })
 }
 
 // Within waits until f has returned. After the limit, rule is violated. The text what
@@ -127,7 +132,8 @@ func (w *World) Fail(b *trace.RuleError) {
 	faults := w.Past.faults.Since(0)
 	if i := slices.IndexFunc(faults, func(e *trace.Event) bool { return e.Kind == trace.Timeout }); i >= 0 {
 		e := faults[i]
-		b.Detail = append(b.Detail, fmt.Sprintf("The call of %s from node %d to node %d timed out at %s, because the handler had not returned. A handler must not wait for other nodes.",
+		b.Detail = append(b.Detail, fmt.Sprintf("The call of %s from node %d to node %d timed out at %s, "+
+			"because the handler had not returned. A handler must not wait for other nodes.",
 			e.Method, e.From, e.To, e.Time()))
 		b.Cite(e.ID)
 	}

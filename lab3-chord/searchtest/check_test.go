@@ -37,7 +37,8 @@ func (s *floodStory) arrives(e trace.Event, kind trace.Kind) {
 
 // query adds a query with the ID 9, which arrives after 10 ms.
 func (s *floodStory) query(from, to, ttl int) trace.Event {
-	e := s.sends(from, to, "Servent.Query", &chordapi.QueryArgs{ID: 9, TTL: ttl, From: labrpc.NodeID(from), Query: "help"})
+	args := &chordapi.QueryArgs{ID: 9, TTL: ttl, From: labrpc.NodeID(from), Query: "help"}
+	e := s.sends(from, to, "Servent.Query", args)
 	s.Now += 10 * time.Millisecond
 	s.arrives(e, trace.Deliver)
 	return e

@@ -29,7 +29,8 @@ func (w *SearchWorld) explore(s *explore.Scheduler, prepare func()) *peertest.Tu
 
 // searches returns the searches of a node for a word in the name of any file.
 func (w *SearchWorld) searches(m labrpc.NodeID, search func(query string)) explore.Option {
-	return explore.Option{Name: searchAction, Node: m, Rate: 100,
+	return explore.Option{
+		Name: searchAction, Node: m, Rate: 100,
 		Arg: func(r *rand.Rand) string {
 			words := []string{"mp3"}
 			for _, share := range w.shares {
@@ -42,7 +43,8 @@ func (w *SearchWorld) searches(m labrpc.NodeID, search func(query string)) explo
 		Do: func(arg string) {
 			query, _ := strconv.Unquote(arg) // of Arg
 			search(query)
-		}}
+		},
+	}
 }
 
 // explore runs an index and its peers according to a schedule. After each change, there is
@@ -131,8 +133,8 @@ func (o *Overlay) explore(s *explore.Scheduler) {
 	s.States = func() [][]explore.State {
 		all := make([][]explore.State, len(o.servents))
 		for m, servent := range o.servents {
-			all[m] = []explore.State{{Key: "neighbours",
-				Value: peertest.List(slices.Sorted(slices.Values(servent.Neighbours())))}}
+			neighbours := slices.Sorted(slices.Values(servent.Neighbours()))
+			all[m] = []explore.State{{Key: "neighbours", Value: peertest.List(neighbours)}}
 		}
 		return all
 	}
@@ -165,14 +167,18 @@ func (n *Tiers) explore(s *explore.Scheduler) {
 			x.OnlyOne(n.searches(m, func(query string) { n.Search(m, query) }), peertest.Always)
 			continue
 		}
-		x.OnlyOne(explore.Option{Name: string(trace.Crash), Node: m, Rate: 10, Do: func(string) {
+		crash := func(string) {
 			n.Crash(m)
 			n.WaitForPeriod()
-		}}, func() bool {
-			return len(n.Graph[m]) > 0 && !slices.ContainsFunc(n.Graph[m], func(p labrpc.NodeID) bool { return s.Down(int(p)) })
-		})
-		x.OnlyOne(explore.Option{Name: string(trace.Restart), Node: m, Rate: 60, Down: true,
-			Do: func(string) { n.Restart(m) }}, peertest.Always)
+		}
+		mayCrash := func() bool {
+			down := func(p labrpc.NodeID) bool { return s.Down(int(p)) }
+			return len(n.Graph[m]) > 0 && !slices.ContainsFunc(n.Graph[m], down)
+		}
+		restart := func(string) { n.Restart(m) }
+		x.OnlyOne(explore.Option{Name: string(trace.Crash), Node: m, Rate: 10, Do: crash}, mayCrash)
+		x.OnlyOne(explore.Option{Name: string(trace.Restart), Node: m, Rate: 60, Down: true, Do: restart},
+			peertest.Always)
 	}
 	s.Play(n.Net())
 }

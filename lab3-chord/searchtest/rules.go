@@ -87,8 +87,9 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: FloodCost, Kind: trace.Safety,
-		Statement:   "A query that every servent forwards takes 2E − N + 1 messages, for N servents and E links.",
-		Explanation: "It crosses each link in both directions, except the N − 1 links over which it reached a servent first.",
+		Statement: "A query that every servent forwards takes 2E − N + 1 messages, for N servents and E links.",
+		Explanation: "It crosses each link in both directions, " +
+			"except the N − 1 links over which it reached a servent first.",
 	},
 	{
 		Name: ReversePath, Kind: trace.Safety,
@@ -102,8 +103,9 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: KeepsNeighbours, Kind: trace.Liveness,
-		Statement: "A servent finds as many neighbours as its options require, replaces those that crash, and connects to no more.",
-		Source:    "Gnutella 0.6, section 2.2.4",
+		Statement: "A servent finds as many neighbours as its options require, replaces those that crash, " +
+			"and connects to no more.",
+		Source: "Gnutella 0.6, section 2.2.4",
 	},
 	{
 		Name: SupernodesOnly, Kind: trace.Safety,
@@ -112,7 +114,8 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: BelongsToOne, Kind: trace.Liveness,
-		Statement:   "An ordinary node publishes its files to one supernode only, and to another one after that has crashed.",
+		Statement: "An ordinary node publishes its files to one supernode only, " +
+			"and to another one after that has crashed.",
 		Explanation: "Its supernode answers queries for it.",
 		Source:      "Liang et al. 2004",
 	},

@@ -14,7 +14,8 @@ func Songs(names ...string) chordapi.Share {
 	share := chordapi.Share{Bandwidth: 512}
 	for _, name := range names {
 		data := contentOf(name)
-		share.Items = append(share.Items, chordapi.SharedFile{File: chordapi.File{Name: name, Size: int64(len(data)), Rate: 128 + 32*(len(name)%4)}, Data: data})
+		file := chordapi.File{Name: name, Size: int64(len(data)), Rate: 128 + 32*(len(name)%4)}
+		share.Items = append(share.Items, chordapi.SharedFile{File: file, Data: data})
 		share.Bandwidth += 64 * len(name)
 	}
 	return share
@@ -37,7 +38,8 @@ func matching(share chordapi.Share, owner labrpc.NodeID, query string) (hits []c
 }
 
 func matches(name, query string) bool {
-	name, words := strings.ToLower(name), strings.Fields(strings.ToLower(query))
+	name = strings.ToLower(name)
+	words := strings.Fields(strings.ToLower(query))
 	for _, word := range words {
 		if !strings.Contains(name, word) {
 			return false

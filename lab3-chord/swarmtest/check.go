@@ -2,7 +2,6 @@ package swarmtest
 
 import (
 	"crypto/sha1"
-	"fmt"
 	"maps"
 	"slices"
 	"sync"
@@ -30,7 +29,7 @@ type SwarmChecker struct {
 	mu       sync.Mutex // protects the fields below
 	peers    []*peer    // by node, with the tracker
 	links    map[[2]int]*link
-	requests map[int64]*upload // under way, by call
+	requests map[int64]*upload // in flight, by call
 	news     map[int64][]int   // the chunks that a message announces, by the event that sent it
 }
 
@@ -70,9 +69,16 @@ type upload struct {
 // NewSwarmChecker returns a checker for a swarm in which held contains the chunks that
 // each peer has at the start. Messages of the played peers, which are scripted, are not
 // checked.
-func NewSwarmChecker(meta chordapi.Metainfo, o chordapi.SwarmOptions, held map[labrpc.NodeID][][]byte, played ...labrpc.NodeID) *SwarmChecker {
-	j := &SwarmChecker{meta: meta, o: o, played: make(map[int]bool), links: make(map[[2]int]*link),
-		requests: make(map[int64]*upload), news: make(map[int64][]int)}
+func NewSwarmChecker(meta chordapi.Metainfo, o chordapi.SwarmOptions, held map[labrpc.NodeID][][]byte,
+	played ...labrpc.NodeID) *SwarmChecker {
+	j := &SwarmChecker{
+		meta:     meta,
+		o:        o,
+		played:   make(map[int]bool),
+		links:    make(map[[2]int]*link),
+		requests: make(map[int64]*upload),
+		news:     make(map[int64][]int),
+	}
 	for _, p := range played {
 		j.played[int(p)] = true
 	}
@@ -85,8 +91,12 @@ func NewSwarmChecker(meta chordapi.Metainfo, o chordapi.SwarmOptions, held map[l
 		for i, data := range held[p] {
 			has[i] = data != nil
 		}
-		j.peers = append(j.peers, &peer{held: has, has: slices.Clone(has), fooled: make(map[int]bool),
-			open: make(map[int]bool)})
+		j.peers = append(j.peers, &peer{
+			held:   has,
+			has:    slices.Clone(has),
+			fooled: make(map[int]bool),
+			open:   make(map[int]bool),
+		})
 	}
 	return j
 }
@@ -132,7 +142,8 @@ func (j *SwarmChecker) observe(e *trace.Event) *trace.RuleError {
 		j.crash(e)
 		return nil
 	case trace.Restart:
-		j.peers[e.Node].down, j.peers[e.Node].born = false, peertest.MomentOf(e)
+		j.peers[e.Node].down = false
+		j.peers[e.Node].born = peertest.MomentOf(e)
 		return nil
 	}
 	if e.Kind == trace.Send && !j.played[e.Node] {
@@ -172,7 +183,8 @@ func chunksOf(have []bool) (out []int) {
 // never, so a peer that is down has no slot, even if an Unchoke is sent to it.
 func (j *SwarmChecker) crash(e *trace.Event) {
 	p := j.peers[e.Node]
-	p.down, p.has = true, slices.Clone(p.held)
+	p.down = true
+	p.has = slices.Clone(p.held)
 	clear(p.fooled)
 	clear(p.open)
 	for other, q := range j.peers {
@@ -181,7 +193,8 @@ func (j *SwarmChecker) crash(e *trace.Event) {
 	}
 	for pair, l := range j.links {
 		if pair[1] == e.Node {
-			l.unchoked, l.closed = false, peertest.Moment{}
+			l.unchoked = false
+			l.closed = peertest.Moment{}
 		}
 		if pair[0] == e.Node || pair[1] == e.Node {
 			clear(l.chunks)
@@ -197,7 +210,7 @@ func (j *SwarmChecker) crash(e *trace.Event) {
 	}
 }
 
-// claim checks the chunks that a peer announces.
+// claim checks that a peer has all chunks that it announces.
 func (j *SwarmChecker) claim(e *trace.Event) *trace.RuleError {
 	var args struct { // the fields of HaveArgs, HandshakeArgs and HandshakeReply
 		Chunks []int
@@ -209,25 +222,32 @@ func (j *SwarmChecker) claim(e *trace.Event) *trace.RuleError {
 	chunks := append(args.Chunks, chunksOf(args.Have)...)
 	j.news[e.ID] = chunks
 	for _, i := range chunks {
-		if b := j.possession(e, i, "announced"); b != nil && !j.played[e.Node] {
+		if j.played[e.Node] {
+			break
+		}
+		if b := j.possession(e, i, "announced"); b != nil {
 			return b
 		}
 	}
 	return nil
 }
 
-// possession checks that a peer has a chunk that it sends or announces.
+// possession checks that a peer has a chunk that it sends or announces. If it has received only a corrupted copy, it
+// violates [ChunksAreChecked], and otherwise [SenderHasIt].
 func (j *SwarmChecker) possession(e *trace.Event, i int, does string) *trace.RuleError {
 	p := j.peers[e.Node]
 	switch {
 	case i >= 0 && i < len(j.meta.Chunks) && p.has[i]:
 		return nil
 	case p.fooled[i]:
-		return Rules.BrokenAt(ChunksAreChecked, e, "peer %d %s chunk %d, of which it has received only a corrupted copy", e.Node, does, i)
+		return Rules.BrokenAt(ChunksAreChecked, e,
+			"peer %d %s chunk %d, of which it has received only a corrupted copy",
+			e.Node, does, i)
 	}
 	return Rules.BrokenAt(SenderHasIt, e, "peer %d %s chunk %d, which it does not have", e.Node, does, i)
 }
 
+// request handles an event of a call of Torrent.Request.
 func (j *SwarmChecker) request(e *trace.Event) *trace.RuleError {
 	r := j.requests[e.Call]
 	switch {
@@ -247,13 +267,21 @@ func (j *SwarmChecker) request(e *trace.Event) *trace.RuleError {
 	return nil
 }
 
+// asks checks a request that is sent. A peer may have one request in flight to each neighbour ([OneAtATime]). The
+// neighbour must have unchoked it, or have choked it at most grace ago ([ChokedGetNothing]).
 func (j *SwarmChecker) asks(e *trace.Event) *trace.RuleError {
 	var args chordapi.RequestArgs
 	if err := e.Payload.Unmarshal(&args); err != nil {
 		return simtest.Unreadable(e, err)
 	}
 	first := j.underway(e.From, e.To)
-	j.requests[e.Call] = &upload{Moment: peertest.MomentOf(e), from: e.From, to: e.To, chunk: args.Chunk, lost: j.peers[e.To].down}
+	j.requests[e.Call] = &upload{
+		Moment: peertest.MomentOf(e),
+		from:   e.From,
+		to:     e.To,
+		chunk:  args.Chunk,
+		lost:   j.peers[e.To].down,
+	}
 	if j.played[e.From] {
 		return nil
 	}
@@ -265,19 +293,13 @@ func (j *SwarmChecker) asks(e *trace.Event) *trace.RuleError {
 	if b := j.asksAgain(e, args.Chunk); b != nil {
 		return b
 	}
-	if l := j.link(e.To, e.From); !l.unchoked && (l.closed.Event == 0 || e.At > l.closed.At+grace) {
+	l := j.link(e.To, e.From)
+	justChoked := l.closed.Event != 0 && e.At <= l.closed.At+grace
+	if !l.unchoked && !justChoked {
 		return Rules.BrokenAt(ChokedGetNothing, e, "peer %d requested chunk %d from peer %d, %v",
 			e.From, args.Chunk, e.To, choked(l.closed, "which has not unchoked it", "which choked it"))
 	}
 	return nil
-}
-
-// choked describes a missing Unchoke, or the Choke after it.
-func choked(choke peertest.Moment, never, since string) peertest.Reason {
-	if choke.Event == 0 {
-		return peertest.Because("%s", never)
-	}
-	return peertest.Because("%s at %v", since, choke)
 }
 
 // lastChunks is the number of missing chunks up to which a peer may request one from several
@@ -285,7 +307,7 @@ func choked(choke peertest.Moment, never, since string) peertest.Reason {
 // hardly any other chunk.
 const lastChunks = 16
 
-// asksAgain checks that a peer does not request a chunk from one neighbour while it waits for it from
+// asksAgain checks [RarestFirst]: a peer must not request a chunk from one neighbour while it waits for it from
 // another one. If the first neighbour has choked it in the meantime, the request may count as refused.
 func (j *SwarmChecker) asksAgain(e *trace.Event, chunk int) *trace.RuleError {
 	var first *upload
@@ -304,7 +326,8 @@ func (j *SwarmChecker) asksAgain(e *trace.Event, chunk int) *trace.RuleError {
 	if first == nil {
 		return nil
 	}
-	missing, others := 0, []int(nil) // others are the chunks that could be requested
+	missing := 0
+	var others []int // the chunks that could be requested
 	for i, has := range j.peers[e.From].has {
 		if has {
 			continue
@@ -318,10 +341,12 @@ func (j *SwarmChecker) asksAgain(e *trace.Event, chunk int) *trace.RuleError {
 		return nil
 	}
 	return Rules.BrokenAt(RarestFirst, e,
-		"peer %d requested chunk %d from peer %d, but it had requested this chunk from peer %d at %v and was still waiting for it; chunk %d, for example, was missing too and had not been requested",
+		"peer %d requested chunk %d from peer %d, but it had requested this chunk from peer %d at %v and was still "+
+			"waiting for it; chunk %d, for example, was missing too and had not been requested",
 		e.From, chunk, e.To, first.to, first.Moment, others[0])
 }
 
+// answers records and checks the reply to request r.
 func (j *SwarmChecker) answers(e *trace.Event, r *upload) *trace.RuleError {
 	var reply chordapi.RequestReply
 	if err := e.Payload.Unmarshal(&reply); err != nil {
@@ -340,25 +365,39 @@ func (j *SwarmChecker) answers(e *trace.Event, r *upload) *trace.RuleError {
 	if j.played[e.Node] {
 		return nil
 	}
+	return j.sendsChunk(e, r, reply.Data)
+}
+
+// sendsChunk checks a chunk that is sent. Its sender must have it, and the data must be correct ([ChunksAreChecked]).
+// The receiver must be unchoked, or have been choked at most grace before its request arrived ([ChokedGetNothing]).
+// The chunk must have taken the time of the uplink ([UplinkIsALine]).
+func (j *SwarmChecker) sendsChunk(e *trace.Event, r *upload, data []byte) *trace.RuleError {
 	if b := j.possession(e, r.chunk, "sent"); b != nil {
 		return b
 	}
 	if !r.right {
-		return Rules.BrokenAt(ChunksAreChecked, e, "peer %d sent %q as chunk %d, which has another SHA-1 sum", e.Node, reply.Data, r.chunk)
+		return Rules.BrokenAt(ChunksAreChecked, e, "peer %d sent %q as chunk %d, which has another SHA-1 sum",
+			e.Node, data, r.chunk)
 	}
-	if shut := j.link(r.to, r.from).shut; !p.open[r.from] && (shut.Event == 0 || shut.At+grace < r.arrived) {
+	p := j.peers[e.Node]
+	shut := j.link(r.to, r.from).shut
+	justChoked := shut.Event != 0 && r.arrived <= shut.At+grace
+	if !p.open[r.from] && !justChoked {
 		return Rules.BrokenAt(ChokedGetNothing, e, "peer %d sent chunk %d to peer %d, %v",
 			r.to, r.chunk, r.from, choked(shut, "which it has never unchoked", "which it choked"))
 	}
 	// Since the request arrived and the previous chunk was sent, the uplink must have had enough time for the chunk.
 	took := e.At - max(r.arrived, p.uploaded)
-	if p.uploaded = e.At; took < j.o.Uplink-j.o.Uplink/1000 {
-		return Rules.BrokenAt(UplinkIsALine, e, "peer %d sent chunk %d to peer %d after %s; its uplink takes %s for a chunk",
+	p.uploaded = e.At
+	if took < j.o.Uplink-j.o.Uplink/1000 {
+		return Rules.BrokenAt(UplinkIsALine, e,
+			"peer %d sent chunk %d to peer %d after %s; its uplink takes %s for a chunk",
 			e.Node, r.chunk, r.from, peertest.Seconds(took), peertest.Seconds(j.o.Uplink))
 	}
 	return nil
 }
 
+// receives records the arrival of the reply to request r.
 func (j *SwarmChecker) receives(e *trace.Event, r *upload) {
 	if !r.right {
 		return
@@ -371,8 +410,10 @@ func (j *SwarmChecker) receives(e *trace.Event, r *upload) {
 	p.received = peertest.MomentOf(e)
 }
 
+// choke records an event of an Unchoke, or of a Choke if open is false.
 func (j *SwarmChecker) choke(e *trace.Event, open bool) {
-	l, p := j.link(e.From, e.To), j.peers[e.From]
+	l := j.link(e.From, e.To)
+	p := j.peers[e.From]
 	switch {
 	case e.Reply:
 	case e.Kind == trace.Send:
@@ -386,7 +427,8 @@ func (j *SwarmChecker) choke(e *trace.Event, open bool) {
 		j.recount(e.From, e)
 	case e.Kind == trace.Deliver:
 		l.total = l.unchokedFor(e.At)
-		if l.unchoked = open; open {
+		l.unchoked = open
+		if open {
 			l.opened = peertest.MomentOf(e)
 		} else {
 			l.closed = peertest.MomentOf(e)
@@ -412,38 +454,19 @@ func (j *SwarmChecker) recount(i int, e *trace.Event) {
 	}
 }
 
-// slots checks whether the sender of e has had too many neighbours unchoked for too
-// long.
+// slots checks [UnchokeSlots]: the sender of e may have more than Slots+1 neighbours unchoked only for the time grace.
 func (j *SwarmChecker) slots(e *trace.Event) *trace.RuleError {
 	p := j.peers[e.Node]
 	if p.over == nil || e.At <= p.over.At+grace {
 		return nil
 	}
 	return Rules.BrokenAt(UnchokeSlots, e,
-		"peer %d unchoked peer %d at %v, which was one too many, and has choked no other neighbour since; it has %d slots, and these are unchoked: %v",
+		"peer %d unchoked peer %d at %v, which was one too many, and has choked no other neighbour since; "+
+			"it has %d slots, and these are unchoked: %v",
 		e.Node, p.over.To, peertest.MomentOf(p.over), j.o.Slots+1, slices.Sorted(maps.Keys(p.open)))
 }
 
-// repeats returns a sentence if a seed has sent many chunks again before it had sent each of them once, or
-// "".
-func (j *SwarmChecker) repeats(seed labrpc.NodeID) string {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	different, sent := make(map[int]bool), 0
-	for _, i := range j.peers[seed].sent {
-		if len(different) < len(j.meta.Chunks) {
-			different[i] = true
-			sent++
-		}
-	}
-	if 2*sent <= 3*len(different) {
-		return ""
-	}
-	return fmt.Sprintf("The first %d chunks that peer %d sent were only %d different ones. If its neighbours request different chunks, they can exchange them.",
-		sent, seed, len(different))
-}
-
-// underway returns the oldest request from one peer to another that is under way, or nil.
+// underway returns the oldest request from one peer to another that is in flight, or nil.
 func (j *SwarmChecker) underway(from, to int) (first *upload) {
 	for _, r := range j.requests {
 		if r.from == from && r.to == to && !r.lost && (first == nil || r.Event < first.Event) {
@@ -451,41 +474,4 @@ func (j *SwarmChecker) underway(from, to int) (first *upload) {
 		}
 	}
 	return first
-}
-
-// obstacle returns why a peer does not receive its missing chunks, as far as messages
-// show it.
-func (j *SwarmChecker) obstacle(p int) peertest.Reason {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	why := peertest.Because("No other peer that is up has one of them.")
-	if !slices.Contains(j.peers[p].has, false) {
-		why = peertest.Because("Peer %d has received all chunks. Some may be equal.", p)
-	}
-	for other, q := range j.peers {
-		l := j.link(other, p)
-		i := 0 // the first missing chunk that the other peer has
-		for i < len(q.has) && (j.peers[p].has[i] || !q.has[i] && !l.chunks[i]) {
-			i++
-		}
-		if other == p || q.down || i == len(q.has) {
-			continue
-		}
-		r, born := j.underway(p, other), j.peers[p].born
-		switch {
-		case !l.unchoked && l.opened.Event != 0 && l.opened.Event < born.Event && l.shut.At <= l.opened.At:
-			return peertest.Because("Peer %d has chunk %d, and had unchoked peer %d at %v. Peer %d restarted at %v and has forgotten this, but peer %d has sent it no Unchoke since then.",
-				other, i, p, l.opened, p, born, other)
-		case !l.unchoked:
-			why = peertest.Because("Peer %d has chunk %d, but no peer that has missing chunks has unchoked peer %d.",
-				other, i, p)
-		case r == nil:
-			return peertest.Because("Peer %d unchoked peer %d at %v and has chunk %d, but peer %d does not request it.",
-				other, p, l.opened, i, p)
-		default:
-			return peertest.Because("Peer %d requested chunk %d from peer %d at %v, and waits for the reply.",
-				p, r.chunk, other, r.Moment)
-		}
-	}
-	return why
 }

@@ -23,12 +23,19 @@ const (
 // explore runs a swarm according to a schedule. Peers and the tracker crash at any time. The
 // peers do not restart, because they need not recognise a neighbour that has fewer chunks.
 func (s *Swarm) explore(x *explore.Scheduler) {
-	x.Bound, x.Once = s.crowd.Link.Delay.Max, true
+	x.Bound = s.crowd.Link.Delay.Max
+	x.Once = true
 	x.States = s.checker.states
 	s.AtEnd(s.End)
 	s.Join(s.crowd.Late...)
-	x.Offer(explore.Option{Name: string(trace.Crash), Node: s.Options.Tracker, Rate: 5, Do: func(string) { s.CrashTracker() }})
-	x.Offer(explore.Option{Name: string(trace.Restart), Node: s.Options.Tracker, Rate: 60, Down: true, Do: func(string) { s.RestartTracker() }})
+	x.Offer(explore.Option{
+		Name: string(trace.Crash), Node: s.Options.Tracker, Rate: 5,
+		Do: func(string) { s.CrashTracker() },
+	})
+	x.Offer(explore.Option{
+		Name: string(trace.Restart), Node: s.Options.Tracker, Rate: 60, Down: true,
+		Do: func(string) { s.RestartTracker() },
+	})
 	for _, p := range s.all() {
 		x.Offer(explore.Option{Name: string(trace.Crash), Node: p, Rate: 2, Do: func(string) { s.Crash(p) }})
 	}
@@ -44,8 +51,10 @@ func (j *SwarmChecker) states() [][]explore.State {
 	defer j.mu.Unlock()
 	all := make([][]explore.State, len(j.peers))
 	for i, p := range j.peers[1:] {
-		all[i+1] = []explore.State{{Key: "chunks", Value: fmt.Sprintf("%d of %d", len(chunksOf(p.has)), len(p.has))},
-			{Key: "unchoked", Value: peertest.List(slices.Sorted(maps.Keys(p.open)))}}
+		all[i+1] = []explore.State{
+			{Key: "chunks", Value: fmt.Sprintf("%d of %d", len(chunksOf(p.has)), len(p.has))},
+			{Key: "unchoked", Value: peertest.List(slices.Sorted(maps.Keys(p.open)))},
+		}
 	}
 	return all
 }
@@ -54,13 +63,16 @@ func (j *SwarmChecker) states() [][]explore.State {
 // the same time, and the torrent gets new owners.
 func (m *Meeting) explore(s *explore.Scheduler) {
 	torrent := chordapi.InfoHash{0xf1}
-	s.Bound, s.Once = meetingDelay, true
+	s.Bound = meetingDelay
+	s.Once = true
 	m.AtEnd(m.End)
 	m.InCharge(torrent, 0)
 	x := peertest.NewTurns(s, nil)
 	var mu sync.Mutex // protects the variables below
-	owner, down := 0, make([]bool, len(m.finders))
-	known := make([]map[labrpc.NodeID]time.Duration, len(m.finders)) // by owner: when peers last announced themselves there
+	owner := 0
+	down := make([]bool, len(m.finders))
+	// By owner: when peers last announced themselves there.
+	known := make([]map[labrpc.NodeID]time.Duration, len(m.finders))
 	for p := range known {
 		known[p] = make(map[labrpc.NodeID]time.Duration)
 	}
@@ -94,7 +106,9 @@ func (m *Meeting) explore(s *explore.Scheduler) {
 			peers := m.announce(torrent, p)
 			for _, other := range before {
 				if !slices.Contains(peers, other) {
-					m.Failf(PeersAreFound, "Announce of node %d returned the peers %v, without node %d, which has announced itself before", p, peers, other)
+					m.Failf(PeersAreFound,
+						"Announce of node %d returned the peers %v, without node %d, which has announced itself before",
+						p, peers, other)
 				}
 			}
 			mu.Lock()
@@ -107,13 +121,13 @@ func (m *Meeting) explore(s *explore.Scheduler) {
 			defer mu.Unlock()
 			owner = int(p)
 		}}, peertest.Always)
-		x.OnlyOne(explore.Option{Name: string(trace.Crash), Node: p, Rate: 2,
-			Do: func(string) { // a node that restarts knows no peers
-				m.Net().Crash(p)
-				mu.Lock()
-				defer mu.Unlock()
-				down[p] = true
-			}}, peertest.Always)
+		x.OnlyOne(explore.Option{Name: string(trace.Crash), Node: p, Rate: 2, Do: func(string) {
+			// A node that restarts knows no peers.
+			m.Net().Crash(p)
+			mu.Lock()
+			defer mu.Unlock()
+			down[p] = true
+		}}, peertest.Always)
 	}
 	s.Play(m.Net())
 }

@@ -60,7 +60,8 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: PeersAnnounce, Kind: trace.Liveness,
-		Statement:   "A peer announces itself every Period, and looks for more neighbours while it has fewer than View.",
+		Statement: "A peer announces itself every Period, and looks for more neighbours " +
+			"while it has fewer than View.",
 		Explanation: "The tracker forgets silent peers. A neighbour counts only as long as it replies.",
 	},
 	{
@@ -84,7 +85,8 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: RarestFirst, Kind: trace.Safety,
-		Statement:   "Of the chunks that a peer neither has nor has requested, it requests the one that the fewest of its neighbours have.",
+		Statement: "Of the chunks that a peer neither has nor has requested, " +
+			"it requests the one that the fewest of its neighbours have.",
 		Explanation: "The rarest chunks are the first to be lost when peers leave.",
 	},
 	{
@@ -131,7 +133,8 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: SeedsTakeTurns, Kind: trace.Liveness,
-		Statement:   "A seed unchokes its interested neighbours in turn, and leaves no slot free while one of them waits.",
+		Statement: "A seed unchokes its interested neighbours in turn, " +
+			"and leaves no slot free while one of them waits.",
 		Explanation: "No neighbour uploads to a seed, so it cannot prefer the fastest.",
 	},
 	{

@@ -41,7 +41,8 @@ func newFile(name string, chunks int, rest bool) (chordapi.Metainfo, [][]byte) {
 		case i%8 == 6:
 			copy(data[len(name):], "\x00\xff")
 		}
-		if meta.ChunkLength = len(data); rest && i == chunks-1 {
+		meta.ChunkLength = len(data)
+		if rest && i == chunks-1 {
 			data = data[:1]
 		}
 		file = append(file, data)
@@ -66,7 +67,9 @@ type Crowd struct {
 	Late   []labrpc.NodeID         // peers that the test starts later, see [Swarm.Join]
 	Played []labrpc.NodeID         // scripted peers, see [Swarm.Play]
 
-	Options chordapi.SwarmOptions             // default: [chordapi.UsualSwarm]; if the tracker is not node 0, its number must be larger than those of the peers
+	// Options are [chordapi.UsualSwarm] by default. If the tracker is not node 0, its number must be larger than those
+	// of the peers.
+	Options chordapi.SwarmOptions
 	Finder  func(*labrpc.Env) chordapi.Finder // used instead of the tracker if it is not nil
 	Link    labrpc.Link                       // default: a delay of 10 to 50 ms
 
@@ -90,7 +93,8 @@ type Swarm struct {
 
 // RunSwarm runs body with a tracker and peers. A [SwarmChecker] observes all events.
 func RunSwarm[D any, P SwarmPeer](t *testing.T, newTracker func(*labrpc.Env, chordapi.SwarmOptions) D,
-	newTorrent func(*labrpc.Env, chordapi.Metainfo, [][]byte, chordapi.SwarmOptions) P, crowd Crowd, body func(s *Swarm)) {
+	newTorrent func(*labrpc.Env, chordapi.Metainfo, [][]byte, chordapi.SwarmOptions) P,
+	crowd Crowd, body func(s *Swarm)) {
 	t.Helper()
 	if crowd.Options == (chordapi.SwarmOptions{}) {
 		crowd.Options = chordapi.UsualSwarm()
@@ -100,11 +104,20 @@ func RunSwarm[D any, P SwarmPeer](t *testing.T, newTracker func(*labrpc.Env, cho
 	}
 	tracker := crowd.Options.Tracker
 	names := simtest.Numbered("peer", 0, max(crowd.Peers, int(tracker))+1)
-	names[0], names[tracker] = "spare node", "tracker"
+	names[0] = "spare node"
+	names[tracker] = "tracker"
 	meta, file := newFile("film", crowd.Chunks, crowd.Rest)
 	start := func(w *peertest.World) *Swarm {
-		s := &Swarm{World: w, Options: crowd.Options, Meta: meta, crowd: crowd, file: file, programs: make(map[labrpc.NodeID]labrpc.Program),
-			peers: make(map[labrpc.NodeID]SwarmPeer), players: make(map[labrpc.NodeID]*PlayedPeer)}
+		s := &Swarm{
+			World:    w,
+			Options:  crowd.Options,
+			Meta:     meta,
+			crowd:    crowd,
+			file:     file,
+			programs: make(map[labrpc.NodeID]labrpc.Program),
+			peers:    make(map[labrpc.NodeID]SwarmPeer),
+			players:  make(map[labrpc.NodeID]*PlayedPeer),
+		}
 		w.Uses("Metainfo", struct{ Rest bool }{crowd.Rest})
 		held := make(map[labrpc.NodeID][][]byte)
 		for _, p := range s.all() {
@@ -139,8 +152,15 @@ func RunSwarm[D any, P SwarmPeer](t *testing.T, newTracker func(*labrpc.Env, cho
 	if len(crowd.Played) > 0 || crowd.Finder != nil {
 		follow = nil
 	}
-	peertest.Run(t, simtest.Options{Rules: Rules, Names: names, Link: crowd.Link, RealTime: crowd.RealTime,
-		CallTimeout: 2*time.Second + 16*crowd.Options.Uplink, Limits: crowd.Limits}, start, follow, body)
+	options := simtest.Options{
+		Rules:       Rules,
+		Names:       names,
+		Link:        crowd.Link,
+		RealTime:    crowd.RealTime,
+		CallTimeout: 2*time.Second + 16*crowd.Options.Uplink,
+		Limits:      crowd.Limits,
+	}
+	peertest.Run(t, options, start, follow, body)
 }
 
 // all returns the numbers of all peers.
@@ -209,65 +229,19 @@ func (s *Swarm) nils(p labrpc.NodeID) (n int) {
 // Got returns the number of correct chunks that a peer has received.
 func (s *Swarm) Got(p labrpc.NodeID) int { return s.checker.state(p).got }
 
-// WaitForFile waits until each of these peers has the whole file. After the time limit,
-// rule is violated.
+// WaitForFile waits until each of these peers has the whole file. After the time limit, rule is violated. Instead of
+// [GoneIsGone] it is [SwarmFinishes] if the first peer that lacks chunks still receives some.
 func (s *Swarm) WaitForFile(rule string, limit time.Duration, peers ...labrpc.NodeID) {
 	var lacks []labrpc.NodeID
-	s.Until(limit, 100*time.Millisecond, func() bool {
+	complete := func() bool {
 		lacks = slices.DeleteFunc(slices.Clone(peers), func(p labrpc.NodeID) bool { return s.Missing(p) == 0 })
 		return len(lacks) == 0
-	}, func() *trace.RuleError {
-		if last := s.checker.state(lacks[0]).received; rule == GoneIsGone && last.Event != 0 && last.At >= s.Now()-s.Options.Choke {
-			rule = SwarmFinishes // the peer has continued after the crash, but it is too slow
-		}
-		b := Rules.Broken(rule, "after %s %s; %s could have the whole file by now",
-			peertest.Seconds(limit), s.lacking(lacks), peersNamed(peers))
-		s.obstacle(lacks[0]).Explain(b)
-		if seeds := s.crowd.Seeds; len(seeds) == 1 {
-			if why := s.checker.repeats(seeds[0]); why != "" {
-				b.Detail = append(b.Detail, why)
-			}
-		}
-		return b
-	})
+	}
+	why := func() *trace.RuleError { return s.incomplete(rule, limit, peers, lacks) }
+	s.Until(limit, 100*time.Millisecond, complete, why)
 	for _, p := range peers {
 		s.expectChunks(p)
 	}
-}
-
-// obstacle returns why a peer does not receive its missing chunks.
-func (s *Swarm) obstacle(p labrpc.NodeID) peertest.Reason {
-	met := s.Past.Sent("Torrent.Handshake")
-	if len(met.From(int(p))) > 0 || len(met.To(int(p))) > 0 {
-		return s.checker.obstacle(int(p))
-	}
-	why := peertest.Because("Peer %d has no neighbour, because it has neither sent nor received a Handshake.", p)
-	if last := s.Past.Sent("Tracker.Announce").Where(func(c *trace.Call) bool { return c.From != int(p) }).Last(); last != nil {
-		why = peertest.Because("%v The last announcement of another peer was that of peer %d at %v.",
-			why, last.From, peertest.MomentOf(last.Event))
-	}
-	return why
-}
-
-// lacking describes what these peers lack.
-func (s *Swarm) lacking(peers []labrpc.NodeID) string {
-	text := fmt.Sprintf("peer %d lacks %d of %d chunks", peers[0], s.Missing(peers[0]), s.crowd.Chunks)
-	switch len(peers) {
-	case 1:
-	case 2:
-		text += fmt.Sprintf(", and peer %d lacks some", peers[1])
-	default:
-		text += fmt.Sprintf(", and peers %v lack some", peers[1:])
-	}
-	return text
-}
-
-// peersNamed returns a text such as "peer 1" or "peers [1 2]".
-func peersNamed(peers []labrpc.NodeID) string {
-	if len(peers) == 1 {
-		return fmt.Sprintf("peer %d", peers[0])
-	}
-	return fmt.Sprintf("peers %v", peers)
 }
 
 // expectChunks fails the test unless the chunks of a peer are correct and Missing agrees

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"distlabs/lab3-chord/chordapi"
@@ -13,18 +12,6 @@ import (
 	"distlabs/labrpc"
 	"distlabs/labrpc/trace"
 )
-
-// machines formats the numbers of nodes.
-func machines(nodes []chordapi.Contact) string {
-	if len(nodes) == 0 {
-		return "none"
-	}
-	var out []string
-	for _, n := range nodes {
-		out = append(out, fmt.Sprint(n.Machine))
-	}
-	return strings.Join(out, ", ")
-}
 
 // states returns the tables of all nodes of the ring that are not scripted.
 func (c *Ring) states() map[labrpc.NodeID]chordapi.RingState {
@@ -108,29 +95,29 @@ func (c *Ring) badNeighbours(rule string) *trace.RuleError {
 	return nil
 }
 
+// badNeighbour returns a violation unless s, the state of node p, has the node's own contact, a successor list that is
+// correct and not too long, and the correct predecessor.
 func (c *Ring) badNeighbour(t truth, p labrpc.NodeID, s chordapi.RingState, rule string) *trace.RuleError {
 	id := c.ids[p]
 	if s.Self != c.Contact(p) {
-		return Rules.Broken(HashIsSHA1, "State of node %d returned Self = node %d with the identifier %v, not node %d with %v", p, s.Self.Machine, s.Self.ID, p, id)
+		return Rules.Broken(HashIsSHA1,
+			"State of node %d returned Self = node %d with the identifier %v, not node %d with %v",
+			p, s.Self.Machine, s.Self.ID, p, id)
 	}
 	if most := c.options.Successors; len(s.Successors) > most {
-		return Rules.Broken(rule, "node %d has a list of %d successors (%s), but the option Successors is %d", p, len(s.Successors), machines(s.Successors), most)
+		return Rules.Broken(rule, "node %d has a list of %d successors (%s), but the option Successors is %d",
+			p, len(s.Successors), machines(s.Successors), most)
 	}
 	if want := t.successors(id); !c.sameList(s.Successors, want, s.Self) {
-		for _, n := range s.Successors {
-			if gone := c.gone(n.Machine); gone.Text != "" {
-				return Rules.Broken(rule, "node %d still has node %d in its successor list (%s)%v",
-					p, n.Machine, machines(s.Successors), gone)
-			}
-		}
-		return Rules.Broken(rule, "node %d has the successors %s, not %s", p, machines(s.Successors), machines(want))
+		return c.wrongSuccessors(rule, p, s.Successors, want)
 	}
 	return c.badPredecessor(rule, p, s, t.beside(id, -1))
 }
 
 // badPredecessor returns a violation if want is not the predecessor in s, the state of
 // node p.
-func (c *Ring) badPredecessor(rule string, p labrpc.NodeID, s chordapi.RingState, want chordapi.Contact) *trace.RuleError {
+func (c *Ring) badPredecessor(rule string, p labrpc.NodeID, s chordapi.RingState,
+	want chordapi.Contact) *trace.RuleError {
 	if s.HasPredecessor && s.Predecessor == want {
 		return nil
 	}
@@ -139,48 +126,6 @@ func (c *Ring) badPredecessor(rule string, p labrpc.NodeID, s chordapi.RingState
 		why = c.gone(s.Predecessor.Machine)
 	}
 	return Rules.Broken(rule, "the predecessor of node %d is %s, not node %d%v", p, predecessor(s), want.Machine, why)
-}
-
-// predecessor describes the predecessor in the state of a node.
-func predecessor(s chordapi.RingState) string {
-	if !s.HasPredecessor {
-		return "unknown"
-	}
-	return fmt.Sprintf("node %d", s.Predecessor.Machine)
-}
-
-// addNews adds the latest message that could change the neighbours of a node to a
-// violation.
-func (c *Ring) addNews(b *trace.RuleError, p labrpc.NodeID) {
-	sent := c.Past.Sent("Chord.Notify", "Chord.NewSuccessor", "Chord.Leaving", "Chord.Neighbours")
-	last := sent.Where(func(r *trace.Call) bool {
-		return int(p) == r.To && r.Method != "Chord.Neighbours" || int(p) == r.From && r.Method == "Chord.Neighbours"
-	}).Last()
-	switch {
-	case last == nil:
-		b.Show(nil, "No message has informed node %d of a change.", p)
-	case last.From == int(p):
-		b.Show(last.Event, "Before this, node %d sent %v%s.", p, peertest.Sent(last), c.neighboursIn(last))
-	default:
-		b.Show(last.Event, "Before this, node %d sent %v.", last.From, peertest.Sent(last))
-	}
-}
-
-// neighboursIn describes the reply to a Neighbours, or why there was none.
-func (c *Ring) neighboursIn(r *trace.Call) string {
-	call := c.Past.Outcome(r)
-	var reply chordapi.NeighboursReply
-	switch {
-	case call == nil:
-		return ""
-	case call.Returned != nil && call.Replied.Payload.Unmarshal(&reply) == nil:
-		predecessor := "no predecessor"
-		if reply.HasPredecessor {
-			predecessor = fmt.Sprintf("node %d as predecessor", reply.Predecessor.Machine)
-		}
-		return fmt.Sprintf(", and the reply named %s and %s as successors", predecessor, machines(reply.Successors))
-	}
-	return strings.Replace(fmt.Sprintf(", but no reply has arrived%v", c.gone(labrpc.NodeID(r.To))), ";", ":", 1)
 }
 
 // sameList reports whether the successor list of node self is correct.
@@ -195,7 +140,8 @@ func (c *Ring) sameList(got, want []chordapi.Contact, self chordapi.Contact) boo
 	if oldLists, _ := c.outdated(); oldLists && len(got) > 0 {
 		got, want = got[:1], want[:1]
 	}
-	if c.options.Stabilise > 0 && len(want) < len(got) && len(got) <= c.options.Successors && !slices.Contains(got[len(want):], self) {
+	longer := len(want) < len(got) && len(got) <= c.options.Successors
+	if c.options.Stabilise > 0 && longer && !slices.Contains(got[len(want):], self) {
 		got = got[:len(want)]
 	}
 	return slices.Equal(got, want)
@@ -225,16 +171,14 @@ func (c *Ring) badFingers() *trace.RuleError {
 	return nil
 }
 
+// badTable returns a violation unless got, the finger table of node p, equals want.
 func (c *Ring) badTable(t truth, p labrpc.NodeID, got, want []chordapi.Contact) *trace.RuleError {
 	if len(got) != len(want) {
 		return Rules.Broken(FingerTable, "the finger table of node %d has %d rows, not %d", p, len(got), len(want))
 	}
 	for i := range want {
 		if got[i] != want[i] {
-			start := t.start(c.ids[p], i+1)
-			return Rules.Broken(FingerTable,
-				"row %d of the finger table of node %d contains node %d, not node %d: the row starts at %v + 2^%d = %v, and the first node from there on is %v%v",
-				i+1, p, got[i].Machine, want[i].Machine, c.ids[p], i, start, want[i], c.gone(got[i].Machine))
+			return c.wrongRow(t, p, i, got, want)
 		}
 	}
 	return nil
@@ -262,38 +206,11 @@ func (c *Ring) badKeys() *trace.RuleError {
 		}
 	}
 	for _, key := range c.Keys() {
-		id := hashOf(key, c.options.Bits)
-		owner := t.owner(id).Machine
-		if c.Node(owner) == nil || slices.Equal(holders[key], []labrpc.NodeID{owner}) {
-			continue
+		owner := t.owner(hashOf(key, c.options.Bits)).Machine
+		scripted := c.Node(owner) == nil
+		if !scripted && !slices.Equal(holders[key], []labrpc.NodeID{owner}) {
+			return c.misplaced(t, key, holders[key])
 		}
-		where := "no node"
-		if holders[key] != nil {
-			where = fmt.Sprintf("the nodes %v", holders[key])
-		}
-		b := Rules.Broken(EachKeyAtItsOwner,
-			"the key %q with the identifier %v is stored at %s; it must be stored only at node %d, which owns (%v, %v]",
-			key, id, where, owner, t.beside(c.ids[owner], -1).ID, c.ids[owner])
-		c.whereIs(key).Explain(b)
-		return b
 	}
 	return nil
-}
-
-// whereIs returns a sentence about the message because of which a key is not at its
-// owner, or about the last message that contained it.
-func (c *Ring) whereIs(key string) peertest.Reason {
-	id, moves := hashOf(key, c.options.Bits), c.moves(key)
-	for _, m := range moves {
-		if m.Method == "Chord.Take" && (id == c.ids[m.From] || onWay(id, c.ids[m.To], c.ids[m.From])) {
-			return peertest.Because("At %v, node %d sent this key to node %d in a Take, but still owned it: %v is in (%v, %v].",
-				peertest.MomentOf(m.Event), m.From, m.To, id, c.ids[m.To], c.ids[m.From])
-		}
-	}
-	why := c.lastMove(key)
-	if owner := c.truth().owner(id).Machine; len(moves) > 0 && moves.Last().To != int(owner) {
-		why = peertest.Because("%v Node %d owns it now, because its identifier is %v, but has not received it.",
-			why, owner, id)
-	}
-	return why
 }

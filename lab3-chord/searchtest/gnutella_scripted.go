@@ -1,13 +1,11 @@
 package searchtest
 
 import (
-	"fmt"
 	"slices"
 
 	"distlabs/lab3-chord/chordapi"
 	"distlabs/lab3-chord/peertest"
 	"distlabs/labrpc"
-	"distlabs/labrpc/trace"
 )
 
 // A PlayedServent is a scripted servent. It acknowledges and records the messages that
@@ -61,16 +59,7 @@ func (s *PlayedServent) expectTTLs(method string, id chordapi.MessageID, want []
 		}
 	}
 	if !slices.Equal(got, want) {
-		what := method
-		if query, ok := s.o.query(id); ok && method == "Query" {
-			what = fmt.Sprintf("the query %q,", query)
-		}
-		why := peertest.Because("it has received no message")
-		if last := s.o.Past.Sent().To(int(s.Node)).Last(); last != nil {
-			why = peertest.Because("the last message to it was %s from servent %d at %v",
-				last.Method, last.From, peertest.MomentOf(last.Event))
-		}
-		s.o.Failf(Horizon, "servent %d received %s %v with the TTLs %v, not %v; %s", s.Node, what, id, got, want, why)
+		s.o.Fail(s.wrongTTLs(method, id, got, want))
 	}
 }
 
@@ -81,57 +70,13 @@ func (s *PlayedServent) ExpectHits(id chordapi.MessageID, owners ...labrpc.NodeI
 	var hits []chordapi.Hit
 	for _, h := range peertest.Received[chordapi.HitArgs](s.Script, "Hit") {
 		if h.ID == id && len(h.Hits) > 0 {
-			got, hits = append(got, h.Hits[0].Owner), append(hits, h.Hits...)
+			got = append(got, h.Hits[0].Owner)
+			hits = append(hits, h.Hits...)
 		}
 	}
-	if slices.Equal(got, owners) {
-		return
+	if !slices.Equal(got, owners) {
+		s.failHits(id, hits, got, owners)
 	}
-	query, asked := s.o.query(id)
-	if !asked {
-		s.o.Failf(ReversePath, "servent %d received %s for query %v, which does not exist",
-			s.Node, sentBy("Hit", got), id)
-	}
-	for _, hit := range hits {
-		s.o.checkHit(hit, query)
-	}
-	for _, owner := range owners {
-		if !s.o.found(id, owner) {
-			s.o.Failf(AnswerIsComplete, "servent %d received query %v, which is %q, but no servent sent a Hit with the matching files of servent %d", owner, id, query, owner)
-		}
-	}
-	s.o.Failf(ReversePath, "servent %d received %s for query %v, which is %q; it should have received %s",
-		s.Node, sentBy("Hit", got), id, query, sentBy("Hit", owners))
-}
-
-// found reports whether a servent has sent a Hit with files of owner for a query.
-func (o *Overlay) found(id chordapi.MessageID, owner labrpc.NodeID) bool {
-	return slices.ContainsFunc(o.Past.Requests.Since(0), func(e *trace.Event) bool {
-		var args chordapi.HitArgs
-		return e.Method == "Servent.Hit" && e.Payload.Unmarshal(&args) == nil && args.ID == id && len(args.Hits) > 0 && args.Hits[0].Owner == owner
-	})
-}
-
-// query returns the text of a query that has been sent.
-func (o *Overlay) query(id chordapi.MessageID) (text string, ok bool) {
-	for _, e := range o.Past.Requests.Since(0) {
-		var args chordapi.QueryArgs
-		if e.Method == "Servent.Query" && e.Payload.Unmarshal(&args) == nil && args.ID == id {
-			return args.Query, true
-		}
-	}
-	return "", false
-}
-
-// sentBy describes messages of the same kind from these servents, such as "a Hit of servent 1".
-func sentBy(kind string, servents []labrpc.NodeID) string {
-	switch len(servents) {
-	case 0:
-		return "no " + kind
-	case 1:
-		return fmt.Sprintf("a %s of servent %d", kind, servents[0])
-	}
-	return fmt.Sprintf("a %s of each of servents %v", kind, servents)
 }
 
 // ExpectPongs fails the test unless the servent has received one pong of each of these
@@ -184,7 +129,8 @@ func (s *PlayedServent) NamesOthers(to labrpc.NodeID, others ...labrpc.NodeID) {
 	s.WaitFor(KeepsNeighbours, "Ping")
 	pings := peertest.Received[chordapi.ServentPingArgs](s.Script, "Ping")
 	for _, other := range others {
-		s.Send(to, "Servent.Pong", &chordapi.ServentPongArgs{ID: pings[len(pings)-1].ID, Servent: other}, &chordapi.Ack{})
+		args := &chordapi.ServentPongArgs{ID: pings[len(pings)-1].ID, Servent: other}
+		s.Send(to, "Servent.Pong", args, &chordapi.Ack{})
 	}
 }
 

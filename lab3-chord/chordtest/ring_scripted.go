@@ -89,9 +89,14 @@ func (n *PlayedNode) SayNewSuccessor(to labrpc.NodeID) {
 // SayLeaving sends a Leaving of this node, which has the given neighbours.
 func (n *PlayedNode) SayLeaving(to, predecessor, successor labrpc.NodeID, items ...chordapi.Item) (taken bool) {
 	var reply chordapi.LeavingReply
-	n.MustSend(RingHeals, to, "Chord.Leaving",
-		&chordapi.LeavingArgs{Node: n.c.Contact(n.Node), Predecessor: n.c.Contact(predecessor), HasPredecessor: true,
-			Successors: []chordapi.Contact{n.c.Contact(successor)}, Items: items}, &reply)
+	args := &chordapi.LeavingArgs{
+		Node:           n.c.Contact(n.Node),
+		Predecessor:    n.c.Contact(predecessor),
+		HasPredecessor: true,
+		Successors:     []chordapi.Contact{n.c.Contact(successor)},
+		Items:          items,
+	}
+	n.MustSend(RingHeals, to, "Chord.Leaving", args, &reply)
 	return reply.Taken
 }
 
@@ -125,7 +130,9 @@ func (n *PlayedNode) Neighbours(args *chordapi.NeighboursArgs, reply *chordapi.N
 		*reply = *n.around
 		return
 	}
-	reply.Predecessor, reply.HasPredecessor, reply.Successors = t.beside(n.id(), -1), true, t.successors(n.id())
+	reply.Predecessor = t.beside(n.id(), -1)
+	reply.HasPredecessor = true
+	reply.Successors = t.successors(n.id())
 }
 
 // Notify accepts every node if this node can own keys.
@@ -134,7 +141,9 @@ func (n *PlayedNode) Notify(args *chordapi.NotifyArgs, reply *chordapi.NotifyRep
 	n.Neighbours(nil, &around)
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	reply.Accepted, reply.Predecessor, reply.HasPredecessor = n.mine(), around.Predecessor, around.HasPredecessor
+	reply.Accepted = n.mine()
+	reply.Predecessor = around.Predecessor
+	reply.HasPredecessor = around.HasPredecessor
 }
 
 // NewSuccessor acknowledges the message.
@@ -161,7 +170,8 @@ func (n *PlayedNode) Ping(args *chordapi.PingArgs, reply *chordapi.PingReply) { 
 func (n *PlayedNode) Store(args *chordapi.StoreArgs, reply *chordapi.StoreReply) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if reply.Mine = n.mine(); reply.Mine {
+	reply.Mine = n.mine()
+	if reply.Mine {
 		n.items[args.Key] = args.Value
 	}
 }
@@ -170,7 +180,8 @@ func (n *PlayedNode) Store(args *chordapi.StoreArgs, reply *chordapi.StoreReply)
 func (n *PlayedNode) Fetch(args *chordapi.FetchArgs, reply *chordapi.FetchReply) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if reply.Mine = n.mine(); reply.Mine {
+	reply.Mine = n.mine()
+	if reply.Mine {
 		reply.Value, reply.Found = n.items[args.Key]
 	}
 }

@@ -56,7 +56,8 @@ type Tiers struct {
 // those to ordinary nodes.
 func RunKazaa[L Library, S any, N NodeUnderTest](t *testing.T, newLibrary func(*labrpc.Env, chordapi.Share) L,
 	newSupernode func(*labrpc.Env, chordapi.KazaaOptions, chordapi.Share, []labrpc.NodeID) S,
-	newOrdinaryNode func(*labrpc.Env, chordapi.KazaaOptions, chordapi.Share, []labrpc.NodeID) N, k Kazaa, body func(n *Tiers)) {
+	newOrdinaryNode func(*labrpc.Env, chordapi.KazaaOptions, chordapi.Share, []labrpc.NodeID) N,
+	k Kazaa, body func(n *Tiers)) {
 	t.Helper()
 	if k.TTL == 0 {
 		k.TTL = chordapi.DefaultTTL
@@ -73,8 +74,14 @@ func RunKazaa[L Library, S any, N NodeUnderTest](t *testing.T, newLibrary func(*
 	names := append(simtest.Numbered("supernode", 0, supernodes), simtest.Numbered("node", supernodes, len(shares))...)
 	start := func(w *peertest.World) *Tiers {
 		queries := NewFloodChecker("Supernode.Query", "Supernode.Hit", k.TTL).(*floodChecker)
-		n := &Tiers{SearchWorld: newSearchWorld(w, shares, NewTierChecker(supernodes), queries), Graph: k.Supernodes, Options: chordapi.KazaaOptions{TTL: k.TTL, Period: period, Expiry: 3 * period},
-			nodes: make([]NodeUnderTest, len(shares)), knows: make([][]labrpc.NodeID, len(shares)), queries: queries}
+		n := &Tiers{
+			SearchWorld: newSearchWorld(w, shares, NewTierChecker(supernodes), queries),
+			Graph:       k.Supernodes,
+			Options:     chordapi.KazaaOptions{TTL: k.TTL, Period: period, Expiry: 3 * period},
+			nodes:       make([]NodeUnderTest, len(shares)),
+			knows:       make([][]labrpc.NodeID, len(shares)),
+			queries:     queries,
+		}
 		w.Uses("KazaaOptions", n.Options)
 		for m := range labrpc.NodeID(supernodes) {
 			w.Net().Start(m, func(env *labrpc.Env) {
@@ -154,7 +161,9 @@ func (n *Tiers) ExpectLastSupernode(m, last labrpc.NodeID) {
 	const looks = 40
 	for range looks {
 		if s, ok := n.nodes[m].Supernode(); ok && s != last {
-			n.Failf(BelongsToOne, "node %d belongs to supernode %d, which is down. The last one that has responded is %d", m, s, last)
+			n.Failf(BelongsToOne,
+				"node %d belongs to supernode %d, which is down. The last one that has responded is %d",
+				m, s, last)
 		}
 		n.Sleep(2 * n.Options.Period / looks)
 	}
@@ -164,11 +173,12 @@ func (n *Tiers) ExpectLastSupernode(m, last labrpc.NodeID) {
 // down. The search must return and find nothing.
 func (n *Tiers) ExpectNoSupernode(m labrpc.NodeID, query string) {
 	var hits []chordapi.Hit
-	n.Within(BelongsToOne, fmt.Sprintf("the search of node %d for %q, which knows no supernode that is up,",
-		m, query), time.Minute,
-		func() { hits = n.nodes[m].Search(query, time.Second) })
+	what := fmt.Sprintf("the search of node %d for %q, which knows no supernode that is up,", m, query)
+	n.Within(BelongsToOne, what, time.Minute, func() { hits = n.nodes[m].Search(query, time.Second) })
 	if i := slices.IndexFunc(hits, func(hit chordapi.Hit) bool { return hit.Owner != m }); i >= 0 {
-		n.Failf(BelongsToOne, "the search of node %d for %q found %q of node %d, although no supernode that node %d knows is up", m, query, hits[i].File.Name, hits[i].Owner, m)
+		n.Failf(BelongsToOne,
+			"the search of node %d for %q found %q of node %d, although no supernode that node %d knows is up",
+			m, query, hits[i].File.Name, hits[i].Owner, m)
 	}
 }
 
@@ -185,11 +195,7 @@ func (n *Tiers) Search(m labrpc.NodeID, query string) *Search {
 	s := &Search{From: m, Query: query, Hits: n.nodes[m].Search(query, wait)}
 	own, ok := n.nodes[m].Supernode()
 	if !ok {
-		why := ""
-		if i := slices.IndexFunc(n.knows[m], n.Net().Up); i >= 0 {
-			why = fmt.Sprintf(", although it has known supernode %d from the beginning, which is up", n.knows[m][i])
-		}
-		n.Failf(BelongsToOne, "node %d belongs to no supernode after a search%s", m, why)
+		n.Fail(n.noSupernode(m))
 	}
 	if !n.Net().Up(own) {
 		n.Failf(BelongsToOne, "node %d still belongs to supernode %d after a search, although this one crashed at %v",
@@ -201,30 +207,16 @@ func (n *Tiers) Search(m labrpc.NodeID, query string) *Search {
 			return false
 		}
 		if n.nodes[owner] != nil {
-			if owner, ok = n.nodes[owner].Supernode(); !ok {
+			owner, ok = n.nodes[owner].Supernode()
+			if !ok {
 				return false
 			}
 		}
 		return owner == own || slices.Contains(s.Reached, owner)
 	}
-	why := func(owner labrpc.NodeID) peertest.Reason {
-		last := n.lastFrom(owner, "Supernode.Publish")
-		super := owner
-		if n.nodes[owner] != nil {
-			super, _ = n.nodes[owner].Supernode()
-		}
-		if super != own {
-			last = peertest.Because("%v%v", last, n.queries.lostHit(own, super, owner))
-		}
-		return last
-	}
+	why := func(owner labrpc.NodeID) peertest.Reason { return n.whyMissing(own, owner) }
 	n.checkHits(m, query, s.Hits, n.must(query, reached), why, func(hit chordapi.Hit) *trace.RuleError {
-		if !n.Net().Up(hit.Owner) {
-			return Rules.Broken(NoStaleEntry,
-				"the search of node %d for %q found %q of node %d, which crashed at %v; Expiry is %s",
-				m, query, hit.File.Name, hit.Owner, n.Past.Crash(hit.Owner), peertest.Seconds(n.Options.Expiry))
-		}
-		return Rules.Broken(AnswersAreTrue, "the search of node %d for %q found %q of node %d, which does not share it or whose supernode was not reached", m, query, hit.File.Name, hit.Owner)
+		return n.surplusHit(m, query, hit)
 	})
 	return s
 }
@@ -234,9 +226,9 @@ func (n *Tiers) Search(m labrpc.NodeID, query string) *Search {
 func (n *Tiers) ExpectReached(s *Search, want ...labrpc.NodeID) {
 	if !slices.Equal(s.Reached, want) {
 		own, _ := n.nodes[s.From].Supernode()
-		n.Failf(Horizon, "the query of node %d reached supernodes %v, not %v: %s",
-			s.From, s.Reached, want, cmp.Or(n.queries.notSent(own, n.Graph),
-				peertest.Because("the difference is supernode %d", peertest.Difference(s.Reached, want))))
+		why := cmp.Or(n.queries.notSent(own, n.Graph),
+			peertest.Because("the difference is supernode %d", peertest.Difference(s.Reached, want)))
+		n.Failf(Horizon, "the query of node %d reached supernodes %v, not %v: %s", s.From, s.Reached, want, why)
 	}
 }
 
@@ -244,31 +236,12 @@ func (n *Tiers) ExpectReached(s *Search, want ...labrpc.NodeID) {
 // messages between them.
 func (n *Tiers) ExpectFloodCost(s *Search) {
 	own, _ := n.nodes[s.From].Supernode()
-	why := n.queries.notSent(own, n.Graph)
 	if missed := len(n.Graph) - 1 - len(s.Reached); missed > 0 {
 		n.Failf(Horizon, "the query of node %d did not reach %d supernodes, although its TTL is large enough: %s",
-			s.From, missed, why)
+			s.From, missed, n.queries.notSent(own, n.Graph))
 	}
 	if want := n.Graph.FloodCost(); s.Messages != want {
 		n.Failf(FloodCost, "the query of node %d took %d messages between %d supernodes with %d links, not %d: %s",
-			s.From, s.Messages, len(n.Graph), n.Graph.Links(), want, why)
+			s.From, s.Messages, len(n.Graph), n.Graph.Links(), want, n.queries.notSent(own, n.Graph))
 	}
-}
-
-// NewTierChecker returns a checker of [SupernodesOnly]. The nodes with numbers below
-// supernodes are the supernodes.
-func NewTierChecker(supernodes int) trace.Checker { return &tierChecker{supernodes: supernodes} }
-
-type tierChecker struct{ supernodes int }
-
-// Observe checks an event.
-func (j *tierChecker) Observe(e *trace.Event) error {
-	if e.Kind != trace.Send || e.Reply || e.To < j.supernodes || e.Method == "OrdinaryNode.Hit" || e.Method == "Library.Fetch" {
-		return nil
-	}
-	var args chordapi.QueryArgs
-	if e.Payload.Unmarshal(&args) == nil && args.Query != "" {
-		return Rules.BrokenAt(SupernodesOnly, e, "node %d sent %s with the query %q to node %d, which is not a supernode", e.From, e.Method, args.Query, e.To)
-	}
-	return nil
 }

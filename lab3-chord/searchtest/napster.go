@@ -41,18 +41,25 @@ type Hub struct {
 }
 
 // RunNapster runs body with an index and peers that have registered.
-func RunNapster[L Library, X any, S Sharer](t *testing.T, newLibrary func(*labrpc.Env, chordapi.Share) L, newIndex func(*labrpc.Env, chordapi.NapsterOptions) X,
+func RunNapster[L Library, X any, S Sharer](t *testing.T, newLibrary func(*labrpc.Env, chordapi.Share) L,
+	newIndex func(*labrpc.Env, chordapi.NapsterOptions) X,
 	newSharer func(*labrpc.Env, chordapi.NapsterOptions, chordapi.Share) S, o Napster, body func(h *Hub)) {
 	t.Helper()
 	shares := append([]chordapi.Share{{}}, o.Peers...)
 	for len(shares) <= int(o.Index) {
 		shares = append(shares, chordapi.Share{})
 	}
-	names, period := simtest.Numbered("peer", 0, len(shares)), cmp.Or(o.Period, time.Second)
-	names[0], names[o.Index] = "spare node", "index"
+	period := cmp.Or(o.Period, time.Second)
+	names := simtest.Numbered("peer", 0, len(shares))
+	names[0] = "spare node"
+	names[o.Index] = "index"
 	start := func(w *peertest.World) *Hub {
-		h := &Hub{SearchWorld: newSearchWorld(w, shares), Options: chordapi.NapsterOptions{Index: o.Index, Period: period, Expiry: 3 * period},
-			sharers: make([]Sharer, len(shares)), left: make([]bool, len(shares))}
+		h := &Hub{
+			SearchWorld: newSearchWorld(w, shares),
+			Options:     chordapi.NapsterOptions{Index: o.Index, Period: period, Expiry: 3 * period},
+			sharers:     make([]Sharer, len(shares)),
+			left:        make([]bool, len(shares)),
+		}
 		w.Uses("NapsterOptions", h.Options)
 		w.Net().Start(o.Index, func(env *labrpc.Env) { env.Serve(newIndex(env, h.Options)) })
 		for p := labrpc.NodeID(1); int(p) <= len(o.Peers); p++ {
@@ -62,7 +69,8 @@ func RunNapster[L Library, X any, S Sharer](t *testing.T, newLibrary func(*labrp
 				}
 				opens(&h.SearchWorld, env, newLibrary)
 				s := newSharer(env, h.Options, shares[p])
-				h.sharers[p], h.left[p] = s, false
+				h.sharers[p] = s
+				h.left[p] = false
 				env.Serve(s)
 				s.Start()
 			})
@@ -96,7 +104,10 @@ func (h *Hub) WaitForExpiry() { h.Sleep(h.Options.Expiry + 3*h.Options.Period/2)
 // there reports whether a peer is up, has not left, and can reach the index, if that is up. After a fault, the peer
 // must have had time to register.
 func (h *Hub) there(p labrpc.NodeID) bool {
-	if h.sharers[p] == nil || !h.Net().Up(p) || h.left[p] || h.Net().Up(h.Options.Index) && !h.reaches(p, h.Options.Index) {
+	if h.sharers[p] == nil || !h.Net().Up(p) || h.left[p] {
+		return false
+	}
+	if h.Net().Up(h.Options.Index) && !h.reaches(p, h.Options.Index) {
 		return false
 	}
 	began := max(h.Past.Restart(h.Options.Index).At, h.Past.Restart(p).At)
@@ -110,11 +121,12 @@ func (h *Hub) there(p labrpc.NodeID) bool {
 
 // reaches reports whether the test has not cut two nodes off from each other.
 func (h *Hub) reaches(p, q labrpc.NodeID) bool {
-	return h.Past.Cut().Event == 0 || slices.ContainsFunc(h.Net().Groups(), func(group []labrpc.NodeID) bool { return slices.Contains(group, p) && slices.Contains(group, q) })
+	hasBoth := func(group []labrpc.NodeID) bool { return slices.Contains(group, p) && slices.Contains(group, q) }
+	return h.Past.Cut().Event == 0 || slices.ContainsFunc(h.Net().Groups(), hasBoth)
 }
 
-// mayBeListed reports whether the index may still list a peer, because it has registered recently. The files of a peer never
-// change, but scripted peers can register others.
+// mayBeListed reports whether the index may still list a peer, because it has registered recently. The files of a
+// peer never change, but scripted peers can register others.
 func (h *Hub) mayBeListed(p labrpc.NodeID) bool {
 	last := h.Past.Sent("Index.Register").From(int(p)).Last()
 	return h.sharers[p] != nil && last != nil && !h.left[p] && h.Now() <= last.At+h.Options.Expiry+3*h.Options.Period/2
@@ -131,6 +143,8 @@ func (h *Hub) SearchFor(p labrpc.NodeID, query string, must ...chordapi.Hit) []c
 	return h.search(p, query, append(must, h.must(query, h.there)...))
 }
 
+// search starts a search at a peer. It must take one Query ([OneQuestion]) and find the hits in must. It may find other
+// files only of peers that the index may still list ([NoStaleEntry]).
 func (h *Hub) search(p labrpc.NodeID, query string, must []chordapi.Hit) []chordapi.Hit {
 	h.Acted(searchAction, p, strconv.Quote(query))
 	before := h.Past.Requests.Latest()
@@ -142,20 +156,13 @@ func (h *Hub) search(p labrpc.NodeID, query string, must []chordapi.Hit) []chord
 		h.Failf(AnswerIsComplete, "the search of peer %d for %q returned false, although the index is up", p, query)
 	}
 	h.ExpectCount(OneQuestion, h.Past.Requests.Calls(before).Of("Index.Query").From(int(p)), "Index.Query", 1, 1)
-	last := func(owner labrpc.NodeID) peertest.Reason {
-		why := h.lastFrom(owner, "Index.Register", "Index.Leave")
-		if crash := h.Past.Crash(h.Options.Index); crash.Event != 0 {
-			why = peertest.Because("%v; the index crashed at %v", why, crash)
-		}
-		return why
-	}
-	h.checkHits(p, query, hits, must, last, func(hit chordapi.Hit) *trace.RuleError {
+	h.checkHits(p, query, hits, must, h.lastNews, func(hit chordapi.Hit) *trace.RuleError {
 		if h.mayBeListed(hit.Owner) {
 			return nil
 		}
 		return Rules.Broken(NoStaleEntry,
 			"the search of peer %d for %q found %q of peer %d, which does not share it any more%s",
-			p, query, hit.File.Name, hit.Owner, last(hit.Owner))
+			p, query, hit.File.Name, hit.Owner, h.lastNews(hit.Owner))
 	})
 	return hits
 }
@@ -163,14 +170,17 @@ func (h *Hub) search(p labrpc.NodeID, query string, must []chordapi.Hit) []chord
 // SearchInVain starts a search while the index is down.
 func (h *Hub) SearchInVain(p labrpc.NodeID, query string) {
 	if hits, ok := h.sharers[p].Search(query); ok {
-		h.Failf(SilenceIsNoAnswer, "the search of peer %d for %q returned true with %d hits, although the index is down", p, query, len(hits))
+		h.Failf(SilenceIsNoAnswer,
+			"the search of peer %d for %q returned true with %d hits, although the index is down",
+			p, query, len(hits))
 	}
 }
 
 // SayRegister registers the files of a scripted peer and returns the hits for them.
 func (h *Hub) SayRegister(p labrpc.NodeID, share chordapi.Share) (hits []chordapi.Hit) {
 	h.shares[p] = share
-	h.Net().Ends(p)[h.Options.Index].Call("Index.Register", &chordapi.RegisterArgs{From: p, Bandwidth: share.Bandwidth, Files: share.Files()}, &chordapi.Ack{})
+	args := &chordapi.RegisterArgs{From: p, Bandwidth: share.Bandwidth, Files: share.Files()}
+	h.Net().Ends(p)[h.Options.Index].Call("Index.Register", args, &chordapi.Ack{})
 	for _, file := range share.Files() {
 		hits = append(hits, chordapi.Hit{File: file, Owner: p, Bandwidth: share.Bandwidth})
 	}

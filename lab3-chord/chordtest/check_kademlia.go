@@ -14,7 +14,7 @@ func NewTreeChecker(k int) trace.Checker {
 
 type treeChecker struct {
 	k       int
-	targets map[int64]chordapi.ID // of the calls of FindNode that are under way
+	targets map[int64]chordapi.ID // of the calls of FindNode that are in flight
 }
 
 func (j *treeChecker) Observe(e *trace.Event) error {
@@ -41,13 +41,16 @@ func (j *treeChecker) Observe(e *trace.Event) error {
 	return j.answer(e, target, reply.Contacts)
 }
 
+// answer checks a reply to FindNode: it may contain at most K contacts, in the order of their distance from the target.
 func (j *treeChecker) answer(e *trace.Event, target chordapi.ID, named []chordapi.Contact) error {
 	if len(named) > j.k {
-		return Rules.BrokenAt(ClosestAreNamed, e, "node %d replied to FindNode with %d contacts, more than K = %d", e.Node, len(named), j.k)
+		return Rules.BrokenAt(ClosestAreNamed, e, "node %d replied to FindNode with %d contacts, more than K = %d",
+			e.Node, len(named), j.k)
 	}
 	for i, c := range named {
 		if i > 0 && byDistance(target)(named[i-1], c) >= 0 {
-			return Rules.BrokenAt(ClosestAreNamed, e, "node %d replied to FindNode for %v with %v before %v; the closest contacts must come first",
+			return Rules.BrokenAt(ClosestAreNamed, e,
+				"node %d replied to FindNode for %v with %v before %v; the closest contacts must come first",
 				e.Node, target, named[i-1], c)
 		}
 	}

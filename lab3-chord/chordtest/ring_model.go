@@ -29,7 +29,9 @@ type truth struct {
 
 // place returns the index of the first node whose identifier is id or follows it.
 func (t truth) place(id chordapi.ID) int {
-	i, _ := slices.BinarySearchFunc(t.nodes, id, func(n chordapi.Contact, id chordapi.ID) int { return n.ID.Compare(id) })
+	i, _ := slices.BinarySearchFunc(t.nodes, id, func(n chordapi.Contact, id chordapi.ID) int {
+		return n.ID.Compare(id)
+	})
 	return i % len(t.nodes)
 }
 

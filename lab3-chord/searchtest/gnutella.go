@@ -73,8 +73,14 @@ func RunGnutella[L Library, S ServentUnderTest](t *testing.T, newLibrary func(*l
 	start := func(w *peertest.World) *Overlay {
 		queries := NewFloodChecker("Servent.Query", "Servent.Hit", g.TTL, g.Played...).(*floodChecker)
 		pings := NewFloodChecker("Servent.Ping", "Servent.Pong", g.pingTTL(), g.Played...)
-		o := &Overlay{SearchWorld: newSearchWorld(w, shares, queries, pings), Graph: g.Graph, Options: chordapi.GnutellaOptions{TTL: g.TTL, Neighbours: g.Neighbours, Period: g.Period},
-			servents: make([]ServentUnderTest, n), players: make([]*PlayedServent, n), queries: queries}
+		o := &Overlay{
+			SearchWorld: newSearchWorld(w, shares, queries, pings),
+			Graph:       g.Graph,
+			Options:     chordapi.GnutellaOptions{TTL: g.TTL, Neighbours: g.Neighbours, Period: g.Period},
+			servents:    make([]ServentUnderTest, n),
+			players:     make([]*PlayedServent, n),
+			queries:     queries,
+		}
 		w.Uses("GnutellaOptions", o.Options)
 		for _, m := range g.Played {
 			o.players[m] = &PlayedServent{Script: w.Script(m), o: o}
@@ -98,11 +104,11 @@ func RunGnutella[L Library, S ServentUnderTest](t *testing.T, newLibrary func(*l
 	if len(g.Played) > 0 || g.Graph.Links() == 0 {
 		follow = nil // the script connects the servents
 	}
-	peertest.Run(t, searchOptions(simtest.Numbered("servent", 0, n), g.Wire, g.Limits, g.RealTime), start, follow,
-		func(o *Overlay) {
-			o.link()
-			body(o)
-		})
+	options := searchOptions(simtest.Numbered("servent", 0, n), g.Wire, g.Limits, g.RealTime)
+	peertest.Run(t, options, start, follow, func(o *Overlay) {
+		o.link()
+		body(o)
+	})
 }
 
 // link connects the servents as in the graph.
@@ -139,7 +145,9 @@ func (o *Overlay) JoinInVain(m, known labrpc.NodeID) {
 func (o *Overlay) ExpectLink(a, b labrpc.NodeID) {
 	for _, pair := range [][2]labrpc.NodeID{{a, b}, {b, a}} {
 		if all := o.servents[pair[0]].Neighbours(); !slices.Contains(all, pair[1]) {
-			o.Failf(NeighboursOfEachOther, "servent %d has connected to servent %d, but servent %d has the neighbours %v", a, b, pair[0], all)
+			o.Failf(NeighboursOfEachOther,
+				"servent %d has connected to servent %d, but servent %d has the neighbours %v",
+				a, b, pair[0], all)
 		}
 	}
 }
@@ -149,18 +157,11 @@ func (o *Overlay) expectNeighbours(m labrpc.NodeID) {
 	if o.servents[m] == nil || o.Options.Neighbours > 0 {
 		return
 	}
-	got, want := slices.Sorted(slices.Values(o.servents[m].Neighbours())), slices.Sorted(slices.Values(o.Graph[m]))
-	if slices.Equal(got, want) {
-		return
+	got := slices.Sorted(slices.Values(o.servents[m].Neighbours()))
+	want := slices.Sorted(slices.Values(o.Graph[m]))
+	if !slices.Equal(got, want) {
+		o.Fail(o.wrongNeighbours(m, got, want))
 	}
-	other := peertest.Difference(got, want)
-	b := Rules.Broken(NeighboursOfEachOther, "servent %d has the neighbours %v, not %v", m, got, want)
-	for _, c := range o.Past.Sent("Servent.Connect") {
-		if ends := []int{c.From, c.To}; slices.Contains(ends, int(m)) && slices.Contains(ends, int(other)) {
-			b.Show(c.Event, "Servent %d sent %v.", c.From, peertest.Sent(c))
-		}
-	}
-	o.Fail(b)
 }
 
 // A Search is the result of a search by flooding.
@@ -194,8 +195,9 @@ func (o *Overlay) search(m labrpc.NodeID, query string) *Search {
 	_, before := o.queries.last(m)
 	wait := o.Graph.patience(m, o.Options.TTL)
 	s := &Search{From: m, Query: query, Hits: o.servents[m].Search(query, wait)}
-	number := 0
-	if s.Flood, number = o.queries.last(m); number == before {
+	var number int
+	s.Flood, number = o.queries.last(m)
+	if number == before {
 		o.expectNeighbours(m) // it may have lost them
 		o.Failf(Horizon, "servent %d sent no query when it searched for %q", m, query)
 	}
@@ -206,7 +208,9 @@ func (o *Overlay) checkSearch(s *Search) {
 	reached := func(owner labrpc.NodeID) bool { return slices.Contains(s.Reached, owner) }
 	why := func(owner labrpc.NodeID) peertest.Reason { return o.queries.lostHit(s.From, owner, owner) }
 	o.checkHits(s.From, s.Query, s.Hits, o.must(s.Query, reached), why, func(hit chordapi.Hit) *trace.RuleError {
-		return Rules.Broken(AnswersAreTrue, "the search of servent %d for %q found %q of servent %d, which does not share it or was not reached", s.From, s.Query, hit.File.Name, hit.Owner)
+		return Rules.Broken(AnswersAreTrue,
+			"the search of servent %d for %q found %q of servent %d, which does not share it or was not reached",
+			s.From, s.Query, hit.File.Name, hit.Owner)
 	})
 }
 
@@ -241,9 +245,10 @@ func (o *Overlay) ExpectBall(s *Search) {
 func (o *Overlay) ExpectEverybody(s *Search) {
 	for m := range labrpc.NodeID(len(o.Graph)) {
 		if m != s.From && o.Net().Up(m) && !slices.Contains(s.Reached, m) {
+			why := cmp.Or(o.queries.notSent(s.From, o.neighbours()),
+				peertest.Because("their neighbours do not connect them"))
 			o.Failf(Horizon, "the query of servent %d did not reach servent %d, although its TTL is large enough: %s",
-				s.From, m, cmp.Or(o.queries.notSent(s.From, o.neighbours()),
-					peertest.Because("their neighbours do not connect them")))
+				s.From, m, why)
 		}
 	}
 }
@@ -251,9 +256,9 @@ func (o *Overlay) ExpectEverybody(s *Search) {
 // ExpectMessages fails the test unless the query has taken this number of messages.
 func (o *Overlay) ExpectMessages(s *Search, want int) {
 	if s.Messages != want {
-		o.Failf(FloodCost, "the query of servent %d took %d messages, not %d: %s",
-			s.From, s.Messages, want, cmp.Or(o.queries.notSent(s.From, o.Graph),
-				peertest.Because("some went to servents that are not neighbours")))
+		why := cmp.Or(o.queries.notSent(s.From, o.Graph),
+			peertest.Because("some went to servents that are not neighbours"))
+		o.Failf(FloodCost, "the query of servent %d took %d messages, not %d: %s", s.From, s.Messages, want, why)
 	}
 }
 
@@ -274,7 +279,8 @@ func (o *Overlay) ExpectWithinBall(s *Search) {
 	ball := o.ball(s.From, o.Options.TTL)
 	for _, m := range s.Reached {
 		if !slices.Contains(ball, m) {
-			o.Failf(Horizon, "the query of servent %d reached servent %d, which is more than %d hops away", s.From, m, o.Options.TTL)
+			o.Failf(Horizon, "the query of servent %d reached servent %d, which is more than %d hops away",
+				s.From, m, o.Options.TTL)
 		}
 	}
 }
@@ -302,7 +308,8 @@ func (o *Overlay) badNeighbours() *trace.RuleError {
 		if s == nil || !o.Net().Up(m) {
 			continue
 		}
-		up, neighbours := 0, s.Neighbours()
+		neighbours := s.Neighbours()
+		up := 0
 		down := m // a neighbour that is down, or the servent itself
 		for _, other := range neighbours {
 			if other != m && o.Net().Up(other) {
@@ -312,7 +319,8 @@ func (o *Overlay) badNeighbours() *trace.RuleError {
 			}
 		}
 		if up < o.Options.Neighbours {
-			return Rules.Broken(KeepsNeighbours, "servent %d has the neighbours %v, of which %d are up; it needs %d, and a period is %s",
+			return Rules.Broken(KeepsNeighbours,
+				"servent %d has the neighbours %v, of which %d are up; it needs %d, and a period is %s",
 				m, neighbours, up, o.Options.Neighbours, peertest.Seconds(o.Options.Period))
 		}
 		if up < len(neighbours) {
@@ -336,7 +344,8 @@ func (o *Overlay) ExpectFewConnects() {
 	}
 	connects := make(map[int]int)
 	for _, c := range sent {
-		if connects[c.From]++; connects[c.From] > o.Options.Neighbours {
+		connects[c.From]++
+		if connects[c.From] > o.Options.Neighbours {
 			o.Failf(KeepsNeighbours, "servent %d sent %v, its Connect number %d, although it needs only %d neighbours",
 				c.From, peertest.Sent(c), connects[c.From], o.Options.Neighbours)
 		}

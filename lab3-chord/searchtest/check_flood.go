@@ -2,10 +2,8 @@ package searchtest
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"sync"
 
 	"distlabs/lab3-chord/chordapi"
@@ -22,8 +20,16 @@ import (
 // If a node receives several copies of a question at the same instant, it may consider
 // any of them the first.
 func NewFloodChecker(question, answer string, ttl int, mute ...labrpc.NodeID) trace.Checker {
-	j := &floodChecker{question: question, answer: answer, ttl: ttl, mute: make(map[int]bool), floods: make(map[chordapi.MessageID]*flood),
-		latest: make(map[int]*flood), questions: make(map[int64]chordapi.QueryArgs), answers: make(map[int64]chordapi.MessageID)}
+	j := &floodChecker{
+		question:  question,
+		answer:    answer,
+		ttl:       ttl,
+		mute:      make(map[int]bool),
+		floods:    make(map[chordapi.MessageID]*flood),
+		latest:    make(map[int]*flood),
+		questions: make(map[int64]chordapi.QueryArgs),
+		answers:   make(map[int64]chordapi.MessageID),
+	}
 	for _, m := range mute {
 		j.mute[int(m)] = true
 	}
@@ -69,15 +75,6 @@ type arrival struct {
 	from map[int]int // the TTL, by sender
 }
 
-// String returns the senders and their TTLs.
-func (a *arrival) String() string {
-	var out []string
-	for _, m := range slices.Sorted(maps.Keys(a.from)) {
-		out = append(out, fmt.Sprintf("node %d with a TTL of %d", m, a.from[m]))
-	}
-	return fmt.Sprintf("%s at %v", strings.Join(out, " and from "), a.Moment)
-}
-
 // Observe checks an event.
 func (j *floodChecker) Observe(e *trace.Event) error {
 	j.mu.Lock()
@@ -112,6 +109,8 @@ func (j *floodChecker) forget(m int) {
 	}
 }
 
+// sends records and checks a question or an answer that is sent. A question must name its sender in the field From,
+// because the answers go there ([ReversePath]).
 func (j *floodChecker) sends(e *trace.Event) *trace.RuleError {
 	if e.Method == j.answer {
 		var args chordapi.HitArgs // a pong has the same ID field
@@ -120,7 +119,7 @@ func (j *floodChecker) sends(e *trace.Event) *trace.RuleError {
 		}
 		j.answers[e.ID] = args.ID
 		if f := j.floods[args.ID]; f != nil && len(args.Hits) > 0 {
-			f.hits = append(f.hits, transit{peertest.MomentOf(e), e.From, e.To, args.Hits})
+			f.hits = append(f.hits, transit{Moment: peertest.MomentOf(e), from: e.From, to: e.To, hits: args.Hits})
 		}
 		return j.answered(e, args.ID)
 	}
@@ -131,9 +130,15 @@ func (j *floodChecker) sends(e *trace.Event) *trace.RuleError {
 	j.questions[e.ID] = args
 	f, known := j.floods[args.ID]
 	if !known {
-		f = &flood{number: len(j.floods) + 1, origin: e.From, reached: make(map[int]bool),
-			first: make(map[int]*arrival), again: make(map[int]peertest.Moment),
-			sent: make(map[[2]int]peertest.Moment), due: make(map[int]int)}
+		f = &flood{
+			number:  len(j.floods) + 1,
+			origin:  e.From,
+			reached: make(map[int]bool),
+			first:   make(map[int]*arrival),
+			again:   make(map[int]peertest.Moment),
+			sent:    make(map[[2]int]peertest.Moment),
+			due:     make(map[int]int),
+		}
 		j.floods[args.ID] = f
 		j.latest[e.From] = f
 	}
@@ -142,13 +147,17 @@ func (j *floodChecker) sends(e *trace.Event) *trace.RuleError {
 		return nil
 	}
 	if int(args.From) != e.From {
-		return Rules.BrokenAt(ReversePath, e, "node %d sent %s %v to node %d with the field From = %d; it must be the node that sends the message on this hop", e.From, j.question, args.ID, e.To, args.From).
+		return Rules.BrokenAt(ReversePath, e, "node %d sent %s %v to node %d with the field From = %d; "+
+			"it must be the node that sends the message on this hop",
+			e.From, j.question, args.ID, e.To, args.From).
 			Because("The receiver sends its answers to the node in this field.")
 	}
 	return j.passedOn(e, f, args)
 }
 
-// passedOn checks a question that is sent.
+// passedOn checks a question that is sent. It may cross each link once ([OnceEach]), and must not go back to the node
+// from which it came first ([NeverBack]). Its origin starts it with a TTL from 1 to ttl. Every other node must have
+// received it, and forwards it with a TTL that is smaller by 1 and still positive ([Horizon]).
 func (j *floodChecker) passedOn(e *trace.Event, f *flood, args chordapi.QueryArgs) *trace.RuleError {
 	link := [2]int{e.From, e.To}
 	if before, again := f.sent[link]; again {
@@ -158,13 +167,15 @@ func (j *floodChecker) passedOn(e *trace.Event, f *flood, args chordapi.QueryArg
 	f.sent[link] = peertest.MomentOf(e)
 	if e.From == f.origin {
 		if args.TTL > j.ttl || args.TTL < 1 {
-			return Rules.BrokenAt(Horizon, e, "node %d started %s %v with a TTL of %d, not %d", e.From, j.question, args.ID, args.TTL, j.ttl)
+			return Rules.BrokenAt(Horizon, e, "node %d started %s %v with a TTL of %d, not %d",
+				e.From, j.question, args.ID, args.TTL, j.ttl)
 		}
 		return nil
 	}
 	got := f.first[e.From]
 	if got == nil {
-		return Rules.BrokenAt(Horizon, e, "node %d sent %s %v to node %d before it had received it", e.From, j.question, args.ID, e.To)
+		return Rules.BrokenAt(Horizon, e, "node %d sent %s %v to node %d before it had received it",
+			e.From, j.question, args.ID, e.To)
 	}
 	if _, back := got.from[e.To]; back && len(got.from) == 1 {
 		return Rules.BrokenAt(NeverBack, e, "node %d sent %s %v back to node %d, from which it had received it at %v",
@@ -180,14 +191,16 @@ func (j *floodChecker) passedOn(e *trace.Event, f *flood, args chordapi.QueryArg
 		Because("Subtract 1 from the TTL first, and then decide whether to forward the message.")
 }
 
-// answered checks an answer that is sent.
+// answered checks an answer that is sent. It must go to the node from which the question came first ([ReversePath]).
+// A node may send one answer of its own, and one for each answer that it has received ([OnceEach]).
 func (j *floodChecker) answered(e *trace.Event, id chordapi.MessageID) *trace.RuleError {
 	if j.mute[e.From] {
 		return nil
 	}
 	f := j.floods[id]
 	if f == nil || f.first[e.From] == nil {
-		return Rules.BrokenAt(ReversePath, e, "node %d sent %s %v, but has not received the question", e.From, j.answer, id)
+		return Rules.BrokenAt(ReversePath, e, "node %d sent %s %v, but has not received the question",
+			e.From, j.answer, id)
 	}
 	got := f.first[e.From]
 	if _, ok := got.from[e.To]; !ok {
@@ -195,20 +208,13 @@ func (j *floodChecker) answered(e *trace.Event, id chordapi.MessageID) *trace.Ru
 			"node %d sent %s %v to node %d, but had received the question first from %v",
 			e.From, j.answer, id, e.To, got)
 	}
-	if f.due[e.From]--; f.due[e.From] < 0 {
+	f.due[e.From]--
+	if f.due[e.From] < 0 {
 		return Rules.BrokenAt(OnceEach, e, "node %d sent one %s more for %v than it had received, plus its own%v",
 			e.From, j.answer, id, f.copyAt(e.From)).
 			Because("So it answers once, and sends each answer that it receives on once.")
 	}
 	return nil
-}
-
-// copyAt describes the last further copy of the question that has reached a node.
-func (f *flood) copyAt(m int) (why peertest.Reason) {
-	if again, ok := f.again[m]; ok {
-		why = peertest.Because("; another copy of the question had reached it at %v", again)
-	}
-	return why
 }
 
 // arrives records the arrival of a question or an answer.
@@ -243,65 +249,6 @@ type Flood struct {
 	Messages int
 }
 
-// notSent returns the first node that has not forwarded the latest question of origin to
-// one of its neighbours in g, although it should have. The reason is empty if there is none.
-func (j *floodChecker) notSent(origin labrpc.NodeID, g Graph) peertest.Reason {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	f := j.latest[int(origin)]
-	if f == nil {
-		return peertest.Because("node %d sent no %s", origin, j.question)
-	}
-	for _, to := range g[f.origin] {
-		if _, sent := f.sent[[2]int{f.origin, int(to)}]; !sent {
-			return peertest.Because("node %d did not send %s to its neighbour %d", f.origin, j.question, to)
-		}
-	}
-	for _, m := range slices.SortedFunc(maps.Keys(f.first),
-		func(a, b int) int { return cmp.Compare(f.first[a].Event, f.first[b].Event) }) {
-		got := f.first[m]
-		if slices.Min(slices.Collect(maps.Values(got.from))) < 2 {
-			continue
-		}
-		for _, to := range g[m] {
-			_, back := got.from[int(to)]
-			if _, sent := f.sent[[2]int{m, int(to)}]; !sent && !back {
-				return peertest.Because("node %d received %s from %v, but did not forward it to its neighbour %d",
-					m, j.question, got, to)
-			}
-		}
-	}
-	return peertest.Reason{}
-}
-
-// lostHit returns where the hits of an owner got lost on their way from the node that
-// answers for it to the origin of the latest question.
-func (j *floodChecker) lostHit(origin, answers, owner labrpc.NodeID) peertest.Reason {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	f := j.latest[int(origin)]
-	if f == nil {
-		return peertest.Reason{}
-	}
-	var last *transit
-	for i := range f.hits {
-		if slices.ContainsFunc(f.hits[i].hits, func(hit chordapi.Hit) bool { return hit.Owner == owner }) {
-			last = &f.hits[i]
-		}
-	}
-	switch {
-	case last == nil:
-		if got := f.first[int(answers)]; got != nil {
-			return peertest.Because("; node %d received the query from %v, but sent no hit for it", answers, got)
-		}
-		return peertest.Reason{}
-	case last.to == int(origin):
-		return peertest.Because("; node %d sent its hit to node %d at %v", last.from, last.to, last.Moment)
-	}
-	return peertest.Because("; the hit reached node %d, to which node %d sent it at %v, but was not forwarded",
-		last.to, last.from, last.Moment)
-}
-
 // last returns the present result of a node's latest question, and the number of this
 // question, or 0 if there is none.
 func (j *floodChecker) last(origin labrpc.NodeID) (f Flood, number int) {
@@ -318,4 +265,35 @@ func (j *floodChecker) last(origin labrpc.NodeID) (f Flood, number int) {
 	}
 	f.Messages = latest.messages
 	return f, latest.number
+}
+
+// notSent returns the first node that has not forwarded the latest question of origin to
+// one of its neighbours in g, although it should have. The reason is empty if there is none.
+func (j *floodChecker) notSent(origin labrpc.NodeID, g Graph) peertest.Reason {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	f := j.latest[int(origin)]
+	if f == nil {
+		return peertest.Because("node %d sent no %s", origin, j.question)
+	}
+	for _, to := range g[f.origin] {
+		if _, sent := f.sent[[2]int{f.origin, int(to)}]; !sent {
+			return peertest.Because("node %d did not send %s to its neighbour %d", f.origin, j.question, to)
+		}
+	}
+	byArrival := func(a, b int) int { return cmp.Compare(f.first[a].Event, f.first[b].Event) }
+	for _, m := range slices.SortedFunc(maps.Keys(f.first), byArrival) {
+		got := f.first[m]
+		if slices.Min(slices.Collect(maps.Values(got.from))) < 2 {
+			continue
+		}
+		for _, to := range g[m] {
+			_, back := got.from[int(to)]
+			if _, sent := f.sent[[2]int{m, int(to)}]; !sent && !back {
+				return peertest.Because("node %d received %s from %v, but did not forward it to its neighbour %d",
+					m, j.question, got, to)
+			}
+		}
+	}
+	return peertest.Reason{}
 }

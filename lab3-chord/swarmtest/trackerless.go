@@ -1,10 +1,7 @@
 package swarmtest
 
 import (
-	"fmt"
-	"maps"
 	"slices"
-	"sync"
 	"testing"
 	"time"
 
@@ -34,7 +31,8 @@ type Meeting struct {
 const meetingDelay = 10 * time.Millisecond
 
 // RunMeeting runs body with nodes that newTrackerless creates.
-func RunMeeting[F chordapi.Finder](t *testing.T, newTrackerless func(*labrpc.Env, chordapi.DHT, chordapi.SwarmOptions) F, o Meetings, body func(m *Meeting)) {
+func RunMeeting[F chordapi.Finder](t *testing.T,
+	newTrackerless func(*labrpc.Env, chordapi.DHT, chordapi.SwarmOptions) F, o Meetings, body func(m *Meeting)) {
 	t.Helper()
 	if o.Options == (chordapi.SwarmOptions{}) {
 		o.Options = chordapi.UsualSwarm()
@@ -50,9 +48,14 @@ func RunMeeting[F chordapi.Finder](t *testing.T, newTrackerless func(*labrpc.Env
 		}
 		return m
 	}
-	peertest.Run(t, simtest.Options{Rules: Rules, Names: simtest.Numbered("node", 0, o.Machines),
+	options := simtest.Options{
+		Rules:       Rules,
+		Names:       simtest.Numbered("node", 0, o.Machines),
 		Link:        labrpc.Link{Delay: labrpc.Uniform(meetingDelay/2, meetingDelay)},
-		CallTimeout: 6 * meetingDelay, RealTime: o.RealTime}, start, (*Meeting).explore, body)
+		CallTimeout: 6 * meetingDelay,
+		RealTime:    o.RealTime,
+	}
+	peertest.Run(t, options, start, (*Meeting).explore, body)
 }
 
 // InCharge makes node p the owner of a torrent.
@@ -83,7 +86,8 @@ func (m *Meeting) call(torrent chordapi.InfoHash, p labrpc.NodeID) (peers []labr
 func (m *Meeting) announce(torrent chordapi.InfoHash, p labrpc.NodeID) []labrpc.NodeID {
 	peers, ok := m.call(torrent, p)
 	if stray, asked := m.oracle.stray(); asked {
-		m.Failf(KeyIsTheInfoHash, "a node looked up the owner of the key %q, but the keys of the torrents are %q", stray, m.oracle.keys())
+		m.Failf(KeyIsTheInfoHash, "a node looked up the owner of the key %q, but the keys of the torrents are %q",
+			stray, m.oracle.keys())
 	}
 	if !ok {
 		m.Failf(PeersAreFound, "Announce of node %d returned false, although the torrent has an owner that is up", p)
@@ -96,13 +100,7 @@ func (m *Meeting) announce(torrent chordapi.InfoHash, p labrpc.NodeID) []labrpc.
 func (m *Meeting) ExpectFound(rule string, torrent chordapi.InfoHash, p labrpc.NodeID, want ...labrpc.NodeID) {
 	peers := slices.Sorted(slices.Values(m.announce(torrent, p)))
 	if !slices.Equal(peers, want) {
-		other := peertest.Difference(peers, want)
-		why := peertest.Because("it has never sent Trackerless.Track")
-		if last := m.Past.Sent("Trackerless.Track").From(int(other)).Last(); last != nil {
-			why = peertest.Because("it last sent %v", peertest.Sent(last))
-		}
-		m.Failf(rule, "Announce of node %d returned the peers %v, not %v; the difference is node %d: %v",
-			p, peers, want, other, why)
+		m.Fail(m.wrongPeers(rule, p, peers, want))
 	}
 }
 
@@ -121,86 +119,8 @@ func (m *Meeting) ExpectSome(torrent chordapi.InfoHash, p labrpc.NodeID, many in
 // returns true.
 func (m *Meeting) ExpectNobody(torrent chordapi.InfoHash, p labrpc.NodeID) {
 	if peers, ok := m.call(torrent, p); ok {
-		m.Failf(PeersAreFound, "Announce of node %d returned true and the peers %v, although the torrent has no owner that is up", p, peers)
+		m.Failf(PeersAreFound,
+			"Announce of node %d returned true and the peers %v, although the torrent has no owner that is up",
+			p, peers)
 	}
 }
-
-// An Oracle is a hash table that sends no messages. The test determines the owners.
-type Oracle struct {
-	mu     sync.Mutex // protects the fields below
-	owners map[string]labrpc.NodeID
-	values map[string]string
-	strays []string // keys without an owner that have been looked up
-}
-
-// NewOracle returns an oracle without owners.
-func NewOracle() *Oracle {
-	return &Oracle{owners: make(map[string]labrpc.NodeID), values: make(map[string]string)}
-}
-
-// InCharge makes node p the owner of a key.
-func (o *Oracle) InCharge(key string, p labrpc.NodeID) {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	o.owners[key] = p
-}
-
-// keys returns the keys that have an owner.
-func (o *Oracle) keys() []string {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	return slices.Sorted(maps.Keys(o.owners))
-}
-
-// stray returns a key without an owner that a node has looked up.
-func (o *Oracle) stray() (key string, asked bool) {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	if len(o.strays) == 0 {
-		return "", false
-	}
-	return o.strays[0], true
-}
-
-// At returns a node's access to the table.
-func (o *Oracle) At(env *labrpc.Env) chordapi.DHT { return &oracleAt{o, env} }
-
-// oracleAt is a node's access to an Oracle.
-type oracleAt struct {
-	*Oracle
-	env *labrpc.Env
-}
-
-// Put stores a value.
-func (o *oracleAt) Put(key, value string) error {
-	o.env.Clock().Sleep(oracleTakes)
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	o.values[key] = value
-	return nil
-}
-
-// Get returns a value.
-func (o *oracleAt) Get(key string) (value string, found bool, err error) {
-	o.env.Clock().Sleep(oracleTakes)
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	value, found = o.values[key]
-	return value, found, nil
-}
-
-// Owner returns the owner of a key.
-func (o *oracleAt) Owner(key string) (labrpc.NodeID, error) {
-	o.env.Clock().Sleep(oracleTakes)
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	p, known := o.owners[key]
-	if !known {
-		o.strays = append(o.strays, key)
-		return 0, fmt.Errorf("the key %q has no owner", key)
-	}
-	return p, nil
-}
-
-// oracleTakes is the time that an operation of an Oracle takes.
-const oracleTakes = 20 * time.Millisecond

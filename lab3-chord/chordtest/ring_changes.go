@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"distlabs/lab3-chord/chordapi"
-	"distlabs/lab3-chord/peertest"
 	"distlabs/labrpc"
 	"distlabs/labrpc/trace"
 )
@@ -68,7 +67,8 @@ func (c *Ring) mark(p labrpc.NodeID, member bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.changes++
-	if c.member[p] = member; !member {
+	c.member[p] = member
+	if !member {
 		c.left[p] = now
 	}
 	delete(c.apart, p)
@@ -95,7 +95,9 @@ func (c *Ring) drop(p labrpc.NodeID, up bool) {
 	c.mu.Lock()
 	was := c.up[p]
 	member := c.member[p]
-	c.up[p], c.member[p], c.apart[p] = up, false, up
+	c.up[p] = up
+	c.member[p] = false
+	c.apart[p] = up
 	c.mu.Unlock()
 	if !was || !member {
 		return
@@ -110,29 +112,6 @@ func (c *Ring) drop(p labrpc.NodeID, up bool) {
 	c.lost(lost...)
 }
 
-// gone describes why a node is not in the ring: "; node 3 crashed at 0.250s". The reason is empty if the node
-// should be in the ring.
-func (c *Ring) gone(p labrpc.NodeID) peertest.Reason {
-	if p < 0 || int(p) >= len(c.ids) {
-		return peertest.Because("; node %d does not exist", p)
-	}
-	at := c.Past.Crash(p)
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	left, went := c.left[p]
-	switch {
-	case c.member[p]:
-		return peertest.Reason{}
-	case went && left >= at.At:
-		return peertest.Because("; node %d left at %s", p, trace.Seconds(left))
-	case at.Event != 0 && c.up[p]:
-		return peertest.Because("; node %d crashed at %v and has not joined again", p, at)
-	case at.Event != 0:
-		return peertest.Because("; node %d crashed at %v", p, at)
-	}
-	return peertest.Because("; node %d has not joined", p)
-}
-
 // Crash crashes several nodes at the same time. The values that they stored may be lost.
 func (c *Ring) Crash(machines ...labrpc.NodeID) {
 	for _, p := range machines {
@@ -140,7 +119,8 @@ func (c *Ring) Crash(machines ...labrpc.NodeID) {
 			c.lost(n.State().Keys...)
 		}
 		c.mu.Lock()
-		c.up[p], c.member[p] = false, false
+		c.up[p] = false
+		c.member[p] = false
 		c.mu.Unlock()
 		c.table.Crash(p)
 	}

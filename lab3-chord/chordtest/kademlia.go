@@ -3,7 +3,6 @@ package chordtest
 import (
 	"cmp"
 	"fmt"
-	"math/bits"
 	"slices"
 	"testing"
 	"time"
@@ -28,7 +27,12 @@ type Tree struct {
 
 // options returns the options of node p.
 func (o Tree) options(p labrpc.NodeID) chordapi.TreeOptions {
-	options := chordapi.TreeOptions{Bits: cmp.Or(o.Bits, chordapi.MaxBits), K: cmp.Or(o.K, 4), Alpha: cmp.Or(o.Alpha, 3), Refresh: o.Refresh}
+	options := chordapi.TreeOptions{
+		Bits:    cmp.Or(o.Bits, chordapi.MaxBits),
+		K:       cmp.Or(o.K, 4),
+		Alpha:   cmp.Or(o.Alpha, 3),
+		Refresh: o.Refresh,
+	}
 	if o.IDs != nil {
 		id := o.id(p)
 		options.ID = &id
@@ -61,7 +65,8 @@ type Grove struct {
 
 // RunTree runs body with the nodes of a Kademlia tree. Only the scripted nodes are up at
 // first. A [NewTreeChecker] observes all events.
-func RunTree[H Holder](t *testing.T, newKademlia func(*labrpc.Env, chordapi.TreeOptions) H, o Tree, body func(g *Grove)) {
+func RunTree[H Holder](t *testing.T, newKademlia func(*labrpc.Env, chordapi.TreeOptions) H,
+	o Tree, body func(g *Grove)) {
 	t.Helper()
 	start := func(w *peertest.World) *Grove {
 		g := &Grove{o: o, players: make([]*PlayedMachine, o.Machines)}
@@ -77,7 +82,8 @@ func RunTree[H Holder](t *testing.T, newKademlia func(*labrpc.Env, chordapi.Tree
 		return g
 	}
 	options := tableOptions(o.Machines)
-	options.RealTime, options.Limits = o.RealTime, o.Limits
+	options.RealTime = o.RealTime
+	options.Limits = o.Limits
 	follow := (*Grove).explore
 	if len(o.Played) > 0 {
 		follow = nil
@@ -135,28 +141,6 @@ func (g *Grove) keyWhere(ok func([]labrpc.NodeID) bool) string {
 		if ok(g.inOrder(key, func(labrpc.NodeID) bool { return true })) {
 			return key
 		}
-	}
-}
-
-// ExpectOwner fails the test with [OwnerIsTheClosest] unless node p finds the closest
-// node to a key.
-func (g *Grove) ExpectOwner(p labrpc.NodeID, key string) {
-	if owner, want := g.Owner(p, key), g.Closest(key)[0]; owner != want {
-		g.Failf(OwnerIsTheClosest, "Owner(%q) of node %d returned node %d, but node %d is closer", key, p, owner, want)
-	}
-}
-
-// Asked returns the number of requests that node p has sent in its lookups so far.
-func (g *Grove) Asked(p labrpc.NodeID) int {
-	return len(g.Past.Sent("Kademlia.FindNode", "Kademlia.FindValue").From(int(p)))
-}
-
-// ExpectFew fails the test with [FewAreAsked] if node p has sent too many requests in
-// one lookup: more than K, and Alpha for each doubling of the number of nodes.
-func (g *Grove) ExpectFew(p labrpc.NodeID, asked int) {
-	o := g.o.options(p)
-	if few := o.K + o.Alpha*bits.Len(uint(len(g.holders)-1)); asked > few {
-		g.Failf(FewAreAsked, "node %d called %d of %d nodes in one lookup, not %d at most", p, asked, len(g.holders), few)
 	}
 }
 

@@ -2,9 +2,7 @@ package swarmtest
 
 import (
 	"bytes"
-	"cmp"
 	"fmt"
-	"strings"
 	"sync"
 	"time"
 
@@ -42,9 +40,15 @@ type ask struct {
 }
 
 func newPlayer(s *Swarm, id labrpc.NodeID, chunks [][]byte) *PlayedPeer {
-	t := &PlayedPeer{Script: s.Script(id), s: s, corrupt: make(map[int]bool), chunks: make([][]byte, s.crowd.Chunks),
-		lets:   make(map[labrpc.NodeID]bool),
-		riding: make(map[labrpc.NodeID]bool), taken: make(map[int]bool)}
+	t := &PlayedPeer{
+		Script:  s.Script(id),
+		s:       s,
+		corrupt: make(map[int]bool),
+		chunks:  make([][]byte, s.crowd.Chunks),
+		lets:    make(map[labrpc.NodeID]bool),
+		riding:  make(map[labrpc.NodeID]bool),
+		taken:   make(map[int]bool),
+	}
 	copy(t.chunks, chunks)
 	return t
 }
@@ -138,7 +142,7 @@ func (t *PlayedPeer) asks() (asks []ask) {
 	for _, e := range t.Script.Arrivals("Request") {
 		var args chordapi.RequestArgs
 		if t.Script.Messages.Unmarshal(e, &args) == nil {
-			asks = append(asks, ask{e.At, args.From, args.Chunk})
+			asks = append(asks, ask{at: e.At, from: args.From, chunk: args.Chunk})
 		}
 	}
 	return asks
@@ -295,16 +299,6 @@ func (t *PlayedPeer) WaitUntilAsked(rule string, requests int, limit time.Durati
 // After the time limit, rule is violated.
 func (t *PlayedPeer) WaitUntilUnchoked(rule string, by labrpc.NodeID, limit time.Duration) {
 	t.s.Until(limit, peertest.Pause, func() bool { return t.unchoked(by) }, func() *trace.RuleError {
-		open := t.s.unchoked(by, t.s.crowd.Played)
-		b := Rules.Broken(rule, "peer %d, which is interested, has waited %s for an Unchoke of peer %d, which has %d slots and has unchoked %s",
-			t.Node, peertest.Seconds(limit), by, t.s.Options.Slots+1, cmp.Or(strings.Trim(fmt.Sprint(open), "[]"),
-				"no other neighbour"))
-		for _, p := range open {
-			if crash := t.s.Past.Crash(p); crash.Event != 0 && !t.s.Net().Up(p) {
-				b.Text += fmt.Sprintf("; peer %d crashed at %v", p, crash)
-				b.Cite(crash.Event)
-			}
-		}
-		return b
+		return t.notUnchoked(rule, by, limit)
 	})
 }

@@ -1,0 +1,96 @@
+package chordtest
+
+import (
+	"fmt"
+
+	"distlabs/lab3-chord/peertest"
+	"distlabs/labrpc"
+	"distlabs/labrpc/trace"
+)
+
+// wrongMine explains why the reply of node p to a Store or a Fetch of a key must have Mine = want.
+func (c *Ring) wrongMine(p labrpc.NodeID, method, key string, want bool) *trace.RuleError {
+	id := hashOf(key, c.options.Bits)
+	owner := c.truth().owner(id)
+	return Rules.Broken(OwnerIsTheSuccessor, "the reply of node %d to %s for a key with the identifier %v has Mine = "+
+		"%t, not %t: node %d owns the identifiers in (%v, %v]",
+		p, method, id, !want, want, owner.Machine, c.truth().beside(owner.ID, -1).ID, owner.ID)
+}
+
+// wrongKeysTaken explains that the scripted node p has received keys with the identifiers got, and not want.
+func (c *Ring) wrongKeysTaken(p labrpc.NodeID, got, want []uint64) *trace.RuleError {
+	last := peertest.Because("no node has sent it any")
+	if c := c.Past.Sent("Chord.Take", "Chord.Leaving").To(int(p)).Last(); c != nil {
+		last = peertest.Because("node %d sent the last %v", c.From, peertest.Sent(c))
+	}
+	return Rules.Broken(EachKeyAtItsOwner,
+		"node %d has received keys with the identifiers %v, but it should own %v; %v",
+		p, got, want, last)
+}
+
+// misplaced explains why a key must be stored only at its owner, and not at holders.
+func (c *Ring) misplaced(t truth, key string, holders []labrpc.NodeID) *trace.RuleError {
+	id := hashOf(key, c.options.Bits)
+	owner := t.owner(id).Machine
+	where := "no node"
+	if holders != nil {
+		where = fmt.Sprintf("the nodes %v", holders)
+	}
+	b := Rules.Broken(EachKeyAtItsOwner,
+		"the key %q with the identifier %v is stored at %s; it must be stored only at node %d, which owns (%v, %v]",
+		key, id, where, owner, t.beside(c.ids[owner], -1).ID, c.ids[owner])
+	c.whereIs(key).Explain(b)
+	return b
+}
+
+// whereIs returns a sentence about the message because of which a key is not at its
+// owner, or about the last message that contained it.
+func (c *Ring) whereIs(key string) peertest.Reason {
+	id := hashOf(key, c.options.Bits)
+	moves := c.moves(key)
+	for _, m := range moves {
+		if m.Method == "Chord.Take" && (id == c.ids[m.From] || onWay(id, c.ids[m.To], c.ids[m.From])) {
+			return peertest.Because("At %v, node %d sent this key to node %d in a Take, but still owned it: "+
+				"%v is in (%v, %v].",
+				peertest.MomentOf(m.Event), m.From, m.To, id, c.ids[m.To], c.ids[m.From])
+		}
+	}
+	why := c.lastMove(key)
+	if owner := c.truth().owner(id).Machine; len(moves) > 0 && moves.Last().To != int(owner) {
+		why = peertest.Because("%v Node %d owns it now, because its identifier is %v, but has not received it.",
+			why, owner, id)
+	}
+	return why
+}
+
+// failMeanwhile fails the test because a Get on a changing ring has returned a wrong result.
+func (c *Ring) failMeanwhile(p labrpc.NodeID, key, got, want string) {
+	c.failKey(GetFindsWhatWasPut, key,
+		"while nodes joined and left, Get(%q) of node %d returned %s, not the latest value, %q",
+		key, p, got, want)
+}
+
+// something describes the result of a Get.
+func something(value string, found bool) string {
+	if !found {
+		return "no value"
+	}
+	return fmt.Sprintf("%q", value)
+}
+
+// failKey fails the test with a sentence about the place of a key.
+func (t *table) failKey(rule, key, format string, args ...any) {
+	b := Rules.Broken(rule, format, args...)
+	t.whereIs(key).Explain(b)
+	t.Fail(b)
+}
+
+// lastMove returns a sentence about the last message that contained a key.
+func (t *table) lastMove(key string) peertest.Reason {
+	last := t.moves(key).Last()
+	if last == nil {
+		return peertest.Because("No message contained this key and a value.")
+	}
+	return peertest.Because("The last message with this key and a value was that of node %d, %v%s.",
+		last.From, peertest.Sent(last), t.Past.Unanswered(last))
+}

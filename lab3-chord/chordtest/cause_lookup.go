@@ -1,0 +1,118 @@
+package chordtest
+
+import (
+	"fmt"
+	"strings"
+
+	"distlabs/lab3-chord/chordapi"
+	"distlabs/labrpc"
+	"distlabs/labrpc/trace"
+)
+
+// ownerNotFound explains a lookup that returned an error, or another node than the owner want.
+func (c *Ring) ownerNotFound(rule string, of lookup, got, want chordapi.Contact, err error) *trace.RuleError {
+	var b *trace.RuleError
+	if err != nil {
+		b = Rules.Broken(rule, "Lookup(%v) of node %d returned an error: %v", of.id, of.from, err)
+	} else {
+		b = Rules.Broken(rule, "Lookup(%v) of node %d found node %d with the identifier %v, "+
+			"but node %d with the identifier %v is the owner%v",
+			of.id, of.from, got.Machine, got.ID, want.Machine, want.ID, c.gone(got.Machine))
+	}
+	c.explain(b, of)
+	return b
+}
+
+// wrongStep explains why node p must reply to a Next for id with want, and not with got.
+func (c *Ring) wrongStep(p labrpc.NodeID, id chordapi.ID, got, want chordapi.NextReply) *trace.RuleError {
+	why := c.whyWrong(p, id, got)
+	switch {
+	case why != "":
+	case want.Done:
+		why = fmt.Sprintf("%v is in (%v, %v], so the successor is the owner", id, c.ids[p], want.Node.ID)
+	case got.Done:
+		why = fmt.Sprintf("%v is not in (%v, %v], which the successor owns",
+			id, c.ids[p], c.truth().beside(c.ids[p], 1).ID)
+	case got.Lost:
+		why = "it has successors"
+	default:
+		why = fmt.Sprintf("node %d, which it knows, is in (%v, %v)", want.Node.Machine, got.Node.ID, id)
+	}
+	return Rules.Broken(ClosestPreceding, "node %d replied to Next for %v with %s, not with %s: %s",
+		p, id, answer(got), answer(want), why)
+}
+
+// wrongAnswer explains that the reply to the last Next was got, and not want.
+func (c *Ring) wrongAnswer(rule string, got, want chordapi.NextReply) *trace.RuleError {
+	var asked chordapi.NextArgs
+	last := c.Past.Sent("Chord.Next").Last()
+	_ = last.Payload.Unmarshal(&asked)
+	return Rules.Broken(rule, "node %d replied to Next for %v with %s, not with %s; the nodes to avoid were: %s",
+		last.To, asked.ID, answer(got), answer(want), machines(asked.Avoid))
+}
+
+// answer describes the reply to a Next.
+func answer(r chordapi.NextReply) string {
+	switch {
+	case r.Lost:
+		return "Lost"
+	case r.Done:
+		return fmt.Sprintf("Done with node %d", r.Node.Machine)
+	}
+	return fmt.Sprintf("node %d", r.Node.Machine)
+}
+
+// explain adds the path of the latest lookup to a violation, and its first wrong step. A lookup sends the
+// next request at the instant at which a reply arrives.
+func (c *Ring) explain(b *trace.RuleError, of lookup) {
+	var path trace.Calls
+	for _, call := range c.Past.Latest.Calls(0).Of("Chord.Next").From(int(of.from)) {
+		var args chordapi.NextArgs
+		if call.Payload.Unmarshal(&args) != nil || args.ID != of.id {
+			continue
+		}
+		if last := path.Last(); last != nil && (last.Returned == nil || last.Returned.At != call.At) {
+			path = nil
+		}
+		path = append(path, call)
+	}
+	var way []string
+	for _, call := range path[:min(len(path), 8)] {
+		text := fmt.Sprint(call.To)
+		if call.Returned == nil {
+			text += " (no reply)"
+		}
+		way = append(way, text)
+	}
+	if len(path) > len(way) {
+		way = append(way, "…")
+	}
+	if len(path) > 0 {
+		b.Show(nil, "The lookup sent Chord.Next to: %s.", strings.Join(way, ", "))
+	}
+	for _, call := range path {
+		var reply chordapi.NextReply
+		if call.Returned == nil || call.Replied.Payload.Unmarshal(&reply) != nil {
+			continue
+		}
+		if why := c.whyWrong(labrpc.NodeID(call.To), of.id, reply); why != "" {
+			b.Show(call.Replied, "At %s, node %d replied to Next for %v with %s, but %s.",
+				call.Replied.Time(), call.To, of.id, answer(reply), why)
+			return
+		}
+	}
+}
+
+// whyWrong returns why a node must not reply to Next in this way, whatever its tables
+// contain, or "".
+func (c *Ring) whyWrong(p labrpc.NodeID, id chordapi.ID, r chordapi.NextReply) string {
+	self := c.ids[p]
+	switch {
+	case r.Lost:
+	case r.Done && id != r.Node.ID && !onWay(id, self, r.Node.ID):
+		return fmt.Sprintf("%v is not in (%v, %v]", id, self, r.Node.ID)
+	case !r.Done && !onWay(r.Node.ID, self, id):
+		return fmt.Sprintf("%v is not in (%v, %v)", r.Node.ID, self, id)
+	}
+	return ""
+}

@@ -1,0 +1,166 @@
+package chordtest
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"distlabs/lab3-chord/chordapi"
+	"distlabs/lab3-chord/peertest"
+	"distlabs/labrpc"
+	"distlabs/labrpc/trace"
+)
+
+// gone describes why a node is not in the ring: "; node 3 crashed at 0.250s". The reason is empty if the node
+// should be in the ring.
+func (c *Ring) gone(p labrpc.NodeID) peertest.Reason {
+	if p < 0 || int(p) >= len(c.ids) {
+		return peertest.Because("; node %d does not exist", p)
+	}
+	at := c.Past.Crash(p)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	left, went := c.left[p]
+	switch {
+	case c.member[p]:
+		return peertest.Reason{}
+	case went && left >= at.At:
+		return peertest.Because("; node %d left at %s", p, trace.Seconds(left))
+	case at.Event != 0 && c.up[p]:
+		return peertest.Because("; node %d crashed at %v and has not joined again", p, at)
+	case at.Event != 0:
+		return peertest.Because("; node %d crashed at %v", p, at)
+	}
+	return peertest.Because("; node %d has not joined", p)
+}
+
+// wrongAcceptance explains why the reply to the last Notify must have Accepted = want.
+func (c *Ring) wrongAcceptance(rule string, reply chordapi.NotifyReply, want bool) *trace.RuleError {
+	r := c.Past.Sent("Chord.Notify").Last()
+	from, to := c.ids[r.From], c.ids[r.To]
+	why := peertest.Because("it had no predecessor")
+	if p := reply.Predecessor; reply.HasPredecessor {
+		is := "is not"
+		if onWay(from, p.ID, to) {
+			is = "is"
+		}
+		why = peertest.Because("its predecessor was node %d, and %v %s in (%v, %v)%v",
+			p.Machine, from, is, p.ID, to, c.gone(p.Machine))
+	}
+	return Rules.Broken(rule, "at %v, node %d notified node %d, and the reply has Accepted = %t, not %t: %v",
+		peertest.MomentOf(r.Event), r.From, r.To, reply.Accepted, want, why)
+}
+
+// wrongSuccessors explains why the successor list of node p must be want, and not got.
+func (c *Ring) wrongSuccessors(rule string, p labrpc.NodeID, got, want []chordapi.Contact) *trace.RuleError {
+	for _, n := range got {
+		if gone := c.gone(n.Machine); gone.Text != "" {
+			return Rules.Broken(rule, "node %d still has node %d in its successor list (%s)%v",
+				p, n.Machine, machines(got), gone)
+		}
+	}
+	return Rules.Broken(rule, "node %d has the successors %s, not %s", p, machines(got), machines(want))
+}
+
+// wrongRow explains why the entry i of the finger table of node p must be that of want, and not that of got.
+func (c *Ring) wrongRow(t truth, p labrpc.NodeID, i int, got, want []chordapi.Contact) *trace.RuleError {
+	start := t.start(c.ids[p], i+1)
+	return Rules.Broken(FingerTable,
+		"row %d of the finger table of node %d contains node %d, not node %d: "+
+			"the row starts at %v + 2^%d = %v, and the first node from there on is %v%v",
+		i+1, p, got[i].Machine, want[i].Machine, c.ids[p], i, start, want[i], c.gone(got[i].Machine))
+}
+
+// machines formats the numbers of nodes.
+func machines(nodes []chordapi.Contact) string {
+	if len(nodes) == 0 {
+		return "none"
+	}
+	var out []string
+	for _, n := range nodes {
+		out = append(out, fmt.Sprint(n.Machine))
+	}
+	return strings.Join(out, ", ")
+}
+
+// predecessor describes the predecessor in the state of a node.
+func predecessor(s chordapi.RingState) string {
+	if !s.HasPredecessor {
+		return "unknown"
+	}
+	return fmt.Sprintf("node %d", s.Predecessor.Machine)
+}
+
+// addNews adds the latest message that could change the neighbours of a node to a
+// violation.
+func (c *Ring) addNews(b *trace.RuleError, p labrpc.NodeID) {
+	sent := c.Past.Sent("Chord.Notify", "Chord.NewSuccessor", "Chord.Leaving", "Chord.Neighbours")
+	last := sent.Where(func(r *trace.Call) bool {
+		return int(p) == r.To && r.Method != "Chord.Neighbours" || int(p) == r.From && r.Method == "Chord.Neighbours"
+	}).Last()
+	switch {
+	case last == nil:
+		b.Show(nil, "No message has informed node %d of a change.", p)
+	case last.From == int(p):
+		b.Show(last.Event, "Before this, node %d sent %v%s.", p, peertest.Sent(last), c.neighboursIn(last))
+	default:
+		b.Show(last.Event, "Before this, node %d sent %v.", last.From, peertest.Sent(last))
+	}
+}
+
+// neighboursIn describes the reply to a Neighbours, or why there was none.
+func (c *Ring) neighboursIn(r *trace.Call) string {
+	call := c.Past.Outcome(r)
+	var reply chordapi.NeighboursReply
+	switch {
+	case call == nil:
+		return ""
+	case call.Returned != nil && call.Replied.Payload.Unmarshal(&reply) == nil:
+		predecessor := "no predecessor"
+		if reply.HasPredecessor {
+			predecessor = fmt.Sprintf("node %d as predecessor", reply.Predecessor.Machine)
+		}
+		return fmt.Sprintf(", and the reply named %s and %s as successors", predecessor, machines(reply.Successors))
+	}
+	return strings.Replace(fmt.Sprintf(", but no reply has arrived%v", c.gone(labrpc.NodeID(r.To))), ";", ":", 1)
+}
+
+// addChanges adds what has changed between two snapshots to a violation: one of these
+// changes is its cause.
+func (c *Ring) addChanges(b *trace.RuleError, before, now []chordapi.RingState) {
+	for _, old := range before {
+		i := slices.IndexFunc(now, func(s chordapi.RingState) bool { return s.Self == old.Self })
+		p := old.Self.Machine
+		switch {
+		case i < 0:
+			at := c.Past.Crash(p)
+			b.Detail = append(b.Detail, fmt.Sprintf("Node %d crashed at %v.", p, at))
+			b.Cite(at.Event)
+		case !slices.Equal(now[i].Successors, old.Successors):
+			b.Detail = append(b.Detail, fmt.Sprintf("Since %s, the successors of node %d have changed from %s to %s.",
+				trace.Seconds(c.Now()-watchPeriod), p, machines(old.Successors), machines(now[i].Successors)))
+		}
+	}
+}
+
+// arrows formats the best successor of each node.
+func arrows(nodes []chordapi.Contact, best map[chordapi.Contact]chordapi.Contact) string {
+	var out []string
+	for _, n := range nodes {
+		to := "none"
+		if s, ok := best[n]; ok {
+			to = fmt.Sprint(s.Machine)
+		}
+		out = append(out, fmt.Sprintf("%d→%s", n.Machine, to))
+	}
+	return strings.Join(out, " ")
+}
+
+// about returns a violation that involves the given nodes.
+func about(rule string, nodes []chordapi.Contact, format string, args ...any) *trace.RuleError {
+	b := Rules.Broken(rule, format, args...)
+	for _, n := range nodes {
+		b.Nodes = append(b.Nodes, int(n.Machine))
+	}
+	return b
+}

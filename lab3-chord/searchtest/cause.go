@@ -1,0 +1,184 @@
+package searchtest
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"distlabs/lab3-chord/chordapi"
+	"distlabs/lab3-chord/peertest"
+	"distlabs/labrpc"
+	"distlabs/labrpc/trace"
+)
+
+// lastNews describes the last messages of a peer to the index, and the crashes of both.
+func (h *Hub) lastNews(owner labrpc.NodeID) peertest.Reason {
+	why := h.lastFrom(owner, "Index.Register", "Index.Leave")
+	if crash := h.Past.Crash(h.Options.Index); crash.Event != 0 {
+		why = peertest.Because("%v; the index crashed at %v", why, crash)
+	}
+	return why
+}
+
+// wrongNeighbours explains why servent m must have the neighbours want, and not got.
+func (o *Overlay) wrongNeighbours(m labrpc.NodeID, got, want []labrpc.NodeID) *trace.RuleError {
+	other := peertest.Difference(got, want)
+	b := Rules.Broken(NeighboursOfEachOther, "servent %d has the neighbours %v, not %v", m, got, want)
+	for _, c := range o.Past.Sent("Servent.Connect") {
+		if ends := []int{c.From, c.To}; slices.Contains(ends, int(m)) && slices.Contains(ends, int(other)) {
+			b.Show(c.Event, "Servent %d sent %v.", c.From, peertest.Sent(c))
+		}
+	}
+	return b
+}
+
+// wrongTTLs explains that the servent has received a query or a ping with the TTLs got, and not want.
+func (s *PlayedServent) wrongTTLs(method string, id chordapi.MessageID, got, want []int) *trace.RuleError {
+	what := method
+	if query, ok := s.o.query(id); ok && method == "Query" {
+		what = fmt.Sprintf("the query %q,", query)
+	}
+	why := peertest.Because("it has received no message")
+	if last := s.o.Past.Sent().To(int(s.Node)).Last(); last != nil {
+		why = peertest.Because("the last message to it was %s from servent %d at %v",
+			last.Method, last.From, peertest.MomentOf(last.Event))
+	}
+	return Rules.Broken(Horizon, "servent %d received %s %v with the TTLs %v, not %v; %s",
+		s.Node, what, id, got, want, why)
+}
+
+// failHits fails the test because the servent has received hits from the servents got, and not from owners. The rule
+// depends on the cause: a hit is false, a servent has not answered, or an answer has taken the wrong path.
+func (s *PlayedServent) failHits(id chordapi.MessageID, hits []chordapi.Hit, got, owners []labrpc.NodeID) {
+	query, asked := s.o.query(id)
+	if !asked {
+		s.o.Failf(ReversePath, "servent %d received %s for query %v, which does not exist",
+			s.Node, sentBy("Hit", got), id)
+	}
+	for _, hit := range hits {
+		s.o.checkHit(hit, query)
+	}
+	for _, owner := range owners {
+		if !s.o.found(id, owner) {
+			s.o.Failf(AnswerIsComplete, "servent %d received query %v, which is %q, "+
+				"but no servent sent a Hit with the matching files of servent %d",
+				owner, id, query, owner)
+		}
+	}
+	s.o.Failf(ReversePath, "servent %d received %s for query %v, which is %q; it should have received %s",
+		s.Node, sentBy("Hit", got), id, query, sentBy("Hit", owners))
+}
+
+// found reports whether a servent has sent a Hit with files of owner for a query.
+func (o *Overlay) found(id chordapi.MessageID, owner labrpc.NodeID) bool {
+	return slices.ContainsFunc(o.Past.Requests.Since(0), func(e *trace.Event) bool {
+		var args chordapi.HitArgs
+		isHit := e.Method == "Servent.Hit" && e.Payload.Unmarshal(&args) == nil
+		return isHit && args.ID == id && len(args.Hits) > 0 && args.Hits[0].Owner == owner
+	})
+}
+
+// query returns the text of a query that has been sent.
+func (o *Overlay) query(id chordapi.MessageID) (text string, ok bool) {
+	for _, e := range o.Past.Requests.Since(0) {
+		var args chordapi.QueryArgs
+		if e.Method == "Servent.Query" && e.Payload.Unmarshal(&args) == nil && args.ID == id {
+			return args.Query, true
+		}
+	}
+	return "", false
+}
+
+// sentBy describes messages of the same kind from these servents, such as "a Hit of servent 1".
+func sentBy(kind string, servents []labrpc.NodeID) string {
+	switch len(servents) {
+	case 0:
+		return "no " + kind
+	case 1:
+		return fmt.Sprintf("a %s of servent %d", kind, servents[0])
+	}
+	return fmt.Sprintf("a %s of each of servents %v", kind, servents)
+}
+
+// noSupernode explains why an ordinary node must belong to a supernode after a search.
+func (n *Tiers) noSupernode(m labrpc.NodeID) *trace.RuleError {
+	why := ""
+	if i := slices.IndexFunc(n.knows[m], n.Net().Up); i >= 0 {
+		why = fmt.Sprintf(", although it has known supernode %d from the beginning, which is up", n.knows[m][i])
+	}
+	return Rules.Broken(BelongsToOne, "node %d belongs to no supernode after a search%s", m, why)
+}
+
+// whyMissing describes why a search through the supernode own has not found the files of owner.
+func (n *Tiers) whyMissing(own, owner labrpc.NodeID) peertest.Reason {
+	last := n.lastFrom(owner, "Supernode.Publish")
+	super := owner
+	if n.nodes[owner] != nil {
+		super, _ = n.nodes[owner].Supernode()
+	}
+	if super != own {
+		last = peertest.Because("%v%v", last, n.queries.lostHit(own, super, owner))
+	}
+	return last
+}
+
+// surplusHit explains a hit that the search of node m must not find. It violates [NoStaleEntry] if its owner is down,
+// and [AnswersAreTrue] otherwise.
+func (n *Tiers) surplusHit(m labrpc.NodeID, query string, hit chordapi.Hit) *trace.RuleError {
+	if !n.Net().Up(hit.Owner) {
+		return Rules.Broken(NoStaleEntry,
+			"the search of node %d for %q found %q of node %d, which crashed at %v; Expiry is %s",
+			m, query, hit.File.Name, hit.Owner, n.Past.Crash(hit.Owner), peertest.Seconds(n.Options.Expiry))
+	}
+	return Rules.Broken(AnswersAreTrue,
+		"the search of node %d for %q found %q of node %d, which does not share it or whose supernode was not reached",
+		m, query, hit.File.Name, hit.Owner)
+}
+
+// wrongContent explains that the transfer has returned other data than want.
+func (t *Transfer) wrongContent(want []byte) *trace.RuleError {
+	same := 0
+	for same < min(len(t.data), len(want)) && t.data[same] == want[same] {
+		same++
+	}
+	return Rules.Broken(StraightFromOwner, "Get of node %d for %q returned %d bytes, but node %d has %d; "+
+		"they are equal up to offset %d, and a block has %d bytes",
+		t.to, t.hit.File.Name, len(t.data), t.hit.Owner, len(want), same, chordapi.BlockSize)
+}
+
+// noMatch explains a hit whose name does not match the query.
+func noMatch(hit chordapi.Hit, query string) *trace.RuleError {
+	why := "which does not match"
+	if strings.TrimSpace(query) == "" {
+		why = "but a query without words matches nothing"
+	}
+	return Rules.Broken(AnswersAreTrue, "the search for %q found %q, %s", query, hit.File.Name, why)
+}
+
+// listHits describes the first few hits.
+func listHits(hits []chordapi.Hit) string {
+	var out []string
+	for _, hit := range hits[:min(4, len(hits))] {
+		out = append(out, fmt.Sprintf("%q of node %d", hit.File.Name, hit.Owner))
+	}
+	switch {
+	case len(hits) == 0:
+		return "nothing"
+	case len(hits) > 4:
+		out = append(out, fmt.Sprintf("%d more", len(hits)-4))
+	}
+	return strings.Join(out, ", ")
+}
+
+// lastFrom describes the last requests of a node with these methods, and its crash.
+func (w *SearchWorld) lastFrom(p labrpc.NodeID, methods ...string) (why peertest.Reason) {
+	for _, method := range methods {
+		if c := w.Past.Sent(method).From(int(p)).Last(); c != nil {
+			why = peertest.Because("%v; it sent its last %v%s", why, peertest.Sent(c), w.Past.Unanswered(c))
+		}
+	}
+	if crash := w.Past.Crash(p); crash.Event != 0 {
+		why = peertest.Because("%v; it crashed at %v", why, crash)
+	}
+	return why
+}
