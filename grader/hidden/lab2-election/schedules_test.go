@@ -18,8 +18,8 @@ func TestRandomSchedules2A(t *testing.T) {
 	})
 }
 
-// After a first election, random schedules follow: processes crash, restart and start bully elections at any time. Every
-// message to a process that is up arrives within the bound.
+// After a first election, random schedules follow: processes crash, restart and start bully elections at any time.
+// Every message to a process that is up arrives within the bound.
 func TestRandomSchedules2B(t *testing.T) {
 	simtest.Explore(t, 1000, func(t *testing.T) { runBully(t, electiontest.Election{Processes: 4}, electFirst) })
 }
@@ -35,8 +35,9 @@ func electFirst(c *electiontest.Electorate) {
 	c.WaitForCoordinator(electiontest.Agreement)
 }
 
-// After a first use of the lock, random schedules follow: members request and release the lock, crash and restart at any
-// time. Every message to a member that is up arrives within the bound. At most one member may hold the lock.
+// After a first use of the lock, random schedules follow: members request and release the lock, crash and restart
+// at any time. Every message to a member that is up arrives within the bound. At most one member may hold the
+// lock.
 func TestRandomSchedules2D(t *testing.T) {
 	simtest.Explore(t, 6000, func(t *testing.T) {
 		runMembers(t, electiontest.Members{Count: 3, Random: true}, func(g *electiontest.Group) {

@@ -11,22 +11,26 @@ import (
 	"distlabs/labrpc/simtest"
 )
 
-// After a first search, random schedules follow, first with an index, then without one, then with supernodes: nodes search
-// at any time, and the index, its peers and supernodes crash and restart. Each search must find what it can.
+// After a first search, random schedules follow, first with an index, then without one, then with supernodes:
+// nodes search at any time, and the index, its peers and supernodes crash and restart. Each search must find what
+// it can.
 func TestRandomSchedules3A(t *testing.T) {
 	help, girl := searchtest.Songs("Help.mp3"), searchtest.Songs("Girl.mp3")
 	simtest.Explore(t, 500, func(t *testing.T) {
-		runNapster(t, searchtest.Napster{Peers: []chordapi.Share{help, girl, {}}}, func(h *searchtest.Hub) { h.Search(3, "help") })
-		runGnutella(t, searchtest.Gnutella{Graph: searchtest.Circle(4), Songs: songs{1: girl, 3: help}},
-			func(o *searchtest.Overlay) { o.Search(0, "girl") })
-		tiers := searchtest.Kazaa{Supernodes: searchtest.Line(2), Ordinary: []searchtest.Ordinary{
-			{Knows: nodes(0, 1), Share: help}, {Knows: nodes(1, 0), Share: girl}}}
+		napster := searchtest.Napster{Peers: []chordapi.Share{help, girl, {}}}
+		runNapster(t, napster, func(h *searchtest.Hub) { h.Search(3, "help") })
+		gnutella := searchtest.Gnutella{Graph: searchtest.Circle(4), Songs: songs{1: girl, 3: help}}
+		runGnutella(t, gnutella, func(o *searchtest.Overlay) { o.Search(0, "girl") })
+		tiers := searchtest.Kazaa{
+			Supernodes: searchtest.Line(2),
+			Ordinary:   []searchtest.Ordinary{{Knows: nodes(0, 1), Share: help}, {Knows: nodes(1, 0), Share: girl}},
+		}
 		runKazaa(t, tiers, func(n *searchtest.Tiers) { n.Search(2, "girl") })
 	})
 }
 
-// After a first download, random schedules follow: peers and the tracker crash at any time, and messages take any time up to
-// the longest one. No peer may send or accept what the rules forbid.
+// After a first download, random schedules follow: peers and the tracker crash at any time, and messages take any
+// time up to the longest one. No peer may send or accept what the rules forbid.
 func TestRandomSchedules3B(t *testing.T) {
 	simtest.Explore(t, 1000, func(t *testing.T) {
 		runSwarm(t, swarmtest.Crowd{Peers: 3, Chunks: 6, Seeds: peers(1)}, func(s *swarmtest.Swarm) {
@@ -42,7 +46,8 @@ func TestRandomSchedules3C(t *testing.T) {
 
 // After the first items, random schedules follow: nodes join, leave and crash while others store and find keys.
 func TestRandomSchedules3D(t *testing.T) {
-	simtest.Explore(t, 1000, func(t *testing.T) { runRing(t, chordtest.RingSetup{Machines: 4, Stabilise: 200 * ms}, putFirst) })
+	circle := chordtest.RingSetup{Machines: 4, Stabilise: 200 * ms}
+	simtest.Explore(t, 1000, func(t *testing.T) { runRing(t, circle, putFirst) })
 }
 
 func putFirst(c *chordtest.Ring) {
@@ -50,7 +55,8 @@ func putFirst(c *chordtest.Ring) {
 	c.GetAll()
 }
 
-// After a first search for peers, random schedules follow: machines announce themselves at the same time, crash and restart.
+// After a first search for peers, random schedules follow: machines announce themselves at the same time, crash
+// and restart.
 func TestRandomSchedules3E(t *testing.T) {
 	simtest.Explore(t, 1000, func(t *testing.T) {
 		runMeeting(t, swarmtest.Meetings{Machines: 4}, func(m *swarmtest.Meeting) {

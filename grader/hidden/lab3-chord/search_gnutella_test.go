@@ -32,7 +32,8 @@ func TestGnutellaReachesTheHorizon3A(t *testing.T) {
 // messages overtake each other, the first copy may arrive over a longer path. Then some
 // servents may be missed, but none beyond the TTL may be reached.
 func TestGnutellaReachesTheBall3A(t *testing.T) {
-	g := searchtest.Gnutella{Graph: searchtest.RandomGraph(rand.New(rand.NewPCG(3, 2)), 40, 55), TTL: 3, Songs: scattered(2, 40)}
+	graph := searchtest.RandomGraph(rand.New(rand.NewPCG(3, 2)), 40, 55)
+	g := searchtest.Gnutella{Graph: graph, TTL: 3, Songs: scattered(2, 40)}
 	runGnutella(t, g, func(o *searchtest.Overlay) {
 		for _, m := range nodes(0, 13, 39) {
 			o.ExpectBall(o.Search(m, "day"))
@@ -60,8 +61,13 @@ func TestGnutellaFloodCost3A(t *testing.T) {
 // Messages overtake each other. With a TTL that is large enough, the number of messages must stay the same: a servent
 // forwards a query only when it arrives first. Most servents have more than ten neighbours.
 func TestGnutellaRandomDelays3A(t *testing.T) {
-	g := searchtest.Gnutella{Graph: searchtest.RandomGraph(rand.New(rand.NewPCG(3, 4)), 14, 80), TTL: 14,
-		Wire: searchtest.Wire{Random: true}, Songs: scattered(4, 14), RealTime: true}
+	g := searchtest.Gnutella{
+		Graph:    searchtest.RandomGraph(rand.New(rand.NewPCG(3, 4)), 14, 80),
+		TTL:      14,
+		Wire:     searchtest.Wire{Random: true},
+		Songs:    scattered(4, 14),
+		RealTime: true,
+	}
 	runGnutella(t, g, func(o *searchtest.Overlay) {
 		for _, m := range nodes(3, 11, 13) {
 			o.ExpectFloodCost(o.Search(m, "sun"))
@@ -76,7 +82,11 @@ func TestGnutellaRandomDelays3A(t *testing.T) {
 // looks for no neighbours, so its own pings have a TTL of 1. It sends nobody a hit for its own
 // search, even if the search has ended.
 func TestGnutellaServentAlone3A(t *testing.T) {
-	g := searchtest.Gnutella{Graph: searchtest.Line(3), Played: nodes(0, 2), Songs: songs{1: searchtest.Songs("Girl.mp3"), 2: searchtest.Songs("Girl.mp3")}}
+	g := searchtest.Gnutella{
+		Graph:  searchtest.Line(3),
+		Played: nodes(0, 2),
+		Songs:  songs{1: searchtest.Songs("Girl.mp3"), 2: searchtest.Songs("Girl.mp3")},
+	}
 	runGnutella(t, g, func(o *searchtest.Overlay) {
 		left, right := o.Play(0), o.Play(2)
 		left.Asks(1, 71, 1, "girl")
@@ -123,7 +133,12 @@ func TestGnutellaServentAlone3A(t *testing.T) {
 // connects to one of them. Later all its neighbours crash at the same time. It must connect to others that it has heard
 // of. Its pings have another TTL than usual.
 func TestGnutellaNodesLeave3A(t *testing.T) {
-	g := searchtest.Gnutella{Graph: make(searchtest.Graph, 12), Neighbours: 4, Period: 400 * ms, Songs: songs{9: searchtest.Songs("Help.mp3")}}
+	g := searchtest.Gnutella{
+		Graph:      make(searchtest.Graph, 12),
+		Neighbours: 4,
+		Period:     400 * ms,
+		Songs:      songs{9: searchtest.Songs("Help.mp3")},
+	}
 	runGnutella(t, g, func(o *searchtest.Overlay) {
 		for m := labrpc.NodeID(1); m < 12; m++ {
 			o.Join(m, 0)
@@ -138,7 +153,12 @@ func TestGnutellaNodesLeave3A(t *testing.T) {
 		o.WaitForNeighbours(5)
 		o.ExpectEverybody(o.Search(1, "help"))
 	})
-	g = searchtest.Gnutella{Graph: searchtest.Graph{{1}, {0}, {}, {}, {}, {}, {}}, TTL: 3, Neighbours: 2, Played: nodes(0, 2, 3, 4, 5, 6)}
+	g = searchtest.Gnutella{
+		Graph:      searchtest.Graph{{1}, {0}, {}, {}, {}, {}, {}},
+		TTL:        3,
+		Neighbours: 2,
+		Played:     nodes(0, 2, 3, 4, 5, 6),
+	}
 	runGnutella(t, g, func(o *searchtest.Overlay) {
 		o.Play(0).NamesOthers(1, 2, 3, 4, 5, 6)
 		o.WaitForNeighbours(5)

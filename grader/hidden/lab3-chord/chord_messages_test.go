@@ -12,8 +12,11 @@ import (
 // In a lookup, node 0 must call the nodes on the path itself, including nodes that it has not known before. The others
 // must not pass the request on. The last path is long, because two hundred nodes have joined one behind the other.
 func TestTheAskerGoesFromNodeToNode3C(t *testing.T) {
-	circle := chordtest.RingSetup{Machines: 256, Members: on(0, 10, 20, 30, 40, 50, 249), Numbered: true, Bits: 8, Successors: 1,
-		Played: append(machines(50, 249), 10, 20, 30, 40, 44, 47)}
+	circle := chordtest.RingSetup{
+		Machines: 256, Numbered: true, Bits: 8, Successors: 1,
+		Members: on(0, 10, 20, 30, 40, 50, 249),
+		Played:  append(machines(50, 249), 10, 20, 30, 40, 44, 47),
+	}
 	runRing(t, circle, func(c *chordtest.Ring) {
 		c.ExpectRoute(0, number(38), 40, 20, 30)
 		c.Play(40).Names(number(48), 44, false)
@@ -88,19 +91,22 @@ func TestHandsOverWhatThePredecessorOwns3C(t *testing.T) {
 		c.Sleep(time.Second)
 		c.ExpectHeld(chordtest.EachKeyAtItsOwner, 12, key)
 		c.Play(9).SayNotify(12, false)
-		c.WaitFor(chordtest.EachKeyAtItsOwner, "another Take of node 12 to node 9, which refused the first one,", time.Minute,
-			func() bool { return c.Play(9).Got("Take") > 1 })
+		c.WaitFor(chordtest.EachKeyAtItsOwner, "another Take of node 12 to node 9, which refused the first one,",
+			time.Minute, func() bool { return c.Play(9).Got("Take") > 1 })
 	})
 }
 
 // Node 0 must avoid certain nodes in its replies. It names the next best one. The owner
 // is the first of its successors that is not to be avoided.
 func TestStepsAvoidTheDead3D(t *testing.T) {
-	circle := chordtest.RingSetup{Machines: 64, Members: on(0, 4, 9, 22, 31, 32, 40), Numbered: true, Bits: 6, Successors: 3, Played: on(22)}
+	circle := chordtest.RingSetup{
+		Machines: 64, Members: on(0, 4, 9, 22, 31, 32, 40), Numbered: true, Bits: 6, Successors: 3, Played: on(22),
+	}
 	runRing(t, circle, func(c *chordtest.Ring) {
 		asker := c.Play(22)
 		expect := func(id uint64, node labrpc.NodeID, done bool, avoid ...labrpc.NodeID) {
-			c.ExpectAnswer(chordtest.DeadAreSkipped, asker.Ask(0, number(id), avoid...), chordapi.NextReply{Done: done, Node: c.Contact(node)})
+			want := chordapi.NextReply{Done: done, Node: c.Contact(node)}
+			c.ExpectAnswer(chordtest.DeadAreSkipped, asker.Ask(0, number(id), avoid...), want)
 		}
 		expect(39, 32, false)
 		expect(39, 22, false, 32)

@@ -21,14 +21,19 @@ func TestOutlierIsLeftOut1B(t *testing.T) {
 	for range simtest.Vary(t, 0, 300) {
 		machines = append(machines, clockstest.Hardware{Ahead: 10 * time.Second})
 	}
-	runGroup(t, clockstest.Averaging{Machines: machines, Outlier: time.Minute, Averager: simtest.Vary(t, 0, 1)}, func(g *clockstest.Group) {
+	o := clockstest.Averaging{Machines: machines, Outlier: time.Minute, Averager: simtest.Vary(t, 0, 1)}
+	runGroup(t, o, func(g *clockstest.Group) {
 		g.Round()
-		g.Expect(clockstest.OutlierLeftOut, 10*time.Second, ms, 0, 1, 2, 3, 4) // a sum of hundreds of times is not exact in floats
+		// A sum of hundreds of times is not exact in floats.
+		g.Expect(clockstest.OutlierLeftOut, 10*time.Second, ms, 0, 1, 2, 3, 4)
 	})
 	runGroup(t, clockstest.Averaging{Machines: make([]clockstest.Hardware, 3)}, func(g *clockstest.Group) {
 		g.Round()
 		if sent := g.Net().Counts().Methods["Machine.Adjust"].Requests; sent < 2 {
-			g.Fail(clockstest.Rules.Broken(clockstest.AdjustOnce, "two machines with the average time replied, but the averager sent %d adjustments; a machine that receives none still accepts a late one of an earlier round", sent).
+			g.Fail(clockstest.Rules.Broken(clockstest.AdjustOnce, "two machines with the average time replied, "+
+				"but the averager sent %d adjustments; "+
+				"a machine that receives none still accepts a late one of an earlier round",
+				sent).
 				Because("An adjustment of 0 must be sent too, because it carries the number of the round."))
 		}
 	})
@@ -39,8 +44,10 @@ func TestOutlierIsLeftOut1B(t *testing.T) {
 // down, or there is none.
 func TestAveragerIsTheOutlier1B(t *testing.T) {
 	runGroup(t, clockstest.Averaging{
-		Machines: []clockstest.Hardware{{Ahead: -time.Hour}, {Ahead: 0}, {Ahead: 2 * time.Second}, {Ahead: 61 * time.Second},
-			{Ahead: 0}, {Ahead: 2 * time.Second}, {Ahead: 0}, {Ahead: 2 * time.Second}},
+		Machines: []clockstest.Hardware{
+			{Ahead: -time.Hour}, {Ahead: 0}, {Ahead: 2 * time.Second}, {Ahead: 61 * time.Second},
+			{Ahead: 0}, {Ahead: 2 * time.Second}, {Ahead: 0}, {Ahead: 2 * time.Second},
+		},
 		Outlier: time.Minute,
 	}, func(g *clockstest.Group) {
 		g.Round()
@@ -81,8 +88,10 @@ func TestReadingsAreCompensated1B(t *testing.T) {
 // Clocks drift and delays vary. A round every 20 s must keep the clocks together.
 func TestRoundsKeepMachinesTogether1B(t *testing.T) {
 	runGroup(t, clockstest.Averaging{
-		Machines: []clockstest.Hardware{{Ahead: -ms, Drift: 1e-4}, {Ahead: 90 * ms, Drift: -1e-4}, {Drift: 5e-5}, {Ahead: 50 * ms, Drift: -2e-5}},
-		Link:     labrpc.Link{Delay: labrpc.Uniform(5*ms, 15*ms)},
+		Machines: []clockstest.Hardware{
+			{Ahead: -ms, Drift: 1e-4}, {Ahead: 90 * ms, Drift: -1e-4}, {Drift: 5e-5}, {Ahead: 50 * ms, Drift: -2e-5},
+		},
+		Link: labrpc.Link{Delay: labrpc.Uniform(5*ms, 15*ms)},
 	}, func(g *clockstest.Group) {
 		const drifted = 20 * time.Second / 5000 // 2r of the time between two rounds
 		for range 20 {

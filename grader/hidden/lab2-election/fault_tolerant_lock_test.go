@@ -23,7 +23,8 @@ func TestCoordinatorHoldsAndDies2D(t *testing.T) {
 		g.Crash(g.Coordinator())
 		g.WaitForServed(0, 1)
 	})
-	runMembers(t, electiontest.Members{Count: 2, Bound: bound, Limits: simtest.Limits{Virtual: time.Hour}}, func(g *electiontest.Group) {
+	two := electiontest.Members{Count: 2, Bound: bound, Limits: simtest.Limits{Virtual: time.Hour}}
+	runMembers(t, two, func(g *electiontest.Group) {
 		g.Want(1)
 		g.WaitForHolder(1)
 		g.Want(0)
@@ -44,7 +45,8 @@ func TestCoordinatorHoldsAndDies2D(t *testing.T) {
 // after the restart. The heaviest process is neither the first nor the last one.
 // In the second run, process 1 waits for a minute. This must not delay process 2 afterwards.
 func TestWaitersDie2D(t *testing.T) {
-	runMembers(t, electiontest.Members{Count: 5, Weights: simtest.Vary(t, []int{-4, 0, 7, 7, 0}, []int{math.MinInt, -1, math.MaxInt, math.MaxInt, 0})}, func(g *electiontest.Group) {
+	weights := simtest.Vary(t, []int{-4, 0, 7, 7, 0}, []int{math.MinInt, -1, math.MaxInt, math.MaxInt, 0})
+	runMembers(t, electiontest.Members{Count: 5, Weights: weights}, func(g *electiontest.Group) {
 		g.Want(0)
 		g.WaitForHolder(0)
 		g.Want(1)

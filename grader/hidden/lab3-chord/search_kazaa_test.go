@@ -22,8 +22,13 @@ func below(seed uint64, supernodes, each int) (ordinary []searchtest.Ordinary) {
 // With twelve supernodes and sixty ordinary nodes, a search must take one message to the supernode and 2E-N+1 between
 // supernodes. Crashed nodes must be removed, also by supernode 0, to which nobody publishes any more.
 func TestKazaaFloodCost3A(t *testing.T) {
-	k := searchtest.Kazaa{Supernodes: searchtest.RandomGraph(rand.New(rand.NewPCG(3, 5)), 12, 20), TTL: 12, Ordinary: below(5, 12, 5),
-		Wire: searchtest.Wire{Random: true}, RealTime: true}
+	k := searchtest.Kazaa{
+		Supernodes: searchtest.RandomGraph(rand.New(rand.NewPCG(3, 5)), 12, 20),
+		TTL:        12,
+		Ordinary:   below(5, 12, 5),
+		Wire:       searchtest.Wire{Random: true},
+		RealTime:   true,
+	}
 	runKazaa(t, k, func(n *searchtest.Tiers) {
 		for _, m := range nodes(12, 40, 71) {
 			n.Count()
@@ -40,19 +45,21 @@ func TestKazaaFloodCost3A(t *testing.T) {
 // away.
 func TestKazaaHorizon3A(t *testing.T) {
 	ordinary := below(6, 5, 1)
-	ordinary[2].Share, ordinary[3].Share = searchtest.Songs("Yesterday.mp3"), searchtest.Songs("Yesterday.mp3")
-	runKazaa(t, searchtest.Kazaa{Supernodes: searchtest.Line(5), TTL: 2, Ordinary: ordinary}, func(n *searchtest.Tiers) {
+	ordinary[2].Share = searchtest.Songs("Yesterday.mp3")
+	ordinary[3].Share = searchtest.Songs("Yesterday.mp3")
+	k := searchtest.Kazaa{Supernodes: searchtest.Line(5), TTL: 2, Ordinary: ordinary}
+	runKazaa(t, k, func(n *searchtest.Tiers) {
 		n.ExpectReached(n.Search(5, "yesterday"), 1, 2)
 		n.ExpectReached(n.Search(6, "yesterday"), 0, 2, 3)
 	})
 }
 
-// The supernode of node 14 crashes together with eleven others, among them its neighbour, the only supernode that it has
-// named. The node notices it only when it searches. It must publish to the only one left that it knew from the beginning,
-// and then search there, without more Connects than there are supernodes. Node 16 has heard of the two that are left only
-// from its supernode. In the second run, node 2 knows only supernode 1, which is down. It must not use supernode 0. Node 4
-// uses supernode 0 in the meantime, and must return to supernode 1, which has restarted, when supernode 0 crashes. In
-// the end, both are down.
+// The supernode of node 14 crashes together with eleven others, among them its neighbour, the only supernode that
+// it has named. The node notices it only when it searches. It must publish to the only one left that it knew from
+// the beginning, and then search there, without more Connects than there are supernodes. Node 16 has heard of the
+// two that are left only from its supernode. In the second run, node 2 knows only supernode 1, which is down. It
+// must not use supernode 0. Node 4 uses supernode 0 in the meantime, and must return to supernode 1, which has
+// restarted, when supernode 0 crashes. In the end, both are down.
 func TestKazaaSearchFindsASupernode3A(t *testing.T) {
 	k := searchtest.Kazaa{Supernodes: searchtest.RegularTree(13, 1), Ordinary: []searchtest.Ordinary{
 		{Knows: machines(1, 12)},
@@ -95,7 +102,8 @@ func TestKazaaSearchFindsASupernode3A(t *testing.T) {
 // when it searches. Node 4 starts with supernode 0 only, and learns of others from it. It must not return when
 // supernode 0 has restarted. A period may be longer than usual.
 func TestKazaaBelongsToOne3A(t *testing.T) {
-	k := searchtest.Kazaa{Period: simtest.Vary(t, 5*time.Second, time.Second), Supernodes: searchtest.Circle(4), Ordinary: []searchtest.Ordinary{
+	period := simtest.Vary(t, 5*time.Second, time.Second)
+	k := searchtest.Kazaa{Period: period, Supernodes: searchtest.Circle(4), Ordinary: []searchtest.Ordinary{
 		{Knows: nodes(0), Share: searchtest.Songs("Help.mp3")},
 		{Knows: nodes(1, 0)},
 		{Knows: nodes(3, 2, 1), Share: searchtest.Songs("Help.mp3")},

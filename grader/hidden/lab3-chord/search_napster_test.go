@@ -39,7 +39,8 @@ func TestNapsterNamesEverybody3A(t *testing.T) {
 		live = append(live, fmt.Sprintf("Love Me Do %d.mp3", i))
 	}
 	peers[20] = searchtest.Songs(live...)
-	runNapster(t, searchtest.Napster{Peers: peers, Wire: searchtest.Wire{Random: true}, RealTime: true}, func(h *searchtest.Hub) {
+	o := searchtest.Napster{Peers: peers, Wire: searchtest.Wire{Random: true}, RealTime: true}
+	runNapster(t, o, func(h *searchtest.Hub) {
 		for i, word := range words {
 			h.Search(labrpc.NodeID(1+h.Rand().IntN(40)), strings.ToUpper(word))
 			h.Search(labrpc.NodeID(1+h.Rand().IntN(40)), word+" "+words[(i+3)%len(words)])
@@ -48,10 +49,13 @@ func TestNapsterNamesEverybody3A(t *testing.T) {
 	})
 }
 
-// Peers crash, and the index must remove them after Expiry, but not earlier. Peers that are up must stay registered. Peer 4
-// leaves before, just when it would register again. Its files must be found only after it has restarted.
+// Peers crash, and the index must remove them after Expiry, but not earlier. Peers that are up must stay
+// registered. Peer 4 leaves before, just when it would register again. Its files must be found only after it has
+// restarted.
 func TestNapsterForgetsWhoIsSilent3A(t *testing.T) {
-	peers := []chordapi.Share{searchtest.Songs("Help.mp3"), searchtest.Songs("Help.mp3", "Girl.mp3"), {}, searchtest.Songs("Help.mp3"), {}}
+	peers := []chordapi.Share{
+		searchtest.Songs("Help.mp3"), searchtest.Songs("Help.mp3", "Girl.mp3"), {}, searchtest.Songs("Help.mp3"), {},
+	}
 	runNapster(t, searchtest.Napster{Peers: peers, Played: nodes(3)}, func(h *searchtest.Hub) {
 		h.Search(5, "help")
 		said := h.SayRegister(3, searchtest.Songs("Help.mp3"))
@@ -79,7 +83,13 @@ func TestNapsterForgetsWhoIsSilent3A(t *testing.T) {
 // not be node 0, and a period may be longer.
 func TestNapsterRegistrationReplaces3A(t *testing.T) {
 	peers := []chordapi.Share{{}, searchtest.Songs("Girl.mp3")}
-	runNapster(t, searchtest.Napster{Index: simtest.Vary[labrpc.NodeID](t, 3, 0), Period: simtest.Vary(t, 15*time.Second, time.Second), Peers: peers, Played: nodes(1)}, func(h *searchtest.Hub) {
+	o := searchtest.Napster{
+		Index:  simtest.Vary[labrpc.NodeID](t, 3, 0),
+		Period: simtest.Vary(t, 15*time.Second, time.Second),
+		Peers:  peers,
+		Played: nodes(1),
+	}
+	runNapster(t, o, func(h *searchtest.Hub) {
 		h.SayRegister(1, searchtest.Songs("Help.mp3", "Girl.mp3"))
 		said := h.SayRegister(1, searchtest.Songs("Michelle.mp3", "Girl.mp3"))
 		h.SearchFor(2, "girl", said[1])
@@ -91,10 +101,10 @@ func TestNapsterRegistrationReplaces3A(t *testing.T) {
 	})
 }
 
-// Users have entered wrong sizes and any names, but the files arrive completely. Some files are empty, have a single
-// byte or end with a block, and a long one takes almost a minute. Two owners have different files with the same name. When
-// an owner crashes during a transfer, Get must not return a part of the file. It must not return a file that the owner does
-// not have, either.
+// Users have entered wrong sizes and any names, but the files arrive completely. Some files are empty, have a
+// single byte or end with a block, and a long one takes almost a minute. Two owners have different files with the
+// same name. When an owner crashes during a transfer, Get must not return a part of the file. It must not return a
+// file that the owner does not have, either.
 func TestFileIsAsItsOwnerHasIt3A(t *testing.T) {
 	small, large := searchtest.Songs("Help.mp3"), searchtest.Songs("Girl.mp3", "Help.mp3")
 	small.Items[0].File.Size = 100

@@ -20,8 +20,8 @@ func TestCompareAgreesWithHistory1D(t *testing.T) {
 	})
 }
 
-// The timestamp of a message must not change while its sender has further events. The last of hundreds of processes counts
-// like the others.
+// The timestamp of a message must not change while its sender has further events. The last of hundreds of
+// processes counts like the others.
 func TestMessageKeepsItsStamp1D(t *testing.T) {
 	runVector(t, clockstest.Processes{Count: simtest.Vary(t, 300, 3)}, func(c *clockstest.Cast[clocksapi.Vector]) {
 		m := c.Send(0)

@@ -25,8 +25,8 @@ func TestStartsOfRows3C(t *testing.T) {
 	})
 }
 
-// Forty nodes have the identifiers that SHA-1 gives them. Their tables must be correct, also after a caller has changed the
-// lists that State returned. Each lookup must find the owner.
+// Forty nodes have the identifiers that SHA-1 gives them. Their tables must be correct, also after a caller has
+// changed the lists that State returned. Each lookup must find the owner.
 func TestTablesOfFortyNodes3C(t *testing.T) {
 	runRing(t, chordtest.RingSetup{Machines: 40}, func(c *chordtest.Ring) {
 		state := c.Node(0).State()
@@ -46,7 +46,9 @@ func TestTablesOfFortyNodes3C(t *testing.T) {
 // Every node of a small ring looks up every identifier. Each must find the owner, which is the first node from this
 // identifier on.
 func TestEveryIdentifierFromEveryNode3C(t *testing.T) {
-	circle := chordtest.RingSetup{Machines: 32, Members: on(0, 1, 2, 9, 15, 16, 30), Numbered: true, Bits: 5, Successors: 1}
+	circle := chordtest.RingSetup{
+		Machines: 32, Members: on(0, 1, 2, 9, 15, 16, 30), Numbered: true, Bits: 5, Successors: 1,
+	}
 	runRing(t, circle, func(c *chordtest.Ring) {
 		for _, p := range c.Members() {
 			for id := range uint64(32) {
@@ -80,8 +82,8 @@ func TestPathsOfManyNodes3C(t *testing.T) {
 	})
 }
 
-// A node that is alone must be its own successor and own all keys. Then a second one joins, and must receive more than a
-// thousand keys.
+// A node that is alone must be its own successor and own all keys. Then a second one joins, and must receive more
+// than a thousand keys.
 func TestNodeAlone3C(t *testing.T) {
 	circle := chordtest.RingSetup{Machines: 8, Members: on(3), Numbered: true, Bits: 3}
 	runRing(t, circle, func(c *chordtest.Ring) {

@@ -11,8 +11,8 @@ import (
 
 func nodes(processes ...labrpc.NodeID) []labrpc.NodeID { return processes }
 
-// The heaviest process is neither the first nor the last one on the list, and the weights are negative, or as different as
-// possible. It must become the coordinator nevertheless, and after its crash the next one.
+// The heaviest process is neither the first nor the last one on the list, and the weights are negative, or as
+// different as possible. It must become the coordinator nevertheless, and after its crash the next one.
 func TestHeaviestOfTheList2C(t *testing.T) {
 	weights := simtest.Vary(t, []int{-50, -12, -3, -3, -9}, []int{math.MinInt, -1, math.MaxInt, math.MaxInt, 0})
 	runRing(t, electiontest.Election{Processes: 5, Weights: weights}, func(c *electiontest.Electorate) {
@@ -30,7 +30,9 @@ func TestHeaviestOfTheList2C(t *testing.T) {
 // The last process, the heaviest, is down and must not be on the list. There may be hundreds of processes, of which the
 // last twelve are down, and messages may take longer than in other tests.
 func TestDeadAreNotOnTheList2C(t *testing.T) {
-	n, down, bound := simtest.Rarely(t, 200, 5), simtest.Rarely(t, 12, 1), simtest.Vary(t, 10*ms, 70*ms)
+	n := simtest.Rarely(t, 200, 5)
+	down := simtest.Rarely(t, 12, 1)
+	bound := simtest.Vary(t, 10*ms, 70*ms)
 	runRing(t, electiontest.Election{Processes: n, Bound: bound}, func(c *electiontest.Electorate) {
 		for i := range down {
 			c.Crash(node(n - 1 - i))
@@ -134,9 +136,9 @@ func TestInitiatorDiesTelling2C(t *testing.T) {
 	})
 }
 
-// Processes crash before they send the message on. Its initiator starts again. In the first run it is the ELECTION, twice,
-// and in the second run the COORDINATOR, which processes 4 and 0 have not received. In both, the processes that are up
-// must agree on a coordinator.
+// Processes crash before they send the message on. Its initiator starts again. In the first run it is the
+// ELECTION, twice, and in the second run the COORDINATOR, which processes 4 and 0 have not received. In both, the
+// processes that are up must agree on a coordinator.
 func TestCarrierDies2C(t *testing.T) {
 	runRing(t, electiontest.Election{Processes: 7}, func(c *electiontest.Electorate) {
 		c.Elect(1)
@@ -144,7 +146,8 @@ func TestCarrierDies2C(t *testing.T) {
 		c.Sleep(12 * ms)                                            // process 4 has sent it on
 		c.Crash(4, 5)                                               // before it arrives at process 5
 		c.Count()
-		c.WaitUntilSent(electiontest.EveryElectionEnds, 5, "Ring.Election") // from process 3 to process 6, in the next round
+		// From process 3 to process 6, in the next round.
+		c.WaitUntilSent(electiontest.EveryElectionEnds, 5, "Ring.Election")
 		c.Sleep(12 * ms)
 		c.Crash(6, 0)
 		c.WaitForCoordinator(electiontest.EveryElectionEnds)

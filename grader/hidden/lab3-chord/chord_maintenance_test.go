@@ -134,7 +134,8 @@ func TestNodeIsLeft3D(t *testing.T) {
 			c.ExpectAccepted(chordtest.LeaverHandsOver, c.Play(6).SayNotify(8, false), false)
 			c.ExpectMine(c.Play(6), 8, c.KeysFor(7)[0], false)
 			expectTaken(c, 12, 8, false)
-			c.ExpectTakesOver(c.Play(4).SayLeaving(8, 2, 8, chordapi.Item{Key: c.KeysFor(3)[0], Value: "lost"}), 8, false)
+			item := chordapi.Item{Key: c.KeysFor(3)[0], Value: "lost"}
+			c.ExpectTakesOver(c.Play(4).SayLeaving(8, 2, 8, item), 8, false)
 		})
 		c.ExpectTaken(12)
 	})
@@ -181,18 +182,21 @@ func sendItems(c *chordtest.Ring, from, to labrpc.NodeID, items ...chordapi.Item
 // expectTaken sends an item from a scripted node to another node, and fails the test unless the
 // reply has this result.
 func expectTaken(c *chordtest.Ring, from, to labrpc.NodeID, want bool) {
-	if taken := sendItems(c, from, to, chordapi.Item{Key: c.KeysFor(uint64(to))[0], Value: "a value"}); taken != want {
-		c.Failf(chordtest.EachKeyAtItsOwner, "node %d sent an item to node %d in a Take, and the reply has Taken = %t, not %t", from, to, taken, want)
+	item := chordapi.Item{Key: c.KeysFor(uint64(to))[0], Value: "a value"}
+	if taken := sendItems(c, from, to, item); taken != want {
+		c.Failf(chordtest.EachKeyAtItsOwner,
+			"node %d sent an item to node %d in a Take, and the reply has Taken = %t, not %t",
+			from, to, taken, want)
 	}
 }
 
-// Node 5 notifies node 8, which must no longer reply to requests for its keys, although node 5 does
-// not take them yet. Then node 4 leaves, but does not know node 5, which is between 4 and 8. Node 8
-// must not accept the items, because they belong to node 5. Then node 6 leaves, which node 8 does not
-// know yet. Node 8 must accept its items, also if it has no predecessor. It then owns all keys. In the second run, node 12
-// sends node 8 the same item twice, because node 8 has notified it twice. A new value that has been
-// stored between these two messages must remain. In the third run, node 8 joins. Before it has
-// received its keys, it cannot give node 6 those that node 6 should own, so it must not accept it.
+// Node 5 notifies node 8, which must no longer reply to requests for its keys, although node 5 does not take them
+// yet. Then node 4 leaves, but does not know node 5, which is between 4 and 8. Node 8 must not accept the items,
+// because they belong to node 5. Then node 6 leaves, which node 8 does not know yet. Node 8 must accept its items,
+// also if it has no predecessor. It then owns all keys. In the second run, node 12 sends node 8 the same item
+// twice, because node 8 has notified it twice. A new value that has been stored between these two messages must
+// remain. In the third run, node 8 joins. Before it has received its keys, it cannot give node 6 those that node 6
+// should own, so it must not accept it.
 //
 // In the fourth run, node 12 refuses node 8 at first, which joins. Meanwhile node 6 joins. When node
 // 12 accepts node 8, it names node 6, which is then the predecessor of node 8. In the last run, the
@@ -208,7 +212,8 @@ func TestItemsAreForTheNext3D(t *testing.T) {
 		c.ExpectTakesOver(c.Play(4).SayLeaving(8, 2, 8, chordapi.Item{Key: key, Value: "kept"}), 8, false)
 		c.ExpectPredecessor(chordtest.NotifyMovesForward, 8, 5)
 		leaves := func() {
-			c.ExpectTakesOver(c.Play(6).SayLeaving(8, 4, 8, chordapi.Item{Key: c.KeysFor(6)[0], Value: "kept"}), 8, true)
+			item := chordapi.Item{Key: c.KeysFor(6)[0], Value: "kept"}
+			c.ExpectTakesOver(c.Play(6).SayLeaving(8, 4, 8, item), 8, true)
 		}
 		leaves()
 		c.ExpectPredecessor(chordtest.NotifyMovesForward, 8, 5)
@@ -245,8 +250,8 @@ func TestItemsAreForTheNext3D(t *testing.T) {
 			c.Play(12).IsBetween(6, 4)
 			c.Sleep(300 * ms)
 			refused := c.Play(12).Got("Notify")
-			c.WaitFor(chordtest.JoinSucceeds, "another Notify of node 8 to node 12, which refused it for 0.3s,", time.Minute,
-				func() bool { return c.Play(12).Got("Notify") > refused })
+			c.WaitFor(chordtest.JoinSucceeds, "another Notify of node 8 to node 12, which refused it for 0.3s,",
+				time.Minute, func() bool { return c.Play(12).Got("Notify") > refused })
 			sendItems(c, 12, 8)
 		})
 		c.ExpectPredecessor(chordtest.Neighbours, 8, 6)

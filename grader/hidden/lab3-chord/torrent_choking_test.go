@@ -24,7 +24,8 @@ func TestSeedsNeedNoSlot3B(t *testing.T) {
 		}
 		for _, p := range crowd.Played {
 			s.Play(p).ShakeHands(1)
-			if s.Play(p).Pace(time.Second); 5 <= p && p <= 8 {
+			s.Play(p).Pace(time.Second)
+			if 5 <= p && p <= 8 {
 				s.Play(p).Pace(3 * time.Second)
 			}
 			if p != 8 {
@@ -42,7 +43,8 @@ func TestSeedsNeedNoSlot3B(t *testing.T) {
 		}
 		s.Play(13).WaitUntilUnchoked(swarmtest.OptimisticUnchoke, 1, s.Options.Choke/2)
 	})
-	runSwarm(t, swarmtest.Crowd{Peers: 3, Chunks: 2, Held: map[labrpc.NodeID][]int{2: {0}}, Played: peers(2, 3)}, func(s *swarmtest.Swarm) {
+	three := swarmtest.Crowd{Peers: 3, Chunks: 2, Held: map[labrpc.NodeID][]int{2: {0}}, Played: peers(2, 3)}
+	runSwarm(t, three, func(s *swarmtest.Swarm) {
 		for _, p := range crowd.Played[:2] {
 			s.Play(p).ShakeHands(1)
 		}
@@ -107,7 +109,8 @@ func TestLuckGoesAround3B(t *testing.T) {
 			s.Sleep(5 * time.Second)
 		})
 		if !inTime {
-			s.Failf(swarmtest.OptimisticUnchoke, "peer 2, which had the optimistic slot of peer 1, crashed, but 2s after its last reply was due, peer 6, which is interested, had not got the slot")
+			s.Failf(swarmtest.OptimisticUnchoke, "peer 2, which had the optimistic slot of peer 1, crashed, "+
+				"but 2s after its last reply was due, peer 6, which is interested, had not got the slot")
 		}
 	})
 	runSwarm(t, lacking(2, 2), func(s *swarmtest.Swarm) {
@@ -127,7 +130,8 @@ func TestLuckGoesAround3B(t *testing.T) {
 		s.Sleep(time.Second) // the Unchoke has been acknowledged
 		before := s.Play(2).Got("Unchoke")
 		s.Play(2).ShakeHands(1)
-		s.WaitFor(swarmtest.OptimisticUnchoke, "another Unchoke after the second Handshake of peer 2", s.Options.Choke/2, func() bool { return s.Play(2).Got("Unchoke") > before })
+		s.WaitFor(swarmtest.OptimisticUnchoke, "another Unchoke after the second Handshake of peer 2",
+			s.Options.Choke/2, func() bool { return s.Play(2).Got("Unchoke") > before })
 		s.ExpectKeepsSlots(swarmtest.OptimisticUnchoke, 1, peers(2), func() { s.Sleep(3 * s.Options.Optimistic) })
 	})
 	runSwarm(t, lacking(2, 2), func(s *swarmtest.Swarm) {
@@ -183,9 +187,12 @@ func TestSeedTakesTurns3B(t *testing.T) {
 // small share of the uploads.
 func TestFreeRidersGetTheirShare3B(t *testing.T) {
 	o := chordapi.UsualSwarm()
-	o.Tell, o.Uplink, o.Optimistic = 10*time.Second, time.Second, o.Choke
+	o.Tell = 10 * time.Second
+	o.Uplink = time.Second
+	o.Optimistic = o.Choke
 	riders := peers(14, 15, 16)
-	crowd := swarmtest.Crowd{Peers: 16, Chunks: 300, Seeds: peers(1), Held: make(map[labrpc.NodeID][]int), Played: riders, Options: o}
+	crowd := swarmtest.Crowd{Peers: 16, Chunks: 300, Seeds: peers(1), Played: riders, Options: o}
+	crowd.Held = make(map[labrpc.NodeID][]int)
 	for i := range crowd.Chunks {
 		for p := 2 + labrpc.NodeID(i%4); p < 14; p += 4 {
 			crowd.Held[p] = append(crowd.Held[p], i)

@@ -9,8 +9,9 @@ import (
 	"distlabs/labrpc/simtest"
 )
 
-// The receiver may have had fewer or more events than the sender. In both cases, the receiving must have a larger time
-// than the sending and than earlier events of the receiver. Less must order these events and the first ones of all processes.
+// The receiver may have had fewer or more events than the sender. In both cases, the receiving must have a larger
+// time than the sending and than earlier events of the receiver. Less must order these events and the first ones
+// of all processes.
 func TestReceiptComesAfterSending1C(t *testing.T) {
 	runLamport(t, clockstest.Processes{Count: simtest.Vary(t, 300, 3)}, func(c *clockstest.Cast[clocksapi.Stamp]) {
 		c.Receive(1, c.Send(0)) // the first event of both processes

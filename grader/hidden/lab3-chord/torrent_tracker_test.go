@@ -12,8 +12,17 @@ import (
 )
 
 // unusual are options that differ from those of UsualSwarm. The tracker has a larger number than the peers of a test.
-var unusual = chordapi.SwarmOptions{Tracker: 20, Period: 9 * time.Second, Forget: 30 * time.Second, View: 20,
-	Slots: 1, Choke: 4 * time.Second, Optimistic: 12 * time.Second, Tell: 3 * time.Second, Uplink: 300 * time.Millisecond}
+var unusual = chordapi.SwarmOptions{
+	Tracker:    20,
+	Period:     9 * time.Second,
+	Forget:     30 * time.Second,
+	View:       20,
+	Slots:      1,
+	Choke:      4 * time.Second,
+	Optimistic: 12 * time.Second,
+	Tell:       3 * time.Second,
+	Uplink:     300 * time.Millisecond,
+}
 
 // Peer 3 is silent, while peer 1 announces itself repeatedly. The tracker must forget peer 3, and no other. It may
 // check only once in a Period which peers are silent. Another torrent has a similar info hash, and peer 3 still
@@ -67,14 +76,15 @@ func TestListsAreEquallyLong3B(t *testing.T) {
 	})
 }
 
-// The tracker restarts without any peers. Peers 1 and 2 announce themselves again, so
-// that peer 3, which arrived in the meantime, finds them. They do so although one neighbour
-// is enough for them. The last chunk is shorter than the others. Then peers 1 and 3 leave, and peer 4 arrives. It must find
-// peer 2, which has had the whole file for a long time.
+// The tracker restarts without any peers. Peers 1 and 2 announce themselves again, so that peer 3, which arrived
+// in the meantime, finds them. They do so although one neighbour is enough for them. The last chunk is shorter
+// than the others. Then peers 1 and 3 leave, and peer 4 arrives. It must find peer 2, which has had the whole file
+// for a long time.
 func TestTrackerComesBack3B(t *testing.T) {
 	o := chordapi.UsualSwarm()
 	o.View = 1
-	runSwarm(t, swarmtest.Crowd{Peers: 4, Chunks: 8, Rest: true, Seeds: peers(1), Late: peers(3, 4), Options: o}, func(s *swarmtest.Swarm) {
+	crowd := swarmtest.Crowd{Peers: 4, Chunks: 8, Rest: true, Seeds: peers(1), Late: peers(3, 4), Options: o}
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
 		s.WaitForFile(swarmtest.SwarmFinishes, 30*time.Second, 2)
 		s.CrashTracker()
 		s.Join(3)
@@ -88,12 +98,13 @@ func TestTrackerComesBack3B(t *testing.T) {
 	})
 }
 
-// A swarm has ten peers when peer 1 arrives. It must send a Handshake to four of them, and to no more later. In the second
-// run, it has eight neighbours and needs one more. In the other runs, a neighbour of peer 1 crashes, and peer 1 must
-// replace it by peer 3.
+// A swarm has ten peers when peer 1 arrives. It must send a Handshake to four of them, and to no more later. In
+// the second run, it has eight neighbours and needs one more. In the other runs, a neighbour of peer 1 crashes,
+// and peer 1 must replace it by peer 3.
 func TestFourNeighboursAreEnough3B(t *testing.T) {
 	o := chordapi.UsualSwarm()
-	o.View, o.Period = 4, 6*time.Second
+	o.View = 4
+	o.Period = 6 * time.Second
 	crowd := swarmtest.Crowd{Peers: 11, Chunks: 2, Options: o, Late: peers(1), Played: machines(2, 11)}
 	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
 		announce := func() {
@@ -116,8 +127,9 @@ func TestFourNeighboursAreEnough3B(t *testing.T) {
 			s.Play(p).ShakeHands(1)
 		}
 		s.Announce(10, s.Meta.InfoHash)
-		s.WaitFor(swarmtest.PeersAnnounce, "the Handshake of peer 1, which has eight neighbours and needs nine, with peer 10", 2*s.Options.Period+5*time.Second,
-			func() bool { return s.Play(10).Got("Handshake") > 0 })
+		const what = "the Handshake of peer 1, which has eight neighbours and needs nine, with peer 10"
+		limit := 2*s.Options.Period + 5*time.Second
+		s.WaitFor(swarmtest.PeersAnnounce, what, limit, func() bool { return s.Play(10).Got("Handshake") > 0 })
 	})
 
 	// The tracker restarts, so that it names only peer 3.
@@ -125,13 +137,16 @@ func TestFourNeighboursAreEnough3B(t *testing.T) {
 		s.CrashTracker()
 		s.RestartTracker()
 		s.Announce(3, s.Meta.InfoHash)
-		s.WaitFor(swarmtest.PeersAnnounce, "the Handshake of peer 1 with peer 3, which must replace peer 2, which has crashed,", time.Minute,
-			func() bool { return s.Play(3).Got("Handshake") > 0 })
+		const what = "the Handshake of peer 1 with peer 3, which must replace peer 2, which has crashed,"
+		s.WaitFor(swarmtest.PeersAnnounce, what, time.Minute, func() bool { return s.Play(3).Got("Handshake") > 0 })
 	}
 	// Peer 2 crashes before it replies to a request. It has the optimistic slot, which peer
 	// 3 gets immediately.
 	o.View = 1
-	crowd = swarmtest.Crowd{Peers: 3, Chunks: 2, Held: map[labrpc.NodeID][]int{1: {0}, 2: {1}}, Options: o, Late: peers(1), Played: peers(2, 3)}
+	crowd = swarmtest.Crowd{
+		Peers: 3, Chunks: 2, Options: o, Late: peers(1), Played: peers(2, 3),
+		Held: map[labrpc.NodeID][]int{1: {0}, 2: {1}},
+	}
 	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
 		s.Announce(2, s.Meta.InfoHash)
 		s.Join(1)
@@ -155,7 +170,10 @@ func TestFourNeighboursAreEnough3B(t *testing.T) {
 	})
 	// Peer 2 crashes before it acknowledges a Have for a chunk of peer 4.
 	o.View = 2
-	crowd = swarmtest.Crowd{Peers: 4, Chunks: 2, Held: map[labrpc.NodeID][]int{4: {0}}, Options: o, Late: peers(1), Played: peers(2, 3, 4)}
+	crowd = swarmtest.Crowd{
+		Peers: 4, Chunks: 2, Options: o, Late: peers(1), Played: peers(2, 3, 4),
+		Held: map[labrpc.NodeID][]int{4: {0}},
+	}
 	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
 		s.Announce(2, s.Meta.InfoHash)
 		s.Join(1)
@@ -176,7 +194,9 @@ func TestPeersMeetWithoutATracker3B(t *testing.T) {
 		s.WaitForFile(swarmtest.PeersAnnounce, 30*time.Second, 1, 3)
 		s.ExpectSent(swarmtest.PeersAnnounce, "Tracker.Announce", 0, 0)
 		if !slices.Equal(wall.Names(), peers(1, 2, 3)) {
-			s.Fail(swarmtest.Rules.Broken(swarmtest.PeersAnnounce, "only peers %v of 1, 2 and 3 announced themselves with the Finder in their options", wall.Names()).
+			s.Fail(swarmtest.Rules.Broken(swarmtest.PeersAnnounce,
+				"only peers %v of 1, 2 and 3 announced themselves with the Finder in their options",
+				wall.Names()).
 				Because("If its options contain a Finder, it uses this instead of the tracker."))
 		}
 	})

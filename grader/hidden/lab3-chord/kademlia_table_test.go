@@ -15,7 +15,9 @@ import (
 // When it does not answer, the new node replaces it at the end of the bucket. In the second run, the two contacts
 // closest to an identifier crash. Node 0 calls them in vain, and must then name others.
 func TestDeadGiveWay3K(t *testing.T) {
-	o := chordtest.Tree{Machines: 7, Bits: 8, K: 2, IDs: []uint64{0, 128, 129, 130, 131, 132, 1}, Played: machines(1, 6)}
+	o := chordtest.Tree{
+		Machines: 7, Bits: 8, K: 2, IDs: []uint64{0, 128, 129, 130, 131, 132, 1}, Played: machines(1, 6),
+	}
 	runTree(t, o, func(g *chordtest.Grove) {
 		g.Start(0)
 		for _, p := range []labrpc.NodeID{1, 2, 1} {
@@ -170,14 +172,15 @@ func TestHolderAnswers3K(t *testing.T) {
 // Each of forty nodes is known to its closest neighbour. All find the closest node to a
 // key with few requests. This holds for identifiers of different lengths.
 //
-// In the next run, node 0 joins through node 2, which names its closest neighbour. Node 0 must then look for all nodes that
-// are farther away. In the last run, it crashes while it looks for an owner.
+// In the next run, node 0 joins through node 2, which names its closest neighbour. Node 0 must then look for all
+// nodes that are farther away. In the last run, it crashes while it looks for an owner.
 func TestOwnerIsTheClosest3K(t *testing.T) {
 	for _, bits := range []int{100, 160} {
 		runTree(t, chordtest.Tree{Machines: 40, Bits: bits}, func(g *chordtest.Grove) {
 			g.Grow(40)
 			for _, p := range machines(0, 39) {
-				neighbour, asker := g.Neighbour(p), (p+20)%40
+				neighbour := g.Neighbour(p)
+				asker := (p + 20) % 40
 				if asker == neighbour {
 					asker = (p + 21) % 40 // no node sends messages to itself
 				}
@@ -212,12 +215,11 @@ func TestOwnerIsTheClosest3K(t *testing.T) {
 // must always have its value. In the second run there are two nodes: node 0 must refresh
 // its buckets often enough, and store an old value with its original time.
 //
-// In the third run, node 0 stores a value again on the two closest nodes, but one of them crashes
-// before it replies. So node 0 must keep the value. Later the other one crashes in the same way, but Put succeeds, because
-// node 0 stores the value itself. In the fourth run both reply, but node 0 has
-// received a newer value in the meantime, and must keep that. In the fifth run, the only node that
-// should store a value crashes, so Put must return an error or store it elsewhere. The last run has
-// one node.
+// In the third run, node 0 stores a value again on the two closest nodes, but one of them crashes before it
+// replies. So node 0 must keep the value. Later the other one crashes in the same way, but Put succeeds, because
+// node 0 stores the value itself. In the fourth run both reply, but node 0 has received a newer value in the
+// meantime, and must keep that. In the fifth run, the only node that should store a value crashes, so Put must
+// return an error or store it elsewhere. The last run has one node.
 func TestMachinesComeAndGo3K(t *testing.T) {
 	runTree(t, chordtest.Tree{Machines: 16, Refresh: time.Second}, func(g *chordtest.Grove) {
 		g.Grow(8)
@@ -243,7 +245,8 @@ func TestMachinesComeAndGo3K(t *testing.T) {
 		before := g.Past.Requests.Latest()
 		g.Sleep(20 * two.Refresh)
 		// Buckets 12 to 31, at least four times
-		g.ExpectCount(chordtest.BucketsAreRefreshed, g.Past.Requests.Calls(before).Of("Kademlia.FindNode"), "Kademlia.FindNode", 80, math.MaxInt)
+		lookups := g.Past.Requests.Calls(before).Of("Kademlia.FindNode")
+		g.ExpectCount(chordtest.BucketsAreRefreshed, lookups, "Kademlia.FindNode", 80, math.MaxInt)
 	})
 	written := time.Unix(10, 0)
 	three := chordtest.Tree{Machines: 3, K: 2, Played: machines(1, 2), Refresh: time.Second}
@@ -280,7 +283,9 @@ func TestMachinesComeAndGo3K(t *testing.T) {
 		g.Net().CrashAt(1, labrpc.BeforeReply("Kademlia.Store", 1))
 		if g.Node(0).Put(key, "la") == nil {
 			if _, found := g.Get(0, key); !found {
-				g.Failf(chordtest.StoredAtTheK, "Put(%q) of node 0 returned nil, but no node stores the value: node 1 crashed before it replied to the Store", key)
+				g.Failf(chordtest.StoredAtTheK, "Put(%q) of node 0 returned nil, but no node stores the value: "+
+					"node 1 crashed before it replied to the Store",
+					key)
 			}
 		}
 	})

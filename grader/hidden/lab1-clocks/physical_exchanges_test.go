@@ -35,7 +35,8 @@ func TestOneSidedDelayAttainsTheBound1A(t *testing.T) {
 		Discipline: clocksapi.Discipline{Drift: 1e-4, MinDelay: 5 * ms, MaxRTT: 100 * ms, MaxSkew: 100 * ms, Slew: 0.2},
 	}, func(s *clockstest.Site) {
 		c := s.Client(1)
-		quick, slow := labrpc.Link{Delay: labrpc.Fixed(5 * ms)}, labrpc.Link{Delay: labrpc.Fixed(45 * ms)}
+		quick := labrpc.Link{Delay: labrpc.Fixed(5 * ms)}
+		slow := labrpc.Link{Delay: labrpc.Fixed(45 * ms)}
 		s.Net().SetLink(1, 0, quick)
 		s.Net().SetLink(0, 1, slow)
 		c.ExpectEstimate(c.MustSync(), -20*ms)
@@ -59,8 +60,10 @@ func TestLateReplyIsThrownAway1A(t *testing.T) {
 		s.Sleep(200 * ms)
 		now, bound := c.Reading()
 		if off := now.Sub(s.True()).Abs(); bound > off+ms {
-			s.Failf(clockstest.ErrorBound, "200ms after an exchange with an Error of %v, the clock of client 1 was wrong by %v, but Bound "+
-				"returned %v; only the part of the correction that has not been applied yet belongs to it", estimate.Error, off, bound)
+			s.Failf(clockstest.ErrorBound, "200ms after an exchange with an Error of %v, "+
+				"the clock of client 1 was wrong by %v, but Bound returned %v; "+
+				"only the part of the correction that has not been applied yet belongs to it",
+				estimate.Error, off, bound)
 		}
 		c.Settle(estimate)
 		c.Overlap(8 * ms)
@@ -79,7 +82,11 @@ func TestBoundGrowsWhileTheServerIsAway1A(t *testing.T) {
 		ahead, other time.Duration
 		drift, slew  float64
 	}
-	o := simtest.Vary(t, clock{30 * ms, -30 * ms, 1e-4, 0.1}, clock{5 * ms, 30 * time.Microsecond, 2.4e-6, 0.0004}, clock{30 * ms, -30 * ms, 1e-3, 0.1})
+	o := simtest.Vary(t,
+		clock{ahead: 30 * ms, other: -30 * ms, drift: 1e-4, slew: 0.1},
+		clock{ahead: 5 * ms, other: 30 * time.Microsecond, drift: 2.4e-6, slew: 0.0004},
+		clock{ahead: 30 * ms, other: -30 * ms, drift: 1e-3, slew: 0.1},
+	)
 	runSite(t, clockstest.Physical{
 		Clients:    []clockstest.Hardware{{Ahead: -o.ahead, Drift: o.drift}, {Ahead: -o.other, Drift: -o.drift}},
 		Discipline: clocksapi.Discipline{Drift: o.drift, MaxRTT: ms, MaxSkew: 10 * ms, Slew: o.slew},
@@ -100,10 +107,13 @@ func TestBoundGrowsWhileTheServerIsAway1A(t *testing.T) {
 // clock shows any time before, the time server need not be the first node, and an exchange takes exactly MaxRTT.
 func TestNowDoesNotWaitForTheNetwork1A(t *testing.T) {
 	const year = 365 * 24 * time.Hour
+	ahead := simtest.Vary(t, -100*time.Hour, 30*time.Minute, -30*year, 100*year, 0)
+	server := simtest.Vary[labrpc.NodeID](t, 2, 0, 3)
 	runSite(t, clockstest.Physical{
-		Clients: []clockstest.Hardware{{Ahead: simtest.Vary(t, -100*time.Hour, 30*time.Minute, -30*year, 100*year, 0)}},
-		Discipline: clocksapi.Discipline{Server: simtest.Vary[labrpc.NodeID](t, 2, 0, 3), Drift: 1e-5, MinDelay: 200 * ms, MaxRTT: 400 * ms,
-			MaxSkew: time.Second, Slew: 0.1},
+		Clients: []clockstest.Hardware{{Ahead: ahead}},
+		Discipline: clocksapi.Discipline{
+			Server: server, Drift: 1e-5, MinDelay: 200 * ms, MaxRTT: 400 * ms, MaxSkew: time.Second, Slew: 0.1,
+		},
 		Link: labrpc.Link{Delay: labrpc.Fixed(200 * ms)},
 	}, func(s *clockstest.Site) {
 		c := s.Client(1)

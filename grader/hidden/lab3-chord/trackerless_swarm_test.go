@@ -63,9 +63,8 @@ func TestAnotherComesToBeInCharge3E(t *testing.T) {
 // crashes before peer 6 arrives. All peers must find each other without the tracker, and download the file.
 func TestSwarmWhoseTrackerDied3E(t *testing.T) {
 	oracle := swarmtest.NewOracle()
-	crowd := swarmtest.Crowd{Peers: 6, Chunks: 8, Seeds: peers(1), Late: peers(5, 6), Finder: func(env *labrpc.Env) chordapi.Finder {
-		return withoutTracker(env, oracle.At(env))
-	}}
+	finder := func(env *labrpc.Env) chordapi.Finder { return withoutTracker(env, oracle.At(env)) }
+	crowd := swarmtest.Crowd{Peers: 6, Chunks: 8, Seeds: peers(1), Late: peers(5, 6), Finder: finder}
 	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
 		s.CrashTracker()
 		oracle.InCharge(s.Meta.InfoHash.Key(), 2)
@@ -111,7 +110,8 @@ func newRing(env *labrpc.Env, first labrpc.NodeID, stabilise time.Duration) join
 // recovers, and peer 8 arrives. It must download the file, too.
 func TestSwarmOnATree3K(t *testing.T) {
 	swarmOnATable(t, func(env *labrpc.Env) joiner {
-		tree := chord.NewKademlia(env, chordapi.TreeOptions{Bits: chordapi.MaxBits, K: 4, Alpha: 3, Refresh: 10 * time.Second})
+		o := chordapi.TreeOptions{Bits: chordapi.MaxBits, K: 4, Alpha: 3, Refresh: 10 * time.Second}
+		tree := chord.NewKademlia(env, o)
 		env.Serve(tree)
 		return tree
 	})
@@ -128,10 +128,11 @@ type joiner interface {
 // of the others joins through the one before it.
 func swarmOnATable(t *testing.T, newTable func(*labrpc.Env) joiner) {
 	tables := make(map[labrpc.NodeID]joiner)
-	crowd := swarmtest.Crowd{Peers: 8, Chunks: 8, Seeds: peers(1), Late: machines(2, 8), Finder: func(env *labrpc.Env) chordapi.Finder {
+	finder := func(env *labrpc.Env) chordapi.Finder {
 		tables[env.ID()] = newTable(env)
 		return withoutTracker(env, tables[env.ID()])
-	}}
+	}
+	crowd := swarmtest.Crowd{Peers: 8, Chunks: 8, Seeds: peers(1), Late: machines(2, 8), Finder: finder}
 	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
 		enters := func(p, known labrpc.NodeID) {
 			s.Join(p)
@@ -141,7 +142,8 @@ func swarmOnATable(t *testing.T, newTable func(*labrpc.Env) joiner) {
 					return
 				}
 				if s.Now() >= deadline {
-					s.Failf(swarmtest.SwarmGoesOn, "Join of peer %d through peer %d returned an error: %v", p, known, err)
+					s.Failf(swarmtest.SwarmGoesOn, "Join of peer %d through peer %d returned an error: %v",
+						p, known, err)
 				}
 			}
 		}

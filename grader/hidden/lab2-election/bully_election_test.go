@@ -61,7 +61,8 @@ func TestWeightsDecide2B(t *testing.T) {
 // Weights are compared as numbers, not as text: 10 is more than 9. There may be hundreds of processes, and messages may
 // take longer than in other tests.
 func TestTenIsMoreThanNine2B(t *testing.T) {
-	n, bound := simtest.Rarely(t, 201, 11), simtest.Vary(t, 10*ms, 600*ms, 10*ms, 70*ms)
+	n := simtest.Rarely(t, 201, 11)
+	bound := simtest.Vary(t, 10*ms, 600*ms, 10*ms, 70*ms)
 	runBully(t, electiontest.Election{Processes: n, Bound: bound}, func(c *electiontest.Electorate) {
 		c.Elect(node(n - 3))
 		c.WaitForCoordinator(electiontest.Agreement)
@@ -85,7 +86,8 @@ func TestTakenOverIsOutOfTheRace2B(t *testing.T) {
 		c.Play(2).SayVictory(1)
 		c.Expect(electiontest.Agreement, 1, 2)
 		c.Settle()
-		c.ExpectSent(electiontest.OutOfTheRace, 2, "Bully.Election", "Bully.Victory") // one of each, and the VICTORY is that of process 2
+		// One of each, and the VICTORY is that of process 2.
+		c.ExpectSent(electiontest.OutOfTheRace, 2, "Bully.Election", "Bully.Victory")
 	})
 	runBully(t, electiontest.Election{Processes: 3, Played: nodes(0, 2)}, func(c *electiontest.Electorate) {
 		c.Elect(1)
@@ -127,8 +129,8 @@ func TestTakenOverIsOutOfTheRace2B(t *testing.T) {
 	})
 }
 
-// Processes 2 and 3 are up but send no TAKE-OVER. The winner must send VICTORY to them too. In the second run, process 2
-// is down at first, and up when process 0 starts again after T2.
+// Processes 2 and 3 are up but send no TAKE-OVER. The winner must send VICTORY to them too. In the second run,
+// process 2 is down at first, and up when process 0 starts again after T2.
 func TestVictoryGoesToAll2B(t *testing.T) {
 	runBully(t, electiontest.Election{Processes: 4, Played: nodes(0, 2, 3)}, func(c *electiontest.Electorate) {
 		c.Elect(1)
@@ -152,7 +154,8 @@ func TestVictoryGoesToAll2B(t *testing.T) {
 // weight, and process 2 is heavier by its number.
 func TestLighterVictoryIsContested2B(t *testing.T) {
 	for _, weights := range [][]int{nil, make([]int, 4)} {
-		runBully(t, electiontest.Election{Processes: 4, Weights: weights, Played: nodes(0)}, func(c *electiontest.Electorate) {
+		o := electiontest.Election{Processes: 4, Weights: weights, Played: nodes(0)}
+		runBully(t, o, func(c *electiontest.Electorate) {
 			c.Crash(3)
 			c.Play(0).SayVictory(2)
 			c.WaitForChosen(electiontest.LighterYields, 2)
@@ -169,7 +172,8 @@ func TestLighterVictoryIsContested2B(t *testing.T) {
 // Processes restart one after the other, from the lightest to the heaviest, which restarts twice. All have the weight
 // 0, so their numbers decide. Each must take over from the lighter coordinator.
 func TestRecoveredOneByOne2B(t *testing.T) {
-	runBully(t, electiontest.Election{Processes: 6, Weights: make([]int, 6), Random: true}, func(c *electiontest.Electorate) {
+	o := electiontest.Election{Processes: 6, Weights: make([]int, 6), Random: true}
+	runBully(t, o, func(c *electiontest.Electorate) {
 		c.Crash(3, 4, 5)
 		c.Elect(0)
 		c.WaitForCoordinator(electiontest.Agreement)

@@ -13,7 +13,12 @@ import (
 // REQUEST, GRANT and RELEASE, although messages may overtake each other. The coordinator is the last process.
 func TestThreeMessagesAnEntry2A(t *testing.T) {
 	clients := simtest.Rarely(t, 300, 40)
-	desk := electiontest.Desk{Clients: clients, Coordinator: node(clients), RealTime: true, Link: labrpc.Link{Delay: labrpc.Uniform(ms/10, 10*ms)}}
+	desk := electiontest.Desk{
+		Clients:     clients,
+		Coordinator: node(clients),
+		RealTime:    true,
+		Link:        labrpc.Link{Delay: labrpc.Uniform(ms/10, 10*ms)},
+	}
 	runLock(t, desk, func(c *electiontest.Clients) {
 		for p := range clients {
 			times := 1
@@ -30,7 +35,11 @@ func TestThreeMessagesAnEntry2A(t *testing.T) {
 // Every message arrives twice. A duplicate REQUEST must not be queued, and gets no GRANT of its own. This also holds
 // for the very first messages after many others. Each use of the lock must take exactly three messages.
 func TestRepeatedRequestIsOneRequest2A(t *testing.T) {
-	desk := electiontest.Desk{Clients: 3, Link: labrpc.Link{Delay: labrpc.Uniform(ms, 10*ms), Duplicate: 1}, Limits: simtest.Limits{Virtual: 2 * time.Hour}}
+	desk := electiontest.Desk{
+		Clients: 3,
+		Link:    labrpc.Link{Delay: labrpc.Uniform(ms, 10*ms), Duplicate: 1},
+		Limits:  simtest.Limits{Virtual: 2 * time.Hour},
+	}
 	times := simtest.Rarely(t, 120, 12)
 	runLock(t, desk, func(c *electiontest.Clients) {
 		for p := 1; p <= 3; p++ {
@@ -68,10 +77,11 @@ func TestReleaseOfAnEarlierEntry2A(t *testing.T) {
 	})
 }
 
-// A GRANT arrives several times. In the first case, the first GRANT of process 1 arrives again while it waits for the
-// second one, for up to six minutes. In the second case, all acknowledgements of process 1 are lost for three seconds while
-// it holds the lock. Then the GRANT for process 2 is lost for up to four minutes. A process must take the lock only
-// with the GRANT for its present request, and the coordinator must repeat a GRANT until it is acknowledged.
+// A GRANT arrives several times. In the first case, the first GRANT of process 1 arrives again while it waits for
+// the second one, for up to six minutes. In the second case, all acknowledgements of process 1 are lost for three
+// seconds while it holds the lock. Then the GRANT for process 2 is lost for up to four minutes. A process must
+// take the lock only with the GRANT for its present request, and the coordinator must repeat a GRANT until it is
+// acknowledged.
 func TestRepeatedGrantIsHarmless2A(t *testing.T) {
 	t.Run("late", func(t *testing.T) {
 		runLock(t, electiontest.Desk{Clients: 2}, func(c *electiontest.Clients) {

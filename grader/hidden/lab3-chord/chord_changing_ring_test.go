@@ -25,7 +25,9 @@ func TestManyJoinAtOnce3D(t *testing.T) {
 // stays.
 // In the second run, node 6 joins and leaves. It returns a key to node 8 before its reply to the Take arrives there.
 func TestNeighboursLeaveAtOnce3D(t *testing.T) {
-	circle := chordtest.RingSetup{Machines: 16, Numbered: true, Bits: 4, Members: on(0, 3, 4, 5, 9), Stabilise: 200 * ms}
+	circle := chordtest.RingSetup{
+		Machines: 16, Numbered: true, Bits: 4, Members: on(0, 3, 4, 5, 9), Stabilise: 200 * ms,
+	}
 	runRing(t, circle, func(c *chordtest.Ring) {
 		c.PutMany(40)
 		c.LeaveAtOnce(3, 4, 5)
@@ -45,7 +47,8 @@ func TestNeighboursLeaveAtOnce3D(t *testing.T) {
 			c.Net().SetLink(6, 8, labrpc.Link{Delay: labrpc.Fixed(ms)})
 			taken = c.Play(6).SayLeaving(8, 4, 8, chordapi.Item{Key: key, Value: "returns"})
 		})
-		if c.Sleep(100 * ms); taken {
+		c.Sleep(100 * ms)
+		if taken {
 			c.ExpectHeld(chordtest.LeaverHandsOver, 8, key)
 		}
 	})
@@ -72,9 +75,10 @@ func TestRingShrinks3D(t *testing.T) {
 	})
 }
 
-// All nodes except one crash. It must then be a ring of its own, and own all keys, for minutes. In the second run, it
-// looks up its fingers first, and finds no node. In the third run, all successors of a node crash, but not its fingers.
-// In the last run, no node is left to reply to a lookup. Put must return an error, or store the value on the node itself.
+// All nodes except one crash. It must then be a ring of its own, and own all keys, for minutes. In the second run,
+// it looks up its fingers first, and finds no node. In the third run, all successors of a node crash, but not its
+// fingers. In the last run, no node is left to reply to a lookup. Put must return an error, or store the value on
+// the node itself.
 func TestOneIsLeft3D(t *testing.T) {
 	runRing(t, moving(3), func(c *chordtest.Ring) {
 		c.Crash(0, 1)
@@ -100,8 +104,11 @@ func TestOneIsLeft3D(t *testing.T) {
 	})
 	runRing(t, chordtest.RingSetup{Machines: 8, Numbered: true, Bits: 3, Successors: 2}, func(c *chordtest.Ring) {
 		c.Crash(0, 2, 3, 4, 5, 6, 7)
-		if key := c.KeysFor(7)[0]; c.Node(1).Put(key, "kept") == nil && !slices.Contains(c.Node(1).State().Keys, key) {
-			c.Failf(chordtest.EachKeyAtItsOwner, "Put of node 1 returned nil, although all other nodes had crashed and node 1 does not store the key %q", key)
+		key := c.KeysFor(7)[0]
+		if c.Node(1).Put(key, "kept") == nil && !slices.Contains(c.Node(1).State().Keys, key) {
+			c.Failf(chordtest.EachKeyAtItsOwner,
+				"Put of node 1 returned nil, although all other nodes had crashed and node 1 does not store the key %q",
+				key)
 		}
 	})
 }
@@ -134,10 +141,10 @@ func TestNeighboursDieInTurn3D(t *testing.T) {
 	})
 }
 
-// A third of the nodes crash, and there are no rounds. Each lookup must still find the
-// first node that is up. The lists are so long that one entry is always up, and remain so after a round. In the second run,
-// node 30 has crashed, which is on the path to identifier 38 and was the owner of 25. The result
-// must contain the calls without a reply. Node 40 has no predecessor then, but owns only some keys.
+// A third of the nodes crash, and there are no rounds. Each lookup must still find the first node that is up. The
+// lists are so long that one entry is always up, and remain so after a round. In the second run, node 30 has
+// crashed, which is on the path to identifier 38 and was the owner of 25. The result must contain the calls
+// without a reply. Node 40 has no predecessor then, but owns only some keys.
 func TestLookupsGoAroundTheDead3D(t *testing.T) {
 	runRing(t, chordtest.RingSetup{Machines: 36, Successors: 13}, func(c *chordtest.Ring) {
 		c.Node(0).Stabilise()
@@ -154,7 +161,9 @@ func TestLookupsGoAroundTheDead3D(t *testing.T) {
 		c.Crash(30)
 		expect := func(p labrpc.NodeID, id uint64) {
 			if found, err := c.Node(p).Lookup(number(id)); err == nil && found.Timeouts == 0 {
-				c.Failf(chordtest.DeadAreSkipped, "the lookup of identifier %d by node %d has Timeouts = 0, but node 30 did not respond", id, p)
+				c.Failf(chordtest.DeadAreSkipped,
+					"the lookup of identifier %d by node %d has Timeouts = 0, but node 30 did not respond",
+					id, p)
 			}
 		}
 		expect(0, 38)
@@ -183,7 +192,8 @@ func TestNextNodeIsInCharge3D(t *testing.T) {
 		c.Play(12).OwnsNothingFor(time.Second)
 		c.Get(8, c.Keys()[0])
 	})
-	runRing(t, chordtest.RingSetup{Machines: 8, Members: on(0, 2, 4, 6), Numbered: true, Bits: 3}, func(c *chordtest.Ring) {
+	circle := chordtest.RingSetup{Machines: 8, Members: on(0, 2, 4, 6), Numbered: true, Bits: 3}
+	runRing(t, circle, func(c *chordtest.Ring) {
 		key := c.KeysFor(3)[0]
 		c.Put(2, key, "a value")
 		c.Crash(4)
@@ -227,7 +237,8 @@ func TestNodeComesBackAndStaysAway3D(t *testing.T) {
 	circle := chordtest.RingSetup{Machines: 16, Members: on(0, 4, 7), Numbered: true, Bits: 4, Stabilise: 200 * ms}
 	runRing(t, circle, func(c *chordtest.Ring) {
 		if c.Node(9).Join(3) == nil {
-			c.Failf(chordtest.JoinSucceeds, "Join of node 9 returned nil, although node 3, through which it joined, is in no ring")
+			c.Failf(chordtest.JoinSucceeds,
+				"Join of node 9 returned nil, although node 3, through which it joined, is in no ring")
 		}
 		if c.Node(3).Leave() == nil {
 			c.Failf(chordtest.LeaverHandsOver, "Leave of node 3 returned nil, although the node is in no ring")
@@ -245,11 +256,10 @@ func TestNodeComesBackAndStaysAway3D(t *testing.T) {
 	})
 }
 
-// Nodes join while others crash. In the second run, node 12 crashes when node 8 waits for the
-// keys. Join must not wait for ever. In the third run, node 4 crashes too, through which node 8
-// joins. Join returns an error, and node 8 is in no ring. In the fourth run, node 4 has lost its
-// predecessor, and must still not accept node 20, which has the same identifier. Node 9 must not accept node 36 in place of
-// node 4, either.
+// Nodes join while others crash. In the second run, node 12 crashes when node 8 waits for the keys. Join must not
+// wait for ever. In the third run, node 4 crashes too, through which node 8 joins. Join returns an error, and node
+// 8 is in no ring. In the fourth run, node 4 has lost its predecessor, and must still not accept node 20, which
+// has the same identifier. Node 9 must not accept node 36 in place of node 4, either.
 func TestJoinsAndCrashes3D(t *testing.T) {
 	runRing(t, moving(12, 0, 1, 2, 3, 4, 5, 6, 7), func(c *chordtest.Ring) {
 		c.PutMany(20)
@@ -277,7 +287,8 @@ func TestJoinsAndCrashes3D(t *testing.T) {
 		select {
 		case <-joined:
 		case <-time.After(time.Minute):
-			c.Failf(chordtest.JoinSucceeds, "a minute after its successor, node 12, crashed, node 8 has not joined through node 4")
+			c.Failf(chordtest.JoinSucceeds,
+				"a minute after its successor, node 12, crashed, node 8 has not joined through node 4")
 		}
 	})
 	circle.Played = on(0, 4, 10, 12)
@@ -292,7 +303,8 @@ func TestJoinsAndCrashes3D(t *testing.T) {
 		}
 		expectOutside(c, chordtest.JoinSucceeds, 10, 8, "Join returned an error")
 		if c.Play(0).Got("Notify") > 0 {
-			c.Failf(chordtest.JoinSucceeds, "after its successor had crashed, node 8 notified node 0, which is in no ring and which no reply has named")
+			c.Failf(chordtest.JoinSucceeds, "after its successor had crashed, node 8 notified node 0, "+
+				"which is in no ring and which no reply has named")
 		}
 	})
 	circle = chordtest.RingSetup{Machines: 37, Members: on(0, 4, 9), Numbered: true, Bits: 4, Played: on(10, 36)}
@@ -309,7 +321,8 @@ func TestJoinsAndCrashes3D(t *testing.T) {
 // that it is in one.
 func expectOutside(c *chordtest.Ring, rule string, asker, p labrpc.NodeID, why string) {
 	var reply chordapi.PingReply
-	if c.Play(asker).Send(p, "Chord.Ping", &chordapi.PingArgs{}, &reply); reply.InRing {
+	c.Play(asker).Send(p, "Chord.Ping", &chordapi.PingArgs{}, &reply)
+	if reply.InRing {
 		c.Failf(rule, "node %d replied to Chord.Ping with InRing = true, although its %s", p, why)
 	}
 }

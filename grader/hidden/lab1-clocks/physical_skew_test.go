@@ -67,7 +67,9 @@ func TestSlightlyLongerIntervalIsTooLong1A(t *testing.T) {
 // synchronise earlier, so that they never differ by more than δ.
 func TestSkewWithDelay1A(t *testing.T) {
 	runSite(t, clockstest.Physical{
-		Clients:    []clockstest.Hardware{{Ahead: 300 * ms, Drift: 1e-3}, {Ahead: -300 * ms, Drift: -1e-3}, {Drift: 2e-4}},
+		Clients: []clockstest.Hardware{
+			{Ahead: 300 * ms, Drift: 1e-3}, {Ahead: -300 * ms, Drift: -1e-3}, {Drift: 2e-4},
+		},
 		Discipline: clocksapi.Discipline{Drift: 1e-3, MinDelay: 5 * ms, MaxRTT: 40 * ms, MaxSkew: 60 * ms, Slew: 0.05},
 		Link:       labrpc.Link{Delay: labrpc.Uniform(5*ms, 15*ms)},
 	}, func(s *clockstest.Site) {

@@ -9,12 +9,15 @@ import (
 	"distlabs/labrpc"
 )
 
-// Peers 3 to 5 announce chunks 2 and 3, which become the most common. Peer 5 announces
-// chunks 4 and 5 three times, in a Have and in a Handshake, but they remain the rarest. In the second run, peers 3 and 4
-// crash, and chunks 12 and 13 become the rarest. Peer 1 notices this because they do not reply
-// to its request, and do not acknowledge chunk 14, which peer 6 sends it.
+// Peers 3 to 5 announce chunks 2 and 3, which become the most common. Peer 5 announces chunks 4 and 5 three times,
+// in a Have and in a Handshake, but they remain the rarest. In the second run, peers 3 and 4 crash, and chunks 12
+// and 13 become the rarest. Peer 1 notices this because they do not reply to its request, and do not acknowledge
+// chunk 14, which peer 6 sends it.
 func TestRarityFollowsTheNews3B(t *testing.T) {
-	crowd := swarmtest.Crowd{Peers: 5, Chunks: 6, Seeds: peers(2), Held: map[labrpc.NodeID][]int{3: {0, 1}, 4: {0, 1}}, Played: peers(2, 3, 4, 5)}
+	crowd := swarmtest.Crowd{
+		Peers: 5, Chunks: 6, Seeds: peers(2), Played: peers(2, 3, 4, 5),
+		Held: map[labrpc.NodeID][]int{3: {0, 1}, 4: {0, 1}},
+	}
 	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
 		for _, p := range crowd.Played {
 			s.Play(p).ShakeHands(1)
@@ -29,7 +32,10 @@ func TestRarityFollowsTheNews3B(t *testing.T) {
 		s.ExpectOrder(swarmtest.RarestFirst, 2, []int{4, 5}, []int{0, 1}, []int{2, 3})
 	})
 	most := []int{0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11}
-	crowd = swarmtest.Crowd{Peers: 6, Chunks: 15, Seeds: peers(2), Held: map[labrpc.NodeID][]int{3: {12, 13}, 4: {12, 13}, 5: most, 6: {14}}, Played: peers(2, 3, 4, 5, 6)}
+	crowd = swarmtest.Crowd{
+		Peers: 6, Chunks: 15, Seeds: peers(2), Played: peers(2, 3, 4, 5, 6),
+		Held: map[labrpc.NodeID][]int{3: {12, 13}, 4: {12, 13}, 5: most, 6: {14}},
+	}
 	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
 		for _, p := range crowd.Played {
 			s.Play(p).ShakeHands(1)
@@ -55,7 +61,10 @@ func TestRarityFollowsTheNews3B(t *testing.T) {
 // run, peer 2 restarts before its first chunk has arrived. In the fifth run, peer 1 receives its chunks while its
 // Handshake is on the way to peer 3, which must learn of them too.
 func TestNeighboursAreToldOfChunks3B(t *testing.T) {
-	crowd := swarmtest.Crowd{Peers: 4, Chunks: 12, Held: map[labrpc.NodeID][]int{2: {0, 1, 2, 3, 4, 5, 6, 7, 8, 9}}, Played: peers(2, 3, 4), Options: chordapi.UsualSwarm()}
+	crowd := swarmtest.Crowd{
+		Peers: 4, Chunks: 12, Played: peers(2, 3, 4), Options: chordapi.UsualSwarm(),
+		Held: map[labrpc.NodeID][]int{2: {0, 1, 2, 3, 4, 5, 6, 7, 8, 9}},
+	}
 	crowd.Options.View = 1
 	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
 		s.Play(2).Pace(time.Second)
@@ -66,7 +75,8 @@ func TestNeighboursAreToldOfChunks3B(t *testing.T) {
 		s.Play(4).ShakeHands(1)
 		s.ExpectKnows(4, 1, 0, 9)
 	})
-	runSwarm(t, swarmtest.Crowd{Peers: 12, Chunks: 4, Seeds: peers(2), Played: machines(2, 12)}, func(s *swarmtest.Swarm) {
+	crowd = swarmtest.Crowd{Peers: 12, Chunks: 4, Seeds: peers(2), Played: machines(2, 12)}
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
 		for p := labrpc.NodeID(12); p > 1; p-- {
 			s.Play(p).ShakeHands(1)
 		}
@@ -75,14 +85,17 @@ func TestNeighboursAreToldOfChunks3B(t *testing.T) {
 		s.Sleep(s.Options.Tell + time.Second)
 		s.ExpectKnows(2, 1, 0, 3)
 	})
-	runSwarm(t, swarmtest.Crowd{Peers: 3, Chunks: 13, Held: map[labrpc.NodeID][]int{2: {0}}, Played: peers(2, 3)}, func(s *swarmtest.Swarm) {
+	crowd = swarmtest.Crowd{Peers: 3, Chunks: 13, Held: map[labrpc.NodeID][]int{2: {0}}, Played: peers(2, 3)}
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
 		s.Play(2).ShakeHands(1)
 		s.Play(2).SayUnchoke(1)
-		s.WaitFor(swarmtest.SwarmFinishes, "the arrival of chunk 0", 5*time.Second, func() bool { return s.Missing(1) == 12 })
+		s.WaitFor(swarmtest.SwarmFinishes, "the arrival of chunk 0",
+			5*time.Second, func() bool { return s.Missing(1) == 12 })
 		s.Play(2).SayHave(3, 12) // as before a restart, after which peer 1 learns of this chunk only from the Handshake
 		s.Play(2).ShakeHands(1)
 		s.Play(2).SayUnchoke(1)
-		s.WaitFor(swarmtest.SwarmFinishes, "the arrival of chunk 12, which is in the second Handshake of peer 2,", 5*time.Second, func() bool { return s.Missing(1) == 11 })
+		s.WaitFor(swarmtest.SwarmFinishes, "the arrival of chunk 12, which is in the second Handshake of peer 2,",
+			5*time.Second, func() bool { return s.Missing(1) == 11 })
 		s.Play(2).SayHave(1, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11)
 		s.WaitForFile(swarmtest.SwarmFinishes, 5*time.Second, 1)
 	})
@@ -94,7 +107,8 @@ func TestNeighboursAreToldOfChunks3B(t *testing.T) {
 		s.Join(2)
 		s.WaitForFile(swarmtest.SwarmFinishes, time.Minute, 2)
 	})
-	runSwarm(t, swarmtest.Crowd{Peers: 3, Chunks: 2, Seeds: peers(2), Late: peers(1), Played: peers(2, 3)}, func(s *swarmtest.Swarm) {
+	crowd = swarmtest.Crowd{Peers: 3, Chunks: 2, Seeds: peers(2), Late: peers(1), Played: peers(2, 3)}
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
 		s.Announce(3, s.Meta.InfoHash)
 		s.Net().SetLink(1, 3, labrpc.Link{Delay: labrpc.Fixed(8 * time.Second)})
 		s.Join(1)
