@@ -1,6 +1,7 @@
 package clockstest
 
 import (
+	"sync"
 	"testing"
 	"time"
 
@@ -185,17 +186,34 @@ func (g *Group) AdjustAtOnce(machine int, after int64) {
 		return
 	}
 	before := g.Ahead(machine)
-	rush(g.Sleep, func(_, i int) {
-		m.Adjust(&clocksapi.AdjustArgs{Round: after + int64(i) + 1, By: by}, &clocksapi.AdjustReply{})
-	}, func(calls int) {
-		// No goroutine sends a round before all earlier ones have been sent, by itself
-		// or by goroutine 0. So the machine may not ignore any round.
-		if got, want := g.Ahead(machine)-before, time.Duration(calls)*by; (got - want).Abs() > rounding {
-			g.Fail(broken(AdjustOnce, "goroutines called Adjust of machine %d at the same time, "+
-				"each with the same %d rounds; each round must adjust the clock once, by %v, "+
-				"and so all together by %v, but they adjusted it by %v",
-				machine, calls, by, want, got).
-				Because("Adjust must check the round and change the clock in one critical section."))
+	adjust := func(round int) {
+		m.Adjust(&clocksapi.AdjustArgs{Round: after + int64(round) + 1, By: by}, &clocksapi.AdjustReply{})
+	}
+	// No goroutine sends a round before all earlier ones have been sent. So the machine may not ignore any round.
+	expect := func(rounds int) {
+		got := g.Ahead(machine) - before
+		want := time.Duration(rounds) * by
+		if (got - want).Abs() > rounding {
+			g.Fail(adjustedAtOnce(machine, rounds, by, want, got))
 		}
-	})
+	}
+
+	const pausedRounds = 20
+	release := func() {}
+	if !g.Pauses() {
+		release = allowPauses(g.World)
+	}
+	for round := range pausedRounds {
+		var all sync.WaitGroup
+		for range callers {
+			all.Go(func() { adjust(round) })
+		}
+		all.Wait()
+	}
+	release()
+	expect(pausedRounds)
+
+	callInParallel(g.World,
+		func(_, i int) { adjust(pausedRounds + i) },
+		func(calls int) { expect(pausedRounds + calls) })
 }

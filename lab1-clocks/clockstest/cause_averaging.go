@@ -25,6 +25,14 @@ func (g *Group) wrongClock(rule string, m int, got, want, tolerance time.Duratio
 	return b
 }
 
+// adjustedAtOnce explains why several goroutines that sent the same rounds have adjusted a machine by got.
+func adjustedAtOnce(machine, rounds int, by, want, got time.Duration) *trace.RuleError {
+	return broken(AdjustOnce, "goroutines called Adjust of machine %d at the same time, each with the same %d rounds; "+
+		"each round must adjust the clock once, by %v, and so all together by %v, but they adjusted it by %v",
+		machine, rounds, by, want, got).
+		Because("Adjust must check the round and change the clock in one critical section.")
+}
+
 // A mistake is an error of the averager that leads to another time than the correct one.
 type mistake int
 
