@@ -177,7 +177,7 @@ func TestTwoHalvesMakeAWhole3B(t *testing.T) {
 	})
 }
 
-// Peer 2 crashes while a request to it is under way. In the second run, two of fourteen
+// Peer 2 crashes while a request to it is in flight. In the second run, two of fourteen
 // peers crash shortly before others would unchoke them. Their slots must go to others.
 func TestNeighbourDies3B(t *testing.T) {
 	crowd := swarmtest.Crowd{Peers: 3, Chunks: 4, Seeds: peers(2, 3), Played: peers(2, 3)}

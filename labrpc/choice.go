@@ -103,7 +103,7 @@ func (c *Choice) Payload() trace.Payload {
 	return c.call.args
 }
 
-// carried describes a message that is under way.
+// carried describes a message that is in flight.
 type carried struct {
 	copies    int   // how often the request has been delivered
 	cause     int64 // the event in the trace that sent it

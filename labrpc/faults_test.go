@@ -252,7 +252,7 @@ func TestSlowMachineSlowsItsMessagesOnly(t *testing.T) {
 	})
 }
 
-// SetSlow does not change messages that are under way.
+// SetSlow does not change messages that are in flight.
 func TestSlowIsForWhatSetsOut(t *testing.T) {
 	o := simtest.Options{Link: labrpc.Link{Delay: labrpc.Fixed(10 * time.Millisecond)}}
 	withDesk(t, o, func(w *simtest.World, d *desk, end *labrpc.ClientEnd) {

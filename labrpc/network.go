@@ -296,7 +296,7 @@ func (n *Network) SetFaults(f Faults) { n.Command(func() { n.cfg.Faults = f }) }
 func (n *Network) SetSlow(id NodeID, d Delay) { n.Command(func() { n.node(id).slow = d }) }
 
 // Cut cuts the link from one node to another, but not the way back. Messages that
-// are under way are lost.
+// are in flight are lost.
 func (n *Network) Cut(from, to NodeID) {
 	n.Command(func() {
 		n.cut[[2]NodeID{from, to}] = true

@@ -141,7 +141,7 @@ func (w *World) Fail(b *trace.RuleError) {
 }
 
 // End makes later failures end only the calling goroutine. At the end of a schedule, operations
-// may be under way, and cannot succeed any more.
+// may be in flight, and cannot succeed any more.
 func (w *World) End() { w.over.Store(true) }
 
 // Ended reports whether End has been called.

@@ -85,7 +85,7 @@ func (h *Hub) explore(s *explore.Scheduler) {
 	s.Play(h.Net())
 }
 
-// waitUntilRegistered waits while a registration of a peer is under way. It could arrive
+// waitUntilRegistered waits while a registration of a peer is in flight. It could arrive
 // after a message that is sent now.
 func (h *Hub) waitUntilRegistered(p labrpc.NodeID) {
 	for {

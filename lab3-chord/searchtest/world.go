@@ -1,6 +1,8 @@
 package searchtest
 
 import (
+	"maps"
+	"slices"
 	"time"
 
 	"distlabs/lab3-chord/chordapi"
@@ -111,8 +113,9 @@ func (w *SearchWorld) ExpectOncePerPeriod(name string, period time.Duration) {
 				c.From, peertest.Sent(c), periods*3/2, periods, peertest.Seconds(period))
 		}
 	}
-	for link, times := range sent {
-		if times < periods*4/5 {
+	inOrder := func(a, b [2]int) int { return slices.Compare(a[:], b[:]) }
+	for _, link := range slices.SortedFunc(maps.Keys(sent), inOrder) {
+		if times := sent[link]; times < periods*4/5 {
 			w.Fail(Rules.Broken(OncePerPeriod,
 				"node %d sent %s to node %d only %d times within %d periods; a period is %s",
 				link[0], name, link[1], times, periods, peertest.Seconds(period)).

@@ -91,7 +91,7 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: OneAtATime, Kind: trace.Safety,
-		Statement:   "A peer has at most one request to each neighbour under way.",
+		Statement:   "A peer has at most one request to each neighbour in flight.",
 		Explanation: "Which chunk is the rarest may change with every Have.",
 	},
 	{

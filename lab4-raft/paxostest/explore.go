@@ -48,7 +48,7 @@ func (s *Synod) explore(x *explore.Scheduler) {
 	x.Play(s.Net())
 }
 
-// idle reports whether no Propose of a proposer is under way.
+// idle reports whether no Propose of a proposer is in progress.
 func (s *Synod) idle(p labrpc.NodeID) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -41,7 +41,7 @@ func (s *view) checkCommits(e *trace.Event) *trace.RuleError {
 	}
 	switch {
 	case e.Kind == trace.Crash:
-		last := m.durable.last().index // see forgetApplied
+		last := m.durable.last().index // what only this server had committed in memory is lost; see forgetApplied
 		s.commits = slices.DeleteFunc(s.commits, func(c commit) bool { return c.node == m.id && c.place.index > last })
 	case e.Kind == trace.Apply && e.Text == "":
 		if b := s.checkCommitIndex(e, m, m.term, int(e.N), "applied"); b != nil {
@@ -123,8 +123,8 @@ func isOnlyServer(config *raftapi.Config, server int) bool {
 
 // mayKnow reports whether a server may have learned in another way that the entry
 // at an index is committed: it has received a message of any kind from a server
-// that knew it. It returns false only if all servers that may know it have a
-// different entry there. A single one proves nothing, because the commitIndex of
+// that knew it. After such a message, it returns false only if all servers that may
+// know it have a different entry there. A single one proves nothing, because the commitIndex of
 // another server is an upper bound.
 func (s *view) mayKnow(m *serverView, index raftapi.Index) bool {
 	if index > m.learned {

@@ -143,6 +143,9 @@ func (c *Cluster) expectOneState(service int) {
 		for _, p := range c.living(service) {
 			executed[p] = c.look(p).Index
 		}
+		if len(executed) == 0 {
+			return
+		}
 		far := slices.Max(slices.Collect(maps.Values(executed)))
 		behind := slices.IndexFunc(c.living(service), func(p labrpc.NodeID) bool { return executed[p] < far })
 		if behind < 0 {

@@ -58,7 +58,7 @@ func Start(seed uint64, newClerk func() clerk) *Load {
 // Mark adds a fault to the picture of the history, in the line of a node or of the network.
 func (l *Load) Mark(lane, what string) { l.history.Mark(lane, what) }
 
-// Quiet waits until no call is under way, and prevents new ones until resume is called. It waits no longer
+// Quiet waits until no call is in progress, and prevents new ones until resume is called. It waits no longer
 // than a second.
 func (l *Load) Quiet() (resume func()) {
 	rest := make(chan struct{})

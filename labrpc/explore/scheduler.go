@@ -34,7 +34,7 @@ type View struct {
 	early   []*labrpc.Choice // messages that cannot arrive yet, see Scheduler.Least
 }
 
-// Choices returns the steps that are possible now: messages under way, oldest first, and
+// Choices returns the steps that are possible now: messages in flight, oldest first, and
 // then actions.
 func (v *View) Choices() []Step {
 	selected := slices.Clone(v.pending)

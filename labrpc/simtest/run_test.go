@@ -35,7 +35,7 @@ func TestVirtualTimePasses(t *testing.T) {
 	t.Logf("real time: %v", time.Since(began))
 }
 
-// A request is under way when the test ends, so it has no reply. This is no violation.
+// A request is in flight when the test ends, so it has no reply. This is no violation.
 func TestRequestUnderWayAtTheEnd(t *testing.T) {
 	for name, fail := range map[string]func(w *simtest.World){
 		"violation": func(w *simtest.World) { w.Failf("Answered", "the request has no reply") },

@@ -85,7 +85,7 @@ func (w *World) Failf(rule, format string, args ...any) {
 // Fail fails the run. It does not return.
 //
 // When the test has ended and its nodes are being stopped, Fail only ends the calling
-// goroutine. A request that was still under way then has no reply, which is no violation.
+// goroutine. A request that was still in flight then has no reply, which is no violation.
 func (w *World) Fail(b *trace.RuleError) {
 	w.fail(w.run.failureOf(b))
 	runtime.Goexit()

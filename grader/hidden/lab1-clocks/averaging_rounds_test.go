@@ -66,7 +66,7 @@ func TestAveragerIsTheOutlier1B(t *testing.T) {
 
 // Every machine has a different delay, which is the same in both directions. A round takes two round trips to the
 // slowest machine, which is little less than two call timeouts. The averager must allow for the time that each reading
-// was under way. Then a machine crashes, and what it said before must not count any more.
+// was in progress. Then a machine crashes, and what it said before must not count any more.
 func TestReadingsAreCompensated1B(t *testing.T) {
 	runGroup(t, clockstest.Averaging{
 		Machines:    []clockstest.Hardware{{Ahead: 100 * ms}, {Ahead: -500 * ms}, {Ahead: 300 * ms}, {Ahead: 901 * ms}},

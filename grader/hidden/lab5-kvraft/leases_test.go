@@ -62,7 +62,7 @@ func TestLeaseEndsBeforeTheNextLeader5C(t *testing.T) {
 	}
 }
 
-// Replies to the leader are slow. The leader is cut off while some of them are under way, and the
+// Replies to the leader are slow. The leader is cut off while some of them are in flight, and the
 // others elect a new leader. The lease of the old one began when it sent its last messages, and not
 // when the replies arrive.
 func TestLeaseBeginsWithTheMessage5C(t *testing.T) {
@@ -144,7 +144,7 @@ func TestNewLeaderReadsWhatWasCommitted5C(t *testing.T) {
 	})
 }
 
-// Replies to the leader are slow. The leader is cut off while some of them are under way, and the others elect a new
+// Replies to the leader are slow. The leader is cut off while some of them are in flight, and the others elect a new
 // leader. Then a client reads from the old one. The replies belong to messages that it sent before the read, so they do
 // not show that it is still the leader. The old leader must not answer this read.
 func TestOldRepliesProveNothing5C(t *testing.T) {

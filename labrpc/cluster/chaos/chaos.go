@@ -37,7 +37,7 @@ type Faults struct {
 	Cluster Cluster
 	Rand    *rand.Rand
 	Report  func(node int, what string) // is called after each fault
-	// Quiet waits until no call of a client is under way, and prevents new ones until resume is called.
+	// Quiet waits until no call of a client is in progress, and prevents new ones until resume is called.
 	// Then a crash of all nodes must not lose anything.
 	Quiet func() (resume func())
 

@@ -14,7 +14,7 @@
 //     and not only after its timeout.
 //   - while too many bytes wait for a slow receiver.
 //   - when the message is larger than 512 MB, see [Transport.TooLarge].
-//   - when a large message to the same node is still under way. Some programs repeat a large message,
+//   - when a large message to the same node is still in flight. Some programs repeat a large message,
 //     such as a snapshot, before the first one can have arrived, and would only make it slower.
 //
 // The key is the same in all processes of a cluster, so that a process does not reach another
@@ -51,7 +51,7 @@ const (
 	// maxOpen is the number of requests of one connection that may be open. Then no more are read,
 	// until some have been answered or have timed out.
 	maxOpen = 1024
-	// large is the size in bytes of a message of which only one may be under way to a node.
+	// large is the size in bytes of a message of which only one may be in flight to a node.
 	large = 256 << 10
 	// soonest is the time after which a Call returns false if its node is down. A program that repeats
 	// the call must not use all of the processor.

@@ -119,7 +119,7 @@ func TestAnotherCluster(t *testing.T) {
 	require.ErrorContains(t, tr.Reach(1, time.Minute), "belongs to another cluster")
 }
 
-// While a large message is under way, another one to the same node is lost, but small ones arrive.
+// While a large message is in flight, another one to the same node is lost, but small ones arrive.
 func TestOneLargeMessageAtATime(t *testing.T) {
 	e := &Echo{gate: make(chan struct{})}
 	address, _ := serve(t, "key", "127.0.0.1:0", e)

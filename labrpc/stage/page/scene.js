@@ -3,7 +3,7 @@
 //
 //	names:    ["server 0", "server 1"]
 //	moments:  [{at, step, nodes: [{down, states: {role: "leader"}, acts: ["crash"]}]}]   the first one has no step
-//	messages: [{from, to, method, reply, summary, text, first, last, arrives}]   under way from the moment first to the moment last
+//	messages: [{from, to, method, reply, summary, text, first, last, arrives}]   in flight from the moment first to the moment last
 //	wrong:    {moment, nodes, messages}                                          what shows that a rule is violated
 //
 // A step is one of package explore, with the number of its message. -1 is the test. Times are in nanoseconds.
@@ -124,7 +124,7 @@ function clockOf(run, k, nodes) {
   return undefined;
 }
 
-// messagesOf returns the messages under way. Equal ones are one message with a count. Those that never arrive are lost:
+// messagesOf returns the messages in flight. Equal ones are one message with a count. Those that never arrive are lost:
 // they are shown once, and at the end of the run.
 function messagesOf(run, k, nodes) {
   const groups = new Map(), ended = k === run.moments.length - 1, next = run.moments[k + 1]?.step.message;

@@ -3,7 +3,7 @@
 //
 //	nodes:    [{name, short, seat, note, term, leads, down, away, guest, fresh, act, selected, links: [{to, kind, next}],
 //	            log: {base, from, terms, commands, commit}, facts: {key: value}, changed: [key]}]
-//	messages: [{id, from, to, word, term, title, count, lost, next}]  under way, the oldest first
+//	messages: [{id, from, to, word, term, title, count, lost, next}]  in flight, the oldest first
 //	step:     {id, from, to, word, term, lost}                        the message that has led to this moment
 //	clock:    {from, word, title}                                     the next timer
 //	wrong:    {nodes: [0, 2], messages: [{id, from, to, word, term}]} what shows that a rule is violated
