@@ -22,6 +22,7 @@ import (
 func TestCredit(t *testing.T) {
 	lab := taskOf(1).lab()
 	lab.Parts[1].Needs = nil
+	lab.Parts[0].Tests[0].RealTime = true // of four runs, only the last one is under the race detector
 	pass := marks.Outcome{Verdict: marks.Pass}
 	fail := marks.Outcome{Verdict: marks.Fail, Failures: []marks.Failure{{Cause: marks.CauseViolation, Rule: "X"}}}
 	broken := marks.Outcome{Verdict: marks.Broken, Failures: []marks.Failure{{Cause: marks.CauseGrader}}}

@@ -37,13 +37,14 @@ func matching(share chordapi.Share, owner labrpc.NodeID, query string) (hits []c
 	return hits
 }
 
+// matches reports whether a name contains all keywords of a query, in any case.
 func matches(name, query string) bool {
-	name = strings.ToLower(name)
-	words := strings.Fields(strings.ToLower(query))
-	for _, word := range words {
-		if !strings.Contains(name, word) {
+	lowerName := strings.ToLower(name)
+	keywords := strings.Fields(strings.ToLower(query))
+	for _, word := range keywords {
+		if !strings.Contains(lowerName, word) {
 			return false
 		}
 	}
-	return len(words) > 0
+	return len(keywords) > 0
 }

@@ -15,13 +15,13 @@ func cluster(ctx context.Context, s session, args []string) error {
 	defineOverlay(fs, &overlay)
 	fs.Int("nodes", 0, "run `N` nodes (default: the same as last time, or 3)")
 	fs.Int("groups", 0, "run `N` groups and a placement service, each with -nodes servers "+
-		"(part 5E; default: the same as last time)")
+		"(5E; default: the same as last time)")
 	fs.Bool("fresh", false, "delete the saved data before starting")
 	addresses := fs.String("addresses", "", "spread the nodes over several computers; `FILE` lists their addresses")
 	fs.String("here", "", "with -addresses, run only `NODES` on this computer (default: all)")
 	fs.String("part", "", "run the program of `PART`, if the lab has several")
-	fs.Bool("fast-reads", false, "serve reads without adding log entries (part 5C)")
-	fs.Float64("max-drift", 0, "use leader leases, assuming that clocks drift by at most `FACTOR` (part 5C)")
+	fs.Bool("fast-reads", false, "serve reads without adding log entries (5C)")
+	fs.Float64("max-drift", 0, "use leader leases, assuming that clocks drift by at most `FACTOR` (5C)")
 	fs.Duration("delay", 0, "delay each message by `DURATION` to show it in flight; timeouts grow too (not for Chord)")
 	fs.Duration("chaos", 0, "inject faults for `DURATION` while clients run, then check the results "+
 		"(key-value service only)")
