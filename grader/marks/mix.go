@@ -10,7 +10,7 @@ import (
 // default: 1 of 20, and 3 of 20 for a test with the mark RealTime, in which many goroutines work at the same time.
 //
 // All other runs are plain runs on one processor, which are fast, and which a seed repeats exactly. A run under the
-// race detector costs about six of them. It uses two processors, so that goroutines really run at the same time. The
+// race detector costs about ten of them. It uses two processors, so that goroutines really run at the same time. The
 // second run is one of these, so that a failing test soon has one. The last run of a test with the mark RealTime also
 // uses the wall clock, because virtual time hides two patterns of races; only a race can make it fail.
 //
