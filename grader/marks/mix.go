@@ -7,15 +7,15 @@ import (
 )
 
 // A Mix defines how many runs of a test are made under the race detector: Race of each Of runs. The zero Mix is the
-// default: 1 of 20, and 3 of 20 for a test with the mark RealTime, in which many goroutines work at the same time.
+// default: 1 of 20. Tests with [Test.RealTime] are the most concurrent ones, so their default is 3 of 20.
 //
 // All other runs are plain runs on one processor, which are fast, and which a seed repeats exactly. A run under the
 // race detector costs about ten of them. It uses two processors, so that goroutines really run at the same time. The
 // second run is one of these, so that a failing test soon has one. The last run of a test with the mark RealTime also
 // uses the wall clock, because virtual time hides two patterns of races; only a race can make it fail.
 //
-// So few runs are enough, because a part has many tests, and a test that reports a data race usually does so in every
-// run. grader/docs/maintainers/speed.md has the measurements.
+// One such run is usually enough, because a part has many tests, and a test that reports a data race mostly does so in
+// every run. grader/docs/maintainers/speed.md has the measurements.
 //
 // The mix depends only on the number of runs, so it is the same for all students.
 type Mix struct {
