@@ -152,9 +152,18 @@ func Generator(c Config) simtest.Generator {
 	}
 }
 
+// undecidable is the value of a panic that ends a run in which the specification can no longer follow the server. Such
+// a run passes.
+type undecidable struct{}
+
 // play takes those steps that the plot has and that fit the server's state.
 func play(h *run, seed uint64, steps []step) {
 	defer h.close()
+	defer func() {
+		if p := recover(); p != nil && p != (undecidable{}) {
+			panic(p)
+		}
+	}()
 	h.slowDisk = h.slowDisk && h.plot.Take(slowDiskStep)
 	if h.commands != distinct && !h.plot.Take(commandsStep) {
 		h.commands = distinct

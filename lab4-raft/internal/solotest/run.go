@@ -178,7 +178,7 @@ const mostApplied = 1000
 // tick that no earlier input has had, so that the next input does not coincide with a timer of the server.
 func (h *run) settle() {
 	h.phase += 2 // Env.Sleep ends at odd times
-	h.timer.Reset((h.phase%tick - h.world.Now()%tick + tick) % tick)
+	h.timer.Reset(tick - (h.world.Now()%tick-h.phase%tick+tick)%tick) // never 0
 	for waiting := true; waiting && len(h.unread) < mostApplied; {
 		select {
 		case a, open := <-h.inbox():

@@ -27,6 +27,9 @@ const (
 	callLimit  = time.Second            // a method that the service calls must have returned by then
 )
 
+// tickLength is the tolerance for a timer that counts ticks, and so expires a little early. The other tests have it too.
+const tickLength = 20 * time.Millisecond
+
 // A spec is what the test knows about the server.
 type spec struct {
 	setup
@@ -55,6 +58,7 @@ type incarnation struct {
 	vote    labrpc.NodeID
 	offered map[int]time.Duration // larger terms that the server has received, and when
 	due     due                   // a larger term that it must adopt
+	adopted time.Duration         // when it last adopted a larger term
 	pending *arrival              // the request to which it has not replied yet
 	killed  time.Duration         // when Kill was called, or 0
 
@@ -66,7 +70,6 @@ type incarnation struct {
 	ran              map[int]bool  // the terms in which it was a candidate
 	mayRun           int           // a term that it has either adopted or reached by an election of its own
 	campaigned       time.Duration // the start of its last election
-	lonely           time.Duration // until then, a leader may step down
 	won              map[int]*tenure
 	links            []link // by server; of a candidate or a leader
 
@@ -104,16 +107,16 @@ type arrival struct {
 // A tenure is a term in which the server has received the votes of a majority.
 type tenure struct {
 	log   *entry // at the election
+	began time.Duration
 	ended time.Duration
 	sent  map[request]bool
 }
 
 // A link is what a candidate or leader has exchanged with another server in its term and role.
 type link struct {
-	asked    time.Duration // its last request
-	replied  time.Duration // the last reply, or 0
-	answered time.Duration // when it sent the newest request that has had a prompt reply
-	open     int           // the number of requests without a reply
+	asked   time.Duration // its last request
+	replied time.Duration // the last reply, or 0
+	open    int           // the number of requests without a reply
 
 	granted bool // any reply has granted the vote
 	counted bool // the first reply has granted it, and was prompt
@@ -173,7 +176,9 @@ func (s *spec) showsTerm(term int) {
 		return
 	}
 	for _, received := range []int{term, term - 1} {
-		if at, ok := s.offered[received]; ok && received > s.term && (s.now <= at+lag || s.pending != nil) {
+		at, ok := s.offered[received]
+		ignored := s.looked > at+lag && s.pending == nil
+		if ok && received > s.term && !ignored {
 			s.adopt(received)
 		}
 	}
@@ -193,6 +198,7 @@ func (s *spec) adopt(term int) {
 	s.become(follower)
 	s.term = term
 	s.vote = raftapi.Nobody
+	s.adopted = s.now
 }
 
 func (s *spec) become(r role) {
@@ -205,7 +211,7 @@ func (s *spec) become(r role) {
 	}
 	s.role = r
 	for i := range s.links {
-		s.links[i] = link{asked: s.now, answered: s.now}
+		s.links[i] = link{asked: s.now}
 	}
 }
 
@@ -262,13 +268,12 @@ func (s *spec) onReply(r reply) {
 func (s *spec) onAnswer(m request, sent time.Duration, r reply) {
 	current := m.term == s.term && s.role != follower && (m.method == requestVote) == (s.role == candidate)
 	prompt := s.now-sent < s.ElectionMin // Freedom: a server may stop waiting for a reply after an election timeout.
-	lonely := s.mayStepDown()
 	if r.term > s.term {
 		s.offered[r.term] = s.now
 		s.mayRestartTimer() // Freedom: the timer may restart when a reply has a larger term.
 
 		// Freedom: a late reply may be ignored, even with a larger term.
-		late := !current || !prompt || lonely || s.role == candidate && !s.awaitsVote(m.to)
+		late := !current || !prompt || s.role == candidate && !s.awaitsVote(m.to)
 		if !late {
 			s.due = due{term: r.term, by: s.now + lag}
 		}
@@ -286,8 +291,8 @@ func (s *spec) onAnswer(m request, sent time.Duration, r reply) {
 	}
 	l.open--
 	l.replied = s.now
-	if prompt {
-		l.answered = max(l.answered, sent)
+	if s.role == candidate && !r.yes && !s.mayWin() {
+		s.mayRestartTimer() // Freedom: a candidate that has lost may become a follower.
 	}
 }
 
@@ -318,7 +323,7 @@ func (s *spec) onSendAfterKill() {
 
 // restartTimer is steps 1 and 2: the next election comes at least ElectionMin after the timer has restarted.
 func (s *spec) restartTimer(at time.Duration) {
-	s.earliest = max(s.earliest, at+s.ElectionMin)
+	s.earliest = max(s.earliest, at+s.ElectionMin-tickLength)
 	s.mayRestartTimer()
 }
 
@@ -330,7 +335,14 @@ func (s *spec) mayRestartTimer() {
 }
 
 // onOwnMethod: Freedom: a server may call methods of its own, for example for a PreVote. They get no reply.
-func (s *spec) onOwnMethod() { s.polled = s.now }
+// An election may follow immediately. The call may have waited for the disk, so it may be older than the last inputs.
+func (s *spec) onOwnMethod() {
+	s.polled = s.now
+	s.earliest = min(s.earliest, s.now)
+	if s.now <= s.adopted+holdUp {
+		s.mayRestartTimer()
+	}
+}
 
 // polling reports whether a PreVote may be in flight.
 func (s *spec) polling() bool { return s.now-s.polled < s.ElectionMin }
@@ -354,7 +366,7 @@ func (s *spec) startsElection(term int) {
 func (s *spec) checkTimerExpired() {
 	if s.now < s.earliest && s.servers > 1 {
 		s.violates(electionTimeouts, "your server started an election %v after its timer had to restart, but "+
-			"ElectionMin is %v", s.since(s.earliest-s.ElectionMin), s.ElectionMin)
+			"ElectionMin is %v", s.since(s.earliest+tickLength-s.ElectionMin), s.ElectionMin)
 	}
 }
 
@@ -371,6 +383,10 @@ func (s *spec) becomeCandidate(term int) {
 
 // requestsVote is step 3. The request names the last entry of the log. Freedom: it may leave after its election.
 func (s *spec) requestsVote(m request) {
+	if m.term < s.term && !s.ran[m.term] { // only now is it clear that the server has not just adopted this term
+		s.ran[m.term] = true
+		s.mayRestartTimer()
+	}
 	if m.term == s.term && !s.ran[m.term] {
 		if m.term != s.mayRun {
 			s.checkTimerExpired()
@@ -441,8 +457,12 @@ func (s *spec) hasWon() bool { return s.role != follower && s.won[s.term] != nil
 // awaitsVote reports whether a candidate still depends on the reply of a server. Freedom: an election is over when it
 // is won, when half of the servers have refused, or when the next PreVote begins.
 func (s *spec) awaitsVote(voter labrpc.NodeID) bool {
-	mayWin := s.majority(func(l link) bool { return l.replied == 0 || l.counted })
-	return s.links[voter].replied == 0 && mayWin && !s.hasWon() && s.polled < s.campaigned
+	return s.links[voter].replied == 0 && s.mayWin() && !s.hasWon() && s.polled < s.campaigned
+}
+
+// mayWin reports whether a majority has voted for a candidate or has not replied yet.
+func (s *spec) mayWin() bool {
+	return s.majority(func(l link) bool { return l.replied == 0 || l.counted })
 }
 
 // showsLeader is steps 5 and 6: only a candidate with a majority becomes the leader. rule is violated if the server was
@@ -470,22 +490,17 @@ func (s *spec) showsNoLeader(rule string) {
 	}
 	if !s.mayStepDown() {
 		s.violates(rule, "your server did not act as the leader of term %d, although it had received no larger term "+
-			"and had heard from a majority", s.term)
+			"and had won the election only %v before", s.term, s.since(s.won[s.term].began))
 	}
 	s.tell("your server steps down")
 	s.become(follower)
+	s.due = due{} // the replies to a former leader are late
 }
 
-// mayStepDown: Freedom: a leader may step down if it has not heard from a majority for ElectionMin.
+// mayStepDown: Freedom: a leader may step down if it has not heard from a majority for ElectionMin. Servers measure
+// this in different ways, and most of their requests get no reply here. So only a new leader must stay.
 func (s *spec) mayStepDown() bool {
-	if s.role != leader {
-		return false
-	}
-	s.links[s.id].answered = s.now
-	if !s.majority(func(l link) bool { return s.now-l.answered < s.ElectionMin-holdUp }) {
-		s.lonely = s.now + holdUp
-	}
-	return s.now <= s.lonely
+	return s.role == leader && s.now-s.won[s.term].began >= s.ElectionMin-holdUp
 }
 
 // onTime checks what must have happened by now. receiving is false while the service is busy.
@@ -547,7 +562,7 @@ func (s *spec) onStuckCall(method string) {
 // wins: Freedom: a new leader may append one entry without a command.
 func (s *spec) wins() {
 	log := s.logs[0] // its RequestVote has left only one
-	s.won[s.term] = &tenure{log: log, sent: make(map[request]bool)}
+	s.won[s.term] = &tenure{log: log, began: s.now, sent: make(map[request]bool)}
 	s.logs = []*entry{log, s.tree.add(log, s.term, nil)}
 }
 
@@ -595,7 +610,7 @@ func (s *spec) sendsAsLeader(m request) {
 	l := &s.links[m.to]
 	l.asked = s.now
 	l.open++
-	if m.commit > l.commit.index {
+	if m.method == appendEntries && m.commit > l.commit.index {
 		l.commit = mark{m.commit, s.now}
 	}
 }
@@ -612,7 +627,8 @@ func (s *spec) checkGoesForward(m request) {
 		s.violates(matchGoesForward, "server %d had confirmed the log up to index %d, but your server sent it: %v",
 			m.to, l.floor.index, m)
 	}
-	if m.commit < min(l.commit.index, m.last.index) && s.now > l.commit.since+lag {
+	decreased := m.method == appendEntries && m.commit < min(l.commit.index, m.last.index)
+	if decreased && s.now > l.commit.since+lag {
 		s.violates(commitNeverDecreases, "your server had sent server %d the commit index %d, and then sent: %v",
 			m.to, l.commit.index, m)
 	}
@@ -649,9 +665,10 @@ func (s *spec) advance() {
 }
 
 // progressLimit returns the time that a leader may need to commit its log on servers that reply immediately. Freedom:
-// it may wait for a lost Call, and go back by one entry with every second heartbeat.
+// it may wait for a lost Call. With every second heartbeat, it may go back by one entry, and then send eight.
 func (s *spec) progressLimit(log *entry) time.Duration {
-	return labrpc.DefaultCallTimeout + applyLag + time.Duration(log.index+5)*2*s.Heartbeat
+	requests := log.index + log.index/8 + 5
+	return labrpc.DefaultCallTimeout + applyLag + time.Duration(requests)*2*s.Heartbeat
 }
 
 // onNoProgress: that time is over, and the log is not committed on all of these servers. lacking are those that do not
@@ -761,6 +778,8 @@ func (s *spec) onApply(a raftapi.ApplyMsg) {
 	switch {
 	case index <= s.applied.index:
 		s.violates(appliesInOrder, "the service received index %d after index %d", index, s.applied.index)
+	case e.index < index && s.killed > 0:
+		return // Freedom: a write that ends after Kill may commit entries. The test no longer reads writes.
 	case e.index < index:
 		s.violates(s.ruleOfCommit(index, s.ruleOfRole()), "the service received index %d, but your server can know "+
 			"only that the log is committed up to index %d", index, e.index)

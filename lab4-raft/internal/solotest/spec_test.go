@@ -141,7 +141,7 @@ func TestHistories(t *testing.T) {
 			h.exchange(bid(2, 2, empty), 1, false)
 		}},
 		{"an early election", partA, electionTimeouts, func(h *history, wrong bool) {
-			h.after(either(wrong, 140*ms, 150*ms))
+			h.after(either(wrong, 120*ms, 130*ms))
 			h.onGetState(1, false)
 		}},
 		{"an election after two timeouts", partA, onlyVotesDelay, func(h *history, wrong bool) {
@@ -158,6 +158,31 @@ func TestHistories(t *testing.T) {
 			h.exchange(bid(1, 1, empty), 1, true)
 			h.after(40 * ms)
 			h.onGetState(2, false)
+		}},
+		{"a PreVote that has waited for the disk", partA, electionTimeouts, func(h *history, wrong bool) {
+			h.after(200 * ms)
+			h.exchange(bid(1, 1, empty), 1, true)
+			if !wrong {
+				h.onOwnMethod()
+			}
+			h.after(40 * ms)
+			h.onGetState(2, false)
+		}},
+		{"a term that is adopted without an output", partA, candidateAsksAll, func(h *history, wrong bool) {
+			h.after(200 * ms)
+			h.send(own(1, bid(0, 1, empty)))
+			h.onAnswer(own(1, bid(0, 1, empty)), h.now, reply{term: either(wrong, 2, 5)})
+			h.now += lag + ms
+			h.onGetState(5, false)
+		}},
+		{"a candidate that has lost", partA, candidateAsksAll, func(h *history, wrong bool) {
+			h.after(200 * ms)
+			h.send(own(1, bid(0, 1, empty)))
+			h.onAnswer(own(1, bid(0, 1, empty)), h.now, reply{term: 1})
+			if !wrong {
+				h.onAnswer(own(2, bid(0, 1, empty)), h.now, reply{term: 1})
+			}
+			h.after(500 * ms)
 		}},
 		{"the timer expires before a request is handled", partA, electionTimeouts, func(h *history, wrong bool) {
 			h.after(either(wrong, 100*ms, 200*ms))
@@ -223,6 +248,16 @@ func TestHistories(t *testing.T) {
 			h.exchange(entries(1, h.log(1, 1), 0), 1, true)
 			h.apply(either(wrong, h.log(1, 1), h.log(1)))
 		}},
+		{"a write that ends after Kill", partC, persistBeforePromise, func(h *history, wrong bool) {
+			h.onSave(raftapi.Saved{CurrentTerm: 1}, nil)
+			h.lead()
+			log := h.propose()
+			h.confirm(entries(1, log, 0), true)
+			if !wrong {
+				h.killed = h.now
+			}
+			h.apply(log)
+		}},
 		{"a vote on the disk", partC, persistBeforePromise, func(h *history, wrong bool) {
 			h.save(1, either(wrong, raftapi.Nobody, 1), empty, empty)
 			h.exchange(bid(1, 1, empty), 1, true)
@@ -243,6 +278,16 @@ func TestHistories(t *testing.T) {
 			h.onSnapshot(log)
 			h.save(1, raftapi.Nobody, log, log)
 			h.exchange(entries(1, log, either(wrong, 2, 1)), 1, false)
+		}},
+		{"a snapshot has no commit index", partD, commitNeverDecreases, func(h *history, wrong bool) {
+			log := h.log(1, 1)
+			h.store(log)
+			h.save(2, 0, log, log)
+			h.lead()
+			method := either(wrong, appendEntries, installSnapshot)
+			h.send(own(1, request{method: method, term: 2, prev: empty, last: log, commit: 2}))
+			h.now += lag + ms
+			h.send(own(1, entries(2, log, 2)))
 		}},
 		{"the entries after a snapshot", partD, snapshotKeepsWhatFollows, func(h *history, wrong bool) {
 			h.store(h.log(1, 1))

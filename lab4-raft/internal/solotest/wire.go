@@ -190,14 +190,30 @@ func (h *run) deliver(m request) reply {
 	h.received = &m
 	h.onRequest(m)
 	go h.ends[m.from].Call(string(m.method), m.args(), new(wireReply))
-	replied := func() bool { return h.pending == nil }
-	if !h.until(holdUp, replied) {
-		h.setBusy(false)
-		if !h.until(handlerLimit, replied) {
-			h.onNoReply()
-		}
-	}
+	h.awaitReply()
 	return h.replied
+}
+
+// awaitReply waits for the server's reply. If it takes long, the service receives again, because the handler may wait
+// for it.
+func (h *run) awaitReply() {
+	replied := func() bool { return h.pending == nil }
+	if h.until(holdUp, replied) {
+		return
+	}
+	h.setBusy(false)
+	before := h.applied
+	if h.until(h.ElectionMin-tickLength-holdUp-ms, replied) {
+		return
+	}
+	if h.applied != before {
+		// The handler waits for many messages to the service. The server may start elections meanwhile, and then the
+		// reply does not show what it has done with the request.
+		panic(undecidable{})
+	}
+	if !h.until(handlerLimit, replied) {
+		h.onNoReply()
+	}
 }
 
 // readReply passes a reply of the server to the specification.
