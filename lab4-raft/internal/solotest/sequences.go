@@ -203,6 +203,9 @@ func (h *run) finish(r *rand.Rand) {
 		}
 	}
 	h.kill()
+	if h.part >= partD && h.canSnapshot() {
+		h.snapshot(r) // the service may not have noticed its end yet
+	}
 	h.setBusy(false)
 	h.pass(2*h.ElectionMax + lag)
 }

@@ -548,10 +548,11 @@ func (s *spec) onIdle(to labrpc.NodeID, count int) {
 	}
 }
 
-// onStuckCall: the methods that the service calls do not wait for the service or for other servers.
+// onStuckCall: the methods that the service calls do not wait for the service or for other servers, and they also
+// return after Kill.
 func (s *spec) onStuckCall(method string) {
 	rule := agreement
-	if method == "Kill" {
+	if method == "Kill" || s.killed > 0 {
 		rule = killedIsSilent
 	}
 	s.violates(rule, "the service called %s, which has not returned after %v", method, callLimit)
