@@ -87,8 +87,7 @@ func (s *Soak) Run(ctx context.Context) error {
 }
 
 // soakTest runs groups of seeds until none is left. A run that fails after others in the same
-// process, and not alone, counts as failed, because a correct solution leaves nothing behind. So does
-// one with a note from generated runs, which costs no points.
+// process, and not alone, counts as failed, because a correct solution leaves nothing behind.
 func (s *Soak) soakTest(ctx context.Context, test marks.Test, slots trial.Slots) error {
 	var open []marks.Run // of the group: without an outcome yet
 	var failed []report.SoakFail
@@ -117,8 +116,6 @@ func (s *Soak) soakTest(ctx context.Context, test marks.Test, slots trial.Slots)
 			} else if together != nil && !together.Failures[0].Cause.Ours() {
 				f := together.Failures[0]
 				text = f.Rule + ": " + f.Text + " (after other runs in the same process; alone it passes)"
-			} else if o.Counts[simtest.GeneratedFailures] > 0 {
-				text = generatedNote(o.Notes)
 			}
 			steps += o.Counts[simtest.GeneratedSteps]
 			if text != "" {
@@ -132,12 +129,6 @@ func (s *Soak) soakTest(ctx context.Context, test marks.Test, slots trial.Slots)
 			return nil
 		},
 	})
-}
-
-// generatedNote returns the note of a generated run that has failed. It is the last one.
-func generatedNote(notes []marks.Note) string {
-	note := notes[len(notes)-1]
-	return note.Rule + ": " + note.Text
 }
 
 // group returns the next runs of a test, or none at the end.

@@ -8,7 +8,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -33,24 +32,6 @@ type Ending struct {
 
 // over reports whether all tests of the process ended.
 func (p *Ending) over() bool { return p.Statement.Ended && p.Statement.Status == p.Exit }
-
-// forgetEnd changes the ending of a process that runs without points have ended. It becomes that of a process in
-// which these runs were the last. The last note of the last record remains only after a panic: a limit of time may
-// have been that of a whole group.
-func (p *Ending) forgetEnd() {
-	last := p.Records[len(p.Records)-1]
-	panicked := p.Killed == "" && p.Exit == exitPanic
-	if !panicked {
-		last.Notes = last.Notes[:max(0, len(last.Notes)-1)]
-		last.Counts = nil
-	}
-	failed := slices.ContainsFunc(p.Records, func(r *simtest.Result) bool { return !r.Passed })
-	usual := endingOf(!failed)
-	p.Exit = usual.Exit
-	p.Signal, p.Killed, p.Lacked = "", "", ""
-	p.Statement.Ended = true
-	p.Statement.Status = usual.Exit
-}
 
 // patience is how many times its limit of real time a process gets, because a busy
 // computer may give it little processor time. A run in virtual time measures its own
@@ -159,11 +140,7 @@ func (c *Course) Execute(
 			"the run used more than %d MB of memory, and this computer or container has no more for it",
 			limits.Memory>>20)
 	}
-	var ahead bool
-	p.Records, ahead, err = recordsOf(p.Statement, dir)
-	if ahead {
-		p.forgetEnd()
-	}
+	p.Records, err = recordsOf(p.Statement, dir)
 	return p, err
 }
 

@@ -71,22 +71,21 @@ func (l *listener) end() (said attest.Statement, forged string) {
 }
 
 // recordsOf returns the results in a statement, one for each test and subtest. Their files get
-// absolute paths, which must be below dir. ahead is true if the last one was sent ahead of runs that
-// cost no points; see [simtest.Attested].
-func recordsOf(s attest.Statement, dir string) (records []*simtest.Result, ahead bool, err error) {
+// absolute paths, which must be below dir.
+func recordsOf(s attest.Statement, dir string) (records []*simtest.Result, err error) {
 	for i, text := range s.Records {
 		name := fmt.Sprintf("record %d", i)
 		var attested simtest.Attested
 		if err := json.Unmarshal(text, &attested); err != nil {
-			return nil, false, fmt.Errorf("%s: %w", name, err)
+			return nil, fmt.Errorf("%s: %w", name, err)
 		}
 		r, err := simtest.ParseResult(attested.Result, name)
 		if err != nil {
-			return nil, false, err
+			return nil, err
 		}
 		if f := r.Failure; f != nil {
 			if rel, err := filepath.Rel(dir, attested.Dir); err != nil || !filepath.IsLocal(rel) {
-				return nil, false, fmt.Errorf("%s has its files in %s, which is not in its folder", name, attested.Dir)
+				return nil, fmt.Errorf("%s has its files in %s, which is not in its folder", name, attested.Dir)
 			}
 			if f.Trace != "" {
 				f.Trace = simtest.HTMLFile
@@ -95,11 +94,7 @@ func recordsOf(s attest.Statement, dir string) (records []*simtest.Result, ahead
 				return filepath.Join(attested.Dir, filepath.Base(name)), nil
 			})
 		}
-		if ahead {
-			records = records[:len(records)-1]
-		}
 		records = append(records, r)
-		ahead = attested.Ahead
 	}
-	return records, ahead, nil
+	return records, nil
 }

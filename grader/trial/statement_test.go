@@ -212,7 +212,7 @@ func TestRecords(t *testing.T) {
 		}
 	}
 	reported := result(simtest.TraceFile, "history.html")
-	records, _, err := recordsOf(statementOf(t, "/left/_artifacts/1", reported), "/left")
+	records, err := recordsOf(statementOf(t, "/left/_artifacts/1", reported), "/left")
 	require.NoError(t, err)
 	want := result("/left/_artifacts/1/trace.html", "/left/_artifacts/1/history.html")
 	require.Equal(t, []*simtest.Result{want}, records)
@@ -220,53 +220,18 @@ func TestRecords(t *testing.T) {
 	require.Equal(t, "StoppedClock", records[0].Failure.Rule)
 }
 
-// The next record replaces one that was sent ahead. Without one, the test has passed, however its process has ended.
-func TestRecordSentAhead(t *testing.T) {
-	record := func(ahead bool, note string) []byte {
-		notes := []marks.Note{{Rule: note}}
-		result, err := json.Marshal(simtest.Result{Schema: simtest.ResultSchema, Passed: true, Notes: notes})
-		require.NoError(t, err)
-		text, err := json.Marshal(simtest.Attested{Result: result, Ahead: ahead})
-		require.NoError(t, err)
-		return text
-	}
-	s := attest.Statement{Started: true, Records: [][]byte{record(true, "Panic"), record(false, "CommitRule")}}
-	records, ahead, err := recordsOf(s, "/left")
-	require.NoError(t, err)
-	require.False(t, ahead)
-	require.Len(t, records, 1)
-	require.Equal(t, "CommitRule", records[0].Notes[0].Rule)
-
-	p := &Ending{Statement: attest.Statement{Started: true, Records: s.Records[:1]}}
-	p.Exit, p.Stderr = exitPanic, "panic: index out of range\n"
-	p.Records, ahead, err = recordsOf(p.Statement, "/left")
-	require.NoError(t, err)
-	require.True(t, ahead)
-	p.forgetEnd()
-	course := toyCourse(t)
-	o := course.Check(marks.Run{}, &course.Labs[0], p)
-	require.Equal(t, marks.Pass, o.Verdict)
-	require.Equal(t, []marks.Note{{Rule: "Panic"}}, o.Notes)
-
-	p.Exit, p.Killed = exitPanic, sandbox.Timeout
-	p.forgetEnd()
-	o = course.Check(marks.Run{}, &course.Labs[0], p)
-	require.Equal(t, marks.Pass, o.Verdict)
-	require.Empty(t, o.Notes, "the program has not panicked")
-}
-
 // A record may only name files in its own folder, and must have the schema of this version.
 func TestRefusedRecords(t *testing.T) {
 	failure := &simtest.Failure{Trace: "/etc/passwd", Files: []string{"../../x.html"}}
 	result := simtest.Result{Schema: simtest.ResultSchema, Failure: failure}
-	records, _, err := recordsOf(statementOf(t, "/left/_artifacts/1", result), "/left")
+	records, err := recordsOf(statementOf(t, "/left/_artifacts/1", result), "/left")
 	require.NoError(t, err)
 	require.Equal(t, "/left/_artifacts/1/trace.html", records[0].Failure.Trace)
 	require.Equal(t, []string{"/left/_artifacts/1/x.html"}, records[0].Failure.Files)
-	_, _, err = recordsOf(statementOf(t, "/left/../etc", result), "/left")
+	_, err = recordsOf(statementOf(t, "/left/../etc", result), "/left")
 	require.ErrorContains(t, err, "not in its folder")
-	_, _, err = recordsOf(attest.Statement{Records: [][]byte{[]byte("{")}}, "/left")
+	_, err = recordsOf(attest.Statement{Records: [][]byte{[]byte("{")}}, "/left")
 	require.Error(t, err)
-	_, _, err = recordsOf(statementOf(t, "/left", map[string]any{"schema": 2, "seed": "1"}), "/left")
+	_, err = recordsOf(statementOf(t, "/left", map[string]any{"schema": 2, "seed": "1"}), "/left")
 	require.ErrorContains(t, err, "has schema 2, and this program reads schema 1")
 }

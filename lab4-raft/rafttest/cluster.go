@@ -43,8 +43,7 @@ type Options struct {
 
 	// Generated is a number of steps in which one server runs alone. The test plays the other servers and the
 	// service, draws inputs of its part (4A to 4D) that a correct cluster could produce, and compares all that the
-	// server does with a specification. If the test also has a function, the steps follow it, and a failure in them
-	// is only a note. The other options do not apply to them.
+	// server does with a specification. Such a test has no function and no other options.
 	Generated int
 
 	RealTime bool           // the test may also run in real time, for the race detector
@@ -95,10 +94,10 @@ func Run[R raftapi.Raft](t *testing.T, newRaft Maker[R], o Options, body func(c 
 	switch {
 	case o.Generated == 0:
 		run(t, maker, false, o, body)
-	case body == nil:
-		generate(t, maker, o.Generated, nil)
+	case body != nil:
+		t.Fatal("a test with the option Generated cannot have a function")
 	default:
-		generate(t, maker, o.Generated, func(t *testing.T) { run(t, maker, false, o, body) })
+		generate(t, maker, o.Generated)
 	}
 }
 
@@ -230,7 +229,7 @@ func ofPart(test, part string) bool {
 // package raftapi, or does not fit a Raft for other labs, or "".
 func (o Options) needsWire(test string) string {
 	switch {
-	case len(o.Played) > 0 || o.Generated > 0 && o.Servers == 0:
+	case len(o.Played) > 0 || o.Generated > 0:
 		return "the test has scripted servers, which use the messages of package raftapi"
 	case o.More > 0 || changes(test):
 		return "the test changes the configuration with the methods of package raftapi"

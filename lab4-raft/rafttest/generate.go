@@ -9,20 +9,23 @@ import (
 	"distlabs/labrpc/simtest"
 )
 
-// generate makes the runs of [Options.Generated]. test may be nil; otherwise they follow it, and a failure is a note.
-func generate(t *testing.T, maker Maker[raftapi.Raft], steps int, test func(*testing.T)) {
+// GeneratedSteps is the value of [Options.Generated] in the further tests and in the hidden tests. With the same seed,
+// they have the same runs.
+const GeneratedSteps = 1200
+
+// generate makes the runs of [Options.Generated].
+func generate(t *testing.T, maker Maker[raftapi.Raft], steps int) {
 	t.Helper()
 	parts := []string{"4A", "4B", "4C", "4D"}
 	i := slices.IndexFunc(parts, func(part string) bool { return ofPart(t.Name(), part) })
 	if i < 0 {
 		t.Fatalf("the name of a generated test must end in 4A, 4B, 4C or 4D, and %s does not", t.Name())
 	}
-	g := solotest.Generator(solotest.Config{Part: parts[i], Make: maker, Decode: states.decode, Options: soloOptions})
-	if test == nil {
-		simtest.Generate(t, steps, g)
-		return
+	config := solotest.Config{Part: parts[i], Make: maker, Decode: states.decode, Options: soloOptions}
+	if steps <= GeneratedSteps {
+		config.Public = "TestFurtherGenerated" + parts[i]
 	}
-	simtest.Advise(t, simtest.Advice{Steps: steps, Generator: g, Again: "TestFurtherGenerated" + parts[i]}, test)
+	simtest.Generate(t, steps, solotest.Generator(config))
 }
 
 // soloOptions returns the options of a generated run.

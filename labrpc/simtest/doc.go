@@ -16,7 +16,6 @@
 //	Follow           schedule.go       a saved schedule
 //	Explore          schedule.go       random schedules, after the test's function
 //	Generate         generate.go       the steps that a generator draws
-//	Advise           generate.go       the same after the test's function, as a note
 //	Options.Explore  nodes.go          any schedule, with the nodes of the test
 //	-sim.serve       serve.go          the schedules that another process sends
 //	-sim.shrink      short.go          the schedules of a search for a short run

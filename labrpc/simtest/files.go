@@ -110,29 +110,6 @@ type Attested struct {
 	Dir string `json:"dir"`
 
 	Result json.RawMessage `json:"result"` // as in run.json
-
-	// Ahead means that the test has passed, and that runs follow which cost no points (see [Advise]). The next record
-	// replaces this one. If there is none, the way in which the process has ended does not count.
-	Ahead bool `json:"ahead,omitempty"`
-}
-
-// reportAhead sends the grader the result that a run which has passed has if the process ends now.
-// It has a further note.
-func (r *run) reportAhead(note Note) error {
-	res := r.result
-	res.Passed = true
-	res.Notes = append(slices.Clone(r.notes), note)
-	res.Counts = map[string]int64{GeneratedFailures: 1}
-	res.Events = r.log.Len()
-	res.Hash = fmt.Sprintf("%016x", r.log.Hash())
-	data, err := json.Marshal(res)
-	if err == nil {
-		data, err = json.Marshal(Attested{Result: data, Ahead: true})
-	}
-	if err != nil {
-		return err
-	}
-	return attest.Record(data)
 }
 
 func (f *files) writeTrace(fail *Failure, log *trace.Log, place int64, observer func() Observer) error {

@@ -1,7 +1,6 @@
 package simtest
 
 import (
-	"fmt"
 	"slices"
 	"testing"
 
@@ -19,13 +18,15 @@ type Generated struct {
 	Options Options
 	Steps   int                     // they have the numbers 0 to Steps-1
 	Play    func(w *World, p *Plot) // calls [Plot.Take] before each step
+
+	// Public is a test of the students that makes the same runs with the same seed, or "". A failure in another test,
+	// which may be hidden, names it.
+	Public string
 }
 
-// The counters of generated runs in [Result.Counts].
-const (
-	GeneratedSteps    = "generated steps"    // without those that shorten a failure
-	GeneratedFailures = "generated failures" // that are only a note; see [Advise]
-)
+// GeneratedSteps is the counter in [Result.Counts] for the steps of generated runs, without those that shorten a
+// failure.
+const GeneratedSteps = "generated steps"
 
 // Generate makes generated runs until one fails or they have taken this number of steps. The runs depend on the seed of
 // the test, which has one result. Its failure is that of a short run, and has the story of this run.
@@ -33,9 +34,9 @@ const (
 // Under the race detector, which takes several times as long, there is only one run.
 func Generate(t *testing.T, steps int, generator Generator) {
 	t.Helper()
-	options := generator(0).Options
+	sample := generator(0)
 	if *serveFlag || refusal() != nil {
-		Run(t, options, func(*World) {}) // reports that there are no schedules, or why the code is refused
+		Run(t, sample.Options, func(*World) {}) // reports that there are no schedules, or why the code is refused
 		return
 	}
 	if labrpc.RaceEnabled {
@@ -46,7 +47,7 @@ func Generate(t *testing.T, steps int, generator Generator) {
 		t.Fatal(err)
 	}
 	defer journal.close()
-	g := &generation{test: newTest(t, options, nil), generator: generator, journal: journal}
+	g := &generation{test: newTest(t, sample.Options, nil), generator: generator, journal: journal}
 	loud := silence()
 	if g.search(steps) {
 		g.shorten()
@@ -56,6 +57,7 @@ func Generate(t *testing.T, steps int, generator Generator) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	decides.namePublic(sample.Public)
 	decides.count(GeneratedSteps, g.steps)
 	endless = endless || !decides.ended
 	decides.conclude(decides.ended)
@@ -234,51 +236,12 @@ func (a *attempt) addStory() {
 	}
 }
 
+// namePublic adds the command that repeats the run with a test of the students to its failure, if it has one.
+func (a *attempt) namePublic(test string) {
+	if a.failed() && test != "" && test != a.result.Test {
+		command := again(&Result{Lab: a.result.Lab, Test: test, Seed: a.result.Seed})
+		a.failure.Detail = append(a.failure.Detail, "One of your tests has the same run: "+command)
+	}
+}
+
 func (r *run) count(name string, n int) { (&World{run: r}).Count(name, int64(n)) }
-
-// An Advice describes generated runs whose failures cost no points.
-type Advice struct {
-	Steps     int
-	Generator Generator
-	Again     string // a test of the students that calls [Generate] with this generator and at least these steps
-}
-
-// advice is what follows each of the next runs, or nil; see Advise.
-var advice *Advice
-
-// Advise runs a test, which must make one run. If it passes, generated runs follow, as in [Generate]. A failure in them
-// is a note in the result of the test, also if it ends the process (see [Attested]). It is not shortened: the note has
-// the command that does this. Under the race detector, there are no generated runs.
-func Advise(t *testing.T, a Advice, test func(*testing.T)) {
-	t.Helper()
-	advice = &a
-	defer func() { advice = nil }()
-	test(t)
-}
-
-// abandoned reports whether a generated run of Advise has been abandoned in this process. Each further one could take
-// seconds.
-var abandoned bool
-
-// generate makes the generated runs of an advice after a run that has passed.
-func (x *test) generate(passed *run, a *Advice) {
-	if abandoned || *realFlag || x.t.Failed() {
-		return
-	}
-	command := again(&Result{Lab: x.result.Lab, Test: a.Again, Seed: x.result.Seed})
-	ending := "This happened in a generated run, and costs no points. For a short run: " + command
-	if err := passed.reportAhead(Note{Rule: "Panic", Text: "Your program ended the process. " + ending}); err != nil {
-		x.t.Error(err)
-		return
-	}
-	loud := silence()
-	defer loud()
-	g := &generation{test: x, generator: a.Generator, journal: new(journal)}
-	if g.search(a.Steps) && !g.Cause.Ours() {
-		f := g.made.failure
-		passed.note(f.Rule, fmt.Sprintf("%s %s", sentence(f.Text), ending))
-		passed.count(GeneratedFailures, 1)
-	}
-	passed.count(GeneratedSteps, g.steps)
-	abandoned = !g.made.ended
-}

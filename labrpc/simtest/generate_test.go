@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -127,16 +128,16 @@ func TestJournalContinuesAfterPanics(t *testing.T) {
 	}
 }
 
-func TestAdviceIsANote(t *testing.T) {
-	x := newTest(t, Options{Lab: "lab4-raft"}, func(*World) {})
-	passed, _ := x.run(x.result.Seed, nil)
-	x.generate(passed, &Advice{Steps: 100, Generator: failsAfter(violate, 9), Again: "TestAgain4A"})
-	require.False(t, passed.failed())
-	require.Len(t, passed.notes, 1)
-	require.Equal(t, "Order", passed.notes[0].Rule)
-	require.Contains(t, passed.notes[0].Text, "replay lab4-raft TestAgain4A -seed ")
-	require.EqualValues(t, 10, passed.result.Counts[GeneratedSteps])
-	require.EqualValues(t, 1, passed.result.Counts[GeneratedFailures])
+func TestFailureNamesThePublicTest(t *testing.T) {
+	g := newGeneration(t, failsAfter(violate, 9), new(journal))
+	require.True(t, g.search(100))
+	a, err := g.show()
+	require.NoError(t, err)
+	a.namePublic(t.Name())
+	require.Empty(t, a.failure.Detail)
+	a.namePublic("TestPublic4A")
+	require.Len(t, a.failure.Detail, 1)
+	require.Contains(t, a.failure.Detail[0], fmt.Sprint(" TestPublic4A -seed ", g.result.Seed))
 }
 
 func TestLongStoryKeepsItsIntroduction(t *testing.T) {

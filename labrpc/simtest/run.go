@@ -130,9 +130,6 @@ func Run(t *testing.T, o Options, body func(w *World)) {
 	if exploring > 0 && !labrpc.RaceEnabled && ended && !r.failed() {
 		r, ended = x.explore(r, exploring)
 	}
-	if advice != nil && !labrpc.RaceEnabled && ended && !r.failed() {
-		x.generate(r, advice)
-	}
 	endless = endless || !ended || r.failed() && r.failure.Rule == RealBudget
 	r.conclude(ended)
 	if ended {

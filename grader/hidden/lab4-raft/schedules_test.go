@@ -3,32 +3,40 @@ package raft_test
 import (
 	"testing"
 
+	"distlabs/lab4-raft/rafttest"
+	"distlabs/labrpc"
 	"distlabs/labrpc/simtest"
 )
 
 // After an election, random schedules follow: messages arrive in any order or never, and some servers crash. There may
-// never be two leaders in a term.
+// never be two leaders in a term. Then one server runs alone, with generated inputs.
 func TestRandomSchedules4A(t *testing.T) {
-	anySchedule(t, 500, options{Servers: 5, Generated: 250}, func(c *cluster) { c.WaitForLeader() })
+	anySchedule(t, 500, options{Servers: 5}, func(c *cluster) { c.WaitForLeader() })
+	generated(t)
 }
 
 // After a first command, random schedules follow: messages arrive in any order or never, some servers crash,
 // and all get commands. A leader may commit an entry only when a majority has stored it, and all servers must
-// execute the same commands.
+// execute the same commands. Then one server runs alone, with generated inputs.
 func TestRandomSchedules4B(t *testing.T) {
-	anySchedule(t, 2000, options{Servers: 3, Generated: 450}, commitFirst)
+	anySchedule(t, 2000, options{Servers: 3}, commitFirst)
+	generated(t)
 }
 
 // After a first command, random schedules follow: messages arrive in any order or never, and servers crash
-// and restart at any time. They must keep their promises and all committed commands.
+// and restart at any time. They must keep their promises and all committed commands. Then one server runs alone, with
+// generated inputs.
 func TestRandomSchedules4C(t *testing.T) {
-	anySchedule(t, 1000, options{Servers: 5, Generated: 250}, commitFirst)
+	anySchedule(t, 1000, options{Servers: 5}, commitFirst)
+	generated(t)
 }
 
 // After a first command, random schedules follow: messages arrive in any order or never, servers crash and
-// restart at any time, and their services often make a snapshot. All committed commands must remain.
+// restart at any time, and their services often make a snapshot. All committed commands must remain. Then one server
+// runs alone, with generated inputs.
 func TestRandomSchedules4D(t *testing.T) {
-	anySchedule(t, 500, options{Servers: 5, SnapshotEvery: 5, Generated: 450}, commitFirst)
+	anySchedule(t, 500, options{Servers: 5, SnapshotEvery: 5}, commitFirst)
+	generated(t)
 }
 
 // After a first command, random schedules follow: messages arrive in any order or never, servers crash and
@@ -38,9 +46,14 @@ func TestRandomSchedules4E(t *testing.T) { anySchedule(t, 400, options{Servers: 
 func commitFirst(c *cluster) { c.Commit("first") }
 
 // anySchedule runs a test and then random schedules. The runs of a grading have different ones.
-//
-// Generated steps follow, which cost no points. There must be at most furtherSteps of them, because a note names the
-// further test that repeats them.
 func anySchedule(t *testing.T, events int, o options, first func(*cluster)) {
 	simtest.Explore(t, events, func(t *testing.T) { run(t, o, first) })
+}
+
+// generated makes the generated runs of a test that has passed so far. They give the server one input at a time, so the
+// race detector would find little in them.
+func generated(t *testing.T) {
+	if !t.Failed() && !labrpc.RaceEnabled {
+		t.Run("generated", func(t *testing.T) { run(t, options{Generated: rafttest.GeneratedSteps}, nil) })
+	}
 }

@@ -29,6 +29,16 @@ func (s *spec) violatesByNoElection() {
 	s.violates(candidateAsksAll, text, s.ElectionMax)
 }
 
+// violatesByTerm reports a term that is neither a received one nor the next one. The test does not see each election of
+// a server that is alone, because it sends nothing.
+func (s *spec) violatesByTerm(term int) {
+	if s.servers == 1 {
+		s.violates(leaderElected, "your server went from term %d to term %d, but its own vote is a majority, so it "+
+			"must win its first election and stay the leader", s.term, term)
+	}
+	s.violates(candidateAsksAll, "your server went from term %d to term %d, which it has not received", s.term, term)
+}
+
 // suspect records the log that a server has if it accepts a request and treats the end of its log wrongly.
 func (s *spec) suspect(before *entry, m request) {
 	switch {

@@ -16,6 +16,7 @@ type Config struct {
 	Make    func(env *labrpc.Env, o raftapi.Options, applyCh chan raftapi.ApplyMsg) raftapi.Raft
 	Decode  func(state []byte) (raftapi.Saved, error)
 	Options func(servers int) simtest.Options // of a run, with the rules
+	Public  string                            // see [simtest.Generated]
 }
 
 // The parts, in the order of their names.
@@ -148,6 +149,7 @@ func Generator(c Config) simtest.Generator {
 			Options: c.Options(u.servers),
 			Steps:   firstStep + len(steps),
 			Play:    func(w *simtest.World, plot *simtest.Plot) { play(newRun(c, u, w, plot), seed, steps) },
+			Public:  c.Public,
 		}
 	}
 }

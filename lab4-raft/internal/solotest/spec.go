@@ -27,7 +27,7 @@ const (
 	callLimit  = time.Second            // a method that the service calls must have returned by then
 )
 
-// tickLength is the tolerance for a timer that counts ticks, and so expires a little early. The other tests have it too.
+// tickLength is the tolerance for a timer that counts ticks, and so expires early. The other tests have one, too.
 const tickLength = 20 * time.Millisecond
 
 // A spec is what the test knows about the server.
@@ -350,8 +350,7 @@ func (s *spec) polling() bool { return s.now-s.polled < s.ElectionMin }
 // startsElection is steps 3 and 7: when the timer expires, the server votes for itself in the next term.
 func (s *spec) startsElection(term int) {
 	if term != s.term+1 {
-		s.violates(candidateAsksAll, "your server went from term %d to term %d, which it has not received",
-			s.term, term)
+		s.violatesByTerm(term)
 	}
 	s.showsNoLeader(fewElections)
 	s.checkTimerExpired()
