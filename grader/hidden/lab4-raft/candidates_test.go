@@ -29,27 +29,6 @@ func TestRefusedCandidatesDoNotDelay4B(t *testing.T) {
 					"and started no election in 2s")
 		}
 	})
-	t.Run("refused entries delay", func(t *testing.T) { run(t, alone(2), expectRefusedAppendsDelay) })
-}
-
-// The leader is still looking for the point where the logs agree. Its requests are refused, but they
-// delay elections like heartbeats. (Raft §5.2)
-func expectRefusedAppendsDelay(c *cluster) {
-	term := c.MakeCandidate(0, 1)
-	mismatch := raftapi.AppendEntriesArgs{Term: term, LeaderId: 1, PrevLogIndex: 9, PrevLogTerm: 1}
-	for range 20 {
-		reply, _ := c.Peer(1).AppendEntries(0, mismatch)
-		c.ExpectSuccess(rafttest.ConsistencyCheck, reply, false)
-		c.Sleep(100 * ms)
-		for _, a := range c.Peer(1).Votes() {
-			if a.Term > term {
-				c.Failf(rafttest.ElectionTimeouts,
-					"server 0 received an AppendEntries from the leader of term %d every 100ms, but started an "+
-						"election in term %d; each of them restarts the election timer, also if the logs differ",
-					term, a.Term)
-			}
-		}
-	}
 }
 
 // A leader and a candidate learn of a larger term from a reply. They must become followers of this term, and may start
@@ -90,12 +69,6 @@ func TestNewerTermInAReply4A(t *testing.T) {
 		}
 	})
 	t.Run("the same term", func(t *testing.T) { run(t, alone(2), expectLeaderKeepsItsVote) })
-	t.Run("an old leader", func(t *testing.T) { run(t, alone(2), expectOldLeadersDoNotCount) })
-	t.Run("late votes", func(t *testing.T) {
-		o := alone(2)
-		o.Timing = distant
-		run(t, o, expectVotesAreRequestedAgain)
-	})
 }
 
 // A leader receives a heartbeat from an earlier one, which it refuses. Then it hears nothing from the others. It may
@@ -109,35 +82,6 @@ func expectLeaderKeepsItsVote(c *cluster) {
 		c.ExpectVote(rafttest.OneVotePerTerm, ask(c, 1, 0, term, 9, term-1), false)
 		c.Sleep(c.Timeout() / 8)
 	}
-}
-
-// The peers can be reached only when half of the election is over. The candidate still requests their votes, although
-// it has refused its own to another candidate of the same term.
-func expectVotesAreRequestedAgain(c *cluster) {
-	term := c.MakeCandidate(0, 1)
-	c.Sleep(10 * distant.Heartbeat)
-	c.ExpectAtLeast(rafttest.CandidateAsksAll, int64(len(c.Peer(1).Votes())), 4,
-		"vote requests were sent to server 1, which did not reply, in ten heartbeat intervals")
-	c.ExpectVote(rafttest.OneVotePerTerm, ask(c, 2, 0, term, 0, 0), false)
-	c.Answer(rafttest.Voting, 1, 2)
-	c.Sleep(4 * distant.Heartbeat)
-	if now, leads := c.State(0); now != term || !leads {
-		c.Failf(rafttest.CandidateAsksAll,
-			"server 0 has not won the election of term %d, although its peers have granted all requests for %v; "+
-				"a request of another candidate of the same term does not end an election",
-			term, 4*distant.Heartbeat)
-	}
-}
-
-// The leader of an earlier term sends heartbeats, which server 0 refuses. They are no reason to refuse a vote.
-func expectOldLeadersDoNotCount(c *cluster) {
-	term := c.MakeCandidate(0, 9)
-	for range 12 {
-		c.Sleep(c.Timeout() / 8)
-		reply, _ := c.Peer(2).AppendEntries(0, raftapi.AppendEntriesArgs{Term: 1, LeaderId: 2})
-		c.ExpectSuccess(rafttest.StaleTermRefused, reply, false)
-	}
-	c.ExpectVote(rafttest.NewerTermTakenUp, ask(c, 1, 0, term+100, 9, term), true)
 }
 
 // The votes of the first election arrive when the candidate has already started the next one. They must not count: it

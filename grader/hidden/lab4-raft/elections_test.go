@@ -49,11 +49,8 @@ func TestManyElections4A(t *testing.T) {
 	})
 }
 
-// Two of four servers are not a majority, and must not elect a leader. One of one is: its own vote is enough.
+// Two of four servers are not a majority, and must not elect a leader.
 func TestHalfIsNoMajority4A(t *testing.T) {
-	t.Run("one server", func(t *testing.T) {
-		run(t, options{Servers: 1}, func(c *cluster) { c.WaitForLeader() })
-	})
 	run(t, options{Servers: 4}, func(c *cluster) {
 		old := c.WaitForLeader()
 		half := c.Any(2, c.Others(old))

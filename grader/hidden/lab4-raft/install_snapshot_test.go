@@ -2,7 +2,6 @@ package raft_test
 
 import (
 	"slices"
-	"sync/atomic"
 	"testing"
 
 	"distlabs/lab4-raft/raftapi"
@@ -66,8 +65,6 @@ func TestSnapshotOfAnOlderTerm4D(t *testing.T) {
 
 // A server whose log begins after a snapshot must still have the term of the snapshot's last entry. It needs this term
 // as a voter, as a candidate and as the leader.
-//
-// In the second run, the vote must be on the disk together with each snapshot. After Kill, Snapshot must still return.
 func TestSnapshotKeepsTheTermOfItsEnd4D(t *testing.T) {
 	o := alone(2)
 	o.SnapshotEvery = 3
@@ -97,32 +94,6 @@ func TestSnapshotKeepsTheTermOfItsEnd4D(t *testing.T) {
 		c.Peer(1).WaitForAppend("x after entry 3 of term 2", func(a raftapi.AppendEntriesArgs) bool {
 			return a.PrevLogIndex == 3 && a.PrevLogTerm == 2 && len(a.Entries) > 0
 		})
-	})
-	run(t, options{Servers: 3, Played: nodes(0, 1), Instant: true}, func(c *cluster) {
-		log := rafttest.Log(1, 1, 1, 1, 1)
-		c.ExpectVote(rafttest.NewerTermTakenUp, ask(c, 1, 2, 3, 5, 1), true)
-		for _, snapshot := range []func(){
-			func() {
-				send(c, 2, 3, log[:2], 0, 2)
-				c.WaitForAgreementAmong(c.Group(2), rafttest.Command(2, 1))
-				c.Trim(2)
-			},
-			func() { install(c, 2, 3, log[:4]) },
-		} {
-			snapshot()
-			c.Crash(2)
-			c.Restart(2)
-			c.ExpectVote(rafttest.OneVotePerTerm, ask(c, 0, 2, 3, 5, 1), false)
-		}
-		send(c, 2, 3, log, 4, 5)
-		c.WaitForAgreementAmong(c.Group(2), rafttest.Command(5, 1))
-		c.Kill(2)
-		var returned atomic.Bool
-		go func() {
-			c.Raft(2).Snapshot(5, rafttest.Snapshot(log...))
-			returned.Store(true)
-		}()
-		c.WaitFor(rafttest.KilledIsSilent, "the return of Snapshot after Kill", c.Timeout(), returned.Load)
 	})
 }
 

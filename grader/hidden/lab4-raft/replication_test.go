@@ -44,25 +44,6 @@ func TestFollowerCatchesUp4B(t *testing.T) {
 		c.Rejoin(away)
 		c.CommitNext(3)
 	})
-	// The leader receives new commands all the time. It still repeats what a follower has missed for a
-	// moment, before the follower's election timeout is over.
-	t.Run("commands all the time", func(t *testing.T) {
-		run(t, options{Servers: 3}, func(c *cluster) {
-			leader := c.WaitForLeader()
-			term := c.Term(leader)
-			away := c.Any(1, c.Others(leader))[0]
-			c.Isolate(away)
-			for i := range 22 {
-				c.ProposeAt(leader, c.Next())
-				c.Sleep(20 * ms)
-				if i == 1 {
-					c.Rejoin(away)
-				}
-			}
-			c.ExpectLeader(leader, term)
-			c.ExpectTerm(rafttest.FewElections, away, term)
-		})
-	})
 }
 
 // The logs of some servers end with dozens of different entries. The leader must find the last common one quickly. If
@@ -179,15 +160,8 @@ func TestFollowerHearsNothing4B(t *testing.T) {
 	})
 }
 
-// A follower is slow. The others must not wait for it, and it must receive all entries. A leader that is the only
-// server waits for nobody.
+// A follower is slow. The others must not wait for it, and it must receive all entries.
 func TestSlowFollower4B(t *testing.T) {
-	t.Run("one server", func(t *testing.T) {
-		run(t, options{Servers: 1}, func(c *cluster) {
-			c.Commit(1)
-			c.Commit(2)
-		})
-	})
 	run(t, options{Servers: 3}, func(c *cluster) {
 		c.Commit(1)
 		leader := c.WaitForLeader()

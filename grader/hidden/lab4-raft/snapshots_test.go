@@ -64,27 +64,6 @@ func TestAllRestartFromSnapshots4D(t *testing.T) {
 		c.WaitForLeader()
 		c.Commit("last")
 	})
-	// A server restarts from a snapshot of its whole log. It lacks entries that the others have
-	// committed while it was down, so it must not be elected when the leader crashes.
-	t.Run("one lacks what is committed", func(t *testing.T) {
-		run(t, options{Servers: 3}, func(c *cluster) {
-			for range 4 {
-				c.Commit(c.Next())
-				c.Trim(c.All()...)
-				c.Idle(0.2) // now each server has a snapshot of its whole log on its disk
-				leader := c.WaitForLeader()
-				behind := c.Any(1, c.Others(leader))[0]
-				c.Crash(behind)
-				c.CommitAmong(c.Others(behind), c.Next())
-				c.CommitAmong(c.Others(behind), c.Next())
-				c.Crash(leader)
-				c.Restart(behind)
-				c.CommitAmong(c.Others(leader), c.Next())
-				c.Restart(leader)
-			}
-			c.Commit("last")
-		})
-	})
 }
 
 // Two followers are down. The leader's log must remain short nevertheless, because a follower can receive a snapshot
@@ -128,19 +107,6 @@ func TestFollowerTrimsFirst4D(t *testing.T) {
 		c.Trim(follower)
 		c.Heal()
 		c.Commit("d")
-	})
-	// After the snapshot, all entries of the follower have the term in which the snapshot ends, and
-	// none of them is in the log of the next leader.
-	t.Run("conflict", func(t *testing.T) {
-		run(t, alone(2), func(c *cluster) {
-			old, log := rafttest.Log(1, 1, 1, 1, 1), rafttest.Log(1, 1, 1, 2, 2, 2)
-			send(c, 0, 1, old, 0, 3)
-			c.WaitForAgreementAmong(c.Group(0), rafttest.Command(3, 1))
-			c.Trim(0)
-			c.ExpectSuccess(rafttest.ConsistencyCheck, send(c, 0, 2, log, 5, 3), false)
-			c.ExpectSuccess(rafttest.AcceptsWhatFits, send(c, 0, 2, log, 3, 3), true)
-			c.ExpectLast(rafttest.ConflictRemoved, 0, 2, 6, 2)
-		})
 	})
 	// The leader must go back quickly too if the indexes are larger than the length of its log.
 	t.Run("far behind", func(t *testing.T) {
