@@ -107,7 +107,6 @@ type arrival struct {
 // A tenure is a term in which the server has received the votes of a majority.
 type tenure struct {
 	log   *entry // at the election
-	began time.Duration
 	ended time.Duration
 	sent  map[request]bool
 }
@@ -119,7 +118,7 @@ type link struct {
 	open    int           // the number of requests without a reply
 
 	granted bool // any reply has granted the vote
-	counted bool // the first reply has granted it, and was prompt
+	counted bool // all replies have granted it, and the first was prompt
 
 	match  int  // the largest index that any reply has confirmed
 	floor  mark // the largest index of a confirmation that the leader cannot have ignored
@@ -175,7 +174,7 @@ func (s *spec) showsTerm(term int) {
 	if term <= s.term {
 		return
 	}
-	for _, received := range []int{term, term - 1} {
+	for _, received := range []int{term - 1, term} {
 		at, ok := s.offered[received]
 		ignored := s.looked > at+lag && s.pending == nil
 		if ok && received > s.term && !ignored {
@@ -286,6 +285,8 @@ func (s *spec) onAnswer(m request, sent time.Duration, r reply) {
 	switch {
 	case r.yes && m.method == requestVote:
 		s.receivesVote(m.to, prompt && l.replied == 0)
+	case m.method == requestVote:
+		l.counted = false // Freedom: a refusal may replace an earlier vote of the same server.
 	case r.yes:
 		s.receivesConfirmation(m, prompt && l.replied < sent-holdUp)
 	}
@@ -489,7 +490,7 @@ func (s *spec) showsNoLeader(rule string) {
 	}
 	if !s.mayStepDown() {
 		s.violates(rule, "your server did not act as the leader of term %d, although it had received no larger term "+
-			"and had won the election only %v before", s.term, s.since(s.won[s.term].began))
+			"and its election began only %v before", s.term, s.since(s.campaigned))
 	}
 	s.tell("your server steps down")
 	s.become(follower)
@@ -499,7 +500,7 @@ func (s *spec) showsNoLeader(rule string) {
 // mayStepDown: Freedom: a leader may step down if it has not heard from a majority for ElectionMin. Servers measure
 // this in different ways, and most of their requests get no reply here. So only a new leader must stay.
 func (s *spec) mayStepDown() bool {
-	return s.role == leader && s.now-s.won[s.term].began >= s.ElectionMin-holdUp
+	return s.role == leader && s.now-s.campaigned >= s.ElectionMin-holdUp
 }
 
 // onTime checks what must have happened by now. receiving is false while the service is busy.
@@ -562,7 +563,7 @@ func (s *spec) onStuckCall(method string) {
 // wins: Freedom: a new leader may append one entry without a command.
 func (s *spec) wins() {
 	log := s.logs[0] // its RequestVote has left only one
-	s.won[s.term] = &tenure{log: log, began: s.now, sent: make(map[request]bool)}
+	s.won[s.term] = &tenure{log: log, sent: make(map[request]bool)}
 	s.logs = []*entry{log, s.tree.add(log, s.term, nil)}
 }
 

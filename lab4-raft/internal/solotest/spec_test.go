@@ -175,6 +175,23 @@ func TestHistories(t *testing.T) {
 			h.now += lag + ms
 			h.onGetState(5, false)
 		}},
+		{"an election in a term that was ignored", partA, candidateAsksAll, func(h *history, wrong bool) {
+			h.lead()
+			h.now += 150 * ms
+			h.exchange(bid(1, 3, empty), 1, false)
+			if !wrong {
+				h.onAnswer(own(2, entries(1, empty, 0)), h.now, reply{term: 2})
+			}
+			h.send(own(1, bid(0, 3, empty)))
+		}},
+		{"a vote that is refused later", partA, leaderElected, func(h *history, wrong bool) {
+			h.after(200 * ms)
+			m := own(1, bid(0, 1, empty))
+			h.send(m)
+			h.onAnswer(m, h.now, reply{term: 1, yes: true})
+			h.onAnswer(m, h.now, reply{term: 1, yes: wrong})
+			h.after(lag + ms)
+		}},
 		{"a candidate that has lost", partA, candidateAsksAll, func(h *history, wrong bool) {
 			h.after(200 * ms)
 			h.send(own(1, bid(0, 1, empty)))
