@@ -130,6 +130,7 @@ func TestJournalContinuesAfterPanics(t *testing.T) {
 
 func TestFailureNamesThePublicTest(t *testing.T) {
 	g := newGeneration(t, failsAfter(violate, 9), new(journal))
+	g.result.Lab = "lab4-raft"
 	require.True(t, g.search(100))
 	a, err := g.show()
 	require.NoError(t, err)
