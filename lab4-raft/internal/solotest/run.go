@@ -177,8 +177,9 @@ const mostApplied = 1000
 // settle waits until the server has nothing more to do: virtual time passes only then. It returns at an offset within a
 // tick that no earlier input has had, so that the next input does not coincide with a timer of the server.
 func (h *run) settle() {
-	h.phase += 2                                                      // Env.Sleep ends at odd times
-	h.timer.Reset(tick - (h.world.Now()%tick-h.phase%tick+tick)%tick) // never 0
+	h.phase += 2 // Env.Sleep ends at odd times
+	sincePhase := (h.world.Now()%tick - h.phase%tick + tick) % tick
+	h.timer.Reset(tick - sincePhase)
 	for waiting := true; waiting && len(h.unread) < mostApplied; {
 		select {
 		case a, open := <-h.inbox():
