@@ -260,13 +260,13 @@ func TestFurtherAcceptorRestarts4P(t *testing.T) {
 
 // One server runs alone. The test plays the other servers, draws requests and replies that a correct cluster could
 // produce, and compares all that the server does with internal/solotest/spec.go. Each seed has other steps.
-func TestFurtherGenerated4A(t *testing.T) { run(t, options{Generated: rafttest.GeneratedSteps}, nil) }
+func TestFurtherGenerated4A(t *testing.T) { run(t, options{Generated: rafttest.StepsPerSeed}, nil) }
 
 // The same with commands, logs that differ, and a service that is sometimes busy.
-func TestFurtherGenerated4B(t *testing.T) { run(t, options{Generated: rafttest.GeneratedSteps}, nil) }
+func TestFurtherGenerated4B(t *testing.T) { run(t, options{Generated: rafttest.StepsPerSeed}, nil) }
 
 // The same with crashes and slow disks. The test also reads each write.
-func TestFurtherGenerated4C(t *testing.T) { run(t, options{Generated: rafttest.GeneratedSteps}, nil) }
+func TestFurtherGenerated4C(t *testing.T) { run(t, options{Generated: rafttest.StepsPerSeed}, nil) }
 
 // The same with snapshots of the service and of leaders.
-func TestFurtherGenerated4D(t *testing.T) { run(t, options{Generated: rafttest.GeneratedSteps}, nil) }
+func TestFurtherGenerated4D(t *testing.T) { run(t, options{Generated: rafttest.StepsPerSeed}, nil) }

@@ -9,9 +9,9 @@ import (
 	"distlabs/labrpc/simtest"
 )
 
-// GeneratedSteps is the value of [Options.Generated] in the further tests and in the hidden tests. With the same seed,
+// StepsPerSeed is the value of [Options.Generated] in the further tests and in the hidden tests. With the same seed,
 // they have the same runs.
-const GeneratedSteps = 1200
+const StepsPerSeed = 1200
 
 // generate makes the runs of [Options.Generated].
 func generate(t *testing.T, maker Maker[raftapi.Raft], steps int) {
@@ -22,8 +22,8 @@ func generate(t *testing.T, maker Maker[raftapi.Raft], steps int) {
 		t.Fatalf("the name of a generated test must end in 4A, 4B, 4C or 4D, and %s does not", t.Name())
 	}
 	config := solotest.Config{Part: parts[i], Make: maker, Decode: states.decode, Options: soloOptions}
-	if steps <= GeneratedSteps {
-		config.Public = "TestFurtherGenerated" + parts[i]
+	if steps <= StepsPerSeed {
+		config.FurtherTest = "TestFurtherGenerated" + parts[i]
 	}
 	simtest.Generate(t, steps, solotest.Generator(config))
 }

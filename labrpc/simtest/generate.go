@@ -19,9 +19,9 @@ type Generated struct {
 	Steps   int                     // they have the numbers 0 to Steps-1
 	Play    func(w *World, p *Plot) // calls [Plot.Take] before each step
 
-	// Public is a test of the students that makes the same runs with the same seed, or "". A failure in another test,
-	// which may be hidden, names it.
-	Public string
+	// FurtherTest is the name of the further test that makes the same runs, or "". If a hidden test fails, students can
+	// repeat the failure with this one.
+	FurtherTest string
 }
 
 // GeneratedSteps is the counter in [Result.Counts] for the steps of generated runs, without those that shorten a
@@ -57,7 +57,7 @@ func Generate(t *testing.T, steps int, generator Generator) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	decides.namePublic(sample.Public)
+	decides.addCommand(sample.FurtherTest)
 	decides.count(GeneratedSteps, g.steps)
 	endless = endless || !decides.ended
 	decides.conclude(decides.ended)
@@ -236,8 +236,8 @@ func (a *attempt) addStory() {
 	}
 }
 
-// namePublic adds the command that repeats the run with a test of the students to its failure, if it has one.
-func (a *attempt) namePublic(test string) {
+// addCommand tells the reader of a failure how to repeat it with a further test.
+func (a *attempt) addCommand(test string) {
 	if a.failed() && test != "" && test != a.result.Test {
 		command := again(&Result{Lab: a.result.Lab, Test: test, Seed: a.result.Seed})
 		a.failure.Detail = append(a.failure.Detail, "One of your tests has the same run: "+command)

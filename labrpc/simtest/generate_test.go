@@ -128,17 +128,17 @@ func TestJournalContinuesAfterPanics(t *testing.T) {
 	}
 }
 
-func TestFailureNamesThePublicTest(t *testing.T) {
+func TestFailureNamesTheFurtherTest(t *testing.T) {
 	g := newGeneration(t, failsAfter(violate, 9), new(journal))
 	g.result.Lab = "lab4-raft"
 	require.True(t, g.search(100))
 	a, err := g.show()
 	require.NoError(t, err)
-	a.namePublic(t.Name())
+	a.addCommand(t.Name())
 	require.Empty(t, a.failure.Detail)
-	a.namePublic("TestPublic4A")
+	a.addCommand("TestFurther4A")
 	require.Len(t, a.failure.Detail, 1)
-	require.Contains(t, a.failure.Detail[0], fmt.Sprint(" TestPublic4A -seed ", g.result.Seed))
+	require.Contains(t, a.failure.Detail[0], fmt.Sprint(" TestFurther4A -seed ", g.result.Seed))
 }
 
 func TestLongStoryKeepsItsIntroduction(t *testing.T) {

@@ -54,6 +54,6 @@ func anySchedule(t *testing.T, events int, o options, first func(*cluster)) {
 // race detector would find little in them.
 func generated(t *testing.T) {
 	if !t.Failed() && !labrpc.RaceEnabled {
-		t.Run("generated", func(t *testing.T) { run(t, options{Generated: rafttest.GeneratedSteps}, nil) })
+		t.Run("generated", func(t *testing.T) { run(t, options{Generated: rafttest.StepsPerSeed}, nil) })
 	}
 }

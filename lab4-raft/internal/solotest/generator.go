@@ -12,11 +12,11 @@ import (
 
 // A Config describes the server that is tested, and has what this package needs from package rafttest.
 type Config struct {
-	Part    string // "4A" to "4D"; the server receives only inputs of this part and the ones before it
-	Make    func(env *labrpc.Env, o raftapi.Options, applyCh chan raftapi.ApplyMsg) raftapi.Raft
-	Decode  func(state []byte) (raftapi.Saved, error)
-	Options func(servers int) simtest.Options // of a run, with the rules
-	Public  string                            // see [simtest.Generated]
+	Part        string // "4A" to "4D"; the server receives only inputs of this part and the ones before it
+	Make        func(env *labrpc.Env, o raftapi.Options, applyCh chan raftapi.ApplyMsg) raftapi.Raft
+	Decode      func(state []byte) (raftapi.Saved, error)
+	Options     func(servers int) simtest.Options // of a run, with the rules
+	FurtherTest string                            // see [simtest.Generated]
 }
 
 // The parts, in the order of their names.
@@ -146,10 +146,10 @@ func Generator(c Config) simtest.Generator {
 		u := newSetup(r, c.Part)
 		steps := newSteps(r, c.Part)
 		return simtest.Generated{
-			Options: c.Options(u.servers),
-			Steps:   firstStep + len(steps),
-			Play:    func(w *simtest.World, plot *simtest.Plot) { play(newRun(c, u, w, plot), seed, steps) },
-			Public:  c.Public,
+			Options:     c.Options(u.servers),
+			Steps:       firstStep + len(steps),
+			Play:        func(w *simtest.World, plot *simtest.Plot) { play(newRun(c, u, w, plot), seed, steps) },
+			FurtherTest: c.FurtherTest,
 		}
 	}
 }
