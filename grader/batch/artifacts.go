@@ -28,8 +28,7 @@ func (w *work) keepArtifacts(ctx context.Context, run marks.Run, o *marks.Outcom
 	}
 	for i := range o.Failures {
 		f := &o.Failures[i]
-		hasShort := f.Short != nil // that of a generated run
-		if i == 0 && !shown && f.Cause == marks.CauseViolation && !hasShort {
+		if i == 0 && !shown && f.Cause == marks.CauseViolation {
 			if err := w.shorten(ctx, run, f); err != nil {
 				return err
 			}

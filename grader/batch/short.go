@@ -31,11 +31,14 @@ const (
 	longestLine = 500 // bytes
 )
 
-// shorten adds a short run that violates a rule to a failure, unless this process
+// shorten adds a short run that violates a rule to a failure, unless the failure already has one, or this process
 // has found one for the submission.
 //
 // The search has a process of its own, so it cannot change the outcome of the run.
 func (w *work) shorten(ctx context.Context, run marks.Run, f *marks.Failure) error {
+	if f.Short != nil {
+		return nil
+	}
 	rule := [2]string{w.task.Key, f.Rule}
 	before, _ := w.searches.LoadOrStore(rule, 0)
 	if before == mostSearches || !w.searches.CompareAndSwap(rule, before, mostSearches) {

@@ -58,7 +58,8 @@ func Generate(t *testing.T, steps int, generator Generator) {
 		t.Fatal(err)
 	}
 	decides.addCommand(sample.FurtherTest)
-	decides.count(GeneratedSteps, g.steps)
+	world := World{run: decides.run}
+	world.Count(GeneratedSteps, int64(g.steps))
 	endless = endless || !decides.ended
 	decides.conclude(decides.ended)
 }
@@ -243,5 +244,3 @@ func (a *attempt) addCommand(test string) {
 		a.failure.Detail = append(a.failure.Detail, "One of your tests has the same run: "+command)
 	}
 }
-
-func (r *run) count(name string, n int) { (&World{run: r}).Count(name, int64(n)) }
