@@ -27,7 +27,7 @@ const (
 	callLimit  = time.Second            // a method that the service calls must have returned by then
 )
 
-// tickLength is the tolerance for a timer that counts ticks, and so expires early. The other tests have one, too.
+// tickLength is how early a timer may expire. A timer that counts ticks can be early by one tick.
 const tickLength = 20 * time.Millisecond
 
 // A spec is what the test knows about the server.
@@ -336,7 +336,8 @@ func (s *spec) mayRestartTimer() {
 }
 
 // onOwnMethod: Freedom: a server may call methods of its own, for example for a PreVote. They get no reply.
-// An election may follow immediately. The call may have waited for the disk, so it may be older than the last inputs.
+// An election may follow immediately. The call may have waited for the disk, so the server may have made it before it
+// granted a vote or adopted a term.
 func (s *spec) onOwnMethod() {
 	s.polled = s.now
 	s.earliest = min(s.earliest, s.now)
@@ -383,7 +384,8 @@ func (s *spec) becomeCandidate(term int) {
 
 // requestsVote is step 3. The request names the last entry of the log. Freedom: it may leave after its election.
 func (s *spec) requestsVote(m request) {
-	if m.term < s.term && !s.ran[m.term] { // only now is it clear that the server has not just adopted this term
+	if m.term < s.term && !s.ran[m.term] {
+		// The request shows an earlier election that looked like the adoption of a term. It restarted the timer.
 		s.ran[m.term] = true
 		s.mayRestartTimer()
 	}
