@@ -24,7 +24,8 @@ const (
 
 // suspects looks for a run of the test that fails in the same way as r, with pauses at few places,
 // and returns it. If r has passed, any failure counts. It returns r if there is no other run.
-func (x *test) suspects(seed uint64, r *run) *run {
+// ended is false if the search had to abandon a run. Its goroutines would disturb all later runs of the process.
+func (x *test) suspects(seed uint64, r *run) (found *run, ended bool) {
 	defer func() { x.stops = nil }()
 	random := rand.New(rand.NewPCG(seed, 0))
 	var groups [][]string // of places that have not been tried yet
@@ -44,7 +45,8 @@ func (x *test) suspects(seed uint64, r *run) *run {
 		groups = groups[1:]
 		next, ended := x.run(seed, nil)
 		if !ended {
-			break // its goroutines may still run
+			next.net.Load().Seize()
+			return r, false
 		}
 		if f := next.failure; f != nil && f.Repeatable() && (r.failure == nil || f.Like(*r.failure)) {
 			r = next
@@ -52,7 +54,7 @@ func (x *test) suspects(seed uint64, r *run) *run {
 			tries = 0
 		}
 	}
-	return r
+	return r, true
 }
 
 // lastPauses returns the last pause at each place, in the order of their times.

@@ -8,19 +8,26 @@ import (
 
 	"distlabs/labrpc"
 	"distlabs/labrpc/cmd/support/testrun"
+	"distlabs/labrpc/explore"
 	"distlabs/labrpc/simtest"
 )
 
-// A test fails with pauses at several places, but only those between the two critical sections matter. The
-// search also finds them if the first run passes.
-func TestSuspectsAreBetweenTheSections(t *testing.T) {
+// pausing returns a process for a test in testdata/pitfalls in which goroutines stop.
+func pausing(t *testing.T, test string) *testrun.Process {
 	if _, err := exec.LookPath("go"); err != nil || labrpc.RaceEnabled {
 		t.Skip("needs the go command, and there are no pauses under the race detector")
 	}
 	bin, err := program()
 	require.NoError(t, err)
-	p := testrun.Process{Test: "TestTwoSections", Binary: bin, Dir: t.TempDir()}
-	defer p.Stop()
+	p := &testrun.Process{Test: test, Binary: bin, Dir: t.TempDir()}
+	t.Cleanup(p.Stop)
+	return p
+}
+
+// A test fails with pauses at several places, but only those between the two critical sections matter. The
+// search also finds them if the first run passes.
+func TestSuspectsAreBetweenTheSections(t *testing.T) {
+	p := pausing(t, "TestTwoSections")
 	failures := 0
 	for seed := uint64(1); seed <= 20; seed++ {
 		a, err := p.Ask(simtest.Request{Seed: seed, Script: true, Pauses: true, Shrink: 1000})
@@ -34,4 +41,30 @@ func TestSuspectsAreBetweenTheSections(t *testing.T) {
 		require.Regexp(t, `after Unlock at node.go:30|before Lock at node.go:38`, a.Stops[0])
 	}
 	require.Greater(t, failures, 10)
+}
+
+// After an abandoned run, the reply has the places of the last failure, and the process makes no other run.
+func TestSuspectsEndWithAnAbandonedRun(t *testing.T) {
+	failing := pausing(t, "TestTwoSections")
+	for seed := uint64(1); seed <= 100; seed++ {
+		first, err := failing.Ask(simtest.Request{Seed: seed, Script: true, Pauses: true})
+		require.NoError(t, err)
+		places := make(map[string]bool)
+		for _, step := range first.Steps {
+			if step.Kind == explore.Pause {
+				places[step.Method] = true
+			}
+		}
+		if first.Scripted == nil || len(places) < 2 {
+			continue
+		}
+		hanging := pausing(t, "TestTwoSectionsAndAHang")
+		a, err := hanging.Ask(simtest.Request{Seed: seed, Script: true, Pauses: true, Shrink: 1000})
+		require.NoError(t, err)
+		require.Empty(t, a.Crash)
+		require.True(t, a.Last)
+		require.NotEmpty(t, a.Stops)
+		return
+	}
+	t.Fatal("no run has failed with pauses at several places")
 }

@@ -17,7 +17,25 @@ var lockRules = []trace.Rule{
 }
 
 // Two clients request a lock. Only if the node stops between two critical sections do both get it.
-func TestTwoSections(t *testing.T) {
+func TestTwoSections(t *testing.T) { twoSections(t, func() {}) }
+
+// The second run of the process hangs, and its goroutines make a third one panic.
+func TestTwoSectionsAndAHang(t *testing.T) {
+	outside := make(chan struct{})
+	runs := 0
+	twoSections(t, func() {
+		runs++
+		switch runs {
+		case 2:
+			<-outside
+		case 3:
+			go panic("a run has begun after an abandoned one")
+		}
+	})
+}
+
+// twoSections calls begin at the beginning of each run.
+func twoSections(t *testing.T, begin func()) {
 	rules := trace.Explained(lockRules...)
 	o := simtest.Options{Rules: rules, Nodes: 3, Names: []string{"the lock", "client 1", "client 2"}, Pauses: true}
 	acquire := func(w *simtest.World, client labrpc.NodeID, holders *int) {
@@ -28,7 +46,10 @@ func TestTwoSections(t *testing.T) {
 			}
 		}
 	}
-	start := func(w *simtest.World) { w.Net().Start(0, func(env *labrpc.Env) { pitfall.New(env) }) }
+	start := func(w *simtest.World) {
+		begin()
+		w.Net().Start(0, func(env *labrpc.Env) { pitfall.New(env) })
+	}
 	o.Explore = func(bool) (simtest.Options, func(*simtest.World, *explore.Scheduler)) {
 		return o, func(w *simtest.World, s *explore.Scheduler) {
 			holders := 0
