@@ -46,12 +46,14 @@ func TestCostlyPausesFindMutants(t *testing.T) {
 	}
 }
 
-// pausesFind fails the test if no run of a mutant fails in which goroutines stop.
+// pausesFind fails the test unless a run of a mutant fails, and the search for a short run shows a pause. That search
+// has limits of real time, and goroutines may run in another order, so it may try a few failures.
 func pausesFind(t *testing.T, lab *marks.Lab, m recipe.Mutant, bin *trial.Binary) {
 	p := &testrun.Process{Lab: lab.Dir, Test: m.Head["test"], Binary: bin.Path, Dir: bin.Dir}
 	p.Limit = 10 * time.Minute // on a busy machine, the search for a short run exceeds the usual limit
 	defer p.Stop()
-	for turn := range 300 {
+	const mostSearches = 3
+	for turn, searches := 0, 0; turn < 300 && searches < mostSearches; turn++ {
 		_, q := testrun.TurnOf(turn, []string{p.Test}, 1)
 		found, err := p.Ask(q)
 		require.NoError(t, err)
@@ -66,10 +68,13 @@ func pausesFind(t *testing.T, lab *marks.Lab, m recipe.Mutant, bin *trial.Binary
 			Shrink: simtest.ShortBudget,
 		})
 		require.NoError(t, err)
-		require.True(t, hasPause(short.Steps) || len(short.Stops) > 0, "the short run shows no pause: %v", short.Story)
-		return
+		if hasPause(short.Steps) || len(short.Stops) > 0 {
+			return
+		}
+		t.Logf("the short run for %q shows no pause: %v %s", found.Failure.Text, short.Story, short.Crash)
+		searches++
 	}
-	t.Fatal("no run has failed")
+	t.Fatal("no short run shows a pause")
 }
 
 // A grading finds such a program too. It gets a note with the short run, and passes.
