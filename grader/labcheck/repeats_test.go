@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/grader/change"
 	"distlabs/grader/marks"
 	"distlabs/grader/recipe"
 )
@@ -17,6 +18,7 @@ import (
 var (
 	repeatedLab   = flag.String("repeats", "", "measure what the later runs of some tests find in this `lab`")
 	repeatedTests = flag.String("tests", ".", "with -repeats: the tests, as a `regexp`")
+	changedFiles  = flag.String("files", ".", "with -repeats: the files to change, as a `regexp`")
 	drawnChanges  = flag.Int("changes", 40, "with -repeats: draw `N` changes of the reference")
 )
 
@@ -50,6 +52,8 @@ func TestLaterRuns(t *testing.T) {
 	}
 	program, changes, err := changesOf(t.Context(), course, lab, reference)
 	require.NoError(t, err)
+	used := regexp.MustCompile(*changedFiles)
+	changes = slices.DeleteFunc(changes, func(c change.Change) bool { return !used.MatchString(c.File) })
 	for _, c := range program.Draw(changes, *drawnChanges, 1) {
 		changed, _ := program.Apply(c)
 		programs[c.String()] = maps.Clone(reference)
