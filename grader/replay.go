@@ -269,6 +269,9 @@ func replayFor(g *marks.Grade, lab *marks.Lab, name string, seed uint64, plan ma
 	if seed == 0 {
 		return nil, fmt.Errorf("no run of %s failed for %s: name a seed", name, say.Plain(g.Student))
 	}
+	if score.Planned > plan.RunsOf(test) {
+		test.Cases = 0 // the report is from a version in which the test had all runs
+	}
 	for run := range plan.RunsOf(test) {
 		if shot := plan.Shot(lab, test, run); shot.Seed == seed {
 			return replayOf(g, name, shot, on), nil

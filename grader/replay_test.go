@@ -50,4 +50,12 @@ func TestRerunKnowsHowARunWasMade(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, want, got.shot())
 	}
+
+	// The test has fewer runs today than in the report.
+	test := &lab.Parts[0].Tests[0]
+	last := fourRuns.Shot(lab, *test, 3)
+	test.Cases = 5
+	got, err := replayFor(grace, lab, test.Name, last.Seed, fourRuns)
+	require.NoError(t, err)
+	require.Equal(t, last, got.shot())
 }

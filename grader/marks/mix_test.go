@@ -124,10 +124,10 @@ func TestRowsAfterAStall(t *testing.T) {
 	}
 }
 
-// A test that tries many cases in one run is run less often.
+// A test that tries many cases in one run is run less often, but keeps its first two runs.
 func TestRunsOfATest(t *testing.T) {
 	for _, tc := range []struct{ runs, cases, want int }{
-		{20, 0, 20}, {20, 1, 20}, {20, 5, 4}, {21, 5, 5}, {1, 5, 1}, {3, 5, 1},
+		{20, 0, 20}, {20, 1, 20}, {20, 5, 4}, {21, 5, 5}, {0, 5, 0}, {1, 5, 1}, {2, 5, 2}, {3, 5, 2},
 	} {
 		require.Equal(t, tc.want, Plan{Runs: tc.runs}.RunsOf(Test{Cases: tc.cases}), "%+v", tc)
 	}

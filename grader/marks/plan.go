@@ -19,10 +19,12 @@ type Plan struct {
 }
 
 // RunsOf returns how often a test is run. That is less often than planned if one run
-// replaces several.
+// replaces several. The first two runs always remain, so that the test has a plain one, which its seed repeats exactly,
+// and one under the race detector.
 func (p Plan) RunsOf(test Test) int {
 	cases := max(1, test.Cases)
-	return (p.Runs + cases - 1) / cases
+	reduced := (p.Runs + cases - 1) / cases
+	return max(reduced, min(p.Runs, 2))
 }
 
 // A Shot defines how a run is made.
