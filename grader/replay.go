@@ -269,10 +269,10 @@ func replayFor(g *marks.Grade, lab *marks.Lab, name string, seed uint64, plan ma
 	if seed == 0 {
 		return nil, fmt.Errorf("no run of %s failed for %s: name a seed", name, say.Plain(g.Student))
 	}
-	if score.Planned > plan.RunsOf(test) {
-		test.Cases = 0 // the report is from a version in which the test had all runs
-	}
-	for run := range plan.RunsOf(test) {
+	// The number of runs comes from the report, because today's table may give the test a different one.
+	plan.Runs = score.Planned
+	test.Cases = 0
+	for run := range plan.Runs {
 		if shot := plan.Shot(lab, test, run); shot.Seed == seed {
 			return replayOf(g, name, shot, on), nil
 		}
