@@ -18,9 +18,8 @@ type Plan struct {
 	Enough func(Outcome) bool // if not nil: a test is not run again after a run for which it returns true
 }
 
-// RunsOf returns how often a test is run. That is less often than planned if one run
-// replaces several. The first two runs always remain, so that the test has a plain one, which its seed repeats exactly,
-// and one under the race detector.
+// RunsOf returns how often a test is run. [Test.Cases] reduces the planned number, but not below two: a test needs a
+// plain run, which its seed repeats exactly, and a run under the race detector.
 func (p Plan) RunsOf(test Test) int {
 	cases := max(1, test.Cases)
 	reduced := (p.Runs + cases - 1) / cases
