@@ -36,6 +36,7 @@ func (d *Disclosure) ForStudent(g *marks.Grade) (*marks.Grade, error) {
 	shown.Student = g.Student
 	shown.Files = g.Files
 	shown.LeftOut = g.LeftOut
+	shown.Refusals = g.Refusals
 	shown.Slug = g.Slug
 	shown.Real = g.Real
 	ownWords(g.LeftOut, g.Warnings, shown.Warnings)

@@ -12,6 +12,7 @@ import (
 	"distlabs/grader/handin"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
+	"distlabs/grader/say"
 )
 
 // A Roster is a list of the students of a course. The files with grades then have a line for each of them, also for
@@ -289,9 +290,7 @@ func (r *Roster) Students(all []people.Team) []people.Team {
 }
 
 // Submitted reports whether a result of Each is that of a submission.
-func Submitted(g *marks.Grade) bool {
-	return g.Trouble == nil || g.Trouble.Text != people.NothingSubmitted
-}
+func Submitted(g *marks.Grade) bool { return !g.Trouble.IsKind(marks.NoSubmission) }
 
 // Absent reports whether a result of Each is that of a student for whom no submission was found.
 func Absent(g *marks.Grade) bool { return !Submitted(g) && g.Broken == "" }
@@ -329,11 +328,7 @@ func (r *Roster) Each(lab *marks.Lab, grades []*marks.Grade) []*marks.Grade {
 	}
 	var each []*marks.Grade
 	add := func(g *marks.Grade, student string, p people.Person) {
-		own := *g
-		own.Student = student
-		own.People = []people.Person{p}
-		own.Canvas = p.Canvas
-		each = append(each, &own)
+		each = append(each, ResultFor(g, student, p))
 	}
 	has := make(map[int][]int) // by result: which of its people are on the roster
 	places, left := r.Places(all)
@@ -344,12 +339,7 @@ func (r *Roster) Each(lab *marks.Lab, grades []*marks.Grade) []*marks.Grade {
 			add(grades[place.Of], place.Student, place.Person)
 			continue
 		}
-		trouble := &marks.Trouble{Cause: marks.CauseIngest, Text: people.NothingSubmitted}
-		nothing := marks.Score(lab, &handin.Submission{Student: place.Student}, marks.Plan{}, nil, nil, trouble)
-		if place.Unclear != "" {
-			nothing.BreakAll(place.Unclear)
-		}
-		add(nothing, place.Student, place.Person)
+		add(Nothing(lab, place.Unclear), place.Student, place.Person)
 	}
 	for _, again := range repeated {
 		for n, i := range again.In {
@@ -371,6 +361,29 @@ func (r *Roster) Each(lab *marks.Lab, grades []*marks.Grade) []*marks.Grade {
 		}
 	}
 	return each
+}
+
+// ResultFor returns a copy of a result for one of its students.
+func ResultFor(g *marks.Grade, student string, p people.Person) *marks.Grade {
+	own := *g
+	own.Student = student
+	own.People = []people.Person{p}
+	own.Canvas = p.Canvas
+	if !Submitted(g) {
+		own.Slug = say.Slug(student)
+	}
+	return &own
+}
+
+// Nothing returns the result of a student without a submission. If unclear is not empty, it explains why the student
+// may have one, and all points are withheld.
+func Nothing(lab *marks.Lab, unclear string) *marks.Grade {
+	trouble := &marks.Trouble{Cause: marks.CauseIngest, Kind: marks.NoSubmission, Text: people.NothingSubmitted}
+	g := marks.Score(lab, new(handin.Submission), marks.Plan{}, nil, nil, trouble)
+	if unclear != "" {
+		g.BreakAll(unclear)
+	}
+	return g
 }
 
 // nameOf returns the name of a student for the files with grades.

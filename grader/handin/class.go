@@ -207,13 +207,13 @@ func strayClass(dir string, labs []string) error {
 	return nil
 }
 
-// refusal returns why an export that is not named alone is refused. It returns "" for an export of
+// refusal returns why an export that is not named alone is refused. It returns nil for an export of
 // one student, which can be graded.
-func (e *export) refusal() string {
+func (e *export) refusal() error {
 	if len(e.found) < 2 {
-		return ""
+		return nil
 	}
-	return fmt.Sprintf("it looks like %s with the submissions of %d students, which must be graded by itself",
+	return fmt.Errorf("it looks like %s with the submissions of %d students, which must be graded by itself",
 		e.form, len(e.found))
 }
 
@@ -227,7 +227,7 @@ func refuseExports(dir string, all []HandIn) error {
 			exports = append(exports, all[i].Path)
 		}
 	}
-	hasCode := func(h HandIn) bool { return h.refused == "" && len(goFiles(h.Path)) > 0 }
+	hasCode := func(h HandIn) bool { return h.refused == nil && len(goFiles(h.Path)) > 0 }
 	if len(exports) == 0 || slices.ContainsFunc(all, hasCode) {
 		return nil
 	}

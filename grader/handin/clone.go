@@ -1,7 +1,6 @@
 package handin
 
 import (
-	"bytes"
 	"crypto/sha1"
 	"crypto/sha256"
 	"fmt"
@@ -67,8 +66,7 @@ func readClone(box sandbox.Sandbox, labs []string, dir string) (*Tree, *Commit, 
 		if id == "" {
 			return false
 		}
-		withLF := bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n"))
-		return id == blobID(text, id) || id == blobID(withLF, id) || id == blobID(pointerTo(text), id)
+		return id == blobID(text, id) || id == blobID(withLF(text), id) || id == blobID(pointerTo(text), id)
 	}
 	if unread == nil {
 		tree.changed = func(name string) time.Time {
@@ -89,6 +87,10 @@ func readClone(box sandbox.Sandbox, labs []string, dir string) (*Tree, *Commit, 
 	if unread != nil {
 		return tree, &Commit{unread: pathless(unread, dir).Error()}, err
 	}
+	if len(tree.Go) == 0 && hasFolder(ids, labs) {
+		// The checkout is sparse or incomplete.
+		return readRepository(box, labs, gitDir(dir), Revision{Name: commit.ID})
+	}
 	for name := range tree.Go {
 		if !committed(name) {
 			commit.Uncommitted = append(commit.Uncommitted, name)
@@ -102,6 +104,16 @@ func readClone(box sandbox.Sandbox, labs []string, dir string) (*Tree, *Commit, 
 	}
 	slices.Sort(commit.Uncommitted)
 	return tree, commit, err
+}
+
+// hasFolder reports whether one of the files, which are the keys of ids, is in the folder of a lab.
+func hasFolder(ids map[string]string, labs []string) bool {
+	for name := range ids {
+		if slices.Contains(labs, path.Base(path.Dir(name))) {
+			return true
+		}
+	}
+	return false
 }
 
 // isEmpty reports whether a folder contains nothing, or only a repository.
@@ -183,7 +195,7 @@ func (h HandIn) committed(commit Commit) (_ HandIn, note string) {
 
 	const lookUp = "look up the time of the push on the server"
 	doubt := func(format string, args ...any) { h.Doubts = append(h.Doubts, fmt.Sprintf(format, args...)) }
-	late := func(t time.Time) bool { return !h.Deadline.IsZero() && t.After(h.Deadline) }
+	late := func(t time.Time) bool { return !h.Deadline.IsZero() && t.After(h.Deadline.Add(h.grace)) }
 	earliest := h
 	earliest.At = h.Earliest
 	switch {

@@ -61,6 +61,9 @@ func (g *git) versions(all []*node, folders []*labFolder, stubs map[string][]byt
 		}
 		f.addToVersions(f.work)
 	}
+	if err := g.ignoreLineEndings(all, folders); err != nil {
+		return err
+	}
 	// The work was not complete as long as it had further files.
 	written := all[0].unchangedSince()
 	for _, f := range folders {
@@ -71,6 +74,40 @@ func (g *git) versions(all []*node, folders []*labFolder, stubs map[string][]byt
 		f.addToVersions(deleted)
 	}
 	return nil
+}
+
+// ignoreLineEndings gives the version of the first commit to earlier ones whose files differ only in their line endings.
+func (g *git) ignoreLineEndings(all []*node, folders []*labFolder) error {
+	for n := all[0].unchangedSince(); len(n.parents) > 0; n = n.unchangedSince() {
+		parent := n.parents[0]
+		for _, f := range folders {
+			for _, name := range f.work {
+				if same, err := g.sameText(f.files[parent][name], f.files[n][name]); !same {
+					return err
+				}
+			}
+		}
+		converted := parent.version
+		for _, other := range all {
+			if other.version == converted {
+				other.version = n.version
+			}
+		}
+	}
+	return nil
+}
+
+// sameText is [SameText] for the ids of two files. The id of a missing file is "".
+func (g *git) sameText(a, b string) (bool, error) {
+	if a == b || a == "" || b == "" {
+		return a == b, nil
+	}
+	first, err := g.blob(a)
+	if err != nil {
+		return false, err
+	}
+	second, err := g.blob(b)
+	return err == nil && SameText(first, second), err
 }
 
 // addToVersions adds the contents of files to the version of each commit.

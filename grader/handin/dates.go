@@ -27,6 +27,9 @@ type Dates struct {
 	// Due is the earliest due date in the export, for students without a submission. Apply sets it.
 	Due time.Time `json:"due,omitzero" kong:"-"`
 
+	// Grace is the time after a deadline in which a submission still counts as on time.
+	Grace time.Duration `json:"-" kong:"-"`
+
 	last time.Time // the latest deadline in the list, including students without a submission
 }
 
@@ -41,6 +44,7 @@ func (o *Dates) Date(handIns []HandIn, students []people.Team) (unknown, uncerta
 
 // AllOver reports whether all deadlines are over. It returns false if there is no deadline.
 func (o *Dates) AllOver(handIns []HandIn, now time.Time) bool {
+	now = now.Add(-o.Grace)
 	isOpen := func(h HandIn) bool { return h.Deadline.IsZero() || now.Before(h.Deadline) }
 	return now.After(o.last) && !slices.ContainsFunc(handIns, isOpen)
 }
@@ -53,7 +57,7 @@ func (o *Dates) In() (*time.Location, error) {
 	}
 	zone, err := time.LoadLocation(name)
 	if err != nil {
-		return nil, fmt.Errorf("-zone %s is no time zone; write it as Europe/Berlin or UTC", name)
+		return nil, fmt.Errorf("-zone %s is not a time zone; write it as Europe/Berlin or UTC", name)
 	}
 	return zone, nil
 }

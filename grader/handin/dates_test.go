@@ -155,13 +155,13 @@ func TestExtensionOfAStudentInTwoSubmissions(t *testing.T) {
 
 func TestDatesThatCannotBeRead(t *testing.T) {
 	for _, tc := range []struct{ deadline, zone, text, want string }{
-		{"soon", "", "", `-deadline: "soon" is no time; write it as`},
+		{"soon", "", "", `-deadline: "soon" is not a valid time; write it as`},
 		{"3/4/2026", "", "", `can be 3 April 2026 or 4 March 2026`},
-		{"2026-11-20", "Mars", "", "-zone Mars is no time zone"},
-		{"2026-11-20", "", "student,deadline\nada,later\n", `line 2, ada: "later" is no time`},
-		{"2026-11-20", "", "student,deadline\nada,-2d\n", `ada: "-2d" is no time`},
+		{"2026-11-20", "Mars", "", "-zone Mars is not a valid time zone"},
+		{"2026-11-20", "", "student,deadline\nada,later\n", `line 2, ada: "later" is not a valid time`},
+		{"2026-11-20", "", "student,deadline\nada,-2d\n", `ada: "-2d" is not a valid time`},
 		{"2026-11-20", "", "name,until\nada,2d\n", "column deadline"},
-		{"2026-11-20", "", "student,handed in\nada,now\n", `ada: "now" is no time`},
+		{"2026-11-20", "", "student,handed in\nada,now\n", `ada: "now" is not a valid time`},
 	} {
 		dates := &Dates{Deadline: tc.deadline, Zone: tc.zone}
 		if tc.text != "" {

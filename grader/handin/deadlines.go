@@ -25,10 +25,17 @@ import (
 
 // A Deadline is the deadline of a student or a group.
 type Deadline struct {
-	At       time.Time // zero if there is none, or if it is open
-	From     string    // the flag or the line that has set it
-	Open     string    // why the deadline is not known, although the student has one
-	HandedIn bool      // a list has a time of submission for the student
+	At       time.Time `json:"at,omitzero"`         // zero if there is none, or if it is open
+	From     string    `json:"from,omitempty"`      // the flag or the line that has set it
+	Open     string    `json:"open,omitempty"`      // why the deadline is not known, although the student has one
+	HandedIn bool      `json:"handed_in,omitempty"` // a list has a time of submission for the student
+
+	// Listed holds the student's deadlines and times of submission as the staff wrote them into their lists.
+	Listed string `json:"listed,omitempty"`
+
+	// Unconfirmed is true if the deadline is only that of course.yaml, and the platform shows that the submission is
+	// on time, or that the student can still submit. It must then cost no points.
+	Unconfirmed bool `json:"unconfirmed,omitempty"`
 }
 
 // Deadlines are the deadlines of a class, and the messages about the lists that they come from.
@@ -90,6 +97,8 @@ func (o *Dates) Apply(handIns []HandIn, students []people.Team, roster string) (
 		return nil, err
 	}
 	d.useMoodle()
+	d.shareInGroups()
+	d.compareWithPlatform()
 	if err := d.checkMoodleTimes(); err != nil {
 		return nil, err
 	}
@@ -132,6 +141,49 @@ func (d *dating) setGeneral() {
 	}
 }
 
+// shareInGroups gives the members of a group without a submission the latest deadline of any of them. The members of
+// a group with a submission have only one deadline anyway.
+func (d *dating) shareInGroups() {
+	groups := make(map[string][]int)
+	for e, student := range d.rows {
+		name := cmp.Or(e.HandIn, e.Group)
+		if student.Of >= len(d.handIns) && name != "" && !e.HasNone() {
+			groups[name] = append(groups[name], student.Of)
+		}
+	}
+	for _, members := range groups {
+		for _, i := range members {
+			for _, other := range members {
+				d.extend(i, d.Of[other].At, d.Of[other].From)
+				d.Of[i].Open = cmp.Or(d.Of[i].Open, d.Of[other].Open)
+			}
+		}
+	}
+}
+
+// compareWithPlatform marks the deadlines of course.yaml that the platform does not confirm. The staff may have moved
+// the due date only there.
+func (d *dating) compareWithPlatform() {
+	for i := range d.Of {
+		own := &d.Of[i]
+		if own.From != fromCourse || own.HandedIn {
+			continue
+		}
+		if i < len(d.students) {
+			rows := d.students[i].Rows
+			own.Unconfirmed = slices.ContainsFunc(rows, func(row people.Row) bool {
+				// The partner of a student who has submitted may have no submission on the platform.
+				return row.IsOnTime() || row.IsOpen() && (i >= len(d.handIns) || row.IsDraft())
+			}) && !slices.ContainsFunc(rows, people.Row.IsLate)
+		}
+		if i >= len(d.handIns) {
+			own.Unconfirmed = own.Unconfirmed || d.dates.Due.After(time.Now())
+		} else if h := d.handIns[i]; !h.At.IsZero() && !h.At.After(h.Due) {
+			own.Unconfirmed = true
+		}
+	}
+}
+
 // Sources of a deadline.
 const (
 	moodleDue  = "due date in Moodle"
@@ -163,6 +215,7 @@ func (d *dating) finish() error {
 	for i := range d.handIns {
 		h := &d.handIns[i]
 		h.Deadline = d.Of[i].At
+		h.grace = d.dates.Grace
 		if !h.At.IsZero() {
 			h.At = h.At.In(d.zone)
 		}
@@ -174,7 +227,7 @@ func (d *dating) finish() error {
 			if h.Deadline.IsZero() {
 				return errors.New("-before-deadline needs -deadline")
 			}
-			h.Revision.Before = h.Deadline
+			h.Revision.Before = h.Deadline.Add(h.grace)
 		}
 	}
 	return nil

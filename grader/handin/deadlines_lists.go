@@ -212,6 +212,7 @@ func (d *dating) useDeadline(e entry, student people.Member) error {
 		d.unused(e, "the earlier one of two deadlines", line+" has one, too")
 	}
 	d.listed[student] = e.line()
+	d.addListed(i, "deadline", cmp.Or(e.Deadline, e.Due))
 	if e.more != nil && d.general[i].IsZero() {
 		why := fmt.Sprintf("%s has %s more, but there is no deadline; use -deadline", e, e.Deadline)
 		d.Of[i].Open = why
@@ -227,6 +228,17 @@ func (d *dating) useDeadline(e entry, student people.Member) error {
 	return d.checkLater(e, until, d.general[i])
 }
 
+// addListed adds a cell to [Deadline.Listed]. The order of the rows does not matter.
+func (d *dating) addListed(i int, heading, cell string) {
+	const separator = "; "
+	cells := []string{heading + " " + cell}
+	if d.Of[i].Listed != "" {
+		cells = append(cells, strings.Split(d.Of[i].Listed, separator)...)
+	}
+	slices.Sort(cells)
+	d.Of[i].Listed = strings.Join(slices.Compact(cells), separator)
+}
+
 // listedIn returns the line that has set the deadline of a student, or "".
 func (d *dating) listedIn(student people.Member) string {
 	return cmp.Or(d.listed[student], d.listed[people.Member{Of: student.Of, At: -1}])
@@ -235,6 +247,7 @@ func (d *dating) listedIn(student people.Member) string {
 // useTime gives a submission the time in a row. For a group, the last time in a list counts.
 func (d *dating) useTime(e entry, i int) {
 	d.Of[i].HandedIn = true
+	d.addListed(i, "handed in", e.HandedIn)
 	other, twice := d.timed[i]
 	switch {
 	case i >= len(d.handIns):

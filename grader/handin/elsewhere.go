@@ -104,10 +104,10 @@ func (t *Tree) versionsOf(stubs map[string][]byte) map[string][]string {
 }
 
 // SameText reports whether two texts differ at most in the line endings of Windows.
-func SameText(a, b []byte) bool {
-	unix := func(text []byte) []byte { return bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n")) }
-	return bytes.Equal(unix(a), unix(b))
-}
+func SameText(a, b []byte) bool { return bytes.Equal(withLF(a), withLF(b)) }
+
+// withLF replaces the line endings of Windows.
+func withLF(text []byte) []byte { return bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n")) }
 
 // Nested returns why the folders of labs are missing, if git did not add them because each has a
 // repository of its own, or if archives are nested too deeply.

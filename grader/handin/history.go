@@ -233,11 +233,9 @@ func (g *git) elsewhereBefore(revision string, before time.Time) string {
 		return ""
 	}
 	n := slices.MaxFunc(all, func(a, b *node) int { return a.began().Compare(b.began()) })
-	return fmt.Sprintf("; commit %s of %s %s, with -commit STUDENT=%[1]s",
-		short(n.id), say.Time(n.began().In(before.Location())), mayBeInTime)
+	return fmt.Sprintf("; commit %s of %s may have been pushed in time: the staff can grade it, "+
+		"with -commit STUDENT=%[1]s", short(n.id), say.Time(n.began().In(before.Location())))
 }
-
-const mayBeInTime = "may have been pushed in time: the staff can grade it"
 
 // work returns the commits that give a file of the labs other contents than it has in a submission or in the stubs.
 func (g *git) work(revisions, labs []string, sub *Submission, stubs map[string][]byte) (map[string]bool, error) {
@@ -253,6 +251,8 @@ func (g *git) work(revisions, labs []string, sub *Submission, stubs map[string][
 	known := map[string]bool{strings.Repeat("0", len(sub.Commit.ID)): true} // a deleted file
 	for _, file := range slices.AppendSeq(slices.Collect(maps.Values(sub.Files)), maps.Values(stubs)) {
 		known[blobID(file, sub.Commit.ID)] = true
+		known[blobID(withLF(file), sub.Commit.ID)] = true
+		known[blobID(bytes.ReplaceAll(withLF(file), []byte("\n"), []byte("\r\n")), sub.Commit.ID)] = true
 		known[blobID(pointerTo(file), sub.Commit.ID)] = true
 	}
 	work := make(map[string]bool)

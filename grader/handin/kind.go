@@ -2,7 +2,6 @@ package handin
 
 import (
 	"bytes"
-	"fmt"
 	"io"
 	"os"
 	"slices"
@@ -101,7 +100,7 @@ func (path reopened) ReadAt(p []byte, at int64) (int, error) {
 
 // refusal returns the error for an archive that the grader cannot read.
 func (k *kind) refusal() error {
-	return fmt.Errorf("it is %s, which the grader cannot read; submit a .zip of the .go files", k.unread)
+	return mistakef("it is %s, which the grader cannot read; submit a .zip of the .go files", k.unread)
 }
 
 func isFile(path string) bool {

@@ -81,7 +81,7 @@ func (t *Tree) load(labs []string) error {
 		}
 	}
 	if len(wanted) > maxGoFiles {
-		return fmt.Errorf("the lab's folder contains more than %d .go files", maxGoFiles)
+		return mistakef("the lab's folder contains more than %d .go files", maxGoFiles)
 	}
 	if err := t.fetch(wanted); err != nil {
 		return err
@@ -97,7 +97,7 @@ func (t *Tree) load(labs []string) error {
 				return fmt.Errorf("%s: %w", say.Plain(name), err)
 			}
 			if left -= len(f.text); left < 0 {
-				return fmt.Errorf("the .go files in Git LFS are larger than %d MB together", maxAllFiles>>20)
+				return mistakef("the .go files in Git LFS are larger than %d MB together", maxAllFiles>>20)
 			}
 		}
 		if len(f.text) > maxFile {
@@ -105,7 +105,7 @@ func (t *Tree) load(labs []string) error {
 				t.leave(name, fmt.Sprintf("larger than %d MB", maxFile>>20))
 				continue
 			}
-			return fmt.Errorf("%s is larger than %d MB", say.Plain(name), maxFile>>20)
+			return mistakef("%s is larger than %d MB", say.Plain(name), maxFile>>20)
 		}
 		t.Go[name] = f.text
 	}
@@ -126,7 +126,7 @@ func (t *Tree) fetch(wanted map[*file]bool) error {
 	keep := func(f *file, from io.Reader) (err error) {
 		f.text, err = io.ReadAll(io.LimitReader(from, min(left, maxFile)+1)) // the size in an archive may be wrong
 		if left -= int64(len(f.text)); left < 0 {
-			return fmt.Errorf("the .go files in the lab's folder are larger than %d MB together", maxAllFiles>>20)
+			return mistakef("the .go files in the lab's folder are larger than %d MB together", maxAllFiles>>20)
 		}
 		return err
 	}

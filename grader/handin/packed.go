@@ -2,6 +2,7 @@ package handin
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"io"
 	"maps"
@@ -30,6 +31,9 @@ func (p packed) list(labs []string, depth int) (*Tree, error) {
 	if err == nil {
 		tree, err = openArchive(labs, p.name, bytes.NewReader(data), int64(len(data)), depth+1)
 	}
+	if errors.As(err, new(damage)) {
+		err = mistake{err} // the folder or archive around it is intact, so the staff's download is not the cause
+	}
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", say.Plain(p.name), err)
 	}
@@ -55,7 +59,7 @@ func (t *Tree) unpackOnly(labs []string) error {
 	}
 	for _, p := range t.packed {
 		if p.open == nil { // in a .tar, only the first archive can be read
-			return fmt.Errorf("it contains no .go file, but several archives (%s); submit one archive of the .go files",
+			return mistakef("it contains no .go file, but several archives (%s); submit one archive of the .go files",
 				t.archives())
 		}
 	}

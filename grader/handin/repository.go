@@ -60,7 +60,7 @@ type Revision struct {
 	Before time.Time
 }
 
-// readRepository reads the files of the labs in a commit. Errors are for the student.
+// readRepository reads the files of the labs in a commit.
 func readRepository(box sandbox.Sandbox, labs []string, dir string, at Revision) (*Tree, *Commit, error) {
 	tree, commit, err := openCommit(box, dir, at)
 	if err == nil {
@@ -175,7 +175,7 @@ func checkObjects(dir string) error {
 			return fmt.Errorf("%s refers to objects in another repository; "+
 				"submit a complete one (git clone --bare --no-local)", name)
 		case size > maxObjects:
-			return fmt.Errorf("the repository is larger than %d MB", maxObjects>>20)
+			return mistakef("the repository is larger than %d MB", maxObjects>>20)
 		}
 		return nil
 	})
@@ -241,7 +241,7 @@ func (g *git) copyRefs(from string) error {
 		refs++
 		total += len(text)
 		if refs > maxRefs || total > maxRefBytes {
-			return fmt.Errorf("the repository has more than %d branches and tags", maxRefs)
+			return mistakef("the repository has more than %d branches and tags", maxRefs)
 		}
 		if ref && below != reftable && !refLine.Match(bytes.TrimSpace(text)) {
 			return fmt.Errorf("%s of the repository names no commit", say.Plain(name))
@@ -298,7 +298,7 @@ func (g *git) run(input string, most int64, args ...string) (string, error) {
 		words := strings.NewReplacer(g.objects, "objects", g.dir, "the repository").Replace(p.Stderr)
 		return "", fmt.Errorf("%w: %s", errGit, strings.TrimSpace(say.Plain(words)))
 	case int64(len(p.Stdout)) > most:
-		return "", fmt.Errorf("the repository contains more than %d files or %d MB of .go files",
+		return "", mistakef("the repository contains more than %d files or %d MB of .go files",
 			maxEntries, maxAllFiles>>20)
 	}
 	return p.Stdout, nil
@@ -323,8 +323,12 @@ func (g *git) find(at Revision) (*Commit, error) {
 	case err != nil:
 		return nil, err
 	case line == "":
-		return nil, fmt.Errorf("the repository has no commit before %s%s%s",
-			say.Time(at.Before), g.shallow(), g.elsewhereBefore(at.Name, at.Before))
+		doubts := g.shallow() + g.elsewhereBefore(at.Name, at.Before)
+		err := fmt.Errorf("the repository has no commit before %s%s", say.Time(at.Before), doubts)
+		if doubts == "" {
+			err = mistake{err}
+		}
+		return nil, err
 	}
 	id, date, _ := strings.Cut(line, " ")
 	seconds, err := strconv.ParseInt(date, 10, 64)
@@ -356,16 +360,7 @@ func (g *git) shallow() string {
 	if !isFile(filepath.Join(g.dir, "shallow")) {
 		return ""
 	}
-	return "; " + isShallow
-}
-
-const isShallow = "it is a shallow clone, which has only the newest commits: run git fetch --unshallow in it"
-
-// NeedsStaff reports whether the text of an error of [HandIn.Read] leaves open what the student has submitted: the
-// cause is the staff's clone or computer, or a commit that only the staff can decide about.
-func NeedsStaff(text string) bool {
-	causes := []string{isShallow, mayBeInTime, errOldGit.Error(), errNoGit.Error()}
-	return slices.ContainsFunc(causes, func(cause string) bool { return strings.Contains(text, cause) })
+	return "; it is a shallow clone, which has only the newest commits: run git fetch --unshallow in it"
 }
 
 // last returns the hash and time of a commit, or of the last one before a time if it is not
@@ -402,7 +397,7 @@ func (g *git) onlyBranch() (string, error) {
 				"and there are several others (%s); select one with -revision", few(names))
 		}
 	}
-	return "", errors.New("the repository has no commit yet")
+	return "", mistakef("the repository has no commit yet")
 }
 
 // A branch is a branch with its last commit.

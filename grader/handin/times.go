@@ -110,7 +110,7 @@ func (o dateOrder) parse(s string, zone *time.Location) (time.Time, error) {
 	}
 	switch len(found) {
 	case 0:
-		return time.Time{}, fmt.Errorf("%q is no time; write it as 2026-11-30T23:59, "+
+		return time.Time{}, fmt.Errorf("%q is not a valid time; write it as 2026-11-30T23:59, "+
 			"or with a zone as 2026-11-30T23:59:00+01:00", s)
 	case 1:
 		return found[0], nil

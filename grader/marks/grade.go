@@ -29,6 +29,7 @@ type Grade struct {
 	// Public test files that the student changed; staff only.
 	ChangedTests []string         `json:"changed_tests,omitempty"`
 	LeftOut      []handin.LeftOut `json:"left_out,omitempty"`
+	Refusals     []Refused        `json:"refused,omitempty"` // those of LeftOut that have errors; see [Grade.Refused]
 	Trouble      *Trouble         `json:"trouble,omitempty"` // why nothing was run
 	Broken       string           `json:"broken,omitempty"`  // why the grader could not grade it
 	Warnings     []string         `json:"warnings,omitempty"`

@@ -18,10 +18,10 @@ const (
 
 // A Refused is a file that was left out because of its errors, while the rest of the submission was graded.
 type Refused struct {
-	Path  string   // in the submission
-	Cause Cause    // CauseCompile or CauseLint
-	Needs string   // the names of files that were left out before, if it does not compile without them
-	Lines []string // the errors, each with its place
+	Path  string   `json:"path"`            // in the submission
+	Cause Cause    `json:"cause"`           // CauseCompile or CauseLint
+	Needs string   `json:"needs,omitempty"` // the names of files that were left out before, if it does not compile without them
+	Lines []string `json:"lines,omitempty"` // the errors, each with its place
 }
 
 // LeftOut returns the entry for [Grade.LeftOut].
@@ -72,7 +72,10 @@ func (g *Grade) Refused() []Refused {
 	if g.Full() {
 		return nil
 	}
-	all := RefusedIn(g.LeftOut)
+	all := slices.Clone(g.Refusals)
+	if all == nil {
+		all = RefusedIn(g.LeftOut) // old reports have only the sentences
+	}
 	for i := range all {
 		for _, line := range g.Warnings {
 			if strings.HasPrefix(line, all[i].Path+":") {

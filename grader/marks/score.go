@@ -25,6 +25,7 @@ func Score(lab *Lab, sub *handin.Submission, plan Plan, warnings []string, resul
 		StandIns: sub.StandIns,
 		Deleted:  sub.Deleted,
 		LeftOut:  sub.LeftOut,
+		Refusals: RefusedIn(sub.LeftOut),
 		Warnings: slices.Concat(sub.Warnings, warnings),
 		Trouble:  trouble,
 		Slug:     say.Slug(sub.Student),
@@ -52,6 +53,9 @@ func Score(lab *Lab, sub *handin.Submission, plan Plan, warnings []string, resul
 		g.Parts = append(g.Parts, ps)
 	}
 	g.AddUp()
+	if trouble.IsKind(ForStaff) {
+		g.BreakAll(trouble.Text)
+	}
 	g.Real = real.Round(100 * time.Millisecond).String()
 	return g
 }

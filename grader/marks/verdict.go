@@ -146,13 +146,25 @@ func (o *Outcome) Fail(f Failure) {
 	o.Failures = append(o.Failures, f)
 }
 
-// A Trouble is the reason why a submission is not run at all. It is the student's mistake, and
-// all tests fail.
+// A Trouble is the reason why a submission is not run at all. Unless its kind is [ForStaff], all tests fail.
 type Trouble struct {
-	Cause Cause    `json:"cause"`
-	Text  string   `json:"text"`
-	Lines []string `json:"lines,omitempty"` // each with a place in the code and the problem there
+	Cause Cause       `json:"cause"`
+	Kind  TroubleKind `json:"kind,omitempty"` // only with CauseIngest; all other troubles are the student's mistakes
+	Text  string      `json:"text"`
+	Lines []string    `json:"lines,omitempty"` // each with a place in the code and the problem there
 }
+
+// A TroubleKind distinguishes the reasons why no files of a student could be read.
+type TroubleKind string
+
+const (
+	Mistake      TroubleKind = "mistake"       // the student is known to have caused it
+	ForStaff     TroubleKind = "staff"         // the cause may be the staff's copy or computer; the points are withheld
+	NoSubmission TroubleKind = "no submission" // no submission of the student was found
+)
+
+// IsKind reports whether the trouble is of a kind. t may be nil.
+func (t *Trouble) IsKind(kind TroubleKind) bool { return t != nil && t.Kind == kind }
 
 // Error returns the text without the lines.
 func (t *Trouble) Error() string { return t.Text }

@@ -17,10 +17,7 @@ func WithHandIns(path string, handIns map[int]string) ([]byte, error) {
 	columns, _ := meanings(t.heads.cells)
 	at := columns[handIn]
 	if at < 0 {
-		at = len(t.heads.cells)
-		for _, r := range t.rows {
-			at = max(at, len(r.cells))
-		}
+		at = t.width()
 		handIns = maps.Clone(handIns)
 		handIns[t.heads.line] = "hand_in"
 	}

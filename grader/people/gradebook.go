@@ -8,12 +8,38 @@ import (
 // assignment matches the heading of an assignment in Canvas's gradebook: its title and its number.
 var assignment = regexp.MustCompile(`^(.*) \(\d+\)$`)
 
+// pointsPossible begins the row with the points of each assignment, in the form of function letters.
+const pointsPossible = "pointspossible"
+
 // Scores returns the cells of an assignment in Canvas's gradebook, by the lines of the rows. The assignment is the
 // only one with the first of the titles that any has, or else the only one that begins with such a title. Scores
 // returns nil if there is none.
 func (l *List) Scores(titles ...string) map[int]string {
+	if column := l.columnOf(titles); column >= 0 {
+		return l.cells(column)
+	}
+	return nil
+}
+
+// Assignment returns the heading and the "Points Possible" of the assignment that [List.Scores] selects. The heading
+// is "" if there is no such assignment, and the points are 0 if they are not known.
+func (l *List) Assignment(titles ...string) (heading string, points float64) {
+	column := l.columnOf(titles)
+	if column < 0 {
+		return "", 0
+	}
+	for _, r := range l.table.rows {
+		if number, ok := readNumber(r.cell(column)); ok && letters(r.cell(0)) == pointsPossible {
+			points = number
+		}
+	}
+	return l.table.heads.cell(column), points
+}
+
+// columnOf returns the index of the assignment with one of the titles, or -1.
+func (l *List) columnOf(titles []string) int {
 	if !l.Gradebook {
-		return nil
+		return -1
 	}
 	for _, fits := range []func(heading, title string) bool{hasTitle, beginsWithTitle} {
 		for _, title := range titles {
@@ -24,11 +50,11 @@ func (l *List) Scores(titles ...string) map[int]string {
 				}
 			}
 			if len(found) == 1 {
-				return l.cells(found[0])
+				return found[0]
 			}
 		}
 	}
-	return nil
+	return -1
 }
 
 func hasTitle(heading, title string) bool {

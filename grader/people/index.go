@@ -82,7 +82,7 @@ func (x *Index) alike(row Row) (found []member) {
 			p := x.all[m.Of].People[m.At]
 			similar := name.alike(m.name) || p.Canvas != "" && canvas.alike(m.name)
 			isSame := func(o member) bool { return o.Member == m.Member }
-			if similar && !row.Person.differs(p) && !slices.ContainsFunc(found, isSame) {
+			if similar && !row.Person.Differs(p) && !slices.ContainsFunc(found, isSame) {
 				found = append(found, m)
 			}
 		}

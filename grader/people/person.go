@@ -71,6 +71,14 @@ func (p Person) Merge(other Person) Person {
 	}
 }
 
+// AcrossAssignments returns p without the numbers of Moodle, which differ from one assignment to the next.
+func (p Person) AcrossAssignments() Person {
+	p.Moodle = ""
+	p.MoodleFolder = ""
+	p.MoodleGroup = ""
+	return p
+}
+
 // Shares reports whether two records have an identifier of the same kind in common.
 func (p Person) Shares(other Person) bool {
 	theirs := other.identifiers()
@@ -96,12 +104,12 @@ func (p Person) Is(other Person) bool {
 		return !p.Contradicts(other)
 	}
 	otherNumber := p.Moodle != "" && other.Moodle != ""
-	return p.Name != "" && named(p.Name)(other) && !p.differs(other) && !otherNumber
+	return p.Name != "" && named(p.Name)(other) && !p.Differs(other) && !otherNumber
 }
 
-// differs reports whether two records have different identifiers of the same kind. Those of Moodle depend on the
+// Differs reports whether two records have different identifiers of the same kind. Those of Moodle depend on the
 // assignment.
-func (p Person) differs(other Person) bool {
+func (p Person) Differs(other Person) bool {
 	differ := func(a, b string) bool { return a != "" && b != "" && !sameID(a, b) }
 	return p.Contradicts(other) || differ(p.Login, other.Login) || differ(p.Email, other.Email)
 }

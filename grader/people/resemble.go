@@ -47,7 +47,7 @@ func Resembling(rows []Row, all []Team, found [][]int) map[int][]Member {
 			p := all[f.Of].People[f.At]
 			numbered := row.Moodle != "" && p.MoodleFolder != "" && !sameID(row.Moodle, p.MoodleFolder)
 			resembles := func(name [][]rune) bool { return resemble(name, f.parts) }
-			if !numbered && !row.differs(p) && slices.ContainsFunc(names, resembles) {
+			if !numbered && !row.Differs(p) && slices.ContainsFunc(names, resembles) {
 				like[i] = append(like[i], f.Member)
 			}
 		}

@@ -55,7 +55,27 @@ var (
 	draft    = regexp.MustCompile(`(?i)^(draft|entwurf|borrador|brouillon|bozza|rascunho|kladwerk|concept|черновик)`)
 	reopened = regexp.MustCompile(
 		`(?i)^(reopened|erneut geöffnet|re-?abi?ert|rouvert|réouvert|riapert|heropend|возобновл)`)
+	untouched = regexp.MustCompile(`(?i)^(no submission|keine abgabe|sin entrega|(pas de|aucun) travail|` +
+		`nessuna consegna|nenhum envio|nenhuma submissão|geen inzending|нет ответа)`)
 )
+
+// delay matches the status of a late or overdue submission, which contains a length of time in all languages. It
+// also matches the date of an extension.
+var delay = regexp.MustCompile(`(?i)\d|\blate\b|overdue`)
+
+// IsOnTime reports whether Moodle shows a submission, and neither a delay nor an extension. It returns false if the
+// status cannot be read, and so do IsOpen and IsLate.
+func (r Row) IsOnTime() bool { return handedOver.MatchString(r.Status) && !delay.MatchString(r.Status) }
+
+// IsOpen reports whether Moodle shows no submission or only a draft, and neither that it is overdue nor an extension.
+func (r Row) IsOpen() bool {
+	return (untouched.MatchString(r.Status) || r.IsDraft()) && !delay.MatchString(r.Status)
+}
+
+// IsLate reports whether Moodle shows a late submission of a student without an extension.
+func (r Row) IsLate() bool {
+	return handedOver.MatchString(r.Status) && delay.MatchString(r.Status) && !dated.MatchString(r.Status)
+}
 
 // IsDraft reports whether the student has uploaded files to Moodle, but has not submitted them.
 func (r Row) IsDraft() bool { return draft.MatchString(r.Status) }

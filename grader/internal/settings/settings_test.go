@@ -156,7 +156,7 @@ func TestMistakesHaveALineAndARemedy(t *testing.T) {
 		{"    weight: 1\n", "", 16, "has no weight"},
 		{"    deadline", "   deadline", 9, "indentation"},
 		{"2027-03-12", "3/12/2027", 9, "3 December 2027 or 12 March 2027"},
-		{"2027-03-12", "2027-02-30", 9, "is no time"},
+		{"2027-03-12", "2027-02-30", 9, "is not a valid time"},
 		{"points: 70", "points: 7.5", 11, "whole number"},
 		{"points: 70", "points: 1,000", 11, "000"},
 		{"points: 70", "points: 0", 11, "from 1"},

@@ -1,0 +1,41 @@
+package handin
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// A submission that cannot be read gets 0 points only if the cause is known to be the student's. Any other error may
+// come from the staff's download, clone or computer, so the staff must look at it.
+
+// A mistake is an error that the student is known to have caused.
+type mistake struct{ error }
+
+func (m mistake) Unwrap() error { return m.error }
+
+// mistakef is like [fmt.Errorf], for an error that the student is known to have caused.
+func mistakef(format string, args ...any) error { return mistake{fmt.Errorf(format, args...)} }
+
+// IsMistake reports whether the student is known to have caused an error of [HandIn.Read] or [Tree.DropVersions].
+func IsMistake(err error) bool { return errors.As(err, new(mistake)) }
+
+// NeedsStaff reports whether the text of an error in an old report leaves open what the student has submitted. These
+// reports do not store the kind of an error. For an error value, use [IsMistake].
+func NeedsStaff(text string) bool {
+	// These are the words of released versions. They must not follow today's messages.
+	causes := []string{
+		"it is a shallow clone",
+		"may have been pushed in time",
+		"needs Git 2.45 or newer",
+		"git is not installed",
+		"git cannot read it",
+		"git could not read the repository",
+		"is missing in the repository",
+		"refers to objects in another repository",
+		"Git LFS, and the repository does not have its contents",
+		"cannot be read: ",
+	}
+	return slices.ContainsFunc(causes, func(cause string) bool { return strings.Contains(text, cause) })
+}
