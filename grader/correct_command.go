@@ -9,7 +9,6 @@ import (
 
 	"distlabs/grader/class"
 	"distlabs/grader/decision"
-	"distlabs/grader/report"
 	"distlabs/grader/say"
 	"distlabs/grader/trial"
 )
@@ -61,9 +60,12 @@ func (k *correctCommand) Run(ctx context.Context, course *trial.Course) error {
 			return err
 		}
 	}
-	grade, err := report.Find(stored.Grades, k.Student)
+	grade, err := stored.Find(k.Student)
 	if err != nil {
 		return err
+	}
+	if !decision.Submitted(grade) {
+		return fmt.Errorf("%s has no submission to correct", say.Plain(grade.Student))
 	}
 	if err := stored.Changeable("correct"); err != nil {
 		return err
@@ -100,7 +102,7 @@ func (k *correctCommand) Run(ctx context.Context, course *trial.Course) error {
 	return sayImports(course, out)
 }
 
-// sayImports prints what the staff must know before they upload the grades of a report.
+// sayImports prints the changed points, and what the staff must know before they upload the grades of a report.
 func sayImports(course *trial.Course, out string) error {
 	stored, err := class.Open(course, out)
 	if err != nil {
@@ -110,8 +112,6 @@ func sayImports(course *trial.Course, out string) error {
 	if err != nil {
 		return err
 	}
-	for _, line := range pages.Imports(stored.Grades) {
-		fmt.Println(line)
-	}
+	printLines(pages.Changes(), pages.Imports(stored.Grades))
 	return nil
 }

@@ -16,6 +16,7 @@ import (
 	"distlabs/grader/decision"
 	"distlabs/grader/disk"
 	"distlabs/grader/handin"
+	"distlabs/grader/internal/record"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
 	"distlabs/grader/report"
@@ -53,7 +54,7 @@ func (f *forgetCommand) database() string { return f.DB }
 
 // Run finds the places, prints them, and deletes the data there.
 func (f *forgetCommand) Run(ctx context.Context, course *trial.Course) error {
-	reports, others, err := f.search()
+	reports, others, err := f.search(course)
 	if err != nil {
 		return err
 	}
@@ -103,19 +104,19 @@ type storedReport struct {
 	kept   *class.Kept  // nil for an unfinished report
 	grade  *marks.Grade // of the student; nil if there is none
 	rest   bool         // others submitted it too, so it stays
-	listed bool         // the student is on the roster, or has an extension
+	listed bool         // the student is in the record or on the roster, or has an extension
 }
 
 // search finds the reports, the student's results in them, and other files and folders with the student's name, such as
 // the questions of an interview.
-func (f *forgetCommand) search() (reports []*storedReport, others []string, err error) {
+func (f *forgetCommand) search(course *trial.Course) (reports []*storedReport, others []string, err error) {
 	reports, rest, err := reportsBelow(f.In)
 	if err != nil {
 		return nil, nil, err
 	}
 	slugs := make(map[string]bool)
 	for _, r := range reports {
-		if err := f.read(r); err != nil {
+		if err := f.read(course, r); err != nil {
 			return nil, nil, err
 		}
 		if r.grade != nil && !r.rest {
@@ -160,15 +161,31 @@ func reportsBelow(dir string) (reports []*storedReport, rest []string, err error
 }
 
 // read finds the student's result in a report.
-func (f *forgetCommand) read(r *storedReport) error {
+func (f *forgetCommand) read(course *trial.Course, r *storedReport) error {
 	grades, err := report.ReadAll(r.dir)
 	if err != nil {
 		return err
 	}
-	if r.kept != nil && r.kept.Roster != "" {
-		if roster, err := decision.ReadRoster(r.kept.Roster); err == nil { // else it is no longer there
-			roster.Name(grades)
+	rec, err := r.record(course)
+	if err != nil {
+		return err
+	}
+	rec.Name(grades)
+	if r.kept != nil && len(report.Matches(grades, f.Student)) == 0 {
+		// An old report lacks identifiers that its roster may still have.
+		unnamed := slices.DeleteFunc(slices.Clone(grades), func(g *marks.Grade) bool { return g.Roster != nil })
+		if roster, err := decision.ReadRoster(r.kept.Roster); err == nil {
+			roster.Name(unnamed)
 		}
+	}
+	switch recorded := rec.Find(f.Student); len(recorded) {
+	case 0:
+	case 1:
+		r.listed = true
+		f.of = f.of.Merge(recorded[0].AcrossAssignments())
+	default:
+		return fmt.Errorf("%s: %s can be %s or %s; name the student by a number or an address",
+			r.dir, say.Plain(f.Student), say.Plain(recorded[0].String()), say.Plain(recorded[1].String()))
 	}
 	found := report.Matches(grades, f.Student)
 	if len(found) > 1 {
@@ -186,9 +203,18 @@ func (f *forgetCommand) read(r *storedReport) error {
 	}
 	r.rest = len(some) > 1
 	if len(some) == 1 {
-		f.of = f.of.Merge(some[0])
+		f.of = f.of.Merge(some[0].AcrossAssignments())
 	}
 	return nil
+}
+
+// record returns the record of the report. It is empty if the report is unfinished.
+func (r *storedReport) record(course *trial.Course) (*record.Record, error) {
+	rec, err := class.ReadRecord(course, r.dir)
+	if rec == nil {
+		rec = new(record.Record)
+	}
+	return rec, err
 }
 
 // databases adds the databases of the reports.
@@ -242,7 +268,7 @@ func (f *forgetCommand) lists(reports []*storedReport) {
 			}
 			rows := find()
 			for _, row := range rows {
-				f.of = f.of.Merge(row.Person)
+				f.of = f.of.Merge(row.AcrossAssignments())
 			}
 			if len(rows) > 0 {
 				r.listed = true
@@ -366,19 +392,21 @@ func (r *storedReport) rewrite(course *trial.Course, f *forgetCommand, without *
 	} else if some, err := r.kept.GradedLab(course); err == nil {
 		lab = some
 	}
-	if !disk.Exists(r.kept.Roster) {
-		r.kept.Roster = ""
-	}
 	pages, err := r.kept.Pages(course, lab)
 	if err != nil {
 		return err
 	}
-	pages.Uploads.Forget(f.of)
+	forgotten := []people.Person{f.of}
+	submission := ""
 	if without != nil {
-		pages.Uploads.Forget(people.Person{Name: without.Student})
-		for _, p := range slices.Concat(without.People, without.Roster) {
-			pages.Uploads.Forget(p)
-		}
+		submission = record.Key(without)
+		forgotten = slices.Concat(forgotten, without.People, without.Roster, []people.Person{{Name: without.Student}})
+	}
+	for _, p := range append(pages.Record.Find(f.Student), f.of) {
+		forgotten = append(forgotten, pages.Record.Forget(p, submission)...)
+	}
+	for _, p := range forgotten {
+		pages.Uploads.Forget(p)
 	}
 	return pages.Class(grades)
 }

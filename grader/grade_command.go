@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"distlabs/grader/class"
@@ -152,15 +153,20 @@ func (g *gradeOptions) grade(ctx context.Context, course *trial.Course) error {
 	if withheld == nil {
 		lines = append(r.Report.Imports(r.Grades), lines...)
 	}
-	for _, line := range lines {
-		fmt.Println(line)
-	}
-	broken := count(r.Grades, func(g *marks.Grade) bool { return g.Verdict() == marks.Broken })
+	printLines(r.Report.Changes(), lines)
+	broken := count(r.Grades, func(g *marks.Grade) bool { return g.Verdict() == marks.Broken && g.Trouble == nil })
 	if broken > 0 {
 		err = fmt.Errorf("the grader could not decide about %d submissions, which is not the students' fault: "+
 			"see the report; -broken-again makes the runs concerned again", broken)
 	}
 	return errors.Join(c.Preview.Err(), err, withheld)
+}
+
+// printLines prints lists of lines.
+func printLines(lists ...[]string) {
+	for _, line := range slices.Concat(lists...) {
+		fmt.Println(line)
+	}
 }
 
 // count returns the number of grades that match.

@@ -34,8 +34,8 @@ var sharedHelp = kong.Vars{
 	"results":     "The database with the results (default: the report's file, or the server in GRADER_DB).",
 	"pauses":      "Pause goroutines between critical sections. Only rules that do not depend on time are checked.",
 	"sandbox":     "The sandbox: bubblewrap, namespaces, or auto for the first one that works.",
-	"new_roster": "Use a new roster or Moodle grading worksheet. " +
-		"The upload files then keep the grades that were changed by hand in Moodle.",
+	"new_roster": "A fresh roster or Moodle grading worksheet. " +
+		"The upload files then keep the grades that were changed by hand.",
 }
 
 // helpOptions returns the options of the parser that determine the help.

@@ -22,7 +22,7 @@ type overrideCommand struct {
 	By       string `placeholder:"NAME" help:"${by}"`
 	LeaveOut bool   `help:"With everybody: do not count the test."`
 	Undo     bool   `help:"Remove the override."`
-	Replace  bool   `help:"Without TEST: add the student's points to the upload files, which left the student out."`
+	Replace  bool   `help:"Without TEST: confirm the points of a student whom the upload files leave out."`
 	Roster   string `placeholder:"FILE" help:"${new_roster}"`
 	Student  string `arg:"" help:"${student} Or the word everybody."`
 	Test     string `arg:"" optional:"" help:"The test's name."`
@@ -115,9 +115,7 @@ func (o *overrideCommand) Run(course *trial.Course) error {
 		}
 	}
 	fmt.Println("stored in", filepath.Join(o.Report, decision.OverridesFile))
-	for _, line := range slices.Concat(pages.Imports(stored.Grades), o.notRun(pages.Lab, concerned)) {
-		fmt.Println(line)
-	}
+	printLines(pages.Changes(), pages.Imports(stored.Grades), o.notRun(pages.Lab, concerned))
 	return nil
 }
 
@@ -131,9 +129,7 @@ func (o *overrideCommand) replace(stored *class.Stored) error {
 		return err
 	}
 	fmt.Printf("%s: the files for upload now have %d of %d points\n", say.Plain(g.Student), g.Points, g.Max)
-	for _, line := range pages.Imports(stored.Grades) {
-		fmt.Println(line)
-	}
+	printLines(pages.Changes(), pages.Imports(stored.Grades))
 	return nil
 }
 

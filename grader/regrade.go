@@ -58,7 +58,7 @@ func (r *regradeCommand) Run(ctx context.Context, course *trial.Course) error {
 	if err := os.MkdirAll(r.New, 0o755); err != nil {
 		return err
 	}
-	if err := class.CopyDecisions(r.Old, r.New); err != nil {
+	if err := class.CopyRecord(course, r.Old, r.New); err != nil {
 		return err
 	}
 	if again.Commits, err = commitsOf(r.Old); err != nil {
@@ -67,6 +67,7 @@ func (r *regradeCommand) Run(ctx context.Context, course *trial.Course) error {
 	again.Out = r.New
 	again.Jobs = r.Jobs
 	again.Roster = cmp.Or(r.Roster, kept.Roster)
+	again.KeepMatches = r.Roster == ""
 	again.DespiteReference = r.DespiteReference // the staff has accepted only the failures of the old grading
 	gradeErr := again.grade(ctx, course)
 	if ctx.Err() != nil {

@@ -18,8 +18,8 @@ import (
 
 type totalCommand struct {
 	Out     string   `short:"o" default:"out/course-grades.csv" placeholder:"FILE" help:"The CSV file to write."`
-	Limit   float64  `placeholder:"PERCENT" help:"Cap each lab with its bonus points, say at 110 (default: no cap)."`
-	Roster  string   `placeholder:"FILE" help:"Use this roster instead of those of the reports."`
+	Limit   float64  `placeholder:"PERCENT" help:"Cap each lab before its late penalty, say at 110 (default: no cap)."`
+	Roster  string   `placeholder:"FILE" help:"The final roster. Students who are not on it get no grade."`
 	Reports []string `arg:"" optional:"" name:"report" help:"A report's folder (default: out and the folders in it)."`
 
 	MissingIsZero bool `help:"Count a missing submission as 0 points. Withheld points stay unknown."`
@@ -51,7 +51,11 @@ func (t *totalCommand) Run(course *trial.Course) error {
 	if labs == nil {
 		return fmt.Errorf("no lab has a weight: add them to %s, which %s init writes", settings.File, say.Grader())
 	}
-	rows := total.Rows(labs, total.Options{Limit: t.Limit, MissingIsZero: t.MissingIsZero})
+	options := total.Options{Limit: t.Limit, MissingIsZero: t.MissingIsZero, HasRoster: t.Roster != ""}
+	rows := total.Rows(labs, options)
+	if t.Roster != "" && !slices.ContainsFunc(rows, (*total.Row).HasSubmitted) && len(rows) > 0 {
+		return fmt.Errorf("no student on the roster %s has a submission in any report: use a roster of this class", t.Roster)
+	}
 	if err := disk.Create(t.Out, func(w io.Writer) error { return total.Write(w, labs, rows) }); err != nil {
 		return err
 	}
@@ -78,12 +82,12 @@ func (t *totalCommand) open(course *trial.Course) (map[string][]*class.Stored, e
 			continue
 		}
 		if t.Roster != "" {
-			err = stored.UseRoster(t.Roster)
-		} else if stored.Roster != "" && !disk.Exists(stored.Roster) {
-			err = fmt.Errorf("its roster %s is missing: restore it, or name one with -roster", stored.Roster)
+			if err := stored.UseClassList(t.Roster); err != nil {
+				return nil, fmt.Errorf("%s: %w", dir, err)
+			}
 		}
-		if err != nil {
-			return nil, fmt.Errorf("%s: %w", dir, err)
+		for _, warning := range stored.Outdated() {
+			fmt.Printf("warning: %s: %s\n", dir, warning)
 		}
 		reports[stored.Lab.Dir] = append(reports[stored.Lab.Dir], stored)
 	}
@@ -136,8 +140,12 @@ func (t *totalCommand) print(labs []total.Lab, rows []*total.Row) {
 			lab.Dir, lab.Share, lab.Max(), strings.Join(dirs, " and "))
 	}
 	graded := 0
+	var apart []string
 	for _, row := range rows {
 		switch {
+		case row.Apart:
+			apart = append(apart, say.Plain(row.Student))
+			continue
 		case row.Grade == nil:
 			fmt.Printf("no grade for %s: %s\n", say.Plain(row.Student), say.Plain(row.Note()))
 			continue
@@ -146,5 +154,9 @@ func (t *totalCommand) print(labs []total.Lab, rows []*total.Row) {
 		}
 		graded++
 	}
-	fmt.Printf("%s: %d %s, %d with a grade\n", t.Out, len(rows), say.Plural(len(rows), "student"), graded)
+	if apart != nil {
+		fmt.Printf("not on the roster, and listed last without a grade (%d): %s\n", len(apart), strings.Join(apart, "; "))
+	}
+	students := len(rows) - len(apart)
+	fmt.Printf("%s: %d %s, %d with a grade\n", t.Out, students, say.Plural(students, "student"), graded)
 }

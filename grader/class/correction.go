@@ -1,12 +1,10 @@
 package class
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -15,11 +13,12 @@ import (
 	"distlabs/grader/decision"
 	"distlabs/grader/disk"
 	"distlabs/grader/handin"
+	"distlabs/grader/internal/record"
 	"distlabs/grader/marks"
 	"distlabs/grader/report"
 	"distlabs/grader/sandbox"
 	"distlabs/grader/say"
-	"distlabs/grader/store"
+	"distlabs/grader/trial"
 )
 
 // CorrectionOf returns the correction for a student, or nil if there is none.
@@ -33,80 +32,122 @@ func (s *Stored) CorrectionOf(student *marks.Grade) (*decision.Correction, error
 }
 
 // Correct grades a student's submission with corrected copies of some files, and replaces the result in the report.
-// If by is nil, it grades the student's own files. If it fails or the process ends, the report stays as it was.
+// If by is nil, it grades the student's own files. The students and the times stay as the grading has found them. If
+// it fails or the process ends, the report stays as it was.
 func (s *Stored) Correct(ctx context.Context, student *marks.Grade,
 	by *decision.Correction, files []string, box FindSandbox) (err error) {
-	all, err := decision.ReadCorrections(s.Out)
-	if err != nil {
-		return err
-	}
-	commit := student.Commit
-	others := slices.DeleteFunc(all, func(old decision.Correction) bool {
-		if old.ID == student.ID {
-			commit = cmp.Or(commit, old.Commit) // the copy has none
-		}
-		return old.ID == student.ID
-	})
-	options := s.Options
-	options.Batch = s.Lab.Dir + ", corrections"
-	options.Commits = map[string]string{student.ID: commit}
-	c, err := find(s.course, s.Lab, options)
-	if err != nil {
-		return err
-	}
-	i := slices.IndexFunc(c.HandIns, func(h handin.HandIn) bool { return h.ID == student.ID })
-	if i < 0 {
-		return fmt.Errorf("the submission of %s is missing: it was %s",
-			say.Plain(decision.NameOf(student)), say.Plain(report.OwnHandIn(s.Out, student)))
-	}
+	c := &Class{Options: s.Options, Lab: s.Lab, course: s.course}
+	c.Batch = s.Lab.Dir + ", corrections"
 	if c.Box, err = box(ctx); err != nil {
 		return err
 	}
-	outdated, err := c.correct(others)
-	if err != nil {
-		return err
-	}
-	c.leftOut = append(c.leftOut, outdated...)
 	scratch, err := sandbox.Scratch()
 	if err != nil {
 		return err
 	}
 	defer os.RemoveAll(scratch)
 	copied := filepath.Join(scratch, student.Slug)
-	if by != nil {
-		by.Student = student.Student
-		by.ID = student.ID
-		by.Commit = commit
-		by.Copy = filepath.ToSlash(filepath.Join(report.CorrectedFolder, student.Slug))
-		if err := c.copy(c.HandIns[i], files, copied, by); err != nil {
-			return err
-		}
-		if c.HandIns[i], err = c.copied(c.HandIns[i], copied); err != nil {
-			return err
-		}
-		c.corrections[student.ID] = *by
+	h, err := s.corrected(c, student, by, files, copied)
+	if err != nil {
+		return err
 	}
 	grading, end, err := c.begin(ctx)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, end()) }()
-	_, err = grading.Grade(ctx, c.HandIns[i:i+1], func(again *marks.Grade) error {
+	_, err = grading.Grade(ctx, []handin.HandIn{h}, func(again *marks.Grade) error {
 		if ctx.Err() != nil {
 			return context.Canceled
 		}
-		return s.replace(c, student, again, by, copied)
+		return s.replace(student, again, by, copied)
 	})
 	return err
 }
 
+// corrected returns the submission to grade for a student. Unless by is nil, it writes the corrected copy into a
+// folder, and completes by.
+func (s *Stored) corrected(c *Class, student *marks.Grade,
+	by *decision.Correction, files []string, folder string) (handin.HandIn, error) {
+	own, err := s.ownFiles(c, student)
+	if err != nil || by == nil {
+		return own, err
+	}
+	by.Student = student.Student
+	by.ID = student.ID
+	by.Commit = own.Revision.Name
+	by.Copy = filepath.ToSlash(filepath.Join(report.CorrectedFolder, student.Slug))
+	if err := c.copy(own, files, folder, by); err != nil {
+		return own, err
+	}
+	return c.copied(own, folder)
+}
+
+// ownFiles returns the submission that the grading has read for a student. If it has changed or is gone, the copy in
+// the report takes its place.
+func (s *Stored) ownFiles(c *Class, student *marks.Grade) (handin.HandIn, error) {
+	rec, err := ReadRecord(s.course, s.Out)
+	if err != nil {
+		return handin.HandIn{}, err
+	}
+	earlier, err := s.CorrectionOf(student)
+	if err != nil {
+		return handin.HandIn{}, err
+	}
+	commit := student.Commit
+	if earlier != nil {
+		commit = cmp.Or(commit, earlier.Commit) // the copy has none
+	}
+	graded := rec.Submissions[record.Key(student)].Files
+	found, _, _ := handin.Discover(s.Paths, s.Lab.Dirs()) // they may be gone
+	if i := slices.IndexFunc(found, func(h handin.HandIn) bool { return h.ID == student.ID }); i >= 0 {
+		h := found[i]
+		h.Revision.Name = cmp.Or(commit, s.Revision)
+		if graded == "" || c.reader().Date(h, s.Lab).Digest == graded {
+			return h, nil
+		}
+	}
+	h := handin.At(storedCode(s.Out, student))
+	h.Student = student.Student
+	if graded == "" || c.reader().Date(h, s.Lab).Digest != graded {
+		return h, fmt.Errorf("the submission of %s has changed or is missing: it was %s",
+			say.Plain(decision.NameOf(student)), say.Plain(report.OwnHandIn(s.Out, student)))
+	}
+	return h, nil
+}
+
+// takeOver gives the result of other files the students and the lateness of the result that it replaces.
+func takeOver(again, old *marks.Grade) {
+	again.Student = old.Student
+	again.Slug = old.Slug
+	again.ID = old.ID
+	again.Keys = old.Keys
+	again.Canvas = old.Canvas
+	again.Group = old.Group
+	again.People = old.People
+	again.Roster = old.Roster
+	again.Uploads = old.Uploads
+	again.Source = old.Source
+	again.Doubts = old.Doubts
+	for g := again; g != nil; g = g.Other {
+		g.Lateness = nil
+		if old.Lateness != nil {
+			g.Lateness = new(*old.Lateness)
+		}
+	}
+}
+
 // replace replaces the result of a student, the correction, and the pages.
-func (s *Stored) replace(c *Class, old, again *marks.Grade, by *decision.Correction, copied string) error {
+func (s *Stored) replace(old, again *marks.Grade, by *decision.Correction, copied string) error {
 	kept, err := Read(s.Out) // the command may use another database
 	if err != nil {
 		return err
 	}
-	kept.LeftOut, kept.Roster = c.leftOut, s.Roster // there may be a new one
+	kept.Roster = s.Roster
+	kept.added = s.added
+	if earlier, _ := s.CorrectionOf(old); earlier != nil { // the change below reports the error
+		kept.LeftOut = slices.DeleteFunc(kept.LeftOut, func(line string) bool { return line == lapsed(*earlier) })
+	}
 	kept.addChanged(s.Grades, old)
 	pages, err := kept.Pages(s.course, s.Lab)
 	if err != nil {
@@ -131,7 +172,14 @@ func (s *Stored) replace(c *Class, old, again *marks.Grade, by *decision.Correct
 		if err := ch.take(append(paths, foldersOf(old)...)...); err != nil {
 			return err
 		}
+		takeOver(again, old)
+		if by == nil && again.HandIn == storedCode(s.Out, old) {
+			for g := again; g != nil; g = g.Other { // that folder is removed with the correction
+				g.HandIn = storedCode(s.Out, again)
+			}
+		}
 		if by != nil {
+			again.Corrected = by.Corrected()
 			all = append(all, *by)
 			if err := os.CopyFS(filepath.Join(s.Out, copies), os.DirFS(copied)); err != nil {
 				return err
@@ -146,8 +194,7 @@ func (s *Stored) replace(c *Class, old, again *marks.Grade, by *decision.Correct
 				}
 			}
 		}
-		again.Student, again.Slug = old.Student, old.Slug // a new student may have the same name
-		c.describe(again)
+		again.AddCommands()
 		if err := errors.Join(decision.WriteCorrections(s.Out, all), kept.Write(), pages.Student(again)); err != nil {
 			return err
 		}
@@ -205,11 +252,7 @@ func (c *Class) readOwn(h handin.HandIn) (sub *handin.Submission, of string, err
 	if trouble := new(marks.Trouble); err != nil && !errors.As(err, &trouble) {
 		return nil, "", err
 	}
-	var all []byte
-	for _, name := range slices.Sorted(maps.Keys(sub.Files)) {
-		all = fmt.Appendf(all, "%q %q\n", name, bytes.ReplaceAll(sub.Files[name], []byte("\r\n"), []byte("\n")))
-	}
-	return sub, store.Digest(all), nil
+	return sub, sub.Digest(), nil
 }
 
 // correct replaces submissions by their corrected copies. If the student has submitted other files since, the copy
@@ -227,9 +270,7 @@ func (c *Class) correct(all []decision.Correction) (outdated []string, err error
 		otherFiles := by.Of != "" && by.Of != of
 		submittedLater := by.Of == "" && c.HandIns[i].At.After(by.When)
 		if otherFiles || submittedLater {
-			outdated = append(outdated, fmt.Sprintf("the corrected copy of %s for %s (%s), because the student has "+
-				"submitted other files since. These are graded; correct them again if they need it",
-				strings.Join(by.Files, ", "), by.Student, by.Reason))
+			outdated = append(outdated, lapsed(by))
 			continue
 		}
 		if c.HandIns[i], err = c.copied(c.HandIns[i], filepath.Join(c.Out, filepath.FromSlash(by.Copy))); err != nil {
@@ -238,6 +279,12 @@ func (c *Class) correct(all []decision.Correction) (outdated []string, err error
 		c.corrections[by.ID] = by
 	}
 	return outdated, nil
+}
+
+// lapsed returns the sentence about a correction that no longer counts.
+func lapsed(by decision.Correction) string {
+	return fmt.Sprintf("the corrected copy of %s for %s (%s), because the student has submitted other files since. "+
+		"These are graded; correct them again if they need it", strings.Join(by.Files, ", "), by.Student, by.Reason)
 }
 
 // copied returns the corrected copy of a submission in a folder.
@@ -270,8 +317,23 @@ func (c *Class) copied(own handin.HandIn, dir string) (handin.HandIn, error) {
 	return h, nil
 }
 
-// CopyDecisions copies the decisions in a report to a new one, and the grades that it has written for upload.
-func CopyDecisions(from, to string) error {
+// CopyDecisions is [CopyRecord] without a course. The copy of an old report then lacks the digests of its submissions.
+//
+// Deprecated: Use [CopyRecord].
+//
+//go:fix inline
+func CopyDecisions(from, to string) error { return CopyRecord(nil, from, to) }
+
+// CopyRecord copies what a new report needs to continue an old one: its record, its decisions, and the grades that it
+// has written for upload.
+func CopyRecord(course *trial.Course, from, to string) error {
+	earlier, err := ReadRecord(course, from)
+	if earlier != nil {
+		err = earlier.Write(to)
+	}
+	if err != nil {
+		return err
+	}
 	uploads, err := report.ReadUploads(from)
 	if err == nil {
 		err = uploads.Write(to)

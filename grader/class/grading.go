@@ -6,7 +6,6 @@ import (
 	"errors"
 	"os"
 	"slices"
-	"time"
 
 	"distlabs/grader/batch"
 	"distlabs/grader/marks"
@@ -28,13 +27,10 @@ func (c *Class) Grade(ctx context.Context) (r *Result, err error) {
 	if err := c.moveOther(); err != nil {
 		return nil, err
 	}
-	pages, err := NewReport(c.course, c.Lab, c.Options)
+	pages, err := c.newReport()
 	if err != nil {
 		return nil, err
 	}
-	pages.Roster = c.Roster
-	pages.LeftOut = c.Preview.LeftOut
-	pages.Disclosure.Early = !c.AllOver(c.HandIns, time.Now())
 	grading, end, err := c.begin(ctx)
 	if err != nil {
 		return nil, err
@@ -73,6 +69,19 @@ func (c *Class) Grade(ctx context.Context) (r *Result, err error) {
 		}
 		return c.keep(pages).Write()
 	})
+}
+
+// newReport returns the report of the grading.
+func (c *Class) newReport() (*report.Report, error) {
+	pages, err := NewReport(c.course, c.Lab, c.Options)
+	if err != nil {
+		return nil, err
+	}
+	pages.Roster = c.Roster
+	pages.Submissions = c.submissions
+	pages.LeftOut = c.Preview.LeftOut
+	pages.Disclosure.Early = !c.isOver()
+	return pages, nil
 }
 
 // Enqueue adds the runs of the class to the queue of the database, and does not wait for them.

@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"time"
 
+	"distlabs/grader/decision"
 	"distlabs/grader/disk"
 	"distlabs/grader/report"
 )
@@ -19,6 +20,8 @@ type Kept struct {
 	Sandbox string    `json:"sandbox,omitempty"`
 	Stopped bool      `json:"stopped,omitempty"`
 	Changed []string  `json:"changed,omitempty"` // the folders of the students whose pages have changed since
+
+	added *decision.Roster // by the running command; nil if there is none
 }
 
 // KeptFile is its name in the report's folder. Only staff may read it, because the salt determines the seeds.

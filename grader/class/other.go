@@ -5,11 +5,9 @@ import (
 	"path/filepath"
 	"slices"
 
-	"distlabs/grader/decision"
 	"distlabs/grader/disk"
 	"distlabs/grader/handin"
 	"distlabs/grader/marks"
-	"distlabs/grader/people"
 	"distlabs/grader/report"
 )
 
@@ -43,7 +41,7 @@ func (c *Class) moveOther() error {
 		return fmt.Errorf("keep the report of other students or of another lab in %s: %w", c.Out, err)
 	}
 	if c.continues {
-		return CopyDecisions(c.Aside, c.Out)
+		return CopyRecord(c.course, c.Aside, c.Out)
 	}
 	return nil
 }
@@ -54,11 +52,7 @@ func (c *Class) isPartOf(kept *Kept, grades []*marks.Grade) bool {
 	if isOtherLab(kept, grades, c.Lab) || len(c.Roster.List().Rows) == 0 {
 		return false
 	}
-	all := make([]people.Team, len(grades))
-	for i, g := range grades {
-		all[i] = decision.TeamOf(g)
-	}
-	places, left := c.Roster.Places(all)
+	places, left := c.Roster.Places(teamsOf(grades))
 	return 2*len(left) < len(grades) && !ofOther(places)
 }
 

@@ -36,6 +36,9 @@ func NewReport(c *trial.Course, lab *marks.Lab, o Options) (*report.Report, erro
 	if r.Uploads, err = report.ReadUploads(o.Out); err != nil { // before a change moves the file
 		return nil, err
 	}
+	if r.Record, err = ReadRecord(c, o.Out); err != nil {
+		return nil, err
+	}
 	if r.Disclosure, err = NewDisclosure(c, lab, true); err != nil {
 		return nil, err
 	}

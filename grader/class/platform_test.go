@@ -19,8 +19,8 @@ import (
 type platform interface {
 	// file returns the path of a student's file in an export.
 	file(student int) string
-	// roster returns the worksheet or the gradebook.
-	roster(students []*pupil) string
+	// roster returns the worksheet or the gradebook. With groups, the staff add the column hand_in.
+	roster(students []*pupil, groups bool) string
 	// upload imports the file for this platform in a report.
 	upload(out string, now time.Time)
 	// entry returns a student's grade in points of the lab, and the comment. The grade is "" if there is none.
@@ -48,7 +48,7 @@ func (m *moodleModel) file(student int) string {
 	return fmt.Sprintf("%s_%d_assignsubmission_file/greet.go", pupilNames[student], 80+student)
 }
 
-func (m *moodleModel) roster(students []*pupil) string {
+func (m *moodleModel) roster(students []*pupil, _ bool) string {
 	for i, p := range students {
 		s := m.Students[80+i]
 		s.Name = pupilNames[i]
@@ -59,6 +59,9 @@ func (m *moodleModel) roster(students []*pupil) string {
 		}
 		if p.reopened {
 			s.Status = "Reopened"
+		}
+		if p.submitted.After(semesterDue) && !p.extended {
+			s.Status += " - 2 days 3 hours late"
 		}
 		if p.extended {
 			s.Status += " - Extension granted until: Wednesday, 30 December 2099, 9:05 AM"
@@ -117,14 +120,18 @@ func (c *canvasModel) file(student int) string {
 	return fmt.Sprintf("%s%s_%d_%d_greet.go", last, first, 500+student, 9000+student)
 }
 
-func (c *canvasModel) roster([]*pupil) string {
-	text := "Student,ID,SIS User ID,SIS Login ID,Section,Quiz (6),Lab 0: a toy (7)\n" +
-		"    Points Possible,,,,,5.00,10.00\n"
+func (c *canvasModel) roster(students []*pupil, groups bool) string {
+	heading := "note"
+	if groups {
+		heading = "hand_in"
+	}
+	text := "Student,ID,SIS User ID,SIS Login ID,Section,Quiz (6),Lab 0: a toy (7)," + heading + "\n" +
+		"    Points Possible,,,,,5.00,10.00,\n"
 	for i, grade := range c.grades {
 		if points, err := strconv.ParseFloat(grade, 64); err == nil {
 			grade = fmt.Sprintf("%.2f", points)
 		}
-		text += fmt.Sprintf("%s,%d,s%[2]d,,DS,3.25,%s\n", pupilNames[i], 500+i, grade)
+		text += fmt.Sprintf("%s,%d,s%[2]d,,DS,3.25,%s,%d\n", pupilNames[i], 500+i, grade, 500+students[i].partner)
 	}
 	return text
 }

@@ -78,7 +78,7 @@ func (p *Preview) aboutRows(roster *people.List) (warnings []string) {
 		case place.Of >= 0 && row.IsDraft():
 			warnings = append(warnings, fmt.Sprintf("the files of %s are only a draft in Moodle: the student has not "+
 				"submitted them. They are graded like a submission", say.Plain(place.Student)))
-		case place.Of < 0 && place.Unclear == "" && row.HandIn != "" && !strings.EqualFold(row.HandIn, "none"):
+		case place.Of < 0 && place.Unclear == "" && row.HandIn != "" && !row.HasNone():
 			warnings = append(warnings, say.Plain(fmt.Sprintf("line %d of the roster names the submission %q for %s, "+
 				"but there is no such submission", row.Line, row.HandIn, place.Student)))
 		}
@@ -229,6 +229,8 @@ func (p *Preview) deadlineOf(i int) string {
 		return "unknown"
 	case p.deadlines[i].At.IsZero():
 		return "none"
+	case p.deadlines[i].Unconfirmed && p.deadlines[i].At.Before(time.Now()):
+		return fmt.Sprintf("%s (%s, but not on the platform)", say.Time(p.deadlines[i].At), p.deadlines[i].From)
 	}
 	return fmt.Sprintf("%s (%s)", say.Time(p.deadlines[i].At), p.deadlines[i].From)
 }
@@ -244,6 +246,8 @@ func (p *Preview) howLate(h handin.HandIn) string {
 		return ""
 	case p.late(h):
 		return "late"
+	case h.Canvas != "":
+		return "" // Canvas marks all late submissions
 	}
 	return "unknown"
 }
@@ -307,7 +311,9 @@ func (p *Preview) Summary(w io.Writer) error {
 	}
 	list("not on the roster", others)
 	unknown := ""
-	if !slices.ContainsFunc(p.handIns, func(h handin.HandIn) bool { return !h.Deadline.IsZero() }) {
+	hasDeadline := slices.ContainsFunc(p.handIns, func(h handin.HandIn) bool { return !h.Deadline.IsZero() }) ||
+		slices.ContainsFunc(p.deadlines, func(d handin.Deadline) bool { return d.Unconfirmed })
+	if !hasDeadline {
 		unknown = " (there is no deadline: set it with -deadline)"
 	} else if untimed > 0 {
 		unknown = fmt.Sprintf(", %d with an unknown time", untimed)

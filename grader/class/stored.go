@@ -8,7 +8,6 @@ import (
 
 	"distlabs/grader/decision"
 	"distlabs/grader/marks"
-	"distlabs/grader/people"
 	"distlabs/grader/report"
 	"distlabs/grader/say"
 	"distlabs/grader/trial"
@@ -57,29 +56,7 @@ func (s *Stored) Changeable(what string) error {
 	return nil
 }
 
-// UseRoster replaces the roster of the report, for example by a new grading worksheet of Moodle.
-func (s *Stored) UseRoster(file string) error {
-	roster, err := decision.ReadRoster(file)
-	if err != nil {
-		return err
-	}
-	all := make([]people.Team, len(s.Grades))
-	for i, g := range s.Grades {
-		all[i] = decision.TeamOf(g)
-	}
-	roster.List().AddTestStudent(all)
-	if err := roster.Unfit(all); err != nil {
-		return err
-	}
-	if places, _ := roster.Places(all); ofOther(places) {
-		return fmt.Errorf("%s has the participant numbers of another assignment: "+
-			"use the grading worksheet of this one", file)
-	}
-	s.Roster = file
-	return nil
-}
-
-// Pages returns the report, to write some of its pages again.
+// Pages returns the report, to write some of its pages again. It reads none of the input files of the grading.
 func (k *Kept) Pages(course *trial.Course, lab *marks.Lab) (*report.Report, error) {
 	r, err := NewReport(course, lab, k.Options)
 	if err != nil {
@@ -91,8 +68,9 @@ func (k *Kept) Pages(course *trial.Course, lab *marks.Lab) (*report.Report, erro
 	r.LeftOut = k.LeftOut
 	r.Disclosure.Early = !k.Over
 	r.Changed = k.Changed
-	r.Roster, err = decision.ReadRoster(k.Roster)
-	return r, err
+	r.Opened = true
+	r.Roster = k.added
+	return r, nil
 }
 
 // Standings returns the lab as it was graded, also if the table has changed since, and the points of each student.
@@ -111,13 +89,16 @@ func (s *Stored) Standings() (*marks.Lab, []report.Standing, error) {
 
 // Find returns the result of a submission, or else of a student on the roster without one.
 func (s *Stored) Find(student string) (*marks.Grade, error) {
-	g, missing := report.Find(s.Grades, student)
-	if len(report.Matches(s.Grades, student)) > 0 || s.Roster == "" {
-		return g, missing
-	}
 	pages, err := s.Pages(s.course, s.Lab)
 	if err != nil {
 		return nil, err
+	}
+	if pages.Record != nil {
+		pages.Record.Name(s.Grades)
+	}
+	g, missing := report.Find(s.Grades, student)
+	if len(report.Matches(s.Grades, student)) > 0 || s.Roster == "" {
+		return g, missing
 	}
 	if g, err = pages.FindStudent(s.Grades, student); err != nil {
 		return nil, err

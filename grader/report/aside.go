@@ -8,12 +8,13 @@ import (
 
 	"distlabs/grader/decision"
 	"distlabs/grader/disk"
+	"distlabs/grader/internal/record"
 )
 
 // ClassFiles returns the names of the files that Class writes.
 func ClassFiles() []string {
 	names := []string{"index.html", classScript, "instructor.html", "handout.html", testsPage,
-		moodleFile, uploadsFile, filepath.FromSlash(membersFile), moreFeedback}
+		record.File, moodleFile, uploadsFile, filepath.FromSlash(membersFile), moreFeedback}
 	for _, f := range slices.Concat(classFormats, uploadFormats) {
 		names = append(names, f.Name)
 	}

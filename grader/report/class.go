@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"distlabs/grader/decision"
+	"distlabs/grader/internal/record"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
 )
@@ -110,7 +111,17 @@ func classView(r *Report, grades []*marks.Grade) *ClassView {
 		return compareNames(decision.NameOf(a), decision.NameOf(b))
 	})
 	v := &ClassView{Report: r, Formats: classFormats, Grades: grades}
-	v.Unclear, v.Absent = r.Roster.Absences(teamsOf(grades))
+	for _, g := range r.results {
+		if decision.Submitted(g) {
+			continue
+		}
+		a := decision.Absence{Student: decision.NameOf(&marks.Grade{Student: g.Student, Roster: g.People}), Why: g.Broken}
+		if decision.Absent(g) {
+			v.Absent = append(v.Absent, a)
+		} else {
+			v.Unclear = append(v.Unclear, a)
+		}
+	}
 	for _, g := range grades {
 		v.Withheld += g.Withheld
 		if g.Verdict() == marks.Broken {
@@ -129,14 +140,6 @@ func classView(r *Report, grades []*marks.Grade) *ClassView {
 }
 
 func compareNames(a, b string) int { return cmp.Compare(people.Fold(a), people.Fold(b)) }
-
-func teamsOf(grades []*marks.Grade) []people.Team {
-	teams := make([]people.Team, len(grades))
-	for i, g := range grades {
-		teams[i] = decision.TeamOf(g)
-	}
-	return teams
-}
 
 // wasTested reports whether the tests ran on a submission. They do not if it does not compile, for example.
 func wasTested(g *marks.Grade) bool { return g.Trouble == nil && g.Broken == "" }
@@ -183,6 +186,16 @@ func (v *ClassView) countTests() {
 			v.Tests = append(v.Tests, t)
 		}
 	}
+}
+
+// Changes returns all changes of points since the first grading, the newest first.
+func (v *ClassView) Changes() []record.Change {
+	if v.Report.today == nil {
+		return nil
+	}
+	return slices.SortedStableFunc(slices.Values(v.Report.today.Changes), func(a, b record.Change) int {
+		return b.At.Compare(a.At)
+	})
 }
 
 // Tested returns the number of submissions that the statistics include.

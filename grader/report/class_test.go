@@ -85,6 +85,10 @@ func TestWhatNeedsADecision(t *testing.T) {
 		{Student: "cleo", File: "moodle.csv", Reason: "it is a draft", Advice: "Wait"},
 		{Student: "ben", File: "moodle.csv", Reason: "it is excused", Advice: "To replace it", Command: "replace ben"},
 	}
+	for i := range r.omitted {
+		r.omitted[i].Platform = "Moodle"
+	}
+	r.omitted = append(r.omitted, omission{Student: "dan", File: "canvas.csv", cause: unconfirmed}) // Canvas is not in use
 	ada.BreakAll("the disk is full")
 	ben.Lateness = &marks.Lateness{Late: true}
 	var titles []string

@@ -10,8 +10,8 @@ import (
 
 	"golang.org/x/text/encoding/unicode"
 
+	"distlabs/grader/internal/record"
 	"distlabs/grader/marks"
-	"distlabs/grader/people"
 	"distlabs/grader/say"
 )
 
@@ -57,7 +57,7 @@ func gradeRows(lab *marks.Lab, grades []*marks.Grade) [][]string {
 			late = strconv.Itoa(g.Lateness.Points)
 		}
 		row = append(row, late, strconv.Itoa(g.Withheld), g.Verdict().String(), strings.Join(g.Causes(), " "))
-		p := personOf(g)
+		p := record.PersonOf(g)
 		for _, id := range []string{p.Name, p.Number, p.Login, p.Email, p.Canvas, p.Moodle, p.MoodleFolder} {
 			row = append(row, say.Cell(id))
 		}
@@ -71,24 +71,17 @@ func gradeRows(lab *marks.Lab, grades []*marks.Grade) [][]string {
 	return rows
 }
 
-// personOf returns the identifiers of a student who submitted alone.
-func personOf(g *marks.Grade) people.Person {
-	if len(g.People) == 1 {
-		return g.People[0]
-	}
-	return people.Person{Canvas: g.Canvas}
-}
-
 // writeCanvas writes canvas.csv, which Canvas imports into its gradebook. Canvas finds a student by its own ID, the SIS
 // user ID or the login. Any other column is an assignment, and may have more points than possible, so bonus points
-// count.
+// count. Canvas finds the assignment by the heading from its gradebook, and keeps its "Points Possible".
 //
 // The function decide selects the students. Canvas does not change the grades of those without a line; an empty cell
 // would remove them.
 func writeCanvas(w io.Writer, r *Report, grades []*marks.Grade) error {
+	book := r.gradebook()
 	rows := [][]string{
-		{"Student", "ID", "SIS User ID", "SIS Login ID", "Section", r.Lab.Title},
-		{"    Points Possible", "", "", "", "", strconv.Itoa(r.Lab.Points())},
+		{"Student", "ID", "SIS User ID", "SIS Login ID", "Section", cmp.Or(book.Heading, r.Lab.Title)},
+		{"    Points Possible", "", "", "", "", decimal(cmp.Or(book.Points, float64(r.Lab.Points())))},
 	}
 	for _, u := range r.writtenFor(canvas, grades) {
 		g, p := u.grade, u.student
@@ -98,15 +91,25 @@ func writeCanvas(w io.Writer, r *Report, grades []*marks.Grade) error {
 		}
 		rows = append(rows, []string{
 			say.Cell(g.Student), say.Cell(p.Canvas), say.Cell(p.Number),
-			say.Cell(login), "", strconv.Itoa(g.Points),
+			say.Cell(login), "", decimal(u.today.grade),
 		})
 	}
 	return csv.NewWriter(w).WriteAll(rows)
 }
 
+// inCanvas returns the points of a result in the scale of the assignment in Canvas. Canvas does not convert grades if
+// the staff change the points of the assignment, so of is 0.
+func inCanvas(r *Report, g *marks.Grade) (points, of float64) {
+	points = float64(g.Points)
+	if possible, most := r.gradebook().Points, maximum(g); possible > 0 && most > 0 {
+		points *= possible / float64(most)
+	}
+	return rounded(points), 0
+}
+
 // settled returns the results with final points.
 func settled(r *Report, grades []*marks.Grade) []*marks.Grade {
 	return slices.DeleteFunc(slices.Clone(grades), func(g *marks.Grade) bool {
-		return g.Withheld > 0 || g.Unfinished(r.Lab)
+		return g.Withheld > 0 || g.Unfinished(r.Lab) || r.inDoubt[g.Slug]
 	})
 }

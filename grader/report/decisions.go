@@ -68,7 +68,13 @@ func (v *ClassView) Questions() []*question {
 			Title:   "Without an effect",
 			Advice:  "These decisions or cells of the roster were not used. Correct the cause, and grade again:",
 			Command: r.gradeCommand(""),
-			Cases:   v.withoutEffect(),
+			Cases:   casesOf(r.outdated),
+		}),
+		withCount("case", &question{
+			Title:   "Not known",
+			Advice:  "A new grading stores everything:",
+			Command: r.gradeCommand(""),
+			Cases:   casesOf(r.unknown()),
 		}),
 	)
 	return slices.DeleteFunc(all, func(q *question) bool { return q == nil })
@@ -125,7 +131,7 @@ func (v *ClassView) failedReference() *question {
 
 func (v *ClassView) withheldPoints() (cases []openCase) {
 	for _, g := range v.Grades {
-		if g.Withheld == 0 {
+		if g.Withheld == 0 || g.Trouble.IsKind(marks.ForStaff) { // repeating the runs does not help there
 			continue
 		}
 		why := g.Broken
@@ -154,13 +160,10 @@ func (v *ClassView) uncertainMatches() (cases []openCase) {
 	for _, a := range v.Unclear {
 		cases = append(cases, openCase{Student: a.Student, Text: a.Why})
 	}
-	if roster := v.Report.Roster; roster != nil {
-		places, _ := roster.Places(teamsOf(v.Grades))
-		for _, p := range places {
-			if p.Of >= 0 && p.Similar != "" {
-				text := fmt.Sprintf("got the points of %s, whose name is only similar", p.Similar)
-				cases = append(cases, openCase{Student: p.Student, Slug: v.Grades[p.Of].Slug, Text: text})
-			}
+	for _, g := range v.Report.results {
+		if similar := v.Report.recorded[g].Similar; similar != "" {
+			text := fmt.Sprintf("got the points of %s, whose name is only similar", similar)
+			cases = append(cases, openCase{Student: g.Student, Slug: g.Slug, Text: text})
 		}
 	}
 	return cases
@@ -172,17 +175,29 @@ var flagFor = map[cause]string{
 	unclear:      "-roster FILE",
 	onScale:      "-roster FILE",
 	frozen:       "-roster FILE",
+
+	otherDeadline: "-deadline TIME",
 }
+
+// aboutPoints lists the causes that need a decision even without an upload, and that no other question covers.
+var aboutPoints = []cause{unread, fallen, otherDeadline, newTime, gradedBefore}
 
 // omittedRows returns a question for each file for upload and each reason why it leaves students out.
 func (v *ClassView) omittedRows() []*question {
 	var all []*question
 	for _, o := range v.Report.omitted {
 		title := fmt.Sprintf("Left out of %s, because %s", o.File, o.Reason)
+		advice := fmt.Sprintf("The upload does not change their grades in %s. %s:", o.Platform, o.Advice)
+		if o.Platform == "" {
+			if !slices.Contains(aboutPoints, o.cause) {
+				continue
+			}
+			title = "The points are not final, because " + o.Reason
+			advice = o.Advice + ":"
+		}
 		i := slices.IndexFunc(all, func(q *question) bool { return q.Title == title })
 		if i < 0 {
 			i = len(all)
-			advice := fmt.Sprintf("The upload does not change their grades in %s. %s:", o.Platform, o.Advice)
 			all = append(all, &question{Title: title, Advice: advice})
 		}
 		c := openCase{Student: o.Student, Text: o.Detail}
@@ -220,8 +235,8 @@ func (v *ClassView) uncertainTimes() (cases []openCase) {
 	return cases
 }
 
-func (v *ClassView) withoutEffect() (cases []openCase) {
-	for _, sentence := range v.Report.outdated {
+func casesOf(sentences []string) (cases []openCase) {
+	for _, sentence := range sentences {
 		cases = append(cases, openCase{Text: sentence})
 	}
 	return cases

@@ -17,6 +17,7 @@ import (
 
 	"distlabs/grader/decision"
 	"distlabs/grader/disk"
+	"distlabs/grader/internal/record"
 	"distlabs/grader/marks"
 )
 
@@ -116,7 +117,7 @@ func (r *Report) moodlePages(
 	students []*marks.Grade,
 ) (files map[string]*marks.Grade, groups bool, without []*marks.Grade) {
 	files = make(map[string]*marks.Grade)
-	groups = r.Roster.Groups()
+	groups = r.gradebook().Groups
 	add := func(number string, g *marks.Grade) {
 		if number != "" {
 			files[fmt.Sprintf("%s_%s_assignfeedback_file_report.html", plainName(g.Slug), number)] = g
@@ -141,7 +142,7 @@ func (r *Report) moodlePages(
 	}
 	for _, g := range settled(r, students) {
 		if decision.Submitted(g) && !inFolder[g.Slug] {
-			add(personOf(g).Moodle, g)
+			add(record.PersonOf(g).Moodle, g)
 		}
 	}
 	return files, false, nil

@@ -12,9 +12,11 @@ import (
 	"distlabs/grader/say"
 )
 
-// untimed reports whether the time of a submission is not known, although there is a deadline or the platform marks
-// it as late. It has lost no points.
-func untimed(g *marks.Grade) bool { return g.Lateness != nil && g.Lateness.HandedIn == "" }
+// untimed reports whether a submission may be late, but its time is not known. It has lost no points. Canvas's export
+// has no times, but marks all late submissions.
+func untimed(g *marks.Grade) bool {
+	return g.Lateness != nil && g.Lateness.HandedIn == "" && (g.Lateness.Late || g.Canvas == "")
+}
 
 // few returns the names of the first students.
 func few(grades []*marks.Grade) string {
@@ -55,9 +57,12 @@ func Untimed(grades []*marks.Grade) (lines []string) {
 			"but no points were subtracted: %s",
 			n, say.Plural(n, "submission"), few(others)))
 	}
-	if lines != nil {
-		lines = append(lines, "To add times, use Moodle's grading worksheet as the roster, "+
-			"or a list with the columns student and handed in (-extensions)")
+	const list = "a list with the columns student and handed in (-extensions)"
+	lacksWorksheet := func(g *marks.Grade) bool { return isFromMoodle(g) && len(g.Doubts) == 0 }
+	if slices.ContainsFunc(others, lacksWorksheet) {
+		lines = append(lines, "To add times, use Moodle's grading worksheet as the roster, or "+list)
+	} else if lines != nil {
+		lines = append(lines, "To add times, use "+list)
 	}
 	return lines
 }
@@ -83,12 +88,35 @@ func (r *Report) Imports(grades []*marks.Grade) (lines []string) {
 		lines = append(lines, failed+": look at instructor.html before you publish them")
 	}
 	return slices.Concat(lines, r.aboutMoodle(students), r.aboutPages(students), r.aboutCanvas(students),
-		r.outdated, r.omissionLines(r.omissions(students)))
+		r.aboutUnchanged(students), r.unknown(), r.outdated, r.omissionLines(r.omissions(students)))
 }
+
+// unknown returns sentences about what a report of an earlier version did not store.
+func (r *Report) unknown() []string {
+	if r.today == nil {
+		return nil
+	}
+	return r.today.Unknown
+}
+
+// aboutUnchanged explains why the files for upload have fewer rows than the class has students.
+func (r *Report) aboutUnchanged(students []*marks.Grade) (lines []string) {
+	for _, p := range r.platforms(students) {
+		rows := slices.DeleteFunc(r.rowsFor(p, students), func(u uploadRow) bool { return u.cause != unchanged })
+		if n := len(rows); n > 0 {
+			lines = append(lines, fmt.Sprintf("%s does not repeat %d %s that %s already shows",
+				p.file, n, say.Plural(n, "grade"), p.name))
+		}
+	}
+	return lines
+}
+
+// lostPointsLate reports whether lateness has cost a result points.
+func lostPointsLate(g *marks.Grade) bool { return g.Lateness != nil && g.Lateness.Points > 0 }
 
 // aboutMoodle returns the settings that moodle.csv needs.
 func (r *Report) aboutMoodle(students []*marks.Grade) (lines []string) {
-	sheet := r.Roster.Worksheet()
+	sheet := r.gradebook().Sheet()
 	if !slices.Contains(r.platforms(students), moodle) || len(students) == 0 || sheet.Scale {
 		return nil
 	}
@@ -104,7 +132,11 @@ func (r *Report) aboutMoodle(students []*marks.Grade) (lines []string) {
 	}
 	lines = append(lines, `moodle.csv: when you upload it, tick "Allow updating records that have been modified `+
 		`more recently in Moodle than in the spreadsheet"`)
-	if r.Roster.List().Worksheet == nil {
+	if slices.ContainsFunc(settled(r, students), lostPointsLate) {
+		lines = append(lines, "moodle.csv: late submissions have already lost points here. "+
+			`In Moodle 5, set "Grade penalties" to "No" in the settings of the assignment`)
+	}
+	if r.gradebook().Worksheet == nil {
 		lines = append(lines, "moodle.csv may replace grades and comments that were entered by hand: "+
 			"the roster is not a grading worksheet of Moodle")
 	}
@@ -140,21 +172,23 @@ func (r *Report) aboutPages(students []*marks.Grade) (lines []string) {
 
 // aboutCanvas returns the settings that canvas.csv needs.
 func (r *Report) aboutCanvas(students []*marks.Grade) (lines []string) {
-	var known, late bool // a student is from Canvas, and has lost points
-	for _, g := range settled(r, students) {
-		if personOf(g).Canvas != "" {
-			known = true
-			late = late || g.Lateness != nil && g.Lateness.Points > 0
-		}
+	fromCanvas := slices.DeleteFunc(settled(r, students), func(g *marks.Grade) bool { return !isFromCanvas(g) })
+	if len(fromCanvas) == 0 {
+		return nil
 	}
-	if known {
+	book := r.gradebook()
+	switch most := maximum(fromCanvas[0]); {
+	case book.Points == 0:
 		lines = append(lines, fmt.Sprintf("canvas.csv: the assignment in Canvas must have %d points", r.Lab.Points()))
+	case book.Points != float64(most):
+		lines = append(lines, fmt.Sprintf("canvas.csv: %d points are converted to %s, the points of %q in Canvas",
+			most, decimal(book.Points), say.Plain(book.Heading)))
 	}
-	if late {
+	if slices.ContainsFunc(fromCanvas, lostPointsLate) {
 		lines = append(lines, "canvas.csv: late submissions have already lost points here. "+
 			"Switch off Canvas's own deduction before the import: Grades, Settings, Late Policies")
 	}
-	if known && r.canvasScores() == nil {
+	if book.Heading == "" {
 		lines = append(lines, fmt.Sprintf("canvas.csv may replace grades that were entered by hand, and those of "+
 			"excused students: the roster is not a gradebook of Canvas with exactly one assignment %q", r.Lab.Title))
 	}

@@ -172,6 +172,8 @@ func TestMoodleImportsAllGrades(t *testing.T) {
 		"moodle.csv: 60 points are converted to 100, the maximum grade of the assignment in Moodle",
 		`moodle.csv: when you upload it, tick "Allow updating records that have been modified ` +
 			`more recently in Moodle than in the spreadsheet"`,
+		"moodle.csv: late submissions have already lost points here. " +
+			`In Moodle 5, set "Grade penalties" to "No" in the settings of the assignment`,
 		"feedback-moodle.zip: before you confirm the upload, Moodle lists the students who get a page. " +
 			"If members of groups are missing there, do not confirm: " +
 			"older versions of Moodle take the number of a group for that of another student",

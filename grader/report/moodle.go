@@ -24,7 +24,7 @@ const moodleTime = "Monday, 2 January 2006, 3:04 PM"
 // older than its own, so the time is the present one: the grades may have changed since the grading. Package
 // reporttest has all these rules.
 func writeMoodle(w io.Writer, r *Report, grades []*marks.Grade) error {
-	sheet := r.Roster.Worksheet()
+	sheet := r.gradebook().Sheet()
 	now := time.Now().Format(moodleTime)
 	rows := [][]string{{sheet.Identifier, sheet.Name, sheet.Email, sheet.Grade, sheet.Maximum, sheet.Modified}}
 	if sheet.Feedback != "" {
@@ -66,7 +66,7 @@ func (r *Report) commentFor(g *marks.Grade) string {
 func inScale(r *Report, g *marks.Grade) (points, of float64) {
 	most := maximum(g)
 	points = float64(min(g.Points, most))
-	of = cmp.Or(r.Roster.Worksheet().Max, float64(most))
+	of = cmp.Or(r.gradebook().Sheet().Max, float64(most))
 	if of != float64(most) {
 		points *= of / float64(most)
 	}

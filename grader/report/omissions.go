@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"distlabs/grader/decision"
-	"distlabs/grader/handin"
+	"distlabs/grader/internal/record"
 	"distlabs/grader/marks"
 	"distlabs/grader/say"
 )
@@ -18,7 +18,8 @@ import (
 type cause int
 
 const (
-	write cause = iota // the student is not left out
+	write     cause = iota // the student is not left out
+	unchanged              // the platform shows the same row already
 	unidentified
 	unclear
 	unread
@@ -29,16 +30,24 @@ const (
 	excused
 	gradeByHand
 	commentByHand
+	cleared
+	fallen
+	otherDeadline
 	reopened
+	newTime
 	notExported
 	gradedBefore
 	hasGrade
 	deadlineOpen
 	notDue
+	undated
 	unconfirmed
 )
 
-// An explanation has the words for a cause.
+// isListed reports whether the staff must learn that the student is left out.
+func (c cause) isListed() bool { return c != write && c != unchanged }
+
+// An explanation holds the words for a cause.
 type explanation struct {
 	reason, advice string
 	command        string // the arguments of override, or ""; with replace, Report.Replace removes the cause
@@ -60,7 +69,7 @@ var explanations = map[cause]explanation{
 		advice: "Name it in the column hand_in of the roster, and grade again",
 	},
 	unread: {
-		reason: "no commit of the repository could be graded",
+		reason: "the submission could not be read, and the student may not be at fault",
 		advice: "Remove the cause, and grade again",
 	},
 	pointsWithheld: {
@@ -84,9 +93,32 @@ var explanations = map[cause]explanation{
 		advice:  "To replace it and the grade",
 		command: replace,
 	},
+	cleared: {
+		reason: "the grade was cleared, by hand or by a new attempt",
+		advice: `If Moodle has opened the attempt itself, first set "Grant attempts" to "Manually". ` +
+			"To upload the grade again",
+		command: replace,
+	},
+	fallen: {
+		reason:  "the points have fallen, but not because of new files, test results, settings or your decisions",
+		advice:  "Check the roster and the times, and grade again. To confirm the lower points",
+		command: replace,
+	},
+	otherDeadline: {
+		reason: "the platform shows that the submission is on time or still open, but the deadline in course.yaml " +
+			"has passed",
+		advice: "Compare the deadlines and the time zones. Then grade again with the right one in -deadline, " +
+			"or list these students in -extensions",
+	},
 	reopened: {
 		reason:  "the attempt was reopened, and the export has no new one",
-		advice:  "Grade again when the student has submitted" + orReplace,
+		advice:  "Grade again when the student has submitted. To upload the present points anyway",
+		command: replace,
+	},
+	newTime: {
+		reason: "the platform shows a time of submission that does not belong to the graded files",
+		advice: "Grade a new export, or set the time in the column handed in of -extensions. " +
+			"To upload the present points anyway",
 		command: replace,
 	},
 	notExported: {
@@ -110,6 +142,11 @@ var explanations = map[cause]explanation{
 		advice:  "Grade a new export after it" + orReplace,
 		command: replace,
 	},
+	undated: {
+		reason:  "nothing was submitted, but the report does not show whether the student has an extension",
+		advice:  "Grade again with the roster" + orReplace,
+		command: replace,
+	},
 	unconfirmed: {
 		reason: "no submission was found, but the roster cannot show whether there is one",
 		advice: "If the export has all submissions, repeat the grade command with -complete. " +
@@ -123,9 +160,9 @@ func (r *Report) openIn(p *platform, g *marks.Grade) cause {
 	switch {
 	case !decision.Submitted(g) && !decision.Absent(g):
 		return unclear
-	case p == moodle && personOf(g).Moodle == "":
+	case p == moodle && record.PersonOf(g).Moodle == "":
 		return unidentified
-	case g.Trouble != nil && handin.NeedsStaff(g.Trouble.Text) && !allDecided(g):
+	case g.Trouble.IsKind(marks.ForStaff) && !allDecided(g):
 		return unread
 	case g.Withheld > 0:
 		return pointsWithheld
@@ -145,7 +182,7 @@ func allDecided(g *marks.Grade) bool {
 // An omission is a student whom a file for a platform leaves out. The student's grade there stays as it is.
 type omission struct {
 	Student  string // as the roster names the student
-	Platform string // Moodle or Canvas
+	Platform string // Moodle or Canvas; "" if nothing shows that the class uses either
 	File     string
 	Reason   string
 	Detail   string // may be ""
@@ -153,31 +190,47 @@ type omission struct {
 	Command  string // may be ""
 
 	cause cause
+	slug  string // of the student's submission; "" if there is none
 }
 
-// omissions returns the students who are left out of the files for the platforms that the class uses.
+// omissions returns the students who are left out of the files for the platforms.
 func (r *Report) omissions(students []*marks.Grade) (all []omission) {
 	for _, p := range r.platforms(students) {
+		isUsed := p == moodle || slices.ContainsFunc(students, isFromCanvas)
 		for _, u := range r.rowsFor(p, students) {
-			if u.cause == write {
+			if !u.cause.isListed() {
 				continue
 			}
-			s := u.student
-			e := explanations[u.cause]
-			id := cmp.Or(s.Email, s.Number, s.Login, s.Moodle, s.Canvas, u.grade.Student)
-			all = append(all, omission{
-				Student:  say.Plain(u.grade.Student),
-				Platform: p.name,
-				File:     p.file,
-				Reason:   e.reason,
-				Detail:   say.Plain(r.detailOf(p, u)),
-				Advice:   e.advice,
-				Command:  r.overrideCommand(e.command, id),
-				cause:    u.cause,
-			})
+			o := r.omissionOf(p, u)
+			if !isUsed {
+				o.Platform = ""
+			}
+			all = append(all, o)
 		}
 	}
 	return all
+}
+
+func (r *Report) omissionOf(p *platform, u uploadRow) omission {
+	s := u.student
+	e := explanations[u.cause]
+	if u.cause == cleared && p != moodle {
+		e = explanation{reason: "the grade was cleared by hand", advice: "To upload it again", command: replace}
+	}
+	o := omission{
+		Student:  say.Plain(u.grade.Student),
+		Platform: p.name,
+		File:     p.file,
+		Reason:   e.reason,
+		Detail:   say.Plain(r.detailOf(p, u)),
+		Advice:   e.advice,
+		Command:  r.overrideCommand(e.command, cmp.Or(s.Email, s.Number, s.Login, s.Moodle, s.Canvas, u.grade.Student)),
+		cause:    u.cause,
+	}
+	if u.today.graded {
+		o.slug = u.grade.Slug
+	}
+	return o
 }
 
 // overrideCommand returns the command with these arguments for a student, or "" if there are none.
@@ -204,7 +257,11 @@ func (r *Report) detailOf(p *platform, u uploadRow) string {
 			detail += ", after the export"
 		}
 		return detail
-	case gradeByHand, commentByHand, reopened, notExported, gradedBefore, hasGrade:
+	case fallen:
+		return fmt.Sprintf("%d points before, %d now", u.before.Basis.Points, u.grade.Points)
+	case newTime:
+		return cmp.Or(u.today.submission.RejectedTime, "the worksheet shows "+u.now.submittedAt)
+	case gradeByHand, commentByHand, cleared, reopened, notExported, gradedBefore, hasGrade:
 		if u.now.Grade != "" {
 			return fmt.Sprintf("%s in %s, %s here", u.now.shown(), p.name, decimal(u.today.grade))
 		}
@@ -221,19 +278,23 @@ func (r *Report) omissionLines(all []omission) (lines []string) {
 	for _, p := range []*platform{moodle, canvas} {
 		byCause := make(map[cause][]omission)
 		n := 0
+		isUsed := false
 		for _, o := range all {
 			if o.File == p.file {
 				byCause[o.cause] = append(byCause[o.cause], o)
 				n++
+				isUsed = o.Platform != ""
 			}
 		}
-		if n > 0 {
+		if n > 0 && !isUsed {
+			lines = append(lines, fmt.Sprintf("an upload leaves out %d %s:", n, say.Plural(n, "student")))
+		} else if n > 0 {
 			lines = append(lines, fmt.Sprintf("%s leaves out %d %s, whose %s in %s will not change:",
 				p.file, n, say.Plural(n, "student"), say.Plural(n, "grade"), p.name))
 		}
 		for _, c := range slices.Sorted(maps.Keys(byCause)) {
 			same := byCause[c]
-			if len(same) <= most {
+			if len(same) <= most && c != otherDeadline { // that is one decision
 				for _, o := range same {
 					lines = append(lines, o.line(o.name(), o.Command))
 				}
@@ -258,21 +319,21 @@ func (o omission) name() string {
 }
 
 func (o omission) line(students, command string) string {
-	line := fmt.Sprintf("  %s: %s. %s", students, o.Reason, o.Advice)
-	if command != "" {
-		line += ": " + command
+	return fmt.Sprintf("  %s: %s. %s", students, o.Reason, o.adviceWith(command))
+}
+
+func (o omission) adviceWith(command string) string {
+	if command == "" {
+		return o.Advice
 	}
-	return line
+	return o.Advice + ": " + command
 }
 
 // Replace decides that the next files for upload have the points of a student, whatever the platform shows now. It
 // returns the student's result. [Report.Class] stores the decision.
 func (r *Report) Replace(grades []*marks.Grade, name string) (*marks.Grade, error) {
-	students, err := r.students(grades)
+	students, err := r.prepare(grades)
 	if err != nil {
-		return nil, err
-	}
-	if err := r.show(grades); err != nil {
 		return nil, err
 	}
 	g, err := findStudent(students, name)
@@ -284,13 +345,15 @@ func (r *Report) Replace(grades []*marks.Grade, name string) (*marks.Grade, erro
 	for _, p := range r.platforms(students) {
 		u := r.rowsFor(p, []*marks.Grade{g})[0]
 		switch e := explanations[u.cause]; {
-		case u.cause == write:
+		case !u.cause.isListed():
 		case e.command != replace:
 			refusal = fmt.Errorf("%s cannot have %s, because %s. %s", p.file, say.Plain(g.Student), e.reason, e.advice)
 		default:
 			before := r.Uploads.of(p, u.student)
-			before.Replace = u.now.entry.key()
+			before.Replace = u.now.key()
 			before.Without = u.now.submissionKey()
+			before.Accepted = u.now.attemptKey(u.today)
+			before.Basis = &u.today.basis
 			decided = true
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"distlabs/grader/decision"
+	"distlabs/grader/internal/record"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
 )
@@ -33,7 +34,7 @@ var moodle = &platform{
 var canvas = &platform{
 	name:   "Canvas",
 	file:   "canvas.csv",
-	points: func(_ *Report, g *marks.Grade) (grade, of float64) { return float64(g.Points), 0 },
+	points: inCanvas,
 	keys: func(p people.Person) (keys []string) {
 		for i, id := range []string{p.Canvas, p.Number, p.Login, p.Email} {
 			if id != "" {
@@ -47,57 +48,59 @@ var canvas = &platform{
 	},
 }
 
-// platforms returns the platforms that a class uses. Canvas can find students by any identifier, so it is the default.
+// platforms returns the platforms for which the report writes grades. Canvas can find students by any identifier, so it
+// is the default.
 func (r *Report) platforms(students []*marks.Grade) (used []*platform) {
-	inMoodle := r.Roster.InMoodle() != nil
-	inCanvas := false
-	for _, g := range students {
-		p := personOf(g)
-		inMoodle = inMoodle || cmp.Or(p.Moodle, p.MoodleFolder, p.MoodleGroup) != ""
-		inCanvas = inCanvas || p.Canvas != ""
-	}
+	inMoodle := r.gradebook().Worksheet != nil || slices.ContainsFunc(students, isFromMoodle)
 	if inMoodle {
 		used = append(used, moodle)
 	}
-	if inCanvas || !inMoodle {
+	if !inMoodle || slices.ContainsFunc(students, isFromCanvas) {
 		used = append(used, canvas)
 	}
 	return used
 }
 
+func isFromMoodle(g *marks.Grade) bool {
+	p := record.PersonOf(g)
+	return cmp.Or(p.Moodle, p.MoodleFolder, p.MoodleGroup) != ""
+}
+
+func isFromCanvas(g *marks.Grade) bool { return record.PersonOf(g).Canvas != "" }
+
 // An uploadRow is a student in the file for a platform, or one who is left out.
 type uploadRow struct {
 	grade   *marks.Grade
 	student people.Person
-	row     people.Row // in the roster, if that shows what the platform has
-	now     standing
-	current bool // now is from the newest export
+	now     gradebookEntry
+	before  history
 	today   result
 	cause   cause
 }
 
+// studentOf returns the identifiers of the student of a result, and always a name.
+func studentOf(g *marks.Grade) people.Person {
+	p := record.PersonOf(g)
+	p.Name = cmp.Or(p.Name, g.Student)
+	return p
+}
+
 // rowsFor decides about the row of each student.
 func (r *Report) rowsFor(p *platform, students []*marks.Grade) []uploadRow {
-	export := r.exportOf(p)
+	book := r.gradebook()
+	common := r.entryForAll(p, book)
 	rows := make([]uploadRow, len(students))
 	for i, g := range students {
-		u := uploadRow{grade: g, student: personOf(g)}
-		if len(g.People) != 1 || u.student.Name == "" {
-			u.student.Name = g.Student
-		}
-		u.row, u.now = export.about(u.student)
-		upToDate := p != moodle || r.Uploads == nil || !export.latest.Before(r.Uploads.all.Latest)
-		u.current = u.now.known && upToDate
-		var before record
+		u := uploadRow{grade: g, student: studentOf(g)}
 		if known := r.Uploads.find(p, u.student); known != nil {
-			before = *known
+			u.before = *known
 		}
-		if !u.current && before.ByHand != nil {
-			u.now.entry = *before.ByHand
-			u.now.decimals = decimalsOf(before.ByHand.Grade)
+		if shown, found := book.Entry(u.student); found {
+			u.now = common.with(shown, p, book)
 		}
-		u.today = r.resultOf(p, g, u.now)
-		u.cause = decide(u.now, before, u.today)
+		u.now.remember(u.before)
+		u.today = r.resultOf(p, u, book)
+		u.cause = decide(u.now, u.before, u.today)
 		rows[i] = u
 	}
 	return rows
@@ -108,40 +111,50 @@ func (r *Report) writtenFor(p *platform, students []*marks.Grade) []uploadRow {
 	return slices.DeleteFunc(r.rowsFor(p, students), func(u uploadRow) bool { return u.cause != write })
 }
 
-// An export is the roster, as far as it shows what a platform has.
-type export struct {
-	platform *platform
-	list     *people.List
-	rows     map[string]people.Row // by participant number, or by Canvas's id
-	grades   map[int]string        // by line; nil if it does not show the grades of this platform
-	decimals int
-	latest   time.Time // of the times in a worksheet
+// showsGradesOf reports whether a gradebook shows the grades on a platform.
+func showsGradesOf(p *platform, book *record.Gradebook) bool {
+	return book.ShowsGrades() && (p == moodle) == (book.Worksheet != nil)
 }
 
-func (r *Report) exportOf(p *platform) *export {
-	e := &export{platform: p, list: r.Roster.List(), rows: make(map[string]people.Row)}
-	if p == canvas {
-		e.grades = r.canvasScores()
-	} else if e.list.Worksheet != nil {
-		e.grades = make(map[int]string)
+// entryForAll returns the fields that all entries of a gradebook have in common.
+func (r *Report) entryForAll(p *platform, book *record.Gradebook) gradebookEntry {
+	e := gradebookEntry{savedAt: book.FirstSavedAt, lists: book.Times}
+	if !showsGradesOf(p, book) {
+		return e
 	}
-	for _, row := range e.list.Rows {
-		e.rows[e.key(row.Person)] = row
-		if p == moodle && e.grades != nil {
-			e.grades[row.Line] = row.Grade
-		}
-		e.decimals = max(e.decimals, decimalsOf(e.grades[row.Line])) // a spreadsheet removes zeros at the end
-		e.latest = slices.MaxFunc([]time.Time{e.latest, row.LastGraded(), row.Submitted(time.UTC)}, time.Time.Compare)
+	e.current = p != moodle || r.Uploads == nil || !book.Latest().Before(r.Uploads.all.Latest)
+	if p == moodle {
+		e.comments = book.Worksheet.Feedback != ""
+		e.scale = book.Worksheet.Scale
 	}
-	delete(e.rows, "")
+	for _, shown := range book.Entries {
+		e.decimals = max(e.decimals, decimalsOf(shown.Grade)) // a spreadsheet removes zeros at the end
+	}
 	return e
 }
 
-// canvasScores returns the grades of the lab in Canvas's gradebook by their lines, or nil. The assignment may have a
-// shorter title, such as "Lab 1".
-func (r *Report) canvasScores() map[int]string {
-	short, _, _ := strings.Cut(r.Lab.Title, ":")
-	return r.Roster.List().Scores(r.Lab.Title, short, r.Lab.Dir)
+// with returns the entry with the fields of one student.
+func (e gradebookEntry) with(shown record.Entry, p *platform, book *record.Gradebook) gradebookEntry {
+	e.submitted = shown.Submitted
+	e.submittedAt = shown.SubmittedAt
+	e.reopened = shown.Reopened
+	if showsGradesOf(p, book) {
+		e.entry = entry{Grade: shown.Grade, Comment: shown.Comment, At: shown.GradedAt}
+		e.frozen = shown.Frozen
+	}
+	return e
+}
+
+// remember adds what earlier rosters have shown.
+func (e *gradebookEntry) remember(before history) {
+	switch seen := before.Arrived; {
+	case !e.current && before.ByHand != nil:
+		e.entry = *before.ByHand
+		e.decimals = decimalsOf(before.ByHand.Grade)
+		e.comments = e.comments || before.ByHand.Comment != nil || !before.ByHand.At.IsZero() // only Moodle has times
+	case e.current && seen != nil:
+		e.Cleared = e.Grade == "" && seen.Submission == e.submissionKey() && e.savedAt.After(seen.At)
+	}
 }
 
 func decimalsOf(grade string) int {
@@ -149,54 +162,39 @@ func decimalsOf(grade string) int {
 	return len(fraction)
 }
 
-func (e *export) key(p people.Person) string {
-	if e.list.Worksheet != nil {
-		return p.Moodle
-	}
-	return p.Canvas
-}
-
-// about returns the row of a student, and what it shows.
-func (e *export) about(student people.Person) (people.Row, standing) {
-	row, ok := e.rows[e.key(student)]
-	if !ok {
-		return row, standing{}
-	}
-	s := standing{known: e.grades != nil, decimals: e.decimals, lists: e.list.Times, reopened: row.IsReopened()}
-	s.Grade = e.grades[row.Line]
-	if at := row.Submitted(time.UTC); !at.IsZero() {
-		s.submission = at.Format(time.DateTime) // in any language
-	} else if row.HasSubmitted() {
-		s.submission = "without a time"
-	}
-	if e.platform == moodle && s.known {
-		s.Comment = digestsOf(row.Comment)
-		s.At = row.LastGraded()
-		s.scale = e.list.Worksheet.Scale
-		s.frozen = row.Frozen
-	}
-	if s.Grade == "-" {
-		s.Grade = ""
-	}
-	return row, s
-}
-
-// resultOf returns what the report has about a student.
-func (r *Report) resultOf(p *platform, g *marks.Grade, now standing) result {
+// resultOf returns what the report would upload for the student of a row.
+func (r *Report) resultOf(p *platform, u uploadRow, book *record.Gradebook) result {
+	g := u.grade
 	today := result{
 		open:     r.openIn(p, g),
 		graded:   decision.Submitted(g),
 		decided:  g.DecidedByHand() > 0,
-		deadline: r.deadlines[g],
 		asOf:     cmp.Or(r.When, time.Now()),
 		complete: r.Complete,
 	}
-	if now.lists {
-		today.asOf = r.Roster.Saved()
+	if u.now.lists {
+		today.asOf = book.SavedAt
 	}
+	today.asOf = today.asOf.Add(-r.Lab.Late.Grace)
 	today.grade, today.of = p.points(r, g)
-	if p == moodle && r.Roster.Worksheet().Feedback != "" {
+	if p == moodle && book.Sheet().Feedback != "" {
 		today.comment = r.commentFor(g)
+	}
+	student := r.recorded[g]
+	if student == nil {
+		return today
+	}
+	today.basis = r.today.BasisOf(g)
+	if !today.graded {
+		today.deadline = student.Deadline
+		today.undated = student.Undated
+		return today
+	}
+	today.submission = r.today.Submissions[student.Submission]
+	today.deadline = today.submission.Deadline
+	today.fallen = u.before.Basis != nil && r.today.FallsUnexplained(*u.before.Basis, today.basis)
+	if student.Alike != nil && today.comment != "" {
+		today.open = unclear // the comment may be that of another submission
 	}
 	return today
 }
@@ -207,14 +205,23 @@ func (r *Report) recordUploads(students []*marks.Grade) error {
 		if err := r.observe(p, students); err != nil {
 			return err
 		}
-		for _, u := range r.writtenFor(p, students) {
-			r.Uploads.of(p, u.student).add(sentGrade{Grade: u.today.grade, Of: u.today.of}, u.today.comment)
+		for _, u := range r.rowsFor(p, students) {
+			if u.cause.isListed() {
+				continue
+			}
+			row := u.today.row()
+			if u.cause == write {
+				row.At = time.Now()
+			}
+			h := r.Uploads.of(p, u.student)
+			h.add(row)
+			h.Basis = &u.today.basis
 		}
 	}
 	return r.Uploads.Write(r.Out)
 }
 
-// observe updates the records of the students by the roster and by today's results.
+// observe updates the histories of the students by the roster and by today's results.
 func (r *Report) observe(p *platform, students []*marks.Grade) error {
 	for _, u := range r.rowsFor(p, students) {
 		if p.keys(u.student) == nil {
@@ -222,7 +229,7 @@ func (r *Report) observe(p *platform, students []*marks.Grade) error {
 		}
 		before := r.Uploads.of(p, u.student)
 		if before.Imported {
-			if err := r.completeImported(p, before, u.grade, u.row); err != nil {
+			if err := r.completeImported(p, before, u.grade); err != nil {
 				return err
 			}
 		}
@@ -230,27 +237,30 @@ func (r *Report) observe(p *platform, students []*marks.Grade) error {
 			before.Graded = true
 			before.Without = ""
 		}
-		if u.current {
+		if u.now.current {
 			before.see(u.now, u.today)
 		}
 	}
-	if latest := r.exportOf(p).latest; latest.After(r.Uploads.all.Latest) {
+	if latest := r.gradebook().Latest(); latest.After(r.Uploads.all.Latest) {
 		r.Uploads.all.Latest = latest
 	}
 	return nil
 }
 
-// see updates a record by the newest export.
-func (r *record) see(now standing, today result) {
-	if r.Replace != now.entry.key() {
-		r.Replace = ""
+// see updates a history by the newest roster.
+func (h *history) see(now gradebookEntry, today result) {
+	if h.Replace != now.key() {
+		h.Replace = ""
 	}
 	// If a grade is missing although its time is the same, the staff have deleted it in the worksheet to replace it.
-	if old := r.ByHand; old != nil && old.Grade != "" && now.Grade == "" && !now.At.IsZero() && now.At.Equal(old.At) {
-		r.Replace = now.entry.key()
+	if old := h.ByHand; old != nil && old.Grade != "" && now.Grade == "" && !now.At.IsZero() && now.At.Equal(old.At) {
+		h.Replace = now.key()
 	}
-	r.ByHand = nil
-	if now.foreign(*r, today) != write {
-		r.ByHand = &now.entry
+	if now.Grade != "" {
+		h.Arrived = &arrival{Submission: now.submissionKey(), At: now.savedAt}
+	}
+	h.ByHand = nil
+	if now.foreign(*h, today) != write {
+		h.ByHand = &now.entry
 	}
 }

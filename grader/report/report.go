@@ -12,6 +12,7 @@ import (
 	"distlabs/grader/decision"
 	"distlabs/grader/disk"
 	"distlabs/grader/handin"
+	"distlabs/grader/internal/record"
 	"distlabs/grader/marks"
 )
 
@@ -24,7 +25,8 @@ import (
 //	handout.html            the lab's handout, which explains the rules
 //	tests.html              the sources of the tests
 //	grades.csv, ...         the class for other programs; see formats.go
-//	uploads.json            all grades that the files for the platforms have had; see uploads.go
+//	record.json             what the grading has decided, and from what; see package record
+//	uploads.json            all grades that were written for the platforms; see uploads.go
 //	staff/NAME/index.html   the results of all tests, and the same for other programs
 //	staff/NAME/drawing-*.js the script with which the diagrams show a moment, also in students/NAME
 //	staff/NAME/traces/      the diagrams and other files of failures, also beside the code
@@ -54,6 +56,17 @@ type Report struct {
 	Moodle     *Moodle          // of an earlier version, if Uploads is nil and the folder has none
 	Reference  *marks.Grade     // of our solution in the same grading; nil for that of an earlier one, if any
 
+	// Record is the record that the folder had when the command began, and after [Report.Class] the new one. If it is
+	// nil, the report reads it from the folder.
+	Record *record.Record
+
+	// Opened is false for a new grading, which matches the Roster to the submissions. If it is true, the students come
+	// from the Record, and a Roster only adds to them.
+	Opened bool
+
+	// Submissions holds what a new grading has found out about the submissions, by their keys.
+	Submissions map[string]record.Submission
+
 	Dates    handin.Dates // of the grading, for the deadlines of students without a submission
 	Complete bool         // the staff have confirmed that the export has all submissions
 	Changed  []string     // the students, by Slug, whose pages have changed since the grading
@@ -66,32 +79,22 @@ type Report struct {
 	written     map[string]bool                  // the students, by Slug, whose pages this report has written
 	omitted     []omission                       // the rows that the files for the platforms leave out
 	outdated    []string                         // decisions and cells of the roster that have no effect
-	deadlines   map[*marks.Grade]handin.Deadline // of the students without a submission
-	absent      []*marks.Grade                   // their results, in the order of the roster
+	today       *record.Record                   // the record that Class writes
+	results     []*marks.Grade                   // one for each of its students, in the same order
+	recorded    map[*marks.Grade]*record.Student // the student of each of these results
+	absent      []*marks.Grade                   // the results of the students without a submission
+	inDoubt     map[string]bool                  // the submissions, by Slug, whose pages must not be uploaded yet
 	submissions []*marks.Grade                   // of the class
 	shown       map[string]*marks.Grade          // what the students may see of them, by Slug
 }
 
 // Class writes the pages and files about the whole class.
 func (r *Report) Class(grades []*marks.Grade) error {
-	overrides, err := decision.ReadOverrides(r.Out) // there may be new ones
+	students, err := r.prepare(grades)
 	if err != nil {
 		return err
 	}
-	for _, g := range grades {
-		decision.Apply(g, overrides)
-	}
-	students, err := r.students(grades)
-	if err != nil {
-		return err
-	}
-	r.Roster.Name(grades)
-	if err := r.show(grades); err != nil {
-		return err
-	}
-	if err := r.reference(); err != nil {
-		return err
-	}
+	r.today.Compare(r.Record, r.Lab, students, time.Now())
 	if err := r.writeFormats(classFormats, students); err != nil {
 		return err
 	}
@@ -99,7 +102,30 @@ func (r *Report) Class(grades []*marks.Grade) error {
 	if err != nil {
 		return err
 	}
+	if err := r.today.Write(r.Out); err != nil {
+		return err
+	}
+	r.Record = r.today
 	return r.classPages(grades, uploads)
+}
+
+// prepare applies the decisions to the results, and returns a result for each student. It writes no grades.
+func (r *Report) prepare(grades []*marks.Grade) ([]*marks.Grade, error) {
+	overrides, err := decision.ReadOverrides(r.Out) // there may be new ones
+	if err != nil {
+		return nil, err
+	}
+	for _, g := range grades {
+		decision.Apply(g, overrides)
+	}
+	students, err := r.students(grades)
+	if err != nil {
+		return nil, err
+	}
+	if err := r.show(grades); err != nil {
+		return nil, err
+	}
+	return students, r.reference()
 }
 
 // show determines what the students may see of the results of the class.
@@ -116,6 +142,7 @@ func (r *Report) show(grades []*marks.Grade) (err error) {
 
 // uploads writes the files for the platforms, unless they are withheld, and returns them.
 func (r *Report) uploads(students []*marks.Grade) ([]classFormat, error) {
+	r.importBases(students)
 	if r.Withheld() != nil {
 		return nil, r.withholdUploads()
 	}
@@ -126,6 +153,12 @@ func (r *Report) uploads(students []*marks.Grade) ([]classFormat, error) {
 		return nil, err
 	}
 	r.omitted = r.omissions(students)
+	r.inDoubt = make(map[string]bool)
+	for _, o := range r.omitted {
+		if o.slug != "" && (o.cause == fallen || o.cause == otherDeadline) {
+			r.inDoubt[o.slug] = true
+		}
+	}
 	if err := r.writeFormats(uploadFormats, students); err != nil {
 		return nil, err
 	}

@@ -9,6 +9,7 @@ import (
 
 	"distlabs/grader/decision"
 	"distlabs/grader/disk"
+	"distlabs/grader/handin"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
 	"distlabs/grader/say"
@@ -59,12 +60,25 @@ func ReadGrades(out string) ([]*marks.Grade, error) {
 		if err := disk.ReadJSON(filepath.Join(out, "staff", slug, CardFile), g); err != nil {
 			return nil, err
 		}
+		classifyTrouble(g)
 		grades[i] = g
 		if g.Lab != grades[0].Lab {
 			return nil, fmt.Errorf("%s has results of %s and of %s; remove those of one lab", out, grades[0].Lab, g.Lab)
 		}
 	}
 	return grades, nil
+}
+
+// classifyTrouble sets the kind of a trouble that an earlier version has stored without one.
+func classifyTrouble(g *marks.Grade) {
+	t := g.Trouble
+	if t == nil || t.Cause != marks.CauseIngest || t.Kind != "" {
+		return
+	}
+	t.Kind = marks.Mistake
+	if handin.NeedsStaff(t.Text) {
+		t.Kind = marks.ForStaff
+	}
 }
 
 // ReadAll reads all results in the staff's folder, also those of earlier gradings.

@@ -2,21 +2,21 @@ package report
 
 import (
 	"fmt"
+	"maps"
 	"path/filepath"
 	"slices"
 	"strings"
-	"time"
 
 	"distlabs/grader/decision"
 	"distlabs/grader/disk"
-	"distlabs/grader/handin"
+	"distlabs/grader/internal/record"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
 	"distlabs/grader/say"
 )
 
-// students returns a result for each student of the class, also for those on the roster without a submission. It finds
-// the deadlines of these, and applies the decisions about them.
+// students returns a result for each student of the class, also for those without a submission, and applies the
+// decisions about these.
 func (r *Report) students(grades []*marks.Grade) ([]*marks.Grade, error) {
 	overrides, err := decision.ReadOverrides(r.Out)
 	if err != nil {
@@ -31,87 +31,75 @@ func (r *Report) students(grades []*marks.Grade) ([]*marks.Grade, error) {
 		}
 	}
 	r.Lab = decision.Counting(r.Lab, overrides)
-	teams := make([]people.Team, len(grades))
-	for i, g := range grades {
-		teams[i] = decision.TeamOf(g)
+	if err := r.decideRecord(grades); err != nil {
+		return nil, err
 	}
-	r.Roster.List().AddTestStudent(teams)
-	students := r.Roster.Each(r.Lab, grades)
+	r.today.Name(grades)
+	students := r.today.Results(r.Lab, grades)
+	r.recorded = make(map[*marks.Grade]*record.Student)
 	r.absent = nil
-	for _, g := range students {
+	for i, g := range students {
+		r.recorded[g] = r.today.Students[i]
 		if decision.Absent(g) {
 			decision.ApplyToAbsent(g, overrides)
 			r.absent = append(r.absent, g)
 		}
 	}
-	r.outdated = outdatedDecisions(overrides, students)
-	if len(r.Roster.List().Rows) > 0 {
-		r.date(grades, students, r.Roster.Students(teams))
-	}
+	r.results = students
+	r.outdated = append(r.outdated, outdatedDecisions(overrides, students)...)
 	return students, nil
 }
 
-// date finds the deadlines of the students without a submission. teams are the submissions and then these students, in
-// the same order as in students. A new roster may have other deadlines than the grading had.
-func (r *Report) date(grades, students []*marks.Grade, teams []people.Team) {
-	dates := r.Dates
-	dates.BeforeDeadline = false
-	handIns := make([]handin.HandIn, len(grades))
-	for i := range handIns {
-		handIns[i].At = time.Unix(0, 0) // the grading has found their times
-		handIns[i].Due = dates.Due
-	}
-	deadlines, err := dates.Apply(handIns, teams, r.Roster.File())
-	r.deadlines = make(map[*marks.Grade]handin.Deadline)
-	next := len(grades)
-	for _, g := range students {
-		switch {
-		case decision.Submitted(g) || next == len(teams):
-			continue
-		case err != nil:
-			r.deadlines[g] = handin.Deadline{Open: err.Error()}
-		default:
-			r.deadlines[g] = deadlines.Of[next]
-		}
-		next++
-	}
-	if err != nil {
-		r.outdated = append(r.outdated, fmt.Sprintf("the deadlines cannot be read: %v", err))
-		return
-	}
-	zone, _ := dates.In() // Apply has checked it
-	var changed []*marks.Grade
-	for i, g := range grades {
-		if hasOtherTimes(g, teams[i].Rows, deadlines.Of[i], dates.Due, zone) {
-			changed = append(changed, g)
+// decideRecord sets today's record. Only a new grading matches the students to the submissions.
+func (r *Report) decideRecord(grades []*marks.Grade) (err error) {
+	if r.Record == nil {
+		if r.Record, err = record.Read(r.Out); err != nil {
+			return err
 		}
 	}
-	if changed != nil {
-		r.outdated = append(r.outdated, fmt.Sprintf("the roster has a newer submission or another deadline for %s. "+
-			"This has no effect until you grade a new export", few(changed)))
+	r.outdated = nil
+	if r.Opened && r.Record != nil {
+		r.today = r.Record.Clone()
+		if r.Roster != nil {
+			r.outdated = r.today.Add(r.Roster, r.Lab, grades, r.Dates)
+		}
+		return nil
 	}
+	if r.today, err = record.Match(r.Roster, r.Lab, grades, r.Dates); err != nil {
+		r.outdated = []string{err.Error()} // the deadlines concerned are open
+	}
+	maps.Copy(r.today.Submissions, r.Submissions)
+	r.today.Continue(r.Record)
+	return nil
 }
 
-// hasOtherTimes reports whether the rows of a roster have a later submission or another deadline than a result. due is
-// the date of the export, which the result knows better.
-func hasOtherTimes(g *marks.Grade, rows []people.Row, now handin.Deadline, due time.Time, zone *time.Location) bool {
-	if g.Lateness == nil {
-		return false
+// gradebook returns what the platform showed.
+func (r *Report) gradebook() *record.Gradebook {
+	if r.today == nil {
+		return new(record.GradebookOf(r.Roster, r.Lab))
 	}
-	deadline, _ := time.Parse(time.RFC3339, g.Lateness.Deadline) // zero if there is none
-	if due.IsZero() && !now.At.IsZero() && !now.At.Truncate(time.Second).Equal(deadline) {
-		return true
+	return &r.today.Gradebook
+}
+
+// Changes returns lines about the points that have changed when the report was last written, with the causes.
+func (r *Report) Changes() (lines []string) {
+	if r.Record == nil {
+		return nil
 	}
-	handedIn, err := time.Parse(time.RFC3339, g.Lateness.HandedIn)
-	return err == nil && !now.HandedIn && slices.ContainsFunc(rows, func(row people.Row) bool {
-		return row.Submitted(zone).After(handedIn)
-	})
+	changes := r.Record.Latest()
+	if n := len(changes); n > 0 {
+		lines = append(lines, fmt.Sprintf("changed points (%d %s):", n, say.Plural(n, "student")))
+	}
+	for _, c := range changes {
+		lines = append(lines, fmt.Sprintf("  %s: %s", say.Plain(c.Student), c))
+	}
+	return lines
 }
 
 // outdatedDecisions returns lines about the decisions for students without a submission who have one now.
 func outdatedDecisions(all []decision.Override, students []*marks.Grade) (lines []string) {
 	for _, o := range all {
-		submitted := func(g *marks.Grade) bool { return decision.Submitted(g) && o.Absent.Is(personOf(g)) }
+		submitted := func(g *marks.Grade) bool { return decision.Submitted(g) && o.Absent.Is(record.PersonOf(g)) }
 		if o.IsOfAbsent() && slices.ContainsFunc(students, submitted) {
 			lines = append(lines, fmt.Sprintf("the decision about %s for %s has no effect, "+
 				"because it was made before the student had a submission", o.Test, say.Plain(o.Student)))
@@ -126,13 +114,18 @@ func (r *Report) FindStudent(grades []*marks.Grade, name string) (*marks.Grade, 
 	if err != nil {
 		return nil, err
 	}
-	return findStudent(students, name)
+	g, err := findStudent(students, name)
+	if err == nil && r.recorded[g].Alike != nil {
+		return nil, fmt.Errorf("this report is from an earlier version, and does not show which submission is that of "+
+			"%s: name the submission instead", say.Plain(name))
+	}
+	return g, err
 }
 
 func findStudent(students []*marks.Grade, name string) (*marks.Grade, error) {
 	teams := make([]people.Team, len(students))
 	for i, g := range students {
-		teams[i] = people.Team{Names: []string{g.Student}, People: []people.Person{personOf(g)}}
+		teams[i] = people.Team{Names: []string{g.Student}, People: []people.Person{record.PersonOf(g)}}
 	}
 	found := people.Find(people.Row{Who: name}, teams)
 	switch len(found) {

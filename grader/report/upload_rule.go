@@ -8,22 +8,26 @@ import (
 	"time"
 
 	"distlabs/grader/handin"
+	"distlabs/grader/internal/record"
 )
 
-// An upload replaces what a platform has, and cannot be undone. So a row is written only if it is known to be right.
+// An upload replaces a platform's grades, and cannot be undone. So a row is written only if it is known to be right.
 // Otherwise it is left out, and the staff get a list with the reasons: see omissions.go.
 
-// A standing is what a platform has about a student, as far as the roster shows it.
-type standing struct {
+// A gradebookEntry is a student's grade, comment and submission on a platform, as far as the roster shows them.
+type gradebookEntry struct {
 	entry
-	known    bool // the roster shows the grades
-	decimals int  // of the grades that it shows
-	scale    bool // the grades are words of a scale
-	frozen   bool // an upload cannot change the grade
+	current  bool      // the entry is from the newest roster, and that roster shows the grades
+	savedAt  time.Time // the roster cannot show later events
+	comments bool      // the roster shows comments
+	decimals int       // of the grades that it shows
+	scale    bool      // the grades are words of a scale
+	frozen   bool      // an upload cannot change the grade
 
-	lists      bool   // the roster shows who has submitted
-	submission string // its time or its status; "" if there is none
-	reopened   bool
+	lists       bool   // the roster shows who has submitted
+	submitted   bool   // it shows a submission, a draft or a new attempt
+	submittedAt string // see record.Entry.SubmittedAt
+	reopened    bool
 }
 
 // An entry is a grade with its comment on a platform.
@@ -31,25 +35,39 @@ type entry struct {
 	Grade   string    `json:"grade,omitempty"`   // as written
 	Comment []string  `json:"comment,omitempty"` // its digests
 	At      time.Time `json:"at,omitzero"`
+	Cleared bool      `json:"cleared,omitempty"` // it is empty, but showed a grade for the same submission before
 }
 
-// A result is what the report has about a student today.
+// A result holds what the report would upload for a student today.
 type result struct {
 	grade, of float64 // in the scale of the platform
 	comment   string  // "" if the platform takes none
 	open      cause   // why the points are not final, or write
 	graded    bool    // a submission was graded
 	decided   bool    // there is none, but the staff have given points
+	deadline  handin.Deadline
+
+	// These matter only with a submission.
+	submission record.Submission
+	basis      record.Basis
+	fallen     bool // see record.Record.FallsUnexplained
 
 	// These matter only without a submission.
-	deadline handin.Deadline
-	asOf     time.Time // later submissions are not known
+	undated  bool      // the deadline may lack an extension
+	asOf     time.Time // a submission is known to be missing only if its deadline is not after this time
 	complete bool      // the staff have confirmed that the export has all submissions
 }
 
-// decide returns whether the row of a student is written, or why not. now is what the platform has, and before what
-// the report has written for this student and what the staff have decided about it.
-func decide(now standing, before record, today result) cause {
+// row returns the row that the upload would have.
+func (r result) row() sentRow {
+	return sentRow{Grade: r.grade, Of: r.of, Comment: record.CommentDigests(r.comment)}
+}
+
+// decide returns whether the row of a student is written, or why not. before holds what the report has written for
+// this student, and what the staff have decided about it.
+func decide(now gradebookEntry, before history, today result) cause {
+	foreign := now.foreignUnlessReplaced(before, today)
+	var c cause
 	switch {
 	case today.open != write:
 		return today.open
@@ -57,22 +75,51 @@ func decide(now standing, before record, today result) cause {
 		return onScale
 	case now.frozen && !now.shows(today.grade):
 		return frozen
+	case foreign == excused:
+		return excused
+	case today.graded:
+		c = decideGraded(now, before, today, foreign)
+	case before.Without == now.submissionKey():
+		c = foreign
+	default:
+		c = decideMissing(now, before, today, foreign)
 	}
-	foreign := now.foreign(before, today)
-	if before.Replace == now.entry.key() {
-		foreign = write
+	if c == write && now.isUpToDate(before, today) {
+		return unchanged
 	}
-	missing := !today.graded && before.Without != now.submissionKey()
+	return c
+}
+
+// decideGraded is decide for a student with a submission.
+func decideGraded(now gradebookEntry, before history, today result, foreign cause) cause {
+	graded := today.submission.WorksheetTime
+	hasNewTime := today.submission.RejectedTime != "" || graded != "" && now.submittedAt > graded
+	accepted := before.Accepted == now.attemptKey(today)
 	switch {
-	case !missing || foreign == excused:
+	case now.reopened && !accepted:
+		return reopened
+	case hasNewTime && !accepted:
+		return newTime
+	case today.deadline.Unconfirmed:
+		return otherDeadline
+	case foreign != write:
 		return foreign
+	case today.fallen:
+		return fallen
+	}
+	return write
+}
+
+// decideMissing is decide for a student without a submission.
+func decideMissing(now gradebookEntry, before history, today result, foreign cause) cause {
+	switch {
 	case today.decided && before.Graded:
 		return gradedBefore
 	case today.decided:
 		return foreign
 	case now.reopened:
 		return reopened
-	case now.submission != "" || today.deadline.HandedIn:
+	case now.submitted || today.deadline.HandedIn:
 		return notExported
 	case foreign != write:
 		return foreign
@@ -84,44 +131,86 @@ func decide(now standing, before record, today result) cause {
 		return deadlineOpen
 	case today.deadline.At.After(today.asOf):
 		return notDue
+	case today.deadline.Unconfirmed:
+		return otherDeadline
+	case today.undated:
+		return undated
 	case !now.lists && !today.complete:
 		return unconfirmed
 	}
 	return write
 }
 
+// foreignUnlessReplaced is like foreign, but returns write if the staff have decided to replace the entry.
+func (e gradebookEntry) foreignUnlessReplaced(before history, today result) cause {
+	if before.Replace == e.key() {
+		return write
+	}
+	return e.foreign(before, today)
+}
+
 // foreign returns which part of the entry on the platform is not from this report, or write if all of it is. An entry
 // that is the same as today's result loses nothing when it is replaced.
-func (s standing) foreign(before record, today result) cause {
-	if strings.EqualFold(s.Grade, "EX") || strings.EqualFold(s.Grade, "Excused") {
+func (e gradebookEntry) foreign(before history, today result) cause {
+	if strings.EqualFold(e.Grade, "EX") || strings.EqualFold(e.Grade, "Excused") {
 		return excused
 	}
-	comments := slices.Concat(before.Comments, digestsOf(today.comment))
-	grades := []float64{today.grade}
-	for _, sent := range before.Grades {
-		grades = append(grades, sent.Grade)
-		if sent.Of > 0 { // Moodle converts the grades if the staff change the maximum
-			grades = append(grades, sent.Grade*today.of/sent.Of)
-		}
+	zero := sentRow{Comment: record.CommentDigests(nothingSubmitted)}
+	ours := append(slices.Clone(before.Rows), today.row())
+	if e.hasCommentOf(zero) {
+		ours = append(ours, zero) // from any report
 	}
-	if slices.Equal(s.Comment, digestsOf(nothingSubmitted)) { // from any report
-		comments = append(comments, s.Comment...)
-		grades = append(grades, 0)
-	}
-	ours := func(digest string) bool { return slices.Contains(comments, digest) }
+	withGrade := slices.DeleteFunc(slices.Clone(ours), func(row sentRow) bool {
+		// Moodle converts the grades if the staff change the maximum.
+		return !e.shows(row.Grade) && !(row.Of > 0 && e.shows(row.Grade*today.of/row.Of))
+	})
+	ourComment := slices.ContainsFunc(ours, e.hasCommentOf) || shareDigest(e.Comment, before.Comments)
+	together := slices.ContainsFunc(withGrade, func(row sentRow) bool {
+		// Today's comment does not belong to another grade, whatever earlier versions have stored.
+		return e.hasCommentOf(row) || row.Unpaired && !e.hasCommentOf(today.row())
+	})
 	switch {
-	case s.Grade != "" && !slices.ContainsFunc(grades, s.shows):
+	case e.Grade != "" && len(withGrade) == 0:
 		return gradeByHand
-	case s.Comment != nil && !slices.ContainsFunc(s.Comment, ours):
+	case e.Comment != nil && !ourComment:
 		return commentByHand
+	case e.Grade == "" && e.hasCommentOf(zero) && today.graded:
+		return write
+	case e.Grade == "" && (e.Comment != nil || e.Cleared):
+		return cleared
+	case e.Grade != "" && e.comments && !together && !e.shows(today.grade):
+		return gradeByHand
 	}
 	return write
 }
 
+// isUpToDate reports whether the platform is known to show today's row already. Writing it could then only replace a
+// change that somebody makes before the upload.
+func (e gradebookEntry) isUpToDate(before history, today result) bool {
+	fits := func(row sentRow) bool { return e.shows(row.Grade) && (!e.comments || e.hasCommentOf(row)) }
+	row := today.row()
+	if !e.current || !fits(row) {
+		return false
+	}
+	mayBeThere := func(other sentRow) bool { return !other.same(row) && (other.At.After(e.savedAt) || fits(other)) }
+	isExact := e.shown() == decimal(row.Grade) || slices.ContainsFunc(before.Rows, row.same)
+	return isExact && !slices.ContainsFunc(before.Rows, mayBeThere)
+}
+
+// hasCommentOf reports whether the entry has the comment of a row. Both may have none.
+func (e entry) hasCommentOf(row sentRow) bool {
+	return e.Comment == nil && row.Comment == nil || shareDigest(e.Comment, row.Comment)
+}
+
+// shareDigest reports whether two lists of digests belong to the same comment.
+func shareDigest(a, b []string) bool {
+	return slices.ContainsFunc(a, func(digest string) bool { return slices.Contains(b, digest) })
+}
+
 // shows reports whether the platform has a grade, as far as its decimals can show that.
-func (s standing) shows(grade float64) bool {
-	shown, err := strconv.ParseFloat(withPoint(s.Grade), 64)
-	unit := math.Pow10(min(s.decimals, 2)) // we write two decimals
+func (e gradebookEntry) shows(grade float64) bool {
+	shown, err := strconv.ParseFloat(withPoint(e.Grade), 64)
+	unit := math.Pow10(min(e.decimals, 2)) // we write two decimals
 	round := func(x float64) float64 { return math.Round(x*unit + 1e-6) }
 	return err == nil && round(shown) == round(grade)
 }
@@ -143,4 +232,17 @@ func (e entry) key() string {
 }
 
 // submissionKey identifies the submission that the platform shows, or that it shows none. It is never empty.
-func (s standing) submissionKey() string { return "submission " + s.submission }
+func (e gradebookEntry) submissionKey() string {
+	if e.submitted && e.submittedAt == "" {
+		return "submission without a time"
+	}
+	return "submission " + e.submittedAt
+}
+
+// attemptKey identifies the graded files together with the time that the platform shows for them. It is never empty.
+func (e gradebookEntry) attemptKey(today result) string {
+	if e.submittedAt != "" {
+		return today.submission.Files + " at " + e.submittedAt
+	}
+	return today.submission.Files + " at " + today.submission.RejectedTime
+}

@@ -13,6 +13,7 @@ import (
 
 	"distlabs/grader/decision"
 	"distlabs/grader/disk"
+	"distlabs/grader/internal/record"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
 )
@@ -69,6 +70,37 @@ func lastUpload(out string, p *platform) (*people.List, error) {
 	return people.Read(file)
 }
 
+// importUnpaired marks the rows of the first version of the file, which stored grades and comments apart, and no times.
+func (u *Uploads) importUnpaired(file string) error {
+	info, err := os.Stat(file)
+	if err != nil {
+		return err
+	}
+	for _, h := range u.all.Histories {
+		for i := range h.Rows {
+			h.Rows[i].Unpaired = true
+			h.Rows[i].At = info.ModTime()
+		}
+	}
+	return nil
+}
+
+// importBases gives the grades that an earlier version has written the basis from the record of its report.
+func (r *Report) importBases(students []*marks.Grade) {
+	if r.Record == nil || !r.Record.WrittenAt.IsZero() {
+		return
+	}
+	earlier := r.today.Predecessors(r.Record)
+	for _, p := range r.platforms(students) {
+		for _, g := range students {
+			h := r.Uploads.find(p, studentOf(g))
+			if was := earlier[r.recorded[g]]; was != nil && h != nil && h.Rows != nil && h.Basis == nil {
+				h.Basis = new(was.Basis)
+			}
+		}
+	}
+}
+
 // importEarlier reads what an earlier version has left in a folder.
 func (u *Uploads) importEarlier(out string) error {
 	m, err := ReadMoodle(out)
@@ -83,7 +115,7 @@ func (u *Uploads) importEarlier(out string) error {
 	for _, row := range list.Rows {
 		if r := u.find(moodle, row.Person); r != nil {
 			r.Student = row.Person
-			r.Comments = digestsOf(row.Comment)
+			r.Comments = record.CommentDigests(row.Comment)
 		}
 	}
 	if len(m.Grades) > 0 {
@@ -96,7 +128,7 @@ func (u *Uploads) importEarlier(out string) error {
 	for _, row := range list.Rows {
 		if points, err := strconv.ParseFloat(scores[row.Line], 64); err == nil {
 			row.Name = cmp.Or(row.Name, row.Who)
-			u.of(canvas, row.Person).importGrade(sentGrade{Grade: points})
+			u.of(canvas, row.Person).importGrade(sentRow{Grade: points})
 		}
 	}
 	return nil
@@ -109,7 +141,7 @@ func (u *Uploads) importMoodle(m *Moodle) {
 			continue
 		}
 		r := u.of(moodle, people.Person{Moodle: number})
-		r.importGrade(sentGrade{Grade: rounded(g.Written), Of: m.Max})
+		r.importGrade(sentRow{Grade: rounded(g.Written), Of: m.Max})
 		if g.ByHand {
 			r.ByHand = &entry{Grade: decimal(g.Changed), At: people.Row{GradedAt: g.Seen}.LastGraded()}
 		} else {
@@ -118,8 +150,10 @@ func (u *Uploads) importMoodle(m *Moodle) {
 	}
 }
 
-func (r *record) importGrade(last sentGrade) {
-	r.add(last, "")
+func (r *history) importGrade(last sentRow) {
+	last.Unpaired = true
+	last.At = time.Now()
+	r.add(last)
 	r.Graded = last.Grade > 0
 	r.Imported = true
 }
@@ -127,11 +161,19 @@ func (r *record) importGrade(last sentGrade) {
 // ourBeginning matches the first sentence of most comments of the grader.
 var ourBeginning = regexp.MustCompile(`^(<p>)?\d+ of \d+ tests (passed|failed)\.`)
 
-// completeImported adds to an imported record what the report has written for a student before its last file.
-func (r *Report) completeImported(p *platform, before *record, g *marks.Grade, row people.Row) error {
-	if strings.TrimSpace(row.Grade+" "+row.GradedAt) == before.Seen && ourBeginning.MatchString(row.Comment) {
-		if points, ok := row.Graded(); ok {
-			before.add(sentGrade{Grade: points}, row.Comment)
+// completeImported adds to an imported history what the report has written for a student before its last file.
+func (r *Report) completeImported(p *platform, before *history, g *marks.Grade) error {
+	add := func(grade, of float64, comment string) {
+		row := sentRow{Grade: grade, Of: of, At: time.Now()}
+		if p == moodle {
+			row.Comment = record.CommentDigests(comment)
+		}
+		before.add(row)
+	}
+	for _, row := range r.Roster.InMoodle() {
+		wasSeen := row.Moodle == before.Student.Moodle && strings.TrimSpace(row.Grade+" "+row.GradedAt) == before.Seen
+		if points, ok := row.Graded(); ok && wasSeen && ourBeginning.MatchString(row.Comment) {
+			add(points, 0, row.Comment)
 		}
 	}
 	before.Imported = false
@@ -164,11 +206,11 @@ func (r *Report) completeImported(p *platform, before *record, g *marks.Grade, r
 				return err
 			}
 			grade, of := p.points(r, then)
-			if last := before.Grades[0]; last.Of > 0 && of > 0 { // its file may have had another maximum
+			if last := before.Rows[0]; last.Of > 0 && of > 0 { // its file may have had another maximum
 				grade = rounded(grade * last.Of / of)
 				of = last.Of
 			}
-			before.add(sentGrade{Grade: grade, Of: of}, comment(shown))
+			add(grade, of, comment(shown))
 		}
 	}
 	return nil

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/handin"
+	"distlabs/grader/internal/record"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
 	"distlabs/grader/report/reporttest"
@@ -47,6 +48,7 @@ func (c *moodleClass) write() string {
 		trouble := &marks.Trouble{Cause: marks.CauseIngest, Text: "no file"}
 		g := marks.Score(r.Lab, &handin.Submission{Student: name}, marks.Plan{Runs: 1}, nil, nil, trouble)
 		g.Points = points
+		g.Parts[0].Tests[0].Points = points
 		g.People = []people.Person{{Name: name}}
 		grades = append(grades, g)
 	}
@@ -118,7 +120,8 @@ func TestGradesChangedInMoodle(t *testing.T) {
 			require.Contains(t, c.write(), "2 students")
 			c.sheet = newest
 
-			// The staff delete Ada's grade in the worksheet, and Ben's comment in Moodle.
+			// The staff delete Ada's grade in the worksheet, and Ben's comment in Moodle. His points in the report
+			// become the same as there.
 			c.moodle.Students[82].Comment = ""
 			c.download()
 			c.sheet = regexp.MustCompile(`(Participant 81,.*?,,,,)[0-9.]+`).ReplaceAllString(c.sheet, "$1")
@@ -135,7 +138,7 @@ func TestGradesChangedInMoodle(t *testing.T) {
 // Moodle exports a comment in other forms than it was uploaded in.
 func TestCommentsInOtherForms(t *testing.T) {
 	ours := inWorksheet.Replace(`1 of 2 tests failed. a.go:3: "x" <unfair> & \n.`)
-	before := record{Comments: digestsOf(ours)}
+	before := history{Rows: []sentRow{{Grade: 1, Comment: record.CommentDigests(ours)}}}
 	for shown, want := range map[string]cause{
 		ours:                  write,
 		"<p>" + ours + "</p>": write,
@@ -145,8 +148,8 @@ func TestCommentsInOtherForms(t *testing.T) {
 		ours + " See me.":                                 commentByHand,
 		":-)":                                             commentByHand,
 	} {
-		now := standing{entry: entry{Comment: digestsOf(shown)}}
-		require.Equal(t, want, now.foreign(before, result{}), shown)
+		now := gradebookEntry{comments: true, entry: entry{Grade: "1", Comment: record.CommentDigests(shown)}}
+		require.Equal(t, want, now.foreign(before, result{grade: 1}), shown)
 	}
 }
 

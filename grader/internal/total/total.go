@@ -1,7 +1,8 @@
 // Package total calculates the course grade of each student from the reports of all labs.
 //
 // The grade is the weighted mean of the labs' percentages. A student who is missing in a report, or whose points there
-// are not final, gets no grade but a list of reasons.
+// are not final, gets no grade but a list of reasons. An excused lab does not count, and the weights of the other labs
+// are scaled.
 package total
 
 import (
@@ -38,22 +39,25 @@ func (l *Lab) Max() (sum int) {
 
 // Options select how points count.
 type Options struct {
-	Limit         float64 // the largest percentage of a lab; 0 is no limit
-	MissingIsZero bool    // a student who is missing in a report has 0 points there
+	Limit         float64 // the largest percentage of a lab, before deductions; 0 is no limit
+	MissingIsZero bool    // a student who is certainly missing in a report has 0 points there
+	HasRoster     bool    // the command has read a roster; students who are not on it get no grade
 }
 
 // A Row holds the results of a student.
 type Row struct {
 	Student string
 	Person  people.Person
-	Points  []*int   // in each lab; nil if they are not known
+	Points  []*int   // in each lab; nil if they are not known, or if the student is excused
 	Grade   *float64 // in percent; nil unless all points are known
 	Notes   []string // why points are not known, or are 0
+	Apart   bool     // the student is not on the roster
 
 	in map[string]report.Standing // by the folder of the report
 }
 
-// Rows returns a row for each student who is in any report, sorted by name.
+// Rows returns a row for each student who is in any report, sorted by name. Students who are not on the roster
+// come last.
 func Rows(labs []Lab, o Options) []*Row {
 	var rows []*Row
 	for _, lab := range labs {
@@ -62,116 +66,98 @@ func Rows(labs []Lab, o Options) []*Row {
 		}
 	}
 	for _, row := range rows {
-		row.calculate(labs, o)
+		row.Apart = o.HasRoster && !row.isOnRoster()
+		row.calculate(labs, rows, o)
 	}
 	slices.SortStableFunc(rows, func(a, b *Row) int {
+		if a.Apart != b.Apart {
+			if a.Apart {
+				return 1
+			}
+			return -1
+		}
 		return cmp.Compare(people.Fold(a.Student), people.Fold(b.Student))
 	})
 	return rows
 }
 
-// join adds the students of a report to the rows. A student who may be one of several gets a row of their own, so that
-// nobody gets the points of another.
-func join(rows []*Row, r Report) []*Row {
-	candidates := make([][]*Row, len(r.Students))
-	claims := make(map[*Row]int)
-	for i, s := range r.Students {
-		candidates[i] = rowsOf(rows, acrossLabs(s.Person))
-		for _, row := range candidates[i] {
-			claims[row]++
-		}
+// A score holds the points of a student in a lab.
+type score struct {
+	known    bool
+	points   int // after the deductions
+	deducted int
+	max      int // of the reports in which the student is not excused
+}
+
+// percent returns the percentage of the lab. The limit applies before the deductions, so that bonus points beyond it do
+// not cancel them.
+func (s score) percent(limit float64) float64 {
+	of := func(points int) float64 { return 100 * float64(points) / float64(s.max) }
+	if limit > 0 && of(s.points+s.deducted) > limit {
+		return max(0, limit-of(s.deducted))
 	}
-	for i, s := range r.Students {
-		person := acrossLabs(s.Person)
-		if len(candidates[i]) == 1 && claims[candidates[i][0]] == 1 {
-			row := candidates[i][0]
-			row.Person = row.Person.Merge(person)
-			row.in[r.Dir] = s
+	return of(s.points)
+}
+
+// calculate sets the points, the grade and the notes. rows are those of all students.
+func (row *Row) calculate(labs []Lab, rows []*Row, o Options) {
+	if row.Apart {
+		row.Notes = append(row.Notes, "not on the roster")
+	}
+	known := !row.Apart
+	sum, shares := 0.0, 0.0
+	for _, lab := range labs {
+		s := row.scoreIn(&lab, rows, o)
+		known = known && s.known
+		if !s.known || s.max == 0 {
+			row.Points = append(row.Points, nil)
 			continue
 		}
-		if candidates[i] != nil {
-			s.Open = "several students have this name: grade with a roster that has their numbers or addresses"
-			for _, row := range candidates[i] {
-				row.in[r.Dir] = report.Standing{Open: s.Open}
+		row.Points = append(row.Points, &s.points)
+		sum += lab.Share * s.percent(o.Limit)
+		shares += lab.Share
+	}
+	if known && shares > 0 {
+		row.Grade = new(sum / shares)
+	}
+}
+
+// scoreIn returns the points of a lab, and adds the notes about it.
+func (row *Row) scoreIn(lab *Lab, rows []*Row, o Options) score {
+	total := score{known: true}
+	for _, r := range lab.Reports {
+		note := func(text string) { row.Notes = append(row.Notes, fmt.Sprintf("%s (%s): %s", lab.Dir, r.Dir, text)) }
+		s, found := row.in[r.Dir]
+		if s.Excused {
+			note("excused, so it does not count")
+			continue
+		}
+		total.max += r.Max
+		switch {
+		case s.Open != "":
+			note(s.Open)
+			total.known = false
+		case found && !s.Missing:
+			total.points += s.Points
+			total.deducted += s.Deducted
+			if s.Note != "" {
+				note(s.Note)
+			}
+		default:
+			doubt := row.doubt(rows, r.Dir)
+			switch {
+			case doubt != "":
+				note("no submission, but " + doubt)
+				total.known = false
+			case o.MissingIsZero && !row.Apart:
+				note("no submission, which counts as 0")
+			default:
+				note("no submission")
+				total.known = false
 			}
 		}
-		rows = append(rows, &Row{Student: s.Student, Person: person, in: map[string]report.Standing{r.Dir: s}})
 	}
-	return rows
-}
-
-// acrossLabs returns a person without the numbers of Moodle, which differ from one assignment to the next.
-func acrossLabs(p people.Person) people.Person {
-	p.Moodle = ""
-	p.MoodleFolder = ""
-	p.MoodleGroup = ""
-	return p
-}
-
-// rowsOf returns the rows that share an identifier with a person, or else those that have the name.
-func rowsOf(rows []*Row, p people.Person) []*Row {
-	var byID, byName []*Row
-	for _, row := range rows {
-		switch {
-		case !row.Person.Is(p):
-		case row.Person.Shares(p):
-			byID = append(byID, row)
-		default:
-			byName = append(byName, row)
-		}
-	}
-	if byID != nil {
-		return byID
-	}
-	return byName
-}
-
-// calculate sets the points, the grade and the notes.
-func (row *Row) calculate(labs []Lab, o Options) {
-	grade := 0.0
-	for _, lab := range labs {
-		points := row.pointsIn(&lab, o)
-		row.Points = append(row.Points, points)
-		if points == nil {
-			continue
-		}
-		percent := 100 * float64(*points) / float64(lab.Max())
-		if o.Limit > 0 {
-			percent = min(percent, o.Limit)
-		}
-		grade += lab.Share * percent / 100
-	}
-	if !slices.Contains(row.Points, nil) {
-		row.Grade = &grade
-	}
-}
-
-// pointsIn returns the points of a lab, or nil if they are not known.
-func (row *Row) pointsIn(lab *Lab, o Options) *int {
-	sum := 0
-	known := true
-	note := func(r Report, text string) {
-		row.Notes = append(row.Notes, fmt.Sprintf("%s (%s): %s", lab.Dir, r.Dir, text))
-	}
-	for _, r := range lab.Reports {
-		s, found := row.in[r.Dir]
-		switch missing := !found || s.Missing; {
-		case s.Open != "":
-			note(r, s.Open)
-			known = false
-		case missing && o.MissingIsZero:
-			note(r, "no submission, which counts as 0")
-		case missing:
-			note(r, "no submission")
-			known = false
-		default:
-			sum += s.Points
-		}
-	}
-	if !known {
-		return nil
-	}
-	return &sum
+	return total
 }
 
 // Note returns all notes as one line.

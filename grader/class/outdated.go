@@ -1,0 +1,73 @@
+package class
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"distlabs/grader/decision"
+	"distlabs/grader/internal/record"
+	"distlabs/grader/marks"
+	"distlabs/grader/say"
+)
+
+// Outdated returns warnings about the report as a whole: the values that the grading took from course.yaml and that
+// have changed since, with the command that renews the report, and what a report of an earlier version does not show.
+func (s *Stored) Outdated() (warnings []string) {
+	rec, _ := ReadRecord(s.course, s.Out) // Standings reports the error
+	if rec == nil {
+		return nil
+	}
+	if changed := s.changedSettings(); changed != nil {
+		warnings = append(warnings, fmt.Sprintf("course.yaml has changed since this grading (%s), "+
+			"and the course grades use the old values. To renew the report: %s", strings.Join(changed, ", "), s.renewal(rec)))
+	}
+	if s.added == nil && rec.Unknown != nil {
+		warnings = append(warnings, "this report is from an earlier version, "+
+			"so excused students and grades entered by hand may be missing")
+	}
+	return warnings
+}
+
+// changedSettings names the values that course.yaml would give a grading today, if they differ from those of the report.
+func (s *Stored) changedSettings() (changed []string) {
+	today := s.Options
+	today.UseSettings(s.course)
+	add := func(name string, differs bool) {
+		if differs {
+			changed = append(changed, name)
+		}
+	}
+	add("deadline", s.Deadline == "" && today.CourseDeadline != s.CourseDeadline)
+	hasDeadline := s.Deadline != "" || s.CourseDeadline != "" || s.Extensions != ""
+	add("zone", s.Zone == "" && hasDeadline && today.CourseZone != s.CourseZone)
+
+	// Parts that are in only one of the two labs have their own report, or none.
+	was, err := s.GradedLab(s.course)
+	is, errToday := today.GradedLab(s.course)
+	if err != nil || errToday != nil {
+		return changed
+	}
+	add("late", was.Late.String() != is.Late.String())
+	for _, part := range was.Parts {
+		i := slices.IndexFunc(is.Parts, func(p marks.Part) bool { return p.Name == part.Name })
+		add("part "+part.Name, i < 0 || !sameScoring(part, is.Parts[i]))
+	}
+	return changed
+}
+
+// sameScoring reports whether two parts give the same points for the same results.
+func sameScoring(a, b marks.Part) bool {
+	sameTest := func(a, b marks.Test) bool { return a.Name == b.Name && a.Points == b.Points }
+	return a.Points() == b.Points() && a.Bonus == b.Bonus && slices.EqualFunc(a.Tests, b.Tests, sameTest)
+}
+
+// renewal returns the command that grades the class again. If the roster has changed since, it may be that of another
+// lab, and only regrade keeps the matches.
+func (s *Stored) renewal(rec *record.Record) string {
+	roster, err := decision.ReadRoster(s.Roster)
+	if err == nil && record.RosterDigest(roster) == rec.RosterDigest {
+		return say.Grader() + " grade " + strings.Join(s.arguments(), " ")
+	}
+	return fmt.Sprintf("%s regrade %s %s; then move %[2]s elsewhere", say.Grader(), say.Quote(s.Out), say.Quote(s.Out+"-new"))
+}

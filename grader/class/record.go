@@ -1,0 +1,164 @@
+package class
+
+import (
+	"fmt"
+	"path/filepath"
+	"slices"
+
+	"distlabs/grader/decision"
+	"distlabs/grader/disk"
+	"distlabs/grader/handin"
+	"distlabs/grader/internal/record"
+	"distlabs/grader/marks"
+	"distlabs/grader/people"
+	"distlabs/grader/report"
+	"distlabs/grader/trial"
+)
+
+// ReadRecord returns the record of the report in a folder, or nil if there is no finished report. For a report of an
+// earlier version, it derives the record without writing it.
+func ReadRecord(course *trial.Course, out string) (*record.Record, error) {
+	if r, err := record.Read(out); r != nil || err != nil {
+		return r, err
+	}
+	kept, err := read(out)
+	if err != nil {
+		return nil, nil
+	}
+	grades, err := report.ReadGrades(out)
+	if err != nil {
+		return nil, err
+	}
+	old := record.Old{
+		Out:       out,
+		Lab:       &marks.Lab{Dir: kept.Lab},
+		Grades:    grades,
+		Dates:     kept.Dates,
+		HadRoster: kept.Roster != "",
+	}
+	if course != nil {
+		if lab, err := kept.GradedLab(course); err == nil { // else the table no longer has the lab or a part
+			old.Lab = lab
+			old.Files = storedDigests(course, lab, out, grades)
+		}
+	}
+	if len(grades) > 0 {
+		old.Lab = old.Lab.Of(grades[0])
+	}
+	return old.Record(), nil
+}
+
+// storedDigests returns the digests of the submissions in a report of an earlier version, as far as it has their files.
+func storedDigests(course *trial.Course, lab *marks.Lab, out string, grades []*marks.Grade) map[string]string {
+	digests := make(map[string]string)
+	reader := &trial.Course{Root: course.Root, Labs: course.Labs}
+	for _, g := range grades {
+		code := storedCode(out, g)
+		if g.Corrected == nil && marks.RefusedIn(g.LeftOut) == nil && disk.Exists(code) {
+			digests[record.Key(g)] = reader.Date(handin.At(code), lab).Digest
+		}
+	}
+	corrections, _ := decision.ReadCorrections(out) // the commands that need them report the error
+	for _, c := range corrections {
+		if digests[c.ID] == "" {
+			digests[c.ID] = c.Of
+		}
+	}
+	return digests
+}
+
+// storedCode returns the folder in which a report stores a student's own files.
+func storedCode(out string, g *marks.Grade) string {
+	if g.Corrected != nil {
+		return filepath.Join(out, report.BeforeFolder, g.Slug, report.CodeDir)
+	}
+	return filepath.Join(out, "staff", g.Slug, report.CodeDir)
+}
+
+// keepMatches restores the cells of the column hand_in that the earlier grading has read, if the roster has no such
+// column or if the staff have not named the roster again. It returns sentences about the cells that it replaces.
+func (c *Class) keepMatches(all []people.Team) (unused []string) {
+	list := c.Roster.List()
+	if c.earlier == nil || list.HandIns && !c.KeepMatches {
+		return nil
+	}
+	for i, s := range c.earlier.Join(list.Rows) {
+		row := &list.Rows[i]
+		if s == nil || s.HandIn == row.HandIn || s.Submission == "" {
+			continue
+		}
+		if s.HandIn != "" && len(people.Find(people.Row{HandIn: s.HandIn}, all)) == 0 {
+			continue // this export lacks the submission
+		}
+		if list.HandIns {
+			unused = append(unused, fmt.Sprintf("%s, line %d: the cell hand_in of %s, because it has changed since "+
+				"the grading; to use it, name the file with -roster", c.Options.Roster, row.Line, row))
+		}
+		row.HandIn = s.HandIn
+	}
+	return unused
+}
+
+// UseRoster adds a roster to the report, for example a new grading worksheet of Moodle. See [record.Record.Add].
+func (s *Stored) UseRoster(file string) error {
+	roster, rec, err := s.readRoster(file)
+	if err != nil {
+		return err
+	}
+	rows := roster.List().Rows
+	all := teamsOf(s.Grades)
+	roster.List().AddTestStudent(all)
+	isKnown := func(student *record.Student) bool { return student != nil }
+	if err := roster.Unfit(all); err != nil && !slices.ContainsFunc(rec.Join(rows), isKnown) {
+		return err
+	}
+	places, _ := roster.Places(all)
+	if same, other := rec.SameAssignment(rows); ofOther(places) || same == 0 && other > 0 {
+		return fmt.Errorf("%s has the participant numbers of another assignment: "+
+			"use the grading worksheet of this one", file)
+	}
+	s.Roster = file
+	s.added = roster
+	return nil
+}
+
+// UseClassList is like UseRoster for a roster that may belong to another lab. If it is a grading worksheet of another
+// assignment, only its students count.
+func (s *Stored) UseClassList(file string) error {
+	roster, rec, err := s.readRoster(file)
+	if err != nil {
+		return err
+	}
+	list := roster.List()
+	if same, other := rec.SameAssignment(list.Rows); list.Worksheet != nil && same <= other {
+		list.Worksheet = nil
+		list.Times = false
+		for i, row := range list.Rows {
+			row.Moodle = ""
+			list.Rows[i] = people.Row{Person: row.Person, Who: row.Who, HandIn: row.HandIn, Line: row.Line}
+		}
+	}
+	s.added = roster
+	return nil
+}
+
+// readRoster reads a roster, and the record of the report.
+func (s *Stored) readRoster(file string) (*decision.Roster, *record.Record, error) {
+	roster, err := decision.ReadRoster(file)
+	if err != nil {
+		return nil, nil, err
+	}
+	rec, err := ReadRecord(s.course, s.Out)
+	if rec == nil {
+		rec = new(record.Record)
+	}
+	return roster, rec, err
+}
+
+func teamsOf(grades []*marks.Grade) []people.Team {
+	all := make([]people.Team, len(grades))
+	for i, g := range grades {
+		all[i] = decision.TeamOf(g)
+	}
+	return all
+}

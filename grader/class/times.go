@@ -1,0 +1,169 @@
+package class
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"distlabs/grader/handin"
+	"distlabs/grader/internal/record"
+	"distlabs/grader/people"
+	"distlabs/grader/say"
+)
+
+// A deduction for lateness needs evidence that these files came late. An export and a worksheet are separate
+// downloads, so the worksheet may show the time of other files, or that of a new attempt.
+
+// filesOlderBy is the age beyond which the files in an export do not belong to a time in the worksheet. The times in a
+// .zip have no zone, so they can be wrong by up to a day.
+const filesOlderBy = 24 * time.Hour
+
+// A worksheetTime holds what Moodle's grading worksheet shows about a submission.
+type worksheetTime struct {
+	at       time.Time // zero if it is not known
+	reopened bool      // at is when the attempt was reopened
+}
+
+// timeByRoster adds the times of submissions that only Moodle's grading worksheet has.
+func (c *Class) timeByRoster() error {
+	zone, err := c.In()
+	if err != nil {
+		return err
+	}
+	c.worksheet = make([]worksheetTime, len(c.HandIns))
+	for i, at := range c.Roster.Times(handin.Teams(c.HandIns), zone) {
+		if c.HandIns[i].At.IsZero() || c.deadlines.Of[i].HandedIn {
+			c.worksheet[i] = worksheetTime{at: at, reopened: slices.ContainsFunc(c.students[i].Rows, people.Row.IsReopened)}
+		}
+		if c.HandIns[i].At.IsZero() {
+			c.HandIns[i].At = at
+		}
+	}
+	return nil
+}
+
+// settleTimes decides the time and the deadline that count for each submission, and notes them for the record. dated
+// holds the submissions after they were read, and gets the same changes.
+func (c *Class) settleTimes(dated []handin.HandIn) {
+	c.submissions = make(map[string]record.Submission)
+	for i := range dated {
+		h := &dated[i]
+		facts := record.Submission{Files: h.Digest, Deadline: c.deadlines.Of[i]}
+		var earlier record.Submission
+		if c.earlier != nil {
+			earlier = c.earlier.Submissions[h.ID]
+		}
+		if doubt := c.settleTime(h, &facts, earlier, c.worksheet[i]); doubt != "" {
+			h.Doubts = append(slices.Clone(h.Doubts), doubt)
+			c.HandIns[i].Doubts = append(slices.Clone(c.HandIns[i].Doubts), doubt)
+			c.HandIns[i].At = h.At
+		}
+		lateness := c.Lab.Late.Lateness(*h)
+		facts.Deadline.Unconfirmed = facts.Deadline.Unconfirmed && lateness != nil && lateness.Cost > 0
+		if facts.Deadline.Unconfirmed {
+			h.Deadline = time.Time{}
+			c.HandIns[i].Deadline = time.Time{}
+		}
+		c.deadlines.Of[i] = facts.Deadline
+		c.submissions[h.ID] = facts
+	}
+}
+
+// settleTime sets the time of a submission and the times in its facts. It returns a sentence if the time on the
+// platform is doubtful, and changes the submission only then.
+func (c *Class) settleTime(h *handin.HandIn, facts *record.Submission, earlier record.Submission, sheet worksheetTime) string {
+	sameFiles := earlier.Files == facts.Files && facts.Files != ""
+	if sameFiles {
+		facts.At = earlier.At
+		facts.WorksheetTime = earlier.WorksheetTime
+	}
+	shown := ""
+	if !sheet.at.IsZero() {
+		shown = sheet.at.Format(time.DateTime)
+	}
+	if facts.Deadline.HandedIn { // the staff have set the time
+		if shown != "" {
+			facts.WorksheetTime = shown
+		}
+		return ""
+	}
+	if h.At.IsZero() || h.Unsure != "" && facts.At.IsZero() {
+		return ""
+	}
+
+	first := facts.At.In(h.At.Location())
+	if facts.WorksheetTime != "" {
+		first, _ = time.ParseInLocation(time.DateTime, facts.WorksheetTime, h.At.Location()) // the zone may be new
+	}
+	isNew := shown != "" && facts.WorksheetTime != "" && shown != facts.WorksheetTime ||
+		shown == "" && !facts.At.IsZero() && h.At.After(facts.At)
+	lateness := c.Lab.Late.Lateness(*h)
+	uploaded := h.Uploaded()
+	isTooNew := shown != "" && facts.WorksheetTime == "" && lateness.Late &&
+		!uploaded.IsZero() && h.At.Sub(uploaded) > filesOlderBy
+
+	switch {
+	case sheet.reopened && facts.WorksheetTime == "":
+		facts.RejectedTime = "the attempt was reopened on " + say.Time(h.At)
+		h.At = time.Time{}
+		return facts.RejectedTime + ", and the worksheet does not show when the files were submitted"
+	case isNew:
+		facts.RejectedTime = fmt.Sprintf("now %s, but these files were submitted on %s", say.Time(h.At), say.Time(first))
+		h.At = first
+		return "the time of submission is " + facts.RejectedTime + ". They keep their time"
+	case isTooNew:
+		facts.RejectedTime = fmt.Sprintf("%s, but the files are from %s", say.Time(h.At), uploaded.Format(time.DateOnly))
+		h.At = time.Time{}
+		return "the worksheet shows " + facts.RejectedTime + ". The export may be older than the worksheet"
+	}
+	facts.At = h.At
+	if shown != "" {
+		facts.WorksheetTime = shown
+	}
+	if !sameFiles && earlier.Files != "" && facts.Files != "" && shown != "" && shown == earlier.WorksheetTime {
+		return "the files have changed, but their time has not. The worksheet may be older than the export"
+	}
+	return ""
+}
+
+// aboutTimes returns warnings about the sources of the deadlines. dated holds the submissions with their times.
+func (c *Class) aboutTimes(dated []handin.HandIn) (warnings []string) {
+	var unconfirmed, lateInMoodle []string
+	withoutDueDates := false
+	for i, deadline := range c.deadlines.Of {
+		if deadline.Unconfirmed && time.Since(deadline.At) > c.Grace {
+			unconfirmed = append(unconfirmed, say.Plain(c.students[i].String()))
+		}
+		if i >= len(dated) {
+			continue
+		}
+		h := dated[i]
+		if lateness := c.Lab.Late.Lateness(h); lateness != nil && lateness.Late {
+			withoutDueDates = withoutDueDates || c.timedByExport && h.Due.IsZero() && deadline.Listed == ""
+		} else if h.At.Before(h.Deadline) && !h.At.IsZero() && deadline.Listed == "" &&
+			slices.ContainsFunc(c.students[i].Rows, people.Row.IsLate) {
+			lateInMoodle = append(lateInMoodle, say.Plain(h.Student))
+		}
+	}
+	if unconfirmed != nil {
+		warnings = append(warnings, fmt.Sprintf("the deadline in course.yaml has passed, but the platform shows that "+
+			"these submissions are on time or still open: %s. They lose no points and are not uploaded until you "+
+			"confirm the deadline with -deadline or -extensions", strings.Join(unconfirmed, "; ")))
+	}
+	if lateInMoodle != nil {
+		warnings = append(warnings, fmt.Sprintf("Moodle shows these submissions as late, but they are on time here: %s. "+
+			"Compare the deadlines and the time zones", strings.Join(lateInMoodle, "; ")))
+	}
+	if withoutDueDates {
+		warnings = append(warnings, "Gradescope's export has no due dates, so it shows no extensions. "+
+			"If a late student has an extension there, add it with -extensions")
+	}
+	return warnings
+}
+
+// isOver reports whether students may see what the settings hide until the deadline.
+func (c *Class) isOver() bool {
+	isUnconfirmed := func(d handin.Deadline) bool { return d.Unconfirmed }
+	return c.AllOver(c.HandIns, time.Now()) && !slices.ContainsFunc(c.deadlines.Of, isUnconfirmed)
+}

@@ -1,0 +1,102 @@
+package record
+
+import (
+	"cmp"
+
+	"distlabs/grader/decision"
+	"distlabs/grader/handin"
+	"distlabs/grader/marks"
+)
+
+// A Basis holds a student's points, and digests of everything that they depend on.
+type Basis struct {
+	Points   int `json:"points"`
+	Withheld int `json:"withheld,omitempty"`
+
+	Submission string `json:"submission,omitempty"` // of its key; "" without a submission
+	Files      string `json:"files,omitempty"`      // "" if not known
+	Results    string `json:"results,omitempty"`    // of the tests, before any decision
+	Decisions  string `json:"decisions,omitempty"`  // overrides and the correction
+	Scoring    string `json:"scoring,omitempty"`    // the parts and tests, and their points
+
+	LateCost int    `json:"late_cost,omitempty"` // in points
+	LateRule string `json:"late_rule,omitempty"` // see [LateDigest]
+	Listed   string `json:"listed,omitempty"`    // the student's times in the staff's lists; "" if there are none
+}
+
+// LateDigest returns a digest of the settings that decide what lateness costs, and which commit is graded.
+func LateDigest(lab *marks.Lab, d handin.Dates) string {
+	late := lab.Late
+	return digest(late.Grace, late.PerDay, late.Most, late.PercentOf,
+		d.Deadline != "", cmp.Or(d.Deadline, d.CourseDeadline), cmp.Or(d.Zone, d.CourseZone), d.Revision, d.BeforeDeadline)
+}
+
+// BasisOf returns the basis of one of the [Record.Results].
+func (r *Record) BasisOf(g *marks.Grade) Basis {
+	b := Basis{Points: g.Points, Withheld: g.Withheld, LateRule: r.LateDigest}
+	var results, decisions, scoring []any
+	for _, part := range g.Parts {
+		scoring = append(scoring, part.Name, part.Bonus, part.Worth, part.RacePercent)
+		for _, t := range part.Tests {
+			if was := t.ByHand; was != nil {
+				decisions = append(decisions, t.Test, t.Points, was.LeftOut)
+				t.Points = was.Was
+				t.Verdict = was.Verdict
+				t.Max += was.LeftOut
+			}
+			scoring = append(scoring, t.Test, t.Max)
+			results = append(results, t.Test, int(t.Verdict), 1000*t.Points/max(1, t.Max), t.RaceCost > 0)
+		}
+	}
+	if g.Corrected != nil {
+		decisions = append(decisions, g.Corrected.Cost, g.Corrected.Changed)
+	}
+	b.Results = digest(results...)
+	b.Decisions = digest(decisions...)
+	b.Scoring = digest(scoring...)
+	if !decision.Submitted(g) {
+		return b
+	}
+	s := r.Submissions[Key(g)]
+	b.Submission = digest(Key(g))
+	b.Files = s.Files
+	if s.Deadline.Listed != "" {
+		b.Listed = digest(s.Deadline.Listed)
+	}
+	if g.Lateness != nil {
+		b.LateCost = g.Lateness.Cost
+	}
+	return b
+}
+
+// otherFiles reports whether two bases are known to have different files.
+func otherFiles(a, b Basis) bool { return a.Files != "" && b.Files != "" && a.Files != b.Files }
+
+// has reports whether a student of the record has the submission of a basis.
+func (r *Record) has(b Basis) bool {
+	for _, s := range r.Students {
+		if s.Submission != "" && digest(s.Submission) == b.Submission {
+			return true
+		}
+	}
+	return false
+}
+
+// FallsUnexplained reports whether the points of a submission have fallen for a reason that neither the student nor
+// the staff have given: it is not due to new files, test results, settings, a decision or the staff's list of times.
+// Another match and another time on the platform are such reasons, and so is any cause that the grader cannot name.
+func (r *Record) FallsUnexplained(was, now Basis) bool {
+	switch {
+	case now.Points >= was.Points:
+		return false
+	case now.Submission != was.Submission && r.has(was):
+		return true
+	case otherFiles(was, now), was.Submission == "":
+		return false
+	case now.LateCost > was.LateCost:
+		// If there is no list at all, the staff may have forgotten it.
+		otherList := now.Listed != was.Listed && (now.Listed != "" || r.HasTimeList)
+		return !otherList && now.LateRule == was.LateRule && now.Scoring == was.Scoring
+	}
+	return now.Results == was.Results && now.Decisions == was.Decisions && now.Scoring == was.Scoring
+}

@@ -1,0 +1,176 @@
+package record
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"distlabs/grader/marks"
+	"distlabs/grader/people"
+)
+
+// A Change is a change of a student's points.
+type Change struct {
+	Student string        `json:"student"`
+	Person  people.Person `json:"person"`
+	At      time.Time     `json:"at"`
+	Before  *Points       `json:"before,omitempty"` // nil if the student was not in the report
+	After   *Points       `json:"after,omitempty"`  // nil if the student is no longer in the report
+	Causes  []Cause       `json:"causes,omitempty"` // nil if no cause is known
+}
+
+// Points are the points of a student at one time.
+type Points struct {
+	Earned   int `json:"earned"`
+	Withheld int `json:"withheld,omitempty"`
+}
+
+// A Cause is a reason for a change. The values are stored.
+type Cause string
+
+const (
+	files    Cause = "files"
+	results  Cause = "test results"
+	lateness Cause = "lateness"
+	matching Cause = "matching"
+	settings Cause = "settings"
+	decided  Cause = "a decision"
+)
+
+// Compare sets the basis of each student, and adds the changes since an earlier record, which may be nil. today are
+// the [Record.Results], with all decisions applied.
+func (r *Record) Compare(earlier *Record, lab *marks.Lab, today []*marks.Grade, now time.Time) {
+	r.WrittenAt = now
+	for i, s := range r.Students {
+		s.Basis = r.BasisOf(today[i])
+	}
+	if earlier == nil {
+		return
+	}
+	before := r.Predecessors(earlier)
+	remains := make(map[*Student]bool)
+	add := func(s *Student, was, is *Basis) {
+		r.Changes = append(r.Changes, Change{
+			Student: s.Name,
+			Person:  s.Identity(),
+			At:      now,
+			Before:  pointsOf(was),
+			After:   pointsOf(is),
+			Causes:  causesOf(earlier, was, r, is),
+		})
+	}
+	for i, s := range r.Students {
+		was := before[s]
+		remains[was] = true
+		switch {
+		case was == nil && s.Submission != "":
+			add(s, nil, &s.Basis)
+		case was == nil:
+		case today[i].Unfinished(lab):
+			s.Basis = was.Basis // the grading that finishes it compares the points
+		case *pointsOf(&was.Basis) != *pointsOf(&s.Basis):
+			add(s, &was.Basis, &s.Basis)
+		}
+	}
+	for _, was := range earlier.Students {
+		renamed := !was.Listed && r.has(was.Basis) // the submission now has the names of its students
+		if !remains[was] && was.Basis.Points > 0 && !renamed {
+			add(was, &was.Basis, nil)
+		}
+	}
+}
+
+// Predecessors returns the student in an earlier record for each student who has one there.
+func (r *Record) Predecessors(earlier *Record) map[*Student]*Student {
+	found := make(map[*Student]*Student)
+	left := slices.Clone(earlier.Students)
+	for _, same := range []func(was, s *Student) bool{
+		func(was, s *Student) bool {
+			return was.Name == s.Name && was.Person == s.Person && was.Submission == s.Submission
+		},
+		func(was, s *Student) bool { return was.Person.Shares(s.Person) },
+		func(was, s *Student) bool { return was.Identity().Is(s.Identity()) },
+		func(was, s *Student) bool {
+			return !(was.Listed && s.Listed) && s.Submission != "" && was.Submission == s.Submission
+		},
+	} {
+		for _, s := range r.Students {
+			if found[s] != nil {
+				continue
+			}
+			if i := slices.IndexFunc(left, func(was *Student) bool { return same(was, s) }); i >= 0 {
+				found[s] = left[i]
+				left = slices.Delete(left, i, i+1)
+			}
+		}
+	}
+	return found
+}
+
+func pointsOf(b *Basis) *Points {
+	if b == nil {
+		return nil
+	}
+	return &Points{Earned: b.Points, Withheld: b.Withheld}
+}
+
+// causesOf returns the causes of the difference between a basis in an earlier record and one in the present record.
+// One of them may be nil.
+func causesOf(earlier *Record, was *Basis, present *Record, is *Basis) (causes []Cause) {
+	if was == nil || is == nil || was.Submission != is.Submission {
+		rematched := was != nil && present.has(*was) || is != nil && earlier.has(*is)
+		unclear := was != nil && was.Submission == "" && was.Withheld > 0 || is != nil && is.Submission == "" && is.Withheld > 0
+		if rematched || unclear {
+			return []Cause{matching}
+		}
+		return []Cause{files}
+	}
+	add := func(cause Cause, applies bool) {
+		if applies {
+			causes = append(causes, cause)
+		}
+	}
+	otherScoring := was.Scoring != is.Scoring && is.Submission != ""
+	otherCost := was.LateCost != is.LateCost
+	add(files, otherFiles(*was, *is))
+	add(results, was.Results != is.Results && !otherFiles(*was, *is) && is.Submission != "")
+	add(lateness, otherCost)
+	add(matching, is.Submission == "" && was.Withheld != is.Withheld)
+	add(settings, otherScoring || otherCost && was.LateRule != is.LateRule)
+	add(decided, was.Decisions != is.Decisions)
+	return causes
+}
+
+// Latest returns the changes of the command that has written the record.
+func (r *Record) Latest() []Change {
+	return slices.DeleteFunc(slices.Clone(r.Changes), func(c Change) bool { return !c.At.Equal(r.WrittenAt) })
+}
+
+// String describes the change without the student: "50 points, now 25; cause: lateness".
+func (c Change) String() string {
+	text := ""
+	switch {
+	case c.Before == nil:
+		text = fmt.Sprintf("new in the report, with %s points", c.After)
+	case c.After == nil:
+		text = fmt.Sprintf("%s points, now no longer in the report", c.Before)
+	default:
+		text = fmt.Sprintf("%s points, now %s", c.Before, c.After)
+	}
+	if c.Causes == nil {
+		return text + "; the cause is not known"
+	}
+	var causes []string
+	for _, cause := range c.Causes {
+		causes = append(causes, string(cause))
+	}
+	return text + "; cause: " + strings.Join(causes, ", ")
+}
+
+func (p *Points) String() string {
+	if p.Withheld > 0 {
+		return fmt.Sprintf("%d (%d withheld)", p.Earned, p.Withheld)
+	}
+	return fmt.Sprint(p.Earned)
+}

@@ -1,0 +1,151 @@
+package record
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"html"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"distlabs/grader/decision"
+	"distlabs/grader/marks"
+	"distlabs/grader/people"
+)
+
+// A Gradebook holds what a roster showed about the lab's assignment in Moodle or Canvas.
+type Gradebook struct {
+	Worksheet *people.Worksheet `json:"worksheet,omitempty"` // nil unless the roster is Moodle's grading worksheet
+	Groups    bool              `json:"groups,omitempty"`    // the worksheet has groups
+	Times     bool              `json:"times,omitempty"`     // the worksheet shows who has submitted, and when
+
+	Heading string  `json:"heading,omitempty"` // of the assignment in Canvas's gradebook; "" if it was not found
+	Points  float64 `json:"points,omitempty"`  // the "Points Possible" of that assignment; 0 if not known
+
+	// Entries holds the rows by participant number if there is a worksheet, and otherwise by Canvas's id.
+	Entries map[string]Entry `json:"entries,omitempty"`
+
+	Digest  string    `json:"digest,omitempty"`  // see [RosterDigest]
+	SavedAt time.Time `json:"saved_at,omitzero"` // when the file was written; it cannot show later events
+
+	// FirstSavedAt is the SavedAt of the first file with these contents. Copying a roster does not make it newer.
+	// Invariant: FirstSavedAt is not after SavedAt.
+	FirstSavedAt time.Time `json:"first_saved_at,omitzero"`
+}
+
+// An Entry is a student's row in a gradebook.
+type Entry struct {
+	Grade    string    `json:"grade,omitempty"`   // as written
+	Comment  []string  `json:"comment,omitempty"` // see [CommentDigests]
+	GradedAt time.Time `json:"graded_at,omitzero"`
+	Frozen   bool      `json:"frozen,omitempty"` // an upload cannot change the grade
+
+	Submitted   bool   `json:"submitted,omitempty"`    // there is a submission, a draft or a new attempt
+	SubmittedAt string `json:"submitted_at,omitempty"` // in the layout [time.DateTime]; "" if not known
+	Reopened    bool   `json:"reopened,omitempty"`
+}
+
+// GradebookOf returns what a roster shows about a lab. The roster may be nil.
+func GradebookOf(roster *decision.Roster, lab *marks.Lab) Gradebook {
+	list := roster.List()
+	b := Gradebook{Worksheet: list.Worksheet, Groups: roster.Groups(), Times: list.Times}
+	short, _, _ := strings.Cut(lab.Title, ":") // the assignment may have a title such as "Lab 1"
+	titles := []string{lab.Title, short, lab.Dir}
+	b.Heading, b.Points = list.Assignment(titles...)
+	scores := list.Scores(titles...)
+	for _, row := range list.Rows {
+		if b.key(row.Person) == "" {
+			continue
+		}
+		e := Entry{
+			Grade:     scores[row.Line],
+			Comment:   CommentDigests(row.Comment),
+			GradedAt:  row.LastGraded(),
+			Frozen:    row.Frozen,
+			Submitted: row.HasSubmitted(),
+			Reopened:  row.IsReopened(),
+		}
+		if b.Worksheet != nil {
+			e.Grade = row.Grade
+		}
+		if e.Grade == "-" {
+			e.Grade = ""
+		}
+		if at := row.Submitted(time.UTC); !at.IsZero() {
+			e.SubmittedAt = at.Format(time.DateTime) // the same in all languages
+		}
+		if b.Entries == nil {
+			b.Entries = make(map[string]Entry)
+		}
+		b.Entries[b.key(row.Person)] = e
+	}
+	if b.Entries != nil {
+		b.Digest = RosterDigest(roster)
+		b.SavedAt = roster.Saved()
+		b.FirstSavedAt = b.SavedAt
+	}
+	return b
+}
+
+// follow keeps the age of an earlier gradebook with the same contents.
+func (b *Gradebook) follow(earlier Gradebook) {
+	if b.Digest == earlier.Digest && earlier.FirstSavedAt.Before(b.FirstSavedAt) {
+		b.FirstSavedAt = earlier.FirstSavedAt
+	}
+}
+
+func (b *Gradebook) key(p people.Person) string {
+	if b.Worksheet != nil {
+		return p.Moodle
+	}
+	return p.Canvas
+}
+
+// Entry returns the row of a student, and whether there is one.
+func (b *Gradebook) Entry(student people.Person) (Entry, bool) {
+	e, found := b.Entries[b.key(student)]
+	return e, found
+}
+
+// ShowsGrades reports whether the entries show the grades of the lab.
+func (b *Gradebook) ShowsGrades() bool {
+	return b.Entries != nil && (b.Worksheet != nil || b.Heading != "")
+}
+
+// Sheet returns what Moodle expects in a grading worksheet. It is in English unless the roster was a worksheet in
+// another language.
+func (b *Gradebook) Sheet() people.Worksheet {
+	if b.Worksheet == nil {
+		return people.Blank()
+	}
+	return *b.Worksheet
+}
+
+// Latest returns the last time in any entry, by the clock of the person who downloaded the worksheet.
+func (b *Gradebook) Latest() (latest time.Time) {
+	for _, e := range b.Entries {
+		submitted, _ := time.Parse(time.DateTime, e.SubmittedAt) // zero if there is none
+		latest = slices.MaxFunc([]time.Time{latest, e.GradedAt, submitted}, time.Time.Compare)
+	}
+	return latest
+}
+
+var tag = regexp.MustCompile(`</?[a-zA-Z][^<>]*>`)
+
+// CommentDigests returns digests of a comment, or nil if it is empty. Moodle stores comments as HTML, and exports them
+// with or without tags and entities. Two forms of the same comment have a digest in common.
+func CommentDigests(comment string) (digests []string) {
+	stripped := html.UnescapeString(tag.ReplaceAllString(comment, ""))
+	if strings.TrimSpace(stripped) == "" {
+		return nil
+	}
+	for _, text := range []string{stripped, tag.ReplaceAllString(stripped, ""), html.UnescapeString(comment)} {
+		text = strings.TrimPrefix(strings.Join(strings.Fields(text), ""), "'") // see say.Cell
+		digest := fmt.Sprintf("%.8x", sha256.Sum256([]byte(text)))
+		if !slices.Contains(digests, digest) {
+			digests = append(digests, digest)
+		}
+	}
+	return digests
+}

@@ -1,0 +1,196 @@
+// Package record stores what a grading has decided, and from what: the students, the submission of each, its time and
+// deadline, and the entries in the platform's gradebook.
+//
+// Only a grading matches students to submissions and reads times. All other commands use the record, so editing,
+// moving or deleting an input file changes no grade:
+//
+//	rec := record.Match(roster, lab, grades)  // grade and regrade
+//	rec, err := record.Read(out)              // all other commands
+//	rec.Add(roster, lab, grades, dates)       // their flag -roster
+//
+// The record also stores the [Basis] of each student's points, so that [Record.Compare] can find the cause of a change.
+package record
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"fmt"
+	"maps"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"distlabs/grader/disk"
+	"distlabs/grader/handin"
+	"distlabs/grader/marks"
+	"distlabs/grader/people"
+)
+
+// File is the name of the record in the folder of a report. Only staff may read it.
+const File = "record.json"
+
+// schema is the version of the file.
+const schema = 1
+
+// A Record holds the decisions of a grading about a class.
+type Record struct {
+	Schema    int       `json:"schema"`
+	Lab       string    `json:"lab"`
+	WrittenAt time.Time `json:"written_at,omitzero"`
+
+	// Students has one element for each row of grades.csv, in the same order.
+	Students []*Student `json:"students"`
+
+	// Submissions holds the submissions by their [Key]. Invariant: it contains those of all Students. It also keeps
+	// the submissions of earlier gradings, so that their times survive a partial export.
+	Submissions map[string]Submission `json:"submissions"`
+
+	Gradebook Gradebook `json:"gradebook,omitzero"`
+
+	RosterDigest string `json:"roster_digest,omitempty"` // of the file by which the grading matched; "" if none
+	LateDigest   string `json:"late_digest,omitempty"`   // see [LateDigest]
+	HasTimeList  bool   `json:"time_list,omitempty"`     // the grading read deadlines or times that the staff wrote
+
+	// Changes lists all changes of points since the first grading, the oldest first.
+	Changes []Change `json:"changes,omitempty"`
+
+	// Unknown lists, in sentences, what a report of an earlier version did not store.
+	Unknown []string `json:"unknown,omitempty"`
+}
+
+// A Submission holds the facts about a submission that its result does not show.
+type Submission struct {
+	Files string `json:"files,omitempty"` // see [handin.Submission.Digest]; "" if not known
+
+	// At is the first time that the platform or the repository gave to these files. It is zero if it is not certain.
+	// A time in the staff's list replaces it for the late penalty, but is stored in Deadline.Listed.
+	At time.Time `json:"at,omitzero"`
+
+	// WorksheetTime is the time that Moodle's grading worksheet showed for these files, in the layout
+	// [time.DateTime]. The worksheet has no time zone.
+	WorksheetTime string `json:"worksheet_time,omitempty"`
+
+	// RejectedTime describes a time that the platform shows now, but that cannot belong to these files.
+	RejectedTime string `json:"rejected_time,omitempty"`
+
+	// Deadline.Unconfirmed is true only if the deadline would have cost points.
+	Deadline handin.Deadline `json:"deadline,omitzero"`
+}
+
+// Key returns the key of a result in [Record.Submissions]. Old results have no ID.
+func Key(g *marks.Grade) string { return cmp.Or(g.ID, g.Slug) }
+
+// SubmissionOf returns the facts that a result shows about its submission.
+func SubmissionOf(g *marks.Grade, dates handin.Dates) (s Submission) {
+	if g.Lateness == nil {
+		return s
+	}
+	s.Deadline.At, _ = time.Parse(time.RFC3339, g.Lateness.Deadline) // zero if there is none
+	s.At, _ = time.Parse(time.RFC3339, g.Lateness.HandedIn)
+	fromMoodle := slices.ContainsFunc(g.People, func(p people.Person) bool {
+		return cmp.Or(p.Moodle, p.MoodleFolder, p.MoodleGroup) != ""
+	})
+	switch {
+	case dates.Extensions != "":
+		s.At = time.Time{} // it may come from that list
+	case fromMoodle && !s.At.IsZero():
+		s.WorksheetTime = s.At.Format(time.DateTime)
+	}
+	return s
+}
+
+// Read reads the record of a report. It returns nil if the folder has none.
+func Read(out string) (*Record, error) {
+	r := new(Record)
+	file := filepath.Join(out, File)
+	switch err := disk.ReadJSON(file, r); {
+	case disk.Missing(err):
+		return nil, nil
+	case err != nil:
+		return nil, err
+	case r.Schema > schema:
+		return nil, fmt.Errorf("read %s: a newer version of the grader wrote it", file)
+	}
+	return r, nil
+}
+
+// Write writes the record into the folder of a report.
+func (r *Record) Write(out string) error {
+	r.Schema = schema
+	return disk.WriteJSON(filepath.Join(out, File), r)
+}
+
+// Clone returns a copy that can be changed independently.
+func (r *Record) Clone() *Record {
+	clone := *r
+	clone.Students = make([]*Student, len(r.Students))
+	for i, s := range r.Students {
+		clone.Students[i] = new(*s)
+	}
+	clone.Submissions = make(map[string]Submission)
+	maps.Copy(clone.Submissions, r.Submissions)
+	clone.Gradebook.Entries = maps.Clone(r.Gradebook.Entries)
+	clone.Changes = slices.Clone(r.Changes)
+	return &clone
+}
+
+// Continue adds what remains valid of the record of an earlier grading, which may be nil.
+func (r *Record) Continue(earlier *Record) {
+	if earlier == nil {
+		return
+	}
+	for key, s := range earlier.Submissions {
+		if _, graded := r.Submissions[key]; !graded {
+			r.Submissions[key] = s
+		}
+	}
+	r.Gradebook.follow(earlier.Gradebook)
+	r.Changes = slices.Clone(earlier.Changes)
+}
+
+// Find returns everything that the record knows about the students whom a name or an identifier can mean, including
+// students who are no longer in the report.
+func (r *Record) Find(who string) (found []people.Person) {
+	var all []people.Team
+	for _, s := range r.Students {
+		all = append(all, s.team())
+	}
+	if len(people.Find(people.Row{Who: who}, all)) == 0 {
+		all = nil
+		for _, c := range r.Changes {
+			all = append(all, people.Team{Names: []string{c.Student}, People: []people.Person{c.Person}})
+		}
+	}
+	for _, i := range people.Find(people.Row{Who: who}, all) {
+		p := all[i].People[0]
+		p.Name = cmp.Or(p.Name, all[i].Names[0])
+		if !slices.ContainsFunc(found, p.Is) {
+			found = append(found, p)
+		}
+	}
+	return found
+}
+
+// Forget removes a student, and the submission with a key unless the key is "". It returns all identities under which
+// the record had the student.
+func (r *Record) Forget(student people.Person, submission string) (forgotten []people.Person) {
+	forgotten = []people.Person{student}
+	r.Students = slices.DeleteFunc(r.Students, func(s *Student) bool {
+		if !s.Identity().Is(student) && (submission == "" || s.Submission != submission) {
+			return false
+		}
+		forgotten = append(forgotten, s.Identity())
+		return true
+	})
+	for _, p := range forgotten {
+		delete(r.Gradebook.Entries, r.Gradebook.key(p))
+		r.Changes = slices.DeleteFunc(r.Changes, func(c Change) bool { return c.Person.Is(p) })
+	}
+	delete(r.Submissions, submission)
+	return forgotten
+}
+
+// digest returns a short hash of values. It is never empty.
+func digest(values ...any) string {
+	return fmt.Sprintf("%.8x", sha256.Sum256(fmt.Appendln(nil, values...)))
+}

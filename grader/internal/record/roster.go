@@ -1,0 +1,218 @@
+package record
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"fmt"
+	"os"
+	"slices"
+	"time"
+
+	"distlabs/grader/decision"
+	"distlabs/grader/handin"
+	"distlabs/grader/marks"
+	"distlabs/grader/people"
+)
+
+// RosterDigest returns a hash of a roster's file, or "" if there is none.
+func RosterDigest(roster *decision.Roster) string {
+	if roster == nil {
+		return ""
+	}
+	text, err := os.ReadFile(roster.File())
+	if err != nil {
+		return ""
+	}
+	return fmt.Sprintf("%.8x", sha256.Sum256(text))
+}
+
+// Join returns the listed student of each row of a roster, or nil for a row that fits none or several. It uses only
+// names and identifiers, not the submissions that the rows name.
+func (r *Record) Join(rows []people.Row) []*Student {
+	listed := slices.DeleteFunc(slices.Clone(r.Students), func(s *Student) bool { return !s.Listed })
+	teams := make([]people.Team, len(listed))
+	for i, s := range listed {
+		teams[i] = s.team()
+	}
+	plain := make([]people.Row, len(rows))
+	for i, row := range rows {
+		plain[i] = people.Row{Person: row.Person, Who: row.Who}
+	}
+	joined := make([]*Student, len(rows))
+	for i, found := range people.Assign(plain, teams) {
+		if len(found) != 1 {
+			continue
+		}
+		s := listed[found[0]]
+		p, _ := plain[i].Student(people.Team{})
+		if isNamesake := p.Differs(s.Person) && !p.Shares(s.Person); !isNamesake {
+			joined[i] = s
+		}
+	}
+	return joined
+}
+
+// SameAssignment compares the participant numbers in Moodle's grading worksheet with those of the record. It returns
+// how many students have the same number, and how many have another one.
+func (r *Record) SameAssignment(rows []people.Row) (same, other int) {
+	numberless := slices.Clone(rows)
+	for i := range numberless {
+		numberless[i].Moodle = ""
+	}
+	for i, s := range r.Join(numberless) {
+		switch {
+		case s == nil || s.Person.Moodle == "" || rows[i].Moodle == "":
+		case s.Person.Moodle == rows[i].Moodle:
+			same++
+		default:
+			other++
+		}
+	}
+	return same, other
+}
+
+// Add adds what a roster shows after the grading: the gradebook, further identifiers, and students who are missing.
+// A new student can get a submission that belongs to nobody, but no student loses a submission or a deadline.
+//
+// It returns sentences about the cells that have no effect.
+func (r *Record) Add(roster *decision.Roster, lab *marks.Lab, grades []*marks.Grade, dates handin.Dates) []string {
+	hadList := dates.Extensions != ""
+	dates.Extensions = "" // the file may have changed
+	fresh := studentsOf(roster, lab, grades)
+	deadlines, err := date(fresh, roster, grades, dates)
+
+	var unused []string
+	if err != nil {
+		unused = append(unused, err.Error())
+	}
+	for i, g := range grades {
+		if was := r.Submissions[Key(g)].Deadline.At; err == nil && deadlines[i].At.Sub(was) >= time.Minute && !was.IsZero() {
+			unused = append(unused, fmt.Sprintf("the roster has a later deadline for %s. "+
+				"This has no effect until you grade again", decision.NameOf(g)))
+		}
+	}
+
+	claimed := make(map[string]bool)
+	for _, s := range r.Students {
+		claimed[s.Submission] = claimed[s.Submission] || s.Listed
+	}
+	list := roster.List()
+	for i, s := range r.Join(list.Rows) {
+		row := list.Rows[i]
+		if s == nil {
+			fresh[i].Undated = hadList && fresh[i].Submission == ""
+			fresh[i].Added = true
+			r.addStudent(fresh[i], claimed, grades)
+			continue
+		}
+		if s.identify(row); row.HandIn != "" && fresh[i].Submission != s.Submission {
+			unused = append(unused, fmt.Sprintf("the roster names another submission for %s. "+
+				"This has no effect until you grade again", s.Name))
+		}
+		if s.Submission == "" && fresh[i].Submission == "" {
+			s.extend(fresh[i].Deadline, !hadList && (list.Worksheet != nil || s.Undated))
+			s.HandIn = cmp.Or(s.HandIn, row.HandIn)
+		}
+	}
+
+	if book := GradebookOf(roster, lab); book.ShowsGrades() || !r.Gradebook.ShowsGrades() && book.Entries != nil {
+		book.follow(r.Gradebook)
+		r.rememberSubmitted(book)
+		r.Gradebook = book
+		r.Unknown = slices.DeleteFunc(slices.Clone(r.Unknown), func(s string) bool { return s == gradebookNotStored })
+	}
+	return unused
+}
+
+// rememberSubmitted notes who has submitted without being in the export, if a new gradebook lacks the student.
+func (r *Record) rememberSubmitted(next Gradebook) {
+	for _, s := range r.Students {
+		was, _ := r.Gradebook.Entry(s.Person)
+		if _, found := next.Entry(s.Person); !found && was.Submitted && s.Submission == "" {
+			s.Deadline.HandedIn = true
+		}
+	}
+}
+
+// identify updates the student's name and identifiers by a row of a roster.
+func (s *Student) identify(row people.Row) {
+	p, _ := row.Student(s.team())
+	s.Person = p.Merge(s.Person)
+	if row.Name != "" && row.Who == "" {
+		s.Name = row.Name
+	}
+	s.OnRoster = true
+}
+
+// extend updates the deadline of a student without a submission by the deadline in a new roster, which cannot shorten
+// it. complete is true if the roster has all sources of the deadline.
+func (s *Student) extend(now handin.Deadline, complete bool) {
+	if !now.At.Before(s.Deadline.At) {
+		s.Deadline.At = now.At
+		s.Deadline.From = now.From
+		s.Deadline.Unconfirmed = now.Unconfirmed || s.Deadline.Unconfirmed && !complete
+	}
+	s.Deadline.HandedIn = s.Deadline.HandedIn || now.HandedIn
+	if complete {
+		s.Deadline.Open = now.Open
+		s.Undated = false
+	} else {
+		s.Deadline.Open = cmp.Or(s.Deadline.Open, now.Open)
+	}
+}
+
+// addStudent adds a student from a new roster. claimed contains the submissions that belonged to listed students.
+func (r *Record) addStudent(added *Student, claimed map[string]bool, grades []*marks.Grade) {
+	// The report may have the student already, under the name in the submission.
+	i := slices.IndexFunc(grades, func(g *marks.Grade) bool { return Key(g) == added.Submission })
+	hasOneRow := i >= 0 && len(decision.TeamOf(grades[i]).People) < 2
+	for _, s := range r.Students {
+		switch {
+		case s.Listed || s.Submission == "":
+		case s.Submission == added.Submission && (hasOneRow || s.Identity().Is(added.Identity())):
+			added.Basis = s.Basis
+			*s = *added
+			return
+		case added.Submission == "" && s.Person.Shares(added.Person):
+			s.OnRoster = true
+			return
+		}
+	}
+	if added.Submission != "" && claimed[added.Submission] {
+		added.Submission = ""
+		added.Unclear = "the grading gave this submission to other students; grade again with this roster"
+	}
+	r.Students = append(r.Students, added)
+}
+
+// date sets the deadlines of the students without a submission, and returns the deadlines of the submissions. students
+// is the result of studentsOf. If there is an error, the deadlines of these students are open.
+func date(students []*Student, roster *decision.Roster, grades []*marks.Grade, dates handin.Dates) ([]handin.Deadline, error) {
+	rows := len(roster.List().Rows)
+	if rows == 0 {
+		return make([]handin.Deadline, len(grades)), nil
+	}
+	dates.BeforeDeadline = false
+	handIns := make([]handin.HandIn, len(grades))
+	for i := range handIns {
+		handIns[i].At = time.Unix(0, 0) // the grading has found their times
+		handIns[i].Due = dates.Due
+	}
+	deadlines, err := dates.Apply(handIns, roster.Students(teamsOf(grades)), roster.File())
+	next := len(grades)
+	for _, s := range students[:rows] {
+		switch {
+		case s.Submission != "":
+			continue
+		case err != nil:
+			s.Deadline.Open = err.Error()
+		default:
+			s.Deadline = deadlines.Of[next]
+		}
+		next++
+	}
+	if err != nil {
+		return nil, fmt.Errorf("the deadlines cannot be read: %w", err)
+	}
+	return deadlines.Of[:len(grades)], nil
+}

@@ -1,0 +1,149 @@
+package record
+
+import (
+	"cmp"
+	"slices"
+
+	"distlabs/grader/decision"
+	"distlabs/grader/handin"
+	"distlabs/grader/marks"
+	"distlabs/grader/people"
+)
+
+// A Student is one student of a class. Invariant: Submission or Unclear is empty.
+type Student struct {
+	Name   string        `json:"name"` // as in the first column of grades.csv
+	Person people.Person `json:"person,omitzero"`
+	Listed bool          `json:"listed,omitempty"`  // the student is on a roster that the report has read
+	HandIn string        `json:"hand_in,omitempty"` // the cell of this column in the roster
+
+	Submission string `json:"submission,omitempty"` // its [Key]; "" if there is none
+	Unclear    string `json:"unclear,omitempty"`    // why the submission is not known
+	Similar    string `json:"similar,omitempty"`    // the name in the submission, if it is only similar
+
+	// Alike lists further submissions that may be the student's, if an old report does not show which one it is. All
+	// of them had the same points as Submission.
+	Alike []string `json:"alike,omitempty"`
+
+	// Deadline is the deadline of a student without a submission. If Undated is true, it may lack an extension.
+	Deadline handin.Deadline `json:"deadline,omitzero"`
+	Undated  bool            `json:"undated,omitempty"`
+
+	Basis Basis `json:"basis"` // of the points when the record was written
+
+	OnRoster bool `json:"-"` // the student is on the roster that the running command has read
+	Added    bool `json:"-"` // the student is on no earlier roster
+}
+
+// Identity returns the student's identifiers, and always a name.
+func (s *Student) Identity() people.Person {
+	p := s.Person
+	p.Name = cmp.Or(p.Name, s.Name)
+	return p
+}
+
+func (s *Student) team() people.Team {
+	return people.Team{Names: []string{s.Name}, People: []people.Person{s.Person}}
+}
+
+// Match matches the students of a roster to the submissions. The roster may be nil.
+func Match(roster *decision.Roster, lab *marks.Lab, grades []*marks.Grade, dates handin.Dates) (*Record, error) {
+	r := &Record{
+		Lab:          lab.Dir,
+		Submissions:  make(map[string]Submission),
+		Gradebook:    GradebookOf(roster, lab),
+		LateDigest:   LateDigest(lab, dates),
+		HasTimeList:  dates.Extensions != "" || roster.List().Deadlines && roster.List().Worksheet == nil,
+		RosterDigest: RosterDigest(roster),
+	}
+	for _, g := range grades {
+		r.Submissions[Key(g)] = SubmissionOf(g, dates)
+	}
+	r.Students = studentsOf(roster, lab, grades)
+	_, err := date(r.Students, roster, grades, dates)
+	return r, err
+}
+
+// studentsOf returns a student for each row of a roster, in the same order, and then those who are not on it.
+func studentsOf(roster *decision.Roster, lab *marks.Lab, grades []*marks.Grade) (students []*Student) {
+	teams := teamsOf(grades)
+	roster.List().AddTestStudent(teams)
+	for _, g := range roster.Each(lab, grades) {
+		s := &Student{Name: g.Student, Person: PersonOf(g)}
+		if decision.Submitted(g) {
+			s.Submission = Key(g)
+		} else {
+			s.Unclear = g.Broken
+		}
+		students = append(students, s)
+	}
+	if rows := roster.List().Rows; len(rows) > 0 {
+		places, _ := roster.Places(teams)
+		for i, place := range places {
+			students[i].Listed = true
+			students[i].OnRoster = true
+			students[i].HandIn = rows[i].HandIn
+			if place.Of >= 0 {
+				students[i].Similar = place.Similar
+			}
+		}
+	}
+	return students
+}
+
+func teamsOf(grades []*marks.Grade) []people.Team {
+	teams := make([]people.Team, len(grades))
+	for i, g := range grades {
+		teams[i] = decision.TeamOf(g)
+	}
+	return teams
+}
+
+// PersonOf returns the identifiers of the student of a result, if there is only one.
+func PersonOf(g *marks.Grade) people.Person {
+	if len(g.People) == 1 {
+		return g.People[0]
+	}
+	return people.Person{Canvas: g.Canvas}
+}
+
+// Results returns a result for each student, in the order of Students. Students who submitted together get copies of
+// the same result.
+func (r *Record) Results(lab *marks.Lab, grades []*marks.Grade) []*marks.Grade {
+	byKey := make(map[string]*marks.Grade)
+	for _, g := range grades {
+		byKey[Key(g)] = g
+	}
+	results := make([]*marks.Grade, len(r.Students))
+	for i, s := range r.Students {
+		g := byKey[s.Submission]
+		differs := func(key string) bool { return byKey[key] == nil || byKey[key].Points != g.Points }
+		switch {
+		case s.Submission == "":
+			g = decision.Nothing(lab, s.Unclear)
+		case g == nil:
+			g = decision.Nothing(lab, "the report no longer has the result of the submission; grade again")
+		case slices.ContainsFunc(s.Alike, differs):
+			g = decision.Nothing(lab, matchNotStored)
+		}
+		results[i] = decision.ResultFor(g, s.Name, s.Person)
+	}
+	return results
+}
+
+// Name sets the field Roster of each result whose students are on a roster.
+func (r *Record) Name(grades []*marks.Grade) {
+	members := make(map[string][]people.Person)
+	listed := make(map[string]bool)
+	for _, s := range r.Students {
+		if s.Alike == nil {
+			members[s.Submission] = append(members[s.Submission], s.Identity())
+			listed[s.Submission] = listed[s.Submission] || s.Listed
+		}
+	}
+	for _, g := range grades {
+		if listed[Key(g)] {
+			g.Roster = members[Key(g)]
+		}
+	}
+}
