@@ -239,7 +239,7 @@ func findFailure(t *testing.T, a *assistant) {
 	require.Contains(t, a.texts(".evidence")[0], "became the leader of term 2")
 	a.Key("n")
 	a.at(20)
-	require.Contains(t, a.Text(".neighbours"), "2 of 30 with ElectionQuorum")
+	require.Contains(t, a.Text(".neighbours"), "2 of 30 (filter: ElectionQuorum)")
 	a.Key("p")
 	a.at(10)
 	a.use(".files a")

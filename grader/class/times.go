@@ -1,6 +1,7 @@
 package class
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -32,7 +33,11 @@ func (c *Class) timeByRoster() error {
 		return err
 	}
 	c.worksheet = make([]worksheetTime, len(c.HandIns))
-	for i, at := range c.Roster.Times(handin.Teams(c.HandIns), zone) {
+	all := handin.Teams(c.HandIns)
+	if places, _ := c.Roster.Places(all); ofOther(places) {
+		return nil // the times belong to another assignment; the preview warns
+	}
+	for i, at := range c.Roster.Times(all, zone) {
 		if c.HandIns[i].At.IsZero() || c.deadlines.Of[i].HandedIn {
 			c.worksheet[i] = worksheetTime{at: at, reopened: slices.ContainsFunc(c.students[i].Rows, people.Row.IsReopened)}
 		}
@@ -73,58 +78,61 @@ func (c *Class) settleTimes(dated []handin.HandIn) {
 // settleTime sets the time of a submission and the times in its facts. It returns a sentence if the time on the
 // platform is doubtful, and changes the submission only then.
 func (c *Class) settleTime(h *handin.HandIn, facts *record.Submission, earlier record.Submission, sheet worksheetTime) string {
-	sameFiles := earlier.Files == facts.Files && facts.Files != ""
-	if sameFiles {
+	if earlier.Files == facts.Files && facts.Files != "" {
 		facts.At = earlier.At
 		facts.WorksheetTime = earlier.WorksheetTime
+		facts.StaleTime = earlier.StaleTime
+	} else if earlier.Files != "" && facts.Files != "" {
+		facts.StaleTime = cmp.Or(earlier.WorksheetTime, earlier.StaleTime)
 	}
-	shown := ""
-	if !sheet.at.IsZero() {
-		shown = sheet.at.Format(time.DateTime)
-	}
-	if facts.Deadline.HandedIn { // the staff have set the time
-		if shown != "" {
-			facts.WorksheetTime = shown
-		}
-		return ""
-	}
-	if h.At.IsZero() || h.Unsure != "" && facts.At.IsZero() {
-		return ""
-	}
-
-	first := facts.At.In(h.At.Location())
-	if facts.WorksheetTime != "" {
-		first, _ = time.ParseInLocation(time.DateTime, facts.WorksheetTime, h.At.Location()) // the zone may be new
-	}
-	isNew := shown != "" && facts.WorksheetTime != "" && shown != facts.WorksheetTime ||
-		shown == "" && !facts.At.IsZero() && h.At.After(facts.At)
-	lateness := c.Lab.Late.Lateness(*h)
-	uploaded := h.Uploaded()
-	isTooNew := shown != "" && facts.WorksheetTime == "" && lateness.Late &&
-		!uploaded.IsZero() && h.At.Sub(uploaded) > filesOlderBy
-
 	switch {
-	case sheet.reopened && facts.WorksheetTime == "":
+	case facts.Deadline.HandedIn: // the staff have set the time
+		if !sheet.at.IsZero() {
+			facts.WorksheetTime = sheet.at.Format(time.DateTime)
+		}
+	case !sheet.at.IsZero():
+		return c.settleWorksheetTime(h, facts, sheet.reopened)
+	case !facts.At.IsZero() && h.At.After(facts.At):
+		return keepTime(h, facts, facts.At.In(h.At.Location()))
+	case !h.At.IsZero() && h.Unsure == "":
+		facts.At = h.At
+	}
+	return ""
+}
+
+// settleWorksheetTime is settleTime for a submission whose time is from Moodle's grading worksheet.
+func (c *Class) settleWorksheetTime(h *handin.HandIn, facts *record.Submission, reopened bool) string {
+	shown := h.At.Format(time.DateTime)
+	uploaded := h.Uploaded()
+	switch {
+	case shown == facts.WorksheetTime:
+		facts.At = h.At // the zone may be new
+	case facts.WorksheetTime != "":
+		first, _ := time.ParseInLocation(time.DateTime, facts.WorksheetTime, h.At.Location()) // we wrote it
+		return keepTime(h, facts, first)
+	case reopened:
 		facts.RejectedTime = "the attempt was reopened on " + say.Time(h.At)
 		h.At = time.Time{}
 		return facts.RejectedTime + ", and the worksheet does not show when the files were submitted"
-	case isNew:
-		facts.RejectedTime = fmt.Sprintf("now %s, but these files were submitted on %s", say.Time(h.At), say.Time(first))
-		h.At = first
-		return "the time of submission is " + facts.RejectedTime + ". They keep their time"
-	case isTooNew:
+	case shown == facts.StaleTime:
+		return "the files have changed, but their time has not. The worksheet may be older than the export"
+	case c.Lab.Late.Lateness(*h).Late && !uploaded.IsZero() && h.At.Sub(uploaded) > filesOlderBy:
 		facts.RejectedTime = fmt.Sprintf("%s, but the files are from %s", say.Time(h.At), uploaded.Format(time.DateOnly))
 		h.At = time.Time{}
 		return "the worksheet shows " + facts.RejectedTime + ". The export may be older than the worksheet"
-	}
-	facts.At = h.At
-	if shown != "" {
+	default:
+		facts.At = h.At
 		facts.WorksheetTime = shown
-	}
-	if !sameFiles && earlier.Files != "" && facts.Files != "" && shown != "" && shown == earlier.WorksheetTime {
-		return "the files have changed, but their time has not. The worksheet may be older than the export"
+		facts.StaleTime = ""
 	}
 	return ""
+}
+
+// keepTime gives a submission the first time of its files again, and returns a sentence about it.
+func keepTime(h *handin.HandIn, facts *record.Submission, first time.Time) string {
+	facts.RejectedTime = fmt.Sprintf("now %s, but these files were submitted on %s", say.Time(h.At), say.Time(first))
+	h.At = first
+	return "the time of submission is " + facts.RejectedTime + ". They keep their time"
 }
 
 // aboutTimes returns warnings about the sources of the deadlines. dated holds the submissions with their times.

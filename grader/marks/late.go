@@ -49,32 +49,38 @@ func (l Late) costs(days int) int {
 	return points
 }
 
-// String describes the costs in a sentence.
+// String describes the costs in sentences.
 func (l Late) String() string {
 	if l.PerDay == 0 || l.whole > 0 && l.graded == 0 {
 		return "A late submission loses no points."
 	}
-	perDay := fmt.Sprintf("%d %s", l.PerDay, say.Plural(l.PerDay, "point"))
-	most := fmt.Sprint(l.Most)
-	if l.PercentOf > 0 {
-		perDay = fmt.Sprintf("%d %%", l.PerDay)
-		most += " %"
+	perDay, most := l.PerDay, l.Most
+	inPercent := l.PercentOf > 0
+	if inPercent && perDay*l.PercentOf%100 == 0 && most*l.PercentOf%100 == 0 {
+		perDay = perDay * l.PercentOf / 100
+		most = most * l.PercentOf / 100
+		inPercent = false
 	}
-	s := fmt.Sprintf("A late submission loses %s for each day that has begun", perDay)
-	if l.Most > 0 {
-		s += ", at most " + most
+	s := fmt.Sprintf("Each late day costs %d %s", perDay, say.Plural(perDay, "point"))
+	limit := fmt.Sprintf(", up to %d", most)
+	if inPercent {
+		s = fmt.Sprintf("Each late day costs %d %% of the lab's %d points", perDay, l.PercentOf)
+		limit += " %"
 	}
-	if l.PercentOf > 0 && l.whole == 0 {
-		s += fmt.Sprintf(", of the %d points of the lab, rounded down", l.PercentOf)
+	if most > 0 {
+		s += limit
 	}
+	s += ". Part of a day counts as a day."
 	if l.whole > 0 {
-		s += fmt.Sprintf(", of the %d points of the whole lab, and the same share, rounded down, "+
-			"of the %d points that are graded here", l.whole, l.graded)
+		s += fmt.Sprintf(" Only %d of the lab's %d points are graded here, so the cost shrinks in proportion.", l.graded, l.whole)
+	}
+	if inPercent || l.whole > 0 {
+		s += " The cost is rounded down."
 	}
 	if l.Grace > 0 {
-		s += fmt.Sprintf("; up to %s late is on time", say.Length(l.Grace))
+		s += fmt.Sprintf(" A delay of up to %s is free.", say.Length(l.Grace))
 	}
-	return s + "."
+	return s
 }
 
 // A Lateness has the times of a submission, and what it lost by being late.

@@ -39,7 +39,7 @@ func TestWhatBeingLateCosts(t *testing.T) {
 	}
 	require.Zero(t, Late{}.costs(100))
 	require.Equal(t, 1000, Late{PerDay: 10}.costs(100), "no maximum")
-	require.Regexp(t, "10 points .* 25; .* 1 h", l.String())
+	require.Regexp(t, `10 points, .* 25\. .* 1 h`, l.String())
 	require.NotRegexp(t, `\d`, Late{}.String())
 }
 

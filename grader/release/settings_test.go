@@ -51,7 +51,7 @@ labs:
 	require.True(t, r.hasTest("lab1-toy", "TestFigure7_1B"))
 
 	require.Contains(t, string(r.Files["README.md"]), "| 60, and 15 bonus | 100 % | Thu 2030-01-31 12:00 UTC |")
-	require.Contains(t, string(r.Files["README.md"]), "\nA late submission loses 5 points")
+	require.Contains(t, string(r.Files["README.md"]), "\nEach late day costs 5 points")
 	start := string(r.Files["site/index.html"])
 	require.Contains(t, start, ">*Toys* | &lt;b&gt;more&lt;/b&gt;</h1>")
 	require.Contains(t, start, `<a href="mailto:ada_s@example.org">`)

@@ -23,6 +23,6 @@ function showNeighbours(data) {
   const selection = ["q", ...FILTERS].map(f => query.get(f)).filter(value => value).join(", ");
   const position = at < 0 ? "not among the " + students.length : at + 1 + " of " + students.length;
   link(students[at - 1], "Previous: ", "prev", "p");
-  add(nav, "span", position + (selection ? " with " + selection : ""), {className: "soft"});
+  add(nav, "span", position + (selection ? " (filter: " + selection + ")" : ""), {className: "soft"});
   link(students[at + 1], "Next: ", "next", "n");
 }

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strconv"
@@ -92,7 +93,7 @@ func decide(now gradebookEntry, before history, today result) cause {
 
 // decideGraded is decide for a student with a submission.
 func decideGraded(now gradebookEntry, before history, today result, foreign cause) cause {
-	graded := today.submission.WorksheetTime
+	graded := cmp.Or(today.submission.WorksheetTime, today.submission.StaleTime)
 	hasNewTime := today.submission.RejectedTime != "" || graded != "" && now.submittedAt > graded
 	accepted := before.Accepted == now.attemptKey(today)
 	switch {

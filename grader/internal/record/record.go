@@ -70,6 +70,10 @@ type Submission struct {
 	// [time.DateTime]. The worksheet has no time zone.
 	WorksheetTime string `json:"worksheet_time,omitempty"`
 
+	// StaleTime replaces WorksheetTime if the worksheet showed the same time for earlier files of the student. A newer
+	// worksheet may then give these files their true time.
+	StaleTime string `json:"stale_time,omitempty"`
+
 	// RejectedTime describes a time that the platform shows now, but that cannot belong to these files.
 	RejectedTime string `json:"rejected_time,omitempty"`
 

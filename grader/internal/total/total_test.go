@@ -56,3 +56,27 @@ func TestUnknownPointsAreNotZero(t *testing.T) {
 	require.Equal(t, []string{"'=Ada,107.50,12,10", "Ben,30.00,4,0", "Cleo,,4,"},
 		gradesOf(t, Options{Limit: 110, MissingIsZero: true}, first, second))
 }
+
+// Bonus points beyond the limit do not cancel a deduction.
+func TestLimitComesBeforeDeductions(t *testing.T) {
+	late := func(name string, earned int) report.Standing {
+		s := has(earned-5, people.Person{Name: name})
+		s.Deducted = 5
+		return s
+	}
+	both := []report.Standing{late("Ada", 18), late("Ben", 10)}
+	require.Equal(t, []string{"Ada,60.00,13,13", "Ben,50.00,5,5"}, gradesOf(t, Options{Limit: 110}, both, both))
+}
+
+// A student whose name is written differently in two reports gets no 0, unless a roster has both names.
+func TestSimilarNamesGetNoZero(t *testing.T) {
+	short, long := has(10, people.Person{Name: "Ada Ny"}), has(10, people.Person{Name: "Ada M. Ny"})
+	zero := Options{MissingIsZero: true}
+	require.Equal(t, []string{"Ada M. Ny,,,10", "Ada Ny,,10,"},
+		gradesOf(t, zero, []report.Standing{short}, []report.Standing{long}))
+
+	short.Listed = true
+	absent := report.Standing{Student: long.Student, Person: long.Person, Listed: true, Missing: true}
+	require.Equal(t, []string{"Ada M. Ny,25.00,0,10", "Ada Ny,75.00,10,0"},
+		gradesOf(t, zero, []report.Standing{short, absent}, []report.Standing{long}))
+}
