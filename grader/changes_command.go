@@ -3,10 +3,13 @@ package main
 import (
 	"context"
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"time"
 
+	"distlabs/grader/class"
 	"distlabs/grader/internal/changes"
 	"distlabs/grader/release"
 	"distlabs/grader/say"
@@ -14,9 +17,10 @@ import (
 )
 
 type changesCommand struct {
-	Branch string `default:"student" placeholder:"BRANCH" help:"The branch with the releases."`
-	Old    string `arg:"" optional:"" help:"A commit of the course (default: the source of the last release)."`
-	New    string `arg:"" optional:"" default:"HEAD" help:"The commit to compare it with."`
+	Branch  string `default:"student" placeholder:"BRANCH" help:"The branch with the releases."`
+	Details bool   `help:"List each test, rule and declaration that has changed."`
+	Old     string `arg:"" optional:"" help:"A commit of the course (default: the source of the last release)."`
+	New     string `arg:"" optional:"" default:"HEAD" help:"The commit to compare it with."`
 }
 
 // Run prints the differences that may change grades.
@@ -64,36 +68,77 @@ func (c *changesCommand) print(ctx context.Context, course *trial.Course, dirs [
 		return err
 	}
 	fmt.Printf("changes for grades from commit %.12s to %.12s:\n", hashes[0], hashes[1])
+	changed := found.Framework != nil
 	for _, lab := range found.Labs {
 		if dirs == nil || slices.Contains(dirs, lab.Dir) {
-			printChanges(course, lab)
+			c.printLab(course, lab, found.Framework != nil)
+			changed = changed || lab.Lines != nil
 		}
 	}
-	if found.Framework != nil {
-		files := strings.Join(found.Framework, ", ")
-		fmt.Printf("the framework has changed, so a seed may give another run: %s\n", files)
+	switch {
+	case found.Framework != nil && c.Details:
+		fmt.Printf("the simulated network or the scoring has changed in: %s\n", strings.Join(found.Framework, ", "))
+	case found.Framework != nil:
+		fmt.Println("the simulated network or the scoring has changed, so a program with a rare bug may get other points")
+	}
+	if changed && !c.Details {
+		fmt.Printf("for each change: %s changes -details %.12s %s\n", say.Grader(), hashes[0], say.Quote(c.New))
 	}
 	return nil
 }
 
-// printChanges prints the differences in a lab, and a warning if students may be working on it.
-func printChanges(course *trial.Course, lab changes.Lab) {
-	if lab.Lines == nil {
+// printLab prints whether the grades of a lab can move and why, how to see the effect, and a warning if students may be
+// working on the lab.
+func (c *changesCommand) printLab(course *trial.Course, lab changes.Lab, frameworkChanged bool) {
+	switch {
+	case lab.Lines == nil && !frameworkChanged:
 		fmt.Printf("%s: no changes\n", lab.Dir)
 		return
+	case lab.Lines == nil:
+		fmt.Printf("%s: the same tests and rules; grades can move only through the change below\n", lab.Dir)
+	case lab.Max[0] == lab.Max[1]:
+		fmt.Printf("%s: grades can move; the maximum stays %d points\n", lab.Dir, lab.Max[1])
+	default:
+		fmt.Printf("%s: grades can move; the maximum changes from %d to %d points\n", lab.Dir, lab.Max[0], lab.Max[1])
 	}
-	if lab.Max[0] == lab.Max[1] {
-		fmt.Printf("%s: the maximum stays %d points\n", lab.Dir, lab.Max[1])
-	} else {
-		fmt.Printf("%s: the maximum changes from %d to %d points\n", lab.Dir, lab.Max[0], lab.Max[1])
+	lines := lab.Summary
+	if c.Details {
+		lines = lab.Lines
 	}
-	for _, line := range lab.Lines {
+	for _, line := range lines {
 		fmt.Println("  " + line)
+	}
+	fmt.Printf("  to see the effect on a report: %s\n", regradeOf(lab.Dir))
+	if lab.Lines == nil {
+		return
 	}
 	if stated := course.Settings.Lab(lab.Dir); stated != nil && time.Now().Before(stated.Deadline) {
 		fmt.Printf("warning: the grading of %s changes, and its deadline, %s, has not passed. "+
 			"Tell the students who have begun it\n", lab.Dir, say.Time(stated.Deadline))
 	}
+}
+
+// regradeOf returns the command that grades a report of a lab again, into a new folder. It names the newest such report
+// in the folder out, or has placeholders if there is none.
+func regradeOf(lab string) string {
+	dirs, _ := filepath.Glob(filepath.Join("out", "*")) // the pattern is valid
+	newest := ""
+	var written time.Time
+	for _, dir := range append(dirs, "out") {
+		info, err := os.Stat(filepath.Join(dir, class.KeptFile))
+		if err != nil || !info.ModTime().After(written) {
+			continue
+		}
+		if kept, err := class.Read(dir); err == nil && kept.Lab == lab {
+			newest = dir
+			written = info.ModTime()
+		}
+	}
+	if newest == "" {
+		return say.Grader() + " regrade REPORT NEW_FOLDER"
+	}
+	again := filepath.Join("out", "regraded", lab) // git ignores it, and "grader total" does not count it twice
+	return fmt.Sprintf("%s regrade %s %s", say.Grader(), say.Quote(newest), say.Quote(again))
 }
 
 // reviewRelease prints what the instructor should know before a commit is released: the tests that are not run, and

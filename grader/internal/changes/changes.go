@@ -5,7 +5,7 @@
 //
 // It reads the files and compiles nothing. Comments and formatting do not count. A test has changed if its function, a
 // helper in the test files that it uses, or its row in the table has. A rule has changed if its statement or a function
-// that names it has. Other changes in the packages of the tests are listed by function.
+// that names it has. Other changes in the packages that the tests import, directly or not, are listed by declaration.
 package changes
 
 import (
@@ -30,15 +30,16 @@ type Commit struct {
 
 // A Lab holds the differences in one lab.
 type Lab struct {
-	Dir   string
-	Max   [2]int   // before and now; 0 if the commit does not have the lab
-	Lines []string // one for each difference
+	Dir     string
+	Max     [2]int   // before and now; 0 if the commit does not have the lab
+	Summary []string // a few lines, however much has changed
+	Lines   []string // one for each difference
 }
 
 // Found holds the differences between two commits.
 type Found struct {
 	Labs      []Lab    // in use, also those without differences
-	Framework []string // packages of the simulated network whose code differs
+	Framework []string // packages of the simulated network and of the scoring whose code differs
 }
 
 // Compare returns the differences in the labs and parts that are in use. If used is nil, all are.
@@ -51,10 +52,7 @@ func Compare(before, now Commit, used *settings.Course) (*Found, error) {
 			return nil, err
 		}
 		sides[i] = &side{Commit: commit, table: t}
-		for _, lab := range used.Apply(t.labs, nil) {
-			if used != nil && used.Lab(lab.Dir) == nil {
-				continue
-			}
+		for _, lab := range used.Graded(t.labs, nil) {
 			for _, part := range lab.Parts {
 				inUse = append(inUse, part.Name)
 			}
@@ -111,9 +109,13 @@ func compareLab(dir string, before, now *side) (Lab, error) {
 	old, lab := before.labs[dir], now.labs[dir]
 	switch {
 	case old == nil:
-		return Lab{Dir: dir, Max: [2]int{0, lab.Points()}, Lines: []string{"the lab was added"}}, nil
+		l.Max[1] = lab.Points()
+		l.add("the lab was added")
+		return l, nil
 	case lab == nil:
-		return Lab{Dir: dir, Max: [2]int{old.Points(), 0}, Lines: []string{"the lab was removed"}}, nil
+		l.Max[0] = old.Points()
+		l.add("the lab was removed")
+		return l, nil
 	}
 	l.Max = [2]int{old.Points(), lab.Points()}
 	oldSuite, err := readSuite(before.Files, old)
@@ -129,13 +131,38 @@ func compareLab(dir string, before, now *side) (Lab, error) {
 		l.add("%s has changed in labs.go", field)
 	}
 	l.compareParts(old, lab)
-	l.compareTests(before.tests(old, oldSuite), now.tests(lab, suite))
-	l.compareRules(oldSuite, suite)
+	tests := l.compareTests(before.tests(old, oldSuite), now.tests(lab, suite))
+	rules := l.compareRules(oldSuite.rules, suite.rules)
+	shared := differing(oldSuite.shared, suite.shared)
+	for _, name := range shared {
+		l.detail("code that tests share has changed: %s", name)
+	}
+	l.count(tests, rules, len(shared))
 	return l, nil
 }
 
+// add records a difference that the summary shows, too.
 func (l *Lab) add(format string, args ...any) {
+	l.detail(format, args...)
+	l.Summary = append(l.Summary, fmt.Sprintf(format, args...))
+}
+
+// detail records a difference that the summary only names or counts.
+func (l *Lab) detail(format string, args ...any) {
 	l.Lines = append(l.Lines, fmt.Sprintf(format, args...))
+}
+
+// list adds a line with the first few names to the summary, if there are any.
+func (l *Lab) list(what string, names []string) {
+	const most = 5 // they fit into a line or two
+	if len(names) == 0 {
+		return
+	}
+	line := what + ": " + strings.Join(names[:min(most, len(names))], ", ")
+	if len(names) > most {
+		line += fmt.Sprintf(" and %d more", len(names)-most)
+	}
+	l.Summary = append(l.Summary, line)
 }
 
 func (l *Lab) compareSettings(before, now *settings.Lab) {
@@ -182,54 +209,83 @@ func (s *side) tests(lab *marks.Lab, suite *suite) map[string]test {
 	return tests
 }
 
-func (l *Lab) compareTests(before, now map[string]test) {
-	var added, removed, changed []string
-	for _, name := range differing(before, now) {
-		old, was := before[name]
-		t, is := now[name]
-		switch {
-		case !was:
-			added = append(added, fmt.Sprintf("test added:   %s, with weight %d", name, t.weight))
-		case !is:
-			removed = append(removed, "test removed: "+name)
+// compareTests records the differences in the tests, and returns how many of the remaining tests have changed.
+func (l *Lab) compareTests(before, now map[string]test) int {
+	added, removed, changed := classify(before, now)
+	for _, name := range added {
+		l.detail("test added:   %s, with weight %d", name, now[name].weight)
+	}
+	for _, name := range removed {
+		l.detail("test removed: %s", name)
+	}
+	for _, name := range changed {
+		switch old, t := before[name], now[name]; {
 		case old.code == t.code:
-			changed = append(changed, fmt.Sprintf("test changed: %s, only its weight: %d, before %d",
-				name, t.weight, old.weight))
+			l.detail("test changed: %s, only its weight: %d, before %d", name, t.weight, old.weight)
 		case old.weight != t.weight:
-			changed = append(changed, fmt.Sprintf("test changed: %s, also its weight: %d, before %d",
-				name, t.weight, old.weight))
+			l.detail("test changed: %s, also its weight: %d, before %d", name, t.weight, old.weight)
 		default:
-			changed = append(changed, "test changed: "+name)
+			l.detail("test changed: %s", name)
 		}
 	}
-	l.Lines = slices.Concat(l.Lines, added, removed, changed)
+	l.list("tests added", added)
+	l.list("tests removed", removed)
+	return len(changed)
 }
 
-func (l *Lab) compareRules(before, now *suite) {
-	var checked []string
-	for _, name := range differing(before.rules, now.rules) {
-		old, was := before.rules[name]
-		r, is := now.rules[name]
-		switch {
-		case !was:
-			l.add("rule added:   %s: %s", name, r.statement)
-		case !is:
-			l.add("rule removed: %s", name)
-		case old.statement != r.statement:
-			l.add("rule changed: %s, now: %s", name, r.statement)
-		default:
-			checked = append(checked, name)
+// compareRules records the differences in the rules, and returns how many of the remaining rules have changed.
+func (l *Lab) compareRules(before, now map[string]rule) int {
+	added, removed, changed := classify(before, now)
+	for _, name := range added {
+		l.detail("rule added:   %s: %s", name, now[name].statement)
+	}
+	for _, name := range removed {
+		l.detail("rule removed: %s", name)
+	}
+	for _, name := range changed {
+		if before[name].statement != now[name].statement {
+			l.detail("rule changed: %s, now: %s", name, now[name].statement)
+		} else {
+			l.detail("rule changed, in the code that checks it: %s", name)
 		}
 	}
-	for some := range slices.Chunk(checked, 4) {
-		l.add("rule changed, in the code that checks it: %s", strings.Join(some, ", "))
+	l.list("rules added", added)
+	l.list("rules removed", removed)
+	return len(changed)
+}
+
+// count adds a line to the summary with the numbers of changed tests, rules and shared declarations, if there are any.
+func (l *Lab) count(tests, rules, shared int) {
+	var counts []string
+	if tests > 0 {
+		counts = append(counts, fmt.Sprintf("%d %s", tests, say.Plural(tests, "test")))
 	}
-	const most = 6
-	if names := differing(before.shared, now.shared); len(names) > most {
-		l.add("code that tests share has changed: %s and %d more", strings.Join(names[:most], ", "), len(names)-most)
-	} else if len(names) > 0 {
-		l.add("code that tests share has changed: %s", strings.Join(names, ", "))
+	if rules > 0 {
+		counts = append(counts, fmt.Sprintf("%d %s", rules, say.Plural(rules, "rule")))
 	}
+	if shared > 0 {
+		counts = append(counts, fmt.Sprintf("%d %s in the code that tests share", shared, say.Plural(shared, "place")))
+	}
+	if counts != nil {
+		l.Summary = append(l.Summary, "changed: "+strings.Join(counts, ", "))
+	}
+}
+
+// classify returns the sorted keys that are only in now, only in before, and in both with different values.
+func classify[V comparable](before, now map[string]V) (added, removed, changed []string) {
+	for _, key := range differing(before, now) {
+		_, was := before[key]
+		_, is := now[key]
+		switch {
+		case !was:
+			added = append(added, key)
+		case !is:
+			removed = append(removed, key)
+		default:
+			changed = append(changed, key)
+		}
+	}
+	return added, removed, changed
 }
 
 // differing returns the sorted keys that are only in one map, or have different values.
@@ -248,15 +304,23 @@ func differing[V comparable](a, b map[string]V) (keys []string) {
 	return keys
 }
 
-// framework returns the packages that run with every test and whose code differs.
+// isFramework reports whether a folder belongs to the simulated network.
+func isFramework(dir string) bool {
+	top, _, _ := strings.Cut(dir, "/")
+	return top == "labrpc" || top == "labgob"
+}
+
+// scoring has the packages of the grader that turn a submission into points.
+var scoring = []string{"grader/trial", "grader/marks"}
+
+// framework returns the packages that run with every test, or score it, and whose code differs.
 func framework(before, now map[string][]byte) (dirs []string) {
 	code := func(files, others map[string][]byte) map[string]string {
 		all := make(map[string]string)
 		for name, text := range files {
-			inFramework := strings.HasPrefix(name, "labrpc/") || strings.HasPrefix(name, "labgob/")
 			isTool := strings.HasPrefix(name, "labrpc/cmd/") || strings.HasPrefix(name, "labrpc/cluster/")
-			differs := string(text) != string(others[name])
-			if inFramework && !isTool && isSource(name) && differs {
+			counts := isFramework(name) && !isTool || slices.Contains(scoring, path.Dir(name))
+			if counts && isSource(name) && string(text) != string(others[name]) {
 				all[name] = tokens(text)
 			}
 		}

@@ -1,6 +1,7 @@
 package changes
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -29,17 +30,29 @@ package a_test
 import (
 	"distlabs/lab1-a/atest"
 	"distlabs/lab1-a/btest"
+	help "distlabs/grader/hidden/helpers"
 )
 
 // The first test.
 func TestOne1A(t *testing.T) { atest.Run(t, size()) }
 func TestTwo1A(t *testing.T) { atest.Run(t, 2) }
 func TestOther1B(t *testing.T) { btest.Run(t, 9) }
-func size() int { return servers }
+func size() int { return servers + help.Spare }
+func TestMain(m *testing.M) { setUp(1) }
 
 const servers = 3
+-- grader/hidden/helpers/helpers.go --
+package helpers
+
+const Spare = 0
+-- lab1-a/internal/spec/spec.go --
+package spec
+
+const limit = 1000
 -- lab1-a/atest/rules.go --
 package atest
+
+import "distlabs/lab1-a/internal/spec"
 
 const Quorum = "Quorum"
 
@@ -81,6 +94,9 @@ func TestWhatHasChanged(t *testing.T) {
 		{"A majority votes.", "All vote.", "rule changed: Quorum, now: All vote."},
 		{`votes."}}`, `votes."}, {Name: New, Statement: "More."}}`, "rule added:   New: More."},
 		{"start(n)", "start(n + 1)", "code that tests share has changed: atest.Run"},
+		{"limit = 1000", "limit = 1", "code that tests share has changed: spec.limit"},
+		{"Spare = 0", "Spare = 1", "code that tests share has changed: helpers.Spare"},
+		{"setUp(1)", "setUp(2)", "code that tests share has changed: the setup of the tests"},
 		{"raceCost = 20", "raceCost = 30", "RaceCost has changed in labs.go"},
 	} {
 		before := commitOf(sample)
@@ -89,9 +105,26 @@ func TestWhatHasChanged(t *testing.T) {
 		found, err := Compare(before, now, used)
 		require.NoError(t, err)
 		require.Equal(t, tc.want, strings.Join(found.Labs[0].Lines, "\n"), tc.now)
+		require.Equal(t, tc.want == "", found.Labs[0].Summary == nil, "the summary misses no change")
 		require.Equal(t, [2]int{50, 50}, found.Labs[0].Max)
 		require.Empty(t, found.Framework)
 	}
+}
+
+func TestSummaryIsShort(t *testing.T) {
+	var rows string
+	for i := range 40 {
+		rows += fmt.Sprintf(`{Name: "TestNew%02d_1B", Points: 0}, `, i)
+	}
+	const other = `{Name: "TestOther1B"`
+	now := strings.NewReplacer(other, rows+other, "atest.Run(t,", "atest.Run(t, 1+", "votes < 2", "votes < 3").Replace(sample)
+	found, err := Compare(commitOf(sample), commitOf(now), nil)
+	require.NoError(t, err)
+	require.Equal(t, []string{
+		"tests added: TestNew00_1B, TestNew01_1B, TestNew02_1B, TestNew03_1B, TestNew04_1B and 35 more",
+		"changed: 2 tests, 1 rule",
+	}, found.Labs[0].Summary)
+	require.Len(t, found.Labs[0].Lines, 43)
 }
 
 func TestChangesWithoutSettings(t *testing.T) {

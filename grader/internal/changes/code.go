@@ -24,7 +24,13 @@ type declaration struct {
 // A scope holds the declarations of some files, by the identifier with which other code refers to them.
 type scope struct {
 	declared map[string][]declaration
-	imports  []string // the paths of packages
+	imports  []imported
+}
+
+// An imported is a package that a file imports.
+type imported struct {
+	path string
+	name string // by which the file refers to it; may be "." or "_"
 }
 
 // readScope parses the files that are selected.
@@ -61,7 +67,7 @@ func (s *scope) addFile(file *ast.File, text []byte) {
 			for _, spec := range d.Specs {
 				switch spec := spec.(type) {
 				case *ast.ImportSpec:
-					s.imports = append(s.imports, strings.Trim(spec.Path.Value, `"`))
+					s.imports = append(s.imports, importOf(spec))
 				case *ast.TypeSpec:
 					add(spec.Name, spec.Name.Name, spec)
 				case *ast.ValueSpec:
@@ -72,6 +78,15 @@ func (s *scope) addFile(file *ast.File, text []byte) {
 			}
 		}
 	}
+}
+
+func importOf(spec *ast.ImportSpec) imported {
+	pkg := imported{path: strings.Trim(spec.Path.Value, `"`)}
+	pkg.name = path.Base(pkg.path)
+	if spec.Name != nil {
+		pkg.name = spec.Name.Name
+	}
+	return pkg
 }
 
 func namesIn(node ast.Node) map[string]bool {

@@ -110,6 +110,11 @@ func (c *Course) Apply(table []marks.Lab, also []string) []marks.Lab {
 	return labs
 }
 
+// Graded is like [Course.Apply], but leaves out the labs that are not in use.
+func (c *Course) Graded(table []marks.Lab, also []string) []marks.Lab {
+	return slices.DeleteFunc(c.Apply(table, also), func(lab marks.Lab) bool { return c != nil && c.Lab(lab.Dir) == nil })
+}
+
 // apply returns a row of the table with the settings.
 func (l *Lab) apply(row marks.Lab, also []string) marks.Lab {
 	used := func(part string) bool { return l.Parts == nil || l.part(part) != nil || slices.Contains(also, part) }
