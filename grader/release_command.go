@@ -30,8 +30,8 @@ type releaseCommand struct {
 }
 
 func (*releaseCommand) Help() string {
-	return `The release is verified first: it must compile, and must not leak solutions or hidden tests. It includes the
-labs that the selected labs build on.
+	return `The release is verified first: it must compile, the reference solution must pass its tests, and it must not
+leak solutions or hidden tests. It includes the labs and parts that the selected ones build on.
 
 Use -handout-solutions only after the deadlines of these labs. All later releases contain the solutions, too.`
 }

@@ -185,12 +185,13 @@ var ruleRow = regexp.MustCompile("(?m)^\\| `([A-Za-z0-9]+)` \\|.*$")
 
 // The tables of a handout contain the statement of each rule of the lab. The flag -update
 // writes the statements into the tables. It adds the row of a new rule below that of the rule
-// before it in AllRules.
+// before it in AllRules. A rule that several parts share may have a row for each of them.
 func TestTablesOfRules(t *testing.T) {
 	for lab, whole := range handouts(t) {
 		t.Run(lab, func(t *testing.T) {
 			left := slices.Clone(rules[lab])
 			require.NotEmpty(t, left)
+			statements := make(map[string]string) // of the rules that have had a row
 			for _, page := range pagesOf(t, lab) {
 				original, checked := read(t, page), ours(t, page)
 				text := original
@@ -202,11 +203,12 @@ func TestTablesOfRules(t *testing.T) {
 						return row // an instructor's
 					}
 					name := ruleRow.FindStringSubmatch(row)[1]
-					i := slices.IndexFunc(left, func(r trace.Rule) bool { return r.Name == name })
-					require.GreaterOrEqual(t, i, 0, "%s is not a rule of the lab, or has too many rows", name)
-					row = fmt.Sprintf("| `%s` | %s |", name, left[i].Statement)
-					left = slices.Delete(left, i, i+1)
-					return row
+					if i := slices.IndexFunc(left, func(r trace.Rule) bool { return r.Name == name }); i >= 0 {
+						statements[name] = left[i].Statement
+						left = slices.Delete(left, i, i+1)
+					}
+					require.Contains(t, statements, name, "it is not a rule of the lab")
+					return fmt.Sprintf("| `%s` | %s |", name, statements[name])
 				})
 				if *update {
 					require.NoError(t, os.WriteFile(page, []byte(updated), 0o666))

@@ -14,6 +14,8 @@ var (
 	fold = regexp.MustCompile(`(?s)<details>\n<summary>([^\n]+?)</summary>\n\n(.+?)\n\n</details>\n`)
 	// partRow matches the row of a part in an overview, with its name, its title and its page.
 	partRow = regexp.MustCompile(`(?m)^\| (\d+[A-Z]) \[([^\]]+)\]\(([^)#]+)`)
+	// mark matches a comment that a release acts on.
+	mark = regexp.MustCompile(`<!--.*?-->`)
 	// partHeading matches the heading of a part.
 	partHeading = regexp.MustCompile(`(?m)^##? \d+[A-Z]: `)
 )
@@ -21,7 +23,7 @@ var (
 const rulesSummary = "Rules, and what the tests also accept"
 
 // visible returns what a page shows before anything is unfolded.
-func visible(page string) string { return fold.ReplaceAllString(page, "$1\n") }
+func visible(page string) string { return mark.ReplaceAllString(fold.ReplaceAllString(page, "$1\n"), "") }
 
 func TestPagesAreShort(t *testing.T) {
 	for name, text := range texts(t, "*.md") {
@@ -30,7 +32,7 @@ func TestPagesAreShort(t *testing.T) {
 	}
 	first, _, found := strings.Cut(ours(t, "testing.md"), "\n## For look-up\n")
 	require.True(t, found)
-	require.LessOrEqual(t, len(strings.Fields(first)), 550, "words of testing.md that one needs to begin")
+	require.LessOrEqual(t, len(strings.Fields(visible(first))), 550, "words of testing.md that one needs to begin")
 }
 
 // A page that its lab's overview does not link to would not be released.
@@ -82,8 +84,8 @@ func checkMarkedRules(t *testing.T, section string) {
 	t.Errorf("there is no fold %q", rulesSummary)
 }
 
-// A release may lack any lab, so the page for all labs names none, except in lines that a release leaves out.
+// A release may lack any lab, so the page for all labs names none, except in text that a release leaves out.
 func TestTestingPageFitsAllLabs(t *testing.T) {
-	always := regexp.MustCompile(`(?m)^.*<!-- only .*$`).ReplaceAllString(ours(t, "testing.md"), "")
+	always := regexp.MustCompile(`(?m)^.*<!-- only .*$|<!-- if .*?<!-- end -->`).ReplaceAllString(ours(t, "testing.md"), "")
 	require.NotRegexp(t, `\b[Ll]abs? ?\d|\b\d[A-Z]\b|\bTest\w+\d[A-Z]\b`, always)
 }

@@ -3,13 +3,14 @@ package raft_test
 import (
 	"testing"
 
+	"distlabs/lab4-raft/paxostest"
 	"distlabs/lab4-raft/rafttest"
 	"distlabs/labrpc"
 )
 
-// This file is for your own tests. Updates of the course do not change it, and the
-// grader ignores it. Copy the example and change it. The name of a test begins with
-// TestOwn and ends in the part. This command runs the tests with 200 seeds:
+// This file is yours: updates of the course do not change it, and its tests have no points.
+// Copy an example, and change its name, its steps and the network. The name must begin
+// with TestOwn and end with the part. This command runs your tests with 200 seeds:
 //
 //	go run ./labrpc/cmd/lab stress lab4-raft -run TestOwn -runs 200
 
@@ -25,5 +26,15 @@ func TestOwnLeaderFails4A(t *testing.T) {
 		c.WaitForLeaderAmong(c.Others(leader))
 		c.Heal()
 		c.WaitForLeader()
+	})
+}
+
+// One of three acceptors is down, and the network loses messages. A value is chosen nevertheless.
+func TestOwnAcceptorIsDown4P(t *testing.T) {
+	lossy := labrpc.Link{Delay: labrpc.Uniform(0, 5*ms), Loss: 0.1}
+	runPaxos(t, paxostest.Setup{Proposers: 1, Acceptors: 3, Link: lossy}, func(s *paxostest.Synod) {
+		s.Crash(s.Acceptor(2))
+		s.Propose(0, "pear")
+		s.WaitForChosen(0)
 	})
 }

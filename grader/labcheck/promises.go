@@ -14,29 +14,14 @@ import (
 	"distlabs/grader/internal/handout"
 	"distlabs/grader/marks"
 	"distlabs/grader/trial"
+	"distlabs/labrpc/course"
 )
 
-var (
-	// partRow matches the row of a part in a handout: its name, its title and its points.
-	partRow = regexp.MustCompile(`(?m)^\| (\d+[A-Z])\b([^|]*)\| (\d+) \|`)
-	// partSection matches the beginning of a part's page or section.
-	partSection = regexp.MustCompile(`(?m)^##? (\d+[A-Z]): .*\n\n(.*)$`)
-)
+// partRow matches the row of a part in a handout: its name, its title and its points.
+var partRow = regexp.MustCompile(`(?m)^\| (\d+[A-Z])\b([^|]*)\| (\d+) \|`)
 
 // testingPage is the handout that applies to all labs.
 const testingPage = "handouts/testing.md"
-
-// raceCost matches what a handout says about data races. The command lab test prints it, too.
-var raceSentence = regexp.MustCompile(`[Dd]ata races cost (\d+) % of the points of a part, once`)
-
-// raceCostOf returns what data races cost according to a handout, in percent, or 0 if it does not say it.
-func raceCostOf(page []byte) int {
-	if m := raceSentence.FindSubmatch(page); m != nil {
-		percent, _ := strconv.Atoi(string(m[1])) // it has only digits
-		return percent
-	}
-	return 0
-}
 
 // BrokenPromises returns a sentence for each difference between a lab's handout and the table of
 // labs: in the parts, their points, which of them are bonus parts, and what data races cost. There may be
@@ -60,29 +45,23 @@ func PromisesIn(read func(page string) ([]byte, error), lab *marks.Lab) (sentenc
 		return nil, err
 	}
 	add := func(format string, args ...any) { sentences = append(sentences, page+" "+fmt.Sprintf(format, args...)) }
-	bonus := func(place, name string, promised, is bool) {
-		if promised && !is {
-			add("calls %s a bonus part in %s; the table of labs requires it", name, place)
-		} else if is && !promised {
-			add("does not call %s a bonus part in %s; the table of labs does", name, place)
-		}
-	}
 	promised := testingPage
-	races := raceCostOf(common)
-	if own := raceCostOf(text); own > 0 {
+	races := course.RaceCost(common)
+	if own := course.RaceCost(text); own > 0 {
 		promised, races = page, own
 	}
-	if races != lab.RaceCost && (common != nil || races > 0) {
+	switch {
+	case races == lab.RaceCost:
+	case races == 0 && common != nil:
+		sentences = append(sentences, fmt.Sprintf("%s does not state what data races cost in %s: write %s%d %% in a sentence",
+			promised, lab.Dir, course.RaceCostMark, lab.RaceCost))
+	case races > 0:
 		sentences = append(sentences, fmt.Sprintf("%s promises that data races cost %d %% of a part in %s; "+
 			"the table of labs has %d %%", promised, races, lab.Dir, lab.RaceCost))
 	}
 	rows := make(map[string][]string)
-	sections := make(map[string]string)
 	for _, m := range partRow.FindAllStringSubmatch(overviewOf(string(text)), -1) {
 		rows[m[1]] = m
-	}
-	for _, m := range partSection.FindAllStringSubmatch(string(text), -1) {
-		sections[m[1]] = m[2]
 	}
 	for _, part := range lab.Parts {
 		row, ok := rows[part.Name]
@@ -94,9 +73,11 @@ func PromisesIn(read func(page string) ([]byte, error), lab *marks.Lab) (sentenc
 		if row[3] != strconv.Itoa(part.Points()) {
 			add("promises %s points for %s; the table of labs has %d", row[3], part.Name, part.Points())
 		}
-		bonus("its overview", part.Name, strings.Contains(row[2], "(bonus)"), part.Bonus)
-		if first, ok := sections[part.Name]; ok {
-			bonus("the part's section", part.Name, strings.HasPrefix(first, "This is a bonus part. "), part.Bonus)
+		switch tagged := strings.Contains(row[2], "(bonus)"); {
+		case tagged && !part.Bonus:
+			add("calls %s a bonus part in its overview; the table of labs requires it", part.Name)
+		case !tagged && part.Bonus:
+			add("does not call %s a bonus part in its overview; the table of labs does", part.Name)
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(rows)) {

@@ -35,11 +35,6 @@ func TestBrokenPromises(t *testing.T) {
 			handout:  "| 0A counting | 8 |\n| 0B greeting (bonus) | 2 |\n",
 			sentence: "calls 0B a bonus part in its overview; the table of labs requires it",
 		},
-		{
-			name:     "bonus in the section",
-			handout:  "| 0A counting | 8 |\n| 0B greeting | 2 |\n\n## 0B: greeting\n\nThis is a bonus part. Greet.\n",
-			sentence: "calls 0B a bonus part in the part's section; the table of labs requires it",
-		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			handintest.Write(t, course.Root, map[string]string{"handouts/lab0-toy.md": c.handout})
@@ -52,14 +47,6 @@ func TestBrokenPromises(t *testing.T) {
 			require.Equal(t, []string{"handouts/lab0-toy.md " + c.sentence}, broken)
 		})
 	}
-	handintest.Write(t, course.Root, map[string]string{
-		"handouts/lab0-toy.md":      "| 0A counting | 8 |\n| 0B [greeting](lab0-greeting.md) | 2 |\n",
-		"handouts/lab0-greeting.md": "# 0B: greeting\n\nThis is a bonus part. Greet.\n",
-	})
-	broken, err = BrokenPromises(course, lab)
-	require.NoError(t, err)
-	require.Len(t, broken, 1)
-	require.Contains(t, broken[0], "calls 0B a bonus part in the part's section", "the part has a page of its own")
 
 	lab.Parts[1].Bonus = true
 	const points = "| 0A counting | 8 |\n| 0B greeting (bonus) | 2 |\n"
@@ -76,9 +63,9 @@ func TestBrokenPromises(t *testing.T) {
 		sentence    string
 	}{
 		{"", "No word.", 0, ""},
-		{"", "Data races cost 20 % of the points of a part, once.", 20, ""},
+		{"", "Data races cost <!-- race-cost -->20 %.", 20, ""},
 		{
-			common: "Data races cost 20 % of the points of a part, once.",
+			common: "Data races cost <!-- race-cost -->20 %.",
 			cost:   10,
 			sentence: "handouts/testing.md promises that data races cost 20 % of a part in lab0-toy; " +
 				"the table of labs has 10 %",
@@ -86,16 +73,16 @@ func TestBrokenPromises(t *testing.T) {
 		{
 			common: "No word.",
 			cost:   10,
-			sentence: "handouts/testing.md promises that data races cost 0 % of a part in lab0-toy; " +
-				"the table of labs has 10 %",
+			sentence: "handouts/testing.md does not state what data races cost in lab0-toy: " +
+				"write <!-- race-cost -->10 % in a sentence",
 		},
 		{
-			own:    "Here, data races cost 10 % of the points of a part, once.",
-			common: "Data races cost 20 % of the points of a part, once.",
+			own:    "Here, data races cost <!-- race-cost -->10 %.",
+			common: "Data races cost <!-- race-cost -->20 %.",
 			cost:   10,
 		},
 		{
-			own:  "Here, data races cost 10 % of the points of a part, once.",
+			own:  "Here, data races cost <!-- race-cost -->10 %.",
 			cost: 0,
 			sentence: "handouts/lab0-toy.md promises that data races cost 10 % of a part in lab0-toy; " +
 				"the table of labs has 0 %",

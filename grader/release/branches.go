@@ -18,19 +18,26 @@ func (c *Course) Solutions(ctx context.Context, g *Repository, branch string, fr
 	}
 	changes := make(Tree)
 	for _, lab := range c.Labs {
-		for _, name := range c.Tree.directly(lab.Dir) {
-			if owned(lab, name) && isStub(c.Tree[name]) {
-				changes[name] = nil
-			}
-		}
-		for _, name := range c.Tree.directly("solutions/" + lab.Dir) {
-			if isSource(name) {
-				changes[lab.Dir+"/"+path.Base(name)] = c.Tree[name]
-			}
-		}
+		maps.Copy(changes, c.solutionOf(lab))
 	}
 	message := fmt.Sprintf("The reference in place of the stubs of %.12s\n", from.Hash)
 	return g.commit(ctx, branch, from.Date, message, &from, changes)
+}
+
+// solutionOf returns the changes that replace the stubs of a lab by its reference solution. A nil file is removed.
+func (c *Course) solutionOf(lab Lab) Tree {
+	changes := make(Tree)
+	for _, name := range c.Tree.directly(lab.Dir) {
+		if owned(lab, name) && isStub(c.Tree[name]) {
+			changes[name] = nil
+		}
+	}
+	for _, name := range c.Tree.directly("solutions/" + lab.Dir) {
+		if isSource(name) {
+			changes[lab.Dir+"/"+path.Base(name)] = c.Tree[name]
+		}
+	}
+	return changes
 }
 
 // isStub reports whether a file has places for the student's code.
@@ -81,7 +88,7 @@ func (r *Release) Grow(ctx context.Context, g *Repository, branch string, from C
 		case released && bytes.Equal(file, text):
 			delete(changes, name)
 		case students:
-			if released {
+			if released && isSource(name) { // the examples in own_test.go need no update
 				kept = append(kept, name)
 			}
 			delete(changes, name)

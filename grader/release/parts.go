@@ -1,6 +1,7 @@
 package release
 
 import (
+	"encoding/json"
 	"fmt"
 	"go/ast"
 	"go/parser"
@@ -12,32 +13,35 @@ import (
 
 	"golang.org/x/tools/imports"
 
+	"distlabs/grader/marks"
 	"distlabs/labrpc/course"
 )
 
-// chooseTests removes the public tests of parts that are not released, and those that the course has dropped. The
-// student's files with all parts are released at once, because a later release does not change them.
+// chooseTests removes the public tests of parts that are not released, those that the course has dropped, and the
+// examples of own tests that a complete solution would fail. The stubs of all parts are released at once, because a
+// later release does not change them.
 func (r *Release) chooseTests() error {
 	for _, lab := range r.labs {
-		parts := r.options.Parts
-		if len(parts) == 0 {
-			parts = partNames(lab)
-		}
 		dropped := slices.DeleteFunc(r.course.Settings.Lab(lab.Dir).Dropped(), r.refersTo)
-		remove := func(test string) bool {
-			part := course.PartOf(lab.Dir, test)
-			return part != "" && !slices.Contains(parts, part) || slices.Contains(dropped, test)
-		}
 		for _, name := range r.Files.directly(lab.Dir) {
+			keepsPart := r.isTested
+			if path.Base(name) == marks.OwnTests {
+				keepsPart = r.isBegun
+			}
+			remove := func(test string) bool {
+				part := course.PartOf(lab.Dir, test)
+				return part != "" && !keepsPart(part) || slices.Contains(dropped, test)
+			}
 			declares := func(m [][]byte) bool { return remove(string(m[1])) }
-			if owned(lab, name) || !slices.ContainsFunc(testFunction.FindAllSubmatch(r.Files[name], -1), declares) {
+			if isSource(name) || !slices.ContainsFunc(testFunction.FindAllSubmatch(r.Files[name], -1), declares) {
 				continue
 			}
-			text, err := withoutTests(r.Files[name], remove)
+			text, empty, err := withoutTests(r.Files[name], remove)
 			if err != nil {
 				return fmt.Errorf("the public tests in %s: %w", name, err)
 			}
-			if r.Files[name] = text; text == nil {
+			r.Files[name] = text
+			if empty && !owned(lab, name) {
 				delete(r.Files, name)
 			}
 		}
@@ -49,8 +53,12 @@ func (r *Release) chooseTests() error {
 func (r *Release) refersTo(test string) bool {
 	inPage := regexp.MustCompile(`\b` + regexp.QuoteMeta(test) + `\b`)
 	inCode := regexp.MustCompile(`\b` + regexp.QuoteMeta(test) + `(?:[,)]|\(t\))`)
+	usesTest := func(command [][]byte) bool {
+		return inPage.Match(r.course.Tree[fmt.Sprintf("%s/schedules/%s.json", command[1], command[2])])
+	}
 	for name, text := range r.Files {
-		if path.Ext(name) == ".md" && inPage.Match(text) {
+		isPage := path.Ext(name) == ".md"
+		if isPage && (inPage.Match(text) || slices.ContainsFunc(playedSchedule.FindAllSubmatch(text, -1), usesTest)) {
 			return true
 		}
 		if strings.HasSuffix(name, "_test.go") && inCode.Match(text) {
@@ -60,16 +68,19 @@ func (r *Release) refersTo(test string) bool {
 	return false
 }
 
-// withoutTests removes tests from a file, with their comments and with the imports that only they use. It returns nil
-// if nothing else is declared in the file.
-func withoutTests(text []byte, remove func(test string) bool) ([]byte, error) {
+// playedSchedule matches a command that plays a schedule, with the lab and the schedule's name.
+var playedSchedule = regexp.MustCompile(`lab debug (lab[\w-]+) ([\w-]+)`)
+
+// withoutTests removes tests from a file, with their comments and with the imports that only they use. The result is
+// empty if nothing else is declared in the file.
+func withoutTests(text []byte, remove func(test string) bool) (left []byte, empty bool, err error) {
 	fset := token.NewFileSet()
 	file, err := parser.ParseFile(fset, "", text, parser.ParseComments)
 	if err != nil {
-		return nil, err
+		return nil, false, err
 	}
 	kept := false
-	left := text
+	left = text
 	for _, decl := range slices.Backward(file.Decls) { // from the end, so that offsets remain valid
 		if d, ok := decl.(*ast.GenDecl); ok && d.Tok == token.IMPORT {
 			continue
@@ -85,10 +96,35 @@ func withoutTests(text []byte, remove func(test string) bool) ([]byte, error) {
 		}
 		kept = true
 	}
-	if !kept {
-		return nil, nil
+	left, err = imports.Process("", left, nil)
+	return left, !kept, err
+}
+
+// choosePrograms removes the parts that students do not have from those that "lab cluster" offers. The first remaining
+// one becomes the default.
+func (r *Release) choosePrograms() error {
+	for _, lab := range r.labs {
+		name := lab.Dir + "/live/about.json"
+		if r.Files[name] == nil {
+			continue
+		}
+		var about map[string]any
+		if err := json.Unmarshal(r.Files[name], &about); err != nil {
+			return fmt.Errorf("read %s: %w", name, err)
+		}
+		all, _ := about["Parts"].([]any) // most labs have only one program
+		parts := slices.DeleteFunc(slices.Clone(all), func(part any) bool { return r.lacks(fmt.Sprint(part)) })
+		if len(parts) == 0 || len(parts) == len(all) {
+			continue
+		}
+		about["Parts"] = parts
+		text, err := json.MarshalIndent(about, "", "\t")
+		if err != nil {
+			return err
+		}
+		r.Files[name] = append(text, '\n')
 	}
-	return imports.Process("", left, nil)
+	return nil
 }
 
 // hasTest reports whether the release contains a public test.

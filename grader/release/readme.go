@@ -34,6 +34,7 @@ type readmeData struct {
 	Weights   bool     // a lab has a share of the grade
 	Late      []string // the rules for late submissions
 	Open      []opened
+	Unused    string // the parts that students do not have, although the stubs have marks for them
 	Reference []handedOut
 	Version   string
 	OnSite    bool // the page is the first one of the web site
@@ -61,6 +62,27 @@ type stub struct{ File, Parts string }
 
 var yourCode = regexp.MustCompile(`Your (?:code|fields) here \(([^)]+)\)`)
 
+// markedParts returns the parts that the marks in a stub name.
+func markedParts(stub []byte) (parts []string) {
+	for _, m := range yourCode.FindAllSubmatch(stub, -1) {
+		parts = append(parts, strings.Split(string(m[1]), ", ")...)
+	}
+	return parts
+}
+
+// unusedMarks returns the sorted parts that the stubs name and students do not have.
+func (r *Release) unusedMarks() (parts []string) {
+	for _, lab := range r.labs {
+		for _, name := range r.Files.directly(lab.Dir) {
+			if owned(lab, name) {
+				parts = append(parts, markedParts(r.Files[name])...)
+			}
+		}
+	}
+	slices.Sort(parts)
+	return slices.DeleteFunc(slices.Compact(parts), func(part string) bool { return !r.lacks(part) })
+}
+
 func (r *Release) opened(lab Lab) opened {
 	o := opened{Lab: lab.Dir}
 	needed := make(map[string]bool) // by a package that stubs import: one of them belongs to a part that students have
@@ -68,10 +90,7 @@ func (r *Release) opened(lab Lab) opened {
 		dir := path.Dir(name)
 		switch {
 		case owned(lab, name):
-			var parts []string
-			for _, m := range yourCode.FindAllSubmatch(r.Files[name], -1) {
-				parts = append(parts, strings.Split(string(m[1]), ", ")...)
-			}
+			parts := markedParts(r.Files[name])
 			if parts == nil {
 				continue
 			}
@@ -114,6 +133,7 @@ func (r *Release) readmeText(onSite bool) ([]byte, error) {
 	data := readmeData{Version: r.Version, Late: r.lateRules(), OnSite: onSite}
 	data.Name, data.Contact = r.course.nameAndContact()
 	data.First, data.Part = r.start()
+	data.Unused = strings.Join(r.unusedMarks(), ", ")
 	for _, lab := range r.labs {
 		row := r.row(lab)
 		data.Labs = append(data.Labs, row)

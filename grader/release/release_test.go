@@ -122,7 +122,7 @@ func TestPublicTestsOfSomeParts(t *testing.T) {
 	require.NotContains(t, r.Files, "lab1-toy/more_test.go")
 	require.NotContains(t, r.Files, "lab1-toy/schedules/nothing.json")
 	require.Contains(t, r.Files, "lab1-toy/schedules/word.json")
-	require.Contains(t, string(r.Files["lab1-toy/own_test.go"]), "TestOwnWord1B")
+	require.Equal(t, "package toy_test\n", string(r.Files["lab1-toy/own_test.go"]), "the example belongs to 1B")
 	require.Equal(t, `package toy_test
 
 import (

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"distlabs/grader/marks"
+	"distlabs/grader/internal/settings"
 )
 
 // labs returns the selected labs and those that they build on, in the table's order. They have the parts and the
@@ -25,67 +25,23 @@ func (c *Course) labs(o Options) ([]Lab, error) {
 	if len(named) == 0 {
 		named = all
 	}
-	var chosen []Lab
+	graded := c.Settings.Graded(c.Labs, o.Parts)
+	for _, lab := range c.Labs {
+		if slices.Contains(named, lab.Dir) && c.Settings != nil && c.Settings.Lab(lab.Dir) == nil {
+			graded = append(graded, lab) // a flag has named it
+		}
+	}
+	chosen := settings.WithPrerequisites(c.Labs, graded, named)
 	var released, parts []string
-	needed := make(map[string]bool)                                          // labs and parts that others build on
-	for i, lab := range slices.Backward(c.Settings.Apply(c.Labs, o.Parts)) { // a lab builds on earlier ones
-		if !slices.Contains(named, lab.Dir) && !needed[lab.Dir] {
-			continue
-		}
-		graded := c.Settings == nil || c.Settings.Lab(lab.Dir) != nil || slices.Contains(named, lab.Dir)
-		if !graded {
-			lab.Parts = nil
-		}
-		for _, dir := range lab.On {
-			needed[dir] = true
-		}
-		lab.Parts = withNeeded(lab.Parts, c.Labs[i].Parts, needed)
-		if len(lab.Parts) == 0 { // the table does not name the parts that are needed
-			lab.Parts = withoutPoints(c.Labs[i].Parts...)
-		}
-		chosen = append(chosen, lab)
+	for _, lab := range chosen {
 		released = append(released, lab.Dir)
 		parts = append(parts, partNames(lab)...)
 	}
-	slices.Reverse(chosen)
-	slices.Reverse(released)
 	slices.Sort(parts)
 	if err := known("released lab, so its solution cannot be handed out", o.Reference, released); err != nil {
 		return nil, err
 	}
 	return chosen, known("part of the released labs", o.Parts, parts)
-}
-
-// withNeeded returns the used parts of a lab, and those of all its parts that are needed. It adds to needed what they
-// build on.
-func withNeeded(used, all []marks.Part, needed map[string]bool) []marks.Part {
-	var parts []marks.Part
-	for _, part := range slices.Backward(all) { // a part builds on earlier ones
-		if i := slices.IndexFunc(used, func(p marks.Part) bool { return p.Name == part.Name }); i >= 0 {
-			part = used[i]
-		} else if needed[part.Name] {
-			part = withoutPoints(part)[0]
-		} else {
-			continue
-		}
-		for _, name := range part.On {
-			needed[name] = true
-		}
-		for _, test := range part.Tests {
-			needed[test.On] = true
-		}
-		parts = append(parts, part)
-	}
-	slices.Reverse(parts)
-	return parts
-}
-
-func withoutPoints(parts ...marks.Part) []marks.Part {
-	var free []marks.Part
-	for _, part := range parts {
-		free = append(free, marks.Part{Name: part.Name, Title: part.Title, On: part.On})
-	}
-	return free
 }
 
 func partNames(lab Lab) []string {
@@ -105,17 +61,39 @@ func (r *Release) lacks(part string) bool {
 // easiestPart is the part with which students begin if they have it. The README has a tutorial for it.
 const easiestPart = "1C"
 
-// start returns the part with which students begin, and its lab. Its public tests are released.
+// start returns the part with which students begin, and its lab. Its public tests are released. It is a bonus part
+// only if all such parts are.
 func (r *Release) start() (lab, part string) {
-	for _, l := range r.labs {
-		for _, name := range partNames(l) {
-			tested := len(r.options.Parts) == 0 || slices.Contains(r.options.Parts, name)
-			if tested && (part == "" || name == easiestPart) {
-				lab, part = l.Dir, name
+	for _, bonus := range []bool{false, true} {
+		for _, l := range r.labs {
+			for _, p := range l.Parts {
+				if p.Bonus == bonus && r.isTested(p.Name) && (part == "" || p.Name == easiestPart) {
+					lab, part = l.Dir, p.Name
+				}
 			}
+		}
+		if part != "" {
+			break
 		}
 	}
 	return lab, part
+}
+
+// isTested reports whether the public tests of a part are released.
+func (r *Release) isTested(part string) bool {
+	return !r.lacks(part) && (len(r.options.Parts) == 0 || slices.Contains(r.options.Parts, part))
+}
+
+// isBegun reports whether students must write a part for the public tests that are released.
+func (r *Release) isBegun(part string) bool {
+	for _, lab := range r.labs {
+		for _, other := range lab.Parts {
+			if slices.Contains(other.On, part) && r.isBegun(other.Name) {
+				return true
+			}
+		}
+	}
+	return r.isTested(part)
 }
 
 // known returns an error for the first name that is not in all.

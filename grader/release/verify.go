@@ -39,6 +39,7 @@ func (r *Release) Verify(ctx context.Context, dir string, out io.Writer) (err er
 		{"it compiles", func() error { return goCommand(ctx, dir, "build", "-mod=readonly", "./...") }},
 		{"it passes go vet", func() error { return goCommand(ctx, dir, "vet", "-mod=readonly", "./...") }},
 		{"each public test fails on the stubs by a rule", func() error { return r.testStubs(ctx, dir) }},
+		{"the reference solution passes its tests", func() error { return r.testReference(ctx, dir) }},
 	} {
 		begin := time.Now()
 		if err := step.run(); err != nil {
@@ -56,12 +57,18 @@ func (r *Release) Check() error { return errors.Join(r.leaks(), r.dangling()) }
 // outcome matches a result that "lab test" prints.
 var outcome = regexp.MustCompile(`(?m)^(PASS|FAIL)  (Test\w+) `)
 
+// buildLab compiles the students' command in the release's folder, and returns its absolute path.
+func buildLab(ctx context.Context, dir string) (string, error) {
+	program, err := filepath.Abs(filepath.Join(dir, "out", "lab"))
+	if err != nil {
+		return "", err
+	}
+	return program, goCommand(ctx, dir, "build", "-o", program, "./labrpc/cmd/lab")
+}
+
 // testStubs runs the public tests of each lab with the students' command.
 func (r *Release) testStubs(ctx context.Context, dir string) error {
-	program, err := filepath.Abs(filepath.Join(dir, "out", "lab"))
-	if err == nil {
-		err = goCommand(ctx, dir, "build", "-o", program, "./labrpc/cmd/lab")
-	}
+	program, err := buildLab(ctx, dir)
 	if err != nil {
 		return err
 	}

@@ -16,6 +16,7 @@ import (
 
 	"distlabs/grader/disk"
 	"distlabs/grader/internal/handout"
+	"distlabs/grader/internal/settings"
 	"distlabs/grader/marks"
 	"distlabs/grader/say"
 )
@@ -45,7 +46,9 @@ func ReadHandoutOf(all, used []marks.Lab, file string, more ...string) (*Handout
 	if err != nil || names == nil {
 		return nil, err
 	}
-	course := handout.Course{All: all, Used: used}
+	// The page is about one lab, so it needs no text about others.
+	lab := strings.TrimSuffix(filepath.Base(file), ".md")
+	course := handout.Course{All: all, Used: settings.WithPrerequisites(all, used, []string{lab})}
 	if sources, err = course.Fit(sources); err != nil {
 		return nil, err
 	}
@@ -73,7 +76,7 @@ func ReadHandoutOf(all, used []marks.Lab, file string, more ...string) (*Handout
 	for _, name := range names {
 		body, err := pages[name].Render(handout.Addresses{
 			Link:   func(destination string) string { return linkWithin(pages, name, destination) },
-			Figure: func(destination string) (string, error) { return includeFigure(dir, destination) },
+			Figure: func(destination string) (string, []byte, error) { return includeFigure(dir, destination) },
 		})
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", name, err)
@@ -139,15 +142,15 @@ func linkWithin(pages map[string]*handout.Page, from, destination string) string
 	return ""
 }
 
-// includeFigure returns an address that contains the figure to which a page in a folder refers.
-func includeFigure(dir, destination string) (string, error) {
+// includeFigure returns an address that contains the figure to which a page in a folder refers, and the figure.
+func includeFigure(dir, destination string) (address string, figure []byte, err error) {
 	name, _, _ := handout.Target("", destination)
-	figure, err := os.ReadFile(filepath.Join(dir, filepath.FromSlash(name)))
+	figure, err = os.ReadFile(filepath.Join(dir, filepath.FromSlash(name)))
 	kind := strings.ToLower(strings.TrimPrefix(path.Ext(name), "."))
 	if kind == "svg" {
 		kind = "svg+xml"
 	}
-	return "data:image/" + kind + ";base64," + base64.StdEncoding.EncodeToString(figure), err
+	return "data:image/" + kind + ";base64," + base64.StdEncoding.EncodeToString(figure), figure, err
 }
 
 // cited matches a reference to a heading of the handout.

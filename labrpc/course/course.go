@@ -21,7 +21,7 @@ type Lab struct {
 	On       []string // the folders of the labs that it builds on
 	Imports  []string // packages that its files may import, in addition to those of all labs
 	OwnClock bool     // nodes may read the time only from their own inexact clock
-	Stubs    []Stubs  // of the parts that can be bonus parts
+	Stubs    []Stubs  // of each part, because an instructor can make any part a bonus part
 	Searched []string // the parts in which "lab test" searches random schedules; nil means all
 }
 
@@ -65,6 +65,9 @@ var special = []Lab{{
 }, {
 	Dir: "lab4-raft",
 	Stubs: []Stubs{
+		{Part: "4A", Names: []string{"Raft.RequestVote"}},
+		{Part: "4B", Names: []string{"Raft.Start"}},
+		{Part: "4C", Calls: "ReadRaftState"},
 		{Part: "4D", Names: []string{"Raft.Snapshot", "Raft.InstallSnapshot"}},
 		{Part: "4E", Names: []string{"Raft.ChangeServers"}},
 		{Part: "4P", Names: []string{"Acceptor", "Proposer"}},
@@ -73,6 +76,7 @@ var special = []Lab{{
 	Dir: "lab5-kvraft",
 	On:  []string{"lab4-raft"},
 	Stubs: []Stubs{
+		{Part: "5A", Names: []string{"KV.Do"}},
 		{Part: "5B", Calls: "Snapshot"},
 		{Part: "5C", Calls: "ReadIndex"},
 		{Part: "5D", Names: []string{"KV.ChangeServers", "Clerk.ChangeServers"}},

@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"distlabs/grader/marks"
+	"distlabs/labrpc/course"
 )
 
 // A Course is what the pages are adapted to. The zero value keeps all text and all points as they are.
@@ -18,16 +18,16 @@ type Course struct {
 
 // Fit returns the pages, which are named by their paths in the course, as students get them.
 //
-// It corrects the points and the word "(bonus)" in the row of each part, the sentence "This is a bonus part." in
-// its section, and the cost of data races. It removes the pages, sections and rows of labs and parts that are not
-// used, and replaces links to them by their text. Other text can be marked with a list of labs and parts, of which
-// one must be used:
+// It corrects the points and the tag "(bonus)" in the row of each part, and the number after [course.RaceCostMark].
+// Below the heading of a part, it adds a note if the part is a bonus part or has no points. It removes the pages,
+// sections and rows of labs and parts that are not used, and replaces links to them by their text. Other text can be
+// marked with a list of labs and parts, of which one must be used:
 //
 //	Text.<!-- if lab2-election --> A sentence in a line.<!-- end -->
 //	A line, or a heading with its section. <!-- only 4E 5D -->
 //
 // The first two comments may also be on lines of their own, around other lines. In place of the list, "bonus"
-// demands that the lab of the page has a bonus part.
+// demands that the lab of the page has a bonus part. The items of a numbered list keep their numbers.
 func (c *Course) Fit(pages map[string][]byte) (map[string][]byte, error) {
 	kept := make(map[string][]line)
 	gone := make(map[string]bool) // pages, and places as PAGE#FRAGMENT
@@ -171,13 +171,8 @@ func (c *Course) cut(page string, lines []line) error {
 	return nil
 }
 
-const bonusSentence = "This is a bonus part."
-
-var (
-	// partRow matches the row of a part up to its points.
-	partRow      = regexp.MustCompile(`^(\|[^|]*?) *\| *\d+ *\|`)
-	raceSentence = regexp.MustCompile(`([Dd]ata races cost )\d+( % of the points of a part, once)`)
-)
+// partRow matches the row of a part up to its points.
+var partRow = regexp.MustCompile(`^(\|[^|]*?) *\| *\d+ *\|`)
 
 // correctPoints writes the points of the course into a page.
 func (c *Course) correctPoints(page string, lines []line) {
@@ -187,15 +182,15 @@ func (c *Course) correctPoints(page string, lines []line) {
 		if l.code || l.cut {
 			continue
 		}
-		if raceCost > 0 && strings.Contains(l.text, "ata races cost") {
-			l.text = raceSentence.ReplaceAllString(l.text, "${1}"+strconv.Itoa(raceCost)+"${2}")
+		if raceCost > 0 {
+			l.text = course.WithRaceCost(l.text, raceCost)
 		}
 		part, _ := find(c.Used, l.subject())
 		if part == nil {
 			continue
 		}
 		if l.level() > 0 {
-			correctBonus(lines[i:endOf(lines, i)], part.Bonus)
+			l.text += noteOn(part)
 		} else if m := partRow.FindStringSubmatch(l.text); m != nil && countsPoints(lines, i) {
 			title := strings.Replace(m[1], " (bonus)", "", 1)
 			if part.Bonus {
@@ -215,17 +210,17 @@ func countsPoints(lines []line, row int) bool {
 	return len(cells) > 2 && strings.EqualFold(strings.TrimSpace(cells[2]), "points")
 }
 
-// correctBonus adds bonusSentence to the section of a part, or removes it.
-func correctBonus(section []line, bonus bool) {
-	i := slices.IndexFunc(section, func(l line) bool { return strings.Contains(l.text, bonusSentence) })
+// noteOn returns the paragraph that follows the heading of a part, or "".
+func noteOn(part *marks.Part) string {
 	switch {
-	case i < 0 && bonus:
-		section[0].text += "\n\n" + bonusSentence
-	case i >= 0 && !bonus:
-		before, after, _ := strings.Cut(section[i].text, bonusSentence)
-		section[i].text = before + strings.TrimPrefix(after, " ")
-		section[i].cut = section[i].cut || section[i].text == ""
+	case part.Points() == 0 && part.Bonus:
+		return "\n\nThis part earns no points. You need it only for a bonus part that builds on it."
+	case part.Points() == 0:
+		return "\n\nThis part earns no points, but you need it for another part that builds on it."
+	case part.Bonus:
+		return "\n\nThis is a bonus part."
 	}
+	return ""
 }
 
 // raceCost returns what data races cost in the labs to which a page applies, or 0 if they differ.

@@ -14,8 +14,8 @@ func part(name string, points int, bonus bool) marks.Part {
 	return marks.Part{Name: name, Bonus: bonus, Tests: []marks.Test{{Points: points}}}
 }
 
-// course has lab 1 without 1C and 1D. Compared with the pages, 1A and 1B have other points, and 1A is the bonus part.
-var course = Course{
+// toy has lab 1 without 1C and 1D. Compared with the pages, 1A and 1B have other points, and 1A is the bonus part.
+var toy = Course{
 	All: []marks.Lab{
 		{Dir: "lab1-toy", Parts: []marks.Part{{Name: "1A"}, {Name: "1B"}, {Name: "1C"}, {Name: "1D"}}},
 		{Dir: "lab2-shop", Parts: []marks.Part{{Name: "2A"}}},
@@ -39,7 +39,7 @@ func TestFit(t *testing.T) {
 				pages[f.Name] = []byte(strings.ReplaceAll(string(f.Data), "\n", lineEnd))
 			}
 		}
-		fitted, err := course.Fit(pages)
+		fitted, err := toy.Fit(pages)
 		require.NoError(t, err)
 		got := make(map[string]string)
 		for name, text := range fitted {
@@ -51,7 +51,7 @@ func TestFit(t *testing.T) {
 
 func TestMarksMustBePairs(t *testing.T) {
 	for _, page := range []string{"\n<!-- if 1A -->\ntext\n", "\ntext<!-- if 1A --> more\n", "\n<!-- end -->\n"} {
-		_, err := course.Fit(map[string][]byte{"handouts/a.md": []byte(page)})
+		_, err := toy.Fit(map[string][]byte{"handouts/a.md": []byte(page)})
 		require.ErrorContains(t, err, "handouts/a.md:2: ")
 	}
 }

@@ -33,6 +33,8 @@ func split(page string) []line {
 	return lines
 }
 
+var numberedItem = regexp.MustCompile(`^\d+\. `)
+
 // join returns the lines that are not cut. Of the empty lines around a cut, it keeps one.
 func join(lines []line) []byte {
 	var page []byte
@@ -42,6 +44,9 @@ func join(lines []line) []byte {
 		if l.cut || l.text == "" && afterEmpty && afterCut {
 			afterCut = true
 			continue
+		}
+		if afterCut && !afterEmpty && !l.code && numberedItem.MatchString(l.text) {
+			page = append(page, "\n<!-- -->\n\n"...) // Markdown would renumber the item, unless it begins a new list
 		}
 		page = append(page, l.text+"\n"...)
 		afterEmpty = l.text == ""

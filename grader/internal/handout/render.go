@@ -32,7 +32,7 @@ var Style string
 // Addresses translate the destinations in a page into addresses in the HTML document.
 type Addresses struct {
 	Link   func(destination string) string // "" leaves only the text of the link
-	Figure func(destination string) (string, error)
+	Figure func(destination string) (address string, figure []byte, err error)
 }
 
 // Render returns the page as HTML. A figure from another web site becomes a link, so that the document loads
@@ -55,13 +55,12 @@ func (p *Page) Render(to Addresses) (template.HTML, error) {
 				replaceByChildren(n)
 				continue
 			}
-			address, err := to.Figure(string(n.Destination))
+			address, figure, err := to.Figure(string(n.Destination))
 			if err != nil {
 				return "", err
 			}
 			// The renderer would refuse the address of an SVG figure that is part of the document.
-			tag := fmt.Sprintf(`<img alt="%s" src="%s">`, html.EscapeString(p.words(n)), html.EscapeString(address))
-			verbatim := ast.NewString([]byte(tag))
+			verbatim := ast.NewString([]byte(figureTag(p.words(n), address, figure)))
 			verbatim.SetCode(true)
 			n.Parent().ReplaceChild(n.Parent(), n, verbatim)
 		case *table.TableRow:
@@ -74,6 +73,17 @@ func (p *Page) Render(to Addresses) (template.HTML, error) {
 	err := goldmark.New(goldmark.WithExtensions(extension.GFM), options).Renderer().Render(&body, p.source, p.doc)
 	body.WriteString(strings.Repeat("</details>\n", blocks.openFolds))
 	return template.HTML(body.String()), err
+}
+
+// figureTag returns the HTML of a figure. A narrow screen scrolls it, also with the keyboard. A figure without colours
+// for the dark theme gets a white background.
+func figureTag(description, address string, figure []byte) string {
+	class := "figure"
+	if !bytes.Contains(figure, []byte("prefers-color-scheme")) {
+		class += " on-white"
+	}
+	const format = `<span class="%s" tabindex="0"><img alt="%s" src="%s"></span>`
+	return fmt.Sprintf(format, class, html.EscapeString(description), html.EscapeString(address))
 }
 
 func replaceByChildren(n ast.Node) {

@@ -19,7 +19,7 @@ func TestRender(t *testing.T) {
 		"an attribute":           {"<details ontoggle=x()>", "&lt;details ontoggle=x()&gt;"},
 		"HTML in a line":         {"a <b>c<!-- d -->", "<p>a &lt;b&gt;c</p>"},
 		"a link to a script":     {"[a](javascript:x())", `<p><a href="">a</a></p>`},
-		"a figure":               {"![a](b.svg)", `<p><img alt="a" src="here/b.svg"></p>`},
+		"a figure":               {"![a](b.svg)", `<p><span class="figure on-white" tabindex="0"><img alt="a" src="here/b.svg"></span></p>`},
 		"a figure of other site": {"![a](https://example.org/b)", `<p><a href="https://example.org/b">a</a></p>`},
 		"HTML in a summary": {
 			"<details><summary><img src=x></summary></details>",
@@ -33,7 +33,7 @@ func TestRender(t *testing.T) {
 	} {
 		body, err := Parse([]byte(c.page), make(IDs)).Render(Addresses{
 			Link:   func(destination string) string { return destination },
-			Figure: func(destination string) (string, error) { return "here/" + destination, nil },
+			Figure: func(destination string) (string, []byte, error) { return "here/" + destination, nil, nil },
 		})
 		require.NoError(t, err, name)
 		require.Equal(t, c.want, strings.TrimSpace(string(body)), name)

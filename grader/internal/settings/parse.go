@@ -20,6 +20,8 @@ var (
 	labKeys    = []string{"deadline", "weight", "parts", "tests", "late", "students_see"}
 	partKeys   = []string{"points", "bonus"}
 	lateKeys   = []string{"per_day", "most", "grace"}
+
+	listKeys = []string{"labs", "parts", "tests"} // they may be empty
 )
 
 // dropped is the value of a test that does not count.
@@ -65,8 +67,16 @@ func (p *parser) keys(e entry, names []string, example string) map[string]entry 
 	for _, below := range p.entries(e, example) {
 		if level := levelOf(below.key); level != "" && !slices.Contains(names, below.key) {
 			p.fail(below, "%s belongs to %s, and not to %s: check the indentation", below.key, level, e.key)
-		} else if p.known(below, "a key of "+e.key, names) && !isEmpty(below.value) {
+			continue
+		}
+		switch {
+		case !p.known(below, "a key of "+e.key, names):
+		case !isEmpty(below.value):
 			found[below.key] = below
+		case below.key == "bonus":
+			p.fail(below, `bonus needs a value: write "bonus: true" or "bonus: false"`)
+		case e.value.Style == yaml.FlowStyle && !slices.Contains(listKeys, below.key):
+			p.fail(below, "%s needs a colon and a value: add them, or remove the key", below.key)
 		}
 	}
 	return found

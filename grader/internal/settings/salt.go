@@ -14,6 +14,9 @@ import (
 // SaltFile is the path of the secret salt in the folder of the course. It is never committed, installed or released.
 const SaltFile = "grader/course.salt"
 
+// SaltVariable is the environment variable that overrides SaltFile.
+const SaltVariable = "GRADER_SALT"
+
 // DefaultSalt is the salt of a course that has none. Everybody can compute its seeds.
 const DefaultSalt = "distlabs"
 

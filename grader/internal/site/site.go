@@ -99,8 +99,11 @@ func (b *builder) add(name string) error {
 	switch page := b.pages[name]; {
 	case page != nil:
 		body, err := page.Render(handout.Addresses{
-			Link:   func(destination string) string { return b.link(name, destination) },
-			Figure: func(destination string) (string, error) { return b.link(name, destination), nil },
+			Link: func(destination string) string { return b.link(name, destination) },
+			Figure: func(destination string) (string, []byte, error) {
+				file, _, _ := handout.Target(name, destination)
+				return b.link(name, destination), b.release[file], nil
+			},
 		})
 		if err != nil {
 			return err

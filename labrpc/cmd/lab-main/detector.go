@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"distlabs/labrpc/cmd/support/computer"
+	"distlabs/labrpc/course"
 )
 
 // A noDetector explains why the race detector is not available, and what to do.
@@ -100,16 +101,13 @@ func installCompiler(system, release string) string {
 	return "install the package gcc of your system"
 }
 
-// raceCost matches the sentence of a handout about the points that data races cost.
-var raceCost = regexp.MustCompile(`[Dd]ata races cost (\d+ % of the points of a part, once)`)
-
 // raceCosts returns a sentence with the points that data races cost, according to the handout of the
-// lab, or else to the page that applies to all labs. It returns "" if neither has the sentence.
+// lab, or else to the page that applies to all labs. It returns "" if neither states the cost.
 func (l lab) raceCosts() string {
 	for _, page := range []string{l.name, "testing"} {
 		text, err := os.ReadFile(filepath.Join(l.root, "handouts", page+".md"))
-		if m := raceCost.FindSubmatch(text); err == nil && m != nil {
-			return fmt.Sprintf("Data races cost %s.", m[1])
+		if percent := course.RaceCost(text); err == nil && percent > 0 {
+			return fmt.Sprintf("Data races cost %d %% of the points of a part, once.", percent)
 		}
 	}
 	return ""

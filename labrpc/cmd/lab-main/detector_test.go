@@ -45,13 +45,13 @@ func TestRaceCosts(t *testing.T) {
 	require.NoError(t, os.Mkdir(filepath.Join(l.root, "handouts"), 0o777))
 	require.Empty(t, l.raceCosts())
 	require.Equal(t, "The grader checks them.", l.graderChecks())
-	write("testing.md", "Instead, data races cost 20 % of the points of a part, once.")
+	write("testing.md", "A race takes <!-- race-cost -->20 % away.")
 	require.Equal(t, "Data races cost 20 % of the points of a part, once.", l.raceCosts())
-	write("lab1-fake.md", "Data races cost 5 % of the points of a part, once.")
+	write("lab1-fake.md", "Here it takes <!-- race-cost -->5 %.")
 	require.Equal(t, "Data races cost 5 % of the points of a part, once.", l.raceCosts())
 }
 
-// The real handouts contain the sentence that raceCosts looks for.
+// The real handouts contain the mark that raceCosts looks for.
 func TestRaceCostsInOurHandouts(t *testing.T) {
 	l := lab{name: "lab4-raft", root: filepath.Join("..", "..", "..")}
 	require.NotEmpty(t, l.raceCosts())

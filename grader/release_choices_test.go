@@ -1,0 +1,282 @@
+package main
+
+import (
+	"fmt"
+	"io/fs"
+	"maps"
+	"math/rand/v2"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"distlabs/grader/internal/handout"
+	"distlabs/grader/internal/settings"
+	"distlabs/grader/labcheck"
+	"distlabs/grader/marks"
+	"distlabs/grader/recipe"
+	"distlabs/grader/release"
+	"distlabs/grader/trial/trialtest"
+	"distlabs/labrpc/course"
+)
+
+// Every choice of labs, parts and bonus parts gives a release whose texts are true. The test tries each part alone,
+// and drawn choices. It compiles nothing.
+func TestEveryChoiceOfPartsGivesATrueRelease(t *testing.T) {
+	source := ourCourse(t)
+	maps.DeleteFunc(source.Tree, func(name string, _ []byte) bool { // the framework only costs time here
+		top, _, _ := strings.Cut(name, "/")
+		return top != "handouts" && top != "Makefile" && !course.IsLab(top)
+	})
+	var files []string
+	for _, lab := range source.Labs {
+		for _, part := range lab.Parts {
+			files = append(files, fmt.Sprintf("labs: {%s: {parts: [%s]}}", lab.Dir, part.Name))
+		}
+	}
+	r := rand.New(rand.NewPCG(85, 1))
+	for range trialtest.Few(12, 200) {
+		files = append(files, drawSettings(r, source.Labs))
+	}
+	graded := gradedRules(t, source)
+	for i, file := range files {
+		t.Run(fmt.Sprint(i), func(t *testing.T) {
+			t.Log(file)
+			var err error
+			source.Settings, err = settings.Parse([]byte(file), source.Labs, nil)
+			require.NoError(t, err)
+			made, err := source.Release(release.Options{})
+			require.NoError(t, err)
+			c := readChoice(made)
+			c.checkMentions(t, source.Labs)
+			c.checkLinks(t)
+			c.checkCommands(t)
+			c.checkRules(t, graded)
+			c.checkLabs(t)
+		})
+	}
+}
+
+// drawSettings returns a course.yaml with some labs and parts, other points, bonus parts, and dropped tests.
+func drawSettings(r *rand.Rand, table []marks.Lab) string {
+	var labs []string
+	for labs == nil {
+		for _, lab := range table {
+			var parts, dropped []string
+			for _, part := range lab.Parts {
+				if r.IntN(2) == 0 {
+					continue
+				}
+				parts = append(parts, fmt.Sprintf("%s: {points: %d, bonus: %t}", part.Name, 1+r.IntN(50), r.IntN(3) == 0))
+				for _, test := range part.Tests[:len(part.Tests)-1] {
+					if r.IntN(8) == 0 {
+						dropped = append(dropped, test.Name+": dropped")
+					}
+				}
+			}
+			if parts != nil && r.IntN(2) == 0 {
+				labs = append(labs, fmt.Sprintf("%s: {parts: {%s}, tests: {%s}}",
+					lab.Dir, strings.Join(parts, ", "), strings.Join(dropped, ", ")))
+			}
+		}
+	}
+	return "labs: {" + strings.Join(labs, ", ") + "}"
+}
+
+// gradedRules returns the rules by which the tests of each part fail our mutants, if a table of the handouts
+// has them. The others, such as panics, are explained in text that every release has.
+func gradedRules(t *testing.T, source *release.Course) map[string][]string {
+	inTable := make(map[string]bool)
+	for _, name := range source.Tree.Below("handouts") {
+		if path.Ext(name) == ".md" {
+			for _, rule := range handout.Parse(source.Tree[name], make(handout.IDs)).Rules {
+				inTable[rule.Name] = true
+			}
+		}
+	}
+	c := theCourse(t)
+	rules := make(map[string][]string)
+	for i, lab := range c.Labs {
+		mutants, err := recipe.Mutants(c, &c.Labs[i])
+		require.NoError(t, err)
+		for _, m := range mutants {
+			for _, test := range m.CaughtBy {
+				part := course.PartOf(lab.Dir, test)
+				if inTable[m.Breaks] && !slices.Contains(rules[part], m.Breaks) {
+					rules[part] = append(rules[part], m.Breaks)
+				}
+			}
+		}
+	}
+	return rules
+}
+
+// A releasedChoice is a release with its parsed pages.
+type releasedChoice struct {
+	*release.Release
+	pages map[string]*handout.Page
+	has   map[string]bool // labs and parts
+}
+
+func readChoice(made *release.Release) *releasedChoice {
+	c := &releasedChoice{Release: made, pages: make(map[string]*handout.Page), has: make(map[string]bool)}
+	for name, text := range made.Files {
+		if path.Ext(name) == ".md" {
+			c.pages[name] = handout.Parse(text, make(handout.IDs))
+		}
+	}
+	for _, lab := range made.Labs() {
+		c.has[lab.Dir] = true
+		for _, part := range lab.Parts {
+			c.has[part.Name] = true
+		}
+	}
+	return c
+}
+
+// topics has words that a page may use only if students have a lab or a part.
+var topics = map[string]string{
+	"1A":        `time server|Cristian`,
+	"1B":        `[Aa]verager`,
+	"1C":        `Lamport (clock|time)`,
+	"1D":        `[Vv]ector clock`,
+	"2B":        `[Bb]ully|TAKE-OVER|VICTORY`,
+	"2C":        `[Rr]ing election`,
+	"3A":        `Napster|Gnutella|KaZaA`,
+	"3B":        `swarm|[Cc]hoke`,
+	"3C":        "your (own )?`?Chord|Chord ring",
+	"3K":        `(your|in) Kademlia`,
+	"4P":        `Paxos`,
+	"lab4-raft": `Raft`,
+	"5A":        `clerk|key-value`,
+}
+
+// unusedMarks matches the line of the README that names the marks to ignore. It is the only one with missing parts.
+var unusedMarks = regexp.MustCompile("(?m)^.*`Your code here`.*\\d[A-Z]\\. .*$")
+
+// checkMentions checks that the texts name only labs and parts that students have.
+func (c *releasedChoice) checkMentions(t *testing.T, table []marks.Lab) {
+	var missing []string
+	add := func(name, pattern string) {
+		if c.has[name] {
+			return
+		}
+		missing = append(missing, pattern)
+		if topics[name] != "" {
+			missing = append(missing, topics[name])
+		}
+	}
+	for _, lab := range table {
+		add(lab.Dir, lab.Dir)
+		for _, part := range lab.Parts {
+			add(part.Name, part.Name+`\b`)
+		}
+	}
+	forbidden := regexp.MustCompile(strings.Join(append(missing, `<!-- (if|only|end) `), "|"))
+	for name, text := range c.Files {
+		if name == "README.md" {
+			text = unusedMarks.ReplaceAll(text, nil)
+		}
+		if c.pages[name] != nil || name == "Makefile" || path.Base(name) == marks.OwnTests {
+			assert.Empty(t, forbidden.FindAllString(readable(name, text), -1), "%s mentions what is missing", name)
+		}
+	}
+}
+
+// checkLinks checks that each link leads to a file, or to a place in a page.
+func (c *releasedChoice) checkLinks(t *testing.T) {
+	for name, page := range c.pages {
+		for _, link := range page.Links() {
+			file, fragment, inCourse := handout.Target(name, link)
+			switch target := c.pages[file]; {
+			case !inCourse:
+			case target != nil:
+				assert.NotEmpty(t, target.ID(fragment), "%s links to %s", name, link)
+			default:
+				assert.True(t, c.Files[file] != nil || c.Files.Below(file) != nil, "%s links to %s", name, link)
+			}
+		}
+	}
+}
+
+var (
+	namedTest     = regexp.MustCompile(`\bTest[A-Z]\w*\d[A-Z]\b`)
+	namedSchedule = regexp.MustCompile(`lab debug (lab[\w-]+) ([a-z0-9-]+)`)
+)
+
+// testsIn returns the names of the tests that some files of the release declare.
+func (c *releasedChoice) testsIn(suffix string) (names []string) {
+	for name, text := range c.Files {
+		if strings.HasSuffix(name, suffix) {
+			for line := range strings.Lines(string(text)) {
+				if strings.HasPrefix(line, "func Test") {
+					names = append(names, namedTest.FindAllString(line, 1)...)
+				}
+			}
+		}
+	}
+	return names
+}
+
+// checkCommands checks that the release has the tests and schedules that its pages name, and no test of a missing part.
+func (c *releasedChoice) checkCommands(t *testing.T) {
+	tests := c.testsIn("_test.go")
+	for _, test := range tests {
+		assert.True(t, c.has[test[len(test)-2:]], "a complete solution would fail %s", test)
+	}
+	for name := range c.pages {
+		text := string(c.Files[name])
+		for _, test := range namedTest.FindAllString(text, -1) {
+			assert.True(t, slices.Contains(tests, test), "%s names %s", name, test)
+		}
+		for _, m := range namedSchedule.FindAllStringSubmatch(text, -1) {
+			assert.NotNil(t, c.Files[m[1]+"/schedules/"+m[2]+".json"], "%s names the schedule %s", name, m[2])
+		}
+	}
+}
+
+// checkRules checks that the pages of each lab, or of one that it builds on, state the rules that are graded.
+func (c *releasedChoice) checkRules(t *testing.T, graded map[string][]string) {
+	for _, lab := range c.Labs() {
+		stated := make(map[string]bool)
+		for name, page := range c.pages {
+			isOfLab := slices.ContainsFunc(lab.Dirs(), func(dir string) bool { return handout.BelongsTo(name, dir) })
+			if isOfLab || name == "handouts/testing.md" {
+				for _, rule := range page.Rules {
+					stated[rule.Name] = true
+				}
+			}
+		}
+		for _, part := range lab.Parts {
+			for _, rule := range graded[part.Name] {
+				assert.True(t, stated[rule], "%s grades the rule %s: repeat its row on the part's page", part.Name, rule)
+			}
+		}
+	}
+}
+
+// checkLabs checks that each lab has its points in the handout, an example of an own test, and a quiz with questions.
+// "lab test" must also be able to leave out each bonus part.
+func (c *releasedChoice) checkLabs(t *testing.T) {
+	read := func(page string) ([]byte, error) {
+		if c.Files[page] == nil {
+			return nil, fs.ErrNotExist
+		}
+		return c.Files[page], nil
+	}
+	for _, lab := range c.Labs() {
+		differences, err := labcheck.PromisesIn(read, &lab)
+		require.NoError(t, err)
+		assert.Empty(t, differences)
+		assert.NotEmpty(t, c.testsIn(lab.Dir+"/"+marks.OwnTests), "%s has no example of an own test", lab.Dir)
+		assert.Regexp(t, `(?m)^\d+\. `, string(c.Files["handouts/quiz/"+lab.Dir+".md"]))
+		for _, part := range lab.Parts {
+			isKnown := slices.ContainsFunc(course.Find(lab.Dir).Stubs, func(s course.Stubs) bool { return s.Part == part.Name })
+			assert.True(t, !part.Bonus || isKnown, "package course does not name the stubs of %s", part.Name)
+		}
+	}
+}
