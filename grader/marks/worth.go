@@ -81,7 +81,6 @@ func (ps *PartScore) Scaling() string {
 		return ""
 	}
 	earned, all := ps.weights()
-	return fmt.Sprintf("The numbers of the tests of part %s are weights: "+
-		"%d of %d earn %d of its %d points, rounded down.",
+	return fmt.Sprintf("Part %s: the tests have earned a weight of %d out of %d, which gives %d of its %d points, rounded down.",
 		ps.Name, earned, all, share(ps.Worth, earned, all), ps.Worth)
 }

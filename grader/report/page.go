@@ -8,6 +8,7 @@ import (
 	"path"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 
 	"distlabs/grader/marks"
@@ -31,13 +32,14 @@ type gradePage struct {
 	drawing []byte           // the script for them; nil if they have it themselves
 }
 
-// Broke returns the rules that the submission broke, those with the most failed tests first.
-func (p *gradePage) Broke() []RuleView {
-	if p.Grade.Trouble != nil || p.Grade.AllStubs {
-		return nil
-	}
-	return rulesOfTests(p.Grade)
-}
+// Losses returns the reasons for missing points.
+func (p *gradePage) Losses() losses { return lossesOf(p.Grade) }
+
+// Missing returns the points that the result lacks, without bonus points.
+func (p *gradePage) Missing() int { return p.Grade.Max - p.Grade.Regular() }
+
+// Calculation explains the points of the scaled parts.
+func (p *gradePage) Calculation() []string { return calculationOf(p.Grade) }
 
 // A diagram shows a failed run.
 type diagram struct {
@@ -137,6 +139,26 @@ type testView struct {
 	marks.TestScore
 	Page   *gradePage
 	Prefix string // see gradeView
+	Part   marks.PartScore
+	Repeat bool // an earlier test on the page has failed for the same reason
+}
+
+// Cost returns what a test of a scaled part has cost, or "".
+func (v testView) Cost() string { return pointsOf(v.Part, v.TestScore) }
+
+// IsScaled reports whether the numbers of the test are weights.
+func (v testView) IsScaled() bool { return v.Part.Scaled() }
+
+// Decision describes what a person has decided about the test.
+func (v testView) Decision() string { return decisionOn(v.Part, v.TestScore) }
+
+// Override returns the command that gives the test all its points. It is "" on a student's page, for a result that does
+// not count, and if the test has its points.
+func (v testView) Override() string {
+	if !v.Page.Staff || v.Prefix != "" || v.Points >= v.Max {
+		return ""
+	}
+	return v.Page.Report.overrideTest(say.Quote(v.Page.Grade.Slug), v.Test, strconv.Itoa(v.Max))
 }
 
 // comesFirst reports whether the page shows a test among the failures. It does not show there what fails only because
@@ -146,16 +168,27 @@ func (v gradeView) comesFirst(part marks.PartScore, t marks.TestScore) bool {
 	return failed && wasTested(v.Grade) && v.Tried(part)
 }
 
-// Failed returns the tests that the page shows first.
+// Failed returns the tests that the page shows first. Those that have failed for one reason follow each other.
 func (v gradeView) Failed() (tests []testView) {
+	var others []testView
 	for _, part := range v.Parts {
 		for _, t := range part.Tests {
 			if v.comesFirst(part, t) {
-				tests = append(tests, testView{TestScore: t, Page: v.Page, Prefix: v.Prefix})
+				others = append(others, testView{TestScore: t, Page: v.Page, Prefix: v.Prefix, Part: part})
 			}
 		}
 	}
-	return tests
+	for _, l := range failuresOf(v.Grade) {
+		first := len(tests)
+		for _, name := range l.Tests {
+			if i := slices.IndexFunc(others, func(t testView) bool { return t.Test == name }); i >= 0 {
+				others[i].Repeat = l.IsRule && len(tests) > first
+				tests = append(tests, others[i])
+				others = slices.Delete(others, i, i+1)
+			}
+		}
+	}
+	return append(tests, others...)
 }
 
 // A fold has the tests of a part that are not among the failures.
@@ -172,7 +205,7 @@ func (v gradeView) Fold(part marks.PartScore) fold {
 		if v.comesFirst(part, t) {
 			continue
 		}
-		f.Tests = append(f.Tests, testView{TestScore: t, Page: v.Page, Prefix: v.Prefix})
+		f.Tests = append(f.Tests, testView{TestScore: t, Page: v.Page, Prefix: v.Prefix, Part: part})
 		by[outcomeOf(t)]++
 	}
 	var counts []string

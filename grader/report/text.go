@@ -85,7 +85,13 @@ func WriteText(w io.Writer, g *marks.Grade) error {
 	var b strings.Builder
 	p := printTo(&b)
 	writeHead(g, p)
+	if lines := lossLines(g); lines != nil {
+		p("\nMissing points:\n%s", indented("  ", lines))
+	}
 	writeParts(g, p)
+	if sentences := calculationOf(g); sentences != nil {
+		p("\nHow the points are calculated:\n%s", indented("  ", sentences))
+	}
 	if g.Other != nil {
 		p("\nThe same, %s: %d of %d points%s", g.Other.OnWhat(), g.Other.Regular(), g.Other.Max, andBonus(g.Other))
 		writeTrouble(g.Other, p)
@@ -261,18 +267,19 @@ func writeParts(g *marks.Grade, p printer) {
 			bonus = " bonus points"
 		}
 		p("\nPart %s, %s: %d of %d%s", part.Name, part.Title, part.Points, part.Max, bonus)
-		if part.Scaled() {
-			p("  %s", part.Scaling())
-		}
 		for _, t := range part.Tests {
-			p("  %-7s %2d/%-2d %s%s", t.Counted(), t.Points, t.Max, t.Test, passedRuns(t))
+			points := fmt.Sprintf("%2d/%-2d", t.Points, t.Max)
+			if part.Scaled() {
+				points = fmt.Sprintf("%6s", pointsOf(part, t))
+			}
+			p("  %-7s %s %s%s", t.Counted(), points, t.Test, passedRuns(t))
 			if t.Policy != (marks.Policy{}).String() {
 				p("      it earns %s", t.Policy)
 			}
 			if g.Trouble == nil && g.Broken == "" && t.Remark != "" {
 				p("      %s", say.Plain(t.Remark))
 			}
-			for _, line := range findings(t) {
+			for _, line := range findingsIn(part, t) {
 				p("      %s", line)
 			}
 		}

@@ -1,0 +1,98 @@
+package report
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"distlabs/grader/decision"
+	"distlabs/grader/handin"
+	"distlabs/grader/marks"
+)
+
+func failedBy(cause marks.Cause, rule string) []marks.Outcome {
+	return []marks.Outcome{{Verdict: marks.Fail, Failures: []marks.Failure{{Cause: cause, Rule: rule}}}}
+}
+
+// drawResult returns a lab with own points, and a result with failures, data races, errors of the grader, a decision
+// by hand and deductions.
+func drawResult(r *rand.Rand) (*marks.Lab, *marks.Grade) {
+	outcomes := [][]marks.Outcome{
+		{{Verdict: marks.Pass}},
+		{{Verdict: marks.Pass}},
+		failedBy(marks.CauseViolation, "Wrong"),
+		failedBy(marks.CauseViolation, "Slow"),
+		failedBy(marks.CauseRace, "DataRace"),
+		{{Verdict: marks.Broken, Failures: []marks.Failure{{Cause: marks.CauseGrader, Rule: "Broken"}}}},
+	}
+	lab := &marks.Lab{RaceCost: 20 * r.IntN(2), Tells: marks.TellAll}
+	results := make(marks.Results)
+	for _, name := range []string{"0A", "0B", "0C"} {
+		part := marks.Part{Name: name, Worth: r.IntN(30), Bonus: r.IntN(4) == 0}
+		for i := range 1 + r.IntN(12) {
+			test := marks.Test{Name: fmt.Sprintf("Test%d_%s", i, name), Points: 1 + r.IntN(5)}
+			if r.IntN(10) == 0 {
+				test.Tells = marks.TellLater
+			}
+			part.Tests = append(part.Tests, test)
+			results[test.Name] = outcomes[r.IntN(len(outcomes))]
+		}
+		lab.Parts = append(lab.Parts, part)
+	}
+	g := marks.Score(lab, &handin.Submission{Student: "ada"}, marks.Plan{Runs: 1}, nil, results, nil)
+	decision.Apply(g, []decision.Override{{Student: "ada", Test: "Test0_0A", Points: r.IntN(2)}})
+	g.Correct(&marks.Corrected{Cost: r.IntN(5)})
+	g.Lateness = &marks.Lateness{Late: true, Points: min(g.Points, r.IntN(20))}
+	g.Points -= g.Lateness.Points
+	return lab, g
+}
+
+// The listed losses are exactly the missing points, for the staff and for a student before the deadline.
+func TestLossesAddUp(t *testing.T) {
+	r := rand.New(rand.NewPCG(85, 3))
+	for range 500 {
+		lab, whole := drawResult(r)
+		early, err := (&decision.Disclosure{Lab: lab, Early: true}).ForStudent(whole)
+		require.NoError(t, err)
+		for _, g := range []*marks.Grade{whole, early} {
+			var sum cost
+			for _, l := range lossesOf(g) {
+				require.GreaterOrEqual(t, l.Cost, cost(0), l.Reason)
+				require.NotEqual(t, "other deductions", l.Reason)
+				if !l.Bonus {
+					sum += l.Cost
+				}
+			}
+			require.Equal(t, onePoint*cost(g.Max-g.Regular()), sum, "%q", lossLines(g))
+		}
+	}
+}
+
+// Tests with the weights 5, 4 and 4 out of 20 fail in a part of 15 points.
+func TestStudentsSeePointsAndNotWeights(t *testing.T) {
+	part := marks.Part{Name: "0A", Worth: 15}
+	results := make(marks.Results)
+	for i, weight := range []int{5, 4, 4, 7} {
+		test := marks.Test{Name: fmt.Sprintf("Test%d_0A", i), Points: weight}
+		part.Tests = append(part.Tests, test)
+		results[test.Name] = failedBy(marks.CauseViolation, "Order")
+	}
+	results["Test1_0A"] = failedBy(marks.CauseViolation, "Count")
+	results["Test3_0A"] = []marks.Outcome{{Verdict: marks.Pass}}
+	lab := &marks.Lab{Parts: []marks.Part{part}}
+	g := marks.Score(lab, &handin.Submission{Student: "ada"}, marks.Plan{Runs: 1}, nil, results, nil)
+	require.Equal(t, []string{"6.92 points: Order (2 tests)", "3.08 points: Count (1 test)"}, lossLines(g))
+
+	var text, markdown strings.Builder
+	require.NoError(t, WriteText(&text, g))
+	require.NoError(t, writeMarkdown(&markdown, g))
+	for _, written := range []string{text.String(), markdown.String()} {
+		require.Contains(t, written, "−3.85")
+		require.NotRegexp(t, `0(/| of )[45]\b`, written)
+		require.Equal(t, 1, strings.Count(written, g.Parts[0].Scaling()))
+	}
+	require.Equal(t, 3, strings.Count(markdown.String(), "<details>"), "two reasons, and the calculation")
+}
