@@ -51,7 +51,7 @@ func (*gradescopeCommand) Help() string {
 	return `Upload the .zip as the autograder of a programming assignment. Ten runs fit into half a processor and ten
 minutes. Set -budget to one minute less than the assignment's timeout.
 
-The default salt is derived from grader/course.salt, which itself stays on this computer.`
+The default salt is derived from grader/course.salt or GRADER_SALT, which itself stays on this computer.`
 }
 
 // Run writes the .zip.

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"distlabs/grader/disk"
 	"distlabs/grader/internal/settings"
 	"distlabs/grader/marks"
 	"distlabs/grader/say"
@@ -19,20 +20,19 @@ type initCommand struct{}
 
 func (initCommand) Help() string {
 	return "Writes grader/course.yaml with the settings of your course, and grader/course.salt with a random salt. " +
-		"It never replaces these files: if they exist, it checks the settings and prints a summary."
+		"It never replaces these files: if they exist, it checks the settings and prints a summary. " +
+		"It writes no salt if GRADER_SALT is set, and nothing into an installed copy."
 }
 
 // Run writes the instructor's files that are missing, and prints a summary of the course. It never replaces a file.
 func (initCommand) Run(course *trial.Course) error {
-	text, err := settings.Template(course.Labs)
+	var err error
+	if isInstalled(course.Root) {
+		err = checkInstalled(course)
+	} else {
+		err = writeSettings(course)
+	}
 	if err != nil {
-		return err
-	}
-	if err := writeNew(course, settings.File, text, 0o644, "Edit it, and commit it"); err != nil {
-		return err
-	}
-	advice := "It is the secret salt, and git ignores it. Keep a copy, and give one to everybody who grades"
-	if err := writeNew(course, settings.SaltFile, settings.NewSalt(), 0o600, advice); err != nil {
 		return err
 	}
 	if course.Settings, err = readSettings(course); err != nil {
@@ -47,6 +47,37 @@ func (initCommand) Run(course *trial.Course) error {
 		printLab(&labs[i], course.Settings)
 	}
 	return warnOfLabs(course, course.Settings.LabNames())
+}
+
+// writeSettings writes course.yaml and the salt, unless they exist.
+func writeSettings(course *trial.Course) error {
+	text, err := settings.Template(course.Labs)
+	if err != nil {
+		return err
+	}
+	if err := writeNew(course, settings.File, text, 0o644, "Edit it, and commit it"); err != nil {
+		return err
+	}
+	if os.Getenv(settings.SaltVariable) != "" { // a second salt would be used whenever the variable is forgotten
+		fmt.Printf("%s is set, so no salt is written.\n", settings.SaltVariable)
+		return nil
+	}
+	advice := "It is the secret salt, and git ignores it. Keep a copy, and give one to everybody who grades"
+	return writeNew(course, settings.SaltFile, settings.NewSalt(), 0o600, advice)
+}
+
+// checkInstalled explains that an installation gets no files, because the next installation would delete them. It
+// returns an error if there are no settings to check.
+func checkInstalled(course *trial.Course) error {
+	if !disk.Exists(course.Path(settings.File)) {
+		return fmt.Errorf("%s is an installed copy, so init writes nothing there: "+
+			"run it in your checkout of the course, and install again", course.Root)
+	}
+	fmt.Printf("%s is an installed copy, so nothing is written.\n", course.Root)
+	if os.Getenv(settings.SaltVariable) == "" {
+		fmt.Printf("To grade with it, set %s to the contents of %s in your checkout.\n", settings.SaltVariable, settings.SaltFile)
+	}
+	return nil
 }
 
 // writeNew writes a file of the course unless it exists.
@@ -95,8 +126,8 @@ func printLab(lab *marks.Lab, course *settings.Course) {
 // warnOfLabs prints the tests of some labs that are not run, and the parts that build on one that students need not
 // write.
 func warnOfLabs(c *trial.Course, dirs []string) error {
-	used := c.Settings.Apply(c.Labs, nil)
-	for i, lab := range c.Labs {
+	graded := c.Settings.Graded(c.Labs, nil)
+	for _, lab := range c.Labs {
 		if !slices.Contains(dirs, lab.Dir) {
 			continue
 		}
@@ -104,8 +135,8 @@ func warnOfLabs(c *trial.Course, dirs []string) error {
 		if err != nil {
 			return err
 		}
-		if c.Settings != nil {
-			warnings = append(warnings, settings.Gaps(&used[i], used)...)
+		if used, err := marks.FindLab(graded, lab.Dir); err == nil && c.Settings != nil {
+			warnings = append(warnings, settings.Gaps(used, graded)...)
 		}
 		for _, warning := range warnings {
 			fmt.Println("warning:", warning)

@@ -17,29 +17,21 @@ import (
 
 // useSettings reads the instructor's files for a command, and prints warnings about the course on standard error.
 func (c *commandLine) useSettings(course *trial.Course) (err error) {
-	if c.NoSettings {
-		return nil
+	command, givesPoints := c.command.(classCommand)
+	if grading, ok := c.command.(interface{ saltIsTyped() }); ok && c.hasSaltFlag() {
+		grading.saltIsTyped()
 	}
-	if course.Settings, err = readSettings(course); err != nil {
-		return err
+	if !c.NoSettings {
+		if course.Settings, err = readSettings(course); err != nil {
+			return err
+		}
 	}
-	command, ok := c.command.(classCommand)
-	if !ok {
+	if !givesPoints {
 		return nil
 	}
 	lab, salt := command.labAndSalt()
-	if !c.hasSalt() {
-		secret, err := settings.ReadSalt(course.Root)
-		if err != nil {
-			return err
-		}
-		if _, uploaded := command.(*gradescopeCommand); uploaded && secret != "" {
-			// The course's salt must stay on this computer, so Gradescope gets one that is derived from it.
-			secret = fmt.Sprintf("%.16x", sha256.Sum256([]byte("gradescope "+secret)))
-		}
-		if secret != "" {
-			*salt = secret
-		}
+	if err := c.findSalt(course, salt); err != nil || c.NoSettings {
+		return err
 	}
 	if _, inContainer := command.(*autogradeCommand); inContainer {
 		return nil
@@ -79,10 +71,33 @@ func (g *gradeOptions) labAndSalt() (string, *string)      { return g.Lab, &g.Sa
 func (g *gradescopeCommand) labAndSalt() (string, *string) { return g.Lab, &g.Salt }
 func (a *autogradeCommand) labAndSalt() (string, *string)  { return a.Lab, &a.Salt }
 
-// hasSalt reports whether -salt or GRADER_SALT is set.
-func (c *commandLine) hasSalt() bool {
-	isSalt := func(p *kong.Path) bool { return p.Flag != nil && p.Flag.Name == "salt" }
-	return os.Getenv("GRADER_SALT") != "" || slices.ContainsFunc(c.parsed.Path, isSalt)
+func (g *gradeOptions) saltIsTyped() { g.SaltTyped = true }
+
+// hasSaltFlag reports whether the command line has -salt.
+func (c *commandLine) hasSaltFlag() bool {
+	return slices.ContainsFunc(c.parsed.Path, func(p *kong.Path) bool { return p.Flag != nil && p.Flag.Name == "salt" })
+}
+
+// findSalt sets the salt of a command without -salt to that of the variable, or else to that of the course's file.
+func (c *commandLine) findSalt(course *trial.Course, salt *string) (err error) {
+	if c.hasSaltFlag() {
+		return nil
+	}
+	secret := os.Getenv(settings.SaltVariable)
+	if secret == "" && !c.NoSettings {
+		if secret, err = settings.ReadSalt(course.Root); err != nil {
+			return err
+		}
+	}
+	if secret == "" {
+		return nil
+	}
+	*salt = secret
+	if _, uploaded := c.command.(*gradescopeCommand); uploaded && secret != settings.DefaultSalt {
+		// The course's salt must stay on this computer, so Gradescope gets one that is derived from it.
+		*salt = fmt.Sprintf("%.16x", sha256.Sum256([]byte("gradescope "+secret)))
+	}
+	return nil
 }
 
 // warnOfCourse prints what may make the grades of a lab differ from those that the instructor expects.
