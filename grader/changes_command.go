@@ -121,10 +121,9 @@ func (c *changesCommand) printLab(course *trial.Course, lab changes.Lab, framewo
 // regradeOf returns the command that grades a report of a lab again, into a new folder. It names the newest such report
 // in the folder out, or has placeholders if there is none.
 func regradeOf(lab string) string {
-	dirs, _ := filepath.Glob(filepath.Join("out", "*")) // the pattern is valid
 	newest := ""
 	var written time.Time
-	for _, dir := range append(dirs, "out") {
+	for _, dir := range reportFolders() {
 		info, err := os.Stat(filepath.Join(dir, class.KeptFile))
 		if err != nil || !info.ModTime().After(written) {
 			continue

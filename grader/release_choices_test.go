@@ -139,20 +139,21 @@ func readChoice(made *release.Release) *releasedChoice {
 }
 
 // topics has words that a page may use only if students have a lab or a part.
-var topics = map[string]string{
-	"1A":        `time server|Cristian`,
-	"1B":        `[Aa]verager`,
-	"1C":        `Lamport (clock|time)`,
-	"1D":        `[Vv]ector clock`,
-	"2B":        `[Bb]ully|TAKE-OVER|VICTORY`,
-	"2C":        `[Rr]ing election`,
-	"3A":        `Napster|Gnutella|KaZaA`,
-	"3B":        `swarm|[Cc]hoke`,
-	"3C":        "your (own )?`?Chord|Chord ring",
-	"3K":        `(your|in) Kademlia`,
-	"4P":        `Paxos`,
-	"lab4-raft": `Raft`,
-	"5A":        `clerk|key-value`,
+var topics = map[string][]string{
+	"1A":        {"time server", "Cristian"},
+	"1B":        {"averager"},
+	"1C":        {"Lamport clock", "Lamport time"},
+	"1D":        {"vector clock"},
+	"2B":        {"bully", "Bully", "TAKE-OVER", "VICTORY"},
+	"2C":        {"ring election"},
+	"3A":        {"Napster", "Gnutella", "KaZaA", "searchtest"},
+	"3B":        {"swarm", "choke"},
+	"3C":        {"your own Chord", "`Chord`", "Chord ring"},
+	"3K":        {"in Kademlia"},
+	"4A":        {"rafttest"},
+	"4P":        {"Paxos", "paxostest"},
+	"5A":        {"clerk", "key-value"},
+	"lab4-raft": {"Raft"},
 }
 
 // unusedMarks matches the line of the README that names the marks to ignore. It is the only one with missing parts.
@@ -160,29 +161,28 @@ var unusedMarks = regexp.MustCompile("(?m)^.*`Your code here`.*\\d[A-Z]\\. .*$")
 
 // checkMentions checks that the texts name only labs and parts that students have.
 func (c *releasedChoice) checkMentions(t *testing.T, table []marks.Lab) {
-	var missing []string
-	add := func(name, pattern string) {
-		if c.has[name] {
-			return
-		}
-		missing = append(missing, pattern)
-		if topics[name] != "" {
-			missing = append(missing, topics[name])
+	forbidden := []string{"<!-- if ", "<!-- only ", "<!-- end "}
+	add := func(name string) {
+		if !c.has[name] {
+			forbidden = append(append(forbidden, name), topics[name]...)
 		}
 	}
 	for _, lab := range table {
-		add(lab.Dir, lab.Dir)
+		add(lab.Dir)
 		for _, part := range lab.Parts {
-			add(part.Name, part.Name+`\b`)
+			add(part.Name)
 		}
 	}
-	forbidden := regexp.MustCompile(strings.Join(append(missing, `<!-- (if|only|end) `), "|"))
 	for name, text := range c.Files {
 		if name == "README.md" {
 			text = unusedMarks.ReplaceAll(text, nil)
 		}
-		if c.pages[name] != nil || name == "Makefile" || path.Base(name) == marks.OwnTests {
-			assert.Empty(t, forbidden.FindAllString(readable(name, text), -1), "%s mentions what is missing", name)
+		if c.pages[name] == nil && name != "Makefile" && path.Base(name) != marks.OwnTests {
+			continue
+		}
+		read := readable(name, text)
+		for _, word := range forbidden {
+			assert.False(t, strings.Contains(read, word), "%s mentions %q, which is missing", name, word)
 		}
 	}
 }

@@ -195,6 +195,13 @@ func TestCostlyTheSiteInABrowser(t *testing.T) {
 		p.Until(fmt.Sprintf("document.querySelector(%q).checkVisibility()", rule))
 		require.Equal(t, folded-1, p.Count("main details:not([open])"))
 	})
+	t.Run("figures", func(t *testing.T) {
+		p := b.Open(t, browsertest.FileURL(withRule, ""), 360, 900)
+		p.Theme("dark")
+		const figure = `document.querySelector(".figure img")`
+		require.GreaterOrEqual(t, p.Eval(figure+".width"), 600.0, "the labels are too small for a phone")
+		require.Equal(t, "rgba(0, 0, 0, 0)", p.Eval("getComputedStyle("+figure+").backgroundColor"), "its labels are light")
+	})
 	for name, page := range map[string]string{
 		"start": filepath.Join(dir, "index.html"),
 		"part":  withRule,

@@ -1,6 +1,7 @@
 package release
 
 import (
+	"bytes"
 	"encoding/json"
 	"fmt"
 	"go/ast"
@@ -58,10 +59,13 @@ func (r *Release) refersTo(test string) bool {
 	}
 	for name, text := range r.Files {
 		isPage := path.Ext(name) == ".md"
-		if isPage && (inPage.Match(text) || slices.ContainsFunc(playedSchedule.FindAllSubmatch(text, -1), usesTest)) {
+		if isPage && slices.ContainsFunc(playedSchedule.FindAllSubmatch(text, -1), usesTest) {
 			return true
 		}
-		if strings.HasSuffix(name, "_test.go") && inCode.Match(text) {
+		if !bytes.Contains(text, []byte(test)) { // much faster than the patterns
+			continue
+		}
+		if isPage && inPage.Match(text) || strings.HasSuffix(name, "_test.go") && inCode.Match(text) {
 			return true
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"text/template"
 
 	"distlabs/grader/say"
+	"distlabs/labrpc/course"
 )
 
 //go:embed README.md.tmpl
@@ -113,8 +114,24 @@ func (r *Release) opened(lab Lab) opened {
 			o.Rules = slices.DeleteFunc(o.Rules, func(name string) bool { return path.Dir(name) == topic+"test" })
 		}
 	}
+	o.Rules = slices.DeleteFunc(o.Rules, func(name string) bool {
+		parts := r.course.partsUsing(lab, path.Dir(name))
+		return parts != nil && !slices.ContainsFunc(parts, func(part string) bool { return !r.lacks(part) })
+	})
 	slices.SortStableFunc(o.Stubs, func(a, b stub) int { return strings.Compare(a.Parts, b.Parts) })
 	return o
+}
+
+// partsUsing returns the parts whose public tests are in files that import the package in a folder. The further tests
+// do not count, because one file has those of all parts.
+func (c *Course) partsUsing(lab Lab, dir string) []string {
+	importing := make(Tree)
+	for _, name := range c.Tree.directly(lab.Dir) {
+		if path.Base(name) != course.FurtherTests && bytes.Contains(c.Tree[name], []byte(`"distlabs/`+dir+`"`)) {
+			importing[name] = c.Tree[name]
+		}
+	}
+	return publicParts(importing, lab)
 }
 
 // A handedOut is a row in the README's list of solutions.
