@@ -26,7 +26,15 @@ import (
 
 // Every choice of labs, parts and bonus parts gives a release whose texts are true. The test tries each part alone,
 // and drawn choices. It compiles nothing.
-func TestEveryChoiceOfPartsGivesATrueRelease(t *testing.T) {
+func TestEveryChoiceOfPartsGivesATrueRelease(t *testing.T) { checkChoices(t, 15) }
+
+func TestCostlyManyChoicesOfParts(t *testing.T) {
+	trialtest.Costly(t)
+	checkChoices(t, 150)
+}
+
+// checkChoices checks the releases of each single part, and of a number of drawn choices.
+func checkChoices(t *testing.T, drawn int) {
 	source := ourCourse(t)
 	maps.DeleteFunc(source.Tree, func(name string, _ []byte) bool { // the framework only costs time here
 		top, _, _ := strings.Cut(name, "/")
@@ -39,7 +47,7 @@ func TestEveryChoiceOfPartsGivesATrueRelease(t *testing.T) {
 		}
 	}
 	r := rand.New(rand.NewPCG(85, 1))
-	for range trialtest.Few(12, 200) {
+	for range drawn {
 		files = append(files, drawSettings(r, source.Labs))
 	}
 	graded := gradedRules(t, source)

@@ -99,10 +99,13 @@ func (c *Course) Release(o Options) (*Release, error) {
 			}
 		}
 	}
+	if err := r.choosePrograms(); err != nil {
+		return nil, err
+	}
 	r.Files["update/main.go"] = update
 	r.Files[versionFile] = []byte(r.Version + "\n")
 	r.Files[".gitignore"] = []byte("/out/\n_artifacts/\n*.test\n")
-	for _, step := range []func() error{r.pages, r.readme, r.makefile, r.chooseTests, r.choosePrograms, r.schedules} {
+	for _, step := range []func() error{r.pages, r.readme, r.makefile, r.chooseTests, r.schedules} {
 		if err := step(); err != nil {
 			return nil, err
 		}

@@ -130,7 +130,7 @@ func reasonOf(g *marks.Grade, part marks.PartScore, t marks.TestScore) loss {
 	case t.ByHand != nil:
 		return loss{Reason: "decided by hand"}
 	case g.Trouble != nil:
-		return loss{Reason: "no test was run"}
+		return loss{Reason: "the submission was not run"}
 	case g.Unwritten(part):
 		return loss{Reason: "part " + part.Name + " is not written"}
 	}
