@@ -23,7 +23,9 @@ var (
 const rulesSummary = "Rules, and what the tests also accept"
 
 // visible returns what a page shows before anything is unfolded.
-func visible(page string) string { return mark.ReplaceAllString(fold.ReplaceAllString(page, "$1\n"), "") }
+func visible(page string) string {
+	return mark.ReplaceAllString(fold.ReplaceAllString(page, "$1\n"), "")
+}
 
 func TestPagesAreShort(t *testing.T) {
 	for name, text := range texts(t, "*.md") {
