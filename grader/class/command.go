@@ -14,6 +14,9 @@ import (
 // arguments returns what follows "grader grade" in a command that repeats the grading: each flag with its value, and
 // then the paths.
 func (o Options) arguments() []string {
+	if !o.SaltTyped {
+		o.Salt = "" // it is secret, and the command finds it in its file or its variable
+	}
 	all := keptFlags(reflect.ValueOf(o))
 	for _, student := range slices.Sorted(maps.Keys(o.Commit)) {
 		all = append(all, "-commit "+say.Quote(student+"="+o.Commit[student]))

@@ -15,6 +15,7 @@ func TestArgumentsRepeatAGrading(t *testing.T) {
 		Parts:       []string{"0A", "0B"},
 		Runs:        20,
 		Salt:        "a secret",
+		SaltTyped:   true,
 		Jobs:        3,
 		BrokenAgain: true,
 		Dates:       handin.Dates{Zone: "Europe/Berlin", BeforeDeadline: true},

@@ -41,11 +41,13 @@ func comment(g *marks.Grade) string {
 	for _, part := range g.Parts {
 		add(part.Races())
 	}
-	g.EachTest(func(t marks.TestScore) {
-		if t.ByHand != nil {
-			add(t.Test + ", " + t.ByHand.Says(t.Points, t.Max))
+	for _, part := range g.Parts {
+		for _, t := range part.Tests {
+			if t.ByHand != nil {
+				add(t.Test + ", " + decisionOn(part, t))
+			}
 		}
-	})
+	}
 	if g.Trouble == nil && !g.AllStubs {
 		const most = 5
 		rules := rulesOfTests(g)
