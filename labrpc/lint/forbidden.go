@@ -2,6 +2,7 @@ package lint
 
 import (
 	"go/ast"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -20,11 +21,6 @@ func (k *checker) checkImports() {
 			switch {
 			case p == "C":
 				k.add(ruleImport, s.Pos(), `import "C" adds C code`)
-			case p == "os/exec" || p == "unsafe" || p == "syscall" || p == "plugin" ||
-				strings.HasPrefix(p, "golang.org/x/sys/"):
-				k.add(ruleImport, s.Pos(), "Package %s gives access to the operating system or to any memory", p)
-			case isForTests(p):
-				k.add(ruleImport, s.Pos(), "Package %s is for tests, not for submissions", p)
 			case slices.Contains([]string{"net/http", "net/rpc", "net/smtp", "crypto/tls", "log/syslog"}, p) ||
 				strings.HasPrefix(p, "net/http/") || strings.HasPrefix(p, "net/rpc/"):
 				k.add(ruleNetwork, s.Pos(), "Package %s opens real connections", p)
@@ -33,7 +29,7 @@ func (k *checker) checkImports() {
 					`Package %s is %s in the course: run gofmt -w -r '"%[1]s" -> "%[2]s"' . in its folder`,
 					p, renamed(k.lab, p))
 			case !mayImport(k.lab, p) && partly[p] == nil:
-				k.add(ruleImport, s.Pos(), "Package %s is not allowed in this lab%s", p, insteadOf(p))
+				k.add(ruleImport, s.Pos(), "Package %s is not allowed: it %s", p, whyRefused(p))
 			case s.Name != nil && s.Name.Name == ".":
 				k.add(ruleImport, s.Pos(),
 					`The import of %q with a dot hides what you use of the package; remove the dot`, p)
@@ -44,12 +40,8 @@ func (k *checker) checkImports() {
 	}
 }
 
-// isForTests reports whether a package belongs to the tests, the solutions or the grader.
-func isForTests(path string) bool {
-	within := func(root string) bool { return path == root || strings.HasPrefix(path, root+"/") }
-	return path == "distlabs/labrpc/simtest" || path == "distlabs/labrpc/attest" ||
-		within("testing") || within("distlabs/solutions") || within("distlabs/grader")
-}
+// directive matches the comments that a Go compiler or cgo reads, except for line directives.
+var directive = regexp.MustCompile(`^//(go:[a-z0-9]|export\s|extern\s)`)
 
 // checkDirectives reports comments that are instructions for the compiler, except for
 // harmless ones.
@@ -58,17 +50,17 @@ func (k *checker) checkDirectives() {
 	for _, f := range k.Syntax {
 		for _, g := range f.Comments {
 			for _, c := range g.List {
-				word, rest, _ := strings.Cut(c.Text, " ")
+				word := strings.Fields(c.Text)[0]
+				rest := c.Text[len(word):]
 				switch {
-				case strings.HasPrefix(word, "//go:build"):
+				case word == "//go:build":
 					if strings.TrimSpace(rest) != "ignore" {
 						k.add(ruleDirect, c.Pos(), "The build constraint %q excludes the file from some builds",
 							strings.TrimSpace(rest))
 					}
-				case strings.HasPrefix(word, "//go:embed"):
+				case word == "//go:embed":
 					k.add(ruleDirect, c.Pos(), "//go:embed copies a file into the program")
-				case strings.HasPrefix(word, "//go:") && !slices.Contains(harmless, word),
-					strings.HasPrefix(word, "//export"), strings.HasPrefix(word, "//extern"):
+				case directive.MatchString(c.Text) && !slices.Contains(harmless, word):
 					k.add(ruleDirect, c.Pos(), "%s is an instruction for the compiler", word)
 				case isLineDirective(c.Text) && (c.Text[1] == '*' || k.Position(c.Pos()).Column == 1):
 					k.add(ruleDirect, c.Pos(), "A line directive changes the positions in error messages")

@@ -15,7 +15,7 @@ import (
 // the receiver. A nil value means that no method changes it.
 var plainTypes = map[string][]string{
 	"time.Duration": nil, "time.Month": nil, "time.Weekday": nil,
-	"encoding/binary.ByteOrder": nil, "reflect.Type": nil, "reflect.Kind": nil,
+	"encoding/binary.ByteOrder": nil, "reflect.Type": nil, "reflect.Kind": nil, "encoding/json.Number": nil,
 	"time.Time": {
 		"Add", "After", "Append", "Before", "Clock", "Compare", "Date", "Day", "Equal", "Format", "GoString",
 		"GobEncode", "Hour", "ISOWeek", "In", "Is", "Local", "Location", "Marshal", "Minute", "Month",
@@ -27,6 +27,8 @@ var plainTypes = map[string][]string{
 	},
 	"strings.Replacer": {"Replace", "WriteString"},
 	"log.Logger":       {"Fatal", "Output", "Panic", "Print"},
+	"log/slog.Logger":  {"Debug", "Enabled", "Error", "Info", "Log", "Warn", "With"},
+	"log/slog.Level":   {"Append", "Level", "Marshal", "String"},
 	"net/netip.Addr": {
 		"Append", "As", "BitLen", "Compare", "Is", "Less", "Marshal", "Next", "Prefix", "Prev", "String",
 		"Unmap", "WithZone", "Zone",
@@ -65,44 +67,38 @@ func behind(t types.Type) (to types.Type, isPointer bool) {
 }
 
 // isPlainPointer reports whether a type is a pointer to a regexp.Regexp, a
-// strings.Replacer or a log.Logger. These change only through methods that plainTypes
+// strings.Replacer or a logger. These change only through methods that plainTypes
 // does not list.
 func isPlainPointer(t *types.Pointer) bool {
 	name, _ := plainName(t.Elem())
-	return name == "regexp.Regexp" || name == "strings.Replacer" || name == "log.Logger"
+	return slices.Contains([]string{"regexp.Regexp", "strings.Replacer", "log.Logger", "log/slog.Logger"}, name)
 }
 
-// purePackages have functions and values without state. This does not apply to names
+// purePackages have functions whose results have no state. This does not apply to names
 // that begin with New or Make.
 var purePackages = []string{
-	"bytes", "cmp", "context", "encoding/base64", "encoding/binary", "encoding/hex", "errors", "fmt",
-	"hash/crc32", "io", "maps", "math", "math/bits", "math/cmplx", "net/netip", "os", "path", "reflect",
-	"regexp", "slices", "sort", "strconv", "strings", "time", "unicode", "unicode/utf8", "crypto/sha1",
-	"crypto/sha256",
+	"bytes", "cmp", "crypto/md5", "crypto/sha1", "crypto/sha256", "crypto/sha512", "encoding/base64",
+	"encoding/binary", "encoding/hex", "encoding/json", "errors", "fmt", "hash/adler32", "hash/crc32", "hash/crc64",
+	"log/slog", "maps", "math", "math/bits", "math/cmplx", "net/netip", "path", "reflect", "regexp", "slices", "sort",
+	"strconv", "strings", "time", "unicode", "unicode/utf16", "unicode/utf8",
 }
 
-// isPure reports whether a name of another package is a value, function or type without
-// state.
+// isPure reports whether the result of a function of another package, or of a conversion
+// to one of its types, has no state.
 func isPure(path, name string) bool {
 	switch path + "." + name {
-	case "errors.New", "strings.NewReplacer", "log.New", "log.Flags":
+	case "errors.New", "strings.NewReplacer", "encoding/base64.NewEncoding", "log.Flags":
 		return true
-	case "os.Getenv", "os.LookupEnv", "os.Stderr", "os.Stdout":
+	case "log.New", "log/slog.New", "log/slog.NewJSONHandler", "log/slog.NewLogLogger", "log/slog.NewTextHandler":
+		return true // nodes cannot read what they print
+	case "hash/crc32.MakeTable", "hash/crc64.MakeTable":
+		return true // checkShared follows the table
+	case "os.Getenv", "os.LookupEnv":
 		return true // see restricted_packages.go for their allowed uses
-	case "context.Background", "context.TODO", "context.Canceled", "context.DeadlineExceeded":
+	case "context.Background", "context.TODO":
 		return true // other contexts have state
-	case "io.EOF", "io.Discard":
-		return true
 	case "encoding/hex.Dumper", "sort.Reverse":
 		return false
-	}
-	switch path {
-	case "context":
-		return false
-	case "io", "os":
-		return strings.HasPrefix(name, "Err")
-	case "log":
-		return strings.HasPrefix(name, "L")
 	}
 	if strings.HasPrefix(name, "New") || strings.HasPrefix(name, "Make") {
 		return false
@@ -113,7 +109,23 @@ func isPure(path, name string) bool {
 // keepers are functions without state whose result may refer to their arguments.
 var keepers = []string{
 	"cmp.Or", "errors.AsType", "errors.Join", "errors.Unwrap", "fmt.Errorf", "log.New", "slices.Insert",
-	"slices.Replace",
+	"slices.Replace", "log/slog.Any", "log/slog.AnyValue", "log/slog.Group", "log/slog.New", "log/slog.NewJSONHandler",
+	"log/slog.NewLogLogger", "log/slog.NewTextHandler", "log/slog.With",
+}
+
+// handlerOptions returns the literal in an argument &slog.HandlerOptions{…} of a function of
+// package slog, or else the argument. These functions copy the options.
+func (k *checker) handlerOptions(call *ast.CallExpr, arg ast.Expr) ast.Expr {
+	address, ok := arg.(*ast.UnaryExpr)
+	if callee, _ := k.Qualified(call.Fun); !ok || callee != "log/slog" {
+		return arg
+	}
+	if lit, ok := address.X.(*ast.CompositeLit); ok && lit.Type != nil {
+		if path, name := k.Qualified(lit.Type); path == "log/slog" && name == "HandlerOptions" {
+			return lit
+		}
+	}
+	return arg
 }
 
 // changedByStranger checks e.M(…), where M is a method of another package.

@@ -9,17 +9,8 @@ import (
 )
 
 // common are the packages that the files of every lab may import. They only compute:
-// none opens a file, starts a process, or accesses data that was not passed to it. Other
-// packages are forbidden for these reasons:
-//
-//   - unsafe, C, syscall, plugin and embed give access to any memory of the process
-//     or to files, with which a submission could forge its result.
-//   - os, net and similar packages leave the simulated network.
-//   - reflect and text/template can read unexported fields, such as the state of
-//     another node.
-//   - runtime and runtime/debug can stop or change the whole process.
-//   - unique returns the first of two equal values, such as 0 and -0, to all nodes.
-//   - testing belongs to the harness.
+// none opens a file, starts a process, or accesses data that was not passed to it. See
+// refusals for the reasons against other packages.
 //
 // A few functions of os, reflect, runtime and others are allowed: see restricted_packages.go. The
 // shared variables of the allowed packages must not be changed: see shared.go. Of labrpc
@@ -30,7 +21,8 @@ import (
 // them too. log is allowed for debugging. log.Fatal ends the process, which never counts
 // as a pass, and the grader does not trust the text on stderr.
 var common = []string{
-	"bufio", "bytes", "cmp", "container/heap", "container/list", "container/ring", "context",
+	"bufio", "bytes", "cmp", "compress/flate", "compress/gzip", "compress/zlib",
+	"container/heap", "container/list", "container/ring", "context",
 	"crypto/md5", "crypto/rand", "crypto/sha1", "crypto/sha256", "crypto/sha512",
 	"encoding", "encoding/base64", "encoding/binary", "encoding/gob", "encoding/hex", "encoding/json",
 	"errors", "fmt", "hash", "hash/adler32", "hash/crc32", "hash/crc64", "hash/fnv", "io", "iter", "log", "log/slog",
@@ -65,15 +57,81 @@ func renamed(l course.Lab, p string) string {
 	return ""
 }
 
-// insteadOf returns what to use instead of a package.
-func insteadOf(p string) string {
-	switch p {
-	case "reflect":
-		return "; compare values with ==, slices.Equal or maps.Equal"
-	case "os", "os/signal":
-		return "; return an error instead of exiting, and print with fmt or log"
-	case "runtime", "runtime/debug":
-		return "; wait on a channel or a sync.Cond instead of yielding"
-	}
-	return ""
+// A refusal is the reason against some packages, and against those below them.
+type refusal struct {
+	packages []string
+	why      string // completes the sentence "it …"
 }
+
+// refusals are searched in this order.
+var refusals = []refusal{
+	{
+		packages: []string{"os/exec", "plugin", "syscall", "unsafe", "golang.org/x/sys"},
+		why:      "gives access to the operating system or to any memory",
+	},
+	{
+		packages: []string{"embed", "io/fs", "io/ioutil", "path/filepath"},
+		why:      "can read files; a node has only its Persister",
+	},
+	{
+		packages: []string{"flag", "os"},
+		why:      "acts on the process in which all nodes and the test run, or on its files",
+	},
+	{
+		packages: []string{"runtime"},
+		why:      "can inspect, stop or change the process in which all nodes and the test run",
+	},
+	{
+		packages: []string{"net/mail", "net/netip", "net/url"},
+		why:      "is for addresses in real networks; the address of a node is its labrpc.NodeID",
+	},
+	{
+		packages: []string{"net"},
+		why:      "opens real connections; use Call on one of env.Peers()",
+	},
+	{
+		packages: []string{"html/template", "reflect", "text/template"},
+		why:      "can read and call what is not yours, such as the state of another node",
+	},
+	{
+		packages: []string{"expvar", "unique"},
+		why:      "keeps a table that all nodes would share",
+	},
+	{
+		packages: []string{"weak"},
+		why:      "depends on the garbage collector, so the same seed would not repeat a run",
+	},
+	{
+		packages: []string{"hash/maphash"},
+		why:      "has other results in each process, so the same seed would not repeat a run; use hash/fnv",
+	},
+	{
+		packages: []string{"encoding/json/jsontext", "encoding/json/v2"},
+		why:      "does not exist in all versions of Go with which your code may be graded; use encoding/json",
+	},
+	{
+		packages: []string{"testing", "distlabs/labrpc/attest", "distlabs/labrpc/simtest", "distlabs/solutions", "distlabs/grader"},
+		why:      "is for tests, not for submissions",
+	},
+	{
+		packages: []string{"distlabs"},
+		why:      "belongs to the tests, to the commands or to another lab",
+	},
+}
+
+// whyRefused returns why a package must not be imported. It completes the sentence "it …".
+func whyRefused(p string) string {
+	contains := func(root string) bool { return p == root || strings.HasPrefix(p, root+"/") }
+	for _, r := range refusals {
+		if slices.ContainsFunc(r.packages, contains) {
+			return r.why
+		}
+	}
+	if host, _, _ := strings.Cut(p, "/"); strings.Contains(host, ".") {
+		return "belongs to another module, and a submission may use only the standard library and the course"
+	}
+	return "is not on the list of packages that are known to be safe in a grading"
+}
+
+// insteadOf returns the end of the message about a forbidden name of a package in partly.
+func insteadOf(p string) string { return ", because the rest of it " + whyRefused(p) }

@@ -78,8 +78,7 @@ var (
 	}
 	ruleImport = rule{
 		name: "ForbiddenImport",
-		why: "Nodes may communicate only through messages, which the tests can check. " +
-			"Write your code without it." + mayUse,
+		why:  "Write your code without it." + mayUse,
 	}
 	ruleRenamed = rule{
 		name: "ForbiddenImport",

@@ -88,10 +88,20 @@ func (k *checker) harmless(sel *ast.SelectorExpr, name string) bool {
 		return false
 	}
 	switch name {
-	case "distlabs/labgob.Register", "encoding/gob.Register", "log.Prefix", "log.SetPrefix":
+	case "distlabs/labgob.Register", "encoding/gob.Register", "log.Prefix", "log.SetPrefix", "log/slog.SetLogLoggerLevel":
 		return k.isBeforeTest(sel.Sel)
 	case "log.Flags":
 		return k.isBeforeTest(sel.Sel) || k.setsFlags(call)
+	case "log/slog.SetDefault":
+		if len(call.Args) != 1 {
+			return false
+		}
+		made, ok := call.Args[0].(*ast.CallExpr)
+		if !ok {
+			return false
+		}
+		path, _ := k.Qualified(made.Fun)
+		return k.isBeforeTest(sel.Sel) && path == "log/slog" && k.exprState(made) == ""
 	case "log.SetOutput":
 		if len(call.Args) != 1 {
 			return false

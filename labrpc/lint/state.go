@@ -240,17 +240,13 @@ func (k *checker) exprState(e ast.Expr) string {
 		}
 		return ""
 	case *ast.SelectorExpr:
-		path, name := k.Qualified(e)
-		if path == "" {
-			return k.exprState(e.X)
+		if path, _ := k.Qualified(e); path != "" {
+			return "" // a constant, a function, or a variable that checkShared follows
 		}
-		if !isPure(path, name) {
-			return "contains " + source.Text(e) + ", which all nodes share"
-		}
-		return ""
+		return k.exprState(e.X)
 	case *ast.CallExpr:
 		for _, a := range e.Args {
-			if what := k.exprState(a); what != "" {
+			if what := k.exprState(k.handlerOptions(e, a)); what != "" {
 				return what
 			}
 		}
@@ -304,7 +300,8 @@ func (k *checker) callState(e *ast.CallExpr) string {
 		if !isPure(path, name) {
 			return "contains the result of " + source.Text(fun) + ", which may have state"
 		}
-		if i := slices.IndexFunc(e.Args, k.holdsRef); i >= 0 && slices.Contains(keepers, path+"."+name) {
+		refers := func(arg ast.Expr) bool { return k.holdsRef(k.handlerOptions(e, arg)) }
+		if i := slices.IndexFunc(e.Args, refers); i >= 0 && slices.Contains(keepers, path+"."+name) {
 			return "contains the result of " + source.Text(fun) + ", which refers to " + source.Text(e.Args[i])
 		}
 		return ""
