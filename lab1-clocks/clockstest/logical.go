@@ -127,7 +127,7 @@ func runCast[S fmt.Stringer](t *testing.T, construct func(int) LogicalClock[S], 
 			return clock
 		}
 		for i := range o.Count {
-			w.Net().Start(labrpc.NodeID(i), func(env *labrpc.Env) {
+			w.Start(labrpc.NodeID(i), func(env *labrpc.Env) {
 				env.Serve(&Process{receive: func(p *Packet) { c.arrived(i, p) }})
 				c.mu.Lock()
 				defer c.mu.Unlock()

@@ -41,7 +41,7 @@ func (c *Ring) snapshot() (states []chordapi.RingState) {
 	c.mu.Unlock()
 	for p, n := range nodes {
 		if n != nil && up[p] && !apart[labrpc.NodeID(p)] {
-			states = append(states, n.State())
+			states = append(states, c.stateOf(labrpc.NodeID(p)))
 		}
 	}
 	return states

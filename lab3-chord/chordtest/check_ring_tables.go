@@ -17,8 +17,8 @@ import (
 func (c *Ring) states() map[labrpc.NodeID]chordapi.RingState {
 	out := make(map[labrpc.NodeID]chordapi.RingState)
 	for _, p := range c.Members() {
-		if n := c.Node(p); n != nil {
-			out[p] = n.State()
+		if c.Node(p) != nil {
+			out[p] = c.stateOf(p)
 		}
 	}
 	return out
@@ -59,7 +59,7 @@ func (c *Ring) WaitForRing(rule string) {
 // ExpectNeighbours fails the test with rule unless the predecessor and the successors of
 // a node are correct.
 func (c *Ring) ExpectNeighbours(rule string, p labrpc.NodeID) {
-	if b := c.badNeighbour(c.truth(), p, c.Node(p).State(), rule); b != nil {
+	if b := c.badNeighbour(c.truth(), p, c.stateOf(p), rule); b != nil {
 		c.addNews(b, p)
 		c.Fail(b)
 	}
@@ -190,7 +190,7 @@ func (c *Ring) ExpectFingers(p labrpc.NodeID, rows ...labrpc.NodeID) {
 	for _, row := range rows {
 		want = append(want, c.Contact(row))
 	}
-	if b := c.badTable(c.truth(), p, c.Node(p).State().Fingers, want); b != nil {
+	if b := c.badTable(c.truth(), p, c.stateOf(p).Fingers, want); b != nil {
 		c.Fail(b)
 	}
 }

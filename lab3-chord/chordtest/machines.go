@@ -63,7 +63,7 @@ func prepare[H Holder](m *Machines, w *peertest.World, machines int, newHolder f
 	}
 	m.holders = make([]Holder, machines)
 	m.start = func(p labrpc.NodeID) {
-		w.Net().Start(p, func(env *labrpc.Env) {
+		w.Start(p, func(env *labrpc.Env) {
 			m.holders[p] = newHolder(env)
 			env.Serve(m.holders[p])
 		})

@@ -15,7 +15,7 @@ func (c *Ring) Join(p, known labrpc.NodeID) {
 	if err := c.insist(func() error { return c.Node(p).Join(known) }); err != nil {
 		c.Failf(JoinSucceeds, "Join of node %d through node %d returned an error: %v", p, known, err)
 	}
-	if len(c.Node(p).State().Successors) == 0 {
+	if len(c.stateOf(p).Successors) == 0 {
 		c.Failf(JoinSucceeds, "Join of node %d through node %d returned nil, but the node has no successor", p, known)
 	}
 	c.mark(p, true)
@@ -115,8 +115,8 @@ func (c *Ring) drop(p labrpc.NodeID, up bool) {
 // Crash crashes several nodes at the same time. The values that they stored may be lost.
 func (c *Ring) Crash(machines ...labrpc.NodeID) {
 	for _, p := range machines {
-		if n := c.Node(p); n != nil {
-			c.lost(n.State().Keys...)
+		if c.Node(p) != nil {
+			c.lost(c.stateOf(p).Keys...)
 		}
 		c.mu.Lock()
 		c.up[p] = false
@@ -128,7 +128,7 @@ func (c *Ring) Crash(machines ...labrpc.NodeID) {
 
 // Kill calls Kill on a node without crashing it.
 func (c *Ring) Kill(p labrpc.NodeID) {
-	c.Net().KillService(p, c.Node(p))
+	c.KillService("", p, c.Node(p))
 	c.mark(p, false)
 }
 

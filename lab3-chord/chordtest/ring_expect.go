@@ -12,7 +12,7 @@ import (
 // ExpectTable fails the test unless the finger table of a node is correct.
 func (c *Ring) ExpectTable(p labrpc.NodeID) {
 	t := c.truth()
-	c.soon(func() *trace.RuleError { return c.badTable(t, p, c.Node(p).State().Fingers, t.fingers(c.ids[p])) })
+	c.soon(func() *trace.RuleError { return c.badTable(t, p, c.stateOf(p).Fingers, t.fingers(c.ids[p])) })
 }
 
 // ExpectSuccessors fails the test with rule unless a node has exactly these successors.
@@ -21,7 +21,7 @@ func (c *Ring) ExpectSuccessors(rule string, p labrpc.NodeID, successors ...labr
 	for _, s := range successors {
 		want = append(want, c.Contact(s))
 	}
-	if got := c.Node(p).State().Successors; !slices.Equal(got, want) {
+	if got := c.stateOf(p).Successors; !slices.Equal(got, want) {
 		b := Rules.Broken(rule, "node %d has the successors %s, not %s", p, machines(got), machines(want))
 		c.addNews(b, p)
 		c.Fail(b)
@@ -30,7 +30,7 @@ func (c *Ring) ExpectSuccessors(rule string, p labrpc.NodeID, successors ...labr
 
 // ExpectPredecessor fails the test with rule unless a node has this predecessor.
 func (c *Ring) ExpectPredecessor(rule string, p, predecessor labrpc.NodeID) {
-	if b := c.badPredecessor(rule, p, c.Node(p).State(), c.Contact(predecessor)); b != nil {
+	if b := c.badPredecessor(rule, p, c.stateOf(p), c.Contact(predecessor)); b != nil {
 		c.addNews(b, p)
 		c.Fail(b)
 	}
@@ -78,13 +78,13 @@ func (c *Ring) ExpectTakesOver(taken bool, p labrpc.NodeID, want bool) {
 		r := c.Past.Sent("Chord.Leaving").Last()
 		c.Failf(LeaverHandsOver, "at %v, node %d sent its items to node %d in a Leaving, "+
 			"and the reply has Taken = %t, not %t; the predecessor of node %d is %s",
-			peertest.MomentOf(r.Event), r.From, p, taken, want, p, predecessor(c.Node(p).State()))
+			peertest.MomentOf(r.Event), r.From, p, taken, want, p, predecessor(c.stateOf(p)))
 	}
 }
 
 // ExpectHeld fails the test with rule unless a node stores a key.
 func (c *Ring) ExpectHeld(rule string, p labrpc.NodeID, key string) {
-	if !slices.Contains(c.Node(p).State().Keys, key) {
+	if !slices.Contains(c.stateOf(p).Keys, key) {
 		c.failKey(rule, key, "node %d does not store the key %q any more", p, key)
 	}
 }

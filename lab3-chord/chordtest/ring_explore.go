@@ -179,7 +179,7 @@ func idOf(text string) (id chordapi.ID) {
 func (x *explorer) observed() [][]explore.State {
 	all := make([][]explore.State, len(x.nodes))
 	for p := range all {
-		s := x.Node(labrpc.NodeID(p)).State()
+		s := x.stateOf(labrpc.NodeID(p))
 		all[p] = []explore.State{
 			{Key: "predecessor", Value: predecessor(s)},
 			{Key: "successors", Value: machines(s.Successors)},

@@ -61,9 +61,9 @@ func RunNapster[L Library, X any, S Sharer](t *testing.T, newLibrary func(*labrp
 			left:        make([]bool, len(shares)),
 		}
 		w.Uses("NapsterOptions", h.Options)
-		w.Net().Start(o.Index, func(env *labrpc.Env) { env.Serve(newIndex(env, h.Options)) })
+		w.Start(o.Index, func(env *labrpc.Env) { env.Serve(newIndex(env, h.Options)) })
 		for p := labrpc.NodeID(1); int(p) <= len(o.Peers); p++ {
-			w.Net().Start(p, func(env *labrpc.Env) {
+			w.Start(p, func(env *labrpc.Env) {
 				if slices.Contains(o.Played, p) {
 					return
 				}

@@ -125,7 +125,7 @@ func RunSwarm[D any, P SwarmPeer](t *testing.T, newTracker func(*labrpc.Env, cho
 		}
 		s.checker = NewSwarmChecker(meta, crowd.Options, held, crowd.Played...)
 		w.Check(s.checker)
-		w.Net().Start(tracker, func(env *labrpc.Env) { env.Serve(newTracker(env, s.Options)) })
+		w.Start(tracker, func(env *labrpc.Env) { env.Serve(newTracker(env, s.Options)) })
 		for _, p := range s.all() {
 			s.programs[p] = func(env *labrpc.Env) {
 				o := s.Options
@@ -141,7 +141,7 @@ func RunSwarm[D any, P SwarmPeer](t *testing.T, newTracker func(*labrpc.Env, cho
 			switch {
 			case slices.Contains(crowd.Played, p):
 				s.players[p] = newPlayer(s, p, held[p])
-				w.Net().Start(p, s.players[p].run)
+				w.Start(p, s.players[p].run)
 			case !slices.Contains(crowd.Late, p):
 				s.Join(p)
 			}
@@ -189,7 +189,7 @@ func (s *Swarm) held(p labrpc.NodeID) [][]byte {
 // Join starts peers.
 func (s *Swarm) Join(peers ...labrpc.NodeID) {
 	for _, p := range peers {
-		s.Net().Start(p, s.programs[p])
+		s.World.Start(p, s.programs[p])
 	}
 }
 

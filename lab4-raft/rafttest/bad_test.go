@@ -36,7 +36,7 @@ func TestBadRaftsAreNamed(t *testing.T) {
 		{"TestMakesUpASnapshot", "SnapshotIsWhole", "snapshot"},
 		{"TestDeadlocksWithItsService", "StoppedClock", "for a mutex"},
 		{"TestWaitsForItsService", "Agreement", "waits for Snapshot to return"},
-		{"TestNeverAnswers", "VirtualBudget", "had not ended"},
+		{"TestNeverAnswers", "VirtualBudget", "has not returned"},
 		{"TestPanics", "BodyPanic", "out of order"},
 		{"TestUndead", "KilledIsSilent", "server 2 has sent"},
 		{"TestHalfIsIsolated", "Assertion", "no majority is up and connected"},

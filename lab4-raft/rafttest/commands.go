@@ -42,7 +42,9 @@ func (c *Cluster) TryPropose(server labrpc.NodeID, command any) (p Proposal, ok 
 	before := s.service.latestTerm()
 	var index raftapi.Index
 	var term raftapi.Term
+	returned := c.limit(server, "Start")
 	c.Unhurried(server, func() { index, term, ok = s.raft.Start(command) })
+	returned()
 	if ok && term < before && c.Up(server) {
 		c.Fail(Rules.Broken(TermsNeverDecrease,
 			"Start of server %d returned term %d, after GetState had returned term %d", server, term, before).

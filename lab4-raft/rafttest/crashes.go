@@ -6,6 +6,7 @@ import (
 
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/labrpc"
+	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/trace"
 )
 
@@ -106,7 +107,7 @@ func (c *Cluster) Kill(servers ...labrpc.NodeID) {
 	for _, p := range servers {
 		c.Acted(killAction, p, "")
 		c.setUp(p, false)
-		c.Net().KillService(p, c.Raft(p))
+		c.KillService(KilledIsSilent, p, c.Raft(p))
 	}
 }
 
@@ -119,6 +120,18 @@ func (c *Cluster) ExpectSilence(servers ...labrpc.NodeID) {
 		c.Check(silent(p, began+c.Timeout(), began+4*c.Timeout()))
 	}
 	c.Idle(4)
+}
+
+// ExpectGetStateReturns fails the test unless GetState of a killed server returns. Its results are not used.
+func (c *Cluster) ExpectGetStateReturns(p labrpc.NodeID) { c.getState(p, c.server(p)) }
+
+// limit gives a call of a server's method a limit; see [simtest.World.Limit].
+func (c *Cluster) limit(p labrpc.NodeID, method string) (returned func()) {
+	call := simtest.Call{Node: p, Method: method}
+	if !c.Up(p) {
+		call.Rule = KilledIsSilent
+	}
+	return c.Limit(call)
 }
 
 // silent returns a checker of [KilledIsSilent] for a server that has been killed: between from and until, it must

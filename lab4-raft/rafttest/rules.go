@@ -196,7 +196,7 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: KilledIsSilent, Kind: trace.Safety,
-		Statement: "After Kill, a server sends no more requests. " +
+		Statement: "After Kill, a server sends no more requests, and its methods still return. " +
 			"It may still send its service the commands that it has already taken from its log, but no others.",
 		Explanation: "Another server may have been started in its place.",
 	},

@@ -166,7 +166,7 @@ func TestHeartbeats4A(t *testing.T) {
 	})
 }
 
-// A leader, a follower and a candidate are killed. They must not send any more messages.
+// A leader, a follower and a candidate are killed. They must not send any more messages, and GetState must still return.
 func TestKilledServersAreSilent4A(t *testing.T) {
 	run(t, options{Servers: 5}, func(c *cluster) {
 		leader := c.WaitForLeader()
@@ -174,7 +174,7 @@ func TestKilledServersAreSilent4A(t *testing.T) {
 		c.Kill(killed...)
 		c.ExpectSilence(killed...)
 		c.WaitForLeader()
-		c.Raft(killed[0]).GetState() // returns
+		c.ExpectGetStateReturns(killed[0])
 	})
 	t.Run("candidate", func(t *testing.T) {
 		run(t, alone(2), func(c *cluster) {

@@ -72,21 +72,21 @@ func TestOneWayCuts5A(t *testing.T) {
 	run(t, options{Servers: 3, Clients: 1}, func(c *cluster) {
 		allNameTheLeader := func() bool {
 			leader, ok := c.Leader()
-			namesOther := func(p labrpc.NodeID) bool { return c.Raft(p).Leader() != leader }
+			namesOther := func(p labrpc.NodeID) bool { return c.KnownLeader(p) != leader }
 			return ok && !slices.ContainsFunc(c.Others(leader), namesOther)
 		}
 		c.WaitFor(kvtest.OnlyLeadersAnswer, "a state in which Raft.Leader of each follower returns the current leader",
 			10*c.Timeout(), allNameTheLeader)
 		leader := c.WaitForSteadyLeader()
-		before, _ := c.Raft(leader).GetState()
+		before, _ := c.GetState(leader)
 		away := c.Others(leader)[0]
 		c.Split(away)
 		c.Idle(3)
-		if term, _ := c.Raft(away).GetState(); term > before+1 && c.Raft(away).Leader() != raftapi.Nobody {
+		if term, _ := c.GetState(away); term > before+1 && c.KnownLeader(away) != raftapi.Nobody {
 			c.Failf(kvtest.OnlyLeadersAnswer,
 				"server %d is cut off and has reached term %d, which has no leader, "+
 					"but Leader of its Raft returns %d, not Nobody",
-				away, term, c.Raft(away).Leader())
+				away, term, c.KnownLeader(away))
 		}
 		c.Heal()
 		c.Idle(4) // its term causes an election

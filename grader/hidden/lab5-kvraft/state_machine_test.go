@@ -214,7 +214,7 @@ func TestKilledServerExecutesNothing5A(t *testing.T) {
 		s.Log(0).Commit()
 		s.ExpectReleased(next, kvapi.Result{OK: true, Version: 2})
 		s.ExpectSentAway(kvtest.KilledIsSilent, later, s.Client().Ask(0, 1, kvtest.Append("x", "d")))
-		if v := s.Server(0).State().Data["x"].Value; v != "a" && v != "ab" {
+		if v := s.State(0).Data["x"].Value; v != "a" && v != "ab" {
 			s.Failf(kvtest.KilledIsSilent,
 				"server 0 was killed when key x was %q. Afterwards two commands that appended %q and %q were "+
 					"committed, and key x is %q; expected %q or %q",

@@ -1,0 +1,67 @@
+package simtest
+
+import (
+	"fmt"
+	"time"
+
+	"distlabs/labrpc"
+)
+
+// CallLimit is the virtual time after which a [Call] must have returned. It leaves time for many
+// lost messages, and ends a run long before blocked handlers fill the memory.
+const CallLimit = 30 * time.Second
+
+// A Call describes a call of the student's code that does not depend on other nodes: a constructor,
+// Kill, or a method that reports a state.
+type Call struct {
+	Node   labrpc.NodeID
+	Method string
+	Rule   string // of [Options.Rules], which the node violates if the call does not return; default: [VirtualBudget]
+}
+
+// Limit fails the run unless returned is called within [CallLimit]:
+//
+//	defer w.Limit(simtest.Call{Node: p, Method: "State"})()
+//	return node.State()
+func (w *World) Limit(c Call) (returned func()) {
+	timer := time.AfterFunc(CallLimit, func() {
+		if !w.run.over.Load() && !w.run.failed() {
+			w.fail(w.stuck(c))
+		}
+	})
+	return func() { timer.Stop() }
+}
+
+// stuck returns the failure for a call that has not returned.
+func (w *World) stuck(c Call) *Failure {
+	const format = "the test called %s of %s, which has not returned after %s."
+	args := []any{c.Method, w.NodeName(c.Node), span(CallLimit)}
+	f := &Failure{
+		Cause: Budget,
+		Rule:  VirtualBudget,
+		Text:  fmt.Sprintf(format, args...),
+		Why:   `This call must return without waiting for other nodes. (handout "Reading a failure")`,
+	}
+	if c.Rule != "" {
+		b := w.run.opt.Rules.Broken(c.Rule, format, args...)
+		b.Late = true
+		f = w.run.failureOf(b)
+	}
+	f.Nodes = []int{int(c.Node)}
+	f.Detail = waiting(w.run.mine())
+	return f
+}
+
+// Start is [labrpc.Network.Start] with a [World.Limit] for the program, also after each restart.
+func (w *World) Start(node labrpc.NodeID, program labrpc.Program) {
+	w.net.Start(node, func(env *labrpc.Env) {
+		defer w.Limit(Call{Node: node, Method: "the constructor"})()
+		program(env)
+	})
+}
+
+// KillService is [labrpc.Network.KillService] with a [World.Limit]. rule is that of the [Call].
+func (w *World) KillService(rule string, node labrpc.NodeID, service any) {
+	defer w.Limit(Call{Node: node, Method: "Kill", Rule: rule})()
+	w.net.KillService(node, service)
+}
