@@ -35,7 +35,7 @@ func (l *Log) recordReplaced(keep int, by []entry) {
 // whyNoRead returns the reason why the server could not answer a read that arrived at this
 // time, for the end of a sentence.
 func (l *Log) whyNoRead(arrived time.Duration) string {
-	executed := l.s.servers[l.id].State().Index
+	executed := l.s.State(l.id).Index
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, r := range l.readings {

@@ -130,7 +130,7 @@ func (c *Cluster) progress() (lines []string) {
 		var executed []string
 		for _, p := range c.Group(service) {
 			if c.Up(p) {
-				executed = append(executed, fmt.Sprintf("%s up to index %d", c.journal.name(p), c.KV(p).State().Index))
+				executed = append(executed, fmt.Sprintf("%s up to index %d", c.journal.name(p), c.stateOf(p).Index))
 			} else {
 				executed = append(executed, c.journal.name(p)+" is down")
 			}

@@ -93,7 +93,7 @@ func (c *Cluster) diskTooLarge(rule string, p labrpc.NodeID, limit int, although
 	b := Rules.Broken(rule, "%s has a snapshot of %d bytes and a log of %d bytes, although %s; expected at most %d",
 		c.journal.name(p), disk.SnapshotSize(), disk.RaftStateSize(), although, limit)
 	size := 0
-	for key, v := range c.KV(p).State().Data {
+	for key, v := range c.stateOf(p).Data {
 		size += len(key) + len(v.Value)
 	}
 	if size < limit {

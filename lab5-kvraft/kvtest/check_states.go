@@ -54,7 +54,7 @@ func difference(a, b map[string]kvapi.Value) (key string, differs bool) {
 
 // look returns the state of a server. It fails the run if the state is wrong.
 func (c *Cluster) look(p labrpc.NodeID) kvapi.State {
-	s := c.KV(p).State()
+	s := c.stateOf(p)
 	if b := c.wrong(p, s); b != nil {
 		c.Fail(b)
 	}

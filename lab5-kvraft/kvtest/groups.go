@@ -104,7 +104,7 @@ func (c *Cluster) HomeOf(shard int) int { return 1 + shard%c.o.Groups }
 // place returns the last place of a shard that a server of the placement service has, and its version.
 func (c *Cluster) place(shard int) (place kvapi.Place, version kvapi.Version) {
 	for _, p := range c.Group(0) {
-		if v := c.KV(p).State().Data[kvapi.PlaceKey(shard)]; v.Version > version {
+		if v := c.stateOf(p).Data[kvapi.PlaceKey(shard)]; v.Version > version {
 			place, version = kvapi.ParsePlace(v.Value), v.Version
 		}
 	}
@@ -135,7 +135,7 @@ func (c *Cluster) expectForgotten() {
 		if !c.Up(p) {
 			continue
 		}
-		for _, key := range slices.Sorted(maps.Keys(c.KV(p).State().Data)) {
+		for _, key := range slices.Sorted(maps.Keys(c.stateOf(p).Data)) {
 			shard := kvapi.ShardOf(key)
 			if now, _ := c.place(shard); now.From == now.To && now.To != c.service(p) {
 				c.Fail(c.keyNotForgotten(p, key, now))

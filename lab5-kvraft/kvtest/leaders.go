@@ -20,7 +20,7 @@ func (c *Cluster) Leader(among ...labrpc.NodeID) (leader labrpc.NodeID, ok bool)
 		if !c.Up(p) {
 			continue
 		}
-		if term, leads := c.Raft(p).GetState(); leads && term > newest && c.electable(p) {
+		if term, leads := c.GetState(p); leads && term > newest && c.electable(p) {
 			leader, newest = p, term
 		}
 	}
@@ -46,9 +46,9 @@ func (c *Cluster) electable(p labrpc.NodeID) bool {
 func (c *Cluster) WaitForSteadyLeader() labrpc.NodeID {
 	for deadline := c.Now() + c.patience(); ; {
 		leader := c.WaitForLeader()
-		before, _ := c.Raft(leader).GetState()
+		before, _ := c.GetState(leader)
 		c.Idle(1)
-		if term, leads := c.Raft(leader).GetState(); leads && term == before {
+		if term, leads := c.GetState(leader); leads && term == before {
 			return leader
 		}
 		if c.Now() > deadline {
@@ -56,6 +56,14 @@ func (c *Cluster) WaitForSteadyLeader() labrpc.NodeID {
 				span(c.patience()), span(c.Timeout()))
 		}
 	}
+}
+
+// Minority returns this server and as many others as the rest can lose without losing its majority. These
+// others are the servers with the highest numbers.
+func (c *Cluster) Minority(with labrpc.NodeID) []labrpc.NodeID {
+	others := c.Others(with)
+	companions := max(0, len(others)/2-1)
+	return append(others[len(others)-companions:], with)
 }
 
 // WaitForLeader waits until one of these servers is the leader, or any server if none are

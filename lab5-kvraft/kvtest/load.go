@@ -86,6 +86,10 @@ func (r *Running) run(k *User) (ok bool) {
 	for n := 0; (l.Ops == 0 || n < l.Ops) && !r.stopped.Load(); n++ {
 		key := fmt.Sprintf("k%d", chance.IntN(l.Keys))
 		command := k.any(key, versions[key], l.Gets, chance)
+		if command.Op == kvapi.Get && r.c.o.OptionalReads {
+			r.c.tryAll(int(k.host-r.c.Host(0)), command)
+			command = k.Token(key) // the client continues with a write
+		}
 		began := r.c.Now()
 		result, ok := k.do(command)
 		if !ok {

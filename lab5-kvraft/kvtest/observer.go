@@ -78,11 +78,11 @@ func (x *explored) observe() [][]explore.State {
 		var state kvapi.State
 		if x.Up(p) {
 			var leads bool
-			term, leads = x.Raft(p).GetState()
+			term, leads = x.GetState(p)
 			if leads {
 				role = "leader"
 			}
-			state = x.KV(p).State()
+			state = x.stateOf(p)
 		}
 		all[i] = []explore.State{
 			{Key: "role", Value: role},

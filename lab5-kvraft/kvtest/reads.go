@@ -23,10 +23,10 @@ func (c *Cluster) raftMessages() (count int64) {
 func (c *Cluster) ExpectNoEntries(l Load) *Running {
 	const own = 50 // entries that a Raft may add on its own
 	leader := c.WaitForLeader()
-	before := c.KV(leader).State().Index
+	before := c.stateOf(leader).Index
 	r := c.Begin(l)
 	r.Wait()
-	grown := int64(c.KV(leader).State().Index - before)
+	grown := int64(c.stateOf(leader).Index - before)
 	writes := r.writes.Load()
 	if most := writes + own; grown > most {
 		c.Fail(c.readsInLog(grown, writes, int64(r.Ops())-writes, most))

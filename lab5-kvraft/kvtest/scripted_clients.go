@@ -34,6 +34,20 @@ func (c *Cluster) Try(host int, command kvapi.Command, server labrpc.NodeID) {
 	go send(server)
 }
 
+// tryAll is like Try, but sends the command to all servers. The first result counts.
+func (c *Cluster) tryAll(host int, command kvapi.Command) {
+	send, _ := c.scriptedClient(host, command)
+	for _, p := range c.Servers() {
+		go send(p)
+	}
+}
+
+// TryChange sends a request for a change of the servers once to one server, and does not wait for the reply.
+func (c *Cluster) TryChange(host int, servers []labrpc.NodeID, server labrpc.NodeID) {
+	end := c.Net().Ends(c.Host(host))[server]
+	go end.Call("KV.ChangeServers", &kvapi.ChangeArgs{Servers: servers}, new(kvapi.ChangeReply))
+}
+
 // firstScripted is the number of the first scripted client. Those of clerks are smaller.
 const firstScripted = 1000
 

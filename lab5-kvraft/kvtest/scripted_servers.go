@@ -95,9 +95,9 @@ func OnServers(t *testing.T, made Made, servers int, body func(p *Play)) {
 			p.servers = append(p.servers, id)
 			p.scripts[i] = Leads
 			type KV struct{ scriptedServer } // the service is named after the type
-			w.Net().Start(id, func(env *labrpc.Env) { env.Serve(&KV{scriptedServer{p, id}}) })
+			w.Start(id, func(env *labrpc.Env) { env.Serve(&KV{scriptedServer{p, id}}) })
 		}
-		w.Net().Start(labrpc.NodeID(servers), func(env *labrpc.Env) {
+		w.Start(labrpc.NodeID(servers), func(env *labrpc.Env) {
 			p.mu.Lock()
 			defer p.mu.Unlock()
 			p.clients = env
@@ -172,6 +172,7 @@ func (p *Play) ClerkOf(servers ...labrpc.NodeID) Clerk {
 	p.mu.Lock()
 	env := p.clients
 	p.mu.Unlock()
+	defer p.Limit(simtest.Call{Node: env.ID(), Method: "the constructor of a clerk"})()
 	return p.made.clerk(env, slices.Clone(servers))
 }
 

@@ -162,7 +162,7 @@ func TestCandidateDoesNotDisturbALeader4E(t *testing.T) {
 
 // Server 0 is the only server and is replaced by server 1. It crashes when no
 // other server has C_new. Although it is not in C_new, only server 0 can be
-// elected, so it must request votes.
+// elected, so it must request votes. Then a leader leaves, and is needed after its return.
 func TestWhoLeavesMayStillBeNeeded4E(t *testing.T) {
 	run(t, joining(1, 1), func(c *cluster) {
 		c.WaitForLeaderAmong(c.Group(0))
@@ -175,4 +175,34 @@ func TestWhoLeavesMayStillBeNeeded4E(t *testing.T) {
 		c.Peer(1).Forget()
 		c.Peer(1).WaitForVoteRequest(0)
 	})
+	t.Run("after its return", func(t *testing.T) { run(t, options{Servers: 3}, expectReturnedLeaderServes) })
+}
+
+// A leader is removed and added again, without a restart. Then the next leader crashes, and one of the two remaining
+// servers lacks a committed entry. Only the other one can be elected, and it needs the vote of the first. The server
+// that has returned has each of the two roles once.
+func expectReturnedLeaderServes(c *cluster) {
+	c.Commit("first")
+	for _, mustLead := range []bool{true, false} {
+		returned := c.WaitForLeader()
+		c.Change(c.Others(returned))
+		c.CommitAmong(c.Others(returned), c.Next())
+		c.Change(c.All())
+		c.Commit(c.Next())
+		leader := c.WaitForLeader()
+		if leader == returned {
+			continue // it has already won another election
+		}
+		behind, ahead := returned, c.Others(returned, leader)[0]
+		if mustLead {
+			behind, ahead = ahead, behind
+		}
+		c.Isolate(behind)
+		c.CommitAmong(nodes(leader, ahead), c.Next())
+		c.Crash(leader)
+		c.Heal()
+		c.CommitAmong(nodes(behind, ahead), c.Next())
+		c.Restart(leader)
+		c.Commit(c.Next())
+	}
 }

@@ -8,6 +8,7 @@ import (
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/lab5-kvraft/kvtest"
 	"distlabs/labrpc"
+	"distlabs/labrpc/simtest"
 )
 
 const drift = 0.2
@@ -37,12 +38,14 @@ func offClocks(c *cluster, slow labrpc.NodeID) {
 
 // A leader with a slow clock is cut off with clients that read from it. The others elect a new
 // leader and change the key. By then the lease of the old leader must have ended. If no bound of the
-// clocks' errors is known, it has none.
+// clocks' errors is known, it has none. Of five servers, one follower still replies to the old leader.
 func TestLeaseEndsBeforeTheNextLeader5C(t *testing.T) {
 	for _, name := range []string{"known", "unknown"} {
 		t.Run(name, func(t *testing.T) {
 			o := leased()
+			o.Servers = simtest.Vary(t, 3, 5)
 			if name == "unknown" {
+				o.Servers = simtest.Vary(t, 5, 3)
 				o.Timing.MaxDrift = 0
 			}
 			run(t, o, func(c *cluster) {
@@ -51,8 +54,9 @@ func TestLeaseEndsBeforeTheNextLeader5C(t *testing.T) {
 					offClocks(c, leader)
 					reads := c.Begin(readers)
 					c.Idle(1)
-					c.Split(leader, c.Host(0))
-					c.Press(1, kvtest.Put("k0", fmt.Sprint(round)), c.Others(leader)...)
+					minority := c.Minority(leader)
+					c.Split(append(minority, c.Host(0))...)
+					c.Press(1, kvtest.Put("k0", fmt.Sprint(round)), c.Others(minority...)...)
 					c.Sleep(60 * ms)
 					c.Heal()
 					reads.Stop()
@@ -130,18 +134,26 @@ func TestLeasesSaveMessages5C(t *testing.T) {
 }
 
 // The leader crashes immediately after it has replied to a client. The next leader has the
-// command in its log but may not know yet that it is committed. A read must see it.
+// command in its log but may not know yet that it is committed. A read must see it. If there is
+// only one server, it restarts and is the next leader itself.
 func TestNewLeaderReadsWhatWasCommitted5C(t *testing.T) {
-	run(t, options{Servers: 3, Clients: 2, KV: fast}, func(c *cluster) {
-		for round := range 4 {
-			leader := c.WaitForSteadyLeader()
-			c.Press(0, kvtest.Put("x", fmt.Sprint(round)), leader)
-			c.Crash(leader)
-			c.Press(1, kvtest.Get("x"), c.Others(leader)...)
-			c.Restart(leader)
-			c.Idle(2)
-		}
-	})
+	for _, servers := range []int{simtest.Vary(t, 3, 5, 4), 1} {
+		run(t, options{Servers: servers, Clients: 2, KV: fast}, func(c *cluster) {
+			for round := range 4 {
+				leader := c.WaitForSteadyLeader()
+				c.Press(0, kvtest.Put("x", fmt.Sprint(round)), leader)
+				c.Crash(leader)
+				if servers == 1 {
+					c.Restart(leader)
+					c.Press(1, kvtest.Get("x"), leader)
+					continue
+				}
+				c.Press(1, kvtest.Get("x"), c.Others(leader)...)
+				c.Restart(leader)
+				c.Idle(2)
+			}
+		})
+	}
 }
 
 // Replies to the leader are slow. The leader is cut off while some of them are in flight, and the others elect a new

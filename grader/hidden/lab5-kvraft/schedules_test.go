@@ -23,7 +23,9 @@ func TestRandomSchedules5C(t *testing.T) { anySchedule(t, options{Servers: 3, Cl
 
 // After a first Put, random schedules follow: servers are replaced, crash and restart at any time, and messages
 // arrive in any order or never. Each client must get results as from a single server.
-func TestRandomSchedules5D(t *testing.T) { anySchedule(t, options{Servers: 3, More: 1, Clients: 2}) }
+func TestRandomSchedules5D(t *testing.T) {
+	anySchedule(t, withFastReads(simtest.Vary(t, false, true), options{Servers: 3, More: 1, Clients: 2}))
+}
 
 // After a first Put, random schedules follow: shards move between two groups, and requests of clients arrive in any
 // order or never. Each client must get results as from a single server.

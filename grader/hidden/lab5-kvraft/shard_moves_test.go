@@ -79,7 +79,7 @@ func TestFrozenShardIsKept5E(t *testing.T) {
 // another client has crashed during this move. Afterwards the clerks must not rely on the places that they remember,
 // and find the shard also if a client has crashed after Take.
 func TestFirstMove5E(t *testing.T) {
-	runGroups(t, 2, options{Clients: 2, NoHome: 1}, func(c *cluster) {
+	runGroups(t, 2, options{Servers: simtest.Vary(t, 3, 1, 5), Clients: 2, NoHome: 1}, func(c *cluster) {
 		x := kvtest.KeyIn(0, "x")
 		a := c.User(0)
 		early := a.Ask(kvtest.Append(x, "a"))
