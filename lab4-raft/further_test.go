@@ -36,12 +36,13 @@ func TestFurtherEvenNumberOfServers4A(t *testing.T) {
 	})
 }
 
-// A leader that has been killed must send no more messages.
+// A leader that has been killed must send no more messages, and its methods must still return.
 func TestFurtherKilledLeader4A(t *testing.T) {
 	run(t, options{Servers: 3}, func(c *cluster) {
 		leader := c.WaitForLeader()
 		c.Kill(leader)
 		c.ExpectSilence(leader)
+		c.ExpectGetStateReturns(leader)
 	})
 }
 
@@ -270,3 +271,19 @@ func TestFurtherGenerated4C(t *testing.T) { run(t, options{Generated: rafttest.S
 
 // The same with snapshots of the service and of leaders.
 func TestFurtherGenerated4D(t *testing.T) { run(t, options{Generated: rafttest.StepsPerSeed}, nil) }
+
+// The generated tests again, but goroutines of the server stop between critical sections while further inputs arrive.
+// This finds a value that is read in one critical section and used in a later one. Only the rules in
+// internal/solotest/async.go count, which do not depend on time. In a grading, such a failure costs no points.
+func TestFurtherGeneratedWithPauses4A(t *testing.T) { run(t, furtherPauses, nil) }
+
+// The same with the inputs of 4B.
+func TestFurtherGeneratedWithPauses4B(t *testing.T) { run(t, furtherPauses, nil) }
+
+// The same with the inputs of 4C.
+func TestFurtherGeneratedWithPauses4C(t *testing.T) { run(t, furtherPauses, nil) }
+
+// The same with the inputs of 4D.
+func TestFurtherGeneratedWithPauses4D(t *testing.T) { run(t, furtherPauses, nil) }
+
+var furtherPauses = options{Generated: rafttest.StepsPerSeed, Pauses: rafttest.WithPauses}

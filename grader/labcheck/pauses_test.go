@@ -89,24 +89,69 @@ func TestCostlyPausesCostNoPoints(t *testing.T) {
 	require.NoError(t, err)
 	files, err := r.Apply(reference)
 	require.NoError(t, err)
+	notes := notesOfSchedules(t, lab, files, "TestRandomSchedules", 100)
+	require.True(t, slices.ContainsFunc(notes, func(n simtest.Note) bool {
+		return n.Rule == rafttest.OneVotePerTerm && strings.Contains(n.Text, "the goroutine of RequestVote stopped")
+	}))
+}
+
+// The generated runs with pauses find mistakes that need a rare input at the right moment. In a grading, the mistake
+// is a note.
+func TestCostlyGeneratedPausesFindMutants(t *testing.T) {
+	trialtest.Costly(t)
+	course := theCourse(t)
+	lab, err := marks.FindLab(course.Labs, "lab4-raft")
+	require.NoError(t, err)
+	reference, err := course.Reference(lab)
+	require.NoError(t, err)
+	paths, err := filepath.Glob("testdata/pauses/lab4-raft/generated/*.mutant")
+	require.NoError(t, err)
+	programs := make(map[string]map[string][]byte)
+	tests := make(map[string]string)
+	for _, path := range paths {
+		r, err := recipe.Read(path, "test")
+		require.NoError(t, err)
+		programs[r.Name], err = r.Apply(reference)
+		require.NoError(t, err)
+		tests[r.Name] = r.Head["test"]
+	}
+	binaryOf := buildForStudents(t, course, lab, reference, programs)
+	var seeds []uint64
+	for seed := range uint64(200) {
+		seeds = append(seeds, seed)
+	}
+	for name, test := range tests {
+		t.Run(name, func(t *testing.T) {
+			run := testrun.Tests{Tests: []string{test}, Seeds: seeds, Limit: time.Hour, First: true}
+			record, err := binaryOf(t, name).Test(t.Context(), run)
+			require.NoError(t, err)
+			require.NotZero(t, record.Exit, "all seeds pass")
+			t.Logf("found after %d seeds", len(record.Results))
+		})
+	}
+	t.Run("in a grading", func(t *testing.T) {
+		notes := notesOfSchedules(t, lab, programs["snapshot-sent-by-a-goroutine"], "TestRandomSchedules4D", 20)
+		require.True(t, slices.ContainsFunc(notes, func(n simtest.Note) bool {
+			return strings.Contains(n.Text, "TestFurtherGeneratedWithPauses4D")
+		}), notes)
+	})
+}
+
+// notesOfSchedules grades a program by the tests whose names begin with prefix. All runs must pass.
+func notesOfSchedules(t *testing.T, lab *marks.Lab, files map[string][]byte, prefix string, runs int) (notes []simtest.Note) {
+	course := theCourse(t)
 	suite, err := course.Build(lab.Plain(), handin.Of("solution", files), lab.Hidden(), t.TempDir())
 	require.NoError(t, err)
 	tests := slices.DeleteFunc(slices.Collect(lab.Tests()), func(test marks.Test) bool {
-		return !strings.HasPrefix(test.Name, "TestRandomSchedules")
+		return !strings.HasPrefix(test.Name, prefix)
 	})
-	results, err := course.RunTests(t.Context(), suite, tests, marks.Plan{Runs: 100, Salt: "test"}, trial.NewSlots(2))
+	results, err := course.RunTests(t.Context(), suite, tests, marks.Plan{Runs: runs, Salt: "test"}, trial.NewSlots(2))
 	require.NoError(t, err)
-	advised := false
 	for _, o := range slices.Concat(slices.Collect(maps.Values(results))...) {
 		require.Equal(t, marks.Pass, o.Verdict, o.Line())
-		for _, note := range o.Notes {
-			if note.Rule == rafttest.OneVotePerTerm &&
-				strings.Contains(note.Text, "the goroutine of RequestVote stopped") {
-				advised = true
-			}
-		}
+		notes = append(notes, o.Notes...)
 	}
-	require.True(t, advised)
+	return notes
 }
 
 func hasPause(steps []explore.Step) bool {

@@ -46,6 +46,9 @@ func (s *view) checkVotes(e *trace.Event) *trace.RuleError {
 		if before, ok := s.given[vote{m.id, r.term}]; ok && before.candidate == labrpc.NodeID(r.from) {
 			return nil // the candidate has this vote already, whatever the logs contain now
 		}
+		if l := s.leaders[r.term]; l != nil && l.server == r.from {
+			return nil // the candidate has already won, so this vote cannot matter
+		}
 		granted := givenVote{candidate: labrpc.NodeID(r.from), event: e.ID, at: e.At, life: m.life}
 		if b := s.checkOneVote(e, m, r.term, granted); b != nil {
 			return b

@@ -13,8 +13,18 @@ import (
 // they have the same runs.
 const StepsPerSeed = 1200
 
+// A Pausing selects whether goroutines stop between critical sections in a generated test, while further inputs
+// arrive. Then the test checks only rules that do not depend on time.
+type Pausing int
+
+const (
+	NoPauses     Pausing = iota
+	WithPauses           // a violation fails the test
+	PausesAdvise         // a violation gives a note; see [simtest.Advise]
+)
+
 // generate makes the runs of [Options.Generated].
-func generate(t *testing.T, maker Maker[raftapi.Raft], steps int) {
+func generate(t *testing.T, maker Maker[raftapi.Raft], steps int, pauses Pausing) {
 	t.Helper()
 	parts := []string{"4A", "4B", "4C", "4D"}
 	i := slices.IndexFunc(parts, func(part string) bool { return ofPart(t.Name(), part) })
@@ -22,10 +32,19 @@ func generate(t *testing.T, maker Maker[raftapi.Raft], steps int) {
 		t.Fatalf("the name of a generated test must end in 4A, 4B, 4C or 4D, and %s does not", t.Name())
 	}
 	config := solotest.Config{Part: parts[i], Make: maker, Decode: states.decode, Options: soloOptions}
-	if steps <= StepsPerSeed {
+	config.Pauses = pauses != NoPauses
+	switch {
+	case steps > StepsPerSeed:
+	case config.Pauses:
+		config.FurtherTest = "TestFurtherGeneratedWithPauses" + parts[i]
+	default:
 		config.FurtherTest = "TestFurtherGenerated" + parts[i]
 	}
-	simtest.Generate(t, steps, solotest.Generator(config))
+	if pauses == PausesAdvise {
+		simtest.Advise(t, steps, solotest.Generator(config))
+	} else {
+		simtest.Generate(t, steps, solotest.Generator(config))
+	}
 }
 
 // soloOptions returns the options of a generated run.

@@ -51,9 +51,13 @@ func anySchedule(t *testing.T, events int, o options, first func(*cluster)) {
 }
 
 // generated makes the generated runs of a test that has passed so far. They give the server one input at a time, so the
-// race detector would find little in them.
+// race detector would find little in them. Those with pauses cost no points, and must be the end of the test.
 func generated(t *testing.T) {
 	if !t.Failed() && !labrpc.RaceEnabled {
 		t.Run("generated", func(t *testing.T) { run(t, options{Generated: rafttest.StepsPerSeed}, nil) })
+	}
+	if !t.Failed() && !labrpc.RaceEnabled {
+		advice := options{Generated: rafttest.StepsPerSeed, Pauses: rafttest.PausesAdvise}
+		t.Run("pauses", func(t *testing.T) { run(t, advice, nil) })
 	}
 }

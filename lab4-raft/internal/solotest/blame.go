@@ -1,5 +1,11 @@
 package solotest
 
+import (
+	"fmt"
+
+	"distlabs/lab4-raft/raftapi"
+)
+
 // The specification decides whether an observation is a violation. Often several rules could explain it, because the
 // mistake has happened earlier. This file selects the rule from what the server has received and shown.
 
@@ -7,6 +13,9 @@ package solotest
 type clues struct {
 	delay    clue // the last input since the timer has restarted; it must not restart the timer
 	wrongLog clue // the last request after which the log had to keep or to lose its end
+
+	forgotten int    // the last term whose vote the server had to forget, or 0
+	assumed   *entry // an entry without a command that Start has skipped, and that the server has not shown; or nil
 }
 
 // A clue is an input, and the rule that the server violates if it handles the input wrongly.
@@ -27,6 +36,48 @@ func (s *spec) violatesByNoElection() {
 			s.ElectionMax, s.delay.text)
 	}
 	s.violates(candidateAsksAll, text, s.ElectionMax)
+}
+
+// recordForgottenVote is called before the server adopts a larger term.
+func (s *spec) recordForgottenVote() {
+	if s.vote != raftapi.Nobody {
+		s.forgotten = s.term
+	}
+}
+
+// violatesByRefusal reports that the server has refused its vote without a reason.
+func (s *spec) violatesByRefusal(m *arrival) {
+	text := fmt.Sprintf("your server refused its vote to server %d in term %d, although it ", m.from, m.term)
+	rule := leaderElected
+	switch {
+	case s.vote == m.from:
+		rule = oneVotePerTerm
+		text += "had voted for this server in this term"
+	case s.forgotten > 0:
+		rule = newerTermTakenUp
+		text += fmt.Sprintf("had no leader, and had to forget its vote of term %d when it adopted a larger term", s.forgotten)
+	case s.adopted >= m.at:
+		rule = newerTermTakenUp
+		fallthrough
+	default:
+		text += "had no leader and had not voted in this term"
+	}
+	if wrong := s.wrongLog; wrong.rule != "" && wrong.log.newer(m.last) {
+		s.violates(wrong.rule, "%s; it acts as if it had %s", text, wrong.text)
+	}
+	if s.logs[0] == empty || s.hasAssumed() {
+		s.violates(rule, "%s", text)
+	}
+	s.violates(rule, "%s; the candidate's log %v is at least as up to date as its own log %v", text, m.last, s.logs[0])
+}
+
+// hasAssumed reports whether the log has an entry that the server has not shown.
+func (s *spec) hasAssumed() bool { return s.assumed != nil && s.logs[0].has(s.assumed) }
+
+// violatesByAssumption reports an observation that contradicts the index that Start has returned.
+func (s *spec) violatesByAssumption(format string, args ...any) {
+	s.violates(leaderTakesCommands, "Start returned index %d, which is right only if your server had appended an entry "+
+		"without a command at index %d; but %s", s.assumed.index+1, s.assumed.index, fmt.Sprintf(format, args...))
 }
 
 // violatesByTerm reports a term that is neither a received one nor the next one. The test does not see each election of
@@ -54,6 +105,9 @@ func (s *spec) suspect(before *entry, m request) {
 
 // violatesByLog reports an observation that agrees with none of the logs that the server may have.
 func (s *spec) violatesByLog(agrees func(log *entry) bool, rule, format string, args ...any) {
+	if s.hasAssumed() {
+		s.violatesByAssumption("it has not shown this entry, and "+format, args...)
+	}
 	format += ", but its own log must be %v"
 	args = append(args, s.logs[0])
 	if wrong := s.wrongLog; wrong.rule != "" && agrees(wrong.log) {

@@ -7,6 +7,7 @@
 // Start reading at spec.go.
 //
 //	spec.go       what one server may do
+//	async.go      what it may do if its goroutines stop between critical sections
 //	knowledge.go  the bookkeeping of the specification
 //	blame.go      which rule an observation violates, if several are possible
 //	names.go      the names of the rules
@@ -19,11 +20,14 @@
 //	run.go        lets time pass, and passes observations to the specification
 //	wire.go       sends and receives messages
 //	service.go    calls the server's methods, and receives its commands
+//	pauses.go     stops goroutines, and lets requests overlap
+//	overtaking.go the inputs that arrive while a goroutine is stopped
 //
 // Inputs are legal by construction: the other servers win elections and commit entries by the rules of Figure 2. The
 // network may delay a message without limit, so each request that a leader could have sent may arrive at any
 // later time.
 //
-// The server receives one input at a time, so the test does not look for races inside it. It also leaves sizes,
-// long durations, the distribution of timeouts, and a program's own fields and methods to the tests of clusters.
+// Without [Config.Pauses], the server receives one input at a time. With it, a goroutine may stop while further inputs
+// arrive, and only the weaker demands of async.go count. The test leaves sizes, long durations, the distribution of
+// timeouts, and a program's own fields and methods to the tests of clusters.
 package solotest

@@ -16,6 +16,7 @@ type Config struct {
 	Make        func(env *labrpc.Env, o raftapi.Options, applyCh chan raftapi.ApplyMsg) raftapi.Raft
 	Decode      func(state []byte) (raftapi.Saved, error)
 	Options     func(servers int) simtest.Options // of a run, with the rules
+	Pauses      bool                              // goroutines of the server stop between critical sections; see async.go
 	FurtherTest string                            // see [simtest.Generated]
 }
 
@@ -69,6 +70,16 @@ func newSetup(r *rand.Rand, part string) setup {
 	return u
 }
 
+// forPauses returns a setup that asyncSpec can follow: it sees elections only by their messages, and takes a write for
+// durable when Save returns.
+func (u setup) forPauses(r *rand.Rand) setup {
+	for u.servers == 1 {
+		u = newSetup(r, u.part)
+	}
+	u.slowDisk = false
+	return u
+}
+
 // A step draws its details from its seed when it is taken, relative to the state of the run. So it keeps its meaning
 // when other steps are removed.
 type step struct {
@@ -105,8 +116,8 @@ var kinds = []kind{
 	{partA, [3]float64{3, 5, 0}, always, (*run).win},
 	{partA, [3]float64{0, 0, 4}, always, (*run).rounds},
 	{partD, [3]float64{0, 0, 2}, always, (*run).outrun},
-	{partA, [3]float64{0.5, 0.2, 0}, (*run).hasReceived, (*run).pester},
-	{partA, [3]float64{0, 0, 0.3}, always, (*run).calm},
+	{partA, [3]float64{0.5, 0.2, 0}, (*run).canPester, (*run).pester},
+	{partA, [3]float64{0, 0, 0.3}, (*run).withoutPauses, (*run).calm},
 	{partA, [3]float64{0, 0.3, 1}, (*run).hasPeers, (*run).comeback},
 }
 
@@ -139,15 +150,27 @@ const (
 	firstStep
 )
 
+// numberOf returns the number that the i-th step has in the plot. In a run with pauses, the next number selects the
+// pauses during this step, so that a short run has them only if it needs them.
+func (c Config) numberOf(i int) int {
+	if c.Pauses {
+		return firstStep + 2*i
+	}
+	return firstStep + i
+}
+
 // Generator returns the generator of runs for a server.
 func Generator(c Config) simtest.Generator {
 	return func(seed uint64) simtest.Generated {
 		r := rand.New(rand.NewPCG(seed, 0))
 		u := newSetup(r, c.Part)
+		if c.Pauses {
+			u = u.forPauses(r)
+		}
 		steps := newSteps(r, c.Part)
 		return simtest.Generated{
 			Options:     c.Options(u.servers),
-			Steps:       firstStep + len(steps),
+			Steps:       c.numberOf(len(steps)),
 			Play:        func(w *simtest.World, plot *simtest.Plot) { play(newRun(c, u, w, plot), seed, steps) },
 			FurtherTest: c.FurtherTest,
 		}
@@ -172,12 +195,25 @@ func play(h *run, seed uint64, steps []step) {
 	}
 	source := rand.NewPCG(seed, 1)
 	r := rand.New(source)
+	if h.config.Pauses {
+		h.allowPauses()
+	}
 	h.open(r)
 	for i, s := range steps {
-		if s.need < s.kind.weight[h.role] && s.kind.possible(h) && h.plot.Take(firstStep+i) {
-			source.Seed(s.seed, 0)
+		number := h.config.numberOf(i)
+		if s.need >= s.kind.weight[h.role] || !s.kind.possible(h) || !h.plot.Take(number) {
+			continue
+		}
+		source.Seed(s.seed, 0)
+		if h.config.Pauses && s.seed%2 == 0 && h.plot.Take(number+1) {
+			h.overtake(r, s)
+		} else {
 			s.kind.take(h, r)
 		}
+	}
+	if h.config.Pauses {
+		h.finishPauses()
+		return
 	}
 	source.Seed(seed, 2)
 	h.finish(r)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distlabs/lab4-raft/raftapi"
+	"distlabs/labrpc"
 )
 
 // A reporter receives what the specification finds.
@@ -19,7 +20,15 @@ type reporter interface {
 // newSpec returns the specification of a server that has not started yet.
 func newSpec(u setup, r reporter) spec {
 	blank := durable{vote: raftapi.Nobody, log: empty, snapshot: empty}
-	return spec{setup: u, reporter: r, tree: newTree(), mayCommit: empty, disk: blank, promised: blank}
+	return spec{
+		setup:     u,
+		reporter:  r,
+		tree:      newTree(),
+		leaders:   make(map[int]labrpc.NodeID),
+		mayCommit: empty,
+		disk:      blank,
+		promised:  blank,
+	}
 }
 
 // since returns the time since an instant, for a message.
@@ -93,6 +102,12 @@ func (s *spec) find(where string, index, term int, entries []raftapi.Entry) *ent
 	}
 	for _, e := range entries {
 		next := s.tree[place{e.Index, e.Term}]
+		if next != nil && next == s.assumed {
+			if e.Command != nil {
+				s.violatesByAssumption("%s has the command %v at this index", where, e.Command)
+			}
+			s.assumed = nil // the server has shown it
+		}
 		if next == nil || next.prev != log || !reflect.DeepEqual(next.command, e.Command) {
 			s.violates(s.ruleOfMixture(log, next), "in %s, the log %v is followed by the command %v with index %d "+
 				"and term %d, but no leader had such a log", where, log, e.Command, e.Index, e.Term)

@@ -61,6 +61,14 @@ func (l *entry) common(other *entry) *entry {
 	return l
 }
 
+// without returns the log without the entries that conflict with another log.
+func (l *entry) without(other *entry) *entry {
+	if l.has(other) {
+		return l
+	}
+	return l.common(other)
+}
+
 // lastCommand returns the log up to its last entry with a command.
 func (l *entry) lastCommand() *entry {
 	for l != empty && l.command == nil {

@@ -8,7 +8,7 @@ import (
 	"distlabs/labrpc"
 )
 
-func (h *run) hasReceived() bool { return h.received != nil }
+func (h *run) canPester() bool { return h.received != nil && h.withoutPauses() }
 
 // proposeSome calls Start once or several times.
 func (h *run) proposeSome(r *rand.Rand) {
@@ -111,7 +111,7 @@ func (h *run) pester(*rand.Rand) {
 		if m.method == requestVote {
 			h.fromCandidate(m)
 		} else {
-			h.deliver(m)
+			h.deliver(m, func() {})
 		}
 		h.awaitChange(h.ElectionMin * 9 / 10)
 	}
@@ -119,17 +119,25 @@ func (h *run) pester(*rand.Rand) {
 
 // comeback lets another leader replace the end of the server's log, and lets the server lead again.
 func (h *run) comeback(r *rand.Rand) {
-	var g *reign
+	if g := h.newLeader(r); g != nil {
+		h.grow(r, g)
+		h.sendRest(g)
+		h.win(r)
+	}
+}
+
+// newLeader lets a peer win an election. It returns nil if none has won after some tries.
+func (h *run) newLeader(r *rand.Rand) (g *reign) {
 	for try := 0; try < 4 && g == nil; try++ {
 		g = h.tryElection(r)
 	}
-	if g == nil {
-		return
-	}
-	h.grow(r, g)
+	return g
+}
+
+// sendRest lets the leader of a reign send the entries that the server lacks.
+func (h *run) sendRest(g *reign) {
 	prev := h.logs[0].common(g.log)
 	h.fromLeader(g, request{method: appendEntries, prev: prev, last: g.log, commit: g.committed.index})
-	h.win(r)
 }
 
 // A truce is a time without faults between a leader and some peers.

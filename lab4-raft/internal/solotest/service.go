@@ -22,6 +22,9 @@ type service struct {
 
 	jobs chan func() // for the goroutine that calls the server's methods
 	done chan struct{}
+
+	interrupt func() // lets inputs arrive while a call of Start or Snapshot is stopped; may be nil
+	calling   bool   // interrupt is running. Outputs wait until the call has returned, because they may depend on it.
 }
 
 // startService starts the goroutine that calls the server's methods, which may not return.
@@ -67,6 +70,24 @@ func (h *run) abandonChannel() {
 // call calls a method of the server.
 func (h *run) call(method string, job func()) {
 	h.jobs <- job
+	h.awaitReturn(method)
+}
+
+// callUnhurried is like call, but in a run with pauses the method may stop, and other inputs may overtake it.
+func (h *run) callUnhurried(method string, job func()) {
+	h.jobs <- func() { h.world.Unhurried(h.id, job) }
+	if h.interrupt != nil {
+		h.calling = true
+		h.settle()
+		if len(h.done) == 0 {
+			h.interrupt()
+		}
+		h.calling = false
+	}
+	h.awaitReturn(method)
+}
+
+func (h *run) awaitReturn(method string) {
 	h.timer.Reset(callLimit)
 	select {
 	case _, returned := <-h.done:
@@ -74,7 +95,7 @@ func (h *run) call(method string, job func()) {
 			h.violates(agreement, "the service called %s, which ended its goroutine", method)
 		}
 	case <-h.timer.C:
-		h.onStuckCall(method)
+		h.checker.onStuckCall(method)
 	}
 	h.now = h.world.Now()
 }
@@ -84,7 +105,7 @@ func (h *run) getState() {
 	var leads bool
 	called := h.now
 	h.call("GetState", func() { term, leads = h.raft.GetState() })
-	h.onGetState(term, leads)
+	h.checker.onGetState(term, leads)
 	h.looked = called
 }
 
@@ -106,8 +127,8 @@ func (h *run) propose() {
 	var leads bool
 	command := h.newCommand()
 	h.note("the service calls Start(%v)", command)
-	h.call("Start", func() { index, term, leads = h.raft.Start(command) })
-	h.onStartCommand(command, index, term, leads)
+	h.callUnhurried("Start", func() { index, term, leads = h.raft.Start(command) })
+	h.checker.onStartCommand(command, index, term, leads)
 	h.pass(0)
 }
 
@@ -115,7 +136,7 @@ func (h *run) propose() {
 func (h *run) makeSnapshot(log *entry) {
 	h.note("the service calls Snapshot(%d)", log.index)
 	h.lastSnapshot = log
-	h.call("Snapshot", func() { h.raft.Snapshot(log.index, []byte(log.snapshot())) })
+	h.callUnhurried("Snapshot", func() { h.raft.Snapshot(log.index, []byte(log.snapshot())) })
 	h.onSnapshot(log)
 	h.pass(0)
 }
@@ -139,7 +160,7 @@ func (h *run) setBusy(busy bool) {
 
 // inbox returns the channel from which the service receives, or nil.
 func (h *run) inbox() chan raftapi.ApplyMsg {
-	if h.busy {
+	if h.busy || h.calling {
 		return nil
 	}
 	return h.applyCh
@@ -163,7 +184,7 @@ func (h *run) readApplied() {
 		if h.plot.Shown() {
 			h.draw(a)
 		}
-		h.onApply(a)
+		h.checker.onApply(a)
 		if a.SnapshotValid {
 			h.lastSnapshot = h.applied
 		}

@@ -105,10 +105,15 @@ func (h *history) apply(e *entry) {
 }
 
 func (h *history) save(term int, vote labrpc.NodeID, log, base *entry) {
+	h.onSave(savedState(term, vote, log, base), []byte(base.snapshot()))
+}
+
+// savedState returns a state with the entries of log after base.
+func savedState(term int, vote labrpc.NodeID, log, base *entry) raftapi.Saved {
 	saved := raftapi.Saved{CurrentTerm: term, VotedFor: vote}
 	saved.LastIncludedIndex, saved.LastIncludedTerm = base.index, base.term
 	saved.Log = entries(term, log, base.index).args().(raftapi.AppendEntriesArgs).Entries
-	h.onSave(saved, []byte(base.snapshot()))
+	return saved
 }
 
 // store lets the server save, confirm and apply a log of term 1 that is committed.
@@ -137,11 +142,63 @@ func TestHistories(t *testing.T) {
 		}},
 		{"a follower ignores a candidate", partA, newerTermTakenUp, func(h *history, wrong bool) {
 			h.exchange(entries(1, empty, 0), 1, true)
+			h.after(290 * ms)
+			term := either(wrong, 2, 1) // after its own election, it knows no leader
+			h.onGetState(term, false)
+			h.exchange(bid(2, 3, empty), term, false)
+		}},
+		{"a server that has just started ignores a candidate", partA, newerTermTakenUp, func(h *history, wrong bool) {
 			h.after(either(wrong, 250*ms, 140*ms))
-			h.exchange(bid(2, 2, empty), 1, false)
+			h.exchange(bid(2, 1, empty), 0, false)
+		}},
+		{"no vote in a term that has a leader", partA, newerTermTakenUp, func(h *history, wrong bool) {
+			if !wrong {
+				h.exchange(entries(1, empty, 0), 1, true)
+			}
+			h.after(250 * ms)
+			term := either(wrong, 2, 1) // in term 1, it might have become a candidate itself
+			h.exchange(bid(2, term, empty), term, false)
+		}},
+		{"a vote for the leader of the term", partA, oneVotePerTerm, func(h *history, wrong bool) {
+			h.exchange(bid(2, 1, empty), 1, true)
+			if !wrong {
+				h.exchange(entries(1, empty, 0), 1, true)
+			}
+			h.exchange(bid(1, 1, empty), 1, true)
+		}},
+		{"the leader of the term is saved as the vote", partC, oneVotePerTerm, func(h *history, wrong bool) {
+			h.save(1, 2, empty, empty)
+			h.exchange(bid(2, 1, empty), 1, true)
+			h.onRequest(entries(1, empty, 0))
+			h.save(1, either[labrpc.NodeID](wrong, raftapi.Nobody, 1), empty, empty)
+		}},
+		{"a refusal is no evidence for an entry without a command", partB, voteUpToDate, func(h *history, wrong bool) {
+			h.lead()
+			h.onAnswer(own(2, entries(1, empty, 0)), h.now, reply{term: 2})
+			h.onGetState(2, false)
+			h.after(250 * ms)
+			h.exchange(bid(1, 2, empty), 2, false)
+			h.send(own(1, bid(0, 3, either(wrong, h.log(2), empty))))
+		}},
+		{"Start skips an index", partB, leaderTakesCommands, func(h *history, wrong bool) {
+			h.lead()
+			h.onStartCommand("x", 2, 1, true)
+			first := raftapi.Entry{Index: 1, Term: 1, Command: either[any](wrong, "x", nil)}
+			h.find("an AppendEntries", 0, 0, []raftapi.Entry{first})
+		}},
+		{"a refusal while a snapshot waits for the service", partD, acceptsWhatFits, func(h *history, wrong bool) {
+			log := h.log(1)
+			h.onCommitIndex(log)
+			h.onRequest(request{method: installSnapshot, from: 1, term: 1, prev: empty, last: log, commit: 1})
+			h.save(1, raftapi.Nobody, log, log)
+			h.onReply(reply{method: installSnapshot, term: 1, yes: true})
+			if wrong {
+				h.onApply(raftapi.ApplyMsg{SnapshotValid: true, Snapshot: []byte(log.snapshot()), SnapshotIndex: 1, SnapshotTerm: 1})
+			}
+			h.exchange(entries(1, log, 1), 1, false)
 		}},
 		{"an early election", partA, electionTimeouts, func(h *history, wrong bool) {
-			h.after(either(wrong, 120*ms, 130*ms))
+			h.after(either(wrong, 90*ms, 100*ms))
 			h.onGetState(1, false)
 		}},
 		{"an election after two timeouts", partA, onlyVotesDelay, func(h *history, wrong bool) {
@@ -202,7 +259,7 @@ func TestHistories(t *testing.T) {
 			h.after(500 * ms)
 		}},
 		{"the timer expires before a request is handled", partA, electionTimeouts, func(h *history, wrong bool) {
-			h.after(either(wrong, 100*ms, 200*ms))
+			h.after(either(wrong, 90*ms, 200*ms))
 			h.exchange(entries(1, empty, 0), 1, true)
 			h.send(own(1, bid(0, 1, empty)))
 		}},

@@ -134,9 +134,11 @@ func (h *run) sendSnapshot(r *rand.Rand) {
 func (h *run) fromLeader(g *reign, m request) {
 	m.from, m.to, m.term = g.leader, h.id, g.term
 	h.onCommitIndex(g.log.upTo(m.commit))
-	if h.deliver(m).yes && h.lasts(g) {
-		g.stored(h.id, m.last.index)
-	}
+	h.deliver(m, func() {
+		if h.lasts(g) {
+			g.stored(h.id, m.last.index)
+		}
+	})
 }
 
 // sendBid lets a new or an old RequestVote arrive, often of the server's own term. Mostly it waits until the server
@@ -173,9 +175,7 @@ func (h *run) rivals() (bids []request) {
 
 func (h *run) fromCandidate(bid request) {
 	h.campaign(bid)
-	if h.deliver(bid).yes {
-		h.backed[bid] = true
-	}
+	h.deliver(bid, func() { h.backed[bid] = true })
 }
 
 // answerAny lets a reply arrive: any one, a recent one, or one to InstallSnapshot, which would otherwise be rare.

@@ -86,7 +86,15 @@ func (h *run) Observe(e *trace.Event) error {
 	case ofServer && durable && h.part >= partC:
 		h.report(output{event: e.ID, image: e.Payload.(*labrpc.Image)})
 	case ofServer && e.Kind == trace.Send && e.Reply && e.To != e.From:
-		h.report(output{event: e.ID, reply: e.Payload})
+		h.mu.Lock()
+		to := h.flights[e.Call]
+		delete(h.flights, e.Call)
+		h.mu.Unlock()
+		h.report(output{event: e.ID, reply: e.Payload, to: to})
+	case !ofServer && e.Kind == trace.Send && !e.Reply && h.async != nil:
+		h.mu.Lock()
+		h.flights[e.Call] = h.launched
+		h.mu.Unlock()
 	case !ofServer && e.Kind == trace.Deliver && !e.Reply:
 		h.mu.Lock()
 		h.lastSent = e.Cause
@@ -114,7 +122,7 @@ func (h *run) readRequest(c *call) {
 		m.commit = a.LastIncludedIndex
 		h.onSendSnapshot(m.last, a.Data)
 	}
-	h.onSend(*m, c.sent)
+	h.checker.onSend(*m, c.sent)
 	contents := *m
 	contents.to = raftapi.Nobody
 	if !h.told[contents] && m.method != requestVote {
@@ -142,7 +150,7 @@ func (h *run) answer(c *call) {
 	if !routine {
 		h.tell(tellAnswer, c.to, r, c.request, instant(c.sent))
 	}
-	h.onAnswer(c.request, c.sent, r)
+	h.checker.onAnswer(c.request, c.sent, r)
 	c.handler <- r
 	h.calls = slices.DeleteFunc(h.calls, func(other *call) bool { return other == c })
 	h.until(lag+ms, func() bool { return h.term >= h.due.term })
@@ -184,14 +192,20 @@ type wireReply struct {
 // handlerLimit is how long a handler may take while the service receives.
 const handlerLimit = applyLag
 
-// deliver lets a request of a peer arrive, and returns the server's reply.
-func (h *run) deliver(m request) reply {
+// deliver lets a request of a peer arrive. It calls accepted if the server grants its vote or confirms the log.
+func (h *run) deliver(m request, accepted func()) {
 	h.tell(tellRequest, m.from, m)
 	h.received = &m
+	if h.async != nil {
+		h.launch(m, accepted)
+		return
+	}
 	h.onRequest(m)
 	go h.ends[m.from].Call(string(m.method), m.args(), new(wireReply))
 	h.awaitReply()
-	return h.replied
+	if h.replied.yes {
+		accepted()
+	}
 }
 
 // awaitReply waits for the server's reply. If it takes long, the service receives again, because the handler may wait
@@ -216,9 +230,19 @@ func (h *run) awaitReply() {
 	}
 }
 
-// readReply passes a reply of the server to the specification.
-func (h *run) readReply(payload trace.Payload) {
-	m := h.pending
+// readReply passes a reply of the server to the specification. to is nil in a run without pauses.
+func (h *run) readReply(payload trace.Payload, to *flight) {
+	if to != nil {
+		h.land(to, h.decodeReply(payload, to.request))
+		return
+	}
+	h.replied = h.decodeReply(payload, h.pending.request)
+	h.tell("your server replies %q", h.replied)
+	h.onReply(h.replied)
+}
+
+// decodeReply returns the server's reply to m.
+func (h *run) decodeReply(payload trace.Payload, m request) reply {
 	var w wireReply
 	if err := payload.Unmarshal(&w); err != nil {
 		h.violates(messageIsReadable, "the reply of %s cannot be decoded: %v", m.method, err)
@@ -232,7 +256,5 @@ func (h *run) readReply(payload trace.Payload) {
 	case installSnapshot:
 		r.yes = w.Term == m.term
 	}
-	h.tell("your server replies %q", r)
-	h.replied = r
-	h.onReply(r)
+	return r
 }

@@ -1,0 +1,104 @@
+package simtest
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"distlabs/labrpc"
+	"distlabs/labrpc/explore"
+)
+
+// AllowPauses lets goroutines of the nodes stop until the run ends. length returns for how long a goroutine stops that
+// has reached a place, or 0. Call AllowPauses before a node starts. After the first pause, only rules with
+// [trace.Rule.Async] count.
+func (p *Plot) AllowPauses(length func(at *explore.Place) time.Duration) {
+	r := p.world.run
+	r.pauser = plotPauser{plot: p, length: length}
+	p.world.AtEnd(r.allowPauses())
+}
+
+// A plotPauser adds the pauses of a generated run to its story.
+type plotPauser struct {
+	plot   *Plot
+	length func(at *explore.Place) time.Duration
+}
+
+// Pause implements [explore.Pauser].
+func (p plotPauser) Pause(at *explore.Place, _ time.Duration, node func() int) time.Duration {
+	length := p.length(at)
+	if length == 0 || node() < 0 {
+		return 0
+	}
+	p.plot.Tell("a goroutine stops for %v %s", length, at.Name)
+	return length
+}
+
+// AdviceFollows is a counter in [Result.Counts]. If the last result of a process has it, the test has passed, and the
+// process has ended in a search whose failures cost no points.
+const AdviceFollows = "advice follows"
+
+// Advise is [Generate] for runs with pauses in a graded test, and must be the end of this test. Such a run does not
+// always repeat, so a failure becomes a note, and the test passes. Only every fourth run of the test makes these runs.
+//
+// With the flag -sim.pauses, Advise is the same as Generate.
+func Advise(t *testing.T, steps int, generator Generator) {
+	t.Helper()
+	if *pausesFlag {
+		Generate(t, steps, generator)
+		return
+	}
+	if *serveFlag || labrpc.RaceEnabled || seedFor(t)%adviceEach != 0 {
+		return
+	}
+	sample := generator(0)
+	Run(t, sample.Options, func(w *World) { w.Count(AdviceFollows, 1) })
+	if t.Failed() {
+		return // the code is refused
+	}
+	g := &generation{test: newTest(t, sample.Options, nil), generator: generator, journal: new(journal)}
+	loud := silence()
+	note, ended := g.advice(steps, sample.FurtherTest)
+	loud()
+	if !ended {
+		return // the goroutines of an abandoned run could disturb another one
+	}
+	Run(t, sample.Options, func(w *World) {
+		w.Count(GeneratedSteps, int64(g.steps))
+		if note != nil {
+			w.run.note(note.Rule, note.Text)
+		}
+	})
+}
+
+// adviceLines is the number of lines of a story in a note, after its introduction.
+const adviceLines = 12
+
+// advice makes runs until one fails, and returns a note about it, or nil. ended is false if it had to abandon a run.
+func (g *generation) advice(steps int, furtherTest string) (note *Note, ended bool) {
+	var f finding
+	for f.Cause == "" && g.steps < steps {
+		f = g.next()
+		g.steps += max(1, len(f.Taken))
+		if !f.made.ended {
+			return nil, false
+		}
+	}
+	if f.Cause == "" || !f.made.failure.Repeatable() {
+		return nil, true
+	}
+	g.budget = shortenBudget / adviceEach
+	short := g.reduce(f).made
+	lines := short.plot.lines()
+	var story []string
+	for _, line := range lines[max(1, len(lines)-adviceLines):] {
+		story = append(story, strings.Join(strings.Fields(line), " "))
+	}
+	text := fmt.Sprintf("%s This happened in a run in which goroutines stop between critical sections, and costs no "+
+		"points. %s The run: %s.", sentence(short.failure.Text), lines[0], strings.Join(story, "; "))
+	if furtherTest != "" {
+		text += " One of your tests has the same run: " + again(&Result{Lab: g.result.Lab, Test: furtherTest, Seed: g.result.Seed})
+	}
+	return &Note{Rule: short.failure.Rule, Text: text}, true
+}
