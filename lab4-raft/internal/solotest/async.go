@@ -111,6 +111,7 @@ func (s *asyncSpec) onStartCommand(command any, index, term int, leads bool) {
 	if !leads {
 		return
 	}
+	s.tell("Start returns index %d and term %d", index, term)
 	s.checkTerm("Start returned", term, s.term)
 	e := s.tenureOf(term, electionSafety)
 	if e.log == e.base && index == e.noOp.index+1 {

@@ -277,6 +277,89 @@ func TestHistories(t *testing.T) {
 			h.lead()
 			h.after(either(wrong, 200*ms, 100*ms))
 		}},
+		{"a request that waits in its sender", partA, heartbeatRate, func(h *history, wrong bool) {
+			h.lead()
+			h.after(either(wrong, 185*ms, 175*ms))
+		}},
+		{"a reply with a larger term restarts the timer", partA, candidateAsksAll, func(h *history, wrong bool) {
+			h.after(200 * ms)
+			h.send(own(1, bid(0, 1, empty)))
+			h.exchange(entries(1, empty, 0), 1, true)
+			h.after(500 * ms)
+			h.onAnswer(own(1, bid(0, 1, empty)), 200*ms, reply{term: either(wrong, 1, 2)})
+			h.after(500 * ms)
+		}},
+		{"a larger term cancels a PreVote", partB, onlyVotesDelay, func(h *history, wrong bool) {
+			h.exchange(entries(1, h.log(1), 0), 1, true)
+			h.after(500 * ms)
+			if !wrong {
+				h.onOwnMethod()
+			}
+			h.exchange(bid(2, 3, empty), 3, false)
+			h.after(500 * ms)
+		}},
+		{"a larger term cancels a PreVote that waits for the disk", partB, onlyVotesDelay, func(h *history, wrong bool) {
+			h.exchange(entries(1, h.log(1), 0), 1, true)
+			h.after(500 * ms)
+			h.exchange(bid(2, 3, empty), 3, false)
+			h.after(either(wrong, 40*ms, 10*ms))
+			h.onOwnMethod()
+			h.after(500 * ms)
+		}},
+		{"a server that is alone does not wait", partA, electionTimeouts, func(h *history, wrong bool) {
+			if !wrong {
+				h.servers, h.Servers = 1, h.Servers[:1]
+				h.onStart(0)
+			}
+			h.onGetState(1, true)
+		}},
+		{"an idle leader repeats a request", partA, heartbeatRate, func(h *history, wrong bool) {
+			h.lead()
+			if !wrong {
+				h.send(own(1, entries(1, empty, 0)))
+			}
+			h.onIdle(1, 2*idleIntervals+1)
+		}},
+		{"Success has no meaning in 4A", partA, acceptsWhatFits, func(h *history, wrong bool) {
+			h.part = either(wrong, partB, partA)
+			h.exchange(entries(1, empty, 0), 1, false)
+		}},
+		{"a repeated vote after the log has grown", partB, voteUpToDate, func(h *history, wrong bool) {
+			if !wrong {
+				h.exchange(bid(2, 1, empty), 1, true)
+			}
+			h.exchange(entries(1, h.log(1), 0), 1, true)
+			h.exchange(bid(2, 1, empty), 1, true)
+		}},
+		{"a reply that another one has overtaken", partB, matchGoesForward, func(h *history, wrong bool) {
+			h.lead()
+			m := own(1, entries(1, h.propose(), 0))
+			h.send(m)
+			sent := h.now
+			if !wrong {
+				h.confirm(entries(1, empty, 0), true)
+			}
+			h.onAnswer(m, sent, reply{term: 1, yes: true})
+			h.now += lag + ms
+			h.send(own(1, entries(1, h.propose(), 0)))
+		}},
+		{"a commit index of a request that is refused", partB, commitWithinReach, func(h *history, wrong bool) {
+			h.exchange(entries(1, h.log(1), 0), 1, true)
+			if !wrong {
+				h.onCommitIndex(h.log(1, 1))
+			}
+			h.exchange(entries(1, h.log(1, 1), 2), 1, false)
+			h.apply(h.log(1))
+		}},
+		{"a snapshot while commands wait for the service", partD, logIsTrimmed, func(h *history, wrong bool) {
+			h.store(h.log(1))
+			if !wrong {
+				h.onCommitIndex(h.log(1, 1))
+			}
+			h.onSnapshot(h.log(1))
+			h.after(lag + ms)
+			h.exchange(entries(1, h.log(1), 1), 1, true)
+		}},
 		{"an entry without a command", partB, leaderTakesCommands, func(h *history, wrong bool) {
 			h.lead()
 			h.onStartCommand("x", either(wrong, 3, 2), 1, true)
