@@ -3,10 +3,10 @@ package labrpc
 import (
 	"fmt"
 	"runtime"
-	"time"
 
 	"distlabs/labgob/wire"
 	"distlabs/labrpc/internal/outside"
+	"distlabs/labrpc/seeded"
 )
 
 // A ClientEnd is a connection from one node to another.
@@ -57,7 +57,7 @@ func (e *ClientEnd) Call(method string, args, reply any) bool {
 		if n.patient {
 			runtime.Goexit() // one of thousands of runs in this process; a loop of calls would keep its memory
 		}
-		time.Sleep(n.timeout) // the run has ended; do not let a loop of calls spin
+		seeded.Sleep(n.timeout) // the run has ended; do not let a loop of calls spin
 		return false
 	}
 	answer, ok := c.wait()

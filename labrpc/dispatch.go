@@ -10,6 +10,7 @@ import (
 	"unsafe"
 
 	"distlabs/labgob/wire"
+	"distlabs/labrpc/seeded"
 	"distlabs/labrpc/trace"
 )
 
@@ -45,7 +46,7 @@ type dispatcher struct {
 	methods map[string]*Tally
 	total   Tally
 
-	alarm *time.Timer
+	alarm *seeded.Timer
 	rings time.Duration // when alarm fires next; in the past if it is not set
 }
 
@@ -61,7 +62,7 @@ func (d *dispatcher) init() {
 func (n *Network) run() {
 	pprof.SetGoroutineLabels(pprof.WithLabels(context.Background(), pprof.Labels("labrpc", "dispatcher")))
 	hide()
-	n.alarm = time.AfterFunc(time.Hour, n.mail.ring)
+	n.alarm = seeded.Alarm(time.Hour, n.mail.ring)
 	n.alarm.Stop()
 	unhide()
 	for {

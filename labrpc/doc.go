@@ -54,8 +54,8 @@
 // crashes a node just before or after a certain Save or message. With [Network.Ends] a test
 // sends messages for a node.
 //
-// The same seed gives the same run, on any number of processors, if the program takes its
-// random numbers and sleeps from Env. Package racetest measures this.
+// All choices of the network depend only on the seed. "When a seed repeats a run" in
+// handouts/testing.md states what else can change a run. Package racetest measures this.
 //
 // Labs that were written for the classic labrpc package work too; see [MakeNetwork].
 package labrpc

@@ -1,12 +1,15 @@
 package trial
 
 import (
+	"path/filepath"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/handin"
 	"distlabs/grader/marks"
+	"distlabs/labrpc/simtest"
 )
 
 // If a submission uses a function that the grader's version of Go does not have, the message names this version.
@@ -32,4 +35,36 @@ func TestOtherSignature(t *testing.T) {
 	o, err := course.RunOnce(t.Context(), bin, marks.Test{Name: "TestGreets0B"}, marks.Shot{})
 	require.NoError(t, err)
 	require.Equal(t, marks.Pass, o.Verdict, o.Failures)
+}
+
+// A program that compiles only with fewer changes is built that way.
+func TestFallbackOfTheRewriting(t *testing.T) {
+	if testing.Short() {
+		t.Skip("compiles a lab")
+	}
+	root, err := filepath.Abs(filepath.Join("..", ".."))
+	require.NoError(t, err)
+	course := &Course{Root: root, Main: "distlabs/labrpc/simtest"}
+	lab := &marks.Lab{Dir: "lab1-clocks", Limits: toyCourse(t).Labs[0].Limits}
+	for _, c := range []struct {
+		name, text string
+		note       bool
+	}{
+		{"seeded", `import "time"; func wait(c chan int) int { time.Sleep(1); return<-c }`, false},
+		{"pauses", `import (. "time"; "time"); var _ *Timer = (*time.Timer)(nil)`, false},
+		{"unchanged", `import ("sync"; again "sync"); var _ *again.Mutex = new(sync.Mutex)`, true},
+	} {
+		files, err := course.Reference(lab)
+		require.NoError(t, err)
+		files["more.go"] = []byte("package clocks; " + c.text)
+		suite, err := course.Build(lab, handin.Of("ada", files), lab.Hidden(), t.TempDir())
+		require.NoError(t, err)
+		bin, err := suite.Binary(t.Context(), false)
+		require.NoError(t, err, c.name)
+		o, err := course.RunOnce(t.Context(), bin, marks.Test{Name: "TestLamportRules1C"}, marks.Shot{Seed: 1, Processors: 1})
+		require.NoError(t, err)
+		require.Equal(t, marks.Pass, o.Verdict, o.Failures)
+		noted := slices.ContainsFunc(o.Notes, func(n marks.Note) bool { return n.Rule == simtest.NoPauses })
+		require.Equal(t, c.note, noted, c.name)
+	}
 }

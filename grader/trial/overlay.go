@@ -25,7 +25,6 @@ type Overlay struct {
 	dir     string            // of the files that replace others
 	paths   map[string]string // the path of a file in the submission, by its name in dir
 	replace map[string]string // the content of File
-	plain   map[string][]byte // the student's texts of the files that withPauses has changed, by path
 }
 
 // Overlay writes files of the lab, and an overlay that uses them, into dir, an absolute
@@ -112,24 +111,18 @@ func (c *Course) replaces(lab *marks.Lab, hidden, public string) error {
 		c.Shorten(hidden), c.Shorten(public), strings.Join(missing, ", "))
 }
 
-// withPauses changes the student's files so that goroutines can stop between critical sections.
-func (o *Overlay) withPauses(files map[string][]byte) (err error) {
-	o.plain = make(map[string][]byte)
-	for name, changed := range source.WithPauses(files) {
-		at := filepath.Join(o.dir, filepath.FromSlash(name))
-		o.plain[at] = files[name]
-		err = errors.Join(err, os.WriteFile(at, changed, 0o644))
+// rewritten writes an overlay in which changed texts replace some of the student's files, and returns the path of its
+// file. The texts are stored in a folder with the given name.
+func (o *Overlay) rewritten(folder string, changed map[string][]byte) (string, error) {
+	dir := filepath.Join(o.dir, folder)
+	replace := maps.Clone(o.replace)
+	for place, original := range o.replace {
+		if name, err := filepath.Rel(o.dir, original); err == nil && changed[filepath.ToSlash(name)] != nil {
+			replace[place] = filepath.Join(dir, name)
+		}
 	}
-	return err
-}
-
-// withoutPauses undoes withPauses.
-func (o *Overlay) withoutPauses() (err error) {
-	for at, text := range o.plain {
-		err = errors.Join(err, os.WriteFile(at, text, 0o644))
-	}
-	o.plain = nil
-	return err
+	file := filepath.Join(o.dir, folder+".json")
+	return file, errors.Join(disk.WriteAll(dir, changed), source.WriteOverlay(replace, file))
 }
 
 // add adds a file of the course's.

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"distlabs/labrpc"
+	"distlabs/labrpc/seeded"
 	"distlabs/labrpc/simtest"
 )
 
@@ -36,7 +37,7 @@ func allowPauses(w *simtest.World) (release func()) {
 		mu.Lock()
 		length := max(0, random.IntN(8)-3) // none in half of the cases
 		mu.Unlock()
-		time.Sleep(time.Duration(length) * time.Millisecond)
+		seeded.Sleep(time.Duration(length) * time.Millisecond)
 	})
 	release = func() { labrpc.SetPauser(nil) }
 	w.AtEnd(release) // if the run fails, the caller does not continue

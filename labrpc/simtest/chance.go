@@ -12,7 +12,7 @@ import (
 // Each run seeds the global sources of math/rand and crypto/rand, so that programs that use
 // them repeat their runs as well. All nodes share these sources, in the order in which their
 // goroutines run, which is the same in each run on one processor. The global functions of
-// math/rand/v2 cannot be seeded.
+// math/rand/v2 cannot be seeded, so package seeded replaces them.
 
 // seedGlobals seeds the global sources for the duration of t.
 func seedGlobals(t *testing.T, seed uint64) {

@@ -1,5 +1,5 @@
 // Package simtest runs tests of distributed programs in virtual time: a minute of
-// elections and crashes takes less than a second, and the same seed gives the same run.
+// elections and crashes takes less than a second, and a seed nearly always repeats a run.
 // A run has these steps:
 //
 //	begin     run.go       determines the options, the seed and the limits

@@ -22,6 +22,13 @@ import (
 var pausesFlag = flag.Bool("sim.pauses", false, "let goroutines of the nodes stop between critical sections, "+
 	"in tests that allow it; then only rules count that hold in an asynchronous system")
 
+// compiledUnchanged is set by the linker if the student's files do not compile with pauses; see computer.UnchangedFlag.
+var compiledUnchanged string
+
+const noPauses = "the course could not add pauses to this program, so the tests ran it unchanged. " +
+	"They may miss a mistake between two critical sections, and a seed may not repeat its run. " +
+	"This is a fault of the course and costs no points; the staff should report it."
+
 // longestPause is that of the tests themselves; see [explore.Pauses]. They wait for progress, so pauses are short.
 const longestPause = 6
 

@@ -18,16 +18,23 @@ import (
 // distlabs/labrpc/fmt instead of fmt. The overlay includes base, another overlay, whose
 // relative paths begin at the parent of the lab's folder. base may be "".
 func PrintOverlay(lab, base, into string) (path string, err error) {
-	return importOverlay(lab, base, into, false)
+	return importOverlay(lab, base, into, nil)
 }
 
 // PauseOverlay is PrintOverlay for files whose goroutines can also stop between critical sections; see
 // [source.WithPauses]. A file that passes a mutex to another package may not compile then.
 func PauseOverlay(lab, base, into string) (path string, err error) {
-	return importOverlay(lab, base, into, true)
+	return importOverlay(lab, base, into, source.WithPauses)
 }
 
-func importOverlay(lab, base, into string, pauses bool) (path string, err error) {
+// SeededOverlay is PauseOverlay for files whose random choices also depend on the seed; see [source.WithSeededChoices].
+// If they do not compile, the caller should use PauseOverlay.
+func SeededOverlay(lab, base, into string) (path string, err error) {
+	return importOverlay(lab, base, into, source.WithSeededChoices)
+}
+
+// importOverlay writes an overlay. rewrite returns the files that need further changes, and may be nil.
+func importOverlay(lab, base, into string, rewrite func(map[string][]byte) map[string][]byte) (path string, err error) {
 	root := filepath.Dir(lab)
 	replace, err := source.ReadOverlay(base, root)
 	if err != nil {
@@ -48,8 +55,8 @@ func importOverlay(lab, base, into string, pauses bool) (path string, err error)
 				changed[to] = texts[to]
 			}
 		}
-		if pauses {
-			maps.Copy(changed, source.WithPauses(texts))
+		if rewrite != nil {
+			maps.Copy(changed, rewrite(texts))
 		}
 		for to, text := range changed {
 			replace[to] = filepath.Join(into, name+"-"+filepath.Base(to))

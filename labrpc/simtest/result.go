@@ -47,6 +47,7 @@ const (
 	EventBudget      = "EventBudget"      // the run did not end within its number of events
 	EndlessLoop      = "EndlessLoop"      // nodes repeat the same calls without end
 	LeakedGoroutines = "LeakedGoroutines" // goroutines still waited after the end of the run
+	NoPauses         = "NoPauses"         // a note: the code under test could not be compiled with pauses
 	DataRace         = "DataRace"         // the race detector reported a data race
 	Assertion        = "Assertion"        // an assertion of the test failed
 	BodyPanic        = "BodyPanic"        // the test, or a function that it called, panicked

@@ -157,7 +157,7 @@ func (g Go) compile(ctx context.Context, dir string, race bool) (binary testrun.
 func (g Go) overlay(dir string) (string, error) {
 	const ignore = "//go:build ignore"
 	node := source.WithPrints([]byte(strings.TrimPrefix(probeNode, ignore)))
-	files := source.WithPauses(map[string][]byte{probeFile: node})
+	files := source.WithSeededChoices(map[string][]byte{probeFile: node})
 	files["node_test.go"] = []byte(strings.TrimPrefix(probeTests, ignore))
 	replace := make(map[string]string)
 	for name, text := range files {
