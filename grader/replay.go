@@ -20,6 +20,7 @@ import (
 	"distlabs/grader/sandbox"
 	"distlabs/grader/say"
 	"distlabs/grader/trial"
+	"distlabs/labrpc/cmd/support/testrun"
 )
 
 type replayCommand struct {
@@ -37,6 +38,8 @@ type replayCommand struct {
 	On marks.Ground `default:"own" enum:"own,reference" placeholder:"WHOSE" help:"Earlier labs: own or reference."`
 
 	sandboxOptions `embed:""`
+
+	stored string // the failure of this run in a report, in sentences; "" if there is none
 }
 
 func (*replayCommand) Help() string {
@@ -76,7 +79,10 @@ func (r *replayCommand) submission(course *trial.Course, lab *marks.Lab) (*handi
 // replayFile marks a folder that replay created, and contains the command.
 const replayFile = "replay.txt"
 
-// Run runs one test once, and fails if the test does.
+// realTimes is how often a run in real time is made at most. Each takes many seconds.
+const realTimes = 3
+
+// Run runs one test several times with the same seed, and fails if one of the runs does.
 func (r *replayCommand) Run(ctx context.Context, course *trial.Course) error {
 	if hasFiles(r.Out) && !disk.Exists(filepath.Join(r.Out, replayFile)) {
 		return fmt.Errorf("%s is not empty, and replay did not create it: name another folder with -o", r.Out)
@@ -116,20 +122,74 @@ func (r *replayCommand) Run(ctx context.Context, course *trial.Course) error {
 	}
 	run := marks.Run{Test: test, Shot: r.shot()}
 	left := filepath.Join(scratch, "left")
-	p, err := course.Execute(ctx, bin, []marks.Run{run}, left, nil)
+	shown, tally, err := repeatRun(ctx, course, bin, run, left)
 	if err != nil {
 		return err
 	}
 	if err := r.keep(left); err != nil {
 		return err
 	}
-	o := course.Check(run, studentsLab, p)
-	output := course.Shorten(p.Stdout+p.Stderr) + fmt.Sprintf("%s: %s\n", o.Verdict, o.Line())
+	if tally.Failed == 0 && r.stored != "" {
+		fmt.Printf("%s %s now. This does not disprove the failure in the report.\n%s\n", test.Name, tally, r.stored)
+		return fmt.Errorf("%s: the stored failure did not happen again", test.Name)
+	}
+	o := shown.outcome
+	output := course.Shorten(shown.printed) + fmt.Sprintf("%s: %s\n", o.Verdict, o.Line())
 	fmt.Print(r.printed(output, left))
+	if o.Verdict != marks.Broken {
+		fmt.Printf("%s %s\n", test.Name, tally)
+	}
 	if o.Verdict != marks.Pass {
 		return fmt.Errorf("%s: %s; its files are in %s", test.Name, o.Verdict, r.Out)
 	}
 	return nil
+}
+
+// A madeRun is the result of a run in a process of its own.
+type madeRun struct {
+	outcome marks.Outcome
+	printed string
+}
+
+// repeatRun makes a run several times. It returns the first one that has not passed, or else the last one. dir has the
+// files of this run.
+func repeatRun(
+	ctx context.Context, course *trial.Course, bin *trial.Binary, run marks.Run, dir string,
+) (shown madeRun, tally testrun.Tally, err error) {
+	times := testrun.UsualTimes
+	if run.RealTime {
+		times = realTimes
+	}
+	failed := false
+	tally, err = testrun.Repetition[madeRun]{
+		Times:  times,
+		Enough: testrun.UsualEnough,
+		Run: func(ctx context.Context, _ int) (madeRun, error) {
+			left := dir
+			if failed {
+				left += "-again"
+			}
+			p, err := course.Execute(ctx, bin, []marks.Run{run}, left, nil)
+			if err != nil {
+				return madeRun{}, err
+			}
+			return madeRun{outcome: course.Check(run, bin.Lab, p), printed: p.Stdout + p.Stderr}, nil
+		},
+		Judge: func(m madeRun) testrun.Judgement {
+			if !failed {
+				shown = m
+			}
+			if m.outcome.Verdict == marks.Pass {
+				return testrun.Passed
+			}
+			failed = true
+			if m.outcome.Verdict == marks.Broken || m.outcome.TookLong() {
+				return testrun.FailedSlowly
+			}
+			return testrun.Failed
+		},
+	}.Do(ctx)
+	return shown, tally, err
 }
 
 // shot returns the seed and the conditions of the run.
@@ -215,7 +275,7 @@ type rerunCommand struct {
 	sandboxOptions `embed:""`
 }
 
-// Run runs the test once, and fails if the test does.
+// Run repeats the run. It fails if the test does, and also if a stored failure does not happen again.
 func (r *rerunCommand) Run(ctx context.Context, course *trial.Course) error {
 	var err error
 	if r.Report, err = reportWith(course, r.Report, r.Test, ""); err != nil {
@@ -234,9 +294,39 @@ func (r *rerunCommand) Run(ctx context.Context, course *trial.Course) error {
 		return err
 	}
 	replay.Out = r.Out
+	replay.stored = describeEvidence(r.Report, grade, replay)
 	replay.sandboxOptions = r.sandboxOptions
 	fmt.Println(replay)
 	return replay.Run(ctx, course)
+}
+
+// describeEvidence describes the evidence that a report has for the failure of a run. It returns "" if the run did not fail.
+func describeEvidence(dir string, g *marks.Grade, r *replayCommand) string {
+	graded := g
+	if g.Other != nil && g.Other.Ground == r.On {
+		graded = g.Other
+	}
+	score, err := graded.ScoreOf(r.Test)
+	if err != nil {
+		return ""
+	}
+	for _, e := range score.Evidence {
+		if e.Cause.Ours() || e.Seed != r.Seed && !slices.Contains(e.Seeds, r.Seed) {
+			continue
+		}
+		text := fmt.Sprintf("The grading found: %s: %s\n", e.Rule, say.Plain(e.Text))
+		folder := filepath.Join(dir, "staff", g.Slug)
+		switch {
+		case e.Trace == "":
+			text += "The stored failure remains the evidence: " + folder
+		case e.Seed != r.Seed:
+			text += fmt.Sprintf("The stored trace of seed %d remains the evidence: %s", e.Seed, filepath.Join(folder, e.Trace))
+		default:
+			text += "The stored trace remains the evidence: " + filepath.Join(folder, e.Trace)
+		}
+		return text + "\nThe failure may depend on the order of goroutines, or the submission or the course may have changed."
+	}
+	return ""
 }
 
 // replayFor returns the command that repeats a run of a graded submission in the same way. Seed 0

@@ -134,6 +134,9 @@ func (o *Outcome) Main() (f Failure) {
 	return f
 }
 
+// TookLong reports whether the run failed in a way that takes much time, such as a timeout.
+func (o *Outcome) TookLong() bool { return hopelessCause(o.Main().Cause) }
+
 // Break gives the run the verdict Broken.
 func (o *Outcome) Break(text string) {
 	o.Verdict = Broken

@@ -2,6 +2,7 @@ package trial
 
 import (
 	"context"
+	"fmt"
 	"os"
 	"slices"
 	"strings"
@@ -184,6 +185,9 @@ func (c *Course) RunSome(
 				break
 			}
 		}
+		if alone.Verdict == marks.Pass && together[i] != nil {
+			alone.Notes = append(alone.Notes, seenOnce(together[i])...)
+		}
 		made[i] = &alone
 		failed[run.Test.Name] = alone.Verdict != marks.Pass
 		if time.Since(begin) > groupTime {
@@ -191,6 +195,17 @@ func (c *Course) RunSome(
 		}
 	}
 	return made, together, nil
+}
+
+// seenOnce returns a note if a run that has passed alone had violated a rule in a common process. Earlier runs may have
+// caused the violation, so it costs no points.
+func seenOnce(together *marks.Outcome) []marks.Note {
+	f := together.Main()
+	if f.Cause != marks.CauseViolation {
+		return nil
+	}
+	const text = "violated once with seed %d, after other runs in the same process, but not when the run was repeated alone"
+	return []marks.Note{{Rule: f.Rule, Text: fmt.Sprintf(text, together.Seed)}}
 }
 
 // interrupted returns the run at which a common process reached a limit, the first run if none

@@ -108,16 +108,21 @@ func (a *Reply) LastSteps() []string {
 	return append([]string{omitted}, explore.Lines(a.StorySteps[earlier:])...)
 }
 
-// diagram writes the diagram of a run that followed a schedule.
+// diagram writes the diagram of a run of [test.run].
 func (r *run) diagram(w *os.File) error {
 	var evidence []int64
 	if r.failure != nil {
 		evidence = r.failure.Evidence
 	}
 	t := r.log.Trace()
-	t, evidence, states := r.schedule.Trace(t, evidence, statesIn(t.Events, r.opt.Observer))
+	states := statesIn(t.Events, r.opt.Observer)
+	steps := 0
+	if r.schedule != nil {
+		t, evidence, states = r.schedule.Trace(t, evidence, states)
+		steps = len(r.steps())
+	}
 	if r.failure == nil {
-		return trace.WriteHTML(w, t, trace.HTMLOptions{States: states, Steps: len(r.steps())})
+		return trace.WriteHTML(w, t, trace.HTMLOptions{States: states, Steps: steps})
 	}
 	v := trace.Event{
 		ID:    int64(len(t.Events)) + 1,
@@ -132,6 +137,6 @@ func (r *run) diagram(w *os.File) error {
 		v.Cause = evidence[len(evidence)-1]
 	}
 	t.Events = append(t.Events, v)
-	options := trace.HTMLOptions{Violation: &v, Evidence: evidence, States: states, Steps: len(r.steps())}
+	options := trace.HTMLOptions{Violation: &v, Evidence: evidence, States: states, Steps: steps}
 	return trace.WriteHTML(w, t, options)
 }

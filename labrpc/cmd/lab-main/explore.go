@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -77,11 +78,10 @@ func (s session) search(ctx context.Context, l lab, bin *binary, tests []string,
 		return "", err
 	}
 	if f != nil {
-		s.printFinding(f)
-		return "", errFailed
+		return "", s.report(f)
 	}
 	for f == nil || !f.repeats() && ctx.Err() == nil && h.left() > 0 { // another one may be repeatable
-		if err := h.find(ctx); err != nil {
+		if err := h.find(ctx); err != nil && f == nil {
 			return "", err
 		}
 		if h.found == nil {
@@ -100,13 +100,14 @@ func (s session) search(ctx context.Context, l lab, bin *binary, tests []string,
 		}
 		if h.found.itself {
 			j := job{bin: bin, lab: l, test: h.found.test, live: true, shorten: true}
-			j.runOptions = runOptions{seed: &h.found.Seed, pauses: true, limit: time.Minute}
+			j.runOptions = runOptions{pauses: true, limit: time.Minute}
 			j.dir = filepath.Join(l.out, "explore", l.name, h.found.test)
-			o, err := j.run(ctx)
-			if ctx.Err() != nil || err == nil && o.passed {
-				continue
-			} else if err != nil {
+			o, err := j.repeat(ctx, h.found.record(), []uint64{h.found.Seed})
+			if err != nil {
 				return "", err
+			}
+			if o == nil {
+				continue
 			}
 			h.printCounts()
 			s.printResult(o, false)
@@ -114,8 +115,12 @@ func (s session) search(ctx context.Context, l lab, bin *binary, tests []string,
 			return "", errFailed
 		}
 		s.printf("Found a failure; looking for a shorter run …\n")
-		if f, err = h.shorten(l); err != nil {
+		next, err := h.shorten(l)
+		if err != nil {
 			return "", err
+		}
+		if f == nil || f.ranTooLong() || next.repeats() {
+			f = next
 		}
 	}
 	switch {
@@ -126,16 +131,35 @@ func (s session) search(ctx context.Context, l lab, bin *binary, tests []string,
 		return fmt.Sprintf(text, h.counts(), f.Repeated), nil
 	}
 	h.printCounts()
+	return "", s.report(f)
+}
+
+// report prints a finding and returns errFailed. If it has not failed again, it first writes the files of its only run.
+func (s session) report(f *finding) error {
+	var err error
+	if !f.repeats() {
+		err = f.write(f.firstDiagram)
+	}
 	s.printFinding(f)
-	return "", errFailed
+	return cmp.Or(err, errFailed)
 }
 
 // shorten shortens the schedule that was found.
 func (s *search) shorten(l lab) (*finding, error) {
 	p := s.start(s.found.test)
 	defer p.Stop()
-	f := &finding{lab: l, test: s.found.test, Response: shorten(p, s.found.Response)}
+	f := s.found.shortened(l, p)
 	return f, f.complete(p)
+}
+
+// shortened shortens a schedule that has failed. If it does not fail again, the finding describes the original run.
+func (first *failing) shortened(l lab, p *testrun.Process) *finding {
+	f := &finding{lab: l, test: first.test, Response: shorten(p, first.Response), firstDiagram: first.diagram}
+	if repeated := f.Repeated; !f.repeats() {
+		f.Response = first.Response
+		f.Repeated = repeated
+	}
+	return f
 }
 
 // A finding is a schedule that fails, after it has been shortened.
@@ -147,6 +171,8 @@ type finding struct {
 	last    string // the step in which it has panicked, or ""
 	saved   bool   // the schedule is in folder
 	diagram string // the path; "" if the program panics before the first step
+
+	firstDiagram []byte // of the run in which it was found, or nil
 }
 
 // folder returns the folder for the files of the finding.
@@ -162,7 +188,7 @@ func (f *finding) ranTooLong() bool {
 	return f.Failure != nil && (f.Failure.Cause == simtest.Stalled || f.Failure.Cause == simtest.Budget)
 }
 
-// complete adds the story of a run that has panicked, and writes the schedule and its diagram.
+// complete adds the story of a run that has panicked, and writes the files of a schedule that has failed again.
 func (f *finding) complete(p *testrun.Process) error {
 	if !f.repeats() {
 		return nil
@@ -180,17 +206,25 @@ func (f *finding) complete(p *testrun.Process) error {
 		}
 		f.Steps = f.Steps[:n] // the last step was not necessary
 	}
+	if f.Crash != "" && len(f.Steps) == 0 {
+		return f.write(nil)
+	}
+	page, err := p.Diagram()
+	if err != nil {
+		return err
+	}
+	return f.write(page)
+}
+
+// write writes the schedule and its diagram, which may be nil.
+func (f *finding) write(page []byte) error {
 	if err := os.MkdirAll(f.folder(), 0o777); err != nil {
 		return err
 	}
 	diagram := filepath.Join(f.folder(), simtest.ShortFile)
 	os.Remove(diagram) // of an earlier finding
-	if f.Crash == "" || len(f.Steps) > 0 {
-		page, err := p.Diagram()
-		if err == nil {
-			err = os.WriteFile(diagram, page, 0o666)
-		}
-		if err != nil {
+	if page != nil {
+		if err := os.WriteFile(diagram, page, 0o666); err != nil {
 			return err
 		}
 		f.diagram = diagram
@@ -223,10 +257,10 @@ func (s session) printFinding(f *finding) {
 	}
 	switch {
 	case !f.repeats():
-		o.add("None of %d repetitions of this run failed.", f.Repeated)
+		o.add("This happened once. Repeated with the same messages, the run %s.", testrun.Tally{Runs: f.Repeated})
 	case f.Failed < f.Repeated:
-		o.add("The same messages do not always lead to this failure: it fails in %d of %d repetitions.",
-			f.Failed, f.Repeated)
+		o.add("The same messages do not always lead to this failure: it %s.",
+			testrun.Tally{Failed: f.Failed, Runs: f.Repeated})
 	}
 	schedule := "a random schedule"
 	if f.name != "" {

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"path/filepath"
 	"runtime"
 	"slices"
@@ -77,7 +78,7 @@ func (g *generation) search(ctx context.Context, seed *uint64, limit time.Durati
 			g.printf("%d generated steps in %.0fs; none violated a rule or panicked\n", g.steps, took)
 			return nil
 		}
-		if err != nil && ctx.Err() == nil {
+		if errors.Is(err, errFailed) || err != nil && ctx.Err() == nil {
 			return err
 		}
 		first += uint64(runtime.GOMAXPROCS(0) * generatedSeeds)
@@ -92,7 +93,7 @@ func (g *generation) round(ctx context.Context, first uint64) (failed *batch, er
 		for n := range generatedSeeds {
 			b.seeds = append(b.seeds, first+uint64(i/len(g.tests)*generatedSeeds+n))
 		}
-		tests := testrun.Tests{Tests: []string{b.test}, Seeds: b.seeds, Limit: time.Minute, First: true}
+		tests := testrun.Tests{Tests: []string{b.test}, Seeds: b.seeds, Limit: time.Minute, First: true, Diagram: true}
 		b.record, err = testrun.Binary{Path: g.bin.path, Dir: g.bin.dir, Env: g.bin.env}.Test(ctx, tests)
 		return b, err
 	}
@@ -111,8 +112,8 @@ func (g *generation) round(ctx context.Context, first uint64) (failed *batch, er
 	return failed, err
 }
 
-// show repeats the run that has ended a batch, prints its failure, and returns errFailed. It returns nil if the run
-// does not fail again, or if its part has not been written; this part is then left out.
+// show repeats the run that has ended a batch, prints its failure, and returns errFailed. It returns nil if the program
+// may be correct, or if the part of the test has not been written; this part is then left out.
 func (g *generation) show(ctx context.Context, b *batch) error {
 	switch written, err := g.lab.written(ctx, g.bin, slices.Concat(g.tests, g.others), b.test); {
 	case err != nil:
@@ -122,18 +123,13 @@ func (g *generation) show(ctx context.Context, b *batch) error {
 		g.tests = slices.DeleteFunc(g.tests, func(test string) bool { return test == b.test })
 		return nil
 	}
-	failed := slices.IndexFunc(b.record.Results, func(r simtest.Result) bool { return !r.Passed })
-	if failed < 0 {
-		failed = min(len(b.record.Results), len(b.seeds)-1) // a run that panics leaves no result
-	}
 	j := job{bin: g.bin, lab: g.lab, test: b.test, live: true}
-	j.runOptions = runOptions{seed: &b.seeds[failed], limit: time.Minute}
+	j.runOptions = runOptions{limit: time.Minute}
 	j.dir = filepath.Join(g.lab.out, "explore", g.lab.name, b.test)
-	o, err := j.run(ctx)
-	if err != nil || o.passed || o.failure().Cause.Ours() {
+	o, err := j.repeat(ctx, b.record, b.seeds)
+	if err != nil || o == nil {
 		return err
 	}
-	o.keepLive()
 	g.printResult(o, false)
 	g.printFailure(o)
 	return errFailed

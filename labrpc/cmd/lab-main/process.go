@@ -55,6 +55,9 @@ func (j job) run(ctx context.Context) (*outcome, error) {
 	if err != nil {
 		return nil, err
 	}
+	if r.SeenOnce {
+		os.Remove(filepath.Join(j.dir, testrun.TraceFile)) // it shows a run that has passed
+	}
 	o := &outcome{job: j, Record: *r}
 	if err := o.collect(); err != nil {
 		return nil, err

@@ -47,14 +47,23 @@ func replay(ctx context.Context, s session, args []string) error {
 	}
 	c := &comparison{failures: make(map[string]int)}
 	bar := s.bar(*times)
-	err = inOrder(ctx, *times, r.jobs, func(ctx context.Context, i int) (*outcome, error) {
-		j := job{bin: bin, lab: l, test: test, runOptions: r, live: true, shorten: i == 0}
-		j.dir = filepath.Join(dir, strconv.Itoa(i+1))
-		return j.run(ctx)
-	}, func(o *outcome) {
-		c.add(o)
-		bar.step(!o.passed)
-	})
+	c.tally, err = testrun.Repetition[*outcome]{
+		Times:    *times,
+		Parallel: r.jobs,
+		Run: func(ctx context.Context, i int) (*outcome, error) {
+			j := job{bin: bin, lab: l, test: test, runOptions: r, live: true, shorten: i == 0}
+			j.dir = filepath.Join(dir, strconv.Itoa(i+1))
+			return j.run(ctx)
+		},
+		Judge: func(o *outcome) testrun.Judgement {
+			c.add(o)
+			bar.step(!o.passed)
+			if o.passed {
+				return testrun.Passed
+			}
+			return testrun.Failed
+		},
+	}.Do(ctx)
 	bar.end()
 	if err != nil && ctx.Err() == nil {
 		return err
@@ -69,6 +78,7 @@ func replay(ctx context.Context, s session, args []string) error {
 type comparison struct {
 	runs, same int
 	recorded   bool // the first run has a digest or a trace
+	tally      testrun.Tally
 	first      *outcome
 	failed     *outcome       // the first that failed
 	failures   map[string]int // by rule
@@ -133,6 +143,7 @@ func (c *comparison) print(s session, given *uint64) error {
 		s.printf("%s: none of %s failed\n", seed, plural(c.runs, "run"))
 		return nil
 	}
+	s.printf("%s %s\n", c.failed.job.test, c.tally)
 	for _, r := range c.rules {
 		s.printf("%s: %s in %d of %s\n", seed, r, c.failures[r], plural(c.runs, "run"))
 	}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"os"
@@ -47,23 +48,25 @@ func (s session) follow(ctx context.Context, l lab, bin *binary, tests []string,
 }
 
 // violation runs a schedule, and returns a short run that fails in the same way, or nil. The program may
-// not follow the schedule.
-func (l lab) violation(schedule testrun.Named, p *testrun.Process) (*finding, error) {
+// not follow the schedule. A failure that does not happen again is returned only if no other seed has one that does.
+func (l lab) violation(schedule testrun.Named, p *testrun.Process) (seenOnce *finding, err error) {
 	defer p.Stop()
 	for n := range uint64(followed) {
 		a, err := p.Ask(simtest.Request{Seed: schedule.Seed + n, Steps: schedule.Steps})
 		if err != nil || a.Misfit != "" {
-			return nil, nil
+			return seenOnce, nil
 		}
 		if a.Crash == "" && (a.Failure == nil || !a.Failure.Repeatable()) {
 			continue
 		}
-		f := &finding{lab: l, name: schedule.Name, test: schedule.Test, Response: shorten(p, a)}
+		f := failingIn(p, a).shortened(l, p)
+		f.name = schedule.Name
 		if f.repeats() {
 			return f, f.complete(p)
 		}
+		seenOnce = cmp.Or(seenOnce, f)
 	}
-	return nil, nil
+	return seenOnce, nil
 }
 
 // written reports whether a failure with the nodes of a test counts, although the student may not have

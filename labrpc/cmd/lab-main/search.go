@@ -41,6 +41,26 @@ type failing struct {
 	test   string
 	batch  int
 	itself bool // the test itself has failed, with pauses
+
+	diagram []byte // of the run that has failed; nil if it has ended the process
+}
+
+// failingIn returns the run of the last response of a process.
+func failingIn(p *testrun.Process, a testrun.Response) *failing {
+	f := &failing{Response: a, test: p.Test}
+	if a.Failure != nil {
+		f.diagram, _ = p.Diagram() // the failure counts also without it
+	}
+	return f
+}
+
+// record returns the run as the record of a process of tests.
+func (f *failing) record() *testrun.Record {
+	r := &testrun.Record{Exit: 1, Errors: f.Crash, Diagram: f.diagram}
+	if f.Failure != nil {
+		r.Results = []simtest.Result{{Test: f.test, Seed: f.Seed, Failure: f.Failure}}
+	}
+	return r
 }
 
 const (
@@ -120,7 +140,7 @@ func (s *search) run(p *testrun.Process, number int, q simtest.Request) {
 		if a.Crash != "" || a.Failure != nil {
 			a.Runs = int(a.Seed-q.Seed) + 1
 		}
-		if !s.record(p.Test, number, a, err, q.Pauses && len(a.Steps) == 0) || q.Pauses {
+		if !s.record(p, number, a, err, q.Pauses && len(a.Steps) == 0) || q.Pauses {
 			return
 		}
 		q.Seed += uint64(a.Runs)
@@ -129,7 +149,8 @@ func (s *search) run(p *testrun.Process, number int, q simtest.Request) {
 }
 
 // record records the answer for a part of a batch, and reports whether the batch must go on.
-func (s *search) record(test string, number int, a testrun.Response, err error, itself bool) bool {
+func (s *search) record(p *testrun.Process, number int, a testrun.Response, err error, itself bool) bool {
+	test := p.Test
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if err != nil {
@@ -151,7 +172,9 @@ func (s *search) record(test string, number int, a testrun.Response, err error, 
 	}
 	failed := a.Crash != "" || a.Failure != nil && a.Failure.Cause != simtest.Undecided
 	if failed && (s.found == nil || number < s.found.batch) {
-		s.found = &failing{Response: a, test: test, batch: number, itself: itself}
+		s.found = failingIn(p, a)
+		s.found.batch = number
+		s.found.itself = itself
 	}
 	if time.Since(s.shown) > 10*time.Second && s.left() > time.Second {
 		s.shown = time.Now()

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"os"
 	"path/filepath"
 	"slices"
 	"time"
@@ -80,12 +79,24 @@ func (t *testCommand) trySeeds(ctx context.Context) error {
 
 // runSeries runs a series, until one of its runs fails.
 func (t *testCommand) runSeries(ctx context.Context, s series) (_ series, err error) {
-	tests := testrun.Tests{Tests: []string{s.test}, Limit: t.runs.limit, Pauses: t.runs.pauses, First: true}
-	for seed := range uint64(s.seeds) {
-		tests.Seeds = append(tests.Seeds, seed+1)
+	tests := testrun.Tests{
+		Tests:   []string{s.test},
+		Seeds:   s.allSeeds(),
+		Limit:   t.runs.limit,
+		Pauses:  t.runs.pauses,
+		First:   true,
+		Diagram: true,
 	}
 	s.record, err = testrun.Binary{Path: t.bin.path, Dir: t.bin.dir, Env: t.bin.env}.Test(ctx, tests)
 	return s, err
+}
+
+// allSeeds returns the seeds of the series.
+func (s series) allSeeds() (seeds []uint64) {
+	for seed := range uint64(s.seeds) {
+		seeds = append(seeds, seed+1)
+	}
+	return seeds
 }
 
 // passed returns the number of seeds that have passed. A run may have several results, or none if it was skipped.
@@ -107,55 +118,14 @@ func (t *testCommand) checkSeries(ctx context.Context, s series) error {
 	if s.record.Exit == 0 && !s.record.Slow {
 		return nil
 	}
-	o, err := t.repeat(ctx, s)
-	if err != nil || o == nil || o.failure().Cause.Ours() {
+	j := job{bin: t.bin, lab: t.lab, test: s.test, runOptions: t.runs, live: true, shorten: true}
+	j.dir = filepath.Join(t.lab.out, "test", t.lab.name, s.test)
+	o, err := j.repeat(ctx, s.record, s.allSeeds())
+	if err != nil || o == nil {
 		return err
 	}
 	t.printResult(o, false)
 	t.printFailure(o)
 	t.summary.add("other seeds: %s failed with seed %d", s.test, *o.job.seed)
 	return errFailed
-}
-
-// repeat returns the run that has ended a series, or nil if the series was only too slow. The run is repeated in a
-// process of its own, which writes its trace and looks for a short run.
-func (t *testCommand) repeat(ctx context.Context, s series) (*outcome, error) {
-	j := job{bin: t.bin, lab: t.lab, test: s.test, runOptions: t.runs, live: true, shorten: true}
-	j.dir = filepath.Join(t.lab.out, "test", t.lab.name, s.test)
-	first := &outcome{Record: *s.record}
-	suspects := []uint64{1}
-	if n := len(s.record.Results); n > 0 {
-		last := s.record.Results[n-1].Seed
-		suspects = []uint64{last, min(last+1, uint64(s.seeds))} // a run that panics leaves no result
-	}
-	for _, result := range s.record.Results {
-		if !result.Passed {
-			first.best = &result
-			suspects = []uint64{result.Seed}
-			break
-		}
-	}
-	for _, seed := range suspects {
-		j.seed = &seed
-		o, err := j.run(ctx)
-		if err != nil {
-			return nil, err
-		}
-		if !o.passed {
-			o.keepLive()
-			return o, nil
-		}
-	}
-	if err := os.RemoveAll(j.dir); err != nil || s.record.Slow {
-		return nil, err
-	}
-
-	// The failure depends on more than the seed. Only the output of the series shows it.
-	first.job = j
-	first.decide()
-	first.add("The same seed did not fail again. The run may depend on the order of a map, or of goroutines.")
-	if err := os.MkdirAll(j.dir, 0o777); err != nil {
-		return nil, err
-	}
-	return first, os.WriteFile(filepath.Join(j.dir, outputFile), []byte(first.Printed()), 0o666)
 }

@@ -3,6 +3,7 @@ package testrun
 import (
 	"bufio"
 	"cmp"
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -90,11 +91,26 @@ func (p *Process) Ask(q simtest.Request) (Response, error) {
 	}
 	q.Seed = a.Seed // the journal has only the seed of the schedule
 	q.Runs = 1
-	for ; a.Repeated < repetitions; a.Repeated++ {
-		if again, err := p.ask(q); err == nil && (again.Crash != "" || again.Failure != nil) {
-			return again, nil
-		}
+	var failedAgain *Response
+	tally, _ := Repetition[*Response]{
+		Times:  repetitions,
+		Enough: 1,
+		Run: func(context.Context, int) (*Response, error) {
+			again, _ := p.ask(q) // after an error, it has no failure
+			return &again, nil
+		},
+		Judge: func(again *Response) Judgement {
+			if again.Crash == "" && again.Failure == nil {
+				return Passed
+			}
+			failedAgain = again
+			return Failed
+		},
+	}.Do(context.Background())
+	if failedAgain != nil {
+		return *failedAgain, nil
 	}
+	a.Repeated = tally.Runs
 	return a, nil
 }
 

@@ -1,6 +1,7 @@
 package testrun
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -48,7 +49,7 @@ type Tests struct {
 	Files   string // a folder for the files of a single run, also if it passes; then the report has no Results
 	Live    bool   // write TraceFile there
 	Logs    bool   // the output has the lines of Env.Logf
-	Diagram bool   // of a failure
+	Diagram bool   // the record has the diagram and the trace of a failure
 }
 
 // TraceFile is a file in [Tests.Files]: the trace, written while the run happens.
@@ -59,7 +60,12 @@ type Record struct {
 	Results []simtest.Result // of the runs that have ended, in their order
 	Reached []int            // the numbers of the statements that the tests have reached
 	Diagram []byte           // of the last failure, as a page
+	Trace   []byte           // of the same failure, as in simtest.TraceFile
 	Story   []string         // of the generated run that has failed, also if it has ended the process; only with Live
+
+	// SeenOnce means that a generated run has ended the process, but not when it was repeated. The files in
+	// [Tests.Files] are those of a repetition.
+	SeenOnce bool
 
 	Output string        // what the tests have printed, as with -test.v
 	Errors string        // what the Go runtime has printed, such as a panic that has ended the process, or data races
@@ -137,7 +143,10 @@ func (b Binary) Test(ctx context.Context, t Tests) (*Record, error) {
 		r.Reached = Reached(text)
 	}
 	if t.Diagram {
-		if r.Diagram, err = diagramIn(scratch); err != nil {
+		if r.Diagram, err = fileIn(scratch, simtest.HTMLFile); err != nil {
+			return nil, err
+		}
+		if r.Trace, err = fileIn(scratch, simtest.TraceFile); err != nil {
 			return nil, err
 		}
 	}
@@ -151,12 +160,18 @@ const journalFile = "journal"
 const mostShortening = 20 * time.Second
 
 // untilShown starts a process. If a generated run ends it by a panic, further processes shorten this run, and the last
-// one repeats the short run. The result is that of the last process.
+// one repeats the short run. The result is that of the last process, or of the first if the run does not panic again.
 func untilShown(journal string, limit time.Duration, start func() (*Record, error)) (*Record, error) {
+	var first *Record
 	for began := time.Now(); ; {
 		r, err := start()
 		if err != nil {
 			return nil, err
+		}
+		first = cmp.Or(first, r)
+		if r != first && r.Exit == 0 {
+			first.SeenOnce = true
+			return first, nil
 		}
 		var unfinished bool
 		r.Story, unfinished, err = simtest.ReadStory(journal)
@@ -273,12 +288,13 @@ func Reached(text []byte) (numbers []int) {
 	return slices.Compact(numbers)
 }
 
-// diagramIn returns the diagram of a run that has failed, or nil.
-func diagramIn(dir string) (page []byte, err error) {
-	return page, filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
-		if err == nil && d.Name() == simtest.HTMLFile {
-			page, err = os.ReadFile(path)
+// fileIn returns the text of a file that a failed run has left below a folder, or nil.
+func fileIn(dir, name string) (text []byte, err error) {
+	err = filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
+		if err == nil && d.Name() == name {
+			text, err = os.ReadFile(path)
 		}
 		return err
 	})
+	return text, err
 }
