@@ -169,3 +169,20 @@ func Installed(program string) string {
 	}
 	return filepath.Join(filepath.Dir(program), "..", "share", "distlabs")
 }
+
+// Originals is the path of a zip archive that only a release has. It stores go.mod and the Go files that the labs' tests
+// are compiled from, as they were released, so that a student's code can be compiled as the grader compiles it. The stubs
+// are below [OriginalStubs]. Because of the dot in its name, the grader does not unpack it if a student submits it.
+const (
+	Originals     = "labrpc/course/.originals.zip"
+	OriginalStubs = "stubs/"
+)
+
+// IsOriginal reports whether [Originals] stores a file of a release, unless the file is a student's. name is its
+// slash-separated path.
+func IsOriginal(name string) bool {
+	top, below, _ := strings.Cut(name, "/")
+	inCourse := top == "labrpc" || top == "labgob" || IsLab(top)
+	isCommand := strings.HasPrefix(below, "cmd/") || strings.HasPrefix(below, "live/")
+	return inCourse && !isCommand && strings.HasSuffix(name, ".go") && below != FurtherTests
+}

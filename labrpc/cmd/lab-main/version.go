@@ -23,7 +23,8 @@ func (l lab) checkVersion(ctx context.Context, overlay string) error {
 		out, err := cmd.CombinedOutput()
 		return string(out), err
 	}
-	out, err := run("list", "-f", `go{{.Module.GoVersion}}{{range context.ReleaseTags}} {{.}}{{end}}`, "./"+l.name)
+	const format = `go{{.Module.GoVersion}}{{range context.ReleaseTags}} {{.}}{{end}}`
+	out, err := run("list", "-overlay="+overlay, "-f", format, "./"+l.name)
 	versions := strings.Fields(out) // of the module, and all up to the installed one
 	if err != nil || len(versions) == 0 {
 		return fmt.Errorf("find the version of Go: %w\n%s", err, out)

@@ -1,7 +1,7 @@
 // Package fake is a submission with many mistakes.
 package fake
 
-import "math/rand/v2"
+import "math/rand"
 
 // A Table counts words.
 type Table struct {
@@ -31,8 +31,8 @@ func (t *Table) Wait() {
 
 var rolls int
 
-// Dice ignores the seed, and has a counter in a package-level variable.
+// Dice uses global random numbers, and has a counter in a package-level variable.
 func (t *Table) Dice() int {
 	rolls++
-	return rand.IntN(6)
+	return rand.Intn(6)
 }
