@@ -135,6 +135,7 @@ func (g *generation) prepare(seed uint64, plot *Plot) *attempt {
 	r := g.begin(g.result.Seed, nil)
 	r.opt = generated.Options
 	r.generated = true
+	r.choices = seed
 	r.pauser = nil
 	r.body = func(w *World) {
 		plot.world = w
