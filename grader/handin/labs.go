@@ -109,6 +109,7 @@ func (t *Tree) load(labs []string) error {
 		}
 		t.Go[name] = f.text
 	}
+	t.loadCourseFiles()
 	return nil
 }
 

@@ -69,6 +69,7 @@ func (t *Tree) unpackOnly(labs []string) error {
 	}
 	t.LeftOut = inner.LeftOut
 	t.files = inner.files
+	t.modules = inner.modules
 	t.fetches = inner.fetches
 	t.packed = nil
 	return nil
@@ -138,6 +139,7 @@ func join(parts []part, labs []string) *Tree {
 	joined := newTree(0)
 	for _, p := range parts {
 		joined.LeftOut = append(joined.LeftOut, p.tree.LeftOut...)
+		maps.Copy(joined.modules, p.tree.modules)
 		joined.fetches = append(joined.fetches, p.tree.fetches...)
 		for _, name := range slices.Sorted(maps.Keys(p.tree.files)) {
 			at, f := name, p.tree.files[name]

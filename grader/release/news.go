@@ -37,7 +37,7 @@ func (r *Release) news(had, changes Tree) string {
 		switch {
 		case name == "README.md" || name == versionFile || name == ".gitignore":
 		case before && bytes.Equal(old, changes[name]):
-		case inSite(name): // it changes with the pages
+		case isDerived(name): // it changes with other files
 		case r.opens(name):
 			switch {
 			case changes[name] == nil:

@@ -69,7 +69,7 @@ func TestReleaseIsAnAllowList(t *testing.T) {
 		"lab1-toy/given.go", "lab1-toy/live/about.json", "lab1-toy/live/main.go", "lab1-toy/more_test.go",
 		"lab1-toy/own_test.go", "lab1-toy/schedules/nothing.json", "lab1-toy/schedules/word.json",
 		"lab1-toy/toy.go", "lab1-toy/toy_test.go", "lab1-toy/toyapi/api.go", "lab1-toy/toytest/rules.go",
-		"labrpc/cmd/lab/main.go", "labrpc/doc.go", "labrpc/simtest/run.go",
+		"labrpc/cmd/lab/main.go", "labrpc/course/.originals.zip", "labrpc/doc.go", "labrpc/simtest/run.go",
 		"labrpc/simtest/version.txt", "update/main.go",
 	}, r.Files.paths())
 	require.NoError(t, r.dangling())

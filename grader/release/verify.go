@@ -135,7 +135,7 @@ func (r *Release) leaks() error {
 	staffOnly := []string{"solutions/lab", "grader/hidden", "grader/mutants", "grader/variants", "staff.mk"}
 	words := slices.Concat(staffOnly, r.hiddenTests())
 	var found []error
-	for _, name := range slices.DeleteFunc(r.Files.paths(), inSite) { // the site is made of the other files
+	for _, name := range slices.DeleteFunc(r.Files.paths(), isDerived) {
 		add := func(i int, what, text string) {
 			found = append(found, fmt.Errorf("%s:%d: %s %s", name, i+1, what, text))
 		}

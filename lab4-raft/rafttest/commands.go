@@ -9,6 +9,7 @@ import (
 
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/labrpc"
+	"distlabs/labrpc/seeded"
 	"distlabs/labrpc/trace"
 )
 
@@ -62,7 +63,10 @@ func (c *Cluster) TryPropose(server labrpc.NodeID, command any) (p Proposal, ok 
 // ProposeAt proposes commands to a server, which must accept them. It returns the
 // last proposal without waiting.
 func (c *Cluster) ProposeAt(server labrpc.NodeID, commands ...any) (p Proposal) {
-	for _, command := range commands {
+	for i, command := range commands {
+		if i > 0 && i%32 == 0 {
+			seeded.Yield() // each Start may have begun a goroutine for each peer
+		}
 		var ok bool
 		if p, ok = c.TryPropose(server, command); !ok {
 			c.Failf(LeaderTakesCommands,

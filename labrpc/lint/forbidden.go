@@ -137,8 +137,7 @@ func (k *checker) checkSelectors() {
 func (k *checker) checkRandom(sel *ast.SelectorExpr, path, name string) {
 	switch {
 	case slices.Contains(ownRandom, name):
-	case path == "math/rand/v2":
-		k.add(ruleRandom, sel.Pos(), "rand.%s uses random numbers that do not depend on the seed of the test", name)
+	case path == "math/rand/v2": // package seeded replaces its functions
 	case name == "Seed":
 		k.add(ruleRandom, sel.Pos(), "rand.Seed has no effect here, because the test has already set the seed")
 	default:
