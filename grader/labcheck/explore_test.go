@@ -124,7 +124,22 @@ func TestCostlyExploringFindsMutants(t *testing.T) {
 					require.Equal(t, short.Repeated, short.Failed, "the short schedule fails each time")
 				}
 				require.LessOrEqual(t, len(short.Steps), tc.most, strings.Join(short.Story, "\n"))
+				checkVariables(t, p, course, lab, short)
 			})
+		}
+	}
+}
+
+// checkVariables checks that a short run also fails if it is watched, and then shows lines of this lab only.
+func checkVariables(t *testing.T, p *testrun.Process, course *trial.Course, lab *marks.Lab, short testrun.Response) {
+	watched, err := p.Ask(simtest.Request{Seed: short.Seed, Steps: short.Steps, Watch: true, Film: true})
+	require.NoError(t, err)
+	require.NotNil(t, watched.Failure)
+	require.Equal(t, short.Failure.Rule, watched.Failure.Rule)
+	require.NotNil(t, watched.Fields)
+	for _, change := range watched.Fields.Changes {
+		if file, _, found := strings.Cut(change.Place, ":"); found {
+			require.FileExists(t, filepath.Join(course.Root, "solutions", lab.Dir, file))
 		}
 	}
 }

@@ -61,6 +61,7 @@ func (r *Report) code(p *program, staff string) error {
 				"Code":   above(e.Trace) + codePage,
 				"Places": p.places(e),
 				"Calls":  p.calls(),
+				"Files":  slices.Sorted(maps.Keys(texts)),
 			})
 			if err != nil {
 				return err

@@ -304,7 +304,7 @@ func findings(t marks.TestScore) (lines []string) {
 		for _, line := range e.Detail {
 			add("  %s", say.Plain(line))
 		}
-		for _, line := range e.Short {
+		for _, line := range e.Story() {
 			add("%s", say.Plain(line))
 		}
 		again := ""

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -13,14 +14,16 @@ import (
 	"distlabs/grader/decision"
 	"distlabs/grader/disk"
 	"distlabs/grader/marks"
+	"distlabs/labrpc/trace"
 )
 
 // takeTraces copies the traces and other files of all failures into the folder traces of a student's
 // folder, and puts their new names into the result.
 func takeTraces(all *marks.Grade, dir string) error {
+	code := ownCode(all)
 	for g, folder := all, "traces"; g != nil; g = g.Other {
 		for t, e := range g.Failures() {
-			if err := takeTrace(e, dir, fmt.Sprintf("%s/%s-%d", folder, t.Test, e.Seed)); err != nil {
+			if err := takeTrace(e, dir, fmt.Sprintf("%s/%s-%d", folder, t.Test, e.Seed), code); err != nil {
 				return err
 			}
 		}
@@ -31,20 +34,31 @@ func takeTraces(all *marks.Grade, dir string) error {
 	return writeStaffsDrawing(all, dir)
 }
 
+// ownCode returns the student's files by their base names, without those of the labs that the lab builds on.
+func ownCode(g *marks.Grade) map[string][]byte {
+	code := make(map[string][]byte)
+	for name, text := range g.Code {
+		if !slices.Contains(g.On, path.Base(path.Dir(name))) {
+			code[path.Base(name)] = text
+		}
+	}
+	return code
+}
+
 // takeTrace copies the files of a failure to places below dir that begin with to. It removes the names of
 // missing files from the failure, because the page does not need them.
-func takeTrace(e *marks.Evidence, dir, to string) error {
-	trace := e.Trace
+func takeTrace(e *marks.Evidence, dir, to string, code map[string][]byte) error {
+	whole := e.Trace
 	return e.MapFiles(func(from string) (string, error) {
 		name := to + "/" + filepath.Base(from)
-		if from == trace {
+		if from == whole {
 			name = to + ".html"
 		}
 		data, err := ReadLeft(from)
 		if err != nil || data == nil {
 			return "", err
 		}
-		if data, err = withCommand(data, e.Again); err != nil {
+		if data, err = withCommand(trace.WithCode(data, code), e.Again); err != nil {
 			return "", err
 		}
 		return name, disk.WriteAll(dir, map[string][]byte{name: shareDrawing(data, name)})

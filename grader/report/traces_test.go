@@ -33,7 +33,7 @@ func TestLinksOfARunAreNotFollowed(t *testing.T) {
 			},
 		},
 	}
-	require.NoError(t, takeTrace(&e, out, "traces/TestX-7"))
+	require.NoError(t, takeTrace(&e, out, "traces/TestX-7", nil))
 	require.Empty(t, e.Trace)
 	require.Equal(t, []string{"traces/TestX-7/good.html"}, e.Files)
 	left, err := filepath.Glob(filepath.Join(out, "traces/*/*"))

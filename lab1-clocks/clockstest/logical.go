@@ -174,6 +174,7 @@ func (c *Cast[S]) begin() {
 	c.posted = nil
 	for i := range c.envs {
 		c.clocks = append(c.clocks, c.construct(i))
+		c.Watch(labrpc.NodeID(i), c.clocks[i])
 	}
 }
 

@@ -11,6 +11,7 @@ var harnessOnly = map[string][]string{
 	"distlabs/labrpc": {
 		"MakeNetwork", "Network", "New", "SetHost", // the network
 		"Held", "Inspected", "MayPause", "Received", "SetPauser", // the pauses
+		"Wrote", // the history of fields
 		"RaceEnabled", "SetPrinter",
 	},
 	"distlabs/labrpc.Env": {"Apply"}, // the checkers take its events for those of a service

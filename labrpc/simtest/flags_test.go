@@ -30,6 +30,7 @@ func TestASeedRepeats(t *testing.T) {
 	traces := make(map[string]trace.Trace)
 	for name, args := range map[string][]string{
 		"default": nil, "again": nil, "seven": {"-sim.seed=7"}, "seven again": {"-sim.seed=7"},
+		"seven watched": {"-sim.seed=7", "-sim.watch"},
 	} {
 		path := filepath.Join(dir, name+".jsonl")
 		p := start(t, "^TestHealthy$", append(args, "-sim.trace="+path)...)
@@ -38,6 +39,7 @@ func TestASeedRepeats(t *testing.T) {
 	}
 	require.Equal(t, runs["default"].Hash, runs["again"].Hash)
 	require.Equal(t, runs["seven"].Hash, runs["seven again"].Hash)
+	require.Equal(t, runs["seven"].Hash, runs["seven watched"].Hash)
 	require.NotEqual(t, runs["seven"].Hash, runs["default"].Hash)
 	require.EqualValues(t, 7, runs["seven"].Seed)
 

@@ -214,6 +214,7 @@ func (g *generation) show() (a *attempt, err error) {
 	for range explore.Replays {
 		g.journal.beginStory()
 		a = g.prepare(g.seed, &Plot{steps: g.Taken, shown: true, journal: g.journal})
+		a.watches = watchesMain()
 		if err := a.open(); err != nil {
 			return nil, err
 		}
@@ -234,7 +235,12 @@ func (g *generation) show() (a *attempt, err error) {
 // addStory adds the story of the run to its failure, if it has one.
 func (a *attempt) addStory() {
 	if a.failed() {
-		a.failure.Short = storyOf(a.plot.lines())
+		var remarks []remark
+		if a.ended {
+			remarks = a.remarks(true)
+		}
+		a.failure.Short = a.plot.storyWith(remarks, a.names())
+		a.failure.Generated = true
 	}
 }
 

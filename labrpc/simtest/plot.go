@@ -3,6 +3,7 @@ package simtest
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 )
@@ -22,6 +23,7 @@ type Plot struct {
 // A storyLine is a line of a story. It is formatted only if the run fails.
 type storyLine struct {
 	at     time.Duration
+	events int64 // the number of events until then
 	format string
 	args   []any
 }
@@ -48,7 +50,8 @@ func (p *Plot) Tell(format string, args ...any) {
 	if p.world.run.failed() {
 		return
 	}
-	line := storyLine{at: p.world.Now(), format: format, args: args}
+	_, events := p.world.run.watch.seen()
+	line := storyLine{at: p.world.Now(), events: events, format: format, args: args}
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.story = append(p.story, line)
@@ -75,6 +78,25 @@ func (p *Plot) lines() (lines []string) {
 		lines = append(lines, p.text(i))
 	}
 	return lines
+}
+
+// storyWith returns the story for a failure, with each remark below the line that it follows.
+func (p *Plot) storyWith(remarks []remark, names []string) []string {
+	lines := p.lines()
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for _, m := range remarks {
+		for i, line := range slices.Backward(p.story[:len(lines)]) {
+			if line.at < m.At || line.at == m.At && line.events <= m.Event {
+				lines[i] += "\n" + strings.Repeat(" ", len("     0.100s    ")) + m.line(names, line.at)
+				break
+			}
+		}
+	}
+	if lines == nil {
+		return nil
+	}
+	return strings.Split(strings.Join(storyOf(lines), "\n"), "\n")
 }
 
 // text returns a line of the story. p.mu must be held.

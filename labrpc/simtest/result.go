@@ -2,6 +2,7 @@ package simtest
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -112,6 +113,11 @@ type Failure struct {
 	Form     string        `json:"form,omitempty"`     // the format of Text, without its values
 	Values   []string      `json:"values,omitempty"`   // in Form
 
+	// Changes lists the last changes of the student's variables, if the run was watched and has no story of its own.
+	// Like Short, it shows what the test does. A short run replaces it on the screen.
+	Changes   []string `json:"changes,omitempty"`
+	Generated bool     `json:"generated,omitempty"` // Short is the story of the run itself, which was generated
+
 	Async bool `json:"-"` // see [trace.Rule.Async]; only the process that made the run needs it
 }
 
@@ -135,8 +141,16 @@ func (f *Failure) Explain() string {
 	if f.Why != "" {
 		lines = append(lines, f.Why)
 	}
-	lines = append(lines, f.Short...)
-	return strings.Join(lines, "\n")
+	return strings.Join(append(lines, f.Story()...), "\n")
+}
+
+// Story returns the lines that show how the failure came about: the short run, or else the last changes of the
+// student's variables.
+func (f Failure) Story() []string {
+	if len(f.Short) > 1 { // a single line explains why there is no short run
+		return f.Short
+	}
+	return slices.Concat(f.Changes, f.Short)
 }
 
 // String returns the message that a student reads.

@@ -40,7 +40,7 @@ func (x *test) shorten(r *run) {
 		return // the beginning is missing
 	}
 	loud := silence()
-	a, short := x.answer(Request{Seed: r.result.Seed, Steps: r.steps(), Shrink: *shrinkFlag}, f)
+	a, short := x.answer(Request{Seed: r.result.Seed, Steps: r.steps(), Shrink: *shrinkFlag, Watch: true}, f)
 	loud()
 	if err := r.result.AddShort(a, short.diagram, r.t.ArtifactDir()); err != nil {
 		r.t.Error(err)
@@ -117,12 +117,14 @@ func (r *run) diagram(w *os.File) error {
 	t := r.log.Trace()
 	states := statesIn(t.Events, r.opt.Observer)
 	steps := 0
+	variables := r.fieldsAt(byEvent)
 	if r.schedule != nil {
+		variables = r.fieldsInShortTrace(evidence)
 		t, evidence, states = r.schedule.Trace(t, evidence, states)
 		steps = len(r.steps())
 	}
 	if r.failure == nil {
-		return trace.WriteHTML(w, t, trace.HTMLOptions{States: states, Steps: steps})
+		return trace.WriteHTML(w, t, trace.HTMLOptions{States: states, Fields: variables, Steps: steps})
 	}
 	v := trace.Event{
 		ID:    int64(len(t.Events)) + 1,
@@ -137,6 +139,6 @@ func (r *run) diagram(w *os.File) error {
 		v.Cause = evidence[len(evidence)-1]
 	}
 	t.Events = append(t.Events, v)
-	options := trace.HTMLOptions{Violation: &v, Evidence: evidence, States: states, Steps: steps}
+	options := trace.HTMLOptions{Violation: &v, Evidence: evidence, States: states, Fields: variables, Steps: steps}
 	return trace.WriteHTML(w, t, options)
 }

@@ -143,3 +143,20 @@ func Read(dir string, overlay map[string]string) (*Package, error) {
 	}
 	return New(files), nil
 }
+
+// ReadStudentFiles returns the texts of the student's files in the folder of a lab, by their base names. overlay is the
+// path of an overlay whose relative paths begin at the parent of this folder, or "".
+func ReadStudentFiles(dir, overlay string) (map[string][]byte, error) {
+	replace, err := ReadOverlay(overlay, filepath.Dir(dir))
+	if err != nil {
+		return nil, err
+	}
+	files, err := StudentFiles(dir, replace)
+	texts := make(map[string][]byte)
+	for path, from := range files {
+		if texts[filepath.Base(path)], err = os.ReadFile(from); err != nil {
+			return nil, err
+		}
+	}
+	return texts, err
+}

@@ -3,7 +3,7 @@
 //
 // The scripts in the folder page are modules: stage.js draws one moment, scene.js describes a
 // moment of a run for it, and player.js has the buttons and keys. The comment of scene.js describes
-// a run. A page without modules uses [Script].
+// a run. fields.js lists the student's variables. A page without modules uses [Script].
 package stage
 
 import (
@@ -40,6 +40,12 @@ var Script = sync.OnceValue(func() string {
 		all.WriteString(surplus.ReplaceAllString(read(name), ""))
 	}
 	return "\"use strict\";\nconst newPlayer = (() => {\n" + all.String() + "return newPlayer;\n})();\n"
+})
+
+// FieldsScript returns fields.js as a script that is not a module. It defines the functions fieldList and addPlace.
+var FieldsScript = sync.OnceValue(func() string {
+	code := surplus.ReplaceAllString(read("fields.js"), "")
+	return "const {fieldList, addPlace} = (() => {\n" + code + "return {fieldList, addPlace};\n})();\n"
 })
 
 func read(name string) string {

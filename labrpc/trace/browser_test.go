@@ -60,6 +60,7 @@ func TestPagesInABrowser(t *testing.T) {
 		"repeated calls":          foldsRepeatedCalls,
 		"ten thousand events":     drawsTenThousandEvents,
 		"the picture":             showsAMoment,
+		"variables":               showsVariables,
 	} {
 		t.Run(name, func(t *testing.T) { test(t, b) })
 	}

@@ -34,6 +34,8 @@ type HTMLOptions struct {
 	// kind State in the order of the run. The Cause of each is the event before it.
 	States []Event
 
+	Fields *Fields // the student's own variables; may be nil
+
 	Replay string // the command that repeats the run; may be ""
 	Max    int    // the largest number of events, chosen around the violation; 0 means 20,000
 
@@ -129,6 +131,9 @@ func pageScript() string {
 			panic(err) // cannot happen, because the files are embedded
 		}
 		all.Write(js)
+		if part == "data" { // after "use strict"
+			all.WriteString(stage.FieldsScript())
+		}
 	}
 	return all.String()
 }

@@ -25,6 +25,8 @@ type page struct {
 
 	// States are HTMLOptions.States: the event before, the node, and the numbers of key and value in Words.
 	States [][4]int64 `json:"states"`
+
+	Fields *Fields `json:"fields,omitempty"`
 }
 
 // A lane is a node and its state before the first event.
@@ -81,6 +83,7 @@ func pageOf(t Trace, events []Event, f failure, opt HTMLOptions) page {
 		Violation: -1,
 		Evidence:  f.evidence,
 		Events:    []pageEvent{},
+		Fields:    opt.Fields,
 	}
 	if len(shown) > 0 {
 		p.Before, p.After = from, len(events)-from-len(shown)

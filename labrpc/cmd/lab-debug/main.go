@@ -25,6 +25,7 @@ import (
 
 	"distlabs/labrpc/cmd/support/computer"
 	"distlabs/labrpc/cmd/support/testrun"
+	"distlabs/labrpc/source"
 )
 
 func main() {
@@ -42,7 +43,7 @@ func main() {
 
 func run(ctx context.Context, args []string) error {
 	var p testrun.Process
-	var schedule, self, flags string
+	var schedule, self, flags, overlay string
 	var port int
 	var pauses bool
 	fs := flag.NewFlagSet("lab-debug", flag.ContinueOnError)
@@ -53,6 +54,7 @@ func run(ctx context.Context, args []string) error {
 	fs.StringVar(&p.Binary, "binary", "", "the test binary of the lab")
 	fs.StringVar(&p.Test, "test", "", "the `NAME` of the test")
 	fs.StringVar(&schedule, "schedule", "", "begin with the schedule in this `FILE`")
+	fs.StringVar(&overlay, "overlay", "", "the `FILE` with the overlay of the student's files")
 	fs.Uint64Var(&p.Seed, "seed", 0, "the seed of the run")
 	fs.BoolVar(&pauses, "pauses", false, "goroutines stop while the test itself runs")
 	fs.IntVar(&port, "port", 0, "the port of the page (default: any free port)")
@@ -67,6 +69,7 @@ func run(ctx context.Context, args []string) error {
 	s.self = self
 	s.flags = flags
 	s.pauses = pauses
+	s.code, _ = source.ReadStudentFiles(p.Dir, overlay) // without them, line numbers lead nowhere
 	if err := s.load(); errors.Is(err, testrun.ErrUnsupported) {
 		if p.Seed != 0 {
 			flags = fmt.Sprintf(" -seed %d%s", p.Seed, flags)

@@ -49,7 +49,7 @@ func debug(ctx context.Context, s session, args []string) error {
 		return err
 	}
 	return s.start(ctx, l, bin, r.seed, "lab-debug",
-		"-test", test, "-schedule", schedule, "-port", strconv.Itoa(*port),
+		"-test", test, "-schedule", schedule, "-port", strconv.Itoa(*port), "-overlay", l.overlay,
 		fmt.Sprintf("-pauses=%t", r.pauses))
 }
 

@@ -224,7 +224,7 @@ func (f *finding) write(page []byte) error {
 	diagram := filepath.Join(f.folder(), simtest.ShortFile)
 	os.Remove(diagram) // of an earlier finding
 	if page != nil {
-		if err := os.WriteFile(diagram, page, 0o666); err != nil {
+		if err := os.WriteFile(diagram, f.lab.withCode(page), 0o666); err != nil {
 			return err
 		}
 		f.diagram = diagram

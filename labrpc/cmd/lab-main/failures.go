@@ -94,7 +94,7 @@ func (o *outcome) vagueness() int {
 // steps returns the number of lines of the short run that violates the same rule. Without one, it is
 // larger than any.
 func (o *outcome) steps() int {
-	return cmp.Or(len(o.failure().Short), 1<<30)
+	return cmp.Or(max(0, len(o.failure().Short)-o.remarks), 1<<30)
 }
 
 // at returns the number of events before the failure.
@@ -137,6 +137,7 @@ func (s session) printFailures(all []*outcome) {
 
 // printFailure prints what happened in a test that failed, how to reproduce it, and where its files are.
 func (s session) printFailure(o *outcome) {
+	o.addVariables()
 	for _, line := range o.lines {
 		s.printf("      %s\n", s.safe(line))
 	}

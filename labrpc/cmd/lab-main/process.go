@@ -24,6 +24,7 @@ type job struct {
 	dir     string // the absolute path of the folder for its files, which is emptied first
 	live    bool   // write the trace while the run happens
 	shorten bool   // after a failure, look for a short run that fails in the same way
+	watch   bool   // record the student's variables
 }
 
 // outputFile is a file in the folder of a run, in addition to those of packages simtest and testrun: the output
@@ -47,6 +48,7 @@ func (j job) run(ctx context.Context) (*outcome, error) {
 		Files:    j.dir,
 		Live:     j.live,
 		Logs:     j.verbose,
+		Watch:    j.watch,
 	}
 	if j.seed != nil {
 		t.Seeds = []uint64{*j.seed}
@@ -85,6 +87,7 @@ func (o *outcome) shorten() error {
 		Pauses: o.job.pauses,
 		Shrink: simtest.ShortBudget,
 		Limit:  patience,
+		Watch:  true,
 	})
 	if err != nil {
 		return nil // for example, the test's nodes cannot follow schedules
@@ -92,10 +95,11 @@ func (o *outcome) shorten() error {
 	if a.Failure != nil && a.Failure.Text == o.failure().Text && len(a.Steps) <= 1 && len(a.Stops) == 0 {
 		return nil // the run would only repeat the message
 	}
+	o.remarks = a.Remarks
 	return o.best.AddShort(a.Reply, func(w *os.File) error {
 		diagram, err := p.Diagram()
 		if err == nil {
-			_, err = w.Write(diagram)
+			_, err = w.Write(o.job.lab.withCode(diagram))
 		}
 		return err
 	}, o.job.dir)

@@ -191,7 +191,7 @@ const (
 // shorten shortens a schedule that fails.
 func shorten(p *testrun.Process, a testrun.Response) testrun.Response {
 	if a.Crash == "" {
-		short, err := p.Ask(simtest.Request{Seed: a.Seed, Steps: a.Steps, Shrink: budget, Limit: patience})
+		short, err := p.Ask(simtest.Request{Seed: a.Seed, Steps: a.Steps, Shrink: budget, Limit: patience, Watch: true})
 		if err != nil || short.Failure == nil {
 			a.Repeated = short.Runs // 0 if a shorter schedule has ended the process
 			return a

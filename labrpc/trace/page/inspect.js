@@ -100,6 +100,34 @@ function newInspector(data, makeView) {
     }
     fact("before it", (pastOf(data, i).size - 1).toLocaleString("en") + " events in this page");
     if (i === inspector.chosen) followButtons(i);
+    if (data.fields) tellFields(i);
+  }
+
+  // tellFields adds the student's variables after event i. For the violation, these are the variables after its cause.
+  function tellFields(i) {
+    const at = i === data.violation && causeOf(data, i) >= 0 ? causeOf(data, i) : i, e = data.events[at];
+    const onPlace = place => { if (parent !== window) parent.postMessage({place}, "*"); };
+    const reply = e.reply && isMessage(e) && data.fields.replies?.[e.call];
+    if (reply) {
+      const row = element(detail, "div"), line = element(row, "p", "The reply was set at ");
+      addPlace(line, row, data.fields, reply, onPlace);
+    }
+    if (e.node < 0 || e.kind === "drop" || e.kind === "crash") return;
+    const position = event => event && {after: event.id, at: event.at};
+    // The changes that lead to a message are also marked at the message.
+    let before = data.stepBefore[at];
+    if (e.kind !== "deliver" && e.kind !== "duplicate") {
+      while (before >= 0 && data.events[before].at === e.at) before = data.stepBefore[before];
+    }
+    const goTo = change => {
+      const after = data.events.findIndex(f => f.node === change.node && f.kind !== "drop" &&
+        (f.id > change.after || f.id === change.after && f.at >= change.at));
+      if (after >= 0) inspector.choose(after, true);
+    };
+    const list = fieldList(data.fields, e.node, position(data.events[before]), position(e), {goTo, onPlace});
+    if (!list) return;
+    element(detail, "h2", "Your variables on " + nameOf(data, e.node), "variables");
+    detail.append(list);
   }
 
   // followButtons adds the buttons that select related events.

@@ -48,6 +48,7 @@ type Tests struct {
 	// What the process leaves.
 	Files   string // a folder for the files of a single run, also if it passes; then the report has no Results
 	Live    bool   // write TraceFile there
+	Watch   bool   // a failure shows the student's variables
 	Logs    bool   // the output has the lines of Env.Logf
 	Diagram bool   // the record has the diagram and the trace of a failure
 }
@@ -203,6 +204,7 @@ func (t Tests) args(row, scratch string) []string {
 	add(t.Seeds != nil, "-sim.seed", join(t.Seeds))
 	add(t.RealTime, "-sim.realtime")
 	add(t.Pauses, "-sim.pauses")
+	add(t.Watch, "-sim.watch")
 	add(t.Logs, "-sim.log")
 	add(t.All, "-sim.all")
 	add(t.Diagram, "-test.artifacts", "-test.outputdir", scratch)

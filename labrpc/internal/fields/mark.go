@@ -1,0 +1,106 @@
+package fields
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// A mark is an assignment that has run. See [Wrote].
+type mark struct {
+	Moment
+	root       any
+	path       string
+	isReceiver bool // root is the receiver of the method
+	place      string
+	node       int // of the goroutine, or -1
+}
+
+// lastMark returns the index of the last assignment that can have changed a field of a snapshot, or -1.
+func lastMark(marks []mark, s *snapshot, field string) int {
+	for i, m := range slices.Backward(marks) {
+		if m.leadsTo(s, field) {
+			return i
+		}
+	}
+	// The left side may begin with a copy of a map or slice, or name an embedded struct.
+	name := lastName(withoutIndexes(field))
+	for i, m := range slices.Backward(marks) {
+		if _, inside := s.pathOf(m.root); (inside || m.root == nil) && lastName(m.path) == name {
+			return i
+		}
+	}
+	return -1
+}
+
+// leadsTo reports whether the left side of the assignment is a field of a snapshot, a part of it, or contains it.
+func (m mark) leadsTo(s *snapshot, field string) bool {
+	base, inside := s.pathOf(m.root)
+	if !inside || !within(field, base) {
+		return false
+	}
+	rest := withoutIndexes(strings.TrimPrefix(field[len(base):], "."))
+	return within(rest, m.path) || within(m.path, rest)
+}
+
+// within reports whether a path is the same as another one, or leads to a part of it.
+func within(path, outer string) bool {
+	rest, found := strings.CutPrefix(path, outer)
+	return found && (outer == "" || rest == "" || rest[0] == '.' || rest[0] == '[')
+}
+
+// index matches an index or a key in a path. A key may be a string with brackets.
+var index = regexp.MustCompile(`\[("(\\.|[^"\\])*"|[^\]])*\]`)
+
+// withoutIndexes turns "next[2]" into "next[]".
+func withoutIndexes(path string) string { return index.ReplaceAllString(path, "[]") }
+
+// lastName returns the name of the last field in a path without indexes.
+func lastName(path string) string {
+	return strings.TrimRight(path[strings.LastIndexByte(path, '.')+1:], "[]")
+}
+
+// scratch finds scratch space: nested structs that are replaced whenever the node does anything, such as the output
+// of a step. Single fields never count, because a wrong assignment may be in every step.
+type scratch struct {
+	turns  int            // the looks after assignments to an object
+	resets map[string]int // by field: in how many of them the struct in this field was replaced
+}
+
+// leastTurns is the number of turns that show a habit.
+const leastTurns = 4
+
+func (c *scratch) count(s *snapshot, marks []mark) {
+	written := false
+	var reset []string
+	for _, m := range marks {
+		base, inside := s.pathOf(m.root)
+		written = written || inside
+		if inside && base == "" && s.isStruct[m.path] && m.path != "" && !slices.Contains(reset, m.path) {
+			reset = append(reset, m.path)
+		}
+	}
+	if written {
+		c.turns++
+	}
+	for _, field := range reset {
+		if c.resets == nil {
+			c.resets = make(map[string]int)
+		}
+		c.resets[field]++
+	}
+}
+
+// remove returns groups without the changes of scratch space.
+func (c *scratch) remove(groups []Group) (lasting []Group) {
+	for _, g := range groups {
+		g.Changes = slices.DeleteFunc(slices.Clone(g.Changes), func(change Change) bool {
+			field, _, nested := strings.Cut(change.Field, ".")
+			return nested && c.turns >= leastTurns && c.resets[field] == c.turns
+		})
+		if len(g.Changes) > 0 {
+			lasting = append(lasting, g)
+		}
+	}
+	return lasting
+}

@@ -1,0 +1,300 @@
+// Package fields records how the fields of the student's structs change while a failure is repeated, and which lines
+// change them.
+//
+// The rewriting in package source adds a call of [Wrote] after each assignment to a field. These calls only note the
+// line. The values are read by reflection in [Watcher.Look], while all goroutines of the run are blocked:
+//
+//	w := fields.Start(fields.Options{Lab: "lab4-raft", Now: now, Node: node})
+//	defer w.Stop()
+//	fields.Add(0, raft, alive) // when a node starts
+//	w.Look()                   // after each step
+//
+// Reading takes no lock and calls no method of the student, so it cannot change the run. The race detector would report
+// the reads, so there is no watcher under it.
+package fields
+
+import (
+	"cmp"
+	"path"
+	"reflect"
+	"runtime"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"distlabs/labrpc/stack"
+)
+
+// Options describe a run to a [Watcher].
+type Options struct {
+	// Lab is the folder of the lab under test. The watcher shows neither fields nor lines of other labs: in lab 5, the
+	// Raft may be the staff's.
+	Lab string
+
+	Now  func() Moment // may be called by any goroutine of the run
+	Node func() int    // returns the node of the calling goroutine, or -1
+}
+
+// A Moment is a position in a run.
+type Moment struct {
+	At    time.Duration
+	Event int64 // the last event until then
+	Step  int   // the number of steps until then, if the run follows a schedule
+}
+
+// A Group holds the changes of one node between two looks.
+type Group struct {
+	Moment
+	Node    int
+	Changes []Change
+
+	First   bool // these are the first values of a struct
+	Restart bool // the old values are those of the previous incarnation
+}
+
+// A Reply describes the last assignment to the reply of a call.
+type Reply struct {
+	Moment
+	Node  int
+	Call  int64
+	Place string
+}
+
+// A Watcher watches the nodes of one run.
+type Watcher struct {
+	Options
+
+	mu      sync.Mutex // protects the fields below
+	objects []*object
+	marks   []mark       // since the last look
+	latest  map[any]mark // by root, since the last look; for replies
+	places  map[uintptr]string
+	judged  map[any]bool // the receivers that adopt has seen
+	scratch scratch
+	groups  []Group
+	replies []Reply
+}
+
+// An object is a struct of one incarnation of a node.
+type object struct {
+	node  int
+	value any
+	alive func() bool
+	last  *snapshot // nil before the first look
+	isNew bool      // it has not been read yet; last is that of the previous incarnation, if any
+}
+
+// active is the watcher of the run in progress, or nil.
+var active atomic.Pointer[Watcher]
+
+// Start starts to watch the run in progress.
+func Start(o Options) *Watcher {
+	w := &Watcher{
+		Options: o,
+		latest:  make(map[any]mark),
+		places:  make(map[uintptr]string),
+		judged:  make(map[any]bool),
+	}
+	active.Store(w)
+	return w
+}
+
+// Stop ends the watching. It may be called several times.
+func (w *Watcher) Stop() { active.CompareAndSwap(w, nil) }
+
+// Active reports whether a run is being watched.
+func Active() bool { return active.Load() != nil }
+
+// Add adds a struct of a node, if a run is being watched and value points to a struct of the student. alive reports
+// whether the incarnation still runs. The struct replaces an earlier one of the node with the same type.
+func Add(node int, value any, alive func() bool) {
+	if w := active.Load(); w != nil {
+		w.mu.Lock()
+		defer w.mu.Unlock()
+		w.add(&object{node: node, value: value, alive: alive, isNew: true})
+	}
+}
+
+func (w *Watcher) add(o *object) (added bool) {
+	t := reflect.TypeOf(o.value)
+	if t == nil || t.Kind() != reflect.Pointer || t.Elem().Kind() != reflect.Struct || path.Base(t.Elem().PkgPath()) != w.Lab {
+		return false
+	}
+	i := slices.IndexFunc(w.objects, func(old *object) bool { return old.node == o.node && reflect.TypeOf(old.value) == t })
+	if i < 0 {
+		w.objects = append(w.objects, o)
+		return true
+	}
+	o.last = w.objects[i].last
+	w.objects[i] = o
+	return true
+}
+
+// Wrote notes an assignment. root is the pointer with which its left side begins, or nil. path is the rest of the left
+// side without indexes, such as "next[]". caller is the number of frames between Wrote and the student's code.
+//
+// The student's goroutines call Wrote, so it must not read their variables.
+func Wrote(root any, path string, isReceiver bool, caller int) {
+	w := active.Load()
+	if w == nil {
+		return
+	}
+	var pc [1]uintptr
+	runtime.Callers(2+caller, pc[:])
+	m := mark{root: root, path: path, isReceiver: isReceiver, Moment: w.Now(), node: w.Node()}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if m.place = w.placeOf(pc[0]); m.place == "" {
+		return
+	}
+	if len(w.marks) == mostMarks {
+		w.marks = slices.Delete(w.marks, 0, mostMarks/2)
+	}
+	w.marks = append(w.marks, m)
+	if root != nil {
+		w.latest[root] = m
+	}
+}
+
+// mostMarks limits the assignments that are kept between two looks, because a loop may never end.
+const mostMarks = 4096
+
+// placeOf returns the line of a program counter, such as "raft.go:88", or "" if it is not in the lab under test.
+func (w *Watcher) placeOf(pc uintptr) string {
+	place, known := w.places[pc]
+	if !known {
+		f, _ := runtime.CallersFrames([]uintptr{pc}).Next()
+		withoutTypeArguments, _, _ := strings.Cut(f.Function, "[")
+		if strings.HasPrefix(path.Base(withoutTypeArguments), w.Lab+".") {
+			place = stack.Frame{File: f.File, Line: f.Line}.Position()
+		}
+		w.places[pc] = place
+	}
+	return place
+}
+
+// Replied notes that the handler of a call has returned.
+func Replied(node int, call int64, reply any) {
+	w := active.Load()
+	if w == nil {
+		return
+	}
+	now := w.Now()
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if m, found := w.latest[reply]; found {
+		w.replies = append(w.replies, Reply{Moment: now, Node: node, Call: call, Place: m.place})
+		delete(w.latest, reply)
+	}
+}
+
+// mostRoots limits the pointers whose last assignment is kept. Only the handlers in progress need theirs.
+const mostRoots = 10_000
+
+// Look compares the structs with their previous values. All other goroutines of the run must be blocked.
+func (w *Watcher) Look() {
+	if active.Load() != w {
+		return
+	}
+	now := w.Now()
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	for _, o := range w.objects {
+		if o.isNew || slices.ContainsFunc(w.marks, o.mayBeChangedBy) {
+			w.look(o, now)
+		}
+	}
+	w.adopt(now)
+	w.marks = w.marks[:0]
+	if len(w.latest) > mostRoots {
+		clear(w.latest)
+	}
+}
+
+// mayBeChangedBy reports whether an assignment may have changed the object.
+func (o *object) mayBeChangedBy(m mark) bool {
+	if m.node == o.node || m.root == nil && m.node < 0 {
+		return true
+	}
+	_, inside := o.last.pathOf(m.root)
+	return inside
+}
+
+// look adds the changes of an object.
+func (w *Watcher) look(o *object, now Moment) {
+	if !o.alive() {
+		return
+	}
+	old, values := o.last, read(o.value, w.Lab)
+	g := Group{Moment: now, Node: o.node, First: old == nil, Restart: o.isNew && old != nil}
+	o.last = values
+	o.isNew = false
+	w.scratch.count(values, w.marks)
+	type ordered struct {
+		Change
+		mark int
+	}
+	var all []ordered
+	for _, c := range changes(old, values) {
+		i := lastMark(w.marks, values, c.Field)
+		if i >= 0 {
+			c.Place = w.marks[i].place
+		}
+		all = append(all, ordered{c, i})
+	}
+	if all == nil {
+		return
+	}
+	if !g.First {
+		slices.SortStableFunc(all, func(a, b ordered) int { return cmp.Compare(a.mark, b.mark) })
+		if last := all[len(all)-1].mark; last >= 0 {
+			g.Moment = w.marks[last].Moment // a timer does not wake the dispatcher, so the look may be much later
+		}
+	}
+	for _, c := range all {
+		g.Changes = append(g.Changes, c.Change)
+	}
+	w.groups = append(w.groups, g)
+}
+
+// adopt adds the receivers of methods that no object leads to, such as a client, or a struct in a local variable of the
+// goroutine that owns a node's state. An incarnation has at most one of each type.
+func (w *Watcher) adopt(now Moment) {
+	found := slices.DeleteFunc(slices.Clone(w.marks), func(m mark) bool {
+		return !m.isReceiver || m.root == nil || m.node < 0 || w.judged[m.root]
+	})
+	size := func(m mark) uintptr { return reflect.TypeOf(m.root).Elem().Size() }
+	slices.SortStableFunc(found, func(a, b mark) int { return cmp.Compare(size(b), size(a)) }) // outer structs first
+	for _, m := range found {
+		isKnown := w.judged[m.root]
+		w.judged[m.root] = true
+		alive := func() bool { return true }
+		for _, o := range w.objects {
+			if o.node != m.node || !o.alive() {
+				continue
+			}
+			_, inside := o.last.pathOf(m.root)
+			isKnown = isKnown || inside || reflect.TypeOf(o.value) == reflect.TypeOf(m.root)
+			alive = o.alive
+		}
+		if o := (&object{node: m.node, value: m.root, alive: alive, isNew: true}); !isKnown && w.add(o) {
+			w.look(o, now)
+		}
+	}
+}
+
+// Groups returns all changes until now, in the order of their looks.
+func (w *Watcher) Groups() []Group {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.scratch.remove(w.groups)
+}
+
+// Replies returns the replies to which the handlers have assigned, in the order in which the handlers returned.
+func (w *Watcher) Replies() []Reply {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return slices.Clone(w.replies)
+}

@@ -1,0 +1,136 @@
+package fields
+
+import (
+	"regexp"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+)
+
+// A role cannot be printed, like a value whose String method takes a lock that is held.
+type role int
+
+func (role) String() string { panic("the watcher has called a method of the student") }
+
+type entry struct{ command any }
+
+type inner struct{ votes int }
+
+type node struct {
+	inner
+	mu       sync.Mutex
+	self     *node
+	role     role
+	name     string
+	next     []int
+	log      []entry
+	seen     map[string]bool
+	waiting  map[int]chan int
+	dead     atomic.Bool
+	deadline time.Time
+	foreign  *strings.Builder
+}
+
+// watch starts a watcher that takes this package for the student's, and lets it see the first values of a node.
+func watch(t *testing.T) (*Watcher, *node) {
+	w := Start(Options{Lab: "fields", Now: func() Moment { return Moment{} }, Node: func() int { return 0 }})
+	t.Cleanup(w.Stop)
+	n := &node{next: make([]int, 3), seen: map[string]bool{"old": true}, waiting: make(map[int]chan int), foreign: new(strings.Builder)}
+	n.self = n
+	Add(0, n, func() bool { return true })
+	w.Look()
+	return w, n
+}
+
+var places = regexp.MustCompile(`(watcher_test\.go)?:\d+`)
+
+// lines returns the changes for the screen, with "here" for each line of this file.
+func lines(w *Watcher, most int) (all []string) {
+	for _, g := range Last(w.Groups(), most) {
+		all = append(all, places.ReplaceAllString(g.String(), "here"))
+	}
+	return all
+}
+
+func TestChanges(t *testing.T) {
+	for _, c := range []struct {
+		path   string
+		change func(n *node)
+		want   string
+	}{
+		{"role", func(n *node) { n.role = 2 }, "role 0 → 2 (here)"},
+		{"votes", func(n *node) { n.votes++ }, "votes 0 → 1 (here)"},
+		{"name", func(n *node) { n.name = strings.Repeat("a", 1000) }, `name "" → "aaaaaaaaaaaaaaaaaaaaaaaa"… (here)`},
+		{"next[]", func(n *node) { n.next[1] = 4 }, "next[1] 0 → 4 (here)"},
+		{"next", func(n *node) { n.next = []int{7, 7, 7} }, "next[…] 0 → 7 (here)"},
+		{"log", func(n *node) { n.log = make([]entry, 1_000_000) }, "len(log) 0 → 1000000 (here)"},
+		{"seen[]", func(n *node) { n.seen["a]"] = true }, `seen["a]"] = true (here)`},
+		{"seen", func(n *node) { clear(n.seen) }, `seen["old"] true → none (here)`},
+		{"waiting[]", func(n *node) { n.waiting[3] = nil }, "waiting[3] = present (here)"},
+		{"dead", func(n *node) { n.dead.Store(true) }, "dead 0 → 1 (here)"},
+		{"name", func(n *node) { n.role = 1 }, "role 0 → 1"}, // a line is never guessed
+		{"deadline", func(n *node) { n.deadline = time.Now() }, ""},
+		{"foreign", func(n *node) { n.foreign.WriteString("of another package") }, ""},
+		{"mu", func(n *node) { n.mu.Lock() }, ""},
+	} {
+		w, n := watch(t)
+		c.change(n)
+		Wrote(n, c.path, true, 0)
+		w.Look()
+		require.Equal(t, c.want, strings.Join(lines(w, 8), "\n"))
+	}
+}
+
+// A counter of ticks must not push the other changes from the screen.
+func TestRepeatedChangesCountTwice(t *testing.T) {
+	w, n := watch(t)
+	n.role = 1
+	Wrote(n, "role", true, 0)
+	w.Look()
+	for range 100 {
+		n.votes++
+		Wrote(n, "votes", true, 0)
+		w.Look()
+	}
+	require.Equal(t, []string{"role 0 → 1 (here)", "votes 98 → 99 (here)", "votes 99 → 100 (here)"}, lines(w, 8))
+	require.Equal(t, []string{"votes 99 → 100 (here)"}, lines(w, 1))
+}
+
+func TestRestartShowsWhatWasLost(t *testing.T) {
+	w, n := watch(t)
+	n.votes = 2
+	Wrote(n, "votes", true, 0)
+	w.Look()
+	Add(0, &node{next: n.next, seen: n.seen}, func() bool { return true })
+	w.Look()
+	require.Equal(t, []string{"after the restart, votes 2 → 0"}, lines(w, 1))
+}
+
+func TestRepliesHaveTheirLine(t *testing.T) {
+	w, _ := watch(t)
+	set, untouched := new(inner), new(inner)
+	Wrote(set, "votes", false, 0)
+	Replied(0, 7, set)
+	Replied(0, 8, untouched)
+	require.Len(t, w.Replies(), 1)
+	require.EqualValues(t, 7, w.Replies()[0].Call)
+	require.Regexp(t, `^watcher_test\.go:\d+$`, w.Replies()[0].Place)
+}
+
+// In lab 5, the Raft may be the staff's.
+func TestOtherLabsAreNotWatched(t *testing.T) {
+	w := Start(Options{Lab: "lab5-kvraft", Now: func() Moment { return Moment{} }, Node: func() int { return 0 }})
+	defer w.Stop()
+	n := new(node)
+	Add(0, n, func() bool { return true })
+	n.votes++
+	Wrote(n, "votes", true, 0)
+	Replied(0, 1, n)
+	w.Look()
+	require.Empty(t, w.Groups())
+	require.Empty(t, w.Replies())
+}

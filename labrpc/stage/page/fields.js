@@ -1,0 +1,83 @@
+// The student's own variables, for the diagram and for lab debug. fields is a trace.Fields.
+//
+// A position in the run is {after, at}: the event or step, and the time until which its consequences count.
+
+const isUntil = (change, { after, at }) => change.after < after || change.after === after && change.at <= at;
+
+function addTo(parent, tag, text, className) {
+  const child = parent.appendChild(document.createElement(tag));
+  if (text !== undefined) child.textContent = text;
+  if (className) child.className = className;
+  return child;
+}
+
+// addToggle adds a button that calls fill with a box below the row, or removes that box.
+function addToggle(parent, text, row, fill) {
+  const button = addTo(parent, "button", text);
+  let box;
+  button.type = "button";
+  button.setAttribute("aria-expanded", false);
+  button.addEventListener("click", () => {
+    box?.remove();
+    box = box ? undefined : addTo(row, "div", undefined, "opened");
+    button.setAttribute("aria-expanded", !!box);
+    if (box) fill(box);
+  });
+  return button;
+}
+
+// addPlace adds a line number such as "raft.go:88". A click shows the code around it below the row, and calls onPlace.
+export function addPlace(parent, row, fields, place, onPlace) {
+  const [file, line] = place.split(":"), text = fields.code?.[file];
+  if (text === undefined) return addTo(parent, "span", place, "place");
+  const around = 7; // lines
+  const button = addToggle(parent, place, row, (box) => {
+    const code = addTo(box, "pre");
+    code.tabIndex = 0; // it can scroll
+    text.split("\n").forEach((words, i) => {
+      if (Math.abs(i + 1 - line) > around) return;
+      addTo(code, i + 1 === +line ? "mark" : "span", `${String(i + 1).padStart(4)}  ${words.replaceAll("\t", "  ")}\n`);
+    });
+    onPlace?.(place);
+  });
+  button.className = "place";
+  return button;
+}
+
+// fieldList returns the fields of a node at the position now, or undefined if it has none. Changes since the position
+// before are marked. A click on a field shows its history; goTo receives a change that the reader selects there.
+export function fieldList(fields, node, before, now, { goTo, onPlace }) {
+  const changes = fields.changes.filter((c) => c.node === node), values = new Map();
+  for (const c of changes.filter((c) => isUntil(c, now))) {
+    const field = values.get(c.field) ?? {};
+    const isInitial = !field.last && !c.place;
+    if (before ? isUntil(c, before) : isInitial) field.old = c;
+    field.last = c;
+    values.set(c.field, field);
+  }
+  if (values.size === 0) return undefined;
+  const list = document.createElement("ul");
+  list.className = "fields";
+  for (const [name, { old, last }] of values) {
+    const changed = old !== last && !!(old || last.place);
+    if (!last.value && !changed) continue; // it was removed earlier
+    const row = addTo(list, "li", undefined, changed ? "changed" : ""), line = addTo(row, "div");
+    addToggle(line, name, row, (box) => addHistory(box, changes.filter((c) => c.field === name), last));
+    addTo(line, "span", (changed && old?.value ? `${old.value} → ` : "= ") + (last.value ?? "none"));
+    if (changed && last.place) addPlace(line, row, fields, last.place, onPlace);
+  }
+  return list;
+
+  function addHistory(box, history, present) {
+    const list = addTo(box, "ol");
+    for (const c of history) {
+      const row = addTo(list, "li", undefined, c === present ? "present" : ""), line = addTo(row, "div");
+      const time = addTo(line, "button", `${(c.at / 1e9).toFixed(3)}s`);
+      time.type = "button";
+      time.addEventListener("click", () => goTo(c));
+      addTo(line, "span", c.value ?? "none");
+      if (c.place) addPlace(line, row, fields, c.place, onPlace);
+    }
+    list.scrollTop = list.querySelector(".present").offsetTop - list.clientHeight / 2;
+  }
+}

@@ -1,0 +1,37 @@
+package trace_test
+
+import (
+	"os"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"distlabs/labrpc/cmd/support/browsertest"
+	"distlabs/labrpc/trace"
+)
+
+func showsVariables(t *testing.T, b *browsertest.Browser) {
+	tr := lamport()
+	e := tr.Events[5]
+	variables := &trace.Fields{Changes: []trace.FieldChange{
+		{Node: e.Node, Field: "name", Value: `"</script>"`},
+		{Node: e.Node, Field: "clock", Value: "0"},
+		{Node: e.Node, After: e.ID - 1, At: e.At, Field: "clock", Value: "2", Place: "clock.go:2"},
+		{Node: e.Node, After: e.ID + 40, At: tr.Events[45].At, Field: "clock", Value: "9", Place: "clock.go:2"},
+	}}
+	file, _ := savePage(t, tr, trace.HTMLOptions{Fields: variables})
+	page, err := os.ReadFile(file)
+	require.NoError(t, err)
+	page = trace.WithCode(page, map[string][]byte{"clock.go": []byte("// </script>\nc.clock++\n"), "other.go": []byte("not needed")})
+	require.NotContains(t, string(page), "not needed")
+	require.NoError(t, os.WriteFile(file, page, 0o666))
+
+	p := b.Open(t, browsertest.FileURL(file, "#event=6"), 1200, 900)
+	require.Equal(t, 2, p.Count("#detail .fields > li"))
+	require.Equal(t, "0 → 2", p.Text("#detail .fields .changed span"))
+	p.Click("#detail .fields .changed .place")
+	require.Contains(t, p.Text("#detail .fields mark"), "c.clock++")
+	p.Click("#detail .fields .changed button")
+	require.Equal(t, 3, p.Count("#detail .fields ol li"), "the history")
+	require.Empty(t, p.Complaints())
+}

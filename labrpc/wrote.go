@@ -1,0 +1,15 @@
+package labrpc
+
+import "distlabs/labrpc/internal/fields"
+
+// Wrote follows each assignment to a field in the code under test, so that a failure can show the line that changed a
+// variable. The rewriting adds the calls (see source.WithPauses):
+//
+//	rf.next[peer] = 1; Wrote(rf, "next[]", true)
+//
+// root is nil unless the left side begins with a pointer. isReceiver is true if root is the receiver of the method.
+func Wrote(root any, path string, isReceiver bool) {
+	if !RaceEnabled && fields.Active() {
+		fields.Wrote(root, path, isReceiver, 1)
+	}
+}
