@@ -29,6 +29,9 @@ const (
 // example a data race or a panic without a line of the student's or of the test, a record
 // that says that the test could not decide, or a test that passed without a record.
 func (c *Course) Check(run marks.Run, lab *marks.Lab, p *Ending) marks.Outcome {
+	if p.endedInAdvice() {
+		return c.checkAdvice(run, lab, p)
+	}
 	o := marks.Outcome{Test: run.Test.Name, Shot: run.Shot, Real: p.Real, Counts: make(map[string]int64)}
 	broken := c.checkKilled(&o, lab, p)
 	if p.Forged != "" {

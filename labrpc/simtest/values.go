@@ -45,6 +45,10 @@ func Rarely[V any](t *testing.T, unusual, usual V) V {
 // An Amount is how many of something there are, see [World.Uses].
 type Amount int
 
+// Voters is the number of servers of which a majority decides, see [World.Uses]. Among three, any
+// other server completes a majority, which hides many mistakes.
+type Voters int
+
 // A kind is a set of unusual values of one type.
 type kind[V any] struct {
 	name string
@@ -77,11 +81,16 @@ var (
 		{"one", func(n Amount) bool { return n == 1 }},
 		{"hundreds", func(n Amount) bool { return n >= 200 }},
 	}
+	voters = []kind[Voters]{
+		{"one", func(n Voters) bool { return n == 1 }},
+		{"five or more", func(n Voters) bool { return n >= 5 }},
+	}
 )
 
 // Uses records a value that a test uses, so that [Unused] can name the kinds of values that no test uses.
-// The type of the value determines its kinds: string, int, time.Duration or [Amount]. what is for example
-// "key". Of a struct, such as the options of a node, each exported field should have at least two values.
+// The type of the value determines its kinds: string, int, time.Duration, [Amount] or [Voters]. what is
+// for example "key". Of a struct, such as the options of a node, each exported field should have at least two
+// values. So should an Amount and Voters.
 func (w *World) Uses(what string, value any) {
 	switch v := value.(type) {
 	case string:
@@ -92,6 +101,10 @@ func (w *World) Uses(what string, value any) {
 		uses(w, what, v, times)
 	case Amount:
 		uses(w, what, v, amounts)
+		w.Count(fmt.Sprint(usesField, what, ": ", v), 1)
+	case Voters:
+		uses(w, what, v, voters)
+		w.Count(fmt.Sprint(usesField, what, ": ", v), 1)
 	default:
 		for field, v := range reflect.ValueOf(value).Fields() {
 			if !field.IsExported() {
@@ -156,7 +169,7 @@ func Unused(counts map[string]int64) (missing []string) {
 		varied[of] = varied[of] || len(values) > 1
 	}
 	for field, values := range fields {
-		if of, _, _ := strings.Cut(field, "."); !varied[of] {
+		if of, _, inStruct := strings.Cut(field, "."); inStruct && !varied[of] {
 			missing = append(missing, "other "+of)
 		} else if len(values) == 1 {
 			missing = append(missing, fmt.Sprintf("%s other than %s", field, values[0]))

@@ -28,12 +28,17 @@ func TestUnused(t *testing.T) {
 	w.Uses("weight", 0)
 	w.Uses("delay", time.Hour)
 	w.Uses("number of nodes", Amount(1))
+	w.Uses("number of servers", Voters(3))
+	w.Uses("number of acceptors", Voters(1))
+	w.Uses("number of acceptors", Voters(5))
 	w.Uses("Options", options{Slots: 3, View: 25})
 	w.Uses("Options", options{Slots: 4, View: 25, ID: new(int), own: 1})
 	want := []string{
 		"Options.View other than 25", "delay: negative", "delay: zero", "key: empty",
 		"key: longer than 64 KiB", "key: not text", "key: one byte", "key: with separators",
-		"number of nodes: hundreds", "weight: negative", "weight: the largest",
+		"number of nodes other than 1", "number of nodes: hundreds",
+		"number of servers other than 3", "number of servers: five or more", "number of servers: one",
+		"weight: negative", "weight: the largest",
 	}
 	require.Equal(t, want,
 		Unused(w.run.result.Counts))

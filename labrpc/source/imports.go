@@ -133,6 +133,11 @@ func (p *Package) Qualified(e ast.Expr) (path, name string) {
 var declarations = map[string]string{
 	"log": `type Logger struct{}
 		func New(_ any, _ string, _ int) *Logger`,
+	"log/slog": `type Level int
+		const LevelDebug, LevelInfo, LevelWarn, LevelError Level = -4, 0, 4, 8
+		type Logger struct{}
+		func New(any) *Logger
+		func With(...any) *Logger`,
 	"regexp": `type Regexp struct{}
 		func Compile(string) (*Regexp, error)
 		func CompilePOSIX(string) (*Regexp, error)
