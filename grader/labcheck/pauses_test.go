@@ -126,13 +126,17 @@ func TestCostlyGeneratedPausesFindMutants(t *testing.T) {
 			record, err := binaryOf(t, name).Test(t.Context(), run)
 			require.NoError(t, err)
 			require.NotZero(t, record.Exit, "all seeds pass")
-			t.Logf("found after %d seeds", len(record.Results))
+			require.False(t, record.Slow)
 		})
 	}
 	t.Run("in a grading", func(t *testing.T) {
-		notes := notesOfSchedules(t, lab, programs["snapshot-sent-by-a-goroutine"], "TestRandomSchedules4D", 20)
+		r, err := recipe.Read("testdata/pauses/lab4-raft/sends-the-term-of-now.mutant", "test")
+		require.NoError(t, err)
+		files, err := r.Apply(reference)
+		require.NoError(t, err)
+		notes := notesOfSchedules(t, lab, files, "TestRandomSchedules4A", 20)
 		require.True(t, slices.ContainsFunc(notes, func(n simtest.Note) bool {
-			return strings.Contains(n.Text, "TestFurtherGeneratedWithPauses4D")
+			return strings.Contains(n.Text, "TestFurtherGeneratedWithPauses4A")
 		}), notes)
 	})
 }

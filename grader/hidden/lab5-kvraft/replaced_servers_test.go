@@ -18,14 +18,16 @@ func withFastReads(on bool, o options) options {
 
 // All servers are replaced one after the other. The clients know the old and the new servers, and also try those that
 // are not in the configuration. The service must remain linearizable, and go on when only new servers are left.
+// Some runs replace a single server three times, or three of five servers.
 func TestAllMachinesAreReplaced5D(t *testing.T) {
-	o := withFastReads(simtest.Vary(t, false, true), options{Servers: 3, More: 3, Clients: 2})
+	servers := simtest.Vary(t, 3, 3, 1, 5, 5, 1)
+	o := withFastReads(simtest.Vary(t, false, true), options{Servers: servers, More: 3, Clients: 2})
 	run(t, o, func(c *cluster) {
 		load := c.Begin(busy)
 		admin := c.User(0)
 		for p := labrpc.NodeID(0); p < 3; p++ {
 			c.Idle(2)
-			admin.ChangeServers(p+1, p+2, p+3)
+			admin.ChangeServers(c.Servers()[p+1:][:servers]...)
 			c.Crash(p)
 		}
 		c.Idle(4)

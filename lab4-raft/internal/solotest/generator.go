@@ -53,6 +53,9 @@ const (
 // wrong time shows sooner.
 var timings = [][3]time.Duration{{150, 300, 50}, {150, 300, 50}, {150, 170, 50}, {400, 500, 100}, {450, 470, 50}}
 
+// mostServers is the largest size of a cluster. The runs of a test have all sizes up to it.
+const mostServers = 5
+
 func newSetup(r *rand.Rand, part string) setup {
 	timing := pick(r, timings...)
 	u := setup{part: part}
