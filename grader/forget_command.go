@@ -255,7 +255,7 @@ func (f *forgetCommand) lists(reports []*storedReport) {
 		if r.kept == nil {
 			continue
 		}
-		for _, path := range []string{r.kept.Roster, r.kept.Extensions} {
+		for _, path := range append([]string{r.kept.Roster, r.kept.Extensions}, class.ListCopies(r.dir)...) {
 			if path == "" {
 				continue
 			}
@@ -297,7 +297,7 @@ func (f *forgetCommand) submissions(course *trial.Course, reports []*storedRepor
 			}
 			paths := slices.DeleteFunc(slices.Clone(r.kept.Paths), func(path string) bool { return !disk.Exists(path) })
 			found, _, err := handin.Discover(paths, lab.Dirs())
-			i := slices.IndexFunc(found, func(h handin.HandIn) bool { return h.ID == r.grade.ID })
+			i := class.IndexOf(found, r.grade)
 			if err == nil && i >= 0 && f.mayErase(course, found[i].Path) {
 				return &found[i]
 			}

@@ -112,9 +112,12 @@ func (g *gradeOptions) findClass(ctx context.Context, course *trial.Course, repo
 		return nil, errors.Join(c.Preview.Write(os.Stdout), c.Preview.Err())
 	}
 	if c.Aside != "" && reports {
-		fmt.Printf("%s had a report about other students, or about another lab or part. "+
-			"It is now %s; the new one will be %s\n",
-			g.Out, filepath.Join(c.Aside, "index.html"), filepath.Join(g.Out, "index.html"))
+		about := "about other students, or about another lab or part"
+		if c.Continues {
+			about = "with many submissions that this export lacks"
+		}
+		fmt.Printf("%s had a report %s. It is now %s; the new one will be %s\n",
+			g.Out, about, filepath.Join(c.Aside, "index.html"), filepath.Join(g.Out, "index.html"))
 	}
 	if err := c.Preview.Summary(os.Stdout); err != nil || c.Preview.Unfit != nil {
 		return nil, errors.Join(err, c.Preview.Unfit)

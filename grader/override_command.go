@@ -105,8 +105,9 @@ func (o *overrideCommand) Run(course *trial.Course) error {
 			decision.ApplyToAbsent(grade, all)
 		}
 		now := resultOf(grade, o.Test)
-		fmt.Printf("%s: %s earns %d of %d points, before %d; total %d points, before %d\n",
-			say.Plain(decision.NameOf(grade)), o.Test, now.earned, test.Points, was[0].earned, now.total, was[0].total)
+		fmt.Printf("%s: %s earns %d of %d points, before %d; total %d %s, before %d\n",
+			say.Plain(decision.NameOf(grade)), o.Test, now.earned, test.Points, was[0].earned,
+			now.total, say.Plural(now.total, "point"), was[0].total)
 	}
 	isOverridden := func(t marks.TestScore) bool { return t.Test == o.Test }
 	for _, part := range grade.Parts {
@@ -185,7 +186,7 @@ func (o *overrideCommand) decide(
 		Test:   o.Test,
 		Reason: o.Reason,
 		By:     decidedBy(o.By),
-		When:   time.Now().UTC().Round(time.Second),
+		When:   time.Now().UTC(),
 	}
 	var err error
 	if forAll {

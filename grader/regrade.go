@@ -11,6 +11,7 @@ import (
 
 	"distlabs/grader/class"
 	"distlabs/grader/decision"
+	"distlabs/grader/disk"
 	"distlabs/grader/store"
 	"distlabs/grader/trial"
 )
@@ -52,6 +53,7 @@ func (r *regradeCommand) Run(ctx context.Context, course *trial.Course) error {
 	}
 	begun, err := class.Read(r.New)
 	wasInterrupted := err == nil && begun.Stopped
+	isNew := !disk.Exists(r.New)
 	if hasFiles(r.New) && !wasInterrupted {
 		return fmt.Errorf("%s is not empty: name a new folder, so that you can compare both reports", r.New)
 	}
@@ -67,11 +69,15 @@ func (r *regradeCommand) Run(ctx context.Context, course *trial.Course) error {
 	again.Out = r.New
 	again.Jobs = r.Jobs
 	again.Roster = cmp.Or(r.Roster, kept.Roster)
+	again.Regrades = r.Old
 	again.KeepMatches = r.Roster == ""
 	again.DespiteReference = r.DespiteReference // the staff has accepted only the failures of the old grading
 	gradeErr := again.grade(ctx, course)
 	if ctx.Err() != nil {
 		return gradeErr
+	}
+	if _, err := class.Read(r.New); err != nil && gradeErr != nil && isNew {
+		return errors.Join(gradeErr, os.RemoveAll(r.New)) // so that the same command can be repeated
 	}
 	diff, err := class.ReadDiff(r.Old, r.New)
 	if err != nil {

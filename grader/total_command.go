@@ -71,11 +71,20 @@ func (t *totalCommand) open(course *trial.Course) (map[string][]*class.Stored, e
 			return !disk.Exists(filepath.Join(dir, class.KeptFile))
 		})
 	}
-	reports := make(map[string][]*class.Stored)
+	var all []*class.Stored
 	for _, dir := range dirs {
 		stored, err := class.Open(course, dir)
 		if err != nil {
 			return nil, err
+		}
+		all = append(all, stored)
+	}
+	reports := make(map[string][]*class.Stored)
+	for _, stored := range all {
+		dir := stored.Out
+		if i := slices.IndexFunc(all, stored.IsBackupOf); i >= 0 {
+			fmt.Printf("left out: %s, because %s is a later grading of its submissions\n", dir, all[i].Out)
+			continue
 		}
 		if course.Settings.Share(stored.Lab.Dir) == 0 {
 			fmt.Printf("left out: %s, because %s has no weight\n", dir, stored.Lab.Dir)

@@ -100,7 +100,7 @@ func (s *Stored) ownFiles(c *Class, student *marks.Grade) (handin.HandIn, error)
 	}
 	graded := rec.Submissions[record.Key(student)].Files
 	found, _, _ := handin.Discover(s.Paths, s.Lab.Dirs()) // they may be gone
-	if i := slices.IndexFunc(found, func(h handin.HandIn) bool { return h.ID == student.ID }); i >= 0 {
+	if i := IndexOf(found, student); i >= 0 {
 		h := found[i]
 		h.Revision.Name = cmp.Or(commit, s.Revision)
 		if graded == "" || c.reader().Date(h, s.Lab).Digest == graded {

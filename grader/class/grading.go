@@ -67,7 +67,7 @@ func (c *Class) Grade(ctx context.Context) (r *Result, err error) {
 		if err := pages.Class(grades); err != nil {
 			return err
 		}
-		return c.keep(pages).Write()
+		return errors.Join(c.writeLists(), c.keep(pages).Write())
 	})
 }
 
@@ -77,6 +77,8 @@ func (c *Class) newReport() (*report.Report, error) {
 	if err != nil {
 		return nil, err
 	}
+	pages.Arguments = c.asNamed().arguments()
+	pages.Regraded = c.KeepMatches && c.hasCopies
 	pages.Roster = c.Roster
 	pages.Submissions = c.submissions
 	pages.LeftOut = c.Preview.LeftOut

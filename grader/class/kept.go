@@ -60,7 +60,7 @@ func (k Kept) Write() error {
 // keep returns what is kept of a grading.
 func (c *Class) keep(r *report.Report) Kept {
 	return Kept{
-		Options: c.Options,
+		Options: c.asNamed(),
 		Over:    !r.Disclosure.Early,
 		LeftOut: r.LeftOut,
 		When:    r.When,

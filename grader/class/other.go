@@ -4,9 +4,11 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"distlabs/grader/disk"
 	"distlabs/grader/handin"
+	"distlabs/grader/internal/record"
 	"distlabs/grader/marks"
 	"distlabs/grader/report"
 )
@@ -22,13 +24,26 @@ func (c *Class) other() (string, error) {
 	if err != nil || !isOther(kept, grades, c.Lab, c.HandIns) {
 		return "", err
 	}
-	c.continues = c.isPartOf(kept, grades)
-	name := fmt.Sprintf("%s-%s", kept.Lab, kept.When.Format("2006-01-02-1504"))
+	c.Continues = c.isPartOf(kept, grades)
+	name := kept.asideName()
 	to := filepath.Join(c.Out, name)
 	for n := 2; disk.Exists(to); n++ {
 		to = filepath.Join(c.Out, fmt.Sprintf("%s-%d", name, n))
 	}
 	return to, nil
+}
+
+// asideName returns the name of the folder to which a later grading moves the report.
+func (k *Kept) asideName() string { return k.Lab + "-" + k.When.Format("2006-01-02-1504") }
+
+// IsBackupOf reports whether a grading has moved the report aside, and a later report has all its parts and
+// submissions.
+func (s *Stored) IsBackupOf(later *Stored) bool {
+	isMissing := func(g *marks.Grade) bool {
+		return !slices.ContainsFunc(later.Grades, func(o *marks.Grade) bool { return record.Key(o) == record.Key(g) })
+	}
+	return strings.HasPrefix(filepath.Base(s.Out), s.asideName()) && later.When.After(s.When) &&
+		!isOtherLab(s.Kept, s.Grades, later.Lab) && !slices.ContainsFunc(s.Grades, isMissing)
 }
 
 // moveOther moves the report of another class to its new folder. After a partial export of the same class, the new
@@ -37,10 +52,10 @@ func (c *Class) moveOther() error {
 	if c.Aside == "" {
 		return nil
 	}
-	if err := report.Move(c.Out, c.Aside, KeptFile, DiffFile); err != nil {
+	if err := report.Move(c.Out, c.Aside, KeptFile, DiffFile, listsFolder); err != nil {
 		return fmt.Errorf("keep the report of other students or of another lab in %s: %w", c.Out, err)
 	}
-	if c.continues {
+	if c.Continues {
 		return CopyRecord(c.course, c.Aside, c.Out)
 	}
 	return nil

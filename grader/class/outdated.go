@@ -2,11 +2,10 @@ package class
 
 import (
 	"fmt"
+	"path/filepath"
 	"slices"
 	"strings"
 
-	"distlabs/grader/decision"
-	"distlabs/grader/internal/record"
 	"distlabs/grader/marks"
 	"distlabs/grader/say"
 )
@@ -20,7 +19,7 @@ func (s *Stored) Outdated() (warnings []string) {
 	}
 	if changed := s.changedSettings(); changed != nil {
 		warnings = append(warnings, fmt.Sprintf("course.yaml has changed since this grading (%s), "+
-			"and the course grades use the old values. To renew the report: %s", strings.Join(changed, ", "), s.renewal(rec)))
+			"and the course grades use the old values. %s", strings.Join(changed, ", "), s.renewal()))
 	}
 	if s.added == nil && rec.Unknown != nil {
 		warnings = append(warnings, "this report is from an earlier version, "+
@@ -62,12 +61,16 @@ func sameScoring(a, b marks.Part) bool {
 	return a.Points() == b.Points() && a.Bonus == b.Bonus && slices.EqualFunc(a.Tests, b.Tests, sameTest)
 }
 
-// renewal returns the command that grades the class again. If the roster has changed since, it may be that of another
-// lab, and only regrade keeps the matches.
-func (s *Stored) renewal(rec *record.Record) string {
-	roster, err := decision.ReadRoster(s.Roster)
-	if err == nil && record.RosterDigest(roster) == rec.RosterDigest {
-		return say.Grader() + " grade " + strings.Join(s.arguments(), " ")
+// renewal returns a sentence that ends with the command that grades the class again. The input files may be those of
+// another lab by now, and only regrade notices that. But regrade keeps the commits, which a new deadline may change.
+func (s *Stored) renewal() string {
+	today := s.Options
+	today.UseSettings(s.course)
+	if s.BeforeDeadline && s.Deadline == "" && today.CourseDeadline != s.CourseDeadline {
+		o, _ := s.withCopies(s.Out, true)
+		return fmt.Sprintf("If the repositories are still those of this lab, renew the report: %s grade %s",
+			say.Grader(), strings.Join(o.arguments(), " "))
 	}
-	return fmt.Sprintf("%s regrade %s %s; then move %[2]s elsewhere", say.Grader(), say.Quote(s.Out), say.Quote(s.Out+"-new"))
+	return fmt.Sprintf("Renew the report, and then use the new folder in its place: %s regrade %s %s",
+		say.Grader(), say.Quote(s.Out), say.Quote(filepath.Clean(s.Out)+"-new"))
 }

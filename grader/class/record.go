@@ -2,7 +2,9 @@ package class
 
 import (
 	"fmt"
+	"maps"
 	"path/filepath"
+	"regexp"
 	"slices"
 
 	"distlabs/grader/decision"
@@ -97,6 +99,70 @@ func (c *Class) keepMatches(all []people.Team) (unused []string) {
 		row.HandIn = s.HandIn
 	}
 	return unused
+}
+
+// keepIDs gives a renamed submission the ID that it has in the report, so that its decisions and its time remain. Most
+// IDs contain a name or an address, and these can change.
+func (c *Class) keepIDs() {
+	if c.earlier == nil {
+		return
+	}
+	authors := make(map[string][]people.Person)
+	for _, s := range c.earlier.Students {
+		authors[s.Submission] = append(authors[s.Submission], s.Person)
+	}
+	delete(authors, "")
+	var unknown []int
+	for i, h := range c.HandIns {
+		if authors[h.ID] == nil {
+			unknown = append(unknown, i)
+		}
+	}
+	for _, h := range c.HandIns {
+		delete(authors, h.ID)
+	}
+	for _, id := range slices.Sorted(maps.Keys(authors)) {
+		found := slices.DeleteFunc(slices.Clone(unknown), func(i int) bool { return !c.isRenamed(i, id, authors[id]) })
+		if len(found) == 1 {
+			c.HandIns[found[0]].ID = id
+		}
+	}
+}
+
+// IndexOf returns the index of the submission of a result, or -1. The result of a renamed submission has its old ID.
+func IndexOf(found []handin.HandIn, g *marks.Grade) int {
+	if i := slices.IndexFunc(found, func(h handin.HandIn) bool { return h.ID == g.ID }); i >= 0 {
+		return i
+	}
+	return slices.IndexFunc(found, func(h handin.HandIn) bool { return h.Student == g.Student && slices.Equal(h.People, g.People) })
+}
+
+// moodleNumber matches the number of the participant or group in the ID of a submission from Moodle.
+var moodleNumber = regexp.MustCompile(`_\d+_assignsubmission_file$`)
+
+// isRenamed reports whether the submission with an index is the one that had an ID and these authors.
+func (c *Class) isRenamed(i int, id string, authors []people.Person) bool {
+	h := c.HandIns[i]
+	members := c.Members[i]
+	if members == nil {
+		members = h.People
+	}
+	number := moodleNumber.FindString(id)
+	if number != moodleNumber.FindString(h.ID) || len(members) != len(authors) || h.Canvas != "" {
+		return false
+	}
+	for _, p := range members {
+		same := func(was people.Person) bool {
+			if number != "" {
+				return !p.Contradicts(was)
+			}
+			return p.Shares(was) && !p.Contradicts(was) && !p.SharesOnlyNumber(was)
+		}
+		if !slices.ContainsFunc(authors, same) {
+			return false
+		}
+	}
+	return true
 }
 
 // UseRoster adds a roster to the report, for example a new grading worksheet of Moodle. See [record.Record.Add].

@@ -78,17 +78,25 @@ func (c *Class) settleTimes(dated []handin.HandIn) {
 // settleTime sets the time of a submission and the times in its facts. It returns a sentence if the time on the
 // platform is doubtful, and changes the submission only then.
 func (c *Class) settleTime(h *handin.HandIn, facts *record.Submission, earlier record.Submission, sheet worksheetTime) string {
+	sameListed := facts.Deadline.HandedIn && facts.Deadline.Listed == earlier.Deadline.Listed
 	if earlier.Files == facts.Files && facts.Files != "" {
 		facts.At = earlier.At
 		facts.WorksheetTime = earlier.WorksheetTime
 		facts.StaleTime = earlier.StaleTime
+		facts.ChangedAt = earlier.ChangedAt
+		facts.StaleList = earlier.StaleList && sameListed
 	} else if earlier.Files != "" && facts.Files != "" {
 		facts.StaleTime = cmp.Or(earlier.WorksheetTime, earlier.StaleTime)
+		facts.ChangedAt = time.Now()
+		facts.StaleList = sameListed
 	}
 	switch {
 	case facts.Deadline.HandedIn: // the staff have set the time
 		if !sheet.at.IsZero() {
 			facts.WorksheetTime = sheet.at.Format(time.DateTime)
+		}
+		if facts.StaleList {
+			return "the files have changed, but their time in the column handed in has not. It still counts: check it"
 		}
 	case !sheet.at.IsZero():
 		return c.settleWorksheetTime(h, facts, sheet.reopened)

@@ -54,7 +54,7 @@ func readClone(box sandbox.Sandbox, labs []string, dir string) (*Tree, *Commit, 
 	})
 	if unread == nil && isEmpty(dir) {
 		// It was cloned without a checkout, for example because the server's HEAD names no branch.
-		return readRepository(box, labs, gitDir(dir), Revision{Name: commit.ID})
+		return readRepository(box, labs, gitDir(dir), Revision{})
 	}
 	tree, err := openDir(dir)
 	if err != nil {
@@ -84,23 +84,33 @@ func readClone(box sandbox.Sandbox, labs []string, dir string) (*Tree, *Commit, 
 	if err = tree.unpackOnly(labs); err == nil {
 		err = tree.load(labs)
 	}
+	if unread != nil && !IsMistake(unread) && err == nil && len(tree.Go) == 0 {
+		return nil, nil, unread // the work may be in the repository
+	}
 	if unread != nil {
 		return tree, &Commit{unread: pathless(unread, dir).Error()}, err
 	}
 	if len(tree.Go) == 0 && hasFolder(ids, labs) {
 		// The checkout is sparse or incomplete.
-		return readRepository(box, labs, gitDir(dir), Revision{Name: commit.ID})
+		return readRepository(box, labs, gitDir(dir), Revision{})
 	}
 	for name := range tree.Go {
 		if !committed(name) {
 			commit.Uncommitted = append(commit.Uncommitted, name)
 		}
 	}
+	isSparse := isFile(filepath.Join(gitDir(dir), "info", "sparse-checkout"))
+	hasChanges := commit.Uncommitted != nil
 	for name := range ids {
-		inLab := len(labs) == 0 || tree.Labs[path.Dir(name)] != ""
+		inLab := len(labs) == 0 || tree.Labs[path.Dir(name)] != "" ||
+			isSparse && slices.Contains(labs, path.Base(path.Dir(name)))
 		if tree.files[name] == nil && inLab && !slices.ContainsFunc(strings.Split(name, "/"), ignored) {
 			commit.Uncommitted = append(commit.Uncommitted, name)
 		}
+	}
+	if isSparse && !hasChanges && commit.Uncommitted != nil {
+		// The checkout omits the files. The student has not deleted them.
+		return readRepository(box, labs, gitDir(dir), Revision{})
 	}
 	slices.Sort(commit.Uncommitted)
 	return tree, commit, err
@@ -153,6 +163,10 @@ func (h HandIn) AtCommit(commit Commit) HandIn {
 		h, note = h.committed(commit)
 	}
 	h.Notes = append(slices.Clone(h.Notes), note)
+	if commit.unmerged != "" {
+		h.Doubts = append(slices.Clone(h.Doubts), fmt.Sprintf("%s has commits that were fetched but not merged, "+
+			"so they are not graded. Run git pull in the clone, and grade again", say.Plain(commit.unmerged)))
+	}
 	return h
 }
 

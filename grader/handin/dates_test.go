@@ -157,7 +157,7 @@ func TestDatesThatCannotBeRead(t *testing.T) {
 	for _, tc := range []struct{ deadline, zone, text, want string }{
 		{"soon", "", "", `-deadline: "soon" is not a valid time; write it as`},
 		{"3/4/2026", "", "", `can be 3 April 2026 or 4 March 2026`},
-		{"2026-11-20", "Mars", "", "-zone Mars is not a valid time zone"},
+		{"2026-11-20", "Mars", "", "-zone Mars is not a time zone"},
 		{"2026-11-20", "", "student,deadline\nada,later\n", `line 2, ada: "later" is not a valid time`},
 		{"2026-11-20", "", "student,deadline\nada,-2d\n", `ada: "-2d" is not a valid time`},
 		{"2026-11-20", "", "name,until\nada,2d\n", "column deadline"},

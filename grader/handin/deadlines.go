@@ -172,8 +172,10 @@ func (d *dating) compareWithPlatform() {
 		if i < len(d.students) {
 			rows := d.students[i].Rows
 			own.Unconfirmed = slices.ContainsFunc(rows, func(row people.Row) bool {
+				// A student who is only missing from the export may have met both deadlines.
+				meetsBoth := i >= len(d.handIns) && !row.Submitted(d.zone).After(own.At.Add(d.dates.Grace))
 				// The partner of a student who has submitted may have no submission on the platform.
-				return row.IsOnTime() || row.IsOpen() && (i >= len(d.handIns) || row.IsDraft())
+				return row.IsOnTime() && !meetsBoth || row.IsOpen() && (i >= len(d.handIns) || row.IsDraft())
 			}) && !slices.ContainsFunc(rows, people.Row.IsLate)
 		}
 		if i >= len(d.handIns) {

@@ -49,6 +49,7 @@ type Commit struct {
 	Latest      time.Time // the latest date of a commit on which it is based; zero if it is not known
 
 	unread     string   // why the commit is unknown
+	unmerged   string   // a branch of the server that has commits which HEAD lacks, or ""
 	history    *history // nil unless HandIn.ReadHistory was called
 	unsearched string   // why that has failed
 }
@@ -335,7 +336,30 @@ func (g *git) find(at Revision) (*Commit, error) {
 	if err != nil {
 		return nil, fmt.Errorf("commit %s has no date", id)
 	}
-	return &Commit{ID: id, At: time.Unix(seconds, 0), Latest: g.latest(id)}, nil
+	commit := &Commit{ID: id, At: time.Unix(seconds, 0), Latest: g.latest(id)}
+	if at.Name == "" {
+		commit.unmerged = g.unmerged(at.Before)
+	}
+	return commit, nil
+}
+
+// unmerged returns the server's copy of the current branch if it has commits that were fetched but not merged, and
+// otherwise "". Unless before is zero, only earlier commits count.
+func (g *git) unmerged(before time.Time) string {
+	const format = "--format=%(if)%(HEAD)%(then)%(refname:lstrip=2)%(end)"
+	current, err := g.run("", maxRefBytes, "for-each-ref", format, "refs/heads/")
+	if current = strings.TrimSpace(current); err != nil || current == "" {
+		return ""
+	}
+	args := []string{"rev-list", "--max-count=1"}
+	if !before.IsZero() {
+		args = append(args, fmt.Sprintf("--min-age=%d", before.Unix()))
+	}
+	newer, err := g.run("", 4096, append(args, "--end-of-options", "HEAD..refs/remotes/origin/"+current, "--")...)
+	if err != nil || newer == "" { // there may be no such branch
+		return ""
+	}
+	return "origin/" + current
 }
 
 // latest returns the latest date of the commits on which a commit is based. It returns the zero time if there are

@@ -2,6 +2,7 @@ package people
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -11,20 +12,32 @@ var assignment = regexp.MustCompile(`^(.*) \(\d+\)$`)
 // pointsPossible begins the row with the points of each assignment, in the form of function letters.
 const pointsPossible = "pointspossible"
 
+// besideLab matches the title of an assignment that belongs to a lab, but is not its program.
+var besideLab = regexp.MustCompile(`(?i)\b(quiz|quizzes|exam|interview|oral|demo|survey|report|review|reflection|pre-?lab)\b`)
+
+// namedParts matches the names of parts in a title: "1C", "Lab1CD" and "part C".
+var namedParts = regexp.MustCompile(`(?i)(?:\b|lab)\d([a-z]+)\b|\bpart ([a-z])\b`)
+
 // Scores returns the cells of an assignment in Canvas's gradebook, by the lines of the rows. The assignment is the
 // only one with the first of the titles that any has, or else the only one that begins with such a title. Scores
 // returns nil if there is none.
 func (l *List) Scores(titles ...string) map[int]string {
-	if column := l.columnOf(titles); column >= 0 {
+	if column := l.columnOf(titles, func(string) bool { return true }); column >= 0 {
 		return l.cells(column)
 	}
 	return nil
 }
 
-// Assignment returns the heading and the "Points Possible" of the assignment that [List.Scores] selects. The heading
-// is "" if there is no such assignment, and the points are 0 if they are not known.
-func (l *List) Assignment(titles ...string) (heading string, points float64) {
-	column := l.columnOf(titles)
+// Assignment returns the heading and the "Points Possible" of the assignment for some parts of a lab, such as 1C and
+// 1D. It selects like [List.Scores], but prefers an assignment that names these parts, and never takes a quiz or an
+// assignment that names other parts. The heading is "" if there is none, and the points are 0 if they are not known.
+func (l *List) Assignment(parts []string, titles ...string) (heading string, points float64) {
+	wanted := partsIn(strings.Join(parts, " "))
+	isProgram := func(heading string) bool { return !besideLab.MatchString(heading) }
+	column := l.columnOf(titles, func(heading string) bool { return isProgram(heading) && partsIn(heading) == wanted })
+	if column < 0 {
+		column = l.columnOf(titles, func(heading string) bool { return isProgram(heading) && partsIn(heading) == "" })
+	}
 	if column < 0 {
 		return "", 0
 	}
@@ -36,8 +49,18 @@ func (l *List) Assignment(titles ...string) (heading string, points float64) {
 	return l.table.heads.cell(column), points
 }
 
-// columnOf returns the index of the assignment with one of the titles, or -1.
-func (l *List) columnOf(titles []string) int {
+// partsIn returns the letters of the parts that a title names, in lower case and sorted.
+func partsIn(title string) string {
+	var all []byte
+	for _, m := range namedParts.FindAllStringSubmatch(title, -1) {
+		all = append(all, letters(m[1]+m[2])...)
+	}
+	slices.Sort(all)
+	return string(slices.Compact(all))
+}
+
+// columnOf returns the index of the assignment with one of the titles, or -1. It considers only the allowed headings.
+func (l *List) columnOf(titles []string, allowed func(heading string) bool) int {
 	if !l.Gradebook {
 		return -1
 	}
@@ -45,7 +68,7 @@ func (l *List) columnOf(titles []string) int {
 		for _, title := range titles {
 			var found []int
 			for i := range l.table.heads.cells {
-				if fits(l.table.heads.cell(i), title) {
+				if heading := l.table.heads.cell(i); allowed(heading) && fits(heading, title) {
 					found = append(found, i)
 				}
 			}
@@ -62,14 +85,17 @@ func hasTitle(heading, title string) bool {
 	return letters(heading) == letters(title) || letters(short) == letters(title)
 }
 
-// beginsWithTitle reports whether the first words of an assignment are a title. "Lab 10" does not begin with "Lab 1".
+// beginsWithTitle reports whether the first words of an assignment are a title. "Lab 1D" begins with "Lab 1", but
+// "Lab 10" does not.
 func beginsWithTitle(heading, title string) bool {
 	if !assignment.MatchString(heading) {
 		return false
 	}
 	beginning := ""
 	for word := range strings.FieldsFuncSeq(heading, func(r rune) bool { return letters(string(r)) == "" }) {
-		if beginning += letters(word); beginning == letters(title) {
+		beginning += letters(word)
+		rest, found := strings.CutPrefix(beginning, letters(title))
+		if found && (rest == "" || partsIn(word) == rest) {
 			return true
 		}
 	}

@@ -145,3 +145,21 @@ func TestTitleOfTheAssignmentInCanvas(t *testing.T) {
 		require.Equal(t, want, list.Scores("Lab 1: clocks", "Lab 1")[2], headings)
 	}
 }
+
+func TestAssignmentOfSomeParts(t *testing.T) {
+	for headings, want := range map[string]string{
+		"Lab 1: clocks (1C) (1),Lab 2 (2)":       "",
+		"Lab 1 quiz (1),Clocks (2)":              "",
+		"Lab 1 quiz (1),Lab 1: Logical time (2)": "Lab 1: Logical time (2)",
+		"Lab 1C (1),Lab 1D (2)":                  "Lab 1D (2)",
+		"Lab 1 (1),Lab1D (2)":                    "Lab1D (2)",
+		"Lab 1 part C (1),Lab 1 Part D (2)":      "Lab 1 Part D (2)",
+		"Lab 1CD (1),Lab 2D (2)":                 "",
+		"Lab 11D (1),Lab 1 (2)":                  "Lab 1 (2)",
+	} {
+		list, err := Read(write(t, "Student,ID,SIS User ID,"+headings+"\nAda,501,s1,first,second\n"))
+		require.NoError(t, err)
+		heading, _ := list.Assignment([]string{"1D"}, "Lab 1: clocks", "Lab 1")
+		require.Equal(t, want, heading, headings)
+	}
+}

@@ -90,6 +90,15 @@ func (p Person) Shares(other Person) bool {
 	return false
 }
 
+// SharesOnlyNumber reports whether two records have the same student number, but different names and different
+// addresses or logins. The number may then be a placeholder or a mistake.
+func (p Person) SharesOnlyNumber(other Person) bool {
+	sameNumber := p.Number != "" && sameID(p.Number, other.Number)
+	otherName := p.Name != "" && other.Name != "" && !named(p.Name)(other)
+	p.Number = ""
+	return sameNumber && otherName && p.Differs(other) && !p.Shares(other)
+}
+
 // Contradicts reports whether two records cannot belong to one person. A person may have several
 // addresses and logins, but has only one student number and one account in Canvas.
 func (p Person) Contradicts(other Person) bool {

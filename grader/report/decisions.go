@@ -64,6 +64,11 @@ func (v *ClassView) Questions() []*question {
 			Command: r.gradeCommand("-extensions FILE"),
 			Cases:   v.uncertainTimes(),
 		}),
+		withCount("decision", &question{
+			Title:  "Made for earlier files",
+			Advice: "These students have submitted again since you set their points.",
+			Cases:  casesOf(r.inherited),
+		}),
 		withCount("case", &question{
 			Title:   "Without an effect",
 			Advice:  "These decisions or cells of the roster were not used. Correct the cause, and grade again:",

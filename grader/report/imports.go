@@ -88,7 +88,7 @@ func (r *Report) Imports(grades []*marks.Grade) (lines []string) {
 		lines = append(lines, failed+": look at instructor.html before you publish them")
 	}
 	return slices.Concat(lines, r.aboutMoodle(students), r.aboutPages(students), r.aboutCanvas(students),
-		r.aboutUnchanged(students), r.unknown(), r.outdated, r.omissionLines(r.omissions(students)))
+		r.aboutUnchanged(students), r.unknown(), r.outdated, r.inherited, r.omissionLines(r.omissions(students)))
 }
 
 // unknown returns sentences about what a report of an earlier version did not store.
@@ -177,6 +177,9 @@ func (r *Report) aboutCanvas(students []*marks.Grade) (lines []string) {
 		return nil
 	}
 	book := r.gradebook()
+	if book.Heading != "" {
+		lines = append(lines, fmt.Sprintf("canvas.csv: the grades go into the column %q", say.Plain(book.Heading)))
+	}
 	switch most := maximum(fromCanvas[0]); {
 	case book.Points == 0:
 		lines = append(lines, fmt.Sprintf("canvas.csv: the assignment in Canvas must have %d points", r.Lab.Points()))
@@ -190,7 +193,8 @@ func (r *Report) aboutCanvas(students []*marks.Grade) (lines []string) {
 	}
 	if book.Heading == "" {
 		lines = append(lines, fmt.Sprintf("canvas.csv may replace grades that were entered by hand, and those of "+
-			"excused students: the roster is not a gradebook of Canvas with exactly one assignment %q", r.Lab.Title))
+			"excused students: the roster is not a gradebook of Canvas with exactly one assignment %q "+
+			"for the graded parts", r.Lab.Title))
 	}
 	return lines
 }

@@ -100,7 +100,7 @@ var explanations = map[cause]explanation{
 		command: replace,
 	},
 	fallen: {
-		reason:  "the points have fallen, but not because of new files, test results, settings or your decisions",
+		reason:  "the points have fallen since they were written for upload, by another match or time, or for an unknown cause",
 		advice:  "Check the roster and the times, and grade again. To confirm the lower points",
 		command: replace,
 	},
@@ -258,7 +258,7 @@ func (r *Report) detailOf(p *platform, u uploadRow) string {
 		}
 		return detail
 	case fallen:
-		return fmt.Sprintf("%d points before, %d now", u.before.Basis.Points, u.grade.Points)
+		return fmt.Sprintf("%d %s before, %d now", u.before.Basis.Points, say.Plural(u.before.Basis.Points, "point"), u.grade.Points)
 	case newTime:
 		return cmp.Or(u.today.submission.RejectedTime, "the worksheet shows "+u.now.submittedAt)
 	case gradeByHand, commentByHand, cleared, reopened, notExported, gradedBefore, hasGrade:

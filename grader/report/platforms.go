@@ -259,8 +259,24 @@ func (h *history) see(now gradebookEntry, today result) {
 	if now.Grade != "" {
 		h.Arrived = &arrival{Submission: now.submissionKey(), At: now.savedAt}
 	}
+	h.markReplaced(now)
 	h.ByHand = nil
 	if now.foreign(*h, today) != write {
 		h.ByHand = &now.entry
+	}
+}
+
+// markReplaced marks the rows that are older than the one in the gradebook. If the gradebook has comments, these show
+// whose grade it is.
+func (h *history) markReplaced(now gradebookEntry) {
+	for _, shown := range h.Rows {
+		if now.comments || shown.Unpaired || !now.shows(shown.Grade) || shown.At.After(now.savedAt) {
+			continue
+		}
+		for i, row := range h.Rows {
+			if row.At.Before(shown.At) && row.ReplacedAt.IsZero() && !now.shows(row.Grade) {
+				h.Rows[i].ReplacedAt = now.savedAt
+			}
+		}
 	}
 }

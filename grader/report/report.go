@@ -64,6 +64,10 @@ type Report struct {
 	// from the Record, and a Roster only adds to them.
 	Opened bool
 
+	// Regraded is true if a new grading has read the roster of the earlier one. The students and the gradebook then
+	// come from the Record, which may have those of newer rosters.
+	Regraded bool
+
 	// Submissions holds what a new grading has found out about the submissions, by their keys.
 	Submissions map[string]record.Submission
 
@@ -79,6 +83,7 @@ type Report struct {
 	written     map[string]bool                  // the students, by Slug, whose pages this report has written
 	omitted     []omission                       // the rows that the files for the platforms leave out
 	outdated    []string                         // decisions and cells of the roster that have no effect
+	inherited   []string                         // decisions that were made for earlier files
 	today       *record.Record                   // the record that Class writes
 	results     []*marks.Grade                   // one for each of its students, in the same order
 	recorded    map[*marks.Grade]*record.Student // the student of each of these results

@@ -47,7 +47,26 @@ func (r *Report) students(grades []*marks.Grade) ([]*marks.Grade, error) {
 	}
 	r.results = students
 	r.outdated = append(r.outdated, outdatedDecisions(overrides, students)...)
+	r.inherited = r.inheritedDecisions(overrides, grades)
 	return students, nil
+}
+
+// inheritedDecisions returns lines about the overrides that change the points of files for which they were not made.
+func (r *Report) inheritedDecisions(all []decision.Override, grades []*marks.Grade) (lines []string) {
+	for _, g := range grades {
+		changedAt := r.today.Submissions[record.Key(g)].ChangedAt
+		for _, o := range all {
+			if !o.Of(g) || !o.When.Before(changedAt) {
+				continue
+			}
+			if t, err := g.ScoreOf(o.Test); err == nil && t.ByHand != nil && t.ByHand.Was != t.Points {
+				lines = append(lines, fmt.Sprintf("the decision about %s for %s was made for earlier files, and still "+
+					"counts: %d instead of %d. Repeat it, or remove it: %s", o.Test, say.Plain(decision.NameOf(g)),
+					t.Points, t.ByHand.Was, r.overrideCommand("STUDENT "+o.Test+" -undo", g.Slug)))
+			}
+		}
+	}
+	return lines
 }
 
 // decideRecord sets today's record. Only a new grading matches the students to the submissions.
@@ -70,6 +89,9 @@ func (r *Report) decideRecord(grades []*marks.Grade) (err error) {
 	}
 	maps.Copy(r.today.Submissions, r.Submissions)
 	r.today.Continue(r.Record)
+	if r.Regraded && r.Record != nil {
+		r.today.KeepClass(r.Record)
+	}
 	return nil
 }
 

@@ -157,7 +157,10 @@ func (e gradebookEntry) foreign(before history, today result) cause {
 		return excused
 	}
 	zero := sentRow{Comment: record.CommentDigests(nothingSubmitted)}
-	ours := append(slices.Clone(before.Rows), today.row())
+	ours := slices.DeleteFunc(slices.Clone(before.Rows), func(row sentRow) bool {
+		return !row.ReplacedAt.IsZero() && (!e.current || e.savedAt.After(row.ReplacedAt))
+	})
+	ours = append(ours, today.row())
 	if e.hasCommentOf(zero) {
 		ours = append(ours, zero) // from any report
 	}

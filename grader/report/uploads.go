@@ -54,6 +54,10 @@ type sentRow struct {
 	Comment  []string  `json:"comment,omitempty"`  // its digests
 	Unpaired bool      `json:"unpaired,omitempty"` // an earlier version did not store which comment belongs to the grade
 	At       time.Time `json:"at,omitzero"`        // when it was last written
+
+	// ReplacedAt is when a gradebook first showed a row that was written later. If the grade returns after that,
+	// somebody has entered it. It is zero if there was no such gradebook.
+	ReplacedAt time.Time `json:"replaced_at,omitzero"`
 }
 
 // same reports whether two rows have the same grade, and no different comments.
@@ -133,5 +137,6 @@ func (h *history) add(row sentRow) {
 		h.Rows = append(h.Rows, row)
 	} else if row.At.After(h.Rows[i].At) {
 		h.Rows[i].At = row.At
+		h.Rows[i].ReplacedAt = time.Time{}
 	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
+	"distlabs/grader/say"
 )
 
 // A Change is a change of a student's points.
@@ -152,11 +153,11 @@ func (c Change) String() string {
 	text := ""
 	switch {
 	case c.Before == nil:
-		text = fmt.Sprintf("new in the report, with %s points", c.After)
+		text = fmt.Sprintf("new in the report, with %s", c.After.withUnit())
 	case c.After == nil:
-		text = fmt.Sprintf("%s points, now no longer in the report", c.Before)
+		text = fmt.Sprintf("%s, now no longer in the report", c.Before.withUnit())
 	default:
-		text = fmt.Sprintf("%s points, now %s", c.Before, c.After)
+		text = fmt.Sprintf("%s, now %s", c.Before.withUnit(), c.After)
 	}
 	if c.Causes == nil {
 		return text + "; the cause is not known"
@@ -174,3 +175,5 @@ func (p *Points) String() string {
 	}
 	return fmt.Sprint(p.Earned)
 }
+
+func (p *Points) withUnit() string { return p.String() + " " + say.Plural(p.Earned, "point") }

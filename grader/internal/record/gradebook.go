@@ -26,7 +26,7 @@ type Gradebook struct {
 	// Entries holds the rows by participant number if there is a worksheet, and otherwise by Canvas's id.
 	Entries map[string]Entry `json:"entries,omitempty"`
 
-	Digest  string    `json:"digest,omitempty"`  // see [RosterDigest]
+	Digest  string    `json:"digest,omitempty"`  // see rosterDigest
 	SavedAt time.Time `json:"saved_at,omitzero"` // when the file was written; it cannot show later events
 
 	// FirstSavedAt is the SavedAt of the first file with these contents. Copying a roster does not make it newer.
@@ -52,8 +52,14 @@ func GradebookOf(roster *decision.Roster, lab *marks.Lab) Gradebook {
 	b := Gradebook{Worksheet: list.Worksheet, Groups: roster.Groups(), Times: list.Times}
 	short, _, _ := strings.Cut(lab.Title, ":") // the assignment may have a title such as "Lab 1"
 	titles := []string{lab.Title, short, lab.Dir}
-	b.Heading, b.Points = list.Assignment(titles...)
-	scores := list.Scores(titles...)
+	var parts []string
+	for _, part := range lab.Parts {
+		parts = append(parts, part.Name)
+	}
+	var scores map[int]string
+	if b.Heading, b.Points = list.Assignment(parts, titles...); b.Heading != "" {
+		scores = list.Scores(b.Heading)
+	}
 	for _, row := range list.Rows {
 		if b.key(row.Person) == "" {
 			continue
@@ -81,7 +87,7 @@ func GradebookOf(roster *decision.Roster, lab *marks.Lab) Gradebook {
 		b.Entries[b.key(row.Person)] = e
 	}
 	if b.Entries != nil {
-		b.Digest = RosterDigest(roster)
+		b.Digest = rosterDigest(roster)
 		b.SavedAt = roster.Saved()
 		b.FirstSavedAt = b.SavedAt
 	}

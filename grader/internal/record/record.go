@@ -47,9 +47,8 @@ type Record struct {
 
 	Gradebook Gradebook `json:"gradebook,omitzero"`
 
-	RosterDigest string `json:"roster_digest,omitempty"` // of the file by which the grading matched; "" if none
-	LateDigest   string `json:"late_digest,omitempty"`   // see [LateDigest]
-	HasTimeList  bool   `json:"time_list,omitempty"`     // the grading read deadlines or times that the staff wrote
+	LateDigest  string `json:"late_digest,omitempty"` // see [LateDigest]
+	HasTimeList bool   `json:"time_list,omitempty"`   // the grading read deadlines or times that the staff wrote
 
 	// Changes lists all changes of points since the first grading, the oldest first.
 	Changes []Change `json:"changes,omitempty"`
@@ -61,6 +60,12 @@ type Record struct {
 // A Submission holds the facts about a submission that its result does not show.
 type Submission struct {
 	Files string `json:"files,omitempty"` // see [handin.Submission.Digest]; "" if not known
+
+	// ChangedAt is when a grading found these files in the place of others. It is zero for the first files.
+	ChangedAt time.Time `json:"changed_at,omitzero"`
+
+	// StaleList is true if the staff's list had the same time of submission for earlier files.
+	StaleList bool `json:"stale_list,omitempty"`
 
 	// At is the first time that the platform or the repository gave to these files. It is zero if it is not certain.
 	// A time in the staff's list replaces it for the late penalty, but is stored in Deadline.Listed.
@@ -150,6 +155,24 @@ func (r *Record) Continue(earlier *Record) {
 	}
 	r.Gradebook.follow(earlier.Gradebook)
 	r.Changes = slices.Clone(earlier.Changes)
+}
+
+// KeepClass replaces the students and the gradebook by those of an earlier grading of the same submissions. A student
+// without a submission keeps the later one of both deadlines.
+func (r *Record) KeepClass(earlier *Record) {
+	kept := earlier.Clone()
+	today := kept.Predecessors(r)
+	for _, s := range kept.Students {
+		switch now := today[s]; {
+		case s.Submission != "" || r.LateDigest == earlier.LateDigest:
+		case now == nil:
+			s.Undated = true // a later roster has added the student
+		default:
+			s.extend(now.Deadline, false)
+		}
+	}
+	r.Students = kept.Students
+	r.Gradebook = kept.Gradebook
 }
 
 // Find returns everything that the record knows about the students whom a name or an identifier can mean, including

@@ -14,8 +14,8 @@ import (
 	"distlabs/grader/people"
 )
 
-// RosterDigest returns a hash of a roster's file, or "" if there is none.
-func RosterDigest(roster *decision.Roster) string {
+// rosterDigest returns a hash of a roster's file, or "" if there is none.
+func rosterDigest(roster *decision.Roster) string {
 	if roster == nil {
 		return ""
 	}
@@ -45,7 +45,7 @@ func (r *Record) Join(rows []people.Row) []*Student {
 		}
 		s := listed[found[0]]
 		p, _ := plain[i].Student(people.Team{})
-		if isNamesake := p.Differs(s.Person) && !p.Shares(s.Person); !isNamesake {
+		if isNamesake := p.Differs(s.Person) && !p.Shares(s.Person); !isNamesake && !p.SharesOnlyNumber(s.Person) {
 			joined[i] = s
 		}
 	}

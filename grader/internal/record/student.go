@@ -49,12 +49,11 @@ func (s *Student) team() people.Team {
 // Match matches the students of a roster to the submissions. The roster may be nil.
 func Match(roster *decision.Roster, lab *marks.Lab, grades []*marks.Grade, dates handin.Dates) (*Record, error) {
 	r := &Record{
-		Lab:          lab.Dir,
-		Submissions:  make(map[string]Submission),
-		Gradebook:    GradebookOf(roster, lab),
-		LateDigest:   LateDigest(lab, dates),
-		HasTimeList:  dates.Extensions != "" || roster.List().Deadlines && roster.List().Worksheet == nil,
-		RosterDigest: RosterDigest(roster),
+		Lab:         lab.Dir,
+		Submissions: make(map[string]Submission),
+		Gradebook:   GradebookOf(roster, lab),
+		LateDigest:  LateDigest(lab, dates),
+		HasTimeList: dates.Extensions != "" || roster.List().Deadlines && roster.List().Worksheet == nil,
 	}
 	for _, g := range grades {
 		r.Submissions[Key(g)] = SubmissionOf(g, dates)

@@ -80,3 +80,11 @@ func TestSimilarNamesGetNoZero(t *testing.T) {
 	require.Equal(t, []string{"Ada M. Ny,25.00,0,10", "Ada Ny,75.00,10,0"},
 		gradesOf(t, zero, []report.Standing{short, absent}, []report.Standing{long}))
 }
+
+// A number does not join two students if their names and addresses differ.
+func TestPlaceholderJoinsNobody(t *testing.T) {
+	ben := has(4, people.Person{Name: "Ben", Email: "b@example.org", Number: "TBD"})
+	cleo := has(10, people.Person{Name: "Cleo", Email: "c@example.org", Number: "TBD"})
+	require.Equal(t, []string{"Ben,,4,", "Cleo,,,10"},
+		gradesOf(t, Options{MissingIsZero: true}, []report.Standing{ben}, []report.Standing{cleo}))
+}
