@@ -105,6 +105,8 @@ type storedReport struct {
 	grade  *marks.Grade // of the student; nil if there is none
 	rest   bool         // others submitted it too, so it stays
 	listed bool         // the student is in the record or on the roster, or has an extension
+
+	results []*marks.Grade // grade, and the results of the same submission under other names
 }
 
 // search finds the reports, the student's results in them, and other files and folders with the student's name, such as
@@ -119,8 +121,8 @@ func (f *forgetCommand) search(course *trial.Course) (reports []*storedReport, o
 		if err := f.read(course, r); err != nil {
 			return nil, nil, err
 		}
-		if r.grade != nil && !r.rest {
-			slugs[r.grade.Slug] = true
+		for _, g := range r.results {
+			slugs[g.Slug] = slugs[g.Slug] || !r.rest
 		}
 	}
 	for _, path := range rest {
@@ -188,7 +190,8 @@ func (f *forgetCommand) read(course *trial.Course, r *storedReport) error {
 			r.dir, say.Plain(f.Student), say.Plain(recorded[0].String()), say.Plain(recorded[1].String()))
 	}
 	found := report.Matches(grades, f.Student)
-	if len(found) > 1 {
+	isOther := func(g *marks.Grade) bool { return g != found[0] && (g.ID == "" || g.ID != found[0].ID) }
+	if slices.ContainsFunc(found, isOther) {
 		_, err := report.Find(grades, f.Student)
 		return fmt.Errorf("%s: %w", r.dir, err)
 	}
@@ -196,7 +199,10 @@ func (f *forgetCommand) read(course *trial.Course, r *storedReport) error {
 		return nil
 	}
 	r.grade = found[0]
-	f.names = append(f.names, r.grade.Student)
+	r.results = slices.DeleteFunc(grades, isOther)
+	for _, g := range r.results {
+		f.names = append(f.names, g.Student)
+	}
 	some := r.grade.Roster
 	if len(some) == 0 {
 		some = r.grade.People
@@ -297,9 +303,10 @@ func (f *forgetCommand) submissions(course *trial.Course, reports []*storedRepor
 			}
 			paths := slices.DeleteFunc(slices.Clone(r.kept.Paths), func(path string) bool { return !disk.Exists(path) })
 			found, _, err := handin.Discover(paths, lab.Dirs())
-			i := class.IndexOf(found, r.grade)
-			if err == nil && i >= 0 && f.mayErase(course, found[i].Path) {
-				return &found[i]
+			for _, g := range r.results {
+				if i := class.IndexOf(found, g); err == nil && i >= 0 && f.mayErase(course, found[i].Path) {
+					return &found[i]
+				}
 			}
 			return nil
 		}
@@ -359,7 +366,17 @@ func (r *storedReport) erase(course *trial.Course, f *forgetCommand) error {
 	if forgotten == nil {
 		return nil
 	}
-	return report.Erase(r.dir, forgotten)
+	for _, g := range r.results {
+		if err := report.Erase(r.dir, g); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// hasSlug reports whether one of the student's results has this folder.
+func (r *storedReport) hasSlug(slug string) bool {
+	return slices.ContainsFunc(r.results, func(g *marks.Grade) bool { return g.Slug == slug })
 }
 
 // rewrite writes the pages of the class without a student.
@@ -370,7 +387,7 @@ func (r *storedReport) rewrite(course *trial.Course, f *forgetCommand, without *
 		return isSubmission && !disk.Exists(path)
 	})
 	if without != nil {
-		r.kept.Changed = slices.DeleteFunc(r.kept.Changed, func(slug string) bool { return slug == without.Slug })
+		r.kept.Changed = slices.DeleteFunc(r.kept.Changed, r.hasSlug)
 	}
 	if err := errors.Join(r.kept.Write(), forgetAbsent(r.dir, f.of)); err != nil {
 		return err
@@ -382,7 +399,7 @@ func (r *storedReport) rewrite(course *trial.Course, f *forgetCommand, without *
 	if err != nil {
 		return err
 	}
-	grades = slices.DeleteFunc(grades, func(g *marks.Grade) bool { return without != nil && g.Slug == without.Slug })
+	grades = slices.DeleteFunc(grades, func(g *marks.Grade) bool { return without != nil && r.hasSlug(g.Slug) })
 	lab, err := marks.FindLab(course.Labs, r.kept.Lab)
 	if err != nil {
 		return err

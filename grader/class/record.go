@@ -111,17 +111,15 @@ func (c *Class) keepIDs() {
 	for _, s := range c.earlier.Students {
 		authors[s.Submission] = append(authors[s.Submission], s.Person)
 	}
-	delete(authors, "")
+	missing := maps.Clone(c.earlier.Submissions)
 	var unknown []int
 	for i, h := range c.HandIns {
-		if authors[h.ID] == nil {
+		if _, found := missing[h.ID]; !found {
 			unknown = append(unknown, i)
 		}
+		delete(missing, h.ID)
 	}
-	for _, h := range c.HandIns {
-		delete(authors, h.ID)
-	}
-	for _, id := range slices.Sorted(maps.Keys(authors)) {
+	for _, id := range slices.Sorted(maps.Keys(missing)) {
 		found := slices.DeleteFunc(slices.Clone(unknown), func(i int) bool { return !c.isRenamed(i, id, authors[id]) })
 		if len(found) == 1 {
 			c.HandIns[found[0]].ID = id
@@ -140,29 +138,24 @@ func IndexOf(found []handin.HandIn, g *marks.Grade) int {
 // moodleNumber matches the number of the participant or group in the ID of a submission from Moodle.
 var moodleNumber = regexp.MustCompile(`_\d+_assignsubmission_file$`)
 
-// isRenamed reports whether the submission with an index is the one that had an ID and these authors.
+// isRenamed reports whether the submission with an index is the one that had an ID and these authors. The authors are
+// not known if the last export lacked it.
 func (c *Class) isRenamed(i int, id string, authors []people.Person) bool {
 	h := c.HandIns[i]
 	members := c.Members[i]
 	if members == nil {
 		members = h.People
 	}
-	number := moodleNumber.FindString(id)
-	if number != moodleNumber.FindString(h.ID) || len(members) != len(authors) || h.Canvas != "" {
-		return false
+	if was, is := moodleNumber.FindString(id), moodleNumber.FindString(h.ID); was != "" || is != "" {
+		otherStudent := len(members) == 1 && len(authors) == 1 && members[0].Contradicts(authors[0])
+		return was == is && !otherStudent
 	}
-	for _, p := range members {
-		same := func(was people.Person) bool {
-			if number != "" {
-				return !p.Contradicts(was)
-			}
+	isNew := func(p people.Person) bool {
+		return !slices.ContainsFunc(authors, func(was people.Person) bool {
 			return p.Shares(was) && !p.Contradicts(was) && !p.SharesOnlyNumber(was)
-		}
-		if !slices.ContainsFunc(authors, same) {
-			return false
-		}
+		})
 	}
-	return true
+	return authors != nil && len(members) == len(authors) && !slices.ContainsFunc(members, isNew)
 }
 
 // UseRoster adds a roster to the report, for example a new grading worksheet of Moodle. See [record.Record.Add].

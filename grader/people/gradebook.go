@@ -33,7 +33,9 @@ func (l *List) Scores(titles ...string) map[int]string {
 // assignment that names other parts. The heading is "" if there is none, and the points are 0 if they are not known.
 func (l *List) Assignment(parts []string, titles ...string) (heading string, points float64) {
 	wanted := partsIn(strings.Join(parts, " "))
-	isProgram := func(heading string) bool { return !besideLab.MatchString(heading) }
+	isProgram := func(heading string) bool {
+		return !besideLab.MatchString(heading) || slices.ContainsFunc(titles, besideLab.MatchString)
+	}
 	column := l.columnOf(titles, func(heading string) bool { return isProgram(heading) && partsIn(heading) == wanted })
 	if column < 0 {
 		column = l.columnOf(titles, func(heading string) bool { return isProgram(heading) && partsIn(heading) == "" })
