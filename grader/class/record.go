@@ -89,14 +89,21 @@ func (c *Class) keepMatches(all []people.Team) (unused []string) {
 		if s == nil || s.HandIn == row.HandIn || s.Submission == "" {
 			continue
 		}
-		if s.HandIn != "" && len(people.Find(people.Row{HandIn: s.HandIn}, all)) == 0 {
-			continue // this export lacks the submission
+		// Reports of earlier versions lack the cell, and may not show which one of several submissions it named.
+		recorded := slices.IndexFunc(c.HandIns, func(h handin.HandIn) bool { return h.ID == s.Submission })
+		isSame := row.HandIn != "" && slices.Equal(people.Find(*row, all), []int{recorded})
+		cell := s.HandIn
+		if cell == "" && recorded >= 0 {
+			cell = c.HandIns[recorded].Student
+		}
+		if isSame || s.Alike != nil || cell == "" || len(people.Find(people.Row{HandIn: cell}, all)) == 0 {
+			continue
 		}
 		if list.HandIns {
 			unused = append(unused, fmt.Sprintf("%s, line %d: the cell hand_in of %s, because it has changed since "+
 				"the grading; to use it, name the file with -roster", c.Options.Roster, row.Line, row))
 		}
-		row.HandIn = s.HandIn
+		row.HandIn = cell
 	}
 	return unused
 }
