@@ -77,6 +77,9 @@ func TestTheSourcesShowWhoHoldsAMutex(t *testing.T) {
 		line("return"), line("// locks"))
 	holds := fmt.Sprintf("It is probably held by a goroutine of node 0, "+
 		"which waits for a Call at coordinator.go:%d, in (*Coordinator).tell.", line("// holds\n"))
+	sends := strings.NewReplacer("chan receive", "chan send", "(*ClientEnd).Call", "send").Replace(other)
+	maybe := fmt.Sprintf("It may be held by a goroutine of node 0, "+
+		"which waits for a channel send at coordinator.go:%d, in (*Coordinator).grant.", line("// holds another"))
 	correct := strings.Replace(coordinator, "return\n", "c.mu.Unlock(); return\n", 1)
 	for _, tc := range []struct {
 		program, others string
@@ -86,10 +89,11 @@ func TestTheSourcesShowWhoHoldsAMutex(t *testing.T) {
 		{coordinator, other, []string{forgets}, whyUnlock},
 		{coordinator, other + holder, []string{forgets, holds}, whyUnlock},
 		{correct, other + holder, []string{holds, "If not: a function returned without its Unlock."}, whyLocks},
+		{correct, sends, []string{maybe, "If not: a function returned without its Unlock."}, whyLocks},
 		{
 			program: correct,
 			others:  other,
-			lines:   []string{"No other waiting goroutine can hold it: a function returned without its Unlock."},
+			lines:   []string{"No waiting goroutine seems to hold it. Perhaps a function returned without its Unlock."},
 			why:     whyUnlock,
 		},
 	} {

@@ -208,7 +208,7 @@ distlabs/lab2-election.(*Coordinator).grantNext(0xc000116000)
 	require.Equal(t, whyLocks, why)
 
 	lines, why = holders(&all[0], all[:2])
-	want := []string{"No other goroutine waits in a method of the same type: " +
+	want := []string{"No waiting goroutine seems to hold it. Perhaps " +
 		"this goroutine has locked it already, or a function returned without its Unlock."}
 	require.Equal(t, want, lines)
 	require.Equal(t, whyUnlock, why)

@@ -26,8 +26,9 @@ func (p *Package) Locked(at Line) (mutex *types.Var) {
 }
 
 // MayHold reports whether a goroutine may hold a mutex, given the lines of the calls that it is in,
-// the outermost first. It follows the calls of Lock and Unlock in the order of the text, and so it
-// can be wrong about a function that locks or unlocks in one branch only.
+// the outermost first. It follows the calls of Lock and Unlock in the order of the text, without the
+// other branches of the statements that the goroutine is in. It can be wrong after a statement
+// that locks or unlocks in one branch only.
 func (p *Package) MayHold(mutex *types.Var, calls []Line) (holds bool) {
 	for _, at := range calls {
 		fn, loop := p.around(at)
@@ -43,12 +44,46 @@ func (p *Package) MayHold(mutex *types.Var, calls []Line) (holds bool) {
 			}
 		}
 		for _, call := range all {
-			if p.Position(call.Pos()).Line < at.Line {
+			if p.Position(call.Pos()).Line < at.Line && !p.inOtherBranch(call, at) {
 				holds = p.after(call, mutex, at, holds)
 			}
 		}
 	}
 	return holds
+}
+
+// inOtherBranch reports whether a node is in one branch of an if, switch or select, and a later line is in another one.
+func (p *Package) inOtherBranch(n ast.Node, at Line) bool {
+	endsBefore := func(n ast.Node) bool { return p.Position(n.End()).Line < at.Line }
+	for ; p.parents[n] != nil; n = p.parents[n] {
+		if !endsBefore(n) {
+			return false
+		}
+		parent := p.parents[n]
+		switch branch := n.(type) {
+		case *ast.BlockStmt:
+			if _, ofIf := parent.(*ast.IfStmt); ofIf && !endsBefore(parent) {
+				return true
+			}
+		case *ast.CaseClause:
+			if !endsBefore(parent) && !fallsThrough(branch) {
+				return true
+			}
+		case *ast.CommClause:
+			if !endsBefore(parent) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+func fallsThrough(c *ast.CaseClause) bool {
+	if len(c.Body) == 0 {
+		return false
+	}
+	last, ok := c.Body[len(c.Body)-1].(*ast.BranchStmt)
+	return ok && last.Tok == token.FALLTHROUGH
 }
 
 // after returns whether a mutex is held after a call of Lock or Unlock, for a goroutine that later reaches a line.

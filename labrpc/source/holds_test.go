@@ -56,6 +56,37 @@ func (rf *Raft) ticker() {
 	}
 }
 
+func (rf *Raft) applier() {
+	for {
+		rf.mu.Lock()
+		if rf.term == 1 {
+			rf.call() // held
+			rf.mu.Unlock()
+		} else if rf.term == 2 {
+			rf.call() // held
+			rf.mu.Unlock()
+		} else {
+			rf.mu.Unlock()
+			rf.call() // free
+		}
+		rf.call() // free
+	}
+}
+
+func (rf *Raft) choose() {
+	rf.mu.Lock()
+	switch rf.term {
+	case 1:
+		rf.mu.Unlock()
+	case 2:
+		rf.call() // held
+		rf.mu.Unlock()
+		fallthrough
+	default:
+		rf.call() // free
+	}
+}
+
 func (rf *Raft) call() {}
 func (rf *Raft) release() {
 	rf.mu.Unlock()
@@ -89,7 +120,7 @@ func TestMayHold(t *testing.T) {
 			checked++
 		}
 	}
-	require.Equal(t, 9, checked)
+	require.Equal(t, 15, checked)
 
 	held, inside := line("rf.call() // held"), Line{"raft.go", line("func (rf *Raft) release()").Line + 2}
 	require.True(t, p.MayHold(mu, []Line{held, line("func (rf *Raft) call()")}), "a caller holds it")
