@@ -1,7 +1,9 @@
 package rafttest
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/labrpc"
@@ -49,7 +51,9 @@ func (s *view) committedWithoutMajority(
 		m.id, term, did, index, m.leads.storedBy(config, own, index)).
 		Because("A follower counts only for the entries of a request of this term to which it has replied with " +
 			"Success. Half of the servers are not a majority.")
+	needed := index // a follower counts if it has confirmed this index
 	if m.leads.reached(config, own) >= index {
+		needed = cmp.Or(m.leads.own, endless)
 		old := "an earlier term"
 		if t, ok := m.saved.termAt(index); ok {
 			old = fmt.Sprintf("term %d", t)
@@ -60,14 +64,46 @@ func (s *view) committedWithoutMajority(
 			m.id, term, did, index, old, term).
 			Because("An entry of an earlier term can still be overwritten although a majority has stored it.")
 	}
-	if a := m.leads.reply; a != nil {
-		b.Show(nil, "last reply that it received: server %d replied Success=%t to %v",
-			a.to.to, a.yes || a.to.kind == installRequest, a.to)
-		with(b, a.to.to, a.event)
-	} else {
-		b.Show(nil, "it has received no reply from a follower in this term")
+	m.leads.showUncounted(b, index, needed)
+	return with(b, m.id, 0)
+}
+
+// mostUncounted is the number of replies that a violation of [CommitRule] shows.
+const mostUncounted = 4
+
+// showUncounted adds the last replies that the leader may have counted for index by mistake, with the reason why each
+// does not count. They are from the followers that have not confirmed the index needed.
+func (l *leadership) showUncounted(b *trace.RuleError, index, needed raftapi.Index) {
+	type uncounted struct {
+		*reply
+		reason string
 	}
-	return with(b, m.id, m.leads.event)
+	var all []uncounted
+	for p, heard := range l.heard {
+		if p == l.server || l.match[p] >= needed {
+			continue
+		}
+		if a := heard.stale; a != nil {
+			all = append(all, uncounted{a, fmt.Sprintf("its request is of term %d", a.to.term)})
+		}
+		if a := heard.refused; a != nil && (heard.accepted == nil || a.to.last() >= index) {
+			all = append(all, uncounted{a, "it is a refusal"})
+		}
+		if a := heard.accepted; a != nil && a.to.last() < index {
+			all = append(all, uncounted{a, fmt.Sprintf("it confirms only index %d", a.to.last())})
+		} else if a != nil {
+			all = append(all, uncounted{a, fmt.Sprintf("it confirms no entry of term %d", l.term)})
+		}
+	}
+	if all == nil {
+		b.Show(nil, "since it became the leader, it has received no reply from a server that has not confirmed this entry")
+	}
+	slices.SortFunc(all, func(x, y uncounted) int { return cmp.Compare(x.event, y.event) })
+	for _, a := range all[max(0, len(all)-mostUncounted):] {
+		b.Show(nil, "this reply must not count, because %s: server %d replied Success=%t to %v",
+			a.reason, a.to.to, a.accepts(), a.to)
+		with(b, a.to.to, a.event).Cite(a.to.event)
+	}
 }
 
 func commitDecreased(e *trace.Event, m *serverView, r *request, before sentCommit) *trace.RuleError {
@@ -96,7 +132,7 @@ func (l *leadership) storedBy(c *raftapi.Config, own, index raftapi.Index) strin
 		}
 		return have
 	}
-	const shown = "as far as the replies to it show"
+	const shown = "according to the replies that it has received"
 	old := among(c.Old)
 	switch {
 	case len(c.New) > 0:

@@ -28,7 +28,7 @@ func TestMessagesNameTheCause(t *testing.T) {
 				s.applies(0, 1, rafttest.Command(1, 1))
 			},
 			want: "server 0, the leader of term 1, applied index 1, " +
-				"but only servers 0 and 2 of 5 have stored this entry, as far as the replies to it show",
+				"but only servers 0 and 2 of 5 have stored this entry, according to the replies that it has received",
 		},
 		{
 			name: "no follower",
@@ -52,7 +52,7 @@ func TestMessagesNameTheCause(t *testing.T) {
 				s.applies(0, 2, rafttest.Command(2, 1))
 			},
 			want: "it needs a majority of both configurations: " +
-				"as far as the replies to it show, the entry is on server 0 of the old one (servers 0, " +
+				"according to the replies that it has received, the entry is on server 0 of the old one (servers 0, " +
 				"1 and 2) and on servers 0, 3 and 4 of the new one (servers 0, 3 and 4)",
 		},
 		{
@@ -82,4 +82,19 @@ func TestMessagesNameTheCause(t *testing.T) {
 			require.Contains(t, b.Text, c.want)
 		})
 	}
+}
+
+// The evidence of CommitRule is the reply that must not count, and not a later one that is correct.
+func TestCommitRuleShowsTheRepliesThatDoNotCount(t *testing.T) {
+	b := violationOf(t, five, func(s *history) {
+		s.elects(0, 1, 1, 2)
+		s.appendsOwn(0, 1)
+		s.replicates(0, 1, 0, 0, 3) // a heartbeat
+		s.replicates(0, 1, 1, 0, 2)
+		s.applies(0, 1, rafttest.Command(1, 1))
+	})
+	require.Equal(t, rafttest.CommitRule, b.Rule)
+	require.Contains(t, b.Nodes, 3)
+	require.NotContains(t, b.Nodes, 2)
+	require.Contains(t, b.Detail[len(b.Detail)-1], "only index 0: server 3")
 }

@@ -47,8 +47,8 @@ func fits(calls []*call, asked *call) (ok bool, why string) {
 }
 
 // lostEntry describes the first entry that a server had acknowledged to a leader
-// and that was missing when the same leader referred to it in the same term. A
-// request that the server handled in between may have deleted it.
+// and that was missing when the same leader referred to it in the same term. The
+// server may never have had it, or a request that it handled in between may have deleted it.
 func lostEntry(calls []*call) (w cause) {
 	var replies []*reply
 	for _, m := range calls {
@@ -75,8 +75,9 @@ func lostEntry(calls []*call) (w cause) {
 			older[at] = r
 		case !r.yes && r.term == m.term && had != nil && m.index <= had.to.last() && m.event > had.event:
 			w.Cite(had.event, r.event)
-			w.Show(nil, "server %d had acknowledged entry %d to server %d at %s, but no longer had it at %s",
+			w.Show(nil, "server %d had acknowledged entry %d to server %d at %s, but refused this PrevLogIndex at %s",
 				m.to, m.index, m.from, trace.Seconds(had.at), trace.Seconds(r.at))
+			w.Show(nil, "it may have lost the entry since, or it lacked it when it replied Success=true to %v", had.to)
 			if old != nil {
 				w.Cite(old.to.event, old.event)
 				w.Show(nil,

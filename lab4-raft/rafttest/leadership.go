@@ -27,15 +27,26 @@ type leadership struct {
 	own    raftapi.Index   // the first entry of its term, or 0
 	match  []raftapi.Index // by server: the last index that it has acknowledged
 	bound  raftapi.Index   // the largest index that the leader may have committed
-	reply  *reply          // the last one that it has received from a follower, or nil
+	heard  []lastReplies   // by server
 	newer  *learnedTerm    // the first larger term in a reply to it, or nil
 }
+
+// lastReplies are the last replies of each kind that a leader has received from a follower. Each may be nil.
+type lastReplies struct {
+	accepted *reply
+	refused  *reply
+	stale    *reply // it accepts a request of an earlier term
+}
+
+// accepts reports whether the reply to an AppendEntries or InstallSnapshot confirms the request.
+func (r *reply) accepts() bool { return r.yes || r.to.kind == installRequest && r.term <= r.to.term }
 
 // lead records a message that only a leader sends.
 func (s *view) lead(m *serverView, r *request) {
 	if m.leads == nil || m.leads.term < r.term {
 		m.endLeadership()
 		m.leads = &leadership{server: m.id, term: r.term, event: r.event, match: make([]raftapi.Index, len(s.servers))}
+		m.leads.heard = make([]lastReplies, len(s.servers))
 		s.newLeader = m.leads
 		m.leads.grow(s, m)
 	}
@@ -62,7 +73,14 @@ func (s *view) count(m *serverView, a *reply, e *trace.Event) {
 		return
 	}
 	l := m.leads
-	if l == nil || l.term != r.term || s.node(r.to) == nil {
+	if l == nil || s.node(r.to) == nil {
+		return
+	}
+	heard := &l.heard[r.to]
+	if l.term != r.term {
+		if a.accepts() {
+			heard.stale = a
+		}
 		return
 	}
 	if a.term > r.term {
@@ -71,9 +89,12 @@ func (s *view) count(m *serverView, a *reply, e *trace.Event) {
 		}
 		return
 	}
-	l.reply = a
-	refused := r.kind == appendRequest && !a.yes
-	if refused || l.match[r.to] >= r.last() {
+	if !a.accepts() {
+		heard.refused = a
+		return
+	}
+	heard.accepted = a
+	if l.match[r.to] >= r.last() {
 		return
 	}
 	l.match[r.to] = r.last()
