@@ -39,7 +39,7 @@ func send(
 }
 
 // The consistency check compares the entry at PrevLogIndex by index and term, and
-// fails if the log is too short. (Raft §5.3)
+// fails if the log is too short. It also applies to heartbeats. (Raft §5.3)
 func TestConsistencyCheck4B(t *testing.T) {
 	t.Run("match", func(t *testing.T) {
 		run(t, alone(2), func(c *cluster) {
@@ -54,6 +54,9 @@ func TestConsistencyCheck4B(t *testing.T) {
 			c.Teach(0, 1, 1, 1)
 			c.ExpectSuccess(rafttest.ConsistencyCheck, send(c, 0, 3, log, 5, 0), false) // too short
 			c.ExpectSuccess(rafttest.ConsistencyCheck, send(c, 0, 3, log, 3, 0), false) // another term
+			for _, prev := range []int{5, 3} {                                          // the same without entries
+				c.ExpectSuccess(rafttest.ConsistencyCheck, send(c, 0, 3, log[:prev], prev, 0), false)
+			}
 			c.ExpectSuccess(rafttest.AcceptsWhatFits, send(c, 0, 3, log, 2, 0), true)
 			c.ExpectWholeLog(rafttest.ConflictRemoved, 0, 3, 1, 1, 2, 2, 2, 3)
 		})

@@ -71,6 +71,22 @@ func TestFurtherLateCopyInTheLog5A(t *testing.T) {
 	})
 }
 
+// A request waits for index 1, but a new leader commits the command of another client there. The
+// first command was never executed, so its client must not get Done.
+func TestFurtherEntryIsReplaced5A(t *testing.T) {
+	onLogs(t, 2, func(s *stage) {
+		s.Log(0).Lead(1)
+		client, other := s.Client(), s.Client()
+		waiting := client.Propose(0, 1, kvtest.Append("x", "lost"))
+
+		s.Log(1).Lead(2)
+		other.Do(1, 1, kvtest.Append("x", "kept"))
+		s.Log(0).Follow(s.Log(1))
+		s.WaitForExecution(0)
+		s.ExpectSentAway(kvtest.AnswersItsOwn, waiting)
+	})
+}
+
 // The leader is cut off while the others make snapshots. It must then use the snapshot that it receives.
 func TestFurtherPartitionAndSnapshots5B(t *testing.T) {
 	run(t, options{Servers: 3, Clients: 2, KV: often}, func(c *cluster) {
