@@ -295,6 +295,7 @@ func (f *Failure) Explained(again *Failure) bool {
 		return false
 	}
 	f.Changes = again.Changes
+	f.Origin = again.Origin
 	if again.Generated {
 		f.Short = again.Short
 	}

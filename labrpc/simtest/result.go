@@ -118,6 +118,9 @@ type Failure struct {
 	Changes   []string `json:"changes,omitempty"`
 	Generated bool     `json:"generated,omitempty"` // Short is the story of the run itself, which was generated
 
+	// Origin shows that the code of an earlier lab, on which the tested code builds, is wrong. See [World.Blame].
+	Origin []string `json:"origin,omitempty"`
+
 	Async bool `json:"-"` // see [trace.Rule.Async]; only the process that made the run needs it
 }
 
@@ -134,7 +137,7 @@ func (f *Failure) Explain() string {
 	if f.Cause == Violation && f.Rule != Assertion {
 		violated = " violated"
 	}
-	lines := []string{fmt.Sprintf("%s%s at %s: %s", f.Rule, violated, trace.Seconds(f.At), f.Text)}
+	lines := append(slices.Clone(f.Origin), fmt.Sprintf("%s%s at %s: %s", f.Rule, violated, trace.Seconds(f.At), f.Text))
 	for _, line := range f.Detail {
 		lines = append(lines, "    "+line)
 	}
