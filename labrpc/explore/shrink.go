@@ -1,7 +1,10 @@
 package explore
 
 import (
+	"regexp"
 	"slices"
+	"strconv"
+	"strings"
 	"time"
 
 	"distlabs/labrpc/trace"
@@ -17,12 +20,14 @@ type Trial func(steps []Step) (taken []Step, fails bool, cost int)
 func Shrink(steps []Step, budget int, try Trial) []Step {
 	s := shrinker{steps: steps, budget: budget, try: try}
 	s.keep(s.without(func(_ int, step *Step) bool { return step.Kind == Drop }))
+	s.simplifyValues() // the budget may not last until the end
 	s.removeNodes()
 	s.removeRanges()
 	for i := len(s.steps) - 1; i >= 0; i-- {
 		i = min(i, len(s.steps)-1)
 		s.keep(slices.Delete(slices.Clone(s.steps), i, i+1))
 	}
+	s.simplifyValues()
 	s.hurry()
 	s.answer()
 	return s.steps
@@ -56,6 +61,31 @@ func (s *shrinker) without(drop func(i int, step *Step) bool) (rest []Step) {
 		}
 	}
 	return rest
+}
+
+// quoted matches a string literal in the argument of an action.
+var quoted = regexp.MustCompile(`"(?:[^"\\]|\\.)*"`)
+
+// simplifyValues removes all characters except printable ASCII from the strings in the arguments of actions.
+func (s *shrinker) simplifyValues() {
+	plain := slices.Clone(s.steps)
+	changed := false
+	for i := range plain {
+		plain[i].Arg = quoted.ReplaceAllStringFunc(plain[i].Arg, plainLiteral)
+		changed = changed || plain[i].Arg != s.steps[i].Arg
+	}
+	if changed {
+		s.keep(plain)
+	}
+}
+
+func plainLiteral(literal string) string {
+	value, err := strconv.Unquote(literal)
+	if err != nil {
+		return literal
+	}
+	isUnusual := func(r rune) bool { return r < ' ' || r > '~' }
+	return strconv.Quote(strings.Join(strings.FieldsFunc(value, isUnusual), ""))
 }
 
 // removeNodes removes all steps of a node.

@@ -70,3 +70,12 @@ func TestRepliesFollowTheirRequests(t *testing.T) {
 	require.Equal(t, []int64{1, 1, 2}, callsOf(short))
 	require.True(t, slices.IsSortedFunc(short, func(a, b Step) int { return int(a.At - b.At) }))
 }
+
+// Unusual characters remain in a value only if the failure needs them.
+func TestValuesBecomePlain(t *testing.T) {
+	steps := []Step{{Kind: Act, Method: "call", Arg: `Put(x, "\x00\näß0.3;") by client 1`}}
+	short := Shrink(steps, 100, func(s []Step) ([]Step, bool, int) { return s, true, 1 })
+	require.Equal(t, `Put(x, "0.3;") by client 1`, short[0].Arg)
+	short = Shrink(steps, 100, func(s []Step) ([]Step, bool, int) { return s, s[0].Arg == steps[0].Arg, 1 })
+	require.Equal(t, steps, short)
+}
