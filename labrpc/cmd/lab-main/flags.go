@@ -25,7 +25,8 @@ type buildOptions struct {
 }
 
 func (o *buildOptions) define(fs *flag.FlagSet) {
-	const race = "use the race detector in every run; -race=false never uses it " +
+	const race = "use the race detector in every run; -race=false never uses it; " +
+		"with either, lab test tries no other seeds and no random schedules " +
 		"(default: only lab test uses it, once the tests pass)"
 	fs.BoolFunc("race", race, func(s string) error {
 		yes, err := strconv.ParseBool(s)

@@ -29,10 +29,15 @@ func (t *testCommand) printSummary(passed bool) {
 	if len(t.summary.lines) > 0 {
 		t.printf("\n")
 	}
-	t.printNotes(t.notes)
+	if passed || t.runs.verbose { // otherwise they would distract from the failure
+		t.printNotes(t.notes)
+	}
 	t.printf("%s\n", t.summary.heading)
 	for _, line := range t.summary.lines {
 		t.printf("%s\n", line)
+	}
+	if passed && t.once && !t.ci && t.choseNoRuns() {
+		t.printf("not tried because of -race=%t: other seeds and random schedules\n", *t.build.race)
 	}
 	t.printLeftOut(t.leftOut)
 	if t.lab.elsewhere(t.session) { // the first lines may be far above
