@@ -12,6 +12,7 @@ import (
 // writeMarkdown writes a result for comments and summaries on GitHub. All text that students can influence is in
 // code blocks, so that it cannot become a link, a picture, a mention or HTML.
 func writeMarkdown(w io.Writer, g *marks.Grade) error {
+	g = withNotesOnce(g)
 	var b strings.Builder
 	p := printTo(&b)
 	p("# %s: %d of %d points%s\n", g.Lab, g.Regular(), g.Max, andBonus(g))

@@ -131,7 +131,7 @@ type gradeView struct {
 
 // View returns one of the results of the page.
 func (p *gradePage) View(g *marks.Grade, prefix string) gradeView {
-	return gradeView{Grade: g, Page: p, Prefix: prefix}
+	return gradeView{Grade: withNotesOnce(g), Page: p, Prefix: prefix}
 }
 
 // A testView is a test on a page.

@@ -261,7 +261,7 @@ func writeErrors(cause marks.Cause, text string, lines []string, p printer) {
 
 // writeParts writes the results of the tests.
 func writeParts(g *marks.Grade, p printer) {
-	for _, part := range g.Parts {
+	for _, part := range withNotesOnce(g).Parts {
 		bonus := ""
 		if part.Bonus {
 			bonus = " bonus points"

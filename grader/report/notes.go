@@ -1,0 +1,54 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+
+	"distlabs/grader/marks"
+	"distlabs/grader/say"
+	"distlabs/labrpc/simtest"
+)
+
+// withNotesOnce returns a copy of a result in which only the first test with a note has it. This note states how many
+// other tests have it too.
+func withNotesOnce(g *marks.Grade) *marks.Grade {
+	tests := make(map[marks.Note]int) // by noteKey; 0 once the note is shown
+	g.EachTest(func(t marks.TestScore) {
+		for _, n := range t.Notes {
+			tests[noteKey(n.Note)]++
+		}
+	})
+	shown := *g
+	shown.Parts = slices.Clone(g.Parts)
+	for i := range shown.Parts {
+		part := &shown.Parts[i]
+		part.Tests = slices.Clone(part.Tests)
+		for k := range part.Tests {
+			part.Tests[k].Notes = firstNotes(part.Tests[k].Notes, tests)
+		}
+	}
+	return &shown
+}
+
+// firstNotes returns the notes that tests still counts, and removes them from it.
+func firstNotes(notes []marks.NotesCount, tests map[marks.Note]int) (first []marks.NotesCount) {
+	for _, n := range notes {
+		key := noteKey(n.Note)
+		if others := tests[key] - 1; others > 0 {
+			n.Text += fmt.Sprintf(" (also in %d other %s)", others, say.Plural(others, "test"))
+		}
+		if tests[key] > 0 {
+			first = append(first, n)
+		}
+		delete(tests, key)
+	}
+	return first
+}
+
+// noteKey returns the same value for notes that repeat each other. The texts about goroutines differ in their numbers.
+func noteKey(n marks.Note) marks.Note {
+	if n.Rule == simtest.LeakedGoroutines {
+		n.Text = ""
+	}
+	return n
+}
