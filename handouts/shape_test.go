@@ -32,7 +32,7 @@ func TestPagesAreShort(t *testing.T) {
 		require.NotContains(t, visible(text), "details>", "%s has a fold of another form", name)
 		require.LessOrEqual(t, len(strings.Fields(visible(text))), 2500, "words that %s shows", name)
 	}
-	first, _, found := strings.Cut(ours(t, "testing.md"), "\n## For look-up\n")
+	first, _, found := strings.Cut(ours(t, "testing.md"), "\n## Reference\n")
 	require.True(t, found)
 	require.LessOrEqual(t, len(strings.Fields(visible(first))), 550, "words of testing.md that one needs to begin")
 }
