@@ -79,7 +79,7 @@ func checkMarkedRules(t *testing.T, section string) {
 	for _, m := range fold.FindAllStringSubmatch(section, -1) {
 		if m[1] == rulesSummary {
 			require.Regexp(t, ruleRow, m[2])
-			require.Regexp(t, `\*\*More than the steps:\*\*|No rule demands more than the steps`, m[2])
+			require.Regexp(t, `\*\*Additional limits:\*\*|A program that follows the steps`, m[2])
 			return
 		}
 	}
