@@ -60,30 +60,18 @@ func (p *Package) inOtherBranch(n ast.Node, at Line) bool {
 			return false
 		}
 		parent := p.parents[n]
-		switch branch := n.(type) {
+		switch n.(type) {
 		case *ast.BlockStmt:
 			if _, ofIf := parent.(*ast.IfStmt); ofIf && !endsBefore(parent) {
 				return true
 			}
-		case *ast.CaseClause:
-			if !endsBefore(parent) && !fallsThrough(branch) {
-				return true
-			}
-		case *ast.CommClause:
+		case *ast.CaseClause, *ast.CommClause:
 			if !endsBefore(parent) {
 				return true
 			}
 		}
 	}
 	return false
-}
-
-func fallsThrough(c *ast.CaseClause) bool {
-	if len(c.Body) == 0 {
-		return false
-	}
-	last, ok := c.Body[len(c.Body)-1].(*ast.BranchStmt)
-	return ok && last.Tok == token.FALLTHROUGH
 }
 
 // after returns whether a mutex is held after a call of Lock or Unlock, for a goroutine that later reaches a line.

@@ -81,8 +81,8 @@ func (rf *Raft) choose() {
 	case 2:
 		rf.call() // held
 		rf.mu.Unlock()
-		fallthrough
 	default:
+		rf.mu.Unlock()
 		rf.call() // free
 	}
 }
