@@ -37,7 +37,7 @@ var omissions = map[string][]string{
 		"C43-old-value-replaces-a-new-one",
 	},
 	"lab4-raft":   {"R187-late-refusal-goes-below-match"},
-	"lab5-kvraft": {"K109-late-copy-gets-a-newer-result"},
+	"lab5-kvraft": {"K14-answers-by-index", "K109-late-copy-gets-a-newer-result"},
 }
 
 // Each part has a further test, and the reserved names are in the reserved file and only there.
