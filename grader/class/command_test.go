@@ -24,7 +24,7 @@ func TestArgumentsRepeatAGrading(t *testing.T) {
 		Out:         "out",
 		Paths:       []string{"class.zip"},
 	}
-	const want = "-lab lab0-toy -parts '0A,0B' -zone Europe/Berlin -before-deadline " +
+	const want = "-lab lab0-toy -parts '0A,0B' -salt 'a secret' -zone Europe/Berlin -before-deadline " +
 		"-commit 'ada=1a2b' -o out class.zip"
 	require.Equal(t, want, strings.Join(o.arguments(), " "))
 }
