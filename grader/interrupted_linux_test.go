@@ -19,6 +19,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"distlabs/grader/class"
+	"distlabs/grader/report"
 	"distlabs/grader/trial"
 	"distlabs/grader/trial/trialtest"
 )
@@ -223,9 +224,11 @@ func TestFailedCorrectionChangesNothing(t *testing.T) {
 	require.Error(t, correct(t.Context(), t.TempDir(), another...), "the database is a folder")
 	require.Equal(t, before, filesOf(t, out))
 
-	// Without the submission, the correction cannot be removed.
+	// Without the submission and its copy in the report, the correction cannot be removed.
 	own := filepath.Join(filepath.Dir(out), "class/ada")
 	require.NoError(t, os.Rename(own, filepath.Join(t.TempDir(), "ada")))
+	require.NoError(t, os.RemoveAll(filepath.Join(out, report.BeforeFolder, "ada", report.CodeDir)))
+	before = filesOf(t, out)
 	require.ErrorContains(t, correct(t.Context(), commandResults(), "-undo"), own)
 	require.Equal(t, before, filesOf(t, out))
 }
