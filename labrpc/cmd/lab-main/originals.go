@@ -56,7 +56,7 @@ func (l lab) checkOriginals(ctx context.Context, overlay string) error {
 		}
 	}
 	return fmt.Errorf("%w\nThe grader uses its own go.mod and its own copies of the course's files, and gives no points for code "+
-		"that needs your changes:\n    %s\nUndo the changes that your code needs. Your own declarations belong in your files in %s.",
+		"that needs your changes:\n    %s\nUndo the changes that your code needs. Your own declarations belong in your files in %s",
 		err, strings.Join(r.changes, "\n    "), l.name)
 }
 
