@@ -70,7 +70,7 @@ func (g *generation) search(ctx context.Context, seed *uint64, limit time.Durati
 	running, stop := context.WithTimeout(ctx, limit)
 	defer stop()
 	for began := time.Now(); len(g.tests) > 0; {
-		failed, err := g.round(running, first)
+		failed, err := g.round(ctx, first) // it ends after the limit, because a process may be shortening a failure
 		if failed != nil {
 			err = g.show(ctx, failed)
 		} else if running.Err() != nil {
