@@ -100,8 +100,8 @@ func (l *leadership) showUncounted(b *trace.RuleError, index, needed raftapi.Ind
 	}
 	slices.SortFunc(all, func(x, y uncounted) int { return cmp.Compare(x.event, y.event) })
 	for _, a := range all[max(0, len(all)-mostUncounted):] {
-		b.Show(nil, "this reply must not count, because %s: server %d replied Success=%t to %v",
-			a.reason, a.to.to, a.accepts(), a.to)
+		b.Show(nil, "this reply must not count for index %d, because %s: server %d replied Success=%t to %v",
+			index, a.reason, a.to.to, a.accepts(), a.to)
 		with(b, a.to.to, a.event).Cite(a.to.event)
 	}
 }
