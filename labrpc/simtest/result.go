@@ -130,14 +130,18 @@ type Note struct {
 	Text string `json:"text"`
 }
 
+// title returns "CommitRule violated", or only the name if it is not that of a rule: "HandlerPanic".
+func (f *Failure) title() string {
+	if f.Cause == Violation && f.Rule != Assertion {
+		return f.Rule + " violated"
+	}
+	return f.Rule
+}
+
 // Explain returns what happened and why it is a failure, without the command that reproduces
 // it.
 func (f *Failure) Explain() string {
-	violated := ""
-	if f.Cause == Violation && f.Rule != Assertion {
-		violated = " violated"
-	}
-	lines := append(slices.Clone(f.Origin), fmt.Sprintf("%s%s at %s: %s", f.Rule, violated, trace.Seconds(f.At), f.Text))
+	lines := append(slices.Clone(f.Origin), fmt.Sprintf("%s at %s: %s", f.title(), trace.Seconds(f.At), f.Text))
 	for _, line := range f.Detail {
 		lines = append(lines, "    "+line)
 	}

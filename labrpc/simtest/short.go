@@ -91,7 +91,7 @@ func (a *Reply) Short(rule string) (lines []string) {
 		heading = "A short run that violates another rule:"
 	}
 	return append(slices.Concat(lines, []string{heading}, a.LastSteps()),
-		fmt.Sprintf("    %6.3fs  %s violated: %s", a.Failure.At.Seconds(), a.Failure.Rule, a.Failure.Text))
+		fmt.Sprintf("    %6.3fs  %s: %s", a.Failure.At.Seconds(), a.Failure.title(), a.Failure.Text))
 }
 
 // mostSteps is the number of steps of a short run in a failure, so that the failure and the run fit on a

@@ -4,6 +4,7 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"distlabs/labrpc/files"
 	"distlabs/labrpc/simtest"
@@ -16,7 +17,7 @@ import (
 // made, the outcome stays as it is.
 func (o *outcome) addVariables() {
 	j := o.job
-	if f := o.failure(); !f.Repeatable() || j.realtime || j.bin == nil || j.bin.race {
+	if f := o.failure(); !f.Repeatable() || f.Rule != o.rule || j.realtime || j.bin == nil || j.bin.race {
 		return
 	}
 	j.dir = filepath.Join(o.job.dir, "watched")
@@ -25,14 +26,17 @@ func (o *outcome) addVariables() {
 	j.shorten = false
 	defer files.RemoveAll(j.dir)
 	again, err := j.run(context.Background())
+	explanation := strings.Count(o.best.Failure.Explain(), "\n") + 1 // lines
 	if err != nil || again.best == nil || !o.best.Failure.Explained(again.best.Failure) {
 		return
 	}
 	if page, err := os.ReadFile(filepath.Join(j.dir, simtest.HTMLFile)); err == nil {
 		os.WriteFile(filepath.Join(o.job.dir, simtest.HTMLFile), j.lab.withCode(page), 0o666) // or the old one stays
 	}
+	rest := o.lines[min(explanation, len(o.lines)):]
 	o.lines = nil
-	o.decide()
+	o.add("%s", o.best.Failure.Explain())
+	o.lines = append(o.lines, rest...)
 }
 
 // withCode adds the student's code to a diagram with variables.
