@@ -209,14 +209,30 @@ func (c *Cluster) firstRepeat(since time.Duration) (w cause) {
 	return w
 }
 
+// refusals returns the requests to append that a follower has refused since some time.
+func (c *Cluster) refusals(follower labrpc.NodeID, since time.Duration) (refused []*call) {
+	for _, m := range c.calls() {
+		if m.kind == appendRequest && m.to == int(follower) && m.at >= since && m.reply != nil && !m.reply.yes {
+			refused = append(refused, m)
+		}
+	}
+	return refused
+}
+
+// refusedIndexes returns the number of different values of PrevLogIndex in the refusals.
+func (c *Cluster) refusedIndexes(follower labrpc.NodeID, since time.Duration) int {
+	indexes := make(map[raftapi.Index]bool)
+	for _, m := range c.refusals(follower, since) {
+		indexes[m.index] = true
+	}
+	return len(indexes)
+}
+
 // stepsBack describes the first steps with which a leader went back by one entry
 // at a time.
 func (c *Cluster) stepsBack(follower labrpc.NodeID, since time.Duration) (w cause) {
 	var refused []*call // successive steps
-	for _, m := range c.calls() {
-		if m.kind != appendRequest || m.to != int(follower) || m.at < since || m.reply == nil || m.reply.yes {
-			continue
-		}
+	for _, m := range c.refusals(follower, since) {
 		if n := len(refused); n > 0 && (m.term != refused[n-1].term || m.index != refused[n-1].index-1) {
 			refused = nil
 		}

@@ -103,9 +103,10 @@ func (c *Cluster) ExpectAtLeast(rule string, got, limit int64, what string) {
 // The limit includes the heartbeats, a few steps back, the missing entries in
 // requests of at least eight, and news of each commit. The leader may send some
 // entries twice, because it cannot know which requests are still on their way. One
-// step for each entry exceeds the limit.
+// step for each entry exceeds the limit. So may a leader that repeats a few steps very
+// often, but it passes, because the follower refuses only a few different indexes.
 func (c *Cluster) ExpectFastBackUp(followers Group, f func() (leader labrpc.NodeID)) {
-	const steps, limit = 65, 12
+	const steps, limit, fewIndexes = 65, 12, 30
 	before, began := c.Count(), c.Now()
 	leader := f()
 	took := c.Now() - began
@@ -117,7 +118,7 @@ func (c *Cluster) ExpectFastBackUp(followers Group, f func() (leader labrpc.Node
 	}
 	for _, p := range followers {
 		most := int64(took/c.Heartbeat()) + steps
-		if sent := c.SentTo(before, leader, p); sent > most {
+		if sent := c.SentTo(before, leader, p); sent > most && c.refusedIndexes(p, began) > fewIndexes {
 			what := fmt.Sprintf("requests were sent to server %d, in %s, until its log matched that of its leader",
 				p, trace.Seconds(took))
 			c.failTooMany(c.stepsBack(p, began), BackUpIsFast, sent, most, what)
