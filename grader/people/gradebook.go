@@ -18,6 +18,9 @@ var besideLab = regexp.MustCompile(`(?i)\b(quiz|quizzes|exam|interview|oral|demo
 // namedParts matches the names of parts in a title: "1C", "Lab1CD" and "part C".
 var namedParts = regexp.MustCompile(`(?i)(?:\b|lab)\d([a-z]+)\b|\bpart ([a-z])\b`)
 
+// rangeOfParts matches "1a-1d", "1a–d" and "1a to 1d".
+var rangeOfParts = regexp.MustCompile(`\d([a-z]) ?(?:-|–|to) ?\d?([a-z])\b`)
+
 // Scores returns the cells of an assignment in Canvas's gradebook, by the lines of the rows. The assignment is the
 // only one with the first of the titles that any has, or else the only one that begins with such a title. Scores
 // returns nil if there is none.
@@ -54,6 +57,11 @@ func (l *List) Assignment(parts []string, titles ...string) (heading string, poi
 // partsIn returns the letters of the parts that a title names, in lower case and sorted.
 func partsIn(title string) string {
 	var all []byte
+	for _, m := range rangeOfParts.FindAllStringSubmatch(strings.ToLower(title), -1) {
+		for letter := m[1][0]; letter <= m[2][0]; letter++ {
+			all = append(all, letter)
+		}
+	}
 	for _, m := range namedParts.FindAllStringSubmatch(title, -1) {
 		all = append(all, letters(m[1]+m[2])...)
 	}

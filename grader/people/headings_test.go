@@ -162,4 +162,8 @@ func TestAssignmentOfSomeParts(t *testing.T) {
 		heading, _ := list.Assignment([]string{"1D"}, "Lab 1: clocks", "Lab 1")
 		require.Equal(t, want, heading, headings)
 	}
+	list, err := Read(write(t, "Student,ID,SIS User ID,Lab 1 (1A-1C) (1),Lab 1 (1A-1D) (2)\nAda,501,s1,first,second\n"))
+	require.NoError(t, err)
+	heading, _ := list.Assignment([]string{"1A", "1B", "1C", "1D"}, "Lab 1")
+	require.Equal(t, "Lab 1 (1A-1D) (2)", heading)
 }
