@@ -20,5 +20,5 @@ import "embed"
 // It is part of the keys under which the grader stores outcomes, so the grader makes all runs
 // again if this code changes. These files use nothing of the other files.
 //
-//go:embed box.go build.go check.go course.go overlay.go exhausted.go run.go schedule.go stacks.go statement.go
+//go:embed advice.go box.go build.go check.go course.go overlay.go exhausted.go run.go schedule.go stacks.go statement.go
 var Source embed.FS
