@@ -103,13 +103,18 @@ func (r *run) remarks(replies bool) (all []remark) {
 		concerned = nil // all
 	}
 	isOther := func(node int) bool { return node < 0 || concerned != nil && !slices.Contains(concerned, node) }
+	var ofReplies []remark
 	if replies {
-		all = r.replyRemarks(w.Replies(), isOther)
+		ofReplies = r.replyRemarks(w.Replies(), isOther)
 	}
 	groups = slices.DeleteFunc(groups, func(g fields.Group) bool { return isOther(g.Node) })
-	for _, g := range fields.Last(groups, mostChangeLines-len(all)) {
+	for _, g := range fields.Last(groups, mostChangeLines-len(ofReplies)) {
+		if r.schedule != nil && g.Seen.At == g.At {
+			g.Moment = g.Seen // an action, such as a command, gets its event only after it has changed the node
+		}
 		all = append(all, remark{Moment: g.Moment, node: g.Node, text: ": " + g.String()})
 	}
+	all = append(all, ofReplies...)
 	var printed []remark
 	for _, e := range r.log.Trace().Events {
 		if e.Kind == trace.LogLine && !isOther(e.Node) && e.At <= f.At {
@@ -174,7 +179,7 @@ func (r *run) story() (steps []explore.StoryStep, remarks int) {
 				return e.Kind == trace.Send && e.Reply && e.Call == step.Call
 			})
 			if sent >= 0 {
-				step.AddSentReply(&whole.Events[sent])
+				step.AddSentReply(whole.Events[:sent+1])
 			}
 		}
 		step.ReplyPlace = places[step.Call]

@@ -30,6 +30,8 @@ func (c Change) String() string {
 	switch {
 	case c.IsLength && c.Old == c.New:
 		return "an element of " + c.Field + " changed"
+	case c.Old == c.New: // the beginning of a long string
+		return c.Field + " changed"
 	case c.IsLength:
 		return fmt.Sprintf("%s %s → %s", c.Name(), cmp.Or(c.Old, "0"), cmp.Or(c.New, "0"))
 	case c.Old == "":

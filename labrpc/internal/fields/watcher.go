@@ -49,6 +49,7 @@ type Group struct {
 	Moment
 	Node    int
 	Changes []Change
+	Seen    Moment // of the look; Moment is that of the last assignment
 
 	First   bool // these are the first values of a struct
 	Restart bool // the old values are those of the previous incarnation
@@ -228,7 +229,7 @@ func (w *Watcher) look(o *object, now Moment) {
 		return
 	}
 	old, values := o.last, read(o.value, w.Lab)
-	g := Group{Moment: now, Node: o.node, First: old == nil, Restart: o.isNew && old != nil}
+	g := Group{Moment: now, Seen: now, Node: o.node, First: old == nil, Restart: o.isNew && old != nil}
 	o.last = values
 	o.isNew = false
 	w.scratch.count(values, w.marks)

@@ -85,6 +85,16 @@ func TestChanges(t *testing.T) {
 	}
 }
 
+func TestTheEndOfALongStringChanges(t *testing.T) {
+	w, n := watch(t)
+	for _, length := range []int{100, 101} {
+		n.name = strings.Repeat("a", length)
+		Wrote(n, "name", true, 0)
+		w.Look()
+	}
+	require.Equal(t, []string{"name changed (here)"}, lines(w, 1))
+}
+
 // A counter of ticks must not push the other changes from the screen.
 func TestRepeatedChangesCountTwice(t *testing.T) {
 	w, n := watch(t)
