@@ -28,7 +28,7 @@ func scenarios(t *testing.T) (files []string) {
 		require.NoError(t, err)
 		for _, file := range all {
 			base := filepath.Base(file)
-			other := slices.Contains([]string{"run_test.go", skip.File, course.FurtherTests}, base)
+			other := slices.Contains([]string{"run_test.go", "own_test.go", skip.File, course.FurtherTests}, base)
 			if !other && !strings.HasPrefix(base, "paxos") {
 				files = append(files, file)
 			}
@@ -176,8 +176,7 @@ func TestScenarios(t *testing.T) {
 	bin := build(t)
 	for _, p := range paces {
 		t.Run(fmt.Sprintf("heartbeat %d, timeout %d", p.heartbeat, p.timeout), func(t *testing.T) {
-			// TestOwn is the example for students.
-			cmd := exec.Command(bin, "-test.run=4[A-E]$", "-test.skip=^TestOwn", "-test.v")
+			cmd := exec.Command(bin, "-test.run=4[A-E]$", "-test.v")
 			cmd.Env = append(os.Environ(), p.env())
 			out, err := cmd.CombinedOutput()
 			require.NoError(t, err, failures(string(out)))

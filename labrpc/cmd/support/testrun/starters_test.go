@@ -31,6 +31,7 @@ var starters = map[string]string{
 	"solutions/clusterbench/process.go":         "a node of a cluster",
 	"grader/handin/repository.go":               "git, in the sandbox",
 	"grader/release/verify.go":                  "the program lab of a release",
+	"grader/release/reference.go":               "the same, on the reference solution",
 	"grader/trial/linter.go":                    "the grader itself, which then runs lint",
 	"grader/sandbox/bubblewrap_linux.go":        "bubblewrap, to read its version",
 	"grader/sandbox/inside_linux.go":            "the program in a sandbox, in its own place",
