@@ -16,7 +16,7 @@ type role int
 
 func (role) String() string { panic("the watcher has called a method of the student") }
 
-type entry struct{ command any }
+type entry struct{ Command any }
 
 type inner struct{ votes int }
 
