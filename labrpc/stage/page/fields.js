@@ -66,6 +66,7 @@ export function fieldList(fields, node, before, now, { goTo, onPlace }) {
     addTo(line, "span", (changed && old?.value ? `${old.value} → ` : "= ") + (last.value ?? "none"));
     if (changed && last.place) addPlace(line, row, fields, last.place, onPlace);
   }
+  list.prepend(...list.querySelectorAll(".changed"));
   return list;
 
   function addHistory(box, history, present) {
