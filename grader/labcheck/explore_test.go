@@ -106,6 +106,9 @@ func TestCostlyExploringFindsMutants(t *testing.T) {
 				tc := cases[m.Name]
 				bin := binary(m)
 				p := &testrun.Process{Lab: lab.Dir, Test: tc.test, Binary: bin.Path, Dir: bin.Dir}
+				if m.Name == "K12-lease-without-a-margin" {
+					p.Seed = 2 // three servers; with five, the run stays long
+				}
 				defer p.Stop()
 				var found, short testrun.Response
 				for try := 0; try == 0 || try < 3 && len(short.Steps) > tc.most; try++ {

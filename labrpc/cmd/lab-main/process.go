@@ -79,7 +79,7 @@ func (o *outcome) shorten() error {
 	if f := o.failure(); o.job.realtime || !f.Repeatable() {
 		return nil
 	}
-	p := testrun.Process{Test: o.best.Test, Binary: o.job.bin.path, Dir: o.job.bin.dir, Env: o.job.bin.env}
+	p := testrun.Process{Test: o.best.Test, Seed: o.best.Seed, Binary: o.job.bin.path, Dir: o.job.bin.dir, Env: o.job.bin.env}
 	defer p.Stop()
 	a, err := p.Ask(simtest.Request{
 		Seed:   o.best.Seed,

@@ -246,6 +246,9 @@ func (p *Process) start() (err error) {
 	cmd := exec.Command(p.Binary,
 		"-test.run", only, "-test.count", "1", "-test.cpu", "1", "-test.timeout", "0", "-test.paniconexit0",
 		"-sim.serve", "-sim.budget", p.Budget)
+	if p.Seed != 0 { // a test draws its options before the first request
+		cmd.Args = append(cmd.Args, fmt.Sprint("-sim.seed=", p.Seed))
+	}
 	cmd.Dir = p.Dir
 	cmd.Env = environment(append([]string{"GOGC=200"}, p.Env...)...) // new memory costs more time than its collection
 	in, err1 := cmd.StdinPipe()
