@@ -320,6 +320,13 @@ func TestHistories(t *testing.T) {
 			}
 			h.onIdle(1, 2*idleIntervals+1)
 		}},
+		{"the heartbeats of an earlier term go on", partA, heartbeatRate, func(h *history, wrong bool) {
+			h.lead()
+			first := h.won[h.term]
+			h.lead()
+			first.ended = h.now - either(wrong, 2*h.Heartbeat+holdUp, h.Heartbeat)
+			h.onIdle(1, 3*idleIntervals)
+		}},
 		{"Success has no meaning in 4A", partA, acceptsWhatFits, func(h *history, wrong bool) {
 			h.part = either(wrong, partB, partA)
 			h.exchange(entries(1, empty, 0), 1, false)
