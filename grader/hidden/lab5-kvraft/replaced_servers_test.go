@@ -36,13 +36,13 @@ func TestAllMachinesAreReplaced5D(t *testing.T) {
 }
 
 // The leader itself is removed from the service while clients are running. The others must go on, and the service must
-// remain linearizable. With FastReads, an earlier leader is first cut off together with the server that it is adding.
+// remain linearizable. In another run, with FastReads, a leader is cut off together with the server that it is adding.
 // The replies of this server must not confirm a read.
 func TestLeaderIsReplaced5D(t *testing.T) {
 	const added = 3
-	o := withFastReads(simtest.Vary(t, true, false), options{Servers: 3, More: 1, Clients: 2})
-	run(t, o, func(c *cluster) {
-		if o.KV.FastReads {
+	o := options{Servers: 3, More: 1, Clients: 2}
+	if simtest.Vary(t, true, false) {
+		run(t, withFastReads(true, o), func(c *cluster) {
 			old := c.WaitForSteadyLeader()
 			c.Try(0, kvtest.Get("k0"), old) // a leader may need an entry of its term before it can read
 			c.Idle(0.5)
@@ -52,7 +52,9 @@ func TestLeaderIsReplaced5D(t *testing.T) {
 			c.Try(0, kvtest.Get("k0"), old)
 			c.Idle(1)
 			c.Heal()
-		}
+		})
+	}
+	run(t, o, func(c *cluster) {
 		load := c.Begin(busy)
 		c.Idle(4)
 		leader := c.WaitForLeader()
