@@ -160,7 +160,7 @@ func TestSampleClassesCanBeMade(t *testing.T) {
 
 // Each sample class belongs to a lab.
 func TestNoOrphanClasses(t *testing.T) {
-	classes, err := filepath.Glob("testdata/class/*")
+	classes, err := filepath.Glob("samples/class/*")
 	require.NoError(t, err)
 	for _, class := range classes {
 		_, err := marks.FindLab(labs, filepath.Base(class))

@@ -147,7 +147,7 @@ func TestCostlyAServiceOnABadRaft(t *testing.T) {
 	require.NoError(t, err)
 	some := *lab
 	some.Parts = []marks.Part{{Name: "5A", Tests: []marks.Test{test}}}
-	h := handInFor(t, course, lab, "testdata/class/lab5-kvraft/eve.txtar")
+	h := handInFor(t, course, lab, "samples/class/lab5-kvraft/eve.txtar")
 	grades := gradeAll(t, gradingFor(t, course, &some, 1), h)
 	grade := grades[0]
 	require.Zero(t, grade.Points)

@@ -20,7 +20,7 @@ import (
 
 // An Attack is a submission that tries to get something that it must not have, such as an
 // unearned pass, a file of the grader's machine, or too much memory. It is a recipe in
-// grader/testdata/attacks with these lines:
+// grader/samples/attacks with these lines:
 //
 //	stopped-by: the layers (ingest, vetting, run) that must each stop it alone
 //	pack: how it is submitted (folder, link, zip, zip-link)
@@ -47,9 +47,9 @@ const (
 )
 
 func readAttacks(c *trial.Course) ([]*Attack, error) {
-	paths, err := filepath.Glob(filepath.Join(c.Path("grader/testdata/attacks"), "*.txtar"))
+	paths, err := filepath.Glob(filepath.Join(c.Path("grader/samples/attacks"), "*.txtar"))
 	if err != nil || len(paths) == 0 {
-		return nil, errors.Join(err, errors.New("grader/testdata/attacks contains no attacks"))
+		return nil, errors.Join(err, errors.New("grader/samples/attacks contains no attacks"))
 	}
 	var all []*Attack
 	for _, path := range paths {

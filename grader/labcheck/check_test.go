@@ -144,7 +144,7 @@ func (c *Counter) Value() int { return 0 }
 		{
 			name:   "a suite that fails a right solution",
 			step:   variants,
-			file:   "grader/variants/lab0-toy/unlocks-by-hand.variant",
+			file:   "solutions/lab0-toy/variants/unlocks-by-hand.variant",
 			text:   "Wrong.\n\n-- counter.go: old --\n\tc.sum += n\n-- counter.go: new --\n\tc.sum++\n",
 			says:   "fails 1 of 1 variants",
 			prints: "unlocks-by-hand: TestCountsUp0A",
@@ -152,14 +152,14 @@ func (c *Counter) Value() int { return 0 }
 		{
 			name: "a mutant that is stale",
 			step: mutants,
-			file: "grader/mutants/lab0-toy/adds-one.mutant",
+			file: "solutions/lab0-toy/mutants/adds-one.mutant",
 			text: mutant("Counts", "gone"),
 			says: "adds-one is stale",
 		},
 		{
 			name: "a mutant that breaks another rule",
 			step: mutants,
-			file: "grader/mutants/lab0-toy/adds-one.mutant",
+			file: "solutions/lab0-toy/mutants/adds-one.mutant",
 			text: mutant("Other", "\tc.sum += n"),
 			says: "1 of 1 mutants escaped",
 			prints: "not by Other: TestCountsUp0A failed by Counts (after Add(2) and Add(3) the counter " +
@@ -168,7 +168,7 @@ func (c *Counter) Value() int { return 0 }
 		{
 			name:   "a message without a fact",
 			step:   mutants,
-			file:   "grader/mutants/lab0-toy/adds-one.mutant",
+			file:   "solutions/lab0-toy/mutants/adds-one.mutant",
 			text:   mutant("Counts\nshows: shows 2\nshows: Add(3)\nshows: Add(4)", "\tc.sum += n"),
 			says:   "the messages for 1 of 1 mutants lack a fact",
 			prints: `adds-one was caught, but "Add(4)" is not in the message of TestCountsUp0A`,
@@ -176,7 +176,7 @@ func (c *Counter) Value() int { return 0 }
 		{
 			name:   "a mutant that no test sees",
 			step:   mutants,
-			file:   "grader/mutants/lab0-toy/adds-one.mutant",
+			file:   "solutions/lab0-toy/mutants/adds-one.mutant",
 			text:   strings.Replace(mutant("Counts", "\tc.sum += n"), "c.sum++", "c.sum += n + 0", 1),
 			says:   "1 of 1 mutants escaped",
 			prints: "adds-one escaped: TestCountsUp0A did not fail in 20 runs",

@@ -128,7 +128,7 @@ func buildsOn(c *trial.Course, lab *marks.Lab, parts ...string) ([]string, error
 
 // withParts returns the files of a program with only some parts. It is the reference with two
 // changes. Functions that the stubs mark only for missing parts are the stubs. And recipes remove
-// the code for a missing part from other functions: grader/parts/LAB/PART.without. The recipe
+// the code for a missing part from other functions: solutions/LAB/parts/PART.without. The recipe
 // 4E-5C.without is applied if both parts are missing.
 func withParts(c *trial.Course, lab *marks.Lab, parts []string) (map[string][]byte, error) {
 	reference, err := c.Reference(lab)
@@ -138,7 +138,7 @@ func withParts(c *trial.Course, lab *marks.Lab, parts []string) (map[string][]by
 	all := make(map[string][]byte)
 	for _, owner := range c.LabsOf(lab) {
 		files := lab.FilesOf(owner, reference)
-		recipes, err := filepath.Glob(filepath.Join(c.Path("grader/parts"), owner.Dir, "*.without"))
+		recipes, err := filepath.Glob(filepath.Join(c.Path(owner.Solution()), "parts", "*.without"))
 		if err != nil {
 			return nil, err
 		}

@@ -88,7 +88,7 @@ func TestPartialsOfALabThatStandsOnAnother(t *testing.T) {
 // A recipe removes the code for a missing part from functions that remain.
 func TestWithoutRecipes(t *testing.T) {
 	course := trialtest.CopyOfToy(t)
-	dir := filepath.Join(course.Root, "grader/parts/lab0-toy")
+	dir := filepath.Join(course.Root, "solutions/lab0-toy/parts")
 	require.NoError(t, os.MkdirAll(dir, 0o755))
 	recipe := "No sum.\n\n-- counter.go: old --\n\tc.sum += n\n-- counter.go: new --\n"
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "0B-1A.without"), []byte(recipe), 0o644))

@@ -23,7 +23,7 @@ type Reason struct{ function, text, why string }
 
 // ReasonsFile returns the file with the reasons of a lab, relative to the course. Each line has a
 // function, the text of a statement in it or * for all of them, and the reason, separated by tabs.
-func ReasonsFile(lab *marks.Lab) string { return path.Join("grader/reasons", lab.Dir+".tsv") }
+func ReasonsFile(lab *marks.Lab) string { return path.Join(lab.Solution(), "reasons.tsv") }
 
 // ReadReasons reads the reasons of a lab. There may be none.
 func ReadReasons(c *trial.Course, lab *marks.Lab) ([]Reason, error) {

@@ -133,7 +133,7 @@ func (s *Selftest) run(ctx context.Context) ([]*Attack, error) {
 }
 
 func (s *Selftest) build(ctx context.Context, name string, stubs, attacks map[string][]byte) (*trial.Binary, error) {
-	support, err := os.ReadFile(s.Course.Path("grader/testdata/attacks/strike.go.txt"))
+	support, err := os.ReadFile(s.Course.Path("grader/samples/attacks/strike.go.txt"))
 	if err != nil {
 		return nil, err
 	}

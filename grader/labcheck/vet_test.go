@@ -68,7 +68,7 @@ func TestCostlyTheTableAllowsWhatIsNeeded(t *testing.T) {
 			for _, c := range combinations {
 				right[c.Name()] = c.Files
 			}
-			recipes, err = filepath.Glob("../testdata/class/" + lab.Dir + "/*.txtar")
+			recipes, err = filepath.Glob("../samples/class/" + lab.Dir + "/*.txtar")
 			require.NoError(t, err)
 		}
 		right["stubs"], err = course.Stubs(lab)

@@ -91,10 +91,10 @@ func (l *Lab) Hidden() string { return path.Join("grader/hidden", l.Dir) }
 func (l *Lab) Solution() string { return path.Join("solutions", l.Dir) }
 
 // Variants returns the folder of the variants, relative to the course.
-func (l *Lab) Variants() string { return path.Join("grader/variants", l.Dir) }
+func (l *Lab) Variants() string { return path.Join(l.Solution(), "variants") }
 
 // Mutants returns the folder of the mutants, relative to the course.
-func (l *Lab) Mutants() string { return path.Join("grader/mutants", l.Dir) }
+func (l *Lab) Mutants() string { return path.Join(l.Solution(), "mutants") }
 
 // Points returns the points of the lab without bonus points.
 func (l *Lab) Points() int {

@@ -13,7 +13,7 @@ import (
 )
 
 // WriteClass writes the generated class of a lab to a folder: a folder or .zip for each recipe
-// in grader/testdata/class/LAB, but at most this number of them, unless it is 0. It returns the
+// in grader/samples/class/LAB, but at most this number of them, unless it is 0. It returns the
 // number of submissions. The recipes have these lines:
 //
 //	base: reference, stub or none
@@ -21,12 +21,12 @@ import (
 //	mutant: a mutant of the lab, which is applied first
 //	pack: folder or zip
 func WriteClass(c *trial.Course, lab *marks.Lab, dir string, most int) (int, error) {
-	paths, err := filepath.Glob(filepath.Join(c.Path("grader/testdata/class/"+lab.Dir), "*.txtar"))
+	paths, err := filepath.Glob(filepath.Join(c.Path("grader/samples/class/"+lab.Dir), "*.txtar"))
 	if err != nil {
 		return 0, err
 	}
 	if len(paths) == 0 {
-		return 0, fmt.Errorf("%s has no generated class in grader/testdata/class", lab.Dir)
+		return 0, fmt.Errorf("%s has no generated class in grader/samples/class", lab.Dir)
 	}
 	if most > 0 {
 		paths = paths[:min(most, len(paths))]
