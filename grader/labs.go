@@ -7,11 +7,10 @@ import (
 	"distlabs/grader/sandbox"
 )
 
-// defaultLimits are enough for a test that ends in seconds under the race detector on a busy
-// computer. The limit of simtest is 45 s, so that it can still report where a run does not continue.
+// defaultLimits leave a wide margin for a test that takes seconds under the race detector on a busy
+// computer. The time limit exceeds simtest's own limit of 45 s, so that simtest can still report where a run is stuck.
 //
-// In TestCostlyLoadFailsNobody the reference of lab 4 made 528 runs, eight at the same time on two
-// processors. The slowest one took 1.5 s at a load of 12, and 12 s at a load of 47. A grader usually has
+// TestCostlyLoadFailsNobody checks the limits with eight simultaneous runs on two processors. A grader usually has
 // a load of 2 there.
 var defaultLimits = sandbox.Limits{Real: 60 * time.Second, Output: 256 << 10, Memory: 1 << 30}
 

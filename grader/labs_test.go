@@ -1,37 +1,25 @@
 package main
 
 import (
-	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
-	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/grader/disk"
 	"distlabs/grader/handin"
+	"distlabs/grader/internal/settings"
+	"distlabs/grader/interview"
 	"distlabs/grader/labcheck"
 	"distlabs/grader/marks"
-	"distlabs/grader/recipe"
-	"distlabs/grader/trial"
 	"distlabs/grader/trial/trialtest"
 	labcourse "distlabs/labrpc/course"
 )
-
-// ourCourseOnce opens the real course, which reads all its files.
-var ourCourseOnce = sync.OnceValues(func() (*trial.Course, error) { return findCourse(".") })
-
-// theCourse returns the real course. A test may change its fields.
-func theCourse(t *testing.T) *trial.Course {
-	t.Helper()
-	c, err := ourCourseOnce()
-	require.NoError(t, err)
-	return &trial.Course{Root: c.Root, Labs: c.Labs, Main: c.Main, Harness: c.Harness}
-}
 
 var testFunction = regexp.MustCompile(`(?m)^func (Test\w+)\(t \*testing\.T\)`)
 
@@ -55,9 +43,11 @@ func TestTheTableIsTheSuite(t *testing.T) {
 	course := theCourse(t)
 	tests, err := filepath.Glob("hidden/*/*_test.go")
 	require.NoError(t, err)
-	own, err := readSettings(course) // an instructor's own tests have no row
-	if err != nil {
-		t.Skip("make check reports the mistake:", err)
+	var own *settings.Course // an instructor's own tests have no row
+	if text, err := os.ReadFile(course.Path(settings.File)); err == nil {
+		if own, err = settings.Parse(text, labs, course.SuiteNames); err != nil {
+			t.Skip("make check reports the mistake:", err)
+		}
 	}
 	var inTable, onDisk []string
 	for _, test := range tests {
@@ -141,146 +131,6 @@ func TestCommentsNameWhatIsCounted(t *testing.T) {
 	require.Positive(t, found)
 }
 
-// All submissions of the sample classes can be made from the references.
-func TestSampleClassesCanBeMade(t *testing.T) {
-	course := theCourse(t)
-	for i := range course.Labs {
-		lab := &course.Labs[i]
-		dir := t.TempDir()
-		n, err := recipe.WriteClass(course, lab, dir, 0)
-		require.NoError(t, err)
-		found, leftOut, err := handin.Discover([]string{dir}, lab.Dirs())
-		require.NoError(t, err)
-		require.Len(t, found, n)
-		require.Empty(t, leftOut)
-	}
-	_, err := recipe.WriteClass(course, &marks.Lab{Dir: "lab9-none"}, t.TempDir(), 0)
-	require.ErrorContains(t, err, "lab9-none")
-}
-
-// Each sample class belongs to a lab.
-func TestNoOrphanClasses(t *testing.T) {
-	classes, err := filepath.Glob("samples/class/*")
-	require.NoError(t, err)
-	for _, class := range classes {
-		_, err := marks.FindLab(labs, filepath.Base(class))
-		require.NoError(t, err)
-	}
-}
-
-func TestUnknownNamesSayWhatThereIs(t *testing.T) {
-	table := trialtest.Toy(t).Labs
-	_, err := marks.FindLab(table, "lab9")
-	require.EqualError(t, err, `"lab9" is not a lab; there are: lab0-toy, lab1-till`)
-	_, err = table[0].Test("TestX")
-	require.ErrorContains(t, err, "there are: TestCountsUp0A, TestCountsForTwo0A, TestGreets0B")
-	_, err = findCourse(t.TempDir())
-	require.ErrorContains(t, err, labcourse.Variable)
-}
-
-// The manual has the hours of each part, and the README those of each lab without its bonus parts.
-func TestInstructorsKnowTheHours(t *testing.T) {
-	page := trialtest.ReadText(t, "docs/course.md")
-	front := trialtest.ReadText(t, "../README.md")
-	hours := func(text, row string) (n int) { // 0 if there is no such row
-		if m := regexp.MustCompile(`(?m)^\| ` + row + ` \| (\d+) \|`).FindStringSubmatch(text); m != nil {
-			n, _ = strconv.Atoi(m[1])
-		}
-		return n
-	}
-	total := 0
-	for i, lab := range labs {
-		sum := 0
-		for _, part := range lab.Parts {
-			title := part.Name + " " + part.Title
-			if part.Bonus {
-				title += " (bonus)"
-			}
-			n := hours(page, regexp.QuoteMeta(title))
-			if n == 0 {
-				t.Errorf("docs/course.md has no hours for %q", title)
-			}
-			if !part.Bonus {
-				sum += n
-			}
-		}
-		if n := hours(front, fmt.Sprintf(`%d, [^|]+ \| [^|]+`, i+1)); n != sum {
-			t.Errorf("README.md has %d hours for %s; the required parts in docs/course.md have %d", n, lab.Dir, sum)
-		}
-		total += sum
-	}
-	if n := hours(front, `together \|`); n != total {
-		t.Errorf("README.md has %d hours for all labs; the required parts in docs/course.md have %d", n, total)
-	}
-}
-
-// The manual has the points of each lab, and the names of the bonus parts.
-func TestInstructorsKnowThePointsOfEachLab(t *testing.T) {
-	page := trialtest.ReadText(t, "docs/points.md")
-	var bonusParts []string
-	for i, lab := range labs {
-		bonus := -lab.Points()
-		for _, part := range lab.Parts {
-			bonus += part.Points()
-			if part.Bonus {
-				bonusParts = append(bonusParts, part.Name)
-			}
-		}
-		cell := fmt.Sprintf(" %d ", bonus)
-		if bonus == 0 {
-			cell = " "
-		}
-		row := regexp.MustCompile(fmt.Sprintf(`(?m)^\| %d, [^|]+\| %d \|%s\|`, i+1, lab.Points(), cell))
-		if !row.MatchString(page) {
-			t.Errorf("docs/points.md must have %d points and %d bonus points for %s", lab.Points(), bonus, lab.Dir)
-		}
-	}
-	requiredParts := regexp.MustCompile(`(?m)^\| required parts \| (all except [^|]+) \|`)
-	row := requiredParts.FindStringSubmatch(trialtest.ReadText(t, "docs/course.md"))
-	require.NotNil(t, row, "docs/course.md has no row with the required parts")
-	named := regexp.MustCompile(`\b\d[A-Z]\b`).FindAllString(row[1], -1)
-	require.Equal(t, bonusParts, named, "the bonus parts in labs.go and in docs/course.md")
-}
-
-var (
-	graderCommand = regexp.MustCompile("(?:go run \\./grader|`grader) ([a-z]+)([^`\n]*)")
-	flagOf        = regexp.MustCompile(` -([a-z][a-z-]*)`)
-	makeCommand   = regexp.MustCompile("(?m)(?:^|`)make ([a-z-]+)")
-)
-
-// All commands on the staff's pages exist, with their flags.
-func TestPagesNameCommandsThatThereAre(t *testing.T) {
-	course := theCourse(t)
-	parser := newParser(new(commands))
-	flags := make(map[string][]string)
-	for _, command := range parser.Model.Children {
-		flags[command.Name] = nil
-		for _, flag := range command.Flags {
-			flags[command.Name] = append(flags[command.Name], flag.Name, string(flag.Short))
-		}
-	}
-	var targets strings.Builder
-	for _, file := range []string{"Makefile", "grader/staff.mk"} {
-		text, err := os.ReadFile(course.Path(file))
-		require.NoError(t, err)
-		targets.Write(text)
-	}
-	for _, page := range staffPages(t) {
-		text, err := os.ReadFile(page)
-		require.NoError(t, err)
-		shown := graderCommand.FindAllStringSubmatch(string(text), -1)
-		for _, m := range shown {
-			require.Contains(t, flags, m[1], "%s: %s", page, m[0])
-			for _, flag := range flagOf.FindAllStringSubmatch(m[2], -1) {
-				require.Contains(t, flags[m[1]], flag[1], "%s: %s", page, m[0])
-			}
-		}
-		for _, m := range makeCommand.FindAllStringSubmatch(string(text), -1) {
-			require.Regexp(t, `(?m)^([a-z-]+ )*`+m[1]+`( [a-z-]+)*:`, targets.String(), "%s: make %s", page, m[1])
-		}
-	}
-}
-
 // The handouts promise what the table of labs has.
 func TestHandoutsKeepTheirPromises(t *testing.T) {
 	course := theCourse(t)
@@ -348,6 +198,61 @@ func TestEachTestSaysWhatItDemands(t *testing.T) {
 		require.NoError(t, err)
 		for test := range course.Labs[i].Tests() {
 			require.Regexp(t, `^[A-Z0-9][^\n]{20,}[.)]$`, tests[test.Name].About, test.Name)
+		}
+	}
+}
+
+// A lab can only build on labs before it in the table, which also defines the result that counts.
+func TestLabsStandOnEarlierOnes(t *testing.T) {
+	before := make(map[string]bool)
+	for _, lab := range labs {
+		for _, on := range lab.On {
+			require.True(t, before[on], "%s builds on %s", lab.Dir, on)
+		}
+		if len(lab.On) > 0 {
+			require.Contains(t, []marks.Ground{marks.Own, marks.Reference, marks.Better}, lab.Counts, lab.Dir)
+		} else {
+			require.Empty(t, lab.Counts, "%s builds on no other lab", lab.Dir)
+		}
+		before[lab.Dir] = true
+	}
+}
+
+// The staff has a question for each part of each lab, and its test exists.
+func TestTopicsOfAllParts(t *testing.T) {
+	course := theCourse(t)
+	for _, lab := range course.Labs {
+		topics, err := interview.ReadTopics(course.Path("solutions/" + lab.Dir + "/interview.md"))
+		require.NoError(t, err)
+		for _, part := range lab.Parts {
+			require.NotNil(t, topics[part.Name], part.Name)
+			name := topics[part.Name].Test
+			inPart := slices.ContainsFunc(part.Tests, func(test marks.Test) bool { return test.Name == name })
+			require.True(t, inPart, name)
+		}
+		require.Len(t, topics, len(lab.Parts), lab.Dir)
+	}
+}
+
+// In each lab, the stub stands in for any file that is missing.
+func TestEachMissingFileIsItsStub(t *testing.T) {
+	trialtest.Slow(t)
+	course := theCourse(t)
+	for i := range course.Labs {
+		lab := &course.Labs[i]
+		stubs, err := course.Stubs(lab)
+		require.NoError(t, err)
+		for missing := range stubs {
+			files := maps.Clone(stubs)
+			delete(files, missing)
+			dir := t.TempDir()
+			require.NoError(t, disk.ReplaceAll(dir, files))
+			sub, err := course.Read(handin.At(dir), lab)
+			require.NoError(t, err)
+			require.Empty(t, sub.Deleted, "without %s", missing)
+			if len(sub.StandIns) > 0 || filepath.Base(missing) != "doc.go" {
+				require.Equal(t, []string{missing}, sub.StandIns)
+			}
 		}
 	}
 }

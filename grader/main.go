@@ -26,39 +26,31 @@
 // of a lab through the steps from build to check, to prove that its tests are right. An instructor adapts the labs
 // in course.yaml (package settings).
 //
-// The commands are listed in command_line.go. Their tests are the scripts in testdata/scripts.
+// Package internal/cli implements the commands, one in each file.
 package main
 
 import (
-	"context"
-	"errors"
-	"fmt"
-	"os"
-	"os/signal"
-	"syscall"
+	_ "embed"
 
-	"distlabs/grader/sandbox"
+	"distlabs/grader/internal/cli"
 )
 
-func main() {
-	sandbox.BecomeInside()
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	defer stop()
-	// A second signal ends the program immediately.
-	context.AfterFunc(ctx, stop)
+//go:embed labs.go
+var labsFile []byte
 
-	line := mustParse(os.Args[1:])
-	exitOnError(line.run(ctx, openCourse))
+// commit is set by make install.
+var commit string
+
+func main() {
+	program().Main()
 }
 
-// exitOnError prints the error of a command, if there is one, and exits.
-func exitOnError(err error) {
-	switch {
-	case errors.Is(err, context.Canceled):
-		fmt.Fprintln(os.Stderr, "grader: stopped")
-		os.Exit(130)
-	case err != nil:
-		fmt.Fprintln(os.Stderr, "grader:", err)
-		os.Exit(1)
+// program returns the grader with the labs in labs.go.
+func program() *cli.Program {
+	return &cli.Program{
+		Labs:     labs,
+		Limits:   defaultLimits,
+		LabsFile: labsFile,
+		Commit:   commit,
 	}
 }

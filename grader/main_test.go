@@ -1,69 +1,65 @@
 package main
 
 import (
-	"context"
+	"flag"
+	"fmt"
 	"os"
+	"os/exec"
 	"testing"
 
 	"github.com/rogpeppe/go-internal/testscript"
 	"github.com/stretchr/testify/require"
 
+	"distlabs/grader/release"
 	"distlabs/grader/sandbox"
 	"distlabs/grader/store"
-	_ "distlabs/grader/store/server" // for the tests with a server
 	"distlabs/grader/trial"
+	"distlabs/grader/trial/trialtest"
 )
 
-// TestMain also makes the test binary the processes that tests start: the inside of a sandbox, the command grader
-// of the scripts, and the jobs of batch_test.go.
+var update = flag.Bool("update", false, "write the list of the handouts' headings again")
+
+// TestMain also makes the test binary the processes that tests start: the command grader, and the inside of a sandbox.
 func TestMain(m *testing.M) {
 	sandbox.BecomeInside()
-	if as := os.Getenv("GRADER_TEST_AS"); as != "" {
-		helper(as)
-		return
-	}
-	testscript.Main(withToyFolder{m}, map[string]func(){"grader": scriptedGrader})
-}
-
-// withToyFolder runs the tests, and then removes their results.
-type withToyFolder struct{ *testing.M }
-
-func (m withToyFolder) Run() int {
 	// The settings of the instructor who runs the tests must not change their results.
 	os.Setenv("DISTLABS_NO_SETTINGS", "1")
-	os.Unsetenv("GRADER_SALT")
 	os.Unsetenv(store.AddressVariable)
-
-	var err error
-	if toyFolder, err = os.MkdirTemp("", "grader-test-"); err != nil {
-		panic(err)
-	}
-	defer os.RemoveAll(toyFolder)
-	defer func() { closeToyResults() }()
-	return m.M.Run()
+	testscript.Main(m, map[string]func(){"grader": main})
 }
 
-// runGrader runs the grader with these arguments in this process. It is for tests that cannot be scripts, because
-// they change the table of labs or need a simulated platform.
-func runGrader(ctx context.Context, course *trial.Course, args ...string) error {
-	line := new(commandLine)
-	if err := line.parse(newParser(&line.commands), args); err != nil {
-		return err
-	}
-	line.AnyGo = true // the toy course cannot try a version of Go
-	return line.run(ctx, func(string) (*trial.Course, error) { return course, nil })
+// TestScripts runs the commands that need the real course. The scripts in internal/cli/testdata test all others.
+func TestScripts(t *testing.T) {
+	course := theCourse(t)
+	testscript.Run(t, testscript.Params{
+		Dir: "testdata/scripts",
+		Setup: func(e *testscript.Env) error {
+			e.Setenv("DISTLABS_COURSE", course.Root)
+			return trialtest.ShareGoCaches(e)
+		},
+	})
 }
 
-// mustRunGrader is like runGrader, but ends the test if the command fails.
-func mustRunGrader(t *testing.T, course *trial.Course, args ...string) {
+// theCourse returns the real course. A test may change its fields.
+func theCourse(t *testing.T) *trial.Course {
 	t.Helper()
-	require.NoError(t, runGrader(t.Context(), course, args...), "grader %q", args)
+	return &trial.Course{Root: trialtest.Root(t), Labs: labs, Main: "distlabs/labrpc/simtest"}
 }
 
-// parseCommand returns the command that the arguments select, for tests of one of its steps.
-func parseCommand[C any](t *testing.T, args ...string) *C {
+// courseOnDisk reads all files of the real course.
+func courseOnDisk(t *testing.T) *release.Course {
 	t.Helper()
-	line := new(commandLine)
-	require.NoError(t, line.parse(newParser(&line.commands), args))
-	return line.command.(*C)
+	tree, err := release.ReadFolder(trialtest.Root(t))
+	require.NoError(t, err)
+	return &release.Course{Tree: tree, Labs: labs}
+}
+
+// runGrader runs the command grader on the real course. The error contains its output.
+func runGrader(t *testing.T, args ...string) error {
+	t.Helper()
+	out, err := exec.CommandContext(t.Context(), "grader", args...).CombinedOutput()
+	if err != nil {
+		return fmt.Errorf("grader %q: %w\n%s", args, err, out)
+	}
+	return nil
 }

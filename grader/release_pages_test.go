@@ -36,8 +36,7 @@ var (
 // ourCourse returns the course without the instructor's settings, and without the text of the instructor's sections.
 func ourCourse(t *testing.T) *release.Course {
 	t.Helper()
-	source, err := courseNow(theCourse(t))
-	require.NoError(t, err)
+	source := courseOnDisk(t)
 	source.Settings = nil
 	pages := slices.DeleteFunc(source.Tree.Below("handouts"), func(name string) bool { return path.Ext(name) != ".md" })
 	if *update {

@@ -5,11 +5,13 @@
 package trialtest
 
 import (
+	"encoding/json"
 	"errors"
 	"flag"
 	"fmt"
 	"io/fs"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"sync"
 	"testing"
@@ -122,4 +124,23 @@ func ReadText(t testing.TB, path ...string) string {
 	text, err := os.ReadFile(filepath.Join(path...))
 	require.NoError(t, err)
 	return string(text)
+}
+
+// goCaches holds the variables that name the caches of the go command, as JSON.
+var goCaches = sync.OnceValues(exec.Command("go", "env", "-json", "GOCACHE", "GOMODCACHE").Output)
+
+// ShareGoCaches makes the go commands of a script use the caches of this computer. A script has no home folder.
+func ShareGoCaches(script interface{ Setenv(key, value string) }) error {
+	text, err := goCaches()
+	if err != nil {
+		return err
+	}
+	var variables map[string]string
+	if err := json.Unmarshal(text, &variables); err != nil {
+		return err
+	}
+	for key, value := range variables {
+		script.Setenv(key, value)
+	}
+	return nil
 }

@@ -37,7 +37,7 @@ var starters = map[string]string{
 	"grader/sandbox/inside_linux.go":            "the program in a sandbox, in its own place",
 	"grader/sandbox/sandbox.go":                 "a copy of true(1), to try out a sandbox",
 	"grader/sandbox/scratch.go":                 "the same",
-	"grader/servers_start.go":                   "the grader itself, compiled with PostgreSQL",
+	"grader/internal/cli/servers_start.go":      "the grader itself, compiled with PostgreSQL",
 	"grader/store/storetest/postgres.go":        "a database",
 }
 

@@ -1,0 +1,228 @@
+package cli
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"distlabs/grader/batch"
+	"distlabs/grader/class"
+	"distlabs/grader/decision"
+	"distlabs/grader/disk"
+	"distlabs/grader/handin"
+	"distlabs/grader/marks"
+	"distlabs/grader/report"
+	"distlabs/grader/sandbox"
+	"distlabs/grader/say"
+	"distlabs/grader/store"
+	"distlabs/grader/trial"
+)
+
+type autogradeCommand struct {
+	Lab  string `required:"" placeholder:"LAB" help:"${lab}"`
+	Runs int    `default:"10" placeholder:"N" help:"How many times each test runs."`
+	Race bool   `help:"Use the race detector in all runs."`
+	Salt string `default:"distlabs" env:"GRADER_SALT" placeholder:"SALT" help:"The salt (default: grader/course.salt)."`
+	Jobs int    `placeholder:"N" help:"${jobs}"`
+
+	Budget time.Duration `default:"9m" placeholder:"DURATION" help:"The time limit, or 0 for none."`
+
+	DB       string `placeholder:"FILE" help:"A database that caches results, such as those of the stubs."`
+	Metadata string `placeholder:"FILE" help:"Gradescope's dates (default: submission_metadata.json next to PATH)."`
+	Path     string `arg:"" help:"The folder of one submission."`
+	Results  string `arg:"" help:"The results.json to write."`
+
+	sandboxOptions `embed:""`
+}
+
+func (*autogradeCommand) Help() string {
+	return "The autograder from grader gradescope runs this command. " +
+		"When the time limit is reached, tests with too few runs have no verdict."
+}
+
+// Run grades one submission and writes what the student may see. Gradescope hides the tests
+// that are shown after the due date until then.
+//
+// Gradescope may end the container at any time. So Run writes the result file at the start
+// and updates it. If the grader cannot grade the submission, Run removes the file: Gradescope
+// then reports that the autograder failed, and shows no grade.
+func (a *autogradeCommand) Run(ctx context.Context, program *Program, course *trial.Course) error {
+	begin := time.Now()
+	lab, err := class.Lab(course, a.Lab, nil, a.Race)
+	if err != nil {
+		return err
+	}
+	if err := atLeastOne(a.Runs); err != nil {
+		return err
+	}
+	submitted, err := a.submission()
+	if err != nil {
+		return err
+	}
+	if stated := course.Settings.Lab(lab.Dir); stated != nil && submitted.Deadline.IsZero() {
+		submitted.Deadline = stated.Deadline // only Gradescope has the extensions, so its due date comes first
+	}
+	r := resultsFile{path: a.Results, lab: lab}
+	if r.disclosure, err = class.NewDisclosure(course, lab, false); err != nil {
+		return err
+	}
+	scratch, err := sandbox.Scratch()
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(scratch)
+	if err := a.confine(ctx, course, lab); err != nil {
+		return err
+	}
+	plan := marks.Plan{Runs: a.Runs, Salt: a.Salt}
+	sub, _ := course.Read(submitted, lab) // the grading reports the error
+	empty := marks.Score(lab, sub, plan, nil, nil, nil)
+	empty.Sandbox = "nothing was run yet"
+	empty.Harness = course.Harness
+	if err := r.write(empty, notEnded); err != nil {
+		return err
+	}
+	limited := ctx
+	if a.Budget > 0 {
+		var stop context.CancelFunc
+		limited, stop = context.WithDeadline(ctx, begin.Add(a.Budget))
+		defer stop()
+	}
+	grading := &batch.Grading{
+		Course:   course,
+		Lab:      lab,
+		Plan:     plan,
+		Jobs:     program.jobs(a.Jobs),
+		Scratch:  scratch,
+		Progress: say.NewProgress(os.Stderr),
+		SoFar: func(grade *marks.Grade) {
+			if err := r.write(grade, notEnded); err != nil {
+				fmt.Fprintln(os.Stderr, "grader: write the result so far:", err)
+			}
+		},
+	}
+	if a.DB != "" {
+		if grading.Store, err = store.Open(ctx, a.DB, store.Work); err != nil {
+			return err
+		}
+		defer grading.Store.Close()
+	}
+	grades, err := grading.Grade(limited, []handin.HandIn{submitted}, func(*marks.Grade) error { return nil })
+	if ctx.Err() != nil {
+		return context.Canceled // the result so far remains
+	}
+	if err == nil && grades[0].Broken != "" {
+		err = errors.New(grades[0].Broken)
+	}
+	stopped := limited.Err() != nil
+	if err == nil {
+		err = confirmFailures(limited, grading, grades[0])
+	}
+	if err != nil {
+		if failed := os.Remove(a.Results); !disk.Missing(failed) {
+			err = errors.Join(err, failed)
+		}
+		return err
+	}
+	why := ""
+	if stopped {
+		why = fmt.Sprintf("the grading was stopped at its limit of %.3g min", a.Budget.Minutes())
+	}
+	return r.write(grades[0], why)
+}
+
+// confirmFailures returns an error if the reference, too, fails a test that the submission has failed.
+func confirmFailures(ctx context.Context, grading *batch.Grading, submission *marks.Grade) error {
+	reference, err := class.ReferenceAfter(ctx, grading, submission)
+	if reference == nil {
+		return err
+	}
+	if failed := report.FailedTests(reference); failed != nil {
+		return fmt.Errorf("there is no result, because %s fails %s, too", class.Reference, strings.Join(failed, ", "))
+	}
+	return nil
+}
+
+// submission returns the submission with the times in Gradescope's file. An error in a file
+// that the command line does not name is only printed.
+func (a *autogradeCommand) submission() (handin.HandIn, error) {
+	h := handin.HandIn{Student: "hand-in", Path: a.Path}
+	file := a.Metadata
+	if file == "" {
+		file = filepath.Join(filepath.Dir(filepath.Clean(a.Path)), handin.GradescopeMetadata)
+		if !disk.Exists(file) {
+			return h, nil
+		}
+	}
+	dated := h
+	err := dated.DateByGradescope(file)
+	if err != nil && a.Metadata == "" {
+		fmt.Fprintln(os.Stderr, "grader: the submission counts as on time:", err)
+		return h, nil
+	}
+	return dated, err
+}
+
+// A resultsFile is the results.json of one submission.
+type resultsFile struct {
+	path       string
+	lab        *marks.Lab
+	disclosure *decision.Disclosure
+}
+
+// notEnded is the reason why a result that is written during the grading is incomplete.
+const notEnded = "the grading had not ended when it was written"
+
+// write replaces the file by what the student may see of a grade. why is the reason why the
+// grade is incomplete, or "".
+func (r *resultsFile) write(grade *marks.Grade, why string) error {
+	shown, err := r.disclosure.ForStudent(grade)
+	if err != nil {
+		return err
+	}
+	if shown.Sandbox == sandbox.InWords(nil) {
+		shown.Sandbox = "no sandbox but the container"
+	}
+	if why != "" {
+		why = fmt.Sprintf("This result is not complete: %s, and %s.", why, r.missing(grade))
+	}
+	var text bytes.Buffer
+	if err := report.WriteUnfinished(&text, shown, why); err != nil {
+		return err
+	}
+	// The staff look at the results of a class, but not at each one on Gradescope.
+	return disk.Replace(r.path, bytes.ReplaceAll(text.Bytes(), []byte("; a person will look at it"), nil))
+}
+
+// missing describes the tests that have no verdict because they had too few runs. Tests of
+// parts that need a failed part do not count.
+func (r *resultsFile) missing(grade *marks.Grade) string {
+	var all, tests, points int
+	failed := make(map[string]bool) // parts in which a test failed, and those that need them
+	for i, part := range grade.Parts {
+		waits := slices.ContainsFunc(r.lab.Parts[i].Needs, func(need string) bool { return failed[need] })
+		failed[part.Name] = waits
+		all += len(part.Tests)
+		weight := 0
+		for _, t := range part.Tests {
+			if t.Verdict == marks.Fail && !t.OnlyRaced() {
+				failed[part.Name] = true
+			}
+			if t.Verdict == marks.Skipped && !waits {
+				tests++
+				weight += t.Max
+			}
+		}
+		points += part.AtStake(weight)
+	}
+	if tests == 0 {
+		return "all tests have a verdict, although some may have had fewer runs than planned"
+	}
+	return fmt.Sprintf("%d of %d tests, worth %d %s, have no verdict", tests, all, points, say.Plural(points, "point"))
+}

@@ -1,0 +1,76 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+
+	"distlabs/grader/class"
+	"distlabs/grader/say"
+	"distlabs/grader/store"
+	"distlabs/grader/trial"
+)
+
+type batchCommand struct {
+	gradeOptions `embed:""`
+
+	DB   string `required:"" env:"GRADER_DB" placeholder:"ADDRESS" help:"${database}"`
+	Name string `placeholder:"NAME" help:"The batch's name (default: the lab). Replaces an older batch with this name."`
+	Wait bool   `help:"Wait for the workers, then write the report."`
+	Work bool   `help:"Also run tests in this process. Implies -wait."`
+}
+
+func (*batchCommand) Help() string {
+	return "Works like grade, but puts the runs into a PostgreSQL database, where workers take them.\n\n" + inputHelp
+}
+
+// Run adds the runs of submissions to the database, and writes the report if it waits for them. With
+// a file it always runs the tests itself, because no worker can.
+func (b *batchCommand) Run(ctx context.Context, program *Program, course *trial.Course) error {
+	works := b.Work || !store.IsServer(b.DB)
+	b.Options.DB = class.Database(b.DB)
+	b.Batch = b.Name
+	b.Elsewhere = !works
+	if works || b.Wait {
+		return b.grade(ctx, program, course)
+	}
+	c, err := b.findClass(ctx, program, course, false)
+	if c == nil || err != nil {
+		return err
+	}
+	return errors.Join(enqueue(ctx, c), c.Preview.Err())
+}
+
+// enqueue adds the runs of submissions to the queue, and prints how to continue.
+func enqueue(ctx context.Context, c *class.Class) error {
+	q, err := c.Enqueue(ctx)
+	if q != nil {
+		for _, line := range q.Faults {
+			fmt.Println("broken:", say.Plain(line))
+		}
+	}
+	if err == nil && ctx.Err() != nil {
+		err = context.Canceled
+	}
+	if err != nil {
+		fmt.Println("not all runs are in the queue; the same command continues there")
+		return err
+	}
+	fmt.Printf("%d submissions, %d of them with nothing to run; %d runs are in the queue, and %d were made before\n",
+		len(c.HandIns), q.Nothing, q.Left, q.Made)
+	flag := addressFlag(string(c.DB))
+	fmt.Printf("run the tests:     grader worker%s\n", flag)
+	fmt.Printf("see the progress:  grader status%s\n", flag)
+	fmt.Println("write the report:  the same command with -wait")
+	return nil
+}
+
+// addressFlag returns the flag with the address of a database, or "" if the commands read it from the variable. There,
+// other users of the computer cannot see the password.
+func addressFlag(db string) string {
+	if db == os.Getenv(store.AddressVariable) {
+		return ""
+	}
+	return " -db " + store.Public(db)
+}

@@ -1,0 +1,169 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"distlabs/grader/class"
+	"distlabs/grader/internal/changes"
+	"distlabs/grader/release"
+	"distlabs/grader/say"
+	"distlabs/grader/trial"
+)
+
+type changesCommand struct {
+	Branch  string `default:"student" placeholder:"BRANCH" help:"The branch with the releases."`
+	Details bool   `help:"List each test, rule and declaration that has changed."`
+	Old     string `arg:"" optional:"" help:"A commit of the course (default: the source of the last release)."`
+	New     string `arg:"" optional:"" default:"HEAD" help:"The commit to compare it with."`
+}
+
+// Run prints the differences that may change grades.
+func (c *changesCommand) Run(ctx context.Context, course *trial.Course) error {
+	repo := &release.Repository{Dir: course.Root}
+	if err := repo.HasCourse(ctx); err != nil {
+		return err
+	}
+	if c.Old == "" {
+		var err error
+		if c.Old, err = repo.LastSource(ctx, c.Branch); err != nil {
+			return err
+		}
+	}
+	if c.Old == "" {
+		return fmt.Errorf("branch %s has no release: name a commit, as in %s changes HEAD~1", c.Branch, say.Grader())
+	}
+	if dirty, err := repo.Uncommitted(ctx); err == nil && dirty && c.New == "HEAD" {
+		fmt.Println("uncommitted changes are left out, except for those in course.yaml")
+	}
+	return c.print(ctx, course, nil)
+}
+
+// print prints the differences in some labs, or in all that are in use.
+func (c *changesCommand) print(ctx context.Context, course *trial.Course, dirs []string) error {
+	repo := &release.Repository{Dir: course.Root}
+	var hashes [2]string
+	var commits [2]changes.Commit
+	for i, rev := range []string{c.Old, c.New} {
+		commit, err := repo.Commit(ctx, rev)
+		if err != nil {
+			return err
+		}
+		hashes[i] = commit.Hash
+		commits[i].Settings = course.Settings
+		if commits[i].Files, err = repo.Files(ctx, commit); err != nil {
+			return err
+		}
+	}
+	if head, err := repo.Commit(ctx, "HEAD"); err == nil && head.Hash == hashes[1] {
+		commits[1].Ignore = true // gradings and releases use the file on the disk
+	}
+	found, err := changes.Compare(commits[0], commits[1], course.Settings)
+	if err != nil {
+		return err
+	}
+	fmt.Printf("changes for grades from commit %.12s to %.12s:\n", hashes[0], hashes[1])
+	changed := found.Framework != nil
+	for _, lab := range found.Labs {
+		if dirs == nil || slices.Contains(dirs, lab.Dir) {
+			c.printLab(course, lab, found.Framework != nil)
+			changed = changed || lab.Lines != nil
+		}
+	}
+	switch {
+	case found.Framework != nil && c.Details:
+		fmt.Printf("the simulated network or the scoring has changed in: %s\n", strings.Join(found.Framework, ", "))
+	case found.Framework != nil:
+		fmt.Println("the simulated network or the scoring has changed, so a program with a rare bug may get other points")
+	}
+	if changed && !c.Details {
+		fmt.Printf("for each change: %s changes -details %.12s %s\n", say.Grader(), hashes[0], say.Quote(c.New))
+	}
+	return nil
+}
+
+// printLab prints whether the grades of a lab can move and why, how to see the effect, and a warning if students may be
+// working on the lab.
+func (c *changesCommand) printLab(course *trial.Course, lab changes.Lab, frameworkChanged bool) {
+	switch {
+	case lab.Lines == nil && !frameworkChanged:
+		fmt.Printf("%s: no changes\n", lab.Dir)
+		return
+	case lab.Lines == nil:
+		fmt.Printf("%s: the same tests and rules; grades can move only through the change below\n", lab.Dir)
+	case lab.Max[0] == lab.Max[1]:
+		fmt.Printf("%s: grades can move; the maximum stays %d points\n", lab.Dir, lab.Max[1])
+	default:
+		fmt.Printf("%s: grades can move; the maximum changes from %d to %d points\n", lab.Dir, lab.Max[0], lab.Max[1])
+	}
+	lines := lab.Summary
+	if c.Details {
+		lines = lab.Lines
+	}
+	for _, line := range lines {
+		fmt.Println("  " + line)
+	}
+	fmt.Printf("  to see the effect on a report: %s\n", regradeOf(lab.Dir))
+	if lab.Lines == nil {
+		return
+	}
+	if stated := course.Settings.Lab(lab.Dir); stated != nil && time.Now().Before(stated.Deadline) {
+		fmt.Printf("warning: the grading of %s changes, and its deadline, %s, has not passed. "+
+			"Tell the students who have begun it\n", lab.Dir, say.Time(stated.Deadline))
+	}
+}
+
+// regradeOf returns the command that grades a report of a lab again, into a new folder. It names the newest such report
+// in the folder out, or has placeholders if there is none.
+func regradeOf(lab string) string {
+	newest := ""
+	var written time.Time
+	for _, dir := range reportFolders() {
+		info, err := os.Stat(filepath.Join(dir, class.KeptFile))
+		if err != nil || !info.ModTime().After(written) {
+			continue
+		}
+		if kept, err := class.Read(dir); err == nil && kept.Lab == lab {
+			newest = dir
+			written = info.ModTime()
+		}
+	}
+	if newest == "" {
+		return say.Grader() + " regrade REPORT NEW_FOLDER"
+	}
+	again := filepath.Join("out", "regraded", lab) // git ignores it, and "grader total" does not count it twice
+	return fmt.Sprintf("%s regrade %s %s", say.Grader(), say.Quote(newest), say.Quote(again))
+}
+
+// reviewRelease prints what the instructor should know before a commit is released: the tests that are not run, and
+// what has changed since the last release on a branch. dirs are the released labs, or nil for all that are in use.
+func reviewRelease(ctx context.Context, course *trial.Course, branch, commit string, dirs []string) error {
+	if dirs == nil {
+		labs, err := selectLabs(course, "")
+		if err != nil {
+			return err
+		}
+		for _, lab := range labs {
+			dirs = append(dirs, lab.Dir)
+		}
+	}
+	if err := warnOfLabs(course, dirs); err != nil || branch == "" {
+		return err
+	}
+	repo := &release.Repository{Dir: course.Root}
+	last, err := repo.LastSource(ctx, branch)
+	if err != nil || last == "" {
+		return err
+	}
+	compare := &changesCommand{Old: last, New: commit}
+	if err := compare.print(ctx, course, dirs); err != nil {
+		// This happens after a rebase, for example. The release is right anyway.
+		fmt.Println("warning: the changes since the last release are not known:", err)
+	}
+	return ctx.Err()
+}

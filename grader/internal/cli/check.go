@@ -1,0 +1,90 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"time"
+
+	"distlabs/grader/labcheck"
+	"distlabs/grader/marks"
+	"distlabs/grader/sandbox"
+	"distlabs/grader/say"
+	"distlabs/grader/trial"
+)
+
+type checkCommand struct {
+	Lab     string `placeholder:"LAB" help:"The lab (default: all that the course uses)."`
+	Runs    int    `default:"20" placeholder:"N" help:"How many times each test runs on the reference and each mutant."`
+	Salt    string `default:"distlabs" env:"GRADER_SALT" placeholder:"SALT" help:"The salt for the seeds."`
+	Jobs    int    `placeholder:"N" help:"${jobs}"`
+	Verbose bool   `short:"v" help:"Run all tests on each mutant, and print the matrix."`
+	Mutants string `aliases:"only" xor:"only" placeholder:"REGEXP" help:"Check only the matching mutants and variants."`
+	Out     string `short:"o" placeholder:"DIR" help:"Write the results here. Class reports show those in out/check."`
+	Parts   bool   `xor:"only" help:"Check only that each part passes with just the parts that it builds on."`
+	Replays int    `placeholder:"N" help:"Replay a failed run of each mutant N times, and count identical failures."`
+}
+
+func (*checkCommand) Help() string {
+	return "The tests must pass the reference and the variants (other correct solutions), " +
+		"and must fail the stubs and the mutants (solutions with one known bug)."
+}
+
+// Run checks one lab or all.
+func (k *checkCommand) Run(ctx context.Context, program *Program, course *trial.Course) error {
+	labs, err := selectLabs(course, k.Lab)
+	if err != nil {
+		return err
+	}
+	if err := atLeastOne(k.Runs); err != nil {
+		return err
+	}
+	if k.Out != "" && (k.Mutants != "" || k.Parts) {
+		return errors.New("-o needs a whole check: remove it, or remove -mutants and -parts")
+	}
+	var only *regexp.Regexp
+	if k.Mutants != "" {
+		if only, err = regexp.Compile(k.Mutants); err != nil {
+			return fmt.Errorf("-mutants: %w", err)
+		}
+	}
+	scratch, err := sandbox.Scratch()
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(scratch)
+	var problems []error
+	for i := range labs {
+		lab := &labs[i]
+		check := &labcheck.Check{
+			Course:    course,
+			Lab:       lab,
+			Plan:      marks.Plan{Runs: k.Runs, Salt: k.Salt},
+			Jobs:      program.jobs(k.Jobs),
+			Verbose:   k.Verbose,
+			Only:      only,
+			PartsOnly: k.Parts,
+			Replays:   k.Replays,
+			Scratch:   scratch,
+			Out:       os.Stdout,
+		}
+		begin := time.Now()
+		result := "ok  "
+		if err := check.Run(ctx); err != nil {
+			result = "FAIL"
+			problems = append(problems, err)
+			check.Found.Problems = err.Error()
+		}
+		if k.Out != "" && ctx.Err() == nil {
+			if err := check.Found.Write(k.Out, lab); err != nil {
+				return err
+			}
+			fmt.Printf("the results for %s are in %s\n", lab.Dir, filepath.Join(k.Out, lab.Dir, "index.html"))
+		}
+		fmt.Printf("%s\tcheck %s\t%s\n", result, lab.Dir, say.Round(time.Since(begin)))
+	}
+	return errors.Join(problems...)
+}

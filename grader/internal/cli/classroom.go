@@ -1,0 +1,21 @@
+package cli
+
+import (
+	_ "embed"
+	"fmt"
+	"os"
+
+	"distlabs/grader/trial"
+)
+
+type classroomCommand struct {
+	workflowCommand `embed:""`
+}
+
+// Run writes the workflow, too.
+func (k *classroomCommand) Run(course *trial.Course) error {
+	fmt.Fprintln(os.Stderr, "grader classroom is deprecated, because GitHub Classroom was closed on 28 August 2026. "+
+		"Use grader workflow, which writes the same file and needs no classroom, "+
+		"or grader classroom50 for Classroom 50.")
+	return k.workflowCommand.Run(course)
+}

@@ -1,0 +1,189 @@
+package cli
+
+import (
+	"context"
+	_ "embed"
+	"encoding/json"
+	"fmt"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+
+	"distlabs/grader/class"
+	"distlabs/grader/disk"
+	"distlabs/grader/labcheck"
+	"distlabs/grader/marks"
+	"distlabs/grader/release"
+	"distlabs/grader/skip"
+	"distlabs/grader/trial"
+)
+
+// An autograder for Classroom 50 is a folder with the script autograder.py, the file
+// plan.json, and a release of the course. Classroom 50 publishes the folder, and limits it to
+// 10 MB when it is packed. The script runs the tests with the students' command lab, which
+// needs few modules.
+
+//go:embed classroom50.py
+var classroom50Script []byte
+
+// A classroom50Plan is the contents of plan.json.
+type classroom50Plan struct {
+	Lab     string              `json:"lab"`
+	Given   map[string][]string `json:"given"` // the course's files in the folder of each lab that is needed
+	Package string              `json:"package"`
+	Only    string              `json:"only"` // a regular expression for the tests
+	Tests   []classroom50Test   `json:"tests"`
+	Scaled  []classroom50Part   `json:"scaled,omitempty"`
+}
+
+// A classroom50Part is a part whose tests have weights in place of points.
+type classroom50Part struct {
+	Name    string   `json:"name"`
+	Points  int      `json:"points"`
+	Weights int      `json:"weights"` // of all its tests, also of those that are not run
+	Tests   []string `json:"tests"`   // that are run
+}
+
+type classroom50Test struct {
+	Name   string `json:"name"`
+	Points int    `json:"points"`
+}
+
+type classroom50Command struct {
+	Lab    string   `required:"" placeholder:"LAB" help:"${lab}"`
+	Parts  []string `placeholder:"PART" help:"The parts to grade (default: all)."`
+	Hidden bool     `help:"Run the hidden tests, too. Anyone who can read your GitHub Pages can then read them."`
+	Out    string   `short:"o" placeholder:"DIR" help:"The folder to write (default: out/classroom50-LAB)."`
+}
+
+func (*classroom50Command) Help() string {
+	return "The autograder runs the public tests. " +
+		"Copy its folder to CLASSROOM/autograders/ASSIGNMENT in your repository classroom50."
+}
+
+// Run writes the folder.
+func (k *classroom50Command) Run(ctx context.Context, course *trial.Course) error {
+	lab, err := class.Lab(course, k.Lab, k.Parts, false)
+	if err != nil {
+		return err
+	}
+	if k.Out == "" {
+		k.Out = filepath.Join("out", "classroom50-"+lab.Dir)
+	}
+	made, plan, err := k.bundle(course, lab)
+	if err == nil {
+		err = made.Tidy(ctx)
+	}
+	if err == nil {
+		err = writeClassroom50(k.Out, made, plan)
+	}
+	if err != nil {
+		return err
+	}
+	solved, err := labcheck.SolvedStubs(course, lab)
+	if err != nil {
+		return err
+	}
+	for _, line := range solved {
+		fmt.Fprintf(os.Stderr, "grader: %s, and everybody can read it on your GitHub Pages\n", line)
+	}
+	points := 0
+	for _, part := range lab.Parts {
+		_, weight := plan.testsOf(part)
+		points += part.Earns(weight)
+	}
+	fmt.Printf("%s: %d tests, %d points. "+
+		"Copy the folder to CLASSROOM/autograders/ASSIGNMENT in your repository classroom50.\n",
+		k.Out, len(plan.Tests), points)
+	if k.Hidden {
+		fmt.Fprintf(os.Stderr, "grader: %s contains the hidden tests. "+
+			"Classroom 50 publishes it on your GitHub Pages: use it only if students may read them.\n", k.Out)
+	}
+	return nil
+}
+
+// bundle returns the release and the plan of the autograder.
+func (k *classroom50Command) bundle(c *trial.Course, lab *marks.Lab) (*release.Release, *classroom50Plan, error) {
+	source, err := courseNow(c)
+	if err != nil {
+		return nil, nil, err
+	}
+	made, err := source.Release(release.Options{Labs: []string{lab.Dir}})
+	if err != nil {
+		return nil, nil, err
+	}
+	plan := &classroom50Plan{
+		Lab:     lab.Dir,
+		Given:   make(map[string][]string),
+		Package: lab.Dir,
+		Only:    onlyTests(c, lab, k.Parts),
+	}
+	for _, owner := range c.LabsOf(lab) {
+		plan.Given[owner.Dir] = append([]string{}, owner.Given...)
+	}
+	tests := slices.Collect(lab.Tests())
+	if k.Hidden {
+		plan.Package = lab.Hidden()
+		public, err := c.PublicTests(lab)
+		if err != nil {
+			return nil, nil, err
+		}
+		for _, file := range public { // the hidden tests use them, and are built there without an overlay
+			name := filepath.Base(file)
+			made.Files[path.Join(lab.Hidden(), name)] = source.Tree[path.Join(lab.Dir, name)]
+		}
+		for _, name := range source.Tree.Below(lab.Hidden()) {
+			if path.Base(name) != skip.File {
+				made.Files[name] = source.Tree[name]
+			}
+		}
+	} else if tests, err = publicPart(c, lab); err != nil {
+		return nil, nil, err
+	}
+	for _, test := range tests {
+		plan.Tests = append(plan.Tests, classroom50Test{test.Name, test.Points})
+	}
+	for _, part := range lab.Parts {
+		if names, _ := plan.testsOf(part); part.Scaled() && names != nil {
+			scaled := classroom50Part{Name: part.Name, Points: part.Points(), Weights: part.Weights(), Tests: names}
+			plan.Scaled = append(plan.Scaled, scaled)
+		}
+	}
+	return made, plan, nil
+}
+
+// testsOf returns the tests of a part that are run, and the sum of their weights.
+func (p *classroom50Plan) testsOf(part marks.Part) (names []string, weight int) {
+	for _, test := range part.Tests {
+		if slices.Contains(p.Tests, classroom50Test{test.Name, test.Points}) {
+			names = append(names, test.Name)
+			weight += test.Points
+		}
+	}
+	return names, weight
+}
+
+// writeClassroom50 replaces an autograder in the folder. It returns an error if the folder
+// contains anything else.
+func writeClassroom50(dir string, made *release.Release, plan *classroom50Plan) error {
+	entries, err := os.ReadDir(dir)
+	if err != nil && !disk.Missing(err) {
+		return err
+	}
+	if len(entries) > 0 && !disk.Exists(filepath.Join(dir, "plan.json")) {
+		return fmt.Errorf("%s is not empty and contains no autograder: name another folder with -o", dir)
+	}
+	text, err := json.MarshalIndent(plan, "", "\t")
+	if err != nil {
+		return err
+	}
+	course := filepath.Join(dir, "course")
+	if err := os.RemoveAll(course); err != nil {
+		return err
+	}
+	if err := disk.WriteAll(course, made.Files); err != nil {
+		return err
+	}
+	return disk.WriteAll(dir, map[string][]byte{"autograder.py": classroom50Script, "plan.json": append(text, '\n')})
+}

@@ -1,0 +1,117 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"distlabs/grader/class"
+	"distlabs/grader/decision"
+	"distlabs/grader/say"
+	"distlabs/grader/trial"
+)
+
+// A correctCommand grades a corrected copy of some files of a student, for example without a typing error that
+// keeps the code from compiling.
+type correctCommand struct {
+	Report  string   `short:"r" placeholder:"DIR" help:"${report}"`
+	Reason  string   `placeholder:"TEXT" help:"${reason}"`
+	Deduct  int      `placeholder:"POINTS" help:"The points that the correction costs the student."`
+	By      string   `placeholder:"NAME" help:"${by}"`
+	DB      string   `placeholder:"ADDRESS" help:"${results}"`
+	Undo    bool     `help:"Go back to the student's own files."`
+	Roster  string   `placeholder:"FILE" help:"${new_roster}"`
+	Jobs    int      `placeholder:"N" help:"${jobs}"`
+	Student string   `arg:"" help:"${student}"`
+	Files   []string `arg:"" optional:"" name:"file" help:"The corrected files."`
+
+	sandboxOptions `embed:""`
+}
+
+func (*correctCommand) Help() string {
+	return `Each FILE replaces the student's file with the same name. Put files of an earlier lab into a folder with
+that lab's name, such as lab4-raft/raft.go. The report shows the reason and the deduction.
+
+    grader correct ada fixed/raft.go -deduct 5 -reason 'a typo'`
+}
+
+// Run grades the student with the corrected files, and writes the report again.
+func (k *correctCommand) Run(ctx context.Context, program *Program, course *trial.Course) error {
+	switch {
+	case !k.Undo && len(k.Files) == 0:
+		return errors.New("name the corrected files, or use -undo")
+	case !k.Undo && strings.TrimSpace(k.Reason) == "":
+		return errors.New("the reason is missing: add -reason; the student can read it")
+	case k.Deduct < 0:
+		return fmt.Errorf("-deduct %d: the number of points must not be negative", k.Deduct)
+	}
+	out, err := reportWith(course, k.Report, "", k.Student)
+	if err != nil {
+		return err
+	}
+	stored, err := class.Open(course, out)
+	if err != nil {
+		return err
+	}
+	if k.Roster != "" {
+		if err := stored.UseRoster(k.Roster); err != nil {
+			return err
+		}
+	}
+	grade, err := stored.Find(k.Student)
+	if err != nil {
+		return err
+	}
+	if !decision.Submitted(grade) {
+		return fmt.Errorf("%s has no submission to correct", say.Plain(grade.Student))
+	}
+	if err := stored.Changeable("correct"); err != nil {
+		return err
+	}
+	if stored.DB = databaseOf(stored.Kept, k.DB); stored.DB == "" {
+		return fmt.Errorf("the results of %s are on a server: name it with -db or in GRADER_DB", out)
+	}
+	stored.Jobs = program.jobs(k.Jobs)
+	old, err := stored.CorrectionOf(grade)
+	if err != nil {
+		return err
+	}
+	if k.Undo {
+		if old == nil {
+			return fmt.Errorf("there is no correction for %s", say.Plain(decision.NameOf(grade)))
+		}
+		if err := stored.Correct(ctx, grade, nil, nil, k.box); err != nil {
+			return err
+		}
+		return sayImports(course, out)
+	}
+	if old != nil {
+		fmt.Printf("this replaces the correction of %s (%s)\n", strings.Join(old.Files, ", "), say.Plain(old.Reason))
+	}
+	by := &decision.Correction{
+		Deduct: k.Deduct,
+		Reason: k.Reason,
+		By:     decidedBy(k.By),
+		When:   time.Now().UTC().Round(time.Second),
+	}
+	if err := stored.Correct(ctx, grade, by, k.Files, k.box); err != nil {
+		return err
+	}
+	return sayImports(course, out)
+}
+
+// sayImports prints the changed points, and what the staff must know before they upload the grades of a report.
+func sayImports(course *trial.Course, out string) error {
+	stored, err := class.Open(course, out)
+	if err != nil {
+		return err
+	}
+	pages, err := stored.Pages(course, stored.Lab)
+	if err != nil {
+		return err
+	}
+	printLines(pages.Changes(), pages.Imports(stored.Grades))
+	return nil
+}

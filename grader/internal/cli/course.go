@@ -1,0 +1,119 @@
+package cli
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"golang.org/x/mod/modfile"
+
+	"distlabs/grader/disk"
+	"distlabs/grader/marks"
+	"distlabs/grader/trial"
+	"distlabs/labrpc/course"
+)
+
+// openCourse returns the course of a command. It prints a warning if the course has another table of
+// labs than this program.
+func (p *Program) openCourse(named string) (*trial.Course, error) {
+	program, err := os.Executable()
+	if err != nil {
+		return nil, err
+	}
+	root, err := locateCourse(named, ".", program)
+	if err != nil {
+		return nil, err
+	}
+	if !p.sameTable(root) {
+		fmt.Fprintf(os.Stderr, "grader: %s has changed since this program was built, "+
+			"and the program uses its own points, tests and limits. Run make install there, or go run ./grader.\n",
+			filepath.Join(root, "grader", "labs.go"))
+	}
+	return p.courseIn(root)
+}
+
+// locateCourse returns the absolute path of the course's folder. It is the first of:
+//
+//   - the named one;
+//   - the checkout that dir is in;
+//   - the one that was installed with the program: PREFIX/share/distlabs for PREFIX/bin/grader.
+func locateCourse(named, dir, program string) (string, error) {
+	if named != "" {
+		root, err := filepath.Abs(named)
+		if err == nil && !isCourse(root) {
+			err = fmt.Errorf("%s is not the folder of a course: "+
+				"it needs the go.mod of module distlabs and a folder grader", root)
+		}
+		return root, err
+	}
+	dir, err := filepath.Abs(dir)
+	if err != nil {
+		return "", err
+	}
+	if program, err = filepath.EvalSymlinks(program); err != nil {
+		program = "" // no course was installed with it
+	}
+	if root := course.Root(dir, program, isCourse); root != "" {
+		return root, nil
+	}
+	return "", fmt.Errorf("%s is not in a course, and no course was installed with this program: "+
+		"change into the course's folder, or name it with -course or %s", dir, course.Variable)
+}
+
+// isCourse reports whether a folder has the course with the staff's files.
+func isCourse(dir string) bool {
+	mod, err := os.ReadFile(filepath.Join(dir, "go.mod"))
+	return err == nil && modfile.ModulePath(mod) == "distlabs" && disk.Exists(filepath.Join(dir, "grader"))
+}
+
+// sameTable reports whether a course has the same table of labs as this program, or none, as in an
+// autograder.
+func (p *Program) sameTable(root string) bool {
+	text, err := os.ReadFile(filepath.Join(root, "grader", "labs.go"))
+	return err != nil || bytes.Equal(text, p.LabsFile)
+}
+
+// courseIn returns the course in a folder.
+func (p *Program) courseIn(root string) (*trial.Course, error) {
+	course := &trial.Course{Root: root, Labs: p.Labs, Main: "distlabs/labrpc/simtest"}
+	source, err := courseNow(course)
+	if err != nil {
+		return nil, err
+	}
+	course.Harness = source.Version() // for reports
+	return course, nil
+}
+
+// workFolder returns the folder for temporary files such as overlays: out if the command runs in the
+// course's folder, and else one in the user's cache.
+func workFolder(c *trial.Course) (string, error) {
+	dir, err := os.Getwd()
+	if err != nil {
+		return "", err
+	}
+	if isBelow(c.Root, dir) {
+		return "out", nil
+	}
+	cache, err := os.UserCacheDir()
+	if err != nil {
+		return "", errors.Join(errors.New("there is no folder for temporary files: name one with -o"), err)
+	}
+	return filepath.Join(cache, "distlabs"), nil
+}
+
+// selectLabs returns the lab with a name, or all labs in use if the name is "". They have the settings of the course.
+func selectLabs(course *trial.Course, name string) ([]marks.Lab, error) {
+	labs := course.Settings.Apply(course.Labs, nil)
+	if name == "" {
+		unused := func(lab marks.Lab) bool { return course.Settings != nil && course.Settings.Lab(lab.Dir) == nil }
+		return slices.DeleteFunc(labs, unused), nil
+	}
+	lab, err := marks.FindLab(labs, name)
+	if err != nil {
+		return nil, err
+	}
+	return []marks.Lab{*lab}, nil
+}

@@ -1,0 +1,109 @@
+package cli
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"distlabs/grader/marks"
+	"distlabs/grader/trial"
+	"distlabs/grader/trial/trialtest"
+	"distlabs/labrpc/course"
+)
+
+// coursesIn creates a folder with a checkout, an installed course and other folders.
+func coursesIn(t *testing.T) string {
+	t.Helper()
+	top, err := filepath.EvalSymlinks(t.TempDir())
+	require.NoError(t, err)
+	for _, dir := range []string{
+		"checkout/grader/docs",
+		"checkout/lab1-clocks",
+		"prefix/bin",
+		"prefix/share/distlabs/grader",
+		"release/lab1-clocks",
+		"another/grader",
+		"empty",
+	} {
+		require.NoError(t, os.MkdirAll(filepath.Join(top, dir), 0o755))
+	}
+	for name, text := range map[string]string{
+		"checkout/go.mod":              "module distlabs\n",
+		"prefix/share/distlabs/go.mod": "// the course\nmodule distlabs\n",
+		"prefix/bin/grader":            "",
+		"release/go.mod":               "module distlabs\n",
+		"another/go.mod":               "module example.org/another\n",
+	} {
+		require.NoError(t, os.WriteFile(filepath.Join(top, name), []byte(text), 0o644))
+	}
+	return top
+}
+
+func TestWhereTheCourseIs(t *testing.T) {
+	top := coursesIn(t)
+	for _, tc := range []struct {
+		name, named, dir, program string
+		want                      string // "" for none
+	}{
+		{"the checkout", "", "checkout", "prefix/bin/grader", "checkout"},
+		{"from a folder in it", "", "checkout/grader/docs", "prefix/bin/grader", "checkout"},
+		{"the installed one", "", "empty", "prefix/bin/grader", "prefix/share/distlabs"},
+		{"a release is no course", "", "release/lab1-clocks", "prefix/bin/grader", "prefix/share/distlabs"},
+		{"nor is another module", "", "another", "prefix/bin/grader", "prefix/share/distlabs"},
+		{"none is installed", "", "empty", "checkout/grader/main", ""},
+		{"a named one comes first", "prefix/share/distlabs", "checkout", "prefix/bin/grader", "prefix/share/distlabs"},
+		{"and nothing comes in its place", "empty", "checkout", "prefix/bin/grader", ""},
+	} {
+		t.Run(tc.name, func(t *testing.T) {
+			if tc.named != "" {
+				tc.named = filepath.Join(top, tc.named)
+			}
+			got, err := locateCourse(tc.named, filepath.Join(top, tc.dir), filepath.Join(top, tc.program))
+			if tc.want == "" {
+				require.Error(t, err)
+				return
+			}
+			require.NoError(t, err)
+			require.Equal(t, filepath.Join(top, tc.want), got)
+		})
+	}
+}
+
+// A program recognizes a course with another table of labs.
+func TestAnotherTableOfLabs(t *testing.T) {
+	top := coursesIn(t)
+	root := filepath.Join(top, "checkout")
+	program := &Program{LabsFile: []byte("package main\n\nvar labs []marks.Lab\n")}
+	require.True(t, program.sameTable(root), "an autograder's course has no table")
+	at := filepath.Join(root, "grader", "labs.go")
+	require.NoError(t, os.WriteFile(at, program.LabsFile, 0o644))
+	require.True(t, program.sameTable(root))
+	require.NoError(t, os.WriteFile(at, []byte("package main\n"), 0o644))
+	require.False(t, program.sameTable(root))
+}
+
+// Temporary files are in out only if the command runs in the course's folder.
+func TestWhereWorkingFilesAre(t *testing.T) {
+	top := coursesIn(t)
+	t.Setenv("XDG_CACHE_HOME", filepath.Join(top, "cache"))
+	t.Setenv("HOME", top)
+	t.Chdir(filepath.Join(top, "checkout", "grader"))
+	work, err := workFolder(&trial.Course{Root: filepath.Join(top, "checkout")})
+	require.NoError(t, err)
+	require.Equal(t, "out", work)
+	work, err = workFolder(&trial.Course{Root: filepath.Join(top, "prefix", "share", "distlabs")})
+	require.NoError(t, err)
+	require.True(t, filepath.IsAbs(work), work)
+}
+
+func TestUnknownNamesSayWhatThereIs(t *testing.T) {
+	table := trialtest.Toy(t).Labs
+	_, err := marks.FindLab(table, "lab9")
+	require.EqualError(t, err, `"lab9" is not a lab; there are: lab0-toy, lab1-till`)
+	_, err = table[0].Test("TestX")
+	require.ErrorContains(t, err, "there are: TestCountsUp0A, TestCountsForTwo0A, TestGreets0B")
+	_, err = locateCourse("", t.TempDir(), "")
+	require.ErrorContains(t, err, course.Variable)
+}

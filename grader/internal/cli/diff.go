@@ -1,0 +1,21 @@
+package cli
+
+import (
+	"os"
+
+	"distlabs/grader/class"
+)
+
+type diffCommand struct {
+	Old string `arg:"" help:"A report's folder."`
+	New string `arg:"" help:"The folder of another report on the same lab."`
+}
+
+// Run prints the differences between the grades in two reports.
+func (d *diffCommand) Run() error {
+	diff, err := class.ReadDiff(d.Old, d.New)
+	if err != nil {
+		return err
+	}
+	return diff.Write(os.Stdout)
+}

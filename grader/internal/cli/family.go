@@ -1,0 +1,69 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+
+	"distlabs/grader/labcheck"
+	"distlabs/grader/say"
+	"distlabs/grader/trial"
+)
+
+type familyCommand struct {
+	Lab    string `placeholder:"LAB" help:"The lab (default: all that the course uses)."`
+	Runs   int    `default:"100" placeholder:"N" help:"How many times each test runs on each solution."`
+	Race   bool   `help:"Use the race detector."`
+	Pauses bool   `help:"${pauses}"`
+	Test   string `placeholder:"REGEXP" help:"Run only the matching tests."`
+	Jobs   int    `placeholder:"N" help:"${jobs}"`
+	Out    string `short:"o" default:"out/family" placeholder:"DIR" help:"The folder for solutions and progress."`
+}
+
+func (*familyCommand) Help() string {
+	return "Combines the variants into correct solutions, and fails if a test fails one of them. " +
+		"If it is interrupted, the same command continues."
+}
+
+// Run fails if a test fails a correct solution.
+func (f *familyCommand) Run(ctx context.Context, program *Program, course *trial.Course) error {
+	labs, err := selectLabs(course, f.Lab)
+	if err != nil {
+		return err
+	}
+	if err := atLeastOne(f.Runs); err != nil {
+		return err
+	}
+	dir, err := filepath.Abs(f.Out)
+	if err != nil {
+		return err
+	}
+	tests, err := regexp.Compile(f.Test)
+	if err != nil {
+		return fmt.Errorf("-test: %w", err)
+	}
+	var problems []error
+	for i := range labs {
+		family := &labcheck.Family{
+			Course:   course,
+			Lab:      &labs[i],
+			Runs:     f.Runs,
+			Race:     f.Race,
+			Pauses:   f.Pauses,
+			Tests:    tests,
+			Jobs:     program.jobs(f.Jobs),
+			Dir:      filepath.Join(dir, labs[i].Dir),
+			Out:      os.Stdout,
+			Progress: say.NewProgress(os.Stderr),
+		}
+		err := family.Run(ctx)
+		if ctx.Err() != nil {
+			return err
+		}
+		problems = append(problems, err)
+	}
+	return errors.Join(problems...)
+}

@@ -1,0 +1,478 @@
+package cli
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"distlabs/grader/class"
+	"distlabs/grader/decision"
+	"distlabs/grader/disk"
+	"distlabs/grader/handin"
+	"distlabs/grader/internal/record"
+	"distlabs/grader/marks"
+	"distlabs/grader/people"
+	"distlabs/grader/report"
+	"distlabs/grader/say"
+	"distlabs/grader/store"
+	"distlabs/grader/trial"
+)
+
+// A forgetCommand deletes what the reports and their databases have about a student, also if the student is no longer
+// in the class. It also deletes the student's submissions and the rows in the lists that the gradings used, because the
+// next grading would read them again.
+type forgetCommand struct {
+	In      string `short:"r" placeholder:"DIR" default:"out" help:"The folder to search for reports."`
+	DB      string `env:"GRADER_DB" placeholder:"ADDRESS" help:"A database server that also has results."`
+	Yes     bool   `help:"Really delete. Without it, the command only lists what it would delete."`
+	Student string `arg:"" help:"${student}"`
+
+	of    people.Person // what is known about the student
+	names []string      // of the student's submissions
+	all   []erasure
+}
+
+func (*forgetCommand) Help() string {
+	return "Deletes the student's code, results and pages in all reports and their databases, " +
+		"and also the submissions and the rows in rosters that these reports were made from."
+}
+
+// An erasure is a place with data about the student. The reports come last, because they lead to the other places.
+type erasure struct {
+	what  string
+	erase func(context.Context) error
+}
+
+func (f *forgetCommand) database() string { return f.DB }
+
+// Run finds the places, prints them, and deletes the data there.
+func (f *forgetCommand) Run(ctx context.Context, course *trial.Course) error {
+	reports, others, err := f.search(course)
+	if err != nil {
+		return err
+	}
+	f.databases(reports)
+	f.lists(reports)
+	f.submissions(course, reports)
+	for _, path := range others {
+		f.add(path, func(context.Context) error { return os.RemoveAll(path) })
+	}
+	for _, r := range reports {
+		if r.grade != nil || r.listed {
+			f.add(r.what(), func(context.Context) error { return r.erase(course, f) })
+		}
+	}
+	if len(f.all) == 0 {
+		return fmt.Errorf("there is no %s in the reports below %s, or in the lists that they name",
+			say.Plain(f.Student), f.In)
+	}
+	for _, e := range f.all {
+		fmt.Println(e.what)
+		if f.Yes {
+			if err := e.erase(ctx); err != nil {
+				return fmt.Errorf("%s: %w; what follows it was not deleted: repeat the command", e.what, err)
+			}
+		}
+	}
+	if !f.Yes {
+		fmt.Println("nothing was deleted yet: repeat the command with -yes")
+		return nil
+	}
+	fmt.Println("deleted")
+	for _, file := range f.left(reports) {
+		fmt.Println("this file still names the student:", file)
+	}
+	return nil
+}
+
+func (f *forgetCommand) add(what string, erase func(context.Context) error) {
+	if !slices.ContainsFunc(f.all, func(e erasure) bool { return e.what == what }) {
+		f.all = append(f.all, erasure{what, erase})
+	}
+}
+
+// A storedReport is a report, also an unfinished one.
+type storedReport struct {
+	dir    string
+	kept   *class.Kept  // nil for an unfinished report
+	grade  *marks.Grade // of the student; nil if there is none
+	rest   bool         // others submitted it too, so it stays
+	listed bool         // the student is in the record or on the roster, or has an extension
+
+	results []*marks.Grade // grade, and the results of the same submission under other names
+}
+
+// search finds the reports, the student's results in them, and other files and folders with the student's name, such as
+// the questions of an interview.
+func (f *forgetCommand) search(course *trial.Course) (reports []*storedReport, others []string, err error) {
+	reports, rest, err := reportsBelow(f.In)
+	if err != nil {
+		return nil, nil, err
+	}
+	slugs := make(map[string]bool)
+	for _, r := range reports {
+		if err := f.read(course, r); err != nil {
+			return nil, nil, err
+		}
+		for _, g := range r.results {
+			slugs[g.Slug] = slugs[g.Slug] || !r.rest
+		}
+	}
+	for _, path := range rest {
+		if slugs[strings.TrimSuffix(filepath.Base(path), ".html")] {
+			others = append(others, path)
+		}
+	}
+	return reports, others, nil
+}
+
+// reportsBelow returns the reports in a folder and below it, and all other files and folders.
+func reportsBelow(dir string) (reports []*storedReport, rest []string, err error) {
+	ours := []string{"staff", "students", report.CorrectedFolder, report.BeforeFolder}
+	err = filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
+		if err != nil {
+			return err
+		}
+		if e.IsDir() {
+			isParent := func(r *storedReport) bool { return r.dir == filepath.Dir(path) }
+			if slices.Contains(ours, e.Name()) && slices.ContainsFunc(reports, isParent) {
+				return fs.SkipDir
+			}
+			kept, err := class.Read(path)
+			if err != nil && disk.Exists(filepath.Join(path, class.KeptFile)) {
+				return err
+			}
+			cards, _ := filepath.Glob(filepath.Join(path, "staff", "*", report.CardFile))
+			if err == nil {
+				reports = append(reports, &storedReport{dir: path, kept: kept})
+			} else if len(cards) > 0 {
+				reports = append(reports, &storedReport{dir: path})
+			}
+		}
+		rest = append(rest, path)
+		return nil
+	})
+	return reports, rest, err
+}
+
+// read finds the student's result in a report.
+func (f *forgetCommand) read(course *trial.Course, r *storedReport) error {
+	grades, err := report.ReadAll(r.dir)
+	if err != nil {
+		return err
+	}
+	rec, err := r.record(course)
+	if err != nil {
+		return err
+	}
+	rec.Name(grades)
+	if r.kept != nil && len(report.Matches(grades, f.Student)) == 0 {
+		// An old report lacks identifiers that its roster may still have.
+		unnamed := slices.DeleteFunc(slices.Clone(grades), func(g *marks.Grade) bool { return g.Roster != nil })
+		if roster, err := decision.ReadRoster(r.kept.Roster); err == nil {
+			roster.Name(unnamed)
+		}
+	}
+	switch recorded := rec.Find(f.Student); len(recorded) {
+	case 0:
+	case 1:
+		r.listed = true
+		f.of = f.of.Merge(recorded[0].AcrossAssignments())
+	default:
+		return fmt.Errorf("%s: %s can be %s or %s; name the student by a number or an address",
+			r.dir, say.Plain(f.Student), say.Plain(recorded[0].String()), say.Plain(recorded[1].String()))
+	}
+	found := report.Matches(grades, f.Student)
+	isOther := func(g *marks.Grade) bool { return g != found[0] && (g.ID == "" || g.ID != found[0].ID) }
+	if slices.ContainsFunc(found, isOther) {
+		_, err := report.Find(grades, f.Student)
+		return fmt.Errorf("%s: %w", r.dir, err)
+	}
+	if len(found) == 0 {
+		return nil
+	}
+	r.grade = found[0]
+	r.results = slices.DeleteFunc(grades, isOther)
+	for _, g := range r.results {
+		f.names = append(f.names, g.Student)
+	}
+	some := r.grade.Roster
+	if len(some) == 0 {
+		some = r.grade.People
+	}
+	r.rest = len(some) > 1
+	if len(some) == 1 {
+		f.of = f.of.Merge(some[0].AcrossAssignments())
+	}
+	return nil
+}
+
+// record returns the record of the report. It is empty if the report is unfinished.
+func (r *storedReport) record(course *trial.Course) (*record.Record, error) {
+	rec, err := class.ReadRecord(course, r.dir)
+	if rec == nil {
+		rec = new(record.Record)
+	}
+	return rec, err
+}
+
+// databases adds the databases of the reports.
+func (f *forgetCommand) databases(reports []*storedReport) {
+	erase := func(address string) {
+		what := store.Public(address) + ": the runs of this student, and those that no grading needs now"
+		f.add(what, func(ctx context.Context) error {
+			db, err := store.Open(ctx, address, store.Work)
+			if err != nil {
+				return err
+			}
+			_, err = db.Erase(ctx, f.names...)
+			return errors.Join(err, db.Close())
+		})
+	}
+	for _, r := range reports {
+		if r.grade == nil || r.rest {
+			continue
+		}
+		files := []string{filepath.Join(r.dir, "grader.db")}
+		if r.kept != nil && r.kept.DB != "" {
+			files = append(files, relative(string(r.kept.DB)))
+		}
+		for _, file := range files {
+			if disk.Exists(file) {
+				erase(file)
+			}
+		}
+		if store.IsServer(f.DB) {
+			erase(f.DB)
+		}
+	}
+}
+
+// lists adds the student's rows in the rosters and the lists of extensions.
+func (f *forgetCommand) lists(reports []*storedReport) {
+	for _, r := range reports {
+		if r.kept == nil {
+			continue
+		}
+		for _, path := range append([]string{r.kept.Roster, r.kept.Extensions}, class.ListCopies(r.dir)...) {
+			if path == "" {
+				continue
+			}
+			find := func() []people.Row {
+				list, err := people.Read(path)
+				if err != nil {
+					return nil // it is no longer there
+				}
+				return list.RowsOf(f.Student, f.of)
+			}
+			rows := find()
+			for _, row := range rows {
+				f.of = f.of.Merge(row.AcrossAssignments())
+			}
+			if len(rows) > 0 {
+				r.listed = true
+				f.add(fmt.Sprintf("%s: line %d", relative(path), rows[0].Line), func(context.Context) error {
+					text, err := people.Without(path, find())
+					if err != nil {
+						return err
+					}
+					return disk.Replace(path, text)
+				})
+			}
+		}
+	}
+}
+
+// submissions adds the student's submissions.
+func (f *forgetCommand) submissions(course *trial.Course, reports []*storedReport) {
+	for _, r := range reports {
+		if r.kept == nil || r.grade == nil || r.rest {
+			continue
+		}
+		find := func() *handin.HandIn {
+			lab, err := marks.FindLab(course.Labs, r.kept.Lab)
+			if err != nil {
+				return nil
+			}
+			paths := slices.DeleteFunc(slices.Clone(r.kept.Paths), func(path string) bool { return !disk.Exists(path) })
+			found, _, err := handin.Discover(paths, lab.Dirs())
+			for _, g := range r.results {
+				if i := class.IndexOf(found, g); err == nil && i >= 0 && f.mayErase(course, found[i].Path) {
+					return &found[i]
+				}
+			}
+			return nil
+		}
+		if h := find(); h != nil {
+			f.add(relative(h.Where())+": the submission, and older ones", func(context.Context) error {
+				for h := find(); h != nil; h = find() {
+					if err := h.Erase(); err != nil {
+						return err
+					}
+				}
+				return nil
+			})
+		}
+	}
+}
+
+// mayErase reports whether a submission is neither a part of the course, which somebody may have graded to try it, nor
+// a folder around the course or the reports.
+func (f *forgetCommand) mayErase(course *trial.Course, path string) bool {
+	abs, err := filepath.Abs(path)
+	reports, failed := filepath.Abs(f.In)
+	if err != nil || failed != nil {
+		return false
+	}
+	parts := []string{course.Path("solutions"), course.Path("grader")}
+	for _, lab := range course.Labs {
+		parts = append(parts, course.Path(lab.Dir))
+	}
+	containsOurs := isBelow(abs, course.Root) || isBelow(abs, reports)
+	inCourse := slices.ContainsFunc(parts, func(part string) bool { return isBelow(part, abs) })
+	return !containsOurs && !inCourse
+}
+
+func (r *storedReport) what() string {
+	switch {
+	case r.grade == nil:
+		return r.dir + ": the lists of the class"
+	case r.rest:
+		name := say.Plain(decision.NameOf(r.grade))
+		return fmt.Sprintf("%s: nothing, because others have submitted %s too", r.dir, name)
+	}
+	return fmt.Sprintf("%s: the code, the results and the pages of %s", r.dir, say.Plain(decision.NameOf(r.grade)))
+}
+
+// erase writes the pages of the class without the student, and deletes the student's folders and decisions. An
+// interrupted command can be repeated, because it finds the student in the folder that is deleted last.
+func (r *storedReport) erase(course *trial.Course, f *forgetCommand) error {
+	forgotten := r.grade
+	if r.rest {
+		forgotten = nil
+	}
+	if r.kept != nil {
+		if err := r.rewrite(course, f, forgotten); err != nil {
+			return err
+		}
+	}
+	if forgotten == nil {
+		return nil
+	}
+	for _, g := range r.results {
+		if err := report.Erase(r.dir, g); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// hasSlug reports whether one of the student's results has this folder.
+func (r *storedReport) hasSlug(slug string) bool {
+	return slices.ContainsFunc(r.results, func(g *marks.Grade) bool { return g.Slug == slug })
+}
+
+// rewrite writes the pages of the class without a student.
+func (r *storedReport) rewrite(course *trial.Course, f *forgetCommand, without *marks.Grade) error {
+	r.kept.LeftOut = slices.DeleteFunc(r.kept.LeftOut, func(line string) bool { return f.in([]byte(line)) })
+	r.kept.Paths = slices.DeleteFunc(r.kept.Paths, func(path string) bool {
+		isSubmission := r.grade != nil && path == r.grade.HandIn
+		return isSubmission && !disk.Exists(path)
+	})
+	if without != nil {
+		r.kept.Changed = slices.DeleteFunc(r.kept.Changed, r.hasSlug)
+	}
+	if err := errors.Join(r.kept.Write(), forgetAbsent(r.dir, f.of)); err != nil {
+		return err
+	}
+	if err := os.Remove(filepath.Join(r.dir, class.DiffFile)); err != nil && !disk.Missing(err) {
+		return err
+	}
+	grades, err := report.ReadGrades(r.dir)
+	if err != nil {
+		return err
+	}
+	grades = slices.DeleteFunc(grades, func(g *marks.Grade) bool { return without != nil && r.hasSlug(g.Slug) })
+	lab, err := marks.FindLab(course.Labs, r.kept.Lab)
+	if err != nil {
+		return err
+	}
+	if len(grades) > 0 {
+		lab = lab.Of(grades[0])
+	} else if some, err := r.kept.GradedLab(course); err == nil {
+		lab = some
+	}
+	pages, err := r.kept.Pages(course, lab)
+	if err != nil {
+		return err
+	}
+	forgotten := []people.Person{f.of}
+	submission := ""
+	if without != nil {
+		submission = record.Key(without)
+		forgotten = slices.Concat(forgotten, without.People, without.Roster, []people.Person{{Name: without.Student}})
+	}
+	for _, p := range append(pages.Record.Find(f.Student), f.of) {
+		forgotten = append(forgotten, pages.Record.Forget(p, submission)...)
+	}
+	for _, p := range forgotten {
+		pages.Uploads.Forget(p)
+	}
+	return pages.Class(grades)
+}
+
+// forgetAbsent deletes the decisions that were made about a student without a submission.
+func forgetAbsent(out string, student people.Person) error {
+	all, err := decision.ReadOverrides(out)
+	others := slices.DeleteFunc(slices.Clone(all), func(o decision.Override) bool { return o.Absent.Is(student) })
+	if len(others) == len(all) {
+		return err
+	}
+	return decision.WriteOverrides(out, others)
+}
+
+// left returns the text files below the folder with the reports, and next to the lists, that still have the name or an
+// identifier of the student.
+func (f *forgetCommand) left(reports []*storedReport) (files []string) {
+	dirs := []string{f.In}
+	for _, r := range reports {
+		if r.kept != nil {
+			dirs = append(dirs, r.kept.Paths...)
+		}
+	}
+	for _, dir := range dirs {
+		_ = filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
+			if err != nil || !e.Type().IsRegular() || slices.Contains(files, relative(path)) {
+				return nil // what cannot be read has no line
+			}
+			if text, err := os.ReadFile(path); err == nil && !bytes.Contains(text, []byte{0}) && f.in(text) {
+				files = append(files, relative(path))
+			}
+			return nil
+		})
+	}
+	return files
+}
+
+// in reports whether a text has the full name or an identifier of the student.
+func (f *forgetCommand) in(text []byte) bool {
+	var ids []string
+	for _, id := range []string{f.of.Email, f.of.Number, f.of.Login, f.of.Name} {
+		isSingleName := id == f.of.Name && !strings.Contains(id, " ")
+		if len(id) > 3 && !isSingleName {
+			ids = append(ids, regexp.QuoteMeta(id))
+		}
+	}
+	if ids == nil {
+		return false
+	}
+	wholeWord := regexp.MustCompile(`(^|[^\pL\pN])(` + strings.Join(ids, "|") + `)($|[^\pL\pN])`)
+	return wholeWord.Match(text)
+}

@@ -1,0 +1,58 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"sync"
+
+	"distlabs/grader/trial"
+	"distlabs/labrpc/cmd/support/goversion"
+)
+
+// A scoringCommand is a command that may write scores. The commands that check the labs are not among them, because
+// they are the way to test a new version of Go.
+type scoringCommand interface{ writesScores() bool }
+
+func (g *gradeOptions) writesScores() bool   { return !g.DryRun }
+func (*regradeCommand) writesScores() bool   { return true }
+func (*correctCommand) writesScores() bool   { return true }
+func (*autogradeCommand) writesScores() bool { return true }
+
+// tryGo returns an error if the course does not work with the version of Go that compiles submissions.
+func tryGo(ctx context.Context, course *trial.Course) error {
+	var note sync.Once
+	compiler := goversion.Go{
+		Root:    course.Root,
+		Command: course.Go,
+		Flags:   []string{trial.Tag},
+		Begin: func(version string) {
+			note.Do(func() {
+				fmt.Fprintf(os.Stderr, "grader: the course was not tested with %s, so it is tried first. "+
+					"This may take some minutes.\n", version)
+			})
+		},
+	}
+	for _, race := range []bool{false, true} {
+		err := compiler.Try(ctx, race)
+		switch {
+		case ctx.Err() != nil:
+			return context.Canceled
+		case errors.As(err, new(*goversion.Failure)):
+			return fmt.Errorf("%w.\n%s", err, remedy())
+		case err != nil:
+			fmt.Fprintln(os.Stderr, "grader:", err)
+		}
+	}
+	return nil
+}
+
+// remedy returns what to do if the course does not work with a version of Go. The grader runs the first go command in
+// the PATH with GOTOOLCHAIN=local, so that variable alone does not select another version.
+func remedy() string {
+	newest := goversion.Tested[len(goversion.Tested)-1]
+	return fmt.Sprintf("Nothing was graded, because the grades could be wrong. Switch to %s, and repeat the command:\n"+
+		"    export PATH=\"$(GOTOOLCHAIN=%[1]s go env GOROOT)/bin:$PATH\" GOTOOLCHAIN=local\n"+
+		"To grade with this version anyway, add -any-go", newest)
+}

@@ -1,0 +1,155 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"distlabs/grader/class"
+	"distlabs/grader/marks"
+	"distlabs/grader/report"
+	"distlabs/grader/sandbox"
+	"distlabs/grader/say"
+	"distlabs/grader/store"
+	"distlabs/grader/trial"
+)
+
+// gradeOptions are the flags of the commands that grade.
+type gradeOptions struct {
+	class.Options  `embed:""`
+	sandboxOptions `embed:""`
+}
+
+type gradeCommand struct {
+	gradeOptions `embed:""`
+
+	DB string `placeholder:"FILE" help:"The database for the results (default: grader.db in the report's folder)."`
+}
+
+func (*gradeCommand) Help() string {
+	return `Runs the public and the hidden tests on each submission, and writes the class page (index.html), a page for
+each student, and the files to upload. If it is interrupted, the same command continues.
+
+    grader grade -lab lab4-raft -roster class.csv -o out/lab4 export.zip
+
+` + inputHelp
+}
+
+// inputHelp describes the files that grade and batch read.
+const inputHelp = `A PATH is a student's folder, archive or git repository, a folder with several of them, or an export
+from Gradescope, Canvas or Moodle.
+
+The roster is a CSV file from Canvas, Gradescope, Moodle or a spreadsheet. The grade files then have a row for each
+student on it. For pairs, a column hand_in can name each student's submission.
+
+In the file of -extensions, a student's deadline is a time, or extra time such as 48h or 2 days. A column "handed in"
+sets the time of submission.
+
+With -complete, students on the roster without a submission get 0 in the upload files. A Moodle grading worksheet does
+not need the flag.`
+
+// Run grades submissions. It fails if the grader could not decide about one, or if the reference fails.
+func (g *gradeCommand) Run(ctx context.Context, program *Program, course *trial.Course) error {
+	if store.IsServer(g.DB) {
+		return fmt.Errorf("-db %s is a server; grader batch and grader worker use one", store.Public(g.DB))
+	}
+	g.Options.DB = class.Database(cmp.Or(g.DB, filepath.Join(g.Out, "grader.db")))
+	return g.grade(ctx, program, course)
+}
+
+// findClass finds the class, and prints what the staff should look at. With -dry-run it prints everything and returns
+// nil. reports is true if a report will be written.
+func (g *gradeOptions) findClass(
+	ctx context.Context, program *Program, course *trial.Course, reports bool,
+) (*class.Class, error) {
+	g.UseSettings(course)
+	lab, err := g.GradedLab(course)
+	if err != nil {
+		return nil, err
+	}
+	if err := atLeastOne(g.Runs); err != nil {
+		return nil, err
+	}
+	g.Jobs = program.jobs(g.Jobs)
+	c, err := class.Find(ctx, course, lab, g.Options, g.box)
+	if err != nil {
+		return nil, err
+	}
+	if g.DryRun {
+		return nil, errors.Join(c.Preview.Write(os.Stdout), c.Preview.Err())
+	}
+	if c.Aside != "" && reports {
+		about := "about other students, or about another lab or part"
+		if c.Continues {
+			about = "with many submissions that this export lacks"
+		}
+		fmt.Printf("%s had a report %s. It is now %s; the new one will be %s\n",
+			g.Out, about, filepath.Join(c.Aside, "index.html"), filepath.Join(g.Out, "index.html"))
+	}
+	if err := c.Preview.Summary(os.Stdout); err != nil || c.Preview.Unfit != nil {
+		return nil, errors.Join(err, c.Preview.Unfit)
+	}
+	fmt.Printf("%s; %s\n", lab.Says(g.Runs), sandbox.InWords(c.Box))
+	return c, nil
+}
+
+// grade grades submissions, and prints the result.
+func (g *gradeOptions) grade(ctx context.Context, program *Program, course *trial.Course) error {
+	c, err := g.findClass(ctx, program, course, true)
+	if c == nil || err != nil {
+		return err
+	}
+	begin := time.Now()
+	r, err := c.Grade(ctx)
+	if err != nil {
+		return err
+	}
+	page := filepath.Join(g.Out, "index.html")
+	if r.Report.Stopped {
+		graded := count(r.Grades, func(g *marks.Grade) bool { return !g.Unfinished(c.Lab) })
+		fmt.Printf("stopped: %d of %d submissions are graded. "+
+			"The results of all runs are in %s, and the same command continues there.\nreport so far: %s\n",
+			graded, len(r.Grades), store.Public(string(g.Options.DB)), page)
+		return context.Canceled
+	}
+	before := ""
+	if r.Made > 0 {
+		before = fmt.Sprintf("; %d runs had been made before", r.Made)
+	}
+	fmt.Printf("graded %d %s in %s%s\nreport: %s\n",
+		len(r.Grades), say.Plural(len(r.Grades), "submission"), say.Round(time.Since(begin)), before, page)
+	lines := report.Untimed(r.Grades)
+	withheld := r.Report.Withheld()
+	if withheld == nil {
+		lines = append(r.Report.Imports(r.Grades), lines...)
+	}
+	printLines(r.Report.Changes(), lines)
+	broken := count(r.Grades, func(g *marks.Grade) bool { return g.Verdict() == marks.Broken && g.Trouble == nil })
+	if broken > 0 {
+		err = fmt.Errorf("the grader could not decide about %d submissions, which is not the students' fault: "+
+			"see the report; -broken-again makes the runs concerned again", broken)
+	}
+	return errors.Join(c.Preview.Err(), err, withheld)
+}
+
+// printLines prints lists of lines.
+func printLines(lists ...[]string) {
+	for _, line := range slices.Concat(lists...) {
+		fmt.Println(line)
+	}
+}
+
+// count returns the number of grades that match.
+func count(grades []*marks.Grade, match func(*marks.Grade) bool) (n int) {
+	for _, g := range grades {
+		if match(g) {
+			n++
+		}
+	}
+	return n
+}

@@ -1,0 +1,146 @@
+package cli
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"slices"
+	"strings"
+
+	"distlabs/grader/disk"
+	"distlabs/grader/internal/settings"
+	"distlabs/grader/marks"
+	"distlabs/grader/say"
+	"distlabs/grader/trial"
+)
+
+type initCommand struct{}
+
+func (initCommand) Help() string {
+	return "Writes grader/course.yaml with the settings of your course, and grader/course.salt with a random salt. " +
+		"It never replaces these files: if they exist, it checks the settings and prints a summary. " +
+		"It writes no salt if GRADER_SALT is set, and nothing into an installed copy."
+}
+
+// Run writes the instructor's files that are missing, and prints a summary of the course. It never replaces a file.
+func (initCommand) Run(course *trial.Course) error {
+	var err error
+	if isInstalled(course.Root) {
+		err = checkInstalled(course)
+	} else {
+		err = writeSettings(course)
+	}
+	if err != nil {
+		return err
+	}
+	if course.Settings, err = readSettings(course); err != nil {
+		return err
+	}
+	labs, err := selectLabs(course, "")
+	if err != nil {
+		return err
+	}
+	fmt.Printf("%s is valid: %s\n", settings.File, cmp.Or(course.Settings.Name, "the course has no name"))
+	for i := range labs {
+		printLab(&labs[i], course.Settings)
+	}
+	return warnOfLabs(course, course.Settings.LabNames())
+}
+
+// writeSettings writes course.yaml and the salt, unless they exist.
+func writeSettings(course *trial.Course) error {
+	text, err := settings.Template(course.Labs)
+	if err != nil {
+		return err
+	}
+	if err := writeNew(course, settings.File, text, 0o644, "Edit it, and commit it"); err != nil {
+		return err
+	}
+	if os.Getenv(settings.SaltVariable) != "" { // a second salt would be used whenever the variable is forgotten
+		fmt.Printf("%s is set, so no salt is written.\n", settings.SaltVariable)
+		return nil
+	}
+	advice := "It is the secret salt, and git ignores it. Keep a copy, and give one to everybody who grades"
+	return writeNew(course, settings.SaltFile, settings.NewSalt(), 0o600, advice)
+}
+
+// checkInstalled explains that an installation gets no files, because the next installation would delete them. It
+// returns an error if there are no settings to check.
+func checkInstalled(course *trial.Course) error {
+	if !disk.Exists(course.Path(settings.File)) {
+		return fmt.Errorf("%s is an installed copy, so init writes nothing there: "+
+			"run it in your checkout of the course, and install again", course.Root)
+	}
+	fmt.Printf("%s is an installed copy, so nothing is written.\n", course.Root)
+	if os.Getenv(settings.SaltVariable) == "" {
+		fmt.Printf("To grade with it, set %s to the contents of %s in your checkout.\n", settings.SaltVariable, settings.SaltFile)
+	}
+	return nil
+}
+
+// writeNew writes a file of the course unless it exists.
+func writeNew(c *trial.Course, name string, text []byte, mode fs.FileMode, advice string) error {
+	f, err := os.OpenFile(c.Path(name), os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)
+	if errors.Is(err, fs.ErrExist) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	_, err = f.Write(text)
+	if err := errors.Join(err, f.Close()); err != nil {
+		return errors.Join(err, os.Remove(f.Name()))
+	}
+	fmt.Printf("wrote %s. %s.\n", c.Path(name), advice)
+	return nil
+}
+
+// printLab prints the settings of a lab.
+func printLab(lab *marks.Lab, course *settings.Course) {
+	stated := course.Lab(lab.Dir)
+	fmt.Printf("\n%s: %d points", lab.Dir, lab.Points())
+	if share := course.Share(lab.Dir); share > 0 {
+		fmt.Printf(", %.4g %% of the course grade", share)
+	}
+	fmt.Println()
+	for _, part := range lab.Parts {
+		points := say.Plural(part.Points(), "point")
+		if part.Bonus {
+			points = "bonus " + points
+		}
+		tests := say.Plural(len(part.Tests), "test")
+		fmt.Printf("  %s: %d %s, %d %s\n", part.Name, part.Points(), points, len(part.Tests), tests)
+	}
+	if dropped := stated.Dropped(); dropped != nil {
+		fmt.Printf("  dropped: %s\n", strings.Join(dropped, ", "))
+	}
+	if stated.Deadline.IsZero() {
+		fmt.Println("  no deadline")
+	} else {
+		fmt.Printf("  deadline: %s, %s. %s\n", stated.Deadline.Weekday(), say.Time(stated.Deadline), lab.Late)
+	}
+}
+
+// warnOfLabs prints the tests of some labs that are not run, and the parts that build on one that students need not
+// write.
+func warnOfLabs(c *trial.Course, dirs []string) error {
+	graded := c.Settings.Graded(c.Labs, nil)
+	for _, lab := range c.Labs {
+		if !slices.Contains(dirs, lab.Dir) {
+			continue
+		}
+		warnings, err := unlistedTests(c, &lab)
+		if err != nil {
+			return err
+		}
+		if used, err := marks.FindLab(graded, lab.Dir); err == nil && c.Settings != nil {
+			warnings = append(warnings, settings.Gaps(used, graded)...)
+		}
+		for _, warning := range warnings {
+			fmt.Println("warning:", warning)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,124 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"distlabs/grader/class"
+	"distlabs/grader/decision"
+	"distlabs/grader/handin"
+	"distlabs/grader/interview"
+	"distlabs/grader/marks"
+	"distlabs/grader/people"
+	"distlabs/grader/sandbox"
+	"distlabs/grader/say"
+	"distlabs/grader/trial"
+)
+
+type interviewCommand struct {
+	Lab      string   `required:"" placeholder:"LAB" help:"${lab}"`
+	Parts    []string `placeholder:"PART" help:"Ask only about these parts (default: all but the bonus parts)."`
+	Students []string `placeholder:"NAME" help:"Only these submissions, named as in the report (default: all)."`
+	Out      string   `short:"o" default:"out/interview" placeholder:"DIR" help:"The folder for the pages."`
+	Jobs     int      `placeholder:"N" help:"${jobs}"`
+	Roster   string   `placeholder:"FILE" help:"The roster, as for grade."`
+	Path     []string `arg:"" help:"${submissions}"`
+
+	handin.Dates   `embed:""`
+	sandboxOptions `embed:""`
+}
+
+func (*interviewCommand) Help() string {
+	return "Writes two pages for each submission: the questions for the student, and the answers for the examiner."
+}
+
+// Run writes the pages with questions.
+func (k *interviewCommand) Run(ctx context.Context, program *Program, course *trial.Course) error {
+	lab, err := class.Lab(course, k.Lab, k.Parts, false)
+	if err != nil {
+		return err
+	}
+	if k.Parts == nil {
+		required := *lab
+		required.Parts = slices.DeleteFunc(slices.Clone(lab.Parts), func(p marks.Part) bool { return p.Bonus })
+		lab = &required
+	}
+	options := class.Options{Jobs: program.jobs(k.Jobs), Roster: k.Roster, Dates: k.Dates, Paths: k.Path, Alone: true}
+	c, err := class.Find(ctx, course, lab, options, k.box)
+	if err != nil {
+		return err
+	}
+	if err := c.Preview.Summary(os.Stdout); err != nil || c.Preview.Unfit != nil {
+		return errors.Join(err, c.Preview.Unfit)
+	}
+	found, names, err := k.selected(c)
+	if err != nil {
+		return err
+	}
+	scratch, err := sandbox.Scratch()
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(scratch)
+	if c.Box != nil {
+		if err := course.Confine(ctx, c.Box, lab); err != nil {
+			return err
+		}
+	}
+	public, err := course.PublicNames(lab)
+	if err != nil {
+		return err
+	}
+	topics, err := interview.ReadTopics(course.Path("solutions/" + lab.Dir + "/interview.md"))
+	if err != nil {
+		return err
+	}
+	begin := time.Now()
+	questions := &interview.Class{
+		Course:   course,
+		Lab:      lab,
+		Public:   public,
+		Topics:   topics,
+		Jobs:     options.Jobs,
+		Scratch:  scratch,
+		Progress: say.NewProgress(os.Stderr),
+	}
+	sheets, err := questions.Sheets(ctx, found)
+	if err != nil {
+		return err
+	}
+	for i, members := range names {
+		for n := range members {
+			members[n] = people.Person{Name: members[n].Name} // students see it
+		}
+		sheets[i].Name = decision.NameOf(&marks.Grade{Student: found[i].Student, Roster: members})
+	}
+	pages := &interview.Pages{Lab: lab, Sheets: sheets, LeftOut: c.Preview.LeftOut}
+	if err := pages.Write(k.Out); err != nil {
+		return err
+	}
+	fmt.Printf("questions for %d %s in %s: %s\n", len(sheets), say.Plural(len(sheets), "submission"),
+		say.Round(time.Since(begin)), filepath.Join(k.Out, "index.html"))
+	return c.Preview.Err()
+}
+
+// selected returns the submissions of some students with their members, or all if no student is named.
+func (k *interviewCommand) selected(c *class.Class) (some []handin.HandIn, members [][]people.Person, err error) {
+	if len(k.Students) == 0 {
+		return c.HandIns, c.Members, nil
+	}
+	for _, student := range k.Students {
+		at := slices.IndexFunc(c.HandIns, func(h handin.HandIn) bool { return h.Student == student })
+		if at < 0 {
+			return nil, nil, fmt.Errorf("there is no submission of %s", student)
+		}
+		some = append(some, c.HandIns[at])
+		members = append(members, c.Members[at])
+	}
+	return some, members, nil
+}

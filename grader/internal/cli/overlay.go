@@ -1,0 +1,83 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"distlabs/grader/handin"
+	"distlabs/grader/labcheck"
+	"distlabs/grader/marks"
+	"distlabs/grader/say"
+	"distlabs/grader/trial"
+)
+
+type overlayCommand struct {
+	Lab   string   `required:"" placeholder:"LAB" help:"${lab}"`
+	Out   string   `short:"o" placeholder:"DIR" help:"The output folder (default: out/_overlay, or one in your cache)."`
+	Parts []string `placeholder:"PART" help:"Use the reference only for these parts and those that they build on."`
+	Dir   string   `arg:"" optional:"" help:"The submission (default: the reference)."`
+}
+
+func (*overlayCommand) Help() string {
+	return "The overlay replaces the lab's stubs. The command prints its path, for go test -overlay."
+}
+
+// submission reads the submission, or returns a program with some parts.
+func (o *overlayCommand) submission(course *trial.Course, lab *marks.Lab) (*handin.Submission, error) {
+	if o.Parts == nil {
+		sub, err := course.Submission(o.Dir, lab)
+		refused := new(marks.Trouble)
+		if errors.As(err, &refused) && len(lab.FilesOf(lab, sub.Files)) > 0 {
+			fmt.Fprintf(os.Stderr, "%s; the overlay has the reference instead\n", refused.Text)
+			return course.OnReference(sub, lab)
+		}
+		return sub, err
+	}
+	if o.Dir != "" {
+		return nil, errors.New("-parts selects parts of the reference: remove it, or remove the submission")
+	}
+	parts, files, err := labcheck.ReferenceWith(course, lab, o.Parts...)
+	return handin.Of("the reference with "+strings.Join(parts, ", "), files), err
+}
+
+// Run writes an overlay and prints the path of its file.
+func (o *overlayCommand) Run(course *trial.Course) error {
+	lab, err := marks.FindLab(course.Labs, o.Lab)
+	if err != nil {
+		return err
+	}
+	sub, err := o.submission(course, lab)
+	if err != nil {
+		return err
+	}
+	if o.Out == "" {
+		work, err := workFolder(course)
+		if err != nil {
+			return err
+		}
+		o.Out = filepath.Join(work, "_overlay")
+		if o.Dir != "" { // overlays of several submissions can be used at the same time
+			path, err := filepath.Abs(o.Dir)
+			if err != nil {
+				return err
+			}
+			o.Out = filepath.Join(o.Out, say.Slug(path))
+		}
+	}
+	dir, err := filepath.Abs(filepath.Join(o.Out, lab.Dir))
+	if err != nil {
+		return err
+	}
+	if err := os.RemoveAll(dir); err != nil {
+		return err
+	}
+	overlay, err := course.Overlay(lab, sub.Files, sub.Deleted, sub.Paths, dir)
+	if err != nil {
+		return err
+	}
+	fmt.Println(overlay.File)
+	return nil
+}

@@ -1,0 +1,277 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"os/user"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"distlabs/grader/class"
+	"distlabs/grader/decision"
+	"distlabs/grader/marks"
+	"distlabs/grader/say"
+	"distlabs/grader/trial"
+)
+
+type overrideCommand struct {
+	Report   string `short:"r" placeholder:"DIR" help:"${report}"`
+	Reason   string `placeholder:"TEXT" help:"${reason}"`
+	By       string `placeholder:"NAME" help:"${by}"`
+	LeaveOut bool   `help:"With everybody: do not count the test."`
+	Undo     bool   `help:"Remove the override."`
+	Replace  bool   `help:"Without TEST: confirm the points of a student whom the upload files leave out."`
+	Roster   string `placeholder:"FILE" help:"${new_roster}"`
+	Student  string `arg:"" help:"${student} Or the word everybody."`
+	Test     string `arg:"" optional:"" help:"The test's name."`
+	Points   *int   `arg:"" optional:"" help:"The new points for the test. Everybody always gets full points."`
+}
+
+func (*overrideCommand) Help() string {
+	return `The report shows the reason, and later gradings keep the override.
+
+    grader override ada TestInitialElection4A 2 -reason 'office hours'
+    grader override everybody TestInitialElection4A -reason 'test bug'
+
+-leave-out lowers the maximum by the test's points, unless the points of its part are fixed.`
+}
+
+// everybody is the word for all students who have submitted.
+const everybody = "everybody"
+
+// Run stores the decision, writes the report again, and prints the new points.
+func (o *overrideCommand) Run(course *trial.Course) error {
+	switch {
+	case o.Replace && (o.Test != "" || o.Undo || o.LeaveOut):
+		return errors.New("-replace needs only the student: grader override -replace STUDENT")
+	case !o.Replace && o.Test == "":
+		return errors.New("the test is missing: grader override STUDENT TEST POINTS -reason REASON")
+	}
+	var err error
+	if o.Report, err = reportWith(course, o.Report, o.Test, o.Student); err != nil {
+		return err
+	}
+	stored, err := class.Open(course, o.Report)
+	if err != nil {
+		return err
+	}
+	if o.Roster != "" {
+		if err := stored.UseRoster(o.Roster); err != nil {
+			return err
+		}
+	}
+	if o.Replace {
+		return o.replace(stored)
+	}
+	concerned := stored.Grades
+	grade := new(marks.Grade)
+	if o.Student != everybody {
+		if grade, err = stored.Find(o.Student); err != nil {
+			return err
+		}
+		concerned = []*marks.Grade{grade}
+	}
+	if err := stored.Changeable("override"); err != nil {
+		return err
+	}
+	test, err := stored.Lab.Test(o.Test)
+	if err != nil {
+		return err
+	}
+	before, err := decision.ReadOverrides(o.Report)
+	if err != nil {
+		return err
+	}
+	all, err := o.decide(before, grade, test)
+	if err != nil {
+		return err
+	}
+	was := make([]result, len(concerned))
+	for i, g := range concerned {
+		was[i] = resultOf(g, o.Test)
+	}
+	pages, err := stored.Override(all, concerned)
+	if err != nil {
+		return err
+	}
+	if o.Student == everybody {
+		fmt.Printf("%s, for everybody: the maximum is %d points, before %d; ",
+			o.Test, pages.Lab.Points(), decision.Counting(stored.Lab, before).Points())
+		o.sayForAll(concerned, was, all)
+	} else {
+		if decision.Absent(grade) {
+			decision.ApplyToAbsent(grade, all)
+		}
+		now := resultOf(grade, o.Test)
+		fmt.Printf("%s: %s earns %d of %d points, before %d; total %d %s, before %d\n",
+			say.Plain(decision.NameOf(grade)), o.Test, now.earned, test.Points, was[0].earned,
+			now.total, say.Plural(now.total, "point"), was[0].total)
+	}
+	isOverridden := func(t marks.TestScore) bool { return t.Test == o.Test }
+	for _, part := range grade.Parts {
+		if part.Scaled() && slices.ContainsFunc(part.Tests, isOverridden) {
+			fmt.Println(part.Scaling())
+		}
+	}
+	fmt.Println("stored in", filepath.Join(o.Report, decision.OverridesFile))
+	printLines(pages.Changes(), pages.Imports(stored.Grades), o.notRun(pages.Lab, concerned))
+	return nil
+}
+
+// replace adds a student to the files for upload.
+func (o *overrideCommand) replace(stored *class.Stored) error {
+	if err := stored.Changeable("override"); err != nil {
+		return err
+	}
+	pages, g, err := stored.Replace(o.Student)
+	if err != nil {
+		return err
+	}
+	fmt.Printf("%s: the files for upload now have %d of %d points\n", say.Plain(g.Student), g.Points, g.Max)
+	printLines(pages.Changes(), pages.Imports(stored.Grades))
+	return nil
+}
+
+// A result is what a decision may change: the points of the test and of the submission.
+type result struct{ earned, total int }
+
+func resultOf(g *marks.Grade, test string) result {
+	r := result{total: g.Points}
+	if score, err := g.ScoreOf(test); err == nil {
+		r.earned = score.Points
+	}
+	return r
+}
+
+// notRun returns lines about the parts that were not run because the part of the test had not passed.
+func (o *overrideCommand) notRun(lab *marks.Lab, concerned []*marks.Grade) (lines []string) {
+	if len(concerned) == 0 {
+		return nil
+	}
+	hasTest := func(part string) bool { return strings.HasSuffix(o.Test, part) }
+	for _, part := range lab.Parts {
+		if slices.ContainsFunc(part.Needs, hasTest) && !concerned[0].WasRun(part.Name) {
+			line := fmt.Sprintf("part %s needs this part and was not run: decide about its tests too", part.Name)
+			lines = append(lines, line)
+		}
+	}
+	return lines
+}
+
+// decide returns the decisions with the new one, which replaces an earlier one about the same test and student, or
+// about the same test and everybody.
+func (o *overrideCommand) decide(
+	before []decision.Override, grade *marks.Grade, test marks.Test,
+) ([]decision.Override, error) {
+	forAll := o.Student == everybody
+	name := say.Plain(decision.NameOf(grade))
+	if forAll {
+		name = everybody
+	}
+	all := slices.DeleteFunc(slices.Clone(before), func(old decision.Override) bool {
+		if forAll {
+			return old.Test == o.Test && old.Everybody
+		}
+		return old.Test == o.Test && old.Of(grade)
+	})
+	if o.Undo {
+		if len(all) == len(before) {
+			return nil, fmt.Errorf("there is no decision about %s for %s", o.Test, name)
+		}
+		return all, nil
+	}
+	made := decision.Override{
+		Test:   o.Test,
+		Reason: o.Reason,
+		By:     decidedBy(o.By),
+		When:   time.Now().UTC(),
+	}
+	var err error
+	if forAll {
+		made.Everybody = true
+		made.LeftOut = o.LeaveOut
+		if !o.LeaveOut {
+			made.Points = test.Points
+		}
+		err = o.checkForAll(test.Points)
+	} else {
+		made = made.For(grade)
+		if err = o.checkForOne(before, test.Points); err == nil {
+			made.Points = *o.Points
+		}
+	}
+	if err == nil && strings.TrimSpace(o.Reason) == "" {
+		err = fmt.Errorf("the reason is missing: add -reason; the student can read it")
+	}
+	return append(all, made), err
+}
+
+// checkForAll returns an error if the options make no sense for everybody. most is the points of the test.
+func (o *overrideCommand) checkForAll(most int) error {
+	switch {
+	case o.Points != nil && o.LeaveOut:
+		return o.onlyForAll()
+	case o.Points != nil && *o.Points != most:
+		return fmt.Errorf("%d: everybody gets all %d points of %s, because others would cost students who have "+
+			"passed it; with -leave-out, it does not count", *o.Points, most, o.Test)
+	}
+	return nil
+}
+
+// checkForOne returns an error if the options make no sense for one student.
+func (o *overrideCommand) checkForOne(before []decision.Override, most int) error {
+	switch {
+	case o.LeaveOut:
+		return o.onlyForAll()
+	case o.Points == nil:
+		return fmt.Errorf("the points of %s are missing: grader override STUDENT TEST POINTS -reason REASON", o.Test)
+	case *o.Points < 0 || *o.Points > most:
+		return fmt.Errorf("%d: %s can earn 0 to %d points", *o.Points, o.Test, most)
+	case slices.ContainsFunc(before, func(old decision.Override) bool { return old.LeftOut && old.Test == o.Test }):
+		return fmt.Errorf("%s does not count for anybody: "+
+			"remove this decision first, with grader override everybody %[1]s -undo", o.Test)
+	}
+	return nil
+}
+
+func (o *overrideCommand) onlyForAll() error {
+	return fmt.Errorf("a test can only be left out for everybody: "+
+		"grader override everybody %s -leave-out -reason REASON", o.Test)
+}
+
+// sayForAll prints how many results a decision about everybody changes, and the students for whom another decision
+// counts.
+func (o *overrideCommand) sayForAll(now []*marks.Grade, was []result, all []decision.Override) {
+	var more, fewer int
+	var own []string
+	for i, g := range now {
+		switch {
+		case g.Points > was[i].total:
+			more++
+		case g.Points < was[i].total:
+			fewer++
+		}
+		isOwn := func(d decision.Override) bool { return d.Of(g) && d.Test == o.Test }
+		if !o.LeaveOut && !o.Undo && slices.ContainsFunc(all, isOwn) {
+			own = append(own, say.Plain(decision.NameOf(g)))
+		}
+	}
+	fmt.Printf("submissions with more points: %d, with fewer: %d\n", more, fewer)
+	if own != nil {
+		fmt.Printf("there are earlier decisions about this test, which still count, for %s; -undo removes them\n",
+			strings.Join(own, "; "))
+	}
+}
+
+// decidedBy returns the name of the person who decides: the given one, or else the login.
+func decidedBy(name string) string {
+	if name != "" {
+		return name
+	}
+	if who, err := user.Current(); err == nil {
+		return who.Username
+	}
+	return "somebody"
+}

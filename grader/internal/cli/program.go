@@ -1,0 +1,62 @@
+// Package cli implements the commands of the grader, one in each file: grader soak is in soak.go.
+//
+// A command is a struct whose fields are its flags, with a method Run. The struct commands in command_line.go lists
+// them all. Run may take a context.Context, the *trial.Course and the *Program as parameters, in any order.
+//
+// The tests of the commands are the scripts in testdata/scripts, which use a small course. Tests that need the table
+// in labs.go are in package main.
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/signal"
+	"syscall"
+
+	"distlabs/grader/machine"
+	"distlabs/grader/marks"
+	"distlabs/grader/sandbox"
+)
+
+// A Program holds the values that package main compiles into the grader.
+type Program struct {
+	Labs     []marks.Lab    // the table of labs
+	Limits   sandbox.Limits // the usual limits of a run, which determine the default of -jobs
+	LabsFile []byte         // the text of labs.go, to detect a course with another table
+	Commit   string         // the commit that make install has built, or ""
+}
+
+// Main runs the command that os.Args selects. If the command fails, Main prints the error and exits.
+func (p *Program) Main() {
+	sandbox.BecomeInside()
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	// A second signal ends the program immediately.
+	context.AfterFunc(ctx, stop)
+
+	line := mustParse(p, os.Args[1:])
+	exitOnError(line.run(ctx, p.openCourse))
+}
+
+// exitOnError prints the error of a command, if there is one, and exits.
+func exitOnError(err error) {
+	switch {
+	case errors.Is(err, context.Canceled):
+		fmt.Fprintln(os.Stderr, "grader: stopped")
+		os.Exit(130)
+	case err != nil:
+		fmt.Fprintln(os.Stderr, "grader:", err)
+		os.Exit(1)
+	}
+}
+
+// jobs returns how many processes run at the same time, given the value of the flag -jobs. The default depends on the
+// processors and the memory of this computer, or of its control group.
+func (p *Program) jobs(flag int) int {
+	if flag > 0 {
+		return flag
+	}
+	return machine.Here().Jobs(p.Limits.Memory)
+}

@@ -1,0 +1,109 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+
+	"distlabs/grader/class"
+	"distlabs/grader/decision"
+	"distlabs/grader/disk"
+	"distlabs/grader/store"
+	"distlabs/grader/trial"
+)
+
+// A regradeCommand grades the submissions of a report again, after a change of a test or of the
+// table of labs. It makes only the runs that the change affects, and keeps the decisions by hand.
+type regradeCommand struct {
+	Old    string `arg:"" help:"The report's folder."`
+	New    string `arg:"" help:"A new folder for the new report and the differences."`
+	DB     string `placeholder:"ADDRESS" help:"${results}"`
+	Roster string `placeholder:"FILE" help:"${new_roster}"`
+	Jobs   int    `placeholder:"N" help:"${jobs}"`
+
+	DespiteReference bool `help:"Write the upload files even if the reference solution fails a test."`
+
+	sandboxOptions `embed:""`
+}
+
+func (*regradeCommand) Help() string {
+	return "Grades the submissions of a report again, and prints the differences. " +
+		"Only the affected tests run again. Overrides and corrections are kept."
+}
+
+// databaseOf returns the address of the database of a report, unless a command names another one.
+func databaseOf(kept *class.Kept, named string) class.Database {
+	return cmp.Or(class.Database(named), kept.DB, class.Database(os.Getenv(store.AddressVariable)))
+}
+
+// Run grades, and prints the differences.
+func (r *regradeCommand) Run(ctx context.Context, program *Program, course *trial.Course) error {
+	kept, err := class.Read(r.Old)
+	if err != nil {
+		return err
+	}
+	again := &gradeOptions{Options: kept.Options, sandboxOptions: r.sandboxOptions}
+	if again.DB = databaseOf(kept, r.DB); again.DB == "" {
+		return fmt.Errorf("the results of %s are on a server: name it with -db or in GRADER_DB, "+
+			"or name a new file with -db to make all runs again", r.Old)
+	}
+	begun, err := class.Read(r.New)
+	wasInterrupted := err == nil && begun.Stopped
+	isNew := !disk.Exists(r.New)
+	if hasFiles(r.New) && !wasInterrupted {
+		return fmt.Errorf("%s is not empty: name a new folder, so that you can compare both reports", r.New)
+	}
+	if err := os.MkdirAll(r.New, 0o755); err != nil {
+		return err
+	}
+	if err := class.CopyRecord(course, r.Old, r.New); err != nil {
+		return err
+	}
+	if again.Commits, err = commitsOf(r.Old); err != nil {
+		return err
+	}
+	again.Out = r.New
+	again.Jobs = r.Jobs
+	again.Roster = cmp.Or(r.Roster, kept.Roster)
+	again.Regrades = r.Old
+	again.KeepMatches = r.Roster == ""
+	again.DespiteReference = r.DespiteReference // the staff has accepted only the failures of the old grading
+	gradeErr := again.grade(ctx, program, course)
+	if ctx.Err() != nil {
+		return gradeErr
+	}
+	if _, err := class.Read(r.New); err != nil && gradeErr != nil && isNew {
+		return errors.Join(gradeErr, os.RemoveAll(r.New)) // so that the same command can be repeated
+	}
+	diff, err := class.ReadDiff(r.Old, r.New)
+	if err != nil {
+		return errors.Join(gradeErr, err)
+	}
+	f, err := os.Create(filepath.Join(r.New, class.DiffFile))
+	if err != nil {
+		return err
+	}
+	fmt.Println("\ndifferences:")
+	return errors.Join(gradeErr, diff.Write(io.MultiWriter(os.Stdout, f)), f.Close())
+}
+
+// commitsOf returns the commits that were graded in a report, by the ID of the submission.
+func commitsOf(out string) (map[string]string, error) {
+	grades, err := class.Grades(out)
+	if err != nil {
+		return nil, err
+	}
+	commits := make(map[string]string)
+	for _, g := range grades {
+		commits[g.ID] = g.Commit
+	}
+	corrections, err := decision.ReadCorrections(out)
+	for _, c := range corrections {
+		commits[c.ID] = cmp.Or(commits[c.ID], c.Commit) // a corrected copy has none
+	}
+	return commits, err
+}

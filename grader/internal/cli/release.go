@@ -1,0 +1,148 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"distlabs/grader/disk"
+	"distlabs/grader/labcheck"
+	"distlabs/grader/release"
+	"distlabs/grader/trial"
+)
+
+type releaseCommand struct {
+	Labs    []string `placeholder:"LAB" help:"The labs to release (default: all that the course uses)."`
+	Parts   []string `placeholder:"PART" help:"Release the public tests of these parts (default: all in use)."`
+	Handout []string `name:"handout-solutions" placeholder:"LAB" help:"Include the reference solutions of these labs."`
+	Raft    bool     `name:"with-reference-raft" hidden:"" help:"The same as -handout-solutions lab4-raft."`
+	Rev     string   `default:"HEAD" placeholder:"REV" help:"The commit to release."`
+	Out     string   `short:"o" default:"out/release" placeholder:"DIR" help:"The folder. A .tar.gz goes next to it."`
+	Branch  string   `default:"student" placeholder:"BRANCH" help:"The branch that students merge, or '' for none."`
+	Trial   bool     `help:"Write only the folder and the archive, not the branch."`
+	Undo    bool     `help:"Remove the last release from the branch, unless it was pushed."`
+}
+
+func (*releaseCommand) Help() string {
+	return `The release is verified first: it must compile, the reference solution must pass its tests, and it must not
+leak solutions or hidden tests. It includes the labs and parts that the selected ones build on.
+
+Use -handout-solutions only after the deadlines of these labs. All later releases contain the solutions, too.`
+}
+
+// Run writes a release to the folder, verifies it, and commits it to the branch. Errors in
+// the options are reported before the verification, which takes long.
+func (r *releaseCommand) Run(ctx context.Context, course *trial.Course) error {
+	repo := &release.Repository{Dir: course.Root}
+	if r.Undo {
+		return r.undo(ctx, repo)
+	}
+	from, source, err := courseAt(ctx, course, repo, r.Rev)
+	if err != nil {
+		return err
+	}
+	options := release.Options{Labs: r.Labs, Parts: r.Parts, Reference: r.Handout}
+	if r.Raft {
+		options.Reference = append(options.Reference, "lab4-raft")
+	}
+	grows := r.Branch != "" && !r.Trial
+	var made *release.Release
+	if grows {
+		made, err = source.Next(ctx, repo, r.Branch, options)
+	} else {
+		made, err = source.Release(options)
+	}
+	if err != nil {
+		return err
+	}
+	if err := warnOfPromises(made); err != nil {
+		return err
+	}
+	var released []string
+	for _, lab := range made.Labs() {
+		released = append(released, lab.Dir)
+	}
+	if err := reviewRelease(ctx, course, r.Branch, from.Hash, released); err != nil {
+		return err
+	}
+	if err := made.AddSite(); err != nil {
+		return err
+	}
+	if labs := made.Solutions(); len(labs) > 0 {
+		fmt.Printf("students get our solution of %s\n", strings.Join(labs, ", "))
+	}
+	if err := made.Files.WriteFolder(r.Out); err != nil {
+		return err
+	}
+	if err := made.Tidy(ctx); err != nil {
+		return err
+	}
+	if err := made.Files.WriteFolder(r.Out); err != nil {
+		return err
+	}
+	if err := made.Verify(ctx, r.Out, os.Stdout); err != nil {
+		return err
+	}
+	archive := filepath.Clean(r.Out) + ".tar.gz"
+	pack := func(w io.Writer) error { return made.Files.WriteArchive(w, "distlabs") }
+	if err := disk.Create(archive, pack); err != nil {
+		return err
+	}
+	fmt.Printf("release: %s and %s: %d files, harness %s, from commit %.12s\n",
+		r.Out, archive, len(made.Files), made.Version, from.Hash)
+	fmt.Printf("web site: %s\n", filepath.Join(r.Out, "site", "index.html"))
+	if !grows {
+		return nil
+	}
+	grown, err := made.Grow(ctx, repo, r.Branch, from)
+	if err != nil {
+		return err
+	}
+	for _, name := range grown.Kept {
+		fmt.Printf("%s has changed, but branch %s keeps the version that students already have: "+
+			"tell them what to change\n", name, r.Branch)
+	}
+	if grown.New {
+		fmt.Printf("branch %s: %.12s\n%s\n", r.Branch, grown.Commit.Hash, grown.News)
+	} else {
+		fmt.Printf("branch %s already has this release\n", r.Branch)
+	}
+	return nil
+}
+
+// warnOfPromises prints where the pages of a release differ from the table of labs. lab test prints what data races
+// cost according to these pages.
+func warnOfPromises(made *release.Release) error {
+	readPage := func(page string) ([]byte, error) {
+		if text, ok := made.Files[page]; ok {
+			return text, nil
+		}
+		return nil, fs.ErrNotExist
+	}
+	for _, lab := range made.Labs() {
+		differ, err := labcheck.PromisesIn(readPage, &lab)
+		if err != nil {
+			return err
+		}
+		for _, sentence := range differ {
+			fmt.Println("warning:", sentence)
+		}
+	}
+	return nil
+}
+
+func (r *releaseCommand) undo(ctx context.Context, repo *release.Repository) error {
+	if err := repo.HasCourse(ctx); err != nil {
+		return err
+	}
+	last, err := repo.Undo(ctx, r.Branch)
+	if err != nil {
+		return err
+	}
+	fmt.Printf("branch %s: removed %.12s; to restore it: git branch -f %[1]s %.12[2]s\n", r.Branch, last.Hash)
+	return nil
+}

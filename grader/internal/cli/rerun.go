@@ -1,0 +1,137 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"path/filepath"
+	"slices"
+
+	"distlabs/grader/class"
+	"distlabs/grader/marks"
+	"distlabs/grader/report"
+	"distlabs/grader/say"
+	"distlabs/grader/trial"
+)
+
+// A rerunCommand is a replay of a run in a report.
+type rerunCommand struct {
+	Report  string `short:"r" placeholder:"DIR" help:"${report}"`
+	Out     string `short:"o" default:"out/replay" placeholder:"DIR" help:"The folder for the trace of a failure."`
+	Student string `arg:"" help:"${student}"`
+	Test    string `arg:"" help:"The test's name."`
+	Seed    uint64 `arg:"" optional:"" help:"The seed (default: the first one that failed)."`
+
+	sandboxOptions `embed:""`
+}
+
+// Run repeats the run. It fails if the test does, and also if a stored failure does not happen again.
+func (r *rerunCommand) Run(ctx context.Context, course *trial.Course) error {
+	var err error
+	if r.Report, err = reportWith(course, r.Report, r.Test, ""); err != nil {
+		return err
+	}
+	stored, err := class.Open(course, r.Report)
+	if err != nil {
+		return err
+	}
+	grade, err := report.Find(stored.Grades, r.Student)
+	if err != nil {
+		return err
+	}
+	replay, err := replayFor(grade, stored.Lab, r.Test, r.Seed, marks.Plan{Runs: stored.Runs, Salt: stored.Salt})
+	if err != nil {
+		return err
+	}
+	replay.Out = r.Out
+	replay.stored = describeEvidence(r.Report, grade, replay)
+	replay.sandboxOptions = r.sandboxOptions
+	fmt.Println(replay)
+	return replay.Run(ctx, course)
+}
+
+// describeEvidence describes the evidence that a report has for the failure of a run. It returns "" if the run did not fail.
+func describeEvidence(dir string, g *marks.Grade, r *replayCommand) string {
+	graded := g
+	if g.Other != nil && g.Other.Ground == r.On {
+		graded = g.Other
+	}
+	score, err := graded.ScoreOf(r.Test)
+	if err != nil {
+		return ""
+	}
+	for _, e := range score.Evidence {
+		if e.Cause.Ours() || e.Seed != r.Seed && !slices.Contains(e.Seeds, r.Seed) {
+			continue
+		}
+		text := fmt.Sprintf("The grading found: %s: %s\n", e.Rule, say.Plain(e.Text))
+		folder := filepath.Join(dir, "staff", g.Slug)
+		switch {
+		case e.Trace == "":
+			text += "The stored failure remains the evidence: " + folder
+		case e.Seed != r.Seed:
+			text += fmt.Sprintf("The stored trace of seed %d remains the evidence: %s", e.Seed, filepath.Join(folder, e.Trace))
+		default:
+			text += "The stored trace remains the evidence: " + filepath.Join(folder, e.Trace)
+		}
+		return text + "\nThe failure may depend on the order of goroutines, or the submission or the course may have changed."
+	}
+	return ""
+}
+
+// replayFor returns the command that repeats a run of a graded submission in the same way. Seed 0
+// is the first one that failed.
+func replayFor(g *marks.Grade, lab *marks.Lab, name string, seed uint64, plan marks.Plan) (*replayCommand, error) {
+	test, err := lab.Test(name)
+	if err != nil {
+		return nil, err
+	}
+	if g.HandIn == "" {
+		return nil, fmt.Errorf("the report does not have the path of the submission of %s; use grader replay",
+			say.Plain(g.Student))
+	}
+	score, err := g.ScoreOf(name)
+	if err != nil {
+		return nil, err
+	}
+	on := cmp.Or(g.Ground, marks.Own)
+	if seed == 0 && len(score.Evidence) == 0 && g.Other != nil {
+		if other, err := g.Other.ScoreOf(name); err == nil && len(other.Evidence) > 0 {
+			score = other
+			on = g.Other.Ground
+		}
+	}
+	for _, e := range score.Evidence {
+		if seed == 0 || seed == e.Seed {
+			return replayOf(g, name, e.Shot(), on), nil
+		}
+	}
+	if seed == 0 {
+		return nil, fmt.Errorf("no run of %s failed for %s: name a seed", name, say.Plain(g.Student))
+	}
+	// The number of runs comes from the report, because today's table may give the test a different one.
+	plan.Runs = score.Planned
+	test.Cases = 0
+	for run := range plan.Runs {
+		if shot := plan.Shot(lab, test, run); shot.Seed == seed {
+			return replayOf(g, name, shot, on), nil
+		}
+	}
+	return nil, fmt.Errorf("%s was not run with seed %d; grader replay accepts any seed", name, seed)
+}
+
+func replayOf(g *marks.Grade, test string, shot marks.Shot, on marks.Ground) *replayCommand {
+	r := g.Repeat(test, shot, on)
+	return &replayCommand{
+		Lab:        r.Lab,
+		Test:       r.Test,
+		Seed:       r.Seed,
+		Race:       r.Race,
+		Processors: r.Processors,
+		RealTime:   r.RealTime,
+		On:         r.On,
+		Path:       r.Path,
+		Revision:   r.Revision,
+		Student:    r.Student,
+	}
+}

@@ -1,0 +1,24 @@
+package cli
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"distlabs/grader/sandbox"
+	"distlabs/grader/trial/trialtest"
+)
+
+// If no sandbox works, submissions are run only with -unsafe.
+func TestNoSandboxNoGrading(t *testing.T) {
+	t.Setenv("PATH", t.TempDir())
+	course := trialtest.Toy(t)
+	lab := &course.Labs[0]
+	o := parseCommand[gradeCommand](t, "grade", "-lab", lab.Dir, "-sandbox", "bubblewrap", "class")
+	var none *sandbox.Unavailable
+	require.ErrorAs(t, o.confine(t.Context(), course, lab), &none)
+	require.Equal(t, sandbox.NotInstalled, none.Cause)
+	o = parseCommand[gradeCommand](t, "grade", "-lab", lab.Dir, "-sandbox", "bubblewrap", "-unsafe", "class")
+	require.NoError(t, o.confine(t.Context(), course, lab))
+	require.Nil(t, course.Sandbox)
+}

@@ -1,0 +1,94 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"syscall"
+
+	"distlabs/grader/class"
+	"distlabs/grader/disk"
+	"distlabs/grader/store"
+	"distlabs/grader/trial"
+	"distlabs/labrpc/cmd/support/computer"
+)
+
+// Only gradings over several computers need PostgreSQL. Its packages take long to compile, so the grader
+// contains them only if it is built with the tag servers. Otherwise it starts a program that is.
+
+// serversTag is the build tag of this program.
+const serversTag = "-tags=servers"
+
+// serversProgram is its name, next to an installed grader.
+const serversProgram = "grader-servers"
+
+// A databaseCommand uses a database whose address is a flag.
+type databaseCommand interface{ database() string }
+
+func (b *batchCommand) database() string     { return b.DB }
+func (w *workerCommand) database() string    { return w.DB }
+func (s *statusCommand) database() string    { return s.DB }
+func (a *autogradeCommand) database() string { return a.DB }
+
+func (r *regradeCommand) database() string {
+	kept, err := class.Read(r.Old)
+	if err != nil {
+		return "" // Run reports it
+	}
+	return string(databaseOf(kept, r.DB))
+}
+
+// continueWithServers replaces this process by the program with servers if a command needs it.
+func continueWithServers(command any, course string) error {
+	c, ok := command.(databaseCommand)
+	if !ok || store.OpensServers() || !store.IsServer(c.database()) {
+		return nil
+	}
+	program, err := programWithServers(course)
+	if err != nil {
+		return fmt.Errorf("%s is a server, for which this program needs another one: %w.\n"+
+			"To use servers on a computer without Go, build the grader with go build %s ./grader",
+			store.Public(c.database()), err, serversTag)
+	}
+	return syscall.Exec(program, append([]string{program}, os.Args[1:]...), os.Environ())
+}
+
+// programWithServers returns the program that was installed with this one, or builds it from the course, or else
+// from the source code of this program.
+func programWithServers(named string) (string, error) {
+	self, err := os.Executable()
+	if err != nil {
+		return "", err
+	}
+	if self, err := filepath.EvalSymlinks(self); err == nil {
+		if installed := filepath.Join(filepath.Dir(self), serversProgram); disk.Exists(installed) {
+			return installed, nil
+		}
+	}
+	root, err := locateCourse(named, ".", self)
+	if err != nil {
+		_, source, _, _ := runtime.Caller(0)
+		if root = filepath.Join(filepath.Dir(source), "../../.."); !isCourse(root) {
+			return "", err
+		}
+	}
+	work, err := workFolder(&trial.Course{Root: root})
+	if err == nil {
+		work, err = filepath.Abs(work)
+	}
+	if err != nil {
+		return "", err
+	}
+	program := filepath.Join(work, "bin", serversProgram)
+	defer computer.Compiling("the packages for PostgreSQL")()
+	build := exec.Command("go", "build", "-buildvcs=false", serversTag, "-o", program, "./grader")
+	build.Dir = root
+	build.Stderr = os.Stderr
+	if err := build.Run(); err != nil {
+		return "", errors.Join(errors.New("go cannot build it"), err)
+	}
+	return program, nil
+}

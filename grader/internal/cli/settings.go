@@ -1,0 +1,135 @@
+package cli
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"os"
+	"slices"
+
+	"github.com/alecthomas/kong"
+
+	"distlabs/grader/disk"
+	"distlabs/grader/internal/settings"
+	"distlabs/grader/marks"
+	"distlabs/grader/say"
+	"distlabs/grader/trial"
+)
+
+// useSettings reads the instructor's files for a command, and prints warnings about the course on standard error.
+func (c *commandLine) useSettings(course *trial.Course) (err error) {
+	command, givesPoints := c.command.(classCommand)
+	if grading, ok := c.command.(interface{ saltIsTyped() }); ok && c.hasSaltFlag() {
+		grading.saltIsTyped()
+	}
+	if !c.NoSettings {
+		if course.Settings, err = readSettings(course); err != nil {
+			return err
+		}
+	}
+	if !givesPoints {
+		return nil
+	}
+	lab, salt := command.labAndSalt()
+	if err := c.findSalt(course, salt); err != nil || c.NoSettings {
+		return err
+	}
+	if _, inContainer := command.(*autogradeCommand); inContainer {
+		return nil
+	}
+	return warnOfCourse(course, lab, *salt)
+}
+
+// readSettings returns the settings of a course, or nil if it has no file with settings.
+func readSettings(c *trial.Course) (*settings.Course, error) {
+	text, err := os.ReadFile(c.Path(settings.File))
+	if disk.Missing(err) {
+		return nil, misnamedSettings(c)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return settings.Parse(text, c.Labs, c.SuiteNames)
+}
+
+// misnamedSettings returns an error if the settings were saved under another name, at which they would have no effect.
+func misnamedSettings(c *trial.Course) error {
+	for _, name := range []string{"grader/course.yml", "grader/course.yaml.txt", "course.yaml"} {
+		if disk.Exists(c.Path(name)) {
+			return fmt.Errorf("%s has no effect: rename it to %s", c.Path(name), c.Path(settings.File))
+		}
+	}
+	return nil
+}
+
+// A classCommand gives points to students, so it needs the secret salt. The checks of the labs do not use it, so that
+// they have the same result in every course.
+type classCommand interface {
+	labAndSalt() (lab string, salt *string)
+}
+
+func (g *gradeOptions) labAndSalt() (string, *string)      { return g.Lab, &g.Salt }
+func (g *gradescopeCommand) labAndSalt() (string, *string) { return g.Lab, &g.Salt }
+func (a *autogradeCommand) labAndSalt() (string, *string)  { return a.Lab, &a.Salt }
+
+func (g *gradeOptions) saltIsTyped() { g.SaltTyped = true }
+
+// hasSaltFlag reports whether the command line has -salt.
+func (c *commandLine) hasSaltFlag() bool {
+	return slices.ContainsFunc(c.parsed.Path, func(p *kong.Path) bool { return p.Flag != nil && p.Flag.Name == "salt" })
+}
+
+// findSalt sets the salt of a command without -salt to that of the variable, or else to that of the course's file.
+func (c *commandLine) findSalt(course *trial.Course, salt *string) (err error) {
+	if c.hasSaltFlag() {
+		return nil
+	}
+	secret := os.Getenv(settings.SaltVariable)
+	if secret == "" && !c.NoSettings {
+		if secret, err = settings.ReadSalt(course.Root); err != nil {
+			return err
+		}
+	}
+	if secret == "" {
+		return nil
+	}
+	*salt = secret
+	if _, uploaded := c.command.(*gradescopeCommand); uploaded && secret != settings.DefaultSalt {
+		// The course's salt must stay on this computer, so Gradescope gets one that is derived from it.
+		*salt = fmt.Sprintf("%.16x", sha256.Sum256([]byte("gradescope "+secret)))
+	}
+	return nil
+}
+
+// warnOfCourse prints what may make the grades of a lab differ from those that the instructor expects.
+func warnOfCourse(c *trial.Course, dir, salt string) error {
+	lab, err := marks.FindLab(c.Labs, dir)
+	if err != nil {
+		return err
+	}
+	warnings, err := unlistedTests(c, lab)
+	if c.Settings != nil && c.Settings.Lab(dir) == nil {
+		warning := fmt.Sprintf("%s is not in %s, so it has the points in labs.go", dir, settings.File)
+		warnings = append(warnings, warning)
+	}
+	if salt == settings.DefaultSalt {
+		warnings = append(warnings, fmt.Sprintf("the salt is the default one, so students can compute the seeds of "+
+			"the hidden tests. Draw a secret one with %s init, or set GRADER_SALT", say.Grader()))
+	}
+	for _, warning := range warnings {
+		fmt.Fprintln(os.Stderr, "warning:", warning)
+	}
+	return err
+}
+
+// unlistedTests returns a sentence for each test of a lab that neither the table nor the settings name.
+func unlistedTests(c *trial.Course, lab *marks.Lab) (sentences []string, err error) {
+	names, err := c.SuiteNames(lab)
+	for _, name := range names {
+		_, notInTable := lab.Test(name)
+		if notInTable != nil && !c.Settings.Lab(lab.Dir).Names(name) {
+			const format = `%s is not run, because it has no weight: add the line "%[1]s: 1" to the tests of %s in %s`
+			sentences = append(sentences, fmt.Sprintf(format, name, lab.Dir, settings.File))
+		}
+	}
+	return sentences, err
+}

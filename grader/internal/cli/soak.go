@@ -1,0 +1,73 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+
+	"distlabs/grader/class"
+	"distlabs/grader/labcheck"
+	"distlabs/grader/say"
+	"distlabs/grader/trial"
+)
+
+type soakCommand struct {
+	Lab    string   `required:"" placeholder:"LAB" help:"${lab}"`
+	Parts  []string `placeholder:"PART" help:"Run only the tests of these parts (default: all)."`
+	Runs   int      `default:"10000" placeholder:"N" help:"How many seeds each test runs with."`
+	After  int      `placeholder:"N" help:"Skip the first N seeds, to share the work with another machine."`
+	Race   bool     `help:"Use the race detector."`
+	Pauses bool     `help:"${pauses}"`
+	Test   string   `placeholder:"REGEXP" help:"Run only the matching tests."`
+	Jobs   int      `placeholder:"N" help:"${jobs}"`
+	Out    string   `short:"o" default:"out/soak" placeholder:"DIR" help:"The folder for progress and failed runs."`
+	Path   string   `arg:"" optional:"" help:"${solution}"`
+}
+
+func (*soakCommand) Help() string {
+	return "If it is interrupted, the same command continues. Each solution needs its own folder (-o)."
+}
+
+// Run fails if a run of the solution does.
+func (s *soakCommand) Run(ctx context.Context, program *Program, course *trial.Course) error {
+	lab, err := class.Lab(course, s.Lab, s.Parts, false)
+	if err != nil {
+		return err
+	}
+	sub, err := course.Submission(s.Path, lab)
+	if err != nil {
+		return err
+	}
+	if err := atLeastOne(s.Runs); err != nil {
+		return err
+	}
+	if s.After < 0 {
+		return fmt.Errorf("-after %d: seeds begin with 1", s.After)
+	}
+	dir, err := filepath.Abs(filepath.Join(s.Out, lab.Dir))
+	if err != nil {
+		return err
+	}
+	tests, err := regexp.Compile(s.Test)
+	if err != nil {
+		return fmt.Errorf("-test: %w", err)
+	}
+	soak := &labcheck.Soak{
+		Course:   course,
+		Lab:      lab,
+		Files:    sub.Files,
+		Where:    s.Path,
+		Runs:     s.Runs,
+		After:    s.After,
+		Race:     s.Race,
+		Pauses:   s.Pauses,
+		Tests:    tests,
+		Jobs:     program.jobs(s.Jobs),
+		Dir:      dir,
+		Out:      os.Stdout,
+		Progress: say.NewProgress(os.Stderr),
+	}
+	return soak.Run(ctx)
+}

@@ -1,0 +1,29 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+
+	"distlabs/grader/release"
+	"distlabs/grader/trial"
+)
+
+type solutionsCommand struct {
+	Rev    string `default:"HEAD" placeholder:"REV" help:"The commit to start from."`
+	Branch string `default:"solutions" placeholder:"BRANCH" help:"The branch to write."`
+}
+
+// Run writes the branch with the reference solutions.
+func (s *solutionsCommand) Run(ctx context.Context, course *trial.Course) error {
+	repo := &release.Repository{Dir: course.Root}
+	from, source, err := courseAt(ctx, course, repo, s.Rev)
+	if err != nil {
+		return err
+	}
+	made, err := source.Solutions(ctx, repo, s.Branch, from)
+	if err == nil {
+		fmt.Printf("branch %s: %.12s, which is %.12s with the reference solutions instead of the stubs\n",
+			s.Branch, made.Hash, from.Hash)
+	}
+	return err
+}

@@ -1,0 +1,164 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"time"
+
+	"distlabs/grader/class"
+	"distlabs/grader/labcheck"
+	"distlabs/grader/marks"
+	"distlabs/grader/sandbox"
+	"distlabs/grader/say"
+	"distlabs/grader/trial"
+)
+
+type statementsCommand struct {
+	Lab      string   `placeholder:"LAB" help:"The lab. With -why it is optional."`
+	Parts    []string `placeholder:"PART" help:"Run only the tests of these parts (default: all)."`
+	Runs     int      `default:"6" placeholder:"N" help:"How many times each test runs at most on each program."`
+	Salt     string   `default:"distlabs" env:"GRADER_SALT" placeholder:"SALT" help:"The salt for the seeds."`
+	Jobs     int      `placeholder:"N" help:"${jobs}"`
+	Only     string   `placeholder:"REGEXP" help:"Try only matching statements: raft.go:57, Raft.RequestVote, or code."`
+	Verbose  bool     `short:"v" help:"Print the first failure of each program. With -why, print the answers."`
+	Changes  int      `placeholder:"N" help:"Try N random small changes instead of removing statements."`
+	Mistakes string   `placeholder:"DIR" help:"Try the programs in the folders of DIR instead, each with one bug."`
+	Path     string   `arg:"" optional:"" help:"${solution}"`
+
+	Why      bool     `help:"Measure how many statements lab why can explain, and check its answers."`
+	Public   bool     `help:"With -why: use only the public tests, as students do."`
+	Variants []string `placeholder:"NAME" help:"With -why: also use these variants, which must be whole programs."`
+	Count    int      `placeholder:"N" help:"With -why: pick N statements at random (default: all)."`
+	Seed     uint64   `default:"1" placeholder:"SEED" help:"The seed for -count and -changes."`
+	Out      string   `short:"o" placeholder:"DIR" help:"With -why: the folder for the answers (default: see above)."`
+
+	Time time.Duration `placeholder:"DURATION" help:"With -why: the time limit for one answer, as in lab why -time."`
+}
+
+func (*statementsCommand) Help() string {
+	return `Removes one statement of the reference at a time, and prints those whose removal no test detects.
+
+With -changes, it tries a slightly different comparison, another number, the usual value of an option, two swapped
+statements, a loop that gives up, or a field that is not set.
+
+With -why, the answers are kept in out/answers (outside a checkout, in your cache), and the same command continues
+there.`
+}
+
+// Run prints the mistakes that no test finds. It fails if the reference has one without a reason.
+func (s *statementsCommand) Run(ctx context.Context, program *Program, course *trial.Course) error {
+	course.Settings = nil // the reference also has the parts that are not in use
+	only, err := regexp.Compile(s.Only)
+	if err != nil {
+		return fmt.Errorf("-only: %w", err)
+	}
+	if s.Why {
+		return s.answers(ctx, course, only)
+	}
+	if s.Lab == "" {
+		return errors.New("name a lab with -lab")
+	}
+	lab, err := class.Lab(course, s.Lab, s.Parts, false)
+	if err != nil {
+		return err
+	}
+	if err := atLeastOne(s.Runs); err != nil {
+		return err
+	}
+	sub, err := course.Submission(s.Path, lab)
+	if err != nil {
+		return err
+	}
+	var reasons []labcheck.Reason
+	if s.Path == "" {
+		if reasons, err = labcheck.ReadReasons(course, lab); err != nil {
+			return err
+		}
+	}
+	scratch, err := sandbox.Scratch()
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(scratch)
+	survey := &labcheck.Survey{
+		Course:   course,
+		Lab:      lab.Plain(),
+		Files:    sub.Files,
+		Plan:     marks.Plan{Runs: s.Runs, Salt: s.Salt, All: true},
+		Jobs:     program.jobs(s.Jobs),
+		Only:     only,
+		Changes:  s.Changes,
+		Mistakes: s.Mistakes,
+		Foreign:  s.Path != "",
+		Seed:     s.Seed,
+		Reasons:  reasons,
+		Verbose:  s.Verbose,
+		Scratch:  scratch,
+		Out:      os.Stdout,
+		Progress: say.NewProgress(os.Stderr),
+	}
+	unexplained, err := survey.Run(ctx)
+	if err == nil && unexplained > 0 && s.Path == "" {
+		err = fmt.Errorf("%s: no test finds %d %s in the reference, and %s gives no reason for them: "+
+			"write a test, or the reason, or remove the statement",
+			lab.Dir, unexplained, say.Plural(unexplained, "mistake"), labcheck.ReasonsFile(lab))
+	}
+	return err
+}
+
+// answers prints for how many statements "lab why" has an answer.
+func (s *statementsCommand) answers(ctx context.Context, course *trial.Course, only *regexp.Regexp) error {
+	labs, err := selectLabs(course, s.Lab)
+	if err != nil {
+		return err
+	}
+	if s.Path != "" && s.Lab == "" {
+		return errors.New("name the lab of the solution with -lab")
+	}
+	var solutions, variants []labcheck.Solution
+	for i := range labs {
+		lab := labs[i].Plain()
+		sub, err := course.Submission(s.Path, lab)
+		if err != nil {
+			return err
+		}
+		more, err := labcheck.VariantsOf(course, lab, s.Variants)
+		if err != nil {
+			return err
+		}
+		solutions = append(solutions, labcheck.Solution{Name: s.Path, Lab: lab, Files: sub.Files})
+		variants = append(variants, more...)
+	}
+	if len(variants) == 0 && len(s.Variants) > 0 {
+		return errors.New("-variants: no variant with one of these names is a whole program")
+	}
+	if s.Out == "" {
+		work, err := workFolder(course)
+		if err != nil {
+			return err
+		}
+		s.Out = filepath.Join(work, "answers")
+	}
+	dir, err := filepath.Abs(s.Out)
+	if err != nil {
+		return err
+	}
+	answers := &labcheck.Answers{
+		Course:    course,
+		Solutions: append(solutions, variants...),
+		Only:      only,
+		Count:     s.Count,
+		Seed:      s.Seed,
+		Public:    s.Public,
+		Time:      s.Time,
+		Verbose:   s.Verbose,
+		Dir:       dir,
+		Out:       os.Stdout,
+		Progress:  say.NewProgress(os.Stderr),
+	}
+	return answers.Run(ctx)
+}

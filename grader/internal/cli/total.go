@@ -1,0 +1,171 @@
+package cli
+
+import (
+	"fmt"
+	"io"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"distlabs/grader/class"
+	"distlabs/grader/disk"
+	"distlabs/grader/internal/settings"
+	"distlabs/grader/internal/total"
+	"distlabs/grader/marks"
+	"distlabs/grader/say"
+	"distlabs/grader/trial"
+)
+
+type totalCommand struct {
+	Out     string   `short:"o" default:"out/course-grades.csv" placeholder:"FILE" help:"The CSV file to write."`
+	Limit   float64  `placeholder:"PERCENT" help:"Cap each lab before its late penalty, say at 110 (default: no cap)."`
+	Roster  string   `placeholder:"FILE" help:"The final roster. Students who are not on it get no grade."`
+	Reports []string `arg:"" optional:"" name:"report" help:"A report's folder (default: out and the folders in it)."`
+
+	MissingIsZero bool `help:"Count a missing submission as 0 points. Withheld points stay unknown."`
+}
+
+func (*totalCommand) Help() string {
+	return "The weights of the labs come from grader/course.yaml."
+}
+
+// Run writes the course grades, and prints the students who have none.
+func (t *totalCommand) Run(course *trial.Course) error {
+	if t.Limit != 0 && t.Limit < 100 {
+		return fmt.Errorf("-limit %g: the percentage must be at least 100", t.Limit)
+	}
+	reports, err := t.open(course)
+	if err != nil {
+		return err
+	}
+	var labs []total.Lab
+	for _, row := range course.Settings.Apply(course.Labs, nil) {
+		if share := course.Settings.Share(row.Dir); share > 0 {
+			lab, err := totalOf(&row, share, reports[row.Dir])
+			if err != nil {
+				return err
+			}
+			labs = append(labs, lab)
+		}
+	}
+	if labs == nil {
+		return fmt.Errorf("no lab has a weight: add them to %s, which %s init writes", settings.File, say.Grader())
+	}
+	options := total.Options{Limit: t.Limit, MissingIsZero: t.MissingIsZero, HasRoster: t.Roster != ""}
+	rows := total.Rows(labs, options)
+	if t.Roster != "" && !slices.ContainsFunc(rows, (*total.Row).HasSubmitted) && len(rows) > 0 {
+		return fmt.Errorf("no student on the roster %s has a submission in any report: use a roster of this class", t.Roster)
+	}
+	if err := disk.Create(t.Out, func(w io.Writer) error { return total.Write(w, labs, rows) }); err != nil {
+		return err
+	}
+	t.print(labs, rows)
+	return nil
+}
+
+// open returns the reports by their labs.
+func (t *totalCommand) open(course *trial.Course) (map[string][]*class.Stored, error) {
+	dirs := t.Reports
+	if dirs == nil {
+		dirs = slices.DeleteFunc(reportFolders(), func(dir string) bool {
+			return !disk.Exists(filepath.Join(dir, class.KeptFile))
+		})
+	}
+	var all []*class.Stored
+	for _, dir := range dirs {
+		stored, err := class.Open(course, dir)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, stored)
+	}
+	reports := make(map[string][]*class.Stored)
+	for _, stored := range all {
+		dir := stored.Out
+		if i := slices.IndexFunc(all, stored.IsBackupOf); i >= 0 {
+			fmt.Printf("left out: %s, because %s is a later grading of its submissions\n", dir, all[i].Out)
+			continue
+		}
+		if course.Settings.Share(stored.Lab.Dir) == 0 {
+			fmt.Printf("left out: %s, because %s has no weight\n", dir, stored.Lab.Dir)
+			continue
+		}
+		if t.Roster != "" {
+			if err := stored.UseClassList(t.Roster); err != nil {
+				return nil, fmt.Errorf("%s: %w", dir, err)
+			}
+		}
+		for _, warning := range stored.Outdated() {
+			fmt.Printf("warning: %s: %s\n", dir, warning)
+		}
+		reports[stored.Lab.Dir] = append(reports[stored.Lab.Dir], stored)
+	}
+	return reports, nil
+}
+
+// totalOf returns the results of a lab. Each required part must be in exactly one report.
+func totalOf(row *marks.Lab, share float64, reports []*class.Stored) (total.Lab, error) {
+	lab := total.Lab{Dir: row.Dir, Share: share}
+	in := make(map[string]string) // the report of each part
+	for _, stored := range reports {
+		graded, students, err := stored.Standings()
+		if err != nil {
+			return lab, fmt.Errorf("%s: %w", stored.Out, err)
+		}
+		for _, part := range graded.Parts {
+			if other, twice := in[part.Name]; twice {
+				return lab, fmt.Errorf("%s and %s both have part %s: "+
+					"name only the reports that count, as in %s total REPORT REPORT",
+					other, stored.Out, part.Name, say.Grader())
+			}
+			in[part.Name] = stored.Out
+		}
+		lab.Reports = append(lab.Reports, total.Report{Dir: stored.Out, Max: graded.Points(), Students: students})
+	}
+	var missing []string
+	for _, part := range row.Parts {
+		if in[part.Name] == "" && !part.Bonus {
+			missing = append(missing, part.Name)
+		}
+	}
+	if missing != nil {
+		return lab, fmt.Errorf("no report has %s of %s: grade it, or name the folders of all reports. "+
+			"For a grade without this lab, give it the weight 0 in %s",
+			strings.Join(missing, ", "), row.Dir, settings.File)
+	}
+	if lab.Max() == 0 {
+		return lab, fmt.Errorf("%s has only bonus points, so it has no percentage: give it the weight 0", row.Dir)
+	}
+	return lab, nil
+}
+
+func (t *totalCommand) print(labs []total.Lab, rows []*total.Row) {
+	for _, lab := range labs {
+		var dirs []string
+		for _, r := range lab.Reports {
+			dirs = append(dirs, r.Dir)
+		}
+		fmt.Printf("%s: %.4g %% of the grade, %d points, from %s\n",
+			lab.Dir, lab.Share, lab.Max(), strings.Join(dirs, " and "))
+	}
+	graded := 0
+	var apart []string
+	for _, row := range rows {
+		switch {
+		case row.Apart:
+			apart = append(apart, say.Plain(row.Student))
+			continue
+		case row.Grade == nil:
+			fmt.Printf("no grade for %s: %s\n", say.Plain(row.Student), say.Plain(row.Note()))
+			continue
+		case row.Notes != nil:
+			fmt.Printf("%s: %s\n", say.Plain(row.Student), say.Plain(row.Note()))
+		}
+		graded++
+	}
+	if apart != nil {
+		fmt.Printf("not on the roster, and listed last without a grade (%d): %s\n", len(apart), strings.Join(apart, "; "))
+	}
+	students := len(rows) - len(apart)
+	fmt.Printf("%s: %d %s, %d with a grade\n", t.Out, students, say.Plural(students, "student"), graded)
+}

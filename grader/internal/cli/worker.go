@@ -1,0 +1,114 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"sync/atomic"
+	"time"
+
+	"distlabs/grader/batch"
+	"distlabs/grader/sandbox"
+	"distlabs/grader/say"
+	"distlabs/grader/store"
+	"distlabs/grader/trial"
+)
+
+type workerCommand struct {
+	DB    string `required:"" env:"GRADER_DB" placeholder:"ADDRESS" help:"${database}"`
+	Jobs  int    `placeholder:"N" help:"${jobs}"`
+	Name  string `placeholder:"NAME" help:"The worker's name in grader status (default: host name and process ID)."`
+	Drain bool   `help:"Exit when the queue is empty."`
+
+	sandboxOptions `embed:""`
+}
+
+// Run runs queued tests until it is interrupted or, with -drain, until the queue is empty.
+func (w *workerCommand) Run(ctx context.Context, program *Program) (err error) {
+	if !store.IsServer(w.DB) {
+		fmt.Printf("%s is a file: grader grade and grader batch make its runs themselves. "+
+			"To continue an interrupted grading, repeat its command.\n", w.DB)
+		return nil
+	}
+	box, err := w.find(ctx, sandbox.FindForRuns)
+	if err != nil {
+		return err
+	}
+	db, err := store.OpenPatiently(ctx, w.DB, os.Stderr)
+	if err != nil {
+		return err
+	}
+	defer db.Close()
+	store.ForgetAddress()
+	scratch, err := sandbox.Scratch()
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(scratch)
+	host, _ := os.Hostname() // only people read it
+	var made atomic.Int64
+	runner := &batch.Runner{
+		Store:    db,
+		Sandbox:  box,
+		Labs:     program.Labs,
+		Name:     cmp.Or(w.Name, fmt.Sprintf("%s-%d", host, os.Getpid())),
+		Jobs:     program.jobs(w.Jobs),
+		Scratch:  filepath.Clean(scratch),
+		Log:      os.Stderr,
+		Slots:    trial.NewSlots(program.jobs(w.Jobs)),
+		Recorded: func(string) { made.Add(1) },
+	}
+	fmt.Printf("worker %s: %d processes at the same time; %s; version %.12s; database %s\n",
+		runner.Name, runner.Jobs, sandbox.InWords(box), batch.Version(), store.Public(w.DB))
+	begin := time.Now()
+	inner, stop := context.WithCancelCause(ctx)
+	defer stop(nil)
+	if w.Drain {
+		go func() { stop(waitUntilDone(inner, db)) }()
+	}
+	if err := runner.Work(inner); err != nil {
+		return err
+	}
+	if err := context.Cause(inner); ctx.Err() == nil && err != errDone {
+		return err
+	}
+	fmt.Printf("worker %s: %d runs made in %s\n", runner.Name, made.Load(), say.Round(time.Since(begin)))
+	return nil
+}
+
+var errDone = errors.New("nothing is left to do")
+
+// waitUntilDone returns errDone when the queue of this version has been empty twice in a row.
+func waitUntilDone(ctx context.Context, db *store.Store) error {
+	look := time.NewTicker(time.Second)
+	defer look.Stop()
+	for empty := 0; empty < 2; {
+		select {
+		case <-look.C:
+		case <-ctx.Done():
+			return context.Cause(ctx)
+		}
+		none, err := nothingLeft(ctx, db)
+		if err != nil {
+			return err
+		}
+		if none {
+			empty++
+		} else {
+			empty = 0
+		}
+	}
+	return errDone
+}
+
+// nothingLeft reports whether the queue of this version is empty. While the server is lost, there may be runs.
+func nothingLeft(ctx context.Context, db *store.Store) (bool, error) {
+	waiting, running, err := db.Waiting(ctx)
+	if store.Lost(err) {
+		return false, nil
+	}
+	return waiting[batch.Version()]+running[batch.Version()] == 0, err
+}

@@ -1,0 +1,123 @@
+package cli
+
+import (
+	_ "embed"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+	"strings"
+	"text/template"
+
+	"distlabs/grader/class"
+	"distlabs/grader/disk"
+	"distlabs/grader/marks"
+	"distlabs/grader/trial"
+)
+
+// A workflow for GitHub Actions runs the public tests of a lab in a student's repository.
+// Students can read and change everything there, including the workflow. So it contains no
+// hidden tests, and its points are no grade.
+
+//go:embed workflow.yml.tmpl
+var workflowText string
+
+var workflow = template.Must(template.New("workflow.yml").Delims("[[", "]]").Parse(workflowText))
+
+// publicPart returns the lab's tests in the table that are public.
+func publicPart(c *trial.Course, lab *marks.Lab) ([]marks.Test, error) {
+	public, err := c.PublicNames(lab)
+	if err != nil {
+		return nil, err
+	}
+	var tests []marks.Test
+	for test := range lab.Tests() {
+		if public[test.Name] {
+			tests = append(tests, test)
+		}
+	}
+	if len(tests) == 0 {
+		return nil, fmt.Errorf("%s has no public test in the table", lab.Title)
+	}
+	return tests, nil
+}
+
+// A workflowTest is a line of the workflow's table of tests.
+type workflowTest struct {
+	marks.Test
+	Part *marks.Part // nil unless the part is scaled
+}
+
+// scaledPart returns the part of a test, or nil if the test's points are not a weight.
+func scaledPart(lab *marks.Lab, test marks.Test) *marks.Part {
+	for i, part := range lab.Parts {
+		if part.Scaled() && slices.Contains(part.Tests, test) {
+			return &lab.Parts[i]
+		}
+	}
+	return nil
+}
+
+// onlyParts returns a regular expression for the tests of some parts, or "" for all tests.
+func onlyParts(parts []string) string {
+	if len(parts) == 0 {
+		return ""
+	}
+	return "(" + strings.Join(parts, "|") + ")$"
+}
+
+// onlyTests returns a regular expression for the tests that are run, or "" for all. Those of parts that the course does
+// not use are left out.
+func onlyTests(c *trial.Course, lab *marks.Lab, parts []string) string {
+	whole, err := marks.FindLab(c.Labs, lab.Dir)
+	if len(parts) == 0 && err == nil && len(lab.Parts) < len(whole.Parts) {
+		for _, part := range lab.Parts {
+			parts = append(parts, part.Name)
+		}
+	}
+	return onlyParts(parts)
+}
+
+func writeWorkflow(w io.Writer, c *trial.Course, lab *marks.Lab, parts []string) error {
+	tests, err := publicPart(c, lab)
+	if err != nil {
+		return err
+	}
+	var paths []string
+	for _, dir := range lab.Dirs() {
+		paths = append(paths, dir+"/**")
+	}
+	var lines []workflowTest
+	for _, test := range tests {
+		lines = append(lines, workflowTest{test, scaledPart(lab, test)})
+	}
+	return workflow.Execute(w, map[string]any{
+		"Lab":   lab.Dir,
+		"Paths": strings.Join(paths, ", "),
+		"Tests": lines,
+		"Only":  onlyTests(c, lab, parts),
+	})
+}
+
+type workflowCommand struct {
+	Lab   string   `required:"" placeholder:"LAB" help:"${lab}"`
+	Parts []string `placeholder:"PART" help:"Run only the public tests of these parts (default: all)."`
+	Out   string   `short:"o" placeholder:"FILE" help:"The file to write (default: standard output)."`
+}
+
+func (*workflowCommand) Help() string {
+	return "Save it as .github/workflows/LAB.yml in the students' repository. " +
+		"It shows the points of the public tests. Students can change it, so these points are not a grade."
+}
+
+// Run writes the workflow.
+func (k *workflowCommand) Run(course *trial.Course) error {
+	lab, err := class.Lab(course, k.Lab, k.Parts, false)
+	if err != nil {
+		return err
+	}
+	if k.Out == "" {
+		return writeWorkflow(os.Stdout, course, lab, k.Parts)
+	}
+	return disk.Create(k.Out, func(w io.Writer) error { return writeWorkflow(w, course, lab, k.Parts) })
+}

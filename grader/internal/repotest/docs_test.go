@@ -1,0 +1,163 @@
+package repotest
+
+import (
+	"maps"
+	"os/exec"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"distlabs/grader/disk"
+	"distlabs/grader/trial/trialtest"
+)
+
+// pagesIn returns the paths of the Markdown pages directly in a folder.
+func pagesIn(t *testing.T, dir string) []string {
+	t.Helper()
+	pages, err := filepath.Glob(dir + "/*.md")
+	require.NoError(t, err)
+	require.NotEmpty(t, pages)
+	return pages
+}
+
+// staffPages returns the paths of the README, the instructor's manual and the maintainers' pages.
+func staffPages(t *testing.T) []string {
+	t.Helper()
+	return slices.Concat([]string{"README.md"}, pagesIn(t, "grader/docs"), pagesIn(t, "grader/docs/maintainers"))
+}
+
+// An instructor can read the whole manual in an hour. Words are counted as wc -w counts them.
+func TestTheManualIsShort(t *testing.T) {
+	words := 0
+	for _, page := range pagesIn(t, "grader/docs") {
+		words += len(strings.Fields(trialtest.ReadText(t, page)))
+	}
+	require.LessOrEqual(t, words, 12_000, "words in grader/docs/*.md")
+}
+
+// Every page of the manual is one link away from the README, and every maintainers' page from their index.
+func TestEveryPageIsListed(t *testing.T) {
+	readme := trialtest.ReadText(t, "README.md")
+	for _, page := range pagesIn(t, "grader/docs") {
+		require.Contains(t, readme, "](grader/docs/"+filepath.Base(page)+")")
+	}
+	index := trialtest.ReadText(t, "grader/docs/maintainers/README.md")
+	for _, page := range pagesIn(t, "grader/docs/maintainers") {
+		if name := filepath.Base(page); name != "README.md" {
+			require.Contains(t, index, "]("+name+")")
+		}
+	}
+}
+
+// Released programs print these paths, or write them into an instructor's course.yaml.
+func TestPrintedPagesExist(t *testing.T) {
+	require.FileExists(t, "grader/docs/sandboxes.md")
+	require.FileExists(t, "grader/docs/adapting.md")
+}
+
+var (
+	pageLink    = regexp.MustCompile(`\]\(([^)\s#]*)(?:#([^)\s]*))?\)`)
+	pageHeading = regexp.MustCompile(`(?m)^#+ (.+)$`)
+	notInAnchor = regexp.MustCompile(`[^a-z0-9 _-]`)
+)
+
+// anchors returns the names by which links refer to the headings of a page.
+func anchors(text string) []string {
+	var names []string
+	for _, m := range pageHeading.FindAllStringSubmatch(text, -1) {
+		name := notInAnchor.ReplaceAllString(strings.ToLower(m[1]), "")
+		names = append(names, strings.ReplaceAll(name, " ", "-"))
+	}
+	return names
+}
+
+// Every relative link of the manual leads to an existing file and heading.
+func TestLinksOfTheManual(t *testing.T) {
+	for _, page := range staffPages(t) {
+		for _, m := range pageLink.FindAllStringSubmatch(trialtest.ReadText(t, page), -1) {
+			target, anchor := m[1], m[2]
+			if strings.Contains(target, "://") {
+				continue
+			}
+			linked := page
+			if target != "" {
+				linked = filepath.Join(filepath.Dir(page), filepath.FromSlash(target))
+			}
+			require.True(t, disk.Exists(linked), "%s links to %s", page, target)
+			if anchor != "" {
+				headings := anchors(trialtest.ReadText(t, linked))
+				require.Contains(t, headings, anchor, "%s links to %s#%s", page, target, anchor)
+			}
+		}
+	}
+}
+
+var (
+	diagramOfPackages = regexp.MustCompile("(?s)TestDiagramOfPackages.*?```mermaid\n(.*?)```")
+	arrows            = regexp.MustCompile(`(?m)^\t([\w-]+)\S* --> (.+)$`)
+)
+
+// The diagram of packages has only arrows that are imports. Each import between two of its
+// packages is an arrow or follows from several arrows.
+func TestDiagramOfPackages(t *testing.T) {
+	page := trialtest.ReadText(t, "grader/docs/maintainers/architecture.md")
+	diagram := diagramOfPackages.FindStringSubmatch(page)
+	require.NotNil(t, diagram)
+	drawn := make(map[string][]string)
+	nodes := make(map[string]bool)
+	for _, m := range arrows.FindAllStringSubmatch(diagram[1], -1) {
+		to := strings.Split(m[2], " & ")
+		drawn[m[1]] = append(drawn[m[1]], to...)
+		for _, name := range append(to, m[1]) {
+			nodes[name] = true
+		}
+	}
+	var leads func(from, to string) bool
+	leads = func(from, to string) bool {
+		return slices.ContainsFunc(drawn[from], func(next string) bool { return next == to || leads(next, to) })
+	}
+
+	const format = `{{.ImportPath}} {{join .Imports " "}}`
+	cmd := exec.Command("go", "list", "-f", format, "./grader/...", "./labrpc/...", "./labgob")
+	out, err := cmd.Output()
+	require.NoError(t, err)
+	imports := make(map[string][]string)
+	for line := range strings.Lines(string(out)) {
+		fields := strings.Fields(line)
+		from := path.Base(fields[0])
+		if !nodes[from] {
+			continue
+		}
+		for _, imported := range fields[1:] {
+			to := path.Base(imported)
+			if strings.HasPrefix(imported, "distlabs/") && nodes[to] {
+				imports[from] = append(imports[from], to)
+				require.True(t, leads(from, to), "%s imports %s", from, to)
+			}
+		}
+	}
+	for _, from := range slices.Sorted(maps.Keys(drawn)) {
+		require.Subset(t, imports[from], drawn[from], from)
+	}
+}
+
+// The packages of the network and of its tests use none that only commands need.
+func TestNetworkNeedsNoCommands(t *testing.T) {
+	list := func(flags ...string) []string {
+		cmd := exec.Command("go", append([]string{"list"}, flags...)...)
+		out, err := cmd.Output()
+		require.NoError(t, err)
+		return strings.Fields(string(out))
+	}
+	command := func(name string) bool { return strings.HasPrefix(name, "distlabs/labrpc/cmd/") }
+	network := slices.DeleteFunc(list("./labrpc/..."), command)
+	require.Subset(t, network, []string{"distlabs/labrpc", "distlabs/labrpc/simtest"})
+	for _, name := range list(append([]string{"-deps"}, network...)...) {
+		require.False(t, command(name), name)
+	}
+}

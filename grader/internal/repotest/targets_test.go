@@ -1,0 +1,148 @@
+package repotest
+
+import (
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"os/exec"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"distlabs/grader/trial/trialtest"
+)
+
+// A goTest is a command of a make target that runs tests.
+type goTest struct {
+	packages   []string // import paths
+	run, skip  *regexp.Regexp
+	short, all bool
+}
+
+// A slowTest is a test, and whether it does less with -short or without -all.
+type slowTest struct {
+	name       string
+	short, all bool
+}
+
+// runs reports whether the command runs everything that a test has.
+func (c *goTest) runs(pkg string, test slowTest) bool {
+	selected := c.run == nil || c.run.MatchString(test.name)
+	skipped := c.skip != nil && c.skip.MatchString(test.name)
+	shortened := test.short && c.short || test.all && !c.all
+	return slices.Contains(c.packages, pkg) && selected && !skipped && !shortened
+}
+
+// The targets test and test-all run everything that each test has, and the names of the tests that depend on -all
+// begin with TestCostly, by which make selects them.
+func TestEachTestHasATarget(t *testing.T) {
+	trialtest.Slow(t)
+	root := trialtest.Root(t)
+	commands := testCommands(t, root)
+	found := 0
+	for _, pkg := range strings.Fields(output(t, root, "go", "list", "./...")) {
+		isLab := strings.HasPrefix(path.Base(pkg), "lab") && path.Dir(pkg) == "distlabs"
+		if isLab || strings.Contains(pkg, "/grader/hidden/") {
+			continue // make check runs these with solutions
+		}
+		for _, test := range slowTests(t, filepath.Join(root, strings.TrimPrefix(pkg, "distlabs"))) {
+			found++
+			require.Equal(t, test.all, strings.HasPrefix(test.name, "TestCostly"),
+				"%s: %s depends on -all if and only if its name begins with TestCostly", pkg, test.name)
+			runsIt := func(c *goTest) bool { return c.runs(pkg, test) }
+			require.True(t, slices.ContainsFunc(commands, runsIt), "no target runs all of %s in %s", test.name, pkg)
+		}
+	}
+	require.Greater(t, found, 50)
+}
+
+func output(t *testing.T, dir, program string, args ...string) string {
+	t.Helper()
+	cmd := exec.Command(program, args...)
+	cmd.Dir = dir
+	out, err := cmd.Output()
+	require.NoError(t, err, "%s %v", program, args)
+	return string(out)
+}
+
+// testCommands returns the commands of the targets test and test-all.
+func testCommands(t *testing.T, root string) (commands []*goTest) {
+	for line := range strings.Lines(output(t, root, "make", "--dry-run", "test", "test-all")) {
+		rest, ok := strings.CutPrefix(strings.TrimSpace(line), "go test ")
+		if !ok || strings.HasPrefix(rest, "-C ") { // in another module
+			continue
+		}
+		c, patterns := new(goTest), []string(nil)
+		for words := strings.Fields(rest); len(words) > 0; words = words[1:] {
+			switch word := words[0]; {
+			case word == "-short":
+				c.short = true
+			case word == "-all":
+				c.all = true
+			case word == "-run", word == "-skip", word == "-timeout":
+				value := strings.Trim(words[1], "'")
+				switch word {
+				case "-run":
+					c.run = regexp.MustCompile(value)
+				case "-skip":
+					c.skip = regexp.MustCompile(value)
+				}
+				words = words[1:]
+			case !strings.HasPrefix(word, "-"):
+				patterns = append(patterns, word)
+			}
+		}
+		c.packages = strings.Fields(output(t, root, "go", append([]string{"list"}, patterns...)...))
+		commands = append(commands, c)
+	}
+	require.NotEmpty(t, commands)
+	return commands
+}
+
+// slowTests returns the tests of a folder. They may depend on the flags in functions that they call.
+func slowTests(t *testing.T, dir string) (tests []slowTest) {
+	files, err := filepath.Glob(filepath.Join(dir, "*_test.go"))
+	require.NoError(t, err)
+	functions := make(map[string]*ast.FuncDecl)
+	for _, name := range files {
+		file, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.SkipObjectResolution)
+		require.NoError(t, err)
+		for _, decl := range file.Decls {
+			if f, ok := decl.(*ast.FuncDecl); ok && f.Recv == nil {
+				functions[f.Name.Name] = f
+			}
+		}
+	}
+	for name, f := range functions {
+		if !strings.HasPrefix(name, "Test") || name == "TestMain" {
+			continue
+		}
+		test := slowTest{name: name}
+		seen := map[string]bool{name: true}
+		var look func(n ast.Node) bool
+		look = func(n ast.Node) bool {
+			switch n := n.(type) {
+			case *ast.SelectorExpr:
+				if x, ok := n.X.(*ast.Ident); ok {
+					use := x.Name + "." + n.Sel.Name
+					test.short = test.short || use == "testing.Short" || use == "trialtest.Slow"
+					test.all = test.all || use == "trialtest.All" || use == "trialtest.Costly" || use == "trialtest.Few"
+				}
+			case *ast.Ident:
+				if called := functions[n.Name]; called != nil && !seen[n.Name] {
+					seen[n.Name] = true
+					ast.Inspect(called.Body, look)
+				}
+			}
+			return true
+		}
+		ast.Inspect(f.Body, look)
+		tests = append(tests, test)
+	}
+	return tests
+}

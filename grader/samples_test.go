@@ -1,0 +1,272 @@
+package main
+
+import (
+	"context"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"distlabs/grader/batch"
+	"distlabs/grader/class"
+	"distlabs/grader/disk"
+	"distlabs/grader/handin"
+	"distlabs/grader/marks"
+	"distlabs/grader/recipe"
+	"distlabs/grader/sandbox"
+	"distlabs/grader/say"
+	"distlabs/grader/trial/trialtest"
+)
+
+// A badSample is a student of a generated class, with the failure that a test must report.
+type badSample struct {
+	student, test string
+	rule, text    string
+	where         string // a regular expression for the further lines
+}
+
+// Errors that violate no rule of Raft are reported with the place in the student's code. Other
+// tests still pass.
+func TestCostlyBadRaftsGetASentence(t *testing.T) {
+	trialtest.Costly(t)
+	getASentence(t, "lab4-raft", "TestOneProposer4P", []badSample{{
+		student: "gina",
+		test:    "TestFollowerTakesOverASnapshot4D",
+		rule:    "StoppedClock",
+		text:    "for a mutex",
+		where: `It may be held by a goroutine of node \d, which waits for a Call ` +
+			`at snapshot\.go:\d+, in \(\*Raft\)\.sendSnapshot`,
+	}, {
+		student: "ines",
+		test:    "TestFollowerCatchesUp4B",
+		rule:    "HandlerPanic",
+		text:    "Raft.AppendEntries panicked: runtime error: index out of range",
+		where:   `called from replication\.go:\d+, in \(\*Raft\)\.fits`,
+	}, {
+		student: "jack",
+		test:    "TestKilledServersAreSilent4A",
+		rule:    "KilledIsSilent",
+		text:    "although it was killed",
+	}, {
+		student: "kim",
+		test:    "TestKilledServersAreSilent4A",
+		rule:    "ChannelStaysOpen",
+		text:    "has closed the channel to its service",
+	}, {
+		student: "lea",
+		test:    "TestSnapshotsTrimTheLog4D",
+		rule:    "StoppedClock",
+		text:    "in (*Raft).Snapshot, for a mutex",
+		where:   `which waits for a select at apply\.go:\d+, in \(\*Raft\)\.handOver`,
+	}, {
+		student: "nora",
+		test:    "TestServersAreAdded4E",
+		rule:    "StoppedClock",
+		text:    "in (*Raft).GetState, for a mutex",
+		where:   `by this goroutine itself, if a caller has locked it: members\.go:\d+, in \(\*Raft\)\.ChangeServers`,
+	}, {
+		student: "pia",
+		test:    "TestInitialElection4A",
+		rule:    "Panic",
+		text:    "send on closed channel",
+		where:   `(?m)^at election\.go:\d+ in \(\*Raft\)\.voted$`,
+	}, {
+		student: "hugo",
+		test:    "TestNewServerWaitsAndVotes4E",
+		rule:    "BusyLoop",
+		text:    "and never waits",
+		where:   `(?m)^called from election\.go:\d+, in \(\*Raft\)\.watch$`,
+	}})
+}
+
+// If a call of a client never returns, the report has the place where the client waits.
+func TestCostlyBadServicesGetASentence(t *testing.T) {
+	trialtest.Costly(t)
+	getASentence(t, "lab5-kvraft", "TestSnapshotReplacesTheState5B", []badSample{{
+		student: "gina",
+		test:    "TestLeaderCrashes5A",
+		rule:    "Progress",
+		text:    "has not returned within",
+		where:   `(?m)^client's node: client\.go:\d+, in \(\*Clerk\)\.chooseServer, waits: chan receive$`,
+	}})
+}
+
+// getASentence grades students of a lab's generated class with the test that must fail, and
+// with one that must pass.
+func getASentence(t *testing.T, labName, healthy string, bad []badSample) {
+	course := theCourse(t)
+	lab, err := marks.FindLab(course.Labs, labName)
+	require.NoError(t, err)
+	dir := t.TempDir()
+	_, err = recipe.WriteClass(course, lab, dir, 0)
+	require.NoError(t, err)
+	handIns, _, err := handin.Discover([]string{dir}, lab.Dirs())
+	require.NoError(t, err)
+	for _, b := range bad {
+		t.Run(b.student, func(t *testing.T) {
+			t.Parallel()
+			some := *lab.Plain()
+			some.Parts = nil
+			for _, name := range []string{b.test, healthy} {
+				test, err := lab.Test(name)
+				require.NoError(t, err)
+				some.Parts = append(some.Parts, marks.Part{Name: name[len(name)-2:], Tests: []marks.Test{test}})
+			}
+			at := slices.IndexFunc(handIns, func(h handin.HandIn) bool { return h.Student == b.student })
+			require.GreaterOrEqual(t, at, 0)
+			grade := gradeOnce(t, &some, handIns[at])[0]
+			bad := grade.Parts[0].Tests[0]
+			other := grade.Parts[1].Tests[0]
+			require.Equal(t, marks.Pass, other.Verdict)
+			require.Equal(t, marks.Fail, bad.Verdict)
+			first := bad.Evidence[0]
+			require.Equal(t, b.rule, first.Rule, first.Text)
+			require.Contains(t, first.Text, b.text)
+			require.Regexp(t, b.where, strings.Join(first.Detail, "\n"))
+			require.NotEmpty(t, first.Why, "the explanation")
+		})
+	}
+}
+
+// All submissions of the sample classes can be made from the references.
+func TestSampleClassesCanBeMade(t *testing.T) {
+	course := theCourse(t)
+	for i := range course.Labs {
+		lab := &course.Labs[i]
+		dir := t.TempDir()
+		n, err := recipe.WriteClass(course, lab, dir, 0)
+		require.NoError(t, err)
+		found, leftOut, err := handin.Discover([]string{dir}, lab.Dirs())
+		require.NoError(t, err)
+		require.Len(t, found, n)
+		require.Empty(t, leftOut)
+	}
+	_, err := recipe.WriteClass(course, &marks.Lab{Dir: "lab9-none"}, t.TempDir(), 0)
+	require.ErrorContains(t, err, "lab9-none")
+}
+
+// Each sample class belongs to a lab.
+func TestNoOrphanClasses(t *testing.T) {
+	classes, err := filepath.Glob("samples/class/*")
+	require.NoError(t, err)
+	for _, class := range classes {
+		_, err := marks.FindLab(labs, filepath.Base(class))
+		require.NoError(t, err)
+	}
+}
+
+// A service whose Raft does not compile earns no points, and its report shows the result on the reference.
+func TestCostlyAServiceOnABadRaft(t *testing.T) {
+	trialtest.Costly(t) // TestReportsOnSets has such a submission of a small lab
+	course := theCourse(t)
+	lab, err := marks.FindLab(course.Labs, "lab5-kvraft")
+	require.NoError(t, err)
+	test, err := lab.Test("TestOneClient5A")
+	require.NoError(t, err)
+	some := *lab
+	some.Parts = []marks.Part{{Name: "5A", Tests: []marks.Test{test}}}
+	_, files, err := recipe.Submission(course, lab, "samples/class/lab5-kvraft/eve.txtar")
+	require.NoError(t, err)
+	grade := gradeOnce(t, &some, handInOf(t, "eve", files))[0]
+	require.Zero(t, grade.Points)
+	require.Equal(t, marks.Own, grade.Ground)
+	require.Regexp(t, `^lab4-raft/election\.go:\d+:\d+: .*termOfLast undefined`, grade.Trouble.Lines[0])
+	require.Equal(t, marks.Reference, grade.Other.Ground)
+	require.Equal(t, test.Points, grade.Other.Points)
+}
+
+// A class gets its pages: questions for the reference and for the part of a program that compiles, and the reason why
+// there are none for the stubs. Others are not selected.
+func TestCostlyInterview(t *testing.T) {
+	trialtest.Costly(t)
+	course := theCourse(t)
+	lab, err := marks.FindLab(course.Labs, "lab2-election")
+	require.NoError(t, err)
+	class := t.TempDir()
+	out := filepath.Join(t.TempDir(), "interview")
+	reference, err := course.Reference(lab)
+	require.NoError(t, err)
+	stubs, err := course.Stubs(lab)
+	require.NoError(t, err)
+	pack := func(w io.Writer) error { return disk.WriteZip(w, reference, nil) }
+	require.NoError(t, disk.Create(filepath.Join(class, "ada.zip"), pack))
+	require.NoError(t, disk.ReplaceAll(filepath.Join(class, "ben"), stubs))
+	reference["ring.go"] = append(reference["ring.go"], "\nvar _ int = true\n"...)
+	reference["bully.go"] = append(reference["bully.go"], "\nvar _ int = true\n"...)
+	require.NoError(t, disk.ReplaceAll(filepath.Join(class, "finn"), reference))
+	roster := filepath.Join(t.TempDir(), "class.csv")
+	require.NoError(t, os.WriteFile(roster, []byte("name,login\nAda Lovelace,ada\n"), 0o644))
+	require.NoError(t, disk.ReplaceAll(filepath.Join(class, "grace"), reference))
+
+	interviewWith := func(students string) error {
+		return runGrader(t, "interview", "-unsafe", "-lab", lab.Dir, "-parts", "2A",
+			"-students", students, "-roster", roster, "-o", out, class)
+	}
+	require.NoError(t, interviewWith("ada,ben,finn"))
+	questions := trialtest.ReadText(t, filepath.Join(out, "students", "ada.html"))
+	require.Contains(t, questions, "Ada Lovelace")
+	require.Contains(t, questions, "<h2>1. 2A: mutual exclusion")
+	answers := trialtest.ReadText(t, filepath.Join(out, "staff", "ada.html"))
+	require.Contains(t, answers, "<b>Because:</b>")
+	require.Contains(t, answers, "In this program: coordinator.go")
+	require.Contains(t, trialtest.ReadText(t, filepath.Join(out, "staff", "ben.html")), "unchanged stubs")
+	require.Contains(t, trialtest.ReadText(t, out, "staff", "finn.html"), "Only a part of the program compiles")
+	students, err := os.ReadDir(filepath.Join(out, "students"))
+	require.NoError(t, err)
+	require.Len(t, students, 2, "ben has no questions")
+	require.ErrorContains(t, interviewWith("alan"), "no submission of alan")
+}
+
+// A submission of lab 5 may lack the files of lab 4. Then the questions are about a program that runs on the reference,
+// and so does its overlay.
+func TestWithoutOtherLabs(t *testing.T) {
+	course := theCourse(t)
+	lab, err := marks.FindLab(course.Labs, "lab5-kvraft")
+	require.NoError(t, err)
+	files, err := course.Reference(lab.Alone())
+	require.NoError(t, err)
+	dir := filepath.Join(t.TempDir(), "ada")
+	require.NoError(t, disk.ReplaceAll(dir, files))
+	noSandbox := func(context.Context) (sandbox.Sandbox, error) { return nil, nil }
+	for _, alone := range []bool{false, true} {
+		options := class.Options{Paths: []string{dir}, Jobs: 1, Alone: alone}
+		c, err := class.Find(t.Context(), course, lab, options, noSandbox)
+		require.NoError(t, err)
+		var said strings.Builder
+		require.NoError(t, c.Preview.Summary(&said))
+		require.Equal(t, alone, !strings.Contains(said.String(), "cannot be graded"))
+	}
+	out := t.TempDir()
+	require.NoError(t, runGrader(t, "overlay", "-lab", lab.Dir, "-o", out, dir))
+	raft, err := filepath.Glob(filepath.Join(out, lab.Dir, "*", "election.go"))
+	require.NoError(t, err)
+	require.NotEmpty(t, raft)
+}
+
+// handInOf writes the files of a student into a new folder.
+func handInOf(t *testing.T, student string, files map[string][]byte) handin.HandIn {
+	t.Helper()
+	dir := filepath.Join(t.TempDir(), student)
+	require.NoError(t, disk.ReplaceAll(dir, files))
+	return handin.HandIn{Student: student, Path: dir}
+}
+
+// gradeOnce grades submissions with one run of each test, without a sandbox.
+func gradeOnce(t *testing.T, lab *marks.Lab, handIns ...handin.HandIn) []*marks.Grade {
+	t.Helper()
+	grading := &batch.Grading{
+		Course:   theCourse(t),
+		Lab:      lab,
+		Plan:     marks.Plan{Runs: 1, Salt: "test"},
+		Jobs:     2,
+		Scratch:  t.TempDir(),
+		Progress: say.Silent{},
+	}
+	grades, err := grading.Grade(t.Context(), handIns, func(*marks.Grade) error { return nil })
+	require.NoError(t, err)
+	return grades
+}
