@@ -31,6 +31,9 @@ type Server struct {
 // PostgreSQL does not run as root. If the test does, the server runs as the user postgres.
 func Postgres(t testing.TB) *Server {
 	t.Helper()
+	if testing.Short() {
+		t.Skip("starts PostgreSQL; make test-all runs it")
+	}
 	bin := folder()
 	if bin == "" {
 		t.Skip("PostgreSQL is not installed: initdb and pg_ctl are neither on the path nor below /usr/lib/postgresql")
