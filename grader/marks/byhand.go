@@ -7,16 +7,15 @@ import (
 	"distlabs/grader/say"
 )
 
-// A ByHand is a person's decision about the points of a test, and the result that it
-// replaced.
+// A ByHand records a person's decision about the points of a test, and the result that it replaced.
 type ByHand struct {
 	Reason   string  `json:"reason"`
-	By       string  `json:"by"`
-	Was      int     `json:"was"`
-	Withheld int     `json:"withheld,omitempty"`
-	Verdict  Verdict `json:"verdict"`
-	LeftOut  int     `json:"left_out,omitempty"`  // the points of the test, if it counts for nobody; Max is then 0
-	KeepsMax bool    `json:"keeps_max,omitempty"` // it is left out of a part with stated points
+	By       string  `json:"by"`                  // the person who decided
+	Was      int     `json:"was"`                 // the points before the decision
+	Withheld int     `json:"withheld,omitempty"`  // the withheld points before the decision
+	Verdict  Verdict `json:"verdict"`             // the verdict before the decision
+	LeftOut  int     `json:"left_out,omitempty"`  // the test's former Max, if it counts for nobody; Max is then 0
+	KeepsMax bool    `json:"keeps_max,omitempty"` // the test is left out, but its part keeps its Worth
 }
 
 // Says describes the decision without the name of the person.
@@ -45,15 +44,15 @@ func (g *Grade) DecidedByHand() int {
 	return n
 }
 
-// A Corrected describes a grading of corrected files.
+// A Corrected describes a correction: the staff had a corrected copy of some files graded.
 type Corrected struct {
-	Files  []string `json:"files"`
+	Files  []string `json:"files"` // the names of the corrected files
 	Reason string   `json:"reason"`
-	By     string   `json:"by,omitempty"`
-	Cost   int      `json:"cost,omitempty"`   // in points
-	Points int      `json:"points,omitempty"` // that were subtracted, at most those that were earned
+	By     string   `json:"by,omitempty"`     // the person who corrected them
+	Cost   int      `json:"cost,omitempty"`   // the deduction that the staff set, in points
+	Points int      `json:"points,omitempty"` // the points subtracted: Cost, or the points earned if fewer
 
-	// Changed has the lines that differ, after "-" and "+". Older reports do not have them.
+	// Changed lists the lines that differ, each prefixed with "-" or "+". Old reports lack it.
 	Changed []string `json:"changed,omitempty"`
 }
 
@@ -67,7 +66,7 @@ func (c *Corrected) Says() string {
 	return s
 }
 
-// Correct subtracts the points that the correction costs.
+// Correct stores a correction in g, subtracts its cost, and sets c.Points.
 func (g *Grade) Correct(c *Corrected) {
 	c.Points = min(c.Cost, g.Points)
 	g.Corrected = c

@@ -21,7 +21,7 @@ func (g *Grade) Bounded() bool {
 	return bounded
 }
 
-// Surely returns a text with the share of all seeds that pass at least, or "".
+// Surely returns a phrase that states AtLeast as a percentage, or "" if AtLeast is 0.
 //
 // Deprecated: reports no longer use it. The function Surely returns the number.
 func (t TestScore) Surely() string {

@@ -1,7 +1,7 @@
 package marks
 
-// A Disclosure defines what a student may see of a hidden test that failed. No value shows
-// the hidden suite itself: no line of it and no path.
+// A Disclosure defines what a student may see of a hidden test that failed. No value reveals source lines or paths of
+// the hidden suite.
 type Disclosure string
 
 const (
@@ -16,7 +16,7 @@ const (
 	TellLater Disclosure = "later"
 )
 
-// Told returns the disclosure of a test: its own, or else that of the lab, or else TellRule.
+// Told returns the disclosure that applies to a test: the test's own, or else the lab's, or else TellRule.
 func (l *Lab) Told(t Test) Disclosure {
 	switch {
 	case t.Tells != "":

@@ -7,14 +7,14 @@ import (
 	"strings"
 )
 
-// A Finding is the name of a problem in a submission.
+// A Finding is a short label for a problem in a submission.
 type Finding struct {
 	What    string
 	Verdict Verdict // Fail; Broken for the grader's fault; Skipped for a note, which costs no points
 }
 
-// Found returns the rules that the submission broke, other problems and notes, each once. It
-// returns only the first few, and leaves out untried bonus parts.
+// Found returns the rules that the submission violated, other problems and notes, each once. It returns only the first
+// few, and skips the parts that the student has not tried.
 func (g *Grade) Found() []Finding {
 	const most = 4
 	var all []Finding

@@ -12,70 +12,142 @@ import (
 // gradeSchema is the version of card.json.
 const gradeSchema = 1
 
-// A Grade is the result of one submission. The file card.json and all pages of a report are
-// made from it.
+// A Grade is the result of one submission. It is stored as card.json, and all pages of a report are generated from it.
 type Grade struct {
-	Schema   int      `json:"schema"`
-	Lab      string   `json:"lab"`
-	Student  string   `json:"student"`
-	Points   int      `json:"points"`             // with bonus points, so it can exceed Max
-	Max      int      `json:"max"`                // without bonus points
-	Withheld int      `json:"withheld,omitempty"` // points that a person must decide about
-	Files    []string `json:"files,omitempty"`    // that were graded, by their paths in the submission
+	Schema  int    `json:"schema"`  // the version of the file format
+	Lab     string `json:"lab"`     // the name of the lab; see [Lab.Dir]
+	Student string `json:"student"` // the name of the submission
+
+	// Points is the sum of the points of all parts, minus the deductions in Corrected and Lateness. It includes bonus
+	// points, so it can exceed Max.
+	// Invariant: 0 <= [Grade.Regular] <= Max.
+	Points int `json:"points"`
+
+	// Max is the sum of the maximum points of the parts that are not bonus parts.
+	Max int `json:"max"`
+
+	// Withheld is the sum of the points that the grader could not decide. They are not included in Points, and a person
+	// must decide them.
+	Withheld int `json:"withheld,omitempty"`
+
+	// Files lists the graded files by their paths in the submission.
+	Files []string `json:"files,omitempty"`
+
+	// StandIns lists the stubs that were compiled in place of missing files.
 	StandIns []string `json:"stand_ins,omitempty"`
-	Deleted  []string `json:"stubs_left_out,omitempty"`
-	Stubs    []string `json:"unchanged_stubs,omitempty"` // submitted files that are the same as the stubs
-	AllStubs bool     `json:"all_stubs,omitempty"`       // all submitted files of the lab itself are
-	// Public test files that the student changed; staff only.
-	ChangedTests []string         `json:"changed_tests,omitempty"`
-	LeftOut      []handin.LeftOut `json:"left_out,omitempty"`
-	Refusals     []Refused        `json:"refused,omitempty"` // those of LeftOut that have errors; see [Grade.Refused]
-	Trouble      *Trouble         `json:"trouble,omitempty"` // why nothing was run
-	Broken       string           `json:"broken,omitempty"`  // why the grader could not grade it
-	Warnings     []string         `json:"warnings,omitempty"`
-	Parts        []PartScore      `json:"parts"`
-	Real         string           `json:"-"` // the time of all runs together
 
-	On     []string `json:"stands_on,omitempty"` // the labs that the lab builds on; the submission has their files too
-	Ground Ground   `json:"ground,omitempty"`    // whose files of those labs it ran on
-	Other  *Grade   `json:"other,omitempty"`     // the result on the other files, if any; it does not count
+	// Deleted lists the stubs of missing files that were not compiled, because another submitted file declares the same
+	// names.
+	Deleted []string `json:"stubs_left_out,omitempty"`
 
-	ID     string          `json:"id,omitempty"`        // the grader's identifier of the student
-	Group  []string        `json:"group,omitempty"`     // the students who submitted together, as in Gradescope
-	Canvas string          `json:"canvas_id,omitempty"` // the student's number, if the submission is from Canvas
-	People []people.Person `json:"people,omitempty"`    // the students with their identifiers; only staff may see it
-	Roster []people.Person `json:"roster,omitempty"`    // the students as the roster names them
-	// Other names that a roster may use for the submission; staff only.
-	Keys      []string   `json:"keys,omitempty"`
-	Lateness  *Lateness  `json:"lateness,omitempty"`  // nil if nothing is known about it
-	Corrected *Corrected `json:"corrected,omitempty"` // nil if the student's own files were graded
-	Doubts    []string   `json:"doubts,omitempty"`    // about the time of submission, only for the staff
-	Source    []string   `json:"source,omitempty"`    // which of several submissions was graded, in sentences
+	// Stubs lists the submitted files that are unchanged stubs.
+	Stubs []string `json:"unchanged_stubs,omitempty"`
 
-	Mix     string `json:"runs"`    // a description of the runs
+	// AllStubs is true if all submitted files of the lab itself are unchanged stubs.
+	AllStubs bool `json:"all_stubs,omitempty"`
+
+	// ChangedTests lists the public test files that the student changed. Only staff may see it.
+	ChangedTests []string `json:"changed_tests,omitempty"`
+
+	// LeftOut lists the submitted files that were not graded, each with the reason.
+	LeftOut []handin.LeftOut `json:"left_out,omitempty"`
+
+	// Refusals lists the files in LeftOut that were left out because of their errors. Old reports lack it, so use
+	// [Grade.Refused].
+	Refusals []Refused `json:"refused,omitempty"`
+
+	// Trouble explains why no test was run. It is nil if the submission could be run.
+	Trouble *Trouble `json:"trouble,omitempty"`
+
+	// Broken explains why the grader could not grade the submission, or is "". See [Grade.BreakAll].
+	Broken string `json:"broken,omitempty"`
+
+	// Warnings lists problems that did not prevent the grading, including the errors in refused files.
+	Warnings []string `json:"warnings,omitempty"`
+
+	// Parts holds the score of each graded part, in the order of the lab.
+	Parts []PartScore `json:"parts"`
+
+	// Real is the total real time of all runs, formatted like a [time.Duration].
+	Real string `json:"-"`
+
+	// On lists the labs that this lab builds on. The submission includes their files.
+	On []string `json:"stands_on,omitempty"`
+
+	// Ground is Own or Reference, depending on whose files of those labs the tests ran on. It is "" if On is empty.
+	Ground Ground `json:"ground,omitempty"`
+
+	// Other is the result on the other Ground, or nil if there is none. It does not count.
+	Other *Grade `json:"other,omitempty"`
+
+	// ID is the grader's identifier of the student. Only staff may see it.
+	ID string `json:"id,omitempty"`
+
+	// Group lists the students who submitted together, as Gradescope names them.
+	Group []string `json:"group,omitempty"`
+
+	// Canvas is the student's ID in Canvas, if the submission comes from there. Only staff may see it.
+	Canvas string `json:"canvas_id,omitempty"`
+
+	// People lists the authors with the identifiers found in the submission. Only staff may see it.
+	People []people.Person `json:"people,omitempty"`
+
+	// Roster lists the authors as the roster names them. Students see only the names.
+	Roster []people.Person `json:"roster,omitempty"`
+
+	// Keys lists other names that a roster may use for the submission. Only staff may see it.
+	Keys []string `json:"keys,omitempty"`
+
+	// Lateness holds the submission time, the deadline and the late penalty. It is nil if nothing is known about them.
+	Lateness *Lateness `json:"lateness,omitempty"`
+
+	// Corrected describes the correction, if the staff had corrected files graded. It is nil if the student's own files
+	// were graded.
+	Corrected *Corrected `json:"corrected,omitempty"`
+
+	// Doubts lists doubts about the submission time. Only staff may see it.
+	Doubts []string `json:"doubts,omitempty"`
+
+	// Source explains, in sentences, which of several submissions was graded.
+	Source []string `json:"source,omitempty"`
+
+	Mix     string `json:"runs"`    // a description of the runs; see [Lab.Says]
 	Sandbox string `json:"sandbox"` // a description of the sandbox
 
 	Harness string `json:"harness,omitempty"` // the version of the course, as in a student's run.json
 	Go      string `json:"go,omitempty"`      // the version of Go that compiled the submission
 
-	HandIn   string   `json:"hand_in,omitempty"`  // the path of the submission; only staff may see it
-	Uploads  []string `json:"uploads,omitempty"`  // its uploaded files in an export of Canvas; only staff may see them
-	Exported bool     `json:"exported,omitempty"` // the path is that of an export with several submissions
-	Commit   string   `json:"commit,omitempty"`   // of a repository
+	// HandIn is the path of the submission. Only staff may see it.
+	HandIn string `json:"hand_in,omitempty"`
 
-	Slug string            `json:"-"` // the name of its folder in the report
-	Code map[string][]byte `json:"-"` // the graded files by their paths in the submission, for the staff's report
+	// Uploads lists the files of the submission in a Canvas export. Only staff may see it.
+	Uploads []string `json:"uploads,omitempty"`
+
+	// Exported is true if HandIn is the path of an export that contains several submissions.
+	Exported bool `json:"exported,omitempty"`
+
+	// Commit is the graded commit, if the submission is a repository.
+	Commit string `json:"commit,omitempty"`
+
+	// Slug is the name of the student's folder in the report.
+	Slug string `json:"-"`
+
+	// Code holds the contents of the graded files by their paths in the submission. The staff's pages show them.
+	Code map[string][]byte `json:"-"`
 }
 
 // A PartScore is the score of one part of a lab.
 type PartScore struct {
-	Name     string      `json:"name"`
-	Title    string      `json:"title"`
-	Points   int         `json:"points"`
-	Max      int         `json:"max"`
-	Bonus    bool        `json:"bonus,omitempty"` // its points are bonus points
-	Stubs    bool        `json:"stubs,omitempty"` // not written: its functions are those of the stubs
-	Withheld int         `json:"withheld,omitempty"`
+	Name  string `json:"name"`
+	Title string `json:"title"`
+
+	// Points is the number of points earned, after subtracting RaceCost. See [PartScore.AddUp].
+	Points int `json:"points"`
+
+	Max      int         `json:"max"`                // the points that the part can earn
+	Bonus    bool        `json:"bonus,omitempty"`    // its points are bonus points
+	Stubs    bool        `json:"stubs,omitempty"`    // the part is not written: its functions are unchanged stubs
+	Withheld int         `json:"withheld,omitempty"` // the points that a person must decide
 	Tests    []TestScore `json:"tests"`
 
 	Worth int `json:"worth,omitempty"` // see Part.Worth; if it is not 0, the numbers in Tests are weights
@@ -86,54 +158,73 @@ type PartScore struct {
 
 // A TestScore is the score of one test after all its runs.
 type TestScore struct {
-	Test     string  `json:"test"`
-	Verdict  Verdict `json:"verdict"`
-	Points   int     `json:"points"`
-	Max      int     `json:"max"`
-	Withheld int     `json:"withheld,omitempty"`
-	Runs     int     `json:"runs"`                // that were made
-	Passed   int     `json:"passed"`              // of these
-	Raced    int     `json:"raced,omitempty"`     // of these: failed only by a data race, and count as passed
-	RaceCost int     `json:"race_cost,omitempty"` // the points that the test would lose if they counted as failed
-	Planned  int     `json:"planned"`
+	Test    string  `json:"test"`
+	Verdict Verdict `json:"verdict"`
 
-	// AtLeast is a lower bound of the share of all seeds that pass, with 95 % confidence. It is 0 if runs are missing.
+	// Points is the number of points earned, or the weight earned if the part has a Worth.
+	// Invariant: 0 <= Points and Points+Withheld <= Max.
+	Points int `json:"points"`
+
+	// Max is the number of points that the test can earn. It is 0 if the test was left out by hand.
+	Max int `json:"max"`
+
+	// Withheld is the number of points that depend on runs without a verdict. A person must decide them.
+	Withheld int `json:"withheld,omitempty"`
+
+	// Runs is the number of runs that were executed and count.
+	// Invariant: Passed+Raced <= Runs <= Planned.
+	Runs int `json:"runs"`
+
+	// Passed is the number of runs that passed.
+	Passed int `json:"passed"`
+
+	// Raced is the number of runs that failed only because of a data race, and count as passed. It is 0 if
+	// [Lab.RaceCost] is 0.
+	Raced int `json:"raced,omitempty"`
+
+	// RaceCost is the number of points that the test would lose if those runs counted as failed.
+	RaceCost int `json:"race_cost,omitempty"`
+
+	// Planned is the number of planned runs; see [Plan.RunsOf].
+	Planned int `json:"planned"`
+
+	// AtLeast is a lower bound on the fraction of all seeds that pass, with 95 % confidence. It is 0 if runs are
+	// missing or have no verdict.
 	AtLeast float64 `json:"at_least,omitempty"`
 
-	Policy   string       `json:"policy"`            // what the test earns, in words
-	Remark   string       `json:"remark,omitempty"`  // why runs were not made
-	Tells    Disclosure   `json:"tells,omitempty"`   // what the student may see of the failures
-	Held     bool         `json:"held,omitempty"`    // the student may see the result only after the deadline
-	ByHand   *ByHand      `json:"by_hand,omitempty"` // nil if the runs decided the points
-	Evidence []Evidence   `json:"evidence,omitempty"`
-	Notes    []NotesCount `json:"notes,omitempty"`
+	Policy   string       `json:"policy"`             // the test's [Policy], in words
+	Remark   string       `json:"remark,omitempty"`   // why runs are missing or points are withheld
+	Tells    Disclosure   `json:"tells,omitempty"`    // what the student may see of the failures
+	Held     bool         `json:"held,omitempty"`     // the student may see the result only after the deadline
+	ByHand   *ByHand      `json:"by_hand,omitempty"`  // nil if the runs decided the points
+	Evidence []Evidence   `json:"evidence,omitempty"` // one entry for each cause and rule
+	Notes    []NotesCount `json:"notes,omitempty"`    // one entry for each rule
 }
 
-// Evidence is a failure in the first run that had it, and the number of runs that failed
-// by the same rule.
+// Evidence describes how a test failed. It holds the failure from the first run that showed it, the settings of that
+// run, and the number of runs that failed for the same reason.
 type Evidence struct {
 	Failure
 	Seed       uint64   `json:"seed,string"`
 	Race       bool     `json:"race,omitempty"` // under the race detector
 	Processors int      `json:"processors"`
 	RealTime   bool     `json:"realtime,omitempty"`
-	Count      int      `json:"count"` // runs with the same cause and rule
-	Seeds      []uint64 `json:"seeds"`
+	Count      int      `json:"count"` // the number of runs with the same cause and rule
+	Seeds      []uint64 `json:"seeds"` // the seeds of these runs; nil if the reader may not see them
 }
 
-// Shot returns how the run was made.
+// Shot returns the settings of the failed run.
 func (e Evidence) Shot() Shot {
 	return Shot{Seed: e.Seed, Race: e.Race, Processors: e.Processors, RealTime: e.RealTime}
 }
 
-// A NotesCount is a note and the number of runs that had it.
+// A NotesCount is a note and the number of runs that reported it.
 type NotesCount struct {
 	Note
 	Count int `json:"count"`
 }
 
-// Bonus returns how many of the points are bonus points. A late submission loses these
-// last.
+// Bonus returns how many of the points are bonus points. Deductions reduce the bonus points last.
 func (g *Grade) Bonus() int {
 	bonus := 0
 	for _, p := range g.Parts {
@@ -147,8 +238,8 @@ func (g *Grade) Bonus() int {
 // Regular returns the points without bonus points, which are at most Max.
 func (g *Grade) Regular() int { return g.Points - g.Bonus() }
 
-// Verdict returns one verdict for all tests. Tests of bonus parts count only if the grader
-// could not decide about them, or if there are no other tests. See [TestScore.Counted].
+// Verdict returns the overall verdict. Tests of bonus parts count only if they are Broken, or if there are no other
+// tests. See [TestScore.Counted].
 func (g *Grade) Verdict() Verdict {
 	all := Pass
 	for _, p := range g.Parts {
@@ -167,15 +258,15 @@ func (g *Grade) Verdict() Verdict {
 	return all
 }
 
-// AddUp sets the points of the part to those of its tests, without what data races cost.
+// AddUp computes the points of the part from its tests, and subtracts the cost of data races.
 //
-// A data race often fails all tests of a part. So it does not cost the points of each, but at most
-// RacePercent of those of the part, rounded up. A run that fails only by a data race counts as passed.
-// A test that fails in any other way earns nothing, as without a data race. If a run of a program
-// changes from failed to passed, with or without a data race, the points therefore never decrease.
+// One data race often fails all tests of a part. Data races therefore cost at most RacePercent of the part's points,
+// rounded up, and a run that fails only because of a data race counts as passed. A test that fails in any other way
+// earns nothing, with or without a data race. As a result, the points never decrease when a run changes from failed to
+// passed, with or without a data race.
 //
-// If the part has stated points, it earns the share of them that its tests have earned, rounded down once. Data races
-// are subtracted afterwards.
+// If the part has a Worth, it earns the same fraction of it as its tests have earned of their weights, rounded down
+// once. The cost of data races is subtracted afterwards.
 func (ps *PartScore) AddUp() {
 	ps.Points, ps.Max, ps.Withheld = 0, 0, 0
 	cost := 0
@@ -192,7 +283,7 @@ func (ps *PartScore) AddUp() {
 	ps.Points -= ps.RaceCost
 }
 
-// Races explains what data races cost in the part in a sentence, or returns "".
+// Races returns a sentence that explains what data races cost in the part, or "" if they cost nothing.
 func (ps *PartScore) Races() string {
 	if ps.RaceCost == 0 {
 		return ""
@@ -211,17 +302,17 @@ func (ps *PartScore) Races() string {
 	s := fmt.Sprintf("Part %s loses %d of its %d points because of data races: ", ps.Name, ps.RaceCost, ps.Max)
 	switch {
 	case tests == 1 && cost > ps.RaceCost:
-		return s + fmt.Sprintf("%d %%, although the test that reports them has more points.", ps.RacePercent)
+		return s + fmt.Sprintf("%d %%, although the test that reports them is worth more.", ps.RacePercent)
 	case tests == 1:
-		return s + "those of the test that reports them."
+		return s + "the points of the test that reports them."
 	case cost > ps.RaceCost:
 		return s + fmt.Sprintf("%d %%, once, although %d tests report them.", ps.RacePercent, tests)
 	}
-	return s + fmt.Sprintf("those of the %d tests that report them.", tests)
+	return s + fmt.Sprintf("the points of the %d tests that report them.", tests)
 }
 
-// AddUp sets the points and the maximum of the submission to those of its parts, without deductions for the
-// whole submission.
+// AddUp computes Points, Max and Withheld from the parts. It does not subtract the deductions for lateness or a
+// correction.
 func (g *Grade) AddUp() {
 	g.Points, g.Max, g.Withheld = 0, 0, 0
 	for i := range g.Parts {
@@ -234,13 +325,13 @@ func (g *Grade) AddUp() {
 	}
 }
 
-// OnlyRaced reports whether the test keeps its points although it failed, because it failed only by data
-// races.
+// OnlyRaced reports whether the test failed only because of data races, and therefore keeps its points.
 func (ts *TestScore) OnlyRaced() bool {
 	return ts.Verdict == Fail && ts.RaceCost > 0 && ts.Points == ts.Max && ts.ByHand == nil
 }
 
-// Counted returns the verdict that decides the points of the test: one that failed only by data races counts as passed.
+// Counted returns the verdict that decides the points of the test. A test that failed only because of data races counts
+// as passed.
 func (ts TestScore) Counted() Verdict {
 	if ts.OnlyRaced() {
 		return Pass
@@ -257,7 +348,7 @@ func (g *Grade) EachTest(visit func(TestScore)) {
 	}
 }
 
-// Failures yields the evidence of all tests. The loop may change it.
+// Failures yields the evidence of all tests. The caller may modify the test and the evidence.
 func (g *Grade) Failures() iter.Seq2[*TestScore, *Evidence] {
 	return func(yield func(*TestScore, *Evidence) bool) {
 		for i := range g.Parts {
@@ -273,10 +364,11 @@ func (g *Grade) Failures() iter.Seq2[*TestScore, *Evidence] {
 	}
 }
 
-// Complete reports whether the submission has all points that are not bonus points, also after deductions.
+// Complete reports whether the submission still earns the maximum after deductions. It ignores bonus points.
 func (g *Grade) Complete() bool { return g.Regular() >= g.Max }
 
-// Full reports whether each part earned all its points.
+// Full reports whether every part earned all its points, including the bonus parts. It ignores deductions for lateness
+// or a correction.
 func (g *Grade) Full() bool {
 	return !slices.ContainsFunc(g.Parts, func(p PartScore) bool { return p.Points < p.Max })
 }
@@ -298,7 +390,7 @@ func (g *Grade) WasRun(part string) bool {
 	})
 }
 
-// Fits reports whether the result has the same tests as the lab, with the same points.
+// Fits reports whether the result and the lab contain the same tests with the same points.
 func (g *Grade) Fits(lab *Lab) bool {
 	return slices.EqualFunc(g.Parts, lab.Parts, func(p PartScore, part Part) bool {
 		return p.Name == part.Name && slices.EqualFunc(p.Tests, part.Tests, func(t TestScore, test Test) bool {
@@ -335,7 +427,7 @@ func (g *Grade) Held() (tests, points int) {
 	return tests, points
 }
 
-// BreakAll gives every test the verdict Broken.
+// BreakAll sets the verdict of every test to Broken, withholds all points, and stores the reason in g.Broken.
 func (g *Grade) BreakAll(why string) {
 	g.Broken = why
 	for i := range g.Parts {

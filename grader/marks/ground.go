@@ -2,8 +2,8 @@ package marks
 
 import "slices"
 
-// A Ground defines what the submissions of a lab run on if the lab builds on others, as the
-// key-value service builds on Raft.
+// A Ground selects the implementation that a submission runs on if its lab builds on other labs. For example, the
+// key-value service runs on the student's own Raft or on the reference Raft.
 type Ground string
 
 const (
@@ -12,7 +12,7 @@ const (
 	Better    Ground = "better"    // only in labs.go: the result with more points counts, or Own if they are equal
 )
 
-// Says describes which of two results counts.
+// Says returns sentences that explain which of the two results counts.
 func (g Ground) Says() string {
 	switch g {
 	case Reference:
@@ -23,9 +23,8 @@ func (g Ground) Says() string {
 	return "The first counts. The second is missing if the first earned all points, apart from bonus points."
 }
 
-// NeedsReference reports whether a submission must also run on the reference Raft, after its
-// result on the student's own Raft. If this result counts, bonus points that are missing are no
-// reason: most students leave the bonus parts out.
+// NeedsReference reports whether a submission must also run on the reference Raft, given its result on the student's
+// own Raft. If g is Own, missing bonus points do not require a second run, because most students skip the bonus parts.
 func (g Ground) NeedsReference(own *Grade) bool {
 	switch {
 	case g == Reference:
@@ -36,8 +35,8 @@ func (g Ground) NeedsReference(own *Grade) bool {
 	return !own.Complete()
 }
 
-// Together returns the result that counts, with the other one in its field Other. It has no
-// other one if both have the same mistake in the submission.
+// Together returns the result that counts, and stores the other result in its field Other. If the same [Trouble]
+// prevented both from running, it returns own unchanged.
 func Together(counts Ground, own, ours *Grade) *Grade {
 	if own.Trouble != nil && ours.Trouble != nil && slices.Equal(own.Trouble.Lines, ours.Trouble.Lines) {
 		return own

@@ -8,33 +8,33 @@ import (
 	"distlabs/grader/say"
 )
 
-// A Late defines what a late submission costs. The zero Late costs nothing: the report only
-// marks the submission as late.
+// A Late defines the penalty for a late submission. With the zero Late, the report only marks the submission as late.
 //
-// PerDay and Most are points of the whole lab. If only some parts are graded, the
-// submission loses the same share of their points, rounded down. So grading a lab part by
-// part never costs more than grading it at once, and at most one point less for each grading.
-// Bonus parts do not count.
+// PerDay and Most apply to the whole lab. If only some parts are graded, the penalty shrinks in proportion to their
+// points, and is rounded down. Grading a lab part by part therefore never costs more than grading it at once, and at
+// most one point less for each grading. Bonus parts do not count.
 type Late struct {
-	Grace  time.Duration // a submission that is late by this much is still on time
+	Grace  time.Duration // a submission that is at most this late is still on time
 	PerDay int           // points for each calendar day that has begun since the deadline
-	Most   int           // the maximum; 0 is no maximum
+	Most   int           // the largest penalty; 0 means no limit
 
-	PercentOf int // if not 0, PerDay and Most are percentages of so many points; the cost is rounded down
+	PercentOf int // if not 0, PerDay and Most are percentages of this many points, rounded down
 
-	graded, whole int // the points of the graded parts and of the whole lab; whole is 0 if all parts are graded
+	// gradedPoints and labPoints are the points of the graded parts and of the whole lab. labPoints is 0 if all parts
+	// are graded.
+	gradedPoints, labPoints int
 }
 
-// share returns the costs if only parts with some of the lab's points are graded.
+// share returns the rule for a grading that covers graded of the lab's whole points.
 func (l Late) share(graded, whole int) Late {
-	if l.whole == 0 && graded != whole {
-		l.whole = whole
+	if l.labPoints == 0 && graded != whole {
+		l.labPoints = whole
 	}
-	l.graded = graded
+	l.gradedPoints = graded
 	return l
 }
 
-// costs returns the points that a submission loses which is so many days late.
+// costs returns the penalty in points for a number of late days.
 func (l Late) costs(days int) int {
 	points := l.PerDay * days
 	if l.Most > 0 {
@@ -43,15 +43,15 @@ func (l Late) costs(days int) int {
 	if l.PercentOf > 0 {
 		points = points * l.PercentOf / 100
 	}
-	if l.whole > 0 {
-		points = points * l.graded / l.whole
+	if l.labPoints > 0 {
+		points = points * l.gradedPoints / l.labPoints
 	}
 	return points
 }
 
-// String describes the costs in sentences.
+// String describes the rule in sentences.
 func (l Late) String() string {
-	if l.PerDay == 0 || l.whole > 0 && l.graded == 0 {
+	if l.PerDay == 0 || l.labPoints > 0 && l.gradedPoints == 0 {
 		return "A late submission loses no points."
 	}
 	perDay, most := l.PerDay, l.Most
@@ -71,10 +71,11 @@ func (l Late) String() string {
 		s += limit
 	}
 	s += ". Part of a day counts as a day."
-	if l.whole > 0 {
-		s += fmt.Sprintf(" Only %d of the lab's %d points are graded here, so the cost shrinks in proportion.", l.graded, l.whole)
+	if l.labPoints > 0 {
+		s += fmt.Sprintf(" Only %d of the lab's %d points are graded here, so the cost shrinks in proportion.",
+			l.gradedPoints, l.labPoints)
 	}
-	if inPercent || l.whole > 0 {
+	if inPercent || l.labPoints > 0 {
 		s += " The cost is rounded down."
 	}
 	if l.Grace > 0 {
@@ -83,19 +84,20 @@ func (l Late) String() string {
 	return s
 }
 
-// A Lateness has the times of a submission, and what it lost by being late.
+// A Lateness holds the time and the deadline of a submission, and its late penalty.
 type Lateness struct {
-	HandedIn string `json:"handed_in,omitempty"` // RFC 3339; "" if not known
-	Deadline string `json:"deadline,omitempty"`  // of this student
+	HandedIn string `json:"handed_in,omitempty"` // the submission time in RFC 3339; "" if not known
+	Deadline string `json:"deadline,omitempty"`  // this student's deadline in RFC 3339; "" if there is none
 	Late     bool   `json:"late,omitempty"`
-	Cost     int    `json:"cost,omitempty"`   // in points
-	Points   int    `json:"points,omitempty"` // that were subtracted, at most those that were earned
-	Says     string `json:"says"`             // a description
+	Cost     int    `json:"cost,omitempty"`   // the penalty by the lab's rule, in points
+	Points   int    `json:"points,omitempty"` // the points subtracted: Cost, or the points earned if fewer
+	Says     string `json:"says"`             // a description for the student
 }
 
-// Lateness returns whether a submission was late, or nil if nothing is known. If an export only
-// marks a submission as late, without its time, it loses no points; the list of extensions
-// can add the time. The student is not told, because the staff may still do that.
+// Lateness applies the rule to a submission. It returns nil if nothing is known about the time or the deadline.
+//
+// A submission that an export marks as late without a time loses no points. The description does not mention this,
+// because the staff may still add the time to the list of extensions.
 func (l Late) Lateness(h handin.HandIn) *Lateness {
 	if h.At.IsZero() && !h.Marked && h.Deadline.IsZero() {
 		return nil
@@ -143,7 +145,7 @@ func (n *Lateness) Taken() string {
 	return fmt.Sprintf(" It lost %d %s.", n.Points, say.Plural(n.Points, "point"))
 }
 
-// BeLate subtracts the points that a late submission costs.
+// BeLate stores n in g, subtracts the late penalty, and sets n.Points. n may be nil.
 func (g *Grade) BeLate(n *Lateness) {
 	g.Lateness = n
 	if n == nil {

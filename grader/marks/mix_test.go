@@ -53,7 +53,7 @@ func TestMixInWords(t *testing.T) {
 
 	lab.Parts[0].Tests = []Test{{Name: "TestX", Cases: 5}, {Name: "TestY", RealTime: true}}
 	lab.Mix = allRace
-	require.Regexp(t, "^4 runs of each test under the race detector on two processors; .* real time; fewer", lab.Says(4))
+	require.Regexp(t, "^4 runs of each test under the race detector on two processors; .* real time; some slow tests", lab.Says(4))
 }
 
 // Runs that are alike share a process. A run in real time and a run of a test that failed

@@ -11,22 +11,23 @@ import (
 
 // A Plan defines how often tests are run.
 type Plan struct {
-	Runs int
-	Salt string // the seeds depend on it
+	Runs int    // the number of runs of each test; see [Plan.RunsOf]
+	Salt string // the secret from which the seeds are derived
 	All  bool   // also execute runs that cannot change the points
 
-	Enough func(Outcome) bool // if not nil: a test is not run again after a run for which it returns true
+	// Enough may be nil. If it returns true for a run, the test is not run again.
+	Enough func(Outcome) bool
 }
 
 // RunsOf returns how often a test is run. [Test.Cases] reduces the planned number, but not below two: a test needs a
-// plain run, which its seed repeats exactly, and a run under the race detector.
+// plain run, which its seed reproduces exactly, and a run under the race detector.
 func (p Plan) RunsOf(test Test) int {
 	cases := max(1, test.Cases)
 	reduced := (p.Runs + cases - 1) / cases
 	return max(reduced, min(p.Runs, 2))
 }
 
-// A Shot defines how a run is made.
+// A Shot holds the settings of one run.
 type Shot struct {
 	Seed       uint64
 	Race       bool // under the race detector
@@ -34,7 +35,7 @@ type Shot struct {
 	RealTime   bool // on the wall clock, where only a race can make it fail
 }
 
-// Shot returns how a run of a test is made. Runs are counted from 0.
+// Shot returns the settings of a run of a test. Runs are numbered from 0.
 func (p Plan) Shot(lab *Lab, test Test, run int) Shot {
 	runs := p.RunsOf(test)
 	shot := Shot{Seed: seedOf(p.Salt, lab.Dir, test.Name, run), Processors: 1}
@@ -46,9 +47,9 @@ func (p Plan) Shot(lab *Lab, test Test, run int) Shot {
 	return shot
 }
 
-// seedOf returns the seed of a run. It is the same for all students, and cannot be predicted
-// without the salt. It has at most nine digits, because people type it. The last two are the number of the run, which
-// selects the values of some tests (see simtest.Vary).
+// seedOf returns the seed of a run. It is the same for all students, and cannot be predicted without the salt. It has
+// at most nine digits, because people type it. The last two digits are the number of the run, which selects the values
+// of some tests (see simtest.Vary).
 func seedOf(salt, lab, test string, run int) uint64 {
 	sum := sha256.Sum256(fmt.Appendf(nil, "%q %q %q %d", salt, lab, test, run))
 	return (1+binary.BigEndian.Uint64(sum[:])%9_999_999)*100 + uint64(run%100)
@@ -59,32 +60,32 @@ type Run struct {
 	Test   Test
 	Number int // from 0
 	Shot
-	Alone bool      // it needs a process of its own
-	Lost  []Failure // failures of earlier runs that change nothing if they happen again; see HasLostBy
+	Alone bool      // the run needs a process of its own
+	Lost  []Failure // earlier failures that cannot change the points by recurring; see [Run.HasLostBy]
 }
 
-// joins reports whether two runs can share a process.
-func (r Run) joins(other Run) bool {
+// canShareProcess reports whether two runs can share a process.
+func (r Run) canShareProcess(other Run) bool {
 	if r.Alone || other.Alone {
 		return false
 	}
 	return r.Race == other.Race && (r.Lost == nil) == (other.Lost == nil)
 }
 
-// HasLostBy reports whether the run's test has lost its points by each of some failures. A data race
-// of an earlier run counts as such a failure for the runs under the race detector.
+// HasLostBy reports whether all of the failures are like failures that have already cost the test its points. For a run
+// under the race detector, a data race in an earlier run counts as such a failure.
 func (r Run) HasLostBy(failures []Failure) bool {
 	return !slices.ContainsFunc(failures, func(f Failure) bool { return !slices.ContainsFunc(r.Lost, f.Like) })
 }
 
-// At most so many runs share a process. Starting it then takes little of the time, and what
-// earlier runs left in memory does not matter.
+// These constants limit how many runs share a process. They are large enough that starting the process takes little of
+// the time, and small enough that the memory left by earlier runs does not matter.
 const (
 	groupSize     = 300
 	raceGroupSize = 100
 )
 
-// Made has the outcomes of runs by the test's name and the run's number.
+// Made holds the outcomes of executed runs, by test name and run number.
 type Made map[string]map[int]Outcome
 
 // Counted returns the outcomes of a test that count, and the numbers of the missing runs. If
@@ -106,8 +107,8 @@ func (p Plan) Counted(test Test, made Made) (counted []Outcome, open []int) {
 	return counted, open
 }
 
-// lost returns the failures by which a test has lost its points. It returns none if other
-// runs can still change the points, or if a run failed by anything but a rule of the lab.
+// lost returns the failures that have cost a test its points. It returns nil if other runs can still change the points,
+// or if any failure is not a rule violation.
 func (p Plan) lost(test Test, runs map[int]Outcome) (failures []Failure) {
 	outcomes := slices.Collect(maps.Values(runs))
 	for _, o := range outcomes {
@@ -122,8 +123,9 @@ func (p Plan) lost(test Test, runs map[int]Outcome) (failures []Failure) {
 	return failures
 }
 
-// races returns the data races that runs of a test reported, if it does not matter how many runs do. The
-// detector reports each race once in a process, so runs that share one may pass although they have it, too.
+// races returns the data races that the runs of a test reported, if the test's policy does not depend on the number of
+// failed runs. The detector reports each race once per process, so later runs in the same process may pass although
+// they contain the race, too.
 func races(test Test, runs map[int]Outcome) (failures []Failure) {
 	for _, o := range runs {
 		if o.OnlyRaced() && test.Policy == (Policy{}) {
@@ -133,8 +135,7 @@ func races(test Test, runs map[int]Outcome) (failures []Failure) {
 	return failures
 }
 
-// Due returns the missing runs of each test that can be made now, of those with numbers from first
-// up to end.
+// Due returns, by test name, the numbers in [first, end) of the missing runs that can be executed now.
 //
 // Each test is run once before any test is run again, because most tests that fail do so in the
 // first run. If a test has failed and can still earn points, only its next run is due, because
@@ -158,15 +159,16 @@ func (p Plan) Due(tests []Test, first, end int, made Made) map[string][]int {
 	return due
 }
 
-// Row returns those of the runs that are due, with numbers from first up to end, that are made next
-// in one process.
+// Row returns the next group of runs to execute in one process. It selects them from the runs that are due and have
+// numbers in [first, end).
 //
-// Runs under the race detector come last unless their test has failed, because they take long,
-// and a failed test needs fewer of them. Runs of tests that have lost their points are together, and
-// so are those under the race detector of tests that have reported a data race.
-// A run has a process of its own if it uses the wall clock, or if its test has failed and can still
-// earn points. So has the first run of a test after another test has stalled: it takes seconds to
-// find a loop, and all tests may have the same one.
+// Runs under the race detector come last unless their test has failed, because they are slow and a failed test needs
+// fewer of them. Runs of tests that have lost their points are grouped together. So are the runs under the race
+// detector of tests that have reported a data race.
+//
+// A run gets a process of its own if it uses the wall clock, if its test is Plain, or if its test has failed and can
+// still earn points. So does the first run of a test after another test has stalled: detecting an endless loop takes
+// seconds, and all tests may reach the same loop.
 func (p Plan) Row(lab *Lab, tests []Test, first, end int, made Made) (runs []Run) {
 	due := p.Due(tests, first, end, made)
 	lost := make(map[string][]Failure)
@@ -197,7 +199,7 @@ func (p Plan) Row(lab *Lab, tests []Test, first, end int, made Made) (runs []Run
 		}
 	}
 	for _, r := range append(now, later...) {
-		if len(runs) == 0 || r.joins(runs[0]) {
+		if len(runs) == 0 || r.canShareProcess(runs[0]) {
 			runs = append(runs, r)
 		}
 		if len(runs) == groupSize || r.Race && len(runs) == raceGroupSize {
@@ -227,14 +229,14 @@ func stalled(runs map[int]Outcome) bool {
 	return false
 }
 
-// Over reports whether a test needs no more runs after these.
+// Over reports whether a test with these outcomes needs no more runs.
 func (p Plan) Over(test Test, outcomes []Outcome) bool {
 	return hopeless(outcomes) ||
 		p.Enough != nil && p.Enough(outcomes[len(outcomes)-1]) ||
 		!p.All && test.Policy.settled(test, p.RunsOf(test), outcomes)
 }
 
-// TotalReal returns the sum of the times that runs took.
+// TotalReal returns the total real time of the runs.
 func TotalReal(outcomes []Outcome) time.Duration {
 	var sum time.Duration
 	for _, o := range outcomes {

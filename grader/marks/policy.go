@@ -5,19 +5,19 @@ import (
 	"math"
 )
 
-// A Policy defines what a test earns if some of its runs fail. With the zero Policy it earns
-// nothing, because a correct program must pass every run. All labs use that.
+// A Policy defines what a test earns if some of its runs fail. With the zero Policy it earns nothing, because a correct
+// program must pass every run. All labs use the zero Policy.
 type Policy struct {
-	Least int  // the test earns all points if this percentage of the planned runs passes, and else none; 0 is 100
-	Share bool // instead, the test earns the same share of its points as of its runs, rounded down
+	Least int  // the percentage of planned runs that must pass to earn any points, and then all; 0 means 100
+	Share bool // ignore Least, and earn points in proportion to the runs that pass, rounded down
 }
 
-// Threshold returns the policy by which a test earns its points if a percentage of its runs
-// passes.
+// Threshold returns a policy that awards all points if at least the given percentage of the runs pass, and otherwise
+// none.
 func Threshold(percent int) Policy { return Policy{Least: percent} }
 
-// Proportional is the policy by which a test earns the share of its points that its runs
-// passed. It is useful for a test with several points.
+// Proportional is the policy that awards points in proportion to the runs that pass. It is useful for a test that is
+// worth several points.
 var Proportional = Policy{Share: true}
 
 // earns returns the points if some of the planned runs pass.
@@ -49,9 +49,9 @@ func (p Policy) String() string {
 // settled reports whether a run failed with an explanation, and the missing runs cannot change
 // the points.
 //
-// A broken rule explains itself, and a run that stalled or was killed would do so again. After
-// a panic, for example, one more run is made under the race detector, which may find the
-// reason. A data race settles nothing: what it costs depends on whether all runs pass apart from it.
+// A rule violation needs no further explanation, and a run that stalled or was killed would do so again. After a panic,
+// for example, one more run is executed under the race detector, which may find the reason. A data race settles
+// nothing: what it costs depends on whether all runs pass apart from it.
 func (p Policy) settled(test Test, planned int, outcomes []Outcome) bool {
 	failed, explained := false, false
 	for _, o := range outcomes {
@@ -67,8 +67,8 @@ func (p Policy) settled(test Test, planned int, outcomes []Outcome) bool {
 	return failed && explained && p.decided(test, planned, outcomes, true)
 }
 
-// decided reports whether neither the missing runs nor those without a verdict can change the
-// points. If apart is true, a run that only had a data race is like one without a verdict.
+// decided reports whether neither the missing runs nor those without a verdict can change the points. If apart is true,
+// a run that failed only because of a data race is treated like a run without a verdict.
 func (p Policy) decided(test Test, planned int, outcomes []Outcome, apart bool) bool {
 	passed, failed := 0, 0
 	for _, o := range outcomes {
@@ -82,10 +82,9 @@ func (p Policy) decided(test Test, planned int, outcomes []Outcome, apart bool) 
 	return p.earns(test.Points, planned-failed, planned) == p.earns(test.Points, passed, planned)
 }
 
-// Surely returns a lower bound, with 95 % confidence, of the share of all seeds that pass if
-// some of the runs did. It is the bound of Clopper and Pearson (1934): the share for which so
-// many or more runs pass with a probability of 5 %. Unlike Wilson's interval, it also holds for
-// few runs and if nearly all pass.
+// Surely returns a lower bound, with 95 % confidence, on the fraction of all seeds that pass, given that passed out of
+// runs did. It is the bound of Clopper and Pearson (1934): the fraction for which at least that many runs pass with a
+// probability of 5 %. Unlike Wilson's interval, it also holds for few runs, and if nearly all runs pass.
 func Surely(passed, runs int) float64 {
 	if passed == 0 {
 		return 0
@@ -101,8 +100,8 @@ func Surely(passed, runs int) float64 {
 	return low
 }
 
-// atLeast returns the probability that so many or more runs pass if each passes with the
-// probability share, which is neither 0 nor 1.
+// atLeast returns the probability that at least passed out of runs pass if each passes with the probability share,
+// which must be neither 0 nor 1.
 func atLeast(passed, runs int, share float64) float64 {
 	logFactorial := func(n int) float64 {
 		log, _ := math.Lgamma(float64(n + 1))

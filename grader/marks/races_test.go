@@ -57,7 +57,7 @@ func TestWhatDataRacesCost(t *testing.T) {
 			points: 20,
 			today:  5,
 			says: "Part 0A loses 5 of its 25 points because of data races: " +
-				"20 %, although the test that reports them has more points.",
+				"20 %, although the test that reports them is worth more.",
 		},
 		{
 			a:      "pD",
@@ -65,7 +65,7 @@ func TestWhatDataRacesCost(t *testing.T) {
 			c:      "pP",
 			points: 23,
 			today:  23,
-			says:   "Part 0A loses 2 of its 25 points because of data races: those of the test that reports them.",
+			says:   "Part 0A loses 2 of its 25 points because of data races: the points of the test that reports them.",
 		},
 		{
 			a:      "pD",
@@ -73,7 +73,8 @@ func TestWhatDataRacesCost(t *testing.T) {
 			c:      "pP",
 			points: 20,
 			today:  20,
-			says:   "Part 0A loses 5 of its 25 points because of data races: those of the 2 tests that report them.",
+			says: "Part 0A loses 5 of its 25 points because of data races: " +
+				"the points of the 2 tests that report them.",
 		},
 		{a: "DD", b: "DD", c: "DD", points: 20, today: 0, says: "20 %"}, // all runs are under the race detector
 		{a: "fD", b: "pD", c: "pD", points: 18, today: 0, says: "2 tests report them"},

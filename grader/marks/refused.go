@@ -8,7 +8,7 @@ import (
 	"distlabs/grader/handin"
 )
 
-// The parts of the reasons in [Grade.LeftOut] of files with errors.
+// These phrases make up the reason in [Grade.LeftOut] for a file with errors. RefusedIn parses them.
 const (
 	notCompiled = "it does not compile"
 	notAllowed  = "it breaks a rule that every lab has"
@@ -20,8 +20,8 @@ const (
 type Refused struct {
 	Path  string   `json:"path"`            // in the submission
 	Cause Cause    `json:"cause"`           // CauseCompile or CauseLint
-	Needs string   `json:"needs,omitempty"` // the names of files that were left out before, if it does not compile without them
-	Lines []string `json:"lines,omitempty"` // the errors, each with its place
+	Needs string   `json:"needs,omitempty"` // files left out earlier, without which it does not compile
+	Lines []string `json:"lines,omitempty"` // the errors, each with its file and line
 }
 
 // LeftOut returns the entry for [Grade.LeftOut].
@@ -29,7 +29,7 @@ func (r Refused) LeftOut() handin.LeftOut {
 	return handin.LeftOut{Path: r.Path, Why: "it" + r.why() + withoutIt}
 }
 
-// String describes what happened.
+// String returns a sentence that names the file and the problem, and states that the rest was graded.
 func (r Refused) String() string { return r.Path + r.why() + withoutIt }
 
 // Short names the file and the problem.
@@ -66,15 +66,15 @@ func RefusedIn(leftOut []handin.LeftOut) (all []Refused) {
 	return all
 }
 
-// Refused returns the files that were left out because of their errors, with these. It returns nil if no points are
-// missing.
+// Refused returns the files that were left out because of their errors, including the error messages. It returns nil if
+// no points are missing.
 func (g *Grade) Refused() []Refused {
 	if g.Full() {
 		return nil
 	}
 	all := slices.Clone(g.Refusals)
 	if all == nil {
-		all = RefusedIn(g.LeftOut) // old reports have only the sentences
+		all = RefusedIn(g.LeftOut) // old reports store only the sentences
 	}
 	for i := range all {
 		for _, line := range g.Warnings {

@@ -51,7 +51,7 @@ func (g *Grade) Repeat(test string, shot Shot, on Ground) Repeat {
 	return r
 }
 
-// AddCommands adds the command that repeats it to each failure.
+// AddCommands sets the field Again of each failure to the command that reproduces it, also in g.Other.
 func (g *Grade) AddCommands() {
 	for ; g != nil; g = g.Other {
 		for t, e := range g.Failures() {

@@ -10,11 +10,10 @@ import (
 	"distlabs/grader/say"
 )
 
-// Results are the outcomes of runs by the test's name. Tests that were not run are missing.
+// Results holds the outcomes of runs by test name. It has no entry for a test that was not run.
 type Results map[string][]Outcome
 
-// Score returns the grade of a submission. If trouble is not nil, nothing was run because of
-// it.
+// Score returns the grade of a submission. If trouble is not nil, it is the reason why no test was run.
 func Score(lab *Lab, sub *handin.Submission, plan Plan, warnings []string, results Results, trouble *Trouble) *Grade {
 	g := &Grade{
 		Schema:   gradeSchema,
@@ -67,9 +66,8 @@ func (ps *PartScore) Add(ts TestScore) {
 	ps.Withheld += ts.Withheld
 }
 
-// Unmet returns the first part that a part needs and that has lost points, or "". Withheld
-// points are not lost. Data races that cost points once do not count, or they would cost those of the
-// next part, too.
+// Unmet returns the name of the first part in part.Needs that has lost points, or "". Withheld points do not count as
+// lost. Neither does the one-time cost of data races, which would otherwise cost the points of the next part, too.
 func (g *Grade) Unmet(part Part) string {
 	for _, need := range part.Needs {
 		for _, ps := range g.Parts {
@@ -90,8 +88,8 @@ func ScoreTest(test Test, plan Plan, outcomes []Outcome, trouble *Trouble) TestS
 	return scoreTest(test, plan, outcomes, trouble, false)
 }
 
-// scoreTest is ScoreTest for a lab where data races cost points of the part. If apart is true, runs that
-// only had a data race count as passed.
+// scoreTest is ScoreTest for a lab where data races cost points of the part. If apart is true, runs that failed only
+// because of a data race count as passed.
 func scoreTest(test Test, plan Plan, outcomes []Outcome, trouble *Trouble, apart bool) TestScore {
 	ts := TestScore{
 		Test:    test.Name,
@@ -135,7 +133,7 @@ func scoreTest(test Test, plan Plan, outcomes []Outcome, trouble *Trouble, apart
 			unknown += ts.Planned - len(outcomes)
 		}
 		ts.Remark = fmt.Sprintf("not run again after %d runs that %s (%d of %d runs made)",
-			patience, how, len(outcomes), ts.Planned)
+			maxHopelessRuns, how, len(outcomes), ts.Planned)
 	case test.Policy.settled(test, ts.Planned, outcomes):
 		ts.Remark = fmt.Sprintf("not run again: %d %s failed, "+
 			"and more would not change its points (%d of %d runs made)",
@@ -169,11 +167,11 @@ func (ts *TestScore) withhold(points int) {
 	ts.Remark += fmt.Sprintf("a person must look at it: %d %s withheld", points, say.Plural(points, "point"))
 }
 
-// patience is how many runs of a test may stall, time out or stay undecided before the test is
-// not run again, unless more pass.
-const patience = 2
+// maxHopelessRuns is the number of runs that may stall, exceed a limit or stay undecided before a test is given up.
+// Such runs are slow, and are likely to end in the same way again.
+const maxHopelessRuns = 2
 
-// hopeless reports whether so many runs have ended in this way.
+// hopeless reports whether at least maxHopelessRuns runs have ended in this way, and fewer runs than these have passed.
 func hopeless(outcomes []Outcome) bool {
 	lost, passed := 0, 0
 	for _, o := range outcomes {
@@ -184,12 +182,12 @@ func hopeless(outcomes []Outcome) bool {
 			lost++
 		}
 	}
-	return lost >= patience && lost > passed
+	return lost >= maxHopelessRuns && lost > passed
 }
 
-// collect adds the failures and notes of a run, with one entry for each rule. A run counts once for a rule, also if it
-// broke the rule several times. In real time a correct program can break rules on a busy computer, so the notes about
-// these runs would mislead.
+// collect adds the failures and notes of a run, with one entry for each rule. A run counts once for a rule, even if it
+// violated the rule several times. Notes from runs in real time are dropped, because a correct program can violate
+// rules there on a busy computer.
 func (ts *TestScore) collect(o Outcome) {
 	for k, f := range o.Failures {
 		if slices.ContainsFunc(o.Failures[:k], f.Like) {

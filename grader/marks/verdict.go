@@ -66,7 +66,7 @@ const (
 	CauseTamper  Cause = "tamper"        // the report of the process contradicts itself
 	CauseCompile Cause = "compile"       // the submission does not compile
 	CauseLint          = simtest.Refused // the source code breaks a rule of all labs
-	CauseIngest  Cause = "ingest"        // the submission cannot be read, or has no files of the lab
+	CauseIngest  Cause = "ingest"        // the submission cannot be read, or contains no files of the lab
 	CauseGrader        = simtest.Grader  // an error of the grader or the course; always with the verdict Broken
 )
 
@@ -80,23 +80,23 @@ func hopelessCause(c Cause) bool {
 	return false
 }
 
-// A Failure is one failure of one run. Its files have paths, not only names.
+// A Failure is one failure of one run. In the grader, it refers to its files by their paths, not only their names.
 type Failure = simtest.Failure
 
-// An Outcome is the result of one run of one test. The first failure comes first.
+// An Outcome is the result of one run of one test.
 type Outcome struct {
 	Test string
 	Shot
 	Verdict  Verdict
-	Failures []Failure // at least one if the run did not pass
+	Failures []Failure // the earliest first; at least one if the run did not pass
 	Notes    []Note
-	Real     time.Duration
-	Hash     string // of the events of the run; "" if not known
+	Real     time.Duration // the real time that the run took
+	Hash     string        // a hash of the run's events; "" if not known
 
 	Counts map[string]int64 `json:"-"` // see simtest.World.Count
 }
 
-// Line returns a line about the run.
+// Line returns a one-line summary of the run and its first failure.
 func (o Outcome) Line() string {
 	if len(o.Failures) == 0 {
 		return fmt.Sprintf("%s: %s", o.Test, o.Verdict)
@@ -111,7 +111,7 @@ func (o *Outcome) undecided() bool {
 	return o.Verdict == Broken && o.Failures[0].Cause == CauseUndecided
 }
 
-// ByRules reports whether every failure is a broken rule of the lab.
+// ByRules reports whether every failure is a violation of one of the lab's rules.
 func (o *Outcome) ByRules() bool {
 	return !slices.ContainsFunc(o.Failures, func(f Failure) bool { return f.Cause != CauseViolation })
 }
@@ -123,8 +123,8 @@ func (o *Outcome) OnlyRaced() bool {
 	return o.Verdict == Fail && len(o.Failures) > 0 && !slices.ContainsFunc(o.Failures, isNoRace)
 }
 
-// Main returns the failure that decides about the points: the first one that is not a data race, or
-// else the first one. Without its details, the outcome of a stored run has only this failure.
+// Main returns the failure that decides the points: the first one that is not a data race, or else the first one. A
+// stored outcome that is read without its details contains only this failure.
 func (o *Outcome) Main() (f Failure) {
 	if i := slices.IndexFunc(o.Failures, func(f Failure) bool { return f.Cause != CauseRace }); i >= 0 {
 		f = o.Failures[i]
@@ -137,13 +137,13 @@ func (o *Outcome) Main() (f Failure) {
 // TookLong reports whether the run failed in a way that takes much time, such as a timeout.
 func (o *Outcome) TookLong() bool { return hopelessCause(o.Main().Cause) }
 
-// Break gives the run the verdict Broken.
+// Break sets the verdict to Broken, and replaces the failures by one with the cause CauseGrader.
 func (o *Outcome) Break(text string) {
 	o.Verdict = Broken
 	o.Failures = []Failure{{Cause: CauseGrader, Rule: "Broken", Text: text}}
 }
 
-// Fail adds a failure of the submission.
+// Fail sets the verdict to Fail, and appends the failure.
 func (o *Outcome) Fail(f Failure) {
 	o.Verdict = Fail
 	o.Failures = append(o.Failures, f)
@@ -154,7 +154,7 @@ type Trouble struct {
 	Cause Cause       `json:"cause"`
 	Kind  TroubleKind `json:"kind,omitempty"` // only with CauseIngest; all other troubles are the student's mistakes
 	Text  string      `json:"text"`
-	Lines []string    `json:"lines,omitempty"` // each with a place in the code and the problem there
+	Lines []string    `json:"lines,omitempty"` // the errors, each with its file and line
 }
 
 // A TroubleKind distinguishes the reasons why no files of a student could be read.

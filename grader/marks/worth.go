@@ -3,8 +3,8 @@ package marks
 import "fmt"
 
 // A part with stated points (Part.Worth) earns them in proportion to the weights of its tests. The result is rounded
-// down once for the whole part. So the maximum does not depend on the tests, only a part without a failed test has all
-// points, and more passed tests never earn less.
+// down once for the whole part. So the maximum does not depend on the tests, a part earns all points only if no test
+// fails, and passing more tests never earns less.
 
 // share returns the points for some of a part's weights.
 func share(worth, some, all int) int {
@@ -23,7 +23,7 @@ func (p Part) Weights() int {
 	return sum
 }
 
-// Earns returns the points of the part if tests with a sum of weights pass.
+// Earns returns the points that the part earns if the weights of the passing tests add up to weight.
 func (p Part) Earns(weight int) int { return share(p.Worth, weight, p.Weights()) }
 
 // Scaled reports whether the points of the part differ from the sum of its tests.
@@ -38,8 +38,8 @@ func (ps *PartScore) weights() (earned, all int) {
 	return earned, all
 }
 
-// scale turns the sums of the tests into points of the part. It returns the points for raced, the weight of the tests
-// that report data races.
+// scale converts the sums of the tests' weights into points of the part. raced is the weight of the tests that report
+// data races, and scale returns it as points.
 func (ps *PartScore) scale(raced int) int {
 	earned, all := ps.weights()
 	ps.Points = share(ps.Worth, earned, all)
@@ -63,7 +63,7 @@ func (ps *PartScore) hasLost() bool {
 	return false
 }
 
-// AtStake returns the points that the part loses if only tests with a sum of weights fail.
+// AtStake returns the points that the part loses if the weights of the failing tests add up to weight.
 func (ps *PartScore) AtStake(weight int) int {
 	_, all := ps.weights()
 	return share(ps.Worth, all, all) - share(ps.Worth, all-weight, all)

@@ -38,7 +38,7 @@ func Toy() *marks.Lab {
 	}
 }
 
-// Toys returns the table of the toy course: that lab, and one that builds on it.
+// Toys returns the labs of the toy course: [Toy], and a lab that builds on it.
 func Toys() []marks.Lab {
 	return []marks.Lab{*Toy(), {
 		Dir:     "lab1-till",
@@ -56,7 +56,7 @@ func Toys() []marks.Lab {
 	}}
 }
 
-// Only returns the lab with a single test, which has four points.
+// Only returns a copy of the lab whose part 0A consists of one test, worth four points. Part 0B is as in [Toy].
 func Only(lab marks.Lab, test string) *marks.Lab {
 	lab.Parts = []marks.Part{{Name: "0A", Title: "one test", Tests: []marks.Test{{Name: test, Points: 4}}},
 		{Name: "0B", Title: "more", Needs: []string{"0A"}, Tests: []marks.Test{{Name: "TestGreets0B", Points: 2}}}}
