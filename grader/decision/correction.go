@@ -14,22 +14,23 @@ import (
 // report, with the copy. Later gradings into the same folder apply it too, until the student submits other files.
 type Correction struct {
 	Student string    `json:"student"`
-	ID      string    `json:"id"`   // of the submission
-	Copy    string    `json:"copy"` // the folder with the whole submission, relative to that of the report
-	Files   []string  `json:"files"`
-	Of      string    `json:"of,omitempty"`     // a hash of the student's own files; earlier versions did not store it
-	Commit  string    `json:"commit,omitempty"` // with these files, if the submission is a repository
-	Deduct  int       `json:"deduct"`           // points
+	ID      string    `json:"id"`               // the ID of the submission
+	Copy    string    `json:"copy"`             // the folder with the whole submission, relative to the report
+	Files   []string  `json:"files"`            // the names of the corrected files
+	Of      string    `json:"of,omitempty"`     // a hash of the student's own files; "" in old reports
+	Commit  string    `json:"commit,omitempty"` // the commit with the student's own files, if there is one
+	Deduct  int       `json:"deduct"`           // the deduction, in points
 	Reason  string    `json:"reason"`
 	By      string    `json:"by"`
 	When    time.Time `json:"when"`
 	Changed []string  `json:"changed,omitempty"` // see [marks.Corrected]
 }
 
+// CorrectionsFile is the file that stores the corrections, in the folder of a report.
 const CorrectionsFile = "corrections.json"
 
-// Changes returns the lines in which a corrected file differs, after "-" and "+" and with their numbers, but not
-// more than a person reads.
+// Changes returns the lines in which a corrected file differs from the student's own, each prefixed with "-" or "+",
+// the file name and the line number. It shortens a long list, because people read it.
 func Changes(name string, own, corrected []byte) (lines []string) {
 	const most, longest = 40, 2000
 	a, b := LinesOf(own), LinesOf(corrected)
@@ -83,12 +84,12 @@ func WriteCorrections(out string, all []Correction) error {
 	return disk.WriteJSON(filepath.Join(out, CorrectionsFile), all)
 }
 
-// Corrected returns what the result shows of the correction.
+// Corrected returns the description of the correction that a result stores.
 func (c Correction) Corrected() *marks.Corrected {
 	return &marks.Corrected{Files: c.Files, Reason: c.Reason, By: c.By, Cost: c.Deduct, Changed: c.Changed}
 }
 
-// LinesOf returns the lines of a file, indented by spaces.
+// LinesOf splits a file into lines, and replaces each tab by four spaces.
 func LinesOf(text []byte) []string {
 	plain := strings.NewReplacer("\r\n", "\n", "\t", "    ").Replace(string(text))
 	return strings.Split(strings.TrimRight(plain, "\n"), "\n")

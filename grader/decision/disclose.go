@@ -14,15 +14,14 @@ import (
 	"distlabs/grader/people"
 )
 
-// A Disclosure removes from results what students may not see. All files for students are made from its
-// results.
+// A Disclosure removes from results what students may not see. All files for students are generated from its output.
 type Disclosure struct {
 	Lab    *marks.Lab
-	Early  bool            // before the deadline
-	Public map[string]bool // the names of the tests that students have
+	Early  bool            // the deadline has not passed
+	Public map[string]bool // the names of the public tests
 }
 
-// ForStudent returns what the student may see of a result, which it does not change.
+// ForStudent returns a copy of a result that contains only what the student may see.
 func (d *Disclosure) ForStudent(g *marks.Grade) (*marks.Grade, error) {
 	text, err := json.Marshal(g)
 	if err != nil {
@@ -32,16 +31,16 @@ func (d *Disclosure) ForStudent(g *marks.Grade) (*marks.Grade, error) {
 	if err := json.Unmarshal(Redact(g, text), shown); err != nil {
 		return nil, err
 	}
-	// These are the student's own words.
+	// These fields come from the student, so they need no redaction.
 	shown.Student = g.Student
 	shown.Files = g.Files
 	shown.LeftOut = g.LeftOut
 	shown.Refusals = g.Refusals
 	shown.Slug = g.Slug
 	shown.Real = g.Real
-	ownWords(g.LeftOut, g.Warnings, shown.Warnings)
+	restoreOwnLines(g.LeftOut, g.Warnings, shown.Warnings)
 	if g.Trouble != nil {
-		ownWords(g.LeftOut, g.Trouble.Lines, shown.Trouble.Lines)
+		restoreOwnLines(g.LeftOut, g.Trouble.Lines, shown.Trouble.Lines)
 	}
 	if shown.Corrected != nil {
 		shown.Corrected.By = ""
@@ -79,8 +78,8 @@ func (d *Disclosure) ForStudent(g *marks.Grade) (*marks.Grade, error) {
 	return shown, nil
 }
 
-// ownWords restores the lines about the student's own tests.
-func ownWords(leftOut []handin.LeftOut, lines, shown []string) {
+// restoreOwnLines undoes the redaction of the lines about the student's own tests.
+func restoreOwnLines(leftOut []handin.LeftOut, lines, shown []string) {
 	for i, line := range lines {
 		isAbout := func(l handin.LeftOut) bool { return strings.HasPrefix(line, l.Path+" declares ") }
 		if slices.ContainsFunc(leftOut, isAbout) {
@@ -134,8 +133,8 @@ func studentsCommand(e *marks.Evidence, lab *marks.Lab, test string) string {
 	return again
 }
 
-// holdBack removes the results that students may see only after the deadline, and those of parts that need
-// such tests to pass. The points are those of the other tests.
+// holdBack removes the results that students may see only after the deadline, and the results of the parts that depend
+// on them. It recomputes the points from the remaining tests.
 func (d *Disclosure) holdBack(g *marks.Grade) {
 	held := make(map[string]bool) // parts
 	for i := range g.Parts {
@@ -177,8 +176,9 @@ var hiddenPlaces = regexp.MustCompile(escapes + `(?:` +
 // goPlaces matches a place in a Go file, with the function.
 var goPlaces = regexp.MustCompile(escapes + `(?:[\w.~/-]*/)?([\w.-]+\.go)(?::\d+){1,2}(?:,? in [\w.()*]+)?`)
 
-// Redact removes places in the hidden suite from a text about a result, and, if the submission ran on the
-// reference, places in the reference. The text may be JSON or HTML: what replaces them needs no escaping.
+// Redact removes source locations in the hidden suite from a text about a result. If the submission ran on the
+// reference, it also removes locations in the reference. The text may be JSON or HTML, because the replacements need no
+// escaping.
 func Redact(g *marks.Grade, text []byte) []byte {
 	// The regular expression is slow, so it runs only if it can match.
 	if bytes.Contains(text, []byte("_test.go")) || bytes.Contains(text, []byte("grader/")) {

@@ -12,10 +12,9 @@ import (
 	"distlabs/grader/say"
 )
 
-// NameOf returns the students of a result as the roster names them: "Schmidt, Anna (5011)", or for a group
-// "team7: Nowak, Nguyễn; Özdemir, Ivan". Without a roster it is the name of the submission. If several students
-// have this name, an identifier follows: "Kim Lee (1a2b), Moodle 81". The numbers are only in results for the
-// staff.
+// NameOf returns the students of a result as the roster names them: "Schmidt, Anna (5011)", or for a group "team7:
+// Nowak, Nguyễn; Özdemir, Ivan". Without a roster it is the name of the submission. If several students share this
+// name, an identifier follows: "Kim Lee (1a2b), Moodle 81". The numbers appear only in results for the staff.
 func NameOf(g *marks.Grade) string {
 	var names []string
 	for _, p := range g.Roster {
@@ -38,8 +37,8 @@ func NameOf(g *marks.Grade) string {
 	return g.Student + ": " + strings.Join(names, "; ")
 }
 
-// Members returns the students of each submission as the roster names them. It adds the members of a group who are
-// not on the roster, and returns nothing for a submission that nobody on the roster has.
+// Members returns the students of each submission as the roster names them. It adds the members of a group who are not
+// on the roster, and returns nil for a submission that belongs to nobody on the roster.
 func (r *Roster) Members(all []people.Team) [][]people.Person {
 	members := make([][]people.Person, len(all))
 	known := make([][]int, len(all))
@@ -66,7 +65,7 @@ func (r *Roster) Members(all []people.Team) [][]people.Person {
 	return members
 }
 
-// Name adds to each result the students of the submission as the roster names them.
+// Name sets the field Roster of each result whose students are on the roster.
 func (r *Roster) Name(grades []*marks.Grade) {
 	all := make([]people.Team, len(grades))
 	for i, g := range grades {
@@ -79,7 +78,8 @@ func (r *Roster) Name(grades []*marks.Grade) {
 	}
 }
 
-// Times returns the times of submissions from Moodle's grading worksheet, by their index. Others are missing.
+// Times returns the submission times in Moodle's grading worksheet, by index in all. It omits submissions without a
+// time.
 func (r *Roster) Times(all []people.Team, zone *time.Location) map[int]time.Time {
 	times := make(map[int]time.Time)
 	places, _ := r.Places(all)
@@ -91,7 +91,7 @@ func (r *Roster) Times(all []people.Team, zone *time.Location) map[int]time.Time
 	return times
 }
 
-// Extended returns the students with an extension in Moodle's grading worksheet, and its end.
+// Extended returns a line for each student with an extension in Moodle's grading worksheet: "NAME until TIME".
 func (r *Roster) Extended(zone *time.Location) (students []string) {
 	for _, row := range r.list.Rows {
 		if until, _ := row.Extended(zone); !until.IsZero() {
@@ -104,7 +104,7 @@ func (r *Roster) Extended(zone *time.Location) (students []string) {
 // An Absence is a student on the roster without a submission.
 type Absence struct {
 	Student string
-	Why     string // if it is not clear whether the student has submitted
+	Why     string // why it is not clear whether the student has submitted, or ""
 }
 
 // Absences returns the students with an unclear submission, and those on the roster without one.

@@ -26,7 +26,7 @@ type Override struct {
 	Absent people.Person `json:"absent,omitzero"` // the student, if the decision is about one without a submission
 }
 
-// OverridesFile is the file with the overrides, in the folder of a report.
+// OverridesFile is the file that stores the overrides, in the folder of a report.
 const OverridesFile = "overrides.json"
 
 // ReadOverrides reads the overrides of a report. There may be none.
@@ -44,7 +44,7 @@ func WriteOverrides(out string, all []Override) error {
 	return disk.WriteJSON(filepath.Join(out, OverridesFile), all)
 }
 
-// For returns the override for the student of a result.
+// For returns a copy of the override that applies to the student of a result.
 func (o Override) For(g *marks.Grade) Override {
 	o.Student = g.Student
 	o.ID = g.ID
@@ -59,7 +59,7 @@ func (o Override) For(g *marks.Grade) Override {
 // submission.
 func (o Override) IsOfAbsent() bool { return o.Absent != people.Person{} }
 
-// Of reports whether the override is only about the student of a result.
+// Of reports whether the override is an individual one for the student of a result.
 func (o Override) Of(g *marks.Grade) bool {
 	if o.Everybody {
 		return false
@@ -73,8 +73,8 @@ func (o Override) Of(g *marks.Grade) bool {
 	return o.Student == g.Student
 }
 
-// Apply applies overrides to a result, instead of those that were applied before. A test passes if a person gives
-// it all points. A decision about one student replaces the points that everybody gets.
+// Apply undoes the overrides that were applied to a result before, and applies the given ones. A test passes if a
+// person gives it all points. A decision about one student replaces the points that everybody gets.
 func Apply(g *marks.Grade, all []Override) {
 	for i := range g.Parts {
 		for j := range g.Parts[i].Tests {
@@ -109,8 +109,8 @@ func Apply(g *marks.Grade, all []Override) {
 	}
 }
 
-// ApplyToAbsent applies the overrides about a student without a submission. Those for everybody give no points to such
-// a student.
+// ApplyToAbsent applies the overrides about a student without a submission. Overrides for everybody give no points to
+// such a student.
 func ApplyToAbsent(g *marks.Grade, all []Override) {
 	Apply(g, slices.DeleteFunc(slices.Clone(all), func(o Override) bool {
 		score, err := g.ScoreOf(o.Test)
@@ -138,7 +138,7 @@ func (o Override) apply(ts *marks.TestScore) {
 	}
 }
 
-// Counting returns the lab without the points of the tests that do not count.
+// Counting returns a copy of the lab in which the tests that were left out have no points.
 func Counting(lab *marks.Lab, all []Override) *marks.Lab {
 	some := *lab
 	some.Parts = slices.Clone(lab.Parts)

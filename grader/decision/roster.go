@@ -15,11 +15,11 @@ import (
 	"distlabs/grader/say"
 )
 
-// A Roster is a list of the students of a course. The files with grades then have a line for each of them, also for
-// students without a submission, and for each other submission.
+// A Roster is a list of the students of a course. With a roster, the grade files contain a line for each of them, even
+// without a submission, and a line for each other submission.
 //
-// The submission of a student is found by identifiers, then by names. For pairs that the platform does not know, a
-// column hand_in can name it:
+// The submission of a student is found by identifiers, then by names. For pairs that are not registered on the
+// platform, a column hand_in can name it:
 //
 //	student,hand_in
 //	ada@example.org,ada-and-grace
@@ -28,10 +28,10 @@ type Roster struct {
 	file string // "" if there is none
 	list *people.List
 
-	saved time.Time // when the file was written
+	savedAt time.Time // when the file was written
 }
 
-// ReadRoster reads a roster. Without a file it is empty.
+// ReadRoster reads a roster. If file is "", it returns an empty roster.
 func ReadRoster(file string) (*Roster, error) {
 	if file == "" {
 		return &Roster{list: new(people.List)}, nil
@@ -40,9 +40,9 @@ func ReadRoster(file string) (*Roster, error) {
 	if err != nil {
 		return nil, fmt.Errorf("the roster: %w", err)
 	}
-	r := &Roster{file: file, list: list, saved: time.Now()}
-	if info, err := os.Stat(file); err == nil && info.ModTime().Before(r.saved) {
-		r.saved = info.ModTime()
+	r := &Roster{file: file, list: list, savedAt: time.Now()}
+	if info, err := os.Stat(file); err == nil && info.ModTime().Before(r.savedAt) {
+		r.savedAt = info.ModTime()
 	}
 	return r, nil
 }
@@ -59,13 +59,13 @@ func (r *Roster) List() *people.List {
 func (r *Roster) File() string { return r.file }
 
 // Saved returns when the file was written. It cannot show anything that has happened since.
-func (r *Roster) Saved() time.Time { return r.saved }
+func (r *Roster) Saved() time.Time { return r.savedAt }
 
 // Skipped returns the rows that are not students, with the reason.
 func (r *Roster) Skipped() []string { return r.list.Skipped }
 
-// Unfit returns an error if no row fits any submission. Then the roster belongs to another class, or its
-// identifiers are unknown to the platform, and all students would be without a submission.
+// Unfit returns an error if no row matches any submission. In that case the roster belongs to another class, or uses
+// identifiers that the platform lacks, and no student would get a submission.
 func (r *Roster) Unfit(all []people.Team) error {
 	if len(r.list.Rows) == 0 || len(all) == 0 {
 		return nil
@@ -77,26 +77,26 @@ func (r *Roster) Unfit(all []people.Team) error {
 	row := r.list.Rows[0]
 	student, _ := row.Student(people.Team{})
 	return fmt.Errorf("no student on the roster fits any submission. The roster has the columns %s; "+
-		"its first student is %s, and the first submission is that of %s. "+
+		"its first student is %s, and the first submission is from %s. "+
 		"Use a roster of this class, or add a column hand_in with the names of the submissions",
 		strings.Join(r.list.Headings, ", "), student, all[0])
 }
 
-// A Place is the submission of a student on the roster.
+// A Place is a student on the roster, and the submission that was matched to the student.
 type Place struct {
 	Student string // the name on the roster
 	Person  people.Person
-	Of      int    // the number of the submission, or -1
-	Member  int    // which of its people the student is, or -1
-	Similar string // the name in the submission, if it is only similar to that on the roster
-	Unclear string // the possible submissions, if it is not clear; then Of is -1
+	Of      int    // the index of the submission, or -1
+	Member  int    // the student's index among the submission's people, or -1
+	Similar string // the name in the submission, if it is only similar to the name on the roster
+	Unclear string // why the match is not clear, or ""; if set, Of is -1
 
-	line     int             // in the roster
+	line     int             // the line in the roster
 	similar  []people.Person // the people of submissions who may be the student
-	proposed string          // the only such submission, if it can be that of no other student
+	proposed string          // the only such submission, if no other student may be its author
 }
 
-// Places returns the submission of each student on the roster, and the numbers of all other submissions.
+// Places returns a Place for each row of the roster, and the indexes of the submissions that match no row.
 func (r *Roster) Places(all []people.Team) (places []Place, left []int) {
 	taken := make([]bool, len(all))
 	assigned := people.Assign(r.list.Rows, all)
@@ -124,12 +124,12 @@ func (r *Roster) Places(all []people.Team) (places []Place, left []int) {
 			place.Similar = row.Similar(all[found[0]])
 		case len(names) == 1:
 			place.Unclear = fmt.Sprintf("several students on the roster match the submission %s; %s",
-				names[0], howToTell(place.Person, all, found[:1]))
+				names[0], matchingAdvice(place.Person, all, found[:1]))
 		case len(names) > 1 && row.IsIn(all, found):
 			place.Unclear = inSeveral(all, found)
 		case len(names) > 1:
 			place.Unclear = fmt.Sprintf("several submissions match: %s; %s",
-				strings.Join(names, "; "), howToTell(place.Person, all, found))
+				strings.Join(names, "; "), matchingAdvice(place.Person, all, found))
 		}
 		for j := range places {
 			if o := &places[j]; o.Of != place.Of && o.Student == place.Student && r.list.Rows[j].Person == row.Person {
@@ -148,7 +148,7 @@ func (r *Roster) Places(all []people.Team) (places []Place, left []int) {
 	return places, left
 }
 
-// propose names the submissions whose student may be that of the row with an index.
+// propose marks the place as unclear, and names the submissions whose authors resemble the student in a row.
 func (p *Place) propose(all []people.Team, similar map[int][]people.Member, row int) {
 	var of []int
 	rivals := 0 // other students who may have one of them
@@ -171,9 +171,9 @@ func (p *Place) propose(all []people.Team, similar map[int][]people.Member, row 
 	}
 }
 
-// Proposed returns a copy of the roster with a column hand_in for the students whose names are only similar to that
-// of a submission, so that the staff can check it and use it as the roster. It returns their number, and nothing if
-// there are none.
+// Proposed returns a copy of the roster whose column hand_in proposes a submission for each student whose name is only
+// similar to the submission's. The staff can check the copy and use it as the roster. Proposed also returns the number
+// of these students. If it is 0, text is nil.
 func (r *Roster) Proposed(places []Place) (text []byte, students int, err error) {
 	handIns := make(map[int]string)
 	for _, p := range places {
@@ -194,8 +194,8 @@ func inSeveral(all []people.Team, found []int) string {
 		len(found), choice(all, found))
 }
 
-// howToTell returns what the staff can add to the roster if names are not sufficient.
-func howToTell(student people.Person, all []people.Team, found []int) string {
+// matchingAdvice returns what the staff can add to the roster if names are not sufficient.
+func matchingAdvice(student people.Person, all []people.Team, found []int) string {
 	identified := slices.ContainsFunc(all[found[0]].People, func(p people.Person) bool {
 		return cmp.Or(p.Number, p.Login, p.Email, p.Canvas) != ""
 	})
@@ -205,7 +205,7 @@ func howToTell(student people.Person, all []people.Team, found []int) string {
 	return "add a column hand_in to the roster, with the name of the student's submission: " + choice(all, found)
 }
 
-// choice returns the names of submissions, as the column hand_in can have them.
+// choice returns the names of submissions as alternatives for the column hand_in.
 func choice(all []people.Team, found []int) string {
 	var names []string
 	for _, s := range found {
@@ -222,10 +222,10 @@ func nameFor(s people.Team) string {
 	return s.String()
 }
 
-// Repeated returns the students who are in several submissions, and have none of the places on the roster.
+// Repeated returns the students who are in several submissions and are not on the roster.
 func (r *Roster) Repeated(all []people.Team, places []Place) (unclear []Place, of []people.Repeat) {
 	for _, again := range people.Repeated(all) {
-		if !r.has(places, again.Person) {
+		if !r.includes(places, again.Person) {
 			unclear = append(unclear, Place{
 				Student: cmp.Or(again.Person.Name, again.Person.IDs()),
 				Person:  again.Person,
@@ -239,8 +239,8 @@ func (r *Roster) Repeated(all []people.Team, places []Place) (unclear []Place, o
 	return unclear, of
 }
 
-// has reports whether a person has one of the places on the roster, or may have one that is not clear.
-func (r *Roster) has(places []Place, p people.Person) bool {
+// includes reports whether a person is the student of one of the places, or may be the student of an unclear one.
+func (r *Roster) includes(places []Place, p people.Person) bool {
 	for i, place := range places {
 		if place.Person.Shares(p) || slices.Contains(place.similar, p) {
 			return true
@@ -269,8 +269,9 @@ func TeamOf(g *marks.Grade) people.Team {
 	return s
 }
 
-// Students returns what a list can use to name a student: the submissions with everything that the roster knows about
-// their people, and then the students on the roster without a submission, or with an unclear one.
+// Students returns the students that other lists can refer to. The submissions come first, with the roster's
+// identifiers added to their people. They are followed by the students on the roster whose submission is missing or
+// unclear.
 func (r *Roster) Students(all []people.Team) []people.Team {
 	students := slices.Clone(all)
 	for i, members := range r.Members(all) {
@@ -289,14 +290,15 @@ func (r *Roster) Students(all []people.Team) []people.Team {
 	return students
 }
 
-// Submitted reports whether a result of Each is that of a submission.
+// Submitted reports whether a result of [Roster.Each] belongs to a submission.
 func Submitted(g *marks.Grade) bool { return !g.Trouble.IsKind(marks.NoSubmission) }
 
-// Absent reports whether a result of Each is that of a student for whom no submission was found.
+// Absent reports whether a result of [Roster.Each] belongs to a student for whom no submission was found. It is false
+// if the match is unclear.
 func Absent(g *marks.Grade) bool { return !Submitted(g) && g.Broken == "" }
 
-// Worksheet returns what Moodle expects in a grading worksheet. It is in English unless the roster is a worksheet in
-// another language.
+// Worksheet returns the headings and settings that Moodle expects in a grading worksheet. They are in English unless
+// the roster is a worksheet in another language.
 func (r *Roster) Worksheet() people.Worksheet {
 	if r == nil || r.list.Worksheet == nil {
 		return people.Blank()
@@ -304,7 +306,7 @@ func (r *Roster) Worksheet() people.Worksheet {
 	return *r.list.Worksheet
 }
 
-// InMoodle returns the rows of a grading worksheet of Moodle, or nothing if the roster is none.
+// InMoodle returns the rows of the roster if it is a Moodle grading worksheet, and otherwise nil.
 func (r *Roster) InMoodle() []people.Row {
 	if r == nil || r.list.Worksheet == nil {
 		return nil
@@ -312,7 +314,7 @@ func (r *Roster) InMoodle() []people.Row {
 	return r.list.Rows
 }
 
-// Groups reports whether the roster has groups of Moodle.
+// Groups reports whether the roster lists Moodle groups.
 func (r *Roster) Groups() bool {
 	return r != nil && slices.ContainsFunc(r.list.Rows, func(row people.Row) bool { return row.Group != "" })
 }
@@ -351,11 +353,11 @@ func (r *Roster) Each(lab *marks.Lab, grades []*marks.Grade) []*marks.Grade {
 		switch {
 		case len(members) > 1 && len(has[i]) < len(members):
 			for at, p := range members {
-				if !slices.Contains(has[i], at) && !r.has(places, p) { // who is on the roster has a result
+				if !slices.Contains(has[i], at) && !r.includes(places, p) { // the others already have a result
 					add(g, nameOf(p, g), p)
 				}
 			}
-		case len(members) == 1 && r.has(places, members[0]): // with another submission, or it is not clear with which
+		case len(members) == 1 && r.includes(places, members[0]): // matched elsewhere, or the match is unclear
 		case len(members) < 2 && len(has[i]) == 0 && slices.Contains(left, i):
 			each = append(each, g)
 		}

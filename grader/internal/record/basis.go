@@ -13,15 +13,15 @@ type Basis struct {
 	Points   int `json:"points"`
 	Withheld int `json:"withheld,omitempty"`
 
-	Submission string `json:"submission,omitempty"` // of its key; "" without a submission
-	Files      string `json:"files,omitempty"`      // "" if not known
-	Results    string `json:"results,omitempty"`    // of the tests, before any decision
-	Decisions  string `json:"decisions,omitempty"`  // overrides and the correction
-	Scoring    string `json:"scoring,omitempty"`    // the parts and tests, and their points
+	Submission string `json:"submission,omitempty"` // a digest of the submission's [Key]; "" if there is none
+	Files      string `json:"files,omitempty"`      // see [Submission.Files]
+	Results    string `json:"results,omitempty"`    // a digest of the test results, before any decision
+	Decisions  string `json:"decisions,omitempty"`  // a digest of the overrides and the correction
+	Scoring    string `json:"scoring,omitempty"`    // a digest of the parts and tests, and their points
 
-	LateCost int    `json:"late_cost,omitempty"` // in points
+	LateCost int    `json:"late_cost,omitempty"` // the late penalty, in points
 	LateRule string `json:"late_rule,omitempty"` // see [LateDigest]
-	Listed   string `json:"listed,omitempty"`    // the student's times in the staff's lists; "" if there are none
+	Listed   string `json:"listed,omitempty"`    // a digest of the student's times in the staff's lists, or ""
 }
 
 // LateDigest returns a digest of the settings that decide what lateness costs, and which commit is graded.
@@ -69,11 +69,11 @@ func (r *Record) BasisOf(g *marks.Grade) Basis {
 	return b
 }
 
-// otherFiles reports whether two bases are known to have different files.
+// otherFiles reports whether two bases are known to refer to different files.
 func otherFiles(a, b Basis) bool { return a.Files != "" && b.Files != "" && a.Files != b.Files }
 
-// has reports whether a student of the record has the submission of a basis.
-func (r *Record) has(b Basis) bool {
+// hasSubmission reports whether the submission of a basis belongs to any student in the record.
+func (r *Record) hasSubmission(b Basis) bool {
 	for _, s := range r.Students {
 		if s.Submission != "" && digest(s.Submission) == b.Submission {
 			return true
@@ -82,14 +82,14 @@ func (r *Record) has(b Basis) bool {
 	return false
 }
 
-// FallsUnexplained reports whether the points of a submission have fallen for a reason that neither the student nor
-// the staff have given: it is not due to new files, test results, settings, a decision or the staff's list of times.
-// Another match and another time on the platform are such reasons, and so is any cause that the grader cannot name.
+// FallsUnexplained reports whether a student's points have fallen although neither the student nor the staff caused it.
+// New files, new test results, changed settings, a decision and the staff's list of times all explain a fall. A
+// different match, a different time on the platform and an unknown cause do not.
 func (r *Record) FallsUnexplained(was, now Basis) bool {
 	switch {
 	case now.Points >= was.Points:
 		return false
-	case now.Submission != was.Submission && r.has(was):
+	case now.Submission != was.Submission && r.hasSubmission(was):
 		return true
 	case otherFiles(was, now), was.Submission == "":
 		return false

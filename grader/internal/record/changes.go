@@ -27,19 +27,19 @@ type Points struct {
 	Withheld int `json:"withheld,omitempty"`
 }
 
-// A Cause is a reason for a change. The values are stored.
+// A Cause is a reason for a change. The values are stored in the file, so they must not change.
 type Cause string
 
 const (
-	files    Cause = "files"
-	results  Cause = "test results"
-	lateness Cause = "lateness"
-	matching Cause = "matching"
-	settings Cause = "settings"
-	decided  Cause = "a decision"
+	causeFiles    Cause = "files"
+	causeResults  Cause = "test results"
+	causeLateness Cause = "lateness"
+	causeMatching Cause = "matching"
+	causeSettings Cause = "settings"
+	causeDecision Cause = "a decision"
 )
 
-// Compare sets the basis of each student, and adds the changes since an earlier record, which may be nil. today are
+// Compare sets the basis of each student, and adds the changes since an earlier record, which may be nil. today holds
 // the [Record.Results], with all decisions applied.
 func (r *Record) Compare(earlier *Record, lab *marks.Lab, today []*marks.Grade, now time.Time) {
 	r.WrittenAt = now
@@ -75,14 +75,14 @@ func (r *Record) Compare(earlier *Record, lab *marks.Lab, today []*marks.Grade, 
 		}
 	}
 	for _, was := range earlier.Students {
-		renamed := !was.Listed && r.has(was.Basis) // the submission now has the names of its students
+		renamed := !was.Listed && r.hasSubmission(was.Basis) // the submission is now listed under its students' names
 		if !remains[was] && was.Basis.Points > 0 && !renamed {
 			add(was, &was.Basis, nil)
 		}
 	}
 }
 
-// Predecessors returns the student in an earlier record for each student who has one there.
+// Predecessors maps each student of r to the same student in an earlier record. It omits new students.
 func (r *Record) Predecessors(earlier *Record) map[*Student]*Student {
 	found := make(map[*Student]*Student)
 	left := slices.Clone(earlier.Students)
@@ -120,12 +120,12 @@ func pointsOf(b *Basis) *Points {
 // One of them may be nil.
 func causesOf(earlier *Record, was *Basis, present *Record, is *Basis) (causes []Cause) {
 	if was == nil || is == nil || was.Submission != is.Submission {
-		rematched := was != nil && present.has(*was) || is != nil && earlier.has(*is)
+		rematched := was != nil && present.hasSubmission(*was) || is != nil && earlier.hasSubmission(*is)
 		unclear := was != nil && was.Submission == "" && was.Withheld > 0 || is != nil && is.Submission == "" && is.Withheld > 0
 		if rematched || unclear {
-			return []Cause{matching}
+			return []Cause{causeMatching}
 		}
-		return []Cause{files}
+		return []Cause{causeFiles}
 	}
 	add := func(cause Cause, applies bool) {
 		if applies {
@@ -134,16 +134,16 @@ func causesOf(earlier *Record, was *Basis, present *Record, is *Basis) (causes [
 	}
 	otherScoring := was.Scoring != is.Scoring && is.Submission != ""
 	otherCost := was.LateCost != is.LateCost
-	add(files, otherFiles(*was, *is))
-	add(results, was.Results != is.Results && !otherFiles(*was, *is) && is.Submission != "")
-	add(lateness, otherCost)
-	add(matching, is.Submission == "" && was.Withheld != is.Withheld)
-	add(settings, otherScoring || otherCost && was.LateRule != is.LateRule)
-	add(decided, was.Decisions != is.Decisions)
+	add(causeFiles, otherFiles(*was, *is))
+	add(causeResults, was.Results != is.Results && !otherFiles(*was, *is) && is.Submission != "")
+	add(causeLateness, otherCost)
+	add(causeMatching, is.Submission == "" && was.Withheld != is.Withheld)
+	add(causeSettings, otherScoring || otherCost && was.LateRule != is.LateRule)
+	add(causeDecision, was.Decisions != is.Decisions)
 	return causes
 }
 
-// Latest returns the changes of the command that has written the record.
+// Latest returns the changes made by the command that last wrote the record.
 func (r *Record) Latest() []Change {
 	return slices.DeleteFunc(slices.Clone(r.Changes), func(c Change) bool { return !c.At.Equal(r.WrittenAt) })
 }

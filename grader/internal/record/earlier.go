@@ -15,10 +15,10 @@ import (
 	"distlabs/grader/people"
 )
 
-// Earlier versions stored no record. Theirs is derived from the results and from grades.csv, and never from the input
-// files, which may have changed since.
+// Earlier versions stored no record. The record of such a report is derived from the results and from grades.csv, and
+// never from the input files, which may have changed since.
 
-// What such a report may lack.
+// These messages describe what such a report may lack.
 const (
 	gradebookNotStored = "this report is from an earlier version, which did not store the gradebook: " +
 		"pass a fresh roster (-roster) before you upload"
@@ -28,13 +28,13 @@ const (
 		"grade again with the roster of this lab"
 )
 
-// An Old is a report of an earlier version.
+// An Old is a report that an earlier version wrote without a record.
 type Old struct {
-	Out       string
+	Out       string // the folder of the report
 	Lab       *marks.Lab
 	Grades    []*marks.Grade
 	Dates     handin.Dates
-	HadRoster bool
+	HadRoster bool              // the grading read a roster
 	Files     map[string]string // the digests of the submissions by their keys, as far as they are known
 }
 
@@ -115,7 +115,7 @@ func (row oldRow) person() people.Person {
 	}
 }
 
-// shows reports whether the row has the scores of a result.
+// shows reports whether the row contains the scores of a result.
 func (row oldRow) shows(g *marks.Grade) bool {
 	otherPart := func(p marks.PartScore) bool { return row.number(p.Name) != p.Points }
 	return row.number("points") == g.Points && row.number("withheld") == g.Withheld &&
@@ -123,8 +123,8 @@ func (row oldRow) shows(g *marks.Grade) bool {
 		!slices.ContainsFunc(g.Parts, otherPart)
 }
 
-// wasRead reports whether files of the student were read. The row of a student without a submission has the same
-// cause as the row of an unreadable submission.
+// wasRead reports whether files of the student were read. The row shows the same cause for a missing submission as for
+// an unreadable one.
 func (row oldRow) wasRead() bool {
 	return !slices.Contains(strings.Fields(row["causes"]), string(marks.CauseIngest))
 }

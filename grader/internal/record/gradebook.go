@@ -20,13 +20,13 @@ type Gradebook struct {
 	Groups    bool              `json:"groups,omitempty"`    // the worksheet has groups
 	Times     bool              `json:"times,omitempty"`     // the worksheet shows who has submitted, and when
 
-	Heading string  `json:"heading,omitempty"` // of the assignment in Canvas's gradebook; "" if it was not found
+	Heading string  `json:"heading,omitempty"` // the assignment's column in Canvas; "" if it was not found
 	Points  float64 `json:"points,omitempty"`  // the "Points Possible" of that assignment; 0 if not known
 
 	// Entries holds the rows by participant number if there is a worksheet, and otherwise by Canvas's id.
 	Entries map[string]Entry `json:"entries,omitempty"`
 
-	Digest  string    `json:"digest,omitempty"`  // see rosterDigest
+	Digest  string    `json:"digest,omitempty"`  // a hash of the roster's file
 	SavedAt time.Time `json:"saved_at,omitzero"` // when the file was written; it cannot show later events
 
 	// FirstSavedAt is the SavedAt of the first file with these contents. Copying a roster does not make it newer.
@@ -36,14 +36,14 @@ type Gradebook struct {
 
 // An Entry is a student's row in a gradebook.
 type Entry struct {
-	Grade    string    `json:"grade,omitempty"`   // as written
+	Grade    string    `json:"grade,omitempty"`   // as the roster spells it; "" if there is none
 	Comment  []string  `json:"comment,omitempty"` // see [CommentDigests]
 	GradedAt time.Time `json:"graded_at,omitzero"`
 	Frozen   bool      `json:"frozen,omitempty"` // an upload cannot change the grade
 
 	Submitted   bool   `json:"submitted,omitempty"`    // there is a submission, a draft or a new attempt
 	SubmittedAt string `json:"submitted_at,omitempty"` // in the layout [time.DateTime]; "" if not known
-	Reopened    bool   `json:"reopened,omitempty"`
+	Reopened    bool   `json:"reopened,omitempty"`     // Moodle has opened a new attempt
 }
 
 // GradebookOf returns what a roster shows about a lab. The roster may be nil.
@@ -94,8 +94,8 @@ func GradebookOf(roster *decision.Roster, lab *marks.Lab) Gradebook {
 	return b
 }
 
-// follow keeps the age of an earlier gradebook with the same contents.
-func (b *Gradebook) follow(earlier Gradebook) {
+// keepAgeOf copies FirstSavedAt from an earlier gradebook with the same contents.
+func (b *Gradebook) keepAgeOf(earlier Gradebook) {
 	if b.Digest == earlier.Digest && earlier.FirstSavedAt.Before(b.FirstSavedAt) {
 		b.FirstSavedAt = earlier.FirstSavedAt
 	}
@@ -119,8 +119,8 @@ func (b *Gradebook) ShowsGrades() bool {
 	return b.Entries != nil && (b.Worksheet != nil || b.Heading != "")
 }
 
-// Sheet returns what Moodle expects in a grading worksheet. It is in English unless the roster was a worksheet in
-// another language.
+// Sheet returns the headings and settings that Moodle expects in a grading worksheet. They are in English unless the
+// roster was a worksheet in another language.
 func (b *Gradebook) Sheet() people.Worksheet {
 	if b.Worksheet == nil {
 		return people.Blank()
@@ -128,7 +128,7 @@ func (b *Gradebook) Sheet() people.Worksheet {
 	return *b.Worksheet
 }
 
-// Latest returns the last time in any entry, by the clock of the person who downloaded the worksheet.
+// Latest returns the latest time in any entry, in the time zone of the person who downloaded the worksheet.
 func (b *Gradebook) Latest() (latest time.Time) {
 	for _, e := range b.Entries {
 		submitted, _ := time.Parse(time.DateTime, e.SubmittedAt) // zero if there is none
@@ -137,16 +137,16 @@ func (b *Gradebook) Latest() (latest time.Time) {
 	return latest
 }
 
-var tag = regexp.MustCompile(`</?[a-zA-Z][^<>]*>`)
+var htmlTag = regexp.MustCompile(`</?[a-zA-Z][^<>]*>`)
 
 // CommentDigests returns digests of a comment, or nil if it is empty. Moodle stores comments as HTML, and exports them
 // with or without tags and entities. Two forms of the same comment have a digest in common.
 func CommentDigests(comment string) (digests []string) {
-	stripped := html.UnescapeString(tag.ReplaceAllString(comment, ""))
+	stripped := html.UnescapeString(htmlTag.ReplaceAllString(comment, ""))
 	if strings.TrimSpace(stripped) == "" {
 		return nil
 	}
-	for _, text := range []string{stripped, tag.ReplaceAllString(stripped, ""), html.UnescapeString(comment)} {
+	for _, text := range []string{stripped, htmlTag.ReplaceAllString(stripped, ""), html.UnescapeString(comment)} {
 		text = strings.TrimPrefix(strings.Join(strings.Fields(text), ""), "'") // see say.Cell
 		digest := fmt.Sprintf("%.8x", sha256.Sum256([]byte(text)))
 		if !slices.Contains(digests, digest) {

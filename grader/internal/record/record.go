@@ -1,4 +1,4 @@
-// Package record stores what a grading has decided, and from what: the students, the submission of each, its time and
+// Package record stores the inputs and decisions of a grading: the students, each student's submission, its time and
 // deadline, and the entries in the platform's gradebook.
 //
 // Only a grading matches students to submissions and reads times. All other commands use the record, so editing,
@@ -34,55 +34,70 @@ const schema = 1
 
 // A Record holds the decisions of a grading about a class.
 type Record struct {
-	Schema    int       `json:"schema"`
-	Lab       string    `json:"lab"`
+	// Schema is the version of the file format. [Record.Write] sets it.
+	Schema int `json:"schema"`
+
+	// Lab is the name of the lab; see [marks.Lab.Dir].
+	Lab string `json:"lab"`
+
+	// WrittenAt is the time of the last [Record.Compare]. It is zero in a record that was derived from an [Old] report.
 	WrittenAt time.Time `json:"written_at,omitzero"`
 
-	// Students has one element for each row of grades.csv, in the same order.
+	// Students holds one element for each row of grades.csv, in the same order.
 	Students []*Student `json:"students"`
 
-	// Submissions holds the submissions by their [Key]. Invariant: it contains those of all Students. It also keeps
-	// the submissions of earlier gradings, so that their times survive a partial export.
+	// Submissions holds the submissions by their [Key]. It also keeps the submissions of earlier gradings, so that
+	// their times survive a partial export.
+	// Invariant: every non-empty Student.Submission is a key of this map.
 	Submissions map[string]Submission `json:"submissions"`
 
+	// Gradebook holds the platform's grades and submission times, as a roster last showed them.
 	Gradebook Gradebook `json:"gradebook,omitzero"`
 
-	LateDigest  string `json:"late_digest,omitempty"` // see [LateDigest]
-	HasTimeList bool   `json:"time_list,omitempty"`   // the grading read deadlines or times that the staff wrote
+	// LateDigest identifies the late rule and the deadline settings of the grading; see the function [LateDigest].
+	LateDigest string `json:"late_digest,omitempty"`
 
-	// Changes lists all changes of points since the first grading, the oldest first.
+	// HasTimeList is true if the grading read deadlines or submission times from a list that the staff wrote.
+	HasTimeList bool `json:"time_list,omitempty"`
+
+	// Changes lists all changes of points since the first grading, the oldest first. The changes that the last command
+	// made have At equal to WrittenAt.
 	Changes []Change `json:"changes,omitempty"`
 
-	// Unknown lists, in sentences, what a report of an earlier version did not store.
+	// Unknown lists, in sentences, the facts that are missing because the record was derived from an [Old] report.
 	Unknown []string `json:"unknown,omitempty"`
 }
 
 // A Submission holds the facts about a submission that its result does not show.
 type Submission struct {
-	Files string `json:"files,omitempty"` // see [handin.Submission.Digest]; "" if not known
+	// Files is the digest of the graded files, or "" if it is not known; see [handin.Submission.Digest].
+	Files string `json:"files,omitempty"`
 
-	// ChangedAt is when a grading found these files in the place of others. It is zero for the first files.
+	// ChangedAt is when a grading first found that these files had replaced earlier ones. It is zero for the student's
+	// first files.
 	ChangedAt time.Time `json:"changed_at,omitzero"`
 
-	// StaleList is true if the staff's list had the same time of submission for earlier files.
+	// StaleList is true if the staff's list showed the same submission time for earlier files.
 	StaleList bool `json:"stale_list,omitempty"`
 
-	// At is the first time that the platform or the repository gave to these files. It is zero if it is not certain.
-	// A time in the staff's list replaces it for the late penalty, but is stored in Deadline.Listed.
+	// At is the first submission time that the platform or the repository showed for these files. It is zero if the
+	// time is not certain. A time in the staff's list overrides it for the late penalty, but is stored in
+	// Deadline.Listed.
 	At time.Time `json:"at,omitzero"`
 
 	// WorksheetTime is the time that Moodle's grading worksheet showed for these files, in the layout
 	// [time.DateTime]. The worksheet has no time zone.
 	WorksheetTime string `json:"worksheet_time,omitempty"`
 
-	// StaleTime replaces WorksheetTime if the worksheet showed the same time for earlier files of the student. A newer
-	// worksheet may then give these files their true time.
+	// StaleTime is the WorksheetTime of the student's earlier files. While the worksheet still shows that time, it is
+	// not stored as the WorksheetTime of these files, so that a newer worksheet can supply their true time.
 	StaleTime string `json:"stale_time,omitempty"`
 
 	// RejectedTime describes a time that the platform shows now, but that cannot belong to these files.
 	RejectedTime string `json:"rejected_time,omitempty"`
 
-	// Deadline.Unconfirmed is true only if the deadline would have cost points.
+	// Deadline is the deadline that applies to the submission.
+	// Invariant: Deadline.Unconfirmed is true only if the deadline would have cost points.
 	Deadline handin.Deadline `json:"deadline,omitzero"`
 }
 
@@ -108,7 +123,7 @@ func SubmissionOf(g *marks.Grade, dates handin.Dates) (s Submission) {
 	return s
 }
 
-// Read reads the record of a report. It returns nil if the folder has none.
+// Read reads the record of a report. It returns nil if the folder contains no record.
 func Read(out string) (*Record, error) {
 	r := new(Record)
 	file := filepath.Join(out, File)
@@ -143,7 +158,8 @@ func (r *Record) Clone() *Record {
 	return &clone
 }
 
-// Continue adds what remains valid of the record of an earlier grading, which may be nil.
+// Continue copies what remains valid from the record of an earlier grading: the submissions that were not graded again,
+// the age of an unchanged gradebook, and the changes. earlier may be nil.
 func (r *Record) Continue(earlier *Record) {
 	if earlier == nil {
 		return
@@ -153,12 +169,12 @@ func (r *Record) Continue(earlier *Record) {
 			r.Submissions[key] = s
 		}
 	}
-	r.Gradebook.follow(earlier.Gradebook)
+	r.Gradebook.keepAgeOf(earlier.Gradebook)
 	r.Changes = slices.Clone(earlier.Changes)
 }
 
-// KeepClass replaces the students and the gradebook by those of an earlier grading of the same submissions. A student
-// without a submission keeps the later one of both deadlines.
+// KeepClass takes the students and the gradebook from an earlier grading of the same submissions. If the deadline
+// settings have changed, a student without a submission gets the later of the two deadlines.
 func (r *Record) KeepClass(earlier *Record) {
 	kept := earlier.Clone()
 	today := kept.Predecessors(r)
@@ -175,8 +191,8 @@ func (r *Record) KeepClass(earlier *Record) {
 	r.Gradebook = kept.Gradebook
 }
 
-// Find returns everything that the record knows about the students whom a name or an identifier can mean, including
-// students who are no longer in the report.
+// Find returns the recorded identities of the students who match a name or an identifier. If no student in the report
+// matches, it searches the students who have left the report.
 func (r *Record) Find(who string) (found []people.Person) {
 	var all []people.Team
 	for _, s := range r.Students {
@@ -198,8 +214,8 @@ func (r *Record) Find(who string) (found []people.Person) {
 	return found
 }
 
-// Forget removes a student, and the submission with a key unless the key is "". It returns all identities under which
-// the record had the student.
+// Forget removes a student. Unless submission is "", it also removes the submission with this key, and its other
+// authors. It returns all identities under which the removed students were recorded.
 func (r *Record) Forget(student people.Person, submission string) (forgotten []people.Person) {
 	forgotten = []people.Person{student}
 	r.Students = slices.DeleteFunc(r.Students, func(s *Student) bool {

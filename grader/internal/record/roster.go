@@ -26,7 +26,7 @@ func rosterDigest(roster *decision.Roster) string {
 	return fmt.Sprintf("%.8x", sha256.Sum256(text))
 }
 
-// Join returns the listed student of each row of a roster, or nil for a row that fits none or several. It uses only
+// Join returns the listed student of each row of a roster, or nil for a row that matches none or several. It uses only
 // names and identifiers, not the submissions that the rows name.
 func (r *Record) Join(rows []people.Row) []*Student {
 	listed := slices.DeleteFunc(slices.Clone(r.Students), func(s *Student) bool { return !s.Listed })
@@ -52,8 +52,8 @@ func (r *Record) Join(rows []people.Row) []*Student {
 	return joined
 }
 
-// SameAssignment compares the participant numbers in Moodle's grading worksheet with those of the record. It returns
-// how many students have the same number, and how many have another one.
+// SameAssignment compares the participant numbers in Moodle's grading worksheet with the recorded numbers. It returns
+// how many students' numbers match, and how many differ.
 func (r *Record) SameAssignment(rows []people.Row) (same, other int) {
 	numberless := slices.Clone(rows)
 	for i := range numberless {
@@ -71,15 +71,16 @@ func (r *Record) SameAssignment(rows []people.Row) (same, other int) {
 	return same, other
 }
 
-// Add adds what a roster shows after the grading: the gradebook, further identifiers, and students who are missing.
-// A new student can get a submission that belongs to nobody, but no student loses a submission or a deadline.
+// Add merges a roster into the record after the grading. It adds the gradebook, further identifiers, and students who
+// are missing. A new student can get a submission that belongs to nobody, but no student loses a submission or a
+// deadline.
 //
 // It returns sentences about the cells that have no effect.
 func (r *Record) Add(roster *decision.Roster, lab *marks.Lab, grades []*marks.Grade, dates handin.Dates) []string {
 	hadList := dates.Extensions != ""
 	dates.Extensions = "" // the file may have changed
 	fresh := studentsOf(roster, lab, grades)
-	deadlines, err := date(fresh, roster, grades, dates)
+	deadlines, err := setDeadlines(fresh, roster, grades, dates)
 
 	var unused []string
 	if err != nil {
@@ -116,7 +117,7 @@ func (r *Record) Add(roster *decision.Roster, lab *marks.Lab, grades []*marks.Gr
 	}
 
 	if book := GradebookOf(roster, lab); book.ShowsGrades() || !r.Gradebook.ShowsGrades() && book.Entries != nil {
-		book.follow(r.Gradebook)
+		book.keepAgeOf(r.Gradebook)
 		r.rememberSubmitted(book)
 		r.Gradebook = book
 		r.Unknown = slices.DeleteFunc(slices.Clone(r.Unknown), func(s string) bool { return s == gradebookNotStored })
@@ -124,7 +125,8 @@ func (r *Record) Add(roster *decision.Roster, lab *marks.Lab, grades []*marks.Gr
 	return unused
 }
 
-// rememberSubmitted notes who has submitted without being in the export, if a new gradebook lacks the student.
+// rememberSubmitted records which students have submitted but are not in the export, if the next gradebook no longer
+// lists them.
 func (r *Record) rememberSubmitted(next Gradebook) {
 	for _, s := range r.Students {
 		was, _ := r.Gradebook.Entry(s.Person)
@@ -134,7 +136,7 @@ func (r *Record) rememberSubmitted(next Gradebook) {
 	}
 }
 
-// identify updates the student's name and identifiers by a row of a roster.
+// identify updates the student's name and identifiers from a row of a roster.
 func (s *Student) identify(row people.Row) {
 	p, _ := row.Student(s.team())
 	s.Person = p.Merge(s.Person)
@@ -144,8 +146,8 @@ func (s *Student) identify(row people.Row) {
 	s.OnRoster = true
 }
 
-// extend updates the deadline of a student without a submission by the deadline in a new roster, which cannot shorten
-// it. complete is true if the roster has all sources of the deadline.
+// extend updates the deadline of a student without a submission from a new roster. It never shortens the deadline.
+// complete is true if the roster covers all sources of the deadline.
 func (s *Student) extend(now handin.Deadline, complete bool) {
 	if !now.At.Before(s.Deadline.At) {
 		s.Deadline.At = now.At
@@ -163,7 +165,7 @@ func (s *Student) extend(now handin.Deadline, complete bool) {
 
 // addStudent adds a student from a new roster. claimed contains the submissions that belonged to listed students.
 func (r *Record) addStudent(added *Student, claimed map[string]bool, grades []*marks.Grade) {
-	// The report may have the student already, under the name in the submission.
+	// The report may list the student already, under the name in the submission.
 	i := slices.IndexFunc(grades, func(g *marks.Grade) bool { return Key(g) == added.Submission })
 	hasOneRow := i >= 0 && len(decision.TeamOf(grades[i]).People) < 2
 	for _, s := range r.Students {
@@ -185,9 +187,10 @@ func (r *Record) addStudent(added *Student, claimed map[string]bool, grades []*m
 	r.Students = append(r.Students, added)
 }
 
-// date sets the deadlines of the students without a submission, and returns the deadlines of the submissions. students
-// is the result of studentsOf. If there is an error, the deadlines of these students are open.
-func date(students []*Student, roster *decision.Roster, grades []*marks.Grade, dates handin.Dates) ([]handin.Deadline, error) {
+// setDeadlines sets the deadlines of the students without a submission, and returns the deadlines of the submissions.
+// students is the result of studentsOf. If there is an error, the deadlines of these students are marked as unknown.
+func setDeadlines(students []*Student, roster *decision.Roster, grades []*marks.Grade,
+	dates handin.Dates) ([]handin.Deadline, error) {
 	rows := len(roster.List().Rows)
 	if rows == 0 {
 		return make([]handin.Deadline, len(grades)), nil

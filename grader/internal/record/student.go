@@ -10,32 +10,52 @@ import (
 	"distlabs/grader/people"
 )
 
-// A Student is one student of a class. Invariant: Submission or Unclear is empty.
+// A Student is one student of a class. Invariant: at least one of Submission and Unclear is empty.
 type Student struct {
-	Name   string        `json:"name"` // as in the first column of grades.csv
+	// Name is the name in the first column of grades.csv.
+	Name string `json:"name"`
+
+	// Person holds the identifiers from the rosters and the submission. Its name may be empty; see [Student.Identity].
 	Person people.Person `json:"person,omitzero"`
-	Listed bool          `json:"listed,omitempty"`  // the student is on a roster that the report has read
-	HandIn string        `json:"hand_in,omitempty"` // the cell of this column in the roster
 
-	Submission string `json:"submission,omitempty"` // its [Key]; "" if there is none
-	Unclear    string `json:"unclear,omitempty"`    // why the submission is not known
-	Similar    string `json:"similar,omitempty"`    // the name in the submission, if it is only similar
+	// Listed is true if the student is on any roster that the report has read.
+	Listed bool `json:"listed,omitempty"`
 
-	// Alike lists further submissions that may be the student's, if an old report does not show which one it is. All
-	// of them had the same points as Submission.
+	// HandIn is the student's cell in the roster's column hand_in.
+	HandIn string `json:"hand_in,omitempty"`
+
+	// Submission is the [Key] of the student's submission, or "" if none was matched.
+	Submission string `json:"submission,omitempty"`
+
+	// Unclear explains why it is not known which submission is the student's, or is "".
+	Unclear string `json:"unclear,omitempty"`
+
+	// Similar is the name in the submission, if it is only similar to the name on the roster.
+	Similar string `json:"similar,omitempty"`
+
+	// Alike lists further submissions that may be the student's, if an old report does not show which one it is. All of
+	// them had the same points as Submission.
+	// Invariant: Alike is nil if Submission is empty.
 	Alike []string `json:"alike,omitempty"`
 
-	// Deadline is the deadline of a student without a submission. If Undated is true, it may lack an extension.
+	// Deadline is the deadline of a student without a submission. For other students, see [Submission.Deadline].
 	Deadline handin.Deadline `json:"deadline,omitzero"`
-	Undated  bool            `json:"undated,omitempty"`
 
-	Basis Basis `json:"basis"` // of the points when the record was written
+	// Undated is true if Deadline may lack an extension.
+	Undated bool `json:"undated,omitempty"`
 
-	OnRoster bool `json:"-"` // the student is on the roster that the running command has read
-	Added    bool `json:"-"` // the student is on no earlier roster
+	// Basis holds the student's points, and what they depended on, when the record was written.
+	Basis Basis `json:"basis"`
+
+	// OnRoster is true if the student is on the roster that the running command has read. It is not stored.
+	OnRoster bool `json:"-"`
+
+	// Added is true if the student is on that roster, but on no earlier one. It is not stored.
+	// Invariant: Added implies OnRoster and Listed.
+	Added bool `json:"-"`
 }
 
-// Identity returns the student's identifiers, and always a name.
+// Identity returns s.Person, with s.Name as the name if it has none.
 func (s *Student) Identity() people.Person {
 	p := s.Person
 	p.Name = cmp.Or(p.Name, s.Name)
@@ -59,11 +79,11 @@ func Match(roster *decision.Roster, lab *marks.Lab, grades []*marks.Grade, dates
 		r.Submissions[Key(g)] = SubmissionOf(g, dates)
 	}
 	r.Students = studentsOf(roster, lab, grades)
-	_, err := date(r.Students, roster, grades, dates)
+	_, err := setDeadlines(r.Students, roster, grades, dates)
 	return r, err
 }
 
-// studentsOf returns a student for each row of a roster, in the same order, and then those who are not on it.
+// studentsOf returns a student for each row of a roster, in the same order, and then the students who are not on it.
 func studentsOf(roster *decision.Roster, lab *marks.Lab, grades []*marks.Grade) (students []*Student) {
 	teams := teamsOf(grades)
 	roster.List().AddTestStudent(teams)
@@ -98,7 +118,7 @@ func teamsOf(grades []*marks.Grade) []people.Team {
 	return teams
 }
 
-// PersonOf returns the identifiers of the student of a result, if there is only one.
+// PersonOf returns the identifiers of the author of a result. For a group, it returns at most the Canvas ID.
 func PersonOf(g *marks.Grade) people.Person {
 	if len(g.People) == 1 {
 		return g.People[0]
