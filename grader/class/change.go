@@ -8,18 +8,17 @@ import (
 	"distlabs/grader/disk"
 )
 
-// A change of a report replaces many files: the pages of students, those of the class, and the decisions. Before a
-// file or folder is replaced, the change moves the old one into the folder _undo, which also has a list of them. If
-// the process ends before the change is complete, the next command that opens the report finds the list, and puts
-// everything back.
+// A change of a report replaces many files: the students' pages, the class pages, and the decisions. Before a file or
+// folder is replaced, the change moves the old one into the folder _undo, and adds it to a list there. If the process
+// ends before the change is complete, the next command that opens the report finds the list, and puts everything back.
 
 const (
 	undoFolder = "_undo"
 	undoList   = "changes.json" // in this folder. Without it, the change is complete
 )
 
-// A replaced is a file or folder that a change replaces.
-type replaced struct {
+// A replacedPath is a file or folder that a change replaces.
+type replacedPath struct {
 	Path string `json:"path"`          // relative to the report
 	New  bool   `json:"new,omitempty"` // there was none before
 }
@@ -27,13 +26,13 @@ type replaced struct {
 // A change is a change of a report that has begun.
 type change struct {
 	out string
-	all []replaced
+	all []replacedPath
 }
 
-// changeReport calls write, which must call take before it replaces anything. If write fails or the process ends,
+// changeReport calls write, which must call moveAside before it replaces anything. If write fails or the process ends,
 // the report stays as it was.
 func changeReport(out string, write func(*change) error) error {
-	return alone(out, func() error {
+	return whileLocked(out, func() error {
 		if err := write(&change{out: out}); err != nil {
 			return errors.Join(err, undo(out))
 		}
@@ -44,10 +43,10 @@ func changeReport(out string, write func(*change) error) error {
 	})
 }
 
-// take moves files and folders aside that the change will replace. They may be missing.
-func (c *change) take(paths ...string) error {
+// moveAside moves the files and folders that the change will replace into the undo folder. They need not exist.
+func (c *change) moveAside(paths ...string) error {
 	for _, path := range paths {
-		c.all = append(c.all, replaced{path, !disk.Exists(filepath.Join(c.out, path))})
+		c.all = append(c.all, replacedPath{path, !disk.Exists(filepath.Join(c.out, path))})
 	}
 	if err := disk.WriteJSON(filepath.Join(c.out, undoFolder, undoList), c.all); err != nil {
 		return err
@@ -74,11 +73,11 @@ func restore(out string) error {
 	if !disk.Exists(filepath.Join(out, undoFolder)) {
 		return nil
 	}
-	return alone(out, func() error { return nil })
+	return whileLocked(out, func() error { return nil })
 }
 
-// alone calls f while no other process changes the report, and after an interrupted change was undone.
-func alone(out string, f func() error) error {
+// whileLocked locks the report against other processes, undoes an interrupted change, and calls f.
+func whileLocked(out string, f func() error) error {
 	if err := os.MkdirAll(out, 0o755); err != nil {
 		return err
 	}

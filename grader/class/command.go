@@ -31,8 +31,8 @@ func (o Options) arguments() []string {
 	return all
 }
 
-// keptFlags returns the flags of a struct that a report keeps and that do not have their default. A flag has the name
-// of its key in JSON.
+// keptFlags returns the flags of a struct that a report stores and that differ from their defaults. Each flag is named
+// after its JSON key.
 func keptFlags(options reflect.Value) (flags []string) {
 	for field, value := range options.Fields() {
 		if field.Anonymous {

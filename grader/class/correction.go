@@ -31,9 +31,9 @@ func (s *Stored) CorrectionOf(student *marks.Grade) (*decision.Correction, error
 	return &all[i], nil
 }
 
-// Correct grades a student's submission with corrected copies of some files, and replaces the result in the report.
-// If by is nil, it grades the student's own files. The students and the times stay as the grading has found them. If
-// it fails or the process ends, the report stays as it was.
+// Correct grades a student's submission with corrected copies of some files, and replaces the result in the report. If
+// by is nil, it grades the student's own files. The students and the times do not change. If Correct fails or the
+// process ends, the report stays as it was.
 func (s *Stored) Correct(ctx context.Context, student *marks.Grade,
 	by *decision.Correction, files []string, box FindSandbox) (err error) {
 	c := &Class{Options: s.Options, Lab: s.Lab, course: s.course}
@@ -116,7 +116,7 @@ func (s *Stored) ownFiles(c *Class, student *marks.Grade) (handin.HandIn, error)
 	return h, nil
 }
 
-// takeOver gives the result of other files the students and the lateness of the result that it replaces.
+// takeOver copies the students and the lateness of an old result to the result that replaces it.
 func takeOver(again, old *marks.Grade) {
 	again.Student = old.Student
 	again.Slug = old.Slug
@@ -144,7 +144,7 @@ func (s *Stored) replace(old, again *marks.Grade, by *decision.Correction, copie
 		return err
 	}
 	kept.Roster = s.Roster
-	kept.added = s.added
+	kept.addedRoster = s.addedRoster
 	if earlier, _ := s.CorrectionOf(old); earlier != nil { // the change below reports the error
 		kept.LeftOut = slices.DeleteFunc(kept.LeftOut, func(line string) bool { return line == lapsed(*earlier) })
 	}
@@ -169,7 +169,7 @@ func (s *Stored) replace(old, again *marks.Grade, by *decision.Correction, copie
 		if by == nil || old.Corrected == nil {
 			paths = append(paths, before)
 		}
-		if err := ch.take(append(paths, foldersOf(old)...)...); err != nil {
+		if err := ch.moveAside(append(paths, foldersOf(old)...)...); err != nil {
 			return err
 		}
 		takeOver(again, old)
@@ -255,8 +255,8 @@ func (c *Class) readOwn(h handin.HandIn) (sub *handin.Submission, of string, err
 	return sub, sub.Digest(), nil
 }
 
-// correct replaces submissions by their corrected copies. If the student has submitted other files since, the copy
-// does not count, and outdated has a sentence about it.
+// correct replaces submissions by their corrected copies. If the student has submitted other files since, the copy does
+// not count, and outdated contains a sentence about it.
 func (c *Class) correct(all []decision.Correction) (outdated []string, err error) {
 	for _, by := range all {
 		i := slices.IndexFunc(c.HandIns, func(h handin.HandIn) bool { return h.ID == by.ID })
@@ -293,7 +293,7 @@ func (c *Class) copied(own handin.HandIn, dir string) (handin.HandIn, error) {
 	if err != nil || len(copies) != 1 {
 		return own, errors.Join(fmt.Errorf("the corrected copy for %s cannot be read", say.Plain(own.Student)), err)
 	}
-	own = c.reader().Date(own, c.Lab) // only a repository has the time of its commit
+	own = c.reader().Date(own, c.Lab) // a repository's time is known only after reading its commit
 	h := copies[0]
 
 	// The copy belongs to the same students.

@@ -10,11 +10,11 @@ import (
 
 // ReadDiff compares two reports on the same lab.
 func ReadDiff(before, after string) (*report.Diff, error) {
-	old, was, err := labOf(before)
+	old, was, err := gradesAndLab(before)
 	if err != nil {
 		return nil, err
 	}
-	now, is, err := labOf(after)
+	now, is, err := gradesAndLab(after)
 	if err != nil {
 		return nil, err
 	}
@@ -25,15 +25,15 @@ func ReadDiff(before, after string) (*report.Diff, error) {
 	return report.DiffOf(cmp.Or(is, was), old, now), nil
 }
 
-// labOf returns the results in a report, and the name of the lab. It is "" if it is not known.
-func labOf(out string) (grades []*marks.Grade, lab string, err error) {
+// gradesAndLab returns the results in a report, and the name of the lab, or "" if that is not known.
+func gradesAndLab(out string) (grades []*marks.Grade, lab string, err error) {
 	if grades, err = Grades(out); err != nil {
 		return nil, "", err
 	}
 	if len(grades) > 0 {
 		return grades, grades[0].Lab, nil
 	}
-	if kept, err := Read(out); err == nil { // old reports do not have it
+	if kept, err := Read(out); err == nil { // old reports lack the file
 		lab = kept.Lab
 	}
 	return nil, lab, nil

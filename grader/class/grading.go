@@ -19,10 +19,10 @@ import (
 type Result struct {
 	Report *report.Report
 	Grades []*marks.Grade
-	Made   int // runs that had been made before
+	Made   int // the number of runs that were already in the database
 }
 
-// Grade grades the class, and writes the report. If ctx ends before, the report has the results so far.
+// Grade grades the class and writes the report. If ctx is canceled first, the report contains the results so far.
 func (c *Class) Grade(ctx context.Context) (r *Result, err error) {
 	if err := c.moveOther(); err != nil {
 		return nil, err
@@ -45,7 +45,7 @@ func (c *Class) Grade(ctx context.Context) (r *Result, err error) {
 	grades, err := grading.Grade(ctx, c.withReference(), func(grade *marks.Grade) error {
 		if !c.isReference(grade) {
 			c.describe(grade)
-			return alone(c.Out, func() error { return pages.Student(grade) })
+			return whileLocked(c.Out, func() error { return pages.Student(grade) })
 		}
 		if !grade.Unfinished(c.Lab) || report.FailedTests(grade) != nil {
 			pages.Reference = grade
@@ -63,7 +63,7 @@ func (c *Class) Grade(ctx context.Context) (r *Result, err error) {
 		}
 	}
 	pages.Stopped = ctx.Err() != nil
-	return &Result{Report: pages, Grades: grades, Made: made}, alone(c.Out, func() error {
+	return &Result{Report: pages, Grades: grades, Made: made}, whileLocked(c.Out, func() error {
 		if err := pages.Class(grades); err != nil {
 			return err
 		}
@@ -77,7 +77,7 @@ func (c *Class) newReport() (*report.Report, error) {
 	if err != nil {
 		return nil, err
 	}
-	pages.Arguments = c.asNamed().arguments()
+	pages.Arguments = c.withGivenLists().arguments()
 	pages.Regraded = c.KeepMatches && c.hasCopies
 	pages.Roster = c.Roster
 	pages.Submissions = c.submissions
@@ -127,7 +127,7 @@ func (c *Class) begin(ctx context.Context) (g *batch.Grading, end func() error, 
 	}, end, nil
 }
 
-// describe adds to a result what only the class knows.
+// describe adds the roster's names, the uploads, the correction and the replay commands to a result.
 func (c *Class) describe(g *marks.Grade) {
 	for i, h := range c.HandIns {
 		if h.ID == g.ID {

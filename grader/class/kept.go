@@ -10,27 +10,28 @@ import (
 	"distlabs/grader/report"
 )
 
-// Kept is what the folder of a report keeps about the grading, for commands that write the report again or repeat the
-// grading.
+// Kept holds the options and the state of a grading. It is stored in the folder of the report, for commands that
+// rewrite the report or repeat the grading.
 type Kept struct {
 	Options
 	Over    bool      `json:"over,omitempty"`     // all deadlines had passed
 	LeftOut []string  `json:"left_out,omitempty"` // files that were not graded, with the reason
-	When    time.Time `json:"when"`
-	Sandbox string    `json:"sandbox,omitempty"`
-	Stopped bool      `json:"stopped,omitempty"`
-	Changed []string  `json:"changed,omitempty"` // the folders of the students whose pages have changed since
+	When    time.Time `json:"when"`               // the time of the grading
+	Sandbox string    `json:"sandbox,omitempty"`  // a description of the sandbox; "" if there was none
+	Stopped bool      `json:"stopped,omitempty"`  // the grading was stopped before its end
+	Changed []string  `json:"changed,omitempty"`  // the slugs of the students whose pages have changed since
 
-	added *decision.Roster // by the running command; nil if there is none
+	addedRoster *decision.Roster // the roster that the running command has added, or nil
 }
 
-// KeptFile is its name in the report's folder. Only staff may read it, because the salt determines the seeds.
+// KeptFile is the file that stores a [Kept], in the folder of a report. Only staff may read it, because the salt
+// determines the seeds.
 const KeptFile = "grading.json"
 
-// DiffFile has the differences to an earlier report, in the folder of a report.
+// DiffFile is the file that lists the differences from an earlier report, in the folder of a report.
 const DiffFile = "diff.txt"
 
-// Read reads it from the folder of a report.
+// Read reads [KeptFile] from the folder of a report. It first undoes an interrupted change of the report.
 func Read(out string) (*Kept, error) {
 	if err := restore(out); err != nil {
 		return nil, err
@@ -48,7 +49,7 @@ func read(out string) (*Kept, error) {
 	return k, err
 }
 
-// Write writes it into the folder of the report.
+// Write writes k to [KeptFile] in the folder k.Out, with absolute paths.
 func (k Kept) Write() error {
 	var err error
 	if k.Options, err = k.absolute(); err != nil {
@@ -57,10 +58,10 @@ func (k Kept) Write() error {
 	return disk.WriteJSON(filepath.Join(k.Out, KeptFile), k)
 }
 
-// keep returns what is kept of a grading.
+// keep returns the state of the grading that the report stores.
 func (c *Class) keep(r *report.Report) Kept {
 	return Kept{
-		Options: c.asNamed(),
+		Options: c.withGivenLists(),
 		Over:    !r.Disclosure.Early,
 		LeftOut: r.LeftOut,
 		When:    r.When,

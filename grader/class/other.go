@@ -13,9 +13,9 @@ import (
 	"distlabs/grader/report"
 )
 
-// other returns a new folder for the report in the folder of the grading if that is about another lab, about parts
-// that are not graded now, or about other students. Otherwise it returns "".
-func (c *Class) other() (string, error) {
+// asideFolder returns a new folder to which the existing report in c.Out must be moved, or "" if it can be replaced. It
+// must be moved if it is about another lab, about parts that are not graded now, or about other students.
+func (c *Class) asideFolder() (string, error) {
 	kept, err := Read(c.Out)
 	if err != nil {
 		return "", nil // there is no finished report
@@ -36,7 +36,7 @@ func (c *Class) other() (string, error) {
 // asideName returns the name of the folder to which a later grading moves the report.
 func (k *Kept) asideName() string { return k.Lab + "-" + k.When.Format("2006-01-02-1504") }
 
-// IsBackupOf reports whether a grading has moved the report aside, and a later report has all its parts and
+// IsBackupOf reports whether a grading has moved the report aside, and a later report covers all of its parts and
 // submissions.
 func (s *Stored) IsBackupOf(later *Stored) bool {
 	isMissing := func(g *marks.Grade) bool {
@@ -61,14 +61,14 @@ func (c *Class) moveOther() error {
 	return nil
 }
 
-// isPartOf reports whether the class is that of a report, although the export lacks most of its submissions: the
-// roster still has their students.
+// isPartOf reports whether a report is about the same class, although the export lacks most of its submissions. That is
+// the case if the roster still lists their students.
 func (c *Class) isPartOf(kept *Kept, grades []*marks.Grade) bool {
 	if isOtherLab(kept, grades, c.Lab) || len(c.Roster.List().Rows) == 0 {
 		return false
 	}
 	places, left := c.Roster.Places(teamsOf(grades))
-	return 2*len(left) < len(grades) && !ofOther(places)
+	return 2*len(left) < len(grades) && !isOtherAssignment(places)
 }
 
 // isOther reports whether a new grading would lose results of a report. A class stays the same if some
@@ -83,7 +83,7 @@ func isOther(kept *Kept, grades []*marks.Grade, lab *marks.Lab, found []handin.H
 	return isOtherLab(kept, grades, lab) || 2*missing > len(grades)
 }
 
-// isOtherLab reports whether a report is about another lab, or has parts that are not graded now.
+// isOtherLab reports whether a report is about another lab, or contains parts that are not graded now.
 func isOtherLab(kept *Kept, grades []*marks.Grade, lab *marks.Lab) bool {
 	notGraded := func(old marks.PartScore) bool {
 		return !slices.ContainsFunc(lab.Parts, func(p marks.Part) bool { return p.Name == old.Name })

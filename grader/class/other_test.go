@@ -60,7 +60,7 @@ func TestAnotherClassKeepsTheReport(t *testing.T) {
 				found = append(found, handin.HandIn{Student: student, ID: student})
 			}
 			c := &Class{Options: Options{Out: out}, Lab: tc.lab, HandIns: found}
-			c.Aside, err = c.other()
+			c.Aside, err = c.asideFolder()
 			require.NoError(t, err)
 			require.NoError(t, c.moveOther())
 			in := out

@@ -21,14 +21,15 @@ func (s *Stored) Outdated() (warnings []string) {
 		warnings = append(warnings, fmt.Sprintf("course.yaml has changed since this grading (%s), "+
 			"and the course grades use the old values. %s", strings.Join(changed, ", "), s.renewal()))
 	}
-	if s.added == nil && rec.Unknown != nil {
+	if s.addedRoster == nil && rec.Unknown != nil {
 		warnings = append(warnings, "this report is from an earlier version, "+
 			"so excused students and grades entered by hand may be missing")
 	}
 	return warnings
 }
 
-// changedSettings names the values that course.yaml would give a grading today, if they differ from those of the report.
+// changedSettings names the values that course.yaml would give a grading today, if they differ from the report's
+// values.
 func (s *Stored) changedSettings() (changed []string) {
 	today := s.Options
 	today.UseSettings(s.course)
@@ -55,20 +56,20 @@ func (s *Stored) changedSettings() (changed []string) {
 	return changed
 }
 
-// sameScoring reports whether two parts give the same points for the same results.
+// sameScoring reports whether two parts award the same points for the same results.
 func sameScoring(a, b marks.Part) bool {
 	sameTest := func(a, b marks.Test) bool { return a.Name == b.Name && a.Points == b.Points }
 	return a.Points() == b.Points() && a.Bonus == b.Bonus && slices.EqualFunc(a.Tests, b.Tests, sameTest)
 }
 
-// renewal returns a sentence that ends with the command that grades the class again. The input files may be those of
-// another lab by now, and only regrade notices that. But regrade keeps the commits, which a new deadline may change.
+// renewal returns a sentence that ends with the command that grades the class again. The input files may belong to
+// another lab by now, and only regrade detects that. But regrade keeps the commits, which a new deadline may change.
 func (s *Stored) renewal() string {
 	today := s.Options
 	today.UseSettings(s.course)
 	if s.BeforeDeadline && s.Deadline == "" && today.CourseDeadline != s.CourseDeadline {
 		o, _ := s.withCopies(s.Out, true)
-		return fmt.Sprintf("If the repositories are still those of this lab, renew the report: %s grade %s",
+		return fmt.Sprintf("If the repositories still belong to this lab, renew the report: %s grade %s",
 			say.Grader(), strings.Join(o.arguments(), " "))
 	}
 	return fmt.Sprintf("Renew the report, and then use the new folder in its place: %s regrade %s %s",

@@ -55,7 +55,7 @@ func readHandout(c *trial.Course, lab *marks.Lab, o Options) (*report.Handout, e
 	return report.ReadHandoutOf(c.Labs, used, c.Path("handouts/"+lab.Dir+".md"), c.Path("handouts/testing.md"))
 }
 
-// NewDisclosure returns what students may see of a lab. early is true before the deadline.
+// NewDisclosure returns the disclosure that decides what students may see of a lab. early is true before the deadline.
 func NewDisclosure(c *trial.Course, lab *marks.Lab, early bool) (*decision.Disclosure, error) {
 	public, err := c.PublicNames(lab)
 	return &decision.Disclosure{Lab: lab, Early: early, Public: public}, err

@@ -21,17 +21,17 @@ import (
 type Preview struct {
 	lab       *marks.Lab
 	handIns   []handin.HandIn
-	places    []decision.Place  // of the students on the roster
-	others    []int             // submissions of students who are not on the roster
+	places    []decision.Place  // one for each row of the roster
+	others    []int             // indexes in handIns of students who are not on the roster
 	LeftOut   []string          // files that are not graded, with the reason
 	uncertain []string          // cases that the staff must decide
-	skipped   []string          // rows of the roster that are no students
+	skipped   []string          // rows of the roster that are not students
 	warnings  []string          // about the course itself
 	extended  []string          // the extensions that Moodle has granted
 	unused    []string          // cells of the lists that have no effect
-	deadlines []handin.Deadline // of the submissions, and then of the places without one; may be nil
-	proposal  string            // how to agree with proposed submissions
-	Unfit     error             // no row of the roster fits any submission
+	deadlines []handin.Deadline // for handIns, then for the places without a submission; may be nil
+	proposal  string            // how to accept the proposed matches, or ""
+	Unfit     error             // not nil if no row of the roster matches any submission
 	zone      *time.Location
 }
 
@@ -94,12 +94,12 @@ func (p *Preview) aboutRows(roster *people.List) (warnings []string) {
 	return warnings
 }
 
-// groupName matches the name of a submission that is probably of a group, such as team7 and ada-and-grace.
+// groupName matches the name of a submission that is probably from a group, such as team7 and ada-and-grace.
 var groupName = regexp.MustCompile(`(?i)` +
 	`(^|[ _-])(team|group|pair|gruppe|grupo|groupe|gruppo|groep|equipo|équipe|equipe)([ _-]|\d|$)` +
 	`|[ _-](and|und|et)[ _-]|[&+]`)
 
-// aboutGroups returns a warning about submissions that fit nobody on the roster and seem to be of groups.
+// aboutGroups returns a warning about submissions that match nobody on the roster and seem to be from groups.
 func (p *Preview) aboutGroups() []string {
 	var groups []string
 	for _, i := range p.others {
@@ -134,15 +134,15 @@ func (p *Preview) aboutMoodle() (warnings []string) {
 				"before the lab begins", members, say.Plain(h.Student)))
 		}
 	}
-	if ofOther(p.places) {
+	if isOtherAssignment(p.places) {
 		warnings = append(warnings, "the roster has the participant numbers of another assignment, "+
 			"so Moodle will ignore moodle.csv. Use the grading worksheet of this assignment as the roster")
 	}
 	return warnings
 }
 
-// ofOther reports whether a roster has the participant numbers of another assignment of Moodle.
-func ofOther(places []decision.Place) bool {
+// isOtherAssignment reports whether a roster contains the participant numbers of another Moodle assignment.
+func isOtherAssignment(places []decision.Place) bool {
 	same, other := 0, 0
 	for _, place := range places {
 		switch place.Person.MoodleFolder {
@@ -160,7 +160,7 @@ func ofOther(places []decision.Place) bool {
 func (p *Preview) Write(w io.Writer) error {
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	fmt.Fprintf(table, "student\tidentifiers\tsubmission\tsubmitted\tdeadline\tlate\n")
-	// of is an index in the deadlines, which begin with those of the submissions.
+	// of is an index in the deadlines, which begin with the deadlines of the submissions.
 	row := func(student string, person people.Person, of int) {
 		where := "none"
 		var submitted, late string
@@ -252,7 +252,7 @@ func (p *Preview) howLate(h handin.HandIn) string {
 	return "unknown"
 }
 
-// Summary prints everything that the staff should look at, and the numbers.
+// Summary prints everything that the staff should look at, and the numbers of all and of late submissions.
 func (p *Preview) Summary(w io.Writer) error {
 	for _, line := range p.warnings {
 		fmt.Fprintln(w, "warning:", line)

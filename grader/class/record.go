@@ -39,7 +39,7 @@ func ReadRecord(course *trial.Course, out string) (*record.Record, error) {
 		HadRoster: kept.Roster != "",
 	}
 	if course != nil {
-		if lab, err := kept.GradedLab(course); err == nil { // else the table no longer has the lab or a part
+		if lab, err := kept.GradedLab(course); err == nil { // else labs.go no longer lists the lab or a part
 			old.Lab = lab
 			old.Files = storedDigests(course, lab, out, grades)
 		}
@@ -50,7 +50,8 @@ func ReadRecord(course *trial.Course, out string) (*record.Record, error) {
 	return old.Record(), nil
 }
 
-// storedDigests returns the digests of the submissions in a report of an earlier version, as far as it has their files.
+// storedDigests returns the digests of the submissions in a report of an earlier version, as far as it stores their
+// files.
 func storedDigests(course *trial.Course, lab *marks.Lab, out string, grades []*marks.Grade) map[string]string {
 	digests := make(map[string]string)
 	reader := &trial.Course{Root: course.Root, Labs: course.Labs}
@@ -108,8 +109,8 @@ func (c *Class) keepMatches(all []people.Team) (unused []string) {
 	return unused
 }
 
-// keepIDs gives a renamed submission the ID that it has in the report, so that its decisions and its time remain. Most
-// IDs contain a name or an address, and these can change.
+// keepIDs gives a renamed submission its old ID from the report, so that its decisions and its time remain. Most IDs
+// contain a name or an address, and these can change.
 func (c *Class) keepIDs() {
 	if c.earlier == nil {
 		return
@@ -134,7 +135,8 @@ func (c *Class) keepIDs() {
 	}
 }
 
-// IndexOf returns the index of the submission of a result, or -1. The result of a renamed submission has its old ID.
+// IndexOf returns the index in found of the submission that a result belongs to, or -1. It also finds a renamed
+// submission, whose result keeps the old ID.
 func IndexOf(found []handin.HandIn, g *marks.Grade) int {
 	if i := slices.IndexFunc(found, func(h handin.HandIn) bool { return h.ID == g.ID }); i >= 0 {
 		return i
@@ -179,12 +181,12 @@ func (s *Stored) UseRoster(file string) error {
 		return err
 	}
 	places, _ := roster.Places(all)
-	if same, other := rec.SameAssignment(rows); ofOther(places) || same == 0 && other > 0 {
+	if same, other := rec.SameAssignment(rows); isOtherAssignment(places) || same == 0 && other > 0 {
 		return fmt.Errorf("%s has the participant numbers of another assignment: "+
 			"use the grading worksheet of this one", file)
 	}
 	s.Roster = file
-	s.added = roster
+	s.addedRoster = roster
 	return nil
 }
 
@@ -204,7 +206,7 @@ func (s *Stored) UseClassList(file string) error {
 			list.Rows[i] = people.Row{Person: row.Person, Who: row.Who, HandIn: row.HandIn, Line: row.Line}
 		}
 	}
-	s.added = roster
+	s.addedRoster = roster
 	return nil
 }
 

@@ -13,23 +13,23 @@ import (
 	"distlabs/grader/trial"
 )
 
-// Reference is the name of our solution among the submissions of a class.
+// Reference is the name of the reference solution among the submissions of a class.
 const Reference = "the reference solution"
 
-// gradesReference reports whether our solution is graded along with the submissions, which shows whether it passes
-// on this computer and with these seeds. For a single submission, that would double the time: see [ReferenceAfter].
-// Workers may end when the queue is empty, so they get all runs at once.
+// gradesReference reports whether the reference solution is graded along with the submissions, which shows whether it
+// passes on this computer and with these seeds. For a single submission, that would double the time: see
+// [ReferenceAfter]. Workers may end when the queue is empty, so they get all runs at once.
 func (c *Class) gradesReference() bool {
 	return (len(c.HandIns) > 1 || c.Elsewhere) && hasReference(c.course, c.Lab)
 }
 
-// hasReference reports whether the course has our solution. That of an autograder does not.
+// hasReference reports whether the course contains the reference solution. An autograder's copy of the course does not.
 func hasReference(course *trial.Course, lab *marks.Lab) bool {
 	return disk.Exists(course.Path(lab.Solution()))
 }
 
-// withReference returns the submissions, with our solution if it is graded along with them. It comes first, so that
-// its result is also known if the grading is stopped.
+// withReference returns the submissions, with the reference solution if it is graded along with them. It comes first,
+// so that its result is also known if the grading is stopped.
 func (c *Class) withReference() []handin.HandIn {
 	if !c.gradesReference() {
 		return c.HandIns
@@ -37,9 +37,9 @@ func (c *Class) withReference() []handin.HandIn {
 	return append([]handin.HandIn{SolutionOf(c.course, c.Lab)}, c.HandIns...)
 }
 
-// ReferenceAfter runs the tests that a submission has failed on our solution, with the same seeds. It returns nil
-// if none has failed, or if the course does not have our solution. The grading must have ended, and cannot be used
-// afterwards.
+// ReferenceAfter runs the tests that a submission has failed on the reference solution, with the same seeds. It returns
+// nil if no test has failed, or if the course lacks the reference solution. The grading must have ended, and cannot be
+// used afterwards.
 func ReferenceAfter(ctx context.Context, grading *batch.Grading, submission *marks.Grade) (*marks.Grade, error) {
 	failed := report.FailedTests(submission)
 	failedTests := submission.Trouble == nil && failed != nil
@@ -72,11 +72,12 @@ func withTests(lab *marks.Lab, names []string) *marks.Lab {
 	return &some
 }
 
-// SolutionOf returns our solution as a submission. The folder also has those of the labs that the lab builds on.
+// SolutionOf returns the reference solution as a submission. Its folder also contains the solutions of the labs that
+// the lab builds on.
 func SolutionOf(course *trial.Course, lab *marks.Lab) handin.HandIn {
 	all := course.Path(path.Dir(lab.Solution()))
 	return handin.HandIn{Student: Reference, ID: all, Path: all}
 }
 
-// isReference reports whether a result is that of our solution.
+// isReference reports whether a result belongs to the reference solution.
 func (c *Class) isReference(g *marks.Grade) bool { return g.ID == SolutionOf(c.course, c.Lab).ID }

@@ -46,8 +46,8 @@ func Grades(out string) ([]*marks.Grade, error) {
 	return report.ReadGrades(out)
 }
 
-// Changeable returns an error if the tests or the points of the lab have changed since the report was written. what
-// is the command for a new report.
+// Changeable returns an error if the tests or the points of the lab have changed since the report was written. The
+// error advises the user to repeat the command what in a new report.
 func (s *Stored) Changeable(what string) error {
 	if slices.ContainsFunc(s.Grades, func(g *marks.Grade) bool { return !g.Fits(s.Lab) }) {
 		return fmt.Errorf("the tests or points of %s have changed since %s was written: "+
@@ -56,7 +56,7 @@ func (s *Stored) Changeable(what string) error {
 	return nil
 }
 
-// Pages returns the report, to write some of its pages again. It reads none of the input files of the grading.
+// Pages returns a report with which the caller can rewrite some pages. It reads none of the grading's input files.
 func (k *Kept) Pages(course *trial.Course, lab *marks.Lab) (*report.Report, error) {
 	r, err := NewReport(course, lab, k.Options)
 	if err != nil {
@@ -69,11 +69,11 @@ func (k *Kept) Pages(course *trial.Course, lab *marks.Lab) (*report.Report, erro
 	r.Disclosure.Early = !k.Over
 	r.Changed = k.Changed
 	r.Opened = true
-	r.Roster = k.added
+	r.Roster = k.addedRoster
 	return r, nil
 }
 
-// Standings returns the lab as it was graded, also if the table has changed since, and the points of each student.
+// Standings returns the lab as it was graded, even if labs.go has changed since, and the points of each student.
 func (s *Stored) Standings() (*marks.Lab, []report.Standing, error) {
 	lab := s.Lab
 	if len(s.Grades) > 0 {
@@ -103,7 +103,7 @@ func (s *Stored) Find(student string) (*marks.Grade, error) {
 	if g, err = pages.FindStudent(s.Grades, student); err != nil {
 		return nil, err
 	}
-	if decision.Submitted(g) { // only a new roster has this name
+	if decision.Submitted(g) { // only a new roster lists this name
 		return report.Find(s.Grades, g.Slug)
 	}
 	if !decision.Absent(g) {
@@ -112,7 +112,7 @@ func (s *Stored) Find(student string) (*marks.Grade, error) {
 	return g, nil
 }
 
-// addChanged adds students to those whose pages have changed since the grading. grades are all results.
+// addChanged adds the students in changed to k.Changed. grades holds all results.
 func (k *Kept) addChanged(grades []*marks.Grade, changed ...*marks.Grade) {
 	if k.Changed == nil && report.HasChangedPages(k.Out) { // earlier versions have not kept the students
 		for _, g := range grades {
@@ -128,7 +128,7 @@ func (k *Kept) addChanged(grades []*marks.Grade, changed ...*marks.Grade) {
 	k.Changed = slices.Compact(k.Changed)
 }
 
-// Override replaces the decisions about tests, and rewrites the class pages and those of the affected students.
+// Override replaces the decisions about tests, and rewrites the class pages and the pages of the affected students.
 func (s *Stored) Override(all []decision.Override, concerned []*marks.Grade) (*report.Report, error) {
 	concerned = slices.DeleteFunc(slices.Clone(concerned), decision.Absent) // they have no pages
 	s.addChanged(s.Grades, concerned...)
@@ -139,7 +139,8 @@ func (s *Stored) Override(all []decision.Override, concerned []*marks.Grade) (*r
 	return pages, s.write(pages, all, concerned)
 }
 
-// Replace writes the files for upload again, with a student whom they have left out. It returns this student's result.
+// Replace rewrites the files for upload so that they include a student who was left out. It returns this student's
+// result.
 func (s *Stored) Replace(student string) (*report.Report, *marks.Grade, error) {
 	all, err := decision.ReadOverrides(s.Out)
 	if err != nil {
@@ -157,14 +158,14 @@ func (s *Stored) Replace(student string) (*report.Report, *marks.Grade, error) {
 	return pages, g, s.write(pages, all, nil)
 }
 
-// write stores the decisions about tests, and writes the class pages and those of some students.
+// write stores the decisions about tests, and writes the class pages and the pages of the students concerned.
 func (s *Stored) write(pages *report.Report, all []decision.Override, concerned []*marks.Grade) error {
 	return changeReport(s.Out, func(c *change) error {
 		paths := append(report.ClassFiles(), KeptFile, decision.OverridesFile)
 		for _, g := range concerned {
 			paths = append(paths, foldersOf(g)...)
 		}
-		if err := c.take(paths...); err != nil {
+		if err := c.moveAside(paths...); err != nil {
 			return err
 		}
 		if err := errors.Join(decision.WriteOverrides(s.Out, all), s.Kept.Write()); err != nil {

@@ -13,8 +13,8 @@ import (
 	"distlabs/grader/say"
 )
 
-// A deduction for lateness needs evidence that these files came late. An export and a worksheet are separate
-// downloads, so the worksheet may show the time of other files, or that of a new attempt.
+// A deduction for lateness needs evidence that these files came late. An export and a worksheet are separate downloads,
+// so the worksheet may show the time of other files, or the time of a new attempt.
 
 // filesOlderBy is the age beyond which the files in an export do not belong to a time in the worksheet. The times in a
 // .zip have no zone, so they can be wrong by up to a day.
@@ -26,20 +26,21 @@ type worksheetTime struct {
 	reopened bool      // at is when the attempt was reopened
 }
 
-// timeByRoster adds the times of submissions that only Moodle's grading worksheet has.
+// timeByRoster adds the submission times that only Moodle's grading worksheet shows.
 func (c *Class) timeByRoster() error {
 	zone, err := c.In()
 	if err != nil {
 		return err
 	}
-	c.worksheet = make([]worksheetTime, len(c.HandIns))
+	c.worksheetTimes = make([]worksheetTime, len(c.HandIns))
 	all := handin.Teams(c.HandIns)
-	if places, _ := c.Roster.Places(all); ofOther(places) {
+	if places, _ := c.Roster.Places(all); isOtherAssignment(places) {
 		return nil // the times belong to another assignment; the preview warns
 	}
 	for i, at := range c.Roster.Times(all, zone) {
 		if c.HandIns[i].At.IsZero() || c.deadlines.Of[i].HandedIn {
-			c.worksheet[i] = worksheetTime{at: at, reopened: slices.ContainsFunc(c.students[i].Rows, people.Row.IsReopened)}
+			reopened := slices.ContainsFunc(c.students[i].Rows, people.Row.IsReopened)
+			c.worksheetTimes[i] = worksheetTime{at: at, reopened: reopened}
 		}
 		if c.HandIns[i].At.IsZero() {
 			c.HandIns[i].At = at
@@ -59,7 +60,7 @@ func (c *Class) settleTimes(dated []handin.HandIn) {
 		if c.earlier != nil {
 			earlier = c.earlier.Submissions[h.ID]
 		}
-		if doubt := c.settleTime(h, &facts, earlier, c.worksheet[i]); doubt != "" {
+		if doubt := c.settleTime(h, &facts, earlier, c.worksheetTimes[i]); doubt != "" {
 			h.Doubts = append(slices.Clone(h.Doubts), doubt)
 			c.HandIns[i].Doubts = append(slices.Clone(c.HandIns[i].Doubts), doubt)
 			c.HandIns[i].At = h.At
@@ -136,7 +137,7 @@ func (c *Class) settleWorksheetTime(h *handin.HandIn, facts *record.Submission, 
 	return ""
 }
 
-// keepTime gives a submission the first time of its files again, and returns a sentence about it.
+// keepTime restores the first time that was recorded for a submission's files, and returns a sentence about it.
 func keepTime(h *handin.HandIn, facts *record.Submission, first time.Time) string {
 	facts.RejectedTime = fmt.Sprintf("now %s, but these files were submitted on %s", say.Time(h.At), say.Time(first))
 	h.At = first
