@@ -11,7 +11,7 @@ import (
 	"distlabs/grader/internal/record"
 )
 
-// ClassFiles returns the names of the files that Class writes.
+// ClassFiles returns the names of the files that [Report.Class] writes.
 func ClassFiles() []string {
 	names := []string{"index.html", classScript, "instructor.html", "handout.html", testsPage,
 		record.File, moodleFile, uploadsFile, filepath.FromSlash(membersFile), moreFeedback}
@@ -24,8 +24,8 @@ func ClassFiles() []string {
 	return names
 }
 
-// Move moves a report, with its decisions by hand, into a new folder. more are files that belong to it.
-// All other files stay, such as the results of runs.
+// Move moves a report and its overrides and corrections into a new folder. more names further files that belong to the
+// report. All other files stay, such as the results of runs.
 func Move(out, to string, more ...string) error {
 	names := append(more, "staff", "students", decision.OverridesFile, decision.CorrectionsFile,
 		CorrectedFolder, BeforeFolder, referenceFile, earlierUploads)

@@ -9,19 +9,20 @@ import (
 	"distlabs/grader/marks"
 )
 
-// CorrectedFolder has the corrected copies of submissions, in the folder of a report.
+// CorrectedFolder is the folder of a report that stores the corrected copies of submissions.
 const CorrectedFolder = "_corrected"
 
-// BeforeFolder has the staff's pages about the students' own files, for those whose corrected files were graded.
+// BeforeFolder is the folder of a report that stores the staff's pages from before a correction. They show the results
+// of the student's own files.
 const BeforeFolder = "_before"
 
-// KeepBefore copies the staff's pages of a student, with the failures and diagrams, to that folder. The diagrams of an
-// old report use a script in the folder above it.
+// KeepBefore copies the staff's pages of a student, with the failures and diagrams, to a folder in [BeforeFolder]. It
+// also writes the drawing script into the parent of that folder, where the diagrams of an old report look for it.
 func KeepBefore(staff, to string) error {
 	return errors.Join(os.CopyFS(to, os.DirFS(staff)), writeDrawing(filepath.Dir(to)))
 }
 
-// OwnHandIn returns the path of the student's own submission, also if corrected files were graded.
+// OwnHandIn returns the path of the student's own submission, even if corrected files were graded.
 func OwnHandIn(out string, g *marks.Grade) string {
 	own := new(marks.Grade)
 	if g.Corrected == nil || disk.ReadJSON(filepath.Join(out, BeforeFolder, g.Slug, CardFile), own) != nil {

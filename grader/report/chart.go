@@ -2,10 +2,10 @@ package report
 
 import "fmt"
 
-// A Histogram shows how many students have how many points. Its widths are in percent, so that it fits every
-// screen, and its heights in pixels, so that its text has the same size on every screen.
+// A Histogram shows the distribution of points. Its widths are in percent, so that it fits every screen. Its heights
+// are in pixels, so that its text is equally large on every screen.
 type Histogram struct {
-	Height int // of all
+	Height int // of the whole drawing
 	Base   int // the y of the axis
 	Bars   []HistogramBar
 	Ticks  []HistogramTick
@@ -39,7 +39,8 @@ const (
 	partBarHeight = 36
 )
 
-// histogram returns the histogram of sorted points. The maximum is most, and the highest bar is high pixels high.
+// histogram returns the histogram of sorted points. most is the maximum of the points, and high is the height of the
+// tallest bar in pixels.
 func histogram(points []int, most, high int) *Histogram {
 	const top, below, gap = 20, 40, 0.6
 	h := &Histogram{Base: top + high, Height: top + high + below, Bars: make([]HistogramBar, histogramBars)}

@@ -15,7 +15,7 @@ import (
 // checkedSchema is the version of check.json.
 const checkedSchema = 1
 
-// A Checked has the results of a check of a lab, as in check.json.
+// A Checked holds the results of checking a lab. It is stored as check.json.
 type Checked struct {
 	Schema    int          `json:"schema"`
 	Lab       string       `json:"lab"`
@@ -23,32 +23,32 @@ type Checked struct {
 	Mix       string       `json:"runs"`      // a description of the runs
 	Reference []TestTally  `json:"reference"` // in the hidden suite and in the public tests
 	Mutants   []MutantRuns `json:"mutants"`
-	Problems  string       `json:"problems,omitempty"`
+	Problems  string       `json:"problems,omitempty"` // what the check found wrong; "" if it passed
 }
 
 // A Tally counts runs.
 type Tally struct {
 	Runs   int `json:"runs"`
-	Failed int `json:"failed"` // or without a verdict
+	Failed int `json:"failed"` // runs that failed or had no verdict
 }
 
 // A TestTally counts the runs of a test.
 type TestTally struct {
-	Suite string `json:"suite"` // its package
+	Suite string `json:"suite"` // the package that contains the test
 	Test  string `json:"test"`
 	Tally
-	Real time.Duration `json:"real_ns"` // of all runs together
+	Real time.Duration `json:"real_ns"` // the total real time of the runs
 }
 
-// A MutantRuns has the results of the hidden suite for a mutant.
+// A MutantRuns holds the results of the hidden suite for one mutant.
 type MutantRuns struct {
 	Name     string           `json:"name"`
 	Title    string           `json:"title"`
-	Breaks   string           `json:"breaks"`
+	Breaks   string           `json:"breaks"`    // the rule that the mutant violates
 	CaughtBy []string         `json:"caught_by"` // the tests that must catch it
 	Caught   bool             `json:"caught"`
 	Why      string           `json:"why,omitempty"`   // why it was not caught
-	First    int              `json:"first,omitempty"` // the run, from 1, with which it was caught
+	First    int              `json:"first,omitempty"` // the run that caught it, counted from 1
 	Tests    map[string]Tally `json:"tests"`           // by test, if it was run
 }
 
@@ -112,7 +112,7 @@ type Matrix struct {
 type MatrixPart struct {
 	Name     string
 	X, Width int
-	Odd      bool
+	Odd      bool // every second part is shaded
 }
 
 // A MatrixColumn is a test. Its name ends at X, Y.

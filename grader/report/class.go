@@ -14,10 +14,11 @@ import (
 	"distlabs/grader/people"
 )
 
-// classScript is the file with the students of the class page, for the staff's pages of students.
+// classScript is the script that lists the students of the class page. The staff's pages of students load it.
 const classScript = "class.js"
 
-// classPages writes the pages about the whole class. more are the files that it has besides classFormats.
+// classPages writes the pages about the whole class. more lists the files that the class page links to besides
+// classFormats.
 func (r *Report) classPages(grades []*marks.Grade, more []classFormat) error {
 	class := classView(r, grades)
 	class.Formats = append(slices.Clone(class.Formats), more...)
@@ -36,16 +37,17 @@ func (r *Report) classPages(grades []*marks.Grade, more []classFormat) error {
 	)
 }
 
-// A ClassView is the class page. Its statistics, from Mean to Tests, leave out the submissions that do not compile.
+// A ClassView holds the data of the class page. Its statistics leave out the submissions that do not compile or could
+// not be run, except for Broken and Withheld.
 type ClassView struct {
 	Report   *Report
-	Formats  []classFormat
-	Grades   []*marks.Grade // by name
+	Formats  []classFormat  // the files with grades
+	Grades   []*marks.Grade // sorted by name
 	Mean     float64
 	Median   float64
 	Full     int // students with all points that are not bonus points
 	Broken   int // students with a test that the grader could not decide about
-	Withheld int // points
+	Withheld int // the sum of the withheld points
 	Points   *Histogram
 	Rules    []RuleView // the most frequent first
 	Unbegun  []RuleView // the parts that students have not written
@@ -53,16 +55,16 @@ type ClassView struct {
 	Unclear  []decision.Absence // students on the roster whose submission is not clear
 	Absent   []decision.Absence // students on the roster without a submission
 
-	tested []*marks.Grade // those of Grades that the statistics include
+	tested []*marks.Grade // the elements of Grades that the statistics include
 	table  *studentTable
 }
 
-// A TestView has the results of the class in a test.
+// A TestView holds the results of the class in one test.
 type TestView struct {
 	Part, Name string
 	Points     int
-	Of         int    // students who have worked on the part
-	By         [4]int // of these, by verdict
+	Of         int    // the number of students who have worked on the part
+	By         [4]int // the number of these students, by verdict
 }
 
 // Passed returns how many students passed.
@@ -93,17 +95,17 @@ type BarPart struct {
 	X, Width float64
 }
 
-// A RuleView is a rule, or another cause, by which submissions failed.
+// A RuleView lists the submissions that failed because of one rule or other cause.
 type RuleView struct {
 	Rule   string
 	Cause  marks.Cause
-	Why    string // from the first failure
+	Why    string // the explanation of the rule, from the first failure
 	Grades []*marks.Grade
-	Of     int      // all submissions that are counted
-	Tests  []string // with such failures, the most frequent first
+	Of     int      // the number of submissions that the statistics include
+	Tests  []string // the tests with such failures, the most frequent first
 }
 
-// Share returns how many submissions broke the rule, in percent.
+// Share returns the percentage of submissions that violated the rule.
 func (r RuleView) Share() int { return share(len(r.Grades), r.Of) }
 
 func classView(r *Report, grades []*marks.Grade) *ClassView {
@@ -134,7 +136,7 @@ func classView(r *Report, grades []*marks.Grade) *ClassView {
 	v.countPoints()
 	v.countTests()
 	v.Rules = brokenRules(v.tested)
-	v.Unbegun = unbegun(r.Lab, v.tested)
+	v.Unbegun = unwrittenParts(r.Lab, v.tested)
 	v.table = newStudentTable(v)
 	return v
 }
@@ -145,7 +147,7 @@ func compareNames(a, b string) int { return cmp.Compare(people.Fold(a), people.F
 func wasTested(g *marks.Grade) bool { return g.Trouble == nil && g.Broken == "" }
 
 // isCounted reports whether the statistics include a submission. They leave it out if the tests ran on a stub in place
-// of a file that was refused, because the failures are then those of the stub.
+// of a file that was refused, because the failures then come from the stub.
 func isCounted(g *marks.Grade) bool {
 	for _, refused := range g.Refused() {
 		replacesIt := func(stub string) bool { return path.Base(stub) == path.Base(refused.Path) }
@@ -190,10 +192,10 @@ func (v *ClassView) countTests() {
 
 // Changes returns all changes of points since the first grading, the newest first.
 func (v *ClassView) Changes() []record.Change {
-	if v.Report.today == nil {
+	if v.Report.newRecord == nil {
 		return nil
 	}
-	return slices.SortedStableFunc(slices.Values(v.Report.today.Changes), func(a, b record.Change) int {
+	return slices.SortedStableFunc(slices.Values(v.Report.newRecord.Changes), func(a, b record.Change) int {
 		return b.At.Compare(a.At)
 	})
 }
@@ -201,7 +203,7 @@ func (v *ClassView) Changes() []record.Change {
 // Tested returns the number of submissions that the statistics include.
 func (v *ClassView) Tested() int { return len(v.tested) }
 
-// Untested returns the number of the other submissions.
+// Untested returns the number of submissions that the statistics leave out.
 func (v *ClassView) Untested() int { return len(v.Grades) - len(v.tested) }
 
 // HasBonus reports whether a student has bonus points.
@@ -215,12 +217,12 @@ func (v *ClassView) Table() *studentTable { return v.table }
 // Columns returns the number of columns in the table of students.
 func (v *ClassView) Columns() int { return len(v.table.Columns) }
 
-// TestsByFailures returns the tests, those that most students failed first.
+// TestsByFailures returns the tests, sorted by the number of students who failed them, in descending order.
 func (v *ClassView) TestsByFailures() []TestView {
 	return slices.SortedStableFunc(slices.Values(v.Tests), func(a, b TestView) int { return b.Failed() - a.Failed() })
 }
 
-// A partView has the results of the class in a part.
+// A partView holds the results of the class in a part.
 type partView struct {
 	marks.Part
 	Max       int
@@ -286,8 +288,8 @@ func brokenRules(grades []*marks.Grade) []RuleView {
 	return rules
 }
 
-// unbegun returns the parts that students have not written.
-func unbegun(lab *marks.Lab, grades []*marks.Grade) (parts []RuleView) {
+// unwrittenParts returns the parts that students have not written.
+func unwrittenParts(lab *marks.Lab, grades []*marks.Grade) (parts []RuleView) {
 	for _, part := range lab.Parts {
 		v := RuleView{Rule: part.Name, Of: len(grades)}
 		for _, g := range grades {
@@ -302,7 +304,7 @@ func unbegun(lab *marks.Lab, grades []*marks.Grade) (parts []RuleView) {
 	return parts
 }
 
-// rulesOfTests returns the rules by which tests of a submission failed, those with the most tests first.
+// rulesOfTests returns the rules by which tests of a submission failed, the rule with the most tests first.
 func rulesOfTests(g *marks.Grade) []RuleView {
 	rules := brokenRules([]*marks.Grade{g})
 	slices.SortStableFunc(rules, func(a, b RuleView) int { return len(b.Tests) - len(a.Tests) })

@@ -88,7 +88,8 @@ func TestWhatNeedsADecision(t *testing.T) {
 	for i := range r.omitted {
 		r.omitted[i].Platform = "Moodle"
 	}
-	r.omitted = append(r.omitted, omission{Student: "dan", File: "canvas.csv", cause: unconfirmed}) // Canvas is not in use
+	// Canvas is not in use.
+	r.omitted = append(r.omitted, omission{Student: "dan", File: "canvas.csv", cause: absenceUnconfirmed})
 	ada.BreakAll("the disk is full")
 	ben.Lateness = &marks.Lateness{Late: true}
 	var titles []string

@@ -16,7 +16,8 @@ import (
 	"distlabs/grader/marks"
 )
 
-// CodeDir is the folder with the graded files in the staff's folder of a student. The go command ignores its name.
+// CodeDir is the folder that stores the graded files, inside the staff's folder of a student. The underscore makes the
+// go command ignore it.
 const CodeDir = "_code"
 
 // codePage is the page with these files.
@@ -74,7 +75,8 @@ func (r *Report) code(p *program, staff string) error {
 // beside returns the name of the page that shows a diagram beside the code.
 func beside(trace string) string { return strings.TrimSuffix(trace, ".html") + "-code.html" }
 
-// ReadCode reads the graded files from the staff's folder of a student. An old report has none.
+// ReadCode reads the graded files from the staff's folder of a student. It returns nil for an old report, which does
+// not store them.
 func ReadCode(staff string) (map[string][]byte, error) {
 	code := make(map[string][]byte)
 	dir := filepath.Join(staff, CodeDir)

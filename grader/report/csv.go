@@ -30,9 +30,9 @@ func writeExcel(w io.Writer, r *Report, grades []*marks.Grade) error {
 	return table.WriteAll(gradeRows(r.Lab, grades))
 }
 
-// gradeRows returns a table with a row for each student. The points include bonus points, the maximum does not.
-// They are those of the parts without what lateness and a correction cost. The columns with identifiers have the
-// headings of a roster. New columns are added at the end.
+// gradeRows returns a table with a row for each student. The points include bonus points, the maximum does not. They
+// are the sum of the parts, minus the deductions for lateness and a correction. The columns with identifiers use the
+// same headings as a roster. New columns are added at the end.
 func gradeRows(lab *marks.Lab, grades []*marks.Grade) [][]string {
 	head := []string{"student", "points", "max"}
 	if len(lab.On) > 0 {
@@ -75,7 +75,7 @@ func gradeRows(lab *marks.Lab, grades []*marks.Grade) [][]string {
 // user ID or the login. Any other column is an assignment, and may have more points than possible, so bonus points
 // count. Canvas finds the assignment by the heading from its gradebook, and keeps its "Points Possible".
 //
-// The function decide selects the students. Canvas does not change the grades of those without a line; an empty cell
+// The function decide selects the students. Canvas does not change the grades of students without a line; an empty cell
 // would remove them.
 func writeCanvas(w io.Writer, r *Report, grades []*marks.Grade) error {
 	book := r.gradebook()
@@ -97,9 +97,9 @@ func writeCanvas(w io.Writer, r *Report, grades []*marks.Grade) error {
 	return csv.NewWriter(w).WriteAll(rows)
 }
 
-// inCanvas returns the points of a result in the scale of the assignment in Canvas. Canvas does not convert grades if
-// the staff change the points of the assignment, so of is 0.
-func inCanvas(r *Report, g *marks.Grade) (points, of float64) {
+// canvasPoints returns the points of a result in the scale of the assignment in Canvas. Canvas does not convert grades
+// if the staff change the points of the assignment, so of is 0.
+func canvasPoints(r *Report, g *marks.Grade) (points, of float64) {
 	points = float64(g.Points)
 	if possible, most := r.gradebook().Points, maximum(g); possible > 0 && most > 0 {
 		points *= possible / float64(most)
@@ -107,8 +107,8 @@ func inCanvas(r *Report, g *marks.Grade) (points, of float64) {
 	return rounded(points), 0
 }
 
-// settled returns the results with final points.
-func settled(r *Report, grades []*marks.Grade) []*marks.Grade {
+// finalResults returns the results with final points.
+func finalResults(r *Report, grades []*marks.Grade) []*marks.Grade {
 	return slices.DeleteFunc(slices.Clone(grades), func(g *marks.Grade) bool {
 		return g.Withheld > 0 || g.Unfinished(r.Lab) || r.inDoubt[g.Slug]
 	})

@@ -67,13 +67,13 @@ func (v *ClassView) Questions() []*question {
 		withCount("decision", &question{
 			Title:  "Made for earlier files",
 			Advice: "These students have submitted again since you set their points.",
-			Cases:  casesOf(r.inherited),
+			Cases:  casesOf(r.inheritedLines),
 		}),
 		withCount("case", &question{
 			Title:   "Without an effect",
 			Advice:  "These decisions or cells of the roster were not used. Correct the cause, and grade again:",
 			Command: r.gradeCommand(""),
-			Cases:   casesOf(r.outdated),
+			Cases:   casesOf(r.noEffectLines),
 		}),
 		withCount("case", &question{
 			Title:   "Not known",
@@ -166,7 +166,7 @@ func (v *ClassView) uncertainMatches() (cases []openCase) {
 		cases = append(cases, openCase{Student: a.Student, Text: a.Why})
 	}
 	for _, g := range v.Report.results {
-		if similar := v.Report.recorded[g].Similar; similar != "" {
+		if similar := v.Report.studentByResult[g].Similar; similar != "" {
 			text := fmt.Sprintf("got the points of %s, whose name is only similar", similar)
 			cases = append(cases, openCase{Student: g.Student, Slug: g.Slug, Text: text})
 		}
@@ -174,7 +174,7 @@ func (v *ClassView) uncertainMatches() (cases []openCase) {
 	return cases
 }
 
-// flagFor has the flags that the advice for a cause needs, if it is to grade again.
+// flagFor holds, by cause, the flag to add to the command if the advice is to grade again.
 var flagFor = map[cause]string{
 	unidentified: "-roster FILE",
 	unclear:      "-roster FILE",
@@ -185,7 +185,7 @@ var flagFor = map[cause]string{
 }
 
 // aboutPoints lists the causes that need a decision even without an upload, and that no other question covers.
-var aboutPoints = []cause{unread, fallen, otherDeadline, newTime, gradedBefore}
+var aboutPoints = []cause{unreadable, pointsFell, otherDeadline, newTime, gradedBefore}
 
 // omittedRows returns a question for each file for upload and each reason why it leaves students out.
 func (v *ClassView) omittedRows() []*question {

@@ -13,25 +13,25 @@ import (
 	"distlabs/grader/say"
 )
 
-// A Diff has the differences between the verdicts and points in two reports on a lab. It ignores the numbers of runs.
+// A Diff holds the differences between the verdicts and points in two reports on a lab. It ignores the numbers of runs.
 type Diff struct {
 	Lab      string
-	Harness  [2]string
+	Harness  [2]string     // the versions of the course in the first and the second report
 	Go       [2]string     // the versions that compiled the submissions; "" if not known
-	Max      [2]int        // points, without bonus points
-	Students int           // in both
-	Changed  []StudentDiff // by name
+	Max      [2]int        // the maximum points, without bonus points
+	Students int           // the number of students in both reports
+	Changed  []StudentDiff // sorted by name
 	Gone     []string      // students of the first report only
 	New      []string      // students of the second only
 }
 
-// A StudentDiff has the two results of a student, and the tests that differ.
+// A StudentDiff holds the old and the new result of a student, and the tests that differ.
 type StudentDiff struct {
 	Old, New *marks.Grade
-	Tests    [][2]marks.TestScore
+	Tests    [][2]marks.TestScore // the old and the new score of each test that differs
 }
 
-// DiffOf compares the results in two reports on a lab. Each may have none.
+// DiffOf compares the results in two reports on a lab. Either list may be empty.
 func DiffOf(lab string, old, now []*marks.Grade) *Diff {
 	d := &Diff{Lab: lab}
 	if len(old) > 0 && len(now) > 0 {
@@ -88,7 +88,7 @@ func pairs(old, now []*marks.Grade) map[*marks.Grade]*marks.Grade {
 	return found
 }
 
-// compared returns the tests that differ. If only one report has a test, it differs.
+// compared returns the tests that differ. A test that is in only one report counts as different.
 func compared(was, is *marks.Grade) StudentDiff {
 	s := StudentDiff{Old: was, New: is}
 	is.EachTest(func(t marks.TestScore) {

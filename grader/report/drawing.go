@@ -19,11 +19,11 @@ import (
 	drawing "distlabs/labrpc/stage"
 )
 
-// A diagram of package trace contains a script that draws the moments of the run. A report has this script once in
-// each folder of a student. A page that is a single file has it once for all of its diagrams.
+// A diagram of package trace contains a script that draws the moments of the run. A report stores this script once in
+// each folder of a student. A self-contained page includes it once for all of its diagrams.
 
-// drawingFile is the name of this file. It depends on the script, because a report may keep the diagrams of earlier
-// versions.
+// drawingFile returns the name of the script's file. The name contains a hash of the script, because a report may keep
+// diagrams from earlier versions.
 var drawingFile = sync.OnceValue(func() string {
 	return fmt.Sprintf("drawing-%.4x.js", sha256.Sum256([]byte(drawing.Script())))
 })
@@ -45,8 +45,8 @@ func commandsOf(g *marks.Grade) map[string]string {
 	return commands
 }
 
-// writeStaffsDrawing writes the script into the staff's folder of a student, if there are diagrams. It also has the
-// staff's commands, because the diagrams are shared with the student.
+// writeStaffsDrawing writes the script into the staff's folder of a student, if there are diagrams. The script also
+// inserts the staff's commands, because the diagrams are shared with the student.
 func writeStaffsDrawing(g *marks.Grade, staff string) error {
 	commands := commandsOf(g)
 	if len(commands) == 0 {
@@ -67,11 +67,12 @@ func writeStaffsDrawing(g *marks.Grade, staff string) error {
 // shareDrawing makes the diagram in a file use the script of its folder. A diagram with another script stays as it is,
 // because the student's code could write it.
 //
-// The page allows this script by a number that depends on its contents, so that no text in it can contain the number.
+// The page allows this script with a nonce. The nonce is a hash of the page, so that no text in the page can contain
+// it.
 func shareDrawing(page []byte, file string) []byte {
 	before, after, found := bytes.Cut(page, []byte(`<script id="drawing">`+drawing.Script()+`</script>`))
 	if !found && usesDrawing(page) {
-		return nearer(page, file) // it comes from a report
+		return useOwnDrawing(page, file) // it comes from a report
 	}
 	if !found {
 		return page
@@ -114,9 +115,9 @@ func usesDrawing(page []byte) bool {
 	return m != nil && string(m[2]) == drawingFile()
 }
 
-// nearer makes a diagram use the script in the folder of its student. In old reports, the staff's diagrams use one for
-// all students.
-func nearer(page []byte, file string) []byte {
+// useOwnDrawing makes a diagram use the script in the folder of its student. In old reports, the staff's diagrams share
+// one script for all students.
+func useOwnDrawing(page []byte, file string) []byte {
 	at := sharedDrawing.FindSubmatchIndex(page)
 	if at == nil {
 		return page
@@ -131,7 +132,7 @@ func (p *gradePage) takeDrawing(page []byte) ([]byte, error) {
 	if at == nil {
 		return page, nil
 	}
-	script, err := os.ReadFile(filepath.Join(p.inside, path.Base(string(page[at[4]:at[5]]))))
+	script, err := os.ReadFile(filepath.Join(p.embedDir, path.Base(string(page[at[4]:at[5]]))))
 	if disk.Missing(err) {
 		return page, nil
 	}

@@ -21,7 +21,8 @@ import (
 	"distlabs/grader/marks"
 )
 
-// A feedbackFormat is a .zip that gives the students their pages back. It is not written if there is nothing for them.
+// A feedbackFormat is a .zip that returns the pages to the students through a platform. It is not written if it would
+// be empty.
 type feedbackFormat struct {
 	Name    string
 	What    string // its purpose, for the page
@@ -38,8 +39,8 @@ var feedbackFormats = []feedbackFormat{
 const moreFeedback = "feedback"
 
 // feedback writes the files, removes old ones, and returns those that exist. If only some students have new pages,
-// these are also in a .zip of their own: Moodle gives a new date to each page that is uploaded, also if it is the
-// same as before.
+// these are also in a .zip of their own: Moodle gives a new date to each page that is uploaded, even if it is
+// unchanged.
 func (r *Report) feedback(students []*marks.Grade) (written []classFormat, err error) {
 	if err := os.RemoveAll(filepath.Join(r.Out, moreFeedback)); err != nil {
 		return nil, err
@@ -70,11 +71,11 @@ func (r *Report) feedback(students []*marks.Grade) (written []classFormat, err e
 			}
 			written = append(written, classFormat{Name: part, What: what})
 		}
-		if r.Changed == nil && len(r.written) == len(r.submissions) {
+		if r.Changed == nil && len(r.pagesWritten) == len(r.submissions) {
 			continue
 		}
 		maps.DeleteFunc(pages, func(_ string, g *marks.Grade) bool {
-			return !r.written[g.Slug] && !slices.Contains(r.Changed, g.Slug)
+			return !r.pagesWritten[g.Slug] && !slices.Contains(r.Changed, g.Slug)
 		})
 		parts, err = r.zipPages(pages, most, func(part int) string {
 			if part == 1 {
@@ -92,7 +93,8 @@ func (r *Report) feedback(students []*marks.Grade) (written []classFormat, err e
 	return written, nil
 }
 
-// HasChangedPages reports whether the report in a folder has a .zip with pages that have changed since the grading.
+// HasChangedPages reports whether the report in a folder contains a .zip of the pages that have changed since the
+// grading.
 func HasChangedPages(out string) bool {
 	return slices.ContainsFunc(feedbackFormats, func(f feedbackFormat) bool {
 		return disk.Exists(filepath.Join(out, moreFeedback, strings.TrimSuffix(f.Name, ".zip")+"-changed.zip"))
@@ -111,8 +113,8 @@ func pagesForMoodle(r *Report, students []*marks.Grade) map[string]*marks.Grade 
 	return files
 }
 
-// moodlePages returns the results by the names of their files, whether the numbers are those of groups, and the
-// submissions that then have no number. These are of students without a group, or not from Moodle.
+// moodlePages returns the results by the names of their files, whether the numbers identify groups, and the submissions
+// that then have no number. These come from students without a group, or not from Moodle.
 func (r *Report) moodlePages(
 	students []*marks.Grade,
 ) (files map[string]*marks.Grade, groups bool, without []*marks.Grade) {
@@ -124,7 +126,7 @@ func (r *Report) moodlePages(
 		}
 	}
 	inFolder := make(map[string]bool)
-	for _, g := range settled(r, r.submissions) {
+	for _, g := range finalResults(r, r.submissions) {
 		for _, p := range g.People {
 			number := cmp.Or(p.MoodleFolder, p.MoodleGroup)
 			groups = groups || p.MoodleGroup != ""
@@ -140,7 +142,7 @@ func (r *Report) moodlePages(
 	if groups {
 		return files, true, without
 	}
-	for _, g := range settled(r, students) {
+	for _, g := range finalResults(r, students) {
 		if decision.Submitted(g) && !inFolder[g.Slug] {
 			add(record.PersonOf(g).Moodle, g)
 		}
@@ -149,11 +151,11 @@ func (r *Report) moodlePages(
 }
 
 // pagesForCanvas returns the files for "Upload Submissions". Canvas finds the student and the submission by the two
-// numbers in a file's name, which must be those of the downloaded file, and shows the page under the name of that
+// numbers in a file's name, which must match the name of the downloaded file, and shows the page under the name of that
 // file.
 func pagesForCanvas(r *Report, _ []*marks.Grade) map[string]*marks.Grade {
 	files := make(map[string]*marks.Grade)
-	for _, g := range settled(r, r.submissions) {
+	for _, g := range finalResults(r, r.submissions) {
 		if len(g.Uploads) == 0 {
 			continue
 		}
@@ -173,8 +175,8 @@ func plainName(slug string) string {
 	return cmp.Or(strings.Trim(strings.ReplaceAll(slug, "_", " "), " .~"), "student")
 }
 
-// zipPages writes the pages of students into a .zip, or into several with at most so many bytes each; 0 is no
-// limit. It returns their names.
+// zipPages writes the pages of students into a .zip, or into several that each hold up to most bytes; 0 means no limit.
+// It returns their names.
 func (r *Report) zipPages(files map[string]*marks.Grade, most int,
 	name func(part int) string) (parts []string, err error) {
 	left := slices.Sorted(maps.Keys(files))
@@ -210,7 +212,8 @@ func (r *Report) zipPages(files map[string]*marks.Grade, most int,
 	return parts, nil
 }
 
-// zipPage returns the page of a student as a file in a .zip. The page is in a .zip of its own if the name says so.
+// zipPage returns the page of a student as a file in a .zip. If the name ends in .zip, the page is wrapped in a .zip of
+// its own.
 func (r *Report) zipPage(name string, g *marks.Grade) (*zip.File, error) {
 	var page bytes.Buffer
 	if err := r.singlePage(&page, g); err != nil {
@@ -252,16 +255,16 @@ func zipped(name string, text []byte, method uint16) ([]byte, error) {
 
 // singlePage writes the page of a student as one file, which contains the diagrams.
 func (r *Report) singlePage(w io.Writer, g *marks.Grade) error {
-	shown := r.shown[g.Slug]
+	shown := r.disclosed[g.Slug]
 	if shown == nil {
 		return errors.New("the result is missing")
 	}
-	p := &gradePage{Report: r, Grade: shown, inside: filepath.Join(r.Out, "students", g.Slug)}
+	p := &gradePage{Report: r, Grade: shown, embedDir: filepath.Join(r.Out, "students", g.Slug)}
 	if err := p.embed(); err != nil {
 		return err
 	}
 	return pages.ExecuteTemplate(w, "student.html", p)
 }
 
-// Alone reports whether the page has no other files next to it.
-func (p *gradePage) Alone() bool { return p.inside != "" }
+// Alone reports whether the page is self-contained, with no other files next to it.
+func (p *gradePage) Alone() bool { return p.embedDir != "" }

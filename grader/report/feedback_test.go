@@ -131,7 +131,7 @@ func TestPagesInParts(t *testing.T) {
 	require.NoDirExists(t, filepath.Join(r.Out, "feedback"))
 
 	var parts []string
-	all := r.shown
+	all := r.disclosed
 	partName := func(part int) string { return fmt.Sprintf("part-%d.zip", part) }
 	pages, err := r.zipPages(pagesForMoodle(r, grades), 50_000, partName)
 	require.NoError(t, err)
@@ -207,7 +207,7 @@ func pageWith(t *testing.T, diagrams ...[]byte) (text, out string) {
 	require.NoError(t, r.Student(g))
 	shown, err := r.Disclosure.ForStudent(g)
 	require.NoError(t, err)
-	r.shown = map[string]*marks.Grade{"ada": shown}
+	r.disclosed = map[string]*marks.Grade{"ada": shown}
 	var page strings.Builder
 	require.NoError(t, r.singlePage(&page, g))
 	return page.String(), r.Out

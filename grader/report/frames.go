@@ -14,9 +14,9 @@ import (
 	"distlabs/grader/marks"
 )
 
-// mostDiagrams is the size of all diagrams in a single page, in bytes. The rest of the page is smaller than half a
-// megabyte, and many platforms accept only files of up to two.
-const mostDiagrams = 3 << 19
+// maxDiagramBytes limits the total size of the diagrams in a self-contained page to 1.5 MB. The rest of the page is
+// smaller than 0.5 MB, and many platforms accept only files of up to 2 MB.
+const maxDiagramBytes = 3 << 19
 
 // A frame is a diagram inside a page.
 type frame struct {
@@ -26,8 +26,7 @@ type frame struct {
 	Open  bool              // the first one is open
 }
 
-// embed reads the diagrams that the page contains: those of short runs first, then the smallest, as long as there
-// is room.
+// embed reads the diagrams that the page contains: the short runs first, then the smallest, as long as there is room.
 func (p *gradePage) embed() error {
 	type file struct {
 		name string
@@ -37,7 +36,7 @@ func (p *gradePage) embed() error {
 	p.Grade.EachTest(func(t marks.TestScore) {
 		for _, e := range t.Evidence {
 			for _, name := range diagramsOf(e) {
-				info, err := os.Stat(filepath.Join(p.inside, filepath.FromSlash(name)))
+				info, err := os.Stat(filepath.Join(p.embedDir, filepath.FromSlash(name)))
 				if err != nil {
 					continue // an old report may lack it
 				}
@@ -51,13 +50,13 @@ func (p *gradePage) embed() error {
 	})
 	slices.SortStableFunc(whole, func(a, b file) int { return cmp.Compare(a.size, b.size) })
 	p.frames = make(map[string]frame)
-	left := mostDiagrams
+	left := maxDiagramBytes
 	for _, f := range append(short, whole...) {
 		p.frames[f.name] = frame{}
 		if f.size > int64(left) {
 			continue
 		}
-		text, err := os.ReadFile(filepath.Join(p.inside, filepath.FromSlash(f.name)))
+		text, err := os.ReadFile(filepath.Join(p.embedDir, filepath.FromSlash(f.name)))
 		if err != nil {
 			return err
 		}
@@ -73,7 +72,7 @@ func (p *gradePage) embed() error {
 			continue
 		}
 		left -= size
-		p.frames[f.name] = frame{Page: template.HTMLAttr(page), High: data.high()}
+		p.frames[f.name] = frame{Page: template.HTMLAttr(page), High: data.frameHeight()}
 	}
 	return nil
 }

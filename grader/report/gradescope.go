@@ -42,7 +42,8 @@ type GradescopePoints struct {
 // the disclosure TellLater until its own due date.
 func WriteGradescope(w io.Writer, g *marks.Grade) error { return WriteUnfinished(w, g, "") }
 
-// WriteUnfinished is WriteGradescope for an incomplete result. Its output begins with the reason why.
+// WriteUnfinished is like [WriteGradescope] for an incomplete result. The output begins with why, which explains what
+// is missing.
 func WriteUnfinished(w io.Writer, g *marks.Grade, why string) error {
 	output := gradescopeOutput(g)
 	if why != "" {
@@ -63,8 +64,8 @@ func WriteUnfinished(w io.Writer, g *marks.Grade, why string) error {
 	return writeJSON(w, result)
 }
 
-// gradescopeOfPart returns the results of a part's tests. Gradescope would show weights as points, so a scaled part has
-// an entry of its own with its points, and its tests have none.
+// gradescopeOfPart returns the results of a part's tests. Gradescope would show weights as points, so a scaled part
+// gets an entry of its own with its points, and its tests show none.
 func gradescopeOfPart(part marks.PartScore) (tests []gradescopeTest) {
 	for _, ts := range part.Tests {
 		tests = append(tests, gradescopeOf(ts, part.Name))
@@ -123,7 +124,7 @@ func gradescopeOutput(g *marks.Grade) string {
 	later := false
 	g.EachTest(func(ts marks.TestScore) { later = later || ts.Tells == marks.TellLater })
 	if later {
-		_, text, _ = strings.Cut(text, "\n") // the first line has the points of all tests
+		_, text, _ = strings.Cut(text, "\n") // the first line shows the points of all tests
 	}
 	return text
 }

@@ -31,10 +31,10 @@ type Handout struct {
 	sections   map[string]string // by rule: the heading of the section, such as "4B: log replication"
 }
 
-// ReadHandout reads a lab's handout and other pages in Markdown as one page. The file is the entrance of the
-// handout; the other pages of the lab follow it. It returns nil if there is no handout.
+// ReadHandout reads a lab's handout and other pages in Markdown as one page. file is the first page of the handout; the
+// lab's other pages follow it. It returns nil if there is no handout.
 //
-// The page contains its figures, and only the text of links to the course's files, because a report may be anywhere.
+// A report may be copied anywhere, so the page embeds its figures, and links to the course's files become plain text.
 func ReadHandout(file string, more ...string) (*Handout, error) {
 	return ReadHandoutOf(nil, nil, file, more...)
 }
@@ -87,8 +87,8 @@ func ReadHandoutOf(all, used []marks.Lab, file string, more ...string) (*Handout
 	return h, nil
 }
 
-// readPages reads the pages of the handout with an entrance, and those of more that exist. It returns their paths in
-// the course, in order, or nil if the entrance does not exist.
+// readPages reads the pages of the handout that begins with entrance, and the files in more that exist. It returns
+// their paths in the course, in order, or nil if the entrance does not exist.
 func readPages(entrance string, more []string) (names []string, sources map[string][]byte, err error) {
 	sources = make(map[string][]byte)
 	read := func(name, file string) []byte {
@@ -129,8 +129,8 @@ func (h *Handout) addPlaces(page *handout.Page) {
 	}
 }
 
-// linkWithin returns the address of a link in a document that has these pages, or "" if it leads to another file of
-// the course.
+// linkWithin returns the address of a link in a document that consists of these pages, or "" if it leads to another
+// file of the course.
 func linkWithin(pages map[string]*handout.Page, from, destination string) string {
 	file, fragment, inCourse := handout.Target(from, destination)
 	if !inCourse {
@@ -171,7 +171,7 @@ func (h *Handout) Place(rule, why string) string {
 	return ""
 }
 
-// Statement returns the statement of a rule, or "" if no table has it.
+// Statement returns the statement of a rule, or "" if no table lists it.
 func (h *Handout) Statement(rule string) string {
 	if h == nil {
 		return ""
@@ -179,7 +179,7 @@ func (h *Handout) Statement(rule string) string {
 	return h.statements[rule]
 }
 
-// Section returns the heading of the section whose table has a rule, such as "4B: log replication", or "".
+// Section returns the heading of the section whose table lists a rule, such as "4B: log replication", or "".
 func (h *Handout) Section(rule string) string {
 	if h == nil {
 		return ""

@@ -18,8 +18,8 @@ func untimed(g *marks.Grade) bool {
 	return g.Lateness != nil && g.Lateness.HandedIn == "" && (g.Lateness.Late || g.Canvas == "")
 }
 
-// few returns the names of the first students.
-func few(grades []*marks.Grade) string {
+// someNames returns the names of the first students.
+func someNames(grades []*marks.Grade) string {
 	const most = 10
 	var names []string
 	for _, g := range grades[:min(len(grades), most)] {
@@ -31,7 +31,7 @@ func few(grades []*marks.Grade) string {
 	return strings.Join(names, "; ")
 }
 
-// Untimed returns lines about the submissions whose time is not known, for the end of a grading.
+// Untimed returns lines about the submissions whose time is not known. A grading prints them at its end.
 func Untimed(grades []*marks.Grade) (lines []string) {
 	var late, others []*marks.Grade
 	for _, g := range grades {
@@ -44,7 +44,7 @@ func Untimed(grades []*marks.Grade) (lines []string) {
 		}
 	}
 	if n := len(late); n > 0 {
-		names := few(late)
+		names := someNames(late)
 		if n == 1 {
 			lines = append(lines, "1 submission was late, but its time is not known, so it has lost no points: "+names)
 		} else {
@@ -55,7 +55,7 @@ func Untimed(grades []*marks.Grade) (lines []string) {
 	if n := len(others); n > 0 {
 		lines = append(lines, fmt.Sprintf("%d %s without a time of submission may be late, "+
 			"but no points were subtracted: %s",
-			n, say.Plural(n, "submission"), few(others)))
+			n, say.Plural(n, "submission"), someNames(others)))
 	}
 	const list = "a list with the columns student and handed in (-extensions)"
 	lacksWorksheet := func(g *marks.Grade) bool { return isFromMoodle(g) && len(g.Doubts) == 0 }
@@ -67,16 +67,16 @@ func Untimed(grades []*marks.Grade) (lines []string) {
 	return lines
 }
 
-// Imports returns what the staff must know before they upload the files for Moodle and Canvas: the settings with which
-// these import all grades as they are, and the students who are left out. It returns nothing about a platform that the
-// class does not use. If the files for upload are withheld, it returns only the reason.
+// Imports returns instructions for uploading the files for Moodle and Canvas: the settings that these platforms need to
+// import all grades unchanged, and the students who are left out. It returns nothing about a platform that the class
+// does not use. If the files for upload are withheld, it returns only the reason.
 func (r *Report) Imports(grades []*marks.Grade) (lines []string) {
 	students, err := r.students(grades)
 	if err == nil && r.Reference == nil { // the report was opened, and not written
 		err = r.reference()
 	}
-	if err == nil && r.shown == nil {
-		err = r.show(grades)
+	if err == nil && r.disclosed == nil {
+		err = r.disclose(grades)
 	}
 	if err == nil {
 		err = r.Withheld()
@@ -88,18 +88,19 @@ func (r *Report) Imports(grades []*marks.Grade) (lines []string) {
 		lines = append(lines, failed+": look at instructor.html before you publish them")
 	}
 	return slices.Concat(lines, r.aboutMoodle(students), r.aboutPages(students), r.aboutCanvas(students),
-		r.aboutUnchanged(students), r.unknown(), r.outdated, r.inherited, r.omissionLines(r.omissions(students)))
+		r.aboutUnchanged(students), r.unknown(), r.noEffectLines, r.inheritedLines,
+		r.omissionLines(r.omissions(students)))
 }
 
 // unknown returns sentences about what a report of an earlier version did not store.
 func (r *Report) unknown() []string {
-	if r.today == nil {
+	if r.newRecord == nil {
 		return nil
 	}
-	return r.today.Unknown
+	return r.newRecord.Unknown
 }
 
-// aboutUnchanged explains why the files for upload have fewer rows than the class has students.
+// aboutUnchanged explains why the files for upload contain fewer rows than there are students.
 func (r *Report) aboutUnchanged(students []*marks.Grade) (lines []string) {
 	for _, p := range r.platforms(students) {
 		rows := slices.DeleteFunc(r.rowsFor(p, students), func(u uploadRow) bool { return u.cause != unchanged })
@@ -132,7 +133,7 @@ func (r *Report) aboutMoodle(students []*marks.Grade) (lines []string) {
 	}
 	lines = append(lines, `moodle.csv: when you upload it, tick "Allow updating records that have been modified `+
 		`more recently in Moodle than in the spreadsheet"`)
-	if slices.ContainsFunc(settled(r, students), lostPointsLate) {
+	if slices.ContainsFunc(finalResults(r, students), lostPointsLate) {
 		lines = append(lines, "moodle.csv: late submissions have already lost points here. "+
 			`In Moodle 5, set "Grade penalties" to "No" in the settings of the assignment`)
 	}
@@ -153,17 +154,17 @@ func (r *Report) aboutPages(students []*marks.Grade) (lines []string) {
 		if len(pages) > 0 {
 			lines = append(lines, "feedback-moodle.zip: before you confirm the upload, Moodle lists the students "+
 				"who get a page. If members of groups are missing there, do not confirm: older versions of Moodle "+
-				"take the number of a group for that of another student")
+				"mistake a group's number for another student's")
 		}
 		if len(without) > 0 {
 			lines = append(lines, fmt.Sprintf("feedback-moodle.zip has no page for %s: Moodle finds students only by "+
-				"their group. Give them their pages from the folder students yourself", few(without)))
+				"their group. Give them their pages from the folder students yourself", someNames(without)))
 		}
 	}
 	const usual = 2 // MB; the limit of a new installation of Moodle
 	info, err := os.Stat(filepath.Join(r.Out, feedbackFormats[0].Name))
 	if err == nil && r.UploadLimit == 0 && info.Size() > usual<<20 {
-		lines = append(lines, fmt.Sprintf("%s has %d MB. If Moodle accepts only smaller files, repeat the "+
+		lines = append(lines, fmt.Sprintf("%s is %d MB. If Moodle accepts only smaller files, repeat the "+
 			"command with -upload-limit and the number of MB that Moodle shows in the form",
 			info.Name(), info.Size()>>20))
 	}
@@ -172,7 +173,7 @@ func (r *Report) aboutPages(students []*marks.Grade) (lines []string) {
 
 // aboutCanvas returns the settings that canvas.csv needs.
 func (r *Report) aboutCanvas(students []*marks.Grade) (lines []string) {
-	fromCanvas := slices.DeleteFunc(settled(r, students), func(g *marks.Grade) bool { return !isFromCanvas(g) })
+	fromCanvas := slices.DeleteFunc(finalResults(r, students), func(g *marks.Grade) bool { return !isFromCanvas(g) })
 	if len(fromCanvas) == 0 {
 		return nil
 	}
@@ -192,7 +193,7 @@ func (r *Report) aboutCanvas(students []*marks.Grade) (lines []string) {
 			"Switch off Canvas's own deduction before the import: Grades, Settings, Late Policies")
 	}
 	if book.Heading == "" {
-		lines = append(lines, fmt.Sprintf("canvas.csv may replace grades that were entered by hand, and those of "+
+		lines = append(lines, fmt.Sprintf("canvas.csv may replace grades that were entered by hand, and the grades of "+
 			"excused students: the roster is not a gradebook of Canvas with exactly one assignment %q "+
 			"for the graded parts", r.Lab.Title))
 	}

@@ -176,14 +176,14 @@ func TestMoodleImportsAllGrades(t *testing.T) {
 			`In Moodle 5, set "Grade penalties" to "No" in the settings of the assignment`,
 		"feedback-moodle.zip: before you confirm the upload, Moodle lists the students who get a page. " +
 			"If members of groups are missing there, do not confirm: " +
-			"older versions of Moodle take the number of a group for that of another student",
+			"older versions of Moodle mistake a group's number for another student's",
 	}, r.Imports(grades))
 }
 
 // Quotation marks and backslashes in comments and names leave the rows of moodle.csv as they are.
 func TestMoodleReadsEveryRow(t *testing.T) {
 	awkward := []string{`main.go:3: undefined: "\"`, `\"`, `"\", \`, `C:\`, `a, \\`, `"`}
-	r := &Report{Lab: importedLab(), shown: make(map[string]*marks.Grade)}
+	r := &Report{Lab: importedLab(), disclosed: make(map[string]*marks.Grade)}
 	var grades []*marks.Grade
 	for i, text := range awkward {
 		trouble := &marks.Trouble{Cause: marks.CauseCompile, Text: "the code does not compile", Lines: []string{text}}
@@ -191,7 +191,7 @@ func TestMoodleReadsEveryRow(t *testing.T) {
 		g.Slug = strconv.Itoa(i)
 		g.People = []people.Person{{Name: text, Email: text, Moodle: strconv.Itoa(80 + i)}}
 		grades = append(grades, g)
-		r.shown[g.Slug] = g
+		r.disclosed[g.Slug] = g
 	}
 	var file strings.Builder
 	require.NoError(t, writeMoodle(&file, r, grades))

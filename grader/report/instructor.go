@@ -12,35 +12,35 @@ import (
 	"distlabs/grader/say"
 )
 
-// An Instructor is the page that shows how good the tests are: their results for the class, the reference and the
-// mutants.
+// An Instructor holds the data of instructor.html. That page shows how good the tests are: their results for the class,
+// the reference and the mutants.
 type Instructor struct {
 	Report    *Report
-	Graded    int // submissions that were run
+	Graded    int // the number of submissions that were run
 	Tests     []TestReport
 	Nobody    []TestReport // tests that no submission failed
-	Everybody []TestReport // tests that each submission failed
+	Everybody []TestReport // tests that all submissions failed
 	Untold    []TestReport // tests that the grader could not decide about
 	Checked   *Checked     // nil without a check
-	Matrix    *Matrix
+	Matrix    *Matrix      // nil without a check
 	Soaks     []SoakReport
 	All       Tally                        // all runs of the reference: in the check, the soaks and the grading
-	Command   struct{ Check, Soak string } // for missing results
+	Command   struct{ Check, Soak string } // the commands that produce missing results
 }
 
-// A TestReport has the results of a test.
+// A TestReport holds the results of one test for the class, the reference and the mutants.
 type TestReport struct {
 	Part   string
 	Test   marks.Test
-	Of     int   // submissions on which it was run, without those that left out its bonus part
-	Failed int   // of these
-	Broken int   // of these: without a verdict
-	Alone  Tally // on the reference
-	Kills  int   // mutants that it must catch
-	Hurt   int   // mutants that it failed
+	Of     int   // the number of submissions that tried its part and ran the test
+	Failed int   // how many of these failed
+	Broken int   // how many of these got no verdict
+	Alone  Tally // the runs on the reference
+	Kills  int   // the number of mutants that the test must catch
+	Hurt   int   // the number of mutants that failed the test
 }
 
-// A SoakReport has the result of a soak of the reference.
+// A SoakReport holds the result of a soak of the reference.
 type SoakReport struct {
 	Kind string // plain or race
 	Tally
@@ -49,14 +49,15 @@ type SoakReport struct {
 // Add returns the sum of two tallies.
 func (t Tally) Add(other Tally) Tally { return Tally{t.Runs + other.Runs, t.Failed + other.Failed} }
 
-// enough is the number of runs without a failure that show something about all seeds.
-const enough = 100
+// minRunsForBound is the number of runs without a failure from which the page shows a bound. With fewer runs, the bound
+// would only show that there were few runs.
+const minRunsForBound = 100
 
-// Enough reports whether the runs show something about all seeds.
-func (t Tally) Enough() bool { return t.Failed > 0 || t.Runs >= enough }
+// Enough reports whether the runs give a useful bound for [Tally.Atmost].
+func (t Tally) Enough() bool { return t.Failed > 0 || t.Runs >= minRunsForBound }
 
-// Atmost returns an upper bound of the share of all seeds that fail, in percent and with 95 % confidence: the bound of
-// Clopper and Pearson, to two digits. It returns a dash if there were too few runs.
+// Atmost returns an upper bound, with 95 % confidence, on the percentage of all seeds that fail. It is the bound of
+// Clopper and Pearson, rounded up to two digits. Atmost returns a dash if there were too few runs.
 func (t Tally) Atmost() string {
 	if !t.Enough() {
 		return "–"
@@ -66,7 +67,8 @@ func (t Tally) Atmost() string {
 	return fmt.Sprintf("%.4g %%", math.Ceil(percent/digits)*digits)
 }
 
-// Surely returns how many percent of all seeds a submission passes at least if it passes all runs of a test.
+// Surely returns a lower bound, with 95 % confidence, on the percentage of all seeds that a submission passes if it
+// passes all runs of a test.
 func (v *Instructor) Surely() int {
 	runs := v.Report.Plan.Runs
 	return int(100 * marks.Surely(runs, runs))
@@ -169,13 +171,14 @@ func (t *TestReport) countMutants(c *Checked) {
 	}
 }
 
-// referenceFile has the result of our solution in the grading of a class.
+// referenceFile stores the result of the reference solution in the grading of a class.
 const referenceFile = "reference.json"
 
-// ForgetReference removes the result of our solution, before a new grading.
+// ForgetReference removes the stored result of the reference solution. Call it before a new grading.
 func ForgetReference(out string) error { return os.RemoveAll(filepath.Join(out, referenceFile)) }
 
-// reference writes the result of our solution, or reads that of the last grading. There may be none.
+// reference stores the result of the reference solution. If r.Reference is nil, it reads the result of the last grading
+// instead, if there is one.
 func (r *Report) reference() error {
 	file := filepath.Join(r.Out, referenceFile)
 	if r.Reference != nil {

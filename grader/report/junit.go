@@ -67,7 +67,7 @@ func writeClassJUnit(w io.Writer, _ *Report, grades []*marks.Grade) error {
 	return r.write(w)
 }
 
-// add adds a suite. Other programs identify a case by its class and name, so a second one with the same gets a number.
+// add adds a suite. Other programs identify a case by its class and name, so a duplicate gets a number.
 func (r *junitReport) add(s junitSuite) {
 	if r.cases == nil {
 		r.cases = make(map[[2]string]bool)

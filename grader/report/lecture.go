@@ -14,7 +14,7 @@ import (
 // A lectureRun is a failed run of a student that an instructor can show.
 type lectureRun struct {
 	Href  string `json:"href"`
-	Short bool   `json:"short"` // it has only the steps that lead to the violation
+	Short bool   `json:"short"` // it contains only the steps that lead to the violation
 	Text  string `json:"text"`  // the rule and the test
 
 	// Anonymous is false for a diagram of an earlier version, which always shows the command with the student's name.
@@ -24,7 +24,7 @@ type lectureRun struct {
 	size int64 // of the diagram, which grows with the number of events
 }
 
-// lectureRuns has the best run for each rule and each test that has a diagram.
+// lectureRuns holds the best run with a diagram for each rule and each test.
 type lectureRuns struct{ byRule, byTest map[string]*lectureRun }
 
 func (r *Report) lectureRuns(grades []*marks.Grade) lectureRuns {

@@ -146,7 +146,7 @@ func reasonOf(g *marks.Grade, part marks.PartScore, t marks.TestScore) loss {
 	return loss{Reason: "not all runs have passed"}
 }
 
-// lossesOf returns all reasons for missing points. Those without bonus points add up to g.Max - g.Regular().
+// lossesOf returns all reasons for missing points. The losses that are not bonus points add up to g.Max - g.Regular().
 func lossesOf(g *marks.Grade) losses {
 	all := failuresOf(g)
 	deducted := -g.Regular() // from the points of the required parts
@@ -225,7 +225,8 @@ func calculationOf(g *marks.Grade) (sentences []string) {
 	return append([]string{rule}, sentences...)
 }
 
-// pointsOf returns the points of a test for a list of tests. In a scaled part, it returns what the test has cost, or "".
+// pointsOf returns the points of a test for a list of tests. In a scaled part, it returns what the test has cost, or
+// "".
 func pointsOf(part marks.PartScore, t marks.TestScore) string {
 	if !part.Scaled() {
 		return fmt.Sprintf("%d/%d", t.Points, t.Max)

@@ -20,9 +20,9 @@ const moodleTime = "Monday, 2 January 2006, 3:04 PM"
 // writeMoodle writes moodle.csv, a grading worksheet for Moodle. The function decide selects its students.
 //
 // Moodle ignores grades above the maximum of the assignment, so bonus points only replace other points here. If the
-// maximum is known and differs from that of the lab, the points are converted. Moodle also ignores a grade that is
-// older than its own, so the time is the present one: the grades may have changed since the grading. Package
-// reporttest has all these rules.
+// maximum is known and differs from the lab's maximum, the points are converted. Moodle also ignores a grade that is
+// older than its own, so the time is the present one: the grades may have changed since the grading. Package reporttest
+// implements all these rules.
 func writeMoodle(w io.Writer, r *Report, grades []*marks.Grade) error {
 	sheet := r.gradebook().Sheet()
 	now := time.Now().Format(moodleTime)
@@ -32,8 +32,8 @@ func writeMoodle(w io.Writer, r *Report, grades []*marks.Grade) error {
 	}
 	for _, u := range r.writtenFor(moodle, grades) {
 		p, today := u.student, u.today
-		row := []string{sheet.Participant + p.Moodle, known(p.Name), known(p.Email),
-			moodleGrade(today.grade), decimal(today.of), now}
+		row := []string{sheet.Participant + p.Moodle, ignoredCell(p.Name), ignoredCell(p.Email),
+			moodleGrade(today.grade), decimal(today.maxGrade), now}
 		if sheet.Feedback != "" {
 			row = append(row, say.Cell(today.comment))
 		}
@@ -56,14 +56,14 @@ func (r *Report) commentFor(g *marks.Grade) string {
 		})
 		return inWorksheet.Replace(strings.Join(sentences, " "))
 	}
-	if shown := r.shown[g.Slug]; shown != nil {
+	if shown := r.disclosed[g.Slug]; shown != nil {
 		return comment(shown)
 	}
 	return ""
 }
 
-// inScale returns the points of a result in the scale of the assignment in Moodle, and the maximum of that.
-func inScale(r *Report, g *marks.Grade) (points, of float64) {
+// moodlePoints returns the points of a result in the scale of the assignment in Moodle, and the assignment's maximum.
+func moodlePoints(r *Report, g *marks.Grade) (points, of float64) {
 	most := maximum(g)
 	points = float64(min(g.Points, most))
 	of = cmp.Or(r.gradebook().Sheet().Max, float64(most))
@@ -73,11 +73,12 @@ func inScale(r *Report, g *marks.Grade) (points, of float64) {
 	return rounded(points), of
 }
 
-// known returns a text that Moodle knows and ignores, without backslashes; see inWorksheet.
-func known(s string) string { return say.Cell(strings.ReplaceAll(s, `\`, "/")) }
+// ignoredCell returns a cell for a value that Moodle already stores, and ignores in an upload. It replaces backslashes;
+// see inWorksheet.
+func ignoredCell(s string) string { return say.Cell(strings.ReplaceAll(s, `\`, "/")) }
 
-// maximum returns the points that an assignment for a result should have: those of the lab, or the bonus points if only
-// bonus parts were graded.
+// maximum returns the maximum that the platform's assignment should have for a result: the lab's points, or the bonus
+// points if only bonus parts were graded.
 func maximum(g *marks.Grade) int {
 	if g.Max > 0 {
 		return g.Max

@@ -9,8 +9,8 @@ import (
 	"distlabs/labrpc/simtest"
 )
 
-// withNotesOnce returns a copy of a result in which only the first test with a note has it. This note states how many
-// other tests have it too.
+// withNotesOnce returns a copy of a result in which each note appears only at the first test that reported it. The note
+// states how many other tests reported it, too.
 func withNotesOnce(g *marks.Grade) *marks.Grade {
 	tests := make(map[marks.Note]int) // by noteKey; 0 once the note is shown
 	g.EachTest(func(t marks.TestScore) {

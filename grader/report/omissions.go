@@ -14,15 +14,16 @@ import (
 	"distlabs/grader/say"
 )
 
-// A cause is the reason why the file for a platform leaves out a student.
+// A cause is the reason why the file for a platform leaves out a student. The map explanations describes the causes
+// that are listed for the staff.
 type cause int
 
 const (
-	write     cause = iota // the student is not left out
+	noCause   cause = iota // the student is not left out
 	unchanged              // the platform shows the same row already
 	unidentified
 	unclear
-	unread
+	unreadable
 	pointsWithheld
 	unfinished
 	onScale
@@ -31,7 +32,7 @@ const (
 	gradeByHand
 	commentByHand
 	cleared
-	fallen
+	pointsFell
 	otherDeadline
 	reopened
 	newTime
@@ -40,14 +41,14 @@ const (
 	hasGrade
 	deadlineOpen
 	notDue
-	undated
-	unconfirmed
+	extensionUnknown
+	absenceUnconfirmed
 )
 
-// isListed reports whether the staff must learn that the student is left out.
-func (c cause) isListed() bool { return c != write && c != unchanged }
+// isListed reports whether the staff must be told that the student is left out.
+func (c cause) isListed() bool { return c != noCause && c != unchanged }
 
-// An explanation holds the words for a cause.
+// An explanation holds the messages for a cause.
 type explanation struct {
 	reason, advice string
 	command        string // the arguments of override, or ""; with replace, Report.Replace removes the cause
@@ -61,14 +62,14 @@ const (
 
 var explanations = map[cause]explanation{
 	unidentified: {
-		reason: "the participant number is not known, and the number of a folder can be that of a group",
+		reason: "the participant number is not known, and a folder's number may belong to a group",
 		advice: "Use Moodle's grading worksheet as the roster (-roster)",
 	},
 	unclear: {
 		reason: "it is not clear which submission is the student's",
 		advice: "Name it in the column hand_in of the roster, and grade again",
 	},
-	unread: {
+	unreadable: {
 		reason: "the submission could not be read, and the student may not be at fault",
 		advice: "Remove the cause, and grade again",
 	},
@@ -99,7 +100,7 @@ var explanations = map[cause]explanation{
 			"To upload the grade again",
 		command: replace,
 	},
-	fallen: {
+	pointsFell: {
 		reason:  "the points have fallen since they were written for upload, by another match or time, or for an unknown cause",
 		advice:  "Check the roster and the times, and grade again. To confirm the lower points",
 		command: replace,
@@ -142,12 +143,12 @@ var explanations = map[cause]explanation{
 		advice:  "Grade a new export after it" + orReplace,
 		command: replace,
 	},
-	undated: {
+	extensionUnknown: {
 		reason:  "nothing was submitted, but the report does not show whether the student has an extension",
 		advice:  "Grade again with the roster" + orReplace,
 		command: replace,
 	},
-	unconfirmed: {
+	absenceUnconfirmed: {
 		reason: "no submission was found, but the roster cannot show whether there is one",
 		advice: "If the export has all submissions, repeat the grade command with -complete. " +
 			"To give only this student 0",
@@ -155,21 +156,21 @@ var explanations = map[cause]explanation{
 	},
 }
 
-// openIn returns why the points of a student are not final or cannot be uploaded, or write.
-func (r *Report) openIn(p *platform, g *marks.Grade) cause {
+// obstacleIn returns why the points of a student are not final or cannot be uploaded, or noCause.
+func (r *Report) obstacleIn(p *platform, g *marks.Grade) cause {
 	switch {
 	case !decision.Submitted(g) && !decision.Absent(g):
 		return unclear
 	case p == moodle && record.PersonOf(g).Moodle == "":
 		return unidentified
 	case g.Trouble.IsKind(marks.ForStaff) && !allDecided(g):
-		return unread
+		return unreadable
 	case g.Withheld > 0:
 		return pointsWithheld
 	case g.Unfinished(r.Lab):
 		return unfinished
 	}
-	return write
+	return noCause
 }
 
 // allDecided reports whether the staff have decided about all tests of a result.
@@ -245,7 +246,7 @@ func (r *Report) overrideCommand(arguments, student string) string {
 // detailOf returns the values that explain why a student is left out, or "".
 func (r *Report) detailOf(p *platform, u uploadRow) string {
 	switch u.cause {
-	case unread:
+	case unreadable:
 		return u.grade.Trouble.Text
 	case frozen:
 		return fmt.Sprintf("an upload cannot change the grade of %s to %s", u.grade.Student, decimal(u.today.grade))
@@ -257,7 +258,7 @@ func (r *Report) detailOf(p *platform, u uploadRow) string {
 			detail += ", after the export"
 		}
 		return detail
-	case fallen:
+	case pointsFell:
 		return fmt.Sprintf("%d %s before, %d now", u.before.Basis.Points, say.Plural(u.before.Basis.Points, "point"), u.grade.Points)
 	case newTime:
 		return cmp.Or(u.today.submission.RejectedTime, "the worksheet shows "+u.now.submittedAt)
@@ -265,7 +266,7 @@ func (r *Report) detailOf(p *platform, u uploadRow) string {
 		if u.now.Grade != "" {
 			return fmt.Sprintf("%s in %s, %s here", u.now.shown(), p.name, decimal(u.today.grade))
 		}
-		if u.today.graded || u.today.decided {
+		if u.today.graded || u.today.decidedByHand {
 			return decimal(u.today.grade) + " here"
 		}
 	}
@@ -329,7 +330,7 @@ func (o omission) adviceWith(command string) string {
 	return o.Advice + ": " + command
 }
 
-// Replace decides that the next files for upload have the points of a student, whatever the platform shows now. It
+// Replace decides that the next files for upload include the points of a student, whatever the platform shows now. It
 // returns the student's result. [Report.Class] stores the decision.
 func (r *Report) Replace(grades []*marks.Grade, name string) (*marks.Grade, error) {
 	students, err := r.prepare(grades)
@@ -347,7 +348,8 @@ func (r *Report) Replace(grades []*marks.Grade, name string) (*marks.Grade, erro
 		switch e := explanations[u.cause]; {
 		case !u.cause.isListed():
 		case e.command != replace:
-			refusal = fmt.Errorf("%s cannot have %s, because %s. %s", p.file, say.Plain(g.Student), e.reason, e.advice)
+			refusal = fmt.Errorf("%s cannot include %s, because %s. %s",
+				p.file, say.Plain(g.Student), e.reason, e.advice)
 		default:
 			before := r.Uploads.of(p, u.student)
 			before.Replace = u.now.key()

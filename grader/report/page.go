@@ -24,12 +24,12 @@ type gradePage struct {
 	Formats []gradeFormat
 	Handout string // the address of the handout, or ""
 
-	folder  string           // with the files beside the page
-	program *program         // of the student; nil for students
-	inside  string           // the folder of the diagrams that the page contains; "" if it has links to them
-	frames  map[string]frame // these diagrams, by their files
-	opened  bool             // one of them is open
-	drawing []byte           // the script for them; nil if they have it themselves
+	folder   string           // the folder that contains the page
+	program  *program         // the student's code; nil on the page for the student
+	embedDir string           // the folder of the diagrams that the page embeds; "" if it links to them
+	frames   map[string]frame // these diagrams, by their files
+	opened   bool             // one of them is open
+	drawing  []byte           // the script for them; nil if they contain it themselves
 }
 
 // Losses returns the reasons for missing points.
@@ -46,14 +46,14 @@ type diagram struct {
 	Test  string
 	Seed  uint64
 	Path  string
-	Short bool   // it has only the steps that lead to the violation
+	Short bool   // it contains only the steps that lead to the violation
 	Whole string // the diagram of the whole run, if it is short; "" if there is none
 	High  int    // pixels for the frame
 	Of    *marks.Evidence
 }
 
-// Diagram returns the first diagram of a short run, or else that of the first failed run with a trace, preferably
-// one whose failure cites events, or nil. It leaves out parts that the student has not written.
+// Diagram returns the first diagram of a short run, or else the diagram of the first failed run with a trace,
+// preferably one whose failure cites events, or nil. It leaves out parts that the student has not written.
 func (p *gradePage) Diagram() *diagram {
 	if p.Grade.AllStubs {
 		return nil
@@ -78,10 +78,10 @@ func (p *gradePage) Diagram() *diagram {
 // frame sets the height of a diagram.
 func (p *gradePage) frame(d *diagram) *diagram {
 	if d != nil {
-		// If the file cannot be read, the frame has the least height.
+		// If the file cannot be read, the frame gets the minimum height.
 		text, _ := os.ReadFile(filepath.Join(p.folder, filepath.FromSlash(d.Path)))
 		data := readDiagram(text)
-		d.High = data.high()
+		d.High = data.frameHeight()
 	}
 	return d
 }
@@ -153,7 +153,7 @@ func (v testView) IsScaled() bool { return v.Part.Scaled() }
 func (v testView) Decision() string { return decisionOn(v.Part, v.TestScore) }
 
 // Override returns the command that gives the test all its points. It is "" on a student's page, for a result that does
-// not count, and if the test has its points.
+// not count, and if the test has earned all points.
 func (v testView) Override() string {
 	if !v.Page.Staff || v.Prefix != "" || v.Points >= v.Max {
 		return ""
@@ -168,7 +168,7 @@ func (v gradeView) comesFirst(part marks.PartScore, t marks.TestScore) bool {
 	return failed && wasTested(v.Grade) && v.Tried(part)
 }
 
-// Failed returns the tests that the page shows first. Those that have failed for one reason follow each other.
+// Failed returns the tests that the page shows first. Tests that failed for the same reason are adjacent.
 func (v gradeView) Failed() (tests []testView) {
 	var others []testView
 	for _, part := range v.Parts {
@@ -191,7 +191,7 @@ func (v gradeView) Failed() (tests []testView) {
 	return append(tests, others...)
 }
 
-// A fold has the tests of a part that are not among the failures.
+// A fold holds the tests of a part that are not among the failures.
 type fold struct {
 	Summary string // such as "21 passed, 2 skipped"
 	Tests   []testView
@@ -241,7 +241,7 @@ func (p *gradePage) File(name string) string {
 	return codePage + "#" + name
 }
 
-// A ruleLink has the name of a rule, its statement, and the place that explains it.
+// A ruleLink holds the name of a rule, its statement, and the place that explains it.
 type ruleLink struct {
 	Rule, Href, Says string
 }

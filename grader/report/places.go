@@ -70,8 +70,8 @@ func callsIn(code map[string][]byte) map[string][2]string {
 
 var methodName = regexp.MustCompile(`^\w+\.[A-Z]\w*$`)
 
-// places returns those that a failure names. If there are none, they are those that ran at the events that show the
-// violation.
+// places returns the source locations that a failure names. If it names none, places returns the code that ran at the
+// events that show the violation.
 func (p *program) places(e *marks.Evidence) []string {
 	if places := placesIn(p.grade, e); len(places) > 0 || e.Trace == "" || len(p.grade.Code) == 0 {
 		return places
@@ -100,7 +100,7 @@ func (p *program) ranAt(d *diagramData) (places []string) {
 	}
 	for i, e := range d.Events {
 		if slices.Contains(d.Evidence, e.ID) && e.isMessage() {
-			add(d.Events[d.used(i)])
+			add(d.Events[d.deliveryOf(i)])
 		}
 	}
 	add(d.last()...)
@@ -121,7 +121,7 @@ type diagramEvent struct {
 	Node   int
 	Reply  bool
 	Cause  int64 // the event before it, such as the sending of a message
-	Method int   // its place in Words
+	Method int   // an index in Words
 }
 
 var dataOf = regexp.MustCompile(`(?s)<script id="data" type="application/json">(.*?)</script>`)
@@ -135,9 +135,9 @@ func readDiagram(text []byte) (d diagramData) {
 	return d
 }
 
-// high returns the height of a frame for the diagram in pixels: as much as its events need, but no more than fits
-// on half a sheet of paper.
-func (d *diagramData) high() int { return min(max(560, 230+24*len(d.Events)), 760) }
+// frameHeight returns the height of a frame for the diagram in pixels: as much as its events need, but no more than
+// fits on half a sheet of paper.
+func (d *diagramData) frameHeight() int { return min(max(560, 230+24*len(d.Events)), 760) }
 
 func (d *diagramData) word(n int) string {
 	if n < 0 || n >= len(d.Words) {
@@ -155,7 +155,7 @@ func (d *diagramData) last() (messages []diagramEvent) {
 	} else if d.Violation > 0 && d.Violation < len(d.Events) {
 		at = d.Violation - 1
 	}
-	at = d.used(at)
+	at = d.deliveryOf(at)
 	for i := at; i >= 0; i-- {
 		if e := d.Events[i]; e.Node == d.Events[at].Node && e.isMessage() {
 			messages = append(messages, e)
@@ -164,9 +164,9 @@ func (d *diagramData) last() (messages []diagramEvent) {
 	return messages
 }
 
-// used returns the place of the event at which a message arrived, if the event at a place is its sending and it
-// arrived before the violation: then its receiver has used it. Otherwise, it returns the same place.
-func (d *diagramData) used(at int) int {
+// deliveryOf returns the index of the event that delivered a message, if the event at index at sent the message and it
+// arrived before the violation. Otherwise it returns at.
+func (d *diagramData) deliveryOf(at int) int {
 	if at >= 0 && d.Events[at].Kind == "send" {
 		before := d.Events[:max(0, min(d.Violation, len(d.Events)))]
 		delivers := func(e diagramEvent) bool { return e.Kind == "deliver" && e.Cause == d.Events[at].ID }

@@ -22,7 +22,7 @@ type platform struct {
 var moodle = &platform{
 	name:   "Moodle",
 	file:   "moodle.csv",
-	points: inScale,
+	points: moodlePoints,
 	keys: func(p people.Person) []string {
 		if p.Moodle == "" {
 			return nil
@@ -34,7 +34,7 @@ var moodle = &platform{
 var canvas = &platform{
 	name:   "Canvas",
 	file:   "canvas.csv",
-	points: inCanvas,
+	points: canvasPoints,
 	keys: func(p people.Person) (keys []string) {
 		for i, id := range []string{p.Canvas, p.Number, p.Login, p.Email} {
 			if id != "" {
@@ -70,12 +70,12 @@ func isFromCanvas(g *marks.Grade) bool { return record.PersonOf(g).Canvas != "" 
 
 // An uploadRow is a student in the file for a platform, or one who is left out.
 type uploadRow struct {
-	grade   *marks.Grade
+	grade   *marks.Grade // the student's result
 	student people.Person
-	now     gradebookEntry
-	before  history
-	today   result
-	cause   cause
+	now     gradebookEntry // what the platform shows
+	before  history        // what earlier uploads contained
+	today   result         // what this upload would contain
+	cause   cause          // why the student is left out, or noCause
 }
 
 // studentOf returns the identifiers of the student of a result, and always a name.
@@ -106,9 +106,9 @@ func (r *Report) rowsFor(p *platform, students []*marks.Grade) []uploadRow {
 	return rows
 }
 
-// writtenFor returns the rows that the file for a platform has.
+// writtenFor returns the rows that the file for a platform contains.
 func (r *Report) writtenFor(p *platform, students []*marks.Grade) []uploadRow {
-	return slices.DeleteFunc(r.rowsFor(p, students), func(u uploadRow) bool { return u.cause != write })
+	return slices.DeleteFunc(r.rowsFor(p, students), func(u uploadRow) bool { return u.cause != noCause })
 }
 
 // showsGradesOf reports whether a gradebook shows the grades on a platform.
@@ -118,14 +118,14 @@ func showsGradesOf(p *platform, book *record.Gradebook) bool {
 
 // entryForAll returns the fields that all entries of a gradebook have in common.
 func (r *Report) entryForAll(p *platform, book *record.Gradebook) gradebookEntry {
-	e := gradebookEntry{savedAt: book.FirstSavedAt, lists: book.Times}
+	e := gradebookEntry{savedAt: book.FirstSavedAt, showsSubmissions: book.Times}
 	if !showsGradesOf(p, book) {
 		return e
 	}
-	e.current = p != moodle || r.Uploads == nil || !book.Latest().Before(r.Uploads.all.Latest)
+	e.isCurrent = p != moodle || r.Uploads == nil || !book.Latest().Before(r.Uploads.all.Latest)
 	if p == moodle {
-		e.comments = book.Worksheet.Feedback != ""
-		e.scale = book.Worksheet.Scale
+		e.showsComments = book.Worksheet.Feedback != ""
+		e.usesScale = book.Worksheet.Scale
 	}
 	for _, shown := range book.Entries {
 		e.decimals = max(e.decimals, decimalsOf(shown.Grade)) // a spreadsheet removes zeros at the end
@@ -148,11 +148,12 @@ func (e gradebookEntry) with(shown record.Entry, p *platform, book *record.Grade
 // remember adds what earlier rosters have shown.
 func (e *gradebookEntry) remember(before history) {
 	switch seen := before.Arrived; {
-	case !e.current && before.ByHand != nil:
+	case !e.isCurrent && before.ByHand != nil:
 		e.entry = *before.ByHand
 		e.decimals = decimalsOf(before.ByHand.Grade)
-		e.comments = e.comments || before.ByHand.Comment != nil || !before.ByHand.At.IsZero() // only Moodle has times
-	case e.current && seen != nil:
+		// Only Moodle shows times.
+		e.showsComments = e.showsComments || before.ByHand.Comment != nil || !before.ByHand.At.IsZero()
+	case e.isCurrent && seen != nil:
 		e.Cleared = e.Grade == "" && seen.Submission == e.submissionKey() && e.savedAt.After(seen.At)
 	}
 }
@@ -166,35 +167,35 @@ func decimalsOf(grade string) int {
 func (r *Report) resultOf(p *platform, u uploadRow, book *record.Gradebook) result {
 	g := u.grade
 	today := result{
-		open:     r.openIn(p, g),
-		graded:   decision.Submitted(g),
-		decided:  g.DecidedByHand() > 0,
-		asOf:     cmp.Or(r.When, time.Now()),
-		complete: r.Complete,
+		obstacle:       r.obstacleIn(p, g),
+		graded:         decision.Submitted(g),
+		decidedByHand:  g.DecidedByHand() > 0,
+		asOf:           cmp.Or(r.When, time.Now()),
+		exportComplete: r.Complete,
 	}
-	if u.now.lists {
+	if u.now.showsSubmissions {
 		today.asOf = book.SavedAt
 	}
 	today.asOf = today.asOf.Add(-r.Lab.Late.Grace)
-	today.grade, today.of = p.points(r, g)
+	today.grade, today.maxGrade = p.points(r, g)
 	if p == moodle && book.Sheet().Feedback != "" {
 		today.comment = r.commentFor(g)
 	}
-	student := r.recorded[g]
+	student := r.studentByResult[g]
 	if student == nil {
 		return today
 	}
-	today.basis = r.today.BasisOf(g)
+	today.basis = r.newRecord.BasisOf(g)
 	if !today.graded {
 		today.deadline = student.Deadline
-		today.undated = student.Undated
+		today.mayLackExtension = student.Undated
 		return today
 	}
-	today.submission = r.today.Submissions[student.Submission]
+	today.submission = r.newRecord.Submissions[student.Submission]
 	today.deadline = today.submission.Deadline
-	today.fallen = u.before.Basis != nil && r.today.FallsUnexplained(*u.before.Basis, today.basis)
+	today.fellUnexplained = u.before.Basis != nil && r.newRecord.FallsUnexplained(*u.before.Basis, today.basis)
 	if student.Alike != nil && today.comment != "" {
-		today.open = unclear // the comment may be that of another submission
+		today.obstacle = unclear // the comment may belong to another submission
 	}
 	return today
 }
@@ -210,7 +211,7 @@ func (r *Report) recordUploads(students []*marks.Grade) error {
 				continue
 			}
 			row := u.today.row()
-			if u.cause == write {
+			if u.cause == noCause {
 				row.At = time.Now()
 			}
 			h := r.Uploads.of(p, u.student)
@@ -221,7 +222,7 @@ func (r *Report) recordUploads(students []*marks.Grade) error {
 	return r.Uploads.Write(r.Out)
 }
 
-// observe updates the histories of the students by the roster and by today's results.
+// observe updates the histories of the students from the roster and from today's results.
 func (r *Report) observe(p *platform, students []*marks.Grade) error {
 	for _, u := range r.rowsFor(p, students) {
 		if p.keys(u.student) == nil {
@@ -237,8 +238,8 @@ func (r *Report) observe(p *platform, students []*marks.Grade) error {
 			before.Graded = true
 			before.Without = ""
 		}
-		if u.now.current {
-			before.see(u.now, u.today)
+		if u.now.isCurrent {
+			before.observe(u.now, u.today)
 		}
 	}
 	if latest := r.gradebook().Latest(); latest.After(r.Uploads.all.Latest) {
@@ -247,8 +248,8 @@ func (r *Report) observe(p *platform, students []*marks.Grade) error {
 	return nil
 }
 
-// see updates a history by the newest roster.
-func (h *history) see(now gradebookEntry, today result) {
+// observe updates a history from the newest roster.
+func (h *history) observe(now gradebookEntry, today result) {
 	if h.Replace != now.key() {
 		h.Replace = ""
 	}
@@ -261,7 +262,7 @@ func (h *history) see(now gradebookEntry, today result) {
 	}
 	h.markReplaced(now)
 	h.ByHand = nil
-	if now.foreign(*h, today) != write {
+	if now.foreign(*h, today) != noCause {
 		h.ByHand = &now.entry
 	}
 }
@@ -270,7 +271,7 @@ func (h *history) see(now gradebookEntry, today result) {
 // whose grade it is.
 func (h *history) markReplaced(now gradebookEntry) {
 	for _, shown := range h.Rows {
-		if now.comments || shown.Unpaired || !now.shows(shown.Grade) || shown.At.After(now.savedAt) {
+		if now.showsComments || shown.Unpaired || !now.shows(shown.Grade) || shown.At.After(now.savedAt) {
 			continue
 		}
 		for i, row := range h.Rows {

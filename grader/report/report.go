@@ -25,21 +25,20 @@ import (
 //	handout.html            the lab's handout, which explains the rules
 //	tests.html              the sources of the tests
 //	grades.csv, ...         the class for other programs; see formats.go
-//	record.json             what the grading has decided, and from what; see package record
+//	record.json             the inputs and decisions of the grading; see package record
 //	uploads.json            all grades that were written for the platforms; see uploads.go
 //	staff/NAME/index.html   the results of all tests, and the same for other programs
 //	staff/NAME/drawing-*.js the script with which the diagrams show a moment, also in students/NAME
 //	staff/NAME/traces/      the diagrams and other files of failures, also beside the code
-//	staff/NAME/code.html    the graded files, which the folder _code has too
+//	staff/NAME/code.html    the graded files, which the folder _code also stores
 //	_before/NAME/           the staff's pages about the student's own files, if corrected ones were graded
 //	students/NAME/          what the student may see of this, to be handed out
 //
-// If a lab builds on others, the pages show the results on the student's own files and those on the
-// reference.
+// If a lab builds on others, the pages show the results both on the student's own files and on the reference.
 //
 // The pages need no network, and text from students is escaped.
 type Report struct {
-	Out        string
+	Out        string // the folder of the report
 	Lab        *marks.Lab
 	Disclosure *decision.Disclosure        // what students may see; nil is the default before the deadline
 	Handout    *Handout                    // nil if there is none
@@ -52,12 +51,12 @@ type Report struct {
 	LeftOut    []string         // files that were not graded, with the reason
 	Sandbox    string           // a description of the sandbox; "" for none
 	Roster     *decision.Roster // the students of the course; may be nil
-	Uploads    *Uploads         // nil for those that the folder has
-	Moodle     *Moodle          // of an earlier version, if Uploads is nil and the folder has none
-	Reference  *marks.Grade     // of our solution in the same grading; nil for that of an earlier one, if any
+	Uploads    *Uploads         // the upload history; if nil, it is read from the folder
+	Moodle     *Moodle          // an old history, used if Uploads is nil and the folder has none
+	Reference  *marks.Grade     // the reference solution's result; if nil, the stored one is used
 
-	// Record is the record that the folder had when the command began, and after [Report.Class] the new one. If it is
-	// nil, the report reads it from the folder.
+	// Record is the record that the folder contained when the command began. [Report.Class] replaces it by the new one.
+	// If it is nil, the report reads it from the folder.
 	Record *record.Record
 
 	// Opened is false for a new grading, which matches the Roster to the submissions. If it is true, the students come
@@ -65,32 +64,48 @@ type Report struct {
 	Opened bool
 
 	// Regraded is true if a new grading has read the roster of the earlier one. The students and the gradebook then
-	// come from the Record, which may have those of newer rosters.
+	// come from the Record, which may include additions from newer rosters.
 	Regraded bool
 
-	// Submissions holds what a new grading has found out about the submissions, by their keys.
+	// Submissions holds the digests, times and deadlines that a new grading has determined for the submissions, by
+	// their keys.
 	Submissions map[string]record.Submission
 
 	Dates    handin.Dates // of the grading, for the deadlines of students without a submission
-	Complete bool         // the staff have confirmed that the export has all submissions
+	Complete bool         // the staff have confirmed that the export contains all submissions
 	Changed  []string     // the students, by Slug, whose pages have changed since the grading
 
-	Arguments []string // of the grade command that repeats the grading: each flag with its value, and the paths
+	Arguments []string // the flags and paths of the grade command that repeats the grading
 
 	UploadLimit      int  // the largest file that Moodle accepts, in MB; 0 if it is not known
 	DespiteReference bool // the files for upload are written even if the reference has failed
 
-	written     map[string]bool                  // the students, by Slug, whose pages this report has written
-	omitted     []omission                       // the rows that the files for the platforms leave out
-	outdated    []string                         // decisions and cells of the roster that have no effect
-	inherited   []string                         // decisions that were made for earlier files
-	today       *record.Record                   // the record that Class writes
-	results     []*marks.Grade                   // one for each of its students, in the same order
-	recorded    map[*marks.Grade]*record.Student // the student of each of these results
-	absent      []*marks.Grade                   // the results of the students without a submission
-	inDoubt     map[string]bool                  // the submissions, by Slug, whose pages must not be uploaded yet
-	submissions []*marks.Grade                   // of the class
-	shown       map[string]*marks.Grade          // what the students may see of them, by Slug
+	pagesWritten   map[string]bool // the students, by Slug, whose pages this report has written
+	omitted        []omission      // the rows that the files for the platforms leave out
+	noEffectLines  []string        // decisions and cells of the roster that have no effect
+	inheritedLines []string        // decisions that were made for earlier files
+
+	// newRecord is the record that Class writes. It is nil until the method students has run.
+	newRecord *record.Record
+
+	// results holds a result for each student.
+	// Invariant: results[i] belongs to newRecord.Students[i].
+	results []*marks.Grade
+
+	// studentByResult maps each element of results to its student in newRecord.
+	studentByResult map[*marks.Grade]*record.Student
+
+	// absent holds the elements of results for which no submission was found, in the same order.
+	absent []*marks.Grade
+
+	// inDoubt is the set of submissions, by Slug, whose pages must not be uploaded yet.
+	inDoubt map[string]bool
+
+	// submissions holds a result for each submission. A group has one element here, and several in results.
+	submissions []*marks.Grade
+
+	// disclosed holds what students may see of each element of submissions, by Slug.
+	disclosed map[string]*marks.Grade
 }
 
 // Class writes the pages and files about the whole class.
@@ -99,7 +114,7 @@ func (r *Report) Class(grades []*marks.Grade) error {
 	if err != nil {
 		return err
 	}
-	r.today.Compare(r.Record, r.Lab, students, time.Now())
+	r.newRecord.Compare(r.Record, r.Lab, students, time.Now())
 	if err := r.writeFormats(classFormats, students); err != nil {
 		return err
 	}
@@ -107,10 +122,10 @@ func (r *Report) Class(grades []*marks.Grade) error {
 	if err != nil {
 		return err
 	}
-	if err := r.today.Write(r.Out); err != nil {
+	if err := r.newRecord.Write(r.Out); err != nil {
 		return err
 	}
-	r.Record = r.today
+	r.Record = r.newRecord
 	return r.classPages(grades, uploads)
 }
 
@@ -127,18 +142,18 @@ func (r *Report) prepare(grades []*marks.Grade) ([]*marks.Grade, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := r.show(grades); err != nil {
+	if err := r.disclose(grades); err != nil {
 		return nil, err
 	}
 	return students, r.reference()
 }
 
-// show determines what the students may see of the results of the class.
-func (r *Report) show(grades []*marks.Grade) (err error) {
+// disclose computes what the students may see of the results of the class.
+func (r *Report) disclose(grades []*marks.Grade) (err error) {
 	r.submissions = grades
-	r.shown = make(map[string]*marks.Grade)
+	r.disclosed = make(map[string]*marks.Grade)
 	for _, g := range grades {
-		if r.shown[g.Slug], err = r.disclosure().ForStudent(g); err != nil {
+		if r.disclosed[g.Slug], err = r.disclosure().ForStudent(g); err != nil {
 			return err
 		}
 	}
@@ -160,7 +175,7 @@ func (r *Report) uploads(students []*marks.Grade) ([]classFormat, error) {
 	r.omitted = r.omissions(students)
 	r.inDoubt = make(map[string]bool)
 	for _, o := range r.omitted {
-		if o.slug != "" && (o.cause == fallen || o.cause == otherDeadline) {
+		if o.slug != "" && (o.cause == pointsFell || o.cause == otherDeadline) {
 			r.inDoubt[o.slug] = true
 		}
 	}

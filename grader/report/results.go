@@ -15,14 +15,14 @@ import (
 	"distlabs/grader/say"
 )
 
-// CardFile is the file with the complete result, in the staff's folder of a student.
+// CardFile is the file that stores the complete result, in the staff's folder of a student.
 const CardFile = "card.json"
 
-// membersFile lists the folders of the students in the report. The staff's folder also keeps those of
-// earlier gradings.
+// membersFile lists the folders of the students in the report. The staff's folder may also contain students of earlier
+// gradings.
 const membersFile = "staff/members.json"
 
-// writeMembers writes that file, and removes the folders of other students from the folder students.
+// writeMembers writes membersFile, and removes the folders of other students from the folder students.
 func writeMembers(out string, grades []*marks.Grade) error {
 	slugs := make([]string, len(grades))
 	for i, g := range grades {
@@ -81,7 +81,7 @@ func classifyTrouble(g *marks.Grade) {
 	}
 }
 
-// ReadAll reads all results in the staff's folder, also those of earlier gradings.
+// ReadAll reads all results in the staff's folder, including the results of earlier gradings.
 func ReadAll(out string) (grades []*marks.Grade, err error) {
 	cards, err := filepath.Glob(filepath.Join(out, "staff", "*", CardFile))
 	for _, card := range cards {
@@ -94,8 +94,8 @@ func ReadAll(out string) (grades []*marks.Grade, err error) {
 	return grades, err
 }
 
-// Erase deletes the folders of a student and the decisions about the student, and last the file by which ReadAll
-// finds the student. The class pages must not name the student any more.
+// Erase deletes a student's folders, overrides and correction. It deletes [CardFile] last, so that [ReadAll] still
+// finds the student after an interruption. The class pages must no longer name the student.
 func Erase(out string, g *marks.Grade) error {
 	overrides, err := decision.ReadOverrides(out)
 	if n := len(overrides); err == nil {
@@ -141,8 +141,7 @@ func Erase(out string, g *marks.Grade) error {
 	return err
 }
 
-// Matches returns the results of the students whom a name, an identifier or the name of a folder in the report can
-// mean.
+// Matches returns the results that match student, which is a name, an identifier or the name of a folder in the report.
 func Matches(grades []*marks.Grade, student string) (found []*marks.Grade) {
 	all := make([]people.Team, len(grades))
 	for i, g := range grades {

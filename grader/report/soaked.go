@@ -7,10 +7,10 @@ import (
 	"distlabs/grader/marks"
 )
 
-// A Soaked has the progress of a soak.
+// A Soaked records the progress of a soak, which runs the reference with many seeds.
 type Soaked struct {
 	Binary string         `json:"binary"` // the SHA-256 of the test binary
-	After  int            `json:"after"`  // the number of seeds at the beginning that another soak runs
+	After  int            `json:"after"`  // the number of initial seeds that are left to another soak
 	Done   map[string]int `json:"done"`   // by test: the number of finished seeds after these
 	Failed []SoakFail     `json:"failed"`
 

@@ -14,7 +14,7 @@ type Standing struct {
 	Student  string
 	Person   people.Person
 	Points   int
-	Deducted int    // the points that lateness and a correction have cost; Points is the rest
+	Deducted int    // the deductions for lateness and a correction, already subtracted from Points
 	Missing  bool   // the student has no submission, and the staff have given no points
 	Excused  bool   // the gradebook shows that the lab does not count for the student
 	Open     string // why the points are not final, or ""
@@ -22,11 +22,11 @@ type Standing struct {
 
 	Listed   bool // the student is on a roster that the report has read
 	OnRoster bool // the student is on [Report.Roster]
-	Added    bool // the student is only on that roster
+	Added    bool // the student is on Report.Roster, but on no earlier roster
 	HasNone  bool // the column hand_in confirms that the student has no submission
 }
 
-// Standings returns the points of each student, as grades.csv has them. It writes nothing.
+// Standings returns the points of each student, as grades.csv lists them. It writes nothing.
 func (r *Report) Standings(grades []*marks.Grade) ([]Standing, error) {
 	students, err := r.prepare(grades)
 	if err != nil {
@@ -34,7 +34,7 @@ func (r *Report) Standings(grades []*marks.Grade) ([]Standing, error) {
 	}
 	all := make([]Standing, len(students))
 	for i, g := range students {
-		recorded := r.recorded[g]
+		recorded := r.studentByResult[g]
 		all[i] = Standing{
 			Student:  g.Student,
 			Person:   recorded.Identity(),
@@ -63,10 +63,10 @@ func (r *Report) Standings(grades []*marks.Grade) ([]Standing, error) {
 // addDoubts adds the reasons to leave a student out of an upload that also concern the course grade.
 func (r *Report) addDoubts(s *Standing, p *platform, u uploadRow) {
 	// Obstacles to the upload itself do not matter here.
-	u.today.open = r.openIn(nil, u.grade)
+	u.today.obstacle = r.obstacleIn(nil, u.grade)
 	u.now.frozen = false
-	if u.now.scale {
-		u.now.scale = false
+	if u.now.usesScale {
+		u.now.usesScale = false
 		u.now.entry = entry{}
 	}
 	u.cause = decide(u.now, u.before, u.today)
@@ -82,7 +82,7 @@ func (r *Report) addDoubts(s *Standing, p *platform, u uploadRow) {
 	switch u.cause {
 	case excused:
 		s.Excused = true
-	case write, unchanged, unconfirmed, undated:
+	case noCause, unchanged, absenceUnconfirmed, extensionUnknown:
 		if u.today.graded && r.Withheld() != nil {
 			s.Open = cmp.Or(s.Open, r.referenceFailed())
 		}

@@ -44,10 +44,10 @@ func (r *Report) Student(g *marks.Grade) error {
 	if err != nil {
 		return fmt.Errorf("report on %s: %w", g.Student, err)
 	}
-	if r.written == nil {
-		r.written = make(map[string]bool)
+	if r.pagesWritten == nil {
+		r.pagesWritten = make(map[string]bool)
 	}
-	r.written[g.Slug] = true
+	r.pagesWritten[g.Slug] = true
 	return r.studentPages(g, shown, staff, student)
 }
 
@@ -57,8 +57,8 @@ func (r *Report) studentPages(g, shown *marks.Grade, staff, student string) erro
 	return errors.Join(r.code(p, staff), r.folder(staff, g, p), r.folder(student, shown, nil))
 }
 
-// renew writes the pages of those students again whose pages are from an earlier version of the grader. Their results
-// stay the same, so the folders are valid even if the command is interrupted and undone.
+// renew rewrites the students' pages that an earlier version of the grader wrote. The results stay the same, so the
+// folders are valid even if the command is interrupted and undone.
 func (r *Report) renew(grades []*marks.Grade) error {
 	for _, g := range grades {
 		staff := filepath.Join(r.Out, "staff", g.Slug)
@@ -74,10 +74,10 @@ func (r *Report) renew(grades []*marks.Grade) error {
 			err = renewDrawings(g, staff)
 		}
 		if err == nil {
-			err = shareTraces(r.shown[g.Slug], staff, student)
+			err = shareTraces(r.disclosed[g.Slug], staff, student)
 		}
 		if err == nil {
-			err = r.studentPages(g, r.shown[g.Slug], staff, student)
+			err = r.studentPages(g, r.disclosed[g.Slug], staff, student)
 		}
 		if err != nil {
 			return fmt.Errorf("renew the pages of %s: %w", g.Student, err)
@@ -94,7 +94,8 @@ func (r *Report) disclosure() *decision.Disclosure {
 	return r.Disclosure
 }
 
-// folder writes the page of a student, and the files for other programs. The staff's page has the student's program.
+// folder writes the page of a student, and the files for other programs. code is the student's program for the staff's
+// page, and nil for the student's page.
 func (r *Report) folder(dir string, g *marks.Grade, code *program) error {
 	staff := code != nil
 	p := &gradePage{Report: r, Grade: g, Staff: staff, Formats: studentFormats, folder: dir, program: code}
@@ -118,8 +119,8 @@ func (r *Report) folder(dir string, g *marks.Grade, code *program) error {
 	return r.page("student.html", filepath.Join(dir, "index.html"), p)
 }
 
-// handout writes the handout into a folder, if there is one. Each student's folder has a copy, because it
-// is handed out alone.
+// handout writes the handout into a folder, if there is one. Each student's folder gets a copy, because it is handed
+// out on its own.
 func (r *Report) handout(dir string) error {
 	if r.Handout == nil {
 		return nil

@@ -15,8 +15,8 @@ import (
 	"distlabs/grader/say"
 )
 
-// students returns a result for each student of the class, also for those without a submission, and applies the
-// decisions about these.
+// students returns a result for each student of the class, including the students without a submission, and applies the
+// overrides for them.
 func (r *Report) students(grades []*marks.Grade) ([]*marks.Grade, error) {
 	overrides, err := decision.ReadOverrides(r.Out)
 	if err != nil {
@@ -34,27 +34,27 @@ func (r *Report) students(grades []*marks.Grade) ([]*marks.Grade, error) {
 	if err := r.decideRecord(grades); err != nil {
 		return nil, err
 	}
-	r.today.Name(grades)
-	students := r.today.Results(r.Lab, grades)
-	r.recorded = make(map[*marks.Grade]*record.Student)
+	r.newRecord.Name(grades)
+	students := r.newRecord.Results(r.Lab, grades)
+	r.studentByResult = make(map[*marks.Grade]*record.Student)
 	r.absent = nil
 	for i, g := range students {
-		r.recorded[g] = r.today.Students[i]
+		r.studentByResult[g] = r.newRecord.Students[i]
 		if decision.Absent(g) {
 			decision.ApplyToAbsent(g, overrides)
 			r.absent = append(r.absent, g)
 		}
 	}
 	r.results = students
-	r.outdated = append(r.outdated, outdatedDecisions(overrides, students)...)
-	r.inherited = r.inheritedDecisions(overrides, grades)
+	r.noEffectLines = append(r.noEffectLines, outdatedDecisions(overrides, students)...)
+	r.inheritedLines = r.inheritedDecisions(overrides, grades)
 	return students, nil
 }
 
 // inheritedDecisions returns lines about the overrides that change the points of files for which they were not made.
 func (r *Report) inheritedDecisions(all []decision.Override, grades []*marks.Grade) (lines []string) {
 	for _, g := range grades {
-		changedAt := r.today.Submissions[record.Key(g)].ChangedAt
+		changedAt := r.newRecord.Submissions[record.Key(g)].ChangedAt
 		for _, o := range all {
 			if !o.Of(g) || !o.When.Before(changedAt) {
 				continue
@@ -69,41 +69,41 @@ func (r *Report) inheritedDecisions(all []decision.Override, grades []*marks.Gra
 	return lines
 }
 
-// decideRecord sets today's record. Only a new grading matches the students to the submissions.
+// decideRecord sets r.newRecord. Only a new grading matches the students to the submissions.
 func (r *Report) decideRecord(grades []*marks.Grade) (err error) {
 	if r.Record == nil {
 		if r.Record, err = record.Read(r.Out); err != nil {
 			return err
 		}
 	}
-	r.outdated = nil
+	r.noEffectLines = nil
 	if r.Opened && r.Record != nil {
-		r.today = r.Record.Clone()
+		r.newRecord = r.Record.Clone()
 		if r.Roster != nil {
-			r.outdated = r.today.Add(r.Roster, r.Lab, grades, r.Dates)
+			r.noEffectLines = r.newRecord.Add(r.Roster, r.Lab, grades, r.Dates)
 		}
 		return nil
 	}
-	if r.today, err = record.Match(r.Roster, r.Lab, grades, r.Dates); err != nil {
-		r.outdated = []string{err.Error()} // the deadlines concerned are open
+	if r.newRecord, err = record.Match(r.Roster, r.Lab, grades, r.Dates); err != nil {
+		r.noEffectLines = []string{err.Error()} // the deadlines concerned are open
 	}
-	maps.Copy(r.today.Submissions, r.Submissions)
-	r.today.Continue(r.Record)
+	maps.Copy(r.newRecord.Submissions, r.Submissions)
+	r.newRecord.Continue(r.Record)
 	if r.Regraded && r.Record != nil {
-		r.today.KeepClass(r.Record)
+		r.newRecord.KeepClass(r.Record)
 	}
 	return nil
 }
 
 // gradebook returns what the platform showed.
 func (r *Report) gradebook() *record.Gradebook {
-	if r.today == nil {
+	if r.newRecord == nil {
 		return new(record.GradebookOf(r.Roster, r.Lab))
 	}
-	return &r.today.Gradebook
+	return &r.newRecord.Gradebook
 }
 
-// Changes returns lines about the points that have changed when the report was last written, with the causes.
+// Changes returns lines about the points that changed when the report was last written, with the causes.
 func (r *Report) Changes() (lines []string) {
 	if r.Record == nil {
 		return nil
@@ -137,7 +137,7 @@ func (r *Report) FindStudent(grades []*marks.Grade, name string) (*marks.Grade, 
 		return nil, err
 	}
 	g, err := findStudent(students, name)
-	if err == nil && r.recorded[g].Alike != nil {
+	if err == nil && r.studentByResult[g].Alike != nil {
 		return nil, fmt.Errorf("this report is from an earlier version, and does not show which submission is that of "+
 			"%s: name the submission instead", say.Plain(name))
 	}

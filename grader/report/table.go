@@ -13,7 +13,7 @@ import (
 	"distlabs/grader/say"
 )
 
-// A studentTable has a row for each student. The class page shows it, and the scripts get it as JSON, to search, sort
+// A studentTable holds a row for each student. The class page shows it, and the scripts get it as JSON, to search, sort
 // and filter it: see filter.js.
 type studentTable struct {
 	Columns []column            `json:"columns"`
@@ -119,7 +119,7 @@ func newStudentTable(v *ClassView) *studentTable {
 	}
 	slices.SortStableFunc(t.Rows, func(a, b *studentRow) int { return compareNames(a.Name, b.Name) })
 
-	// The first and the last column have texts. Their keys are ranks.
+	// The first and the last column contain text. Their keys are ranks.
 	var findings []string
 	for _, row := range t.Rows {
 		findings = append(findings, row.firstFinding())

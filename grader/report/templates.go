@@ -26,7 +26,7 @@ var pages = template.Must(template.New("report").Funcs(template.FuncMap{
 	"share":    share,
 	"glyph":    glyph,
 	"plain":    say.Plain,
-	"shown":    shown,
+	"shown":    listedFiles,
 	"seconds":  func(d time.Duration) string { return fmt.Sprintf("%.3f s", d.Seconds()) },
 	"nodes":    nodes,
 	"seeds":    seeds,
@@ -41,7 +41,7 @@ var pages = template.Must(template.New("report").Funcs(template.FuncMap{
 	"name":     decision.NameOf,
 	"untimed":  untimed,
 	"beside":   beside,
-	"enough":   func() int { return enough },
+	"enough":   func() int { return minRunsForBound },
 	"inc":      func(i int) int { return i + 1 },
 	"usual":    func() string { return marks.Policy{}.String() },
 	"link":     linkTo,
@@ -79,7 +79,7 @@ func share(part, whole int) int {
 	return min(100, part*100/whole)
 }
 
-// glyph returns a symbol for a verdict, for readers who do not see its colour.
+// glyph returns a symbol for a verdict, for readers who cannot see its colour.
 func glyph(v marks.Verdict) string {
 	return [...]string{marks.Pass: "✓", marks.Fail: "✗", marks.Skipped: "–", marks.Broken: "!"}[v]
 }

@@ -25,7 +25,7 @@ func (p *gradePage) Source(ts marks.TestScore) string {
 	return "../../" + testsPage + "#" + ts.Test
 }
 
-// Public reports whether students have a test and can run it.
+// Public reports whether a test is public, so that students can run it.
 func (r *Report) Public(test string) bool { return r.disclosure().Public[test] }
 
 // File returns the path of the file with a test in the course.

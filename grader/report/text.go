@@ -164,7 +164,7 @@ func writeHead(g *marks.Grade, p printer) {
 	if len(g.Deleted) > 0 {
 		p("Not submitted, and other files declare the same names, so the stubs were left out: %s", orNone(g.Deleted))
 	}
-	for _, l := range shown(g.LeftOut) {
+	for _, l := range listedFiles(g.LeftOut) {
 		p("Left out: %s (%s)", say.Plain(l.Path), l.Why)
 	}
 	for _, warning := range g.OtherWarnings() {
@@ -185,7 +185,7 @@ func writeFoot(g *marks.Grade, p printer) {
 	}
 }
 
-// versionsOf returns the version of the harness, and that of Go if it is known.
+// versionsOf returns the version of the harness, and the Go version if it is known.
 func versionsOf(g *marks.Grade) string {
 	if g.Go == "" {
 		return g.Harness
@@ -342,8 +342,8 @@ func whenAndWhere(e marks.Evidence) string {
 	return s
 }
 
-// shown returns the files that a report lists as left out. The submission of a whole repository has hundreds.
-func shown(all []handin.LeftOut) []handin.LeftOut {
+// listedFiles returns the files that a report lists as left out. The submission of a whole repository has hundreds.
+func listedFiles(all []handin.LeftOut) []handin.LeftOut {
 	const most = 25
 	if len(all) <= most {
 		return all

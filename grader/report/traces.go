@@ -34,7 +34,7 @@ func takeTraces(all *marks.Grade, dir string) error {
 	return writeStaffsDrawing(all, dir)
 }
 
-// ownCode returns the student's files by their base names, without those of the labs that the lab builds on.
+// ownCode returns the student's files by their base names, without the files of the labs that the lab builds on.
 func ownCode(g *marks.Grade) map[string][]byte {
 	code := make(map[string][]byte)
 	for name, text := range g.Code {
@@ -65,8 +65,7 @@ func takeTrace(e *marks.Evidence, dir, to string, code map[string][]byte) error 
 	})
 }
 
-// shareTraces gives the student those files in the staff's folder that the student may see, and the script of the
-// diagrams.
+// shareTraces copies the files that the student may see from the staff's folder, and writes the script of the diagrams.
 func shareTraces(shown *marks.Grade, staff, student string) error {
 	var all error
 	for each := shown; each != nil; each = each.Other {
@@ -96,7 +95,7 @@ func shareTrace(shown *marks.Grade, command, name, staff, student string) error 
 	if err != nil {
 		return err
 	}
-	text, err := withCommand(nearer(old, name), command)
+	text, err := withCommand(useOwnDrawing(old, name), command)
 	if err != nil {
 		return err
 	}
@@ -104,7 +103,7 @@ func shareTrace(shown *marks.Grade, command, name, staff, student string) error 
 	if err := disk.Replace(students, redacted); err != nil {
 		return err
 	}
-	// With the script of today, the staff get their own command from it.
+	// If the diagram uses the current script, that script inserts the staff's own command.
 	sameForBoth := bytes.Equal(redacted, old) || bytes.Equal(redacted, text) && usesDrawing(text)
 	if !sameForBoth {
 		return nil
@@ -120,7 +119,8 @@ func shareTrace(shown *marks.Grade, command, name, staff, student string) error 
 // everywhere else.
 var replay = regexp.MustCompile(`"replay":"(?:[^"\\]|\\.)*"`)
 
-// withCommand replaces the command in a diagram. That of the test is for students who have the test.
+// withCommand replaces the command in a diagram. The command that the test wrote works only for students who can run
+// the test.
 func withCommand(diagram []byte, command string) ([]byte, error) {
 	text, err := json.Marshal(command)
 	if at := replay.FindIndex(diagram); at != nil && err == nil {
@@ -129,20 +129,21 @@ func withCommand(diagram []byte, command string) ([]byte, error) {
 	return diagram, err
 }
 
-// LeftName matches the names of files that people may see. Source files are not among them.
+// LeftName matches the names of the files left by a run that a report may show. It matches no source files.
 var LeftName = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]*\.(html|txt|json|svg)$`)
 
-// maxLeft is the maximum size of such a file.
-const maxLeft = 64 << 20
+// maxRunFileBytes is the maximum size of such a file.
+const maxRunFileBytes = 64 << 20
 
-// ReadLeft reads a file of a run, or returns nil if it is missing or not for people. The student's code could
-// write to its folder, so ReadLeft neither follows links, which may lead to a hidden test, nor reads devices.
+// ReadLeft reads a file that a run has left. It returns nil if the file is missing, is too large, or does not match
+// [LeftName]. The student's code could write to its folder, so ReadLeft neither follows links, which may lead to a
+// hidden test, nor reads devices.
 func ReadLeft(path string) ([]byte, error) {
 	if !LeftName.MatchString(filepath.Base(path)) {
 		return nil, nil
 	}
 	info, err := os.Lstat(path)
-	if disk.Missing(err) || err == nil && (!info.Mode().IsRegular() || info.Size() > maxLeft) {
+	if disk.Missing(err) || err == nil && (!info.Mode().IsRegular() || info.Size() > maxRunFileBytes) {
 		return nil, nil
 	}
 	if err != nil {

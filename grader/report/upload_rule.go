@@ -18,17 +18,17 @@ import (
 // A gradebookEntry is a student's grade, comment and submission on a platform, as far as the roster shows them.
 type gradebookEntry struct {
 	entry
-	current  bool      // the entry is from the newest roster, and that roster shows the grades
-	savedAt  time.Time // the roster cannot show later events
-	comments bool      // the roster shows comments
-	decimals int       // of the grades that it shows
-	scale    bool      // the grades are words of a scale
-	frozen   bool      // an upload cannot change the grade
+	isCurrent     bool      // the entry is from the newest roster, and that roster shows the grades
+	savedAt       time.Time // the roster cannot show later events
+	showsComments bool      // the roster shows comments
+	decimals      int       // the number of decimals in the roster's grades
+	usesScale     bool      // the grades are words of a scale
+	frozen        bool      // an upload cannot change the grade
 
-	lists       bool   // the roster shows who has submitted
-	submitted   bool   // it shows a submission, a draft or a new attempt
-	submittedAt string // see record.Entry.SubmittedAt
-	reopened    bool
+	showsSubmissions bool   // the roster shows who has submitted
+	submitted        bool   // the roster shows a submission, a draft or a new attempt
+	submittedAt      string // see record.Entry.SubmittedAt
+	reopened         bool   // Moodle has opened a new attempt
 }
 
 // An entry is a grade with its comment on a platform.
@@ -41,38 +41,38 @@ type entry struct {
 
 // A result holds what the report would upload for a student today.
 type result struct {
-	grade, of float64 // in the scale of the platform
-	comment   string  // "" if the platform takes none
-	open      cause   // why the points are not final, or write
-	graded    bool    // a submission was graded
-	decided   bool    // there is none, but the staff have given points
-	deadline  handin.Deadline
+	grade, maxGrade float64 // in the scale of the platform
+	comment         string  // "" if the platform takes none
+	obstacle        cause   // why the points are not final, or noCause
+	graded          bool    // a submission was graded
+	decidedByHand   bool    // the staff have overridden points; used only without a submission
+	deadline        handin.Deadline
 
 	// These matter only with a submission.
-	submission record.Submission
-	basis      record.Basis
-	fallen     bool // see record.Record.FallsUnexplained
+	submission      record.Submission
+	basis           record.Basis
+	fellUnexplained bool // see record.Record.FallsUnexplained
 
 	// These matter only without a submission.
-	undated  bool      // the deadline may lack an extension
-	asOf     time.Time // a submission is known to be missing only if its deadline is not after this time
-	complete bool      // the staff have confirmed that the export has all submissions
+	mayLackExtension bool      // the deadline may lack an extension
+	asOf             time.Time // a submission is known to be missing only if its deadline is not after this time
+	exportComplete   bool      // the staff have confirmed that the export contains all submissions
 }
 
-// row returns the row that the upload would have.
+// row returns the row that the upload would contain.
 func (r result) row() sentRow {
-	return sentRow{Grade: r.grade, Of: r.of, Comment: record.CommentDigests(r.comment)}
+	return sentRow{Grade: r.grade, Of: r.maxGrade, Comment: record.CommentDigests(r.comment)}
 }
 
-// decide returns whether the row of a student is written, or why not. before holds what the report has written for
-// this student, and what the staff have decided about it.
+// decide returns why a student's row is left out, or noCause if it is written. before holds what the report has written
+// for this student, and what the staff have decided about it.
 func decide(now gradebookEntry, before history, today result) cause {
 	foreign := now.foreignUnlessReplaced(before, today)
 	var c cause
 	switch {
-	case today.open != write:
-		return today.open
-	case now.scale:
+	case today.obstacle != noCause:
+		return today.obstacle
+	case now.usesScale:
 		return onScale
 	case now.frozen && !now.shows(today.grade):
 		return frozen
@@ -85,7 +85,7 @@ func decide(now gradebookEntry, before history, today result) cause {
 	default:
 		c = decideMissing(now, before, today, foreign)
 	}
-	if c == write && now.isUpToDate(before, today) {
+	if c == noCause && now.isUpToDate(before, today) {
 		return unchanged
 	}
 	return c
@@ -103,26 +103,26 @@ func decideGraded(now gradebookEntry, before history, today result, foreign caus
 		return newTime
 	case today.deadline.Unconfirmed:
 		return otherDeadline
-	case foreign != write:
+	case foreign != noCause:
 		return foreign
-	case today.fallen:
-		return fallen
+	case today.fellUnexplained:
+		return pointsFell
 	}
-	return write
+	return noCause
 }
 
 // decideMissing is decide for a student without a submission.
 func decideMissing(now gradebookEntry, before history, today result, foreign cause) cause {
 	switch {
-	case today.decided && before.Graded:
+	case today.decidedByHand && before.Graded:
 		return gradedBefore
-	case today.decided:
+	case today.decidedByHand:
 		return foreign
 	case now.reopened:
 		return reopened
 	case now.submitted || today.deadline.HandedIn:
 		return notExported
-	case foreign != write:
+	case foreign != noCause:
 		return foreign
 	case before.Graded:
 		return gradedBefore
@@ -134,23 +134,23 @@ func decideMissing(now gradebookEntry, before history, today result, foreign cau
 		return notDue
 	case today.deadline.Unconfirmed:
 		return otherDeadline
-	case today.undated:
-		return undated
-	case !now.lists && !today.complete:
-		return unconfirmed
+	case today.mayLackExtension:
+		return extensionUnknown
+	case !now.showsSubmissions && !today.exportComplete:
+		return absenceUnconfirmed
 	}
-	return write
+	return noCause
 }
 
-// foreignUnlessReplaced is like foreign, but returns write if the staff have decided to replace the entry.
+// foreignUnlessReplaced is like foreign, but returns noCause if the staff have decided to replace the entry.
 func (e gradebookEntry) foreignUnlessReplaced(before history, today result) cause {
 	if before.Replace == e.key() {
-		return write
+		return noCause
 	}
 	return e.foreign(before, today)
 }
 
-// foreign returns which part of the entry on the platform is not from this report, or write if all of it is. An entry
+// foreign returns which part of the entry on the platform is not from this report, or noCause if all of it is. An entry
 // that is the same as today's result loses nothing when it is replaced.
 func (e gradebookEntry) foreign(before history, today result) cause {
 	if strings.EqualFold(e.Grade, "EX") || strings.EqualFold(e.Grade, "Excused") {
@@ -158,7 +158,7 @@ func (e gradebookEntry) foreign(before history, today result) cause {
 	}
 	zero := sentRow{Comment: record.CommentDigests(nothingSubmitted)}
 	ours := slices.DeleteFunc(slices.Clone(before.Rows), func(row sentRow) bool {
-		return !row.ReplacedAt.IsZero() && (!e.current || e.savedAt.After(row.ReplacedAt))
+		return !row.ReplacedAt.IsZero() && (!e.isCurrent || e.savedAt.After(row.ReplacedAt))
 	})
 	ours = append(ours, today.row())
 	if e.hasCommentOf(zero) {
@@ -166,7 +166,7 @@ func (e gradebookEntry) foreign(before history, today result) cause {
 	}
 	withGrade := slices.DeleteFunc(slices.Clone(ours), func(row sentRow) bool {
 		// Moodle converts the grades if the staff change the maximum.
-		return !e.shows(row.Grade) && !(row.Of > 0 && e.shows(row.Grade*today.of/row.Of))
+		return !e.shows(row.Grade) && !(row.Of > 0 && e.shows(row.Grade*today.maxGrade/row.Of))
 	})
 	ourComment := slices.ContainsFunc(ours, e.hasCommentOf) || shareDigest(e.Comment, before.Comments)
 	together := slices.ContainsFunc(withGrade, func(row sentRow) bool {
@@ -179,21 +179,21 @@ func (e gradebookEntry) foreign(before history, today result) cause {
 	case e.Comment != nil && !ourComment:
 		return commentByHand
 	case e.Grade == "" && e.hasCommentOf(zero) && today.graded:
-		return write
+		return noCause
 	case e.Grade == "" && (e.Comment != nil || e.Cleared):
 		return cleared
-	case e.Grade != "" && e.comments && !together && !e.shows(today.grade):
+	case e.Grade != "" && e.showsComments && !together && !e.shows(today.grade):
 		return gradeByHand
 	}
-	return write
+	return noCause
 }
 
 // isUpToDate reports whether the platform is known to show today's row already. Writing it could then only replace a
 // change that somebody makes before the upload.
 func (e gradebookEntry) isUpToDate(before history, today result) bool {
-	fits := func(row sentRow) bool { return e.shows(row.Grade) && (!e.comments || e.hasCommentOf(row)) }
+	fits := func(row sentRow) bool { return e.shows(row.Grade) && (!e.showsComments || e.hasCommentOf(row)) }
 	row := today.row()
-	if !e.current || !fits(row) {
+	if !e.isCurrent || !fits(row) {
 		return false
 	}
 	mayBeThere := func(other sentRow) bool { return !other.same(row) && (other.At.After(e.savedAt) || fits(other)) }
@@ -201,7 +201,7 @@ func (e gradebookEntry) isUpToDate(before history, today result) bool {
 	return isExact && !slices.ContainsFunc(before.Rows, mayBeThere)
 }
 
-// hasCommentOf reports whether the entry has the comment of a row. Both may have none.
+// hasCommentOf reports whether the entry and a row contain the same comment, or both contain none.
 func (e entry) hasCommentOf(row sentRow) bool {
 	return e.Comment == nil && row.Comment == nil || shareDigest(e.Comment, row.Comment)
 }
@@ -211,7 +211,7 @@ func shareDigest(a, b []string) bool {
 	return slices.ContainsFunc(a, func(digest string) bool { return slices.Contains(b, digest) })
 }
 
-// shows reports whether the platform has a grade, as far as its decimals can show that.
+// shows reports whether the platform shows a grade, to the precision of its decimals.
 func (e gradebookEntry) shows(grade float64) bool {
 	shown, err := strconv.ParseFloat(withPoint(e.Grade), 64)
 	unit := math.Pow10(min(e.decimals, 2)) // we write two decimals

@@ -18,8 +18,8 @@ const uploadsFile = "uploads.json"
 // uploadsSchema is the version of that file. The first version has no number.
 const uploadsSchema = 2
 
-// Uploads are all grades and comments that a report has written for the platforms. The report cannot know which of its
-// files were uploaded, so each of them may be there.
+// Uploads is the upload history: all grades and comments that a report has written for the platforms. The grader cannot
+// detect which files the staff have uploaded, so any of these grades may be on the platform.
 type Uploads struct{ all uploadsJSON }
 
 type uploadsJSON struct {
@@ -38,7 +38,7 @@ type history struct {
 	ByHand   *entry        `json:"by_hand,omitempty"`  // in the newest roster, if it is not from this report
 	Arrived  *arrival      `json:"arrived,omitempty"`  // nil until a roster shows a grade
 
-	// The decisions of Report.Replace count as long as the platform shows the same.
+	// The decisions of Report.Replace count as long as the platform shows the same entry, submission or attempt.
 	Replace  string `json:"replace,omitempty"`  // the key of an entry that may be replaced
 	Without  string `json:"without,omitempty"`  // the key of a submission that the result does not need
 	Accepted string `json:"accepted,omitempty"` // the key of an attempt for which the graded files count
@@ -52,7 +52,7 @@ type sentRow struct {
 	Grade    float64   `json:"grade"`
 	Of       float64   `json:"of,omitempty"`       // the maximum; 0 if the platform does not convert grades
 	Comment  []string  `json:"comment,omitempty"`  // its digests
-	Unpaired bool      `json:"unpaired,omitempty"` // an earlier version did not store which comment belongs to the grade
+	Unpaired bool      `json:"unpaired,omitempty"` // an earlier version did not store the grade's comment
 	At       time.Time `json:"at,omitzero"`        // when it was last written
 
 	// ReplacedAt is when a gradebook first showed a row that was written later. If the grade returns after that,
@@ -60,7 +60,7 @@ type sentRow struct {
 	ReplacedAt time.Time `json:"replaced_at,omitzero"`
 }
 
-// same reports whether two rows have the same grade, and no different comments.
+// same reports whether two rows contain the same grade, and their comments are not known to differ.
 func (row sentRow) same(other sentRow) bool {
 	sameComment := row.Unpaired || other.Unpaired || slices.Equal(row.Comment, other.Comment)
 	return row.Grade == other.Grade && row.Of == other.Of && sameComment
@@ -87,7 +87,7 @@ func ReadUploads(out string) (*Uploads, error) {
 	return u, err
 }
 
-// Write writes them into the folder of a report.
+// Write writes the upload history into the folder of a report.
 func (u *Uploads) Write(out string) error {
 	file := filepath.Join(out, uploadsFile)
 	if len(u.all.Histories) > 0 || disk.Exists(file) {

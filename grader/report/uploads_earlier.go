@@ -21,10 +21,10 @@ import (
 // Earlier versions have kept only the last grades: in moodle.json, or in the files for upload themselves. The grades
 // before these follow from the results and the decisions in the report.
 
-// moodleFile has the Moodle of such a report.
+// moodleFile is the file in which such a report stores a [Moodle].
 const moodleFile = "moodle.json"
 
-// A Moodle has what earlier versions have stored about the grades in Moodle. [ReadUploads] imports it.
+// A Moodle holds what earlier versions stored about the grades in Moodle. [ReadUploads] imports it.
 type Moodle struct {
 	Latest time.Time               `json:"latest,omitzero"` // the last change of a grade in a worksheet
 	Max    float64                 `json:"max"`             // of the assignment when moodle.csv was written
@@ -33,7 +33,7 @@ type Moodle struct {
 
 // A MoodleGrade is the grade of a student.
 type MoodleGrade struct {
-	Written float64 `json:"written"`           // in the last moodle.csv that has the student
+	Written float64 `json:"written"`           // in the last moodle.csv that lists the student
 	Seen    string  `json:"seen,omitempty"`    // the grade and its time in the last worksheet with the student
 	Changed float64 `json:"changed,omitempty"` // the grade that somebody has given the student in Moodle since
 	ByHand  bool    `json:"by_hand,omitempty"` // there is such a grade
@@ -58,7 +58,7 @@ func ReadMoodle(out string) (*Moodle, error) {
 	return m, nil
 }
 
-// Write writes it into the folder of a report.
+// Write writes m to moodle.json in the folder of a report.
 func (m *Moodle) Write(out string) error { return disk.WriteJSON(filepath.Join(out, moodleFile), m) }
 
 // lastUpload reads the file for a platform. If there is none, the list is empty.
@@ -90,11 +90,11 @@ func (r *Report) importBases(students []*marks.Grade) {
 	if r.Record == nil || !r.Record.WrittenAt.IsZero() {
 		return
 	}
-	earlier := r.today.Predecessors(r.Record)
+	earlier := r.newRecord.Predecessors(r.Record)
 	for _, p := range r.platforms(students) {
 		for _, g := range students {
 			h := r.Uploads.find(p, studentOf(g))
-			if was := earlier[r.recorded[g]]; was != nil && h != nil && h.Rows != nil && h.Basis == nil {
+			if was := earlier[r.studentByResult[g]]; was != nil && h != nil && h.Rows != nil && h.Basis == nil {
 				h.Basis = new(was.Basis)
 			}
 		}

@@ -140,15 +140,15 @@ func TestCommentsInOtherForms(t *testing.T) {
 	ours := inWorksheet.Replace(`1 of 2 tests failed. a.go:3: "x" <unfair> & \n.`)
 	before := history{Rows: []sentRow{{Grade: 1, Comment: record.CommentDigests(ours)}}}
 	for shown, want := range map[string]cause{
-		ours:                  write,
-		"<p>" + ours + "</p>": write,
-		`1 of 2 tests failed. a.go:3: "x" <unfair> & \n.`: write,
-		`1 of 2 tests failed.  a.go:3: "x"  & \n.`:        write,
-		"<p>&nbsp;<br></p>":                               write,
+		ours:                  noCause,
+		"<p>" + ours + "</p>": noCause,
+		`1 of 2 tests failed. a.go:3: "x" <unfair> & \n.`: noCause,
+		`1 of 2 tests failed.  a.go:3: "x"  & \n.`:        noCause,
+		"<p>&nbsp;<br></p>":                               noCause,
 		ours + " See me.":                                 commentByHand,
 		":-)":                                             commentByHand,
 	} {
-		now := gradebookEntry{comments: true, entry: entry{Grade: "1", Comment: record.CommentDigests(shown)}}
+		now := gradebookEntry{showsComments: true, entry: entry{Grade: "1", Comment: record.CommentDigests(shown)}}
 		require.Equal(t, want, now.foreign(before, result{grade: 1}), shown)
 	}
 }

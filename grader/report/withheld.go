@@ -58,7 +58,7 @@ func (r *Report) referenceFailed() string {
 	return "the reference solution failed " + names + ", so the grades may be wrong"
 }
 
-// Withheld returns an error that explains why the report has no files for upload, or nil if it has them. The result is
+// Withheld returns an error that explains why the files for upload were not written, or nil if they were. The result is
 // valid after [Report.Class].
 func (r *Report) Withheld() error {
 	failed := r.referenceFailed()

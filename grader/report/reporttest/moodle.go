@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// A Moodle is an assignment in Moodle that exports and imports grading worksheets. These are the rules by which
+// A Moodle simulates a Moodle assignment that exports and imports grading worksheets. These are the rules by which
 // Moodle reads a worksheet:
 //
 //   - It reads CSV with PHP's escape character, and refuses the whole file if a row has another number of cells.
@@ -23,14 +23,14 @@ import (
 //   - It ignores a grade if its own was changed after the time in the row, unless the teacher has selected "Allow
 //     updating records that have been modified more recently in Moodle than in the spreadsheet".
 //   - It ignores a grade if its own was overridden in the gradebook, for example in "Single view".
-//   - It replaces the comment, also if it ignores the grade, but not if the row is too old.
+//   - It replaces the comment, even if it ignores the grade, but not if the row is too old.
 type Moodle struct {
 	Identifier, Grade, Modified, Feedback string // the headings in the teacher's language
 	Max                                   float64
 	Students                              map[int]*MoodleStudent // by participant number
 }
 
-// A MoodleStudent has what Moodle stores about a student's assignment.
+// A MoodleStudent holds what Moodle stores about a student's assignment.
 type MoodleStudent struct {
 	Name, Group, Status string
 	Submitted           string  // the time, as in a worksheet
