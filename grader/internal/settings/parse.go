@@ -30,7 +30,8 @@ const dropped = "dropped"
 // Suites returns the names of the hidden and public tests of a lab, or nil if they are not known.
 type Suites func(lab *marks.Lab) ([]string, error)
 
-// Parse reads the file. It returns all mistakes, each as an [*Error]. If suites is nil, any test may be named.
+// Parse parses the contents of course.yaml. It returns all mistakes, each as an [*Error]. If suites is nil, any test
+// may be named.
 func Parse(text []byte, table []marks.Lab, suites Suites) (*Course, error) {
 	top, err := document(text)
 	if err != nil {
@@ -56,9 +57,9 @@ func Parse(text []byte, table []marks.Lab, suites Suites) (*Course, error) {
 // A parser turns the nodes of the file into a Course.
 type parser struct {
 	reader
-	table  []marks.Lab
-	suites Suites
-	in     *time.Location // the zone of the course; nil if the file has none
+	table    []marks.Lab
+	suites   Suites
+	location *time.Location // the zone of the course; nil if the file has none
 }
 
 // keys returns the entries below a key that have a value.
@@ -82,7 +83,7 @@ func (p *parser) keys(e entry, names []string, example string) map[string]entry 
 	return found
 }
 
-// levelOf returns to what a key belongs, or "".
+// levelOf names the level of the file to which a key belongs, or returns "".
 func levelOf(key string) string {
 	switch {
 	case course.IsLab(key):
@@ -108,8 +109,8 @@ func (p *parser) course(keys map[string]entry) *Course {
 		c.Contact = p.prose(e)
 	}
 	if e, ok := keys["zone"]; ok {
-		p.in = p.zone(e)
-		c.Zone = p.in.String()
+		p.location = p.zone(e)
+		c.Zone = p.location.String()
 	}
 	var common Lab
 	p.policies(&common, keys)
@@ -124,7 +125,7 @@ func (p *parser) course(keys map[string]entry) *Course {
 	return c
 }
 
-// policies reads the keys that the file can have for all labs or for one.
+// policies reads the keys that may be set for all labs or for one.
 func (p *parser) policies(lab *Lab, keys map[string]entry) {
 	if e, ok := keys["late"]; ok {
 		lab.Late = p.late(e)
@@ -222,13 +223,13 @@ func (p *parser) deadline(e entry, text string) time.Time {
 	if e.value.Kind != yaml.ScalarNode {
 		return time.Time{}
 	}
-	zone := cmp.Or(p.in, time.UTC)
+	zone := cmp.Or(p.location, time.UTC)
 	at, err := handin.ParseDeadline(text, zone)
 	if err != nil {
 		p.fail(e, "deadline: %v", err)
 		return time.Time{}
 	}
-	if p.in != nil {
+	if p.location != nil {
 		return at.In(zone)
 	}
 	if elsewhere, _ := handin.ParseDeadline(text, time.FixedZone("", 3600)); !elsewhere.Equal(at) {
@@ -262,7 +263,7 @@ func (p *parser) parts(e entry, row *marks.Lab) (parts []Part) {
 			part.Points = p.points(points)
 		}
 		if bonus, ok := keys["bonus"]; ok {
-			part.Bonus = p.truth(bonus)
+			part.Bonus = p.boolean(bonus)
 		}
 		parts = append(parts, part)
 	}

@@ -7,8 +7,8 @@ import (
 	"distlabs/grader/marks"
 )
 
-// WithPrerequisites returns what students get of the labs in dirs: these labs, and the labs and parts that they build
-// on, in the order of the table. graded has the labs and parts that earn points.
+// WithPrerequisites returns the labs that students need for the labs in dirs: these labs, and the labs and parts that
+// they build on, in the order of the table. graded holds the labs and parts that earn points.
 //
 // A prerequisite that is not graded has no tests and no points. It is a bonus part if only bonus parts need it.
 func WithPrerequisites(table, graded []marks.Lab, dirs []string) []marks.Lab {
@@ -40,7 +40,8 @@ func WithPrerequisites(table, graded []marks.Lab, dirs []string) []marks.Lab {
 // needs holds the parts that others build on. The value is true if a required part does.
 type needs map[string]bool
 
-// complete returns the graded parts of a lab, and those of all its parts that are needed. It records what they build on.
+// complete returns the graded parts of a lab, together with the ungraded parts that other parts need. It records what
+// the returned parts build on.
 func (n needs) complete(graded, all []marks.Part) []marks.Part {
 	var parts []marks.Part
 	for _, part := range slices.Backward(all) { // a part builds on earlier ones
@@ -79,8 +80,8 @@ func withoutPoints(part marks.Part) marks.Part {
 	return marks.Part{Name: part.Name, Title: part.Title, On: part.On}
 }
 
-// Gaps returns a sentence for each part of a lab that builds on a part which is not graded or not required. graded has
-// the labs and parts that earn points.
+// Gaps returns a sentence for each part of a lab that builds on a part which is not graded or not required. graded
+// holds the labs and parts that earn points.
 func Gaps(lab *marks.Lab, graded []marks.Lab) (sentences []string) {
 	bonus := make(map[string]bool) // of the graded parts
 	for _, other := range graded {

@@ -17,7 +17,7 @@ const SaltFile = "grader/course.salt"
 // SaltVariable is the environment variable that overrides SaltFile.
 const SaltVariable = "GRADER_SALT"
 
-// DefaultSalt is the salt of a course that has none. Everybody can compute its seeds.
+// DefaultSalt is the salt of a course without a SaltFile. It is public, so anyone can compute the seeds.
 const DefaultSalt = "distlabs"
 
 // NewSalt returns the contents of a new SaltFile.

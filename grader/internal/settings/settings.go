@@ -5,8 +5,8 @@
 //	course, err := settings.Parse(text, table, nil)
 //	labs := course.Apply(table, nil)
 //
-// Whatever the file does not state is as in the table. A nil *Course is a course without the file, and all methods
-// accept it. A report keeps its settings as JSON.
+// Settings that the file omits keep their values from the table. A nil *Course is a course without the file, and all
+// methods accept it. A report stores its settings as JSON.
 package settings
 
 import (
@@ -23,27 +23,27 @@ const File = "grader/course.yaml"
 // A Course holds the contents of the file.
 type Course struct {
 	Name    string `json:"name,omitempty"`    // one line of plain text
-	Contact string `json:"contact,omitempty"` // the same
-	Zone    string `json:"zone,omitempty"`
-	Labs    []Lab  `json:"labs"` // those in use, in the order of the table
+	Contact string `json:"contact,omitempty"` // one line of plain text
+	Zone    string `json:"zone,omitempty"`    // the time zone of the deadlines; "" if not set
+	Labs    []Lab  `json:"labs"`              // the labs in use, in the order of the table
 }
 
-// A Lab holds the settings of a lab that is in use, with those that the file states for all labs.
+// A Lab holds the settings of a lab that is in use, including the settings that the file states for all labs.
 type Lab struct {
 	Dir      string           `json:"lab"`
-	Weight   float64          `json:"weight,omitempty"`
+	Weight   float64          `json:"weight,omitempty"`  // in the course grade, relative to the other labs
 	Deadline time.Time        `json:"deadline,omitzero"` // in the zone of the course
-	Due      string           `json:"due,omitempty"`     // the deadline as the file has it
+	Due      string           `json:"due,omitempty"`     // the deadline as the file spells it
 	Late     *Late            `json:"late,omitempty"`
-	Sees     marks.Disclosure `json:"students_see,omitempty"`
-	Parts    []Part           `json:"parts,omitempty"` // those in use; nil is all
+	Sees     marks.Disclosure `json:"students_see,omitempty"` // "" if not set
+	Parts    []Part           `json:"parts,omitempty"`        // the parts in use; nil means all
 	Tests    []Test           `json:"tests,omitempty"`
 }
 
 // A Late is the rule for late submissions.
 type Late struct {
-	PerDay  int           `json:"per_day"`
-	Most    int           `json:"most,omitempty"`
+	PerDay  int           `json:"per_day"`           // the penalty for each late day
+	Most    int           `json:"most,omitempty"`    // the largest penalty; 0 means no limit
 	Percent bool          `json:"percent,omitempty"` // the numbers are percentages of the lab's points
 	Grace   time.Duration `json:"grace_ns,omitempty"`
 }
@@ -55,7 +55,7 @@ type Part struct {
 	Bonus  *bool  `json:"bonus,omitempty"`
 }
 
-// A Test is a test of the table with another weight, or a test of the instructor.
+// A Test changes the weight of a test in the table, drops it, or adds one of the instructor's own tests.
 type Test struct {
 	Name   string `json:"name"`
 	Weight int    `json:"weight"` // 0 if it is dropped
@@ -98,8 +98,8 @@ func (c *Course) Share(dir string) float64 {
 	return 100 * lab.Weight / sum
 }
 
-// Apply returns the table as the course uses it. Labs that are not in use stay in it, unchanged. The parts in also
-// count as used, because a flag has named them.
+// Apply returns a copy of the table with the settings applied. Labs that are not in use stay in it, unchanged. The
+// parts listed in also, which a flag has named, count as used.
 func (c *Course) Apply(table []marks.Lab, also []string) []marks.Lab {
 	labs := slices.Clone(table)
 	for i := range labs {
@@ -194,7 +194,7 @@ func (l *Lab) Dropped() (names []string) {
 	return names
 }
 
-// Names reports whether the file has a line for a test. l may be nil.
+// Names reports whether the file mentions a test. l may be nil.
 func (l *Lab) Names(test string) bool {
 	return l != nil && slices.ContainsFunc(l.Tests, func(t Test) bool { return t.Name == test })
 }

@@ -22,7 +22,7 @@ type Error struct {
 
 func (e *Error) Error() string { return fmt.Sprintf("%s, line %d: %s", File, e.Line, e.Text) }
 
-// document returns the top node of the file, or nil if it has only comments.
+// document returns the top node of the file, or nil if it contains only comments.
 func document(raw []byte) (*yaml.Node, error) {
 	lines, err := linesOf(raw)
 	if err != nil {
@@ -80,7 +80,7 @@ func linesOf(raw []byte) ([]string, error) {
 
 var yamlPlace = regexp.MustCompile(`^yaml: (?:line (\d+): )?`)
 
-// syntaxError returns the error of the YAML parser with advice, and with the line that has the mistake.
+// syntaxError returns the error of the YAML parser with advice, and with the line that contains the mistake.
 func syntaxError(err error, lines []string) error {
 	line := 1
 	if m := yamlPlace.FindStringSubmatch(err.Error()); m != nil && m[1] != "" {

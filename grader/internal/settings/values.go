@@ -107,13 +107,13 @@ func (r *reader) choice(e entry, words ...string) string {
 	return word.key
 }
 
-func (r *reader) truth(e entry) *bool {
+func (r *reader) boolean(e entry) *bool {
 	word := r.choice(e, "true", "false", "yes", "no")
 	return new(word == "true" || word == "yes")
 }
 
-// largest limits all numbers, so that no product overflows.
-const largest = 100_000
+// maxNumber limits all numbers, so that no product overflows.
+const maxNumber = 100_000
 
 var wholeNumber = regexp.MustCompile(`^(\d+)(?:[.,]0{1,2})? ?(%|points?)?$`)
 
@@ -121,12 +121,12 @@ var wholeNumber = regexp.MustCompile(`^(\d+)(?:[.,]0{1,2})? ?(%|points?)?$`)
 func (r *reader) amount(e entry, least int) (n int, percent bool) {
 	text := r.text(e)
 	if m := wholeNumber.FindStringSubmatch(text); m != nil {
-		if n, err := strconv.Atoi(m[1]); err == nil && n >= least && n <= largest {
+		if n, err := strconv.Atoi(m[1]); err == nil && n >= least && n <= maxNumber {
 			return n, m[2] == "%"
 		}
 	}
 	if e.value.Kind == yaml.ScalarNode {
-		r.fail(e, "%s needs a whole number from %d to %d, and not %q", e.key, least, largest, text)
+		r.fail(e, "%s needs a whole number from %d to %d, and not %q", e.key, least, maxNumber, text)
 	}
 	return 0, false
 }

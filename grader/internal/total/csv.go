@@ -8,8 +8,8 @@ import (
 	"distlabs/grader/say"
 )
 
-// Write writes the rows as CSV. The cell of a value that is not known is empty. The columns with identifiers have the
-// headings of a roster.
+// Write writes the rows as CSV. The cell of a value that is not known is empty. The columns with identifiers use the
+// same headings as a roster.
 func Write(w io.Writer, labs []Lab, rows []*Row) error {
 	head := []string{"student", "percent"}
 	for _, lab := range labs {

@@ -22,14 +22,14 @@ type Report struct {
 	Students []report.Standing
 }
 
-// A Lab holds the reports of a lab. No two of them have the same part.
+// A Lab holds the reports of a lab. No two of them cover the same part.
 type Lab struct {
 	Dir     string
 	Share   float64 // of the course grade, in percent
 	Reports []Report
 }
 
-// Max returns the points of all its reports, without bonus points.
+// Max returns the sum of the maximum points of the lab's reports, without bonus points.
 func (l *Lab) Max() (sum int) {
 	for _, r := range l.Reports {
 		sum += r.Max
@@ -48,12 +48,12 @@ type Options struct {
 type Row struct {
 	Student string
 	Person  people.Person
-	Points  []*int   // in each lab; nil if they are not known, or if the student is excused
+	Points  []*int   // by lab; an element is nil if the points are not known or the student is excused
 	Grade   *float64 // in percent; nil unless all points are known
 	Notes   []string // why points are not known, or are 0
 	Apart   bool     // the student is not on the roster
 
-	in map[string]report.Standing // by the folder of the report
+	standings map[string]report.Standing // by the folder of the report
 }
 
 // Rows returns a row for each student who is in any report, sorted by name. Students who are not on the roster
@@ -99,7 +99,7 @@ func (s score) percent(limit float64) float64 {
 	return of(s.points)
 }
 
-// calculate sets the points, the grade and the notes. rows are those of all students.
+// calculate sets the points, the grade and the notes. rows holds the rows of all students.
 func (row *Row) calculate(labs []Lab, rows []*Row, o Options) {
 	if row.Apart {
 		row.Notes = append(row.Notes, "not on the roster")
@@ -127,7 +127,7 @@ func (row *Row) scoreIn(lab *Lab, rows []*Row, o Options) score {
 	total := score{known: true}
 	for _, r := range lab.Reports {
 		note := func(text string) { row.Notes = append(row.Notes, fmt.Sprintf("%s (%s): %s", lab.Dir, r.Dir, text)) }
-		s, found := row.in[r.Dir]
+		s, found := row.standings[r.Dir]
 		if s.Excused {
 			note("excused, so it does not count")
 			continue
