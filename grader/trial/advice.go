@@ -7,8 +7,8 @@ import (
 	"distlabs/labrpc/simtest"
 )
 
-// endedInAdvice reports whether a test had passed, and its process then ended in runs whose failures cost no points.
-// See [simtest.Advise].
+// endedInAdvice reports whether a test passed, and its process then ended during the advisory runs, whose
+// failures cost no points. See [simtest.Advise].
 func (p *Ending) endedInAdvice() bool {
 	failed := func(r *simtest.Result) bool { return !r.Passed }
 	if p.Forged != "" || p.Statement.Ended || len(p.Records) == 0 || slices.ContainsFunc(p.Records, failed) {
@@ -17,7 +17,8 @@ func (p *Ending) endedInAdvice() bool {
 	return p.Records[len(p.Records)-1].Counts[simtest.AdviceFollows] > 0
 }
 
-// checkAdvice returns the outcome of such a run. It has passed, and a panic in the student's code is a note.
+// checkAdvice returns the outcome of a run that ended during the advisory runs. The run passes, and a panic
+// in the student's code becomes a note.
 func (c *Course) checkAdvice(run marks.Run, lab *marks.Lab, p *Ending) marks.Outcome {
 	passed := endingOf(true)
 	passed.Records = p.Records

@@ -10,7 +10,7 @@ import (
 	"distlabs/grader/sandbox"
 )
 
-// Limits of a run besides those in the table of labs.
+// The limits of a run, in addition to the limits in labs.go.
 const (
 	runTemp      = 64 << 20
 	runFile      = 64 << 20
@@ -36,7 +36,7 @@ func (bin *Binary) boxOf(dir string) sandbox.Box {
 	}
 }
 
-// A toolchain has the folders of the go command.
+// A toolchain holds the go command's GOROOT, GOMODCACHE and GOCACHE.
 type toolchain struct{ root, modules, cache string }
 
 // buildBox returns the sandbox of the go command. It can read all files, and write to

@@ -14,7 +14,7 @@ import (
 	"distlabs/labrpc/stack"
 )
 
-// The exit statuses of a Go test binary with the GORACE of [Course.Execute].
+// The exit statuses of a Go test binary with the GORACE variable that [Course.Execute] sets.
 const (
 	exitPass  = 0
 	exitFail  = 1
@@ -22,12 +22,12 @@ const (
 	exitRace  = 66
 )
 
-// Check returns the outcome of a run from how its process ended. The failure that
-// happened first comes first, as far as that is known.
+// Check determines the outcome of a run from how its process ended. The failures are in the order in which
+// they happened, as far as that is known.
 //
-// The verdict is Broken only if everything points to the grader or the course: for
-// example a data race or a panic without a line of the student's or of the test, a record
-// that says that the test could not decide, or a test that passed without a record.
+// The verdict is Broken only if everything points to the grader or the course: for example a data race or a
+// panic outside the student's code and the test, a record with the cause CauseUndecided, or a test that
+// passed without a record.
 func (c *Course) Check(run marks.Run, lab *marks.Lab, p *Ending) marks.Outcome {
 	if p.endedInAdvice() {
 		return c.checkAdvice(run, lab, p)
@@ -52,7 +52,7 @@ func (c *Course) Check(run marks.Run, lab *marks.Lab, p *Ending) marks.Outcome {
 		passed = passed && r.Passed
 		switch {
 		case r.Failure != nil && r.Failure.Cause == marks.CauseRace:
-			raced = r.Failure // the output has the places
+			raced = r.Failure // the output shows where the race is
 		case r.Failure != nil && r.Failure.Cause == marks.CauseUndecided:
 			undecided = r.Failure
 		case r.Failure != nil:
@@ -149,7 +149,7 @@ func (c *Course) checkPanic(o *marks.Outcome, lab *marks.Lab, p *Ending) (broken
 		return ""
 	}
 	if lacked := refused(p.Stderr, lab.Limits); lacked != "" {
-		return "the computer had less for the process than the lab allows: " + lacked
+		return "the computer gave the process fewer resources than the lab allows: " + lacked
 	}
 	if p.Exit != exitPanic {
 		return ""
@@ -171,7 +171,7 @@ func (p *Ending) initializes() bool {
 	return slices.ContainsFunc(stack.Goroutines(p.Stderr), stack.Goroutine.Initializes)
 }
 
-// unreadable returns the message for a text of the process that cannot be read.
+// unreadable returns the message for output of the process that cannot be parsed.
 func (p *Ending) unreadable(what string) string {
 	version := "this version of Go"
 	if info, err := buildinfo.ReadFile(p.binary); err == nil {
@@ -180,16 +180,16 @@ func (p *Ending) unreadable(what string) string {
 	return stack.Unreadable(what, version)
 }
 
-// initShare is the part of its time that a process may take before its test begins. The
-// reference takes a thousandth.
+// initShare limits the time before a test begins: a process may use 1/initShare of its time limit to
+// initialize packages. The reference uses a thousandth.
 const initShare = 50
 
-// starved returns why a process that exceeded its time is not to blame, or "". It is to
-// blame if it had the processors for its whole time, if all of its goroutines wait, or if
-// it is still initializing packages, as the stacks show.
+// starved returns why a process that exceeded its time is not to blame, or "". It is to blame if it used all
+// of its processor time, if all of its goroutines wait, or if it is still initializing packages, as the
+// stacks show.
 func (p *Ending) starved(shot marks.Shot, limit time.Duration) string {
 	goroutines := stack.Goroutines(p.Stderr)
-	runs := func(g stack.Goroutine) bool { return g.ID > 0 && g.Runs() } // 0 is that of the runtime
+	runs := func(g stack.Goroutine) bool { return g.ID > 0 && g.Runs() } // goroutine 0 belongs to the runtime
 	waits := len(goroutines) > 0 && !slices.ContainsFunc(goroutines, runs)
 	enough := limit * time.Duration(max(1, shot.Processors))
 	if p.initializes() {
@@ -206,7 +206,7 @@ func (p *Ending) starved(shot marks.Shot, limit time.Duration) string {
 // the sandboxes, and package attest.
 var beforeStart = []string{"attest: ", "prlimit: ", "bwrap: ", sandbox.NotCreated}
 
-// neverStarted reports whether an output is that of such a program.
+// neverStarted reports whether output comes from one of the programs that run before the test.
 func neverStarted(output string) bool {
 	return slices.ContainsFunc(beforeStart, func(by string) bool { return strings.HasPrefix(output, by) })
 }
@@ -221,7 +221,7 @@ func checkStatement(o *marks.Outcome, test marks.Test, p *Ending, passed bool) (
 	ended := s.Ended && p.Exit == exitPass
 	switch {
 	case p.Exit == exitRace:
-		return "the exit status is that of a data race, but there is no report of one"
+		return "the exit status indicates a data race, but there is no report of one"
 	case p.Killed == "" && s.Ended && s.Status != p.Exit:
 		o.Fail(marks.Failure{
 			Cause: marks.CauseTamper,
@@ -256,8 +256,8 @@ func checkStatement(o *marks.Outcome, test marks.Test, p *Ending, passed bool) (
 	return ""
 }
 
-// signalsOfOthers are sent by a system without memory, or by a user who stops a service.
-// Submissions may not import packages that can send one.
+// signalsOfOthers are the signals that a system without free memory sends, or a user who stops a service.
+// Submissions may not import packages that can send a signal.
 var signalsOfOthers = []string{outOfMemory, "terminated", "interrupt", "hangup"}
 
 // killedByOthers describes a process that neither the grader nor the process itself ended.

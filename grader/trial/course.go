@@ -16,22 +16,22 @@ import (
 	"distlabs/labrpc/course"
 )
 
-// A Course is the folder with the course's Go module, and its labs.
+// A Course represents the folder that holds the course's Go module and its labs.
 //
-// A lab can build on others, as the key-value service builds on Raft. Its
-// submission then has files of several labs. Files are kept by name: those of the
-// lab itself as server.go, those of the other labs as lab4-raft/raft.go.
+// A lab can build on others, as the key-value service builds on Raft. Its submission then contains files of
+// several labs. A file of the lab itself is named like server.go, and a file of another lab like
+// lab4-raft/raft.go.
 type Course struct {
-	Root string // absolute
+	Root string // the absolute path of the folder
 	Labs []marks.Lab
 
-	Settings *settings.Course // those of the instructor, which are not applied to Labs; nil if there are none
+	Settings *settings.Course // the instructor's settings, or nil; they are not applied to Labs
 
-	Main    string          // the package with the function Main that every suite uses as its TestMain
+	Main    string          // the import path of the package whose Main every suite calls in TestMain
 	Harness string          // the version that reports show, or ""
 	Sandbox sandbox.Sandbox // for building and running submissions; nil for none
 
-	toolchain toolchain // only with a sandbox
+	toolchain toolchain // set by Confine
 }
 
 // Path returns the absolute path of a file of the course.
@@ -90,8 +90,8 @@ func (c *Course) allFiles(
 	return all, nil
 }
 
-// OnReference returns a submission with the reference solutions of the labs that
-// the lab builds on, in place of the student's.
+// OnReference returns a copy of sub in which reference solutions replace the student's files of the labs that
+// lab builds on.
 func (c *Course) OnReference(sub *handin.Submission, lab *marks.Lab) (*handin.Submission, error) {
 	ofOther := func(name string) bool { return strings.Contains(name, "/") }
 	files, err := c.Reference(lab)
@@ -122,7 +122,7 @@ func (c *Course) PublicTests(lab *marks.Lab) ([]string, error) {
 	}), err
 }
 
-// goFiles reads the .go files in a folder, without those in folders below it.
+// goFiles reads the .go files in a folder. It ignores subfolders.
 func goFiles(dir string) (map[string][]byte, error) {
 	entries, err := os.ReadDir(dir)
 	if err != nil {

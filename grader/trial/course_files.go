@@ -22,8 +22,9 @@ import (
 	"distlabs/labrpc/source"
 )
 
-// The grader compiles a submission with its own go.mod and its own copies of the course's files. If the student has
-// changed theirs, the compiler's errors do not show the cause. This file finds it without compiling, also for a dry run.
+// The grader compiles a submission with its own go.mod and its own copies of the course's files. If the
+// student has changed one of these files, the compiler's errors do not show the cause. This file finds such
+// changes without compiling, so that a dry run reports them too.
 
 // neededChanges returns a warning for each of the student's copies of a course file with changes that the code may need.
 func (c *Course) neededChanges(tree *handin.Tree, sub *handin.Submission, lab *marks.Lab) (warnings []string) {
@@ -38,7 +39,7 @@ func (c *Course) neededChanges(tree *handin.Tree, sub *handin.Submission, lab *m
 	}
 	var used map[string]bool
 	for _, copied := range copies {
-		original, _ := os.ReadFile(c.Path(copied.InCourse)) // a file that the student has added has none
+		original, _ := os.ReadFile(c.Path(copied.InCourse)) // a file that the student has added has no original
 		if handin.SameText(copied.Text, original) {
 			continue
 		}
@@ -52,7 +53,7 @@ func (c *Course) neededChanges(tree *handin.Tree, sub *handin.Submission, lab *m
 		names := slices.DeleteFunc(c.changedNames(copied), func(name string) bool {
 			return !used[name[strings.LastIndexByte(name, '.')+1:]]
 		})
-		if len(names) == 0 || c.had(copied.Text) {
+		if len(names) == 0 || c.inHistory(copied.Text) {
 			continue
 		}
 		const text = "%s has added or changed %s, and the submitted code uses this name. The grader does not use this file, " +
@@ -62,7 +63,7 @@ func (c *Course) neededChanges(tree *handin.Tree, sub *handin.Submission, lab *m
 	return warnings
 }
 
-// mostNames is the number of changed names that a warning lists.
+// mostNames is the maximum number of changed names that a warning lists.
 const mostNames = 5
 
 // newerVersion returns a warning if a go.mod names a newer version of the language than the course's.
@@ -84,7 +85,7 @@ func newerVersion(copied handin.CourseFile, original []byte) []string {
 
 // changedNames returns the names that a copy declares and that the course's package lacks, or declares with another type.
 func (c *Course) changedNames(copied handin.CourseFile) (names []string) {
-	originals, _ := goFiles(c.Path(path.Dir(copied.InCourse))) // a package that the student has added has none
+	originals, _ := goFiles(c.Path(path.Dir(copied.InCourse))) // a package that the student has added has no originals
 	ours := make(map[declaration]bool)
 	for name, text := range originals {
 		if source.IsStudentFile(name) {

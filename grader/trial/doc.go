@@ -16,9 +16,9 @@ package trial
 
 import "embed"
 
-// Source is the source code that determines the outcome of a run, from the build to the check.
-// It is part of the keys under which the grader stores outcomes, so the grader makes all runs
-// again if this code changes. These files use nothing of the other files.
+// Source is the source code that determines the outcome of a run, from the build to the check. It is part of
+// the keys under which the grader stores outcomes, so the grader repeats all runs if this code changes. These
+// files do not depend on the package's other files.
 //
 //go:embed advice.go box.go build.go check.go course.go overlay.go exhausted.go run.go schedule.go stacks.go statement.go
 var Source embed.FS

@@ -11,7 +11,7 @@ import (
 // Under the race detector, a program needs five to ten times as much memory and processor time. So a correct program
 // may exceed a limit there. The same run without the race detector then decides.
 
-// isExhausted reports whether a failure is that of a run without memory or processor time left.
+// isExhausted reports whether a run failed because it ran out of memory or processor time.
 func isExhausted(f marks.Failure) bool {
 	return f.Cause == marks.CauseMemory || f.Cause == marks.CauseTimeout || f.Rule == simtest.RealBudget
 }
@@ -22,9 +22,9 @@ func exhaustedByDetector(o *marks.Outcome) bool {
 	return o != nil && o.Race && !o.RealTime && o.Verdict == marks.Fail && isExhausted(o.Main())
 }
 
-// repeatExhausted makes the first such run again without the race detector, and replaces its outcome in made. Further
-// such runs count as not made, so that the time of this call is limited. If the schedule has no binary without the race
-// detector, the outcomes stay.
+// repeatExhausted takes the first run that may have failed because of the race detector, repeats it without
+// the detector, and replaces its outcome in made. It sets the outcomes of further such runs to nil, which
+// bounds the time of a call. If the schedule has no plain binary, the outcomes are unchanged.
 func (c *Course) repeatExhausted(ctx context.Context, s Schedule, runs []marks.Run, made []*marks.Outcome) error {
 	first := slices.IndexFunc(made, exhaustedByDetector)
 	if first < 0 {

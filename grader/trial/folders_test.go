@@ -131,9 +131,10 @@ func TestOverlayOfASet(t *testing.T) {
 		"`+course.Path("lab0-toy/counter.go")+`": "`+dir+`/lab0-toy/counter.go",
 		"`+course.Path("lab0-toy/greet.go")+`": ""
 	}}`, string(text))
-	require.Equal(t, "handin/lab0-toy/counter.go:3:1: no", o.students(dir+"/lab0-toy/counter.go:3:1: no", course.Root))
+	require.Equal(t, "handin/lab0-toy/counter.go:3:1: no",
+		o.withStudentPath(dir+"/lab0-toy/counter.go:3:1: no", course.Root))
 	require.Equal(t, "\thandin/lab0-toy/counter.go:3:1: other declaration",
-		o.students("\t"+dir+"/lab0-toy/counter.go:3:1: other declaration", course.Root))
+		o.withStudentPath("\t"+dir+"/lab0-toy/counter.go:3:1: other declaration", course.Root))
 
 	for _, name := range []string{"lab9-none/x.go", "lab0-toy/deep/x.go", "../lab0-toy/x.go", "sim/sim.go"} {
 		_, err := course.Overlay(&course.Labs[1], map[string][]byte{name: nil}, nil, nil, t.TempDir())

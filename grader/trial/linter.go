@@ -34,7 +34,7 @@ const (
 	maxFindings = 200 // reported for each lab
 )
 
-// A lintJob has the files of one lab, by the paths to report.
+// A lintJob holds one lab's files, keyed by the paths that findings show.
 type lintJob struct {
 	Lab   course.Lab
 	Files map[string][]byte

@@ -10,10 +10,10 @@ import (
 	"distlabs/grader/say"
 )
 
-// Programs add endings to the names of files, such as raft.go.txt and raft.go.bak, and the grader then leaves
-// the file out, like one in another folder. The student has written it, but the stub is graded.
+// Programs add extensions to file names, such as raft.go.txt and raft.go.bak, and the grader then leaves the
+// file out, like a file in another folder. The student has written it, but the stub is graded.
 
-// otherEndings are those that replace or follow .go, in lower case.
+// otherEndings are the extensions that replace or follow .go, in lower case.
 var otherEndings = []string{
 	"", ".txt", ".bak", ".old", ".orig", ".save", ".tmp",
 	".rtf", ".doc", ".docx",
@@ -25,7 +25,7 @@ func misnamed(missing []string, leftOut []handin.LeftOut) (warnings []string) {
 	for _, name := range missing {
 		file := path.Base(name)
 		for _, l := range leftOut {
-			ours := strings.Contains("/"+l.Path, "/reference/") // a release can have our solution there
+			ours := strings.Contains("/"+l.Path, "/reference/") // a release may contain the reference solution there
 			if ours || !resembles(path.Base(l.Path), file) {
 				continue
 			}
@@ -33,7 +33,7 @@ func misnamed(missing []string, leftOut []handin.LeftOut) (warnings []string) {
 			if path.Base(l.Path) == file {
 				do = "Move it into the folder of the lab"
 			} else if strings.HasSuffix(l.Path, ".icloud") {
-				do = "It only stands for a file that is still in iCloud. Download that file"
+				do = "It is a placeholder for a file that is still in iCloud. Download that file"
 			}
 			warnings = append(warnings, fmt.Sprintf("%s was not submitted, but %s was. %s, and submit again",
 				name, say.Plain(l.Path), do))
@@ -42,7 +42,7 @@ func misnamed(missing []string, leftOut []handin.LeftOut) (warnings []string) {
 	return warnings
 }
 
-// resembles reports whether a name is that of a .go file with another ending.
+// resembles reports whether name is the name of the .go file with another extension, or with text around it.
 func resembles(name, file string) bool {
 	name = strings.ToLower(name)
 	stem := strings.ToLower(strings.TrimSuffix(file, ".go"))
@@ -54,5 +54,5 @@ func resembles(name, file string) bool {
 	return is && slices.Contains(otherEndings, rest)
 }
 
-// isEdge reports whether a name can end before or after a character.
+// isEdge reports whether c is empty or a character that separates a file name from the text around it.
 func isEdge(c string) bool { return c == "" || strings.Contains(" .~_-()#", c) }

@@ -20,16 +20,16 @@ import (
 // lab, and of the labs that it builds on, by other files. Submissions, the reference
 // and the mutants are all built with an overlay.
 type Overlay struct {
-	File string // in JSON
+	File string // the path of the JSON file
 
-	dir     string            // of the files that replace others
+	dir     string            // holds the replacement files
 	paths   map[string]string // the path of a file in the submission, by its name in dir
 	replace map[string]string // the content of File
 }
 
-// Overlay writes files of the lab, and an overlay that uses them, into dir, an absolute
-// path, which it creates if necessary. The build does not see the stubs named in deleted.
-// Compiler errors name the files by paths, or by their own names if they are not in paths.
+// Overlay writes files, and an overlay that uses them, into dir, which must be an absolute path and is
+// created if necessary. The overlay hides the stubs named in deleted. paths maps the name of a file to the
+// path that compiler errors show; a file that is not in paths appears under its name.
 //
 // The overlay also adds the lab's public tests to its hidden suite.
 func (c *Course) Overlay(
@@ -125,7 +125,7 @@ func (o *Overlay) rewritten(folder string, changed map[string][]byte) (string, e
 	return file, errors.Join(disk.WriteAll(dir, changed), source.WriteOverlay(replace, file))
 }
 
-// add adds a file of the course's.
+// add adds a file that the grader generates to the overlay.
 func (o *Overlay) add(place, name, text string) error {
 	at := filepath.Join(o.dir, name)
 	o.replace[place] = at
@@ -140,12 +140,12 @@ func (o *Overlay) write() error {
 	return os.WriteFile(o.File, append(text, '\n'), 0o644)
 }
 
-// students replaces the path at the beginning of a compiler error by the path in the
-// submission. The line may be indented, because it continues an error. The go command
-// prints a path relative to its working directory if that is shorter.
-func (o *Overlay) students(line, workingDir string) string {
+// withStudentPath replaces the path at the beginning of a compiler error by the path in the submission. The
+// line may be indented, because it continues an error. The go command prints a path relative to its working
+// directory if that is shorter.
+func (o *Overlay) withStudentPath(line, workingDir string) string {
 	if rest, indented := strings.CutPrefix(line, "\t"); indented {
-		return "\t" + o.students(rest, workingDir)
+		return "\t" + o.withStudentPath(rest, workingDir)
 	}
 	prefixes := []string{o.dir + string(filepath.Separator)}
 	if rel, err := filepath.Rel(workingDir, o.dir); err == nil {

@@ -13,15 +13,16 @@ import (
 
 var testFunc = regexp.MustCompile(`(?m)^func (Test\w+)\(\w+ \*testing\.T\)`)
 
-// PublicNames returns the names of the tests that students have.
+// PublicNames returns the set of the names of a lab's public tests.
 func (c *Course) PublicNames(lab *marks.Lab) (map[string]bool, error) {
 	files, err := c.PublicTests(lab)
 	names, bad := testsIn(files)
 	return names, errors.Join(err, bad)
 }
 
-// SuiteNames returns the sorted names of the hidden and the public tests, also of those without a row in the table. It
-// returns nil if the course does not have the hidden tests of the lab, as in the autograder of another lab.
+// SuiteNames returns the sorted names of the hidden and the public tests, including tests that labs.go does
+// not list. It returns nil if the course lacks the lab's hidden tests, as it does in the autograder of
+// another lab.
 func (c *Course) SuiteNames(lab *marks.Lab) ([]string, error) {
 	hidden, err := filepath.Glob(filepath.Join(c.Path(lab.Hidden()), "*_test.go"))
 	if hidden == nil {

@@ -19,13 +19,13 @@ import (
 	"distlabs/labrpc/stack"
 )
 
-// An Ending is how a test process ended, and what it reported.
+// An Ending describes how a test process ended and what it reported.
 type Ending struct {
 	sandbox.Process
-	Statement attest.Statement
+	Statement attest.Statement  // the results that the process reported over its pipe
 	Forged    string            // why the statement cannot be trusted, or ""
-	Records   []*simtest.Result // in the statement
-	Lacked    string            // what the run needed and this computer does not have, or ""
+	Records   []*simtest.Result // decoded from Statement
+	Lacked    string            // describes a resource that the run needed and this computer lacks, or is ""
 
 	binary string // the path of the program
 }
@@ -33,17 +33,16 @@ type Ending struct {
 // over reports whether all tests of the process ended.
 func (p *Ending) over() bool { return p.Statement.Ended && p.Statement.Status == p.Exit }
 
-// patience is how many times its limit of real time a process gets, because a busy
-// computer may give it little processor time. A run in virtual time measures its own
-// processor time and ends itself before.
+// patience is the factor by which a process may exceed its real-time limit, because a busy computer may give
+// it little processor time. A run in virtual time measures its own processor time and stops itself earlier.
 const patience = 4
 
 // outOfMemory is the signal with which the kernel ends a process if there is no memory
 // left. That is never the submission's failure; see earlyExit.
 const outOfMemory = "killed"
 
-// RunOnce runs one test in a process of its own. If the run failed, its files stay. If
-// it could not be made, the verdict is Broken. An error means that ctx is done.
+// RunOnce runs one test in a process of its own. It keeps the run's files unless the run passes. If the run
+// cannot be executed, the verdict is Broken. RunOnce returns an error only if ctx is done.
 func (c *Course) RunOnce(ctx context.Context, bin *Binary, test marks.Test, shot marks.Shot) (marks.Outcome, error) {
 	run := marks.Run{Test: test, Shot: shot}
 	dir := bin.leaves(run)
@@ -74,8 +73,8 @@ func (bin *Binary) leaves(run marks.Run) string {
 	return fmt.Sprintf("%s-%s-%d", cmp.Or(bin.Files, bin.Path), run.Test.Name, run.Seed)
 }
 
-// Execute runs one process, which makes one or several runs and leaves its files in dir. It reads input,
-// which may be nil. further are arguments after those for the runs.
+// Execute starts one process for one or more runs and waits for it. The process reads input, which may be
+// nil, and leaves its files in dir. The arguments in further follow the arguments that select the runs.
 func (c *Course) Execute(
 	ctx context.Context, bin *Binary, runs []marks.Run, dir string, input io.Reader, further ...string,
 ) (*Ending, error) {
@@ -106,8 +105,8 @@ func (c *Course) Execute(
 	if c.Sandbox == nil {
 		cmd.Dir = bin.Dir
 	}
-	// The student's code gets nothing of the grader's environment. Without
-	// atexit_sleep_ms=0 each run under the race detector would sleep for 1 s.
+	// The student's code does not inherit the grader's environment. Without atexit_sleep_ms=0 each run under
+	// the race detector would sleep for 1 s.
 	cmd.Env = append([]string{
 		"HOME=" + temp, "TMPDIR=" + temp, "PATH=/nonexistent", "GOTRACEBACK=all",
 		fmt.Sprintf("GOMAXPROCS=%d", runs[0].Processors),
@@ -172,9 +171,9 @@ func selectRuns(runs []marks.Run) []string {
 	}
 }
 
-// lessMemory lowers the memory limit of a run to what this computer has, and reports
-// whether the lab allows more. The grader then ends a run that needs more. The kernel
-// might end the grader with it.
+// lessMemory lowers the memory limit of a run to the memory that is available on this computer, and reports
+// whether it did so. The grader then kills a run that needs more. Otherwise the kernel would do so, and might
+// kill the grader too.
 func lessMemory(limits *sandbox.Limits, here machine.Limits) bool {
 	largest := here.Largest()
 	fits := limits.Memory > 0 && limits.Memory <= largest

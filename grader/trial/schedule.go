@@ -25,12 +25,12 @@ import (
 // four times as many jobs as processors.
 type Slots struct{ virtual, real *semaphore.Weighted }
 
-// NewSlots returns slots for so many jobs.
+// NewSlots returns slots for the given number of jobs.
 func NewSlots(jobs int) Slots {
 	return Slots{virtual: semaphore.NewWeighted(int64(jobs)), real: semaphore.NewWeighted(3 * int64(jobs))}
 }
 
-// Enter waits for a slot. The caller must call leave when its process has ended.
+// Enter waits for a slot for a build or a run in virtual time. The caller must call leave when its process has ended.
 func (s Slots) Enter(ctx context.Context) (leave func(), err error) { return enter(ctx, s.virtual) }
 
 func enter(ctx context.Context, slots *semaphore.Weighted) (leave func(), err error) {
@@ -40,23 +40,21 @@ func enter(ctx context.Context, slots *semaphore.Weighted) (leave func(), err er
 	return func() { slots.Release(1) }, nil
 }
 
-// A Schedule decides which runs are made. Grading, checks and soaks all run tests with
-// one.
+// A Schedule selects the runs to execute and receives their outcomes. Grading, checks and soak tests all use one.
 type Schedule struct {
 	Slots  Slots
-	Binary func(ctx context.Context, race bool) (*Binary, error) // of a Suite, for example
+	Binary func(ctx context.Context, race bool) (*Binary, error) // such as [Suite.Binary]
 
-	// Next returns the runs that are made next, in one process if possible. It returns
-	// none at the end.
+	// Next returns the next runs, which share one process if possible. It returns no runs at the end.
 	Next func() ([]marks.Run, error)
 
-	// Record receives the outcome of a run. Runs of Next that it does not receive were
-	// not made. If the run was made again because it failed after others in the same
-	// process, together is the outcome there.
+	// Record receives the outcome of a run. It is not called for runs that Next returned but that were not
+	// executed. If the run was repeated alone because it failed in a shared process, together is its outcome
+	// in that process.
 	Record func(run marks.Run, o, together *marks.Outcome) error
 }
 
-// RunAll makes all runs of a schedule, one after the other.
+// RunAll executes all runs of a schedule, one after the other.
 func (c *Course) RunAll(ctx context.Context, s Schedule) error {
 	for {
 		runs, err := s.Next()
@@ -75,7 +73,7 @@ func (c *Course) RunAll(ctx context.Context, s Schedule) error {
 	}
 }
 
-// runNext waits for a slot and makes some of the runs; see [Course.RunSome].
+// runNext waits for a slot and executes some of the runs; see [Course.RunSome].
 func (c *Course) runNext(
 	ctx context.Context, s Schedule, runs []marks.Run,
 ) (made, together []*marks.Outcome, err error) {
@@ -126,43 +124,42 @@ func (c *Course) RunTests(
 }
 
 const (
-	// groupTime is the time limit of a process with several runs. The runs that it does
-	// not reach are made in another process.
+	// groupTime is the time limit of a process with several runs. Another process executes the runs that are left.
 	groupTime = 20 * time.Second
 
-	// attempts is how often a run is made if the test or the grader cannot determine its
-	// outcome.
+	// attempts is the maximum number of times that a run is executed if the test or the grader cannot
+	// determine its outcome.
 	attempts = 3
 )
 
-// LongestGroup returns the longest time that RunSome can take for a lab: one process with
-// several runs, and then a run that is made alone.
+// LongestGroup returns the longest time that RunSome can take for a lab: one process with several runs, and
+// then a run that is executed alone.
 func LongestGroup(lab *marks.Lab) time.Duration {
 	return groupTime + attempts*patience*lab.Limits.Real + (1+attempts)*(2*sandbox.Grace+lingering)
 }
 
-// RunSome makes several runs in one process, which must be alike: all with the race
-// detector, for example. Unless their tests have lost their points already, the process
-// ends with the first run that fails.
+// RunSome executes several runs in one process. The runs must use the same binary and settings: all with the
+// race detector, for example. The process ends with the first run that fails, unless the tests have already
+// lost their points.
 //
-// A run that fails after others in the same process is made again alone. So is one at which
-// the process reached a limit.
+// A run that fails after others in the same process is repeated alone. So is a run during which the process
+// reached a limit.
 //
-// made has the outcome of each run, or nil if it was not made; it has at least one outcome.
-// together has the outcomes of the failed runs in the common process.
+// made holds the outcome of each run, or nil if the run must still be executed; at least one outcome is not
+// nil. together holds the outcomes of the runs that failed in the shared process.
 func (c *Course) RunSome(
 	ctx context.Context, bin *Binary, runs []marks.Run,
 ) (made, together []*marks.Outcome, err error) {
 	begin := time.Now()
 	made, together = make([]*marks.Outcome, len(runs)), make([]*marks.Outcome, len(runs))
-	next := 0 // made alone, although it has not failed
+	next := 0 // the index of a run to execute alone although it has not failed, or -1
 	if len(runs) > 1 {
 		dir := bin.leaves(runs[0]) + "-group"
 		p, err := c.Execute(ctx, bin, runs, dir, nil)
 		if ctx.Err() != nil {
 			return made, together, context.Cause(ctx)
 		}
-		if err == nil { // a lasting error appears again when the first run is made alone
+		if err == nil { // a lasting error appears again when the first run is executed alone
 			c.checkGroup(runs, bin.Lab, p, made, together)
 			next = interrupted(runs, made, together, p)
 		}
@@ -197,8 +194,8 @@ func (c *Course) RunSome(
 	return made, together, nil
 }
 
-// seenOnce returns a note if a run that has passed alone had violated a rule in a common process. Earlier runs may have
-// caused the violation, so it costs no points.
+// seenOnce returns a note if a run that has passed alone had violated a rule in a shared process. Earlier
+// runs may have caused the violation, so it costs no points.
 func seenOnce(together *marks.Outcome) []marks.Note {
 	f := together.Main()
 	if f.Cause != marks.CauseViolation {
@@ -208,9 +205,9 @@ func seenOnce(together *marks.Outcome) []marks.Note {
 	return []marks.Note{{Rule: f.Rule, Text: fmt.Sprintf(text, together.Seed)}}
 }
 
-// interrupted returns the run at which a common process reached a limit, the first run if none
-// has an outcome, and otherwise -1. The process prints the name of each test. If the student's
-// code prints another one, that run is made alone, which does no harm.
+// interrupted returns the run at which a shared process reached a limit, the first run if none has an
+// outcome, and otherwise -1. The process prints the name of each test. If the student's code prints another
+// name, that run is executed alone, which does no harm.
 func interrupted(runs []marks.Run, made, together []*marks.Outcome, p *Ending) int {
 	if p.Killed != "" {
 		began := strings.Split("\n"+p.Stdout, "\n=== RUN   ")
@@ -248,7 +245,7 @@ func (c *Course) checkGroup(runs []marks.Run, lab *marks.Lab, p *Ending, made, t
 		return
 	}
 	records, order := recordsByRun(runs, p.Records)
-	// A process that ends with a panic, a data race or a signal has the reason only in its output.
+	// A process that ends with a panic, a data race or a signal shows the reason only in its output.
 	endIsExplained := p.Killed != "" || p.Exit == exitPass || p.Exit == exitFail
 	for n, i := range order {
 		// The last run may have ended the process, perhaps before all of its subtests.
@@ -293,8 +290,8 @@ func (c *Course) checkGroup(runs []marks.Run, lab *marks.Lab, p *Ending, made, t
 	}
 }
 
-// recordsByRun returns the records of each run. order has the indexes of the runs with
-// records, in the order in which the process made them.
+// recordsByRun returns the records of each run. order lists the indexes of the runs with records, in the
+// order in which the process executed them.
 func recordsByRun(runs []marks.Run, all []*simtest.Result) (records [][]*simtest.Result, order []int) {
 	records = make([][]*simtest.Result, len(runs))
 	for _, r := range all {
@@ -320,8 +317,8 @@ func endingOf(passed bool) Ending {
 	return p
 }
 
-// isUnclear reports whether a record does not explain its failure. The output of the
-// process has the report of a data race.
+// isUnclear reports whether a record does not explain its failure. The output of the process contains the
+// report of a data race.
 func isUnclear(r *simtest.Result) bool {
 	return !r.Passed && (r.Failure == nil || r.Failure.Cause == marks.CauseRace)
 }

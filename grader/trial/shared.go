@@ -17,9 +17,9 @@ import (
 	"distlabs/labrpc/source"
 )
 
-// Building a suite takes more processor time than its runs. Solutions that differ from
-// the reference only in the bodies of functions, and in further fields, can share a binary:
-// a function that differs has all of its bodies, and an environment variable chooses one.
+// Building a suite takes more processor time than its runs. Solutions that differ from the reference only in
+// the bodies of functions, and in further fields, can share a binary: a function that differs contains all of
+// its bodies, and an environment variable chooses one.
 //
 //	func (c *Counter) Add(n int) {
 //		if graderSolution == "adds-one" {
@@ -32,8 +32,8 @@ import (
 // solutionVariable is the environment variable that chooses the solution.
 const solutionVariable = "GRADER_SOLUTION"
 
-// BuildShared returns a suite with the base solution and all others that can share its
-// binary, and the names of these. dir is an empty folder with an absolute path.
+// BuildShared returns a suite that contains the base solution and all other solutions that can share its
+// binary, and the names of those solutions. dir must be the absolute path of an empty folder.
 func (c *Course) BuildShared(
 	lab *marks.Lab, base map[string][]byte, solutions map[string]map[string][]byte, suite, dir string,
 ) (*Suite, []string, error) {
@@ -67,12 +67,12 @@ func (c *Course) BuildShared(
 	return s, shared, err
 }
 
-// Solution returns the suite with one of the solutions that share its binary. Its runs
-// leave their files in dir.
+// Solution returns a copy of the suite that runs one of the solutions in its shared binary. Its runs leave
+// their files in dir.
 func (s *Suite) Solution(name, dir string) *Suite { return s.With(solutionVariable, name, dir) }
 
-// With returns the suite with an environment variable that selects one of several programs
-// in its binary. Its runs leave their files in dir.
+// With returns a copy of the suite with an environment variable that selects one of several programs in its
+// binary. Its runs leave their files in dir.
 func (s *Suite) With(variable, value, dir string) *Suite {
 	one := *s
 	one.selected = variable + "=" + value

@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// A solution in a shared binary may add fields to a private struct. The struct then has the fields of all solutions.
-// The others leave them at their zero values, and labgob does not encode them.
+// A solution in a shared binary may add fields to a private struct. The merged struct contains every
+// solution's fields. The other solutions leave them at their zero values, and labgob does not encode them.
 
 // A field is a field of a struct, with its type as Go source.
 type field struct{ name, typ string }
@@ -45,7 +45,7 @@ func privateStructOf(decl ast.Decl) (string, *privateStruct) {
 	return spec.Name.Name, s
 }
 
-// moreFields returns the fields that other solutions have added to base, together with those that s adds. It
+// moreFields returns the fields that other solutions have added to base, together with the fields that s adds. It
 // returns false if s differs from base in anything else, or if two of these fields have the same name.
 func (s *privateStruct) moreFields(base *privateStruct, added []field) ([]field, bool) {
 	added = slices.Clone(added)

@@ -15,16 +15,16 @@ import (
 	"distlabs/labrpc/stack"
 )
 
-// students reports whether a frame is in a file that students submit.
-func (c *Course) students(lab *marks.Lab, f stack.Frame) bool {
+// inStudentFile reports whether a frame is in a file that students submit.
+func (c *Course) inStudentFile(lab *marks.Lab, f stack.Frame) bool {
 	return slices.ContainsFunc(c.LabsOf(lab), func(owner *marks.Lab) bool {
 		return filepath.Dir(f.File) == c.Path(owner.Dir) && !owner.IsGiven(filepath.Base(f.File))
 	})
 }
 
-// show returns the position of a frame: "lamport.go:31 in (*Clock).Tick". If it is in
-// another lab, its folder comes first.
-func (c *Course) show(lab *marks.Lab, f stack.Frame) string {
+// position returns the position of a frame: "lamport.go:31 in (*Clock).Tick". If it is in another lab, its
+// folder comes first.
+func (c *Course) position(lab *marks.Lab, f stack.Frame) string {
 	dir := ""
 	for _, on := range lab.On {
 		if filepath.Dir(f.File) == c.Path(on) {
@@ -34,19 +34,19 @@ func (c *Course) show(lab *marks.Lab, f stack.Frame) string {
 	return fmt.Sprintf("%s%s in %s", dir, f.Position(), f.Name())
 }
 
-// holds reports whether a frame is in a file of the course.
-func (c *Course) holds(f stack.Frame) bool {
+// inCourse reports whether a frame is in a file of the course.
+func (c *Course) inCourse(f stack.Frame) bool {
 	return strings.HasPrefix(f.File, c.Root+string(filepath.Separator))
 }
 
-// suites reports whether a frame is in one of the lab's tests.
-func (c *Course) suites(lab *marks.Lab, f stack.Frame) bool {
+// inSuite reports whether a frame is in one of the lab's tests.
+func (c *Course) inSuite(lab *marks.Lab, f stack.Frame) bool {
 	dir := filepath.Dir(f.File)
 	return dir == c.Path(lab.Hidden()) || dir == c.Path(lab.Dir)
 }
 
-// encodes reports whether a frame is in package labgob.
-func (c *Course) encodes(f stack.Frame) bool {
+// inLabgob reports whether a frame is in package labgob.
+func (c *Course) inLabgob(f stack.Frame) bool {
 	return strings.HasPrefix(f.File, c.Path("labgob")+string(filepath.Separator))
 }
 
@@ -56,9 +56,8 @@ const call = "(*ClientEnd).Call"
 // reads are the methods that read the variables of their caller.
 var reads = map[string]bool{call: true, "(*Persister).Save": true}
 
-// race returns the first data race in stderr in which the student's code accesses the
-// variable, and mine is true. If there is no such race, it returns the first one, in
-// which only code of the course accesses the variable.
+// race returns the first data race in stderr in which the student's code accesses the variable, and sets mine. If
+// there is no such race, it returns the first race, in which only the course's code accesses the variable.
 func (c *Course) race(lab *marks.Lab, stderr string) (f marks.Failure, found, mine bool) {
 	reports := stack.Races(stderr)
 	for _, accesses := range reports {
@@ -67,18 +66,18 @@ func (c *Course) race(lab *marks.Lab, stderr string) (f marks.Failure, found, mi
 		for _, a := range accesses {
 			fs := a.Frames
 			// The standard library accesses variables for its caller. So does the encoder that calls it.
-			at := max(0, slices.IndexFunc(fs, c.holds))
-			for at > 0 && at+1 < len(fs) && c.encodes(fs[at]) {
+			at := max(0, slices.IndexFunc(fs, c.inCourse))
+			for at > 0 && at+1 < len(fs) && c.inLabgob(fs[at]) {
 				at++
 			}
-			touched = touched || c.students(lab, fs[at])
+			touched = touched || c.inStudentFile(lab, fs[at])
 			// Report the place that passes the variable to the network or the disk, not their implementation.
 			reader := slices.IndexFunc(fs, func(f stack.Frame) bool { return reads[f.Name()] })
 			if reader >= at && reader+1 < len(fs) {
 				sends = sends || fs[reader].Name() == call
 				at = reader + 1
 			}
-			sites = append(sites, a.Op+" at "+c.show(lab, fs[at]))
+			sites = append(sites, a.Op+" at "+c.position(lab, fs[at]))
 		}
 		if sites == nil {
 			continue // a submission has printed this text
@@ -108,13 +107,11 @@ func (c *Course) race(lab *marks.Lab, stderr string) (f marks.Failure, found, mi
 	return f, found, mine
 }
 
-// panicked returns the panic or fatal error that ended a process. mine reports whether
-// the goroutine that panicked, or its go statement, is in the student's code or in the
-// tests. A submission can print a similar text, so the last panic counts, or the last
-// one with mine.
+// panicked returns the panic or fatal error that ended a process. mine reports whether the goroutine that
+// panicked, or its go statement, is in the student's code or in the tests. A submission can print a similar
+// text, so the last panic counts, or the last one for which mine is true.
 //
-// It reads the text backwards, and each line only once, because a submission can print
-// much.
+// It reads the text backwards, and each line only once, because a submission can print a lot.
 func (c *Course) panicked(lab *marks.Lab, stderr string) (f marks.Failure, found, mine bool) {
 	lines := strings.Split(stderr, "\n")
 	var places []string // the student's lines in the stack below
@@ -139,15 +136,15 @@ func (c *Course) panicked(lab *marks.Lab, stderr string) (f marks.Failure, found
 	return f, found, false
 }
 
-// places returns the first lines of the student in the stack of a goroutine. mine
-// reports whether there are any, or any of the tests.
+// places returns the first lines of the student's code in the stack of a goroutine. mine reports whether the
+// stack contains the student's code or a test.
 func (c *Course) places(lab *marks.Lab, text string) (places []string, mine bool) {
 	for _, g := range stack.Goroutines(text) {
 		for _, frame := range g.Stack() {
-			own := c.students(lab, frame)
-			mine = mine || own || c.suites(lab, frame)
+			own := c.inStudentFile(lab, frame)
+			mine = mine || own || c.inSuite(lab, frame)
 			if own && len(places) < 5 {
-				places = append(places, "at "+c.show(lab, frame))
+				places = append(places, "at "+c.position(lab, frame))
 			}
 		}
 	}
@@ -200,8 +197,8 @@ func (c *Course) busy(lab *marks.Lab, stderr string) []string {
 			state = "running"
 		}
 		for _, frame := range g.Stack() {
-			if c.students(lab, frame) {
-				places = append(places, fmt.Sprintf("a goroutine (%s) was at %s", state, c.show(lab, frame)))
+			if c.inStudentFile(lab, frame) {
+				places = append(places, fmt.Sprintf("a goroutine (%s) was at %s", state, c.position(lab, frame)))
 				break
 			}
 		}

@@ -17,19 +17,19 @@ import (
 
 // A listener receives the statement of one test process; see package attest.
 type listener struct {
-	key      []byte
-	from     *os.File
-	theirs   []*os.File // the pipe ends of the process
-	received chan struct{}
-	said     attest.Statement // written before received is closed
-	err      error            // the same
+	key       []byte
+	from      *os.File
+	theirs    []*os.File // the pipe ends of the process
+	received  chan struct{}
+	statement attest.Statement // written before received is closed
+	err       error            // written before received is closed
 }
 
 // lingering is how long the pipe of a process that has ended may stay open. The
 // processes of a sandbox end one after the other, which takes seconds on a busy computer.
 const lingering = 30 * time.Second
 
-// listen connects a command that has no additional files yet, and receives its statement.
+// listen adds the pipes for a statement to cmd, which must have no ExtraFiles, and starts to read the statement.
 func listen(cmd *exec.Cmd) (*listener, error) {
 	l := &listener{key: make([]byte, attest.KeyLength), received: make(chan struct{})}
 	rand.Read(l.key) // never fails
@@ -47,27 +47,27 @@ func listen(cmd *exec.Cmd) (*listener, error) {
 	cmd.Env = append(cmd.Env, attest.Variable+"=on")
 	go func() {
 		defer close(l.received)
-		l.said, l.err = attest.Read(l.from, l.key)
+		l.statement, l.err = attest.Read(l.from, l.key)
 	}()
 	return l, nil
 }
 
 // end returns the statement of the process, which has ended, and why the statement
 // cannot be trusted, or "".
-func (l *listener) end() (said attest.Statement, forged string) {
+func (l *listener) end() (statement attest.Statement, forged string) {
 	for _, f := range l.theirs {
 		f.Close()
 	}
-	_ = l.from.SetReadDeadline(time.Now().Add(lingering)) // another process may have the pipe
+	_ = l.from.SetReadDeadline(time.Now().Add(lingering)) // another process may keep the pipe open
 	<-l.received
 	l.from.Close()
 	switch {
 	case errors.Is(l.err, os.ErrDeadlineExceeded):
-		return l.said, "a process that it started still has the grader's pipe"
+		return l.statement, "a process that it started still has the grader's pipe"
 	case l.err != nil:
-		return l.said, l.err.Error()
+		return l.statement, l.err.Error()
 	}
-	return l.said, ""
+	return l.statement, ""
 }
 
 // recordsOf returns the results in a statement, one for each test and subtest. Their files get

@@ -11,8 +11,8 @@ import (
 	"distlabs/grader/marks"
 )
 
-// Solved returns the files of a lab, and of the labs that it builds on, that should be stubs and have
-// code, relative to the course. A student who does not submit such a file is graded with that code.
+// Solved returns the files of a lab, and of the labs that it builds on, that should be stubs but contain code. The
+// paths are relative to the course. A student who does not submit such a file is graded with that code.
 //
 // The functions of a stub have at most one statement, which returns.
 func (c *Course) Solved(lab *marks.Lab) (files []string, err error) {

@@ -11,7 +11,7 @@ import (
 	"distlabs/grader/marks"
 )
 
-// Tests returns the hidden and the public tests of a lab as their authors have written them, by their names.
+// Tests returns the source code of a lab's hidden and public tests, by test name.
 func (c *Course) Tests(lab *marks.Lab) (map[string]marks.TestSource, error) {
 	files, err := filepath.Glob(filepath.Join(c.Path(lab.Hidden()), "*_test.go"))
 	if err != nil {

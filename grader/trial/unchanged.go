@@ -25,8 +25,9 @@ import (
 // yourCode matches the comment in a stub that names the parts of the lab to which the code belongs.
 var yourCode = regexp.MustCompile(`(?m)^\s*// Your code here \((.+)\)\.$`)
 
-// Unchanged returns the paths of the submitted files that are the same as the stubs, and whether these
-// are all files of the lab itself. Files without a place for the student's code, such as doc.go, are no stubs.
+// Unchanged returns the paths of the submitted files that are the same as the stubs, and reports whether all
+// submitted files of the lab itself are unchanged. Files without a place for the student's code, such as
+// doc.go, do not count as stubs.
 func (c *Course) Unchanged(sub *handin.Submission, lab *marks.Lab) (paths []string, all bool, err error) {
 	stubs, err := c.Stubs(lab)
 	for name, path := range sub.Paths {
@@ -60,7 +61,7 @@ func (c *Course) Unwritten(sub *handin.Submission, lab *marks.Lab) (parts []stri
 	for name, text := range sub.Files {
 		file, err := parser.ParseFile(token.NewFileSet(), "", text, parser.SkipObjectResolution)
 		if err != nil {
-			return nil, nil // what the student has written is not known
+			return nil, nil // a syntax error hides which parts the student has begun
 		}
 		for f := range functionsOf(file) {
 			written[path.Dir(name)+source.FuncName(f)] = bodyOf(f)
@@ -69,7 +70,7 @@ func (c *Course) Unwritten(sub *handin.Submission, lab *marks.Lab) (parts []stri
 	refused := marks.RefusedIn(sub.LeftOut) != nil
 	// Both maps record, by part, whether one of its functions was changed.
 	ownChanged := make(map[string]bool)    // the functions that belong only to this part
-	sharedChanged := make(map[string]bool) // those that belong to other parts too
+	sharedChanged := make(map[string]bool) // the functions that belong to other parts too
 	for name, text := range stubs {
 		file, err := parser.ParseFile(token.NewFileSet(), name, text, parser.ParseComments|parser.SkipObjectResolution)
 		if err != nil {
@@ -121,7 +122,7 @@ func bodyOf(f *ast.FuncDecl) string {
 	return b.String()
 }
 
-// PartsOf returns the parts for which a function of a stub is marked, or nil.
+// PartsOf returns the parts that the "Your code here" comment in f names, or nil if f has no such comment.
 func PartsOf(stub *ast.File, f *ast.FuncDecl) []string {
 	for _, group := range stub.Comments {
 		if f.Body == nil || group.Pos() < f.Body.Pos() || group.Pos() > f.Body.End() {
@@ -137,7 +138,7 @@ func PartsOf(stub *ast.File, f *ast.FuncDecl) []string {
 }
 
 // ChangedTests returns the paths of submitted files with public tests that the student has changed. A file
-// from an older release is not one of them, if the course is a checkout that has this release.
+// from an older release does not count as changed if the course's Git history contains that release.
 func (c *Course) ChangedTests(sub *handin.Submission, lab *marks.Lab) (paths []string, err error) {
 	for _, owner := range c.LabsOf(lab) {
 		tests, err := c.PublicTests(owner)
@@ -153,7 +154,7 @@ func (c *Course) ChangedTests(sub *handin.Submission, lab *marks.Lab) (paths []s
 				dir := path.Base(path.Dir(name))
 				inLab := dir == owner.Dir || owner.Dir == lab.Dir && !slices.Contains(lab.On, dir)
 				sameFile := inLab && path.Base(name) == filepath.Base(test)
-				if sameFile && !handin.SameText(submitted, text) && !c.had(submitted) {
+				if sameFile && !handin.SameText(submitted, text) && !c.inHistory(submitted) {
 					paths = append(paths, name)
 				}
 			}
@@ -163,8 +164,8 @@ func (c *Course) ChangedTests(sub *handin.Submission, lab *marks.Lab) (paths []s
 	return paths, nil
 }
 
-// had reports whether any commit of the course has a file with this text.
-func (c *Course) had(text []byte) bool {
+// inHistory reports whether the course's Git repository contains a file with this text.
+func (c *Course) inHistory(text []byte) bool {
 	text = bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n"))
 	name := sha1.Sum(fmt.Appendf(nil, "blob %d\x00%s", len(text), text))
 	return exec.Command("git", "-C", c.Root, "cat-file", "-e", hex.EncodeToString(name[:])).Run() == nil

@@ -17,9 +17,8 @@ import (
 	"distlabs/labrpc/source"
 )
 
-// Vet checks the source code of a submission for what neither the compiler nor a run
-// would find, such as forbidden imports. It returns warnings, or a *marks.Trouble
-// with all errors.
+// Vet checks the source code of a submission for errors that neither the compiler nor a run would find, such
+// as forbidden imports. It returns warnings, or a *marks.Trouble with all errors.
 //
 // A file that cannot be parsed is an error too. The compiler might accept it, and
 // then code with unknown imports would run.
@@ -68,7 +67,7 @@ func (c *Course) Vet(ctx context.Context, sub *handin.Submission, lab *marks.Lab
 	return warnings, nil
 }
 
-// wrongPackages returns a line for each file whose package clause is not that of its lab.
+// wrongPackages returns an error line for each file that declares a different package than its lab.
 func (c *Course) wrongPackages(sub *handin.Submission, lab *marks.Lab) (lines []string) {
 	for _, owner := range c.LabsOf(lab) {
 		files := lab.FilesOf(owner, sub.Files)
@@ -97,11 +96,13 @@ func (c *Course) VetParts(ctx context.Context, sub *handin.Submission, lab *mark
 	return warnings, err
 }
 
-// Rest removes the files that a trouble names from a submission, and those that the compiler names
-// then, if the other files compile with stubs in their place. The parts that do not need the removed
-// files then keep their points. It returns the errors and the warnings, or, if nothing of the lab
-// itself would remain, the trouble. Errors that appear only with the stubs are not returned, because the
-// student's program does not have them.
+// Rest removes the files that trouble names from sub, so that the parts that do not need them keep their
+// points. It compiles the remaining files with stubs in place of the removed ones, and also removes the files
+// that then have errors.
+//
+// Rest returns the errors and the warnings as warnings. It omits errors that appear only with the stubs,
+// because the student's program does not have them. If no file of the lab itself would remain, Rest leaves
+// sub unchanged and returns trouble.
 func (c *Course) Rest(
 	ctx context.Context, sub *handin.Submission, lab *marks.Lab, trouble *marks.Trouble,
 ) (warnings []string, err error) {
@@ -144,8 +145,8 @@ func (c *Course) Rest(
 }
 
 // without returns a submission without the files that a trouble names. It keeps files of another lab that do
-// not compile, because the tests also run on the reference of that lab. The trouble may only exist because
-// the files in needs were left out before.
+// not compile, because the tests also run on the reference of that lab. needs lists the files, removed
+// earlier, whose absence may have caused the trouble.
 func (c *Course) without(
 	sub *handin.Submission, lab *marks.Lab, trouble *marks.Trouble, needs []string,
 ) (*handin.Submission, error) {
@@ -180,7 +181,7 @@ func (c *Course) without(
 // compiles returns an error if the hidden suite does not compile with a submission.
 func (c *Course) compiles(ctx context.Context, sub *handin.Submission, lab *marks.Lab) error {
 	if whole, err := marks.FindLab(c.Labs, lab.Dir); err == nil {
-		lab = whole // on the reference, the submission has files of other labs too
+		lab = whole // a submission that is graded on the reference also contains files of other labs
 	}
 	dir, err := os.MkdirTemp("", "grader-vet-")
 	if err != nil {
