@@ -11,14 +11,13 @@ import (
 	"distlabs/grader/store"
 )
 
-// The files that a failed run left for people, such as its trace, are stored as blobs. A
-// stored outcome names such a file by the blob's digest, a slash and the file's name.
+// The files that a failed run leaves for the report, such as its trace, are stored as blobs. A stored outcome
+// names such a file by the blob's digest, a slash and the file's name.
 
-// keepArtifacts stores the files of a run, and puts their names there into the outcome. If
-// its first failure violates a rule of the lab, it adds a short run (short.go). It drops the
-// files of this failure if an earlier run of the test failed in the same way, because the
-// report shows only the first.
-func (w *work) keepArtifacts(ctx context.Context, run marks.Run, o *marks.Outcome,
+// keepArtifacts stores the files of a run, and replaces their paths in the outcome by their stored names. If
+// its first failure violates a rule of the lab, it adds a short run (short.go). It drops the files of this
+// failure if an earlier run of the test failed in the same way, because the report shows only the first.
+func (w *chunkWork) keepArtifacts(ctx context.Context, run marks.Run, o *marks.Outcome,
 	earlier map[int]marks.Outcome) error {
 	shown := false
 	for _, run := range earlier {
@@ -56,8 +55,8 @@ func (w *work) keepArtifacts(ctx context.Context, run marks.Run, o *marks.Outcom
 	return nil
 }
 
-// keepArtifact stores a file and returns its name there, or "" if people need not see it
-// (see report.ReadLeft).
+// keepArtifact stores a file and returns its stored name, or "" if the report does not use the file (see
+// report.ReadLeft).
 func keepArtifact(ctx context.Context, s *store.Store, path string) (name string, err error) {
 	data, err := report.ReadLeft(path)
 	if err != nil || data == nil {

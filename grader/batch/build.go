@@ -15,11 +15,11 @@ import (
 
 // A prepared submission has been vetted and built.
 type prepared struct {
-	on       marks.Ground // the student's own files of the labs below, or the reference
+	on       marks.Ground // the student's own Raft, or the reference
 	sub      *handin.Submission
 	warnings []string
 	task     *Task
-	version  string // of Go; "" if nothing was compiled
+	version  string // the version of Go; "" if nothing was compiled
 	err      error  // why it cannot be run; a *marks.Trouble is the student's mistake
 }
 
@@ -28,7 +28,7 @@ type prepared struct {
 func (g *Grading) prepare(ctx context.Context, on marks.Ground,
 	sub *handin.Submission, err error, scratch string) *prepared {
 	p := &prepared{on: on, sub: sub, err: err}
-	lab := g.Lab // with the labs whose files are the student's
+	lab := g.Lab // lab.On lists the labs for which the student's files are used
 	if on == marks.Reference {
 		lab = g.Lab.Alone()
 		var withReference *handin.Submission
@@ -109,8 +109,7 @@ func (g *Grading) addBinaries(ctx context.Context, p *prepared, lab *marks.Lab, 
 // kinds returns which binaries a task needs: plain (false), with the race detector (true).
 func (g *Grading) kinds() []bool { return g.Lab.Mix.Kinds(g.Plan.Runs) }
 
-// findBinaries reports whether the store has the binaries of a task from an earlier
-// grading, and adds them to the task.
+// findBinaries reports whether the store holds a task's binaries from an earlier grading, and adds them to the task.
 func (g *Grading) findBinaries(ctx context.Context, t *Task) (bool, error) {
 	stored, found, _, err := g.Store.Task(ctx, t.Key)
 	if err != nil || !found {
@@ -130,8 +129,8 @@ func (g *Grading) findBinaries(ctx context.Context, t *Task) (bool, error) {
 	return true, nil
 }
 
-// build builds the hidden suite with a submission. If the suite does not compile with
-// the stubs either, that is not the student's mistake.
+// build builds the hidden suite with a submission. If the suite does not compile with the stubs either, the
+// error is not the student's mistake.
 func (g *Grading) build(ctx context.Context, p *prepared, lab *marks.Lab, scratch string) (*trial.Suite, error) {
 	leave, err := g.slots.Enter(ctx)
 	if err != nil {
@@ -149,7 +148,7 @@ func (g *Grading) build(ctx context.Context, p *prepared, lab *marks.Lab, scratc
 		}
 	}
 	if trouble := new(marks.Trouble); errors.As(err, &trouble) {
-		if own := g.stubs[p.on](); own != nil {
+		if own := g.stubsCompile[p.on](); own != nil {
 			return nil, own
 		}
 	}
@@ -180,9 +179,9 @@ func (g *Grading) suite(ctx context.Context, sub *handin.Submission, lab *marks.
 	}
 	suite.Lab = lab
 	for _, race := range kinds {
-		first := g.compile[0]
+		first := g.firstBuilds[0]
 		if race {
-			first = g.compile[1]
+			first = g.firstBuilds[1]
 		}
 		if err := first.before(ctx, func() error {
 			_, err := suite.Binary(ctx, race)
@@ -194,8 +193,8 @@ func (g *Grading) suite(ctx context.Context, sub *handin.Submission, lab *marks.
 	return suite, nil
 }
 
-// A firstBuild makes the first build of a kind alone. It compiles the standard library and the packages of the
-// tests, if the go command has not done so before. Two go commands at the same time would each compile all of that.
+// A firstBuild runs the first build of a kind alone. That build compiles the standard library and the test
+// packages, unless they are cached. Two concurrent go commands would each compile all of them.
 type firstBuild struct {
 	turn chan struct{} // holds one value, except while a build runs alone
 	done atomic.Bool
@@ -207,7 +206,7 @@ func newFirstBuild() *firstBuild {
 	return f
 }
 
-// before calls build. While the first one runs, the others wait.
+// before calls build. Until one build has succeeded, only one runs at a time.
 func (f *firstBuild) before(ctx context.Context, build func() error) error {
 	if !f.done.Load() {
 		select {

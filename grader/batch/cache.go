@@ -15,15 +15,15 @@ import (
 // cacheSize is how many binaries a cache keeps.
 const cacheSize = 16
 
-// A cache keeps the binaries from the store that were used last.
+// A cache keeps the most recently used binaries from the store.
 type cache struct {
 	dir string
 
 	mu      sync.Mutex // also held while a binary is fetched
-	digests []string   // protected by mu; the last one was used last
+	digests []string   // protected by mu; least recently used first
 }
 
-// link makes path a name of the binary with a digest, and fetches the binary if necessary.
+// link creates a hard link at path to the binary with the given digest, and fetches the binary if necessary.
 func (c *cache) link(ctx context.Context, s *store.Store, digest, path string) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()

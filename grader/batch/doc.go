@@ -7,7 +7,7 @@
 //	results  wait.go     adds the missing runs to the queue, and waits for their outcomes
 //	score    grading.go  turns the outcomes into a grade
 //
-// Before the first submission, it checks that nobody has solved the stubs of the course (stubs.go).
+// Before the first submission, it checks that the course's stubs contain no solution (stubs.go).
 //
 // A [Runner] runs the tests. It is in the same process or, with a database server, in worker
 // processes on any number of computers:
@@ -17,18 +17,18 @@
 //	shorten        short.go      searches for a short run that violates the same rule
 //	continueTask   runner.go     adds the runs to the queue that are possible now
 //
-// # Why was this run made?
+// # Why was this run executed?
 //
 // Four functions decide this, and each decides one thing:
 //
-//	Plan.Due     ../marks/plan.go      which runs are missing and can be made now
-//	Task.chunks  task.go               which of them one worker makes
+//	Plan.Due     ../marks/plan.go      which runs are missing and can start now
+//	Task.chunks  task.go               which of them one worker executes
 //	Plan.Row     ../marks/plan.go      which of these share the next process
-//	RunSome      ../trial/schedule.go  which of these are made again, alone
+//	RunSome      ../trial/schedule.go  which of these are repeated alone
 //
-// An outcome is stored under a key of everything that it depends on (keys.go), so no run is made
-// twice. Which runs are missing follows from the stored outcomes alone. So every process gets the
-// same answer, and a grading that was interrupted continues where it was.
+// An outcome is stored under a key of everything that it depends on (keys.go), so no run is executed twice.
+// Which runs are missing follows from the stored outcomes alone. So every process gets the same answer, and a
+// grading that was interrupted resumes where it stopped.
 //
 // # Labs that build on others
 //

@@ -15,15 +15,14 @@ import (
 
 // A Queued counts what Enqueue has added to the queue.
 type Queued struct {
-	Left, Made int // runs
-	Nothing    int // submissions that cannot be run
-	Faults     []string
+	Left, Made int      // the numbers of missing runs and of runs whose outcomes are already stored
+	Nothing    int      // the number of submissions that cannot be run
+	Faults     []string // the errors that are not the students' fault, each after a student's name
 }
 
-// Enqueue builds what the submissions need, adds their runs to the queue, and does not
-// wait for them. If a submission can also run on the reference solutions of the labs that
-// the lab builds on, the worker that makes the last run on the student's own files
-// decides whether it does.
+// Enqueue builds the submissions and adds their runs to the queue, without waiting for the runs. If a
+// submission can also run on the reference solutions of the labs that the lab builds on, the worker that
+// executes the last run on the student's own files decides whether those runs are needed.
 func (g *Grading) Enqueue(ctx context.Context, from []handin.HandIn) (*Queued, error) {
 	all := new(Queued)
 	ctx, end, err := g.begin(ctx)

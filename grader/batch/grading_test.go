@@ -23,9 +23,9 @@ func lateSubmission(t *testing.T) *submission {
 	deadline := time.Date(2026, 11, 20, 23, 59, 0, 0, time.UTC)
 	g := &Grading{Course: course, Lab: &lab, Plan: marks.Plan{Runs: 1}}
 	return &submission{
-		Grading: g,
-		from:    handin.HandIn{Deadline: deadline, At: deadline.Add(30 * time.Hour)},
-		own:     &marks.Grade{Ground: marks.Own, Points: 7, Max: 8},
+		Grading:  g,
+		from:     handin.HandIn{Deadline: deadline, At: deadline.Add(30 * time.Hour)},
+		ownGrade: &marks.Grade{Ground: marks.Own, Points: 7, Max: 8},
 	}
 }
 
@@ -39,7 +39,7 @@ func TestLatePointsAreSubtractedOnce(t *testing.T) {
 	for range 3 {
 		s.reportSoFar(p, results)
 	}
-	last := s.describe(marks.Together(s.Lab.Counts, s.own, s.score(p, results)))
+	last := s.describe(marks.Together(s.Lab.Counts, s.ownGrade, s.score(p, results)))
 	points = append(points, [2]int{last.Points, last.Other.Points})
 	for i, got := range points {
 		require.Equal(t, [2]int{7 - 2, 5 - 2}, got,

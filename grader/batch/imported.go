@@ -10,9 +10,9 @@ import (
 	"strings"
 )
 
-// importedCode returns the code, without comments, of the course's packages that some Go files import, directly or
-// not. The keys are paths relative to root. Packages that root does not have are left out: an autograder has no
-// folder grader.
+// importedCode returns the code, without comments, of the course's packages that some Go files import,
+// directly or not. The keys are paths relative to root. Packages that are missing from root are left out,
+// because an autograder has no grader folder.
 func importedCode(files fs.FS, root string) (map[string]string, error) {
 	course := os.DirFS(root)
 	code := make(map[string]string)

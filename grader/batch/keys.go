@@ -43,7 +43,7 @@ func keyOf(values ...any) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// toJSON encodes a value whose type JSON has.
+// toJSON encodes v. It panics if v cannot be encoded as JSON.
 func toJSON(v any) []byte {
 	text, err := json.Marshal(v)
 	if err != nil {
@@ -95,10 +95,10 @@ type sources struct {
 	sum   string            // a hash, with the toolchain and the packages that package trial imports
 	texts map[string]string // by absolute path; "" for a missing file
 
-	version string // of Go
+	version string // the version of Go
 }
 
-// changed returns the path of a file that has changed since, or "".
+// changed returns the path of a file that has changed since it was read, or "".
 func (s *sources) changed() string {
 	for path, text := range s.texts {
 		if now, err := os.ReadFile(path); string(now) != text || err != nil && !disk.Missing(err) {
@@ -165,8 +165,8 @@ func sourcesOf(ctx context.Context, c *trial.Course, lab *marks.Lab) (*sources, 
 	return s, nil
 }
 
-// suiteKey returns the key of a submission with the lab's hidden suite. lab has those of its
-// labs whose files are the student's.
+// suiteKey returns the key of a submission with the lab's hidden suite. lab.On must list only the labs for
+// which the student's files are used.
 func suiteKey(c *trial.Course, sources string, lab *marks.Lab, on marks.Ground, sub *handin.Submission) string {
 	var labs []any
 	for _, l := range c.LabsOf(lab) {

@@ -8,8 +8,8 @@ import (
 	"distlabs/grader/marks"
 )
 
-// firstContext returns the context for the runs on the student's own files. If the result on
-// the reference may count, it leaves half of a limited time for that.
+// firstContext returns the context for the runs on the student's own files. If the result on the reference
+// may count, it leaves half of the time until the deadline for the runs on the reference.
 func (g *Grading) firstContext(ctx context.Context) (context.Context, context.CancelFunc) {
 	end, limited := ctx.Deadline()
 	if !limited || len(g.Lab.On) == 0 || g.Lab.Counts == marks.Own {
@@ -18,11 +18,11 @@ func (g *Grading) firstContext(ctx context.Context) (context.Context, context.Ca
 	return context.WithTimeout(ctx, time.Until(end)/2)
 }
 
-// credit decides about tests whose runs were not all made because the time ended. Such a
-// test passes if all of its runs passed and if they are at least half of the planned runs,
-// with one under the race detector if any was planned. A plan with fewer runs would have
-// given the same result. So does a test whose runs failed only by data races, but these cost what they
-// always cost. All other tests keep the verdict of marks.Score.
+// credit scores the tests whose runs were cut short by the time limit. Such a test passes if all of its runs
+// passed, at least half of the planned runs were executed, and one of them used the race detector, if any was
+// planned to. A plan with fewer runs would have given the same result. The same holds for a test whose runs
+// failed only by data races, but the races cost the usual points. All other tests keep the verdict of
+// marks.Score.
 func (g *Grading) credit(grade *marks.Grade) *marks.Grade {
 	for i := range grade.Parts {
 		for j := range grade.Parts[i].Tests {
@@ -47,7 +47,7 @@ func (g *Grading) credit(grade *marks.Grade) *marks.Grade {
 	return grade
 }
 
-// showsRaces reports whether a run was made under the race detector, if any was planned.
+// showsRaces reports whether a run was executed under the race detector, if any was planned.
 func (g *Grading) showsRaces(ts *marks.TestScore) bool {
 	test, err := g.Lab.Test(ts.Test)
 	if err != nil {

@@ -10,13 +10,13 @@ import (
 // A Progress counts the runs of a student's task in a batch.
 type Progress struct {
 	Batch, Student string
-	Planned, Made  int
-	Failed, Broken int // of those made
+	Planned, Made  int // the numbers of planned and of executed runs
+	Failed, Broken int // the numbers of executed runs with these verdicts
 }
 
-// ProgressOf returns the progress of all tasks, by batch and student. Batches with the same submissions share their
-// results, so it counts only the runs with the seeds of the task. If another version of the grader has chosen these
-// seeds, it counts all.
+// ProgressOf returns the progress of all tasks, by batch and student. Batches with the same submissions share
+// their results, so it counts only the runs with the task's seeds. If another version of the grader has
+// chosen these seeds, it counts all runs.
 func ProgressOf(ctx context.Context, db *store.Store) (all []Progress, err error) {
 	needs, err := db.Needs(ctx)
 	if err != nil {

@@ -23,20 +23,21 @@ import (
 // go command nor the course, only a sandbox.
 type Runner struct {
 	Store    *store.Store
-	Sandbox  sandbox.Sandbox // nil for none
-	Labs     []marks.Lab     // whose tests it can run
-	Name     string
-	Jobs     int                // processes at the same time
+	Sandbox  sandbox.Sandbox    // nil for none
+	Labs     []marks.Lab        // the labs whose tests it can run
+	Name     string             // identifies the worker in the stored results
+	Jobs     int                // the number of processes that run at the same time
 	Scratch  string             // an absolute path that a sandbox's users can reach; the caller removes the folder
 	Log      io.Writer          // for errors
-	Slots    trial.Slots        // each run takes one
+	Slots    trial.Slots        // each process occupies one slot
 	Recorded func(suite string) // called after each recorded outcome, if not nil
 
-	queue store.Queue
-	cache cache
-	last  atomic.Int64 // the number of the last chunk
+	queue       store.Queue
+	cache       cache
+	lastChunkID atomic.Int64 // numbers the chunks' folders
 
-	// searches counts the searches for a short run, by task and rule. It is mostSearches if no more are needed.
+	// searches maps a task and a rule to the number of unsuccessful searches for a short run. The value is
+	// mostSearches while a search is in progress, and when no more searches are needed.
 	searches sync.Map
 }
 
@@ -45,8 +46,8 @@ const (
 	// queue. If a worker crashes, no more than this is lost.
 	chunkTime = 20 * time.Second
 
-	// chunksPerJob is how many chunks a runner has at the same time for each job. A run in
-	// real time needs little processor time and leaves room for another.
+	// chunksPerJob is how many chunks a runner works on at the same time for each job. A run in real time
+	// needs little processor time and leaves room for another.
 	chunksPerJob = 2
 
 	// lastAttempt is the attempt at which the runner gives up on a chunk, because workers
@@ -72,8 +73,8 @@ func (r *Runner) Work(ctx context.Context) (err error) {
 	return r.Store.Work(ctx, Version(), desk, r.do)
 }
 
-// do executes the missing runs of a chunk, if a batch still needs them. more reports whether
-// it stopped before the end of the chunk, which was attempted so many times.
+// do executes the missing runs of a chunk, if a batch still needs them. attempt counts the attempts at this
+// chunk. more reports whether do stopped before the end of the chunk.
 func (r *Runner) do(ctx context.Context, c store.Chunk, attempt int) (more bool, err error) {
 	t, err := r.task(ctx, c.Task)
 	if err != nil || t == nil {
@@ -83,11 +84,11 @@ func (r *Runner) do(ctx context.Context, c store.Chunk, attempt int) (more bool,
 	if err != nil {
 		return false, err
 	}
-	w := &work{
+	w := &chunkWork{
 		Runner: r,
 		task:   t,
 		course: &trial.Course{Root: t.Root, Labs: t.Labs, Sandbox: r.Sandbox},
-		dir:    filepath.Join(r.Scratch, fmt.Sprintf("chunk-%d", r.last.Add(1))),
+		dir:    filepath.Join(r.Scratch, fmt.Sprintf("chunk-%d", r.lastChunkID.Add(1))),
 	}
 	defer os.RemoveAll(w.dir)
 	begin := time.Now()
@@ -139,8 +140,7 @@ func (r *Runner) task(ctx context.Context, key string) (*Task, error) {
 	return readTask(stored)
 }
 
-// record stores the outcome of a run. If another worker has recorded the run before, its
-// outcome stays.
+// record stores the outcome of a run. If another worker has recorded the run before, the earlier outcome is kept.
 func (r *Runner) record(ctx context.Context, t *Task, run marks.Run, o *marks.Outcome) error {
 	text, err := json.Marshal(o)
 	if err != nil {
@@ -190,17 +190,17 @@ func (r *Runner) continueTask(ctx context.Context, t *Task) error {
 	return nil
 }
 
-// A work runs the tests of one chunk.
-type work struct {
+// A chunkWork holds the state of a Runner while it executes one chunk.
+type chunkWork struct {
 	*Runner
 	task   *Task
-	course *trial.Course // with what a run needs
+	course *trial.Course // only the fields that a run needs are set
 	dir    string
 	bins   [2]*trial.Binary // plain, with the race detector
 }
 
 // binary returns a binary of the task. It stays available when the cache removes it.
-func (w *work) binary(ctx context.Context, race bool) (*trial.Binary, error) {
+func (w *chunkWork) binary(ctx context.Context, race bool) (*trial.Binary, error) {
 	i := 0
 	name := "hidden.test"
 	if race {

@@ -19,13 +19,13 @@ import (
 	"distlabs/labrpc/simtest"
 )
 
-// A Solved is the error if hidden tests pass on the stubs of the course, because somebody has
-// solved a part there. A stub replaces each file that a student has not submitted or that does not
-// compile, so this student would get the points of the part.
+// A Solved error reports that hidden tests pass on the course's stubs, because the stubs contain a solution
+// of a part. A stub replaces each file that is missing from a submission or does not compile, so such a
+// submission would get the points for that part.
 type Solved struct {
-	Root  string   // of the course
-	Files []string // with the solution, or the labs' folders if the files are not certain; relative to the course
-	Tests []string
+	Root  string   // the course's folder
+	Files []string // the solved files or, if they are unknown, the labs' folders; relative to Root
+	Tests []string // the hidden tests that pass
 }
 
 func (s *Solved) Error() string {
@@ -42,9 +42,8 @@ func (s *Solved) Error() string {
 		"Restore the stubs in %s: %s", s.Root, tests, strings.Join(s.Files, ", "), restore)
 }
 
-// checkStubs runs the hidden tests once on the stubs of the lab, and on those of the labs that it
-// builds on. It returns a *Solved if one passes. If a suite cannot be built, the results of the
-// submissions show why.
+// checkStubs runs the hidden tests once on the stubs of the lab and of the labs that it builds on. It returns
+// a *Solved if one passes. If a suite cannot be built, the results of the submissions show why.
 func (g *Grading) checkStubs(ctx context.Context) error {
 	var passed, in []string
 	for _, lab := range g.Course.LabsOf(g.Lab) {
@@ -71,8 +70,8 @@ func (g *Grading) checkStubs(ctx context.Context) error {
 	return errors.Join(err, &Solved{Root: g.Course.Root, Files: files, Tests: passed})
 }
 
-// passingStubs returns the hidden tests that pass on the stubs of a lab, and stores them. The labs
-// that it builds on are the reference.
+// passingStubs returns the hidden tests that pass on the stubs of a lab, and caches the list in the store.
+// The labs that it builds on use their reference solutions.
 func (g *Grading) passingStubs(ctx context.Context, lab *marks.Lab) (passed []string, err error) {
 	with, err := g.sources()
 	if lab.Dir != g.Lab.Dir {
@@ -130,8 +129,9 @@ func (g *Grading) passingStubs(ctx context.Context, lab *marks.Lab) (passed []st
 	return passed, err
 }
 
-// withoutFailures runs tests of which most fail, all in one process, which is much faster than one for
-// each. It returns those that did not fail there. They may not have been run, so they have no verdict yet.
+// withoutFailures runs tests that are expected to fail in one process, which is much faster than a process
+// for each. It returns the tests that did not fail there. They may not have run at all, so they have no
+// verdict yet.
 func (g *Grading) withoutFailures(ctx context.Context, suite *trial.Suite, tests []marks.Test) ([]marks.Test, error) {
 	leave, err := g.slots.Enter(ctx)
 	if err != nil {

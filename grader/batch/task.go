@@ -11,34 +11,34 @@ import (
 	"distlabs/grader/store"
 )
 
-// A Task has all planned runs of one submission, either on the student's own files of the
-// labs that the lab builds on, or on the reference. A worker needs nothing else, neither
-// the course nor the submission.
+// A Task describes all planned runs of one submission. For a lab that builds on other labs, it uses either
+// the student's files of those labs or their reference solutions. A worker needs only the task, not the
+// course or the submission.
 type Task struct {
-	Key   string `json:"-"`
-	Suite string `json:"-"` // the key of its results
+	Key   string `json:"-"` // identifies the task in the store
+	Suite string `json:"-"` // the key under which its results are stored
 
-	Labs  []marks.Lab `json:"labs"`  // the lab, and those that it builds on
-	Alone bool        `json:"alone"` // the others are the reference
-	Runs  int         `json:"runs"`
-	Salt  string      `json:"salt"`
+	Labs  []marks.Lab `json:"labs"`            // the lab, followed by the labs that it builds on
+	Alone bool        `json:"alone"`           // the labs that it builds on use their reference solutions
+	Runs  int         `json:"runs"`            // see marks.Plan
+	Salt  string      `json:"salt"`            // see marks.Plan
 	All   bool        `json:"all,omitempty"`   // see marks.Plan
-	Root  string      `json:"root"`            // the path of the course where it was built, which stack traces contain
+	Root  string      `json:"root"`            // the course's path during the build, which stack traces contain
 	Plain string      `json:"plain,omitempty"` // the plain binary: its digest in a server's store, or an absolute path
 	Race  string      `json:"race,omitempty"`  // the binary with the race detector
 	Then  string      `json:"then,omitempty"`  // the key of the task on the reference, which follows if it is needed
 	First string      `json:"first,omitempty"` // the key of its first run
 }
 
-// The runs are divided into chunks, which take about ten seconds: first the first run of up to
-// firstTests tests, then all other runs of a few of these tests.
+// The runs are divided into chunks, which take about ten seconds each. A first chunk holds the first run of up to
+// firstTests tests. Each later chunk holds all other runs of a few of these tests, about chunkRuns runs in total.
 const (
 	firstTests = 20 // so that two processors share a lab of this size
 	chunkRuns  = 800
 )
 
-// task returns the task of a submission, without binaries. lab has those of its labs whose
-// files are the student's.
+// task returns the task of a submission, without binaries. lab.On must list only the labs for which the
+// student's files are used.
 func (g *Grading) task(sources string, on marks.Ground, lab *marks.Lab, sub *handin.Submission) *Task {
 	t := &Task{
 		Suite: suiteKey(g.Course, sources, lab, on, sub),
@@ -82,7 +82,7 @@ func (t *Task) binary(race bool) *string {
 
 func (t *Task) lab() *marks.Lab { return &t.Labs[0] }
 
-// studentsLab returns the lab with those labs whose files are the student's.
+// studentsLab returns the lab, with On limited to the labs for which the student's files are used.
 func (t *Task) studentsLab() *marks.Lab {
 	if t.Alone {
 		return t.lab().Alone()
@@ -110,12 +110,12 @@ func (t *Task) testsOf(c store.Chunk) ([]marks.Test, error) {
 	return tests[c.Test : c.Test+c.Tests], nil
 }
 
-// A Standing is the progress of a task.
+// A Standing describes the progress of a task.
 type Standing struct {
-	Results marks.Results // of the runs that count
-	Grade   *marks.Grade  // with these results
-	Left    int           // missing runs
-	Chunks  []store.Chunk // with runs that can be made now, in this order
+	Results marks.Results // the outcomes of the runs that count
+	Grade   *marks.Grade  // the grade for Results
+	Left    int           // the number of missing runs; 0 if Chunks is empty
+	Chunks  []store.Chunk // the chunks whose runs can start now, in order
 }
 
 func (s *Standing) score(t *Task) {
@@ -162,9 +162,9 @@ func (t *Task) results(ctx context.Context, s *store.Store) (marks.Results, erro
 // standingOf determines from the known outcomes which runs are missing. It depends on
 // nothing else, so every process gets the same answer, also after a crash.
 //
-// A run is not needed if earlier runs of its test have settled the result (see Plan.Over).
-// If it was made at the same time as one of these, it does not count. A part is not run
-// before the parts that it needs have earned their points.
+// A run is not needed if earlier runs of its test have settled the result (see Plan.Over). If it was executed
+// at the same time as one of these, it does not count. A part is not run before the parts that it needs have
+// earned their points.
 func (t *Task) standingOf(known map[string]store.Result) (*Standing, error) {
 	made, err := t.made(slices.Collect(t.lab().Tests()), known)
 	if err != nil {
@@ -190,7 +190,7 @@ func (t *Task) standingOf(known map[string]store.Result) (*Standing, error) {
 		s.score(t)
 	}
 	if s.Chunks = t.chunks(t.plan().Due(tests, 0, t.Runs, made)); s.Chunks != nil {
-		s.Left = left // else only runs of parts are missing that will not be run
+		s.Left = left // otherwise all missing runs belong to parts that will not run
 	}
 	return s, nil
 }
@@ -232,8 +232,8 @@ func (t *Task) runKey(test marks.Test, run int) string {
 	return runKey(t.Suite, test, t.plan().Shot(t.studentsLab(), test, run))
 }
 
-// outcomeOf returns the outcome of a stored run. If the store returned it without its
-// details, it has what the score depends on.
+// outcomeOf returns the outcome of a stored run. If the store returned it without its details, the outcome
+// holds only the fields that the score depends on.
 func outcomeOf(r store.Result, shot marks.Shot) (o marks.Outcome, err error) {
 	if r.Outcome != nil {
 		if err := json.Unmarshal(r.Outcome, &o); err != nil {

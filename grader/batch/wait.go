@@ -12,11 +12,11 @@ import (
 // soFarEvery is the time between two calls of SoFar.
 var soFarEvery = 4 * time.Second
 
-// results has a task's missing runs made, and returns the results of all runs. If ctx ends
-// before, it returns those that there are.
+// results queues a task's missing runs, waits for them, and returns the results of all runs. If ctx is done
+// first, it returns the results so far.
 //
-// Runners add the runs that become possible to the queue too (Runner.continueTask), so
-// that a batch finishes without a waiting Grading. The queue ignores what it has already.
+// Runners also queue the runs that become possible (Runner.continueTask), so that a batch finishes without a
+// waiting Grading. The queue ignores chunks that it already holds.
 func (s *submission) results(ctx context.Context, p *prepared) (marks.Results, error) {
 	t := p.task
 	keep := context.WithoutCancel(ctx)
@@ -43,14 +43,14 @@ func (s *submission) results(ctx context.Context, p *prepared) (marks.Results, e
 		all := t.planned() - now.Left
 		if made < 0 {
 			// If the suite is known, this grading has run these tests itself, for the same files.
-			if _, known := s.known.LoadOrStore(t.Suite, true); !known {
-				s.before.Add(int64(all))
+			if _, known := s.countedSuites.LoadOrStore(t.Suite, true); !known {
+				s.reusedRuns.Add(int64(all))
 			}
 			s.Progress.Had(all)
-			s.counted += all
+			s.reportedRuns += all
 		} else {
 			s.Progress.Done(all - made)
-			s.counted += all - made
+			s.reportedRuns += all - made
 		}
 		failing := now.failed()
 		s.Progress.Failed(failing - failed)
