@@ -9,8 +9,8 @@ import (
 	"distlabs/grader/say"
 )
 
-// attempt matches a name with the mark of a version, such as "ada (1)", "ada_v2", "ada-final", "Copy of ada" and
-// "ada_attempt_2026-11-30-22-10-00".
+// attempt matches a name with a version suffix or prefix, such as "ada (1)", "ada_v2", "ada-final", "Copy of
+// ada" and "ada_attempt_2026-11-30-22-10-00".
 var attempt = regexp.MustCompile(`(?i)^(?:copy of |kopie von )?(.+?)((?:[ _-]*(?:` +
 	`\(\d+\)|` +
 	`[ _-](?:copy|kopie|final|new|neu|old|fixed)|` +
@@ -18,8 +18,8 @@ var attempt = regexp.MustCompile(`(?i)^(?:copy of |kopie von )?(.+?)((?:[ _-]*(?
 	`[ _-]\d{4}-\d\d-\d\d[\d T:_-]*` +
 	`))*)$`)
 
-// Attempts returns warnings about submissions that count as those of several students, although their names differ
-// only like those of versions. Numbers alone are not sufficient: team (1) and team (2) are two teams.
+// Attempts returns warnings about submissions that count as different students, although their names look
+// like versions of one submission. A number alone is not enough: team (1) and team (2) are two teams.
 func Attempts(all []HandIn) (warnings []string) {
 	var order []string
 	by := make(map[string][]string)

@@ -63,7 +63,7 @@ func repeats(names []string, labs []string, files func(name string) []string) bo
 	return false
 }
 
-// isClass reports whether a folder has the folders, archives or repositories of several students.
+// isClass reports whether a folder contains the folders, archives or repositories of several students.
 func isClass(dir string, labs []string) bool {
 	l, err := listFolder(dir)
 	if err != nil {
@@ -109,12 +109,12 @@ func goFiles(at string) (names []string) {
 	return names
 }
 
-// hasLab reports whether one of the listed folders has the name of a lab.
+// hasLab reports whether one of the listed folders is named after a lab.
 func (l *listing) hasLab(labs []string) bool {
 	return slices.ContainsFunc(l.dirs, func(name string) bool { return slices.Contains(labs, name) })
 }
 
-// packedClass returns an error if an archive has the folders or archives of several students.
+// packedClass returns an error if an archive contains the folders or archives of several students.
 func packedClass(at string, labs []string) error {
 	l, err := list(at)
 	for range maxWrappers {
@@ -145,9 +145,9 @@ func packedClass(at string, labs []string) error {
 	return err
 }
 
-// flatClass returns an error if a folder or an archive has the files of several students next to each other, such
-// as ada_raft.go and ben_raft.go, or ada.go, ben.go and cy.go. They declare the same names,
-// so they cannot be one program.
+// flatClass returns an error if a folder or an archive contains the files of several students next to each
+// other, such as ada_raft.go and ben_raft.go, or ada.go, ben.go and cy.go. They declare the same names, so
+// they cannot be one program.
 func flatClass(l *listing) error {
 	if l.packed() && l.zipped == nil {
 		return nil // a .tar cannot be read in any order
@@ -190,8 +190,8 @@ func sameEnd(a, b string) bool {
 	return i > 0 && j > 0 && a[i:] == b[j:]
 }
 
-// strayClass returns an error if a folder of students' folders also has .go files. If these have
-// the same names as those in the folders, the folders are old versions of one student.
+// strayClass returns an error if a folder of students' folders also has .go files. If the folders contain
+// files with the same names, they are old versions of one student's work.
 func strayClass(dir string, labs []string) error {
 	l, err := listFolder(dir)
 	if err != nil || l.hasLab(labs) {

@@ -5,9 +5,9 @@ import (
 	"path/filepath"
 )
 
-// DiscoverClasses is like Discover, but each folder with submissions and each export is a class of its own, for
-// example that of last year. A student who repeats the course has a submission in both, and these have the names of
-// the classes.
+// DiscoverClasses is like [Discover], but treats each folder of submissions and each export as a separate
+// class, such as last year's. A student who repeats the course has a submission in each class, and the
+// class's name is added to the student's name.
 func DiscoverClasses(paths []string, labs []string) (found []HandIn, leftOut []string, err error) {
 	var together []string // folders and archives of single students, and folders with several
 	groups := [][]string{nil}
@@ -28,7 +28,7 @@ func DiscoverClasses(paths []string, labs []string) (found []HandIn, leftOut []s
 		leftOut = append(leftOut, more...)
 	}
 	of := make([]string, len(found))     // the class of each submission
-	classes := make(map[string][]string) // of each name
+	classes := make(map[string][]string) // the classes in which each name occurs
 	for i, h := range found {
 		if of[i] = h.Path; len(h.Inside) == 0 {
 			of[i] = filepath.Dir(h.Path)

@@ -16,9 +16,9 @@ import (
 	"distlabs/grader/say"
 )
 
-// A clone is a folder with a git repository in it. Its current files are graded, unless a
-// revision or a time is selected. If they are the same as in the last commit, its time is the
-// time of submission; otherwise that time is unknown.
+// A clone is a folder with a git repository in it. Its current files are graded, unless a revision or a time
+// is selected. If they are the same as in the last commit, its time is the submission time; otherwise that
+// time is unknown.
 
 // gitDir returns the folder of the git repository of a folder, which is the folder itself if it
 // is a bare repository. It returns "" if there is none.
@@ -132,7 +132,7 @@ func isEmpty(dir string) bool {
 	return err == nil && !slices.ContainsFunc(entries, func(e os.DirEntry) bool { return e.Name() != ".git" })
 }
 
-// blobID returns the name that git gives a text, with the hash that another name has.
+// blobID returns git's object name for text. It uses the hash function of the object name like.
 func blobID(text []byte, like string) string {
 	object := fmt.Appendf(nil, "blob %d\x00%s", len(text), text)
 	if len(like) == 2*sha256.Size {
@@ -141,10 +141,11 @@ func blobID(text []byte, like string) string {
 	return fmt.Sprintf("%x", sha1.Sum(object))
 }
 
-// clocks is the time by which the clocks of two machines may differ.
-const clocks = 5 * time.Minute
+// clockSkew is the amount by which the clocks of two machines may differ.
+const clockSkew = 5 * time.Minute
 
-// AtCommit returns the submission with the time and a note of its commit.
+// AtCommit returns h with a note about the graded commit, and with any doubts about its date. If h has no
+// submission time and there are no uncommitted changes, the time is taken from the commit.
 func (h HandIn) AtCommit(commit Commit) HandIn {
 	unknown := ""
 	if h.At.IsZero() {
@@ -174,7 +175,7 @@ func (h HandIn) AtCommit(commit Commit) HandIn {
 func (h HandIn) committed(commit Commit) (_ HandIn, note string) {
 	zone := commit.At.Location()
 	if !h.Deadline.IsZero() {
-		zone = h.Deadline.Location() // that of the course
+		zone = h.Deadline.Location() // the course's zone
 	} else if !h.At.IsZero() {
 		zone = h.At.Location()
 	}
@@ -213,7 +214,7 @@ func (h HandIn) committed(commit Commit) (_ HandIn, note string) {
 	earliest := h
 	earliest.At = h.Earliest
 	switch {
-	case !late(done.committed) && (latest.After(done.committed.Add(clocks)) || late(latest)):
+	case !late(done.committed) && (latest.After(done.committed.Add(clockSkew)) || late(latest)):
 		doubt("commit %s is dated %s, but it is based on a commit of %s. "+
 			"Students can set the date of a commit: ask the student, and %s",
 			done.id, at(done.committed), at(latest), lookUp)

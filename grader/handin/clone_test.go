@@ -157,10 +157,10 @@ func TestClonesWithABadRepository(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, tree.Go, 1)
 	h = At(dir)
-	require.Contains(t, h.AtCommit(*commit).Notes[0], "its .git is no repository")
+	require.Contains(t, h.AtCommit(*commit).Notes[0], "its .git is not a repository")
 	h.Revision.Name = "main"
 	_, _, err = h.Read(nil)
-	require.ErrorContains(t, err, "its .git is no repository")
+	require.ErrorContains(t, err, "its .git is not a repository")
 }
 
 // The repository of a student who has never pushed is empty.

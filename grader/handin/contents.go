@@ -17,9 +17,9 @@ import (
 // A labFolder is the folder of a lab in the history of a repository.
 type labFolder struct {
 	lab   string
-	dir   string                      // in the graded commit
+	dir   string                      // its path in the graded commit
 	work  []string                    // the graded files that differ from the stubs
-	stubs map[string][]byte           // the others, by their names
+	stubs map[string][]byte           // the graded files that equal the stubs, by name
 	files map[*node]map[string]string // the ids of the .go files in each commit, by their names
 }
 
@@ -157,8 +157,8 @@ func (g *git) readFolder(f *labFolder, all []*node) error {
 	return nil
 }
 
-// pathsOf returns the paths that the files of a lab have had up to a commit: first those in the present folder, then
-// the others from the top down.
+// pathsOf returns the paths that the files of a lab have had up to a commit: first the paths in the present
+// folder, then the others from the top down.
 func (g *git) pathsOf(f *labFolder, last *node) ([]string, error) {
 	text, err := g.run("", maxRefBytes, "log", "--full-history", "-m", "--name-only", "--no-renames", "-z", "--format=",
 		fmt.Sprint("--max-count=", maxCommits), last.id, "--", ":(literal)"+f.dir, ":(glob)**/"+f.lab+"/*.go")
@@ -181,8 +181,8 @@ func (g *git) pathsOf(f *labFolder, last *node) ([]string, error) {
 	return slices.Compact(paths), err
 }
 
-// deleted returns the files that a folder no longer has, and that would have been graded. then and now have the ids of
-// its files.
+// deleted returns the files that a folder no longer has, and that would have been graded. then and now map
+// its file names to their ids.
 func (g *git) deleted(then, now map[string]string, stubs map[string][]byte) (names []string, err error) {
 	texts := slices.Collect(maps.Values(stubs))
 	for _, name := range slices.Sorted(maps.Keys(then)) {

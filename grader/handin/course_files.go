@@ -9,15 +9,15 @@ import (
 	"distlabs/labrpc/source"
 )
 
-// ModuleFile is the name of the file with a module's version of Go.
+// ModuleFile is the name of the file that sets a module's Go version.
 const ModuleFile = "go.mod"
 
 // maxCourseFiles is more than the number of the course's files that a student's code can import.
 const maxCourseFiles = 100
 
-// A CourseFile is a student's copy of a file of the course. It is never compiled.
+// A CourseFile is a student's copy of a file that the course provides. It is never compiled.
 type CourseFile struct {
-	Path     string // in the submission
+	Path     string // its path in the submission
 	InCourse string // its slash-separated path in the course
 	Text     []byte
 }

@@ -10,7 +10,7 @@ import (
 	"distlabs/grader/people"
 )
 
-// Dates are the flags for deadlines.
+// Dates holds the flags and settings for deadlines.
 type Dates struct {
 	Deadline string `json:"deadline,omitempty" placeholder:"TIME" help:"The deadline, such as 2026-11-30T23:59, optionally with a zone (default: from course.yaml, or else from the export)."`
 	Zone     string `json:"zone,omitempty" placeholder:"ZONE" help:"The time zone, such as Europe/Berlin (default: from course.yaml, or else this machine's)."`
@@ -20,7 +20,7 @@ type Dates struct {
 
 	BeforeDeadline bool `json:"before_deadline,omitempty" help:"Grade the last commit before each student's deadline."`
 
-	// CourseDeadline and CourseZone are those in course.yaml. They count if the flags are empty.
+	// CourseDeadline and CourseZone come from course.yaml. They apply if Deadline and Zone are empty.
 	CourseDeadline string `json:"course_deadline,omitempty" kong:"-"`
 	CourseZone     string `json:"course_zone,omitempty" kong:"-"`
 
@@ -30,10 +30,10 @@ type Dates struct {
 	// Grace is the time after a deadline in which a submission still counts as on time.
 	Grace time.Duration `json:"-" kong:"-"`
 
-	last time.Time // the latest deadline in the list, including students without a submission
+	lastDeadline time.Time // the latest deadline in the list, including students without a submission
 }
 
-// Date is like [Dates.Apply], but returns only two kinds of messages.
+// Date is like [Dates.Apply], but returns only the Unknown and Uncertain messages of the result.
 func (o *Dates) Date(handIns []HandIn, students []people.Team) (unknown, uncertain []string, err error) {
 	d, err := o.Apply(handIns, students, "the roster")
 	if err != nil {
@@ -46,7 +46,7 @@ func (o *Dates) Date(handIns []HandIn, students []people.Team) (unknown, uncerta
 func (o *Dates) AllOver(handIns []HandIn, now time.Time) bool {
 	now = now.Add(-o.Grace)
 	isOpen := func(h HandIn) bool { return h.Deadline.IsZero() || now.Before(h.Deadline) }
-	return now.After(o.last) && !slices.ContainsFunc(handIns, isOpen)
+	return now.After(o.lastDeadline) && !slices.ContainsFunc(handIns, isOpen)
 }
 
 // In returns the course's time zone.

@@ -10,69 +10,72 @@ import (
 	"distlabs/grader/people"
 )
 
-// The deadline of a student is in the first of these places that has one:
+// A student's deadline comes from the first of these sources that sets one:
 //
 //  1. the list of extensions
 //  2. the column deadline of the roster
 //  3. an extension or a due date in Moodle's grading worksheet, if it is after the general deadline
-//  4. the general deadline: -deadline, or else that in course.yaml, or else the due date in the export or in the
+//  4. the general deadline: -deadline, or else course.yaml, or else the due date in the export or in the
 //     worksheet
 //
-// The deadline in course.yaml does not replace the extensions in an export: those due dates that are later than its
-// earliest one.
+// The deadline in course.yaml does not replace the extensions in an export, which are the due dates that are
+// later than its earliest one.
 //
 // For a group, the latest deadline of its members counts.
 
 // A Deadline is the deadline of a student or a group.
 type Deadline struct {
-	At       time.Time `json:"at,omitzero"`         // zero if there is none, or if it is open
-	From     string    `json:"from,omitempty"`      // the flag or the line that has set it
-	Open     string    `json:"open,omitempty"`      // why the deadline is not known, although the student has one
-	HandedIn bool      `json:"handed_in,omitempty"` // a list has a time of submission for the student
+	At       time.Time `json:"at,omitzero"`         // zero if there is no deadline, or if Open is set
+	From     string    `json:"from,omitempty"`      // the flag or the line that set At
+	Open     string    `json:"open,omitempty"`      // why the student's deadline is unknown, or ""
+	HandedIn bool      `json:"handed_in,omitempty"` // a list gives the student's submission time
 
-	// Listed holds the student's deadlines and times of submission as the staff wrote them into their lists.
+	// Listed holds the student's deadlines and submission times as the staff wrote them into their lists.
 	Listed string `json:"listed,omitempty"`
 
-	// Unconfirmed is true if the deadline is only that of course.yaml, and the platform shows that the submission is
-	// on time, or that the student can still submit. It must then cost no points.
+	// Unconfirmed reports that the deadline comes only from course.yaml, and that the platform shows the
+	// submission as on time or still accepts one. Missing such a deadline must not cost points.
 	Unconfirmed bool `json:"unconfirmed,omitempty"`
 }
 
-// Deadlines are the deadlines of a class, and the messages about the lists that they come from.
+// Deadlines holds a class's deadlines, and messages about the lists that they come from.
 type Deadlines struct {
 	Of        []Deadline // in the order of the students
-	Unknown   []string   // rows of the list of extensions that fit no submission
+	Unknown   []string   // rows in the list of extensions that match no submission
 	Uncertain []string   // cases that the staff must decide
 	Unused    []string   // cells that have no effect, with the reason
 }
 
-// A dating finds the deadlines of a class.
-type dating struct {
+// A deadlineResolver holds the state of [Dates.Apply].
+//
+// Invariant: after setGeneral, Of and general have the same length, and index i refers to handIns[i] and
+// students[i], where these exist.
+type deadlineResolver struct {
 	Deadlines
 	dates    *Dates
 	zone     *time.Location
-	deadline time.Time // of the flag or of the course, or zero
-	from     string    // which of them has set it
+	deadline time.Time // from the flag or from course.yaml, or zero
+	from     string    // the source of deadline
 	handIns  []HandIn
-	students []people.Team // those of handIns, and then those without a submission
-	roster   string        // the name of its file
+	students []people.Team // the students of each submission, then the students without one
+	roster   string        // the roster's file name
 
-	general []time.Time              // the deadline of each student without an extension
-	listed  map[people.Member]string // the line with the deadline of a student; the index -1 is a whole group
-	timed   map[int]entry            // the row with the time of a submission
+	general       []time.Time              // the deadline of each student without an extension
+	deadlineLines map[people.Member]string // the line that set a student's deadline; At == -1 means the whole group
+	timeRows      map[int]entry            // the row that set a submission's time
 }
 
-// Apply sets the deadlines of submissions, the times of submission that lists have, and the revision that is graded.
-// students has what is known about the students of each submission, and then the students without one. roster is the
-// file from which their rows are.
+// Apply sets each submission's deadline, its submission time if a list gives one, and the revision to grade.
+// students must describe the students of each submission, in the order of handIns, followed by the students
+// without a submission. roster names the file that their rows come from.
 func (o *Dates) Apply(handIns []HandIn, students []people.Team, roster string) (*Deadlines, error) {
-	d := &dating{
-		dates:    o,
-		handIns:  handIns,
-		students: students,
-		roster:   roster,
-		listed:   make(map[people.Member]string),
-		timed:    make(map[int]entry),
+	d := &deadlineResolver{
+		dates:         o,
+		handIns:       handIns,
+		students:      students,
+		roster:        roster,
+		deadlineLines: make(map[people.Member]string),
+		timeRows:      make(map[int]entry),
 	}
 	var err error
 	if d.zone, err = o.In(); err != nil {
@@ -106,7 +109,7 @@ func (o *Dates) Apply(handIns []HandIn, students []people.Team, roster string) (
 }
 
 // setGeneral gives each student the deadline without extensions.
-func (d *dating) setGeneral() {
+func (d *deadlineResolver) setGeneral() {
 	var dues []time.Time
 	for _, h := range d.handIns {
 		if !h.Due.IsZero() {
@@ -143,7 +146,7 @@ func (d *dating) setGeneral() {
 
 // shareInGroups gives the members of a group without a submission the latest deadline of any of them. The members of
 // a group with a submission have only one deadline anyway.
-func (d *dating) shareInGroups() {
+func (d *deadlineResolver) shareInGroups() {
 	groups := make(map[string][]int)
 	for e, student := range d.rows {
 		name := cmp.Or(e.HandIn, e.Group)
@@ -163,7 +166,7 @@ func (d *dating) shareInGroups() {
 
 // compareWithPlatform marks the deadlines of course.yaml that the platform does not confirm. The staff may have moved
 // the due date only there.
-func (d *dating) compareWithPlatform() {
+func (d *deadlineResolver) compareWithPlatform() {
 	for i := range d.Of {
 		own := &d.Of[i]
 		if own.From != fromCourse || own.HandedIn {
@@ -193,7 +196,7 @@ const (
 )
 
 // extend sets the deadline of a student or group, unless it is later already.
-func (d *dating) extend(i int, until time.Time, from string) {
+func (d *deadlineResolver) extend(i int, until time.Time, from string) {
 	if until.After(d.Of[i].At) {
 		d.Of[i].At = until
 		d.Of[i].From = from
@@ -201,11 +204,11 @@ func (d *dating) extend(i int, until time.Time, from string) {
 }
 
 // finish copies the deadlines to the submissions.
-func (d *dating) finish() error {
+func (d *deadlineResolver) finish() error {
 	for i := range d.Of {
 		own := &d.Of[i]
-		if own.At.After(d.dates.last) {
-			d.dates.last = own.At
+		if own.At.After(d.dates.lastDeadline) {
+			d.dates.lastDeadline = own.At
 		}
 		if own.Open != "" {
 			own.At = time.Time{}
@@ -221,7 +224,7 @@ func (d *dating) finish() error {
 		if !h.At.IsZero() {
 			h.At = h.At.In(d.zone)
 		}
-		if e, ok := d.timed[i]; ok {
+		if e, ok := d.timeRows[i]; ok {
 			doubtTime(h, e)
 		}
 		h.Revision.Name = d.dates.Revision

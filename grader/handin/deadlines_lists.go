@@ -14,12 +14,12 @@ import (
 
 // This file reads deadlines and times of submission from the list of extensions and from the roster.
 
-// An entry has the times in a row of a list.
+// An entry holds a row of a list, with its times parsed.
 type entry struct {
 	people.Row
 	file     string
-	until    time.Time // zero if the row has no deadline, or an additional time
-	more     *longer
+	until    time.Time // zero if the row gives no deadline, or gives extra time instead
+	more     *extraTime
 	handedIn time.Time
 }
 
@@ -31,7 +31,7 @@ func (e entry) String() string { return fmt.Sprintf("%s: %s", e.line(), e.Row) }
 func (e entry) fail(err error) error { return fmt.Errorf("%s, %s: %w", e.line(), e.Row, err) }
 
 // useList applies the list of extensions.
-func (d *dating) useList() error {
+func (d *deadlineResolver) useList() error {
 	file := d.dates.Extensions
 	list, err := people.Read(file)
 	if err != nil {
@@ -72,8 +72,8 @@ func (d *dating) useList() error {
 	return nil
 }
 
-// useEntry applies a row of the list of extensions to the students whom it fits.
-func (d *dating) useEntry(e entry, found []int) error {
+// useEntry applies a row of the list of extensions to the students that it matches.
+func (d *deadlineResolver) useEntry(e entry, found []int) error {
 	if len(found) == 0 {
 		d.Unknown = append(d.Unknown, fmt.Sprintf("%s fits no submission", e))
 		return nil
@@ -115,7 +115,7 @@ func (d *dating) useEntry(e entry, found []int) error {
 }
 
 // useRoster applies the columns deadline and handed in of the roster.
-func (d *dating) useRoster() error {
+func (d *deadlineResolver) useRoster() error {
 	var all []people.Row
 	for e := range d.rows {
 		all = append(all, e.Row)
@@ -157,7 +157,7 @@ func (d *dating) useRoster() error {
 }
 
 // rows yields the rows of the roster, with their students.
-func (d *dating) rows(yield func(entry, people.Member) bool) {
+func (d *deadlineResolver) rows(yield func(entry, people.Member) bool) {
 	for i, s := range d.students {
 		for at, row := range s.Rows {
 			if !yield(entry{Row: row, file: d.roster}, people.Member{Of: i, At: at}) {
@@ -177,8 +177,8 @@ func orderOf(rows []people.Row) dateOrder {
 }
 
 // readDeadline reads the deadline in a row.
-func (d *dating) readDeadline(e *entry, order dateOrder) (err error) {
-	if more, notLonger := parseLonger(e.Deadline); notLonger == nil {
+func (d *deadlineResolver) readDeadline(e *entry, order dateOrder) (err error) {
+	if more, notExtraTime := parseExtraTime(e.Deadline); notExtraTime == nil {
 		e.more = &more
 	} else if e.Deadline != "" {
 		e.until, err = order.parse(e.Deadline, d.zone)
@@ -190,14 +190,14 @@ func (d *dating) readDeadline(e *entry, order dateOrder) (err error) {
 	if e.more != nil && !d.deadline.IsZero() {
 		until = e.more.after(d.deadline, d.zone)
 	}
-	if until.After(d.dates.last) { // also if the row fits nobody
-		d.dates.last = until
+	if until.After(d.dates.lastDeadline) { // even if the row matches no student
+		d.dates.lastDeadline = until
 	}
 	return d.checkLater(*e, until, d.deadline)
 }
 
 // checkLater returns an error if an extension ends before the deadline, because its date must be wrong.
-func (d *dating) checkLater(e entry, until, deadline time.Time) error {
+func (d *deadlineResolver) checkLater(e entry, until, deadline time.Time) error {
 	if until.IsZero() || !until.Before(deadline.Truncate(time.Minute)) {
 		return nil
 	}
@@ -206,12 +206,12 @@ func (d *dating) checkLater(e entry, until, deadline time.Time) error {
 }
 
 // useDeadline gives a student the deadline in a row.
-func (d *dating) useDeadline(e entry, student people.Member) error {
+func (d *deadlineResolver) useDeadline(e entry, student people.Member) error {
 	i, until := student.Of, e.until
-	if line := d.listed[student]; line != "" {
+	if line := d.deadlineLines[student]; line != "" {
 		d.unused(e, "the earlier one of two deadlines", line+" has one, too")
 	}
-	d.listed[student] = e.line()
+	d.deadlineLines[student] = e.line()
 	d.addListed(i, "deadline", cmp.Or(e.Deadline, e.Due))
 	if e.more != nil && d.general[i].IsZero() {
 		why := fmt.Sprintf("%s has %s more, but there is no deadline; use -deadline", e, e.Deadline)
@@ -229,7 +229,7 @@ func (d *dating) useDeadline(e entry, student people.Member) error {
 }
 
 // addListed adds a cell to [Deadline.Listed]. The order of the rows does not matter.
-func (d *dating) addListed(i int, heading, cell string) {
+func (d *deadlineResolver) addListed(i int, heading, cell string) {
 	const separator = "; "
 	cells := []string{heading + " " + cell}
 	if d.Of[i].Listed != "" {
@@ -240,15 +240,15 @@ func (d *dating) addListed(i int, heading, cell string) {
 }
 
 // listedIn returns the line that has set the deadline of a student, or "".
-func (d *dating) listedIn(student people.Member) string {
-	return cmp.Or(d.listed[student], d.listed[people.Member{Of: student.Of, At: -1}])
+func (d *deadlineResolver) listedIn(student people.Member) string {
+	return cmp.Or(d.deadlineLines[student], d.deadlineLines[people.Member{Of: student.Of, At: -1}])
 }
 
 // useTime gives a submission the time in a row. For a group, the last time in a list counts.
-func (d *dating) useTime(e entry, i int) {
+func (d *deadlineResolver) useTime(e entry, i int) {
 	d.Of[i].HandedIn = true
 	d.addListed(i, "handed in", e.HandedIn)
-	other, twice := d.timed[i]
+	other, twice := d.timeRows[i]
 	switch {
 	case i >= len(d.handIns):
 		return
@@ -260,16 +260,16 @@ func (d *dating) useTime(e entry, i int) {
 	}
 	if !twice || e.handedIn.After(other.handedIn) {
 		d.handIns[i].At = e.handedIn
-		d.timed[i] = e
+		d.timeRows[i] = e
 	}
 }
 
 // matters reports whether the time of a submission is needed from the roster.
-func (d *dating) matters(i int) bool {
-	return i < len(d.handIns) && !d.Of[i].At.IsZero() && cmp.Or(d.timed[i].file, d.roster) == d.roster
+func (d *deadlineResolver) matters(i int) bool {
+	return i < len(d.handIns) && !d.Of[i].At.IsZero() && cmp.Or(d.timeRows[i].file, d.roster) == d.roster
 }
 
-// doubtTime marks the time of a submission as uncertain if its row leaves open how late it is.
+// doubtTime marks the time of a submission as uncertain if its row does not show how late it is.
 func doubtTime(h *HandIn, e entry) {
 	if h.Deadline.IsZero() {
 		return
@@ -291,6 +291,6 @@ func doubtTime(h *HandIn, e entry) {
 	}
 }
 
-func (d *dating) unused(e entry, what, why string) {
+func (d *deadlineResolver) unused(e entry, what, why string) {
 	d.Unused = append(d.Unused, fmt.Sprintf("%s: %s of %s, because %s", e.line(), what, e.Row, why))
 }

@@ -13,7 +13,7 @@ import (
 
 // useMoodle applies the extensions and the due dates in Moodle's grading worksheet. If a date cannot be read, the
 // deadline is open, so that the submission is not late.
-func (d *dating) useMoodle() {
+func (d *deadlineResolver) useMoodle() {
 	var early []entry // with a due date before the deadline
 	for e, student := range d.rows {
 		i := student.Of
@@ -53,7 +53,7 @@ func (d *dating) useMoodle() {
 }
 
 // dueIn returns the due date in a row of Moodle's grading worksheet. The staff may have typed it there.
-func (d *dating) dueIn(row people.Row) (time.Time, error) {
+func (d *deadlineResolver) dueIn(row people.Row) (time.Time, error) {
 	due, err := row.DueAt(d.zone)
 	if err == nil {
 		return due, nil
@@ -65,15 +65,15 @@ func (d *dating) dueIn(row people.Row) (time.Time, error) {
 }
 
 // checkMoodleTimes returns an error if a submission has a deadline, and its time in the worksheet cannot be read.
-func (d *dating) checkMoodleTimes() error {
+func (d *deadlineResolver) checkMoodleTimes() error {
 	for e, student := range d.rows {
 		i := student.Of
 		if i >= len(d.handIns) || e.Modified == "" || e.Modified == "-" {
 			continue
 		}
 		switch {
-		case d.timed[i].file != "":
-			d.unused(e, "the time of submission in Moodle", d.timed[i].file+" has one")
+		case d.timeRows[i].file != "":
+			d.unused(e, "the time of submission in Moodle", d.timeRows[i].file+" has one")
 		case !e.Submitted(d.zone).IsZero():
 		case d.matters(i) && d.handIns[i].At.IsZero():
 			return e.fail(fmt.Errorf("the time of submission cannot be read: %q; download the worksheet in English, "+

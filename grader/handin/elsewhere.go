@@ -18,9 +18,10 @@ import (
 // maxBranches is the number of branches that are searched.
 const maxBranches = 50
 
-// Elsewhere returns the places outside the labs' folders that have other versions of a lab's files. tree
-// and commit are the results of Read, and stubs the unchanged files by their names. late has the branches that got them
-// only after the deadline, if the last commit before it is graded.
+// Elsewhere describes the folders and branches, other than the graded ones, that contain changed versions of
+// a lab's files. tree and commit are the results of [HandIn.Read], and stubs holds the unchanged files by
+// name. If the last commit before the deadline is graded, late lists the branches that got such versions only
+// after the deadline.
 func (h HandIn) Elsewhere(box sandbox.Sandbox, tree *Tree, commit *Commit,
 	stubs map[string][]byte) (places, late []string) {
 	for dir, names := range tree.versionsOf(stubs) {
@@ -33,7 +34,7 @@ func (h HandIn) Elsewhere(box sandbox.Sandbox, tree *Tree, commit *Commit,
 	}
 	slices.Sort(places)
 	at := gitDir(h.home())
-	if at == "" || len(h.Inside) > 0 || h.files {
+	if at == "" || len(h.Inside) > 0 || h.ignoreGit {
 		return places, nil
 	}
 	var branches []branch
@@ -103,14 +104,14 @@ func (t *Tree) versionsOf(stubs map[string][]byte) map[string][]string {
 	return found
 }
 
-// SameText reports whether two texts differ at most in the line endings of Windows.
+// SameText reports whether two texts differ only in LF and CRLF line endings, if at all.
 func SameText(a, b []byte) bool { return bytes.Equal(withLF(a), withLF(b)) }
 
-// withLF replaces the line endings of Windows.
+// withLF replaces CRLF line endings by LF.
 func withLF(text []byte) []byte { return bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n")) }
 
-// Nested returns why the folders of labs are missing, if git did not add them because each has a
-// repository of its own, or if archives are nested too deeply.
+// Nested returns messages that explain why the labs' folders are missing, if the cause is nesting: git did
+// not add a folder because it is a repository itself, or an archive is nested too deeply.
 func (t *Tree) Nested(labs []string) (lines []string) {
 	for _, l := range t.LeftOut {
 		if l.Why == tooDeep {

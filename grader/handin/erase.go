@@ -13,8 +13,8 @@ import (
 	"distlabs/grader/disk"
 )
 
-// Erase deletes a submission from the disk. Of an export, it deletes only the files of this student. It returns an
-// error if these are in an archive other than a .zip.
+// Erase deletes a submission from the disk. In an export, it deletes only this student's files. It returns an
+// error if the export is an archive other than a .zip.
 func (h HandIn) Erase() error {
 	info, err := os.Stat(h.Path)
 	switch {
@@ -33,9 +33,9 @@ func (h HandIn) Erase() error {
 	return err
 }
 
-// eraseZipped writes a .zip again, without the student's files.
+// eraseZipped rewrites a .zip without the student's files.
 func (h HandIn) eraseZipped() error {
-	other := fmt.Errorf("%s has the files of other students too, and is no simple .zip", h.Path)
+	other := fmt.Errorf("%s contains the files of other students too, and is not a plain .zip", h.Path)
 	from, err := zip.OpenReader(h.Path)
 	if err != nil {
 		return other

@@ -21,10 +21,11 @@ func mistakef(format string, args ...any) error { return mistake{fmt.Errorf(form
 // IsMistake reports whether the student is known to have caused an error of [HandIn.Read] or [Tree.DropVersions].
 func IsMistake(err error) bool { return errors.As(err, new(mistake)) }
 
-// NeedsStaff reports whether the text of an error in an old report leaves open what the student has submitted. These
-// reports do not store the kind of an error. For an error value, use [IsMistake].
+// NeedsStaff reports whether an error text from an old report describes an error that the staff must look at,
+// because it is unclear what the student submitted. Old reports do not store the kind of an error. For an
+// error value, use [IsMistake].
 func NeedsStaff(text string) bool {
-	// These are the words of released versions. They must not follow today's messages.
+	// These are the texts that released versions wrote. Do not update them when a message changes.
 	causes := []string{
 		"it is a shallow clone",
 		"may have been pushed in time",

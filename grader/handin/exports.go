@@ -7,10 +7,9 @@ import (
 	"strings"
 )
 
-// An export is a folder or archive in which a teaching platform gives the staff all
-// submissions of a class. Only a path that the staff names alone can be an export. Among other
-// submissions, an archive that looks like an export may come from a student, who could replace
-// the submissions of others with it.
+// An export is a folder or archive in which a teaching platform gives the staff all submissions of a class.
+// Only a path that the staff names alone can be an export. Among other submissions, an archive that looks
+// like an export may come from a student, who could replace the submissions of others with it.
 type export struct {
 	form    string // such as "an export of Canvas"
 	found   []HandIn
@@ -19,9 +18,9 @@ type export struct {
 
 // A Member is a file or folder of an export that belongs to one student.
 type Member struct {
-	Name   string // its path; that of a folder ends in a slash
+	Name   string // its path in the export, which ends in a slash for a folder
 	As     string // the name that the student gave it; "" for a folder
-	Upload bool   // the student uploaded it, or the files in it, so archives in it are unpacked
+	Upload bool   // the student uploaded it, or the files in it, so its archives are unpacked
 }
 
 // forms are the functions that recognise the exports of each platform. They return nil for
@@ -119,8 +118,7 @@ func recognise(l *listing) (*export, error) {
 	return nil, nil
 }
 
-// most reports whether a platform has given these names: at least half of them, and all those
-// of .go files.
+// most reports whether is accepts at least half of the names, and the names of all .go files.
 func most(names []string, is func(string) bool) bool {
 	n := 0
 	for _, name := range names {

@@ -11,7 +11,7 @@ import (
 	"time"
 )
 
-// Digest returns a hash of the graded files. It ignores the line endings of Windows.
+// Digest returns a hash of the graded files. It ignores the difference between LF and CRLF line endings.
 func (s *Submission) Digest() string {
 	hash := sha256.New()
 	for _, name := range slices.Sorted(maps.Keys(s.Files)) {
@@ -23,7 +23,7 @@ func (s *Submission) Digest() string {
 // Uploaded returns the time of the student's newest file in an export. It returns the zero time if the submission is
 // not in an export, or if its files have no times.
 //
-// The files inside a student's own archive do not count, because their times are those of the student's computer.
+// The files inside a student's own archive do not count, because their times come from the student's computer.
 func (h HandIn) Uploaded() (newest time.Time) {
 	add := func(at time.Time) {
 		if at.Year() > firstZipYear && at.After(newest) {
@@ -32,18 +32,18 @@ func (h HandIn) Uploaded() (newest time.Time) {
 	}
 	for _, m := range h.Inside {
 		switch {
-		case h.from == nil:
+		case h.export == nil:
 		case !strings.HasSuffix(m.Name, "/"):
-			add(h.from.file(m.Name).at)
-		case h.from.packed():
-			for name, f := range h.from.zipped {
+			add(h.export.file(m.Name).at)
+		case h.export.packed():
+			for name, f := range h.export.zipped {
 				if strings.HasPrefix(name, m.Name) && !strings.HasSuffix(name, "/") {
 					add(f.Modified)
 				}
 			}
 		default:
 			// Read reports the errors.
-			_ = fs.WalkDir(os.DirFS(h.from.where(m.Name)), ".", func(_ string, e fs.DirEntry, err error) error {
+			_ = fs.WalkDir(os.DirFS(h.export.where(m.Name)), ".", func(_ string, e fs.DirEntry, err error) error {
 				if err != nil || e.IsDir() || ignored(e.Name()) {
 					return nil
 				}

@@ -20,17 +20,16 @@ import (
 	"distlabs/grader/people"
 )
 
-// gradescopeIndex is the file in an export of Gradescope that names the students of each
-// folder.
+// gradescopeIndex is the file in a Gradescope export that names each folder's students.
 const gradescopeIndex = "submission_metadata.yml"
 
-// Limits of this file.
+// Size limits for gradescopeIndex.
 const (
 	maxIndex     = 4 << 30  // bytes that are read
 	maxIndexKept = 64 << 20 // bytes that are used
 )
 
-// A gradescopeEntry is the entry of one folder in this file.
+// A gradescopeEntry is one folder's entry in gradescopeIndex.
 type gradescopeEntry struct {
 	Submitters []struct {
 		Name          string `yaml:":name"`
@@ -58,11 +57,11 @@ func (d *gradescopeDue) time() time.Time {
 	return at
 }
 
-// GradescopeMetadata is the file next to a submission in a container of Gradescope.
+// GradescopeMetadata is the name of the metadata file next to a submission in a Gradescope container.
 const GradescopeMetadata = "submission_metadata.json"
 
-// DateByGradescope sets the time of submission and the deadline from such a file. Of several
-// due dates the latest counts, because students may have an extension.
+// DateByGradescope sets h.At and h.Deadline from a [GradescopeMetadata] file. If the file contains several
+// due dates, the latest counts, because a student may have an extension.
 func (h *HandIn) DateByGradescope(file string) error {
 	text, err := os.ReadFile(file)
 	if err != nil {
@@ -127,7 +126,7 @@ func gradescopeExport(l *listing) (*export, error) {
 			leave(dir, "%s names this folder, but it does not exist", gradescopeIndex)
 			continue
 		}
-		h := HandIn{Path: l.where(dir), files: true}
+		h := HandIn{Path: l.where(dir), ignoreGit: true}
 		if l.packed() {
 			h = l.member(Member{Name: dir + "/"})
 		}
@@ -185,9 +184,9 @@ func (e *gradescopeEntry) describe(h *HandIn, dir string) (nameless bool) {
 	return nameless
 }
 
-// readGradescopeIndex reads the file. For each submission it repeats the output of the
-// autograder, also for earlier attempts, so the file of a large class may have gigabytes. Only
-// the few lines that are used are kept and parsed.
+// readGradescopeIndex reads gradescopeIndex. The file repeats the autograder's output for each submission,
+// including earlier attempts, so it can be gigabytes long for a large class. Only the few lines that are used
+// are kept and parsed.
 func readGradescopeIndex(open opener) (map[string]gradescopeEntry, error) {
 	r, err := open()
 	if err != nil {
@@ -256,7 +255,7 @@ func gradescopeLines(from io.Reader) ([]byte, error) {
 	}
 }
 
-// gradescopeTime reads a time as Ruby writes it: a text, or a record with a field utc.
+// gradescopeTime reads a time as Ruby writes it: a string, or a record with a field utc.
 func gradescopeTime(n *yaml.Node) (time.Time, error) {
 	if n.Kind == yaml.AliasNode {
 		n = n.Alias

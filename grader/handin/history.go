@@ -16,25 +16,25 @@ import (
 	"distlabs/grader/say"
 )
 
-// All labs share a repository, so the last commit is often about the next lab. The time of submission is that of the
-// first commit, along the first parents, since which all graded files have had their present contents.
+// All labs share a repository, so the last commit is often about the next lab. The submission time is the
+// time of the commit that gave all graded files their present contents, following first parents.
 
 // maxCommits is the number of the newest commits that are searched.
 const maxCommits = 2000
 
-// A history has what a repository shows about the work on a lab.
+// A history describes a repository's work on a lab.
 type history struct {
 	since  *node     // the commit that completed the work
-	latest time.Time // of the commits on which it is based
-	first  bound     // the work may have been complete since then
-	resets []reset   // after since
+	latest time.Time // the latest date of the commits that since is based on
+	first  bound     // the earliest time at which the work may have been complete
+	resets []reset   // the files that were replaced by stubs after since
 	missed *node     // a commit from before the deadline with work that the graded one lacks; may be nil
 }
 
 // A bound is the earliest time at which a version of the files can have existed.
 type bound struct {
 	at  time.Time // zero if nothing limits it
-	why string    // it can be before the date of the commit; "" if it is that date
+	why string    // why at can be before the commit's date; "" if it is that date
 }
 
 // A node is a commit in the graph of a repository.
@@ -51,7 +51,7 @@ func (n *node) began() time.Time {
 	return slices.MinFunc([]time.Time{n.authored, n.committed}, time.Time.Compare)
 }
 
-// unchangedSince returns the first commit, along the first parents, since which the version has been that of n.
+// unchangedSince follows first parents from n, and returns the oldest commit before the version changes.
 func (n *node) unchangedSince() *node {
 	for len(n.parents) > 0 && n.parents[0].version == n.version {
 		n = n.parents[0]
@@ -59,15 +59,16 @@ func (n *node) unchangedSince() *node {
 	return n
 }
 
-// ReadHistory searches a repository for the time since which the files of a submission have been as they are, and for
-// work from before the deadline that its commit lacks. [HandIn.AtCommit] uses the results. Files that are the same as
-// the stubs do not count. If the history cannot be searched, the submission loses no points for lateness.
+// ReadHistory searches a repository for the commit that gave a submission's files their present contents, and
+// for work from before the deadline that the graded commit lacks. [HandIn.AtCommit] uses the results. Files
+// that are the same as the stubs do not count. If the history cannot be searched, the submission loses no
+// points for lateness.
 func (h HandIn) ReadHistory(box sandbox.Sandbox, sub *Submission, stubs map[string][]byte) {
 	if sub.Commit == nil || sub.Commit.ID == "" || len(sub.Commit.Uncommitted) > 0 {
 		return
 	}
 	if !h.At.IsZero() && h.Revision.Before.IsZero() {
-		return // a list or the platform has the time
+		return // a list or the platform gives the time
 	}
 	found := new(history)
 	err := inRepository(box, gitDir(h.home()), func(g *git) error {
@@ -149,7 +150,8 @@ func (g *git) since(found *history, labs []string, sub *Submission, stubs map[st
 	return nil
 }
 
-// boundOf returns since when the version in a commit can have existed. known has the bounds of its parents.
+// boundOf returns the earliest time at which a commit's version can have existed. known holds the bounds of
+// its parents.
 func boundOf(n *node, known map[*node]bound) bound {
 	if n.cut {
 		return bound{why: "the clone has only the newest commits (git fetch --unshallow gets the others)"}
@@ -182,8 +184,8 @@ func boundOf(n *node, known map[*node]bound) bound {
 // short returns the beginning of the name of a commit.
 func short(id string) string { return id[:min(len(id), 12)] }
 
-// missed finds the newest commit from before the deadline that has work on the lab which the graded commit lacks.
-// On a branch that was never merged, only work counts that is newer than the graded work.
+// missed finds the newest commit from before the deadline that has work on the lab which the graded commit
+// lacks. On a branch that was never merged, work counts only if it is newer than the graded work.
 func (g *git) missed(found *history, h HandIn, sub *Submission, stubs map[string][]byte) error {
 	tip, err := g.find(Revision{Name: h.Revision.Name})
 	if err != nil {
@@ -205,7 +207,7 @@ func (g *git) missed(found *history, h HandIn, sub *Submission, stubs map[string
 			merged[parent] = merged[parent] || merged[n]
 		}
 	}
-	has := make(map[*node]bool) // such work
+	has := make(map[*node]bool) // whether a commit contains such work
 	for _, n := range slices.Backward(all) {
 		if n.began().After(h.Revision.Before) {
 			continue
@@ -237,7 +239,7 @@ func (g *git) elsewhereBefore(revision string, before time.Time) string {
 		"with -commit STUDENT=%[1]s", short(n.id), say.Time(n.began().In(before.Location())))
 }
 
-// work returns the commits that give a file of the labs other contents than it has in a submission or in the stubs.
+// work returns the commits that change a lab's file to contents that match neither the submission nor the stubs.
 func (g *git) work(revisions, labs []string, sub *Submission, stubs map[string][]byte) (map[string]bool, error) {
 	args := []string{"log", "--no-merges", "--full-history", "--raw", "--no-abbrev", "--no-renames", "--format=%H"}
 	args = slices.Concat(args, revisions, []string{"--", ":(exclude,glob)**/*_test.go"})

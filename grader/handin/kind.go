@@ -14,7 +14,7 @@ type kind struct {
 	endings []string // in lower case; the first one names the kind
 	magic   string   // the content at an offset
 	at      int
-	unread  string // a name for people, if the grader cannot read this kind
+	unread  string // the kind's name in messages if the grader cannot read it, else ""
 }
 
 var kinds = []kind{
@@ -61,7 +61,7 @@ func kindOf(name string, head []byte) *kind {
 	return &kinds[i]
 }
 
-// isDocument reports whether a name is that of a document. Many documents are .zip files.
+// isDocument reports whether a name belongs to a document. Many documents are .zip files.
 func isDocument(name string) bool {
 	endings := []string{
 		".docx", ".xlsx", ".pptx", ".odt", ".ods", ".odp", ".epub", ".jar", ".pages", ".numbers", ".key",

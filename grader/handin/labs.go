@@ -14,8 +14,8 @@ import (
 	"distlabs/labrpc/source"
 )
 
-// A submission may be a whole repository with other labs and old copies. Only the files in the folders of
-// the graded lab and of those that it builds on are read, and only they count for the limits.
+// A submission may be a whole repository with other labs and old copies. Only the files in the folders of the
+// graded lab and of the labs that it builds on are read, and only they count for the limits.
 
 // labFolders returns the folders of a submission that hold files of the labs, with the lab of each. The
 // folder of a lab is the uppermost one with its name, and of several the newest. If the first lab has
@@ -113,7 +113,7 @@ func (t *Tree) load(labs []string) error {
 	return nil
 }
 
-// fetch reads the texts of files. Together they may have maxAllFiles.
+// fetch reads the texts of files. Their total size is limited to maxAllFiles.
 func (t *Tree) fetch(wanted map[*file]bool) error {
 	if len(wanted) == 0 {
 		return nil

@@ -12,7 +12,7 @@ import (
 	"strconv"
 )
 
-// If a file is stored in Git LFS, a commit has only a pointer to it:
+// If a file is stored in Git LFS, a commit contains only a pointer to it:
 //
 //	version https://git-lfs.github.com/spec/v1
 //	oid sha256:4d7a214614ab2935c943f9e0ff69d22eadbb8f32b1258daaa5e2ca10d17e2393
@@ -21,7 +21,7 @@ import (
 // The file is in the folder lfs of the repository, if it was fetched. The student can write any pointer and, in a
 // bare repository, also this folder.
 
-// maxPointer is the size of a pointer in bytes.
+// maxPointer is the maximum size of a pointer in bytes.
 const maxPointer = 1024
 
 var (
@@ -32,7 +32,7 @@ var (
 // isPointer reports whether a text is a pointer of Git LFS.
 func isPointer(text []byte) bool { return len(text) <= maxPointer && anyPointer.Match(text) }
 
-// pointerTo returns the pointer that a commit has if it stores a text in Git LFS.
+// pointerTo returns the pointer that a commit contains if it stores a text in Git LFS.
 func pointerTo(text []byte) []byte {
 	return fmt.Appendf(nil, "version https://git-lfs.github.com/spec/v1\noid sha256:%x\nsize %d\n",
 		sha256.Sum256(text), len(text))

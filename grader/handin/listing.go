@@ -17,16 +17,16 @@ import (
 
 const maxMembers = 1_000_000
 
-// A listing has the files and folders directly in a folder, or in a folder of an archive.
+// A listing holds the files and folders directly in a folder, on disk or in an archive.
 type listing struct {
-	path    string   // of the folder or archive on disk
-	top     string   // of an archive: the folder in it, which ends in a slash, or ""
-	members []string // of an archive: the paths of all its files and folders; folders end in a slash
+	path    string   // the folder or archive on disk
+	top     string   // for an archive: the folder in it, which ends in a slash, or ""
+	members []string // for an archive: the paths of all its files and folders; folders end in a slash
 
 	dirs, files []string
 	odd         []string // links and special files
 
-	zipped map[string]*zip.File // of a .zip: its files by their paths
+	zipped map[string]*zip.File // for a .zip: its files by path
 }
 
 // list lists a folder or an archive. It returns nil for everything else and for archives that
@@ -52,7 +52,7 @@ func list(path string) (*listing, error) {
 	return l, nil
 }
 
-// listZip lists a .zip. path is that of the file on disk.
+// listZip lists a .zip. path names the file on disk.
 func listZip(path string, from io.ReaderAt, size int64) (*listing, error) {
 	archive, err := newZip(from, size)
 	if err != nil {
@@ -111,7 +111,7 @@ func listFolder(dir string) (*listing, error) {
 	return l, nil
 }
 
-// level sets dirs and files to those directly in the folder top of an archive.
+// level sets dirs and files to the entries directly in the archive's folder l.top.
 func (l *listing) level() {
 	l.dirs, l.files = nil, nil
 	for _, member := range l.members {
@@ -141,7 +141,7 @@ func (l *listing) in(dir string) (*listing, error) {
 	return &deeper, nil
 }
 
-// packed reports whether the listing is that of an archive.
+// packed reports whether the listing describes an archive.
 func (l *listing) packed() bool { return l.members != nil }
 
 func (l *listing) open(name string) (io.ReadCloser, error) {
@@ -155,7 +155,7 @@ func (l *listing) open(name string) (io.ReadCloser, error) {
 	return zipOpener(f)()
 }
 
-// where returns the place of a file for people.
+// where returns the location of a file, for messages.
 func (l *listing) where(name string) string {
 	if l.packed() {
 		return l.path + ": " + say.Plain(l.top+name)
@@ -185,7 +185,7 @@ func (l *listing) inner() *listing {
 func (l *listing) member(inside ...Member) HandIn {
 	whole := *l
 	whole.top = ""
-	h := HandIn{Path: l.path, from: &whole}
+	h := HandIn{Path: l.path, export: &whole}
 	for _, m := range inside {
 		m.Name = l.top + m.Name
 		h.Inside = append(h.Inside, m)

@@ -51,8 +51,8 @@ func (t *Tree) found(name string) {
 	t.LeftOut = slices.DeleteFunc(t.LeftOut, func(l LeftOut) bool { return l.Path == name })
 }
 
-// unpackOnly replaces the tree by the archives in it if it has no .go file: people pack archives again,
-// and Moodle creates a folder around each file.
+// unpackOnly replaces the tree by the archives in it if it has no .go file: students pack archives again, and
+// Moodle creates a folder around each file.
 func (t *Tree) unpackOnly(labs []string) error {
 	if len(t.files) > 0 || len(t.packed) == 0 {
 		return nil
@@ -127,7 +127,7 @@ func unpackAll(parts []part, labs []string) (*Tree, error) {
 // join makes one tree of several. It removes the folders around the files of each tree, except
 // the folders of labs. The first of labs is the one that is graded.
 func join(parts []part, labs []string) *Tree {
-	with, inLab := 0, false // parts with .go files; one of them has a folder of the graded lab
+	with, inLab := 0, false // the number of parts with .go files; whether one has the graded lab's folder
 	for _, p := range parts {
 		if len(p.tree.files) > 0 {
 			with++
@@ -157,9 +157,8 @@ func join(parts []part, labs []string) *Tree {
 	return joined
 }
 
-// place returns the path of a file among the files of other trees: in the folder of its lab, or
-// without a folder if all .go files of the tree are in the same one, which has not the name of
-// another lab.
+// place returns the path of a file among the files of other trees: in the folder of its lab, or without a
+// folder if all .go files of the tree are in the same one, which is not named after another lab.
 func (t *Tree) place(name string, labs []string) string {
 	dirs := strings.Split(path.Dir(name), "/")
 	isLab := func(dir string) bool { return slices.Contains(labs, dir) || course.IsLab(dir) }

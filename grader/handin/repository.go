@@ -41,24 +41,23 @@ func isRepository(dir string) bool {
 		(isDir(filepath.Join(dir, "refs")) || isFile(filepath.Join(dir, "packed-refs")))
 }
 
-// A Commit is the commit that is graded.
+// A Commit describes the commit that is graded.
 type Commit struct {
-	ID          string
-	At          time.Time // by the clock of the committer, which the student can set
+	ID          string    // the commit's hash
+	At          time.Time // the committer date, which the student can set
 	Uncommitted []string  // the .go files of a clone that differ from the commit
-	Latest      time.Time // the latest date of a commit on which it is based; zero if it is not known
+	Latest      time.Time // the latest date of its ancestors; zero if it is unknown
 
 	unread     string   // why the commit is unknown
 	unmerged   string   // a branch of the server that has commits which HEAD lacks, or ""
 	history    *history // nil unless HandIn.ReadHistory was called
-	unsearched string   // why that has failed
+	unsearched string   // why ReadHistory failed, or ""
 }
 
-// A Revision selects a commit of a repository: the one of that name, or the last one on its
-// branch before a time.
+// A Revision selects a commit in a repository: the named commit, or the last commit on its branch before a given time.
 type Revision struct {
-	Name   string // "" for HEAD
-	Before time.Time
+	Name   string    // "" for HEAD
+	Before time.Time // if not zero, only commits up to this time count
 }
 
 // readRepository reads the files of the labs in a commit.
@@ -262,7 +261,7 @@ var errNoGit = errors.New("the submission is a git repository, but git is not in
 // errGit is the error if git fails, because an object is missing or damaged.
 var errGit = errors.New("git cannot read it")
 
-// run runs a git command and returns its output, which may have at most so many bytes.
+// run runs a git command and returns its output, which must not be longer than most bytes.
 func (g *git) run(input string, most int64, args ...string) (string, error) {
 	program, err := exec.LookPath("git")
 	if err != nil {
@@ -395,7 +394,7 @@ func (g *git) last(name string, before time.Time) (string, error) {
 		args = append(args, fmt.Sprintf("--min-age=%d", before.Unix()))
 	}
 	text, err := g.run("", 4096, append(args, "--end-of-options", name+"^{commit}", "--")...)
-	_, line, _ := strings.Cut(text, "\n") // the first line has only the commit
+	_, line, _ := strings.Cut(text, "\n") // the first line holds only the hash
 	return strings.TrimSpace(line), err
 }
 
@@ -464,7 +463,7 @@ func (g *git) files(commit *Commit) (all []gitFile, err error) {
 	return all, err
 }
 
-// tooLarge stands for the text of a file that is refused because of its size.
+// tooLarge is a placeholder for the text of a file that is refused because of its size.
 var tooLarge = make([]byte, maxFile+1)
 
 // fetch reads the texts of files, all with one command.

@@ -5,10 +5,9 @@ import (
 	"slices"
 )
 
-// withoutSolution removes the folder reference/LAB from the folders of a submission. A release can hand
-// out our solution there, which is then in the repository of each student, and must not be graded in
-// place of the student's files. The folder remains if there are no such files: a student's folder may
-// have the name reference, too.
+// withoutSolution removes the folder reference/LAB from the folders of a submission. A release can hand out our
+// solution there, which is then in the repository of each student, and must not be graded in place of the student's
+// files. The folder remains if there are no such files: a student's folder may also be named reference.
 func withoutSolution(dirs []string, lab string) []string {
 	return slices.DeleteFunc(slices.Clone(dirs), func(dir string) bool {
 		return isSolution(dir, lab) && slices.ContainsFunc(dirs, func(other string) bool {
@@ -17,7 +16,7 @@ func withoutSolution(dirs []string, lab string) []string {
 	})
 }
 
-// isSolution reports whether a folder has the path at which a release hands out our solution of a lab.
+// isSolution reports whether dir is the path at which a release hands out our solution of a lab.
 func isSolution(dir, lab string) bool {
 	return path.Base(dir) == lab && path.Base(path.Dir(dir)) == "reference"
 }

@@ -40,7 +40,7 @@ func (o dateOrder) layouts() []string {
 // orderIn returns the order of the dates in a list. A date such as 12/13/2026 decides it for all, unless another one
 // contradicts it.
 func orderIn(cells []string) dateOrder {
-	var day, month bool // a date has it first
+	var day, month bool // whether a date begins with the day, or with the month
 	for _, cell := range cells {
 		if !strings.ContainsAny(cell, "/-") {
 			continue
@@ -73,12 +73,14 @@ var clockLayouts = []struct {
 // 3/4/2026, is an error.
 func parseTime(s string, zone *time.Location) (time.Time, error) { return anyOrder.parse(s, zone) }
 
-// ParseDeadline parses a deadline as the flag -deadline has it.
+// ParseDeadline parses a deadline in the format of the -deadline flag. A time without seconds means the end
+// of that minute, and a date means the end of that day. zone applies if s has no time zone.
 func ParseDeadline(s string, zone *time.Location) (time.Time, error) { return parseTime(s, zone) }
 
-// ParseLength parses a length of time as a list of extensions has it, such as 90m or 2 days. A day has 24 hours.
+// ParseLength parses a duration as it is written in a list of extensions, such as "90m" or "2 days". A day
+// counts as 24 hours.
 func ParseLength(s string) (time.Duration, error) {
-	l, err := parseLonger(s)
+	l, err := parseExtraTime(s)
 	return time.Duration(l.days)*24*time.Hour + l.exact, err
 }
 
@@ -119,15 +121,15 @@ func (o dateOrder) parse(s string, zone *time.Location) (time.Time, error) {
 		s, found[0].Format("2 January 2006"), found[1].Format("2 January 2006"))
 }
 
-// A longer is an additional time. Days are calendar days, so they end at the same hour even if the
-// clocks change.
-type longer struct {
+// An extraTime is the length of an extension. Days are calendar days, so they end at the same hour even if
+// the clocks change.
+type extraTime struct {
 	days  int
 	exact time.Duration
 }
 
-// after returns the time that is so much later than t in a zone.
-func (l longer) after(t time.Time, zone *time.Location) time.Time {
+// after returns t plus l, counting days in zone.
+func (l extraTime) after(t time.Time, zone *time.Location) time.Time {
 	return daysAfter(t.In(zone), l.days, zone).Add(l.exact)
 }
 
@@ -152,8 +154,8 @@ func daysAfter(t time.Time, days int, zone *time.Location) time.Time {
 	return slices.MaxFunc(shown, time.Time.Compare)
 }
 
-// DaysLate returns how many calendar days have begun between the deadline and the time of submission. A day ends
-// when the clock shows the time of the deadline again, so it can have 23 or 25 hours.
+// DaysLate returns the number of late days, rounded up. A late day ends when the clock shows the deadline's
+// time of day again, so it can last 23 or 25 hours.
 //
 // In an export, both times can have a fixed offset. If these differ by up to an hour, the clocks have changed in
 // between.
@@ -193,11 +195,11 @@ var (
 	length      = regexp.MustCompile(`^(\d{1,4}) ?(weeks?|w|days?|d|hours?|hrs?|h|minutes?|mins?|m)(?:,? (?:and )?|$)`)
 )
 
-// parseLonger parses a length of time, such as 90m, 1h30m, 2d, 2 days, or 1 week and 12 hours.
-func parseLonger(s string) (l longer, err error) {
+// parseExtraTime parses a duration, such as 90m, 1h30m, 2d, 2 days, or 1 week and 12 hours.
+func parseExtraTime(s string) (l extraTime, err error) {
 	rest := strings.ToLower(strings.Join(strings.Fields(s), " ")) // there can be non-breaking spaces
 	if d, err := time.ParseDuration(rest); err == nil && d >= 0 && rest != "0" {
-		return longer{exact: d}, nil
+		return extraTime{exact: d}, nil
 	}
 	if rest == "" {
 		return l, errNoLength

@@ -53,7 +53,7 @@ func TestTimesAsPeopleWriteThem(t *testing.T) {
 }
 
 func TestLengthsAsPeopleWriteThem(t *testing.T) {
-	for written, want := range map[string]longer{
+	for written, want := range map[string]extraTime{
 		"48h":                 {exact: 48 * time.Hour},
 		"1h30m":               {exact: 90 * time.Minute},
 		"90 min":              {exact: 90 * time.Minute},
@@ -64,12 +64,12 @@ func TestLengthsAsPeopleWriteThem(t *testing.T) {
 		"1 week and 12 hours": {days: 7, exact: 12 * time.Hour},
 		"1 day, 6h":           {days: 1, exact: 6 * time.Hour},
 	} {
-		got, err := parseLonger(written)
+		got, err := parseExtraTime(written)
 		require.NoError(t, err, written)
 		require.Equal(t, want, got, written)
 	}
 	for _, written := range []string{"", "2", "-2d", "2 dozen", "a week", "2026-11-30", "2 days later"} {
-		_, err := parseLonger(written)
+		_, err := parseExtraTime(written)
 		require.Error(t, err, written)
 	}
 }
@@ -80,9 +80,9 @@ func TestDaysAreThoseOfTheCalendar(t *testing.T) {
 	require.NoError(t, err)
 	deadline := time.Date(2026, 10, 20, 23, 59, 0, 0, berlin)
 	require.Equal(t, "2026-10-27 23:59 CET",
-		longer{days: 7}.after(deadline.UTC(), berlin).Format("2006-01-02 15:04 MST"))
+		extraTime{days: 7}.after(deadline.UTC(), berlin).Format("2006-01-02 15:04 MST"))
 	require.Equal(t, "2026-10-27 22:59 CET",
-		longer{exact: 7 * 24 * time.Hour}.after(deadline, berlin).Format("2006-01-02 15:04 MST"))
+		extraTime{exact: 7 * 24 * time.Hour}.after(deadline, berlin).Format("2006-01-02 15:04 MST"))
 }
 
 // A submission is one day late until the clock shows the time of the deadline again, and two days late after that,
@@ -157,7 +157,7 @@ func TestDaysLateInTheChangedHour(t *testing.T) {
 			deadline, err := time.ParseInLocation("2006-01-02T15:04", night, zone)
 			require.NoError(t, err)
 			until := deadline.Add(time.Duration(24+i) * time.Hour) // the second time that the clock shows it
-			require.Equal(t, until, longer{days: 1}.after(deadline, zone), night)
+			require.Equal(t, until, extraTime{days: 1}.after(deadline, zone), night)
 			require.Equal(t, 1, HandIn{Deadline: deadline, At: until}.DaysLate(), night)
 			require.Equal(t, 2, HandIn{Deadline: deadline, At: until.Add(1)}.DaysLate(), night)
 		}

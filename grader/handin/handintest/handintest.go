@@ -1,4 +1,4 @@
-// Package handintest makes what students hand in, for tests.
+// Package handintest creates submissions for tests: folders, archives, exports and git repositories.
 package handintest
 
 import (
@@ -18,19 +18,19 @@ import (
 	"github.com/ulikunitz/xz"
 )
 
-// An Entry is a file, or something else, in an archive.
+// An Entry is a file, folder or link in an archive.
 type Entry struct {
 	Name string
 	Text string
-	Kind byte   // as in tar
-	Link string // where it leads
+	Kind byte   // a type flag of package tar, such as tar.TypeReg
+	Link string // the target of a link
 }
 
-// File is a file of Go.
+// File returns an entry for a Go file that contains only a package clause.
 func File(name string) Entry { return Entry{Name: name, Text: "package toy\n", Kind: tar.TypeReg} }
 
-// Tar makes a .tar of entries, compressed as its name says, and returns where it
-// is.
+// Tar writes a tar archive of entries to the path at, and returns that path. The path's extension selects the
+// compression.
 func Tar(t *testing.T, at string, entries ...Entry) string {
 	t.Helper()
 	var b bytes.Buffer
@@ -66,7 +66,7 @@ type nopCloser struct{ io.Writer }
 
 func (nopCloser) Close() error { return nil }
 
-// Zip makes a .zip of files, and returns where it is.
+// Zip writes a zip archive of entries to the path at, and returns that path.
 func Zip(t testing.TB, at string, entries ...Entry) string {
 	t.Helper()
 	var b bytes.Buffer
@@ -82,7 +82,7 @@ func Zip(t testing.TB, at string, entries ...Entry) string {
 	return at
 }
 
-// Write lays out files below root, and makes the folders that they need.
+// Write writes files below root, and creates the folders that they need.
 func Write(t *testing.T, root string, files map[string]string) {
 	t.Helper()
 	for name, text := range files {
@@ -92,8 +92,7 @@ func Write(t *testing.T, root string, files map[string]string) {
 	}
 }
 
-// Packed returns the content of an archive of entries, of the kind that its name
-// tells.
+// Packed returns the contents of an archive of entries. The extension of name selects the format.
 func Packed(t *testing.T, name string, entries ...Entry) string {
 	t.Helper()
 	at := filepath.Join(t.TempDir(), name)
@@ -107,9 +106,8 @@ func Packed(t *testing.T, name string, entries ...Entry) string {
 	return string(text)
 }
 
-// Layouts lays out an export as it reaches the staff's disk: as it was downloaded,
-// unpacked, packed again with the folder, and below folders that unpackers and
-// people made. It returns the paths by what they are.
+// Layouts writes an export in each form in which the staff may have it: as downloaded, unpacked, packed again
+// with its folder, and inside other folders. It returns the path of each form, keyed by a description.
 func Layouts(t *testing.T, entries ...Entry) map[string]string {
 	t.Helper()
 	root := t.TempDir()

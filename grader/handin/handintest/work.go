@@ -11,13 +11,13 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// A Work is a git repository that a test writes commits in.
+// A Work is a git working tree in which a test creates commits.
 type Work struct {
 	Dir string
 	t   *testing.T
 }
 
-// NewWork makes one without a commit, or skips the test where there is no git.
+// NewWork creates an empty repository. It skips the test if git is not installed.
 func NewWork(t *testing.T) *Work {
 	t.Helper()
 	if _, err := exec.LookPath("git"); err != nil {
@@ -28,7 +28,7 @@ func NewWork(t *testing.T) *Work {
 	return w
 }
 
-// Git runs git there, and returns what it prints.
+// Git runs git in the repository and returns its output.
 func (w *Work) Git(args ...string) string {
 	w.t.Helper()
 	options := []string{"-c", "user.name=Ada", "-c", "user.email=ada@example.org", "-C", w.Dir}
@@ -39,7 +39,7 @@ func (w *Work) Git(args ...string) string {
 	return strings.TrimSpace(string(out))
 }
 
-// Commit commits files on a day of November 2026, and returns the commit.
+// Commit commits files on a day of November 2026, and returns the commit's hash.
 func (w *Work) Commit(day int, files map[string]string) string {
 	w.t.Helper()
 	Write(w.t, w.Dir, files)
@@ -51,7 +51,7 @@ func (w *Work) Commit(day int, files map[string]string) string {
 	return w.Git("rev-parse", "HEAD")
 }
 
-// Bare makes a bare repository of it.
+// Bare creates a bare clone of the repository and returns its path.
 func (w *Work) Bare() string {
 	w.t.Helper()
 	at := filepath.Join(w.t.TempDir(), "ada.git")
