@@ -7,8 +7,8 @@ import (
 	"slices"
 )
 
-// WithHandIns returns a copy of a list whose column hand_in has the submissions of some rows, by their lines. The
-// list gets this column if it has none. The copy is in UTF-8.
+// WithHandIns returns the contents of the list at path with submissions filled into the column hand_in, which
+// it adds if necessary. handIns maps line numbers to the names of submissions. The result is in UTF-8.
 func WithHandIns(path string, handIns map[int]string) ([]byte, error) {
 	t, err := readTable(path)
 	if err != nil {

@@ -9,8 +9,8 @@ import (
 	"distlabs/grader/internal/charset"
 )
 
-// RowsOf returns the rows about a student, whom who names as in a list of extensions. If none fits, those about the
-// person count.
+// RowsOf returns the rows about a student. who is a name or an identifier, as in a list of extensions. If it
+// matches no row, RowsOf returns the rows that match the Person instead.
 func (l *List) RowsOf(who string, or Person) (rows []Row) {
 	all := make([]Team, len(l.Rows))
 	for i, row := range l.Rows {
@@ -29,7 +29,8 @@ func (l *List) RowsOf(who string, or Person) (rows []Row) {
 	return rows
 }
 
-// Without returns the text of a list without some rows. The others and the encoding stay as they are.
+// Without returns the contents of the list at path without the given rows. It preserves the other lines and
+// the encoding.
 func Without(path string, rows []Row) ([]byte, error) {
 	raw, err := os.ReadFile(path)
 	if err != nil {

@@ -9,7 +9,7 @@ import (
 // assignment matches the heading of an assignment in Canvas's gradebook: its title and its number.
 var assignment = regexp.MustCompile(`^(.*) \(\d+\)$`)
 
-// pointsPossible begins the row with the points of each assignment, in the form of function letters.
+// pointsPossible begins the row with the points of each assignment, as the function letters normalizes it.
 const pointsPossible = "pointspossible"
 
 // besideLab matches the title of an assignment that belongs to a lab, but is not its program.
@@ -21,9 +21,9 @@ var namedParts = regexp.MustCompile(`(?i)(?:\b|lab)\d([a-z]+)\b|\bpart ([a-z])\b
 // rangeOfParts matches "1a-1d", "1a–d" and "1a to 1d".
 var rangeOfParts = regexp.MustCompile(`\d([a-z]) ?(?:-|–|to) ?\d?([a-z])\b`)
 
-// Scores returns the cells of an assignment in Canvas's gradebook, by the lines of the rows. The assignment is the
-// only one with the first of the titles that any has, or else the only one that begins with such a title. Scores
-// returns nil if there is none.
+// Scores returns the cells of an assignment in Canvas's gradebook, keyed by line number. It tries the titles
+// in order, and selects the first one that exactly one assignment has. If there is none, it does the same
+// with assignments that begin with a title. It returns nil if no assignment is selected.
 func (l *List) Scores(titles ...string) map[int]string {
 	if column := l.columnOf(titles, func(string) bool { return true }); column >= 0 {
 		return l.cells(column)
@@ -112,7 +112,7 @@ func beginsWithTitle(heading, title string) bool {
 	return false
 }
 
-// LastCells returns the cells of the last column, by the lines of the rows.
+// LastCells returns the cells of the last column, keyed by line number.
 func (l *List) LastCells() map[int]string {
 	if l.table == nil {
 		return nil

@@ -32,13 +32,13 @@ const (
 	submitted
 	status
 	due
-	columns // their number
+	columns // the number of column kinds
 )
 
-// headingsOf has the known headings of each column, in lower case and without spaces and punctuation. They are from
-// the gradebooks of Canvas and Brightspace, Gradescope's roster and grades, the roster of GitHub Classroom, the lists
-// in this project's manual, and Moodle's participants and grading worksheet in English, German, Spanish, French,
-// Italian, Portuguese, Dutch and Russian.
+// headingsOf lists the known headings of each column, in lower case and without spaces and punctuation. They
+// are from the gradebooks of Canvas and Brightspace, Gradescope's roster and grades, the roster of GitHub
+// Classroom, the lists in this project's manual, and Moodle's participants and grading worksheet in English,
+// German, Spanish, French, Italian, Portuguese, Dutch and Russian.
 var headingsOf = [columns]string{
 	who: "student who",
 	name: "name fullname studentname vollständigername nombre nombrecompleto nom nomcomplet nome nomeecognome " +
@@ -80,7 +80,7 @@ var headingsOf = [columns]string{
 	due:    "fälligkeitsdatum fechadeentrega datederemise termineconsegne datadeentrega uitersteinleverdatum",
 }
 
-// headings has the meaning of each known heading.
+// headings maps each known heading to its meaning.
 var headings = func() map[string]column {
 	all := make(map[string]column)
 	for c, words := range headingsOf {
@@ -115,7 +115,7 @@ func meanings(cells []string) (at [columns]int, found int) {
 	}
 	completeTimes(cells, &at)
 	if at[moodle] < 0 && at[modified] >= 0 {
-		// In most languages, the heading of participant numbers is that of any identifier.
+		// In most languages, participant numbers have the same heading as other identifiers.
 		at[moodle] = at[anyID]
 		at[anyID] = -1
 	}
@@ -124,7 +124,7 @@ func meanings(cells []string) (at [columns]int, found int) {
 		return at, found
 	}
 	for c := group; c < columns; c++ {
-		at[c] = -1 // of another kind
+		at[c] = -1 // the table is not a worksheet, so these headings mean something else
 	}
 	return at, found
 }

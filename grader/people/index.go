@@ -14,7 +14,7 @@ type Index struct {
 	named map[string][]member // the people by the keys of their spellings; nil until it is needed
 }
 
-// A Member is a person of a submission, by the indices of both.
+// A Member identifies one person in a list of teams: the person teams[Of].People[At].
 type Member struct{ Of, At int }
 
 // A member is a person with the name by which an index finds it.
@@ -38,8 +38,8 @@ func NewIndex(all []Team) *Index {
 	return x
 }
 
-// search returns the submissions that pass the first test that any of them passes. The tests compare
-// names and identifiers of the row with those of a submission.
+// search returns the submissions that pass the first test that any of them passes. The tests compare names
+// and identifiers of the row with a submission's.
 func (x *Index) search(row Row, tests []test) (found []int) {
 	var similar []int
 	for _, key := range keys(append(row.identifiers(), row.Who, row.Name, row.HandIn, row.Group)) {
@@ -75,7 +75,7 @@ func (x *Index) alike(row Row) (found []member) {
 	}
 	texts := []string{row.Name, row.Who}
 	if row.HandIn != "" {
-		texts, row.Person = []string{row.HandIn}, Person{} // it names the submission, perhaps by another student
+		texts, row.Person = []string{row.HandIn}, Person{} // HandIn may be another student's name
 	}
 	add := func(name, canvas spelling) {
 		for _, m := range x.named[name.key()] {

@@ -11,20 +11,20 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// A Team is the students of a submission, often only one, and the names by which a row can refer to them.
+// A Team holds the students of a submission, often only one, and the names by which a row can refer to them.
 type Team struct {
-	Names  []string // of the submission, such as its folder
+	Names  []string // the submission's names, such as its folder
 	People []Person // the students
-	None   string   // of a student on the roster without a submission: the reason
-	Rows   []Row    // of the roster, for the first People
+	None   string   // for a student on the roster without a submission: why there is none
+	Rows   []Row    // the roster's rows; Rows[i] describes People[i], and there may be fewer rows than people
 }
 
-// NothingSubmitted is the usual reason.
+// NothingSubmitted is the usual value of [Team.None].
 const NothingSubmitted = "nothing was submitted"
 
-// With returns the submission with everything that a roster knows about its students, so that a list can name them by
-// it. A participant number of Moodle is treated as the number of a folder, because a list may have those of another
-// assignment.
+// With returns s with the roster's data about its students added, so that a list can refer to them by any
+// identifier in the roster. A Moodle participant number is treated as a folder number, because a list may
+// contain the numbers of another assignment.
 func (s Team) With(roster []Person) Team {
 	if len(roster) == 0 {
 		return s
@@ -68,11 +68,11 @@ func (s Team) String() string {
 // Find returns the indices of the submissions to which a row may refer. If there are several, the
 // caller must not choose one. To find many rows, use an [Index].
 //
-// Identifiers come before names, and equal names before those that a person reads as equal. A name does not count if a
-// student number or Canvas id shows that it belongs to another person.
+// A match by identifier takes precedence over a match by name, and an equal name over a variant spelling. A
+// name does not count if a student number or Canvas id shows that it belongs to another person.
 func Find(row Row, all []Team) []int { return NewIndex(all).Find(row) }
 
-// Find is like the function Find.
+// Find is like the function [Find], for the submissions in the index.
 func (x *Index) Find(row Row) []int {
 	if found := x.exact(row); len(found) > 0 {
 		return found
@@ -105,20 +105,21 @@ func (x *Index) exact(row Row) []int {
 	}})
 }
 
-// Assign finds the submission of each row of a roster like Find. In addition, a submission that a
-// row has by an identifier is not assigned to other rows of the same name. If more rows have a name
-// than the submission has people, these rows get the submission and -1, and the staff must decide.
+// Assign returns, for each row of a roster, the indexes of the submissions that match it, like [Find]. In
+// addition, a submission that matches one row by identifier is not assigned to other rows with the same name.
+// If more rows match a submission by name than it has people, the result for each of these rows is the
+// submission's index followed by -1, and the staff must decide.
 //
-// Participant numbers of Moodle distinguish students of the same name if the roster has those of this
-// assignment. Each assignment has its own.
+// Moodle participant numbers distinguish students with the same name, provided that the roster comes from the
+// same assignment. Each assignment has its own numbers.
 //
-// In the end, a row without a submission gets one with a name that a person reads as equal, if neither the name of
-// another row nor that of another submission is like it. Otherwise the staff must decide.
+// Finally, a row without a submission is matched by a variant spelling of its name, unless that spelling also
+// matches another row or another submission. In that case the staff must decide.
 func Assign(rows []Row, all []Team) [][]int {
 	index := NewIndex(all)
 	found := make([][]int, len(rows))
 	taken := make([]int, len(all))          // the number of rows
-	sameNumbers := false                    // as in this assignment of Moodle
+	sameNumbers := false                    // whether the roster uses this Moodle assignment's participant numbers
 	other := func(row Row, p Person) bool { // has another participant number
 		return sameNumbers && row.Moodle != "" && p.MoodleFolder != "" && !sameID(row.Moodle, p.MoodleFolder)
 	}
@@ -166,7 +167,7 @@ func assignAlike(index *Index, rows []Row, found [][]int, other func(Row, Person
 	if !slices.ContainsFunc(found, func(some []int) bool { return len(some) == 0 }) {
 		return
 	}
-	has := make(map[Member]bool)      // those of a row
+	has := make(map[Member]bool)      // the people who already match a row
 	taken := make(map[int]int)        // the number of rows by submission
 	roster := make([]Team, len(rows)) // to find rows with similar names
 	for i, row := range rows {
@@ -211,9 +212,9 @@ func assignAlike(index *Index, rows []Row, found [][]int, other func(Row, Person
 	}
 }
 
-// Student returns everything known about the student of a row with the submission s, and the index
-// of this student in s.People, or -1. The number in the name of a folder from Moodle is the student's
-// participant number if the folder has the student's name.
+// Student merges the row with the matching person in s, and returns the result and that person's index in
+// s.People, or -1. If a Moodle folder is named after the student, the number in its name is the student's
+// participant number.
 func (r Row) Student(s Team) (p Person, at int) {
 	own := Row{Person: r.Person, Who: r.Who} // HandIn identifies the submission, but no person
 	at = slices.IndexFunc(s.People, func(p Person) bool {
@@ -274,7 +275,7 @@ func (r Row) Similar(s Team) string {
 	return ""
 }
 
-// calls reports whether a folder from Moodle has the name of the student. Moodle may write the names in
+// calls reports whether a folder from Moodle is named after the student. Moodle may write the names in
 // another order, and older versions write the group before them.
 func (r Row) calls(folder Person) bool {
 	words := func(s string) []string {
@@ -288,7 +289,7 @@ func (r Row) calls(folder Person) bool {
 	})
 }
 
-// numbered reports whether a folder from Moodle has the participant number and the name of the student.
+// numbered reports whether a folder from Moodle carries the student's participant number and name.
 func (r Row) numbered(folder Person) bool {
 	return r.Moodle != "" && folder.MoodleFolder != "" && sameID(r.Moodle, folder.MoodleFolder) && r.calls(folder)
 }
@@ -300,7 +301,7 @@ type test func(Team) bool
 func byIdentifier(row Row) []test {
 	if row.HandIn != "" {
 		return []test{
-			// Only the first name is the submission's own. The others can be those of members.
+			// Only the first name is the submission's own. The others can be members' names.
 			func(s Team) bool { return len(s.Names) > 0 && s.Names[0] == row.HandIn },
 			func(s Team) bool { return slices.Contains(s.Names, row.HandIn) },
 			func(s Team) bool {
@@ -324,7 +325,7 @@ func byIdentifier(row Row) []test {
 	return tests
 }
 
-// in reports whether a folder from Moodle has the name of the student's group.
+// in reports whether a folder from Moodle is named after the student's group.
 func (r Row) in(folder Person) bool {
 	return Fold(inFileName(strings.ReplaceAll(r.Group, "_", " "))) == Fold(inFileName(folder.Name))
 }

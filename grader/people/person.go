@@ -1,5 +1,5 @@
-// Package people identifies students. Submissions, rosters and lists come from systems that each
-// identify a student by something else: a number, a login, an address, or only a name.
+// Package people identifies students. Submissions, rosters and lists come from systems that identify students
+// in different ways: a number, a login, an address, or only a name.
 //
 //	list, err := people.Read("class.csv")
 //	found := people.Find(list.Rows[0], submissions) // one, none, or several that the staff must choose from
@@ -25,8 +25,8 @@ type Person struct {
 	// of a group, which can be the participant number of another student.
 	MoodleFolder string `json:"moodle_folder,omitempty"`
 
-	// MoodleGroup is this number if it is certainly the id of a group, and "0" for the students without a group.
-	// The person is then the group.
+	// MoodleGroup is the number in the folder's name if it is known to be a group id, or "0" for the students
+	// without a group. The Person then represents the group.
 	MoodleGroup string `json:"moodle_group,omitempty"`
 }
 
@@ -35,7 +35,7 @@ func (p Person) identifiers() []string {
 	return []string{p.Number, p.Login, p.Email, p.Canvas, p.Moodle}
 }
 
-// IDs lists the identifiers for the staff.
+// IDs returns the person's identifiers as a comma-separated list, for messages to the staff.
 func (p Person) IDs() string {
 	var ids []string
 	for i, id := range p.identifiers() {
@@ -106,8 +106,8 @@ func (p Person) Contradicts(other Person) bool {
 	return differ(p.Number, other.Number) || differ(p.Canvas, other.Canvas)
 }
 
-// Is reports whether two records are of the same person: by an identifier, or else by the name if no
-// identifier differs.
+// Is reports whether two records describe the same person. It compares identifiers, and falls back to the
+// name if no identifier is shared and none differs.
 func (p Person) Is(other Person) bool {
 	if p.Shares(other) {
 		return !p.Contradicts(other)
@@ -116,8 +116,8 @@ func (p Person) Is(other Person) bool {
 	return p.Name != "" && named(p.Name)(other) && !p.Differs(other) && !otherNumber
 }
 
-// Differs reports whether two records have different identifiers of the same kind. Those of Moodle depend on the
-// assignment.
+// Differs reports whether two records have different identifiers of the same kind. It ignores Moodle's
+// numbers, which depend on the assignment.
 func (p Person) Differs(other Person) bool {
 	differ := func(a, b string) bool { return a != "" && b != "" && !sameID(a, b) }
 	return p.Contradicts(other) || differ(p.Login, other.Login) || differ(p.Email, other.Email)
@@ -140,7 +140,7 @@ func plainID(s string) string {
 	return s
 }
 
-// A Repeat is a person who is in several submissions, according to the identifiers.
+// A Repeat is a person whose identifiers occur in several submissions.
 type Repeat struct {
 	Person Person
 	In     []int // the indices of the submissions

@@ -7,12 +7,12 @@ import (
 	"unicode"
 )
 
-// Lists write a name in different forms: with a middle name or without it, with the last name first, with initials.
-// Two people can also have names that differ only in this way, so these names are never taken as equal. The staff
-// must agree.
+// Lists write a name in different forms: with a middle name or without it, with the last name first, with
+// initials. Two people can also have names that differ only in this way, so these names are never taken as
+// equal. The staff must confirm such a match.
 
-// Resembling returns the people of submissions who may be the students of rows without a submission, by their rows.
-// found is the result of Assign. A person who belongs to another row is not among them.
+// Resembling suggests matches for the rows without a submission. It maps the index of such a row to the
+// submitters with a similar name who belong to no other row. found must be the result of [Assign].
 func Resembling(rows []Row, all []Team, found [][]int) map[int][]Member {
 	has := make(map[Member]bool)
 	taken := make(map[int]int)
@@ -71,7 +71,7 @@ func partsOf(name string) (parts [][]rune) {
 	return parts
 }
 
-// resemble reports whether one name has all words of the other, in any order.
+// resemble reports whether one name contains every word of the other, in any order.
 func resemble(a, b [][]rune) bool {
 	const most = 8 // words of a name that are compared
 	first, second := initials(a), initials(b)
@@ -81,7 +81,8 @@ func resemble(a, b [][]rune) bool {
 	return first&^second == 0 && within(a, b, false) || second&^first == 0 && within(b, a, false)
 }
 
-// initials returns a set with the first letters of the words, without accents. Different letters can be the same in it.
+// initials returns a set with the first letters of the words, without accents. Different letters can map to
+// the same bit.
 func initials(parts [][]rune) (set uint64) {
 	for _, part := range parts {
 		first := part[0]

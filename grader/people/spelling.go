@@ -15,7 +15,7 @@ import (
 type spelling struct {
 	text   []rune // letters, with a space or a hyphen between words
 	remark string // in brackets or quotation marks, such as pronouns and nicknames
-	full   bool   // it has several words, so it is no login
+	full   bool   // it has several words, so it is not a login
 }
 
 // remarks matches text in brackets or quotation marks. Single ones can be apostrophes.
@@ -86,8 +86,8 @@ func together(text []rune) []rune {
 	return slices.DeleteFunc(slices.Clone(text), func(r rune) bool { return r == ' ' || r == '-' })
 }
 
-// plainLetters has what people write for letters that have no accent which can be left out, or that have several
-// replacements.
+// plainLetters holds the replacements for letters that have several, or that cannot be simplified by removing
+// an accent.
 var plainLetters = map[rune][]string{
 	'ä': {"a", "ae"}, 'ö': {"o", "oe"}, 'ü': {"u", "ue"},
 	'å': {"a", "aa"}, 'ø': {"o", "oe"}, 'æ': {"ae"}, 'œ': {"oe"},
@@ -114,7 +114,7 @@ func (s spelling) alike(other spelling) bool {
 	return (s.full || other.full) && sameRemark && same(s.text, other.text, false, false)
 }
 
-// same compares two texts. inA and inB are true if punctuation was left out there.
+// same compares two texts. inA and inB report whether punctuation has been skipped in a and in b.
 func same(a, b []rune, inA, inB bool) bool {
 	if len(a) == 0 || len(b) == 0 {
 		return len(a) == len(b)

@@ -9,20 +9,20 @@ import (
 	"time"
 )
 
-// A Worksheet has what Moodle expects when its grading worksheet comes back. The headings and the word
-// before a participant number depend on the language in which the staff use Moodle.
+// A Worksheet describes the format that Moodle expects when a grading worksheet is uploaded. The headings and
+// the word before a participant number depend on the language in which the staff use Moodle.
 type Worksheet struct {
-	Identifier, Name, Email, Grade, Maximum, Modified string // headings
+	Identifier, Name, Email, Grade, Maximum, Modified string // the headings of these columns
 
 	Feedback string // the heading of the comments; "" if the assignment has none
 
 	Participant string  // the text before a participant number
 	Max         float64 // the maximum grade of the assignment; 0 if it is unknown
-	Scale       bool    // the assignment has a scale in place of points
-	Workflow    bool    // it has a marking workflow, so students see a grade only when it is released
+	Scale       bool    // the assignment uses a scale instead of points
+	Workflow    bool    // the assignment uses a marking workflow, so students see a grade only when it is released
 }
 
-// Blank returns a worksheet in English.
+// Blank returns a Worksheet with Moodle's English headings.
 func Blank() Worksheet {
 	return Worksheet{
 		Identifier:  "Identifier",
@@ -36,8 +36,8 @@ func Blank() Worksheet {
 	}
 }
 
-// Submitted returns the time of submission in Moodle's grading worksheet, in the time zone of the course. It
-// returns the zero time if there is none.
+// Submitted returns the submission time in Moodle's grading worksheet, in zone. It returns the zero time if
+// there is none.
 func (r Row) Submitted(zone *time.Location) time.Time { return readMoodleTime(r.Modified, zone) }
 
 // HasSubmitted reports whether Moodle's grading worksheet shows a submission, a draft or a new attempt.
@@ -59,7 +59,7 @@ var (
 		`nessuna consegna|nenhum envio|nenhuma submissão|geen inzending|нет ответа)`)
 )
 
-// delay matches the status of a late or overdue submission, which contains a length of time in all languages. It
+// delay matches the status of a late or overdue submission, which contains a duration in all languages. It
 // also matches the date of an extension.
 var delay = regexp.MustCompile(`(?i)\d|\blate\b|overdue`)
 
@@ -72,7 +72,7 @@ func (r Row) IsOpen() bool {
 	return (untouched.MatchString(r.Status) || r.IsDraft()) && !delay.MatchString(r.Status)
 }
 
-// IsLate reports whether Moodle shows a late submission of a student without an extension.
+// IsLate reports whether Moodle shows a late submission by a student without an extension.
 func (r Row) IsLate() bool {
 	return handedOver.MatchString(r.Status) && delay.MatchString(r.Status) && !dated.MatchString(r.Status)
 }
@@ -83,8 +83,8 @@ func (r Row) IsDraft() bool { return draft.MatchString(r.Status) }
 // IsReopened reports whether the student has a new attempt in Moodle, and has not used it.
 func (r Row) IsReopened() bool { return reopened.MatchString(r.Status) }
 
-// DueAt returns the student's due date in Moodle's grading worksheet: the last moment of the minute, in the time zone
-// of the course. It returns the zero time if there is none, and an error if the date cannot be read.
+// DueAt returns the student's due date in Moodle's grading worksheet: the last moment of the minute, in zone.
+// It returns the zero time if there is none, and an error if the date cannot be read.
 func (r Row) DueAt(zone *time.Location) (time.Time, error) {
 	at := readMoodleTime(r.Due, zone)
 	switch {
@@ -96,13 +96,13 @@ func (r Row) DueAt(zone *time.Location) (time.Time, error) {
 	return at, nil
 }
 
-// dated matches a status with a date or a time of day. A status of Moodle also contains lengths of time, such as "2
-// mins 47 secs late", but the only date in it is that of an extension.
+// dated matches a status with a date or a time of day. A Moodle status can also contain durations, such as "2
+// mins 47 secs late", but it contains a date only if there is an extension.
 var dated = regexp.MustCompile(`(?i)\d{4}|\d[:.h]\d\d|extension granted`)
 
-// Extended returns the end of the extension that Moodle has granted, according to its grading worksheet: the last
-// moment of the minute, in the time zone of the course. It returns the zero time if there is none, and an error if
-// the date cannot be read.
+// Extended returns the end of the extension that Moodle has granted, according to its grading worksheet: the
+// last moment of the minute, in zone. It returns the zero time if there is none, and an error if the date
+// cannot be read.
 func (r Row) Extended(zone *time.Location) (time.Time, error) {
 	until := readMoodleTime(r.Status, zone)
 	switch {
@@ -123,14 +123,14 @@ func readNumber(text string) (float64, bool) {
 	return number, err == nil
 }
 
-// LastGraded returns when the grade was changed in Moodle, by the clock of the person who has downloaded the
-// worksheet. It returns the zero time if there is no grade.
+// LastGraded returns when the grade was changed in Moodle, as the local time of the user who downloaded the
+// worksheet, marked as UTC. It returns the zero time if there is no grade.
 func (r Row) LastGraded() time.Time { return readMoodleTime(r.GradedAt, time.UTC) }
 
 // isWorksheet reports whether a table is a grading worksheet of Moodle.
 func isWorksheet(at [columns]int) bool { return at[moodle] >= 0 && at[grade] >= 0 && at[modified] >= 0 }
 
-// These words in the languages of the worksheets.
+// The words yes and no in the languages of the worksheets.
 var (
 	yes = regexp.MustCompile(`(?i)^(yes|ja|sí|si|oui|sì|sim|да)$`)
 	no  = regexp.MustCompile(`(?i)^(no|nein|non|não|nee|нет)$`)
@@ -140,7 +140,8 @@ var (
 // "Teilnehmer/in81001".
 var participant = regexp.MustCompile(`^(\D+)(\d+)$`)
 
-// comments matches the heading of the comments, which follows that of the last modification.
+// comments matches the heading of the comments column, which follows the column with the grade's last
+// modification.
 var comments = regexp.MustCompile(`(?i)[ck]omm?ent|opmerk|коммент`)
 
 // Translators change Moodle's headings, but the order of the columns is the same in all languages. Those in brackets
@@ -150,7 +151,8 @@ var comments = regexp.MustCompile(`(?i)[ck]omm?ent|opmerk|коммент`)
 //	grade, maximum or scale, [state of the workflow], grade can be changed,
 //	submitted, [online text], modified, [comment]
 
-// completeTimes finds one of the two columns with times by the other: their headings differ only in the parentheses.
+// completeTimes finds one of the two time columns if the other is known: their headings differ only in the
+// text in parentheses.
 func completeTimes(cells []string, at *[columns]int) {
 	for i := range cells {
 		switch {
@@ -172,7 +174,7 @@ func alike(a, b string) bool {
 	return ok && also && letters(one) == letters(other)
 }
 
-// resemblesWorksheet reports whether a table has the form of a grading worksheet, whatever its language: participant
+// resemblesWorksheet reports whether a table looks like a grading worksheet, whatever its language: participant
 // numbers in the first column, and two columns with times whose headings are alike.
 func resemblesWorksheet(t *table) bool {
 	if len(t.rows) == 0 || !participant.MatchString(t.rows[0].cell(0)) {
@@ -220,7 +222,8 @@ func completeWorksheet(cells []string, at *[columns]int) {
 	}
 }
 
-// A layout has the columns of a worksheet that are found by their cells or their neighbours. Each can be -1.
+// A layout holds the indexes of the worksheet columns that are recognized by their cells or their neighbours.
+// An index is -1 if there is no such column.
 type layout struct{ workflow, changeable, comment int }
 
 // layoutOf finds these columns, and also the maximum or the scale if its heading is unknown.
