@@ -38,8 +38,8 @@ func (b *bubblewrap) Tier() string { return b.version }
 
 var versionNumber = regexp.MustCompile(`(\d+)\.(\d+)`)
 
-// since reports whether bwrap is at least of a version. An unknown version counts as new; bwrap then
-// reports the options that it does not have.
+// since reports whether bwrap's version is at least major.minor. An unknown version counts as new; bwrap then
+// reports any options that it does not support.
 func (b *bubblewrap) since(major, minor int) bool {
 	found := versionNumber.FindStringSubmatch(b.version)
 	if found == nil {

@@ -14,22 +14,22 @@ import (
 	"strings"
 )
 
-// A Cause is a reason why no sandbox works on a machine. If the sandboxes have different causes, the first
-// in this order must be removed.
+// A Cause is a reason why no sandbox works on a machine. If the sandboxes fail for different causes, the
+// lowest Cause is the one to fix.
 type Cause int
 
 const (
 	NotLinux          Cause = iota // sandboxes need Linux
-	ClosedFolder                   // the users of boxes cannot reach their files
+	ClosedFolder                   // the sandbox's users cannot reach their files
 	ClosedContainer                // the grader's container may not create namespaces
 	MaskedProc                     // a pod may mount no new /proc for bubblewrap, and the node has no Landlock
 	NoNamespacesLeft               // the kernel's limit of user namespaces is 0, or reached
 	NamespacesForRoot              // Debian's kernel.unprivileged_userns_clone is 0
-	AppArmor                       // it allows namespaces only to programs with a profile
+	AppArmor                       // AppArmor allows namespaces only to programs with a profile
 	NotInstalled                   // bwrap or prlimit is missing
-	OldBubblewrap                  // it lacks an option
-	OldKernel                      // it has no Landlock
-	UnknownCause
+	OldBubblewrap                  // bwrap lacks an option
+	OldKernel                      // the kernel lacks Landlock
+	UnknownCause                   // the error was not recognized
 )
 
 // A Failure is the error of one sandbox.
@@ -40,14 +40,14 @@ type Failure struct {
 
 func (f *Failure) Error() string { return f.Tier + ": " + f.Err.Error() }
 
-// An Unavailable error means that no sandbox works on this machine. Its text has the cause, the commands that
-// remove it, and the errors of the sandboxes.
+// An Unavailable error means that no sandbox works on this machine. Its text gives the cause, the commands
+// that fix it, and each sandbox's error.
 type Unavailable struct {
 	Cause  Cause
-	Reason string   // the cause
-	Advice string   // what to do
-	Lines  []string // commands, or lines of a configuration, that do it
-	Tried  []*Failure
+	Reason string     // describes Cause
+	Advice string     // what to do
+	Lines  []string   // the commands or configuration lines that carry out Advice
+	Tried  []*Failure // the error of each sandbox that was tried
 }
 
 func (u *Unavailable) Error() string {
@@ -63,11 +63,11 @@ func (u *Unavailable) Error() string {
 	return b.String()
 }
 
-// A Machine has the facts that a diagnosis needs.
+// A Machine describes the computer that [Machine.Diagnose] examines.
 type Machine struct {
 	System     string // the value of runtime.GOOS
 	Root       string // the folder with /proc, /etc and so on
-	User       int    // the user of the grader
+	User       int    // the grader's user id
 	Program    string // the path of the grader
 	Kubernetes bool   // the grader runs in a pod
 }
@@ -145,7 +145,7 @@ func (m Machine) causeOf(err error) Cause {
 	return UnknownCause
 }
 
-// Diagnose finds the cause of the errors of all sandboxes.
+// Diagnose determines why the sandboxes failed, and how to fix it.
 func (m Machine) Diagnose(tried ...*Failure) *Unavailable {
 	u := &Unavailable{Cause: UnknownCause, Tried: tried}
 	for _, f := range tried {

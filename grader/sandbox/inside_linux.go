@@ -15,8 +15,9 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// BecomeInside must be called first in main. In the second start of a sandbox of namespaces, it creates
-// the enclosure and executes the command. Otherwise it does nothing.
+// BecomeInside must be called first in main. The namespaces sandbox starts this program again as a helper. In
+// that process, BecomeInside sets up the sandbox and executes the confined command, and does not return. In
+// any other process it does nothing.
 func BecomeInside() {
 	if os.Args[0] != insideName || len(os.Args) != 2 {
 		return
@@ -62,7 +63,7 @@ func (m *mounter) mount(kind, path string, flags uintptr, data string) {
 }
 
 // show makes a file or folder of the machine available, with everything that is mounted below it if flags
-// has MS_REC.
+// includes MS_REC.
 func (m *mounter) show(path string, flags uintptr) {
 	m.do("mount", path, func() error {
 		info, err := os.Stat(path)
@@ -79,7 +80,7 @@ func (m *mounter) show(path string, flags uintptr) {
 	})
 }
 
-// readOnly makes a mount, and those below it, read-only.
+// readOnly makes a mount, and the mounts below it, read-only.
 func (m *mounter) readOnly(path string) {
 	m.do("make read-only", path, func() error {
 		attr := unix.MountAttr{Attr_set: unix.MOUNT_ATTR_RDONLY | unix.MOUNT_ATTR_NOSUID}
@@ -200,7 +201,7 @@ func landlockVersion() (int, error) {
 	return int(version), nil
 }
 
-// Rights of Landlock.
+// Landlock access rights.
 const (
 	landlockRead = unix.LANDLOCK_ACCESS_FS_EXECUTE |
 		unix.LANDLOCK_ACCESS_FS_READ_FILE | unix.LANDLOCK_ACCESS_FS_READ_DIR
@@ -224,7 +225,7 @@ func confineByLandlock(c *enclosure) error {
 		return err
 	}
 	handled := uint64(landlockAll)
-	attr := unix.LandlockRulesetAttr{} // fields that an older kernel does not know must be zero
+	attr := unix.LandlockRulesetAttr{} // fields that an older kernel does not support must be zero
 	if version < 3 {
 		handled &^= unix.LANDLOCK_ACCESS_FS_TRUNCATE
 	}

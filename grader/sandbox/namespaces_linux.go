@@ -54,7 +54,7 @@ type namespaces struct {
 	landlock int    // the kernel's version of Landlock
 }
 
-// An enclosure is the argument of the second start.
+// An enclosure describes a sandbox to the helper process, which receives it as its argument.
 type enclosure struct {
 	Box
 	Limits []limit
@@ -62,10 +62,10 @@ type enclosure struct {
 	Dir    string // the working folder
 	Path   string // of the command
 	Args   []string
-	Env    []string // of the command; the second start has an empty environment
+	Env    []string // the command's environment; the helper's own is empty
 }
 
-// insideName is the name (argument 0) of the second start.
+// insideName is the name (argument 0) of the helper process.
 const insideName = "grader-inside"
 
 func newNamespaces() (Sandbox, error) {
@@ -81,7 +81,7 @@ func (n *namespaces) Tier() string {
 	return fmt.Sprintf("namespaces with Landlock (version %d)", n.landlock)
 }
 
-// Confine changes the command to a second start of this program.
+// Confine changes cmd to start this program as the helper process, which then executes the command.
 func (n *namespaces) Confine(cmd *exec.Cmd, box Box) (done func(), err error) {
 	user, done, err := lend(box)
 	if err != nil {

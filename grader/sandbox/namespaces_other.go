@@ -17,6 +17,8 @@ func newNamespaces() (Sandbox, error) { return nil, errNotLinux }
 
 func keepDescriptors() error { return nil }
 
+// Inherit does nothing on this system.
 func Inherit(*os.File) error { return nil }
 
+// BecomeInside does nothing on this system.
 func BecomeInside() {}

@@ -12,11 +12,11 @@ import (
 
 // A Process is the result of a process that has ended.
 type Process struct {
-	Stdout, Stderr string
-	Exit           int    // the exit status; -1 if a signal ended it
-	Signal         string // the name of this signal
-	Killed         string // why it was killed: Timeout, Memory, Disk, or ""
-	Real           time.Duration
+	Stdout, Stderr string        // the output, shortened to Limits.Output
+	Exit           int           // the exit status; -1 if a signal ended it
+	Signal         string        // the name of the signal that ended it, or ""
+	Killed         string        // why it was killed: Timeout, Memory, Disk, or ""
+	Real           time.Duration // the elapsed real time
 	Used           time.Duration // processor time of all its processes; see [RunIn]
 }
 
@@ -27,14 +27,14 @@ const (
 	Disk    = "disk"    // it wrote too many files or bytes
 )
 
-// Limits are the limits of one process. If it reaches one of the first two, its process group is killed.
+// Limits holds the limits of one process. If the process exceeds Real or Memory, its process group is killed.
 type Limits struct {
-	Real   time.Duration
-	Memory int64 // resident bytes; only on Linux
-	Output int64 // bytes that are kept of each of stdout and stderr
+	Real   time.Duration // the elapsed real time
+	Memory int64         // resident bytes; 0 means no limit; enforced only on Linux
+	Output int64         // bytes that are kept of each of stdout and stderr
 }
 
-// Grace is the time between the request to print all goroutines and the kill.
+// Grace is how long a process that has timed out gets to print its goroutines before it is killed.
 const Grace = 2 * time.Second
 
 // Run runs a command without a sandbox. See [RunIn].
@@ -42,12 +42,12 @@ func Run(ctx context.Context, cmd *exec.Cmd, limits Limits) (*Process, error) {
 	return RunIn(ctx, nil, cmd, Box{}, limits, "")
 }
 
-// RunIn runs a command until it ends or reaches a limit, and then kills its process group. It confines
-// the command to a box of s, unless s is nil. If dir is not "", it also limits the files there. An error
-// means that the process could not be started or that ctx is done.
+// RunIn runs a command until it ends or reaches a limit, and then kills its process group. It confines the
+// command to a box of s, unless s is nil. If dir is not "", the files in dir must not exceed [MaxFiles]
+// bytes. An error means that the process could not be started or that ctx is done.
 //
-// Bubblewrap does not wait for the process that it starts, so the kernel does not add its processor time
-// to that of the command. RunIn therefore also reads it ten times a second while the process runs.
+// Bubblewrap does not wait for the process that it starts, so the kernel does not add its processor time to
+// the command's. RunIn therefore also samples the processor time ten times a second while the process runs.
 func RunIn(ctx context.Context, s Sandbox, cmd *exec.Cmd, box Box, limits Limits, dir string) (*Process, error) {
 	if s != nil {
 		err := keepDescriptors()
@@ -126,8 +126,8 @@ func RunIn(ctx context.Context, s Sandbox, cmd *exec.Cmd, box Box, limits Limits
 	return p, nil
 }
 
-// A capped writer keeps the first and the last half of its limit. It accepts all data, so that a process
-// that prints without end reaches its time limit and does not block.
+// A capped writer keeps the first and the last half of its limit. It accepts all data, so that a process that
+// prints endlessly reaches its time limit and does not block.
 type capped struct {
 	limit int64 // immutable
 
@@ -160,7 +160,7 @@ func (c *capped) String() string {
 	return fmt.Sprintf("%s\n[%d bytes left out]\n%s", c.head.String(), c.dropped, c.tail.String())
 }
 
-// PipeOf returns a pipe from which a short text can be read.
+// PipeOf returns the read end of a pipe that contains text. The text must fit into the pipe's buffer.
 func PipeOf(text string) (*os.File, error) {
 	r, w, err := os.Pipe()
 	if err != nil {

@@ -33,7 +33,7 @@ func below(pid int) []int {
 // useBelow returns the resident bytes and the processor time of a process and its descendants. Memory
 // that two of them share counts twice. Without a /proc, it returns zeros.
 func useBelow(pid int) (resident int64, processor time.Duration) {
-	const tick = time.Second / 100 // on all architectures of Go
+	const tick = time.Second / 100 // on all architectures that Go supports
 	for _, p := range below(pid) {
 		text, _ := os.ReadFile(fmt.Sprintf("/proc/%d/stat", p))
 		// The name of the program is in parentheses, and can contain any character.
@@ -52,7 +52,7 @@ func useBelow(pid int) (resident int64, processor time.Duration) {
 	return resident, processor
 }
 
-// fits reports whether a folder contains at most so many bytes, and at most 10,000 files and folders.
+// fits reports whether a folder contains at most the given number of bytes, and at most 10,000 files and folders.
 func fits(dir string, bytes int64) bool {
 	count := 0
 	_ = filepath.WalkDir(dir, func(_ string, e fs.DirEntry, err error) error {
@@ -70,8 +70,8 @@ func fits(dir string, bytes int64) bool {
 	return count <= 10_000 && bytes >= 0
 }
 
-// Sweep removes everything except files and folders from dir. A link could lead its reader to another
-// file.
+// Sweep removes everything except regular files and folders from dir. Otherwise a symbolic link could lead
+// the grader to read a file outside dir.
 func Sweep(dir string) error {
 	return filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
 		if err == nil && !e.IsDir() && !e.Type().IsRegular() {

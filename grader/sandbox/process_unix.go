@@ -16,7 +16,7 @@ func ownGroup(cmd *exec.Cmd) {
 	cmd.SysProcAttr.Setpgid = true
 }
 
-// killGroup kills the process group. It is no error if there is none any more.
+// killGroup kills the process group. The group may already have exited.
 func killGroup(cmd *exec.Cmd) { _ = syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
 
 // askForDump makes a Go program print its goroutines and end. In a sandbox, the program is the last

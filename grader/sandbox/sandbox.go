@@ -19,15 +19,14 @@ import (
 	"time"
 )
 
-// Source is the source code of this package. It is part of the keys under which results are stored,
-// because a change may change them.
+// Source is the source code of this package. It is part of the keys under which results are stored, because a
+// change to this code may affect the results.
 //
 //go:embed *.go
 var Source embed.FS
 
-// A Sandbox confines a process that runs or compiles a submission. The process can read few files and
-// write only its own. It has no network, sees no other processes, and has limits of memory, time and
-// processes.
+// A Sandbox confines a process that runs or compiles a submission. The process can read few files and write only its
+// own. It has no network, sees no other processes, and is limited in memory, time and number of processes.
 //
 // There are two sandboxes: bubblewrap, if it is installed, and namespaces with Landlock, which this
 // program creates itself.
@@ -40,7 +39,7 @@ type Sandbox interface {
 	Confine(cmd *exec.Cmd, box Box) (done func(), err error)
 }
 
-// NotCreated begins what a process in a sandbox of namespaces prints if the sandbox cannot be created.
+// NotCreated is the prefix of the message that the namespaces sandbox prints if it cannot be set up.
 const NotCreated = "the sandbox cannot be created: "
 
 // InWords returns the description of a sandbox in reports. s is nil if there is none.
@@ -55,13 +54,13 @@ func InWords(s Sandbox) string {
 type Box struct {
 	ReadOnly []string // readable files and folders; "/" is the whole machine
 	Writable []string // writable files and folders
-	Proc     bool     // it has a real /proc with its own processes; otherwise only the files that a test reads
-	Own      bool     // it runs as a separate user if the grader runs as root
-	Temp     int64    // bytes of its /tmp, if the sandbox can limit them
+	Proc     bool     // mount a real /proc with the box's processes; otherwise it holds only what a test reads
+	Own      bool     // run as a separate user if the grader runs as root
+	Temp     int64    // the size of /tmp in bytes, if the sandbox can limit it
 	Shares   Shares
 }
 
-// Shares are limits that the kernel enforces for each process. Zero is no limit.
+// Shares are limits that the kernel enforces for each process. Zero means no limit.
 type Shares struct {
 	Processor time.Duration // processor time, in full seconds
 	Address   int64         // bytes of address space; a Go program maps more than a gigabyte
@@ -85,12 +84,12 @@ func Libraries() []string {
 	})
 }
 
-// Find returns the first sandbox that works on this machine. want is "auto" or the name of one. If none
-// works, the error is an *[Unavailable].
+// Find returns the first sandbox that works on this machine. want is "auto", "bubblewrap" or "namespaces". If
+// none works, the error is an *[Unavailable].
 func Find(ctx context.Context, want string) (Sandbox, error) { return find(ctx, want, true) }
 
-// FindForRuns is like [Find], but the sandbox may be unable to confine the compiler and git, which need a
-// new /proc. In an ordinary pod of Kubernetes, bubblewrap cannot mount one.
+// FindForRuns is like [Find], but the sandbox may be unable to confine the compiler and git, which need a new
+// /proc. In an ordinary Kubernetes pod, bubblewrap cannot mount one.
 func FindForRuns(ctx context.Context, want string) (Sandbox, error) { return find(ctx, want, false) }
 
 func find(ctx context.Context, want string, proc bool) (Sandbox, error) {
@@ -119,8 +118,8 @@ func find(ctx context.Context, want string, proc bool) (Sandbox, error) {
 	return nil, thisMachine().Diagnose(tried...)
 }
 
-// tryOut runs a copy of true(1) in a box like that of a test and, if proc is true, in one with the whole machine
-// and a new /proc. It creates dir, in the place of the folders of tests.
+// tryOut runs a copy of true(1) in a box like a test's and, if proc is true, in one with the whole machine
+// and a new /proc. It creates dir, which stands in for a test's folder.
 func tryOut(ctx context.Context, s Sandbox, proc bool, dir string) error {
 	left := filepath.Join(dir, "left")
 	if err := os.MkdirAll(left, 0o755); err != nil {

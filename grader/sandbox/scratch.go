@@ -12,8 +12,9 @@ import (
 
 // Scratch creates a folder in which tests are compiled and run. The caller must remove it.
 //
-// It is in the folder for temporary files. On hardened servers, no program may run there, or only the user can
-// enter it. It is then in the folder of the go command, in /var/tmp or in the user's cache.
+// The folder is normally in the temporary directory. On hardened servers, that directory may not allow
+// programs to run, or may be closed to other users. Scratch then tries $GOTMPDIR, /var/tmp and the user's
+// cache directory.
 func Scratch() (string, error) {
 	cache, _ := os.UserCacheDir() // "" if there is none
 	parents := []string{os.TempDir(), os.Getenv("GOTMPDIR"), "/var/tmp", cache}

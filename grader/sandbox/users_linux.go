@@ -10,8 +10,8 @@ import (
 	"syscall"
 )
 
-// If the grader runs as root, each box has its own user, because the kernel counts processes by user.
-// No account should have one of these.
+// If the grader runs as root, each box has its own user, because the kernel counts processes by user. No real
+// account should use one of these user ids.
 const (
 	firstUser = 61600
 	users     = 256
@@ -55,9 +55,9 @@ func lend(box Box) (user int, done func(), err error) {
 	return user, func() { held.Close() }, err
 }
 
-// open gives all users rights to a file or folder, so that they can run a program, and lets them enter the folders
-// around it. With a umask such as 077, only root could. It ends at the first folder that is open, at the latest
-// that of [Scratch].
+// open gives all users rights to a file or folder, so that they can run a program, and lets them enter the
+// folders around it. With a umask such as 077, only root could. It stops at the first folder that is already
+// open, which is the [Scratch] folder at the latest.
 func open(path string, rights os.FileMode) error {
 	info, err := os.Stat(path)
 	if err != nil {

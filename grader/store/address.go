@@ -2,12 +2,12 @@ package store
 
 import "os"
 
-// AddressVariable is the environment variable with the address of the database. Unlike a flag, it does not show the
-// password in the list of processes.
+// AddressVariable is the environment variable that holds the database's address. Unlike a flag, it does not
+// show the password in the list of processes.
 const AddressVariable = "GRADER_DB"
 
-// ForgetAddress removes the address of the database from the environment, so that processes which the grader starts do
-// not have it.
+// ForgetAddress removes the database's address and PGPASSWORD from the environment, so that the grader's
+// child processes do not inherit them.
 func ForgetAddress() {
 	for _, name := range []string{AddressVariable, "PGPASSWORD"} {
 		os.Unsetenv(name)

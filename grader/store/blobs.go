@@ -20,7 +20,7 @@ var (
 	unpacker, _ = zstd.NewReader(nil, zstd.WithDecoderConcurrency(1), zstd.WithDecoderMaxMemory(maxBlob))
 )
 
-// Digest returns the SHA-256 of data.
+// Digest returns the SHA-256 hash of data, in hexadecimal.
 func Digest(data []byte) string {
 	sum := sha256.Sum256(data)
 	return hex.EncodeToString(sum[:])
@@ -48,7 +48,7 @@ func (s *Store) HasBlob(ctx context.Context, digest string) (bool, error) {
 	return err == nil, err
 }
 
-// Blob returns the data with a digest, and checks it.
+// Blob returns the data with the given digest. It returns an error if the stored data does not match the digest.
 func (s *Store) Blob(ctx context.Context, digest string) ([]byte, error) {
 	var packed []byte
 	err := s.db.QueryRowContext(ctx, `SELECT data FROM grader_blobs WHERE digest = $1`, digest).Scan(&packed)

@@ -21,8 +21,9 @@ func (s *Store) Students(ctx context.Context) (names []string, err error) {
 	return names, err
 }
 
-// Erase deletes the tasks of students, and all tasks, results and files that nobody else needs now. These can also
-// be of students who are no longer in a batch. A later grading repeats such runs if it needs them.
+// Erase deletes the students' tasks, and all tasks, results and blobs that no current batch needs. These may
+// belong to other students who are no longer in a batch. A later grading repeats such runs if it needs them.
+// Erase returns the number of deleted results. It fails if a server's queue is not empty.
 func (s *Store) Erase(ctx context.Context, students ...string) (results int64, err error) {
 	waiting, running, err := s.Waiting(ctx)
 	if err != nil {
@@ -76,7 +77,7 @@ func (s *Store) Erase(ctx context.Context, students ...string) (results int64, e
 			return 0, err
 		}
 	}
-	if s.server == nil { // an SQLite file keeps deleted data until then
+	if s.server == nil { // an SQLite file keeps deleted data until VACUUM
 		_, err = s.db.ExecContext(ctx, `VACUUM`)
 	}
 	return results, err

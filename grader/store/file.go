@@ -11,8 +11,8 @@ import (
 	"path/filepath"
 )
 
-// openFile opens an SQLite file. A commit does not wait for the disk. A power failure can lose the last results, and
-// these runs are made again.
+// openFile opens an SQLite file. A commit does not wait for the disk. A power failure can lose the last
+// results, and these runs are then repeated.
 func (s *Store) openFile(ctx context.Context, path string, access Access) error {
 	dir := filepath.Dir(path)
 	if access == Look {
@@ -55,7 +55,7 @@ func (s *Store) workOn(ctx context.Context, path string, network bool) error {
 }
 
 // compact removes the binaries that an earlier version stored in a file. If more than half of the file is unused, it
-// makes the file smaller. SQLite does this in one transaction, so the process may be killed.
+// makes the file smaller. SQLite does this in one transaction, so killing the process does no harm.
 func (s *Store) compact(ctx context.Context) error {
 	if _, err := s.db.ExecContext(ctx, `DELETE FROM grader_blobs WHERE digest IN
 		(SELECT spec ->> 'plain' FROM grader_tasks UNION SELECT spec ->> 'race' FROM grader_tasks)`); err != nil {
@@ -152,7 +152,7 @@ func state(path string) (string, error) {
 func copyFile(from, to string) error {
 	source, err := os.Open(from)
 	if err != nil {
-		return errors.Join(err, os.RemoveAll(to)) // there may be one of the last attempt
+		return errors.Join(err, os.RemoveAll(to)) // an earlier attempt may have left a copy
 	}
 	defer source.Close()
 	target, err := os.Create(to)

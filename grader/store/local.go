@@ -12,7 +12,7 @@ import (
 type localQueue struct {
 	mu      sync.Mutex     // protects the fields below
 	waiting []Chunk        // in order
-	known   map[Chunk]bool // the waiting and the running ones
+	known   map[Chunk]bool // the chunks that are waiting or running
 	changed *sync.Cond     // a chunk waits, or a worker must stop
 }
 

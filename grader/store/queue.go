@@ -6,25 +6,27 @@ import (
 	"time"
 )
 
-// A Chunk has some runs of some tests, which one worker makes one after the other.
+// A Chunk is a unit of work in the queue: a range of runs for a range of tests, which one worker executes one
+// after the other.
 type Chunk struct {
-	Task  string `json:"task"`
-	Part  string `json:"part"`  // the part, if it needs other parts, and else ""
-	Test  int    `json:"test"`  // the first of the lab's tests
-	Tests int    `json:"tests"` // how many
-	Run   int    `json:"run"`   // the first run of each
-	Runs  int    `json:"runs"`  // how many of each test
+	Task  string `json:"task"`  // the key of the task
+	Part  string `json:"part"`  // the name of the tests' part if it needs other parts, else ""
+	Test  int    `json:"test"`  // the index of the first test among the lab's tests
+	Tests int    `json:"tests"` // the number of tests
+	Run   int    `json:"run"`   // the index of each test's first run
+	Runs  int    `json:"runs"`  // the number of runs of each test
 }
 
-// Kind is the kind of chunks among the jobs of a server.
+// Kind returns the job kind under which a server's queue stores chunks.
 func (Chunk) Kind() string { return "runs" }
 
 // Attempts is how often a chunk is started before a server discards it; see Do.
 const Attempts = 25
 
-// A Do executes the missing runs of a chunk. If it returns more, it stopped before the end, and the queue
-// hands out the chunk again. attempt is how often the chunk was started without coming to its end; Do must
-// succeed before this reaches Attempts. With a file, an error ends Work.
+// A Do function executes the missing runs of a chunk. If it stops before the end, it returns more == true,
+// and the queue hands out the chunk again. attempt starts at 1 and grows each time that a worker crashes or
+// fails on the chunk; the function must succeed before attempt reaches [Attempts]. With an SQLite file, an
+// error ends [Store.Work].
 type Do func(ctx context.Context, c Chunk, attempt int) (more bool, err error)
 
 // A Queue hands out chunks. All workers of one version of the grader share the queue of a server
@@ -35,15 +37,15 @@ type Queue interface {
 	Add(ctx context.Context, chunks []Chunk) error
 }
 
-// A Desk defines how a process works on a queue.
+// A Desk holds the settings with which a process works on a queue.
 type Desk struct {
-	Name    string        // of the worker
-	Places  int           // chunks at the same time
+	Name    string        // the worker's name
+	Places  int           // the number of chunks that it works on at the same time
 	Longest time.Duration // the time limit of a chunk, after which it is stopped and handed out again
 	Log     io.Writer     // for errors
 }
 
-// Queue returns the queue of a version, to add chunks.
+// Queue returns the queue for one version of the grader, so that the caller can add chunks.
 func (s *Store) Queue(version string) (Queue, error) {
 	if s.server == nil {
 		return s.local, nil

@@ -11,21 +11,20 @@ import (
 // A Result is the recorded outcome of a run.
 type Result struct {
 	Key     string // runs with the same key are the same run
-	Suite   string // the submission with the test suite
-	Test    string
-	Run     int
+	Suite   string // the key of the submission combined with the test suite
+	Test    string // the name of the test
+	Run     int    // the index of the run in its test
 	Verdict string
-	Cause   string // of the failure that decides about the points, or empty
-	Rule    string // of the same failure, or empty
-	Outcome []byte // all details in JSON; nil from Results
-	Worker  string
-	Sandbox string
-	Took    time.Duration
-	At      time.Time
+	Cause   string        // the cause of the failure that decides the points, or empty
+	Rule    string        // the rule of the same failure, or empty
+	Outcome []byte        // all details in JSON; nil from Results
+	Worker  string        // the name of the worker that executed the run
+	Sandbox string        // the description of its sandbox
+	Took    time.Duration // the real time that the run took
+	At      time.Time     // when the result was recorded
 }
 
-// Record stores a result. If there was one with the same key already, that one stays, and first is
-// false.
+// Record stores a result. If a result with the same key exists, Record keeps that one and returns first == false.
 func (s *Store) Record(ctx context.Context, r Result) (first bool, err error) {
 	done, err := s.db.ExecContext(ctx, `INSERT INTO grader_results
 		(run_key, suite, test, run, verdict, cause, rule, outcome, worker, sandbox, took_ms, at_ms)
@@ -79,7 +78,7 @@ func (s *Store) results(ctx context.Context, query string, args ...any) (map[str
 	return all, err
 }
 
-// Sandboxes returns the sandboxes in which the runs of a suite were made.
+// Sandboxes returns the sandboxes in which the runs of a suite were executed.
 func (s *Store) Sandboxes(ctx context.Context, suite string) (names []string, err error) {
 	err = s.each(ctx, func(rows *sql.Rows) error {
 		var name string
@@ -90,7 +89,7 @@ func (s *Store) Sandboxes(ctx context.Context, suite string) (names []string, er
 	return names, err
 }
 
-// Forget deletes the results of a suite with a verdict, so that these runs are made again.
+// Forget deletes the results of a suite that have the given verdict, so that these runs are repeated.
 func (s *Store) Forget(ctx context.Context, suite, verdict string) (n int64, err error) {
 	done, err := s.db.ExecContext(ctx, `DELETE FROM grader_results WHERE suite = $1 AND verdict = $2`, suite, verdict)
 	if err != nil {

@@ -6,7 +6,7 @@ import (
 	"errors"
 )
 
-// Servers connects to database servers. Package store/server provides it.
+// Servers connects to database servers. Package store/server implements it.
 type Servers interface {
 	// Open connects to a server. For [Work], it creates the tables that are missing.
 	Open(ctx context.Context, address string, access Access, tables string) (*sql.DB, Server, error)
@@ -17,19 +17,20 @@ type Servers interface {
 
 // A Server is the queue of an open database server.
 type Server interface {
-	Queue(version string) (Queue, error)                                      // as for a Store
-	Work(ctx context.Context, version string, desk Desk, do Do) error         // as for a Store
-	Waiting(ctx context.Context) (waiting, running map[string]int, err error) // as for a Store
-	Close()
+	Queue(version string) (Queue, error)                                      // see [Store.Queue]
+	Work(ctx context.Context, version string, desk Desk, do Do) error         // see [Store.Work]
+	Waiting(ctx context.Context) (waiting, running map[string]int, err error) // see [Store.Waiting]
+	Close()                                                                   // closes the connections
 }
 
 var servers Servers
 
-// ErrOnlyFiles is the error if a program cannot connect to a server.
+// ErrOnlyFiles is returned for a server's address if the program does not import package store/server.
 var ErrOnlyFiles = errors.New("this program opens only files, not database servers")
 
-// Use makes Open connect to servers with s. It must be called before everything else.
+// Use registers s, which [Open] then uses to connect to servers. It must be called before any other function
+// in this package.
 func Use(s Servers) { servers = s }
 
-// OpensServers reports whether this program can open the database of a server.
+// OpensServers reports whether this program can connect to database servers.
 func OpensServers() bool { return servers != nil }

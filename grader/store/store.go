@@ -1,17 +1,16 @@
-// Package store keeps the tasks of gradings, the outcomes of their runs and the files of failed
-// runs in a database. On one computer this is an SQLite file. Several computers use a PostgreSQL
-// server, which also has the test binaries. Package store/server connects to it. A program that does not
-// import this package can only open files, and compiles much faster.
+// Package store keeps the tasks of gradings, the outcomes of their runs and the files of failed runs in a
+// database. On one computer this is an SQLite file. Several computers use a PostgreSQL server, which also
+// stores the test binaries. Package store/server connects to it. A program that does not import this package
+// can only open files, and compiles much faster.
 //
-// Each run has a key, and the first outcome that is recorded under a key is final. The queue of
-// runs (queue.go) can be lost without harm: a grading adds the runs without an outcome again, and a
-// run may be made twice.
+// Each run has a key, and the first outcome that is recorded under a key is final. The queue of runs
+// (queue.go) can be lost without harm: a grading adds the runs without an outcome again, and a run may be
+// executed twice.
 //
 // Both databases get the same SQL. Times are milliseconds since 1970, booleans are 0 or 1, and
 // structured values are JSON.
 //
-// Everyone with write access to the database can change grades, so submissions must not get its
-// address.
+// Anyone with write access to the database can change grades, so submissions must not get its address.
 package store
 
 import (
@@ -33,8 +32,8 @@ type Store struct {
 	unlock func()
 }
 
-// tables are the grader's tables. River creates those for the queue of a server; old files have them
-// too, without use.
+// tables creates the grader's tables. On a server, River creates the queue's tables. Old SQLite files contain
+// River's tables too, but they are unused.
 const tables = `
 CREATE TABLE IF NOT EXISTS grader_blobs (
 	digest text PRIMARY KEY, -- the SHA-256 of the uncompressed data
@@ -71,12 +70,12 @@ CREATE INDEX IF NOT EXISTS grader_results_by_suite ON grader_results (suite, tes
 CREATE INDEX IF NOT EXISTS grader_batches_by_task ON grader_batches (task);
 `
 
-// An Access is the purpose of opening a database.
+// An Access is the mode in which a database is opened.
 type Access int
 
 const (
-	Work Access = iota // read and write; only one process at a time can open a file for this
-	Look               // only read; the database must exist
+	Work Access = iota // read and write; only one process at a time can open a file in this mode
+	Look               // read only; the database must exist
 )
 
 // Open opens a PostgreSQL database if the address begins with postgres:// or postgresql://, and else
@@ -94,7 +93,7 @@ func Open(ctx context.Context, address string, access Access) (*Store, error) {
 	return s, nil
 }
 
-// IsServer reports whether an address is that of a server.
+// IsServer reports whether address is a PostgreSQL URL.
 func IsServer(address string) bool {
 	return strings.HasPrefix(address, "postgres://") || strings.HasPrefix(address, "postgresql://")
 }
@@ -129,7 +128,7 @@ func (s *Store) Answers() bool {
 	return s.db.PingContext(ctx) == nil
 }
 
-// Close ends the use of the database.
+// Close closes the database.
 func (s *Store) Close() error {
 	var err error
 	if s.db != nil {

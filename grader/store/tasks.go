@@ -7,14 +7,14 @@ import (
 	"time"
 )
 
-// A Task has the planned runs of a submission.
+// A Task describes the planned runs of a submission.
 type Task struct {
 	Key   string
-	Suite string // of its results; several tasks may share them
-	Spec  []byte // JSON, the caller's
+	Suite string // the key under which its results are stored; several tasks may share it
+	Spec  []byte // JSON that the caller defines
 }
 
-// PutTask stores a task with a number of planned runs, which a batch needs for a student.
+// PutTask stores a task, and records that the batch needs it for the student. planned is the task's number of runs.
 func (s *Store) PutTask(ctx context.Context, batch, student string, t Task, planned int) error {
 	if _, err := s.db.ExecContext(ctx, `INSERT INTO grader_tasks (task, suite, spec) VALUES ($1, $2, $3)
 		ON CONFLICT (task) DO UPDATE SET spec = excluded.spec`, t.Key, t.Suite, string(t.Spec)); err != nil {
@@ -64,7 +64,7 @@ func (s *Store) Made(ctx context.Context, batch string) (made map[string]int, er
 type Need struct {
 	Batch, Student string
 	Task
-	Planned int // runs
+	Planned int // the number of runs
 }
 
 // Needs returns the tasks of all batches, by batch and student.
@@ -81,14 +81,14 @@ func (s *Store) Needs(ctx context.Context) (all []Need, err error) {
 	return all, err
 }
 
-// A Worker is a process that has made runs.
+// A Worker is a process that has executed runs.
 type Worker struct {
 	Name string
-	Made int
+	Made int       // the number of runs that it has recorded
 	Last time.Time // the time of its last recorded run
 }
 
-// Workers returns the workers that made runs for the current batches, by name.
+// Workers returns the workers that executed runs for the current batches, sorted by name.
 func (s *Store) Workers(ctx context.Context) (all []Worker, err error) {
 	err = s.each(ctx, func(rows *sql.Rows) error {
 		var w Worker

@@ -20,7 +20,7 @@ import (
 
 // River provides the queue of a server, in the same database. Only this file uses it.
 //
-// River may hand out a finished job again, because workers make only the runs without a result.
+// River may hand out a finished job again, because workers execute only the runs without a result.
 
 // unique prevents a second job for the same chunk, unless the first has ended.
 var unique = river.UniqueOpts{
@@ -127,8 +127,8 @@ func (s *server) workUntilLost(ctx context.Context, version string, desk store.D
 	return nil
 }
 
-// Each worker of a server holds a lock as long as it runs. alive is the first number of these locks, and the
-// second is a hash of the worker's id.
+// Each worker holds an advisory lock as long as it runs. alive is the first half of the lock's key, and the
+// second half is a hash of the worker's id.
 const alive = 7_238_412
 
 // checkInterval is how often a worker checks whether others have died.

@@ -1,5 +1,5 @@
-// Package server connects the store to a PostgreSQL server, which several computers can share. A program
-// needs only to import it.
+// Package server connects the store to a PostgreSQL server, which several computers can share. Importing the
+// package registers it with package store.
 package server
 
 import (
@@ -48,7 +48,7 @@ func (servers) Open(ctx context.Context, address string, access store.Access,
 // Close implements [store.Server].
 func (s *server) Close() { s.pool.Close() }
 
-// migration is the lock for creating the tables of a server.
+// migration is the key of the advisory lock that is held while the tables are created.
 const migration = 7_238_411
 
 // create creates the missing tables.

@@ -8,14 +8,14 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 )
 
-// ErrPooled is the error for the address of a proxy that may use another connection to the server for each
+// ErrPooled is returned if the address belongs to a proxy that may use a different server connection for each
 // transaction. The queue needs locks and LISTEN, which belong to one connection.
-var ErrPooled = errors.New("the address is that of a proxy, such as PgBouncer in transaction mode, " +
+var ErrPooled = errors.New("the address belongs to a proxy, such as PgBouncer in transaction mode, " +
 	"which does not keep connections; use the address of the server itself, or of a pool in session mode")
 
-// ownSession returns ErrPooled if connections do not keep their session. PostgreSQL has a process for each session. If
-// two connections have the same process, or if the process of one changes while the other is in a transaction, there is
-// a proxy.
+// ownSession returns ErrPooled if connections do not keep their session. PostgreSQL has a process for each
+// session. If two connections share a process, or if the process of one changes while the other is in a
+// transaction, there is a proxy.
 func ownSession(ctx context.Context, pool *pgxpool.Pool) error {
 	first, err := pool.Acquire(ctx)
 	if err != nil {

@@ -1,4 +1,4 @@
-// Package storetest starts a PostgreSQL for a test.
+// Package storetest starts PostgreSQL servers for tests.
 package storetest
 
 import (
@@ -17,7 +17,7 @@ import (
 
 // A Server is a PostgreSQL server that runs until the end of a test.
 type Server struct {
-	Address string // of its database, which is empty at first
+	Address string // the address of its database, which is empty at first
 
 	t        testing.TB
 	bin, dir string
@@ -25,10 +25,10 @@ type Server struct {
 	runs     bool
 }
 
-// Postgres starts a server that listens on a socket in its own folder, and not on the network. It skips the test if
+// Postgres starts a server that listens only on a Unix socket in its own folder. It skips the test if
 // PostgreSQL is not installed.
 //
-// PostgreSQL does not run as root. If the test does, the server runs as the user postgres.
+// PostgreSQL refuses to run as root. If the test runs as root, the server runs as the user postgres.
 func Postgres(t testing.TB) *Server {
 	t.Helper()
 	if testing.Short() {
@@ -69,7 +69,7 @@ func Postgres(t testing.TB) *Server {
 	return s
 }
 
-// Start starts the server again.
+// Start restarts the server after [Server.Die].
 func (s *Server) Start() {
 	s.t.Helper()
 	options := fmt.Sprintf("-c listen_addresses='' -c unix_socket_directories='%s' -c fsync=off -c max_connections=60",
@@ -99,14 +99,14 @@ func (s *Server) run(program string, args ...string) error {
 	cmd.Dir = s.dir
 	cmd.SysProcAttr = &syscall.SysProcAttr{Credential: s.as}
 	// Not a pipe: the server would hold it open.
-	said, err := os.Create(filepath.Join(s.dir, program+".said"))
+	output, err := os.Create(filepath.Join(s.dir, program+".output"))
 	if err != nil {
 		return err
 	}
-	defer said.Close()
-	cmd.Stdout, cmd.Stderr = said, said
+	defer output.Close()
+	cmd.Stdout, cmd.Stderr = output, output
 	if err := cmd.Run(); err != nil {
-		text, _ := os.ReadFile(said.Name()) // the error is enough without it
+		text, _ := os.ReadFile(output.Name()) // the error is enough without it
 		return fmt.Errorf("%s: %w\n%s", program, err, bytes.TrimSpace(text))
 	}
 	return nil
