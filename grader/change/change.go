@@ -16,25 +16,25 @@ import (
 
 // The kinds of changes.
 const (
-	Comparison = "comparison" // its neighbour, as <= for <, or always true
-	Constant   = "constant"   // one more or one less; the other Boolean value
-	Option     = "option"     // its usual value, whatever the test has selected
-	Order      = "order"      // two statements in the other order
-	Turns      = "turns"      // a loop gives up after some turns
-	Field      = "field"      // one of several fields is not set
+	Comparison = "comparison" // replace <= by < and so on, or make the comparison always true
+	Constant   = "constant"   // add or subtract one, or negate a Boolean value
+	Option     = "option"     // replace an option by its usual value, whatever the test has selected
+	Order      = "order"      // swap two statements
+	Turns      = "turns"      // end a loop after a fixed number of iterations
+	Field      = "field"      // leave one of several fields unset
 )
 
 // A Change replaces a part of a function.
 type Change struct {
-	Kind     string
+	Kind     string // [Comparison], [Constant] and so on
 	File     string
 	Line     int
 	Function string // as in Raft.Start
 	Text     string // "old → new", in one line
-	Around   string // the line with it, without spaces at its ends
+	Around   string // the source line that contains the change, trimmed
 
-	from, to int // of the part in the file
-	text     string
+	from, to int    // the byte offsets of the replaced text in the file
+	text     string // the replacement
 }
 
 // String returns the place and the text.
@@ -44,8 +44,8 @@ func (c Change) compare(other Change) int {
 	return cmp.Or(cmp.Compare(c.File, other.File), cmp.Compare(c.from, other.from), cmp.Compare(c.Text, other.Text))
 }
 
-// Changes returns all changes, in the order of the program. usual has the usual values of
-// options, by the names of their fields, as Go expressions. The program does not compile with some of the changes.
+// Changes returns all possible changes, in source order. usual maps the field names of options to their usual
+// values, as Go expressions; see [UsualValues]. The program does not compile with some of the changes.
 func (p *Program) Changes(usual map[string]string) []Change {
 	var all []Change
 	for name, syntax := range p.syntax {
@@ -254,7 +254,8 @@ func (f *finder) fields(n *ast.CompositeLit) {
 	}
 }
 
-// turns are the numbers of turns after which loops give up. Both a test with few and one with many turns should notice.
+// turns lists the iteration counts after which a changed loop ends. Tests with few iterations and tests with
+// many should both detect such a change.
 var turns = []int{1, 10}
 
 // statements changes the order of statements, and ends loops.

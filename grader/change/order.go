@@ -10,7 +10,7 @@ import (
 	"distlabs/labrpc/source"
 )
 
-// effects are what other statements may notice of a statement, or it of them.
+// effects describes how a statement can interact with other statements.
 type effects struct {
 	reads, writes map[types.Object]bool // fields
 	shares        bool                  // other functions can see some of them
@@ -62,7 +62,7 @@ func (a effects) before(b effects) bool {
 	return a.acts && noticesAction || a.leaves && noticesLeaving
 }
 
-// effects returns the effects of a statement, including those of the functions that it calls.
+// effects returns the effects of a statement, including the effects of the functions that it calls.
 func (p *Program) effects(st ast.Stmt) effects {
 	e := effects{reads: make(map[types.Object]bool), writes: make(map[types.Object]bool)}
 	switch st.(type) {
@@ -73,7 +73,8 @@ func (p *Program) effects(st ast.Stmt) effects {
 	return e
 }
 
-// Functions and methods of other packages that one may call in any order: those of some packages, and some others.
+// Calls to other packages that can happen in any order: all functions of the packages in pure, and the functions
+// and methods that are named in quiet.
 var (
 	pure  = []string{"bytes", "cmp", "errors", "fmt", "maps", "math", "slices", "sort", "strings", "time"}
 	quiet = []string{

@@ -1,13 +1,13 @@
-// Package change makes small changes of a correct program, as people make mistakes: a comparison has the wrong
-// neighbour, two statements are in the other order, an option is ignored.
+// Package change applies small changes to a correct program that imitate programmers' mistakes: a comparison
+// uses < instead of <=, two statements are swapped, or an option is ignored.
 //
 //	p, err := change.Load(ctx, root, files, given)
 //	for _, c := range p.Draw(p.Changes(usual), 300, seed) {
 //		files, ok := p.Apply(c)
 //	}
 //
-// The name of a change is what a reader needs to find and repeat it. Package leaveout leaves statements out; this
-// package makes all other changes.
+// [Change.String] gives a reader enough information to find and repeat a change. Package leaveout removes
+// statements; this package makes all other changes.
 package change
 
 import (
@@ -31,9 +31,9 @@ import (
 	"distlabs/labrpc/cmd/support/computer"
 )
 
-// A Program is a correct program of one package, with the types of everything in it.
+// A Program is a correct program that consists of one package, with its type information.
 type Program struct {
-	files  map[string][]byte // that may change
+	files  map[string][]byte // the files that may be changed
 	given  []*ast.File
 	set    *token.FileSet
 	info   *types.Info
@@ -42,8 +42,8 @@ type Program struct {
 	config types.Config
 }
 
-// Load reads a program. The given files belong to its package, and do not change. The Go command lists the
-// packages that they import, in the folder root.
+// Load parses and type-checks a program. files may be changed; given holds the other files of the same package, which
+// are never changed. Load runs the go command in the folder root to find the imported packages.
 func Load(ctx context.Context, root string, files, given map[string][]byte) (*Program, error) {
 	p := &Program{files: files, set: token.NewFileSet(), syntax: make(map[string]*ast.File)}
 	imports := make(map[string]bool)
@@ -96,7 +96,7 @@ func Load(ctx context.Context, root string, files, given map[string][]byte) (*Pr
 	return p, nil
 }
 
-// compiledPackages returns the files that describe the types of some packages and of those that they import.
+// compiledPackages returns the files that describe the types of some packages and their dependencies.
 func compiledPackages(ctx context.Context, root string, imports []string) (map[string]string, error) {
 	defer computer.Compiling("the packages that the solution imports")()
 	const format = `{{if .Export}}{{.ImportPath}} {{.Export}}{{end}}`
@@ -126,7 +126,7 @@ func (p *Program) check(syntax map[string]*ast.File, info *types.Info) error {
 	return err
 }
 
-// Apply returns the files with a change. It returns false if the program does not compile with it.
+// Apply returns the program's files with c applied. It returns false if the result does not compile.
 func (p *Program) Apply(c Change) (map[string][]byte, bool) {
 	text := p.files[c.File]
 	text = slices.Concat(text[:c.from], []byte(c.text), text[c.to:])
@@ -144,8 +144,9 @@ func (p *Program) Apply(c Change) (map[string][]byte, bool) {
 	return files, true
 }
 
-// Draw returns some of the changes with which the program compiles, in the order of the program. Each kind is drawn
-// equally often as far as it has enough changes, because a program has many more statements than options.
+// Draw returns a random sample of up to count changes with which the program compiles, in source order. It
+// draws each kind equally often, as long as the kind has changes left, because a program has many more
+// statements than options.
 func (p *Program) Draw(all []Change, count int, seed uint64) (drawn []Change) {
 	kinds := make(map[string][]Change)
 	for _, c := range all {

@@ -23,24 +23,24 @@ import (
 	"distlabs/labrpc/source"
 )
 
-// A Class has what the search for questions needs.
+// A Class holds the settings for finding questions about a class's submissions.
 type Class struct {
 	Course   *trial.Course
 	Lab      *marks.Lab
-	Public   map[string]bool   // the tests that students have
+	Public   map[string]bool   // the names of the public tests
 	Topics   map[string]*Topic // the questions, by part
-	Jobs     int
-	Scratch  string // an absolute path; the caller removes the folder
+	Jobs     int               // the number of submissions that are searched at the same time
+	Scratch  string            // an absolute path; the caller removes the folder
 	Progress say.Progress
 
-	given map[string]bool
+	given map[string]bool // the lines of the stubs, trimmed
 	slots trial.Slots
 }
 
-// A Sheet has the questions about one submission.
+// A Sheet holds the questions about one submission.
 type Sheet struct {
-	Student   string // as in reports; unique
-	Name      string // for people
+	Student   string // the unique name that reports use
+	Name      string // the name that the pages show
 	Questions []Question
 	Notes     []string // for the examiner
 	Trouble   []string // why there are no questions
@@ -137,7 +137,7 @@ func (c *Class) search(ctx context.Context, h handin.HandIn, sheet *Sheet, scrat
 	return c.ask(ctx, s, sheet)
 }
 
-// ask adds the questions about the parts that pass their public tests: first those that the staff has written.
+// ask adds the questions about the parts that pass their public tests; the staff's questions come first.
 func (c *Class) ask(ctx context.Context, s *search, sheet *Sheet) error {
 	var others []Question
 	for i := range c.Lab.Parts {

@@ -41,7 +41,7 @@ func line(text string) string {
 // printed is the page with all questions and answers.
 const printed = "print.html"
 
-// Pages are the pages of a class:
+// Pages holds the data for a class's pages:
 //
 //	index.html           the class
 //	print.html           all questions and answers, for a printer
@@ -59,7 +59,7 @@ type page struct {
 	Lab *marks.Lab
 }
 
-// Write writes the pages into a folder. It replaces those of an earlier call.
+// Write writes the pages into a folder. It replaces the pages from an earlier call.
 func (p *Pages) Write(dir string) error {
 	if entries, err := os.ReadDir(dir); err == nil && len(entries) > 0 && !disk.Exists(filepath.Join(dir, printed)) {
 		return fmt.Errorf("%s is not empty, and has no questions: name another folder with -o", dir)

@@ -87,7 +87,7 @@ func (r *runner) Test(ctx context.Context, t testrun.Tests) (testrun.Record, err
 	return all, err
 }
 
-// firstSeed is the seed of runs that need no other.
+// firstSeed is the seed that a test uses unless others are requested.
 const firstSeed = 1
 
 // binary returns the test binary without some statements. Its processes may write to a folder.

@@ -15,24 +15,24 @@ import (
 
 // A Question is about one part of a student's program.
 type Question struct {
-	Topic
-	Part   string // with its title, such as "4B: log replication"
-	Places []Place
-	Fails  string // what the test of the topic reports with the whole program, or ""
+	Topic          // the question and its answers
+	Part   string  // with its title, such as "4B: log replication"
+	Places []Place // the lines that the question is about
+	Fails  string  // the failure of the topic's test on the unchanged program, or ""
 }
 
-// A Place is where a program does what a question is about.
+// A Place is a statement in the student's program that a question is about.
 type Place struct {
-	File    string // its path in the submission
-	Code    []CodeLine
-	Without string // what is left out, as the beginning of a sentence: "Without this line"
-	Wrong   string // what the test then reports
+	File    string     // its path in the submission
+	Code    []CodeLine // the statement and the lines around it
+	Without string     // describes the removal, as the beginning of a sentence: "Without this line"
+	Wrong   string     // the failure that the test then reports
 
 	statement leaveout.Statement
 	passed    int // the other public tests that pass without it, before the first one that fails
 }
 
-// The search has limits in numbers, not in time, so that a busy computer finds the same lines.
+// The search is limited by counts, not by time, so that a busy computer finds the same lines.
 const (
 	mostPlaces = 3  // for each question
 	mostTried  = 60 // statements
@@ -70,7 +70,7 @@ func (s *search) question(ctx context.Context, part *marks.Part, public []string
 		return q, nil
 	}
 	var all []Place
-	special := 0 // those without which all other public tests pass, so that they do only what the question is about
+	special := 0 // the places that no other public test needs, so they do only what the question is about
 	for i, st := range s.order(whole.Reached) {
 		enough := special == mostPlaces || special > 0 && s.rank(st) == action || len(all) == 2*mostPlaces
 		if i == mostTried || enough || ctx.Err() != nil {
@@ -125,8 +125,8 @@ func (s *search) question(ctx context.Context, part *marks.Part, public []string
 	return q, ctx.Err()
 }
 
-// without returns the failure of tests without a statement, and the test, or nil. What the grader cannot judge is
-// no failure either: the program without the statement may do anything.
+// without runs tests without a statement, and returns the failure and the name of the failed test, or nil. A run
+// without a verdict does not count as a failure, because the program without the statement may do anything.
 func (s *search) without(ctx context.Context, st leaveout.Statement, tests []string) (*simtest.Failure, string) {
 	if len(tests) == 0 {
 		return nil, ""
@@ -153,8 +153,8 @@ func sentence(text string) string {
 	return strings.ToUpper(text[:1]) + text[1:]
 }
 
-// order returns the student's own statements of those with some numbers, and conditions that are always true.
-// Conditions come first, because they show best what the program prevents.
+// order returns the student's own statements among the given statement numbers, together with variants whose
+// conditions are always true. Conditions come first, because they show best what the program prevents.
 func (s *search) order(numbers []int) (all []leaveout.Statement) {
 	for _, n := range numbers {
 		st := s.program.Statement(n)
@@ -191,7 +191,7 @@ func (s *search) rank(st leaveout.Statement) int {
 type CodeLine struct {
 	Number int
 	Text   string
-	Asked  bool // it belongs to the statement
+	Asked  bool // the line belongs to the statement that the question is about
 }
 
 const (

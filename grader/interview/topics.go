@@ -9,13 +9,13 @@ import (
 	"distlabs/grader/disk"
 )
 
-// A Topic is what the staff has written about a part of a lab.
+// A Topic is the staff's question about a part of a lab, with its answers.
 type Topic struct {
 	Question string
 	Because  string   // the expected answer
 	Also     []string // other right answers
-	Test     string   // without the lines that the question is about, this test
-	Rule     string   // violates this rule
+	Test     string   // the test that fails without the lines that the question is about
+	Rule     string   // the rule that is then violated
 }
 
 var (
@@ -42,7 +42,7 @@ const (
 //
 //	**Without the lines:** `TestLateVotesDoNotCount4A` violates `ElectionQuorum`
 //
-// Without the file, there are none.
+// If the file does not exist, ReadTopics returns no topics and no error.
 func ReadTopics(path string) (map[string]*Topic, error) {
 	text, err := os.ReadFile(path)
 	if disk.Missing(err) {
@@ -75,7 +75,7 @@ func ReadTopics(path string) (map[string]*Topic, error) {
 			} else if t.Question == "" {
 				t.Question = paragraph
 			} else if paragraph != "" {
-				return nil, fmt.Errorf("%s, part %s: %q is no question and no answer", path, part, paragraph)
+				return nil, fmt.Errorf("%s, part %s: %q is neither a question nor an answer", path, part, paragraph)
 			}
 		}
 		if t.Question == "" || t.Because == "" || t.Test == "" {
