@@ -1,4 +1,4 @@
-// Package disk has functions on files that several packages of the grader use.
+// Package disk provides the file operations that several packages of the grader share.
 package disk
 
 import (
@@ -15,7 +15,7 @@ import (
 	"distlabs/labrpc/files"
 )
 
-// Create creates a file with its folder, and calls write with it. It also reports an error of
+// Create creates a file and any missing folders, and calls write to fill it. It also reports an error from
 // Close, since some systems report a full disk only then.
 func Create(path string, write func(io.Writer) error) error {
 	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
@@ -28,7 +28,7 @@ func Create(path string, write func(io.Writer) error) error {
 	return errors.Join(write(f), f.Close())
 }
 
-// Replace replaces the contents of a file, or creates it with its folder. If it fails, the old
+// Replace replaces the contents of a file, or creates it and any missing folders. If it fails, the old
 // contents remain.
 func Replace(path string, text []byte) error {
 	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
@@ -37,7 +37,7 @@ func Replace(path string, text []byte) error {
 	return files.Replace(path, text, 0o644)
 }
 
-// RemoveUnfinished removes what a Replace of a file has left if the process ended before it was complete.
+// RemoveUnfinished removes the temporary files that remain if a process ended during a [Replace] of path.
 func RemoveUnfinished(path string) error {
 	entries, err := os.ReadDir(filepath.Dir(path))
 	if err != nil {
@@ -65,7 +65,7 @@ func WriteAll(dir string, files map[string][]byte) error {
 	return nil
 }
 
-// ReplaceAll replaces a folder by one with these files.
+// ReplaceAll replaces the contents of a folder by the given files.
 func ReplaceAll(dir string, files map[string][]byte) error {
 	return errors.Join(os.RemoveAll(dir), WriteAll(dir, files))
 }

@@ -6,7 +6,7 @@ import (
 	"os"
 )
 
-// ReadJSON reads a value from a file.
+// ReadJSON decodes the JSON in a file into v.
 func ReadJSON(file string, v any) error {
 	text, err := os.ReadFile(file)
 	if err == nil {
@@ -18,7 +18,7 @@ func ReadJSON(file string, v any) error {
 	return nil
 }
 
-// WriteJSON writes a value into a file, or leaves the file as it is.
+// WriteJSON writes v to a file as JSON. If it fails, the file is unchanged.
 func WriteJSON(file string, v any) error {
 	text, err := json.MarshalIndent(v, "", "\t")
 	if err != nil {

@@ -1,4 +1,4 @@
-// Package machine returns the processors and the memory that this process may use.
+// Package machine reports how many processors and how much memory this process may use.
 //
 //	jobs := machine.Here().Jobs(1 << 30) // processes at the same time with 1 GB each
 //
@@ -20,11 +20,11 @@ import (
 
 // Limits are the limits of the control groups that a process is in.
 type Limits struct {
-	Processors float64 // 0.5 is half of the time of one processor; 0 is no limit
-	Memory     int64   // bytes of all processes of the group together; 0 is no limit
+	Processors float64 // 0.5 is half of one processor's time; 0 means no limit
+	Memory     int64   // bytes, for all processes in the group together; 0 means no limit
 }
 
-// Here returns the limits of this process at the first call.
+// Here returns the limits of this process. It reads them on the first call and caches them.
 var Here = sync.OnceValue(func() Limits { return Read("/") })
 
 // Read returns the limits of this process from the files below root, which is "/" except in tests.
@@ -88,8 +88,8 @@ func (l *Limits) lower(controller, dir string) {
 	}
 }
 
-// Jobs returns the number of processes that may run at the same time if each needs a processor and so
-// many bytes of memory. It is at least one.
+// Jobs returns the number of processes that may run at the same time if each needs a processor and the given
+// number of bytes of memory. It is at least one.
 func (l Limits) Jobs(memory int64) int {
 	// GOMAXPROCS is at least two in a control group.
 	jobs := min(runtime.NumCPU(), runtime.GOMAXPROCS(0))
@@ -102,8 +102,8 @@ func (l Limits) Jobs(memory int64) int {
 	return max(1, jobs)
 }
 
-// Largest returns the number of bytes that one process may use, so that enough memory remains for the
-// grader itself. 0 is no limit.
+// Largest returns the number of bytes that one process may use, so that enough memory remains for the grader
+// itself. It returns 0 if there is no limit.
 func (l Limits) Largest() int64 {
 	if l.Memory == 0 {
 		return 0

@@ -14,12 +14,12 @@ import (
 // A Progress shows the progress of a grading. Its methods may be called from several goroutines at
 // the same time.
 type Progress interface {
-	Start(runs int)
-	Done(runs int)
-	Had(runs int)                   // runs that need not be made
-	Failed(tests int)               // more tests have failed
-	Say(format string, args ...any) // prints a line that remains
-	End()
+	Start(runs int)                 // begins a new count with the given total
+	Done(runs int)                  // adds runs that have finished
+	Had(runs int)                   // subtracts runs that need not be executed from the total
+	Failed(tests int)               // adds tests that have failed
+	Say(format string, args ...any) // prints a permanent line
+	End()                           // removes the bar
 }
 
 // NewProgress returns a Progress that draws a bar if out is a terminal, and otherwise prints a line
@@ -57,8 +57,8 @@ type progress struct {
 	drawn             bool      // the last line is a bar
 
 	// The first runs wait for the compiler, so the estimate begins after them.
-	first time.Time // when they had been made
-	early int       // how many they are
+	first time.Time // when the first runs finished
+	early int       // the number of these runs
 }
 
 const (
@@ -119,8 +119,8 @@ func (p *progress) clear() {
 	p.drawn = false
 }
 
-// details returns the failed tests and an estimate of the remaining time, as soon as a tenth of the runs was made
-// after the first ones. p.mu must be held.
+// details returns the failed tests and an estimate of the remaining time, as soon as a tenth of the runs has
+// finished after the first ones. p.mu must be held.
 func (p *progress) details(now time.Time) string {
 	s := ""
 	if p.failed > 0 {
@@ -133,7 +133,7 @@ func (p *progress) details(now time.Time) string {
 	return s
 }
 
-// Had reduces the number of runs, so that the estimate depends only on runs that are made.
+// Had reduces the number of runs, so that the estimate depends only on runs that are executed.
 func (p *progress) Had(runs int) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

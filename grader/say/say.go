@@ -1,5 +1,4 @@
-// Package say formats numbers, times, names and commands for people, and shows the progress of a
-// grading.
+// Package say formats numbers, times, names and commands for messages, and shows the progress of a grading.
 package say
 
 import (
@@ -68,7 +67,7 @@ func Plural(n int, word string) string {
 	return word + "s"
 }
 
-// Round formats a duration with two digits for seconds, or none from ten seconds on.
+// Round formats a duration, rounded to 10 ms if it is below ten seconds, and to whole seconds otherwise.
 func Round(d time.Duration) string {
 	if d >= 10*time.Second {
 		return d.Round(time.Second).String()
@@ -116,8 +115,8 @@ func installed(program string) bool {
 	return err == nil
 }
 
-// Cell changes a text that a spreadsheet would read as a formula. It replaces bytes that are no characters, for which
-// Canvas refuses the whole file; names of folders can have them.
+// Cell makes s safe for a CSV cell. It puts an apostrophe before a text that a spreadsheet would read as a formula. It
+// also replaces invalid UTF-8, which folder names can contain and for which Canvas rejects the whole file.
 func Cell(s string) string {
 	s = strings.ToValidUTF8(s, "\uFFFD")
 	if strings.IndexAny(s, "=+-@\t\r\n|%＝＋－＠") == 0 {

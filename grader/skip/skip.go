@@ -18,7 +18,7 @@ import (
 	"testing"
 )
 
-// File is the name of that file.
+// File is the name of the file that calls this package.
 const File = "stubs_test.go"
 
 // Public is the TestMain of a lab's public tests. It runs no test if the stubs are unchanged, unless
@@ -40,7 +40,7 @@ func Hidden(m *testing.M) {
 	m.Run()
 }
 
-// none selects no test and prints the reason with the lab's name, which is that of the working folder.
+// none selects no test and prints the reason with the lab's name, which it takes from the working directory.
 func none(why string) {
 	if flag.Lookup("test.list").Value.String() != "" {
 		return

@@ -3,9 +3,10 @@
 //
 //	found, err := changes.Compare(changes.Commit{Files: released}, changes.Commit{Files: today}, nil)
 //
-// It reads the files and compiles nothing. Comments and formatting do not count. A test has changed if its function, a
-// helper in the test files that it uses, or its row in the table has. A rule has changed if its statement or a function
-// that names it has. Other changes in the packages that the tests import, directly or not, are listed by declaration.
+// It reads the files and compiles nothing. Comments and formatting do not count. A test has changed if its
+// function, a helper in the test files that it uses, or its entry in labs.go has changed. A rule has changed
+// if its statement or a function that names it has changed. Other changes in the packages that the tests
+// import, directly or not, are listed by declaration.
 package changes
 
 import (
@@ -23,26 +24,26 @@ import (
 
 // A Commit is a version of the course.
 type Commit struct {
-	Files    map[string][]byte
-	Settings *settings.Course // apply if the files have none
-	Ignore   bool             // the settings in the files do not count
+	Files    map[string][]byte // the contents of its files, by path
+	Settings *settings.Course  // used if Files contains no settings
+	Ignore   bool              // ignore the settings in Files
 }
 
 // A Lab holds the differences in one lab.
 type Lab struct {
 	Dir     string
-	Max     [2]int   // before and now; 0 if the commit does not have the lab
+	Max     [2]int   // the lab's points before and now; 0 if the commit does not have the lab
 	Summary []string // a few lines, however much has changed
 	Lines   []string // one for each difference
 }
 
 // Found holds the differences between two commits.
 type Found struct {
-	Labs      []Lab    // in use, also those without differences
+	Labs      []Lab    // the labs in use, including labs without differences
 	Framework []string // packages of the simulated network and of the scoring whose code differs
 }
 
-// Compare returns the differences in the labs and parts that are in use. If used is nil, all are.
+// Compare returns the differences in the labs and parts that are in use. If used is nil, all of them are in use.
 func Compare(before, now Commit, used *settings.Course) (*Found, error) {
 	var inUse []string // parts
 	var sides [2]*side
@@ -195,7 +196,7 @@ func (l *Lab) compareParts(before, now *marks.Lab) {
 	}
 }
 
-// A test holds what decides about the points of a test.
+// A test holds everything that determines a test's points.
 type test struct {
 	weight int
 	code   string
@@ -310,7 +311,7 @@ func isFramework(dir string) bool {
 	return top == "labrpc" || top == "labgob"
 }
 
-// scoring has the packages of the grader that turn a submission into points.
+// scoring lists the packages of the grader that turn a submission into points.
 var scoring = []string{"grader/trial", "grader/marks"}
 
 // framework returns the packages that run with every test, or score it, and whose code differs.

@@ -14,14 +14,14 @@ import (
 	"distlabs/grader/marks"
 )
 
-// tableFile has the table of labs.
+// tableFile is the file that declares the labs.
 const tableFile = "grader/labs.go"
 
 // A table is the table of labs of a commit, as far as its text shows it.
 type table struct {
 	labs     []marks.Lab                  // only with names and points
 	policies map[string]map[string]string // the code of the other fields that affect grades, by the lab and the field
-	options  map[string]string            // the same for a test
+	options  map[string]string            // the same for each test, by the test's name
 
 	scope *scope
 	err   error // the first value that is not constant
@@ -117,7 +117,7 @@ func (t *table) number(e ast.Expr) int {
 	return int(n)
 }
 
-// code returns the code of a field with that of the declarations that it uses, or "" if the field is missing.
+// code returns the code of a field together with the declarations that it uses, or "" if the field is missing.
 func (t *table) code(e ast.Expr) string {
 	if e == nil {
 		return ""

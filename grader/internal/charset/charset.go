@@ -10,7 +10,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 )
 
-// Of returns the encoding of a text file.
+// Of guesses the encoding of a text file: UTF-16, UTF-8, or else Windows-1252.
 func Of(text []byte) encoding.Encoding {
 	switch {
 	case bytes.HasPrefix(text, []byte("\xff\xfe")), bytes.HasPrefix(text, []byte("\xfe\xff")):

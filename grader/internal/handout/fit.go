@@ -10,13 +10,14 @@ import (
 	"distlabs/labrpc/course"
 )
 
-// A Course is what the pages are adapted to. The zero value keeps all text and all points as they are.
+// A Course describes the labs and parts to which the pages are adapted. The zero value leaves all text and
+// all points unchanged.
 type Course struct {
 	All  []marks.Lab // the labs and parts that the pages describe
 	Used []marks.Lab // the labs and parts that students have, with their points
 }
 
-// Fit returns the pages, which are named by their paths in the course, as students get them.
+// Fit returns the pages as students get them. The keys are paths relative to the course.
 //
 // It corrects the points and the tag "(bonus)" in the row of each part, and the number after [course.RaceCostMark].
 // Below the heading of a part, it adds a note if the part is a bonus part or has no points. It removes the pages,
@@ -88,7 +89,7 @@ func find(labs []marks.Lab, name string) (part *marks.Part, found bool) {
 	return nil, false
 }
 
-// missing reports whether a name is that of a lab or a part that is not used.
+// missing reports whether name refers to a lab or a part that is not used.
 func (c *Course) missing(name string) bool {
 	_, exists := find(c.All, name)
 	_, used := find(c.Used, name)

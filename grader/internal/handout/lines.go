@@ -126,11 +126,11 @@ func unlink(lines []line, gone func(destination string) bool) {
 	}
 }
 
-// WithoutMoved returns a page without the folds that only list sections that have moved. A document that has
-// all pages of a handout does not need them.
+// WithoutMoved returns a page without the folds that only list sections that have moved. A document that
+// contains all pages of a handout does not need them.
 func WithoutMoved(page []byte) []byte {
 	lines := split(string(page))
-	begin := -1 // of a fold that has had nothing else so far
+	begin := -1 // the first line of a fold that contains nothing else so far
 	for i, l := range lines {
 		switch {
 		case l.text == "<details>" && !l.code:

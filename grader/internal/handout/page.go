@@ -27,9 +27,9 @@ import (
 
 // A Page is a parsed page.
 type Page struct {
-	Headings []Heading // without those that are only a link, which keep the anchors of sections that have moved
+	Headings []Heading // except headings that are only a link, which keep the anchors of moved sections
 	Rules    []Rule
-	Mentions map[string]string // by a name in backquotes: the id of the heading before its first mention
+	Mentions map[string]string // maps a name in backquotes to the id of the heading before its first mention
 
 	source []byte
 	doc    ast.Node
@@ -40,21 +40,21 @@ type Page struct {
 type Heading struct {
 	Level int
 	Text  string
-	ID    string
+	ID    string // its id in the HTML document
 }
 
-// A Rule is a row of a table that begins with a name.
+// A Rule is a table row that begins with the name of a rule.
 type Rule struct {
 	Name      string
 	Statement string // the second cell
 	Section   string // the heading of its part or section, such as "4B: log replication"
-	ID        string
+	ID        string // the id of the row in the HTML document
 }
 
 // IDs is the set of the ids in one HTML document, which may consist of several pages.
 type IDs map[string]bool
 
-// add adds an id. If the set has it already, add appends a number, as GitHub does.
+// add adds an id. If the set already contains it, add appends a number, as GitHub does.
 func (ids IDs) add(id string) string {
 	unique := id
 	for n := 1; ids[unique]; n++ {
@@ -66,7 +66,7 @@ func (ids IDs) add(id string) string {
 
 var markdown = goldmark.New(goldmark.WithExtensions(extension.GFM))
 
-// Parse parses a page. Its headings and rules get ids that are not yet in taken, and are added there.
+// Parse parses a page. Its headings and rules get ids that are not yet in taken, and Parse adds these ids to taken.
 func Parse(source []byte, taken IDs) *Page {
 	p := &Page{
 		Mentions: make(map[string]string),

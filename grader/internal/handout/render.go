@@ -17,8 +17,8 @@ import (
 	"github.com/yuin/goldmark/util"
 )
 
-// Script unfolds the place to which a link leads, and everything before the page is printed. It belongs at the
-// end of each document with rendered pages.
+// Script opens the folded section that contains a link's target, and opens all sections before the page is
+// printed. It must be at the end of each document with rendered pages.
 //
 //go:embed unfold.js
 var Script string
@@ -31,7 +31,10 @@ var Style string
 
 // Addresses translate the destinations in a page into addresses in the HTML document.
 type Addresses struct {
-	Link   func(destination string) string // "" leaves only the text of the link
+	// Link returns the address of a link. If it returns "", only the link's text remains.
+	Link func(destination string) string
+
+	// Figure returns the address and the contents of a figure.
 	Figure func(destination string) (address string, figure []byte, err error)
 }
 

@@ -11,7 +11,7 @@ import (
 
 // A navigation holds the links around a page.
 type navigation struct {
-	Lab      *Lab // to which the page belongs; nil if there is none
+	Lab      *Lab // the lab to which the page belongs, or nil
 	Pages    []item
 	Contents []item
 	Previous *item // within the lab

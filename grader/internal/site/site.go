@@ -56,7 +56,7 @@ type builder struct {
 	labs    []group // in the order of course.Labs
 	common  []string
 
-	linked []string          // the files and folders that the site must have, each once
+	linked []string          // the files and folders that the site must contain, each once
 	site   map[string][]byte // by the path in the site
 }
 
@@ -122,7 +122,7 @@ func (b *builder) add(name string) error {
 	return nil
 }
 
-// A view is the data of the template. It has a body, code or files.
+// A view is the data of the template. One of Body, Code and Files is set.
 type view struct {
 	Body  template.HTML
 	Path  string // of the code or the files
