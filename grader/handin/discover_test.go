@@ -151,7 +151,7 @@ func TestPathsInArchives(t *testing.T) {
 	notZip := filepath.Join(t.TempDir(), "x.zip")
 	require.NoError(t, os.WriteFile(notZip, []byte("counter.go"), 0o644))
 	_, err = readTree(nil, notZip)
-	require.ErrorContains(t, err, "no readable .zip")
+	require.ErrorContains(t, err, "not a readable .zip")
 }
 
 // Archives of Windows may have backslashes between folders and names in the encoding of DOS. Invalid

@@ -100,7 +100,7 @@ func TestEntriesThatAreLeftOut(t *testing.T) {
 		at := filepath.Join(t.TempDir(), "broken"+kind)
 		require.NoError(t, os.WriteFile(at, bytes.Repeat([]byte("no archive "), 100), 0o644))
 		_, err := readTree(nil, at)
-		require.ErrorContains(t, err, "it is no readable "+kind)
+		require.ErrorContains(t, err, "it is not a readable "+kind)
 	}
 }
 
