@@ -163,7 +163,7 @@ func TestArchivesOfWindows(t *testing.T) {
 		header("at 12:30.png", 0o644)))
 	require.NoError(t, err)
 	require.Equal(t, map[string][]byte{"Übung/lab0-toy/zähler.go": []byte("package toy\n")}, tree.Go)
-	require.Equal(t, []LeftOut{{"at 12:30.png", "no .go file"}}, tree.LeftOut)
+	require.Equal(t, []LeftOut{{"at 12:30.png", "not a .go file"}}, tree.LeftOut)
 }
 
 // Moodle creates a folder for each student, which contains the archive.

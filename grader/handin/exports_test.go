@@ -85,7 +85,7 @@ func TestGradescopeExport(t *testing.T) {
 		require.Equal(t, map[string][]byte{"lab/count.go": []byte("package toy // new\n")}, tree.Go)
 		tree, _, err = found[1].Read(nil)
 		require.NoError(t, err)
-		require.Equal(t, []LeftOut{{"notes.txt", "no .go file"}}, tree.LeftOut)
+		require.Equal(t, []LeftOut{{"notes.txt", "not a .go file"}}, tree.LeftOut)
 		require.Equal(t, export == archive, tree.Go["x.go"] != nil, "it belongs to this submission only")
 	}
 

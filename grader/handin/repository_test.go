@@ -46,7 +46,7 @@ func TestRepositoriesAtARevision(t *testing.T) {
 		require.Equal(t, tc.text, string(tree.Go["lab0-toy/counter.go"]))
 		if tc.want == second {
 			require.Equal(t, day(3).Add(12*time.Hour), commit.At.UTC())
-			require.Equal(t, []LeftOut{{"notes.md", "no .go file"}}, tree.LeftOut)
+			require.Equal(t, []LeftOut{{"notes.md", "not a .go file"}}, tree.LeftOut)
 			require.Len(t, tree.Go, 2)
 		}
 	}
@@ -165,7 +165,7 @@ func TestLinksAndSubmodules(t *testing.T) {
 			require.NoError(t, err)
 			require.Equal(t, map[string][]byte{"lab0-toy/counter.go": []byte("package toy\n")}, tree.Go)
 			require.ElementsMatch(t, []LeftOut{
-				{"AGENTS.md", "no .go file"},
+				{"AGENTS.md", "not a .go file"},
 				{"CLAUDE.md", "a link"},
 				{"lab0-toy/link.go", "a link"},
 				{"dep", submodule},

@@ -41,13 +41,13 @@ func TestArchivesOfEveryKind(t *testing.T) {
 			require.Equal(t, "package toy\n", string(tree.Go["lab0-toy/"+file]), name)
 		}
 		require.Equal(t, []LeftOut{
-			{"notes.txt", "no .go file"},
+			{"notes.txt", "not a .go file"},
 			{"old.zip", "an archive inside the submission is not unpacked; submit its files"},
 		}, tree.LeftOut, name)
 	}
 }
 
-// Everything that is no .go file of a lab is left out, with the reason. Only the lab's files count for the
+// Everything that is not a .go file of a lab is left out, with the reason. Only the lab's files count for the
 // limits of size.
 func TestEntriesThatAreLeftOut(t *testing.T) {
 	large := strings.Repeat("/", maxFile+1)
@@ -66,7 +66,7 @@ func TestEntriesThatAreLeftOut(t *testing.T) {
 		{handintest.File("lab0-toy-old/counter.go"), "not in the lab's folder"},
 		{handintest.Entry{Name: "old/counter.go", Text: large, Kind: tar.TypeReg}, "not in the lab's folder"},
 		{handintest.Entry{Name: "lab0-toy/long_test.go", Text: large, Kind: tar.TypeReg}, "larger than 1 MB"},
-		{handintest.File("r\xe9sum\xe9.txt"), "no .go file"},
+		{handintest.File("r\xe9sum\xe9.txt"), "not a .go file"},
 	} {
 		for _, kind := range []string{".tar", ".tgz", ".tar.zst"} {
 			archive := handintest.Tar(t, filepath.Join(t.TempDir(), "ada"+kind),

@@ -39,7 +39,7 @@ func TestCommentExplainsThePoints(t *testing.T) {
 
 	stub := grade(test("TestOne", 0), test("TestTwo", 4))
 	stub.LeftOut = []handin.LeftOut{
-		{Path: "notes.md", Why: "no .go file"},
+		{Path: "notes.md", Why: "not a .go file"},
 		marks.Refused{Path: "lab/bully.go", Cause: marks.CauseCompile}.LeftOut(),
 	}
 	stub.Warnings = []string{"ring.go:3:1: a loop without a pause", "lab/bully.go:12:2: undefined: retrun"}

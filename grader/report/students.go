@@ -138,7 +138,7 @@ func (r *Report) FindStudent(grades []*marks.Grade, name string) (*marks.Grade, 
 	}
 	g, err := findStudent(students, name)
 	if err == nil && r.studentByResult[g].Alike != nil {
-		return nil, fmt.Errorf("this report is from an earlier version, and does not show which submission is that of "+
+		return nil, fmt.Errorf("this report is from an earlier version, and does not show which submission belongs to "+
 			"%s: name the submission instead", say.Plain(name))
 	}
 	return g, err

@@ -132,7 +132,7 @@ func (c *Course) checkRace(o *marks.Outcome, lab *marks.Lab, p *Ending, recorded
 		}
 		o.Fail(race)
 	case found:
-		return "the race detector reported a race without a line of the student's: " + strings.Join(race.Detail, "; ")
+		return "the race detector reported a race outside the student's code: " + strings.Join(race.Detail, "; ")
 	case recorded != nil && completeOutput:
 		return "there was a data race, but " + p.unreadable("the reports of the race detector")
 	case recorded != nil: // the report is lost, for example because the submission has printed too much
@@ -161,7 +161,7 @@ func (c *Course) checkPanic(o *marks.Outcome, lab *marks.Lab, p *Ending) (broken
 	case found && stack.Goroutines(p.Stderr) == nil:
 		return "a goroutine panicked (" + panicked.Text + "), but " + p.unreadable("stacks")
 	case found:
-		return "a goroutine panicked without a line of the student's or of the test: " + panicked.Text
+		return "a goroutine panicked outside the student's code and the test: " + panicked.Text
 	}
 	return ""
 }

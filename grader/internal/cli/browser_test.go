@@ -51,7 +51,7 @@ func madeUpReport(t *testing.T) *report.Report {
 	ours := marks.Failure{
 		Cause: marks.CauseGrader,
 		Rule:  "Broken",
-		Text:  "the race detector reported a race without a line of the student's",
+		Text:  "the race detector reported a race outside the student's code",
 	}
 	leak := marks.Note{Rule: "LeakedGoroutines", Text: "2 goroutines still waited 3s after the test had ended"}
 	result := func(fail map[string]marks.Failure, note bool) marks.Results {
@@ -83,7 +83,7 @@ func madeUpReport(t *testing.T) *report.Report {
 		sub := &handin.Submission{
 			Student: student,
 			Paths:   map[string]string{"coordinator.go": "a-folder/coordinator.go"},
-			LeftOut: []handin.LeftOut{{Path: "essay.md", Why: "no .go file"}},
+			LeftOut: []handin.LeftOut{{Path: "essay.md", Why: "not a .go file"}},
 		}
 		c := marks.Score(lab, sub, r.Plan, nil, results, trouble)
 		c.HandIn = "hand-ins/" + student

@@ -222,7 +222,7 @@ func TestOurOwnFaultsAreBroken(t *testing.T) {
 	}
 	says := map[string]string{
 		"TestLeavesNoRecord": "left no record",
-		"TestHarnessPanics":  "panicked without a line of the student's",
+		"TestHarnessPanics":  "panicked outside the student's code",
 		"TestIsNotThere":     "no test of this name",
 	}
 	grade := ours(func(l *marks.Lab) {

@@ -40,7 +40,7 @@ func TestExportsAreGraded(t *testing.T) {
 	require.NoError(t, os.WriteFile(damaged.Path, []byte("PK\x03\x04"), 0o644))
 	all := gradeAll(t, gradingOf(t, course, 1), append([]handin.HandIn{damaged}, handIns...)...)
 	require.Equal(t, marks.CauseIngest, all[0].Trouble.Cause)
-	require.Contains(t, all[0].Trouble.Text, "it is no readable .zip")
+	require.Contains(t, all[0].Trouble.Text, "it is not a readable .zip")
 	require.Equal(t, marks.Broken, all[0].Verdict(), "the download may be at fault")
 
 	grades := all[1:] // of the export
