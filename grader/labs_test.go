@@ -3,6 +3,7 @@ package main
 import (
 	"maps"
 	"os"
+	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -16,8 +17,10 @@ import (
 	"distlabs/grader/internal/settings"
 	"distlabs/grader/interview"
 	"distlabs/grader/labcheck"
+	"distlabs/grader/machine"
 	"distlabs/grader/marks"
 	"distlabs/grader/trial/trialtest"
+	"distlabs/internal/testcache"
 	labcourse "distlabs/labrpc/course"
 )
 
@@ -91,6 +94,32 @@ func TestTheTableIsTheSuite(t *testing.T) {
 	folders, err := labcourse.Labs(course.Root)
 	require.NoError(t, err)
 	require.Equal(t, folders, inTable, "the folders of the labs, which are the students' list of labs")
+}
+
+// The reference of each lab passes one plain run of each test, and the stubs fail each test with a message. make test
+// runs each lab by a command of its own.
+func TestReferenceAndStubs(t *testing.T) {
+	trialtest.Slow(t)
+	for _, lab := range labs {
+		t.Run(lab.Dir, func(t *testing.T) {
+			course := theCourse(t)
+			compiled := []string{course.Path(lab.Hidden())}
+			for _, dir := range lab.Dirs() {
+				compiled = append(compiled, course.Path(dir), course.Path(path.Join("solutions", dir)))
+			}
+			testcache.Packages(t, compiled...)
+			check := &labcheck.Check{
+				Course:  course,
+				Lab:     lab.Plain(),
+				Plan:    marks.Plan{Runs: 1, Salt: settings.DefaultSalt},
+				Jobs:    machine.Here().Jobs(lab.Limits.Memory),
+				Quick:   true,
+				Scratch: t.TempDir(),
+				Out:     t.Output(),
+			}
+			require.NoError(t, check.Run(t.Context()))
+		})
+	}
 }
 
 // An update must not change the maximum of a course that states no points. To add a test to a part, give the part these

@@ -177,6 +177,7 @@ exit "${GO_STATUS:-0}"
 
 // By default a bundle does not contain the hidden tests.
 func TestClassroom50HidesTheSuite(t *testing.T) {
+	trialtest.Slow(t)
 	for _, hidden := range []bool{false, true} {
 		r := newClassroom50Run(t, realCourse(t), "-lab", "lab5-kvraft", "-hidden="+strconv.FormatBool(hidden))
 		require.NoDirExists(t, filepath.Join(r.bundle, "course", "solutions"))

@@ -33,6 +33,7 @@ func staffPages(t *testing.T) []string {
 
 // An instructor can read the whole manual in an hour. Words are counted as wc -w counts them.
 func TestTheManualIsShort(t *testing.T) {
+	enterRepository(t)
 	words := 0
 	for _, page := range pagesIn(t, "grader/docs") {
 		words += len(strings.Fields(trialtest.ReadText(t, page)))
@@ -42,6 +43,7 @@ func TestTheManualIsShort(t *testing.T) {
 
 // Every page of the manual is one link away from the README, and every maintainers' page from their index.
 func TestEveryPageIsListed(t *testing.T) {
+	enterRepository(t)
 	readme := trialtest.ReadText(t, "README.md")
 	for _, page := range pagesIn(t, "grader/docs") {
 		require.Contains(t, readme, "](grader/docs/"+filepath.Base(page)+")")
@@ -56,6 +58,7 @@ func TestEveryPageIsListed(t *testing.T) {
 
 // Released programs print these paths, or write them into an instructor's course.yaml.
 func TestPrintedPagesExist(t *testing.T) {
+	enterRepository(t)
 	require.FileExists(t, "grader/docs/sandboxes.md")
 	require.FileExists(t, "grader/docs/adapting.md")
 }
@@ -78,6 +81,7 @@ func anchors(text string) []string {
 
 // Every relative link of the manual leads to an existing file and heading.
 func TestLinksOfTheManual(t *testing.T) {
+	enterRepository(t)
 	for _, page := range staffPages(t) {
 		for _, m := range pageLink.FindAllStringSubmatch(trialtest.ReadText(t, page), -1) {
 			target, anchor := m[1], m[2]
@@ -105,6 +109,7 @@ var (
 // The diagram of packages has only arrows that are imports. Each import between two of its
 // packages is an arrow or follows from several arrows.
 func TestDiagramOfPackages(t *testing.T) {
+	enterRepository(t)
 	page := trialtest.ReadText(t, "grader/docs/maintainers/architecture.md")
 	diagram := diagramOfPackages.FindStringSubmatch(page)
 	require.NotNil(t, diagram)
@@ -148,6 +153,7 @@ func TestDiagramOfPackages(t *testing.T) {
 
 // The packages of the network and of its tests use none that only commands need.
 func TestNetworkNeedsNoCommands(t *testing.T) {
+	enterRepository(t)
 	list := func(flags ...string) []string {
 		cmd := exec.Command("go", append([]string{"list"}, flags...)...)
 		out, err := cmd.Output()

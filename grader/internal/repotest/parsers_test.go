@@ -24,6 +24,7 @@ var parsers = map[string]string{
 }
 
 func TestOnlyOnePackageParsesPrograms(t *testing.T) {
+	enterRepository(t)
 	cmd := exec.Command("go", "list", "-f", `{{.ImportPath}} {{join .Imports " "}}`, "./...")
 	out, err := cmd.Output()
 	require.NoError(t, err)

@@ -22,6 +22,7 @@ type goTest struct {
 	packages   []string // import paths
 	run, skip  *regexp.Regexp
 	short, all bool
+	race       bool
 }
 
 // A slowTest is a test, and whether it does less with -short or without -all.
@@ -30,49 +31,66 @@ type slowTest struct {
 	short, all bool
 }
 
-// runs reports whether the command runs everything that a test has.
-func (c *goTest) runs(pkg string, test slowTest) bool {
-	selected := c.run == nil || c.run.MatchString(test.name)
+// selects reports whether the command runs a test, although perhaps not all of it.
+func (c *goTest) selects(pkg string, test slowTest) bool {
+	matched := c.run == nil || c.run.MatchString(test.name)
 	skipped := c.skip != nil && c.skip.MatchString(test.name)
-	shortened := test.short && c.short || test.all && !c.all
-	return slices.Contains(c.packages, pkg) && selected && !skipped && !shortened
+	return slices.Contains(c.packages, pkg) && matched && !skipped
 }
 
-// The targets test and test-all run everything that each test has, and the names of the tests that depend on -all
-// begin with TestCostly, by which make selects them.
+// ciTargets matches the lines of .ci/run with the targets for a version of Go.
+var ciTargets = regexp.MustCompile(`(?m)^\twith "\S+ \S+"((?: [a-z-]+)+)`)
+
+// With the newest Go, CI runs all of each test. With the oldest Go, it leaves out only the figures and what depends on
+// -all, and it uses -short only under the race detector. The names of the tests that depend on -all begin with
+// TestCostly, by which make selects them.
 func TestEachTestHasATarget(t *testing.T) {
 	trialtest.Slow(t)
-	root := trialtest.Root(t)
-	commands := testCommands(t, root)
+	enterRepository(t)
+	lines := ciTargets.FindAllStringSubmatch(trialtest.ReadText(t, ".ci/run"), -1)
+	require.Len(t, lines, 2)
+	oldest, newest := strings.Fields(lines[0][1]), strings.Fields(lines[1][1])
+	require.Contains(t, oldest, "test")
+	require.Equal(t, []string{"test", "test-all"}, newest)
+	withOldest, withNewest := testCommands(t, oldest), testCommands(t, newest)
+
 	found := 0
-	for _, pkg := range strings.Fields(output(t, root, "go", "list", "./...")) {
+	for _, pkg := range strings.Fields(output(t, "go", "list", "./...")) {
 		isLab := strings.HasPrefix(path.Base(pkg), "lab") && path.Dir(pkg) == "distlabs"
 		if isLab || strings.Contains(pkg, "/grader/hidden/") {
 			continue // make check runs these with solutions
 		}
-		for _, test := range slowTests(t, filepath.Join(root, strings.TrimPrefix(pkg, "distlabs"))) {
+		for _, test := range slowTests(t, strings.TrimPrefix(pkg, "distlabs/")) {
 			found++
 			require.Equal(t, test.all, strings.HasPrefix(test.name, "TestCostly"),
 				"%s: %s depends on -all if and only if its name begins with TestCostly", pkg, test.name)
-			runsIt := func(c *goTest) bool { return c.runs(pkg, test) }
-			require.True(t, slices.ContainsFunc(commands, runsIt), "no target runs all of %s in %s", test.name, pkg)
+			runsAll := func(c *goTest) bool {
+				shortened := test.short && c.short || test.all && !c.all
+				return c.selects(pkg, test) && !shortened
+			}
+			require.True(t, slices.ContainsFunc(withNewest, runsAll), "no target runs all of %s in %s", test.name, pkg)
+			runsMost := func(c *goTest) bool { return c.selects(pkg, test) && (!c.short || c.race) }
+			if path.Base(pkg) != "figures" {
+				require.True(t, slices.ContainsFunc(withOldest, runsMost), "the oldest Go lacks %s in %s", test.name, pkg)
+			}
 		}
 	}
 	require.Greater(t, found, 50)
 }
 
-func output(t *testing.T, dir, program string, args ...string) string {
+func output(t *testing.T, program string, args ...string) string {
 	t.Helper()
-	cmd := exec.Command(program, args...)
-	cmd.Dir = dir
-	out, err := cmd.Output()
+	out, err := exec.Command(program, args...).Output()
 	require.NoError(t, err, "%s %v", program, args)
 	return string(out)
 }
 
-// testCommands returns the commands of the targets test and test-all.
-func testCommands(t *testing.T, root string) (commands []*goTest) {
-	for line := range strings.Lines(output(t, root, "make", "--dry-run", "test", "test-all")) {
+// testCommands returns the go test commands of some targets. It ignores those of a script, such as .ci/test. It fails
+// unless the targets also check the labs with their mutants and variants.
+func testCommands(t *testing.T, targets []string) (commands []*goTest) {
+	lines := output(t, "make", append([]string{"--dry-run"}, targets...)...)
+	require.Regexp(t, `(?m)^go run \./grader check +-runs 2 -o `, lines)
+	for line := range strings.Lines(lines) {
 		rest, ok := strings.CutPrefix(strings.TrimSpace(line), "go test ")
 		if !ok || strings.HasPrefix(rest, "-C ") { // in another module
 			continue
@@ -82,6 +100,8 @@ func testCommands(t *testing.T, root string) (commands []*goTest) {
 			switch word := words[0]; {
 			case word == "-short":
 				c.short = true
+			case word == "-race":
+				c.race = true
 			case word == "-all":
 				c.all = true
 			case word == "-run", word == "-skip", word == "-timeout":
@@ -97,7 +117,7 @@ func testCommands(t *testing.T, root string) (commands []*goTest) {
 				patterns = append(patterns, word)
 			}
 		}
-		c.packages = strings.Fields(output(t, root, "go", append([]string{"list"}, patterns...)...))
+		c.packages = strings.Fields(output(t, "go", append([]string{"list"}, patterns...)...))
 		commands = append(commands, c)
 	}
 	require.NotEmpty(t, commands)

@@ -1,7 +1,7 @@
 // Package trialtest provides a small course for tests, and limits how much they do.
 //
-// make test runs the tests without flags. make test-all runs those that depend on the flag -all, whose
-// names begin with TestCostly. make quick leaves out tests that take seconds with -short.
+// make test runs the tests with -short, which leaves out those that call [Slow]. make test-all runs them without
+// it, and then runs those whose names begin with TestCostly with the flag -all.
 package trialtest
 
 import (
@@ -21,6 +21,7 @@ import (
 	"distlabs/grader/disk"
 	"distlabs/grader/marks/markstest"
 	"distlabs/grader/trial"
+	"distlabs/internal/testcache"
 )
 
 // All is the flag -all.
@@ -46,7 +47,7 @@ func Costly(t testing.TB) {
 func Slow(t testing.TB) {
 	t.Helper()
 	if testing.Short() {
-		t.Skip("takes seconds")
+		t.Skip("takes seconds; make test-all runs it")
 	}
 }
 
@@ -65,14 +66,16 @@ func Root(t testing.TB) string {
 // Toy returns the course in grader/testdata. It has a lab of two files, and one that builds on it.
 func Toy(t testing.TB) *trial.Course {
 	t.Helper()
+	root := filepath.Join(Root(t), "grader/testdata/course")
+	testcache.Folders(t, root) // the compiler reads it
 	return &trial.Course{
-		Root: filepath.Join(Root(t), "grader/testdata/course"),
+		Root: root,
 		Labs: markstest.Toys(),
 		Main: "toycourse/sim",
 	}
 }
 
-// copies has whether each folder of CopyOfToy is in use.
+// copies records whether each folder of CopyOfToy is in use.
 var copies struct {
 	sync.Mutex
 	used []bool

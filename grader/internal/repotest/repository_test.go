@@ -5,14 +5,16 @@
 package repotest
 
 import (
-	"os"
 	"testing"
+
+	"distlabs/grader/trial/trialtest"
+	"distlabs/internal/testcache"
 )
 
-// TestMain runs the tests in the top folder of the repository.
-func TestMain(m *testing.M) {
-	if err := os.Chdir("../../.."); err != nil {
-		panic(err)
-	}
-	m.Run()
+// enterRepository changes into the top folder of the repository. The test's child processes may read all of its files.
+func enterRepository(t *testing.T) {
+	t.Helper()
+	root := trialtest.Root(t)
+	testcache.Folders(t, root)
+	t.Chdir(root)
 }

@@ -1,4 +1,4 @@
-package testrun_test
+package repotest
 
 import (
 	"go/ast"
@@ -43,14 +43,13 @@ var starters = map[string]string{
 
 // Only package testrun and the grader's package trial start tests. A new file in this list must not start any:
 // use package testrun.
-func TestOnlyThisPackageStartsTests(t *testing.T) {
-	root := filepath.Join("..", "..", "..", "..")
-	require.NoError(t, filepath.WalkDir(root, func(path string, d fs.DirEntry, err error) error {
+func TestOnlyTwoPackagesStartTests(t *testing.T) {
+	enterRepository(t)
+	require.NoError(t, filepath.WalkDir(".", func(path string, d fs.DirEntry, err error) error {
 		if err != nil {
 			return err
 		}
-		name, _ := filepath.Rel(root, path)
-		if d.IsDir() && (d.Name() == "testdata" || name == "out" || strings.HasPrefix(d.Name(), ".") && name != ".") {
+		if d.IsDir() && (d.Name() == "testdata" || path == "out" || strings.HasPrefix(d.Name(), ".") && path != ".") {
 			return filepath.SkipDir
 		}
 		if filepath.Ext(path) != ".go" || strings.HasSuffix(path, "_test.go") {
@@ -60,8 +59,8 @@ func TestOnlyThisPackageStartsTests(t *testing.T) {
 		if err != nil || !startsProcess(t, string(text)) {
 			return err
 		}
-		require.NotEmpty(t, starters[filepath.ToSlash(name)],
-			"%s starts a program. To start tests, use package testrun, which explains how they end", name)
+		require.NotEmpty(t, starters[filepath.ToSlash(path)],
+			"%s starts a program. To start tests, use package testrun, which explains how they end", path)
 		return nil
 	}))
 }
