@@ -6,7 +6,8 @@
 //
 // Start reading at spec.go.
 //
-//	spec.go       what one server may do
+//	spec.go       the limits and the state of the specification
+//	spec_*.go     what one server may do, part by part
 //	async.go      what it may do if its goroutines stop between critical sections
 //	knowledge.go  the bookkeeping of the specification
 //	blame.go      which rule an observation violates, if several are possible
