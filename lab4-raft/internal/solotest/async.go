@@ -13,7 +13,7 @@ import (
 	"distlabs/labrpc"
 )
 
-// An asyncSpec is what the test knows about a server whose goroutines may stop. It shares the checks of writes, of
+// An asyncSpec holds the derived state of a server whose goroutines may stop. It shares the checks of writes, of
 // snapshots and of applied commands with spec. Some fields of spec have another meaning:
 //
 //   - term is the largest one that this incarnation has shown, so the real one is at least as large.
@@ -23,8 +23,8 @@ type asyncSpec struct {
 	votes      map[int]labrpc.NodeID // by term; only those that must survive a crash
 	leaderTerm int                   // the largest term of a leader whose request has arrived
 
-	elections map[int]*election // of this incarnation, by term
-	open      []*openRequest    // of this incarnation
+	elections map[int]*election // the elections of this incarnation, by term
+	open      []*openRequest    // this incarnation's requests without a reply
 }
 
 // An election is a term in which the server has requested votes.
@@ -43,7 +43,7 @@ func (e *election) won() bool { return e != nil && e.log != nil }
 // An openRequest is a request to which the server has not replied yet.
 type openRequest struct {
 	request
-	termBefore int    // that the server had shown when the request arrived
+	termBefore int    // the term that the server had shown when the request arrived
 	kept       *entry // the part of the request's log that no request of a later leader has been able to remove
 }
 
@@ -146,7 +146,7 @@ func (s *asyncSpec) onArrival(m request) *openRequest {
 	return arrived
 }
 
-// onReplyTo: the server replies to a request. Its disk has everything on which the reply depends.
+// onReplyTo: the server replies to a request. Its disk must store everything on which the reply depends.
 func (s *asyncSpec) onReplyTo(m *openRequest, r reply) {
 	s.open = slices.DeleteFunc(s.open, func(other *openRequest) bool { return other == m })
 	s.checkTerm("the reply has", r.term, m.termBefore)
@@ -193,8 +193,8 @@ func (s *asyncSpec) confirms(m *openRequest) {
 	s.promised.log = s.promised.log.with(m.kept)
 	if m.term == s.term {
 		s.role = follower
-		s.followed = m.term
-		s.heard = s.now
+		s.followedTerm = m.term
+		s.lastLeaderContactAt = s.now
 		s.restartTimer(s.now)
 		s.setLogs(s.logs[0].with(m.last))
 		s.learnsCommit(m.last.upTo(m.commit))
@@ -231,7 +231,7 @@ func (s *asyncSpec) campaigns(m request) {
 	s.tell("your server starts an election in term %d", m.term)
 	s.checkOneVote(m.term, s.id)
 	s.elections[m.term] = &election{base: m.last, voters: map[labrpc.NodeID]bool{s.id: true}}
-	if m.term == s.term && s.followed < m.term {
+	if m.term == s.term && s.followedTerm < m.term {
 		s.role = candidate
 		s.restartTimer(s.now)
 		s.setLogs(m.last)

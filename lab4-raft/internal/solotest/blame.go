@@ -11,29 +11,29 @@ import (
 
 // clues describe inputs after which a mistake shows only later.
 type clues struct {
-	delay    clue // the last input since the timer has restarted; it must not restart the timer
-	wrongLog clue // the last request after which the log had to keep or to lose its end
+	noRestart clue // the last input since the timer has restarted; it must not restart the timer
+	wrongLog  clue // the last request after which the log had to keep or to lose its end
 
-	forgotten int    // the last term whose vote the server had to forget, or 0
-	assumed   *entry // an entry without a command that Start has skipped, and that the server has not shown; or nil
+	forgottenVoteTerm int    // the last term whose vote the server had to forget, or 0
+	assumedNoOp       *entry // an entry without a command that only the index of Start implies, or nil
 }
 
 // A clue is an input, and the rule that the server violates if it handles the input wrongly.
 type clue struct {
 	rule string // "" if there is no such input
 	text string
-	log  *entry // that the server would then have
+	log  *entry // the log that the server would then have
 }
 
 // noTimerRestart records an input that must not restart the election timer.
-func (s *spec) noTimerRestart(rule, input string) { s.delay = clue{rule: rule, text: input} }
+func (s *spec) noTimerRestart(rule, input string) { s.noRestart = clue{rule: rule, text: input} }
 
 // violatesByNoElection reports that the election timer has not expired in time.
 func (s *spec) violatesByNoElection() {
 	const text = "your server has not started an election in time (ElectionMax is %v)"
-	if s.delay.rule != "" {
-		s.violates(s.delay.rule, text+"; it has received %s, which must not restart the timer",
-			s.ElectionMax, s.delay.text)
+	if s.noRestart.rule != "" {
+		s.violates(s.noRestart.rule, text+"; it has received %s, which must not restart the timer",
+			s.ElectionMax, s.noRestart.text)
 	}
 	s.violates(candidateAsksAll, text, s.ElectionMax)
 }
@@ -41,7 +41,7 @@ func (s *spec) violatesByNoElection() {
 // recordForgottenVote is called before the server adopts a larger term.
 func (s *spec) recordForgottenVote() {
 	if s.vote != raftapi.Nobody {
-		s.forgotten = s.term
+		s.forgottenVoteTerm = s.term
 	}
 }
 
@@ -53,10 +53,11 @@ func (s *spec) violatesByRefusal(m *arrival) {
 	case s.vote == m.from:
 		rule = oneVotePerTerm
 		text += "had voted for this server in this term"
-	case s.forgotten > 0:
+	case s.forgottenVoteTerm > 0:
 		rule = newerTermTakenUp
-		text += fmt.Sprintf("had no leader, and had to forget its vote of term %d when it adopted a larger term", s.forgotten)
-	case s.adopted >= m.at:
+		text += fmt.Sprintf("had no leader, and had to forget its vote of term %d when it adopted a larger term",
+			s.forgottenVoteTerm)
+	case s.lastAdoptedAt >= m.at:
 		rule = newerTermTakenUp
 		fallthrough
 	default:
@@ -72,12 +73,13 @@ func (s *spec) violatesByRefusal(m *arrival) {
 }
 
 // hasAssumed reports whether the log has an entry that the server has not shown.
-func (s *spec) hasAssumed() bool { return s.assumed != nil && s.logs[0].has(s.assumed) }
+func (s *spec) hasAssumed() bool { return s.assumedNoOp != nil && s.logs[0].has(s.assumedNoOp) }
 
 // violatesByAssumption reports an observation that contradicts the index that Start has returned.
 func (s *spec) violatesByAssumption(format string, args ...any) {
 	s.violates(leaderTakesCommands, "Start returned index %d, which is right only if your server had appended an entry "+
-		"without a command at index %d; but %s", s.assumed.index+1, s.assumed.index, fmt.Sprintf(format, args...))
+		"without a command at index %d; but %s", s.assumedNoOp.index+1, s.assumedNoOp.index,
+		fmt.Sprintf(format, args...))
 }
 
 // violatesByTerm reports a term that is neither a received one nor the next one. The test does not see each election of
@@ -157,7 +159,7 @@ func (s *spec) ruleOfCommand(index int, command any) string {
 // belong.
 func (s *spec) ruleOfMixture(log, next *entry) string {
 	ofOtherLog := next != nil && next.prev != log && next.index == log.index+1
-	switch m := s.pending; {
+	switch m := s.pendingRequest; {
 	case !ofOtherLog:
 		return logMatching
 	case m != nil && m.method == appendEntries && !s.logs[0].has(m.prev):
@@ -170,7 +172,7 @@ func (s *spec) ruleOfMixture(log, next *entry) string {
 
 // ruleOfLoss returns the rule that the server violates if it saves a log without entries that it has confirmed.
 func (s *spec) ruleOfLoss() string {
-	switch m := s.pending; {
+	switch m := s.pendingRequest; {
 	case m != nil && m.term < s.term && m.method != requestVote:
 		return staleTermRefused
 	case m != nil && m.method == appendEntries:

@@ -10,14 +10,15 @@ import (
 	"distlabs/labrpc/simtest"
 )
 
-// A Config describes the server that is tested, and has what this package needs from package rafttest.
+// A Config describes the server that is tested, and holds what this package needs from package rafttest.
 type Config struct {
-	Part        string // "4A" to "4D"; the server receives only inputs of this part and the ones before it
+	Part string // "4A" to "4D"; the server receives only inputs of this part and the ones before it
+	// Make starts the server.
 	Make        func(env *labrpc.Env, o raftapi.Options, applyCh chan raftapi.ApplyMsg) raftapi.Raft
-	Decode      func(state []byte) (raftapi.Saved, error)
-	Options     func(servers int) simtest.Options // of a run, with the rules
-	Pauses      bool                              // goroutines of the server stop between critical sections; see async.go
-	FurtherTest string                            // see [simtest.Generated]
+	Decode      func(state []byte) (raftapi.Saved, error) // decodes the state that the server has saved
+	Options     func(servers int) simtest.Options         // returns the options of a run, with the rules
+	Pauses      bool                                      // goroutines of the server stop between critical sections; see async.go
+	FurtherTest string                                    // see [simtest.Generated]
 }
 
 // The parts, in the order of their names.
@@ -33,7 +34,7 @@ type setup struct {
 	raftapi.Options
 	part     string
 	servers  int
-	id       labrpc.NodeID // of the real server
+	id       labrpc.NodeID // the real server
 	eager    []bool        // by peer: it handles a request immediately, and not only when its reply is due
 	isolated bool          // peers that lead do not copy entries to other peers, so that logs conflict more often
 	commands commands
@@ -93,7 +94,7 @@ type step struct {
 
 // A kind is a kind of steps.
 type kind struct {
-	part     string     // the first part that has it
+	part     string     // the first part that uses it
 	weight   [3]float64 // as a follower, a candidate and a leader
 	possible func(*run) bool
 	take     func(*run, *rand.Rand)
@@ -129,7 +130,7 @@ func always(*run) bool { return true }
 // newSteps draws the steps of a run. They do not depend on the server, so a run that ends its process can be shortened.
 func newSteps(r *rand.Rand, part string) []step {
 	var allowed []*kind
-	var ends []float64 // of the range of each kind
+	var ends []float64 // where the range of each kind ends
 	sum := 0.0
 	for i := range kinds {
 		if k := &kinds[i]; k.part <= part {
@@ -184,7 +185,7 @@ func Generator(c Config) simtest.Generator {
 // a run passes.
 type undecidable struct{}
 
-// play takes those steps that the plot has and that fit the server's state.
+// play takes the steps that the plot selects and that fit the server's state.
 func play(h *run, seed uint64, steps []step) {
 	defer h.close()
 	defer func() {

@@ -47,9 +47,9 @@ func (s *spec) majority(holds func(link) bool) bool {
 
 // lastReply returns when a candidate last received a reply, or else when its election began.
 func (s *spec) lastReply() time.Duration {
-	last := s.campaigned
+	last := s.lastElectionAt
 	for _, l := range s.links {
-		last = max(last, l.replied)
+		last = max(last, l.lastReplyAt)
 	}
 	return last
 }
@@ -67,7 +67,7 @@ func (s *spec) storedByMajority(own int) int {
 // highestCommitSent returns the largest LeaderCommit that the leader has sent.
 func (s *spec) highestCommitSent() (index int) {
 	for _, l := range s.links {
-		index = max(index, l.commit.index)
+		index = max(index, l.sentCommit.index)
 	}
 	return index
 }
@@ -102,11 +102,11 @@ func (s *spec) find(where string, index, term int, entries []raftapi.Entry) *ent
 	}
 	for _, e := range entries {
 		next := s.tree[place{e.Index, e.Term}]
-		if next != nil && next == s.assumed {
+		if next != nil && next == s.assumedNoOp {
 			if e.Command != nil {
 				s.violatesByAssumption("%s has the command %v at this index", where, e.Command)
 			}
-			s.assumed = nil // the server has shown it
+			s.assumedNoOp = nil // the server has shown it
 		}
 		if next == nil || next.prev != log || !reflect.DeepEqual(next.command, e.Command) {
 			s.violates(s.ruleOfMixture(log, next), "in %s, the log %v is followed by the command %v with index %d "+

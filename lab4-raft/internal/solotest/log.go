@@ -104,7 +104,7 @@ func (l *entry) String() string {
 // A place identifies an entry.
 type place struct{ index, term int }
 
-// A tree has all entries that the leaders of a run have created.
+// A tree holds all entries that the leaders of a run have created.
 type tree map[place]*entry
 
 func newTree() tree { return tree{{}: empty} }

@@ -10,7 +10,7 @@ import (
 
 // A move is a step that can overtake a goroutine.
 type move struct {
-	part string // the first part that has it
+	part string // the first part that uses it
 	take func(*run, *rand.Rand)
 }
 
@@ -107,7 +107,7 @@ func (h *run) usurp(r *rand.Rand) {
 // challenge lets a candidate request the server's vote, often in the term of the last request.
 func (h *run) challenge(r *rand.Rand) {
 	bid := h.newBid(r)
-	if m := h.received; m != nil && h.peers[bid.from].term < m.term && oneIn(r, 2) {
+	if m := h.lastRequest; m != nil && h.peers[bid.from].term < m.term && oneIn(r, 2) {
 		bid = h.bidOf(bid.from, m.term)
 	}
 	h.fromCandidate(bid)
@@ -121,7 +121,7 @@ func (h *run) commitOwn(r *rand.Rand) {
 	}
 }
 
-// trimLog lets the service make a snapshot; that of a leader has a new command.
+// trimLog lets the service make a snapshot. A leader commits a new command first.
 func (h *run) trimLog(r *rand.Rand) {
 	h.setBusy(false)
 	h.commitOwn(r)

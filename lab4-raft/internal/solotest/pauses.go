@@ -20,8 +20,8 @@ type pauser struct {
 	now func() time.Duration
 
 	mu      sync.Mutex              // protects the fields below
-	seed    uint64                  // of the step
-	visited map[*explore.Place]bool // in this step; nil if the step has no pauses
+	seed    uint64                  // the seed of the current step
+	visited map[*explore.Place]bool // the places visited in this step; nil if the step has no pauses
 	until   time.Duration           // the end of the pauses of this step
 }
 
@@ -87,7 +87,7 @@ type flight struct {
 func (h *run) launch(m request, accepted func()) {
 	f := &flight{openRequest: h.async.onArrival(m), accepted: accepted}
 	h.mu.Lock()
-	h.launched = f
+	h.lastFlight = f
 	h.mu.Unlock()
 	go h.ends[m.from].Call(string(m.method), m.args(), new(wireReply))
 	h.pass(0)
@@ -95,7 +95,7 @@ func (h *run) launch(m request, accepted func()) {
 
 // land passes the reply to a request of launch to the specification.
 func (h *run) land(f *flight, r reply) {
-	if len(h.async.open) == 1 && h.received != nil && *h.received == f.request {
+	if len(h.async.open) == 1 && h.lastRequest != nil && *h.lastRequest == f.request {
 		h.tell("your server replies %q", r)
 	} else {
 		h.tell("your server replies %q to: %v", r, f.request)

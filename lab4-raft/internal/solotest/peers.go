@@ -50,7 +50,7 @@ type reign struct {
 	match     []int // by server
 }
 
-// stored records that a server has the leader's log up to an index, and commits what a majority has.
+// stored records that a server has stored the leader's log up to an index, and commits what a majority stores.
 func (g *reign) stored(server labrpc.NodeID, index int) {
 	g.match[server] = max(g.match[server], index)
 	g.match[g.leader] = g.log.index

@@ -8,7 +8,7 @@ import (
 	"distlabs/labrpc"
 )
 
-func (h *run) canPester() bool { return h.received != nil && h.withoutPauses() }
+func (h *run) canPester() bool { return h.lastRequest != nil && h.withoutPauses() }
 
 // proposeSome calls Start once or several times.
 func (h *run) proposeSome(r *rand.Rand) {
@@ -24,7 +24,7 @@ func (h *run) proposeSome(r *rand.Rand) {
 // awaitRequests waits until the requests that follow an input have usually left.
 func (h *run) awaitRequests() {
 	if h.slowDisk {
-		h.pass(holdUp / 2)
+		h.pass(sendLag / 2)
 	} else if n := len(h.calls); n == 0 || h.now-h.calls[n-1].sent > ms {
 		h.pass(3 * ms)
 	}
@@ -47,7 +47,7 @@ func (h *run) answerNewest(peers []labrpc.NodeID, since time.Duration) {
 func (h *run) answerAll(r *rand.Rand) {
 	peer := pick(r, h.calls...).to
 	if h.role == candidate && oneIn(r, 2) {
-		h.awaitChange(h.Heartbeat + holdUp)
+		h.awaitChange(h.Heartbeat + sendLag)
 	}
 	calls := slices.Clone(h.calls)
 	if oneIn(r, 3) {
@@ -106,8 +106,8 @@ func (h *run) outrun(r *rand.Rand) {
 
 // pester repeats the last request to the server until its election is due, unless the request restarts the timer.
 func (h *run) pester(*rand.Rand) {
-	m, term := *h.received, h.term
-	for end := h.latest; h.now <= end && h.term == term; {
+	m, term := *h.lastRequest, h.term
+	for end := h.latestElection; h.now <= end && h.term == term; {
 		if m.method == requestVote {
 			h.fromCandidate(m)
 		} else {

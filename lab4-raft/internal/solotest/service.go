@@ -17,8 +17,8 @@ type service struct {
 	busy    bool                  // the service does not receive
 
 	unread       []raftapi.ApplyMsg // received, but not yet seen by the specification
-	lastSnapshot *entry             // that the service has made, loaded or received
-	created      int                // the number of commands so far
+	lastSnapshot *entry             // the last one that the service has made, loaded or received
+	commandCount int                // the number of commands so far
 
 	jobs chan func() // for the goroutine that calls the server's methods
 	done chan struct{}
@@ -106,19 +106,19 @@ func (h *run) getState() {
 	called := h.now
 	h.call("GetState", func() { term, leads = h.raft.GetState() })
 	h.checker.onGetState(term, leads)
-	h.looked = called
+	h.lastGetStateAt = called
 }
 
 // newCommand returns the next command of a client.
 func (h *run) newCommand() any {
-	h.created++
+	h.commandCount++
 	switch h.commands {
 	case repeated:
-		return h.created / 3
+		return h.commandCount / 3
 	case incomparable:
-		return []byte{byte(h.created)}
+		return []byte{byte(h.commandCount)}
 	}
-	return 100 + h.created
+	return 100 + h.commandCount
 }
 
 // propose calls Start.
@@ -145,7 +145,7 @@ func (h *run) makeSnapshot(log *entry) {
 func (h *run) kill() {
 	h.note("the service calls Kill")
 	h.call("Kill", func() { h.world.Net().KillService(h.id, h.raft) })
-	h.killed = h.now
+	h.killedAt = h.now
 }
 
 func (h *run) setBusy(busy bool) {
@@ -223,5 +223,5 @@ func (h *run) draw(a raftapi.ApplyMsg) {
 	} else {
 		h.env.Apply(int64(a.CommandIndex), a.Command, "")
 	}
-	h.world.Net().Command(func() {}) // waits until the trace has the event
+	h.world.Net().Command(func() {}) // waits until the event is in the trace
 }

@@ -12,30 +12,30 @@ import (
 
 // restartTimer is steps 1 and 2: the next election comes at least ElectionMin after the timer has restarted.
 func (s *spec) restartTimer(at time.Duration) {
-	s.earliest = max(s.earliest, at+s.ElectionMin-tickLength)
+	s.earliestElection = max(s.earliestElection, at+s.ElectionMin-tickLength)
 	s.mayRestartTimer()
 }
 
 // mayRestartTimer postpones the latest time of the next election. Freedom: a server may sleep for a timeout, and then
 // check whether the timer has restarted meanwhile. Its election comes up to two timeouts after the restart.
 func (s *spec) mayRestartTimer() {
-	s.latest = s.now + 2*s.ElectionMax + lag
-	s.delay = clue{}
+	s.latestElection = s.now + 2*s.ElectionMax + lag
+	s.noRestart = clue{}
 }
 
 // onOwnMethod: Freedom: a server may call methods of its own, for example for a PreVote. They get no reply.
 // An election may follow immediately. The call may have waited for the disk, so the server may have made it before it
 // granted a vote or adopted a term.
 func (s *spec) onOwnMethod() {
-	s.polled = s.now
-	s.earliest = min(s.earliest, s.now)
-	if s.now <= s.adopted+holdUp {
+	s.lastOwnMethodAt = s.now
+	s.earliestElection = min(s.earliestElection, s.now)
+	if s.now <= s.lastAdoptedAt+sendLag {
 		s.mayRestartTimer()
 	}
 }
 
-// polling reports whether a PreVote may be in flight.
-func (s *spec) polling() bool { return s.now-s.polled < s.ElectionMin }
+// mayBeInPreVote reports whether a PreVote may be in flight.
+func (s *spec) mayBeInPreVote() bool { return s.now-s.lastOwnMethodAt < s.ElectionMin }
 
 // startsElection is steps 3 and 7: when the timer expires, the server votes for itself in the next term.
 func (s *spec) startsElection(term int) {
@@ -44,18 +44,19 @@ func (s *spec) startsElection(term int) {
 	}
 	s.showsNoLeader(fewElections)
 	s.checkTimerExpired()
-	if s.now > s.latest && s.pending == nil && s.servers > 1 { // otherwise the election may have begun earlier
+	// With a pending request, or without peers, the election may have begun before the test could see it.
+	if s.now > s.latestElection && s.pendingRequest == nil && s.servers > 1 {
 		s.violatesByNoElection()
 	}
-	s.restartTimer(max(s.earliest, s.looked))
+	s.restartTimer(max(s.earliestElection, s.lastGetStateAt))
 	s.becomeCandidate(term)
 }
 
 // checkTimerExpired: Freedom: a server that is alone need not wait.
 func (s *spec) checkTimerExpired() {
-	if s.now < s.earliest && s.servers > 1 {
+	if s.now < s.earliestElection && s.servers > 1 {
 		s.violates(electionTimeouts, "your server started an election %v after its timer had to restart, but "+
-			"ElectionMin is %v", s.since(s.earliest+tickLength-s.ElectionMin), s.ElectionMin)
+			"ElectionMin is %v", s.since(s.earliestElection+tickLength-s.ElectionMin), s.ElectionMin)
 	}
 }
 
@@ -64,34 +65,34 @@ func (s *spec) becomeCandidate(term int) {
 	s.become(candidate)
 	s.term = term
 	s.vote = s.id
-	s.ran[term] = true
-	s.campaigned = s.now
-	s.latest = s.now + s.ElectionMax + timerCheck + holdUp
+	s.wasCandidate[term] = true
+	s.lastElectionAt = s.now
+	s.latestElection = s.now + s.ElectionMax + timerCheck + sendLag
 	s.receivesVote(s.id, true)
 }
 
 // requestsVote is step 3. The request names the last entry of the log. Freedom: it may leave after its election.
 func (s *spec) requestsVote(m request) {
-	if m.term < s.term && !s.ran[m.term] {
+	if m.term < s.term && !s.wasCandidate[m.term] {
 		// The request shows an earlier election that looked like the adoption of a term. It restarted the timer.
-		s.ran[m.term] = true
+		s.wasCandidate[m.term] = true
 		s.mayRestartTimer()
 	}
-	if m.term == s.term && !s.ran[m.term] {
-		if m.term != s.mayRun {
+	if m.term == s.term && !s.wasCandidate[m.term] {
+		if m.term != s.ambiguousTerm {
 			s.checkTimerExpired()
 			s.violates(candidateAsksAll, "your server requested votes in term %d without starting a new term", m.term)
 		}
-		s.ran[m.term] = true
-		if s.vote == raftapi.Nobody && s.followed < m.term {
+		s.wasCandidate[m.term] = true
+		if s.vote == raftapi.Nobody && s.followedTerm < m.term {
 			s.becomeCandidate(m.term)
 		}
 	}
 	if m.term == s.term && s.role == candidate && !s.hasWon() {
 		isLast := func(log *entry) bool { return log == m.last }
 		s.keepLogs(isLast, voteUpToDate, "your server requested votes for the log %v", m.last)
-		s.links[m.to].asked = s.now
-		s.links[m.to].open++
+		s.links[m.to].lastRequestAt = s.now
+		s.links[m.to].unanswered++
 	}
 }
 
@@ -113,7 +114,7 @@ func (s *spec) grantsVote(m *arrival) {
 		}
 		notNewer := func(log *entry) bool { return !log.newer(m.last) }
 		s.keepLogs(notNewer, voteUpToDate, "your server voted for a candidate with the log %v", m.last)
-		if !s.polling() { // Freedom: during a PreVote, a vote need not cancel the election.
+		if !s.mayBeInPreVote() { // Freedom: during a PreVote, a vote need not cancel the election.
 			s.restartTimer(m.at)
 		}
 	}
@@ -125,7 +126,7 @@ func (s *spec) grantsVote(m *arrival) {
 func (s *spec) refusesVote(m *arrival) {
 	s.noTimerRestart(onlyVotesDelay, "a RequestVote that it refused")
 	votedForOther := s.vote != raftapi.Nobody && s.vote != m.from
-	mayBeCandidate := s.vote == raftapi.Nobody && s.mayRun == s.term
+	mayBeCandidate := s.vote == raftapi.Nobody && s.ambiguousTerm == s.term
 	if m.term < s.term || m.mayIgnore || votedForOther || mayBeCandidate {
 		return
 	}
@@ -149,17 +150,17 @@ func (s *spec) receivesVote(voter labrpc.NodeID, sure bool) {
 }
 
 // hasWon reports whether the server is the leader, or has the votes to become it.
-func (s *spec) hasWon() bool { return s.role != follower && s.won[s.term] != nil }
+func (s *spec) hasWon() bool { return s.role != follower && s.tenures[s.term] != nil }
 
 // awaitsVote reports whether a candidate still depends on the reply of a server. Freedom: an election is over when it
 // is won, when half of the servers have refused, or when the next PreVote begins.
 func (s *spec) awaitsVote(voter labrpc.NodeID) bool {
-	return s.links[voter].replied == 0 && s.mayWin() && !s.hasWon() && s.polled < s.campaigned
+	return s.links[voter].lastReplyAt == 0 && s.mayWin() && !s.hasWon() && s.lastOwnMethodAt < s.lastElectionAt
 }
 
 // mayWin reports whether a majority has voted for a candidate or has not replied yet.
 func (s *spec) mayWin() bool {
-	return s.majority(func(l link) bool { return l.replied == 0 || l.counted })
+	return s.majority(func(l link) bool { return l.lastReplyAt == 0 || l.counted })
 }
 
 // showsLeader is steps 5 and 6: only a candidate with a majority becomes the leader. rule is violated if the server was
@@ -168,7 +169,7 @@ func (s *spec) showsLeader(rule string) {
 	switch {
 	case s.role == leader:
 		return
-	case !s.ran[s.term]:
+	case !s.wasCandidate[s.term]:
 		s.violates(rule, "your server acted as the leader of term %d, in which it was not a candidate", s.term)
 	case s.role == follower:
 		s.violates(stepsDown, "your server acted as the leader of term %d, but it had to be a follower", s.term)
@@ -187,28 +188,29 @@ func (s *spec) showsNoLeader(rule string) {
 	}
 	if !s.mayStepDown() {
 		s.violates(rule, "your server did not act as the leader of term %d, although it had received no larger term "+
-			"and its election began only %v before", s.term, s.since(s.campaigned))
+			"and its election began only %v before", s.term, s.since(s.lastElectionAt))
 	}
 	s.tell("your server steps down")
 	s.become(follower)
-	s.due = due{} // the replies to a former leader are late
+	s.mustAdopt = termDeadline{} // the replies to a former leader are late
 }
 
 // mayStepDown: Freedom: a leader may step down if it has not heard from a majority for ElectionMin. Servers measure
 // this in different ways, and most of their requests get no reply here. So only a new leader must stay.
 func (s *spec) mayStepDown() bool {
-	return s.role == leader && s.now-s.campaigned >= s.ElectionMin-holdUp
+	return s.role == leader && s.now-s.lastElectionAt >= s.ElectionMin-sendLag
 }
 
 // onTime checks what must have happened by now. receiving is false while the service is busy.
 func (s *spec) onTime(receiving bool) {
-	if s.due.term > s.term && s.now > s.due.by {
-		s.violates(stepsDown, "your server stayed in term %d after a reply with term %d", s.term, s.due.term)
+	if s.mustAdopt.term > s.term && s.now > s.mustAdopt.by {
+		s.violates(stepsDown, "your server stayed in term %d after a reply with term %d", s.term, s.mustAdopt.term)
 	}
-	if s.role != leader && s.now > s.latest {
+	if s.role != leader && s.now > s.latestElection {
 		s.violatesByNoElection()
 	}
-	elected := s.role == candidate && s.polled < s.campaigned && s.majority(func(l link) bool { return l.counted })
+	elected := s.role == candidate && s.lastOwnMethodAt < s.lastElectionAt &&
+		s.majority(func(l link) bool { return l.counted })
 	if elected && s.now > s.lastReply()+lag {
 		s.violates(leaderElected, "your server has the votes of a majority in term %d, but is not the leader", s.term)
 	}
@@ -221,8 +223,8 @@ func (s *spec) onTime(receiving bool) {
 // checkSilence is steps 3 and 5: a candidate and a leader send a request in each heartbeat interval. Freedom: a leader
 // may leave out every second heartbeat, for a server that does not reply.
 func (s *spec) checkSilence(to labrpc.NodeID, until time.Duration) {
-	silence := until - s.links[to].asked
-	switch late := silence - timerCheck - holdUp; {
+	silence := until - s.links[to].lastRequestAt
+	switch late := silence - timerCheck - sendLag; {
 	case to == s.id:
 	case s.role == candidate && late > s.Heartbeat && s.awaitsVote(to):
 		s.violates(candidateAsksAll, "your server did not request the vote of server %d for %v, and Heartbeat is %v",
@@ -239,7 +241,7 @@ const idleIntervals = 5
 // onIdle: a leader without new commands sends one request in each interval. It has sent count requests to a server that
 // replied immediately. Freedom: it may also repeat each request that had no reply before.
 func (s *spec) onIdle(to labrpc.NodeID, count int) {
-	if count > (2+s.unnoticedEnds())*idleIntervals+s.links[to].open {
+	if count > (2+s.unnoticedEnds())*idleIntervals+s.links[to].unanswered {
 		s.violates(heartbeatRate, "your server had no new commands and sent server %d %d requests in %d heartbeat "+
 			"intervals", to, count, idleIntervals)
 	}
@@ -248,13 +250,13 @@ func (s *spec) onIdle(to labrpc.NodeID, count int) {
 // unnoticedEnds returns the number of earlier terms whose heartbeats may go on. Freedom: a loop that sleeps for an
 // interval does not notice that the server has lost the leadership and won it again meanwhile.
 func (s *spec) unnoticedEnds() (n int) {
-	next := s.won[s.term]
+	next := s.tenures[s.term]
 	for term := s.term - 1; next != nil && term > 0; term-- {
-		earlier := s.won[term]
+		earlier := s.tenures[term]
 		if earlier == nil {
 			continue
 		}
-		if next.began > earlier.ended+s.Heartbeat+holdUp {
+		if next.began > earlier.ended+s.Heartbeat+sendLag {
 			break
 		}
 		next = earlier
@@ -267,7 +269,7 @@ func (s *spec) unnoticedEnds() (n int) {
 // return after Kill.
 func (s *spec) onStuckCall(method string) {
 	rule := agreement
-	if method == "Kill" || s.killed > 0 {
+	if method == "Kill" || s.killedAt > 0 {
 		rule = killedIsSilent
 	}
 	s.violates(rule, "the service called %s, which has not returned after %v", method, callLimit)

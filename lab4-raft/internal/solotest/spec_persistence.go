@@ -7,7 +7,7 @@ import (
 	"distlabs/labrpc"
 )
 
-// onSave is step 1: a write has become durable. It has the term, the vote, and a log that a leader has created. It
+// onSave is step 1: a write has become durable. It stores the term, the vote, and a log that a leader has created. It
 // keeps all promises, so a crash between two writes does no harm.
 func (s *spec) onSave(saved raftapi.Saved, snapshot []byte) {
 	if s.servers == 1 {
@@ -37,7 +37,7 @@ func (s *spec) onSave(saved raftapi.Saved, snapshot []byte) {
 	s.advance()
 }
 
-// savedVote reports whether the disk has the vote of a state, or a larger term.
+// savedVote reports whether the disk stores the vote of a state, or a larger term.
 func (s *spec) savedVote(of durable) bool {
 	if s.leads(s.disk.vote, s.disk.term) {
 		return true // Freedom: a server may store the leader of its term as its vote.

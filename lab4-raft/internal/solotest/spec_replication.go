@@ -15,7 +15,7 @@ import (
 // wins: Freedom: a new leader may append one entry without a command.
 func (s *spec) wins() {
 	log := s.logs[0] // its RequestVote has left only one
-	s.won[s.term] = &tenure{began: s.now, log: log, sent: make(map[request]bool)}
+	s.tenures[s.term] = &tenure{began: s.now, log: log, sent: make(map[request]bool)}
 	s.logs = []*entry{log, s.tree.add(log, s.term, nil)}
 }
 
@@ -30,15 +30,15 @@ func (s *spec) onStartCommand(command any, index, term int, leads bool) {
 	shortest := s.logs[0]
 	s.keepLogs(endsBefore, s.ruleOfIndex(index, command), "Start returned index %d", index)
 	if s.logs[0] != shortest {
-		s.assumed = s.logs[0] // only the index suggests this entry without a command
+		s.assumedNoOp = s.logs[0] // only the index suggests this entry without a command
 	}
 	s.setLogs(s.tree.add(s.logs[0], term, command))
 	s.advance()
 }
 
-// sendsAsLeader is step 2: a request has a part of the leader's log, and a commit index that the leader can know.
+// sendsAsLeader is step 2: a request contains a part of the leader's log, and a commit index that the leader can know.
 func (s *spec) sendsAsLeader(m request) {
-	t := s.won[m.term]
+	t := s.tenures[m.term]
 	if m.term == s.term && (t == nil || t.ended == 0) {
 		s.showsLeader(followersArePassive)
 	}
@@ -65,10 +65,10 @@ func (s *spec) sendsAsLeader(m request) {
 	}
 	t.sent[m] = true
 	l := &s.links[m.to]
-	l.asked = s.now
-	l.open++
-	if m.method == appendEntries && m.commit > l.commit.index {
-		l.commit = mark{m.commit, s.now}
+	l.lastRequestAt = s.now
+	l.unanswered++
+	if m.method == appendEntries && m.commit > l.sentCommit.index {
+		l.sentCommit = mark{m.commit, s.now}
 	}
 }
 
@@ -76,18 +76,18 @@ func (s *spec) sendsAsLeader(m request) {
 // The commit index does not decrease either. Freedom: LeaderCommit may end with the entries of its request.
 func (s *spec) checkGoesForward(m request) {
 	l := s.links[m.to]
-	again := m.last != m.prev && m.prev.index < l.floor.index
+	again := m.last != m.prev && m.prev.index < l.certainMatch.index
 	if m.method == installSnapshot {
-		again = m.last.index <= l.floor.index
+		again = m.last.index <= l.certainMatch.index
 	}
-	if again && s.now > l.floor.since+lag {
+	if again && s.now > l.certainMatch.since+lag {
 		s.violates(matchGoesForward, "server %d had confirmed the log up to index %d, but your server sent it: %v",
-			m.to, l.floor.index, m)
+			m.to, l.certainMatch.index, m)
 	}
-	decreased := m.method == appendEntries && m.commit < min(l.commit.index, m.last.index)
-	if decreased && s.now > l.commit.since+lag {
+	decreased := m.method == appendEntries && m.commit < min(l.sentCommit.index, m.last.index)
+	if decreased && s.now > l.sentCommit.since+lag {
 		s.violates(commitNeverDecreases, "your server had sent server %d the commit index %d, and then sent: %v",
-			m.to, l.commit.index, m)
+			m.to, l.sentCommit.index, m)
 	}
 }
 
@@ -96,8 +96,8 @@ func (s *spec) checkGoesForward(m request) {
 func (s *spec) receivesConfirmation(m request, sure bool) {
 	l := &s.links[m.to]
 	l.match = max(l.match, m.last.index)
-	if sure && m.last.index > l.floor.index {
-		l.floor = mark{m.last.index, s.now}
+	if sure && m.last.index > l.certainMatch.index {
+		l.certainMatch = mark{m.last.index, s.now}
 	}
 	s.advance()
 }
@@ -128,8 +128,8 @@ func (s *spec) progressLimit(log *entry) time.Duration {
 	return labrpc.DefaultCallTimeout + applyLag + time.Duration(requests)*2*s.Heartbeat
 }
 
-// onNoProgress: that time is over, and the log is not committed on all of these servers. lacking are those that do not
-// have its entries.
+// onNoProgress: that time is over, and the log is not committed on all of these servers. lacking lists the servers that
+// do not store its entries.
 func (s *spec) onNoProgress(log *entry, lacking []labrpc.NodeID) {
 	switch {
 	case len(lacking) > 0:
@@ -165,7 +165,7 @@ func (s *spec) outcomes(m request, accepted bool) (logs []*entry) {
 
 // beginsInSnapshot: Freedom: a follower may refuse a PrevLogIndex that is before the end of its snapshot.
 func (s *spec) beginsInSnapshot(m request) bool {
-	return m.method == appendEntries && m.prev.index < max(s.disk.snapshot.index, s.trimmed.index)
+	return m.method == appendEntries && m.prev.index < max(s.disk.snapshot.index, s.serviceSnapshot.index)
 }
 
 // installs: Freedom: a follower may refuse entries until its service has received its snapshot.
@@ -191,8 +191,8 @@ func (s *spec) onCommitIndex(committed *entry) { s.mayCommit = s.mayCommit.with(
 func (s *spec) follows(m *arrival, accepted bool) {
 	s.become(follower)
 	s.restartTimer(m.at)
-	s.heard = s.now
-	s.followed = m.term
+	s.lastLeaderContactAt = s.now
+	s.followedTerm = m.term
 	if s.part == partA && m.last == empty {
 		return // Freedom: in part 4A, Success has no meaning.
 	}
@@ -220,7 +220,7 @@ func (s *spec) follows(m *arrival, accepted bool) {
 func (s *spec) learnsCommit(log *entry) {
 	if !s.mustCommit.has(log) {
 		s.mustCommit = log
-		s.applyBy = s.now + applyLag
+		s.applyDeadline = s.now + applyLag
 	}
 }
 
@@ -231,7 +231,7 @@ func (s *spec) onApply(a raftapi.ApplyMsg) {
 	if a.CommandValid == a.SnapshotValid {
 		s.violates(appliesInOrder, "the service received a message with both or neither of a command and a snapshot")
 	}
-	s.applyBy = s.now + applyLag
+	s.applyDeadline = s.now + applyLag
 	if a.SnapshotValid {
 		s.appliesSnapshot(a)
 		return
@@ -241,12 +241,12 @@ func (s *spec) onApply(a raftapi.ApplyMsg) {
 	switch {
 	case index <= s.applied.index:
 		s.violates(appliesInOrder, "the service received index %d after index %d", index, s.applied.index)
-	case e.index < index && s.killed > 0:
+	case e.index < index && s.killedAt > 0:
 		return // Freedom: a write that ends after Kill may commit entries. The test no longer reads writes.
 	case e.index < index:
 		s.violates(s.ruleOfCommit(index, s.ruleOfRole()), "the service received index %d, but your server can know "+
 			"only that the log is committed up to index %d", index, e.index)
-	case e == s.assumed:
+	case e == s.assumedNoOp:
 		s.violatesByAssumption("the service received the command %v at this index", a.Command)
 	case !e.hasCommand(index, a.Command):
 		s.violates(s.ruleOfCommand(index, a.Command), "the service received the command %v at index %d, but %v is "+
@@ -260,9 +260,9 @@ func (s *spec) onApply(a raftapi.ApplyMsg) {
 // checkApplied: a service that is not busy receives each command that the server knows to be committed.
 func (s *spec) checkApplied(receiving bool) {
 	if !receiving {
-		s.applyBy = s.now + applyLag
+		s.applyDeadline = s.now + applyLag
 	}
-	if s.owesCommands() && s.now > s.applyBy {
+	if s.owesCommands() && s.now > s.applyDeadline {
 		s.violates(agreement, "your server has been informed that index %d is committed, but its service has "+
 			"received the log only up to index %d", s.mustCommit.index, s.applied.index)
 	}

@@ -8,20 +8,20 @@ import "distlabs/lab4-raft/raftapi"
 // the call while it is still sending commands to the service.
 func (s *spec) onSnapshot(log *entry) {
 	if s.applied.has(s.mayCommit.lastCommand()) {
-		s.trimmed = log
-		s.trimmedAt = s.now
+		s.serviceSnapshot = log
+		s.serviceSnapshotAt = s.now
 	}
 }
 
 // promiseSnapshot: the snapshot is on disk when a later reply leaves. Freedom: it need not be saved before.
 func (s *spec) promiseSnapshot() {
-	if s.now > s.trimmedAt+lag && !s.disk.snapshot.has(s.trimmed) {
+	if s.now > s.serviceSnapshotAt+lag && !s.disk.snapshot.has(s.serviceSnapshot) {
 		s.violates(logIsTrimmed, "the service called Snapshot with index %d, but the snapshot on the disk still ends "+
-			"at index %d", s.trimmed.index, s.disk.snapshot.index)
+			"at index %d", s.serviceSnapshot.index, s.disk.snapshot.index)
 	}
 }
 
-// savesSnapshot: each write has the snapshot of the log up to base, which is committed and never decreases.
+// savesSnapshot: each write includes the snapshot of the log up to base, which is committed and never decreases.
 func (s *spec) savesSnapshot(base *entry, data []byte) {
 	switch {
 	case !s.mayCommit.has(base):

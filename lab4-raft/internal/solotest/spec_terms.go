@@ -23,7 +23,7 @@ func (s *spec) onGetState(term int, leads bool) {
 	if s.disk.term == s.term && s.disk.vote == s.vote {
 		s.promise(s.term, s.vote) // a vote that is saved must stay
 	}
-	s.looked = s.now
+	s.lastGetStateAt = s.now
 }
 
 // showsTerm: the term grows only if the server adopts a term that it has received, or starts an election.
@@ -32,8 +32,8 @@ func (s *spec) showsTerm(term int) {
 		return
 	}
 	for _, received := range []int{term - 1, term} {
-		at, ok := s.offered[received]
-		ignored := s.looked > at+lag && s.pending == nil
+		at, ok := s.termReceivedAt[received]
+		ignored := s.lastGetStateAt > at+lag && s.pendingRequest == nil
 		if ok && received > s.term && !ignored {
 			s.adopt(received)
 		}
@@ -45,39 +45,39 @@ func (s *spec) showsTerm(term int) {
 
 // adopt is rule 1: with a larger term, the server forgets its vote and becomes a follower.
 func (s *spec) adopt(term int) {
-	if term == s.term+1 && s.now >= s.earliest && (s.role != leader || s.mayStepDown()) {
-		s.mayRun = term // its timer may have expired first; a RequestVote will show this
+	if term == s.term+1 && s.now >= s.earliestElection && (s.role != leader || s.mayStepDown()) {
+		s.ambiguousTerm = term // its timer may have expired first; a RequestVote will show this
 	}
-	if s.polling() {
+	if s.mayBeInPreVote() {
 		s.mayRestartTimer() // Freedom: during a PreVote, a larger term may cancel the election.
 	}
 	s.become(follower)
 	s.recordForgottenVote()
 	s.term = term
 	s.vote = raftapi.Nobody
-	s.adopted = s.now
+	s.lastAdoptedAt = s.now
 }
 
 func (s *spec) become(r role) {
-	if t := s.won[s.term]; t != nil && t.ended == 0 && r != leader {
+	if t := s.tenures[s.term]; t != nil && t.ended == 0 && r != leader {
 		t.ended = s.now
-		s.heard = s.now
+		s.lastLeaderContactAt = s.now
 	}
 	if s.role != follower {
 		s.mayRestartTimer() // Freedom: the timer may restart when a candidate or a leader becomes a follower.
 	}
 	s.role = r
 	for i := range s.links {
-		s.links[i] = link{asked: s.now}
+		s.links[i] = link{lastRequestAt: s.now}
 	}
 }
 
 // onRequest: a request of another server arrives. Its reply shows what the server has done with it.
 func (s *spec) onRequest(m request) {
-	s.pending = &arrival{request: m, at: s.now}
-	s.offered[m.term] = s.now
+	s.pendingRequest = &arrival{request: m, at: s.now}
+	s.termReceivedAt[m.term] = s.now
 	if m.method == requestVote {
-		s.pending.mayIgnore = s.mayHaveLeader()
+		s.pendingRequest.mayIgnore = s.mayHaveLeader()
 	} else {
 		s.onLeaderRequest(m)
 	}
@@ -88,9 +88,9 @@ func (s *spec) mayHaveLeader() bool {
 	recently := s.now - s.ElectionMin - timerCheck
 	switch {
 	case s.hasWon(): // Freedom: it is the leader.
-	case s.heard > recently: // Freedom: it has heard from a leader within ElectionMin.
-	case s.started > recently: // Freedom: it may have heard from one just before it crashed.
-	case s.followed == s.term && s.term > 0: // Freedom: it knows the leader of its term. Its timer ends this.
+	case s.lastLeaderContactAt > recently: // Freedom: it has heard from a leader within ElectionMin.
+	case s.startedAt > recently: // Freedom: it may have heard from one just before it crashed.
+	case s.followedTerm == s.term && s.term > 0: // Freedom: it knows the leader of its term. Its timer ends this.
 	default:
 		return false
 	}
@@ -106,15 +106,16 @@ func (s *spec) leads(server labrpc.NodeID, term int) bool {
 // onNoReply: the server replies to each request. Freedom: a handler may wait until the service has received a message.
 func (s *spec) onNoReply() {
 	rule := acceptsWhatFits
-	if s.pending.method == requestVote {
+	if s.pendingRequest.method == requestVote {
 		rule = leaderElected
 	}
-	s.violates(rule, "your server has not replied for %v to: %v", s.since(s.pending.at), s.pending.request)
+	s.violates(rule, "your server has not replied for %v to: %v",
+		s.since(s.pendingRequest.at), s.pendingRequest.request)
 }
 
 // onReply: the server replies. Rule 1: it has adopted a larger term. Rule 2: it refuses a smaller one.
 func (s *spec) onReply(r reply) {
-	m := s.pending
+	m := s.pendingRequest
 	ignored := m.mayIgnore && !r.yes
 	if r.term < m.term && m.term >= s.term && !ignored {
 		s.violates(newerTermTakenUp, "your server replied with term %d to a request of term %d", r.term, m.term)
@@ -135,7 +136,7 @@ func (s *spec) onReply(r reply) {
 	default:
 		s.follows(m, r.yes)
 	}
-	s.pending = nil
+	s.pendingRequest = nil
 	s.promise(r.term, raftapi.Nobody)
 	s.promiseSnapshot()
 }
@@ -145,13 +146,13 @@ func (s *spec) onAnswer(m request, sent time.Duration, r reply) {
 	current := m.term == s.term && s.role != follower && (m.method == requestVote) == (s.role == candidate)
 	prompt := s.now-sent < s.ElectionMin // Freedom: a server may stop waiting for a reply after an election timeout.
 	if r.term > s.term {
-		s.offered[r.term] = s.now
+		s.termReceivedAt[r.term] = s.now
 		s.mayRestartTimer() // Freedom: the timer may restart when a reply has a larger term.
 
 		// Freedom: a late reply may be ignored, even with a larger term.
 		late := !current || !prompt || s.role == candidate && !s.awaitsVote(m.to)
 		if !late {
-			s.due = due{term: r.term, by: s.now + lag}
+			s.mustAdopt = termDeadline{term: r.term, by: s.now + lag}
 		}
 		return
 	}
@@ -161,14 +162,14 @@ func (s *spec) onAnswer(m request, sent time.Duration, r reply) {
 	l := &s.links[m.to]
 	switch {
 	case r.yes && m.method == requestVote:
-		s.receivesVote(m.to, prompt && l.replied == 0)
+		s.receivesVote(m.to, prompt && l.lastReplyAt == 0)
 	case m.method == requestVote:
 		l.counted = false // Freedom: a refusal may replace an earlier vote of the same server.
 	case r.yes:
-		s.receivesConfirmation(m, prompt && l.replied < sent-holdUp)
+		s.receivesConfirmation(m, prompt && l.lastReplyAt < sent-sendLag)
 	}
-	l.open--
-	l.replied = s.now
+	l.unanswered--
+	l.lastReplyAt = s.now
 	if s.role == candidate && !r.yes && !s.mayWin() {
 		s.mayRestartTimer() // Freedom: a candidate that has lost may become a follower.
 	}
@@ -192,7 +193,7 @@ func (s *spec) onSend(m request, sent time.Duration) {
 
 // onSendAfterKill: after Kill, the server has an election timeout to complete what it has started.
 func (s *spec) onSendAfterKill() {
-	if s.now > s.killed+s.ElectionMax {
-		s.violates(killedIsSilent, "your server sent a request %v after Kill", s.since(s.killed))
+	if s.now > s.killedAt+s.ElectionMax {
+		s.violates(killedIsSilent, "your server sent a request %v after Kill", s.since(s.killedAt))
 	}
 }

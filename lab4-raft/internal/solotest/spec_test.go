@@ -322,9 +322,9 @@ func TestHistories(t *testing.T) {
 		}},
 		{"the heartbeats of an earlier term go on", partA, heartbeatRate, func(h *history, wrong bool) {
 			h.lead()
-			first := h.won[h.term]
+			first := h.tenures[h.term]
 			h.lead()
-			first.ended = h.now - either(wrong, 2*h.Heartbeat+holdUp, h.Heartbeat)
+			first.ended = h.now - either(wrong, 2*h.Heartbeat+sendLag, h.Heartbeat)
 			h.onIdle(1, 3*idleIntervals)
 		}},
 		{"Success has no meaning in 4A", partA, acceptsWhatFits, func(h *history, wrong bool) {
@@ -418,7 +418,7 @@ func TestHistories(t *testing.T) {
 			log := h.propose()
 			h.confirm(entries(1, log, 0), true)
 			if !wrong {
-				h.killed = h.now
+				h.killedAt = h.now
 			}
 			h.apply(log)
 		}},

@@ -41,7 +41,7 @@ func (h *run) bidOf(from labrpc.NodeID, term int) request {
 	return request{method: requestVote, from: from, to: h.id, term: term, prev: empty, last: h.peers[from].log}
 }
 
-// tryElection lets a peer ask the other peers for their votes. It returns nil if the peer does not win.
+// tryElection lets a peer request the votes of the other peers. It returns nil if the peer does not win.
 func (h *run) tryElection(r *rand.Rand) *reign {
 	bid := h.newBid(r)
 	if n := len(h.bids); n > 0 && h.cluster.open(h.bids[n-1]) && !oneIn(r, 3) {
@@ -144,7 +144,7 @@ func (h *run) fromLeader(g *reign, m request) {
 // sendBid lets a new or an old RequestVote arrive, often of the server's own term. Mostly it waits until the server
 // no longer has a leader, because it may ignore the request before.
 func (h *run) sendBid(r *rand.Rand) {
-	if left := h.heard + h.ElectionMin - h.now; left > 0 && !oneIn(r, 3) {
+	if left := h.lastLeaderContactAt + h.ElectionMin - h.now; left > 0 && !oneIn(r, 3) {
 		h.awaitChange(left + pick(r, ms, ms, timerCheck+ms))
 	}
 	bid := h.newBid(r)
@@ -190,9 +190,9 @@ func (h *run) answerAny(r *rand.Rand) {
 
 // wait lets time pass, often up to an instant at which the server's duties change.
 func (h *run) wait(r *rand.Rand) {
-	beforeTimeout := h.earliest - ms - h.now
-	afterLeader := h.heard + h.ElectionMin + timerCheck + ms - h.now
-	afterTimeout := h.latest + ms - h.now
+	beforeTimeout := h.earliestElection - ms - h.now
+	afterLeader := h.lastLeaderContactAt + h.ElectionMin + timerCheck + ms - h.now
+	afterTimeout := h.latestElection + ms - h.now
 	d := pick(r, ms, 10*ms, h.Heartbeat+ms, h.Heartbeat+ms, lag+ms, h.ElectionMin, beforeTimeout, afterLeader,
 		afterTimeout, pick(r, lag+ms, applyLag+ms, labrpc.DefaultCallTimeout+lag))
 	h.awaitChange(max(d, ms))
@@ -205,7 +205,7 @@ func (h *run) awaitChange(limit time.Duration) {
 }
 
 // awaitElection waits until a server that is not the leader starts an election.
-func (h *run) awaitElection() { h.awaitChange(h.latest + ms - h.now) }
+func (h *run) awaitElection() { h.awaitChange(h.latestElection + ms - h.now) }
 
 // snapshot lets the service make a snapshot, perhaps of a state that it has had a little earlier.
 func (h *run) snapshot(r *rand.Rand) {

@@ -25,7 +25,7 @@ type call struct {
 	handler chan reply // closed if the reply is lost
 }
 
-// A Raft has the handlers of a peer. Its name is that of the service.
+// A Raft implements the handlers of a peer. Its type name is the service name in calls such as "Raft.RequestVote".
 type Raft struct {
 	run *run
 	id  labrpc.NodeID
@@ -93,7 +93,7 @@ func (h *run) Observe(e *trace.Event) error {
 		h.report(output{event: e.ID, reply: e.Payload, to: to})
 	case !ofServer && e.Kind == trace.Send && !e.Reply && h.async != nil:
 		h.mu.Lock()
-		h.flights[e.Call] = h.launched
+		h.flights[e.Call] = h.lastFlight
 		h.mu.Unlock()
 	case !ofServer && e.Kind == trace.Deliver && !e.Reply:
 		h.mu.Lock()
@@ -125,8 +125,8 @@ func (h *run) readRequest(c *call) {
 	h.checker.onSend(*m, c.sent)
 	contents := *m
 	contents.to = raftapi.Nobody
-	if !h.told[contents] && m.method != requestVote {
-		h.told[contents] = true
+	if !h.inStory[contents] && m.method != requestVote {
+		h.inStory[contents] = true
 		h.tell("your server sends server %d: %v", m.to, contents)
 	}
 	if h.eager[m.to] {
@@ -146,14 +146,14 @@ func (h *run) answer(c *call) {
 	h.handle(c)
 	r := *c.reply
 	routine := c.method == appendEntries && r.yes && c.term == h.term && c.prev == c.last &&
-		c.last.index <= h.links[c.to].match && h.now-c.sent < holdUp
+		c.last.index <= h.links[c.to].match && h.now-c.sent < sendLag
 	if !routine {
 		h.tell(tellAnswer, c.to, r, c.request, instant(c.sent))
 	}
 	h.checker.onAnswer(c.request, c.sent, r)
 	c.handler <- r
 	h.calls = slices.DeleteFunc(h.calls, func(other *call) bool { return other == c })
-	h.until(lag+ms, func() bool { return h.term >= h.due.term })
+	h.until(lag+ms, func() bool { return h.term >= h.mustAdopt.term })
 }
 
 // An instant is a time of the run in the story.
@@ -182,7 +182,7 @@ func (h *run) loseCalls() {
 	h.calls = nil
 }
 
-// A wireReply has the fields of all replies.
+// A wireReply combines the fields of all reply types, so that any reply can be decoded into it.
 type wireReply struct {
 	Term        int
 	Success     bool
@@ -195,7 +195,7 @@ const handlerLimit = applyLag
 // deliver lets a request of a peer arrive. It calls accepted if the server grants its vote or confirms the log.
 func (h *run) deliver(m request, accepted func()) {
 	h.tell(tellRequest, m.from, m)
-	h.received = &m
+	h.lastRequest = &m
 	if h.async != nil {
 		h.launch(m, accepted)
 		return
@@ -203,7 +203,7 @@ func (h *run) deliver(m request, accepted func()) {
 	h.onRequest(m)
 	go h.ends[m.from].Call(string(m.method), m.args(), new(wireReply))
 	h.awaitReply()
-	if h.replied.yes {
+	if h.lastReplySent.yes {
 		accepted()
 	}
 }
@@ -211,13 +211,13 @@ func (h *run) deliver(m request, accepted func()) {
 // awaitReply waits for the server's reply. If it takes long, the service receives again, because the handler may wait
 // for it.
 func (h *run) awaitReply() {
-	replied := func() bool { return h.pending == nil }
-	if h.until(holdUp, replied) {
+	replied := func() bool { return h.pendingRequest == nil }
+	if h.until(sendLag, replied) {
 		return
 	}
 	h.setBusy(false)
 	before := h.applied
-	if h.until(h.ElectionMin-tickLength-holdUp-ms, replied) {
+	if h.until(h.ElectionMin-tickLength-sendLag-ms, replied) {
 		return
 	}
 	if h.applied != before {
@@ -236,9 +236,9 @@ func (h *run) readReply(payload trace.Payload, to *flight) {
 		h.land(to, h.decodeReply(payload, to.request))
 		return
 	}
-	h.replied = h.decodeReply(payload, h.pending.request)
-	h.tell("your server replies %q", h.replied)
-	h.onReply(h.replied)
+	h.lastReplySent = h.decodeReply(payload, h.pendingRequest.request)
+	h.tell("your server replies %q", h.lastReplySent)
+	h.onReply(h.lastReplySent)
 }
 
 // decodeReply returns the server's reply to m.
