@@ -22,7 +22,7 @@ type ClientEnd struct {
 	answer outside.Receiver // receives the result of a request from another process; otherwise nil
 }
 
-// streamOf returns the stream of the messages of e. Only the dispatcher calls it.
+// streamOf returns the stream that numbers e's messages. Only the dispatcher calls it.
 func (n *Network) streamOf(e *ClientEnd) *stream {
 	if e.stream == nil {
 		pair := [2]NodeID{e.from, e.to}
@@ -54,7 +54,7 @@ func (e *ClientEnd) Call(method string, args, reply any) bool {
 	}
 	c := newCall(e, method, msg)
 	if !n.mail.put(op{kind: opCall, call: c}) {
-		if n.patient {
+		if n.waitsForNodes {
 			runtime.Goexit() // one of thousands of runs in this process; a loop of calls would keep its memory
 		}
 		seeded.Sleep(n.timeout) // the run has ended; do not let a loop of calls spin
@@ -92,7 +92,7 @@ type call struct {
 	message  Choice       // the request, then the reply
 	expire   Choice       // the timeout
 	answered bool         // a reply has been sent
-	handler  *incarnation // whose method has not returned; nil if none
+	handler  *incarnation // the incarnation that is executing the method, or nil
 	finished bool
 }
 

@@ -49,14 +49,14 @@ func (a Act) String() string {
 	return fmt.Sprintf("Act(%d)", uint8(a))
 }
 
-// A Choice is something that can happen next. Act and At are what the fault model
-// has decided. A scheduler may decide otherwise; see [Decision].
+// A Choice is something that can happen next. The fault model sets Act and At. A scheduler may decide otherwise; see
+// [Decision].
 type Choice struct {
-	ID       uint64 // the same in every run with the same seed and the same history
-	Act      Act
+	ID       uint64        // the same in every run with the same seed and the same history
+	Act      Act           // what happens when the choice is taken
 	At       time.Duration // when it is due, in virtual time since the network began
-	From, To NodeID        // of a message; for a crash, restart or write, To is the node
-	Method   string        // of a message; of an action of Network.Offer, its name
+	From, To NodeID        // a message's sender and receiver; for a crash, restart or write, To is the node
+	Method   string        // a message's method, or the name of an action from Network.Offer
 	Reply    bool          // whether the message is a reply
 
 	seq   uint64 // order of arrival, for choices that are due at the same time
@@ -78,7 +78,7 @@ func (c *Choice) Call() int64 {
 	return c.call.number
 }
 
-// Void reports whether c is a reply that its call does not wait for any more, so that its
+// Void reports whether c is a reply for which the caller no longer waits, so that its
 // arrival has no effect.
 //
 //go:norace
@@ -119,8 +119,8 @@ type Pending struct {
 // Len returns the number of choices.
 func (p *Pending) Len() int { return len(p.heap) }
 
-// Earliest returns the choice that is due first, or nil if there is none. Of those
-// that are due at the same time it returns the one that was added first.
+// Earliest returns the choice that is due first, or nil if there is none. If several are due at the same time, it
+// returns the one that was added first.
 //
 //go:norace
 func (p *Pending) Earliest() *Choice {

@@ -7,11 +7,11 @@ import (
 	"distlabs/labrpc/trace"
 )
 
-// MakeNetwork returns a network without nodes that loses and delays nothing. Its
-// faults are those of the classic labs; see [Classic].
+// MakeNetwork returns a network without nodes that loses and delays nothing. It uses the fault model of the classic
+// labs; see [Classic].
 //
-// In a test that runs in package simtest, the first call returns the network of the
-// test, which has its seed and its trace.
+// In a test that runs in package simtest, the first call returns the test's network, which uses the test's seed and
+// records its trace.
 func MakeNetwork() *Network {
 	if adopt := host.Load(); adopt != nil {
 		if n := (*adopt)(); n != nil {
@@ -82,8 +82,7 @@ func (n *Network) resolve(ce *classicEnd) (to NodeID, reachable bool) {
 	return to, ce.enabled
 }
 
-// classic changes the settings of the fault model Classic. If the network has
-// another fault model, it is replaced.
+// classic changes the settings of the fault model Classic. If the network uses another fault model, it is replaced.
 func (n *Network) classic(change func(*Classic)) {
 	n.Command(func() {
 		f := Classic{}
@@ -117,10 +116,10 @@ func (n *Network) AddServer(name any, server *Server) {
 		} else {
 			nd = n.addNode(name, fmt.Sprint(name))
 		}
-		n.begin(nd).ready = true
+		n.begin(nd).acceptsRequests = true
 		nd.server = server
 		publish(unsafe.Pointer(&server.sync)) // so that handlers see the labels of the incarnation
-		if nd.starts > 1 {
+		if nd.startCount > 1 {
 			n.event(trace.Event{Kind: trace.Restart, Node: int(nd.id)})
 		}
 	})
@@ -152,7 +151,7 @@ func (n *Network) GetTotalCount() (count int) {
 	return count
 }
 
-// GetTotalBytes returns about how many bytes of gob the requests and replies had.
+// GetTotalBytes returns the approximate size of all requests and replies, encoded with gob.
 func (n *Network) GetTotalBytes() (bytes int64) {
 	n.do(func() { bytes = n.total.Bytes })
 	return bytes

@@ -2,8 +2,7 @@ package labrpc
 
 import "fmt"
 
-// A stream numbers and counts the messages from one node to another, or those of an
-// end made by MakeEnd.
+// A stream numbers and counts the messages from one node to another, or the messages of an end made by MakeEnd.
 type stream struct {
 	key     uint64 // the same in every run
 	sent    uint64 // the number of requests
@@ -13,21 +12,21 @@ type stream struct {
 
 // A Tally counts messages.
 type Tally struct {
-	Requests, Replies int64 // sent
-	Lost, Duplicates  int64
-	Bytes             int64 // of the requests and replies, as gob
+	Requests, Replies int64 // the messages that were sent
+	Lost, Duplicates  int64 // the messages that were lost, and the requests that arrived again
+	Bytes             int64 // the size of the requests and replies, encoded with gob
 }
 
 func (t Tally) String() string {
 	return fmt.Sprintf("%d requests, %d replies, %d bytes", t.Requests, t.Replies, t.Bytes)
 }
 
-// Counts has the messages of a network since it began.
+// Counts holds the message counts of a network since it began.
 type Counts struct {
-	Total   Tally
+	Total   Tally               // all messages
 	Nodes   []Tally             // by sender
 	Links   map[[2]NodeID]Tally // by the caller and the called node
-	Methods map[string]Tally
+	Methods map[string]Tally    // by method, such as "Raft.RequestVote"
 }
 
 // Counts returns the numbers of messages so far.

@@ -7,7 +7,7 @@ import (
 	"unsafe"
 )
 
-// A CrashPoint is a point in the execution of a node at which it is to crash. It
+// A CrashPoint is a point in the execution of a node at which the test crashes it. It
 // can separate two actions that happen at the same virtual time, which
 // [Network.Crash] cannot.
 //
@@ -29,32 +29,31 @@ const (
 	actionReply
 )
 
-// BeforeSave is just before the k-th Save becomes durable. The Save is lost.
+// BeforeSave returns the point just before the k-th Save becomes durable. The Save is lost.
 func BeforeSave(k int) CrashPoint { return CrashPoint{of: actionSave, number: k} }
 
-// AfterSave is just after the k-th Save has become durable. Everything that the
-// node did after this Save is lost.
+// AfterSave returns the point just after the k-th Save has become durable. Everything that the node did after this Save
+// is lost.
 func AfterSave(k int) CrashPoint { return CrashPoint{of: actionSave, number: k, after: true} }
 
-// BeforeRequest is just before the node sends the k-th request to method. The
-// request is never sent. If method is "", requests to all methods count.
+// BeforeRequest returns the point just before the node sends the k-th request to method. The request is never sent. If
+// method is "", requests to all methods count.
 func BeforeRequest(method string, k int) CrashPoint {
 	return CrashPoint{of: actionRequest, method: method, number: k}
 }
 
-// AfterRequest is just after the node has sent the k-th request to method.
-// Everything that it did afterwards is lost.
+// AfterRequest returns the point just after the node has sent the k-th request to method. Everything that it did
+// afterwards is lost.
 func AfterRequest(method string, k int) CrashPoint {
 	return CrashPoint{of: actionRequest, method: method, number: k, after: true}
 }
 
-// BeforeReply is just before the node sends the k-th reply of method. The reply is
-// never sent.
+// BeforeReply returns the point just before the node sends the k-th reply of method. The reply is never sent.
 func BeforeReply(method string, k int) CrashPoint {
 	return CrashPoint{of: actionReply, method: method, number: k}
 }
 
-// AfterReply is just after the node has sent the k-th reply of method.
+// AfterReply returns the point just after the node has sent the k-th reply of method.
 func AfterReply(method string, k int) CrashPoint {
 	return CrashPoint{of: actionReply, method: method, number: k, after: true}
 }
@@ -88,7 +87,7 @@ func (n *Network) CrashAt(id NodeID, p CrashPoint) (reached <-chan struct{}) {
 	n.Command(func() {
 		nd := n.node(id)
 		_, _, a.saves = nd.disk.read()
-		nd.crashes = append(nd.crashes, a)
+		nd.crashPoints = append(nd.crashPoints, a)
 	})
 	return a.reached
 }
@@ -96,7 +95,7 @@ func (n *Network) CrashAt(id NodeID, p CrashPoint) (reached <-chan struct{}) {
 // CancelCrash removes the crash points that a node has not reached. Their channels
 // stay open.
 func (n *Network) CancelCrash(id NodeID) {
-	n.Command(func() { n.node(id).crashes = nil })
+	n.Command(func() { n.node(id).crashPoints = nil })
 }
 
 // A pendingCrash is a crash point that has not been reached.
@@ -117,19 +116,19 @@ func (a *pendingCrash) before() bool { return a != nil && !a.after }
 //
 //go:norace
 func (nd *node) point(of action, method string, save int64) *pendingCrash {
-	for _, a := range nd.crashes {
+	for _, a := range nd.crashPoints {
 		sameMethod := a.method == "" || a.method == method
 		earlierSave := of == actionSave && save <= a.saves
 		if a.of == of && sameMethod && !earlierSave {
 			a.seen++
 		}
 	}
-	i := slices.IndexFunc(nd.crashes, func(a *pendingCrash) bool { return a.of == of && a.seen >= a.number })
+	i := slices.IndexFunc(nd.crashPoints, func(a *pendingCrash) bool { return a.of == of && a.seen >= a.number })
 	if i < 0 {
 		return nil
 	}
-	a := nd.crashes[i]
-	nd.crashes = slices.Delete(nd.crashes, i, i+1)
+	a := nd.crashPoints[i]
+	nd.crashPoints = slices.Delete(nd.crashPoints, i, i+1)
 	return a
 }
 
@@ -165,7 +164,7 @@ func (inc *incarnation) killAfterServe(k killable, server *Server) {
 //go:norace
 func (n *Network) leave(m held, inc *incarnation, reachable bool) {
 	var at *pendingCrash
-	if inc != nil && len(inc.node.crashes) > 0 {
+	if inc != nil && len(inc.node.crashPoints) > 0 {
 		of := actionRequest
 		if m.reply {
 			of = actionReply

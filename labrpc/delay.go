@@ -25,7 +25,7 @@ const (
 	exponential
 )
 
-// Fixed always returns d.
+// Fixed returns a delay that is always d.
 func Fixed(d time.Duration) Delay { return Delay{Min: d, Max: d} }
 
 // Uniform returns delays between min and max with equal probability.

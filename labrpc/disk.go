@@ -120,10 +120,10 @@ func (d *disk) read() (cache, durable *Image, saves int64) {
 	return cache, durable, saves
 }
 
-// belongTo makes inc the only owner of the disk, and removes writes that are not durable.
+// setOwner makes inc the only owner of the disk, and removes writes that are not durable.
 //
 //go:norace
-func (d *disk) belongTo(inc *incarnation) {
+func (d *disk) setOwner(inc *incarnation) {
 	hide()
 	d.mu.Lock()
 	d.owner = inc
@@ -143,7 +143,7 @@ func (d *disk) keep(i *Image) {
 	unhide()
 }
 
-// diskKey distinguishes the random numbers of disks from those of messages.
+// diskKey distinguishes the random numbers of disks from the random numbers of messages.
 const diskKey = uint64(Durable) << 56
 
 // saved handles a Save of a node.
@@ -258,7 +258,7 @@ func (n *Network) lose(nd *node, inc *incarnation) {
 	d.writes = nil
 	d.held = nil
 	d.done = nil
-	d.belongTo(nil)
+	d.setOwner(nil)
 	for _, w := range writes {
 		n.event(trace.Event{Kind: trace.Refused, Node: int(nd.id), Life: inc.number, Text: lostWrite(w.number)})
 	}

@@ -17,37 +17,36 @@ import (
 // A dispatcher is the state of the network. It belongs to one goroutine, the
 // dispatcher.
 //
-// Everything that can happen next is a [Choice] in the set pending: a message
-// arrives, is lost or arrives twice, a call times out, a write becomes durable, a
-// node crashes. The dispatcher repeatedly asks the [Scheduler] for a choice and
-// executes it. There is no timer for a single message. Other goroutines reach the
-// dispatcher through the mailbox.
+// Everything that can happen next is a [Choice] in the set pending: a message arrives, is lost or arrives twice, a call
+// times out, a write becomes durable, a node crashes. The dispatcher repeatedly calls the [Scheduler] and executes the
+// choice that it returns. There is no timer for a single message. Other goroutines reach the dispatcher through the
+// mailbox.
 //
 // No other goroutine accesses its state, so the functions that handle messages are
 // norace. Otherwise a run under the race detector takes up to a quarter longer.
 type dispatcher struct {
-	at      time.Duration // the virtual time of the current step
-	pending Pending
-	steps   []Step
-	acts    uint64 // the number of choices of the test
-	calls   int64  // the number of calls
-	ranks   []rank // reused by sort
-	spare   []op   // the queue that replaces the mailbox's next
-	breach  bool   // a checker has returned an error
+	at          time.Duration // the virtual time of the current step
+	pending     Pending       // everything that can happen next
+	steps       []Step        // the choices taken so far, if Config.Record is set
+	actionCount uint64        // the number of choices that the test has added
+	callCount   int64         // the number of calls so far
+	ranks       []rank        // reused by sort
+	spare       []op          // the queue that replaces the mailbox's next
+	violated    bool          // a checker has returned an error
 
-	spread bool              // nodes run in other processes, so no seed repeats the run
-	watch  func(trace.Event) // receives the events also without a trace; may be nil
+	distributed bool              // nodes run in other processes, so no seed repeats the run
+	watch       func(trace.Event) // receives the events also without a trace; may be nil
 
 	nodes   []*node
-	names   map[any]NodeID // by the names given to AddServer or in Config.Nodes
+	names   map[any]NodeID // the nodes by the names given to AddServer or in Config.Nodes
 	ends    map[any]*classicEnd
 	streams map[[2]NodeID]*stream
 	cut     map[[2]NodeID]bool
 	methods map[string]*Tally
 	total   Tally
 
-	alarm *seeded.Timer
-	rings time.Duration // when alarm fires next; in the past if it is not set
+	alarm   *seeded.Timer
+	alarmAt time.Duration // when alarm fires next; in the past if it is not set
 }
 
 func (d *dispatcher) init() {
@@ -74,7 +73,7 @@ func (n *Network) run() {
 		case ended:
 			return
 		case idle:
-			if n.spread {
+			if n.distributed {
 				runtime.Gosched() // meanwhile other goroutines may add more operations, without waking this one
 			}
 			n.mail.park()
@@ -97,7 +96,7 @@ const (
 func (n *Network) step() state {
 	batch := n.mail.take(n.spare[:0])
 	n.at = time.Since(n.start)
-	if !n.spread {
+	if !n.distributed {
 		n.inOrder(batch)
 	}
 	for i := range batch {
@@ -109,7 +108,7 @@ func (n *Network) step() state {
 		batch[i].forget()
 	}
 	n.spare = batch
-	if n.patient && len(batch) > 0 {
+	if n.waitsForNodes && len(batch) > 0 {
 		return busy // the nodes may react to the batch
 	}
 	d := n.cfg.Scheduler.Next(n.at, &n.pending)
@@ -142,10 +141,10 @@ func (n *Network) unlockTurn() {
 //
 //go:norace
 func (n *Network) setAlarm(until time.Duration) {
-	if until <= n.at || n.at < n.rings && n.rings <= until {
+	if until <= n.at || n.at < n.alarmAt && n.alarmAt <= until {
 		return
 	}
-	n.rings = until
+	n.alarmAt = until
 	hide()
 	n.alarm.Reset(until - n.at)
 	unhide()
@@ -241,11 +240,11 @@ func (n *Network) event(e trace.Event) int64 {
 	}
 	e.At = n.at
 	if e.Life == 0 && e.Node >= 0 && e.Node < len(n.nodes) {
-		e.Life = n.nodes[e.Node].starts
+		e.Life = n.nodes[e.Node].startCount
 	}
 	id, err := n.cfg.Log.Add(e)
-	if err != nil && !n.breach {
-		n.breach = true
+	if err != nil && !n.violated {
+		n.violated = true
 		if n.cfg.OnBreach != nil {
 			n.cfg.OnBreach(err)
 		}

@@ -1,6 +1,6 @@
 // Package labrpc provides a simulated network for distributed-systems labs.
 //
-// A node gets an [Env] when it starts. It has everything that a node needs:
+// A node gets an [Env] when it starts. The Env provides everything that a node needs:
 //
 //   - [Env.Peers] returns a connection to each node. Use [ClientEnd.Call] to call a method
 //     of another node.
@@ -9,7 +9,7 @@
 //   - [Env.Sleep] waits, and returns false when the node has crashed.
 //   - [Env.Logf] and [Env.State] write into the trace of the run.
 //
-// For example, this method asks all other nodes for their vote:
+// For example, this method requests the votes of all other nodes:
 //
 //	func (n *Node) requestVotes(args *VoteArgs) {
 //		for id, peer := range n.env.Peers() {
@@ -39,7 +39,7 @@
 //
 // # Crashes and disks
 //
-// After a crash, a node has only the contents of its [Persister]. Its old goroutines cannot
+// After a crash, a node keeps only the contents of its [Persister]. Its old goroutines cannot
 // be stopped from outside, but what they send, save or apply is discarded and recorded in
 // the trace.
 //

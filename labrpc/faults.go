@@ -6,11 +6,11 @@ import "time"
 // request uses the link from the caller to the server, and its reply uses the link
 // back. The zero Link delivers every message immediately.
 type Link struct {
-	Delay     Delay   // of each message
+	Delay     Delay   // the delay of each message
 	Loss      float64 // the share of lost messages, from 0 to 1
 	Duplicate float64 // the share of requests that arrive twice, from 0 to 1
 	Reorder   float64 // the share of messages that are delayed by ReorderBy in addition, from 0 to 1
-	ReorderBy Delay
+	ReorderBy Delay   // the additional delay of a reordered message or a duplicate
 }
 
 // Faults is a fault model: it decides what happens to each message. Its decisions
@@ -33,10 +33,10 @@ type outcome struct {
 	later     time.Duration // the time between the two arrivals
 }
 
-// Links is the default fault model. It has a [Link] for each ordered pair of nodes.
+// Links is the default fault model. It holds a [Link] for each ordered pair of nodes.
 // If a message is lost, the caller notices it only by the call timeout.
 type Links struct {
-	Default Link
+	Default Link // applies to each pair that Network.SetLink has not changed
 	pairs   map[[2]NodeID]Link
 }
 

@@ -17,8 +17,8 @@ import (
 //go:norace
 func (n *Network) request(c *call) {
 	e := c.end
-	n.calls++
-	c.number = n.calls
+	n.callCount++
+	c.number = n.callCount
 	c.to = e.to
 	reachable := true
 	if e.named != nil {
@@ -194,7 +194,7 @@ func (n *Network) slow(id NodeID, c *chance) time.Duration {
 	if id < 0 || int(id) >= len(n.nodes) {
 		return 0
 	}
-	return n.nodes[id].slow.draw(c)
+	return n.nodes[id].extraDelay.draw(c)
 }
 
 // even rounds d up to an even number of nanoseconds. Messages arrive at even times
@@ -231,7 +231,7 @@ func (n *Network) deliver(c *Choice) {
 		return
 	}
 	node := n.nodes[c.To]
-	if !node.inc.ready {
+	if !node.inc.acceptsRequests {
 		n.drop(c, "the node was starting")
 		return
 	}
@@ -240,7 +240,7 @@ func (n *Network) deliver(c *Choice) {
 		n.count(c.call.end.stream, c.Method, c.From, func(t *Tally) { t.Duplicates++ })
 	}
 	n.event(e)
-	if node.away != nil {
+	if node.remote != nil {
 		n.carry(c.call, node)
 		return
 	}

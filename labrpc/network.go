@@ -16,7 +16,7 @@ import (
 type NodeID int
 
 // DefaultCallTimeout is the longest time that a Call waits, if Config does not set
-// another. ClassicCallTimeout is that of the classic fault model. There it only
+// another. ClassicCallTimeout is the timeout of the classic fault model. There it only
 // matters for methods that do not return, because the caller notices a lost message
 // immediately.
 const (
@@ -27,10 +27,10 @@ const (
 // A Config describes a network. The zero Config has no nodes and no faults.
 type Config struct {
 	Nodes       []string      // the names of the nodes
-	Seed        uint64        // for all random numbers
-	Faults      Faults        // what happens to messages; nil is an empty Links
-	CallTimeout time.Duration // zero is DefaultCallTimeout
-	Scheduler   Scheduler     // nil is ByTime
+	Seed        uint64        // determines all random numbers
+	Faults      Faults        // what happens to messages; nil means an empty Links
+	CallTimeout time.Duration // zero means DefaultCallTimeout
+	Scheduler   Scheduler     // nil means ByTime
 	Record      bool          // record the steps, for Network.Steps
 	PrintLogs   bool          // Env.Logf also prints its lines, like package fmt
 
@@ -54,11 +54,11 @@ type Config struct {
 // A Problem is a mistake in the use of the network, such as a panic in a method, a
 // call of an unknown method, or a message that cannot be sent.
 type Problem struct {
-	Rule   string // "HandlerPanic", "WrongSignature", "UnknownService", "Unsendable" or "Unreadable"
-	Text   string // what happened, in one sentence
-	Node   NodeID // where it happened, or trace.Nobody
-	Detail []string
-	Why    string // what to do about a panic, otherwise ""
+	Rule   string   // "HandlerPanic", "WrongSignature", "UnknownService", "Unsendable" or "Unreadable"
+	Text   string   // what happened, in one sentence
+	Node   NodeID   // where it happened, or trace.Nobody
+	Detail []string // further lines, such as the stack of a panic
+	Why    string   // what to do about a panic, otherwise ""
 }
 
 // String returns the whole message, in several lines.
@@ -73,13 +73,13 @@ func (p Problem) String() string {
 // A Network simulates a network and its nodes. Tests use it to start, crash and
 // restart nodes and to change the network conditions.
 type Network struct {
-	cfg     Config        // immutable, except for Faults and Log, which belong to the dispatcher
-	timeout time.Duration // immutable
-	patient bool          // immutable; the scheduler is called only when all nodes wait
-	start   time.Time     // immutable
-	mail    mailbox
-	wakes   alarms  // has its own lock
-	printed printed // has its own lock
+	cfg           Config        // immutable, except for Faults and Log, which belong to the dispatcher
+	timeout       time.Duration // immutable
+	waitsForNodes bool          // immutable; the scheduler is called only when all nodes wait
+	start         time.Time     // immutable
+	mail          mailbox
+	wakes         alarms  // has its own lock
+	printed       printed // has its own lock
 
 	jobs    chan job      // for goroutines that have served a request and wait for another
 	turn    sync.Mutex    // held by the dispatcher during a step
@@ -114,7 +114,7 @@ func New(cfg Config) *Network {
 	switch cfg.Scheduler.(type) {
 	case ByTime, *Replay:
 	default:
-		n.patient = true
+		n.waitsForNodes = true
 	}
 	n.mail.wake = make(chan struct{}, 1)
 	n.dispatcher.init()
@@ -125,9 +125,8 @@ func New(cfg Config) *Network {
 	return n
 }
 
-// Cleanup ends the network. All calls return false. Later calls do so after the
-// call timeout, so that a program that repeats them does not use all of the
-// processor.
+// Cleanup ends the network. All calls in progress return false. Later calls return false after the call timeout, so
+// that a program that repeats them does not use all of the processor.
 func (n *Network) Cleanup() {
 	if n.mail.put(op{kind: opClose}) {
 		<-n.stopped
@@ -169,9 +168,9 @@ func (n *Network) Offer(name string, node NodeID) (taken bool) {
 func (n *Network) add(act Act, node NodeID, name string, fn func()) {
 	done := make(chan struct{})
 	n.do(func() {
-		n.acts++
+		n.actionCount++
 		n.pending.add(&Choice{
-			ID: newChance(uint64(act), uint64(node), n.acts).state, Act: act, At: n.at, To: node, Method: name,
+			ID: newChance(uint64(act), uint64(node), n.actionCount).state, Act: act, At: n.at, To: node, Method: name,
 			fn: func() { fn(); close(done) },
 		})
 	})
@@ -276,8 +275,8 @@ func (n *Network) SetLinks(l Link) {
 	n.Command(func() { n.cfg.Faults = &Links{Default: l} })
 }
 
-// SetLink sets the conditions of the link from one node to another, but not those
-// of the way back. It panics if the fault model is not [Links].
+// SetLink sets the conditions of the link from one node to another, but not of the link back. It panics if the fault
+// model is not [Links].
 func (n *Network) SetLink(from, to NodeID, l Link) {
 	var faults Faults
 	n.do(func() { faults = n.cfg.Faults })
@@ -293,7 +292,7 @@ func (n *Network) SetFaults(f Faults) { n.Command(func() { n.cfg.Faults = f }) }
 
 // SetSlow delays each message that is sent from now on by or to a node by d. The
 // clock and the program of the node are not slower. The zero Delay ends it.
-func (n *Network) SetSlow(id NodeID, d Delay) { n.Command(func() { n.node(id).slow = d }) }
+func (n *Network) SetSlow(id NodeID, d Delay) { n.Command(func() { n.node(id).extraDelay = d }) }
 
 // Cut cuts the link from one node to another, but not the way back. Messages that
 // are in flight are lost.
@@ -386,7 +385,7 @@ func (n *Network) Groups() (groups [][]NodeID) {
 	return groups
 }
 
-// Seize stops the dispatcher for ever, so that the caller can read the log of a run
+// Seize stops the dispatcher permanently, so that the caller can read the log of a run
 // that has been abandoned. It returns false if the current step does not end within
 // a second of real time. It must not be called in virtual time.
 func (n *Network) Seize() bool {

@@ -19,36 +19,56 @@ import (
 // its own starts a goroutine.
 type Program func(env *Env)
 
-// A node has what remains after a crash.
+// A node holds the state of a simulated machine that outlives its incarnations.
 type node struct {
-	id    NodeID // immutable
-	name  string // immutable
-	disk  *disk  // see there which lock protects its fields
-	clock *hardware
+	id    NodeID    // immutable
+	name  string    // immutable
+	disk  *disk     // see there which lock protects its fields
+	clock *hardware // has its own lock
 
 	// These fields belong to the dispatcher.
-	starts  int          // how often the node has started
-	inc     *incarnation // nil while the node is down
-	server  *Server      // nil while the node is down
-	tally   Tally
-	crashes []*pendingCrash // the points at which it is to crash
-	slow    Delay           // the additional delay of its messages
-	away    outside.Carrier // set if the node runs in another process
 
-	program Program // belongs to the test
+	// startCount is the number of incarnations so far.
+	startCount int
+	// inc is the current incarnation, and server holds its services. Both are nil while the node is down.
+	// Invariant: (inc == nil) == (server == nil).
+	inc    *incarnation
+	server *Server
+	// tally counts the messages that the node has sent.
+	tally Tally
+	// crashPoints are the points of [Network.CrashAt] that the node has not reached yet.
+	crashPoints []*pendingCrash
+	// extraDelay is added to each message from or to the node; see [Network.SetSlow].
+	extraDelay Delay
+	// remote carries requests to the node if it runs in another process. Otherwise it is nil.
+	remote outside.Carrier
+
+	program Program // belongs to the test; nil before the first Start
 }
 
 // An incarnation is a node from a start to the next crash.
 type incarnation struct {
-	node   *node
-	number int             // from 1
-	labels context.Context // of its goroutines, for stack dumps
-	dead   atomic.Bool     // accessed only after hide
-	over   chan struct{}   // closed when the node has crashed or been killed; see Env.Sleep
+	// node is the node that has started. It is immutable, like the next two fields.
+	node *node
+	// number is the value of [Env.Life]. Invariant: 1 <= number <= node.startCount.
+	number int
+	// labels holds the pprof labels of the incarnation's goroutines, from which a stack dump shows their node.
+	labels context.Context
+
+	// dead is set by the crash, and never reset. From then on, the messages and writes of the incarnation are
+	// discarded. It is accessed only after hide, so that it does not order goroutines for the race detector.
+	dead atomic.Bool
+	// stopped is closed when the node crashes, its last service is killed, or the network ends. It ends [Env.Sleep].
+	// Invariant, between two steps of the dispatcher: if dead is set, stopped is closed.
+	stopped chan struct{}
 
 	// These fields belong to the dispatcher.
-	ready     bool       // Serve has been called, or the program has returned
-	killables []killable // services whose Kill has not been called
+
+	// acceptsRequests is set when Serve has been called or the program has returned. Requests that arrive earlier are
+	// lost.
+	acceptsRequests bool
+	// killables are the services whose Kill method must still be called.
+	killables []killable
 }
 
 // A killable service has a method that ends it.
@@ -86,10 +106,10 @@ func (n *Network) addNode(key any, name string) *node {
 
 // begin starts a new incarnation without services. Only the dispatcher calls it.
 func (n *Network) begin(nd *node) *incarnation {
-	nd.starts++
+	nd.startCount++
 	labels := pprof.WithLabels(context.Background(), pprof.Labels(NodeLabel, strconv.Itoa(int(nd.id))))
-	nd.inc = &incarnation{node: nd, number: nd.starts, labels: labels, over: make(chan struct{})}
-	nd.disk.belongTo(nd.inc)
+	nd.inc = &incarnation{node: nd, number: nd.startCount, labels: labels, stopped: make(chan struct{})}
+	nd.disk.setOwner(nd.inc)
 	nd.server = MakeServer()
 	publish(unsafe.Pointer(&nd.server.sync)) // so that handlers see the incarnation
 	return nd.inc
@@ -120,7 +140,7 @@ func (n *Network) boot(nd *node, act Act) {
 			return
 		}
 		inc = n.begin(nd)
-		if nd.starts > 1 {
+		if nd.startCount > 1 {
 			n.event(trace.Event{Kind: trace.Restart, Node: int(nd.id)})
 		}
 	})
@@ -132,7 +152,7 @@ func (n *Network) boot(nd *node, act Act) {
 	pprof.SetGoroutineLabels(inc.labels)
 	defer pprof.SetGoroutineLabels(context.Background())
 	nd.program(env)
-	n.do(func() { inc.ready = true })
+	n.do(func() { inc.acceptsRequests = true })
 }
 
 // Crash crashes a node. It receives no more messages, and whatever its goroutines

@@ -16,9 +16,9 @@ type bridge struct{ n *Network }
 func (b bridge) Away(node int, send outside.Carrier) {
 	b.n.do(func() {
 		nd := b.n.node(NodeID(node))
-		b.n.begin(nd).ready = true
-		nd.away = send
-		b.n.spread = true
+		b.n.begin(nd).acceptsRequests = true
+		nd.remote = send
+		b.n.distributed = true
 	})
 }
 
@@ -33,7 +33,7 @@ func (b bridge) Arrive(from, to int, method string, args wire.Message, answer ou
 // carry passes a request to the process of its receiver.
 func (n *Network) carry(c *call, nd *node) {
 	inc := nd.inc
-	nd.away(int(c.end.from), c.method, c.args, func(reply wire.Message, ok bool) {
+	nd.remote(int(c.end.from), c.method, c.args, func(reply wire.Message, ok bool) {
 		if ok {
 			n.mail.put(op{kind: opReply, call: c, msg: reply, inc: inc})
 			return
@@ -45,7 +45,7 @@ func (n *Network) carry(c *call, nd *node) {
 func (b bridge) SetDisk(node int, c outside.Contents, life int, write func(int64, outside.Contents)) {
 	b.n.do(func() {
 		nd := b.n.node(NodeID(node))
-		nd.starts = life - 1
+		nd.startCount = life - 1
 		nd.disk.put(newImage(c.State, c.Snapshot))
 		nd.disk.write = write
 	})

@@ -48,21 +48,22 @@ const (
 	AfterGo      = "after go" // at the beginning of a function that go starts; it may also be called
 )
 
-// Received returns v, which the code under test has received from a channel.
+// Received calls [MayPause] and returns v, which the code under test has received from a channel.
 func Received[T any](v T) T {
 	MayPause(AfterReceive)
 	return v
 }
 
-// Held records that the code under test has locked n more mutexes.
+// Held records that the code under test has locked n more mutexes. After an Unlock, n is negative.
 func Held(n int64) {
 	if !RaceEnabled && pauser.Load() != nil {
 		locked.Add(n)
 	}
 }
 
-// Inspected returns the result of read, with which a test reads the state of the code under test while all nodes wait.
-// Meanwhile, MayPause returns immediately. This saves time, because such reads take most of the locks in a schedule.
+// Inspected calls read and returns its result. A test uses it to read the state of the code under test while all nodes
+// wait. During the call, MayPause returns immediately. This saves time, because such reads take most of the locks in a
+// schedule.
 func Inspected[T any](read func() T) T {
 	Held(1)
 	defer Held(-1)

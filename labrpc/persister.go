@@ -79,7 +79,7 @@ func (p *Persister) Saves() int64 {
 	return saves
 }
 
-// An Image is what one Save has written. It is the payload of the events Save and
+// An Image holds the data of one Save. It is the payload of the events Save and
 // Durable in the trace, and must not be changed.
 type Image struct{ state, snapshot []byte }
 

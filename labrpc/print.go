@@ -34,11 +34,11 @@ func Printf(w *os.File, format string, args ...any) (n int, err error) {
 	return w.WriteString(text)
 }
 
-// maxPrinted is the number of printed lines that a trace has. Further lines are only
+// maxPrinted is the maximum number of printed lines in a trace. Further lines are only
 // written to the terminal: a busy loop that prints must not fill the memory.
 const maxPrinted = 50_000
 
-// printed has the incomplete lines that goroutines have printed. The lock is hidden from
+// printed holds the incomplete lines that goroutines have printed. The lock is hidden from
 // the race detector.
 type printed struct {
 	mu     sync.Mutex // protects the fields below
@@ -72,9 +72,9 @@ func (p *printed) own(rcvr any, id NodeID) {
 	unhide()
 }
 
-// Owner returns the node that has passed the first of several objects to [Env.Serve]. If
-// there is none, it returns Nobody. So the output of a method that the test has called
-// gets its node.
+// Owner finds the first of the objects that a node has passed to [Env.Serve], and returns that node, or [trace.Nobody]
+// if there is none. Package simtest uses it to attribute the output of a method that the test has called to the right
+// node.
 //
 //go:norace
 func (n *Network) Owner(objects []uintptr) NodeID {
@@ -92,9 +92,8 @@ func (n *Network) Owner(objects []uintptr) NodeID {
 	return trace.Nobody
 }
 
-// Print writes text that a goroutine of a node prints to w, each line with the virtual
-// time and the name of the node, and records it in the trace like [Env.Logf]. An
-// incomplete line appears when the goroutine prints its end.
+// Print writes the output of a node's goroutine to w, and records it in the trace like [Env.Logf]. Each line begins
+// with the virtual time and the name of the node. An incomplete line appears when the goroutine prints its end.
 func (n *Network) Print(w *os.File, node NodeID, goroutine int64, text string) {
 	lines, recorded := n.printed.complete(goroutine, text)
 	if lines == "" {

@@ -3,7 +3,7 @@ package labrpc
 import "time"
 
 // A Scheduler decides what happens next. The dispatcher calls it after every
-// change. Schedulers other than those of this package are called only when all nodes
+// change. Any scheduler other than [ByTime] and [Replay] is called only when all nodes
 // have reacted to the previous choice, so that pending is complete.
 type Scheduler interface {
 	// Next selects one of the pending choices, which it must not change. now is the
@@ -39,16 +39,16 @@ func (ByTime) Next(now time.Duration, pending *Pending) Decision {
 
 // A Step is a choice that was taken.
 type Step struct {
-	ID  uint64        `json:"id"`
-	Act Act           `json:"act"`
-	At  time.Duration `json:"at"`
+	ID  uint64        `json:"id"`  // the ID of the choice
+	Act Act           `json:"act"` // what was done with it
+	At  time.Duration `json:"at"`  // the virtual time at which it was taken
 }
 
 // A Replay is a scheduler that repeats the steps of an earlier run at the same
 // times. If the choice of a step does not exist, the run has diverged, and Replay
 // continues like [ByTime].
 type Replay struct {
-	Steps []Step
+	Steps []Step // the result of Network.Steps in the earlier run
 
 	taken    int
 	diverged bool

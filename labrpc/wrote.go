@@ -2,7 +2,7 @@ package labrpc
 
 import "distlabs/labrpc/internal/fields"
 
-// Wrote follows each assignment to a field in the code under test, so that a failure can show the line that changed a
+// Wrote records an assignment to a field in the code under test, so that a failure can show the line that changed a
 // variable. The rewriting adds the calls (see source.WithPauses):
 //
 //	rf.next[peer] = 1; Wrote(rf, "next[]", true)
