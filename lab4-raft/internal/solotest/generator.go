@@ -17,7 +17,7 @@ type Config struct {
 	Make        func(env *labrpc.Env, o raftapi.Options, applyCh chan raftapi.ApplyMsg) raftapi.Raft
 	Decode      func(state []byte) (raftapi.Saved, error) // decodes the state that the server has saved
 	Options     func(servers int) simtest.Options         // returns the options of a run, with the rules
-	Pauses      bool                                      // goroutines of the server stop between critical sections; see async.go
+	Pauses      bool                                      // the server's goroutines may stop; see async.go
 	FurtherTest string                                    // see [simtest.Generated]
 }
 
@@ -54,7 +54,7 @@ const (
 // wrong time shows sooner.
 var timings = [][3]time.Duration{{150, 300, 50}, {150, 300, 50}, {150, 170, 50}, {400, 500, 100}, {450, 470, 50}}
 
-// mostServers is the largest size of a cluster. The runs of a test have all sizes up to it.
+// mostServers is the largest size of a cluster. The runs of a test cover all sizes up to it.
 const mostServers = 5
 
 func newSetup(r *rand.Rand, part string) setup {

@@ -68,7 +68,7 @@ func (m request) String() string { return m.args().String() }
 type reply struct {
 	method method
 	term   int
-	yes    bool // VoteGranted or Success; for InstallSnapshot, the reply has the term of the request
+	yes    bool // VoteGranted or Success; for InstallSnapshot, the reply's term equals the request's
 }
 
 // String returns the text that diagrams show for the reply.

@@ -43,7 +43,7 @@ func (h *run) answerNewest(peers []labrpc.NodeID, since time.Duration) {
 	}
 }
 
-// answerAll lets one peer reply to all requests, also to repeated ones and to those of earlier terms.
+// answerAll lets one peer reply to all requests, including repeated requests and requests of earlier terms.
 func (h *run) answerAll(r *rand.Rand) {
 	peer := pick(r, h.calls...).to
 	if h.role == candidate && oneIn(r, 2) {
