@@ -10,7 +10,7 @@ import (
 	disk "distlabs/labrpc/files"
 )
 
-// MaxArtifact is the maximum size of a file of [World.Artifact], in bytes.
+// MaxArtifact is the maximum size in bytes of a file that [World.Artifact] adds.
 const MaxArtifact = 8 << 20
 
 // An artifact is a file that a test writes if the run fails.

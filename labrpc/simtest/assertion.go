@@ -7,8 +7,8 @@ import (
 	"distlabs/labrpc/trace"
 )
 
-// Unreadable returns the error of a checker that cannot decode a message. The run fails,
-// but no rule of the lab is violated.
+// Unreadable returns the error for a checker that cannot decode a message. The run fails, but no rule of the lab is
+// violated.
 func Unreadable(e *trace.Event, err error) *trace.RuleError {
 	return trace.Rules{}.BrokenAt(Assertion, e, "the checker cannot decode %s from node %d to node %d: %v",
 		e.Method, e.From, e.To, err)

@@ -14,9 +14,8 @@ const processStatus = "/proc/self/status"
 
 var tracer = regexp.MustCompile(`(?m)^TracerPid:\s*[1-9]`)
 
-// debugged reports whether the run has no limits of real time: because of -sim.debug, or
-// because a debugger is attached to the process that status describes. Runs of the grader
-// always have a budget, and keep it.
+// debugged reports whether the run has no limits of real time: because of -sim.debug, or because a debugger is attached
+// to the process that status describes. The grader's runs always have a budget, which stays in force.
 func debugged(status string) bool {
 	if *debugFlag || *budgetFlag != "" {
 		return *debugFlag

@@ -9,8 +9,7 @@
 //	write     files.go     writes the result, and the trace of a run that failed
 //	shorten   short.go     looks for a short run that violates the same rule
 //
-// All runs are made by play. The test's function decides what happens in them, or a schedule
-// (package explore):
+// Every run goes through play. Either the test's function or a schedule (package explore) decides what happens:
 //
 //	Run, RunNodes    run.go, nodes.go  the test's function
 //	Follow           schedule.go       a saved schedule
@@ -52,7 +51,7 @@
 // the virtual time. For package fmt, the student's files are compiled with [PrintOverlay].
 //
 // With "go test -count=20", each test runs with twenty seeds, and a failure prints its own. The flag
-// -sim.seed=N selects one seed for all runs. Outside the race detector, the tests of a lab use one
+// -sim.seed=N selects one seed for all runs. Outside the race detector, a lab's tests use one
 // processor unless -cpu or GOMAXPROCS is set. See go_test_defaults.go.
 //
 // In a debugger, the watchdog and the limits of real time are off. On Linux an attached

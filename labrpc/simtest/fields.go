@@ -28,16 +28,16 @@ func watchesMain() bool { return *watchFlag || *shrinkFlag > 0 }
 // Limits of what a failure shows, so that it still fits on a screen.
 const (
 	mostChangeLines = 8
-	mostReplyLines  = 2 // of these
+	mostReplyLines  = 2 // how many of these lines may be about replies
 	mostPrinted     = 6
 	longestPrinted  = 160 // characters
 )
 
-// mostFieldChanges is the number of the last changes that a diagram has. They take about 300 KB.
+// mostFieldChanges is the number of the latest changes that a diagram shows. They take about 300 KB.
 const mostFieldChanges = 3000
 
-// Watch lets a failure show the fields of a struct of the student that belongs to a node. This is not necessary for a
-// struct that the node passes to [labrpc.Env.Serve]. It replaces an earlier struct of the node with the same type.
+// Watch adds a student's struct that belongs to a node, so that a failure can show its fields. It replaces an earlier
+// struct of the node with the same type. A struct that the node passes to [labrpc.Env.Serve] is watched already.
 func (w *World) Watch(node labrpc.NodeID, object any) {
 	if !labrpc.RaceEnabled {
 		fields.Add(int(node), object, func() bool { return true })
@@ -50,7 +50,7 @@ func (r *run) watchFields() (settle func()) {
 	w := fields.Start(fields.Options{
 		Lab: r.result.Lab,
 		Now: func() fields.Moment {
-			_, events := r.watch.seen()
+			_, events := r.budget.seen()
 			return fields.Moment{At: time.Since(began), Event: events, Step: int(r.stepsTaken.Load())}
 		},
 		Node: func() int {
@@ -68,7 +68,7 @@ func (r *run) watchFields() (settle func()) {
 		}
 		synctest.Wait()
 		w.Look()
-		if r.failed() || r.over.Load() {
+		if r.failed() || r.bodyEnded.Load() {
 			w.Stop() // what Kill changes does not matter
 		}
 	}
@@ -146,7 +146,7 @@ func (r *run) replyRemarks(replies []fields.Reply, isOther func(node int) bool) 
 }
 
 // addChanges adds the remarks to a failure without a story. If a node has only failed to do something in time, its
-// last changes are rarely related, and only the diagram has them.
+// last changes are rarely related, and only the diagram shows them.
 func (r *run) addChanges() {
 	f := r.failure
 	if f == nil || f.Short != nil || f.Liveness || !f.Repeatable() {
@@ -293,7 +293,7 @@ func byEvent(m fields.Moment) int64 { return m.Event }
 
 func byStep(m fields.Moment) int64 { return int64(m.Step) }
 
-// Explained takes over what a watched repetition of the run has recorded: see the flag -sim.watch. It reports false,
+// Explained copies into f what a watched repetition of the run has recorded; see the flag -sim.watch. It reports false,
 // and changes nothing, if the repetition has not failed in the same way.
 func (f *Failure) Explained(again *Failure) bool {
 	if again == nil || !f.Like(*again) || again.At != f.At || again.Text != f.Text {

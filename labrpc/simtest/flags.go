@@ -36,9 +36,9 @@ var (
 
 // Limits are the limits of a run. Zero means the default.
 type Limits struct {
-	Virtual time.Duration // of virtual time; default 10 minutes
-	Real    time.Duration // of real time; default 60 s, and at most 10 s for a run in real time
-	Events  int64         // default 5 million
+	Virtual time.Duration // the limit of virtual time; default 10 minutes
+	Real    time.Duration // the limit of real time; default 60 s, and at most 10 s for a run in real time
+	Events  int64         // the limit of events; default 5 million
 }
 
 var defaultLimits = Limits{Virtual: 10 * time.Minute, Real: time.Minute, Events: 5_000_000}
@@ -54,8 +54,7 @@ func (l Limits) over(base Limits) Limits {
 	}
 }
 
-// limitsOf returns the limits of a run: those of the flag, otherwise those of the test,
-// otherwise the defaults.
+// limitsOf returns the limits of a run. The flag takes precedence over the test, and the test over the defaults.
 func limitsOf(test Limits) (Limits, error) {
 	l := test.over(defaultLimits)
 	if *realFlag {
@@ -143,8 +142,7 @@ func seedOf(t *testing.T) (uint64, error) {
 	return given[place], nil
 }
 
-// givenSeeds returns the seeds of -sim.seed for a test: those after its name, and those
-// before any name.
+// givenSeeds returns the seeds of -sim.seed for a test: the seeds after its name, and the seeds before any name.
 func givenSeeds(test string) (seeds []uint64, err error) {
 	if *seedFlag == "" {
 		return nil, nil

@@ -15,21 +15,21 @@ type Generator func(seed uint64) Generated
 // A Generated describes a run whose steps were drawn at random. It must remain a correct test if any of them are left
 // out, because a failure is shortened in this way.
 type Generated struct {
-	Options Options
-	Steps   int                     // they have the numbers 0 to Steps-1
-	Play    func(w *World, p *Plot) // calls [Plot.Take] before each step
+	Options Options                 // the options of the run
+	Steps   int                     // the number of steps, which are numbered from 0
+	Play    func(w *World, p *Plot) // performs the run, and calls [Plot.Take] before each step
 
-	// FurtherTest is the name of the further test that makes the same runs, or "". If a hidden test fails, students can
-	// repeat the failure with this one.
+	// FurtherTest is the name of the further test that performs the same runs, or "". If a hidden test fails, students
+	// can reproduce the failure with the further test.
 	FurtherTest string
 }
 
-// GeneratedSteps is the counter in [Result.Counts] for the steps of generated runs, without those that shorten a
-// failure.
+// GeneratedSteps is the key in [Result.Counts] for the number of steps of generated runs. Runs that shorten a failure
+// do not count.
 const GeneratedSteps = "generated steps"
 
-// Generate makes generated runs until one fails or they have taken this number of steps. The runs depend on the seed of
-// the test, which has one result. Its failure is that of a short run, and has the story of this run.
+// Generate performs generated runs until one fails or they have taken the given number of steps. The runs depend on the
+// test's seed, and together produce one result. A failure is shortened first, and includes the story of the short run.
 //
 // Under the race detector, which takes several times as long, there is only one run.
 func Generate(t *testing.T, steps int, generator Generator) {
@@ -70,9 +70,9 @@ type generation struct {
 	generator Generator
 	journal   *journal
 
-	runs   uint64 // that the search has made
-	steps  int    // that they have taken
-	budget int    // that remains for shortening
+	runs   uint64 // the number of runs that the search has made
+	steps  int    // the number of steps that they have taken
+	budget int    // the cost that remains for shortening
 	finding
 }
 
@@ -112,7 +112,7 @@ func (g *generation) next() finding {
 	return g.try(seed, all)
 }
 
-// try makes the run of a seed with some of its steps, unless the journal has the result.
+// try makes the run of a seed with some of its steps, unless the journal holds the result.
 func (g *generation) try(seed uint64, steps []int) finding {
 	f := finding{seed: seed}
 	f.trial = g.journal.next(steps, func() trial {
@@ -135,7 +135,7 @@ func (g *generation) prepare(seed uint64, plot *Plot) *attempt {
 	r := g.begin(g.result.Seed, nil)
 	r.opt = generated.Options
 	r.generated = true
-	r.choices = seed
+	r.choiceSeed = seed
 	r.pauser = nil
 	r.body = func(w *World) {
 		plot.world = w
@@ -156,8 +156,8 @@ const (
 // shortEnough is the number of lines of a story with which the search for a shorter one ends.
 const shortEnough = 12
 
-// shorten replaces the finding by a short run that fails by the same kind of cause. The rule may change: that of the
-// shortest run is the closest to the mistake. If the story stays long, other runs may have a shorter one.
+// shorten replaces the finding by a short run that fails by the same kind of cause. The rule may change: the rule of
+// the shortest run is the closest to the mistake. If the story stays long, other runs may have a shorter one.
 func (g *generation) shorten() {
 	spins := g.Cause == Stalled && g.made != nil && g.made.failure.Rule != StoppedClock
 	if spins || g.Cause == Budget || g.Cause.Ours() {
@@ -244,7 +244,7 @@ func (a *attempt) addStory() {
 	}
 }
 
-// addCommand tells the reader of a failure how to repeat it with a further test.
+// addCommand adds to a failure the command that reproduces it with a further test.
 func (a *attempt) addCommand(test string) {
 	if a.failed() && test != "" && test != a.result.Test {
 		command := again(&Result{Lab: a.result.Lab, Test: test, Seed: a.result.Seed})

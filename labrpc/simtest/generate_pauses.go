@@ -10,8 +10,8 @@ import (
 	"distlabs/labrpc/explore"
 )
 
-// AllowPauses lets goroutines of the nodes stop until the run ends. length returns for how long a goroutine stops that
-// has reached a place, or 0. Call AllowPauses before a node starts. After the first pause, only rules with
+// AllowPauses lets goroutines of the nodes stop until the run ends. When a goroutine reaches a place, length returns
+// how long it stops there, or 0. Call AllowPauses before a node starts. After the first pause, only rules with
 // [trace.Rule.Async] count.
 func (p *Plot) AllowPauses(length func(at *explore.Place) time.Duration) {
 	r := p.world.run
@@ -35,12 +35,13 @@ func (p plotPauser) Pause(at *explore.Place, _ time.Duration, node func() int) t
 	return length
 }
 
-// AdviceFollows is a counter in [Result.Counts]. If the last result of a process has it, the test has passed, and the
+// AdviceFollows is a key in [Result.Counts]. If the last result of a process contains it, the test has passed, and the
 // process has ended in a search whose failures cost no points.
 const AdviceFollows = "advice follows"
 
-// Advise is [Generate] for runs with pauses in a graded test, and must be the end of this test. Such a run does not
-// always repeat, so a failure becomes a note, and the test passes. Only every fourth run of the test makes these runs.
+// Advise is [Generate] for runs with pauses in a graded test, and must be the test's last call. Such a run does not
+// always repeat, so a failure becomes a note, and the test passes. Advise does this only in every fourth run of the
+// test.
 //
 // With the flag -sim.pauses, Advise is the same as Generate.
 func Advise(t *testing.T, steps int, generator Generator) {

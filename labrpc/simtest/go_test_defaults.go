@@ -22,7 +22,7 @@ func plain() bool { return *rowFlag == "" && !*serveFlag && !keepsArtifacts() }
 var announced int
 
 // seedOfRepetition returns the seed of a run for which none is given. The first run of a test has a seed that depends
-// on its name. With -count, the later runs have the seeds 1, 2, 3 and so on, like those of "lab stress".
+// on its name. With -count, the later runs use the seeds 1, 2, 3 and so on, as in "lab stress".
 func seedOfRepetition(t *testing.T) uint64 {
 	repetition := placeOf(t)
 	if repetition == 0 {
@@ -70,10 +70,10 @@ func testFlag(name string) string {
 	return ""
 }
 
-// noted has the rules of the notes that this process has printed.
+// noted holds the rules of the notes that this process has printed.
 var noted = make(map[string]bool)
 
-// printNotes prints the notes of a run. A plain test that passes leaves out those whose rule has had a note before.
+// printNotes prints the notes of a run. A plain test that passes prints only the first note for each rule.
 func printNotes(t *testing.T, r *Result) {
 	t.Helper()
 	for _, n := range r.Notes {

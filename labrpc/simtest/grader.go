@@ -4,7 +4,7 @@ package simtest
 
 import "distlabs/labrpc/stack"
 
-// The grader checks the student's files before it builds a suite, and its sandbox does not have them.
+// The grader checks the student's files before it builds a suite, and its sandbox does not contain them.
 // Without package lint, linking a suite takes a fifth less time.
 
 func refusal() *Failure { return nil }

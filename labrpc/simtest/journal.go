@@ -16,14 +16,14 @@ var journalFlag = flag.String("sim.journal", "", "record the generated runs of o
 // results of these runs from the journal, and so continues to shorten the failure. The last process writes the story of
 // the short run into the journal while it happens. The zero journal records nothing.
 type journal struct {
-	known []trial // that this process has not reached yet
+	known []trial // the results that this process has not reached yet
 	file  *os.File
 }
 
 // A trial is the result of a generated run.
 type trial struct {
 	Taken []int `json:"taken"`
-	Lines int   `json:"lines,omitempty"` // of its story
+	Lines int   `json:"lines,omitempty"` // the length of its story
 	Cause Cause `json:"cause,omitempty"` // "" if it has passed
 }
 
@@ -77,7 +77,7 @@ func readJournal(path string) (lines []journalLine, err error) {
 	}
 }
 
-// next returns the result of the next run, which has these steps. It calls run unless the result is known.
+// next returns the result of the next run, which takes these steps. It calls run unless the result is known.
 func (j *journal) next(steps []int, run func() trial) trial {
 	if len(j.known) > 0 {
 		t := j.known[0]
@@ -105,8 +105,8 @@ func (j *journal) close() {
 }
 
 // ReadStory reads the file of the flag -sim.journal after a process has ended. unfinished is true if a generated run
-// has ended it, and another process should continue. Otherwise story is what [Failure.Short] would contain, if the
-// process has begun to show a short run.
+// has ended the process, so that another process should continue. Otherwise story holds the lines for [Failure.Short],
+// if the process has begun to show a short run.
 func ReadStory(path string) (story []string, unfinished bool, err error) {
 	lines, err := readJournal(path)
 	for _, line := range lines {

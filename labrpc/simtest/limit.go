@@ -14,9 +14,11 @@ const CallLimit = 30 * time.Second
 // A Call describes a call of the student's code that does not depend on other nodes: a constructor,
 // Kill, or a method that reports a state.
 type Call struct {
-	Node   labrpc.NodeID
-	Method string
-	Rule   string // of [Options.Rules], which the node violates if the call does not return; default: [VirtualBudget]
+	Node   labrpc.NodeID // the node whose code is called
+	Method string        // the name of the called function, for the message
+	// Rule is the rule in [Options.Rules] that the node violates if the call does not return. The default is
+	// [VirtualBudget].
+	Rule string
 }
 
 // Limit fails the run unless returned is called within [CallLimit]:
@@ -25,7 +27,7 @@ type Call struct {
 //	return node.State()
 func (w *World) Limit(c Call) (returned func()) {
 	timer := time.AfterFunc(CallLimit, func() {
-		if !w.run.over.Load() && !w.run.failed() {
+		if !w.run.bodyEnded.Load() && !w.run.failed() {
 			w.fail(w.stuck(c))
 		}
 	})
@@ -60,7 +62,7 @@ func (w *World) Start(node labrpc.NodeID, program labrpc.Program) {
 	})
 }
 
-// KillService is [labrpc.Network.KillService] with a [World.Limit]. rule is that of the [Call].
+// KillService is [labrpc.Network.KillService] with a [World.Limit]. It uses rule as [Call.Rule].
 func (w *World) KillService(rule string, node labrpc.NodeID, service any) {
 	defer w.Limit(Call{Node: node, Method: "Kill", Rule: rule})()
 	w.net.KillService(node, service)

@@ -28,12 +28,12 @@ var errLoop = errors.New("a loop of calls does not end")
 
 // loops observes a run and counts repeated requests.
 type loops struct {
-	stacks func() []goroutine // of the run
-	active atomic.Bool        // the test has used its World since the stacks were read
-	heard  []time.Duration    // when a node last received something, by node
-	down   []time.Duration    // since when a node has been down, by node; 0 if it is up
-	seen   [1 << 10]repeated
-	reply  [1 << 10]*trace.Event // the last reply to a method of a node, by pairHash
+	stacks         func() []goroutine // returns the goroutines of the run
+	active         atomic.Bool        // the test has used its World since the stacks were read
+	lastReceivedAt []time.Duration    // when a node last received something, by node
+	downSince      []time.Duration    // since when a node has been down, by node; 0 if it is up
+	seen           [1 << 10]repeated
+	reply          [1 << 10]*trace.Event // the last reply to a method of a node, by pairHash
 }
 
 // pairHash returns the hash of a method that from calls at to.
@@ -41,9 +41,8 @@ func pairHash(from, to int, method string) uint64 {
 	return uint64(from)<<32 ^ uint64(to) ^ trace.HashBytes([]byte(method))
 }
 
-// A repeated is a request with its number of repetitions, minus those of other requests
-// that need the same place in the table. So the number may be too small, but never too
-// large.
+// A repeated is a request with its number of repetitions, minus the repetitions of other requests that need the same
+// slot in the table. So the number may be too small, but never too large.
 type repeated struct {
 	hash  uint64
 	times int
@@ -54,23 +53,23 @@ type repeated struct {
 
 // Observe counts a request if its sender did not pause.
 func (l *loops) Observe(e *trace.Event) error {
-	for top := max(e.Node, e.From, e.To); top >= len(l.heard); {
-		l.heard = append(l.heard, -1)
-		l.down = append(l.down, 0)
+	for top := max(e.Node, e.From, e.To); top >= len(l.lastReceivedAt); {
+		l.lastReceivedAt = append(l.lastReceivedAt, -1)
+		l.downSince = append(l.downSince, 0)
 	}
 	switch {
 	case e.Kind == trace.Crash:
-		l.down[e.Node] = e.At
+		l.downSince[e.Node] = e.At
 	case e.Kind == trace.Restart:
-		l.down[e.Node] = 0
+		l.downSince[e.Node] = 0
 	case e.Node >= 0 && (e.Kind == trace.Deliver || e.Kind == trace.Duplicate || e.Kind == trace.Timeout):
-		l.heard[e.Node] = e.At
+		l.lastReceivedAt[e.Node] = e.At
 		if e.Reply {
 			l.reply[pairHash(e.To, e.From, e.Method)%uint64(len(l.reply))] = e
 		}
 	case e.Kind == trace.Drop && e.From >= 0 && e.To >= 0: // the classic network reports the loss to the caller
-		l.heard[e.From], l.heard[e.To] = e.At, e.At
-	case e.Kind == trace.Send && !e.Reply && e.From >= 0 && l.heard[e.From] == e.At:
+		l.lastReceivedAt[e.From], l.lastReceivedAt[e.To] = e.At, e.At
+	case e.Kind == trace.Send && !e.Reply && e.From >= 0 && l.lastReceivedAt[e.From] == e.At:
 		return l.count(e)
 	}
 	return nil
@@ -128,7 +127,7 @@ func (l *loops) explain() *Failure {
 func (l *loops) describe(n int, inside []goroutine) (lines []string) {
 	for _, r := range l.often(n) {
 		lines = append(lines, sentence(l.sentence(r, inside)))
-		if since := l.down[max(r.last.To, 0)]; since > 0 {
+		if since := l.downSince[max(r.last.To, 0)]; since > 0 {
 			lines = append(lines, fmt.Sprintf("Node %d has been down since %s.", r.last.To, trace.Seconds(since)))
 		}
 	}

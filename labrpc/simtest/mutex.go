@@ -44,7 +44,7 @@ func mutexOf(g *goroutine) *mutex {
 	return &m
 }
 
-// programs returns the labs whose tests are running, by folder. Their field is nil.
+// programs returns the labs whose tests are running, by folder. In each value, mutex.field is nil.
 var programs = sync.OnceValue(func() map[string]mutex {
 	dir, err := os.Getwd() // the folder of the package
 	if err != nil || *budgetFlag != "" {

@@ -9,10 +9,9 @@ import (
 	"distlabs/labrpc/trace"
 )
 
-// RunNodes runs body with the nodes that start starts. The same nodes can follow schedules:
-// follow offers the actions that the test takes, and calls [explore.Scheduler.Play]. It is
-// nil if the test cannot do without its script. Each run needs new checkers, which start
-// adds with [World.Check].
+// RunNodes runs body with the nodes that start starts. The same nodes can follow schedules: follow offers the actions
+// that the test takes, and calls [explore.Scheduler.Play]. It is nil if the test only works with its script. Each run
+// needs new checkers, which start adds with [World.Check].
 func RunNodes[N any](
 	t *testing.T, o Options, start func(w *World) N, follow func(N, *explore.Scheduler), body func(N),
 ) {
@@ -28,13 +27,12 @@ func RunNodes[N any](
 }
 
 // An Explorable returns the nodes of a test for a run in which a schedule decides what
-// happens, instead of the test's script. The options have new checkers. The function
+// happens, instead of the test's script. The options contain new checkers. The function
 // starts the nodes, offers the actions of the test to the scheduler, and calls
 // [explore.Scheduler.Play]. Afterwards it may check the result.
 //
-// If small is true, the nodes are those of a smaller test, with fewer nodes or lower limits, and
-// the options have a description in the field Smaller. Most violations need only a few steps
-// there. A test without a smaller one ignores small.
+// If small is true, the result describes a smaller test, with fewer nodes or lower limits, and [Options.Smaller] states
+// the differences. Most violations need only a few steps there. A test without a smaller version ignores small.
 type Explorable func(small bool) (Options, func(w *World, s *explore.Scheduler))
 
 // nodesOnly returns the options and the function of a run in which s decides what happens,
@@ -73,10 +71,10 @@ func (o Options) size() explore.Size {
 }
 
 // Acted records an action of the test's script, such as a command to a node. A schedule
-// can then repeat it: name and node are those of an [explore.Option]. Crashes and restarts
+// can then repeat it: name and node identify an [explore.Option]. Crashes and restarts
 // are recorded by the network.
 func (w *World) Acted(name string, node labrpc.NodeID, arg string) {
-	_, events := w.run.watch.seen()
+	_, events := w.run.budget.seen()
 	w.run.mu.Lock()
 	defer w.run.mu.Unlock()
 	w.run.actions = append(w.run.actions, explore.Action{After: events, At: w.Now(), Name: name, Node: node, Arg: arg})

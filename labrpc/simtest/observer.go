@@ -5,10 +5,10 @@ import (
 	"distlabs/labrpc/trace"
 )
 
-// An Observer follows the states of the nodes of one run. It observes all events in order, and its errors do not count.
+// An Observer tracks the states of the nodes in one run. It receives all events in order, and its errors are ignored.
 type Observer interface {
 	trace.Checker
-	States() [][]explore.State // by node
+	States() [][]explore.State // returns the current states, by node
 }
 
 // statesIn returns the states that an observer sees in the events of a run, for [trace.HTMLOptions]. There are none if

@@ -29,10 +29,11 @@ const noPauses = "the course could not add pauses to this program, so the tests 
 	"They may miss a mistake between two critical sections, and a seed may not repeat its run. " +
 	"This is a fault of the course and costs no points; the staff should report it."
 
-// longestPause is that of the tests themselves; see [explore.Pauses]. They wait for progress, so pauses are short.
+// longestPause limits the pauses in a test's own runs to 2^6 ms; see [explore.Pauses]. Tests wait for progress, so
+// their pauses are short.
 const longestPause = 6
 
-// pauser returns what decides about the pauses of a run, or nil if there are none.
+// pauser returns the Pauser of a run, or nil if the run has no pauses.
 func (x *test) pauser(seed uint64, s *explore.Scheduler) explore.Pauser {
 	switch {
 	case !x.opt.Pauses || *realFlag, s != nil && !s.CanPause():
@@ -55,7 +56,7 @@ func (r *run) allowPauses() (release func()) {
 	var mu sync.Mutex // held while pauser decides
 	labrpc.SetPauser(func(op string) {
 		net, at := r.net.Load(), stopOf(op)
-		if net == nil || at == nil || r.over.Load() {
+		if net == nil || at == nil || r.bodyEnded.Load() {
 			return
 		}
 		node, where := trace.Nobody, ""
@@ -76,13 +77,13 @@ func (r *run) allowPauses() (release func()) {
 	return func() { labrpc.SetPauser(nil) }
 }
 
-// stops has the places where goroutines have been, by the innermost frames.
+// stops caches the results of stopOf, by the innermost frames.
 var stops sync.Map
 
 // stopOf returns the place of the calling goroutine in the student's code, or nil.
 func stopOf(op string) *explore.Place {
 	var pcs [6]uintptr
-	runtime.Callers(4, pcs[:]) // without Callers, this function, that of SetPauser, and MayPause
+	runtime.Callers(4, pcs[:]) // skip Callers, this function, the function passed to SetPauser, and MayPause
 	if at, ok := stops.Load(pcs); ok {
 		return at.(*explore.Place)
 	}
@@ -122,7 +123,7 @@ func ownFrames(pcs []uintptr) (own []stack.Frame) {
 	return own
 }
 
-// beginnings has the results of beginningOf, by the stack.
+// beginnings caches the results of beginningOf, by stack.
 var beginnings sync.Map
 
 // mayStop returns the node of the calling goroutine and the function in which it has begun. It returns Nobody if

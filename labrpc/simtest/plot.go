@@ -10,7 +10,7 @@ import (
 
 // A Plot selects the steps of a generated run, and records its story. See [Generated].
 type Plot struct {
-	steps   []int    // that the run may take, in ascending order
+	steps   []int    // the steps that the run may take, in ascending order
 	shown   bool     // see Shown
 	journal *journal // receives the story immediately; may be nil
 	world   *World
@@ -32,8 +32,8 @@ func (l storyLine) String() string {
 	return fmt.Sprintf("    %6.3fs  %.200s", l.at.Seconds(), fmt.Sprintf(l.format, l.args...))
 }
 
-// Take reports whether the run has a step. If so, the caller must take it. Steps are taken in ascending order, and the
-// caller may skip some without calling Take. After a failure, Take ends the calling goroutine.
+// Take reports whether the run includes a step. If so, the caller must take it. Steps are taken in ascending order, and
+// the caller may skip some without calling Take. After a failure, Take ends the calling goroutine.
 func (p *Plot) Take(step int) bool {
 	p.world.alive()
 	if _, has := slices.BinarySearch(p.steps, step); !has {
@@ -50,7 +50,7 @@ func (p *Plot) Tell(format string, args ...any) {
 	if p.world.run.failed() {
 		return
 	}
-	_, events := p.world.run.watch.seen()
+	_, events := p.world.run.budget.seen()
 	line := storyLine{at: p.world.Now(), events: events, format: format, args: args}
 	p.mu.Lock()
 	defer p.mu.Unlock()

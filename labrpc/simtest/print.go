@@ -29,7 +29,7 @@ func (r *run) print(w *os.File, text string) {
 	net.Print(w, node, self.ID, text)
 }
 
-// printLog is the writer of package log. Its lines are in the order of those of package fmt.
+// printLog is the writer of package log. Its lines are in order with the output of package fmt.
 type printLog struct{ *run }
 
 func (p printLog) Write(text []byte) (int, error) {
@@ -44,7 +44,7 @@ func (r *run) capture() (release func()) {
 	writer, flags := log.Writer(), log.Flags()
 	if writer == os.Stderr {
 		log.SetOutput(printLog{r})
-		log.SetFlags(flags &^ (log.Ldate | log.Ltime | log.Lmicroseconds | log.LUTC)) // the trace has the time
+		log.SetFlags(flags &^ (log.Ldate | log.Ltime | log.Lmicroseconds | log.LUTC)) // the trace shows the time
 	}
 	return func() {
 		labrpc.SetPrinter(nil)

@@ -12,11 +12,12 @@ import (
 	"distlabs/labrpc/source"
 )
 
-// PrintOverlay writes an overlay for the go command into a new file in the folder into,
-// and returns its path. With it, the student's files in the folder of a lab, and in those
-// of the labs that it builds on, print into the trace of the run: they import
-// distlabs/labrpc/fmt instead of fmt. The overlay includes base, another overlay, whose
-// relative paths begin at the parent of the lab's folder. base may be "".
+// PrintOverlay writes an overlay for the go command into a new file in the folder into, and returns its path. The
+// overlay makes the student's files import distlabs/labrpc/fmt instead of fmt, so that they print into the trace of the
+// run. It covers the folder of the lab and the folders of the labs that it builds on.
+//
+// The overlay includes base, another overlay, whose relative paths begin at the parent of the lab's folder. base may be
+// "".
 func PrintOverlay(lab, base, into string) (path string, err error) {
 	return importOverlay(lab, base, into, nil)
 }

@@ -31,7 +31,8 @@ const (
 	Grader    Cause = "grader"    // the grader or the course has an error; never the submission's fault
 )
 
-// Ours reports whether the failure is never the submission's fault.
+// Ours reports whether the cause lies with the course or the grader, so that the failure is never the submission's
+// fault.
 func (c Cause) Ours() bool { return c == Undecided || c == Grader }
 
 // OfCode reports whether the message of a failure is about the submission's code, and not about
@@ -60,40 +61,40 @@ const (
 const CallReadsLater = "Call reads its arguments after you have unlocked the mutex. " +
 	"A slice in the arguments still shares its array with your variable: pass a copy, made with slices.Clone."
 
-// Protect says what to do about a data race.
+// Protect is the advice that is shown with a data race.
 const Protect = "Protect variables that several goroutines use with a mutex, or send the values through a channel."
 
 // A Result describes one run of one test. It is written as run.json into the artifact
 // directory of the test.
 type Result struct {
-	Schema     int           `json:"schema"`
+	Schema     int           `json:"schema"` // the version of the format; see [ResultSchema]
 	Lab        string        `json:"lab"`
 	Test       string        `json:"test"`
-	Harness    string        `json:"harness,omitempty"` // the release; see [Harness]
+	Harness    string        `json:"harness,omitempty"` // the version of the release; see [Harness]
 	Seed       uint64        `json:"seed,string"`
-	Processors int           `json:"processors"`
-	Race       bool          `json:"race"`
-	RealTime   bool          `json:"realtime"`
+	Processors int           `json:"processors"` // GOMAXPROCS of the run
+	Race       bool          `json:"race"`       // the race detector was on
+	RealTime   bool          `json:"realtime"`   // the run was in real time, not in virtual time
 	Passed     bool          `json:"passed"`
-	Failure    *Failure      `json:"failure,omitempty"`
+	Failure    *Failure      `json:"failure,omitempty"`  // nil if the run has passed
 	Violated   []string      `json:"violated,omitempty"` // with -sim.all: all violated rules, in their order
-	Cut        bool          `json:"cut,omitempty"`      // with -sim.all: the last of them has ended the run
+	Cut        bool          `json:"cut,omitempty"`      // with -sim.all: the last violation has ended the run
 	Notes      []Note        `json:"notes,omitempty"`
-	Virtual    time.Duration `json:"virtual_ns"`
-	Real       time.Duration `json:"real_ns"`
-	Used       time.Duration `json:"used_ns"` // processor time, which other programs on the machine hardly change
-	Events     int64         `json:"events"`
+	Virtual    time.Duration `json:"virtual_ns"` // the length of the run in virtual time
+	Real       time.Duration `json:"real_ns"`    // the length of the run in real time
+	Used       time.Duration `json:"used_ns"`    // processor time, which other programs on the machine hardly change
+	Events     int64         `json:"events"`     // the number of events
 
 	Counts map[string]int64 `json:"counts,omitempty"` // see World.Count
 
-	Hash string `json:"hash"` // of the events, to compare runs
+	Hash string `json:"hash"` // a hash of the events, to compare runs
 
-	// Needed are the statements that the run depends on, if the program has switches (see package leaveout).
+	// Needed lists the statements that the run depends on, if the program has switches (see package leaveout).
 	Needed []int `json:"needed,omitempty"`
 }
 
-// A Failure is something that went wrong in a run. A [Result] has the first one. The reports of the
-// grader have the same type, with the paths of the files instead of their names.
+// A Failure describes what went wrong in a run. A [Result] holds the first one. The grader's reports use the same type,
+// with the paths of the files instead of their names.
 //
 // A checker or a test returns a [trace.RuleError]. This package makes a Failure from it.
 type Failure struct {
@@ -103,15 +104,15 @@ type Failure struct {
 	Why      string        `json:"why,omitempty"`      // the rule and its source, or what to do
 	Liveness bool          `json:"liveness,omitempty"` // something has not happened in time
 	At       time.Duration `json:"at_ns"`              // virtual time since the run began
-	Nodes    []int         `json:"nodes,omitempty"`
-	Evidence []int64       `json:"evidence,omitempty"` // numbers of events of the trace
+	Nodes    []int         `json:"nodes,omitempty"`    // the nodes involved
+	Evidence []int64       `json:"evidence,omitempty"` // the IDs of the events that show the failure
 	Detail   []string      `json:"detail,omitempty"`   // further lines about what happened
 	Again    string        `json:"again"`              // the command that reproduces it
 	Trace    string        `json:"trace,omitempty"`    // a file next to run.json
 	Files    []string      `json:"files,omitempty"`    // further files next to it: see World.Artifact
 	Short    []string      `json:"short,omitempty"`    // the steps of a short run that violates this or another rule
 	Form     string        `json:"form,omitempty"`     // the format of Text, without its values
-	Values   []string      `json:"values,omitempty"`   // in Form
+	Values   []string      `json:"values,omitempty"`   // the values that fill Form
 
 	// Changes lists the last changes of the student's variables, if the run was watched and has no story of its own.
 	// Like Short, it shows what the test does. A short run replaces it on the screen.
@@ -130,7 +131,7 @@ type Note struct {
 	Text string `json:"text"`
 }
 
-// title returns "CommitRule violated", or only the name if it is not that of a rule: "HandlerPanic".
+// title returns "CommitRule violated", or only the name if it does not name a rule: "HandlerPanic".
 func (f *Failure) title() string {
 	if f.Cause == Violation && f.Rule != Assertion {
 		return f.Rule + " violated"
@@ -163,7 +164,7 @@ func (f Failure) Story() []string {
 // String returns the message that a student reads.
 func (f *Failure) String() string { return f.Explain() + "\nreproduce:  " + f.Again }
 
-// Like reports whether another failure has the same cause and the same rule.
+// Like reports whether f and other agree in their cause and their rule.
 func (f Failure) Like(other Failure) bool { return f.Cause == other.Cause && f.Rule == other.Rule }
 
 // Sentence returns the text without the node at its beginning, for reports that show the node
@@ -175,8 +176,8 @@ func (f Failure) Sentence() string {
 	return strings.TrimPrefix(f.Text, fmt.Sprintf("node %d: ", f.Nodes[0]))
 }
 
-// MapFiles replaces the names of the trace and of the other files by what replace returns. It
-// removes a name if that is "".
+// MapFiles replaces the name of the trace and the names of the other files by the results of replace. It removes a name
+// if the result is "".
 func (f *Failure) MapFiles(replace func(name string) (string, error)) error {
 	names := f.Files
 	f.Files = nil

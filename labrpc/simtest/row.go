@@ -29,11 +29,11 @@ type place struct {
 	run  int // from 0
 }
 
-// places has the place of each test by its name. Tests run one after the other.
+// places holds the place of each test, by name. Tests run one after the other.
 var places = make(map[string]place)
 
-// placeOf returns the number of t among the runs of its test in this process. Several
-// worlds of one test have the same number.
+// placeOf returns the number of t among the runs of its test in this process. Several worlds of one test share a
+// number.
 func placeOf(t *testing.T) int {
 	p, ok := places[t.Name()]
 	switch {

@@ -11,15 +11,15 @@ import (
 	"distlabs/labrpc/trace"
 )
 
-// A Schedule is a saved run: the steps that the nodes of a test have taken. Or it was
-// written by hand; then its steps have no times, and each waits until it is possible.
+// A Schedule is a saved run: the steps that the nodes of a test have taken. A schedule can also be written by hand. Its
+// steps then have no times, and each waits until it is possible.
 type Schedule struct {
 	About string         `json:"about,omitempty"` // what happens in the run
 	Test  string         `json:"test"`            // the test whose nodes it uses
 	Seed  uint64         `json:"seed,string"`
 	Steps []explore.Step `json:"steps"`
 
-	script *explore.Script // of the last run of Follow
+	script *explore.Script // the strategy of the last run of Follow
 }
 
 // ReadSchedule reads a schedule from a file.

@@ -16,10 +16,10 @@ var shrinkFlag = flag.Int("sim.shrink", 0,
 		"the `cost` of the search is at most this number of events (0: no search)")
 
 // ShortBudget is the cost of the search after a failed test, in events. The students' commands and the grader use the
-// same, so that they find the same runs, on every machine. It takes at most about two seconds of processor time.
+// same budget, so that they find the same runs, on every machine. It takes at most about two seconds of processor time.
 const ShortBudget = 250_000
 
-// ShortFile is the diagram of the short run that -sim.shrink has found.
+// ShortFile is the name of the file with the diagram of the short run that -sim.shrink has found.
 const ShortFile = "short.html"
 
 // Repeatable reports whether a schedule can repeat the failure.
@@ -50,9 +50,9 @@ func (x *test) shorten(r *run) {
 	}
 }
 
-// AddShort adds the reply to a request with Shrink to the failure of the result, and writes the result
-// into a folder. If there is a short run, diagram writes the diagram next to it. If the failure depends on
-// the test's script, or the short run has no steps and would only repeat the failure, nothing changes.
+// AddShort adds the short run from a, the reply to a request with Shrink, to the failure of r, and writes r into dir.
+// If there is a short run, it calls diagram to write the diagram next to the result. Nothing changes if the failure
+// depends on the test's script, or if the short run has no steps and would only repeat the failure.
 func (r *Result) AddShort(a Reply, diagram func(*os.File) error, dir string) error {
 	f := r.Failure
 	if a.Failure != nil && a.Failure.Text == f.Text && len(a.Story) == 0 && len(a.Stops) == 0 {
@@ -70,8 +70,8 @@ func (r *Result) AddShort(a Reply, diagram func(*os.File) error, dir string) err
 	return r.Write(dir)
 }
 
-// Short returns what [Failure.Short] contains after a search with the flag -sim.shrink for a run
-// that violates a rule.
+// Short returns the lines for [Failure.Short] after a search for a short run. rule is the rule that the original run
+// has violated.
 func (a *Reply) Short(rule string) (lines []string) {
 	if len(a.Stops) > 0 {
 		heading := "In another run, the test fails although goroutines stop only at these places. " +
@@ -95,7 +95,7 @@ func (a *Reply) Short(rule string) (lines []string) {
 }
 
 // mostSteps is the number of steps of a short run in a failure, so that the failure and the run fit on a
-// screen. The diagram has all steps.
+// screen. The diagram shows all steps.
 const mostSteps = 15
 
 // LastSteps returns the last steps of the story, and a line that replaces the earlier ones.

@@ -10,10 +10,11 @@ import (
 	"distlabs/labrpc/stack"
 )
 
-// Go does not promise the format of stacks. If a new version changes it, a run can still check the rules of its
+// Go does not guarantee the format of stacks. If a new version changes it, a run can still check the rules of its
 // lab. But printed lines have no node, goroutines do not pause, and a stopped clock cannot be explained.
 
-// unreadableStacks is the rule of the note that every run then has, and of the failure of a run whose time has stopped.
+// unreadableStacks is the rule of the note that every run then gets, and of the failure of a run whose time has
+// stopped.
 const unreadableStacks = "UnreadableStacks"
 
 // stacksAreReadable reports whether the calling goroutine, which must be in a bubble, finds its bubble, its node and
@@ -27,7 +28,7 @@ var stacksAreReadable = sync.OnceValue(func() (readable bool) {
 	return readable
 })
 
-// enter records the bubble of the calling goroutine as that of the run.
+// enter records the calling goroutine's bubble as the run's bubble.
 func (r *run) enter() {
 	if !stacksAreReadable() {
 		r.unreadable.Store(true)

@@ -13,7 +13,7 @@ import (
 )
 
 // Authors of tests easily use the values that come to mind first. A program with a mistake then
-// passes, because the mistake needs an empty key or another option. This file has the unusual
+// passes, because the mistake needs an empty key or another option. This file defines the unusual
 // values, and [Unused] names those that no test uses.
 
 // Texts returns unusual keys, names, contents and commands. All of them differ.
@@ -42,11 +42,11 @@ func Rarely[V any](t *testing.T, unusual, usual V) V {
 	return Vary(t, unusual, usual, usual, usual)
 }
 
-// An Amount is how many of something there are, see [World.Uses].
+// An Amount is a number of things, such as clients or keys; see [World.Uses].
 type Amount int
 
-// Voters is the number of servers of which a majority decides, see [World.Uses]. Among three, any
-// other server completes a majority, which hides many mistakes.
+// Voters is the size of a group that decides by majority; see [World.Uses]. Among three servers, any other server
+// completes a majority, which hides many mistakes.
 type Voters int
 
 // A kind is a set of unusual values of one type.
@@ -87,10 +87,10 @@ var (
 	}
 )
 
-// Uses records a value that a test uses, so that [Unused] can name the kinds of values that no test uses.
-// The type of the value determines its kinds: string, int, time.Duration, [Amount] or [Voters]. what is
-// for example "key". Of a struct, such as the options of a node, each exported field should have at least two
-// values. So should an Amount and Voters.
+// Uses records a value that a test uses, so that [Unused] can name the kinds of values that no test uses. The type of
+// the value determines its kinds: string, int, time.Duration, [Amount] or [Voters]. what names the value, for example
+// "key". For a struct, such as the options of a node, the tests should use at least two values of each exported field.
+// The same holds for an Amount and for Voters.
 func (w *World) Uses(what string, value any) {
 	switch v := value.(type) {
 	case string:
@@ -137,7 +137,7 @@ func uses[V any](w *World, what string, value V, kinds []kind[V]) {
 	}
 }
 
-// A use is that of a value of some kind, or of any value if kind is "".
+// A use records that a test has used a value of some kind, or any value if kind is "".
 type use struct{ what, kind string }
 
 // first reports whether the run had no such use before.
@@ -149,9 +149,9 @@ func (w *World) first(u use) bool {
 	return !before
 }
 
-// Unused returns what is missing in the counts of some results, see [World.Uses]: the kinds of
-// values that were not used, and the fields that always had the same value. If this applies to all
-// fields of a struct, it returns only its name.
+// Unused returns what the tests have not covered, given the counts of their results (see [World.Uses]): the kinds of
+// values that were not used, and the fields that never varied. If no field of a struct varied, it returns only the
+// struct's name.
 func Unused(counts map[string]int64) (missing []string) {
 	fields := make(map[string][]string) // the values of each field
 	for name, n := range counts {

@@ -49,17 +49,17 @@ type watchdog struct {
 	pulse  func() pulse
 	bubble func() string        // the number of the bubble; "" before it exists
 	used   func() time.Duration // processor time of the process, on all processors together
-	stacks func() []goroutine   // of all goroutines
+	stacks func() []goroutine   // returns all goroutines
 
-	begin  pulse               // at the last progress
-	before time.Duration       // the result of used at that time
-	dumps  int                 // number of dumps since then
-	looks  int                 // number of looks since then
-	dumped int                 // the look of the last dump
-	last   pulse               // the pulse at the last dump
-	frozen []goroutine         // in the last dump
-	seen   map[int64]*sighting // the goroutines of the code under test by their IDs, in all dumps
-	others int                 // number of running goroutines of the harness, in all dumps
+	progress       pulse               // the pulse at the last progress
+	usedBefore     time.Duration       // the result of used at that time
+	dumps          int                 // number of dumps since then
+	looks          int                 // number of looks since then
+	lastDumpLook   int                 // the look of the last dump
+	lastDumpPulse  pulse               // the pulse at the last dump
+	frozen         []goroutine         // the goroutines that stopped virtual time in the last dump
+	seen           map[int64]*sighting // the goroutines of the code under test by their IDs, in all dumps
+	harnessRunning int                 // number of running goroutines of the harness, in all dumps
 }
 
 // A sighting describes one goroutine in several dumps.
@@ -86,13 +86,13 @@ func usual(seen []goroutine) *goroutine {
 func (w *watchdog) look() *Failure {
 	now, used := w.pulse(), w.used()
 	w.looks++
-	had := w.had(used)
-	if now.now-w.begin.now >= max(1, time.Duration(had*float64(timeEachLook))) ||
-		now.events-w.begin.events >= max(1, int64(had*eventsEachLook)) {
-		*w = watchdog{pulse: w.pulse, bubble: w.bubble, used: w.used, stacks: w.stacks, begin: now, before: used}
+	had := w.usedLooks(used)
+	if now.now-w.progress.now >= max(1, time.Duration(had*float64(timeEachLook))) ||
+		now.events-w.progress.events >= max(1, int64(had*eventsEachLook)) {
+		*w = watchdog{pulse: w.pulse, bubble: w.bubble, used: w.used, stacks: w.stacks, progress: now, usedBefore: used}
 		return nil
 	}
-	if w.looks < suspicious || w.dumped > 0 && w.looks-w.dumped < between {
+	if w.looks < suspicious || w.lastDumpLook > 0 && w.looks-w.lastDumpLook < between {
 		return nil
 	}
 	var inside []goroutine
@@ -101,12 +101,12 @@ func (w *watchdog) look() *Failure {
 			inside = append(inside, g)
 		}
 	}
-	before, stood := w.frozen, w.last.now == now.now
-	w.dumped, w.last = w.looks, now
+	before, stood := w.frozen, w.lastDumpPulse.now == now.now
+	w.lastDumpLook, w.lastDumpPulse = w.looks, now
 	w.dumps++
 	w.frozen = frozen(inside)
 	w.sight(inside)
-	defer func() { w.before += w.used() - used }() // the time for reading the stacks does not count
+	defer func() { w.usedBefore += w.used() - used }() // the time for reading the stacks does not count
 	unchanged := w.frozen != nil && stood && same(w.frozen, before)
 	switch {
 	case unchanged && (w.looks >= patience || !slices.ContainsFunc(w.frozen, system)):
@@ -117,10 +117,10 @@ func (w *watchdog) look() *Failure {
 	return nil
 }
 
-// had returns the processor time since the last progress, in looks, divided by the
+// usedLooks returns the processor time since the last progress, in looks, divided by the
 // number of processors.
-func (w *watchdog) had(used time.Duration) float64 {
-	return float64(used-w.before) / float64(runtime.GOMAXPROCS(0)) / float64(look)
+func (w *watchdog) usedLooks(used time.Duration) float64 {
+	return float64(used-w.usedBefore) / float64(runtime.GOMAXPROCS(0)) / float64(look)
 }
 
 // sight records which goroutines run and which wait.
@@ -131,7 +131,7 @@ func (w *watchdog) sight(inside []goroutine) {
 	for _, g := range inside {
 		if g.harness() {
 			if g.Runs() && !g.keepsTime() {
-				w.others++
+				w.harnessRunning++
 			}
 			continue
 		}

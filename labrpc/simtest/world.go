@@ -116,11 +116,11 @@ func (w *World) AtEnd(f func()) {
 
 // AfterRun calls f after the end of the run, unless the run has failed. It is for checks
 // that take long: the network and virtual time have ended, and f runs in real time. An
-// error fails the run, like that of a checker.
+// error fails the run, like a checker's error.
 func (w *World) AfterRun(f func() error) {
 	w.run.mu.Lock()
 	defer w.run.mu.Unlock()
-	w.run.after = append(w.run.after, f)
+	w.run.finalChecks = append(w.run.finalChecks, f)
 }
 
 // Count adds n to a counter in the result of the run.
@@ -173,7 +173,7 @@ func (w *World) alive() {
 	}
 }
 
-// Drain returns the virtual time that nodes have to stop after the end of the test.
+// Drain returns the virtual time in which nodes must stop after the end of the test.
 func (w *World) Drain() time.Duration { return w.run.drains() }
 
 // end calls the functions of AtEnd. It does not wait for them longer than a drain,
