@@ -15,7 +15,7 @@ type Calm struct {
 	Script
 
 	begun  bool
-	steps  int           // left
+	steps  int           // the steps that remain
 	newest uint64        // the number of the newest message in the script
 	acted  time.Duration // when the last action was taken
 }

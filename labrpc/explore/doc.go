@@ -7,14 +7,13 @@
 // given ones, and [Calm] continues these without faults. The steps of a run can be
 // repeated, saved as JSON, and shortened with [Shrink].
 //
-// A [Search] looks for a short run after a failure. It shortens the steps of the failure, and
-// those of random schedules that violate the same rule. Package simtest gives it a [Test],
-// whose function Run makes one run:
+// A [Search] looks for a short run after a failure. It shortens the steps of the failure, and the steps of random
+// schedules that violate the same rule. Package simtest gives it a [Test], whose function Run performs one run:
 //
 //	search := explore.Search{Test: test, Rule: "ElectionSafety", Budget: 100_000}
 //	short, err := search.Shorten(steps, seed)
 //
-// The search is always in a test process of its own, because it runs the student's code. "lab test",
+// The search always runs in a test process of its own, because it runs the student's code. "lab test",
 // "lab explore" and "lab debug" send requests to such a process (package testrun). The grader reads only
 // the files of a sandboxed process that has ended, which it starts with the flag -sim.shrink.
 //

@@ -13,7 +13,7 @@ import (
 // again. See [Scheduler.Film].
 type Film struct {
 	Moments []Moment `json:"moments"` // the first one is the beginning; each other one follows a step of the run
-	Choices []Offer  `json:"choices"`
+	Choices []Offer  `json:"choices"` // the steps that were possible at any of these moments
 
 	newest uint64           // the number of the newest message so far
 	states map[int][]State  // in the moment before the last one
@@ -26,11 +26,10 @@ type Film struct {
 type Moment struct {
 	At     time.Duration   `json:"at_ns"`
 	Down   []int           `json:"down,omitempty"`   // the nodes that are down
-	States map[int][]State `json:"states,omitempty"` // by node, if they differ from the moment before
+	States map[int][]State `json:"states,omitempty"` // the states that differ from the moment before, by node
 }
 
-// An Offer is a step that was possible from the moment First to the moment Last: a message that was under
-// way, or an action.
+// An Offer is a step that was possible from the moment First to the moment Last: a message in flight, or an action.
 type Offer struct {
 	Step  Step `json:"step"`
 	First int  `json:"first"`

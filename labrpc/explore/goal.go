@@ -11,11 +11,11 @@ import (
 	"distlabs/labrpc"
 )
 
-// A Goal is what a step that was written by hand waits for. Until then, requests from
-// Senders to Receivers arrive, and their replies.
+// A Goal is the condition that a hand-written step waits for. Until it holds, requests from Senders to Receivers
+// arrive, and so do their replies.
 type Goal struct {
-	Until     map[int]string `json:"until,omitempty"`  // the state of nodes, such as "role leader"
-	ForMS     int            `json:"for_ms,omitempty"` // the shortest time, in milliseconds
+	Until     map[int]string `json:"until,omitempty"`  // the state that each node must reach, such as "role leader"
+	ForMS     int            `json:"for_ms,omitempty"` // the shortest time to wait, in milliseconds
 	Senders   []int          `json:"senders,omitempty"`
 	Receivers []int          `json:"receivers,omitempty"`
 }
@@ -45,7 +45,7 @@ func requestOf(c *labrpc.Choice) request {
 }
 
 // message returns the next message that arrives before the goal is reached, or nil if there is
-// none. If a node has repeated a request, only the latest one arrives. latest has the number
+// none. If a node has repeated a request, only the latest one arrives. latest holds the number
 // of the latest one for each request so far.
 func (g *Goal) message(v *View, latest map[request]uint64) *Step {
 	var open []*labrpc.Choice
@@ -70,7 +70,7 @@ func (g *Goal) message(v *View, latest map[request]uint64) *Step {
 	return &s
 }
 
-// reached reports whether all nodes of the goal are up and have their states.
+// reached reports whether all nodes of the goal are up and have reached their states.
 func (v *View) reached(g *Goal) bool {
 	for node, want := range g.Until {
 		if v.s.down[node] || !slices.Contains(v.states(node), want) {
@@ -97,7 +97,7 @@ const (
 	patience = 30 * time.Second      // the longest time that a step written by hand waits
 	look     = 10 * time.Millisecond // a node may reach its state without a message
 
-	// delay is that of messages before a goal is reached. Without it, nodes that send without a pause would stop
+	// delay is the delay of messages before a goal is reached. Without it, nodes that send without a pause would stop
 	// the clock.
 	delay = time.Millisecond
 )

@@ -7,14 +7,14 @@ import (
 )
 
 // Interrupted is the exit status of a process in which a schedule has ended the search for a short
-// run. It is also that of a panic, because the schedule may have let the student's code panic.
+// run. A panic exits with the same status, because the schedule may have let the student's code panic.
 const Interrupted = 2
 
 // A trial is the result of one schedule in a search.
 type trial struct {
 	Steps []Step `json:"steps,omitempty"` // up to the failure
 	Fails bool   `json:"fails,omitempty"`
-	Rule  string `json:"rule,omitempty"` // that was violated
+	Rule  string `json:"rule,omitempty"` // the rule that was violated
 	Cost  int    `json:"cost"`
 	Ended bool   `json:"ended,omitempty"` // the schedule has not ended the process
 }
@@ -23,7 +23,7 @@ type trial struct {
 // the same search again, but takes the results of the first trials from the journal. The schedule
 // counts as one that does not violate the rule.
 type journal struct {
-	known []trial  // that the search has not reached yet
+	known []trial  // the trials that the search has not reached yet
 	file  *os.File // receives further ones; nil if no other process will continue the search
 }
 

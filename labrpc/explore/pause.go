@@ -23,19 +23,19 @@ func NewPlace(name string) *Place {
 
 // A Pauser decides whether a goroutine stops. A [Strategy] can be one.
 type Pauser interface {
-	// Pause returns for how long a goroutine stops that has reached a place, or 0. node returns the node of the
-	// goroutine, or [trace.Nobody] if it cannot stop now.
+	// Pause returns how long a goroutine that has reached a place stops there, or 0. node returns the goroutine's node,
+	// or [trace.Nobody] if the goroutine cannot stop now.
 	Pause(at *Place, now time.Duration, node func() int) time.Duration
 }
 
-// Pauses selects pauses at random. The first visit of a place has a pause in half of the runs, the second
-// one in a third, and so on. So a place that is seldom visited has about as many pauses as one in a loop.
+// Pauses selects pauses at random. A goroutine stops at the first visit to a place in half of the runs, at the second
+// visit in a third, and so on. So a place that is seldom visited gets about as many pauses as one in a loop.
 type Pauses struct {
 	seed    uint64
 	longest uint64             // the longest pause is 2^longest ms
 	places  map[uint64]visited // by hash
 	only    []string           // the names of the places that have pauses; nil means all
-	weight  uint64             // the n-th visit has a pause with the probability weight/(n+weight)
+	weight  uint64             // the n-th visit pauses with the probability weight/(n+weight)
 }
 
 // A visited place has had n visits.
@@ -49,8 +49,8 @@ func NewPauses(seed uint64, longest int) *Pauses {
 	return &Pauses{seed: seed, longest: uint64(longest), places: make(map[uint64]visited), weight: 1}
 }
 
-// Only limits the pauses to the places with these names, and returns p. The fewer they are, the
-// more pauses each one has.
+// Only limits the pauses to the places with these names, and returns p. The fewer places there are, the more pauses
+// each one gets.
 func (p *Pauses) Only(names []string) *Pauses {
 	p.only = names
 	p.weight = uint64(1 + focus/len(names))
@@ -92,8 +92,8 @@ type pausing struct {
 	*Pauses
 }
 
-// CanPause reports whether goroutines may stop in the run. If not, the caller should not call Pause: to find the
-// place of a goroutine at each lock takes longer than the rest of the run.
+// CanPause reports whether goroutines may stop in the run. If not, the caller should not call Pause: finding the place
+// of a goroutine at each lock takes longer than the rest of the run.
 func (s *Scheduler) CanPause() bool {
 	strategy, ok := s.strategy.(interface{ canPause() bool })
 	return ok && strategy.canPause()

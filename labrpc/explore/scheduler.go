@@ -73,7 +73,7 @@ func (v *View) step(c *labrpc.Choice) Step {
 // An Option is an action that a test can take at any time, such as a crash.
 type Option struct {
 	Name string        // "crash"; a failure shows it
-	Node labrpc.NodeID // on which it acts
+	Node labrpc.NodeID // the node on which it acts
 	Down bool          // it is possible while the node is down, instead of up
 	Rate int           // how often a random schedule takes it, in a thousand steps
 
@@ -95,7 +95,7 @@ type offer struct {
 // An offered option is an action of one run.
 type offered struct {
 	Option
-	arg    string         // of the action that has been taken last
+	arg    string         // the argument with which it was last taken
 	choice *labrpc.Choice // nil if the action is not possible now
 }
 
@@ -109,13 +109,13 @@ type Scheduler struct {
 	Bound time.Duration
 	// Least is the shortest time that a message takes.
 	Least time.Duration
-	// Once excludes that the network delivers a request twice.
+	// Once prevents the network from delivering a request twice.
 	Once bool
-	// Longest is the virtual time at which a random schedule ends at the latest. 0 means a minute.
+	// Longest is the maximum virtual time of a random schedule. 0 means a minute.
 	Longest time.Duration
 	// Aside reports whether the messages from one node to another arrive by themselves, soon after they are sent. They
-	// are no steps, and Trace leaves them out. Before Play, all messages do, so that the test can prepare the nodes. It
-	// may be nil; then no message arrives before Play.
+	// are not steps, and Trace leaves them out. Before Play, all messages do, so that the test can prepare the nodes.
+	// It may be nil; then no message arrives before Play.
 	Aside func(from, to labrpc.NodeID) bool
 	// States returns what can be observed about each node, such as its role. It may be
 	// nil. It is called when all nodes wait, and must not call the network.
@@ -193,8 +193,8 @@ func (s *Scheduler) Play(net *labrpc.Network) {
 // finish is the name of the action that Play waits for.
 const finish = "finish"
 
-// Steps returns the steps that have been taken. The first step of a smaller test is there even if the test has failed
-// before Play, so that the steps repeat the failure.
+// Steps returns the steps that have been taken. The first step of a smaller test is included even if the test has
+// failed before Play, so that the steps repeat the failure.
 func (s *Scheduler) Steps() []Step {
 	if o := s.options[offer{Small, trace.Nobody}]; o != nil && s.before < 0 && s.Small() {
 		return []Step{{Kind: Act, From: trace.Nobody, To: trace.Nobody, Method: Small, Arg: o.Arg(nil)}}
@@ -324,8 +324,8 @@ func (s *Scheduler) Next(now time.Duration, pending *labrpc.Pending) labrpc.Deci
 	return labrpc.Decision{Take: s.finish, Act: labrpc.Command}
 }
 
-// soon is how long a message takes that arrives by itself. A node that has to ask another one before it replies does
-// so within the time in which a step has its effect.
+// soon is how long a message takes that arrives by itself. A node that must call another one before it replies can then
+// do so while the step still counts as the cause.
 const soon = effect / 5
 
 // aside reports whether a message arrives by itself.

@@ -11,10 +11,9 @@ import (
 // one of them does not become possible.
 type Script struct {
 	Steps []Step
-	// Settle is how long the run continues after the last step. It gives violations time
-	// to show.
+	// Settle is how long the run continues after the last step. It gives violations time to appear.
 	Settle time.Duration
-	// Patience is how long steps wait in total for messages that are not there at their time.
+	// Patience is how long steps wait in total for messages that have not been sent by their time.
 	// The later steps are delayed by the same time.
 	Patience time.Duration
 	// MostSkipped is the number of impossible steps after which the run ends, or 0 if it does not.
@@ -28,7 +27,7 @@ type Script struct {
 
 	next    int
 	skipped int           // the number of impossible steps so far
-	delay   time.Duration // of the next steps, because earlier ones have waited
+	delay   time.Duration // the delay of the next steps, because earlier ones have waited
 	since   time.Duration // when the last step that was written by hand had ended
 	last    uint64        // the newest message when the last step had been taken
 
@@ -36,7 +35,7 @@ type Script struct {
 	paused map[int]bool       // the pauses that have happened, by the index of their step
 }
 
-// late is how much later than in the first run a message may be there.
+// late is how much later than in the first run a message may be sent.
 const late = 20 * time.Microsecond
 
 // Next implements [Strategy].
@@ -114,7 +113,7 @@ func (v *View) newest() (number uint64) {
 }
 
 // find returns the choice that is most similar to a step of another run, or nil. A
-// message must have the same link and method. One with the same content is better, and
+// message must match in link and method. One with the same content is better, and
 // one of the same call is best. Of equal ones, find returns the oldest. But if the content of a
 // recorded message has changed, it is the newest: older ones are often of an earlier term.
 func (v *View) find(step *Step) *Step {

@@ -31,15 +31,15 @@ const Soon time.Duration = -1
 // can be found in a run whose earlier steps were different.
 type Step struct {
 	Kind   Kind          `json:"kind"`
-	At     time.Duration `json:"at_ns"`            // in virtual time
-	From   int           `json:"from"`             // the sender of a message; the node of an action
-	To     int           `json:"to"`               // the receiver of a message; the node of an action
-	Method string        `json:"method,omitempty"` // the method of a message; the name of an action
-	Reply  bool          `json:"reply,omitempty"`  // whether the message is a reply
-	Call   int64         `json:"call,omitempty"`   // the number of a message's call in the trace
-	Hash   uint64        `json:"hash,omitempty,string"`
-	Arg    string        `json:"arg,omitempty"`  // the argument of an action, such as a command
-	Text   string        `json:"text,omitempty"` // the content of a message, for people
+	At     time.Duration `json:"at_ns"`                 // in virtual time
+	From   int           `json:"from"`                  // the sender of a message; the node of an action
+	To     int           `json:"to"`                    // the receiver of a message; the node of an action
+	Method string        `json:"method,omitempty"`      // the method of a message; the name of an action
+	Reply  bool          `json:"reply,omitempty"`       // whether the message is a reply
+	Call   int64         `json:"call,omitempty"`        // the number of a message's call in the trace
+	Hash   uint64        `json:"hash,omitempty,string"` // a hash of a message's content
+	Arg    string        `json:"arg,omitempty"`         // the argument of an action, such as a command
+	Text   string        `json:"text,omitempty"`        // the content of a message, as text for display
 
 	Summary string `json:"summary,omitempty"` // the message in a few words; see trace.Event.Summary
 	Changes bool   `json:"changes,omitempty"` // the state of a node is different after the step
@@ -97,7 +97,7 @@ func (s *Step) content() uint64 {
 	return s.Hash
 }
 
-// describe sets the content of the message for people.
+// describe sets the text of the message for display.
 func (s *Step) describe() {
 	if p := s.choice.Payload(); p != nil {
 		e := trace.Event{Kind: trace.Send, Method: s.Method, Reply: s.Reply, Payload: p}

@@ -7,22 +7,22 @@ type Test struct {
 	// Run runs the nodes once. The strategy and the seed decide what happens.
 	Run func(strategy Strategy, seed uint64) Outcome
 
-	Size          // of the test
-	Smaller *Size // of the smaller test of its lab, or nil if there is none; see [Small]
+	Size          // the size of the test
+	Smaller *Size // the size of the lab's smaller test, or nil if there is none; see [Small]
 	Pauses  bool  // goroutines can stop, because the rules do not rely on replies within a bound
 }
 
-// A Size of a test determines its random schedules.
+// A Size holds the properties of a test that determine its random schedules.
 type Size struct {
 	Nodes   int
-	Timeout time.Duration // of a call
+	Timeout time.Duration // the timeout of a call
 }
 
 // An Outcome is the result of a run that followed a schedule.
 type Outcome struct {
-	Steps     []Step // up to the failure
-	Rule      string // that was violated, or ""
-	Violation bool   // it is a rule of the lab
+	Steps     []Step // the steps up to the failure
+	Rule      string // the rule that was violated, or ""
+	Violation bool   // Rule is one of the lab's rules
 	Events    int64
 	Hung      bool // virtual time has stopped, and the goroutines of the run remain
 }
@@ -58,7 +58,7 @@ func (t *Test) random(seed uint64, most int, pauses bool) Strategy {
 	return s
 }
 
-// longestPause is that of random schedules; see [Pauses]. It is longer than most elections.
+// longestPause limits the pauses in random schedules to 2^10 ms; see [Pauses]. This is longer than most elections.
 const longestPause = 10
 
 // Settle is the time after the last step of a schedule in which a violation may show.

@@ -14,10 +14,10 @@ import (
 // or never. If the delays have a bound, all pairs can, and most messages arrive only when
 // they have to.
 type Walk struct {
-	Steps int           // the length of the schedule, with most of the messages that arrive without a step
-	Pairs bool          // only two servers at a time can exchange messages, and clients with these
+	Steps int           // the length of the schedule, including most messages that arrive without a step
+	Pairs bool          // only two servers at a time exchange messages, with each other and with clients
 	Nodes int           // the number of nodes
-	Pause time.Duration // the longest time without a step and the same open pairs
+	Pause time.Duration // the longest time for which the open pairs stay the same without a step
 
 	// late is true in half of the schedules. Then old messages arrive as often as new ones,
 	// and replies sometimes have to wait. In the other half, few old messages arrive, so that

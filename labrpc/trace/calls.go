@@ -6,8 +6,7 @@ import (
 	"strings"
 )
 
-// A Call is a request, and the events that followed it. An event that has not happened is
-// nil.
+// A Call holds a request and the events that followed it. An event that has not happened is nil.
 type Call struct {
 	*Event          // the request is sent
 	Arrived  *Event // the request arrives, for the first time
@@ -70,7 +69,7 @@ func (c *Call) String() string {
 	return text
 }
 
-// Calls are calls in the order in which they were sent. They answer which messages led to an event:
+// Calls is a list of calls in the order in which they were sent. Its methods find the messages that led to an event:
 //
 //	sent := record.Calls(0).Of("Bully.Election").From(1)
 //	if last := sent.Last(); last != nil {
@@ -124,10 +123,9 @@ func (calls Calls) Last() *Call {
 	return calls[len(calls)-1]
 }
 
-// LedTo returns the calls that led to an event, at most n: the one from which the last message
-// came that the node had received before the event, the one from which the sender of this
-// message had received its last message before, and so on. The last call in the result is the
-// one next to the event. Replies without contents do not count.
+// LedTo returns the chain of at most n calls that led to an event, oldest first. The last call carried the last message
+// that the event's node received before the event. The call before it carried the last message that the sender of that
+// message had received, and so on. Replies without contents do not count.
 func (calls Calls) LedTo(e *Event, n int) (chain Calls) {
 	for node, before := e.Node, e.ID; len(chain) < n; {
 		var from *Call

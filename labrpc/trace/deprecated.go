@@ -15,7 +15,7 @@ func CallsOf(events []*Event) []*Call { return callsOf(events) }
 // Deprecated: Use [RuleError.Kind]. Two labs may have different rules of the same name.
 func IsLiveness(rule string) bool { return declared.guess(rule).Kind == Liveness }
 
-// IsAsync reports whether a rule of this name was passed to [Explained], and all such rules have [Rule.Async].
+// IsAsync reports whether a rule of this name was passed to [Explained], and all such rules set [Rule.Async].
 //
 // Deprecated: Use [RuleError.Async]. Two labs may have different rules of the same name.
 func IsAsync(rule string) bool { return declared.guess(rule).Async }

@@ -9,18 +9,16 @@ import (
 	"sort"
 )
 
-// digestMax is the largest number of hashes in a digest, which then has two
-// megabytes. In runs with more events, a difference is only found to within a
-// stride. The stride is doubled whenever the digest is full.
+// digestMax is the largest number of hashes in a digest, which then takes two megabytes. In runs with more events, a
+// difference is only found to within a stride. The stride is doubled whenever the digest is full.
 const digestMax = 1 << 18
 
 // digestMagic is the beginning of a digest file. The last byte is the version of
 // the hash.
 const digestMagic = "trcdgst\x01"
 
-// A Digest has the hash of a run after each event, or after each stride-th. Each
-// hash depends on all events before it, so the first hashes that differ show where
-// two runs differ.
+// A Digest stores the hash of a run after each event, or at regular intervals in a long run. Each hash depends on all
+// events before it, so the first hashes that differ show where two runs differ.
 type Digest struct {
 	stride int64    // a power of two
 	total  int64    // the number of events
@@ -94,7 +92,7 @@ func (d *Digest) Compare(o *Digest) Difference {
 }
 
 // WriteDigest writes the digest of the run, so that a later run can be compared
-// with it. It has eight bytes for each event in runs of usual length.
+// with it. The digest takes eight bytes for each event in runs of usual length.
 func (l *Log) WriteDigest(w io.Writer) error {
 	d := &l.digest
 	buf := []byte(digestMagic)
@@ -165,8 +163,8 @@ func finish(h uint64) uint64 {
 	return h ^ h>>31
 }
 
-// HashBytes returns a hash of the contents, which is the same in every process. It
-// is for the method Hash of a [Payload].
+// HashBytes returns a hash of the contents, which is the same in every process. A [Payload] can use it to implement its
+// method Hash.
 func HashBytes(contents ...[]byte) uint64 {
 	h := uint64(hashSeed)
 	for _, c := range contents {

@@ -33,7 +33,7 @@ const (
 	Durable   Kind = "durable"   // the write N of Node, which was Cached, is on disk
 	Apply     Kind = "apply"     // the service on Node applies the command Payload; N is its index
 	LogLine   Kind = "log"       // Node writes the log line Text
-	State     Kind = "state"     // Key has the new Value on Node
+	State     Kind = "state"     // Key changes to Value on Node
 	Refused   Kind = "refused"   // an action of Node is discarded because of a crash; Text describes it
 	Note      Kind = "note"      // the test writes the line Text
 	Violation Kind = "violation" // the rule Key is violated; Text describes how
@@ -47,14 +47,14 @@ const Cached = "cached"
 // but its method had not returned.
 const HandlerRunning = "the handler had not returned"
 
-// The Node of an event that belongs to the test or the network.
+// Nobody is the Node of an event that belongs to the test or the network.
 const Nobody = -1
 
 // A Payload is the content of a message or command. It is only rendered when it is
 // needed.
 type Payload interface {
-	// Text returns the content as text, cut to about max bytes. The text has the form of
-	// fmt's %+v with quoted strings, so that the middle of long lists can be omitted.
+	// Text returns the content as text, cut to about max bytes. The text is formatted like fmt's %+v with quoted
+	// strings, so that the middle of long lists can be omitted.
 	Text(max int) string
 	// Unmarshal copies the content into the variable that ptr points to. Fields are
 	// matched by name.
@@ -72,20 +72,20 @@ type Event struct {
 	Cause int64         `json:"cause,omitempty"` // the ID of the event that led to this one, or 0
 
 	// For messages:
-	From    int     `json:"from"`
-	To      int     `json:"to"`
-	Call    int64   `json:"call,omitempty"`   // the number of the call; a request and its reply have the same
+	From    int     `json:"from"`             // the sender
+	To      int     `json:"to"`               // the receiver
+	Call    int64   `json:"call,omitempty"`   // the number of the call, which a request and its reply share
 	Reply   bool    `json:"reply,omitempty"`  // whether the message is the reply
 	Method  string  `json:"method,omitempty"` // "Raft.RequestVote"
 	Bytes   int     `json:"bytes,omitempty"`  // the size of the message as gob
-	Payload Payload `json:"-"`
-	Label   string  `json:"label,omitempty"` // shown in diagrams; if "", it follows from the other fields, see Summary
+	Payload Payload `json:"-"`                // the content of a message, a write or a command; may be nil
+	Label   string  `json:"label,omitempty"`  // shown in diagrams; if "", see Summary
 
-	N     int64  `json:"n,omitempty"`     // of a write, its number on this node; of an applied command, its index
-	Key   string `json:"key,omitempty"`   // of a state or violation
-	Value string `json:"value,omitempty"` // of a state; of a write, Cached or ""
+	N     int64  `json:"n,omitempty"`     // a write's number on this node, or an applied command's index
+	Key   string `json:"key,omitempty"`   // the name of a state, or of a violated rule
+	Value string `json:"value,omitempty"` // a state's value; for a write, Cached or ""
 
-	// Text is that of a log line, note, partition, refusal or violation. Of a timeout, it is HandlerRunning or "".
+	// Text describes a log line, note, partition, refusal or violation. For a timeout, it is HandlerRunning or "".
 	Text string `json:"text,omitempty"`
 }
 
@@ -134,7 +134,7 @@ type Checker interface {
 	Observe(e *Event) error
 }
 
-// kinds has all kinds in the order of the legend.
+// kinds lists all kinds in the order of the legend.
 var kinds = []Kind{Send, Deliver, Drop, Duplicate, Timeout, Crash, Restart, Partition,
 	Save, Durable, Apply, LogLine, State, Refused, Note, Violation}
 

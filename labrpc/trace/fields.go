@@ -14,14 +14,14 @@ type Fields struct {
 	Changes []FieldChange    `json:"changes"`           // in the order of the run
 	Replies map[int64]string `json:"replies,omitempty"` // by call: the line that last assigned to the reply
 
-	// Code holds the student's files that these lines are in, by their names. The process of a test does not have the
-	// files, so it leaves Code nil; see [Fields.AddCode] and [WithCode].
+	// Code holds the student's files that these lines are in, by their names. A test process does not read the files,
+	// so it leaves Code nil; see [Fields.AddCode] and [WithCode].
 	Code map[string]string `json:"code"`
 }
 
 // A FieldChange is a new value of a field of a node.
 type FieldChange struct {
-	After int64         `json:"after"` // the event or the step before it
+	After int64         `json:"after"` // the event or the step after which the field changed
 	At    time.Duration `json:"at"`
 	Node  int           `json:"node"`
 	Field string        `json:"field"`           // "matchIndex[1]"
@@ -31,7 +31,7 @@ type FieldChange struct {
 
 // AddCode sets Code. files holds the student's files by their base names.
 func (f *Fields) AddCode(files map[string][]byte) {
-	places, _ := json.Marshal(f) // it has only numbers and strings
+	places, _ := json.Marshal(f) // it contains only numbers and strings
 	f.Code = codeFor(places, files)
 }
 

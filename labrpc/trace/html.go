@@ -53,7 +53,7 @@ const textMax = 2000
 // Time runs from top to bottom, and each node has a lane. The order of events is
 // exact. Distances are proportional to time, except that long pauses are shortened
 // and many events in a short time are spread out. The background is shaded while
-// links are cut. Each event that is evidence has its whole label. Repeated calls without
+// links are cut. Each event that is evidence shows its whole label. Repeated calls without
 // an effect are folded, until the reader unfolds them.
 //
 // The page opens at the first event that is evidence of the violation, or with

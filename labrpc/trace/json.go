@@ -13,7 +13,7 @@ import (
 const DefaultPayloadMax = 512
 
 // A Writer writes a trace as JSON lines: the header, and then one line for each
-// event. Each line is one Write, so that the file has only complete lines if the
+// event. Each line is one Write, so that the file contains only complete lines if the
 // process dies.
 type Writer struct {
 	w          io.Writer
@@ -50,8 +50,8 @@ func (w *Writer) line(v any) error {
 	return nil
 }
 
-// Write writes a trace as JSON lines. Payloads are cut to [DefaultPayloadMax] bytes. Those
-// of the events that matter for a violation may be larger.
+// Write writes a trace as JSON lines. Payloads are cut to [DefaultPayloadMax] bytes. The payloads of events that matter
+// for a violation may be larger.
 func Write(w io.Writer, h Header, events []Event) error {
 	buffered := bufio.NewWriter(w)
 	out, err := NewWriter(buffered, h, 0)
@@ -171,8 +171,7 @@ func (t *Trace) parseEvent(line []byte) error {
 	return nil
 }
 
-// Rendered is the payload of an event that was read from a file. It has only the
-// text.
+// Rendered is the payload of an event that was read from a file. It holds only the text.
 type Rendered string
 
 // Text returns the text, cut to about max bytes.

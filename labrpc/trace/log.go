@@ -23,7 +23,7 @@ type Options struct {
 	// Stream may be nil. Otherwise the log writes the trace to it as JSON lines
 	// during the run, so that the trace is complete if the process dies. There is
 	// one Write for the header and one for each event. The header is written by
-	// NewLog if it has the names of the nodes, and otherwise before the first event.
+	// NewLog if it contains the names of the nodes, and otherwise before the first event.
 	// After an error the log stops writing; see [Log.StreamErr].
 	Stream io.Writer
 
@@ -89,7 +89,7 @@ func (l *Log) begin() (err error) {
 // were added.
 func (l *Log) Watch(checkers ...Checker) { l.checkers = append(l.checkers, checkers...) }
 
-// NameNode sets the name of a node. Stream has only the names that are set before
+// NameNode sets the name of a node. Stream receives only the names that are set before
 // the header is written.
 func (l *Log) NameNode(node int, name string) {
 	for len(l.header.Nodes) <= node {
@@ -196,8 +196,7 @@ func (l *Log) Violations() []*RuleError { return l.broken }
 // Err returns the first error of a checker, or nil.
 func (l *Log) Err() error { return l.err }
 
-// StreamErr returns the error because of which the log stopped writing to
-// Options.Stream, or nil.
+// StreamErr returns the error that stopped the log from writing to Options.Stream, or nil.
 func (l *Log) StreamErr() error { return l.streamErr }
 
 // Hash returns a hash of all events so far. It does not include causes and sizes,
@@ -221,8 +220,7 @@ func (l *Log) Event(id int64) *Event {
 	return &l.chunks[i/chunkSize][i%chunkSize]
 }
 
-// Trace returns a copy of the events in memory, at most Options.Keep. Events[0].ID
-// - 1 older events are missing.
+// Trace returns a copy of the events in memory, at most Options.Keep. The events before Events[0] are missing.
 func (l *Log) Trace() Trace {
 	from := max(l.first, l.total-int64(l.opt.Keep)+1)
 	t := Trace{Header: l.header, Events: make([]Event, 0, l.total-from+1)}
@@ -235,5 +233,5 @@ func (l *Log) Trace() Trace {
 // A Trace is a recorded run. Older events may be missing.
 type Trace struct {
 	Header Header
-	Events []Event // with consecutive IDs
+	Events []Event // their IDs are consecutive
 }

@@ -15,7 +15,7 @@ type page struct {
 	Before    int         `json:"before"` // the number of events before Events
 	After     int         `json:"after"`
 	Lanes     []lane      `json:"lanes"`
-	Nodes     []string    `json:"nodes"` // the names of all nodes, also of those without a lane
+	Nodes     []string    `json:"nodes"` // the names of all nodes, including nodes without a lane
 	Words     []string    `json:"words"` // the strings to which the numbers in Events refer; the first is ""
 	Events    []pageEvent `json:"events"`
 	Violation int         `json:"violation"` // its index in Events, or -1
@@ -69,7 +69,7 @@ func (w *words) of(s string) int {
 	return n
 }
 
-// pageOf returns the data for t. events has the events of t and the violation.
+// pageOf returns the data for t. events holds the events of t and the violation.
 func pageOf(t Trace, events []Event, f failure, opt HTMLOptions) page {
 	from := max(0, len(events)-opt.Max)
 	if f.at >= 0 {

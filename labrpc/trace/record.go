@@ -7,11 +7,11 @@ import (
 	"sync"
 )
 
-// A Record keeps events of a run, so that a violation can name those that led to it. It is
+// A Record keeps events of a run, so that a violation can name the events that led to it. It is
 // a [Checker] that reports no violations.
 type Record struct {
-	Only func(e *Event) bool // whether to keep an event; nil means all events
-	Keep int                 // the newest events, at least so many, are kept; 0 means all events
+	Only func(e *Event) bool // reports whether to keep an event; nil keeps all events
+	Keep int                 // the minimum number of newest events to keep; 0 keeps all events
 
 	mu     sync.Mutex
 	events []*Event // guarded by mu; the elements never change
@@ -40,7 +40,8 @@ func (r *Record) Since(id int64) []*Event {
 	return slices.Clip(r.events[i:])
 }
 
-// Latest returns the ID of the newest event, or 0 if there is none. Calls and Since accept it later.
+// Latest returns the ID of the newest event, or 0 if there is none. Pass it to Calls or Since later to get what has
+// happened in between.
 func (r *Record) Latest() int64 {
 	r.mu.Lock()
 	defer r.mu.Unlock()

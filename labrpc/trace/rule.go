@@ -24,7 +24,7 @@ type Rule struct {
 	Async bool
 }
 
-// A RuleKind says how a rule can be violated.
+// A RuleKind describes how a rule can be violated.
 type RuleKind string
 
 const (
@@ -44,7 +44,7 @@ func (r Rule) String() string {
 	return fmt.Sprintf("%s (%s)", text, r.Source)
 }
 
-// Rules are those of a lab: the text that a failure shows, by the rule's name.
+// Rules maps the name of each rule of a lab to the text that a failure shows.
 type Rules map[string]string
 
 // Explained declares rules and returns their texts.
@@ -57,8 +57,8 @@ func Explained(rules ...Rule) Rules {
 	return texts
 }
 
-// Broken returns the violation of a rule. Values with a method Evidence, which returns the ID of an
-// event, add this event to the evidence.
+// Broken returns an error for the violation of a rule. If an argument has a method Evidence that returns the ID of an
+// event, Broken adds that event to the evidence.
 func (r Rules) Broken(rule, format string, args ...any) *RuleError {
 	b := &RuleError{Rule: rule, Text: fmt.Sprintf(format, args...), Why: r[rule], Form: format}
 	b.declared = declared.find(rule, b.Why)
@@ -71,7 +71,7 @@ func (r Rules) Broken(rule, format string, args ...any) *RuleError {
 	return b
 }
 
-// BrokenAt is Broken with the event that shows the violation and its node.
+// BrokenAt is like Broken, and also records the event that shows the violation and that event's node.
 func (r Rules) BrokenAt(rule string, e *Event, format string, args ...any) *RuleError {
 	b := r.Broken(rule, format, args...)
 	b.Nodes = []int{e.Node}
@@ -110,7 +110,7 @@ func (d *declarations) find(name, text string) *Rule {
 }
 
 // guess returns the rule of which only the name is known, or the zero Rule. Of several rules it returns the last one,
-// because a lab declares its rules after the labs that it imports. Async is set only if all of them have it, so that a
+// because a lab declares its rules after the labs that it imports. Async is set only if all of them set it, so that a
 // wrong guess cannot fail a correct program.
 func (d *declarations) guess(name string) Rule {
 	d.mu.Lock()

@@ -4,7 +4,7 @@ import "strings"
 
 // StatesAt returns the states of the nodes after the event with the given ID: a
 // value for each node and key. A crash removes the states of a node. Nodes without
-// states are missing. The result only includes what is in events.
+// states are missing. Only the given events are considered.
 func StatesAt(events []Event, id int64) map[int]map[string]string {
 	states, _ := nodesAt(events, id)
 	return states

@@ -12,13 +12,13 @@ type messageType struct {
 	reply  bool
 }
 
-// described has the types whose String methods describe messages. It only changes while
+// described holds the types whose String methods describe messages. It only changes while
 // packages are initialised.
 var described = make(map[messageType]reflect.Type)
 
-// Describe sets the types that describe the messages of a method in diagrams and short
-// runs: what their String methods return, such as "append 4–5 after 3 (term 2)". A program
-// may send its own types if they have the same fields and perhaps others. reply may be nil.
+// Describe registers the types whose String methods describe the messages of a method in diagrams and short runs, as in
+// "append 4–5 after 3 (term 2)". A program may send types of its own, if they include the same fields. reply may be
+// nil.
 //
 // The package that defines the messages of a lab calls Describe when it is initialised.
 func Describe(method string, request, reply fmt.Stringer) {

@@ -7,7 +7,7 @@ import (
 	"strconv"
 )
 
-// busy is the number of messages from which on a run is busy with messages.
+// busy is the smallest number of messages that Traffic reports.
 const busy = 1000
 
 // Traffic describes the messages of a run that has not ended: "20,000 messages so far, most of them

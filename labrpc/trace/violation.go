@@ -15,7 +15,8 @@ type RuleError struct {
 	Nodes    []int   // the nodes involved
 	Evidence []int64 // the events that show the violation
 
-	// Form is the format of Text, and Values are its values. So violations can be compared without reading the text.
+	// Form is the format string of Text, and Values are its arguments. They let callers compare violations without
+	// parsing the text.
 	Form   string
 	Values []string
 
@@ -75,7 +76,7 @@ func (e *RuleError) Because(explanation string) *RuleError {
 	return e
 }
 
-// Cite adds events to the evidence. 0 stands for no event.
+// Cite adds events to the evidence. It ignores the ID 0.
 func (e *RuleError) Cite(events ...int64) {
 	e.Evidence = append(e.Evidence, events...)
 	slices.Sort(e.Evidence)
@@ -85,7 +86,7 @@ func (e *RuleError) Cite(events ...int64) {
 	}
 }
 
-// A CheckerFunc is a [Checker]. It returns nil if there is no violation.
+// A CheckerFunc is a function that implements [Checker]. It returns nil if there is no violation.
 type CheckerFunc func(e *Event) *RuleError
 
 func (f CheckerFunc) Observe(e *Event) error {
@@ -108,7 +109,7 @@ type failure struct {
 	evidence []int64 // the IDs of events, sorted
 }
 
-// failureOf returns the failure in events[at]. The evidence has the given events and the
+// failureOf returns the failure in events[at]. The evidence consists of the given events and the
 // cause of the violation. The event just before it is not included unless it is given,
 // because it is the cause of every violation for which no other is known.
 func failureOf(events []Event, at int, given []int64) failure {

@@ -1,4 +1,4 @@
-// Package tracetest has functions for the tests of checkers.
+// Package tracetest provides helpers for testing checkers.
 package tracetest
 
 import (

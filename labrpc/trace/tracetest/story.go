@@ -33,7 +33,7 @@ func (s *Story) Add(e trace.Event) (id int64) {
 	return id
 }
 
-// Payload returns a message as nodes send it.
+// Payload encodes a message in the same way as a node that sends it.
 func (s *Story) Payload(message any) trace.Payload {
 	m, err := wire.Marshal(message)
 	require.NoError(s.t, err)
