@@ -36,7 +36,7 @@ func (v Verdict) String() string { return [...]string{"legal", "illegal", "unkno
 type Report struct {
 	Verdict Verdict
 	Calls   int              // the number of checked calls
-	Keys    int              // the number of their objects
+	Keys    int              // the number of objects that they use
 	Breach  *trace.RuleError // the violation; nil if Legal
 
 	// Picture writes an HTML page with the last calls before the violation. It is nil
@@ -85,7 +85,7 @@ type object[S comparable, I any, O comparable] struct {
 	model  *Model[S, I, O]
 	key    string
 	calls  []*record[I, O] // in the order in which they began
-	events []event[I, O]   // of these calls, in order
+	events []event[I, O]   // the events of these calls, in order
 	open   int             // the number of open calls
 	name   func(labrpc.NodeID) string
 

@@ -17,9 +17,8 @@
 // is much faster, because linearizability is a local property (Herlihy and Wing,
 // "Linearizability: A Correctness Condition for Concurrent Objects", 1990).
 //
-// The result is [Legal], [Illegal] or [Unknown]. It is Illegal only if there is no valid
-// order, and Unknown if there are too many orders to try. The tests compare the results
-// with those of porcupine.
+// The result is [Legal], [Illegal] or [Unknown]. It is Illegal only if there is no valid order, and Unknown if there
+// are too many orders to try. The tests compare the results with porcupine's.
 //
 // A call that never returns may or may not have taken effect. Therefore the history
 // of a service that never replies is legal, and a test must check separately that

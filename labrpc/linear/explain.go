@@ -65,7 +65,7 @@ const (
 // An explanation describes why the calls of an illegal object fit no order.
 type explanation[S comparable, I any, O comparable] struct {
 	*object[S, I, O]
-	left int // steps
+	left int // the steps that the search may still take
 
 	call     *record[I, O]          // whose return fits no order
 	begun    int                    // the number of calls that had begun by then
@@ -271,8 +271,8 @@ func (e *explanation[S, I, O]) described(r *record[I, O], returned string) strin
 		r.client, input, returned, output, from, trace.Seconds(r.returnedAt))
 }
 
-// evidence returns the IDs of the replies with the results that exclude each other. The
-// last one is that of the wrong call.
+// evidence returns the IDs of the replies with the results that exclude each other. The last ID belongs to the wrong
+// call.
 func (e *explanation[S, I, O]) evidence() (ids []int64) {
 	for _, r := range append(slices.Clone(e.contrary), e.call) {
 		if reply := r.cause(); reply != nil {

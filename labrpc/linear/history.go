@@ -32,7 +32,7 @@ type History[S comparable, I any, O comparable] struct {
 
 	last atomic.Int64 // the number of the latest event
 
-	name    func(labrpc.NodeID) string  // of a node; set by Watch, like the next field
+	name    func(labrpc.NodeID) string  // returns a node's name; set by Watch, like the next field
 	arrived atomic.Pointer[trace.Event] // the latest reply that arrived at a node, or nil
 
 	mu      sync.Mutex
@@ -231,7 +231,7 @@ func (h *History[S, I, O]) calls() []*record[I, O] {
 // the failed run.
 const PictureFile = "history.html"
 
-// CallsChecked is the name of the number of checked calls in the result of a run.
+// CallsChecked is the key in a run's counts for the number of checked calls.
 const CallsChecked = "calls checked"
 
 // Watch checks the history at the end of the run w, unless the run has already

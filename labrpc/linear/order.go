@@ -2,7 +2,7 @@ package linear
 
 import "slices"
 
-// A level has the configurations that are possible before an event, in the order in which they are tried.
+// A level holds the configurations that are possible before an event, in the order in which they are tried.
 type level[S comparable] struct {
 	set[S]
 	depth []int // the number of calls that have taken effect since the last event, by configuration

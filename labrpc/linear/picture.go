@@ -12,7 +12,7 @@ import (
 )
 
 const (
-	pictureCalls  = 60 // a picture has at most so many calls if possible
+	pictureCalls  = 60 // a picture shows at most this many calls if possible
 	earlierFaults = 5  // faults shown from before the first call
 )
 

@@ -12,7 +12,7 @@ import (
 // linearization.) The method order looks for one valid order of all events. The method
 // next, for explanations, keeps all configurations that are possible after an event.
 //
-// A call that does not change the state and has the right output takes effect
+// A call that does not change the state and returns the right output takes effect
 // immediately, because waiting cannot help. Therefore any number of reads adds no
 // configurations.
 type search[S comparable, I any, O comparable] struct {
@@ -22,8 +22,8 @@ type search[S comparable, I any, O comparable] struct {
 	blank   *record[I, O] // a call whose output is ignored, or nil
 
 	slots   []*record[I, O]       // the running calls
-	used    slots                 // that belong to a running call
-	slot    map[*record[I, O]]int // of each running call
+	used    slots                 // the slots that belong to a running call
+	slot    map[*record[I, O]]int // the slot of each running call
 	configs []config[S]           // the possible configurations
 }
 
@@ -132,8 +132,8 @@ func (s *search[S, I, O]) explore(seen *set[S], visit func(config[S]) (further b
 	return true
 }
 
-// settled returns c after those of some running calls that do not change its state
-// and have the right output.
+// settled returns c after applying each running call in some that does not change the state and returns the right
+// output.
 func (s *search[S, I, O]) settled(c config[S], some slots) config[S] {
 	for slot := range some.without(c.done).all {
 		r := s.slots[slot]
@@ -147,7 +147,7 @@ func (s *search[S, I, O]) settled(c config[S], some slots) config[S] {
 	return c
 }
 
-// step returns the state after a call, and whether the call has the right output.
+// step returns the state after a call, and whether the call's output is right.
 func (s *search[S, I, O]) step(state S, r *record[I, O]) (next S, ok bool) {
 	*s.steps--
 	next, out := s.model.Step(state, r.in)

@@ -10,7 +10,7 @@ import (
 
 const (
 	minRows     = 4 // calls since the beginning of a table, if there are so many
-	recentRows  = 6 // latest calls that a table may show; of earlier ones it has only those that the message names
+	recentRows  = 6 // the latest calls that a table may show; earlier ones appear only if the message names them
 	notReturned = "not returned"
 )
 

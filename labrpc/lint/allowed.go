@@ -1,9 +1,9 @@
 package lint
 
-// Submissions import packages labrpc and labgob, which the harness uses too. The tables in this file have a decision
-// for each of their exported names. A key is the path of a package, or a path and a type, whose methods and fields
-// follow. Lint refuses every name that is not in allowed, and TestEachExportedNameIsDecided fails if a name is in
-// neither table.
+// Submissions import packages labrpc and labgob, which the harness uses too. The tables in this file allow or refuse
+// each of their exported names. A key is the path of a package, or a path and a type, whose methods and fields follow.
+// Lint refuses every name that is not in allowed, and TestEachExportedNameIsDecided fails if a name is in neither
+// table.
 
 // harnessOnly are the names that change or show how a run is made.
 var harnessOnly = map[string][]string{
@@ -14,7 +14,7 @@ var harnessOnly = map[string][]string{
 		"Wrote", // the history of fields
 		"RaceEnabled", "SetPrinter",
 	},
-	"distlabs/labrpc.Env": {"Apply"}, // the checkers take its events for those of a service
+	"distlabs/labrpc.Env": {"Apply"}, // the checkers would mistake its events for a service's
 }
 
 // harnessSignatures are the types of the methods in harnessOnly. An interface with such a method can call it.

@@ -28,8 +28,8 @@ func (k *checker) checkNames() {
 var undefined = regexp.MustCompile(`undefined: (\w+)$|` +
 	`undefined \(type \*?(\w+)(?:\[.*\])? has no field or method (\w+)`)
 
-// Explain returns a line for each name that compiler errors call undefined and that an excluded file
-// declares. excluded has the texts of such files.
+// Explain returns a line for each name that the compiler errors report as undefined and that an excluded file declares.
+// excluded holds the texts of such files.
 func Explain(errors []string, excluded map[string][]byte) (lines []string) {
 	for _, name := range slices.Sorted(maps.Keys(excluded)) {
 		declared := source.Declared(excluded[name])

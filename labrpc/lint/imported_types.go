@@ -10,9 +10,9 @@ import (
 // Lint does not read imported packages. This file lists which of their types and functions may
 // occur in the initial value of a package-level variable.
 
-// plainTypes are types of other packages that have no state, in addition to those of
-// isOurs. The values are the beginnings of the names of the methods that do not change
-// the receiver. A nil value means that no method changes it.
+// plainTypes are types of other packages that have no state, in addition to the types that isOurs accepts. The values
+// are the beginnings of the names of the methods that do not change the receiver. A nil value means that no method
+// changes it.
 var plainTypes = map[string][]string{
 	"time.Duration": nil, "time.Month": nil, "time.Weekday": nil,
 	"encoding/binary.ByteOrder": nil, "reflect.Type": nil, "reflect.Kind": nil, "encoding/json.Number": nil,
@@ -74,8 +74,8 @@ func isPlainPointer(t *types.Pointer) bool {
 	return slices.Contains([]string{"regexp.Regexp", "strings.Replacer", "log.Logger", "log/slog.Logger"}, name)
 }
 
-// purePackages have functions whose results have no state. This does not apply to names
-// that begin with New or Make.
+// purePackages are the packages with functions whose results have no state. This does not apply to names that begin
+// with New or Make.
 var purePackages = []string{
 	"bytes", "cmp", "crypto/md5", "crypto/sha1", "crypto/sha256", "crypto/sha512", "encoding/base64",
 	"encoding/binary", "encoding/hex", "encoding/json", "errors", "fmt", "hash/adler32", "hash/crc32", "hash/crc64",

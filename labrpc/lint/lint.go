@@ -30,7 +30,7 @@ import (
 
 // A Finding is a mistake at one place.
 type Finding struct {
-	File      string // as given to Check
+	File      string // the file's name as given to Check
 	Line, Col int    // from 1
 	Rule      string // such as "PackageState"
 	Text      string // what was found, why it is wrong, and what to do instead
@@ -78,10 +78,10 @@ func Refused(lab course.Lab, files map[string][]byte) []Finding {
 	return ordered(slices.DeleteFunc(refuse(lab, files).found, func(f Finding) bool { return f.Warning }))
 }
 
-// Refusal begins the report about a submission with errors.
+// Refusal is the first sentence of the report about a submission with errors.
 const Refusal = "the code violates a rule that applies to all labs"
 
-// Refusal returns an error in the format of the grader.
+// Refusal formats a finding that is an error, as the grader reports it.
 func (f Finding) Refusal() string {
 	return fmt.Sprintf("%s:%d: %s: %s", f.File, f.Line, f.Rule, f.Text)
 }

@@ -13,8 +13,8 @@ import (
 var lacking = regexp.MustCompile(`undefined: (\w+)\.(\w+)$|` +
 	`undefined \(type \*?(\w+)\.(\w+) has no field or method (\w+)`)
 
-// ExplainVersion returns a line about compiler errors that a program for a newer version of Go may
-// cause, or none. version is that of the grader.
+// ExplainVersion returns a line about compiler errors that may mean that the program needs a newer version of Go, or no
+// line. version is the grader's version of Go.
 func ExplainVersion(errors []string, version string) []string {
 	var names []string
 	for _, line := range errors {

@@ -267,7 +267,7 @@ func (k *checker) changedByCall(call *ast.CallExpr, e ast.Expr, seen map[types.O
 	}
 	path, name := k.Qualified(call.Fun)
 	if !k.holdsRef(e) && (arg != 0 || !slices.Contains([]string{"slices", "maps", "sort"}, path)) {
-		return nil // its type is unknown, and may be that of a function
+		return nil // its type is unknown, and may be a function type
 	}
 	switch path {
 	case "slices", "maps":
@@ -376,8 +376,8 @@ func isInterface(t types.Type) bool {
 	return !param && types.IsInterface(t)
 }
 
-// isUnknown reports whether a type is not known, like that of a variable of an imported
-// package or of the result of its functions.
+// isUnknown reports whether a type is not known, such as the type of an imported variable or of an imported function's
+// result.
 func isUnknown(t types.Type) bool { return t == nil || t == types.Typ[types.Invalid] }
 
 func under(t types.Type) types.Type {

@@ -14,16 +14,16 @@ type rule struct {
 	harmless bool // a warning about code for which no test fails
 }
 
-// Syntax is the rule of a file with a syntax error. The rest of such a file is not checked.
+// Syntax is the rule that a file with a syntax error violates. The rest of such a file is not checked.
 const Syntax = "Syntax"
 
-// MissingUnlock is the rule of a function that returns while a mutex is locked.
+// MissingUnlock is the rule that a function violates if it returns while a mutex is locked.
 const MissingUnlock = "MissingUnlock"
 
-// LockHeld is the rule of a lock that is held during a wait.
+// LockHeld is the rule that code violates if it waits while it holds a lock.
 const LockHeld = "LockHeldWhileWaiting"
 
-// HandlerWaits is the rule of a handler that waits for a Call.
+// HandlerWaits is the rule that a handler violates if it waits for a Call.
 const HandlerWaits = "HandlerWaitsForCall"
 
 const (

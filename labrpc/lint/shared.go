@@ -9,7 +9,7 @@ import (
 	"distlabs/labrpc/source"
 )
 
-// Imported packages have variables too, such as io.Discard or the tables of unicode. All nodes
+// Imported packages declare variables too, such as io.Discard or the tables of unicode. All nodes
 // share them, so the rules of readonly.go apply to them as well. One thing is different: their
 // types are not known, so a reference to them is not followed if it is returned or stored in a
 // struct.

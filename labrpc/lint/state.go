@@ -82,7 +82,7 @@ func (k *checker) checkVarSpec(s *ast.ValueSpec) {
 // checkVar checks the type, the initial value and the uses of a variable.
 func (k *checker) checkVar(name *ast.Ident, obj types.Object, state string) {
 	if r, what := k.typeState(obj.Type(), k.plain); what != "" {
-		clear(k.plain) // it also has the types that contain this one
+		clear(k.plain) // it also holds the types that contain this one
 		k.add(r, name.Pos(), "Package-level variable %s %s", name.Name, what)
 	} else if state != "" {
 		k.add(ruleState, name.Pos(), "Package-level variable %s %s", name.Name, state)

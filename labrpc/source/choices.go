@@ -10,14 +10,15 @@ import (
 	"strings"
 )
 
-// WithSeededChoices is [WithPauses] for files that also leave Go's random choices to package seeded: the order of timers,
+// WithSeededChoices is like [WithPauses], and also makes package seeded take Go's random choices: the order of timers,
 // the case of a select, the order of a map, and the global numbers of math/rand/v2. Each line keeps its number.
 //
-// Some constructs remain as they are: a range over a map whose type is declared in another package or whose key or value
-// is assigned to more than a name, sync.Map, the timers of package context, and all timers of a program that reads the
-// length or capacity of a timer's channel.
+// Some constructs remain as they are: a range over a map whose type is declared in another package or whose key or
+// value is assigned to more than a name, sync.Map, the timers of package context, and all timers of a program that
+// reads the length or capacity of a timer's channel.
 //
-// The files may not compile, for example if they pass a timer to another package. The caller should then use WithPauses.
+// The files may not compile, for example if they pass a timer to another package. The caller should then use
+// WithPauses.
 func WithSeededChoices(files map[string][]byte) (changed map[string][]byte) {
 	return rewrite(files, true)
 }
@@ -32,8 +33,8 @@ var (
 	}
 )
 
-// measuresTimers reports whether the program may call len or cap with the channel of a timer. Both are always 0 in Go, but
-// not in package seeded.
+// measuresTimers reports whether the program may call len or cap with the channel of a timer. Both are always 0 in Go,
+// but not in package seeded.
 func (p *Package) measuresTimers() (found bool) {
 	for _, f := range p.Syntax {
 		p.inspect(f, func(n ast.Node) bool {
@@ -73,8 +74,8 @@ func (in *insertion) seeded() string {
 	return in.alias + "Seeded"
 }
 
-// place returns the number of the next construct of a kind in the current function. It does not depend on lines or on the
-// names of files, so that a comment or a print statement does not change a run.
+// place returns the number of the next construct of a kind in the current function. It does not depend on lines or on
+// the names of files, so that a comment or a print statement does not change a run.
 func (in *insertion) place(kind string) uint32 {
 	name := in.function + " " + kind
 	in.constructs[name]++
@@ -124,8 +125,8 @@ func (in *insertion) isSorted(e ast.Expr) bool {
 	return path == "slices" && name == "Sorted"
 }
 
-// replacePackage replaces the package in a qualified name. The end of the file gets a use of another name of this package,
-// because its import must remain in use.
+// replacePackage replaces the package in a qualified name. The end of the file gets a use of another name of this
+// package, because its import must remain in use.
 func (in *insertion) replacePackage(n *ast.SelectorExpr, by, another string) {
 	in.replace(n.X.Pos(), n.X.End(), by)
 	if use := "\nvar _ = " + n.X.(*ast.Ident).Name + "." + another; !strings.Contains(in.ending, use) {
@@ -166,7 +167,7 @@ type placedSelect struct {
 }
 
 // seedSelect puts a select with several cases into a switch, which evaluates their operands in order. Unlike a block, a
-// switch can have the label of a break. The operands must have all their other changes already.
+// switch can be the target of a break. All other changes to the operands must have been made already.
 //
 //	switch a, b := seeded.From(c), seeded.To(d).Value(v); seeded.Select(place, a, b) { default: select {
 //	case <-a.C:

@@ -39,8 +39,8 @@ func matches(system build.Context, base string, text []byte) bool {
 	return match || err != nil // the compiler reports the error
 }
 
-// SystemOf returns the system or processor to which a file is limited because of its name, such as
-// "windows", or "" if go compiles it everywhere.
+// SystemOf returns the operating system or architecture to which a file's name limits it, such as "windows", or "" if
+// go compiles the file everywhere.
 func SystemOf(base string) string {
 	nowhere := build.Default
 	nowhere.GOOS, nowhere.GOARCH = "none", "none"
@@ -51,8 +51,8 @@ func SystemOf(base string) string {
 	return name[strings.LastIndexByte(name, '_')+1:]
 }
 
-// Declared returns the names that a file declares at its top level, as far as it can be parsed. Those
-// of methods begin with their type: "Raft.Start".
+// Declared returns the names that a file declares at its top level, as far as it can be parsed. The name of a method
+// begins with its type: "Raft.Start".
 func Declared(text []byte) (names []string) {
 	file, _ := parser.ParseFile(token.NewFileSet(), "", text, parser.SkipObjectResolution)
 	if file == nil {

@@ -19,9 +19,9 @@ func IsStudentFile(name string) bool {
 // .#raft.go, a link to a file that does not exist, while raft.go has unsaved changes.
 func isIgnored(base string) bool { return strings.HasPrefix(base, ".") || strings.HasPrefix(base, "_") }
 
-// ReadOverlay reads an overlay of the go command: the absolute paths of files, and of those that
-// replace them. A file that is removed has "". Relative paths in the overlay begin at root. An
-// overlay without a name is empty.
+// ReadOverlay reads an overlay file of the go command. The result maps the absolute path of each file to the path of
+// its replacement, or to "" if the file is removed. Relative paths in the overlay begin at root. If name is "", the
+// overlay is empty.
 func ReadOverlay(name, root string) (map[string]string, error) {
 	replace := make(map[string]string)
 	if name == "" {
@@ -63,7 +63,7 @@ func WriteOverlay(replace map[string]string, name string) error {
 }
 
 // Copy copies the student's files in some folders into another one, and returns an overlay with
-// which the go command and Read use the copies. The student may save a file after that.
+// which the go command and Read use the copies. Files that the student saves afterwards then have no effect.
 func Copy(dirs []string, overlay map[string]string, into string) (map[string]string, error) {
 	copied := maps.Clone(overlay)
 	for _, dir := range dirs {
@@ -85,8 +85,8 @@ func Copy(dirs []string, overlay map[string]string, into string) (map[string]str
 	return copied, nil
 }
 
-// StudentFiles returns the student's files in the folder of a lab, and for each the file that
-// has its text.
+// StudentFiles returns the student's files in the folder of a lab. It maps each to the file that holds its text, which
+// differs if the overlay replaces it.
 func StudentFiles(dir string, overlay map[string]string) (map[string]string, error) {
 	entries, err := os.ReadDir(dir)
 	if err != nil {

@@ -74,7 +74,7 @@ func (p *Package) Declaration(id *ast.Ident) *ast.FuncDecl {
 	return p.decls[obj]
 }
 
-// IsBuiltin reports whether a call is one of a function that belongs to the language, such as len.
+// IsBuiltin reports whether call calls the built-in function with this name, such as len.
 func (p *Package) IsBuiltin(call *ast.CallExpr, name string) bool {
 	id, ok := ast.Unparen(call.Fun).(*ast.Ident)
 	if !ok || id.Name != name {
@@ -114,7 +114,7 @@ func (p *Package) field(n ast.Expr) (field *types.Var, at ast.Expr) {
 	}
 }
 
-// Inspect calls f for the nodes in n that the same goroutine executes, and for those in them if f returns true.
+// Inspect is like [ast.Inspect], but visits only the nodes that the same goroutine executes.
 func Inspect(n ast.Node, f func(ast.Node) bool) {
 	ast.Inspect(n, func(n ast.Node) bool { return n != nil && !IsElsewhere(n) && f(n) })
 }

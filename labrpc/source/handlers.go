@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// IsHandler reports whether other nodes call a method: it has the form func (t *T) Name(args *A,
+// IsHandler reports whether other nodes call a method: its signature is func (t *T) Name(args *A,
 // reply *R), and its name is in a string such as "Raft.RequestVote". A method that is in no such
 // string may be one that only wraps a Call.
 func (p *Package) IsHandler(fn *ast.FuncDecl) bool {
@@ -43,7 +43,7 @@ func hasHandlerForm(fn *ast.FuncDecl) bool {
 	return params == 2
 }
 
-// IsRemote reports whether a call has the form peer.Call(method, args, reply).
+// IsRemote reports whether a call looks like peer.Call(method, args, reply).
 func IsRemote(call *ast.CallExpr) bool {
 	sel, ok := ast.Unparen(call.Fun).(*ast.SelectorExpr)
 	return ok && sel.Sel.Name == "Call" && len(call.Args) == 3

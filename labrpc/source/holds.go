@@ -12,7 +12,7 @@ type Line struct {
 	Line int
 }
 
-// Locked returns the mutex that the program locks at a line, or nil if it is no field.
+// Locked returns the mutex that the program locks at a line, or nil if that mutex is not a field.
 func (p *Package) Locked(at Line) (mutex *types.Var) {
 	if fn, _ := p.around(at); fn != nil {
 		for _, call := range p.lockCalls(fn) {

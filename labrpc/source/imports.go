@@ -183,7 +183,7 @@ func WithImport(text []byte, from, to string) (changed []byte, ok bool) {
 	return nil, false
 }
 
-// WithPrints returns a student's file that imports package fmt of the course.
+// WithPrints rewrites a student's file to import the course's package fmt.
 func WithPrints(text []byte) []byte { return withCourse(text, "fmt") }
 
 func withCourse(text []byte, names ...string) []byte {

@@ -8,8 +8,8 @@ import (
 
 // A Lock is a call that locks or unlocks a mutex: a value of any type with the methods Lock and Unlock.
 type Lock struct {
-	Field   *types.Var // the mutex, or nil if it is no field
-	Unlocks bool
+	Field   *types.Var // the mutex, or nil if it is not a field
+	Unlocks bool       // the call unlocks the mutex instead of locking it
 
 	of   ast.Expr // the value whose method is called
 	rest string   // from there to the mutex, such as ".mu"; may be ""
@@ -19,8 +19,9 @@ type Lock struct {
 // only when it is needed, because a long chain of calls has many long ones.
 func (l *Lock) Mutex() string { return types.ExprString(l.of) + l.rest }
 
-// Lock returns what a call does with a mutex, or nil. A method of the program is such a call, too,
-// if it leaves a mutex of its receiver locked, or unlocks one that is locked: rf.lock().
+// Lock returns a description of a call that locks or unlocks a mutex, or nil for other calls. This includes a call of
+// one of the program's methods, such as rf.lock(), if the method leaves a mutex of its receiver locked, or unlocks one
+// that is locked.
 func (p *Package) Lock(call *ast.CallExpr) *Lock {
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -5,8 +5,8 @@
 //		fmt.Println(source.FuncName(f), p.IsHandler(f), p.MayWait(f.Body))
 //	}
 //
-// A command reads a program once and passes the Package on. Then all of its parts work with the same files, also if the
-// student saves one meanwhile, and give the same answer to a question such as "does this wait?".
+// A command reads a program once and passes the Package on. All parts of the command then work with the same files,
+// even if the student saves one meanwhile, and agree on questions such as whether a function waits.
 //
 // The program may contain errors. The packages that it imports are not read: they contain only
 // opaque types, one for each name that the program uses as a type.
@@ -28,8 +28,8 @@ import (
 type Package struct {
 	Files  map[string][]byte // the texts, by name
 	Set    *token.FileSet
-	Syntax []*ast.File // in the order of the names
-	Info   *types.Info
+	Syntax []*ast.File // the syntax trees, in the order of the names
+	Info   *types.Info // what the type checker has found; incomplete if the program has errors
 	Types  *types.Package
 	Errors []Error // the first syntax error of each file
 
@@ -68,7 +68,7 @@ func (p *Package) Err() error {
 
 // A place describes where identifiers are.
 type place struct {
-	imports map[string]string // of the file: see importNames
+	imports map[string]string // the imports of the file; see importNames
 	fn      ast.Node          // see Outermost
 }
 
@@ -197,10 +197,10 @@ func (p *Package) File(name string) *ast.File {
 	return nil
 }
 
-// Position returns the place of a position in the files. Comments with the instruction line do not change it.
+// Position returns the file, line and column of a position. It ignores //line directives.
 func (p *Package) Position(at token.Pos) token.Position { return p.Set.PositionFor(at, false) }
 
-// Parent returns the node around a node, or nil.
+// Parent returns the node that directly contains n, or nil.
 func (p *Package) Parent(n ast.Node) ast.Node { return p.parents[n] }
 
 // Outermost returns the outermost function around an identifier, an *ast.FuncDecl or *ast.FuncLit,

@@ -10,8 +10,8 @@ import (
 // A Wait is something for which a goroutine may wait in virtual time: a remote call, a sleep, a
 // channel, a WaitGroup or a Cond.
 type Wait struct {
-	At     ast.Node // nil if there is no wait
-	Blocks bool     // others that need a lock that the goroutine holds wait as well, see [Package.Waits]
+	At     ast.Node // where the goroutine waits; nil if there is no wait
+	Blocks bool     // the wait blocks others that need a lock that the goroutine holds; see [Package.Waits]
 
 	kind string        // "a send on "; may be ""
 	of   ast.Expr      // the channel or the method; nil for a select
@@ -33,7 +33,7 @@ func (w Wait) String() string {
 // Text returns an expression as a message shows it.
 func Text(e ast.Expr) string { return Shorten(types.ExprString(e)) }
 
-// Shorten cuts a long piece of code, because each line of a file may have a message that shows it.
+// Shorten truncates a long piece of code, because there may be a message that quotes it for each line of a file.
 func Shorten(code string) string {
 	if len(code) <= 100 {
 		return code
@@ -78,7 +78,7 @@ func (p *Package) Waits(n ast.Node) Wait {
 }
 
 // Blocked returns the waits in a node during which a lock that the goroutine holds stays locked,
-// also those in the functions of the package that it calls.
+// including the waits in the functions of the package that it calls.
 func (p *Package) Blocked(n ast.Node) (all []Wait) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
