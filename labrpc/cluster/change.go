@@ -13,10 +13,10 @@ type changer struct {
 	server Server
 
 	mu       sync.Mutex      // protects the fields below
-	servers  []labrpc.NodeID // of the last order; nil if there was none
+	servers  []labrpc.NodeID // the servers of the last order; nil if there was none
 	done     bool            // this change is complete
 	possible bool            // the student's code has shown that it can change the servers
-	current  []labrpc.NodeID // with which it can show this without a change; nil if they are unknown
+	current  []labrpc.NodeID // the present servers, for a change that tests possible; nil if unknown
 }
 
 // order sets the servers. The same order may arrive several times.
@@ -28,7 +28,7 @@ func (c *changer) order(servers []int) {
 	}
 }
 
-// try sets the servers that the service has now, and reports whether they can be changed.
+// try records the service's present servers, and reports whether they can be changed.
 func (c *changer) try(current []labrpc.NodeID) (possible bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -12,19 +12,19 @@ import (
 
 // A Client is a process that uses the service of a running cluster.
 type Client struct {
-	Control *control.Client // of the cluster
-	Env     *labrpc.Env
+	Control *control.Client // the control interface of the cluster
+	Env     *labrpc.Env     // the client's own Env, for the student's clerks
 	Servers []labrpc.NodeID
-	// Services has an Env for each service, whose peers are its servers: first for the placement service, and then for
-	// the groups. It has one element if there are no groups.
+	// Services holds an Env for each service, whose peers are that service's servers: first the placement service, then
+	// the groups. Without groups, it holds one element.
 	Services []*labrpc.Env
 
 	transport *transport.Transport
 	ended     chan struct{} // closed when the cluster has ended
 }
 
-// Join connects this process with the cluster whose data are in a folder, as a node that the servers do
-// not know.
+// Join connects this process to the cluster whose data are in dir. It joins as an extra node that the servers cannot
+// call.
 func Join(dir string) (*Client, error) {
 	c, err := control.Open(dir)
 	if err != nil {

@@ -1,19 +1,18 @@
 // Package cluster runs a lab's nodes as processes that call each other over TCP, and its clients.
 //
-// Each lab has a program that connects the student's code with this package, in its folder "live". "lab cluster"
+// Each lab contains a program that connects the student's code with this package, in its folder "live". "lab cluster"
 // builds it and starts one process for each node. The same program is a node or a client:
 //
 //	func main() { cluster.Main(cluster.Program{Serve: serve, Commands: …}) }
 //
-// Each node has a [labrpc.Network] in which the others are proxies, so timeouts, partitions and "messages
+// Each node runs a [labrpc.Network] in which the others are proxies, so timeouts, partitions and "messages
 // wait for earlier Saves" are the same as in the tests. Its disk is a journal, and [labrpc.Env.Life]
 // counts the starts that this journal has seen.
 //
 // # Clients
 //
-// A client is a command of the program. It joins the cluster as an extra node, which the servers do not
-// know and cannot call. Its Env is for the student's clerks. Several clerks may be used at the same time, but each
-// only by one goroutine:
+// A client is a command of the program. It joins the cluster as an extra node, which the servers cannot call. Its Env
+// is for the student's clerks. Several clerks may be used at the same time, but each only by one goroutine:
 //
 //	func put(c *cluster.Client, args []string) error {
 //		fmt.Println(kvraft.MakeClerk(c.Env, c.Servers).Put(args[0], args[1]))
@@ -21,7 +20,7 @@
 //	}
 //
 // With Commands: map[string]cluster.Command{"put": put}, this function runs when the program is started as
-// "PROGRAM put DIR KEY VALUE". DIR is the folder of the cluster's data, and [control.Status] has the path
+// "PROGRAM put DIR KEY VALUE". DIR is the folder of the cluster's data, and [control.Status] contains the path
 // of the program. A method of a clerk returns only when a server has executed the command. To find out why
 // it does not, use [Client.Reach] and [Client.Control].
 package cluster
@@ -41,9 +40,9 @@ import (
 	"distlabs/labrpc/trace"
 )
 
-// A Program has what the student's code provides.
+// A Program connects the student's code with this package.
 type Program struct {
-	// Serve starts the student's server on a node. Its Env has only the servers of the same service as peers.
+	// Serve starts the student's server on a node. The peers of its Env are only the servers of the same service.
 	Serve func(env *labrpc.Env, o Options) Server
 	// Watch receives the events of the node's network, such as the messages that the node sends, without their
 	// numbers and times. It must not block. It may be nil.
@@ -51,7 +50,7 @@ type Program struct {
 	// Shows reports whether the page shows a message that the node sends. It must not block. If it
 	// is nil, the page shows none.
 	Shows func(message trace.Event, o Options) bool
-	// Commands are the functions of clients by their names.
+	// Commands holds the functions that clients can run, by name.
 	Commands map[string]Command
 }
 
@@ -59,29 +58,30 @@ type Program struct {
 type Server struct {
 	// Leads reports the term and whether the server is the leader. It is nil for labs without leaders.
 	Leads func() (term int, leader bool)
-	// Change requests that the service run on exactly these servers, and returns immediately. It is repeated until
-	// the change is done. If it is not possible at the leader, the student's code does not have this function. It is
-	// nil for labs without it.
+	// Change requests that the service run on exactly these servers, and returns immediately. It is called repeatedly
+	// until the change is done. If it returns possible == false at the leader, the student's code does not implement
+	// such changes. Change is nil for labs without them.
 	Change func(servers []labrpc.NodeID) (possible, done bool)
-	// Describe returns what only this lab reports. The values must not be changed later. It is nil if there is nothing.
+	// Describe returns the information that is specific to this lab. The values must not be changed later. It may be
+	// nil.
 	Describe func() control.Description
 	// Saved describes the state that the node has saved last, or returns nil if it cannot read it. It is called while
 	// a page shows the cluster. It is nil for labs without saved states.
 	Saved func(state []byte) *control.Saved
 }
 
-// A Command is what a client does. The arguments are those of the command line after the folder.
+// A Command is the function of a client. args are the command-line arguments after the folder.
 type Command func(c *Client, args []string) error
 
 // Options are the parameters of the servers. All but Group and First are the same for all nodes.
 type Options struct {
-	Part        string        // of the lab, such as "2B"; "" if it cannot be selected
-	Groups      int           // of servers; there is also a placement service then. 0 if there is only one service
-	Group       int           // of this server, from 1; 0 if it is in the placement service or there are no groups
+	Part        string        // the part of the lab, such as "2B"; "" if it cannot be selected
+	Groups      int           // the number of groups besides the placement service; 0 if there is only one service
+	Group       int           // this server's group, from 1; 0 in the placement service or without groups
 	First       bool          // no other node is running
 	DiskLatency time.Duration // see journal.Slow
 	FastReads   bool          // reads add no entries to the log
-	MaxDrift    float64       // above 0, a leader has leases
+	MaxDrift    float64       // the clock drift that leases allow for; 0 means no leases
 
 	// MaxState is the size of the log in bytes above which a server makes a snapshot. It is larger for large stores.
 	MaxState int

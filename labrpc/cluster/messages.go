@@ -16,7 +16,7 @@ const (
 	maxText = 60
 )
 
-// messages has the latest messages that a node has sent.
+// messages holds the latest messages that a node has sent.
 type messages struct {
 	node int // immutable
 

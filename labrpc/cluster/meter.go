@@ -28,7 +28,7 @@ type meter struct {
 	on      atomic.Bool
 
 	mu    sync.Mutex // protects the fields below
-	count int        // of requests since the last result
+	count int        // the number of requests since the last result
 	times [4096]time.Duration
 
 	// Only the goroutine that calls read uses these fields.
@@ -62,7 +62,7 @@ func (m *meter) take() (count int, times []time.Duration) {
 	return count, times
 }
 
-// read returns the latest result, or nil if no page shows the cluster. Each result has another address.
+// read returns the latest result, or nil if no page shows the cluster. Each new result is a new pointer.
 func (m *meter) read() *control.Measured {
 	now := time.Now()
 	on := now.UnixNano() < m.until.Load()
@@ -89,7 +89,7 @@ func (m *meter) read() *control.Measured {
 // describe describes the state that has been saved, or an earlier one if it is too early to read it again.
 func (m *meter) describe(now time.Time) *control.Saved {
 	if m.saved != nil && now.After(m.next) {
-		m.latest = m.saved(*m.state.Load()) // also if the state is the same: the lab's program may know more about it
+		m.latest = m.saved(*m.state.Load()) // even for the same state: its description may have changed
 		m.next = now.Add(readShare * time.Since(now))
 	}
 	return m.latest

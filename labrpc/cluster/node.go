@@ -26,34 +26,34 @@ import (
 
 const nodeCommand = "node"
 
-// An Order is what the program that has started a node writes to its standard input, as JSON. The
-// first one has Start. Each has all other fields. The node ends when its standard input is closed,
-// so it does not outlive that program.
+// An Order is a JSON message to a node's standard input, from the program that has started the node. Only the first
+// order sets Start. Every order sets all other fields. The node ends when its standard input is closed, so it does not
+// outlive that program.
 type Order struct {
 	Start     *Start   `json:",omitempty"`
-	Addresses []string // of all nodes; "" if unknown
-	Groups    [][]int  // the partition; none heals it
-	Servers   []int    `json:",omitempty"` // to which the service must be changed; none if there is no change
+	Addresses []string // the addresses of all nodes; "" if unknown
+	Groups    [][]int  // the partition; empty heals it
+	Servers   []int    `json:",omitempty"` // the servers to which the service must move; empty if there is no change
 	Measure   bool     `json:",omitempty"` // measure for some time, see [Measuring]
 }
 
 // A Start describes a node.
 type Start struct {
 	Node, Nodes int    // Nodes is the largest possible number, if nodes can be added later
-	Dir         string // for its data
+	Dir         string // the folder for its data
 	Listen      string // the address; the system selects the port if it is 0
 	AnyPort     bool   // use another port if this one is taken
-	Key         string // of the transport
+	Key         string // the key of the transport
 	Options     Options
 }
 
-// An Output is what a node writes to its standard output, as JSON.
+// An Output is a JSON message that a node writes to its standard output.
 type Output struct {
 	Address string // where it serves requests
 	control.State
 }
 
-// Arguments are those with which the program is a node.
+// Arguments are the command-line arguments that make the program run as a node.
 var Arguments = []string{nodeCommand}
 
 const (
@@ -191,9 +191,9 @@ func (s *Start) serve(p Program, env *labrpc.Env) Server {
 }
 
 // bestLog returns how long a log should become before it is replaced by a snapshot of this size, in bytes. A Save
-// encodes the whole log, so its costs grow with the log. Those of the snapshots for each entry fall with it, and grow
-// with the store. The sum is smallest if the log grows with the square root of the store. The factor was measured with
-// 256 clients.
+// encodes the whole log, so its costs grow with the log. The cost of snapshots per entry falls as the log grows, and
+// rises with the size of the store. The sum is smallest if the log grows with the square root of the store. The factor
+// was measured with 256 clients.
 func bestLog(snapshot int) int { return int(200 * math.Sqrt(float64(snapshot))) }
 
 // sizeWarning returns a function that prints a warning when a snapshot is large for the first time.
@@ -278,7 +278,7 @@ func current(m *control.Measured, all int) (servers []labrpc.NodeID) {
 	return servers
 }
 
-// states has the latest values that the student's code has passed to Env.State.
+// states holds the latest values that the student's code has passed to Env.State.
 type states struct {
 	mu     sync.Mutex // protects latest
 	latest map[string]string

@@ -3,7 +3,7 @@
 //	faults := chaos.Faults{Cluster: control, Rand: r, Report: func(node int, what string) { … }}
 //	err := faults.Run(ctx) // until ctx is done; afterwards all nodes run and reach each other
 //
-// Most faults concern a leader, because others do less harm. If the cluster has several services,
+// Most faults hit a leader, because faults of other nodes do less harm. If the cluster has several services,
 // each fault selects one of them at random.
 package chaos
 
@@ -19,7 +19,7 @@ import (
 	"distlabs/labrpc/cluster/control"
 )
 
-// A Cluster is controlled by a [control.Client].
+// A Cluster is the target of the faults. [control.Client] implements it.
 type Cluster interface {
 	Status() (control.Status, error)
 	Kill(node int) error
@@ -29,10 +29,10 @@ type Cluster interface {
 	Partition(groups ...[]int) error
 }
 
-// Network is the node of a fault that belongs to none.
+// Network is the node that Report receives for a fault that concerns no single node.
 const Network = -1
 
-// Faults are random faults, one after the other.
+// Faults injects random faults, one after the other.
 type Faults struct {
 	Cluster Cluster
 	Rand    *rand.Rand
@@ -86,7 +86,7 @@ func (f *Faults) Run(ctx context.Context) error {
 	return nil
 }
 
-// sleep waits for a random time, or until there shall be no more faults.
+// sleep waits for a random time, or until the faults must end.
 func (f *Faults) sleep(least, most time.Duration) {
 	select {
 	case <-f.ctx.Done():
@@ -129,7 +129,7 @@ func (f *Faults) killOne(node int) error {
 }
 
 // killAll kills all nodes of the service at once. What they have not saved is lost. The leader starts later than the
-// others, so that they must have everything that was acknowledged.
+// others, so that they must store everything that was acknowledged.
 func (f *Faults) killAll() error { return f.killThem(func() {}) }
 
 // killAllAtRest does the same when everything has been acknowledged.
@@ -172,7 +172,7 @@ func (f *Faults) cutOffLeader() error {
 	return f.heal()
 }
 
-// cutOffAndKill kills a leader with entries that only it has.
+// cutOffAndKill kills a leader that stores entries which no other node stores.
 func (f *Faults) cutOffAndKill() error {
 	if err := f.cutOff(); err != nil {
 		return err

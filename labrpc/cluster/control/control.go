@@ -36,19 +36,19 @@ import (
 // A Status describes a cluster.
 type Status struct {
 	Lab     string   // such as "lab5-kvraft"
-	Title   string   // of the node that leads, such as "leader"
+	Title   string   // what the lab calls the node that leads, such as "leader"
 	Program string   // the path of the program with the student's code, which is both node and client
-	Nodes   []Node   // by their numbers
+	Nodes   []Node   // indexed by node number
 	Groups  [][]int  // the partition; empty if there is none
-	Servers []int    // to which the service is or has been changed last; empty if never
+	Servers []int    // the servers of the last requested change; empty if there was none
 	Lost    []string `json:",omitempty"` // files that have been lost with their nodes
 
 	Services []Service // at least one
 	Starting bool      // the nodes have not all been started yet, so clients must wait
 }
 
-// Leader returns the leader with the highest term, or -1 if there is none. If there are several services, each of them
-// has a leader: see [Service].
+// Leader returns the leader with the highest term, or -1 if there is none. If there are several services, each elects
+// its own leader; see [Service].
 func (s Status) Leader() int {
 	all := make([]int, len(s.Nodes))
 	for i := range all {
@@ -57,7 +57,7 @@ func (s Status) Leader() int {
 	return s.LeaderOf(all)
 }
 
-// LeaderOf returns the leader of a service that has these nodes, or -1 if there is none.
+// LeaderOf returns the leader of the service that consists of these nodes, or -1 if there is none.
 func (s Status) LeaderOf(nodes []int) int {
 	leader, term := -1, -1
 	for _, i := range nodes {
@@ -76,32 +76,32 @@ type Node struct {
 	Here    bool   // it runs on this computer; otherwise the fields below are empty
 	Up      bool   // its process runs and serves requests
 	Paused  bool
-	Silent  bool // it has not reported anything for some time; only known while it measures
-	Process int  // the number of the process
+	Silent  bool // it has not reported anything for some time; only detected while it measures
+	Process int  // the process ID
 	State
 }
 
 // A State is what a node reports about itself.
 type State struct {
-	Life   int               // how often it has been started
-	Term   int               // of the leader; 0 for labs without terms
+	Life   int               // the number of times that it has been started
+	Term   int               // its current term; 0 for labs without terms
 	Leader bool              // it regards itself as the leader of this term
 	States map[string]string // the latest values of Env.State
-	// Messages are the latest ones that it has sent to other nodes, the newest first, as far as the page shows them.
+	// Messages holds the latest messages to other nodes that the page shows, the newest first.
 	Messages []Message `json:",omitempty"`
 	Description
 
-	// Changes reports that the service can be changed to other servers: the leader has shown that its code can do this.
+	// Changes reports whether the leader's code has shown that it can move the service to other servers.
 	Changes  bool
 	Measured *Measured // nil unless a page shows the cluster
 }
 
 // A Description is what the program of a lab reports about a node.
 type Description struct {
-	Ready   bool     // the node has reached what the lab waits for; always false if that is a leader
-	Columns []Value  `json:",omitempty"` // of the table that "lab cluster status" prints
+	Ready   bool     // the node has reached the lab's goal; always false if the goal is a leader
+	Columns []Value  `json:",omitempty"` // further columns for the table of "lab cluster status"
 	Files   []string `json:",omitempty"` // the names of files that are lost if this node is killed
-	Page    any      `json:",omitempty"` // what the script of the lab's page needs; remains if the node ends
+	Page    any      `json:",omitempty"` // data for the script of the lab's page; remains if the node ends
 }
 
 // A Message is a message to another node.
@@ -114,17 +114,17 @@ type Message struct {
 // A Value is a text with a name.
 type Value struct{ Name, Text string }
 
-// Measured is what a node measures while a page shows the cluster.
+// Measured holds what a node measures while a page shows the cluster.
 type Measured struct {
-	Requests     float64       // of clients, answered per second
-	Median, Most time.Duration // half of these requests, and 99 of 100, have taken no longer
+	Requests     float64       // the clients' requests answered per second
+	Median, Most time.Duration // the median and the 99th percentile of their durations
 	Saved        *Saved        // nil if it is unknown
 }
 
 // A Saved describes the state that a node has saved last.
 type Saved struct {
-	Value         // for the page
-	Servers []int // on which the service runs; empty if they have never been changed
+	Value         // the text that the page shows
+	Servers []int // the servers on which the service runs; empty if they have never been changed
 	Log     *Log  `json:",omitempty"` // nil if there is none
 }
 
@@ -132,24 +132,24 @@ type Saved struct {
 type Log struct {
 	Base     int      `json:"base"`     // the index of the last entry in the snapshot
 	From     int      `json:"from"`     // the index before the first entry in Terms
-	Terms    []int    `json:"terms"`    // of the last entries
-	Commands []string `json:"commands"` // of the same entries
-	Commit   int      `json:"commit"`   // the index up to which the node knows that its entries are committed
+	Terms    []int    `json:"terms"`    // the terms of the last entries
+	Commands []string `json:"commands"` // the commands of the same entries
+	Commit   int      `json:"commit"`   // the node's commit index
 }
 
-// A Membership is what a client needs to join a cluster as an extra node. Its number and life are
-// different for each client, so that the ids that clerks derive from them are unique.
+// A Membership holds what a client needs to join a cluster as an extra node. The pair of Node and Life is different for
+// each client, so that the IDs that clerks derive from it are unique.
 type Membership struct {
 	Node      int
 	Life      int
-	Key       string   // of the transport
-	Addresses []string // of the servers
+	Key       string   // the key of the transport
+	Addresses []string // the addresses of the servers
 	Groups    int      // see [Divide]
 
-	CallTimeout time.Duration // of the network
+	CallTimeout time.Duration // the call timeout of the network
 }
 
-// A file has the address and the key of the interface.
+// A file stores the address and the key of the interface.
 type file struct {
 	URL string
 	Key string
@@ -166,7 +166,7 @@ func Publish(dir, address, key string) error {
 	return files.Replace(filepath.Join(dir, fileName), text, 0o600)
 }
 
-// Withdraw removes the file.
+// Withdraw removes the file that [Publish] has written.
 func Withdraw(dir string) error { return files.RemoveAll(filepath.Join(dir, fileName)) }
 
 // ErrNone means that no cluster is running.
@@ -178,9 +178,9 @@ var ErrStarting = errors.New("the cluster is starting")
 // ErrSilent means that a cluster is running, but does not reply in time.
 var ErrSilent = errors.New(`the cluster does not reply. If it was stopped with Ctrl-Z, enter "fg" in its terminal`)
 
-// Find returns the control interface of the cluster that is running. Dir is the folder of all clusters,
-// which has one folder for each lab. If clusters of several labs are running, it is the one that was
-// started last. With labs, it is one of these.
+// Find returns the control interface of a running cluster. dir is the folder of all clusters, which contains one folder
+// for each lab. If several clusters are running, Find selects the one that was started last. If labs are given, it
+// considers only their clusters.
 func Find(dir string, labs ...string) (*Client, error) {
 	paths, err := fs.Glob(os.DirFS(dir), "*/"+fileName)
 	if err != nil {
@@ -231,7 +231,7 @@ func Open(dir string) (*Client, error) {
 	return c, nil
 }
 
-// Patience limits a command. Compiling the student's code may take long.
+// Patience is the time limit of a command. Compiling the student's code may take long.
 const Patience = 5 * time.Minute
 
 // quick limits a request that only reads the state.
@@ -239,7 +239,7 @@ var quick = 10 * time.Second
 
 // A Client uses the control interface of a cluster.
 type Client struct {
-	Dir  string // with the data of the cluster
+	Dir  string // the folder with the cluster's data
 	file file
 }
 
@@ -249,7 +249,8 @@ func (c *Client) Status() (s Status, err error) {
 	return s, err
 }
 
-// An Order is a request that changes nodes.
+// An Order holds the arguments of a request that changes nodes. Each method of [Client] sets only the fields that it
+// needs.
 type Order struct {
 	Node    int     `json:",omitempty"`
 	Groups  [][]int `json:",omitempty"`
@@ -265,7 +266,7 @@ func (c *Client) Kill(node int) error { return c.order("kill", Order{Node: node}
 func (c *Client) Start(node int) error { return c.order("start", Order{Node: node}) }
 
 // Restart builds the student's current code, and replaces a node by it. If the code does not compile, the
-// node continues to run, and the error has the output of the compiler.
+// node continues to run, and the error contains the output of the compiler.
 func (c *Client) Restart(node int) error { return c.order("restart", Order{Node: node}) }
 
 // Add adds a node that joins the others, and returns its number. Only some labs allow it.
@@ -277,7 +278,7 @@ func (c *Client) Add() (node int, err error) {
 // Leave lets a node give its data to the others, and ends it. Only some labs allow it.
 func (c *Client) Leave(node int) error { return c.order("leave", Order{Node: node}) }
 
-// Pause stops the process of a node, as a computer that hangs does, until Resume. It returns an error on
+// Pause suspends the process of a node until Resume, as if its computer hung. It returns an error on
 // Windows.
 func (c *Client) Pause(node int) error { return c.order("pause", Order{Node: node}) }
 
@@ -291,7 +292,7 @@ func (c *Client) Partition(groups ...[]int) error {
 }
 
 // ChangeServers makes the service run on these nodes. It does not wait until the change is complete, see
-// [Saved]. It returns an error unless the leader has shown [State.Changes].
+// [Saved]. It returns an error unless the leader reports [State.Changes].
 func (c *Client) ChangeServers(servers ...int) error {
 	return c.order("servers", Order{Servers: servers})
 }
@@ -319,7 +320,7 @@ func (c *Client) call(method, what string, body, result any) error {
 	if err != nil {
 		return err
 	}
-	client := http.Client{Timeout: Patience + 10*time.Second} // the reply has the reason
+	client := http.Client{Timeout: Patience + 10*time.Second} // the reply contains the reason
 	if method == http.MethodGet {
 		client.Timeout = quick
 	}

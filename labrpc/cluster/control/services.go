@@ -10,10 +10,10 @@ import (
 type Service struct {
 	Name   string // such as "group 2"; "" if the cluster has only one service
 	Nodes  []int
-	Leader int // or -1
+	Leader int // the leading node, or -1
 }
 
-// Of returns the service for a sentence, such as " of group 2", or "" if it is the only one.
+// Of returns a phrase that names the service in a sentence, such as " of group 2", or "" if it is the only service.
 func (s Service) Of() string {
 	switch s.Name {
 	case "":
@@ -27,7 +27,7 @@ func (s Service) Of() string {
 const placement = "placement" // the name of service 0 if there are groups
 
 // Divide returns the services of a cluster, without their leaders. With groups, service 0 is the placement service, and
-// the others are the groups. They all have the same number of nodes. Without groups there is one service.
+// the others are the groups. All services are of the same size. Without groups there is one service.
 func Divide(nodes, groups int) []Service {
 	services := make([]Service, 1+groups)
 	for i := range services {

@@ -6,7 +6,7 @@
 //	j.Write(1, state, snapshot)
 //	err = <-j.Failed() // the node must end: nothing is saved any more
 //
-// After a crash, the contents are those of one write. This is never an earlier write
+// After a crash, the journal holds the contents of one write. This is never an earlier write
 // than the last one that was reported as durable.
 //
 // If a file was damaged in another way, [Open] returns an error, with one exception: damage
@@ -44,8 +44,8 @@ type Journal struct {
 	err     error
 }
 
-// Open opens the journal in a folder, or creates it. Written is called with the number
-// of each write once it is durable, in the order of the writes. It must not call Close.
+// Open opens the journal in a folder, or creates it. The function written is called with the number of each write once
+// it is durable, in the order of the writes. It must not call Close.
 func Open(dir string, written func(number int64)) (*Journal, error) {
 	j, err := open(dir, written)
 	if err != nil {
@@ -100,7 +100,7 @@ func (j *Journal) Starts() int { return int(j.log.starts) }
 // Write replaces the contents. It returns immediately. The slices must never change. Writing
 // the same slice again costs little time.
 //
-// Writes during a sync of the disk share the next one.
+// Writes that arrive during a sync of the disk share the next sync.
 func (j *Journal) Write(number int64, state, snapshot []byte) {
 	j.mu.Lock()
 	j.waiting = append(j.waiting, number)

@@ -28,8 +28,8 @@ type log struct {
 	image          // of the last record
 	starts  uint64 // how often the log was opened
 	epoch   uint64 // the number of the current file's first image; the file is files[epoch%2]
-	records uint64 // in the current file
-	end     int64  // of these records
+	records uint64 // the number of records in the current file
+	end     int64  // the offset at which these records end
 	buffer  []byte
 }
 
@@ -52,7 +52,7 @@ type header struct {
 	Sum     uint32
 	Format  uint32
 	Epoch   uint64
-	Record  uint64 // the number of the record in its epoch; 0 has a complete image
+	Record  uint64 // the number of the record in its epoch; record 0 holds a complete image
 	Starts  uint64
 	Payload uint64 // the length of the differences that follow
 }
@@ -94,7 +94,7 @@ func openLog(files [2]file, room int64) (*log, error) {
 
 func (l *log) current() file { return l.files[l.epoch%2] }
 
-// ahead returns how many bytes a file gets when it must grow, besides those that are needed.
+// ahead returns how many bytes a file gets when it must grow, besides the bytes that are needed.
 func (l *log) ahead() int64 { return l.room / 4 }
 
 // replay reads the records at the beginning of a file. The epoch is 0 if there are none.
@@ -164,7 +164,7 @@ func (l *log) complete(contents [2][]byte) error {
 }
 
 // write makes an image durable. The caller must then set l.image. After an error the log
-// cannot be used any more, since nobody knows what the disk contains.
+// cannot be used any more, because the contents of the disk are unknown.
 func (l *log) write(next image) error {
 	if l.end > l.room+2*int64(len(next.state)+len(next.snapshot)) {
 		return l.begin(next)

@@ -9,8 +9,8 @@ import (
 // maxLines is the number of lines that are kept for the next time.
 const maxLines = 1000
 
-// A typed has the lines that were typed, the oldest first, also those of earlier times. It is the
-// history of a [term.Terminal].
+// A typed holds the lines that were typed in this and earlier sessions, the oldest first. It is the history of a
+// [term.Terminal].
 type typed struct {
 	path     string
 	lines    []string

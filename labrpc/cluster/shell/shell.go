@@ -1,4 +1,4 @@
-// Package shell executes the commands with which a person uses a service.
+// Package shell implements the command line with which a person uses a service.
 package shell
 
 import (
@@ -15,9 +15,9 @@ import (
 	"golang.org/x/term"
 )
 
-// Run executes the command args. If there is none, it reads commands from the standard input: from a person, with
-// the lines of the file history, or from a file until one of them fails. Each line of usage describes a command
-// and begins with its name.
+// Run executes the command args. If args is empty, it reads commands from the standard input. In a terminal, the file
+// history stores the typed lines. Any other input is executed until a command fails. Each line of usage describes a
+// command and begins with its name.
 func Run(usage string, execute func(args []string) error, args []string, history string) error {
 	s := shell{usage: usage, execute: execute, out: os.Stdout}
 	interrupted := make(chan os.Signal, 1)

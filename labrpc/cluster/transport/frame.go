@@ -15,15 +15,15 @@ import (
 
 // A frame is a request or its answer.
 type frame struct {
-	number  uint64 // of the request
+	number  uint64 // the number of the request
 	lost    bool   // for an answer: there is none
 	from    int    // for a request
 	method  string // for a request
 	message wire.Message
 }
 
-// A queue has the frames that have not been written yet. All frames that are added during a write
-// leave with the next one.
+// A queue holds the frames that have not been written yet. All frames that are added during a write leave with the next
+// one.
 type queue struct {
 	wake chan struct{} // has a buffer for one token
 

@@ -1,6 +1,6 @@
 // Package transport passes the messages of a [labrpc.Network] between processes over TCP.
 //
-// Each process has a network with all nodes, and runs some of them:
+// Each process holds a network with all nodes, and runs some of them:
 //
 //	t := transport.New(network, key)
 //	go t.Serve(0, listener)        // node 0 runs here
@@ -8,7 +8,7 @@
 //
 // There are two connections from each process to each node that it calls: one for large messages, such
 // as snapshots, because a leader's heartbeats would arrive too late behind them. They are opened when they
-// are needed, and again after an error. Messages may be lost, like those of the simulated network:
+// are needed, and again after an error. As in the simulated network, messages may be lost:
 //
 //   - when the connection breaks, or the other process is down. The Call then returns false at once,
 //     and not only after its timeout.
@@ -107,8 +107,7 @@ func (t *Transport) fits(method string, m wire.Message) bool {
 	return false
 }
 
-// Connect makes node one that runs in another process, and gives its address. Another call changes the
-// address.
+// Connect declares that a node runs in another process, at this address. A later call changes the address.
 func (t *Transport) Connect(node labrpc.NodeID, address string) {
 	t.mu.Lock()
 	p := t.peers[node]

@@ -13,23 +13,23 @@ import (
 	"distlabs/labrpc/course"
 )
 
-// An about describes a lab whose nodes can run as processes. The lab has it in the file live/about.json, next to the
-// program of its nodes, because it is needed before that program is compiled.
+// An about describes a lab whose nodes can run as processes. It is stored in the lab's file live/about.json, next to
+// the program of its nodes, because it is needed before that program is compiled.
 type about struct {
-	Parts   []string // that can run; the first one is the default. None if there is no choice
-	Keeps   bool     // the nodes have their data on the disk
+	Parts   []string // the parts that can run, the default first; empty if there is no choice
+	Keeps   bool     // the nodes keep their data on the disk
 	Grows   bool     // nodes can be added, and can leave with the command "leave" of the program
-	Chaos   bool     // the program has the command "chaos", for -chaos
+	Chaos   bool     // the program implements the command "chaos", for -chaos
 	Delays  bool     // the page shows the messages, and the timeouts of the program allow for cluster.Options.Delay
-	Goal    string   // what the nodes must soon have: the leader's title, or something else such as "ring"
+	Goal    string   // what the nodes must soon reach: the leader's title, or something such as "ring"
 	Reached string   // what is printed when all nodes are ready; "" if Goal is a node that leads
 	Test    string   // the arguments of "lab test" for the code that must reach the goal; the selected part follows
 	KV      []example
 	Groups  []example // commands of "lab kv" for a cluster with groups; none if the lab has no groups
 }
 
-// An example is a command of "lab kv". A lab that has one has the command "kv" in its program. If it has groups, the
-// program also has the command "distribute", which runs after each start.
+// An example is a command of "lab kv". If a lab lists examples, its program implements the command "kv". If the lab
+// supports groups, the program also implements the command "distribute", which runs after each start.
 type example struct{ Command, Effect string }
 
 // The program of a lab, and its description, are in these places of the lab's folder.

@@ -9,7 +9,7 @@ import (
 	"distlabs/labrpc/cluster/control"
 )
 
-// This file has the methods of [controller] that change the running cluster or report its state.
+// This file implements the methods of [controller] that change the running cluster or report its state.
 
 // Kill ends the process of a node at once.
 func (s *starter) Kill(number int) error {
@@ -50,7 +50,7 @@ func (s *starter) Add() (number int, err error) {
 	case !s.about.Grows:
 		err = fmt.Errorf("%s has a fixed number of nodes", s.lab)
 	case s.fixed:
-		err = errors.New("the number of nodes is that of the file with their addresses")
+		err = errors.New("the file with the addresses fixes the number of nodes")
 	case number == maxNodes:
 		err = fmt.Errorf("there are already %d nodes; start one that is down", maxNodes)
 	default:

@@ -19,13 +19,13 @@ import (
 // A source is the student's code of a lab.
 type source struct {
 	lab     string // such as "lab5-kvraft"
-	about   about  // of this lab
+	about   about  // the description of this lab
 	root    string // the folder of the course
 	overlay string // see -overlay in go help build; may be ""
 }
 
-// The names of the built programs begin with programPrefix. Each has a new name, because Windows does not
-// replace a program that is running. Those of programs that are not complete begin with partPrefix.
+// The names of the built programs begin with programPrefix. Each gets a new name, because Windows does not replace a
+// program that is running. The names of incomplete programs begin with partPrefix.
 const (
 	programPrefix = "program-"
 	partPrefix    = "part-"

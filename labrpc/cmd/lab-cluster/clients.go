@@ -79,9 +79,9 @@ func failed(err error) error {
 	return err
 }
 
-// prepareChaos changes the settings so that mistakes have consequences. Nodes that are killed lose what
-// they have not saved, as in a power failure, and there are many snapshots. The data are not those of the
-// usual cluster, because the clients need an empty store.
+// prepareChaos changes the settings so that mistakes have consequences. Nodes that are killed lose what they have not
+// saved, as in a power failure, and there are many snapshots. The data are kept apart from the usual cluster's, because
+// the clients need an empty store.
 func (o *settings) prepareChaos() error {
 	if !o.source.about.Chaos {
 		return fmt.Errorf("-chaos needs a service whose results can be checked, and %s has none", o.source.lab)

@@ -10,7 +10,7 @@ import (
 	"distlabs/labrpc/cmd/support/localpage"
 )
 
-// A controller executes the requests of clients. Its methods are those of [control.Client].
+// A controller executes the requests of clients. Its methods match the methods of [control.Client].
 type controller interface {
 	Status() control.Status
 	Kill(node int) error

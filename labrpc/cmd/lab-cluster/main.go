@@ -66,7 +66,7 @@ type settings struct {
 	here      string
 	options   cluster.Options
 	chaos     time.Duration // how long the nodes fail; 0 means never
-	seed      uint64        // of the faults
+	seed      uint64        // the seed of the faults
 }
 
 // define defines the flags. "lab cluster" sets the first three, and passes the others on; its help describes them.

@@ -141,7 +141,7 @@ type column struct {
 	value func(n control.Node) string
 }
 
-// columns returns the columns for these nodes. Those of the lab follow the term.
+// columns returns the columns for these nodes. The lab's own columns follow the term.
 func columns(nodes []control.Node) []column {
 	all := []column{{"term", func(n control.Node) string { return positive(n.Term) }}}
 	for _, n := range nodes {

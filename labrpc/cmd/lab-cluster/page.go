@@ -19,14 +19,14 @@ var pageFiles embed.FS
 // labPage is the file of a lab's program with the script for its part of the page.
 const labPage = "page.js"
 
-// A view is what the page shows. It has the fields of the status besides these.
+// A view is what the page shows: the status, and some further fields.
 type view struct {
 	control.Status
 	Leader  int   // or -1
 	Service bool  // there are clients, so the page shows their requests
 	Pauses  bool  // nodes can be paused
 	Grows   bool  // nodes can be added and can leave
-	Delay   int64 // of messages, in milliseconds
+	Delay   int64 // the delay of messages, in milliseconds
 }
 
 // handler returns the control interface and the page, which uses it.

@@ -87,7 +87,7 @@ func (s *starter) place(o settings) error {
 
 const maxNodes = 64
 
-// divide determines the number of groups. 0 means that it is that of the last time.
+// divide determines the number of groups. 0 keeps the number from the last start.
 func (s *starter) divide(groups int) error {
 	switch {
 	case groups < 0:
@@ -109,7 +109,7 @@ func (s *starter) divide(groups int) error {
 	return nil
 }
 
-// readAddresses reads a file that has the address of one node in each line.
+// readAddresses reads a file that lists the address of one node in each line.
 func readAddresses(path string) (addresses []string, err error) {
 	f, err := os.Open(path)
 	if err != nil {

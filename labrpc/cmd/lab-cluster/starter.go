@@ -18,8 +18,8 @@ import (
 // A starter starts the nodes of a cluster on this computer, and controls them.
 type starter struct {
 	source
-	dir     string // for the data of the cluster
-	key     string // of the transport
+	dir     string // the folder for the data of the cluster
+	key     string // the key of the transport
 	fixed   bool   // the addresses are given
 	options cluster.Options
 	self    string // the command that starts the program lab
@@ -27,17 +27,17 @@ type starter struct {
 	ctx     context.Context
 
 	mu      sync.Mutex // protects the fields below
-	program string     // with the student's code
+	program string     // the path of the program with the student's code
 	nodes   []*node
 	groups  [][]int         // the partition
-	servers []int           // to which the service has been changed
+	servers []int           // the servers of the last requested change
 	lost    map[string]bool // the files of nodes that have ended
 	saved   saved
 	begun   bool         // all nodes have been started
 	works   map[int]bool // the services that have reached the goal of their lab
-	named   *node        // which has been printed last as the one that leads, or nil
+	named   *node        // the node that was last printed as the leader, or nil
 	ended   bool
-	asked   time.Time // when the nodes were asked to measure
+	asked   time.Time // when measuring was last requested
 }
 
 // A node is a node of the cluster.
@@ -52,7 +52,7 @@ type node struct {
 	serves  bool     // the process has reported that it serves requests
 	paused  bool
 	report  control.State
-	heard   time.Time // when it has reported something
+	heard   time.Time // when it last reported something
 }
 
 // find returns a node that runs on this computer.
