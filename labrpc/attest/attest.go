@@ -1,14 +1,11 @@
 // Package attest sends the results of a test process to the grader that has started
 // it.
 //
-// Results are not read from standard output or from a file, because a submission
-// could write them itself. Instead, the grader gives the process two pipes. From
-// one of them this package reads a key and closes it, before any package that
-// imports labrpc is initialised. To the other it writes a statement, which is a
-// sequence of messages. Each message has a number and a code that is computed with
-// the key. So without the key, messages cannot be forged, repeated, omitted or
-// reordered. The last message states that all tests have ended, and the exit
-// status.
+// Results are not read from standard output or from a file, because a submission could write them itself. Instead, the
+// grader gives the process two pipes. From one of them this package reads a key and closes it, before any package that
+// imports labrpc is initialised. To the other it writes a statement, which is a sequence of messages. Each message has
+// a number and a code that is computed with the key. So without the key, messages cannot be forged, repeated, omitted
+// or reordered. The last message reports that all tests have ended, and contains the exit status.
 //
 // # Limits
 //

@@ -8,7 +8,7 @@ import (
 	"io"
 )
 
-// A Statement has the results of a process.
+// A Statement holds the results that a process has sent.
 type Statement struct {
 	Started bool     // the key has been read
 	Records [][]byte // the results of the runs, as JSON
@@ -16,8 +16,7 @@ type Statement struct {
 	Status  int      // the exit status, if Ended
 }
 
-// ErrForged is the error for a statement that this package has not written, or not
-// alone.
+// ErrForged is the error for a statement that this package has not written, or to which other code has added.
 var ErrForged = errors.New("the statement was not written by the test process")
 
 // maxMessage is the largest size of a message in bytes.
@@ -25,7 +24,7 @@ const maxMessage = 8 << 20
 
 // Read reads a statement. If the process died, the statement is cut off, and Read
 // returns the messages before that point without an error. The error is ErrForged
-// or an error of from.
+// or an error from reading.
 func Read(from io.Reader, key []byte) (Statement, error) {
 	var s Statement
 	for count := uint64(0); ; count++ {

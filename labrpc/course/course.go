@@ -15,13 +15,13 @@ import (
 	"strings"
 )
 
-// A Lab describes what the student's files of a lab may use, and what "lab test" must know about its parts.
+// A Lab describes what the student's files of a lab may use, and how "lab test" treats its parts.
 type Lab struct {
 	Dir      string   // the folder of the lab, which is also its name: "lab1-clocks"
 	On       []string // the folders of the labs that it builds on
-	Imports  []string // packages that its files may import, in addition to those of all labs
+	Imports  []string // packages that its files may import, besides the packages that every lab may import
 	OwnClock bool     // nodes may read the time only from their own inexact clock
-	Stubs    []Stubs  // of each part, because an instructor can make any part a bonus part
+	Stubs    []Stubs  // one for each part, because an instructor can make any part a bonus part
 	Searched []string // the parts in which "lab test" searches random schedules; nil means all
 }
 
@@ -32,8 +32,8 @@ type Stubs struct {
 	Calls string   // a method that only this part calls, if it has no stubs of its own in the lab's folder
 }
 
-// special has a row for each lab whose fields besides Dir are not empty. The instructors' table of labs,
-// which students do not have, contains the same values for On and Imports; a test compares them.
+// special holds a row for each lab that sets any field besides Dir. The instructors' table of labs, which students do
+// not receive, contains the same values for On and Imports; a test compares them.
 var special = []Lab{{
 	Dir:      "lab1-clocks",
 	OwnClock: true,
@@ -94,8 +94,8 @@ func Find(dir string) Lab {
 	return Lab{Dir: dir}
 }
 
-// Folders returns the folders with the student's files that a program of the lab consists of: its own, and
-// those of the labs that it builds on.
+// Folders returns the folders with the student's files that a program of the lab consists of: its own folder, and the
+// folders of the labs that it builds on.
 func (l Lab) Folders() []string { return append([]string{l.Dir}, l.On...) }
 
 var labFolder = regexp.MustCompile(`^lab([0-9]+)-[a-z0-9]+$`)
@@ -170,9 +170,10 @@ func Installed(program string) string {
 	return filepath.Join(filepath.Dir(program), "..", "share", "distlabs")
 }
 
-// Originals is the path of a zip archive that only a release has. It stores go.mod and the Go files that the labs' tests
-// are compiled from, as they were released, so that a student's code can be compiled as the grader compiles it. The stubs
-// are below [OriginalStubs]. Because of the dot in its name, the grader does not unpack it if a student submits it.
+// Originals is the path of a zip archive that only a release contains. It stores go.mod and the Go files that the labs'
+// tests are compiled from, as they were released, so that a student's code can be compiled as the grader compiles it.
+// The stubs are below [OriginalStubs]. Because of the dot in its name, the grader does not unpack it if a student
+// submits it.
 const (
 	Originals     = "labrpc/course/.originals.zip"
 	OriginalStubs = "stubs/"

@@ -11,9 +11,8 @@ import (
 // unfound matches what the go command prints about a package of the course that it does not find.
 var unfound = regexp.MustCompile(`(?:does not contain package|: package) distlabs/(\S+)`)
 
-// OwnModule returns what to do if the output of the go command shows that it does not find a
-// package in the course at root because of another go.mod, and otherwise "". The command "go mod
-// init", which tutorials recommend, creates one.
+// OwnModule returns advice if the go command's output shows that another go.mod hides a package of the course at root.
+// Otherwise it returns "". The command "go mod init", which tutorials recommend, creates such a file.
 func OwnModule(root, output string) string {
 	for _, m := range unfound.FindAllStringSubmatch(output, -1) {
 		for dir := path.Clean(m[1]); dir != "."; dir = path.Dir(dir) {

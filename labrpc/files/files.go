@@ -24,7 +24,8 @@ func Rename(from, to string) error {
 	return retry(inUse, func() error { return os.Rename(from, to) })
 }
 
-// Read returns the contents of a file. On Windows, it cannot be opened in the moment in which it is replaced.
+// Read returns the contents of a file. On Windows, it retries, because a file cannot be opened while it is being
+// replaced.
 func Read(path string) (contents []byte, err error) {
 	err = retry(inUse, func() error {
 		contents, err = os.ReadFile(path)

@@ -9,7 +9,7 @@ import (
 	"syscall"
 )
 
-// Lock locks a file until it is closed or the process ends. If another one has locked it, the error is [ErrLocked].
+// Lock locks a file until it is closed or the process ends. If another process has locked it, the error is [ErrLocked].
 func Lock(name string) (io.Closer, error) {
 	f, err := os.OpenFile(name, os.O_RDWR|os.O_CREATE, 0o644)
 	if err != nil {

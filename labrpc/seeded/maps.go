@@ -12,14 +12,14 @@ import (
 // one would become much slower, because all keys are sorted first.
 const mostKeys = 1024
 
-// Entries is an iteration over a map. As in Go, it skips an entry that is deleted before it is reached, and produces the
-// latest value of each entry. It may skip an entry that is added meanwhile.
+// Entries is an iteration over a map. As in Go, it skips an entry that is deleted before it is reached, and produces
+// the latest value of each entry. It may skip an entry that is added meanwhile.
 type Entries[K comparable, V any] struct {
 	Key   K
 	Value V
 
 	m      map[K]V
-	keys   []rankedKey[K]   // that have not been reached
+	keys   []rankedKey[K]   // the keys that have not been reached
 	native *reflect.MapIter // used instead of keys if Go chooses the order
 }
 
@@ -28,8 +28,8 @@ type rankedKey[K comparable] struct {
 	rank uint64
 }
 
-// Range begins an iteration. It is no iterator function, because the body of the loop would then be a function of its
-// own in stack traces.
+// Range begins an iteration. It is not an iterator function, because the body of the loop would then be a function of
+// its own in stack traces.
 func Range[M ~map[K]V, K comparable, V any](at Place, m M) *Entries[K, V] {
 	e := &Entries[K, V]{m: m}
 	if current.Load() == nil || len(m) > mostKeys || !e.sort(at) {

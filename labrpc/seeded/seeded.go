@@ -44,7 +44,7 @@ var (
 	abandoned atomic.Bool
 )
 
-// Begin lets a seed make the choices until end is called. Both must be called in the synctest bubble of the run.
+// Begin derives all choices from the seed until end is called. Both must be called in the synctest bubble of the run.
 // Meanwhile, no goroutine outside this bubble may create a timer with this package.
 func Begin(seed uint64) (end func()) {
 	if abandoned.Load() {
@@ -72,8 +72,8 @@ func Abandon() {
 	current.Store(nil)
 }
 
-// A Place identifies a construct in a program. A choice depends on the seed, the place, the virtual time, and the number
-// of earlier choices of the place at this time. So a run from which a step is removed soon continues as before.
+// A Place identifies a construct in a program. A choice depends on the seed, the place, the virtual time, and the
+// number of earlier choices of the place at this time. So a run from which a step is removed soon continues as before.
 type Place uint32
 
 // Uint64 returns the next random number of the place. It implements [rand.Source].

@@ -22,7 +22,7 @@ func After(d time.Duration) <-chan time.Time {
 	return time.After(d)
 }
 
-// A Timer replaces [time.Timer]. Unlike there, C has a length and a capacity.
+// A Timer replaces [time.Timer]. Unlike in package time, len(C) and cap(C) can differ from 0.
 type Timer struct {
 	C <-chan time.Time
 
@@ -43,8 +43,8 @@ func NewTimer(d time.Duration) *Timer {
 // AfterFunc replaces [time.AfterFunc].
 func AfterFunc(d time.Duration, f func()) *Timer { return afterFunc(d, f, startsFunc) }
 
-// Alarm is [AfterFunc] for a function that neither blocks nor uses this package. In a run, the function gets no goroutine
-// of its own, and is called before the other timers of its instant fire.
+// Alarm is [AfterFunc] for a function that neither blocks nor uses this package. In a run, the function gets no
+// goroutine of its own, and is called before the other timers of its instant fire.
 func Alarm(d time.Duration, f func()) *Timer { return afterFunc(d, f, callsFunc) }
 
 func afterFunc(d time.Duration, f func(), kind timerKind) *Timer {
@@ -73,7 +73,7 @@ func (t *Timer) Stop() bool {
 	return orZero(t.native).Stop()
 }
 
-// orZero replaces nil by a zero value. A zero Timer or Ticker then behaves like that of package time.
+// orZero replaces nil by a zero value. A zero Timer or Ticker then behaves as in package time.
 func orZero[T any](p *T) *T {
 	if p == nil {
 		return new(T)

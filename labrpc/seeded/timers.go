@@ -41,8 +41,8 @@ type timer struct {
 	offer    *offer        // of a ticker whose last tick has not been received; it is not set meanwhile
 }
 
-// An offer is a goroutine that waits until a tick is received. A ticker that the program has forgotten therefore takes no
-// processor time, as in Go.
+// An offer is a goroutine that waits until a tick is received. A ticker that the program has forgotten therefore takes
+// no processor time, as in Go.
 type offer struct {
 	cancel chan struct{}
 	ended  chan struct{}
@@ -78,8 +78,8 @@ func (t *timer) stop() (active bool) {
 	return t.unset()
 }
 
-// unset removes the timer from the heap, and takes back a time that has not been received. It reports whether it has done
-// either. run.mu must be held, and is released while an offer ends.
+// unset removes the timer from the heap, and takes back a time that has not been received. It reports whether it has
+// done either. run.mu must be held, and is released while an offer ends.
 func (t *timer) unset() (active bool) {
 	for t.offer != nil {
 		o := t.offer

@@ -7,7 +7,8 @@ import (
 	"strings"
 )
 
-// Source is the source of this package. It can change what the grader stores about a run.
+// Source holds the source files of this package. The grader hashes them, because they can change what it stores about a
+// run.
 //
 //go:embed *.go
 var Source embed.FS
@@ -20,10 +21,10 @@ const (
 	Exit        = "Exit"
 )
 
-// Late is the state of a process that has exceeded its limit, which follows.
+// Late is the prefix of the state of a process that has exceeded its time limit. The limit follows it.
 const Late = "timed out after "
 
-// endings has the messages about panics and about processes that end before their tests. This is
+// endings holds the messages about panics and about processes that end before their tests. This is
 // the only place: all commands that run tests and the grader print them, also if the panic was
 // caught. To add a message, add an entry. The first one that matches counts.
 var endings = []struct {

@@ -96,8 +96,8 @@ func Addresses(text string) (all []uintptr) {
 	return all
 }
 
-// Unreadable returns the message for a text that this package cannot parse. what names the text, and version is that of
-// the Go that has printed it.
+// Unreadable returns the message for a text that this package cannot parse. what names the text, and version is the
+// version of Go that has printed it.
 func Unreadable(what, version string) string {
 	return "the course cannot read " + what + " in the format of " + version
 }

@@ -1,7 +1,7 @@
 // Package stack parses the stacks of goroutines and the reports of data races, as the
 // Go runtime and the race detector print them.
 //
-// Go does not promise these formats, so no other package reads them.
+// Go does not guarantee these formats, so no other package reads them.
 //
 // It also explains panics, fatal errors and other early ends of a process. All these
 // messages are in one table, in endings.go. To add one, add an entry there.
@@ -57,8 +57,8 @@ func (g Goroutine) Stack() []Frame {
 	return append(slices.Clip(g.Frames), g.Creator)
 }
 
-// Panicking returns the frames of the code that has panicked, if the stack is that of a deferred
-// call. Otherwise it returns all frames.
+// Panicking returns the frames of the code that has panicked, if the stack was taken in a deferred call. Otherwise it
+// returns all frames.
 func (g Goroutine) Panicking() []Frame {
 	at := slices.IndexFunc(g.Frames, func(f Frame) bool { return f.Func == "panic" })
 	return g.Frames[at+1:]

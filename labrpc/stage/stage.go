@@ -2,7 +2,7 @@
 // logs or states of the nodes. All pages use it.
 //
 // The scripts in the folder page are modules: stage.js draws one moment, scene.js describes a
-// moment of a run for it, and player.js has the buttons and keys. The comment of scene.js describes
+// moment of a run for it, and player.js implements the buttons and keys. The comment of scene.js describes
 // a run. fields.js lists the student's variables. A page without modules uses [Script].
 package stage
 

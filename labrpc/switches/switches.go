@@ -21,9 +21,10 @@ const (
 	Reached = "DISTLABS_REACHED"
 )
 
-// The types of the functions that the program calls. It may declare uint16 and byte itself.
+// The types of the functions that the program calls. They are aliases, because the program may redeclare uint16 and
+// byte.
 type (
-	Number = uint16 // of a statement, so that no index is outside of the arrays below
+	Number = uint16 // a statement's number; no value is out of range for the arrays below
 	Bit    = byte
 )
 
@@ -78,8 +79,8 @@ func If(n uint16) byte {
 	return leftOut[n]
 }
 
-// Decides returns 0. The program calls it if a condition has a value that differs from the one that
-// it has if it is left out.
+// Decides returns 0. The program calls it when leaving a condition out would change its value, which records that the
+// run depends on the condition.
 //
 //go:norace
 func Decides(n uint16) byte {
@@ -125,7 +126,7 @@ func Begin() {
 }
 
 // Needed returns the statements that may have changed the current run, in ascending order. Without
-// the others, it is the same. A negative number is that of a condition that was false.
+// the others, it is the same. A negative number stands for a condition that was false.
 func Needed() []int {
 	mu.Lock()
 	defer mu.Unlock()

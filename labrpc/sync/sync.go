@@ -8,7 +8,7 @@ import (
 	"distlabs/labrpc"
 )
 
-// Types without critical sections of the student's are those of package sync.
+// These types contain no critical sections of the student's code, so they are aliases of the types in package sync.
 type (
 	Cond      = sync.Cond
 	Locker    = sync.Locker

@@ -13,9 +13,9 @@ import (
 
 // The limits of a snapshot keep a look below a millisecond, and a value within a line.
 const (
-	mostDepth    = 6    // of fields within fields
-	mostElements = 32   // of a map or slice whose elements are shown one by one
-	mostValues   = 2000 // of a struct
+	mostDepth    = 6    // levels of fields within fields
+	mostElements = 32   // elements of a map or slice that are shown one by one
+	mostValues   = 2000 // values of a struct
 	mostText     = 24   // bytes of a string
 	mostCompared = 64   // elements at the end of a longer slice
 )
@@ -23,7 +23,7 @@ const (
 // A value is a part of a struct that is compared as a whole.
 type value struct {
 	text     string
-	hash     uint64 // of what text omits
+	hash     uint64 // a hash of what text omits
 	isZero   bool
 	isLength bool // text is the length of a map or slice
 }
@@ -38,7 +38,7 @@ type address struct {
 // which change in every step, and mutexes, channels and functions.
 type snapshot struct {
 	lab      string   // the folder of the student's package
-	paths    []string // of the values, in the order of the fields
+	paths    []string // the paths of the values, in the order of the fields
 	values   map[string]value
 	structs  map[address]string // their paths
 	isStruct map[string]bool    // by path
@@ -167,7 +167,7 @@ func (s *snapshot) walkList(path string, v reflect.Value, depth int) {
 
 func isTime(t reflect.Type) bool { return t.PkgPath() == "time" }
 
-// holdsCommands reports whether a type is that of a log entry. A slice of other structs may describe the peers.
+// holdsCommands reports whether a type represents a log entry. A slice of other structs may describe the peers.
 func holdsCommands(t reflect.Type) bool {
 	if t.Kind() != reflect.Struct {
 		return false

@@ -40,8 +40,9 @@ func (c Change) String() string {
 	return fmt.Sprintf("%s %s → %s", c.Field, c.Old, cmp.Or(c.New, "none"))
 }
 
-// Last returns the last groups that are worth a line on the screen, at most n. It knows no names of fields. If the
-// same lines change the same fields again and again, as in a counter of ticks, only the last two times count.
+// Last returns the last groups that are worth a line on the screen, at most n. The selection does not depend on the
+// names of fields. If the same lines change the same fields again and again, as in a counter of ticks, only the last
+// two times count.
 func Last(groups []Group, n int) (last []Group) {
 	const repeats = 2
 	seen := make(map[string]int)

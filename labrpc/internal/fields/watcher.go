@@ -49,10 +49,10 @@ type Group struct {
 	Moment
 	Node    int
 	Changes []Change
-	Seen    Moment // of the look; Moment is that of the last assignment
+	Seen    Moment // the moment of the look; Moment is the moment of the last assignment
 
 	First   bool // these are the first values of a struct
-	Restart bool // the old values are those of the previous incarnation
+	Restart bool // the old values come from the previous incarnation
 }
 
 // A Reply describes the last assignment to the reply of a call.
@@ -84,7 +84,7 @@ type object struct {
 	value any
 	alive func() bool
 	last  *snapshot // nil before the first look
-	isNew bool      // it has not been read yet; last is that of the previous incarnation, if any
+	isNew bool      // it has not been read yet; last belongs to the previous incarnation, if any
 }
 
 // active is the watcher of the run in progress, or nil.

@@ -6,11 +6,11 @@
 //	if distlabsOut(17) == 0 { rf.resetTimer() }
 //
 // The environment variable Variable then selects the numbers of the statements that are left out.
-// Another one, Reached, is for a file that receives the numbers of the statements that were reached.
+// Another one, Reached, names a file that receives the numbers of the statements that were reached.
 // Package switches, which the program imports, also records the statements that may have changed a run. A run does not
 // depend on an if whose condition is never true.
 //
-// The sides of && and || and the two arguments of min and max have switches, too. [Always] returns the
+// The sides of && and || and the two arguments of min and max get switches, too. [Always] returns the
 // statement that makes the condition of an if or a case always true.
 //
 // Definitions, results, labelled statements and panics have no switch, and a loop, switch or select at the
@@ -43,7 +43,7 @@ const (
 )
 
 // Switch returns the files of a package with a switch at each statement, and with one more file.
-// Lines keep their numbers. Without an if, its body is not run, but the else is.
+// Lines keep their numbers. If an if statement is left out, its body does not run, but its else branch does.
 func Switch(p *source.Package) (map[string][]byte, []Statement, error) {
 	switch {
 	case len(p.Syntax) == 0:
@@ -184,7 +184,7 @@ func (f *file) read(syntax *ast.File) {
 	})
 }
 
-// readFunction finds the places of a function. Those of function literals have its name too.
+// readFunction finds the places of a function. Places in its function literals get its name too.
 func (f *file) readFunction(function string, typ *ast.FuncType, body *ast.BlockStmt) {
 	hasResults := typ.Results != nil
 	add := func(p place) {
@@ -367,7 +367,7 @@ func addSides(n *ast.BinaryExpr, op token.Token, sides map[ast.Expr]bool, add fu
 	}
 }
 
-// switched returns the text with a switch at each place. The first place has the number first.
+// switched returns the text with a switch at each place. The places are numbered from first.
 func (f *file) switched(first int) []byte {
 	type insertion struct {
 		at    token.Pos

@@ -12,9 +12,9 @@ type Statement struct {
 	File     string
 	Line     int
 	Column   int
-	Last     int    // its last line; of an if or a case with the body
-	Function string // its name, or the type and the name of a method, as in Raft.Start
-	Text     string // in one line; of an if, a case or a loop without the body
+	Last     int    // its last line, including the body of an if or a case
+	Function string // the function around it, with the receiver's type for a method: Raft.Start
+	Text     string // its text in one line, without the body of an if, a case or a loop
 	Part     bool   // one side of && or ||, or an argument; without it, only the others decide
 	Argument bool   // one of two arguments of min or max
 	Of       int    // the number of the innermost statement or condition around a Part; 0 if that has no switch
@@ -47,7 +47,7 @@ func (s Statement) String() string {
 }
 
 // Place returns where a statement begins, for [Find]: "election.go:57:5", or "election.go:57:5=true" for one of
-// [Always]. A Part may begin where the whole condition does, so its place also has the column after it, as if
+// [Always]. A Part may begin where the whole condition does, so its place also includes the column after it, as if
 // it were in one line: "election.go:57:5-12".
 func (s Statement) Place() string {
 	place := s.begin()
@@ -69,8 +69,8 @@ func (s Statement) begin() string { return fmt.Sprintf("%s:%d:%d", s.File, s.Lin
 
 const alwaysTrue = "=true"
 
-// Find returns the numbers of the statements that begin at some places, as Variable needs them. The places
-// are separated by commas. Without a column, a place is that of the outermost statement on its line.
+// Find returns the numbers of the statements that begin at some places, in the format of [Variable]. The places
+// are separated by commas. Without a column, a place selects the outermost statement on its line.
 func Find(all []Statement, places string) (numbers string, err error) {
 	var found []string
 	for place := range strings.SplitSeq(places, ",") {

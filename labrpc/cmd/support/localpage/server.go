@@ -10,8 +10,8 @@
 // Every website that is open in a browser can send requests to this computer. So the functions need the key
 // in the address of the page, and all requests must name this computer.
 //
-// The folder page has the style and the scripts that pages share. They are in the folder "shared" of each page, and the
-// picture of package stage is in the folder "stage".
+// The folder page holds the style and the scripts that pages share. They are in the folder "shared" of each page, and
+// the picture of package stage is in the folder "stage".
 package localpage
 
 import (
@@ -79,7 +79,7 @@ func (s *Server) Page(files fs.FS) {
 	}
 }
 
-// Script adds a script for the page that is in a file. If there is no such file, the script is empty.
+// Script serves the file at path as a script of the page. If there is no such file, the script is empty.
 func (s *Server) Script(name, path string) {
 	s.mux.HandleFunc("GET /"+name, func(w http.ResponseWriter, _ *http.Request) {
 		text, err := os.ReadFile(path)
@@ -106,7 +106,7 @@ func (s *Server) Handle(pattern string, f func(w http.ResponseWriter, r *http.Re
 	})
 }
 
-// ServeHTTP refuses requests of websites, and forbids them to embed the page.
+// ServeHTTP refuses requests from other websites, and prevents them from embedding the page.
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if !addressed(r) {
 		http.Error(w, "this page is only for this computer", http.StatusForbidden)

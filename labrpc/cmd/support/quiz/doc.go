@@ -1,4 +1,4 @@
-// Package quiz asks questions about a student's program, to prepare for an oral exam. "lab quiz" prints them.
+// Package quiz generates questions about a student's program, to prepare for an oral exam. "lab quiz" prints them.
 //
 //	results, err := why.OpenResults("out/why/lab4-raft", hashOfProgram)
 //	m := quiz.Maker{
@@ -18,6 +18,6 @@
 // others.
 //
 // The options do not reveal the answer, because each of the four could be the right one: each of them causes a
-// violation that the others do not cause. The one that the question is about is drawn by lot after the four
+// violation that the others do not cause. The one that the question is about is drawn at random after the four
 // have been selected.
 package quiz

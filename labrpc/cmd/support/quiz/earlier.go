@@ -28,7 +28,7 @@ func namesOf(p *why.Program) map[int]string {
 	return names
 }
 
-// Adopt adds the student's answers in a file of an earlier version, which names statements by their places, and
+// Adopt imports the student's answers from a file of an earlier version, which names statements by their places, and
 // removes the file.
 func Adopt(path string, p *why.Program, results *why.Results) error {
 	text, err := os.ReadFile(path)

@@ -117,7 +117,7 @@ func (m *Maker) order() (all []int) {
 	return all
 }
 
-const inTurn = 20 // the statements of a part that are left out before those of another one
+const inTurn = 20 // the statements of a part that are left out before the next part gets its turn
 
 func btoi(b bool) int {
 	if b {

@@ -10,16 +10,16 @@ import (
 
 // A Maker prepares questions about a program. Call Check first.
 type Maker struct {
-	Engine   *why.Engine // with Results
+	Engine   *why.Engine // its field Results must be set
 	Subjects Subjects
 	Rand     *rand.Rand
-	Part     string // only about violations in the tests of this part; "" for all
+	Part     string // limits the questions to violations in this part's tests; "" means all parts
 
 	whole why.Whole
-	names map[int]string // of the statements; see namesOf
+	names map[int]string // the names of the statements; see namesOf
 
 	// Only Prepare uses these fields:
-	cases []*experiment   // that a question can be about
+	cases []*experiment   // the experiments that a question can be about
 	asked [][]*experiment // the options of each question; the first one was right
 	loose bool            // see spares
 }
@@ -83,8 +83,8 @@ func (m *Maker) Prepare(ctx context.Context, questions chan<- Question) error {
 
 // group returns the options of the next question, or nil if there are too few cases. The first one is right.
 //
-// Each of them could be the right one, and the lot decides. So a student who sees only the options cannot guess
-// better than by chance.
+// Each of them could be the right one, and the right one is drawn at random. So a student who sees only the options
+// cannot guess better than by chance.
 func (m *Maker) group(last bool) []*experiment {
 	if len(m.cases) < enough*(len(m.asked)+1) && !last {
 		return nil
@@ -165,9 +165,9 @@ func (m *Maker) differ(a, b *experiment) bool {
 	return !a.statement.Overlaps(b.statement) && m.spares(a, b) && m.spares(b, a)
 }
 
-// spares reports whether the violation of a case does not happen without the statement of another one. Of a
-// liveness rule, the test reports what is missing, so another report is enough. If m.loose is set, the other
-// one may violate a safety rule in other tests.
+// spares reports whether the violation of a case does not happen without the statement of another one. For a liveness
+// rule, the test reports what is missing, so another report is enough. If m.loose is set, the other one may violate a
+// safety rule in other tests.
 func (m *Maker) spares(c, other *experiment) bool {
 	f := c.right.Failure
 	if report, ran := other.Reports[c.right.Test]; !ran && m.whole.Needs(c.right.Test, other.number) {

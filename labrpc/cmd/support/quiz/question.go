@@ -10,7 +10,8 @@ import (
 	"distlabs/labrpc/simtest"
 )
 
-// A Question is about a student's program. Experiments have shown that exactly one option is right.
+// A Question is a multiple-choice question about a student's program. Experiments have shown that exactly one option is
+// right.
 type Question struct {
 	ID      string   // the same for the same statement in another session
 	Subject string   // the section of the handout about the part of the lab, such as "4B: log replication"

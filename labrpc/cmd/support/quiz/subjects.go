@@ -5,7 +5,7 @@ import (
 	"regexp"
 )
 
-// Subjects are the headings of the pages or sections of a handout that describe the parts of the lab, by part.
+// Subjects maps each part of a lab to the heading of the handout's page or section that describes it.
 type Subjects map[string]string
 
 var sectionForm = regexp.MustCompile(`(?m)^##? ((\w+): .*)$`)

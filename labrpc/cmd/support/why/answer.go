@@ -11,7 +11,7 @@ import (
 // A Kind is a kind of answer.
 type Kind string
 
-// The kinds of answers. Those with a Failure are confirmed by experiments.
+// The kinds of answers. Answers with a Failure are confirmed by experiments.
 const (
 	Safety    Kind = "safety"    // a safety rule is violated
 	Liveness  Kind = "liveness"  // something does not happen in time
@@ -38,36 +38,37 @@ type Answer struct {
 	// without the statement, or "".
 	Text string `json:"text,omitempty"`
 
-	Failure *simtest.Failure `json:"failure,omitempty"` // without the statement
+	Failure *simtest.Failure `json:"failure,omitempty"` // what fails without the statement
 	Test    string           `json:"test,omitempty"`    // the test that fails, or whose nodes follow the schedule
 	Seed    uint64           `json:"seed,string,omitempty"`
 
 	// Steps are a short run that fails without the statement each time, and passes with it. There are none
 	// if only the script of the test fails.
 	Steps []explore.Step      `json:"steps,omitempty"`
-	Story []explore.StoryStep `json:"story,omitempty"` // what happens then
+	Story []explore.StoryStep `json:"story,omitempty"` // the steps of the short run, for display
 
-	Diagram []byte `json:"-"` // of the failure, as a page
+	Diagram []byte `json:"-"` // the diagram of the failure, as an HTML page
 	Tried   Tried  `json:"tried"`
 
 	usual bool // Seed is the usual one of the test
 }
 
-// Tried is what was done to find an answer.
+// Tried records the work that went into an answer.
 type Tried struct {
-	Tests     int `json:"tests"`     // runs of tests
-	Schedules int `json:"schedules"` // random ones
+	Tests     int `json:"tests"`     // the number of test runs
+	Schedules int `json:"schedules"` // the number of random schedules
 
 	Passed     []string `json:"passed,omitempty"`     // tests that passed with their usual seeds; they are not repeated
-	Raced      []string `json:"raced,omitempty"`      // of a lock: the tests that have run with the race detector
-	Unfinished int      `json:"unfinished,omitempty"` // tests for which there was no time
+	Raced      []string `json:"raced,omitempty"`      // for a lock: the tests that have run with the race detector
+	Unfinished int      `json:"unfinished,omitempty"` // the number of tests for which there was no time
 	Busy       bool     `json:"busy,omitempty"`       // other work took most of the time; another search may find more
 
 	Used time.Duration `json:"used_ns"` // processor time
-	Time time.Duration `json:"time_ns"` // what the search had; see [Engine.Time]
+	Time time.Duration `json:"time_ns"` // the time limit of the search; see [Engine.Time]
 }
 
-// Explains reports whether the answer is a reason for the statement. That the program panics without it is none.
+// Explains reports whether the answer is a reason for the statement. A panic or a hang without it does not count as
+// one.
 func (a *Answer) Explains() bool {
 	switch a.Kind {
 	case Nothing, Unreached, Stops:

@@ -15,7 +15,7 @@
 //		fmt.Println(answer.Failure.Rule, explore.Lines(answer.Story))
 //	}
 //
-// An answer was confirmed: the same run passes with the statement, and failed again without it. [Engine.Replay]
+// Each answer is confirmed: the same run passes with the statement, and fails again without it. [Engine.Replay]
 // repeats the run of an answer without other statements, for example to find out whether it fails there, too.
 // [Runner.Start] returns the nodes of a test, which follow any schedule and then report their states.
 //

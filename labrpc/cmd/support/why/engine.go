@@ -17,21 +17,21 @@ import (
 // An Engine finds out what the statements of a program are for. Call Check first.
 type Engine struct {
 	Program *Program
-	Parts   []Part // of the lab
+	Parts   []Part // the parts of the lab
 	Runner  Runner
 
 	// Schedules describe situations that random schedules rarely reach, such as those in the folder of a lab.
 	Schedules []simtest.Schedule
 
-	// Results has what earlier engines have found out about the program. It may be nil.
+	// Results holds what earlier engines have found out about the program. It may be nil.
 	Results *Results
 
 	// First is the part whose tests run first. The other tests are still necessary: the statement may be for a
 	// later part.
 	First string
 
-	Time time.Duration // for one answer on two processors; default 4 s
-	Racy bool          // the Runner has the race detector
+	Time time.Duration // the time for one answer on two processors; default 4 s
+	Racy bool          // the Runner can run tests with the race detector
 	Slow int           // how many times longer than Time an answer may take on a busy machine; default 3
 
 	whole Whole
@@ -194,8 +194,9 @@ func (e *Engine) situations(without []int) (all []simtest.Schedule) {
 	return all
 }
 
-// reaching returns the tests that may fail without some statements, those of First and then the fastest ones
-// first, and for each part whose tests run the first of them, a test whose nodes can follow schedules.
+// reaching returns the tests that may fail without some statements: the tests of First, and then the others, the
+// fastest first. For each part whose tests run any of the statements, it also returns a test whose nodes can
+// follow schedules.
 func (e *Engine) reaching(without []int) (tests, worlds []string) {
 	reaches := func(part *Checked) bool { return slices.ContainsFunc(without, part.Reaches) }
 	for _, part := range e.whole.Parts {
@@ -214,7 +215,7 @@ func (e *Engine) reaching(without []int) (tests, worlds []string) {
 	return tests, e.worlds(reaches)
 }
 
-// worlds returns, for each of some parts, a test whose nodes can follow schedules, that of First first. Parts
+// worlds returns, for each of some parts, a test whose nodes can follow schedules, beginning with the part First. Parts
 // that fail have none.
 func (e *Engine) worlds(of func(part *Checked) bool) (tests []string) {
 	for _, part := range e.whole.Parts {
@@ -244,7 +245,7 @@ func (e *Engine) batch(tests []string, time time.Duration) (next, rest []string)
 }
 
 // compare compares answers: the one that explains more comes first. This is a short run, or else a failure in
-// the first part of the lab that has one, because those in later parts are often consequences.
+// the first part of the lab that has one, because failures in later parts are often consequences.
 func (e *Engine) compare(a, b Answer) int {
 	place := func(a *Answer) int {
 		switch {
@@ -277,8 +278,8 @@ func (e *Engine) budget(tests []string) string {
 	return fmt.Sprintf("real=%v,events=%d", limit, events)
 }
 
-// Fails runs tests without some statements, each with its usual seed, until one fails. Without a lock, they
-// also run with the race detector. It returns the test that fails, or "".
+// Fails runs tests without some statements, each with its usual seed, until one fails. If the statements lock and
+// unlock a mutex, the tests also run with the race detector. It returns the test that fails, or "".
 func (e *Engine) Fails(ctx context.Context, tests []string,
 	without ...int) (test string, f *simtest.Failure, err error) {
 	t := testrun.Tests{
@@ -306,8 +307,8 @@ func (e *Engine) Fails(ctx context.Context, tests []string,
 	return "", nil, nil
 }
 
-// Replay runs the program without some statements in the same way as in an answer, and returns the
-// failure, or nil. Without any, the program is complete.
+// Replay repeats the run of an answer without the given statements, and returns the failure, or nil. If none are given,
+// it runs the whole program.
 func (e *Engine) Replay(ctx context.Context, a *Answer, without ...int) (*simtest.Failure, error) {
 	if a.Short() {
 		p := e.Runner.Start(a.Test, without)
@@ -322,9 +323,9 @@ func (e *Engine) Replay(ctx context.Context, a *Answer, without ...int) (*simtes
 	return f, err
 }
 
-// Shorten looks for a short run that fails in the same way as another one, each time, with the nodes p of a test.
-// The answer is nil if there is none, for example because the failure depends on the script of the test. The
-// request describes the run and the limits of the search.
+// Shorten looks for a short run that always fails in the same way as another run, using the nodes p of a test. The
+// request describes that run and the limits of the search. The answer is nil if there is no short run, for example
+// because the failure depends on the test's script. Shorten also returns the processor time that it has used.
 func (e *Engine) Shorten(p Nodes, test string, without []int, run simtest.Request) (*Answer, time.Duration, error) {
 	r, err := p.Ask(run)
 	if err != nil || r.Failure == nil || r.Failed < r.Repeated {

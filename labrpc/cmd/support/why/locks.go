@@ -41,7 +41,7 @@ func (s *syntax) lockOf(n ast.Node) *lock {
 	return nil
 }
 
-// locksIn returns the locks in the body of a function, without those of function literals.
+// locksIn returns the locks in the body of a function, without the locks in function literals.
 func (s *syntax) locksIn(body ast.Node) (all []*lock) {
 	source.Inspect(body, func(n ast.Node) bool {
 		if l := s.lockOf(n); l != nil {

@@ -25,7 +25,8 @@ func NewProgram(p *source.Package) (*Program, error) {
 	return &Program{syntax: &syntax{p}, Switched: switched, Statements: all}, nil
 }
 
-// Statement returns the statement with a number. A negative one is that of a condition that is always true.
+// Statement returns the statement with this number. A negative number selects the form in which a condition is always
+// true; see [leaveout.Always].
 func (p *Program) Statement(number int) leaveout.Statement {
 	if number < 0 {
 		always, _ := leaveout.Always(p.Statements[-number-1])
@@ -43,8 +44,8 @@ func (p *Program) Line(file string, line int) string {
 	return strings.TrimSpace(lines[line-1])
 }
 
-// Described returns the line of the code that a comment describes, which is the next one. Other lines are
-// returned unchanged.
+// Described returns the line of code that the comment in a line describes, which is the next line after the comment.
+// Other lines are returned unchanged.
 func (p *Program) Described(file string, line int) int {
 	next := line
 	for strings.HasPrefix(p.Line(file, next), "//") {
@@ -71,7 +72,7 @@ func (p *Program) At(file string, line, column int) (st leaveout.Statement, ok b
 	return st, ok
 }
 
-// Lines returns the outermost statement on each line, of those with the given numbers.
+// Lines returns the outermost statement on each line, among the statements with the given numbers.
 func (p *Program) Lines(numbers []int) (all []leaveout.Statement) {
 	for _, n := range numbers { // in the order of the program
 		st := p.Statement(n)
@@ -92,7 +93,8 @@ func (p *Program) Further(st leaveout.Statement) []leaveout.Statement {
 	return sides
 }
 
-// Simple returns the condition of an if or a case as a statement without which it is always true, unless it has sides.
+// Simple returns the form of an if or a case in which its condition is always true. ok is false for other statements,
+// and if the condition contains && or ||.
 func (p *Program) Simple(st leaveout.Statement) (always leaveout.Statement, ok bool) {
 	if len(p.Sides(st)) > 0 {
 		return leaveout.Statement{}, false

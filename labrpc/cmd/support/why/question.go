@@ -21,7 +21,7 @@ type question struct {
 	tests   []string
 	worlds  []string  // tests whose nodes follow schedules
 	leads   []Answer  // runs that have failed without some of the same code
-	before  Tried     // by an earlier search that has found nothing
+	before  Tried     // the work of an earlier search that has found nothing
 	ends    time.Time // when the search must end on a busy machine
 	latest  time.Time // when the answer must be there
 
@@ -30,11 +30,11 @@ type question struct {
 	racy bool     // without a lock, the tests must also run with the race detector
 
 	mu     sync.Mutex    // protects the fields below
-	turns  int           // of random schedules
+	turns  int           // the turns of random schedules so far
 	spent  time.Duration // the processor time of all tests and schedules
-	whole  time.Duration // of this time, for the answer
-	limit  time.Duration // of this time, for the search
-	all    []Answer      // that are not confirmed, except those with a short run
+	whole  time.Duration // the limit of spent for the whole answer
+	limit  time.Duration // the limit of spent for the search
+	all    []Answer      // the possible answers; only those with a short run are confirmed
 	tried  Tried
 	always string // a rule that a schedule violates with the statements, too, or ""
 }
@@ -315,7 +315,8 @@ func (q *question) count(r *testrun.Record, usual bool) {
 
 var passLine = regexp.MustCompile(`(?m)^--- (?:PASS|SKIP): (Test\S+) `)
 
-// explore runs random schedules until one violates a safety rule. The second turn is that of the situations.
+// explore runs random schedules until one violates a safety rule. The second turn runs the saved schedules of
+// Engine.Schedules.
 func (q *question) explore(ctx context.Context) error {
 	for len(q.worlds) > 0 && q.left() > 0 && ctx.Err() == nil {
 		q.mu.Lock()

@@ -15,8 +15,8 @@ import (
 	"distlabs/labrpc/files"
 )
 
-// Results has what is known about a student's program. All commands for a lab share its file, also at the same
-// time. If the program changes, only the student's answers remain.
+// Results stores what is known about a student's program. All commands for a lab share its file, and may use it at the
+// same time. If the program changes, only the student's answers remain.
 type Results struct {
 	path    string
 	program string
@@ -34,10 +34,10 @@ type kept struct {
 	Right       map[string]bool    `json:"right"`       // by question: whether the student's last answer was right
 }
 
-// An Experiment is what is known about the program without a statement.
+// An Experiment holds what is known about the program without a statement.
 type Experiment struct {
-	Answer     *Answer     `json:"answer,omitempty"`     // of [Engine.Why]; its diagram is in a file of its own
-	Violations *Violations `json:"violations,omitempty"` // of [Engine.Violations]
+	Answer     *Answer     `json:"answer,omitempty"`     // from [Engine.Why]; its diagram is in a file of its own
+	Violations *Violations `json:"violations,omitempty"` // from [Engine.Violations]
 }
 
 const resultsFile = "results.json"
@@ -69,8 +69,8 @@ func OpenResults(folder, program string) (*Results, error) {
 	return r, removeAbandoned(folder)
 }
 
-// ResultsOf returns the results for a test binary, which contains the program. Those of another version of this
-// command are outdated.
+// ResultsOf returns the results for a test binary, which contains the program. Results that another version of this
+// command has stored are discarded.
 func ResultsOf(folder, binary string) (*Results, error) {
 	self, err := os.Executable()
 	if err != nil {
@@ -134,7 +134,7 @@ func (r *Results) change(f func(*kept)) {
 	r.pending = append(r.pending, f)
 }
 
-// Save writes the changes, and reads those of other commands. If another command has begun with a newer version
+// Save writes the changes, and reads the changes of other commands. If another command has begun with a newer version
 // of the program, only the student's answers are written.
 func (r *Results) Save() error {
 	r.mu.Lock()
@@ -145,7 +145,7 @@ func (r *Results) Save() error {
 	err := r.write(func(k kept) kept {
 		newer := k
 		switch k.Program {
-		case "": // somebody has removed the file
+		case "": // the file has been removed
 			k = r.kept
 		case r.program:
 		default:
@@ -204,7 +204,7 @@ func (r *Results) AddViolations(number int, v *Violations) {
 	})
 }
 
-// Tried returns the number of statements without which the program has run.
+// Tried returns the number of statements for which there is an experiment.
 func (r *Results) Tried() int {
 	r.mu.Lock()
 	defer r.mu.Unlock()

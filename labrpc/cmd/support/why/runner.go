@@ -10,7 +10,7 @@ import (
 )
 
 // A Runner runs the tests of a student's program that was compiled with a switch at each statement. [Local] is for
-// the student's own computer. The grader has another one, which uses the sandbox.
+// the student's own computer. The grader implements another one, which uses the sandbox.
 type Runner interface {
 	// Test runs some tests in one process.
 	Test(context.Context, testrun.Tests) (testrun.Record, error)
@@ -23,7 +23,7 @@ type Runner interface {
 // Nodes are the nodes of a test, which can follow schedules. A [testrun.Process] implements it.
 type Nodes interface {
 	Ask(simtest.Request) (testrun.Response, error)
-	Diagram() ([]byte, error) // of the last run
+	Diagram() ([]byte, error) // returns the diagram of the last run
 	Stop()
 }
 
@@ -32,7 +32,7 @@ type Local struct {
 	Binary string // the test binary
 	Racy   string // the same with the race detector; "" if there is none
 	Dir    string // the folder of the lab
-	Slow   int    // as that of the Engine
+	Slow   int    // see [Engine.Slow]
 }
 
 // longest is the longest time for a request. The limits of its runs end it much earlier, unless the machine is

@@ -125,7 +125,7 @@ func (a *Answer) Conclusion() (lines []string) {
 	return lines
 }
 
-// Margin returns the rule that protects the line, or another answer in a few words.
+// Margin returns the answer in a few words. This is usually the rule that is violated without the statement.
 func (a *Answer) Margin() string {
 	switch a.Kind {
 	case Race:

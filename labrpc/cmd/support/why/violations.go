@@ -14,18 +14,18 @@ import (
 // Violations are what the public tests report without a statement. The runs continue after a violation, if the
 // test does.
 type Violations struct {
-	// Failures has one answer for each rule. Those of the earliest part come first, and the shortest of them first.
+	// Failures holds one answer for each rule. They are ordered by part, and within a part by the length of the run.
 	Failures []Answer `json:"failures"`
 
-	Reports map[string]Violated `json:"reports"` // of the tests that have run
+	Reports map[string]Violated `json:"reports"` // what each test that has run reports
 
 	Cost    time.Duration `json:"cost_ns"` // the tests with at most this processor time have run
 	Endless bool          `json:"endless"` // some of them have not ended, so slower ones would not end either
 }
 
-// Violated is what a test reports.
+// Violated holds what one test reports.
 type Violated struct {
-	Rules []string `json:"rules"` // that it violates, in their order
+	Rules []string `json:"rules"` // the violated rules, in their order
 	Form  string   `json:"form"`  // what is reported first, without its values
 }
 
@@ -38,8 +38,8 @@ const (
 	busyUse         = violationTime / 2      // with less processor time than this in the usual time
 )
 
-// Violations runs the tests that depend on a statement and have at most this cost without it. The result is nil
-// if there are none. It is added to e.Results.
+// Violations leaves a statement out, and runs the tests that depend on it and cost at most this processor time. The
+// result is nil if there are no such tests. It is added to e.Results.
 func (e *Engine) Violations(ctx context.Context, number int, cost time.Duration) (*Violations, error) {
 	tests := e.fast(number, cost)
 	if len(tests) == 0 {
@@ -77,8 +77,8 @@ func (e *Engine) Violations(ctx context.Context, number int, cost time.Duration)
 	return v, nil
 }
 
-// fast returns the tests that depend on a statement and have at most this cost, the fastest ones first. They
-// are those of all parts: a line that an earlier part needs is not explained by what happens in a later one.
+// fast returns the tests that depend on a statement and have at most this cost, the fastest ones first. They come from
+// all parts: a line that an earlier part needs is not explained by what happens in a later one.
 func (e *Engine) fast(number int, cost time.Duration) []string {
 	tests, _ := e.reaching([]int{number})
 	return slices.DeleteFunc(tests, func(test string) bool { return e.whole.Cost(test) > cost })

@@ -27,9 +27,9 @@ type Checked struct {
 // A CheckedTest describes the run of the whole program in a test.
 type CheckedTest struct {
 	Cost   time.Duration `json:"cost_ns"` // processor time
-	Events int64         `json:"events"`  // their number
+	Events int64         `json:"events"`  // the number of events
 
-	// Needed are the statements that may have changed the run, in ascending order. The test passes without the
+	// Needed lists the statements that may have changed the run, in ascending order. The test passes without the
 	// others. It is nil if they are unknown.
 	Needed []int `json:"needed"`
 }
@@ -73,8 +73,8 @@ func (c *Checked) Reaches(number int) bool {
 	return ok
 }
 
-// needs reports whether a test of the part may fail without some statements. If this is unknown, those count
-// that the tests of the part run.
+// needs reports whether a test of the part may fail without some statements. If this is unknown, all statements count
+// that the part's tests run.
 func (c *Checked) needs(test string, without ...int) bool {
 	needed := c.Runs[test].Needed
 	if needed == nil {
