@@ -15,6 +15,7 @@ import (
 	"distlabs/grader/store"
 	"distlabs/grader/trial"
 	"distlabs/grader/trial/trialtest"
+	"distlabs/internal/testcache"
 )
 
 var update = flag.Bool("update", false, "write the list of the handouts' headings again")
@@ -31,11 +32,19 @@ func TestMain(m *testing.M) {
 // TestScripts runs the commands that need the real course. The scripts in internal/cli/testdata test all others.
 func TestScripts(t *testing.T) {
 	course := theCourse(t)
+	testcache.Folders(t, course.Root) // the commands run in processes of their own
 	testscript.Run(t, testscript.Params{
 		Dir: "testdata/scripts",
 		Setup: func(e *testscript.Env) error {
 			e.Setenv("DISTLABS_COURSE", course.Root)
 			return trialtest.ShareGoCaches(e)
+		},
+		Condition: func(name string) (bool, error) {
+			if name != "sandbox" {
+				return false, fmt.Errorf("unknown condition %q", name)
+			}
+			_, err := sandbox.Find(t.Context(), "auto")
+			return err == nil, nil
 		},
 	})
 }
@@ -57,6 +66,7 @@ func courseOnDisk(t *testing.T) *release.Course {
 // runGrader runs the command grader on the real course. The error contains its output.
 func runGrader(t *testing.T, args ...string) error {
 	t.Helper()
+	testcache.Folders(t, trialtest.Root(t))
 	out, err := exec.CommandContext(t.Context(), "grader", args...).CombinedOutput()
 	if err != nil {
 		return fmt.Errorf("grader %q: %w\n%s", args, err, out)

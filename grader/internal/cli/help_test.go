@@ -1,9 +1,12 @@
 package cli
 
 import (
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
+
+	"distlabs/grader/trial/trialtest"
 
 	"github.com/alecthomas/kong"
 	"github.com/stretchr/testify/require"
@@ -83,4 +86,23 @@ func requireFlagInHelp(t *testing.T, flag *kong.Flag, help string) {
 func TestLongFlagsMayHaveOneDash(t *testing.T) {
 	got := longFlags(strings.Fields("grade -lab x -runs=3 --jobs 2 -o out -v dir - -- -lab"))
 	require.Equal(t, strings.Fields("grade --lab x --runs=3 --jobs 2 -o out -v dir - -- -lab"), got)
+}
+
+// leftOutIfShort matches the end of a script that -short leaves out.
+var leftOutIfShort = regexp.MustCompile(`(?s)\[short\] (skip|stop).*`)
+
+// make test runs each command in a script, on the toy course or on the real one.
+func TestEachCommandHasAScript(t *testing.T) {
+	var scripts string
+	for _, pattern := range []string{"testdata/scripts/*.txtar", "../../testdata/scripts/*.txtar"} {
+		files, err := filepath.Glob(pattern)
+		require.NoError(t, err)
+		for _, file := range files {
+			scripts += leftOutIfShort.ReplaceAllString(trialtest.ReadText(t, file), "")
+		}
+	}
+	for _, command := range newCommandLine().newParser().Model.Children {
+		runs := regexp.MustCompile(`(?m)^(! )?grader ` + command.Name + `( |$)`)
+		require.True(t, runs.MatchString(scripts), "no script runs grader %s with -short", command.Name)
+	}
 }
