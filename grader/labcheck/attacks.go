@@ -47,7 +47,7 @@ const (
 )
 
 func readAttacks(c *trial.Course) ([]*Attack, error) {
-	paths, err := filepath.Glob(filepath.Join(c.Path("grader/samples/attacks"), "*.txtar"))
+	paths, err := recipe.AttackFiles().Find(c)
 	if err != nil || len(paths) == 0 {
 		return nil, errors.Join(err, errors.New("grader/samples/attacks contains no attacks"))
 	}

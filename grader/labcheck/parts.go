@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"maps"
-	"path/filepath"
 	"slices"
 	"strings"
 	"time"
@@ -138,7 +137,7 @@ func withParts(c *trial.Course, lab *marks.Lab, parts []string) (map[string][]by
 	all := make(map[string][]byte)
 	for _, owner := range c.LabsOf(lab) {
 		files := lab.FilesOf(owner, reference)
-		recipes, err := filepath.Glob(filepath.Join(c.Path(owner.Solution()), "parts", "*.without"))
+		recipes, err := recipe.PartFiles(owner).Find(c)
 		if err != nil {
 			return nil, err
 		}

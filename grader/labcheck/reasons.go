@@ -5,13 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"path"
 	"slices"
 	"strings"
 
 	"distlabs/grader/change"
-	"distlabs/grader/disk"
 	"distlabs/grader/marks"
+	"distlabs/grader/recipe"
 	"distlabs/grader/trial"
 	"distlabs/labrpc/cmd/support/leaveout"
 	"distlabs/labrpc/source"
@@ -19,29 +18,46 @@ import (
 
 // A Reason explains why the reference has a statement that no test needs: it saves time, for
 // example.
-type Reason struct{ function, text, why string }
+type Reason struct {
+	function, text, why string // the fields of its line
+	file                string // relative to the course
+}
 
 // ReasonsFile returns the file with the reasons of a lab, relative to the course. Each line has a
 // function, the text of a statement in it or * for all of them, and the reason, separated by tabs.
-func ReasonsFile(lab *marks.Lab) string { return path.Join(lab.Solution(), "reasons.tsv") }
+func ReasonsFile(lab *marks.Lab) string { return recipe.ReasonFiles(lab).String() }
 
 // ReadReasons reads the reasons of a lab. There may be none.
 func ReadReasons(c *trial.Course, lab *marks.Lab) ([]Reason, error) {
-	text, err := os.ReadFile(c.Path(ReasonsFile(lab)))
-	if disk.Missing(err) {
-		return nil, nil
-	}
+	paths, err := recipe.ReasonFiles(lab).Find(c)
 	if err != nil {
 		return nil, err
 	}
 	var all []Reason
-	for i, line := range strings.Split(strings.TrimRight(string(text), "\n"), "\n") {
+	for _, path := range paths {
+		text, err := os.ReadFile(path)
+		if err != nil {
+			return nil, err
+		}
+		reasons, err := parseReasons(c.Shorten(path), string(text))
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, reasons...)
+	}
+	return all, nil
+}
+
+// parseReasons parses the text of a file with reasons.
+func parseReasons(file, text string) ([]Reason, error) {
+	var all []Reason
+	for i, line := range strings.Split(strings.TrimRight(text, "\n"), "\n") {
 		fields := strings.Split(line, "\t")
 		if len(fields) != 3 || slices.Contains(fields, "") {
 			return nil, fmt.Errorf("%s: line %d does not have three fields, separated by tabs: "+
-				"a function, a statement and the reason", ReasonsFile(lab), i+1)
+				"a function, a statement and the reason", file, i+1)
 		}
-		all = append(all, Reason{function: fields[0], text: fields[1], why: fields[2]})
+		all = append(all, Reason{function: fields[0], text: fields[1], why: fields[2], file: file})
 	}
 	return all, nil
 }
@@ -83,8 +99,7 @@ func (k *Check) reasons(ctx context.Context) error {
 	var errs []error
 	for _, r := range all {
 		if !slices.ContainsFunc(statements, r.explains) && !slices.ContainsFunc(changes, r.explainsChange) {
-			errs = append(errs, fmt.Errorf("%s: %s has no statement or change %q any more",
-				ReasonsFile(k.Lab), r.function, r.text))
+			errs = append(errs, fmt.Errorf("%s: %s has no statement or change %q any more", r.file, r.function, r.text))
 		}
 	}
 	return errors.Join(errs...)

@@ -65,7 +65,7 @@ func readVariants(c *trial.Course, lab *marks.Lab) (*Variety, error) {
 	if err != nil {
 		return nil, err
 	}
-	paths, err := filepath.Glob(filepath.Join(c.Path(lab.Variants()), "*.variant"))
+	paths, err := recipe.VariantFiles(lab).Find(c)
 	if err != nil {
 		return nil, err
 	}
@@ -108,7 +108,7 @@ func addOn(c *trial.Course, lab *marks.Lab, r *recipe.Recipe) error {
 		if name == "" {
 			return nil
 		}
-		on, err := recipe.Read(filepath.Join(c.Path(owner.Variants()), name+".variant"), "parts")
+		on, err := recipe.Read(recipe.VariantFiles(owner).Path(c, name), "parts")
 		if err != nil {
 			return err
 		}

@@ -21,7 +21,7 @@ import (
 //	mutant: a mutant of the lab, which is applied first
 //	pack: folder or zip
 func WriteClass(c *trial.Course, lab *marks.Lab, dir string, most int) (int, error) {
-	paths, err := filepath.Glob(filepath.Join(c.Path("grader/samples/class/"+lab.Dir), "*.txtar"))
+	paths, err := ClassFiles(lab).Find(c)
 	if err != nil {
 		return 0, err
 	}
@@ -100,7 +100,7 @@ func (r *Recipe) submission(c *trial.Course, lab *marks.Lab) (files map[string][
 	}
 	if name := r.Head["mutant"]; name != "" && err == nil {
 		var m Mutant
-		if m, err = ReadMutant(filepath.Join(c.Path(lab.Mutants()), name+".mutant"), lab); err == nil {
+		if m, err = ReadMutant(MutantFiles(lab).Path(c, name), lab); err == nil {
 			files, err = m.Apply(files)
 		}
 	}

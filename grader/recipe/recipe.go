@@ -134,7 +134,7 @@ type Mutant struct {
 
 // Mutants returns the mutants of a lab, sorted by name. There may be none.
 func Mutants(c *trial.Course, lab *marks.Lab) ([]Mutant, error) {
-	paths, err := filepath.Glob(filepath.Join(c.Path(lab.Mutants()), "*.mutant"))
+	paths, err := MutantFiles(lab).Find(c)
 	if err != nil {
 		return nil, err
 	}
