@@ -2,6 +2,7 @@ package release
 
 import (
 	"bytes"
+	"io"
 	"os"
 	"path/filepath"
 	"slices"
@@ -162,6 +163,27 @@ func TestReferenceIsGivenOut(t *testing.T) {
 	course.Tree["solutions/lab1-toy/tally.go"] = []byte("package toy\n\n// See TestManyWords1B.\n")
 	require.ErrorContains(t, released(t, course, Options{Reference: []string{"lab1-toy"}}).leaks(),
 		"reference/lab1-toy/tally.go:3")
+}
+
+// A solution that is handed out consists of its Go files, without the recipes and reasons next to them.
+func TestRecipesAreNotHandedOut(t *testing.T) {
+	without := released(t, toy(t), Options{})
+	with := released(t, toy(t), Options{Reference: []string{"lab1-toy"}})
+	added := slices.DeleteFunc(with.Files.paths(), func(name string) bool { return without.Files[name] != nil })
+	require.Equal(t, []string{"reference/lab1-toy/tally.go", "reference/lab1-toy/toy.go"}, added)
+	require.NoError(t, without.Check())
+	require.NoError(t, with.Check())
+}
+
+// A recipe in a folder whose files are all released stops the release, even if the solution is handed out.
+func TestReleasedRecipesAreFound(t *testing.T) {
+	for _, base := range []string{"off-by-one.mutant", "loops.variant", "1B.without", "reasons.tsv"} {
+		name := "lab1-toy/live/" + base
+		course := toy(t)
+		course.Tree[name] = []byte("A title.\n")
+		r := released(t, course, Options{Reference: []string{"lab1-toy"}})
+		require.ErrorContains(t, r.Verify(t.Context(), t.TempDir(), io.Discard), name+" is only for the staff")
+	}
 }
 
 // Everything that students must not see is reported with file and line.

@@ -50,9 +50,9 @@ func (r *Release) Verify(ctx context.Context, dir string, out io.Writer) (err er
 	return nil
 }
 
-// Check returns an error if the release contains a solution, a hidden test, a name of the staff outside of the
-// pages, or a link to a file that is not released.
-func (r *Release) Check() error { return errors.Join(r.leaks(), r.dangling()) }
+// Check returns an error if the release contains a solution, a mutant or other recipe, a hidden test, a name of the
+// staff outside of the pages, or a link to a file that is not released.
+func (r *Release) Check() error { return errors.Join(r.leaks(), r.recipes(), r.dangling()) }
 
 // outcome matches a result that "lab test" prints.
 var outcome = regexp.MustCompile(`(?m)^(PASS|FAIL)  (Test\w+) `)
@@ -161,6 +161,21 @@ func (r *Release) leaks() error {
 					add(i, "names", person)
 				}
 			}
+		}
+	}
+	return errors.Join(found...)
+}
+
+// recipeName matches the path of a mutant, a variant, a recipe for a part, or a lab's reasons.
+var recipeName = regexp.MustCompile(`\.(mutant|variant|without)$|(^|/)reasons\.tsv$`)
+
+// recipes returns an error for each released file that [recipeName] matches. These files quote the reference solution
+// and name hidden tests, so they stay secret even if the solution is handed out.
+func (r *Release) recipes() error {
+	var found []error
+	for _, name := range slices.DeleteFunc(r.Files.paths(), isDerived) {
+		if recipeName.MatchString(name) {
+			found = append(found, fmt.Errorf("%s is only for the staff: move it to solutions/LAB", name))
 		}
 	}
 	return errors.Join(found...)
