@@ -1,6 +1,6 @@
-// Package marks defines labs and their points, the outcomes of runs, and how outcomes become
-// a grade. The table of labs (grader/labs.go) is written with its types. It runs nothing and
-// writes no files.
+// Package marks defines labs and their points, the outcomes of runs, and the rules that turn
+// outcomes into a grade. The table of labs, grader/labs.go, is written with its types. The package
+// runs no tests and writes no files.
 package marks
 
 import (
@@ -12,40 +12,40 @@ import (
 	"distlabs/grader/sandbox"
 )
 
-// A Lab is a row of the table of labs.
+// A Lab describes one lab: its folder, parts, tests and grading rules. It is an entry in grader/labs.go.
 type Lab struct {
 	Dir     string   // the folder, which is also the lab's name in commands: lab1-clocks
 	Package string   // the name in its package clause: clocks
-	Title   string   // for reports
+	Title   string   // the heading in reports
 	Given   []string // files of the folder that the course provides, besides tests
-	Imports []string // packages that its submissions may import, besides those that every lab may
+	Imports []string // packages that submissions may import in addition to the default list
 	Parts   []Part
-	Limits  sandbox.Limits // of one run of one test
-	Mix     Mix            // how the runs of a test are made; the zero value is the default
+	Limits  sandbox.Limits // resource limits for one run of one test
+	Mix     Mix            // which runs of a test use the race detector; the zero value is the default
 
-	Tells Disclosure // what students may see of hidden tests that fail; "" is TellRule
+	Tells Disclosure // what students may see of failed hidden tests; "" means TellRule
 
-	Late Late // what a late submission costs
+	Late Late // the penalty for a late submission
 
-	// RaceCost is what data races cost: so many percent of the points of a part, once. 0 means that
-	// each test that reports one earns nothing. See [PartScore.AddUp].
+	// RaceCost is the penalty for data races, as a percentage of a part's points. It is deducted once for
+	// each part. If it is 0, each test that reports a race earns no points. See [PartScore.AddUp].
 	RaceCost int
 
 	On     []string // the labs that it builds on, whose files are part of a submission
-	Counts Ground   // if it builds on any: which result counts
+	Counts Ground   // which result counts if On is not empty
 }
 
 // A Part is a group of tests that is announced, run and scored together.
 type Part struct {
 	Name  string // "1C"; the names of its tests end in it
 	Title string
-	Needs []string // parts that must earn all their points, or this one is not run
-	On    []string // parts that it builds on, of this lab or of one that the lab builds on
-	Bonus bool     // its points are bonus points: they are added to a student's points, but not to those of the lab
+	Needs []string // this part is run only if these parts earn all their points
+	On    []string // parts that it builds on; they belong to this lab or to a lab in [Lab.On]
+	Bonus bool     // its points are added to a student's points, but not to the lab's maximum
 	Tests []Test
 
-	// Worth is the points of the part. The points of its tests are then weights, so a new test does not change the
-	// maximum. If Worth is 0, the part has the sum of its tests.
+	// Worth fixes the part's points. The points of its tests are then weights, so a new test does not change the
+	// maximum. If Worth is 0, the part is worth the sum of its tests' points.
 	Worth int
 }
 
@@ -53,26 +53,29 @@ type Part struct {
 type Test struct {
 	Name   string
 	Points int
-	Policy Policy // what it earns if some runs fail; by default nothing
+	Policy Policy // how the test is scored if some runs fail; by default it earns no points
 
-	Cases    int  // if a run tries many cases itself: how many runs it replaces; 0 is 1
-	Plain    bool // it does not use the simulated network and has no record
-	RealTime bool // its last run uses the wall clock
+	// Cases divides the number of runs of a slow test, which tries many cases in each run. 0 means 1.
+	// See [Plan.RunsOf].
+	Cases int
 
-	On string // a part that it uses besides those that its own part builds on, or ""
+	Plain    bool // the test does not use the simulated network, so its runs leave no record
+	RealTime bool // the test's last run uses the wall clock
 
-	Tells Disclosure // what students may see, if not the same as for the lab
+	On string // a part that the test uses in addition to its own part's On, or ""
+
+	Tells Disclosure // overrides [Lab.Tells] unless it is ""
 }
 
-// A TestSource is a test as its authors have written it.
+// A TestSource holds the source code of a test.
 type TestSource struct {
 	Name  string
-	About string // its comment: the situation, and what a program must do there
+	About string // the doc comment, which describes the scenario and the required behaviour
 	Text  string // the function with its comment
 	File  string // the name of the file
 }
 
-// FindLab returns the lab with a name.
+// FindLab returns the lab whose Dir is name. If there is none, the error lists all labs.
 func FindLab(table []Lab, name string) (*Lab, error) {
 	var names []string
 	for i := range table {
@@ -110,9 +113,8 @@ func (l *Lab) Points() int {
 // Points returns the points of the part.
 func (p Part) Points() int { return p.Earns(p.Weights()) }
 
-// Only returns the lab with some of its parts, or with all if none is named. The parts no
-// longer need any that are left out. A late submission costs the same share of their points
-// as of the whole lab.
+// Only returns a copy of the lab with only the named parts, or the lab itself if parts is empty.
+// Omitted parts are removed from [Part.Needs]. The late penalty is scaled to the remaining points.
 func (l *Lab) Only(parts []string) (*Lab, error) {
 	if len(parts) == 0 {
 		return l, nil
@@ -141,8 +143,8 @@ func (l *Lab) Only(parts []string) (*Lab, error) {
 	return &some, nil
 }
 
-// As returns the lab with the bonus parts and the stated points that it had when a submission was graded, so that
-// a report that is written again keeps its maximum.
+// As returns a copy of the lab in which each part's Bonus and Worth are the values recorded in g, so that a
+// regenerated report keeps its maximum.
 func (l *Lab) As(g *Grade) *Lab {
 	was := *l
 	was.Parts = slices.Clone(l.Parts)
@@ -156,8 +158,8 @@ func (l *Lab) As(g *Grade) *Lab {
 	return &was
 }
 
-// Of returns the lab with the parts and tests of a result, so that an old report can be written again although the
-// table has changed.
+// Of returns a copy of the lab with the parts and tests recorded in g, so that an old report can be regenerated
+// after labs.go has changed.
 func (l *Lab) Of(g *Grade) *Lab {
 	was := *l
 	was.Parts = nil
@@ -191,7 +193,7 @@ func (l *Lab) Tests() func(yield func(Test) bool) {
 	}
 }
 
-// Test returns the test with a name.
+// Test returns the named test. If there is none, the error lists all tests of the lab.
 func (l *Lab) Test(name string) (Test, error) {
 	var names []string
 	for t := range l.Tests() {
@@ -204,7 +206,7 @@ func (l *Lab) Test(name string) (Test, error) {
 }
 
 // OwnTests is the file in a lab's folder in which students write tests of their own. It is
-// released with an example. Its tests have no points, and the grader does not use it.
+// released with an example. Its tests earn no points, and the grader does not use it.
 const OwnTests = "own_test.go"
 
 // IsGiven reports whether the course provides a file of the lab's folder.
@@ -223,10 +225,9 @@ func (l *Lab) Alone() *Lab {
 // Dirs returns the folders of the lab and of the labs that it builds on.
 func (l *Lab) Dirs() []string { return append([]string{l.Dir}, l.On...) }
 
-// A submission of a lab that builds on others has files of several labs. The name of a file
-// is server.go if it is of the lab itself, and else lab4-raft/raft.go.
-
-// Named returns the name of a file of one of these labs.
+// Named returns the name that the file base of the lab owner has in a submission for l. If l builds on
+// other labs, a submission contains files of several labs. A file of l itself is named like server.go,
+// and any other like lab4-raft/raft.go.
 func (l *Lab) Named(owner *Lab, base string) string {
 	if owner.Dir == l.Dir {
 		return base
@@ -234,7 +235,7 @@ func (l *Lab) Named(owner *Lab, base string) string {
 	return owner.Dir + "/" + base
 }
 
-// Place returns the path of a file, relative to the course.
+// Place converts a name from [Lab.Named] to a path relative to the course.
 func (l *Lab) Place(name string) (string, error) {
 	dir, base := path.Split(name)
 	if dir == "" {
@@ -246,7 +247,7 @@ func (l *Lab) Place(name string) (string, error) {
 	return name, nil
 }
 
-// FilesOf returns the files of one of these labs, by their names in its folder.
+// FilesOf returns the files of a submission for l that belong to the lab owner, keyed by base name.
 func (l *Lab) FilesOf(owner *Lab, files map[string][]byte) map[string][]byte {
 	some := make(map[string][]byte)
 	for name, text := range files {

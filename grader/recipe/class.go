@@ -12,9 +12,9 @@ import (
 	"distlabs/grader/trial"
 )
 
-// WriteClass writes the generated class of a lab to a folder: a folder or .zip for each recipe
-// in grader/samples/class/LAB, but at most this number of them, unless it is 0. It returns the
-// number of submissions. The recipes have these lines:
+// WriteClass writes the sample class of a lab to dir: one folder or .zip for each recipe in
+// grader/samples/class/LAB. If most is positive, it writes at most that many. It returns the
+// number of submissions. The recipes may use these keys:
 //
 //	base: reference, stub or none
 //	without: files and folders of the base that are not submitted
@@ -46,8 +46,8 @@ func WriteClass(c *trial.Course, lab *marks.Lab, dir string, most int) (int, err
 	return len(paths), nil
 }
 
-// FillClass adds submissions to the folder of a class: one for each mutant of the lab, then
-// the reference with different comments, so that each submission must be run.
+// FillClass adds more submissions to the class in dir: first the lab's mutants, then copies of the
+// reference. The copies differ in a comment, so that the grader must run each of them.
 func FillClass(c *trial.Course, lab *marks.Lab, dir string, more int) error {
 	mutants, err := Mutants(c, lab)
 	if err != nil {
@@ -76,8 +76,8 @@ func FillClass(c *trial.Course, lab *marks.Lab, dir string, more int) error {
 	return nil
 }
 
-// Submission reads the recipe of a submission, and returns the files that it makes. The recipe is nil
-// if it cannot be read.
+// Submission reads the recipe of a submission, and returns it with the submission's files. The recipe is
+// nil if it cannot be read.
 func Submission(c *trial.Course, lab *marks.Lab, path string) (*Recipe, map[string][]byte, error) {
 	r, err := Read(path, "base", "without", "mutant", "pack")
 	if err != nil {
@@ -115,8 +115,7 @@ func (r *Recipe) submission(c *trial.Course, lab *marks.Lab) (files map[string][
 	return r.Apply(files)
 }
 
-// pack replaces the folder dir by one with the files, or writes them to dir.zip if how is
-// "zip".
+// pack replaces the contents of dir with the files, or writes them to dir.zip if how is "zip".
 func pack(files map[string][]byte, dir, how string) error {
 	switch how {
 	case "", "folder":

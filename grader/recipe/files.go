@@ -109,7 +109,7 @@ func (l Location) moveCommands(c *trial.Course) []string {
 	if names == nil {
 		return nil
 	}
-	if !strings.Contains(l.pattern, "*") { // a single file, whose lines add to those of the other one
+	if !strings.Contains(l.pattern, "*") { // the reasons: both files are read, so they are joined
 		if disk.Exists(c.Path(l.pattern)) {
 			return []string{"cat " + l.deprecated + " >>" + l.pattern, "git rm " + l.deprecated}
 		}

@@ -1,5 +1,11 @@
-// Package recipe makes programs from others: mutants, variants, and the submissions of a generated
-// class.
+// Package recipe derives programs from other programs by text replacement. Mutants, variants and the
+// submissions of a sample class are all stored as recipes.
+//
+//	mutants, err := recipe.Mutants(course, lab)
+//	reference, err := course.Reference(lab)
+//	files, err := mutants[0].Apply(reference)
+//
+// A recipe that no longer matches the program is an error, never a silent no-op.
 package recipe
 
 import (
@@ -18,8 +24,8 @@ import (
 	"distlabs/grader/trial"
 )
 
-// A Recipe makes files from others, by replacing texts and adding whole files. Mutants, variants
-// and the sample classes are recipes. For example:
+// A Recipe describes changes to a set of files: texts to replace, and whole files to add. It is
+// stored as a txtar archive. For example:
 //
 //	A title: what is wrong, and the consequence.
 //
@@ -39,7 +45,7 @@ type Recipe struct {
 	Title string            // the text at the beginning
 	Head  map[string]string // the lines "key: value" after the title; a repeated key has one line for each value
 	Edits []Edit
-	Files map[string][]byte // whole files
+	Files map[string][]byte // whole files, which are added after the edits
 }
 
 // An Edit replaces one text in a file.
@@ -50,7 +56,7 @@ type Edit struct {
 
 var headLine = regexp.MustCompile(`^([a-z][a-z-]*): *(.*)$`)
 
-// Read reads a recipe. It may only have the known keys.
+// Read reads the recipe at path. It returns an error if the recipe uses a key that is not in known.
 func Read(path string, known ...string) (*Recipe, error) {
 	text, err := os.ReadFile(path)
 	if err != nil {
@@ -101,8 +107,8 @@ func Read(path string, known ...string) (*Recipe, error) {
 	return r, nil
 }
 
-// Apply returns the files that the recipe makes from base. If an old text does not occur exactly
-// once, the base has changed since, and the recipe is stale.
+// Apply returns a copy of base with the recipe's changes. If an old text does not occur exactly
+// once, the recipe is stale, and Apply returns an error.
 func (r *Recipe) Apply(base map[string][]byte) (map[string][]byte, error) {
 	files := maps.Clone(base)
 	for _, e := range r.Edits {
@@ -124,11 +130,11 @@ func (r *Recipe) List(key string) []string {
 	return strings.FieldsFunc(r.Head[key], func(c rune) bool { return c == ',' || c == ' ' || c == '\n' })
 }
 
-// A Mutant is a solution with a bug, and names the tests that must fail on it by a rule.
+// A Mutant is a recipe that adds one bug to the reference. The hidden tests must detect the bug.
 type Mutant struct {
 	*Recipe
-	CaughtBy []string
-	Breaks   string
+	CaughtBy []string // the tests that must fail
+	Breaks   string   // the rule that each of these tests must report
 	Shows    []string // facts that the message of each of these tests must contain
 }
 
@@ -149,7 +155,7 @@ func Mutants(c *trial.Course, lab *marks.Lab) ([]Mutant, error) {
 	return all, nil
 }
 
-// ReadMutant reads one mutant, and checks that its tests are in the table of labs.
+// ReadMutant reads one mutant, and checks that the tests in its line "caught-by:" belong to the lab.
 func ReadMutant(path string, lab *marks.Lab) (Mutant, error) {
 	r, err := Read(path, "caught-by", "breaks", "shows")
 	if err != nil {
