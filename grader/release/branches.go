@@ -10,8 +10,8 @@ import (
 	"strings"
 )
 
-// Solutions sets a branch to a commit that has the reference solutions instead of the
-// stubs. Its parent is the commit from, and it is created anew each time.
+// Solutions points a branch at a new commit in which the reference solutions replace the
+// stubs. The commit's only parent is from, so each call discards the branch's previous commit.
 func (c *Course) Solutions(ctx context.Context, g *Repository, branch string, from Commit) (Commit, error) {
 	if _, err := g.tip(ctx, branch); err != nil {
 		return Commit{}, err
@@ -40,20 +40,20 @@ func (c *Course) solutionOf(lab Lab) Tree {
 	return changes
 }
 
-// isStub reports whether a file has places for the student's code.
+// isStub reports whether a file contains placeholders for the student's code.
 func isStub(text []byte) bool { return bytes.Contains(text, []byte("Your code here")) }
 
 // A Grown is the result of [Release.Grow].
 type Grown struct {
-	Commit Commit
+	Commit Commit   // the last commit of the branch
 	New    bool     // the release changed something, so there is a new commit
 	Kept   []string // stubs that have changed in the course, but not on the branch
-	News   string   // what is new for students, as in the commit's message; "" if nothing is
+	News   string   // the list of changes for students, as in the commit message; "" unless New is set
 }
 
 // Next creates the release that follows the last one on a branch. It also contains the solutions that
-// were handed out there, so that no later release takes them away. It returns an error if
-// [Release.Grow] would, which is much faster than the verification between both.
+// were handed out there, so that no later release takes them away. If [Release.Grow] would
+// reject the release, Next returns that error, so that it is reported before the slow verification.
 func (c *Course) Next(ctx context.Context, g *Repository, branch string, o Options) (*Release, error) {
 	r, err := c.Release(o)
 	if err != nil {
@@ -72,8 +72,8 @@ func (c *Course) Next(ctx context.Context, g *Repository, branch string, o Optio
 	return c.Release(o)
 }
 
-// Grow commits a release to the branch that students merge. The course's files become those
-// of the release. A student's file is added if the branch does not have it. After that it is
+// Grow commits a release to the branch that students merge. The release replaces the course's
+// files. A student's file is added if the branch does not contain it yet. After that it is
 // never changed or removed, so that a merge does not touch the student's work.
 func (r *Release) Grow(ctx context.Context, g *Repository, branch string, from Commit) (Grown, error) {
 	old, had, err := r.before(ctx, g, branch)
@@ -107,7 +107,7 @@ func (r *Release) Grow(ctx context.Context, g *Repository, branch string, from C
 }
 
 // before returns the last commit of a branch and its files, or nil if there is no such
-// branch. It returns an error if the branch has a lab that the release does not have.
+// branch. It returns an error if the branch contains a lab that the release omits.
 func (r *Release) before(ctx context.Context, g *Repository, branch string) (*Commit, Tree, error) {
 	old, err := g.tip(ctx, branch)
 	if err != nil || old == nil {

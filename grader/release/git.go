@@ -19,12 +19,12 @@ type Repository struct {
 	Dir string // the course's folder
 }
 
-// A Commit identifies a commit and has the date of its committer in git's raw format, such
+// A Commit identifies a commit. Date is the committer date in git's raw format, such
 // as "1764061425 +0000".
 type Commit struct{ Hash, Date string }
 
 // HasCourse returns an error unless the repository contains the course. An installed or
-// unpacked course has no history, although it may be in a folder of another repository.
+// unpacked course has no history, although it may be inside another repository.
 func (g *Repository) HasCourse(ctx context.Context) error {
 	out, err := g.git(ctx, nil, "ls-files", "--", "go.mod")
 	untracked := err == nil && out == ""
@@ -40,7 +40,7 @@ func (g *Repository) HasCourse(ctx context.Context) error {
 func (g *Repository) Commit(ctx context.Context, rev string) (Commit, error) {
 	out, err := g.git(ctx, nil, "log", "-1", "--format=%H %cd", "--date=raw", rev+"^{commit}", "--")
 	if err != nil {
-		return Commit{}, fmt.Errorf("%q is no commit here: %w", rev, err)
+		return Commit{}, fmt.Errorf("%q is not a commit in this repository: %w", rev, err)
 	}
 	hash, date, _ := strings.Cut(out, " ")
 	return Commit{hash, date}, nil
@@ -118,9 +118,9 @@ func (g *Repository) tip(ctx context.Context, branch string) (*Commit, error) {
 	return &Commit{fields[1], fields[2]}, nil
 }
 
-// commit writes a commit and sets the branch to it. The commit has the files of parent, if
-// there is one, with the changes; a nil text removes a file. It names no person, and has
-// the date of the course's commit, so that the same changes give the same commit.
+// commit writes a commit and sets the branch to it. The commit applies the changes to
+// parent, if there is one; a nil text removes a file. It names no person, and uses the date
+// of the course's commit, so that the same changes give the same commit.
 func (g *Repository) commit(ctx context.Context, branch, date, message string,
 	parent *Commit, changes Tree) (Commit, error) {
 	var in bytes.Buffer

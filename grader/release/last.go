@@ -9,7 +9,7 @@ import (
 var madeFrom = regexp.MustCompile(`(?m)^Made from ([0-9a-f]+)\.$`)
 
 // LastSource returns the commit of the course from which the last release on a branch was made, or "" if there is none.
-// A new clone has the branch only on its remote origin.
+// It also looks at origin/BRANCH, because a new clone has no local branch.
 func (g *Repository) LastSource(ctx context.Context, branch string) (string, error) {
 	for _, ref := range []string{"refs/heads/" + branch, "refs/remotes/origin/" + branch} {
 		message, err := g.git(ctx, nil, "for-each-ref", "--format=%(contents)", ref)

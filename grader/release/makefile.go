@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// staffLine is the line of the Makefile that includes the staff's targets. A release ends
-// there, and has noLab instead.
+// staffLine is the line of the Makefile that includes the staff's targets. In a release,
+// noLab replaces this line and everything after it.
 const staffLine = "-include grader/staff.mk"
 
 const noLab = `ifeq ($(LAB),)

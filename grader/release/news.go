@@ -2,15 +2,16 @@ package release
 
 import (
 	"bytes"
-	"distlabs/labrpc/course"
 	"maps"
 	"regexp"
 	"slices"
 	"strings"
+
+	"distlabs/labrpc/course"
 )
 
-// news returns what a release changes for students who have the files had: lines that begin with
-// "New: ", "Changed: " and "Removed: ". Command update prints them.
+// news describes the changes since the previous release, whose files are had. Its lines begin with
+// "New: ", "Changed: " or "Removed: ". The command update prints them.
 func (r *Release) news(had, changes Tree) string {
 	var added, changed, removed []string
 	var whole []string // folders that are new
@@ -38,7 +39,7 @@ func (r *Release) news(had, changes Tree) string {
 		case name == "README.md" || name == versionFile || name == ".gitignore":
 		case before && bytes.Equal(old, changes[name]):
 		case isDerived(name): // it changes with other files
-		case r.opens(name):
+		case r.studentsOpen(name):
 			switch {
 			case changes[name] == nil:
 				removed = append(removed, name)
@@ -69,8 +70,8 @@ func (r *Release) news(had, changes Tree) string {
 	return strings.Join(lines, "\n")
 }
 
-// opens reports whether students read or write a file, which is not so for the test framework.
-func (r *Release) opens(name string) bool {
+// studentsOpen reports whether students read or edit a file. They do not open the test framework.
+func (r *Release) studentsOpen(name string) bool {
 	dir, _, _ := strings.Cut(name, "/")
 	isLab := slices.ContainsFunc(r.course.Labs, func(l Lab) bool { return l.Dir == dir })
 	return dir == "handouts" || dir == solutions || isLab
@@ -78,7 +79,7 @@ func (r *Release) opens(name string) bool {
 
 var testFunction = regexp.MustCompile(`(?m)^func (Test\w+)\(`)
 
-// publicParts returns the parts of a lab for which a tree has public tests.
+// publicParts returns the parts of a lab for which a tree contains public tests.
 func publicParts(tree Tree, lab Lab) []string {
 	parts := make(map[string]bool)
 	for _, name := range tree.directly(lab.Dir) {

@@ -47,5 +47,5 @@ func (r *Release) originals() error {
 	return nil
 }
 
-// isDerived reports whether a file of a release is made of its other files.
+// isDerived reports whether a file of a release is generated from its other files.
 func isDerived(name string) bool { return inSite(name) || name == course.Originals }

@@ -18,7 +18,7 @@ import (
 	"distlabs/labrpc/course"
 )
 
-// chooseTests removes the public tests of parts that are not released, those that the course has dropped, and the
+// chooseTests removes the public tests of unreleased parts, the tests that the course has dropped, and the
 // examples of own tests that a complete solution would fail. The stubs of all parts are released at once, because a
 // later release does not change them.
 func (r *Release) chooseTests() error {
@@ -104,8 +104,8 @@ func withoutTests(text []byte, remove func(test string) bool) (left []byte, empt
 	return left, !kept, err
 }
 
-// choosePrograms removes the parts that students do not have from those that "lab cluster" offers. The first remaining
-// one becomes the default.
+// choosePrograms removes the omitted parts from the list that "lab cluster" offers. The first remaining part becomes
+// the default.
 func (r *Release) choosePrograms() error {
 	for _, lab := range r.labs {
 		name := lab.Dir + "/live/about.json"

@@ -24,7 +24,7 @@ var readme = template.Must(template.New("README.md").Funcs(template.FuncMap{
 	"plain": plain,
 }).Parse(readmeSource))
 
-// A readmeData is the data of the README's template.
+// readmeData is the input of the README's template.
 type readmeData struct {
 	Name      string
 	Contact   string
@@ -35,7 +35,7 @@ type readmeData struct {
 	Weights   bool     // a lab has a share of the grade
 	Late      []string // the rules for late submissions
 	Open      []opened
-	Unused    string // the parts that students do not have, although the stubs have marks for them
+	Unused    string // the parts that the release omits, although the stubs mention them
 	Reference []handedOut
 	Version   string
 	OnSite    bool // the page is the first one of the web site
@@ -46,7 +46,7 @@ type labRow struct {
 	Lab
 	Points   int
 	Bonus    int
-	Share    string // of the course's grade; "" if it has none
+	Share    string // the lab's share of the course grade; "" if it has none
 	Deadline string // "" if it has none
 }
 
@@ -58,12 +58,12 @@ type opened struct {
 	Rules []string
 }
 
-// A stub is a file with places for the student's code of these parts.
+// A stub names a file that students edit, and the parts to which its placeholders belong.
 type stub struct{ File, Parts string }
 
 var yourCode = regexp.MustCompile(`Your (?:code|fields) here \(([^)]+)\)`)
 
-// markedParts returns the parts that the marks in a stub name.
+// markedParts returns the parts that the placeholders in a stub name.
 func markedParts(stub []byte) (parts []string) {
 	for _, m := range yourCode.FindAllSubmatch(stub, -1) {
 		parts = append(parts, strings.Split(string(m[1]), ", ")...)
@@ -71,7 +71,7 @@ func markedParts(stub []byte) (parts []string) {
 	return parts
 }
 
-// unusedMarks returns the sorted parts that the stubs name and students do not have.
+// unusedMarks returns the sorted parts that the stubs name and the release omits.
 func (r *Release) unusedMarks() (parts []string) {
 	for _, lab := range r.labs {
 		for _, name := range r.Files.directly(lab.Dir) {
@@ -86,7 +86,7 @@ func (r *Release) unusedMarks() (parts []string) {
 
 func (r *Release) opened(lab Lab) opened {
 	o := opened{Lab: lab.Dir}
-	needed := make(map[string]bool) // by a package that stubs import: one of them belongs to a part that students have
+	needed := make(map[string]bool) // by imported package: whether a stub of a released part imports it
 	for _, name := range r.Files.Below(lab.Dir) {
 		dir := path.Dir(name)
 		switch {
@@ -123,7 +123,7 @@ func (r *Release) opened(lab Lab) opened {
 }
 
 // partsUsing returns the parts whose public tests are in files that import the package in a folder. The further tests
-// do not count, because one file has those of all parts.
+// do not count, because they share one file for all parts.
 func (c *Course) partsUsing(lab Lab, dir string) []string {
 	importing := make(Tree)
 	for _, name := range c.Tree.directly(lab.Dir) {

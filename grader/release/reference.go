@@ -40,7 +40,8 @@ func (r *Release) testReference(ctx context.Context, dir string) (err error) {
 			continue
 		}
 		// Without -part, the command runs all tests of the folder, as it does for a student.
-		args := []string{"test", lab.Dir, "-race=false", "-course", root, "-overlay", overlay, "-limit=" + maxReal.String()}
+		limit := "-limit=" + maxReal.String()
+		args := []string{"test", lab.Dir, "-race=false", "-course", root, "-overlay", overlay, limit}
 		cmd := exec.CommandContext(ctx, program, args...)
 		cmd.Dir = work
 		cmd.Env = goEnv()

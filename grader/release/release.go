@@ -4,8 +4,8 @@
 //	course := &release.Course{Tree: tree, Labs: labs}
 //	r, err := course.Release(release.Options{Labs: []string{"lab1-clocks"}})
 //
-// A file is released only if a rule of this package includes it, so that a new file of
-// the staff cannot be published by mistake. The same commit gives the same bytes.
+// Files are selected by an allow list, so a new staff file cannot be published by mistake.
+// Releases are reproducible: the same commit gives the same bytes.
 //
 // [Release.AddSite] adds the handouts as a web site. [Release.Verify] checks a release before it is
 // published. [Release.Grow] commits it to a branch that students merge.
@@ -29,13 +29,13 @@ import (
 	"distlabs/labrpc/simtest"
 )
 
-// A Lab is a row of the grader's table.
+// A Lab is an entry in grader/labs.go.
 type Lab = marks.Lab
 
 // Options select what is released.
 type Options struct {
-	Labs      []string // the labs, and those that they build on; none selects all that the course uses
-	Parts     []string // the parts whose public tests are released; none selects all that the course uses
+	Labs      []string // released with the labs that they build on; empty means all that the course uses
+	Parts     []string // the parts whose public tests are released; empty means all that the course uses
 	Reference []string // released labs whose reference solution is handed out, too; none by default
 }
 
@@ -46,19 +46,19 @@ const solutions = "reference"
 // A Course contains everything that a release is made from.
 type Course struct {
 	Tree     Tree
-	Labs     []Lab            // the whole table
-	Names    []string         // of the staff; a release contains them only in LICENSE and in its pages
-	Settings *settings.Course // nil if the course has no such file
+	Labs     []Lab            // all labs, including unreleased ones
+	Names    []string         // staff names and addresses; a release may contain them only in LICENSE and its pages
+	Settings *settings.Course // nil if the course has no course.yaml
 }
 
 // A Release is the set of files that students get.
 type Release struct {
 	Files   Tree
-	Version string
+	Version string // see [Course.Version]
 
 	course  *Course
-	options Options
-	labs    []Lab // with the parts that students have, and the points of the course
+	options Options // Reference is in the order of course.Labs, without duplicates
+	labs    []Lab   // the released labs, with only the parts that students get, and with the course's points
 }
 
 // update is the program with which students merge a later release.
@@ -66,7 +66,7 @@ type Release struct {
 //go:embed update/main.go
 var update []byte
 
-// Release creates a release. [Release.Tidy] must complete its go.mod and go.sum.
+// Release creates a release. The caller must call [Release.Tidy] to complete its go.mod and go.sum.
 func (c *Course) Release(o Options) (*Release, error) {
 	labs, err := c.labs(o)
 	if err != nil {
@@ -208,12 +208,12 @@ func (c *Course) harness(labs []Lab) Tree {
 	return files
 }
 
-// versionFile is the file in which simtest finds its version.
+// versionFile stores the version that simtest embeds.
 const versionFile = "labrpc/simtest/version.txt"
 
 // Version returns a hash of everything that determines a run of any lab, except the
 // student's files. Every release of a course has the same version as the course, so that
-// the version in a student's run.json can be compared with that in the grader's report.
+// the version in a student's run.json can be compared with the version in the grader's report.
 func (c *Course) Version() string {
 	sum := sha256.New()
 	files := c.harness(c.Labs)

@@ -344,7 +344,7 @@ func TestWriteFolder(t *testing.T) {
 	same(t, files, back)
 
 	require.NoError(t, os.Mkdir(filepath.Join(dir, ".git"), 0o755))
-	require.ErrorContains(t, files.WriteFolder(dir), "is not empty and is no release")
+	require.ErrorContains(t, files.WriteFolder(dir), "is not empty and is not a release")
 	require.DirExists(t, filepath.Join(dir, ".git"))
 }
 

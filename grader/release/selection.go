@@ -8,8 +8,8 @@ import (
 	"distlabs/grader/internal/settings"
 )
 
-// labs returns the selected labs and those that they build on, in the table's order. They have the parts and the
-// points of the course. A part that the course does not use is included, without points, if another one builds on it.
+// labs returns the selected labs and the labs that they build on, in the order of c.Labs, with the course's settings
+// applied. A part that the course does not use is included, without points, if another part builds on it.
 func (c *Course) labs(o Options) ([]Lab, error) {
 	var all []string
 	for _, lab := range c.Labs {
@@ -28,7 +28,7 @@ func (c *Course) labs(o Options) ([]Lab, error) {
 	graded := c.Settings.Graded(c.Labs, o.Parts)
 	for _, lab := range c.Labs {
 		if slices.Contains(named, lab.Dir) && c.Settings != nil && c.Settings.Lab(lab.Dir) == nil {
-			graded = append(graded, lab) // a flag has named it
+			graded = append(graded, lab) // it was selected explicitly
 		}
 	}
 	chosen := settings.WithPrerequisites(c.Labs, graded, named)
@@ -52,13 +52,13 @@ func partNames(lab Lab) []string {
 	return names
 }
 
-// lacks reports whether a name is that of a part that students do not have.
+// lacks reports whether part is a part of the course that this release omits.
 func (r *Release) lacks(part string) bool {
 	has := func(lab Lab) bool { return slices.Contains(partNames(lab), part) }
 	return slices.ContainsFunc(r.course.Labs, has) && !slices.ContainsFunc(r.labs, has)
 }
 
-// easiestPart is the part with which students begin if they have it. The README has a tutorial for it.
+// easiestPart is the part with which students begin if it is released. The README contains a tutorial for it.
 const easiestPart = "1C"
 
 // start returns the part with which students begin, and its lab. Its public tests are released. It is a bonus part
@@ -100,7 +100,7 @@ func (r *Release) isBegun(part string) bool {
 func known(what string, names, all []string) error {
 	for _, name := range names {
 		if !slices.Contains(all, name) {
-			return fmt.Errorf("%s is no %s; there are: %s", name, what, strings.Join(all, ", "))
+			return fmt.Errorf("%s is not a %s; there are: %s", name, what, strings.Join(all, ", "))
 		}
 	}
 	return nil

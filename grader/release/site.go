@@ -7,7 +7,7 @@ import (
 	"distlabs/grader/internal/site"
 )
 
-// siteFolder is the folder of a release with its pages as a web site.
+// siteFolder is the folder of a release that holds the web site.
 const siteFolder = "site/"
 
 func inSite(name string) bool { return strings.HasPrefix(name, siteFolder) }

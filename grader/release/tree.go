@@ -78,7 +78,7 @@ func (t Tree) WriteFolder(dir string) error {
 	has := func(name string) bool { return disk.Exists(filepath.Join(dir, name)) }
 	isRelease := has(versionFile) && !has(".git") && !has("grader")
 	if len(entries) > 0 && !isRelease {
-		return fmt.Errorf("%s is not empty and is no release: name another folder with -o", dir)
+		return fmt.Errorf("%s is not empty and is not a release: name another folder with -o", dir)
 	}
 	return errors.Join(os.RemoveAll(dir), disk.WriteAll(dir, t))
 }

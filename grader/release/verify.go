@@ -20,8 +20,8 @@ import (
 	"distlabs/labrpc/simtest"
 )
 
-// Times in which a public test must fail on the stubs. It takes about a second. On a busy machine, only
-// the real time is longer.
+// A public test must fail on the stubs within these limits. It usually takes about a second. The limit on
+// real time is much higher, because a busy machine increases only the real time.
 const (
 	maxUsed = 10 * time.Second // processor time
 	maxReal = 10 * time.Minute
@@ -99,7 +99,7 @@ func (r *Release) testStubs(ctx context.Context, dir string) error {
 	return errors.Join(wrong...)
 }
 
-// fails returns an error unless a test has failed fast and by a rule of the lab.
+// fails returns an error unless a test failed quickly, with a violated rule or a failed assertion.
 func (r *Release) fails(dir string, lab Lab, verdict, test string) error {
 	if verdict == "PASS" {
 		return errors.New("passes on the stubs")
@@ -118,9 +118,9 @@ func (r *Release) fails(dir string, lab Lab, verdict, test string) error {
 	return nil
 }
 
-// Lines of a solution that anybody could write do not count as a leak: those that are shorter
-// than minLine, and, in files of the course, fewer than minLines in a row. The packages that
-// check a lab compute some of the same things as a solution.
+// A line of a solution is not a leak if it may be a coincidence. Lines shorter than minLine never
+// count. In the course's files, only minLines or more consecutive lines count, because the packages
+// that check a lab compute some of the same things as a solution.
 const (
 	minLine  = 24
 	minLines = 3
@@ -181,7 +181,7 @@ func (r *Release) recipes() error {
 	return errors.Join(found...)
 }
 
-// mayNameStaff reports whether a file may have a name or an address of the staff: the licence, and the pages
+// mayNameStaff reports whether a file may contain a name or an address of the staff: the licence, and the pages
 // in which instructors write how to reach them.
 func mayNameStaff(name string) bool {
 	return name == "LICENSE" || name == "README.md" || strings.HasPrefix(name, "handouts/")
@@ -229,7 +229,7 @@ func (r *Release) secretLines() (map[string]string, error) {
 func (r *Release) hiddenTests() []string {
 	var public bytes.Buffer
 	var hidden []string
-	for _, lab := range slices.Concat(r.course.Labs, r.labs) { // the latter have the instructor's own tests
+	for _, lab := range slices.Concat(r.course.Labs, r.labs) { // r.labs includes the instructor's own tests
 		for _, name := range r.course.Tree.directly(lab.Dir) {
 			public.Write(r.course.Tree[name])
 		}

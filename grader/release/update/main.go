@@ -39,7 +39,7 @@ func main() {
 	}
 }
 
-// versionFile has the version of the test framework. Every release contains it.
+// versionFile stores the version of the test framework. Every release contains it.
 const versionFile = "labrpc/simtest/version.txt"
 
 // news matches the lines in the message of a release that list what is new.
@@ -144,7 +144,7 @@ func isYours(name string) bool {
 }
 
 // merge merges a release. It returns the files that both the student and the course had changed, and that
-// now have the course's version.
+// were replaced by the course's version.
 func merge(release string) (replaced []string, err error) {
 	args := []string{"merge", "--quiet", "--ff", "-m", "Merge a release of the course", "-Xno-renames"}
 	inside, err := git("rev-parse", "--show-prefix") // if the repository has more than the course
