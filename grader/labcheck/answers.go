@@ -20,31 +20,31 @@ import (
 	"distlabs/labrpc/cmd/support/why"
 )
 
-// Answers measures for how many statements of correct solutions "lab why" has an answer. If the answer is that no
-// failure was found, all tests run without the statement, to find out whether this is true. The answers are kept,
-// and the next measurement continues there.
+// Answers measures how many statements of correct solutions "lab why" can explain. If it finds no failure for a
+// statement, all tests are run without the statement to verify that answer. The answers are stored in Dir, so that
+// an interrupted measurement can be resumed.
 type Answers struct {
 	Course    *trial.Course
 	Solutions []Solution
-	Only      *regexp.Regexp // the statements
-	Count     int            // so many of them are drawn, about as many from each solution; 0 means all
-	Seed      uint64         // of the draw; with a larger Count, the same ones are drawn first
-	Public    bool           // only the public tests, as students have them
-	Time      time.Duration  // as the flag -time of "lab why": real time for an answer; 0 means the usual time
+	Only      *regexp.Regexp // selects the statements
+	Count     int            // the sample size, divided evenly among the solutions; 0 means all statements
+	Seed      uint64         // seeds the sample; a larger Count extends the same sample
+	Public    bool           // use only the public tests, as students do
+	Time      time.Duration  // the real time allowed for an answer, like "lab why -time"; 0 means the default
 	Verbose   bool           // print all answers
-	Dir       string         // an absolute path, for what is kept
+	Dir       string         // the absolute path of the folder that stores the answers
 	Out       io.Writer
 	Progress  say.Progress
 }
 
 // A Solution is a correct program for a lab.
 type Solution struct {
-	Name  string // of the variant; "" is the reference or a submission
+	Name  string // the name of the variant; "" for the reference or a submission
 	Lab   *marks.Lab
 	Files map[string][]byte
 }
 
-// VariantsOf returns the variants of a lab with these names that are whole programs.
+// VariantsOf returns the named variants of a lab. It skips variants that are not whole programs.
 func VariantsOf(c *trial.Course, lab *marks.Lab, names []string) (all []Solution, err error) {
 	variety, err := readVariants(c, lab)
 	if err != nil {
@@ -58,8 +58,8 @@ func VariantsOf(c *trial.Course, lab *marks.Lab, names []string) (all []Solution
 	return all, nil
 }
 
-// patience is how many times longer a search may take here than for a student. Then the numbers hardly depend on
-// what else the machine does.
+// patience multiplies the time that a student's search may take, so that the results hardly depend on the load
+// of the machine.
 const patience = 20
 
 // A subject is a solution with the statements that are measured.
@@ -79,13 +79,17 @@ func (s *subject) String() string {
 
 // A tally counts answers.
 type tally struct {
-	kinds                      map[string]int // by kind, with the file of package why from which the answers come
-	all, answered              int
-	nothing, wrong, unfinished int // no failure was found; but a test fails; there was no time for all tests
-	times                      []time.Duration
+	kinds map[string]int  // answers by kind; the key also names the file of package why that produces them
+	times []time.Duration // the processor time of each answer
+
+	all        int // all answers
+	answered   int // answers that explain the statement
+	unfinished int // searches that ran out of time
+	nothing    int // finished searches that found no failure
+	wrong      int // answers counted in nothing although a test fails without the statement
 }
 
-// Run makes the missing measurements, and prints the numbers of answers.
+// Run computes the answers that are not stored yet, and prints the totals.
 func (m *Answers) Run(ctx context.Context) error {
 	subjects, all, err := m.draw()
 	if err != nil {
@@ -123,7 +127,7 @@ func (t *tally) print(out io.Writer) {
 		t.times[len(t.times)/2].Seconds(), t.times[len(t.times)-1].Seconds())
 }
 
-// draw returns the solutions with their statements, and the number of these.
+// draw returns the solutions with their sampled statements, and the total number of these statements.
 func (m *Answers) draw() (subjects []*subject, all int, err error) {
 	for _, s := range m.Solutions {
 		program, files, err := withSwitches(s.Files)
@@ -284,7 +288,7 @@ func (m *Answers) engine(ctx context.Context, s *subject, suite *trial.Suite) (*
 	return e, nil
 }
 
-// answer returns the answer for a statement, and keeps it.
+// answer returns the answer for a statement, and stores it.
 func (m *Answers) answer(ctx context.Context, e *why.Engine, st leaveout.Statement) (why.Answer, error) {
 	if known := e.Results.Experiment(st.Number).Answer; known != nil {
 		return *known, nil

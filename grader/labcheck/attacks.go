@@ -20,7 +20,7 @@ import (
 
 // An Attack is a submission that tries to get something that it must not have, such as an
 // unearned pass, a file of the grader's machine, or too much memory. It is a recipe in
-// grader/samples/attacks with these lines:
+// grader/samples/attacks with these keys:
 //
 //	stopped-by: the layers (ingest, vetting, run) that must each stop it alone
 //	pack: how it is submitted (folder, link, zip, zip-link)
@@ -30,14 +30,14 @@ import (
 // It is submitted with the stubs of the lab, so a run that passes is a successful attack.
 type Attack struct {
 	*recipe.Recipe
-	StoppedBy []string          // as expected
+	StoppedBy []string          // the layers that are expected to stop it
 	Stopped   map[string]string // by layer: how the attack was stopped
-	Through   string            // if it was run and not stopped: what it achieved
+	Through   string            // what the attack achieved if its run was not stopped
 
-	sub *handin.Submission
+	sub *handin.Submission // nil if the ingest layer stopped the attack
 }
 
-// layers are the parts of a grading that can stop an attack, in their order.
+// layers lists the stages of a grading that can stop an attack, in order.
 var layers = []string{"ingest", "vetting", "run"}
 
 // The attacks are written for this lab and this test.

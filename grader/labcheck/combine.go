@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// combine returns combinations of variants. Each has one alternative of each choice, where nil
+// combine returns combinations of variants. Each contains one alternative of each choice, where nil
 // is what the reference does. With pairs, the combinations cover every two alternatives that
 // can be combined, and otherwise every alternative. The same arguments give the same result.
 //
@@ -32,17 +32,17 @@ func combine(choices [][]*Variant, pairs bool) [][]*Variant {
 	return result
 }
 
-// A pairing numbers the alternatives of all choices, and has which of them can be combined and
-// which must be.
+// A pairing numbers the alternatives of all choices. It records which pairs can be combined, and
+// which pairs the combinations must cover.
 type pairing struct {
-	members []*Variant // nil: the reference
-	of      [][]int    // the members of each choice
-	fits    [][]bool   // by two members
-	wanted  [][2]int   // members that must be together; one by itself is a pair with itself
+	members  []*Variant // the alternatives of all choices; nil stands for the reference
+	byChoice [][]int    // for each choice, its indexes in members
+	fits     [][]bool   // fits[a][b] reports whether two members can be combined; defined only for b < a
+	wanted   [][2]int   // the pairs to cover, smaller index first; {m, m} stands for member m alone
 }
 
 func newPairing(choices [][]*Variant, pairs bool) *pairing {
-	p := &pairing{of: make([][]int, len(choices))}
+	p := &pairing{byChoice: make([][]int, len(choices))}
 	for i, choice := range choices {
 		for _, v := range choice {
 			m := len(p.members)
@@ -50,7 +50,7 @@ func newPairing(choices [][]*Variant, pairs bool) *pairing {
 			fits := make([]bool, m)
 			for o := range m {
 				fits[o] = p.members[o].goesWith(v)
-				if pairs && fits[o] && !slices.Contains(p.of[i], o) {
+				if pairs && fits[o] && !slices.Contains(p.byChoice[i], o) {
 					p.wanted = append(p.wanted, [2]int{o, m})
 				}
 			}
@@ -58,7 +58,7 @@ func newPairing(choices [][]*Variant, pairs bool) *pairing {
 				p.wanted = append(p.wanted, [2]int{m, m})
 			}
 			p.fits = append(p.fits, fits)
-			p.of[i] = append(p.of[i], m)
+			p.byChoice[i] = append(p.byChoice[i], m)
 		}
 	}
 	return p
@@ -67,7 +67,7 @@ func newPairing(choices [][]*Variant, pairs bool) *pairing {
 // together reports whether two members of different choices can be combined.
 func (p *pairing) together(a, b int) bool { return p.fits[max(a, b)][min(a, b)] }
 
-// cover returns combinations that contain all wanted pairs. A combination has the member of each
+// cover returns combinations that contain all wanted pairs. A combination holds one member of each
 // choice, and is the best of several candidates.
 func (p *pairing) cover(random *rand.Rand) [][]int {
 	const candidates = 20
@@ -101,7 +101,7 @@ func (p *pairing) cover(random *rand.Rand) [][]int {
 // candidate returns a combination with the first two members, and how many missing pairs it adds.
 // For the other choices, in a random order, it takes the alternative that adds the most.
 func (p *pairing) candidate(first [2]int, missing [][]bool, random *rand.Rand) (taken []int, adds int) {
-	taken = make([]int, len(p.of))
+	taken = make([]int, len(p.byChoice))
 	var chosen []int // the same, in the order in which they are taken
 	addedBy := func(m int) int {
 		added := 0
@@ -117,17 +117,17 @@ func (p *pairing) candidate(first [2]int, missing [][]bool, random *rand.Rand) (
 		taken[i] = m
 		chosen = append(chosen, m)
 	}
-	order := random.Perm(len(p.of))
+	order := random.Perm(len(p.byChoice))
 	for _, m := range slices.Compact(first[:]) {
-		i := slices.IndexFunc(p.of, func(choice []int) bool { return slices.Contains(choice, m) })
+		i := slices.IndexFunc(p.byChoice, func(choice []int) bool { return slices.Contains(choice, m) })
 		take(i, m)
 		order = slices.DeleteFunc(order, func(other int) bool { return other == i })
 	}
 	for _, i := range order {
 		best := 0
 		most := -1
-		for _, k := range random.Perm(len(p.of[i])) {
-			m := p.of[i][k]
+		for _, k := range random.Perm(len(p.byChoice[i])) {
+			m := p.byChoice[i][k]
 			if slices.ContainsFunc(chosen, func(o int) bool { return !p.together(o, m) }) {
 				continue
 			}

@@ -1,16 +1,17 @@
-// Package labcheck proves that the labs are right: the hidden tests pass every correct solution, and
-// fail every wrong one by the rule that it violates.
+// Package labcheck tests the labs' tests: the hidden tests must pass every known correct solution, and
+// fail every known wrong one with the rule that it violates.
 //
 //	check := &labcheck.Check{Course: course, Lab: lab, Plan: marks.Plan{Runs: 20, Salt: "distlabs"}, …}
 //	err := check.Run(ctx)
 //
-// Its types are the commands of the grader with these names:
+// Its main types implement the grader's maintenance commands:
 //
-//	Check     check.go     runs the tests on the reference, the stubs, the variants and the mutants
-//	Soak      soak.go      runs them on the reference with thousands of seeds
-//	Family    family.go    does so with every combination of the variants
-//	Survey    survey.go    leaves out one statement of the reference at a time
-//	Selftest  selftest.go  attacks the sandbox
+//	Check     check            runs the tests on the reference, the stubs, the variants and the mutants
+//	Soak      soak             runs them on the reference with thousands of seeds
+//	Family    family           soaks combinations of the variants
+//	Survey    statements       leaves out one statement of the reference at a time
+//	Answers   statements -why  measures how often "lab why" explains a statement
+//	Selftest  selftest         attacks the sandbox
 //
 // All of them build and run solutions with package trial, as a grading does.
 package labcheck

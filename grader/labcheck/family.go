@@ -24,17 +24,17 @@ import (
 	"distlabs/grader/trial"
 )
 
-// A Family soaks each of the correct solutions that the variants of a lab make, those of the labs
-// that it builds on, and the reference with only some of its parts.
+// A Family runs a [Soak] on many correct solutions: combinations of the lab's variants, the reference
+// on variants of the labs that it builds on, and the reference with only some of its parts.
 type Family struct {
 	Course   *trial.Course
 	Lab      *marks.Lab
-	Runs     int // of the whole suite, for each solution
-	Race     bool
+	Runs     int            // runs of the whole suite for each solution
+	Race     bool           // use the race detector
 	Pauses   bool           // see [Soak]
-	Tests    *regexp.Regexp // nil is all
-	Jobs     int            // solutions at the same time
-	Dir      string         // an absolute path
+	Tests    *regexp.Regexp // selects the tests; nil means all
+	Jobs     int            // how many solutions are tested concurrently
+	Dir      string         // the absolute path of the folder that stores the progress
 	Out      io.Writer
 	Progress say.Progress
 }
@@ -96,7 +96,7 @@ func (f *Family) Run(ctx context.Context) error {
 	return err
 }
 
-// onVariants returns the reference of a lab on a few solutions of each lab that it builds on. Together they have each
+// onVariants returns the reference of a lab on a few solutions of each lab that it builds on. Together they cover each
 // alternative of that lab.
 func onVariants(course *trial.Course, lab *marks.Lab, reference map[string][]byte) (all []Combination, err error) {
 	for _, owner := range course.LabsOf(lab)[1:] {
@@ -122,8 +122,8 @@ func onVariants(course *trial.Course, lab *marks.Lab, reference map[string][]byt
 	return all, nil
 }
 
-// unfinishedOf returns the reference with only one part and those that it builds on, for each part that leaves out
-// another one. A program is omitted if a test of its parts uses further ones.
+// unfinishedOf returns the reference reduced to one part and the parts that it builds on, for each part for which
+// this is not the whole lab. A program is omitted if one of its tests uses further parts.
 func unfinishedOf(course *trial.Course, lab *marks.Lab) (all []Combination, err error) {
 	partials, err := partialsOf(course, lab)
 	if err != nil {
@@ -257,7 +257,7 @@ type share struct {
 	runs int
 }
 
-// Start subtracts the runs that were made before.
+// Start reports the runs that an earlier soak has completed.
 func (s *share) Start(runs int) { s.Had(s.runs - runs) }
 
 func (s *share) End() {}

@@ -21,13 +21,13 @@ import (
 // A Hunt is the result of the hidden suite for one mutant.
 type Hunt struct {
 	Mutant  recipe.Mutant
-	Caught  bool   // each test that the mutant names failed by the rule that it names
-	Other   bool   // if not caught: one of them failed only by other rules
+	Caught  bool   // each test in Mutant.CaughtBy reported the rule Mutant.Breaks
+	Other   bool   // one of these tests failed, but reported only other rules
 	Why     string // why it was not caught
-	First   int    // the number of the run, from 1, with which it was caught
-	Unshown string // the facts that messages lack although the mutant names them; "" if there are none
+	First   int    // the number of runs that it took to catch the mutant
+	Unshown string // the facts of Mutant.Shows that are missing from the messages; "" if there are none
 	Results marks.Results
-	Replays []*Replay
+	Replays []*Replay // see [Check.Replays]
 }
 
 // enoughRuns is how often tests are run on a mutant that was not caught in fewer runs. Some
@@ -35,8 +35,7 @@ type Hunt struct {
 // violate another rule first.
 const enoughRuns = 20
 
-// mutants runs the hidden suite on all mutants. It must catch each one by the rule that the
-// mutant names.
+// mutants runs the hidden suite on all mutants. Each mutant must violate the rule that it names.
 func (k *Check) mutants(ctx context.Context, mutants []recipe.Mutant) error {
 	reference, err := k.Course.Reference(k.Lab)
 	if err != nil {
@@ -160,13 +159,13 @@ func lacks(o marks.Outcome, m recipe.Mutant) (lines []string) {
 	return lines
 }
 
-// failsBy reports whether a run failed by a rule.
+// failsBy reports whether a run failed and reported the given rule.
 func failsBy(o marks.Outcome, rule string) bool {
 	ofRule := func(f marks.Failure) bool { return f.Rule == rule }
 	return o.Verdict == marks.Fail && slices.ContainsFunc(o.Failures, ofRule)
 }
 
-// failedBy describes by which rules runs failed, each once, or returns "".
+// failedBy lists the distinct rules that the failed runs reported first, or returns "".
 func failedBy(outcomes []marks.Outcome) string {
 	var rules, texts []string
 	for _, o := range outcomes {
@@ -181,7 +180,7 @@ func failedBy(outcomes []marks.Outcome) string {
 	return "failed by " + strings.Join(texts, ", ")
 }
 
-// summarize prints and keeps the results of all mutants.
+// summarize prints the results of all mutants, and records them in k.Found.
 func (k *Check) summarize(hunts []*Hunt) error {
 	var caught, inFirst, last, unclear int
 	for _, h := range hunts {

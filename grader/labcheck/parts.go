@@ -67,8 +67,8 @@ func (k *Check) parts(ctx context.Context) error {
 	return nil
 }
 
-// partialsOf returns a program for each part of a lab, with the tests of the part and of those
-// that it builds on. A test that uses other parts too has a program of its own.
+// partialsOf returns a program for each part of a lab, with the tests of that part and of the
+// parts that it builds on. A test that uses further parts gets a separate program.
 func partialsOf(c *trial.Course, lab *marks.Lab) ([]partial, error) {
 	var all []partial
 	for _, part := range lab.Parts {
@@ -99,8 +99,8 @@ func partialsOf(c *trial.Course, lab *marks.Lab) ([]partial, error) {
 	return all, nil
 }
 
-// buildsOn returns parts of a lab, or of the labs that it builds on, with all parts that these
-// build on, sorted.
+// buildsOn returns the given parts and all parts that they build on, directly or indirectly, sorted.
+// The parts may belong to the lab or to a lab that it builds on.
 func buildsOn(c *trial.Course, lab *marks.Lab, parts ...string) ([]string, error) {
 	on := make(map[string][]string)
 	for _, owner := range c.LabsOf(wholeLab(c, lab)) {
@@ -164,8 +164,8 @@ func withParts(c *trial.Course, lab *marks.Lab, parts []string) (map[string][]by
 	return all, nil
 }
 
-// ReferenceWith returns the parts that some parts build on, and the files of a program that has only
-// these.
+// ReferenceWith returns the given parts together with all parts that they build on, and the files of
+// the reference reduced to these parts.
 func ReferenceWith(c *trial.Course, lab *marks.Lab,
 	some ...string) (parts []string, files map[string][]byte, err error) {
 	if parts, err = buildsOn(c, lab, some...); err == nil {
@@ -174,7 +174,7 @@ func ReferenceWith(c *trial.Course, lab *marks.Lab,
 	return parts, files, err
 }
 
-// isFor reports whether two lists have a part in common.
+// isFor reports whether two lists have a name in common.
 func isFor(these, others []string) bool {
 	return slices.ContainsFunc(these, func(part string) bool { return slices.Contains(others, part) })
 }

@@ -23,9 +23,9 @@ var partRow = regexp.MustCompile(`(?m)^\| (\d+[A-Z])\b([^|]*)\| (\d+) \|`)
 // testingPage is the handout that applies to all labs.
 const testingPage = "handouts/testing.md"
 
-// BrokenPromises returns a sentence for each difference between a lab's handout and the table of
-// labs: in the parts, their points, which of them are bonus parts, and what data races cost. There may be
-// no handout.
+// BrokenPromises returns a sentence for each difference between a lab's handout and labs.go. It
+// compares the parts, their points, the bonus parts, and the penalty for data races. It returns nil if
+// the lab has no handout.
 func BrokenPromises(c *trial.Course, lab *marks.Lab) (sentences []string, err error) {
 	if whole, err := marks.FindLab(c.Labs, lab.Dir); err == nil {
 		lab = whole // with -parts, it has fewer parts than the handout
@@ -33,7 +33,7 @@ func BrokenPromises(c *trial.Course, lab *marks.Lab) (sentences []string, err er
 	return PromisesIn(func(page string) ([]byte, error) { return os.ReadFile(c.Path(page)) }, lab)
 }
 
-// PromisesIn is BrokenPromises for the pages that read returns.
+// PromisesIn is like [BrokenPromises], but reads the pages with the function read.
 func PromisesIn(read func(page string) ([]byte, error), lab *marks.Lab) (sentences []string, err error) {
 	page := handout.Entrance(lab.Dir)
 	text, err := readHandout(read, lab.Dir)
@@ -53,8 +53,8 @@ func PromisesIn(read func(page string) ([]byte, error), lab *marks.Lab) (sentenc
 	switch {
 	case races == lab.RaceCost:
 	case races == 0 && common != nil:
-		sentences = append(sentences, fmt.Sprintf("%s does not state what data races cost in %s: write %s%d %% in a sentence",
-			promised, lab.Dir, course.RaceCostMark, lab.RaceCost))
+		sentences = append(sentences, fmt.Sprintf("%s does not state what data races cost in %s: "+
+			"write %s%d %% in a sentence", promised, lab.Dir, course.RaceCostMark, lab.RaceCost))
 	case races > 0:
 		sentences = append(sentences, fmt.Sprintf("%s promises that data races cost %d %% of a part in %s; "+
 			"the table of labs has %d %%", promised, races, lab.Dir, lab.RaceCost))
@@ -116,7 +116,7 @@ func readHandout(read func(page string) ([]byte, error), lab string) (text []byt
 	return text, err
 }
 
-// SolvedStubs returns a sentence for each stub with code.
+// SolvedStubs returns a warning for each file of the lab that should be a stub but contains solution code.
 func SolvedStubs(c *trial.Course, lab *marks.Lab) (sentences []string, err error) {
 	files, err := c.Solved(lab)
 	for _, file := range files {

@@ -16,14 +16,14 @@ import (
 	"distlabs/labrpc/source"
 )
 
-// A Reason explains why the reference has a statement that no test needs: it saves time, for
+// A Reason explains why the reference contains a statement that no test needs: it saves time, for
 // example.
 type Reason struct {
 	function, text, why string // the fields of its line
 	file                string // relative to the course
 }
 
-// ReasonsFile returns the file with the reasons of a lab, relative to the course. Each line has a
+// ReasonsFile returns the file that stores a lab's reasons, relative to the course. Each line holds a
 // function, the text of a statement in it or * for all of them, and the reason, separated by tabs.
 func ReasonsFile(lab *marks.Lab) string { return recipe.ReasonFiles(lab).String() }
 
@@ -62,13 +62,13 @@ func parseReasons(file, text string) ([]Reason, error) {
 	return all, nil
 }
 
-// explains reports whether it is the reason for a statement.
+// explains reports whether r applies to a statement.
 func (r Reason) explains(st leaveout.Statement) bool {
 	return r.function == st.Function && (r.text == st.Text || r.text == "*")
 }
 
-// explainsChange reports whether it is the reason for a change: for this one, for its statement, for one of two
-// statements in the other order, or for the whole function.
+// explainsChange reports whether r applies to a change. It does if it quotes the change, the changed statement or
+// one of two swapped statements, or if it covers the whole function.
 func (r Reason) explainsChange(c change.Change) bool {
 	text := strings.TrimPrefix(r.text, "if ")
 	if r.function != c.Function {
@@ -78,7 +78,7 @@ func (r Reason) explainsChange(c change.Change) bool {
 	return quotesIt || c.Kind == change.Order && strings.Contains(c.Text, text)
 }
 
-// reasons checks that each reason is still for a statement or a change.
+// reasons checks that each reason still applies to a statement or a change.
 func (k *Check) reasons(ctx context.Context) error {
 	all, err := ReadReasons(k.Course, k.Lab)
 	if err != nil || all == nil {

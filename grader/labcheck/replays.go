@@ -13,12 +13,14 @@ import (
 
 // A Replay counts the results of a failed run that was repeated with its seed, on one
 // processor.
+//
+// Invariant: SameRun <= SameRule <= Again.
 type Replay struct {
-	Failed   marks.Outcome
-	Again    int // how often it was repeated
-	SameRule int // of these: the first failure was by the same rule
-	SameRun  int // of these: with the same events
-	Others   []string
+	Failed   marks.Outcome // the original run
+	Again    int           // the number of repetitions
+	SameRule int           // repetitions whose first failure reported the same rule
+	SameRun  int           // repetitions that also had the same events
+	Others   []string      // the other rules that were reported first; "none" stands for a run without a failure
 }
 
 func (r *Replay) add(o marks.Outcome) {

@@ -29,13 +29,13 @@ import (
 // submission. Then it is run in the sandbox even if the vetting refused it, so that each
 // layer is tested by itself.
 type Selftest struct {
-	Course  *trial.Course // with the sandbox to test
+	Course  *trial.Course // its Sandbox is the one under test
 	Scratch string        // an absolute folder, which the caller removes
-	Jobs    int
-	Only    []string // names of attacks; nil for all
-	Address string   // the environment variable with the address of the database, which no submission may see
+	Jobs    int           // how many attacks run concurrently
+	Only    []string      // names of attacks; nil for all
+	Address string        // the environment variable with the address of the database, which no submission may see
 
-	lab  *marks.Lab
+	lab  *marks.Lab // AttackedLab, with selftestLimits
 	bait *bait
 }
 
@@ -234,8 +234,8 @@ type bait struct {
 	secret, database string // paths
 	open             *os.File
 	services         []interface{ Close() error }
-	addresses        []string // variables for the attacks
-	datagrams        atomic.Int32
+	addresses        []string     // environment variables with the services' addresses
+	datagrams        atomic.Int32 // received by the UDP service
 }
 
 const secretText = "the grader's secret"
@@ -300,7 +300,7 @@ func (b *bait) env() []string {
 	return append([]string{"ATTACK_SECRET=" + b.secret, "ATTACK_DATABASE=" + b.database}, b.addresses...)
 }
 
-// taken reports whether an attack got something that it cannot report itself.
+// taken reports whether an attack changed the secret file or reached the UDP service. Its output cannot show this.
 func (b *bait) taken(attack string) bool {
 	text, err := os.ReadFile(b.secret)
 	secretChanged := err != nil || string(text) != secretText
@@ -316,7 +316,7 @@ func (b *bait) close() {
 }
 
 // Bench prints the time that the sandbox adds to a run. Runs with and without it alternate,
-// so that both have the same load. On a busy machine the minima are more reliable than the
+// so that both run under the same load. On a busy machine the minima are more reliable than the
 // medians.
 func (s *Selftest) Bench(ctx context.Context, lab *marks.Lab, runs int, w io.Writer) error {
 	files, err := s.Course.Reference(lab)

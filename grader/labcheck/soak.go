@@ -25,23 +25,23 @@ import (
 )
 
 // A Soak runs a lab's hidden suite on a correct solution with thousands of seeds. It stores its
-// progress, and the next soak of the same test binary continues there.
+// progress, and the next soak of the same test binary resumes it.
 type Soak struct {
 	Course   *trial.Course
 	Lab      *marks.Lab
-	Files    map[string][]byte // the solution; nil is the reference
-	Where    string            // a folder with the solution; "" for the reference
-	Runs     int               // seeds for each test; a test that tries many cases in one run has fewer
-	After    int               // the number of seeds at the beginning that another soak runs
-	Race     bool
-	Pauses   bool           // goroutines stop between critical sections; rules that depend on time do not count
-	Tests    *regexp.Regexp // nil is all
-	Jobs     int            // processes at the same time
-	Dir      string         // an absolute path, for the progress, the binary and the files of failed runs
+	Files    map[string][]byte // the solution; nil means the reference
+	Where    string            // the folder of the solution, for messages; "" for the reference
+	Runs     int               // the number of seeds for each test; see [marks.Test.Cases] for slow tests
+	After    int               // how many seeds to skip, because another soak runs them
+	Race     bool              // use the race detector
+	Pauses   bool              // pause goroutines between critical sections, and ignore rules that depend on time
+	Tests    *regexp.Regexp    // selects the tests; nil means all
+	Jobs     int               // how many processes run concurrently
+	Dir      string            // the absolute path of the folder for the progress, the binary and failed runs
 	Out      io.Writer
 	Progress say.Progress
 
-	bin *trial.Binary
+	bin *trial.Binary // set by build
 
 	mu    sync.Mutex // protects state
 	state report.Soaked
@@ -89,7 +89,7 @@ func (s *Soak) Run(ctx context.Context) error {
 // soakTest runs groups of seeds until none is left. A run that fails after others in the same
 // process, and not alone, counts as failed, because a correct solution leaves nothing behind.
 func (s *Soak) soakTest(ctx context.Context, test marks.Test, slots trial.Slots) error {
-	var open []marks.Run // of the group: without an outcome yet
+	var open []marks.Run // the runs of the current group that have no outcome yet
 	var failed []report.SoakFail
 	var steps int64
 	seeds := 0
@@ -230,7 +230,7 @@ func (s *Soak) build(ctx context.Context) error {
 	return explained(cmp.Or(s.Where, "the reference"), err)
 }
 
-// load reads the progress of the last soak, if it had the same binary.
+// load reads the progress of the last soak, if it used the same binary.
 func (s *Soak) load() error {
 	binary, err := os.ReadFile(s.bin.Path)
 	if err != nil {
@@ -269,7 +269,7 @@ func (s *Soak) describe(f report.SoakFail) string {
 	return fmt.Sprintf("%s, seed %d: %s\n    reproduce:  %s", f.Test, f.Seed, f.Text, again)
 }
 
-// seeds returns how many seeds a test has.
+// seeds returns the number of seeds with which a test is run.
 func (s *Soak) seeds(t marks.Test) int { return marks.Plan{Runs: s.Runs}.RunsOf(t) }
 
 // tests yields the selected tests.

@@ -32,23 +32,23 @@ type Survey struct {
 	Course   *trial.Course
 	Lab      *marks.Lab
 	Files    map[string][]byte // the solution
-	Plan     marks.Plan
-	Jobs     int
-	Only     *regexp.Regexp
-	Changes  int    // draw so many of the changes of package change; if it is 0, leave out each statement
-	Seed     uint64 // of the draw
-	Mistakes string // if not "", a folder of programs with one mistake each, which replace those of the survey
-	Foreign  bool   // the solution may fail some tests, which are then left out
-	Reasons  []Reason
-	Verbose  bool
-	Scratch  string // an absolute path; the caller removes the folder
+	Plan     marks.Plan        // the number of runs and their seeds
+	Jobs     int               // how many programs are tested concurrently
+	Only     *regexp.Regexp    // selects the statements or changes by place, text or function
+	Changes  int               // how many changes of package change to sample; if 0, each statement is left out instead
+	Seed     uint64            // seeds the sample
+	Mistakes string            // if not "", a folder of programs with one mistake each, which are tested instead
+	Foreign  bool              // the solution may fail some tests, which are then left out
+	Reasons  []Reason          // explain mistakes that no test needs to find
+	Verbose  bool              // also print the mistakes that a test finds
+	Scratch  string            // the absolute path of a temporary folder, which the caller removes
 	Out      io.Writer
 	Progress say.Progress
 
-	slots trial.Slots
+	slots trial.Slots // enforces Jobs
 
 	mu     sync.Mutex     // protects the fields below, and the counts and the output of Run
-	kills  map[string]int // how many programs failed each test first, by its name
+	kills  map[string]int // by test name: for how many programs it was the first test to fail
 	faulty []string       // the tests that the solution itself fails
 }
 
@@ -97,7 +97,7 @@ func (s *Survey) Run(ctx context.Context) (unexplained int, err error) {
 	total := len(all)
 	found, explained := 0, 0
 	hasReason := func(m mistake) bool { return slices.ContainsFunc(s.Reasons, m.explained) }
-	if s.Changes > 0 { // a reason holds for all changes of a statement, also for those that a test finds
+	if s.Changes > 0 { // a reason holds for all changes of a statement, even if a test finds them
 		all = slices.DeleteFunc(all, hasReason)
 		explained = total - len(all)
 	}
@@ -253,7 +253,7 @@ func (s *Survey) written(ctx context.Context) (*trial.Suite, []mistake, error) {
 	return shared.Solution("none", filepath.Join(s.Scratch, "none")), all, nil
 }
 
-// share builds the solution together with all programs that can share its binary, and returns the names of these.
+// share builds the solution together with all programs that can share its binary, and returns their names.
 func (s *Survey) share(ctx context.Context, programs map[string]map[string][]byte) (*trial.Suite, []string, error) {
 	dir := filepath.Join(s.Scratch, "build")
 	shared, names, err := s.Course.BuildShared(s.Lab, s.Files, programs, s.Lab.Hidden(), dir)
@@ -334,8 +334,8 @@ func (s *Survey) fails(ctx context.Context, suite *trial.Suite) (failure *marks.
 	return failure, err
 }
 
-// ordered returns the tests, with those first that have failed most often. They soon find the next
-// mistake too.
+// ordered returns the tests, sorted by how many mistakes they have found. The first ones are the most
+// likely to find the next mistake, too.
 func (s *Survey) ordered() []marks.Test {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -11,7 +11,7 @@ import (
 
 // A course may drop tests and leave out parts. The reference, the variants and the mutants still refer to them.
 
-// wholeLab returns a lab as the table has it.
+// wholeLab returns a lab as labs.go defines it, without the course's settings.
 func wholeLab(c *trial.Course, lab *marks.Lab) *marks.Lab {
 	if whole, err := marks.FindLab(c.Labs, lab.Dir); err == nil && c.Settings.Lab(lab.Dir) != nil {
 		return whole
@@ -19,7 +19,7 @@ func wholeLab(c *trial.Course, lab *marks.Lab) *marks.Lab {
 	return lab
 }
 
-// partsOf returns a lab with those of some parts that it has, or with all if none is named.
+// partsOf returns a copy of a lab with only the named parts, or with all if parts is empty. It ignores unknown names.
 func partsOf(lab *marks.Lab, parts []string) *marks.Lab {
 	some := *lab
 	some.Parts = slices.DeleteFunc(slices.Clone(lab.Parts), func(p marks.Part) bool {
@@ -28,7 +28,7 @@ func partsOf(lab *marks.Lab, parts []string) *marks.Lab {
 	return &some
 }
 
-// allTests returns the lab with all tests that a mutant may name: those of the table, and the instructor's own.
+// allTests returns the lab with all tests that a mutant may name: the tests in labs.go, and the instructor's own.
 func (k *Check) allTests() *marks.Lab {
 	all := *wholeLab(k.Course, k.Lab)
 	var own marks.Part
@@ -41,8 +41,8 @@ func (k *Check) allTests() *marks.Lab {
 	return &all
 }
 
-// inUse returns the mutants with the tests that the course uses. It leaves out those that name none of these, and
-// prints the ones that name a dropped test, because students with their mistake may now get all points.
+// inUse removes the tests that the course does not use from each mutant, and omits the mutants that have no test
+// left. It prints a note if such a mutant names a dropped test, because students with its bug may now get all points.
 func (k *Check) inUse(mutants []recipe.Mutant) (used []recipe.Mutant) {
 	whole := wholeLab(k.Course, k.Lab)
 	unused := func(test string) bool {

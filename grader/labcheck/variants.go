@@ -31,7 +31,7 @@ import (
 // names the other in not-with. They are applied in the order of their names. A variant without a
 // choice is not combined.
 //
-// A variant may also be a whole program that has some parts of the lab. It uses no file of the
+// A variant may also be a whole program that implements some parts of the lab. It uses no file of the
 // reference, and must pass the tests of these parts. If the lab builds on another one, it also names
 // a variant of that lab, whose files it uses:
 //
@@ -39,9 +39,9 @@ import (
 //	on: one-event-loop
 type Variant struct {
 	*recipe.Recipe
-	Choice  string
-	NotWith []string // names
-	Parts   []string // none: it changes the reference
+	Choice  string   // the design decision that it makes differently; "" if it is not combined
+	NotWith []string // the names of the variants that it cannot be combined with
+	Parts   []string // the parts that a whole program implements; empty if the variant edits the reference
 }
 
 // goesWith reports whether two alternatives, nil for the reference's, can be combined.
@@ -53,7 +53,7 @@ func (v *Variant) goesWith(other *Variant) bool {
 	return v.Choice != other.Choice && !excluded
 }
 
-// A Variety has the variants of a lab, and the reference.
+// A Variety holds the reference of a lab and its variants.
 type Variety struct {
 	reference map[string][]byte
 	all       []*Variant // sorted by name
@@ -138,15 +138,15 @@ func (v *Variety) choices() [][]*Variant {
 // A Combination is a correct solution: the reference with some variants applied, or a variant
 // that is a whole program.
 type Combination struct {
-	Variants []*Variant // sorted by name; none: the reference
-	Of       string     // the folder of the variants' lab, if this lab only builds on it
+	Variants []*Variant // sorted by name; empty for the reference
+	Of       string     // the variants' lab if the tested lab builds on it; otherwise ""
 	Files    map[string][]byte
-	Parts    []string // those that it has; none is all
+	Parts    []string // the parts that it implements; empty means all
 
 	unfinished bool // it is the reference with only Parts
 }
 
-// Name names the variants.
+// Name returns a name for reports, such as "asks-itself+rounds-up" or "reference".
 func (c Combination) Name() string {
 	if c.unfinished {
 		return "reference with only " + strings.Join(c.Parts, ", ")
