@@ -185,6 +185,7 @@ func (r *Report) reference() error {
 		for _, e := range r.Reference.Failures() {
 			_ = e.MapFiles(func(string) (string, error) { return "", nil }) // the page does not show them
 		}
+		r.Reference.LeftOut = nil // the mutants and variants next to it
 		return disk.WriteJSON(file, r.Reference)
 	}
 	g := new(marks.Grade)

@@ -2,10 +2,12 @@ package cli
 
 import (
 	"context"
+	"fmt"
 	"os"
 
 	"github.com/alecthomas/kong"
 
+	"distlabs/grader/recipe"
 	"distlabs/grader/trial"
 	"distlabs/labrpc/course"
 )
@@ -136,6 +138,12 @@ func (c *commandLine) prepareCourse(ctx context.Context, open courseOpener) (*tr
 	}
 	if err := c.useSettings(opened); err != nil {
 		return nil, err
+	}
+	switch c.command.(type) {
+	case *checkCommand, *familyCommand, *statementsCommand, *sampleCommand, *selftestCommand, *overlayCommand:
+		if advice := recipe.MoveAdvice(opened); advice != "" { // these commands read recipes
+			fmt.Fprintln(os.Stderr, "note:", advice)
+		}
 	}
 	if scoring, ok := c.command.(scoringCommand); ok && scoring.writesScores() && !c.AnyGo {
 		return opened, tryGo(ctx, opened)
