@@ -46,8 +46,8 @@ func (*autogradeCommand) Help() string {
 		"When the time limit is reached, tests with too few runs have no verdict."
 }
 
-// Run grades one submission and writes what the student may see. Gradescope hides the tests
-// that are shown after the due date until then.
+// Run grades one submission and writes what the student may see. If a test is to be shown only after the due date,
+// Gradescope hides it until then.
 //
 // Gradescope may end the container at any time. So Run writes the result file at the start
 // and updates it. If the grader cannot grade the submission, Run removes the file: Gradescope
@@ -66,7 +66,7 @@ func (a *autogradeCommand) Run(ctx context.Context, program *Program, course *tr
 		return err
 	}
 	if stated := course.Settings.Lab(lab.Dir); stated != nil && submitted.Deadline.IsZero() {
-		submitted.Deadline = stated.Deadline // only Gradescope has the extensions, so its due date comes first
+		submitted.Deadline = stated.Deadline // Gradescope's due date takes precedence: it includes extensions
 	}
 	r := resultsFile{path: a.Results, lab: lab}
 	if r.disclosure, err = class.NewDisclosure(course, lab, false); err != nil {
@@ -85,7 +85,7 @@ func (a *autogradeCommand) Run(ctx context.Context, program *Program, course *tr
 	empty := marks.Score(lab, sub, plan, nil, nil, nil)
 	empty.Sandbox = "nothing was run yet"
 	empty.Harness = course.Harness
-	if err := r.write(empty, notEnded); err != nil {
+	if err := r.write(empty, stillGrading); err != nil {
 		return err
 	}
 	limited := ctx
@@ -102,7 +102,7 @@ func (a *autogradeCommand) Run(ctx context.Context, program *Program, course *tr
 		Scratch:  scratch,
 		Progress: say.NewProgress(os.Stderr),
 		SoFar: func(grade *marks.Grade) {
-			if err := r.write(grade, notEnded); err != nil {
+			if err := r.write(grade, stillGrading); err != nil {
 				fmt.Fprintln(os.Stderr, "grader: write the result so far:", err)
 			}
 		},
@@ -149,8 +149,8 @@ func confirmFailures(ctx context.Context, grading *batch.Grading, submission *ma
 	return nil
 }
 
-// submission returns the submission with the times in Gradescope's file. An error in a file
-// that the command line does not name is only printed.
+// submission returns the submission, dated by Gradescope's metadata file. If -metadata is not set, an error in the
+// default file is only printed, and the submission counts as on time.
 func (a *autogradeCommand) submission() (handin.HandIn, error) {
 	h := handin.HandIn{Student: "hand-in", Path: a.Path}
 	file := a.Metadata
@@ -176,11 +176,11 @@ type resultsFile struct {
 	disclosure *decision.Disclosure
 }
 
-// notEnded is the reason why a result that is written during the grading is incomplete.
-const notEnded = "the grading had not ended when it was written"
+// stillGrading is the reason why a result that is written during the grading is incomplete.
+const stillGrading = "the grading had not ended when it was written"
 
-// write replaces the file by what the student may see of a grade. why is the reason why the
-// grade is incomplete, or "".
+// write replaces the file with the part of the grade that the student may see. If the grade is incomplete, why gives
+// the reason.
 func (r *resultsFile) write(grade *marks.Grade, why string) error {
 	shown, err := r.disclosure.ForStudent(grade)
 	if err != nil {
@@ -190,19 +190,19 @@ func (r *resultsFile) write(grade *marks.Grade, why string) error {
 		shown.Sandbox = "no sandbox but the container"
 	}
 	if why != "" {
-		why = fmt.Sprintf("This result is not complete: %s, and %s.", why, r.missing(grade))
+		why = fmt.Sprintf("This result is not complete: %s, and %s.", why, r.describeUndecided(grade))
 	}
 	var text bytes.Buffer
 	if err := report.WriteUnfinished(&text, shown, why); err != nil {
 		return err
 	}
-	// The staff look at the results of a class, but not at each one on Gradescope.
+	// The staff review the report on a class, but not each result on Gradescope, so remove this promise.
 	return disk.Replace(r.path, bytes.ReplaceAll(text.Bytes(), []byte("; a person will look at it"), nil))
 }
 
-// missing describes the tests that have no verdict because they had too few runs. Tests of
-// parts that need a failed part do not count.
-func (r *resultsFile) missing(grade *marks.Grade) string {
+// describeUndecided describes the tests that ran too few times for a verdict. It ignores the tests of parts that
+// need a failed part.
+func (r *resultsFile) describeUndecided(grade *marks.Grade) string {
 	var all, tests, points int
 	failed := make(map[string]bool) // parts in which a test failed, and those that need them
 	for i, part := range grade.Parts {

@@ -25,8 +25,8 @@ func (*batchCommand) Help() string {
 	return "Works like grade, but puts the runs into a PostgreSQL database, where workers take them.\n\n" + inputHelp
 }
 
-// Run adds the runs of submissions to the database, and writes the report if it waits for them. With
-// a file it always runs the tests itself, because no worker can.
+// Run queues the runs of the submissions. With -wait or -work, it waits for them and writes the report. If the
+// database is a file, Run always runs the tests itself, because workers need a server.
 func (b *batchCommand) Run(ctx context.Context, program *Program, course *trial.Course) error {
 	works := b.Work || !store.IsServer(b.DB)
 	b.Options.DB = class.Database(b.DB)
@@ -66,8 +66,8 @@ func enqueue(ctx context.Context, c *class.Class) error {
 	return nil
 }
 
-// addressFlag returns the flag with the address of a database, or "" if the commands read it from the variable. There,
-// other users of the computer cannot see the password.
+// addressFlag returns the flag -db for a printed command, or "" if GRADER_DB holds the same address. The variable is
+// preferable, because other users of the computer can see a password on the command line.
 func addressFlag(db string) string {
 	if db == os.Getenv(store.AddressVariable) {
 		return ""

@@ -44,7 +44,7 @@ func (c *changesCommand) Run(ctx context.Context, course *trial.Course) error {
 	return c.print(ctx, course, nil)
 }
 
-// print prints the differences in some labs, or in all that are in use.
+// print prints the differences in the labs dirs, or in all labs in use if dirs is nil.
 func (c *changesCommand) print(ctx context.Context, course *trial.Course, dirs []string) error {
 	repo := &release.Repository{Dir: course.Root}
 	var hashes [2]string
@@ -79,7 +79,8 @@ func (c *changesCommand) print(ctx context.Context, course *trial.Course, dirs [
 	case found.Framework != nil && c.Details:
 		fmt.Printf("the simulated network or the scoring has changed in: %s\n", strings.Join(found.Framework, ", "))
 	case found.Framework != nil:
-		fmt.Println("the simulated network or the scoring has changed, so a program with a rare bug may get other points")
+		fmt.Println("the simulated network or the scoring has changed, " +
+			"so a program with a rare bug may get other points")
 	}
 	if changed && !c.Details {
 		fmt.Printf("for each change: %s changes -details %.12s %s\n", say.Grader(), hashes[0], say.Quote(c.New))
@@ -108,7 +109,7 @@ func (c *changesCommand) printLab(course *trial.Course, lab changes.Lab, framewo
 	for _, line := range lines {
 		fmt.Println("  " + line)
 	}
-	fmt.Printf("  to see the effect on a report: %s\n", regradeOf(lab.Dir))
+	fmt.Printf("  to see the effect on a report: %s\n", regradeCommandLine(lab.Dir))
 	if lab.Lines == nil {
 		return
 	}
@@ -118,9 +119,9 @@ func (c *changesCommand) printLab(course *trial.Course, lab changes.Lab, framewo
 	}
 }
 
-// regradeOf returns the command that grades a report of a lab again, into a new folder. It names the newest such report
-// in the folder out, or has placeholders if there is none.
-func regradeOf(lab string) string {
+// regradeCommandLine returns the command that regrades the lab's newest report in the folder out. If there is
+// no such report, the command contains placeholders.
+func regradeCommandLine(lab string) string {
 	newest := ""
 	var written time.Time
 	for _, dir := range reportFolders() {
@@ -140,8 +141,8 @@ func regradeOf(lab string) string {
 	return fmt.Sprintf("%s regrade %s %s", say.Grader(), say.Quote(newest), say.Quote(again))
 }
 
-// reviewRelease prints what the instructor should know before a commit is released: the tests that are not run, and
-// what has changed since the last release on a branch. dirs are the released labs, or nil for all that are in use.
+// reviewRelease prints warnings before a commit is released: the tests that are not run, and the changes since the
+// last release on the branch. dirs lists the released labs; nil means all labs in use.
 func reviewRelease(ctx context.Context, course *trial.Course, branch, commit string, dirs []string) error {
 	if dirs == nil {
 		labs, err := selectLabs(course, "")
@@ -152,7 +153,7 @@ func reviewRelease(ctx context.Context, course *trial.Course, branch, commit str
 			dirs = append(dirs, lab.Dir)
 		}
 	}
-	if err := warnOfLabs(course, dirs); err != nil || branch == "" {
+	if err := warnAboutLabs(course, dirs); err != nil || branch == "" {
 		return err
 	}
 	repo := &release.Repository{Dir: course.Root}
@@ -162,7 +163,7 @@ func reviewRelease(ctx context.Context, course *trial.Course, branch, commit str
 	}
 	compare := &changesCommand{Old: last, New: commit}
 	if err := compare.print(ctx, course, dirs); err != nil {
-		// This happens after a rebase, for example. The release is right anyway.
+		// This happens after a rebase, for example. It does not affect the release.
 		fmt.Println("warning: the changes since the last release are not known:", err)
 	}
 	return ctx.Err()

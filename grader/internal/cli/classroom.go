@@ -1,7 +1,6 @@
 package cli
 
 import (
-	_ "embed"
 	"fmt"
 	"os"
 
@@ -12,7 +11,7 @@ type classroomCommand struct {
 	workflowCommand `embed:""`
 }
 
-// Run writes the workflow, too.
+// Run prints a deprecation notice, and then writes the same file as grader workflow.
 func (k *classroomCommand) Run(course *trial.Course) error {
 	fmt.Fprintln(os.Stderr, "grader classroom is deprecated, because GitHub Classroom was closed on 28 August 2026. "+
 		"Use grader workflow, which writes the same file and needs no classroom, "+

@@ -30,19 +30,19 @@ var classroom50Script []byte
 // A classroom50Plan is the contents of plan.json.
 type classroom50Plan struct {
 	Lab     string              `json:"lab"`
-	Given   map[string][]string `json:"given"` // the course's files in the folder of each lab that is needed
+	Given   map[string][]string `json:"given"` // by lab folder: the files that the course provides
 	Package string              `json:"package"`
 	Only    string              `json:"only"` // a regular expression for the tests
 	Tests   []classroom50Test   `json:"tests"`
 	Scaled  []classroom50Part   `json:"scaled,omitempty"`
 }
 
-// A classroom50Part is a part whose tests have weights in place of points.
+// A classroom50Part is a part with fixed points, so the points of its tests are weights.
 type classroom50Part struct {
 	Name    string   `json:"name"`
 	Points  int      `json:"points"`
-	Weights int      `json:"weights"` // of all its tests, also of those that are not run
-	Tests   []string `json:"tests"`   // that are run
+	Weights int      `json:"weights"` // the sum over all its tests, even if they are not run
+	Tests   []string `json:"tests"`   // the tests that are run
 }
 
 type classroom50Test struct {
@@ -153,7 +153,7 @@ func (k *classroom50Command) bundle(c *trial.Course, lab *marks.Lab) (*release.R
 	return made, plan, nil
 }
 
-// testsOf returns the tests of a part that are run, and the sum of their weights.
+// testsOf returns the names of the part's tests that are run, and the sum of their weights.
 func (p *classroom50Plan) testsOf(part marks.Part) (names []string, weight int) {
 	for _, test := range part.Tests {
 		if slices.Contains(p.Tests, classroom50Test{test.Name, test.Points}) {

@@ -13,7 +13,7 @@ import (
 )
 
 // commands is the grammar of the command line. The help lists the commands in this order, with one line each. The
-// method Help of a command has the details.
+// Help method of a command returns its longer description.
 type commands struct {
 	globalFlags `group:"global" embed:""`
 
@@ -93,7 +93,7 @@ func (c *commandLine) newParser() *kong.Kong {
 	return kong.Must(&c.commands, options...)
 }
 
-// parse parses the arguments. For -help and -version, it prints the answer and exits.
+// parse parses the arguments. For -help and -version, it prints the text and exits.
 func (c *commandLine) parse(parser *kong.Kong, args []string) error {
 	parsed, err := parser.Parse(longFlags(helpAsFlag(args)))
 	if err != nil {
@@ -146,13 +146,13 @@ func (c *commandLine) prepareCourse(ctx context.Context, open courseOpener) (*tr
 		}
 	}
 	if scoring, ok := c.command.(scoringCommand); ok && scoring.writesScores() && !c.AnyGo {
-		return opened, tryGo(ctx, opened)
+		return opened, checkGoVersion(ctx, opened)
 	}
 	return opened, nil
 }
 
-// longFlags returns the arguments with --lab in place of -lab, so that long flags can have one dash, like
-// those of the go command. It does not change the arguments after "--".
+// longFlags returns the arguments with --lab in place of -lab, so that long flags can have one dash, as
+// in the go command. It does not change the arguments after "--".
 func longFlags(args []string) []string {
 	long := make([]string, 0, len(args))
 	for i, arg := range args {

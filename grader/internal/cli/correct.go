@@ -13,7 +13,7 @@ import (
 	"distlabs/grader/trial"
 )
 
-// A correctCommand grades a corrected copy of some files of a student, for example without a typing error that
+// A correctCommand grades a submission in which the staff have replaced some files, for example to fix a typo that
 // keeps the code from compiling.
 type correctCommand struct {
 	Report  string   `short:"r" placeholder:"DIR" help:"${report}"`
@@ -47,7 +47,7 @@ func (k *correctCommand) Run(ctx context.Context, program *Program, course *tria
 	case k.Deduct < 0:
 		return fmt.Errorf("-deduct %d: the number of points must not be negative", k.Deduct)
 	}
-	out, err := reportWith(course, k.Report, "", k.Student)
+	out, err := findReport(course, k.Report, "", k.Student)
 	if err != nil {
 		return err
 	}
@@ -85,7 +85,7 @@ func (k *correctCommand) Run(ctx context.Context, program *Program, course *tria
 		if err := stored.Correct(ctx, grade, nil, nil, k.box); err != nil {
 			return err
 		}
-		return sayImports(course, out)
+		return printUploadNotes(course, out)
 	}
 	if old != nil {
 		fmt.Printf("this replaces the correction of %s (%s)\n", strings.Join(old.Files, ", "), say.Plain(old.Reason))
@@ -99,11 +99,11 @@ func (k *correctCommand) Run(ctx context.Context, program *Program, course *tria
 	if err := stored.Correct(ctx, grade, by, k.Files, k.box); err != nil {
 		return err
 	}
-	return sayImports(course, out)
+	return printUploadNotes(course, out)
 }
 
-// sayImports prints the changed points, and what the staff must know before they upload the grades of a report.
-func sayImports(course *trial.Course, out string) error {
+// printUploadNotes prints the changed points of the report in the folder out, and the notes about its upload files.
+func printUploadNotes(course *trial.Course, out string) error {
 	stored, err := class.Open(course, out)
 	if err != nil {
 		return err

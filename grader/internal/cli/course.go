@@ -16,8 +16,8 @@ import (
 	"distlabs/labrpc/course"
 )
 
-// openCourse returns the course of a command. It prints a warning if the course has another table of
-// labs than this program.
+// openCourse returns the course of a command. It prints a warning if the course's labs.go differs from
+// the one that this program was built with.
 func (p *Program) openCourse(named string) (*trial.Course, error) {
 	program, err := os.Executable()
 	if err != nil {
@@ -63,14 +63,14 @@ func locateCourse(named, dir, program string) (string, error) {
 		"change into the course's folder, or name it with -course or %s", dir, course.Variable)
 }
 
-// isCourse reports whether a folder has the course with the staff's files.
+// isCourse reports whether dir is the top folder of a course with the staff's files, as opposed to a release.
 func isCourse(dir string) bool {
 	mod, err := os.ReadFile(filepath.Join(dir, "go.mod"))
 	return err == nil && modfile.ModulePath(mod) == "distlabs" && disk.Exists(filepath.Join(dir, "grader"))
 }
 
-// sameTable reports whether a course has the same table of labs as this program, or none, as in an
-// autograder.
+// sameTable reports whether this program was built with the course's labs.go. It also returns true if the course
+// lacks that file, as in an autograder.
 func (p *Program) sameTable(root string) bool {
 	text, err := os.ReadFile(filepath.Join(root, "grader", "labs.go"))
 	return err != nil || bytes.Equal(text, p.LabsFile)
@@ -88,7 +88,7 @@ func (p *Program) courseIn(root string) (*trial.Course, error) {
 }
 
 // workFolder returns the folder for temporary files such as overlays: out if the command runs in the
-// course's folder, and else one in the user's cache.
+// course's folder, and otherwise one in the user's cache.
 func workFolder(c *trial.Course) (string, error) {
 	dir, err := os.Getwd()
 	if err != nil {
@@ -104,7 +104,7 @@ func workFolder(c *trial.Course) (string, error) {
 	return filepath.Join(cache, "distlabs"), nil
 }
 
-// selectLabs returns the lab with a name, or all labs in use if the name is "". They have the settings of the course.
+// selectLabs returns the named lab, or all labs in use if name is "", with the course's settings applied.
 func selectLabs(course *trial.Course, name string) ([]marks.Lab, error) {
 	labs := course.Settings.Apply(course.Labs, nil)
 	if name == "" {

@@ -16,8 +16,8 @@ func courseNow(c *trial.Course) (*release.Course, error) {
 	return &release.Course{Tree: tree, Labs: c.Labs, Settings: c.Settings}, err
 }
 
-// courseAt returns a commit, and the course in this commit. The table of labs is that of this program, and the
-// settings are those on disk.
+// courseAt resolves rev, and returns the commit and the course's files in it. The table of labs comes from this
+// program, and the settings come from the disk.
 func courseAt(
 	ctx context.Context, c *trial.Course, repo *release.Repository, rev string,
 ) (from release.Commit, source *release.Course, err error) {

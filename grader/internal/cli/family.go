@@ -28,7 +28,7 @@ func (*familyCommand) Help() string {
 		"If it is interrupted, the same command continues."
 }
 
-// Run fails if a test fails a correct solution.
+// Run runs the tests on combinations of the variants, and returns an error if one of them fails a test.
 func (f *familyCommand) Run(ctx context.Context, program *Program, course *trial.Course) error {
 	labs, err := selectLabs(course, f.Lab)
 	if err != nil {

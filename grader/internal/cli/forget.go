@@ -25,8 +25,8 @@ import (
 	"distlabs/grader/trial"
 )
 
-// A forgetCommand deletes what the reports and their databases have about a student, also if the student is no longer
-// in the class. It also deletes the student's submissions and the rows in the lists that the gradings used, because the
+// A forgetCommand deletes a student's data from the reports and their databases, even if the student has left the
+// class. It also deletes the student's submissions, and the student's rows in rosters and extension lists, because the
 // next grading would read them again.
 type forgetCommand struct {
 	In      string `short:"r" placeholder:"DIR" default:"out" help:"The folder to search for reports."`
@@ -34,9 +34,9 @@ type forgetCommand struct {
 	Yes     bool   `help:"Really delete. Without it, the command only lists what it would delete."`
 	Student string `arg:"" help:"${student}"`
 
-	of    people.Person // what is known about the student
-	names []string      // of the student's submissions
-	all   []erasure
+	person          people.Person // the student's name and identifiers, merged from the reports and lists
+	submissionNames []string      // the names under which the databases store the student's runs
+	erasures        []erasure     // in the order of deletion; no two have the same description
 }
 
 func (*forgetCommand) Help() string {
@@ -44,40 +44,41 @@ func (*forgetCommand) Help() string {
 		"and also the submissions and the rows in rosters that these reports were made from."
 }
 
-// An erasure is a place with data about the student. The reports come last, because they lead to the other places.
+// An erasure deletes the student's data in one place. Reports are erased last, because a repeated command needs them
+// to find the other places.
 type erasure struct {
-	what  string
-	erase func(context.Context) error
+	description string
+	erase       func(context.Context) error
 }
 
 func (f *forgetCommand) database() string { return f.DB }
 
-// Run finds the places, prints them, and deletes the data there.
+// Run lists the places that store data about the student. With -yes, it deletes the data.
 func (f *forgetCommand) Run(ctx context.Context, course *trial.Course) error {
 	reports, others, err := f.search(course)
 	if err != nil {
 		return err
 	}
-	f.databases(reports)
-	f.lists(reports)
-	f.submissions(course, reports)
+	f.addDatabases(reports)
+	f.addLists(reports)
+	f.addSubmissions(course, reports)
 	for _, path := range others {
 		f.add(path, func(context.Context) error { return os.RemoveAll(path) })
 	}
 	for _, r := range reports {
 		if r.grade != nil || r.listed {
-			f.add(r.what(), func(context.Context) error { return r.erase(course, f) })
+			f.add(r.description(), func(context.Context) error { return r.erase(course, f) })
 		}
 	}
-	if len(f.all) == 0 {
+	if len(f.erasures) == 0 {
 		return fmt.Errorf("there is no %s in the reports below %s, or in the lists that they name",
 			say.Plain(f.Student), f.In)
 	}
-	for _, e := range f.all {
-		fmt.Println(e.what)
+	for _, e := range f.erasures {
+		fmt.Println(e.description)
 		if f.Yes {
 			if err := e.erase(ctx); err != nil {
-				return fmt.Errorf("%s: %w; what follows it was not deleted: repeat the command", e.what, err)
+				return fmt.Errorf("%s: %w; what follows it was not deleted: repeat the command", e.description, err)
 			}
 		}
 	}
@@ -86,31 +87,32 @@ func (f *forgetCommand) Run(ctx context.Context, course *trial.Course) error {
 		return nil
 	}
 	fmt.Println("deleted")
-	for _, file := range f.left(reports) {
+	for _, file := range f.remainingFiles(reports) {
 		fmt.Println("this file still names the student:", file)
 	}
 	return nil
 }
 
+// add appends an erasure, unless one with the same description exists.
 func (f *forgetCommand) add(what string, erase func(context.Context) error) {
-	if !slices.ContainsFunc(f.all, func(e erasure) bool { return e.what == what }) {
-		f.all = append(f.all, erasure{what, erase})
+	if !slices.ContainsFunc(f.erasures, func(e erasure) bool { return e.description == what }) {
+		f.erasures = append(f.erasures, erasure{what, erase})
 	}
 }
 
-// A storedReport is a report, also an unfinished one.
+// A storedReport is a finished or unfinished report, with the student's results in it.
 type storedReport struct {
 	dir    string
 	kept   *class.Kept  // nil for an unfinished report
-	grade  *marks.Grade // of the student; nil if there is none
-	rest   bool         // others submitted it too, so it stays
+	grade  *marks.Grade // the student's grade, or nil if the report contains none
+	shared bool         // the submission is a group's, so it is kept; implies grade != nil
 	listed bool         // the student is in the record or on the roster, or has an extension
 
 	results []*marks.Grade // grade, and the results of the same submission under other names
 }
 
-// search finds the reports, the student's results in them, and other files and folders with the student's name, such as
-// the questions of an interview.
+// search finds the reports, the student's results in them, and other files and folders that are named after the
+// student, such as the questions of an interview.
 func (f *forgetCommand) search(course *trial.Course) (reports []*storedReport, others []string, err error) {
 	reports, rest, err := reportsBelow(f.In)
 	if err != nil {
@@ -122,7 +124,7 @@ func (f *forgetCommand) search(course *trial.Course) (reports []*storedReport, o
 			return nil, nil, err
 		}
 		for _, g := range r.results {
-			slugs[g.Slug] = slugs[g.Slug] || !r.rest
+			slugs[g.Slug] = slugs[g.Slug] || !r.shared
 		}
 	}
 	for _, path := range rest {
@@ -174,7 +176,7 @@ func (f *forgetCommand) read(course *trial.Course, r *storedReport) error {
 	}
 	rec.Name(grades)
 	if r.kept != nil && len(report.Matches(grades, f.Student)) == 0 {
-		// An old report lacks identifiers that its roster may still have.
+		// An old report lacks identifiers that its roster may still contain.
 		unnamed := slices.DeleteFunc(slices.Clone(grades), func(g *marks.Grade) bool { return g.Roster != nil })
 		if roster, err := decision.ReadRoster(r.kept.Roster); err == nil {
 			roster.Name(unnamed)
@@ -184,7 +186,7 @@ func (f *forgetCommand) read(course *trial.Course, r *storedReport) error {
 	case 0:
 	case 1:
 		r.listed = true
-		f.of = f.of.Merge(recorded[0].AcrossAssignments())
+		f.person = f.person.Merge(recorded[0].AcrossAssignments())
 	default:
 		return fmt.Errorf("%s: %s can be %s or %s; name the student by a number or an address",
 			r.dir, say.Plain(f.Student), say.Plain(recorded[0].String()), say.Plain(recorded[1].String()))
@@ -201,15 +203,15 @@ func (f *forgetCommand) read(course *trial.Course, r *storedReport) error {
 	r.grade = found[0]
 	r.results = slices.DeleteFunc(grades, isOther)
 	for _, g := range r.results {
-		f.names = append(f.names, g.Student)
+		f.submissionNames = append(f.submissionNames, g.Student)
 	}
 	some := r.grade.Roster
 	if len(some) == 0 {
 		some = r.grade.People
 	}
-	r.rest = len(some) > 1
+	r.shared = len(some) > 1
 	if len(some) == 1 {
-		f.of = f.of.Merge(some[0].AcrossAssignments())
+		f.person = f.person.Merge(some[0].AcrossAssignments())
 	}
 	return nil
 }
@@ -223,8 +225,8 @@ func (r *storedReport) record(course *trial.Course) (*record.Record, error) {
 	return rec, err
 }
 
-// databases adds the databases of the reports.
-func (f *forgetCommand) databases(reports []*storedReport) {
+// addDatabases adds an erasure for each database of the reports.
+func (f *forgetCommand) addDatabases(reports []*storedReport) {
 	erase := func(address string) {
 		what := store.Public(address) + ": the runs of this student, and those that no grading needs now"
 		f.add(what, func(ctx context.Context) error {
@@ -232,12 +234,12 @@ func (f *forgetCommand) databases(reports []*storedReport) {
 			if err != nil {
 				return err
 			}
-			_, err = db.Erase(ctx, f.names...)
+			_, err = db.Erase(ctx, f.submissionNames...)
 			return errors.Join(err, db.Close())
 		})
 	}
 	for _, r := range reports {
-		if r.grade == nil || r.rest {
+		if r.grade == nil || r.shared {
 			continue
 		}
 		files := []string{filepath.Join(r.dir, "grader.db")}
@@ -255,8 +257,8 @@ func (f *forgetCommand) databases(reports []*storedReport) {
 	}
 }
 
-// lists adds the student's rows in the rosters and the lists of extensions.
-func (f *forgetCommand) lists(reports []*storedReport) {
+// addLists adds an erasure for each roster or extension list that contains the student.
+func (f *forgetCommand) addLists(reports []*storedReport) {
 	for _, r := range reports {
 		if r.kept == nil {
 			continue
@@ -270,11 +272,11 @@ func (f *forgetCommand) lists(reports []*storedReport) {
 				if err != nil {
 					return nil // it is no longer there
 				}
-				return list.RowsOf(f.Student, f.of)
+				return list.RowsOf(f.Student, f.person)
 			}
 			rows := find()
 			for _, row := range rows {
-				f.of = f.of.Merge(row.AcrossAssignments())
+				f.person = f.person.Merge(row.AcrossAssignments())
 			}
 			if len(rows) > 0 {
 				r.listed = true
@@ -290,10 +292,10 @@ func (f *forgetCommand) lists(reports []*storedReport) {
 	}
 }
 
-// submissions adds the student's submissions.
-func (f *forgetCommand) submissions(course *trial.Course, reports []*storedReport) {
+// addSubmissions adds an erasure for each submission that is the student's alone.
+func (f *forgetCommand) addSubmissions(course *trial.Course, reports []*storedReport) {
 	for _, r := range reports {
-		if r.kept == nil || r.grade == nil || r.rest {
+		if r.kept == nil || r.grade == nil || r.shared {
 			continue
 		}
 		find := func() *handin.HandIn {
@@ -323,8 +325,8 @@ func (f *forgetCommand) submissions(course *trial.Course, reports []*storedRepor
 	}
 }
 
-// mayErase reports whether a submission is neither a part of the course, which somebody may have graded to try it, nor
-// a folder around the course or the reports.
+// mayErase reports whether the submission at path may be deleted. It must not be a part of the course, which somebody
+// may have graded as a trial, and must not contain the course or the reports.
 func (f *forgetCommand) mayErase(course *trial.Course, path string) bool {
 	abs, err := filepath.Abs(path)
 	reports, failed := filepath.Abs(f.In)
@@ -340,11 +342,12 @@ func (f *forgetCommand) mayErase(course *trial.Course, path string) bool {
 	return !containsOurs && !inCourse
 }
 
-func (r *storedReport) what() string {
+// description returns the line that forget prints for the report.
+func (r *storedReport) description() string {
 	switch {
 	case r.grade == nil:
 		return r.dir + ": the lists of the class"
-	case r.rest:
+	case r.shared:
 		name := say.Plain(decision.NameOf(r.grade))
 		return fmt.Sprintf("%s: nothing, because others have submitted %s too", r.dir, name)
 	}
@@ -355,7 +358,7 @@ func (r *storedReport) what() string {
 // interrupted command can be repeated, because it finds the student in the folder that is deleted last.
 func (r *storedReport) erase(course *trial.Course, f *forgetCommand) error {
 	forgotten := r.grade
-	if r.rest {
+	if r.shared {
 		forgotten = nil
 	}
 	if r.kept != nil {
@@ -374,14 +377,15 @@ func (r *storedReport) erase(course *trial.Course, f *forgetCommand) error {
 	return nil
 }
 
-// hasSlug reports whether one of the student's results has this folder.
+// hasSlug reports whether slug names the folder of one of the student's results.
 func (r *storedReport) hasSlug(slug string) bool {
 	return slices.ContainsFunc(r.results, func(g *marks.Grade) bool { return g.Slug == slug })
 }
 
 // rewrite writes the pages of the class without a student.
 func (r *storedReport) rewrite(course *trial.Course, f *forgetCommand, without *marks.Grade) error {
-	r.kept.LeftOut = slices.DeleteFunc(r.kept.LeftOut, func(line string) bool { return f.in([]byte(line)) })
+	mentionsStudent := func(line string) bool { return f.isMentionedIn([]byte(line)) }
+	r.kept.LeftOut = slices.DeleteFunc(r.kept.LeftOut, mentionsStudent)
 	r.kept.Paths = slices.DeleteFunc(r.kept.Paths, func(path string) bool {
 		isSubmission := r.grade != nil && path == r.grade.HandIn
 		return isSubmission && !disk.Exists(path)
@@ -389,7 +393,7 @@ func (r *storedReport) rewrite(course *trial.Course, f *forgetCommand, without *
 	if without != nil {
 		r.kept.Changed = slices.DeleteFunc(r.kept.Changed, r.hasSlug)
 	}
-	if err := errors.Join(r.kept.Write(), forgetAbsent(r.dir, f.of)); err != nil {
+	if err := errors.Join(r.kept.Write(), forgetAbsent(r.dir, f.person)); err != nil {
 		return err
 	}
 	if err := os.Remove(filepath.Join(r.dir, class.DiffFile)); err != nil && !disk.Missing(err) {
@@ -413,13 +417,13 @@ func (r *storedReport) rewrite(course *trial.Course, f *forgetCommand, without *
 	if err != nil {
 		return err
 	}
-	forgotten := []people.Person{f.of}
+	forgotten := []people.Person{f.person}
 	submission := ""
 	if without != nil {
 		submission = record.Key(without)
 		forgotten = slices.Concat(forgotten, without.People, without.Roster, []people.Person{{Name: without.Student}})
 	}
-	for _, p := range append(pages.Record.Find(f.Student), f.of) {
+	for _, p := range append(pages.Record.Find(f.Student), f.person) {
 		forgotten = append(forgotten, pages.Record.Forget(p, submission)...)
 	}
 	for _, p := range forgotten {
@@ -438,9 +442,9 @@ func forgetAbsent(out string, student people.Person) error {
 	return decision.WriteOverrides(out, others)
 }
 
-// left returns the text files below the folder with the reports, and next to the lists, that still have the name or an
-// identifier of the student.
-func (f *forgetCommand) left(reports []*storedReport) (files []string) {
+// remainingFiles returns the text files that still mention the student. It searches the folder with the reports, and
+// the paths from which their submissions were read.
+func (f *forgetCommand) remainingFiles(reports []*storedReport) (files []string) {
 	dirs := []string{f.In}
 	for _, r := range reports {
 		if r.kept != nil {
@@ -450,9 +454,9 @@ func (f *forgetCommand) left(reports []*storedReport) (files []string) {
 	for _, dir := range dirs {
 		_ = filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
 			if err != nil || !e.Type().IsRegular() || slices.Contains(files, relative(path)) {
-				return nil // what cannot be read has no line
+				return nil // an unreadable file is not listed
 			}
-			if text, err := os.ReadFile(path); err == nil && !bytes.Contains(text, []byte{0}) && f.in(text) {
+			if text, err := os.ReadFile(path); err == nil && !bytes.Contains(text, []byte{0}) && f.isMentionedIn(text) {
 				files = append(files, relative(path))
 			}
 			return nil
@@ -461,11 +465,11 @@ func (f *forgetCommand) left(reports []*storedReport) (files []string) {
 	return files
 }
 
-// in reports whether a text has the full name or an identifier of the student.
-func (f *forgetCommand) in(text []byte) bool {
+// isMentionedIn reports whether text contains the student's full name or one of the student's identifiers.
+func (f *forgetCommand) isMentionedIn(text []byte) bool {
 	var ids []string
-	for _, id := range []string{f.of.Email, f.of.Number, f.of.Login, f.of.Name} {
-		isSingleName := id == f.of.Name && !strings.Contains(id, " ")
+	for _, id := range []string{f.person.Email, f.person.Number, f.person.Login, f.person.Name} {
+		isSingleName := id == f.person.Name && !strings.Contains(id, " ")
 		if len(id) > 3 && !isSingleName {
 			ids = append(ids, regexp.QuoteMeta(id))
 		}

@@ -12,7 +12,7 @@ import (
 )
 
 // A scoringCommand is a command that may write scores. The commands that check the labs are not among them, because
-// they are the way to test a new version of Go.
+// maintainers use them to test a new version of Go.
 type scoringCommand interface{ writesScores() bool }
 
 func (g *gradeOptions) writesScores() bool   { return !g.DryRun }
@@ -20,8 +20,8 @@ func (*regradeCommand) writesScores() bool   { return true }
 func (*correctCommand) writesScores() bool   { return true }
 func (*autogradeCommand) writesScores() bool { return true }
 
-// tryGo returns an error if the course does not work with the version of Go that compiles submissions.
-func tryGo(ctx context.Context, course *trial.Course) error {
+// checkGoVersion returns an error if the course does not work with the version of Go that compiles submissions.
+func checkGoVersion(ctx context.Context, course *trial.Course) error {
 	var note sync.Once
 	compiler := goversion.Go{
 		Root:    course.Root,
@@ -40,7 +40,7 @@ func tryGo(ctx context.Context, course *trial.Course) error {
 		case ctx.Err() != nil:
 			return context.Canceled
 		case errors.As(err, new(*goversion.Failure)):
-			return fmt.Errorf("%w.\n%s", err, remedy())
+			return fmt.Errorf("%w.\n%s", err, goVersionAdvice())
 		case err != nil:
 			fmt.Fprintln(os.Stderr, "grader:", err)
 		}
@@ -48,9 +48,9 @@ func tryGo(ctx context.Context, course *trial.Course) error {
 	return nil
 }
 
-// remedy returns what to do if the course does not work with a version of Go. The grader runs the first go command in
-// the PATH with GOTOOLCHAIN=local, so that variable alone does not select another version.
-func remedy() string {
+// goVersionAdvice returns the advice for an unusable version of Go. The grader runs the first go command in the PATH
+// with GOTOOLCHAIN=local, so setting that variable alone would not select another version.
+func goVersionAdvice() string {
 	newest := goversion.Tested[len(goversion.Tested)-1]
 	return fmt.Sprintf("Nothing was graded, because the grades could be wrong. Switch to %s, and repeat the command:\n"+
 		"    export PATH=\"$(GOTOOLCHAIN=%[1]s go env GOROOT)/bin:$PATH\" GOTOOLCHAIN=local\n"+

@@ -53,7 +53,7 @@ sets the time of submission.
 With -complete, students on the roster without a submission get 0 in the upload files. A Moodle grading worksheet does
 not need the flag.`
 
-// Run grades submissions. It fails if the grader could not decide about one, or if the reference fails.
+// Run grades the submissions. It fails if one of them is left without a verdict, or if the reference fails.
 func (g *gradeCommand) Run(ctx context.Context, program *Program, course *trial.Course) error {
 	if store.IsServer(g.DB) {
 		return fmt.Errorf("-db %s is a server; grader batch and grader worker use one", store.Public(g.DB))
@@ -62,10 +62,10 @@ func (g *gradeCommand) Run(ctx context.Context, program *Program, course *trial.
 	return g.grade(ctx, program, course)
 }
 
-// findClass finds the class, and prints what the staff should look at. With -dry-run it prints everything and returns
-// nil. reports is true if a report will be written.
+// findClass finds the submissions, matches them to students, and prints the cases that the staff should check. With
+// -dry-run, it prints the whole preview and returns a nil class.
 func (g *gradeOptions) findClass(
-	ctx context.Context, program *Program, course *trial.Course, reports bool,
+	ctx context.Context, program *Program, course *trial.Course, writesReport bool,
 ) (*class.Class, error) {
 	g.UseSettings(course)
 	lab, err := g.GradedLab(course)
@@ -83,7 +83,7 @@ func (g *gradeOptions) findClass(
 	if g.DryRun {
 		return nil, errors.Join(c.Preview.Write(os.Stdout), c.Preview.Err())
 	}
-	if c.Aside != "" && reports {
+	if c.Aside != "" && writesReport {
 		about := "about other students, or about another lab or part"
 		if c.Continues {
 			about = "with many submissions that this export lacks"

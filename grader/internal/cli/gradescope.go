@@ -79,7 +79,7 @@ func (g *gradescopeCommand) Run(ctx context.Context, course *trial.Course) error
 	return err
 }
 
-// executable returns the mode of a file: scripts and programs can be executed.
+// executable returns the mode of a file in the .zip: scripts and programs are executable.
 func executable(_ string, text []byte) fs.FileMode {
 	if bytes.HasPrefix(text, []byte("#!")) || bytes.HasPrefix(text, []byte("\x7fELF")) {
 		return 0o755
@@ -105,7 +105,7 @@ func compileGrader(ctx context.Context, c *trial.Course) ([]byte, error) {
 	return os.ReadFile(program)
 }
 
-// filesOfAutograder returns the files of the .zip without the grader.
+// filesOfAutograder returns the files of the .zip, except the compiled grader.
 func filesOfAutograder(c *trial.Course, lab *marks.Lab, g *gradescopeCommand) (map[string][]byte, error) {
 	source, err := courseNow(c)
 	if err != nil {
@@ -144,14 +144,13 @@ func filesOfAutograder(c *trial.Course, lab *marks.Lab, g *gradescopeCommand) (m
 	return files, nil
 }
 
-// releaseOf matches the release at the beginning of a version of Go. Distributions and
+// releasePrefix matches the release at the beginning of a version of Go. Distributions and
 // experiments add text after a space or a hyphen.
-var releaseOf = regexp.MustCompile(`^go1(\.\d+)+((rc|beta)\d+)?`)
+var releasePrefix = regexp.MustCompile(`^go1(\.\d+)+((rc|beta)\d+)?`)
 
-// goRelease returns the release of Go in a version, under the name by which it can be
-// downloaded.
+// goRelease returns the name under which a version of Go can be downloaded, such as go1.26.0.
 func goRelease(version string) (string, error) {
-	release := releaseOf.FindString(version)
+	release := releasePrefix.FindString(version)
 	if release == "" || strings.Contains(version, "devel") {
 		return "", fmt.Errorf("this grader was compiled by Go %q, "+
 			"which is no release that the autograder's image can download: "+
@@ -160,9 +159,9 @@ func goRelease(version string) (string, error) {
 	return release, nil
 }
 
-// inAutograder reports whether the autograder of a lab needs a file of the course: the
-// framework, the stubs and public tests of all labs, the hidden tests of the lab and of those
-// that it builds on, our solutions of these, and the settings. It must not contain the lab's own solution.
+// inAutograder reports whether the lab's autograder needs the named file of the course. It needs the framework, the
+// settings, the stubs and public tests of all labs, and the lab's hidden tests. If the lab builds on other labs, it
+// also needs their hidden tests and reference solutions. It must not contain the lab's own solution.
 func inAutograder(lab *marks.Lab, name string) bool {
 	dir := path.Dir(name)
 	top, _, _ := strings.Cut(name, "/")

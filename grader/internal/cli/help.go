@@ -20,7 +20,7 @@ var groups = kong.Groups{
 	"global":      "Flags of all commands:",
 }
 
-// sharedHelp has the help of flags and arguments that several commands have. A struct tag refers to it as ${name}.
+// sharedHelp holds the help of flags and arguments that several commands share. Struct tags refer to it as ${name}.
 var sharedHelp = kong.Vars{
 	"lab":         "The lab, such as lab4-raft.",
 	"jobs":        "How many processes run in parallel (default: one per processor, with 1 GB of memory each).",
@@ -104,7 +104,7 @@ var (
 	kongArgument    = regexp.MustCompile(`<[a-z-]+>( \.\.\.)?`)
 )
 
-// respell translates kong's notation into that of the manual: "--lab=LAB <path> ..." becomes "-lab LAB PATH...".
+// respell translates kong's notation into the manual's: "--lab=LAB <path> ..." becomes "-lab LAB PATH...".
 // Kong has no option for this.
 func respell(text string) string {
 	text = kongFlag.ReplaceAllString(text, "$1$2")

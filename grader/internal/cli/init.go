@@ -46,7 +46,7 @@ func (initCommand) Run(course *trial.Course) error {
 	for i := range labs {
 		printLab(&labs[i], course.Settings)
 	}
-	return warnOfLabs(course, course.Settings.LabNames())
+	return warnAboutLabs(course, course.Settings.LabNames())
 }
 
 // writeSettings writes course.yaml and the salt, unless they exist.
@@ -66,8 +66,8 @@ func writeSettings(course *trial.Course) error {
 	return writeNew(course, settings.SaltFile, settings.NewSalt(), 0o600, advice)
 }
 
-// checkInstalled explains that an installation gets no files, because the next installation would delete them. It
-// returns an error if there are no settings to check.
+// checkInstalled prints that init writes nothing into an installed copy, whose files the next make install would
+// delete. It returns an error if there are no settings to check.
 func checkInstalled(course *trial.Course) error {
 	if !disk.Exists(course.Path(settings.File)) {
 		return fmt.Errorf("%s is an installed copy, so init writes nothing there: "+
@@ -75,7 +75,8 @@ func checkInstalled(course *trial.Course) error {
 	}
 	fmt.Printf("%s is an installed copy, so nothing is written.\n", course.Root)
 	if os.Getenv(settings.SaltVariable) == "" {
-		fmt.Printf("To grade with it, set %s to the contents of %s in your checkout.\n", settings.SaltVariable, settings.SaltFile)
+		fmt.Printf("To grade with it, set %s to the contents of %s in your checkout.\n",
+			settings.SaltVariable, settings.SaltFile)
 	}
 	return nil
 }
@@ -123,9 +124,9 @@ func printLab(lab *marks.Lab, course *settings.Course) {
 	}
 }
 
-// warnOfLabs prints the tests of some labs that are not run, and the parts that build on one that students need not
-// write.
-func warnOfLabs(c *trial.Course, dirs []string) error {
+// warnAboutLabs prints a warning for each test in the labs dirs that is not run, and for each part that builds on a
+// part that students need not write.
+func warnAboutLabs(c *trial.Course, dirs []string) error {
 	graded := c.Settings.Graded(c.Labs, nil)
 	for _, lab := range c.Labs {
 		if !slices.Contains(dirs, lab.Dir) {

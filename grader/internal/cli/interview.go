@@ -94,7 +94,7 @@ func (k *interviewCommand) Run(ctx context.Context, program *Program, course *tr
 	}
 	for i, members := range names {
 		for n := range members {
-			members[n] = people.Person{Name: members[n].Name} // students see it
+			members[n] = people.Person{Name: members[n].Name} // students see the page, so omit the identifiers
 		}
 		sheets[i].Name = decision.NameOf(&marks.Grade{Student: found[i].Student, Roster: members})
 	}
@@ -107,7 +107,7 @@ func (k *interviewCommand) Run(ctx context.Context, program *Program, course *tr
 	return c.Preview.Err()
 }
 
-// selected returns the submissions of some students with their members, or all if no student is named.
+// selected returns the submissions that -students names, or all by default, and the members of each.
 func (k *interviewCommand) selected(c *class.Class) (some []handin.HandIn, members [][]people.Person, err error) {
 	if len(k.Students) == 0 {
 		return c.HandIns, c.Members, nil

@@ -25,7 +25,7 @@ func (*overlayCommand) Help() string {
 	return "The overlay replaces the lab's stubs. The command prints its path, for go test -overlay."
 }
 
-// submission reads the submission, or returns a program with some parts.
+// submission reads the submission. With -parts, it returns the reference reduced to these parts.
 func (o *overlayCommand) submission(course *trial.Course, lab *marks.Lab) (*handin.Submission, error) {
 	if o.Parts == nil {
 		sub, err := course.Submission(o.Dir, lab)

@@ -38,7 +38,7 @@ func (*overrideCommand) Help() string {
 -leave-out lowers the maximum by the test's points, unless the points of its part are fixed.`
 }
 
-// everybody is the word for all students who have submitted.
+// everybody is the STUDENT argument that selects all students with a submission.
 const everybody = "everybody"
 
 // Run stores the decision, writes the report again, and prints the new points.
@@ -50,7 +50,7 @@ func (o *overrideCommand) Run(course *trial.Course) error {
 		return errors.New("the test is missing: grader override STUDENT TEST POINTS -reason REASON")
 	}
 	var err error
-	if o.Report, err = reportWith(course, o.Report, o.Test, o.Student); err != nil {
+	if o.Report, err = findReport(course, o.Report, o.Test, o.Student); err != nil {
 		return err
 	}
 	stored, err := class.Open(course, o.Report)
@@ -88,9 +88,9 @@ func (o *overrideCommand) Run(course *trial.Course) error {
 	if err != nil {
 		return err
 	}
-	was := make([]result, len(concerned))
+	was := make([]affectedPoints, len(concerned))
 	for i, g := range concerned {
-		was[i] = resultOf(g, o.Test)
+		was[i] = affectedPointsOf(g, o.Test)
 	}
 	pages, err := stored.Override(all, concerned)
 	if err != nil {
@@ -99,12 +99,12 @@ func (o *overrideCommand) Run(course *trial.Course) error {
 	if o.Student == everybody {
 		fmt.Printf("%s, for everybody: the maximum is %d points, before %d; ",
 			o.Test, pages.Lab.Points(), decision.Counting(stored.Lab, before).Points())
-		o.sayForAll(concerned, was, all)
+		o.printEffectOnAll(concerned, was, all)
 	} else {
 		if decision.Absent(grade) {
 			decision.ApplyToAbsent(grade, all)
 		}
-		now := resultOf(grade, o.Test)
+		now := affectedPointsOf(grade, o.Test)
 		fmt.Printf("%s: %s earns %d of %d points, before %d; total %d %s, before %d\n",
 			say.Plain(decision.NameOf(grade)), o.Test, now.earned, test.Points, was[0].earned,
 			now.total, say.Plural(now.total, "point"), was[0].total)
@@ -120,7 +120,7 @@ func (o *overrideCommand) Run(course *trial.Course) error {
 	return nil
 }
 
-// replace adds a student to the files for upload.
+// replace adds a student to the upload files.
 func (o *overrideCommand) replace(stored *class.Stored) error {
 	if err := stored.Changeable("override"); err != nil {
 		return err
@@ -134,18 +134,18 @@ func (o *overrideCommand) replace(stored *class.Stored) error {
 	return nil
 }
 
-// A result is what a decision may change: the points of the test and of the submission.
-type result struct{ earned, total int }
+// affectedPoints holds the numbers that an override can change: the test's points and the submission's total.
+type affectedPoints struct{ earned, total int }
 
-func resultOf(g *marks.Grade, test string) result {
-	r := result{total: g.Points}
+func affectedPointsOf(g *marks.Grade, test string) affectedPoints {
+	r := affectedPoints{total: g.Points}
 	if score, err := g.ScoreOf(test); err == nil {
 		r.earned = score.Points
 	}
 	return r
 }
 
-// notRun returns lines about the parts that were not run because the part of the test had not passed.
+// notRun returns a line for each part that was not run because it needs the overridden test's part.
 func (o *overrideCommand) notRun(lab *marks.Lab, concerned []*marks.Grade) (lines []string) {
 	if len(concerned) == 0 {
 		return nil
@@ -160,8 +160,8 @@ func (o *overrideCommand) notRun(lab *marks.Lab, concerned []*marks.Grade) (line
 	return lines
 }
 
-// decide returns the decisions with the new one, which replaces an earlier one about the same test and student, or
-// about the same test and everybody.
+// decide returns the overrides after this command. The new override replaces an earlier one for the same test and
+// the same STUDENT argument. With -undo, the earlier one is only removed.
 func (o *overrideCommand) decide(
 	before []decision.Override, grade *marks.Grade, test marks.Test,
 ) ([]decision.Override, error) {
@@ -208,11 +208,11 @@ func (o *overrideCommand) decide(
 	return append(all, made), err
 }
 
-// checkForAll returns an error if the options make no sense for everybody. most is the points of the test.
+// checkForAll validates the arguments of an override for everybody. most is the test's maximum.
 func (o *overrideCommand) checkForAll(most int) error {
 	switch {
 	case o.Points != nil && o.LeaveOut:
-		return o.onlyForAll()
+		return o.leaveOutError()
 	case o.Points != nil && *o.Points != most:
 		return fmt.Errorf("%d: everybody gets all %d points of %s, because others would cost students who have "+
 			"passed it; with -leave-out, it does not count", *o.Points, most, o.Test)
@@ -220,11 +220,11 @@ func (o *overrideCommand) checkForAll(most int) error {
 	return nil
 }
 
-// checkForOne returns an error if the options make no sense for one student.
+// checkForOne validates the arguments of an override for one student. most is the test's maximum.
 func (o *overrideCommand) checkForOne(before []decision.Override, most int) error {
 	switch {
 	case o.LeaveOut:
-		return o.onlyForAll()
+		return o.leaveOutError()
 	case o.Points == nil:
 		return fmt.Errorf("the points of %s are missing: grader override STUDENT TEST POINTS -reason REASON", o.Test)
 	case *o.Points < 0 || *o.Points > most:
@@ -236,14 +236,14 @@ func (o *overrideCommand) checkForOne(before []decision.Override, most int) erro
 	return nil
 }
 
-func (o *overrideCommand) onlyForAll() error {
+func (o *overrideCommand) leaveOutError() error {
 	return fmt.Errorf("a test can only be left out for everybody: "+
 		"grader override everybody %s -leave-out -reason REASON", o.Test)
 }
 
-// sayForAll prints how many results a decision about everybody changes, and the students for whom another decision
-// counts.
-func (o *overrideCommand) sayForAll(now []*marks.Grade, was []result, all []decision.Override) {
+// printEffectOnAll prints how many totals an override for everybody has changed, and the students whose own override
+// takes precedence.
+func (o *overrideCommand) printEffectOnAll(now []*marks.Grade, was []affectedPoints, all []decision.Override) {
 	var more, fewer int
 	var own []string
 	for i, g := range now {
@@ -265,7 +265,7 @@ func (o *overrideCommand) sayForAll(now []*marks.Grade, was []result, all []deci
 	}
 }
 
-// decidedBy returns the name of the person who decides: the given one, or else the login.
+// decidedBy returns the name of the person who decides: name, or the login if name is "".
 func decidedBy(name string) string {
 	if name != "" {
 		return name

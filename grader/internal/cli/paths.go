@@ -5,13 +5,13 @@ import (
 	"path/filepath"
 )
 
-// isBelow reports whether an absolute path is a folder or something in it.
+// isBelow reports whether path is dir or is inside it. Both must be absolute.
 func isBelow(dir, path string) bool {
 	below, err := filepath.Rel(dir, path)
 	return err == nil && filepath.IsLocal(below)
 }
 
-// relative returns a path relative to the working directory if it is below it.
+// relative returns path relative to the working directory, or unchanged if it is outside that directory.
 func relative(path string) string {
 	here, err := os.Getwd()
 	if err != nil {

@@ -24,7 +24,7 @@ import (
 type Program struct {
 	Labs     []marks.Lab    // the table of labs
 	Limits   sandbox.Limits // the usual limits of a run, which determine the default of -jobs
-	LabsFile []byte         // the text of labs.go, to detect a course with another table
+	LabsFile []byte         // the text of labs.go, to detect a course whose table differs
 	Commit   string         // the commit that make install has built, or ""
 }
 
@@ -52,8 +52,8 @@ func exitOnError(err error) {
 	}
 }
 
-// jobs returns how many processes run at the same time, given the value of the flag -jobs. The default depends on the
-// processors and the memory of this computer, or of its control group.
+// jobs returns the number of parallel processes, given the value of -jobs. The default depends on the processors and
+// the memory that this computer, or the process's control group, provides.
 func (p *Program) jobs(flag int) int {
 	if flag > 0 {
 		return flag

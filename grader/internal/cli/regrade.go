@@ -17,7 +17,7 @@ import (
 )
 
 // A regradeCommand grades the submissions of a report again, after a change of a test or of the
-// table of labs. It makes only the runs that the change affects, and keeps the decisions by hand.
+// table of labs. It repeats only the runs that the change affects, and keeps overrides and corrections.
 type regradeCommand struct {
 	Old    string `arg:"" help:"The report's folder."`
 	New    string `arg:"" help:"A new folder for the new report and the differences."`
@@ -35,7 +35,7 @@ func (*regradeCommand) Help() string {
 		"Only the affected tests run again. Overrides and corrections are kept."
 }
 
-// databaseOf returns the address of the database of a report, unless a command names another one.
+// databaseOf returns the database for a report: the one named with -db, the report's own, or GRADER_DB, in this order.
 func databaseOf(kept *class.Kept, named string) class.Database {
 	return cmp.Or(class.Database(named), kept.DB, class.Database(os.Getenv(store.AddressVariable)))
 }
@@ -63,7 +63,7 @@ func (r *regradeCommand) Run(ctx context.Context, program *Program, course *tria
 	if err := class.CopyRecord(course, r.Old, r.New); err != nil {
 		return err
 	}
-	if again.Commits, err = commitsOf(r.Old); err != nil {
+	if again.Commits, err = gradedCommits(r.Old); err != nil {
 		return err
 	}
 	again.Out = r.New
@@ -71,7 +71,7 @@ func (r *regradeCommand) Run(ctx context.Context, program *Program, course *tria
 	again.Roster = cmp.Or(r.Roster, kept.Roster)
 	again.Regrades = r.Old
 	again.KeepMatches = r.Roster == ""
-	again.DespiteReference = r.DespiteReference // the staff has accepted only the failures of the old grading
+	again.DespiteReference = r.DespiteReference // not inherited: the staff accepted only the old failures
 	gradeErr := again.grade(ctx, program, course)
 	if ctx.Err() != nil {
 		return gradeErr
@@ -91,8 +91,8 @@ func (r *regradeCommand) Run(ctx context.Context, program *Program, course *tria
 	return errors.Join(gradeErr, diff.Write(io.MultiWriter(os.Stdout, f)), f.Close())
 }
 
-// commitsOf returns the commits that were graded in a report, by the ID of the submission.
-func commitsOf(out string) (map[string]string, error) {
+// gradedCommits returns the commits that were graded in a report, by the ID of the submission.
+func gradedCommits(out string) (map[string]string, error) {
 	grades, err := class.Grades(out)
 	if err != nil {
 		return nil, err
@@ -103,7 +103,7 @@ func commitsOf(out string) (map[string]string, error) {
 	}
 	corrections, err := decision.ReadCorrections(out)
 	for _, c := range corrections {
-		commits[c.ID] = cmp.Or(commits[c.ID], c.Commit) // a corrected copy has none
+		commits[c.ID] = cmp.Or(commits[c.ID], c.Commit) // the grade of a corrected copy names no commit
 	}
 	return commits, err
 }

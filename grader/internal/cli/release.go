@@ -35,7 +35,7 @@ Use -handout-solutions only after the deadlines of these labs. All later release
 }
 
 // Run writes a release to the folder, verifies it, and commits it to the branch. Errors in
-// the options are reported before the verification, which takes long.
+// the options are reported before the verification, which is slow.
 func (r *releaseCommand) Run(ctx context.Context, course *trial.Course) error {
 	repo := &release.Repository{Dir: course.Root}
 	if r.Undo {
@@ -59,7 +59,7 @@ func (r *releaseCommand) Run(ctx context.Context, course *trial.Course) error {
 	if err != nil {
 		return err
 	}
-	if err := warnOfPromises(made); err != nil {
+	if err := warnAboutHandouts(made); err != nil {
 		return err
 	}
 	var released []string
@@ -114,9 +114,9 @@ func (r *releaseCommand) Run(ctx context.Context, course *trial.Course) error {
 	return nil
 }
 
-// warnOfPromises prints where the pages of a release differ from the table of labs. lab test prints what data races
-// cost according to these pages.
-func warnOfPromises(made *release.Release) error {
+// warnAboutHandouts prints a warning wherever the release's handouts contradict the table of labs. Students rely on
+// the handouts, and lab test reads the cost of data races from them.
+func warnAboutHandouts(made *release.Release) error {
 	readPage := func(page string) ([]byte, error) {
 		if text, ok := made.Files[page]; ok {
 			return text, nil

@@ -36,7 +36,7 @@ type replayCommand struct {
 
 	sandboxOptions `embed:""`
 
-	stored string // the failure of this run in a report, in sentences; "" if there is none
+	storedFailure string // set by rerun: the description of this run's failure in the report, or "" if it passed
 }
 
 func (*replayCommand) Help() string {
@@ -76,8 +76,8 @@ func (r *replayCommand) submission(course *trial.Course, lab *marks.Lab) (*handi
 // replayFile marks a folder that replay created, and contains the command.
 const replayFile = "replay.txt"
 
-// realTimes is how often a run in real time is made at most. Each takes many seconds.
-const realTimes = 3
+// maxRealTimeRuns limits the repetitions of a run in real time, because each takes many seconds.
+const maxRealTimeRuns = 3
 
 // Run runs one test several times with the same seed, and fails if one of the runs does.
 func (r *replayCommand) Run(ctx context.Context, course *trial.Course) error {
@@ -118,21 +118,22 @@ func (r *replayCommand) Run(ctx context.Context, course *trial.Course) error {
 		return err
 	}
 	run := marks.Run{Test: test, Shot: r.shot()}
-	left := filepath.Join(scratch, "left")
-	shown, tally, err := repeatRun(ctx, course, bin, run, left)
+	runDir := filepath.Join(scratch, "left")
+	shown, tally, err := repeatRun(ctx, course, bin, run, runDir)
 	if err != nil {
 		return err
 	}
-	if err := r.keep(left); err != nil {
+	if err := r.keep(runDir); err != nil {
 		return err
 	}
-	if tally.Failed == 0 && r.stored != "" {
-		fmt.Printf("%s %s now. This does not disprove the failure in the report.\n%s\n", test.Name, tally, r.stored)
+	if tally.Failed == 0 && r.storedFailure != "" {
+		fmt.Printf("%s %s now. This does not disprove the failure in the report.\n%s\n",
+			test.Name, tally, r.storedFailure)
 		return fmt.Errorf("%s: the stored failure did not happen again", test.Name)
 	}
 	o := shown.outcome
 	output := course.Shorten(shown.printed) + fmt.Sprintf("%s: %s\n", o.Verdict, o.Line())
-	fmt.Print(r.printed(output, left))
+	fmt.Print(r.printed(output, runDir))
 	if o.Verdict != marks.Broken {
 		fmt.Printf("%s %s\n", test.Name, tally)
 	}
@@ -142,37 +143,37 @@ func (r *replayCommand) Run(ctx context.Context, course *trial.Course) error {
 	return nil
 }
 
-// A madeRun is the result of a run in a process of its own.
-type madeRun struct {
+// A finishedRun is the outcome and the output of a run in a process of its own.
+type finishedRun struct {
 	outcome marks.Outcome
 	printed string
 }
 
-// repeatRun makes a run several times. It returns the first one that has not passed, or else the last one. dir has the
-// files of this run.
+// repeatRun executes a run several times. It returns the first repetition that did not pass, or else the last one,
+// and leaves that repetition's files in dir.
 func repeatRun(
 	ctx context.Context, course *trial.Course, bin *trial.Binary, run marks.Run, dir string,
-) (shown madeRun, tally testrun.Tally, err error) {
+) (shown finishedRun, tally testrun.Tally, err error) {
 	times := testrun.UsualTimes
 	if run.RealTime {
-		times = realTimes
+		times = maxRealTimeRuns
 	}
 	failed := false
-	tally, err = testrun.Repetition[madeRun]{
+	tally, err = testrun.Repetition[finishedRun]{
 		Times:  times,
 		Enough: testrun.UsualEnough,
-		Run: func(ctx context.Context, _ int) (madeRun, error) {
-			left := dir
+		Run: func(ctx context.Context, _ int) (finishedRun, error) {
+			runDir := dir
 			if failed {
-				left += "-again"
+				runDir += "-again"
 			}
-			p, err := course.Execute(ctx, bin, []marks.Run{run}, left, nil)
+			p, err := course.Execute(ctx, bin, []marks.Run{run}, runDir, nil)
 			if err != nil {
-				return madeRun{}, err
+				return finishedRun{}, err
 			}
-			return madeRun{outcome: course.Check(run, bin.Lab, p), printed: p.Stdout + p.Stderr}, nil
+			return finishedRun{outcome: course.Check(run, bin.Lab, p), printed: p.Stdout + p.Stderr}, nil
 		},
-		Judge: func(m madeRun) testrun.Judgement {
+		Judge: func(m finishedRun) testrun.Judgement {
 			if !failed {
 				shown = m
 			}
@@ -194,18 +195,18 @@ func (r *replayCommand) shot() marks.Shot {
 	return marks.Shot{Seed: r.Seed, Race: r.Race, Processors: r.Processors, RealTime: r.RealTime}
 }
 
-// keep replaces the output folder by the files that the run left in another folder.
-func (r *replayCommand) keep(left string) error {
+// keep replaces the output folder with a copy of runDir, to which the run wrote its files.
+func (r *replayCommand) keep(runDir string) error {
 	if err := os.RemoveAll(r.Out); err != nil {
 		return err
 	}
-	copyErr := os.CopyFS(r.Out, os.DirFS(left))
+	copyErr := os.CopyFS(r.Out, os.DirFS(runDir))
 	markErr := os.WriteFile(filepath.Join(r.Out, replayFile), []byte(r.String()+"\n"), 0o644)
 	return errors.Join(copyErr, markErr)
 }
 
-// build compiles the tests with a submission. Files that the grading left out are left out here, too. If nothing
-// of the submission can be graded, the test shows why.
+// build compiles the tests with a submission. It omits the same files as a grading does. If no part
+// of the submission can be graded, the test's output shows why.
 func (r *replayCommand) build(
 	ctx context.Context, course *trial.Course, lab, studentsLab *marks.Lab, sub *handin.Submission, scratch string,
 ) (*trial.Binary, error) {
@@ -235,15 +236,15 @@ func (r *replayCommand) build(
 	return bin, err
 }
 
-// studentsReplay matches the command for public tests, with which a test process says how to repeat a run.
-var studentsReplay = regexp.MustCompile(`(?m)^(\s*reproduce: +).*$`)
+// reproduceLine matches the line "reproduce:" in a test's output. Its command works only for public tests.
+var reproduceLine = regexp.MustCompile(`(?m)^(\s*reproduce: +).*$`)
 
-// printed returns the output of a run with the command that repeats it, and with the present paths of its files. The
-// run left them in another folder.
-func (r *replayCommand) printed(output, left string) string {
-	output = strings.ReplaceAll(output, left+string(filepath.Separator), r.Out+string(filepath.Separator))
-	return studentsReplay.ReplaceAllStringFunc(output, func(line string) string {
-		return studentsReplay.FindStringSubmatch(line)[1] + r.String()
+// printed returns the output of a run as the staff should see it: paths below runDir point to the output folder, and
+// the line "reproduce:" shows this command.
+func (r *replayCommand) printed(output, runDir string) string {
+	output = strings.ReplaceAll(output, runDir+string(filepath.Separator), r.Out+string(filepath.Separator))
+	return reproduceLine.ReplaceAllStringFunc(output, func(line string) string {
+		return reproduceLine.FindStringSubmatch(line)[1] + r.String()
 	})
 }
 

@@ -17,9 +17,9 @@ func reportFolders() []string {
 	return append(inside, "out")
 }
 
-// reportWith returns the folder of a report. If none is named, it is the newest one in the folder out, or in one of the
-// folders in it, that has a test, or a student if test is "".
-func reportWith(c *trial.Course, named, test, student string) (string, error) {
+// findReport returns named, unless it is "". Otherwise it returns the folder of the newest report that contains the
+// test, or the student if test is "". It searches the folder out and the folders directly in it.
+func findReport(c *trial.Course, named, test, student string) (string, error) {
 	if named != "" {
 		return named, nil
 	}

@@ -14,7 +14,7 @@ import (
 	"distlabs/grader/trial"
 )
 
-// A rerunCommand is a replay of a run in a report.
+// A rerunCommand looks up a run in a report, and repeats it with a replayCommand.
 type rerunCommand struct {
 	Report  string `short:"r" placeholder:"DIR" help:"${report}"`
 	Out     string `short:"o" default:"out/replay" placeholder:"DIR" help:"The folder for the trace of a failure."`
@@ -28,7 +28,7 @@ type rerunCommand struct {
 // Run repeats the run. It fails if the test does, and also if a stored failure does not happen again.
 func (r *rerunCommand) Run(ctx context.Context, course *trial.Course) error {
 	var err error
-	if r.Report, err = reportWith(course, r.Report, r.Test, ""); err != nil {
+	if r.Report, err = findReport(course, r.Report, r.Test, ""); err != nil {
 		return err
 	}
 	stored, err := class.Open(course, r.Report)
@@ -44,13 +44,14 @@ func (r *rerunCommand) Run(ctx context.Context, course *trial.Course) error {
 		return err
 	}
 	replay.Out = r.Out
-	replay.stored = describeEvidence(r.Report, grade, replay)
+	replay.storedFailure = describeEvidence(r.Report, grade, replay)
 	replay.sandboxOptions = r.sandboxOptions
 	fmt.Println(replay)
 	return replay.Run(ctx, course)
 }
 
-// describeEvidence describes the evidence that a report has for the failure of a run. It returns "" if the run did not fail.
+// describeEvidence describes the failure that the report in dir stores for a run. It returns "" if the run did not
+// fail.
 func describeEvidence(dir string, g *marks.Grade, r *replayCommand) string {
 	graded := g
 	if g.Other != nil && g.Other.Ground == r.On {
@@ -70,17 +71,19 @@ func describeEvidence(dir string, g *marks.Grade, r *replayCommand) string {
 		case e.Trace == "":
 			text += "The stored failure remains the evidence: " + folder
 		case e.Seed != r.Seed:
-			text += fmt.Sprintf("The stored trace of seed %d remains the evidence: %s", e.Seed, filepath.Join(folder, e.Trace))
+			text += fmt.Sprintf("The stored trace of seed %d remains the evidence: %s",
+				e.Seed, filepath.Join(folder, e.Trace))
 		default:
 			text += "The stored trace remains the evidence: " + filepath.Join(folder, e.Trace)
 		}
-		return text + "\nThe failure may depend on the order of goroutines, or the submission or the course may have changed."
+		return text + "\nThe failure may depend on the order of goroutines, " +
+			"or the submission or the course may have changed."
 	}
 	return ""
 }
 
-// replayFor returns the command that repeats a run of a graded submission in the same way. Seed 0
-// is the first one that failed.
+// replayFor returns the command that repeats a run of a graded submission under the same conditions. Seed 0
+// selects the first failed run.
 func replayFor(g *marks.Grade, lab *marks.Lab, name string, seed uint64, plan marks.Plan) (*replayCommand, error) {
 	test, err := lab.Test(name)
 	if err != nil {

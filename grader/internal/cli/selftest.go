@@ -35,7 +35,12 @@ func (t *selftestCommand) Run(ctx context.Context, program *Program, course *tri
 	if err := t.confine(ctx, course, lab); err != nil {
 		return err
 	}
-	s := &labcheck.Selftest{Course: course, Scratch: scratch, Jobs: program.jobs(t.Jobs), Address: store.AddressVariable}
+	s := &labcheck.Selftest{
+		Course:  course,
+		Scratch: scratch,
+		Jobs:    program.jobs(t.Jobs),
+		Address: store.AddressVariable,
+	}
 	fmt.Println(sandbox.InWords(course.Sandbox))
 	if t.Bench > 0 {
 		return s.Bench(ctx, lab, t.Bench, os.Stdout)

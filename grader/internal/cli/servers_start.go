@@ -16,13 +16,13 @@ import (
 	"distlabs/labrpc/cmd/support/computer"
 )
 
-// Only gradings over several computers need PostgreSQL. Its packages take long to compile, so the grader
-// contains them only if it is built with the tag servers. Otherwise it starts a program that is.
+// Only gradings over several computers need PostgreSQL. Its packages compile slowly, so the grader contains
+// them only if it is built with the tag servers. A grader without them executes grader-servers, which has that tag.
 
-// serversTag is the build tag of this program.
+// serversTag is the flag of go build that adds PostgreSQL.
 const serversTag = "-tags=servers"
 
-// serversProgram is its name, next to an installed grader.
+// serversProgram is the name of a grader that is built with serversTag. make install puts it next to the grader.
 const serversProgram = "grader-servers"
 
 // A databaseCommand uses a database whose address is a flag.
@@ -41,7 +41,8 @@ func (r *regradeCommand) database() string {
 	return string(databaseOf(kept, r.DB))
 }
 
-// continueWithServers replaces this process by the program with servers if a command needs it.
+// continueWithServers replaces this process with grader-servers if the command uses a database server that this
+// program cannot open.
 func continueWithServers(command any, course string) error {
 	c, ok := command.(databaseCommand)
 	if !ok || store.OpensServers() || !store.IsServer(c.database()) {
@@ -56,8 +57,8 @@ func continueWithServers(command any, course string) error {
 	return syscall.Exec(program, append([]string{program}, os.Args[1:]...), os.Environ())
 }
 
-// programWithServers returns the program that was installed with this one, or builds it from the course, or else
-// from the source code of this program.
+// programWithServers returns the path of grader-servers. If it was not installed with this program, it is built
+// from the course or, without a course, from this program's source code.
 func programWithServers(named string) (string, error) {
 	self, err := os.Executable()
 	if err != nil {

@@ -17,7 +17,7 @@ import (
 
 // useSettings reads the instructor's files for a command, and prints warnings about the course on standard error.
 func (c *commandLine) useSettings(course *trial.Course) (err error) {
-	command, givesPoints := c.command.(classCommand)
+	command, givesPoints := c.command.(saltedCommand)
 	if grading, ok := c.command.(interface{ saltIsTyped() }); ok && c.hasSaltFlag() {
 		grading.saltIsTyped()
 	}
@@ -36,10 +36,10 @@ func (c *commandLine) useSettings(course *trial.Course) (err error) {
 	if _, inContainer := command.(*autogradeCommand); inContainer {
 		return nil
 	}
-	return warnOfCourse(course, lab, *salt)
+	return warnAboutCourse(course, lab, *salt)
 }
 
-// readSettings returns the settings of a course, or nil if it has no file with settings.
+// readSettings returns the settings of a course, or nil if there is no course.yaml.
 func readSettings(c *trial.Course) (*settings.Course, error) {
 	text, err := os.ReadFile(c.Path(settings.File))
 	if disk.Missing(err) {
@@ -51,7 +51,7 @@ func readSettings(c *trial.Course) (*settings.Course, error) {
 	return settings.Parse(text, c.Labs, c.SuiteNames)
 }
 
-// misnamedSettings returns an error if the settings were saved under another name, at which they would have no effect.
+// misnamedSettings returns an error if the settings were saved under a wrong name, and so would have no effect.
 func misnamedSettings(c *trial.Course) error {
 	for _, name := range []string{"grader/course.yml", "grader/course.yaml.txt", "course.yaml"} {
 		if disk.Exists(c.Path(name)) {
@@ -61,9 +61,9 @@ func misnamedSettings(c *trial.Course) error {
 	return nil
 }
 
-// A classCommand gives points to students, so it needs the secret salt. The checks of the labs do not use it, so that
-// they have the same result in every course.
-type classCommand interface {
+// A saltedCommand gives points to students, so it needs the secret salt. The checks of the labs do not use it, so that
+// they give the same result in every course.
+type saltedCommand interface {
 	labAndSalt() (lab string, salt *string)
 }
 
@@ -73,12 +73,12 @@ func (a *autogradeCommand) labAndSalt() (string, *string)  { return a.Lab, &a.Sa
 
 func (g *gradeOptions) saltIsTyped() { g.SaltTyped = true }
 
-// hasSaltFlag reports whether the command line has -salt.
+// hasSaltFlag reports whether the command line contains -salt.
 func (c *commandLine) hasSaltFlag() bool {
 	return slices.ContainsFunc(c.parsed.Path, func(p *kong.Path) bool { return p.Flag != nil && p.Flag.Name == "salt" })
 }
 
-// findSalt sets the salt of a command without -salt to that of the variable, or else to that of the course's file.
+// findSalt sets *salt from GRADER_SALT, or else from course.salt. It does nothing if the command line contains -salt.
 func (c *commandLine) findSalt(course *trial.Course, salt *string) (err error) {
 	if c.hasSaltFlag() {
 		return nil
@@ -100,8 +100,8 @@ func (c *commandLine) findSalt(course *trial.Course, salt *string) (err error) {
 	return nil
 }
 
-// warnOfCourse prints what may make the grades of a lab differ from those that the instructor expects.
-func warnOfCourse(c *trial.Course, dir, salt string) error {
+// warnAboutCourse prints warnings about settings that may lead to grades that the instructor does not expect.
+func warnAboutCourse(c *trial.Course, dir, salt string) error {
 	lab, err := marks.FindLab(c.Labs, dir)
 	if err != nil {
 		return err

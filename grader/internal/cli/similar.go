@@ -16,8 +16,8 @@ import (
 	"distlabs/grader/trial"
 )
 
-// similarCommand prepares submissions for a program that searches for copied code. Such a
-// program needs the stubs, too, because all submissions contain parts of them.
+// A similarCommand prepares submissions for a plagiarism checker. The checker
+// needs the stubs, too, because all submissions contain parts of them.
 type similarCommand struct {
 	Lab  string   `required:"" placeholder:"LAB" help:"${lab}"`
 	Tool string   `required:"" enum:"jplag,moss" placeholder:"TOOL" help:"The checker: jplag or moss."`
@@ -30,7 +30,7 @@ func (*similarCommand) Help() string {
 		"Then it prints the checker's command. JPlag runs on your machine; MOSS sends the files to Stanford."
 }
 
-// similarTools are the commands, to be run in the folder. MOSS does not support Go, and
+// similarTools maps each checker to its command, which runs in the output folder. MOSS does not support Go, and
 // reads it as C.
 var similarTools = map[string]string{
 	"jplag": "java -jar jplag.jar -l go -bc base submissions",

@@ -30,7 +30,7 @@ func (*soakCommand) Help() string {
 	return "If it is interrupted, the same command continues. Each solution needs its own folder (-o)."
 }
 
-// Run fails if a run of the solution does.
+// Run runs the tests on the solution with many seeds, and returns an error if a run fails.
 func (s *soakCommand) Run(ctx context.Context, program *Program, course *trial.Course) error {
 	lab, err := class.Lab(course, s.Lab, s.Parts, false)
 	if err != nil {

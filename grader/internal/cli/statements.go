@@ -49,9 +49,9 @@ With -why, the answers are kept in out/answers (outside a checkout, in your cach
 there.`
 }
 
-// Run prints the mistakes that no test finds. It fails if the reference has one without a reason.
+// Run prints the mistakes that no test finds. For the reference, it fails unless reasons.tsv explains each of them.
 func (s *statementsCommand) Run(ctx context.Context, program *Program, course *trial.Course) error {
-	course.Settings = nil // the reference also has the parts that are not in use
+	course.Settings = nil // the reference also implements the parts that are not in use
 	only, err := regexp.Compile(s.Only)
 	if err != nil {
 		return fmt.Errorf("-only: %w", err)
@@ -110,7 +110,7 @@ func (s *statementsCommand) Run(ctx context.Context, program *Program, course *t
 	return err
 }
 
-// answers prints for how many statements "lab why" has an answer.
+// answers prints how many statements lab why can explain.
 func (s *statementsCommand) answers(ctx context.Context, course *trial.Course, only *regexp.Regexp) error {
 	labs, err := selectLabs(course, s.Lab)
 	if err != nil {

@@ -41,7 +41,7 @@ func (t *totalCommand) Run(course *trial.Course) error {
 	var labs []total.Lab
 	for _, row := range course.Settings.Apply(course.Labs, nil) {
 		if share := course.Settings.Share(row.Dir); share > 0 {
-			lab, err := totalOf(&row, share, reports[row.Dir])
+			lab, err := labResults(&row, share, reports[row.Dir])
 			if err != nil {
 				return err
 			}
@@ -54,7 +54,8 @@ func (t *totalCommand) Run(course *trial.Course) error {
 	options := total.Options{Limit: t.Limit, MissingIsZero: t.MissingIsZero, HasRoster: t.Roster != ""}
 	rows := total.Rows(labs, options)
 	if t.Roster != "" && !slices.ContainsFunc(rows, (*total.Row).HasSubmitted) && len(rows) > 0 {
-		return fmt.Errorf("no student on the roster %s has a submission in any report: use a roster of this class", t.Roster)
+		return fmt.Errorf("no student on the roster %s has a submission in any report: "+
+			"use a roster of this class", t.Roster)
 	}
 	if err := disk.Create(t.Out, func(w io.Writer) error { return total.Write(w, labs, rows) }); err != nil {
 		return err
@@ -63,7 +64,7 @@ func (t *totalCommand) Run(course *trial.Course) error {
 	return nil
 }
 
-// open returns the reports by their labs.
+// open returns the reports that count, keyed by the lab's folder.
 func (t *totalCommand) open(course *trial.Course) (map[string][]*class.Stored, error) {
 	dirs := t.Reports
 	if dirs == nil {
@@ -103,8 +104,8 @@ func (t *totalCommand) open(course *trial.Course) (map[string][]*class.Stored, e
 	return reports, nil
 }
 
-// totalOf returns the results of a lab. Each required part must be in exactly one report.
-func totalOf(row *marks.Lab, share float64, reports []*class.Stored) (total.Lab, error) {
+// labResults returns the results of a lab. Each required part must be in exactly one report.
+func labResults(row *marks.Lab, share float64, reports []*class.Stored) (total.Lab, error) {
 	lab := total.Lab{Dir: row.Dir, Share: share}
 	in := make(map[string]string) // the report of each part
 	for _, stored := range reports {
@@ -164,7 +165,8 @@ func (t *totalCommand) print(labs []total.Lab, rows []*total.Row) {
 		graded++
 	}
 	if apart != nil {
-		fmt.Printf("not on the roster, and listed last without a grade (%d): %s\n", len(apart), strings.Join(apart, "; "))
+		fmt.Printf("not on the roster, and listed last without a grade (%d): %s\n",
+			len(apart), strings.Join(apart, "; "))
 	}
 	students := len(rows) - len(apart)
 	fmt.Printf("%s: %d %s, %d with a grade\n", t.Out, students, say.Plural(students, "student"), graded)

@@ -13,10 +13,10 @@ import (
 	"distlabs/grader/release"
 )
 
-// archived is the commit in an archive of git, such as that of make dist. In a checkout it is a placeholder.
+// archivedCommit is the commit that git archive fills in, for example for make dist. In a checkout it is a placeholder.
 //
 //go:embed commit.txt
-var archived string
+var archivedCommit string
 
 // A versionFlag is the flag -version, which needs no command.
 type versionFlag bool
@@ -33,8 +33,8 @@ func (p *Program) commit() string {
 	if known := cmp.Or(p.Commit, stampedCommit()); known != "" {
 		return known
 	}
-	if !strings.HasPrefix(archived, "$") {
-		return fmt.Sprintf("%.12s", archived)
+	if !strings.HasPrefix(archivedCommit, "$") {
+		return fmt.Sprintf("%.12s", archivedCommit)
 	}
 	// go run records no commit, but has just compiled the checkout.
 	if root, err := locateCourse("", ".", ""); err == nil {

@@ -48,7 +48,7 @@ func (w *workerCommand) Run(ctx context.Context, program *Program) (err error) {
 		return err
 	}
 	defer os.RemoveAll(scratch)
-	host, _ := os.Hostname() // only people read it
+	host, _ := os.Hostname() // the name is only displayed
 	var made atomic.Int64
 	runner := &batch.Runner{
 		Store:    db,
@@ -81,13 +81,13 @@ func (w *workerCommand) Run(ctx context.Context, program *Program) (err error) {
 
 var errDone = errors.New("nothing is left to do")
 
-// waitUntilDone returns errDone when the queue of this version has been empty twice in a row.
+// waitUntilDone returns errDone when the queue for this version of the grader has been empty twice in a row.
 func waitUntilDone(ctx context.Context, db *store.Store) error {
-	look := time.NewTicker(time.Second)
-	defer look.Stop()
+	ticker := time.NewTicker(time.Second)
+	defer ticker.Stop()
 	for empty := 0; empty < 2; {
 		select {
-		case <-look.C:
+		case <-ticker.C:
 		case <-ctx.Done():
 			return context.Cause(ctx)
 		}
@@ -104,7 +104,8 @@ func waitUntilDone(ctx context.Context, db *store.Store) error {
 	return errDone
 }
 
-// nothingLeft reports whether the queue of this version is empty. While the server is lost, there may be runs.
+// nothingLeft reports whether the queue for this version of the grader is empty. It returns false while the server
+// is unreachable.
 func nothingLeft(ctx context.Context, db *store.Store) (bool, error) {
 	waiting, running, err := db.Waiting(ctx)
 	if store.Lost(err) {

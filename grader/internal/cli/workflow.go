@@ -17,14 +17,14 @@ import (
 
 // A workflow for GitHub Actions runs the public tests of a lab in a student's repository.
 // Students can read and change everything there, including the workflow. So it contains no
-// hidden tests, and its points are no grade.
+// hidden tests, and its points are not a grade.
 
 //go:embed workflow.yml.tmpl
 var workflowText string
 
 var workflow = template.Must(template.New("workflow.yml").Delims("[[", "]]").Parse(workflowText))
 
-// publicPart returns the lab's tests in the table that are public.
+// publicPart returns the lab's public tests, with their points from the table of labs.
 func publicPart(c *trial.Course, lab *marks.Lab) ([]marks.Test, error) {
 	public, err := c.PublicNames(lab)
 	if err != nil {
@@ -58,7 +58,7 @@ func scaledPart(lab *marks.Lab, test marks.Test) *marks.Part {
 	return nil
 }
 
-// onlyParts returns a regular expression for the tests of some parts, or "" for all tests.
+// onlyParts returns a regular expression for the tests of the given parts, or "" for all tests.
 func onlyParts(parts []string) string {
 	if len(parts) == 0 {
 		return ""
@@ -66,8 +66,8 @@ func onlyParts(parts []string) string {
 	return "(" + strings.Join(parts, "|") + ")$"
 }
 
-// onlyTests returns a regular expression for the tests that are run, or "" for all. Those of parts that the course does
-// not use are left out.
+// onlyTests returns a regular expression for the tests that are run, or "" for all. It excludes the parts that the
+// course does not use.
 func onlyTests(c *trial.Course, lab *marks.Lab, parts []string) string {
 	whole, err := marks.FindLab(c.Labs, lab.Dir)
 	if len(parts) == 0 && err == nil && len(lab.Parts) < len(whole.Parts) {
