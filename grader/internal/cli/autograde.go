@@ -33,7 +33,7 @@ type autogradeCommand struct {
 
 	Budget time.Duration `default:"9m" placeholder:"DURATION" help:"The time limit, or 0 for none."`
 
-	DB       string `placeholder:"FILE" help:"A database that caches results, such as those of the stubs."`
+	DB       string `placeholder:"FILE" help:"A database that caches results, for example for the stubs."`
 	Metadata string `placeholder:"FILE" help:"Gradescope's dates (default: submission_metadata.json next to PATH)."`
 	Path     string `arg:"" help:"The folder of one submission."`
 	Results  string `arg:"" help:"The results.json to write."`

@@ -27,7 +27,7 @@ type commands struct {
 type globalFlags struct {
 	Course string `env:"DISTLABS_COURSE" placeholder:"DIR" help:"The course (default: this checkout or installation)."`
 
-	AnyGo      bool `name:"any-go" help:"Grade with an untested version of Go, without trying it. Grades may be wrong."`
+	AnyGo      bool `name:"any-go" help:"Grade with an untested version of Go, without a check. Grades may be wrong."`
 	NoSettings bool `env:"DISTLABS_NO_SETTINGS" help:"Ignore grader/course.yaml and grader/course.salt."`
 
 	Version versionFlag `help:"Print the commit that this program was built from."`

@@ -30,7 +30,7 @@ import (
 // next grading would read them again.
 type forgetCommand struct {
 	In      string `short:"r" placeholder:"DIR" default:"out" help:"The folder to search for reports."`
-	DB      string `env:"GRADER_DB" placeholder:"ADDRESS" help:"A database server that also has results."`
+	DB      string `env:"GRADER_DB" placeholder:"ADDRESS" help:"A database server to delete the results from, too."`
 	Yes     bool   `help:"Really delete. Without it, the command only lists what it would delete."`
 	Student string `arg:"" help:"${student}"`
 
@@ -78,7 +78,7 @@ func (f *forgetCommand) Run(ctx context.Context, course *trial.Course) error {
 		fmt.Println(e.description)
 		if f.Yes {
 			if err := e.erase(ctx); err != nil {
-				return fmt.Errorf("%s: %w; what follows it was not deleted: repeat the command", e.description, err)
+				return fmt.Errorf("%s: %w; the remaining data was not deleted: repeat the command", e.description, err)
 			}
 		}
 	}

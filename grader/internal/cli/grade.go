@@ -132,7 +132,7 @@ func (g *gradeOptions) grade(ctx context.Context, program *Program, course *tria
 	broken := count(r.Grades, func(g *marks.Grade) bool { return g.Verdict() == marks.Broken && g.Trouble == nil })
 	if broken > 0 {
 		err = fmt.Errorf("the grader could not decide about %d submissions, which is not the students' fault: "+
-			"see the report; -broken-again makes the runs concerned again", broken)
+			"see the report; -broken-again repeats the undecided runs", broken)
 	}
 	return errors.Join(c.Preview.Err(), err, withheld)
 }

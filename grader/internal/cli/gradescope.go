@@ -153,7 +153,7 @@ func goRelease(version string) (string, error) {
 	release := releasePrefix.FindString(version)
 	if release == "" || strings.Contains(version, "devel") {
 		return "", fmt.Errorf("this grader was compiled by Go %q, "+
-			"which is no release that the autograder's image can download: "+
+			"which is not a release that the autograder's image can download: "+
 			"set GOTOOLCHAIN to a release, such as GOTOOLCHAIN=go1.26.0, and run the command again", version)
 	}
 	return release, nil

@@ -129,7 +129,7 @@ func (o *overrideCommand) replace(stored *class.Stored) error {
 	if err != nil {
 		return err
 	}
-	fmt.Printf("%s: the files for upload now have %d of %d points\n", say.Plain(g.Student), g.Points, g.Max)
+	fmt.Printf("%s: the upload files now give %d of %d points\n", say.Plain(g.Student), g.Points, g.Max)
 	printLines(pages.Changes(), pages.Imports(stored.Grades))
 	return nil
 }

@@ -49,7 +49,7 @@ func (r *regradeCommand) Run(ctx context.Context, program *Program, course *tria
 	again := &gradeOptions{Options: kept.Options, sandboxOptions: r.sandboxOptions}
 	if again.DB = databaseOf(kept, r.DB); again.DB == "" {
 		return fmt.Errorf("the results of %s are on a server: name it with -db or in GRADER_DB, "+
-			"or name a new file with -db to make all runs again", r.Old)
+			"or name a new file with -db to repeat all runs", r.Old)
 	}
 	begun, err := class.Read(r.New)
 	wasInterrupted := err == nil && begun.Stopped

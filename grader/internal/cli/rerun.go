@@ -90,7 +90,7 @@ func replayFor(g *marks.Grade, lab *marks.Lab, name string, seed uint64, plan ma
 		return nil, err
 	}
 	if g.HandIn == "" {
-		return nil, fmt.Errorf("the report does not have the path of the submission of %s; use grader replay",
+		return nil, fmt.Errorf("the report does not store the path of the submission of %s; use grader replay",
 			say.Plain(g.Student))
 	}
 	score, err := g.ScoreOf(name)

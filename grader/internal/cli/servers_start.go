@@ -50,7 +50,7 @@ func continueWithServers(command any, course string) error {
 	}
 	program, err := programWithServers(course)
 	if err != nil {
-		return fmt.Errorf("%s is a server, for which this program needs another one: %w.\n"+
+		return fmt.Errorf("%s is a server, which needs the program grader-servers: %w.\n"+
 			"To use servers on a computer without Go, build the grader with go build %s ./grader",
 			store.Public(c.database()), err, serversTag)
 	}

@@ -113,7 +113,7 @@ func warnAboutCourse(c *trial.Course, dir, salt string) error {
 	}
 	if salt == settings.DefaultSalt {
 		warnings = append(warnings, fmt.Sprintf("the salt is the default one, so students can compute the seeds of "+
-			"the hidden tests. Draw a secret one with %s init, or set GRADER_SALT", say.Grader()))
+			"the hidden tests. Create a secret one with %s init, or set GRADER_SALT", say.Grader()))
 	}
 	for _, warning := range warnings {
 		fmt.Fprintln(os.Stderr, "warning:", warning)

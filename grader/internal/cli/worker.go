@@ -29,7 +29,7 @@ type workerCommand struct {
 // Run runs queued tests until it is interrupted or, with -drain, until the queue is empty.
 func (w *workerCommand) Run(ctx context.Context, program *Program) (err error) {
 	if !store.IsServer(w.DB) {
-		fmt.Printf("%s is a file: grader grade and grader batch make its runs themselves. "+
+		fmt.Printf("%s is a file: grader grade and grader batch run its tests themselves. "+
 			"To continue an interrupted grading, repeat its command.\n", w.DB)
 		return nil
 	}
