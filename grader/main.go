@@ -17,16 +17,16 @@
 //	score   marks/score.go     turns outcomes into points
 //	report  report/report.go   writes the pages and the files with grades
 //
-// Package class does all of this for the commands, and changes a report afterwards. All options of a grading are in its
-// struct Options. Package batch takes all submissions of a class through the steps from read to score. It stores the
-// outcomes of runs in a database (package store), and can leave the runs to workers on other
-// computers.
+// Package internal/cli implements the commands, one in each file. Those that grade call package class, which runs these
+// steps and can change a report afterwards; class.Options holds all options of a grading. Package batch takes the
+// submissions of a class through the steps from read to score. It stores the outcomes of runs in a database (package
+// store), and can leave the runs to workers on other computers.
 //
 // The labs, their tests and their points are in labs.go. Package labcheck takes the reference, mutants and variants
 // of a lab through the steps from build to check, to prove that its tests are right. An instructor adapts the labs
 // in course.yaml (package settings).
 //
-// Package internal/cli implements the commands, one in each file.
+// docs/maintainers/architecture.md explains the design, and where each kind of change belongs.
 package main
 
 import (
