@@ -29,6 +29,13 @@ func test(ctx context.Context, s session, args []string) error {
 	if err := t.compile(ctx); err != nil {
 		return err
 	}
+	t.checkFiles = sync.OnceValue(func() error { return t.lab.compileAlone(ctx, t.build.overlay) })
+	// A debugger prints no verdicts, and a workflow must not award points for files that the grader would refuse.
+	if t.build.debug || t.ci {
+		if err := t.check(ctx); err != nil {
+			return err
+		}
+	}
 	if t.build.debug {
 		return t.printDebug(t.lab, t.bin, t.tests, t.runs)
 	}
@@ -60,6 +67,10 @@ type testCommand struct {
 	leftOut  []string // those of them that are still stubs
 	findings lintCount
 
+	// checkFiles returns an error if the grader could not compile the files. Only its first call does the work, and
+	// the others wait for the result.
+	checkFiles func() error
+
 	ran     []*outcome // the first run of each test
 	notes   notes
 	summary summary
@@ -76,9 +87,9 @@ func (t *testCommand) compile(ctx context.Context) error {
 			return err
 		}
 	}
-	var failed error // of the build
+	var failed error // the error of the build
 	var building sync.WaitGroup
-	building.Go(func() { t.bin, failed = build(ctx, t.session, t.lab, t.build) })
+	building.Go(func() { t.bin, failed = buildOnly(ctx, t.session, t.lab, t.build) })
 	var err error
 	t.findings, err = lintPrint(t.session, t.lab, t.build.overlay)
 	building.Wait()
@@ -88,10 +99,7 @@ func (t *testCommand) compile(ctx context.Context) error {
 	if errors.Is(failed, errNoDetector) && !given {
 		t.summary.add("data races: not checked, because %v\n%s", failed, t.lab.graderChecks())
 		t.build.race = new(bool)
-		t.bin, failed = build(ctx, t.session, t.lab, t.build)
-	}
-	if failed == nil {
-		failed = t.lab.compileAlone(ctx, t.build.overlay)
+		t.bin, failed = buildOnly(ctx, t.session, t.lab, t.build)
 	}
 	if failed != nil {
 		return failed
@@ -101,4 +109,11 @@ func (t *testCommand) compile(ctx context.Context) error {
 	}
 	t.tests, t.leftOut, err = t.choice.apply(t.lab, t.bin)
 	return err
+}
+
+// check completes the checks that cannot change the verdict of a test. It warns if the course does not work with
+// this version of Go, and returns an error if the grader could not compile the files.
+func (t *testCommand) check(ctx context.Context) error {
+	t.goTrial.warn(ctx, t.session, t.lab, t.bin.race)
+	return t.checkFiles()
 }
