@@ -18,20 +18,12 @@ import (
 )
 
 // page waits until the address of the page has been printed.
-func (r *running) page() (address string) {
-	r.t.Helper()
-	require.Eventually(r.t, func() bool {
-		address = regexp.MustCompile(`http://\S+`).FindString(r.out.String())
-		return address != ""
-	}, time.Minute, 10*time.Millisecond)
-	return address
-}
-
-// until waits for a condition, but not for ever if the page is wrong.
-func until(t *testing.T, page *browsertest.Tab, condition string) {
-	t.Helper()
-	holds := func() bool { return page.Eval("!!(" + condition + ")").(bool) }
-	require.Eventually(t, holds, time.Minute, 20*time.Millisecond, condition)
+func (r *running) page() string {
+	for ; ; time.Sleep(10 * time.Millisecond) {
+		if address := regexp.MustCompile(`http://\S+`).FindString(r.out.String()); address != "" {
+			return address
+		}
+	}
 }
 
 // The page shows what happens to the nodes, its buttons change them, and it shows when the cluster has ended.
@@ -39,33 +31,29 @@ func testPage(t *testing.T, r *running) {
 	browser := browsertest.Open(t)
 	leader := r.leader()
 	page := browser.Open(t, r.page(), 1200, 700)
-	until := func(condition string) {
-		t.Helper()
-		until(t, page, condition)
-	}
 	node := func(n int) string { return fmt.Sprintf(`document.querySelector(".node:nth-child(%d)")`, n+1) }
 	click := func(n int, label string) {
 		t.Helper()
 		button := fmt.Sprintf(`%s.querySelector('button[aria-label^="%s:"]')`, node(n), label)
-		until(button)
+		page.Until(button)
 		page.Eval(button + ".click()")
 	}
-	until(`document.querySelector(".node.leader")`)
+	page.Until(`document.querySelector(".node.leader")`)
 	r.do("Put", "z", "a")
-	until(`document.querySelector(".node.leader dl").textContent.includes("entries")`)
+	page.Until(`document.querySelector(".node.leader dl").textContent.includes("entries")`)
 	// Each node has learned that the entry is committed.
-	until(`document.querySelectorAll("#drawing .logs tr:has(.done)").length === 3`)
+	page.Until(`document.querySelectorAll("#drawing .logs tr:has(.done)").length === 3`)
 	page.Keep("light.png")
 
 	click(leader, "Kill")
-	until(node(leader) + `.matches(".down")`)
-	until(`document.querySelector(".node.leader")`)
+	page.Until(node(leader) + `.matches(".down")`)
+	page.Until(`document.querySelector(".node.leader")`)
 	click(leader, "Start")
-	until(node(leader) + `.textContent.includes("up")`)
+	page.Until(node(leader) + `.textContent.includes("up")`)
 	click(leader, "Pause")
-	until(node(leader) + `.textContent.includes("paused")`)
+	page.Until(node(leader) + `.textContent.includes("paused")`)
 	click(leader, "Resume")
-	until(node(leader) + `.textContent.includes("up")`)
+	page.Until(node(leader) + `.textContent.includes("up")`)
 
 	page.Eval(`document.querySelector("#group input").click()`)
 	for _, part := range []string{"#drawing svg", "#partition"} { // the audience of a lecture sees both
@@ -74,18 +62,18 @@ func testPage(t *testing.T, r *running) {
 		require.Equal(t, true, page.Eval(script), part)
 	}
 	page.Click("#separate")
-	until(`document.getElementById("status").textContent.includes("0 | 1, 2")`)
+	page.Until(`document.getElementById("status").textContent.includes("0 | 1, 2")`)
 	page.Click("#heal")
-	until(`document.getElementById("heal").hidden`)
+	page.Until(`document.getElementById("heal").hidden`)
 
 	click(leader, "Remove from the service")
-	until(node(leader) + `.textContent.includes("does not use this node")`)
+	page.Until(node(leader) + `.textContent.includes("does not use this node")`)
 	click(leader, "Add to the service")
-	until(`!` + node(leader) + `.textContent.includes("does not use this node")`)
+	page.Until(`!` + node(leader) + `.textContent.includes("does not use this node")`)
 	require.Empty(t, page.Complaints())
 
 	r.end()
-	until(`document.querySelector("main").inert`)
+	page.Until(`document.querySelector("main").inert`)
 	require.Contains(t, page.Text("#status"), "has ended")
 }
 
@@ -95,27 +83,23 @@ func testPageOfRing(t *testing.T, r *running) {
 	size := r.ring()
 	r.kv("", "put", "song", "la")
 	page := browser.Open(t, r.page(), 1200, 800)
-	until := func(condition string) {
-		t.Helper()
-		until(t, page, condition)
-	}
 	status := func(text string) {
 		t.Helper()
-		until(fmt.Sprintf(`document.getElementById("status").textContent.includes(%q)`, text))
+		page.Until(fmt.Sprintf(`document.getElementById("status").textContent.includes(%q)`, text))
 	}
 	status(fmt.Sprintf("The ring has %d nodes and stores 1 file.", size))
-	until(fmt.Sprintf(`document.querySelectorAll("#drawing .link.next").length === %d`, size))
-	until(`document.getElementById("latest").textContent.includes("put song")`)
+	page.Until(fmt.Sprintf(`document.querySelectorAll("#drawing .link.next").length === %d`, size))
+	page.Until(`document.getElementById("latest").textContent.includes("put song")`)
 	holder := r.holders(1)["song"]
 	selectNode(page, holder)
-	until(fmt.Sprintf(`document.querySelector("#nodes h3").textContent === "Node %d" &&
+	page.Until(fmt.Sprintf(`document.querySelector("#nodes h3").textContent === "Node %d" &&
 		document.querySelector("#nodes").textContent.includes("song")`, holder))
 	page.Keep("light.png")
 	page.Click("#add")
 	status(fmt.Sprintf("The ring has %d nodes", size+1))
 	holder = r.holders(1)["song"] // the new node may have it now
 	selectNode(page, holder)
-	until(fmt.Sprintf(`document.querySelector("#nodes h3").textContent === "Node %d" &&
+	page.Until(fmt.Sprintf(`document.querySelector("#nodes h3").textContent === "Node %d" &&
 		document.querySelector("#nodes .actions").textContent.includes("Kill")`, holder))
 	page.Click("#nodes .actions button")
 	status("Lost with its node: song.")
@@ -135,33 +119,29 @@ func testPageOfRing(t *testing.T, r *running) {
 // down. At the end, the groups have the same shards as before.
 func testPageOfGroups(t *testing.T, r *running) {
 	page := browsertest.Open(t).Open(t, r.page(), 1200, 800)
-	until := func(condition string) {
-		t.Helper()
-		until(t, page, condition)
-	}
 	click := func(label string) {
 		t.Helper()
 		button := fmt.Sprintf(`document.querySelector('button[aria-label="%s"]')`, label)
-		until(button)
+		page.Until(button)
 		page.Eval(button + ".click()")
 	}
-	until(`document.querySelectorAll("#table .here").length === 8`)
-	until(`document.querySelectorAll("#drawing .crown").length === 3`)
+	page.Until(`document.querySelectorAll("#table .here").length === 8`)
+	page.Until(`document.querySelectorAll("#drawing .crown").length === 3`)
 	require.Equal(t, "Leaders: placement, server 0; group 1, server 0; group 2, server 0.", page.Text("#status"))
 	click("Move shard 6 to group 2")
-	until(`document.querySelector("#table tr:nth-child(3)").textContent.includes("6")`)
+	page.Until(`document.querySelector("#table tr:nth-child(3)").textContent.includes("6")`)
 	click("Kill: Group 2, server 0")
-	until(`document.getElementById("status").textContent
+	page.Until(`document.getElementById("status").textContent
 		.includes("There is no leader of group 2: 0 of 1 servers are running.")`)
 	click("Move shard 6 to group 1")
-	until(`document.querySelectorAll("#table .moves").length === 2`)
-	until(`document.querySelector("#drawing .message").textContent.includes("shard 6")`)
+	page.Until(`document.querySelectorAll("#table .moves").length === 2`)
+	page.Until(`document.querySelector("#drawing .message").textContent.includes("shard 6")`)
 	page.Do("Emulation.setDeviceMetricsOverride", phone)
 	page.Settle()
 	require.Equal(t, false, page.Eval(`document.documentElement.scrollWidth > innerWidth`))
 	page.Keep("moving.png")
 	click("Start: Group 2, server 0")
-	until(`document.querySelector("#table tr:nth-child(2) .here:nth-last-child(2)")`)
+	page.Until(`document.querySelector("#table tr:nth-child(2) .here:nth-last-child(2)")`)
 	require.Empty(t, page.Complaints())
 }
 
@@ -182,12 +162,12 @@ func TestSeveralPages(t *testing.T) {
 	leader := raft.leader()
 	button := fmt.Sprintf(`document.querySelector('button[aria-label="Kill: Node %d"]')`, leader)
 	ours[0].Do("Page.bringToFront", nil)
-	until(t, ours[0], button)
+	ours[0].Until(button)
 	ours[0].Eval(button + ".click()")
 	see := func(page *browsertest.Tab, condition string) {
 		t.Helper()
 		page.Do("Page.bringToFront", nil) // a page that is not visible sleeps
-		until(t, page, condition)
+		page.Until(condition)
 		require.Empty(t, page.Complaints())
 	}
 	for i := range ours {
@@ -213,20 +193,16 @@ func TestSeveralPages(t *testing.T) {
 // The page of elections shows the coordinator of each process. There are four, which all run.
 func testPageOfElections(t *testing.T, r *running, page *browsertest.Tab) {
 	page.Do("Page.bringToFront", nil)
-	until := func(condition string) {
-		t.Helper()
-		until(t, page, condition)
-	}
-	until(`document.getElementById("status").textContent.includes("The coordinator is node 3")`)
-	until(`document.getElementById("latest").textContent.includes("VICTORY")`)
+	page.Until(`document.getElementById("status").textContent.includes("The coordinator is node 3")`)
+	page.Until(`document.getElementById("latest").textContent.includes("VICTORY")`)
 	require.NoError(t, r.Kill(3))
-	until(`document.querySelector("#drawing .message")`)
+	page.Until(`document.querySelector("#drawing .message")`)
 	page.Keep("messages.png")
-	until(`document.getElementById("status").textContent.includes("The coordinator is node 2")`)
+	page.Until(`document.getElementById("status").textContent.includes("The coordinator is node 2")`)
 	require.NoError(t, r.Partition([]int{0, 1})) // the others are one more group
-	until(`document.getElementById("status").textContent
+	page.Until(`document.getElementById("status").textContent
 		.includes("disagree: for 0, 1 the coordinator is 1; for 2 the coordinator is 2")`)
-	until(`document.querySelectorAll(".node.leader").length === 2`)
+	page.Until(`document.querySelectorAll(".node.leader").length === 2`)
 	page.Keep("two.png")
 	require.Empty(t, page.Complaints())
 }
@@ -291,7 +267,7 @@ func TestSlowMessages(t *testing.T) {
 			browser := browsertest.Open(t)
 			r := startLab(t, c.lab, t.TempDir(), append(c.flags, "-delay", "1s")...)
 			page := browser.Open(t, r.page(), 1200, 800)
-			until(t, page, fmt.Sprintf(`[...document.querySelectorAll("#drawing .message text")]
+			page.Until(fmt.Sprintf(`[...document.querySelectorAll("#drawing .message text")]
 				.some((m) => m.textContent.startsWith(%q))`, c.word))
 			page.Keep("slow.png")
 			require.Equal(t, "Each message takes 1 s.", page.Text("#legend"))

@@ -14,8 +14,8 @@ const axeFile = "out/axe/node_modules/axe-core/axe.min.js"
 // An Auditor finds barriers to accessibility in pages, with axe-core.
 type Auditor struct{ script string }
 
-// NewAuditor reads the installed copy of axe-core: the file in the variable AXE_CORE, or else that of make axe. It
-// skips t if there is none.
+// NewAuditor reads the installed copy of axe-core: the file named by the environment variable AXE_CORE, or else the
+// file that make axe installs. It skips t if there is none.
 func NewAuditor(t *testing.T) *Auditor {
 	t.Helper()
 	if file := os.Getenv("AXE_CORE"); file != "" {

@@ -30,12 +30,11 @@ func (p *Tab) Reload() {
 	p.wait(func() bool { return p.loaded != old })
 }
 
-// wait waits for an event.
+// wait handles events until done returns true.
 func (p *Tab) wait(done func() bool) {
 	p.t.Helper()
-	require.NoError(p.t, p.b.replies.SetReadDeadline(time.Now().Add(patience)))
-	for !done() {
-		_, err := p.b.receive()
+	if !done() {
+		_, err := p.b.conn.await(func(message) bool { return done() })
 		require.NoError(p.t, err, "the page has not been loaded")
 	}
 }
@@ -73,7 +72,7 @@ func (p *Tab) Complaints() []string {
 // Do sends a command to the page and returns the result.
 func (p *Tab) Do(method string, params any) json.RawMessage {
 	p.t.Helper()
-	result, err := p.b.call(p.session, method, params)
+	result, err := p.b.conn.call(p.session, method, params)
 	require.NoError(p.t, err)
 	return result
 }
@@ -94,7 +93,7 @@ func (p *Tab) eval(script string) (any, error) {
 		Result           struct{ Value any }
 		ExceptionDetails json.RawMessage
 	}
-	result, err := p.b.call(p.session, "Runtime.evaluate", map[string]any{
+	result, err := p.b.conn.call(p.session, "Runtime.evaluate", map[string]any{
 		"expression":    script,
 		"returnByValue": true,
 		"awaitPromise":  true,
@@ -137,16 +136,26 @@ func (p *Tab) react() {
 	p.wait(func() bool { return !p.leaving })
 }
 
+// Until evaluates a condition up to maxPolls times. It counts the page's answers instead of measuring time, so it waits
+// for a minute on an idle computer, and longer the more slowly the page answers.
+const (
+	pollInterval = 10 * time.Millisecond
+	maxPolls     = int(patience / pollInterval)
+)
+
 // Until waits until the value of a script is true. Meanwhile the page may be loaded again, and the script may
 // throw exceptions, for example because an element does not exist yet.
 func (p *Tab) Until(script string) {
 	p.t.Helper()
-	for began := time.Now(); ; time.Sleep(10 * time.Millisecond) {
+	for polls := 1; ; polls++ {
 		value, err := p.eval("!!(" + script + ")")
 		if err == nil && value == true {
 			return
 		}
-		require.Less(p.t, time.Since(began), patience, "%s is not true: %v", script, err)
+		if polls == maxPolls || errors.Is(err, errIdle) || errors.Is(err, errBroken) {
+			p.t.Fatalf("%s is not true after %d attempts: %v", script, polls, err)
+		}
+		time.Sleep(pollInterval)
 	}
 }
 
@@ -189,7 +198,7 @@ func (p *Tab) Key(name string) {
 	p.react()
 }
 
-// keyCodes has the keys that the browser itself must handle.
+// keyCodes lists the keys that the browser itself must handle.
 var keyCodes = map[string]int{"Tab": 9, "Enter": 13, "Escape": 27}
 
 // Theme makes the page use the colour scheme "light" or "dark".
