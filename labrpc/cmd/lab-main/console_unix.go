@@ -8,15 +8,24 @@ import (
 	"unsafe"
 )
 
-// widthOf returns the number of columns of a terminal, or 0 if it is unknown. golang.org/x/term would make the
-// first command of students compile golang.org/x/sys, too.
-func widthOf(f *os.File) int {
+// windowOf returns the number of columns of a terminal, and false for other files. golang.org/x/term would make a
+// student's first command compile golang.org/x/sys, too.
+func windowOf(f *os.File) (columns int, ok bool) {
 	var size struct{ rows, columns, x, y uint16 }
 	_, _, errno := syscall.Syscall(syscall.SYS_IOCTL, f.Fd(), syscall.TIOCGWINSZ, uintptr(unsafe.Pointer(&size)))
-	if errno != 0 {
-		return 0
-	}
-	return int(size.columns)
+	return int(size.columns), errno == 0
+}
+
+// widthOf returns the number of columns of a terminal, or 0 if it is unknown.
+func widthOf(f *os.File) int {
+	columns, _ := windowOf(f)
+	return columns
+}
+
+// isConsole reports whether f is a terminal. Unlike [isTerminal], it returns false for the null device.
+func isConsole(f *os.File) bool {
+	_, ok := windowOf(f)
+	return ok
 }
 
 // showsColours returns true, because terminals execute escape sequences.

@@ -29,6 +29,12 @@ func widthOf(f *os.File) int {
 	return int(info.right-info.left) + 1
 }
 
+// isConsole reports whether f is a console. Unlike [isTerminal], it returns false for the null device.
+func isConsole(f *os.File) bool {
+	var mode uint32
+	return syscall.GetConsoleMode(syscall.Handle(f.Fd()), &mode) == nil
+}
+
 // showsColours makes a console execute escape sequences, such as those for colours, and reports whether it can.
 // Otherwise it would print them.
 func showsColours(f *os.File) bool {

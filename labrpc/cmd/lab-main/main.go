@@ -63,6 +63,7 @@ func main() {
 		terminal: isTerminal(os.Stdout) && showsColours(os.Stdout),
 		ci:       os.Getenv("CI") != "",
 	}
+	s.interactive = isConsole(os.Stdin) && isConsole(os.Stdout)
 	s.starter, _ = strconv.Atoi(os.Getenv(starterVariable)) // 0 if it is not set
 	os.Unsetenv(starterVariable)                            // it does not apply to the processes that this one starts
 	status := run(ctx, s, os.Args[1:])
@@ -93,6 +94,9 @@ type session struct {
 	errPaper *wrapper // the same for errors
 	terminal bool     // use colours, and show the progress in one line
 	ci       bool     // a workflow reads the output, and needs one result for each test
+
+	// interactive reports whether both input and output are a terminal. Only then may a process outlive the command.
+	interactive bool
 
 	programs *programs // for the tests that are compiled
 	goTrial  *goTrial  // of the version of Go

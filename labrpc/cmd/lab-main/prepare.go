@@ -6,8 +6,11 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"path"
 	"slices"
 	"strings"
+
+	"distlabs/labrpc/course"
 )
 
 // manyPackages is more than a student changes between two runs.
@@ -30,22 +33,12 @@ func (s session) prepare(ctx context.Context, l lab, o buildOptions) error {
 		return err
 	}
 	flags = append(flags, "-overlay", o.overlay)
-	staleOnly := []string{"-deps", "-test", "-f", "{{if .Stale}}{{.ImportPath}}{{end}}", "./" + l.name}
-	list := l.goCommand(ctx, slices.Concat([]string{"list"}, flags, staleOnly)...)
-	out, _ := list.Output()
-	stale := make(map[string]bool)
-	args := append([]string{"build", "-v"}, flags...)
-	for _, name := range strings.Split(string(out), "\n") {
-		if name != "" && !strings.Contains(name, " ") && !strings.HasSuffix(name, ".test") { // those of tests
-			stale[name] = true
-			args = append(args, name)
-		}
-	}
+	stale := l.staleDependencies(ctx, flags)
 	if len(stale) < manyPackages {
 		return nil
 	}
 	s.printf("Go compiles the course for %s. This happens only once.\n", purpose)
-	build := l.goCommand(ctx, args...)
+	build := l.goCommand(ctx, slices.Concat([]string{"build", "-v"}, flags, stale)...)
 	names, err := build.StderrPipe()
 	if err == nil {
 		err = build.Start()
@@ -55,11 +48,31 @@ func (s session) prepare(ctx context.Context, l lab, o buildOptions) error {
 	}
 	bar := newProgress(s, len(stale), "packages")
 	for lines := bufio.NewScanner(names); lines.Scan(); {
-		if stale[lines.Text()] {
+		if slices.Contains(stale, lines.Text()) {
 			bar.step(false)
 		}
 	}
 	bar.end()
 	build.Wait() // the build that follows reports the error
 	return nil
+}
+
+// staleDependencies returns the packages that the lab's tests need and that Go's cache lacks for the given build
+// flags. It omits the packages that depend on the student's files, and returns nil after an error.
+func (l lab) staleDependencies(ctx context.Context, flags []string) (stale []string) {
+	// ForTest and the name main mark the packages that go test generates or compiles anew.
+	const format = `{{if and .Stale (not .ForTest) (ne .Name "main")}}{{.ImportPath}} {{join .Deps " "}}{{end}}`
+	args := slices.Concat([]string{"list"}, flags, []string{"-deps", "-test", "-f", format, "./" + l.name})
+	out, err := l.goCommand(ctx, args...).Output()
+	if err != nil {
+		return nil
+	}
+	folders := course.Find(l.name).Folders()
+	isStudents := func(pkg string) bool { return slices.Contains(folders, path.Base(pkg)) }
+	for line := range strings.Lines(string(out)) {
+		if packages := strings.Fields(line); len(packages) > 0 && !slices.ContainsFunc(packages, isStudents) {
+			stale = append(stale, packages[0])
+		}
+	}
+	return stale
 }

@@ -48,6 +48,9 @@ func test(ctx context.Context, s session, args []string) error {
 	if err == nil || errors.Is(err, errFailed) {
 		t.printSummary(err == nil && ctx.Err() == nil)
 	}
+	if errors.Is(err, errFailed) && ctx.Err() == nil && t.interactive && !t.once {
+		t.prepareInBackground(ctx, t.lab, t.build)
+	}
 	return err
 }
 

@@ -23,13 +23,16 @@ func Go(ctx context.Context, dir string, args ...string) *exec.Cmd {
 	}
 	cmd := exec.CommandContext(ctx, "go", args...)
 	cmd.Dir = dir
-	if compiles && !slices.Contains(args, "-race") && !cgoWorks() {
+	if compiles && !slices.Contains(args, "-race") && !CgoWorks() {
 		cmd.Env = append(cmd.Environ(), "CGO_ENABLED=0")
 	}
 	return cmd
 }
 
-// cgoWorks reports whether Go can use the C compiler. Package net uses it if there is one.
+// CgoWorks reports whether Go can use the C compiler. The race detector needs it, and package net uses it if there
+// is one.
+func CgoWorks() bool { return cgoWorks() }
+
 var cgoWorks = sync.OnceValue(func() bool { return exec.Command("go", "build", "runtime/cgo").Run() == nil })
 
 // A Command returns a go command with these arguments.

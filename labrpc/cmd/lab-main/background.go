@@ -1,0 +1,47 @@
+package main
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"distlabs/labrpc/cmd/support/computer"
+	"distlabs/labrpc/files"
+)
+
+// backgroundLock is a file in out/bin. It is locked while a build runs in the background.
+const backgroundLock = "background.lock"
+
+// prepareInBackground starts to compile the packages that the tests of a lab need for the race detector, and does
+// not wait for the result. The build runs at low priority and outlives this command, so it is done by the time the
+// student has corrected a failure.
+//
+// Only Go's build cache records what has been compiled. So the build starts again exactly if packages are missing:
+// for another lab or version of Go, after go clean -cache, or after an interrupted build. A command that needs the
+// packages earlier does not wait for a process of low priority, but compiles the remaining ones itself.
+//
+// Errors are ignored, because the build that needs the packages reports them.
+func (s session) prepareInBackground(ctx context.Context, l lab, o buildOptions) {
+	if !computer.CgoWorks() {
+		return // the build would fail, and start again after each failed test
+	}
+	lock, err := files.Lock(filepath.Join(l.out, "bin", backgroundLock))
+	if err != nil {
+		return
+	}
+	defer lock.Close()
+	flags := []string{"-race", "-overlay", o.overlay}
+	stale := l.staleDependencies(ctx, flags)
+	if len(stale) == 0 {
+		return
+	}
+	args := slices.Concat([]string{"build"}, flags, stale)
+	build := inBackground(l.goCommand(context.Background(), args...))
+	build.Stdout = lock.(*os.File) // the build inherits the open file, which stays locked until the build ends
+	if build.Start() != nil {
+		return
+	}
+	build.Process.Release()
+	s.printf("\nGo now compiles the course for the race detector, once, in the background. You can keep working.\n")
+}
