@@ -27,25 +27,25 @@ func failureOf(line string) *simtest.Failure {
 
 var failedLine = regexp.MustCompile(`(?m)^\s*--- FAIL: `)
 
-// Code finds the lines of a program in a stack. The zero value finds none.
+// Code classifies the frames of a stack by the owner of their files. With the zero value, no frame matches.
 type Code struct {
-	Own    func(stack.Frame) bool // in a file of the student
-	Course func(stack.Frame) bool // in the folder of the course, which includes those of the student; may be nil
+	Own    func(stack.Frame) bool // reports whether a frame is in a student's file
+	Course func(stack.Frame) bool // the same for the course's folder, student's files included; may be nil
 }
 
-// A Death is why a process has ended before its tests.
+// A Death describes why a process ended before its tests had finished, for example by a panic or a timeout.
 type Death struct {
 	*simtest.Failure
-	At      *stack.Frame  // the innermost line of the student, or else of the course; nil if there is none
-	Callers []stack.Frame // further lines of the student, or the line of the test
+	At      *stack.Frame  // the innermost frame in the student's code, or else in the course's; may be nil
+	Callers []stack.Frame // the callers of At in the student's code, or else the calling test
 	Traffic string        // after a timeout: what the run did most (see [trace.Trace.Traffic]), or ""
-	Printed int           // after a timeout that is due to the output: the number of lines
+	Printed int           // after a timeout caused by printing: the number of lines printed
 }
 
-// flood is the number of lines for each second of processor time from which on a program mostly prints.
-const flood = 15_000
+// floodRate is a number of lines per second of processor time. Above it, a program spends most of its time printing.
+const floodRate = 15_000
 
-// Death returns why the process has ended before its tests, or nil.
+// Death returns why the process ended before its tests had finished, or nil if it did not.
 func (r *Record) Death(code Code) *Death {
 	d := DeathIn(r.Printed(), code)
 	if d == nil && r.Slow {
@@ -53,11 +53,11 @@ func (r *Record) Death(code Code) *Death {
 	}
 	switch {
 	case d != nil:
-		if d.Rule == stack.Timeout && float64(r.Lines) > flood*max(1, r.Used.Seconds()) {
+		if d.Rule == stack.Timeout && float64(r.Lines) > floodRate*max(1, r.Used.Seconds()) {
 			d.Printed = r.Lines
 		}
 		return d
-	case r.Exit == 0, r.Exit == raced, failedLine.MatchString(r.Output):
+	case r.Exit == 0, r.Exit == raceStatus, failedLine.MatchString(r.Output):
 		return nil
 	}
 	d = &Death{Failure: failureOf(r.State)}
@@ -72,7 +72,8 @@ func (r *Record) Death(code Code) *Death {
 	return d
 }
 
-// DeathIn returns the panic or fatal error in the output of a process, or the state that it consists of, or nil.
+// DeathIn returns the panic or fatal error in a process's output, or nil if there is none. The output may also be
+// just an exit state, such as "exit status 3".
 func DeathIn(output string, code Code) *Death {
 	output = strings.ReplaceAll(output, "\r\n", "\n")
 	ending := stack.FromEnding(output)
@@ -135,7 +136,7 @@ func (d *Death) locate(all []stack.Goroutine, code Code) {
 	}
 }
 
-// Lines returns the message. show returns the place of a frame.
+// Lines returns the message for the student. show formats a frame.
 func (d *Death) Lines(show func(stack.Frame) string) []string {
 	lines := []string{d.Rule + ": " + d.Text}
 	if d.Printed > 0 {
@@ -168,12 +169,12 @@ func first(frames []stack.Frame, is func(stack.Frame) bool) *stack.Frame {
 
 var testHead = regexp.MustCompile(`^\s*(=== |--- (PASS|SKIP|FAIL): |PASS$|FAIL$|ok\s|exit status )`)
 
-// IsTesting reports whether package testing has printed a line, and not the test.
+// IsTesting reports whether a line was printed by package testing rather than by the test.
 func IsTesting(line string) bool {
 	return testHead.MatchString(line) || strings.Contains(line, "=== ARTIFACTS")
 }
 
-// lastLine returns the last line that is not one of package testing, or "".
+// lastLine returns the last line that package testing did not print, or "".
 func lastLine(printed string) string {
 	for _, line := range slices.Backward(strings.Split(printed, "\n")) {
 		if line = strings.TrimSpace(line); line != "" && !IsTesting(line) {

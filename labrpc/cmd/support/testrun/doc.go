@@ -6,8 +6,8 @@
 //		fmt.Println(d.Rule, d.Text) // for example a panic
 //	}
 //
-// The student's program may do anything, so it runs in a process of its own: a panic ends only that process. A
-// [Process] continues to run, and lets the nodes of a test follow schedules.
+// The student's program may do anything, so it runs in its own process: a panic ends only that process. [Binary.Test]
+// runs tests once. A [Process] keeps running and serves requests, each of which runs schedules on a test's nodes.
 //
 // The messages about processes that end early are in package stack, in endings.go.
 package testrun

@@ -6,16 +6,17 @@ import (
 	"sync"
 )
 
-// An Output keeps the beginning and the end of what a process prints. The end shows why it has failed.
+// An Output is a writer that keeps the beginning and the end of a process's output. The end shows why the process
+// failed.
 type Output struct {
 	mu         sync.Mutex // protects the fields below
 	head, tail []byte
 	dropped    int
-	lines      int // all of them
+	lines      int // including those that were dropped
 }
 
-// half is the size of each of the two parts, in bytes.
-const half = 512 << 10
+// keptBytes is the size of the head, and the minimum size of the tail once bytes have been dropped.
+const keptBytes = 512 << 10
 
 // Write implements [io.Writer].
 func (o *Output) Write(p []byte) (int, error) {
@@ -23,13 +24,13 @@ func (o *Output) Write(p []byte) (int, error) {
 	defer o.mu.Unlock()
 	n := len(p)
 	o.lines += bytes.Count(p, []byte("\n"))
-	if room := half - len(o.head); room > 0 {
+	if room := keptBytes - len(o.head); room > 0 {
 		k := min(room, len(p))
 		o.head = append(o.head, p[:k]...)
 		p = p[k:]
 	}
 	o.tail = append(o.tail, p...)
-	if over := len(o.tail) - half; over > half { // not at each write
+	if over := len(o.tail) - keptBytes; over > keptBytes { // not at each write
 		o.dropped += over
 		o.tail = append(o.tail[:0], o.tail[over:]...)
 	}
@@ -43,7 +44,7 @@ func (o *Output) Lines() int {
 	return o.lines
 }
 
-// String returns the text. A line replaces what was left out.
+// String returns the output. If bytes were dropped, a line with their number replaces them.
 func (o *Output) String() string {
 	o.mu.Lock()
 	defer o.mu.Unlock()

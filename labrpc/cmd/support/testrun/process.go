@@ -26,19 +26,19 @@ import (
 // A Process is a test process that runs schedules (see the flag -sim.serve of package
 // simtest). It starts with the first request, and again after a panic.
 type Process struct {
-	Lab, Test string        // immutable
-	Seed      uint64        // immutable; 0 means that of the test
+	Lab, Test string        // immutable; the names of the lab and of the test
+	Seed      uint64        // immutable; 0 means the test's default seed
 	Binary    string        // immutable; the test binary of the lab
 	Dir       string        // immutable; the folder of the lab
-	Env       []string      // immutable; further environment variables
+	Env       []string      // immutable; additional environment variables
 	Limit     time.Duration // immutable; the longest time for a request; 0 means one minute
-	Budget    string        // immutable; the limits of each run, as for -sim.budget; "" means those of the test
+	Budget    string        // immutable; the limits of each run, as for -sim.budget; "" keeps the test's limits
 
-	// Run makes a process that replies to one request, and ends. It is for a sandbox. The process needs the
-	// flag -sim.serve, reads the request from its standard input, and may write to the folder files. Binary,
-	// Dir, Env, Limit and Budget are not used then.
+	// Run, if set, runs a process that replies to one request and exits, for example in a sandbox. The process
+	// must be started with -sim.serve, reads the request from its standard input, and may write to the folder
+	// files. Binary, Dir, Env, Limit and Budget are then ignored.
 	Run   func(request []byte, files string) (*Record, error) // immutable; nil for a process on this computer
-	Files string                                              // immutable; the folder; "" for a temporary one
+	Files string                                              // immutable; the folder for files; "" for a temporary one
 
 	running atomic.Pointer[os.Process] // the newest process, for Stop
 	stopped atomic.Bool
@@ -47,18 +47,18 @@ type Process struct {
 	cmd    *exec.Cmd  // nil if the process is not running
 	in     io.WriteCloser
 	out    *bufio.Reader
-	report *Record // what it has printed until now, and how it has ended
+	record *Record // the output so far, and the exit status once the process has ended
 	errs   *Output
 	files  string // the folder for the files of requests
 }
 
-// A Response is a reply of the process, or the reason why it has none.
+// A Response holds the process's reply, or the reason why it ended without one.
 type Response struct {
 	simtest.Reply
 
 	// Crash is the last output of the process: the panic with its goroutine, or a text such as "exit status 3".
 	Crash string           `json:"crash,omitempty"`
-	Ended *simtest.Failure `json:"ended,omitempty"` // the message about it
+	Ended *simtest.Failure `json:"ended,omitempty"` // the failure that explains Crash
 }
 
 // Death returns why the process has ended, or nil if there is a reply.
@@ -67,29 +67,30 @@ func (a *Response) Death(code Code) *Death { return DeathIn(a.Crash, code) }
 // ErrUnsupported means that the nodes of a test cannot follow schedules.
 var ErrUnsupported = errors.New("cannot follow a schedule")
 
-// patience is the longest time for a request, unless Limit is set. The longest ones shorten a schedule.
-const patience = 60 * time.Second
+// defaultLimit is the longest time for a request, unless Limit is set. The slowest requests shorten a schedule.
+const defaultLimit = 60 * time.Second
 
 // repetitions is how often a random schedule that has ended the process is repeated, until it fails
 // again. Goroutines may run in another order.
 const repetitions = 5
 
-// The number of new processes that continue to shorten a schedule. Those of [Process.Run] start slowly.
+// The maximum number of new processes that continue to shorten a schedule. It is lower with [Process.Run], whose
+// processes start slowly.
 const (
 	restarts     = 50
 	slowRestarts = 10
 )
 
 // Ask sends a request to the process and waits for the reply. If the process ends
-// instead, the answer has the steps until then.
+// instead, the response holds the steps that it had begun.
 func (p *Process) Ask(q simtest.Request) (Response, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	a, err := p.ask(q)
-	if err != nil || a.Crash == "" || q.Runs <= 1 || p.report.Slow || p.Run != nil {
+	if err != nil || a.Crash == "" || q.Runs <= 1 || p.record.Slow || p.Run != nil {
 		return a, err
 	}
-	q.Seed = a.Seed // the journal has only the seed of the schedule
+	q.Seed = a.Seed // the journal stores only the schedule's seed
 	q.Runs = 1
 	var failedAgain *Response
 	tally, _ := Repetition[*Response]{
@@ -160,15 +161,15 @@ func (p *Process) ask(q simtest.Request) (a Response, err error) {
 	if !errors.Is(err, io.EOF) {
 		return a, err
 	}
-	a.Crash = p.report.crash()
-	if a.Crash == p.report.State && p.report.Exit == explore.Interrupted && exists(q.Trials) { // too often
+	a.Crash = p.record.crash()
+	if a.Crash == p.record.State && p.record.Exit == explore.Interrupted && exists(q.Trials) { // too often
 		a.Crash = ""
 	}
 	switch {
 	case p.Run != nil:
 		a.Crash = cmp.Or(a.Crash, "the process ended without a reply")
 	case a.Crash == "" || p.stopped.Load():
-		printed := strings.TrimSpace(p.report.Printed())
+		printed := strings.TrimSpace(p.record.Printed())
 		return Response{}, fmt.Errorf("the test process has ended without a reply: %s", printed)
 	default:
 		a.Seed, a.Steps = readJournal(q.Journal)
@@ -179,7 +180,7 @@ func (p *Process) ask(q simtest.Request) (a Response, err error) {
 	return a, nil
 }
 
-// DiagramFile is a file in [Process.Files]: the diagram of the last run.
+// DiagramFile is the file in [Process.Files] that stores the diagram of the last run.
 const DiagramFile = "diagram.html"
 
 // exchange sends a request, and returns the line with the reply. The error is [io.EOF] if the process ends
@@ -188,17 +189,17 @@ func (p *Process) exchange(q simtest.Request) (line []byte, err error) {
 	if p.Run != nil {
 		request, err := json.Marshal(q)
 		if err == nil {
-			p.report, err = p.Run(request, p.files)
+			p.record, err = p.Run(request, p.files)
 		}
 		if err != nil {
 			return nil, err
 		}
-		for _, line := range slices.Backward(strings.Split(p.report.Output, "\n")) {
+		for _, line := range slices.Backward(strings.Split(p.record.Output, "\n")) {
 			if strings.HasPrefix(line, `{"`) { // the student's program may have printed others
 				return []byte(line), nil
 			}
 		}
-		if p.report.Exit == 0 {
+		if p.record.Exit == 0 {
 			return nil, fmt.Errorf("%s %w: it has no nodes", p.Test, ErrUnsupported)
 		}
 		return nil, io.EOF
@@ -206,13 +207,13 @@ func (p *Process) exchange(q simtest.Request) (line []byte, err error) {
 	if err := p.start(); err != nil {
 		return nil, err
 	}
-	running, report := p.cmd.Process, p.report // the timer may fire when the process has ended
-	limit := cmp.Or(p.Limit, patience)
+	running, record := p.cmd.Process, p.record // the timer may fire when the process has ended
+	limit := cmp.Or(p.Limit, defaultLimit)
 	timeout := time.AfterFunc(limit, func() { running.Kill() })
-	json.NewEncoder(p.in).Encode(q) // fails if the process has ended, and its output has the reason
+	json.NewEncoder(p.in).Encode(q) // fails if the process has ended, and its output shows why
 	line, err = p.reply()
 	if !timeout.Stop() {
-		report.Slow, report.Limit = true, limit
+		record.Slow, record.Limit = true, limit
 		p.end() // it may have replied just before
 	}
 	return line, err
@@ -230,7 +231,7 @@ func (p *Process) reply() ([]byte, error) {
 		case string(line) == "PASS\n":
 			return nil, fmt.Errorf("%s %w: it was skipped", p.Test, ErrUnsupported)
 		}
-		p.report.Output += string(line)
+		p.record.Output += string(line)
 	}
 }
 
@@ -253,7 +254,7 @@ func (p *Process) start() (err error) {
 	cmd.Env = environment(append([]string{"GOGC=200"}, p.Env...)...) // new memory costs more time than its collection
 	in, err1 := cmd.StdinPipe()
 	out, err2 := cmd.StdoutPipe()
-	p.report, p.errs = new(Record), new(Output)
+	p.record, p.errs = new(Record), new(Output)
 	cmd.Stderr = p.errs
 	if err := errors.Join(err1, err2); err != nil {
 		return fmt.Errorf("start the test: %w", err)
@@ -273,10 +274,10 @@ func (p *Process) start() (err error) {
 // end ends the process and returns its exit status. p.mu must be held.
 func (p *Process) end() (status int) {
 	if p.cmd == nil {
-		if p.report == nil {
+		if p.record == nil {
 			return 0
 		}
-		return p.report.Exit
+		return p.record.Exit
 	}
 	p.in.Close()
 	running := p.cmd.Process
@@ -284,10 +285,10 @@ func (p *Process) end() (status int) {
 	defer timeout.Stop()
 	io.Copy(io.Discard, p.out)
 	p.cmd.Wait() // its error is the exit status
-	p.report.ended(p.cmd.ProcessState)
-	p.report.Errors = p.errs.String()
+	p.record.ended(p.cmd.ProcessState)
+	p.record.Errors = p.errs.String()
 	p.cmd = nil
-	return p.report.Exit
+	return p.record.Exit
 }
 
 // Stop ends the process and removes its files. A request that is being handled fails.
@@ -345,7 +346,7 @@ func (r *Record) crash() string {
 	case r.Slow:
 		return stack.Late + r.Limit.String()
 	case r.Exit == 0,
-		uint32(r.Exit) == interrupted,
+		uint32(r.Exit) == interruptedStatus,
 		r.Exit < 0 && r.State != "signal: killed",
 		failedLine.MatchString(r.Output):
 		return ""

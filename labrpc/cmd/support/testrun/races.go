@@ -11,10 +11,10 @@ import (
 
 // A Race is a data race that the race detector has reported: two accesses to the same variable.
 type Race struct {
-	At     [2]stack.Frame // the line of each access: of the student, or else of the course
-	Writes [2]bool        // whether it changes the variable
-	Yours  bool           // at least one of the accesses is in a file of the student
-	Call   bool           // one of them is a Call, which reads its arguments
+	At     [2]stack.Frame // the line of each access, in the student's code if possible, else in the course's
+	Writes [2]bool        // whether each access changes the variable
+	Yours  bool           // at least one access is in the student's code
+	Call   bool           // one access is a Call that reads its arguments
 }
 
 // Races returns the data races in the output of a process, one for each pair of lines. Those outside the
@@ -32,15 +32,15 @@ func racesIn(output string, code Code) (races []Race) {
 		}
 		var r Race
 		for i, a := range accesses[:2] {
-			owner := first(a.Frames, course) // those before it are libraries, which work for their caller
+			owner := first(a.Frames, course) // inner frames belong to libraries, which act for their caller
 			r.At[i] = *cmp.Or(first(a.Frames, code.Own), owner, &a.Frames[0])
 			r.Writes[i] = strings.Contains(a.Op, "write")
 			r.Yours = r.Yours || owner != nil && code.Own(*owner)
 			r.Call = r.Call || !r.Writes[i] && first(a.Frames, isCall) != nil
 		}
 		same := func(other Race) bool {
-			inOrder := lines(other.At[0], r.At[0]) && lines(other.At[1], r.At[1])
-			swapped := lines(other.At[0], r.At[1]) && lines(other.At[1], r.At[0])
+			inOrder := sameLine(other.At[0], r.At[0]) && sameLine(other.At[1], r.At[1])
+			swapped := sameLine(other.At[0], r.At[1]) && sameLine(other.At[1], r.At[0])
 			return inOrder || swapped
 		}
 		if !slices.ContainsFunc(races, same) {
@@ -53,13 +53,13 @@ func racesIn(output string, code Code) (races []Race) {
 	return races
 }
 
-// lines reports whether two frames are at the same line.
-func lines(a, b stack.Frame) bool { return a.File == b.File && a.Line == b.Line }
+// sameLine reports whether two frames are at the same line.
+func sameLine(a, b stack.Frame) bool { return a.File == b.File && a.Line == b.Line }
 
-// isCall reports whether a frame is that of the method with which nodes send requests.
+// isCall reports whether a frame belongs to the method with which nodes send requests.
 func isCall(f stack.Frame) bool { return f.Name() == "(*ClientEnd).Call" }
 
-// Text returns what has happened, in one sentence.
+// Text returns a summary of the race.
 func (r *Race) Text() string {
 	if !r.Yours {
 		return "two goroutines use the same variable without a lock, and neither of them in your files. " +
@@ -68,7 +68,7 @@ func (r *Race) Text() string {
 	return "two goroutines use the same variable without a lock"
 }
 
-// Lines returns the accesses, and what to do. position returns the line of a frame.
+// Lines describes the two accesses, and adds advice if one is a Call. position formats a frame's file and line.
 func (r *Race) Lines(position func(stack.Frame) string) []string {
 	var all []string
 	for i, f := range r.At {

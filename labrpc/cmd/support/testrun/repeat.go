@@ -9,34 +9,35 @@ import (
 // A seed nearly always repeats a run, but Go's scheduler is not ours to control. So one run that passes does not disprove
 // a failure.
 
-// The usual limits of a [Repetition].
+// The usual values of [Repetition.Times] and [Repetition.Enough].
 const (
 	UsualTimes  = 20 // a failure that appears in one run of five returns with a probability of 99 %
 	UsualEnough = 3
 )
 
-// A Repetition makes the same run several times. T is the result of a run.
+// A Repetition repeats the same run several times. T is the result of a run.
 type Repetition[T any] struct {
-	Times    int // the most runs
+	Times    int // the maximum number of runs
 	Enough   int // the number of failures after which no further run begins; 0 means no limit
-	Parallel int // the number of runs at the same time; 0 means 1
+	Parallel int // the number of concurrent runs; 0 means 1
 
-	// Run makes the run with a number from 0. An error ends the repetition.
+	// Run executes one run. Runs are numbered from 0. An error ends the repetition.
 	Run func(ctx context.Context, number int) (T, error)
-	// Judge receives the results in the order of their numbers.
+	// Judge classifies a result. It is called in the order of the runs' numbers.
 	Judge func(T) Judgement
 }
 
-// A Judgement is what a run means for its [Repetition].
+// A Judgement classifies a run of a [Repetition].
 type Judgement int
 
+// The judgements of a run.
 const (
 	Passed Judgement = iota
 	Failed
 	FailedSlowly // the run has failed and took so long that it is not repeated
 )
 
-// A Tally is the result of a [Repetition].
+// A Tally counts the runs of a [Repetition], and how many of them failed.
 type Tally struct{ Failed, Runs int }
 
 // String returns a text such as "failed in 3 of 5 runs".
@@ -47,7 +48,7 @@ func (t Tally) String() string {
 	return fmt.Sprintf("failed in %d of %d runs", t.Failed, t.Runs)
 }
 
-// Do makes the runs. After an error, the tally counts the runs that were judged before.
+// Do executes the runs. After an error, the tally counts the runs that were judged before.
 func (r Repetition[T]) Do(ctx context.Context) (Tally, error) {
 	var tally Tally
 	for tally.Runs < r.Times {
@@ -73,7 +74,7 @@ func (r Repetition[T]) Do(ctx context.Context) (Tally, error) {
 	return tally, nil
 }
 
-// together makes n runs at the same time, with the numbers from first on.
+// together executes n runs concurrently, numbered from first.
 func (r Repetition[T]) together(ctx context.Context, first, n int) ([]T, []error) {
 	results, errs := make([]T, n), make([]error, n)
 	var running sync.WaitGroup

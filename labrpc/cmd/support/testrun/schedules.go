@@ -9,9 +9,9 @@ import (
 	"distlabs/labrpc/simtest"
 )
 
-// A Named schedule is in the folder of a lab.
+// A Named is a schedule that was read from a lab's schedules folder.
 type Named struct {
-	Name string // of its file, without the extension
+	Name string // the file's name, without the extension
 	simtest.Schedule
 }
 

@@ -19,67 +19,67 @@ import (
 	"distlabs/labrpc/switches"
 )
 
-// A Binary is the compiled tests of a lab.
+// A Binary is a lab's compiled test program.
 type Binary struct {
 	Path string
-	Racy string   // the same with the race detector; "" if there is none
+	Racy string   // the path of the same program with the race detector; "" if there is none
 	Dir  string   // the folder of the lab, in which its tests expect to run
-	Env  []string // further environment variables
+	Env  []string // additional environment variables
 }
 
 // Tests describes a process that runs tests, one after the other.
 type Tests struct {
-	Tests []string      // in any order; they run in that of the binary
-	Seeds []uint64      // each test runs once with each of them; without any, once with its usual seed
-	Limit time.Duration // of real time, after which the process is stopped
+	Tests []string      // the names, in any order; the tests run in the binary's order
+	Seeds []uint64      // each test runs once per seed, or with its default seed if there are none
+	Limit time.Duration // the real time after which the process is stopped
 
 	// How the tests run.
 	Race     bool   // with the race detector; the process ends after the first data race
 	Pauses   bool   // goroutines stop between critical sections, in tests that allow it
 	RealTime bool   // in real time instead of virtual time
-	All      bool   // continue after violations of rules; the results have all of them
+	All      bool   // continue after a rule is violated, and record all violations
 	First    bool   // the process ends after the first test that fails
-	Budget   string // the limits of each run, for the flag -sim.budget; "" means those of the test
+	Budget   string // the limits of each run, for the flag -sim.budget; "" keeps the test's limits
 
-	// Statements of a program with switches (package leaveout).
-	Without []int // the numbers of those that are left out
-	Reach   bool  // the report has those that the tests reach
+	// For programs whose statements can be switched off (package leaveout).
+	Without []int // the numbers of the statements to leave out
+	Reach   bool  // fill in [Record.Reached]
 
-	// What the process leaves.
-	Files   string // a folder for the files of a single run, also if it passes; then the report has no Results
-	Live    bool   // write TraceFile there
-	Watch   bool   // a failure shows the student's variables
-	Logs    bool   // the output has the lines of Env.Logf
-	Diagram bool   // the record has the diagram and the trace of a failure
+	// What the process records.
+	Files   string // a folder for the files of a single run, even a passing one; [Record.Results] then stays empty
+	Live    bool   // write [TraceFile] to that folder
+	Watch   bool   // add the student's variables to a failure
+	Logs    bool   // print the lines of Env.Logf
+	Diagram bool   // fill in [Record.Diagram] and [Record.Trace] after a failure
 }
 
-// TraceFile is a file in [Tests.Files]: the trace, written while the run happens.
+// TraceFile is the file in [Tests.Files] to which the trace is written during the run.
 const TraceFile = "live.jsonl"
 
-// A Record is what a process of tests has left.
+// A Record holds the results, output and exit status of a test process.
 type Record struct {
-	Results []simtest.Result // of the runs that have ended, in their order
+	Results []simtest.Result // the results of the finished runs, in order
 	Reached []int            // the numbers of the statements that the tests have reached
-	Diagram []byte           // of the last failure, as a page
-	Trace   []byte           // of the same failure, as in simtest.TraceFile
-	Story   []string         // of the generated run that has failed, also if it has ended the process; only with Live
+	Diagram []byte           // the HTML diagram of the last failure
+	Trace   []byte           // the trace of that failure, in the format of simtest.TraceFile
+	Story   []string         // the steps of a failed generated run, even one that panicked; needs [Tests.Live]
 
-	// SeenOnce means that a generated run has ended the process, but not when it was repeated. The files in
-	// [Tests.Files] are those of a repetition.
+	// SeenOnce reports that a generated run ended the process, but passed when it was repeated. The files in
+	// [Tests.Files] then come from the repetition.
 	SeenOnce bool
 
-	Output string        // what the tests have printed, as with -test.v
-	Errors string        // what the Go runtime has printed, such as a panic that has ended the process, or data races
-	Lines  int           // the number of lines that it has printed; Output and Errors may have only some of them
+	Output string        // the standard output, in the format of -test.v
+	Errors string        // the standard error output, with the runtime's reports of panics and data races
+	Lines  int           // the number of lines printed; Output and Errors may omit some
 	Exit   int           // the exit status; -1 if a signal has ended the process, or if it did not start
-	State  string        // the same in words: "exit status 2", "signal: killed"
+	State  string        // the exit status in words: "exit status 2", "signal: killed"
 	Slow   bool          // the process was stopped at its limit
-	Limit  time.Duration // that of the tests
-	Used   time.Duration // its processor time
-	Took   time.Duration // its real time
+	Limit  time.Duration // the limit of real time, from [Tests.Limit]
+	Used   time.Duration // the processor time used
+	Took   time.Duration // the real time elapsed
 }
 
-// Printed returns all that the process has printed.
+// Printed returns the process's error output, followed by its standard output.
 func (r *Record) Printed() string { return r.Errors + r.Output }
 
 // List returns the names of the tests, in the order of their files.
@@ -121,14 +121,14 @@ func (b Binary) Test(ctx context.Context, t Tests) (*Record, error) {
 		env = append(env, switches.Reached+"="+reached)
 	}
 	if t.Race {
-		env = append(env, detector+"1")
+		env = append(env, raceOptions+"1")
 	}
 	limit := t.Limit
-	if t.Files != "" { // the process ends itself; otherwise it does not react any more
+	if t.Files != "" { // the process has its own timeout, so this limit only ends one that hangs
 		limit += 10 * time.Second
 	}
 	start := func() (*Record, error) { return b.run(ctx, limit, env, t.args(row, scratch)...) }
-	r, err := untilShown(filepath.Join(scratch, journalFile), min(t.Limit, mostShortening), start)
+	r, err := untilShown(filepath.Join(scratch, journalFile), min(t.Limit, maxShortening), start)
 	if err != nil {
 		return nil, err
 	}
@@ -157,11 +157,11 @@ func (b Binary) Test(ctx context.Context, t Tests) (*Record, error) {
 // journalFile is the file of the flag -sim.journal.
 const journalFile = "journal"
 
-// mostShortening is the time after which no further process continues to shorten a generated run.
-const mostShortening = 20 * time.Second
+// maxShortening is the time after which no new process is started to shorten a generated run.
+const maxShortening = 20 * time.Second
 
 // untilShown starts a process. If a generated run ends it by a panic, further processes shorten this run, and the last
-// one repeats the short run. The result is that of the last process, or of the first if the run does not panic again.
+// one repeats the short run. It returns the last process's record, or the first one's if the run does not panic again.
 func untilShown(journal string, limit time.Duration, start func() (*Record, error)) (*Record, error) {
 	var first *Record
 	for began := time.Now(); ; {
@@ -213,26 +213,27 @@ func (t Tests) args(row, scratch string) []string {
 	return args
 }
 
-// raced is the exit status after a data race.
-const raced = 66
+// raceStatus is the exit status after a data race.
+const raceStatus = 66
 
-// detector has the settings of the race detector. Without the first, each process would sleep for a second.
-var detector = fmt.Sprintf("GORACE=atexit_sleep_ms=0 exitcode=%d halt_on_error=", raced)
+// raceOptions configures the race detector, and must be followed by 0 or 1. Without atexit_sleep_ms, each process
+// would sleep for a second.
+var raceOptions = fmt.Sprintf("GORACE=atexit_sleep_ms=0 exitcode=%d halt_on_error=", raceStatus)
 
-// Without returns the environment variable that leaves statements out.
+// Without returns the environment setting, as NAME=VALUE, that leaves out the statements with these numbers.
 func Without(numbers []int) string { return switches.Variable + "=" + join(numbers) }
 
 func join[T any](numbers []T) string {
 	return strings.Trim(strings.ReplaceAll(fmt.Sprint(numbers), " ", ","), "[]")
 }
 
-// environment returns the environment of every process of tests on this computer.
+// environment returns the environment of every local test process.
 func environment(further ...string) []string {
-	return append(append(os.Environ(), "GOMAXPROCS=1", detector+"0"), further...)
+	return append(append(os.Environ(), "GOMAXPROCS=1", raceOptions+"0"), further...)
 }
 
-// interrupted is the exit status on Windows of a process that Ctrl-C has ended. On other systems it is -1.
-const interrupted = 0xC000013A
+// interruptedStatus is the exit status on Windows of a process that Ctrl-C has ended. On other systems it is -1.
+const interruptedStatus = 0xC000013A
 
 // run runs a process with these arguments until it ends, or until a limit of real time.
 func (b Binary) run(ctx context.Context, limit time.Duration, env []string, args ...string) (*Record, error) {
@@ -256,7 +257,7 @@ func (b Binary) run(ctx context.Context, limit time.Duration, env []string, args
 	if s := cmd.ProcessState; s != nil { // otherwise it did not start, for example because no time was left
 		r.ended(s)
 	}
-	if r.Exit == -1 || uint32(r.Exit) == interrupted {
+	if r.Exit == -1 || uint32(r.Exit) == interruptedStatus {
 		select { // Ctrl-C may reach the tests before this program
 		case <-limited.Done():
 		case <-time.After(200 * time.Millisecond):
@@ -274,12 +275,13 @@ func (b Binary) run(ctx context.Context, limit time.Duration, env []string, args
 	return r, nil
 }
 
-// ended adds how the process has ended.
+// ended records how the process ended.
 func (r *Record) ended(s *os.ProcessState) {
 	r.Exit, r.State, r.Used = s.ExitCode(), s.String(), s.UserTime()+s.SystemTime()
 }
 
-// Reached returns the numbers of the statements that a process has reached, from the file that it has written.
+// Reached parses the file in which a process logs the statements that it reaches. It returns their numbers, sorted
+// and without duplicates.
 func Reached(text []byte) (numbers []int) {
 	for line := range strings.Lines(string(text)) {
 		if n, err := strconv.Atoi(strings.TrimSpace(line)); err == nil { // the last line may be incomplete

@@ -10,16 +10,16 @@ import (
 	"distlabs/labrpc/simtest"
 )
 
-// Turn is the number of schedules that use the nodes of a test before the next one has its turn. The
-// nodes of one test may never show a fault, but a new process needs time to start.
+// Turn is the number of schedules that a search runs on one test's nodes before it moves to the next test. It is a
+// compromise: one test's nodes may never show a fault, but each switch starts a new process.
 const Turn = 50
 
-// Some mistakes show only if goroutines stop while a test itself runs, and then soon. So every second turn
-// consists of a few such runs, which take longer than schedules.
+// pausingRuns is the number of runs in every second turn, in which the test itself runs while goroutines pause. Some
+// mistakes show only in such runs, and then quickly. The number is small because they take longer than schedules.
 const pausingRuns = 3
 
-// TurnOf returns the test and the request of a turn of a search. The tests are the result of [Turns], and seed
-// is that of the first schedule of the search.
+// TurnOf returns the test and the request for a search's turn with the given number. tests must be the result of
+// [Turns], and seed is the search's first seed.
 func TurnOf(number int, tests []string, seed uint64) (test string, q simtest.Request) {
 	q = simtest.Request{Seed: seed + uint64(number/2*Turn), Runs: Turn}
 	if number%2 == 1 {
