@@ -1,6 +1,6 @@
 // Package computer recognises errors of the go command that the computer causes, such as a full disk, so that they
 // are not mistaken for errors in a student's code. It also starts the go command so that it avoids some of these
-// errors, has the flags of all builds of tests, and explains long compilations.
+// errors, defines the flags with which all tests are built, and explains long compilations.
 //
 // The program lab uses this package before anything else is compiled, so it imports little.
 package computer
@@ -11,14 +11,14 @@ import (
 	"strings"
 )
 
-// Source is the source of this package. It can change what the grader stores about a run.
+// Source holds the files of this package that can affect the result of a run. The grader hashes them into its version.
 //
 //go:embed fault.go flags.go gocommand.go
 var Source embed.FS
 
-// A kind is a kind of faults.
+// A kind is a class of faults that share the same advice.
 type kind struct {
-	texts  [][]string // each has the parts of a line in their order, in lower case
+	texts  [][]string // alternatives; each lists lower-case substrings that a line must contain in order
 	advice string
 }
 
@@ -94,8 +94,8 @@ next:
 	return false
 }
 
-// isCompilers reports whether a line begins with a position in a program: it is an error of the compiler.
-func isCompilers(line string) bool {
+// isCompileError reports whether a line contains a position in a Go file, as the compiler's errors do.
+func isCompileError(line string) bool {
 	for {
 		_, after, found := strings.Cut(line, ".go:")
 		hasLineNumber := after != "" && '0' <= after[0] && after[0] <= '9'
@@ -110,7 +110,7 @@ func isCompilers(line string) bool {
 func find(output string) (line string, of kind) {
 	lines := strings.Split(output, "\n")
 	for i, line := range lines {
-		if isCompilers(line) {
+		if isCompileError(line) {
 			lines = lines[:i] // errors of the compiler can quote the program
 			break
 		}

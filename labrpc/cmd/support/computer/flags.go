@@ -13,6 +13,6 @@ func TestFlags(race bool) []string {
 	return flags
 }
 
-// UnchangedFlag is a flag of go test -c that follows [TestFlags] if the student's files compile only without pauses. Each
-// run of the tests then has the note simtest.NoPauses, wherever the binary runs and its results are stored.
+// UnchangedFlag is added after [TestFlags] if the student's files compile only without pauses. Each run of the tests
+// then reports the note simtest.NoPauses, wherever the binary runs and its results are stored.
 const UnchangedFlag = "-ldflags=-s -w -X distlabs/labrpc/simtest.compiledUnchanged=yes"

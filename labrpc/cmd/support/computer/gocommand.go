@@ -11,11 +11,11 @@ import (
 	"sync"
 )
 
-// Go returns a go command for the students' programs, which runs in dir. args begins with build, test, list,
+// Go returns a go command that runs in dir, set up for students' programs. args must begin with build, test, list,
 // vet or env.
 //
-// The command does not ask git for the version of the checkout, which fails if that belongs to another user. If the C
-// compiler does not work, it compiles as if there were none.
+// The command does not stamp binaries with the git revision, because git fails if another user owns the checkout. If
+// the C compiler does not work, it compiles as if there were none.
 func Go(ctx context.Context, dir string, args ...string) *exec.Cmd {
 	compiles := args[0] != "env"
 	if compiles {
@@ -38,8 +38,8 @@ var cgoWorks = sync.OnceValue(func() bool { return exec.Command("go", "build", "
 // A Command returns a go command with these arguments.
 type Command func(ctx context.Context, args ...string) *exec.Cmd
 
-// TryRaceDetector builds an empty program with the race detector. If that fails, the error has the output of
-// the go command. After a build that has failed, this shows whether the program or the computer is at fault.
+// TryRaceDetector builds an empty program with the race detector. If that fails, the error contains the go command's
+// output. After a build that has failed, this shows whether the program or the computer is at fault.
 func TryRaceDetector(ctx context.Context, goCommand Command) error {
 	dir, err := os.MkdirTemp("", "race-")
 	if err != nil {

@@ -8,8 +8,8 @@ import (
 	"time"
 )
 
-// patience is how long a compilation may take without a notice.
-const patience = 5 * time.Second
+// noticeDelay is how long a compilation may take without a notice.
+const noticeDelay = 5 * time.Second
 
 // Compiling explains a long compilation, during which the go command prints nothing. Unless done is called within a few
 // seconds, it prints to the standard error output that Go is compiling what, as in "the tests". A process prints each
@@ -22,11 +22,11 @@ var stderr = &notices{out: os.Stderr, erase: eraseLine(os.Stderr)}
 type notices struct {
 	out     io.Writer
 	erase   string   // removes a progress bar from the last line
-	printed sync.Map // by subject
+	printed sync.Map // the subjects whose notice has been printed
 }
 
 func (n *notices) compiling(what string) (done func()) {
-	timer := time.AfterFunc(patience, func() {
+	timer := time.AfterFunc(noticeDelay, func() {
 		if _, again := n.printed.LoadOrStore(what, true); !again {
 			fmt.Fprintf(n.out, "%sGo is compiling %s. The first time, this can take some minutes.\n", n.erase, what)
 		}

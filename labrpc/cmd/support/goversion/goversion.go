@@ -1,6 +1,6 @@
 // Package goversion decides whether the course works with a version of Go.
 //
-// The course reads stacks and reports of data races, whose formats Go does not promise. So a version that is not in
+// The course parses stack traces and data race reports, whose formats Go may change. So a version that is not in
 // [Tested] is tried before it is trusted: [Go.Try] compiles a few tiny programs, and checks what the course reports
 // about them.
 package goversion
@@ -18,7 +18,7 @@ import (
 	"distlabs/labrpc/cmd/support/computer"
 )
 
-// Tested are the versions with which CI runs all tests, the oldest first. It reads them from this line. Other patch
+// Tested lists the versions with which CI runs all tests, the oldest first. CI reads them from this line. Other patch
 // releases of these versions count as tested.
 var Tested = []string{"go1.26.8", "go1.27.3"}
 
@@ -33,15 +33,15 @@ func isTested(version string) bool {
 // A Go is the go command that compiles a course.
 type Go struct {
 	Root    string           // the absolute path of the course
-	Command computer.Command // runs in Root
-	Flags   []string         // for go test -c
+	Command computer.Command // returns a go command that runs in Root
+	Flags   []string         // additional flags for go test -c
 	Begin   func(string)     // is called with the version before it is tried, which may take minutes
 }
 
-// A Failure is the error if the course does not work with a version of Go.
+// A Failure is the error that [Go.Try] returns if the course does not work with a version of Go.
 type Failure struct {
-	Version string
-	Reason  string
+	Version string // as go env prints it, with any experiments
+	Reason  string // the check that has failed, or the errors of the compiler
 }
 
 // Error returns the reason, without a remedy.
@@ -85,7 +85,7 @@ func (g Go) Try(ctx context.Context, race bool) error {
 	return nil
 }
 
-// passedFile returns the path of the file that exists if today's programs have passed with some settings of Go.
+// passedFile returns the path of the file that exists if the current probe has passed with these settings of Go.
 // It returns "" if the user has no cache.
 func passedFile(settings string, race bool) string {
 	cache, err := os.UserCacheDir()

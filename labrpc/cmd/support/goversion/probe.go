@@ -81,7 +81,7 @@ func racesAtNode(r *testrun.Record) bool {
 	return len(races) > 0 && races[0].Yours
 }
 
-// checkTime is the limit of a check. Each needs less than two seconds.
+// checkTime limits the real time of a check. Each needs less than two seconds.
 const checkTime = 2 * time.Minute
 
 // probe compiles the probe and runs its checks. It returns why the first of them has failed, or "". An error
