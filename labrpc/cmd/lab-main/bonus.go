@@ -30,7 +30,7 @@ func (l lab) bonusParts() (parts []string, err error) {
 	return parts, nil
 }
 
-// notBegun returns those of some parts whose code is still that of the stubs.
+// notBegun returns the parts, among the given ones, that are still stubs.
 func (l lab) notBegun(among []string) (parts []string, err error) {
 	if len(among) == 0 {
 		return nil, nil
@@ -52,7 +52,7 @@ func (l lab) notBegun(among []string) (parts []string, err error) {
 	return parts, nil
 }
 
-// begins reports whether a file has code of a part. Comments do not count, because students keep
+// begins reports whether a file contains the student's code for a part. Comments do not count, because students keep
 // "Your code here" in functions that they have written.
 func begins(file *ast.File, stubs course.Stubs) bool {
 	for node := range ast.Preorder(file) {

@@ -103,7 +103,7 @@ func (l lab) partsOf(tests []string) (parts []string) {
 	return slices.Compact(parts)
 }
 
-// ownLast compares two tests so that those of the student come after those of the course.
+// ownLast compares two tests so that the student's tests come after the course's.
 func ownLast(a, b string) int {
 	switch aOwn, bOwn := strings.HasPrefix(a, "TestOwn"), strings.HasPrefix(b, "TestOwn"); {
 	case aOwn == bOwn:

@@ -15,7 +15,7 @@ var (
 // escapeSequences is the mode of a console that executes escape sequences (ENABLE_VIRTUAL_TERMINAL_PROCESSING).
 const escapeSequences = 4
 
-// widthOf returns the number of columns that the window of a console shows, or 0 if f is no console.
+// widthOf returns the number of columns that the window of a console shows, or 0 if f is not a console.
 func widthOf(f *os.File) int {
 	var info struct {
 		columns, rows, x, y      int16

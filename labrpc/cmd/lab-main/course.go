@@ -115,7 +115,7 @@ func (l lab) contains(dir string) bool {
 	return err == nil && filepath.IsLocal(rel)
 }
 
-// flags returns the flags that select the course, the files and their statements, for commands that are printed.
+// flags returns the flags -without, -overlay and -course that a printed command needs to test the same program.
 func (l lab) flags() (flags string) {
 	if l.without != "" {
 		flags += " -without " + quote(l.without)
@@ -129,7 +129,7 @@ func (l lab) flags() (flags string) {
 	return flags
 }
 
-// flagsFor returns the same flags, and the one that selects the folder of the tests.
+// flagsFor returns [lab.flags], with -package if the tests are not in the lab's folder.
 func (l lab) flagsFor(tests *binary) string {
 	if tests.dir != l.dir {
 		return " -package " + quote(l.rel(tests.dir)) + l.flags()
@@ -137,8 +137,8 @@ func (l lab) flagsFor(tests *binary) string {
 	return l.flags()
 }
 
-// has returns an error unless a test of the lab has this name.
-func (l lab) has(tests []string, name string) error {
+// checkTest returns an error unless name is one of the tests.
+func (l lab) checkTest(tests []string, name string) error {
 	if slices.Contains(tests, name) {
 		return nil
 	}
@@ -157,8 +157,8 @@ func (l lab) nameTest(command, test string) error {
 // partOf returns the part of a test, or "".
 func (l lab) partOf(test string) string { return course.PartOf(l.name, test) }
 
-// hasPart returns an error unless one of the parts has this name.
-func (l lab) hasPart(parts []why.Part, name string) error {
+// checkPart returns an error unless name is one of the parts.
+func (l lab) checkPart(parts []why.Part, name string) error {
 	var names []string
 	for _, p := range parts {
 		names = append(names, p.Name)

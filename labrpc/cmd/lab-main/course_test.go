@@ -10,6 +10,6 @@ import (
 
 func TestHasPart(t *testing.T) {
 	l, parts := lab{name: "lab4-raft"}, []why.Part{{Name: "4A"}, {Name: "4B"}}
-	require.NoError(t, l.hasPart(parts, "4B"))
-	require.EqualError(t, l.hasPart(parts, "4Z"), "lab4-raft has no part 4Z; the parts are: 4A, 4B")
+	require.NoError(t, l.checkPart(parts, "4B"))
+	require.EqualError(t, l.checkPart(parts, "4Z"), "lab4-raft has no part 4Z; the parts are: 4A, 4B")
 }

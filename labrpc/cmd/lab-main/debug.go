@@ -45,7 +45,7 @@ func debug(ctx context.Context, s session, args []string) error {
 			return err
 		}
 	}
-	if err := l.has(bin.tests, test); err != nil {
+	if err := l.checkTest(bin.tests, test); err != nil {
 		return err
 	}
 	return s.start(ctx, l, bin, r.seed, "lab-debug",
@@ -66,8 +66,8 @@ func (b *binary) playable() string {
 	return ""
 }
 
-// schedule returns the path of a saved schedule, and its test. Its name is that of a file
-// in the folder schedules of the lab, or a path.
+// schedule returns the path of a saved schedule, and its test. name is a path, or names a file in the lab's schedules
+// folder.
 func (l lab) schedule(s session, name string) (path, test string, err error) {
 	path = filepath.Join(l.dir, "schedules", name+".json")
 	if !exists(path) {

@@ -68,8 +68,8 @@ func firstError(out string) string {
 var (
 	distribution = regexp.MustCompile(`(?m)^ID(?:_LIKE)?=(.*)$`)
 
-	// compilers has the commands that install a C compiler on Linux, by the distribution's ID in
-	// /etc/os-release. Others name one that they are like.
+	// compilers lists the commands that install a C compiler on Linux, by the distribution's ID in
+	// /etc/os-release. Derived distributions name one of these in ID_LIKE.
 	compilers = map[string]string{
 		"debian": "sudo apt install build-essential",
 		"ubuntu": "sudo apt install build-essential",

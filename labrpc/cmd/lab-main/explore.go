@@ -51,7 +51,7 @@ func exploreLab(ctx context.Context, s session, args []string) error {
 		}
 		*limit -= share
 	}
-	tests, _ := splitFurther(others) // their nodes are like those of the public tests
+	tests, _ := splitFurther(others) // they use the same kinds of nodes as the public tests
 	tried, err := s.search(ctx, l, bin, tests, r.seed, *limit)
 	if err == nil {
 		s.printf("%s\n", tried)
@@ -98,7 +98,7 @@ func (s session) search(ctx context.Context, l lab, bin *binary, tests []string,
 			h.tests = slices.DeleteFunc(h.tests, func(t string) bool { return l.partOf(t) == part })
 			continue
 		}
-		if h.found.itself {
+		if h.found.inTestRun {
 			j := job{bin: bin, lab: l, test: h.found.test, live: true, shorten: true}
 			j.runOptions = runOptions{pauses: true, limit: time.Minute}
 			j.dir = filepath.Join(l.out, "explore", l.name, h.found.test)
@@ -166,13 +166,13 @@ func (first *failing) shortened(l lab, p *testrun.Process) *finding {
 type finding struct {
 	lab  lab
 	name string // "" for a random schedule
-	test string // whose nodes it uses
+	test string // the test whose nodes it uses
 	testrun.Response
 	last    string // the step in which it has panicked, or ""
-	saved   bool   // the schedule is in folder
+	saved   bool   // the schedule has been written to [finding.folder]
 	diagram string // the path; "" if the program panics before the first step
 
-	firstDiagram []byte // of the run in which it was found, or nil
+	firstDiagram []byte // the diagram of the run before it was shortened, or nil
 }
 
 // folder returns the folder for the files of the finding.
@@ -222,7 +222,7 @@ func (f *finding) write(page []byte) error {
 		return err
 	}
 	diagram := filepath.Join(f.folder(), simtest.ShortFile)
-	os.Remove(diagram) // of an earlier finding
+	os.Remove(diagram) // left by an earlier finding
 	if page != nil {
 		if err := os.WriteFile(diagram, f.lab.withCode(page), 0o666); err != nil {
 			return err

@@ -13,7 +13,7 @@ import (
 	"distlabs/labrpc/stack"
 )
 
-// A cause is why some tests failed, as far as one can see: all of them violate the same rule.
+// A cause groups tests that probably failed for the same reason, because they violate the same rule.
 type cause struct {
 	tests []*outcome // the one that explains most comes first
 }
@@ -38,8 +38,8 @@ func causes(all []*outcome) (groups []cause) {
 	return groups
 }
 
-// like reports whether two tests probably failed for the same reason. Panics have the same reason if they
-// happened at the same line. The texts of other rules without an explanation differ if the reasons do.
+// like reports whether two tests probably failed for the same reason. Panics must have happened at the same line.
+// Other failures must violate the same rule, and if that rule has no explanation, their messages must be equal.
 func (o *outcome) like(p *outcome) bool {
 	if o.panicked() {
 		return o.rule == p.rule && o.firstPosition() == p.firstPosition()

@@ -159,7 +159,7 @@ func TestTooSlowForTheRaceDetector(t *testing.T) {
 		reason: "DataRace: two goroutines use the same variable without a lock\n",
 	}} {
 		j := job{lab: fakeLab, bin: &binary{dir: fakeLab.dir}, test: "TestA", dir: dir}
-		j.again = c.again
+		j.passedBefore = c.again
 		o := &outcome{job: j, Record: testrun.Record{Output: "=== RUN   TestA\n", Errors: c.errs, Exit: 2}}
 		o.decide()
 		var out strings.Builder

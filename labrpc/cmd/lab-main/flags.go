@@ -51,13 +51,13 @@ func (o buildOptions) raced() buildOptions {
 
 // runOptions are the flags for runs of tests.
 type runOptions struct {
-	seed     *uint64 // nil for the default
-	realtime bool
-	pauses   bool // see the flag -sim.pauses of package simtest
-	jobs     int
-	limit    time.Duration // of real time
-	verbose  bool          // print the output of each test, with the lines of Env.Logf
-	again    bool          // the tests have passed without the race detector
+	seed         *uint64 // nil for the default
+	realtime     bool
+	pauses       bool // see the flag -sim.pauses of package simtest
+	jobs         int
+	limit        time.Duration // the real time after which a test is stopped
+	verbose      bool          // print the output of each test, with the lines of Env.Logf
+	passedBefore bool          // the tests have passed without the race detector
 }
 
 // define defines the flags of the commands that run tests with one seed.
@@ -152,8 +152,7 @@ func (s *session) defineCourse(fs *flag.FlagSet) {
 }
 
 // parse parses flags before, between and after the names, and returns the names. Their
-// number must be between least and most. All commands have the flag -course, which it
-// stores in s.
+// number must be between least and most. It also defines the flag -course, and stores its value in s.
 func parse(s *session, fs *flag.FlagSet, args []string, least, most int, usage string) ([]string, error) {
 	s.defineCourse(fs)
 	var names []string

@@ -12,15 +12,15 @@ import (
 	"distlabs/labrpc/stack"
 )
 
-// code finds the lines of the student and of the course in a stack.
+// code returns the functions that recognise the student's and the course's frames in a stack.
 func (l lab) code() testrun.Code {
 	return testrun.Code{Own: l.isStudents, Course: func(f stack.Frame) bool {
 		return strings.HasPrefix(filepath.FromSlash(f.File), l.root+string(filepath.Separator))
 	}}
 }
 
-// isStudents reports whether a frame is in a file of the student: of this lab, of a lab
-// that it builds on, or of a program in a folder of its own.
+// isStudents reports whether a frame is in a student's file, which may belong to this lab, to a lab that it builds
+// on, or to a program in its own folder.
 func (l lab) isStudents(f stack.Frame) bool {
 	path, err := filepath.Rel(l.root, filepath.FromSlash(f.File))
 	if err != nil || !filepath.IsLocal(path) || !source.IsStudentFile(path) {

@@ -17,7 +17,7 @@ import (
 const generatedPrefix = "TestFurtherGenerated"
 
 const (
-	generatedShare = 3  // "lab explore" gives generated tests one of so many parts of its time
+	generatedShare = 3  // "lab explore" divides its time by this number for the generated tests
 	generatedSeeds = 10 // the number of seeds that one process runs
 )
 
@@ -47,7 +47,7 @@ type generation struct {
 	session
 	lab    lab
 	bin    *binary
-	tests  []string // take turns
+	tests  []string // the generated tests, which take turns
 	others []string // the other tests that the student has selected
 	steps  int64
 }

@@ -63,8 +63,8 @@ func (n lintCount) costs() string {
 	return strings.Join(rules, " and ") + " can cost points: a hidden test may fail, even if the public ones pass"
 }
 
-// lintPrint lints the student's files of a lab, and those of the labs that it builds on,
-// which are submitted together.
+// lintPrint lints the student's files in a lab and in the labs that it builds on, which are submitted together. It
+// prints the findings.
 func lintPrint(s session, l lab, overlay string) (n lintCount, err error) {
 	replaced, err := source.ReadOverlay(overlay, l.root)
 	if err != nil {

@@ -81,7 +81,7 @@ const (
 	statusBroken = 2 // the command could not do its work
 )
 
-// A session has the settings that all commands need.
+// A session holds the settings that all commands need.
 type session struct {
 	args     []string  // the command line, without the program
 	dir      string    // the working directory
@@ -98,8 +98,8 @@ type session struct {
 	// interactive reports whether both input and output are a terminal. Only then may a process outlive the command.
 	interactive bool
 
-	programs *programs // for the tests that are compiled
-	goTrial  *goTrial  // of the version of Go
+	programs *programs // the folder for the compiled tests
+	goTrial  *goTrial  // checks an untested version of Go
 }
 
 func (s session) printf(format string, args ...any) {

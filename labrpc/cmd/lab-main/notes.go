@@ -7,7 +7,7 @@ import (
 	"distlabs/labrpc/simtest"
 )
 
-// notes are the remarks of many runs that cost no points, one for each rule.
+// notes collects the remarks that cost no points from many runs. It holds one note for each rule.
 type notes []*note
 
 // A note is the first remark about a rule, with all tests that have made one.

@@ -63,7 +63,7 @@ func (l lab) checkOriginals(ctx context.Context, overlay string) error {
 // A restoration undoes a student's changes to the course's files, in an overlay.
 type restoration struct {
 	lab       lab
-	overlay   map[string]string // that of the command; its files are not restored
+	overlay   map[string]string // the command's -overlay; its files are not restored
 	originals map[string][]byte // by slash-separated path, as in course.Originals
 	restored  map[string][]byte // by the same paths; nil removes a file
 	changes   []string          // a line for each file of the course that differs
@@ -171,7 +171,7 @@ func (r *restoration) restoreFolder(folder string) error {
 	return nil
 }
 
-// released reports whether the originals have files below a top-level folder.
+// released reports whether the originals include files below a top-level folder.
 func (r *restoration) released(folder string) bool {
 	for name := range r.originals {
 		if strings.HasPrefix(name, folder+"/") {

@@ -48,9 +48,9 @@ func (s session) printResult(o *outcome, verbose bool) {
 
 // printReferences prints the command that reproduces a failure, the paths of its files, and the page that explains it.
 func (s session) printReferences(indent string, o *outcome) {
-	s.printf("%sreproduce:  %s\n", indent, o.again())
+	s.printf("%sreproduce:  %s\n", indent, o.replayCommand())
 	if len(o.failure().Short) > 0 && generatedSteps(o.best) == 0 { // a generated run has no schedule
-		s.printf("%sstep by step: %s\n", indent, strings.Replace(o.again(), " replay ", " debug ", 1))
+		s.printf("%sstep by step: %s\n", indent, strings.Replace(o.replayCommand(), " replay ", " debug ", 1))
 	}
 	kind, name := "trace:", simtest.HTMLFile
 	if !exists(filepath.Join(o.job.dir, name)) {

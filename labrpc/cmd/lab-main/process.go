@@ -27,8 +27,7 @@ type job struct {
 	watch   bool   // record the student's variables
 }
 
-// outputFile is a file in the folder of a run, in addition to those of packages simtest and testrun: the output
-// of the test.
+// outputFile stores the test's output. It is in the run's folder, next to the files of packages simtest and testrun.
 const outputFile = "output.txt"
 
 // run runs the test. It returns an error only if the process cannot be started or its
@@ -86,7 +85,7 @@ func (o *outcome) shorten() error {
 		Script: true,
 		Pauses: o.job.pauses,
 		Shrink: simtest.ShortBudget,
-		Limit:  patience,
+		Limit:  maxShortening,
 		Watch:  true,
 	})
 	if err != nil {
@@ -141,9 +140,9 @@ func (o *outcome) collect() error {
 	return os.WriteFile(filepath.Join(o.job.dir, outputFile), []byte(o.Output+o.Errors), 0o666)
 }
 
-// drawn is the size of the end of a trace that is drawn after a panic or a timeout. A run without an end
-// may write gigabytes.
-const drawn = 16 << 20
+// maxDrawnBytes limits how much of a trace's end is drawn after a panic or a timeout. An endless run may write
+// gigabytes.
+const maxDrawnBytes = 16 << 20
 
 // keepLive handles the trace that was written while the run happened. If the run has no
 // other one, for example after a panic, it becomes the trace of the run, with a diagram.
@@ -161,7 +160,7 @@ func (o *outcome) keepLive() {
 	if o.passed {
 		return
 	}
-	t, err := readEnd(kept, drawn)
+	t, err := readEnd(kept, maxDrawnBytes)
 	if err != nil {
 		return
 	}
@@ -176,7 +175,7 @@ func (o *outcome) keepLive() {
 		end.Cause = last.ID
 	}
 	t.Events = append(t.Events, end)
-	// If one of these fails, the student still has the other file.
+	// If one of these fails, the other file is still useful.
 	draw(filepath.Join(o.job.dir, simtest.HTMLFile), t, trace.HTMLOptions{Violation: &end})
 	appendEvent(kept, t.Header, &end)
 }
@@ -188,7 +187,7 @@ func appendEvent(path string, h trace.Header, e *trace.Event) error {
 	if err != nil {
 		return err
 	}
-	line.Reset() // the file has the header
+	line.Reset() // the file already starts with the header
 	if err := w.Write(e); err != nil {
 		return err
 	}

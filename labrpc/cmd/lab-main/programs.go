@@ -12,7 +12,7 @@ import (
 	"distlabs/labrpc/files"
 )
 
-// programs is the folder for the tests that a command compiles. Commands that run at the same time have different ones,
+// programs manages the folder for the tests that a command compiles. Concurrent commands use different folders,
 // so that none replaces or removes a program that another one needs.
 type programs struct {
 	mu   sync.Mutex // protects the fields below
@@ -20,8 +20,8 @@ type programs struct {
 	lock io.Closer  // nil if the file system has no locks
 }
 
-// folder returns the folder, which is dir for the first of several commands, and dir/2 for the second. It removes
-// those of commands that have ended.
+// folder returns the folder, which is dir for the first of several commands, and dir/2 for the second. It removes the
+// folders of commands that have ended.
 func (p *programs) folder(dir string) (string, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -15,8 +15,8 @@ type progress struct {
 	began time.Time
 	quiet bool // show nothing
 
-	done, failed int
-	drawn        time.Time
+	done, failed int // Invariant: failed <= done.
+	lastDrawnAt  time.Time
 }
 
 func newProgress(s session, total int, unit string) *progress {
@@ -52,8 +52,8 @@ func (p *progress) step(failed bool) {
 		return
 	}
 	if p.s.terminal {
-		if time.Since(p.drawn) > 50*time.Millisecond || p.done == p.total {
-			p.drawn = time.Now()
+		if time.Since(p.lastDrawnAt) > 50*time.Millisecond || p.done == p.total {
+			p.lastDrawnAt = time.Now()
 			p.draw()
 		}
 		return

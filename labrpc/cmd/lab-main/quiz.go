@@ -12,7 +12,7 @@ import (
 	"distlabs/labrpc/cmd/support/why"
 )
 
-// quizLab asks questions about the program.
+// quizLab runs a quiz about the program.
 func quizLab(ctx context.Context, s session, args []string) error {
 	var o buildOptions
 	fs := newFlags("quiz")
@@ -39,7 +39,7 @@ func quizLab(ctx context.Context, s session, args []string) error {
 	return nil
 }
 
-// quiz asks questions about a part, or about all parts, or writes them as a page.
+// quiz runs a quiz about one part, or about all parts if part is "". With asPage, it writes the questions as a page.
 func (t *examiner) quiz(ctx context.Context, c *switched, part string, asPage bool) error {
 	out := c.rel(c.out) // shorter in what is printed
 	if err := quiz.Adopt(filepath.Join(c.out, "quiz.json"), c.code, c.results); err != nil {
@@ -51,7 +51,7 @@ func (t *examiner) quiz(ctx context.Context, c *switched, part string, asPage bo
 	}
 	m := &quiz.Maker{Engine: &e, Rand: rand.New(rand.NewPCG(rand.Uint64(), 0)), Part: part}
 	if m.Part != "" {
-		if err := t.lab.hasPart(e.Parts, m.Part); err != nil {
+		if err := t.lab.checkPart(e.Parts, m.Part); err != nil {
 			return err
 		}
 	}

@@ -12,11 +12,11 @@ import (
 	"distlabs/labrpc/cmd/support/why"
 )
 
-// An examiner asks the questions.
+// An examiner runs a quiz: it prints the questions and checks the answers.
 type examiner struct {
 	session
 	lab       lab
-	flags     string // of all commands that are printed
+	flags     string // the flags to add to each printed command
 	results   *why.Results
 	questions int // the number of questions
 
@@ -56,16 +56,16 @@ func (t *examiner) play(ctx context.Context, questions <-chan quiz.Question) {
 }
 
 const (
-	often       = time.Second      // until the progress is shown again in a terminal
-	rarely      = 30 * time.Second // the same without one
-	longestWait = 2 * time.Minute  // for the next question
+	terminalInterval = time.Second      // the interval between updates of the progress in a terminal
+	plainInterval    = 30 * time.Second // the same interval elsewhere
+	longestWait      = 2 * time.Minute  // the longest wait for the next question
 )
 
 // next returns the next question. ok is false if there is none. In a terminal, one line shows the progress.
 func (t *examiner) next(ctx context.Context, questions <-chan quiz.Question) (q quiz.Question, ok bool) {
-	began, pause := time.Now(), rarely
+	began, pause := time.Now(), plainInterval
 	if t.terminal {
-		pause = often
+		pause = terminalInterval
 	}
 	for wait := 100 * time.Millisecond; ; wait = pause {
 		select {

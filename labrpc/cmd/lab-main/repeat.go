@@ -12,8 +12,8 @@ import (
 	"distlabs/labrpc/simtest"
 )
 
-// repeat returns the failure that has ended a process with several runs of the job's test. seeds are those that the process
-// was given, and seen is its record, with the diagram of the failure.
+// repeat reproduces the failure that ended a process in which the job's test ran with several seeds. seen is that
+// process's record, with the diagram of the failure.
 //
 // The run is repeated in processes of its own, which write its files and may look for a short run. If it does not fail
 // again, the result describes the failure that was seen. The result is nil only if the program may be correct: the
@@ -74,8 +74,8 @@ func firstFailed(r *testrun.Record) *simtest.Result {
 	return nil
 }
 
-// runRepeatedly runs the job at most a number of times, and returns the first run that has failed, or nil. The folder of the
-// job has the files of this run.
+// runRepeatedly runs the job at most a number of times, and returns the first run that has failed, or nil. That run's
+// files remain in the job's folder.
 func (j job) runRepeatedly(ctx context.Context, times int) (failed *outcome, tally testrun.Tally, err error) {
 	further := j
 	further.dir += "-again"
@@ -107,7 +107,7 @@ func (j job) runRepeatedly(ctx context.Context, times int) (failed *outcome, tal
 	return failed, tally, err
 }
 
-// asSeen returns the failure in the record of a process, and replaces the files of the job by those of this failure. It
+// asSeen returns the failure in the record of a process, and replaces the job's files by this failure's files. It
 // returns nil if a busy machine or the course may have caused it.
 func (j job) asSeen(seen *testrun.Record) (*outcome, error) {
 	if err := files.RemoveAll(j.dir); err != nil {
@@ -120,7 +120,7 @@ func (j job) asSeen(seen *testrun.Record) (*outcome, error) {
 		return nil, nil
 	}
 	if o.best != nil && o.best.Failure != nil {
-		o.best.Failure.Files = nil // the record does not have them
+		o.best.Failure.Files = nil // the record does not include them
 	}
 	err := os.MkdirAll(j.dir, 0o777)
 	for name, text := range map[string][]byte{

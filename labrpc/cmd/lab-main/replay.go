@@ -38,7 +38,7 @@ func replay(ctx context.Context, s session, args []string) error {
 		return l.nameTest("replay", bin.tests[0])
 	}
 	test := names[1]
-	if err := l.has(bin.tests, test); err != nil {
+	if err := l.checkTest(bin.tests, test); err != nil {
 		return err
 	}
 	dir := filepath.Join(l.out, "replay", l.name, test)
@@ -82,7 +82,7 @@ type comparison struct {
 	first      *outcome
 	failed     *outcome       // the first that failed
 	failures   map[string]int // by rule
-	rules      []string       // of failures, in the order in which they occurred
+	rules      []string       // the keys of failures, in the order in which they first occurred
 	diverged   []string       // a sentence for each run that differs from the first
 }
 
@@ -194,9 +194,9 @@ func firstDifference(a, b string) int {
 		text, _ := os.ReadFile(path) // a process that ends early may leave no trace
 		return bytes.Split(text, []byte("\n"))
 	}
-	of, other := lines(a), lines(b)
-	for n := 1; n < min(len(of), len(other))-1; n++ {
-		if !bytes.Equal(of[n], other[n]) {
+	first, other := lines(a), lines(b)
+	for n := 1; n < min(len(first), len(other))-1; n++ {
+		if !bytes.Equal(first[n], other[n]) {
 			return n
 		}
 	}

@@ -44,7 +44,7 @@ func (s session) runAll(ctx context.Context, l lab, bin *binary, tests []string,
 	running, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
 	err = inOrder(running, len(tests), o.jobs, run, func(res *outcome) {
-		if !o.again && slices.ContainsFunc(sum.all, res.sameLoop) {
+		if !o.passedBefore && slices.ContainsFunc(sum.all, res.sameLoop) {
 			stop(errSameLoop)
 		}
 		sum.all = append(sum.all, res)

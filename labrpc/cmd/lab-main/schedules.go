@@ -12,8 +12,8 @@ import (
 	"distlabs/labrpc/simtest"
 )
 
-// followed is the number of seeds with which a schedule of the lab is run.
-const followed = 3
+// seedsPerSchedule is the number of seeds with which a schedule of the lab is run.
+const seedsPerSchedule = 3
 
 // follow runs the schedules of the lab, and returns the first that fails, or nil. tests are those that the
 // student has selected.
@@ -51,7 +51,7 @@ func (s session) follow(ctx context.Context, l lab, bin *binary, tests []string,
 // not follow the schedule. A failure that does not happen again is returned only if no other seed has one that does.
 func (l lab) violation(schedule testrun.Named, p *testrun.Process) (seenOnce *finding, err error) {
 	defer p.Stop()
-	for n := range uint64(followed) {
+	for n := range uint64(seedsPerSchedule) {
 		a, err := p.Ask(simtest.Request{Seed: schedule.Seed + n, Steps: schedule.Steps})
 		if err != nil || a.Misfit != "" {
 			return seenOnce, nil

@@ -19,30 +19,30 @@ import (
 // that fail, it selects the first, so that the result depends only on the seed.
 type search struct {
 	session session
-	seed    uint64   // of the first schedule
-	tests   []string // take turns
+	seed    uint64   // the seed of the first schedule
+	tests   []string // the tests whose nodes take turns
 	start   func(test string) *testrun.Process
 	limit   time.Duration
 	began   time.Time
 	ctx     context.Context // ends the search early
 
-	mu     sync.Mutex // protects the fields below
-	next   int        // the next batch
-	found  *failing   // in the earliest batch
-	err    error
-	runs   int
-	states map[string]map[uint64]bool // hashes, by test; mostStates in all
-	shown  time.Time                  // when the counts were printed
+	mu          sync.Mutex // protects the fields below
+	nextBatch   int        // the number of the next batch
+	found       *failing   // the failure in the earliest batch, or nil
+	err         error
+	runs        int
+	states      map[string]map[uint64]bool // the hashes of the states seen, by test; about maxStates at most
+	lastShownAt time.Time                  // when the counts were printed
 }
 
-// A failing schedule.
+// A failing is a schedule that has failed, before it is shortened.
 type failing struct {
 	testrun.Response
-	test   string
-	batch  int
-	itself bool // the test itself has failed, with pauses
+	test      string
+	batch     int
+	inTestRun bool // the test itself has failed, with pauses
 
-	diagram []byte // of the run that has failed; nil if it has ended the process
+	diagram []byte // the diagram of the failed run; nil if the run ended the process
 }
 
 // failingIn returns the run of the last response of a process.
@@ -64,11 +64,11 @@ func (f *failing) record() *testrun.Record {
 }
 
 const (
-	turn     = time.Second      // the longest time of a request
-	patience = 50 * time.Second // the longest time for shortening a schedule
-	budget   = 400_000          // of shortening a schedule, in events; about two seconds
+	maxRequestTime = time.Second      // the longest time of a request
+	maxShortening  = 50 * time.Second // the longest time for shortening a schedule
+	shrinkBudget   = 400_000          // the events for shortening a schedule; about two seconds
 
-	mostStates = 1_000_000 // so many hashes need about 40 MB
+	maxStates = 1_000_000 // this many hashes need about 40 MB
 )
 
 // find runs schedules until one fails, the time is over, or ctx ends. Called again, it continues with
@@ -85,7 +85,7 @@ func (s *search) find(ctx context.Context) error {
 			return err
 		}
 		s.began = time.Now() // Turns may take long on a busy machine
-		s.shown = s.began
+		s.lastShownAt = s.began
 	}
 	if len(s.tests) == 0 {
 		return errScripts
@@ -117,11 +117,11 @@ func (s *search) find(ctx context.Context) error {
 func (s *search) take() (number int, ok bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.over(s.next) {
+	if s.over(s.nextBatch) {
 		return 0, false
 	}
-	s.next++
-	return s.next - 1, true
+	s.nextBatch++
+	return s.nextBatch - 1, true
 }
 
 // over reports whether a batch is not needed any more. s.mu must be held.
@@ -135,7 +135,7 @@ func (s *search) left() time.Duration { return s.limit - time.Since(s.began) }
 // run runs a batch.
 func (s *search) run(p *testrun.Process, number int, q simtest.Request) {
 	for q.Runs > 0 {
-		q.Limit = min(turn, s.left())
+		q.Limit = min(maxRequestTime, s.left())
 		a, err := p.Ask(q)
 		if a.Crash != "" || a.Failure != nil {
 			a.Runs = int(a.Seed-q.Seed) + 1
@@ -149,7 +149,7 @@ func (s *search) run(p *testrun.Process, number int, q simtest.Request) {
 }
 
 // record records the answer for a part of a batch, and reports whether the batch must go on.
-func (s *search) record(p *testrun.Process, number int, a testrun.Response, err error, itself bool) bool {
+func (s *search) record(p *testrun.Process, number int, a testrun.Response, err error, inTestRun bool) bool {
 	test := p.Test
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -165,7 +165,7 @@ func (s *search) record(p *testrun.Process, number int, a testrun.Response, err 
 	if s.states[test] == nil {
 		s.states[test] = make(map[uint64]bool)
 	}
-	if s.countStates() < mostStates {
+	if s.countStates() < maxStates {
 		for _, state := range a.Seen {
 			s.states[test][state] = true
 		}
@@ -174,24 +174,30 @@ func (s *search) record(p *testrun.Process, number int, a testrun.Response, err 
 	if failed && (s.found == nil || number < s.found.batch) {
 		s.found = failingIn(p, a)
 		s.found.batch = number
-		s.found.itself = itself
+		s.found.inTestRun = inTestRun
 	}
-	if time.Since(s.shown) > 10*time.Second && s.left() > time.Second {
-		s.shown = time.Now()
+	if time.Since(s.lastShownAt) > 10*time.Second && s.left() > time.Second {
+		s.lastShownAt = time.Now()
 		s.printCounts()
 	}
 	return !s.over(number) && (s.found == nil || s.found.batch != number)
 }
 
 const (
-	crashes = 150 // runs for shortening a schedule that ends the process
-	others  = 10  // schedules that end the process in the same way, of which the shortest is used
+	crashShrinkRuns = 150 // runs for shortening a schedule that ends the process
+	crashCandidates = 10  // schedules that end the process in the same way, of which the shortest is used
 )
 
 // shorten shortens a schedule that fails.
 func shorten(p *testrun.Process, a testrun.Response) testrun.Response {
 	if a.Crash == "" {
-		short, err := p.Ask(simtest.Request{Seed: a.Seed, Steps: a.Steps, Shrink: budget, Limit: patience, Watch: true})
+		short, err := p.Ask(simtest.Request{
+			Seed:   a.Seed,
+			Steps:  a.Steps,
+			Shrink: shrinkBudget,
+			Limit:  maxShortening,
+			Watch:  true,
+		})
 		if err != nil || short.Failure == nil {
 			a.Repeated = short.Runs // 0 if a shorter schedule has ended the process
 			return a
@@ -199,9 +205,9 @@ func shorten(p *testrun.Process, a testrun.Response) testrun.Response {
 		return short
 	}
 	began, seed := time.Now(), a.Seed
-	for range others {
-		b, err := p.Ask(simtest.Request{Seed: seed + 1, Runs: testrun.Turn, Limit: turn})
-		if err != nil || time.Since(began) > patience/4 {
+	for range crashCandidates {
+		b, err := p.Ask(simtest.Request{Seed: seed + 1, Runs: testrun.Turn, Limit: maxRequestTime})
+		if err != nil || time.Since(began) > maxShortening/4 {
 			break
 		}
 		if samePanic(a.Crash, b.Crash) && len(b.Steps) < len(a.Steps) {
@@ -209,9 +215,9 @@ func shorten(p *testrun.Process, a testrun.Response) testrun.Response {
 		}
 		seed = max(seed+1, b.Seed)
 	}
-	a.Steps = explore.Shrink(a.Steps, crashes, func(steps []explore.Step) ([]explore.Step, bool, int) {
-		if time.Since(began) > patience {
-			return nil, false, crashes
+	a.Steps = explore.Shrink(a.Steps, crashShrinkRuns, func(steps []explore.Step) ([]explore.Step, bool, int) {
+		if time.Since(began) > maxShortening {
+			return nil, false, crashShrinkRuns
 		}
 		b, err := p.Ask(simtest.Request{Seed: a.Seed, Steps: steps})
 		same := err == nil && samePanic(a.Crash, b.Crash)
@@ -247,7 +253,7 @@ func (s *search) printCounts() { s.session.printf("%s\n", s.counts()) }
 // counts describes what has been tried.
 func (s *search) counts() string {
 	states := "" // they are not counted when the tests themselves run
-	if n := s.countStates(); n >= mostStates {
+	if n := s.countStates(); n >= maxStates {
 		states = fmt.Sprintf(" more than %d different states,", n)
 	} else if n > 0 {
 		states = fmt.Sprintf(" %d different states,", n)

@@ -107,7 +107,7 @@ func TestFailsLater(t *testing.T) {
 	require.NotNil(t, found.Failure)
 	later := &testrun.Process{Test: "TestThreeAfterAll", Binary: binary, Dir: t.TempDir()}
 	defer later.Stop()
-	short, err := later.Ask(simtest.Request{Seed: found.Seed, Steps: found.Steps, Shrink: budget})
+	short, err := later.Ask(simtest.Request{Seed: found.Seed, Steps: found.Steps, Shrink: shrinkBudget})
 	require.NoError(t, err)
 	require.NotNil(t, short.Failure)
 	require.LessOrEqual(t, len(short.Steps), 8, "four requests")

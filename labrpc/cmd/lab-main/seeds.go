@@ -12,9 +12,9 @@ import (
 )
 
 const (
-	// mostSeeds is the number of other seeds for a test. A mistake that appears in one run of five passes
+	// maxSeeds is the maximum number of other seeds for a test. A mistake that appears in one run of five passes
 	// all of them with a probability of about 1 %.
-	mostSeeds = 20
+	maxSeeds = 20
 
 	// seedTime is the time on each processor for the runs with other seeds. Slow tests get fewer seeds.
 	seedTime = 2500 * time.Millisecond
@@ -38,7 +38,7 @@ func planSeries(ran []*outcome, budget time.Duration) (plan []series) {
 	seeds := make(map[*outcome]int)
 	for i, o := range quickestFirst {
 		share := budget / time.Duration(len(random)-i)
-		seeds[o] = min(max(int(share/max(o.Used, time.Millisecond)), 1), mostSeeds)
+		seeds[o] = min(max(int(share/max(o.Used, time.Millisecond)), 1), maxSeeds)
 		budget -= time.Duration(seeds[o]) * o.Used
 	}
 	for _, o := range random {

@@ -22,6 +22,6 @@ func TestPlanSeries(t *testing.T) {
 	plain.best = nil
 	slow, quick, huge := ranFor("TestSlow", 100*ms), ranFor("TestQuick", 10*ms), ranFor("TestHuge", time.Minute)
 	ran := []*outcome{slow, quick, skipped, plain, huge}
-	want := []series{{test: "TestSlow", seeds: 5}, {test: "TestQuick", seeds: mostSeeds}, {test: "TestHuge", seeds: 1}}
+	want := []series{{test: "TestSlow", seeds: 5}, {test: "TestQuick", seeds: maxSeeds}, {test: "TestHuge", seeds: 1}}
 	require.Equal(t, want, planSeries(ran, 1200*ms))
 }

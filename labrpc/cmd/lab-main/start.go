@@ -15,8 +15,8 @@ import (
 )
 
 // start compiles and runs another program of the course, which runs schedules with the tests
-// of a lab. All of these programs have the flags for the lab, its tests, the seed and the commands that they
-// print. args are further ones.
+// of a lab. It passes the flags that all such programs accept, for the lab, its tests, the seed and the commands that
+// they print, followed by args.
 func (s session) start(ctx context.Context, l lab, bin *binary, seed *uint64, name string, args ...string) error {
 	program, err := l.program(ctx, name)
 	if err != nil {

@@ -36,7 +36,7 @@ func (t *testCommand) printSummary(passed bool) {
 	for _, line := range t.summary.lines {
 		t.printf("%s\n", line)
 	}
-	if passed && t.once && !t.ci && t.choseNoRuns() {
+	if passed && t.singleRun && !t.ci && t.choseNoRuns() {
 		t.printf("not tried because of -race=%t: other seeds and random schedules\n", *t.build.race)
 	}
 	t.printLeftOut(t.leftOut)

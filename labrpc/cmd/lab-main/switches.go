@@ -19,7 +19,7 @@ type switched struct {
 	session
 	lab     lab
 	build   buildOptions
-	flags   string // of all commands that are printed
+	flags   string // the flags to add to each printed command
 	out     string // the folder for results, diagrams and pages
 	copies  string // a folder with the files that were compiled
 	code    *why.Program

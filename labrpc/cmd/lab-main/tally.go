@@ -10,8 +10,8 @@ import (
 )
 
 const (
-	keepRuns = 20 // failed runs of one test and rule whose files are kept
-	giveUp   = 3  // runs that hang, after which a test is not run again; each may take minutes
+	maxKeptRuns  = 20 // failed runs of one test and rule whose files are kept
+	maxStuckRuns = 3  // runs that hang, after which a test is not run again; each may take minutes
 )
 
 // A tally counts the results of all runs.
@@ -19,17 +19,17 @@ type tally struct {
 	tests []string
 	parts map[string][]string // the tests of each part; nil if the student has selected tests
 
-	mu    sync.Mutex // protects the fields below
-	of    map[string]*testTally
-	notes notes
+	mu     sync.Mutex // protects the fields below
+	byTest map[string]*testTally
+	notes  notes
 }
 
 // A testTally counts the results of one test.
 type testTally struct {
 	ran, failed int
-	idle        int // runs in which the test skipped itself
+	selfSkipped int // runs in which the test skipped itself
 	stuck       int // runs that hung
-	skipped     int // runs that were skipped, after giveUp that hung
+	skipped     int // runs that were skipped, after maxStuckRuns that hung
 	rules       []*ruleTally
 }
 
@@ -41,9 +41,9 @@ type ruleTally struct {
 }
 
 func newTally(tests []string) *tally {
-	t := &tally{tests: tests, of: make(map[string]*testTally)}
+	t := &tally{tests: tests, byTest: make(map[string]*testTally)}
 	for _, name := range tests {
-		t.of[name] = new(testTally)
+		t.byTest[name] = new(testTally)
 	}
 	return t
 }
@@ -60,8 +60,8 @@ func (t *tally) group(l lab) {
 func (t *tally) skip(test string) bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	c := t.of[test]
-	if c.stuck < giveUp {
+	c := t.byTest[test]
+	if c.stuck < maxStuckRuns {
 		return false
 	}
 	c.skipped++
@@ -78,7 +78,7 @@ func (t *tally) written() []string {
 // unwritten returns the part of a test if no test of this part has passed a run, and each has had
 // one. The caller must hold mu.
 func (t *tally) unwritten(test string) string {
-	mayPass := func(name string) bool { return t.of[name].ran == 0 || t.of[name].failed < t.of[name].ran }
+	mayPass := func(name string) bool { return t.byTest[name].ran == 0 || t.byTest[name].failed < t.byTest[name].ran }
 	for part, tests := range t.parts {
 		if len(t.parts) > 1 && slices.Contains(tests, test) && !slices.ContainsFunc(tests, mayPass) {
 			return part
@@ -91,11 +91,11 @@ func (t *tally) unwritten(test string) string {
 func (t *tally) add(o *outcome) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	c := t.of[o.job.test]
+	c := t.byTest[o.job.test]
 	c.ran++
 	t.notes.addOutcome(o)
 	if o.skipped {
-		c.idle++
+		c.selfSkipped++
 	}
 	if o.passed {
 		os.RemoveAll(o.job.dir) // an error only wastes space
@@ -118,7 +118,7 @@ func (t *tally) add(o *outcome) {
 	r.times++
 	if *o.job.seed < *r.first.job.seed {
 		r.first = o
-	} else if r.times > keepRuns {
+	} else if r.times > maxKeptRuns {
 		os.RemoveAll(o.job.dir)
 	}
 }
@@ -127,7 +127,7 @@ func (t *tally) add(o *outcome) {
 func (t *tally) shorten(ctx context.Context) error {
 	done := make(map[string]bool)
 	for _, name := range t.tests {
-		for _, r := range t.of[name].rules {
+		for _, r := range t.byTest[name].rules {
 			if done[r.rule] || t.unwritten(name) != "" {
 				continue
 			}
@@ -152,7 +152,7 @@ func (t *tally) print(s session, l lab) (failed bool) {
 	written := false // whether any part has been written
 	printed := ""    // the last unwritten part
 	for _, name := range t.tests {
-		c := t.of[name]
+		c := t.byTest[name]
 		if part := t.unwritten(name); part != "" {
 			if part != printed {
 				s.printf("%s: no test has passed, so they were not repeated; -part %s shows the failures\n", part, part)
@@ -166,7 +166,7 @@ func (t *tally) print(s session, l lab) (failed bool) {
 			s.printf("%s: not run\n", name)
 			continue
 		}
-		if c.idle == c.ran {
+		if c.selfSkipped == c.ran {
 			s.printf("%s: skipped\n", name)
 			continue
 		}

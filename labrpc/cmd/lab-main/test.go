@@ -25,7 +25,7 @@ func test(ctx context.Context, s session, args []string) error {
 	}
 	t.build.overlay = t.lab.overlay
 	t.lab.without = t.build.without
-	t.once = t.build.race != nil || s.ci
+	t.singleRun = t.build.race != nil || s.ci
 	if err := t.compile(ctx); err != nil {
 		return err
 	}
@@ -48,26 +48,26 @@ func test(ctx context.Context, s session, args []string) error {
 	if err == nil || errors.Is(err, errFailed) {
 		t.printSummary(err == nil && ctx.Err() == nil)
 	}
-	if errors.Is(err, errFailed) && ctx.Err() == nil && t.interactive && !t.once {
+	if errors.Is(err, errFailed) && ctx.Err() == nil && t.interactive && !t.singleRun {
 		t.prepareInBackground(ctx, t.lab, t.build)
 	}
 	return err
 }
 
-// A testCommand is a call of "lab test".
+// A testCommand holds the state of one "lab test".
 type testCommand struct {
 	session
-	lab    lab
-	build  buildOptions
-	choice choice
-	runs   runOptions
-	once   bool // each test runs only once, with or without the race detector
+	lab       lab
+	build     buildOptions
+	choice    choice
+	runs      runOptions
+	singleRun bool // each test runs only once, with or without the race detector
 
 	bin      *binary
 	tests    []string // the public and own tests that were chosen
 	further  []string // the further tests that were chosen
 	bonus    []string // the bonus parts of the lab
-	leftOut  []string // those of them that are still stubs
+	leftOut  []string // the bonus parts that are not tested, because they are still stubs
 	findings lintCount
 
 	// checkFiles returns an error if the grader could not compile the files. Only its first call does the work, and

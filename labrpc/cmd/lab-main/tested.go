@@ -7,9 +7,9 @@ import (
 	"distlabs/labrpc/course"
 )
 
-// findTested returns the lab with a name whose files a command compiles or reads. An overlay may
-// replace some of them. If they are not those of the working directory, findTested prints this, with
-// the command that uses a submission there.
+// findTested returns the named lab, for a command that compiles or reads its files. An overlay may replace some of
+// them. If the working directory is outside the course, findTested prints which files are used, and the command that
+// would test a submission in that directory.
 func findTested(s session, name, overlay string) (lab, error) {
 	l, err := findLab(s, name)
 	if err != nil {

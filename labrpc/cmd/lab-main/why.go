@@ -49,7 +49,7 @@ func whyLab(ctx context.Context, s session, args []string) error {
 	return err
 }
 
-// An explainer has the answers of one command, and prints them.
+// An explainer finds and prints the answers of one "lab why".
 type explainer struct {
 	*switched
 	engine why.Engine

@@ -12,11 +12,11 @@ import (
 )
 
 const (
-	processors = 2 // for which times are given; a single answer uses them for a part of its time
-	slow       = 6 // how many times longer an answer may take, because two are looked for and the machine may be busy
+	processors = 2 // the number that the time limits assume; a single answer does not always use both
+	slowdown   = 6 // an answer may take this many times longer: two searches run at once, on a busy machine
 
-	shortest = 400 * time.Millisecond // the shortest and the longest time for one of several answers
-	longest  = 2500 * time.Millisecond
+	minAnswerTime = 400 * time.Millisecond // the shortest and the longest time for one of several answers
+	maxAnswerTime = 2500 * time.Millisecond
 )
 
 // answer returns the answer for a statement, and keeps it. It takes at most this time. If the machine was busy
@@ -27,7 +27,7 @@ func (c *explainer) answer(ctx context.Context, number int, limit time.Duration)
 	}
 	engine := c.engine
 	engine.Time = limit
-	engine.Slow = slow
+	engine.Slow = slowdown
 	if c.limit > 0 {
 		engine.Slow = 1 // the student's limit is real time
 	}
@@ -66,11 +66,11 @@ func (c *explainer) final(a *why.Answer, limit time.Duration) bool {
 // what the runs need on a machine that is not busy, but the limit of a student is real time.
 func (c *explainer) share(whole time.Duration, n int) time.Duration {
 	if c.limit > 0 {
-		return max(shortest, (c.limit-time.Since(c.began))/time.Duration(n))
+		return max(minAnswerTime, (c.limit-time.Since(c.began))/time.Duration(n))
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return max(shortest, (whole-c.spent/processors)/time.Duration(n))
+	return max(minAnswerTime, (whole-c.spent/processors)/time.Duration(n))
 }
 
 // answers returns the answers for several statements, which share what is left of the time. It looks for two at
@@ -89,7 +89,7 @@ func (c *explainer) answers(ctx context.Context, all []leaveout.Statement, whole
 		if c.limit > 0 {
 			limit = c.share(whole, (left+1)/2) // two searches share the real time
 		} else {
-			limit = min(c.share(whole, left), longest)
+			limit = min(c.share(whole, left), maxAnswerTime)
 		}
 		mu.Unlock()
 		var err error
@@ -106,7 +106,7 @@ func (c *explainer) answers(ctx context.Context, all []leaveout.Statement, whole
 	}
 	var workers sync.WaitGroup
 	slots := make(chan struct{}, 2)
-	var same []int // they have the answer of an earlier statement
+	var same []int // the statements that share the answer of an earlier one
 	for i, st := range all {
 		if ctx.Err() != nil {
 			break

@@ -15,7 +15,7 @@ func TestShare(t *testing.T) {
 	require.Greater(t, c.share(why.LineTime, 3), 10*time.Minute)
 	require.LessOrEqual(t, c.share(why.LineTime, 3), 20*time.Minute)
 	c.began = c.began.Add(-2 * time.Hour)
-	require.Equal(t, shortest, c.share(why.LineTime, 3))
+	require.Equal(t, minAnswerTime, c.share(why.LineTime, 3))
 
 	usual := explainer{spent: processors * time.Second}
 	require.Equal(t, (why.LineTime-time.Second)/2, usual.share(why.LineTime, 2))

@@ -148,10 +148,10 @@ func (c *explainer) printParts(answers []why.Answer, continues bool) {
 // longSearch is the time that is recommended if nothing was found.
 const longSearch = time.Minute
 
-// diagramFile is the diagram of an answer. The folder also has a scheduleFile.
+// diagramFile stores the diagram of an answer, in the same folder as its scheduleFile.
 const diagramFile = "diagram.html"
 
-// folder returns the folder for the files of an answer. Statements that are left out together have the same one.
+// folder returns the folder for the files of an answer. Statements that are left out together share a folder.
 func (c *explainer) folder(a *why.Answer) string {
 	st := a.Statement
 	if len(a.Without) > 0 {
@@ -160,7 +160,7 @@ func (c *explainer) folder(a *why.Answer) string {
 	return filepath.Join(c.out, strings.NewReplacer(":", "-", "=", "-").Replace(st.Place()))
 }
 
-// save writes the schedule and the diagram of an answer, and removes those of an earlier one.
+// save writes the schedule and the diagram of an answer, and removes an earlier answer's files.
 func (c *explainer) save(a *why.Answer) error {
 	if err := files.RemoveAll(c.folder(a)); err != nil {
 		return fmt.Errorf("save the run: %w", err)

@@ -54,7 +54,7 @@ type codeLine struct {
 // page writes a page with the program, and with the answer for each line that the tests of a part run. The page
 // grows with the answers, so that it is useful when the student ends the command.
 func (c *explainer) page(ctx context.Context, part string) error {
-	if err := c.lab.hasPart(c.engine.Parts, part); err != nil {
+	if err := c.lab.checkPart(c.engine.Parts, part); err != nil {
 		return err
 	}
 	if err := c.check(ctx); err != nil {
@@ -99,8 +99,8 @@ type programPage struct {
 	Lab, Part, Self, Flags string
 	Files                  []codeFile
 	Count                  int // lines that the tests run
-	Explained              int // those with an answer
-	Late                   int // those for which there was no time
+	Explained              int // lines with an answer
+	Late                   int // lines for which there was no time
 
 	path string
 }

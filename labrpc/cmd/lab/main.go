@@ -1,7 +1,7 @@
-// Command lab tests a lab. It starts the program lab-main, which has the description of the commands.
+// Command lab tests a lab. It starts the program lab-main, which implements and documents the commands.
 //
 // lab-main and the framework take a minute or more to compile for the first time, and meanwhile
-// "go run" prints nothing. So this program imports little, compiles lab-main, and shows that it does.
+// "go run" prints nothing. So this program imports little, compiles lab-main, and shows the progress.
 // It keeps the result until a source file changes.
 package main
 
