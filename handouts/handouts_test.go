@@ -20,6 +20,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/internal/testcache"
 	"distlabs/lab1-clocks/clockstest"
 	"distlabs/lab2-election/electiontest"
 	"distlabs/lab3-chord/chordtest"
@@ -276,6 +277,7 @@ var (
 
 // The commands in the handouts exist and have the flags that are used.
 func TestCommandsExist(t *testing.T) {
+	testcache.Packages(t, "../labrpc/cmd/lab-main")
 	lab := filepath.Join(t.TempDir(), "lab")
 	out, err := exec.Command("go", "build", "-o", lab, "../labrpc/cmd/lab-main").CombinedOutput()
 	require.NoError(t, err, string(out))

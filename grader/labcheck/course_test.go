@@ -14,6 +14,7 @@ import (
 	"distlabs/grader/marks"
 	"distlabs/grader/trial"
 	"distlabs/grader/trial/trialtest"
+	"distlabs/internal/testcache"
 )
 
 // tableOfLabs returns the table in grader/labs.go. It is in package main, which cannot be imported, so a
@@ -45,6 +46,7 @@ var tableOfLabs = sync.OnceValues(func() (text []byte, err error) {
 // theCourse returns the course with the real labs.
 func theCourse(t *testing.T) *trial.Course {
 	t.Helper()
+	trialtest.ReadText(t, "../labs.go") // for the test cache, because only a child process needs it
 	text, err := tableOfLabs()
 	require.NoError(t, err)
 	var labs []marks.Lab
@@ -70,6 +72,7 @@ func programOf(t *testing.T, name string) string {
 	t.Helper()
 	path := filepath.Join(programs, name)
 	if !disk.Exists(path) {
+		testcache.Packages(t, "distlabs/labrpc/cmd/"+name)
 		build := exec.Command("go", "build", "-ldflags=-s -w", "-o", path, "distlabs/labrpc/cmd/"+name)
 		out, err := build.CombinedOutput()
 		require.NoError(t, err, string(out))

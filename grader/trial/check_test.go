@@ -277,7 +277,7 @@ func TestCheck(t *testing.T) {
 		{
 			name: "panic of the framework",
 			p:    sandbox.Process{Stderr: panics(framework), Exit: 2},
-			want: marks.Broken, cause: marks.CauseGrader, says: "panicked without a line",
+			want: marks.Broken, cause: marks.CauseGrader, says: "panicked outside the student",
 		},
 		{
 			name: "panic after one that was printed",

@@ -12,6 +12,9 @@ import (
 
 // A program that exceeds its memory only under the race detector passes.
 func TestAPlainRunDecidesAboutMemory(t *testing.T) {
+	if testing.Short() {
+		t.Skip("compiles many programs for the race detector")
+	}
 	for _, tc := range []struct {
 		name, text string
 		onlyRace   bool // there is no plain binary

@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"testing"
 
+	"distlabs/internal/testcache"
+
 	"github.com/stretchr/testify/require"
 )
 
@@ -16,6 +18,7 @@ var verdict = regexp.MustCompile(`(?m)^\s+([A-Z]\w+)(?: violated)? at \d+\.\d+s:
 // starts. If a test waits for something that no Raft can do, no rule is violated.
 func TestBadRaftsAreNamed(t *testing.T) {
 	bin := filepath.Join(t.TempDir(), "bad.exe")
+	testcache.Packages(t, "./testdata/bad")
 	out, err := exec.Command("go", "test", "-c", "-vet=off", "-o", bin, "./testdata/bad").CombinedOutput()
 	require.NoError(t, err, string(out))
 	out, err = exec.Command(bin, "-test.run=TestGood").CombinedOutput()

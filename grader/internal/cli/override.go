@@ -214,8 +214,8 @@ func (o *overrideCommand) checkForAll(most int) error {
 	case o.Points != nil && o.LeaveOut:
 		return o.leaveOutError()
 	case o.Points != nil && *o.Points != most:
-		return fmt.Errorf("%d: everybody gets all %d points of %s, because others would cost students who have "+
-			"passed it; with -leave-out, it does not count", *o.Points, most, o.Test)
+		return fmt.Errorf("%d: everybody gets all %d points of %s, because fewer would lower the grades of "+
+			"students who passed it; with -leave-out, it does not count", *o.Points, most, o.Test)
 	}
 	return nil
 }

@@ -16,6 +16,9 @@ import (
 
 // The clients of -chaos find the reference linearizable.
 func TestChaos(t *testing.T) { // not parallel, because all calls must return in time
+	if testing.Short() {
+		t.Skip("crashes processes for seconds")
+	}
 	needsGo(t)
 	in, closed := io.Pipe()
 	defer closed.Close()

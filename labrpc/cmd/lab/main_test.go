@@ -62,9 +62,6 @@ type starter struct {
 }
 
 func newStarter(t *testing.T) *starter {
-	if testing.Short() {
-		t.Skip("compiles programs")
-	}
 	s := &starter{t: t, root: t.TempDir()}
 	s.write("go.mod", "module distlabs\n\ngo 1.26\n")
 	s.write("go.sum", "")

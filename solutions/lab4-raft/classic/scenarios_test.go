@@ -173,6 +173,9 @@ var faults = []fault{{
 // violated rule. Tests that need the messages of lab 4 are skipped and give the
 // reason.
 func TestScenarios(t *testing.T) {
+	if testing.Short() {
+		t.Skip("runs the tests of lab 4 many times")
+	}
 	bin := build(t)
 	for _, p := range paces {
 		t.Run(fmt.Sprintf("heartbeat %d, timeout %d", p.heartbeat, p.timeout), func(t *testing.T) {
