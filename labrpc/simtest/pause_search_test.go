@@ -17,8 +17,7 @@ func pausing(t *testing.T, test string) *testrun.Process {
 	if _, err := exec.LookPath("go"); err != nil || labrpc.RaceEnabled {
 		t.Skip("needs the go command, and there are no pauses under the race detector")
 	}
-	bin, err := program()
-	require.NoError(t, err)
+	bin := programOf(t)
 	p := &testrun.Process{Test: test, Binary: bin, Dir: t.TempDir()}
 	t.Cleanup(p.Stop)
 	return p

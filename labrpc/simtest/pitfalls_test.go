@@ -21,6 +21,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/stretchr/testify/require"
 
+	"distlabs/internal/testcache"
 	"distlabs/labrpc"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/trace"
@@ -49,6 +50,17 @@ var program = sync.OnceValues(func() (bin string, err error) {
 	}
 	return bin, nil
 })
+
+var declareProgram sync.Once
+
+// programOf returns the path of that program.
+func programOf(t *testing.T) string {
+	t.Helper()
+	declareProgram.Do(func() { testcache.Packages(t, "./testdata/pitfalls") })
+	bin, err := program()
+	require.NoError(t, err)
+	return bin
+}
 
 func TestMain(m *testing.M) {
 	code := m.Run()
@@ -81,8 +93,7 @@ func startPlain(t *testing.T, test string, args ...string) (p process) {
 	if _, err := exec.LookPath("go"); err != nil {
 		t.Skip("needs the go command")
 	}
-	bin, err := program()
-	require.NoError(t, err)
+	bin := programOf(t)
 	two <- struct{}{}
 	defer func() { <-two }()
 	ctx, cancel := context.WithTimeout(t.Context(), 8*time.Minute) // only against a hang
@@ -91,7 +102,7 @@ func startPlain(t *testing.T, test string, args ...string) (p process) {
 	cmd.Env = append(os.Environ(), "GOMAXPROCS=1", "GORACE=atexit_sleep_ms=0", "GOTRACEBACK=single")
 	var out, errs bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &errs
-	err = cmd.Run()
+	err := cmd.Run()
 	if exit := (*exec.ExitError)(nil); !errors.As(err, &exit) {
 		require.NoError(t, err)
 	}

@@ -15,6 +15,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/internal/testcache"
 	"distlabs/labrpc/cluster"
 	"distlabs/labrpc/cluster/control"
 )
@@ -25,6 +26,8 @@ const root = "../../.." // of the course
 var (
 	shared  string
 	copying sync.Mutex // held while such a program is copied
+
+	declareSources sync.Once // of these programs, for the test cache
 )
 
 func TestMain(m *testing.M) {
@@ -99,6 +102,10 @@ func startCluster(t *testing.T, out string, flags ...string) *running {
 func startLab(t *testing.T, lab, out string, flags ...string) *running {
 	t.Helper()
 	needsGo(t)
+	declareSources.Do(func() {
+		testcache.Packages(t, "distlabs/.../live")
+		testcache.Folders(t, root+"/solutions")
+	})
 	dir, built := filepath.Join(out, lab), filepath.Join(shared, lab)
 	require.NoError(t, os.MkdirAll(dir, 0o777))
 	require.NoError(t, os.MkdirAll(built, 0o777))

@@ -12,6 +12,9 @@ import (
 
 // Each bonus part of the course is recognised in the stubs, and no part in the reference.
 func TestStubsAreRecognised(t *testing.T) {
+	if testing.Short() {
+		t.Skip("reads all references, so an edit of one would repeat this package's scripts")
+	}
 	root := filepath.Join("..", "..", "..")
 	names, err := course.Labs(root)
 	require.NoError(t, err)
