@@ -47,6 +47,7 @@ var tableOfLabs = sync.OnceValues(func() (text []byte, err error) {
 func theCourse(t *testing.T) *trial.Course {
 	t.Helper()
 	trialtest.ReadText(t, "../labs.go") // for the test cache, because only a child process needs it
+	testcache.Folders(t, "testdata/table")
 	text, err := tableOfLabs()
 	require.NoError(t, err)
 	var labs []marks.Lab

@@ -13,6 +13,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"distlabs/internal/testcache"
 )
 
 const undecided = `%[1]s.%[2]s is new. Decide whether a student's code may use it,
@@ -80,6 +82,7 @@ func TestHarnessMethodsHaveSignatures(t *testing.T) {
 
 // imported returns a package as the compiler has exported it.
 func imported(t *testing.T, path string) *types.Package {
+	testcache.Packages(t, path)
 	pkg, err := importer.ForCompiler(token.NewFileSet(), "gc", func(path string) (io.ReadCloser, error) {
 		file, err := exec.Command("go", "list", "-export", "-f", "{{.Export}}", path).Output()
 		if err != nil {

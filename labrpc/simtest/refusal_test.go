@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/internal/testcache"
 	"distlabs/labrpc/course"
 	"distlabs/labrpc/lint"
 )
@@ -79,7 +80,9 @@ func TestARefusedLabFailsInGoTest(t *testing.T) {
 	if _, err := exec.LookPath("go"); err != nil {
 		t.Skip("needs the go command")
 	}
-	out, err := exec.Command("go", "test", "-vet=off", "./testdata/pitfalls/lab0-refused").CombinedOutput()
+	const lab = "./testdata/pitfalls/lab0-refused"
+	testcache.Packages(t, lab)
+	out, err := exec.Command("go", "test", "-vet=off", lab).CombinedOutput()
 	require.Error(t, err)
 	require.Contains(t, string(out), "PackageState at 0.000s: "+lint.Refusal)
 	require.Contains(t, string(out), "lab0-refused/node.go:4: PackageState: ")
