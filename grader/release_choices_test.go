@@ -50,6 +50,9 @@ func checkChoices(t *testing.T, drawn int) {
 	for range drawn {
 		files = append(files, drawSettings(r, source.Labs))
 	}
+	if testing.Short() {
+		files = files[len(files)-3:] // three drawn choices
+	}
 	graded := gradedRules(t, source)
 	for i, file := range files {
 		t.Run(fmt.Sprint(i), func(t *testing.T) {
