@@ -170,7 +170,7 @@ func (t *T) One() { t.n = rand.Int() }
 // Each stub that students complete names parts in the table of labs. All other functions are the
 // same as in the reference.
 func TestStubsNameTheirParts(t *testing.T) {
-	trialtest.Slow(t) // it reads the references, so an edit of one would repeat all tests of this package
+	trialtest.Slow(t) // reads all references
 	course := theCourse(t)
 	known := make(map[string]bool)
 	for _, lab := range course.Labs {

@@ -22,6 +22,7 @@ import (
 // The lint does not warn of a missing Unlock in any reference or variant, nor with -all in combinations
 // of variants.
 func TestCostlyNoUnlockIsMissingInACorrectSolution(t *testing.T) {
+	trialtest.Slow(t) // reads all references
 	c := theCourse(t)
 	for i := range c.Labs {
 		lab := &c.Labs[i]
@@ -54,6 +55,7 @@ func TestCostlyNoUnlockIsMissingInACorrectSolution(t *testing.T) {
 // The lint accepts the stubs, the references, the variants and the sample classes. Without -all,
 // the test uses only the first two.
 func TestCostlyTheTableAllowsWhatIsNeeded(t *testing.T) {
+	trialtest.Slow(t) // reads all references
 	course := theCourse(t)
 	for i := range course.Labs {
 		lab := &course.Labs[i]

@@ -122,7 +122,7 @@ func TestWorkflowShowsPoints(t *testing.T) {
 
 // The workflow and Classroom 50 calculate stated points as a grading does, and run only the parts in use.
 func TestPlatformsScaleStatedPoints(t *testing.T) {
-	trialtest.Slow(t) // it reads the whole course, so every edit would repeat all tests of this package
+	trialtest.Slow(t) // reads all references
 	course := realCourse(t)
 	var err error
 	course.Settings, err = settings.Parse([]byte("labs: {lab1-clocks: {parts: {1C: 77}}}"), course.Labs, nil)
