@@ -4,6 +4,7 @@ import (
 	"context"
 	"maps"
 	"os"
+	"path/filepath"
 	"slices"
 	"testing"
 
@@ -88,7 +89,8 @@ func newCommandLine() *commandLine { return &commandLine{program: toyProgram()} 
 func realCourse(t *testing.T) *trial.Course {
 	t.Helper()
 	c := &trial.Course{Root: trialtest.Root(t), Main: "distlabs/labrpc/simtest"}
-	dirs, err := course.Labs(c.Root)
+	// Listing the top folder would invalidate the test cache after most git commands, which change the time of .git.
+	dirs, err := course.Labs(filepath.Join(c.Root, "grader", "hidden"))
 	require.NoError(t, err)
 	for _, dir := range dirs {
 		lab := marks.Lab{Dir: dir, Title: dir, On: course.Find(dir).On, Tells: marks.TellAll}
