@@ -4,7 +4,8 @@
 //	course := &release.Course{Tree: tree, Labs: labs}
 //	r, err := course.Release(release.Options{Labs: []string{"lab1-clocks"}})
 //
-// Files are selected by an allow list, so a new staff file cannot be published by mistake.
+// A release contains only the files that a rule selects, so a new hidden test, mutant or variant cannot be
+// published by mistake.
 // Releases are reproducible: the same commit gives the same bytes.
 //
 // [Release.AddSite] adds the handouts as a web site. [Release.Verify] checks a release before it is
