@@ -5,8 +5,7 @@
 //	r, err := course.Release(release.Options{Labs: []string{"lab1-clocks"}})
 //
 // A release contains only the files that a rule selects, so a new hidden test, mutant or variant cannot be
-// published by mistake.
-// Releases are reproducible: the same commit gives the same bytes.
+// published by mistake. Releases are reproducible: the same commit gives the same bytes.
 //
 // [Release.AddSite] adds the handouts as a web site. [Release.Verify] checks a release before it is
 // published. [Release.Grow] commits it to a branch that students merge.
