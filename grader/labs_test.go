@@ -20,7 +20,7 @@ import (
 	"distlabs/grader/machine"
 	"distlabs/grader/marks"
 	"distlabs/grader/trial/trialtest"
-	"distlabs/internal/testcache"
+	"distlabs/labrpc/cmd/support/testcache"
 	labcourse "distlabs/labrpc/course"
 )
 

@@ -15,7 +15,7 @@ import (
 	"distlabs/grader/store"
 	"distlabs/grader/trial"
 	"distlabs/grader/trial/trialtest"
-	"distlabs/internal/testcache"
+	"distlabs/labrpc/cmd/support/testcache"
 )
 
 var update = flag.Bool("update", false, "write the list of the handouts' headings again")

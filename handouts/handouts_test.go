@@ -20,13 +20,13 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/internal/testcache"
 	"distlabs/lab1-clocks/clockstest"
 	"distlabs/lab2-election/electiontest"
 	"distlabs/lab3-chord/chordtest"
 	"distlabs/lab4-raft/paxostest"
 	"distlabs/lab4-raft/rafttest"
 	"distlabs/lab5-kvraft/kvtest"
+	"distlabs/labrpc/cmd/support/testcache"
 	"distlabs/labrpc/trace"
 )
 

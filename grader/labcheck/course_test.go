@@ -14,7 +14,7 @@ import (
 	"distlabs/grader/marks"
 	"distlabs/grader/trial"
 	"distlabs/grader/trial/trialtest"
-	"distlabs/internal/testcache"
+	"distlabs/labrpc/cmd/support/testcache"
 )
 
 // tableOfLabs returns the table in grader/labs.go. It is in package main, which cannot be imported, so a

@@ -6,7 +6,7 @@ import (
 	"regexp"
 	"testing"
 
-	"distlabs/internal/testcache"
+	"distlabs/labrpc/cmd/support/testcache"
 
 	"github.com/stretchr/testify/require"
 )

@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"distlabs/internal/testcache"
+	"distlabs/labrpc/cmd/support/testcache"
 )
 
 const undecided = `%[1]s.%[2]s is new. Decide whether a student's code may use it,

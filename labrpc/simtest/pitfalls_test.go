@@ -21,8 +21,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/stretchr/testify/require"
 
-	"distlabs/internal/testcache"
 	"distlabs/labrpc"
+	"distlabs/labrpc/cmd/support/testcache"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/trace"
 )

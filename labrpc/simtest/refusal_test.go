@@ -10,7 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/internal/testcache"
+	"distlabs/labrpc/cmd/support/testcache"
 	"distlabs/labrpc/course"
 	"distlabs/labrpc/lint"
 )

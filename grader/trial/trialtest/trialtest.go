@@ -21,7 +21,7 @@ import (
 	"distlabs/grader/disk"
 	"distlabs/grader/marks/markstest"
 	"distlabs/grader/trial"
-	"distlabs/internal/testcache"
+	"distlabs/labrpc/cmd/support/testcache"
 )
 
 // All is the flag -all.

@@ -15,9 +15,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"distlabs/internal/testcache"
 	"distlabs/labrpc/cluster"
 	"distlabs/labrpc/cluster/control"
+	"distlabs/labrpc/cmd/support/testcache"
 )
 
 const root = "../../.." // of the course
