@@ -6,6 +6,7 @@
 #	make replay LAB=lab1-clocks TEST=TestX1C SEED=8146
 #	make show   LAB=lab1-clocks TEST=TestX1C show the events of the last failure
 #	make lint   LAB=lab1-clocks              look for mistakes in the code
+#	In a lab's folder, leave out LAB: make test PART=1C
 #
 # Without LAB, these targets are the commands for the staff in grader/staff.mk.
 

@@ -22,6 +22,7 @@ var (
 )
 
 // makefile removes the staff's part of the Makefile. Its examples get the lab and the part with which students begin.
+// It also adds the Makefile of each lab that has one.
 func (r *Release) makefile() error {
 	body, _, found := strings.Cut(string(r.course.Tree["Makefile"]), "\n"+staffLine+"\n")
 	if !found {
@@ -41,5 +42,11 @@ func (r *Release) makefile() error {
 		}
 	}
 	r.Files["Makefile"] = fmt.Appendf(nil, "%s\n"+noLab, strings.Join(kept, "\n"), lab)
+	for _, lab := range r.labs {
+		name := lab.Dir + "/Makefile"
+		if text, ok := r.course.Tree[name]; ok {
+			r.Files[name] = text
+		}
+	}
 	return nil
 }
