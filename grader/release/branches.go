@@ -5,43 +5,9 @@ import (
 	"context"
 	"fmt"
 	"maps"
-	"path"
 	"slices"
 	"strings"
 )
-
-// Solutions points a branch at a new commit in which the reference solutions replace the
-// stubs. The commit's only parent is from, so each call discards the branch's previous commit.
-func (c *Course) Solutions(ctx context.Context, g *Repository, branch string, from Commit) (Commit, error) {
-	if _, err := g.tip(ctx, branch); err != nil {
-		return Commit{}, err
-	}
-	changes := make(Tree)
-	for _, lab := range c.Labs {
-		maps.Copy(changes, c.solutionOf(lab))
-	}
-	message := fmt.Sprintf("The reference in place of the stubs of %.12s\n", from.Hash)
-	return g.commit(ctx, branch, from.Date, message, &from, changes)
-}
-
-// solutionOf returns the changes that replace the stubs of a lab by its reference solution. A nil file is removed.
-func (c *Course) solutionOf(lab Lab) Tree {
-	changes := make(Tree)
-	for _, name := range c.Tree.directly(lab.Dir) {
-		if owned(lab, name) && isStub(c.Tree[name]) {
-			changes[name] = nil
-		}
-	}
-	for _, name := range c.Tree.directly("solutions/" + lab.Dir) {
-		if isSource(name) {
-			changes[lab.Dir+"/"+path.Base(name)] = c.Tree[name]
-		}
-	}
-	return changes
-}
-
-// isStub reports whether a file contains placeholders for the student's code.
-func isStub(text []byte) bool { return bytes.Contains(text, []byte("Your code here")) }
 
 // A Grown is the result of [Release.Grow].
 type Grown struct {

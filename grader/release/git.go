@@ -103,7 +103,7 @@ func (g *Repository) tip(ctx context.Context, branch string) (*Commit, error) {
 		return nil, err
 	}
 	if strings.Contains(trees+"\n", "\nbranch "+ref+"\n") {
-		return nil, fmt.Errorf("branch %s is checked out; change to another branch first", branch)
+		return nil, fmt.Errorf("branch %s is checked out; leave it first, for example with git switch main", branch)
 	}
 	const format = "--format=%(refname)%00%(objectname)%00%(committerdate:raw)%00%(contents)"
 	out, err := g.git(ctx, nil, "for-each-ref", format, ref)

@@ -7,8 +7,8 @@
 // A release contains only the files that a rule selects, so a new hidden test, mutant or variant cannot be
 // published by mistake. Releases are reproducible: the same commit gives the same bytes.
 //
-// [Release.AddSite] adds the handouts as a web site. [Release.Verify] checks a release before it is
-// published. [Release.Grow] commits it to a branch that students merge.
+// [Release.AddSite] adds the handouts as a web site. [Release.WriteVerified] checks a release and writes it
+// to a folder. [Release.Grow] commits it to a branch that students merge.
 package release
 
 import (
@@ -91,6 +91,12 @@ func (c *Course) Release(o Options) (*Release, error) {
 				r.Files[name] = c.Tree[name]
 			}
 		}
+		for _, name := range lab.Given {
+			if _, ok := r.Files[lab.Dir+"/"+name]; !ok {
+				return nil, fmt.Errorf("grader/labs.go lists %s under Given, but %s has no such file: "+
+					"commit the file, or remove it from the list", name, lab.Dir)
+			}
+		}
 	}
 	for _, dir := range o.Reference {
 		for _, name := range c.Tree.directly("solutions/" + dir) {
@@ -152,6 +158,9 @@ func owned(lab Lab, name string) bool {
 // a public test, a file in Given, a source of the packages that end in api and test or are below
 // internal, or a part of the program that "lab cluster" runs.
 func given(lab Lab, name string) bool {
+	if slices.Contains(lab.Given, strings.TrimPrefix(name, lab.Dir+"/")) {
+		return true
+	}
 	if strings.HasPrefix(name, lab.Dir+"/live/") {
 		return !strings.HasSuffix(name, "_test.go")
 	}

@@ -67,6 +67,7 @@ func TestReleaseIsAnAllowList(t *testing.T) {
 		".gitignore", "LICENSE", "Makefile", "README.md", "go.mod",
 		"handouts/figures/toy.svg", "handouts/lab1-toy.md", "handouts/more.md",
 		"handouts/quiz/lab1-toy.md", "handouts/testing.md",
+		"lab1-toy/Makefile",
 		"lab1-toy/given.go", "lab1-toy/live/about.json", "lab1-toy/live/main.go", "lab1-toy/more_test.go",
 		"lab1-toy/own_test.go", "lab1-toy/schedules/nothing.json", "lab1-toy/schedules/word.json",
 		"lab1-toy/toy.go", "lab1-toy/toy_test.go", "lab1-toy/toyapi/api.go", "lab1-toy/toytest/rules.go",
@@ -346,6 +347,39 @@ func TestWriteFolder(t *testing.T) {
 	require.NoError(t, os.Mkdir(filepath.Join(dir, ".git"), 0o755))
 	require.ErrorContains(t, files.WriteFolder(dir), "is not empty and is not a release")
 	require.DirExists(t, filepath.Join(dir, ".git"))
+}
+
+// A refused release leaves the earlier one as it is, and nothing next to it.
+func TestRefusedReleaseLeavesNothing(t *testing.T) {
+	parent := t.TempDir()
+	dir := filepath.Join(parent, "release")
+	earlier := released(t, toy(t), Options{}).Files
+	require.NoError(t, earlier.WriteFolder(dir))
+
+	course := toy(t)
+	course.Tree["lab1-toy/toy.go"] = course.Tree["solutions/lab1-toy/toy.go"]
+	err := released(t, course, Options{}).WriteVerified(t.Context(), dir, io.Discard)
+	require.ErrorContains(t, err, "has a line of")
+
+	back, err := ReadFolder(dir)
+	require.NoError(t, err)
+	same(t, earlier, back)
+	entries, err := os.ReadDir(parent)
+	require.NoError(t, err)
+	require.Len(t, entries, 1)
+}
+
+// Each file in Given is released, of any type and in any subfolder. If one is missing, the release is refused.
+func TestGivenFilesAreNeverDropped(t *testing.T) {
+	for _, name := range []string{"words.txt", "testdata/words.json", "more/more.go"} {
+		course := toy(t)
+		course.Labs[0].Given = append(course.Labs[0].Given, name)
+		_, err := course.Release(Options{})
+		require.ErrorContains(t, err, name)
+
+		course.Tree["lab1-toy/"+name] = []byte("package more\n")
+		require.Contains(t, released(t, course, Options{}).Files, "lab1-toy/"+name)
+	}
 }
 
 // Drift reports different declarations and comments of stubs and references.

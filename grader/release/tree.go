@@ -71,6 +71,14 @@ func ReadFolder(root string) (Tree, error) {
 // WriteFolder replaces the contents of a folder by the tree. It returns an error if the
 // folder contains anything but a release.
 func (t Tree) WriteFolder(dir string) error {
+	if err := checkReplaceable(dir); err != nil {
+		return err
+	}
+	return disk.ReplaceAll(dir, t)
+}
+
+// checkReplaceable returns an error if a folder contains anything but a release.
+func checkReplaceable(dir string) error {
 	entries, err := os.ReadDir(dir)
 	if err != nil && !disk.Missing(err) {
 		return err
@@ -80,7 +88,7 @@ func (t Tree) WriteFolder(dir string) error {
 	if len(entries) > 0 && !isRelease {
 		return fmt.Errorf("%s is not empty and is not a release: name another folder with -o", dir)
 	}
-	return errors.Join(os.RemoveAll(dir), disk.WriteAll(dir, t))
+	return nil
 }
 
 // WriteArchive writes a .tar.gz with the tree in a folder of the given name. The same tree

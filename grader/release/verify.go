@@ -17,6 +17,7 @@ import (
 	"strings"
 	"time"
 
+	"distlabs/grader/disk"
 	"distlabs/labrpc/simtest"
 )
 
@@ -26,6 +27,28 @@ const (
 	maxUsed = 10 * time.Second // processor time
 	maxReal = 10 * time.Minute
 )
+
+// WriteVerified verifies a release, and then writes it to a folder. If the release is refused, none of its files
+// remain on the disk, and an earlier release in the folder is unchanged.
+func (r *Release) WriteVerified(ctx context.Context, dir string, out io.Writer) (err error) {
+	if err := checkReplaceable(dir); err != nil {
+		return err
+	}
+	absolute, err := filepath.Abs(dir)
+	if err != nil {
+		return err
+	}
+	// The name is the same each time, because Go's build cache depends on the path.
+	unverified := filepath.Join(filepath.Dir(absolute), "_"+filepath.Base(absolute)+"-unverified")
+	defer func() { err = errors.Join(err, os.RemoveAll(unverified)) }()
+	if err := disk.ReplaceAll(unverified, r.Files); err != nil {
+		return err
+	}
+	if err := r.Verify(ctx, unverified, out); err != nil {
+		return err
+	}
+	return r.Files.WriteFolder(dir)
+}
 
 // Verify checks a release that was written to a folder. It prints a line for each step and leaves
 // nothing in the folder.

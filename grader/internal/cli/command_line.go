@@ -8,6 +8,7 @@ import (
 	"github.com/alecthomas/kong"
 
 	"distlabs/grader/recipe"
+	"distlabs/grader/release"
 	"distlabs/grader/trial"
 	"distlabs/labrpc/course"
 )
@@ -129,12 +130,20 @@ func (c *commandLine) run(ctx context.Context, open courseOpener) error {
 	return c.parsed.Run()
 }
 
-// prepareCourse opens the course and applies the instructor's settings. If the command writes scores, it fails unless
-// the course works with the installed version of Go.
+// prepareCourse opens the course and applies the instructor's settings. If the command writes scores, it fails on
+// the solutions branch, and unless the course works with the installed version of Go.
 func (c *commandLine) prepareCourse(ctx context.Context, open courseOpener) (*trial.Course, error) {
 	opened, err := open(c.Course)
 	if err != nil {
 		return nil, err
+	}
+	scoring, ok := c.command.(scoringCommand)
+	writesScores := ok && scoring.writesScores()
+	if writesScores {
+		repo := &release.Repository{Dir: opened.Root}
+		if err := repo.CheckStubs(ctx, ""); err != nil {
+			return nil, err
+		}
 	}
 	if err := c.useSettings(opened); err != nil {
 		return nil, err
@@ -145,7 +154,7 @@ func (c *commandLine) prepareCourse(ctx context.Context, open courseOpener) (*tr
 			fmt.Fprintln(os.Stderr, "note:", advice)
 		}
 	}
-	if scoring, ok := c.command.(scoringCommand); ok && scoring.writesScores() && !c.AnyGo {
+	if writesScores && !c.AnyGo {
 		return opened, checkGoVersion(ctx, opened)
 	}
 	return opened, nil

@@ -34,12 +34,15 @@ leak solutions or hidden tests. It includes the labs and parts that the selected
 Use -handout-solutions only after the deadlines of these labs. All later releases contain the solutions, too.`
 }
 
-// Run writes a release to the folder, verifies it, and commits it to the branch. Errors in
+// Run verifies a release, writes it to the folder, and commits it to the branch. Errors in
 // the options are reported before the verification, which is slow.
 func (r *releaseCommand) Run(ctx context.Context, course *trial.Course) error {
 	repo := &release.Repository{Dir: course.Root}
 	if r.Undo {
 		return r.undo(ctx, repo)
+	}
+	if err := repo.CheckStubs(ctx, r.Rev); err != nil {
+		return err
 	}
 	from, source, err := courseAt(ctx, course, repo, r.Rev)
 	if err != nil {
@@ -75,16 +78,10 @@ func (r *releaseCommand) Run(ctx context.Context, course *trial.Course) error {
 	if labs := made.Solutions(); len(labs) > 0 {
 		fmt.Printf("students get our solution of %s\n", strings.Join(labs, ", "))
 	}
-	if err := made.Files.WriteFolder(r.Out); err != nil {
-		return err
-	}
 	if err := made.Tidy(ctx); err != nil {
 		return err
 	}
-	if err := made.Files.WriteFolder(r.Out); err != nil {
-		return err
-	}
-	if err := made.Verify(ctx, r.Out, os.Stdout); err != nil {
+	if err := made.WriteVerified(ctx, r.Out, os.Stdout); err != nil {
 		return err
 	}
 	archive := filepath.Clean(r.Out) + ".tar.gz"

@@ -21,9 +21,14 @@ func (s *solutionsCommand) Run(ctx context.Context, course *trial.Course) error 
 		return err
 	}
 	made, err := source.Solutions(ctx, repo, s.Branch, from)
-	if err == nil {
-		fmt.Printf("branch %s: %.12s, which is %.12s with the reference solutions instead of the stubs\n",
-			s.Branch, made.Hash, from.Hash)
+	if err != nil {
+		return err
 	}
-	return err
+	fmt.Printf("branch %s: %.12s, which is %.12s with the reference solutions instead of the stubs\n",
+		s.Branch, made.Hash, from.Hash)
+	// The course has a folder named solutions, so git checkout and a diff without "--" would be ambiguous.
+	fmt.Printf("change to it:  git switch %s\n", s.Branch)
+	fmt.Printf("change back:   git switch -\n")
+	fmt.Printf("compare:       git diff %.12s %s --\n", from.Hash, s.Branch)
+	return nil
 }
