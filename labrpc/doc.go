@@ -37,6 +37,20 @@
 // only fields whose names begin with a capital letter are sent, they are matched by name,
 // and fields with the value zero are omitted.
 //
+// # The path of a call
+//
+// To read how the network works, follow one call through these files:
+//
+//  1. call.go: [ClientEnd.Call] copies the arguments, puts the call into the mailbox, and blocks.
+//  2. dispatch.go: one goroutine, the dispatcher, owns the state of the network. It takes the call
+//     from the mailbox.
+//  3. message.go: sendRequest draws the request's delay and whether it is lost or duplicated, and
+//     adds it to the pending events. When the [Scheduler] chooses the request, deliver hands it to
+//     the receiver.
+//  4. server.go: serve runs the receiver's method in another goroutine.
+//  5. message.go again: sendReply sends the reply back in the same way, and finish wakes the
+//     caller. If no reply arrives in time, expire makes the call return false.
+//
 // # Crashes and disks
 //
 // After a crash, a node keeps only the contents of its [Persister]. Its old goroutines cannot

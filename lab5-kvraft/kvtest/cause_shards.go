@@ -13,7 +13,7 @@ import (
 
 // The functions in this file describe failures of shards and their moves.
 
-// incomplete describes a Move that has returned, although the shard has the place now.
+// incomplete describes a Move that has returned, although the placement service stores now instead of want.
 func (m *Moving) incomplete(now kvapi.Place, version kvapi.Version, want kvapi.Place) *trace.RuleError {
 	got := held(kvapi.Value{Value: now.String(), Version: version})
 	b := Rules.Broken(MovesEnd,

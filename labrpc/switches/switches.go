@@ -69,7 +69,8 @@ func Out(n uint16) byte {
 	return leftOut[n]
 }
 
-// If is Out for a condition that changes no variable. A run does not depend on it until Decides is called.
+// If is like Out, for a condition without side effects. It records only that the run has reached the condition;
+// [Decides] records that the run depends on it.
 //
 //go:norace
 func If(n uint16) byte {

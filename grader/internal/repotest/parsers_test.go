@@ -2,39 +2,49 @@ package repotest
 
 import (
 	"maps"
-	"os/exec"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"distlabs/grader/trial/trialtest"
 )
 
-// parsers are the packages that parse Go files, with the files that they parse. Only package source parses those of
-// students, so that all commands give the same answers about a program.
+// parsers are the files outside package source that parse Go code, with the code that they parse. Whatever decides if
+// a student's program is allowed, or rewrites it, uses package source, so that all commands give the same answers.
 var parsers = map[string]string{
-	"distlabs/labrpc/source":           "the students' programs",
-	"distlabs/labrpc/trace/tracetest":  "the rules of a lab, for its tests",
-	"distlabs/grader/batch":            "the imports of the course's packages, for the key of a run",
-	"distlabs/grader/change":           "correct solutions, with the exact types of everything, to change them",
-	"distlabs/grader/internal/changes": "the tests and the table of labs in two commits",
-	"distlabs/grader/labcheck":         "stubs and references, to make a program with some parts",
-	"distlabs/grader/release":          "public tests, stubs and references",
-	"distlabs/grader/trial":            "tests, stubs, and our own solutions that share a binary",
+	"grader/trial/course_files.go": "a student's copies of the course's files, for a warning",
+	"grader/trial/unchanged.go":    "the stubs and a student's files, to find functions that are still stubs",
+
+	"grader/batch/imported.go":        "the imports of the course's packages, for the key of a run",
+	"grader/change/program.go":        "correct solutions, with the exact types of everything, to change them",
+	"grader/change/usual.go":          "tests, for the usual values of options",
+	"grader/internal/changes/code.go": "the tests and the table of labs in two commits",
+	"grader/labcheck/parts_stubs.go":  "stubs and references, to make a program with some parts",
+	"grader/release/drift.go":         "stubs and references, to compare them",
+	"grader/release/parts.go":         "public tests, to select those of some parts",
+	"grader/release/verify.go":        "references, to find leaks",
+	"grader/trial/build.go":           "the package clause of the tests",
+	"grader/trial/shared.go":          "our own solutions that share a binary",
+	"grader/trial/stubs.go":           "stubs, to find solved ones",
+	"grader/trial/tests.go":           "tests, for their names and comments",
+	"labrpc/trace/tracetest/rules.go": "the rules of a lab, for its tests",
 }
 
-func TestOnlyOnePackageParsesPrograms(t *testing.T) {
+func TestFilesThatParseGoAreListed(t *testing.T) {
 	enterRepository(t)
-	cmd := exec.Command("go", "list", "-f", `{{.ImportPath}} {{join .Imports " "}}`, "./...")
-	out, err := cmd.Output()
-	require.NoError(t, err)
+	const sources = `{{range .GoFiles}}{{$.ImportPath}}/{{.}} {{end}}`
 	var found []string
-	for line := range strings.Lines(string(out)) {
-		if fields := strings.Fields(line); slices.Contains(fields[1:], "go/parser") {
-			found = append(found, fields[0])
+	for _, name := range strings.Fields(output(t, "go", "list", "-f", sources, "./...")) {
+		name = strings.TrimPrefix(name, "distlabs/")
+		importsParser := strings.Contains(trialtest.ReadText(t, filepath.FromSlash(name)), `"go/parser"`)
+		if importsParser && !strings.HasPrefix(name, "labrpc/source/") {
+			found = append(found, name)
 		}
 	}
 	require.ElementsMatch(t, slices.Collect(maps.Keys(parsers)), found,
-		"if a new package parses the files of students, use labrpc/source there; "+
+		"if a new file parses the programs of students, use labrpc/source there; "+
 			"otherwise, add it to parsers with what it parses")
 }
