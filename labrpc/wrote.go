@@ -10,6 +10,13 @@ import "distlabs/labrpc/internal/fields"
 // root is nil unless the left side begins with a pointer. isReceiver is true if root is the receiver of the method.
 func Wrote(root any, path string, isReceiver bool) {
 	if !RaceEnabled && fields.Active() {
-		fields.Wrote(root, path, isReceiver, 1)
+		fields.Wrote(root, path, isReceiver, 1, 0)
+	}
+}
+
+// WroteAbove is [Wrote] for an assignment that begins a number of lines above the call.
+func WroteAbove(lines int, root any, path string, isReceiver bool) {
+	if !RaceEnabled && fields.Active() {
+		fields.Wrote(root, path, isReceiver, 1, lines)
 	}
 }

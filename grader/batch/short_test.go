@@ -29,9 +29,11 @@ func TestOneShortRunForEachRule(t *testing.T) {
 		{Name: "0B", Tests: []marks.Test{{Name: "TestLeavesFiles", Points: 1}}}}
 	stubs, err := course.Stubs(lab)
 	require.NoError(t, err)
-	dir := t.TempDir()
+	dir, unwritten := t.TempDir(), t.TempDir()
 	for name, text := range stubs {
-		require.NoError(t, os.WriteFile(filepath.Join(dir, name), text, 0o644))
+		begun := strings.NewReplacer("return 0", "return -1", `return ""`, `return "?"`).Replace(string(text))
+		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(begun), 0o644))
+		require.NoError(t, os.WriteFile(filepath.Join(unwritten, name), text, 0o644))
 	}
 	db, err := store.Open(t.Context(), filepath.Join(t.TempDir(), "grader.db"), store.Work)
 	require.NoError(t, err)
@@ -46,8 +48,8 @@ func TestOneShortRunForEachRule(t *testing.T) {
 			Progress: say.Silent{},
 			Store:    db,
 		}
-		ada := []handin.HandIn{{Student: "ada", Path: dir}}
-		grades, err := g.Grade(t.Context(), ada, func(*marks.Grade) error { return nil })
+		class := []handin.HandIn{{Student: "ada", Path: dir}, {Student: "bob", Path: unwritten}}
+		grades, err := g.Grade(t.Context(), class, func(*marks.Grade) error { return nil })
 		require.NoError(t, err)
 		short := make(map[string][]int) // the numbers of lines by rule
 		for _, e := range grades[0].Failures() {
@@ -56,6 +58,10 @@ func TestOneShortRunForEachRule(t *testing.T) {
 			}
 		}
 		require.Equal(t, map[string][]int{"Counts": {3}, "NothingLost": {1}}, short)
+		require.NotEmpty(t, grades[1].Failures())
+		for _, e := range grades[1].Failures() {
+			require.Empty(t, e.Short, "a part that is not written needs no search")
+		}
 	}
 }
 

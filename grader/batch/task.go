@@ -28,6 +28,8 @@ type Task struct {
 	Race  string      `json:"race,omitempty"`  // the binary with the race detector
 	Then  string      `json:"then,omitempty"`  // the key of the task on the reference, which follows if it is needed
 	First string      `json:"first,omitempty"` // the key of its first run
+
+	Unwritten []string `json:"unwritten,omitempty"` // the parts that the student has not begun
 }
 
 // The runs are divided into chunks, which take about ten seconds each. A first chunk holds the first run of up to
@@ -51,12 +53,21 @@ func (g *Grading) task(sources string, on marks.Ground, lab *marks.Lab, sub *han
 	for _, lab := range g.Course.LabsOf(g.Lab) {
 		t.Labs = append(t.Labs, *lab)
 	}
+	t.Unwritten, _ = g.Course.Unwritten(sub, g.Lab) // [Grading.score] reports the error
 	t.Key = keyOf(t.Suite, t.Runs, t.All, t.Salt, t.Labs)
 	for test := range t.lab().Tests() {
 		t.First = t.runKey(test, 0)
 		break
 	}
 	return t
+}
+
+// isUnwritten reports whether a test belongs to a part that the student has not begun.
+func (t *Task) isUnwritten(test marks.Test) bool {
+	isTest := func(other marks.Test) bool { return other.Name == test.Name }
+	return slices.ContainsFunc(t.lab().Parts, func(p marks.Part) bool {
+		return slices.Contains(t.Unwritten, p.Name) && slices.ContainsFunc(p.Tests, isTest)
+	})
 }
 
 // readTask reads a task from the store.

@@ -145,7 +145,7 @@ var AllRules = []trace.Rule{
 	{
 		Name: RoundInTime, Kind: trace.Liveness,
 		Statement:   "A round takes at most two call timeouts, even if several machines are down.",
-		Explanation: "The averager must call all machines at the same time.",
+		Explanation: "One timeout is for the readings of all machines, and one for their adjustments.",
 	},
 	{
 		Name: LamportRules, Kind: trace.Safety,

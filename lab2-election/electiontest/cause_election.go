@@ -155,9 +155,7 @@ func (c *Electorate) endless(all trace.Calls) *trace.RuleError {
 	if took := c.unfinished(all); took != nil {
 		b := Rules.Broken(ElectionsEnd,
 			"process %d took over the election of process %d at %s, but has sent no VICTORY since",
-			took.From, took.To, took.Time()).
-			Because("A process that sends TAKE-OVER must hold an election of its own, even if it is the " +
-				"coordinator already.")
+			took.From, took.To, took.Time())
 		b.Nodes = []int{took.From, took.To}
 		show(b, all.LedTo(took.Event, 1).Last())
 		show(b, took)

@@ -94,10 +94,9 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: Termination, Kind: trace.Liveness,
-		Statement: "After the last fault, every Propose returns if a majority of the acceptors can be reached.",
-		Explanation: "A proposer must repeat requests that get no reply, and try again with a larger number if it " +
-			"is refused.",
-		Source: "Lamport, Paxos Made Simple, §2.4",
+		Statement:   "After the last fault, every Propose returns if a majority of the acceptors can be reached.",
+		Explanation: "Lost messages and refusals may delay a decision, but must not prevent it.",
+		Source:      "Lamport, Paxos Made Simple, §2.4",
 	},
 	{
 		Name: BacksOff, Kind: trace.Safety,

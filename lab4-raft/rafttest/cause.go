@@ -19,6 +19,7 @@ type cause = trace.RuleError
 func (c *Cluster) fail(w cause, rule, format string, args ...any) {
 	b := Rules.Broken(rule, format, args...)
 	b.Detail, b.Evidence, b.Late = w.Detail, w.Evidence, w.Late
+	b.Nodes = w.Nodes
 	if w.Why != "" {
 		b.Because(w.Why)
 	}
@@ -79,8 +80,10 @@ func (c *Cluster) causeOf(l lack) (w cause) {
 	case CandidateAsksAll, LeaderReplicates:
 		w = c.lastRequest(l.among[0], l.rule == CandidateAsksAll)
 	case KilledIsSilent:
-		w.Why = "Kill must not wait for the goroutine that sends to applyCh, because the service receives nothing " +
-			"while it calls Kill."
+		if c.senders() != nil {
+			w.Why = "Kill must not wait for the goroutine that sends to applyCh, because the service receives " +
+				"nothing while it calls Kill."
+		}
 	}
 	for _, m := range c.calls() {
 		if m.HandlerWasRunning() {

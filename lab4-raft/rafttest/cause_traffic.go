@@ -1,5 +1,7 @@
 package rafttest
 
+import "slices"
+
 // The functions in this file describe the wrong numbers of messages that traffic.go has found.
 
 func (c *Cluster) failTooMany(w cause, rule string, got, limit int64, what string) {
@@ -9,8 +11,10 @@ func (c *Cluster) failTooMany(w cause, rule string, got, limit int64, what strin
 func (c *Cluster) failTooFew(rule string, got, limit int64, what string) {
 	var w cause
 	if rule == CandidateAsksAll || rule == HeartbeatRate {
-		w.Why = "The interval is Options.Heartbeat. A Call that gets no reply returns only after a second, " +
-			"so the next request must not wait for it."
+		w.Why = "The interval is Options.Heartbeat."
+		if slices.ContainsFunc(c.calls(), func(m *call) bool { return m.Returned == nil }) {
+			w.Why += " A Call that gets no reply returns only after a second, so the next request must not wait for it."
+		}
 	}
 	c.fail(w, rule, "%d %s; it should be at least %d", got, what, limit)
 }

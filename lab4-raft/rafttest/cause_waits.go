@@ -52,8 +52,21 @@ func (c *Cluster) failWait(l lack) {
 	}
 	w := c.causeOf(l)
 	w.Late = true
+	if l.rule == Agreement {
+		w.Nodes = l.servers()
+	}
 	w.Detail = append(w.Detail, c.senders()...)
 	c.fail(w, l.rule, "after %d election timeouts %s", Patience, l.what+c.unanswered())
+}
+
+// servers returns the leader that has accepted the proposal, if there is one, and the servers that lack it.
+func (l lack) servers() (nodes []int) {
+	for _, p := range append(Group{l.proposal.Server}, l.among...) {
+		if p != raftapi.Nobody && !slices.Contains(nodes, int(p)) {
+			nodes = append(nodes, int(p))
+		}
+	}
+	return nodes
 }
 
 // hopeless returns the reason why a correct Raft elects no leader in a group under the present

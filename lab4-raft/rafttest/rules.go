@@ -349,9 +349,8 @@ var AllRules = []trace.Rule{
 		Name: ChangesEnd, Kind: trace.Liveness,
 		Statement: "After the last fault, every change of the configuration is completed, " +
 			"even if the leader has changed.",
-		Explanation: "A leader must continue an unfinished change, also one that it finds in its log or its " +
-			"snapshot after its election.",
-		Source: "Raft §6",
+		Explanation: "No other change can begin before it is complete.",
+		Source:      "Raft §6",
 	},
 	{
 		Name: MessageIsReadable, Kind: trace.Safety, Async: true,
@@ -365,10 +364,9 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: LeaderElected, Kind: trace.Liveness,
-		Statement: "After the last fault, a majority that is up and connected elects a leader.",
-		Explanation: "Check which servers started elections, whether their logs allowed them to win, " +
-			"and whether refused requests restarted an election timer.",
-		Source: "Raft §5.2",
+		Statement:   "After the last fault, a majority that is up and connected elects a leader.",
+		Explanation: "Without a leader, no command can be committed.",
+		Source:      "Raft §5.2",
 	},
 	{
 		Name: FewElections, Kind: trace.Safety,

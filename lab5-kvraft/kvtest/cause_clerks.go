@@ -35,14 +35,18 @@ func (c *Calling) stuck(within time.Duration) *trace.RuleError {
 	all := p.journal.exchanges(func(x *exchange) bool { return x.At >= c.began })
 	b := Rules.Broken(AsksUntilAnswered,
 		"%s has not returned after %s, although a leader is up and replies. The clerk has sent %d requests.",
-		c.what, span(within), len(all)).
-		Because("Servers may be down, and what they report about the leader may be outdated. So the clerk must try " +
-			"all of them in turn, wait for each Call, and pause only briefly.")
+		c.what, span(within), len(all))
 	show(b, lastOfEach(ended(all)), nil)
+	skipsServer := false
 	for _, id := range p.servers {
 		if !slices.ContainsFunc(all, func(x *exchange) bool { return x.to == id }) {
 			b.Show(nil, "no request was sent to server %d", id)
+			skipsServer = true
 		}
+	}
+	if skipsServer && len(all) > len(p.servers) {
+		b.Because("Servers may be down, and what they report about the leader may be outdated. So the clerk must try " +
+			"all of them in turn.")
 	}
 	b.Detail = append(b.Detail, places("clients", p.Where(labrpc.NodeID(len(p.servers))))...)
 	return b

@@ -91,6 +91,9 @@ func (c *Cluster) statesDiffer(p labrpc.NodeID, then sight, s kvapi.State, pair 
 	if before > 0 {
 		b.Show(nil, "after index %d, both had the same state", before)
 	}
+	if c.o.KV.MaxState == 0 {
+		b.Show(nil, "this test has no snapshots, so the same commands have had different effects")
+	}
 	b.Nodes = slices.Compact([]int{int(pair[0]), int(pair[1])})
 	service := c.service(p)
 	show(b, nil, c.proposed(func(p proposal) bool {

@@ -11,7 +11,7 @@ var harnessOnly = map[string][]string{
 	"distlabs/labrpc": {
 		"MakeNetwork", "Network", "New", "SetHost", // the network
 		"Held", "Inspected", "MayPause", "Received", "SetPauser", // the pauses
-		"Wrote", // the history of fields
+		"Wrote", "WroteAbove", // the history of fields
 		"RaceEnabled", "SetPrinter",
 	},
 	"distlabs/labrpc.Env": {"Apply"}, // the checkers would mistake its events for a service's

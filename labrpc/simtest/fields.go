@@ -3,14 +3,11 @@ package simtest
 import (
 	"cmp"
 	"flag"
-	"fmt"
 	"slices"
-	"strings"
 	"testing/synctest"
 	"time"
 
 	"distlabs/labrpc"
-	"distlabs/labrpc/explore"
 	"distlabs/labrpc/internal/fields"
 	"distlabs/labrpc/stack"
 	"distlabs/labrpc/trace"
@@ -24,14 +21,6 @@ var watchFlag = flag.Bool("sim.watch", false,
 
 // watchesMain reports whether this process repeats a test only to explain its failure.
 func watchesMain() bool { return *watchFlag || *shrinkFlag > 0 }
-
-// Limits of what a failure shows, so that it still fits on a screen.
-const (
-	mostChangeLines = 8
-	mostReplyLines  = 2 // how many of these lines may be about replies
-	mostPrinted     = 6
-	longestPrinted  = 160 // characters
-)
 
 // mostFieldChanges is the number of the latest changes that a diagram shows. They take about 300 KB.
 const mostFieldChanges = 3000
@@ -48,7 +37,8 @@ func (w *World) Watch(node labrpc.NodeID, object any) {
 func (r *run) watchFields() (settle func()) {
 	began := time.Now()
 	w := fields.Start(fields.Options{
-		Lab: r.result.Lab,
+		Lab:   r.result.Lab,
+		Began: began,
 		Now: func() fields.Moment {
 			_, events := r.budget.seen()
 			return fields.Moment{At: time.Since(began), Event: events, Step: int(r.stepsTaken.Load())}
@@ -68,206 +58,87 @@ func (r *run) watchFields() (settle func()) {
 		}
 		synctest.Wait()
 		w.Look()
-		if r.failed() || r.bodyEnded.Load() {
-			w.Stop() // what Kill changes does not matter
+		if !fields.Active() || !r.failed() && !r.bodyEnded.Load() {
+			return
+		}
+		w.Stop() // what Kill changes does not matter
+		if r.hasStalled() {
+			waiting := r.mine()
+			r.atStall.Store(&waiting)
 		}
 	}
-}
-
-// A remark is a line about the student's variables or output, which follows a step of a run.
-type remark struct {
-	fields.Moment
-	node int
-	text string // continues the name of the node
-}
-
-// line returns the remark as a line below a step at a time. It repeats the time only if that is later.
-func (m remark) line(names []string, step time.Duration) string {
-	who := names[m.node]
-	if m.At-step >= time.Millisecond {
-		who += " at " + trace.Seconds(m.At)
-	}
-	return "· " + who + m.text
-}
-
-// remarks returns the last changes and printed lines before the failure of a watched run, in their order. If replies
-// is true, they include the lines that have set the most relevant replies.
-func (r *run) remarks(replies bool) (all []remark) {
-	w, f := r.fields.Load(), r.failure
-	if w == nil || f == nil {
-		return nil
-	}
-	groups := slices.DeleteFunc(w.Groups(), func(g fields.Group) bool { return g.At > f.At })
-	concerned := f.Nodes
-	if !slices.ContainsFunc(groups, func(g fields.Group) bool { return !g.First && slices.Contains(concerned, g.Node) }) {
-		concerned = nil // all
-	}
-	isOther := func(node int) bool { return node < 0 || concerned != nil && !slices.Contains(concerned, node) }
-	var ofReplies []remark
-	if replies {
-		ofReplies = r.replyRemarks(w.Replies(), isOther)
-	}
-	groups = slices.DeleteFunc(groups, func(g fields.Group) bool { return isOther(g.Node) })
-	for _, g := range fields.Last(groups, mostChangeLines-len(ofReplies)) {
-		if r.schedule != nil && g.Seen.At == g.At {
-			g.Moment = g.Seen // an action, such as a command, gets its event only after it has changed the node
-		}
-		all = append(all, remark{Moment: g.Moment, node: g.Node, text: ": " + g.String()})
-	}
-	all = append(all, ofReplies...)
-	var printed []remark
-	for _, e := range r.log.Trace().Events {
-		if e.Kind == trace.LogLine && !isOther(e.Node) && e.At <= f.At {
-			text := fmt.Sprintf(" prints: %.*s", longestPrinted, strings.TrimSpace(e.Text))
-			printed = append(printed, remark{Moment: fields.Moment{At: e.At, Event: e.ID - 1}, node: e.Node, text: text})
-		}
-	}
-	all = append(all, printed[max(0, len(printed)-mostPrinted):]...)
-	slices.SortStableFunc(all, func(a, b remark) int { return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.Event, b.Event)) })
-	return all
-}
-
-// replyRemarks returns remarks about the replies that are evidence of the failure, or else about the last reply.
-func (r *run) replyRemarks(replies []fields.Reply, isOther func(node int) bool) (all []remark) {
-	replies = slices.DeleteFunc(replies, func(reply fields.Reply) bool { return isOther(reply.Node) || reply.At > r.failure.At })
-	chosen := slices.DeleteFunc(slices.Clone(replies), func(reply fields.Reply) bool {
-		return !slices.ContainsFunc(r.failure.Evidence, func(id int64) bool {
-			e := r.log.Event(id)
-			return e != nil && e.Call == reply.Call
-		})
-	})
-	if len(chosen) == 0 {
-		chosen = replies[max(0, len(replies)-1):]
-	}
-	for _, reply := range chosen[max(0, len(chosen)-mostReplyLines):] {
-		all = append(all, remark{Moment: reply.Moment, node: reply.Node, text: " sets its reply (" + reply.Place + ")"})
-	}
-	return all
-}
-
-// addChanges adds the remarks to a failure without a story. If a node has only failed to do something in time, its
-// last changes are rarely related, and only the diagram shows them.
-func (r *run) addChanges() {
-	f := r.failure
-	if f == nil || f.Short != nil || f.Liveness || !f.Repeatable() {
-		return
-	}
-	for _, m := range r.remarks(true) {
-		f.Changes = append(f.Changes, fmt.Sprintf("    %6.3fs  %s", m.At.Seconds(), m.line(r.names(), m.At)))
-	}
-	if f.Changes != nil {
-		f.Changes = slices.Insert(f.Changes, 0, "The last changes of your variables:")
-	}
-}
-
-// story returns the steps of a run that has followed a schedule. They include the replies that have not arrived, and if
-// the run was watched, the remarks and the line that has set each reply.
-func (r *run) story() (steps []explore.StoryStep, remarks int) {
-	whole := r.log.Trace()
-	all := r.remarks(false)
-	positions := make([]int64, len(all))
-	for i, m := range all {
-		positions[i] = m.Event
-	}
-	short, positions := r.inShortTrace(positions, nil)
-	steps = explore.Story(short)
-	places := r.replyPlaces()
-	for i := range steps {
-		step := &steps[i]
-		if step.Unanswered {
-			sent := slices.IndexFunc(whole.Events, func(e trace.Event) bool {
-				return e.Kind == trace.Send && e.Reply && e.Call == step.Call
-			})
-			if sent >= 0 {
-				step.AddSentReply(whole.Events[:sent+1])
-			}
-		}
-		step.ReplyPlace = places[step.Call]
-	}
-	for i, m := range all {
-		at := slices.IndexFunc(steps, func(s explore.StoryStep) bool { return s.Event > positions[i] })
-		if at < 0 {
-			at = len(steps)
-		}
-		if at == 0 {
-			continue // before the first step
-		}
-		remarks++
-		if step := &steps[at-1]; step.Reply != "" && step.ReplyEvent <= positions[i] {
-			step.After = append(step.After, m.line(r.names(), max(step.At, step.ReplyAt)))
-		} else {
-			step.Effects = append(step.Effects, m.line(r.names(), step.At))
-		}
-	}
-	return steps, remarks
-}
-
-// inShortTrace returns the short trace of a run that has followed a schedule, and for each of some events in ascending
-// order, the last event in it that is not later. The trace keeps the evidence.
-func (r *run) inShortTrace(events, evidence []int64) (short trace.Trace, renumbered []int64) {
-	markers := make([]trace.Event, len(events))
-	for i, id := range events {
-		markers[i].Cause = id
-	}
-	short, _, markers = r.schedule.Trace(r.log.Trace(), evidence, markers)
-	for _, m := range markers[:len(events)] {
-		renumbered = append(renumbered, m.Cause)
-	}
-	return short, renumbered
 }
 
 // fieldsInShortTrace returns the variables of a watched run for the diagram of its short trace, or nil.
 func (r *run) fieldsInShortTrace(evidence []int64) *trace.Fields {
-	f := r.fieldsAt(byEvent)
-	if f == nil {
-		return nil
-	}
-	events := make([]int64, len(f.Changes))
-	for i, c := range f.Changes {
-		events[i] = c.After
-	}
-	_, events = r.inShortTrace(events, evidence)
-	for i := range f.Changes {
-		f.Changes[i].After = events[i]
-	}
-	return f
+	return r.fieldsAt(func(moments []fields.Moment) []int64 {
+		_, positions := r.inShortTrace(moments, evidence)
+		return positions
+	})
 }
 
 // replyPlaces returns the lines that have set the replies of a watched run, by call. If a request has arrived twice,
 // the first reply counts.
-func (r *run) replyPlaces() map[int64]string {
+func (r *run) replyPlaces() map[int64]stack.Frame {
 	w := r.fields.Load()
 	if w == nil {
 		return nil
 	}
-	places := make(map[int64]string)
+	places := make(map[int64]stack.Frame)
 	for _, reply := range slices.Backward(w.Replies()) {
 		places[reply.Call] = reply.Place
 	}
 	return places
 }
 
-// fieldsAt returns the variables of a watched run for a page, or nil. position returns the position of a change there.
-func (r *run) fieldsAt(position func(fields.Moment) int64) *trace.Fields {
-	w := r.fields.Load()
-	if w == nil {
+// groups returns the changes of a watched run, in the order of its events.
+func (r *run) groups() []fields.Group {
+	groups := r.fields.Load().Groups()
+	slices.SortStableFunc(groups, func(a, b fields.Group) int { return cmp.Compare(a.Event, b.Event) })
+	for i := range groups {
+		groups[i].Step = groups[i].Seen.Step // an action can begin before its step is counted
+	}
+	return groups
+}
+
+// fieldsAt returns the variables of a watched run for a page, or nil. positions returns the positions of changes there.
+func (r *run) fieldsAt(positions func([]fields.Moment) []int64) *trace.Fields {
+	if r.fields.Load() == nil {
 		return nil
 	}
-	var all []trace.FieldChange
-	for _, g := range w.Groups() {
+	groups := r.groups()
+	if groups == nil {
+		return nil
+	}
+	moments := make([]fields.Moment, len(groups))
+	for i, g := range groups {
+		moments[i] = g.Moment
+	}
+	f := &trace.Fields{Replies: make(map[int64]string), Functions: make(map[string]string)}
+	placeOf := func(frame stack.Frame) string {
+		place := frame.Position()
+		f.Functions[place] = frame.Name()
+		return place
+	}
+	for i, after := range positions(moments) {
+		g := groups[i]
 		for _, c := range g.Changes {
-			change := trace.FieldChange{After: position(g.Moment), At: g.At, Node: g.Node, Field: c.Name(), Value: c.New}
-			if !g.First {
-				change.Place = c.Place
+			change := trace.FieldChange{After: after, At: g.At, Node: g.Node, Field: c.Name(), Value: c.New}
+			if !g.First && c.Place.Line != 0 {
+				change.Place = placeOf(c.Place)
 			}
-			all = append(all, change)
+			f.Changes = append(f.Changes, change)
 		}
 	}
-	if all == nil {
-		return nil
+	slices.SortStableFunc(f.Changes, func(a, b trace.FieldChange) int { return cmp.Compare(a.After, b.After) })
+	f.Changes = lastChanges(f.Changes)
+	for call, frame := range r.replyPlaces() {
+		f.Replies[call] = placeOf(frame)
 	}
-	slices.SortStableFunc(all, func(a, b trace.FieldChange) int { return cmp.Compare(a.After, b.After) })
-	return &trace.Fields{Changes: lastChanges(all), Replies: r.replyPlaces()}
+	if r.failure != nil {
+		f.Nodes = r.shownNodes()
+	}
+	return f
 }
 
 // lastChanges returns the last changes of a long run, and before them the last earlier change of each field.
@@ -287,6 +158,16 @@ func lastChanges(all []trace.FieldChange) []trace.FieldChange {
 	}
 	slices.Reverse(earlier)
 	return append(earlier, all[cut:]...)
+}
+
+// each returns a function for [run.fieldsAt] that calls position for each moment.
+func each(position func(fields.Moment) int64) func([]fields.Moment) []int64 {
+	return func(moments []fields.Moment) (positions []int64) {
+		for _, m := range moments {
+			positions = append(positions, position(m))
+		}
+		return positions
+	}
 }
 
 func byEvent(m fields.Moment) int64 { return m.Event }

@@ -115,7 +115,8 @@ type Failure struct {
 	Values   []string      `json:"values,omitempty"`   // the values that fill Form
 
 	// Changes lists the last changes of the student's variables, if the run was watched and has no story of its own.
-	// Like Short, it shows what the test does. A short run replaces it on the screen.
+	// After a stall it begins with the state of the nodes that may be stuck. Like Short, it shows what the test does. A
+	// short run replaces it on the screen, except after a stall.
 	Changes   []string `json:"changes,omitempty"`
 	Generated bool     `json:"generated,omitempty"` // Short is the story of the run itself, which was generated
 
@@ -153,13 +154,16 @@ func (f *Failure) Explain() string {
 }
 
 // Story returns the lines that show how the failure came about: the short run, or else the last changes of the
-// student's variables.
+// student's variables. A stall has both, because a short run does not show where the nodes wait.
 func (f Failure) Story() []string {
-	if len(f.Short) > 1 { // a single line explains why there is no short run
+	if len(f.Short) > 1 && !f.IsStall() { // a single line explains why there is no short run
 		return f.Short
 	}
 	return slices.Concat(f.Changes, f.Short)
 }
+
+// IsStall reports whether something has not happened in time, although virtual time has passed.
+func (f Failure) IsStall() bool { return f.Liveness || f.Rule == VirtualBudget }
 
 // String returns the message that a student reads.
 func (f *Failure) String() string { return f.Explain() + "\nreproduce:  " + f.Again }

@@ -78,8 +78,7 @@ func (a *Reply) Short(rule string) (lines []string) {
 			"The last pause at each:"
 		lines = append([]string{heading}, a.Stops...)
 	}
-	tooLong := lines != nil && len(a.StorySteps) > 10*mostSteps // its last steps would not show the pauses
-	if a.Failed == 0 || a.Failure == nil || tooLong {
+	if a.Failed == 0 || a.Failure == nil || len(a.StorySteps) > longestShortRun {
 		return lines
 	}
 	if a.Failed < a.Repeated {
@@ -97,6 +96,10 @@ func (a *Reply) Short(rule string) (lines []string) {
 // mostSteps is the number of steps of a short run in a failure, so that the failure and the run fit on a
 // screen. The diagram shows all steps.
 const mostSteps = 15
+
+// longestShortRun is the largest number of steps of a run that is shown as a short run. The last steps of a longer one
+// explain less than the variables of the test's own run.
+const longestShortRun = 10 * mostSteps
 
 // LastSteps returns the last steps of the story, and a line that replaces the earlier ones.
 func (a *Reply) LastSteps() []string {
@@ -117,7 +120,7 @@ func (r *run) diagram(w *os.File) error {
 	t := r.log.Trace()
 	states := statesIn(t.Events, r.opt.Observer)
 	steps := 0
-	variables := r.fieldsAt(byEvent)
+	variables := r.fieldsAt(each(byEvent))
 	if r.schedule != nil {
 		variables = r.fieldsInShortTrace(evidence)
 		t, evidence, states = r.schedule.Trace(t, evidence, states)

@@ -3,6 +3,7 @@ package simtest
 import (
 	"fmt"
 	"runtime"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -180,6 +181,25 @@ distlabs/lab3-chord.(*Servent).Join(0xc000116000, 0x1)
 }
 
 func detail(lines []string, _ string) []string { return lines }
+
+// Cond.Wait releases the mutex, so it must not replace the advice for a mutex that is locked twice.
+func TestAGoroutineInCondWaitHoldsNoLock(t *testing.T) {
+	all := parseStacks(`goroutine 7 [sync.Mutex.Lock, synctest bubble 7]:
+sync.(*Mutex).Lock(...)
+	/usr/local/go/src/sync/mutex.go:46
+distlabs/lab4-raft.(*Raft).GetState(0xc000116000)
+	/course/lab4-raft/raft.go:30 +0x1
+distlabs/lab4-raft.(*Raft).Start(0xc000116000, {0x1, 0x2})
+	/course/lab4-raft/raft.go:40 +0x1
+
+goroutine 8 [sync.Cond.Wait (durable), synctest bubble 7]:
+distlabs/lab4-raft.(*Raft).apply(0xc000116000)
+	/course/lab4-raft/apply.go:16 +0x1
+`)
+	lines, why := holders(&all[0], all)
+	require.NotContains(t, strings.Join(lines, "\n"), "apply.go")
+	require.Equal(t, whyTwice, why)
+}
 
 // A goroutine that is in no method of the lock's type can hardly hold the lock, even if it
 // waits for a Call.

@@ -1,6 +1,7 @@
 package source
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
 	"go/ast"
@@ -37,7 +38,12 @@ func (in *insertion) noteAssignment(s ast.Stmt) {
 		}
 		in.usesLabrpc = true
 		path = strings.TrimPrefix(path, ".")
-		in.add(at, fmt.Sprintf(format, fmt.Sprintf("%s.Wrote(%s, %q, %t)", in.alias, pointer, path, v.Kind() == types.RecvVar)))
+		args := fmt.Sprintf("%s, %q, %t", pointer, path, v.Kind() == types.RecvVar)
+		call := fmt.Sprintf("%s.Wrote(%s)", in.alias, args)
+		if lines := bytes.Count(in.original(s.Pos(), at), []byte("\n")); lines > 0 {
+			call = fmt.Sprintf("%s.WroteAbove(%d, %s)", in.alias, lines, args)
+		}
+		in.add(at, fmt.Sprintf(format, call))
 	}
 }
 

@@ -18,6 +18,7 @@ func TestAssignmentsAreNoted(t *testing.T) {
 		{"reply.n = 1", `Wrote(reply, "n", false)`},
 		{"*reply = node{}", `Wrote(reply, "", false)`},
 		{"copied.next[1] = 1", `Wrote(nil, "next[]", false)`},
+		{"r.peer = &node{\n\tn: 1,\n}", `WroteAbove(2, r, "peer", true)`},
 		{"local[0] = 1", ""},
 		{"reply = nil", ""},
 		{"if r.n++; r.n > 1 {}", ""},

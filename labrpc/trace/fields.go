@@ -14,6 +14,9 @@ type Fields struct {
 	Changes []FieldChange    `json:"changes"`           // in the order of the run
 	Replies map[int64]string `json:"replies,omitempty"` // by call: the line that last assigned to the reply
 
+	Functions map[string]string `json:"functions,omitempty"` // by line: the function that contains it
+	Nodes     []int             `json:"nodes,omitempty"`     // the nodes whose variables are shown at the violation
+
 	// Code holds the student's files that these lines are in, by their names. A test process does not read the files,
 	// so it leaves Code nil; see [Fields.AddCode] and [WithCode].
 	Code map[string]string `json:"code"`

@@ -74,6 +74,9 @@ func explainsMore(a, b *outcome) int {
 		cmp.Compare(a.at(), b.at()))
 }
 
+// fewEvents is the length of a run in which even a stall has few possible causes.
+const fewEvents = 50
+
 // vagueness is larger the less a failure shows about its cause.
 func (o *outcome) vagueness() int {
 	f := o.failure()
@@ -83,7 +86,7 @@ func (o *outcome) vagueness() int {
 	case o.panicked(), o.rule == simtest.DataRace, f.Cause == simtest.Misuse,
 		f.Cause == simtest.Refused, f.Cause == simtest.Stalled, f.Rule == simtest.EndlessLoop:
 		return 0 // it names the line
-	case f.Cause == simtest.Violation && !f.Liveness:
+	case f.Cause == simtest.Violation && (!f.Liveness || o.at() <= fewEvents):
 		return 1
 	case f.Cause == simtest.Violation, f.Cause == simtest.Asserted:
 		return 2
@@ -91,10 +94,14 @@ func (o *outcome) vagueness() int {
 	return 3
 }
 
-// steps returns the number of lines of the short run that violates the same rule. Without one, it is
-// larger than any.
-func (o *outcome) steps() int {
-	return cmp.Or(max(0, len(o.failure().Short)-o.remarks), 1<<30)
+// steps returns how much a student must read to follow the failure: the lines of the whole short run, or the events of
+// the test's own run if these are fewer.
+func (o *outcome) steps() int64 {
+	short := len(o.failure().Short)
+	if short <= 1 { // a single line explains why there is no short run
+		return o.at()
+	}
+	return min(int64(cmp.Or(o.storyLines, short)), o.at())
 }
 
 // at returns the number of events before the failure.
@@ -137,7 +144,7 @@ func (s session) printFailures(all []*outcome) {
 
 // printFailure prints what happened in a test that failed, how to reproduce it, and where its files are.
 func (s session) printFailure(o *outcome) {
-	o.addVariables()
+	o.explain()
 	for _, line := range o.lines {
 		s.printf("      %s\n", s.safe(line))
 	}

@@ -41,6 +41,10 @@ func TestFailuresAreSorted(t *testing.T) {
 	timeout.best = nil
 	first := failed("TestEarly", early, "Order")
 	first.best.Events = 10
+	endless := failed("TestEndless", violation("Order", 30))
+	endless.storyLines, endless.best.Events = 250, 5000
+	scripted := failed("TestScripted", progress)
+	scripted.best.Failure.Short, scripted.best.Events = nil, 12
 	const outOfRange = "Panic: index out of range [3] with length 0"
 
 	for _, c := range []struct {
@@ -83,6 +87,14 @@ func TestFailuresAreSorted(t *testing.T) {
 			failed("TestShort", violation("A", 2)),
 		},
 		want: "TestShort TestLong|TestOther",
+	}, {
+		name: "a run of a few events before a short run that is long",
+		all:  []*outcome{endless, failed("TestNone", violation("Order", 0))},
+		want: "TestNone TestEndless",
+	}, {
+		name: "a stall after a few events before a short run with more lines",
+		all:  []*outcome{failed("TestSafe", violation("Order", 27)), scripted},
+		want: "TestScripted|TestSafe",
 	}, {
 		name: "the earliest event",
 		all:  []*outcome{failed("TestLate", violation("Order", 0)), first},

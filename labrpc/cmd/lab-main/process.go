@@ -63,7 +63,7 @@ func (j job) run(ctx context.Context) (*outcome, error) {
 	if err := o.collect(); err != nil {
 		return nil, err
 	}
-	if j.shorten {
+	if j.shorten && !o.failure().Liveness { // see [outcome.explain]
 		if err := o.shorten(); err != nil {
 			return nil, err
 		}
@@ -75,7 +75,7 @@ func (j job) run(ctx context.Context) (*outcome, error) {
 // shorten looks for a short run that fails in the same way, as lab explore does: in a process of its own,
 // which the student's code may end.
 func (o *outcome) shorten() error {
-	if f := o.failure(); o.job.realtime || !f.Repeatable() {
+	if f := o.failure(); o.job.realtime || !f.Repeatable() || o.job.isUnwritten() {
 		return nil
 	}
 	p := testrun.Process{Test: o.best.Test, Seed: o.best.Seed, Binary: o.job.bin.path, Dir: o.job.bin.dir, Env: o.job.bin.env}
@@ -94,7 +94,7 @@ func (o *outcome) shorten() error {
 	if a.Failure != nil && a.Failure.Text == o.failure().Text && len(a.Steps) <= 1 && len(a.Stops) == 0 {
 		return nil // the run would only repeat the message
 	}
-	o.remarks = a.Remarks
+	o.storyLines = len(a.Story) - a.Remarks
 	return o.best.AddShort(a.Reply, func(w *os.File) error {
 		diagram, err := p.Diagram()
 		if err == nil {
@@ -102,6 +102,12 @@ func (o *outcome) shorten() error {
 		}
 		return err
 	}, o.job.dir)
+}
+
+// isUnwritten reports whether the part of the test is still a stub.
+func (j job) isUnwritten() bool {
+	parts, _ := j.lab.notBegun([]string{j.lab.partOf(j.test)}) // after an error, the part counts as written
+	return parts != nil
 }
 
 // collect reads the run.json files of the process. It moves the files of the first run

@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"distlabs/labrpc/stack"
 )
 
 // A mark is an assignment that has run. See [Wrote].
@@ -12,8 +14,8 @@ type mark struct {
 	root       any
 	path       string
 	isReceiver bool // root is the receiver of the method
-	place      string
-	node       int // of the goroutine, or -1
+	place      stack.Frame
+	node       int // of the goroutine, or -1 if it has none or root identifies the struct
 }
 
 // lastMark returns the index of the last assignment that can have changed a field of a snapshot, or -1.
@@ -23,10 +25,10 @@ func lastMark(marks []mark, s *snapshot, field string) int {
 			return i
 		}
 	}
-	// The left side may begin with a copy of a map or slice, or name an embedded struct.
+	// The left side may begin with a copy of a map or slice, or with another object, or name an embedded struct.
 	name := lastName(withoutIndexes(field))
 	for i, m := range slices.Backward(marks) {
-		if _, inside := s.pathOf(m.root); (inside || m.root == nil) && lastName(m.path) == name {
+		if (m.root == nil || s.isReachedFrom(m.root)) && lastName(m.path) == name {
 			return i
 		}
 	}
@@ -67,7 +69,8 @@ type scratch struct {
 	resets map[string]int // by field: in how many of them the struct in this field was replaced
 }
 
-// leastTurns is the number of turns that show a habit.
+// leastTurns is the minimum number of looks before a struct can count as scratch space. With fewer looks, a struct may
+// have been replaced in all of them by coincidence.
 const leastTurns = 4
 
 func (c *scratch) count(s *snapshot, marks []mark) {

@@ -2,13 +2,10 @@ package fields
 
 import (
 	"cmp"
-	"fmt"
-	"hash/fnv"
 	"reflect"
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 )
 
 // The limits of a snapshot keep a look below a millisecond, and a value within a line.
@@ -20,34 +17,35 @@ const (
 	mostCompared = 64   // elements at the end of a longer slice
 )
 
-// A value is a part of a struct that is compared as a whole.
-type value struct {
-	text     string
-	hash     uint64 // a hash of what text omits
-	isZero   bool
-	isLength bool // text is the length of a map or slice
-}
-
 // An address identifies a struct. The type is needed because its first field has the same pointer.
 type address struct {
 	pointer uintptr
 	typ     reflect.Type
 }
 
-// A snapshot is a copy of a struct and of the student's structs that it leads to. It omits times and durations,
-// which change in every step, and mutexes, channels and functions.
+func addressOf(pointer any) address {
+	v := reflect.ValueOf(pointer)
+	return address{v.Pointer(), v.Type().Elem()}
+}
+
+// A snapshot is a copy of a struct and of the student's structs that it leads to. It omits mutexes, channels, timers
+// and functions.
 type snapshot struct {
-	lab      string   // the folder of the student's package
-	paths    []string // the paths of the values, in the order of the fields
+	*Options
+	apart    []address // structs that have snapshots of their own, and are left out of this one
+	paths    []string  // the paths of the values, in the order of the fields
 	values   map[string]value
 	structs  map[address]string // their paths
 	isStruct map[string]bool    // by path
 }
 
-func read(object any, lab string) *snapshot {
+// read takes a snapshot of the struct to which object points. size is the expected number of values.
+func read(object any, o *Options, apart []address, size int) *snapshot {
 	s := &snapshot{
-		lab:      lab,
-		values:   make(map[string]value),
+		Options:  o,
+		apart:    apart,
+		paths:    make([]string, 0, size),
+		values:   make(map[string]value, size),
 		structs:  make(map[address]string),
 		isStruct: make(map[string]bool),
 	}
@@ -61,9 +59,18 @@ func (s *snapshot) pathOf(pointer any) (path string, inside bool) {
 	if s == nil || pointer == nil {
 		return "", false
 	}
-	v := reflect.ValueOf(pointer)
-	path, inside = s.structs[address{v.Pointer(), v.Type().Elem()}]
+	path, inside = s.structs[addressOf(pointer)]
 	return path, inside
+}
+
+// isReachedFrom reports whether a pointer points to a struct of the snapshot, or to another object of the node, which
+// may lead to it. s and pointer may be nil.
+func (s *snapshot) isReachedFrom(pointer any) bool {
+	if s == nil || pointer == nil {
+		return false
+	}
+	_, inside := s.pathOf(pointer)
+	return inside || slices.Contains(s.apart, addressOf(pointer))
 }
 
 func (s *snapshot) add(path string, v value) {
@@ -74,13 +81,12 @@ func (s *snapshot) add(path string, v value) {
 }
 
 func (s *snapshot) walk(path string, v reflect.Value, depth int) {
-	if !v.IsValid() || depth > mostDepth || len(s.paths) > mostValues || v.Type() == reflect.TypeFor[time.Duration]() {
+	if !v.IsValid() || depth > mostDepth || len(s.paths) > mostValues {
 		return
 	}
-	if text, isScalar := scalar(v); isScalar {
-		leaf := value{text: text, isZero: v.IsZero()}
-		if v.Kind() == reflect.String && v.Len() > mostText {
-			leaf.hash = hash(v.String())
+	if leaf, isLeaf := s.valueOf(v); isLeaf {
+		if v.Kind() == reflect.Struct && v.CanAddr() {
+			s.structs[address{v.UnsafeAddr(), v.Type()}] = path // an assignment may begin with a pointer to it
 		}
 		s.add(path, leaf)
 		return
@@ -107,19 +113,28 @@ func (s *snapshot) walkStruct(path string, v reflect.Value, depth int) {
 	}
 	if v.CanAddr() {
 		at := address{v.UnsafeAddr(), t}
-		if _, seen := s.structs[at]; seen {
-			return // a cycle, or a second way to it
+		if _, seen := s.structs[at]; seen || slices.Contains(s.apart, at) {
+			return // a cycle, a second way to it, or a struct that is watched by itself
 		}
 		s.structs[at] = path
 	}
 	s.isStruct[path] = true
+	v = addressable(v)
 	for i := range t.NumField() {
 		field := t.Field(i)
-		inner := strings.TrimPrefix(path+"."+field.Name, ".")
-		if field.Anonymous && (field.Type.Kind() == reflect.Struct || field.Type.Kind() == reflect.Pointer) {
-			inner = path // as the student writes it
+		inner := field.Name
+		if path != "" {
+			inner = path + "." + field.Name
 		}
-		s.walk(inner, v.Field(i), depth+1)
+		switch kind := field.Type.Kind(); {
+		case field.Anonymous && (kind == reflect.Struct || kind == reflect.Pointer):
+			inner = path // as the student writes it
+		case kind == reflect.Pointer && field.Type.Elem().Kind() == reflect.Struct && s.isReadable(field.Type.Elem()):
+			if pointer := v.Field(i); pointer.IsNil() || !isIdentifier(field.Type.Elem()) {
+				s.add(inner, presence(pointer)) // the pointer itself may serve as a flag
+			}
+		}
+		s.walk(inner, fieldOf(v, i), depth+1)
 	}
 }
 
@@ -142,7 +157,7 @@ func (s *snapshot) walkMap(path string, v reflect.Value, depth int) {
 	for _, e := range all {
 		inner := path + "[" + e.key + "]"
 		before := len(s.paths)
-		if s.walk(inner, e.value, depth+1); len(s.paths) == before && !isTime(e.value.Type()) {
+		if s.walk(inner, e.value, depth+1); len(s.paths) == before {
 			s.add(inner, value{text: "present"}) // a set, or a map of channels
 		}
 	}
@@ -151,11 +166,11 @@ func (s *snapshot) walkMap(path string, v reflect.Value, depth int) {
 func (s *snapshot) walkList(path string, v reflect.Value, depth int) {
 	element := v.Type().Elem()
 	switch kind := element.Kind(); {
-	case kind == reflect.Func, kind == reflect.Chan, isTime(element):
+	case kind == reflect.Func, kind == reflect.Chan:
 	case v.Len() > mostElements, kind == reflect.Uint8, holdsCommands(element):
 		length := value{text: strconv.Itoa(v.Len()), isZero: v.Len() == 0, isLength: true}
 		for i := max(0, v.Len()-mostCompared); i < v.Len(); i++ {
-			length.hash = length.hash*31 + hash(s.brief(v.Index(i), 0))
+			length.hash = length.hash*31 + hashOf(v.Index(i), 0)
 		}
 		s.add(path, length)
 	default:
@@ -164,8 +179,6 @@ func (s *snapshot) walkList(path string, v reflect.Value, depth int) {
 		}
 	}
 }
-
-func isTime(t reflect.Type) bool { return t.PkgPath() == "time" }
 
 // holdsCommands reports whether a type represents a log entry. A slice of other structs may describe the peers.
 func holdsCommands(t reflect.Type) bool {
@@ -183,14 +196,19 @@ func holdsCommands(t reflect.Type) bool {
 // isReadable reports whether a struct is the student's, or plain data of a lab, such as kvapi.Value.
 func (s *snapshot) isReadable(t reflect.Type) bool {
 	pkg := t.PkgPath()
-	return pkg == "" || strings.HasSuffix(pkg, "/"+s.lab) || strings.HasPrefix(pkg, "distlabs/lab") && strings.HasSuffix(pkg, "api")
+	return pkg == "" || strings.HasSuffix(pkg, "/"+s.Lab) || isOfAPI(t)
+}
+
+// isOfAPI reports whether a type is declared in a package such as kvapi.
+func isOfAPI(t reflect.Type) bool {
+	return strings.HasPrefix(t.PkgPath(), "distlabs/lab") && strings.HasSuffix(t.PkgPath(), "api")
 }
 
 // brief returns a value on one line. It does not follow pointers.
 func (s *snapshot) brief(v reflect.Value, depth int) string {
 	const most = 3
-	if text, isScalar := scalar(v); isScalar {
-		return text
+	if leaf, isLeaf := s.valueOf(v); isLeaf {
+		return leaf.text
 	}
 	if v.Kind() == reflect.Interface && depth < most {
 		return s.brief(v.Elem(), depth+1)
@@ -198,38 +216,12 @@ func (s *snapshot) brief(v reflect.Value, depth int) string {
 	if v.Kind() != reflect.Struct || depth >= most || !s.isReadable(v.Type()) {
 		return "…"
 	}
+	v = addressable(v)
 	var fields []string
 	for i := range v.NumField() {
-		fields = append(fields, s.brief(v.Field(i), depth+1))
+		fields = append(fields, s.brief(fieldOf(v, i), depth+1))
 	}
 	return "{" + strings.Join(fields, " ") + "}"
-}
-
-// scalar returns the text of a number, a string or a bool. It calls no String method, which could lock or panic.
-func scalar(v reflect.Value) (text string, isScalar bool) {
-	switch {
-	case !v.IsValid():
-		return "nil", true
-	case v.CanInt():
-		return strconv.FormatInt(v.Int(), 10), true
-	case v.CanUint() && v.Kind() != reflect.Uintptr:
-		return strconv.FormatUint(v.Uint(), 10), true
-	case v.CanFloat():
-		return fmt.Sprint(v.Float()), true
-	case v.Kind() == reflect.Bool:
-		return strconv.FormatBool(v.Bool()), true
-	case v.Kind() == reflect.String && v.Len() > mostText:
-		return strconv.Quote(strings.ToValidUTF8(v.String()[:mostText], "")) + "…", true
-	case v.Kind() == reflect.String:
-		return strconv.Quote(v.String()), true
-	}
-	return "", false
-}
-
-func hash(text string) uint64 {
-	h := fnv.New64a()
-	h.Write([]byte(text))
-	return h.Sum64()
 }
 
 // changes compares two snapshots. old may be nil.
@@ -240,14 +232,35 @@ func changes(old, now *snapshot) (all []Change) {
 	for _, path := range now.paths {
 		is := now.values[path]
 		if was, existed := old.values[path]; !existed || was != is {
-			all = append(all, Change{Field: path, Old: was.text, New: is.text, IsLength: is.isLength, IsTrivial: !existed && is.isZero})
+			all = append(all, Change{
+				Field:     path,
+				Old:       was.text,
+				New:       is.text,
+				IsLength:  is.isLength,
+				IsTime:    is.isTime,
+				IsTrivial: !existed && is.isZero,
+			})
 		}
 	}
 	for _, path := range old.paths {
 		was := old.values[path]
-		if _, exists := now.values[path]; !exists {
-			all = append(all, Change{Field: path, Old: was.text, IsLength: was.isLength, IsTrivial: was.isZero})
+		if _, exists := now.values[path]; !exists && !hasMoved(path, old, now) {
+			all = append(all, Change{
+				Field:     path,
+				Old:       was.text,
+				IsLength:  was.isLength,
+				IsTime:    was.isTime,
+				IsTrivial: was.isZero,
+			})
 		}
 	}
 	return all
+}
+
+// hasMoved reports whether a value of the old snapshot belongs to a struct that has a snapshot of its own now.
+func hasMoved(path string, old, now *snapshot) bool {
+	return slices.ContainsFunc(now.apart, func(at address) bool {
+		base, inside := old.structs[at]
+		return inside && within(path, base)
+	})
 }

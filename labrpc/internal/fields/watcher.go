@@ -4,7 +4,7 @@
 // The rewriting in package source adds a call of [Wrote] after each assignment to a field. These calls only note the
 // line. The values are read by reflection in [Watcher.Look], while all goroutines of the run are blocked:
 //
-//	w := fields.Start(fields.Options{Lab: "lab4-raft", Now: now, Node: node})
+//	w := fields.Start(fields.Options{Lab: "lab4-raft", Began: began, Now: now, Node: node})
 //	defer w.Stop()
 //	fields.Add(0, raft, alive) // when a node starts
 //	w.Look()                   // after each step
@@ -33,6 +33,8 @@ type Options struct {
 	// Raft may be the staff's.
 	Lab string
 
+	Began time.Time // times are shown as the time since then
+
 	Now  func() Moment // may be called by any goroutine of the run
 	Node func() int    // returns the node of the calling goroutine, or -1
 }
@@ -60,7 +62,7 @@ type Reply struct {
 	Moment
 	Node  int
 	Call  int64
-	Place string
+	Place stack.Frame
 }
 
 // A Watcher watches the nodes of one run.
@@ -69,9 +71,10 @@ type Watcher struct {
 
 	mu      sync.Mutex // protects the fields below
 	objects []*object
+	added   []int        // the nodes that have a new object since the last look
 	marks   []mark       // since the last look
 	latest  map[any]mark // by root, since the last look; for replies
-	places  map[uintptr]string
+	places  map[uintptr]stack.Frame
 	judged  map[any]bool // the receivers that adopt has seen
 	scratch scratch
 	groups  []Group
@@ -95,7 +98,7 @@ func Start(o Options) *Watcher {
 	w := &Watcher{
 		Options: o,
 		latest:  make(map[any]mark),
-		places:  make(map[uintptr]string),
+		places:  make(map[uintptr]stack.Frame),
 		judged:  make(map[any]bool),
 	}
 	active.Store(w)
@@ -123,6 +126,7 @@ func (w *Watcher) add(o *object) (added bool) {
 	if t == nil || t.Kind() != reflect.Pointer || t.Elem().Kind() != reflect.Struct || path.Base(t.Elem().PkgPath()) != w.Lab {
 		return false
 	}
+	w.added = append(w.added, o.node)
 	i := slices.IndexFunc(w.objects, func(old *object) bool { return old.node == o.node && reflect.TypeOf(old.value) == t })
 	if i < 0 {
 		w.objects = append(w.objects, o)
@@ -135,20 +139,25 @@ func (w *Watcher) add(o *object) (added bool) {
 
 // Wrote notes an assignment. root is the pointer with which its left side begins, or nil. path is the rest of the left
 // side without indexes, such as "next[]". caller is the number of frames between Wrote and the student's code.
+// above is the number of lines by which the assignment begins above the call.
 //
 // The student's goroutines call Wrote, so it must not read their variables.
-func Wrote(root any, path string, isReceiver bool, caller int) {
+func Wrote(root any, path string, isReceiver bool, caller, above int) {
 	w := active.Load()
 	if w == nil {
 		return
 	}
 	var pc [1]uintptr
 	runtime.Callers(2+caller, pc[:])
-	m := mark{root: root, path: path, isReceiver: isReceiver, Moment: w.Now(), node: w.Node()}
+	m := mark{root: root, path: path, isReceiver: isReceiver, Moment: w.Now(), node: -1}
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if m.place = w.placeOf(pc[0]); m.place == "" {
+	if m.place = w.placeOf(pc[0]); m.place.Line == 0 {
 		return
+	}
+	m.place.Line -= above
+	if w.needsNode(m) {
+		m.node = w.Node()
 	}
 	if len(w.marks) == mostMarks {
 		w.marks = slices.Delete(w.marks, 0, mostMarks/2)
@@ -159,17 +168,24 @@ func Wrote(root any, path string, isReceiver bool, caller int) {
 	}
 }
 
+// needsNode reports whether the root of an assignment does not show which object may have changed. Only then is it
+// worth finding the node of the goroutine, which takes a stack trace.
+func (w *Watcher) needsNode(m mark) bool {
+	isStruct := m.root != nil && reflect.TypeOf(m.root).Elem().Kind() == reflect.Struct
+	return !isStruct || m.isReceiver && !w.judged[m.root]
+}
+
 // mostMarks limits the assignments that are kept between two looks, because a loop may never end.
 const mostMarks = 4096
 
-// placeOf returns the line of a program counter, such as "raft.go:88", or "" if it is not in the lab under test.
-func (w *Watcher) placeOf(pc uintptr) string {
+// placeOf returns the line of a program counter, or the zero Frame if it is not in the lab under test.
+func (w *Watcher) placeOf(pc uintptr) stack.Frame {
 	place, known := w.places[pc]
 	if !known {
 		f, _ := runtime.CallersFrames([]uintptr{pc}).Next()
 		withoutTypeArguments, _, _ := strings.Cut(f.Function, "[")
 		if strings.HasPrefix(path.Base(withoutTypeArguments), w.Lab+".") {
-			place = stack.Frame{File: f.File, Line: f.Line}.Position()
+			place = stack.Frame{Func: f.Function, File: f.File, Line: f.Line}
 		}
 		w.places[pc] = place
 	}
@@ -203,10 +219,12 @@ func (w *Watcher) Look() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for _, o := range w.objects {
-		if o.isNew || slices.ContainsFunc(w.marks, o.mayBeChangedBy) {
+		hasNewNeighbour := slices.Contains(w.added, o.node) // its snapshot must learn of the other object
+		if o.isNew || hasNewNeighbour || slices.ContainsFunc(w.marks, o.mayBeChangedBy) {
 			w.look(o, now)
 		}
 	}
+	w.added = w.added[:0]
 	w.adopt(now)
 	w.marks = w.marks[:0]
 	if len(w.latest) > mostRoots {
@@ -219,8 +237,7 @@ func (o *object) mayBeChangedBy(m mark) bool {
 	if m.node == o.node || m.root == nil && m.node < 0 {
 		return true
 	}
-	_, inside := o.last.pathOf(m.root)
-	return inside
+	return o.last.isReachedFrom(m.root)
 }
 
 // look adds the changes of an object.
@@ -228,7 +245,7 @@ func (w *Watcher) look(o *object, now Moment) {
 	if !o.alive() {
 		return
 	}
-	old, values := o.last, read(o.value, w.Lab)
+	old, values := o.last, w.read(o)
 	g := Group{Moment: now, Seen: now, Node: o.node, First: old == nil, Restart: o.isNew && old != nil}
 	o.last = values
 	o.isNew = false
@@ -260,6 +277,21 @@ func (w *Watcher) look(o *object, now Moment) {
 	w.groups = append(w.groups, g)
 }
 
+// read takes a snapshot of an object. It leaves out the other objects of the node, so that a change appears once.
+func (w *Watcher) read(o *object) *snapshot {
+	var apart []address
+	for _, other := range w.objects {
+		if other != o && other.node == o.node && other.alive() {
+			apart = append(apart, addressOf(other.value))
+		}
+	}
+	size := 0
+	if o.last != nil {
+		size = len(o.last.paths)
+	}
+	return read(o.value, &w.Options, apart, size)
+}
+
 // adopt adds the receivers of methods that no object leads to, such as a client, or a struct in a local variable of the
 // goroutine that owns a node's state. An incarnation has at most one of each type.
 func (w *Watcher) adopt(now Moment) {
@@ -284,6 +316,17 @@ func (w *Watcher) adopt(now Moment) {
 			w.look(o, now)
 		}
 	}
+}
+
+// Nodes returns the nodes that have a struct of the student, in ascending order.
+func (w *Watcher) Nodes() (nodes []int) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	for _, o := range w.objects {
+		nodes = append(nodes, o.node)
+	}
+	slices.Sort(nodes)
+	return slices.Compact(nodes)
 }
 
 // Groups returns all changes until now, in the order of their looks.

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"distlabs/labrpc/stack"
 )
 
 // A role cannot be printed, like a value whose String method takes a lock that is held.
@@ -32,12 +34,17 @@ type node struct {
 	waiting  map[int]chan int
 	dead     atomic.Bool
 	deadline time.Time
+	offset   time.Duration
+	heard    map[int]struct{ at time.Time }
+	attempt  *inner
 	foreign  *strings.Builder
 }
 
+var began = time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC)
+
 // watch starts a watcher that takes this package for the student's, and lets it see the first values of a node.
 func watch(t *testing.T) (*Watcher, *node) {
-	w := Start(Options{Lab: "fields", Now: func() Moment { return Moment{} }, Node: func() int { return 0 }})
+	w := Start(Options{Lab: "fields", Began: began, Now: func() Moment { return Moment{} }, Node: func() int { return 0 }})
 	t.Cleanup(w.Stop)
 	n := &node{next: make([]int, 3), seen: map[string]bool{"old": true}, waiting: make(map[int]chan int), foreign: new(strings.Builder)}
 	n.self = n
@@ -46,7 +53,7 @@ func watch(t *testing.T) (*Watcher, *node) {
 	return w, n
 }
 
-var places = regexp.MustCompile(`(watcher_test\.go)?:\d+`)
+var places = regexp.MustCompile(`(watcher_test\.go)?:\d+(, in [\w.]+)?`)
 
 // lines returns the changes for the screen, with "here" for each line of this file.
 func lines(w *Watcher, most int) (all []string) {
@@ -73,13 +80,17 @@ func TestChanges(t *testing.T) {
 		{"waiting[]", func(n *node) { n.waiting[3] = nil }, "waiting[3] = present (here)"},
 		{"dead", func(n *node) { n.dead.Store(true) }, "dead 0 → 1 (here)"},
 		{"name", func(n *node) { n.role = 1 }, "role 0 → 1"}, // a line is never guessed
-		{"deadline", func(n *node) { n.deadline = time.Now() }, ""},
+		{"deadline", func(n *node) { n.deadline = began.Add(420 * time.Millisecond) }, "deadline zero → 0.420s (here)"},
+		{"deadline", func(n *node) { n.deadline = began.Add(3 * time.Hour) }, "deadline zero → 3h0m0s (here)"},
+		{"offset", func(n *node) { n.offset = -15 * time.Minute }, "offset 0s → -15m0s (here)"},
+		{"heard", func(n *node) { n.heard = map[int]struct{ at time.Time }{2: {began}} }, "heard[2].at = 0.000s (here)"},
+		{"attempt", func(n *node) { n.attempt = new(inner) }, "attempt nil → present (here)"},
 		{"foreign", func(n *node) { n.foreign.WriteString("of another package") }, ""},
 		{"mu", func(n *node) { n.mu.Lock() }, ""},
 	} {
 		w, n := watch(t)
 		c.change(n)
-		Wrote(n, c.path, true, 0)
+		Wrote(n, c.path, true, 0, 0)
 		w.Look()
 		require.Equal(t, c.want, strings.Join(lines(w, 8), "\n"))
 	}
@@ -89,7 +100,7 @@ func TestTheEndOfALongStringChanges(t *testing.T) {
 	w, n := watch(t)
 	for _, length := range []int{100, 101} {
 		n.name = strings.Repeat("a", length)
-		Wrote(n, "name", true, 0)
+		Wrote(n, "name", true, 0, 0)
 		w.Look()
 	}
 	require.Equal(t, []string{"name changed (here)"}, lines(w, 1))
@@ -99,36 +110,84 @@ func TestTheEndOfALongStringChanges(t *testing.T) {
 func TestRepeatedChangesCountTwice(t *testing.T) {
 	w, n := watch(t)
 	n.role = 1
-	Wrote(n, "role", true, 0)
+	Wrote(n, "role", true, 0, 0)
 	w.Look()
 	for range 100 {
 		n.votes++
-		Wrote(n, "votes", true, 0)
+		Wrote(n, "votes", true, 0, 0)
 		w.Look()
 	}
 	require.Equal(t, []string{"role 0 → 1 (here)", "votes 98 → 99 (here)", "votes 99 → 100 (here)"}, lines(w, 8))
 	require.Equal(t, []string{"votes 99 → 100 (here)"}, lines(w, 1))
 }
 
+// During a long wait, each line counts once, also if it changes other elements or runs together with other lines.
+func TestFinalChanges(t *testing.T) {
+	w, n := watch(t)
+	for i := range 100 {
+		if i == 0 {
+			n.role = 1
+			Wrote(n, "role", true, 0, 0)
+		}
+		n.next[i%3]++
+		Wrote(n, "next[]", true, 0, 0)
+		w.Look()
+	}
+	final := Final(w.Groups(), 8)
+	require.Len(t, final, 2)
+	require.Equal(t, "role 0 → 1 (here)", places.ReplaceAllString(final[0].String(), "here"))
+	require.Equal(t, "next[0] 33 → 34 (here)", places.ReplaceAllString(final[1].String(), "here"))
+}
+
+func TestALineHasItsFunction(t *testing.T) {
+	at := func(file, function string, line int) stack.Frame {
+		return stack.Frame{Func: "distlabs/lab4-raft." + function, File: "/course/" + file, Line: line}
+	}
+	g := Group{Changes: []Change{
+		{Field: "a", New: "1", Place: at("raft.go", "Make", 5)},
+		{Field: "deadline", New: "0.420s", IsTime: true, Place: at("timer.go", "reset", 3)},
+		{Field: "b", New: "1", Place: at("raft.go", "Make", 6)},
+		{Field: "c", New: "1", Place: at("raft.go", "load", 20)},
+		{Field: "d", New: "1", Place: at("log.go", "add", 7)},
+	}}
+	const want = "a = 1 (raft.go:5, in Make), b = 1 (:6), c = 1 (:20, in load), d = 1 (log.go:7, in add), 1 more"
+	require.Equal(t, want, g.String())
+}
+
+// A struct may be served and also be a field of another one. It may be served later than the other one.
+func TestAChangeAppearsOnce(t *testing.T) {
+	w, n := watch(t)
+	n.attempt = &inner{votes: 1}
+	Wrote(n, "attempt", true, 0, 0)
+	w.Look()
+	before := lines(w, 8)
+	Add(0, n.attempt, func() bool { return true })
+	w.Look()
+	n.attempt.votes++
+	Wrote(n, "attempt.votes", true, 0, 0)
+	w.Look()
+	require.Equal(t, append(before, "votes 1 → 2 (here)"), lines(w, 8))
+}
+
 func TestRestartShowsWhatWasLost(t *testing.T) {
 	w, n := watch(t)
 	n.votes = 2
-	Wrote(n, "votes", true, 0)
+	Wrote(n, "votes", true, 0, 0)
 	w.Look()
 	Add(0, &node{next: n.next, seen: n.seen}, func() bool { return true })
 	w.Look()
-	require.Equal(t, []string{"after the restart, votes 2 → 0"}, lines(w, 1))
+	require.Equal(t, []string{"after the restart, votes 2 → 0, self present → nil"}, lines(w, 1))
 }
 
 func TestRepliesHaveTheirLine(t *testing.T) {
 	w, _ := watch(t)
 	set, untouched := new(inner), new(inner)
-	Wrote(set, "votes", false, 0)
+	Wrote(set, "votes", false, 0, 0)
 	Replied(0, 7, set)
 	Replied(0, 8, untouched)
 	require.Len(t, w.Replies(), 1)
 	require.EqualValues(t, 7, w.Replies()[0].Call)
-	require.Regexp(t, `^watcher_test\.go:\d+$`, w.Replies()[0].Place)
+	require.Regexp(t, `^watcher_test\.go:\d+, in TestRepliesHaveTheirLine$`, w.Replies()[0].Place.String())
 }
 
 // In lab 5, the Raft may be the staff's.
@@ -138,7 +197,7 @@ func TestOtherLabsAreNotWatched(t *testing.T) {
 	n := new(node)
 	Add(0, n, func() bool { return true })
 	n.votes++
-	Wrote(n, "votes", true, 0)
+	Wrote(n, "votes", true, 0, 0)
 	Replied(0, 1, n)
 	w.Look()
 	require.Empty(t, w.Groups())

@@ -28,29 +28,33 @@ function addToggle(parent, text, row, fill) {
 
 // addPlace adds a line number such as "raft.go:88". A click shows the code around it below the row, and calls onPlace.
 export function addPlace(parent, row, fields, place, onPlace) {
-  const [file, line] = place.split(":"), text = fields.code?.[file];
-  if (text === undefined) return addTo(parent, "span", place, "place");
-  const around = 7; // lines
+  const [file, line] = place.split(":"), text = fields.code?.[file], name = fields.functions?.[place];
+  if (text === undefined) return addTo(parent, "span", name ? `${place}, in ${name}` : place, "place");
+  const around = 5; // lines
   const button = addToggle(parent, place, row, (box) => {
+    if (name) addTo(box, "div", `in ${name}`, "function");
     const code = addTo(box, "pre");
-    code.tabIndex = 0; // it can scroll
     text.split("\n").forEach((words, i) => {
       if (Math.abs(i + 1 - line) > around) return;
       addTo(code, i + 1 === +line ? "mark" : "span", `${String(i + 1).padStart(4)}  ${words.replaceAll("\t", "  ")}\n`);
     });
+    box.scrollIntoView({ block: "nearest" });
     onPlace?.(place);
   });
   button.className = "place";
+  if (name) button.title = `in ${name}`;
   return button;
 }
 
 // fieldList returns the fields of a node at the position now, or undefined if it has none. Changes since the position
-// before are marked. A click on a field shows its history; goTo receives a change that the reader selects there.
+// before are marked and come first. The other fields follow, the one that has changed last first, and constants last.
+// A click on a field shows its history; goTo receives a change that the reader selects there.
 export function fieldList(fields, node, before, now, { goTo, onPlace }) {
   const changes = fields.changes.filter((c) => c.node === node), values = new Map();
-  for (const c of changes.filter((c) => isUntil(c, now))) {
+  for (const [i, c] of changes.filter((c) => isUntil(c, now)).entries()) {
     const field = values.get(c.field) ?? {};
     const isInitial = !field.last && !c.place;
+    field.recency = isInitial ? -1 : i;
     if (before ? isUntil(c, before) : isInitial) field.old = c;
     field.last = c;
     values.set(c.field, field);
@@ -58,13 +62,13 @@ export function fieldList(fields, node, before, now, { goTo, onPlace }) {
   if (values.size === 0) return undefined;
   const list = document.createElement("ul");
   list.className = "fields";
-  for (const [name, { old, last }] of values) {
+  for (const [name, { old, last }] of [...values].sort(([, a], [, b]) => b.recency - a.recency)) {
     const changed = old !== last && !!(old || last.place);
     if (!last.value && !changed) continue; // it was removed earlier
     const row = addTo(list, "li", undefined, changed ? "changed" : ""), line = addTo(row, "div");
     addToggle(line, name, row, (box) => addHistory(box, changes.filter((c) => c.field === name), last));
     addTo(line, "span", (changed && old?.value ? `${old.value} → ` : "= ") + (last.value ?? "none"));
-    if (changed && last.place) addPlace(line, row, fields, last.place, onPlace);
+    if (last.place) addPlace(line, row, fields, last.place, onPlace);
   }
   list.prepend(...list.querySelectorAll(".changed"));
   return list;

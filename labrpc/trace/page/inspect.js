@@ -8,6 +8,7 @@ function newInspector(data, makeView) {
   const scroll = byId("scroll"), plot = byId("plot"), detail = byId("detail");
   const inspector = {chosen: -1, past: new Set()};
   let near = -1, follow = "past";
+  document.body.classList.toggle("watched", !!data.fields);
 
   const view = makeView(() => inspector, () => { near = -1; dress(inspector.past); });
   inspector.view = view;
@@ -68,10 +69,13 @@ function newInspector(data, makeView) {
     detail.replaceChildren();
     if (i < 0) {
       element(detail, "p", data.events.length ? "Point at an event or an arrow to see its details and the events before it. Click to select it. Then use the arrow keys to go to other events." : "", "hint");
+      if (data.fields && data.violation >= 0) tellFieldsAtViolation();
       return;
     }
     const e = data.events[i];
     element(detail, "h2", (e.id ? "Event " + e.id + ": " : "") + e.kind);
+    if (data.fields && i === data.violation) tellFieldsAtViolation();
+    else if (data.fields) tellFields(i);
     const list = element(detail, "dl");
     const fact = (name, value) => { element(list, "dt", name); return element(list, "dd", value); };
     const link = (parent, j, words) => {
@@ -100,33 +104,45 @@ function newInspector(data, makeView) {
     }
     fact("before it", (pastOf(data, i).size - 1).toLocaleString("en") + " events in this page");
     if (i === inspector.chosen) followButtons(i);
-    if (data.fields) tellFields(i);
   }
 
-  // tellFields adds the student's variables after event i. For the violation, these are the variables after its cause.
-  function tellFields(i) {
-    const at = i === data.violation && causeOf(data, i) >= 0 ? causeOf(data, i) : i, e = data.events[at];
-    const onPlace = place => { if (parent !== window) parent.postMessage({place}, "*"); };
+  const onPlace = place => { if (parent !== window) parent.postMessage({place}, "*"); };
+  const position = event => event && {after: event.id, at: event.at};
+
+  // tellFieldsAtViolation adds the variables of the nodes that the failure is about, or else those after its cause.
+  function tellFieldsAtViolation() {
+    const most = 3, now = position(data.events[data.violation]), cause = causeOf(data, data.violation);
+    if (data.fields.nodes) for (const node of data.fields.nodes.slice(0, most)) addFields(node, now, now);
+    else tellFields(cause >= 0 ? cause : data.violation);
+  }
+
+  // tellFields adds the student's variables after an event.
+  function tellFields(at) {
+    const e = data.events[at];
     const reply = e.reply && isMessage(e) && data.fields.replies?.[e.call];
     if (reply) {
       const row = element(detail, "div"), line = element(row, "p", "The reply was set at ");
       addPlace(line, row, data.fields, reply, onPlace);
     }
     if (e.node < 0 || e.kind === "drop" || e.kind === "crash") return;
-    const position = event => event && {after: event.id, at: event.at};
     // The changes that lead to a message are also marked at the message.
     let before = data.stepBefore[at];
     if (e.kind !== "deliver" && e.kind !== "duplicate") {
       while (before >= 0 && data.events[before].at === e.at) before = data.stepBefore[before];
     }
+    addFields(e.node, position(data.events[before]), position(e));
+  }
+
+  // addFields adds the variables of a node at the position now, and marks the changes since the position before.
+  function addFields(node, before, now) {
     const goTo = change => {
       const after = data.events.findIndex(f => f.node === change.node && f.kind !== "drop" &&
         (f.id > change.after || f.id === change.after && f.at >= change.at));
       if (after >= 0) inspector.choose(after, true);
     };
-    const list = fieldList(data.fields, e.node, position(data.events[before]), position(e), {goTo, onPlace});
+    const list = fieldList(data.fields, node, before, now, {goTo, onPlace});
     if (!list) return;
-    element(detail, "h2", "Your variables on " + nameOf(data, e.node), "variables");
+    element(detail, "h2", "Your variables on " + nameOf(data, node), "variables");
     detail.append(list);
   }
 
