@@ -186,7 +186,8 @@ var ruleRow = regexp.MustCompile("(?m)^\\| `([A-Za-z0-9]+)` \\|.*$")
 
 // The tables of a handout contain the statement of each rule of the lab. The flag -update
 // writes the statements into the tables. It adds the row of a new rule below that of the rule
-// before it in AllRules. A rule that several parts share may have a row for each of them.
+// before it in AllRules. A rule that several parts share may have a row for each of them. Words about
+// a later part may be marked.
 func TestTablesOfRules(t *testing.T) {
 	for lab, whole := range handouts(t) {
 		t.Run(lab, func(t *testing.T) {
@@ -209,7 +210,11 @@ func TestTablesOfRules(t *testing.T) {
 						left = slices.Delete(left, i, i+1)
 					}
 					require.Contains(t, statements, name, "it is not a rule of the lab")
-					return fmt.Sprintf("| `%s` | %s |", name, statements[name])
+					current := fmt.Sprintf("| `%s` | %s |", name, statements[name])
+					if mark.ReplaceAllString(row, "") == current {
+						return row // with its marks
+					}
+					return current
 				})
 				if *update {
 					require.NoError(t, os.WriteFile(page, []byte(updated), 0o666))
