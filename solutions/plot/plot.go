@@ -1,5 +1,5 @@
-// Package plot draws the figures of the handouts as SVG: charts, and diagrams of runs with
-// an arrow for each message.
+// Package plot draws the figures of the handouts as SVG: charts, diagrams of runs with
+// an arrow for each message, and drawings of structures.
 package plot
 
 import (

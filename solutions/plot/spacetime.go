@@ -26,7 +26,7 @@ type Diagram struct {
 	Title       string
 	Lanes       []string // the names of nodes 0, 1, 2 and so on
 	From, Until time.Duration
-	Kinds       []Kind // the messages that are shown
+	Kinds       []Kind // the messages that are shown, at most four
 
 	// These functions may be nil.
 	Bar   func(e trace.Event) (begins, ends bool) // reports whether a bar begins or ends at e
@@ -100,8 +100,13 @@ func (d Diagram) Draw(events []trace.Event) string {
 	fmt.Fprintf(&b, `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %.0f %.0f" role="img" aria-label="%s">`+"\n",
 		width, d.y(len(d.Lanes)-1)+margin, d.Title)
 	b.WriteString(laneStyle)
+	apart := 190.0 // the entries of the legend
+	if len(d.Kinds) > 3 {
+		b.WriteString(fourthKindStyle)
+		apart = 140
+	}
 	for i, kind := range d.Kinds {
-		x := laneLeft + 10 + 190*float64(i)
+		x := laneLeft + 10 + apart*float64(i)
 		fmt.Fprintf(&b, `<line x1="%.0f" y1="20" x2="%.0f" y2="20" class="k%d" marker-end="url(#h%d)"/>`+
 			`<text x="%.0f" y="25">%s</text>`+"\n",
 			x, x+34, i, i, x+44, kind.Name)
@@ -196,4 +201,11 @@ text { fill: #ddd; } line { stroke: #777; } line.bar { stroke: #aaa; }
 <marker id="h0" viewBox="0 0 10 10" refX="10" refY="5" markerWidth="8" markerHeight="8" orient="auto"><path d="M0 0 10 5 0 10z"/></marker>
 <marker id="h1" viewBox="0 0 10 10" refX="10" refY="5" markerWidth="8" markerHeight="8" orient="auto"><path d="M0 0 10 5 0 10z"/></marker>
 <marker id="h2" viewBox="0 0 10 10" refX="10" refY="5" markerWidth="8" markerHeight="8" orient="auto"><path d="M0 0 10 5 0 10z"/></marker>
+`
+
+const fourthKindStyle = `<style>
+.k3 { stroke: #7b3f9d; } #h3 path { fill: #7b3f9d; }
+@media (prefers-color-scheme: dark) { .k3 { stroke: #c9a0e4; } #h3 path { fill: #c9a0e4; } }
+</style>
+<marker id="h3" viewBox="0 0 10 10" refX="10" refY="5" markerWidth="8" markerHeight="8" orient="auto"><path d="M0 0 10 5 0 10z"/></marker>
 `

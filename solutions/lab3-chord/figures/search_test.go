@@ -7,17 +7,14 @@ import (
 	"strconv"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"distlabs/lab3-chord/chordapi"
 	"distlabs/lab3-chord/searchtest"
 	"distlabs/labrpc"
-	"distlabs/labrpc/trace"
 	chord "distlabs/solutions/lab3-chord"
 	"distlabs/solutions/plot"
-	"distlabs/solutions/plot/plottest"
 )
 
 // costs contains the results of several searches, on average.
@@ -169,36 +166,4 @@ func TestHandoutSearch(t *testing.T) {
 		plot.Panel{Title: "Peers that a search reaches", X: peers, Series: scope,
 			Y: plot.Axis{Name: "fraction of the peers", Low: 0, High: 1.05, Ticks: []float64{0, 0.2, 0.4, 0.6, 0.8, 1},
 				Show: func(v float64) string { return fmt.Sprintf("%.0f %%", 100*v) }}})
-}
-
-// TestHandoutFlood draws a query that floods the network, and its answer.
-func TestHandoutFlood(t *testing.T) {
-	r := plottest.Record(t)
-	g := searchtest.Gnutella{Graph: searchtest.Graph{{1, 2}, {0, 2, 3}, {0, 1, 3}, {1, 2, 4}, {3}},
-		Songs: map[labrpc.NodeID]chordapi.Share{4: searchtest.Songs("Help.mp3")}}
-	var from time.Duration
-	searchtest.RunGnutella(t, chord.NewLibrary, chord.NewServent, g, func(o *searchtest.Overlay) {
-		o.Check(r)
-		from = o.Now()
-		s := o.Search(0, "help")
-		o.ExpectFloodCost(s)
-		o.Get(0, s.Hits[0]).Succeeds()
-	})
-	for hop := range 3 { // each takes 10 ms; servent 0 has the first lane
-		r.Events = append(r.Events, trace.Event{
-			At:     from + time.Duration(hop)*10*time.Millisecond,
-			Method: fmt.Sprintf("TTL %d", chordapi.DefaultTTL-hop),
-		})
-	}
-	d := plot.Diagram{Title: "servent 0 searches for a file of servent 4",
-		From: from - 2*time.Millisecond, Until: from + 75*time.Millisecond,
-		Lanes: []string{"servent 0", "servent 1", "servent 2", "servent 3", "servent 4"},
-		Kinds: []plot.Kind{{Method: "Servent.Query", Name: "QUERY"}, {Method: "Servent.Hit", Name: "HIT"}},
-		Label: func(e trace.Event) string {
-			if strings.HasPrefix(e.Method, "TTL") {
-				return e.Method
-			}
-			return ""
-		}}
-	plottest.Figure(t, "lab3-chord", "lab3-flood", d.Draw(r.Events))
 }

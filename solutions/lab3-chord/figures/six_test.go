@@ -36,13 +36,14 @@ func TestHandoutSix(t *testing.T) {
 	d := plot.Diagram{
 		Title: "node 6 joins through node 1",
 		From:  from - 2*time.Millisecond,
-		Until: r.Events[i].At + 12*time.Millisecond, // without the finger table
+		Until: r.Events[i].At + 14*time.Millisecond, // without the finger table
 		Kinds: []plot.Kind{
 			{Method: "Chord.Next", Name: "Next", Replies: true},
 			{Method: "Chord.Notify", Name: "Notify", Replies: true},
 			{Method: "Chord.Take", Name: "Take"},
+			{Method: "Chord.NewSuccessor", Name: "NewSuccessor"},
 		},
-		Dot: func(e trace.Event) bool { return arrives(e, "Chord.NewSuccessor") },
+		Dot: func(e trace.Event) bool { return arrives(e, "Chord.Take") },
 		Label: func(e trace.Event) string {
 			switch {
 			case e.Kind == trace.Deliver && e.Reply && e.Method == "Chord.Next" && e.From == lane[4]:
