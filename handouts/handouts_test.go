@@ -292,7 +292,7 @@ func TestCommandsExist(t *testing.T) {
 	}
 	makefile := read(t, "../Makefile")
 	pages := handouts(t)
-	pages["testing.md"] = ours(t, "testing.md")
+	pages["the pages for all labs"] = ours(t, "testing.md") + ours(t, "tools.md")
 	for name, text := range pages {
 		commands := command.FindAllStringSubmatch(text, -1)
 		require.NotEmpty(t, commands, name)

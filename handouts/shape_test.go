@@ -86,8 +86,9 @@ func checkMarkedRules(t *testing.T, section string) {
 	t.Errorf("there is no fold %q", rulesSummary)
 }
 
-// A release may lack any lab, so the page for all labs names none, except in text that a release leaves out.
-func TestTestingPageFitsAllLabs(t *testing.T) {
-	always := regexp.MustCompile(`(?m)^.*<!-- only .*$|<!-- if .*?<!-- end -->`).ReplaceAllString(ours(t, "testing.md"), "")
+// A release may lack any lab, so the pages for all labs name none, except in text that a release leaves out.
+func TestCommonPagesFitAllLabs(t *testing.T) {
+	common := ours(t, "testing.md") + ours(t, "tools.md")
+	always := regexp.MustCompile(`(?m)^.*<!-- only .*$|<!-- if .*?<!-- end -->`).ReplaceAllString(common, "")
 	require.NotRegexp(t, `\b[Ll]abs? ?\d|\b\d[A-Z]\b|\bTest\w+\d[A-Z]\b`, always)
 }

@@ -23,7 +23,7 @@ func TestAHandoutHasSeveralPages(t *testing.T) {
 	dir := t.TempDir()
 	require.NoError(t, disk.WriteAll(dir, map[string][]byte{
 		"lab1-toy.md": []byte("# Lab 1\n\n[B](lab1-b.md), [A](lab1-a.md#steps), [code](../lab1-toy/toy.go)\n\n" +
-			"<details>\n<summary>Moved</summary>\n\n### [Steps](lab1-a.md#steps)\n\n</details>\n"),
+			`<a id="moved" href="lab1-a.md#steps"></a>` + "\n"),
 		"lab1-a.md": []byte("# 1A: a\n\n## Steps\n\n<details>\n<summary>Rules</summary>\n\n" +
 			"| rule | requirement |\n|---|---|\n| `NoLoss` | Nothing is lost. |\n\n</details>\n"),
 		"lab1-b.md": []byte("# 1B: b\n\n## Steps\n\nSee `NoLoss` and `Quick`.\n"),
@@ -32,7 +32,7 @@ func TestAHandoutHasSeveralPages(t *testing.T) {
 	require.NoError(t, err)
 	require.Contains(t, h.Body, `<a href="#1b-b">B</a>, <a href="#steps-1">A</a>, code`)
 	require.Contains(t, h.Body, `<h2 id="steps-1">Steps</h2>`+"\n<details>\n<summary>Rules</summary>")
-	require.NotContains(t, h.Body, "Moved")
+	require.NotContains(t, h.Body, `id="moved"`)
 	require.Equal(t, "rule-NoLoss", h.Place("NoLoss", ""))
 	require.Equal(t, "steps", h.Place("Quick", ""))
 	require.Equal(t, "Nothing is lost.", h.Statement("NoLoss"))

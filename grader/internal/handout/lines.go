@@ -74,15 +74,10 @@ func (l line) heading() string {
 	return inlineLink.ReplaceAllString(l.text[l.level()+1:], "$1")
 }
 
-var movedHeading = regexp.MustCompile(`^#+ \[[^\[\]]*\]\([^)\s]+\)$`)
-
-// moved reports whether a line is a heading that is only a link. It keeps the anchor of a section that has moved.
-func (l line) moved() bool { return l.level() > 0 && movedHeading.MatchString(l.text) }
-
 // subject returns the part that a heading names, or the first word of a row. It returns "" for other lines.
 func (l line) subject() string {
 	m := rowName.FindStringSubmatch(l.text)
-	if l.level() > 0 && !l.moved() {
+	if l.level() > 0 {
 		m = partTitle.FindStringSubmatch(l.heading())
 	}
 	if m == nil {
@@ -110,39 +105,22 @@ func endOf(lines []line, begin int) int {
 	return len(lines)
 }
 
-// unlink replaces the links whose destinations are gone by their text.
+// unlink replaces the links whose destinations are gone by their text, and cuts the anchors that lead there.
 func unlink(lines []line, gone func(destination string) bool) {
 	for i, l := range lines {
+		if to := l.movedTo(); to != "" && gone(to) {
+			lines[i].cut = true
+		}
 		if l.code || !strings.Contains(l.text, "](") {
 			continue
 		}
 		lines[i].text = inlineLink.ReplaceAllStringFunc(l.text, func(link string) string {
 			if m := inlineLink.FindStringSubmatch(link); gone(m[2]) {
-				lines[i].cut = l.cut || l.moved()
 				return m[1]
 			}
 			return link
 		})
 	}
-}
-
-// WithoutMoved returns a page without the folds that only list sections that have moved. A document that
-// contains all pages of a handout does not need them.
-func WithoutMoved(page []byte) []byte {
-	lines := split(string(page))
-	begin := -1 // the first line of a fold that contains nothing else so far
-	for i, l := range lines {
-		switch {
-		case l.text == "<details>" && !l.code:
-			begin = i
-		case l.text == "</details>" && begin >= 0:
-			cutAll(lines[begin : i+1])
-			begin = -1
-		case l.text != "" && !l.moved() && !strings.HasPrefix(l.text, "<summary>"):
-			begin = -1
-		}
-	}
-	return join(lines)
 }
 
 func cutAll(lines []line) {

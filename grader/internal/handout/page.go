@@ -4,8 +4,12 @@
 //	page := handout.Parse(pages["handouts/lab4-raft.md"], make(handout.IDs))
 //	body, err := page.Render(addresses)
 //
-// A page is Markdown as on GitHub. The only HTML that it may contain is details and summary. Comments
-// are left out, and other HTML is shown as text.
+// A page is Markdown as on GitHub. The only HTML that it may contain is details, summary, and the invisible anchor
+// of a section that has moved:
+//
+//	<a id="old-heading" href="page.md#new-heading"></a>
+//
+// Comments are left out, and other HTML is shown as text.
 package handout
 
 import (
@@ -27,7 +31,7 @@ import (
 
 // A Page is a parsed page.
 type Page struct {
-	Headings []Heading // except headings that are only a link, which keep the anchors of moved sections
+	Headings []Heading
 	Rules    []Rule
 	Mentions map[string]string // maps a name in backquotes to the id of the heading before its first mention
 
@@ -84,11 +88,11 @@ func Parse(source []byte, taken IDs) *Page {
 	var last, section Heading
 	for _, n := range nodes(p.doc) {
 		switch n := n.(type) {
-		case *ast.Heading:
-			if n.ChildCount() == 1 && n.FirstChild().Kind() == ast.KindLink {
-				identify(n, slug(p.words(n)))
-				continue
+		case *ast.RawHTML:
+			if link, fragment := p.replaceMoved(n); link != nil {
+				identify(link, fragment)
 			}
+		case *ast.Heading:
 			last = Heading{Level: n.Level, Text: p.words(n)}
 			last.ID = identify(n, slug(last.Text))
 			p.Headings = append(p.Headings, last)

@@ -19,6 +19,10 @@ func TestRender(t *testing.T) {
 		"an attribute":          {"<details ontoggle=x()>", "&lt;details ontoggle=x()&gt;"},
 		"HTML in a line":        {"a <b>c<!-- d -->", "<p>a &lt;b&gt;c</p>"},
 		"a link to a script":    {"[a](javascript:x())", `<p><a href="">a</a></p>`},
+		"a section that has moved": {
+			`<a id="old" href="b.md#new"></a>`,
+			`<p><a href="b.md#new" hidden="" id="old"></a></p>`,
+		},
 		"a figure": {
 			"![a](b.svg)",
 			`<p><span class="figure on-white" tabindex="0"><img alt="a" src="here/b.svg"></span></p>`,

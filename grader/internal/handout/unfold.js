@@ -1,9 +1,11 @@
 "use strict";
 
-// unfold opens the folds around the place with this fragment, and scrolls to it.
+// unfold opens the folds around the place with this fragment, and scrolls to it. If the place is the hidden link of
+// a section that has moved, unfold follows it.
 function unfold(fragment) {
   const place = document.getElementById(decodeURIComponent(fragment.slice(1)));
   if (!place) return;
+  if (place.matches("a[hidden]")) return location.replace(place.href);
   for (let fold = place.closest("details"); fold; fold = fold.parentElement.closest("details")) {
     fold.open = true;
   }
