@@ -1,5 +1,5 @@
-// Package labgob encodes and decodes values with encoding/gob and reports two
-// mistakes that gob does not report.
+// Package labgob encodes and decodes values in the format of encoding/gob, and
+// reports two mistakes that gob does not report.
 //
 // Use it for the state that a node writes to its disk:
 //
@@ -30,7 +30,6 @@
 package labgob
 
 import (
-	"encoding/gob"
 	"errors"
 	"fmt"
 	"io"
@@ -41,13 +40,13 @@ import (
 	"distlabs/labgob/wire"
 )
 
-// A LabEncoder writes values like a [gob.Encoder]. Several goroutines may use it.
+// A LabEncoder writes values like an [encoding/gob.Encoder], but equal values always have the
+// same bytes. Several goroutines may use it.
 type LabEncoder struct {
 	w io.Writer
 
-	mu     sync.Mutex // protects the fields below
+	mu     sync.Mutex // protects the field below
 	stream wire.Stream
-	gob    *gob.Encoder // continues the stream after a value that it must encode; otherwise nil
 }
 
 // NewEncoder returns an encoder that writes to w.
@@ -65,23 +64,8 @@ func (enc *LabEncoder) EncodeValue(v reflect.Value) (err error) {
 	defer recovered(&err, "encoded", v.Type())
 	enc.mu.Lock()
 	defer enc.mu.Unlock()
-	value := v.Interface()
-	if enc.gob == nil {
-		if ok, err := enc.stream.Write(enc.w, value); ok {
-			return err
-		}
-	}
-	if !wire.Valid(value) {
-		// Marshal reports the mistakes. It refuses values on which gob would panic or
-		// overflow the stack.
-		if _, err := wire.Marshal(value); err != nil {
-			return err
-		}
-	}
-	if enc.gob == nil {
-		enc.gob = enc.stream.Continue(enc.w)
-	}
-	return enc.gob.EncodeValue(v)
+	_, err = enc.stream.Write(enc.w, v.Interface())
+	return err
 }
 
 // recovered turns a panic in gob, or in a method of the type, into an error.

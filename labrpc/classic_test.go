@@ -2,13 +2,13 @@ package labrpc_test
 
 import (
 	"bytes"
-	"encoding/gob"
 	"slices"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/labgob"
 	"distlabs/labrpc"
 	"distlabs/labrpc/simtest"
 )
@@ -44,12 +44,12 @@ func TestClassicReliableIsInstant(t *testing.T) {
 	})
 }
 
-// Messages are counted with the bytes that a new gob encoder would write.
+// Messages are counted with the bytes that a new encoder of labgob would write.
 func TestClassicCountsBytesAsGob(t *testing.T) {
 	classic(t, func(w *simtest.World, net *labrpc.Network, d *desk, end *labrpc.ClientEnd) {
 		ask(w, end, 7)
 		var buf bytes.Buffer
-		require.NoError(w, gob.NewEncoder(&buf).Encode(&Slip{7}))
+		require.NoError(w, labgob.NewEncoder(&buf).Encode(&Slip{7}))
 		require.EqualValues(w, 2*buf.Len(), net.GetTotalBytes())
 	})
 }

@@ -3,7 +3,6 @@ package swarmtest
 import (
 	"bytes"
 	"crypto/sha1"
-	"encoding/gob"
 	"fmt"
 	"slices"
 	"testing"
@@ -11,6 +10,7 @@ import (
 
 	"distlabs/lab3-chord/chordapi"
 	"distlabs/lab3-chord/peertest"
+	"distlabs/labgob"
 	"distlabs/labrpc"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/trace"
@@ -49,7 +49,7 @@ func newFile(name string, chunks int, rest bool) (chordapi.Metainfo, [][]byte) {
 		meta.Chunks = append(meta.Chunks, sha1.Sum(data))
 	}
 	var all bytes.Buffer
-	if err := gob.NewEncoder(&all).Encode(meta); err != nil {
+	if err := labgob.NewEncoder(&all).Encode(meta); err != nil {
 		panic(fmt.Sprintf("chordtest: encode Metainfo: %v", err))
 	}
 	meta.InfoHash = sha1.Sum(all.Bytes())

@@ -37,10 +37,7 @@ func newSendPlan(word unsafe.Pointer, t reflect.Type) *sendPlan {
 	})
 	if plan.err == nil {
 		plan.name = registeredName(t)
-		plan.preamble = preambleOf(plan.root.typ)
-		if id := basicTypes[plan.root.op]; id > 0 {
-			plan.preamble.id = zigzag(id)
-		}
+		plan.preamble = preambleOf(plan.root)
 	}
 	return plan
 }

@@ -348,9 +348,6 @@ func selfReceiver(t reflect.Type, indir int, p unsafe.Pointer) (_ reflect.Value,
 }
 
 func (e *encoder) self(n *sender, p unsafe.Pointer) {
-	if e.stream != nil {
-		panic(unfit)
-	}
 	v, ok := selfReceiver(n.typ, n.raw.EncIndir, p)
 	if !ok {
 		e.fail("is a nil pointer, which cannot be encoded; use a value")
@@ -371,9 +368,6 @@ func (e *encoder) self(n *sender, p unsafe.Pointer) {
 
 // complain reports the lower-case fields of the plan's type.
 func (e *encoder) complain(plan *sendPlan) {
-	if e.stream != nil {
-		panic(unfit)
-	}
 	if e.tracing {
 		return
 	}
@@ -382,6 +376,17 @@ func (e *encoder) complain(plan *sendPlan) {
 		where = "the reply of " + e.method
 	}
 	gobtype.Complain(plan.typ, plan.lower, where)
+}
+
+// whole encodes the value at p and reports its lower-case fields. An error names the place.
+func (e *encoder) whole(plan *sendPlan, p unsafe.Pointer) error {
+	if len(plan.lower) > 0 {
+		e.complain(plan)
+	}
+	if err := e.encode(plan, p); err != nil {
+		return explain(plan, p, err)
+	}
+	return nil
 }
 
 // encode encodes the value at p. If this fails or a method of a type panics, it

@@ -272,11 +272,14 @@ func compare(t *testing.T, seed uint64) (sent, received bool) {
 		return false, false
 	}
 	require.NoError(t, err, "seed %d: %s", seed, from)
+	var own bytes.Buffer
+	_, err = new(wire.Stream).Write(&own, src.Interface())
+	require.NoError(t, err, "seed %d: %s", seed, from)
 	slack := 0
 	if holdsInterface(from, nil) {
-		slack = 16 + stream.Len()/2 // wire's size is not exact
+		slack = 16 + own.Len()/2 // the size is not exact
 	}
-	require.InDelta(t, stream.Len(), msg.Size(), float64(slack), "seed %d: size of %s", seed, from)
+	require.InDelta(t, own.Len(), msg.Size(), float64(slack), "seed %d: size of %s", seed, from)
 
 	to := from
 	if !m.oneIn(3) {

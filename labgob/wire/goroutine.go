@@ -13,8 +13,15 @@ import (
 //
 // The caller makes the channel, so hidden also works in a synctest bubble.
 //
+// Without the race detector, hidden calls f directly. Waiting would let other goroutines go
+// first, but only in the run of a process that first uses a type.
+//
 //go:norace
 func hidden(f func()) {
+	if !raceEnabled {
+		f()
+		return
+	}
 	done := make(chan struct{})
 	raceDisable()
 	go run(f, done)
@@ -69,8 +76,8 @@ func compileNamedType(from *dialect, k key, name string) {
 	})
 }
 
-// The registry of types and package gob have locks, which students' goroutines use as well. So
-// the following functions need a hidden goroutine of their own, also when a plan is compiled.
+// The registry of types has a lock, which students' goroutines use as well. So the following
+// functions need a hidden goroutine of their own, also when a plan is compiled.
 
 // registeredName returns the name under which t is registered, or "".
 //
@@ -88,14 +95,6 @@ func registeredName(t reflect.Type) string {
 func registeredType(name string) (t reflect.Type) {
 	hidden(func() { t = gobtype.TypeOf(name) })
 	return t
-}
-
-//go:norace
-func preambleOf(t reflect.Type) (p preamble) {
-	base, indir := strip(t)
-	hidden(func() { p = measure(pointers(base, indir)) })
-	p.types = cloneString(p.types)
-	return p
 }
 
 // cloneString returns a copy that any goroutine may read.

@@ -1,53 +1,19 @@
 package wire
 
-import (
-	"bytes"
-	"encoding/gob"
-	"reflect"
-)
-
-// A preamble is what a new gob encoder writes in addition to a value. Gob numbers types in
-// the order in which a process first uses them, so preambles differ between processes.
+// A preamble holds the sizes of what a new [Stream] writes in addition to a value, in bytes.
 type preamble struct {
-	types string // the definitions of the types
-	id    uint64 // the number of the type, as it is encoded
+	definitions int // of the type, and of the types within it
+	number      int // of the type
 }
 
-// basicTypes has the numbers that gob documents.
-var basicTypes = map[op]int64{
-	opBool: 1, opInt: 2, opUint: 3, opFloat: 4, opBytes: 5, opString: 6, opComplex: 7, opInterface: 8,
+// preambleOf returns the preamble of the values of a type.
+func preambleOf(n *sender) preamble {
+	var types typeTable
+	number := types.define(n)
+	return preamble{definitions: len(types.appendDefinitions(nil, 0)), number: uintSize(zigzag(number))}
 }
 
-// A place is a type that no other package can use.
-type place int8
-
-// measure returns the preamble of values of type t, which is the type of a sender. It lets
-// gob encode an empty map of them, because that calls no method of t, and leaves out the
-// definition of the map.
-func measure(t reflect.Type) (p preamble) {
-	var out bytes.Buffer
-	if gob.NewEncoder(&out).EncodeValue(reflect.New(reflect.MapOf(reflect.TypeFor[place](), t))) != nil {
-		return p
-	}
-	b := out.Bytes()
-	for first := true; ; first = false {
-		length, body := ReadUint(b, 0)
-		id, _ := ReadUint(b, body)
-		if id&1 == 0 { // the map itself; a definition has a negative number
-			return p
-		}
-		end := body + int(length)
-		if !first {
-			if p.types == "" {
-				p.id = zigzag(-unzigzag(id))
-			}
-			p.types += string(b[:end])
-		}
-		b = b[end:]
-	}
-}
-
-// A sizer counts what gob would write in addition to our bytes. It does not take into
+// A sizer counts what a Stream would write in addition to a message. It does not take into
 // account that two types of a message may have definitions in common.
 type sizer struct {
 	extra int
@@ -56,14 +22,14 @@ type sizer struct {
 
 // dynamic counts the preamble of a value in an interface, which takes n bytes.
 func (s *sizer) dynamic(plan *sendPlan, n int) {
-	s.extra += uintSize(plan.preamble.id) + uintSize(uint64(n))
+	s.extra += plan.preamble.number + uintSize(uint64(n))
 	for i, seen := range s.seen {
 		if seen == plan {
 			return
 		}
 		if seen == nil {
 			s.seen[i] = plan
-			s.extra += len(plan.preamble.types)
+			s.extra += plan.preamble.definitions
 			return
 		}
 	}
@@ -71,6 +37,6 @@ func (s *sizer) dynamic(plan *sendPlan, n int) {
 
 // total returns the size of a message whose value takes n bytes.
 func (s *sizer) total(plan *sendPlan, n int) int {
-	n += s.extra + uintSize(plan.preamble.id)
-	return len(plan.preamble.types) + uintSize(uint64(n)) + n
+	n += s.extra + plan.preamble.number
+	return plan.preamble.definitions + uintSize(uint64(n)) + n
 }

@@ -8,10 +8,13 @@ import (
 	"bytes"
 	"encoding/gob"
 	"errors"
+	"hash/crc32"
+	"io"
 	"math/rand/v2"
 	"reflect"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -19,14 +22,13 @@ import (
 	"distlabs/labgob/wire"
 )
 
-// compareStream writes random values, some of them of the same type, to a stream of gob and to one
-// of wire. It returns how many values wire has encoded itself.
-func compareStream(t *testing.T, seed uint64) (fast int) {
+// compareStream writes random values, some of them of the same type, to a stream of gob and to one of wire. A gob decoder
+// must read the same values from both. It returns the number of these values.
+func compareStream(t *testing.T, seed uint64) (compared int) {
 	m := maker{rand.New(rand.NewPCG(seed, 3))}
-	var want, got, mixed bytes.Buffer
-	reference, product := gob.NewEncoder(&want), labgob.NewEncoder(&mixed)
-	var s wire.Stream
-	fits := true // the stream of wire is not over
+	var theirs, ours bytes.Buffer
+	reference, product := gob.NewEncoder(&theirs), labgob.NewEncoder(&ours)
+	fromTheirs, fromOurs := gob.NewDecoder(&theirs), gob.NewDecoder(&ours)
 	var typ reflect.Type
 	for range 4 {
 		if typ == nil || m.oneIn(2) {
@@ -35,59 +37,101 @@ func compareStream(t *testing.T, seed uint64) (fast int) {
 		v := reflect.New(typ)
 		m.fill(v.Elem(), 6)
 		fillPointers(v.Elem())
-		if entries(v) > 1 || guarded(func() error { return gob.NewEncoder(new(bytes.Buffer)).EncodeValue(v) }) != nil {
-			continue // gob's order of the entries is random, and it writes a part of a value that it refuses
+		if guarded(func() error { return gob.NewEncoder(io.Discard).EncodeValue(v) }) != nil {
+			continue // gob writes a part of a value that it refuses
 		}
 		require.NoError(t, reference.EncodeValue(v))
-		err := guarded(func() error { return product.EncodeValue(v) })
-		require.False(t, errors.Is(err, errPanic))
-		if err != nil {
-			return fast // labgob refuses more than gob
+		require.NoError(t, product.EncodeValue(v), "seed %d: %s", seed, typ)
+		want, got := reflect.New(typ), reflect.New(typ)
+		if guarded(func() error { return fromTheirs.DecodeValue(want) }) != nil {
+			return compared
 		}
-		require.Equal(t, want.Bytes(), mixed.Bytes(), "seed %d: %s", seed, typ)
-		if fits {
-			fits, err = s.Write(&got, v.Interface())
-			require.NoError(t, err)
-			if fits {
-				fast++
-				require.Equal(t, want.Bytes(), got.Bytes(), "seed %d: %s", seed, typ)
-			}
-		}
+		require.NoError(t, fromOurs.DecodeValue(got), "seed %d: %s", seed, typ)
+		require.Equal(t, hashOf(t, want), hashOf(t, got), "seed %d: %s", seed, typ)
+		compared++
 	}
-	return fast
+	return compared
 }
 
-// entries returns the size of the largest map in v.
-func entries(v reflect.Value) (n int) {
-	switch v.Kind() {
-	case reflect.Pointer, reflect.Interface:
-		if !v.IsNil() {
-			return entries(v.Elem())
-		}
-	case reflect.Struct:
-		for _, f := range v.Fields() {
-			n = max(n, entries(f))
-		}
-	case reflect.Slice, reflect.Array:
-		for i := range v.Len() {
-			n = max(n, entries(v.Index(i)))
-		}
-	case reflect.Map:
-		n = v.Len()
-		for _, elem := range v.Seq2() {
-			n = max(n, entries(elem))
-		}
-	}
-	return n
+// hashOf returns a hash by which values can be compared, even if they contain NaN.
+func hashOf(t *testing.T, v reflect.Value) uint64 {
+	m, err := wire.Marshal(v.Interface())
+	require.NoError(t, err)
+	return m.Hash()
 }
 
-func TestAStreamHasTheBytesOfGob(t *testing.T) {
+func TestGobReadsAStream(t *testing.T) {
 	quiet(t)
-	fast := 0
+	compared := 0
 	for seed := range uint64(400) {
-		fast += compareStream(t, seed)
+		compared += compareStream(t, seed)
 	}
-	require.Greater(t, fast, 400, "too few values are encoded without gob")
+	require.Greater(t, compared, 1000, "gob refuses too many values")
+}
+
+type (
+	savedPut struct{ Key, Value string }
+	savedGet struct{ Inner any }
+	saved    struct {
+		At       time.Time
+		Commands map[int]any
+	}
+)
+
+// The bytes depend neither on the types that the process has used before, nor on the order of a map.
+func TestEqualValuesHaveTheSameBytes(t *testing.T) {
+	labgob.Register(savedPut{})
+	labgob.Register(savedGet{})
+	state := saved{
+		At:       time.Unix(7, 0).UTC(),
+		Commands: map[int]any{1: savedPut{"k", "v"}, 2: savedGet{Inner: []string{"k"}}, 3: []int{4}},
+	}
+	for range 20 {
+		var b bytes.Buffer
+		require.NoError(t, labgob.NewEncoder(&b).Encode(state))
+		require.Equal(t, uint32(0xdf446d49), crc32.ChecksumIEEE(b.Bytes()))
+		var read saved
+		require.NoError(t, gob.NewDecoder(&b).Decode(&read))
+		require.Equal(t, state, read)
+	}
+}
+
+// As in package gob, one decoder can read what several encoders have written, if their types differ.
+func TestEncodersShareAWriter(t *testing.T) {
+	var b bytes.Buffer
+	require.NoError(t, labgob.NewEncoder(&b).Encode(savedPut{Key: "k"}))
+	require.NoError(t, labgob.NewEncoder(&b).Encode(map[string]int{"k": 1}))
+	require.NoError(t, gob.NewEncoder(&b).Encode([]savedPut{{Key: "l"}}))
+	var put savedPut
+	var versions map[string]int
+	var log []savedPut
+	decoder := gob.NewDecoder(&b)
+	require.NoError(t, errors.Join(decoder.Decode(&put), decoder.Decode(&versions), decoder.Decode(&log)))
+	require.Equal(t, "k", put.Key)
+	require.Equal(t, 1, versions["k"])
+	require.Equal(t, "l", log[0].Key)
+}
+
+func TestTypesOfTheSameNameGetDifferentNumbers(t *testing.T) {
+	type outer = savedPut
+	type savedPut struct{ Inner outer }
+	var b bytes.Buffer
+	require.NoError(t, labgob.NewEncoder(&b).Encode(savedPut{outer{Key: "k"}}))
+	var read savedPut
+	require.NoError(t, gob.NewDecoder(&b).Decode(&read))
+	require.Equal(t, "k", read.Inner.Key)
+}
+
+// A value that cannot be encoded leaves no types behind whose definitions were not written.
+func TestAStreamContinuesAfterAnError(t *testing.T) {
+	var b bytes.Buffer
+	encoder := labgob.NewEncoder(&b)
+	require.Error(t, encoder.Encode([]*savedPut{nil}))
+	require.Zero(t, b.Len())
+	require.NoError(t, encoder.Encode([]*savedPut{{Key: "k"}}))
+	var read []savedPut
+	require.NoError(t, gob.NewDecoder(&b).Decode(&read))
+	require.Equal(t, []savedPut{{Key: "k"}}, read)
 }
 
 func FuzzStream(f *testing.F) {

@@ -9,6 +9,8 @@ import (
 // Valid reports whether v can be encoded without a complaint. It only looks at the parts of
 // v that its type does not decide, so it is much faster than [Marshal]. It may return false
 // for a valid value. Marshal gives the final answer and the reason.
+//
+// Deprecated: [Marshal] and [Stream.Write] check a value while they encode it.
 func Valid(v any) bool {
 	word := *(*eface)(unsafe.Pointer(&v))
 	return word.word != nil && validIn(word, sendPlanFor(word), 0)

@@ -52,28 +52,34 @@ func Marshal(v any) (Message, error) { return marshal(v, "") }
 func MarshalReply(v any, method string) (Message, error) { return marshal(v, method) }
 
 func marshal(v any, method string) (Message, error) {
-	word := *(*eface)(unsafe.Pointer(&v))
-	if word.word == nil {
-		return Message{}, errors.New("labgob: a nil interface cannot be encoded; use a value")
-	}
-	plan := sendPlanFor(word)
-	if plan.err != nil {
-		return Message{}, plan.err
-	}
-	p, indir := plan.pointer(word)
-	if p = follow(p, indir); p == nil {
-		return Message{}, fmt.Errorf("labgob: a nil pointer of type %s cannot be encoded; use a value", plan.typ)
+	plan, p, err := valueOf(v)
+	if err != nil {
+		return Message{}, err
 	}
 	m := new(message)
 	e := encoder{buf: m.room(), method: method}
-	if len(plan.lower) > 0 {
-		e.complain(plan)
-	}
-	if err := e.encode(plan, p); err != nil {
-		return Message{}, explain(plan, p, err)
+	if err := e.whole(plan, p); err != nil {
+		return Message{}, err
 	}
 	m.seal(plan, e.buf, e.size.total(plan, len(e.buf)))
 	return Message{m}, nil
+}
+
+// valueOf returns the plan for v, and the address of the value to encode.
+func valueOf(v any) (*sendPlan, unsafe.Pointer, error) {
+	word := *(*eface)(unsafe.Pointer(&v))
+	if word.word == nil {
+		return nil, nil, errors.New("labgob: a nil interface cannot be encoded; use a value")
+	}
+	plan := sendPlanFor(word)
+	if plan.err != nil {
+		return nil, nil, plan.err
+	}
+	p, indir := plan.pointer(word)
+	if p = follow(p, indir); p == nil {
+		return nil, nil, fmt.Errorf("labgob: a nil pointer of type %s cannot be encoded; use a value", plan.typ)
+	}
+	return plan, p, nil
 }
 
 //go:norace
@@ -128,9 +134,9 @@ func (m Message) UnmarshalValue(ptr reflect.Value) error {
 	return d.decode(to, t, ptr.UnsafePointer())
 }
 
-// Size returns about how many bytes a new gob encoder would write for the message,
-// including the definitions of its types. The size is exact for messages without
-// interfaces.
+// Size returns about how many bytes a new [Stream] would write for the message, including
+// the definitions of its types. The size is exact for messages without interfaces, and the
+// same in every process.
 func (m Message) Size() int {
 	if m.m == nil {
 		return 0
