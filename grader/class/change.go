@@ -4,6 +4,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"sync"
 
 	"distlabs/grader/disk"
 )
@@ -76,12 +77,33 @@ func restore(out string) error {
 	return whileLocked(out, func() error { return nil })
 }
 
-// whileLocked locks the report against other processes, undoes an interrupted change, and calls f.
+// locked is the set of the reports that this process has locked with [Lock], by their absolute paths.
+var locked sync.Map
+
+// Lock locks the report in a folder against other processes until unlock is called, and waits if it is locked. A
+// command must call it before it reads the report. It does nothing if the folder does not exist.
+func Lock(out string) (unlock func(), err error) {
+	path, err := filepath.Abs(out)
+	if _, isLocked := locked.Load(path); err != nil || isLocked || !disk.Exists(out) {
+		return func() {}, err
+	}
+	release, err := disk.LockFolder(out)
+	if err != nil {
+		return nil, err
+	}
+	locked.Store(path, true)
+	return func() {
+		locked.Delete(path)
+		release()
+	}, nil
+}
+
+// whileLocked locks the report, undoes an interrupted change, and calls f.
 func whileLocked(out string, f func() error) error {
 	if err := os.MkdirAll(out, 0o755); err != nil {
 		return err
 	}
-	unlock, err := disk.LockFolder(out)
+	unlock, err := Lock(out)
 	if err != nil {
 		return err
 	}

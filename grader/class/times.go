@@ -159,7 +159,7 @@ func (c *Class) aboutTimes(dated []handin.HandIn) (warnings []string) {
 		if lateness := c.Lab.Late.Lateness(h); lateness != nil && lateness.Late {
 			withoutDueDates = withoutDueDates || c.timedByExport && h.Due.IsZero() && deadline.Listed == ""
 		} else if h.At.Before(h.Deadline) && !h.At.IsZero() && deadline.Listed == "" &&
-			slices.ContainsFunc(c.students[i].Rows, people.Row.IsLate) {
+			slices.ContainsFunc(c.students[i].Rows, people.Row.IsLate) && !deadline.IsExtendedInMoodle() {
 			lateInMoodle = append(lateInMoodle, say.Plain(h.Student))
 		}
 	}

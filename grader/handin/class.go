@@ -71,7 +71,8 @@ func isClass(dir string, labs []string) bool {
 	}
 	all := slices.Concat(l.dirs, l.files)
 	clones := slices.DeleteFunc(slices.Clone(all), func(name string) bool { return gitDir(l.where(name)) == "" })
-	return len(clones) > 1 || repeats(all, labs, func(name string) []string { return goFiles(l.where(name)) })
+	filesIn := func(name string) []string { return goFiles(l.where(name)) }
+	return len(clones) > 1 || repeats(all, labs, filesIn) && !holdsLabs(dir, labs)
 }
 
 // goFiles returns the paths of the .go files in a folder or an archive, and in the archives of a
@@ -116,6 +117,9 @@ func (l *listing) hasLab(labs []string) bool {
 
 // packedClass returns an error if an archive contains the folders or archives of several students.
 func packedClass(at string, labs []string) error {
+	if holdsLabs(at, labs) {
+		return nil
+	}
 	l, err := list(at)
 	for range maxWrappers {
 		if l == nil || err != nil || l.hasLab(labs) {

@@ -237,6 +237,9 @@ func (h HandIn) committed(commit Commit) (_ HandIn, note string) {
 	if commit.unsearched != "" && !late(h.At) {
 		doubt("%s", first.why)
 	}
+	if past := commit.history; past != nil && past.late != nil {
+		h.Ignored = fmt.Sprintf("commit %s of %s", short(past.late.id), at(past.late.began()))
+	}
 	if past := commit.history; past != nil && past.missed != nil {
 		other := short(past.missed.id)
 		doubt("commit %s of %s is from before the deadline, too, and has work on the lab that the graded commit "+

@@ -191,9 +191,13 @@ func (d *deadlineResolver) compareWithPlatform() {
 
 // Sources of a deadline.
 const (
-	moodleDue  = "due date in Moodle"
-	fromCourse = "course.yaml"
+	moodleDue       = "due date in Moodle"
+	moodleExtension = "extension in Moodle"
+	fromCourse      = "course.yaml"
 )
+
+// IsExtendedInMoodle reports whether Moodle's worksheet has set the deadline, for any member of a group.
+func (d Deadline) IsExtendedInMoodle() bool { return d.From == moodleExtension || d.From == moodleDue }
 
 // extend sets the deadline of a student or group, unless it is later already.
 func (d *deadlineResolver) extend(i int, until time.Time, from string) {

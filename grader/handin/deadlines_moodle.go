@@ -43,7 +43,7 @@ func (d *deadlineResolver) useMoodle() {
 		if due.Truncate(time.Minute).After(general) {
 			d.extend(i, due, moodleDue)
 		}
-		d.extend(i, until, "extension in Moodle")
+		d.extend(i, until, moodleExtension)
 	}
 	if n := len(early); n > 0 {
 		d.Unused = append(d.Unused, fmt.Sprintf("%s: the due date of %d %s, such as %q in line %d, "+

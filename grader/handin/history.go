@@ -29,6 +29,7 @@ type history struct {
 	first  bound     // the earliest time at which the work may have been complete
 	resets []reset   // the files that were replaced by stubs after since
 	missed *node     // a commit from before the deadline with work that the graded one lacks; may be nil
+	late   *node     // the newest commit after the deadline with such work; may be nil
 }
 
 // A bound is the earliest time at which a version of the files can have existed.
@@ -210,6 +211,9 @@ func (g *git) missed(found *history, h HandIn, sub *Submission, stubs map[string
 	has := make(map[*node]bool) // whether a commit contains such work
 	for _, n := range slices.Backward(all) {
 		if n.began().After(h.Revision.Before) {
+			if work[n.id] && merged[n] {
+				found.late = n
+			}
 			continue
 		}
 		own := work[n.id] && (merged[n] || found.since == nil || n.began().After(found.since.began()))
@@ -239,6 +243,9 @@ func (g *git) elsewhereBefore(revision string, before time.Time) string {
 		"with -commit STUDENT=%[1]s", short(n.id), say.Time(n.began().In(before.Location())))
 }
 
+// inPattern escapes a path for a pattern of git.
+var inPattern = strings.NewReplacer(`\`, `\\`, "[", `\[`, "*", `\*`, "?", `\?`)
+
 // work returns the commits that change a lab's file to contents that match neither the submission nor the stubs.
 func (g *git) work(revisions, labs []string, sub *Submission, stubs map[string][]byte) (map[string]bool, error) {
 	args := []string{"log", "--no-merges", "--full-history", "--raw", "--no-abbrev", "--no-renames", "--format=%H"}
@@ -247,7 +254,7 @@ func (g *git) work(revisions, labs []string, sub *Submission, stubs map[string][
 		args = append(args, ":(glob)**/"+lab+"/*.go")
 	}
 	for _, name := range sub.Paths {
-		args = append(args, ":(glob)"+path.Join(path.Dir(name), "*.go"))
+		args = append(args, ":(glob)"+path.Join(inPattern.Replace(path.Dir(name)), "*.go"))
 	}
 	text, err := g.run("", maxRefBytes, args...)
 	known := map[string]bool{strings.Repeat("0", len(sub.Commit.ID)): true} // a deleted file

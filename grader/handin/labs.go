@@ -64,6 +64,7 @@ func (t *Tree) labFolders(labs []string) map[string]string {
 // load reads the .go files of the labs, and leaves out all others. Without labs it reads all files.
 func (t *Tree) load(labs []string) error {
 	t.Labs = t.labFolders(labs)
+	t.sortByPackage(labs)
 	t.Go = make(map[string][]byte)
 	wanted := make(map[*file]bool)
 	var names []string

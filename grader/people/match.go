@@ -314,7 +314,7 @@ func byIdentifier(row Row) []test {
 	tests := []test{func(s Team) bool {
 		return s.anybody(func(p Person) bool { return row.Shares(p) || row.numbered(p) })
 	}}
-	for _, id := range append(row.identifiers(), row.Who) {
+	for _, id := range append(slices.DeleteFunc(row.identifiers(), isNumber), row.Who) {
 		if id != "" {
 			tests = append(tests, func(s Team) bool { return s.anybody(func(p Person) bool { return p.has(id) }) })
 		}
@@ -336,8 +336,13 @@ func byName(row Row) (tests []test) {
 		return []test{func(s Team) bool { return s.anybody(named(row.HandIn)) }}
 	}
 	for _, id := range append(row.identifiers(), row.Who, row.Name) {
+		// A number in a column has a kind, and so has a number from a platform. The name of a folder has none.
+		isOther := func(p Person) bool {
+			ofKnownKind := isNumber(id) && id != row.Who && (p.has(id) || sameID(id, p.MoodleFolder))
+			return p.Name != p.Number && (ofKnownKind || row.Contradicts(p))
+		}
 		if id != "" {
-			tests = append(tests, func(s Team) bool { return s.called(id) && !s.anybody(row.Person.Contradicts) })
+			tests = append(tests, func(s Team) bool { return s.called(id) && !s.anybody(isOther) })
 		}
 	}
 	for _, name := range []string{row.Name, row.Who} {

@@ -128,13 +128,17 @@ func (p Person) has(id string) bool {
 	return slices.ContainsFunc(p.identifiers(), func(own string) bool { return own != "" && sameID(id, own) })
 }
 
+func isNumber(id string) bool {
+	return id != "" && strings.Trim(strings.TrimSuffix(id, ".0"), "0123456789") == ""
+}
+
 // sameID compares identifiers.
 func sameID(a, b string) bool { return plainID(a) == plainID(b) }
 
 // plainID returns an identifier without what spreadsheets change: they remove leading zeros and may add a fraction.
 func plainID(s string) string {
 	s = strings.TrimSuffix(Fold(s), ".0")
-	if short := strings.TrimLeft(s, "0"); short != "" && strings.Trim(s, "0123456789") == "" {
+	if short := strings.TrimLeft(s, "0"); short != "" && isNumber(s) {
 		return short
 	}
 	return s

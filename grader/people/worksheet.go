@@ -68,8 +68,9 @@ var delay = regexp.MustCompile(`(?i)\d|\blate\b|overdue`)
 func (r Row) IsOnTime() bool { return handedOver.MatchString(r.Status) && !delay.MatchString(r.Status) }
 
 // IsOpen reports whether Moodle shows no submission or only a draft, and neither that it is overdue nor an extension.
+// Moodle does not show that a row with a grade is overdue, so such a row is not open.
 func (r Row) IsOpen() bool {
-	return (untouched.MatchString(r.Status) || r.IsDraft()) && !delay.MatchString(r.Status)
+	return (untouched.MatchString(r.Status) || r.IsDraft()) && !delay.MatchString(r.Status) && !filled(r.Grade)
 }
 
 // IsLate reports whether Moodle shows a late submission by a student without an extension.

@@ -2,6 +2,7 @@ package report
 
 import (
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -83,10 +84,10 @@ func classifyTrouble(g *marks.Grade) {
 
 // ReadAll reads all results in the staff's folder, including the results of earlier gradings.
 func ReadAll(out string) (grades []*marks.Grade, err error) {
-	cards, err := filepath.Glob(filepath.Join(out, "staff", "*", CardFile))
+	cards, err := fs.Glob(os.DirFS(out), "staff/*/"+CardFile)
 	for _, card := range cards {
 		g := &marks.Grade{Slug: filepath.Base(filepath.Dir(card))}
-		if err := disk.ReadJSON(card, g); err != nil {
+		if err := disk.ReadJSON(filepath.Join(out, card), g); err != nil {
 			return nil, err
 		}
 		grades = append(grades, g)

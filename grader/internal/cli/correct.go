@@ -51,6 +51,11 @@ func (k *correctCommand) Run(ctx context.Context, program *Program, course *tria
 	if err != nil {
 		return err
 	}
+	unlock, err := class.Lock(out)
+	if err != nil {
+		return err
+	}
+	defer unlock()
 	stored, err := class.Open(course, out)
 	if err != nil {
 		return err

@@ -151,7 +151,7 @@ func reportsBelow(dir string) (reports []*storedReport, rest []string, err error
 			if err != nil && disk.Exists(filepath.Join(path, class.KeptFile)) {
 				return err
 			}
-			cards, _ := filepath.Glob(filepath.Join(path, "staff", "*", report.CardFile))
+			cards, _ := fs.Glob(os.DirFS(path), "staff/*/"+report.CardFile)
 			if err == nil {
 				reports = append(reports, &storedReport{dir: path, kept: kept})
 			} else if len(cards) > 0 {
@@ -361,7 +361,15 @@ func (r *storedReport) erase(course *trial.Course, f *forgetCommand) error {
 	if r.shared {
 		forgotten = nil
 	}
+	unlock, err := class.Lock(r.dir)
+	if err != nil {
+		return err
+	}
+	defer unlock()
 	if r.kept != nil {
+		if r.kept, err = class.Read(r.dir); err != nil { // it may have changed since the search
+			return err
+		}
 		if err := r.rewrite(course, f, forgotten); err != nil {
 			return err
 		}

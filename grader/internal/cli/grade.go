@@ -100,6 +100,11 @@ func (g *gradeOptions) findClass(
 
 // grade grades submissions, and prints the result.
 func (g *gradeOptions) grade(ctx context.Context, program *Program, course *trial.Course) error {
+	unlock, err := class.Lock(g.Out)
+	if err != nil {
+		return err
+	}
+	defer unlock()
 	c, err := g.findClass(ctx, program, course, true)
 	if c == nil || err != nil {
 		return err

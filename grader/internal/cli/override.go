@@ -53,6 +53,11 @@ func (o *overrideCommand) Run(course *trial.Course) error {
 	if o.Report, err = findReport(course, o.Report, o.Test, o.Student); err != nil {
 		return err
 	}
+	unlock, err := class.Lock(o.Report)
+	if err != nil {
+		return err
+	}
+	defer unlock()
 	stored, err := class.Open(course, o.Report)
 	if err != nil {
 		return err

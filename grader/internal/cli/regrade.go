@@ -42,6 +42,11 @@ func databaseOf(kept *class.Kept, named string) class.Database {
 
 // Run grades, and prints the differences.
 func (r *regradeCommand) Run(ctx context.Context, program *Program, course *trial.Course) error {
+	unlock, err := class.Lock(r.Old)
+	if err != nil {
+		return err
+	}
+	defer unlock()
 	kept, err := class.Read(r.Old)
 	if err != nil {
 		return err

@@ -1,0 +1,119 @@
+package handin
+
+import (
+	"maps"
+	"path"
+	"slices"
+	"strings"
+
+	"distlabs/labrpc/source"
+)
+
+// A version is one of the files that a submission has at a path.
+type version struct {
+	*file
+	name string
+}
+
+// laterPackage holds, by lab, the package of the lab that builds on it. Students often submit both.
+var laterPackage = map[string]string{"lab4-raft": "kvraft"}
+
+// packageOf returns the package of a lab: raft for lab4-raft.
+func packageOf(lab string) string {
+	_, name, _ := strings.Cut(lab, "-")
+	return name
+}
+
+// byPackage returns the student's files by their package, or nil if they are too many or cannot be read.
+func (t *Tree) byPackage() map[string][]version {
+	var all []version
+	wanted := make(map[*file]bool)
+	for _, name := range slices.Sorted(maps.Keys(t.files)) {
+		for f := t.files[name]; f != nil && source.IsStudentFile(name); f = f.older {
+			all = append(all, version{f, name})
+			wanted[f] = true
+		}
+	}
+	if len(wanted) > maxGoFiles || t.fetch(wanted) != nil {
+		return nil
+	}
+	packages := make(map[string][]version)
+	for _, v := range all {
+		name := source.PackageName(v.text)
+		packages[name] = append(packages[name], v)
+	}
+	return packages
+}
+
+// sortByPackage finds the labs that have no folder with their name by the package lines of the files. A lab is found if
+// only one folder has files of its package.
+func (t *Tree) sortByPackage(labs []string) {
+	unnamed := slices.Clone(labs)
+	for dir := range t.Labs {
+		unnamed = slices.DeleteFunc(unnamed, func(lab string) bool { return lab == path.Base(dir) })
+	}
+	if len(unnamed) == 0 {
+		return
+	}
+	packages := t.byPackage()
+	for _, lab := range unnamed {
+		files := packages[packageOf(lab)]
+		inOtherFolder := func(v version) bool { return path.Dir(v.name) != path.Dir(files[0].name) }
+		if files == nil || slices.ContainsFunc(files, inOtherFolder) {
+			continue
+		}
+		dir := path.Dir(files[0].name)
+		maps.DeleteFunc(t.Labs, func(_, of string) bool { return of == lab })
+		if t.Labs[dir] != "" { // it has the files of two labs
+			t.move(files, lab)
+			dir = lab
+		}
+		t.Labs[dir] = lab
+	}
+	if later := laterPackage[labs[0]]; later != "" && packages[packageOf(labs[0])] != nil {
+		isApart := func(v version) bool { return t.Labs[path.Dir(v.name)] == "" }
+		t.move(slices.DeleteFunc(packages[later], isApart), later)
+	}
+}
+
+// move moves files into a folder. Other versions with the same path stay.
+func (t *Tree) move(files []version, dir string) {
+	for _, v := range slices.Backward(files) {
+		if t.files[v.name] == v.file {
+			t.files[v.name] = v.older
+		}
+		for f := t.files[v.name]; f != nil; f = f.older {
+			if f.older == v.file {
+				f.older = v.older
+			}
+		}
+		to := path.Join(dir, path.Base(v.name))
+		v.older = t.files[to]
+		t.files[to] = v.file
+	}
+	maps.DeleteFunc(t.files, func(_ string, f *file) bool { return f == nil })
+}
+
+// holdsLabs reports whether the folders or archives at a path are one student's labs: each lab's package is in exactly
+// one of them, and two labs are there.
+func holdsLabs(at string, labs []string) bool {
+	t, err := openTree(labs, at)
+	if err != nil || len(t.packed) > 0 {
+		return false
+	}
+	packages := t.byPackage()
+	for _, lab := range labs {
+		files := packages[packageOf(lab)]
+		isElsewhere := func(v version) bool { return v.from != files[0].from || path.Dir(v.name) != path.Dir(files[0].name) }
+		if files == nil || slices.ContainsFunc(files, isElsewhere) {
+			return false
+		}
+	}
+	return len(labs) > 1 || len(labs) == 1 && laterPackage[labs[0]] != "" && packages[laterPackage[labs[0]]] != nil
+}
+
+// hasSeveralEntries reports whether a folder has several folders or archives. A single one is named after a student.
+func hasSeveralEntries(dir string) bool {
+	l, err := listFolder(dir)
+	return err == nil && len(l.dirs)+len(l.archives()) > 1
+}
