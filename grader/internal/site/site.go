@@ -93,7 +93,7 @@ func Build(release map[string][]byte, course Course) (map[string][]byte, error) 
 	return b.site, nil
 }
 
-// add writes a page, a figure, a file with code or a folder.
+// add writes a page, a figure, a recorded run, a file with code or a folder.
 func (b *builder) add(name string) error {
 	text, isFile := b.release[name]
 	switch page := b.pages[name]; {
@@ -115,6 +115,10 @@ func (b *builder) add(name string) error {
 			files = append(files, item{Text: path.Base(file), Href: b.href(name, file)})
 		}
 		return b.write(name, view{Path: name, Files: files})
+	case IsRecording(name):
+		page, err := pageOfRecording(name, text)
+		b.site[b.place(name)] = page
+		return err
 	case isCode(name):
 		return b.write(name, view{Path: name, Code: handout.Coloured(text, strings.TrimPrefix(path.Ext(name), "."))})
 	}
@@ -179,6 +183,8 @@ func (b *builder) place(name string) string {
 		return "index.html"
 	case b.pages[name] != nil:
 		return strings.TrimSuffix(name, ".md") + ".html"
+	case IsRecording(name):
+		return strings.TrimSuffix(name, recordingExtension) + ".html"
 	case !isFile || isCode(name):
 		return "code/" + flat + ".html"
 	case strings.HasPrefix(name, "handouts/"):
