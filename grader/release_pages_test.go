@@ -201,6 +201,21 @@ func TestCostlyTheSiteInABrowser(t *testing.T) {
 		require.GreaterOrEqual(t, p.Eval(figure+".width"), 600.0, "the labels are too small for a phone")
 		require.Equal(t, "rgba(0, 0, 0, 0)", p.Eval("getComputedStyle("+figure+").backgroundColor"), "its labels are light")
 	})
+	t.Run("a section that has moved", func(t *testing.T) {
+		p := b.Open(t, browsertest.FileURL(filepath.Join(dir, "handouts", "lab4-raft.html"), ""), 1280, 900)
+		require.False(t, visible(p, `[id="4b-log-replication"]`))
+		p.Eval(`location.hash = "#4b-log-replication"`)
+		p.Until(`location.pathname.endsWith("/lab4-log.html")`)
+	})
+	t.Run("a recorded run", func(t *testing.T) {
+		p := b.Open(t, browsertest.FileURL(filepath.Join(dir, "handouts", "runs", "5B.html"), ""), 1280, 900)
+		p.Until(`document.documentElement.dataset.drawn`)
+		p.Keep("run.png")
+		p.Eval(`document.getElementById("moment").click()`)
+		p.Until(`document.querySelector(".stage .logs .entry") !== null`)
+		p.Keep("run-picture.png")
+		require.Empty(t, p.Complaints())
+	})
 	for name, page := range map[string]string{
 		"start": filepath.Join(dir, "index.html"),
 		"part":  withRule,
