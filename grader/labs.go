@@ -8,7 +8,7 @@ import (
 )
 
 // defaultLimits leave a wide margin for a test that takes seconds under the race detector on a busy
-// computer. The time limit exceeds simtest's own limit of 45 s, so that simtest can still report where a run is stuck.
+// computer. A run gets three quarters of the time limit, so that simtest can still report where it is stuck.
 //
 // TestCostlyLoadFailsNobody checks the limits with eight simultaneous runs on two processors. A grader usually has
 // a load of 2 there.

@@ -77,7 +77,7 @@ func (c *Cluster) explain(key string, at time.Duration) (lines []string) {
 	return append(lines, c.loggedAgain(key, at)...)
 }
 
-// keyNotForgotten describes a key that a server still has, although its shard has the place now.
+// keyNotForgotten describes a key that a server still stores, although its shard is in another group.
 func (c *Cluster) keyNotForgotten(p labrpc.NodeID, key string, now kvapi.Place) *trace.RuleError {
 	shard := kvapi.ShardOf(key)
 	b := Rules.Broken(ShardIsForgotten, "%s still has key %s of shard %d, which is in group %d",
