@@ -261,6 +261,7 @@ func (c *Class) correct(all []decision.Correction) (outdated []string, err error
 	for _, by := range all {
 		i := slices.IndexFunc(c.HandIns, func(h handin.HandIn) bool { return h.ID == by.ID })
 		if i < 0 {
+			outdated = append(outdated, fmt.Sprintf("the corrected copy for %s, whose submission is not in the export", by.Student))
 			continue
 		}
 		_, of, err := c.readOwn(c.HandIns[i])

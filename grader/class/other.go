@@ -55,6 +55,11 @@ func (c *Class) moveOther() error {
 	if err := report.Move(c.Out, c.Aside, KeptFile, DiffFile, listsFolder); err != nil {
 		return fmt.Errorf("keep the report of other students or of another lab in %s: %w", c.Out, err)
 	}
+	for i, h := range c.HandIns {
+		if below, err := filepath.Rel(c.Out, h.Path); err == nil && !disk.Exists(h.Path) { // see keepReopened
+			c.HandIns[i].Path = filepath.Join(c.Aside, below)
+		}
+	}
 	if c.Continues {
 		return CopyRecord(c.course, c.Aside, c.Out)
 	}

@@ -12,6 +12,7 @@ import (
 
 // Outdated returns warnings about the report as a whole: the values that the grading took from course.yaml and that
 // have changed since, with the command that renews the report, and what a report of an earlier version does not show.
+// After [Stored.Standings], it also warns if the report has not seen the gradebook.
 func (s *Stored) Outdated() (warnings []string) {
 	rec, _ := ReadRecord(s.course, s.Out) // Standings reports the error
 	if rec == nil {
@@ -23,7 +24,9 @@ func (s *Stored) Outdated() (warnings []string) {
 	}
 	if s.addedRoster == nil && rec.Unknown != nil {
 		warnings = append(warnings, "this report is from an earlier version, "+
-			"so excused students and grades entered by hand may be missing")
+			"so excused students and grades entered by hand may be missing: pass a fresh worksheet or gradebook (-roster)")
+	} else if s.unseen != "" {
+		warnings = append(warnings, s.unseen)
 	}
 	return warnings
 }

@@ -18,7 +18,7 @@ import (
 // A platform is a model of Moodle or Canvas. Students are numbered from 0.
 type platform interface {
 	// file returns the path of a student's file in an export.
-	file(student int) string
+	file(student int, name string) string
 	// roster returns the worksheet or the gradebook. With groups, the staff add the column hand_in.
 	roster(students []*pupil, groups bool) string
 	// upload imports the file for this platform in a report.
@@ -29,7 +29,8 @@ type platform interface {
 	enter(student int, grade, comment string, now time.Time) bool
 }
 
-var pupilNames = []string{"Ada Ny", "Ben Li", "Cleo Cap", "Dan Dial"}
+// pupilNames holds the first names, which never change.
+var pupilNames = []string{"Ada", "Ben", "Cleo", "Dan"}
 
 const moodleLayout = "Monday, 2 January 2006, 3:04 PM"
 
@@ -44,14 +45,14 @@ func newMoodleModel(t *testing.T, decimals string) *moodleModel {
 	return &moodleModel{t: t, Moodle: reporttest.NewMoodle(25, 80, 81, 82, 83), decimals: decimals}
 }
 
-func (m *moodleModel) file(student int) string {
-	return fmt.Sprintf("%s_%d_assignsubmission_file/greet.go", pupilNames[student], 80+student)
+func (m *moodleModel) file(student int, name string) string {
+	return fmt.Sprintf("%s_%d_assignsubmission_file/greet.go", name, 80+student)
 }
 
 func (m *moodleModel) roster(students []*pupil, _ bool) string {
 	for i, p := range students {
 		s := m.Students[80+i]
-		s.Name = pupilNames[i]
+		s.Name = p.name
 		s.Status = "No submission"
 		if !p.submitted.IsZero() {
 			s.Status = "Submitted for grading"
@@ -115,8 +116,8 @@ type canvasModel struct {
 	grades [4]string
 }
 
-func (c *canvasModel) file(student int) string {
-	first, last, _ := strings.Cut(strings.ToLower(pupilNames[student]), " ")
+func (c *canvasModel) file(student int, name string) string {
+	first, last, _ := strings.Cut(strings.ToLower(name), " ")
 	return fmt.Sprintf("%s%s_%d_%d_greet.go", last, first, 500+student, 9000+student)
 }
 
@@ -131,7 +132,8 @@ func (c *canvasModel) roster(students []*pupil, groups bool) string {
 		if points, err := strconv.ParseFloat(grade, 64); err == nil {
 			grade = fmt.Sprintf("%.2f", points)
 		}
-		text += fmt.Sprintf("%s,%d,s%[2]d,,DS,3.25,%s,%d\n", pupilNames[i], 500+i, grade, 500+students[i].partner)
+		p := students[i]
+		text += fmt.Sprintf("%s,%d,%d,%s,DS,3.25,%s,%d\n", p.name, 500+i, p.number, p.address, grade, 500+p.partner)
 	}
 	return text
 }

@@ -1,11 +1,13 @@
 package class
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strings"
 
 	"distlabs/grader/decision"
 	"distlabs/grader/disk"
@@ -79,34 +81,76 @@ func storedCode(out string, g *marks.Grade) string {
 }
 
 // keepMatches restores the cells of the column hand_in that the earlier grading has read, if the roster has no such
-// column or if the staff have not named the roster again. It returns sentences about the cells that it replaces.
+// column or if the staff have not named the roster again. It also names a renamed student's submission there. It
+// returns sentences about the cells that it replaces.
 func (c *Class) keepMatches(all []people.Team) (unused []string) {
-	list := c.Roster.List()
-	if c.earlier == nil || list.HandIns && !c.KeepMatches {
+	if c.earlier == nil {
 		return nil
 	}
+	list := c.Roster.List()
+	assigned := people.Assign(list.Rows, all)
 	for i, s := range c.earlier.Join(list.Rows) {
 		row := &list.Rows[i]
-		if s == nil || s.HandIn == row.HandIn || s.Submission == "" {
+		if s == nil || s.Submission == "" {
+			continue
+		}
+		number := moodleNumber.FindString(s.Submission)
+		recorded := slices.IndexFunc(c.HandIns, func(h handin.HandIn) bool {
+			return h.ID == s.Submission || number != "" && strings.HasSuffix(h.ID, number)
+		})
+		isFree := !slices.ContainsFunc(assigned, func(found []int) bool { return slices.Contains(found, recorded) })
+		isCleared := s.HandIn != "" && !strings.HasPrefix(number, "_"+row.Moodle+"_")
+		isRenamed := len(assigned[i]) == 0 && isFree && row.HandIn == "" && !isCleared
+		isRestored := s.HandIn != row.HandIn && (c.KeepMatches || !list.HandIns)
+		if !isRenamed && !isRestored {
 			continue
 		}
 		// Reports of earlier versions lack the cell, and may not show which one of several submissions it named.
-		recorded := slices.IndexFunc(c.HandIns, func(h handin.HandIn) bool { return h.ID == s.Submission })
 		isSame := row.HandIn != "" && slices.Equal(people.Find(*row, all), []int{recorded})
 		cell := s.HandIn
-		if cell == "" && recorded >= 0 {
+		if (cell == "" || isRenamed) && recorded >= 0 {
 			cell = c.HandIns[recorded].Student
 		}
 		if isSame || s.Alike != nil || cell == "" || len(people.Find(people.Row{HandIn: cell}, all)) == 0 {
 			continue
 		}
-		if list.HandIns {
+		if list.HandIns && isRestored {
 			unused = append(unused, fmt.Sprintf("%s, line %d: the cell hand_in of %s, because it has changed since "+
 				"the grading; to use it, name the file with -roster", c.Options.Roster, row.Line, row))
 		}
 		row.HandIn = cell
 	}
 	return unused
+}
+
+// keepReopened adds the earlier submission of each student whose new attempt in Moodle has no files. The export lacks
+// it, so the copy in the report takes its place.
+func (c *Class) keepReopened() {
+	if c.earlier == nil {
+		return
+	}
+	from := cmp.Or(c.Regrades, c.Out)
+	grades, _ := report.ReadGrades(from) // an unfinished report has none
+	rows := c.Roster.List().Rows
+	assigned := people.Assign(rows, handin.Teams(c.HandIns))
+	for i, s := range c.earlier.Join(rows) {
+		if s == nil || len(assigned[i]) > 0 {
+			continue
+		}
+		was, _ := c.earlier.Gradebook.Entry(s.Person)
+		isReopened := rows[i].IsReopened() || was.Reopened && (c.Regrades != "" || rows[i].Status == "")
+		at := slices.IndexFunc(grades, func(g *marks.Grade) bool { return record.Key(g) == s.Submission })
+		if isReopened && at >= 0 && IndexOf(c.HandIns, grades[at]) < 0 && disk.Exists(storedCode(from, grades[at])) {
+			g := grades[at]
+			h := handin.At(storedCode(from, g)).For(c.Lab.Dirs())
+			h.Student = g.Student
+			h.ID = g.ID
+			h.Keys = g.Keys
+			h.People = g.People
+			h.Notes = []string{"these are the files of the earlier attempt, because the new attempt has none"}
+			c.HandIns = append(c.HandIns, h)
+		}
+	}
 }
 
 // keepIDs gives a renamed submission its old ID from the report, so that its decisions and its time remain. Most IDs
@@ -156,15 +200,11 @@ func (c *Class) isRenamed(i int, id string, authors []people.Person) bool {
 		members = h.People
 	}
 	if was, is := moodleNumber.FindString(id), moodleNumber.FindString(h.ID); was != "" || is != "" {
-		otherStudent := len(members) == 1 && len(authors) == 1 && members[0].Contradicts(authors[0])
+		otherStudent := len(members) == 1 && len(authors) == 1 && members[0].Contradicts(authors[0]) && !members[0].Is(authors[0])
 		return was == is && !otherStudent
 	}
-	isNew := func(p people.Person) bool {
-		return !slices.ContainsFunc(authors, func(was people.Person) bool {
-			return p.Shares(was) && !p.Contradicts(was) && !p.SharesOnlyNumber(was)
-		})
-	}
-	return authors != nil && len(members) == len(authors) && !slices.ContainsFunc(members, isNew)
+	isNew := func(link people.Link) bool { return link.Likeness != people.Same }
+	return authors != nil && len(members) == len(authors) && !slices.ContainsFunc(people.Carry(authors, members), isNew)
 }
 
 // UseRoster adds a roster to the report, for example a new grading worksheet of Moodle. See [record.Record.Add].
@@ -191,14 +231,20 @@ func (s *Stored) UseRoster(file string) error {
 }
 
 // UseClassList is like UseRoster for a roster that may belong to another lab. If it is a grading worksheet of another
-// assignment, only its students count.
+// assignment, only its students count. It can be called with several files. The class is then the last file that is no
+// worksheet, or else the first file.
 func (s *Stored) UseClassList(file string) error {
 	roster, rec, err := s.readRoster(file)
 	if err != nil {
 		return err
 	}
 	list := roster.List()
-	if same, other := rec.SameAssignment(list.Rows); list.Worksheet != nil && same <= other {
+	if s.addedRoster == nil || list.Worksheet == nil {
+		s.addedRoster = roster
+	}
+	if same, other := rec.SameAssignment(list.Rows); list.Worksheet == nil || same > other {
+		s.gradebooks = append(s.gradebooks, roster)
+	} else {
 		list.Worksheet = nil
 		list.Times = false
 		for i, row := range list.Rows {
@@ -206,7 +252,6 @@ func (s *Stored) UseClassList(file string) error {
 			list.Rows[i] = people.Row{Person: row.Person, Who: row.Who, HandIn: row.HandIn, Line: row.Line}
 		}
 	}
-	s.addedRoster = roster
 	return nil
 }
 

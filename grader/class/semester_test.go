@@ -32,15 +32,19 @@ type work struct {
 // A pupil holds what the test knows about a student.
 type pupil struct {
 	// On the platform.
-	work      work
-	submitted time.Time // as the worksheet shows it; zero if the student has never submitted
-	reopened  bool
-	extended  bool
-	partner   int  // the student whose submission counts; the student's own number without groups
-	byHand    bool // the entry is from the staff, who have not released it
+	name, address string
+	number        int
+	work          work
+	submitted     time.Time // as the worksheet shows it; zero if the student has never submitted
+	reopened      bool
+	extended      bool
+	partner       int  // the student whose submission counts; the student's own number without groups
+	byHand        bool // the grade is from the staff, who have not released it
+	commented     bool // the staff have written a comment
 
 	// In the report.
 	exported  work           // the student's file in the last export
+	inExport  bool           // false if the report has kept that file from an earlier attempt
 	timed     string         // the last file that was graded together with its true time
 	owner     int            // the partner at the last grading
 	wasGraded bool           // a grading has had a submission for the student
@@ -49,12 +53,16 @@ type pupil struct {
 	corrected string         // the file for which there is a correction
 	overrides map[string]int // of the student's submission, by test
 	absent    map[string]int // overrides that were made without a submission
+	replaced  bool           // the staff have used -replace
 	released  bool           // the staff have confirmed the points with -replace
 
 	shown   [2]string // the entry in the last roster that the report has read
 	stale   bool      // a person has changed something on the platform since
 	points  string    // after the last command; "" before the first
-	written struct{ points, owner int }
+	written struct {
+		points, owner int
+		graded        bool
+	}
 }
 
 // A semester is a class with a platform and a report.
@@ -101,6 +109,9 @@ func newSemester(t *testing.T, toy *trial.Course, seed uint64) *semester {
 	}
 	for i := range pupilNames {
 		p := &pupil{partner: i, owner: i, overrides: make(map[string]int), absent: make(map[string]int)}
+		p.name = pupilNames[i] + " Ny"
+		p.address = fmt.Sprintf("s%d@example.org", i)
+		p.number = 600 + i
 		s.pupils = append(s.pupils, p)
 		if s.groups {
 			p.partner = i - i%2
@@ -122,7 +133,9 @@ func (s *semester) step() {
 	i := s.random.IntN(len(s.pupils))
 	p := s.pupils[i]
 	grade, comment := s.platform.entry(i)
-	switch n := s.random.IntN(32); {
+	switch n := s.random.IntN(35); {
+	case n > 31:
+		s.rename(i)
 	case n < 4:
 		s.submit(i)
 	case n == 4:
@@ -179,6 +192,30 @@ func (s *semester) submit(i int) {
 	s.did("submit %s on %s: %s", pupilNames[i], s.now.Format(time.DateTime), p.work.file)
 }
 
+// rename changes any of a student's name, address and number.
+func (s *semester) rename(i int) {
+	p := s.pupils[i]
+	changes := 1 + s.random.IntN(7)
+	if changes&1 != 0 {
+		p.name = fmt.Sprintf("%s N%cy", pupilNames[i], 'a'+s.random.IntN(26))
+	}
+	if changes&2 != 0 {
+		p.address = fmt.Sprintf("new%d@example.org", len(s.log))
+	}
+	if changes&4 != 0 {
+		p.number = 7000 + len(s.log)
+	}
+	s.did("rename: %s, %s, %d", p.name, p.address, p.number)
+}
+
+// id returns a student's number on the platform.
+func (s *semester) id(i int) string {
+	if s.moodle {
+		return fmt.Sprint(80 + i)
+	}
+	return fmt.Sprint(500 + i)
+}
+
 // reopen opens a new attempt, which has no files and no grade. If an upload has opened it, it has our comment.
 func (s *semester) reopen(i int, byUpload bool) {
 	p := s.pupils[i]
@@ -215,7 +252,8 @@ func (s *semester) enter(i int, grade, comment string) {
 	}
 	before, was := s.platform.entry(i)
 	if (grade != before || comment != was) && s.platform.enter(i, grade, comment, s.now) {
-		s.pupils[i].byHand = true
+		s.pupils[i].byHand = s.pupils[i].byHand || grade != before
+		s.pupils[i].commented = s.pupils[i].commented || comment != was
 		s.pupils[i].stale = true
 		s.did("enter by hand for %s: %q, %q", pupilNames[i], grade, comment)
 	}
@@ -246,7 +284,7 @@ func (s *semester) spoilInputs() {
 	case 0:
 		others := make([]*pupil, len(s.pupils))
 		for i := range others {
-			others[i] = &pupil{partner: 2 * s.random.IntN(2)}
+			others[i] = &pupil{name: pupilNames[i], number: 600 + i, partner: 2 * s.random.IntN(2)}
 		}
 		s.write("class.csv", new(canvasModel).roster(others, true), time.Now())
 		s.did("edit the roster for another lab")
@@ -276,11 +314,14 @@ func (s *semester) grade(whole bool) {
 	name := fmt.Sprint("export-", len(s.log))
 	s.export = filepath.Join(s.dir, name)
 	for i, p := range s.pupils {
-		if p.exported != exported[i] {
+		if p.exported != exported[i] && !p.reopened {
 			p.released = false
 		}
-		if p.exported = exported[i]; p.exported.file != "" {
-			s.write(filepath.Join(name, s.platform.file(i)), p.exported.file, p.exported.at)
+		if !p.reopened { // otherwise the report keeps the earlier attempt
+			p.exported = exported[i]
+		}
+		if p.inExport = exported[i].file != ""; p.inExport {
+			s.write(filepath.Join(name, s.platform.file(i, p.name)), p.exported.file, p.exported.at)
 		}
 	}
 	complete := whole && !s.moodle && s.random.IntN(3) > 0
@@ -296,13 +337,17 @@ func (s *semester) gradeExport(complete bool) {
 	times := "student,deadline,handed in\n"
 	for i, p := range s.pupils {
 		if p.extended && !s.moodle {
-			times += pupilNames[i] + ",2099-12-30,\n"
+			times += s.id(i) + ",2099-12-30,\n"
 		}
 		if p.exported.file != "" && !s.moodle {
-			times += pupilNames[i] + ",," + p.exported.at.Format(time.RFC3339) + "\n"
+			times += s.id(i) + ",," + p.exported.at.Format(time.RFC3339) + "\n"
 		}
 	}
 	for _, p := range s.pupils {
+		if !p.inExport && !p.reopened {
+			p.released = p.released && p.exported.file == ""
+			p.exported = work{}
+		}
 		if p.exported.at.Equal(p.submitted) || !s.moodle {
 			p.timed = p.exported.file
 		}
@@ -376,7 +421,7 @@ func (s *semester) override(i int) {
 	fresh := s.random.IntN(3) > 0
 	stored := s.open(fresh)
 	p := s.pupils[i]
-	g, err := stored.Find(pupilNames[i])
+	g, err := stored.Find(s.id(i))
 	require.NoError(s, err)
 	tests := slices.Collect(s.lab.Tests())
 	test := tests[s.random.IntN(len(tests))]
@@ -399,12 +444,13 @@ func (s *semester) replace(i int) {
 	if !strings.Contains(s.printed, pupilNames[i]) || s.pupils[i].stale {
 		return
 	}
-	_, _, err := s.open(false).Replace(pupilNames[i])
+	_, _, err := s.open(false).Replace(s.id(i))
 	require.NoError(s, err)
 	p := s.pupils[i]
 	p.byHand = false
 	p.released = true
-	p.written.points = 0
+	p.replaced = true
+	p.written.owner = p.owner
 	s.did("override -replace %s", pupilNames[i])
 	s.checkCommand()
 }
@@ -416,7 +462,7 @@ func (s *semester) correct(i int) {
 		return // after regrade, the report has only the corrected files
 	}
 	stored := s.open(true)
-	old, err := stored.Find(pupilNames[i])
+	old, err := stored.Find(s.id(i))
 	require.NoError(s, err)
 	c := &Class{Options: stored.Options, Lab: s.lab, course: s.course}
 	by := &decision.Correction{Deduct: 1}
@@ -434,6 +480,8 @@ func (s *semester) regrade() {
 	out := filepath.Join(s.dir, fmt.Sprint("out-", len(s.log)))
 	require.NoError(s, os.Mkdir(out, 0o755))
 	require.NoError(s, CopyRecord(s.course, s.out, out))
+	require.NoError(s, os.CopyFS(filepath.Join(out, "staff"), os.DirFS(filepath.Join(s.out, "staff"))))
+	_ = os.CopyFS(filepath.Join(out, "_before"), os.DirFS(filepath.Join(s.out, "_before"))) // it may be missing
 	s.out = out
 	s.did("regrade")
 	s.gradeExport(complete)

@@ -19,7 +19,9 @@ type Stored struct {
 	Lab    *marks.Lab // as it was graded
 	Grades []*marks.Grade
 
-	course *trial.Course
+	course     *trial.Course
+	gradebooks []*decision.Roster // see UseClassList
+	unseen     string             // see report.Report.Unseen; Standings sets it
 }
 
 // Open opens the report in a folder.
@@ -83,8 +85,40 @@ func (s *Stored) Standings() (*marks.Lab, []report.Standing, error) {
 	if err != nil {
 		return nil, nil, err
 	}
+	for _, roster := range s.gradebooks {
+		if roster != s.addedRoster {
+			pages.Record.Add(roster, lab, s.Grades, s.Dates)
+		}
+	}
+	for _, student := range pages.Record.Students {
+		student.OnRoster = false // only addedRoster lists the class
+	}
 	students, err := pages.Standings(s.Grades)
-	return pages.Lab, students, err
+	if err != nil {
+		return nil, nil, err
+	}
+	s.unseen = pages.Unseen()
+	return pages.Lab, students, nil
+}
+
+// UndoOrphans removes the overrides of a test that were made for a student with this name, and belong to nobody now.
+// It returns nil if there are none.
+func (s *Stored) UndoOrphans(student, test string) (*report.Report, error) {
+	pages, err := s.Pages(s.course, s.Lab)
+	if err == nil {
+		_, err = pages.Standings(s.Grades)
+	}
+	all, unread := decision.ReadOverrides(s.Out)
+	if err := errors.Join(err, unread); err != nil {
+		return nil, err
+	}
+	others := slices.DeleteFunc(slices.Clone(all), func(o decision.Override) bool {
+		return o.Student == student && o.Test == test && pages.IsOrphan(o)
+	})
+	if len(others) == len(all) {
+		return nil, nil
+	}
+	return s.Override(others, nil)
 }
 
 // Find returns the result of a submission, or else of a student on the roster without one.

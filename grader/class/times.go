@@ -64,6 +64,8 @@ func (c *Class) settleTimes(dated []handin.HandIn) {
 			h.Doubts = append(slices.Clone(h.Doubts), doubt)
 			c.HandIns[i].Doubts = append(slices.Clone(c.HandIns[i].Doubts), doubt)
 			c.HandIns[i].At = h.At
+		} else if c.worksheetTimes[i].reopened {
+			c.HandIns[i].At = h.At
 		}
 		lateness := c.Lab.Late.Lateness(*h)
 		facts.Deadline.Unconfirmed = facts.Deadline.Unconfirmed && lateness != nil && lateness.Cost > 0
@@ -118,7 +120,9 @@ func (c *Class) settleWorksheetTime(h *handin.HandIn, facts *record.Submission, 
 		facts.At = h.At // the zone may be new
 	case facts.WorksheetTime != "":
 		first, _ := time.ParseInLocation(time.DateTime, facts.WorksheetTime, h.At.Location()) // we wrote it
-		return keepTime(h, facts, first)
+		if doubt := keepTime(h, facts, first); !reopened {
+			return doubt
+		}
 	case reopened:
 		facts.RejectedTime = "the attempt was reopened on " + say.Time(h.At)
 		h.At = time.Time{}

@@ -24,6 +24,7 @@ type Override struct {
 	When      time.Time `json:"when"`
 
 	Absent people.Person `json:"absent,omitzero"` // the student, if the decision is about one without a submission
+	Key    string        `json:"key,omitempty"`   // that student's key in the record; "" in old reports
 }
 
 // OverridesFile is the file that stores the overrides, in the folder of a report.
@@ -51,6 +52,7 @@ func (o Override) For(g *marks.Grade) Override {
 	if Absent(g) {
 		o.ID = "no submission" // so that earlier versions do not apply it by the name
 		o.Absent = g.People[0]
+		o.Key = g.ID
 	}
 	return o
 }
@@ -63,6 +65,9 @@ func (o Override) IsOfAbsent() bool { return o.Absent != people.Person{} }
 func (o Override) Of(g *marks.Grade) bool {
 	if o.Everybody {
 		return false
+	}
+	if o.Key != "" {
+		return Absent(g) && o.Key == g.ID
 	}
 	if o.IsOfAbsent() || !Submitted(g) {
 		return Absent(g) && slices.ContainsFunc(g.People, o.Absent.Is)

@@ -121,7 +121,7 @@ func Assign(rows []Row, all []Team) [][]int {
 	taken := make([]int, len(all))          // the number of rows
 	sameNumbers := false                    // whether the roster uses this Moodle assignment's participant numbers
 	other := func(row Row, p Person) bool { // has another participant number
-		return sameNumbers && row.Moodle != "" && p.MoodleFolder != "" && !sameID(row.Moodle, p.MoodleFolder)
+		return sameNumbers && differ(row.Moodle, p.MoodleFolder)
 	}
 	for i, row := range rows {
 		if found[i] = index.search(row, byIdentifier(row)); len(found[i]) == 1 {

@@ -80,46 +80,37 @@ func (p Person) AcrossAssignments() Person {
 }
 
 // Shares reports whether two records have an identifier of the same kind in common.
-func (p Person) Shares(other Person) bool {
+func (p Person) Shares(other Person) bool { return p.shared(other) > 0 }
+
+// shared returns the number of identifiers that two records have in common.
+func (p Person) shared(other Person) (n int) {
 	theirs := other.identifiers()
 	for i, id := range p.identifiers() {
 		if id != "" && sameID(id, theirs[i]) {
-			return true
+			n++
 		}
 	}
-	return false
+	return n
 }
 
-// SharesOnlyNumber reports whether two records have the same student number, but different names and different
-// addresses or logins. The number may then be a placeholder or a mistake.
+// SharesOnlyNumber reports whether two records have the same student number, although [Compare] cannot confirm that
+// they are one student.
 func (p Person) SharesOnlyNumber(other Person) bool {
-	sameNumber := p.Number != "" && sameID(p.Number, other.Number)
-	otherName := p.Name != "" && other.Name != "" && !named(p.Name)(other)
-	p.Number = ""
-	return sameNumber && otherName && p.Differs(other) && !p.Shares(other)
+	return p.Number != "" && sameID(p.Number, other.Number) && Compare(p, other) == Unclear
 }
 
 // Contradicts reports whether two records cannot belong to one person. A person may have several
 // addresses and logins, but has only one student number and one account in Canvas.
 func (p Person) Contradicts(other Person) bool {
-	differ := func(a, b string) bool { return a != "" && b != "" && !sameID(a, b) }
 	return differ(p.Number, other.Number) || differ(p.Canvas, other.Canvas)
 }
 
-// Is reports whether two records describe the same person. It compares identifiers, and falls back to the
-// name if no identifier is shared and none differs.
-func (p Person) Is(other Person) bool {
-	if p.Shares(other) {
-		return !p.Contradicts(other)
-	}
-	otherNumber := p.Moodle != "" && other.Moodle != ""
-	return p.Name != "" && named(p.Name)(other) && !p.Differs(other) && !otherNumber
-}
+// Is reports whether [Compare] finds that two records describe the same person.
+func (p Person) Is(other Person) bool { return Compare(p, other) == Same }
 
 // Differs reports whether two records have different identifiers of the same kind. It ignores Moodle's
 // numbers, which depend on the assignment.
 func (p Person) Differs(other Person) bool {
-	differ := func(a, b string) bool { return a != "" && b != "" && !sameID(a, b) }
 	return p.Contradicts(other) || differ(p.Login, other.Login) || differ(p.Email, other.Email)
 }
 
@@ -131,6 +122,9 @@ func (p Person) has(id string) bool {
 func isNumber(id string) bool {
 	return id != "" && strings.Trim(strings.TrimSuffix(id, ".0"), "0123456789") == ""
 }
+
+// differ reports whether two identifiers are known and differ.
+func differ(a, b string) bool { return a != "" && b != "" && !sameID(a, b) }
 
 // sameID compares identifiers.
 func sameID(a, b string) bool { return plainID(a) == plainID(b) }

@@ -45,9 +45,8 @@ func Resembling(rows []Row, all []Team, found [][]int) map[int][]Member {
 		names := [][][]rune{partsOf(row.Name), partsOf(row.Who)}
 		for _, f := range free {
 			p := all[f.Of].People[f.At]
-			numbered := row.Moodle != "" && p.MoodleFolder != "" && !sameID(row.Moodle, p.MoodleFolder)
 			resembles := func(name [][]rune) bool { return resemble(name, f.parts) }
-			if !numbered && !row.Differs(p) && slices.ContainsFunc(names, resembles) {
+			if !differ(row.Moodle, p.MoodleFolder) && !row.Differs(p) && slices.ContainsFunc(names, resembles) {
 				like[i] = append(like[i], f.Member)
 			}
 		}

@@ -90,6 +90,9 @@ func TestWhatNeedsADecision(t *testing.T) {
 	}
 	// Canvas is not in use.
 	r.omitted = append(r.omitted, omission{Student: "dan", File: "canvas.csv", cause: absenceUnconfirmed})
+	// These are facts.
+	r.omitted = append(r.omitted, omission{Student: "eve", Platform: "Moodle", cause: byHand})
+	lab.Late.PerDay = 1
 	ada.BreakAll("the disk is full")
 	ben.Lateness = &marks.Lateness{Late: true}
 	var titles []string
@@ -101,7 +104,6 @@ func TestWhatNeedsADecision(t *testing.T) {
 		"Points are withheld: 1 submission",
 		"Left out of moodle.csv, because it is excused: 2 students",
 		"Left out of moodle.csv, because it is a draft: 1 student",
-		"Late: 1 submission",
 		"The time of submission is uncertain: 1 submission",
 	}, titles)
 }

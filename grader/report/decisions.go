@@ -50,14 +50,6 @@ func (v *ClassView) Questions() []*question {
 	all = append(all, v.omittedRows()...)
 	all = append(all,
 		withCount("submission", &question{
-			Title: "Late",
-			Advice: "For an extension, add the student to a list with the columns student and deadline, " +
-				"and grade again:",
-			Command: r.gradeCommand("-extensions FILE"),
-			Status:  "late",
-			Cases:   v.lateSubmissions(),
-		}),
-		withCount("submission", &question{
 			Title: "The time of submission is uncertain",
 			Advice: "To set the time, add the student to a list with the columns student and handed in, " +
 				"and grade again:",
@@ -112,7 +104,7 @@ func (r *Report) gradeCommand(flag string) string {
 
 // overrideTest returns the command that decides about a test.
 func (r *Report) overrideTest(args ...string) string {
-	return fmt.Sprintf(`%s override -r %s -reason "..." %s`, say.Grader(), say.Quote(r.Out), strings.Join(args, " "))
+	return r.overrideCommand(`-reason "..." `+strings.Join(args, " "), "")
 }
 
 func (v *ClassView) failedReference() *question {
@@ -185,12 +177,25 @@ var flagFor = map[cause]string{
 }
 
 // aboutPoints lists the causes that need a decision even without an upload, and that no other question covers.
-var aboutPoints = []cause{unreadable, pointsFell, otherDeadline, newTime, gradedBefore}
+var aboutPoints = []cause{unreadable, unexplained, otherDeadline, newTime, notExported, unowned}
+
+// Facts returns lines about the students whom an upload leaves out, although nobody needs to decide anything.
+func (v *ClassView) Facts() (lines []string) {
+	for _, o := range v.Report.omitted {
+		if o.cause.isFact() && o.Platform != "" {
+			lines = append(lines, o.line(o.name(), o.Command))
+		}
+	}
+	return lines
+}
 
 // omittedRows returns a question for each file for upload and each reason why it leaves students out.
 func (v *ClassView) omittedRows() []*question {
 	var all []*question
 	for _, o := range v.Report.omitted {
+		if o.cause.isFact() {
+			continue
+		}
 		title := fmt.Sprintf("Left out of %s, because %s", o.File, o.Reason)
 		advice := fmt.Sprintf("The upload does not change their grades in %s. %s:", o.Platform, o.Advice)
 		if o.Platform == "" {
@@ -219,21 +224,12 @@ func (v *ClassView) omittedRows() []*question {
 	return all
 }
 
-func (v *ClassView) lateSubmissions() (cases []openCase) {
-	for _, g := range v.Grades {
-		if isLate(g) {
-			cases = append(cases, caseOf(g, g.Lateness.Says+g.Lateness.Taken()))
-		}
-	}
-	return cases
-}
-
 func (v *ClassView) uncertainTimes() (cases []openCase) {
 	for _, g := range v.Grades {
 		switch {
 		case len(g.Doubts) > 0:
 			cases = append(cases, caseOf(g, strings.Join(g.Doubts, " ")))
-		case untimed(g):
+		case untimed(g) && v.Report.Lab.Late.PerDay > 0:
 			cases = append(cases, caseOf(g, "The time is not known, so it has lost no points."))
 		}
 	}

@@ -65,27 +65,36 @@ func DiffOf(lab string, old, now []*marks.Grade) *Diff {
 	return d
 }
 
-// pairs returns the old result for each new one. It compares the grader's identifiers first, and then the names,
-// unless other identifiers contradict.
+// pairs returns the old result for each new one: the one with the same ID, or else the one of the same student.
 func pairs(old, now []*marks.Grade) map[*marks.Grade]*marks.Grade {
 	found := make(map[*marks.Grade]*marks.Grade)
-	taken := make(map[*marks.Grade]bool)
-	for _, same := range []func(o, g *marks.Grade) bool{
-		func(o, g *marks.Grade) bool { return o.ID != "" && o.ID == g.ID },
-		func(o, g *marks.Grade) bool {
-			contradicts := func(p people.Person) bool { return slices.ContainsFunc(g.People, p.Contradicts) }
-			return o.Student == g.Student && !slices.ContainsFunc(o.People, contradicts)
-		},
-	} {
-		for _, g := range now {
-			i := slices.IndexFunc(old, func(o *marks.Grade) bool { return !taken[o] && same(o, g) })
-			if i >= 0 && found[g] == nil {
-				found[g] = old[i]
-				taken[old[i]] = true
-			}
+	old = slices.Clone(old)
+	var others []*marks.Grade
+	for _, g := range now {
+		if i := slices.IndexFunc(old, func(o *marks.Grade) bool { return o.ID != "" && o.ID == g.ID }); i >= 0 {
+			found[g] = old[i]
+			old = slices.Delete(old, i, i+1)
+		} else {
+			others = append(others, g)
+		}
+	}
+	for i, link := range people.Carry(studentsOf(old), studentsOf(others)) {
+		if link.Likeness == people.Same {
+			found[others[i]] = old[link.Old]
 		}
 	}
 	return found
+}
+
+func studentsOf(grades []*marks.Grade) (all []people.Person) {
+	for _, g := range grades {
+		p := studentOf(g)
+		if len(g.Roster) == 1 {
+			p = g.Roster[0].Merge(p)
+		}
+		all = append(all, p)
+	}
+	return all
 }
 
 // compared returns the tests that differ. A test that is in only one report counts as different.

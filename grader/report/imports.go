@@ -87,6 +87,10 @@ func (r *Report) Imports(grades []*marks.Grade) (lines []string) {
 	if failed := r.referenceFailed(); failed != "" {
 		lines = append(lines, failed+": look at instructor.html before you publish them")
 	}
+	writesRows := r.Uploads.lastWritten().After(r.Uploads.all.Earlier)
+	if unseen := r.unseenSince(r.Uploads.all.Earlier); unseen != "" && writesRows {
+		lines = append(lines, "warning: "+unseen)
+	}
 	return slices.Concat(lines, r.aboutMoodle(students), r.aboutPages(students), r.aboutCanvas(students),
 		r.aboutUnchanged(students), r.unknown(), r.noEffectLines, r.inheritedLines,
 		r.omissionLines(r.omissions(students)))

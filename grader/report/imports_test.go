@@ -169,6 +169,7 @@ func TestMoodleImportsAllGrades(t *testing.T) {
 		"only the grades of this group have changed")
 	require.Equal(t, map[int]float64{17: 80, 18: 80, 19: 100, 20: 100, 21: 0}, moodle.Shown())
 	require.Equal(t, []string{
+		"warning: " + r.Unseen(),
 		"moodle.csv: 60 points are converted to 100, the maximum grade of the assignment in Moodle",
 		`moodle.csv: when you upload it, tick "Allow updating records that have been modified ` +
 			`more recently in Moodle than in the spreadsheet"`,
@@ -302,7 +303,8 @@ func TestCanvasImportsAllGrades(t *testing.T) {
 	canvas.upload(t, readFile(t, r.Out, "canvas.csv"))
 	require.Equal(t, map[string]float64{"501": 66, "502": 35, "503": 55, "504": 55, "505": 0},
 		canvas.scores["Lab 0: a toy"])
-	lines := r.Imports(grades)
+	require.Contains(t, r.Imports(grades)[0], "has not seen the gradebook")
+	lines := r.Imports(grades)[1:]
 	require.Len(t, lines, 3)
 	require.Contains(t, lines[0], "60 points")
 	require.Contains(t, lines[1], "Late Policies")

@@ -34,6 +34,9 @@ func writeMoodle(w io.Writer, r *Report, grades []*marks.Grade) error {
 		p, today := u.student, u.today
 		row := []string{sheet.Participant + p.Moodle, ignoredCell(p.Name), ignoredCell(p.Email),
 			moodleGrade(today.grade), decimal(today.maxGrade), now}
+		if today.keepsComment && u.now.Text != "" {
+			today.comment = strings.ReplaceAll(u.now.Text, `\`, "&#92;") // see inWorksheet
+		}
 		if sheet.Feedback != "" {
 			row = append(row, say.Cell(today.comment))
 		}

@@ -28,25 +28,24 @@ const (
 	unfinished
 	onScale
 	frozen
-	excused
-	gradeByHand
-	commentByHand
+	byHand
 	cleared
-	pointsFell
+	unexplained
 	otherDeadline
 	reopened
 	newTime
 	notExported
-	gradedBefore
-	hasGrade
 	deadlineOpen
 	notDue
-	extensionUnknown
+	unowned
 	absenceUnconfirmed
 )
 
 // isListed reports whether the staff must be told that the student is left out.
 func (c cause) isListed() bool { return c != noCause && c != unchanged }
+
+// isFact reports whether the staff need not decide anything about the student.
+func (c cause) isFact() bool { return c == byHand || c == reopened || c == notDue }
 
 // An explanation holds the messages for a cause.
 type explanation struct {
@@ -87,22 +86,16 @@ var explanations = map[cause]explanation{
 		reason: "the grade was overridden or locked in Moodle's gradebook",
 		advice: `Clear the checkbox "Override" in "Single view", and use a new worksheet as the roster (-roster)`,
 	},
-	excused:     {reason: "the student is excused", advice: "To upload the points anyway", command: replace},
-	gradeByHand: {reason: "the grade is not from this report", advice: "To replace it", command: replace},
-	commentByHand: {
-		reason:  "the comment is not from this report",
-		advice:  "To replace it and the grade",
-		command: replace,
-	},
+	byHand: {reason: "the grade was entered by hand, and counts as it stands", advice: "To replace it", command: replace},
 	cleared: {
 		reason: "the grade was cleared, by hand or by a new attempt",
 		advice: `If Moodle has opened the attempt itself, first set "Grant attempts" to "Manually". ` +
 			"To upload the grade again",
 		command: replace,
 	},
-	pointsFell: {
-		reason:  "the points have fallen since they were written for upload, by another match or time, or for an unknown cause",
-		advice:  "Check the roster and the times, and grade again. To confirm the lower points",
+	unexplained: {
+		reason:  "the points have changed without new files or a decision",
+		advice:  "Check the roster and the extensions, and grade again. To confirm the new points",
 		command: replace,
 	},
 	otherDeadline: {
@@ -112,8 +105,8 @@ var explanations = map[cause]explanation{
 			"or list these students in -extensions",
 	},
 	reopened: {
-		reason:  "the attempt was reopened, and the export has no new one",
-		advice:  "Grade again when the student has submitted. To upload the present points anyway",
+		reason:  "the attempt was reopened, and the earlier result counts until there are new files",
+		advice:  "To upload it for the new attempt",
 		command: replace,
 	},
 	newTime: {
@@ -127,12 +120,6 @@ var explanations = map[cause]explanation{
 		advice:  "Grade an export with this student" + orReplace,
 		command: replace,
 	},
-	gradedBefore: {
-		reason:  "a submission was graded before, but is not in this export",
-		advice:  "Grade an export with this student" + orReplace,
-		command: replace,
-	},
-	hasGrade: {reason: "the student has a grade, but no submission", advice: "To replace it", command: replace},
 	deadlineOpen: {
 		reason:  "the student's deadline is not known",
 		advice:  "Write it into the list of extensions" + orReplace,
@@ -143,13 +130,13 @@ var explanations = map[cause]explanation{
 		advice:  "Grade a new export after it" + orReplace,
 		command: replace,
 	},
-	extensionUnknown: {
-		reason:  "nothing was submitted, but the report does not show whether the student has an extension",
-		advice:  "Grade again with the roster" + orReplace,
+	unowned: {
+		reason:  "a submission that belongs to nobody on the roster may be the student's",
+		advice:  "Write the name of the student's submission, or none, into the column hand_in, and grade again" + orReplace,
 		command: replace,
 	},
 	absenceUnconfirmed: {
-		reason: "no submission was found, but the roster cannot show whether there is one",
+		reason: "no submission was found, but the report cannot rule out a submission or an extension",
 		advice: "If the export has all submissions, repeat the grade command with -complete. " +
 			"To give only this student 0",
 		command: replace,
@@ -215,6 +202,9 @@ func (r *Report) omissions(students []*marks.Grade) (all []omission) {
 func (r *Report) omissionOf(p *platform, u uploadRow) omission {
 	s := u.student
 	e := explanations[u.cause]
+	if u.cause == byHand && u.now.isExcused() {
+		e.reason = "the student is excused"
+	}
 	if u.cause == cleared && p != moodle {
 		e = explanation{reason: "the grade was cleared by hand", advice: "To upload it again", command: replace}
 	}
@@ -239,8 +229,20 @@ func (r *Report) overrideCommand(arguments, student string) string {
 	if arguments == "" {
 		return ""
 	}
-	arguments = strings.Replace(arguments, "STUDENT", say.Quote(say.Plain(student)), 1)
-	return fmt.Sprintf("%s override -r %s %s", say.Grader(), say.Quote(r.Out), arguments)
+	if student != "" {
+		arguments = strings.Replace(arguments, "STUDENT", say.Quote(say.Plain(student)), 1)
+	}
+	return fmt.Sprintf("%s override -r %s %s", say.Grader(), say.Quote(r.Out), arguments) + r.rosterFlag()
+}
+
+// rosterFlag returns the flag -roster with a space before it, if the roster shows the platform's grades.
+func (r *Report) rosterFlag() string {
+	list := r.Roster.List()
+	i := slices.IndexFunc(r.Arguments, func(a string) bool { return strings.HasPrefix(a, "-roster ") })
+	if i >= 0 && (list.Worksheet != nil || list.Gradebook || r.Record != nil && r.Record.Gradebook.ShowsGrades()) {
+		return " " + r.Arguments[i]
+	}
+	return ""
 }
 
 // detailOf returns the values that explain why a student is left out, or "".
@@ -258,11 +260,13 @@ func (r *Report) detailOf(p *platform, u uploadRow) string {
 			detail += ", after the export"
 		}
 		return detail
-	case pointsFell:
+	case unowned:
+		return u.today.unowned
+	case unexplained:
 		return fmt.Sprintf("%d %s before, %d now", u.before.Basis.Points, say.Plural(u.before.Basis.Points, "point"), u.grade.Points)
 	case newTime:
 		return cmp.Or(u.today.submission.RejectedTime, "the worksheet shows "+u.now.submittedAt)
-	case gradeByHand, commentByHand, cleared, reopened, notExported, gradedBefore, hasGrade:
+	case byHand, cleared, reopened, notExported:
 		if u.now.Grade != "" {
 			return fmt.Sprintf("%s in %s, %s here", u.now.shown(), p.name, decimal(u.today.grade))
 		}
@@ -277,12 +281,12 @@ func (r *Report) detailOf(p *platform, u uploadRow) string {
 func (r *Report) omissionLines(all []omission) (lines []string) {
 	const most = 3 // students with the same reason who have lines of their own
 	for _, p := range []*platform{moodle, canvas} {
-		byCause := make(map[cause][]omission)
+		byReason := make(map[string][]omission)
 		n := 0
 		isUsed := false
 		for _, o := range all {
 			if o.File == p.file {
-				byCause[o.cause] = append(byCause[o.cause], o)
+				byReason[o.Reason] = append(byReason[o.Reason], o)
 				n++
 				isUsed = o.Platform != ""
 			}
@@ -293,8 +297,9 @@ func (r *Report) omissionLines(all []omission) (lines []string) {
 			lines = append(lines, fmt.Sprintf("%s leaves out %d %s, whose %s in %s will not change:",
 				p.file, n, say.Plural(n, "student"), say.Plural(n, "grade"), p.name))
 		}
-		for _, c := range slices.Sorted(maps.Keys(byCause)) {
-			same := byCause[c]
+		for _, reason := range slices.Sorted(maps.Keys(byReason)) {
+			same := byReason[reason]
+			c := same[0].cause
 			if len(same) <= most && c != otherDeadline { // that is one decision
 				for _, o := range same {
 					lines = append(lines, o.line(o.name(), o.Command))
@@ -346,12 +351,12 @@ func (r *Report) Replace(grades []*marks.Grade, name string) (*marks.Grade, erro
 	for _, p := range r.platforms(students) {
 		u := r.rowsFor(p, []*marks.Grade{g})[0]
 		switch e := explanations[u.cause]; {
-		case !u.cause.isListed():
-		case e.command != replace:
+		case !u.cause.isListed() && !u.today.keepsComment:
+		case u.cause.isListed() && e.command != replace:
 			refusal = fmt.Errorf("%s cannot include %s, because %s. %s",
 				p.file, say.Plain(g.Student), e.reason, e.advice)
 		default:
-			before := r.Uploads.of(p, u.student)
+			before := r.Uploads.of(u.key, u.student)
 			before.Replace = u.now.key()
 			before.Without = u.now.submissionKey()
 			before.Accepted = u.now.attemptKey(u.today)

@@ -15,37 +15,21 @@ import (
 // A platform is a gradebook to which the staff upload a file.
 type platform struct {
 	name, file string
-	keys       func(people.Person) []string                        // of a student's record, the most reliable first
 	points     func(r *Report, g *marks.Grade) (grade, of float64) // of is 0 if the platform does not convert grades
 }
 
-var moodle = &platform{
-	name:   "Moodle",
-	file:   "moodle.csv",
-	points: moodlePoints,
-	keys: func(p people.Person) []string {
-		if p.Moodle == "" {
-			return nil
-		}
-		return []string{"moodle " + p.Moodle}
-	},
-}
+var (
+	moodle = &platform{name: "Moodle", file: "moodle.csv", points: moodlePoints}
+	canvas = &platform{name: "Canvas", file: "canvas.csv", points: canvasPoints}
+)
 
-var canvas = &platform{
-	name:   "Canvas",
-	file:   "canvas.csv",
-	points: canvasPoints,
-	keys: func(p people.Person) (keys []string) {
-		for i, id := range []string{p.Canvas, p.Number, p.Login, p.Email} {
-			if id != "" {
-				keys = append(keys, []string{"canvas id ", "canvas sid ", "canvas ", "canvas "}[i]+people.Fold(id))
-			}
-		}
-		if keys == nil {
-			keys = []string{"canvas " + people.Fold(p.Name)}
-		}
-		return keys
-	},
+// key returns the key of a history, for a student's key in the record. Each assignment in Moodle has its own
+// participant numbers, and so its own histories.
+func (p *platform) key(key string, student people.Person) string {
+	if p == moodle {
+		key += " " + student.Moodle
+	}
+	return p.name + " " + key
 }
 
 // platforms returns the platforms for which the report writes grades. Canvas can find students by any identifier, so it
@@ -72,6 +56,7 @@ func isFromCanvas(g *marks.Grade) bool { return record.PersonOf(g).Canvas != "" 
 type uploadRow struct {
 	grade   *marks.Grade // the student's result
 	student people.Person
+	key     string         // of the history
 	now     gradebookEntry // what the platform shows
 	before  history        // what earlier uploads contained
 	today   result         // what this upload would contain
@@ -92,7 +77,10 @@ func (r *Report) rowsFor(p *platform, students []*marks.Grade) []uploadRow {
 	rows := make([]uploadRow, len(students))
 	for i, g := range students {
 		u := uploadRow{grade: g, student: studentOf(g)}
-		if known := r.Uploads.find(p, u.student); known != nil {
+		if s := r.studentByResult[g]; s != nil {
+			u.key = p.key(s.Key, u.student)
+		}
+		if known := r.Uploads.find(u.key); known != nil {
 			u.before = *known
 		}
 		if shown, found := book.Entry(u.student); found {
@@ -100,6 +88,7 @@ func (r *Report) rowsFor(p *platform, students []*marks.Grade) []uploadRow {
 		}
 		u.now.remember(u.before)
 		u.today = r.resultOf(p, u, book)
+		u.today.keepsComment = u.before.Replace != u.now.key() && u.now.hasCommentByHand(u.before, u.today)
 		u.cause = decide(u.now, u.before, u.today)
 		rows[i] = u
 	}
@@ -139,7 +128,7 @@ func (e gradebookEntry) with(shown record.Entry, p *platform, book *record.Grade
 	e.submittedAt = shown.SubmittedAt
 	e.reopened = shown.Reopened
 	if showsGradesOf(p, book) {
-		e.entry = entry{Grade: shown.Grade, Comment: shown.Comment, At: shown.GradedAt}
+		e.entry = entry{Grade: shown.Grade, Comment: shown.Comment, Text: shown.Text, At: shown.GradedAt}
 		e.frozen = shown.Frozen
 	}
 	return e
@@ -186,6 +175,9 @@ func (r *Report) resultOf(p *platform, u uploadRow, book *record.Gradebook) resu
 		return today
 	}
 	today.basis = r.newRecord.BasisOf(g)
+	if g.Points == 0 {
+		today.unowned = r.newRecord.Unowned(student)
+	}
 	if !today.graded {
 		today.deadline = student.Deadline
 		today.mayLackExtension = student.Undated
@@ -193,7 +185,13 @@ func (r *Report) resultOf(p *platform, u uploadRow, book *record.Gradebook) resu
 	}
 	today.submission = r.newRecord.Submissions[student.Submission]
 	today.deadline = today.submission.Deadline
-	today.fellUnexplained = u.before.Basis != nil && r.newRecord.FallsUnexplained(*u.before.Basis, today.basis)
+	if was := u.before.Basis; was != nil {
+		wasTaken := false
+		for _, h := range r.Uploads.all.Histories {
+			wasTaken = wasTaken || h.Basis != nil && h.Basis.Submission == today.basis.Submission
+		}
+		today.unexplained = r.newRecord.IsUnexplained(*was, today.basis, wasTaken)
+	}
 	if student.Alike != nil && today.comment != "" {
 		today.obstacle = unclear // the comment may belong to another submission
 	}
@@ -202,6 +200,7 @@ func (r *Report) resultOf(p *platform, u uploadRow, book *record.Gradebook) resu
 
 // recordUploads adds today's rows to the uploads of the report, with what the roster shows, and stores them.
 func (r *Report) recordUploads(students []*marks.Grade) error {
+	r.Uploads.all.Earlier = r.Uploads.lastWritten()
 	for _, p := range r.platforms(students) {
 		if err := r.observe(p, students); err != nil {
 			return err
@@ -214,7 +213,7 @@ func (r *Report) recordUploads(students []*marks.Grade) error {
 			if u.cause == noCause {
 				row.At = time.Now()
 			}
-			h := r.Uploads.of(p, u.student)
+			h := r.Uploads.of(u.key, u.student)
 			h.add(row)
 			h.Basis = &u.today.basis
 		}
@@ -225,10 +224,10 @@ func (r *Report) recordUploads(students []*marks.Grade) error {
 // observe updates the histories of the students from the roster and from today's results.
 func (r *Report) observe(p *platform, students []*marks.Grade) error {
 	for _, u := range r.rowsFor(p, students) {
-		if p.keys(u.student) == nil {
+		if p == moodle && u.student.Moodle == "" {
 			continue
 		}
-		before := r.Uploads.of(p, u.student)
+		before := r.Uploads.of(u.key, u.student)
 		if before.Imported {
 			if err := r.completeImported(p, before, u.grade); err != nil {
 				return err
@@ -262,8 +261,12 @@ func (h *history) observe(now gradebookEntry, today result) {
 	}
 	h.markReplaced(now)
 	h.ByHand = nil
-	if now.foreign(*h, today) != noCause {
+	foreign := now.foreign(*h, today)
+	if foreign != noCause || now.hasCommentByHand(*h, today) {
 		h.ByHand = &now.entry
+	}
+	if foreign == noCause && h.ByHand != nil {
+		h.Commented = now.timedKey()
 	}
 }
 

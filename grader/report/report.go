@@ -150,7 +150,6 @@ func (r *Report) prepare(grades []*marks.Grade) ([]*marks.Grade, error) {
 
 // disclose computes what the students may see of the results of the class.
 func (r *Report) disclose(grades []*marks.Grade) (err error) {
-	r.submissions = grades
 	r.disclosed = make(map[string]*marks.Grade)
 	for _, g := range grades {
 		if r.disclosed[g.Slug], err = r.disclosure().ForStudent(g); err != nil {
@@ -162,7 +161,6 @@ func (r *Report) disclose(grades []*marks.Grade) (err error) {
 
 // uploads writes the files for the platforms, unless they are withheld, and returns them.
 func (r *Report) uploads(students []*marks.Grade) ([]classFormat, error) {
-	r.importBases(students)
 	if r.Withheld() != nil {
 		return nil, r.withholdUploads()
 	}
@@ -175,7 +173,7 @@ func (r *Report) uploads(students []*marks.Grade) ([]classFormat, error) {
 	r.omitted = r.omissions(students)
 	r.inDoubt = make(map[string]bool)
 	for _, o := range r.omitted {
-		if o.slug != "" && (o.cause == pointsFell || o.cause == otherDeadline) {
+		if o.slug != "" && (o.cause == unexplained || o.cause == otherDeadline) {
 			r.inDoubt[o.slug] = true
 		}
 	}

@@ -3,6 +3,9 @@ package report
 import (
 	"cmp"
 	"fmt"
+	"slices"
+	"strconv"
+	"time"
 
 	"distlabs/grader/decision"
 	"distlabs/grader/marks"
@@ -14,11 +17,12 @@ type Standing struct {
 	Student  string
 	Person   people.Person
 	Points   int
-	Deducted int    // the deductions for lateness and a correction, already subtracted from Points
-	Missing  bool   // the student has no submission, and the staff have given no points
-	Excused  bool   // the gradebook shows that the lab does not count for the student
-	Open     string // why the points are not final, or ""
-	Note     string // a doubt that does not keep the points from counting, or ""
+	ByHand   *float64 // the grade that was entered on the platform, in points of the lab; it replaces Points
+	Deducted int      // the deductions for lateness and a correction, already subtracted from Points
+	Missing  bool     // the student has no submission, and the staff have given no points
+	Excused  bool     // the gradebook shows that the lab does not count for the student
+	Open     string   // why the points are not final, or ""
+	Note     string   // a doubt that does not keep the points from counting, or ""
 
 	Listed   bool // the student is on a roster that the report has read
 	OnRoster bool // the student is on [Report.Roster]
@@ -54,7 +58,9 @@ func (r *Report) Standings(grades []*marks.Grade) ([]Standing, error) {
 	}
 	for _, p := range r.platforms(students) {
 		for i, u := range r.rowsFor(p, students) {
-			r.addDoubts(&all[i], p, u)
+			if all[i].ByHand == nil {
+				r.addDoubts(&all[i], p, u)
+			}
 		}
 	}
 	return all, nil
@@ -64,7 +70,13 @@ func (r *Report) Standings(grades []*marks.Grade) ([]Standing, error) {
 func (r *Report) addDoubts(s *Standing, p *platform, u uploadRow) {
 	// Obstacles to the upload itself do not matter here.
 	u.today.obstacle = r.obstacleIn(nil, u.grade)
-	u.now.frozen = false
+	if !u.today.graded {
+		u.today.unowned = "" // the other labs may show whose submission it is
+	}
+	if u.now.frozen {
+		s.Note = "the grade was overridden in Moodle's gradebook, and the worksheet does not show that grade"
+		u.now.frozen = false
+	}
 	if u.now.usesScale {
 		u.now.usesScale = false
 		u.now.entry = entry{}
@@ -75,14 +87,18 @@ func (r *Report) addDoubts(s *Standing, p *platform, u uploadRow) {
 		u.before.Accepted = u.now.attemptKey(u.today)
 		u.cause = decide(u.now, u.before, u.today)
 	}
-	if u.cause == commentByHand { // the grade is ours
-		u.before.Replace = u.now.key()
-		u.cause = decide(u.now, u.before, u.today)
-	}
-	switch u.cause {
-	case excused:
+	grade, err := strconv.ParseFloat(u.now.shown(), 64)
+	switch {
+	case u.cause == byHand && u.now.isExcused():
 		s.Excused = true
-	case noCause, unchanged, absenceUnconfirmed, extensionUnknown:
+	case u.cause == byHand && err == nil:
+		most := float64(maximum(u.grade))
+		s.ByHand = new(grade * most / cmp.Or(u.today.maxGrade, r.gradebook().Points, most, 1))
+		s.Note = fmt.Sprintf("graded by hand (%s), which counts as it stands", r.detailOf(p, u))
+		s.Deducted = 0
+		s.Missing = false
+		s.Open = ""
+	case !u.cause.isListed(), u.cause == absenceUnconfirmed:
 		if u.today.graded && r.Withheld() != nil {
 			s.Open = cmp.Or(s.Open, r.referenceFailed())
 		}
@@ -95,11 +111,26 @@ func (r *Report) addDoubts(s *Standing, p *platform, u uploadRow) {
 func (r *Report) describe(p *platform, u uploadRow) string {
 	o := r.omissionOf(p, u)
 	text := o.Reason
-	if u.cause == gradeByHand || u.cause == hasGrade {
-		text = "graded by hand"
+	if u.cause == byHand {
+		text = "the grade by hand is not a number"
 	}
 	if o.Detail != "" {
 		text += fmt.Sprintf(" (%s)", o.Detail)
 	}
 	return text + ". " + o.adviceWith(o.Command)
+}
+
+// Unseen returns a line if the platform's grades may have been changed by hand since the report last saw them, or "".
+// It is valid after [Report.Standings].
+func (r *Report) Unseen() string { return r.unseenSince(r.Uploads.lastWritten()) }
+
+// unseenSince is like Unseen for grades that were written at a time.
+func (r *Report) unseenSince(written time.Time) string {
+	book := r.gradebook()
+	isUsed := book.Worksheet != nil || slices.ContainsFunc(r.results, isFromMoodle) || slices.ContainsFunc(r.results, isFromCanvas)
+	if !isUsed || written.IsZero() || book.ShowsGrades() && !written.After(book.FirstSavedAt) {
+		return ""
+	}
+	return "the report has not seen the gradebook since it wrote grades for upload, so it may miss grades entered by hand: " +
+		"download the worksheet or the gradebook again, and repeat the command with it as -roster"
 }

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"path/filepath"
@@ -34,6 +35,10 @@ func (r *Report) students(grades []*marks.Grade) ([]*marks.Grade, error) {
 	if err := r.decideRecord(grades); err != nil {
 		return nil, err
 	}
+	for _, rec := range []*record.Record{cmp.Or(r.Record, r.newRecord), r.newRecord} {
+		r.Uploads.importKeys(moodle, rec)
+		r.Uploads.importKeys(canvas, rec)
+	}
 	r.newRecord.Name(grades)
 	students := r.newRecord.Results(r.Lab, grades)
 	r.studentByResult = make(map[*marks.Grade]*record.Student)
@@ -46,7 +51,14 @@ func (r *Report) students(grades []*marks.Grade) ([]*marks.Grade, error) {
 		}
 	}
 	r.results = students
-	r.noEffectLines = append(r.noEffectLines, outdatedDecisions(overrides, students)...)
+	r.submissions = grades
+	for _, o := range overrides {
+		if r.IsOrphan(o) {
+			r.noEffectLines = append(r.noEffectLines, fmt.Sprintf("the decision about %s for %s has no effect, because the "+
+				"student has left the report, or has another submission than at that time. To remove it: %s",
+				o.Test, say.Plain(o.Student), r.overrideCommand("STUDENT "+o.Test+" -undo", o.Student)))
+		}
+	}
 	r.inheritedLines = r.inheritedDecisions(overrides, grades)
 	return students, nil
 }
@@ -88,9 +100,11 @@ func (r *Report) decideRecord(grades []*marks.Grade) (err error) {
 		r.noEffectLines = []string{err.Error()} // the deadlines concerned are open
 	}
 	maps.Copy(r.newRecord.Submissions, r.Submissions)
-	r.newRecord.Continue(r.Record)
+	unclear := r.newRecord.Continue(r.Record)
 	if r.Regraded && r.Record != nil {
 		r.newRecord.KeepClass(r.Record)
+	} else {
+		r.noEffectLines = append(r.noEffectLines, unclear...)
 	}
 	return nil
 }
@@ -118,16 +132,9 @@ func (r *Report) Changes() (lines []string) {
 	return lines
 }
 
-// outdatedDecisions returns lines about the decisions for students without a submission who have one now.
-func outdatedDecisions(all []decision.Override, students []*marks.Grade) (lines []string) {
-	for _, o := range all {
-		submitted := func(g *marks.Grade) bool { return decision.Submitted(g) && o.Absent.Is(record.PersonOf(g)) }
-		if o.IsOfAbsent() && slices.ContainsFunc(students, submitted) {
-			lines = append(lines, fmt.Sprintf("the decision about %s for %s has no effect, "+
-				"because it was made before the student had a submission", o.Test, say.Plain(o.Student)))
-		}
-	}
-	return lines
+// IsOrphan reports whether an override belongs to nobody in the class. It is valid after [Report.Standings].
+func (r *Report) IsOrphan(o decision.Override) bool {
+	return !o.Everybody && !slices.ContainsFunc(r.results, o.Of) && !slices.ContainsFunc(r.submissions, o.Of)
 }
 
 // FindStudent returns the result of one student of the class, who may be a member of a group or have no submission.

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"maps"
 	"os"
 	"path/filepath"
@@ -16,7 +17,7 @@ import (
 const uploadsFile = "uploads.json"
 
 // uploadsSchema is the version of that file. The first version has no number.
-const uploadsSchema = 2
+const uploadsSchema = 3
 
 // Uploads is the upload history: all grades and comments that a report has written for the platforms. The grader cannot
 // detect which files the staff have uploaded, so any of these grades may be on the platform.
@@ -24,19 +25,21 @@ type Uploads struct{ all uploadsJSON }
 
 type uploadsJSON struct {
 	Schema    int                 `json:"schema,omitempty"`
-	Latest    time.Time           `json:"latest,omitzero"` // the last time in any worksheet, to recognise older ones
-	Histories map[string]*history `json:"records"`         // by the keys of a platform
+	Latest    time.Time           `json:"latest,omitzero"`  // the last time in any worksheet, to recognise older ones
+	Histories map[string]*history `json:"records"`          // see platform.key
+	Earlier   time.Time           `json:"earlier,omitzero"` // when a row was last written before the last command
 }
 
 // A history holds the uploads of one student to one platform.
 type history struct {
-	Student  people.Person `json:"student"`
-	Rows     []sentRow     `json:"grades,omitempty"`
-	Comments []string      `json:"comments,omitempty"` // the digests of the comments of unpaired rows
-	Basis    *record.Basis `json:"basis,omitempty"`    // of the last row that was written or confirmed
-	Graded   bool          `json:"graded,omitempty"`   // the student has had a submission
-	ByHand   *entry        `json:"by_hand,omitempty"`  // in the newest roster, if it is not from this report
-	Arrived  *arrival      `json:"arrived,omitempty"`  // nil until a roster shows a grade
+	Student   people.Person `json:"student"`
+	Rows      []sentRow     `json:"grades,omitempty"`
+	Comments  []string      `json:"comments,omitempty"`  // the digests of the comments of unpaired rows
+	Basis     *record.Basis `json:"basis,omitempty"`     // of the last row that was written or confirmed
+	Graded    bool          `json:"graded,omitempty"`    // the student has had a submission
+	ByHand    *entry        `json:"by_hand,omitempty"`   // in the newest roster, if it is not from this report
+	Commented string        `json:"commented,omitempty"` // the timedKey of an entry with our grade and another comment
+	Arrived   *arrival      `json:"arrived,omitempty"`   // nil until a roster shows a grade
 
 	// The decisions of Report.Replace count as long as the platform shows the same entry, submission or attempt.
 	Replace  string `json:"replace,omitempty"`  // the key of an entry that may be replaced
@@ -52,7 +55,7 @@ type sentRow struct {
 	Grade    float64   `json:"grade"`
 	Of       float64   `json:"of,omitempty"`       // the maximum; 0 if the platform does not convert grades
 	Comment  []string  `json:"comment,omitempty"`  // its digests
-	Unpaired bool      `json:"unpaired,omitempty"` // an earlier version did not store the grade's comment
+	Unpaired bool      `json:"unpaired,omitempty"` // the file had a comment by hand, or its comment is not known
 	At       time.Time `json:"at,omitzero"`        // when it was last written
 
 	// ReplacedAt is when a gradebook first showed a row that was written later. If the grade returns after that,
@@ -80,7 +83,7 @@ func ReadUploads(out string) (*Uploads, error) {
 	switch {
 	case disk.Missing(err):
 		err = u.importEarlier(out)
-	case err == nil && u.all.Schema < uploadsSchema:
+	case err == nil && u.all.Schema == 0:
 		err = u.importUnpaired(file)
 	}
 	u.all.Schema = uploadsSchema
@@ -100,34 +103,35 @@ func (u *Uploads) Write(out string) error {
 
 // Forget removes the histories of a student.
 func (u *Uploads) Forget(student people.Person) {
-	keys := slices.Concat(moodle.keys(student), canvas.keys(student))
-	maps.DeleteFunc(u.all.Histories, func(key string, r *history) bool {
-		return slices.Contains(keys, key) || r.Student.Is(student)
-	})
+	maps.DeleteFunc(u.all.Histories, func(_ string, r *history) bool { return r.Student.Is(student) })
 }
 
-// find returns the history of a student, or nil.
-func (u *Uploads) find(p *platform, student people.Person) *history {
+// find returns the history with a key, or nil.
+func (u *Uploads) find(key string) *history {
 	if u == nil {
 		return nil
 	}
-	for _, key := range p.keys(student) {
-		if r := u.all.Histories[key]; r != nil && !r.Student.Contradicts(student) {
-			return r
-		}
-	}
-	return nil
+	return u.all.Histories[key]
 }
 
-// of returns the history of a student, which may be new.
-func (u *Uploads) of(p *platform, student people.Person) *history {
-	r := u.find(p, student)
-	if r == nil {
-		r = new(history)
-		u.all.Histories[p.keys(student)[0]] = r
-	}
+// of returns the history with a key, which may be new.
+func (u *Uploads) of(key string, student people.Person) *history {
+	r := cmp.Or(u.find(key), new(history))
 	r.Student = student.Merge(r.Student)
+	u.all.Histories[key] = r
 	return r
+}
+
+// lastWritten returns when a row was last written.
+func (u *Uploads) lastWritten() (last time.Time) {
+	for _, h := range u.all.Histories {
+		for _, row := range h.Rows {
+			if row.At.After(last) {
+				last = row.At
+			}
+		}
+	}
+	return last
 }
 
 // add adds a row of a file, or updates its time.

@@ -3,6 +3,7 @@ package report
 import (
 	"cmp"
 	"encoding/json"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -85,19 +86,30 @@ func (u *Uploads) importUnpaired(file string) error {
 	return nil
 }
 
-// importBases gives the grades that an earlier version has written the basis from the record of its report.
-func (r *Report) importBases(students []*marks.Grade) {
-	if r.Record == nil || !r.Record.WrittenAt.IsZero() {
-		return
-	}
-	earlier := r.newRecord.Predecessors(r.Record)
-	for _, p := range r.platforms(students) {
-		for _, g := range students {
-			h := r.Uploads.find(p, studentOf(g))
-			if was := earlier[r.studentByResult[g]]; was != nil && h != nil && h.Rows != nil && h.Basis == nil {
-				h.Basis = new(was.Basis)
-			}
+// importKeys stores the histories of earlier versions under the keys of the students in a record. Their old keys begin
+// with the platform's name in lower case.
+func (u *Uploads) importKeys(p *platform, rec *record.Record) {
+	var keys []string
+	var old []people.Person
+	for _, key := range slices.Sorted(maps.Keys(u.all.Histories)) {
+		if strings.HasPrefix(key, strings.ToLower(p.name)) {
+			keys = append(keys, key)
+			old = append(old, u.all.Histories[key].Student)
 		}
+	}
+	for i, link := range people.Carry(old, record.Identities(rec.Students)) {
+		if link.Likeness != people.Same {
+			continue
+		}
+		s := rec.Students[i]
+		h := u.all.Histories[keys[link.Old]]
+		if h.Rows != nil && h.Basis == nil && rec.WrittenAt.IsZero() && s.Basis != (record.Basis{}) {
+			h.Basis = new(s.Basis) // the record was derived from the old report
+		}
+		if key := p.key(s.Key, h.Student); u.find(key) == nil {
+			u.all.Histories[key] = h
+		}
+		delete(u.all.Histories, keys[link.Old])
 	}
 }
 
@@ -113,7 +125,7 @@ func (u *Uploads) importEarlier(out string) error {
 		return err
 	}
 	for _, row := range list.Rows {
-		if r := u.find(moodle, row.Person); r != nil {
+		if r := u.find("moodle " + row.Moodle); r != nil {
 			r.Student = row.Person
 			r.Comments = record.CommentDigests(row.Comment)
 		}
@@ -128,7 +140,7 @@ func (u *Uploads) importEarlier(out string) error {
 	for _, row := range list.Rows {
 		if points, err := strconv.ParseFloat(scores[row.Line], 64); err == nil {
 			row.Name = cmp.Or(row.Name, row.Who)
-			u.of(canvas, row.Person).importGrade(sentRow{Grade: points})
+			u.of("canvas "+row.Person.String(), row.Person).importGrade(sentRow{Grade: points})
 		}
 	}
 	return nil
@@ -140,7 +152,7 @@ func (u *Uploads) importMoodle(m *Moodle) {
 		if number == "" {
 			continue
 		}
-		r := u.of(moodle, people.Person{Moodle: number})
+		r := u.of("moodle "+number, people.Person{Moodle: number})
 		r.importGrade(sentRow{Grade: rounded(g.Written), Of: m.Max})
 		if g.ByHand {
 			r.ByHand = &entry{Grade: decimal(g.Changed), At: people.Row{GradedAt: g.Seen}.LastGraded()}

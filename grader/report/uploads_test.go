@@ -95,7 +95,7 @@ func TestGradesChangedInMoodle(t *testing.T) {
 			c.change(81, grade(54))
 			c.download()
 			c.points[82] = 45
-			require.Contains(t, c.write(), fmt.Sprintf("Ada (%s in Moodle, %s here): the grade is not from this report",
+			require.Contains(t, c.write(), fmt.Sprintf("Ada (%s in Moodle, %s here): the grade was entered by hand",
 				decimal(grade(54)), decimal(most)))
 			require.Contains(t, c.write(), "Ada", "the same worksheet again")
 
@@ -139,17 +139,17 @@ func TestGradesChangedInMoodle(t *testing.T) {
 func TestCommentsInOtherForms(t *testing.T) {
 	ours := inWorksheet.Replace(`1 of 2 tests failed. a.go:3: "x" <unfair> & \n.`)
 	before := history{Rows: []sentRow{{Grade: 1, Comment: record.CommentDigests(ours)}}}
-	for shown, want := range map[string]cause{
-		ours:                  noCause,
-		"<p>" + ours + "</p>": noCause,
-		`1 of 2 tests failed. a.go:3: "x" <unfair> & \n.`: noCause,
-		`1 of 2 tests failed.  a.go:3: "x"  & \n.`:        noCause,
-		"<p>&nbsp;<br></p>":                               noCause,
-		ours + " See me.":                                 commentByHand,
-		":-)":                                             commentByHand,
+	for shown, want := range map[string]bool{
+		ours:                  false,
+		"<p>" + ours + "</p>": false,
+		`1 of 2 tests failed. a.go:3: "x" <unfair> & \n.`: false,
+		`1 of 2 tests failed.  a.go:3: "x"  & \n.`:        false,
+		"<p>&nbsp;<br></p>":                               false,
+		ours + " See me.":                                 true,
+		":-)":                                             true,
 	} {
 		now := gradebookEntry{showsComments: true, entry: entry{Grade: "1", Comment: record.CommentDigests(shown)}}
-		require.Equal(t, want, now.foreign(before, result{grade: 1}), shown)
+		require.Equal(t, want, now.hasCommentByHand(before, result{grade: 1}), shown)
 	}
 }
 

@@ -401,7 +401,7 @@ func (r *storedReport) rewrite(course *trial.Course, f *forgetCommand, without *
 	if without != nil {
 		r.kept.Changed = slices.DeleteFunc(r.kept.Changed, r.hasSlug)
 	}
-	if err := errors.Join(r.kept.Write(), forgetAbsent(r.dir, f.person)); err != nil {
+	if err := r.kept.Write(); err != nil {
 		return err
 	}
 	if err := os.Remove(filepath.Join(r.dir, class.DiffFile)); err != nil && !disk.Missing(err) {
@@ -437,17 +437,21 @@ func (r *storedReport) rewrite(course *trial.Course, f *forgetCommand, without *
 	for _, p := range forgotten {
 		pages.Uploads.Forget(p)
 	}
-	return pages.Class(grades)
-}
-
-// forgetAbsent deletes the decisions that were made about a student without a submission.
-func forgetAbsent(out string, student people.Person) error {
-	all, err := decision.ReadOverrides(out)
-	others := slices.DeleteFunc(slices.Clone(all), func(o decision.Override) bool { return o.Absent.Is(student) })
-	if len(others) == len(all) {
+	all, err := decision.ReadOverrides(r.dir)
+	remaining := slices.Concat(pages.Record.Students, pages.Record.Former)
+	others := slices.DeleteFunc(slices.Clone(all), func(o decision.Override) bool {
+		if o.Key != "" {
+			return !slices.ContainsFunc(remaining, func(s *record.Student) bool { return s.Key == o.Key })
+		}
+		return o.Absent.Is(f.person) || without != nil && slices.ContainsFunc(r.results, o.Of)
+	})
+	if len(others) < len(all) {
+		err = decision.WriteOverrides(r.dir, others)
+	}
+	if err != nil {
 		return err
 	}
-	return decision.WriteOverrides(out, others)
+	return pages.Class(grades)
 }
 
 // remainingFiles returns the text files that still mention the student. It searches the folder with the reports, and

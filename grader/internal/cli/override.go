@@ -67,8 +67,22 @@ func (o *overrideCommand) Run(course *trial.Course) error {
 			return err
 		}
 	}
+	if err := stored.Changeable("override"); err != nil {
+		return err
+	}
 	if o.Replace {
 		return o.replace(stored)
+	}
+	if o.Undo {
+		pages, err := stored.UndoOrphans(o.Student, o.Test)
+		if err != nil {
+			return err
+		}
+		if pages != nil {
+			fmt.Printf("removed the decision about %s for %s that had no effect\n", o.Test, say.Plain(o.Student))
+			printLines(pages.Changes(), pages.Imports(stored.Grades))
+			return nil
+		}
 	}
 	concerned := stored.Grades
 	grade := new(marks.Grade)
@@ -77,9 +91,6 @@ func (o *overrideCommand) Run(course *trial.Course) error {
 			return err
 		}
 		concerned = []*marks.Grade{grade}
-	}
-	if err := stored.Changeable("override"); err != nil {
-		return err
 	}
 	test, err := stored.Lab.Test(o.Test)
 	if err != nil {
@@ -127,9 +138,6 @@ func (o *overrideCommand) Run(course *trial.Course) error {
 
 // replace adds a student to the upload files.
 func (o *overrideCommand) replace(stored *class.Stored) error {
-	if err := stored.Changeable("override"); err != nil {
-		return err
-	}
 	pages, g, err := stored.Replace(o.Student)
 	if err != nil {
 		return err

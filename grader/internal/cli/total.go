@@ -19,7 +19,7 @@ import (
 type totalCommand struct {
 	Out     string   `short:"o" default:"out/course-grades.csv" placeholder:"FILE" help:"The CSV file to write."`
 	Limit   float64  `placeholder:"PERCENT" help:"Cap each lab before its late penalty, say at 110 (default: no cap)."`
-	Roster  string   `placeholder:"FILE" help:"The final roster. Students who are not on it get no grade."`
+	Roster  []string `sep:"none" placeholder:"FILE" help:"The final roster, or a lab's fresh worksheet. Repeatable."`
 	Reports []string `arg:"" optional:"" name:"report" help:"A report's folder (default: out and the folders in it)."`
 
 	MissingIsZero bool `help:"Count a missing submission as 0 points. Withheld points stay unknown."`
@@ -33,6 +33,18 @@ func (*totalCommand) Help() string {
 func (t *totalCommand) Run(course *trial.Course) error {
 	if t.Limit != 0 && t.Limit < 100 {
 		return fmt.Errorf("-limit %g: the percentage must be at least 100", t.Limit)
+	}
+	if t.Reports == nil {
+		t.Reports = slices.DeleteFunc(reportFolders(), func(dir string) bool {
+			return !disk.Exists(filepath.Join(dir, class.KeptFile))
+		})
+	}
+	for _, dir := range slices.Sorted(slices.Values(t.Reports)) { // one order avoids a deadlock
+		unlock, err := class.Lock(dir)
+		if err != nil {
+			return err
+		}
+		defer unlock()
 	}
 	reports, err := t.open(course)
 	if err != nil {
@@ -51,11 +63,11 @@ func (t *totalCommand) Run(course *trial.Course) error {
 	if labs == nil {
 		return fmt.Errorf("no lab has a weight: add them to %s, which %s init writes", settings.File, say.Grader())
 	}
-	options := total.Options{Limit: t.Limit, MissingIsZero: t.MissingIsZero, HasRoster: t.Roster != ""}
+	options := total.Options{Limit: t.Limit, MissingIsZero: t.MissingIsZero, HasRoster: t.Roster != nil}
 	rows := total.Rows(labs, options)
-	if t.Roster != "" && !slices.ContainsFunc(rows, (*total.Row).HasSubmitted) && len(rows) > 0 {
+	if t.Roster != nil && !slices.ContainsFunc(rows, (*total.Row).HasSubmitted) && len(rows) > 0 {
 		return fmt.Errorf("no student on the roster %s has a submission in any report: "+
-			"use a roster of this class", t.Roster)
+			"use a roster of this class", strings.Join(t.Roster, ", "))
 	}
 	if err := disk.Create(t.Out, func(w io.Writer) error { return total.Write(w, labs, rows) }); err != nil {
 		return err
@@ -66,14 +78,8 @@ func (t *totalCommand) Run(course *trial.Course) error {
 
 // open returns the reports that count, keyed by the lab's folder.
 func (t *totalCommand) open(course *trial.Course) (map[string][]*class.Stored, error) {
-	dirs := t.Reports
-	if dirs == nil {
-		dirs = slices.DeleteFunc(reportFolders(), func(dir string) bool {
-			return !disk.Exists(filepath.Join(dir, class.KeptFile))
-		})
-	}
 	var all []*class.Stored
-	for _, dir := range dirs {
+	for _, dir := range t.Reports {
 		stored, err := class.Open(course, dir)
 		if err != nil {
 			return nil, err
@@ -91,13 +97,10 @@ func (t *totalCommand) open(course *trial.Course) (map[string][]*class.Stored, e
 			fmt.Printf("left out: %s, because %s has no weight\n", dir, stored.Lab.Dir)
 			continue
 		}
-		if t.Roster != "" {
-			if err := stored.UseClassList(t.Roster); err != nil {
+		for _, file := range t.Roster {
+			if err := stored.UseClassList(file); err != nil {
 				return nil, fmt.Errorf("%s: %w", dir, err)
 			}
-		}
-		for _, warning := range stored.Outdated() {
-			fmt.Printf("warning: %s: %s\n", dir, warning)
 		}
 		reports[stored.Lab.Dir] = append(reports[stored.Lab.Dir], stored)
 	}
@@ -112,6 +115,9 @@ func labResults(row *marks.Lab, share float64, reports []*class.Stored) (total.L
 		graded, students, err := stored.Standings()
 		if err != nil {
 			return lab, fmt.Errorf("%s: %w", stored.Out, err)
+		}
+		for _, warning := range stored.Outdated() {
+			fmt.Printf("warning: %s: %s\n", stored.Out, warning)
 		}
 		for _, part := range graded.Parts {
 			if other, twice := in[part.Name]; twice {

@@ -82,21 +82,24 @@ func (r *Record) hasSubmission(b Basis) bool {
 	return false
 }
 
-// FallsUnexplained reports whether a student's points have fallen although neither the student nor the staff caused it.
-// New files, new test results, changed settings, a decision and the staff's list of times all explain a fall. A
-// different match, a different time on the platform and an unknown cause do not.
-func (r *Record) FallsUnexplained(was, now Basis) bool {
+// IsUnexplained reports whether a student's points have changed although neither the student nor the staff caused it.
+// New files, new test results, changed settings, a decision and the staff's list of times all explain a change.
+// wasTaken is true if the present submission has counted for another student.
+func (r *Record) IsUnexplained(was, now Basis, wasTaken bool) bool {
+	lostList := was.Listed != "" && !r.HasTimeList // the staff may have forgotten it
 	switch {
-	case now.Points >= was.Points:
+	case now.Points == was.Points:
 		return false
-	case now.Submission != was.Submission && r.hasSubmission(was):
+	case now.Submission != was.Submission && (wasTaken || r.hasSubmission(was)):
 		return true
-	case otherFiles(was, now), was.Submission == "":
+	case now.Points > was.Points, was.Submission == "":
+		return false
+	case lostList && (r.BeforeDeadline || now.LateCost > was.LateCost):
+		return true
+	case otherFiles(was, now):
 		return false
 	case now.LateCost > was.LateCost:
-		// If there is no list at all, the staff may have forgotten it.
-		otherList := now.Listed != was.Listed && (now.Listed != "" || r.HasTimeList)
-		return !otherList && now.LateRule == was.LateRule && now.Scoring == was.Scoring
+		return now.Listed == was.Listed && now.LateRule == was.LateRule && now.Scoring == was.Scoring
 	}
 	return now.Results == was.Results && now.Decisions == was.Decisions && now.Scoring == was.Scoring
 }

@@ -13,6 +13,7 @@ import (
 
 // A Change is a change of a student's points.
 type Change struct {
+	Key     string        `json:"key,omitempty"`
 	Student string        `json:"student"`
 	Person  people.Person `json:"person"`
 	At      time.Time     `json:"at"`
@@ -32,6 +33,7 @@ type Cause string
 
 const (
 	causeFiles    Cause = "files"
+	causeMissing  Cause = "not in the export"
 	causeResults  Cause = "test results"
 	causeLateness Cause = "lateness"
 	causeMatching Cause = "matching"
@@ -49,10 +51,9 @@ func (r *Record) Compare(earlier *Record, lab *marks.Lab, today []*marks.Grade, 
 	if earlier == nil {
 		return
 	}
-	before := r.Predecessors(earlier)
-	remains := make(map[*Student]bool)
 	add := func(s *Student, was, is *Basis) {
 		r.Changes = append(r.Changes, Change{
+			Key:     s.Key,
 			Student: s.Name,
 			Person:  s.Identity(),
 			At:      now,
@@ -62,9 +63,7 @@ func (r *Record) Compare(earlier *Record, lab *marks.Lab, today []*marks.Grade, 
 		})
 	}
 	for i, s := range r.Students {
-		was := before[s]
-		remains[was] = true
-		switch {
+		switch was := earlier.ByKey(s.Key); {
 		case was == nil && s.Submission != "":
 			add(s, nil, &s.Basis)
 		case was == nil:
@@ -76,37 +75,10 @@ func (r *Record) Compare(earlier *Record, lab *marks.Lab, today []*marks.Grade, 
 	}
 	for _, was := range earlier.Students {
 		renamed := !was.Listed && r.hasSubmission(was.Basis) // the submission is now listed under its students' names
-		if !remains[was] && was.Basis.Points > 0 && !renamed {
+		if r.ByKey(was.Key) == nil && was.Basis.Points > 0 && !renamed {
 			add(was, &was.Basis, nil)
 		}
 	}
-}
-
-// Predecessors maps each student of r to the same student in an earlier record. It omits new students.
-func (r *Record) Predecessors(earlier *Record) map[*Student]*Student {
-	found := make(map[*Student]*Student)
-	left := slices.Clone(earlier.Students)
-	for _, same := range []func(was, s *Student) bool{
-		func(was, s *Student) bool {
-			return was.Name == s.Name && was.Person == s.Person && was.Submission == s.Submission
-		},
-		func(was, s *Student) bool { return was.Person.Shares(s.Person) },
-		func(was, s *Student) bool { return was.Identity().Is(s.Identity()) },
-		func(was, s *Student) bool {
-			return !(was.Listed && s.Listed) && s.Submission != "" && was.Submission == s.Submission
-		},
-	} {
-		for _, s := range r.Students {
-			if found[s] != nil {
-				continue
-			}
-			if i := slices.IndexFunc(left, func(was *Student) bool { return same(was, s) }); i >= 0 {
-				found[s] = left[i]
-				left = slices.Delete(left, i, i+1)
-			}
-		}
-	}
-	return found
 }
 
 func pointsOf(b *Basis) *Points {
@@ -125,6 +97,9 @@ func causesOf(earlier *Record, was *Basis, present *Record, is *Basis) (causes [
 		if rematched || unclear {
 			return []Cause{causeMatching}
 		}
+		if is == nil || is.Submission == "" {
+			return []Cause{causeMissing}
+		}
 		return []Cause{causeFiles}
 	}
 	add := func(cause Cause, applies bool) {
@@ -133,8 +108,10 @@ func causesOf(earlier *Record, was *Basis, present *Record, is *Basis) (causes [
 		}
 	}
 	otherScoring := was.Scoring != is.Scoring && is.Submission != ""
-	otherCost := was.LateCost != is.LateCost
-	add(causeFiles, otherFiles(*was, *is))
+	otherCommit := otherFiles(*was, *is) && (earlier.BeforeDeadline || present.BeforeDeadline) &&
+		(was.Listed != is.Listed || was.LateRule != is.LateRule)
+	otherCost := was.LateCost != is.LateCost || otherCommit
+	add(causeFiles, otherFiles(*was, *is) && !otherCommit)
 	add(causeResults, was.Results != is.Results && !otherFiles(*was, *is) && is.Submission != "")
 	add(causeLateness, otherCost)
 	add(causeMatching, is.Submission == "" && was.Withheld != is.Withheld)

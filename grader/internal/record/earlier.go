@@ -69,6 +69,7 @@ func (o Old) Record() *Record {
 		}
 	}
 	o.addWorksheet(r)
+	r.carryKeys(nil)
 	return r
 }
 

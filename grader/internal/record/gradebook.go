@@ -38,6 +38,7 @@ type Gradebook struct {
 type Entry struct {
 	Grade    string    `json:"grade,omitempty"`   // as the roster spells it; "" if there is none
 	Comment  []string  `json:"comment,omitempty"` // see [CommentDigests]
+	Text     string    `json:"text,omitempty"`    // of the comment
 	GradedAt time.Time `json:"graded_at,omitzero"`
 	Frozen   bool      `json:"frozen,omitempty"` // an upload cannot change the grade
 
@@ -67,6 +68,7 @@ func GradebookOf(roster *decision.Roster, lab *marks.Lab) Gradebook {
 		e := Entry{
 			Grade:     scores[row.Line],
 			Comment:   CommentDigests(row.Comment),
+			Text:      row.Comment,
 			GradedAt:  row.LastGraded(),
 			Frozen:    row.Frozen,
 			Submitted: row.HasSubmitted(),

@@ -46,6 +46,9 @@ type Record struct {
 	// Students holds one element for each row of grades.csv, in the same order.
 	Students []*Student `json:"students"`
 
+	// Former holds the students who have left the report. They get their keys back if they return.
+	Former []*Student `json:"former,omitempty"`
+
 	// Submissions holds the submissions by their [Key]. It also keeps the submissions of earlier gradings, so that
 	// their times survive a partial export.
 	// Invariant: every non-empty Student.Submission is a key of this map.
@@ -56,6 +59,9 @@ type Record struct {
 
 	// LateDigest identifies the late rule and the deadline settings of the grading; see the function [LateDigest].
 	LateDigest string `json:"late_digest,omitempty"`
+
+	// BeforeDeadline is true if the deadlines have selected the commits to grade.
+	BeforeDeadline bool `json:"before_deadline,omitempty"`
 
 	// HasTimeList is true if the grading read deadlines or submission times from a list that the staff wrote.
 	HasTimeList bool `json:"time_list,omitempty"`
@@ -135,6 +141,7 @@ func Read(out string) (*Record, error) {
 	case r.Schema > schema:
 		return nil, fmt.Errorf("read %s: a newer version of the grader wrote it", file)
 	}
+	r.carryKeys(r.Former) // earlier versions have stored none
 	return r, nil
 }
 
@@ -154,15 +161,17 @@ func (r *Record) Clone() *Record {
 	clone.Submissions = make(map[string]Submission)
 	maps.Copy(clone.Submissions, r.Submissions)
 	clone.Gradebook.Entries = maps.Clone(r.Gradebook.Entries)
+	clone.Former = slices.Clone(r.Former)
 	clone.Changes = slices.Clone(r.Changes)
 	return &clone
 }
 
-// Continue copies what remains valid from the record of an earlier grading: the submissions that were not graded again,
-// the age of an unchanged gradebook, and the changes. earlier may be nil.
-func (r *Record) Continue(earlier *Record) {
+// Continue copies what remains valid from the record of an earlier grading, which may be nil: the keys, the submissions
+// that were not graded again, the age of an unchanged gradebook, and the changes. It returns sentences about the
+// students whose key is unclear.
+func (r *Record) Continue(earlier *Record) []string {
 	if earlier == nil {
-		return
+		return r.carryKeys(nil)
 	}
 	for key, s := range earlier.Submissions {
 		if _, graded := r.Submissions[key]; !graded {
@@ -171,15 +180,15 @@ func (r *Record) Continue(earlier *Record) {
 	}
 	r.Gradebook.keepAgeOf(earlier.Gradebook)
 	r.Changes = slices.Clone(earlier.Changes)
+	return r.carryKeys(slices.Concat(earlier.Students, earlier.Former))
 }
 
 // KeepClass takes the students and the gradebook from an earlier grading of the same submissions. If the deadline
 // settings have changed, a student without a submission gets the later of the two deadlines.
 func (r *Record) KeepClass(earlier *Record) {
 	kept := earlier.Clone()
-	today := kept.Predecessors(r)
 	for _, s := range kept.Students {
-		switch now := today[s]; {
+		switch now := r.ByKey(s.Key); {
 		case s.Submission != "" || r.LateDigest == earlier.LateDigest:
 		case now == nil:
 			s.Undated = true // a later roster has added the student
@@ -188,6 +197,7 @@ func (r *Record) KeepClass(earlier *Record) {
 		}
 	}
 	r.Students = kept.Students
+	r.Former = kept.Former
 	r.Gradebook = kept.Gradebook
 }
 
@@ -200,6 +210,9 @@ func (r *Record) Find(who string) (found []people.Person) {
 	}
 	if len(people.Find(people.Row{Who: who}, all)) == 0 {
 		all = nil
+		for _, s := range r.Former {
+			all = append(all, s.team())
+		}
 		for _, c := range r.Changes {
 			all = append(all, people.Team{Names: []string{c.Student}, People: []people.Person{c.Person}})
 		}
@@ -218,13 +231,16 @@ func (r *Record) Find(who string) (found []people.Person) {
 // authors. It returns all identities under which the removed students were recorded.
 func (r *Record) Forget(student people.Person, submission string) (forgotten []people.Person) {
 	forgotten = []people.Person{student}
-	r.Students = slices.DeleteFunc(r.Students, func(s *Student) bool {
+	isForgotten := func(s *Student) bool {
 		if !s.Identity().Is(student) && (submission == "" || s.Submission != submission) {
 			return false
 		}
 		forgotten = append(forgotten, s.Identity())
+		r.Changes = slices.DeleteFunc(r.Changes, func(c Change) bool { return c.Key == s.Key })
 		return true
-	})
+	}
+	r.Students = slices.DeleteFunc(r.Students, isForgotten)
+	r.Former = slices.DeleteFunc(r.Former, isForgotten)
 	for _, p := range forgotten {
 		delete(r.Gradebook.Entries, r.Gradebook.key(p))
 		r.Changes = slices.DeleteFunc(r.Changes, func(c Change) bool { return c.Person.Is(p) })

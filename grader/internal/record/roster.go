@@ -34,19 +34,19 @@ func (r *Record) Join(rows []people.Row) []*Student {
 	for i, s := range listed {
 		teams[i] = s.team()
 	}
-	plain := make([]people.Row, len(rows))
+	index := people.NewIndex(teams)
+	now := make([]people.Person, len(rows))
 	for i, row := range rows {
-		plain[i] = people.Row{Person: row.Person, Who: row.Who}
+		var named people.Team // the cell Who can hold an identifier of any kind
+		if found := index.Find(people.Row{Who: row.Who}); len(found) == 1 {
+			named = teams[found[0]]
+		}
+		now[i], _ = row.Student(named)
 	}
 	joined := make([]*Student, len(rows))
-	for i, found := range people.Assign(plain, teams) {
-		if len(found) != 1 {
-			continue
-		}
-		s := listed[found[0]]
-		p, _ := plain[i].Student(people.Team{})
-		if isNamesake := p.Differs(s.Person) && !p.Shares(s.Person); !isNamesake && !p.SharesOnlyNumber(s.Person) {
-			joined[i] = s
+	for i, link := range people.Carry(Identities(listed), now) {
+		if link.Likeness == people.Same {
+			joined[i] = listed[link.Old]
 		}
 	}
 	return joined
@@ -122,7 +122,7 @@ func (r *Record) Add(roster *decision.Roster, lab *marks.Lab, grades []*marks.Gr
 		r.Gradebook = book
 		r.Unknown = slices.DeleteFunc(slices.Clone(r.Unknown), func(s string) bool { return s == gradebookNotStored })
 	}
-	return unused
+	return append(unused, r.carryKeys(r.Former)...)
 }
 
 // rememberSubmitted records which students have submitted but are not in the export, if the next gradebook no longer
@@ -172,6 +172,7 @@ func (r *Record) addStudent(added *Student, claimed map[string]bool, grades []*m
 		switch {
 		case s.Listed || s.Submission == "":
 		case s.Submission == added.Submission && (hasOneRow || s.Identity().Is(added.Identity())):
+			added.Key = s.Key
 			added.Basis = s.Basis
 			*s = *added
 			return

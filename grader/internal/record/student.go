@@ -2,7 +2,9 @@ package record
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
+	"strings"
 
 	"distlabs/grader/decision"
 	"distlabs/grader/handin"
@@ -12,6 +14,9 @@ import (
 
 // A Student is one student of a class. Invariant: at least one of Submission and Unclear is empty.
 type Student struct {
+	// Key identifies the student in this report and its regrades. It stays the same when names and identifiers change.
+	Key string `json:"key"`
+
 	// Name is the name in the first column of grades.csv.
 	Name string `json:"name"`
 
@@ -69,11 +74,12 @@ func (s *Student) team() people.Team {
 // Match matches the students of a roster to the submissions. The roster may be nil.
 func Match(roster *decision.Roster, lab *marks.Lab, grades []*marks.Grade, dates handin.Dates) (*Record, error) {
 	r := &Record{
-		Lab:         lab.Dir,
-		Submissions: make(map[string]Submission),
-		Gradebook:   GradebookOf(roster, lab),
-		LateDigest:  LateDigest(lab, dates),
-		HasTimeList: dates.Extensions != "" || roster.List().Deadlines && roster.List().Worksheet == nil,
+		Lab:            lab.Dir,
+		Submissions:    make(map[string]Submission),
+		Gradebook:      GradebookOf(roster, lab),
+		LateDigest:     LateDigest(lab, dates),
+		BeforeDeadline: dates.BeforeDeadline,
+		HasTimeList:    dates.Extensions != "" || roster.List().Deadlines && roster.List().Worksheet == nil,
 	}
 	for _, g := range grades {
 		r.Submissions[Key(g)] = SubmissionOf(g, dates)
@@ -146,6 +152,9 @@ func (r *Record) Results(lab *marks.Lab, grades []*marks.Grade) []*marks.Grade {
 			g = decision.Nothing(lab, matchNotStored)
 		}
 		results[i] = decision.ResultFor(g, s.Name, s.Person)
+		if s.Submission == "" {
+			results[i].ID = s.Key // see decision.Override.Key
+		}
 	}
 	return results
 }
@@ -166,3 +175,38 @@ func (r *Record) Name(grades []*marks.Grade) {
 		}
 	}
 }
+
+// Unowned returns the name of a submission that belongs to nobody on the roster and may be the student's, or "". A
+// name that contains another student's name is taken as a second submission of that student.
+func (r *Record) Unowned(s *Student) string {
+	if !s.Listed || s.HandIn != "" {
+		return ""
+	}
+	for _, other := range r.Students {
+		if other.Listed || other.Submission == "" {
+			continue
+		}
+		isOwner := func(o *Student) bool { return o.Listed && o.Submission == other.Submission }
+		isNamed := func(o *Student) bool { return o.Listed && o.isNamedIn(other.Submission) }
+		p := other.Person
+		hasAccount := p.Canvas != "" && s.Person.Canvas != "" || p.MoodleFolder != "" && r.Gradebook.Times
+		mayBeTheirs := isNamed(s) || s.Submission == "" && !slices.ContainsFunc(r.Students, isNamed)
+		if mayBeTheirs && !hasAccount && !slices.ContainsFunc(r.Students, isOwner) {
+			return other.Name
+		}
+	}
+	return ""
+}
+
+// isNamedIn reports whether a text contains the student's name, login, number or submission, and no further letters
+// next to it.
+func (s *Student) isNamedIn(text string) bool {
+	spaced := func(text string) string {
+		return " " + strings.Join(word.FindAllString(people.Fold(text), -1), " ") + " "
+	}
+	return slices.ContainsFunc([]string{s.Name, s.Person.Login, s.Person.Number, s.Submission}, func(name string) bool {
+		return name != "" && strings.Contains(spaced(text), spaced(name))
+	})
+}
+
+var word = regexp.MustCompile(`\pL+|\d+`)

@@ -3,6 +3,7 @@ package total
 import (
 	"encoding/csv"
 	"io"
+	"math"
 	"strconv"
 
 	"distlabs/grader/say"
@@ -24,7 +25,7 @@ func Write(w io.Writer, labs []Lab, rows []*Row) error {
 		for i, lab := range labs {
 			points := ""
 			if row.Points[i] != nil {
-				points = strconv.Itoa(*row.Points[i])
+				points = strconv.FormatFloat(math.Round(*row.Points[i]*100)/100, 'f', -1, 64)
 			}
 			cells = append(cells, points, strconv.Itoa(lab.Max()))
 		}

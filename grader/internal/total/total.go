@@ -48,10 +48,10 @@ type Options struct {
 type Row struct {
 	Student string
 	Person  people.Person
-	Points  []*int   // by lab; an element is nil if the points are not known or the student is excused
-	Grade   *float64 // in percent; nil unless all points are known
-	Notes   []string // why points are not known, or are 0
-	Apart   bool     // the student is not on the roster
+	Points  []*float64 // by lab; an element is nil if the points are not known or the student is excused
+	Grade   *float64   // in percent; nil unless all points are known
+	Notes   []string   // why points are not known, or are 0
+	Apart   bool       // the student is not on the roster
 
 	standings map[string]report.Standing // by the folder of the report
 }
@@ -84,15 +84,15 @@ func Rows(labs []Lab, o Options) []*Row {
 // A score holds the points of a student in a lab.
 type score struct {
 	known    bool
-	points   int // after the deductions
-	deducted int
+	points   float64 // after the deductions
+	deducted float64
 	max      int // of the reports in which the student is not excused
 }
 
 // percent returns the percentage of the lab. The limit applies before the deductions, so that bonus points beyond it do
 // not cancel them.
 func (s score) percent(limit float64) float64 {
-	of := func(points int) float64 { return 100 * float64(points) / float64(s.max) }
+	of := func(points float64) float64 { return 100 * points / float64(s.max) }
 	if limit > 0 && of(s.points+s.deducted) > limit {
 		return max(0, limit-of(s.deducted))
 	}
@@ -138,8 +138,8 @@ func (row *Row) scoreIn(lab *Lab, rows []*Row, o Options) score {
 			note(s.Open)
 			total.known = false
 		case found && !s.Missing:
-			total.points += s.Points
-			total.deducted += s.Deducted
+			total.points += *cmp.Or(s.ByHand, new(float64(s.Points)))
+			total.deducted += float64(s.Deducted)
 			if s.Note != "" {
 				note(s.Note)
 			}

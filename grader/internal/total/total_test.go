@@ -44,7 +44,7 @@ func TestNobodyGetsThePointsOfAnother(t *testing.T) {
 		has(8, people.Person{Name: "Ben", Moodle: "7"}),
 		has(1, people.Person{Name: "Cleo"}),
 	}
-	want := []string{"Ada,100.00,10,10", "Ada,30.00,2,6", "Ben,50.00,4,8", "Cleo,,6,", "Cleo,,8,", "Cleo,,,"}
+	want := []string{"Ada,100.00,10,10", "Ada,30.00,2,6", "Ben,50.00,4,8", "Cleo,,6,", "Cleo,,8,", "Cleo,,,1"}
 	require.Equal(t, want, gradesOf(t, Options{MissingIsZero: true}, first, second))
 }
 
