@@ -25,6 +25,7 @@ func (w *chunkWork) keepArtifacts(ctx context.Context, run marks.Run, o *marks.O
 			shown = true
 		}
 	}
+	keep := func(path string) (string, error) { return keepArtifact(ctx, w.Store, path) }
 	for i := range o.Failures {
 		f := &o.Failures[i]
 		if i == 0 && !shown && f.Cause == marks.CauseViolation {
@@ -32,24 +33,17 @@ func (w *chunkWork) keepArtifacts(ctx context.Context, run marks.Run, o *marks.O
 				return err
 			}
 		}
-		trace, files := f.Trace, f.Files
-		f.Trace = ""
-		f.Files = nil
 		if shown && i == 0 {
-			continue
+			f.Trace = ""
+			f.Files = nil
 		}
-		var err error
-		if f.Trace, err = keepArtifact(ctx, w.Store, trace); err != nil {
+		if err := f.MapFiles(keep); err != nil {
 			return err
 		}
-		for _, path := range files {
-			name, err := keepArtifact(ctx, w.Store, path)
-			if err != nil {
-				return err
-			}
-			if name != "" {
-				f.Files = append(f.Files, name)
-			}
+	}
+	for i := range o.Ignored {
+		if err := o.Ignored[i].MapFiles(keep); err != nil {
+			return err
 		}
 	}
 	return nil
@@ -82,7 +76,7 @@ func fetchArtifacts(ctx context.Context, s *store.Store, grade *marks.Grade, dir
 		return filepath.Join(dir, digest, base), err
 	}
 	for ; grade != nil; grade = grade.Other {
-		for _, e := range grade.Failures() {
+		for _, e := range grade.AllEvidence() {
 			if err := e.MapFiles(fetch); err != nil {
 				return err
 			}

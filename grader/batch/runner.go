@@ -66,7 +66,7 @@ func (r *Runner) Work(ctx context.Context) (err error) {
 	}
 	longest := chunkTime
 	for i := range r.Labs { // another process may start at the end, and waits for a slot first
-		step := 2 * trial.LongestGroup(&r.Labs[i]) // a run under the race detector may be repeated without it
+		step := 2 * trial.LongestGroup(&r.Labs[i]) // a run under the race detector is paired with a plain one
 		longest = max(longest, chunkTime+chunksPerJob*step)
 	}
 	desk := store.Desk{Name: r.Name, Places: chunksPerJob * r.Jobs, Longest: longest, Log: r.Log}

@@ -222,7 +222,7 @@ func foldersOf(g *marks.Grade) []string {
 // rewrite writes the pages of a student again. The files of failures and the code are in the old folder of the staff.
 func rewrite(pages *report.Report, changed *marks.Grade, old string) (err error) {
 	for g := changed; g != nil; g = g.Other {
-		for _, e := range g.Failures() {
+		for _, e := range g.AllEvidence() {
 			_ = e.MapFiles(func(name string) (string, error) {
 				return filepath.Join(old, filepath.FromSlash(name)), nil
 			})

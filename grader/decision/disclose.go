@@ -96,8 +96,7 @@ func (d *Disclosure) redact(ts *marks.TestScore) {
 	if ts.Verdict == marks.Broken {
 		ts.Remark = "the grader could not decide; a person will look at it"
 	}
-	for i := range ts.Evidence {
-		e := &ts.Evidence[i]
+	for _, e := range ts.AllEvidence() {
 		shown := marks.Evidence{Failure: marks.Failure{Cause: e.Cause, Rule: e.Rule, Why: e.Why}, Count: e.Count}
 		switch {
 		case e.Cause == marks.CauseGrader:

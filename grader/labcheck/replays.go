@@ -61,9 +61,10 @@ func (k *Check) replay(ctx context.Context, suite *trial.Suite, h *Hunt) ([]*Rep
 		}
 		r := &Replay{Failed: outcomes[first]}
 		all = append(all, r)
-		run := marks.Run{Test: test, Shot: marks.Shot{Seed: r.Failed.Seed, Race: r.Failed.Race, Processors: 1}}
+		failed := r.Failed.ShotOf(r.Failed.Main())
+		run := marks.Run{Test: test, Shot: marks.Shot{Seed: failed.Seed, Race: failed.Race, Processors: 1}}
 		group.Go(func() error {
-			return k.Course.RunAll(ctx, trial.Schedule{Slots: k.slots, Binary: suite.Binary,
+			return k.Course.RunAll(ctx, trial.Schedule{Slots: k.slots, Binary: suite.Binary, Unpaired: true,
 				Next: func() ([]marks.Run, error) { return []marks.Run{run}[:min(1, k.Replays-r.Again)], nil },
 				Record: func(_ marks.Run, o, _ *marks.Outcome) error {
 					r.add(*o)

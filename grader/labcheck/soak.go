@@ -94,8 +94,9 @@ func (s *Soak) soakTest(ctx context.Context, test marks.Test, slots trial.Slots)
 	var steps int64
 	seeds := 0
 	return s.Course.RunAll(ctx, trial.Schedule{
-		Slots:  slots,
-		Binary: func(context.Context, bool) (*trial.Binary, error) { return s.bin, nil },
+		Slots:    slots,
+		Unpaired: true, // a correct solution must pass every run
+		Binary:   func(context.Context, bool) (*trial.Binary, error) { return s.bin, nil },
 		Next: func() ([]marks.Run, error) {
 			if len(open) == 0 {
 				if err := s.store(test, seeds, steps, failed); err != nil {

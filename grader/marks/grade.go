@@ -222,6 +222,9 @@ func (e Evidence) Shot() Shot {
 type NotesCount struct {
 	Note
 	Count int `json:"count"`
+
+	// Ignored is the failure under the race detector that the note reports. It is nil for all other notes.
+	Ignored *Evidence `json:"ignored,omitempty"`
 }
 
 // Bonus returns how many of the points are bonus points. Deductions reduce the bonus points last.
@@ -362,6 +365,35 @@ func (g *Grade) Failures() iter.Seq2[*TestScore, *Evidence] {
 			}
 		}
 	}
+}
+
+// AllEvidence is like [Grade.Failures], and also yields the failures in notes, which cost no points.
+func (g *Grade) AllEvidence() iter.Seq2[*TestScore, *Evidence] {
+	return func(yield func(*TestScore, *Evidence) bool) {
+		for i := range g.Parts {
+			for j := range g.Parts[i].Tests {
+				t := &g.Parts[i].Tests[j]
+				for _, e := range t.AllEvidence() {
+					if !yield(t, e) {
+						return
+					}
+				}
+			}
+		}
+	}
+}
+
+// AllEvidence returns the failures of the test, followed by the failures in its notes.
+func (ts *TestScore) AllEvidence() (all []*Evidence) {
+	for i := range ts.Evidence {
+		all = append(all, &ts.Evidence[i])
+	}
+	for _, n := range ts.Notes {
+		if n.Ignored != nil {
+			all = append(all, n.Ignored)
+		}
+	}
+	return all
 }
 
 // Complete reports whether the submission still earns the maximum after deductions. It ignores bonus points.

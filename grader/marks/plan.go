@@ -19,8 +19,8 @@ type Plan struct {
 	Enough func(Outcome) bool
 }
 
-// RunsOf returns how often a test is run. [Test.Cases] reduces the planned number, but not below two: a test needs a
-// plain run, which its seed reproduces exactly, and a run under the race detector.
+// RunsOf returns how often a test is run. [Test.Cases] reduces the planned number, but not below two, so that a
+// test has more than one seed.
 func (p Plan) RunsOf(test Test) int {
 	cases := max(1, test.Cases)
 	reduced := (p.Runs + cases - 1) / cases
@@ -35,7 +35,11 @@ type Shot struct {
 	RealTime   bool // on the wall clock, where only a race can make it fail
 }
 
-// Shot returns the settings of a run of a test. Runs are numbered from 0.
+// Plain returns the settings of the plain run with the same seed.
+func (s Shot) Plain() Shot { return Shot{Seed: s.Seed, Processors: 1} }
+
+// Shot returns the settings of a run of a test. Runs are numbered from 0. If the run uses the race detector, its seed
+// is also run plainly; see [Outcome.Paired].
 func (p Plan) Shot(lab *Lab, test Test, run int) Shot {
 	runs := p.RunsOf(test)
 	shot := Shot{Seed: seedOf(p.Salt, lab.Dir, test.Name, run), Processors: 1}

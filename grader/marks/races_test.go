@@ -187,3 +187,28 @@ func TestRowsAfterADataRace(t *testing.T) {
 		require.Nil(t, r.Lost)
 	}
 }
+
+// Each failure of a pair has the settings of its own run. An ignored failure is a note, and costs nothing.
+func TestScoreOfPairs(t *testing.T) {
+	test := Test{Name: "TestX", Points: 2}
+	shot := Shot{Seed: 7, Race: true, Processors: 2}
+	violation := Failure{Cause: CauseViolation, Rule: "Safety", Trace: "trace.html"}
+	ignored := Outcome{Shot: shot, Paired: true, Ignored: []Failure{violation}}
+
+	ts := ScoreTest(test, Plan{Runs: 2}, []Outcome{ignored, ignored}, nil)
+	require.Equal(t, 2, ts.Points)
+	require.Empty(t, ts.Evidence)
+	require.Len(t, ts.Notes, 1)
+	require.Equal(t, 2, ts.Notes[0].Count)
+	require.Equal(t, violation, ts.Notes[0].Ignored.Failure)
+	require.Equal(t, shot, ts.Notes[0].Ignored.Shot())
+
+	failed := Outcome{Shot: shot, Paired: true}
+	failed.Fail(violation)
+	failed.Fail(Failure{Cause: CauseRace, Rule: "DataRace"})
+	ts = ScoreTest(test, Plan{Runs: 2}, []Outcome{ignored, failed}, nil)
+	require.Zero(t, ts.Points)
+	require.Equal(t, shot.Plain(), ts.Evidence[0].Shot())
+	require.Equal(t, shot, ts.Evidence[1].Shot())
+	require.Empty(t, ts.Notes, "a plain run has violated the rule too")
+}

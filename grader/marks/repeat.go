@@ -54,7 +54,7 @@ func (g *Grade) Repeat(test string, shot Shot, on Ground) Repeat {
 // AddCommands sets the field Again of each failure to the command that reproduces it, also in g.Other.
 func (g *Grade) AddCommands() {
 	for ; g != nil; g = g.Other {
-		for t, e := range g.Failures() {
+		for t, e := range g.AllEvidence() {
 			e.Again = g.Repeat(t.Test, e.Shot(), g.Ground).String()
 		}
 	}

@@ -113,6 +113,9 @@ func scoreTest(test Test, plan Plan, outcomes []Outcome, trouble *Trouble, apart
 		}
 		ts.collect(o)
 	}
+	for _, o := range outcomes {
+		ts.collectIgnored(o)
+	}
 	switch {
 	case trouble != nil:
 		ts.Verdict = Fail
@@ -186,8 +189,7 @@ func hopeless(outcomes []Outcome) bool {
 }
 
 // collect adds the failures and notes of a run, with one entry for each rule. A run counts once for a rule, even if it
-// violated the rule several times. Notes from runs in real time are dropped, because a correct program can violate
-// rules there on a busy computer.
+// violated the rule several times.
 func (ts *TestScore) collect(o Outcome) {
 	for k, f := range o.Failures {
 		if slices.ContainsFunc(o.Failures[:k], f.Like) {
@@ -196,18 +198,11 @@ func (ts *TestScore) collect(o Outcome) {
 		i := slices.IndexFunc(ts.Evidence, func(e Evidence) bool { return e.Like(f) })
 		if i < 0 {
 			i = len(ts.Evidence)
-			ts.Evidence = append(ts.Evidence, Evidence{
-				Failure:    f,
-				Seed:       o.Seed,
-				Race:       o.Race,
-				Processors: o.Processors,
-				RealTime:   o.RealTime,
-			})
+			ts.Evidence = append(ts.Evidence, evidenceOf(f, o.ShotOf(f)))
 		}
-		ts.Evidence[i].Count++
-		ts.Evidence[i].Seeds = append(ts.Evidence[i].Seeds, o.Seed)
+		ts.Evidence[i].count(o.Seed)
 	}
-	if o.RealTime {
+	if o.RealTime && !o.Paired { // its notes repeat o.Ignored, or depend on the load of the computer
 		return
 	}
 	for k, note := range o.Notes {
@@ -221,4 +216,44 @@ func (ts *TestScore) collect(o Outcome) {
 		}
 		ts.Notes[i].Count++
 	}
+}
+
+// collectIgnored adds a note for each ignored failure of a run, unless plain runs of the test have failed in that way.
+func (ts *TestScore) collectIgnored(o Outcome) {
+	text := "This happened only under the race detector, where a seed does not repeat a run, so it costs no points."
+	if o.RealTime {
+		text = "This happened only in real time, where a busy computer can cause it, so it costs no points."
+	}
+	for k, f := range o.Ignored {
+		isLike := func(e Evidence) bool { return e.Like(f) }
+		if slices.ContainsFunc(o.Ignored[:k], f.Like) || slices.ContainsFunc(ts.Evidence, isLike) {
+			continue
+		}
+		note := Note{Rule: f.Rule, Text: text}
+		i := slices.IndexFunc(ts.Notes, func(n NotesCount) bool { return n.Note == note })
+		if i < 0 {
+			i = len(ts.Notes)
+			e := evidenceOf(f, o.Shot)
+			ts.Notes = append(ts.Notes, NotesCount{Note: note, Ignored: &e})
+		}
+		ts.Notes[i].Count++
+		ts.Notes[i].Ignored.count(o.Seed)
+	}
+}
+
+// evidenceOf returns the evidence of a failure, in which no run is counted yet.
+func evidenceOf(f Failure, shot Shot) Evidence {
+	return Evidence{
+		Failure:    f,
+		Seed:       shot.Seed,
+		Race:       shot.Race,
+		Processors: shot.Processors,
+		RealTime:   shot.RealTime,
+	}
+}
+
+// count adds a run that has failed in the same way.
+func (e *Evidence) count(seed uint64) {
+	e.Count++
+	e.Seeds = append(e.Seeds, seed)
 }

@@ -93,7 +93,22 @@ type Outcome struct {
 	Real     time.Duration // the real time that the run took
 	Hash     string        // a hash of the run's events; "" if not known
 
+	// Paired is true if Shot describes a run under the race detector, from which only the data races count. All other
+	// failures and the notes are those of a plain run with the same seed.
+	Paired bool `json:",omitempty"`
+
+	// Ignored holds the failures of a run under the race detector that do not affect the verdict.
+	Ignored []Failure `json:",omitempty"`
+
 	Counts map[string]int64 `json:"-"` // see simtest.World.Count
+}
+
+// ShotOf returns the settings of the run that had one of the Failures.
+func (o *Outcome) ShotOf(f Failure) Shot {
+	if o.Paired && f.Cause != CauseRace {
+		return o.Shot.Plain()
+	}
+	return o.Shot
 }
 
 // Line returns a one-line summary of the run and its first failure.
@@ -117,7 +132,6 @@ func (o *Outcome) ByRules() bool {
 }
 
 // OnlyRaced reports whether the run failed, and only because the race detector reported a data race.
-// The race detector does not end a run, so all other rules were checked, too.
 func (o *Outcome) OnlyRaced() bool {
 	isNoRace := func(f Failure) bool { return f.Cause != CauseRace }
 	return o.Verdict == Fail && len(o.Failures) > 0 && !slices.ContainsFunc(o.Failures, isNoRace)

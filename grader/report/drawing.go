@@ -36,7 +36,7 @@ func writeDrawing(dir string) error {
 func commandsOf(g *marks.Grade) map[string]string {
 	commands := make(map[string]string)
 	for ; g != nil; g = g.Other {
-		for _, e := range g.Failures() {
+		for _, e := range g.AllEvidence() {
 			for _, name := range diagramsOf(*e) {
 				commands[name] = e.Again
 			}

@@ -34,8 +34,8 @@ func (p *gradePage) embed() error {
 	}
 	var short, whole []file
 	p.Grade.EachTest(func(t marks.TestScore) {
-		for _, e := range t.Evidence {
-			for _, name := range diagramsOf(e) {
+		for _, e := range t.AllEvidence() {
+			for _, name := range diagramsOf(*e) {
 				info, err := os.Stat(filepath.Join(p.embedDir, filepath.FromSlash(name)))
 				if err != nil {
 					continue // an old report may lack it

@@ -182,7 +182,7 @@ func ForgetReference(out string) error { return os.RemoveAll(filepath.Join(out, 
 func (r *Report) reference() error {
 	file := filepath.Join(r.Out, referenceFile)
 	if r.Reference != nil {
-		for _, e := range r.Reference.Failures() {
+		for _, e := range r.Reference.AllEvidence() {
 			_ = e.MapFiles(func(string) (string, error) { return "", nil }) // the page does not show them
 		}
 		r.Reference.LeftOut = nil // the mutants and variants next to it

@@ -33,6 +33,10 @@ func withNotesOnce(g *marks.Grade) *marks.Grade {
 // firstNotes returns the notes that tests still counts, and removes them from it.
 func firstNotes(notes []marks.NotesCount, tests map[marks.Note]int) (first []marks.NotesCount) {
 	for _, n := range notes {
+		if n.Ignored != nil { // each has its own trace
+			first = append(first, n)
+			continue
+		}
 		key := noteKey(n.Note)
 		if others := tests[key] - 1; others > 0 {
 			n.Text += fmt.Sprintf(" (also in %d other %s)", others, say.Plural(others, "test"))

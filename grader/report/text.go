@@ -318,6 +318,15 @@ func findings(t marks.TestScore) (lines []string) {
 	for _, n := range t.Notes {
 		add("note, in %d of %d %s: %s: %s",
 			n.Count, t.Runs, say.Plural(t.Runs, "run"), say.Plain(n.Rule), say.Plain(n.Text))
+		if e := n.Ignored; e != nil && e.Text != "" {
+			add("  %s%s: %s", say.Plain(e.Rule), whenAndWhere(*e), say.Plain(e.Sentence()))
+			for _, line := range e.Detail {
+				add("    %s", say.Plain(line))
+			}
+			if e.Again != "" {
+				add("  try again: %s", say.Plain(e.Again))
+			}
+		}
 	}
 	return lines
 }

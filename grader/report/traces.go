@@ -22,8 +22,12 @@ import (
 func takeTraces(all *marks.Grade, dir string) error {
 	code := ownCode(all)
 	for g, folder := all, "traces"; g != nil; g = g.Other {
-		for t, e := range g.Failures() {
-			if err := takeTrace(e, dir, fmt.Sprintf("%s/%s-%d", folder, t.Test, e.Seed), code); err != nil {
+		for t, e := range g.AllEvidence() {
+			to := fmt.Sprintf("%s/%s-%d", folder, t.Test, e.Seed)
+			if e.Race {
+				to += "-race" // the plain run with this seed may have failed too
+			}
+			if err := takeTrace(e, dir, to, code); err != nil {
 				return err
 			}
 		}
@@ -69,7 +73,7 @@ func takeTrace(e *marks.Evidence, dir, to string, code map[string][]byte) error 
 func shareTraces(shown *marks.Grade, staff, student string) error {
 	var all error
 	for each := shown; each != nil; each = each.Other {
-		for _, e := range each.Failures() {
+		for _, e := range each.AllEvidence() {
 			_ = e.MapFiles(func(name string) (string, error) {
 				all = errors.Join(all, shareTrace(each, e.Again, name, staff, student))
 				return name, nil

@@ -49,6 +49,9 @@ func (c *Course) Check(run marks.Run, lab *marks.Lab, p *Ending) marks.Outcome {
 		for name, n := range r.Counts {
 			o.Counts[name] += n
 		}
+		if r.Ignored != nil {
+			o.Ignored = append(o.Ignored, *r.Ignored)
+		}
 		passed = passed && r.Passed
 		switch {
 		case r.Failure != nil && r.Failure.Cause == marks.CauseRace:
@@ -270,6 +273,9 @@ func killedByOthers(what, signal string) string {
 func earlyExit(o *marks.Outcome, p *Ending) (broken string) {
 	if slices.Contains(signalsOfOthers, p.Signal) {
 		return cmp.Or(p.Lacked, killedByOthers("the process", p.Signal))
+	}
+	if o.Race && !p.Statement.Started && (p.Signal != "" || strings.Contains(p.Stderr, "ThreadSanitizer")) {
+		return "programs with the race detector do not start on this computer: " + cmp.Or(p.Stderr, p.Signal)
 	}
 	state := "signal: " + p.Signal
 	if p.Signal == "" {

@@ -41,7 +41,7 @@ const patience = 4
 // left. That is never the submission's failure; see earlyExit.
 const outOfMemory = "killed"
 
-// RunOnce runs one test in a process of its own. It keeps the run's files unless the run passes. If the run
+// RunOnce runs one test in a process of its own. It keeps the files of the run's failures. If the run
 // cannot be executed, the verdict is Broken. RunOnce returns an error only if ctx is done.
 func (c *Course) RunOnce(ctx context.Context, bin *Binary, test marks.Test, shot marks.Shot) (marks.Outcome, error) {
 	run := marks.Run{Test: test, Shot: shot}
@@ -62,7 +62,15 @@ func (c *Course) RunOnce(ctx context.Context, bin *Binary, test marks.Test, shot
 		f.Rule = "Memory"
 		f.Why = stack.Explain("fatal error: out of memory").Why
 	}
-	if o.Verdict == marks.Pass {
+	if o.Verdict == marks.Broken && shot.RealTime && p.Killed != "" {
+		f := &o.Failures[0]
+		f.Cause = marks.CauseUndecided // the program or the load of the computer may have caused it
+		f.Rule = "Timeout"
+		if p.Killed == sandbox.Memory {
+			f.Rule = "Memory"
+		}
+	}
+	if o.Verdict == marks.Pass && !keptFiles(&o) {
 		_ = os.RemoveAll(dir) // else it is removed with the binary
 	}
 	return o, nil

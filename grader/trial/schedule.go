@@ -52,16 +52,21 @@ type Schedule struct {
 	// executed. If the run was repeated alone because it failed in a shared process, together is its outcome
 	// in that process.
 	Record func(run marks.Run, o, together *marks.Outcome) error
+
+	// Unpaired lets every failure of a run under the race detector count. Otherwise only its data races count, and a
+	// plain run with the same seed decides about the rest; see [marks.Outcome.Paired].
+	Unpaired bool
 }
 
 // RunAll executes all runs of a schedule, one after the other.
 func (c *Course) RunAll(ctx context.Context, s Schedule) error {
+	paired := pairs{course: c, schedule: s, waiting: make(map[pairKey]plainRun)}
 	for {
 		runs, err := s.Next()
 		if err != nil || len(runs) == 0 {
 			return err
 		}
-		made, together, err := c.runNext(ctx, s, runs)
+		made, together, err := paired.runSome(ctx, runs)
 		for i, o := range made {
 			if o != nil && err == nil {
 				err = s.Record(runs[i], o, together[i])
@@ -90,11 +95,7 @@ func (c *Course) runNext(
 	if err != nil {
 		return nil, nil, err
 	}
-	made, together, err = c.RunSome(ctx, bin, runs)
-	if err == nil {
-		err = c.repeatExhausted(ctx, s, runs, made)
-	}
-	return made, together, err
+	return c.RunSome(ctx, bin, runs)
 }
 
 // RunTests runs tests of a suite as often as the plan requires. A test whose result is
@@ -163,7 +164,8 @@ func (c *Course) RunSome(
 			c.checkGroup(runs, bin.Lab, p, made, together)
 			next = interrupted(runs, made, together, p)
 		}
-		if !slices.ContainsFunc(made, keptFiles) {
+		raced := runs[0].Race && slices.ContainsFunc(together, keptFiles) // see combine
+		if !raced && !slices.ContainsFunc(made, keptFiles) {
 			_ = os.RemoveAll(dir) // else it is removed with the binary
 		}
 	}
@@ -228,7 +230,7 @@ func interrupted(runs []marks.Run, made, together []*marks.Outcome, p *Ending) i
 // keptFiles reports whether a failure of a run names files.
 func keptFiles(o *marks.Outcome) bool {
 	namesFiles := func(f marks.Failure) bool { return f.Trace != "" || len(f.Files) > 0 }
-	return o != nil && slices.ContainsFunc(o.Failures, namesFiles)
+	return o != nil && slices.ContainsFunc(slices.Concat(o.Failures, o.Ignored), namesFiles)
 }
 
 // checkGroup sets the outcomes of runs that shared a process, as far as each run would
@@ -318,7 +320,8 @@ func endingOf(passed bool) Ending {
 }
 
 // isUnclear reports whether a record does not explain its failure. The output of the process contains the
-// report of a data race.
+// report of a data race. After another failure, the record has a note about the race.
 func isUnclear(r *simtest.Result) bool {
-	return !r.Passed && (r.Failure == nil || r.Failure.Cause == marks.CauseRace)
+	isRace := func(n simtest.Note) bool { return n.Rule == simtest.DataRace }
+	return !r.Passed && (r.Failure == nil || r.Failure.Cause == marks.CauseRace || slices.ContainsFunc(r.Notes, isRace))
 }

@@ -83,7 +83,10 @@ func recordsOf(s attest.Statement, dir string) (records []*simtest.Result, err e
 		if err != nil {
 			return nil, err
 		}
-		if f := r.Failure; f != nil {
+		for _, f := range []*simtest.Failure{r.Failure, r.Ignored} {
+			if f == nil {
+				continue
+			}
 			if rel, err := filepath.Rel(dir, attested.Dir); err != nil || !filepath.IsLocal(rel) {
 				return nil, fmt.Errorf("%s has its files in %s, which is not in its folder", name, attested.Dir)
 			}

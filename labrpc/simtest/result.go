@@ -77,6 +77,7 @@ type Result struct {
 	RealTime   bool          `json:"realtime"`   // the run was in real time, not in virtual time
 	Passed     bool          `json:"passed"`
 	Failure    *Failure      `json:"failure,omitempty"`  // nil if the run has passed
+	Ignored    *Failure      `json:"ignored,omitempty"`  // in real time: a failure other than a data race
 	Violated   []string      `json:"violated,omitempty"` // with -sim.all: all violated rules, in their order
 	Cut        bool          `json:"cut,omitempty"`      // with -sim.all: the last violation has ended the run
 	Notes      []Note        `json:"notes,omitempty"`

@@ -27,7 +27,7 @@ import (
 type autogradeCommand struct {
 	Lab  string `required:"" placeholder:"LAB" help:"${lab}"`
 	Runs int    `default:"10" placeholder:"N" help:"How many times each test runs."`
-	Race bool   `help:"Use the race detector in all runs."`
+	Race bool   `help:"Also run every seed under the race detector."`
 	Salt string `default:"distlabs" env:"GRADER_SALT" placeholder:"SALT" help:"The salt (default: grader/course.salt)."`
 	Jobs int    `placeholder:"N" help:"${jobs}"`
 

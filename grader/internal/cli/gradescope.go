@@ -40,7 +40,7 @@ type gradescopeCommand struct {
 	Lab string `required:"" placeholder:"LAB" help:"${lab}"`
 	// Ten runs of lab 5, which may run on two Rafts, fit into the budget with half a processor.
 	Runs int    `default:"10" placeholder:"N" help:"How many times each test runs."`
-	Race bool   `help:"Use the race detector in all runs."`
+	Race bool   `help:"Also run every seed under the race detector."`
 	Salt string `default:"distlabs" env:"GRADER_SALT" placeholder:"SALT" help:"The salt (default: see above)."`
 	Out  string `short:"o" placeholder:"FILE" help:"The .zip to write (default: out/gradescope-LAB.zip)."`
 

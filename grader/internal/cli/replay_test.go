@@ -48,7 +48,7 @@ func TestRerunKnowsHowARunWasMade(t *testing.T) {
 		want := fourRuns.Shot(lab, test, run)
 		got, err := replayFor(grace, lab, test.Name, want.Seed, fourRuns)
 		require.NoError(t, err)
-		require.Equal(t, want, got.shot())
+		require.Equal(t, want.Plain(), got.shot())
 	}
 
 	// The test has fewer runs today than in the report.
@@ -57,5 +57,5 @@ func TestRerunKnowsHowARunWasMade(t *testing.T) {
 	test.Cases = 5
 	got, err := replayFor(grace, lab, test.Name, last.Seed, fourRuns)
 	require.NoError(t, err)
-	require.Equal(t, last, got.shot())
+	require.Equal(t, last.Plain(), got.shot())
 }

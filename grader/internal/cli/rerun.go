@@ -112,12 +112,19 @@ func replayFor(g *marks.Grade, lab *marks.Lab, name string, seed uint64, plan ma
 	if seed == 0 {
 		return nil, fmt.Errorf("no run of %s failed for %s: name a seed", name, say.Plain(g.Student))
 	}
+	for _, e := range score.AllEvidence() {
+		if slices.Contains(e.Seeds, seed) {
+			shot := e.Shot()
+			shot.Seed = seed
+			return replayOf(g, name, shot, on), nil
+		}
+	}
 	// The number of runs comes from the report, because today's table may give the test a different one.
 	plan.Runs = score.Planned
 	test.Cases = 0
 	for run := range plan.Runs {
 		if shot := plan.Shot(lab, test, run); shot.Seed == seed {
-			return replayOf(g, name, shot, on), nil
+			return replayOf(g, name, shot.Plain(), on), nil // this run has decided about the test
 		}
 	}
 	return nil, fmt.Errorf("%s was not run with seed %d; grader replay accepts any seed", name, seed)
