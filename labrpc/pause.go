@@ -4,6 +4,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"distlabs/labrpc/seeded"
 	"distlabs/labrpc/trace"
 )
 
@@ -36,6 +37,9 @@ func SetPauser(pause func(op string)) {
 func MayPause(op string) {
 	if RaceEnabled {
 		return
+	}
+	if op == AfterReceive {
+		seeded.FireDueTimers()
 	}
 	if pause := pauser.Load(); pause != nil && locked.Load() <= 0 {
 		(*pause)(op)

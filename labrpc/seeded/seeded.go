@@ -8,7 +8,7 @@
 //	for k := range m { …  // for e := seeded.Range(place, m); e.Next(); { k := e.Key; …
 //
 // Every choice is one that Go may make too, and no timer fires at another time than Go's would. Outside a run, Go makes
-// the choices. The package does not control Go's scheduler.
+// the choices. The package controls neither Go's scheduler nor tickers.
 //
 // The package is not internal only because rewritten files must import it. Students' own code must not use it.
 package seeded
@@ -22,14 +22,15 @@ import (
 
 // A run holds the state of the choices of one run.
 type run struct {
-	seed  uint64        // immutable
-	start time.Time     // immutable
-	ended chan struct{} // closed by End
+	seed  uint64    // immutable
+	start time.Time // immutable
+
+	hasTickers atomic.Bool
 
 	mu     sync.Mutex // protects the fields below, and the run's timers
 	counts [256]count // by the lowest byte of a place
 	timers timerHeap
-	alarm  *time.Timer   // calls ring; it is the only timer of Go's
+	alarm  *time.Timer   // calls ring; it is the only timer of Go's, apart from tickers
 	rings  time.Duration // when alarm fires, or never
 }
 
@@ -53,16 +54,12 @@ func Begin(seed uint64) (end func()) {
 	r := &run{
 		seed:  seed,
 		start: time.Now(),
-		ended: make(chan struct{}),
 		rings: never,
 	}
 	r.alarm = time.AfterFunc(time.Hour, r.ring)
 	r.alarm.Stop()
 	current.Store(r)
-	return func() {
-		current.CompareAndSwap(r, nil)
-		close(r.ended)
-	}
+	return func() { current.CompareAndSwap(r, nil) }
 }
 
 // Abandon leaves all further choices of the process to Go. It must be called if the goroutines of a run may continue

@@ -81,24 +81,21 @@ func orZero[T any](p *T) *T {
 	return p
 }
 
-// A Ticker replaces [time.Ticker].
+// A Ticker replaces [time.Ticker], and leaves the ticks to Go. Only the runtime can tell when a tick is received, and
+// when a ticker has been forgotten. So the seed does not determine the order of a tick and the timers of its instant.
 type Ticker struct {
 	C <-chan time.Time
 
-	seeded *timer       // in a run
-	native *time.Ticker // outside a run
+	native *time.Ticker
 }
 
 // NewTicker replaces [time.NewTicker].
 func NewTicker(d time.Duration) *Ticker {
-	r := current.Load()
-	if r == nil || d <= 0 {
-		t := time.NewTicker(d) // panics if d <= 0
-		return &Ticker{C: t.C, native: t}
+	if r := current.Load(); r != nil {
+		r.hasTickers.Store(true)
 	}
-	t := &timer{run: r, kind: ticks, c: make(chan time.Time)}
-	t.reset(d)
-	return &Ticker{C: t.c, seeded: t}
+	t := time.NewTicker(d)
+	return &Ticker{C: t.C, native: t}
 }
 
 // Tick replaces [time.Tick].
@@ -110,19 +107,7 @@ func Tick(d time.Duration) <-chan time.Time {
 }
 
 // Reset is [time.Ticker.Reset].
-func (t *Ticker) Reset(d time.Duration) {
-	if t.seeded != nil && d > 0 {
-		t.seeded.reset(d)
-		return
-	}
-	orZero(t.native).Reset(d) // panics if d <= 0
-}
+func (t *Ticker) Reset(d time.Duration) { orZero(t.native).Reset(d) }
 
 // Stop is [time.Ticker.Stop].
-func (t *Ticker) Stop() {
-	if t.seeded != nil {
-		t.seeded.stop()
-		return
-	}
-	orZero(t.native).Stop()
-}
+func (t *Ticker) Stop() { orZero(t.native).Stop() }

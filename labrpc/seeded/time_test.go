@@ -90,7 +90,7 @@ func wakeOrder(t *testing.T, seed uint64) (order string) {
 		waits := []func(){
 			func() { Sleep(time.Second) },
 			func() { <-After(time.Second) },
-			func() { <-Tick(time.Second) },
+			func() { <-NewTimer(time.Second).C },
 		}
 		for i, wait := range waits {
 			go func() {
@@ -135,7 +135,7 @@ func TestSeedRepeatsTheOrderOfTimers(t *testing.T) {
 	require.NotEqual(t, order(1), order(2))
 }
 
-// A ticker that nobody stops or receives from fires only once, and leaves no goroutine after the run.
+// A ticker that nobody stops or receives from leaves neither a timer nor a goroutine.
 func TestForgottenTicker(t *testing.T) {
 	inRun(t, 1, func() {
 		ticker := NewTicker(time.Nanosecond)
@@ -145,7 +145,31 @@ func TestForgottenTicker(t *testing.T) {
 		require.Empty(t, current.Load().timers)
 		require.Equal(t, start.Add(time.Nanosecond), <-ticker.C)
 		require.Equal(t, start.Add(time.Hour+time.Nanosecond), <-ticker.C)
-		Sleep(time.Hour)
+		Sleep(time.Hour) // the bubble panics if a goroutine remains
+	})
+}
+
+// If a tick and a timer are due at the same instant, a goroutine that one of them wakes can receive from the other.
+func TestDueTicksAndTimersCanBeReceived(t *testing.T) {
+	isReady := func(c <-chan time.Time) bool {
+		select {
+		case <-c:
+			return true
+		default:
+			return false
+		}
+	}
+	inRun(t, 1, func() {
+		ticks := Tick(time.Second)
+		for range 100 {
+			Sleep(time.Second)
+			require.True(t, isReady(ticks))
+
+			timer := After(time.Second)
+			<-ticks
+			FireDueTimers()
+			require.True(t, isReady(timer))
+		}
 	})
 }
 

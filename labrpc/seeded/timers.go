@@ -21,12 +21,11 @@ type timerKind uint8
 
 const (
 	sendsOnce  timerKind = iota // to c, which has a buffer
-	ticks                       // sends to c, which has no buffer, and fires again
 	startsFunc                  // in a new goroutine
 	callsFunc
 )
 
-// A timer is a timer or a ticker of a run.
+// A timer is a timer of a run.
 type timer struct {
 	run  *run           // immutable
 	kind timerKind      // immutable
@@ -37,15 +36,6 @@ type timer struct {
 	at       time.Duration // when it fires, since the start of the run
 	rank     uint64        // orders the timers of one instant
 	position int           // its index in run.timers plus 1, or 0 if it is not set
-	period   time.Duration // of a ticker
-	offer    *offer        // of a ticker whose last tick has not been received; it is not set meanwhile
-}
-
-// An offer is a goroutine that waits until a tick is received. A ticker that the program has forgotten therefore takes
-// no processor time, as in Go.
-type offer struct {
-	cancel chan struct{}
-	ended  chan struct{}
 }
 
 func (r *run) newTimer(d time.Duration) *timer {
@@ -65,8 +55,7 @@ func (t *timer) reset(d time.Duration) (active bool) {
 		t.c <- time.Now()
 		return active
 	}
-	t.period = min(max(d, 0), longest)
-	t.set(now, now+t.period)
+	t.set(now, now+min(max(d, 0), longest))
 	r.setAlarm(now)
 	return active
 }
@@ -79,16 +68,8 @@ func (t *timer) stop() (active bool) {
 }
 
 // unset removes the timer from the heap, and takes back a time that has not been received. It reports whether it has
-// done either. run.mu must be held, and is released while an offer ends.
+// done either. run.mu must be held.
 func (t *timer) unset() (active bool) {
-	for t.offer != nil {
-		o := t.offer
-		t.offer = nil
-		t.run.mu.Unlock()
-		close(o.cancel)
-		<-o.ended
-		t.run.mu.Lock()
-	}
 	if t.position > 0 {
 		heap.Remove(&t.run.timers, t.position-1)
 		return true
@@ -131,8 +112,6 @@ func (r *run) ring() {
 		switch t := heap.Pop(&r.timers).(*timer); t.kind {
 		case sendsOnce:
 			t.c <- instant // unset has emptied the buffer
-		case ticks:
-			t.tick(instant, now)
 		case startsFunc:
 			go t.f()
 		case callsFunc:
@@ -143,35 +122,12 @@ func (r *run) ring() {
 	r.setAlarm(now)
 }
 
-// tick sends a tick, or offers it if no goroutine waits for it. run.mu must be held.
-func (t *timer) tick(instant time.Time, now time.Duration) {
-	select {
-	case t.c <- instant:
-		t.set(now, now+t.period)
-	default:
-		t.offer = &offer{cancel: make(chan struct{}), ended: make(chan struct{})}
-		go t.waitForReceiver(t.offer, instant)
-	}
-}
-
-// waitForReceiver sends a tick, and then sets the ticker for the next one. The ticks in between are dropped.
-func (t *timer) waitForReceiver(o *offer, tick time.Time) {
-	r := t.run
-	defer close(o.ended)
-	select {
-	case t.c <- tick:
-	case <-o.cancel:
-		return
-	case <-r.ended:
-		return
-	}
-	now := time.Since(r.start)
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if t.offer == o {
-		t.offer = nil
-		t.set(now, now+t.period-(now-t.at)%t.period)
-		r.setAlarm(now)
+// FireDueTimers fires the timers that are due, if the run has a ticker. It must be called after a receive. A tick may
+// wake a goroutine before the alarm of the same instant has fired, but in Go a timer that is due can always be
+// received.
+func FireDueTimers() {
+	if r := current.Load(); r != nil && r.hasTickers.Load() {
+		r.ring()
 	}
 }
 

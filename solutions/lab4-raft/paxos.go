@@ -190,7 +190,7 @@ func (p *Proposer) ask(question func(acceptor *labrpc.ClientEnd) (answer, bool))
 			}
 		}
 	}
-	again := time.NewTicker(askAgain)
+	again := time.NewTimer(askAgain)
 	var yes []answer
 	for send(); 2*len(yes) <= len(p.acceptors); {
 		select {
@@ -198,6 +198,7 @@ func (p *Proposer) ask(question func(acceptor *labrpc.ClientEnd) (answer, bool))
 			return nil
 		case <-again.C:
 			send()
+			again.Reset(askAgain)
 		case a := <-answers:
 			if !a.yes {
 				p.last = max(p.last, a.highest)

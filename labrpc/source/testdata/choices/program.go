@@ -255,7 +255,7 @@ var random = map[string]func() any{
 		select {
 		case <-time.After(time.Second):
 			return 1
-		case <-time.NewTicker(time.Second).C:
+		case <-time.NewTimer(time.Second).C:
 			return 2
 		}
 	},
