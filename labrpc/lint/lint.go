@@ -90,6 +90,7 @@ func check(lab course.Lab, files map[string][]byte) *checker {
 	k := refuse(lab, files)
 	k.checkLocks()
 	k.checkCopies()
+	k.checkTimers()
 	k.checkLoops()
 	k.checkHandlers()
 	k.checkNames()

@@ -142,6 +142,12 @@ var (
 		why: "The copy protects nothing, and it stays locked for ever if the mutex was locked at that " +
 			"moment. Write * before the type." + locks,
 	}
+	ruleTimerCopy = rule{
+		name:    "CopiedTimer",
+		warning: true,
+		why: "Go finds a timer by its address, so Reset or Stop on a copy can crash the program, " +
+			"even if it works in most tests. Keep the pointer, in a *time.Timer or *time.Ticker." + locks,
+	}
 	ruleTwice = rule{
 		name:    "NestedRLock",
 		warning: true,
