@@ -129,6 +129,7 @@ func TestJournalContinuesAfterPanics(t *testing.T) {
 }
 
 func TestFailureNamesTheFurtherTest(t *testing.T) {
+	t.Setenv(ByLab, "1")
 	g := newGeneration(t, failsAfter(violate, 9), new(journal))
 	g.result.Lab = "lab4-raft"
 	require.True(t, g.search(100))

@@ -84,13 +84,18 @@ func printNotes(t *testing.T, r *Result) {
 	}
 }
 
-// plainPointers returns the last lines of a failure of a plain test: the go command that repeats the run in any
-// folder, and how to get a trace.
-func plainPointers(r *Result) string {
-	if r.Lab == "" {
-		return "\ntrace:      add -artifacts to this command"
-	}
-	command := fmt.Sprintf(`go test %s -run "^%s$" -sim.seed=%d`, testedPackage(), r.Test, r.Seed)
+// ByLab is the environment variable that the command lab and the grader set for their processes.
+const ByLab = "DISTLABS_BY_LAB"
+
+// byGoTest reports whether a person or an editor has started this process. The student's files are then compiled
+// unchanged, so Go makes the random choices that the seed makes in "lab replay".
+func byGoTest() bool { return *rowFlag == "" && !*serveFlag && os.Getenv(ByLab) == "" }
+
+// goTestCommand returns the go command that repeats a run, in any folder. It repeats the run as often as "lab replay",
+// because Go's choices differ between runs.
+func goTestCommand(r *Result) string {
+	command := fmt.Sprintf(`go test %s -run "^%s$" -count=20 -failfast -cpu=%d -sim.seed=%d`,
+		testedPackage(), r.Test, max(1, r.Processors), r.Seed)
 	if r.Race {
 		command += " -race"
 	}
@@ -100,6 +105,5 @@ func plainPointers(r *Result) string {
 	if *pausesFlag {
 		command += " -sim.pauses"
 	}
-	return "\nor:         " + command +
-		"\ntrace:      the first command writes one; start it in the folder that has go.mod"
+	return command
 }

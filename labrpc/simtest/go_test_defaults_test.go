@@ -10,7 +10,8 @@ import (
 
 var (
 	seedOfReplay = regexp.MustCompile(`reproduce: .* -seed (\d+)\n`)
-	seedOfGoTest = regexp.MustCompile(`go test distlabs/\S+/pitfalls -run "\^TestLeakFails\$" -sim.seed=(\d+)`)
+	seedOfGoTest = regexp.MustCompile(
+		`reproduce:  go test distlabs/\S+/pitfalls -run "\^TestLeakFails\$" -count=20 -failfast -cpu=1 -sim.seed=(\d+)`)
 )
 
 // seedsIn returns the seeds in the commands that failures have printed.
@@ -27,12 +28,12 @@ func TestEachRepetitionHasItsOwnSeed(t *testing.T) {
 
 	p := startPlain(t, "^(TestLeakFails|TestHealthy)$", "-test.count=3")
 	want := []string{first[0], "1", "2"}
-	require.Equal(t, want, seedsIn(p, seedOfReplay))
+	require.NotContains(t, p.out, "lab replay", "it makes other random choices")
 	require.Equal(t, want, seedsIn(p, seedOfGoTest))
 	require.Equal(t, 1, strings.Count(p.errs, "-sim.seed=2\n"), "the seed is known even if a goroutine panics")
 
-	p = startPlain(t, "^TestLeakFails$", "-test.count=2", "-sim.seed=7")
-	require.Equal(t, []string{"7", "7"}, seedsIn(p, seedOfReplay))
+	p = startPlain(t, "^TestLeakFails$", "-test.count=2", "-sim.seed=7", "-test.artifacts", "-test.outputdir", t.TempDir())
+	require.Equal(t, []string{"7", "7"}, seedsIn(p, seedOfGoTest))
 	require.Empty(t, p.errs)
 }
 

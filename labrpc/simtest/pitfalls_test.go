@@ -82,13 +82,19 @@ var two = make(chan struct{}, 2)
 func start(t *testing.T, test string, args ...string) process {
 	t.Helper()
 	dir := t.TempDir()
-	p := startPlain(t, test, append([]string{"-test.artifacts", "-test.outputdir", dir}, args...)...)
+	p := startWith(t, simtest.ByLab+"=1", test, append([]string{"-test.artifacts", "-test.outputdir", dir}, args...)...)
 	p.dir = dir
 	return p
 }
 
 // startPlain runs tests as "go test -v" does.
-func startPlain(t *testing.T, test string, args ...string) (p process) {
+func startPlain(t *testing.T, test string, args ...string) process {
+	t.Helper()
+	return startWith(t, simtest.ByLab+"=", test, args...)
+}
+
+// startWith runs tests with a further environment variable, given as NAME=VALUE.
+func startWith(t *testing.T, variable, test string, args ...string) (p process) {
 	t.Helper()
 	if _, err := exec.LookPath("go"); err != nil {
 		t.Skip("needs the go command")
@@ -99,7 +105,7 @@ func startPlain(t *testing.T, test string, args ...string) (p process) {
 	ctx, cancel := context.WithTimeout(t.Context(), 8*time.Minute) // only against a hang
 	defer cancel()
 	cmd := exec.CommandContext(ctx, bin, append([]string{"-test.run", test, "-test.v", "-test.cpu", "1"}, args...)...)
-	cmd.Env = append(os.Environ(), "GOMAXPROCS=1", "GORACE=atexit_sleep_ms=0", "GOTRACEBACK=single")
+	cmd.Env = append(os.Environ(), "GOMAXPROCS=1", "GORACE=atexit_sleep_ms=0", "GOTRACEBACK=single", variable)
 	var out, errs bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &errs
 	err := cmd.Run()

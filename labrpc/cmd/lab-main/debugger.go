@@ -31,6 +31,9 @@ VS Code, in the configurations of .vscode/launch.json:
 GoLand, in a new run configuration of the type Go Test:
   Test kind: Directory    Directory: %[2]s    Pattern: ^%[1]s$
   Program arguments: %[6]s
+
+A debugger runs your files as go test does: the seed does not determine the order of a map, the case of a select,
+or the order of simultaneous timers. If a failure of lab test depends on these, it may take several attempts.
 `, tests[0], dir, l.rel(bin.path), args, strings.ReplaceAll(args, " ", `", "`), flags)
 	return nil
 }
