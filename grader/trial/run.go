@@ -116,7 +116,7 @@ func (c *Course) Execute(
 	// The student's code does not inherit the grader's environment. Without atexit_sleep_ms=0 each run under
 	// the race detector would sleep for 1 s.
 	cmd.Env = append([]string{
-		"HOME=" + temp, "TMPDIR=" + temp, "PATH=/nonexistent", "GOTRACEBACK=all",
+		"HOME=" + temp, "TMPDIR=" + temp, "PATH=/nonexistent", "GOTRACEBACK=all", simtest.ByLab + "=1",
 		fmt.Sprintf("GOMAXPROCS=%d", runs[0].Processors),
 		"GORACE=atexit_sleep_ms=0 exitcode=66 halt_on_error=0",
 	}, bin.Env...)

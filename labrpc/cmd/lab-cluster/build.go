@@ -51,7 +51,7 @@ func (s source) build(ctx context.Context, dir string) (string, error) {
 	}
 	if err != nil {
 		reason := cmp.Or(course.OwnModule(s.root, string(out)), withoutHeadings(string(out)))
-		return "", fmt.Errorf("%s does not compile:\n%s", s.lab, reason)
+		return "", computer.BuildError(s.lab, "", reason)
 	}
 	return program, files.Rename(part, program)
 }

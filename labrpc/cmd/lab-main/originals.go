@@ -48,8 +48,10 @@ func (l lab) checkOriginals(ctx context.Context, overlay string) error {
 	switch {
 	case ctx.Err() != nil:
 		return ctx.Err()
+	case err != nil && !computer.ShowsCode(string(out)):
+		return computer.BuildError(l.name, "", strings.TrimSpace(string(out)))
 	case err != nil:
-		err = fmt.Errorf("%s does not compile as the grader compiles it:\n%s", l.name, r.withOriginalPaths(string(out), overlay))
+		err = computer.BuildError(l.name, "as the grader compiles it", r.withOriginalPaths(string(out), overlay))
 	default:
 		if err = l.checkVersion(ctx, overlay); err == nil {
 			return nil

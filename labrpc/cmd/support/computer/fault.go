@@ -131,6 +131,20 @@ func Fault(output string) string {
 	return line
 }
 
+// ShowsCode reports whether the output of a command names a position in a Go file, as a compiler error or a panic does.
+// Otherwise the failure is not known to be the student's.
+func ShowsCode(output string) bool { return isCompileError(output) }
+
+// BuildError returns the error for a build of a folder that has failed with this output. how may continue the
+// sentence "The folder does not compile". The error blames the code only if the output shows it.
+func BuildError(folder, how, output string) error {
+	if ShowsCode(output) {
+		return errors.New(strings.TrimSpace(folder+" does not compile "+how) + ":\n" + output)
+	}
+	return errors.New("Go could not build " + folder + ", and names no line of your code:\n" + output + "\n" +
+		"Unless this message is about your files, the cause is this computer, for example a virus scanner.")
+}
+
 // Explain returns an error that names the fault of the computer in err, such as the output of a command, and
 // what to do. If there is no such fault, it returns err.
 func Explain(err error) error {

@@ -51,3 +51,11 @@ func TestFault(t *testing.T) {
 		require.Equal(t, mistake, Explain(mistake))
 	}
 }
+
+func TestBuildErrorBlamesOnlyCodeThatItNames(t *testing.T) {
+	require.EqualError(t, BuildError("lab1", "", "lab1/a.go:3:1: undefined: x"),
+		"lab1 does not compile:\nlab1/a.go:3:1: undefined: x")
+	const blocked = "open lab1.test.exe: the file contains a virus"
+	require.ErrorContains(t, BuildError("lab1", "", blocked), blocked)
+	require.NotContains(t, BuildError("lab1", "", blocked).Error(), "does not compile")
+}

@@ -1,8 +1,10 @@
 package computer
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -38,10 +40,14 @@ var cgoWorks = sync.OnceValue(func() bool { return exec.Command("go", "build", "
 // A Command returns a go command with these arguments.
 type Command func(ctx context.Context, args ...string) *exec.Cmd
 
-// TryRaceDetector builds an empty program with the race detector. If that fails, the error contains the go command's
-// output. After a build that has failed, this shows whether the program or the computer is at fault.
+// ErrDetectorDoesNotStart means that programs with the race detector are built, but do not run.
+var ErrDetectorDoesNotStart = errors.New("programs with the race detector do not start on this computer")
+
+// TryRaceDetector builds an empty program with the race detector, and runs it. If the build fails, the error contains
+// the go command's output. If the program fails, it wraps [ErrDetectorDoesNotStart]. After another program has failed,
+// this shows whether that program or the computer is at fault.
 func TryRaceDetector(ctx context.Context, goCommand Command) error {
-	dir, err := os.MkdirTemp("", "race-")
+	dir, err := os.MkdirTemp(os.Getenv("GOTMPDIR"), "race-")
 	if err != nil {
 		return err
 	}
@@ -50,9 +56,19 @@ func TryRaceDetector(ctx context.Context, goCommand Command) error {
 	if err := os.WriteFile(program, []byte("package main\n\nfunc main() {}\n"), 0o666); err != nil {
 		return err
 	}
-	out, err := goCommand(ctx, "build", "-race", "-o", filepath.Join(dir, "main.exe"), program).CombinedOutput()
+	built := filepath.Join(dir, "main.exe")
+	out, err := goCommand(ctx, "build", "-race", "-o", built, program).CombinedOutput()
 	if err != nil && len(out) > 0 {
 		return errors.New(strings.TrimSpace(string(out)))
 	}
-	return err
+	if err != nil {
+		return err
+	}
+	run := exec.CommandContext(ctx, built)
+	run.Env = append(run.Environ(), "GORACE=atexit_sleep_ms=0")
+	if out, err = run.CombinedOutput(); err != nil {
+		reason, _, _ := strings.Cut(strings.TrimSpace(string(out)), "\n")
+		return fmt.Errorf("%w (%s)", ErrDetectorDoesNotStart, cmp.Or(reason, err.Error()))
+	}
+	return nil
 }

@@ -14,6 +14,7 @@ import (
 	"strings"
 	"time"
 
+	"distlabs/labrpc/cmd/support/computer"
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/switches"
@@ -87,6 +88,11 @@ func (b Binary) List(ctx context.Context) (tests []string, err error) {
 	r, err := b.run(ctx, time.Minute, b.Env, "-test.list", "^Test")
 	if err != nil {
 		return nil, err
+	}
+	if r.Exit != 0 && !computer.ShowsCode(r.Printed()) {
+		return nil, fmt.Errorf("the program ended before the first test. Either this computer does not let it run, "+
+			"or an init function or the value of a package-level variable has ended it: %s\n%s",
+			r.State, strings.TrimSpace(r.Printed()))
 	}
 	if r.Exit != 0 {
 		return nil, fmt.Errorf("the program ended before the first test, "+
@@ -229,7 +235,7 @@ func join[T any](numbers []T) string {
 
 // environment returns the environment of every local test process.
 func environment(further ...string) []string {
-	return append(append(os.Environ(), "GOMAXPROCS=1", raceOptions+"0"), further...)
+	return append(append(os.Environ(), "GOMAXPROCS=1", simtest.ByLab+"=1", raceOptions+"0"), further...)
 }
 
 // interruptedStatus is the exit status on Windows of a process that Ctrl-C has ended. On other systems it is -1.
