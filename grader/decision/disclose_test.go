@@ -99,3 +99,21 @@ func TestStudentsSeeWhyARunIsUndecided(t *testing.T) {
 		require.Equal(t, want, e.Text+" "+e.Why)
 	}
 }
+
+// The failure in a note is disclosed like any other.
+func TestStudentsSeeOnlyTheRuleOfAnIgnoredFailure(t *testing.T) {
+	lab := markstest.Toy()
+	failure := marks.Failure{Cause: marks.CauseViolation, Rule: "R", Text: "what the test does", Trace: "trace.html"}
+	grade := marks.Score(lab, &handin.Submission{Student: "ada"}, marks.Plan{Runs: 1}, nil, marks.Results{
+		"TestCountsUp0A": {{Paired: true, Ignored: []marks.Failure{failure}}},
+	}, nil)
+	for tells, want := range map[marks.Disclosure]marks.Failure{
+		marks.TellAll:  failure,
+		marks.TellRule: {Cause: failure.Cause, Rule: failure.Rule},
+	} {
+		grade.Parts[0].Tests[0].Tells = tells
+		shown, err := (&Disclosure{Lab: lab}).ForStudent(grade)
+		require.NoError(t, err)
+		require.Equal(t, want, shown.Parts[0].Tests[0].Notes[0].Ignored.Failure)
+	}
+}
