@@ -322,7 +322,7 @@ func (k *checker) wantsPointer(sel *ast.SelectorExpr) bool {
 	return ptr
 }
 
-// isMethodExpr reports whether a method is called as a function: T.M(t).
+// isMethodExpr reports whether a method is used as a function: T.M or (*T).M.
 func (k *checker) isMethodExpr(fun ast.Expr) bool {
 	sel, ok := ast.Unparen(fun).(*ast.SelectorExpr)
 	return ok && k.Info.Selections[sel] != nil && k.Info.Selections[sel].Kind() == types.MethodExpr

@@ -243,6 +243,9 @@ func (k *checker) exprState(e ast.Expr) string {
 		if path, _ := k.Qualified(e); path != "" {
 			return "" // a constant, a function, or a variable that checkShared follows
 		}
+		if k.isMethodExpr(e) {
+			return "" // unlike the method value rf.Kill, (*Raft).Kill refers to no variable
+		}
 		return k.exprState(e.X)
 	case *ast.CallExpr:
 		for _, a := range e.Args {
