@@ -26,10 +26,11 @@ func (j *checker) proposes(e *trace.Event) {
 }
 
 // checkNumber records the use of a number, and checks [UniqueNumbers]: it must be positive, and only one incarnation
-// of one proposer may use it.
+// of one proposer may use it. A scripted proposer cannot know how the others divide the numbers among themselves, so
+// they may use its numbers too.
 func (j *checker) checkNumber(e *trace.Event, t *call) (*use, *trace.RuleError) {
 	u := j.numbers[t.number]
-	if u == nil {
+	if u == nil || j.plays(u.proposer) && !j.plays(e.Node) {
 		u = &use{proposer: e.Node, life: e.Life, event: e.ID, promises: make(map[int]proposal)}
 		j.numbers[t.number] = u
 	}

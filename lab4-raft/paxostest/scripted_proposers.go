@@ -13,49 +13,55 @@ import (
 // promises for a larger number from all acceptors first. The links of by must be
 // faster. The test fails with a violation of [BacksOff] if the proposer repeats
 // its proposals at a fixed pace.
+//
+// The handout does not limit the pauses, which may double each time. So if they
+// differ, Outbid ends after a few seconds, even with fewer proposals.
 func (s *Synod) Outbid(p, by labrpc.NodeID, proposals int) {
-	n := paxosapi.Number(0)
 	s.WaitUntilSent(p, prepareMethod, 1)
-	for done := 0; len(s.sent.proposals(int(p))) < proposals; s.Sleep(time.Millisecond) {
-		if s.Now() > patience {
-			s.Failf(Termination,
-				"proposer %d has made only %d proposals within %v; all were refused, and it should have made %d",
-				p, len(s.sent.proposals(int(p))), patience, proposals)
+	enough := s.Now() + patience/4
+	for accepts := 0; ; s.Sleep(time.Millisecond) {
+		begun := s.sent.proposals(int(p))
+		if len(begun) >= proposals {
+			s.expectRandomPauses(p, begun)
+			return
 		}
-		if now := s.Sent(p, acceptMethod); now > done {
-			done = now
-			for _, a := range s.acceptors {
-				n = s.promise(by, a, n+1)
-			}
+		if s.Now() > enough && pacesDiffer(begun) {
+			return
+		}
+		if s.Now() > begun[len(begun)-1]+patience {
+			s.Failf(Termination,
+				"proposer %d has made only %d proposals, which were all refused, and no other one within %v",
+				p, len(begun), patience)
+		}
+		if now := s.Sent(p, acceptMethod); now > accepts {
+			accepts = now
+			s.obtainPromises(by, s.sent.largestNumber()+1000)
 		}
 	}
-	s.expectRandomPauses(p)
 }
 
-// expectRandomPauses checks [BacksOff]: the intervals between the proposals of a proposer must differ by at least a
-// millisecond.
-func (s *Synod) expectRandomPauses(p labrpc.NodeID) {
-	begun := s.sent.proposals(int(p))
+// obtainPromises sends the same Prepare to all acceptors. Its number must be larger than all earlier ones.
+func (s *Synod) obtainPromises(p labrpc.NodeID, n paxosapi.Number) {
+	for _, a := range s.acceptors {
+		s.ExpectPromised(a, s.Prepare(p, a, n))
+	}
+}
+
+// expectRandomPauses checks [BacksOff] for a proposer whose proposals began at these times.
+func (s *Synod) expectRandomPauses(p labrpc.NodeID, begun []time.Duration) {
+	if !pacesDiffer(begun) {
+		s.Failf(BacksOff, "proposer %d started a new proposal every %v after refusals; the pauses should be random",
+			p, (begun[1] - begun[0]).Round(time.Millisecond))
+	}
+}
+
+// pacesDiffer reports whether two of the intervals between these times differ by at least a millisecond.
+func pacesDiffer(begun []time.Duration) bool {
 	var paces []time.Duration
 	for i := 1; i < len(begun); i++ {
 		paces = append(paces, begun[i]-begun[i-1])
 	}
-	if least, most := slices.Min(paces), slices.Max(paces); most-least < time.Millisecond {
-		s.Failf(BacksOff, "proposer %d started a new proposal every %v after refusals; the pauses should be random",
-			p, least.Round(time.Millisecond))
-	}
-}
-
-// promise obtains the promise of an acceptor for number n or a larger one, and
-// returns the number.
-func (s *Synod) promise(p, acceptor labrpc.NodeID, n paxosapi.Number) paxosapi.Number {
-	for {
-		reply := s.Prepare(p, acceptor, n)
-		if reply.Promised {
-			return n
-		}
-		n = reply.Highest + 1000
-	}
+	return len(paces) > 1 && slices.Max(paces)-slices.Min(paces) >= time.Millisecond
 }
 
 // Prepare sends a Prepare from a scripted proposer and returns the reply.

@@ -13,10 +13,11 @@ import (
 type sent struct {
 	trace.Record
 
-	mu    sync.Mutex // protects the fields below
-	count map[request]int
-	begun map[int][]time.Duration // by proposer: when it sent the first Prepare of each number
-	known map[[2]int64]bool       // by proposer and number
+	mu      sync.Mutex // protects the fields below
+	count   map[request]int
+	begun   map[int][]time.Duration // by proposer: when it sent the first Prepare of each number
+	known   map[[2]int64]bool       // by proposer and number
+	largest paxosapi.Number         // of all Prepares
 }
 
 // A request is a kind of request of a proposer.
@@ -43,6 +44,7 @@ func (s *sent) Observe(e *trace.Event) error {
 	if e.Method != prepareMethod || e.Payload.Unmarshal(&args) != nil {
 		return nil // the checker reports requests that cannot be decoded
 	}
+	s.largest = max(s.largest, args.Number)
 	if n := [2]int64{int64(e.From), args.Number}; !s.known[n] {
 		s.known[n] = true
 		s.begun[e.From] = append(s.begun[e.From], e.At)
@@ -60,4 +62,10 @@ func (s *sent) proposals(proposer int) []time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return slices.Clone(s.begun[proposer])
+}
+
+func (s *sent) largestNumber() paxosapi.Number {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.largest
 }

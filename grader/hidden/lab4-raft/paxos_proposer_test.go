@@ -83,13 +83,12 @@ func TestOneAcceptorIsNoMajority4P(t *testing.T) {
 }
 
 // A proposer crashes several times after it has sent a Prepare, and once after an Accept. It must use new numbers after
-// each restart.
+// each restart. Then all other proposers begin, of which there are many more than acceptors. None of them may use one
+// of these numbers.
 func TestNumbersAreNotUsedAgain4P(t *testing.T) {
-	runPaxos(t, paxostest.Setup{Proposers: 2, Acceptors: 3}, func(s *paxostest.Synod) {
+	runPaxos(t, paxostest.Setup{Proposers: simtest.Rarely(t, 120, 11), Acceptors: 3}, func(s *paxostest.Synod) {
 		for i := range 3 {
-			s.Propose(0, fmt.Sprintf("life %d", i+1))
-			s.WaitUntilSent(0, "Acceptor.Prepare", s.Sent(0, "Acceptor.Prepare")+1)
-			s.Crash(0)
+			s.ProposeAndCrash(fmt.Sprintf("life %d", i+1), 0)
 			s.Restart(0)
 		}
 		s.Propose(0, "life 4")
@@ -98,18 +97,19 @@ func TestNumbersAreNotUsedAgain4P(t *testing.T) {
 		s.Restart(0)
 		s.Propose(0, "life 5")
 		s.WaitForChosen(0)
+		s.ProposeAndCrash("plum", s.Proposers()[2:]...)
 		s.Propose(1, "pear")
 		s.WaitForChosen(1)
 	})
 }
 
 // Another proposer obtains a larger promise from all acceptors before the Accepts arrive, a dozen times. The proposer
-// must try again with larger numbers until its value is chosen, and pause in between.
+// must try again with larger numbers until its value is chosen, and pause in between. There may be only one acceptor.
 func TestRefusedProposerPauses4P(t *testing.T) {
 	slow := labrpc.Link{Delay: labrpc.Fixed(10 * time.Millisecond)}
-	o := paxostest.Setup{Proposers: 2, Acceptors: 3, Link: slow, Played: []labrpc.NodeID{1}}
+	o := paxostest.Setup{Proposers: 2, Acceptors: simtest.Vary(t, 3, 1), Link: slow, Played: []labrpc.NodeID{1}}
 	runPaxos(t, o, func(s *paxostest.Synod) {
-		for a := range 3 {
+		for a := range s.Acceptors() {
 			s.Net().SetLink(1, s.Acceptor(a), labrpc.Link{})
 			s.Net().SetLink(s.Acceptor(a), 1, labrpc.Link{})
 		}
