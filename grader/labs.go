@@ -284,7 +284,7 @@ var labs = []marks.Lab{{
 			{Name: "TestLeaderIsNotHeard4A", Points: 1},
 			{Name: "TestElectionAfterABadNetwork4A", Points: 1},
 			{Name: "TestLeaderStaysOnASlowNetwork4A", Points: 1},
-			{Name: "TestHeartbeats4A", Points: 1},
+			{Name: "TestHeartbeats4A", Points: 1, Cases: 5},
 			{Name: "TestNewLeaderSendsHeartbeats4A", Points: 1},
 			{Name: "TestKilledServersAreSilent4A", Points: 1},
 			{Name: "TestOneVoteATerm4A", Points: 1},
