@@ -29,6 +29,15 @@ func furtherSite(drift float64) clockstest.Physical {
 	}
 }
 
+// Goroutines read the clock during an exchange. They must not wait for the reply.
+func TestFurtherNowDuringSync1A(t *testing.T) {
+	runSite(t, furtherSite(1e-3), func(s *clockstest.Site) {
+		stop := s.Readers(s.Client(1), 2, 2*ms)
+		s.Client(1).MustSync()
+		stop()
+	})
+}
+
 // Requests are fast and replies are slow, and then the reverse. The error of each estimate must
 // allow for both.
 func TestFurtherUnequalDelays1A(t *testing.T) {

@@ -132,6 +132,20 @@ func TestFurtherAllStartAtOnce2C(t *testing.T) {
 	})
 }
 
+// All other processes are down. In the second run there are none. The process must send its messages
+// to itself, and become the coordinator.
+func TestFurtherOnlyProcess2C(t *testing.T) {
+	runRing(t, electiontest.Election{Processes: 3}, func(c *electiontest.Electorate) {
+		c.Crash(0, 2)
+		c.Elect(1)
+		c.WaitForCoordinator(electiontest.Agreement)
+	})
+	runRing(t, electiontest.Election{Processes: 1}, func(c *electiontest.Electorate) {
+		c.Elect(0)
+		c.WaitForCoordinator(electiontest.Agreement)
+	})
+}
+
 // The coordinator restarts immediately, while process 0 holds the lock. It must not grant the lock
 // before it has found the holder.
 func TestFurtherCoordinatorRestarts2D(t *testing.T) {
@@ -189,5 +203,13 @@ func TestFurtherSlowOldGrant2D(t *testing.T) {
 			g.Leave(0)
 			g.WaitForServed(1, 2)
 		}
+	})
+}
+
+// A group has only one member. It must not wait for the report of another one.
+func TestFurtherOnlyMember2D(t *testing.T) {
+	runMembers(t, electiontest.Members{Count: 1}, func(g *electiontest.Group) {
+		g.Want(0)
+		g.WaitForHolder(0)
 	})
 }

@@ -13,7 +13,22 @@ import (
 	"distlabs/lab3-chord/chordtest"
 	"distlabs/lab3-chord/searchtest"
 	"distlabs/lab3-chord/swarmtest"
+	"distlabs/labrpc"
 )
+
+// A hit arrives after the search has returned. It must be ignored.
+func TestFurtherLateHit3A(t *testing.T) {
+	network := searchtest.Gnutella{
+		Graph:  searchtest.Line(2),
+		Played: nodes(1),
+		Songs:  songs{1: searchtest.Songs("Girl.mp3")},
+	}
+	runGnutella(t, network, func(o *searchtest.Overlay) {
+		o.Search(0, "help")
+		o.Play(1).AnswersWhatItHas(0, o.Play(1).LastQuery(), "girl")
+		o.Search(0, "help")
+	})
+}
 
 // Two servents of a larger network search at the same time. Their queries must have different ids.
 func TestFurtherTwoSearches3A(t *testing.T) {
@@ -117,6 +132,61 @@ func TestFurtherSecondHandshake3B(t *testing.T) {
 	})
 }
 
+// Peer 4 announces chunks 2 and 3 three times, but they remain rarer than chunks 0 and 1. In the second run,
+// chunks 4 and 5 become the rarest when two of their owners crash.
+func TestFurtherRarityChanges3B(t *testing.T) {
+	crowd := swarmtest.Crowd{
+		Peers: 5, Chunks: 4, Seeds: peers(2), Played: peers(2, 3, 4, 5),
+		Held: map[labrpc.NodeID][]int{3: {0, 1}, 5: {0, 1}},
+	}
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+		for _, p := range crowd.Played {
+			s.Play(p).ShakeHands(1)
+		}
+		for range 3 {
+			s.Play(4).SayHave(1, 2, 3)
+		}
+		s.Play(2).SayUnchoke(1)
+		s.WaitForFile(swarmtest.SwarmFinishes, time.Minute, 1)
+		s.ExpectOrder(swarmtest.RarestFirst, 2, []int{2, 3}, []int{0, 1})
+	})
+	common := []int{0, 1, 2, 3}
+	crowd = swarmtest.Crowd{
+		Peers: 6, Chunks: 7, Seeds: peers(2), Played: peers(2, 3, 4, 5, 6),
+		Held: map[labrpc.NodeID][]int{3: {4, 5}, 4: {4, 5}, 5: common, 6: {6}},
+	}
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+		for _, p := range crowd.Played {
+			s.Play(p).ShakeHands(1)
+		}
+		for _, p := range peers(3, 4) {
+			s.Play(p).Pace(time.Hour)
+			s.Play(p).SayUnchoke(1)
+			s.Play(p).WaitUntilAsked(swarmtest.SwarmFinishes, 1, 5*time.Second)
+		}
+		s.Crash(3, 4)
+		s.Play(6).SayUnchoke(1) // its chunk causes a Have, which peers 3 and 4 do not acknowledge
+		s.Sleep(4 * s.Net().CallTimeout())
+		s.Play(2).SayUnchoke(1)
+		s.WaitForFile(swarmtest.GoneIsGone, time.Minute, 1)
+		s.ExpectOrder(swarmtest.RarestFirst, 2, []int{4, 5}, common)
+	})
+}
+
+// A Have and an Unchoke of peer 2 overtake its reply to the Handshake of peer 1. They must count,
+// also after the reply has arrived with the older bitfield.
+func TestFurtherHandshakeIsOvertaken3B(t *testing.T) {
+	crowd := swarmtest.Crowd{Peers: 2, Chunks: 6, Late: peers(1), Played: peers(2)}
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+		neighbour := s.Play(2)
+		neighbour.Pace(time.Second)
+		neighbour.DelayHandshakeReply(1)
+		neighbour.SayHave(1, 0, 1, 2, 3, 4, 5)
+		neighbour.SayUnchoke(1)
+		s.WaitForFile(swarmtest.SwarmFinishes, time.Minute, 1)
+	})
+}
+
 // Two nodes join next to each other. Each must receive only the keys that it owns.
 func TestFurtherNeighboursJoin3C(t *testing.T) {
 	ring := chordtest.RingSetup{Machines: 8, Members: on(0, 1, 4), Numbered: true, Bits: 3}
@@ -163,6 +233,50 @@ func TestFurtherNodeRestarts3D(t *testing.T) {
 	})
 }
 
+// Node 10 joins while node 8 waits for the neighbours of node 12. It must remain the successor. In the second
+// run, node 8 is alone, and must find its successor through its predecessor.
+func TestFurtherSuccessorChanges3D(t *testing.T) {
+	runRing(t, trio, func(c *chordtest.Ring) {
+		c.Net().SetLinks(labrpc.Link{Delay: labrpc.Fixed(10 * ms)})
+		c.Net().SetLink(10, 8, labrpc.Link{Delay: labrpc.Fixed(ms)})
+		c.Play(10).IsBetween(8, 12, 4)
+		c.While(c.Node(8).Stabilise, func() {
+			c.Sleep(ms)
+			c.Play(10).SayNewSuccessor(8)
+		})
+		c.ExpectSuccessors(chordtest.StabiliseMovesNearer, 8, 10, 12, 4)
+	})
+	alone := chordtest.RingSetup{Machines: 16, Members: on(8), Numbered: true, Bits: 4, Successors: 3, Played: on(12)}
+	runRing(t, alone, func(c *chordtest.Ring) {
+		c.Play(12).IsBetween(8, 8)
+		c.ExpectAccepted(chordtest.NotifyMovesForward, c.Play(12).SayNotify(8, false), true)
+		c.Node(8).Stabilise()
+		c.ExpectSuccessors(chordtest.StabiliseMovesNearer, 8, 12)
+	})
+}
+
+// The rounds must end at Kill.
+func TestFurtherKilledNode3D(t *testing.T) {
+	runRing(t, moving(3), func(c *chordtest.Ring) {
+		c.Kill(1)
+		c.ExpectSilence(1)
+	})
+}
+
+// Node 8 has forgotten its crashed predecessor when node 6 joins. Node 6 must have its keys when Join
+// returns.
+func TestFurtherJoinAfterACrash3D(t *testing.T) {
+	ring := chordtest.RingSetup{Machines: 13, Members: on(1, 4, 8, 12), Numbered: true, Bits: 4, Stabilise: time.Second}
+	runRing(t, ring, func(c *chordtest.Ring) {
+		key := c.KeysFor(5)[0]
+		c.Put(8, key, "moves")
+		c.Crash(4)
+		c.Node(8).CheckPredecessor()
+		c.Join(6, 1)
+		c.ExpectHeld(chordtest.EachKeyAtItsOwner, 6, key)
+	})
+}
+
 // Node 12 sends node 8 the same item twice. A value that has been stored between the two Takes is
 // newer, and must remain.
 func TestFurtherRepeatedTake3D(t *testing.T) {
@@ -197,5 +311,51 @@ func TestFurtherClosestNodesCrash3K(t *testing.T) {
 			g.Sleep(9 * time.Second) // several refreshes of each node
 			g.ExpectAll(chordtest.StoredAtTheK)
 		}
+	})
+}
+
+// Node 0 must store a value again with its original time.
+func TestFurtherValueKeepsItsTime3K(t *testing.T) {
+	tree := chordtest.Tree{Machines: 2, Bits: 32, IDs: []uint64{0, 4096}, Played: machines(1, 1), Refresh: 500 * ms}
+	runTree(t, tree, func(g *chordtest.Grove) {
+		g.Start(0)
+		written := time.Unix(10, 0)
+		g.Play(1).Keep(0, "song", "la", written)
+		g.ExpectStoredAgain(1, "song", written)
+	})
+}
+
+// A late reply names a node that has already failed to respond. The lookup must not count it again.
+func TestFurtherCrashedNodeIsNamedAgain3K(t *testing.T) {
+	runTree(t, chordtest.Tree{Machines: 6, K: 3, Played: machines(1, 5)}, func(g *chordtest.Grove) {
+		g.Start(0)
+		key := g.KeyFarFrom(0)
+		way := g.Way(key)
+		g.Play(way[4]).Names(way[3], way[1])
+		g.Play(way[3]).Names(way[2])
+		g.Play(way[2]).Names(way[1], way[0])
+		for _, p := range way[2:4] {
+			g.Play(p).Waits(30 * ms)
+		}
+		g.Play(way[4]).Hello(0)
+		g.Net().Crash(way[1])
+		g.Put(0, key, "la")
+		g.ExpectStored(chordtest.DeadHoldUpNobody, way[0], way[2], way[3])
+	})
+}
+
+// Nodes 1 and 2 fill a bucket, and node 1 crashes. Nodes 3 and 4 send a message at the same time, so
+// both wait for its place. Only one of them gets it, and node 2 must stay.
+func TestFurtherTwoWaitForOnePlace3K(t *testing.T) {
+	tree := chordtest.Tree{Machines: 6, Bits: 8, K: 2, IDs: []uint64{0, 128, 129, 130, 131, 1}, Played: machines(1, 5)}
+	runTree(t, tree, func(g *chordtest.Grove) {
+		g.Start(0)
+		g.Play(1).Hello(0)
+		g.Play(2).Hello(0)
+		g.Net().Crash(1)
+		newcomers := on(3, 4)
+		g.Together(2, func(i int) { g.Play(newcomers[i]).Hello(0) })
+		g.Sleep(time.Second)
+		g.ExpectOnePlace(5, 2, newcomers...)
 	})
 }

@@ -77,6 +77,21 @@ func TestFurtherLeadersAreCutOff4B(t *testing.T) {
 	})
 }
 
+// A command must take no more than two requests to each follower, besides the heartbeats.
+func TestFurtherFewRequests4B(t *testing.T) {
+	run(t, options{Servers: 3}, func(c *cluster) {
+		c.Commit(c.Next())
+		before, began := c.Count(), c.Now()
+		const commands, followers = 6, 2
+		for range commands {
+			c.Commit(c.Next())
+		}
+		heartbeats := int64((c.Now()-began)/c.Heartbeat() + 1)
+		limit := followers * (2*commands + heartbeats)
+		c.ExpectAtMost(rafttest.RPCBudget, c.Since(before).Requests, limit, "requests were sent for six commands")
+	})
+}
+
 // A service is slow, and calls its server meanwhile. The server must not hold its mutex while it
 // sends to applyCh.
 func TestFurtherSlowService4B(t *testing.T) {
@@ -188,6 +203,23 @@ func TestFurtherSnapshotForABusyService4D(t *testing.T) {
 	})
 }
 
+// The replies of a follower are lost, and it makes a snapshot. The leader sends it entries again that are
+// in this snapshot. The follower must skip these, and store the new ones.
+func TestFurtherEntriesInASnapshot4D(t *testing.T) {
+	run(t, options{Servers: 3}, func(c *cluster) {
+		c.Commit("a")
+		leader := c.WaitForLeader()
+		follower := c.Others(leader)[0]
+		c.Cut(follower, leader)
+		c.CommitAmong(c.Others(follower), "b")
+		c.CommitAmong(c.Others(follower), "c")
+		c.Idle(0.5)
+		c.Trim(follower)
+		c.Heal()
+		c.Commit("d")
+	})
+}
+
 // Servers crash while they save and send snapshots.
 func TestFurtherCrashesDuringSnapshots4D(t *testing.T) {
 	run(t, options{Servers: 3, SnapshotEvery: 3}, func(c *cluster) {
@@ -256,6 +288,18 @@ func TestFurtherAcceptorRestarts4P(t *testing.T) {
 		s.Crash(acceptor)
 		s.Restart(acceptor)
 		s.ExpectRefused(acceptor, s.Accept(0, acceptor, 10, "late").Accepted)
+	})
+}
+
+// Proposer 0 crashes after its first Prepare, and proposes again. Then more than a hundred others begin. No number
+// may be used twice.
+func TestFurtherManyProposers4P(t *testing.T) {
+	runPaxos(t, paxostest.Setup{Proposers: 120, Acceptors: 3}, func(s *paxostest.Synod) {
+		s.ProposeAndCrash("apple", 0)
+		s.Restart(0)
+		s.Propose(0, "pear")
+		s.WaitForChosen(0)
+		s.ProposeAndCrash("plum", s.Proposers()[1:]...)
 	})
 }
 

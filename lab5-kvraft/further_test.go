@@ -6,7 +6,9 @@
 package kvraft_test
 
 import (
+	"strings"
 	"testing"
+	"time"
 
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/lab5-kvraft/kvapi"
@@ -87,6 +89,33 @@ func TestFurtherEntryIsReplaced5A(t *testing.T) {
 	})
 }
 
+// A command is committed, and may be executed, before Start returns. Its request must get a reply.
+func TestFurtherCommittedAtOnce5A(t *testing.T) {
+	onLogs(t, 1, func(s *stage) {
+		s.Log(0).Lead(1)
+		s.Client().Do(0, 1, kvtest.Append("x", "a"))
+		s.Log(0).CommitsAtOnce()
+		for i := range 20 {
+			asked := s.Client().Ask(0, 1, kvtest.Append("x", "a"))
+			s.ExpectResult(kvtest.EveryCommandCounts, asked, kvapi.Result{OK: true, Version: int64(i) + 2})
+		}
+	})
+}
+
+// A client repeats its command after a long time. The server must still have its session.
+func TestFurtherSessionsAreKept5A(t *testing.T) {
+	onLogs(t, 1, func(s *stage) {
+		s.Log(0).Lead(1)
+		client := s.Client()
+		client.Do(0, 1, kvtest.Append("x", "a"))
+		s.Net().SetClock(0, 24*time.Hour, 0)
+		s.Sleep(2 * time.Minute)
+		s.Client().Do(0, 1, kvtest.Put("y", "b"))
+		client.Again(0, 1, kvtest.Append("x", "a"))
+		s.ExpectHeld(kvtest.ExactlyOnce, 0, "x", kvapi.Value{Value: "a", Version: 1})
+	})
+}
+
 // The leader is cut off while the others make snapshots. It must then use the snapshot that it receives.
 func TestFurtherPartitionAndSnapshots5B(t *testing.T) {
 	run(t, options{Servers: 3, Clients: 2, KV: often}, func(c *cluster) {
@@ -99,7 +128,8 @@ func TestFurtherPartitionAndSnapshots5B(t *testing.T) {
 	})
 }
 
-// The log must stay short during hundreds of commands.
+// The log must stay short during hundreds of commands. In the second run, they are all in the log
+// before the first one is executed.
 func TestFurtherManyCommands5B(t *testing.T) {
 	onTrimmedLogs(t, 1, 1000, func(s *stage) {
 		s.Log(0).Lead(1)
@@ -109,16 +139,34 @@ func TestFurtherManyCommands5B(t *testing.T) {
 			s.ExpectTrimmed(0, 4000)
 		}
 	})
+	const maxState = 20000
+	onTrimmedLogs(t, 1, maxState, func(s *stage) {
+		s.Log(0).Lead(1)
+		var last *kvtest.Asked
+		for range 100 {
+			last = s.Client().Propose(0, 1, kvtest.Put("x", strings.Repeat("v", 1000)))
+		}
+		s.Result(last)
+		s.Settle()
+		s.ExpectTrimmed(0, 2*maxState)
+	})
 }
 
 // The leader crashes immediately after it has replied to a write. The next leader must not answer a
-// read before it has committed an entry of its own term.
+// read before it has committed an entry of its own term. In the second run, the only server restarts.
 func TestFurtherReadAfterACrash5C(t *testing.T) {
 	run(t, options{Servers: 3, Clients: 2, KV: fast}, func(c *cluster) {
 		leader := c.WaitForLeader()
 		c.Press(0, kvtest.Put("x", "a"), leader)
 		c.Crash(leader)
 		c.Press(1, kvtest.Get("x"), c.Others(leader)...)
+	})
+	run(t, options{Servers: 1, Clients: 2, KV: fast}, func(c *cluster) {
+		leader := c.WaitForLeader()
+		c.Press(0, kvtest.Put("x", "a"), leader)
+		c.Crash(leader)
+		c.Restart(leader)
+		c.Press(1, kvtest.Get("x"), leader)
 	})
 }
 
@@ -208,6 +256,21 @@ func TestFurtherMoveIsInterrupted5E(t *testing.T) {
 			c.User(0).Move(shard, 1+(shard+2)%3)
 		}
 		load.Stop()
+	})
+}
+
+// A client crashes while it moves a large shard, and another one completes the move. The old group must
+// not keep the contents.
+func TestFurtherContentsAreDeleted5E(t *testing.T) {
+	const size = 60_000
+	runGroups(t, 2, options{Clients: 2, KV: kvapi.Options{MaxState: 4 << 10}}, func(c *cluster) {
+		c.User(0).Put(kvtest.KeyIn(0, "large"), strings.Repeat("x", size))
+		c.BreakMove(1, 0, 2)
+		c.User(1).Move(0, 2)
+		for range 150 {
+			c.User(0).Put(kvtest.KeyIn(2, "x"), strings.Repeat("y", 100))
+		}
+		c.ExpectSmall(kvtest.ShardIsForgotten, 1, size/2, "the large value has moved to group 2")
 	})
 }
 

@@ -69,11 +69,13 @@ func TestRepeatedCommandHasItsOldResult5A(t *testing.T) {
 }
 
 // The leader has executed a command, and its reply is lost. The client repeats the command at
-// the next leader, which has executed it as a follower.
+// the next leader, which has executed it as a follower. So does a client whose command has failed, and
+// would succeed now.
 func TestNewLeaderKnowsWhatWasExecuted5A(t *testing.T) {
 	onLogs(t, 2, func(s *stage) {
 		s.Log(0).Lead(1)
-		c := s.Client()
+		c, failed := s.Client(), s.Client()
+		failed.Do(0, 1, kvtest.Swap("x", 1, "b"))
 		c.Do(0, 1, kvtest.Append("x", "a"))
 		s.Log(1).Follow(s.Log(0))
 		s.ExpectHeld(kvtest.ResultsAreRight, 1, "x", kvapi.Value{Value: "a", Version: 1})
@@ -81,6 +83,7 @@ func TestNewLeaderKnowsWhatWasExecuted5A(t *testing.T) {
 		again := c.Again(1, 1, kvtest.Append("x", "a"))
 		s.ExpectHeld(kvtest.ExactlyOnce, 1, "x", kvapi.Value{Value: "a", Version: 1})
 		s.ExpectResult(kvtest.OldResponse, again, kvapi.Result{OK: true, Version: 1})
+		s.ExpectResult(kvtest.OldResponse, failed.Ask(1, 1, kvtest.Swap("x", 1, "b")), kvapi.Result{})
 	})
 }
 

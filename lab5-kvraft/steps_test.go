@@ -9,22 +9,28 @@ import (
 )
 
 // A command enters the log after the entry that freezes its shard, and before that entry is executed. The
-// group must refuse it. It must execute another command that is just before this entry.
+// group must refuse it. It must execute another command that is just before this entry. Two requests wait
+// for the refused command, and two clients for the Freeze. All of them must get their replies.
 func TestShardFreezesInTheLog5E(t *testing.T) {
 	onGroups(t, 0, func(s *stage) {
 		shard := kvapi.ShardOf("x")
 		mover, a, b := s.Client(), s.Client(), s.Client()
-		mover.Do(1, 1, kvtest.Step(kvapi.Take, shard, 1, ""))
+		mover.Step(1, kvapi.Take, shard, 1, "")
 		a.Do(1, 1, kvtest.Put("x", "\x00ä"))
 		early := a.Propose(1, 2, kvtest.Append("x", "\xff"))
 		freeze := mover.Propose(1, 2, kvtest.Step(kvapi.Freeze, shard, 3, ""))
 		late := b.Ask(1, 1, kvtest.Append("x", "b"))
 		s.Settle()
+		lateAgain := b.Ask(1, 1, kvtest.Append("x", "b"))
+		secondFreeze := s.Client().Ask(1, 1, kvtest.Step(kvapi.Freeze, shard, 3, ""))
+		s.Settle()
 		s.Result(freeze)
-		s.ExpectElsewhere(kvtest.OneGroupServes, late, "its entry in the log follows the one that froze the shard")
+		const reason = "its entry in the log follows the one that froze the shard"
+		s.ExpectElsewhere(kvtest.OneGroupServes, late, reason)
+		s.ExpectElsewhere(kvtest.OneGroupServes, lateAgain, reason)
 		s.ExpectResult(kvtest.OneGroupServes, early, kvapi.Result{OK: true, Version: 2})
-		contents := s.Client().Do(1, 1, kvtest.Step(kvapi.Freeze, shard, 3, "")).Value // of another client
-		mover.Do(2, 1, kvtest.Step(kvapi.Take, shard, 3, contents))
+		contents := s.Result(secondFreeze).Value
+		mover.Step(2, kvapi.Take, shard, 3, contents)
 		s.ExpectHeld(kvtest.ShardIsComplete, 2, "x", kvapi.Value{Value: "\x00ä\xff", Version: 2})
 		repeated := b.Ask(2, 1, kvtest.Append("x", "b"))
 		s.ExpectResult(kvtest.RefusalIsNoResult, repeated, kvapi.Result{OK: true, Version: 3})
@@ -32,27 +38,34 @@ func TestShardFreezesInTheLog5E(t *testing.T) {
 }
 
 // Two clients take the steps of the same move, one after the other. Both must get the contents, but no
-// step may take effect twice.
+// step may take effect twice, not even if the log contains it twice with a command in between.
 func TestStepsAreRepeated5E(t *testing.T) {
 	onGroups(t, 0, func(s *stage) {
 		shard := kvapi.ShardOf("x")
 		one, two, a := s.Client(), s.Client(), s.Client()
-		one.Do(1, 1, kvtest.Step(kvapi.Take, shard, 1, ""))
+		one.Step(1, kvapi.Take, shard, 1, "")
 		a.Do(1, 1, kvtest.Append("x", "a"))
-		one.Do(1, 2, kvtest.Step(kvapi.Freeze, shard, 3, "")) // and crashes
-		frozen := two.Do(1, 1, kvtest.Step(kvapi.Freeze, shard, 3, ""))
+		one.Step(1, kvapi.Freeze, shard, 3, "") // and crashes
+		frozen := two.Step(1, kvapi.Freeze, shard, 3, "")
 		if !frozen.OK {
 			s.Failf(kvtest.MovesEnd,
 				"the second Freeze of move 3 returned OK = false, although the group still has the shard. "+
 					"The client that sent the first one may have crashed.")
 		}
-		two.Do(2, 1, kvtest.Step(kvapi.Take, shard, 3, frozen.Value))
-		s.ExpectHeld(kvtest.ShardIsComplete, 2, "x", kvapi.Value{Value: "a", Version: 1})
-		a.Do(2, 2, kvtest.Append("x", "b"))
-		s.ExpectIgnored(2, kvtest.Step(kvapi.Take, shard, 3, frozen.Value), "x", true)
-		two.Do(1, 2, kvtest.Step(kvapi.Forget, shard, 3, ""))
+		take := kvtest.Step(kvapi.Take, shard, 3, frozen.Value)
+		first := two.Propose(2, 2, take)
+		between := a.Ask(2, 2, kvtest.Append("x", "b"))
+		s.Settle()
+		second := s.Client().Ask(2, 1, take)
+		s.Settle()
+		s.Result(first)
+		s.ExpectResult(kvtest.ShardIsComplete, between, kvapi.Result{OK: true, Version: 2})
+		s.Result(second)
+		s.ExpectHeld(kvtest.StaleStepsAreIgnored, 2, "x", kvapi.Value{Value: "ab", Version: 2})
+		s.ExpectIgnored(2, take, "x", true)
+		two.Step(1, kvapi.Forget, shard, 3, "")
 		s.ExpectIgnored(1, kvtest.Step(kvapi.Forget, shard, 3, ""), "x", false)
-		if one.Do(1, 3, kvtest.Step(kvapi.Freeze, shard, 3, "")).OK {
+		if one.Step(1, kvapi.Freeze, shard, 3, "").OK {
 			s.Failf(kvtest.StaleStepsAreIgnored,
 				"the Freeze of move 3 returned OK = true, although the group has already deleted the shard. "+
 					"The client would send empty contents to the new group.")
@@ -66,20 +79,20 @@ func TestStepsAreRepeated5E(t *testing.T) {
 func TestStaleSteps5E(t *testing.T) {
 	onGroups(t, 2000, func(s *stage) {
 		filled := kvapi.ShardOf("filled") // of FillUntilTrimmed
-		s.Client().Do(1, 1, kvtest.Step(kvapi.Take, filled, 1, ""))
-		s.Client().Do(2, 1, kvtest.Step(kvapi.Take, filled, 1, ""))
+		s.Client().Step(1, kvapi.Take, filled, 1, "")
+		s.Client().Step(2, kvapi.Take, filled, 1, "")
 		shard := (filled + 1) % kvapi.Shards
 		x := kvtest.KeyIn(shard, "x")
 		mover, a := s.Client(), s.Client()
-		mover.Do(1, 1, kvtest.Step(kvapi.Take, shard, 1, ""))
+		mover.Step(1, kvapi.Take, shard, 1, "")
 		a.Do(1, 1, kvtest.Put(x, "old"))
-		old := mover.Do(1, 2, kvtest.Step(kvapi.Freeze, shard, 3, "")).Value
-		mover.Do(2, 1, kvtest.Step(kvapi.Take, shard, 3, old))
-		mover.Do(1, 3, kvtest.Step(kvapi.Forget, shard, 3, ""))
+		old := mover.Step(1, kvapi.Freeze, shard, 3, "").Value
+		mover.Step(2, kvapi.Take, shard, 3, old)
+		mover.Step(1, kvapi.Forget, shard, 3, "")
 		a.Do(2, 2, kvtest.Put(x, "new"))
-		now := mover.Do(2, 2, kvtest.Step(kvapi.Freeze, shard, 5, "")).Value
-		mover.Do(1, 4, kvtest.Step(kvapi.Take, shard, 5, now))
-		mover.Do(2, 3, kvtest.Step(kvapi.Forget, shard, 5, ""))
+		now := mover.Step(2, kvapi.Freeze, shard, 5, "").Value
+		mover.Step(1, kvapi.Take, shard, 5, now)
+		mover.Step(2, kvapi.Forget, shard, 5, "")
 		sendStale := func() {
 			for _, op := range []kvapi.Op{kvapi.Freeze, kvapi.Forget, kvapi.Take} {
 				s.ExpectIgnored(1, kvtest.Step(op, shard, 3, old), x, true)
@@ -103,9 +116,9 @@ func TestStaleSteps5E(t *testing.T) {
 		s.Log(0).Lead(3)
 		s.ExpectResult(kvtest.SnapshotHasShards, s.Client().Ask(0, 1, kvtest.Get(x)), want)
 
-		s.Client().Do(0, 1, kvtest.Step(kvapi.Freeze, shard, 7, "")) // and the client crashes
+		s.Client().Step(0, kvapi.Freeze, shard, 7, "") // and the client crashes
 		s.ExpectIgnored(0, kvtest.Step(kvapi.Forget, shard, 3, ""), x, false)
-		if !s.Client().Do(0, 1, kvtest.Step(kvapi.Freeze, shard, 7, "")).OK {
+		if !s.Client().Step(0, kvapi.Freeze, shard, 7, "").OK {
 			s.Failf(kvtest.StaleStepsAreIgnored,
 				"the second Freeze of move 7 returned OK = false. "+
 					"Only the Forget of move 3 arrived after the first one, so the group must still have the contents.")
@@ -121,38 +134,38 @@ func TestSessionsOfBothGroups5E(t *testing.T) {
 		shard := kvapi.ShardOf("x")
 		y, z := kvtest.KeyIn((shard+1)%kvapi.Shards, "y"), kvtest.KeyIn((shard+2)%kvapi.Shards, "z")
 		mover, a, b, other := s.Client(), s.Client(), s.Client(), s.Client()
-		mover.Do(1, 1, kvtest.Step(kvapi.Take, shard, 1, ""))
-		mover.Do(2, 1, kvtest.Step(kvapi.Take, kvapi.ShardOf(y), 1, ""))
+		mover.Step(1, kvapi.Take, shard, 1, "")
+		mover.Step(2, kvapi.Take, kvapi.ShardOf(y), 1, "")
 		a.Do(1, 1, kvtest.Append("x", "a"))
 		a.Do(2, 2, kvtest.Append(y, "a"))
 		b.Do(2, 1, kvtest.Append(y, "b"))
 		b.Do(1, 2, kvtest.Append("x", "b"))
-		mover.Do(1, 2, kvtest.Step(kvapi.Take, kvapi.ShardOf(z), 1, ""))
+		mover.Step(1, kvapi.Take, kvapi.ShardOf(z), 1, "")
 		other.Do(1, 1, kvtest.Append(z, "c"))
-		contents := mover.Do(1, 3, kvtest.Step(kvapi.Freeze, shard, 3, "")).Value
-		mover.Do(2, 2, kvtest.Step(kvapi.Take, shard, 3, contents))
+		contents := mover.Step(1, kvapi.Freeze, shard, 3, "").Value
+		mover.Step(2, kvapi.Take, shard, 3, contents)
 		s.ExpectHeld(kvtest.ShardIsComplete, 2, y, kvapi.Value{Value: "ab", Version: 2})
 		again := []*kvtest.Asked{a.Again(2, 2, kvtest.Append(y, "a")), b.Again(2, 2, kvtest.Append("x", "b"))}
 		s.ExpectHeld(kvtest.SessionsMoveAlong, 2, y, kvapi.Value{Value: "ab", Version: 2})
 		s.ExpectHeld(kvtest.SessionsMoveAlong, 2, "x", kvapi.Value{Value: "ab", Version: 2})
 		s.ExpectResult(kvtest.SessionsMoveAlong, again[0], kvapi.Result{OK: true, Version: 1})
 		s.ExpectResult(kvtest.SessionsMoveAlong, again[1], kvapi.Result{OK: true, Version: 2})
-		mover.Do(1, 4, kvtest.Step(kvapi.Forget, shard, 3, ""))
+		mover.Step(1, kvapi.Forget, shard, 3, "")
 		other.Again(1, 1, kvtest.Append(z, "c"))
 		s.ExpectHeld(kvtest.ExactlyOnce, 1, z, kvapi.Value{Value: "c", Version: 1})
 	})
 }
 
 // A shard moves, and then late copies of earlier commands arrive in both groups. Their clients have used
-// other shards since. No command may be executed again.
+// other shards since. No command may be executed again, not even one that has failed and would succeed now.
 func TestLateCopiesAfterAMove5E(t *testing.T) {
 	onGroups(t, 0, func(s *stage) {
 		shard := kvapi.ShardOf("x")
 		z := kvtest.KeyIn((shard+1)%kvapi.Shards, "z")
 		empty := kvtest.KeyIn((shard+2)%kvapi.Shards, "y")
 		mover, a, b, d := s.Client(), s.Client(), s.Client(), s.Client()
-		for i, key := range []string{"x", z, empty} {
-			mover.Do(1, int64(1+i), kvtest.Step(kvapi.Take, kvapi.ShardOf(key), 1, ""))
+		for _, key := range []string{"x", z, empty} {
+			mover.Step(1, kvapi.Take, kvapi.ShardOf(key), 1, "")
 		}
 		a.Do(1, 1, kvtest.Append("x", "a"))
 		a.Do(1, 2, kvtest.Append(z, "a"))
@@ -160,15 +173,17 @@ func TestLateCopiesAfterAMove5E(t *testing.T) {
 		b.Do(1, 2, kvtest.Append("x", "b"))
 		d.Do(1, 1, kvtest.Put(empty, "old"))
 		d.Do(1, 2, kvtest.Delete(empty))
+		failed, swap := s.Client(), kvtest.Swap(empty, 1, "swapped")
+		failed.Do(1, 1, swap)
 		move := func(shard int) {
-			contents := mover.Do(1, 4, kvtest.Step(kvapi.Freeze, shard, 3, "")).Value
-			mover.Do(2, 1, kvtest.Step(kvapi.Take, shard, 3, contents))
-			mover.Do(1, 5, kvtest.Step(kvapi.Forget, shard, 3, ""))
-			mover = s.Client()
+			contents := mover.Step(1, kvapi.Freeze, shard, 3, "").Value
+			mover.Step(2, kvapi.Take, shard, 3, contents)
+			mover.Step(1, kvapi.Forget, shard, 3, "")
 		}
 		move(kvapi.ShardOf(empty))
 		s.Client().Do(2, 1, kvtest.Put(empty, "new"))
 		s.ExpectResult(kvtest.SessionsMoveAlong, d.Ask(2, 2, kvtest.Delete(empty)), kvapi.Result{OK: true})
+		s.ExpectResult(kvtest.SessionsMoveAlong, failed.Ask(2, 1, swap), kvapi.Result{})
 		s.ExpectHeld(kvtest.SessionsMoveAlong, 2, empty, kvapi.Value{Value: "new", Version: 1})
 
 		move(shard)

@@ -47,6 +47,23 @@ func (g *Grove) ExpectNamed(rule string, asker labrpc.NodeID, target uint64, wan
 	}
 }
 
+// ExpectOnePlace sends a FindNode from a scripted node to node 0, whose buckets hold two contacts. It fails the test
+// unless the reply names one of the newcomers, and then the old contact. The newcomers must be closer to each other
+// than to that contact.
+func (g *Grove) ExpectOnePlace(asker, old labrpc.NodeID, newcomers ...labrpc.NodeID) {
+	named := g.players[asker].Ask(0, g.o.id(newcomers[0]))
+	switch {
+	case len(named) != 2 || !slices.Contains(newcomers, named[0].Machine):
+		g.Failf(DeadGiveWay, "node 0 replied to FindNode with nodes %s, and should name a new contact and node %d; "+
+			"nodes %v sent it messages after the first contact of their full bucket had crashed",
+			machines(named), old, newcomers)
+	case named[1] != g.Contact(old):
+		g.Failf(OldContactsStay, "node 0 replied to FindNode with nodes %s, without node %d, which is up; "+
+			"nodes %v sent it messages at the same time, but only one place in their bucket became free",
+			machines(named), old, newcomers)
+	}
+}
+
 // ExpectGot fails the test with rule unless a scripted node has received this number of
 // messages with the given method.
 func (g *Grove) ExpectGot(rule string, p labrpc.NodeID, method string, times int) {

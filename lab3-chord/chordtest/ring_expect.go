@@ -85,7 +85,7 @@ func (c *Ring) ExpectTakesOver(taken bool, p labrpc.NodeID, want bool) {
 // ExpectHeld fails the test with rule unless a node stores a key.
 func (c *Ring) ExpectHeld(rule string, p labrpc.NodeID, key string) {
 	if !slices.Contains(c.stateOf(p).Keys, key) {
-		c.failKey(rule, key, "node %d does not store the key %q any more", p, key)
+		c.failKey(rule, key, "node %d does not store the key %q", p, key)
 	}
 }
 

@@ -170,6 +170,16 @@ func (t *PlayedPeer) ShakeHands(to labrpc.NodeID) {
 	t.MustSend(SwarmFinishes, to, "Torrent.Handshake", args, &chordapi.HandshakeReply{})
 }
 
+// DelayHandshakeReply starts a late peer, to which the tracker names this one. It returns when the Handshake of that
+// peer has arrived. The reply takes three seconds, so the next messages of this peer overtake it.
+func (t *PlayedPeer) DelayHandshakeReply(to labrpc.NodeID) {
+	t.s.Announce(t.Node, t.s.Meta.InfoHash)
+	t.s.Net().SetLink(t.Node, to, labrpc.Link{Delay: labrpc.Fixed(3 * time.Second)})
+	t.s.Join(to)
+	t.WaitFor(PeersAnnounce, "Handshake")
+	t.s.Net().SetLink(t.Node, to, t.s.crowd.Link)
+}
+
 // SayHave gives the peer more chunks and sends a Have for them.
 func (t *PlayedPeer) SayHave(to labrpc.NodeID, chunks ...int) {
 	t.mu.Lock()

@@ -55,7 +55,8 @@ func TestNeighboursLeaveAtOnce3D(t *testing.T) {
 }
 
 // The nodes leave one after another, and each must give its keys to its successor. Some keys are unusual. The last one
-// has all keys, and cannot leave: Leave must return an error.
+// has all keys, and cannot leave: Leave must return an error. In the second run, node 8 leaves right after the crash of
+// its predecessor, which it may have noticed, or of its successor.
 func TestRingShrinks3D(t *testing.T) {
 	runRing(t, moving(5), func(c *chordtest.Ring) {
 		c.PutMany(20)
@@ -71,6 +72,17 @@ func TestRingShrinks3D(t *testing.T) {
 		if c.Node(4).Leave() == nil {
 			c.Failf(chordtest.LeaverHandsOver, "Leave of node 4 returned nil, although no other node is in the ring")
 		}
+		c.GetAll()
+	})
+	runRing(t, slowRounds, func(c *chordtest.Ring) {
+		c.Put(8, c.KeysFor(7)[0], "kept")
+		c.Crash(simtest.Vary[labrpc.NodeID](t, 4, 4, 12))
+		if simtest.Vary(t, true, false, false) {
+			c.Node(8).CheckPredecessor()
+		}
+		c.Leave(8)
+		c.ExpectKept(chordtest.LeaverHandsOver)
+		c.WaitForRing(chordtest.RingHeals)
 		c.GetAll()
 	})
 }
@@ -260,6 +272,9 @@ func TestNodeComesBackAndStaysAway3D(t *testing.T) {
 // wait for ever. In the third run, node 4 crashes too, through which node 8 joins. Join returns an error, and node
 // 8 is in no ring. In the fourth run, node 4 has lost its predecessor, and must still not accept node 20, which
 // has the same identifier. Node 9 must not accept node 36 in place of node 4, either.
+//
+// In the last run, node 6 joins right after the crash of node 4, which node 8 may have noticed. Node 6 must have its
+// keys when Join returns.
 func TestJoinsAndCrashes3D(t *testing.T) {
 	runRing(t, moving(12, 0, 1, 2, 3, 4, 5, 6, 7), func(c *chordtest.Ring) {
 		c.PutMany(20)
@@ -315,6 +330,23 @@ func TestJoinsAndCrashes3D(t *testing.T) {
 		expectOutside(c, chordtest.OneNodeAnIdentifier, 10, 20, "Join returned an error")
 		c.ExpectAccepted(chordtest.OneNodeAnIdentifier, c.Play(36).SayNotify(9, true), false)
 	})
+	runRing(t, slowRounds, func(c *chordtest.Ring) {
+		key := c.KeysFor(5)[0]
+		c.Put(8, key, "moves")
+		c.Crash(4)
+		if simtest.Vary(t, true, false) {
+			c.Node(8).CheckPredecessor()
+		}
+		c.Join(6, 1)
+		c.ExpectHeld(chordtest.EachKeyAtItsOwner, 6, key)
+		c.WaitForRing(chordtest.RingHeals)
+		c.GetAll()
+	})
+}
+
+// slowRounds is a ring on which an operation can end before the next round repairs anything.
+var slowRounds = chordtest.RingSetup{
+	Machines: 13, Members: []labrpc.NodeID{1, 4, 8, 12}, Numbered: true, Bits: 4, Stabilise: time.Second,
 }
 
 // expectOutside fails the test with rule if node p, which is in no ring, tells a scripted node

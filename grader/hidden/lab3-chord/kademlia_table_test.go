@@ -14,6 +14,9 @@ import (
 // Two contacts fill a bucket. The one that has been silent longest receives a Ping when a new node sends a message.
 // When it does not answer, the new node replaces it at the end of the bucket. In the second run, the two contacts
 // closest to an identifier crash. Node 0 calls them in vain, and must then name others.
+//
+// In the third run, two new nodes wait for the place of the same crashed contact, or one new node with two messages.
+// The place is taken once, and the contact that is up stays.
 func TestDeadGiveWay3K(t *testing.T) {
 	o := chordtest.Tree{
 		Machines: 7, Bits: 8, K: 2, IDs: []uint64{0, 128, 129, 130, 131, 132, 1}, Played: machines(1, 6),
@@ -48,6 +51,17 @@ func TestDeadGiveWay3K(t *testing.T) {
 		g.Get(0, g.KeyNear(1))
 		g.Get(0, g.KeyNear(2))
 		g.ExpectNamed(chordtest.DeadGiveWay, 5, 4, 16, 32)
+	})
+	o.IDs = []uint64{0, 128, 129, 130, 131, 1}
+	runTree(t, o, func(g *chordtest.Grove) {
+		g.Start(0)
+		g.Play(1).Hello(0)
+		g.Play(2).Hello(0)
+		g.Net().Crash(1)
+		newcomers := simtest.Vary(t, on(3, 4), on(3, 3))
+		g.Together(2, func(i int) { g.Play(newcomers[i]).Hello(0) })
+		g.Sleep(time.Second)
+		g.ExpectOnePlace(5, 2, newcomers...)
 	})
 }
 

@@ -7,12 +7,16 @@ import (
 	"distlabs/lab3-chord/chordapi"
 	"distlabs/lab3-chord/swarmtest"
 	"distlabs/labrpc"
+	"distlabs/labrpc/simtest"
 )
 
 // Peers 3 to 5 announce chunks 2 and 3, which become the most common. Peer 5 announces chunks 4 and 5 three times,
 // in a Have and in a Handshake, but they remain the rarest. In the second run, peers 3 and 4 crash, and chunks 12
 // and 13 become the rarest. Peer 1 notices this because they do not reply to its request, and do not acknowledge
 // chunk 14, which peer 6 sends it.
+//
+// In the last run, a Have and an Unchoke of peer 2 overtake its reply to the Handshake of peer 1, in either order, and
+// perhaps after a Handshake of its own. They must count, also after the reply has arrived with the older bitfield.
 func TestRarityFollowsTheNews3B(t *testing.T) {
 	crowd := swarmtest.Crowd{
 		Peers: 5, Chunks: 6, Seeds: peers(2), Played: peers(2, 3, 4, 5),
@@ -51,6 +55,23 @@ func TestRarityFollowsTheNews3B(t *testing.T) {
 		s.Play(2).SayUnchoke(1)
 		s.WaitForFile(swarmtest.GoneIsGone, time.Minute, 1)
 		s.ExpectOrder(swarmtest.RarestFirst, 2, []int{12, 13}, most)
+	})
+	crowd = swarmtest.Crowd{
+		Peers: 2, Chunks: 7, Late: peers(1), Played: peers(2),
+		Held: map[labrpc.NodeID][]int{2: {0}},
+	}
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+		early := s.Play(2)
+		have := func() { early.SayHave(1, 1, 2, 3, 4, 5, 6) }
+		unchoke := func() { early.SayUnchoke(1) }
+		handshake := func() { early.ShakeHands(1) }
+		early.Pace(time.Second)
+		early.DelayHandshakeReply(1)
+		orders := [][]func(){{have, unchoke}, {unchoke, have}, {handshake, have, unchoke}}
+		for _, send := range simtest.Vary(t, orders...) {
+			send()
+		}
+		s.WaitForFile(swarmtest.SwarmFinishes, time.Minute, 1)
 	})
 }
 

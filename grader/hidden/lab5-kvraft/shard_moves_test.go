@@ -19,7 +19,7 @@ func TestLostStepIsNotDone5E(t *testing.T) {
 		shard := kvapi.ShardOf("x")
 		waits := s.Client().Propose(1, 1, kvtest.Step(kvapi.Take, shard, 1, ""))
 		s.Log(0).Lead(2) // another server of group 1
-		s.Client().Do(0, 1, kvtest.Step(kvapi.Take, (shard+1)%kvapi.Shards, 1, ""))
+		s.Client().Step(0, kvapi.Take, (shard+1)%kvapi.Shards, 1, "")
 		s.Log(1).Follow(s.Log(0))
 		s.WaitForExecution(1)
 		s.ExpectNotDone(kvtest.AnswersItsOwn, waits)
@@ -28,13 +28,13 @@ func TestLostStepIsNotDone5E(t *testing.T) {
 
 // A client has frozen a shard and crashed. The group must keep the contents, also when an old step arrives or the
 // server restarts from a snapshot, and must not answer reads from them. Some keys and values are unusual, and each has
-// another client, which repeats its command in the end.
+// another client, which repeats its command in the end. So do clients whose commands have failed, and would succeed now.
 func TestFrozenShardIsKept5E(t *testing.T) {
 	onGroups(t, 2000, func(s *stage) {
 		shard := kvapi.ShardOf("x")
 		mover, a := s.Client(), s.Client()
-		mover.Do(1, 1, kvtest.Step(kvapi.Take, shard, 1, ""))
-		mover.Do(1, 2, kvtest.Step(kvapi.Take, kvapi.ShardOf("filled"), 1, "")) // for FillUntilTrimmed
+		mover.Step(1, kvapi.Take, shard, 1, "")
+		mover.Step(1, kvapi.Take, kvapi.ShardOf("filled"), 1, "") // for FillUntilTrimmed
 		a.Do(1, 1, kvtest.Put("x", "a"))
 		m := make(kvtest.Model)
 		var clients []*kvtest.Client
@@ -44,56 +44,68 @@ func TestFrozenShardIsKept5E(t *testing.T) {
 			clients[i].Do(1, 1, command(text))
 			m.Execute(command(text))
 		}
-		contents := mover.Do(1, 3, kvtest.Step(kvapi.Freeze, shard, 3, "")).Value
-		mover.Do(2, 1, kvtest.Step(kvapi.Take, shard, 3, contents))
-		mover.Do(1, 4, kvtest.Step(kvapi.Forget, shard, 3, ""))
-		contents = mover.Do(2, 2, kvtest.Step(kvapi.Freeze, shard, 5, "")).Value
-		mover.Do(1, 5, kvtest.Step(kvapi.Take, shard, 5, contents))
-		mover.Do(2, 3, kvtest.Step(kvapi.Forget, shard, 5, ""))
-		mover.Do(1, 6, kvtest.Step(kvapi.Freeze, shard, 7, ""))
+		absent := kvtest.KeyIn(shard, "absent")
+		failures := []kvapi.Command{kvtest.Get(absent), kvtest.Swap(absent, 1, "b"), kvtest.Delete(absent)}
+		var failed []*kvtest.Client
+		for i, command := range failures {
+			failed = append(failed, s.Client())
+			failed[i].Do(1, 1, command)
+		}
+		contents := mover.Step(1, kvapi.Freeze, shard, 3, "").Value
+		mover.Step(2, kvapi.Take, shard, 3, contents)
+		mover.Step(1, kvapi.Forget, shard, 3, "")
+		contents = mover.Step(2, kvapi.Freeze, shard, 5, "").Value
+		mover.Step(1, kvapi.Take, shard, 5, contents)
+		mover.Step(2, kvapi.Forget, shard, 5, "")
+		mover.Step(1, kvapi.Freeze, shard, 7, "")
 		get := s.Client().Ask(1, 1, kvtest.Get("x"))
 		s.ExpectElsewhere(kvtest.OneGroupServes, get, "the group has frozen the shard")
 
 		other := s.Client()
-		other.Do(1, 1, kvtest.Step(kvapi.Forget, shard, 3, "")) // a late copy
+		other.Step(1, kvapi.Forget, shard, 3, "") // a late copy
 		s.FillUntilTrimmed(1, s.Log(1).Last())
 		s.Restart(1)
 		s.Log(1).Lead(2)
-		frozen := other.Do(1, 2, kvtest.Step(kvapi.Freeze, shard, 7, ""))
+		frozen := other.Step(1, kvapi.Freeze, shard, 7, "")
 		if !frozen.OK {
 			s.Failf(kvtest.MovesEnd,
 				"the second Freeze of move 7 returned OK = false, "+
 					"although the group has frozen the shard and not deleted it since")
 		}
-		other.Do(2, 1, kvtest.Step(kvapi.Take, shard, 7, frozen.Value))
+		other.Step(2, kvapi.Take, shard, 7, frozen.Value)
 		s.ExpectHeld(kvtest.ShardIsComplete, 2, "x", kvapi.Value{Value: "a", Version: 1})
 		s.ExpectAll(kvtest.ShardIsComplete, 2, m)
 		for i, text := range simtest.Texts() {
 			clients[i].Again(2, 1, command(text))
 		}
 		s.ExpectAll(kvtest.SessionsMoveAlong, 2, m)
+		s.Client().Do(2, 1, kvtest.Put(absent, "a"))
+		for i, command := range failures {
+			s.ExpectResult(kvtest.SessionsMoveAlong, failed[i].Ask(2, 1, command), kvapi.Result{})
+		}
 	})
 }
 
 // No group has shard 0 yet. Commands on its keys must wait until a client has moved the shard to a group, also if
 // another client has crashed during this move. Afterwards the clerks must not rely on the places that they remember,
-// and find the shard also if a client has crashed after Take.
+// and find the shard also if a client has crashed after Take. In some runs there are eleven groups of one server.
 func TestFirstMove5E(t *testing.T) {
-	runGroups(t, 2, options{Servers: simtest.Vary(t, 3, 1, 5), Clients: 2, NoHome: 1}, func(c *cluster) {
+	last := simtest.Vary(t, 2, 11, 2) // the number of the last group
+	runGroups(t, last, options{Servers: simtest.Vary(t, 3, 1, 5), Clients: 2, NoHome: 1}, func(c *cluster) {
 		x := kvtest.KeyIn(0, "x")
 		a := c.User(0)
 		early := a.Ask(kvtest.Append(x, "a"))
 		c.Idle(2)
 		c.ExpectOpen(kvtest.OneGroupServes, "no group has the shard", early)
-		c.BreakMove(1, 0, 2)
+		c.BreakMove(1, 0, last)
 		late := c.User(1).Ask(kvtest.Append(x, "b"))
 		c.Idle(2) // a clerk may complete the move
-		c.User(1).Move(0, 2)
+		c.User(1).Move(0, last)
 		early.Wait()
 		late.Wait()
 		c.User(1).Get(x)
 		c.User(1).Move(0, 1)
-		a.Move(0, 2)
+		a.Move(0, last)
 		c.BreakMoveAfter(kvapi.Take, 1, 0, 1)
 		c.User(1).Get(x)
 	})

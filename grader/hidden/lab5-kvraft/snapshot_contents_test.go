@@ -180,7 +180,8 @@ func TestRestartsFromSnapshots5B(t *testing.T) {
 
 // The log must stay short during three hundred commands with long values, a hundred per second, although all values
 // together are much longer.
-// Then another server follows the leader, and its log must stay short too.
+// Then another server follows the leader, and its log must stay short too. In the second run, a hundred commands
+// are in the log before the first one is executed.
 func TestLogIsTrimmedUnderLoad5B(t *testing.T) {
 	const maxState = 20000
 	onTrimmedLogs(t, 2, maxState, func(s *stage) {
@@ -207,6 +208,16 @@ func TestLogIsTrimmedUnderLoad5B(t *testing.T) {
 			c.Do(0, serial, kvtest.Get(strings.Repeat("k", 1000)))
 			s.ExpectTrimmed(0, 4*maxState)
 		}
+	})
+	onTrimmedLogs(t, 1, maxState, func(s *stage) {
+		s.Log(0).Lead(1)
+		var last *kvtest.Asked
+		for range 100 {
+			last = s.Client().Propose(0, 1, kvtest.Put("x", strings.Repeat("v", 1000)))
+		}
+		s.Result(last)
+		s.Settle()
+		s.ExpectTrimmed(0, 2*maxState)
 	})
 }
 
