@@ -310,7 +310,7 @@ var labs = []marks.Lab{{
 			{Name: "TestRequestsOfReplication4B", Points: 1},
 			{Name: "TestFollowerCatchesUp4B", Points: 1},
 			{Name: "TestLongAndShortCommands4B", Points: 1},
-			{Name: "TestBackUpOverLongLogs4B", Points: 1},
+			{Name: "TestBackUpOverLongLogs4B", Points: 1, Cases: 5},
 			{Name: "TestRepeatedAndReorderedMessages4B", Points: 1},
 			{Name: "TestAgreementAfterABadNetwork4B", Points: 1},
 			{Name: "TestLeaderHearsNothing4B", Points: 1},
