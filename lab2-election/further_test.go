@@ -132,6 +132,14 @@ func TestFurtherAllStartAtOnce2C(t *testing.T) {
 	})
 }
 
+// The heaviest process is not the one with the largest number.
+func TestFurtherUnusualWeights2C(t *testing.T) {
+	runRing(t, electiontest.Election{Processes: 5, Weights: []int{30, -5, 100, 100, 99}}, func(c *electiontest.Electorate) {
+		c.Elect(0)
+		c.WaitForCoordinator(electiontest.Agreement)
+	})
+}
+
 // All other processes are down. In the second run there are none. The process must send its messages
 // to itself, and become the coordinator.
 func TestFurtherOnlyProcess2C(t *testing.T) {

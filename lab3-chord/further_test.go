@@ -16,6 +16,17 @@ import (
 	"distlabs/labrpc"
 )
 
+// Peer 1 crashes, and the index must remove it after Expiry. Peer 2 registers again and again, and must stay.
+func TestFurtherPeersExpire3A(t *testing.T) {
+	shares := []chordapi.Share{searchtest.Songs("Help.mp3"), searchtest.Songs("Help.mp3"), {}}
+	runNapster(t, searchtest.Napster{Peers: shares}, func(h *searchtest.Hub) {
+		h.Search(3, "help")
+		h.Crash(1)
+		h.WaitForExpiry()
+		h.Search(3, "help")
+	})
+}
+
 // A hit arrives after the search has returned. It must be ignored.
 func TestFurtherLateHit3A(t *testing.T) {
 	network := searchtest.Gnutella{
