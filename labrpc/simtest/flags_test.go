@@ -89,6 +89,8 @@ func TestInRealTimeOnlyARaceFails(t *testing.T) {
 	require.Len(t, r.Notes, 1)
 	require.Equal(t, "TooLate", r.Notes[0].Rule)
 	require.Contains(t, r.Notes[0].Text, "it took 10ms")
+	require.Equal(t, "TooLate", r.Ignored.Rule)
+	require.FileExists(t, p.file(t, simtest.HTMLFile))
 
 	p = start(t, "^TestMarkedForEver$", "-sim.realtime", "-sim.budget=real=300ms")
 	require.Zero(t, p.exit, p.out+p.errs)

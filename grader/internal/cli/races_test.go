@@ -1,11 +1,15 @@
 package cli
 
 import (
+	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/grader/handin"
 	"distlabs/grader/marks"
+	"distlabs/grader/marks/markstest"
+	"distlabs/grader/report"
 	"distlabs/grader/trial/trialtest"
 )
 
@@ -39,5 +43,29 @@ func TestADataRaceCostsOnce(t *testing.T) {
 		require.Contains(t, g.Parts[0].Races(), "loses 2 of its 8 points", name)
 		g.EachTest(func(ts marks.TestScore) { require.Equal(t, runs, ts.Runs, "%s: %s %s", name, ts.Test, ts.Remark) })
 		require.Positive(t, g.Parts[1].Points, "%s: the next part is run", name)
+	}
+}
+
+// A failure that happens only under the race detector costs nothing. The student's page links its trace.
+func TestAFailureUnderTheDetectorIsANote(t *testing.T) {
+	course := trialtest.Toy(t)
+	lab := markstest.Only(course.Labs[0], "TestFailsUnderTheDetector").UnderRace()
+	lab.Tells = marks.TellAll
+	h := handInOf(t, course, referenceRecipe)
+	pages := &report.Report{Out: t.TempDir(), Lab: lab, Plan: marks.Plan{Runs: 1}}
+	write := func(g *marks.Grade) error {
+		g.AddCommands()
+		return pages.Student(g)
+	}
+	grades, err := gradingFor(t, course, lab, 1).Grade(t.Context(), []handin.HandIn{h}, write)
+	require.NoError(t, err)
+	ts := grades[0].Parts[0].Tests[0]
+	require.Equal(t, marks.Pass, ts.Verdict)
+	require.Len(t, ts.Notes, 1)
+	e := ts.Notes[0].Ignored
+	require.Contains(t, e.Again, " -race ")
+	for _, dir := range []string{"staff/reference", "students/reference"} {
+		require.FileExists(t, filepath.Join(pages.Out, dir, e.Trace))
+		require.Contains(t, trialtest.ReadText(t, pages.Out, dir, "index.html"), `<a href="`+e.Trace+`">`)
 	}
 }

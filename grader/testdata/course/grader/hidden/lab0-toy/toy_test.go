@@ -2,6 +2,7 @@ package toy_test
 
 import (
 	"os"
+	"runtime"
 	"sync"
 	"testing"
 
@@ -45,6 +46,15 @@ func TestGreets0B(t *testing.T) {
 	sim.Run(t, func(w *sim.World) {
 		if got := toy.Greet("Ada"); got != "hello, Ada" {
 			w.Failf("Greets", "Greet(Ada) is %q", got)
+		}
+	})
+}
+
+// A failure that happens only under the race detector, whose runs have two processors.
+func TestFailsUnderTheDetector(t *testing.T) {
+	sim.Run(t, func(w *sim.World) {
+		if runtime.GOMAXPROCS(0) > 1 {
+			w.Failf("Counts", "no")
 		}
 	})
 }
