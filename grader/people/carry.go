@@ -50,7 +50,10 @@ type Link struct {
 // Carry returns a link for each person in a new list. The pairs with the most evidence are linked first. No two people
 // are the Same as one old person: if there is equal evidence for two pairs, both are Unclear.
 func Carry(old, now []Person) []Link {
-	type pair struct{ old, now int }
+	type pair struct {
+		old, now int
+		likeness Likeness
+	}
 	teams := make([]Team, len(old))
 	for i, p := range old {
 		teams[i].People = []Person{p}
@@ -64,10 +67,14 @@ func Carry(old, now []Person) []Link {
 		for _, j := range slices.Compact(slices.Sorted(slices.Values(found))) {
 			likeness, weight := weigh(old[j], p)
 			if likeness != Different {
-				all = append(all, pair{j, i})
+				all = append(all, pair{old: j, now: i})
 			}
-			if likeness == Same {
-				byWeight[weight] = append(byWeight[weight], pair{j, i})
+			isRival := likeness == Unclear && weight == 1 && !differ(old[j].Canvas, p.Canvas) && !differ(old[j].Moodle, p.Moodle)
+			if isRival {
+				weight = 2 // a mistyped number may be another student's, so it does not outweigh the name
+			}
+			if likeness == Same || isRival {
+				byWeight[weight] = append(byWeight[weight], pair{old: j, now: i, likeness: likeness})
 			}
 		}
 	}
@@ -81,7 +88,7 @@ func Carry(old, now []Person) []Link {
 			newClaims[p.now]++
 		}
 		for _, p := range pairs {
-			if oldClaims[p.old] == 1 && newClaims[p.now] == 1 {
+			if p.likeness == Same && oldClaims[p.old] == 1 && newClaims[p.now] == 1 {
 				links[p.now] = Link{Same, p.old}
 				linked[p.old] = true
 			}

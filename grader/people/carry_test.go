@@ -27,6 +27,10 @@ func TestCarryLinksNobodyTwice(t *testing.T) {
 	old := []Person{{Name: "Kim", Number: "1"}, {Name: "Kim", Number: "2"}, {Name: "Lee", Login: "a"}, {Name: "Lee", Login: "b"}}
 	now := []Person{{Name: "Kim", Number: "2"}, {Name: "Lee"}, {Name: "Kim Ny", Number: "1"}, {Name: "Zoe"}}
 	require.Equal(t, []Link{{Same, 1}, {Unclear, 2}, {Same, 0}, {Different, -1}}, Carry(old, now))
+
+	// Ben's mistyped number was Cleo's.
+	now = []Person{{Name: "Ben", Number: "1"}, {Name: "Cleo", Number: "2"}}
+	require.Equal(t, []Link{{Unclear, 0}, {Unclear, 0}}, Carry([]Person{{Name: "Ben", Number: "2"}}, now))
 }
 
 // A number in a column matches a folder with that name, but no number of another kind.

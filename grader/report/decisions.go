@@ -166,16 +166,6 @@ func (v *ClassView) uncertainMatches() (cases []openCase) {
 	return cases
 }
 
-// flagFor holds, by cause, the flag to add to the command if the advice is to grade again.
-var flagFor = map[cause]string{
-	unidentified: "-roster FILE",
-	unclear:      "-roster FILE",
-	onScale:      "-roster FILE",
-	frozen:       "-roster FILE",
-
-	otherDeadline: "-deadline TIME",
-}
-
 // aboutPoints lists the causes that need a decision even without an upload, and that no other question covers.
 var aboutPoints = []cause{unreadable, unexplained, otherDeadline, newTime, notExported, unowned}
 
@@ -214,7 +204,7 @@ func (v *ClassView) omittedRows() []*question {
 		if o.Command != "" {
 			c.Commands = []string{o.Command}
 		} else {
-			all[i].Command = v.Report.gradeCommand(flagFor[o.cause])
+			all[i].Command = v.Report.gradeCommand(explanations[o.cause].flag)
 		}
 		all[i].Cases = append(all[i].Cases, c)
 	}

@@ -51,20 +51,24 @@ func (c cause) isFact() bool { return c == byHand || c == reopened || c == notDu
 type explanation struct {
 	reason, advice string
 	command        string // the arguments of override, or ""; with replace, Report.Replace removes the cause
+	flag           string // without a command: the flag to add to the grade command, or ""
 }
 
 const (
 	replace    = "-replace STUDENT"
+	newRoster  = "-roster FILE"
 	givePoints = "STUDENT TEST POINTS -reason REASON"
 	orReplace  = ". To upload 0, or the points that you have given, anyway"
 )
 
 var explanations = map[cause]explanation{
 	unidentified: {
+		flag:   newRoster,
 		reason: "the participant number is not known, and a folder's number may belong to a group",
 		advice: "Use Moodle's grading worksheet as the roster (-roster)",
 	},
 	unclear: {
+		flag:   newRoster,
 		reason: "it is not clear which submission is the student's",
 		advice: "Name it in the column hand_in of the roster, and grade again",
 	},
@@ -79,10 +83,12 @@ var explanations = map[cause]explanation{
 	},
 	unfinished: {reason: "the grading was stopped", advice: "Repeat the grade command"},
 	onScale: {
+		flag:   newRoster,
 		reason: "the assignment has a scale, and scales are not supported",
 		advice: `Set its type of grade to "Point", and use a new worksheet as the roster (-roster)`,
 	},
 	frozen: {
+		flag:   newRoster,
 		reason: "the grade was overridden or locked in Moodle's gradebook",
 		advice: `Clear the checkbox "Override" in "Single view", and use a new worksheet as the roster (-roster)`,
 	},
@@ -99,6 +105,7 @@ var explanations = map[cause]explanation{
 		command: replace,
 	},
 	otherDeadline: {
+		flag: "-deadline TIME",
 		reason: "the platform shows that the submission is on time or still open, but the deadline in course.yaml " +
 			"has passed",
 		advice: "Compare the deadlines and the time zones. Then grade again with the right one in -deadline, " +

@@ -2,6 +2,7 @@ package report
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -186,10 +187,8 @@ func (r *Report) resultOf(p *platform, u uploadRow, book *record.Gradebook) resu
 	today.submission = r.newRecord.Submissions[student.Submission]
 	today.deadline = today.submission.Deadline
 	if was := u.before.Basis; was != nil {
-		wasTaken := false
-		for _, h := range r.Uploads.all.Histories {
-			wasTaken = wasTaken || h.Basis != nil && h.Basis.Submission == today.basis.Submission
-		}
+		hadIt := func(h *history) bool { return h.Basis != nil && h.Basis.Submission == today.basis.Submission }
+		wasTaken := !hadIt(&u.before) && slices.ContainsFunc(slices.Collect(maps.Values(r.Uploads.all.Histories)), hadIt)
 		today.unexplained = r.newRecord.IsUnexplained(*was, today.basis, wasTaken)
 	}
 	if student.Alike != nil && today.comment != "" {

@@ -47,7 +47,7 @@ type history struct {
 	Accepted string `json:"accepted,omitempty"` // the key of an attempt for which the graded files count
 
 	Imported bool   `json:"imported,omitempty"` // from an earlier version, and not completed yet
-	Seen     string `json:"seen,omitempty"`     // of such a history: the grade and time that were not by hand
+	Seen     string `json:"seen,omitempty"`     // Seen is such a history's last grade and time that were not by hand.
 }
 
 // A sentRow is a grade with its comment in a file for a platform.

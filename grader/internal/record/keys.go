@@ -67,12 +67,9 @@ func (r *Record) carryKeys(earlier []*Student) (unclear []string) {
 		}
 		s.Key = key
 		if was := rivals[s]; was != nil {
-			unclear = append(unclear, unclearKey(s, was))
+			unclear = append(unclear, say.Plain(fmt.Sprintf("it is unclear whether %s is the earlier %s, "+
+				"so they count as two students", s.Identity(), was.Identity())))
 		}
 	}
 	return unclear
-}
-
-func unclearKey(s, was *Student) string {
-	return say.Plain(fmt.Sprintf("it is unclear whether %s is the earlier %s, so they count as two students", s.Identity(), was.Identity()))
 }
