@@ -28,7 +28,7 @@ var starters = map[string]string{
 	"labrpc/cmd/lab-cluster/clients.go":         "a client of a cluster",
 	"lab5-kvraft/live/mover.go":                 "another client of a cluster",
 	"labrpc/cmd/support/browsertest/browser.go": "a browser",
-	"labrpc/cmd/support/computer/gocommand.go": "an empty program with the race detector",
+	"labrpc/cmd/support/computer/gocommand.go":  "an empty program with the race detector",
 	"solutions/clusterbench/process.go":         "a node of a cluster",
 	"grader/handin/repository.go":               "git, in the sandbox",
 	"grader/release/verify.go":                  "the program lab of a release",
