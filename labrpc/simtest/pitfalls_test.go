@@ -290,8 +290,12 @@ func (p process) output() string {
 	return text
 }
 
+// raceAfterSeed matches the flag that a printed command has if these tests run under the race detector.
+var raceAfterSeed = regexp.MustCompile(`(seed[ =]\d+) -race`)
+
 func compare(t *testing.T, path, got string) {
 	t.Helper()
+	got = raceAfterSeed.ReplaceAllString(got, "$1")
 	if *update {
 		require.NoError(t, os.WriteFile(path, []byte(got), 0o644))
 	}
