@@ -13,11 +13,12 @@ import (
 	"golang.org/x/net/html"
 )
 
-// PagesBelow returns the pages of a report without the diagrams, which have their own tests.
+// PagesBelow returns the pages of a report or a web site without the diagrams, which have their own tests.
 func PagesBelow(t *testing.T, dir string) (pages []string) {
 	t.Helper()
 	require.NoError(t, filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
-		if err == nil && filepath.Ext(path) == ".html" && !strings.Contains(path, "/traces/") {
+		isDiagram := strings.Contains(path, "/traces/") || strings.Contains(path, "/handouts/runs/")
+		if err == nil && filepath.Ext(path) == ".html" && !isDiagram {
 			pages = append(pages, path)
 		}
 		return err
