@@ -172,13 +172,10 @@ func TestCostlyPagesOfALargeClass(t *testing.T) {
 func findDecisions(t *testing.T, a *assistant) {
 	require.Equal(t, "What needs a decision?", a.Text("h2"))
 	questions := a.texts(".decisions summary")
-	require.Equal(t, "Points are withheld: 1 submission", questions[0])
-	require.Equal(t, "Late: 12 submissions", questions[len(questions)-1])
+	require.Equal(t, []string{"Points are withheld: 1 submission"}, questions, "late work needs no decision")
 	a.use(".decisions summary")
 	require.Regexp(t, `override -r .* student-002 TestInitialElection4A POINTS$`, a.texts(".decisions li pre")[0])
-	a.use(".decisions details:last-child summary")
-	require.Contains(t, a.texts(".decisions details:last-child pre")[0], "-extensions FILE")
-	a.use(`.decisions a[href^="?status=late"]`)
+	a.Navigate(a.Eval("location.href").(string) + "?status=late")
 	require.Equal(t, multiples(25), a.students())
 }
 
