@@ -41,18 +41,18 @@ func (c *goTest) selects(pkg string, test slowTest) bool {
 // ciTargets matches the lines of .ci/run with the targets for a version of Go.
 var ciTargets = regexp.MustCompile(`(?m)^\twith "\S+ \S+"((?: [a-z-]+)+)`)
 
-// With the newest Go, CI runs all of each test. With the oldest Go, it leaves out only the figures and what depends on
-// -all, and it uses -short only under the race detector. The names of the tests that depend on -all begin with
-// TestCostly, by which make selects them.
+// With the newest Go, CI runs all of each test. With the oldest Go, it has time only for the short tests. The target
+// test-long leaves out only the figures and what depends on -all, and it uses -short only under the race detector. The
+// names of the tests that depend on -all begin with TestCostly, by which make selects them.
 func TestEachTestHasATarget(t *testing.T) {
 	trialtest.Slow(t)
 	enterRepository(t)
 	lines := ciTargets.FindAllStringSubmatch(trialtest.ReadText(t, ".ci/run"), -1)
 	require.Len(t, lines, 2)
 	oldest, newest := strings.Fields(lines[0][1]), strings.Fields(lines[1][1])
-	require.Contains(t, oldest, "test")
+	require.Equal(t, []string{"test", "race"}, oldest)
 	require.Equal(t, []string{"test", "test-all"}, newest)
-	withOldest, withNewest := testCommands(t, oldest), testCommands(t, newest)
+	long, withNewest := testCommands(t, []string{"test-long"}), testCommands(t, newest)
 
 	found := 0
 	for _, pkg := range strings.Fields(output(t, "go", "list", "./...")) {
@@ -71,7 +71,7 @@ func TestEachTestHasATarget(t *testing.T) {
 			require.True(t, slices.ContainsFunc(withNewest, runsAll), "no target runs all of %s in %s", test.name, pkg)
 			runsMost := func(c *goTest) bool { return c.selects(pkg, test) && (!c.short || c.race) }
 			if path.Base(pkg) != "figures" {
-				require.True(t, slices.ContainsFunc(withOldest, runsMost), "the oldest Go lacks %s in %s", test.name, pkg)
+				require.True(t, slices.ContainsFunc(long, runsMost), "make test-long lacks %s in %s", test.name, pkg)
 			}
 		}
 	}
