@@ -1,10 +1,8 @@
 package report
 
 import (
-	"errors"
 	"os"
 	"path/filepath"
-	"slices"
 
 	"distlabs/grader/decision"
 	"distlabs/grader/disk"
@@ -14,8 +12,17 @@ import (
 // ClassFiles returns the names of the files that [Report.Class] writes.
 func ClassFiles() []string {
 	names := []string{"index.html", classScript, "instructor.html", "handout.html", testsPage,
-		record.File, moodleFile, uploadsFile, filepath.FromSlash(membersFile), moreFeedback}
-	for _, f := range slices.Concat(classFormats, uploadFormats) {
+		record.File, moodleFile, uploadsFile, filepath.FromSlash(membersFile)}
+	for _, f := range classFormats {
+		names = append(names, f.Name)
+	}
+	return append(names, uploadFiles()...)
+}
+
+// uploadFiles returns the names of the files for upload.
+func uploadFiles() []string {
+	names := []string{moreFeedback}
+	for _, f := range uploadFormats {
 		names = append(names, f.Name)
 	}
 	for _, f := range feedbackFormats {
@@ -29,10 +36,15 @@ func ClassFiles() []string {
 func Move(out, to string, more ...string) error {
 	names := append(more, "staff", "students", decision.OverridesFile, decision.CorrectionsFile,
 		CorrectedFolder, BeforeFolder, referenceFile, earlierUploads)
+	return moveFiles(out, to, append(names, ClassFiles()...))
+}
+
+// moveFiles moves the named files that exist from one folder to another.
+func moveFiles(out, to string, names []string) error {
 	err := os.MkdirAll(to, 0o755)
-	for _, name := range append(names, ClassFiles()...) {
+	for _, name := range names {
 		if from := filepath.Join(out, name); err == nil && disk.Exists(from) {
-			err = errors.Join(err, os.Rename(from, filepath.Join(to, name)))
+			err = os.Rename(from, filepath.Join(to, name))
 		}
 	}
 	return err

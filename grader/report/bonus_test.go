@@ -68,7 +68,7 @@ func TestBonusPointsInTheReports(t *testing.T) {
 	require.Contains(t, diff.String(), "10, now  11 of 8 points, 3 of them bonus")
 
 	var worksheet strings.Builder
-	require.NoError(t, writeMoodle(&worksheet, r, []*marks.Grade{score(alone)}))
+	require.NoError(t, writeMoodle(&worksheet, withResults(r, []*marks.Grade{score(alone)})))
 	require.Contains(t, worksheet.String(), ",3,3,", "bonus parts that are graded alone")
 	reporttest.MoodleTakes(t, worksheet.String())
 	reporttest.MoodleTakes(t, readFile(t, r.Out, "moodle.csv"))

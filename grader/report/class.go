@@ -192,9 +192,6 @@ func (v *ClassView) countTests() {
 
 // Changes returns all changes of points since the first grading, the newest first.
 func (v *ClassView) Changes() []record.Change {
-	if v.Report.newRecord == nil {
-		return nil
-	}
 	return slices.SortedStableFunc(slices.Values(v.Report.newRecord.Changes), func(a, b record.Change) int {
 		return b.At.Compare(a.At)
 	})

@@ -13,6 +13,7 @@ import (
 	"distlabs/grader/handin"
 	"distlabs/grader/marks"
 	"distlabs/grader/marks/markstest"
+	"distlabs/grader/people"
 	"distlabs/labrpc/trace"
 )
 
@@ -80,18 +81,14 @@ func TestWhatNeedsADecision(t *testing.T) {
 	require.Empty(t, classView(r, []*marks.Grade{ada, ben}).Questions())
 
 	r.Reference = failedWith(t, lab, "reference", "")
-	r.omitted = []omission{
-		{Student: "ada", File: "moodle.csv", Reason: "it is excused", Advice: "To replace it", Command: "replace ada"},
-		{Student: "cleo", File: "moodle.csv", Reason: "it is a draft", Advice: "Wait"},
-		{Student: "ben", File: "moodle.csv", Reason: "it is excused", Advice: "To replace it", Command: "replace ben"},
+	r.newRecord.Gradebook.Worksheet = new(people.Blank())
+	excused := uploadRow{platform: moodle, grade: ada, cause: cause{reason: "it is excused", command: replace}}
+	r.omitted = [][]uploadRow{
+		{excused, excused},
+		{{platform: moodle, grade: ben, cause: cause{reason: "it is a draft"}}},
+		{{platform: canvas, grade: ben, cause: absenceUnconfirmed}}, // Canvas is not in use
+		{{platform: moodle, grade: ben, cause: byHand}},             // this is a fact
 	}
-	for i := range r.omitted {
-		r.omitted[i].Platform = "Moodle"
-	}
-	// Canvas is not in use.
-	r.omitted = append(r.omitted, omission{Student: "dan", File: "canvas.csv", cause: absenceUnconfirmed})
-	// These are facts.
-	r.omitted = append(r.omitted, omission{Student: "eve", Platform: "Moodle", cause: byHand})
 	lab.Late.PerDay = 1
 	ada.BreakAll("the disk is full")
 	ben.Lateness = &marks.Lateness{Late: true}

@@ -16,18 +16,18 @@ import (
 )
 
 // writeGrades writes grades.csv.
-func writeGrades(w io.Writer, r *Report, grades []*marks.Grade) error {
-	return csv.NewWriter(w).WriteAll(gradeRows(r.Lab, grades))
+func writeGrades(w io.Writer, r *Report) error {
+	return csv.NewWriter(w).WriteAll(gradeRows(r.Lab, r.results))
 }
 
 // writeExcel writes grades-excel.csv, the same table in UTF-16 with tabs. With commas, Excel shows one column in
 // countries with a decimal comma.
-func writeExcel(w io.Writer, r *Report, grades []*marks.Grade) error {
+func writeExcel(w io.Writer, r *Report) error {
 	encoded := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().Writer(w)
 	table := csv.NewWriter(encoded)
 	table.Comma = '\t'
 	table.UseCRLF = true
-	return table.WriteAll(gradeRows(r.Lab, grades))
+	return table.WriteAll(gradeRows(r.Lab, r.results))
 }
 
 // gradeRows returns a table with a row for each student. The points include bonus points, the maximum does not. They
@@ -53,7 +53,7 @@ func gradeRows(lab *marks.Lab, grades []*marks.Grade) [][]string {
 			row = append(row, strconv.Itoa(p.Points))
 		}
 		late := "" // or the points that the submission lost
-		if g.Lateness != nil && g.Lateness.Late {
+		if isLate(g) {
 			late = strconv.Itoa(g.Lateness.Points)
 		}
 		row = append(row, late, strconv.Itoa(g.Withheld), g.Verdict().String(), strings.Join(g.Causes(), " "))
@@ -77,13 +77,13 @@ func gradeRows(lab *marks.Lab, grades []*marks.Grade) [][]string {
 //
 // The function decide selects the students. Canvas does not change the grades of students without a line; an empty cell
 // would remove them.
-func writeCanvas(w io.Writer, r *Report, grades []*marks.Grade) error {
+func writeCanvas(w io.Writer, r *Report) error {
 	book := r.gradebook()
 	rows := [][]string{
 		{"Student", "ID", "SIS User ID", "SIS Login ID", "Section", cmp.Or(book.Heading, r.Lab.Title)},
 		{"    Points Possible", "", "", "", "", decimal(cmp.Or(book.Points, float64(r.Lab.Points())))},
 	}
-	for _, u := range r.writtenFor(canvas, grades) {
+	for _, u := range r.rowsWith(canvas, noCause) {
 		g, p := u.grade, u.student
 		login := p.Login
 		if p.Canvas == "" && p.Number == "" {
@@ -109,7 +109,13 @@ func canvasPoints(r *Report, g *marks.Grade) (points, of float64) {
 
 // finalResults returns the results with final points.
 func finalResults(r *Report, grades []*marks.Grade) []*marks.Grade {
+	inDoubt := make(map[string]bool) // by Slug
+	for _, u := range slices.Concat(r.omitted...) {
+		if u.today.graded && (u.cause == unexplained || u.cause == otherDeadline) {
+			inDoubt[u.grade.Slug] = true
+		}
+	}
 	return slices.DeleteFunc(slices.Clone(grades), func(g *marks.Grade) bool {
-		return g.Withheld > 0 || g.Unfinished(r.Lab) || r.inDoubt[g.Slug]
+		return g.Withheld > 0 || g.Unfinished(r.Lab) || inDoubt[g.Slug]
 	})
 }

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -59,7 +60,7 @@ func (v *ClassView) Questions() []*question {
 		withCount("decision", &question{
 			Title:  "Made for earlier files",
 			Advice: "These students have submitted again since you set their points.",
-			Cases:  casesOf(r.inheritedLines),
+			Cases:  casesOf(r.inheritedDecisions()),
 		}),
 		withCount("case", &question{
 			Title:   "Without an effect",
@@ -71,7 +72,7 @@ func (v *ClassView) Questions() []*question {
 			Title:   "Not known",
 			Advice:  "A new grading stores everything:",
 			Command: r.gradeCommand(""),
-			Cases:   casesOf(r.unknown()),
+			Cases:   casesOf(r.newRecord.Unknown),
 		}),
 	)
 	return slices.DeleteFunc(all, func(q *question) bool { return q == nil })
@@ -93,18 +94,24 @@ func caseOf(g *marks.Grade, text string) openCase {
 // gradeCommand returns the command that grades the class again, with a further flag and its value, which may be "".
 // If the grading had this flag already, it keeps its value: the staff then edit that file.
 func (r *Report) gradeCommand(flag string) string {
-	name, _, _ := strings.Cut(flag, " ")
 	words := []string{say.Grader(), "grade"}
-	had := slices.ContainsFunc(r.Arguments, func(a string) bool { return a == name || strings.HasPrefix(a, name+" ") })
-	if flag != "" && !had {
+	if name, _, _ := strings.Cut(flag, " "); name != "" && r.argument(name) == "" {
 		words = append(words, flag)
 	}
 	return strings.Join(append(words, r.Arguments...), " ")
 }
 
+// argument returns a flag of the grading with its value, or "".
+func (r *Report) argument(flag string) string {
+	if i := slices.IndexFunc(r.Arguments, func(a string) bool { return strings.HasPrefix(a+" ", flag+" ") }); i >= 0 {
+		return r.Arguments[i]
+	}
+	return ""
+}
+
 // overrideTest returns the command that decides about a test.
-func (r *Report) overrideTest(args ...string) string {
-	return r.overrideCommand(`-reason "..." `+strings.Join(args, " "), "")
+func (r *Report) overrideTest(student, test, points string) string {
+	return r.overrideCommand(`-reason "..." STUDENT `+test+" "+points, student)
 }
 
 func (v *ClassView) failedReference() *question {
@@ -120,7 +127,7 @@ func (v *ClassView) failedReference() *question {
 		Command: r.gradeCommand("-despite-reference"),
 	}
 	for _, test := range r.referenceFailures() {
-		leaveOut := r.overrideTest("-leave-out", "everybody", test)
+		leaveOut := r.overrideCommand(`-reason "..." -leave-out STUDENT `+test, "everybody")
 		q.Cases = append(q.Cases, openCase{Student: test, Text: "To leave it out:", Commands: []string{leaveOut}})
 	}
 	return q
@@ -131,10 +138,7 @@ func (v *ClassView) withheldPoints() (cases []openCase) {
 		if g.Withheld == 0 || g.Trouble.IsKind(marks.ForStaff) { // repeating the runs does not help there
 			continue
 		}
-		why := g.Broken
-		if why == "" {
-			why = strings.Join(undecided(g), "; ")
-		}
+		why := cmp.Or(g.Broken, strings.Join(undecided(g), "; "))
 		c := caseOf(g, fmt.Sprintf("%d withheld. %s", g.Withheld, why))
 		var tests []string
 		g.EachTest(func(t marks.TestScore) {
@@ -146,7 +150,7 @@ func (v *ClassView) withheldPoints() (cases []openCase) {
 			tests = []string{"TEST"}
 		}
 		for _, test := range tests {
-			c.Commands = append(c.Commands, v.Report.overrideTest(say.Quote(g.Slug), test, "POINTS"))
+			c.Commands = append(c.Commands, v.Report.overrideTest(g.Slug, test, "POINTS"))
 		}
 		cases = append(cases, c)
 	}
@@ -157,8 +161,8 @@ func (v *ClassView) uncertainMatches() (cases []openCase) {
 	for _, a := range v.Unclear {
 		cases = append(cases, openCase{Student: a.Student, Text: a.Why})
 	}
-	for _, g := range v.Report.results {
-		if similar := v.Report.studentByResult[g].Similar; similar != "" {
+	for i, g := range v.Report.results {
+		if similar := v.Report.newRecord.Students[i].Similar; similar != "" {
 			text := fmt.Sprintf("got the points of %s, whose name is only similar", similar)
 			cases = append(cases, openCase{Student: g.Student, Slug: g.Slug, Text: text})
 		}
@@ -171,45 +175,36 @@ var aboutPoints = []cause{unreadable, unexplained, otherDeadline, newTime, notEx
 
 // Facts returns lines about the students whom an upload leaves out, although nobody needs to decide anything.
 func (v *ClassView) Facts() (lines []string) {
-	for _, o := range v.Report.omitted {
-		if o.cause.isFact() && o.Platform != "" {
-			lines = append(lines, o.line(o.name(), o.Command))
+	for _, u := range slices.Concat(v.Report.omitted...) {
+		if u.cause.isFact() && v.Report.uses(u.platform) {
+			lines = append(lines, v.Report.omissionLine(u.identifier(), u))
 		}
 	}
 	return lines
 }
 
 // omittedRows returns a question for each file for upload and each reason why it leaves students out.
-func (v *ClassView) omittedRows() []*question {
-	var all []*question
-	for _, o := range v.Report.omitted {
-		if o.cause.isFact() {
+func (v *ClassView) omittedRows() (all []*question) {
+	r := v.Report
+	for _, rows := range r.omitted {
+		p, why := rows[0].platform, rows[0].why()
+		q := &question{Title: "The points are not final, because " + why.reason, Advice: why.advice + ":"}
+		if r.uses(p) && !rows[0].cause.isFact() {
+			q.Title = fmt.Sprintf("Left out of %s, because %s", p.file, why.reason)
+			q.Advice = fmt.Sprintf("The upload does not change their grades in %s. %s", p.name, q.Advice)
+		} else if !slices.Contains(aboutPoints, rows[0].cause) {
 			continue
 		}
-		title := fmt.Sprintf("Left out of %s, because %s", o.File, o.Reason)
-		advice := fmt.Sprintf("The upload does not change their grades in %s. %s:", o.Platform, o.Advice)
-		if o.Platform == "" {
-			if !slices.Contains(aboutPoints, o.cause) {
-				continue
+		for _, u := range rows {
+			c := openCase{Student: u.grade.Student, Text: u.detail()}
+			if why.command != "" {
+				c.Commands = []string{r.overrideCommand(why.command, u.identifier())}
+			} else {
+				q.Command = r.gradeCommand(why.flag)
 			}
-			title = "The points are not final, because " + o.Reason
-			advice = o.Advice + ":"
+			q.Cases = append(q.Cases, c)
 		}
-		i := slices.IndexFunc(all, func(q *question) bool { return q.Title == title })
-		if i < 0 {
-			i = len(all)
-			all = append(all, &question{Title: title, Advice: advice})
-		}
-		c := openCase{Student: o.Student, Text: o.Detail}
-		if o.Command != "" {
-			c.Commands = []string{o.Command}
-		} else {
-			all[i].Command = v.Report.gradeCommand(explanations[o.cause].flag)
-		}
-		all[i].Cases = append(all[i].Cases, c)
-	}
-	for _, q := range all {
-		withCount("student", q)
+		all = append(all, withCount("student", q))
 	}
 	return all
 }

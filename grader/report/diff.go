@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"distlabs/grader/decision"
+	"distlabs/grader/internal/record"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
 	"distlabs/grader/say"
@@ -88,7 +89,7 @@ func pairs(old, now []*marks.Grade) map[*marks.Grade]*marks.Grade {
 
 func studentsOf(grades []*marks.Grade) (all []people.Person) {
 	for _, g := range grades {
-		p := studentOf(g)
+		p := record.PersonOf(g).Merge(people.Person{Name: g.Student})
 		if len(g.Roster) == 1 {
 			p = g.Roster[0].Merge(p)
 		}

@@ -13,6 +13,7 @@ import (
 	"path"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 
 	"distlabs/grader/decision"
@@ -26,7 +27,7 @@ import (
 type feedbackFormat struct {
 	Name    string
 	What    string // its purpose, for the page
-	files   func(r *Report, students []*marks.Grade) map[string]*marks.Grade
+	files   func(r *Report) map[string]*marks.Grade
 	divided bool // into parts that the platform accepts
 }
 
@@ -38,10 +39,15 @@ var feedbackFormats = []feedbackFormat{
 // moreFeedback is the folder with the other parts of a .zip, and with the pages that have changed since the grading.
 const moreFeedback = "feedback"
 
+// moreFeedbackFile returns the path in that folder for the name of a .zip with a suffix.
+func moreFeedbackFile(name, suffix string) string {
+	return fmt.Sprintf("%s/%s-%s.zip", moreFeedback, strings.TrimSuffix(path.Base(name), ".zip"), suffix)
+}
+
 // feedback writes the files, removes old ones, and returns those that exist. If only some students have new pages,
 // these are also in a .zip of their own: Moodle gives a new date to each page that is uploaded, even if it is
 // unchanged.
-func (r *Report) feedback(students []*marks.Grade) (written []classFormat, err error) {
+func (r *Report) feedback() (written []classFormat, err error) {
 	if err := os.RemoveAll(filepath.Join(r.Out, moreFeedback)); err != nil {
 		return nil, err
 	}
@@ -49,18 +55,12 @@ func (r *Report) feedback(students []*marks.Grade) (written []classFormat, err e
 		if err := os.Remove(filepath.Join(r.Out, f.Name)); err != nil && !disk.Missing(err) {
 			return nil, err
 		}
-		pages := f.files(r, students)
-		name := strings.TrimSuffix(f.Name, ".zip")
+		pages := f.files(r)
 		most := 0
 		if f.divided {
 			most = r.UploadLimit << 20
 		}
-		parts, err := r.zipPages(pages, most, func(part int) string {
-			if part == 1 {
-				return f.Name
-			}
-			return fmt.Sprintf("%s/%s-%d.zip", moreFeedback, name, part)
-		})
+		parts, err := r.zipPages(pages, most, f.Name)
 		if err != nil {
 			return nil, err
 		}
@@ -77,13 +77,7 @@ func (r *Report) feedback(students []*marks.Grade) (written []classFormat, err e
 		maps.DeleteFunc(pages, func(_ string, g *marks.Grade) bool {
 			return !r.pagesWritten[g.Slug] && !slices.Contains(r.Changed, g.Slug)
 		})
-		parts, err = r.zipPages(pages, most, func(part int) string {
-			if part == 1 {
-				return fmt.Sprintf("%s/%s-changed.zip", moreFeedback, name)
-			}
-			return fmt.Sprintf("%s/%s-changed-%d.zip", moreFeedback, name, part)
-		})
-		if err != nil {
+		if parts, err = r.zipPages(pages, most, moreFeedbackFile(f.Name, "changed")); err != nil {
 			return nil, err
 		}
 		for _, part := range parts {
@@ -97,7 +91,7 @@ func (r *Report) feedback(students []*marks.Grade) (written []classFormat, err e
 // grading.
 func HasChangedPages(out string) bool {
 	return slices.ContainsFunc(feedbackFormats, func(f feedbackFormat) bool {
-		return disk.Exists(filepath.Join(out, moreFeedback, strings.TrimSuffix(f.Name, ".zip")+"-changed.zip"))
+		return disk.Exists(filepath.Join(out, moreFeedbackFile(f.Name, "changed")))
 	})
 }
 
@@ -108,16 +102,14 @@ func HasChangedPages(out string) bool {
 //
 // This is the number in the folder of the submission, which can be the id of a group. Without such a folder, it is the
 // participant number, unless the assignment has groups.
-func pagesForMoodle(r *Report, students []*marks.Grade) map[string]*marks.Grade {
-	files, _, _ := r.moodlePages(students)
+func pagesForMoodle(r *Report) map[string]*marks.Grade {
+	files, _, _ := r.moodlePages()
 	return files
 }
 
 // moodlePages returns the results by the names of their files, whether the numbers identify groups, and the submissions
 // that then have no number. These come from students without a group, or not from Moodle.
-func (r *Report) moodlePages(
-	students []*marks.Grade,
-) (files map[string]*marks.Grade, groups bool, without []*marks.Grade) {
+func (r *Report) moodlePages() (files map[string]*marks.Grade, groups bool, without []*marks.Grade) {
 	files = make(map[string]*marks.Grade)
 	groups = r.gradebook().Groups
 	add := func(number string, g *marks.Grade) {
@@ -142,7 +134,7 @@ func (r *Report) moodlePages(
 	if groups {
 		return files, true, without
 	}
-	for _, g := range finalResults(r, students) {
+	for _, g := range finalResults(r, r.results) {
 		if decision.Submitted(g) && !inFolder[g.Slug] {
 			add(record.PersonOf(g).Moodle, g)
 		}
@@ -153,7 +145,7 @@ func (r *Report) moodlePages(
 // pagesForCanvas returns the files for "Upload Submissions". Canvas finds the student and the submission by the two
 // numbers in a file's name, which must match the name of the downloaded file, and shows the page under the name of that
 // file.
-func pagesForCanvas(r *Report, _ []*marks.Grade) map[string]*marks.Grade {
+func pagesForCanvas(r *Report) map[string]*marks.Grade {
 	files := make(map[string]*marks.Grade)
 	for _, g := range finalResults(r, r.submissions) {
 		if len(g.Uploads) == 0 {
@@ -176,13 +168,15 @@ func plainName(slug string) string {
 }
 
 // zipPages writes the pages of students into a .zip, or into several that each hold up to most bytes; 0 means no limit.
-// It returns their names.
-func (r *Report) zipPages(files map[string]*marks.Grade, most int,
-	name func(part int) string) (parts []string, err error) {
+// It returns their names: name, and then numbered ones.
+func (r *Report) zipPages(files map[string]*marks.Grade, most int, name string) (parts []string, err error) {
 	left := slices.Sorted(maps.Keys(files))
 	var next *zip.File // the page of the first of these, if it did not fit into the last part
 	for len(left) > 0 {
-		part := name(len(parts) + 1)
+		part := name
+		if parts != nil {
+			part = moreFeedbackFile(name, strconv.Itoa(len(parts)+1))
+		}
 		err := disk.Create(filepath.Join(r.Out, part), func(w io.Writer) error {
 			archive := zip.NewWriter(w)
 			size := 0

@@ -132,8 +132,7 @@ func TestPagesInParts(t *testing.T) {
 
 	var parts []string
 	all := r.disclosed
-	partName := func(part int) string { return fmt.Sprintf("part-%d.zip", part) }
-	pages, err := r.zipPages(pagesForMoodle(r, grades), 50_000, partName)
+	pages, err := r.zipPages(pagesForMoodle(r), 50_000, "part.zip")
 	require.NoError(t, err)
 	require.Greater(t, len(pages), 1)
 	for _, part := range pages {

@@ -33,7 +33,7 @@ var staffFormats = []gradeFormat{
 type classFormat struct {
 	Name  string
 	What  string // its purpose, for the page
-	write func(w io.Writer, r *Report, grades []*marks.Grade) error
+	write func(w io.Writer, r *Report) error
 }
 
 var classFormats = []classFormat{

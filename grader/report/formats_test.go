@@ -17,6 +17,7 @@ import (
 	"github.com/yuin/goldmark/text"
 
 	"distlabs/grader/handin"
+	"distlabs/grader/internal/record"
 	"distlabs/grader/marks"
 	"distlabs/grader/marks/markstest"
 	"distlabs/grader/people"
@@ -71,6 +72,17 @@ func TestCodeBlockHoldsFences(t *testing.T) {
 	require.Equal(t, "`````\na ``` b ```` c\n`````", codeBlock("a ``` b ```` c"))
 }
 
+// withResults gives a report one student for each result, and no earlier uploads.
+func withResults(r *Report, results []*marks.Grade) *Report {
+	r.results = results
+	r.Uploads = new(Uploads)
+	r.newRecord = record.Record{Gradebook: record.GradebookOf(r.Roster, r.Lab)}
+	for _, g := range results {
+		r.newRecord.Students = append(r.newRecord.Students, &record.Student{Name: g.Student, Person: record.PersonOf(g)})
+	}
+	return r
+}
+
 func TestFormatsOfAClass(t *testing.T) {
 	lab := markstest.Toy()
 	r := &Report{Lab: lab, When: time.Date(2026, 11, 30, 15, 4, 0, 0, time.UTC)}
@@ -96,7 +108,7 @@ func TestFormatsOfAClass(t *testing.T) {
 		stopped := marks.Score(lab, &handin.Submission{Student: "finn"}, marks.Plan{Runs: 1}, nil, nil, nil)
 		known := *grades[0]
 		known.People = []people.Person{{Name: "Ada", Canvas: "501", Number: "s1", Login: "ada", Moodle: "81"}}
-		require.NoError(t, writeCanvas(&b, r, append(grades, stopped, &known)))
+		require.NoError(t, writeCanvas(&b, withResults(r, append(grades, stopped, &known))))
 		rows, err := csv.NewReader(strings.NewReader(b.String())).ReadAll()
 		require.NoError(t, err)
 		require.Equal(t, [][]string{
@@ -108,7 +120,7 @@ func TestFormatsOfAClass(t *testing.T) {
 		}, rows, "Zoë's grade is open, and so is finn's")
 
 		b.Reset()
-		require.NoError(t, writeMoodle(&b, r, append(grades, &known)))
+		require.NoError(t, writeMoodle(&b, withResults(r, append(grades, &known))))
 		reporttest.MoodleTakes(t, b.String())
 		rows, err = csv.NewReader(strings.NewReader(b.String())).ReadAll()
 		require.NoError(t, err)
@@ -125,8 +137,8 @@ func TestFormatsOfAClass(t *testing.T) {
 	})
 	t.Run("excel", func(t *testing.T) {
 		var plain, excel strings.Builder
-		require.NoError(t, writeGrades(&plain, r, grades))
-		require.NoError(t, writeExcel(&excel, r, grades))
+		require.NoError(t, writeGrades(&plain, withResults(r, grades)))
+		require.NoError(t, writeExcel(&excel, withResults(r, grades)))
 		bytes := []byte(excel.String())
 		require.Equal(t, []byte{0xff, 0xfe}, bytes[:2], "Excel recognises UTF-16 by this mark")
 		var units []uint16
@@ -143,7 +155,7 @@ func TestFormatsOfAClass(t *testing.T) {
 	})
 	t.Run("junit", func(t *testing.T) {
 		var b strings.Builder
-		require.NoError(t, writeClassJUnit(&b, r, grades))
+		require.NoError(t, writeClassJUnit(&b, withResults(r, grades)))
 		var got junitReport
 		require.NoError(t, xml.Unmarshal([]byte(b.String()), &got))
 		require.Equal(t, []int{9, 3, 1, 2}, []int{got.Tests, got.Failures, got.Errors, got.Skipped})

@@ -43,14 +43,11 @@ func Untimed(grades []*marks.Grade) (lines []string) {
 			others = append(others, g)
 		}
 	}
-	if n := len(late); n > 0 {
-		names := someNames(late)
-		if n == 1 {
-			lines = append(lines, "1 submission was late, but its time is not known, so it has lost no points: "+names)
-		} else {
-			lines = append(lines, fmt.Sprintf("%d submissions were late, but their times are not known, "+
-				"so they have lost no points: %s", n, names))
-		}
+	if n := len(late); n == 1 {
+		lines = append(lines, "1 submission was late, but its time is not known, so it has lost no points: "+someNames(late))
+	} else if n > 1 {
+		lines = append(lines, fmt.Sprintf("%d submissions were late, but their times are not known, "+
+			"so they have lost no points: %s", n, someNames(late)))
 	}
 	if n := len(others); n > 0 {
 		lines = append(lines, fmt.Sprintf("%d %s without a time of submission may be late, "+
@@ -71,17 +68,10 @@ func Untimed(grades []*marks.Grade) (lines []string) {
 // import all grades unchanged, and the students who are left out. It returns nothing about a platform that the class
 // does not use. If the files for upload are withheld, it returns only the reason.
 func (r *Report) Imports(grades []*marks.Grade) (lines []string) {
-	students, err := r.students(grades)
-	if err == nil && r.Reference == nil { // the report was opened, and not written
-		err = r.reference()
+	if err := r.prepare(grades); err != nil {
+		return []string{err.Error()}
 	}
-	if err == nil && r.disclosed == nil {
-		err = r.disclose(grades)
-	}
-	if err == nil {
-		err = r.Withheld()
-	}
-	if err != nil {
+	if err := r.Withheld(); err != nil {
 		return []string{err.Error()}
 	}
 	if failed := r.referenceFailed(); failed != "" {
@@ -91,24 +81,14 @@ func (r *Report) Imports(grades []*marks.Grade) (lines []string) {
 	if unseen := r.unseenSince(r.Uploads.all.Earlier); unseen != "" && writesRows {
 		lines = append(lines, "warning: "+unseen)
 	}
-	return slices.Concat(lines, r.aboutMoodle(students), r.aboutPages(students), r.aboutCanvas(students),
-		r.aboutUnchanged(students), r.unknown(), r.noEffectLines, r.inheritedLines,
-		r.omissionLines(r.omissions(students)))
-}
-
-// unknown returns sentences about what a report of an earlier version did not store.
-func (r *Report) unknown() []string {
-	if r.newRecord == nil {
-		return nil
-	}
-	return r.newRecord.Unknown
+	return slices.Concat(lines, r.aboutMoodle(), r.aboutPages(), r.aboutCanvas(), r.aboutUnchanged(),
+		r.newRecord.Unknown, r.noEffectLines, r.inheritedDecisions(), r.omissionLines())
 }
 
 // aboutUnchanged explains why the files for upload contain fewer rows than there are students.
-func (r *Report) aboutUnchanged(students []*marks.Grade) (lines []string) {
-	for _, p := range r.platforms(students) {
-		rows := slices.DeleteFunc(r.rowsFor(p, students), func(u uploadRow) bool { return u.cause != unchanged })
-		if n := len(rows); n > 0 {
+func (r *Report) aboutUnchanged() (lines []string) {
+	for _, p := range r.platforms() {
+		if n := len(r.rowsWith(p, unchanged)); n > 0 {
 			lines = append(lines, fmt.Sprintf("%s does not repeat %d %s that %s already shows",
 				p.file, n, say.Plural(n, "grade"), p.name))
 		}
@@ -120,12 +100,12 @@ func (r *Report) aboutUnchanged(students []*marks.Grade) (lines []string) {
 func lostPointsLate(g *marks.Grade) bool { return g.Lateness != nil && g.Lateness.Points > 0 }
 
 // aboutMoodle returns the settings that moodle.csv needs.
-func (r *Report) aboutMoodle(students []*marks.Grade) (lines []string) {
+func (r *Report) aboutMoodle() (lines []string) {
 	sheet := r.gradebook().Sheet()
-	if !slices.Contains(r.platforms(students), moodle) || len(students) == 0 || sheet.Scale {
+	if !r.uses(moodle) || len(r.results) == 0 || sheet.Scale {
 		return nil
 	}
-	switch most := maximum(students[0]); {
+	switch most := maximum(r.results[0]); {
 	case sheet.Max == 0:
 		lines = append(lines, fmt.Sprintf(
 			"moodle.csv: the maximum grade of the assignment in Moodle must be %d, or grades are wrong or missing",
@@ -137,7 +117,7 @@ func (r *Report) aboutMoodle(students []*marks.Grade) (lines []string) {
 	}
 	lines = append(lines, `moodle.csv: when you upload it, tick "Allow updating records that have been modified `+
 		`more recently in Moodle than in the spreadsheet"`)
-	if slices.ContainsFunc(finalResults(r, students), lostPointsLate) {
+	if slices.ContainsFunc(finalResults(r, r.results), lostPointsLate) {
 		lines = append(lines, "moodle.csv: late submissions have already lost points here. "+
 			`In Moodle 5, set "Grade penalties" to "No" in the settings of the assignment`)
 	}
@@ -153,8 +133,8 @@ func (r *Report) aboutMoodle(students []*marks.Grade) (lines []string) {
 }
 
 // aboutPages returns what the staff must know about feedback-moodle.zip.
-func (r *Report) aboutPages(students []*marks.Grade) (lines []string) {
-	if pages, groups, without := r.moodlePages(students); groups {
+func (r *Report) aboutPages() (lines []string) {
+	if pages, groups, without := r.moodlePages(); groups {
 		if len(pages) > 0 {
 			lines = append(lines, "feedback-moodle.zip: before you confirm the upload, Moodle lists the students "+
 				"who get a page. If members of groups are missing there, do not confirm: older versions of Moodle "+
@@ -176,8 +156,8 @@ func (r *Report) aboutPages(students []*marks.Grade) (lines []string) {
 }
 
 // aboutCanvas returns the settings that canvas.csv needs.
-func (r *Report) aboutCanvas(students []*marks.Grade) (lines []string) {
-	fromCanvas := slices.DeleteFunc(finalResults(r, students), func(g *marks.Grade) bool { return !isFromCanvas(g) })
+func (r *Report) aboutCanvas() (lines []string) {
+	fromCanvas := slices.DeleteFunc(finalResults(r, r.results), func(g *marks.Grade) bool { return !isFromCanvas(g) })
 	if len(fromCanvas) == 0 {
 		return nil
 	}

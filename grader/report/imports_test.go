@@ -195,7 +195,7 @@ func TestMoodleReadsEveryRow(t *testing.T) {
 		r.disclosed[g.Slug] = g
 	}
 	var file strings.Builder
-	require.NoError(t, writeMoodle(&file, r, grades))
+	require.NoError(t, writeMoodle(&file, withResults(r, grades)))
 	reporttest.MoodleTakes(t, file.String())
 	rows := reporttest.ReadPHP(file.String())
 	require.Len(t, rows, 1+len(awkward), file.String())
@@ -243,7 +243,7 @@ func TestMoodleTakesZeros(t *testing.T) {
 				grades = append(grades, g)
 			}
 			var file strings.Builder
-			require.NoError(t, writeMoodle(&file, r, grades))
+			require.NoError(t, writeMoodle(&file, withResults(r, grades)))
 			reporttest.MoodleTakes(t, file.String())
 			moodle.Students[82].Overridden = n > 0
 			moodle.Upload(t, file.String(), true)

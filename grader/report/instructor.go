@@ -177,22 +177,14 @@ const referenceFile = "reference.json"
 // ForgetReference removes the stored result of the reference solution. Call it before a new grading.
 func ForgetReference(out string) error { return os.RemoveAll(filepath.Join(out, referenceFile)) }
 
-// reference stores the result of the reference solution. If r.Reference is nil, it reads the result of the last grading
-// instead, if there is one.
-func (r *Report) reference() error {
-	file := filepath.Join(r.Out, referenceFile)
-	if r.Reference != nil {
-		for _, e := range r.Reference.AllEvidence() {
-			_ = e.MapFiles(func(string) (string, error) { return "", nil }) // the page does not show them
-		}
-		r.Reference.LeftOut = nil // the mutants and variants next to it
-		return disk.WriteJSON(file, r.Reference)
-	}
-	g := new(marks.Grade)
-	err := disk.ReadJSON(file, g)
-	if disk.Missing(err) {
+// writeReference stores the result of the reference solution, if there is one.
+func (r *Report) writeReference() error {
+	if r.Reference == nil {
 		return nil
 	}
-	r.Reference = g
-	return err
+	for _, e := range r.Reference.AllEvidence() {
+		_ = e.MapFiles(func(string) (string, error) { return "", nil }) // the page does not show them
+	}
+	r.Reference.LeftOut = nil // the mutants and variants next to it
+	return disk.WriteJSON(filepath.Join(r.Out, referenceFile), r.Reference)
 }

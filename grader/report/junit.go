@@ -55,9 +55,9 @@ func writeJUnit(w io.Writer, g *marks.Grade) error {
 
 // writeClassJUnit writes all results as a JUnit report with a suite for each student. The class names end in the
 // name of the student's folder.
-func writeClassJUnit(w io.Writer, _ *Report, grades []*marks.Grade) error {
+func writeClassJUnit(w io.Writer, class *Report) error {
 	r := new(junitReport)
-	for _, g := range grades {
+	for _, g := range class.results {
 		s := junitSuiteOf(g, say.Plain(decision.NameOf(g)), g.Parts...)
 		for i := range s.Cases {
 			s.Cases[i].Class += "." + strings.ReplaceAll(g.Slug, ".", "_")

@@ -23,14 +23,14 @@ const moodleTime = "Monday, 2 January 2006, 3:04 PM"
 // maximum is known and differs from the lab's maximum, the points are converted. Moodle also ignores a grade that is
 // older than its own, so the time is the present one: the grades may have changed since the grading. Package reporttest
 // implements all these rules.
-func writeMoodle(w io.Writer, r *Report, grades []*marks.Grade) error {
+func writeMoodle(w io.Writer, r *Report) error {
 	sheet := r.gradebook().Sheet()
 	now := time.Now().Format(moodleTime)
 	rows := [][]string{{sheet.Identifier, sheet.Name, sheet.Email, sheet.Grade, sheet.Maximum, sheet.Modified}}
 	if sheet.Feedback != "" {
 		rows[0] = append(rows[0], sheet.Feedback)
 	}
-	for _, u := range r.writtenFor(moodle, grades) {
+	for _, u := range r.rowsWith(moodle, noCause) {
 		p, today := u.student, u.today
 		row := []string{sheet.Participant + p.Moodle, ignoredCell(p.Name), ignoredCell(p.Email),
 			moodleGrade(today.grade), decimal(today.maxGrade), now}

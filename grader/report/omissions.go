@@ -14,142 +14,6 @@ import (
 	"distlabs/grader/say"
 )
 
-// A cause is the reason why the file for a platform leaves out a student. The map explanations describes the causes
-// that are listed for the staff.
-type cause int
-
-const (
-	noCause   cause = iota // the student is not left out
-	unchanged              // the platform shows the same row already
-	unidentified
-	unclear
-	unreadable
-	pointsWithheld
-	unfinished
-	onScale
-	frozen
-	byHand
-	cleared
-	unexplained
-	otherDeadline
-	reopened
-	newTime
-	notExported
-	deadlineOpen
-	notDue
-	unowned
-	absenceUnconfirmed
-)
-
-// isListed reports whether the staff must be told that the student is left out.
-func (c cause) isListed() bool { return c != noCause && c != unchanged }
-
-// isFact reports whether the staff need not decide anything about the student.
-func (c cause) isFact() bool { return c == byHand || c == reopened || c == notDue }
-
-// An explanation holds the messages for a cause.
-type explanation struct {
-	reason, advice string
-	command        string // the arguments of override, or ""; with replace, Report.Replace removes the cause
-	flag           string // without a command: the flag to add to the grade command, or ""
-}
-
-const (
-	replace    = "-replace STUDENT"
-	newRoster  = "-roster FILE"
-	givePoints = "STUDENT TEST POINTS -reason REASON"
-	orReplace  = ". To upload 0, or the points that you have given, anyway"
-)
-
-var explanations = map[cause]explanation{
-	unidentified: {
-		flag:   newRoster,
-		reason: "the participant number is not known, and a folder's number may belong to a group",
-		advice: "Use Moodle's grading worksheet as the roster (-roster)",
-	},
-	unclear: {
-		flag:   newRoster,
-		reason: "it is not clear which submission is the student's",
-		advice: "Name it in the column hand_in of the roster, and grade again",
-	},
-	unreadable: {
-		reason: "the submission could not be read, and the student may not be at fault",
-		advice: "Remove the cause, and grade again",
-	},
-	pointsWithheld: {
-		reason:  "the grader could not decide about some points",
-		advice:  "Grade again with -broken-again, or decide",
-		command: givePoints,
-	},
-	unfinished: {reason: "the grading was stopped", advice: "Repeat the grade command"},
-	onScale: {
-		flag:   newRoster,
-		reason: "the assignment has a scale, and scales are not supported",
-		advice: `Set its type of grade to "Point", and use a new worksheet as the roster (-roster)`,
-	},
-	frozen: {
-		flag:   newRoster,
-		reason: "the grade was overridden or locked in Moodle's gradebook",
-		advice: `Clear the checkbox "Override" in "Single view", and use a new worksheet as the roster (-roster)`,
-	},
-	byHand: {reason: "the grade was entered by hand, and counts as it stands", advice: "To replace it", command: replace},
-	cleared: {
-		reason: "the grade was cleared, by hand or by a new attempt",
-		advice: `If Moodle has opened the attempt itself, first set "Grant attempts" to "Manually". ` +
-			"To upload the grade again",
-		command: replace,
-	},
-	unexplained: {
-		reason:  "the points have changed without new files or a decision",
-		advice:  "Check the roster and the extensions, and grade again. To confirm the new points",
-		command: replace,
-	},
-	otherDeadline: {
-		flag: "-deadline TIME",
-		reason: "the platform shows that the submission is on time or still open, but the deadline in course.yaml " +
-			"has passed",
-		advice: "Compare the deadlines and the time zones. Then grade again with the right one in -deadline, " +
-			"or list these students in -extensions",
-	},
-	reopened: {
-		reason:  "the attempt was reopened, and the earlier result counts until there are new files",
-		advice:  "To upload it for the new attempt",
-		command: replace,
-	},
-	newTime: {
-		reason: "the platform shows a time of submission that does not belong to the graded files",
-		advice: "Grade a new export, or set the time in the column handed in of -extensions. " +
-			"To upload the present points anyway",
-		command: replace,
-	},
-	notExported: {
-		reason:  "the student has submitted, but is not in the export",
-		advice:  "Grade an export with this student" + orReplace,
-		command: replace,
-	},
-	deadlineOpen: {
-		reason:  "the student's deadline is not known",
-		advice:  "Write it into the list of extensions" + orReplace,
-		command: replace,
-	},
-	notDue: {
-		reason:  "nothing was submitted, but the student's deadline had not passed",
-		advice:  "Grade a new export after it" + orReplace,
-		command: replace,
-	},
-	unowned: {
-		reason:  "a submission that belongs to nobody on the roster may be the student's",
-		advice:  "Write the name of the student's submission, or none, into the column hand_in, and grade again" + orReplace,
-		command: replace,
-	},
-	absenceUnconfirmed: {
-		reason: "no submission was found, but the report cannot rule out a submission or an extension",
-		advice: "If the export has all submissions, repeat the grade command with -complete. " +
-			"To give only this student 0",
-		command: replace,
-	},
-}
-
 // obstacleIn returns why the points of a student are not final or cannot be uploaded, or noCause.
 func (r *Report) obstacleIn(p *platform, g *marks.Grade) cause {
 	switch {
@@ -174,86 +38,54 @@ func allDecided(g *marks.Grade) bool {
 	return g.DecidedByHand() == tests
 }
 
-// An omission is a student whom a file for a platform leaves out. The student's grade there stays as it is.
-type omission struct {
-	Student  string // as the roster names the student
-	Platform string // Moodle or Canvas; "" if nothing shows that the class uses either
-	File     string
-	Reason   string
-	Detail   string // may be ""
-	Advice   string // how the staff can decide; Command continues it
-	Command  string // may be ""
-
-	cause cause
-	slug  string // of the student's submission; "" if there is none
-}
-
-// omissions returns the students who are left out of the files for the platforms.
-func (r *Report) omissions(students []*marks.Grade) (all []omission) {
-	for _, p := range r.platforms(students) {
-		isUsed := p == moodle || slices.ContainsFunc(students, isFromCanvas)
-		for _, u := range r.rowsFor(p, students) {
-			if !u.cause.isListed() {
-				continue
-			}
-			o := r.omissionOf(p, u)
-			if !isUsed {
-				o.Platform = ""
-			}
-			all = append(all, o)
+// omissions returns the rows that the file for a platform leaves out, grouped by their reason. The grades of these
+// students on the platform stay as they are.
+func (r *Report) omissions(p *platform) (groups [][]uploadRow) {
+	byReason := make(map[string][]uploadRow)
+	for _, u := range r.rowsFor(p) {
+		if reason := u.why().reason; u.cause.isListed() {
+			byReason[reason] = append(byReason[reason], u)
 		}
 	}
-	return all
+	for _, reason := range slices.Sorted(maps.Keys(byReason)) {
+		groups = append(groups, byReason[reason])
+	}
+	return groups
 }
 
-func (r *Report) omissionOf(p *platform, u uploadRow) omission {
+// why returns the cause of a row, in the words that fit the platform and its entry.
+func (u uploadRow) why() cause {
+	c := u.cause
+	switch {
+	case c == byHand && u.now.isExcused():
+		c.reason = "the student is excused"
+	case c == cleared && u.platform != moodle:
+		c.reason = "the grade was cleared by hand"
+		c.advice = "To upload it again"
+	}
+	return c
+}
+
+// identifier returns the argument by which a command finds the student.
+func (u uploadRow) identifier() string {
 	s := u.student
-	e := explanations[u.cause]
-	if u.cause == byHand && u.now.isExcused() {
-		e.reason = "the student is excused"
-	}
-	if u.cause == cleared && p != moodle {
-		e = explanation{reason: "the grade was cleared by hand", advice: "To upload it again", command: replace}
-	}
-	o := omission{
-		Student:  say.Plain(u.grade.Student),
-		Platform: p.name,
-		File:     p.file,
-		Reason:   e.reason,
-		Detail:   say.Plain(r.detailOf(p, u)),
-		Advice:   e.advice,
-		Command:  r.overrideCommand(e.command, cmp.Or(s.Email, s.Number, s.Login, s.Moodle, s.Canvas, u.grade.Student)),
-		cause:    u.cause,
-	}
-	if u.today.graded {
-		o.slug = u.grade.Slug
-	}
-	return o
+	return cmp.Or(s.Email, s.Number, s.Login, s.Moodle, s.Canvas, u.grade.Student)
 }
 
-// overrideCommand returns the command with these arguments for a student, or "" if there are none.
+// overrideCommand returns the command with these arguments, in which student replaces the word STUDENT.
 func (r *Report) overrideCommand(arguments, student string) string {
-	if arguments == "" {
-		return ""
-	}
-	if student != "" {
-		arguments = strings.Replace(arguments, "STUDENT", say.Quote(say.Plain(student)), 1)
-	}
-	return fmt.Sprintf("%s override -r %s %s", say.Grader(), say.Quote(r.Out), arguments) + r.rosterFlag()
-}
-
-// rosterFlag returns the flag -roster with a space before it, if the roster shows the platform's grades.
-func (r *Report) rosterFlag() string {
+	arguments = strings.Replace(arguments, "STUDENT", say.Quote(say.Plain(student)), 1)
+	command := fmt.Sprintf("%s override -r %s %s", say.Grader(), say.Quote(r.Out), arguments)
 	list := r.Roster.List()
-	i := slices.IndexFunc(r.Arguments, func(a string) bool { return strings.HasPrefix(a, "-roster ") })
-	if i >= 0 && (list.Worksheet != nil || list.Gradebook || r.Record != nil && r.Record.Gradebook.ShowsGrades()) {
-		return " " + r.Arguments[i]
+	showsGrades := list.Worksheet != nil || list.Gradebook || r.Record != nil && r.Record.Gradebook.ShowsGrades()
+	if roster := r.argument("-roster"); roster != "" && showsGrades {
+		command += " " + roster
 	}
-	return ""
+	return command
 }
 
-// detailOf returns the values that explain why a student is left out, or "".
-func (r *Report) detailOf(p *platform, u uploadRow) string {
+// detail returns the values that explain why a student is left out, or "".
+func (u uploadRow) detail() string {
 	switch u.cause {
 	case unreadable:
 		return u.grade.Trouble.Text
@@ -275,7 +107,7 @@ func (r *Report) detailOf(p *platform, u uploadRow) string {
 		return cmp.Or(u.today.submission.RejectedTime, "the worksheet shows "+u.now.submittedAt)
 	case byHand, cleared, reopened, notExported:
 		if u.now.Grade != "" {
-			return fmt.Sprintf("%s in %s, %s here", u.now.shown(), p.name, decimal(u.today.grade))
+			return fmt.Sprintf("%s in %s, %s here", u.now.shown(), u.platform.name, decimal(u.today.grade))
 		}
 		if u.today.graded || u.today.decidedByHand {
 			return decimal(u.today.grade) + " here"
@@ -284,84 +116,73 @@ func (r *Report) detailOf(p *platform, u uploadRow) string {
 	return ""
 }
 
-// omissionLines returns the list of omissions for the terminal. Many students with the same reason share their lines.
-func (r *Report) omissionLines(all []omission) (lines []string) {
+// withDetail appends the row's detail to a text.
+func (u uploadRow) withDetail(text string) string {
+	if detail := u.detail(); detail != "" {
+		text += " (" + detail + ")"
+	}
+	return say.Plain(text)
+}
+
+// omissionLines returns the list of omissions for the terminal. Many students with the same reason share a line.
+func (r *Report) omissionLines() (lines []string) {
 	const most = 3 // students with the same reason who have lines of their own
-	for _, p := range []*platform{moodle, canvas} {
-		byReason := make(map[string][]omission)
-		n := 0
-		isUsed := false
-		for _, o := range all {
-			if o.File == p.file {
-				byReason[o.Reason] = append(byReason[o.Reason], o)
-				n++
-				isUsed = o.Platform != ""
-			}
-		}
-		if n > 0 && !isUsed {
+	for _, p := range r.platforms() {
+		groups := r.omissions(p)
+		if n := len(slices.Concat(groups...)); n > 0 && !r.uses(p) {
 			lines = append(lines, fmt.Sprintf("an upload leaves out %d %s:", n, say.Plural(n, "student")))
 		} else if n > 0 {
 			lines = append(lines, fmt.Sprintf("%s leaves out %d %s, whose %s in %s will not change:",
 				p.file, n, say.Plural(n, "student"), say.Plural(n, "grade"), p.name))
 		}
-		for _, reason := range slices.Sorted(maps.Keys(byReason)) {
-			same := byReason[reason]
-			c := same[0].cause
-			if len(same) <= most && c != otherDeadline { // that is one decision
-				for _, o := range same {
-					lines = append(lines, o.line(o.name(), o.Command))
-				}
+		for _, rows := range groups {
+			if len(rows) > most || rows[0].cause == otherDeadline { // that is one decision
+				lines = append(lines, r.omissionLine("STUDENT", rows...))
 				continue
 			}
-			var names []string
-			for _, o := range same {
-				names = append(names, o.name())
+			for _, u := range rows {
+				lines = append(lines, r.omissionLine(u.identifier(), u))
 			}
-			command := r.overrideCommand(explanations[c].command, "STUDENT")
-			lines = append(lines, same[0].line(strings.Join(names, "; "), command))
 		}
 	}
 	return lines
 }
 
-func (o omission) name() string {
-	if o.Detail == "" {
-		return o.Student
+// omissionLine describes rows with the same reason. Its command names student.
+func (r *Report) omissionLine(student string, rows ...uploadRow) string {
+	var names []string
+	for _, u := range rows {
+		names = append(names, u.withDetail(u.grade.Student))
 	}
-	return fmt.Sprintf("%s (%s)", o.Student, o.Detail)
+	c := rows[0].why()
+	return fmt.Sprintf("  %s: %s. %s", strings.Join(names, "; "), c.reason, r.advice(c, student))
 }
 
-func (o omission) line(students, command string) string {
-	return fmt.Sprintf("  %s: %s. %s", students, o.Reason, o.adviceWith(command))
-}
-
-func (o omission) adviceWith(command string) string {
-	if command == "" {
-		return o.Advice
+// advice returns how the staff can remove a cause, with the command for a student.
+func (r *Report) advice(c cause, student string) string {
+	if c.command == "" {
+		return c.advice
 	}
-	return o.Advice + ": " + command
+	return c.advice + ": " + r.overrideCommand(c.command, student)
 }
 
 // Replace decides that the next files for upload include the points of a student, whatever the platform shows now. It
 // returns the student's result. [Report.Class] stores the decision.
 func (r *Report) Replace(grades []*marks.Grade, name string) (*marks.Grade, error) {
-	students, err := r.prepare(grades)
+	i, err := r.findStudent(grades, name)
 	if err != nil {
 		return nil, err
 	}
-	g, err := findStudent(students, name)
-	if err != nil {
-		return nil, err
-	}
+	g := r.results[i]
 	decided := false
 	var refusal error
-	for _, p := range r.platforms(students) {
-		u := r.rowsFor(p, []*marks.Grade{g})[0]
-		switch e := explanations[u.cause]; {
+	for _, p := range r.platforms() {
+		u := r.rowsFor(p)[i]
+		switch {
 		case !u.cause.isListed() && !u.today.keepsComment:
-		case u.cause.isListed() && e.command != replace:
+		case u.cause.isListed() && u.cause.command != replace:
 			refusal = fmt.Errorf("%s cannot include %s, because %s. %s",
-				p.file, say.Plain(g.Student), e.reason, e.advice)
+				p.file, say.Plain(g.Student), u.cause.reason, u.cause.advice)
 		default:
 			before := r.Uploads.of(u.key, u.student)
 			before.Replace = u.now.key()

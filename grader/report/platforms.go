@@ -35,15 +35,22 @@ func (p *platform) key(key string, student people.Person) string {
 
 // platforms returns the platforms for which the report writes grades. Canvas can find students by any identifier, so it
 // is the default.
-func (r *Report) platforms(students []*marks.Grade) (used []*platform) {
-	inMoodle := r.gradebook().Worksheet != nil || slices.ContainsFunc(students, isFromMoodle)
-	if inMoodle {
+func (r *Report) platforms() (used []*platform) {
+	if r.uses(moodle) {
 		used = append(used, moodle)
 	}
-	if !inMoodle || slices.ContainsFunc(students, isFromCanvas) {
+	if used == nil || r.uses(canvas) {
 		used = append(used, canvas)
 	}
 	return used
+}
+
+// uses reports whether the roster or the export shows that the class uses a platform.
+func (r *Report) uses(p *platform) bool {
+	if p == moodle {
+		return r.gradebook().Worksheet != nil || slices.ContainsFunc(r.results, isFromMoodle)
+	}
+	return slices.ContainsFunc(r.results, isFromCanvas)
 }
 
 func isFromMoodle(g *marks.Grade) bool {
@@ -55,84 +62,68 @@ func isFromCanvas(g *marks.Grade) bool { return record.PersonOf(g).Canvas != "" 
 
 // An uploadRow is a student in the file for a platform, or one who is left out.
 type uploadRow struct {
-	grade   *marks.Grade // the student's result
-	student people.Person
-	key     string         // of the history
-	now     gradebookEntry // what the platform shows
-	before  history        // what earlier uploads contained
-	today   result         // what this upload would contain
-	cause   cause          // why the student is left out, or noCause
+	platform *platform
+	grade    *marks.Grade // the student's result
+	student  people.Person
+	key      string         // of the history
+	now      gradebookEntry // what the platform shows
+	before   history        // what earlier uploads contained
+	today    result         // what this upload would contain
+	cause    cause          // why the student is left out, or noCause
 }
 
-// studentOf returns the identifiers of the student of a result, and always a name.
-func studentOf(g *marks.Grade) people.Person {
-	p := record.PersonOf(g)
-	p.Name = cmp.Or(p.Name, g.Student)
-	return p
-}
-
-// rowsFor decides about the row of each student.
-func (r *Report) rowsFor(p *platform, students []*marks.Grade) []uploadRow {
-	book := r.gradebook()
-	common := r.entryForAll(p, book)
-	rows := make([]uploadRow, len(students))
-	for i, g := range students {
-		u := uploadRow{grade: g, student: studentOf(g)}
-		if s := r.studentByResult[g]; s != nil {
-			u.key = p.key(s.Key, u.student)
-		}
-		if known := r.Uploads.find(u.key); known != nil {
+// rowsFor decides about the row of each student, in the order of r.results.
+func (r *Report) rowsFor(p *platform) (rows []uploadRow) {
+	entries := r.entries(p)
+	for i, s := range r.newRecord.Students {
+		u := uploadRow{platform: p, grade: r.results[i], student: s.Identity(), key: p.key(s.Key, s.Person), now: entries[i]}
+		if known := r.Uploads.all.Histories[u.key]; known != nil {
 			u.before = *known
 		}
-		if shown, found := book.Entry(u.student); found {
-			u.now = common.with(shown, p, book)
-		}
 		u.now.remember(u.before)
-		u.today = r.resultOf(p, u, book)
+		u.today = r.resultOf(u, s)
 		u.today.keepsComment = u.before.Replace != u.now.key() && u.now.hasCommentByHand(u.before, u.today)
 		u.cause = decide(u.now, u.before, u.today)
-		rows[i] = u
+		rows = append(rows, u)
 	}
 	return rows
 }
 
-// writtenFor returns the rows that the file for a platform contains.
-func (r *Report) writtenFor(p *platform, students []*marks.Grade) []uploadRow {
-	return slices.DeleteFunc(r.rowsFor(p, students), func(u uploadRow) bool { return u.cause != noCause })
+// rowsWith returns the rows with a cause. The file for the platform contains the rows with noCause.
+func (r *Report) rowsWith(p *platform, c cause) []uploadRow {
+	return slices.DeleteFunc(r.rowsFor(p), func(u uploadRow) bool { return u.cause != c })
 }
 
-// showsGradesOf reports whether a gradebook shows the grades on a platform.
-func showsGradesOf(p *platform, book *record.Gradebook) bool {
-	return book.ShowsGrades() && (p == moodle) == (book.Worksheet != nil)
-}
-
-// entryForAll returns the fields that all entries of a gradebook have in common.
-func (r *Report) entryForAll(p *platform, book *record.Gradebook) gradebookEntry {
-	e := gradebookEntry{savedAt: book.FirstSavedAt, showsSubmissions: book.Times}
-	if !showsGradesOf(p, book) {
-		return e
-	}
-	e.isCurrent = p != moodle || r.Uploads == nil || !book.Latest().Before(r.Uploads.all.Latest)
-	if p == moodle {
-		e.showsComments = book.Worksheet.Feedback != ""
-		e.usesScale = book.Worksheet.Scale
+// entries returns what the gradebook shows about each student on a platform.
+func (r *Report) entries(p *platform) []gradebookEntry {
+	book := r.gradebook()
+	showsGrades := book.ShowsGrades() && (p == moodle) == (book.Worksheet != nil)
+	common := gradebookEntry{savedAt: book.FirstSavedAt, showsSubmissions: book.Times, isCurrent: showsGrades}
+	if showsGrades && p == moodle {
+		common.isCurrent = !book.Latest().Before(r.Uploads.all.Latest)
+		common.showsComments = book.Worksheet.Feedback != ""
+		common.usesScale = book.Worksheet.Scale
 	}
 	for _, shown := range book.Entries {
-		e.decimals = max(e.decimals, decimalsOf(shown.Grade)) // a spreadsheet removes zeros at the end
+		common.decimals = max(common.decimals, decimalsOf(shown.Grade)) // a spreadsheet removes zeros at the end
 	}
-	return e
-}
-
-// with returns the entry with the fields of one student.
-func (e gradebookEntry) with(shown record.Entry, p *platform, book *record.Gradebook) gradebookEntry {
-	e.submitted = shown.Submitted
-	e.submittedAt = shown.SubmittedAt
-	e.reopened = shown.Reopened
-	if showsGradesOf(p, book) {
-		e.entry = entry{Grade: shown.Grade, Comment: shown.Comment, Text: shown.Text, At: shown.GradedAt}
-		e.frozen = shown.Frozen
+	entries := make([]gradebookEntry, len(r.results))
+	for i, s := range r.newRecord.Students {
+		shown, found := book.Entry(s.Person)
+		if !found {
+			continue
+		}
+		e := common
+		e.submitted = shown.Submitted
+		e.submittedAt = shown.SubmittedAt
+		e.reopened = shown.Reopened
+		if showsGrades {
+			e.entry = entry{Grade: shown.Grade, Comment: shown.Comment, Text: shown.Text, At: shown.GradedAt}
+			e.frozen = shown.Frozen
+		}
+		entries[i] = e
 	}
-	return e
+	return entries
 }
 
 // remember adds what earlier rosters have shown.
@@ -154,8 +145,8 @@ func decimalsOf(grade string) int {
 }
 
 // resultOf returns what the report would upload for the student of a row.
-func (r *Report) resultOf(p *platform, u uploadRow, book *record.Gradebook) result {
-	g := u.grade
+func (r *Report) resultOf(u uploadRow, student *record.Student) result {
+	p, g := u.platform, u.grade
 	today := result{
 		obstacle:       r.obstacleIn(p, g),
 		graded:         decision.Submitted(g),
@@ -164,16 +155,12 @@ func (r *Report) resultOf(p *platform, u uploadRow, book *record.Gradebook) resu
 		exportComplete: r.Complete,
 	}
 	if u.now.showsSubmissions {
-		today.asOf = book.SavedAt
+		today.asOf = r.gradebook().SavedAt
 	}
 	today.asOf = today.asOf.Add(-r.Lab.Late.Grace)
 	today.grade, today.maxGrade = p.points(r, g)
-	if p == moodle && book.Sheet().Feedback != "" {
+	if p == moodle && r.gradebook().Sheet().Feedback != "" {
 		today.comment = r.commentFor(g)
-	}
-	student := r.studentByResult[g]
-	if student == nil {
-		return today
 	}
 	today.basis = r.newRecord.BasisOf(g)
 	if g.Points == 0 {
@@ -198,13 +185,13 @@ func (r *Report) resultOf(p *platform, u uploadRow, book *record.Gradebook) resu
 }
 
 // recordUploads adds today's rows to the uploads of the report, with what the roster shows, and stores them.
-func (r *Report) recordUploads(students []*marks.Grade) error {
+func (r *Report) recordUploads() error {
 	r.Uploads.all.Earlier = r.Uploads.lastWritten()
-	for _, p := range r.platforms(students) {
-		if err := r.observe(p, students); err != nil {
+	for _, p := range r.platforms() {
+		if err := r.observe(p); err != nil {
 			return err
 		}
-		for _, u := range r.rowsFor(p, students) {
+		for _, u := range r.rowsFor(p) {
 			if u.cause.isListed() {
 				continue
 			}
@@ -221,8 +208,8 @@ func (r *Report) recordUploads(students []*marks.Grade) error {
 }
 
 // observe updates the histories of the students from the roster and from today's results.
-func (r *Report) observe(p *platform, students []*marks.Grade) error {
-	for _, u := range r.rowsFor(p, students) {
+func (r *Report) observe(p *platform) error {
+	for _, u := range r.rowsFor(p) {
 		if p == moodle && u.student.Moodle == "" {
 			continue
 		}

@@ -3,6 +3,7 @@
 package report
 
 import (
+	"errors"
 	"io"
 	"os"
 	"path/filepath"
@@ -80,26 +81,17 @@ type Report struct {
 	UploadLimit      int  // the largest file that Moodle accepts, in MB; 0 if it is not known
 	DespiteReference bool // the files for upload are written even if the reference has failed
 
-	pagesWritten   map[string]bool // the students, by Slug, whose pages this report has written
-	omitted        []omission      // the rows that the files for the platforms leave out
-	noEffectLines  []string        // decisions and cells of the roster that have no effect
-	inheritedLines []string        // decisions that were made for earlier files
+	pagesWritten  map[string]bool // the students, by Slug, whose pages this report has written
+	omitted       [][]uploadRow   // the rows that the files for the platforms leave out; see omissions
+	noEffectLines []string        // decisions and cells of the roster that have no effect
 
-	// newRecord is the record that Class writes. It is nil until the method students has run.
-	newRecord *record.Record
+	// The method prepare sets the overrides, and the record that Class writes.
+	overrides []decision.Override
+	newRecord record.Record
 
 	// results holds a result for each student.
 	// Invariant: results[i] belongs to newRecord.Students[i].
 	results []*marks.Grade
-
-	// studentByResult maps each element of results to its student in newRecord.
-	studentByResult map[*marks.Grade]*record.Student
-
-	// absent holds the elements of results for which no submission was found, in the same order.
-	absent []*marks.Grade
-
-	// inDoubt is the set of submissions, by Slug, whose pages must not be uploaded yet.
-	inDoubt map[string]bool
 
 	// submissions holds a result for each submission. A group has one element here, and several in results.
 	submissions []*marks.Grade
@@ -110,83 +102,72 @@ type Report struct {
 
 // Class writes the pages and files about the whole class.
 func (r *Report) Class(grades []*marks.Grade) error {
-	students, err := r.prepare(grades)
-	if err != nil {
+	if err := r.prepare(grades); err != nil {
 		return err
 	}
-	r.newRecord.Compare(r.Record, r.Lab, students, time.Now())
-	if err := r.writeFormats(classFormats, students); err != nil {
+	r.newRecord.Compare(r.Record, r.Lab, r.results, time.Now())
+	if err := errors.Join(r.writeReference(), r.writeFormats(classFormats)); err != nil {
 		return err
 	}
-	uploads, err := r.uploads(students)
+	uploads, err := r.uploads()
 	if err != nil {
 		return err
 	}
 	if err := r.newRecord.Write(r.Out); err != nil {
 		return err
 	}
-	r.Record = r.newRecord
+	r.Record = new(r.newRecord)
 	return r.classPages(grades, uploads)
 }
 
-// prepare applies the decisions to the results, and returns a result for each student. It writes no grades.
-func (r *Report) prepare(grades []*marks.Grade) ([]*marks.Grade, error) {
-	overrides, err := decision.ReadOverrides(r.Out) // there may be new ones
-	if err != nil {
-		return nil, err
+// prepare applies the decisions to the results, and finds the result of each student. It writes no grades.
+func (r *Report) prepare(grades []*marks.Grade) (err error) {
+	if r.overrides, err = decision.ReadOverrides(r.Out); err != nil { // there may be new ones
+		return err
 	}
 	for _, g := range grades {
-		decision.Apply(g, overrides)
+		decision.Apply(g, r.overrides)
 	}
-	students, err := r.students(grades)
-	if err != nil {
-		return nil, err
+	if err := r.assignResults(grades); err != nil {
+		return err
 	}
-	if err := r.disclose(grades); err != nil {
-		return nil, err
-	}
-	return students, r.reference()
-}
-
-// disclose computes what the students may see of the results of the class.
-func (r *Report) disclose(grades []*marks.Grade) (err error) {
 	r.disclosed = make(map[string]*marks.Grade)
 	for _, g := range grades {
 		if r.disclosed[g.Slug], err = r.disclosure().ForStudent(g); err != nil {
 			return err
 		}
 	}
+	if file := filepath.Join(r.Out, referenceFile); r.Reference == nil && disk.Exists(file) {
+		return disk.ReadJSON(file, &r.Reference)
+	}
 	return nil
 }
 
 // uploads writes the files for the platforms, unless they are withheld, and returns them.
-func (r *Report) uploads(students []*marks.Grade) ([]classFormat, error) {
+func (r *Report) uploads() ([]classFormat, error) {
 	if r.Withheld() != nil {
 		return nil, r.withholdUploads()
 	}
 	if err := os.RemoveAll(filepath.Join(r.Out, earlierUploads)); err != nil {
 		return nil, err
 	}
-	if err := r.recordUploads(students); err != nil {
+	if err := r.recordUploads(); err != nil {
 		return nil, err
 	}
-	r.omitted = r.omissions(students)
-	r.inDoubt = make(map[string]bool)
-	for _, o := range r.omitted {
-		if o.slug != "" && (o.cause == unexplained || o.cause == otherDeadline) {
-			r.inDoubt[o.slug] = true
-		}
+	r.omitted = nil
+	for _, p := range r.platforms() {
+		r.omitted = append(r.omitted, r.omissions(p)...)
 	}
-	if err := r.writeFormats(uploadFormats, students); err != nil {
+	if err := r.writeFormats(uploadFormats); err != nil {
 		return nil, err
 	}
-	feedback, err := r.feedback(students)
+	feedback, err := r.feedback()
 	return slices.Concat(uploadFormats, feedback), err
 }
 
-func (r *Report) writeFormats(formats []classFormat, students []*marks.Grade) error {
+func (r *Report) writeFormats(formats []classFormat) error {
 	for _, f := range formats {
-		write := func(w io.Writer) error { return f.write(w, r, students) }
+		write := func(w io.Writer) error { return f.write(w, r) }
 		if err := disk.Create(filepath.Join(r.Out, f.Name), write); err != nil {
 			return err
 		}

@@ -3,7 +3,6 @@ package report
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strconv"
 	"time"
 
@@ -32,13 +31,12 @@ type Standing struct {
 
 // Standings returns the points of each student, as grades.csv lists them. It writes nothing.
 func (r *Report) Standings(grades []*marks.Grade) ([]Standing, error) {
-	students, err := r.prepare(grades)
-	if err != nil {
+	if err := r.prepare(grades); err != nil {
 		return nil, err
 	}
-	all := make([]Standing, len(students))
-	for i, g := range students {
-		recorded := r.studentByResult[g]
+	all := make([]Standing, len(r.results))
+	for i, g := range r.results {
+		recorded := r.newRecord.Students[i]
 		all[i] = Standing{
 			Student:  g.Student,
 			Person:   recorded.Identity(),
@@ -56,10 +54,10 @@ func (r *Report) Standings(grades []*marks.Grade) ([]Standing, error) {
 			all[i].Deducted += g.Corrected.Points
 		}
 	}
-	for _, p := range r.platforms(students) {
-		for i, u := range r.rowsFor(p, students) {
+	for _, p := range r.platforms() {
+		for i, u := range r.rowsFor(p) {
 			if all[i].ByHand == nil {
-				r.addDoubts(&all[i], p, u)
+				r.addDoubts(&all[i], u)
 			}
 		}
 	}
@@ -67,7 +65,7 @@ func (r *Report) Standings(grades []*marks.Grade) ([]Standing, error) {
 }
 
 // addDoubts adds the reasons to leave a student out of an upload that also concern the course grade.
-func (r *Report) addDoubts(s *Standing, p *platform, u uploadRow) {
+func (r *Report) addDoubts(s *Standing, u uploadRow) {
 	// Obstacles to the upload itself do not matter here.
 	u.today.obstacle = r.obstacleIn(nil, u.grade)
 	if !u.today.graded {
@@ -83,7 +81,7 @@ func (r *Report) addDoubts(s *Standing, p *platform, u uploadRow) {
 	}
 	u.cause = decide(u.now, u.before, u.today)
 	if u.today.graded && (u.cause == reopened || u.cause == newTime) {
-		s.Note = r.describe(p, u)
+		s.Note = r.describe(u)
 		u.before.Accepted = u.now.attemptKey(u.today)
 		u.cause = decide(u.now, u.before, u.today)
 	}
@@ -94,7 +92,7 @@ func (r *Report) addDoubts(s *Standing, p *platform, u uploadRow) {
 	case u.cause == byHand && err == nil:
 		most := float64(maximum(u.grade))
 		s.ByHand = new(grade * most / cmp.Or(u.today.maxGrade, r.gradebook().Points, most, 1))
-		s.Note = fmt.Sprintf("graded by hand (%s), which counts as it stands", r.detailOf(p, u))
+		s.Note = fmt.Sprintf("graded by hand (%s), which counts as it stands", u.detail())
 		s.Deducted = 0
 		s.Missing = false
 		s.Open = ""
@@ -103,21 +101,17 @@ func (r *Report) addDoubts(s *Standing, p *platform, u uploadRow) {
 			s.Open = cmp.Or(s.Open, r.referenceFailed())
 		}
 	default:
-		s.Open = r.describe(p, u)
+		s.Open = r.describe(u)
 	}
 }
 
 // describe returns the reason why a student is left out, and the way to settle it.
-func (r *Report) describe(p *platform, u uploadRow) string {
-	o := r.omissionOf(p, u)
-	text := o.Reason
+func (r *Report) describe(u uploadRow) string {
+	c := u.why()
 	if u.cause == byHand {
-		text = "the grade by hand is not a number"
+		c.reason = "the grade by hand is not a number"
 	}
-	if o.Detail != "" {
-		text += fmt.Sprintf(" (%s)", o.Detail)
-	}
-	return text + ". " + o.adviceWith(o.Command)
+	return u.withDetail(c.reason) + ". " + r.advice(c, u.identifier())
 }
 
 // Unseen returns a line if the platform's grades may have been changed by hand since the report last saw them, or "".
@@ -127,7 +121,7 @@ func (r *Report) Unseen() string { return r.unseenSince(r.Uploads.lastWritten())
 // unseenSince is like Unseen for grades that were written at a time.
 func (r *Report) unseenSince(written time.Time) string {
 	book := r.gradebook()
-	isUsed := book.Worksheet != nil || slices.ContainsFunc(r.results, isFromMoodle) || slices.ContainsFunc(r.results, isFromCanvas)
+	isUsed := r.uses(moodle) || r.uses(canvas)
 	if !isUsed || written.IsZero() || book.ShowsGrades() && !written.After(book.FirstSavedAt) {
 		return ""
 	}

@@ -16,58 +16,48 @@ import (
 	"distlabs/grader/say"
 )
 
-// students returns a result for each student of the class, including the students without a submission, and applies the
-// overrides for them.
-func (r *Report) students(grades []*marks.Grade) ([]*marks.Grade, error) {
-	overrides, err := decision.ReadOverrides(r.Out)
-	if err != nil {
-		return nil, err
-	}
+// assignResults sets a result for each student of the class, including the students without a submission, and applies
+// the overrides for them.
+func (r *Report) assignResults(grades []*marks.Grade) (err error) {
 	if r.Uploads == nil {
 		if r.Uploads, err = ReadUploads(r.Out); err != nil {
-			return nil, err
+			return err
 		}
 		if r.Moodle != nil && !disk.Exists(filepath.Join(r.Out, uploadsFile)) {
 			r.Uploads.importMoodle(r.Moodle)
 		}
 	}
-	r.Lab = decision.Counting(r.Lab, overrides)
+	r.Lab = decision.Counting(r.Lab, r.overrides)
 	if err := r.decideRecord(grades); err != nil {
-		return nil, err
+		return err
 	}
-	for _, rec := range []*record.Record{cmp.Or(r.Record, r.newRecord), r.newRecord} {
+	for _, rec := range []*record.Record{cmp.Or(r.Record, &r.newRecord), &r.newRecord} {
 		r.Uploads.importKeys(moodle, rec)
 		r.Uploads.importKeys(canvas, rec)
 	}
 	r.newRecord.Name(grades)
-	students := r.newRecord.Results(r.Lab, grades)
-	r.studentByResult = make(map[*marks.Grade]*record.Student)
-	r.absent = nil
-	for i, g := range students {
-		r.studentByResult[g] = r.newRecord.Students[i]
+	r.submissions = grades
+	r.results = r.newRecord.Results(r.Lab, grades)
+	for _, g := range r.results {
 		if decision.Absent(g) {
-			decision.ApplyToAbsent(g, overrides)
-			r.absent = append(r.absent, g)
+			decision.ApplyToAbsent(g, r.overrides)
 		}
 	}
-	r.results = students
-	r.submissions = grades
-	for _, o := range overrides {
+	for _, o := range r.overrides {
 		if r.IsOrphan(o) {
 			r.noEffectLines = append(r.noEffectLines, fmt.Sprintf("the decision about %s for %s has no effect, because the "+
 				"student has left the report, or has another submission than at that time. To remove it: %s",
 				o.Test, say.Plain(o.Student), r.overrideCommand("STUDENT "+o.Test+" -undo", o.Student)))
 		}
 	}
-	r.inheritedLines = r.inheritedDecisions(overrides, grades)
-	return students, nil
+	return nil
 }
 
 // inheritedDecisions returns lines about the overrides that change the points of files for which they were not made.
-func (r *Report) inheritedDecisions(all []decision.Override, grades []*marks.Grade) (lines []string) {
-	for _, g := range grades {
+func (r *Report) inheritedDecisions() (lines []string) {
+	for _, g := range r.submissions {
 		changedAt := r.newRecord.Submissions[record.Key(g)].ChangedAt
-		for _, o := range all {
+		for _, o := range r.overrides {
 			if !o.Of(g) || !o.When.Before(changedAt) {
 				continue
 			}
@@ -90,13 +80,15 @@ func (r *Report) decideRecord(grades []*marks.Grade) (err error) {
 	}
 	r.noEffectLines = nil
 	if r.Opened && r.Record != nil {
-		r.newRecord = r.Record.Clone()
+		r.newRecord = *r.Record.Clone()
 		if r.Roster != nil {
 			r.noEffectLines = r.newRecord.Add(r.Roster, r.Lab, grades, r.Dates)
 		}
 		return nil
 	}
-	if r.newRecord, err = record.Match(r.Roster, r.Lab, grades, r.Dates); err != nil {
+	matched, err := record.Match(r.Roster, r.Lab, grades, r.Dates)
+	r.newRecord = *matched
+	if err != nil {
 		r.noEffectLines = []string{err.Error()} // the deadlines concerned are open
 	}
 	maps.Copy(r.newRecord.Submissions, r.Submissions)
@@ -110,12 +102,7 @@ func (r *Report) decideRecord(grades []*marks.Grade) (err error) {
 }
 
 // gradebook returns what the platform showed.
-func (r *Report) gradebook() *record.Gradebook {
-	if r.newRecord == nil {
-		return new(record.GradebookOf(r.Roster, r.Lab))
-	}
-	return &r.newRecord.Gradebook
-}
+func (r *Report) gradebook() *record.Gradebook { return &r.newRecord.Gradebook }
 
 // Changes returns lines about the points that changed when the report was last written, with the causes.
 func (r *Report) Changes() (lines []string) {
@@ -139,34 +126,34 @@ func (r *Report) IsOrphan(o decision.Override) bool {
 
 // FindStudent returns the result of one student of the class, who may be a member of a group or have no submission.
 func (r *Report) FindStudent(grades []*marks.Grade, name string) (*marks.Grade, error) {
-	students, err := r.students(grades)
+	i, err := r.findStudent(grades, name)
 	if err != nil {
 		return nil, err
 	}
-	g, err := findStudent(students, name)
-	if err == nil && r.studentByResult[g].Alike != nil {
+	if r.newRecord.Students[i].Alike != nil {
 		return nil, fmt.Errorf("this report is from an earlier version, and does not show which submission belongs to "+
 			"%s: name the submission instead", say.Plain(name))
 	}
-	return g, err
+	return r.results[i], nil
 }
 
-func findStudent(students []*marks.Grade, name string) (*marks.Grade, error) {
-	teams := make([]people.Team, len(students))
-	for i, g := range students {
-		teams[i] = people.Team{Names: []string{g.Student}, People: []people.Person{record.PersonOf(g)}}
+// findStudent prepares the report, and returns the index of a student in r.results.
+func (r *Report) findStudent(grades []*marks.Grade, name string) (int, error) {
+	if err := r.prepare(grades); err != nil {
+		return 0, err
 	}
+	teams := record.Teams(r.newRecord.Students)
 	found := people.Find(people.Row{Who: name}, teams)
 	switch len(found) {
 	case 0:
-		return nil, fmt.Errorf("there is no %s in this report", say.Plain(name))
+		return 0, fmt.Errorf("there is no %s in this report", say.Plain(name))
 	case 1:
-		return students[found[0]], nil
+		return found[0], nil
 	}
 	var names []string
 	for _, i := range found {
 		names = append(names, say.Plain(teams[i].String()))
 	}
-	return nil, fmt.Errorf("%s can be any of these: %s; name the student by a number or an address",
+	return 0, fmt.Errorf("%s can be any of these: %s; name the student by a number or an address",
 		say.Plain(name), strings.Join(names, "; "))
 }

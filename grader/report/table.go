@@ -110,10 +110,11 @@ func newStudentTable(v *ClassView) *studentTable {
 	for _, a := range v.Unclear {
 		t.Rows = append(t.Rows, t.rowWithout(a.Student, statusUnclear, marks.Broken))
 	}
+	absent := slices.DeleteFunc(slices.Clone(v.Report.results), func(g *marks.Grade) bool { return !decision.Absent(g) })
 	for i, a := range v.Absent {
 		row := t.rowWithout(a.Student, statusAbsent, marks.Skipped)
-		if results := v.Report.absent; i < len(results) && results[i].DecidedByHand() > 0 {
-			t.addDecided(row, results[i])
+		if absent[i].DecidedByHand() > 0 {
+			t.addDecided(row, absent[i])
 		}
 		t.Rows = append(t.Rows, row)
 	}

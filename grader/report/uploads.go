@@ -106,17 +106,9 @@ func (u *Uploads) Forget(student people.Person) {
 	maps.DeleteFunc(u.all.Histories, func(_ string, r *history) bool { return r.Student.Is(student) })
 }
 
-// find returns the history with a key, or nil.
-func (u *Uploads) find(key string) *history {
-	if u == nil {
-		return nil
-	}
-	return u.all.Histories[key]
-}
-
 // of returns the history with a key, which may be new.
 func (u *Uploads) of(key string, student people.Person) *history {
-	r := cmp.Or(u.find(key), new(history))
+	r := cmp.Or(u.all.Histories[key], new(history))
 	r.Student = student.Merge(r.Student)
 	u.all.Histories[key] = r
 	return r

@@ -106,7 +106,7 @@ func (u *Uploads) importKeys(p *platform, rec *record.Record) {
 		if h.Rows != nil && h.Basis == nil && rec.WrittenAt.IsZero() && s.Basis != (record.Basis{}) {
 			h.Basis = new(s.Basis) // the record was derived from the old report
 		}
-		if key := p.key(s.Key, h.Student); u.find(key) == nil {
+		if key := p.key(s.Key, h.Student); u.all.Histories[key] == nil {
 			u.all.Histories[key] = h
 		}
 		delete(u.all.Histories, keys[link.Old])
@@ -125,7 +125,7 @@ func (u *Uploads) importEarlier(out string) error {
 		return err
 	}
 	for _, row := range list.Rows {
-		if r := u.find("moodle " + row.Moodle); r != nil {
+		if r := u.all.Histories["moodle "+row.Moodle]; r != nil {
 			r.Student = row.Person
 			r.Comments = record.CommentDigests(row.Comment)
 		}
@@ -193,11 +193,7 @@ func (r *Report) completeImported(p *platform, before *history, g *marks.Grade) 
 	if !decision.Submitted(g) {
 		return nil
 	}
-	all, err := decision.ReadOverrides(r.Out)
-	if err != nil {
-		return err
-	}
-	all = slices.DeleteFunc(all, func(o decision.Override) bool { return !o.Everybody && o.ID != g.ID })
+	all := slices.DeleteFunc(slices.Clone(r.overrides), func(o decision.Override) bool { return !o.Everybody && o.ID != g.ID })
 	card, err := json.Marshal(g)
 	if err != nil {
 		return err
@@ -207,11 +203,11 @@ func (r *Report) completeImported(p *platform, before *history, g *marks.Grade) 
 		cards = append(cards, uncorrected)
 	}
 	for _, card := range cards {
+		then := new(marks.Grade)
+		if err := json.Unmarshal(card, then); err != nil {
+			return err
+		}
 		for n := range len(all) + 1 {
-			then := new(marks.Grade)
-			if err := json.Unmarshal(card, then); err != nil {
-				return err
-			}
 			decision.Apply(then, all[:n])
 			shown, err := r.disclosure().ForStudent(then)
 			if err != nil {

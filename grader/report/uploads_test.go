@@ -52,12 +52,11 @@ func (c *moodleClass) write() string {
 		g.People = []people.Person{{Name: name}}
 		grades = append(grades, g)
 	}
-	students, err := r.students(grades)
-	require.NoError(c, err)
-	require.NoError(c, r.recordUploads(students))
-	require.NoError(c, r.writeFormats(uploadFormats, students))
+	require.NoError(c, r.assignResults(grades))
+	require.NoError(c, r.recordUploads())
+	require.NoError(c, r.writeFormats(uploadFormats))
 	reporttest.MoodleTakes(c.T, readFile(c.T, c.out, "moodle.csv"))
-	return strings.Join(r.omissionLines(r.omissions(students)), "\n")
+	return strings.Join(r.omissionLines(), "\n")
 }
 
 func (c *moodleClass) upload() {

@@ -72,24 +72,12 @@ func (r *Report) Withheld() error {
 
 // withholdUploads moves the files for upload of an earlier grading aside, so that they are not taken for today's.
 func (r *Report) withholdUploads() error {
-	names := []string{moreFeedback}
-	for _, f := range uploadFormats {
-		names = append(names, f.Name)
-	}
-	for _, f := range feedbackFormats {
-		names = append(names, f.Name)
-	}
-	names = slices.DeleteFunc(names, func(name string) bool { return !disk.Exists(filepath.Join(r.Out, name)) })
 	if err := r.Uploads.Write(r.Out); err != nil { // the earlier files may have been uploaded
 		return err
 	}
-	if len(names) == 0 {
+	if !slices.ContainsFunc(uploadFiles(), func(name string) bool { return disk.Exists(filepath.Join(r.Out, name)) }) {
 		return nil
 	}
 	aside := filepath.Join(r.Out, earlierUploads)
-	err := errors.Join(os.RemoveAll(aside), os.Mkdir(aside, 0o755))
-	for _, name := range names {
-		err = errors.Join(err, os.Rename(filepath.Join(r.Out, name), filepath.Join(aside, name)))
-	}
-	return err
+	return errors.Join(os.RemoveAll(aside), moveFiles(r.Out, aside, uploadFiles()))
 }

@@ -204,15 +204,9 @@ func (r *Record) KeepClass(earlier *Record) {
 // Find returns the recorded identities of the students who match a name or an identifier. If no student in the report
 // matches, it searches the students who have left the report.
 func (r *Record) Find(who string) (found []people.Person) {
-	var all []people.Team
-	for _, s := range r.Students {
-		all = append(all, s.team())
-	}
+	all := Teams(r.Students)
 	if len(people.Find(people.Row{Who: who}, all)) == 0 {
-		all = nil
-		for _, s := range r.Former {
-			all = append(all, s.team())
-		}
+		all = Teams(r.Former)
 		for _, c := range r.Changes {
 			all = append(all, people.Team{Names: []string{c.Student}, People: []people.Person{c.Person}})
 		}

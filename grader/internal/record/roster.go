@@ -30,10 +30,7 @@ func rosterDigest(roster *decision.Roster) string {
 // names and identifiers, not the submissions that the rows name.
 func (r *Record) Join(rows []people.Row) []*Student {
 	listed := slices.DeleteFunc(slices.Clone(r.Students), func(s *Student) bool { return !s.Listed })
-	teams := make([]people.Team, len(listed))
-	for i, s := range listed {
-		teams[i] = s.team()
-	}
+	teams := Teams(listed)
 	index := people.NewIndex(teams)
 	now := make([]people.Person, len(rows))
 	for i, row := range rows {

@@ -67,6 +67,14 @@ func (s *Student) Identity() people.Person {
 	return p
 }
 
+// Teams returns a team for each student, so that a name or an identifier can find the student.
+func Teams(students []*Student) (all []people.Team) {
+	for _, s := range students {
+		all = append(all, s.team())
+	}
+	return all
+}
+
 func (s *Student) team() people.Team {
 	return people.Team{Names: []string{s.Name}, People: []people.Person{s.Person}}
 }
