@@ -6,6 +6,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/aymanbagabas/go-udiff/lcs"
+
 	"distlabs/grader/disk"
 	"distlabs/grader/marks"
 )
@@ -34,41 +36,16 @@ const CorrectionsFile = "corrections.json"
 func Changes(name string, own, corrected []byte) (lines []string) {
 	const most, longest = 40, 2000
 	a, b := LinesOf(own), LinesOf(corrected)
-	same := 0
-	for same < min(len(a), len(b)) && a[same] == b[same] {
-		same++
+	for _, d := range lcs.DiffLines(a, b) {
+		for i := d.Start; i < d.End; i++ {
+			lines = append(lines, fmt.Sprintf("- %s:%d: %s", name, i+1, a[i]))
+		}
+		for i := d.ReplStart; i < d.ReplEnd; i++ {
+			lines = append(lines, fmt.Sprintf("+ %s:%d: %s", name, i+1, b[i]))
+		}
 	}
-	a, b = a[same:], b[same:]
-	for len(a) > 0 && len(b) > 0 && a[len(a)-1] == b[len(b)-1] {
-		a = a[:len(a)-1]
-		b = b[:len(b)-1]
-	}
-	if max(len(a), len(b)) > longest {
+	if len(lines) > longest {
 		return []string{fmt.Sprintf("%s differs in many lines", name)}
-	}
-	common := make([][]int, len(a)+1) // the length of the longest common subsequence of a[i:] and b[j:]
-	for i := range common {
-		common[i] = make([]int, len(b)+1)
-	}
-	for i := len(a) - 1; i >= 0; i-- {
-		for j := len(b) - 1; j >= 0; j-- {
-			if common[i][j] = max(common[i+1][j], common[i][j+1]); a[i] == b[j] {
-				common[i][j] = common[i+1][j+1] + 1
-			}
-		}
-	}
-	for i, j := 0, 0; i < len(a) || j < len(b); {
-		switch {
-		case i < len(a) && j < len(b) && a[i] == b[j]:
-			i++
-			j++
-		case i < len(a) && (j == len(b) || common[i+1][j] >= common[i][j+1]):
-			lines = append(lines, fmt.Sprintf("- %s:%d: %s", name, same+i+1, a[i]))
-			i++
-		default:
-			lines = append(lines, fmt.Sprintf("+ %s:%d: %s", name, same+j+1, b[j]))
-			j++
-		}
 	}
 	if more := len(lines) - most; more > 0 {
 		lines = append(lines[:most], fmt.Sprintf("… and %d more", more))
