@@ -42,9 +42,6 @@ func NameOf(g *marks.Grade) string {
 func (r *Roster) Members(all []people.Team) [][]people.Person {
 	members := make([][]people.Person, len(all))
 	known := make([][]int, len(all))
-	if r == nil {
-		return members
-	}
 	places, _ := r.Places(all)
 	for _, place := range places {
 		if place.Of >= 0 {
@@ -67,11 +64,7 @@ func (r *Roster) Members(all []people.Team) [][]people.Person {
 
 // Name sets the field Roster of each result whose students are on the roster.
 func (r *Roster) Name(grades []*marks.Grade) {
-	all := make([]people.Team, len(grades))
-	for i, g := range grades {
-		all[i] = TeamOf(g)
-	}
-	for i, members := range r.Members(all) {
+	for i, members := range r.Members(TeamsOf(grades)) {
 		if members != nil {
 			grades[i].Roster = members
 		}
@@ -84,7 +77,7 @@ func (r *Roster) Times(all []people.Team, zone *time.Location) map[int]time.Time
 	times := make(map[int]time.Time)
 	places, _ := r.Places(all)
 	for i, place := range places {
-		if at := r.list.Rows[i].Submitted(zone); place.Of >= 0 && at.After(times[place.Of]) {
+		if at := r.List().Rows[i].Submitted(zone); place.Of >= 0 && at.After(times[place.Of]) {
 			times[place.Of] = at
 		}
 	}
@@ -93,7 +86,7 @@ func (r *Roster) Times(all []people.Team, zone *time.Location) map[int]time.Time
 
 // Extended returns a line for each student with an extension in Moodle's grading worksheet: "NAME until TIME".
 func (r *Roster) Extended(zone *time.Location) (students []string) {
-	for _, row := range r.list.Rows {
+	for _, row := range r.List().Rows {
 		if until, _ := row.Extended(zone); !until.IsZero() {
 			students = append(students, fmt.Sprintf("%s until %s", row, say.Time(until)))
 		}
@@ -109,9 +102,6 @@ type Absence struct {
 
 // Absences returns the students with an unclear submission, and those on the roster without one.
 func (r *Roster) Absences(all []people.Team) (unclear, absent []Absence) {
-	if r == nil {
-		r = &Roster{list: new(people.List)}
-	}
 	places, _ := r.Places(all)
 	others, _ := r.Repeated(all, places)
 	for _, place := range slices.Concat(places, others) {

@@ -62,24 +62,24 @@ func (r *Roster) File() string { return r.file }
 func (r *Roster) Saved() time.Time { return r.savedAt }
 
 // Skipped returns the rows that are not students, with the reason.
-func (r *Roster) Skipped() []string { return r.list.Skipped }
+func (r *Roster) Skipped() []string { return r.List().Skipped }
 
 // Unfit returns an error if no row matches any submission. In that case the roster belongs to another class, or uses
 // identifiers that the platform lacks, and no student would get a submission.
 func (r *Roster) Unfit(all []people.Team) error {
-	if len(r.list.Rows) == 0 || len(all) == 0 {
+	if len(r.List().Rows) == 0 || len(all) == 0 {
 		return nil
 	}
 	places, _ := r.Places(all)
 	if slices.ContainsFunc(places, func(p Place) bool { return p.Of >= 0 || p.Unclear != "" }) {
 		return nil
 	}
-	row := r.list.Rows[0]
+	row := r.List().Rows[0]
 	student, _ := row.Student(people.Team{})
 	return fmt.Errorf("no student on the roster fits any submission. The roster has the columns %s; "+
 		"its first student is %s, and the first submission is from %s. "+
 		"Use a roster of this class, or add a column hand_in with the names of the submissions",
-		strings.Join(r.list.Headings, ", "), student, all[0])
+		strings.Join(r.List().Headings, ", "), student, all[0])
 }
 
 // A Place is a student on the roster, and the submission that was matched to the student.
@@ -99,10 +99,10 @@ type Place struct {
 // Places returns a Place for each row of the roster, and the indexes of the submissions that match no row.
 func (r *Roster) Places(all []people.Team) (places []Place, left []int) {
 	taken := make([]bool, len(all))
-	assigned := people.Assign(r.list.Rows, all)
-	similar := people.Resembling(r.list.Rows, all, assigned)
+	assigned := people.Assign(r.List().Rows, all)
+	similar := people.Resembling(r.List().Rows, all, assigned)
 	for i, found := range assigned {
-		row := r.list.Rows[i]
+		row := r.List().Rows[i]
 		place := Place{Student: row.String(), Of: -1, line: row.Line}
 		place.Person, place.Member = row.Student(people.Team{})
 		var names []string
@@ -132,7 +132,7 @@ func (r *Roster) Places(all []people.Team) (places []Place, left []int) {
 				strings.Join(names, "; "), matchingAdvice(place.Person, all, found))
 		}
 		for j := range places {
-			if o := &places[j]; o.Of != place.Of && o.Student == place.Student && r.list.Rows[j].Person == row.Person {
+			if o := &places[j]; o.Of != place.Of && o.Student == place.Student && r.List().Rows[j].Person == row.Person {
 				const twice = "the roster gives this student two submissions"
 				o.Unclear, place.Unclear = twice, twice
 				o.Of, place.Of = -1, -1
@@ -248,7 +248,7 @@ func (r *Roster) includes(places []Place, p people.Person) bool {
 		if place.Unclear == "" {
 			continue
 		}
-		if _, at := r.list.Rows[i].Student(people.Team{People: []people.Person{p}}); at >= 0 {
+		if _, at := r.List().Rows[i].Student(people.Team{People: []people.Person{p}}); at >= 0 {
 			return true
 		}
 	}
@@ -269,6 +269,14 @@ func TeamOf(g *marks.Grade) people.Team {
 	return s
 }
 
+// TeamsOf returns the team of each result.
+func TeamsOf(grades []*marks.Grade) (all []people.Team) {
+	for _, g := range grades {
+		all = append(all, TeamOf(g))
+	}
+	return all
+}
+
 // Students returns the students that other lists can refer to. The submissions come first, with the roster's
 // identifiers added to their people. They are followed by the students on the roster whose submission is missing or
 // unclear.
@@ -279,7 +287,7 @@ func (r *Roster) Students(all []people.Team) []people.Team {
 	}
 	places, _ := r.Places(all)
 	for i, place := range places {
-		row := r.list.Rows[i]
+		row := r.List().Rows[i]
 		if place.Of >= 0 {
 			students[place.Of].Rows = append(students[place.Of].Rows, row) // in the order of Members
 			continue
@@ -300,34 +308,28 @@ func Absent(g *marks.Grade) bool { return !Submitted(g) && g.Broken == "" }
 // Worksheet returns the headings and settings that Moodle expects in a grading worksheet. They are in English unless
 // the roster is a worksheet in another language.
 func (r *Roster) Worksheet() people.Worksheet {
-	if r == nil || r.list.Worksheet == nil {
+	if r.List().Worksheet == nil {
 		return people.Blank()
 	}
-	return *r.list.Worksheet
+	return *r.List().Worksheet
 }
 
 // InMoodle returns the rows of the roster if it is a Moodle grading worksheet, and otherwise nil.
 func (r *Roster) InMoodle() []people.Row {
-	if r == nil || r.list.Worksheet == nil {
+	if r.List().Worksheet == nil {
 		return nil
 	}
-	return r.list.Rows
+	return r.List().Rows
 }
 
 // Groups reports whether the roster lists Moodle groups.
 func (r *Roster) Groups() bool {
-	return r != nil && slices.ContainsFunc(r.list.Rows, func(row people.Row) bool { return row.Group != "" })
+	return slices.ContainsFunc(r.List().Rows, func(row people.Row) bool { return row.Group != "" })
 }
 
 // Each returns a result for each student. Students who submitted together have copies of the same result.
 func (r *Roster) Each(lab *marks.Lab, grades []*marks.Grade) []*marks.Grade {
-	if r == nil {
-		r = &Roster{list: new(people.List)}
-	}
-	all := make([]people.Team, len(grades))
-	for i, g := range grades {
-		all[i] = TeamOf(g)
-	}
+	all := TeamsOf(grades)
 	var each []*marks.Grade
 	add := func(g *marks.Grade, student string, p people.Person) {
 		each = append(each, ResultFor(g, student, p))
@@ -354,7 +356,7 @@ func (r *Roster) Each(lab *marks.Lab, grades []*marks.Grade) []*marks.Grade {
 		case len(members) > 1 && len(has[i]) < len(members):
 			for at, p := range members {
 				if !slices.Contains(has[i], at) && !r.includes(places, p) { // the others already have a result
-					add(g, nameOf(p, g), p)
+					add(g, cmp.Or(p.Name, p.IDs(), g.Student), p)
 				}
 			}
 		case len(members) == 1 && r.includes(places, members[0]): // matched elsewhere, or the match is unclear
@@ -386,15 +388,4 @@ func Nothing(lab *marks.Lab, unclear string) *marks.Grade {
 		g.BreakAll(unclear)
 	}
 	return g
-}
-
-// nameOf returns the name of a student for the files with grades.
-func nameOf(p people.Person, g *marks.Grade) string {
-	if p.Name != "" {
-		return p.Name
-	}
-	if name := p.String(); name != "" {
-		return name
-	}
-	return g.Student
 }

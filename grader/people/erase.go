@@ -3,7 +3,6 @@ package people
 import (
 	"errors"
 	"os"
-	"slices"
 	"strings"
 
 	"distlabs/grader/internal/charset"
@@ -45,12 +44,11 @@ func Without(path string, rows []Row) ([]byte, error) {
 		end = "\r"
 	}
 	lines := strings.SplitAfter(string(text), end)
-	byLine := slices.SortedFunc(slices.Values(rows), func(a, b Row) int { return a.Line - b.Line })
-	for _, row := range slices.Backward(byLine) {
+	for _, row := range rows {
 		if row.Line < 1 || row.Line+row.lines > len(lines) {
 			return nil, errors.New("the file has changed since it was read")
 		}
-		lines = slices.Delete(lines, row.Line-1, row.Line+row.lines)
+		clear(lines[row.Line-1 : row.Line+row.lines])
 	}
 	return charset.Of(raw).NewEncoder().Bytes([]byte(strings.Join(lines, "")))
 }

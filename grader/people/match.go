@@ -167,18 +167,10 @@ func assignAlike(index *Index, rows []Row, found [][]int, other func(Row, Person
 	if !slices.ContainsFunc(found, func(some []int) bool { return len(some) == 0 }) {
 		return
 	}
-	has := make(map[Member]bool)      // the people who already match a row
-	taken := make(map[int]int)        // the number of rows by submission
+	free := unassigned(rows, index.all, found)
 	roster := make([]Team, len(rows)) // to find rows with similar names
 	for i, row := range rows {
 		roster[i].People = []Person{{Name: cmp.Or(row.Name, row.Who)}}
-		for _, s := range found[i] {
-			if s >= 0 {
-				_, at := row.Student(index.all[s])
-				has[Member{s, at}] = true
-				taken[s]++
-			}
-		}
 	}
 	names := NewIndex(roster)
 	for i, row := range rows {
@@ -192,7 +184,7 @@ func assignAlike(index *Index, rows []Row, found [][]int, other func(Row, Person
 			found[i] = submissionsOf(like)
 			continue
 		}
-		isFree := func(m member) bool { return !has[m.Member] && taken[m.Of] < len(index.all[m.Of].People) }
+		isFree := func(m member) bool { return slices.Contains(free, m.Member) }
 		if !slices.ContainsFunc(like, isFree) {
 			continue
 		}
@@ -210,6 +202,27 @@ func assignAlike(index *Index, rows []Row, found [][]int, other func(Row, Person
 			}
 		}
 	}
+}
+
+// unassigned returns the people who match no row, in the submissions that have fewer rows than people.
+func unassigned(rows []Row, all []Team, found [][]int) (free []Member) {
+	matched := make(map[int][]int) // by submission: the person of each of its rows
+	for i, row := range rows {
+		for _, s := range found[i] {
+			if s >= 0 {
+				_, at := row.Student(all[s])
+				matched[s] = append(matched[s], at)
+			}
+		}
+	}
+	for s, team := range all {
+		for at := range team.People {
+			if len(matched[s]) < len(team.People) && !slices.Contains(matched[s], at) {
+				free = append(free, Member{s, at})
+			}
+		}
+	}
+	return free
 }
 
 // Student merges the row with the matching person in s, and returns the result and that person's index in

@@ -14,28 +14,10 @@ import (
 // Resembling suggests matches for the rows without a submission. It maps the index of such a row to the
 // submitters with a similar name who belong to no other row. found must be the result of [Assign].
 func Resembling(rows []Row, all []Team, found [][]int) map[int][]Member {
-	has := make(map[Member]bool)
-	taken := make(map[int]int)
-	for i, row := range rows {
-		for _, s := range found[i] {
-			if s >= 0 {
-				_, at := row.Student(all[s])
-				has[Member{s, at}] = true
-				taken[s]++
-			}
-		}
-	}
-	type named struct {
-		Member
-		parts [][]rune
-	}
-	var free []named
-	for s, submission := range all {
-		for at, p := range submission.People {
-			if m := (Member{s, at}); !has[m] && taken[s] < len(submission.People) {
-				free = append(free, named{m, partsOf(p.Name)})
-			}
-		}
+	free := unassigned(rows, all, found)
+	parts := make(map[Member][][]rune)
+	for _, m := range free {
+		parts[m] = partsOf(all[m.Of].People[m.At].Name)
 	}
 	like := make(map[int][]Member)
 	for i, row := range rows {
@@ -45,9 +27,9 @@ func Resembling(rows []Row, all []Team, found [][]int) map[int][]Member {
 		names := [][][]rune{partsOf(row.Name), partsOf(row.Who)}
 		for _, f := range free {
 			p := all[f.Of].People[f.At]
-			resembles := func(name [][]rune) bool { return resemble(name, f.parts) }
+			resembles := func(name [][]rune) bool { return resemble(name, parts[f]) }
 			if !differ(row.Moodle, p.MoodleFolder) && !row.Differs(p) && slices.ContainsFunc(names, resembles) {
-				like[i] = append(like[i], f.Member)
+				like[i] = append(like[i], f)
 			}
 		}
 	}

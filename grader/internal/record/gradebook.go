@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"html"
+	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -89,7 +90,9 @@ func GradebookOf(roster *decision.Roster, lab *marks.Lab) Gradebook {
 		b.Entries[b.key(row.Person)] = e
 	}
 	if b.Entries != nil {
-		b.Digest = rosterDigest(roster)
+		if text, err := os.ReadFile(roster.File()); err == nil {
+			b.Digest = fmt.Sprintf("%.8x", sha256.Sum256(text))
+		}
 		b.SavedAt = roster.Saved()
 		b.FirstSavedAt = b.SavedAt
 	}

@@ -2,9 +2,7 @@ package record
 
 import (
 	"cmp"
-	"crypto/sha256"
 	"fmt"
-	"os"
 	"slices"
 	"time"
 
@@ -13,18 +11,6 @@ import (
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
 )
-
-// rosterDigest returns a hash of a roster's file, or "" if there is none.
-func rosterDigest(roster *decision.Roster) string {
-	if roster == nil {
-		return ""
-	}
-	text, err := os.ReadFile(roster.File())
-	if err != nil {
-		return ""
-	}
-	return fmt.Sprintf("%.8x", sha256.Sum256(text))
-}
 
 // Join returns the listed student of each row of a roster, or nil for a row that matches none or several. It uses only
 // names and identifiers, not the submissions that the rows name.
@@ -199,7 +185,7 @@ func setDeadlines(students []*Student, roster *decision.Roster, grades []*marks.
 		handIns[i].At = time.Unix(0, 0) // the grading has found their times
 		handIns[i].Due = dates.Due
 	}
-	deadlines, err := dates.Apply(handIns, roster.Students(teamsOf(grades)), roster.File())
+	deadlines, err := dates.Apply(handIns, roster.Students(decision.TeamsOf(grades)), roster.File())
 	next := len(grades)
 	for _, s := range students[:rows] {
 		switch {

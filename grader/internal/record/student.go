@@ -99,7 +99,7 @@ func Match(roster *decision.Roster, lab *marks.Lab, grades []*marks.Grade, dates
 
 // studentsOf returns a student for each row of a roster, in the same order, and then the students who are not on it.
 func studentsOf(roster *decision.Roster, lab *marks.Lab, grades []*marks.Grade) (students []*Student) {
-	teams := teamsOf(grades)
+	teams := decision.TeamsOf(grades)
 	roster.List().AddTestStudent(teams)
 	for _, g := range roster.Each(lab, grades) {
 		s := &Student{Name: g.Student, Person: PersonOf(g)}
@@ -110,26 +110,16 @@ func studentsOf(roster *decision.Roster, lab *marks.Lab, grades []*marks.Grade) 
 		}
 		students = append(students, s)
 	}
-	if rows := roster.List().Rows; len(rows) > 0 {
-		places, _ := roster.Places(teams)
-		for i, place := range places {
-			students[i].Listed = true
-			students[i].OnRoster = true
-			students[i].HandIn = rows[i].HandIn
-			if place.Of >= 0 {
-				students[i].Similar = place.Similar
-			}
+	places, _ := roster.Places(teams)
+	for i, place := range places {
+		students[i].Listed = true
+		students[i].OnRoster = true
+		students[i].HandIn = roster.List().Rows[i].HandIn
+		if place.Of >= 0 {
+			students[i].Similar = place.Similar
 		}
 	}
 	return students
-}
-
-func teamsOf(grades []*marks.Grade) []people.Team {
-	teams := make([]people.Team, len(grades))
-	for i, g := range grades {
-		teams[i] = decision.TeamOf(g)
-	}
-	return teams
 }
 
 // PersonOf returns the identifiers of the author of a result. For a group, it returns at most the Canvas ID.
