@@ -34,13 +34,11 @@ type change struct {
 // the report stays as it was.
 func changeReport(out string, write func(*change) error) error {
 	return whileLocked(out, func() error {
-		if err := write(&change{out: out}); err != nil {
-			return errors.Join(err, undo(out))
+		err := write(&change{out: out})
+		if err == nil {
+			err = os.RemoveAll(filepath.Join(out, undoFolder, undoList))
 		}
-		if err := os.Remove(filepath.Join(out, undoFolder, undoList)); err != nil && !disk.Missing(err) {
-			return errors.Join(err, undo(out))
-		}
-		return os.RemoveAll(filepath.Join(out, undoFolder))
+		return errors.Join(err, undo(out)) // without the list, undo only removes the old files
 	})
 }
 
@@ -137,7 +135,7 @@ func undo(out string) error {
 			return err
 		}
 	}
-	if err := os.Remove(list); err != nil && !disk.Missing(err) {
+	if err := os.RemoveAll(list); err != nil {
 		return err
 	}
 	return os.RemoveAll(filepath.Join(out, undoFolder))

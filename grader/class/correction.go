@@ -16,7 +16,6 @@ import (
 	"distlabs/grader/internal/record"
 	"distlabs/grader/marks"
 	"distlabs/grader/report"
-	"distlabs/grader/sandbox"
 	"distlabs/grader/say"
 	"distlabs/grader/trial"
 )
@@ -41,21 +40,16 @@ func (s *Stored) Correct(ctx context.Context, student *marks.Grade,
 	if c.Box, err = box(ctx); err != nil {
 		return err
 	}
-	scratch, err := sandbox.Scratch()
-	if err != nil {
-		return err
-	}
-	defer os.RemoveAll(scratch)
-	copied := filepath.Join(scratch, student.Slug)
-	h, err := s.corrected(c, student, by, files, copied)
-	if err != nil {
-		return err
-	}
 	grading, end, err := c.begin(ctx)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, end()) }()
+	copied := filepath.Join(grading.Scratch, report.CorrectedFolder, student.Slug)
+	h, err := s.corrected(c, student, by, files, copied)
+	if err != nil {
+		return err
+	}
 	_, err = grading.Grade(ctx, []handin.HandIn{h}, func(again *marks.Grade) error {
 		if ctx.Err() != nil {
 			return context.Canceled
@@ -130,6 +124,7 @@ func takeOver(again, old *marks.Grade) {
 	again.Source = old.Source
 	again.Doubts = old.Doubts
 	for g := again; g != nil; g = g.Other {
+		g.HandIn = again.HandIn
 		g.Lateness = nil
 		if old.Lateness != nil {
 			g.Lateness = new(*old.Lateness)
@@ -172,11 +167,8 @@ func (s *Stored) replace(old, again *marks.Grade, by *decision.Correction, copie
 		if err := ch.moveAside(append(paths, foldersOf(old)...)...); err != nil {
 			return err
 		}
-		takeOver(again, old)
 		if by == nil && again.HandIn == storedCode(s.Out, old) {
-			for g := again; g != nil; g = g.Other { // that folder is removed with the correction
-				g.HandIn = storedCode(s.Out, again)
-			}
+			again.HandIn = filepath.Join(s.Out, "staff", old.Slug, report.CodeDir) // the other folder is removed
 		}
 		if by != nil {
 			again.Corrected = by.Corrected()
@@ -184,9 +176,7 @@ func (s *Stored) replace(old, again *marks.Grade, by *decision.Correction, copie
 			if err := os.CopyFS(filepath.Join(s.Out, copies), os.DirFS(copied)); err != nil {
 				return err
 			}
-			for g := again; g != nil; g = g.Other { // the run had another path
-				g.HandIn = filepath.Join(s.Out, copies)
-			}
+			again.HandIn = filepath.Join(s.Out, copies) // the run had another path
 			if old.Corrected == nil {
 				oldPages := ch.old(filepath.Join("staff", old.Slug))
 				if err := report.KeepBefore(oldPages, filepath.Join(s.Out, before)); err != nil {
@@ -194,6 +184,7 @@ func (s *Stored) replace(old, again *marks.Grade, by *decision.Correction, copie
 				}
 			}
 		}
+		takeOver(again, old)
 		again.AddCommands()
 		if err := errors.Join(decision.WriteCorrections(s.Out, all), kept.Write(), pages.Student(again)); err != nil {
 			return err
@@ -210,7 +201,7 @@ func (s *Stored) replace(old, again *marks.Grade, by *decision.Correction, copie
 // copy writes a submission with corrected files into a folder. It records their names, the lines that differ, and
 // the hash of the student's own files.
 func (c *Class) copy(own handin.HandIn, files []string, to string, by *decision.Correction) error {
-	sub, of, err := c.readOwn(own)
+	sub, err := c.readOwn(own)
 	if err != nil {
 		return err
 	}
@@ -242,17 +233,17 @@ func (c *Class) copy(own handin.HandIn, files []string, to string, by *decision.
 		all[place] = text
 		by.Files = append(by.Files, name)
 	}
-	by.Of = of
+	by.Of = sub.Digest()
 	return disk.WriteAll(to, all)
 }
 
-// readOwn reads a submission that may have mistakes, and returns a hash of its files of the lab.
-func (c *Class) readOwn(h handin.HandIn) (sub *handin.Submission, of string, err error) {
-	sub, err = c.reader().Read(h, c.Lab)
-	if trouble := new(marks.Trouble); err != nil && !errors.As(err, &trouble) {
-		return nil, "", err
+// readOwn reads a submission that may have mistakes.
+func (c *Class) readOwn(h handin.HandIn) (*handin.Submission, error) {
+	sub, err := c.reader().Read(h, c.Lab)
+	if errors.As(err, new(*marks.Trouble)) {
+		return sub, nil
 	}
-	return sub, sub.Digest(), nil
+	return sub, err
 }
 
 // correct replaces submissions by their corrected copies. If the student has submitted other files since, the copy does
@@ -264,11 +255,11 @@ func (c *Class) correct(all []decision.Correction) (outdated []string, err error
 			outdated = append(outdated, fmt.Sprintf("the corrected copy for %s, whose submission is not in the export", by.Student))
 			continue
 		}
-		_, of, err := c.readOwn(c.HandIns[i])
+		sub, err := c.readOwn(c.HandIns[i])
 		if err != nil {
 			return nil, err
 		}
-		otherFiles := by.Of != "" && by.Of != of
+		otherFiles := by.Of != "" && by.Of != sub.Digest()
 		submittedLater := by.Of == "" && c.HandIns[i].At.After(by.When)
 		if otherFiles || submittedLater {
 			outdated = append(outdated, lapsed(by))
@@ -290,32 +281,11 @@ func lapsed(by decision.Correction) string {
 
 // copied returns the corrected copy of a submission in a folder.
 func (c *Class) copied(own handin.HandIn, dir string) (handin.HandIn, error) {
-	copies, _, err := handin.Discover([]string{dir}, c.Lab.Dirs())
-	if err != nil || len(copies) != 1 {
+	if files, err := os.ReadDir(dir); len(files) == 0 {
 		return own, errors.Join(fmt.Errorf("the corrected copy for %s cannot be read", say.Plain(own.Student)), err)
 	}
 	own = c.reader().Date(own, c.Lab) // a repository's time is known only after reading its commit
-	h := copies[0]
-
-	// The copy belongs to the same students.
-	h.Student = own.Student
-	h.ID = own.ID
-	h.Keys = own.Keys
-	h.Canvas = own.Canvas
-	h.Group = own.Group
-	h.People = own.People
-	h.Groups = own.Groups
-	h.Notes = own.Notes
-
-	// It is as late as the submission.
-	h.At = own.At
-	h.Marked = own.Marked
-	h.Unsure = own.Unsure
-	h.Earliest = own.Earliest
-	h.Doubts = own.Doubts
-	h.Due = own.Due
-	h.Deadline = own.Deadline
-	return h, nil
+	return own.WithFiles(dir), nil
 }
 
 // CopyDecisions is [CopyRecord] without a course. The copy of an old report then lacks the digests of its submissions.

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"distlabs/grader/decision"
 	"distlabs/grader/disk"
 	"distlabs/grader/handin"
 	"distlabs/grader/internal/record"
@@ -72,7 +73,7 @@ func (c *Class) isPartOf(kept *Kept, grades []*marks.Grade) bool {
 	if isOtherLab(kept, grades, c.Lab) || len(c.Roster.List().Rows) == 0 {
 		return false
 	}
-	places, left := c.Roster.Places(teamsOf(grades))
+	places, left := c.Roster.Places(decision.TeamsOf(grades))
 	return 2*len(left) < len(grades) && !isOtherAssignment(places)
 }
 

@@ -84,9 +84,6 @@ func storedCode(out string, g *marks.Grade) string {
 // column or if the staff have not named the roster again. It also names a renamed student's submission there. It
 // returns sentences about the cells that it replaces.
 func (c *Class) keepMatches(all []people.Team) (unused []string) {
-	if c.earlier == nil {
-		return nil
-	}
 	list := c.Roster.List()
 	assigned := people.Assign(list.Rows, all)
 	for i, s := range c.earlier.Join(list.Rows) {
@@ -126,9 +123,6 @@ func (c *Class) keepMatches(all []people.Team) (unused []string) {
 // keepReopened adds the earlier submission of each student whose new attempt in Moodle has no files. The export lacks
 // it, so the copy in the report takes its place.
 func (c *Class) keepReopened() {
-	if c.earlier == nil {
-		return
-	}
 	from := cmp.Or(c.Regrades, c.Out)
 	grades, _ := report.ReadGrades(from) // an unfinished report has none
 	rows := c.Roster.List().Rows
@@ -156,9 +150,6 @@ func (c *Class) keepReopened() {
 // keepIDs gives a renamed submission its old ID from the report, so that its decisions and its time remain. Most IDs
 // contain a name or an address, and these can change.
 func (c *Class) keepIDs() {
-	if c.earlier == nil {
-		return
-	}
 	authors := make(map[string][]people.Person)
 	for _, s := range c.earlier.Students {
 		authors[s.Submission] = append(authors[s.Submission], s.Person)
@@ -214,7 +205,7 @@ func (s *Stored) UseRoster(file string) error {
 		return err
 	}
 	rows := roster.List().Rows
-	all := teamsOf(s.Grades)
+	all := decision.TeamsOf(s.Grades)
 	roster.List().AddTestStudent(all)
 	isKnown := func(student *record.Student) bool { return student != nil }
 	if err := roster.Unfit(all); err != nil && !slices.ContainsFunc(rec.Join(rows), isKnown) {
@@ -262,16 +253,5 @@ func (s *Stored) readRoster(file string) (*decision.Roster, *record.Record, erro
 		return nil, nil, err
 	}
 	rec, err := ReadRecord(s.course, s.Out)
-	if rec == nil {
-		rec = new(record.Record)
-	}
-	return roster, rec, err
-}
-
-func teamsOf(grades []*marks.Grade) []people.Team {
-	all := make([]people.Team, len(grades))
-	for i, g := range grades {
-		all[i] = decision.TeamOf(g)
-	}
-	return all
+	return roster, cmp.Or(rec, new(record.Record)), err
 }

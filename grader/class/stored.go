@@ -127,9 +127,7 @@ func (s *Stored) Find(student string) (*marks.Grade, error) {
 	if err != nil {
 		return nil, err
 	}
-	if pages.Record != nil {
-		pages.Record.Name(s.Grades)
-	}
+	pages.Record.Name(s.Grades)
 	g, missing := report.Find(s.Grades, student)
 	if len(report.Matches(s.Grades, student)) > 0 || s.Roster == "" {
 		return g, missing

@@ -56,10 +56,7 @@ func (c *Class) settleTimes(dated []handin.HandIn) {
 	for i := range dated {
 		h := &dated[i]
 		facts := record.Submission{Files: h.Digest, Deadline: c.deadlines.Of[i]}
-		var earlier record.Submission
-		if c.earlier != nil {
-			earlier = c.earlier.Submissions[h.ID]
-		}
+		earlier := c.earlier.Submissions[h.ID]
 		if doubt := c.settleTime(h, &facts, earlier, c.worksheetTimes[i]); doubt != "" {
 			h.Doubts = append(slices.Clone(h.Doubts), doubt)
 			c.HandIns[i].Doubts = append(slices.Clone(c.HandIns[i].Doubts), doubt)
