@@ -3,7 +3,6 @@ package cli
 import (
 	"context"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -122,18 +121,7 @@ func (c *changesCommand) printLab(course *trial.Course, lab changes.Lab, framewo
 // regradeCommandLine returns the command that regrades the lab's newest report in the folder out. If there is
 // no such report, the command contains placeholders.
 func regradeCommandLine(lab string) string {
-	newest := ""
-	var written time.Time
-	for _, dir := range reportFolders() {
-		info, err := os.Stat(filepath.Join(dir, class.KeptFile))
-		if err != nil || !info.ModTime().After(written) {
-			continue
-		}
-		if kept, err := class.Read(dir); err == nil && kept.Lab == lab {
-			newest = dir
-			written = info.ModTime()
-		}
-	}
+	newest := newestReport(func(kept *class.Kept) bool { return kept.Lab == lab })
 	if newest == "" {
 		return say.Grader() + " regrade REPORT NEW_FOLDER"
 	}
@@ -142,17 +130,8 @@ func regradeCommandLine(lab string) string {
 }
 
 // reviewRelease prints warnings before a commit is released: the tests that are not run, and the changes since the
-// last release on the branch. dirs lists the released labs; nil means all labs in use.
+// last release on the branch. dirs lists the released labs.
 func reviewRelease(ctx context.Context, course *trial.Course, branch, commit string, dirs []string) error {
-	if dirs == nil {
-		labs, err := selectLabs(course, "")
-		if err != nil {
-			return err
-		}
-		for _, lab := range labs {
-			dirs = append(dirs, lab.Dir)
-		}
-	}
 	if err := warnAboutLabs(course, dirs); err != nil || branch == "" {
 		return err
 	}

@@ -51,20 +51,17 @@ func (k *correctCommand) Run(ctx context.Context, program *Program, course *tria
 	if err != nil {
 		return err
 	}
-	unlock, err := class.Lock(out)
-	if err != nil {
-		return err
-	}
-	defer unlock()
-	stored, err := class.Open(course, out)
-	if err != nil {
-		return err
-	}
-	if k.Roster != "" {
-		if err := stored.UseRoster(k.Roster); err != nil {
+	return changeReport(course, out, k.Roster, "correct", func(stored *class.Stored) error {
+		stored.Jobs = program.jobs(k.Jobs)
+		if err := k.change(ctx, stored); err != nil {
 			return err
 		}
-	}
+		return printUploadNotes(course, out)
+	})
+}
+
+// change applies the command to the opened report.
+func (k *correctCommand) change(ctx context.Context, stored *class.Stored) error {
 	grade, err := stored.Find(k.Student)
 	if err != nil {
 		return err
@@ -72,27 +69,17 @@ func (k *correctCommand) Run(ctx context.Context, program *Program, course *tria
 	if !decision.Submitted(grade) {
 		return fmt.Errorf("%s has no submission to correct", say.Plain(grade.Student))
 	}
-	if err := stored.Changeable("correct"); err != nil {
-		return err
-	}
 	if stored.DB = databaseOf(stored.Kept, k.DB); stored.DB == "" {
-		return fmt.Errorf("the results of %s are on a server: name it with -db or in GRADER_DB", out)
+		return fmt.Errorf("the results of %s are on a server: name it with -db or in GRADER_DB", stored.Out)
 	}
-	stored.Jobs = program.jobs(k.Jobs)
-	old, err := stored.CorrectionOf(grade)
-	if err != nil {
+	switch old, err := stored.CorrectionOf(grade); {
+	case err != nil:
 		return err
-	}
-	if k.Undo {
-		if old == nil {
-			return fmt.Errorf("there is no correction for %s", say.Plain(decision.NameOf(grade)))
-		}
-		if err := stored.Correct(ctx, grade, nil, nil, k.box); err != nil {
-			return err
-		}
-		return printUploadNotes(course, out)
-	}
-	if old != nil {
+	case k.Undo && old == nil:
+		return fmt.Errorf("there is no correction for %s", say.Plain(decision.NameOf(grade)))
+	case k.Undo:
+		return stored.Correct(ctx, grade, nil, nil, k.box)
+	case old != nil:
 		fmt.Printf("this replaces the correction of %s (%s)\n", strings.Join(old.Files, ", "), say.Plain(old.Reason))
 	}
 	by := &decision.Correction{
@@ -101,10 +88,7 @@ func (k *correctCommand) Run(ctx context.Context, program *Program, course *tria
 		By:     decidedBy(k.By),
 		When:   time.Now().UTC().Round(time.Second),
 	}
-	if err := stored.Correct(ctx, grade, by, k.Files, k.box); err != nil {
-		return err
-	}
-	return printUploadNotes(course, out)
+	return stored.Correct(ctx, grade, by, k.Files, k.box)
 }
 
 // printUploadNotes prints the changed points of the report in the folder out, and the notes about its upload files.

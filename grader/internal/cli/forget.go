@@ -2,6 +2,7 @@ package cli
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -55,15 +56,23 @@ func (f *forgetCommand) database() string { return f.DB }
 
 // Run lists the places that store data about the student. With -yes, it deletes the data.
 func (f *forgetCommand) Run(ctx context.Context, course *trial.Course) error {
-	reports, others, err := f.search(course)
+	reports, others, err := reportsBelow(f.In)
 	if err != nil {
 		return err
+	}
+	for _, r := range reports {
+		if err := f.read(course, r); err != nil {
+			return err
+		}
 	}
 	f.addDatabases(reports)
 	f.addLists(reports)
 	f.addSubmissions(course, reports)
-	for _, path := range others {
-		f.add(path, func(context.Context) error { return os.RemoveAll(path) })
+	for _, path := range others { // such as the questions of an interview
+		slug := strings.TrimSuffix(filepath.Base(path), ".html")
+		if slices.ContainsFunc(reports, func(r *storedReport) bool { return r.hasSlug(slug) }) {
+			f.add(path, func(context.Context) error { return os.RemoveAll(path) })
+		}
 	}
 	for _, r := range reports {
 		if r.grade != nil || r.listed {
@@ -105,34 +114,11 @@ type storedReport struct {
 	dir    string
 	kept   *class.Kept  // nil for an unfinished report
 	grade  *marks.Grade // the student's grade, or nil if the report contains none
-	shared bool         // the submission is a group's, so it is kept; implies grade != nil
 	listed bool         // the student is in the record or on the roster, or has an extension
 
-	results []*marks.Grade // grade, and the results of the same submission under other names
-}
-
-// search finds the reports, the student's results in them, and other files and folders that are named after the
-// student, such as the questions of an interview.
-func (f *forgetCommand) search(course *trial.Course) (reports []*storedReport, others []string, err error) {
-	reports, rest, err := reportsBelow(f.In)
-	if err != nil {
-		return nil, nil, err
-	}
-	slugs := make(map[string]bool)
-	for _, r := range reports {
-		if err := f.read(course, r); err != nil {
-			return nil, nil, err
-		}
-		for _, g := range r.results {
-			slugs[g.Slug] = slugs[g.Slug] || !r.shared
-		}
-	}
-	for _, path := range rest {
-		if slugs[strings.TrimSuffix(filepath.Base(path), ".html")] {
-			others = append(others, path)
-		}
-	}
-	return reports, others, nil
+	// results holds what is deleted: grade, and the results of the same submission under other names. It is nil if the
+	// submission is a group's.
+	results []*marks.Grade
 }
 
 // reportsBelow returns the reports in a folder and below it, and all other files and folders.
@@ -170,10 +156,11 @@ func (f *forgetCommand) read(course *trial.Course, r *storedReport) error {
 	if err != nil {
 		return err
 	}
-	rec, err := r.record(course)
+	rec, err := class.ReadRecord(course, r.dir)
 	if err != nil {
 		return err
 	}
+	rec = cmp.Or(rec, new(record.Record)) // an unfinished report has none
 	rec.Name(grades)
 	if r.kept != nil && len(report.Matches(grades, f.Student)) == 0 {
 		// An old report lacks identifiers that its roster may still contain.
@@ -201,28 +188,21 @@ func (f *forgetCommand) read(course *trial.Course, r *storedReport) error {
 		return nil
 	}
 	r.grade = found[0]
+	authors := r.grade.Roster
+	if len(authors) == 0 {
+		authors = r.grade.People
+	}
+	if len(authors) > 1 {
+		return nil
+	}
+	for _, p := range authors {
+		f.person = f.person.Merge(p.AcrossAssignments())
+	}
 	r.results = slices.DeleteFunc(grades, isOther)
 	for _, g := range r.results {
 		f.submissionNames = append(f.submissionNames, g.Student)
 	}
-	some := r.grade.Roster
-	if len(some) == 0 {
-		some = r.grade.People
-	}
-	r.shared = len(some) > 1
-	if len(some) == 1 {
-		f.person = f.person.Merge(some[0].AcrossAssignments())
-	}
 	return nil
-}
-
-// record returns the record of the report. It is empty if the report is unfinished.
-func (r *storedReport) record(course *trial.Course) (*record.Record, error) {
-	rec, err := class.ReadRecord(course, r.dir)
-	if rec == nil {
-		rec = new(record.Record)
-	}
-	return rec, err
 }
 
 // addDatabases adds an erasure for each database of the reports.
@@ -239,7 +219,7 @@ func (f *forgetCommand) addDatabases(reports []*storedReport) {
 		})
 	}
 	for _, r := range reports {
-		if r.grade == nil || r.shared {
+		if r.results == nil {
 			continue
 		}
 		files := []string{filepath.Join(r.dir, "grader.db")}
@@ -264,13 +244,10 @@ func (f *forgetCommand) addLists(reports []*storedReport) {
 			continue
 		}
 		for _, path := range append([]string{r.kept.Roster, r.kept.Extensions}, class.ListCopies(r.dir)...) {
-			if path == "" {
-				continue
-			}
 			find := func() []people.Row {
 				list, err := people.Read(path)
 				if err != nil {
-					return nil // it is no longer there
+					return nil // there is none, or it is no longer there
 				}
 				return list.RowsOf(f.Student, f.person)
 			}
@@ -295,7 +272,7 @@ func (f *forgetCommand) addLists(reports []*storedReport) {
 // addSubmissions adds an erasure for each submission that is the student's alone.
 func (f *forgetCommand) addSubmissions(course *trial.Course, reports []*storedReport) {
 	for _, r := range reports {
-		if r.kept == nil || r.grade == nil || r.shared {
+		if r.kept == nil || r.results == nil {
 			continue
 		}
 		find := func() *handin.HandIn {
@@ -347,7 +324,7 @@ func (r *storedReport) description() string {
 	switch {
 	case r.grade == nil:
 		return r.dir + ": the lists of the class"
-	case r.shared:
+	case r.results == nil:
 		name := say.Plain(decision.NameOf(r.grade))
 		return fmt.Sprintf("%s: nothing, because others have submitted %s too", r.dir, name)
 	}
@@ -357,10 +334,6 @@ func (r *storedReport) description() string {
 // erase writes the pages of the class without the student, and deletes the student's folders and decisions. An
 // interrupted command can be repeated, because it finds the student in the folder that is deleted last.
 func (r *storedReport) erase(course *trial.Course, f *forgetCommand) error {
-	forgotten := r.grade
-	if r.shared {
-		forgotten = nil
-	}
 	unlock, err := class.Lock(r.dir)
 	if err != nil {
 		return err
@@ -370,12 +343,9 @@ func (r *storedReport) erase(course *trial.Course, f *forgetCommand) error {
 		if r.kept, err = class.Read(r.dir); err != nil { // it may have changed since the search
 			return err
 		}
-		if err := r.rewrite(course, f, forgotten); err != nil {
+		if err := r.rewrite(course, f); err != nil {
 			return err
 		}
-	}
-	if forgotten == nil {
-		return nil
 	}
 	for _, g := range r.results {
 		if err := report.Erase(r.dir, g); err != nil {
@@ -391,27 +361,25 @@ func (r *storedReport) hasSlug(slug string) bool {
 }
 
 // rewrite writes the pages of the class without a student.
-func (r *storedReport) rewrite(course *trial.Course, f *forgetCommand, without *marks.Grade) error {
+func (r *storedReport) rewrite(course *trial.Course, f *forgetCommand) error {
 	mentionsStudent := func(line string) bool { return f.isMentionedIn([]byte(line)) }
 	r.kept.LeftOut = slices.DeleteFunc(r.kept.LeftOut, mentionsStudent)
 	r.kept.Paths = slices.DeleteFunc(r.kept.Paths, func(path string) bool {
 		isSubmission := r.grade != nil && path == r.grade.HandIn
 		return isSubmission && !disk.Exists(path)
 	})
-	if without != nil {
-		r.kept.Changed = slices.DeleteFunc(r.kept.Changed, r.hasSlug)
-	}
+	r.kept.Changed = slices.DeleteFunc(r.kept.Changed, r.hasSlug)
 	if err := r.kept.Write(); err != nil {
 		return err
 	}
-	if err := os.Remove(filepath.Join(r.dir, class.DiffFile)); err != nil && !disk.Missing(err) {
+	if err := os.RemoveAll(filepath.Join(r.dir, class.DiffFile)); err != nil {
 		return err
 	}
 	grades, err := report.ReadGrades(r.dir)
 	if err != nil {
 		return err
 	}
-	grades = slices.DeleteFunc(grades, func(g *marks.Grade) bool { return without != nil && r.hasSlug(g.Slug) })
+	grades = slices.DeleteFunc(grades, func(g *marks.Grade) bool { return r.hasSlug(g.Slug) })
 	lab, err := marks.FindLab(course.Labs, r.kept.Lab)
 	if err != nil {
 		return err
@@ -427,9 +395,9 @@ func (r *storedReport) rewrite(course *trial.Course, f *forgetCommand, without *
 	}
 	forgotten := []people.Person{f.person}
 	submission := ""
-	if without != nil {
-		submission = record.Key(without)
-		forgotten = slices.Concat(forgotten, without.People, without.Roster, []people.Person{{Name: without.Student}})
+	for _, g := range r.results {
+		submission = record.Key(g)
+		forgotten = slices.Concat(forgotten, g.People, g.Roster, []people.Person{{Name: g.Student}})
 	}
 	for _, p := range append(pages.Record.Find(f.Student), f.person) {
 		forgotten = append(forgotten, pages.Record.Forget(p, submission)...)
@@ -443,7 +411,7 @@ func (r *storedReport) rewrite(course *trial.Course, f *forgetCommand, without *
 		if o.Key != "" {
 			return !slices.ContainsFunc(remaining, func(s *record.Student) bool { return s.Key == o.Key })
 		}
-		return o.Absent.Is(f.person) || without != nil && slices.ContainsFunc(r.results, o.Of)
+		return o.Absent.Is(f.person) || slices.ContainsFunc(r.results, o.Of)
 	})
 	if len(others) < len(all) {
 		err = decision.WriteOverrides(r.dir, others)

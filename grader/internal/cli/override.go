@@ -53,23 +53,11 @@ func (o *overrideCommand) Run(course *trial.Course) error {
 	if o.Report, err = findReport(course, o.Report, o.Test, o.Student); err != nil {
 		return err
 	}
-	unlock, err := class.Lock(o.Report)
-	if err != nil {
-		return err
-	}
-	defer unlock()
-	stored, err := class.Open(course, o.Report)
-	if err != nil {
-		return err
-	}
-	if o.Roster != "" {
-		if err := stored.UseRoster(o.Roster); err != nil {
-			return err
-		}
-	}
-	if err := stored.Changeable("override"); err != nil {
-		return err
-	}
+	return changeReport(course, o.Report, o.Roster, "override", o.change)
+}
+
+// change applies the command to the opened report.
+func (o *overrideCommand) change(stored *class.Stored) (err error) {
 	if o.Replace {
 		return o.replace(stored)
 	}

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 
@@ -62,9 +61,6 @@ func (r *regradeCommand) Run(ctx context.Context, program *Program, course *tria
 	if hasFiles(r.New) && !wasInterrupted {
 		return fmt.Errorf("%s is not empty: name a new folder, so that you can compare both reports", r.New)
 	}
-	if err := os.MkdirAll(r.New, 0o755); err != nil {
-		return err
-	}
 	if err := class.CopyRecord(course, r.Old, r.New); err != nil {
 		return err
 	}
@@ -88,12 +84,8 @@ func (r *regradeCommand) Run(ctx context.Context, program *Program, course *tria
 	if err != nil {
 		return errors.Join(gradeErr, err)
 	}
-	f, err := os.Create(filepath.Join(r.New, class.DiffFile))
-	if err != nil {
-		return err
-	}
 	fmt.Println("\ndifferences:")
-	return errors.Join(gradeErr, diff.Write(io.MultiWriter(os.Stdout, f)), f.Close())
+	return errors.Join(gradeErr, diff.Write(os.Stdout), disk.Create(filepath.Join(r.New, class.DiffFile), diff.Write))
 }
 
 // gradedCommits returns the commits that were graded in a report, by the ID of the submission.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"path/filepath"
-	"time"
 
 	"distlabs/grader/class"
 	"distlabs/grader/say"
@@ -23,27 +22,50 @@ func findReport(c *trial.Course, named, test, student string) (string, error) {
 	if named != "" {
 		return named, nil
 	}
-	found := ""
-	var newest time.Time
-	for _, dir := range reportFolders() {
-		stored, err := class.Open(c, dir)
-		if err != nil || !stored.When.After(newest) {
-			continue
-		}
-		if test != "" {
+	found := newestReport(func(kept *class.Kept) bool {
+		stored, err := class.Open(c, kept.Out)
+		if err == nil && test != "" {
 			_, err = stored.Lab.Test(test)
-		} else {
+		} else if err == nil {
 			_, err = stored.Find(student)
 		}
-		if err == nil {
-			found = dir
-			newest = stored.When
-		}
-	}
+		return err == nil
+	})
 	if found == "" {
 		return "", fmt.Errorf("no report with %s is in the folder out: name the folder of the report with -r",
 			say.Plain(cmp.Or(test, student)))
 	}
 	fmt.Println("report:", found)
 	return found, nil
+}
+
+// newestReport returns the folder of the last grading in reportFolders that fits, or "".
+func newestReport(fits func(*class.Kept) bool) string {
+	newest := new(class.Kept)
+	for _, dir := range reportFolders() {
+		if kept, err := class.Read(dir); err == nil && kept.When.After(newest.When) && fits(kept) {
+			newest = kept
+		}
+	}
+	return newest.Out
+}
+
+// changeReport locks and opens the report in a folder for a command, adds the roster unless it is "", and calls change.
+func changeReport(c *trial.Course, out, roster, command string, change func(*class.Stored) error) error {
+	unlock, err := class.Lock(out)
+	if err != nil {
+		return err
+	}
+	defer unlock()
+	stored, err := class.Open(c, out)
+	if err == nil && roster != "" {
+		err = stored.UseRoster(roster)
+	}
+	if err != nil {
+		return err
+	}
+	if err := stored.Changeable(command); err != nil {
+		return err
+	}
+	return change(stored)
 }
