@@ -2,6 +2,7 @@ package handin
 
 import (
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -21,7 +22,6 @@ var attempt = regexp.MustCompile(`(?i)^(?:copy of |kopie von )?(.+?)((?:[ _-]*(?
 // Attempts returns warnings about submissions that count as different students, although their names look
 // like versions of one submission. A number alone is not enough: team (1) and team (2) are two teams.
 func Attempts(all []HandIn) (warnings []string) {
-	var order []string
 	by := make(map[string][]string)
 	marked := make(map[string]bool) // by more than a number
 	for _, h := range all {
@@ -30,13 +30,10 @@ func Attempts(all []HandIn) (warnings []string) {
 			continue
 		}
 		name := strings.ToLower(m[1])
-		if by[name] == nil {
-			order = append(order, name)
-		}
 		by[name] = append(by[name], h.Student)
 		marked[name] = marked[name] || m[2] == "" || strings.Trim(download.ReplaceAllString(m[2], ""), " _-") != ""
 	}
-	for _, name := range order {
+	for _, name := range slices.Sorted(maps.Keys(by)) {
 		if names := slices.Sorted(slices.Values(by[name])); len(names) > 1 && marked[name] {
 			warnings = append(warnings, fmt.Sprintf("%s count as submissions of %d students, "+
 				"but their names look like versions of one submission. If they are, keep only the last one",

@@ -2,7 +2,6 @@ package handin
 
 import (
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
 	"path"
@@ -40,9 +39,8 @@ func few(names []string) string {
 // returns the paths of their .go files. If some of these are in the folder of a lab, the others do
 // not count.
 func repeats(names []string, labs []string, files func(name string) []string) bool {
-	seen := make(map[string]bool)
+	seenIn := make(map[string]string)
 	for _, name := range names {
-		own := make(map[string]bool)
 		all := files(name)
 		inLab := slices.DeleteFunc(slices.Clone(all), func(file string) bool {
 			return !slices.Contains(labs, path.Base(path.Dir(file)))
@@ -51,13 +49,10 @@ func repeats(names []string, labs []string, files func(name string) []string) bo
 			all = inLab
 		}
 		for _, file := range all {
-			if seen[path.Base(file)] {
+			if other, seen := seenIn[path.Base(file)]; seen && other != name {
 				return true
 			}
-			own[path.Base(file)] = true
-		}
-		for file := range own {
-			seen[file] = true
+			seenIn[path.Base(file)] = name
 		}
 	}
 	return false
@@ -110,6 +105,11 @@ func goFiles(at string) (names []string) {
 	return names
 }
 
+// hasGoFile reports whether one of the listed files is a .go file.
+func (l *listing) hasGoFile() bool {
+	return slices.ContainsFunc(l.files, func(name string) bool { return path.Ext(name) == ".go" })
+}
+
 // hasLab reports whether one of the listed folders is named after a lab.
 func (l *listing) hasLab(labs []string) bool {
 	return slices.ContainsFunc(l.dirs, func(name string) bool { return slices.Contains(labs, name) })
@@ -125,7 +125,7 @@ func packedClass(at string, labs []string) error {
 		if l == nil || err != nil || l.hasLab(labs) {
 			return err
 		}
-		if slices.ContainsFunc(l.files, func(name string) bool { return path.Ext(name) == ".go" }) {
+		if l.hasGoFile() {
 			return flatClass(l)
 		}
 		goFilesIn := func(dir string) []string {
@@ -161,7 +161,7 @@ func flatClass(l *listing) error {
 		if path.Ext(name) != ".go" {
 			continue
 		}
-		text, err := readAll(func() (io.ReadCloser, error) { return l.open(name) }, maxFile)
+		text, err := readAll(l.file(name).open, maxFile)
 		if err != nil {
 			return err
 		}
@@ -196,15 +196,11 @@ func sameEnd(a, b string) bool {
 
 // strayClass returns an error if a folder of students' folders also has .go files. If the folders contain
 // files with the same names, they are old versions of one student's work.
-func strayClass(dir string, labs []string) error {
-	l, err := listFolder(dir)
-	if err != nil || l.hasLab(labs) {
-		return err
-	}
+func strayClass(l *listing, labs []string) error {
 	isOnTop := func(file string) bool { return slices.Contains(l.files, path.Base(file)) }
 	otherGoFiles := func(name string) []string { return slices.DeleteFunc(goFiles(l.where(name)), isOnTop) }
-	if repeats(l.dirs, labs, otherGoFiles) {
-		return unknownClass(dir, fmt.Sprintf("it contains .go files, "+
+	if !l.hasLab(labs) && repeats(l.dirs, labs, otherGoFiles) {
+		return unknownClass(l.path, fmt.Sprintf("it contains .go files, "+
 			"and %d folders (%s) with the same .go files in several; keep only the files or the folders there",
 			len(l.dirs), few(l.dirs)))
 	}

@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path"
 	"path/filepath"
@@ -63,9 +64,6 @@ func readClone(box sandbox.Sandbox, labs []string, dir string) (*Tree, *Commit, 
 	tree.git = gitDir(dir)
 	committed := func(name string) bool {
 		text, id := tree.Go[name], ids[name]
-		if id == "" {
-			return false
-		}
 		return id == blobID(text, id) || id == blobID(withLF(text), id) || id == blobID(pointerTo(text), id)
 	}
 	if unread == nil {
@@ -90,7 +88,8 @@ func readClone(box sandbox.Sandbox, labs []string, dir string) (*Tree, *Commit, 
 	if unread != nil {
 		return tree, &Commit{unread: pathless(unread, dir).Error()}, err
 	}
-	if len(tree.Go) == 0 && hasFolder(ids, labs) {
+	inLabFolder := func(name string) bool { return slices.Contains(labs, path.Base(path.Dir(name))) }
+	if len(tree.Go) == 0 && slices.ContainsFunc(slices.Collect(maps.Keys(ids)), inLabFolder) {
 		// The checkout is sparse or incomplete.
 		return readRepository(box, labs, gitDir(dir), Revision{})
 	}
@@ -102,8 +101,7 @@ func readClone(box sandbox.Sandbox, labs []string, dir string) (*Tree, *Commit, 
 	isSparse := isFile(filepath.Join(gitDir(dir), "info", "sparse-checkout"))
 	hasChanges := commit.Uncommitted != nil
 	for name := range ids {
-		inLab := len(labs) == 0 || tree.Labs[path.Dir(name)] != "" ||
-			isSparse && slices.Contains(labs, path.Base(path.Dir(name)))
+		inLab := len(labs) == 0 || tree.Labs[path.Dir(name)] != "" || isSparse && inLabFolder(name)
 		if tree.files[name] == nil && inLab && !slices.ContainsFunc(strings.Split(name, "/"), ignored) {
 			commit.Uncommitted = append(commit.Uncommitted, name)
 		}
@@ -114,16 +112,6 @@ func readClone(box sandbox.Sandbox, labs []string, dir string) (*Tree, *Commit, 
 	}
 	slices.Sort(commit.Uncommitted)
 	return tree, commit, err
-}
-
-// hasFolder reports whether one of the files, which are the keys of ids, is in the folder of a lab.
-func hasFolder(ids map[string]string, labs []string) bool {
-	for name := range ids {
-		if slices.Contains(labs, path.Base(path.Dir(name))) {
-			return true
-		}
-	}
-	return false
 }
 
 // isEmpty reports whether a folder contains nothing, or only a repository.
@@ -184,16 +172,13 @@ func (h HandIn) committed(commit Commit) (_ HandIn, note string) {
 	h.Doubts = slices.Clone(h.Doubts)
 	note = fmt.Sprintf("commit %s of %s, by the clock of the committer", commit.ID, at(commit.At))
 
-	done := &node{id: commit.ID, authored: commit.At, committed: commit.At}
-	latest := commit.Latest
-	first := bound{}
-	var resets []reset
-	if past := commit.history; past != nil && past.since != nil {
-		done = past.since
-		latest = past.latest
-		first = past.first
-		resets = past.resets
+	past := commit.history
+	if past.since == nil {
+		past.since = &node{id: commit.ID, authored: commit.At, committed: commit.At}
+		past.latest = commit.Latest
+		past.resets = nil
 	}
+	done, latest, first := past.since, past.latest, past.first
 	if done.id != commit.ID {
 		note += fmt.Sprintf("; its graded files are unchanged since commit %s of %s",
 			short(done.id), at(done.committed))
@@ -228,7 +213,7 @@ func (h HandIn) committed(commit Commit) (_ HandIn, note string) {
 		doubt("commit %s of %s may be less late, because %s: %s, "+
 			"and write it into the column handed in of a list (-extensions)", done.id, at(h.At), h.Unsure, lookUp)
 	}
-	for _, r := range resets {
+	for _, r := range past.resets {
 		if late(r.by.committed) && !late(h.At) {
 			doubt("commit %s of %s has replaced %s by the stub. This may be an update of the course, "+
 				"so it loses no points", short(r.by.id), at(r.by.committed), r.file)
@@ -237,10 +222,10 @@ func (h HandIn) committed(commit Commit) (_ HandIn, note string) {
 	if commit.unsearched != "" && !late(h.At) {
 		doubt("%s", first.why)
 	}
-	if past := commit.history; past != nil && past.late != nil {
+	if past.late != nil {
 		h.Ignored = fmt.Sprintf("commit %s of %s", short(past.late.id), at(past.late.began()))
 	}
-	if past := commit.history; past != nil && past.missed != nil {
+	if past.missed != nil {
 		other := short(past.missed.id)
 		doubt("commit %s of %s is from before the deadline, too, and has work on the lab that the graded commit "+
 			"lacks. The history cannot show when it was pushed. To grade it: %s. "+

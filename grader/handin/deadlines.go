@@ -86,7 +86,7 @@ func (o *Dates) Apply(handIns []HandIn, students []people.Team, roster string) (
 		d.from = fromCourse
 	}
 	if deadline := cmp.Or(o.Deadline, o.CourseDeadline); deadline != "" {
-		if d.deadline, err = parseTime(deadline, d.zone); err != nil {
+		if d.deadline, err = ParseDeadline(deadline, d.zone); err != nil {
 			return nil, fmt.Errorf("%s: %w", d.from, err)
 		}
 	}

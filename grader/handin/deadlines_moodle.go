@@ -58,7 +58,7 @@ func (d *deadlineResolver) dueIn(row people.Row) (time.Time, error) {
 	if err == nil {
 		return due, nil
 	}
-	if typed, bad := parseTime(row.Due, d.zone); bad == nil {
+	if typed, bad := ParseDeadline(row.Due, d.zone); bad == nil {
 		return typed, nil
 	}
 	return due, err

@@ -47,7 +47,7 @@ func exported(path string) (*export, error) {
 					"unpack %[1]s, and name the archive in it", path, l.files[0])
 			}
 		}
-		if slices.ContainsFunc(l.files, func(name string) bool { return strings.HasSuffix(name, ".go") }) {
+		if l.hasGoFile() {
 			return nil, nil
 		}
 		// Other files, such as lists and notes, may be next to an export.

@@ -107,7 +107,7 @@ func gradescopeExport(l *listing) (*export, error) {
 	if l.packed() && l.zipped == nil {
 		return e, nil
 	}
-	index, err := readGradescopeIndex(func() (io.ReadCloser, error) { return l.open(gradescopeIndex) })
+	index, err := readGradescopeIndex(l.file(gradescopeIndex).open)
 	if err != nil {
 		return nil, fmt.Errorf("%s is not in Gradescope's format: %w", gradescopeIndex, err)
 	}

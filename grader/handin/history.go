@@ -71,14 +71,13 @@ func (h HandIn) ReadHistory(box sandbox.Sandbox, sub *Submission, stubs map[stri
 	if !h.At.IsZero() && h.Revision.Before.IsZero() {
 		return // a list or the platform gives the time
 	}
-	found := new(history)
+	found := &sub.Commit.history
 	err := inRepository(box, gitDir(h.home()), func(g *git) error {
 		if err := g.since(found, h.labs, sub, stubs); err != nil || h.Revision.Before.IsZero() {
 			return err
 		}
 		return g.missed(found, h, sub, stubs)
 	})
-	sub.Commit.history = found
 	if err != nil {
 		sub.Commit.unsearched = pathless(err, h.Path).Error()
 	}

@@ -1,7 +1,6 @@
 package handin
 
 import (
-	"bytes"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -48,7 +47,7 @@ func fromLFS(dir string, text []byte, most int) ([]byte, error) {
 		return nil, errors.New("it is only a pointer of Git LFS, without the contents of the file; " +
 			"submit the file itself")
 	}
-	m := lfsPointer.FindSubmatch(bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n")))
+	m := lfsPointer.FindSubmatch(withLF(text))
 	if m == nil {
 		return nil, errors.New("it is a pointer of Git LFS that cannot be read")
 	}

@@ -4,7 +4,6 @@ import (
 	"archive/tar"
 	"archive/zip"
 	"bytes"
-	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -71,23 +70,16 @@ func listZip(path string, from io.ReaderAt, size int64) (*listing, error) {
 	return l, nil
 }
 
+// tarMembers returns the paths in a .tar, as far as it can be read.
 func tarMembers(k *kind, from io.Reader) (names []string) {
-	entries, end, err := tarOf(k, from)
-	if err != nil {
-		return nil
-	}
-	defer end()
-	for len(names) < maxMembers {
-		h, err := entries.Next()
-		if err != nil && !errors.Is(err, tar.ErrInsecurePath) {
-			break
-		}
+	_ = eachTarred(k, from, func(h *tar.Header, _ io.Reader) error {
 		name := tarredName(h.Name)
 		if h.Typeflag == tar.TypeDir {
 			name += "/"
 		}
 		names = append(names, name)
-	}
+		return nil
+	})
 	return names
 }
 
@@ -146,7 +138,7 @@ func (l *listing) packed() bool { return l.members != nil }
 
 func (l *listing) open(name string) (io.ReadCloser, error) {
 	if !l.packed() {
-		return openIn(l.path, name)
+		return os.OpenInRoot(l.path, name)
 	}
 	f := l.zipped[l.top+name]
 	if f == nil {
@@ -173,7 +165,7 @@ func (l *listing) inner() *listing {
 	if l.zipped == nil || len(l.dirs) > 0 || len(l.files) != 1 || !packedName(l.files[0]) {
 		return nil
 	}
-	data, err := readAll(func() (io.ReadCloser, error) { return l.open(l.files[0]) }, maxArchive)
+	data, err := readAll(l.file(l.files[0]).open, maxArchive)
 	if err != nil {
 		return nil
 	}

@@ -92,12 +92,7 @@ func classroom50Of(dir string) string {
 	if info, err := os.Lstat(name); err != nil || !info.Mode().IsRegular() {
 		return ""
 	}
-	f, err := os.Open(name)
-	if err != nil {
-		return ""
-	}
-	defer f.Close()
-	text, err := io.ReadAll(io.LimitReader(f, most))
+	text, err := readAll(func() (io.ReadCloser, error) { return os.Open(name) }, most)
 	if err != nil {
 		return ""
 	}

@@ -57,11 +57,13 @@ func (t *Tree) unpackOnly(labs []string) error {
 	if len(t.files) > 0 || len(t.packed) == 0 {
 		return nil
 	}
-	for _, p := range t.packed {
-		if p.open == nil { // in a .tar, only the first archive can be read
-			return mistakef("it contains no .go file, but several archives (%s); submit one archive of the .go files",
-				t.archives())
+	if t.streamed && len(t.packed) > 1 { // in a .tar, only the first archive can be read
+		var names []string
+		for _, p := range t.packed {
+			names = append(names, say.Plain(p.name))
 		}
+		return mistakef("it contains no .go file, but several archives (%s); submit one archive of the .go files",
+			strings.Join(names, ", "))
 	}
 	inner, err := unpackAll([]part{{"", t}}, labs)
 	if err != nil {
@@ -73,15 +75,6 @@ func (t *Tree) unpackOnly(labs []string) error {
 	t.fetches = inner.fetches
 	t.packed = nil
 	return nil
-}
-
-// archives returns the names of the archives in the tree.
-func (t *Tree) archives() string {
-	var names []string
-	for _, p := range t.packed {
-		names = append(names, say.Plain(p.name))
-	}
-	return strings.Join(names, ", ")
 }
 
 // A part is one of several files or folders that a student submitted together.

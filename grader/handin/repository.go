@@ -2,6 +2,7 @@ package handin
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -48,10 +49,10 @@ type Commit struct {
 	Uncommitted []string  // the .go files of a clone that differ from the commit
 	Latest      time.Time // the latest date of its ancestors; zero if it is unknown
 
-	unread     string   // why the commit is unknown
-	unmerged   string   // a branch of the server that has commits which HEAD lacks, or ""
-	history    *history // nil unless HandIn.ReadHistory was called
-	unsearched string   // why ReadHistory failed, or ""
+	unread     string  // why the commit is unknown
+	unmerged   string  // a branch of the server that has commits which HEAD lacks, or ""
+	history    history // empty unless HandIn.ReadHistory was called
+	unsearched string  // why ReadHistory failed, or ""
 }
 
 // A Revision selects a commit in a repository: the named commit, or the last commit on its branch before a given time.
@@ -306,10 +307,7 @@ func (g *git) run(input string, most int64, args ...string) (string, error) {
 
 // find returns the commit of a revision.
 func (g *git) find(at Revision) (*Commit, error) {
-	name := at.Name
-	if name == "" {
-		name = "HEAD"
-	}
+	name := cmp.Or(at.Name, "HEAD")
 	line, err := g.last(name, at.Before)
 	if errors.Is(err, errGit) && name == "HEAD" {
 		var id string
@@ -370,8 +368,7 @@ func (g *git) latest(id string) (latest time.Time) {
 	}
 	_, text, _ = strings.Cut(text, "\n") // the commit itself
 	for line := range strings.Lines(text) {
-		seconds, err := strconv.ParseInt(strings.TrimSpace(line), 10, 64)
-		if at := time.Unix(seconds, 0); err == nil && at.After(latest) {
+		if at := unixTime(strings.TrimSpace(line)); at.After(latest) {
 			latest = at
 		}
 	}

@@ -68,14 +68,10 @@ var clockLayouts = []struct {
 	{"15:04", time.Minute}, {"3:04 PM", time.Minute}, {"3:04PM", time.Minute},
 }
 
-// parseTime parses a deadline. A time without seconds means the end of the minute, and a date the
-// end of the day. zone is used if the text has no zone. A date that can be read in two ways, such as
-// 3/4/2026, is an error.
-func parseTime(s string, zone *time.Location) (time.Time, error) { return anyOrder.parse(s, zone) }
-
 // ParseDeadline parses a deadline in the format of the -deadline flag. A time without seconds means the end
-// of that minute, and a date means the end of that day. zone applies if s has no time zone.
-func ParseDeadline(s string, zone *time.Location) (time.Time, error) { return parseTime(s, zone) }
+// of that minute, and a date means the end of that day. zone applies if s has no time zone. A date that can be read in
+// two ways, such as 3/4/2026, is an error.
+func ParseDeadline(s string, zone *time.Location) (time.Time, error) { return anyOrder.parse(s, zone) }
 
 // ParseLength parses a duration as it is written in a list of extensions, such as "90m" or "2 days". A day
 // counts as 24 hours.
@@ -84,7 +80,7 @@ func ParseLength(s string) (time.Duration, error) {
 	return time.Duration(l.days)*24*time.Hour + l.exact, err
 }
 
-// parse is like parseTime, for a date in this order.
+// parse is like ParseDeadline, for a date in this order.
 func (o dateOrder) parse(s string, zone *time.Location) (time.Time, error) {
 	text := strings.ToUpper(strings.Join(strings.Fields(s), " "))
 	if utc, ok := strings.CutSuffix(text, " UTC"); ok {

@@ -39,7 +39,7 @@ func TestTimesAsPeopleWriteThem(t *testing.T) {
 		"2026-02-30":                 "",
 		"2026-11-30T23:59 somewhere": "",
 	} {
-		got, err := parseTime(written, berlin)
+		got, err := ParseDeadline(written, berlin)
 		if want == "" {
 			require.Error(t, err, written)
 			require.Contains(t, err.Error(), "write it as 2026-11-30T23:59", written)
