@@ -2,7 +2,6 @@ package report
 
 import (
 	"fmt"
-	"io"
 	"path/filepath"
 	"slices"
 	"time"
@@ -65,10 +64,8 @@ func (c *Checked) Write(dir string, lab *marks.Lab) error {
 	if err := disk.WriteJSON(file, c); err != nil {
 		return err
 	}
-	return disk.Create(filepath.Join(filepath.Dir(file), "index.html"), func(w io.Writer) error {
-		data := map[string]any{"Lab": lab, "Checked": c, "Matrix": matrixOf(lab, c)}
-		return pages.ExecuteTemplate(w, "check.html", data)
-	})
+	data := map[string]any{"Lab": lab, "Checked": c, "Matrix": matrixOf(lab, c)}
+	return writePage("check.html", filepath.Join(filepath.Dir(file), "index.html"), data)
 }
 
 // ReadChecked reads the results of the last check of a lab. It returns nil if there are none.

@@ -29,11 +29,11 @@ func (r *Report) classPages(grades []*marks.Grade, more []classFormat) error {
 	return errors.Join(
 		r.renew(grades),
 		r.handout(r.Out),
-		r.page("tests.html", filepath.Join(r.Out, testsPage), r),
+		writePage("tests.html", filepath.Join(r.Out, testsPage), r),
 		writeMembers(r.Out, grades),
-		r.page("instructor.html", filepath.Join(r.Out, "instructor.html"), view),
+		writePage("instructor.html", filepath.Join(r.Out, "instructor.html"), view),
 		class.writeScript(filepath.Join(r.Out, classScript)),
-		r.page("index.html", filepath.Join(r.Out, "index.html"), class),
+		writePage("index.html", filepath.Join(r.Out, "index.html"), class),
 	)
 }
 

@@ -47,7 +47,7 @@ func (r *Report) code(p *program, staff string) error {
 		return err
 	}
 	data := map[string]any{"Grade": g, "Files": files}
-	if err := r.page("code.html", filepath.Join(staff, codePage), data); err != nil {
+	if err := writePage("code.html", filepath.Join(staff, codePage), data); err != nil {
 		return err
 	}
 	for each := g; each != nil; each = each.Other {
@@ -55,7 +55,7 @@ func (r *Report) code(p *program, staff string) error {
 			if e.Trace == "" {
 				continue
 			}
-			err := r.page("beside.html", filepath.Join(staff, filepath.FromSlash(beside(e.Trace))), map[string]any{
+			err := writePage("beside.html", filepath.Join(staff, filepath.FromSlash(beside(e.Trace))), map[string]any{
 				"Test":   t.Test,
 				"Seed":   e.Seed,
 				"Trace":  path.Base(e.Trace),
@@ -79,14 +79,10 @@ func beside(trace string) string { return strings.TrimSuffix(trace, ".html") + "
 // not store them.
 func ReadCode(staff string) (map[string][]byte, error) {
 	code := make(map[string][]byte)
-	dir := filepath.Join(staff, CodeDir)
-	err := filepath.WalkDir(dir, func(name string, d fs.DirEntry, err error) error {
-		if err != nil || !d.Type().IsRegular() {
-			return err
-		}
-		rel, err := filepath.Rel(dir, name)
-		if err == nil {
-			code[filepath.ToSlash(rel)], err = os.ReadFile(name)
+	dir := os.DirFS(filepath.Join(staff, CodeDir))
+	err := fs.WalkDir(dir, ".", func(name string, d fs.DirEntry, err error) error {
+		if err == nil && d.Type().IsRegular() {
+			code[name], err = fs.ReadFile(dir, name)
 		}
 		return err
 	})

@@ -49,10 +49,7 @@ var uploadFormats = []classFormat{
 }
 
 func writeJSON[T any](w io.Writer, v T) error {
-	text, err := json.MarshalIndent(v, "", "\t")
-	if err != nil {
-		return err
-	}
-	_, err = w.Write(append(text, '\n'))
-	return err
+	encoder := json.NewEncoder(w)
+	encoder.SetIndent("", "\t")
+	return encoder.Encode(v)
 }

@@ -25,10 +25,9 @@ import (
 type Handout struct {
 	Body template.HTML
 
-	rules      map[string]string // by rule: the id of its place
-	Headings   map[string]string // by heading: the id of its place
-	statements map[string]string // by rule, from the tables
-	sections   map[string]string // by rule: the heading of the section, such as "4B: log replication"
+	rules    map[string]string       // by rule: the id of its place
+	Headings map[string]string       // by heading: the id of its place
+	listed   map[string]handout.Rule // the rules in the tables
 }
 
 // ReadHandout reads a lab's handout and other pages in Markdown as one page. file is the first page of the handout; the
@@ -55,10 +54,9 @@ func ReadHandoutOf(all, used []marks.Lab, file string, more ...string) (*Handout
 	names = slices.DeleteFunc(names, func(name string) bool { return sources[name] == nil })
 
 	h := &Handout{
-		rules:      make(map[string]string),
-		Headings:   make(map[string]string),
-		statements: make(map[string]string),
-		sections:   make(map[string]string),
+		rules:    make(map[string]string),
+		Headings: make(map[string]string),
+		listed:   make(map[string]handout.Rule),
 	}
 	ids := make(handout.IDs)
 	pages := make(map[string]*handout.Page)
@@ -123,8 +121,7 @@ func (h *Handout) addPlaces(page *handout.Page) {
 	for _, rule := range page.Rules {
 		if h.rules[rule.Name] == "" {
 			h.rules[rule.Name] = rule.ID
-			h.statements[rule.Name] = rule.Statement
-			h.sections[rule.Name] = rule.Section
+			h.listed[rule.Name] = rule
 		}
 	}
 }
@@ -176,7 +173,7 @@ func (h *Handout) Statement(rule string) string {
 	if h == nil {
 		return ""
 	}
-	return h.statements[rule]
+	return h.listed[rule].Statement
 }
 
 // Section returns the heading of the section whose table lists a rule, such as "4B: log replication", or "".
@@ -184,7 +181,7 @@ func (h *Handout) Section(rule string) string {
 	if h == nil {
 		return ""
 	}
-	return h.sections[rule]
+	return h.listed[rule].Section
 }
 
 // Cite returns a sentence as HTML, with links to the headings of the handout at href that it refers to.

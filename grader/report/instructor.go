@@ -83,12 +83,11 @@ func instructor(r *Report, grades []*marks.Grade) (*Instructor, error) {
 	if v.Checked, err = ReadChecked(r.Checks, r.Lab); err != nil {
 		return nil, err
 	}
-	alone := make(map[string]Tally)
+	alone := make(map[string]Tally) // the runs on the reference, by test
 	if v.Checked != nil {
 		v.Matrix = matrixOf(r.Lab, v.Checked)
 		for test := range r.Lab.Tests() {
 			alone[test.Name] = v.Checked.Tally(r.Lab, test.Name)
-			v.All = v.All.Add(alone[test.Name])
 		}
 	}
 	for _, kind := range []string{"plain", "race"} {
@@ -101,7 +100,6 @@ func instructor(r *Report, grades []*marks.Grade) (*Instructor, error) {
 			sum = sum.Add(soak[test.Name])
 			alone[test.Name] = alone[test.Name].Add(soak[test.Name])
 		}
-		v.All = v.All.Add(sum)
 		if sum.Runs > 0 {
 			v.Soaks = append(v.Soaks, SoakReport{kind, sum})
 		}
@@ -110,11 +108,10 @@ func instructor(r *Report, grades []*marks.Grade) (*Instructor, error) {
 		r.Reference.EachTest(func(t marks.TestScore) {
 			tally := Tally{Runs: t.Runs, Failed: t.Runs - t.Passed}
 			alone[t.Test] = alone[t.Test].Add(tally)
-			v.All = v.All.Add(tally)
 		})
 	}
 	for _, g := range grades {
-		if g.Trouble == nil && g.Broken == "" {
+		if wasTested(g) {
 			v.Graded++
 		}
 	}
@@ -127,6 +124,7 @@ func instructor(r *Report, grades []*marks.Grade) (*Instructor, error) {
 				}
 			}
 			t.countMutants(v.Checked)
+			v.All = v.All.Add(t.Alone)
 			v.Tests = append(v.Tests, t)
 			switch {
 			case t.Of == 0:
@@ -177,9 +175,9 @@ const referenceFile = "reference.json"
 // ForgetReference removes the stored result of the reference solution. Call it before a new grading.
 func ForgetReference(out string) error { return os.RemoveAll(filepath.Join(out, referenceFile)) }
 
-// writeReference stores the result of the reference solution, if there is one.
+// writeReference stores the result of the reference solution in a new grading.
 func (r *Report) writeReference() error {
-	if r.Reference == nil {
+	if r.Reference == nil || r.Opened {
 		return nil
 	}
 	for _, e := range r.Reference.AllEvidence() {

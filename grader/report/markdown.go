@@ -39,7 +39,7 @@ func writeMarkdown(w io.Writer, g *marks.Grade) error {
 	if sentences := calculationOf(g); sentences != nil {
 		p("\n<details><summary>How the points are calculated</summary>\n\n%s\n\n</details>", strings.Join(sentences, "\n\n"))
 	}
-	if g.Trouble == nil && g.Broken == "" {
+	if wasTested(g) {
 		writeFindings(g, p)
 	}
 	_, err := io.WriteString(w, b.String())

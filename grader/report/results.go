@@ -1,6 +1,7 @@
 package report
 
 import (
+	"errors"
 	"fmt"
 	"io/fs"
 	"os"
@@ -98,30 +99,11 @@ func ReadAll(out string) (grades []*marks.Grade, err error) {
 // Erase deletes a student's folders, overrides and correction. It deletes [CardFile] last, so that [ReadAll] still
 // finds the student after an interruption. The class pages must no longer name the student.
 func Erase(out string, g *marks.Grade) error {
-	overrides, err := decision.ReadOverrides(out)
-	if n := len(overrides); err == nil {
-		overrides = slices.DeleteFunc(overrides, func(o decision.Override) bool { return o.Of(g) })
-		if len(overrides) < n {
-			err = decision.WriteOverrides(out, overrides)
-		}
-	}
-	if err != nil {
-		return err
-	}
-	corrections, err := decision.ReadCorrections(out)
-	if n := len(corrections); err == nil {
-		corrections = slices.DeleteFunc(corrections, func(c decision.Correction) bool { return c.ID == g.ID })
-		if len(corrections) < n {
-			err = decision.WriteCorrections(out, corrections)
-		}
-	}
-	var slugs []string
-	members := filepath.Join(out, membersFile)
-	if err == nil && disk.Exists(members) {
-		if err = disk.ReadJSON(members, &slugs); err == nil {
-			err = disk.WriteJSON(members, slices.DeleteFunc(slugs, func(slug string) bool { return slug == g.Slug }))
-		}
-	}
+	err := errors.Join(
+		deleteFrom(filepath.Join(out, decision.OverridesFile), func(o decision.Override) bool { return o.Of(g) }),
+		deleteFrom(filepath.Join(out, decision.CorrectionsFile), func(c decision.Correction) bool { return c.ID == g.ID }),
+		deleteFrom(filepath.Join(out, membersFile), func(slug string) bool { return slug == g.Slug }),
+	)
 	staff := filepath.Join(out, "staff", g.Slug)
 	paths := []string{
 		filepath.Join(out, CorrectedFolder, g.Slug),
@@ -140,6 +122,17 @@ func Erase(out string, g *marks.Grade) error {
 		}
 	}
 	return err
+}
+
+// deleteFrom deletes elements from the JSON list in a file, if the file exists.
+func deleteFrom[T any](file string, del func(T) bool) error {
+	var all []T
+	if err := disk.ReadJSON(file, &all); disk.Missing(err) {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	return disk.WriteJSON(file, slices.DeleteFunc(all, del))
 }
 
 // Matches returns the results that match student, which is a name, an identifier or the name of a folder in the report.

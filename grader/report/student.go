@@ -116,7 +116,7 @@ func (r *Report) folder(dir string, g *marks.Grade, code *program) error {
 			return err
 		}
 	}
-	return r.page("student.html", filepath.Join(dir, "index.html"), p)
+	return writePage("student.html", filepath.Join(dir, "index.html"), p)
 }
 
 // handout writes the handout into a folder, if there is one. Each student's folder gets a copy, because it is handed
@@ -125,5 +125,5 @@ func (r *Report) handout(dir string) error {
 	if r.Handout == nil {
 		return nil
 	}
-	return r.page("handout.html", filepath.Join(dir, "handout.html"), r)
+	return writePage("handout.html", filepath.Join(dir, "handout.html"), r)
 }

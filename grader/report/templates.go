@@ -48,7 +48,7 @@ var pages = template.Must(template.New("report").Funcs(template.FuncMap{
 	"later":    func(g *marks.Grade) int { _, points := g.Held(); return points },
 }).ParseFS(templates, "*.html"))
 
-func (r *Report) page(name, to string, data any) error {
+func writePage(name, to string, data any) error {
 	return disk.Create(to, func(w io.Writer) error { return pages.ExecuteTemplate(w, name, data) })
 }
 

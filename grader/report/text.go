@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -15,7 +16,7 @@ import (
 // OneLine summarizes a result in a line.
 func OneLine(g *marks.Grade) string {
 	line := fmt.Sprintf("%3d of %d points%s", g.Regular(), g.Max, andBonus(g))
-	if g.Lateness != nil && g.Lateness.Late {
+	if isLate(g) {
 		line += ", late"
 		if g.Lateness.Points > 0 {
 			line += fmt.Sprintf(" (%d %s lost)", g.Lateness.Points, say.Plural(g.Lateness.Points, "point"))
@@ -148,22 +149,17 @@ func writeHead(g *marks.Grade, p printer) {
 	for _, s := range g.Doubts {
 		p("For the staff: %s", say.Plain(s))
 	}
-	p("Files: %s", orNone(g.Files))
-	if len(g.Stubs) > 0 {
-		p("Unchanged stubs: %s", orNone(g.Stubs))
+	p("Files: %s", cmp.Or(say.Plain(strings.Join(g.Files, ", ")), "none"))
+	list := func(heading string, names []string) {
+		if len(names) > 0 {
+			p("%s: %s", heading, say.Plain(strings.Join(names, ", ")))
+		}
 	}
-	if parts := g.NotWritten(); parts != nil {
-		p("Not written: %s", orNone(parts))
-	}
-	if len(g.ChangedTests) > 0 {
-		p("Changed public tests, which were not used: %s", orNone(g.ChangedTests))
-	}
-	if len(g.StandIns) > 0 {
-		p("The stubs were used for: %s", orNone(g.StandIns))
-	}
-	if len(g.Deleted) > 0 {
-		p("Not submitted, and other files declare the same names, so the stubs were left out: %s", orNone(g.Deleted))
-	}
+	list("Unchanged stubs", g.Stubs)
+	list("Not written", g.NotWritten())
+	list("Changed public tests, which were not used", g.ChangedTests)
+	list("The stubs were used for", g.StandIns)
+	list("Not submitted, and other files declare the same names, so the stubs were left out", g.Deleted)
 	for _, l := range listedFiles(g.LeftOut) {
 		p("Left out: %s (%s)", say.Plain(l.Path), l.Why)
 	}
@@ -276,7 +272,7 @@ func writeParts(g *marks.Grade, p printer) {
 			if t.Policy != (marks.Policy{}).String() {
 				p("      it earns %s", t.Policy)
 			}
-			if g.Trouble == nil && g.Broken == "" && t.Remark != "" {
+			if wasTested(g) && t.Remark != "" {
 				p("      %s", say.Plain(t.Remark))
 			}
 			for _, line := range findingsIn(part, t) {
@@ -359,11 +355,4 @@ func listedFiles(all []handin.LeftOut) []handin.LeftOut {
 	}
 	rest := handin.LeftOut{Path: fmt.Sprintf("%d more files", len(all)-most), Why: "see card.json"}
 	return append(slices.Clone(all[:most]), rest)
-}
-
-func orNone(names []string) string {
-	if len(names) == 0 {
-		return "none"
-	}
-	return say.Plain(strings.Join(names, ", "))
 }
