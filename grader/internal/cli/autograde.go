@@ -52,13 +52,10 @@ func (*autogradeCommand) Help() string {
 // Gradescope may end the container at any time. So Run writes the result file at the start
 // and updates it. If the grader cannot grade the submission, Run removes the file: Gradescope
 // then reports that the autograder failed, and shows no grade.
-func (a *autogradeCommand) Run(ctx context.Context, program *Program, course *trial.Course) error {
+func (a *autogradeCommand) Run(ctx context.Context, program *Program, course *trial.Course, scratch scratchFolder) error {
 	begin := time.Now()
 	lab, err := class.Lab(course, a.Lab, nil, a.Race)
 	if err != nil {
-		return err
-	}
-	if err := atLeastOne(a.Runs); err != nil {
 		return err
 	}
 	submitted, err := a.submission()
@@ -72,11 +69,6 @@ func (a *autogradeCommand) Run(ctx context.Context, program *Program, course *tr
 	if r.disclosure, err = class.NewDisclosure(course, lab, false); err != nil {
 		return err
 	}
-	scratch, err := sandbox.Scratch()
-	if err != nil {
-		return err
-	}
-	defer os.RemoveAll(scratch)
 	if err := a.confine(ctx, course, lab); err != nil {
 		return err
 	}
@@ -99,7 +91,7 @@ func (a *autogradeCommand) Run(ctx context.Context, program *Program, course *tr
 		Lab:      lab,
 		Plan:     plan,
 		Jobs:     program.jobs(a.Jobs),
-		Scratch:  scratch,
+		Scratch:  scratch.path,
 		Progress: say.NewProgress(os.Stderr),
 		SoFar: func(grade *marks.Grade) {
 			if err := r.write(grade, stillGrading); err != nil {

@@ -11,7 +11,6 @@ import (
 
 	"distlabs/grader/labcheck"
 	"distlabs/grader/marks"
-	"distlabs/grader/sandbox"
 	"distlabs/grader/say"
 	"distlabs/grader/trial"
 )
@@ -34,12 +33,9 @@ func (*checkCommand) Help() string {
 }
 
 // Run checks one lab or all.
-func (k *checkCommand) Run(ctx context.Context, program *Program, course *trial.Course) error {
+func (k *checkCommand) Run(ctx context.Context, program *Program, course *trial.Course, scratch scratchFolder) error {
 	labs, err := selectLabs(course, k.Lab)
 	if err != nil {
-		return err
-	}
-	if err := atLeastOne(k.Runs); err != nil {
 		return err
 	}
 	if k.Out != "" && (k.Mutants != "" || k.Parts) {
@@ -51,11 +47,6 @@ func (k *checkCommand) Run(ctx context.Context, program *Program, course *trial.
 			return fmt.Errorf("-mutants: %w", err)
 		}
 	}
-	scratch, err := sandbox.Scratch()
-	if err != nil {
-		return err
-	}
-	defer os.RemoveAll(scratch)
 	var problems []error
 	for i := range labs {
 		lab := &labs[i]
@@ -68,7 +59,7 @@ func (k *checkCommand) Run(ctx context.Context, program *Program, course *trial.
 			Only:      only,
 			PartsOnly: k.Parts,
 			Replays:   k.Replays,
-			Scratch:   scratch,
+			Scratch:   scratch.path,
 			Out:       os.Stdout,
 		}
 		begin := time.Now()

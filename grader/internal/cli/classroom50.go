@@ -3,7 +3,7 @@ package cli
 import (
 	"context"
 	_ "embed"
-	"encoding/json"
+	"errors"
 	"fmt"
 	"os"
 	"path"
@@ -167,23 +167,13 @@ func (p *classroom50Plan) testsOf(part marks.Part) (names []string, weight int) 
 // writeClassroom50 replaces an autograder in the folder. It returns an error if the folder
 // contains anything else.
 func writeClassroom50(dir string, made *release.Release, plan *classroom50Plan) error {
-	entries, err := os.ReadDir(dir)
-	if err != nil && !disk.Missing(err) {
-		return err
-	}
-	if len(entries) > 0 && !disk.Exists(filepath.Join(dir, "plan.json")) {
+	planFile := filepath.Join(dir, "plan.json")
+	if hasFiles(dir) && !disk.Exists(planFile) {
 		return fmt.Errorf("%s is not empty and contains no autograder: name another folder with -o", dir)
 	}
-	text, err := json.MarshalIndent(plan, "", "\t")
-	if err != nil {
-		return err
-	}
-	course := filepath.Join(dir, "course")
-	if err := os.RemoveAll(course); err != nil {
-		return err
-	}
-	if err := disk.WriteAll(course, made.Files); err != nil {
-		return err
-	}
-	return disk.WriteAll(dir, map[string][]byte{"autograder.py": classroom50Script, "plan.json": append(text, '\n')})
+	return errors.Join(
+		disk.WriteJSON(planFile, plan),
+		disk.ReplaceAll(filepath.Join(dir, "course"), made.Files),
+		disk.Replace(filepath.Join(dir, "autograder.py"), classroom50Script),
+	)
 }

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 
@@ -9,6 +10,7 @@ import (
 
 	"distlabs/grader/recipe"
 	"distlabs/grader/release"
+	"distlabs/grader/sandbox"
 	"distlabs/grader/trial"
 	"distlabs/labrpc/course"
 )
@@ -116,15 +118,29 @@ func mustParse(program *Program, args []string) *commandLine {
 // A courseOpener opens the course in a folder, or finds one if dir is "".
 type courseOpener func(dir string) (*trial.Course, error)
 
-// run runs the selected command. It opens the course only if the command needs one.
+// A scratchFolder is a temporary folder that is removed when the command ends.
+type scratchFolder struct{ path string }
+
+// run runs the selected command. It opens the course and creates the scratch folder only if the command needs them.
 func (c *commandLine) run(ctx context.Context, open courseOpener) error {
+	for _, flag := range c.parsed.Flags() {
+		if flag.Name == "runs" && flag.Target.Int() < 1 {
+			return fmt.Errorf("-runs %d: the number must be at least 1", flag.Target.Int())
+		}
+	}
 	if err := continueWithServers(c.command, c.Course); err != nil {
 		return err
 	}
 	os.Unsetenv(course.Variable) // programs that verify a release would use it
 	c.parsed.BindTo(ctx, (*context.Context)(nil))
-	provide := func() (*trial.Course, error) { return c.prepareCourse(ctx, open) }
-	if err := c.parsed.BindToProvider(provide); err != nil {
+	var scratch scratchFolder
+	defer func() { os.RemoveAll(scratch.path) }()
+	provideScratch := func() (_ scratchFolder, err error) {
+		scratch.path, err = sandbox.Scratch()
+		return scratch, err
+	}
+	provideCourse := func() (*trial.Course, error) { return c.prepareCourse(ctx, open) }
+	if err := errors.Join(c.parsed.BindToProvider(provideCourse), c.parsed.BindToProvider(provideScratch)); err != nil {
 		return err
 	}
 	return c.parsed.Run()

@@ -34,9 +34,6 @@ func (f *familyCommand) Run(ctx context.Context, program *Program, course *trial
 	if err != nil {
 		return err
 	}
-	if err := atLeastOne(f.Runs); err != nil {
-		return err
-	}
 	dir, err := filepath.Abs(f.Out)
 	if err != nil {
 		return err

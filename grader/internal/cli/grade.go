@@ -72,9 +72,6 @@ func (g *gradeOptions) findClass(
 	if err != nil {
 		return nil, err
 	}
-	if err := atLeastOne(g.Runs); err != nil {
-		return nil, err
-	}
 	g.Jobs = program.jobs(g.Jobs)
 	c, err := class.Find(ctx, course, lab, g.Options, g.box)
 	if err != nil {

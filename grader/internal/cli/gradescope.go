@@ -60,9 +60,6 @@ func (g *gradescopeCommand) Run(ctx context.Context, course *trial.Course) error
 	if err != nil {
 		return err
 	}
-	if err := atLeastOne(g.Runs); err != nil {
-		return err
-	}
 	if g.Out == "" {
 		g.Out = filepath.Join("out", "gradescope-"+lab.Dir+".zip")
 	}

@@ -15,7 +15,6 @@ import (
 	"distlabs/grader/interview"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
-	"distlabs/grader/sandbox"
 	"distlabs/grader/say"
 	"distlabs/grader/trial"
 )
@@ -38,7 +37,7 @@ func (*interviewCommand) Help() string {
 }
 
 // Run writes the pages with questions.
-func (k *interviewCommand) Run(ctx context.Context, program *Program, course *trial.Course) error {
+func (k *interviewCommand) Run(ctx context.Context, program *Program, course *trial.Course, scratch scratchFolder) error {
 	lab, err := class.Lab(course, k.Lab, k.Parts, false)
 	if err != nil {
 		return err
@@ -60,11 +59,6 @@ func (k *interviewCommand) Run(ctx context.Context, program *Program, course *tr
 	if err != nil {
 		return err
 	}
-	scratch, err := sandbox.Scratch()
-	if err != nil {
-		return err
-	}
-	defer os.RemoveAll(scratch)
 	if c.Box != nil {
 		if err := course.Confine(ctx, c.Box, lab); err != nil {
 			return err
@@ -85,7 +79,7 @@ func (k *interviewCommand) Run(ctx context.Context, program *Program, course *tr
 		Public:   public,
 		Topics:   topics,
 		Jobs:     options.Jobs,
-		Scratch:  scratch,
+		Scratch:  scratch.path,
 		Progress: say.NewProgress(os.Stderr),
 	}
 	sheets, err := questions.Sheets(ctx, found)

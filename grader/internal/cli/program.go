@@ -1,7 +1,7 @@
 // Package cli implements the commands of the grader, one in each file: grader soak is in soak.go.
 //
 // A command is a struct whose fields are its flags, with a method Run. The struct commands in command_line.go lists
-// them all. Run may take a context.Context, the *trial.Course and the *Program as parameters, in any order.
+// them all. Run may take a context.Context, the *trial.Course, the *Program and a scratchFolder, in any order.
 //
 // The tests of the commands are the scripts in testdata/scripts, which use a small course. Tests that need the table
 // in labs.go are in package main.

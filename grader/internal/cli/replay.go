@@ -14,7 +14,6 @@ import (
 	"distlabs/grader/handin"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
-	"distlabs/grader/sandbox"
 	"distlabs/grader/say"
 	"distlabs/grader/trial"
 	"distlabs/labrpc/cmd/support/testrun"
@@ -80,7 +79,7 @@ const replayFile = "replay.txt"
 const maxRealTimeRuns = 3
 
 // Run runs one test several times with the same seed, and fails if one of the runs does.
-func (r *replayCommand) Run(ctx context.Context, course *trial.Course) error {
+func (r *replayCommand) Run(ctx context.Context, course *trial.Course, scratch scratchFolder) error {
 	if hasFiles(r.Out) && !disk.Exists(filepath.Join(r.Out, replayFile)) {
 		return fmt.Errorf("%s is not empty, and replay did not create it: name another folder with -o", r.Out)
 	}
@@ -105,20 +104,15 @@ func (r *replayCommand) Run(ctx context.Context, course *trial.Course) error {
 	if err != nil {
 		return err
 	}
-	scratch, err := sandbox.Scratch()
-	if err != nil {
-		return err
-	}
-	defer os.RemoveAll(scratch)
 	if err := r.confine(ctx, course, lab); err != nil {
 		return err
 	}
-	bin, err := r.build(ctx, course, lab, studentsLab, sub, scratch)
+	bin, err := r.build(ctx, course, lab, studentsLab, sub, scratch.path)
 	if err != nil {
 		return err
 	}
 	run := marks.Run{Test: test, Shot: r.shot()}
-	runDir := filepath.Join(scratch, "left")
+	runDir := filepath.Join(scratch.path, "left")
 	shown, tally, err := repeatRun(ctx, course, bin, run, runDir)
 	if err != nil {
 		return err

@@ -26,7 +26,7 @@ type rerunCommand struct {
 }
 
 // Run repeats the run. It fails if the test does, and also if a stored failure does not happen again.
-func (r *rerunCommand) Run(ctx context.Context, course *trial.Course) error {
+func (r *rerunCommand) Run(ctx context.Context, course *trial.Course, scratch scratchFolder) error {
 	var err error
 	if r.Report, err = findReport(course, r.Report, r.Test, ""); err != nil {
 		return err
@@ -47,7 +47,7 @@ func (r *rerunCommand) Run(ctx context.Context, course *trial.Course) error {
 	replay.storedFailure = describeEvidence(r.Report, grade, replay)
 	replay.sandboxOptions = r.sandboxOptions
 	fmt.Println(replay)
-	return replay.Run(ctx, course)
+	return replay.Run(ctx, course, scratch)
 }
 
 // describeEvidence describes the failure that the report in dir stores for a run. It returns "" if the run did not

@@ -21,23 +21,18 @@ type selftestCommand struct {
 }
 
 // Run runs all attacks and returns an error if one of them was successful.
-func (t *selftestCommand) Run(ctx context.Context, program *Program, course *trial.Course) error {
+func (t *selftestCommand) Run(ctx context.Context, program *Program, course *trial.Course, scratch scratchFolder) error {
 	lab, err := marks.FindLab(course.Labs, labcheck.AttackedLab)
 	if err != nil {
 		return err
 	}
-	scratch, err := sandbox.Scratch()
-	if err != nil {
-		return err
-	}
-	defer os.RemoveAll(scratch)
 	t.Unsafe = false // the attacks must never run without a sandbox
 	if err := t.confine(ctx, course, lab); err != nil {
 		return err
 	}
 	s := &labcheck.Selftest{
 		Course:  course,
-		Scratch: scratch,
+		Scratch: scratch.path,
 		Jobs:    program.jobs(t.Jobs),
 		Address: store.AddressVariable,
 	}

@@ -40,9 +40,6 @@ func (s *soakCommand) Run(ctx context.Context, program *Program, course *trial.C
 	if err != nil {
 		return err
 	}
-	if err := atLeastOne(s.Runs); err != nil {
-		return err
-	}
 	if s.After < 0 {
 		return fmt.Errorf("-after %d: seeds begin with 1", s.After)
 	}

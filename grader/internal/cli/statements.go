@@ -12,7 +12,6 @@ import (
 	"distlabs/grader/class"
 	"distlabs/grader/labcheck"
 	"distlabs/grader/marks"
-	"distlabs/grader/sandbox"
 	"distlabs/grader/say"
 	"distlabs/grader/trial"
 )
@@ -50,7 +49,7 @@ there.`
 }
 
 // Run prints the mistakes that no test finds. For the reference, it fails unless reasons.tsv explains each of them.
-func (s *statementsCommand) Run(ctx context.Context, program *Program, course *trial.Course) error {
+func (s *statementsCommand) Run(ctx context.Context, program *Program, course *trial.Course, scratch scratchFolder) error {
 	course.Settings = nil // the reference also implements the parts that are not in use
 	only, err := regexp.Compile(s.Only)
 	if err != nil {
@@ -66,9 +65,6 @@ func (s *statementsCommand) Run(ctx context.Context, program *Program, course *t
 	if err != nil {
 		return err
 	}
-	if err := atLeastOne(s.Runs); err != nil {
-		return err
-	}
 	sub, err := course.Submission(s.Path, lab)
 	if err != nil {
 		return err
@@ -79,11 +75,6 @@ func (s *statementsCommand) Run(ctx context.Context, program *Program, course *t
 			return err
 		}
 	}
-	scratch, err := sandbox.Scratch()
-	if err != nil {
-		return err
-	}
-	defer os.RemoveAll(scratch)
 	survey := &labcheck.Survey{
 		Course:   course,
 		Lab:      lab.Plain(),
@@ -97,7 +88,7 @@ func (s *statementsCommand) Run(ctx context.Context, program *Program, course *t
 		Seed:     s.Seed,
 		Reasons:  reasons,
 		Verbose:  s.Verbose,
-		Scratch:  scratch,
+		Scratch:  scratch.path,
 		Out:      os.Stdout,
 		Progress: say.NewProgress(os.Stderr),
 	}

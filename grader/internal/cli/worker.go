@@ -27,7 +27,7 @@ type workerCommand struct {
 }
 
 // Run runs queued tests until it is interrupted or, with -drain, until the queue is empty.
-func (w *workerCommand) Run(ctx context.Context, program *Program) (err error) {
+func (w *workerCommand) Run(ctx context.Context, program *Program, scratch scratchFolder) (err error) {
 	if !store.IsServer(w.DB) {
 		fmt.Printf("%s is a file: grader grade and grader batch run its tests themselves. "+
 			"To continue an interrupted grading, repeat its command.\n", w.DB)
@@ -43,11 +43,6 @@ func (w *workerCommand) Run(ctx context.Context, program *Program) (err error) {
 	}
 	defer db.Close()
 	store.ForgetAddress()
-	scratch, err := sandbox.Scratch()
-	if err != nil {
-		return err
-	}
-	defer os.RemoveAll(scratch)
 	host, _ := os.Hostname() // the name is only displayed
 	var made atomic.Int64
 	runner := &batch.Runner{
@@ -56,7 +51,7 @@ func (w *workerCommand) Run(ctx context.Context, program *Program) (err error) {
 		Labs:     program.Labs,
 		Name:     cmp.Or(w.Name, fmt.Sprintf("%s-%d", host, os.Getpid())),
 		Jobs:     program.jobs(w.Jobs),
-		Scratch:  filepath.Clean(scratch),
+		Scratch:  filepath.Clean(scratch.path),
 		Log:      os.Stderr,
 		Slots:    trial.NewSlots(program.jobs(w.Jobs)),
 		Recorded: func(string) { made.Add(1) },

@@ -58,14 +58,6 @@ func scaledPart(lab *marks.Lab, test marks.Test) *marks.Part {
 	return nil
 }
 
-// onlyParts returns a regular expression for the tests of the given parts, or "" for all tests.
-func onlyParts(parts []string) string {
-	if len(parts) == 0 {
-		return ""
-	}
-	return "(" + strings.Join(parts, "|") + ")$"
-}
-
 // onlyTests returns a regular expression for the tests that are run, or "" for all. It excludes the parts that the
 // course does not use.
 func onlyTests(c *trial.Course, lab *marks.Lab, parts []string) string {
@@ -75,7 +67,10 @@ func onlyTests(c *trial.Course, lab *marks.Lab, parts []string) string {
 			parts = append(parts, part.Name)
 		}
 	}
-	return onlyParts(parts)
+	if len(parts) == 0 {
+		return ""
+	}
+	return "(" + strings.Join(parts, "|") + ")$"
 }
 
 func writeWorkflow(w io.Writer, c *trial.Course, lab *marks.Lab, parts []string) error {
