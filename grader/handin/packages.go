@@ -5,7 +5,9 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"sync"
 
+	"distlabs/labrpc/course"
 	"distlabs/labrpc/source"
 )
 
@@ -15,8 +17,8 @@ type version struct {
 	name string
 }
 
-// laterPackage holds, by lab, the package of the lab that builds on it. Students often submit both.
-var laterPackage = map[string]string{"lab4-raft": "kvraft"}
+// otherPackage holds, by lab, the package of another lab that students often submit with it.
+var otherPackage = map[string]string{"lab4-raft": "kvraft", "lab5-kvraft": "raft"}
 
 // packageOf returns the package of a lab: raft for lab4-raft.
 func packageOf(lab string) string {
@@ -24,17 +26,22 @@ func packageOf(lab string) string {
 	return name
 }
 
-// byPackage returns the student's files by their package, or nil if they are too many or cannot be read.
+// byPackage returns the student's files by their package, or nil if they are too many or cannot be read. It leaves out
+// the solutions that a release has handed out.
 func (t *Tree) byPackage() map[string][]version {
 	var all []version
 	wanted := make(map[*file]bool)
 	for _, name := range slices.Sorted(maps.Keys(t.files)) {
-		for f := t.files[name]; f != nil && source.IsStudentFile(name); f = f.older {
+		isOurs := isSolution(path.Dir(name), path.Base(path.Dir(name))) && course.IsLab(path.Base(path.Dir(name)))
+		for f := t.files[name]; f != nil && source.IsStudentFile(name) && !isOurs; f = f.older {
 			all = append(all, version{f, name})
 			wanted[f] = true
 		}
 	}
 	if len(wanted) > maxGoFiles || t.fetch(wanted) != nil {
+		for f := range wanted {
+			f.text = nil // it may be incomplete
+		}
 		return nil
 	}
 	packages := make(map[string][]version)
@@ -45,19 +52,23 @@ func (t *Tree) byPackage() map[string][]version {
 	return packages
 }
 
-// sortByPackage finds the labs that have no folder with their name by the package lines of the files. A lab is found if
-// only one folder has files of its package.
+// sortByPackage finds a lab by the package lines of the files if no folder has its name, or if that folder holds only
+// the other lab. A lab is found if only one folder has files of its package.
 func (t *Tree) sortByPackage(labs []string) {
+	packages := sync.OnceValue(t.byPackage)
+	holds := func(dir, pkg string) bool {
+		return pkg != "" && slices.ContainsFunc(packages()[pkg], func(v version) bool { return path.Dir(v.name) == dir })
+	}
 	unnamed := slices.Clone(labs)
-	for dir := range t.Labs {
-		unnamed = slices.DeleteFunc(unnamed, func(lab string) bool { return lab == path.Base(dir) })
+	for dir, lab := range t.Labs {
+		if holds(dir, otherPackage[lab]) && !holds(dir, packageOf(lab)) {
+			delete(t.Labs, dir)
+		} else {
+			unnamed = slices.DeleteFunc(unnamed, func(lab string) bool { return lab == path.Base(dir) })
+		}
 	}
-	if len(unnamed) == 0 {
-		return
-	}
-	packages := t.byPackage()
 	for _, lab := range unnamed {
-		files := packages[packageOf(lab)]
+		files := packages()[packageOf(lab)]
 		inOtherFolder := func(v version) bool { return path.Dir(v.name) != path.Dir(files[0].name) }
 		if files == nil || slices.ContainsFunc(files, inOtherFolder) {
 			continue
@@ -70,9 +81,10 @@ func (t *Tree) sortByPackage(labs []string) {
 		}
 		t.Labs[dir] = lab
 	}
-	if later := laterPackage[labs[0]]; later != "" && packages[packageOf(labs[0])] != nil {
+	if len(labs) == 1 && otherPackage[labs[0]] != "" {
+		other := otherPackage[labs[0]]
 		isApart := func(v version) bool { return t.Labs[path.Dir(v.name)] == "" }
-		t.move(slices.DeleteFunc(packages[later], isApart), later)
+		t.move(slices.DeleteFunc(packages()[other], isApart), other)
 	}
 }
 
@@ -109,7 +121,7 @@ func holdsLabs(at string, labs []string) bool {
 			return false
 		}
 	}
-	return len(labs) > 1 || len(labs) == 1 && laterPackage[labs[0]] != "" && packages[laterPackage[labs[0]]] != nil
+	return len(labs) > 1 || len(labs) == 1 && otherPackage[labs[0]] != "" && packages[otherPackage[labs[0]]] != nil
 }
 
 // hasSeveralEntries reports whether a folder has several folders or archives. A single one is named after a student.

@@ -1,8 +1,10 @@
 package handin
 
 import (
+	"fmt"
 	"path"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -25,6 +27,9 @@ func TestLabsInFoldersOfAnyName(t *testing.T) {
 		"one named":  {"lab4-raft/members.go": raft, "kv/members.go": kv, "tool/main.go": "package main\n"},
 		"nested":     {"members.go": kv, "lab4-final/members.go": raft},
 		"together":   {"raft.go": raft, "server.go": kv},
+		"in lab 4":   {"lab4-raft/raft.go": raft, "lab4-raft/server.go": kv},
+		"swapped":    {"lab5-kvraft/members.go": raft, "lab4-raft/members.go": kv},
+		"misnamed":   {"raft/members.go": raft, "lab4-raft/members.go": kv},
 		"archives":   {"a.zip": archive("members.go", raft), "b.zip": archive("x/members.go", kv)},
 		"an archive": {"all.zip": archive("a/members.go", raft, "b/members.go", kv)},
 	}
@@ -46,4 +51,29 @@ func TestLabsInFoldersOfAnyName(t *testing.T) {
 			}
 		}
 	}
+}
+
+// A solution that a release has handed out is not the student's work, even if no other file has the lab's package.
+func TestOurSolutionIsNotFoundByItsPackage(t *testing.T) {
+	for _, own := range []string{"server.go", "lab4-raft/server.go"} {
+		dir := t.TempDir()
+		handintest.Write(t, dir, map[string]string{own: "package kvraft\n", "reference/lab4-raft/raft.go": "package raft\n"})
+		tree, err := readTree([]string{"lab4-raft"}, dir)
+		require.NoError(t, err)
+		require.Empty(t, tree.Go, own)
+	}
+}
+
+// Large files outside the lab's folder do not cut off a file of the lab.
+func TestSearchForPackagesLeavesFilesWhole(t *testing.T) {
+	large := "package raft\n" + strings.Repeat("\n", maxFile-1000)
+	files := map[string]string{"lab4-raft/raft.go": large}
+	for i := range maxAllFiles / maxFile {
+		files[fmt.Sprintf("a/%d.go", i)] = large
+	}
+	dir := t.TempDir()
+	handintest.Write(t, dir, files)
+	tree, err := readTree([]string{"lab4-raft"}, dir)
+	require.NoError(t, err)
+	require.Equal(t, len(large), len(tree.Go["lab4-raft/raft.go"]))
 }
