@@ -197,14 +197,19 @@ func (r *Record) Unowned(s *Student) string {
 }
 
 // isNamedIn reports whether a text contains the student's name, login, number or submission, and no further letters
-// next to it.
+// next to it. The last name may come first, and the words may be written together.
 func (s *Student) isNamedIn(text string) bool {
-	spaced := func(text string) string {
-		return " " + strings.Join(word.FindAllString(people.Fold(text), -1), " ") + " "
+	text = " " + strings.Join(word.FindAllString(people.Fold(text), -1), " ") + " "
+	for _, name := range []string{s.Name, s.Person.Name, s.Person.Login, s.Person.Number, s.Submission} {
+		words := word.FindAllString(people.Fold(name), -1)
+		for first := range words {
+			spaced := strings.Join(slices.Concat(words[first:], words[:first]), " ")
+			if strings.Contains(text, " "+spaced+" ") || strings.Contains(text, " "+strings.ReplaceAll(spaced, " ", "")+" ") {
+				return true
+			}
+		}
 	}
-	return slices.ContainsFunc([]string{s.Name, s.Person.Login, s.Person.Number, s.Submission}, func(name string) bool {
-		return name != "" && strings.Contains(spaced(text), spaced(name))
-	})
+	return false
 }
 
 var word = regexp.MustCompile(`\pL+|\d+`)
