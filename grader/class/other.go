@@ -74,6 +74,9 @@ func (c *Class) isPartOf(kept *Kept, grades []*marks.Grade) bool {
 		return false
 	}
 	places, left := c.Roster.Places(decision.TeamsOf(grades))
+	for _, s := range c.earlier.Join(c.Roster.List().Rows) { // their names may have changed
+		left = slices.DeleteFunc(left, func(i int) bool { return s != nil && s.Submission == record.Key(grades[i]) })
+	}
 	return 2*len(left) < len(grades) && !isOtherAssignment(places)
 }
 

@@ -124,7 +124,6 @@ func (c *Class) keepMatches(all []people.Team) (unused []string) {
 // it, so the copy in the report takes its place.
 func (c *Class) keepReopened() {
 	from := cmp.Or(c.Regrades, c.Out)
-	grades, _ := report.ReadGrades(from) // an unfinished report has none
 	rows := c.Roster.List().Rows
 	assigned := people.Assign(rows, handin.Teams(c.HandIns))
 	for i, s := range c.earlier.Join(rows) {
@@ -133,9 +132,10 @@ func (c *Class) keepReopened() {
 		}
 		was, _ := c.earlier.Gradebook.Entry(s.Person)
 		isReopened := rows[i].IsReopened() || was.Reopened && (c.Regrades != "" || rows[i].Status == "")
-		at := slices.IndexFunc(grades, func(g *marks.Grade) bool { return record.Key(g) == s.Submission })
-		if isReopened && at >= 0 && IndexOf(c.HandIns, grades[at]) < 0 && disk.Exists(storedCode(from, grades[at])) {
-			g := grades[at]
+		if !isReopened {
+			continue
+		}
+		if g := c.lastResult(from, s); g != nil && IndexOf(c.HandIns, g) < 0 && disk.Exists(storedCode(from, g)) {
 			h := handin.At(storedCode(from, g)).For(c.Lab.Dirs())
 			h.Student = g.Student
 			h.ID = g.ID
@@ -143,8 +143,25 @@ func (c *Class) keepReopened() {
 			h.People = g.People
 			h.Notes = []string{"these are the files of the earlier attempt, because the new attempt has none"}
 			c.HandIns = append(c.HandIns, h)
+			s.Submission = record.Key(g) // for keepMatches, if the student has a new name
 		}
 	}
+}
+
+// lastResult returns the result of the last files that the report in a folder has graded for a student, or nil.
+func (c *Class) lastResult(out string, s *record.Student) *marks.Grade {
+	grades, _ := report.ReadGrades(out) // an unfinished report has none
+	if i := slices.IndexFunc(grades, func(g *marks.Grade) bool { return record.Key(g) == s.Submission }); i >= 0 {
+		return grades[i]
+	}
+	grades, _ = report.ReadAll(out) // the last export has already lacked the student
+	for _, g := range grades {
+		files := c.earlier.Submissions[record.Key(g)].Files
+		if slices.ContainsFunc(g.Roster, s.Identity().Is) && c.reader().Date(handin.At(storedCode(out, g)), c.Lab).Digest == files {
+			return g
+		}
+	}
+	return nil
 }
 
 // keepIDs gives a renamed submission its old ID from the report, so that its decisions and its time remain. Most IDs
@@ -234,6 +251,10 @@ func (s *Stored) UseClassList(file string) error {
 		s.addedRoster = roster
 	}
 	if same, other := rec.SameAssignment(list.Rows); list.Worksheet == nil || same > other {
+		isWorksheet := func(r *decision.Roster) bool { return r.List().Worksheet != nil }
+		if isWorksheet(roster) && slices.ContainsFunc(s.gradebooks, isWorksheet) {
+			return fmt.Errorf("%s is a second worksheet of the same assignment: name only the newest one", file)
+		}
 		s.gradebooks = append(s.gradebooks, roster)
 	} else {
 		list.Worksheet = nil

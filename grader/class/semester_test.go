@@ -37,6 +37,7 @@ type pupil struct {
 	work          work
 	submitted     time.Time // as the worksheet shows it; zero if the student has never submitted
 	reopened      bool
+	inherited     bool // the entry is only our comment, which a new attempt has inherited
 	extended      bool
 	partner       int  // the student whose submission counts; the student's own number without groups
 	byHand        bool // the grade is from the staff, who have not released it
@@ -44,6 +45,8 @@ type pupil struct {
 
 	// In the report.
 	exported  work           // the student's file in the last export
+	last      work           // the last file that the report has graded and still stores
+	counted   bool           // the last course grade has counted a grade by hand
 	inExport  bool           // false if the report has kept that file from an earlier attempt
 	timed     string         // the last file that was graded together with its true time
 	owner     int            // the partner at the last grading
@@ -232,6 +235,7 @@ func (s *semester) reopen(i int, byUpload bool) {
 	p.reopened = true
 	p.stale = true
 	p.byHand = byUpload
+	p.inherited = byUpload
 	p.released = false
 	s.did("reopen %s, with the comment %q", pupilNames[i], comment)
 }
@@ -252,7 +256,8 @@ func (s *semester) enter(i int, grade, comment string) {
 	}
 	before, was := s.platform.entry(i)
 	if (grade != before || comment != was) && s.platform.enter(i, grade, comment, s.now) {
-		s.pupils[i].byHand = s.pupils[i].byHand || grade != before
+		s.pupils[i].byHand = s.pupils[i].byHand && !s.pupils[i].inherited || grade != before
+		s.pupils[i].inherited = false
 		s.pupils[i].commented = s.pupils[i].commented || comment != was
 		s.pupils[i].stale = true
 		s.did("enter by hand for %s: %q, %q", pupilNames[i], grade, comment)
@@ -265,7 +270,11 @@ func (s *semester) download() string {
 	s.isNew = text != s.roster
 	s.roster = text
 	for i, p := range s.pupils {
-		p.shown[0], p.shown[1] = s.platform.entry(i)
+		if grade, comment := s.platform.entry(i); grade == "" && p.reopened && p.counted {
+			p.byHand = true // the grade of the earlier attempt still counts
+		} else {
+			p.shown = [2]string{grade, comment}
+		}
 		p.stale = !s.moodle && p.extended && !p.inTime // only a grading reads the list of extensions
 	}
 	return s.write("class.csv", text, time.Now())
@@ -348,6 +357,10 @@ func (s *semester) gradeExport(complete bool) {
 			p.released = p.released && p.exported.file == ""
 			p.exported = work{}
 		}
+		if p.reopened && p.exported.file == "" && p.last.file != "" {
+			p.exported = p.last
+			p.released = false
+		}
 		if p.exported.at.Equal(p.submitted) || !s.moodle {
 			p.timed = p.exported.file
 		}
@@ -372,6 +385,11 @@ func (s *semester) gradeWith(o Options) {
 	c, err := Find(s.Context(), s.course, s.lab, o, noSandbox)
 	require.NoError(s, err)
 	require.NoError(s, c.moveOther())
+	for _, p := range s.pupils {
+		if p.exported.file != "" || c.Aside != "" {
+			p.last = p.exported
+		}
+	}
 	pages, err := c.newReport()
 	require.NoError(s, err)
 	var grades []*marks.Grade

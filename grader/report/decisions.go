@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"distlabs/grader/decision"
+	"distlabs/grader/internal/record"
 	"distlabs/grader/marks"
 	"distlabs/grader/say"
 )
@@ -177,7 +178,7 @@ var aboutPoints = []cause{unreadable, unexplained, otherDeadline, newTime, notEx
 func (v *ClassView) Facts() (lines []string) {
 	for _, u := range slices.Concat(v.Report.omitted...) {
 		if u.cause.isFact() && v.Report.uses(u.platform) {
-			lines = append(lines, v.Report.omissionLine(u.identifier(), u))
+			lines = append(lines, v.Report.omissionLine(record.Identifier(u.student), u))
 		}
 	}
 	return lines
@@ -198,7 +199,7 @@ func (v *ClassView) omittedRows() (all []*question) {
 		for _, u := range rows {
 			c := openCase{Student: u.grade.Student, Text: u.detail()}
 			if why.command != "" {
-				c.Commands = []string{r.overrideCommand(why.command, u.identifier())}
+				c.Commands = []string{r.overrideCommand(why.command, record.Identifier(u.student))}
 			} else {
 				q.Command = r.gradeCommand(why.flag)
 			}

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -68,10 +69,11 @@ func Untimed(grades []*marks.Grade) (lines []string) {
 // import all grades unchanged, and the students who are left out. It returns nothing about a platform that the class
 // does not use. If the files for upload are withheld, it returns only the reason.
 func (r *Report) Imports(grades []*marks.Grade) (lines []string) {
-	if err := r.prepare(grades); err != nil {
-		return []string{err.Error()}
+	var err error
+	if r.disclosed == nil || !slices.Equal(grades, r.submissions) { // the report was opened, and not written
+		err = r.prepare(grades)
 	}
-	if err := r.Withheld(); err != nil {
+	if err := cmp.Or(err, r.Withheld()); err != nil {
 		return []string{err.Error()}
 	}
 	if failed := r.referenceFailed(); failed != "" {

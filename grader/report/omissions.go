@@ -66,12 +66,6 @@ func (u uploadRow) why() cause {
 	return c
 }
 
-// identifier returns the argument by which a command finds the student.
-func (u uploadRow) identifier() string {
-	s := u.student
-	return cmp.Or(s.Email, s.Number, s.Login, s.Moodle, s.Canvas, u.grade.Student)
-}
-
 // overrideCommand returns the command with these arguments, in which student replaces the word STUDENT.
 func (r *Report) overrideCommand(arguments, student string) string {
 	arguments = strings.Replace(arguments, "STUDENT", say.Quote(say.Plain(student)), 1)
@@ -141,7 +135,7 @@ func (r *Report) omissionLines() (lines []string) {
 				continue
 			}
 			for _, u := range rows {
-				lines = append(lines, r.omissionLine(u.identifier(), u))
+				lines = append(lines, r.omissionLine(record.Identifier(u.student), u))
 			}
 		}
 	}

@@ -3,6 +3,7 @@ package report
 import (
 	"cmp"
 	"maps"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -128,6 +129,11 @@ func (r *Report) entries(p *platform) []gradebookEntry {
 
 // remember adds what earlier rosters have shown.
 func (e *gradebookEntry) remember(before history) {
+	// A new attempt hides the grade of the earlier one. A grade by hand counts until there are new files.
+	wasGradedByHand := before.ByHand != nil && before.ByHand.Grade != "" && before.ByHand.timedKey() != before.Commented
+	if e.reopened && e.Grade == "" && wasGradedByHand {
+		e.isCurrent = false
+	}
 	switch seen := before.Arrived; {
 	case !e.isCurrent && before.ByHand != nil:
 		e.entry = *before.ByHand
@@ -222,6 +228,9 @@ func (r *Report) observe(p *platform) error {
 		if u.today.graded {
 			before.Graded = true
 			before.Without = ""
+		}
+		if u.cause.isListed() {
+			u.today.grade = math.NaN() // it is not uploaded, so an equal grade by hand does not become ours
 		}
 		if u.now.isCurrent {
 			before.observe(u.now, u.today)

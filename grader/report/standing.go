@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"distlabs/grader/decision"
+	"distlabs/grader/internal/record"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
 )
@@ -111,7 +112,7 @@ func (r *Report) describe(u uploadRow) string {
 	if u.cause == byHand {
 		c.reason = "the grade by hand is not a number"
 	}
-	return u.withDetail(c.reason) + ". " + r.advice(c, u.identifier())
+	return u.withDetail(c.reason) + ". " + r.advice(c, record.Identifier(u.student))
 }
 
 // Unseen returns a line if the platform's grades may have been changed by hand since the report last saw them, or "".

@@ -61,7 +61,15 @@ func (f *forgetCommand) Run(ctx context.Context, course *trial.Course) error {
 		return err
 	}
 	for _, r := range reports {
-		if err := f.read(course, r); err != nil {
+		rec, err := class.ReadRecord(course, r.dir)
+		if err != nil {
+			return err
+		}
+		r.record = cmp.Or(rec, new(record.Record))
+	}
+	for _, r := range reports {
+		r.student = f.nameIn(r.record, reports)
+		if err := f.read(r); err != nil {
 			return err
 		}
 	}
@@ -111,10 +119,12 @@ func (f *forgetCommand) add(what string, erase func(context.Context) error) {
 
 // A storedReport is a finished or unfinished report, with the student's results in it.
 type storedReport struct {
-	dir    string
-	kept   *class.Kept  // nil for an unfinished report
-	grade  *marks.Grade // the student's grade, or nil if the report contains none
-	listed bool         // the student is in the record or on the roster, or has an extension
+	dir     string
+	record  *record.Record // empty for an unfinished report
+	student string         // the name or identifier that finds the student in this report
+	kept    *class.Kept    // nil for an unfinished report
+	grade   *marks.Grade   // the student's grade, or nil if the report contains none
+	listed  bool           // the student is in the record or on the roster, or has an extension
 
 	// results holds what is deleted: grade, and the results of the same submission under other names. It is nil if the
 	// submission is a group's.
@@ -150,26 +160,34 @@ func reportsBelow(dir string) (reports []*storedReport, rest []string, err error
 	return reports, rest, err
 }
 
+// nameIn returns the name or identifier of the student in a record. It may differ from the one in a regrade.
+func (f *forgetCommand) nameIn(rec *record.Record, reports []*storedReport) string {
+	for _, other := range reports {
+		students := other.record.Students
+		for _, i := range people.Find(people.Row{Who: f.Student}, record.Teams(students)) {
+			if same := rec.ByKey(students[i].Key); same != nil && rec.Find(f.Student) == nil {
+				return record.Identifier(same.Identity())
+			}
+		}
+	}
+	return f.Student
+}
+
 // read finds the student's result in a report.
-func (f *forgetCommand) read(course *trial.Course, r *storedReport) error {
+func (f *forgetCommand) read(r *storedReport) error {
 	grades, err := report.ReadAll(r.dir)
 	if err != nil {
 		return err
 	}
-	rec, err := class.ReadRecord(course, r.dir)
-	if err != nil {
-		return err
-	}
-	rec = cmp.Or(rec, new(record.Record)) // an unfinished report has none
-	rec.Name(grades)
-	if r.kept != nil && len(report.Matches(grades, f.Student)) == 0 {
+	r.record.Name(grades)
+	if r.kept != nil && len(report.Matches(grades, r.student)) == 0 {
 		// An old report lacks identifiers that its roster may still contain.
 		unnamed := slices.DeleteFunc(slices.Clone(grades), func(g *marks.Grade) bool { return g.Roster != nil })
 		if roster, err := decision.ReadRoster(r.kept.Roster); err == nil {
 			roster.Name(unnamed)
 		}
 	}
-	switch recorded := rec.Find(f.Student); len(recorded) {
+	switch recorded := r.record.Find(r.student); len(recorded) {
 	case 0:
 	case 1:
 		r.listed = true
@@ -178,10 +196,10 @@ func (f *forgetCommand) read(course *trial.Course, r *storedReport) error {
 		return fmt.Errorf("%s: %s can be %s or %s; name the student by a number or an address",
 			r.dir, say.Plain(f.Student), say.Plain(recorded[0].String()), say.Plain(recorded[1].String()))
 	}
-	found := report.Matches(grades, f.Student)
+	found := report.Matches(grades, r.student)
 	isOther := func(g *marks.Grade) bool { return g != found[0] && (g.ID == "" || g.ID != found[0].ID) }
 	if slices.ContainsFunc(found, isOther) {
-		_, err := report.Find(grades, f.Student)
+		_, err := report.Find(grades, r.student)
 		return fmt.Errorf("%s: %w", r.dir, err)
 	}
 	if len(found) == 0 {
@@ -249,7 +267,7 @@ func (f *forgetCommand) addLists(reports []*storedReport) {
 				if err != nil {
 					return nil // there is none, or it is no longer there
 				}
-				return list.RowsOf(f.Student, f.person)
+				return list.RowsOf(r.student, f.person)
 			}
 			rows := find()
 			for _, row := range rows {
@@ -399,7 +417,7 @@ func (r *storedReport) rewrite(course *trial.Course, f *forgetCommand) error {
 		submission = record.Key(g)
 		forgotten = slices.Concat(forgotten, g.People, g.Roster, []people.Person{{Name: g.Student}})
 	}
-	for _, p := range append(pages.Record.Find(f.Student), f.person) {
+	for _, p := range append(pages.Record.Find(r.student), f.person) {
 		forgotten = append(forgotten, pages.Record.Forget(p, submission)...)
 	}
 	for _, p := range forgotten {

@@ -1,6 +1,7 @@
 package record
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -15,6 +16,11 @@ func Identities(students []*Student) []people.Person {
 		all[i] = s.Identity()
 	}
 	return all
+}
+
+// Identifier returns an argument by which a command finds a student.
+func Identifier(p people.Person) string {
+	return cmp.Or(p.Email, p.Number, p.Login, p.Moodle, p.Canvas, p.Name)
 }
 
 // ByKey returns the student of the class who has a key, or nil.
