@@ -298,35 +298,27 @@ func CopyDecisions(from, to string) error { return CopyRecord(nil, from, to) }
 // CopyRecord copies what a new report needs to continue an old one: its record, its decisions, and the grades that it
 // has written for upload.
 func CopyRecord(course *trial.Course, from, to string) error {
-	earlier, err := ReadRecord(course, from)
+	earlier, recordErr := ReadRecord(course, from)
+	uploads, uploadsErr := report.ReadUploads(from)
+	overrides, overridesErr := decision.ReadOverrides(from)
+	corrections, correctionsErr := decision.ReadCorrections(from)
+	if err := errors.Join(recordErr, uploadsErr, overridesErr, correctionsErr); err != nil {
+		return err
+	}
+	err := uploads.Write(to)
 	if earlier != nil {
-		err = earlier.Write(to)
+		err = errors.Join(err, earlier.Write(to))
 	}
-	if err != nil {
-		return err
+	if len(overrides) > 0 {
+		err = errors.Join(err, decision.WriteOverrides(to, overrides))
 	}
-	uploads, err := report.ReadUploads(from)
-	if err == nil {
-		err = uploads.Write(to)
-	}
-	if err != nil {
-		return err
-	}
-	overrides, err := decision.ReadOverrides(from)
-	if err == nil && len(overrides) > 0 {
-		err = decision.WriteOverrides(to, overrides)
-	}
-	if err != nil {
-		return err
-	}
-	all, err := decision.ReadCorrections(from)
-	if err != nil || len(all) == 0 {
+	if err != nil || len(corrections) == 0 {
 		return err
 	}
 	copies := filepath.Join(to, report.CorrectedFolder)
 	return errors.Join(
 		os.RemoveAll(copies),
 		os.CopyFS(copies, os.DirFS(filepath.Join(from, report.CorrectedFolder))),
-		decision.WriteCorrections(to, all),
+		decision.WriteCorrections(to, corrections),
 	)
 }

@@ -18,9 +18,12 @@ func (s *Stored) Outdated() (warnings []string) {
 	if rec == nil {
 		return nil
 	}
-	if changed := s.changedSettings(); changed != nil {
+	today := s.Options
+	today.UseSettings(s.course)
+	if changed := s.changedSettings(today); changed != nil {
+		renewal := s.renewal(slices.Contains(changed, "deadline"))
 		warnings = append(warnings, fmt.Sprintf("course.yaml has changed since this grading (%s), "+
-			"and the course grades use the old values. %s", strings.Join(changed, ", "), s.renewal()))
+			"and the course grades use the old values. %s", strings.Join(changed, ", "), renewal))
 	}
 	if s.addedRoster == nil && rec.Unknown != nil {
 		warnings = append(warnings, "this report is from an earlier version, "+
@@ -33,9 +36,7 @@ func (s *Stored) Outdated() (warnings []string) {
 
 // changedSettings names the values that course.yaml would give a grading today, if they differ from the report's
 // values.
-func (s *Stored) changedSettings() (changed []string) {
-	today := s.Options
-	today.UseSettings(s.course)
+func (s *Stored) changedSettings(today Options) (changed []string) {
 	add := func(name string, differs bool) {
 		if differs {
 			changed = append(changed, name)
@@ -67,10 +68,8 @@ func sameScoring(a, b marks.Part) bool {
 
 // renewal returns a sentence that ends with the command that grades the class again. The input files may belong to
 // another lab by now, and only regrade detects that. But regrade keeps the commits, which a new deadline may change.
-func (s *Stored) renewal() string {
-	today := s.Options
-	today.UseSettings(s.course)
-	if s.BeforeDeadline && s.Deadline == "" && today.CourseDeadline != s.CourseDeadline {
+func (s *Stored) renewal(newDeadline bool) string {
+	if s.BeforeDeadline && newDeadline {
 		o, _ := s.withCopies(s.Out, true)
 		return fmt.Sprintf("If the repositories still belong to this lab, renew the report: %s grade %s",
 			say.Grader(), strings.Join(o.arguments(), " "))

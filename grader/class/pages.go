@@ -42,17 +42,13 @@ func NewReport(c *trial.Course, lab *marks.Lab, o Options) (*report.Report, erro
 	if r.Disclosure, err = NewDisclosure(c, lab, true); err != nil {
 		return nil, err
 	}
-	if r.Handout, err = readHandout(c, lab, o); err != nil {
+	used := o.Settings.Apply(c.Labs, o.Parts)
+	r.Handout, err = report.ReadHandoutOf(c.Labs, used, c.Path("handouts/"+lab.Dir+".md"), c.Path("handouts/testing.md"))
+	if err != nil {
 		return nil, err
 	}
 	r.Tests, err = c.Tests(lab)
 	return r, err
-}
-
-// readHandout returns a lab's handout with the page about tests, which all labs have in common.
-func readHandout(c *trial.Course, lab *marks.Lab, o Options) (*report.Handout, error) {
-	used := o.Settings.Apply(c.Labs, o.Parts)
-	return report.ReadHandoutOf(c.Labs, used, c.Path("handouts/"+lab.Dir+".md"), c.Path("handouts/testing.md"))
 }
 
 // NewDisclosure returns the disclosure that decides what students may see of a lab. early is true before the deadline.

@@ -35,9 +35,9 @@ type Preview struct {
 	zone      *time.Location
 }
 
-// newPreview assigns the submissions to the students on the roster. It adds to uncertain.
+// newPreview assigns the submissions to the students on the roster.
 func newPreview(lab *marks.Lab, handIns []handin.HandIn, roster *decision.Roster,
-	dates *handin.Dates, leftOut, uncertain []string) (*Preview, error) {
+	dates *handin.Dates, leftOut []string, deadlines *handin.Deadlines) (*Preview, error) {
 	zone, err := dates.In()
 	if err != nil {
 		return nil, err
@@ -46,7 +46,8 @@ func newPreview(lab *marks.Lab, handIns []handin.HandIn, roster *decision.Roster
 		lab:       lab,
 		handIns:   handIns,
 		LeftOut:   leftOut,
-		uncertain: uncertain,
+		uncertain: deadlines.Uncertain,
+		deadlines: deadlines.Of,
 		skipped:   roster.Skipped(),
 		zone:      zone,
 	}
@@ -60,15 +61,9 @@ func newPreview(lab *marks.Lab, handIns []handin.HandIn, roster *decision.Roster
 		}
 	}
 	p.extended = roster.Extended(zone)
-	p.unused = slices.Clone(roster.List().Unused)
+	p.unused = slices.Concat(roster.List().Unused, deadlines.Unused)
 	p.warnings = slices.Concat(p.aboutMoodle(), p.aboutGroups(), handin.Attempts(handIns), p.aboutRows(roster.List()))
 	return p, nil
-}
-
-// useDeadlines adds where the deadlines come from, and the times in lists that have no effect.
-func (p *Preview) useDeadlines(d *handin.Deadlines) {
-	p.deadlines = d.Of
-	p.unused = append(p.unused, d.Unused...)
 }
 
 // aboutRows returns warnings about what the roster shows besides its students.

@@ -46,7 +46,7 @@ func TestPreview(t *testing.T) {
 	}
 	lab := trialtest.Toy(t).Labs[0]
 	p, err := newPreview(&lab, handIns, roster, &handin.Dates{Zone: "Europe/Berlin"},
-		[]string{"essay.pdf is no submission"}, nil)
+		[]string{"essay.pdf is no submission"}, new(handin.Deadlines))
 	require.NoError(t, err)
 	var out strings.Builder
 	require.NoError(t, p.Write(&out))
@@ -133,7 +133,7 @@ func TestPreviewOfMoodle(t *testing.T) {
 			}
 			roster, err := decision.ReadRoster(file)
 			require.NoError(t, err)
-			p, err := newPreview(&lab, found, roster, new(handin.Dates), nil, nil)
+			p, err := newPreview(&lab, found, roster, new(handin.Dates), nil, new(handin.Deadlines))
 			require.NoError(t, err)
 			if tc.warning == "" {
 				require.Empty(t, p.warnings)

@@ -157,7 +157,8 @@ func (c *Class) lastResult(out string, s *record.Student) *marks.Grade {
 	grades, _ = report.ReadAll(out) // the last export has already lacked the student
 	for _, g := range grades {
 		files := c.earlier.Submissions[record.Key(g)].Files
-		if slices.ContainsFunc(g.Roster, s.Identity().Is) && c.reader().Date(handin.At(storedCode(out, g)), c.Lab).Digest == files {
+		isOwn := slices.ContainsFunc(g.Roster, s.Identity().Is)
+		if isOwn && c.reader().Date(handin.At(storedCode(out, g)), c.Lab).Digest == files {
 			return g
 		}
 	}

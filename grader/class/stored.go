@@ -128,11 +128,11 @@ func (s *Stored) Find(student string) (*marks.Grade, error) {
 		return nil, err
 	}
 	pages.Record.Name(s.Grades)
-	g, missing := report.Find(s.Grades, student)
 	if len(report.Matches(s.Grades, student)) > 0 || s.Roster == "" {
-		return g, missing
+		return report.Find(s.Grades, student)
 	}
-	if g, err = pages.FindStudent(s.Grades, student); err != nil {
+	g, err := pages.FindStudent(s.Grades, student)
+	if err != nil {
 		return nil, err
 	}
 	if decision.Submitted(g) { // only a new roster lists this name

@@ -20,30 +20,22 @@ import (
 // .zip have no zone, so they can be wrong by up to a day.
 const filesOlderBy = 24 * time.Hour
 
-// A worksheetTime holds what Moodle's grading worksheet shows about a submission.
-type worksheetTime struct {
-	at       time.Time // zero if it is not known
-	reopened bool      // at is when the attempt was reopened
-}
-
 // timeByRoster adds the submission times that only Moodle's grading worksheet shows.
 func (c *Class) timeByRoster() error {
 	zone, err := c.In()
 	if err != nil {
 		return err
 	}
-	c.worksheetTimes = make([]worksheetTime, len(c.HandIns))
 	all := handin.Teams(c.HandIns)
 	if places, _ := c.Roster.Places(all); isOtherAssignment(places) {
 		return nil // the times belong to another assignment; the preview warns
 	}
-	for i, at := range c.Roster.Times(all, zone) {
-		if c.HandIns[i].At.IsZero() || c.deadlines.Of[i].HandedIn {
-			reopened := slices.ContainsFunc(c.students[i].Rows, people.Row.IsReopened)
-			c.worksheetTimes[i] = worksheetTime{at: at, reopened: reopened}
-		}
+	c.worksheetTimes = c.Roster.Times(all, zone)
+	for i, at := range c.worksheetTimes {
 		if c.HandIns[i].At.IsZero() {
 			c.HandIns[i].At = at
+		} else if !c.deadlines.Of[i].HandedIn {
+			delete(c.worksheetTimes, i) // the export has its own time
 		}
 	}
 	return nil
@@ -56,12 +48,11 @@ func (c *Class) settleTimes(dated []handin.HandIn) {
 	for i := range dated {
 		h := &dated[i]
 		facts := record.Submission{Files: h.Digest, Deadline: c.deadlines.Of[i]}
-		earlier := c.earlier.Submissions[h.ID]
-		if doubt := c.settleTime(h, &facts, earlier, c.worksheetTimes[i]); doubt != "" {
+		if doubt := c.settleTime(i, h, &facts); doubt != "" {
 			h.Doubts = append(slices.Clone(h.Doubts), doubt)
 			c.HandIns[i].Doubts = append(slices.Clone(c.HandIns[i].Doubts), doubt)
 			c.HandIns[i].At = h.At
-		} else if c.worksheetTimes[i].reopened {
+		} else if !c.worksheetTimes[i].IsZero() {
 			c.HandIns[i].At = h.At
 		}
 		lateness := c.Lab.Late.Lateness(*h)
@@ -75,9 +66,11 @@ func (c *Class) settleTimes(dated []handin.HandIn) {
 	}
 }
 
-// settleTime sets the time of a submission and the times in its facts. It returns a sentence if the time on the
-// platform is doubtful, and changes the submission only then.
-func (c *Class) settleTime(h *handin.HandIn, facts *record.Submission, earlier record.Submission, sheet worksheetTime) string {
+// settleTime sets the time of h, the submission with the index i, and the times in its facts. It returns a sentence if
+// the time on the platform is doubtful.
+func (c *Class) settleTime(i int, h *handin.HandIn, facts *record.Submission) string {
+	earlier := c.earlier.Submissions[h.ID]
+	shown, isShown := c.worksheetTimes[i]
 	sameListed := facts.Deadline.HandedIn && facts.Deadline.Listed == earlier.Deadline.Listed
 	if earlier.Files == facts.Files && facts.Files != "" {
 		facts.At = earlier.At
@@ -92,14 +85,14 @@ func (c *Class) settleTime(h *handin.HandIn, facts *record.Submission, earlier r
 	}
 	switch {
 	case facts.Deadline.HandedIn: // the staff have set the time
-		if !sheet.at.IsZero() {
-			facts.WorksheetTime = sheet.at.Format(time.DateTime)
+		if isShown {
+			facts.WorksheetTime = shown.Format(time.DateTime)
 		}
 		if facts.StaleList {
 			return "the files have changed, but their time in the column handed in has not. It still counts: check it"
 		}
-	case !sheet.at.IsZero():
-		return c.settleWorksheetTime(h, facts, sheet.reopened)
+	case isShown:
+		return c.settleWorksheetTime(h, facts, slices.ContainsFunc(c.students[i].Rows, people.Row.IsReopened))
 	case !facts.At.IsZero() && h.At.After(facts.At):
 		return keepTime(h, facts, facts.At.In(h.At.Location()))
 	case !h.At.IsZero() && h.Unsure == "":

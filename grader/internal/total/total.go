@@ -54,6 +54,8 @@ type Row struct {
 	Apart   bool       // the student is not on the roster
 
 	standings map[string]report.Standing // by the folder of the report
+
+	listed, onRoster, submitted bool // in any of the standings
 }
 
 // Rows returns a row for each student who is in any report, sorted by name. Students who are not on the roster
@@ -66,7 +68,7 @@ func Rows(labs []Lab, o Options) []*Row {
 		}
 	}
 	for _, row := range rows {
-		row.Apart = o.HasRoster && !row.isOnRoster()
+		row.Apart = o.HasRoster && !row.onRoster
 		row.calculate(labs, rows, o)
 	}
 	slices.SortStableFunc(rows, func(a, b *Row) int {
