@@ -43,7 +43,7 @@ func (k *correctCommand) Run(ctx context.Context, program *Program, course *tria
 	case !k.Undo && len(k.Files) == 0:
 		return errors.New("name the corrected files, or use -undo")
 	case !k.Undo && strings.TrimSpace(k.Reason) == "":
-		return errors.New("the reason is missing: add -reason; the student can read it")
+		return errNoReason
 	case k.Deduct < 0:
 		return fmt.Errorf("-deduct %d: the number of points must not be negative", k.Deduct)
 	}

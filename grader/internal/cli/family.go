@@ -3,7 +3,6 @@ package cli
 import (
 	"context"
 	"errors"
-	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -14,13 +13,13 @@ import (
 )
 
 type familyCommand struct {
-	Lab    string `placeholder:"LAB" help:"The lab (default: all that the course uses)."`
-	Runs   int    `default:"100" placeholder:"N" help:"How many times each test runs on each solution."`
-	Race   bool   `help:"Use the race detector."`
-	Pauses bool   `help:"${pauses}"`
-	Test   string `placeholder:"REGEXP" help:"Run only the matching tests."`
-	Jobs   int    `placeholder:"N" help:"${jobs}"`
-	Out    string `short:"o" default:"out/family" placeholder:"DIR" help:"The folder for solutions and progress."`
+	Lab    string         `placeholder:"LAB" help:"The lab (default: all that the course uses)."`
+	Runs   int            `default:"100" placeholder:"N" help:"How many times each test runs on each solution."`
+	Race   bool           `help:"Use the race detector."`
+	Pauses bool           `help:"${pauses}"`
+	Test   *regexp.Regexp `placeholder:"REGEXP" help:"Run only the matching tests."`
+	Jobs   int            `placeholder:"N" help:"${jobs}"`
+	Out    string         `short:"o" default:"out/family" type:"path" placeholder:"DIR" help:"The folder for solutions and progress."`
 }
 
 func (*familyCommand) Help() string {
@@ -34,14 +33,6 @@ func (f *familyCommand) Run(ctx context.Context, program *Program, course *trial
 	if err != nil {
 		return err
 	}
-	dir, err := filepath.Abs(f.Out)
-	if err != nil {
-		return err
-	}
-	tests, err := regexp.Compile(f.Test)
-	if err != nil {
-		return fmt.Errorf("-test: %w", err)
-	}
 	var problems []error
 	for i := range labs {
 		family := &labcheck.Family{
@@ -50,9 +41,9 @@ func (f *familyCommand) Run(ctx context.Context, program *Program, course *trial
 			Runs:     f.Runs,
 			Race:     f.Race,
 			Pauses:   f.Pauses,
-			Tests:    tests,
+			Tests:    f.Test,
 			Jobs:     program.jobs(f.Jobs),
-			Dir:      filepath.Join(dir, labs[i].Dir),
+			Dir:      filepath.Join(f.Out, labs[i].Dir),
 			Out:      os.Stdout,
 			Progress: say.NewProgress(os.Stderr),
 		}

@@ -225,32 +225,27 @@ func (f *forgetCommand) read(r *storedReport) error {
 
 // addDatabases adds an erasure for each database of the reports.
 func (f *forgetCommand) addDatabases(reports []*storedReport) {
-	erase := func(address string) {
-		what := store.Public(address) + ": the runs of this student, and those that no grading needs now"
-		f.add(what, func(ctx context.Context) error {
-			db, err := store.Open(ctx, address, store.Work)
-			if err != nil {
-				return err
-			}
-			_, err = db.Erase(ctx, f.submissionNames...)
-			return errors.Join(err, db.Close())
-		})
-	}
 	for _, r := range reports {
-		if r.results == nil {
-			continue
-		}
-		files := []string{filepath.Join(r.dir, "grader.db")}
-		if r.kept != nil && r.kept.DB != "" {
-			files = append(files, relative(string(r.kept.DB)))
-		}
-		for _, file := range files {
-			if disk.Exists(file) {
-				erase(file)
-			}
+		addresses := []string{filepath.Join(r.dir, "grader.db")}
+		if r.kept != nil {
+			addresses = append(addresses, relative(string(r.kept.DB)))
 		}
 		if store.IsServer(f.DB) {
-			erase(f.DB)
+			addresses = append(addresses, f.DB)
+		}
+		for _, address := range addresses {
+			if r.results == nil || !store.IsServer(address) && !disk.Exists(address) {
+				continue
+			}
+			what := store.Public(address) + ": the runs of this student, and those that no grading needs now"
+			f.add(what, func(ctx context.Context) error {
+				db, err := store.Open(ctx, address, store.Work)
+				if err != nil {
+					return err
+				}
+				_, err = db.Erase(ctx, f.submissionNames...)
+				return errors.Join(err, db.Close())
+			})
 		}
 	}
 }

@@ -73,7 +73,7 @@ func (o *overrideCommand) change(stored *class.Stored) (err error) {
 		}
 	}
 	concerned := stored.Grades
-	grade := new(marks.Grade)
+	grade := &marks.Grade{Student: everybody}
 	if o.Student != everybody {
 		if grade, err = stored.Find(o.Student); err != nil {
 			return err
@@ -167,10 +167,6 @@ func (o *overrideCommand) decide(
 	before []decision.Override, grade *marks.Grade, test marks.Test,
 ) ([]decision.Override, error) {
 	forAll := o.Student == everybody
-	name := say.Plain(decision.NameOf(grade))
-	if forAll {
-		name = everybody
-	}
 	all := slices.DeleteFunc(slices.Clone(before), func(old decision.Override) bool {
 		if forAll {
 			return old.Test == o.Test && old.Everybody
@@ -179,68 +175,55 @@ func (o *overrideCommand) decide(
 	})
 	if o.Undo {
 		if len(all) == len(before) {
-			return nil, fmt.Errorf("there is no decision about %s for %s", o.Test, name)
+			return nil, fmt.Errorf("there is no decision about %s for %s", o.Test, say.Plain(decision.NameOf(grade)))
 		}
 		return all, nil
 	}
+	if err := o.check(before, test.Points); err != nil {
+		return nil, err
+	}
 	made := decision.Override{
-		Test:   o.Test,
-		Reason: o.Reason,
-		By:     decidedBy(o.By),
-		When:   time.Now().UTC(),
+		Everybody: forAll,
+		LeftOut:   o.LeaveOut,
+		Test:      o.Test,
+		Reason:    o.Reason,
+		By:        decidedBy(o.By),
+		When:      time.Now().UTC(),
 	}
-	var err error
-	if forAll {
-		made.Everybody = true
-		made.LeftOut = o.LeaveOut
-		if !o.LeaveOut {
-			made.Points = test.Points
-		}
-		err = o.checkForAll(test.Points)
-	} else {
+	if !forAll {
 		made = made.For(grade)
-		if err = o.checkForOne(before, test.Points); err == nil {
-			made.Points = *o.Points
-		}
+		made.Points = *o.Points
+	} else if !o.LeaveOut {
+		made.Points = test.Points
 	}
-	if err == nil && strings.TrimSpace(o.Reason) == "" {
-		err = fmt.Errorf("the reason is missing: add -reason; the student can read it")
-	}
-	return append(all, made), err
+	return append(all, made), nil
 }
 
-// checkForAll validates the arguments of an override for everybody. most is the test's maximum.
-func (o *overrideCommand) checkForAll(most int) error {
+// check validates the arguments of a new override. most is the test's maximum.
+func (o *overrideCommand) check(before []decision.Override, most int) error {
+	forOne := o.Student != everybody
+	isLeftOut := slices.ContainsFunc(before, func(old decision.Override) bool { return old.LeftOut && old.Test == o.Test })
 	switch {
-	case o.Points != nil && o.LeaveOut:
-		return o.leaveOutError()
-	case o.Points != nil && *o.Points != most:
+	case o.LeaveOut && (forOne || o.Points != nil):
+		return fmt.Errorf("a test can only be left out for everybody: "+
+			"grader override everybody %s -leave-out -reason REASON", o.Test)
+	case !forOne && o.Points != nil && *o.Points != most:
 		return fmt.Errorf("%d: everybody gets all %d points of %s, because fewer would lower the grades of "+
 			"students who passed it; with -leave-out, it does not count", *o.Points, most, o.Test)
-	}
-	return nil
-}
-
-// checkForOne validates the arguments of an override for one student. most is the test's maximum.
-func (o *overrideCommand) checkForOne(before []decision.Override, most int) error {
-	switch {
-	case o.LeaveOut:
-		return o.leaveOutError()
-	case o.Points == nil:
+	case forOne && o.Points == nil:
 		return fmt.Errorf("the points of %s are missing: grader override STUDENT TEST POINTS -reason REASON", o.Test)
-	case *o.Points < 0 || *o.Points > most:
+	case forOne && (*o.Points < 0 || *o.Points > most):
 		return fmt.Errorf("%d: %s can earn 0 to %d points", *o.Points, o.Test, most)
-	case slices.ContainsFunc(before, func(old decision.Override) bool { return old.LeftOut && old.Test == o.Test }):
+	case forOne && isLeftOut:
 		return fmt.Errorf("%s does not count for anybody: "+
 			"remove this decision first, with grader override everybody %[1]s -undo", o.Test)
+	case strings.TrimSpace(o.Reason) == "":
+		return errNoReason
 	}
 	return nil
 }
 
-func (o *overrideCommand) leaveOutError() error {
-	return fmt.Errorf("a test can only be left out for everybody: "+
-		"grader override everybody %s -leave-out -reason REASON", o.Test)
-}
+var errNoReason = errors.New("the reason is missing: add -reason; the student can read it")
 
 // printEffectOnAll prints how many totals an override for everybody has changed, and the students whose own override
 // takes precedence.

@@ -52,21 +52,16 @@ func (r *replayCommand) submission(course *trial.Course, lab *marks.Lab) (*handi
 	if err != nil {
 		return nil, err
 	}
-	i := 0
-	if r.Student != "" {
-		if i = slices.IndexFunc(found, func(h handin.HandIn) bool { return h.Is(r.Student) }); i < 0 {
-			fit := people.Find(people.Row{Who: r.Student}, handin.Teams(found))
-			if len(fit) > 1 {
-				return nil, fmt.Errorf("%s has several submissions that fit %s; use the name in the report",
-					r.Path, say.Plain(r.Student))
-			}
-			if len(fit) == 1 {
-				i = fit[0]
-			}
-		}
-	}
-	if i < 0 || i >= len(found) {
+	i := slices.IndexFunc(found, func(h handin.HandIn) bool { return r.Student == "" || h.Is(r.Student) })
+	switch fit := people.Find(people.Row{Who: r.Student}, handin.Teams(found)); {
+	case i >= 0:
+	case len(fit) == 0:
 		return nil, fmt.Errorf("%s has no submission of %s", r.Path, say.Plain(r.Student))
+	case len(fit) > 1:
+		return nil, fmt.Errorf("%s has several submissions that fit %s; use the name in the report",
+			r.Path, say.Plain(r.Student))
+	default:
+		i = fit[0]
 	}
 	found[i].Revision.Name = r.Revision
 	return course.Read(found[i], lab)

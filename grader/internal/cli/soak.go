@@ -14,16 +14,16 @@ import (
 )
 
 type soakCommand struct {
-	Lab    string   `required:"" placeholder:"LAB" help:"${lab}"`
-	Parts  []string `placeholder:"PART" help:"Run only the tests of these parts (default: all)."`
-	Runs   int      `default:"10000" placeholder:"N" help:"How many seeds each test runs with."`
-	After  int      `placeholder:"N" help:"Skip the first N seeds, to share the work with another machine."`
-	Race   bool     `help:"Use the race detector."`
-	Pauses bool     `help:"${pauses}"`
-	Test   string   `placeholder:"REGEXP" help:"Run only the matching tests."`
-	Jobs   int      `placeholder:"N" help:"${jobs}"`
-	Out    string   `short:"o" default:"out/soak" placeholder:"DIR" help:"The folder for progress and failed runs."`
-	Path   string   `arg:"" optional:"" help:"${solution}"`
+	Lab    string         `required:"" placeholder:"LAB" help:"${lab}"`
+	Parts  []string       `placeholder:"PART" help:"Run only the tests of these parts (default: all)."`
+	Runs   int            `default:"10000" placeholder:"N" help:"How many seeds each test runs with."`
+	After  int            `placeholder:"N" help:"Skip the first N seeds, to share the work with another machine."`
+	Race   bool           `help:"Use the race detector."`
+	Pauses bool           `help:"${pauses}"`
+	Test   *regexp.Regexp `placeholder:"REGEXP" help:"Run only the matching tests."`
+	Jobs   int            `placeholder:"N" help:"${jobs}"`
+	Out    string         `short:"o" default:"out/soak" type:"path" placeholder:"DIR" help:"The folder for progress and failed runs."`
+	Path   string         `arg:"" optional:"" help:"${solution}"`
 }
 
 func (*soakCommand) Help() string {
@@ -43,14 +43,6 @@ func (s *soakCommand) Run(ctx context.Context, program *Program, course *trial.C
 	if s.After < 0 {
 		return fmt.Errorf("-after %d: seeds begin with 1", s.After)
 	}
-	dir, err := filepath.Abs(filepath.Join(s.Out, lab.Dir))
-	if err != nil {
-		return err
-	}
-	tests, err := regexp.Compile(s.Test)
-	if err != nil {
-		return fmt.Errorf("-test: %w", err)
-	}
 	soak := &labcheck.Soak{
 		Course:   course,
 		Lab:      lab,
@@ -60,9 +52,9 @@ func (s *soakCommand) Run(ctx context.Context, program *Program, course *trial.C
 		After:    s.After,
 		Race:     s.Race,
 		Pauses:   s.Pauses,
-		Tests:    tests,
+		Tests:    s.Test,
 		Jobs:     program.jobs(s.Jobs),
-		Dir:      dir,
+		Dir:      filepath.Join(s.Out, lab.Dir),
 		Out:      os.Stdout,
 		Progress: say.NewProgress(os.Stderr),
 	}
