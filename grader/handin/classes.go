@@ -9,16 +9,14 @@ import (
 // class, such as last year's. A student who repeats the course has a submission in each class, and the
 // class's name is added to the student's name.
 func DiscoverClasses(paths []string, labs []string) (found []HandIn, leftOut []string, err error) {
-	var together []string // folders and archives of single students, and folders with several
-	groups := [][]string{nil}
+	groups := [][]string{nil} // the first group holds all paths that are no exports
 	for _, path := range paths {
 		if e, err := exported(path); err == nil && e != nil && len(paths) > 1 {
 			groups = append(groups, []string{path})
 		} else {
-			together = append(together, path)
+			groups[0] = append(groups[0], path)
 		}
 	}
-	groups[0] = together
 	for _, group := range groups {
 		some, more, err := discover(group, labs)
 		if err != nil {

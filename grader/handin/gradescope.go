@@ -271,7 +271,6 @@ func gradescopeTime(n *yaml.Node) (time.Time, error) {
 func parseGradescope(s string) (time.Time, error) {
 	layouts := []string{
 		"2006-01-02 15:04:05.999999999 Z07:00",
-		"2006-01-02 15:04:05.999999999 -07:00",
 		time.RFC3339Nano,
 		"2006-01-02 15:04:05 -0700",
 		"2006-01-02 15:04:05 UTC",

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"io"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 )
@@ -66,8 +67,7 @@ func isDocument(name string) bool {
 	endings := []string{
 		".docx", ".xlsx", ".pptx", ".odt", ".ods", ".odp", ".epub", ".jar", ".pages", ".numbers", ".key",
 	}
-	name = strings.ToLower(name)
-	return slices.ContainsFunc(endings, func(ending string) bool { return strings.HasSuffix(name, ending) })
+	return slices.Contains(endings, strings.ToLower(filepath.Ext(name)))
 }
 
 func isArchive(path string) bool {

@@ -71,7 +71,7 @@ func listZip(path string, from io.ReaderAt, size int64) (*listing, error) {
 }
 
 // tarMembers returns the paths in a .tar, as far as it can be read.
-func tarMembers(k *kind, from io.Reader) (names []string) {
+func tarMembers(k *kind, from io.ReadSeeker) (names []string) {
 	_ = eachTarred(k, from, func(h *tar.Header, _ io.Reader) error {
 		name := tarredName(h.Name)
 		if h.Typeflag == tar.TypeDir {

@@ -46,11 +46,6 @@ func (p packed) head() []byte {
 	return head
 }
 
-// found removes an archive from the files that are left out, because it is read.
-func (t *Tree) found(name string) {
-	t.LeftOut = slices.DeleteFunc(t.LeftOut, func(l LeftOut) bool { return l.Path == name })
-}
-
 // unpackOnly replaces the tree by the archives in it if it has no .go file: students pack archives again, and
 // Moodle creates a folder around each file.
 func (t *Tree) unpackOnly(labs []string) error {
@@ -97,7 +92,7 @@ func unpackAll(parts []part, labs []string) (*Tree, error) {
 			if archive.open == nil {
 				continue
 			}
-			p.tree.found(archive.name)
+			p.tree.LeftOut = slices.DeleteFunc(p.tree.LeftOut, func(l LeftOut) bool { return l.Path == archive.name })
 			if k := kindOf(archive.name, archive.head()); k != nil && k.unread != "" {
 				unread = fmt.Errorf("%s: %w", say.Plain(archive.name), k.refusal())
 				p.tree.leave(archive.name, k.refusal().Error())

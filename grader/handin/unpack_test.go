@@ -112,7 +112,7 @@ func TestBombsAreRefused(t *testing.T) {
 		_, err := readTree(nil, bomb)
 		require.ErrorContains(t, err, "more than 100 times its own size", kind)
 	}
-	m := &meter{from: strings.NewReader(strings.Repeat("x", 100)), packed: &counter{n: 1}, n: maxUnpacked}
+	m := &meter{from: strings.NewReader(strings.Repeat("x", 100)), packed: strings.NewReader(""), n: maxUnpacked}
 	_, err := io.ReadAll(m)
 	require.ErrorContains(t, err, "more than 256 MB")
 

@@ -21,21 +21,19 @@ func WithHandIns(path string, handIns map[int]string) ([]byte, error) {
 		handIns = maps.Clone(handIns)
 		handIns[t.heads.line] = "hand_in"
 	}
+	var rows [][]string
+	for _, r := range slices.Concat(t.titles, []record{t.heads}, t.rows) {
+		if name := handIns[r.line]; name != "" {
+			for len(r.cells) <= at {
+				r.cells = append(r.cells, "")
+			}
+			r.cells[at] = name
+		}
+		rows = append(rows, r.cells)
+	}
 	text := bytes.NewBufferString("\ufeff") // for spreadsheets
 	w := csv.NewWriter(text)
 	w.Comma = t.separator
-	for _, r := range slices.Concat(t.titles, []record{t.heads}, t.rows) {
-		cells := slices.Clone(r.cells)
-		if name := handIns[r.line]; name != "" {
-			for len(cells) <= at {
-				cells = append(cells, "")
-			}
-			cells[at] = name
-		}
-		if err := w.Write(cells); err != nil {
-			return nil, err
-		}
-	}
-	w.Flush()
-	return text.Bytes(), w.Error()
+	err = w.WriteAll(rows)
+	return text.Bytes(), err
 }

@@ -262,15 +262,13 @@ func (r Row) Student(s Team) (p Person, at int) {
 
 // IsIn reports whether identifiers show that the student of a row is in all these submissions.
 func (r Row) IsIn(all []Team, found []int) bool {
-	var first Person
-	for n, i := range found {
+	var same []Person
+	for _, i := range found {
 		_, at := r.Student(all[i])
-		if at < 0 || n > 0 && !first.Shares(all[i].People[at]) {
+		if at < 0 || same != nil && !same[0].Shares(all[i].People[at]) {
 			return false
 		}
-		if n == 0 {
-			first = all[i].People[at]
-		}
+		same = append(same, all[i].People[at])
 	}
 	return true
 }

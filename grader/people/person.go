@@ -37,14 +37,12 @@ func (p Person) identifiers() []string {
 
 // IDs returns the person's identifiers as a comma-separated list, for messages to the staff.
 func (p Person) IDs() string {
+	p.Moodle = cmp.Or(p.Moodle, p.MoodleFolder)
 	var ids []string
 	for i, id := range p.identifiers() {
 		if id != "" {
 			ids = append(ids, []string{"", "", "", "Canvas ", "Moodle "}[i]+id)
 		}
-	}
-	if p.Moodle == "" && p.MoodleFolder != "" {
-		ids = append(ids, "Moodle "+p.MoodleFolder)
 	}
 	return strings.Join(ids, ", ")
 }

@@ -128,17 +128,15 @@ func same(a, b []rune, inA, inB bool) bool {
 	case b[0] == '-' && !inA:
 		return same(a, b[1:], false, true)
 	}
-	begins := func(long []rune, with rune) []int {
-		var lengths []int
-		for _, text := range plain(with) {
-			if n := len([]rune(text)); len(long) >= n && string(long[:n]) == text {
-				lengths = append(lengths, n)
-			}
-		}
-		return lengths
-	}
-	return slices.ContainsFunc(begins(b, a[0]), func(n int) bool { return same(a[1:], b[n:], inA, inB) }) ||
-		slices.ContainsFunc(begins(a, b[0]), func(n int) bool { return same(a[n:], b[1:], inA, inB) })
+	return samePlain(a, b, inA, inB) || samePlain(b, a, inB, inA)
+}
+
+// samePlain is like same, if b begins with a plain form of the first letter of a.
+func samePlain(a, b []rune, inA, inB bool) bool {
+	return slices.ContainsFunc(plain(a[0]), func(text string) bool {
+		rest, found := strings.CutPrefix(string(b), text)
+		return found && same(a[1:], []rune(rest), inA, inB)
+	})
 }
 
 // key returns the same text for all names that are alike: the different letters without accents. It has no e, which can

@@ -35,7 +35,7 @@ func comment(g *marks.Grade) string {
 	if g.Corrected != nil {
 		add(g.Corrected.Says())
 	}
-	if g.Lateness != nil && g.Lateness.Points > 0 {
+	if lostPointsLate(g) {
 		add(g.Lateness.Says + g.Lateness.Taken())
 	}
 	for _, part := range g.Parts {
@@ -52,11 +52,7 @@ func comment(g *marks.Grade) string {
 		const most = 5
 		rules := rulesOfTests(g)
 		for _, rule := range rules[:min(most, len(rules))] {
-			text := fmt.Sprintf("%s: %s", rule.Rule, strings.Join(rule.Tests[:min(3, len(rule.Tests))], ", "))
-			if len(rule.Tests) > 3 {
-				text += ", …"
-			}
-			all = append(all, text+".")
+			all = append(all, fmt.Sprintf("%s: %s.", rule.Rule, list(rule.Tests, 3)))
 		}
 	}
 	return inWorksheet.Replace(say.Plain(strings.Join(all, " ")))

@@ -52,7 +52,7 @@ func (r *Report) feedback() (written []classFormat, err error) {
 		return nil, err
 	}
 	for _, f := range feedbackFormats {
-		if err := os.Remove(filepath.Join(r.Out, f.Name)); err != nil && !disk.Missing(err) {
+		if err := os.RemoveAll(filepath.Join(r.Out, f.Name)); err != nil {
 			return nil, err
 		}
 		pages := f.files(r)
@@ -249,11 +249,7 @@ func zipped(name string, text []byte, method uint16) ([]byte, error) {
 
 // singlePage writes the page of a student as one file, which contains the diagrams.
 func (r *Report) singlePage(w io.Writer, g *marks.Grade) error {
-	shown := r.disclosed[g.Slug]
-	if shown == nil {
-		return errors.New("the result is missing")
-	}
-	p := &gradePage{Report: r, Grade: shown, embedDir: filepath.Join(r.Out, "students", g.Slug)}
+	p := &gradePage{Report: r, Grade: r.disclosed[g.Slug], embedDir: filepath.Join(r.Out, "students", g.Slug)}
 	if err := p.embed(); err != nil {
 		return err
 	}

@@ -33,21 +33,19 @@ func (p *gradePage) embed() error {
 		size int64
 	}
 	var short, whole []file
-	p.Grade.EachTest(func(t marks.TestScore) {
-		for _, e := range t.AllEvidence() {
-			for _, name := range diagramsOf(*e) {
-				info, err := os.Stat(filepath.Join(p.embedDir, filepath.FromSlash(name)))
-				if err != nil {
-					continue // an old report may lack it
-				}
-				if f := (file{name, info.Size()}); isShort(name) {
-					short = append(short, f)
-				} else {
-					whole = append(whole, f)
-				}
+	for _, e := range p.Grade.AllEvidence() {
+		for _, name := range diagramsOf(*e) {
+			info, err := os.Stat(filepath.Join(p.embedDir, filepath.FromSlash(name)))
+			if err != nil {
+				continue // an old report may lack it
+			}
+			if f := (file{name, info.Size()}); isShort(name) {
+				short = append(short, f)
+			} else {
+				whole = append(whole, f)
 			}
 		}
-	})
+	}
 	slices.SortStableFunc(whole, func(a, b file) int { return cmp.Compare(a.size, b.size) })
 	p.frames = make(map[string]frame)
 	left := maxDiagramBytes

@@ -186,23 +186,12 @@ func (h *Handout) Section(rule string) string {
 
 // Cite returns a sentence as HTML, with links to the headings of the handout at href that it refers to.
 func (h *Handout) Cite(sentence, href string) template.HTML {
-	var b strings.Builder
-	rest := say.Plain(sentence)
-	for {
-		m := cited.FindStringSubmatchIndex(rest)
-		if m == nil || h == nil {
-			break
+	text := html.EscapeString(say.Plain(sentence))
+	for _, m := range cited.FindAllStringSubmatch(say.Plain(sentence), -1) {
+		if id := h.Place("", m[0]); id != "" && href != "" {
+			link := fmt.Sprintf(`(handout <a href="%s">%s</a>)`, html.EscapeString(href+"#"+id), html.EscapeString(m[1]))
+			text = strings.ReplaceAll(text, html.EscapeString(m[0]), link)
 		}
-		heading := rest[m[2]:m[3]]
-		b.WriteString(html.EscapeString(rest[:m[0]]))
-		if id := h.Headings[heading]; id != "" && href != "" {
-			fmt.Fprintf(&b, `(handout <a href="%s#%s">%s</a>)`,
-				html.EscapeString(href), html.EscapeString(id), html.EscapeString(heading))
-		} else {
-			b.WriteString(html.EscapeString(rest[m[0]:m[1]]))
-		}
-		rest = rest[m[1]:]
 	}
-	b.WriteString(html.EscapeString(rest))
-	return template.HTML(b.String())
+	return template.HTML(text)
 }

@@ -36,9 +36,7 @@ func readSoak(dir, kind string, lab *marks.Lab) (map[string]Tally, error) {
 		tallies[test] = Tally{Runs: runs}
 	}
 	for _, f := range state.Failed {
-		t := tallies[f.Test]
-		t.Failed++
-		tallies[f.Test] = t
+		tallies[f.Test] = tallies[f.Test].Add(Tally{Failed: 1})
 	}
 	return tallies, nil
 }

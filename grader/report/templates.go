@@ -84,18 +84,16 @@ func glyph(v marks.Verdict) string {
 	return [...]string{marks.Pass: "✓", marks.Fail: "✗", marks.Skipped: "–", marks.Broken: "!"}[v]
 }
 
-func nodes(ids []int) string { return say.Plural(len(ids), "node") + " " + list(ids) }
+func nodes(ids []int) string { return say.Plural(len(ids), "node") + " " + list(ids, len(ids)) }
 
 // seeds returns the first seeds that failed.
-func seeds(all []uint64) string {
-	const most = 8
-	if len(all) > most {
-		return list(all[:most]) + ", …"
-	}
-	return list(all)
-}
+func seeds(all []uint64) string { return list(all, 8) }
 
-func list[T any](all []T) string {
+// list joins up to most values with commas. The values must not contain spaces.
+func list[T any](all []T, most int) string {
+	if len(all) > most {
+		return list(all[:most], most) + ", …"
+	}
 	return strings.Trim(strings.ReplaceAll(fmt.Sprint(all), " ", ", "), "[]")
 }
 

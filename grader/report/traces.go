@@ -62,9 +62,7 @@ func takeTrace(e *marks.Evidence, dir, to string, code map[string][]byte) error 
 		if err != nil || data == nil {
 			return "", err
 		}
-		if data, err = withCommand(trace.WithCode(data, code), e.Again); err != nil {
-			return "", err
-		}
+		data = withCommand(trace.WithCode(data, code), e.Again)
 		return name, disk.WriteAll(dir, map[string][]byte{name: shareDrawing(data, name)})
 	})
 }
@@ -99,10 +97,7 @@ func shareTrace(shown *marks.Grade, command, name, staff, student string) error 
 	if err != nil {
 		return err
 	}
-	text, err := withCommand(useOwnDrawing(old, name), command)
-	if err != nil {
-		return err
-	}
+	text := withCommand(useOwnDrawing(old, name), command)
 	redacted := decision.Redact(shown, text)
 	if err := disk.Replace(students, redacted); err != nil {
 		return err
@@ -125,12 +120,12 @@ var replay = regexp.MustCompile(`"replay":"(?:[^"\\]|\\.)*"`)
 
 // withCommand replaces the command in a diagram. The command that the test wrote works only for students who can run
 // the test.
-func withCommand(diagram []byte, command string) ([]byte, error) {
-	text, err := json.Marshal(command)
-	if at := replay.FindIndex(diagram); at != nil && err == nil {
+func withCommand(diagram []byte, command string) []byte {
+	text, _ := json.Marshal(command) // a string cannot fail
+	if at := replay.FindIndex(diagram); at != nil {
 		diagram = slices.Concat(diagram[:at[0]], []byte(`"replay":`), text, diagram[at[1]:])
 	}
-	return diagram, err
+	return diagram
 }
 
 // LeftName matches the names of the files left by a run that a report may show. It matches no source files.

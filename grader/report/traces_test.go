@@ -69,13 +69,11 @@ func TestADiagramHasTheCommandOfItsReader(t *testing.T) {
 	run := trace.Trace{Events: []trace.Event{{ID: 1, Kind: trace.Violation, Key: text, Text: text}}}
 	var page bytes.Buffer
 	require.NoError(t, trace.WriteHTML(&page, run, trace.HTMLOptions{Replay: "go run ./labrpc/cmd/lab replay " + text}))
-	none, err := withCommand(page.Bytes(), "")
-	require.NoError(t, err)
+	none := withCommand(page.Bytes(), "")
 	var want bytes.Buffer
 	require.NoError(t, trace.WriteHTML(&want, run, trace.HTMLOptions{}))
 	require.Equal(t, want.String(), string(none))
-	staffs, err := withCommand(none, ours)
-	require.NoError(t, err)
+	staffs := withCommand(none, ours)
 	want.Reset()
 	require.NoError(t, trace.WriteHTML(&want, run, trace.HTMLOptions{Replay: ours}))
 	require.Equal(t, want.String(), string(staffs))
