@@ -19,8 +19,9 @@ type experiment struct {
 	*why.Violations
 }
 
-// experiment sends the statements that a question can be about, and then closes the channel.
-func (m *Maker) experiment(ctx context.Context, results chan<- result) {
+// experiment leaves out each statement, sends those that a question can be about, and then closes the channel. It runs
+// concurrently with Prepare, so it must not use m.Rand.
+func (m *Maker) experiment(ctx context.Context, statements []int, results chan<- result) {
 	defer close(results)
 	type task struct {
 		number int
@@ -43,7 +44,7 @@ func (m *Maker) experiment(ctx context.Context, results chan<- result) {
 		})
 	}
 	for _, cost := range costs {
-		for _, n := range m.order() {
+		for _, n := range statements {
 			tasks <- task{n, cost}
 		}
 	}

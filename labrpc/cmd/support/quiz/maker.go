@@ -48,7 +48,7 @@ func (m *Maker) Prepare(ctx context.Context, questions chan<- Question) error {
 	defer close(questions)
 	ctx, cancel := context.WithCancel(ctx)
 	results := make(chan result)
-	go m.experiment(ctx, results)
+	go m.experiment(ctx, m.order(), results)
 	defer func() {
 		cancel()
 		for range results { // until all processes have ended
@@ -97,6 +97,9 @@ func (m *Maker) group(last bool) []*experiment {
 	}
 	m.Rand.Shuffle(len(best), func(i, j int) { best[i], best[j] = best[j], best[i] })
 	slices.SortStableFunc(best, func(a, b *experiment) int { return btoi(m.known(a)) - btoi(m.known(b)) })
+	if best != nil && m.known(best[0]) && !last {
+		return nil // a later case may be new to the student
+	}
 	return best
 }
 

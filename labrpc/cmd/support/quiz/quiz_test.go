@@ -118,7 +118,7 @@ func maker(t *testing.T, folder, program string) *Maker {
 	return m
 }
 
-// all returns all questions in their order. There is time for all experiments before the first one.
+// all returns all questions in their order.
 func all(t *testing.T, m *Maker) (questions []Question) {
 	next, failed := make(chan Question), make(chan error, 1)
 	go func() { failed <- m.Prepare(t.Context(), next) }()
@@ -299,6 +299,19 @@ func TestKnown(t *testing.T) {
 	m = maker(t, path, program)
 	questions := all(t, m)
 	require.Equal(t, "logs", calls(&questions[0])[0])
+}
+
+// A question that was answered correctly waits for the last experiment, whichever experiments end first.
+func TestKnownWaits(t *testing.T) {
+	m := maker(t, t.TempDir(), program)
+	all(t, m)
+	m.asked = nil
+	require.NotNil(t, m.group(false))
+	for _, c := range m.cases {
+		m.Engine.Results.Answered(m.names[c.number], true)
+	}
+	require.Nil(t, m.group(false))
+	require.NotNil(t, m.group(true))
 }
 
 // A part may have failed because the computer was busy, so the next command runs its tests again, but no others.
