@@ -1,0 +1,216 @@
+package class
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"distlabs/grader/decision"
+	"distlabs/grader/handin"
+	"distlabs/grader/marks"
+	"distlabs/grader/sandbox"
+)
+
+// This file holds the commands that the staff run in a semester.
+
+// grade grades a new export, which may lack submissions.
+func (s *semester) grade(whole bool) {
+	exported := make([]work, len(s.pupils))
+	for i, p := range s.pupils {
+		if whole || s.random.IntN(3) == 0 {
+			exported[i] = p.work
+		}
+	}
+	if !slices.ContainsFunc(exported, func(w work) bool { return w.file != "" }) {
+		return
+	}
+	name := fmt.Sprint("export-", len(s.log))
+	s.export = filepath.Join(s.dir, name)
+	for i, p := range s.pupils {
+		if p.exported != exported[i] && !p.reopened {
+			p.released = false
+		}
+		if !p.reopened { // otherwise the report keeps the earlier attempt
+			p.exported = exported[i]
+		}
+		if p.inExport = exported[i].file != ""; p.inExport {
+			s.write(filepath.Join(name, s.platform.file(i, p.name)), p.exported.file, p.exported.at)
+		}
+	}
+	complete := whole && !s.moodle && s.random.IntN(3) > 0
+	s.did("grade a new export, whole: %t, -complete: %t", whole, complete)
+	s.gradeExport(complete)
+}
+
+// gradeExport grades the last export with a new roster.
+func (s *semester) gradeExport(complete bool) {
+	if s.out == "" {
+		s.out = filepath.Join(s.dir, "out")
+	}
+	times := "student,deadline,handed in\n"
+	for i, p := range s.pupils {
+		if p.extended && !s.moodle {
+			times += s.id(i) + ",2099-12-30,\n"
+		}
+		if p.exported.file != "" && !s.moodle {
+			times += s.id(i) + ",," + p.exported.at.Format(time.RFC3339) + "\n"
+		}
+	}
+	for _, p := range s.pupils {
+		if !p.inExport && !p.reopened {
+			p.released = p.released && p.exported.file == ""
+			p.exported = work{}
+		}
+		if p.reopened && p.exported.file == "" && p.last.file != "" {
+			p.exported = p.last
+			p.released = false
+		}
+		if p.exported.at.Equal(p.submitted) || !s.moodle {
+			p.timed = p.exported.file
+		}
+		p.released = p.released && p.owner == p.partner && (s.moodle || s.pupils[p.partner].exported.file == "")
+		p.owner = p.partner
+		p.inTime = slices.ContainsFunc(s.pupils, func(o *pupil) bool { return o.extended && o.partner == p.partner })
+		p.wasGraded = p.wasGraded || s.workOf(p).file != ""
+		p.missed = complete && s.workOf(p).file == ""
+	}
+	o := Options{Lab: s.lab.Dir, Runs: 1, Jobs: 1, Out: s.out, Paths: []string{s.export}, Complete: complete}
+	o.Roster = s.download()
+	o.Dates = handin.Dates{Deadline: semesterDue.Format(time.RFC3339), Zone: "UTC"}
+	if !s.moodle {
+		o.Extensions = s.write("times.csv", times, time.Now())
+	}
+	s.gradeWith(o)
+}
+
+// gradeWith takes the steps of Class.Grade, with score in place of the runs.
+func (s *semester) gradeWith(o Options) {
+	noSandbox := func(context.Context) (sandbox.Sandbox, error) { return nil, nil }
+	c, err := Find(s.Context(), s.course, s.lab, o, noSandbox)
+	require.NoError(s, err)
+	require.NoError(s, c.moveOther())
+	for _, p := range s.pupils {
+		if p.exported.file != "" || c.Aside != "" {
+			p.last = p.exported
+		}
+	}
+	pages, err := c.newReport()
+	require.NoError(s, err)
+	var grades []*marks.Grade
+	for _, h := range c.HandIns {
+		g := s.score(c, h)
+		c.describe(g)
+		require.NoError(s, pages.Student(g))
+		grades = append(grades, g)
+	}
+	require.NoError(s, pages.Class(grades))
+	require.NoError(s, c.keep(pages).Write())
+	s.checkCommand()
+}
+
+func (s *semester) score(c *Class, h handin.HandIn) *marks.Grade {
+	sub, err := c.reader().Read(h, s.lab)
+	require.NoError(s, err)
+	results := make(marks.Results)
+	for test := range s.lab.Tests() {
+		results[test.Name] = []marks.Outcome{{Verdict: marks.Pass}}
+		if strings.Contains(string(sub.Files["greet.go"]), test.Name) {
+			results[test.Name][0].Verdict = marks.Fail
+		}
+	}
+	g := marks.Score(s.lab, sub, marks.Plan{Runs: 1}, nil, results, nil)
+	g.ID = h.ID
+	g.Canvas = h.Canvas
+	g.People = h.People
+	g.Keys = h.Keys
+	g.Code = map[string][]byte{sub.Paths["greet.go"]: sub.Files["greet.go"]}
+	g.BeLate(s.lab.Late.Lateness(h))
+	return g
+}
+
+// open opens the report, with a new roster if fresh is true.
+func (s *semester) open(fresh bool) *Stored {
+	stored, err := Open(s.course, s.out)
+	require.NoError(s, err)
+	s.isNew = false
+	if fresh {
+		require.NoError(s, stored.UseRoster(s.download()))
+	}
+	return stored
+}
+
+func (s *semester) override(i int) {
+	fresh := s.random.IntN(3) > 0
+	stored := s.open(fresh)
+	p := s.pupils[i]
+	g, err := stored.Find(s.id(i))
+	require.NoError(s, err)
+	tests := slices.Collect(s.lab.Tests())
+	test := tests[s.random.IntN(len(tests))]
+	made := decision.Override{Test: test.Name, Points: s.random.IntN(test.Points + 1), Reason: `<a> "reason"`}.For(g)
+	all, err := decision.ReadOverrides(s.out)
+	require.NoError(s, err)
+	all = slices.DeleteFunc(all, func(o decision.Override) bool { return o.Of(g) && o.Test == test.Name })
+	_, err = stored.Override(append(all, made), []*marks.Grade{g})
+	require.NoError(s, err)
+	if s.workOf(p).file != "" {
+		s.pupils[p.owner].overrides[test.Name] = made.Points
+	} else {
+		p.absent[test.Name] = made.Points
+	}
+	s.did("override %s %s %d, -roster: %t", pupilNames[i], test.Name, made.Points, fresh)
+	s.checkCommand()
+}
+
+func (s *semester) replace(i int) {
+	if !strings.Contains(s.printed, pupilNames[i]) || s.pupils[i].stale {
+		return
+	}
+	_, _, err := s.open(false).Replace(s.id(i))
+	require.NoError(s, err)
+	p := s.pupils[i]
+	p.byHand = false
+	p.released = true
+	p.replaced = true
+	p.written.owner = p.owner
+	s.did("override -replace %s", pupilNames[i])
+	s.checkCommand()
+}
+
+// correct takes the steps of Stored.Correct, for a file that passes all tests and costs a point.
+func (s *semester) correct(i int) {
+	owner := s.pupils[s.pupils[i].owner]
+	if owner.corrected != "" && s.export == "" {
+		return // after regrade, the report has only the corrected files
+	}
+	stored := s.open(true)
+	old, err := stored.Find(s.id(i))
+	require.NoError(s, err)
+	c := &Class{Options: stored.Options, Lab: s.lab, course: s.course}
+	by := &decision.Correction{Deduct: 1}
+	copied := filepath.Join(s.TempDir(), old.Slug)
+	h, err := stored.corrected(c, old, by, []string{s.write("greet.go", "package toy\n", s.now)}, copied)
+	require.NoError(s, err)
+	require.NoError(s, stored.replace(old, s.score(c, h), by, copied))
+	owner.corrected = owner.exported.file
+	s.did("correct %s", pupilNames[i])
+	s.checkCommand()
+}
+
+func (s *semester) regrade() {
+	complete := s.open(false).Complete
+	out := filepath.Join(s.dir, fmt.Sprint("out-", len(s.log)))
+	require.NoError(s, os.Mkdir(out, 0o755))
+	require.NoError(s, CopyRecord(s.course, s.out, out))
+	require.NoError(s, os.CopyFS(filepath.Join(out, "staff"), os.DirFS(filepath.Join(s.out, "staff"))))
+	_ = os.CopyFS(filepath.Join(out, "_before"), os.DirFS(filepath.Join(s.out, "_before"))) // it may be missing
+	s.out = out
+	s.did("regrade")
+	s.gradeExport(complete)
+}
