@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -9,7 +10,6 @@ import (
 	"runtime"
 	"syscall"
 
-	"distlabs/grader/class"
 	"distlabs/grader/disk"
 	"distlabs/grader/store"
 	"distlabs/grader/trial"
@@ -32,14 +32,8 @@ func (b *batchCommand) database() string     { return b.DB }
 func (w *workerCommand) database() string    { return w.DB }
 func (s *statusCommand) database() string    { return s.DB }
 func (a *autogradeCommand) database() string { return a.DB }
-
-func (r *regradeCommand) database() string {
-	kept, err := class.Read(r.Old)
-	if err != nil {
-		return "" // Run reports it
-	}
-	return string(databaseOf(kept, r.DB))
-}
+func (r *regradeCommand) database() string   { return cmp.Or(r.DB, os.Getenv(store.AddressVariable)) }
+func (k *correctCommand) database() string   { return cmp.Or(k.DB, os.Getenv(store.AddressVariable)) }
 
 // continueWithServers replaces this process with grader-servers if the command uses a database server that this
 // program cannot open.

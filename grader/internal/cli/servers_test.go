@@ -13,6 +13,20 @@ import (
 	"distlabs/grader/trial/trialtest"
 )
 
+// The tests contain PostgreSQL, so no other test notices a command that does not start the program with it.
+func TestEachCommandWithDatabaseFindsServers(t *testing.T) {
+	checked := 0
+	for _, command := range new(commandLine).newParser().Model.Children {
+		for _, flag := range command.Flags {
+			if flag.Name == "db" && command.Name != "grade" { // grade refuses servers
+				require.Implements(t, (*databaseCommand)(nil), command.Target.Addr().Interface())
+				checked++
+			}
+		}
+	}
+	require.NotZero(t, checked)
+}
+
 // A command with a server starts the program with PostgreSQL, also outside of the course's folder, and from a
 // program that was not installed with the course.
 func TestCostlyCommandsWithServersStartAnotherProgram(t *testing.T) {
