@@ -62,7 +62,7 @@ func TestCoordinatorIsNamedAgain(t *testing.T) {
 	}
 	report := func(number, term int, leads bool) {
 		n := s.nodes[number]
-		s.reported(n, n.process, cluster.Output{State: control.State{Term: term, Leader: leads}}, nil)
+		s.reported(n, cluster.Output{State: control.State{Term: term, Leader: leads}}, nil)
 	}
 	says := func(lines ...string) {
 		t.Helper()

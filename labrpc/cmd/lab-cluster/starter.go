@@ -140,9 +140,15 @@ func (s *starter) start(n *node) error {
 	}
 	first.Start.Options.First = !slices.ContainsFunc(s.nodes, func(n *node) bool { return n.process != nil || !n.here })
 	first.Addresses[n.number] = ""
-	var p *process
-	p, err := start(s.program, first, func(a cluster.Output) { s.reported(n, p, a, ready) },
-		func(line string) { s.say("%s: %s", name, line) })
+	var p *process // protected by s.mu, because the first report may arrive before p is set
+	report := func(a cluster.Output) {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		if n.process == p { // otherwise it has been killed
+			s.reported(n, a, ready)
+		}
+	}
+	p, err := start(s.program, first, report, func(line string) { s.say("%s: %s", name, line) })
 	if err != nil {
 		s.mu.Unlock()
 		return fmt.Errorf("start %s: %w", name, err)
@@ -161,13 +167,8 @@ func (s *starter) start(n *node) error {
 	}
 }
 
-// reported handles a report of the process p of a node. The first one closes ready.
-func (s *starter) reported(n *node, p *process, a cluster.Output, ready chan struct{}) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if n.process != p { // it has been killed
-		return
-	}
+// reported handles a report of a node's process. The first one closes ready. The caller holds s.mu.
+func (s *starter) reported(n *node, a cluster.Output, ready chan struct{}) {
 	elected := a.Leader && (!n.report.Leader || n.report.Term != a.Term)
 	n.report = a.State
 	n.heard = time.Now()
