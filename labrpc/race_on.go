@@ -4,11 +4,16 @@ package labrpc
 
 import (
 	"runtime"
+	"time"
 	"unsafe"
 )
 
 // RaceEnabled reports whether the race detector is on.
 const RaceEnabled = true
+
+// Package time initialises itself when the first timer is created. If that happened
+// after hide, the race detector would report the next timer as a data race.
+func init() { time.NewTimer(time.Hour).Stop() }
 
 // hide hides the synchronisation of the calling goroutine from the race detector
 // until unhide.
