@@ -4,7 +4,6 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -197,10 +196,22 @@ func (c *Counter) Value() int { return 0 }
 	}
 }
 
-// Each part of a lab earns its points without the others. Each alternative passes, and so does the solution from the
-// steps of the handout. make check tests this only with more runs than make test uses.
-//
-// A run under the race detector costs as much as six others, so only the largest combination has one.
+// A grading ignores a violation under the race detector, but "lab test" fails a student for it. So does the check.
+func TestCheckCountsAViolationUnderTheDetector(t *testing.T) {
+	trialtest.Slow(t)
+	var out strings.Builder
+	check := checkOf(t, trialtest.Toy(t), &out)
+	check.Lab.Mix = marks.Mix{}
+	check.Lab.Parts = []marks.Part{{Name: "0A", Tests: []marks.Test{{Name: "TestFailsUnderTheDetector", Points: 1}}}}
+	check.slots = trial.NewSlots(check.Jobs)
+	require.ErrorContains(t, check.reference(t.Context()), "the reference passed 1 of 2 runs")
+	require.Contains(t, out.String(), "under the race detector")
+	check.Plan.Runs = runsPerVariant
+	require.ErrorContains(t, check.variants(t.Context()), "fails 1 of 1 variants")
+}
+
+// Each part of a lab earns its points without the others, and every variant passes. The check with two runs leaves
+// these out. A run under the race detector is expensive, so only the largest combination has one.
 func TestCostlyPartsAndVariants(t *testing.T) {
 	trialtest.Costly(t)
 	t.Parallel()
@@ -214,15 +225,17 @@ func TestCostlyPartsAndVariants(t *testing.T) {
 			check.slots = trial.NewSlots(check.Jobs)
 			variety, err := readVariants(course, check.Lab)
 			require.NoError(t, err)
-			few, err := variety.few()
+			cover, err := variety.cover()
 			require.NoError(t, err)
-			steps, err := variety.matching(regexp.MustCompile("^follows-the-steps$"))
-			require.NoError(t, err)
-			largest := min(1, len(few))
+			for _, variant := range variety.all {
+				contains := func(c Combination) bool { return slices.Contains(c.Variants, variant) }
+				require.True(t, slices.ContainsFunc(cover, contains), "%s is not run", variant.Name)
+			}
+			largest := min(1, len(cover))
 			err = errors.Join(
 				check.parts(t.Context()),
-				check.solutionsPass(t.Context(), check.Lab.UnderRace(), few[:largest]),
-				check.solutionsPass(t.Context(), check.Lab.Plain(), slices.Concat(few[largest:], steps)),
+				check.solutionsPass(t.Context(), check.Lab.UnderRace(), cover[:largest]),
+				check.solutionsPass(t.Context(), check.Lab.Plain(), cover[largest:]),
 			)
 			require.NoError(t, err, out.String())
 		})

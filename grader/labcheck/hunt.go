@@ -31,8 +31,8 @@ type Hunt struct {
 }
 
 // enoughRuns is how often tests are run on a mutant that was not caught in fewer runs. Some
-// mutants fail only if two goroutines happen to run at the same time, and with a rare value some
-// violate another rule first.
+// mutants fail only with certain seeds, some data races are not reported in every run, and with a
+// rare value some mutants violate another rule first.
 const enoughRuns = 20
 
 // mutants runs the hidden suite on all mutants. Each mutant must violate the rule that it names.

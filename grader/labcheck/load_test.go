@@ -15,7 +15,8 @@ import (
 )
 
 // Load does not make a run fail: with four times as many jobs as processors, every run of the reference of
-// lab 4 passes, also under the race detector and in real time. The log shows the time of the slowest run.
+// lab 4 passes, also under the race detector. A run in real time must report no data race. The log shows the time of
+// the slowest run.
 func TestCostlyLoadFailsNobody(t *testing.T) {
 	trialtest.Costly(t)
 	course := theCourse(t)
@@ -41,7 +42,7 @@ func TestCostlyLoadFailsNobody(t *testing.T) {
 			if err != nil {
 				t.Errorf("%s: %v", test.Name, err)
 			}
-			for _, o := range results[test.Name] {
+			for _, o := range strictly(results[test.Name]) {
 				runs++
 				if o.Verdict != marks.Pass {
 					t.Error(o.Line())

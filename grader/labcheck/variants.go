@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 
+	"golang.org/x/sync/errgroup"
 	"golang.org/x/tools/imports"
 
 	"distlabs/grader/marks"
@@ -158,16 +159,27 @@ func (c Combination) Name() string {
 	return path.Join(c.Of, cmp.Or(strings.Join(names, "+"), "reference"))
 }
 
-// family returns each variant without a choice, and combinations that cover all pairs of
-// alternatives.
-func (v *Variety) family() ([]Combination, error) {
-	var all [][]*Variant
+// uncombined returns each variant without a choice, by itself.
+func (v *Variety) uncombined() (all [][]*Variant) {
 	for _, variant := range v.all {
 		if variant.Choice == "" {
 			all = append(all, []*Variant{variant})
 		}
 	}
-	return v.combinations(append(all, combine(v.choices(), true)...))
+	return all
+}
+
+// family returns each variant without a choice, and combinations that cover all pairs of
+// alternatives.
+func (v *Variety) family() ([]Combination, error) {
+	return v.combinations(append(v.uncombined(), combine(v.choices(), true)...))
+}
+
+// cover returns a few solutions that together contain every variant. The largest combination comes first.
+func (v *Variety) cover() ([]Combination, error) {
+	few, fewErr := v.few()
+	others, err := v.combinations(v.uncombined())
+	return append(few, others...), errors.Join(fewErr, err)
 }
 
 // few returns a few combinations that cover each alternative. Those with the most variants come first.
@@ -241,8 +253,8 @@ func withImports(base, files map[string][]byte) (map[string][]byte, error) {
 }
 
 // runsPerVariant is how many runs of the reference there are for one run of a variant. With fewer
-// runs, as in make test, the check runs only one combination, once and without the race detector.
-// TestCostlyPartsAndVariants runs the others in make test-all.
+// runs, as in make quick, the check verifies that all variants apply, but runs only the largest
+// combination, once and without the race detector. TestCostlyPartsAndVariants runs the others.
 const runsPerVariant = 5
 
 // variants runs the hidden suite on correct solutions.
@@ -260,7 +272,7 @@ func (k *Check) variants(ctx context.Context) error {
 		combinations, err = variety.family()
 	default:
 		on = k.Lab.Plain()
-		combinations, err = variety.few()
+		combinations, err = variety.cover()
 		combinations = combinations[:min(1, len(combinations))]
 	}
 	if err != nil {
@@ -277,14 +289,26 @@ func (k *Check) solutionsPass(ctx context.Context, lab *marks.Lab, combinations 
 	on := *k
 	on.Lab = lab
 	plan := marks.Plan{Runs: max(1, k.Plan.Runs/runsPerVariant), Salt: k.Plan.Salt}
+	testsOf := func(c Combination) []marks.Test { return slices.Collect(partsOf(k.Lab, c.Parts).Tests()) }
+	results := make([]marks.Results, len(combinations))
+	var group errgroup.Group
+	group.SetLimit(k.Jobs)
+	for i, c := range combinations {
+		group.Go(func() (err error) {
+			name := fmt.Sprintf("variant-%d", i+1)
+			results[i], err = on.runSuite(ctx, name, c.Files, k.Lab.Hidden(), testsOf(c), plan, groupSize)
+			if err != nil {
+				return fmt.Errorf("%s: %w", c.Name(), err)
+			}
+			return nil
+		})
+	}
+	if err := group.Wait(); err != nil {
+		return err
+	}
 	wrong := 0
-	for _, c := range combinations {
-		tests := slices.Collect(partsOf(k.Lab, c.Parts).Tests())
-		results, err := on.runSuite(ctx, "variant", c.Files, k.Lab.Hidden(), tests, plan, groupSize)
-		if err != nil {
-			return fmt.Errorf("%s: %w", c.Name(), err)
-		}
-		if k.failures(c.Name(), tests, results) > 0 {
+	for i, c := range combinations {
+		if k.failures(c.Name(), testsOf(c), results[i]) > 0 {
 			wrong++
 		}
 	}

@@ -100,6 +100,10 @@ type Outcome struct {
 	// Ignored holds the failures of a run under the race detector that do not affect the verdict.
 	Ignored []Failure `json:",omitempty"`
 
+	// Unrepeated holds the failures that the run had in a shared process, but not when it was repeated alone. They do not
+	// affect the verdict, and are not stored.
+	Unrepeated []Failure `json:"-"`
+
 	Counts map[string]int64 `json:"-"` // see simtest.World.Count
 }
 

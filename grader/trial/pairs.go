@@ -8,8 +8,8 @@ import (
 )
 
 // No seed repeats a run under the race detector, because Go then orders goroutines at random. Such a run also needs
-// five to ten times as much memory and processor time. So it decides only about data races. It is paired with a plain
-// run of the same seed, which decides about everything else.
+// far more memory and processor time. So it decides only about data races. It is paired with a plain run of the same
+// seed, which decides about everything else.
 
 // pairs executes the runs of a schedule, and adds a plain run to each run under the race detector.
 type pairs struct {
@@ -97,6 +97,7 @@ func combine(plain, raced, together *marks.Outcome) *marks.Outcome {
 	o.Shot = raced.Shot
 	o.Paired = true
 	o.Real += raced.Real
+	o.Unrepeated = slices.Concat(plain.Unrepeated, raced.Unrepeated)
 	if o.Verdict == marks.Broken {
 		return &o
 	}
