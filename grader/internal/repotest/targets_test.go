@@ -38,21 +38,48 @@ func (c *goTest) selects(pkg string, test slowTest) bool {
 	return slices.Contains(c.packages, pkg) && matched && !skipped
 }
 
-// ciTargets matches the lines of .ci/run with the targets for a version of Go.
-var ciTargets = regexp.MustCompile(`(?m)^\twith "\S+ \S+"((?: [a-z-]+)+)`)
+// ciJob matches a row of the table in .ci/run, with the version of Go and the targets.
+var ciJob = regexp.MustCompile(`(?m)^[a-z]+ +(oldest|newest)((?: [a-z-]+)+)$`)
 
-// With the newest Go, CI runs all of each test. With the oldest Go, it has time only for the short tests. The target
-// test-long leaves out only the figures and what depends on -all, and it uses -short only under the race detector. The
-// names of the tests that depend on -all begin with TestCostly, by which make selects them.
+// ciTargets returns the targets that CI runs with the oldest or the newest version of Go.
+func ciTargets(t *testing.T, version string) (targets []string) {
+	for _, row := range ciJob.FindAllStringSubmatch(trialtest.ReadText(t, ".ci/run"), -1) {
+		if row[1] == version {
+			targets = append(targets, strings.Fields(row[2])...)
+		}
+	}
+	return targets
+}
+
+// recipes returns the commands that make would run for some targets.
+func recipes(t *testing.T, targets ...string) string {
+	t.Setenv("MAKEFLAGS", "") // of the make that runs this test
+	return output(t, "make", append([]string{"--dry-run", "--no-print-directory"}, targets...)...)
+}
+
+// The jobs with the newest Go run the commands of make test-all, and no command twice.
+func TestCIRunsAllTargets(t *testing.T) {
+	trialtest.Slow(t)
+	enterRepository(t)
+	require.Contains(t, ciTargets(t, "oldest"), "test")
+	commands := func(targets ...string) (lines []string) {
+		for line := range strings.Lines(recipes(t, targets...)) {
+			if strings.HasPrefix(line, "go ") || strings.HasPrefix(line, ".ci/") && !strings.HasPrefix(line, ".ci/compile") {
+				lines = append(lines, line)
+			}
+		}
+		return lines
+	}
+	require.ElementsMatch(t, commands("test-all"), commands(append(ciTargets(t, "newest"), "CHECK_RUNS=2")...))
+}
+
+// make test-all runs all of each test. The target test-long leaves out only the figures and what depends on -all, and it
+// uses -short only under the race detector. The names of the tests that depend on -all begin with TestCostly, by which
+// make selects them.
 func TestEachTestHasATarget(t *testing.T) {
 	trialtest.Slow(t)
 	enterRepository(t)
-	lines := ciTargets.FindAllStringSubmatch(trialtest.ReadText(t, ".ci/run"), -1)
-	require.Len(t, lines, 2)
-	oldest, newest := strings.Fields(lines[0][1]), strings.Fields(lines[1][1])
-	require.Equal(t, []string{"test", "race"}, oldest)
-	require.Equal(t, []string{"test", "test-all"}, newest)
-	long, withNewest := testCommands(t, []string{"test-long"}), testCommands(t, newest)
+	long, all := testCommands(t, "test-long"), testCommands(t, "test-all")
 
 	found := 0
 	for _, pkg := range strings.Fields(output(t, "go", "list", "./...")) {
@@ -61,6 +88,9 @@ func TestEachTestHasATarget(t *testing.T) {
 			continue // make check runs these with solutions
 		}
 		for _, test := range slowTests(t, strings.TrimPrefix(pkg, "distlabs/")) {
+			if test.name == "TestReferenceAndStubs" {
+				continue // it is the part of make check that make test runs
+			}
 			found++
 			require.Equal(t, test.all, strings.HasPrefix(test.name, "TestCostly"),
 				"%s: %s depends on -all if and only if its name begins with TestCostly", pkg, test.name)
@@ -68,7 +98,7 @@ func TestEachTestHasATarget(t *testing.T) {
 				shortened := test.short && c.short || test.all && !c.all
 				return c.selects(pkg, test) && !shortened
 			}
-			require.True(t, slices.ContainsFunc(withNewest, runsAll), "no target runs all of %s in %s", test.name, pkg)
+			require.True(t, slices.ContainsFunc(all, runsAll), "no target runs all of %s in %s", test.name, pkg)
 			runsMost := func(c *goTest) bool { return c.selects(pkg, test) && (!c.short || c.race) }
 			if path.Base(pkg) != "figures" {
 				require.True(t, slices.ContainsFunc(long, runsMost), "make test-long lacks %s in %s", test.name, pkg)
@@ -85,10 +115,10 @@ func output(t *testing.T, program string, args ...string) string {
 	return string(out)
 }
 
-// testCommands returns the go test commands of some targets. It ignores those of a script, such as .ci/test. It fails
-// unless the targets also check the labs with their mutants and variants.
-func testCommands(t *testing.T, targets []string) (commands []*goTest) {
-	lines := output(t, "make", append([]string{"--dry-run"}, targets...)...)
+// testCommands returns the go test commands of a target. It ignores those of a script, such as .ci/test. It fails
+// unless the target also checks the labs with their mutants and variants.
+func testCommands(t *testing.T, target string) (commands []*goTest) {
+	lines := recipes(t, target)
 	require.Regexp(t, `(?m)^go run \./grader check +-runs 2 -o `, lines)
 	for line := range strings.Lines(lines) {
 		rest, ok := strings.CutPrefix(strings.TrimSpace(line), "go test ")
@@ -104,7 +134,7 @@ func testCommands(t *testing.T, targets []string) (commands []*goTest) {
 				c.race = true
 			case word == "-all":
 				c.all = true
-			case word == "-run", word == "-skip", word == "-timeout":
+			case word == "-run", word == "-skip", word == "-timeout", word == "-p":
 				value := strings.Trim(words[1], "'")
 				switch word {
 				case "-run":
