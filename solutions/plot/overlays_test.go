@@ -71,25 +71,38 @@ func TestSketchOfFingers(t *testing.T) {
 		nodes:  []int{0, 1, 4, 9, 13, 22, 31, 32, 40, 50, 61},
 	}
 	const key = 45
-	path := []int{0, 32, 40, 50}
+	calls := []struct {
+		node  int
+		bend  float64
+		reply string
+	}{
+		{node: 32, bend: 30, reply: "ask node 40"},
+		{node: 40, bend: 15, reply: "node 50 is the owner"},
+		{node: 50, bend: -10, reply: "I am up"},
+	}
 	finger := plot.Stroke{Colour: plot.Blue, Dashed: true, Arrow: true, Bend: 15, Gap: 8}
-	step := plot.Stroke{Colour: plot.Orange, Arrow: true, Bend: 30, Gap: 8}
+	call := plot.Stroke{Colour: plot.Orange, Arrow: true, Gap: 8}
 
 	c.Arc(ring.Circle, 0, 0.5, plot.Grey)
 	c.Arc(ring.Circle, 0.5, 1, plot.Grey)
-	c.Note(plot.Point{470, 50}, "The fingers of node 0 (m = 6)")
+	c.Legend(plot.Point{470, 35}, finger, "The fingers of node 0 (m = 6)")
 	previous := 0
 	for row := range 6 {
 		start := 1 << row
 		owner := ring.owner(start)
-		c.Note(plot.Point{470, 80 + 26*float64(row)}, fmt.Sprintf("row %d: the owner of %d is node %d", row+1, start, owner))
+		c.Note(plot.Point{470, 62 + 26*float64(row)}, fmt.Sprintf("row %d: the owner of %d is node %d", row+1, start, owner))
 		if owner != previous {
 			c.Line(ring.at(0), ring.at(owner), finger)
 		}
 		previous = owner
 	}
-	for i, node := range path[1:] {
-		c.Line(ring.at(path[i]), ring.at(node), step)
+	c.Legend(plot.Point{470, 240}, call, "Its calls, and their replies")
+	path := []int{0}
+	for i, to := range calls {
+		call.Bend = to.bend
+		c.Line(ring.at(0), ring.at(to.node), call)
+		c.Note(plot.Point{470, 267 + 26*float64(i)}, fmt.Sprintf("%d. node %d: %s", i+1, to.node, to.reply))
+		path = append(path, to.node)
 	}
 	for _, node := range ring.nodes {
 		colour := plot.Grey
@@ -105,8 +118,6 @@ func TestSketchOfFingers(t *testing.T) {
 	}
 	c.Dot(ring.at(key), plot.Green)
 	c.Label(ring.beside(key, 38), fmt.Sprint("key ", key))
-	c.Legend(plot.Point{470, 270}, finger, "finger of node 0")
-	c.Legend(plot.Point{470, 300}, step, "step of the lookup")
 	figure(t, "lab3-fingers", c.Draw())
 }
 
