@@ -207,14 +207,10 @@ func TestCostlyTheSiteInABrowser(t *testing.T) {
 		p.Eval(`location.hash = "#4b-log-replication"`)
 		p.Until(`location.pathname.endsWith("/lab4-log.html")`)
 	})
-	t.Run("a recorded run", func(t *testing.T) {
-		p := b.Open(t, browsertest.FileURL(filepath.Join(dir, "handouts", "runs", "5B.html"), ""), 1280, 900)
-		p.Until(`document.documentElement.dataset.drawn`)
-		p.Keep("run.png")
-		p.Eval(`document.getElementById("moment").click()`)
-		p.Until(`document.querySelector(".stage .logs .entry") !== null`)
-		p.Keep("run-picture.png")
-		require.Empty(t, p.Complaints())
+	t.Run("the address of a run", func(t *testing.T) {
+		p := b.Open(t, browsertest.FileURL(filepath.Join(dir, "index.html"), ""), 1280, 900)
+		p.Eval(`location.href = "handouts/runs/5B.html"`)
+		p.Until(`location.pathname.endsWith("/lab5-snapshots.html")`)
 	})
 	for name, page := range map[string]string{
 		"start": filepath.Join(dir, "index.html"),

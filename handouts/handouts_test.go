@@ -10,6 +10,7 @@ import (
 	"go/parser"
 	"go/token"
 	"io/fs"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -119,7 +120,7 @@ var link = regexp.MustCompile(`\[([^\]]+)\]\(([^)\s]+)\)`)
 
 // Every link leads to a file. If its text is an identifier, a Go file must declare it.
 func TestLinksLead(t *testing.T) {
-	for _, pattern := range []string{"*.md", "quiz/*.md"} {
+	for _, pattern := range []string{"*.md", "quiz/*.md", "lessons/*.md"} {
 		for name, text := range texts(t, pattern) {
 			for _, m := range link.FindAllStringSubmatch(text, -1) {
 				label, target := m[1], m[2]
@@ -321,7 +322,7 @@ var (
 // The students' pages use only commands that Windows shells also have. Those shells do not expand patterns such as
 // *.md, so lab does it itself.
 func TestCommandsWorkOnWindows(t *testing.T) {
-	for _, pattern := range []string{"*.md", "quiz/*.md", "../grader/release/README.md.tmpl"} {
+	for _, pattern := range []string{"*.md", "quiz/*.md", "lessons/*.md", "../grader/release/README.md.tmpl"} {
 		for name, text := range texts(t, pattern) {
 			require.Empty(t, unixCommand.FindString(text), name)
 			for _, m := range command.FindAllStringSubmatch(text, -1) {
@@ -378,10 +379,12 @@ func TestEveryQuestionHasAnAnswer(t *testing.T) {
 
 var schedule = regexp.MustCompile(`lab debug (lab[\w-]+) ([a-z0-9-]+)`)
 
-// The handouts name all schedules of the course, and no others.
+// The handouts and the lessons name all schedules of the course, and no others.
 func TestSchedulesAreNamed(t *testing.T) {
 	var named []string
-	for _, text := range handouts(t) {
+	pages := handouts(t)
+	maps.Copy(pages, texts(t, "lessons/*.md"))
+	for _, text := range pages {
 		for _, m := range schedule.FindAllStringSubmatch(text, -1) {
 			named = append(named, filepath.Join("..", m[1], "schedules", m[2]+".json"))
 		}

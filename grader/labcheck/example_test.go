@@ -18,7 +18,7 @@ import (
 	"distlabs/labrpc/cmd/support/browsertest"
 )
 
-var update = flag.Bool("update", false, "write the recorded runs and the diagram in the page about tests anew")
+var update = flag.Bool("update", false, "write the pictures of the lessons and the diagram in the page about tests anew")
 
 var exampleOfAFailure = regexp.MustCompile("(?s)```\n(FAIL  TestSecondClientWaits2A .*?)```")
 

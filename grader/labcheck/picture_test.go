@@ -49,7 +49,7 @@ func TestRunsCanBePlayed(t *testing.T) {
 		{"lab1-clocks", "TestTimeNeverRunsBackwards1A", "slow-reply", ".facts td"},
 		{"lab2-election", "TestFourHoldsAnElection2B", "", ".crown"},
 		{"lab3-chord", "TestSixJoins3C", "", ".link.next"},
-		{"lab4-raft", "TestRestarts4C", "figure-8", ".logs .entry"},
+		{"lab4-raft", "TestDeposedLeaderForgets4B", "figure-8", ".logs .entry"},
 		{"lab5-kvraft", "TestCutOffLeaderReadsNothing5C", "deposed-leader", ".logs .entry.done"},
 		{"lab5-kvraft", "TestShardsMove5E", "moved-shard", ".facts td"},
 	} {

@@ -34,6 +34,7 @@ type readmeData struct {
 	Deadlines bool     // a lab has a deadline
 	Weights   bool     // a lab has a share of the grade
 	Late      []string // the rules for late submissions
+	Lessons   []lesson
 	Open      []opened
 	Unused    string // the parts that the release omits, although the stubs mention them
 	Reference []handedOut
@@ -150,6 +151,7 @@ func (r *Release) readmeText(onSite bool) ([]byte, error) {
 	data := readmeData{Version: r.Version, Late: r.lateRules(), OnSite: onSite}
 	data.Name, data.Contact = r.course.nameAndContact()
 	data.First, data.Part = r.start()
+	data.Lessons = r.lessons()
 	data.Unused = strings.Join(r.unusedMarks(), ", ")
 	for _, lab := range r.labs {
 		row := r.row(lab)

@@ -2,8 +2,6 @@ package release
 
 import (
 	"maps"
-	"path"
-	"regexp"
 	"strings"
 
 	"distlabs/grader/internal/site"
@@ -31,21 +29,5 @@ func (r *Release) AddSite() (err error) {
 	for name, text := range pages {
 		r.Files[siteFolder+name] = text
 	}
-	r.linkRecordings()
 	return err
-}
-
-// recordingLink matches the destination of a link from a handout to a recorded run.
-var recordingLink = regexp.MustCompile(`\]\((runs/[\w-]+)\.jsonl\)`)
-
-// linkRecordings replaces the recorded runs, which nobody can read as files, by links to their pages in the site.
-func (r *Release) linkRecordings() {
-	for name, text := range r.Files {
-		switch {
-		case site.IsRecording(name):
-			delete(r.Files, name)
-		case path.Dir(name) == "handouts" && path.Ext(name) == ".md":
-			r.Files[name] = recordingLink.ReplaceAll(text, []byte("](../"+siteFolder+"handouts/$1.html)"))
-		}
-	}
 }

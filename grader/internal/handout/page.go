@@ -118,6 +118,14 @@ func Parse(source []byte, taken IDs) *Page {
 	return p
 }
 
+// Part returns the part whose section begins with the heading, such as "4B", or "".
+func (h Heading) Part() string {
+	if m := partTitle.FindStringSubmatch(h.Text); m != nil {
+		return m[1]
+	}
+	return ""
+}
+
 var (
 	ruleName  = regexp.MustCompile(`^[A-Z][A-Za-z0-9]+$`)
 	partTitle = regexp.MustCompile(`^(\d+[A-Z]): `)

@@ -17,7 +17,7 @@ import (
 func PagesBelow(t *testing.T, dir string) (pages []string) {
 	t.Helper()
 	require.NoError(t, filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
-		isDiagram := strings.Contains(path, "/traces/") || strings.Contains(path, "/handouts/runs/")
+		isDiagram := strings.Contains(path, "/traces/")
 		if err == nil && filepath.Ext(path) == ".html" && !isDiagram {
 			pages = append(pages, path)
 		}
