@@ -26,7 +26,7 @@ func TestAReleaseHasTheLessonsOfItsParts(t *testing.T) {
 		released = append(released, filepath.Base(page))
 	}
 	require.ElementsMatch(t, want, released)
-	link := regexp.MustCompile(`<td><a href="handouts/lessons/([^"]+)"`)
+	link := regexp.MustCompile(`"lesson"><a href="handouts/lessons/([^"]+)"`)
 	for _, m := range link.FindAllStringSubmatch(trialtest.ReadText(t, filepath.Join(dir, "index.html")), -1) {
 		listed = append(listed, m[1])
 	}

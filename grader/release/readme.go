@@ -35,6 +35,7 @@ type readmeData struct {
 	Weights   bool     // a lab has a share of the grade
 	Late      []string // the rules for late submissions
 	Lessons   []lesson
+	Models    string // the path of the page that joins the labs; "" if the release has none
 	Open      []opened
 	Unused    string // the parts that the release omits, although the stubs mention them
 	Reference []handedOut
@@ -152,6 +153,9 @@ func (r *Release) readmeText(onSite bool) ([]byte, error) {
 	data.Name, data.Contact = r.course.nameAndContact()
 	data.First, data.Part = r.start()
 	data.Lessons = r.lessons()
+	if r.Files[modelsPage] != nil {
+		data.Models = modelsPage
+	}
 	data.Unused = strings.Join(r.unusedMarks(), ", ")
 	for _, lab := range r.labs {
 		row := r.row(lab)
