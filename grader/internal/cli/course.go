@@ -79,11 +79,11 @@ func (p *Program) sameTable(root string) bool {
 // courseIn returns the course in a folder.
 func (p *Program) courseIn(root string) (*trial.Course, error) {
 	course := &trial.Course{Root: root, Labs: p.Labs, Main: "distlabs/labrpc/simtest"}
-	source, err := courseNow(course)
+	version, err := harnessVersion(course)
 	if err != nil {
 		return nil, err
 	}
-	course.Harness = source.Version() // for reports
+	course.Harness = version // for reports
 	return course, nil
 }
 

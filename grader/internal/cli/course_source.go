@@ -10,10 +10,28 @@ import (
 	"distlabs/grader/trial"
 )
 
-// courseNow returns the course as it is on disk.
+// courseNow returns the course as it is on disk. It reads no other folders of the checkout, which may hold the
+// submissions of a whole class.
 func courseNow(c *trial.Course) (*release.Course, error) {
-	tree, err := release.ReadFolder(c.Root)
+	paths := append(harnessPaths(c), "go.sum", "LICENSE", "Makefile", "grader", "handouts", "solutions")
+	tree, err := release.ReadPaths(c.Root, paths...)
 	return &release.Course{Tree: tree, Labs: c.Labs, Settings: c.Settings}, err
+}
+
+// harnessVersion returns the version of the course as it is on disk; see [release.Course.Version].
+func harnessVersion(c *trial.Course) (string, error) {
+	tree, err := release.ReadPaths(c.Root, harnessPaths(c)...)
+	source := &release.Course{Tree: tree, Labs: c.Labs}
+	return source.Version(), err
+}
+
+// harnessPaths returns the files and folders on which the version of a course depends.
+func harnessPaths(c *trial.Course) []string {
+	paths := []string{"go.mod", "labgob", "labrpc"}
+	for _, lab := range c.Labs {
+		paths = append(paths, lab.Dir)
+	}
+	return paths
 }
 
 // courseAt resolves rev, and returns the commit and the course's files in it. The table of labs comes from this

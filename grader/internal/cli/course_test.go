@@ -1,12 +1,15 @@
 package cli
 
 import (
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/grader/disk"
 	"distlabs/grader/marks"
 	"distlabs/grader/trial"
 	"distlabs/grader/trial/trialtest"
@@ -106,4 +109,19 @@ func TestUnknownNamesSayWhatThereIs(t *testing.T) {
 	require.ErrorContains(t, err, "there are: TestCountsUp0A, TestCountsForTwo0A, TestGreets0B")
 	_, err = locateCourse("", t.TempDir(), "")
 	require.ErrorContains(t, err, course.Variable)
+}
+
+// The submissions of a class may be in the course's folder, and can be large.
+func TestOnlyTheCourseIsRead(t *testing.T) {
+	course := toyCourseIn(t.TempDir())
+	files := map[string][]byte{
+		"go.mod":                          []byte("module distlabs\n"),
+		"lab0-toy/greet.go":               []byte("package toy\n"),
+		"lab0-toy-submissions/ada/ada.go": []byte("package toy\n"),
+		"submissions/ben/ben.go":          []byte("package toy\n"),
+	}
+	require.NoError(t, disk.WriteAll(course.Root, files))
+	source, err := courseNow(course)
+	require.NoError(t, err)
+	require.Equal(t, []string{"go.mod", "lab0-toy/greet.go"}, slices.Sorted(maps.Keys(source.Tree)))
 }
