@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"path"
@@ -21,7 +22,10 @@ const (
 // Solutions points a branch at a new commit in which the reference solutions replace the
 // stubs. The commit's only parent is from, so each call discards the branch's previous commit.
 func (c *Course) Solutions(ctx context.Context, g *Repository, branch string, from Commit) (Commit, error) {
-	if _, err := g.tip(ctx, branch); err != nil {
+	if _, err := g.tip(ctx, branch); errors.Is(err, errOtherWork) {
+		return Commit{}, fmt.Errorf("%w. An edit on this branch never reaches the reference: "+
+			"make it in solutions/LAB on main", err)
+	} else if err != nil {
 		return Commit{}, err
 	}
 	changes := make(Tree)

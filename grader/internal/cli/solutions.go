@@ -30,5 +30,6 @@ func (s *solutionsCommand) Run(ctx context.Context, course *trial.Course) error 
 	fmt.Printf("change to it:  git switch %s\n", s.Branch)
 	fmt.Printf("change back:   git switch -\n")
 	fmt.Printf("compare:       git diff %.12s %s --\n", from.Hash, s.Branch)
+	fmt.Println("edits belong in solutions/LAB on main: those on this branch never reach the reference")
 	return nil
 }
