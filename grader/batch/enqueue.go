@@ -25,7 +25,7 @@ type Queued struct {
 // executes the last run on the student's own files decides whether those runs are needed.
 func (g *Grading) Enqueue(ctx context.Context, from []handin.HandIn) (*Queued, error) {
 	all := new(Queued)
-	ctx, end, err := g.begin(ctx)
+	ctx, end, err := g.begin(ctx, from)
 	if err != nil {
 		return all, err
 	}
@@ -65,8 +65,14 @@ func (g *Grading) enqueueOne(ctx context.Context, h handin.HandIn, scratch strin
 			q.Faults = append(q.Faults, sub.Student+": "+g.Course.Shorten(p.err.Error()))
 		}
 	}
+	first := ""
 	if len(tasks) == 0 {
 		q.Nothing = 1
+	} else {
+		first = tasks[0].Key
+	}
+	if err := g.Store.Replace(ctx, g.Batch, sub.Student, first); err != nil {
+		return q, err
 	}
 	if len(tasks) == 2 {
 		tasks[0].Then = tasks[1].Key
@@ -81,8 +87,10 @@ func (g *Grading) enqueueOne(ctx context.Context, h handin.HandIn, scratch strin
 		if err != nil {
 			return q, err
 		}
-		q.Left += now.Left
-		q.Made += t.planned() - now.Left
+		if g.isUncounted(t) {
+			q.Left += now.Left
+			q.Made += now.made
+		}
 		if err := g.queue.Add(ctx, now.Chunks); err != nil || !now.continues(t) {
 			return q, err
 		}

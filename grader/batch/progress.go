@@ -10,8 +10,9 @@ import (
 // A Progress counts the runs of a student's task in a batch.
 type Progress struct {
 	Batch, Student string
-	Planned, Made  int // the numbers of planned and of executed runs
-	Failed, Broken int // the numbers of executed runs with these verdicts
+	Suite          string // identical submissions have the same one, and share their runs
+	Planned, Made  int    // the numbers of planned and of executed runs
+	Failed, Broken int    // the numbers of executed runs with these verdicts
 }
 
 // ProgressOf returns the progress of all tasks, by batch and student. Batches with the same submissions share
@@ -37,7 +38,7 @@ func ProgressOf(ctx context.Context, db *store.Store) (all []Progress, err error
 				keys[t.runKey(test, run)] = true
 			}
 		}
-		p := Progress{Batch: need.Batch, Student: need.Student, Planned: need.Planned}
+		p := Progress{Batch: need.Batch, Student: need.Student, Suite: t.Suite, Planned: need.Planned}
 		for key, r := range known {
 			if keys[t.First] && !keys[key] {
 				continue
@@ -53,4 +54,20 @@ func ProgressOf(ctx context.Context, db *store.Store) (all []Progress, err error
 		all = append(all, p)
 	}
 	return all, nil
+}
+
+// LackOfWorkers returns a sentence if the queue of a server holds runs that no connected worker can take, or else "".
+func LackOfWorkers(ctx context.Context, db *store.Store) (string, error) {
+	waiting, running, err := db.Waiting(ctx)
+	if err != nil || waiting[Version()]+running[Version()] == 0 {
+		return "", err
+	}
+	connected, err := db.Connected(ctx, Version())
+	switch {
+	case err != nil || connected.Workers > 0:
+		return "", err
+	case connected.OtherWorkers > 0:
+		return "no worker is connected, except for other versions of the grader: rebuild and restart them", nil
+	}
+	return "no worker is connected, so the runs wait. Start one: grader worker", nil
 }

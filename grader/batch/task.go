@@ -127,6 +127,8 @@ type Standing struct {
 	Grade   *marks.Grade  // the grade for Results
 	Left    int           // the number of missing runs; 0 if Chunks is empty
 	Chunks  []store.Chunk // the chunks whose runs can start now, in order
+
+	made int // the number of stored outcomes
 }
 
 func (s *Standing) score(t *Task) {
@@ -187,6 +189,7 @@ func (t *Task) standingOf(known map[string]store.Result) (*Standing, error) {
 		var missing []int
 		s.Results[test.Name], missing = t.plan().Counted(test, made)
 		left += len(missing)
+		s.made += len(made[test.Name])
 	}
 	s.score(t)
 	var tests []marks.Test

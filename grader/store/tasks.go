@@ -4,6 +4,7 @@ import (
 	"context"
 	"database/sql"
 	"errors"
+	"slices"
 	"time"
 )
 
@@ -42,6 +43,32 @@ func (s *Store) Task(ctx context.Context, key string) (t Task, found, wanted boo
 // Begin starts a batch. Tasks of an earlier batch with the same name are no longer needed.
 func (s *Store) Begin(ctx context.Context, batch string) error {
 	_, err := s.db.ExecContext(ctx, `DELETE FROM grader_batches WHERE batch = $1`, batch)
+	return err
+}
+
+// Renew starts a batch for some students. The tasks of an earlier batch with the same name are no longer needed if they
+// belong to other students. The others remain until [Store.Replace], so that workers can continue with them.
+func (s *Store) Renew(ctx context.Context, batch string, students []string) error {
+	var others []string
+	err := s.each(ctx, func(rows *sql.Rows) error {
+		var student string
+		err := rows.Scan(&student)
+		if !slices.Contains(students, student) {
+			others = append(others, student)
+		}
+		return err
+	}, `SELECT DISTINCT student FROM grader_batches WHERE batch = $1`, batch)
+	for _, student := range others {
+		err = errors.Join(err, s.Replace(ctx, batch, student, ""))
+	}
+	return err
+}
+
+// Replace records that a batch no longer needs its tasks for a student, unless one of them has the key task.
+func (s *Store) Replace(ctx context.Context, batch, student, task string) error {
+	_, err := s.db.ExecContext(ctx, `DELETE FROM grader_batches WHERE batch = $1 AND student = $2
+		AND NOT EXISTS (SELECT 1 FROM grader_batches WHERE batch = $1 AND student = $2 AND task = $3)`,
+		batch, student, task)
 	return err
 }
 

@@ -44,6 +44,7 @@ func (b *batchCommand) Run(ctx context.Context, program *Program, course *trial.
 
 // enqueue adds the runs of submissions to the queue, and prints how to continue.
 func enqueue(ctx context.Context, c *class.Class) error {
+	flag, note := addressFlag(string(c.DB)) // Enqueue removes the variable
 	q, err := c.Enqueue(ctx)
 	if q != nil {
 		for _, line := range q.Faults {
@@ -59,18 +60,23 @@ func enqueue(ctx context.Context, c *class.Class) error {
 	}
 	fmt.Printf("%d submissions, %d of them with nothing to run; %d runs are in the queue, and %d were made before\n",
 		len(c.HandIns), q.Nothing, q.Left, q.Made)
-	flag := addressFlag(string(c.DB))
+	if note != "" {
+		fmt.Println(note)
+	}
 	fmt.Printf("run the tests:     grader worker%s\n", flag)
 	fmt.Printf("see the progress:  grader status%s\n", flag)
 	fmt.Println("write the report:  the same command with -wait")
 	return nil
 }
 
-// addressFlag returns the flag -db for a printed command, or "" if GRADER_DB holds the same address. The variable is
-// preferable, because other users of the computer can see a password on the command line.
-func addressFlag(db string) string {
-	if db == os.Getenv(store.AddressVariable) {
-		return ""
+// addressFlag returns the flag -db for a printed command, or "" if the command must take the address from GRADER_DB.
+// Other users of the computer can see a password on the command line. note is "" unless the variable must be set first.
+func addressFlag(db string) (flag, note string) {
+	switch public := store.Public(db); {
+	case db == os.Getenv(store.AddressVariable):
+		return "", ""
+	case public != db:
+		return "", "the address has a password, so put it into " + store.AddressVariable + " for these commands"
 	}
-	return " -db " + store.Public(db)
+	return " -db " + say.Quote(db), ""
 }

@@ -14,6 +14,7 @@ import (
 	"slices"
 	"strings"
 	"sync/atomic"
+	"syscall"
 	"testing"
 	"time"
 
@@ -244,10 +245,10 @@ func TestCostlyKillsChangeNothing(t *testing.T) {
 		kills, whole+1, made, say.Round(undisturbed))
 }
 
-// Workers take over the runs of a killed worker, and the report is the same as with a file.
+// Workers take over the runs of a worker that is killed or sleeps, and the report is the same as with a file.
 func TestWorkersShareABatch(t *testing.T) {
 	address := storetest.Postgres(t).Address
-	e := gradingJob(t, 4, referenceRecipe)
+	e := gradingJob(t, 6, referenceRecipe)
 	_, wait := e.start(t, "grade")
 	require.NoError(t, wait())
 	want := reports(t, e.Out)
@@ -267,12 +268,28 @@ func TestWorkersShareABatch(t *testing.T) {
 	e.Out = t.TempDir()
 	e.DB = address
 	_, wait = e.start(t, "grade")
+	require.Eventually(t, func() bool {
+		lack, err := batch.LackOfWorkers(t.Context(), db)
+		return err == nil && lack != ""
+	}, time.Minute, 10*time.Millisecond)
 	e.Name = "killed"
 	e.HangFrom = 3
 	worker, ended := e.start(t, "work")
 	require.Eventually(t, func() bool { return shares()["killed"] >= 3 }, time.Minute, 10*time.Millisecond)
 	require.NoError(t, worker.Process.Kill())
 	require.ErrorContains(t, ended(), "killed")
+
+	sleepy := e
+	sleepy.Name = "asleep"
+	sleepy.HangFrom = 1
+	sleepy.DB += "&idle_session_timeout=5s" // instead of a minute
+	sleeper, sleeperEnded := sleepy.start(t, "work")
+	defer func() {
+		_ = sleeper.Process.Kill() // it never wakes
+		_ = sleeperEnded()
+	}()
+	require.Eventually(t, func() bool { return shares()["asleep"] >= 1 }, time.Minute, 10*time.Millisecond)
+	require.NoError(t, sleeper.Process.Signal(syscall.SIGSTOP))
 	e.HangFrom = 0
 	for _, e.Name = range []string{"one", "two"} {
 		worker, ended := e.start(t, "work")

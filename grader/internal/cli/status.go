@@ -45,6 +45,10 @@ func status(ctx context.Context, out io.Writer, db *store.Store, verbose bool, n
 	if err != nil {
 		return err
 	}
+	lack, err := batch.LackOfWorkers(ctx, db)
+	if err != nil {
+		return err
+	}
 	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	if len(students) == 0 {
 		fmt.Fprintln(w, "no batch")
@@ -69,16 +73,24 @@ func status(ctx context.Context, out io.Writer, db *store.Store, verbose bool, n
 		}
 		fmt.Fprintf(w, "queue\t%d chunks waiting\t%d running\t%s\n", waiting[version], running[version], other)
 	}
+	if lack != "" {
+		fmt.Fprintln(w, lack)
+	}
 	return w.Flush()
 }
 
 func printBatch(out io.Writer, all []batch.Progress, verbose bool) {
 	students := make(map[string]bool)
+	suites := make(map[string]bool)
 	var sum batch.Progress
 	for _, s := range all {
 		if s.Student != class.Reference {
 			students[s.Student] = true
 		}
+		if suites[s.Suite] {
+			continue
+		}
+		suites[s.Suite] = true
 		sum.Planned += s.Planned
 		sum.Made += s.Made
 		sum.Failed += s.Failed

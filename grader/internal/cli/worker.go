@@ -21,12 +21,12 @@ type workerCommand struct {
 	DB    string `required:"" env:"GRADER_DB" placeholder:"ADDRESS" help:"${database}"`
 	Jobs  int    `placeholder:"N" help:"${jobs}"`
 	Name  string `placeholder:"NAME" help:"The worker's name in grader status (default: host name and process ID)."`
-	Drain bool   `help:"Exit when the queue is empty."`
+	Drain bool   `help:"Exit when the queue is empty and no batch command is running."`
 
 	sandboxOptions `embed:""`
 }
 
-// Run runs queued tests until it is interrupted or, with -drain, until the queue is empty.
+// Run runs queued tests until it is interrupted or, with -drain, until nothing is left.
 func (w *workerCommand) Run(ctx context.Context, program *Program, scratch scratchFolder) (err error) {
 	if !store.IsServer(w.DB) {
 		fmt.Printf("%s is a file: grader grade and grader batch run its tests themselves. "+
@@ -76,7 +76,7 @@ func (w *workerCommand) Run(ctx context.Context, program *Program, scratch scrat
 
 var errDone = errors.New("nothing is left to do")
 
-// waitUntilDone returns errDone when the queue for this version of the grader has been empty twice in a row.
+// waitUntilDone returns errDone when nothing has been left twice in a row.
 func waitUntilDone(ctx context.Context, db *store.Store) error {
 	ticker := time.NewTicker(time.Second)
 	defer ticker.Stop()
@@ -99,12 +99,14 @@ func waitUntilDone(ctx context.Context, db *store.Store) error {
 	return errDone
 }
 
-// nothingLeft reports whether the queue for this version of the grader is empty. It returns false while the server
-// is unreachable.
+// nothingLeft reports whether the queue for this version of the grader is empty, and no grading may add to it. It
+// returns false while the server is unreachable.
 func nothingLeft(ctx context.Context, db *store.Store) (bool, error) {
-	waiting, running, err := db.Waiting(ctx)
+	connected, connectedErr := db.Connected(ctx, batch.Version()) // first, because a grading fills the queue and then ends
+	waiting, running, waitingErr := db.Waiting(ctx)
+	err := cmp.Or(connectedErr, waitingErr)
 	if store.Lost(err) {
 		return false, nil
 	}
-	return waiting[batch.Version()]+running[batch.Version()] == 0, err
+	return connected.Gradings == 0 && waiting[batch.Version()]+running[batch.Version()] == 0, err
 }

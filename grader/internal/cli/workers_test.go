@@ -40,6 +40,11 @@ func TestWorkersGoOnAlone(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, &batch.Queued{Left: 4}, queued, "only the runs on the student's own lab; the others wait for them")
 
+	// A second grading of the same batch leaves its tasks to the workers, also if it is interrupted.
+	interrupted, interrupt := context.WithCancel(t.Context())
+	interrupt()
+	_, _ = grading().Enqueue(interrupted, []handin.HandIn{h}) // it reports the interruption
+
 	r := &batch.Runner{
 		Store:   db,
 		Labs:    course.Labs,
@@ -74,7 +79,7 @@ func TestWorkersGoOnAlone(t *testing.T) {
 	require.Zero(t, rows[2].Made+rows[3].Made, "these are runs with other seeds")
 	last := grading()
 	grades := gradeAll(t, last, h)
-	require.EqualValues(t, 8, last.AlreadyMade())
+	require.EqualValues(t, 7, last.AlreadyMade())
 	texts := make([]strings.Builder, 2)
 	for i, c := range []*marks.Grade{want[0], grades[0]} {
 		c.Real = "" // how long it took
@@ -84,15 +89,23 @@ func TestWorkersGoOnAlone(t *testing.T) {
 	require.Equal(t, texts[0].String(), texts[1].String())
 }
 
-// While the database is restarted, a worker with -drain does not end.
+// A worker with -drain does not end while a grading may add runs, or while the database is restarted.
 func TestDrainWaitsForTheServer(t *testing.T) {
 	server := storetest.Postgres(t)
 	db, err := store.Open(t.Context(), server.Address, store.Work)
 	require.NoError(t, err)
 	defer db.Close()
+	grading, end := context.WithCancel(t.Context())
+	defer end()
+	require.NoError(t, db.Attend(grading, batch.Version()))
 	none, err := nothingLeft(t.Context(), db)
 	require.NoError(t, err)
-	require.True(t, none)
+	require.False(t, none)
+	end()
+	require.Eventually(t, func() bool {
+		none, err := nothingLeft(t.Context(), db)
+		return err == nil && none
+	}, time.Minute, 10*time.Millisecond)
 	server.Die()
 	none, err = nothingLeft(t.Context(), db)
 	require.NoError(t, err)

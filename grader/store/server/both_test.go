@@ -246,7 +246,7 @@ func TestTheDeadAreFound(t *testing.T) {
 	require.NoError(t, err)
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
-	require.NoError(t, raw.vouch(ctx, "living", func(err error) { t.Error(err) }))
+	require.NoError(t, raw.vouch(ctx, "living", "v", func(err error) { t.Error(err) }))
 	begun := works(t, s, "v", 1, nil, func(_ context.Context, _ store.Chunk, begun int) (bool, error) {
 		require.Equal(t, 2, begun)
 		return false, nil

@@ -91,7 +91,7 @@ func TestWorkerOutlivesTheServer(t *testing.T) {
 
 // Waiting does not help against errors that a restart of the server does not cause.
 func TestLost(t *testing.T) {
-	for _, code := range []string{"57P01", "57P03", "08006", "53300"} {
+	for _, code := range []string{"57P01", "57P03", "08006", "53300", "57P05"} {
 		require.True(t, lost(fmt.Errorf("the queue: %w", &pgconn.PgError{Code: code})), code)
 	}
 	for _, code := range []string{"28P01", "3D000", "42P01"} {

@@ -3,8 +3,6 @@ package server
 import (
 	"context"
 	"crypto/rand"
-	"database/sql/driver"
-	"errors"
 	"fmt"
 	"log/slog"
 	"time"
@@ -113,7 +111,7 @@ func (s *server) workUntilLost(ctx context.Context, version string, desk store.D
 	defer stop(nil)
 	// Without the server, River reports an error every second.
 	context.AfterFunc(ctx, func() { level.Set(slog.LevelError + 1) })
-	if err := s.vouch(ctx, id, stop); err != nil {
+	if err := s.vouch(ctx, id, version, stop); err != nil {
 		return fmt.Errorf("the queue: %w", err)
 	}
 	if err := q.client.Start(ctx); err != nil && outer.Err() == nil {
@@ -127,44 +125,20 @@ func (s *server) workUntilLost(ctx context.Context, version string, desk store.D
 	return nil
 }
 
-// Each worker holds an advisory lock as long as it runs. alive is the first half of the lock's key, and the
-// second half is a hash of the worker's id.
-const alive = 7_238_412
-
-// checkInterval is how often a worker checks whether others have died.
-const checkInterval = 3 * time.Second
-
-// vouch holds the lock of a worker until ctx is done. The server releases it if the worker dies. vouch also
-// returns the chunks of dead workers to the queue immediately; River itself would wait until their time limit.
-// It calls stop if the connection is lost, because other workers then treat this one as dead.
-func (s *server) vouch(ctx context.Context, id string, stop context.CancelCauseFunc) error {
-	conn, err := s.db.Conn(ctx)
+// vouch shows that a worker is alive until ctx is done. It also returns the chunks of dead workers to the queue; River
+// itself would wait until their time limit. It calls stop if the connection is lost, because other workers then treat
+// this one as dead.
+func (s *server) vouch(ctx context.Context, id, version string, stop context.CancelCauseFunc) error {
+	conn, err := s.hold(ctx, lock{alive, id}, lock{working, version})
 	if err != nil {
 		return err
 	}
-	if _, err := conn.ExecContext(ctx, `SELECT pg_advisory_lock_shared($1, hashtext($2))`, alive, id); err != nil {
-		return errors.Join(err, conn.Close())
-	}
 	go func() {
-		look := time.NewTicker(checkInterval)
-		defer look.Stop()
-		for {
-			_, err := conn.ExecContext(ctx, `UPDATE river_job SET state = 'available'
-				WHERE state = 'running' AND NOT EXISTS (SELECT 1 FROM pg_locks
-					WHERE locktype = 'advisory' AND classid = $1
-					AND database = (SELECT oid FROM pg_database WHERE datname = current_database())
-					AND objid::bigint = hashtext(attempted_by[cardinality(attempted_by)])::bigint & 4294967295)`, alive)
-			if err != nil && ctx.Err() == nil {
-				stop(fmt.Errorf("the connection is lost: %w", err))
-			}
-			select {
-			case <-look.C:
-			case <-ctx.Done():
-				// Closing the connection releases the lock.
-				_ = conn.Raw(func(any) error { return driver.ErrBadConn })
-				_ = conn.Close()
-				return
-			}
+		err := keepAlive(ctx, conn, `UPDATE river_job SET state = 'available'
+			WHERE state = 'running' AND NOT EXISTS (SELECT 1 FROM `+heldLocks+` AND classid = $1
+				AND objid::bigint = hashtext(attempted_by[cardinality(attempted_by)])::bigint & 4294967295)`, alive)
+		if err != nil {
+			stop(fmt.Errorf("the connection is lost: %w", err))
 		}
 	}()
 	return nil

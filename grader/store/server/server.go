@@ -32,7 +32,15 @@ type server struct {
 // Open implements [store.Servers].
 func (servers) Open(ctx context.Context, address string, access store.Access,
 	tables string) (*sql.DB, store.Server, error) {
-	pool, err := pgxpool.New(ctx, address)
+	config, err := pgxpool.ParseConfig(address)
+	if err != nil {
+		return nil, nil, err
+	}
+	config.AfterConnect = limitSilence
+	// The pool closes an unused connection before the server ends it and logs an error.
+	config.MaxConnIdleTime = longestSilence / 2
+	config.HealthCheckPeriod = longestSilence / 4
+	pool, err := pgxpool.NewWithConfig(ctx, config)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -79,8 +87,9 @@ func (servers) Lost(err error) bool { return lost(err) }
 
 func lost(err error) bool {
 	if reply := new(pgconn.PgError); errors.As(err, &reply) {
-		// Connection exceptions, and the codes of a server that stops, starts, or has too many clients.
-		unavailable := []string{"57P01", "57P02", "57P03", "53300"}
+		// Connection exceptions, and the codes of a server that stops, starts, has too many clients, or has ended a
+		// silent session.
+		unavailable := []string{"57P01", "57P02", "57P03", "53300", "57P05", "25P03"}
 		return strings.HasPrefix(reply.Code, "08") || slices.Contains(unavailable, reply.Code)
 	}
 	var noConnection *pgconn.ConnectError
