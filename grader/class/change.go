@@ -2,6 +2,7 @@ package class
 
 import (
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"sync"
@@ -78,14 +79,17 @@ func restore(out string) error {
 // locked is the set of the reports that this process has locked with [Lock], by their absolute paths.
 var locked sync.Map
 
-// Lock locks the report in a folder against other processes until unlock is called, and waits if it is locked. A
-// command must call it before it reads the report. It does nothing if the folder does not exist.
+// Lock locks the report in a folder against other processes until unlock is called, and waits if it is locked, with a
+// line on standard error. A command must call it before it reads the report.
+// It does nothing if the folder does not exist.
 func Lock(out string) (unlock func(), err error) {
 	path, err := filepath.Abs(out)
 	if _, isLocked := locked.Load(path); err != nil || isLocked || !disk.Exists(out) {
 		return func() {}, err
 	}
-	release, err := disk.LockFolder(out)
+	release, err := disk.LockFolderOr(out, func() {
+		fmt.Fprintf(os.Stderr, "waiting for another command that has locked %s\n", out)
+	})
 	if err != nil {
 		return nil, err
 	}

@@ -18,9 +18,6 @@ func (o Options) arguments() []string {
 		o.Salt = "" // it is secret, and the command finds it in its file or its variable
 	}
 	all := keptFlags(reflect.ValueOf(o))
-	for _, student := range slices.Sorted(maps.Keys(o.Commit)) {
-		all = append(all, "-commit "+say.Quote(student+"="+o.Commit[student]))
-	}
 	if db := string(o.DB); !o.DB.IsZero() && db != filepath.Join(o.Out, "grader.db") {
 		all = append(all, "-db "+say.Quote(db))
 	}
@@ -51,6 +48,10 @@ func keptFlags(options reflect.Value) (flags []string) {
 			flags = append(flags, flag)
 		case []string:
 			flags = append(flags, flag+" "+say.Quote(strings.Join(v, ",")))
+		case map[string]string:
+			for _, name := range slices.Sorted(maps.Keys(v)) {
+				flags = append(flags, flag+" "+say.Quote(name+"="+v[name]))
+			}
 		default:
 			if text := fmt.Sprint(v); text != field.Tag.Get("default") {
 				flags = append(flags, flag+" "+say.Quote(text))

@@ -194,7 +194,11 @@ func (s *Stored) replace(old, again *marks.Grade, by *decision.Correction, copie
 				grades[i] = again
 			}
 		}
-		return pages.Class(grades)
+		if err := pages.Class(grades); err != nil {
+			return err
+		}
+		s.news = pages.News(again)
+		return nil
 	})
 }
 

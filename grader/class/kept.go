@@ -21,6 +21,9 @@ type Kept struct {
 	Stopped bool      `json:"stopped,omitempty"`  // the grading was stopped before its end
 	Changed []string  `json:"changed,omitempty"`  // the slugs of the students whose pages have changed since
 
+	// RegradedTo is the absolute path of the last report that regrade has made from this one, or "".
+	RegradedTo string `json:"regraded_to,omitempty"`
+
 	addedRoster *decision.Roster // the roster that the running command has added, or nil
 }
 

@@ -26,12 +26,7 @@ func (c *Class) asideFolder() (string, error) {
 		return "", err
 	}
 	c.Continues = c.isPartOf(kept, grades)
-	name := kept.asideName()
-	to := filepath.Join(c.Out, name)
-	for n := 2; disk.Exists(to); n++ {
-		to = filepath.Join(c.Out, fmt.Sprintf("%s-%d", name, n))
-	}
-	return to, nil
+	return disk.Unused(filepath.Join(c.Out, kept.asideName())), nil
 }
 
 // asideName returns the name of the folder to which a later grading moves the report.

@@ -27,6 +27,7 @@ type Preview struct {
 	uncertain []string          // cases that the staff must decide
 	skipped   []string          // rows of the roster that are not students
 	warnings  []string          // about the course itself
+	punctual  []string          // the last punctual commits of late submissions
 	extended  []string          // the extensions that Moodle has granted
 	unused    []string          // cells of the lists that have no effect
 	deadlines []handin.Deadline // for handIns, then for the places without a submission; may be nil
@@ -271,6 +272,9 @@ func (p *Preview) Summary(w io.Writer) error {
 		} else if !h.Deadline.IsZero() && p.howLate(h) != "" {
 			untimed++
 		}
+	}
+	for _, line := range p.punctual {
+		fmt.Fprintln(w, say.Plain(line))
 	}
 	for _, line := range p.uncertain {
 		fmt.Fprintln(w, "uncertain:", say.Plain(line))

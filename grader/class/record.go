@@ -234,7 +234,9 @@ func (s *Stored) UseRoster(file string) error {
 		return fmt.Errorf("%s has the participant numbers of another assignment: "+
 			"use the grading worksheet of this one", file)
 	}
-	s.Roster = file
+	if !rec.HasNewerGradebook(roster, s.Lab) {
+		s.Roster = file
+	}
 	s.addedRoster = roster
 	return nil
 }

@@ -47,7 +47,11 @@ func (c *Class) settleTimes(dated []handin.HandIn) {
 	c.submissions = make(map[string]record.Submission)
 	for i := range dated {
 		h := &dated[i]
-		facts := record.Submission{Files: h.Digest, Deadline: c.deadlines.Of[i]}
+		facts := record.Submission{
+			Files:      h.Digest,
+			WorseFiles: c.earlier.Submissions[h.ID].WorseFiles,
+			Deadline:   c.deadlines.Of[i],
+		}
 		if doubt := c.settleTime(i, h, &facts); doubt != "" {
 			h.Doubts = append(slices.Clone(h.Doubts), doubt)
 			c.HandIns[i].Doubts = append(slices.Clone(c.HandIns[i].Doubts), doubt)

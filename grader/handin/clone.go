@@ -222,6 +222,14 @@ func (h HandIn) committed(commit Commit) (_ HandIn, note string) {
 	if commit.unsearched != "" && !late(h.At) {
 		doubt("%s", first.why)
 	}
+	punctual := done
+	for punctual != nil && late(punctual.committed) {
+		punctual = punctual.firstParent()
+	}
+	if punctual != nil && punctual != done {
+		h.Punctual = fmt.Sprintf("%s of %s", short(punctual.id), at(punctual.committed))
+		note += "; the last commit on time is " + h.Punctual
+	}
 	if past.late != nil {
 		h.Ignored = fmt.Sprintf("commit %s of %s", short(past.late.id), at(past.late.began()))
 	}

@@ -52,6 +52,14 @@ func (n *node) began() time.Time {
 	return slices.MinFunc([]time.Time{n.authored, n.committed}, time.Time.Compare)
 }
 
+// firstParent returns the previous commit on the same branch, or nil.
+func (n *node) firstParent() *node {
+	if len(n.parents) == 0 {
+		return nil
+	}
+	return n.parents[0]
+}
+
 // unchangedSince follows first parents from n, and returns the oldest commit before the version changes.
 func (n *node) unchangedSince() *node {
 	for len(n.parents) > 0 && n.parents[0].version == n.version {

@@ -11,7 +11,7 @@ type cause struct {
 func (c cause) isListed() bool { return c != noCause && c != unchanged }
 
 // isFact reports whether the staff need not decide anything about the student.
-func (c cause) isFact() bool { return c == byHand || c == reopened || c == notDue }
+func (c cause) isFact() bool { return c == byHand || c == reopened || c == notDue || c == unenrolled }
 
 const (
 	replace    = "-replace STUDENT"
@@ -102,6 +102,11 @@ var (
 	unowned = cause{
 		reason:  "a submission that belongs to nobody on the roster may be the student's",
 		advice:  "Write the name of the student's submission, or none, into the column hand_in, and grade again" + orReplace,
+		command: replace,
+	}
+	unenrolled = cause{
+		reason:  "nothing was submitted, and the gradebook no longer lists the student",
+		advice:  "To upload 0 anyway",
 		command: replace,
 	}
 	absenceUnconfirmed = cause{

@@ -22,6 +22,10 @@ const classScript = "class.js"
 func (r *Report) classPages(grades []*marks.Grade, more []classFormat) error {
 	class := classView(r, grades)
 	class.Formats = append(slices.Clone(class.Formats), more...)
+	r.openCases = 0
+	for _, q := range class.Questions() {
+		r.openCases += len(q.Cases)
+	}
 	view, err := instructor(r, grades)
 	if err != nil {
 		return err

@@ -110,8 +110,9 @@ func (r *Report) argument(flag string) string {
 	return ""
 }
 
-// overrideTest returns the command that decides about a test.
-func (r *Report) overrideTest(student, test, points string) string {
+// overrideTest returns the command that decides about a test of a submission.
+func (r *Report) overrideTest(g *marks.Grade, test, points string) string {
+	student := argumentFor(g)
 	return r.overrideCommand(`-reason "..." STUDENT `+test+" "+points, student)
 }
 
@@ -151,7 +152,7 @@ func (v *ClassView) withheldPoints() (cases []openCase) {
 			tests = []string{"TEST"}
 		}
 		for _, test := range tests {
-			c.Commands = append(c.Commands, v.Report.overrideTest(g.Slug, test, "POINTS"))
+			c.Commands = append(c.Commands, v.Report.overrideTest(g, test, "POINTS"))
 		}
 		cases = append(cases, c)
 	}
@@ -174,11 +175,17 @@ func (v *ClassView) uncertainMatches() (cases []openCase) {
 // aboutPoints lists the causes that need a decision even without an upload, and that no other question covers.
 var aboutPoints = []cause{unreadable, unexplained, otherDeadline, newTime, notExported, unowned}
 
+// needsDecision reports whether the class page asks about a row that is left out. Otherwise it only lists the row.
+func (r *Report) needsDecision(u uploadRow) bool {
+	return r.uses(u.platform) && !u.cause.isFact() || slices.Contains(aboutPoints, u.cause)
+}
+
 // Facts returns lines about the students whom an upload leaves out, although nobody needs to decide anything.
 func (v *ClassView) Facts() (lines []string) {
 	for _, u := range slices.Concat(v.Report.omitted...) {
-		if u.cause.isFact() && v.Report.uses(u.platform) {
-			lines = append(lines, v.Report.omissionLine(record.Identifier(u.student), u))
+		if !v.Report.needsDecision(u) {
+			student := record.Identifier(u.student)
+			lines = append(lines, v.Report.omissionLine(student, u)+". "+v.Report.advice(u.why(), student))
 		}
 	}
 	return lines
@@ -188,13 +195,14 @@ func (v *ClassView) Facts() (lines []string) {
 func (v *ClassView) omittedRows() (all []*question) {
 	r := v.Report
 	for _, rows := range r.omitted {
+		if !r.needsDecision(rows[0]) {
+			continue
+		}
 		p, why := rows[0].platform, rows[0].why()
 		q := &question{Title: "The points are not final, because " + why.reason, Advice: why.advice + ":"}
-		if r.uses(p) && !rows[0].cause.isFact() {
+		if r.uses(p) {
 			q.Title = fmt.Sprintf("Left out of %s, because %s", p.file, why.reason)
 			q.Advice = fmt.Sprintf("The upload does not change their grades in %s. %s", p.name, q.Advice)
-		} else if !slices.Contains(aboutPoints, rows[0].cause) {
-			continue
 		}
 		for _, u := range rows {
 			c := openCase{Student: u.grade.Student, Text: u.detail()}

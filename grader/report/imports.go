@@ -32,7 +32,7 @@ func someNames(grades []*marks.Grade) string {
 	return strings.Join(names, "; ")
 }
 
-// Untimed returns lines about the submissions whose time is not known. A grading prints them at its end.
+// Untimed returns lines about the submissions whose time is not known.
 func Untimed(grades []*marks.Grade) (lines []string) {
 	var late, others []*marks.Grade
 	for _, g := range grades {
@@ -65,10 +65,12 @@ func Untimed(grades []*marks.Grade) (lines []string) {
 	return lines
 }
 
-// Imports returns instructions for uploading the files for Moodle and Canvas: the settings that these platforms need to
-// import all grades unchanged, and the students who are left out. It returns nothing about a platform that the class
+// Imports returns all instructions for uploading the files for Moodle and Canvas: the settings that these platforms need
+// to import all grades unchanged, and the students who are left out. It returns nothing about a platform that the class
 // does not use. If the files for upload are withheld, it returns only the reason.
-func (r *Report) Imports(grades []*marks.Grade) (lines []string) {
+//
+// A command prints only what it has changed; see [Report.News].
+func (r *Report) Imports(grades []*marks.Grade) []string {
 	var err error
 	if r.disclosed == nil || !slices.Equal(grades, r.submissions) { // the report was opened, and not written
 		err = r.prepare(grades)
@@ -76,27 +78,25 @@ func (r *Report) Imports(grades []*marks.Grade) (lines []string) {
 	if err := cmp.Or(err, r.Withheld()); err != nil {
 		return []string{err.Error()}
 	}
+	return slices.Concat(r.unseenWarning(), r.uploadAdvice(), r.newRecord.Unknown, r.noEffectLines,
+		r.inheritedDecisions(), r.omissionLines(everyRow))
+}
+
+func everyRow(uploadRow) bool { return true }
+
+// uploadAdvice returns what the staff must know before each upload.
+func (r *Report) uploadAdvice() (lines []string) {
+	if r.Withheld() != nil {
+		return nil
+	}
 	if failed := r.referenceFailed(); failed != "" {
 		lines = append(lines, failed+": look at instructor.html before you publish them")
 	}
-	writesRows := r.Uploads.lastWritten().After(r.Uploads.all.Earlier)
-	if unseen := r.unseenSince(r.Uploads.all.Earlier); unseen != "" && writesRows {
-		lines = append(lines, "warning: "+unseen)
-	}
-	return slices.Concat(lines, r.aboutMoodle(), r.aboutPages(), r.aboutCanvas(), r.aboutUnchanged(),
-		r.newRecord.Unknown, r.noEffectLines, r.inheritedDecisions(), r.omissionLines())
+	return slices.Concat(lines, r.aboutMoodle(), r.aboutPages(), r.aboutCanvas())
 }
 
-// aboutUnchanged explains why the files for upload contain fewer rows than there are students.
-func (r *Report) aboutUnchanged() (lines []string) {
-	for _, p := range r.platforms() {
-		if n := len(r.rowsWith(p, unchanged)); n > 0 {
-			lines = append(lines, fmt.Sprintf("%s does not repeat %d %s that %s already shows",
-				p.file, n, say.Plural(n, "grade"), p.name))
-		}
-	}
-	return lines
-}
+// UploadAdvice returns what the staff must know before each upload.
+func (v *ClassView) UploadAdvice() []string { return v.Report.uploadAdvice() }
 
 // lostPointsLate reports whether lateness has cost a result points.
 func lostPointsLate(g *marks.Grade) bool { return g.Lateness != nil && g.Lateness.Points > 0 }
@@ -150,9 +150,9 @@ func (r *Report) aboutPages() (lines []string) {
 	const usual = 2 // MB; the limit of a new installation of Moodle
 	info, err := os.Stat(filepath.Join(r.Out, feedbackFormats[0].Name))
 	if err == nil && r.UploadLimit == 0 && info.Size() > usual<<20 {
-		lines = append(lines, fmt.Sprintf("%s is %d MB. If Moodle accepts only smaller files, repeat the "+
-			"command with -upload-limit and the number of MB that Moodle shows in the form",
-			info.Name(), info.Size()>>20))
+		lines = append(lines, fmt.Sprintf("%s is %d MB. If Moodle accepts only smaller files, grade again with "+
+			"the number of MB that Moodle shows in the form: %s",
+			info.Name(), info.Size()>>20, r.gradeCommand("-upload-limit MB")))
 	}
 	return lines
 }

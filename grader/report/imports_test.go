@@ -169,7 +169,7 @@ func TestMoodleImportsAllGrades(t *testing.T) {
 		"only the grades of this group have changed")
 	require.Equal(t, map[int]float64{17: 80, 18: 80, 19: 100, 20: 100, 21: 0}, moodle.Shown())
 	require.Equal(t, []string{
-		"warning: " + r.Unseen(),
+		r.unseenWarning()[0],
 		"moodle.csv: 60 points are converted to 100, the maximum grade of the assignment in Moodle",
 		`moodle.csv: when you upload it, tick "Allow updating records that have been modified ` +
 			`more recently in Moodle than in the spreadsheet"`,

@@ -66,16 +66,11 @@ func (u uploadRow) why() cause {
 	return c
 }
 
-// overrideCommand returns the command with these arguments, in which student replaces the word STUDENT.
+// overrideCommand returns the command with these arguments, in which student replaces the word STUDENT. It names no
+// roster, because a newer one may have been read by the time that the command is run.
 func (r *Report) overrideCommand(arguments, student string) string {
 	arguments = strings.Replace(arguments, "STUDENT", say.Quote(say.Plain(student)), 1)
-	command := fmt.Sprintf("%s override -r %s %s", say.Grader(), say.Quote(r.Out), arguments)
-	list := r.Roster.List()
-	showsGrades := list.Worksheet != nil || list.Gradebook || r.Record != nil && r.Record.Gradebook.ShowsGrades()
-	if roster := r.argument("-roster"); roster != "" && showsGrades {
-		command += " " + roster
-	}
-	return command
+	return fmt.Sprintf("%s override -r %s %s", say.Grader(), say.Quote(r.Out), arguments)
 }
 
 // detail returns the values that explain why a student is left out, or "".
@@ -118,19 +113,29 @@ func (u uploadRow) withDetail(text string) string {
 	return say.Plain(text)
 }
 
-// omissionLines returns the list of omissions for the terminal. Many students with the same reason share a line.
-func (r *Report) omissionLines() (lines []string) {
+// omissionLines returns the list of the selected omissions for the terminal. Many students with the same reason share a
+// line.
+func (r *Report) omissionLines(selected func(uploadRow) bool) (lines []string) {
 	const most = 3 // students with the same reason who have lines of their own
 	for _, p := range r.platforms() {
 		groups := r.omissions(p)
-		if n := len(slices.Concat(groups...)); n > 0 && !r.uses(p) {
-			lines = append(lines, fmt.Sprintf("an upload leaves out %d %s:", n, say.Plural(n, "student")))
+		all := len(slices.Concat(groups...))
+		for i := range groups {
+			groups[i] = slices.DeleteFunc(groups[i], func(u uploadRow) bool { return !selected(u) })
+		}
+		n := len(slices.Concat(groups...))
+		students := say.Plural(n, "student")
+		if n < all {
+			students = "more " + students
+		}
+		if n > 0 && !r.uses(p) {
+			lines = append(lines, fmt.Sprintf("an upload leaves out %d %s:", n, students))
 		} else if n > 0 {
 			lines = append(lines, fmt.Sprintf("%s leaves out %d %s, whose %s in %s will not change:",
-				p.file, n, say.Plural(n, "student"), say.Plural(n, "grade"), p.name))
+				p.file, n, students, say.Plural(n, "grade"), p.name))
 		}
 		for _, rows := range groups {
-			if len(rows) > most || rows[0].cause == otherDeadline { // that is one decision
+			if len(rows) > most || len(rows) > 0 && rows[0].cause == otherDeadline { // that is one decision
 				lines = append(lines, r.omissionLine("STUDENT", rows...))
 				continue
 			}
@@ -142,14 +147,18 @@ func (r *Report) omissionLines() (lines []string) {
 	return lines
 }
 
-// omissionLine describes rows with the same reason. Its command names student.
+// omissionLine describes rows with the same reason. If they need a decision, it ends with the command for student.
 func (r *Report) omissionLine(student string, rows ...uploadRow) string {
 	var names []string
 	for _, u := range rows {
 		names = append(names, u.withDetail(u.grade.Student))
 	}
 	c := rows[0].why()
-	return fmt.Sprintf("  %s: %s. %s", strings.Join(names, "; "), c.reason, r.advice(c, student))
+	line := fmt.Sprintf("  %s: %s", strings.Join(names, "; "), c.reason)
+	if rows[0].cause.isFact() {
+		return line
+	}
+	return line + ". " + r.advice(c, student)
 }
 
 // advice returns how the staff can remove a cause, with the command for a student.

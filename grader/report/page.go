@@ -158,7 +158,7 @@ func (v testView) Override() string {
 	if !v.Page.Staff || v.Prefix != "" || v.Points >= v.Max {
 		return ""
 	}
-	return v.Page.Report.overrideTest(v.Page.Grade.Slug, v.Test, strconv.Itoa(v.Max))
+	return v.Page.Report.overrideTest(v.Page.Grade, v.Test, strconv.Itoa(v.Max))
 }
 
 // comesFirst reports whether the page shows a test among the failures. It does not show there what fails only because

@@ -63,21 +63,29 @@ func isFromCanvas(g *marks.Grade) bool { return record.PersonOf(g).Canvas != "" 
 
 // An uploadRow is a student in the file for a platform, or one who is left out.
 type uploadRow struct {
-	platform *platform
-	grade    *marks.Grade // the student's result
-	student  people.Person
-	key      string         // of the history
-	now      gradebookEntry // what the platform shows
-	before   history        // what earlier uploads contained
-	today    result         // what this upload would contain
-	cause    cause          // why the student is left out, or noCause
+	platform   *platform
+	grade      *marks.Grade // the student's result
+	student    people.Person
+	key        string         // of the history
+	studentKey string         // see record.Student.Key
+	now        gradebookEntry // what the platform shows
+	before     history        // what earlier uploads contained
+	today      result         // what this upload would contain
+	cause      cause          // why the student is left out, or noCause
 }
 
 // rowsFor decides about the row of each student, in the order of r.results.
 func (r *Report) rowsFor(p *platform) (rows []uploadRow) {
 	entries := r.entries(p)
 	for i, s := range r.newRecord.Students {
-		u := uploadRow{platform: p, grade: r.results[i], student: s.Identity(), key: p.key(s.Key, s.Person), now: entries[i]}
+		u := uploadRow{
+			platform:   p,
+			grade:      r.results[i],
+			student:    s.Identity(),
+			studentKey: s.Key,
+			key:        p.key(s.Key, s.Person),
+			now:        entries[i],
+		}
 		if known := r.Uploads.all.Histories[u.key]; known != nil {
 			u.before = *known
 		}
@@ -112,6 +120,7 @@ func (r *Report) entries(p *platform) []gradebookEntry {
 	for i, s := range r.newRecord.Students {
 		shown, found := book.Entry(s.Person)
 		if !found {
+			entries[i].isMissing = showsGrades && cmp.Or(s.Person.Moodle, s.Person.Canvas) != ""
 			continue
 		}
 		e := common

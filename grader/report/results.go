@@ -140,15 +140,24 @@ func Matches(grades []*marks.Grade, student string) (found []*marks.Grade) {
 	all := make([]people.Team, len(grades))
 	for i, g := range grades {
 		if g.Student == student || g.Slug == student || decision.NameOf(g) == student {
-			return []*marks.Grade{g}
+			found = append(found, g)
 		}
 		all[i] = decision.TeamOf(g).With(g.Roster)
+	}
+	if i := slices.IndexFunc(found, func(g *marks.Grade) bool { return g.Slug == student }); i >= 0 {
+		return found[i : i+1] // each result has its own folder
+	}
+	if found != nil {
+		return found
 	}
 	for _, i := range people.Find(people.Row{Who: student}, all) {
 		found = append(found, grades[i])
 	}
 	return found
 }
+
+// ErrAmbiguous is wrapped by the error about a name that fits several students.
+var ErrAmbiguous = errors.New("can be any of these")
 
 // Find returns the result of a student, by a name, an identifier or the name of the folder in the report. It
 // is an error if several students match.
@@ -171,6 +180,6 @@ func Find(grades []*marks.Grade, student string) (*marks.Grade, error) {
 	for _, g := range found {
 		names = append(names, say.Plain(decision.TeamOf(g).With(g.Roster).String()))
 	}
-	return nil, fmt.Errorf("%s can be any of these: %s; name the student by a number, "+
-		"an address or the folder in the report", say.Plain(student), strings.Join(names, "; "))
+	return nil, fmt.Errorf("%s %w: %s; name the student by a number, "+
+		"an address or the folder in the report", say.Plain(student), ErrAmbiguous, strings.Join(names, "; "))
 }

@@ -97,7 +97,7 @@ func (r *Report) addDoubts(s *Standing, u uploadRow) {
 		s.Deducted = 0
 		s.Missing = false
 		s.Open = ""
-	case !u.cause.isListed(), u.cause == absenceUnconfirmed:
+	case !u.cause.isListed(), u.cause == absenceUnconfirmed, u.cause == unenrolled:
 		if u.today.graded && r.Withheld() != nil {
 			s.Open = cmp.Or(s.Open, r.referenceFailed())
 		}
@@ -117,15 +117,28 @@ func (r *Report) describe(u uploadRow) string {
 
 // Unseen returns a line if the platform's grades may have been changed by hand since the report last saw them, or "".
 // It is valid after [Report.Standings].
-func (r *Report) Unseen() string { return r.unseenSince(r.Uploads.lastWritten()) }
-
-// unseenSince is like Unseen for grades that were written at a time.
-func (r *Report) unseenSince(written time.Time) string {
-	book := r.gradebook()
-	isUsed := r.uses(moodle) || r.uses(canvas)
-	if !isUsed || written.IsZero() || book.ShowsGrades() && !written.After(book.FirstSavedAt) {
+func (r *Report) Unseen() string {
+	if !r.isUnseenSince(r.Uploads.lastWritten()) {
 		return ""
 	}
-	return "the report has not seen the gradebook since it wrote grades for upload, so it may miss grades entered by hand: " +
-		"download the worksheet or the gradebook again, and repeat the command with it as -roster"
+	return unseen + ": download the worksheet or the gradebook again, and repeat the command with it as -roster"
+}
+
+const unseen = "the report has not seen the gradebook since it wrote grades for upload, so it may miss grades entered by hand"
+
+// unseenWarning is like Unseen for a command that has written grades for upload. Not every such command can be
+// repeated, so it names one that only reads the gradebook.
+func (r *Report) unseenWarning() []string {
+	earlier := r.Uploads.all.Earlier
+	if !r.Uploads.lastWritten().After(earlier) || !r.isUnseenSince(earlier) {
+		return nil
+	}
+	return []string{fmt.Sprintf("warning: %s. Download it, and run: %s", unseen, r.overrideCommand(newRoster, ""))}
+}
+
+// isUnseenSince reports whether grades were written at a time, and the report has seen no gradebook since.
+func (r *Report) isUnseenSince(written time.Time) bool {
+	book := r.gradebook()
+	isUsed := r.uses(moodle) || r.uses(canvas)
+	return isUsed && !written.IsZero() && (!book.ShowsGrades() || written.After(book.FirstSavedAt))
 }

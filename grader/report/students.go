@@ -31,6 +31,9 @@ func (r *Report) assignResults(grades []*marks.Grade) (err error) {
 	if err := r.decideRecord(grades); err != nil {
 		return err
 	}
+	if r.Record != nil && r.Record.Gradebook.Latest().Equal(r.Uploads.all.Latest) && r.gradebook().Worksheet != nil {
+		r.Uploads.all.Latest = r.gradebook().Latest() // it is not older, even if the student with that time has left
+	}
 	for _, rec := range []*record.Record{cmp.Or(r.Record, &r.newRecord), &r.newRecord} {
 		r.Uploads.importKeys(moodle, rec)
 		r.Uploads.importKeys(canvas, rec)
@@ -64,7 +67,7 @@ func (r *Report) inheritedDecisions() (lines []string) {
 			if t, err := g.ScoreOf(o.Test); err == nil && t.ByHand != nil && t.ByHand.Was != t.Points {
 				lines = append(lines, fmt.Sprintf("the decision about %s for %s was made for earlier files, and still "+
 					"counts: %d instead of %d. Repeat it, or remove it: %s", o.Test, say.Plain(decision.NameOf(g)),
-					t.Points, t.ByHand.Was, r.overrideCommand("STUDENT "+o.Test+" -undo", g.Slug)))
+					t.Points, t.ByHand.Was, r.overrideCommand("STUDENT "+o.Test+" -undo", argumentFor(g))))
 			}
 		}
 	}
@@ -79,6 +82,7 @@ func (r *Report) decideRecord(grades []*marks.Grade) (err error) {
 		}
 	}
 	r.noEffectLines = nil
+	r.olderRoster = !r.Regraded && r.Record != nil && r.Record.HasNewerGradebook(r.Roster, r.Lab)
 	if r.Opened && r.Record != nil {
 		r.newRecord = *r.Record.Clone()
 		if r.Roster != nil {
@@ -98,26 +102,14 @@ func (r *Report) decideRecord(grades []*marks.Grade) (err error) {
 	} else {
 		r.noEffectLines = append(r.noEffectLines, unclear...)
 	}
+	if r.olderRoster {
+		r.newRecord.KeepGradebook(r.Record)
+	}
 	return nil
 }
 
 // gradebook returns what the platform showed.
 func (r *Report) gradebook() *record.Gradebook { return &r.newRecord.Gradebook }
-
-// Changes returns lines about the points that changed when the report was last written, with the causes.
-func (r *Report) Changes() (lines []string) {
-	if r.Record == nil {
-		return nil
-	}
-	changes := r.Record.Latest()
-	if n := len(changes); n > 0 {
-		lines = append(lines, fmt.Sprintf("changed points (%d %s):", n, say.Plural(n, "student")))
-	}
-	for _, c := range changes {
-		lines = append(lines, fmt.Sprintf("  %s: %s", say.Plain(c.Student), c))
-	}
-	return lines
-}
 
 // IsOrphan reports whether an override belongs to nobody in the class. It is valid after [Report.Standings].
 func (r *Report) IsOrphan(o decision.Override) bool {
@@ -150,10 +142,45 @@ func (r *Report) findStudent(grades []*marks.Grade, name string) (int, error) {
 	case 1:
 		return found[0], nil
 	}
+	return 0, ambiguity(name, teams, found)
+}
+
+// CheckName returns an error if a name fits several students of the class who do not share a submission. Some of them
+// may have none. The name of a folder in the report is unique, unless it is also the name of such students.
+func (r *Report) CheckName(grades []*marks.Grade, name string) error {
+	if err := r.prepare(grades); err != nil {
+		return err
+	}
+	students := r.newRecord.Students
+	teams := record.Teams(students)
+	found := people.Find(people.Row{Who: name}, teams)
+	if slices.ContainsFunc(grades, func(g *marks.Grade) bool { return g.Slug == name }) {
+		found = slices.DeleteFunc(found, func(i int) bool { return students[i].Identity().Name != name })
+	}
+	if len(found) < 2 {
+		return nil
+	}
+	first := students[found[0]].Submission
+	if first != "" && !slices.ContainsFunc(found, func(i int) bool { return students[i].Submission != first }) {
+		return nil
+	}
+	return ambiguity(name, teams, found)
+}
+
+// ambiguity returns the error about a name that fits the teams with some indexes.
+func ambiguity(name string, teams []people.Team, found []int) error {
 	var names []string
 	for _, i := range found {
 		names = append(names, say.Plain(teams[i].String()))
 	}
-	return 0, fmt.Errorf("%s can be any of these: %s; name the student by a number or an address",
-		say.Plain(name), strings.Join(names, "; "))
+	return fmt.Errorf("%s %w: %s; name the student by a number or an address",
+		say.Plain(name), ErrAmbiguous, strings.Join(names, "; "))
+}
+
+// argumentFor returns the argument by which a command finds a submission, even if its student has a namesake.
+func argumentFor(g *marks.Grade) string {
+	if len(g.Roster) == 1 && g.Roster[0].Name == g.Slug {
+		return record.Identifier(g.Roster[0])
+	}
+	return g.Slug
 }

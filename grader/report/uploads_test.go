@@ -56,7 +56,7 @@ func (c *moodleClass) write() string {
 	require.NoError(c, r.recordUploads())
 	require.NoError(c, r.writeFormats(uploadFormats))
 	reporttest.MoodleTakes(c.T, readFile(c.T, c.out, "moodle.csv"))
-	return strings.Join(r.omissionLines(), "\n")
+	return strings.Join(r.omissionLines(everyRow), "\n")
 }
 
 func (c *moodleClass) upload() {

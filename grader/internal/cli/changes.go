@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"distlabs/grader/class"
+	"distlabs/grader/disk"
 	"distlabs/grader/internal/changes"
 	"distlabs/grader/release"
 	"distlabs/grader/say"
@@ -125,7 +126,7 @@ func regradeCommandLine(lab string) string {
 	if newest == "" {
 		return say.Grader() + " regrade REPORT NEW_FOLDER"
 	}
-	again := filepath.Join("out", "regraded", lab) // git ignores it, and "grader total" does not count it twice
+	again := disk.Unused(filepath.Join("out", "regraded", lab)) // git ignores it, and "grader total" does not count it twice
 	return fmt.Sprintf("%s regrade %s %s", say.Grader(), say.Quote(newest), say.Quote(again))
 }
 

@@ -47,16 +47,14 @@ func (k *correctCommand) Run(ctx context.Context, program *Program, course *tria
 	case k.Deduct < 0:
 		return fmt.Errorf("-deduct %d: the number of points must not be negative", k.Deduct)
 	}
-	out, err := findReport(course, k.Report, "", k.Student)
-	if err != nil {
-		return err
-	}
-	return changeReport(course, out, k.Roster, "correct", func(stored *class.Stored) error {
+	query := reportQuery{named: k.Report, student: k.Student}
+	return changeReport(ctx, course, query, k.Roster, "correct", func(stored *class.Stored) error {
 		stored.Jobs = program.jobs(k.Jobs)
 		if err := k.change(ctx, stored); err != nil {
 			return err
 		}
-		return printUploadNotes(course, out)
+		printLines(stored.News())
+		return nil
 	})
 }
 
@@ -89,18 +87,4 @@ func (k *correctCommand) change(ctx context.Context, stored *class.Stored) error
 		When:   time.Now().UTC().Round(time.Second),
 	}
 	return stored.Correct(ctx, grade, by, k.Files, k.box)
-}
-
-// printUploadNotes prints the changed points of the report in the folder out, and the notes about its upload files.
-func printUploadNotes(course *trial.Course, out string) error {
-	stored, err := class.Open(course, out)
-	if err != nil {
-		return err
-	}
-	pages, err := stored.Pages(course, stored.Lab)
-	if err != nil {
-		return err
-	}
-	printLines(pages.Changes(), pages.Imports(stored.Grades))
-	return nil
 }

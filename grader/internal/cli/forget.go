@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -375,7 +376,13 @@ func (r *storedReport) hasSlug(slug string) bool {
 
 // rewrite writes the pages of the class without a student.
 func (r *storedReport) rewrite(course *trial.Course, f *forgetCommand) error {
-	mentionsStudent := func(line string) bool { return f.isMentionedIn([]byte(line)) }
+	mentionsStudent := func(line string) bool {
+		isAboutCommit := func(g *marks.Grade) bool { // see class.Result.LateWork
+			return strings.HasPrefix(line, g.Student+": ") || strings.Contains(line, "-commit '"+g.Student+"=")
+		}
+		return f.isMentionedIn([]byte(line)) || slices.ContainsFunc(r.results, isAboutCommit)
+	}
+	maps.DeleteFunc(r.kept.Commit, func(student, _ string) bool { return len(report.Matches(r.results, student)) > 0 })
 	r.kept.LeftOut = slices.DeleteFunc(r.kept.LeftOut, mentionsStudent)
 	r.kept.Paths = slices.DeleteFunc(r.kept.Paths, func(path string) bool {
 		isSubmission := r.grade != nil && path == r.grade.HandIn

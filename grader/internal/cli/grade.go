@@ -12,7 +12,6 @@ import (
 
 	"distlabs/grader/class"
 	"distlabs/grader/marks"
-	"distlabs/grader/report"
 	"distlabs/grader/sandbox"
 	"distlabs/grader/say"
 	"distlabs/grader/store"
@@ -125,18 +124,13 @@ func (g *gradeOptions) grade(ctx context.Context, program *Program, course *tria
 	}
 	fmt.Printf("graded %d %s in %s%s\nreport: %s\n",
 		len(r.Grades), say.Plural(len(r.Grades), "submission"), say.Round(time.Since(begin)), before, page)
-	lines := report.Untimed(r.Grades)
-	withheld := r.Report.Withheld()
-	if withheld == nil {
-		lines = append(r.Report.Imports(r.Grades), lines...)
-	}
-	printLines(r.Report.Changes(), lines)
+	printLines(r.Report.News(), r.LateWork)
 	broken := count(r.Grades, func(g *marks.Grade) bool { return g.Verdict() == marks.Broken && g.Trouble == nil })
 	if broken > 0 {
 		err = fmt.Errorf("the grader could not decide about %d submissions, which is not the students' fault: "+
 			"see the report; -broken-again repeats the undecided runs", broken)
 	}
-	return errors.Join(c.Preview.Err(), err, withheld)
+	return errors.Join(c.Preview.Err(), err, r.Report.Withheld())
 }
 
 // printLines prints lists of lines.

@@ -8,8 +8,8 @@ import (
 	"slices"
 
 	"distlabs/grader/class"
+	"distlabs/grader/decision"
 	"distlabs/grader/marks"
-	"distlabs/grader/report"
 	"distlabs/grader/say"
 	"distlabs/grader/trial"
 )
@@ -27,17 +27,22 @@ type rerunCommand struct {
 
 // Run repeats the run. It fails if the test does, and also if a stored failure does not happen again.
 func (r *rerunCommand) Run(ctx context.Context, course *trial.Course, scratch scratchFolder) error {
+	query := reportQuery{named: r.Report, test: r.Test}
 	var err error
-	if r.Report, err = findReport(course, r.Report, r.Test, ""); err != nil {
+	if r.Report, err = query.find(course); err != nil {
 		return err
 	}
+	query.announce(r.Report)
 	stored, err := class.Open(course, r.Report)
 	if err != nil {
 		return err
 	}
-	grade, err := report.Find(stored.Grades, r.Student)
+	grade, err := stored.Find(r.Student)
 	if err != nil {
 		return err
+	}
+	if !decision.Submitted(grade) {
+		return fmt.Errorf("%s has no submission to run", say.Plain(grade.Student))
 	}
 	replay, err := replayFor(grade, stored.Lab, r.Test, r.Seed, marks.Plan{Runs: stored.Runs, Salt: stored.Salt})
 	if err != nil {

@@ -56,10 +56,18 @@ func (r *Record) SameAssignment(rows []people.Row) (same, other int) {
 
 // Add merges a roster into the record after the grading. It adds the gradebook, further identifiers, and students who
 // are missing. A new student can get a submission that belongs to nobody, but no student loses a submission or a
-// deadline.
+// deadline. If the record has a newer gradebook, the roster only shows who is on it.
 //
 // It returns sentences about the cells that have no effect.
 func (r *Record) Add(roster *decision.Roster, lab *marks.Lab, grades []*marks.Grade, dates handin.Dates) []string {
+	if r.HasNewerGradebook(roster, lab) {
+		for _, s := range r.Join(roster.List().Rows) {
+			if s != nil {
+				s.OnRoster = true
+			}
+		}
+		return nil
+	}
 	hadList := dates.Extensions != ""
 	dates.Extensions = "" // the file may have changed
 	fresh := studentsOf(roster, lab, grades)
@@ -106,6 +114,30 @@ func (r *Record) Add(roster *decision.Roster, lab *marks.Lab, grades []*marks.Gr
 		r.Unknown = slices.DeleteFunc(slices.Clone(r.Unknown), func(s string) bool { return s == gradebookNotStored })
 	}
 	return append(unused, r.carryKeys(r.Former)...)
+}
+
+// HasNewerGradebook reports whether a roster is an earlier download than the gradebook in the record.
+func (r *Record) HasNewerGradebook(roster *decision.Roster, lab *marks.Lab) bool {
+	book := GradebookOf(roster, lab)
+	return book.isOlderThan(r.Gradebook)
+}
+
+// KeepGradebook takes the gradebook from an earlier record, with what it has shown about the students without a
+// submission: who has enrolled, and who has more time.
+func (r *Record) KeepGradebook(earlier *Record) {
+	kept := earlier.Clone()
+	r.Gradebook = kept.Gradebook
+	for _, was := range kept.Students {
+		_, isEnrolled := r.Gradebook.Entry(was.Person)
+		switch now := r.ByKey(was.Key); {
+		case was.Submission != "":
+		case now == nil && isEnrolled:
+			r.Students = append(r.Students, was)
+			r.Former = slices.DeleteFunc(r.Former, func(s *Student) bool { return s.Key == was.Key })
+		case now != nil && now.Submission == "":
+			now.extend(was.Deadline, false)
+		}
+	}
 }
 
 // rememberSubmitted records which students have submitted but are not in the export, if the next gradebook no longer

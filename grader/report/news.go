@@ -1,0 +1,270 @@
+package report
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"distlabs/grader/internal/record"
+	"distlabs/grader/marks"
+	"distlabs/grader/say"
+)
+
+// A command prints what it has changed. A fact that stays true is printed once, and after that it is only counted: the
+// class page shows it. The record stores digests of these facts.
+
+// News returns the lines that a command prints after [Report.Class]: the changed points, what is new in the files for
+// upload, and a count of the rest. It also shows what the upload does for the results in about, even if their points
+// are the same.
+func (r *Report) News(about ...*marks.Grade) []string {
+	lines := r.Changes()
+	named := make(map[string]bool) // the keys of the students who have a line
+	for _, c := range r.Record.Latest() {
+		named[c.Key] = true
+	}
+	effects := r.uploadEffects()
+	for i, s := range r.newRecord.Students {
+		isAbout := func(g *marks.Grade) bool { return record.Key(g) == record.Key(r.results[i]) }
+		if !named[s.Key] && slices.ContainsFunc(about, isAbout) {
+			named[s.Key] = true
+			lines = append(lines, fmt.Sprintf("%s: %s", say.Plain(s.Name), effects[s.Key]))
+		}
+	}
+	if r.olderRoster {
+		lines = append(lines, fmt.Sprintf("%s is older than the gradebook that the report has read, which still counts",
+			r.Roster.File()))
+	}
+	for _, n := range r.notices() {
+		if !r.printed.has(digestOf(n.text), n.isStanding) {
+			lines = append(lines, n.text)
+		}
+	}
+	switch err := r.Withheld(); {
+	case err != nil && r.Opened:
+		return append(lines, err.Error())
+	case err != nil: // a grading fails with this error
+		return lines
+	}
+	return slices.Concat(lines, r.newRows(named), r.unseenWarning(), r.counts())
+}
+
+// Changes returns lines about the points that changed when the report was last written, with the causes, and whether
+// the new points will reach the platform. Partners share a line.
+func (r *Report) Changes() (lines []string) {
+	if r.Record == nil {
+		return nil
+	}
+	changes := r.Record.Latest()
+	if n := len(changes); n > 0 {
+		lines = append(lines, fmt.Sprintf("changed points (%d %s):", n, say.Plural(n, "student")))
+	}
+	type line struct{ submission, text string }
+	var order []line
+	names := make(map[line][]string)
+	effects := r.uploadEffects()
+	for _, c := range changes {
+		l := line{submission: c.Key, text: c.String()}
+		if s := r.Record.ByKey(c.Key); s != nil && s.Submission != "" {
+			l.submission = s.Submission
+		}
+		if c.After == nil {
+			l.text += "; no upload changes the grade"
+		} else if effect := effects[c.Key]; effect != "" {
+			l.text += "; " + effect
+		}
+		if names[l] == nil {
+			order = append(order, l)
+		}
+		names[l] = append(names[l], say.Plain(c.Student))
+	}
+	for _, l := range order {
+		lines = append(lines, fmt.Sprintf("  %s: %s", strings.Join(names[l], "; "), l.text))
+	}
+	return lines
+}
+
+// uploadEffects describes what an upload does for each student, by key. It is empty if the report is not prepared.
+func (r *Report) uploadEffects() map[string]string {
+	effects := make(map[string]string)
+	for _, p := range r.platforms() {
+		for _, u := range r.rowsFor(p) {
+			if effects[u.studentKey] != "" {
+				effects[u.studentKey] += "; "
+			}
+			effects[u.studentKey] += r.effectOf(u)
+		}
+	}
+	return effects
+}
+
+// effectOf describes what an upload does for the student of a row.
+func (r *Report) effectOf(u uploadRow) string {
+	p := u.platform
+	grade := decimal(u.today.grade)
+	switch {
+	case r.Withheld() != nil:
+		return "not uploaded yet"
+	case u.cause == noCause:
+		return fmt.Sprintf("%s gives %s", r.fileFor(p), grade)
+	case u.cause == unchanged:
+		return fmt.Sprintf("%s already shows %s", p.name, grade)
+	}
+	c := u.why()
+	effect := "NOT UPLOADED"
+	if u.now.Grade != "" {
+		effect += fmt.Sprintf(", so %s keeps %s", p.name, say.Plain(u.now.shown()))
+	}
+	reason := u.withDetail(c.reason)
+	if u.cause == byHand {
+		reason = c.reason // the detail is the same two grades
+	}
+	return fmt.Sprintf("%s: %s. %s", effect, reason, r.advice(c, record.Identifier(u.student)))
+}
+
+// fileFor names the file for a platform. If the class uses none, it does not name the default.
+func (r *Report) fileFor(p *platform) string {
+	if !r.uses(p) {
+		return "the upload"
+	}
+	return p.file
+}
+
+// newRows returns lines about the students who are not named yet: each new 0, those who are no longer left out, and
+// those who are left out for a new reason. Reasons that need no decision are listed only by the first command.
+func (r *Report) newRows(named map[string]bool) (lines []string) {
+	for _, p := range r.platforms() {
+		var zeros, included []string
+		for _, u := range r.rowsWith(p, noCause) {
+			switch {
+			case named[u.studentKey]:
+			case u.today.grade == 0 && !r.printed.has(zeroFact(u.key), false):
+				zeros = append(zeros, say.Plain(u.grade.Student))
+			case r.printed.has(leftOutFact(u.key), false):
+				included = append(included, say.Plain(u.grade.Student))
+			}
+		}
+		if zeros != nil {
+			lines = append(lines, fmt.Sprintf("new 0 in %s (%d): %s", r.fileFor(p), len(zeros), strings.Join(zeros, "; ")))
+		}
+		if included != nil {
+			lines = append(lines, fmt.Sprintf("no longer left out of %s (%d): %s",
+				r.fileFor(p), len(included), strings.Join(included, "; ")))
+		}
+	}
+	return append(lines, r.omissionLines(func(u uploadRow) bool {
+		isNew := !named[u.studentKey] && !r.printed.has(u.reasonFact(), true)
+		return isNew && (!u.cause.isFact() || len(r.printed.digests) == 0)
+	})...)
+}
+
+// counts returns one line with the numbers of rows and of open decisions, or nil if there is nothing to count.
+func (r *Report) counts() []string {
+	var parts []string
+	for _, p := range r.platforms() {
+		written := len(r.rowsWith(p, noCause))
+		shown := len(r.rowsWith(p, unchanged))
+		leftOut := len(r.results) - written - shown
+		if !r.uses(p) && leftOut == 0 {
+			continue
+		}
+		part := fmt.Sprintf("%s has %d %s", r.fileFor(p), written, say.Plural(written, "grade"))
+		if shown > 0 {
+			part += fmt.Sprintf(", %d already in %s", shown, p.name)
+		}
+		if leftOut > 0 {
+			part += fmt.Sprintf(", %d left out", leftOut)
+		}
+		parts = append(parts, part)
+	}
+	if n := r.openCases; n > 0 {
+		parts = append(parts, fmt.Sprintf("%d open %s", n, say.Plural(n, "decision")))
+	}
+	if parts == nil {
+		return nil
+	}
+	return []string{fmt.Sprintf("%s: see %s", strings.Join(parts, "; "), filepath.Join(r.Out, "index.html"))}
+}
+
+// A notice is a fact about the report as a whole, in one or more lines.
+type notice struct {
+	text       string
+	isStanding bool // see printedFacts.has
+}
+
+func (r *Report) notices() (all []notice) {
+	for _, line := range slices.Concat(r.newRecord.Unknown, r.noEffectLines, r.inheritedDecisions()) {
+		all = append(all, notice{text: line})
+	}
+	for _, line := range r.uploadAdvice() {
+		all = append(all, notice{text: line, isStanding: true})
+	}
+	if lines := Untimed(r.submissions); lines != nil {
+		all = append(all, notice{text: strings.Join(lines, "\n"), isStanding: r.Opened})
+	}
+	return all
+}
+
+// printedFacts holds the facts that earlier commands have printed.
+type printedFacts struct {
+	digests      []string
+	isIncomplete bool // an earlier version has written the report; it printed all standing facts, but stored none
+}
+
+// has reports whether a fact was printed. isStanding is true if it is likely to be older than this command.
+func (p printedFacts) has(digest string, isStanding bool) bool {
+	return slices.Contains(p.digests, digest) || p.isIncomplete && isStanding
+}
+
+// printedEarlier returns the facts that earlier commands have printed. It must be called before today's rows are added
+// to the uploads.
+func (r *Report) printedEarlier() printedFacts {
+	switch {
+	case r.Record == nil:
+		return printedFacts{digests: []string{}}
+	case r.Record.Printed != nil:
+		return printedFacts{digests: r.Record.Printed}
+	}
+	printed := printedFacts{isIncomplete: true}
+	for key, h := range r.Uploads.all.Histories {
+		if slices.ContainsFunc(h.Rows, func(row sentRow) bool { return row.Grade == 0 }) {
+			printed.digests = append(printed.digests, zeroFact(key))
+		}
+	}
+	return printed
+}
+
+// printedNow returns the digests of the facts that will have been printed after this command.
+func (r *Report) printedNow() []string {
+	digests := []string{}
+	if r.Stopped || r.Withheld() != nil { // the command prints nothing about the uploads
+		return append(digests, r.printed.digests...)
+	}
+	for _, n := range r.notices() {
+		digests = append(digests, digestOf(n.text))
+	}
+	for _, p := range r.platforms() {
+		for _, u := range r.rowsFor(p) {
+			if u.cause.isListed() {
+				digests = append(digests, leftOutFact(u.key), u.reasonFact())
+			} else if u.today.grade == 0 {
+				digests = append(digests, zeroFact(u.key))
+			}
+		}
+	}
+	return digests
+}
+
+// These functions return the digests of facts about the row with the key of a history.
+func zeroFact(key string) string    { return digestOf(key + " gets 0") }
+func leftOutFact(key string) string { return digestOf(key + " is left out") }
+func (u uploadRow) reasonFact() string {
+	return digestOf(u.key + " is left out, because " + u.withDetail(u.cause.reason))
+}
+
+// digestOf returns the digest of a fact. It ignores a command at the end, whose paths depend on the working directory.
+func digestOf(fact string) string {
+	fact, _, _ = strings.Cut(fact, ": "+say.Grader()+" ")
+	return fmt.Sprintf("%.8x", sha256.Sum256([]byte(fact)))
+}
