@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"distlabs/grader/marks"
+	"distlabs/grader/say"
 	"distlabs/grader/store"
 )
 
@@ -69,5 +70,5 @@ func LackOfWorkers(ctx context.Context, db *store.Store) (string, error) {
 	case connected.OtherWorkers > 0:
 		return "no worker is connected, except for other versions of the grader: rebuild and restart them", nil
 	}
-	return "no worker is connected, so the runs wait. Start one: grader worker", nil
+	return "no worker is connected, so the runs wait. Start one with the same database: " + say.Grader() + " worker", nil
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"distlabs/grader/disk"
 	"distlabs/grader/say"
 )
 
@@ -17,7 +18,7 @@ func (o Options) arguments() []string {
 	if !o.SaltTyped {
 		o.Salt = "" // it is secret, and the command finds it in its file or its variable
 	}
-	all := keptFlags(reflect.ValueOf(o))
+	all := append(keptFlags(reflect.ValueOf(o)), o.ProgramFlags...)
 	if db := string(o.DB); !o.DB.IsZero() && db != filepath.Join(o.Out, "grader.db") {
 		all = append(all, "-db "+say.Quote(db))
 	}
@@ -26,6 +27,18 @@ func (o Options) arguments() []string {
 		all = append(all, say.Quote(path))
 	}
 	return all
+}
+
+// gradeCommand returns the command that repeats the grading.
+func (o Options) gradeCommand() string {
+	return say.Grader() + " grade " + strings.Join(o.arguments(), " ")
+}
+
+// RegradeCommand returns the command that regrades the report into a folder. If the folder exists, the command names a
+// similar one.
+func (o Options) RegradeCommand(folder string) string {
+	folders := []string{say.Quote(o.Out), say.Quote(disk.Unused(folder))}
+	return say.Grader() + " regrade " + strings.Join(slices.Concat(o.ProgramFlags, folders), " ")
 }
 
 // keptFlags returns the flags of a struct that a report stores and that differ from their defaults. Each flag is named

@@ -11,20 +11,21 @@ import (
 
 func TestArgumentsRepeatAGrading(t *testing.T) {
 	o := Options{
-		Lab:         "lab0-toy",
-		Parts:       []string{"0A", "0B"},
-		Runs:        20,
-		Salt:        "a secret",
-		SaltTyped:   true,
-		Jobs:        3,
-		BrokenAgain: true,
-		Dates:       handin.Dates{Zone: "Europe/Berlin", BeforeDeadline: true},
-		Commit:      map[string]string{"ada": "1a2b"},
-		DB:          "postgres://user:password@localhost/grades",
-		Out:         "out",
-		Paths:       []string{"class.zip"},
+		Lab:          "lab0-toy",
+		Parts:        []string{"0A", "0B"},
+		Runs:         20,
+		Salt:         "a secret",
+		SaltTyped:    true,
+		ProgramFlags: []string{"-no-settings"},
+		Jobs:         3,
+		BrokenAgain:  true,
+		Dates:        handin.Dates{Zone: "Europe/Berlin", BeforeDeadline: true},
+		Commit:       map[string]string{"ada": "1a2b"},
+		DB:           "postgres://user:password@localhost/grades",
+		Out:          "out",
+		Paths:        []string{"class.zip"},
 	}
 	const want = "-lab lab0-toy -parts '0A,0B' -salt 'a secret' -zone Europe/Berlin -before-deadline " +
-		"-commit 'ada=1a2b' -o out class.zip"
+		"-commit 'ada=1a2b' -no-settings -o out class.zip"
 	require.Equal(t, want, strings.Join(o.arguments(), " "))
 }

@@ -108,7 +108,7 @@ func (c *Class) worseLateWork(grades []*marks.Grade) (lines []string) {
 func (c *Class) commandWith(commits map[string]string) string {
 	o := c.withGivenLists()
 	o.Commit = commits
-	return say.Grader() + " grade " + strings.Join(o.arguments(), " ")
+	return o.gradeCommand()
 }
 
 // A version holds what a commit offers for the graded parts.

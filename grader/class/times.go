@@ -48,9 +48,10 @@ func (c *Class) settleTimes(dated []handin.HandIn) {
 	for i := range dated {
 		h := &dated[i]
 		facts := record.Submission{
-			Files:      h.Digest,
-			WorseFiles: c.earlier.Submissions[h.ID].WorseFiles,
-			Deadline:   c.deadlines.Of[i],
+			Files:        h.Digest,
+			ByCommitFlag: c.hasCommitFlag(i),
+			WorseFiles:   c.earlier.Submissions[h.ID].WorseFiles,
+			Deadline:     c.deadlines.Of[i],
 		}
 		if doubt := c.settleTime(i, h, &facts); doubt != "" {
 			h.Doubts = append(slices.Clone(h.Doubts), doubt)

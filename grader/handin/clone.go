@@ -249,7 +249,8 @@ func (h HandIn) command(commit string) string {
 	if len(h.labs) > 0 {
 		lab = h.labs[0]
 	}
-	out := filepath.Join("out", say.Slug(h.Student)+"-"+commit)
+	// A report directly in out would get the next override, and would count in the course grades.
+	out := filepath.Join("out", "commits", say.Slug(h.Student)+"-"+commit)
 	return fmt.Sprintf("%s grade -lab %s -revision %s -o %s %s",
 		say.Grader(), lab, commit, say.Quote(out), say.Quote(h.Path))
 }

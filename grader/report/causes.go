@@ -63,7 +63,7 @@ var (
 	}
 	unexplained = cause{
 		reason:  "the points have changed without new files or a decision",
-		advice:  "Check the roster and the extensions, and grade again. To confirm the new points",
+		advice:  "Check the roster, the extensions and the flags -commit, and grade again. To confirm the new points",
 		command: replace,
 	}
 	otherDeadline = cause{

@@ -33,7 +33,7 @@ func (r *Report) News(about ...*marks.Grade) []string {
 		}
 	}
 	if r.olderRoster {
-		lines = append(lines, fmt.Sprintf("%s is older than the gradebook that the report has read, which still counts",
+		lines = append(lines, fmt.Sprintf("%s is older than the gradebook that the report has read, so its grades are ignored",
 			r.Roster.File()))
 	}
 	for _, n := range r.notices() {

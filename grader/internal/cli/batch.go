@@ -63,8 +63,8 @@ func enqueue(ctx context.Context, c *class.Class) error {
 	if note != "" {
 		fmt.Println(note)
 	}
-	fmt.Printf("run the tests:     grader worker%s\n", flag)
-	fmt.Printf("see the progress:  grader status%s\n", flag)
+	fmt.Printf("run the tests:     %s worker%s\n", say.Grader(), flag)
+	fmt.Printf("see the progress:  %s status%s\n", say.Grader(), flag)
 	fmt.Println("write the report:  the same command with -wait")
 	return nil
 }

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"distlabs/grader/class"
-	"distlabs/grader/disk"
 	"distlabs/grader/internal/changes"
 	"distlabs/grader/release"
 	"distlabs/grader/say"
@@ -123,11 +122,16 @@ func (c *changesCommand) printLab(course *trial.Course, lab changes.Lab, framewo
 // no such report, the command contains placeholders.
 func regradeCommandLine(lab string) string {
 	newest := newestReport(func(kept *class.Kept) bool { return kept.Lab == lab })
+	placeholders := say.Grader() + " regrade REPORT NEW_FOLDER"
 	if newest == "" {
-		return say.Grader() + " regrade REPORT NEW_FOLDER"
+		return placeholders
 	}
-	again := disk.Unused(filepath.Join("out", "regraded", lab)) // git ignores it, and "grader total" does not count it twice
-	return fmt.Sprintf("%s regrade %s %s", say.Grader(), say.Quote(newest), say.Quote(again))
+	kept, err := class.Read(newest)
+	if err != nil {
+		return placeholders
+	}
+	// Git ignores this folder, and "grader total" does not count it twice.
+	return kept.RegradeCommand(filepath.Join("out", "regraded", lab))
 }
 
 // reviewRelease prints warnings before a commit is released: the tests that are not run, and the changes since the

@@ -22,6 +22,8 @@ type Basis struct {
 	LateCost int    `json:"late_cost,omitempty"` // the late penalty, in points
 	LateRule string `json:"late_rule,omitempty"` // see [LateDigest]
 	Listed   string `json:"listed,omitempty"`    // a digest of the student's times in the staff's lists, or ""
+
+	ByCommitFlag bool `json:"by_commit_flag,omitempty"` // see [Submission.ByCommitFlag]
 }
 
 // LateDigest returns a digest of the settings that decide what lateness costs, and which commit is graded.
@@ -60,6 +62,7 @@ func (r *Record) BasisOf(g *marks.Grade) Basis {
 	s := r.Submissions[Key(g)]
 	b.Submission = digest(Key(g))
 	b.Files = s.Files
+	b.ByCommitFlag = s.ByCommitFlag
 	if s.Deadline.Listed != "" {
 		b.Listed = digest(s.Deadline.Listed)
 	}
@@ -86,7 +89,9 @@ func (r *Record) hasSubmission(b Basis) bool {
 // New files, new test results, changed settings, a decision and the staff's list of times all explain a change.
 // wasTaken is true if the present submission has counted for another student.
 func (r *Record) IsUnexplained(was, now Basis, wasTaken bool) bool {
-	lostList := was.Listed != "" && !r.HasTimeList // the staff may have forgotten it
+	// The staff may have forgotten to repeat -extensions or -commit.
+	lostList := was.Listed != "" && !r.HasTimeList
+	lostFlag := was.ByCommitFlag && !now.ByCommitFlag
 	switch {
 	case now.Points == was.Points:
 		return false
@@ -95,6 +100,8 @@ func (r *Record) IsUnexplained(was, now Basis, wasTaken bool) bool {
 	case now.Points > was.Points, was.Submission == "":
 		return false
 	case lostList && (r.BeforeDeadline || now.LateCost > was.LateCost):
+		return true
+	case lostFlag && was.Files != now.Files:
 		return true
 	case otherFiles(was, now):
 		return false
