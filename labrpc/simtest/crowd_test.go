@@ -10,6 +10,8 @@ import (
 // continues.
 func TestCrowdedProcess(t *testing.T) {
 	defer func(file string) { *rowFlag = file }(*rowFlag)
+	defer func(was bool) { abandoned = was }(abandoned)
+	abandoned = false
 	leave := make(chan struct{})
 	defer close(leave)
 	*rowFlag = "a file"

@@ -104,7 +104,7 @@ func parseDuration(part, value string) (time.Duration, error) {
 func seedFor(t *testing.T) uint64 {
 	t.Helper()
 	if crowded(t) {
-		t.Skip("skipped: earlier runs have left too many goroutines in this process")
+		t.Skip("skipped: earlier runs have left goroutines in this process that would disturb this run")
 	}
 	seed, err := seedOf(t)
 	if err != nil {

@@ -17,11 +17,15 @@ import (
 // process for each run.
 //
 // The goroutines that a run leaves do not run any more, but they make the stack dumps of later
-// runs slower. When there are too many, the process skips its remaining runs. They have no
-// Result, and the caller must start another process for them.
+// runs slower. When there are too many, the process skips its remaining runs. It also skips them
+// after an abandoned run, because their seeds would no longer determine Go's random choices.
+// Skipped runs have no Result, and the caller must start another process for them.
 
 // crowd is the number of goroutines above which no further run starts.
 const crowd = 1000
+
+// abandoned reports whether this process has abandoned a run.
+var abandoned bool
 
 // A place is the position of a test in its row.
 type place struct {
@@ -46,12 +50,12 @@ func placeOf(t *testing.T) int {
 	return p.run
 }
 
-// crowded reports whether earlier runs of the row have left too many goroutines for t to
-// begin. A test that has begun may continue, because it may have several worlds, also in
-// subtests.
+// crowded reports whether t must not begin, because earlier runs of the row have left too many
+// goroutines, or those of an abandoned run. A test that has begun may continue, because it may
+// have several worlds, also in subtests.
 func crowded(t *testing.T) bool {
 	begins := places[t.Name()].test != t && !strings.Contains(t.Name(), "/")
-	return *rowFlag != "" && begins && runtime.NumGoroutine() > crowd
+	return *rowFlag != "" && begins && (abandoned || runtime.NumGoroutine() > crowd)
 }
 
 // appendToRow appends a result to the file of the row, if there is one.

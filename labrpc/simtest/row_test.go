@@ -17,8 +17,8 @@ import (
 // files.
 func TestARow(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "row")
-	p := start(t, "^(TestHealthy|TestRelock)$",
-		"-test.count=3", "-sim.seed=TestHealthy=7,9,TestRelock=5,4,8", "-sim.row="+path)
+	p := start(t, "^(TestHealthy|TestTwoRules)$",
+		"-test.count=3", "-sim.seed=TestHealthy=7,9,TestTwoRules=5,4,8", "-sim.row="+path)
 	require.Equal(t, 1, p.exit, p.out+p.errs)
 
 	row, err := simtest.ReadRow(path)
@@ -31,10 +31,10 @@ func TestARow(t *testing.T) {
 		if r.Passed {
 			hashes[r.Seed] = r.Hash
 		} else {
-			require.Contains(t, r.Failure.Again, "TestRelock -seed ")
+			require.Contains(t, r.Failure.Again, "TestTwoRules -seed ")
 		}
 	}
-	require.Equal(t, map[string][]uint64{"TestHealthy": {7, 9}, "TestRelock": {5, 4, 8}}, seeds)
+	require.Equal(t, map[string][]uint64{"TestHealthy": {7, 9}, "TestTwoRules": {5, 4, 8}}, seeds)
 	require.Equal(t, start(t, "^TestHealthy$", "-sim.seed=9").result(t).Hash, hashes[9])
 
 	require.Contains(t, p.out, "-sim.seed has no seed for run 3 of this test")
@@ -48,7 +48,18 @@ func TestARow(t *testing.T) {
 		}
 		return err
 	}))
-	require.Equal(t, []string{"TestRelock", "TestRelock", "TestRelock"}, left)
+	require.Equal(t, []string{"TestTwoRules", "TestTwoRules", "TestTwoRules"}, left)
+}
+
+// After an abandoned run, a seed would not repeat a run. So the process leaves the other runs to a new one.
+func TestARowEndsWithAnAbandonedRun(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "row")
+	p := start(t, "^TestRelock$", "-test.count=2", "-sim.seed=5,4", "-sim.row="+path)
+	row, err := simtest.ReadRow(path)
+	require.NoError(t, err)
+	require.Len(t, row, 1)
+	require.EqualValues(t, 5, row[0].Seed)
+	require.Contains(t, p.out, "--- SKIP: TestRelock")
 }
 
 // The first run of a row that leaves goroutines lists them, and later runs refer to it.
