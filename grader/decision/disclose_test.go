@@ -117,3 +117,23 @@ func TestStudentsSeeOnlyTheRuleOfAnIgnoredFailure(t *testing.T) {
 		require.Equal(t, want, shown.Parts[0].Tests[0].Notes[0].Ignored.Failure)
 	}
 }
+
+// Of a run in real time, students see only a data race. The staff also sees the other failures.
+func TestStudentsSeeNoNotesOfRealTime(t *testing.T) {
+	lab := markstest.Toy()
+	outcome := marks.Outcome{
+		Shot:    marks.Shot{Race: true, RealTime: true},
+		Paired:  true,
+		Ignored: []marks.Failure{{Cause: marks.CauseViolation, Rule: "TooLate"}},
+	}
+	outcome.Fail(marks.Failure{Cause: marks.CauseRace, Rule: "DataRace"})
+	results := marks.Results{"TestCountsUp0A": {outcome}}
+	grade := marks.Score(lab, &handin.Submission{Student: "ada"}, marks.Plan{Runs: 1}, nil, results, nil)
+
+	shown, err := (&Disclosure{Lab: lab}).ForStudent(grade)
+	require.NoError(t, err)
+	require.Empty(t, shown.Parts[0].Tests[0].Notes)
+	require.Equal(t, "DataRace", shown.Parts[0].Tests[0].Evidence[0].Rule)
+	require.Equal(t, grade.Points, shown.Points)
+	require.Equal(t, "TooLate", grade.Parts[0].Tests[0].Notes[0].Rule)
+}
