@@ -1,5 +1,5 @@
 // Package seeded derives from the seed of a run what Go decides at random: the order of timers that fire at the same
-// instant, the case of a select, the order of a map, and the global numbers of math/rand/v2.
+// instant, the case of a select, the order of a map, and the global numbers of both versions of math/rand.
 //
 // The harness calls this package directly. A student's files call it after source.WithSeededChoices has rewritten them:
 //
@@ -14,6 +14,7 @@
 package seeded
 
 import (
+	randv1 "math/rand"
 	"math/rand/v2"
 	"sync"
 	"sync/atomic"
@@ -105,6 +106,15 @@ func mix(hash, n uint64) uint64 {
 
 // Rand returns a generator whose methods replace the functions of math/rand/v2. Goroutines can share it.
 func Rand(at Place) *rand.Rand { return rand.New(at) }
+
+// RandV1 is like [Rand], for the functions of math/rand.
+func RandV1(at Place) *randv1.Rand { return randv1.New(sourceV1{at}) }
+
+// A sourceV1 implements [randv1.Source64].
+type sourceV1 struct{ Place }
+
+func (s sourceV1) Int63() int64 { return int64(s.Uint64() >> 1) }
+func (sourceV1) Seed(int64)     {}
 
 type integer interface {
 	~int | ~int8 | ~int16 | ~int32 | ~int64 | ~uint | ~uint8 | ~uint16 | ~uint32 | ~uint64 | ~uintptr

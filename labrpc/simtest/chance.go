@@ -11,8 +11,11 @@ import (
 
 // Each run seeds the global sources of math/rand and crypto/rand, so that programs that use
 // them repeat their runs as well. All nodes share these sources, in the order in which their
-// goroutines run, which is the same in each run on one processor. The global functions of
-// math/rand/v2 cannot be seeded, so package seeded replaces them.
+// goroutines run, which is the same in each run on one processor.
+//
+// In plain runs of lab and the grader, package seeded replaces the global functions of math/rand and
+// math/rand/v2. So no grade depends on the setting randseednop, which Go promises only through 1.27.
+// It serves go test, which compiles the student's files unchanged.
 
 // seedGlobals seeds the global sources for the duration of t.
 func seedGlobals(t *testing.T, seed uint64) {

@@ -14,9 +14,8 @@ func TestSeedOfMathRand(t *testing.T) {
 	first := rand.Uint64()
 	seedMathRand(1)
 	require.Equal(t, first, rand.Uint64(),
-		"This version of Go ignores GODEBUG=randseednop=0, so runs of programs that use math/rand do not repeat. "+
-			"Let PrintOverlay and the grader replace this import by a package that can be seeded, "+
-			"as PrintOverlay does with fmt.")
+		"This version of Go ignores GODEBUG=randseednop=0, so go test does not repeat the runs of programs that use "+
+			"math/rand. Grades are not affected. Remove seedMathRand and its tests, and correct mit-labs.md.")
 	//lint:ignore SA1019 programs from other courses still call it
 	rand.Seed(1)
 	require.NotEqual(t, first, rand.Uint64())

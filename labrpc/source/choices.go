@@ -11,7 +11,8 @@ import (
 )
 
 // WithSeededChoices is like [WithPauses], and also makes package seeded take Go's random choices: the order of timers,
-// the case of a select, the order of a map, and the global numbers of math/rand/v2. Each line keeps its number.
+// the case of a select, the order of a map, and the global numbers of math/rand and math/rand/v2. Each line keeps its
+// number.
 //
 // Some constructs remain as they are: a range over a map whose type is declared in another package or whose key or
 // value is assigned to more than a name, sync.Map, the timers of package context, and all timers of a program that
@@ -30,6 +31,10 @@ var (
 	randomNames = []string{
 		"ExpFloat64", "Float32", "Float64", "Int", "Int32", "Int32N", "Int64", "Int64N", "IntN", "NormFloat64", "Perm",
 		"Shuffle", "Uint", "Uint32", "Uint32N", "Uint64", "Uint64N", "UintN",
+	}
+	randomV1Names = []string{
+		"ExpFloat64", "Float32", "Float64", "Int", "Int31", "Int31n", "Int63", "Int63n", "Intn", "NormFloat64", "Perm",
+		"Read", "Shuffle", "Uint32", "Uint64",
 	}
 )
 
@@ -91,6 +96,8 @@ func (in *insertion) seedName(n *ast.SelectorExpr) {
 		in.replacePackage(n, in.seeded(), "Second")
 	case path == "math/rand/v2" && slices.Contains(randomNames, name):
 		in.replacePackage(n, fmt.Sprintf("%s.Rand(%d)", in.seeded(), in.place("rand")), "Int")
+	case path == "math/rand" && slices.Contains(randomV1Names, name):
+		in.replacePackage(n, fmt.Sprintf("%s.RandV1(%d)", in.seeded(), in.place("rand")), "Int")
 	case path == "math/rand/v2" && name == "N" && call != nil:
 		in.replacePackage(n, in.seeded(), "Int")
 		in.add(call.Lparen+1, fmt.Sprintf("%d, ", in.place("rand")))

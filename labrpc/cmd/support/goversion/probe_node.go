@@ -6,6 +6,7 @@ package probe
 import (
 	"bytes"
 	"fmt"
+	"math/rand"
 	"slices"
 	"sync"
 	"time"
@@ -62,6 +63,9 @@ func (n *Node) Hear(args, reply *Message) {
 	n.env.Logf("%v", n.entries)
 	reply.Entries, reply.Seen = slices.Clone(n.entries), args.Seen
 }
+
+// Draw returns a global random number.
+func Draw() int64 { return rand.Int63() }
 
 // Print prints a line.
 func (n *Node) Print(_, _ *Message) { fmt.Println("hello") }

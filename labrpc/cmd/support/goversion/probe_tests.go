@@ -3,7 +3,6 @@
 package probe
 
 import (
-	"math/rand"
 	"testing"
 	"time"
 
@@ -88,7 +87,7 @@ func TestPause(t *testing.T) {
 func TestRandom(t *testing.T) {
 	var drawn [2]int64
 	for i := range drawn {
-		simtest.Run(t, options, func(*simtest.World) { drawn[i] = rand.Int63() })
+		simtest.Run(t, options, func(*simtest.World) { drawn[i] = Draw() })
 	}
 	if drawn[0] != drawn[1] {
 		t.Errorf("the same seed has given %d and %d", drawn[0], drawn[1])

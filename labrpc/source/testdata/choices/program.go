@@ -4,6 +4,7 @@ package choices
 import (
 	"fmt"
 	"maps"
+	"math/rand"
 	dice "math/rand/v2"
 	"runtime"
 	"slices"
@@ -244,6 +245,7 @@ func sleep(seconds int) {
 var random = map[string]func() any{
 	"select": func() any { return first(ready(1), ready(2)) },
 	"rand":   func() any { return []any{dice.IntN(9), dice.N(9)} },
+	"old":    func() any { return []any{rand.Intn(9), rand.Int63(), rand.Float64(), rand.Perm(3)} },
 	"keys":   func() any { return slices.Collect(maps.Keys(table{"a": 1, "b": 2, "c": 3})) },
 	"range": func() any {
 		for key := range (table{"a": 1, "b": 2, "c": 3}) {
