@@ -3,6 +3,7 @@ package cli
 import (
 	_ "embed"
 	"fmt"
+	"go/version"
 	"io"
 	"os"
 	"slices"
@@ -13,6 +14,7 @@ import (
 	"distlabs/grader/disk"
 	"distlabs/grader/marks"
 	"distlabs/grader/trial"
+	"distlabs/labrpc/cmd/support/goversion"
 )
 
 // A workflow for GitHub Actions runs the public tests of a lab in a student's repository.
@@ -88,6 +90,7 @@ func writeWorkflow(w io.Writer, c *trial.Course, lab *marks.Lab, parts []string)
 	}
 	return workflow.Execute(w, map[string]any{
 		"Lab":   lab.Dir,
+		"Go":    strings.TrimPrefix(version.Lang(goversion.Tested[0]), "go"),
 		"Paths": strings.Join(paths, ", "),
 		"Tests": lines,
 		"Only":  onlyTests(c, lab, parts),

@@ -16,6 +16,7 @@ import (
 	"distlabs/grader/internal/settings"
 	"distlabs/grader/marks"
 	"distlabs/grader/trial/trialtest"
+	"distlabs/labrpc/cmd/support/goversion"
 )
 
 // A githubWorkflow has the fields that GitHub reads.
@@ -195,4 +196,12 @@ func TestWorkflowOfParts(t *testing.T) {
 		}
 		require.Equal(t, paths, workflowOf(t, lab).On.Push.Paths)
 	}
+}
+
+// go.mod names the first release of its Go version, with which the course is not tested.
+func TestWorkflowInstallsTheNewestPatch(t *testing.T) {
+	setup := workflowOf(t, &realCourse(t).Labs[0]).Jobs["test"].Steps[1].With
+	require.Regexp(t, `^1\.\d+\.x$`, setup["go-version"])
+	require.Contains(t, goversion.Tested[0], strings.TrimSuffix(setup["go-version"], "x"))
+	require.Equal(t, "true", setup["check-latest"])
 }
