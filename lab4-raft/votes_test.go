@@ -7,6 +7,7 @@ import (
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/lab4-raft/rafttest"
 	"distlabs/labrpc"
+	"distlabs/labrpc/simtest"
 )
 
 // ask requests the vote of a server for a scripted candidate whose last entry has
@@ -185,9 +186,13 @@ func TestElectionsRepeat4A(t *testing.T) {
 		}
 		const look = 50 * ms // the longest interval at which a server may check its timer
 		if shortest < 130*ms || longest > 300*ms+look {
-			c.Failf(rafttest.ElectionTimeouts,
+			b := rafttest.Rules.Broken(rafttest.ElectionTimeouts,
 				"elections without replies started after %v to %v; election timeouts are 150ms to 300ms",
 				shortest, longest)
+			if longest > 300*ms+look {
+				b.Show(nil, "%s", simtest.ExactTime)
+			}
+			c.Fail(b)
 		}
 		if longest-shortest < 40*ms {
 			c.Fail(rafttest.Rules.Broken(rafttest.ElectionTimeouts,

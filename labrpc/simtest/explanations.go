@@ -2,6 +2,9 @@ package simtest
 
 import "distlabs/labgob"
 
+// ExactTime is a detail for failures of timers that would work with a real clock, on which a sleep always ends late.
+const ExactTime = "One possible cause: exactly d has passed after Sleep(d), so compare times with >= or !Before."
+
 // The explanations of failures that can occur in every lab.
 const (
 	whyLocks = "Do not hold a mutex while you wait for a Call, a channel or a timer. " +
