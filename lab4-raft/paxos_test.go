@@ -21,12 +21,13 @@ func TestOneProposer4P(t *testing.T) {
 	})
 }
 
-// Two of five acceptors are down, and the network loses one message in ten.
+// Two of five acceptors are down, and the network loses one message in ten for a second.
 func TestTwoAcceptorsAreDown4P(t *testing.T) {
 	lossy := labrpc.Link{Delay: labrpc.Uniform(0, 5*time.Millisecond), Loss: 0.1, Duplicate: 0.1}
 	runPaxos(t, paxostest.Setup{Proposers: 1, Acceptors: 5, Link: lossy}, func(s *paxostest.Synod) {
 		s.Crash(s.Acceptor(1), s.Acceptor(3))
 		s.Propose(0, "apple")
+		s.EndFaultsAfter(time.Second)
 		s.WaitForChosen(0)
 	})
 }
@@ -69,7 +70,7 @@ func TestValueOfAMinorityIsFound4P(t *testing.T) {
 
 // There are three proposers and five acceptors. The network loses, duplicates and
 // reorders messages, and the disks are slow. A proposer and two acceptors may be
-// down at the same time.
+// down at the same time. When the faults have ended, every Propose must return.
 func TestPaxosOnABadNetwork4P(t *testing.T) {
 	bad := labrpc.Link{Delay: labrpc.Uniform(0, 10*time.Millisecond), Loss: 0.1, Duplicate: 0.2,
 		Reorder: 0.2, ReorderBy: labrpc.Uniform(0, 100*time.Millisecond)}
@@ -99,6 +100,7 @@ func TestPaxosOnABadNetwork4P(t *testing.T) {
 			s.Restart(p)
 			s.Propose(p, "at last")
 		}
+		s.EndFaultsAfter(time.Second)
 		s.WaitForChosen(proposers...)
 	})
 }

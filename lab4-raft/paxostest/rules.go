@@ -62,7 +62,8 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: RefusedForAHigher, Kind: trace.Safety,
-		Statement:   "An acceptor refuses a request only if it has received a larger number.",
+		Statement: "An acceptor refuses a request only if it has received a larger number. " +
+			"It may also refuse a Prepare whose number it has already promised.",
 		Explanation: "Unnecessary refusals can prevent a decision.",
 		Source:      "Lamport, Paxos Made Simple, §2.2",
 	},

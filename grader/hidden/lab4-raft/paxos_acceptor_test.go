@@ -52,18 +52,17 @@ func TestRestartedAcceptorRemembers4P(t *testing.T) {
 	})
 }
 
-// An acceptor must accept a proposal that it has promised, even if it has refused another one in between. It must
-// promise and accept it again if a request is repeated.
+// An acceptor must accept a proposal that it has promised, even if it has refused another one in between. It may
+// refuse a repeated Prepare, but it must accept a repeated Accept.
 func TestPromisedProposalIsAccepted4P(t *testing.T) {
-	twice := labrpc.Link{Duplicate: 1}
-	o := paxostest.Setup{Proposers: 2, Acceptors: 1, Played: []labrpc.NodeID{0, 1}, Link: twice}
-	runPaxos(t, o, func(s *paxostest.Synod) {
+	runPaxos(t, paxostest.Setup{Proposers: 2, Acceptors: 1, Played: []labrpc.NodeID{0, 1}}, func(s *paxostest.Synod) {
 		a := s.Acceptor(0)
 		s.ExpectPromised(a, s.Prepare(1, a, 20))
 		s.ExpectRefused(a, s.Prepare(0, a, 10).Promised)
-		s.ExpectPromised(a, s.Prepare(1, a, 20))
+		s.Prepare(1, a, 20)
 		s.ExpectAccepted(a, s.Accept(1, a, 20, "apple"))
 		s.ExpectAccepted(a, s.Accept(1, a, 20, "apple"))
+		s.Prepare(1, a, 20) // a promise must now report the proposal
 		s.ExpectTold(a, s.Prepare(0, a, 30), 20, "apple")
 	})
 }

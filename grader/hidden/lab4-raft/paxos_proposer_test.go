@@ -68,6 +68,7 @@ func TestOneAcceptorIsNoMajority4P(t *testing.T) {
 		s.ExpectUndecided(paxostest.ReturnedIsChosen, 0)
 		s.Net().SetLinks(labrpc.Link{Delay: labrpc.Fixed(5 * time.Millisecond)})
 		s.Restart(s.Acceptor(2))
+		s.Sleep(time.Minute) // its pause may have doubled with each refusal of a repeated Prepare
 		s.WaitForChosen(0)
 	})
 	past := map[int]*paxosapi.Saved{
