@@ -2,6 +2,7 @@ package chord_test
 
 import (
 	"testing"
+	"time"
 
 	chord "distlabs/lab3-chord"
 	"distlabs/lab3-chord/chordtest"
@@ -75,7 +76,8 @@ func TestOldContactsStay3K(t *testing.T) {
 }
 
 // The only contact of node 0 is far from the key. Others lead it step by step to the
-// three closest nodes. For another key, node 0 is itself one of the three.
+// three closest nodes, which receive the value with its time. For another key, node 0 is
+// itself one of the three.
 func TestValueIsStoredAtTheClosest3K(t *testing.T) {
 	o := chordtest.Tree{Machines: 14, K: 3, Played: machines(1, 13)}
 	runTree(t, o, func(g *chordtest.Grove) {
@@ -83,8 +85,10 @@ func TestValueIsStoredAtTheClosest3K(t *testing.T) {
 		key := g.KeyFarFrom(0)
 		way := g.Way(key)
 		g.Play(way[12]).Hello(0)
+		began := time.Now()
 		g.Put(0, key, "la")
 		g.ExpectStored(chordtest.StoredAtTheK, way[:3]...)
+		g.ExpectWritten(way[0], began)
 	})
 	runTree(t, o, func(g *chordtest.Grove) {
 		g.Start(0)
