@@ -6,6 +6,7 @@ import (
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/lab4-raft/rafttest"
 	"distlabs/labrpc"
+	"distlabs/labrpc/simtest"
 )
 
 // Server 0 has C_old,new in its log and does not know whether it is committed. It must become the leader only with a
@@ -69,7 +70,8 @@ func TestCommitmentNeedsBothMajorities4E(t *testing.T) {
 }
 
 // A later leader removes C_old,new before it is committed. The server must then use the configuration before it, also
-// if this is not the first one, and if the server has made a snapshot in between, which ends before C_old,new.
+// if this is not the first one, and if the server has made a snapshot in between, which ends before C_old,new. The
+// same holds if the leader's snapshot replaces the whole log, or contains the configuration before the removed one.
 func TestRemovedConfigurationIsForgotten4E(t *testing.T) {
 	run(t, joining(3, 2), func(c *cluster) {
 		c.TeachLog(0, rafttest.With(rafttest.Log(1), 1, joint))
@@ -96,6 +98,43 @@ func TestRemovedConfigurationIsForgotten4E(t *testing.T) {
 		c.NotElectedBy(0, 2, 3, 4)
 		c.ElectedBy(0, c.Term(0)+1, 2)
 	})
+	t.Run("replaced log", func(t *testing.T) {
+		// A snapshot may name the first configuration, or leave it out.
+		named := rafttest.With(rafttest.Log(1, 2), 2, raftapi.Config{Old: oldServers})
+		snapshot := simtest.Vary(t, named, rafttest.Log(1, 2))
+		run(t, joining(3, 2), func(c *cluster) {
+			c.TeachLog(0, rafttest.With(rafttest.Log(1, 1, 1), 1, joint))
+			install(c, 0, 2, snapshot)
+			c.ElectedBy(0, 2, 2)
+		})
+	})
+	t.Run("received snapshot", func(t *testing.T) {
+		for _, restarts := range []bool{false, true} {
+			run(t, joining(3, 2), func(c *cluster) { expectConfigurationOfTheSnapshot(c, restarts) })
+		}
+	})
+}
+
+// A server has received a snapshot with C_new, and then an older one with C_old,new. It must use the next change in
+// its log, also after a restart. When a later leader removes this entry, C_new counts again.
+func expectConfigurationOfTheSnapshot(c *cluster, restarts bool) {
+	changed := rafttest.With(rafttest.With(rafttest.Log(1), 1, joint), 1, confirmed)
+	install(c, 0, 1, changed)
+	install(c, 0, 1, changed[:2])
+	next := raftapi.Config{Old: newServers, New: oldServers}
+	c.ExpectSuccess(rafttest.AcceptsWhatFits, send(c, 0, 1, rafttest.With(changed, 1, next), 3, 3), true)
+	term := 2
+	if restarts {
+		c.Crash(0)
+		c.Restart(0)
+		c.NotElectedBy(0, 1, 3, 4)
+		c.Answer(rafttest.Silent, 3, 4)
+		term = c.Term(0) + 10
+	}
+	replaced := append(changed[:3:3], rafttest.Log(1, 1, 1, term)[3])
+	c.ExpectSuccess(rafttest.AcceptsWhatFits, send(c, 0, term, replaced, 3, 3), true)
+	c.NotElectedBy(0, term, 1, 2)
+	c.ElectedBy(0, c.Term(0)+1, 3)
 }
 
 // New servers must receive the log first. Until both have it, there must be no C_old,new, and their replies must not
@@ -132,8 +171,9 @@ func TestNewServersCatchUpFirst4E(t *testing.T) {
 }
 
 // A removed server requests the vote of server 0 with a much larger term. Server 0 must ignore it while it hears from a
-// leader and while it is the leader itself. When the leader is silent, the removed server must receive the vote. All
-// times are several times as long as usual.
+// leader and while it is the leader itself. Each request of the leader counts: also a snapshot, an old snapshot, and
+// entries that do not fit. When the leader is silent, the removed server must receive the vote. All times are several
+// times as long as usual.
 func TestCandidateDoesNotDisturbALeader4E(t *testing.T) {
 	o := joining(3, 1)
 	o.Timing = slow
@@ -144,10 +184,18 @@ func TestCandidateDoesNotDisturbALeader4E(t *testing.T) {
 			reply, _ := removed.RequestVote(0, args)
 			return reply
 		}
-		c.Teach(0, 1)
-		c.Idle(0.4)
-		c.ExpectVote(rafttest.RemovedDoNotDisrupt, asks(50), false)
-		c.ExpectTerm(rafttest.RemovedDoNotDisrupt, 0, 1)
+		log := rafttest.Log(1, 1, 1, 1, 1)
+		for _, request := range []func(){
+			func() { c.Teach(0, 1) },
+			func() { install(c, 0, 1, log[:3]) },
+			func() { send(c, 0, 1, log, 4, 3) },
+			func() { install(c, 0, 1, log[:2]) },
+		} {
+			request()
+			c.Idle(0.4)
+			c.ExpectVote(rafttest.RemovedDoNotDisrupt, asks(50), false)
+			c.ExpectTerm(rafttest.RemovedDoNotDisrupt, 0, 1)
+		}
 		c.Idle(0.7)
 		c.ExpectVote(rafttest.AnyoneMayVote, asks(60), true)
 

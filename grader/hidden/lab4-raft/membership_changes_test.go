@@ -85,6 +85,7 @@ func TestChangesAndCrashes4E(t *testing.T) {
 // New servers receive the configuration with a snapshot. After a restart, when no log contains it any more, they must
 // continue without the old servers.
 // In the second run, a new server is slow and never has the latest command. The change must end nevertheless.
+// In the third run, a new server votes and restarts before it has a configuration. It must still start no election.
 func TestNewServersTakeOverASnapshot4E(t *testing.T) {
 	run(t, options{Servers: 3, More: 2, SnapshotEvery: 5}, func(c *cluster) {
 		c.CommitLongAmong(nodes(0, 1, 2), 23, 10)
@@ -115,6 +116,16 @@ func TestNewServersTakeOverASnapshot4E(t *testing.T) {
 					leader, rafttest.Patience)
 			}
 		}
+	})
+	o := joining(3, 1)
+	o.Played = nodes(0, 1, 2)
+	run(t, o, func(c *cluster) {
+		c.Idle(1)
+		c.ExpectVote(rafttest.AnyoneMayVote, ask(c, 1, 3, 7, 4, 2), true)
+		c.Crash(3)
+		c.Restart(3)
+		c.Idle(3)
+		c.ExpectTerm(rafttest.NewServersWait, 3, 7)
 	})
 }
 
