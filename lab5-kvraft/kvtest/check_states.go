@@ -136,8 +136,12 @@ func (c *Cluster) living(service int) (out []labrpc.NodeID) {
 
 // expectOneState waits until all servers of the configuration of a service that are up have
 // executed the same part of the log. look compares their states.
+//
+// A leader that was elected after the last command learns that it is committed only with a new
+// one (Raft §5.4.2). So if the leader itself stays behind, it gets another command.
 func (c *Cluster) expectOneState(service int) {
 	limit := c.patience()
+	commandsLeft := 3
 	for deadline := c.Now() + limit; ; c.Sleep(20 * time.Millisecond) {
 		executed := make(map[labrpc.NodeID]raftapi.Index)
 		for _, p := range c.living(service) {
@@ -151,8 +155,16 @@ func (c *Cluster) expectOneState(service int) {
 		if behind < 0 {
 			return
 		}
-		if p := c.living(service)[behind]; c.Now() > deadline {
+		if c.Now() <= deadline {
+			continue
+		}
+		leader, ok := c.Leader(c.living(service)...)
+		if !ok || executed[leader] == far || commandsLeft == 0 {
+			p := c.living(service)[behind]
 			c.Fail(c.serverBehind(p, executed[p], far, limit))
 		}
+		commandsLeft--
+		c.commitAll()
+		deadline = c.Now() + limit
 	}
 }

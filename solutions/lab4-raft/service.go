@@ -46,7 +46,7 @@ func (rf *Raft) send() sending {
 //
 // ReadIndex waits until this server is certain to be the leader. It returns false
 // if the server is not the leader, or loses leadership while it waits. If
-// Options.MaxDrift is above 0, a leader may use a lease instead of a round of
+// Options.MaxDrift is above 0, a leader uses a lease instead of a round of
 // messages. See §6.4 of Ongaro's dissertation.
 func (rf *Raft) ReadIndex() (index raftapi.Index, isLeader bool) {
 	r := rf.read()

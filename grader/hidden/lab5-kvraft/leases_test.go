@@ -159,6 +159,9 @@ func TestNewLeaderReadsWhatWasCommitted5C(t *testing.T) {
 // Replies to the leader are slow. The leader is cut off while some of them are in flight, and the others elect a new
 // leader. Then a client reads from the old one. The replies belong to messages that it sent before the read, so they do
 // not show that it is still the leader. The old leader must not answer this read.
+//
+// In the second run, the old leader is connected again at the moment of the read. The replies have a later term, and
+// confirm nothing either.
 func TestOldRepliesProveNothing5C(t *testing.T) {
 	run(t, options{Servers: 3, Clients: 2, KV: fast}, func(c *cluster) {
 		for round := range 3 {
@@ -173,10 +176,26 @@ func TestOldRepliesProveNothing5C(t *testing.T) {
 			c.Net().SetLinks(kvtest.Good)
 		}
 	})
+	run(t, options{Servers: 3, Clients: 2, KV: fast}, func(c *cluster) {
+		for round := range 2 {
+			old := c.WaitForSteadyLeader()
+			c.Press(0, kvtest.Put("k0", "old"), old)
+			c.Split(old, c.Host(0))
+			c.WaitForLeader(c.Others(old)...)
+			c.Press(1, kvtest.Put("k0", fmt.Sprint(round)), c.Others(old)...)
+			c.Heal()
+			c.Try(0, kvtest.Get("k0"), old)
+			c.Idle(1)
+		}
+	})
 }
 
 // Servers restart one after the other while clients read. Each restarted server has another clock drift. No read may
 // return an old value.
+//
+// The other runs set MaxState, but require no snapshot. Reads must work when a snapshot has replaced the whole log,
+// when the servers have restarted from it, and when a follower needs it. A late reply to a snapshot must not confirm
+// a read, and a read that waits for its index must end when a received snapshot contains this index.
 func TestReadsWhileMachinesAreReplaced5C(t *testing.T) {
 	run(t, leased(), func(c *cluster) {
 		load := c.Begin(kvtest.Load{Clients: 6, Keys: 3, Think: 25 * ms, Gets: 70})
@@ -189,5 +208,13 @@ func TestReadsWhileMachinesAreReplaced5C(t *testing.T) {
 		}
 		c.Idle(4)
 		load.Stop()
+	})
+	t.Run("snapshots", func(t *testing.T) {
+		o := withSnapshots(true, options{Servers: simtest.Vary(t, 3, 3, 1), Clients: 2, KV: fast})
+		o.Timing.MaxDrift = simtest.Vary(t, 0, drift)
+		run(t, o, expectReadsAfterSnapshots)
+		o.Servers = 3
+		run(t, o, expectReadsWithALaggard)
+		kvtest.OnLogs(t, constructors(), 2, o.KV, expectSnapshotEndsARead)
 	})
 }

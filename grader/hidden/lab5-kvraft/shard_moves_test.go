@@ -112,6 +112,8 @@ func TestFirstMove5E(t *testing.T) {
 }
 
 // A group that has never had a shard restarts from a snapshot. It must still refuse all commands.
+// In the second run, a follower has a shard, and receives a snapshot in which the group has frozen it. The follower must
+// refuse commands too, and keep the contents.
 func TestGroupWithoutShards5E(t *testing.T) {
 	onGroups(t, 1000, func(s *stage) {
 		for range 100 {
@@ -122,6 +124,28 @@ func TestGroupWithoutShards5E(t *testing.T) {
 		s.Log(1).Lead(2)
 		put := s.Client().Ask(1, 1, kvtest.Put("x", "a"))
 		s.ExpectElsewhere(kvtest.SnapshotHasShards, put, "the group has never had a shard, and has restarted")
+	})
+	onGroups(t, 1000, func(s *stage) {
+		filled := kvapi.ShardOf("filled") // of FillUntilTrimmed
+		shard := (filled + 1) % kvapi.Shards
+		x := kvtest.KeyIn(shard, "x")
+		mover, a := s.Client(), s.Client()
+		mover.Step(1, kvapi.Take, filled, 1, "")
+		mover.Step(1, kvapi.Take, shard, 1, "")
+		s.Log(0).Follow(s.Log(1)) // another server of group 1
+		s.WaitForExecution(0)
+		a.Do(1, 1, kvtest.Append(x, "a"))
+		mover.Step(1, kvapi.Freeze, shard, 3, "")
+		s.FillUntilTrimmed(1, s.Log(1).Last())
+		s.Log(0).Install(s.Log(1))
+		s.Log(0).Lead(2)
+		put := s.Client().Ask(0, 1, kvtest.Put(x, "b"))
+		s.ExpectElsewhere(kvtest.SnapshotHasShards, put, "it has received a snapshot in which the shard is frozen")
+
+		contents := mover.Step(0, kvapi.Freeze, shard, 3, "").Value
+		mover.Step(2, kvapi.Take, shard, 3, contents)
+		s.ExpectHeld(kvtest.ShardIsComplete, 2, x, kvapi.Value{Value: "a", Version: 1})
+		s.ExpectResult(kvtest.SessionsMoveAlong, a.Ask(2, 1, kvtest.Append(x, "a")), kvapi.Result{OK: true, Version: 1})
 	})
 }
 

@@ -181,7 +181,8 @@ func TestRestartsFromSnapshots5B(t *testing.T) {
 // The log must stay short during three hundred commands with long values, a hundred per second, although all values
 // together are much longer.
 // Then another server follows the leader, and its log must stay short too. In the second run, a hundred commands
-// are in the log before the first one is executed.
+// are in the log before the first one is executed. In the third run, the snapshot is longer than the limit and the log
+// is short. The server must not make a snapshot after each command.
 func TestLogIsTrimmedUnderLoad5B(t *testing.T) {
 	const maxState = 20000
 	onTrimmedLogs(t, 2, maxState, func(s *stage) {
@@ -218,6 +219,10 @@ func TestLogIsTrimmedUnderLoad5B(t *testing.T) {
 		s.Result(last)
 		s.Settle()
 		s.ExpectTrimmed(0, 2*maxState)
+	})
+	onTrimmedLogs(t, 1, 5000, func(s *stage) {
+		s.Log(0).Lead(1)
+		s.ExpectFewSnapshots(0)
 	})
 }
 

@@ -31,6 +31,7 @@ var (
 	few, busy, steady kvtest.Load
 	fast, often       kvapi.Options
 
+	constructors  func() kvtest.Made
 	run           func(*testing.T, options, func(*cluster))
 	onLogs        func(t *testing.T, servers int, body func(*stage))
 	onTrimmedLogs func(t *testing.T, servers, maxState int, body func(*stage))
