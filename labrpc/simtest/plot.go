@@ -6,6 +6,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"distlabs/labrpc/internal/screen"
 )
 
 // A Plot selects the steps of a generated run, and records its story. See [Generated].
@@ -28,9 +30,9 @@ type storyLine struct {
 	args   []any
 }
 
-func (l storyLine) String() string {
-	return fmt.Sprintf("    %6.3fs  %.200s", l.at.Seconds(), fmt.Sprintf(l.format, l.args...))
-}
+func (l storyLine) String() string { return fmt.Sprintf("    %6.3fs  %s", l.at.Seconds(), l.text()) }
+
+func (l storyLine) text() string { return fmt.Sprintf("%.200s", fmt.Sprintf(l.format, l.args...)) }
 
 // Take reports whether the run includes a step. If so, the caller must take it. Steps are taken in ascending order, and
 // the caller may skip some without calling Take. After a failure, Take ends the calling goroutine.
@@ -80,23 +82,51 @@ func (p *Plot) lines() (lines []string) {
 	return lines
 }
 
-// storyWith returns the story for a failure, with each remark below the line that it follows.
-func (p *Plot) storyWith(remarks []remark, names []string) []string {
+// storyWith returns the story for a failure, with each act below the line that it follows.
+func (p *Plot) storyWith(acts []act) []string {
 	lines := p.lines()
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	for _, m := range remarks {
-		for i, line := range slices.Backward(p.story[:len(lines)]) {
-			if line.at < m.At || line.at == m.At && line.events <= m.Event {
-				lines[i] += "\n" + strings.Repeat(" ", len("     0.100s    ")) + m.line(names, line.at)
-				break
-			}
+	for _, a := range acts {
+		if i := p.lineBefore(a, len(lines)); i >= 0 {
+			lines[i] += "\n" + strings.Repeat(" ", len("     0.100s    ")) + a.line(p.story[i].at)
 		}
 	}
 	if lines == nil {
 		return nil
 	}
 	return strings.Split(strings.Join(storyOf(lines), "\n"), "\n")
+}
+
+// addTo replaces the history in the facts of the run by its story, with each act after the step that it follows.
+func (p *Plot) addTo(facts *screen.Facts, acts []act) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if len(p.story) == 0 {
+		return
+	}
+	history := make([][]screen.Row, len(p.story))
+	for i := 1; i < len(p.story); i++ {
+		history[i] = []screen.Row{{At: p.story[i].at, Text: p.story[i].text()}}
+	}
+	for _, a := range acts {
+		if i := p.lineBefore(a, len(p.story)); i >= 0 {
+			history[i] = append(history[i], a.Row)
+		}
+	}
+	facts.IsOnlyRecord = true
+	facts.Heading = p.text(0)
+	facts.Rows = slices.Concat(history[max(0, len(history)-mostStoryLines):]...)
+}
+
+// lineBefore returns the index of the line that an act follows, among the first n lines, or -1. p.mu must be held.
+func (p *Plot) lineBefore(a act, n int) int {
+	for i, line := range slices.Backward(p.story[:n]) {
+		if line.at < a.At || line.at == a.At && line.events <= a.moment.Event {
+			return i
+		}
+	}
+	return -1
 }
 
 // text returns a line of the story. p.mu must be held.

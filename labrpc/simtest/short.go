@@ -78,7 +78,7 @@ func (a *Reply) Short(rule string) (lines []string) {
 			"The last pause at each:"
 		lines = append([]string{heading}, a.Stops...)
 	}
-	if a.Failed == 0 || a.Failure == nil || len(a.StorySteps) > longestShortRun {
+	if !a.IsShort() {
 		return lines
 	}
 	if a.Failed < a.Repeated {
@@ -93,8 +93,13 @@ func (a *Reply) Short(rule string) (lines []string) {
 		fmt.Sprintf("    %6.3fs  %s: %s", a.Failure.At.Seconds(), a.Failure.title(), a.Failure.Text))
 }
 
-// mostSteps is the number of steps of a short run in a failure, so that the failure and the run fit on a
-// screen. The diagram shows all steps.
+// IsShort reports whether a search has found a run that fails, and that is short enough to be shown.
+func (a *Reply) IsShort() bool {
+	return a.Failed > 0 && a.Failure != nil && len(a.StorySteps) <= longestShortRun
+}
+
+// mostSteps is the number of steps of a short run in a failure, so that it stays easy to read. The
+// diagram shows all steps.
 const mostSteps = 15
 
 // longestShortRun is the largest number of steps of a run that is shown as a short run. The last steps of a longer one

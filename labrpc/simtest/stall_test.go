@@ -13,14 +13,14 @@ func TestStuckNodes(t *testing.T) {
 	const now = 30 * time.Second
 	// calling returns a node with a goroutine, whose last requests went to some nodes at a time.
 	calling := func(at time.Duration, to ...int) activity {
-		a := activity{isStudents: true, waits: []string{"node.go:5, in loop, waits: sleep"}}
+		a := activity{isStudents: true, isWaiting: true}
 		for _, node := range to {
 			a.requests = append(a.requests, &trace.Event{At: at, To: node, Method: "Node.Ping"})
 		}
 		return a
 	}
 	ended := calling(time.Second, 0)
-	ended.waits = nil
+	ended.isWaiting = false
 	down := calling(time.Second, 0)
 	down.isDown = true
 

@@ -6,17 +6,19 @@ import (
 
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/internal/fields"
+	"distlabs/labrpc/internal/screen"
 	"distlabs/labrpc/trace"
 )
 
 // story returns the steps of a run that has followed a schedule. They include the replies that have not arrived, and if
-// the run was watched, the remarks and the line that has set each reply.
-func (r *run) story() (steps []explore.StoryStep, remarks int) {
+// the run was watched, the acts and the line that has set each reply. rows holds the last steps and the acts as a
+// history, and acts is the number of acts in steps.
+func (r *run) story() (steps []explore.StoryStep, rows []screen.Row, acts int) {
 	whole := r.log.Trace()
-	all := r.remarks(false)
+	all := r.acts()
 	moments := make([]fields.Moment, len(all))
 	for i, m := range all {
-		moments[i] = m.Moment
+		moments[i] = m.moment
 	}
 	short, positions := r.inShortTrace(moments, nil)
 	steps = explore.Story(short)
@@ -35,22 +37,27 @@ func (r *run) story() (steps []explore.StoryStep, remarks int) {
 			step.ReplyPlace = place.String()
 		}
 	}
-	for i, m := range all {
+	history := make([][]screen.Row, len(steps)) // each step, and the acts that follow it
+	for i, step := range steps {
+		history[i] = []screen.Row{screen.Step(step)}
+	}
+	for i, a := range all {
 		at := slices.IndexFunc(steps, func(s explore.StoryStep) bool { return s.Event > positions[i] })
 		if at < 0 {
 			at = len(steps)
 		}
-		if at == 0 {
-			continue // before the first step
+		if at == 0 || a.Changes == nil && a.Place.Line != 0 {
+			continue // it is before the first step, or a request or a reply, which the steps show
 		}
-		remarks++
+		acts++
+		history[at-1] = append(history[at-1], a.Row)
 		if step := &steps[at-1]; step.Reply != "" && step.ReplyEvent <= positions[i] {
-			step.After = append(step.After, m.line(r.names(), max(step.At, step.ReplyAt)))
+			step.After = append(step.After, a.line(max(step.At, step.ReplyAt)))
 		} else {
-			step.Effects = append(step.Effects, m.line(r.names(), step.At))
+			step.Effects = append(step.Effects, a.line(step.At))
 		}
 	}
-	return steps, remarks
+	return steps, slices.Concat(history[max(0, len(history)-mostSteps):]...), acts
 }
 
 // inShortTrace returns the short trace of a run that has followed a schedule, and for each of some moments in the order

@@ -137,3 +137,18 @@ func IsElsewhere(n ast.Node) bool {
 	}
 	return false
 }
+
+// IsStub reports whether a function at most returns values, without calling anything.
+func IsStub(f *ast.FuncDecl) bool {
+	if f.Body == nil {
+		return true
+	}
+	for node := range ast.Preorder(f.Body) {
+		switch node.(type) {
+		case *ast.BlockStmt, *ast.ReturnStmt:
+		case ast.Stmt, *ast.CallExpr:
+			return false
+		}
+	}
+	return true
+}

@@ -43,5 +43,5 @@ func (s session) prepareInBackground(ctx context.Context, l lab, o buildOptions)
 		return
 	}
 	build.Process.Release()
-	s.printf("\nGo now compiles the course for the race detector, once, in the background. You can keep working.\n")
+	s.printf("Go now compiles the course for the race detector, once, in the background. You can keep working.\n")
 }

@@ -64,27 +64,12 @@ func begins(file *ast.File, stubs course.Stubs) bool {
 		case *ast.FuncDecl:
 			method := source.FuncName(node)
 			receiver, _, _ := strings.Cut(method, ".")
-			if (slices.Contains(stubs.Names, method) || slices.Contains(stubs.Names, receiver)) && !isStub(node) {
+			if (slices.Contains(stubs.Names, method) || slices.Contains(stubs.Names, receiver)) && !source.IsStub(node) {
 				return true
 			}
 		}
 	}
 	return false
-}
-
-// isStub reports whether a function at most returns values, without calling anything.
-func isStub(f *ast.FuncDecl) bool {
-	if f.Body == nil {
-		return true
-	}
-	for node := range ast.Preorder(f.Body) {
-		switch node.(type) {
-		case *ast.BlockStmt, *ast.ReturnStmt:
-		case ast.Stmt, *ast.CallExpr:
-			return false
-		}
-	}
-	return true
 }
 
 // printLeftOut prints one line about the bonus parts that are left out, if there are any.

@@ -69,7 +69,11 @@ func (s session) self() string {
 	if isCourse(course.Installed(s.program)) {
 		return "lab"
 	}
-	return "go run ./labrpc/cmd/lab"
+	root, err := findCourse(s)
+	if err != nil {
+		root = s.dir
+	}
+	return course.Command(root)
 }
 
 // findLab returns the lab with a name, a path, or the beginning of a name.

@@ -8,7 +8,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"time"
 
 	"distlabs/labrpc/cmd/support/testrun"
@@ -39,6 +38,7 @@ func exploreLab(ctx context.Context, s session, args []string) error {
 		return err
 	}
 	s.printLeftOut(leftOut)
+	defer func() { s.printEnd(s.lastScreen(screenOptions{}), func(session) {}) }()
 	generated, others := splitGenerated(chosen)
 	if generated != nil {
 		share := *limit
@@ -59,7 +59,7 @@ func exploreLab(ctx context.Context, s session, args []string) error {
 	return err
 }
 
-// search runs the schedules of the lab, and then random ones with the nodes of some tests. It prints the
+// search runs the schedules of the lab, and then random ones with the nodes of some tests. It reports the
 // first that fails, and returns errFailed. If none fails, it returns what it has tried, in one line.
 func (s session) search(ctx context.Context, l lab, bin *binary, tests []string, seed *uint64,
 	limit time.Duration) (tried string, err error) {
@@ -99,7 +99,7 @@ func (s session) search(ctx context.Context, l lab, bin *binary, tests []string,
 			continue
 		}
 		if h.found.inTestRun {
-			j := job{bin: bin, lab: l, test: h.found.test, live: true, shorten: true}
+			j := job{bin: bin, lab: l, test: h.found.test, live: true}
 			j.runOptions = runOptions{pauses: true, limit: time.Minute}
 			j.dir = filepath.Join(l.out, "explore", l.name, h.found.test)
 			o, err := j.repeat(ctx, h.found.record(), []uint64{h.found.Seed})
@@ -110,8 +110,7 @@ func (s session) search(ctx context.Context, l lab, bin *binary, tests []string,
 				continue
 			}
 			h.printCounts()
-			s.printResult(o, false)
-			s.printFailure(o)
+			s.printFailed(o)
 			return "", errFailed
 		}
 		s.printf("Found a failure; looking for a shorter run …\n")
@@ -134,13 +133,15 @@ func (s session) search(ctx context.Context, l lab, bin *binary, tests []string,
 	return "", s.report(f)
 }
 
-// report prints a finding and returns errFailed. If it has not failed again, it first writes the files of its only run.
+// report prints the line of a finding, keeps it for the last screen, and returns errFailed. If it has not failed again,
+// it first writes the files of its only run.
 func (s session) report(f *finding) error {
 	var err error
 	if !f.repeats() {
 		err = f.write(f.firstDiagram)
 	}
-	s.printFinding(f)
+	s.printf("%s  %s\n", s.colour("31", "FAIL"), f.title())
+	s.failures.schedule = f
 	return cmp.Or(err, errFailed)
 }
 
@@ -201,7 +202,7 @@ func (f *finding) complete(p *testrun.Process) error {
 		if before.Crash == "" {
 			f.Story = before.Story
 			f.StorySteps = before.StorySteps
-			f.last = "    then: " + f.Steps[n].String()
+			f.last = f.Steps[n].String()
 			break
 		}
 		f.Steps = f.Steps[:n] // the last step was not necessary
@@ -235,48 +236,13 @@ func (f *finding) write(page []byte) error {
 	return err
 }
 
-// printFinding prints a finding like a failed test.
-func (s session) printFinding(f *finding) {
-	o := &outcome{job: job{lab: f.lab, test: f.test}}
-	if f.Failure != nil {
-		o.add("%s", f.Failure.Explain())
-	} else if dead := f.Death(f.lab.code()); dead != nil {
-		o.add("%s", strings.Join(dead.Lines(f.lab.place), "\n"))
-	}
-	stalled := f.Failure != nil && f.Failure.Cause == simtest.Stalled // its message names the line that does not end
-	if f.repeats() && !stalled {
-		steps := f.LastSteps()
-		if f.last != "" {
-			steps = append(steps, f.last)
-		}
-		if steps == nil {
-			o.add("This happens before a message arrives.")
-		} else {
-			o.add("The run:\n%s", strings.Join(steps, "\n"))
-		}
-	}
-	switch {
-	case !f.repeats():
-		o.add("This happened once. Repeated with the same messages, the run %s.", testrun.Tally{Runs: f.Repeated})
-	case f.Failed < f.Repeated:
-		o.add("The same messages do not always lead to this failure: it %s.",
-			testrun.Tally{Failed: f.Failed, Runs: f.Repeated})
-	}
+// title returns what has failed: "a random schedule with the nodes of TestLock2A".
+func (f *finding) title() string {
 	schedule := "a random schedule"
 	if f.name != "" {
 		schedule = "the schedule " + f.name
 	}
-	s.printf("%s  %s with the nodes of %s\n", s.colour("31", "FAIL"), schedule, f.test)
-	for _, line := range o.lines {
-		s.printf("      %s\n", s.safe(line))
-	}
-	if f.saved {
-		schedule := f.lab.rel(filepath.Join(f.folder(), scheduleFile))
-		s.printf("      step by step: %s debug %s %s%s\n", f.lab.self, f.lab.name, schedule, f.lab.flags())
-	}
-	if f.diagram != "" {
-		s.printf("      diagram:      %s\n", f.lab.shown(f.diagram))
-	}
+	return schedule + " with the nodes of " + f.test
 }
 
 var errScripts = errors.New("these tests cannot be explored, because their scripts send messages themselves; " +

@@ -59,7 +59,7 @@ type batch struct {
 	record *testrun.Record
 }
 
-// search runs the tests until one fails, the time is over, or ctx ends. It prints a failure and returns errFailed.
+// search runs the tests until one fails, the time is over, or ctx ends. It reports a failure and returns errFailed.
 func (g *generation) search(ctx context.Context, seed *uint64, limit time.Duration) error {
 	g.printf("Running generated tests for %.0fs: the test plays all servers but one. Ctrl-C ends the search.\n",
 		limit.Seconds())
@@ -112,7 +112,7 @@ func (g *generation) round(ctx context.Context, first uint64) (failed *batch, er
 	return failed, err
 }
 
-// show repeats the run that has ended a batch, prints its failure, and returns errFailed. It returns nil if the program
+// show repeats the run that has ended a batch, reports its failure, and returns errFailed. It returns nil if the program
 // may be correct, or if the part of the test has not been written; this part is then left out.
 func (g *generation) show(ctx context.Context, b *batch) error {
 	switch written, err := g.lab.written(ctx, g.bin, slices.Concat(g.tests, g.others), b.test); {
@@ -130,7 +130,6 @@ func (g *generation) show(ctx context.Context, b *batch) error {
 	if err != nil || o == nil {
 		return err
 	}
-	g.printResult(o, false)
-	g.printFailure(o)
+	g.printFailed(o)
 	return errFailed
 }

@@ -3,7 +3,6 @@ package main
 import (
 	"fmt"
 	"os"
-	"path/filepath"
 	"strings"
 	"time"
 
@@ -34,48 +33,34 @@ func (s session) printResult(o *outcome, verbose bool) {
 	if o.late && o.traffic != "" {
 		s.printf("      %s\n", s.safe(o.traffic))
 	}
-	if o.passed {
-		for _, line := range o.lines {
+	for _, line := range o.printed {
+		s.printf("      %s\n", s.safe(line))
+	}
+	if !verbose {
+		return
+	}
+	for line := range strings.Lines(o.Output) {
+		s.printf("      | %s\n", strings.TrimRight(line, "\r\n"))
+	}
+	if !o.passed && !o.late && !o.isRecorded && o.rule != simtest.Assertion { // the output has the other messages
+		for _, line := range o.lines() {
 			s.printf("      %s\n", s.safe(line))
 		}
 	}
-	if verbose {
-		for line := range strings.Lines(o.Output) {
-			s.printf("      | %s\n", strings.TrimRight(line, "\r\n"))
-		}
-	}
 }
 
-// printReferences prints the command that reproduces a failure, the paths of its files, and the page that explains it.
-func (s session) printReferences(indent string, o *outcome) {
-	s.printf("%sreproduce:  %s\n", indent, o.replayCommand())
-	if len(o.failure().Short) > 0 && generatedSteps(o.best) == 0 { // a generated run has no schedule
-		s.printf("%sstep by step: %s\n", indent, strings.Replace(o.replayCommand(), " replay ", " debug ", 1))
-	}
-	kind, name := "trace:", simtest.HTMLFile
-	if !exists(filepath.Join(o.job.dir, name)) {
-		name = simtest.TraceFile
-	}
-	if !exists(filepath.Join(o.job.dir, name)) {
-		kind, name = "output:", outputFile
-	}
-	s.printf("%s%-11s %s\n", indent, kind, o.job.lab.shown(filepath.Join(o.job.dir, name)))
-	for _, name := range o.failure().Files {
-		label := "diagram:" // such as the history of a key
-		if name == simtest.ShortFile {
-			label = "short run:"
-		}
-		s.printf("%s%-11s %s\n", indent, label, o.job.lab.shown(filepath.Join(o.job.dir, name)))
-	}
-	l, f := o.job.lab, o.failure()
-	if page := l.handout().pageOf(l.partOf(o.job.test), f.Rule, f.Why); page != "" {
-		s.printf("%shandout:    %s\n", indent, l.shown(filepath.Join(l.root, filepath.FromSlash(page))))
-	}
+// printFailed prints the result of a test that has failed, and keeps the failure for the last screen.
+func (s session) printFailed(o *outcome) {
+	s.printResult(o, false)
+	s.failures.tests = append(s.failures.tests, o)
 }
 
-// colour colours text on a terminal, unless NO_COLOR is set.
+// hasColours reports whether the output is a terminal, and NO_COLOR is not set.
+func (s session) hasColours() bool { return s.terminal && os.Getenv("NO_COLOR") == "" }
+
+// colour colours text, if the output has colours.
 func (s session) colour(code, text string) string {
-	if !s.terminal || os.Getenv("NO_COLOR") != "" {
+	if !s.hasColours() {
 		return text
 	}
 	return "\x1b[" + code + "m" + text + "\x1b[0m"

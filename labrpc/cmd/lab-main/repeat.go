@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -15,7 +16,7 @@ import (
 // repeat reproduces the failure that ended a process in which the job's test ran with several seeds. seen is that
 // process's record, with the diagram of the failure.
 //
-// The run is repeated in processes of its own, which write its files and may look for a short run. If it does not fail
+// The run is repeated in processes of its own, which write its files. If it does not fail
 // again, the result describes the failure that was seen. The result is nil only if the program may be correct: the
 // process was too slow, or the fault is the course's.
 func (j job) repeat(ctx context.Context, seen *testrun.Record, seeds []uint64) (*outcome, error) {
@@ -35,7 +36,7 @@ func (j job) repeat(ctx context.Context, seen *testrun.Record, seeds []uint64) (
 			return nil, nil
 		}
 		if failed != nil {
-			failed.add("Repeated with the same seed, the test %s.", t)
+			failed.remarks = append(failed.remarks, fmt.Sprintf("Repeated with the same seed, the test %s.", t))
 			return failed, nil
 		}
 		if seed == suspects[0] {
@@ -45,7 +46,8 @@ func (j job) repeat(ctx context.Context, seen *testrun.Record, seeds []uint64) (
 	j.seed = &suspects[0]
 	o, err := j.asSeen(seen)
 	if o != nil && tally.Runs > 0 {
-		o.add("The same seed did not fail again: the test %s. The mistake probably depends on the order of goroutines.", tally)
+		const text = "The same seed did not fail again: the test %s. The mistake probably depends on the order of goroutines."
+		o.remarks = append(o.remarks, fmt.Sprintf(text, tally))
 	}
 	return o, err
 }
@@ -79,7 +81,6 @@ func firstFailed(r *testrun.Record) *simtest.Result {
 func (j job) runRepeatedly(ctx context.Context, times int) (failed *outcome, tally testrun.Tally, err error) {
 	further := j
 	further.dir += "-again"
-	further.shorten = false
 	defer os.RemoveAll(further.dir) // an error only wastes space
 	tally, err = testrun.Repetition[*outcome]{
 		Times:  times,

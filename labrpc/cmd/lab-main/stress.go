@@ -59,9 +59,8 @@ func stress(ctx context.Context, s session, args []string) error {
 		if !shown {
 			shown = true
 			bar.end()
-			s.printf("The first run that failed:\n")
 			s.printResult(out, false)
-			s.printFailure(out)
+			s.printf("This is the first run that failed. Ctrl-C ends the runs, and explains a failure.\n")
 		}
 	}
 	// rounds runs the tests once with each of the seeds.
@@ -104,9 +103,6 @@ func stress(ctx context.Context, s session, args []string) error {
 		})
 	}
 	bar.end()
-	if err == nil {
-		err = t.shorten(ctx)
-	}
 	if ctx.Err() != nil {
 		s.printf("interrupted; the results so far:\n")
 	} else if err != nil {

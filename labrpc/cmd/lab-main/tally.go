@@ -1,7 +1,6 @@
 package main
 
 import (
-	"context"
 	"os"
 	"path/filepath"
 	"slices"
@@ -123,28 +122,8 @@ func (t *tally) add(o *outcome) {
 	}
 }
 
-// shorten looks for a short run that violates each rule.
-func (t *tally) shorten(ctx context.Context) error {
-	done := make(map[string]bool)
-	for _, name := range t.tests {
-		for _, r := range t.byTest[name].rules {
-			if done[r.rule] || t.unwritten(name) != "" {
-				continue
-			}
-			done[r.rule] = true
-			if ctx.Err() != nil {
-				return ctx.Err()
-			}
-			if err := r.first.shorten(); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
-}
-
-// print prints the results, and reports whether any run failed. Parts that are not written count only if there
-// are no others.
+// print prints the results and one failure, and reports whether any run failed. Parts that are not written count only
+// if there are no others.
 func (t *tally) print(s session, l lab) (failed bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -176,11 +155,8 @@ func (t *tally) print(s session, l lab) (failed bool) {
 		}
 		s.printf("%s: %s of %d runs failed\n", name, s.colour(colour, strconv.Itoa(c.failed)), c.ran)
 		for _, r := range c.rules {
-			s.printf("    %s, %s: %s\n", r.rule, plural(r.times, "run"), s.safe(r.first.text))
-			for _, line := range r.first.failure().Short {
-				s.printf("        %s\n", s.safe(line))
-			}
-			s.printReferences("        ", r.first)
+			s.printf("    %s in %s, first with -seed %d\n", r.rule, plural(r.times, "run"), *r.first.job.seed)
+			s.failures.tests = append(s.failures.tests, r.first)
 		}
 		if c.skipped > 0 {
 			s.printf("    %s skipped, because %d runs hung\n", plural(c.skipped, "run"), c.stuck)
@@ -188,7 +164,9 @@ func (t *tally) print(s session, l lab) (failed bool) {
 	}
 	if all > 0 {
 		dir := l.shown(filepath.Join(l.out, "stress", l.name))
-		s.printf("%s: %s failed; the files are in %s\n", l.short(), plural(all, "run"), dir)
+		s.printEnd(s.lastScreen(screenOptions{}), func(s session) {
+			s.printf("%s: %s failed; the files are in %s\n", l.short(), plural(all, "run"), dir)
+		})
 		return true
 	}
 	if !written {

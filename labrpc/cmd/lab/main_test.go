@@ -123,7 +123,7 @@ func compilesOnce(t *testing.T, s *starter) {
 	status, out, errs := s.run("test", "lab1 clocks")
 	require.Equal(t, 3, status)
 	require.Equal(t, "version 1 has the arguments [test lab1 clocks]\n", out)
-	require.Contains(t, errs, "Go compiles the command lab")
+	require.Contains(t, errs, "Go is compiling the course")
 
 	_, out, errs = s.run("test")
 	require.Equal(t, "version 1 has the arguments [test]\n", out)
@@ -136,7 +136,7 @@ func compilesOnce(t *testing.T, s *starter) {
 
 	s.write("labrpc/cmd/lab-main/main.go", mainSource+"\n// A change.\n")
 	_, _, errs = s.run("test")
-	require.Contains(t, errs, "Go compiles the command lab")
+	require.Contains(t, errs, "Go is compiling the course")
 	require.Equal(t, 1, s.programs(), "the old program is removed")
 }
 

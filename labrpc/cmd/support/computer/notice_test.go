@@ -10,6 +10,7 @@ import (
 )
 
 func TestOnlyLongCompilationsHaveANotice(t *testing.T) {
+	t.Setenv(noticeVariable, "")
 	synctest.Test(t, func(t *testing.T) {
 		var out strings.Builder
 		n := &notices{out: &out}
@@ -27,7 +28,11 @@ func TestOnlyLongCompilationsHaveANotice(t *testing.T) {
 		compile("the tests", 6*time.Second)
 		compile("the tests", time.Hour)
 		compile("the debugger", 6*time.Second)
-		require.Equal(t, 1, strings.Count(out.String(), "Go is compiling the tests."))
-		require.Equal(t, 1, strings.Count(out.String(), "Go is compiling the debugger."))
+		require.Equal(t, "Go is compiling the tests. The first time, this can take some minutes.\n", out.String())
+
+		out.Reset()
+		started := &notices{out: &out} // a program that inherits the environment
+		started.announce("the tests")
+		require.Empty(t, out.String())
 	})
 }

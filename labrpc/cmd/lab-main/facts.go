@@ -1,0 +1,117 @@
+package main
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"distlabs/labrpc/cmd/support/testrun"
+	"distlabs/labrpc/files"
+	"distlabs/labrpc/internal/screen"
+	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/source"
+	"distlabs/labrpc/trace"
+)
+
+// Only the failure on the last screen is repeated: once to record its facts, and in a search for a short run.
+
+// facts repeats a failed run in a process that records the student's variables. It returns the facts, and adds the
+// variables to the diagram. If the repetition fails in another way, or cannot be made, the outcome stays as it is.
+func (o *outcome) facts() screen.Facts {
+	f := o.best.Failure
+	unwatched := screen.Story(f.Short)
+	if o.job.realtime || o.job.bin.race || !f.Repeatable() && !f.IsStall() {
+		return unwatched
+	}
+	j := o.job
+	j.dir = filepath.Join(o.job.dir, "watched")
+	j.seed = &o.best.Seed
+	j.watch = true
+	defer files.RemoveAll(j.dir)
+	again, err := j.run(context.Background())
+	if err != nil || again.best == nil || again.best.Facts == nil || !f.Explained(again.best.Failure) {
+		return unwatched
+	}
+	if page, err := os.ReadFile(filepath.Join(j.dir, simtest.HTMLFile)); err == nil {
+		os.WriteFile(filepath.Join(o.job.dir, simtest.HTMLFile), j.lab.withCode(page), 0o666) // or the old one stays
+	}
+	return *again.best.Facts
+}
+
+// addShortRun searches for a short run that fails in the same way, and reports whether this has replaced the history in
+// facts. A stall keeps its history, because a short run does not show which variable has stayed set.
+func (o *outcome) addShortRun(facts *screen.Facts) bool {
+	a := o.shorten()
+	f := o.failure()
+	switch {
+	case a == nil || f.IsStall():
+		return false
+	case !slices.Contains(f.Files, simtest.ShortFile) || !a.IsShort():
+		if a.Stops != nil {
+			facts.Heading = "In another run, the test fails although goroutines stop only at these places:"
+			facts.Rows = screen.Story(append([]string{facts.Heading}, a.Stops...)).Rows
+		}
+		return false
+	}
+	short := factsOf(a, "The end of a shorter run that also fails:")
+	if short.Rows == nil {
+		return false
+	}
+	if end := a.Failure; end.Rule != f.Rule {
+		short.Rows = append(short.Rows, screen.Row{At: end.At, Text: "it fails with " + end.Rule + ": " + end.Text})
+	} else if end.Text != f.Text {
+		short.Rows = append(short.Rows, screen.Row{At: end.At, Text: "it fails: " + end.Text})
+	}
+	facts.Heading = short.Heading
+	facts.Rows = short.Rows
+	return true
+}
+
+// shorten looks for a short run that fails in the same way, as lab explore does: in a process of its own, which the
+// student's code may end. It adds the run to the files of the failure, and returns it, or nil.
+func (o *outcome) shorten() *simtest.Reply {
+	if f := o.failure(); o.job.realtime || !f.Repeatable() || f.Generated || o.job.isUnwritten() {
+		return nil
+	}
+	bin := o.job.bin
+	p := testrun.Process{Test: o.best.Test, Seed: o.best.Seed, Binary: bin.path, Dir: bin.dir, Env: bin.env}
+	defer p.Stop()
+	a, err := p.Ask(simtest.Request{
+		Seed:   o.best.Seed,
+		Script: true,
+		Pauses: o.job.pauses,
+		Shrink: simtest.ShortBudget,
+		Limit:  maxShortening,
+		Watch:  true,
+	})
+	if err != nil {
+		return nil // for example, the test's nodes cannot follow schedules
+	}
+	if a.Failure != nil && a.Failure.Text == o.failure().Text && len(a.Steps) <= 1 && len(a.Stops) == 0 {
+		return nil // the run would only repeat the message
+	}
+	writeDiagram := func(w *os.File) error {
+		diagram, err := p.Diagram()
+		if err == nil {
+			_, err = w.Write(o.job.lab.withCode(diagram))
+		}
+		return err
+	}
+	if o.best.AddShort(a.Reply, writeDiagram, o.job.dir) != nil {
+		return nil // the failure is shown without it
+	}
+	return &a.Reply
+}
+
+// isUnwritten reports whether the part of the test is still a stub.
+func (j job) isUnwritten() bool {
+	parts, _ := j.lab.notBegun([]string{j.lab.partOf(j.test)}) // after an error, the part counts as written
+	return parts != nil
+}
+
+// withCode adds the student's code to a diagram with variables.
+func (l lab) withCode(diagram []byte) []byte {
+	code, _ := source.ReadStudentFiles(l.dir, l.overlay) // without it, line numbers lead nowhere
+	return trace.WithCode(diagram, code)
+}

@@ -1,0 +1,179 @@
+package simtest
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"distlabs/labrpc/internal/fields"
+	"distlabs/labrpc/internal/screen"
+	"distlabs/labrpc/trace"
+)
+
+const (
+	mostActs       = 12 // of all nodes together
+	mostPrinted    = 6  // lines of a node
+	longestPrinted = 160
+
+	// fewVariables is the number of changed variables of a node below which its times are shown too. Otherwise they
+	// are deadlines, which change in most steps.
+	fewVariables = 4
+)
+
+// An act is what one function of the student has done on one node at one time: it has changed variables, sent a request,
+// set a reply or printed a line.
+type act struct {
+	screen.Row
+	moment fields.Moment
+}
+
+// line returns the act as a line below a step at a time. It repeats the time only if that is later.
+func (a act) line(step time.Duration) string {
+	if a.At-step >= time.Millisecond {
+		a.Node += " at " + trace.Seconds(a.At)
+	}
+	return "· " + a.Sentence()
+}
+
+// acts returns the acts that the failure of a watched run shows, ranked, and in the order of the run.
+//
+// The latest acts of the first node rank highest, but each other node gets one early place, so that a busy node does
+// not hide the one that it waits for.
+func (r *run) acts() []act {
+	if r.fields.Load() == nil || r.failure == nil {
+		return nil
+	}
+	var byNode [][]act
+	for _, node := range r.shownNodes() {
+		if acts := r.actsOf(node, r.shownUntil()); acts != nil {
+			byNode = append(byNode, acts)
+		}
+	}
+	const ownFirst = 2 // the acts of the first node that come before those of all others
+	var early, late []act
+	for i, acts := range byNode {
+		n := 1
+		if i == 0 {
+			n = min(ownFirst, len(acts))
+		}
+		early = append(early, acts[:n]...)
+		late = append(late, acts[n:]...)
+	}
+	all := append(early, late...)
+	all = all[:min(len(all), mostActs)]
+	for i := range all {
+		all[i].Rank = i
+	}
+	slices.Reverse(all) // the acts of a node at one moment are now in their order
+	slices.SortStableFunc(all, earlierFirst)
+	return all
+}
+
+func earlierFirst(a, b act) int {
+	return cmp.Or(cmp.Compare(a.moment.At, b.moment.At), cmp.Compare(a.moment.Event, b.moment.Event))
+}
+
+// actsOf returns the acts of a node until a time, the most important first: the last change of each variable, the last
+// request, reply and printed line, all by their time, and then earlier printed lines.
+func (r *run) actsOf(node int, until time.Duration) []act {
+	printed := r.printedBy(node, until)
+	last := min(1, len(printed))
+	all := slices.Concat(r.lastChangesOf(node, until), r.lastRequestOf(node, until), r.lastReplyOf(node, until), printed[:last])
+	slices.SortStableFunc(all, earlierFirst)
+	slices.Reverse(all)
+	all = append(all, printed[last:]...)
+	for i := range all {
+		all[i].At = all[i].moment.At
+		all[i].Node = r.names()[node]
+	}
+	return all
+}
+
+// lastChangesOf returns the last change of each variable of a node until a time, in their order. A long wait then
+// cannot push a flag that has stayed set from the screen.
+func (r *run) lastChangesOf(node int, until time.Duration) (acts []act) {
+	groups := slices.DeleteFunc(r.changesOf([]int{node}), func(g fields.Group) bool { return g.At > until })
+	groups = fields.LastOfEach(groups)
+	variables := make(map[string]bool)
+	for _, g := range groups {
+		for _, c := range g.Changes {
+			if !c.IsTime {
+				variables[c.Variable()] = true
+			}
+		}
+	}
+	for _, g := range groups {
+		first := len(acts)
+		for _, c := range g.Changes {
+			if c.IsTime && len(variables) >= fewVariables {
+				continue
+			}
+			at := slices.IndexFunc(acts[first:], func(a act) bool { return a.Place.Func == c.Place.Func })
+			if at < 0 {
+				at = len(acts) - first
+				acts = append(acts, act{Row: screen.Row{Place: c.Place}, moment: g.Moment})
+			}
+			a := &acts[first+at]
+			a.Changes = append(a.Changes, c)
+			if g.Restart {
+				a.Text = "after the restart,"
+			}
+		}
+	}
+	return acts
+}
+
+// lastRequestOf returns the last request of a node until a time, if there is one.
+func (r *run) lastRequestOf(node int, until time.Duration) []act {
+	names := r.names()
+	for _, q := range slices.Backward(r.fields.Load().Requests()) {
+		if q.From == node && q.At <= until && q.To >= 0 && q.To < len(names) {
+			text := fmt.Sprintf("sends %s to %s%s", methodOf(q.Method), names[q.To], calledBy(q.Places))
+			return []act{{Row: screen.Row{Text: text, Place: q.Places[0]}, moment: q.Moment}}
+		}
+	}
+	return nil
+}
+
+// lastReplyOf returns the last reply that a node has set until a time, if there is one.
+func (r *run) lastReplyOf(node int, until time.Duration) []act {
+	for _, reply := range slices.Backward(r.fields.Load().Replies()) {
+		if reply.Node != node || reply.At > until {
+			continue
+		}
+		text := "sets its reply"
+		if e := r.requestOf(reply.Call); e != nil && e.From >= 0 && e.From < len(r.names()) {
+			text += " to " + r.names()[e.From]
+		}
+		return []act{{Row: screen.Row{Text: text, Place: reply.Place}, moment: reply.Moment}}
+	}
+	return nil
+}
+
+// printedBy returns the last lines that the student's code has printed on a node until a time, the latest first.
+func (r *run) printedBy(node int, until time.Duration) (acts []act) {
+	events := r.log.Trace().Events
+	for i := len(events) - 1; i >= 0 && len(acts) < mostPrinted; i-- {
+		e := &events[i]
+		isStudents := e.Kind == trace.LogLine && e.Key == "" // a test marks its own lines with a key
+		if isStudents && e.Node == node && e.At <= until {
+			text := fmt.Sprintf("prints: %.*s", longestPrinted, strings.TrimSpace(e.Text))
+			acts = append(acts, act{Row: screen.Row{Text: text}, moment: fields.Moment{At: e.At, Event: e.ID}})
+		}
+	}
+	return acts
+}
+
+// changesOf returns the visible changes of some nodes until the failure. nil means all nodes.
+func (r *run) changesOf(nodes []int) []fields.Group {
+	return slices.DeleteFunc(r.groups(), func(g fields.Group) bool {
+		return g.At > r.failure.At || !g.IsVisible() || !isAmong(g.Node, nodes)
+	})
+}
+
+// isAmong reports whether a node is one of some nodes. nil means all nodes.
+func isAmong(node int, nodes []int) bool {
+	return node >= 0 && (nodes == nil || slices.Contains(nodes, node))
+}
