@@ -82,8 +82,9 @@ func TestAdviceAboutPanics(t *testing.T) {
 			run.Env = append(os.Environ(), "PANIC="+place)
 			out, err := run.CombinedOutput()
 			require.Error(t, err)
+			words := strings.Join(strings.Fields(string(out)), " ") // the screen breaks lines
 			for _, part := range []string{want.rule, message.Text, message.Why} {
-				require.Contains(t, string(out), part)
+				require.Contains(t, words, part)
 			}
 
 			bin := *bin

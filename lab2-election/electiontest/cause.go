@@ -23,16 +23,17 @@ func because(b *trace.RuleError, cause string, events trace.Calls) {
 }
 
 // showLatest shows the last message that process p has received, and the last one that it has
-// sent.
-func showLatest(b *trace.RuleError, all trace.Calls, p int) {
+// sent, of those after the event begin.
+func (r *record) showLatest(b *trace.RuleError, begin int64, p int) {
+	all := r.Calls(begin)
 	received := all.To(p).Arrived().Last()
 	if received == nil {
-		b.Show(nil, "process %d has received no message", p)
+		b.Show(nil, "process %d has received no new message%s", p, r.since(begin))
 	}
 	show(b, received)
 	sent := all.From(p).Last()
 	if sent == nil {
-		b.Show(nil, "process %d has sent no message", p)
+		b.Show(nil, "process %d has sent no message%s", p, r.since(begin))
 	}
 	show(b, sent)
 }

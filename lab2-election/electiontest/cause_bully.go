@@ -62,7 +62,7 @@ func (c *bullyChecker) showElection(b *trace.RuleError, victory *trace.Event, q 
 	elections := all.Of("Bully.Election").From(victory.From)
 	show(b, elections.Where(func(m *trace.Call) bool { return m.At >= began }).First())
 	if asked == nil {
-		b.Show(nil, "process %d had sent no ELECTION to process %d", victory.From, q)
+		b.Show(nil, "process %d had sent no ELECTION to process %d%s", victory.From, q, c.record.since(c.record.begin))
 		return
 	}
 	show(b, asked)
@@ -84,6 +84,6 @@ func (b *PlayedProcess) notReceived(rule, kind string, limit time.Duration) *tra
 	failure.Nodes = []int{int(b.id)}
 	failure.Late = true
 	show(failure, all.Where(func(m *trace.Call) bool { return nameOf(m.Method) == kind }).Last())
-	showLatest(failure, all, int(b.id))
+	b.c.record.showLatest(failure, b.c.record.begin, int(b.id))
 	return failure
 }

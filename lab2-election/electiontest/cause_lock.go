@@ -121,8 +121,8 @@ func (g *Group) disagreement(p int, want labrpc.NodeID) *trace.RuleError {
 	if chosen, known := g.members[p].Chosen(); known {
 		g.record.showUnnoticed(b, int(chosen))
 	}
-	showLatest(b, all, int(want))
-	showLatest(b, all, p)
+	g.record.showLatest(b, g.record.begin, int(want))
+	g.record.showLatest(b, g.record.begin, p)
 	showHabits(b, all)
 	return b
 }
@@ -200,7 +200,7 @@ func (u *Users) standstill(what string) *trace.RuleError {
 			if chosen, known := m.Chosen(); known {
 				u.record.showUnnoticed(b, int(chosen))
 			}
-			showLatest(b, all, int(p))
+			u.record.showLatest(b, u.record.begin, int(p))
 		}
 	}
 	showHabits(b, all)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/trace"
@@ -48,6 +49,20 @@ type record struct {
 }
 
 func (r *record) messages() trace.Calls { return r.Calls(r.begin) }
+
+// since returns " since 1.200s" for a sentence about the messages after an event, or "" if there were none before.
+func (r *record) since(begin int64) string {
+	if first := r.Calls(0).First(); first == nil || first.ID > begin {
+		return ""
+	}
+	var at time.Duration
+	for _, e := range r.Since(0) {
+		if e.ID <= begin {
+			at = e.At
+		}
+	}
+	return " since " + trace.Seconds(at)
+}
 
 // read decodes the arguments of the message that e sends or delivers.
 func (r *record) read(e *trace.Event, args any) *trace.RuleError {

@@ -52,6 +52,6 @@ func (j *floodChecker) lostHit(origin, answers, owner labrpc.NodeID) peertest.Re
 	case last.to == int(origin):
 		return peertest.Because("; node %d sent its hit to node %d at %v", last.from, last.to, last.Moment)
 	}
-	return peertest.Because("; the hit reached node %d, to which node %d sent it at %v, but was not forwarded",
-		last.to, last.from, last.Moment)
+	return peertest.Because("; node %d sent the hit at %v to node %d, which has not forwarded it",
+		last.from, last.Moment, last.to)
 }

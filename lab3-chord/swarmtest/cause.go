@@ -68,7 +68,7 @@ func (j *SwarmChecker) obstacle(p int) peertest.Reason {
 				"Peer %d restarted at %v and has forgotten this, but peer %d has sent it no Unchoke since then.",
 				other, i, p, l.opened, p, born, other)
 		case !l.unchoked:
-			why = peertest.Because("Peer %d has chunk %d, but no peer that has missing chunks has unchoked peer %d.",
+			why = peertest.Because("Peer %d has chunk %d, but peer %d is now choked by all peers with chunks that it lacks.",
 				other, i, p)
 		case r == nil:
 			return peertest.Because("Peer %d unchoked peer %d at %v and has chunk %d, but peer %d does not request it.",

@@ -384,7 +384,7 @@ func (j *SwarmChecker) sendsChunk(e *trace.Event, r *upload, data []byte) *trace
 	justChoked := shut.Event != 0 && r.arrived <= shut.At+grace
 	if !p.open[r.from] && !justChoked {
 		return Rules.BrokenAt(ChokedGetNothing, e, "peer %d sent chunk %d to peer %d, %v",
-			r.to, r.chunk, r.from, choked(shut, "which it has never unchoked", "which it choked"))
+			r.to, r.chunk, r.from, choked(shut, "which it has not unchoked", "which it choked"))
 	}
 	// Since the request arrived and the previous chunk was sent, the uplink must have had enough time for the chunk.
 	took := e.At - max(r.arrived, p.uploaded)

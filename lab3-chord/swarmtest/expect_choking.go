@@ -180,7 +180,7 @@ func (s *Swarm) ExpectTurns(seed labrpc.NodeID, rounds int, players ...labrpc.No
 	}
 	for _, p := range players {
 		if !served[p] {
-			s.Failf(SeedsTakeTurns, "peer %d, a seed, has never unchoked peer %d", seed, p)
+			s.Failf(SeedsTakeTurns, "peer %d, a seed, had peer %d choked after each of %d decisions", seed, p, rounds)
 		}
 	}
 }
@@ -199,7 +199,7 @@ func (s *Swarm) ExpectShare(least, most float64, riders ...labrpc.NodeID) {
 		}
 	}
 	if got == 0 {
-		s.Failf(SwarmFinishes, "no peer has received a chunk within %s", peertest.Seconds(s.Now()))
+		s.Failf(SwarmFinishes, "no peer that uploads has received a chunk within %s", peertest.Seconds(s.Now()))
 	}
 	rider := float64(gained) / float64(len(riders))
 	other := float64(got) / float64(others)

@@ -50,6 +50,9 @@ func (c *Cluster) failWait(l lack) {
 			c.FailNow()
 		}
 	}
+	if l.rule == Agreement {
+		l.what = cmp.Or(c.executedElsewhere(l), l.what) + c.restarts(l.among)
+	}
 	w := c.causeOf(l)
 	w.Late = true
 	if l.rule == Agreement {
@@ -57,6 +60,42 @@ func (c *Cluster) failWait(l lack) {
 	}
 	w.Detail = append(w.Detail, c.senders()...)
 	c.fail(w, l.rule, "after %d election timeouts %s", Patience, l.what+c.unanswered())
+}
+
+// executedElsewhere describes a proposal that a server which lacks it has executed at another index, or returns "".
+func (c *Cluster) executedElsewhere(l lack) string {
+	p := l.proposal
+	if p.Server == raftapi.Nobody || p.Command == nil {
+		return ""
+	}
+	for _, q := range c.running(l.among) {
+		if index, ok := c.server(q).service.find(p.Command); ok && !c.has(q, p) {
+			return fmt.Sprintf("server %d has executed command %s at index %d, but not at index %d, "+
+				"which Start of server %d returned for it in term %d",
+				q, bareText(p.Command), index, p.Index, p.Server, p.Term)
+		}
+	}
+	return ""
+}
+
+// restarts names the servers of a group that have restarted, or returns "". Their services have only what they have
+// received since then.
+func (c *Cluster) restarts(g Group) string {
+	restarted := slices.DeleteFunc(c.running(g), func(p labrpc.NodeID) bool { return c.server(p).service.env.Life() == 1 })
+	if len(restarted) == 0 {
+		return ""
+	}
+	return fmt.Sprintf(" (counted from the last restart of %v)", restarted)
+}
+
+// recently returns " since 1.200s" for a sentence about [Cluster.calls] if the record may have dropped older ones, and
+// otherwise "".
+func (c *Cluster) recently() string {
+	events := c.recent.Since(0)
+	if len(events) < c.recent.Keep {
+		return ""
+	}
+	return " since " + events[0].Time()
 }
 
 // servers returns the leader that has accepted the proposal, if there is one, and the servers that lack it.

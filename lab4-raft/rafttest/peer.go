@@ -3,6 +3,7 @@ package rafttest
 import (
 	"runtime"
 	"sync"
+	"time"
 
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/labrpc"
@@ -23,6 +24,8 @@ type Peer struct {
 	appends []raftapi.AppendEntriesArgs
 	images  []raftapi.InstallSnapshotArgs
 	other   string // the last method that is not in package raftapi, or ""
+
+	forgotAt time.Duration // when the requests were last deleted; 0 if never
 }
 
 // A Script defines the replies of a peer. If a function is nil, the peer does not

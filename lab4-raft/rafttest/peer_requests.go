@@ -9,6 +9,7 @@ import (
 
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/labrpc"
+	"distlabs/labrpc/trace"
 )
 
 // RequestVote sends a vote request to a server and waits for the reply. ok is
@@ -72,6 +73,17 @@ func (p *Peer) Forget() {
 	defer p.mu.Unlock()
 	p.votes, p.appends, p.images = nil, nil, nil
 	p.other = ""
+	p.forgotAt = p.c.Now()
+}
+
+// since returns " since 1.200s" for a sentence about the recorded requests, or "" if none have been deleted.
+func (p *Peer) since() string {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.forgotAt == 0 {
+		return ""
+	}
+	return " since " + trace.Seconds(p.forgotAt)
 }
 
 // WaitForVoteRequest waits until the peer receives a vote request with a term
@@ -105,7 +117,7 @@ func await[A any](p *Peer, rule, what string, kept *[]A, cond func(A) bool) (arg
 				return lack{}
 			}
 		}
-		what := fmt.Sprintf("the scripted server %d has not received %s%s", p.id, what, p.aside())
+		what := fmt.Sprintf("the scripted server %d has not received %s%s%s", p.id, what, p.since(), p.aside())
 		return lack{rule: rule, what: what, among: Group{p.id}}
 	})
 	return args

@@ -29,7 +29,7 @@ func idChanged(first, now request, name func(labrpc.NodeID) string) *trace.RuleE
 }
 
 // stuck returns the violation of a call that has not returned, with its last request to each
-// server and the places where the clerk waits.
+// server and the places where the clerk is stuck.
 func (c *Calling) stuck(within time.Duration) *trace.RuleError {
 	p := c.p
 	all := p.journal.exchanges(func(x *exchange) bool { return x.At >= c.began })
@@ -40,7 +40,7 @@ func (c *Calling) stuck(within time.Duration) *trace.RuleError {
 	skipsServer := false
 	for _, id := range p.servers {
 		if !slices.ContainsFunc(all, func(x *exchange) bool { return x.to == id }) {
-			b.Show(nil, "no request was sent to server %d", id)
+			b.Show(nil, "no request for this call was sent to server %d", id)
 			skipsServer = true
 		}
 	}
@@ -48,7 +48,7 @@ func (c *Calling) stuck(within time.Duration) *trace.RuleError {
 		b.Because("Servers may be down, and what they report about the leader may be outdated. So the clerk must try " +
 			"all of them in turn.")
 	}
-	b.Detail = append(b.Detail, places("clients", p.Where(labrpc.NodeID(len(p.servers))))...)
+	b.Detail = append(b.Detail, places("clients", p.Stuck(labrpc.NodeID(len(p.servers))))...)
 	return b
 }
 

@@ -9,6 +9,7 @@ import (
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/lab5-kvraft/kvapi"
 	"distlabs/labrpc"
+	"distlabs/labrpc/course"
 	"distlabs/labrpc/trace"
 )
 
@@ -84,7 +85,7 @@ func (c *Cluster) blameRaft(wrong string) {
 	c.Blame(
 		"Look at your Raft first: it has sent wrong messages to applyCh, which can cause the failure below.",
 		fmt.Sprintf("    At %s in a repetition of this run, %s.", trace.Seconds(c.Now()), wrong),
-		"    Test it with: go run ./labrpc/cmd/lab test lab4-raft",
+		"    Test it with: "+course.Command(".")+" test lab4-raft",
 	)
 }
 

@@ -268,7 +268,7 @@ func (c *Calling) ExpectEnd(within time.Duration) {
 	requests, changes, last := len(p.requests), len(p.changes), p.last
 	p.mu.Unlock()
 	if requests+changes == 0 {
-		p.Failf(AsksUntilAnswered, "%s has returned, but no server has received a request", c.what)
+		p.Failf(AsksUntilAnswered, "%s has returned, but no server has received a request for it", c.what)
 	}
 	if changes > 0 && last != raftapi.Done {
 		p.Failf(ChangesEnd, "%s has returned, although the last reply of the leader was %q", c.what, last)

@@ -110,7 +110,7 @@ func (p *Plot) addTo(facts *screen.Facts, acts []act) {
 		history[i] = []screen.Row{{At: p.story[i].at, Text: p.story[i].text()}}
 	}
 	for _, a := range acts {
-		if i := p.lineBefore(a, len(p.story)); i >= 0 {
+		if i := p.lineBefore(a, len(p.story)); i > 0 {
 			history[i] = append(history[i], a.Row)
 		}
 	}

@@ -86,7 +86,7 @@ func TestARefusedLabFailsInGoTest(t *testing.T) {
 	require.Error(t, err)
 	require.Contains(t, string(out), "PackageState at 0.000s: "+lint.Refusal)
 	require.Contains(t, string(out), "lab0-refused/node.go:4: PackageState: ")
-	require.Contains(t, string(out), "reproduce:  go run ./labrpc/cmd/lab lint lab0-refused\n")
+	require.Contains(t, string(out), "reproduce:  go tool lab lint lab0-refused\n")
 }
 
 // Warnings, files that go does not build, and folders of the course do not fail a test.

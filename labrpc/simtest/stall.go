@@ -73,6 +73,11 @@ func (r *run) activities() []activity {
 			all[node].isStudents = true
 		}
 	}
+	for _, q := range r.fields.Load().Requests() {
+		if exists(q.From) {
+			all[q.From].isStudents = true
+		}
+	}
 	events := r.log.Trace().Events
 	for i := range events {
 		e := &events[i]

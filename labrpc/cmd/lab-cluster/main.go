@@ -1,13 +1,13 @@
 // Command lab-cluster runs a lab's nodes as processes on this computer. "lab cluster" compiles and starts
 // it:
 //
-//	go run ./labrpc/cmd/lab cluster lab5-kvraft -nodes 3
+//	go tool lab cluster lab5-kvraft -nodes 3
 //
 // It builds the student's code, starts one process for each node, and ends them with itself. While it runs,
 // the same command changes the cluster from another terminal:
 //
-//	go run ./labrpc/cmd/lab cluster kill 2
-//	go run ./labrpc/cmd/lab cluster restart 2
+//	go tool lab cluster kill 2
+//	go tool lab cluster restart 2
 //
 // If clusters of several labs are running, the name of a lab before the command selects one.
 //

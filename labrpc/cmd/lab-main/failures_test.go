@@ -18,7 +18,11 @@ import (
 // failed returns the outcome of a test with this failure. A failure without a rule is a panic that ended the
 // process.
 func failed(test string, f simtest.Failure, lines ...string) *outcome {
-	o := &outcome{job: job{lab: fakeLab, bin: &binary{dir: fakeLab.dir}, test: test}, rule: f.Rule, lines: lines}
+	o := &outcome{job: job{lab: fakeLab, bin: &binary{dir: fakeLab.dir}, test: test}}
+	o.message = message{rule: f.Rule, why: f.Why}
+	if lines != nil {
+		o.headline, o.details = lines[0], lines[1:]
+	}
 	if f.Rule == "" {
 		o.rule = stack.Panic
 	} else {
@@ -27,24 +31,22 @@ func failed(test string, f simtest.Failure, lines ...string) *outcome {
 	return o
 }
 
-// The failure that explains most comes first, and each cause is explained once.
+// The failure that explains most comes first.
 func TestFailuresAreSorted(t *testing.T) {
-	violation := func(rule string, steps int) simtest.Failure {
-		return simtest.Failure{Cause: simtest.Violation, Rule: rule, Why: "a reason", Short: make([]string, steps)}
+	violation := func(rule string) simtest.Failure {
+		return simtest.Failure{Cause: simtest.Violation, Rule: rule, Why: "a reason"}
 	}
-	progress := violation("Progress", 2)
+	after := func(events int64, test string, f simtest.Failure) *outcome {
+		o := failed(test, f)
+		o.best.Events = events
+		return o
+	}
+	progress := violation("Progress")
 	progress.Liveness = true
-	early := violation("Order", 0)
 	asserted := simtest.Failure{Cause: simtest.Asserted, Rule: simtest.Assertion}
 	handler := simtest.Failure{Cause: simtest.Panicked, Rule: simtest.HandlerPanic, Why: "a reason"}
 	timeout := failed("TestTimeout", simtest.Failure{Rule: stack.Timeout}, "Timeout")
 	timeout.best = nil
-	first := failed("TestEarly", early, "Order")
-	first.best.Events = 10
-	endless := failed("TestEndless", violation("Order", 30))
-	endless.storyLines, endless.best.Events = 250, 5000
-	scripted := failed("TestScripted", progress)
-	scripted.best.Failure.Short, scripted.best.Events = nil, 12
 	const outOfRange = "Panic: index out of range [3] with length 0"
 
 	for _, c := range []struct {
@@ -59,7 +61,7 @@ func TestFailuresAreSorted(t *testing.T) {
 		all: []*outcome{
 			timeout,
 			failed("TestLive", progress),
-			failed("TestSafe", violation("Order", 3)),
+			failed("TestSafe", violation("Order")),
 			failed("TestPanics", simtest.Failure{}, "Panic: boom", "at a.go:3, in F"),
 		},
 		want: "TestPanics|TestSafe|TestLive|TestTimeout",
@@ -68,37 +70,21 @@ func TestFailuresAreSorted(t *testing.T) {
 		all: []*outcome{
 			failed("TestLive", progress),
 			failed("TestPanics", simtest.Failure{}, outOfRange, "at a.go:3, in F"),
-			failed("TestSafe", violation("Order", 0)),
+			failed("TestSafe", violation("Order")),
 		},
 		want: "TestSafe|TestPanics|TestLive",
 	}, {
-		name: "the shortest run",
+		name: "the fewest events, within a rule and among rules",
 		all: []*outcome{
-			failed("TestNone", violation("A", 0)),
-			failed("TestLong", violation("B", 9)),
-			failed("TestShort", violation("C", 2)),
-		},
-		want: "TestShort|TestLong|TestNone",
-	}, {
-		name: "the shortest run of the same rule",
-		all: []*outcome{
-			failed("TestLong", violation("A", 9)),
-			failed("TestOther", violation("B", 4)),
-			failed("TestShort", violation("A", 2)),
+			after(900, "TestLong", violation("A")),
+			after(400, "TestOther", violation("B")),
+			after(200, "TestShort", violation("A")),
 		},
 		want: "TestShort TestLong|TestOther",
 	}, {
-		name: "a run of a few events before a short run that is long",
-		all:  []*outcome{endless, failed("TestNone", violation("Order", 0))},
-		want: "TestNone TestEndless",
-	}, {
-		name: "a stall after a few events before a short run with more lines",
-		all:  []*outcome{failed("TestSafe", violation("Order", 27)), scripted},
+		name: "a stall after a few events before a violation after many",
+		all:  []*outcome{failed("TestSafe", violation("Order")), after(12, "TestScripted", progress)},
 		want: "TestScripted|TestSafe",
-	}, {
-		name: "the earliest event",
-		all:  []*outcome{failed("TestLate", violation("Order", 0)), first},
-		want: "TestEarly TestLate",
 	}, {
 		name: "different assertions",
 		all: []*outcome{
@@ -163,7 +149,7 @@ func TestTooSlowForTheRaceDetector(t *testing.T) {
 	}, {
 		errs:   timeout,
 		word:   "FAIL",
-		reason: "Timeout: the test did not end within 2s of real time and was stopped\n      " + traffic + ".\n",
+		reason: "Timeout: the test did not end within 2s of real time and was stopped\n  • " + traffic + ".\n",
 	}, {
 		again:  true,
 		errs:   report(yourWrite, yourRead) + timeout,
@@ -175,9 +161,9 @@ func TestTooSlowForTheRaceDetector(t *testing.T) {
 		o := &outcome{job: j, Record: testrun.Record{Output: "=== RUN   TestA\n", Errors: c.errs, Exit: 2}}
 		o.decide()
 		var out strings.Builder
-		s := session{out: &out}
-		s.printResult(o, false)
-		s.printFailures([]*outcome{o})
+		s := session{out: &out, failures: new(failures)}
+		s.printFailed(o)
+		s.printEnd(s.lastScreen(screenOptions{}), func(session) {})
 		require.Regexp(t, "^"+c.word+"  TestA ", out.String())
 		require.Contains(t, out.String(), c.reason)
 		require.NotContains(t, out.String(), "fake.go:29", "this goroutine waits for messages")
@@ -185,17 +171,20 @@ func TestTooSlowForTheRaceDetector(t *testing.T) {
 	}
 }
 
-// The other tests with the same cause take one line.
-func TestFailuresAreSummarised(t *testing.T) {
+// Only one failure is explained, above the summary. The others are counted.
+func TestOneFailureIsExplained(t *testing.T) {
 	panicked := func(test string) *outcome {
 		return failed(test, simtest.Failure{}, "Panic: boom", "at a.go:3, in F")
 	}
+	other := failed("TestD", simtest.Failure{Cause: simtest.Violation, Rule: "Order"}, "Order violated")
+	all := []*outcome{other, panicked("TestA"), {passed: true}, panicked("TestB"), panicked("TestC")}
 	var out strings.Builder
-	all := []*outcome{panicked("TestA"), {passed: true}, panicked("TestB"), panicked("TestC")}
-	session{out: &out}.printFailures(all)
+	s := session{out: &out, failures: &failures{tests: all}}
+	s.printEnd(s.lastScreen(screenOptions{}), func(s session) { s.printf("the summary\n") })
+	require.Contains(t, out.String(), "Correct this first: TestA (2 more alike, 1 different)")
 	require.Equal(t, 1, strings.Count(out.String(), "Panic: boom"))
-	require.Contains(t, out.String(), "The same panic in 2 other tests. Correct this one first.\n")
-	require.Contains(t, out.String(), "test lab1-fake -run TestB")
+	require.NotContains(t, out.String(), "Order")
+	require.Regexp(t, `replay lab1-fake TestA\nthe summary\n\z`, out.String())
 }
 
 // A warning of lint is named as the cause of a failure if it can be.

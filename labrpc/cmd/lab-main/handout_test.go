@@ -2,6 +2,8 @@ package main
 
 import (
 	"os"
+	"regexp"
+	"strings"
 	"testing"
 	"testing/fstest"
 
@@ -32,4 +34,18 @@ func TestHandoutsOfOtherCheckouts(t *testing.T) {
 	h := readHandout(windows, "lab1-fake")
 	require.Equal(t, "handouts/lab1-fake.md", h.pageOf("1A", "Monotonic", `(handout "Clocks")`))
 	require.Empty(t, h.pageOf("1A", "Monotonic", ""))
+}
+
+// The failure in the page about tests is the real output that a script expects.
+func TestExampleInTheHandout(t *testing.T) {
+	script, err := os.ReadFile("testdata/scripts/variables.txtar")
+	require.NoError(t, err)
+	page, err := os.ReadFile("../../../handouts/testing.md")
+	require.NoError(t, err)
+	example := regexp.MustCompile("(?s)```\r?\n(── TEST .*?)```").FindSubmatch(page)
+	require.NotNil(t, example)
+	names := strings.NewReplacer("LAB", "lab0-count", "TEST", "TestAdds0A")
+	for line := range strings.Lines(names.Replace(string(example[1]))) {
+		require.Contains(t, string(script), strings.TrimSpace(line))
+	}
 }

@@ -45,12 +45,11 @@ func (l lab) deathMessage(dead *testrun.Death) message {
 
 // assertionMessage returns the message of a test that has printed some lines and failed.
 func assertionMessage(printed []string) message {
-	m := message{rule: simtest.Assertion, text: "the test failed"}
+	m := message{rule: simtest.Assertion, text: "the test failed", headline: "The test failed.", details: printed}
 	if len(printed) > 0 {
 		m.text = printed[0]
-		m.details = printed[1:]
+		m.headline = "The test failed. It printed:"
 	}
-	m.headline = m.text
 	return m
 }
 

@@ -40,18 +40,24 @@ func TestMessageOfEachCommand(t *testing.T) {
 		o.decide()
 		return o
 	}
+	end := func(s session, options screenOptions) { s.printEnd(s.lastScreen(options), func(session) {}) }
 	for command, print := range map[string]func(session){
-		"test": func(s session) { s.printFailures([]*outcome{died()}) },
+		"test": func(s session) {
+			s.printFailed(died())
+			end(s, screenOptions{})
+		},
 		"stress": func(s session) {
 			counts := newTally([]string{"TestA1A"})
-			first := died()
-			s.printFailure(first) // at once
-			counts.add(first)
+			counts.add(died())
 			counts.print(s, l)
 		},
-		"replay": func(s session) { s.printFailure(died()) },
+		"replay": func(s session) {
+			s.printFailed(died())
+			end(s, screenOptions{roomy: true, isReplay: true})
+		},
 		"explore": func(s session) {
-			s.printFinding(&finding{lab: l, test: "TestA1A", Response: testrun.Response{Crash: memory}})
+			s.failures.schedule = &finding{lab: l, test: "TestA1A", Response: testrun.Response{Crash: memory}}
+			end(s, screenOptions{})
 		},
 		"why": func(s session) {
 			program, err := why.NewProgram(source.New(map[string][]byte{"fake.go": []byte("package fake\n")}))
@@ -65,7 +71,7 @@ func TestMessageOfEachCommand(t *testing.T) {
 		},
 	} {
 		var out strings.Builder
-		print(session{out: &out, err: os.Stderr})
+		print(session{out: &out, err: os.Stderr, failures: new(failures)})
 		require.Contains(t, out.String(), message.Text, command)
 		require.Contains(t, out.String(), message.Why, command)
 		require.Contains(t, out.String(), "fake.go:14", command)

@@ -4,7 +4,6 @@ import (
 	"context"
 	"os"
 	"path/filepath"
-	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -171,11 +170,9 @@ func TestPanicWithoutRepetition(t *testing.T) {
 	a, err := p.Ask(simtest.Request{Seed: 1, Runs: 3})
 	require.NoError(t, err)
 	require.Contains(t, a.Crash, "the folder is empty")
-	printed := new(strings.Builder)
 	f := &finding{lab: lab{out: t.TempDir()}, test: p.Test, Response: shorten(p, a)}
 	require.NoError(t, f.complete(p))
-	session{out: printed}.printFinding(f)
-	require.Contains(t, printed.String(), "the folder is empty")
+	require.Contains(t, f.screen().Sentence, "the folder is empty")
 }
 
 // The process that shortens a schedule ends before the search continues.

@@ -23,7 +23,7 @@ func TestInterruptedStressSaysWhatIsKnown(t *testing.T) {
 	args := strings.Fields("stress lab1 -part 1D -runs 400 -jobs 1")
 	require.Equal(t, statusFailed, run(ctx, session{dir: root, out: out, err: out}, args))
 	require.Contains(t, out.String(), "interrupted")
-	require.Regexp(t, `TestSometimes1D: \d+ of \d\d+ runs failed\n    TotalOrder, `, out.String())
+	require.Regexp(t, `TestSometimes1D: \d+ of \d\d+ runs failed\n    TotalOrder in `, out.String())
 }
 
 // cancelling cancels a context when the first tenth of the runs is printed.

@@ -28,7 +28,7 @@ func paperOf(f *os.File) *wrapper {
 
 var (
 	// whole matches lines that are copied as a whole, such as commands, and progress bars.
-	whole = regexp.MustCompile(`go (run|tool) |\r`)
+	whole = regexp.MustCompile(`go (run|tool) |\r|^ *(reproduce|see|trace): `)
 	piece = regexp.MustCompile(`\n|(?:\x1b\[[0-9;]*m)+| +|[^ \n\x1b]+|\x1b`)
 )
 

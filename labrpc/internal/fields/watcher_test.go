@@ -1,7 +1,7 @@
 package fields
 
 import (
-	"regexp"
+	"fmt"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -9,8 +9,6 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-
-	"distlabs/labrpc/stack"
 )
 
 // A role cannot be printed, like a value whose String method takes a lock that is held.
@@ -53,14 +51,23 @@ func watch(t *testing.T) (*Watcher, *node) {
 	return w, n
 }
 
-var places = regexp.MustCompile(`(watcher_test\.go)?:\d+(, in [\w.]+)?`)
-
-// lines returns the changes for the screen, with "here" for each line of this file.
+// lines returns the last groups with the last change of each variable, and with "here" if the line is known.
 func lines(w *Watcher, most int) (all []string) {
-	for _, g := range Last(w.Groups(), most) {
-		all = append(all, places.ReplaceAllString(g.String(), "here"))
+	for _, g := range LastOfEach(w.Groups()) {
+		var texts []string
+		if g.Restart {
+			texts = append(texts, "after the restart")
+		}
+		for _, c := range g.Changes {
+			if c.Place.Line == 0 {
+				texts = append(texts, c.String())
+			} else {
+				texts = append(texts, c.String()+" (here)")
+			}
+		}
+		all = append(all, strings.Join(texts, ", "))
 	}
-	return all
+	return all[max(0, len(all)-most):]
 }
 
 func TestChanges(t *testing.T) {
@@ -106,23 +113,8 @@ func TestTheEndOfALongStringChanges(t *testing.T) {
 	require.Equal(t, []string{"name changed (here)"}, lines(w, 1))
 }
 
-// A counter of ticks must not push the other changes from the screen.
-func TestRepeatedChangesCountTwice(t *testing.T) {
-	w, n := watch(t)
-	n.role = 1
-	Wrote(n, "role", true, 0, 0)
-	w.Look()
-	for range 100 {
-		n.votes++
-		Wrote(n, "votes", true, 0, 0)
-		w.Look()
-	}
-	require.Equal(t, []string{"role 0 → 1 (here)", "votes 98 → 99 (here)", "votes 99 → 100 (here)"}, lines(w, 8))
-	require.Equal(t, []string{"votes 99 → 100 (here)"}, lines(w, 1))
-}
-
-// During a long wait, each line counts once, also if it changes other elements or runs together with other lines.
-func TestFinalChanges(t *testing.T) {
+// During a long wait, each variable counts once, also if other elements or other variables change with it.
+func TestLastChangeOfEachVariable(t *testing.T) {
 	w, n := watch(t)
 	for i := range 100 {
 		if i == 0 {
@@ -133,25 +125,19 @@ func TestFinalChanges(t *testing.T) {
 		Wrote(n, "next[]", true, 0, 0)
 		w.Look()
 	}
-	final := Final(w.Groups(), 8)
-	require.Len(t, final, 2)
-	require.Equal(t, "role 0 → 1 (here)", places.ReplaceAllString(final[0].String(), "here"))
-	require.Equal(t, "next[0] 33 → 34 (here)", places.ReplaceAllString(final[1].String(), "here"))
+	require.Equal(t, []string{"role 0 → 1 (here)", "next[0] 33 → 34 (here)"}, lines(w, 8))
 }
 
-func TestALineHasItsFunction(t *testing.T) {
-	at := func(file, function string, line int) stack.Frame {
-		return stack.Frame{Func: "distlabs/lab4-raft." + function, File: "/course/" + file, Line: line}
+func TestRequestsHaveTheirLines(t *testing.T) {
+	w, _ := watch(t)
+	Sent(1, 0, "Node.Once")
+	for range mostRequests {
+		Sent(0, 1, "Node.Often")
 	}
-	g := Group{Changes: []Change{
-		{Field: "a", New: "1", Place: at("raft.go", "Make", 5)},
-		{Field: "deadline", New: "0.420s", IsTime: true, Place: at("timer.go", "reset", 3)},
-		{Field: "b", New: "1", Place: at("raft.go", "Make", 6)},
-		{Field: "c", New: "1", Place: at("raft.go", "load", 20)},
-		{Field: "d", New: "1", Place: at("log.go", "add", 7)},
-	}}
-	const want = "a = 1 (raft.go:5, in Make), b = 1 (:6), c = 1 (:20, in load), d = 1 (log.go:7, in add), 1 more"
-	require.Equal(t, want, g.String())
+	all := w.Requests()
+	require.Less(t, len(all), mostRequests)
+	require.Equal(t, "Node.Once", all[0].Method, "a silent node keeps its last request")
+	require.Contains(t, fmt.Sprint(all[0].Places), "in TestRequestsHaveTheirLines")
 }
 
 // A struct may be served and also be a field of another one. It may be served later than the other one.

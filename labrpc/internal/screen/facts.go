@@ -52,10 +52,6 @@ type Row struct {
 
 func (r *Row) isStep() bool { return r.Node == "" }
 
-func (f Facts) hasSteps() bool {
-	return slices.ContainsFunc(f.Rows, func(r Row) bool { return r.isStep() })
-}
-
 // Step returns the row for a step of a story.
 func Step(s explore.StoryStep) Row {
 	s.ReplyPlace = "" // the acts have the places
@@ -86,7 +82,7 @@ func (r *Row) Sentence() string {
 
 // Lines returns the facts as text, for a page that shows the sentence and the code in its own way.
 func (f Facts) Lines() []string {
-	s := Screen{Facts: f, Width: Widest}
+	s := Screen{Facts: f, Width: Widest, Roomy: true}
 	lines := s.quoted(s.quotes(), roomyLayout.quotes)
 	if history := s.history(roomyHeight / 2); history != nil {
 		lines = slices.Concat(lines, []string{"  " + f.Heading}, history)

@@ -17,6 +17,8 @@ const (
 	narrowestText = 36
 
 	firstSteps  = 3 // the last steps of a run, which come before all acts
+	firstActs   = 2 // acts that get a second row before further acts are shown
+	mostActs    = 8 // a longer table hides its last rows
 	mostActRows = 3
 )
 
@@ -32,24 +34,9 @@ type table struct {
 // history returns as much of the history as fits into a number of rows.
 func (s Screen) history(room int) (lines []string) {
 	rows := s.Facts.Rows
-	heights := make([]int, len(rows)) // 0 for a row that is left out
-	var chosen []*Row
-	stepsEnded := false // the steps that are shown must follow each other
-	for _, i := range s.Facts.byImportance() {
-		height := 1
-		if rows[i].isStep() {
-			height = len(s.step(&rows[i]))
-			stepsEnded = stepsEnded || height > room
-		}
-		if height <= room && !(rows[i].isStep() && stepsEnded) {
-			heights[i] = height
-			room -= height
-			chosen = append(chosen, &rows[i])
-		}
-	}
-	t := s.tableOf(chosen)
-	t.growActs(heights, room)
-	t.shrink(heights)
+	heights, spare := s.choose(room)
+	t := s.tableOf(func(i int) bool { return heights[i] > 0 })
+	t.fit(heights, spare)
 	for i := range rows {
 		switch r := &rows[i]; {
 		case heights[i] == 0:
@@ -60,6 +47,48 @@ func (s Screen) history(room int) (lines []string) {
 		}
 	}
 	return lines
+}
+
+// choose divides a number of rows among the entries of the history. The height of an entry that is left out is 0.
+func (s Screen) choose(room int) (heights []int, spare int) {
+	heights = make([]int, len(s.Facts.Rows))
+	widest := s.tableOf(func(int) bool { return true })
+	acts := 0
+	addAct := func(i int) {
+		most := 1
+		if acts < firstActs {
+			most = 2
+		}
+		if acts < mostActs || s.Roomy {
+			heights[i] = min(room, len(widest.texts(&s.Facts.Rows[i], most)))
+			room -= heights[i]
+			acts++
+		}
+	}
+	first := len(heights) // the first step that is shown; the later ones are shown too
+	if !slices.ContainsFunc(s.Facts.Rows, func(r Row) bool { return r.isStep() }) {
+		first = 0
+	}
+	var early []int // acts whose steps are not shown yet
+	stepsEnded := false
+	for _, i := range s.Facts.byImportance() {
+		if r := &s.Facts.Rows[i]; !r.isStep() {
+			early = append(early, i)
+		} else if height := len(s.step(r)); height > room || stepsEnded {
+			stepsEnded = true
+		} else {
+			heights[i] = height
+			room -= height
+			first = i
+		}
+		for _, act := range early {
+			if act >= first {
+				addAct(act)
+			}
+		}
+		early = slices.DeleteFunc(early, func(act int) bool { return act >= first })
+	}
+	return heights, room
 }
 
 // byImportance returns the indexes of the rows in the order in which they get room. After the last few steps, acts and
@@ -113,13 +142,15 @@ func (s Screen) step(r *Row) []string {
 func timeOf(r *Row) string { return fmt.Sprintf("%*s  ", timeColumn-2, trace.Seconds(r.At)) }
 
 // tableOf returns the table for some rows. Their texts get the width that the other columns leave.
-func (s Screen) tableOf(rows []*Row) (t table) {
+func (s Screen) tableOf(isShown func(row int) bool) (t table) {
 	for _, withFiles := range []bool{true, false} {
 		t = table{Screen: s, withFiles: withFiles}
 		place := 0
-		for _, r := range rows {
-			t.node = max(t.node, length(r.Node))
-			place = max(place, length(t.place(r)))
+		for i := range s.Facts.Rows {
+			if r := &s.Facts.Rows[i]; isShown(i) {
+				t.node = max(t.node, length(r.Node))
+				place = max(place, length(t.place(r)))
+			}
 		}
 		if t.text = s.Width - t.indent() - 2 - place; t.text >= narrowestText {
 			break
@@ -143,28 +174,21 @@ func (t table) place(r *Row) string {
 	return fmt.Sprintf("%s:%d", FunctionOf(r.Place), r.Place.Line)
 }
 
-// growActs gives spare rows to the acts whose texts do not fit into one, the most important first.
-func (t table) growActs(heights []int, spare int) {
+// fit gives spare rows to the acts whose texts need them, the most important first. It pads the texts only to the
+// longest one, so that the places stand next to them.
+func (t *table) fit(heights []int, spare int) {
 	for _, i := range t.Facts.byImportance() {
-		if r := &t.Facts.Rows[i]; heights[i] > 0 && !r.isStep() {
-			more := min(spare, len(t.texts(r, mostActRows))-1)
-			heights[i] += more
-			spare -= more
+		r := &t.Facts.Rows[i]
+		if heights[i] == 0 || r.isStep() {
+			continue
+		}
+		texts := t.texts(r, min(mostActRows, heights[i]+spare))
+		spare -= len(texts) - heights[i]
+		heights[i] = len(texts)
+		for _, text := range texts {
+			t.padded = max(t.padded, length(text))
 		}
 	}
-}
-
-// shrink narrows the column of texts to the longest one, so that the places stand next to them.
-func (t *table) shrink(heights []int) {
-	longest := 0
-	for i, height := range heights {
-		if r := &t.Facts.Rows[i]; height > 0 && !r.isStep() {
-			for _, text := range t.texts(r, height) {
-				longest = max(longest, length(text))
-			}
-		}
-	}
-	t.padded = longest
 }
 
 // texts joins the texts of an act in at most a number of rows.

@@ -1,0 +1,225 @@
+package screen
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"distlabs/labrpc/internal/fields"
+	"distlabs/labrpc/source"
+	"distlabs/labrpc/stack"
+)
+
+const node = `package toy
+
+const (
+	follower = iota
+	leader
+)
+
+const limit = 1
+
+type Node struct {
+	role, count int
+	log         []int
+	work, done  chan int
+}
+
+func (n *Node) lead() {
+	n.role = leader
+	n.count = limit
+	n.log = nil
+}
+
+func (n *Node) wait() int {
+	select {
+	case <-n.work:
+	case <-n.done:
+	}
+	return n.log[0]
+}
+
+func (n *Node) Leave() bool {
+	// Your code here (1A, 1B).
+	return false
+}
+
+func (n *Node) Count() int {
+	// Your code here (1A).
+	return n.count
+}
+
+func (n *Node) Kill() {
+	// Your code here (1A).
+}
+`
+
+var toyCode = sync.OnceValue(func() Code {
+	below := "package below\n" + strings.Repeat("\n", 15) + "func start() { panic(0) }\n"
+	return Code{Lab: "lab1-toy", Packages: map[string]*source.Package{
+		"lab1-toy":   source.New(map[string][]byte{"node.go": []byte(node)}),
+		"lab0-below": source.New(map[string][]byte{"node.go": []byte(below)}),
+	}}
+})
+
+func at(function string, line int) stack.Frame {
+	return stack.Frame{Func: "distlabs/lab1-toy.(*Node)." + function, File: "/course/lab1-toy/node.go", Line: line}
+}
+
+// leads is an act with a change of an enumeration, of a number, and of a length.
+var leads = Row{At: time.Second, Node: "node 0", Place: at("lead", 17), Changes: []fields.Change{
+	{Field: "role", Old: "0", New: "1", Place: at("lead", 17)},
+	{Field: "count", Old: "0", New: "1", Place: at("lead", 18)},
+	{Field: "log", Old: "1", New: "0", IsLength: true, Place: at("lead", 19)},
+}}
+
+func TestStall(t *testing.T) {
+	s := Screen{
+		Heading:  "TestWorks1A",
+		Sentence: "Progress violated at 5.000s: node 0 has not worked",
+		Details:  []string{"node 1 sent it work at 2.000s"},
+		Facts: Facts{
+			Quotes:   []Quote{{Place: at("wait.func1", 23), Caption: "node 0 still waits here"}},
+			Evidence: &Quote{Place: at("lead", 17)},
+			Heading:  "The last changes:",
+			Rows:     []Row{leads, {At: 2 * time.Second, Node: "node 1", Text: "prints: \x1b[2Jbye", Rank: 1}},
+		},
+		Code:    toyCode(),
+		Part:    "1A",
+		Rule:    "A node works.",
+		Handout: "See lab1.md",
+		Pages:   []string{"trace.html", "other.html"},
+		Command: "lab replay",
+		Width:   80,
+	}
+	const want = `
+── TestWorks1A ────────────────────────────────────────────────────────────────
+Progress violated at 5.000s: node 0 has not worked
+  • node 1 sent it work at 2.000s
+
+  Not written yet: Node.Leave (node.go:30)
+
+  node.go:23, in Node.wait: node 0 still waits here
+     23 │ select {
+     24 │ case <-n.work:
+     25 │ case <-n.done:
+
+  The last changes:
+    1.000s  · node 0  role follower → leader, count 0 → 1  lead, node.go:17
+                      len(log) 1 → 0
+    2.000s  · node 1  prints: �[2Jbye
+
+Rule:  A node works. See lab1.md
+Page:  trace.html
+More:  lab replay
+`
+	require.Equal(t, want, s.String())
+
+	s.Colour = true
+	require.Equal(t, want, escape.ReplaceAllString(s.String(), ""))
+	require.NotEqual(t, want, s.String())
+
+	require.Equal(t, []string{
+		"node.go:23, in Node.wait: node 0 still waits here",
+		"The last changes:",
+		"  1.000s  · node 0  role 0 → 1, count 0 → 1, len(log) 1 → 0  lead, node.go:17",
+		"  2.000s  · node 1  prints: �[2Jbye",
+	}, s.Facts.Lines())
+}
+
+func TestPanicQuotesTheLastChange(t *testing.T) {
+	s := Screen{
+		Sentence: "BodyPanic at 1.000s: node.go:27, in (*Node).wait panicked",
+		Facts:    Facts{Heading: "The last changes:", Rows: []Row{leads}, HasPanicked: true},
+		Code:     toyCode(),
+		Width:    Widest,
+	}
+	require.Contains(t, s.String(), `
+  node.go:27, in Node.wait
+     27 │ return n.log[0]
+  node.go:19, in Node.lead: last change at node 0: len(log) 1 → 0
+     19 │ n.log = nil
+`)
+	require.NotContains(t, s.String(), s.Facts.Heading, "the sentence names the line")
+}
+
+// A line of another file with the same name must not be quoted.
+func TestNamedLines(t *testing.T) {
+	for text, want := range map[string][]string{
+		"at node.go:17, in (*Node).lead":    {"lab1-toy/node.go"},
+		"at node.go:17, in start":           {"lab0-below/node.go"},
+		`at lab0-below\node.go:17`:          {"lab0-below/node.go"},
+		"at node.go:27":                     {"lab1-toy/node.go"},
+		"at node.go:17":                     nil,
+		"at labrpc/node.go:27":              nil,
+		"at node.go:999 and node_test.go:3": nil,
+	} {
+		var files []string
+		for _, q := range toyCode().named(text) {
+			files = append(files, q.Place.File)
+		}
+		require.Equal(t, want, files, text)
+	}
+}
+
+// crowded returns a screen with a number of details and much of everything else. Each text has a number of words.
+func crowded(details, words int) Screen {
+	text := strings.Repeat("word ", words)
+	s := Screen{
+		Heading:  text,
+		Sentence: text,
+		Details:  slices.Repeat([]string{text}, details),
+		Code:     toyCode(),
+		Part:     "1A",
+		Rule:     strings.Repeat("A rule has several sentences. ", 20),
+		Handout:  "See lab1.md",
+		Pages:    []string{"trace.html"},
+		Command:  "lab replay",
+		Below:    2,
+		Facts:    Facts{Heading: "The end of the run:"},
+	}
+	for i := range 40 {
+		s.Facts.Quotes = append(s.Facts.Quotes, Quote{Place: at("lead", 17+i%3), Caption: text})
+		s.Facts.Rows = append(s.Facts.Rows, Row{Text: fmt.Sprintf("step %d; %s", i, text)}, leads)
+	}
+	return s
+}
+
+func TestScreensFit(t *testing.T) {
+	for _, width := range []int{60, 80, Widest} {
+		for _, c := range []struct {
+			details, words int
+			isOnlyRecord   bool
+			height         int
+		}{
+			{details: 3, words: 5, height: usualHeight},
+			{details: 50, words: 5, height: largestHeight},
+			{details: 3, words: 5, isOnlyRecord: true, height: largestHeight},
+			{details: 50, words: 100, height: largestHeight},
+			{details: 50, words: 100, isOnlyRecord: true, height: largestHeight},
+		} {
+			s := crowded(c.details, c.words)
+			s.Width = width
+			s.Facts.IsOnlyRecord = c.isOnlyRecord
+			rows := s.fitted()
+			require.LessOrEqual(t, len(rows)+s.Below, c.height, "%d columns, %+v:%s", width, c, s)
+			for _, row := range rows {
+				require.LessOrEqual(t, length(row), width, row)
+			}
+			require.Contains(t, s.String(), "step 39", "the last step")
+			require.Contains(t, s.String(), "lab1.md")
+		}
+	}
+}
+
+func TestStepsFollowEachOther(t *testing.T) {
+	s := Screen{Width: Widest}
+	s.Facts.Rows = []Row{{Text: "first"}, {Text: strings.Repeat("long ", 30)}, {Text: "last"}}
+	require.Equal(t, []string{"    0.000s  last"}, s.history(2))
+	require.Len(t, s.history(4), 4)
+}
