@@ -26,13 +26,17 @@ func (w *SearchWorld) must(query string, of func(labrpc.NodeID) bool) (hits []ch
 // returns the reason. For a hit that must not occur, tooMany returns the violation, or nil if the hit may occur.
 func (w *SearchWorld) checkHits(asker labrpc.NodeID, query string, hits, must []chordapi.Hit,
 	why func(owner labrpc.NodeID) peertest.Reason, tooMany func(hit chordapi.Hit) *trace.RuleError) {
+	fail := func(b *trace.RuleError, owner labrpc.NodeID) {
+		b.Nodes = slices.Compact([]int{int(asker), int(owner)})
+		w.Fail(b)
+	}
 	seen := make(map[string]bool)
 	for _, hit := range hits {
 		w.checkHit(hit, query)
 		key := fmt.Sprint(hit.Owner, hit.File.Name)
 		if seen[key] {
-			w.Failf(AnswersAreTrue, "the search of node %d for %q returned %q of node %d twice",
-				asker, query, hit.File.Name, hit.Owner)
+			fail(Rules.Broken(AnswersAreTrue, "the search of node %d for %q returned %q of node %d twice",
+				asker, query, hit.File.Name, hit.Owner), hit.Owner)
 		}
 		seen[key] = true
 		if hit.Owner != asker && !slices.Contains(must, hit) {
@@ -43,8 +47,8 @@ func (w *SearchWorld) checkHits(asker labrpc.NodeID, query string, hits, must []
 	}
 	for _, hit := range must {
 		if hit.Owner != asker && !slices.Contains(hits, hit) {
-			w.Failf(AnswerIsComplete, "the search of node %d for %q found %s; %q of node %d is missing%s",
-				asker, query, listHits(hits), hit.File.Name, hit.Owner, why(hit.Owner))
+			fail(Rules.Broken(AnswerIsComplete, "the search of node %d for %q found %s; %q of node %d is missing%s",
+				asker, query, listHits(hits), hit.File.Name, hit.Owner, why(hit.Owner)), hit.Owner)
 		}
 	}
 }

@@ -37,31 +37,38 @@ func (a act) line(step time.Duration) string {
 	return "· " + a.Sentence()
 }
 
+// repeats reports whether an act is the same request or reply from the same line as the act of another node.
+func (a act) repeats(other act) bool {
+	return a.Changes == nil && a.Place.Line != 0 && a.Place.Position() == other.Place.Position() && a.Text == other.Text
+}
+
 // acts returns the acts that the failure of a watched run shows, ranked, and in the order of the run.
 //
-// The latest acts of the first node rank highest, but each other node gets one early place, so that a busy node does
-// not hide the one that it waits for.
+// The nodes take turns with their latest acts, so that a busy node does not hide the one that it waits for. The first
+// node gets two places in each turn.
 func (r *run) acts() []act {
 	if r.fields.Load() == nil || r.failure == nil {
 		return nil
 	}
 	var byNode [][]act
 	for _, node := range r.shownNodes() {
-		if acts := r.actsOf(node, r.shownUntil()); acts != nil {
+		acts := slices.DeleteFunc(r.actsOf(node, r.shownUntil()), func(a act) bool {
+			return slices.ContainsFunc(slices.Concat(byNode...), a.repeats)
+		})
+		if len(acts) > 0 {
 			byNode = append(byNode, acts)
 		}
 	}
-	const ownFirst = 2 // the acts of the first node that come before those of all others
-	var early, late []act
-	for i, acts := range byNode {
-		n := 1
-		if i == 0 {
-			n = min(ownFirst, len(acts))
+	var all []act
+	for turn := range mostActs {
+		for i, acts := range byNode {
+			share := 1
+			if i == 0 {
+				share = 2
+			}
+			all = append(all, acts[min(turn*share, len(acts)):min((turn+1)*share, len(acts))]...)
 		}
-		early = append(early, acts[:n]...)
-		late = append(late, acts[n:]...)
 	}
-	all := append(early, late...)
 	all = all[:min(len(all), mostActs)]
 	for i := range all {
 		all[i].Rank = i

@@ -61,7 +61,7 @@ func (o *outcome) addShortRun(facts *screen.Facts) bool {
 	if end := a.Failure; end.Rule != f.Rule {
 		short.Rows = append(short.Rows, screen.Row{At: end.At, Text: "it fails with " + end.Rule + ": " + end.Text})
 	} else if end.Text != f.Text {
-		short.Rows = append(short.Rows, screen.Row{At: end.At, Text: "it fails: " + end.Text})
+		short.Rows = append(short.Rows, screen.Row{At: end.At, Text: "it fails: " + end.Text, IsBrief: true})
 	}
 	facts.Heading = short.Heading
 	facts.Rows = short.Rows

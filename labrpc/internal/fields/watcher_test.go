@@ -189,3 +189,19 @@ func TestOtherLabsAreNotWatched(t *testing.T) {
 	require.Empty(t, w.Groups())
 	require.Empty(t, w.Replies())
 }
+
+// A node may have several clients. The last change of a variable must not be that of a client which is no longer used.
+func TestSeveralReceiversOfOneType(t *testing.T) {
+	type client struct{ serial int }
+	w, _ := watch(t)
+	for i := range 2 * mostAlike {
+		c := new(client)
+		for _, serial := range []int{1, 100 + i} {
+			c.serial = serial
+			Wrote(c, "serial", true, 0, 0)
+			w.Look()
+		}
+	}
+	require.Equal(t, []string{fmt.Sprintf("serial 1 → %d (here)", 99+2*mostAlike)}, lines(w, 8))
+	require.Len(t, w.objects, 1+mostAlike)
+}

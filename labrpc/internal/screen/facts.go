@@ -43,6 +43,8 @@ type Row struct {
 	At   time.Duration `json:"at_ns"`
 	Text string        `json:"text,omitempty"` // in an act, it comes before Changes
 
+	IsBrief bool `json:"brief,omitempty"` // the step nearly repeats the sentence, and gets only one row
+
 	// These fields are zero in a step.
 	Node    string          `json:"node,omitempty"`
 	Changes []fields.Change `json:"changes,omitempty"`

@@ -124,6 +124,8 @@ func (s Screen) step(r *Row) []string {
 	most := 2
 	if s.Roomy {
 		most = 4
+	} else if r.IsBrief {
+		most = 1
 	}
 	if r.At == NoTime {
 		return s.wrap("    ", "    ", r.Text, most)

@@ -93,6 +93,11 @@ var (
 	literal = regexp.MustCompile(`(?:\.(?:func|gowrap|deferwrap)?\d+|-range\d+)+$`)
 )
 
+var longNumber = regexp.MustCompile(`(^|[^\d.])\d{9,}(\d{4})`)
+
+// shortNumbers keeps only the last digits of long numbers, which are usually random identifiers: "…6591".
+func shortNumbers(text string) string { return longNumber.ReplaceAllString(text, "$1…$2") }
+
 // plain turns "(*Raft).ticker.func1" into "Raft.ticker". It replaces control characters, because the student's code has
 // produced some of the text.
 func plain(text string) string {
