@@ -72,7 +72,7 @@ func LastOfEach(groups []Group) (last []Group) {
 
 // IsVisible reports whether the group has a change that the screen may show.
 func (g Group) IsVisible() bool {
-	return !g.First && slices.ContainsFunc(g.Changes, func(c Change) bool { return !c.IsTrivial })
+	return !g.First && !g.Replaced && slices.ContainsFunc(g.Changes, func(c Change) bool { return !c.IsTrivial })
 }
 
 // merged returns the changes with one for all elements that a line has changed in the same way.

@@ -160,6 +160,7 @@ func TestRestartShowsWhatWasLost(t *testing.T) {
 	n.votes = 2
 	Wrote(n, "votes", true, 0, 0)
 	w.Look()
+	w.objects[0].alive = func() bool { return false }
 	Add(0, &node{next: n.next, seen: n.seen}, func() bool { return true })
 	w.Look()
 	require.Equal(t, []string{"after the restart, votes 2 → 0, self present → nil"}, lines(w, 1))
@@ -204,4 +205,19 @@ func TestSeveralReceiversOfOneType(t *testing.T) {
 	}
 	require.Equal(t, []string{fmt.Sprintf("serial 1 → %d (here)", 99+2*mostAlike)}, lines(w, 8))
 	require.Len(t, w.objects, 1+mostAlike)
+}
+
+// A test may try a struct, and then give the node a new one.
+func TestAReplacedStructIsNotShown(t *testing.T) {
+	w, tried := watch(t)
+	tried.votes = 2
+	Wrote(tried, "votes", true, 0, 0)
+	w.Look()
+	n := new(node)
+	Add(0, n, func() bool { return true })
+	w.Look()
+	n.role = 1
+	Wrote(n, "role", true, 0, 0)
+	w.Look()
+	require.Equal(t, []string{"role 0 → 1 (here)"}, lines(w, 8))
 }

@@ -223,3 +223,14 @@ func TestStepsFollowEachOther(t *testing.T) {
 	require.Equal(t, []string{"    0.000s  last"}, s.history(2))
 	require.Len(t, s.history(4), 4)
 }
+
+func TestFunctionOf(t *testing.T) {
+	for name, want := range map[string]string{
+		"(*Node).run.func1.2":      "run",
+		"Node.run.gowrap1":         "run",
+		"each[...].func1":          "each",
+		"(*queue[...]).put-range1": "put",
+	} {
+		require.Equal(t, want, FunctionOf(stack.Frame{Func: "distlabs/lab1-toy." + name}))
+	}
+}
