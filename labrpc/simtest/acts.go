@@ -87,7 +87,8 @@ func earlierFirst(a, b act) int {
 func (r *run) actsOf(node int, until time.Duration) []act {
 	printed := r.printedBy(node, until)
 	last := min(1, len(printed))
-	all := slices.Concat(r.lastChangesOf(node, until), r.lastRequestOf(node, until), r.lastReplyOf(node, until), printed[:last])
+	messages := slices.Concat(r.lastRequestOf(node, until), r.lastReplyOf(node, until))
+	all := slices.Concat(r.lastChangesOf(node, until), messages, printed[:last])
 	slices.SortStableFunc(all, earlierFirst)
 	slices.Reverse(all)
 	all = append(all, printed[last:]...)

@@ -1,13 +1,16 @@
 package repotest
 
 import (
+	"os"
 	"os/exec"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/grader/trial/trialtest"
 	"distlabs/labrpc/course"
 )
 
@@ -44,9 +47,24 @@ func TestMakeWorksInEachLab(t *testing.T) {
 			args := []string{"--dry-run", "--no-print-directory", target, "PART=1C", "TEST=TestX1C", "SEED=7"}
 			atTop := output(t, "make", append(args, "LAB="+lab)...)
 			inLab := output(t, "make", append(args, "-C", lab)...)
-			command := atTop[strings.LastIndex(atTop, "go run"):]
-			require.Contains(t, command, "lab "+target+" "+lab)
+			_, arguments, _ := strings.Cut(atTop, "go tool lab ")
+			require.Contains(t, arguments, target+" "+lab)
+			command := "go -C .. tool lab " + arguments
 			require.True(t, strings.HasSuffix(inLab, command), "make %s in %s runs:\n%s", target, lab, inLab)
 		}
 	}
+}
+
+// A student's go.mod may be from a release without the line for "go tool lab".
+func TestMakeWorksWithAnEarlierGoMod(t *testing.T) {
+	enterRepository(t)
+	if _, err := exec.LookPath("make"); err != nil {
+		t.Skip("make is not installed")
+	}
+	t.Setenv("MAKEFLAGS", "") // of the make that runs this test
+	dir := t.TempDir()
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "Makefile"), []byte(trialtest.ReadText(t, "Makefile")), 0o666))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "go.mod"), []byte("module distlabs\n"), 0o666))
+	commands := output(t, "make", "--dry-run", "-C", dir, "test", "LAB=lab1-clocks")
+	require.Contains(t, commands, "go run ./labrpc/cmd/lab test lab1-clocks")
 }

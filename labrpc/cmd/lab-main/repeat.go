@@ -46,7 +46,8 @@ func (j job) repeat(ctx context.Context, seen *testrun.Record, seeds []uint64) (
 	j.seed = &suspects[0]
 	o, err := j.asSeen(seen)
 	if o != nil && tally.Runs > 0 {
-		const text = "The same seed did not fail again: the test %s. The mistake probably depends on the order of goroutines."
+		const text = "The same seed did not fail again: the test %s. " +
+			"The mistake probably depends on the order of goroutines."
 		o.remarks = append(o.remarks, fmt.Sprintf(text, tally))
 	}
 	return o, err
