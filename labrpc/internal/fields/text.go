@@ -42,6 +42,8 @@ func (c Change) String() string {
 	return fmt.Sprintf("%s %s → %s", c.Field, c.Old, cmp.Or(c.New, "none"))
 }
 
+func (c Change) isRemoval() bool { return c.New == "" }
+
 // Variable returns the field without its indexes: "next[]".
 func (c Change) Variable() string { return withoutIndexes(c.Field) }
 
@@ -49,18 +51,24 @@ func (c Change) Variable() string { return withoutIndexes(c.Field) }
 func (c Change) LastName() string { return lastName(index.ReplaceAllString(c.Field, "")) }
 
 // LastOfEach returns the groups of one node with only the last change of each variable. If a group has changed several
-// elements of a variable, it keeps them all. The selection does not depend on the names of fields.
+// elements of a variable, it keeps them all. The removal of an element does not hide the change before it, because an
+// operation that ends would otherwise erase what it has done. The selection does not depend on the names of fields.
 func LastOfEach(groups []Group) (last []Group) {
-	seen := make(map[string]bool)
+	changed := make(map[string]bool)
+	removed := make(map[string]bool)
 	for _, g := range slices.Backward(groups) {
 		if !g.IsVisible() {
 			continue
 		}
 		g.Changes = slices.DeleteFunc(slices.Clone(g.Changes), func(c Change) bool {
-			return c.IsTrivial || seen[c.Variable()]
+			return c.IsTrivial || changed[c.Variable()] || c.isRemoval() && removed[c.Variable()]
 		})
 		for _, c := range g.Changes {
-			seen[c.Variable()] = true
+			if c.isRemoval() {
+				removed[c.Variable()] = true
+			} else {
+				changed[c.Variable()] = true
+			}
 		}
 		if g.Changes = g.merged(); g.Changes != nil {
 			last = append(last, g)

@@ -221,3 +221,16 @@ func TestAReplacedStructIsNotShown(t *testing.T) {
 	w.Look()
 	require.Equal(t, []string{"role 0 → 1 (here)"}, lines(w, 8))
 }
+
+func TestARemovalHidesNoChange(t *testing.T) {
+	w, n := watch(t)
+	for _, key := range []string{"a", "b"} {
+		n.seen[key] = true
+		Wrote(n, "seen[]", true, 0, 0)
+		w.Look()
+		delete(n.seen, key)
+		Wrote(n, "seen[]", true, 0, 0)
+		w.Look()
+	}
+	require.Equal(t, []string{`seen["b"] = true (here)`, `seen["b"] true → none (here)`}, lines(w, 8))
+}
