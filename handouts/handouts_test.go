@@ -277,7 +277,7 @@ func TestNamedTestsExist(t *testing.T) {
 }
 
 var (
-	command    = regexp.MustCompile("go run \\./labrpc/cmd/lab ([^`\n]+)")
+	command    = regexp.MustCompile("go tool lab ([^`\n]+)")
 	makeTarget = regexp.MustCompile("`make ([a-z]+) LAB=")
 )
 

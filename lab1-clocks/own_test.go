@@ -13,7 +13,7 @@ import (
 // Copy an example, and change its name, its steps and the network. The name must begin
 // with TestOwn and end with the part. This command runs your tests with 200 seeds:
 //
-//	go run ./labrpc/cmd/lab stress lab1-clocks -run TestOwn -runs 200
+//	go tool lab stress lab1-clocks -run TestOwn -runs 200
 
 // A client with a slow clock synchronises over a network that loses messages.
 func TestOwnSlowReplies1A(t *testing.T) {

@@ -11,7 +11,7 @@ import (
 // Copy an example, and change its name, its steps and the network. The name must begin
 // with TestOwn and end with the part. This command runs your tests with 200 seeds:
 //
-//	go run ./labrpc/cmd/lab stress lab2-election -run TestOwn -runs 200
+//	go tool lab stress lab2-election -run TestOwn -runs 200
 
 // Three clients use the lock on a network that loses and duplicates messages.
 func TestOwnSlowNetwork2A(t *testing.T) {

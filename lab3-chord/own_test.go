@@ -14,7 +14,7 @@ import (
 // Copy an example, and change its name, its steps and the network. The name must begin
 // with TestOwn and end with the part. This command runs your tests with 200 seeds:
 //
-//	go run ./labrpc/cmd/lab stress lab3-chord -run TestOwn -runs 200
+//	go tool lab stress lab3-chord -run TestOwn -runs 200
 
 // Five servents form a circle, and two of them share a file. Messages overtake each other,
 // and some arrive twice.

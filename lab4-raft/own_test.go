@@ -12,7 +12,7 @@ import (
 // Copy an example, and change its name, its steps and the network. The name must begin
 // with TestOwn and end with the part. This command runs your tests with 200 seeds:
 //
-//	go run ./labrpc/cmd/lab stress lab4-raft -run TestOwn -runs 200
+//	go tool lab stress lab4-raft -run TestOwn -runs 200
 
 // The leader fails on a bad network. When the network is good again, the others
 // elect a leader, and the old one returns.

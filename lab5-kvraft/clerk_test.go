@@ -19,7 +19,7 @@ func TestClerkReturnsWhatItWasTold5A(t *testing.T) {
 		ck := p.Clerk()
 		expect := func(what string, got, want kvapi.Result) {
 			if got != want {
-				p.Failf(kvtest.AsksUntilAnswered, "%s of a clerk returned %+v; expected %+v, as in the reply",
+				p.Failf(kvtest.AsksUntilAnswered, "%s of a clerk returned %+v; expected %+v after the calls before it",
 					what, got, want)
 			}
 		}

@@ -11,7 +11,7 @@ import (
 // Copy the example, change its name, and change the network, the load or the faults. The name
 // must begin with TestOwn and end with the part. This command runs the tests with 200 seeds:
 //
-//	go run ./labrpc/cmd/lab stress lab5-kvraft -run TestOwn -runs 200
+//	go tool lab stress lab5-kvraft -run TestOwn -runs 200
 
 // The leader crashes while the network loses and duplicates messages.
 func TestOwnLeaderCrashes5A(t *testing.T) {

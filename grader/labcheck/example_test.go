@@ -22,7 +22,7 @@ var update = flag.Bool("update", false, "write the pictures of the lessons and t
 
 var exampleOfAFailure = regexp.MustCompile("(?s)```\n(FAIL  TestSecondClientWaits2A .*?)```")
 
-// The README and the page about tests show how a mutant of lab 2 fails, and the diagram of this run.
+// The README shows how a mutant of lab 2 fails, and the page about tests shows the diagram of this run.
 // With -update, a browser draws the diagram anew.
 func TestExampleOfAFailure(t *testing.T) {
 	trialtest.Slow(t)
@@ -42,20 +42,18 @@ func TestExampleOfAFailure(t *testing.T) {
 	require.NoError(t, err)
 
 	run := exec.Command(programOf(t, "lab-main"), "test", lab.Dir, "-run", "TestSecondClientWaits2A",
-		"-course", course.Root, "-overlay", overlay.File)
+		"-course", course.Root, "-overlay", overlay.File, "-v") // without -v, these long flags would leave fewer rows
 	run.Dir = dir // for the diagram
 	out, err := run.CombinedOutput()
 	require.Error(t, err)
-	for _, page := range []string{"../../README.md", "../../handouts/testing.md"} {
-		names := strings.NewReplacer("LAB", lab.Dir, "TEST", "TestSecondClientWaits2A")
-		example := exampleOfAFailure.FindStringSubmatch(names.Replace(trialtest.ReadText(t, page)))
-		require.NotNil(t, example, page)
-		for line := range strings.Lines(example[1]) {
-			line = strings.TrimSpace(line)
-			// The duration and the folder differ.
-			if !strings.HasPrefix(line, "FAIL") && !strings.HasPrefix(line, "trace:") {
-				require.Contains(t, string(out), line, page)
-			}
+	words := func(text string) string { return strings.Join(strings.Fields(text), " ") }
+	example := exampleOfAFailure.FindStringSubmatch(trialtest.ReadText(t, "../../README.md"))
+	require.NotNil(t, example)
+	for line := range strings.Lines(example[1]) {
+		line = strings.TrimSpace(line)
+		// The duration and the folder differ.
+		if !strings.HasPrefix(line, "FAIL") && !strings.HasPrefix(line, "Page:") {
+			require.Contains(t, words(string(out)), words(line))
 		}
 	}
 	if *update {

@@ -257,7 +257,7 @@ func (s *Soak) load() error {
 // describe describes a failed run, with the command that repeats it.
 func (s *Soak) describe(f report.SoakFail) string {
 	if s.Pauses {
-		return fmt.Sprintf("%s, seed %d: %s\n    reproduce:  go run ./labrpc/cmd/lab replay %s %s -seed %d -pauses "+
+		return fmt.Sprintf("%s, seed %d: %s\n    reproduce:  go tool lab replay %s %s -seed %d -pauses "+
 			"-package %s -overlay $(go run ./grader overlay -lab %s %s)",
 			f.Test, f.Seed, f.Text, s.Lab.Dir, f.Test, f.Seed, s.Lab.Hidden(), s.Lab.Dir, s.Where)
 	}
