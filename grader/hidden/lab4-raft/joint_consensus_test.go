@@ -122,7 +122,7 @@ func expectConfigurationOfTheSnapshot(c *cluster, restarts bool) {
 	install(c, 0, 1, changed)
 	install(c, 0, 1, changed[:2])
 	next := raftapi.Config{Old: newServers, New: oldServers}
-	c.ExpectSuccess(rafttest.AcceptsWhatFits, send(c, 0, 1, rafttest.With(changed, 1, next), 3, 3), true)
+	expectAcceptedAfterSnapshot(c, 1, rafttest.With(changed, 1, next), 3, 3)
 	term := 2
 	if restarts {
 		c.Crash(0)

@@ -70,6 +70,17 @@ func TestLeaderSendsWhatItWasGiven4B(t *testing.T) {
 	})
 }
 
+// expectAcceptedAfterSnapshot is like send, for server 0 that has just received a snapshot of the log up to prev. The
+// server may refuse the entries until its service has received the snapshot. Then it must accept them.
+func expectAcceptedAfterSnapshot(c *cluster, term raftapi.Term, log []raftapi.Entry, prev int, commit raftapi.Index) {
+	if send(c, 0, term, log, prev, commit).Success {
+		return
+	}
+	c.WaitForAgreementAmong(c.Group(0), log[0].Command)
+	c.Sleep(ms) // the server may note only afterwards that its service has the snapshot
+	c.ExpectSuccess(rafttest.AcceptsWhatFits, send(c, 0, term, log, prev, commit), true)
+}
+
 // A follower without entries receives a snapshot and the entry after it. It must pass on both, in this order.
 func TestFollowerTakesASnapshotAndGoesOn4D(t *testing.T) {
 	run(t, alone(2), func(c *cluster) {
@@ -82,15 +93,7 @@ func TestFollowerTakesASnapshotAndGoesOn4D(t *testing.T) {
 			LastIncludedTerm:  2,
 			Data:              rafttest.Snapshot(log[:3]...),
 		})
-		reply, _ := leader.AppendEntries(0, raftapi.AppendEntriesArgs{
-			Term:         2,
-			LeaderId:     leader.ID(),
-			PrevLogIndex: 3,
-			PrevLogTerm:  2,
-			Entries:      log[3:],
-			LeaderCommit: 4,
-		})
-		c.ExpectSuccess(rafttest.AcceptsWhatFits, reply, true)
+		expectAcceptedAfterSnapshot(c, 2, log, 3, 4)
 		for _, e := range log {
 			c.WaitForAgreement(e.Command)
 		}
