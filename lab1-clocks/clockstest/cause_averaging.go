@@ -116,7 +116,7 @@ func (g *Group) diagnose(rule string, m int, got, want, tolerance time.Duration)
 		}
 		return diagnosis{rule: Average}
 	case last == nil:
-		return g.unadjusted(m, want, "since the last round began, it has received no adjustment")
+		return g.unadjusted(m, want, "it has received no adjustment of the last round")
 	case rule == AdjustOnce:
 		return diagnosis{rule: rule}
 	}

@@ -73,16 +73,16 @@ func (c *holderChecker) wrongRelease(b *trace.RuleError, h *lockHistory, e *trac
 				return fmt.Sprintf("the coordinator granted request %d of process %d at %s, but %s arrived only at %s",
 					held.number, held.process, from.Time(), key, a.Time()), sent[:1]
 			}
-			text := fmt.Sprintf("%s arrived at %s, after the coordinator had granted request %d of process %d",
-				key, a.Time(), held.number, held.process)
+			text := fmt.Sprintf("%s arrived at %s, "+
+				"after the coordinator had first granted request %d of process %d at %s",
+				key, a.Time(), held.number, held.process, from.Time())
 			switch {
 			case sent[i].Arrived != a:
-				text += " (the network delivered it twice)"
+				text += " (the network delivered the RELEASE twice)"
 			case i > 0 && sent[i-1].Expired != nil && sent[i-1].Expired.ID < sent[i].ID:
-				text += fmt.Sprintf(" (it was sent again at %s, because the Call before had returned false)",
-					sent[i].Time())
+				text += " (the RELEASE was sent again after a Call had returned false)"
 			case i > 0:
-				text += fmt.Sprintf(" (it was sent again at %s)", sent[i].Time())
+				text += " (the RELEASE was sent again)"
 			}
 			b.Because("A RELEASE can arrive late or twice. " +
 				"It frees the lock only if it has the process and the number of the request that was granted last.")

@@ -372,7 +372,7 @@ func TestHolderCheckerShowsTheWrongRelease(t *testing.T) {
 	require.ErrorAs(t, s.violation, &b)
 	require.Equal(t, electiontest.AtMostOneHolder, b.Rule)
 	require.Contains(t, b.Text, "the RELEASE for request 1 of process 1 arrived at 0.060s, "+
-		"after the coordinator had granted request 1 of process 2 "+
-		"(it was sent again at 0.050s, because the Call before had returned false); process 3 got the lock")
+		"after the coordinator had first granted request 1 of process 2 at 0.050s "+
+		"(the RELEASE was sent again after a Call had returned false); process 3 got the lock")
 	require.Subset(t, b.Evidence, []int64{first.ID, again.ID})
 }

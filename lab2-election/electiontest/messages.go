@@ -94,3 +94,13 @@ func (r *record) turningPoint(p int, kind trace.Kind) *trace.Event {
 func lastOn(all trace.Calls, r route) *trace.Call {
 	return all.Of(r.method).From(r.from).To(r.to).Last()
 }
+
+// lastToArrive returns the message that has arrived last, or nil. It need not be the one that was sent last.
+func lastToArrive(all trace.Calls) (last *trace.Call) {
+	for _, m := range all.Arrived() {
+		if last == nil || m.Arrived.ID > last.Arrived.ID {
+			last = m
+		}
+	}
+	return last
+}

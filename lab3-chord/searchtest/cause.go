@@ -14,10 +14,7 @@ import (
 // lastNews describes the last messages of a peer to the index, and the crashes of both.
 func (h *Hub) lastNews(owner labrpc.NodeID) peertest.Reason {
 	why := h.lastFrom(owner, "Index.Register", "Index.Leave")
-	if crash := h.Past.Crash(h.Options.Index); crash.Event != 0 {
-		why = peertest.Because("%v; the index crashed at %v", why, crash)
-	}
-	return why
+	return h.withCrash(why, "the index", h.Options.Index)
 }
 
 // wrongNeighbours explains why servent m must have the neighbours want, and not got.
@@ -177,8 +174,18 @@ func (w *SearchWorld) lastFrom(p labrpc.NodeID, methods ...string) (why peertest
 			why = peertest.Because("%v; it sent its last %v%s", why, peertest.Sent(c), w.Past.Unanswered(c))
 		}
 	}
-	if crash := w.Past.Crash(p); crash.Event != 0 {
-		why = peertest.Because("%v; it crashed at %v", why, crash)
+	return w.withCrash(why, "it", p)
+}
+
+// withCrash adds the last crash of node p to a reason, and the restart after it. The text calls the node name.
+func (w *SearchWorld) withCrash(why peertest.Reason, name string, p labrpc.NodeID) peertest.Reason {
+	crash := w.Past.Crash(p)
+	if crash.Event == 0 {
+		return why
+	}
+	why = peertest.Because("%v; %s crashed at %v", why, name, crash)
+	if restart := w.Past.Restart(p); restart.Event > crash.Event {
+		why = peertest.Because("%v and restarted at %v", why, restart)
 	}
 	return why
 }

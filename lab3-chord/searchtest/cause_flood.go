@@ -46,7 +46,8 @@ func (j *floodChecker) lostHit(origin, answers, owner labrpc.NodeID) peertest.Re
 	switch {
 	case last == nil:
 		if got := f.first[int(answers)]; got != nil {
-			return peertest.Because("; node %d received the query from %v, but sent no hit for it", answers, got)
+			return peertest.Because("; node %d received the query from %v, but sent no hit of node %d",
+				answers, got, owner)
 		}
 		return peertest.Reason{}
 	case last.to == int(origin):

@@ -297,7 +297,7 @@ func (j *SwarmChecker) asks(e *trace.Event) *trace.RuleError {
 	justChoked := l.closed.Event != 0 && e.At <= l.closed.At+grace
 	if !l.unchoked && !justChoked {
 		return Rules.BrokenAt(ChokedGetNothing, e, "peer %d requested chunk %d from peer %d, %v",
-			e.From, args.Chunk, e.To, choked(l.closed, "which has not unchoked it", "which choked it"))
+			e.From, args.Chunk, e.To, choked(l.closed, "from which it has no Unchoke", "which choked it"))
 	}
 	return nil
 }
@@ -384,7 +384,7 @@ func (j *SwarmChecker) sendsChunk(e *trace.Event, r *upload, data []byte) *trace
 	justChoked := shut.Event != 0 && r.arrived <= shut.At+grace
 	if !p.open[r.from] && !justChoked {
 		return Rules.BrokenAt(ChokedGetNothing, e, "peer %d sent chunk %d to peer %d, %v",
-			r.to, r.chunk, r.from, choked(shut, "which it has not unchoked", "which it choked"))
+			r.to, r.chunk, r.from, choked(shut, "which is not unchoked", "which it choked"))
 	}
 	// Since the request arrived and the previous chunk was sent, the uplink must have had enough time for the chunk.
 	took := e.At - max(r.arrived, p.uploaded)

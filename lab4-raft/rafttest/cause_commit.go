@@ -63,6 +63,7 @@ func (s *view) committedWithoutMajority(
 				"but no entry of term %d is on a majority yet",
 			m.id, term, did, index, old, term).
 			Because("An entry of an earlier term can still be overwritten although a majority has stored it.")
+		b.Show(nil, "a majority has stored index %d, but this commits only an entry of the leader's own term", index)
 	}
 	m.leads.showUncounted(b, index, needed)
 	return with(b, m.id, 0)
@@ -95,7 +96,7 @@ func (l *leadership) showUncounted(b *trace.RuleError, index, needed raftapi.Ind
 			all = append(all, uncounted{a, fmt.Sprintf("it confirms no entry of term %d", l.term)})
 		}
 	}
-	if all == nil {
+	if all == nil && l.newer == nil {
 		b.Show(nil, "since it became the leader, it has received no reply from a server that has not confirmed this entry")
 	}
 	slices.SortFunc(all, func(x, y uncounted) int { return cmp.Compare(x.event, y.event) })

@@ -56,12 +56,12 @@ func removedWithoutConflict(e *trace.Event, m *serverView, d, was *image, old en
 	case d.base != was.base:
 		b = Rules.BrokenAt(SnapshotKeepsWhatFollows, e,
 			"server %d removed the entry with index %d and term %d when it saved a snapshot up to index %d, "+
-				"but no message that it received conflicts with this entry",
+				"but no recent message conflicts with this entry",
 			m.id, old.index, old.term, d.base)
 	default:
 		b = Rules.BrokenAt(AppendKeepsWhatFits, e,
 			"server %d removed the entry with index %d and term %d from its log, "+
-				"but no message that it received conflicts with this entry",
+				"but no recent message conflicts with this entry",
 			m.id, old.index, old.term)
 		m.withRequest(b, anyRequest)
 	}

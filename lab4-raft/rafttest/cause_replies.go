@@ -58,7 +58,7 @@ func (c *Cluster) failSuccess(rule string, want bool) {
 	last, calls := c.lastAsked()
 	should := fmt.Sprintf("Success=%t", want)
 	if last != nil {
-		if ok, why := fits(calls, last); ok == want {
+		if ok, why := fits(calls, last); ok == want && why != "" {
 			should += ", because " + why
 		}
 	}

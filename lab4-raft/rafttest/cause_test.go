@@ -20,7 +20,7 @@ func TestRefusedVotes(t *testing.T) {
 			reply:   &reply{event: event, to: r, term: term, yes: yes},
 		}
 	}
-	logs := "the last entry of the voter has index 3 and term 2, that of the candidate index 3 and term 2"
+	logs := "the last entry in the voter's messages has index 3 and term 2, that of the candidate index 3 and term 2"
 	for _, c := range []struct {
 		name  string
 		calls []*call // the last one is the refused vote

@@ -89,7 +89,7 @@ func (c *Cluster) loggedAgain(key string, before time.Duration) (lines []string)
 				lines = append(lines, p.String())
 			}
 		}
-		return append([]string{"The last change of this key that is in the log more than once:"}, lines...)
+		return append([]string{"The last change of this key that was passed to Raft more than once:"}, lines...)
 	}
 	return nil
 }

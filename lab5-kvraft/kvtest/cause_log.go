@@ -75,7 +75,7 @@ func (l *Log) describe(match func(kvapi.Command) bool) (lines []string) {
 	lines = append(slices.Clone(l.replaced), lines...)
 	lines = lines[max(0, len(lines)-most):]
 	if l.base > 0 {
-		snapshot := fmt.Sprintf("log of server %d: the snapshot contains everything up to index %d", l.id, l.base)
+		snapshot := fmt.Sprintf("log of server %d: a snapshot has replaced the entries up to index %d", l.id, l.base)
 		lines = append([]string{snapshot}, lines...)
 	}
 	return lines

@@ -44,7 +44,7 @@ func (s *spec) sendsAsLeader(m request) {
 	}
 	switch {
 	case t == nil:
-		s.violates(followersArePassive, "your server has not won term %d, but sent: %v", m.term, m)
+		s.violates(followersArePassive, "your server has not won term %d since it started, but sent: %v", m.term, m)
 	case t.ended > 0 && s.now > t.ended+deposedLag:
 		s.violates(stepsDown, "your server has not been the leader for %v, but sent: %v", s.since(t.ended), m)
 	case m.last.term != m.term && !t.log.has(m.last):
@@ -140,7 +140,8 @@ func (s *spec) onNoProgress(log *entry, lacking []labrpc.NodeID) {
 	case !s.applied.has(log):
 		s.violates(agreement, "your server has committed index %d, but its service has not received it", log.index)
 	}
-	s.violates(agreement, "your server has committed index %d, but has not informed the other servers", log.index)
+	s.violates(agreement, "your server has committed index %d, but has not informed all servers that reply",
+		log.index)
 }
 
 // A follower
