@@ -273,7 +273,7 @@ func TestABusyLoopIsToldByItsProcessorTime(t *testing.T) {
 		}
 		require.GreaterOrEqual(t, float64(looks), patience/share-1, "with %v of the processors", share)
 		require.Equal(t, BusyLoop, f.Rule)
-		require.Regexp(t, ` \d+\.\ds .* 5\.0s`, f.Detail[len(f.Detail)-1])
+		require.Regexp(t, ` \d+\.\ds .* 5\.0s`, f.Detail[len(f.Detail)-2])
 	}
 	w := watched(loop, 0)
 	for range patient {
