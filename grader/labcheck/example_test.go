@@ -44,6 +44,8 @@ func TestExampleOfAFailure(t *testing.T) {
 	run := exec.Command(programOf(t, "lab-main"), "test", lab.Dir, "-run", "TestSecondClientWaits2A",
 		"-course", course.Root, "-overlay", overlay.File, "-v") // without -v, these long flags would leave fewer rows
 	run.Dir = dir // for the diagram
+	// With CI set, the test would run under the race detector, where no variables are recorded.
+	run.Env = append(run.Environ(), "CI=")
 	out, err := run.CombinedOutput()
 	require.Error(t, err)
 	words := func(text string) string { return strings.Join(strings.Fields(text), " ") }
