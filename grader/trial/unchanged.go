@@ -13,7 +13,6 @@ import (
 	"os/exec"
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -22,16 +21,13 @@ import (
 	"distlabs/labrpc/source"
 )
 
-// yourCode matches the comment in a stub that names the parts of the lab to which the code belongs.
-var yourCode = regexp.MustCompile(`(?m)^\s*// Your code here \((.+)\)\.$`)
-
 // Unchanged returns the paths of the submitted files that are the same as the stubs, and reports whether all
 // submitted files of the lab itself are unchanged. Files without a place for the student's code, such as
 // doc.go, do not count as stubs.
 func (c *Course) Unchanged(sub *handin.Submission, lab *marks.Lab) (paths []string, all bool, err error) {
 	stubs, err := c.Stubs(lab)
 	for name, path := range sub.Paths {
-		if yourCode.Match(stubs[name]) && handin.SameText(sub.Files[name], stubs[name]) {
+		if source.MarkedParts(string(stubs[name])) != nil && handin.SameText(sub.Files[name], stubs[name]) {
 			paths = append(paths, path)
 		}
 	}
@@ -129,8 +125,8 @@ func PartsOf(stub *ast.File, f *ast.FuncDecl) []string {
 			continue
 		}
 		for _, comment := range group.List {
-			if m := yourCode.FindStringSubmatch(comment.Text); m != nil {
-				return strings.Split(m[1], ", ")
+			if parts := source.MarkedParts(comment.Text); parts != nil {
+				return parts
 			}
 		}
 	}
