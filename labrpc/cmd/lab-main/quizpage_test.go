@@ -48,3 +48,15 @@ func TestPageOfQuestions(t *testing.T) {
 	require.Equal(t, "1 of 2 answers are right.", p.Text("#score"))
 	require.Empty(t, p.Complaints())
 }
+
+// If there are no questions, -page gives the same reason as the terminal quiz.
+func TestPageWithoutQuestions(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "quiz.html")
+	var out bytes.Buffer
+	term := &examiner{session: session{out: &out}, lab: lab{self: "lab", name: "lab4-raft"}, questions: 3}
+	questions := make(chan quiz.Question)
+	close(questions)
+	require.NoError(t, term.writePage(t.Context(), path, questions))
+	require.Contains(t, out.String(), "FILE:LINE")
+	require.NoFileExists(t, path)
+}
