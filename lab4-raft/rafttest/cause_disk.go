@@ -30,6 +30,6 @@ func acknowledgedUnsaved(e *trace.Event, m *serverView, r *request, n *entry) *t
 func keptConflict(e *trace.Event, m *serverView, r *request, n *entry, old entry) *trace.RuleError {
 	return Rules.BrokenAt(ConflictRemoved, e,
 		"server %d acknowledged to server %d the entry with index %d and term %d, "+
-			"but the entry at index %d on its disk is still of term %d",
+			"but the entry at index %d on its disk is still from term %d. Was the log saved?",
 		m.id, r.from, n.index, n.term, n.index, old.term)
 }

@@ -62,7 +62,7 @@ func (s *spec) promise(term int, vote labrpc.NodeID) {
 		s.violates(persistBeforePromise, "your server voted for server %d in term %d, but its disk had VotedFor %d",
 			p.vote, p.term, s.disk.vote)
 	case !s.disk.log.has(p.log):
-		s.violates(s.ruleOfUnsaved(), "your server confirmed the log %v, but its disk had the log %v",
+		s.violates(s.ruleOfUnsaved(), "your server confirmed the log %v, but its disk had the log %v. Was the log saved?",
 			p.log, s.disk.log)
 	}
 }
