@@ -133,6 +133,10 @@ func (s *Script) byHand(v *View, step *Step) (found *Step, until time.Duration, 
 		s.Misfit = fmt.Sprintf("The schedule does not fit this program. "+
 			"Step %d was not possible within %v: %v. %s.",
 			s.next+1, patience, step, v.instead(step))
+		delivered := slices.ContainsFunc(v.s.steps, func(taken Step) bool { return taken.Kind == Deliver })
+		if s.next == 0 || !delivered {
+			s.Misfit += " The program may be unfinished, so make sure it passes this part's tests first."
+		}
 		return nil, 0, false
 	case until > v.Now:
 		return nil, until, false
@@ -162,5 +166,5 @@ func (v *View) instead(step *Step) string {
 	if there == nil {
 		return fmt.Sprintf("Nothing of this kind was possible at node %d", step.To)
 	}
-	return "Possible were: " + strings.Join(there, ", ")
+	return "The possible steps were: " + strings.Join(there, ", ")
 }

@@ -36,8 +36,14 @@ func TestStepsByHand(t *testing.T) {
 		"for some time": {add + `{"kind": "wait", "for_ms": 40000, "senders": [1], "receivers": [0]}`, "", 1},
 		"never sent": {
 			steps:  add + `{"kind": "deliver", "method": "Counter.Take", "from": 1, "to": 0}`,
-			misfit: "Step 2 .* Counter.Take .* Possible were: .*Counter.Add",
+			misfit: "Step 2 .* Counter.Take .* possible steps were: .*Counter.Add.* tests first",
 			calls:  0,
+		},
+		"differs after a message": {
+			steps: add + `{"kind": "deliver", "method": "Counter.Add", "from": 1, "to": 0}, ` +
+				`{"kind": "wait", "until": {"0": "calls 2"}}`,
+			misfit: `Step 3 .* node 0 has calls 1\.$`,
+			calls:  1,
 		},
 		"not reached": {
 			steps:  add + `{"kind": "wait", "until": {"0": "calls 1"}}`,
@@ -45,7 +51,7 @@ func TestStepsByHand(t *testing.T) {
 			calls:  0,
 		},
 		"unknown action": {`{"kind": "act", "method": "subtract", "to": 1}`, "Step 1 .* subtract .* add node 1", 0},
-		"unknown node":   {`{"kind": "wait", "until": {"7": "calls 1"}}`, "Step 1 ", 0},
+		"unknown node":   {`{"kind": "wait", "until": {"7": "calls 1"}}`, "Step 1 .* tests first", 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var steps []explore.Step
