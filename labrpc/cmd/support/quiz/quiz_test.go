@@ -382,3 +382,17 @@ func TestCancel(t *testing.T) {
 		t.Fatal("Prepare has not returned")
 	}
 }
+
+// A wrong option may violate the same rule as the right one. Its explanation must not suggest another rule or cause.
+func TestWrongOptionWithTheSameRule(t *testing.T) {
+	violating := func(rule string) *experiment {
+		f := &simtest.Failure{Rule: rule, Text: "two votes", Detail: []string{"in term 1", simtest.ExactTime}}
+		return &experiment{right: &why.Answer{Test: "TestVotes", Failure: f}, Violations: new(why.Violations)}
+	}
+	var m Maker
+	right := violating("OneVote")
+	require.Contains(t, m.wrong(violating("Quorum"), right)[0], "Quorum instead")
+	same := m.wrong(violating("OneVote"), right)
+	require.NotContains(t, same[0], "instead")
+	require.Equal(t, []string{"    Two votes.", "    in term 1"}, same[1:])
+}
