@@ -72,7 +72,7 @@ func (c *Class) Sheets(ctx context.Context, from []handin.HandIn) ([]*Sheet, err
 			if trouble := new(marks.Trouble); errors.As(err, &trouble) {
 				s.Trouble = append([]string{trouble.Text}, trouble.Lines...)
 			} else if err != nil && inner.Err() == nil {
-				s.Trouble = []string{"the grader has no result: " + c.Course.Shorten(err.Error())}
+				s.Trouble = []string{"the grader ran into an error: " + c.Course.Shorten(err.Error())}
 			}
 			mu.Lock()
 			defer mu.Unlock()
@@ -96,7 +96,7 @@ func (s *Sheet) Why() string {
 	for _, reason := range slices.Concat(s.Trouble, s.Notes) {
 		return reason
 	}
-	return "no part passes its public tests"
+	return "none of the parts pass their public tests"
 }
 
 // search finds the questions about a submission. A *marks.Trouble is the student's mistake.
@@ -123,11 +123,11 @@ func (c *Class) search(ctx context.Context, h handin.HandIn, sheet *Sheet, scrat
 	s.program, err = c.build(ctx, r, sub, lab, filepath.Join(scratch, "build"))
 	if trouble := new(marks.Trouble); errors.As(err, &trouble) {
 		if _, err := c.compile(ctx, sub, lab, filepath.Join(scratch, "whole")); err == nil {
-			return fmt.Errorf("the program compiles, but not with a switch at each statement: %s",
+			return fmt.Errorf("the program compiles, but not after the grader instruments it: %s",
 				strings.Join(trouble.Lines, "; "))
 		}
 		if _, err = c.Course.Rest(ctx, sub, lab, trouble); err == nil {
-			sheet.Notes = append(sheet.Notes, "Only a part of the program compiles: "+strings.Join(trouble.Lines, "; "))
+			sheet.Notes = append(sheet.Notes, "Only part of the program compiles: "+strings.Join(trouble.Lines, "; "))
 			s.program, err = c.build(ctx, r, sub, lab, filepath.Join(scratch, "rest"))
 		}
 	}

@@ -62,7 +62,7 @@ func (r *runner) Test(ctx context.Context, t testrun.Tests) (testrun.Record, err
 		Next: func() ([]marks.Run, error) { return left, nil },
 		Record: func(run marks.Run, o, _ *marks.Outcome) error {
 			if o.Verdict == marks.Broken {
-				return fmt.Errorf("%s has no verdict: %s", o.Test, o.Failures[0].Text)
+				return fmt.Errorf("could not get a verdict for %s: %s", o.Test, o.Failures[0].Text)
 			}
 			result := simtest.Result{Test: o.Test, Seed: o.Seed, Passed: o.Verdict == marks.Pass, Hash: o.Hash}
 			left = slices.DeleteFunc(left, func(other marks.Run) bool {
@@ -81,7 +81,7 @@ func (r *runner) Test(ctx context.Context, t testrun.Tests) (testrun.Record, err
 	}
 	numbers, err := report.ReadLeft(reached)
 	if err == nil && numbers == nil { // each process creates the file
-		err = errors.New("it is unknown which statements the tests have reached")
+		err = errors.New("could not determine which statements the tests reached")
 	}
 	all.Reached = testrun.Reached(numbers)
 	return all, err
