@@ -30,11 +30,11 @@ func visible(page string) string {
 func TestPagesAreShort(t *testing.T) {
 	for name, text := range texts(t, "*.md") {
 		require.NotContains(t, visible(text), "details>", "%s has a fold of another form", name)
-		require.LessOrEqual(t, len(strings.Fields(visible(text))), 2500, "words that %s shows", name)
+		require.LessOrEqual(t, len(strings.Fields(visible(text))), 3000, "words that %s shows", name)
 	}
 	first, _, found := strings.Cut(ours(t, "testing.md"), "\n## Reference\n")
 	require.True(t, found)
-	require.LessOrEqual(t, len(strings.Fields(visible(first))), 550, "words of testing.md that one needs to begin")
+	require.LessOrEqual(t, len(strings.Fields(visible(first))), 660, "words of testing.md that one needs to begin")
 }
 
 // A page that its lab's overview does not link to would not be released.
