@@ -1,6 +1,7 @@
 package class
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -82,12 +83,15 @@ var locked sync.Map
 // Lock locks the report in a folder against other processes until unlock is called, and waits if it is locked, with a
 // line on standard error. A command must call it before it reads the report.
 // It does nothing if the folder does not exist.
-func Lock(out string) (unlock func(), err error) {
+func Lock(out string) (unlock func(), err error) { return LockContext(context.Background(), out) }
+
+// LockContext is like [Lock], but stops waiting when ctx is done.
+func LockContext(ctx context.Context, out string) (unlock func(), err error) {
 	path, err := filepath.Abs(out)
 	if _, isLocked := locked.Load(path); err != nil || isLocked || !disk.Exists(out) {
 		return func() {}, err
 	}
-	release, err := disk.LockFolderOr(out, func() {
+	release, err := disk.LockFolderContext(ctx, out, func() {
 		fmt.Fprintf(os.Stderr, "waiting for another command that has locked %s\n", out)
 	})
 	if err != nil {

@@ -18,6 +18,7 @@ import (
 	"distlabs/grader/report"
 	"distlabs/grader/say"
 	"distlabs/grader/trial"
+	"distlabs/labrpc/source"
 )
 
 // CorrectionOf returns the correction for a student, or nil if there is none.
@@ -231,11 +232,24 @@ func (c *Class) copy(own handin.HandIn, files []string, to string, by *decision.
 			return err
 		}
 		if _, err := os.Stat(c.course.Path(place)); all[place] == nil && err != nil {
-			return fmt.Errorf("%s: neither the submission nor %s has a file %s", path, c.Lab.Dir, name)
+			if filepath.Ext(name) != ".go" {
+				return fmt.Errorf("cannot add %s to the submission: its name must end in .go", path)
+			}
+			if why := source.Excluded(name, text); why != "" {
+				return fmt.Errorf("cannot add %s to the submission: %s", path, why)
+			}
+			by.Added = append(by.Added, name)
+			by.Changed = append(by.Changed, name+" is a new file")
 		}
 		by.Changed = append(by.Changed, decision.Changes(name, all[place], text)...)
 		all[place] = text
 		by.Files = append(by.Files, name)
+	}
+	// A new file may take the place of a missing stub. Reading the copy restores the stubs that are still needed.
+	for _, name := range sub.StandIns {
+		if place, err := c.Lab.Place(name); err == nil && by.Added != nil && !slices.Contains(by.Files, name) {
+			delete(all, place)
+		}
 	}
 	by.Of = sub.Digest()
 	return disk.WriteAll(to, all)

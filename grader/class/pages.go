@@ -31,6 +31,7 @@ func NewReport(c *trial.Course, lab *marks.Lab, o Options) (*report.Report, erro
 	r.DespiteReference = o.DespiteReference
 	r.Arguments = o.arguments()
 	r.Dates = o.Dates
+	r.Column = o.Column
 	r.Complete = o.Complete
 	var err error
 	if r.Uploads, err = report.ReadUploads(o.Out); err != nil { // before a change moves the file

@@ -2,6 +2,7 @@ package class
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"path/filepath"
@@ -16,6 +17,7 @@ import (
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
 	"distlabs/grader/report"
+	"distlabs/grader/say"
 	"distlabs/grader/trial"
 )
 
@@ -80,15 +82,43 @@ func storedCode(out string, g *marks.Grade) string {
 	return filepath.Join(out, "staff", g.Slug, report.CodeDir)
 }
 
-// keepMatches restores the cells of the column hand_in that the earlier grading has read, if the roster has no such
-// column or if the staff have not named the roster again. It also names a renamed student's submission there. It
-// returns sentences about the cells that it replaces.
+// settleColumn checks that -column names an assignment. Without the flag, the report keeps its earlier column.
+func (c *Class) settleColumn() error {
+	if c.Column == "" {
+		if kept, err := read(c.Out); err == nil && c.isSameAssignment(kept) {
+			c.Column = kept.Column
+		}
+		return nil
+	}
+	list := c.Roster.List()
+	if heading, _ := list.AssignmentNamed(c.Column); heading != "" || c.Regrades != "" {
+		return nil
+	}
+	if list.Assignments() == nil {
+		return errors.New("-column needs a Canvas gradebook with at least one assignment as the -roster")
+	}
+	return fmt.Errorf("-column %q must name exactly one of the gradebook's assignments: %s",
+		c.Column, say.Plain(strings.Join(list.Assignments(), "; ")))
+}
+
+// keepMatches restores the hand_in cells that the earlier grading read, if they are empty now or if the staff have not
+// named the roster again. It also names a renamed student's submission there. It returns sentences about the cells that
+// it replaces.
 func (c *Class) keepMatches(all []people.Team) (unused []string) {
 	list := c.Roster.List()
 	assigned := people.Assign(list.Rows, all)
 	for i, s := range c.earlier.Join(list.Rows) {
 		row := &list.Rows[i]
-		if s == nil || s.Submission == "" {
+		if s == nil {
+			continue
+		}
+		if s.Submission == "" {
+			// The cell was "none" or named a missing submission. It must not hide the student's own submission.
+			stored := people.Row{HandIn: s.HandIn}
+			isUsable := stored.HasNone() || s.HandIn != "" && !c.KeepMatches && len(people.Find(stored, all)) > 0
+			if row.HandIn == "" && len(assigned[i]) != 1 && isUsable {
+				row.HandIn = s.HandIn
+			}
 			continue
 		}
 		number := moodleNumber.FindString(s.Submission)
@@ -96,9 +126,9 @@ func (c *Class) keepMatches(all []people.Team) (unused []string) {
 			return h.ID == s.Submission || number != "" && strings.HasSuffix(h.ID, number)
 		})
 		isFree := !slices.ContainsFunc(assigned, func(found []int) bool { return slices.Contains(found, recorded) })
-		isCleared := s.HandIn != "" && !strings.HasPrefix(number, "_"+row.Moodle+"_")
-		isRenamed := len(assigned[i]) == 0 && isFree && row.HandIn == "" && !isCleared
-		isRestored := s.HandIn != row.HandIn && (c.KeepMatches || !list.HandIns)
+		isByStaff := s.HandIn != "" && !strings.HasPrefix(number, "_"+row.Moodle+"_")
+		isRenamed := len(assigned[i]) == 0 && isFree && row.HandIn == "" && !isByStaff
+		isRestored := s.HandIn != row.HandIn && (c.KeepMatches || row.HandIn == "")
 		if !isRenamed && !isRestored {
 			continue
 		}
@@ -111,7 +141,7 @@ func (c *Class) keepMatches(all []people.Team) (unused []string) {
 		if isSame || s.Alike != nil || cell == "" || len(people.Find(people.Row{HandIn: cell}, all)) == 0 {
 			continue
 		}
-		if list.HandIns && isRestored {
+		if row.HandIn != "" && isRestored {
 			unused = append(unused, fmt.Sprintf("%s, line %d: the cell hand_in of %s, because it has changed since "+
 				"the grading; to use it, name the file with -roster", c.Options.Roster, row.Line, row))
 		}

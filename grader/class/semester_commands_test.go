@@ -111,7 +111,7 @@ func (s *semester) gradeWith(o Options) {
 	}
 	require.NoError(s, pages.Class(grades))
 	require.NoError(s, c.keep(pages).Write())
-	s.checkCommand()
+	s.checkCommand(pages.News())
 }
 
 func (s *semester) score(c *Class, h handin.HandIn) *marks.Grade {
@@ -157,7 +157,7 @@ func (s *semester) override(i int) {
 	all, err := decision.ReadOverrides(s.out)
 	require.NoError(s, err)
 	all = slices.DeleteFunc(all, func(o decision.Override) bool { return o.Of(g) && o.Test == test.Name })
-	_, err = stored.Override(append(all, made), []*marks.Grade{g})
+	pages, err := stored.Override(append(all, made), []*marks.Grade{g})
 	require.NoError(s, err)
 	if s.workOf(p).file != "" {
 		s.pupils[p.owner].overrides[test.Name] = made.Points
@@ -165,14 +165,14 @@ func (s *semester) override(i int) {
 		p.absent[test.Name] = made.Points
 	}
 	s.did("override %s %s %d, -roster: %t", pupilNames[i], test.Name, made.Points, fresh)
-	s.checkCommand()
+	s.checkCommand(pages.News())
 }
 
 func (s *semester) replace(i int) {
-	if !strings.Contains(s.printed, pupilNames[i]) || s.pupils[i].stale {
+	if !s.isListed(i) || s.pupils[i].stale {
 		return
 	}
-	_, _, err := s.open(false).Replace(s.id(i))
+	pages, _, err := s.open(false).Replace(s.id(i))
 	require.NoError(s, err)
 	p := s.pupils[i]
 	p.byHand = false
@@ -180,7 +180,7 @@ func (s *semester) replace(i int) {
 	p.replaced = true
 	p.written.owner = p.owner
 	s.did("override -replace %s", pupilNames[i])
-	s.checkCommand()
+	s.checkCommand(pages.News())
 }
 
 // correct takes the steps of Stored.Correct, for a file that passes all tests and costs a point.
@@ -200,7 +200,7 @@ func (s *semester) correct(i int) {
 	require.NoError(s, stored.replace(old, s.score(c, h), by, copied))
 	owner.corrected = owner.exported.file
 	s.did("correct %s", pupilNames[i])
-	s.checkCommand()
+	s.checkCommand(stored.News())
 }
 
 func (s *semester) regrade() {

@@ -75,13 +75,14 @@ type semester struct {
 	groups   bool // only Ada and Cleo submit, and the column hand_in names the partners of the others
 	pupils   []*pupil
 
-	dir, out string // out is "" before the first grading
-	export   string // the last one; "" if there is none, or if it was deleted
-	roster   string // the text of the last download
-	isNew    bool   // the last command has read a download that differs from the one before
-	printed  string // by the last command
-	now      time.Time
-	log      []string
+	dir, out  string    // out is "" before the first grading
+	export    string    // the last one; "" if there is none, or if it was deleted
+	roster    string    // the text of the last download
+	isNew     bool      // the last command has read a download that differs from the one before
+	listed    string    // the students whom the class page lists as left out
+	announced [4]string // the line that last named each student as left out, while that lasts
+	now       time.Time
+	log       []string
 }
 
 // Steps are further apart than the times of files in an export may be wrong. The deadline is after the first few.

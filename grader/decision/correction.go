@@ -19,6 +19,7 @@ type Correction struct {
 	ID      string    `json:"id"`               // the ID of the submission
 	Copy    string    `json:"copy"`             // the folder with the whole submission, relative to the report
 	Files   []string  `json:"files"`            // the names of the corrected files
+	Added   []string  `json:"added,omitempty"`  // the Files that neither the submission nor the stubs had
 	Of      string    `json:"of,omitempty"`     // a hash of the student's own files; "" in old reports
 	Commit  string    `json:"commit,omitempty"` // the commit with the student's own files, if there is one
 	Deduct  int       `json:"deduct"`           // the deduction, in points

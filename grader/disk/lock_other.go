@@ -2,8 +2,9 @@
 
 package disk
 
-// LockFolder does nothing on this system. Do not change a report with several commands at the same time.
-func LockFolder(string) (unlock func(), err error) { return func() {}, nil }
+import "context"
 
-// LockFolderOr does nothing on this system.
-func LockFolderOr(string, func()) (unlock func(), err error) { return func() {}, nil }
+// LockFolderContext does nothing on this system. Do not change a report with several commands at the same time.
+func LockFolderContext(context.Context, string, func()) (unlock func(), err error) {
+	return func() {}, nil
+}

@@ -15,11 +15,11 @@ const pointsPossible = "pointspossible"
 // besideLab matches the title of an assignment that belongs to a lab, but is not its program.
 var besideLab = regexp.MustCompile(`(?i)\b(quiz|quizzes|exam|interview|oral|demo|survey|report|review|reflection|pre-?lab)\b`)
 
-// namedParts matches the names of parts in a title: "1C", "Lab1CD" and "part C".
-var namedParts = regexp.MustCompile(`(?i)(?:\b|lab)\d([a-z]+)\b|\bpart ([a-z])\b`)
+// namedParts matches the names of parts in a title: "1C", "Lab1CD", "part C", "1C/D" and "parts A, B and C".
+var namedParts = regexp.MustCompile(`(?i)(?:(?:\b|lab)\d([a-z]+)|\bparts? ([a-z]))\b((?:(?: ?[/+&,] ?|,? and )[a-z]\b)*)`)
 
-// rangeOfParts matches "1a-1d", "1a–d" and "1a to 1d".
-var rangeOfParts = regexp.MustCompile(`\d([a-z]) ?(?:-|–|to) ?\d?([a-z])\b`)
+// rangeOfParts matches "1a-1d", "1a–d", "1a to 1d" and "parts a-d".
+var rangeOfParts = regexp.MustCompile(`(?:\d|\bparts? )([a-z]) ?(?:-|–|to) ?\d?([a-z])\b`)
 
 // Scores returns the cells of an assignment in Canvas's gradebook, keyed by line number. It tries the titles
 // in order, and selects the first one that exactly one assignment has. If there is none, it does the same
@@ -43,6 +43,42 @@ func (l *List) Assignment(parts []string, titles ...string) (heading string, poi
 	if column < 0 {
 		column = l.columnOf(titles, func(heading string) bool { return isProgram(heading) && partsIn(heading) == "" })
 	}
+	return l.assignmentAt(column)
+}
+
+// AssignmentNamed is like [List.Assignment] for the only assignment with exactly this heading, title or number.
+func (l *List) AssignmentNamed(name string) (heading string, points float64) {
+	if !l.Gradebook {
+		return "", 0
+	}
+	var found []int
+	for i := range l.table.heads.cells {
+		heading := l.table.heads.cell(i)
+		if assignment.MatchString(heading) && (hasTitle(heading, name) || strings.HasSuffix(heading, "("+name+")")) {
+			found = append(found, i)
+		}
+	}
+	if len(found) != 1 {
+		return "", 0
+	}
+	return l.assignmentAt(found[0])
+}
+
+// Assignments returns the headings of all assignments in Canvas's gradebook. Other lists have none.
+func (l *List) Assignments() (headings []string) {
+	if !l.Gradebook {
+		return nil
+	}
+	for i := range l.table.heads.cells {
+		if heading := l.table.heads.cell(i); assignment.MatchString(heading) {
+			headings = append(headings, heading)
+		}
+	}
+	return headings
+}
+
+// assignmentAt returns the heading and the "Points Possible" of a column, which may be -1.
+func (l *List) assignmentAt(column int) (heading string, points float64) {
 	if column < 0 {
 		return "", 0
 	}
@@ -62,8 +98,8 @@ func partsIn(title string) string {
 			all = append(all, letter)
 		}
 	}
-	for _, m := range namedParts.FindAllStringSubmatch(title, -1) {
-		all = append(all, letters(m[1]+m[2])...)
+	for _, m := range namedParts.FindAllStringSubmatch(strings.ToLower(title), -1) {
+		all = append(all, letters(m[1]+m[2]+strings.ReplaceAll(m[3], " and ", ""))...)
 	}
 	slices.Sort(all)
 	return string(slices.Compact(all))

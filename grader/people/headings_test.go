@@ -167,3 +167,16 @@ func TestAssignmentOfSomeParts(t *testing.T) {
 	heading, _ := list.Assignment([]string{"1A", "1B", "1C", "1D"}, "Lab 1")
 	require.Equal(t, "Lab 1 (1A-1D) (2)", heading)
 }
+
+func TestTitlesWithSeveralParts(t *testing.T) {
+	for _, title := range []string{
+		"Lab 1C/D", "Lab 1C+D", "Lab 1C & D", "Lab 1c, d", "Lab 1C and D", "Lab 1C/1D", "Lab 1 Parts C and D", "Lab 1, parts C-D",
+	} {
+		list, err := Read(write(t, "Student,ID,SIS User ID,Lab 1A (1),\""+title+" (2)\"\nAda,501,s1,,\n"))
+		require.NoError(t, err)
+		heading, _ := list.Assignment([]string{"1C", "1D"}, "Lab 1")
+		require.Equal(t, title+" (2)", heading)
+		heading, _ = list.Assignment([]string{"1C"}, "Lab 1")
+		require.Empty(t, heading, "1C alone must not go into this column")
+	}
+}

@@ -11,7 +11,14 @@ type cause struct {
 func (c cause) isListed() bool { return c != noCause && c != unchanged }
 
 // isFact reports whether the staff need not decide anything about the student.
-func (c cause) isFact() bool { return c == byHand || c == reopened || c == notDue || c == unenrolled }
+func (c cause) isFact() bool {
+	return c == byHand || c == reopened || c == notDue || c == unenrolled || c == notInCanvas
+}
+
+// isOneDecision reports whether one command settles the cause for all students.
+func (c cause) isOneDecision() bool {
+	return c == otherDeadline || c == unknownColumn || c == automaticZero
+}
 
 const (
 	replace    = "-replace STUDENT"
@@ -28,6 +35,24 @@ var (
 		flag:   newRoster,
 		reason: "the participant number is not known, and a folder's number may belong to a group",
 		advice: "Use Moodle's grading worksheet as the roster (-roster)",
+	}
+	notInCanvas = cause{
+		flag:   newRoster,
+		reason: "Canvas's gradebook doesn't list this student",
+		advice: "If the student is enrolled, export the whole gradebook, name their submission in a hand_in column, " +
+			"and grade again",
+	}
+	unknownColumn = cause{
+		flag:   "-column TITLE",
+		reason: "the lab's column in the gradebook could not be identified",
+		advice: "If the assignment doesn't exist yet, create it and export the gradebook again. " +
+			"Otherwise, grade again with its title in -column",
+	}
+	automaticZero = cause{
+		reason: "Canvas shows a 0 that may come from its missing-submission policy",
+		advice: "If a zero is deliberate, first confirm it with override -zeros keep STUDENT. " +
+			"To replace the remaining zeros",
+		command: "-zeros replace",
 	}
 	unclear = cause{
 		flag:   newRoster,

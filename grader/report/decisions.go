@@ -204,11 +204,20 @@ func (v *ClassView) omittedRows() (all []*question) {
 			q.Title = fmt.Sprintf("Left out of %s, because %s", p.file, why.reason)
 			q.Advice = fmt.Sprintf("The upload does not change their grades in %s. %s", p.name, q.Advice)
 		}
+		if why == unknownColumn {
+			q.Command = r.gradeCommand(why.flag)
+			q.Cases = []openCase{{Text: r.columnChoices()}}
+			all = append(all, q)
+			continue
+		}
 		for _, u := range rows {
 			c := openCase{Student: u.grade.Student, Text: u.detail()}
-			if why.command != "" {
+			switch {
+			case why == automaticZero:
+				q.Command = r.overrideCommand(why.command, "")
+			case why.command != "":
 				c.Commands = []string{r.overrideCommand(why.command, record.Identifier(u.student))}
-			} else {
+			default:
 				q.Command = r.gradeCommand(why.flag)
 			}
 			q.Cases = append(q.Cases, c)

@@ -69,7 +69,7 @@ func Untimed(grades []*marks.Grade) (lines []string) {
 // to import all grades unchanged, and the students who are left out. It returns nothing about a platform that the class
 // does not use. If the files for upload are withheld, it returns only the reason.
 //
-// A command prints only what it has changed; see [Report.News].
+// Deprecated: No command prints these lines. Use [Report.News] for what a command changed; the class page has the rest.
 func (r *Report) Imports(grades []*marks.Grade) []string {
 	var err error
 	if r.disclosed == nil || !slices.Equal(grades, r.submissions) { // the report was opened, and not written
@@ -160,7 +160,7 @@ func (r *Report) aboutPages() (lines []string) {
 // aboutCanvas returns the settings that canvas.csv needs.
 func (r *Report) aboutCanvas() (lines []string) {
 	fromCanvas := slices.DeleteFunc(finalResults(r, r.results), func(g *marks.Grade) bool { return !isFromCanvas(g) })
-	if len(fromCanvas) == 0 {
+	if len(fromCanvas) == 0 || r.gradebook().Choices != nil { // without a column, the file has no grades
 		return nil
 	}
 	book := r.gradebook()

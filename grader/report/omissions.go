@@ -21,12 +21,16 @@ func (r *Report) obstacleIn(p *platform, g *marks.Grade) cause {
 		return unclear
 	case p == moodle && record.PersonOf(g).Moodle == "":
 		return unidentified
+	case p == canvas && r.gradebook().CanvasLacks(record.PersonOf(g)):
+		return notInCanvas
 	case g.Trouble.IsKind(marks.ForStaff) && !allDecided(g):
 		return unreadable
 	case g.Withheld > 0:
 		return pointsWithheld
 	case g.Unfinished(r.Lab):
 		return unfinished
+	case p == canvas && r.gradebook().Choices != nil:
+		return unknownColumn
 	}
 	return noCause
 }
@@ -94,7 +98,7 @@ func (u uploadRow) detail() string {
 		return fmt.Sprintf("%d %s before, %d now", u.before.Basis.Points, say.Plural(u.before.Basis.Points, "point"), u.grade.Points)
 	case newTime:
 		return cmp.Or(u.today.submission.RejectedTime, "the worksheet shows "+u.now.submittedAt)
-	case byHand, cleared, reopened, notExported:
+	case byHand, automaticZero, cleared, reopened, notExported:
 		if u.now.Grade != "" {
 			return fmt.Sprintf("%s in %s, %s here", u.now.shown(), u.platform.name, decimal(u.today.grade))
 		}
@@ -135,7 +139,7 @@ func (r *Report) omissionLines(selected func(uploadRow) bool) (lines []string) {
 				p.file, n, students, say.Plural(n, "grade"), p.name))
 		}
 		for _, rows := range groups {
-			if len(rows) > most || len(rows) > 0 && rows[0].cause == otherDeadline { // that is one decision
+			if len(rows) > most || len(rows) > 0 && rows[0].cause.isOneDecision() {
 				lines = append(lines, r.omissionLine("STUDENT", rows...))
 				continue
 			}
@@ -149,6 +153,9 @@ func (r *Report) omissionLines(selected func(uploadRow) bool) (lines []string) {
 
 // omissionLine describes rows with the same reason. If they need a decision, it ends with the command for student.
 func (r *Report) omissionLine(student string, rows ...uploadRow) string {
+	if c := rows[0].cause; c == unknownColumn { // it applies to the whole class
+		return fmt.Sprintf("  %s. %s %s: %s", c.reason, r.columnChoices(), c.advice, r.gradeCommand(c.flag))
+	}
 	var names []string
 	for _, u := range rows {
 		names = append(names, u.withDetail(u.grade.Student))
@@ -159,6 +166,11 @@ func (r *Report) omissionLine(student string, rows ...uploadRow) string {
 		return line
 	}
 	return line + ". " + r.advice(c, student)
+}
+
+// columnChoices lists the assignments that -column can name.
+func (r *Report) columnChoices() string {
+	return "The assignments are: " + say.Plain(strings.Join(r.gradebook().Choices, "; ")) + "."
 }
 
 // advice returns how the staff can remove a cause, with the command for a student.
@@ -183,7 +195,7 @@ func (r *Report) Replace(grades []*marks.Grade, name string) (*marks.Grade, erro
 		u := r.rowsFor(p)[i]
 		switch {
 		case !u.cause.isListed() && !u.today.keepsComment:
-		case u.cause.isListed() && u.cause.command != replace:
+		case u.cause.isListed() && u.cause.command != replace && u.cause != automaticZero:
 			refusal = fmt.Errorf("%s cannot include %s, because %s. %s",
 				p.file, say.Plain(g.Student), u.cause.reason, u.cause.advice)
 		default:

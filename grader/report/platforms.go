@@ -90,6 +90,7 @@ func (r *Report) rowsFor(p *platform) (rows []uploadRow) {
 			u.before = *known
 		}
 		u.now.remember(u.before)
+		u.now.mayBeAutomatic = u.mayShowAutomaticZero()
 		u.today = r.resultOf(u, s)
 		u.today.keepsComment = u.before.Replace != u.now.key() && u.now.hasCommentByHand(u.before, u.today)
 		u.cause = decide(u.now, u.before, u.today)
@@ -243,6 +244,9 @@ func (r *Report) observe(p *platform) error {
 		}
 		if u.now.isCurrent {
 			before.observe(u.now, u.today)
+			if p == canvas && u.now.Grade != "" && u.now.shown() != "0" {
+				before.ZeroIsByHand = true // the missing-submission policy never replaces a grade
+			}
 		}
 	}
 	if latest := r.gradebook().Latest(); latest.After(r.Uploads.all.Latest) {

@@ -90,10 +90,13 @@ func (r *Report) addDoubts(s *Standing, u uploadRow) {
 	switch {
 	case u.cause == byHand && u.now.isExcused():
 		s.Excused = true
-	case u.cause == byHand && err == nil:
+	case u.cause == byHand && err == nil, u.cause == automaticZero:
 		most := float64(maximum(u.grade))
 		s.ByHand = new(grade * most / cmp.Or(u.today.maxGrade, r.gradebook().Points, most, 1))
 		s.Note = fmt.Sprintf("graded by hand (%s), which counts as it stands", u.detail())
+		if u.cause == automaticZero {
+			s.Note = "counted as 0: " + r.describe(u)
+		}
 		s.Deducted = 0
 		s.Missing = false
 		s.Open = ""

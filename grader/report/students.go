@@ -92,6 +92,9 @@ func (r *Report) decideRecord(grades []*marks.Grade) (err error) {
 	}
 	matched, err := record.Match(r.Roster, r.Lab, grades, r.Dates)
 	r.newRecord = *matched
+	if r.Column != "" {
+		r.newRecord.Gradebook = record.GradebookIn(r.Roster, r.Lab, r.Column)
+	}
 	if err != nil {
 		r.noEffectLines = []string{err.Error()} // the deadlines concerned are open
 	}

@@ -46,6 +46,9 @@ type history struct {
 	Without  string `json:"without,omitempty"`  // the key of a submission that the result does not need
 	Accepted string `json:"accepted,omitempty"` // the key of an attempt for which the graded files count
 
+	// ZeroIsByHand is true if a 0 in Canvas is known not to come from its missing-submission policy.
+	ZeroIsByHand bool `json:"zero_is_by_hand,omitempty"`
+
 	Imported bool   `json:"imported,omitempty"` // from an earlier version, and not completed yet
 	Seen     string `json:"seen,omitempty"`     // Seen is such a history's last grade and time that were not by hand.
 }

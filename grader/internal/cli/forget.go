@@ -85,7 +85,7 @@ func (f *forgetCommand) Run(ctx context.Context, course *trial.Course) error {
 	}
 	for _, r := range reports {
 		if r.grade != nil || r.listed {
-			f.add(r.description(), func(context.Context) error { return r.erase(course, f) })
+			f.add(r.description(), func(ctx context.Context) error { return r.erase(ctx, course, f) })
 		}
 	}
 	if len(f.erasures) == 0 {
@@ -347,8 +347,8 @@ func (r *storedReport) description() string {
 
 // erase writes the pages of the class without the student, and deletes the student's folders and decisions. An
 // interrupted command can be repeated, because it finds the student in the folder that is deleted last.
-func (r *storedReport) erase(course *trial.Course, f *forgetCommand) error {
-	unlock, err := class.Lock(r.dir)
+func (r *storedReport) erase(ctx context.Context, course *trial.Course, f *forgetCommand) error {
+	unlock, err := class.LockContext(ctx, r.dir)
 	if err != nil {
 		return err
 	}

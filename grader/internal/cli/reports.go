@@ -68,17 +68,17 @@ func newestReport(fits func(*class.Kept) bool) string {
 }
 
 // lock finds the report and locks it. If a regrade has held the lock, its new report may be the newest one by then.
-func (q reportQuery) lock(c *trial.Course) (out string, unlock func(), err error) {
+func (q reportQuery) lock(ctx context.Context, c *trial.Course) (out string, unlock func(), err error) {
 	if out, err = q.find(c); err != nil {
 		return "", nil, err
 	}
-	if unlock, err = class.Lock(out); err != nil {
+	if unlock, err = class.LockContext(ctx, out); err != nil {
 		return "", nil, err
 	}
 	if kept, err := class.Read(out); err == nil && kept.RegradedTo != "" {
 		if newest, err := q.find(c); err == nil && newest != out {
 			unlock()
-			return q.lock(c)
+			return q.lock(ctx, c)
 		}
 	}
 	return out, unlock, nil
@@ -88,7 +88,7 @@ func (q reportQuery) lock(c *trial.Course) (out string, unlock func(), err error
 func changeReport(
 	ctx context.Context, c *trial.Course, q reportQuery, roster, command string, change func(*class.Stored) error,
 ) error {
-	out, unlock, err := q.lock(c)
+	out, unlock, err := q.lock(ctx, c)
 	if err != nil {
 		return err
 	}

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"path/filepath"
@@ -30,7 +31,7 @@ func (*totalCommand) Help() string {
 }
 
 // Run writes the course grades, and prints the students who have none.
-func (t *totalCommand) Run(course *trial.Course) error {
+func (t *totalCommand) Run(ctx context.Context, course *trial.Course) error {
 	if t.Limit != 0 && t.Limit < 100 {
 		return fmt.Errorf("-limit %g: the percentage must be at least 100", t.Limit)
 	}
@@ -40,7 +41,7 @@ func (t *totalCommand) Run(course *trial.Course) error {
 		})
 	}
 	for _, dir := range slices.Sorted(slices.Values(t.Reports)) { // one order avoids a deadlock
-		unlock, err := class.Lock(dir)
+		unlock, err := class.LockContext(ctx, dir)
 		if err != nil {
 			return err
 		}

@@ -107,18 +107,22 @@ func (r *Record) Add(roster *decision.Roster, lab *marks.Lab, grades []*marks.Gr
 		}
 	}
 
-	if book := GradebookOf(roster, lab); book.ShowsGrades() || !r.Gradebook.ShowsGrades() && book.Entries != nil {
+	book := GradebookIn(roster, lab, r.Gradebook.Column)
+	if book.ShowsGrades() || !r.Gradebook.ShowsGrades() && book.Entries != nil {
 		book.keepAgeOf(r.Gradebook)
 		r.rememberSubmitted(book)
 		r.Gradebook = book
 		r.Unknown = slices.DeleteFunc(slices.Clone(r.Unknown), func(s string) bool { return s == gradebookNotStored })
+	} else if book.Choices != nil && r.Gradebook.Heading != "" {
+		unused = append(unused, fmt.Sprintf("the roster's grades were not read, because the lab's column could not be "+
+			"identified. If you renamed %q, grade again with -column TITLE", r.Gradebook.Heading))
 	}
 	return append(unused, r.carryKeys(r.Former)...)
 }
 
 // HasNewerGradebook reports whether a roster is an earlier download than the gradebook in the record.
 func (r *Record) HasNewerGradebook(roster *decision.Roster, lab *marks.Lab) bool {
-	book := GradebookOf(roster, lab)
+	book := GradebookIn(roster, lab, r.Gradebook.Column)
 	return book.isOlderThan(r.Gradebook)
 }
 
