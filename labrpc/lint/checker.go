@@ -15,6 +15,8 @@ type checker struct {
 	lists map[types.Object]bool // package-level variables whose initial value is a composite literal
 	found []Finding
 
+	values map[types.Object][]ast.Expr // what is assigned to each variable or field, and what each function returns
+
 	// Results that are kept, so that no code is read twice:
 	remote    map[*ast.FuncDecl]*ast.CallExpr // see callWithin
 	unlocks   map[*ast.FuncDecl]bool          // see unlocksFirst
@@ -25,6 +27,7 @@ type checker struct {
 	mutexes   map[types.Type]bool             // see containsMutex
 	embeds    map[types.Type]bool             // see embedsHarness
 	declared  map[string]bool                 // see declares
+	origins   map[ast.Expr]origin             // see originOf
 	plain     map[types.Type]bool             // types without state
 	unchanged map[types.Object]bool           // variables that refer to the data of others and do not change it
 

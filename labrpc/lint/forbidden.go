@@ -29,7 +29,7 @@ func (k *checker) checkImports() {
 					`Package %s is %s in the course: run gofmt -w -r '"%[1]s" -> "%[2]s"' . in its folder`,
 					p, renamed(k.lab, p))
 			case !mayImport(k.lab, p) && partly[p] == nil:
-				k.add(ruleImport, s.Pos(), "Package %s is not allowed: it %s", p, whyRefused(p))
+				k.add(ruleImport, s.Pos(), "Package %s is not allowed: it %s", p, whyRefused(k.lab, p))
 			case s.Name != nil && s.Name.Name == ".":
 				k.add(ruleImport, s.Pos(),
 					`The import of %q with a dot hides what you use of the package; remove the dot`, p)

@@ -114,24 +114,32 @@ var refusals = []refusal{
 		why:      "is for tests, not for submissions",
 	},
 	{
-		packages: []string{"distlabs"},
-		why:      "belongs to the tests, to the commands or to another lab",
+		packages: []string{"distlabs/labrpc", "distlabs/labgob"},
+		why:      "is part of the test framework",
 	},
 }
 
 // whyRefused returns why a package must not be imported. It completes the sentence "it …".
-func whyRefused(p string) string {
+func whyRefused(l course.Lab, p string) string {
 	contains := func(root string) bool { return p == root || strings.HasPrefix(p, root+"/") }
 	for _, r := range refusals {
 		if slices.ContainsFunc(r.packages, contains) {
 			return r.why
 		}
 	}
-	if host, _, _ := strings.Cut(p, "/"); strings.Contains(host, ".") {
+	root, rest, _ := strings.Cut(p, "/")
+	folder, _, _ := strings.Cut(rest, "/")
+	inLab := root == "distlabs" && course.IsLab(folder)
+	switch {
+	case inLab && rest == l.Dir:
+		return "is this lab's own package"
+	case inLab && !slices.Contains(l.Folders(), folder):
+		return "belongs to another lab"
+	case root == "distlabs", root == ".", root == "..": // the path does not show who wrote the package
+		return "is not one of the course packages that this lab may use. " +
+			"If you wrote it, move its code into the lab's folder, because only files directly in that folder are graded"
+	case strings.Contains(root, "."):
 		return "belongs to another module, and a submission may use only the standard library and the course"
 	}
 	return "is not on the list of packages that are known to be safe in a grading"
 }
-
-// insteadOf returns the end of the message about a forbidden name of a package in partly.
-func insteadOf(p string) string { return ", because the rest of it " + whyRefused(p) }

@@ -94,6 +94,9 @@ func check(lab course.Lab, files map[string][]byte) *checker {
 	k.checkLoops()
 	k.checkHandlers()
 	k.checkNames()
+	k.recordValues()
+	k.checkValues()
+	k.checkEarlierLabs()
 	return k
 }
 

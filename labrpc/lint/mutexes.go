@@ -22,8 +22,8 @@ func (k *checker) checkCopies() {
 func (k *checker) checkCopied(fn *ast.FuncDecl, kind string, list *ast.FieldList) {
 	for _, field := range list.List {
 		if t := k.Info.TypeOf(field.Type); t != nil && k.containsMutex(t) {
-			k.add(ruleCopy, field.Pos(), "%s has a %s of type %s without *, so each call copies a mutex",
-				fn.Name.Name, kind, source.Text(field.Type))
+			k.add(ruleCopy, field.Pos(), "%s gets a copy of its %s %s, so any changes to the fields are lost",
+				fn.Name.Name, source.Text(field.Type), kind)
 		}
 	}
 }

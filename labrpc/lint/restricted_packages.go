@@ -28,8 +28,8 @@ func (k *checker) checkPartly(sel *ast.SelectorExpr, path string) {
 	}
 	switch {
 	case !slices.Contains(names, sel.Sel.Name):
-		k.add(ruleImport, sel.Pos(), "%s is not allowed; of package %s you may use only %s%s",
-			source.Text(sel), path, strings.Join(names, ", "), insteadOf(path))
+		k.add(ruleImport, sel.Pos(), "%s is not allowed, because package %s %s. From this package, you may use only %s",
+			source.Text(sel), path, whyRefused(k.lab, path), strings.Join(names, ", "))
 	case path == "os" && strings.HasPrefix(sel.Sel.Name, "Std") && !k.isPrintedTo(sel):
 		k.add(ruleImport, sel.Pos(), "%s may only be used for output: fmt.Fprintf(%[1]s, …), %[1]s.WriteString(…), "+
 			"or as the first argument of a function such as log.New, slog.NewTextHandler or tabwriter.NewWriter",

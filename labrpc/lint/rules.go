@@ -27,8 +27,11 @@ const LockHeld = "LockHeldWhileWaiting"
 const HandlerWaits = "HandlerWaitsForCall"
 
 const (
-	mayUse = ` (handout "What your code may use")`
-	locks  = ` (handout "Locks and calls")`
+	mayUse      = ` (handout "What your code may use")`
+	locks       = ` (handout "Locks and calls")`
+	virtualTime = ` (handout "Virtual time")`
+
+	sameInstant = "Virtual time stands still while your code runs, so nodes often read exactly the same nanosecond. "
 )
 
 var (
@@ -68,8 +71,30 @@ var (
 		name:     "GlobalRandom",
 		warning:  true,
 		harmless: true,
-		why: "This costs no points, but the same seed may not repeat a failure. Use env.Rand(). " +
-			`(handout "Virtual time")`,
+		why:      "This costs no points, but the same seed may not repeat a failure. Use env.Rand()." + virtualTime,
+	}
+	ruleTimeSeed = rule{
+		name:    "TimeAsSeed",
+		warning: true,
+		why:     sameInstant + "Use env.Rand() instead." + virtualTime,
+	}
+	ruleTimeID = rule{
+		name:    "TimeAsID",
+		warning: true,
+		why:     sameInstant + "Draw a random id from env.Rand() instead." + virtualTime,
+	}
+	ruleInfinity = rule{
+		name:    "InfinityAsInteger",
+		warning: true,
+		why: "For example, int(math.Inf(1)) is the largest int on arm64 but the smallest on amd64, " +
+			"so your code may pass on your computer and fail during grading. " +
+			"Use math.MaxInt or math.MinInt instead, or math.MaxInt64 for a duration.",
+	}
+	ruleOwnHelper = rule{
+		name:    "NotInReference",
+		warning: true,
+		why: "The grader may also test this lab with our reference solution in place of your earlier lab, " +
+			"and this line won't compile there. Copy any helpers you need into this lab's folder.",
 	}
 	ruleNetwork = rule{
 		name: "RealNetwork",
@@ -139,8 +164,8 @@ var (
 	ruleCopy = rule{
 		name:    "CopiedMutex",
 		warning: true,
-		why: "The copy protects nothing, and it stays locked for ever if the mutex was locked at that " +
-			"moment. Write * before the type." + locks,
+		why: "The mutex is copied too, so it protects nothing, and a copy of a locked mutex stays locked forever. " +
+			"Use a pointer instead: add * before the type." + locks,
 	}
 	ruleTimerCopy = rule{
 		name:    "CopiedTimer",

@@ -1,0 +1,26 @@
+package lint
+
+import "strings"
+
+// Explains reports whether the mistake behind a warning could cause a test's failure. Both are given by the names of
+// their rules, such as "TimeAsSeed" and "LeaderElected".
+func Explains(warning, failure string) bool {
+	// Package simtest declares these names, but it imports this package.
+	isDeadlock := failure == "StoppedClock"
+	isRace := failure == "DataRace"
+	isPanic := strings.HasSuffix(failure, "Panic")
+	namesOwnCause := isRace || isPanic || failure == ruleSpin.name
+	switch warning {
+	case ruleCopy.name: // changes to the copy are lost, which can break any rule
+		return true
+	case LockHeld, MissingUnlock, ruleTwice.name:
+		return isDeadlock
+	case HandlerWaits:
+		return !namesOwnCause
+	case ruleTimeSeed.name, ruleTimeID.name:
+		return !namesOwnCause && !isDeadlock
+	case ruleInfinity.name:
+		return !isRace && !isDeadlock
+	}
+	return warning == failure // BusyLoop
+}
