@@ -163,15 +163,19 @@ func (r *run) lastReplyOf(node int, until time.Duration) []act {
 // printedBy returns the last lines that the student's code has printed on a node until a time, the latest first.
 func (r *run) printedBy(node int, until time.Duration) (acts []act) {
 	events := r.log.Trace().Events
-	for i := len(events) - 1; i >= 0 && len(acts) < mostPrinted; i-- {
+	for i := len(events) - 1; i >= 0 && len(acts) <= mostPrinted; i-- {
 		e := &events[i]
 		isStudents := e.Kind == trace.LogLine && e.Key == "" // a test marks its own lines with a key
 		if isStudents && e.Node == node && e.At <= until {
 			text := fmt.Sprintf("prints: %.*s", longestPrinted, strings.TrimSpace(e.Text))
+			if last := len(acts) - 1; last >= 0 && acts[last].Text == text {
+				acts[last].Repeats++
+				continue
+			}
 			acts = append(acts, act{Row: screen.Row{Text: text}, moment: fields.Moment{At: e.At, Event: e.ID}})
 		}
 	}
-	return acts
+	return acts[:min(len(acts), mostPrinted)]
 }
 
 // changesOf returns the visible changes of some nodes until the failure. nil means all nodes.

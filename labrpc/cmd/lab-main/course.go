@@ -146,11 +146,17 @@ func (l lab) checkTest(tests []string, name string) error {
 	if slices.Contains(tests, name) {
 		return nil
 	}
-	similar, err := l.choose(tests, "", name)
-	if err != nil {
-		return err
+	if similar, err := l.choose(tests, "", "(?i)"+name); err == nil {
+		return fmt.Errorf("%s has no test named %s; similar names: %s", l.name, name, strings.Join(similar, ", "))
 	}
-	return fmt.Errorf("%s has no test %s; similar names: %s", l.name, name, strings.Join(similar, ", "))
+	stress := l.self + " stress " + l.name
+	if part := l.partOf(name); slices.Contains(l.partsOf(tests), part) {
+		stress += " -part " + part
+	}
+	return fmt.Errorf("%s has no test named %s. Check the spelling.\n"+
+		"If the name comes from your graded report, it may be a hidden test, which only the grader can run.\n"+
+		"Recreate the report's scenario in %[1]s/own_test.go, then try it with many seeds:\n    %[3]s",
+		l.name, name, stress+l.flags())
 }
 
 // nameTest returns the error for a command without the name of a test. test is an example.

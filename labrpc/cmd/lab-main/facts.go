@@ -39,9 +39,10 @@ func (o *outcome) facts() screen.Facts {
 	return *again.best.Facts
 }
 
-// addShortRun searches for a short run that fails in the same way, and reports whether this has replaced the history in
-// facts. A stall keeps its history, because a short run does not show which variable has stayed set.
-func (o *outcome) addShortRun(facts *screen.Facts) bool {
+// addShortRun searches for a short run that fails in the same way, and reports whether this has replaced the history on
+// a screen. A stall keeps its history, because a short run does not show which variable has stayed set.
+func (o *outcome) addShortRun(s *screen.Screen) bool {
+	facts := &s.Facts
 	a := o.shorten()
 	f := o.failure()
 	switch {
@@ -60,9 +61,14 @@ func (o *outcome) addShortRun(facts *screen.Facts) bool {
 	}
 	if end := a.Failure; end.Rule != f.Rule {
 		short.Rows = append(short.Rows, screen.Row{At: end.At, Text: "it fails with " + end.Rule + ": " + end.Text})
-	} else if end.Text != f.Text {
-		short.Rows = append(short.Rows, screen.Row{At: end.At, Text: "it fails: " + end.Text, IsBrief: true})
+	} else { // the whole screen describes the short run
+		m := recordedMessage(end)
+		m.shortenPaths(o.job.lab.root)
+		s.Sentence = m.headline
+		s.Details = append(m.details, o.details[len(f.Detail):]...) // such as a data race
+		short.Heading = "The last steps of the shortened run:"
 	}
+	facts.Evidence = nil // it belongs to the long run
 	facts.Heading = short.Heading
 	facts.Rows = short.Rows
 	return true

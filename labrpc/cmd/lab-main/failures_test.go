@@ -26,7 +26,7 @@ func failed(test string, f simtest.Failure, lines ...string) *outcome {
 	if f.Rule == "" {
 		o.rule = stack.Panic
 	} else {
-		o.best = &simtest.Result{Failure: &f, Events: 100}
+		o.best = &simtest.Result{Failure: &f, Events: 150}
 	}
 	return o
 }
@@ -83,7 +83,7 @@ func TestFailuresAreSorted(t *testing.T) {
 		want: "TestShort TestLong|TestOther",
 	}, {
 		name: "a stall after a few events before a violation after many",
-		all:  []*outcome{failed("TestSafe", violation("Order")), after(12, "TestScripted", progress)},
+		all:  []*outcome{failed("TestSafe", violation("Order")), after(70, "TestScripted", progress)},
 		want: "TestScripted|TestSafe",
 	}, {
 		name: "different assertions",
@@ -211,6 +211,12 @@ func TestWarningsThatExplainFailures(t *testing.T) {
 		{lint.LockHeld, failed("TestA", stopped, "waits for a Call at fake.go:7, in F."), certain},
 		{lint.LockHeld, failed("TestA", stopped, "waits for a Call at fake.go:77, in F."),
 			"LockHeldWhileWaiting" + likely},
+		{"CopiedMutex", failed("TestA", progress), "CopiedMutex" + likely},
+		{"TimeAsSeed", failed("TestA", progress), "TimeAsSeed" + likely},
+		{"TimeAsID", failed("TestA", stopped), ""},
+		{"TimeAsID", failed("TestA", simtest.Failure{Rule: simtest.HandlerPanic}), ""},
+		{"InfinityAsInteger", failed("TestA", simtest.Failure{}), "InfinityAsInteger" + likely},
+		{"InfinityAsInteger", failed("TestA", simtest.Failure{Rule: simtest.DataRace}), ""},
 		{"GlobalRandom", failed("TestA", progress), ""},
 	} {
 		require.Equal(t, c.want, explained([]*outcome{c.o}, []lint.Finding{warning(c.rule)}), c)

@@ -18,21 +18,40 @@ type mark struct {
 	node       int // of the goroutine, or -1 if it has none or root identifies the struct
 }
 
-// lastMark returns the index of the last assignment that can have changed a field of a snapshot, or -1.
-func lastMark(marks []mark, s *snapshot, field string) int {
-	for i, m := range slices.Backward(marks) {
-		if m.leadsTo(s, field) {
-			return i
-		}
+// lastMark returns the index of the last assignment that can have changed a field of a snapshot, or -1. It also returns
+// as much of the change's place as is certain.
+func lastMark(marks []mark, s *snapshot, field string) (int, stack.Frame) {
+	if i, place := lastMatch(marks, func(m mark) bool { return m.leadsTo(s, field) }); i >= 0 {
+		return i, place
 	}
 	// The left side may begin with a copy of a map or slice, or with another object, or name an embedded struct.
 	name := lastName(withoutIndexes(field))
+	return lastMatch(marks, func(m mark) bool {
+		return (m.root == nil || s.isReachedFrom(m.root)) && lastName(m.path) == name
+	})
+}
+
+// lastMatch returns the index and place of the last mark that matches. A mark does not record which element it has
+// assigned to, so an earlier line may have made the change. The place then has only the function, or nothing if the
+// lines are in different functions.
+func lastMatch(marks []mark, matches func(mark) bool) (last int, place stack.Frame) {
+	last = -1
 	for i, m := range slices.Backward(marks) {
-		if (m.root == nil || s.isReachedFrom(m.root)) && lastName(m.path) == name {
-			return i
+		switch {
+		case !matches(m):
+			continue
+		case last < 0:
+			last, place = i, m.place
+		case m.place.Func != place.Func:
+			return last, stack.Frame{}
+		case m.place != place:
+			place = stack.Frame{Func: place.Func}
+		}
+		if !strings.Contains(m.path, "[]") {
+			break // it overwrites all earlier assignments
 		}
 	}
-	return -1
+	return last, place
 }
 
 // leadsTo reports whether the left side of the assignment is a field of a snapshot, a part of it, or contains it.

@@ -14,7 +14,7 @@ type Change struct {
 	Old, New string      // "" if the element does not exist
 	IsLength bool        // the values are lengths; if they are equal, an element has changed
 	IsTime   bool        // the values are times
-	Place    stack.Frame // the first line of the assignment; zero if none fits
+	Place    stack.Frame // the first line of the assignment; Line is 0 if none or several fit
 
 	IsTrivial bool // an element with the zero value was added or removed
 }

@@ -234,3 +234,20 @@ func TestARemovalHidesNoChange(t *testing.T) {
 	}
 	require.Equal(t, []string{`seen["b"] = true (here)`, `seen["b"] true → none (here)`}, lines(w, 8))
 }
+
+func TestElementsWrittenByDifferentLinesHaveNoLine(t *testing.T) {
+	w, n := watch(t)
+	n.next[0] = 1
+	Wrote(n, "next[]", true, 0, 0)
+	n.next[1] = 2
+	Wrote(n, "next[]", true, 0, 0)
+	w.Look()
+	require.Equal(t, []string{"next[0] 0 → 1, next[1] 0 → 2"}, lines(w, 1))
+
+	n.next[0] = 3
+	Wrote(n, "next[]", true, 0, 0)
+	n.next = []int{4, 2, 0}
+	Wrote(n, "next", true, 0, 0)
+	w.Look()
+	require.Equal(t, []string{"next[0] 1 → 4 (here)"}, lines(w, 1))
+}

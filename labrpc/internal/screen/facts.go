@@ -43,7 +43,10 @@ type Row struct {
 	At   time.Duration `json:"at_ns"`
 	Text string        `json:"text,omitempty"` // in an act, it comes before Changes
 
-	IsBrief bool `json:"brief,omitempty"` // the step nearly repeats the sentence, and gets only one row
+	Repeats int `json:"repeats,omitempty"` // the number of earlier, identical rows that this one stands for
+
+	// Deprecated: IsBrief has no effect. It remains because simtest.Result exposes this type.
+	IsBrief bool `json:"brief,omitempty"`
 
 	// These fields are zero in a step.
 	Node    string          `json:"node,omitempty"`

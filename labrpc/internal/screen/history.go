@@ -33,6 +33,7 @@ type table struct {
 
 // history returns as much of the history as fits into a number of rows.
 func (s Screen) history(room int) (lines []string) {
+	s.Facts.Rows = folded(s.Facts.Rows)
 	rows := s.Facts.Rows
 	heights, spare := s.choose(room)
 	t := s.tableOf(func(i int) bool { return heights[i] > 0 })
@@ -124,13 +125,11 @@ func (s Screen) step(r *Row) []string {
 	most := 2
 	if s.Roomy {
 		most = 4
-	} else if r.IsBrief {
-		most = 1
 	}
 	if r.At == NoTime {
-		return s.wrap("    ", "    ", r.Text, most)
+		return s.wrap("    ", "    ", r.countedText(), most)
 	}
-	rows := wrap(plain(r.Text), s.Width-timeColumn-2, most)
+	rows := wrap(plain(r.countedText()), s.Width-timeColumn-2, most)
 	for i := range rows {
 		if i == 0 {
 			rows[i] = timeOf(r) + rows[i]
@@ -169,7 +168,7 @@ func (t table) indent() int { return timeColumn + length(actMark) + t.node + 2 }
 func (t table) place(r *Row) string {
 	switch {
 	case r.Place.Line == 0:
-		return ""
+		return FunctionOf(r.Place) // "" if that is unknown too
 	case t.withFiles:
 		return FunctionOf(r.Place) + ", " + r.Place.Position()
 	}

@@ -234,3 +234,26 @@ func TestFunctionOf(t *testing.T) {
 		require.Equal(t, want, FunctionOf(stack.Frame{Func: "distlabs/lab1-toy." + name}))
 	}
 }
+
+func TestRepeatedRowsAreFolded(t *testing.T) {
+	for texts, want := range map[string]string{
+		"a b a":         "a; b; a",
+		"a b b b c":     "a; (3 times) b; c",
+		"a b a b a b c": "(3 times) a; (3 times) b; c",
+	} {
+		s := Screen{Width: Widest}
+		for text := range strings.FieldsSeq(texts) {
+			s.Facts.Rows = append(s.Facts.Rows, Row{At: NoTime, Text: text})
+		}
+		require.Equal(t, want, strings.ReplaceAll(strings.Join(s.history(3), "; "), "    ", ""))
+	}
+
+	s := Screen{Width: Widest}
+	s.Facts.Rows = []Row{
+		{Node: "node 0", Text: "prints: retry"},
+		{Node: "node 1", Text: "prints: retry", Repeats: 4},
+		{Node: "node 1", Text: "prints: retry", At: time.Second},
+	}
+	want := []string{"    0.000s  · node 0  prints: retry", "    1.000s  · node 1  (6 times) prints: retry"}
+	require.Equal(t, want, s.history(3))
+}
