@@ -30,19 +30,24 @@ func seedOfRepetition(t *testing.T) uint64 {
 	}
 	if repetition > announced { // a panic in a goroutine ends the process before a test can print its seed
 		announced = repetition
-		fmt.Fprintf(os.Stderr, "run %d of each test has -sim.seed=%d\n", repetition+1, repetition)
+		fmt.Fprintf(os.Stderr, "run %d of each test has --sim.seed=%d\n", repetition+1, repetition)
 	}
 	return uint64(repetition)
 }
 
-// useOneProcessor limits a plain test of a lab to one processor, because only then a seed repeats a run. It changes
-// nothing if the student has selected the number, or under the race detector, which finds more with several.
-func useOneProcessor(t *testing.T) {
+// limitProcessors limits a plain test of a lab to one processor, because only then a seed repeats a run. The race
+// detector gets two, as in grading: it finds more with several, but each one makes the watchdog slower to report an
+// endless loop. Nothing changes if the student has selected the number.
+func limitProcessors(t *testing.T) {
 	selected := testFlag("cpu") != "" || os.Getenv("GOMAXPROCS") != ""
-	if !plain() || selected || labrpc.RaceEnabled || *realFlag || !testsOfLab() {
+	if !plain() || selected || *realFlag || !testsOfLab() {
 		return
 	}
-	before := runtime.GOMAXPROCS(1)
+	processors := 1
+	if labrpc.RaceEnabled {
+		processors = 2
+	}
+	before := runtime.GOMAXPROCS(processors)
 	t.Cleanup(func() { runtime.GOMAXPROCS(before) })
 }
 
@@ -92,18 +97,18 @@ const ByLab = "DISTLABS_BY_LAB"
 func byGoTest() bool { return *rowFlag == "" && !*serveFlag && os.Getenv(ByLab) == "" }
 
 // goTestCommand returns the go command that repeats a run, in any folder. It repeats the run as often as "lab replay",
-// because Go's choices differ between runs.
+// because Go's choices differ between runs. Flags with a dot need two dashes, or PowerShell splits them.
 func goTestCommand(r *Result) string {
-	command := fmt.Sprintf(`go test %s -run "^%s$" -count=20 -failfast -cpu=%d -sim.seed=%d`,
+	command := fmt.Sprintf(`go test %s -run "^%s$" -count=20 -failfast -cpu=%d --sim.seed=%d`,
 		testedPackage(), r.Test, max(1, r.Processors), r.Seed)
 	if r.Race {
 		command += " -race"
 	}
 	if r.RealTime {
-		command += " -sim.realtime"
+		command += " --sim.realtime"
 	}
 	if *pausesFlag {
-		command += " -sim.pauses"
+		command += " --sim.pauses"
 	}
 	return command
 }

@@ -11,7 +11,7 @@ import (
 var (
 	seedOfReplay = regexp.MustCompile(`reproduce: .* -seed (\d+)(?: -race)?\n`)
 	seedOfGoTest = regexp.MustCompile(
-		`reproduce:  go test distlabs/\S+/pitfalls -run "\^TestLeakFails\$" -count=20 -failfast -cpu=1 -sim.seed=(\d+)`)
+		`reproduce:  go test distlabs/\S+/pitfalls -run "\^TestLeakFails\$" -count=20 -failfast -cpu=1 --sim.seed=(\d+)`)
 )
 
 // seedsIn returns the seeds in the commands that failures have printed.
