@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"distlabs/labrpc/cmd/support/computer"
+	"distlabs/labrpc/internal/parent"
 )
 
 // start compiles and runs another program of the course, which runs schedules with the tests
@@ -36,7 +37,7 @@ func (s session) execute(ctx context.Context, env []string, program string, args
 	defer cancel()
 	if s.starter != 0 {
 		go func() {
-			waitForParent(s.starter)
+			parent.Wait(s.starter)
 			cancel()
 		}()
 	}

@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"os"
 	"os/exec"
+	"os/signal"
 	"path"
 	"path/filepath"
 	"runtime"
@@ -24,6 +25,7 @@ import (
 	"os"
 	"os/signal"
 	"syscall"
+	"time"
 )
 
 func main() {
@@ -33,6 +35,11 @@ func main() {
 		fmt.Println("ready")
 		fmt.Println(<-signals)
 		os.Exit(4)
+	}
+	if os.Args[1] == "die" {
+		self, _ := os.FindProcess(os.Getpid())
+		self.Kill()
+		time.Sleep(time.Minute)
 	}
 	fmt.Println("version 1 has the arguments", os.Args[1:])
 	os.Exit(3)
@@ -45,7 +52,14 @@ func TestLab(t *testing.T) {
 	for _, c := range []struct {
 		name string
 		test func(*testing.T, *starter)
-	}{{"compiles once", compilesOnce}, {"compile error", compileError}, {"full disk", fullDisk}, {"signals", signals}} {
+	}{
+		{"compiles once", compilesOnce},
+		{"compile error", compileError},
+		{"full disk", fullDisk},
+		{"signals", signals},
+		{"signals while compiling", signalsWhileCompiling},
+		{"symbolic link", symbolicLink},
+	} {
 		t.Run(c.name, func(t *testing.T) {
 			s.t = t
 			s.write("labrpc/cmd/lab-main/main.go", mainSource)
@@ -67,7 +81,7 @@ func newStarter(t *testing.T) *starter {
 	s.write("go.sum", "")
 	s.write("labgob/labgob.go", "package labgob\n")
 	s.write("labrpc/cmd/lab/main.go", read(t, "main.go"))
-	for _, pattern := range []string{"cmd/support/computer/*.go", "files/*.go"} {
+	for _, pattern := range []string{"cmd/support/computer/*.go", "files/*.go", "internal/parent/*.go"} {
 		sources, err := filepath.Glob(filepath.Join("..", "..", pattern))
 		require.NoError(t, err)
 		for _, file := range sources {
@@ -173,21 +187,76 @@ func signals(t *testing.T, s *starter) {
 	if runtime.GOOS == "windows" {
 		t.Skip("a process cannot send these signals to another one")
 	}
-	s.run("compile")
-	for _, sig := range []os.Signal{os.Interrupt, syscall.SIGTERM} {
+	status, _, errs := s.run("die")
+	require.Equal(t, 2, status)
+	require.Contains(t, errs, "signal: killed")
+
+	for sent, want := range map[os.Signal]os.Signal{
+		os.Interrupt:    os.Interrupt,
+		syscall.SIGTERM: syscall.SIGTERM,
+		syscall.SIGHUP:  syscall.SIGTERM,
+	} {
+		if signal.Ignored(sent) { // as under nohup
+			continue
+		}
 		cmd := exec.Command(s.program, "wait")
-		out, err := cmd.StdoutPipe()
-		require.NoError(t, err)
-		require.NoError(t, cmd.Start())
-		late := time.AfterFunc(time.Minute, func() { cmd.Process.Kill() })
-		lines := bufio.NewScanner(out)
-		require.True(t, lines.Scan())
-		require.Equal(t, "ready", lines.Text())
-		require.NoError(t, cmd.Process.Signal(sig))
-		require.True(t, lines.Scan())
-		require.Equal(t, sig.String(), lines.Text())
-		cmd.Wait()
+		require.Equal(t, want.String(), answerTo(t, cmd, sent))
 		require.Equal(t, 4, cmd.ProcessState.ExitCode())
-		late.Stop()
 	}
+
+	goTool := exec.Command("sh", "-c", `"$0" wait; exit`, s.program)
+	require.Equal(t, syscall.SIGTERM.String(), answerTo(t, goTool, os.Kill), "lab-main stops if only go is killed")
+}
+
+// A signal cancels the compilation, and the command fails. A script that never finishes takes the place of go build.
+func signalsWhileCompiling(t *testing.T, s *starter) {
+	if runtime.GOOS == "windows" {
+		t.Skip("needs a shell and signals")
+	}
+	dir := t.TempDir()
+	command := "#!/bin/sh\n[ \"$2\" = runtime/cgo ] || exec sleep 120\n"
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "go"), []byte(command), 0o755))
+	t.Setenv("PATH", dir+":"+os.Getenv("PATH"))
+	s.write("labrpc/cmd/lab-main/main.go", mainSource+"\n// Never compiled.\n")
+	for _, sig := range []os.Signal{os.Interrupt, syscall.SIGTERM, syscall.SIGHUP} {
+		if signal.Ignored(sig) {
+			continue
+		}
+		cmd := exec.Command(s.program, "test")
+		require.Equal(t, "lab: interrupted", answerTo(t, cmd, sig))
+		require.Equal(t, 2, cmd.ProcessState.ExitCode())
+		require.Zero(t, s.programs())
+	}
+}
+
+// answerTo runs a command, sends it a signal after its first line of output, and returns the second line.
+func answerTo(t *testing.T, cmd *exec.Cmd, sig os.Signal) string {
+	out, err := cmd.StdoutPipe()
+	require.NoError(t, err)
+	cmd.Stderr = cmd.Stdout
+	require.NoError(t, cmd.Start())
+	late := time.AfterFunc(time.Minute, func() {
+		cmd.Process.Kill()
+		out.Close()
+	})
+	defer late.Stop()
+	lines := bufio.NewScanner(out)
+	require.True(t, lines.Scan())
+	require.NoError(t, cmd.Process.Signal(sig))
+	require.True(t, lines.Scan())
+	cmd.Wait() // the exit status shows its error
+	return lines.Text()
+}
+
+// Reaching the course through a symbolic link doesn't cause another compilation.
+func symbolicLink(t *testing.T, s *starter) {
+	link := filepath.Join(t.TempDir(), "link")
+	if err := os.Symlink(s.root, link); err != nil {
+		t.Skipf("can't create a symbolic link: %v", err)
+	}
+	direct, err := versionOf(s.root)
+	require.NoError(t, err)
+	linked, err := versionOf(link)
+	require.NoError(t, err)
+	require.Equal(t, direct, linked)
 }

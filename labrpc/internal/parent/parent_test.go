@@ -1,4 +1,4 @@
-package main
+package parent
 
 import (
 	"bufio"
@@ -12,7 +12,7 @@ import (
 
 // If the process that has started this program is killed, this program notices it. It cannot wait for it like
 // for a child.
-func TestWaitForParent(t *testing.T) {
+func TestWait(t *testing.T) {
 	again := func(role string) *exec.Cmd {
 		c := exec.Command(os.Args[0], "-test.run=^"+t.Name()+"$")
 		c.Env = append(os.Environ(), "ROLE="+role)
@@ -27,7 +27,7 @@ func TestWaitForParent(t *testing.T) {
 	case "child":
 		parent := os.Getppid()
 		fmt.Println("waiting")
-		waitForParent(parent)
+		Wait(parent)
 		fmt.Println("the parent has ended")
 		return
 	}
