@@ -4,11 +4,12 @@
 //
 // In a container, on Kubernetes and under Slurm, a control group limits both. The kernel slows down a
 // process at the first limit and kills it at the second. The package reads the limits of the process's
-// group and of all groups above it, in versions 1 and 2 of control groups. Systems without control
-// groups have no limits.
+// group and of all groups above it, in versions 1 and 2 of control groups. On Linux and macOS, memory is
+// also limited to what the computer has.
 package machine
 
 import (
+	"fmt"
 	"math"
 	"os"
 	"path/filepath"
@@ -18,18 +19,24 @@ import (
 	"sync"
 )
 
-// Limits are the limits of the control groups that a process is in.
+// Limits are the limits that the computer's memory and a process's control groups impose.
 type Limits struct {
 	Processors float64 // 0.5 is half of one processor's time; 0 means no limit
 	Memory     int64   // bytes, for all processes in the group together; 0 means no limit
 }
 
 // Here returns the limits of this process. It reads them on the first call and caches them.
-var Here = sync.OnceValue(func() Limits { return Read("/") })
+var Here = sync.OnceValue(func() Limits {
+	l := Read("/")
+	if l.Memory == 0 {
+		l.Memory = systemMemory()
+	}
+	return l
+})
 
 // Read returns the limits of this process from the files below root, which is "/" except in tests.
 func Read(root string) Limits {
-	var l Limits
+	l := Limits{Memory: memTotal(root)}
 	text, err := os.ReadFile(filepath.Join(root, "proc/self/cgroup"))
 	if err != nil {
 		return l
@@ -51,6 +58,18 @@ func Read(root string) Limits {
 		}
 	}
 	return l
+}
+
+// memTotal returns the bytes of physical memory according to Linux, or 0 if they are unknown.
+func memTotal(root string) int64 {
+	text, _ := os.ReadFile(filepath.Join(root, "proc/meminfo"))
+	for line := range strings.Lines(string(text)) {
+		var kilobytes int64
+		if _, err := fmt.Sscanf(line, "MemTotal: %d kB", &kilobytes); err == nil {
+			return kilobytes << 10
+		}
+	}
+	return 0
 }
 
 // lower applies the limits in the folder of one group.

@@ -10,6 +10,7 @@ import (
 
 // Read finds the limits in both versions of control groups, and those of the groups above.
 func TestRead(t *testing.T) {
+	const twoGigabytes = "MemTotal:        2097152 kB\nMemFree:          524288 kB\n"
 	const none = "9223372036854771712\n"
 	for _, tc := range []struct {
 		name  string
@@ -17,11 +18,18 @@ func TestRead(t *testing.T) {
 		want  Limits
 	}{
 		{"no control groups", nil, Limits{}},
+		{"only physical memory", map[string]string{"proc/meminfo": twoGigabytes}, Limits{Memory: 2 << 30}},
+		{"a group allows more than the computer has", map[string]string{
+			"proc/meminfo":             twoGigabytes,
+			"proc/self/cgroup":         "0::/\n",
+			"sys/fs/cgroup/memory.max": "4294967296\n",
+		}, Limits{Memory: 2 << 30}},
 		{
 			name: "a container, version 2",
 			files: map[string]string{
 				"proc/self/cgroup":         "0::/\n",
 				"sys/fs/cgroup/memory.max": "805306368\n",
+				"proc/meminfo":             twoGigabytes,
 				"sys/fs/cgroup/cpu.max":    "50000 100000\n",
 			},
 			want: Limits{0.5, 768 << 20},
@@ -69,6 +77,7 @@ func TestRead(t *testing.T) {
 			name: "nonsense",
 			files: map[string]string{
 				"proc/self/cgroup":         "x\n0::/../..\n",
+				"proc/meminfo":             "MemTotal: plenty\n",
 				"sys/fs/cgroup/memory.max": "many\n",
 				"sys/fs/cgroup/cpu.max":    "1\n",
 			},
