@@ -110,7 +110,7 @@ func (c *Course) Release(o Options) (*Release, error) {
 	}
 	r.Files["update/main.go"] = update
 	r.Files[versionFile] = []byte(r.Version + "\n")
-	r.Files[".gitignore"] = []byte("/out/\n_artifacts/\n*.test\n")
+	r.Files[".gitignore"] = []byte("/out/\n_artifacts/\n*.test\n.DS_Store\n")
 	r.Files[".ignore"] = []byte("# Search tools such as ripgrep skip the web site, which repeats the handouts.\n/site/\n")
 	for _, step := range []func() error{r.pages, r.readme, r.makefile, r.chooseTests, r.schedules, r.originals} {
 		if err := step(); err != nil {

@@ -25,16 +25,6 @@ func init() {
 		fmt.Println("child:", starts(0))
 		fmt.Println("2 MB in /tmp:", os.WriteFile("/tmp/file", make([]byte, 2<<20), 0o644) == nil)
 	}
-	// work uses processor time, and then waits so that it is seen.
-	acts["work"] = func() {
-		var used syscall.Rusage
-		for time.Duration(used.Utime.Nano()+used.Stime.Nano()) < workTime+50*time.Millisecond {
-			if err := syscall.Getrusage(syscall.RUSAGE_SELF, &used); err != nil {
-				panic(err)
-			}
-		}
-		time.Sleep(time.Second)
-	}
 	acts["limits"] = func() {
 		if err := syscall.Setrlimit(syscall.RLIMIT_NOFILE, &syscall.Rlimit{Cur: 100, Max: 100}); err != nil {
 			panic(err)

@@ -53,6 +53,9 @@ func TestAPlainRunDecidesAboutTheTest(t *testing.T) {
 		{name: "a violation under the detector", text: greetsIf("raced", `return ""`), ignored: []string{"Greets"}},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
+			if tc.text == keepsMemory {
+				needsMemoryLimit(t)
+			}
 			course := toyCourse(t)
 			course.Labs[0].Limits.Memory = 128 << 20
 			suite := suiteOf(t, course, "greet.go", tc.text)

@@ -48,7 +48,9 @@ const (
 )
 
 func (d Diagram) x(at time.Duration) float64 {
-	return laneLeft + 10 + float64(at-d.From)/float64(d.Until-d.From)*(width-laneLeft-laneRight-10)
+	share := float64(at-d.From) / float64(d.Until-d.From)
+	// The conversion stops arm64 from fusing the multiplication and the addition, which would round differently.
+	return laneLeft + 10 + float64(share*(width-laneLeft-laneRight-10))
 }
 func (d Diagram) y(lane int) float64 { return laneTop + laneApart*float64(lane) }
 

@@ -135,6 +135,10 @@ func reportsOn(t *testing.T, course *trial.Course, lab *marks.Lab, pattern strin
 			return !slices.Contains(few, filepath.Base(recipe))
 		})
 	}
+	if _, err := os.Stat("/proc/self/stat"); err != nil {
+		t.Log("skipping memory.txtar, because memory limits need Linux's /proc")
+		recipes = slices.DeleteFunc(recipes, func(recipe string) bool { return filepath.Base(recipe) == "memory.txtar" })
+	}
 	var handIns []handin.HandIn
 	for _, recipe := range recipes {
 		handIns = append(handIns, writeHandIn(t, course, lab, recipe))

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"runtime"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -17,7 +18,11 @@ func TestNoSandboxNoGrading(t *testing.T) {
 	o := parseCommand[gradeCommand](t, "grade", "-lab", lab.Dir, "-sandbox", "bubblewrap", "class")
 	var none *sandbox.Unavailable
 	require.ErrorAs(t, o.confine(t.Context(), course, lab), &none)
-	require.Equal(t, sandbox.NotInstalled, none.Cause)
+	want := sandbox.NotInstalled
+	if runtime.GOOS != "linux" {
+		want = sandbox.NotLinux
+	}
+	require.Equal(t, want, none.Cause)
 	o = parseCommand[gradeCommand](t, "grade", "-lab", lab.Dir, "-sandbox", "bubblewrap", "-unsafe", "class")
 	require.NoError(t, o.confine(t.Context(), course, lab))
 	require.Nil(t, course.Sandbox)
