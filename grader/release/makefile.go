@@ -12,7 +12,7 @@ const staffLine = "-include grader/staff.mk"
 
 const noLab = `ifeq ($(LAB),)
 test stress replay show lint:
-	@echo 'make: name the lab: make $@ LAB=%s' >&2; exit 1
+	@echo 'make: choose a lab, for example: make $@ LAB=%s' >&2; exit 1
 endif
 `
 

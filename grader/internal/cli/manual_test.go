@@ -69,7 +69,7 @@ func TestThePageOnManyMachines(t *testing.T) {
 	lines := graderLine.FindAllStringSubmatch(string(page), -1)
 	require.Len(t, lines, 6)
 	for _, m := range lines {
-		line, _, _ := strings.Cut(m[1], "#")
+		line := m[1]
 		parsed := newCommandLine()
 		require.NoError(t, parsed.parse(parsed.newParser(), strings.Fields(line)), line)
 	}

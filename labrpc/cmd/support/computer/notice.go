@@ -43,7 +43,7 @@ func (n *notices) announce(what string) {
 			return
 		}
 		os.Setenv(noticeVariable, "1") // after an error, the notice may appear again
-		fmt.Fprintf(n.out, "%sGo is compiling %s. The first time, this can take some minutes.\n", n.erase, what)
+		fmt.Fprintf(n.out, "%sGo is compiling %s. This can take a few minutes the first time.\n", n.erase, what)
 	})
 }
 

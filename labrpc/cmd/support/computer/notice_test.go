@@ -28,7 +28,7 @@ func TestOnlyLongCompilationsHaveANotice(t *testing.T) {
 		compile("the tests", 6*time.Second)
 		compile("the tests", time.Hour)
 		compile("the debugger", 6*time.Second)
-		require.Equal(t, "Go is compiling the tests. The first time, this can take some minutes.\n", out.String())
+		require.Equal(t, "Go is compiling the tests. This can take a few minutes the first time.\n", out.String())
 
 		out.Reset()
 		started := &notices{out: &out} // a program that inherits the environment
