@@ -57,7 +57,7 @@
 //
 // In a debugger, the watchdog and the limits of real time are off. On Linux an attached
 // debugger is detected. Elsewhere give the test the flag -sim.debug, as in
-// "dlv test ./lab2-election -- -test.run TestSecondClientWaits2A -sim.debug".
+// "dlv test ./lab2-election -- --test.run TestSecondClientWaits2A --sim.debug".
 //
 // A seed does not always repeat a run: a program may have other sources of randomness, and
 // goroutines that wake up at the same instant may run in any order. The hash of a run shows
