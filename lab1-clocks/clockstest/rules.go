@@ -49,13 +49,13 @@ const (
 var AllRules = []trace.Rule{
 	{
 		Name: FreeRunning, Kind: trace.Safety,
-		Statement: "Before its first correction, a clock shows the time of its hardware clock.",
+		Statement: "Until its first correction, a clock shows the same time as its hardware clock.",
 	},
 	{
 		Name: Synchronises, Kind: trace.Liveness,
-		Statement: "If a reply arrives within MaxRTT, Sync returns true, " +
-			"and the clock is correct as soon as the correction is complete.",
-		Explanation: "Only the error of the estimate and the drift since then may remain.",
+		Statement: "If a reply arrives within MaxRTT, Sync returns true, and the clock is accurate once the " +
+			"correction is complete.",
+		Explanation: "Any remaining error must come from the estimate itself or from drift since the estimate.",
 	},
 	{
 		// A client cannot know how the delay was divided between request and reply, nor
@@ -63,55 +63,56 @@ var AllRules = []trace.Rule{
 		Name: CristianBound, Kind: trace.Safety,
 		Statement: "An estimate differs from the true time by at most its Error. " +
 			"Error is at most RTT/2 − min plus the drift during the exchange.",
-		Explanation: "The reply was on its way for at least min and at most RTT − min.",
+		Explanation: "The reply was in transit for at least min and at most RTT − min.",
 		Source:      "Cristian 1989",
 	},
 	{
 		// While the server does not reply, a client has nothing but the age of its estimate.
 		Name: ErrorBound, Kind: trace.Safety,
-		Statement: "A clock never differs from the true time by more than its Bound, " +
-			"and Bound is not larger than necessary.",
-		Explanation: "This also holds during a correction, and for as long as the server does not reply.",
+		Statement: "A clock never differs from the true time by more than its Bound, and Bound is no larger than " +
+			"necessary.",
+		Explanation: "This must hold even during a correction or while the server isn't replying.",
 	},
 	{
 		// This is not checked while the server does not reply, or if the test calls Sync too
 		// seldom.
 		Name: SkewBound, Kind: trace.Safety,
-		Statement:   "After their first corrections, the clocks of two clients never differ by more than δ.",
-		Explanation: "The errors of both estimates and the drift of both clocks must add up to δ at most.",
+		Statement:   "Once two clients have made their first corrections, their clocks never differ by more than δ.",
+		Explanation: "The errors in both estimates and the drift of both clocks must add up to no more than δ.",
 	},
 	{
 		// A client cannot know whether its clock is slow, nor how long the next exchange
 		// will take. It must allow for both.
 		Name: ResyncWhenDue, Kind: trace.Safety,
-		Statement: "A client synchronises often enough that each correction starts within (δ − 2e)/(2r) of true time " +
-			"after the last one, but not more often than necessary.",
+		Statement: "Each correction starts within (δ − 2e)/(2r) of the previous one, measured in true time. A " +
+			"client must not synchronise more often than this requires.",
 	},
 	{
 		Name: Monotonic, Kind: trace.Safety,
 		Statement: "A clock never goes backwards.",
-		Explanation: "A clock that is fast must run slower until its time is correct, and a new correction must " +
-			"start from the time that the clock shows.",
+		Explanation: "A fast clock must slow down until it is correct. Each new correction must start from the time " +
+			"that the clock currently shows.",
 	},
 	{
 		Name: SlewLimit, Kind: trace.Safety,
-		Statement:   "A clock never jumps. It always runs at a rate between 1 − s and 1 + s of its hardware clock.",
+		Statement: "A clock never jumps. It always runs at between 1 − s and 1 + s times the rate of its hardware " +
+			"clock.",
 		Explanation: "A correction must be spread over time.",
 	},
 	{
 		Name: LateReply, Kind: trace.Safety,
-		Statement:   "A client ignores an exchange that took longer than MaxRTT.",
-		Explanation: "The longer the round trip, the larger the error of the estimate.",
+		Statement:   "A client ignores any exchange that takes longer than MaxRTT.",
+		Explanation: "The longer the round trip takes, the less accurate the estimate is.",
 	},
 	{
 		Name: NowAtOnce, Kind: trace.Liveness,
-		Statement: "Now and Bound return immediately, even while Sync waits for the network.",
+		Statement: "Now and Bound return immediately, even while Sync is waiting for the network.",
 		Source:    `handout "Locks and calls"`,
 	},
 	{
 		Name: Average, Kind: trace.Safety,
-		Statement: "After a round, every clock shows the average of the clocks that count, " +
-			"including the averager's own.",
+		Statement: "After a round, every clock shows the average time of the usable clocks, including the " +
+			"averager's own.",
 	},
 	{
 		// If a request and its reply take different times, the assumption is wrong, but the
@@ -122,62 +123,61 @@ var AllRules = []trace.Rule{
 	{
 		Name: RelativeToPresent, Kind: trace.Safety,
 		Statement:   "A machine adds the adjustment to the time that its clock shows when the message arrives.",
-		Explanation: "A difference is still correct after a slow message, but a time is not.",
+		Explanation: "Unlike an absolute time, an adjustment is still correct if the message is delayed.",
 	},
 	{
 		Name: OutlierLeftOut, Kind: trace.Safety,
-		Statement: "A clock that differs from the median by more than Outlier does not count in the average, " +
-			"but it is adjusted like the others.",
-		Explanation: "One broken clock must not change the time of all others.",
+		Statement: "A clock that differs from the median by more than Outlier is left out of the average, but it is " +
+			"still adjusted like the others.",
+		Explanation: "A single broken clock must not throw off all the others.",
 	},
 	{
 		// The averager cannot know whether such a machine is down or slow.
 		Name: LiveOnly, Kind: trace.Safety,
-		Statement: "A machine that does not reply does not count in the average.",
+		Statement: "A machine that doesn't reply is left out of the average.",
 	},
 	{
 		// A machine cannot know which messages are still on their way to it, so the largest
 		// round number counts.
 		Name: AdjustOnce, Kind: trace.Safety,
-		Statement:   "A machine is adjusted at most once in each round, and never by a message of an earlier round.",
-		Explanation: "The network may deliver a message twice or late.",
+		Statement:   "A machine is adjusted at most once per round, and it ignores adjustments from earlier rounds.",
+		Explanation: "The network may duplicate or delay messages.",
 	},
 	{
 		Name: RoundInTime, Kind: trace.Liveness,
 		Statement:   "A round takes at most two call timeouts, even if several machines are down.",
-		Explanation: "One timeout is for the readings of all machines, and one for their adjustments.",
+		Explanation: "This allows one timeout for reading all the clocks and another for adjusting them.",
 	},
 	{
 		Name: LamportRules, Kind: trace.Safety,
-		Statement: "A clock starts at 0. Each event adds 1. " +
-			"Receiving a message first sets the clock to the maximum of its own time and the time in the message.",
+		Statement: "A clock starts at 0, and each event adds 1. When a message arrives, the clock is first set to " +
+			"the larger of its own time and the message's time.",
 		Source: "van Steen and Tanenbaum, §5.2.1",
 	},
 	{
 		Name: ProcessOrder, Kind: trace.Safety,
-		Statement: "Of two events of the same process, the later one has the larger time.",
+		Statement: "Within a process, a later event must have a larger Lamport time than an earlier event.",
 		Source:    "Lamport 1978",
 	},
 	{
 		Name: MessageOrder, Kind: trace.Safety,
-		Statement: "Receiving a message has a larger time than sending it.",
+		Statement: "A message's receive event must have a larger Lamport time than its send event.",
 		Source:    "Lamport 1978",
 	},
 	{
 		Name: TotalOrder, Kind: trace.Safety,
-		Statement:   "Less orders any two events by their times and, if these are equal, by their processes.",
+		Statement:   "Less orders events by time and breaks ties by process number.",
 		Explanation: "Every process must be able to sort the same events in the same way.",
 	},
 	{
 		Name: EveryEventCounts, Kind: trace.Safety, Async: true,
-		Statement: "Every event has a timestamp of its own, " +
-			"even if several goroutines use the clock at the same time.",
-		Explanation: "Reading and changing the clock must be one step.",
+		Statement:   "Every event gets a unique timestamp, even if several goroutines use the clock at the same time.",
+		Explanation: "Reading and updating the clock must be atomic.",
 	},
 	{
 		Name: VectorRules, Kind: trace.Safety,
-		Statement: "A clock starts with zeros. Each event adds 1 to the entry of its process. " +
-			"Receiving a message first sets each entry to the maximum of the two vectors.",
+		Statement: "A clock starts with all zeros, and each event adds 1 to the process's own entry. When a message " +
+			"arrives, each entry is first set to the larger of the clock's value and the message's value.",
 		Source: "van Steen and Tanenbaum, §5.2.2",
 	},
 	{
@@ -186,13 +186,14 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: CompareExactly, Kind: trace.Safety,
-		Statement:   "Compare returns Before, After, Concurrent or Equal, as the two events are related.",
+		Statement: "Compare returns Before, After, Concurrent or Equal, depending on how the two events are " +
+			"related.",
 		Explanation: "V(a) < V(b) if no entry of V(a) is larger and at least one is smaller.",
 	},
 	{
 		Name: FrozenStamps, Kind: trace.Safety,
 		Statement:   "A timestamp never changes after the clock has returned it.",
-		Explanation: "A slice that the clock changes later must be copied first.",
+		Explanation: "If the clock will modify a slice later, it must return a copy.",
 	},
 }
 

@@ -48,27 +48,28 @@ var AllRules = []trace.Rule{
 		// this lab rely on replies within a bound.
 		Name: AtMostOneHolder, Kind: trace.Safety, Async: true,
 		Statement: "At most one process holds the lock at any time.",
-		Explanation: "The coordinator grants it to the next process only after the holder has released it or " +
-			"crashed, however long that takes.",
+		Explanation: "The coordinator must not grant it to the next process until the holder releases it or crashes, " +
+			"however long that takes.",
 	},
 	{
 		// The coordinator cannot know which REQUEST was sent first.
 		Name: FirstComeFirstServed, Kind: trace.Safety,
-		Statement:   "The coordinator grants requests in the order in which the REQUESTs arrive.",
-		Explanation: "This order is fair and lets no process wait for ever.",
+		Statement:   "The coordinator grants the lock in the order that the REQUESTs arrive.",
+		Explanation: "This is fair, and it ensures that no process waits forever.",
 	},
 	{
 		Name: GrantAnswersRequest, Kind: trace.Safety,
-		Statement: "The coordinator sends a GRANT only for a REQUEST that has arrived.",
+		Statement: "The coordinator sends a GRANT only in response to a REQUEST that it has received.",
 	},
 	{
 		Name: ThreeMessages, Kind: trace.Safety,
-		Statement: "If the network loses nothing, one use of the lock takes one REQUEST, one GRANT and one RELEASE.",
+		Statement: "If no messages are lost, each use of the lock takes one REQUEST, one GRANT and one RELEASE.",
 	},
 	{
 		// A process that has crashed does not wait any more, even if its Lock never returns.
 		Name: NobodyWaitsForEver, Kind: trace.Liveness,
-		Statement: "A process that requests the lock gets it after those before it have released it or crashed.",
+		Statement:   "A process that requests the lock gets it once the processes ahead of it have released it.",
+		Explanation: "If the lock has to tolerate crashes, a crash counts as a release.",
 	},
 	{
 		Name: HoldersAreLeftAlone, Kind: trace.Safety,
@@ -78,26 +79,26 @@ var AllRules = []trace.Rule{
 	{
 		// Until then each process may believe the last message that reached it.
 		Name: Agreement, Kind: trace.Liveness,
-		Statement: "After the last fault and one more election, " +
-			"all processes that are up consider the heaviest of them the coordinator.",
+		Statement: "Once faults stop and one more election is held, all live processes agree that the heaviest of " +
+			"them is the coordinator.",
 	},
 	{
 		Name: ElectionsEnd, Kind: trace.Liveness,
-		Statement: "After the last fault, every election ends and no more messages are sent.",
+		Statement: "Once faults stop, every election finishes and no more messages are sent.",
 	},
 	{
 		Name: RecoveredElects, Kind: trace.Liveness,
-		Statement:   "A process that has restarted after a crash starts an election.",
-		Explanation: "It does not know the coordinator, and the others do not know that it is up again.",
+		Statement:   "A process starts an election when it restarts after a crash.",
+		Explanation: "It doesn't know who the coordinator is, and the other processes don't know that it is back.",
 	},
 	{
 		Name: HeavierOnly, Kind: trace.Safety,
-		Statement: "ELECTION is sent to all heavier processes and to no others.",
+		Statement: "A process sends ELECTION to every heavier process and to nobody else.",
 		Source:    "van Steen and Tanenbaum, §5.4.1",
 	},
 	{
 		Name: TakeOverAnswers, Kind: trace.Safety,
-		Statement: "A TAKE-OVER is sent to a lighter process, once for each ELECTION received from it.",
+		Statement: "A process sends one TAKE-OVER in response to each ELECTION from a lighter process.",
 	},
 	{
 		// A process cannot know about one that restarted after the ELECTION to it was
@@ -113,39 +114,39 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: SecondTimeout, Kind: trace.Liveness,
-		Statement:   "A process that has received a TAKE-OVER but no VICTORY within T2 starts its election again.",
-		Explanation: "The process that took over may have crashed before it won.",
+		Statement:   "If a process receives a TAKE-OVER but no VICTORY follows within T2, it starts a new election.",
+		Explanation: "The process that took over may have crashed before winning.",
 	},
 	{
 		Name: VictoryToAll, Kind: trace.Safety,
-		Statement: "The winner sends VICTORY to every other process that may be up, " +
-			"including heavier ones that sent no TAKE-OVER.",
-		Explanation: "A process that receives no VICTORY keeps its old coordinator or has none.",
+		Statement: "The winner sends VICTORY to every other process that may be up, including heavier processes " +
+			"that didn't send a TAKE-OVER.",
+		Explanation: "A process that misses the VICTORY is left with its old coordinator, or with none at all.",
 	},
 	{
 		Name: LighterYields, Kind: trace.Safety,
-		Statement: "A coordinator accepts the VICTORY of a heavier process. A process that receives the VICTORY " +
-			"of a lighter one does not accept it, and starts an election.",
+		Statement: "A coordinator accepts a VICTORY from a heavier process. Any process that receives a VICTORY " +
+			"from a lighter process rejects it and starts an election.",
 		Source: "van Steen and Tanenbaum, §5.4.1",
 	},
 	{
 		Name: BullyCount, Kind: trace.Safety,
-		Statement: "If only the heaviest of processes 0 to n−1 is down and only process i starts an election, " +
-			"the election takes (n−1−i)² + n−2 messages.",
-		Explanation: "This is one ELECTION to each heavier process, one TAKE-OVER for each ELECTION received, " +
-			"and one VICTORY to each other process that is not known to be down. " +
-			"Each process runs one election at a time.",
+		Statement: "Suppose that there are n processes, numbered from 0, and only the heaviest is down. An election " +
+			"started by process i alone then takes (n−1−i)² + n−2 messages.",
+		Explanation: "That allows for one ELECTION to each heavier process, one TAKE-OVER for each ELECTION received, " +
+			"and one VICTORY to every process that isn't known to be down. Each process runs only one election at a " +
+			"time.",
 	},
 	{
 		// A successor that has ever been down may have been down when it was tried.
 		Name: NextThatIsUp, Kind: trace.Safety,
-		Statement: "A message is sent to the nearest successor that is up.",
+		Statement: "A process sends each message to its nearest live successor.",
 		Source:    "van Steen and Tanenbaum, §5.4.2",
 	},
 	{
 		Name: ListIsTheLiving, Kind: trace.Safety,
-		Statement: "The list in an ELECTION names exactly the processes that have sent it, in this order. " +
-			"The COORDINATOR carries the list that returned to the initiator.",
+		Statement: "An ELECTION lists exactly the processes that have sent it, in the order they did so. The " +
+			"COORDINATOR carries the list that came back to the initiator.",
 		Explanation: "Each process appends only itself.",
 		Source:      "van Steen and Tanenbaum, §5.4.2",
 	},
@@ -153,17 +154,18 @@ var AllRules = []trace.Rule{
 		// A process cannot know whether its successor sent the message on before it
 		// crashed. So a round in which a process crashed is not checked.
 		Name: OneTurn, Kind: trace.Safety,
-		Statement:   "A message reaches each process once, and its initiator does not send it on.",
-		Explanation: "Otherwise it would travel around the ring for ever.",
+		Statement:   "A message visits each process once and stops when it gets back to its initiator.",
+		Explanation: "Otherwise it would travel around the ring forever.",
 	},
 	{
 		Name: EveryElectionEnds, Kind: trace.Liveness,
-		Statement: "The messages of each initiator return to it, even if other elections run at the same time.",
+		Statement: "Each initiator's messages come back to it, even if other elections are running at the same " +
+			"time.",
 	},
 	{
 		Name: RingCount, Kind: trace.Safety,
-		Statement: "An election takes two messages for each process that is up, " +
-			"and one more for each attempt to reach a process that is down.",
+		Statement: "An election takes two messages per live process, plus one for each attempt to reach a process " +
+			"that is down.",
 		Explanation: "The ELECTION and the COORDINATOR each travel around the ring once.",
 	},
 }

@@ -38,25 +38,24 @@ const (
 var ringRules = []trace.Rule{
 	{
 		Name: HashIsSHA1, Kind: trace.Safety,
-		Statement: "An identifier consists of the lowest m bits of the SHA-1 sum of a name.",
+		Statement: "A name's identifier is the lowest m bits of its SHA-1 sum.",
 		Source:    "Stoica et al., section 4.2",
 	},
 	{
 		Name: IntervalsWrap, Kind: trace.Safety,
-		Statement:   "An interval may continue past the largest identifier to 0.",
+		Statement:   "An interval may wrap around from the largest identifier to 0.",
 		Explanation: "With m = 3, the interval (5, 1] contains 6, 7, 0 and 1.",
 	},
 	{
 		Name: FingerTable, Kind: trace.Safety,
-		Statement: "Row i of the finger table of node n holds the first node whose identifier is " +
-			"n + 2^(i−1) or follows it.",
+		Statement:   "Row i of node n's finger table holds the first node at or after n + 2^(i−1).",
 		Explanation: "Row 1 is the successor.",
 		Source:      "Stoica et al., Table 1",
 	},
 	{
 		Name: Neighbours, Kind: trace.Safety,
-		Statement: "A node knows its predecessor and its successor. " +
-			"Until a node joins or leaves, its successor list contains the next nodes in order, as many as it holds.",
+		Statement: "A node knows its predecessor and its successor. Until a node joins or leaves, its successor " +
+			"list contains as many of the following nodes as will fit, in order.",
 		Source: "Stoica et al., section 5.2",
 	},
 	{
@@ -66,66 +65,68 @@ var ringRules = []trace.Rule{
 	},
 	{
 		Name: ClosestPreceding, Kind: trace.Safety,
-		Statement: "A node replies to Next with the owner if that is its successor, " +
-			"and otherwise with the closest known node before the identifier.",
-		Explanation: "A lookup that goes past the identifier has to go around the ring again, and one with shorter " +
-			"steps takes more of them.",
+		Statement: "If a node's successor owns the identifier, Next returns that successor. Otherwise it returns " +
+			"the closest known node before the identifier.",
+		Explanation: "A lookup that overshoots has to go around the ring again, and a lookup that takes shorter steps " +
+			"needs more hops.",
 	},
 	{
 		Name: Iterative, Kind: trace.Safety,
-		Statement:   "The node that looks up an identifier calls each node on the path itself, and the owner last.",
-		Explanation: "So it learns which nodes do not respond, and can avoid them.",
+		Statement:   "The node that starts a lookup calls each node on the path itself, ending with the owner.",
+		Explanation: "That way, it learns which nodes aren't responding and can avoid them.",
 	},
 	{
 		Name: LogarithmicPath, Kind: trace.Safety,
-		Statement:   "A lookup among N nodes passes about ½ log₂ N of them.",
+		Statement:   "In a ring of N nodes, a lookup takes about ½ log₂ N hops.",
 		Explanation: "Each finger at least halves the remaining distance.",
 		Source:      "Stoica et al., Theorem 2",
 	},
 	{
 		Name: GetFindsWhatWasPut, Kind: trace.Safety,
-		Statement: "Get returns the value that was put last, from every node.",
+		Statement: "Get returns the most recently stored value, no matter which node it is called on.",
 	},
 	{
 		Name: EachKeyAtItsOwner, Kind: trace.Safety,
 		Statement:   "Each key is stored at its owner and nowhere else.",
-		Explanation: "When a node joins or leaves, owners change and keys must move.",
+		Explanation: "When a node joins or leaves, some keys change owner and must be moved.",
 		Source:      "Stoica et al., section 4.4",
 	},
 	{
 		Name: JoinSucceeds, Kind: trace.Safety,
-		Statement: "A node can join through any node of the ring, and is part of the ring when Join returns nil.",
-		Source:    "Stoica et al., section 4.4",
+		Statement: "A node can join through any member of the ring. Once Join returns nil, the node is part of the " +
+			"ring.",
+		Source: "Stoica et al., section 4.4",
 	},
 	{
 		Name: PredecessorIsTold, Kind: trace.Safety,
-		Statement: "A node that has joined informs its predecessor.",
+		Statement: "A node tells its predecessor when it has joined.",
 	},
 	{
 		Name: OneNodeAnIdentifier, Kind: trace.Safety,
-		Statement:   "A node cannot join if another node has its identifier.",
-		Explanation: "Two nodes with the same identifier have no order on the ring.",
+		Statement:   "A node can't join if another node already has the same identifier.",
+		Explanation: "There would be no way to order the two nodes on the ring.",
 	},
 	{
 		Name: LeaverHandsOver, Kind: trace.Safety,
-		Statement: "A node that leaves first gives its keys to its successor.",
+		Statement: "A node hands its keys to its successor before leaving.",
 	},
 	{
 		Name: NotifyMovesForward, Kind: trace.Safety,
-		Statement:   "A node replaces its predecessor only by a closer node, or after the predecessor is gone.",
+		Statement:   "A node changes its predecessor only if the new one is closer or the old one is gone.",
 		Explanation: "The predecessor determines which keys the node owns.",
 	},
 	{
 		Name: StabiliseMovesNearer, Kind: trace.Safety,
-		Statement: "A node replaces its successor only by a closer node that responds, or after the successor is gone.",
-		Source:    "Stoica et al., Figure 7",
+		Statement: "A node changes its successor only if the new one is closer and responds, or if the old one is " +
+			"gone.",
+		Source: "Stoica et al., Figure 7",
 	},
 	{
 		// A list may also contain nodes that follow the node itself.
 		Name: ListFollowsSuccessor, Kind: trace.Safety,
-		Statement: "A successor list consists of the successor and the successor's own list, " +
-			"until it is full or reaches the node itself.",
-		Explanation: "When the successor crashes, the next node of the list takes its place.",
+		Statement: "A node's successor list is its successor followed by that successor's list. The list ends when " +
+			"it is full or wraps around to the node itself.",
+		Explanation: "When the successor crashes, the next node in the list takes its place.",
 		Source:      "Stoica et al., section 5.2",
 	},
 	{
@@ -134,42 +135,43 @@ var ringRules = []trace.Rule{
 	},
 	{
 		Name: DeadPredecessorIsForgotten, Kind: trace.Safety,
-		Statement:   "A node forgets a predecessor that does not respond.",
-		Explanation: "Otherwise it would refuse every new predecessor that is farther away.",
+		Statement:   "A node forgets its predecessor if the predecessor stops responding.",
+		Explanation: "Otherwise it would reject any new predecessor that is farther away.",
 	},
 	{
 		Name: RingHeals, Kind: trace.Liveness,
-		Statement: "A few rounds after the last change, the tables of all nodes are correct again.",
+		Statement: "Within a few rounds of the last change, every node's tables are correct again.",
 		Source:    "Stoica et al., Theorem 5",
 	},
 	// The next four hold at any moment, provided that no node ever loses all of its
 	// successor list at once and that enough nodes stay.
 	{
 		Name: AtLeastOneRing, Kind: trace.Safety,
-		Statement:   "The nodes always form a ring: from some node, the first successors that are up lead back to it.",
-		Explanation: "Without a ring, stabilising cannot repair it.",
+		Statement: "The nodes always form a ring. In other words, following each node's first live successor must " +
+			"lead around a cycle somewhere.",
+		Explanation: "Once the ring is broken, stabilisation can't repair it.",
 		Source:      "Zave",
 	},
 	{
 		Name: AtMostOneRing, Kind: trace.Safety,
 		Statement:   "The nodes never form two separate rings.",
-		Explanation: "Two rings can never find each other again.",
+		Explanation: "Separate rings would never find each other again.",
 		Source:      "Zave",
 	},
 	{
 		Name: OrderedRing, Kind: trace.Safety,
-		Statement:   "The nodes of the ring are in the order of their identifiers.",
-		Explanation: "Otherwise some keys have no owner.",
+		Statement:   "The nodes in the ring are ordered by identifier.",
+		Explanation: "Otherwise some keys would have no owner.",
 		Source:      "Zave",
 	},
 	{
 		Name: ConnectedAppendages, Kind: trace.Safety,
-		Statement:   "Nodes outside the ring, which are just joining, lead to it through successors that are up.",
-		Explanation: "A node without such a successor cannot find the ring again.",
+		Statement:   "A node that is still joining can always reach the ring by following live successors.",
+		Explanation: "Without a live successor, a node can't find its way back to the ring.",
 		Source:      "Zave",
 	},
 	{
 		Name: KilledNodesAreSilent, Kind: trace.Safety,
-		Statement: "A node sends nothing after Kill.",
+		Statement: "A node doesn't send any messages after Kill.",
 	},
 }

@@ -24,78 +24,82 @@ const (
 var tableRules = []trace.Rule{
 	{
 		Name: FoundFromAnywhere, Kind: trace.Safety,
-		Statement: "Every node finds the latest value of every key.",
+		Statement: "Every node can find the latest value of every key.",
 	},
 	{
 		Name: OwnerIsTheClosest, Kind: trace.Safety,
-		Statement: "The owner of a key is the closest node that is up, and every node finds it.",
+		Statement: "A key's owner is the closest live node, and every node must be able to find it.",
 	},
 	{
 		Name: StoredAtTheK, Kind: trace.Safety,
-		Statement:   "A value is stored on the K nodes that are closest to the hash of its key.",
-		Explanation: "K is so large that they do not all fail between two refreshes.",
+		Statement:   "A value is stored on the K nodes closest to its key's hash.",
+		Explanation: "K is large enough that these nodes won't all fail between two refreshes.",
 		Source:      "Maymounkov and Mazières, 2.3",
 	},
 	{
 		Name: StoredAgain, Kind: trace.Liveness,
-		Statement: "A value remains available while nodes come and go, " +
-			"if one of its K nodes stays up until the next refresh.",
-		Explanation: "The K closest nodes change, so the value must be stored again.",
+		Statement: "A value remains available as nodes come and go, provided that one of its K nodes stays up until " +
+			"the next refresh.",
+		Explanation: "The K closest nodes change over time, so the value must be republished.",
 		Source:      "Maymounkov and Mazières, 2.5",
 	},
 	{
 		Name: ClosestAreNamed, Kind: trace.Safety,
-		Statement:   "A node replies with the K contacts closest to the target, the closest first.",
+		Statement:   "A node replies with the K contacts closest to the target, sorted from nearest to farthest.",
 		Explanation: "The distance is the XOR of two identifiers, and the contacts may be in any bucket.",
 	},
 	{
 		Name: HolderAnswers, Kind: trace.Safety,
-		Statement: "A node that stores the value replies with it, and the Get ends.",
+		Statement: "If a node has the value, it returns the value, which ends the Get.",
 	},
 	{
 		Name: LatestCounts, Kind: trace.Safety,
-		Statement:   "Of two values of a key, a node keeps the one that was written later.",
-		Explanation: "Messages can overtake each other, and old values are stored again.",
+		Statement:   "If a node receives two values for the same key, it keeps the one that was written later.",
+		Explanation: "Messages can arrive out of order, and other nodes may republish old values.",
 	},
 	{
 		Name: SendersAreKnown, Kind: trace.Safety,
-		Statement:   "A node adds every node that sends it a message, or answers one, to its buckets if there is room.",
+		Statement: "Whenever a node receives a request or a reply, it adds the sender to its buckets if there is " +
+			"room.",
 		Explanation: "Each message shows that its sender is up.",
 	},
 	{
 		Name: OldContactsStay, Kind: trace.Safety,
-		Statement:   "A full bucket accepts no new contact while the one that has been silent longest responds.",
+		Statement: "A full bucket doesn't accept a new contact as long as its least recently seen contact still " +
+			"responds.",
 		Explanation: "The longer a node has been up, the more likely it is to stay up for another hour.",
 		Source:      "Maymounkov and Mazières, 2.2",
 	},
 	{
 		Name: DeadGiveWay, Kind: trace.Liveness,
-		Statement: "A contact that does not respond is removed. In a full bucket, the new one replaces it.",
+		Statement: "A node removes any contact that doesn't respond. If the bucket was full, the new contact takes " +
+			"its place.",
 	},
 	{
 		Name: JoinersAreKnown, Kind: trace.Safety,
-		Statement: "After Join, a node and its closest neighbours know each other.",
+		Statement: "After Join, a node and its closest neighbours know about each other.",
 	},
 	{
 		Name: BucketsAreRefreshed, Kind: trace.Liveness,
-		Statement: "At each refresh, a node looks up an ID in every bucket from that of its closest neighbour on. " +
-			"Join does this for the buckets beyond it.",
-		Explanation: "Otherwise a bucket that is not used does not learn of new nodes.",
+		Statement: "During each refresh, a node looks up an ID in its closest neighbour's bucket and in every more " +
+			"distant bucket. Join does the same for just the more distant buckets.",
+		Explanation: "Otherwise an unused bucket would never pick up new nodes.",
 		Source:      "Maymounkov and Mazières, 2.3",
 	},
 	{
 		Name: AlphaAtATime, Kind: trace.Safety,
-		Statement: "A lookup starts with requests to the Alpha closest known nodes, " +
-			"and sends the next one after a reply.",
-		Explanation: "One request at a time is slow, and requests to all nodes at once are a flood.",
+		Statement: "A lookup starts by contacting the Alpha closest known nodes, then sends further requests as " +
+			"replies come in.",
+		Explanation: "Sending one request at a time is slow, but contacting every node at once would flood the " +
+			"network.",
 	},
 	{
 		Name: DeadHoldUpNobody, Kind: trace.Safety,
-		Statement: "A lookup finds the K closest nodes that are up, even if others do not respond.",
+		Statement: "A lookup finds the K closest live nodes, even if some other nodes don't respond.",
 	},
 	{
 		Name: FewAreAsked, Kind: trace.Safety,
-		Statement:   "A lookup among N nodes calls about Alpha · log₂ N + K of them at most.",
+		Statement:   "In a network of N nodes, a lookup contacts no more than about Alpha · log₂ N + K nodes.",
 		Explanation: "Each reply at least halves the distance.",
 	},
 }

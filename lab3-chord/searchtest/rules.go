@@ -35,39 +35,40 @@ const (
 var AllRules = []trace.Rule{
 	{
 		Name: AnswerIsComplete, Kind: trace.Safety,
-		Statement: "A search finds every matching file of all peers that are up and that it reaches.",
-		Explanation: "A search with an index reaches all registered peers, and a flood reaches those within its " +
-			"TTL.",
-		Source: "Saroiu et al. 2002",
+		Statement:   "A search finds every matching file on every live peer that it reaches.",
+		Explanation: "An index covers all registered peers, whereas a flood reaches only the peers within its TTL.",
+		Source:      "Saroiu et al. 2002",
 	},
 	{
 		Name: AnswersAreTrue, Kind: trace.Safety,
-		Statement: "Each hit matches the query and describes the file as its owner does. No hit occurs twice.",
+		Statement: "Each hit matches the query and agrees with the owner's description of the file. No hit appears " +
+			"twice.",
 	},
 	{
 		Name: NoStaleEntry, Kind: trace.Safety,
-		Statement:   "A search finds no files of peers that have left or have been silent for longer than Expiry.",
-		Explanation: "An index has only the files of the latest registration of each peer that is still there.",
+		Statement: "A search doesn't return files from peers that have left or have been silent for longer than " +
+			"Expiry.",
+		Explanation: "An index keeps only the files from each active peer's latest registration.",
 	},
 	{
 		Name: OneQuestion, Kind: trace.Safety,
-		Statement: "A search with an index takes one request and its reply.",
+		Statement: "Searching an index takes just one request and one reply.",
 		Source:    "Saroiu et al. 2002",
 	},
 	{
 		Name: SilenceIsNoAnswer, Kind: trace.Safety,
 		Statement:   "If the index does not reply, the search returns false.",
-		Explanation: "Only a reply can show that no peer has the file.",
+		Explanation: "Without a reply, you can't conclude that nobody has the file.",
 	},
 	{
 		Name: StraightFromOwner, Kind: trace.Safety,
-		Statement: "A file is fetched completely, and directly from the peer that has it.",
+		Statement: "A peer fetches the whole file directly from its owner.",
 		Source:    "Saroiu et al. 2002",
 	},
 	{
 		Name: OncePerPeriod, Kind: trace.Safety,
-		Statement:   "A peer registers, publishes its files or sends a ping once in each Period, not more often.",
-		Explanation: "These messages are sent all the time, even if nobody searches.",
+		Statement:   "A peer registers, publishes its files or sends a ping exactly once per Period.",
+		Explanation: "These messages are sent all the time, even when nobody is searching.",
 	},
 	{
 		// The first copy of a query may arrive over a longer path, with a smaller TTL,
@@ -78,8 +79,8 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: OnceEach, Kind: trace.Safety,
-		Statement:   "A servent processes each query once, however many copies of it arrive.",
-		Explanation: "Otherwise a query would travel around each cycle until its TTL is used up.",
+		Statement:   "A servent processes each query once, no matter how many copies arrive.",
+		Explanation: "Otherwise a query would keep going around every cycle until its TTL ran out.",
 	},
 	{
 		Name: NeverBack, Kind: trace.Safety,
@@ -87,36 +88,36 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: FloodCost, Kind: trace.Safety,
-		Statement: "A query that every servent forwards takes 2E − N + 1 messages, for N servents and E links.",
-		Explanation: "It crosses each link in both directions, " +
-			"except the N − 1 links over which it reached a servent first.",
+		Statement: "With N servents and E links, a query that every servent forwards takes 2E − N + 1 messages.",
+		Explanation: "The query crosses each link in both directions, except for the N − 1 links that first bring it " +
+			"to a servent.",
 	},
 	{
 		Name: ReversePath, Kind: trace.Safety,
-		Statement:   "An answer travels back along the path of its question.",
-		Explanation: "Each servent sends it to the neighbour from which the question arrived first.",
+		Statement:   "An answer travels back along the path that the request took.",
+		Explanation: "Each servent forwards the answer to the neighbour that first sent it the request.",
 		Source:      "Gnutella 0.6, section 2.2.7",
 	},
 	{
 		Name: NeighboursOfEachOther, Kind: trace.Safety,
-		Statement: "After one servent has connected to another, both are neighbours of each other.",
+		Statement: "Once one servent connects to another, each treats the other as a neighbour.",
 	},
 	{
 		Name: KeepsNeighbours, Kind: trace.Liveness,
-		Statement: "A servent finds as many neighbours as its options require, replaces those that crash, " +
-			"and connects to no more.",
+		Statement: "A servent finds as many neighbours as its options require and replaces any that crash. It stops " +
+			"making connections once it has enough.",
 		Source: "Gnutella 0.6, section 2.2.4",
 	},
 	{
 		Name: SupernodesOnly, Kind: trace.Safety,
-		Statement: "No query is sent to an ordinary node.",
+		Statement: "Queries are never sent to ordinary nodes.",
 		Source:    "Liang et al. 2004",
 	},
 	{
 		Name: BelongsToOne, Kind: trace.Liveness,
-		Statement: "An ordinary node publishes its files to one supernode only, " +
-			"and to another one after that has crashed.",
-		Explanation: "Its supernode answers queries for it.",
+		Statement: "An ordinary node publishes its files to a single supernode, and it switches to another when " +
+			"that supernode crashes.",
+		Explanation: "The supernode answers queries on the node's behalf.",
 		Source:      "Liang et al. 2004",
 	},
 }

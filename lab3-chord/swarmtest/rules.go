@@ -46,118 +46,127 @@ const (
 var AllRules = []trace.Rule{
 	{
 		Name: TrackerNames, Kind: trace.Safety,
-		Statement: "The tracker replies to an announcement with other peers of the same swarm, each of them once.",
+		Statement: "The tracker answers an announcement with a list of other peers in the same swarm, without " +
+			"duplicates.",
 	},
 	{
 		Name: TrackerForgets, Kind: trace.Safety,
-		Statement:   "The tracker names a peer until it has been silent for longer than Forget, and not after that.",
-		Explanation: "Peers leave a swarm without a message.",
+		Statement: "The tracker keeps listing a peer until the peer has been silent for longer than Forget, and " +
+			"then drops it.",
+		Explanation: "Peers don't tell the tracker when they leave a swarm.",
 	},
 	{
 		Name: EqualView, Kind: trace.Safety,
-		Statement:   "The tracker names at most View peers, which it chooses at random.",
-		Explanation: "A peer with more neighbours than others receives more optimistic slots.",
+		Statement:   "The tracker returns at most View peers, chosen at random.",
+		Explanation: "A peer with more neighbours than the others would get more than its share of optimistic slots.",
 	},
 	{
 		Name: PeersAnnounce, Kind: trace.Liveness,
-		Statement: "A peer announces itself every Period, and looks for more neighbours " +
-			"while it has fewer than View.",
-		Explanation: "The tracker forgets silent peers. A neighbour counts only as long as it replies.",
+		Statement: "A peer announces itself every Period and looks for more neighbours while it has fewer than " +
+			"View.",
+		Explanation: "The tracker forgets silent peers. A neighbour counts only as long as it keeps replying.",
 	},
 	{
 		Name: SwarmFinishes, Kind: trace.Liveness,
-		Statement: "A peer whose neighbours have all chunks between them gets the whole file in time.",
+		Statement: "If a peer's neighbours have every chunk between them, the peer gets the whole file within the " +
+			"time limit.",
 	},
 	{
 		Name: SenderHasIt, Kind: trace.Safety,
-		Statement: "A peer sends and announces only chunks that it has.",
+		Statement: "A peer never sends or announces a chunk that it doesn't have.",
 	},
 	{
 		Name: ChunksAreChecked, Kind: trace.Safety,
-		Statement:   "A chunk with a wrong SHA-1 sum is discarded, and is not requested from the same neighbour again.",
-		Explanation: "Neighbours are strangers. A peer trusts only the sums in the Metainfo.",
+		Statement: "If a chunk has the wrong SHA-1 sum, the peer discards it and never requests it from that " +
+			"neighbour again.",
+		Explanation: "A neighbour could send anything, so a peer trusts only the sums in the Metainfo.",
 	},
 	{
 		Name: HaveIsTold, Kind: trace.Liveness,
-		Statement: "A peer sends a Have for each new chunk to all its neighbours within Tell.",
-		Explanation: "Neighbours request only chunks that have been announced: in a Have, or in the bitfield of a " +
-			"Handshake or its reply.",
+		Statement: "After receiving a new chunk, a peer sends a Have to all its neighbours within the Tell " +
+			"interval.",
+		Explanation: "Neighbours request a chunk only if they have heard about it from a Have, a Handshake or a " +
+			"Handshake reply.",
 	},
 	{
 		Name: RarestFirst, Kind: trace.Safety,
-		Statement: "Of the chunks that a peer neither has nor has requested, " +
-			"it requests the one that the fewest of its neighbours have.",
+		Statement: "A peer requests the chunk held by the fewest of its neighbours, ignoring chunks that it already " +
+			"has or has requested.",
 		Explanation: "The rarest chunks are the first to be lost when peers leave.",
 	},
 	{
 		Name: OneAtATime, Kind: trace.Safety,
-		Statement:   "A peer has at most one request to each neighbour in flight.",
-		Explanation: "Which chunk is the rarest may change with every Have.",
+		Statement:   "A peer has at most one outstanding request per neighbour.",
+		Explanation: "Any Have can change which chunk is the rarest.",
 	},
 	{
 		Name: GoneIsGone, Kind: trace.Liveness,
-		Statement:   "When a neighbour or the tracker crashes, a peer continues with its other neighbours.",
+		Statement:   "When a neighbour or the tracker crashes, a peer carries on with its remaining neighbours.",
 		Explanation: "It requests the missing chunks from them. Only new peers need the tracker.",
 	},
 	{
 		Name: UplinkIsALine, Kind: trace.Safety,
-		Statement: "The uplink of a peer carries one chunk at a time.",
+		Statement: "A peer's uplink carries one chunk at a time.",
 	},
 	{
 		// The messages to the neighbours take time, so more may be unchoked for a moment.
 		Name: UnchokeSlots, Kind: trace.Safety,
-		Statement:   "A peer unchokes at most Slots + 1 neighbours.",
-		Explanation: "An uplink that is shared by all neighbours is slow for each of them, and rewards none.",
+		Statement: "A peer unchokes at most Slots + 1 neighbours.",
+		Explanation: "If every neighbour shared the uplink, they would all get slow downloads and nobody would be " +
+			"rewarded.",
 	},
 	{
 		// A request or a chunk may already be on its way when the Choke is sent.
 		Name: ChokedGetNothing, Kind: trace.Safety,
-		Statement: "A choked peer sends no requests and is sent no chunks.",
+		Statement: "A choked peer doesn't request chunks, and none are sent to it.",
 	},
 	{
 		Name: TitForTat, Kind: trace.Liveness,
-		Statement: "Of the interested neighbours, a peer unchokes the Slots from which it downloads most.",
-		Source:    "Cohen, section 3.2",
+		Statement: "A peer gives its normal slots (Slots of them) to the interested neighbours that send it the " +
+			"most data.",
+		Source: "Cohen, section 3.2",
 	},
 	{
 		Name: OptimisticUnchoke, Kind: trace.Liveness,
-		Statement:   "A peer unchokes one more interested neighbour at random, and another one every Optimistic.",
-		Explanation: "Otherwise no peer would ever begin to upload.",
+		Statement: "A peer also unchokes one interested neighbour at random, and it picks a new one every " +
+			"Optimistic interval.",
+		Explanation: "Otherwise no peer would ever start uploading.",
 		Source:      "Cohen, section 3.3",
 	},
 	{
 		Name: FreeRiderShare, Kind: trace.Safety,
-		Statement:   "A peer that uploads nothing gets little more than optimistic slots give it.",
-		Explanation: "This is the reason for peers to upload.",
+		Statement:   "A peer that never uploads gets little beyond what it receives through optimistic slots.",
+		Explanation: "This gives peers an incentive to upload.",
 		Source:      "Cohen, section 3",
 	},
 	{
 		Name: SeedsTakeTurns, Kind: trace.Liveness,
-		Statement: "A seed unchokes its interested neighbours in turn, " +
-			"and leaves no slot free while one of them waits.",
-		Explanation: "No neighbour uploads to a seed, so it cannot prefer the fastest.",
+		Statement: "A seed unchokes its interested neighbours in turn, and it never leaves a slot free while one of " +
+			"them is waiting.",
+		Explanation: "Nobody uploads to a seed, so it has no way to favour the fastest uploaders.",
 	},
 	{
 		Name: PeersAreFound, Kind: trace.Safety,
-		Statement: "An announcement returns all other peers that have announced themselves for the same torrent.",
+		Statement: "An announcement returns all the other peers that have announced themselves for the same " +
+			"torrent.",
 	},
 	{
 		Name: KeyIsTheInfoHash, Kind: trace.Safety,
-		Statement:   "The tracker of a torrent is the owner of its info hash.",
-		Explanation: "The info hash is the only thing that all peers of a torrent know.",
+		Statement:   "The node that owns a torrent's info hash acts as its tracker.",
+		Explanation: "The info hash is the only thing that every peer in the swarm knows.",
 	},
 	{
 		Name: SilentAreGone, Kind: trace.Safety,
-		Statement: "A peer that has been silent for longer than Forget is not named.",
+		Statement: "A peer is no longer listed once it has been silent for longer than Forget.",
 	},
 	{
 		Name: AskedEachTime, Kind: trace.Safety,
-		Statement:   "Each announcement looks up the owner again.",
-		Explanation: "A new owner learns of all peers when each has announced itself once.",
+		Statement:   "A peer looks up the owner every time it announces itself.",
+		Explanation: "A new owner will know about all the peers once each of them has announced itself.",
 	},
 	{
 		Name: SwarmGoesOn, Kind: trace.Liveness,
-		Statement: "A swarm without a tracker accepts new peers, and all of them get the file.",
+		Statement: "New peers can join a swarm that has no tracker, and they all get the file.",
 		Source:    "BEP 5",
 	},
 }

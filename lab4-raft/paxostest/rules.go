@@ -38,25 +38,25 @@ var AllRules = []trace.Rule{
 	{
 		Name: ReturnedIsChosen, Kind: trace.Safety,
 		Statement:   "Propose returns only a value that has been chosen.",
-		Explanation: "The caller acts on the result and cannot take it back.",
+		Explanation: "The caller will act on the result, and that can't be undone.",
 	},
 	{
 		Name: PromiseKept, Kind: trace.Safety,
 		Statement: "An acceptor that has promised or accepted a number never promises or accepts a smaller one, " +
 			"not even after a crash.",
-		Explanation: "The proposer with the larger number relies on it: it may already have chosen a value.",
-		Source:      "Lamport, Paxos Made Simple, §2.2",
+		Explanation: "The proposer with the larger number relies on this promise and may already have picked a value " +
+			"based on it.",
+		Source: "Lamport, Paxos Made Simple, §2.2",
 	},
 	{
 		Name: PromiseOnDisk, Kind: trace.Safety,
-		Statement:   "A promise or an acceptance is on disk before the reply leaves the acceptor.",
-		Explanation: "A crash must not undo what the reply confirms.",
+		Statement:   "An acceptor writes each promise or accepted proposal to disk before replying.",
+		Explanation: "A crash must not make the acceptor go back on its reply.",
 		Source:      "Lamport, Paxos Made Simple, §2.5",
 	},
 	{
 		Name: PromiseTells, Kind: trace.Safety,
-		Statement: "A promise contains the proposal with the largest number that the acceptor has accepted, " +
-			"if there is one.",
+		Statement:   "A promise includes the highest-numbered proposal that the acceptor has accepted, if any.",
 		Explanation: "This is how a proposer finds a value that may have been chosen.",
 		Source:      "Lamport, Paxos Made Simple, §2.2",
 	},
@@ -74,40 +74,41 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: UniqueNumbers, Kind: trace.Safety,
-		Statement: "Each number is used by only one proposer and for one value, and not again after a restart. " +
-			"Numbers start at 1.",
-		Explanation: "Otherwise two different proposals could not be distinguished.",
+		Statement: "Each proposal number is used by only one proposer for only one value, and it is never reused " +
+			"after a restart. Numbers start at 1.",
+		Explanation: "Otherwise there would be no way to tell two proposals apart.",
 		Source:      "Lamport, Paxos Made Simple, §2.5",
 	},
 	{
 		Name: MajorityOfDistinct, Kind: trace.Safety,
-		Statement: "A proposer sends Accept only after a majority of the acceptors has promised its number. " +
-			"Each acceptor counts once.",
-		Explanation: "Two majorities have an acceptor in common.",
+		Statement: "A proposer sends Accept only after receiving promises for its proposal from a majority of the " +
+			"acceptors. Each acceptor counts once.",
+		Explanation: "Any two majorities have an acceptor in common.",
 		Source:      "Lamport, Paxos Made Simple, §2.2",
 	},
 	{
 		Name: HighestAcceptedWins, Kind: trace.Safety,
-		Statement: "A proposer proposes the value with the largest number in the promises of its majority. " +
-			"Only if they contain no value may it propose its own.",
-		Explanation: "The value with the largest number may have been chosen.",
+		Statement: "A proposer must adopt the value of the highest-numbered proposal reported by its majority. It " +
+			"may propose its own value only if none was reported.",
+		Explanation: "The highest-numbered proposal's value may already have been chosen.",
 		Source:      "Lamport, Paxos Made Simple, §2.2",
 	},
 	{
 		Name: Termination, Kind: trace.Liveness,
-		Statement:   "After the last fault, every Propose returns if a majority of the acceptors can be reached.",
-		Explanation: "Lost messages and refusals may delay a decision, but must not prevent it.",
+		Statement: "Once faults stop, every call to Propose returns, provided that a majority of the acceptors is " +
+			"reachable.",
+		Explanation: "Lost messages and refusals may delay a decision, but they must not prevent it.",
 		Source:      "Lamport, Paxos Made Simple, §2.4",
 	},
 	{
 		Name: BacksOff, Kind: trace.Safety,
-		Statement:   "A proposer that is refused waits for a random time before it tries again.",
-		Explanation: "Two proposers that retry at a fixed pace can refuse each other for ever.",
+		Statement:   "After a refusal, a proposer backs off for a random time before retrying.",
+		Explanation: "Two proposers that retry at a fixed interval can keep outbidding each other forever.",
 		Source:      "Lamport, Paxos Made Simple, §2.4",
 	},
 	{
 		Name: KilledIsSilent, Kind: trace.Safety,
-		Statement: "After Kill, a proposer sends no more requests and its Propose returns false.",
+		Statement: "After Kill, a proposer stops sending requests, and Propose returns false.",
 	},
 }
 
