@@ -15,6 +15,8 @@ type Finding struct {
 
 // Found returns the rules that the submission violated, other problems and notes, each once. It returns only the first
 // few, and skips the parts that the student has not tried.
+//
+// Deprecated: Found includes rules violated by stubs that replaced rejected files. Use report.OneLine.
 func (g *Grade) Found() []Finding {
 	const most = 4
 	var all []Finding

@@ -16,11 +16,11 @@ const (
 func (g Ground) Says() string {
 	switch g {
 	case Reference:
-		return "The second counts."
+		return "The second score counts."
 	case Better:
-		return "The better one counts. The second is missing if the first earned all points."
+		return "The higher score counts. The second is omitted if the first is a full score."
 	}
-	return "The first counts. The second is missing if the first earned all points, apart from bonus points."
+	return "The first score counts. The second is omitted if the first is a full score, not counting bonus points."
 }
 
 // NeedsReference reports whether a submission must also run on the reference Raft, given its result on the student's

@@ -98,13 +98,12 @@ func scoreTest(test Test, plan Plan, outcomes []Outcome, trouble *Trouble, apart
 		Planned: plan.RunsOf(test),
 		Policy:  test.Policy.String(),
 	}
-	failed, unknown := 0, 0
+	unknown := 0
 	for _, o := range outcomes {
 		switch o.Verdict {
 		case Pass:
 			ts.Passed++
 		case Fail:
-			failed++
 			if apart && o.OnlyRaced() {
 				ts.Raced++
 			}
@@ -123,7 +122,7 @@ func scoreTest(test Test, plan Plan, outcomes []Outcome, trouble *Trouble, apart
 		return ts
 	case len(outcomes) == 0:
 		ts.Verdict = Skipped
-		ts.Remark = "not run: the grading was stopped"
+		ts.Remark = "not run because grading was stopped"
 		return ts
 	case len(outcomes) == ts.Planned:
 		if unknown == 0 {
@@ -132,17 +131,16 @@ func scoreTest(test Test, plan Plan, outcomes []Outcome, trouble *Trouble, apart
 	case hopeless(outcomes):
 		how := "stalled or were killed"
 		if outcomes[len(outcomes)-1].undecided() {
-			how = "could not be decided"
+			how = "were inconclusive"
 			unknown += ts.Planned - len(outcomes)
 		}
-		ts.Remark = fmt.Sprintf("not run again after %d runs that %s (%d of %d runs made)",
-			maxHopelessRuns, how, len(outcomes), ts.Planned)
+		ts.Remark = fmt.Sprintf("stopped after %d of %d runs because %d runs %s",
+			len(outcomes), ts.Planned, maxHopelessRuns, how)
 	case test.Policy.settled(test, ts.Planned, outcomes):
-		ts.Remark = fmt.Sprintf("not run again: %d %s failed, "+
-			"and more would not change its points (%d of %d runs made)",
-			failed, say.Plural(failed, "run"), len(outcomes), ts.Planned)
+		ts.Remark = fmt.Sprintf("stopped after %d of %d runs because more runs could not change the score",
+			len(outcomes), ts.Planned)
 	default:
-		ts.Remark = fmt.Sprintf("the grading was stopped after %d of %d runs", len(outcomes), ts.Planned)
+		ts.Remark = fmt.Sprintf("grading was stopped after %d of %d runs", len(outcomes), ts.Planned)
 		if !test.Policy.decided(test, ts.Planned, outcomes, apart) {
 			ts.Verdict = Skipped
 			return ts
@@ -167,7 +165,7 @@ func (ts *TestScore) withhold(points int) {
 	if ts.Remark != "" {
 		ts.Remark += "; "
 	}
-	ts.Remark += fmt.Sprintf("a person must look at it: %d %s withheld", points, say.Plural(points, "point"))
+	ts.Remark += fmt.Sprintf("%d %s withheld for the staff to review", points, say.Plural(points, "point"))
 }
 
 // maxHopelessRuns is the number of runs that may stall, exceed a limit or stay undecided before a test is given up.

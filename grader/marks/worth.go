@@ -81,6 +81,6 @@ func (ps *PartScore) Scaling() string {
 		return ""
 	}
 	earned, all := ps.weights()
-	return fmt.Sprintf("Part %s: the tests have earned a weight of %d out of %d, which gives %d of its %d points, rounded down.",
+	return fmt.Sprintf("In part %s, the tests earned a weight of %d out of %d, which gives %d of %d points (rounded down).",
 		ps.Name, earned, all, share(ps.Worth, earned, all), ps.Worth)
 }

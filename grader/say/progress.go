@@ -95,7 +95,7 @@ func (p *progress) Done(runs int) {
 		p.draw(now)
 	default:
 		p.next = now.Add(lineEvery)
-		fmt.Fprintf(p.out, "%d of %d runs%s\n", p.done, p.all, p.details(now))
+		fmt.Fprintf(p.out, "Finished %d of %d runs%s.\n", p.done, p.all, p.details(now))
 	}
 }
 
@@ -128,7 +128,7 @@ func (p *progress) details(now time.Time) string {
 	}
 	if left, made := p.all-p.done, p.done-p.early; made > 0 && 10*made >= p.all && left > 0 {
 		each := now.Sub(p.first) / time.Duration(made)
-		s += ", about " + (each * time.Duration(left)).Round(time.Second).String() + " to go"
+		s += ", about " + (each * time.Duration(left)).Round(time.Second).String() + " left"
 	}
 	return s
 }

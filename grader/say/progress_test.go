@@ -20,7 +20,7 @@ func TestLinesTellHowFarItIs(t *testing.T) {
 	require.Empty(t, p.details(p.first.Add(time.Minute)), "too few runs for an estimate")
 	p.Done(41)
 	p.Failed(2)
-	require.Equal(t, ", 2 tests failed, about 2m48s to go", p.details(p.first.Add(time.Minute)),
+	require.Equal(t, ", 2 tests failed, about 2m48s left", p.details(p.first.Add(time.Minute)),
 		"50 runs in a minute, and 140 remain")
 	p.Done(140)
 	require.Equal(t, ", 2 tests failed", p.details(p.first.Add(time.Minute)))

@@ -1,0 +1,57 @@
+package batch
+
+import (
+	"maps"
+	"slices"
+
+	"distlabs/grader/handin"
+	"distlabs/grader/marks"
+	"distlabs/labrpc/source"
+)
+
+// markReplaced records which parts ran on stubs because files were rejected, so that reports don't blame the student
+// for what the stubs did. missing lists the stubs that were already in use before any file was rejected.
+func (g *Grading) markReplaced(grade *marks.Grade, sub *handin.Submission, missing []string) error {
+	if len(grade.Refusals) == 0 {
+		return nil
+	}
+	stubs, err := g.Course.Stubs(g.Lab)
+	if err != nil {
+		return err
+	}
+	for i := range grade.Parts {
+		part := &grade.Parts[i]
+		used := partsUsedBy(g.Course.Labs, part.Name)
+		isUsed := func(name string) bool { return slices.Contains(used, name) }
+		hasStub, hasOwnCode := false, false
+		for _, name := range slices.Sorted(maps.Keys(stubs)) {
+			switch {
+			case !slices.ContainsFunc(source.MarkedParts(string(stubs[name])), isUsed):
+			case slices.Contains(sub.StandIns, name):
+				hasStub = true
+				if !slices.Contains(missing, name) {
+					part.Replaced = append(part.Replaced, name)
+				}
+			case slices.Contains(sub.Deleted, name): // the student moved this code to another file
+				hasOwnCode = true
+			case sub.Paths[name] != "" && !handin.SameText(sub.Files[name], stubs[name]):
+				hasOwnCode = true
+			}
+		}
+		part.OnlyStubs = hasStub && !hasOwnCode
+	}
+	return nil
+}
+
+// partsUsedBy returns a part and all the parts that it builds on, directly or indirectly.
+func partsUsedBy(labs []marks.Lab, name string) []string {
+	used := []string{name}
+	for _, lab := range slices.Backward(labs) { // parts only build on earlier parts
+		for _, part := range slices.Backward(lab.Parts) {
+			if slices.Contains(used, part.Name) {
+				used = append(used, part.On...)
+			}
+		}
+	}
+	return used
+}
