@@ -113,9 +113,7 @@ type RuleView struct {
 func (r RuleView) Share() int { return share(len(r.Grades), r.Of) }
 
 func classView(r *Report, grades []*marks.Grade) *ClassView {
-	grades = slices.SortedStableFunc(slices.Values(grades), func(a, b *marks.Grade) int {
-		return compareNames(decision.NameOf(a), decision.NameOf(b))
-	})
+	grades = byName(grades)
 	v := &ClassView{Report: r, Formats: classFormats, Grades: grades}
 	for _, g := range r.results {
 		if decision.Submitted(g) {
@@ -145,6 +143,13 @@ func classView(r *Report, grades []*marks.Grade) *ClassView {
 	return v
 }
 
+// byName returns a copy of grades, sorted by the students' names.
+func byName(grades []*marks.Grade) []*marks.Grade {
+	return slices.SortedStableFunc(slices.Values(grades), func(a, b *marks.Grade) int {
+		return compareNames(decision.NameOf(a), decision.NameOf(b))
+	})
+}
+
 func compareNames(a, b string) int { return cmp.Compare(people.Fold(a), people.Fold(b)) }
 
 // wasTested reports whether the tests ran on a submission. They do not if it does not compile, for example.
@@ -153,7 +158,10 @@ func wasTested(g *marks.Grade) bool { return g.Trouble == nil && g.Broken == "" 
 // isCounted reports whether the statistics include a submission. They leave it out if the tests ran on a stub in place
 // of a file that was refused, because the failures then come from the stub.
 func isCounted(g *marks.Grade) bool {
-	for _, refused := range g.Refused() {
+	if slices.ContainsFunc(g.Parts, func(part marks.PartScore) bool { return ranOnReplacement(g, part) }) {
+		return false
+	}
+	for _, refused := range g.Refused() { // old reports don't record the affected parts
 		replacesIt := func(stub string) bool { return path.Base(stub) == path.Base(refused.Path) }
 		if slices.ContainsFunc(g.StandIns, replacesIt) {
 			return false
@@ -167,16 +175,26 @@ func (v *ClassView) countPoints() {
 	var points []int
 	sum := 0
 	for _, g := range v.tested {
-		points = append(points, g.Regular())
-		sum += g.Regular()
-		if g.Complete() {
+		earned, most, _ := scoreParts(g)
+		points = append(points, earned)
+		sum += earned
+		if earned >= most {
 			v.Full++
 		}
 	}
 	slices.Sort(points)
 	v.Mean = float64(sum) / float64(max(1, len(points)))
 	v.Median = median(points)
-	v.Points = histogram(points, v.Report.Lab.Points(), labBarHeight)
+	v.Points = histogram(points, v.Max(), labBarHeight)
+}
+
+// Max returns the points for a full score. These are bonus points if only bonus parts were graded.
+func (v *ClassView) Max() int {
+	all := 0
+	for _, part := range v.Report.Lab.Parts {
+		all += part.Points()
+	}
+	return cmp.Or(v.Report.Lab.Points(), all)
 }
 
 func (v *ClassView) countTests() {
@@ -209,7 +227,7 @@ func (v *ClassView) Untested() int { return len(v.Grades) - len(v.tested) }
 
 // HasBonus reports whether a student has bonus points.
 func (v *ClassView) HasBonus() bool {
-	return slices.ContainsFunc(v.tested, func(g *marks.Grade) bool { return g.Bonus() > 0 })
+	return slices.ContainsFunc(v.tested, func(g *marks.Grade) bool { return g.Bonus() > 0 && g.Max > 0 })
 }
 
 // Table returns the table of students.

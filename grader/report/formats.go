@@ -24,7 +24,7 @@ var studentFormats = []gradeFormat{
 
 // staffFormats are the files in the staff's folder of a student.
 var staffFormats = []gradeFormat{
-	{Name: CardFile, What: "all of it, for programs", write: writeJSON[*marks.Grade]},
+	{Name: CardFile, What: "everything, as JSON", write: writeJSON[*marks.Grade]},
 	{Name: "junit.xml", What: "JUnit", write: writeJUnit},
 	{Name: "report.txt", What: "text", write: WriteText},
 }
@@ -37,7 +37,7 @@ type classFormat struct {
 }
 
 var classFormats = []classFormat{
-	{Name: "grades.csv", What: "for programs", write: writeGrades},
+	{Name: "grades.csv", What: "for scripts", write: writeGrades},
 	{Name: "grades-excel.csv", What: "for Excel", write: writeExcel},
 	{Name: "junit.xml", What: "JUnit", write: writeClassJUnit},
 }

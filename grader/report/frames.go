@@ -27,13 +27,19 @@ type frame struct {
 }
 
 // embed reads the diagrams that the page contains: the short runs first, then the smallest, as long as there is room.
-func (p *gradePage) embed() error {
+// It also reads the code that the page quotes.
+func (p *gradePage) embed() (err error) {
+	if p.Grade.Code == nil { // the result was read from an existing report
+		if p.Grade.Code, err = ReadCode(filepath.Join(p.Report.Out, "staff", p.Grade.Slug)); err != nil {
+			return err
+		}
+	}
 	type file struct {
 		name string
 		size int64
 	}
 	var short, whole []file
-	for _, e := range p.Grade.AllEvidence() {
+	for _, e := range withoutStubFailures(p.Grade).AllEvidence() {
 		for _, name := range diagramsOf(*e) {
 			info, err := os.Stat(filepath.Join(p.embedDir, filepath.FromSlash(name)))
 			if err != nil {
@@ -86,7 +92,7 @@ func (p *gradePage) Frames(e marks.Evidence) (frames []frame) {
 		case isShort(file):
 			f.Title = "The short run"
 		case file == e.Trace:
-			f.Title = fmt.Sprintf("The whole run with seed %d", e.Seed)
+			f.Title = fmt.Sprintf("The full run with seed %d", e.Seed)
 		default:
 			f.Title = path.Base(file)
 		}
@@ -99,8 +105,11 @@ func (p *gradePage) Frames(e marks.Evidence) (frames []frame) {
 	return frames
 }
 
-// diagramsOf returns the files with diagrams of a failure.
+// diagramsOf returns the files with diagrams of a failure. A diagram cannot show a data race.
 func diagramsOf(e marks.Evidence) []string {
+	if isRace(e) {
+		return nil
+	}
 	return slices.DeleteFunc(append(slices.Clone(e.Files), e.Trace), func(file string) bool {
 		return path.Ext(file) != ".html"
 	})

@@ -58,7 +58,7 @@ func WriteUnfinished(w io.Writer, g *marks.Grade, why string) error {
 		StdoutVisibility: "hidden",
 		Tests:            []gradescopeTest{},
 	}
-	for _, part := range g.Parts {
+	for _, part := range withoutStubFailures(g).Parts {
 		result.Tests = append(result.Tests, gradescopeOfPart(part)...)
 	}
 	return writeJSON(w, result)
@@ -68,7 +68,7 @@ func WriteUnfinished(w io.Writer, g *marks.Grade, why string) error {
 // gets an entry of its own with its points, and its tests show none.
 func gradescopeOfPart(part marks.PartScore) (tests []gradescopeTest) {
 	for _, ts := range part.Tests {
-		tests = append(tests, gradescopeOf(ts, part.Name))
+		tests = append(tests, gradescopeOf(part, ts))
 	}
 	if !part.Scaled() {
 		return tests
@@ -76,7 +76,7 @@ func gradescopeOfPart(part marks.PartScore) (tests []gradescopeTest) {
 	whole := gradescopeTest{
 		Name:             fmt.Sprintf("Part %s: %s", part.Name, part.Title),
 		GradescopePoints: &GradescopePoints{part.Points, part.Max},
-		Output:           strings.TrimSpace(part.Scaling() + " " + part.Races()),
+		Output:           strings.TrimSpace(part.Scaling() + " " + racePenalty(part)),
 		Visibility:       "visible",
 		Tags:             []string{part.Name},
 	}
@@ -90,8 +90,8 @@ func gradescopeOfPart(part marks.PartScore) (tests []gradescopeTest) {
 	return append([]gradescopeTest{whole}, tests...)
 }
 
-func gradescopeOf(ts marks.TestScore, part string) gradescopeTest {
-	t := gradescopeTest{Name: ts.Test, Visibility: "visible", Tags: []string{part}}
+func gradescopeOf(part marks.PartScore, ts marks.TestScore) gradescopeTest {
+	t := gradescopeTest{Name: ts.Test, Visibility: "visible", Tags: []string{part.Name}}
 	if ts.Tells == marks.TellLater {
 		t.Visibility = "after_due_date"
 	}
@@ -111,20 +111,51 @@ func gradescopeOf(ts marks.TestScore, part string) gradescopeTest {
 	if ts.Remark != "" {
 		lines = append(lines, say.Plain(ts.Remark))
 	}
-	t.Output = strings.Join(append(lines, findings(ts)...), "\n")
+	if ts.OnlyRaced() && ts.Tells != marks.TellLater {
+		lines = append(lines, "This test found a data race. See the summary for details.")
+		ts.Evidence = nil
+	}
+	t.Output = strings.Join(append(lines, findings(part, ts)...), "\n")
 	return t
 }
 
-// gradescopeOutput returns the text about the whole submission.
+// gradescopeOutput returns the text about the whole submission. Gradescope shows it before the due date, so it must not
+// depend on the results that stay hidden until then.
 func gradescopeOutput(g *marks.Grade) string {
-	var b strings.Builder
-	writeHead(g, printTo(&b))
-	writeFoot(g, printTo(&b))
-	text := b.String()
-	later := false
-	g.EachTest(func(ts marks.TestScore) { later = later || ts.Tells == marks.TellLater })
-	if later {
-		_, text, _ = strings.Cut(text, "\n") // the first line shows the points of all tests
+	return textOf(func(p printer) {
+		shown := withoutLaterResults(g)
+		if held, _ := shown.Held(); held == 0 {
+			p("%s", titleOf(shown))
+		}
+		writeSummary(shown, p)
+		writeOther(shown, p)
+		writeFoot(shown, p)
+	})
+}
+
+// withoutLaterResults returns a result without the outcomes of the tests that are disclosed after the deadline.
+func withoutLaterResults(g *marks.Grade) *marks.Grade {
+	if g == nil {
+		return nil
 	}
-	return text
+	shown := withTests(g, func(_ marks.PartScore, t *marks.TestScore) {
+		if t.Tells == marks.TellLater && wasTested(g) {
+			*t = marks.TestScore{Test: t.Test, Max: t.Max, Held: true, Verdict: marks.Skipped}
+		}
+	})
+	shown.Other = withoutLaterResults(g.Other)
+	if held, _ := shown.Held(); held == 0 {
+		return shown
+	}
+	shown.AddUp()
+	if g.Corrected != nil {
+		shown.Correct(new(*g.Corrected))
+	}
+	if g.Lateness != nil {
+		shown.BeLate(new(*g.Lateness))
+	}
+	// Whether there is a second result, and which of the two counts, depends on the hidden outcomes.
+	shown.Other = nil
+	shown.Ground = ""
+	return shown
 }

@@ -101,7 +101,7 @@ func junitSuiteOf(g *marks.Grade, name string, parts ...marks.PartScore) junitSu
 	for _, part := range parts {
 		for _, ts := range part.Tests {
 			test := junitCase{Class: g.Lab + "." + part.Name, Name: ts.Test}
-			v := junitOf(ts, g)
+			v := junitOf(g, part, ts)
 			switch ts.Verdict {
 			case marks.Fail:
 				test.Failure = v
@@ -121,9 +121,10 @@ func junitSuiteOf(g *marks.Grade, name string, parts ...marks.PartScore) junitSu
 }
 
 // junitOf returns the reason why a test did not pass.
-func junitOf(ts marks.TestScore, g *marks.Grade) *junitVerdict {
+func junitOf(g *marks.Grade, part marks.PartScore, ts marks.TestScore) *junitVerdict {
+	dropStubFailures(part, &ts)
 	v := &junitVerdict{Message: say.Plain(ts.Remark)}
-	lines := findings(ts)
+	lines := findings(part, ts)
 	if len(ts.Evidence) > 0 {
 		v.Message = lines[0]
 		v.Type = string(ts.Evidence[0].Cause)

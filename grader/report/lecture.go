@@ -60,7 +60,7 @@ func (r *Report) lectureRunOf(g *marks.Grade, test string, e marks.Evidence) *le
 	address := url.URL{Path: path.Join("staff", g.Slug, file), RawQuery: "lecture"}
 	run.file = filepath.Join(r.Out, filepath.FromSlash(address.Path))
 	info, err := os.Stat(run.file)
-	if file == "" || err != nil {
+	if file == "" || isRace(e) || err != nil {
 		return nil
 	}
 	run.Href = address.String()

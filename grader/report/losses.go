@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 
 	"distlabs/grader/marks"
 	"distlabs/grader/say"
+	"distlabs/labrpc/simtest"
 )
 
 // A cost is a number of the course's points, in hundredths. In a scaled part, one test rarely costs a whole number.
@@ -57,157 +57,205 @@ func costsOf(part marks.PartScore) map[string]cost {
 	return costs
 }
 
-// A loss is one reason for missing points.
+// A lossKind is a kind of reason for missing points.
+type lossKind int
+
+const (
+	lostToFailure     lossKind = iota // tests failed with the same rule
+	lostToRace                        // data races
+	lostToRejection                   // files had errors, so the rest was graded without them
+	lostToTrouble                     // the whole submission could not be run
+	lostToStubs                       // parts were not attempted
+	lostToMissingRuns                 // another part must pass first, or grading stopped early
+	lostByHand
+	lostToCorrection
+	lostToLateness
+	lostOtherwise
+	pendingReview   // the grader could not decide
+	pendingDeadline // the results are hidden until the deadline
+)
+
+// A loss is one reason for missing points. Every form of a report is built from the same losses.
 type loss struct {
-	Reason string // a rule, or a phrase
-	IsRule bool
-	Why    string // the explanation of the rule
-	Bonus  bool   // the points are bonus points
-	Cost   cost
-	Tests  []string
+	kind     lossKind
+	Rule     string // "" unless a run failed
+	Cost     cost   // excluding bonus points
+	Bonus    cost
+	Parts    []string
+	Tests    []string
+	failures []failure
 }
+
+// A failure is the evidence from one test.
+type failure struct {
+	Test string
+	marks.Evidence
+}
+
+func (l loss) total() cost { return l.Cost + l.Bonus }
+
+// IsPending reports whether the student may still get the points.
+func (l loss) IsPending() bool { return l.kind == pendingReview || l.kind == pendingDeadline }
 
 // Points returns the cost with its unit.
 func (l loss) Points() string {
-	unit := "point"
-	if l.Bonus {
-		unit = "bonus point"
+	withUnit := func(c cost, unit string) string {
+		if c != onePoint {
+			unit += "s"
+		}
+		return c.String() + " " + unit
 	}
-	if l.Cost != onePoint {
-		unit += "s"
+	switch {
+	case l.Bonus == 0:
+		return withUnit(l.Cost, "point")
+	case l.Cost == 0:
+		return withUnit(l.Bonus, "bonus point")
 	}
-	return fmt.Sprintf("%s %s", l.Cost, unit)
+	return withUnit(l.Cost, "point") + " and " + withUnit(l.Bonus, "bonus point")
 }
 
 // losses holds each reason once.
 type losses []loss
 
-// add adds a loss to the one with the same reason, or appends it.
-func (all *losses) add(l loss) {
-	i := slices.IndexFunc(*all, func(old loss) bool { return old.Reason == l.Reason && old.Bonus == l.Bonus })
+// charge adds a cost in a part to the loss with the same reason as l, creating that loss if necessary.
+func (all *losses) charge(l loss, part marks.PartScore, c cost) {
+	i := slices.IndexFunc(*all, func(old loss) bool { return old.kind == l.kind && old.Rule == l.Rule })
 	if i < 0 {
-		*all = append(*all, l)
-		return
+		i = len(*all)
+		*all = append(*all, loss{kind: l.kind, Rule: l.Rule})
 	}
-	(*all)[i].Cost += l.Cost
-	(*all)[i].Tests = append((*all)[i].Tests, l.Tests...)
+	sum := &(*all)[i]
+	if part.Bonus {
+		sum.Bonus += c
+	} else {
+		sum.Cost += c
+	}
+	if part.Name != "" && !slices.Contains(sum.Parts, part.Name) {
+		sum.Parts = append(sum.Parts, part.Name)
+	}
+	sum.Tests = append(sum.Tests, l.Tests...)
+	sum.failures = append(sum.failures, l.failures...)
 }
 
-// addPoints adds a reason that costs whole points, unless it costs none.
-func (all *losses) addPoints(l loss, points int) {
+// chargePoints is like charge for whole points. It does nothing if there are none.
+func (all *losses) chargePoints(l loss, part marks.PartScore, points int) {
 	if points > 0 {
-		l.Cost = onePoint * cost(points)
-		all.add(l)
+		all.charge(l, part, onePoint*cost(points))
 	}
 }
 
-// failuresOf groups the tests that have lost points by their reasons, the most costly first. Each test is in one group.
-// It leaves out the bonus parts that the student has not tried.
-func failuresOf(g *marks.Grade) losses {
-	var all losses
-	for _, part := range g.Parts {
-		if part.Bonus && !g.Tried(part) && g.Max > 0 {
-			continue
-		}
-		costs := costsOf(part)
-		for _, t := range part.Tests {
-			if c, lost := costs[t.Test]; lost {
-				l := reasonOf(g, part, t)
-				l.Bonus = part.Bonus
-				l.Cost = c
-				l.Tests = []string{t.Test}
-				all.add(l)
-			}
-		}
-	}
-	slices.SortStableFunc(all, func(a, b loss) int { return cmp.Compare(b.Cost, a.Cost) })
-	return all
-}
-
-// reasonOf returns why a test has lost points. If it has violated several rules, the first one counts.
-func reasonOf(g *marks.Grade, part marks.PartScore, t marks.TestScore) loss {
-	switch {
-	case t.ByHand != nil:
-		return loss{Reason: "decided by hand"}
-	case g.Trouble != nil:
-		return loss{Reason: "the submission was not run"}
-	case g.Unwritten(part):
-		return loss{Reason: "part " + part.Name + " is not written"}
-	}
-	for _, e := range t.Evidence {
-		costsApart := e.Cause == marks.CauseRace && part.RacePercent > 0
-		if !e.Cause.Ours() && !costsApart {
-			return loss{Reason: e.Rule, IsRule: true, Why: e.Why}
-		}
-	}
-	if t.Runs == 0 {
-		return loss{Reason: "not run"}
-	}
-	return loss{Reason: "not all runs have passed"}
-}
-
-// lossesOf returns all reasons for missing points. The losses that are not bonus points add up to g.Max - g.Regular().
+// lossesOf returns all reasons for missing points. Their costs, excluding bonus points, add up to g.Max - g.Regular().
+// Errors in files come first, even if no points can be traced to them, and the other reasons follow by cost.
 func lossesOf(g *marks.Grade) losses {
-	all := failuresOf(g)
+	var all losses
+	if g.Trouble != nil && g.Broken == "" {
+		all = append(all, loss{kind: lostToTrouble})
+	}
+	if len(g.Refused()) > 0 {
+		all = append(all, loss{kind: lostToRejection})
+	}
+	errors := len(all)
 	deducted := -g.Regular() // from the points of the required parts
 	for _, part := range g.Parts {
-		all.addPoints(racesOf(part), part.RaceCost)
-		all.addPoints(loss{Reason: "withheld until a person has decided", Bonus: part.Bonus}, part.Withheld)
-		all.addPoints(loss{Reason: "shown after the deadline", Bonus: part.Bonus}, heldPoints(part))
+		all.chargeTests(g, part)
+		all.chargePoints(racesOf(part), part, part.RaceCost)
+		all.chargePoints(loss{kind: pendingReview}, part, part.Withheld)
+		all.chargePoints(loss{kind: pendingDeadline}, part, heldPoints(part))
 		if !part.Bonus {
 			deducted += part.Points
 		}
 	}
+	deduct := func(kind lossKind, points int) {
+		regular := min(deducted, points) // deductions reduce the bonus points last
+		deducted -= regular
+		all.chargePoints(loss{kind: kind}, marks.PartScore{}, regular)
+		all.chargePoints(loss{kind: kind}, marks.PartScore{Bonus: true}, min(points-regular, bonusDeducted(g)))
+	}
 	if g.Corrected != nil {
-		points := min(deducted, g.Corrected.Points)
-		all.addPoints(loss{Reason: "the correction of the files"}, points)
-		deducted -= points
+		deduct(lostToCorrection, g.Corrected.Points)
 	}
 	if g.Lateness != nil {
-		points := min(deducted, g.Lateness.Points)
-		all.addPoints(loss{Reason: "late submission"}, points)
-		deducted -= points
+		deduct(lostToLateness, g.Lateness.Points)
 	}
-	all.addPoints(loss{Reason: "other deductions"}, deducted)
+	deduct(lostOtherwise, deducted)
+	slices.SortStableFunc(all[errors:], func(a, b loss) int { return cmp.Compare(b.total(), a.total()) })
+	return all
+}
 
-	var required, bonus losses
-	for _, l := range all {
-		if l.Bonus {
-			bonus = append(bonus, l)
-		} else {
-			required = append(required, l)
+// bonusDeducted returns how many bonus points were lost to deductions.
+func bonusDeducted(g *marks.Grade) int {
+	earned := 0
+	for _, part := range g.Parts {
+		if part.Bonus {
+			earned += part.Points
 		}
 	}
-	return append(required, bonus...)
+	return earned - g.Bonus()
+}
+
+// chargeTests charges each test's lost points to one reason. It skips bonus parts that the student didn't attempt.
+func (all *losses) chargeTests(g *marks.Grade, part marks.PartScore) {
+	if part.Bonus && g.Max > 0 && !g.Tried(part) && !ranOnReplacement(g, part) {
+		return
+	}
+	costs := costsOf(part)
+	for _, t := range part.Tests {
+		if c, lost := costs[t.Test]; lost {
+			l := reasonOf(g, part, t)
+			l.Tests = []string{t.Test}
+			all.charge(l, part, c)
+		}
+	}
+}
+
+// ranOnReplacement reports whether the student attempted a part, but a stub replaced a file that the part needs.
+func ranOnReplacement(g *marks.Grade, part marks.PartScore) bool {
+	return len(part.Replaced) > 0 && !g.Unwritten(part)
+}
+
+// reasonOf returns why a test lost points. If it violated several rules, the first one counts.
+func reasonOf(g *marks.Grade, part marks.PartScore, t marks.TestScore) loss {
+	switch {
+	case t.ByHand != nil:
+		return loss{kind: lostByHand}
+	case g.Trouble != nil:
+		return loss{kind: lostToTrouble}
+	case ranOnReplacement(g, part):
+		return loss{kind: lostToRejection}
+	case g.Unwritten(part), part.OnlyStubs:
+		return loss{kind: lostToStubs}
+	}
+	for _, e := range t.Evidence {
+		switch {
+		case e.Cause.Ours():
+		case e.Cause != marks.CauseRace:
+			return loss{kind: lostToFailure, Rule: e.Rule, failures: []failure{{t.Test, e}}}
+		case part.RacePercent == 0:
+			return loss{kind: lostToRace, Rule: e.Rule, failures: []failure{{t.Test, e}}}
+		}
+	}
+	return loss{kind: lostToMissingRuns}
 }
 
 // racesOf returns the data races of a part as a reason, without their cost.
 func racesOf(part marks.PartScore) loss {
-	l := loss{Reason: "data races", Bonus: part.Bonus}
+	l := loss{kind: lostToRace, Rule: simtest.DataRace}
 	for _, t := range part.Tests {
-		if t.ByHand != nil || t.RaceCost == 0 {
-			continue
-		}
-		l.Tests = append(l.Tests, t.Test)
-		if i := slices.IndexFunc(t.Evidence, func(e marks.Evidence) bool { return e.Cause == marks.CauseRace }); i >= 0 {
-			l.Reason = t.Evidence[i].Rule
-			l.IsRule = true
-			l.Why = t.Evidence[i].Why
+		if i := slices.IndexFunc(t.Evidence, isRace); i >= 0 && t.ByHand == nil {
+			l.Tests = append(l.Tests, t.Test)
+			l.failures = append(l.failures, failure{t.Test, t.Evidence[i]})
 		}
 	}
 	return l
 }
 
-// lossLines returns a line for each reason for missing points.
-func lossLines(g *marks.Grade) (lines []string) {
-	for _, l := range lossesOf(g) {
-		line := l.Points() + ": " + say.Plain(l.Reason)
-		if n := len(l.Tests); n > 0 {
-			line += fmt.Sprintf(" (%d %s)", n, say.Plural(n, "test"))
-		}
-		lines = append(lines, line)
-	}
-	return lines
+func isRace(e marks.Evidence) bool { return e.Cause == marks.CauseRace }
+
+// covers reports whether one of the losses explains a test's failure.
+func (all losses) covers(test string, e marks.Evidence) bool {
+	return slices.ContainsFunc(all, func(l loss) bool {
+		return l.Rule == e.Rule && slices.Contains(l.Tests, test)
+	})
 }
 
 // calculationOf explains the points of the scaled parts in a few sentences. It returns nil if there are no such parts.
@@ -220,8 +268,8 @@ func calculationOf(g *marks.Grade) (sentences []string) {
 	if sentences == nil {
 		return nil
 	}
-	const rule = "Each test has a weight. A part earns its points in proportion to the weights of the tests that pass. " +
-		"The points that it loses are divided among the other tests by their weights."
+	const rule = "Each test has a weight, and your score for a part is proportional to the total weight of the tests " +
+		"you passed. This report divides the lost points among the failed tests by weight."
 	return append([]string{rule}, sentences...)
 }
 
@@ -237,7 +285,7 @@ func pointsOf(part marks.PartScore, t marks.TestScore) string {
 	return ""
 }
 
-// decisionOn describes a person's decision about a test. In a scaled part, it gives shares instead of weights.
+// decisionOn describes a person's decision about a test for Moodle's comment, whose wording must not change.
 func decisionOn(part marks.PartScore, t marks.TestScore) string {
 	if !part.Scaled() || t.LeftOut() {
 		return t.ByHand.Says(t.Points, t.Max)
@@ -246,14 +294,17 @@ func decisionOn(part marks.PartScore, t marks.TestScore) string {
 		share(t.Points, t.Max), share(t.ByHand.Was, t.Max), say.Plain(t.ByHand.Reason))
 }
 
-// findingsIn is like findings, but names no weights.
-func findingsIn(part marks.PartScore, t marks.TestScore) (lines []string) {
-	if t.ByHand != nil {
-		lines = append(lines, decisionOn(part, t))
-		t.ByHand = nil
+// staffDecision describes a person's decision about a test. In a scaled part, it gives percentages instead of weights.
+func staffDecision(part marks.PartScore, t marks.TestScore) string {
+	what := fmt.Sprintf("The staff awarded %d of %d points instead of %d", t.Points, t.Max, t.ByHand.Was)
+	switch {
+	case t.LeftOut() && t.ByHand.KeepsMax:
+		what = "The staff dropped this test, so the other tests share the part's points"
+	case t.LeftOut():
+		what = "The staff dropped this test, so it is not part of the maximum"
+	case part.Scaled():
+		what = fmt.Sprintf("The staff awarded %d%% of this test's points instead of %d%%",
+			share(t.Points, t.Max), share(t.ByHand.Was, t.Max))
 	}
-	return append(lines, findings(t)...)
+	return what + ": " + say.Plain(t.ByHand.Reason)
 }
-
-// indented returns lines as one text, each after a prefix.
-func indented(prefix string, lines []string) string { return prefix + strings.Join(lines, "\n"+prefix) }

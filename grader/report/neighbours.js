@@ -21,7 +21,7 @@ function showNeighbours(data) {
     withKey(add(nav, "a", words + student.name, {href, rel}), key);
   };
   const selection = ["q", ...FILTERS].map(f => query.get(f)).filter(value => value).join(", ");
-  const position = at < 0 ? "not among the " + students.length : at + 1 + " of " + students.length;
+  const position = at < 0 ? "not among the " + students.length + " selected" : at + 1 + " of " + students.length;
   link(students[at - 1], "Previous: ", "prev", "p");
   add(nav, "span", position + (selection ? " (filter: " + selection + ")" : ""), {className: "soft"});
   link(students[at + 1], "Next: ", "next", "n");

@@ -18,13 +18,18 @@ func withNotesOnce(g *marks.Grade) *marks.Grade {
 			tests[noteKey(n.Note)]++
 		}
 	})
+	return withTests(g, func(_ marks.PartScore, t *marks.TestScore) { t.Notes = firstNotes(t.Notes, tests) })
+}
+
+// withTests returns a copy of a result, after calling change on each of the copy's tests.
+func withTests(g *marks.Grade, change func(marks.PartScore, *marks.TestScore)) *marks.Grade {
 	shown := *g
 	shown.Parts = slices.Clone(g.Parts)
 	for i := range shown.Parts {
 		part := &shown.Parts[i]
 		part.Tests = slices.Clone(part.Tests)
 		for k := range part.Tests {
-			part.Tests[k].Notes = firstNotes(part.Tests[k].Notes, tests)
+			change(*part, &part.Tests[k])
 		}
 	}
 	return &shown

@@ -32,12 +32,6 @@ type gradePage struct {
 	drawing  []byte           // the script for them; nil if they contain it themselves
 }
 
-// Losses returns the reasons for missing points.
-func (p *gradePage) Losses() losses { return lossesOf(p.Grade) }
-
-// Missing returns the points that the result lacks, without bonus points.
-func (p *gradePage) Missing() int { return p.Grade.Max - p.Grade.Regular() }
-
 // Calculation explains the points of the scaled parts.
 func (p *gradePage) Calculation() []string { return calculationOf(p.Grade) }
 
@@ -52,24 +46,26 @@ type diagram struct {
 	Of    *marks.Evidence
 }
 
-// Diagram returns the first diagram of a short run, or else the diagram of the first failed run with a trace,
-// preferably one whose failure cites events, or nil. It leaves out parts that the student has not written.
+// Diagram returns a diagram of the most costly failure that has one, or nil. It prefers a short run, and then a run whose
+// failure cites events.
 func (p *gradePage) Diagram() *diagram {
-	if p.Grade.AllStubs {
-		return nil
+	var failures []failure
+	for _, x := range explain(p.Grade) {
+		if x.kind == lostToFailure {
+			failures = append(failures, x.failures...)
+		}
 	}
-	tried := make(map[string]bool)
-	p.Grade.EachTried(func(t marks.TestScore) { tried[t.Test] = true })
 	var first *diagram
-	for t, e := range p.Grade.Failures() {
-		if !tried[t.Test] {
-			continue
+	for _, f := range failures {
+		e := &f.Evidence
+		if first != nil && first.Of.Rule != e.Rule {
+			break
 		}
 		if i := slices.IndexFunc(e.Files, isShort); i >= 0 {
-			return p.frame(&diagram{Test: t.Test, Seed: e.Seed, Path: e.Files[i], Short: true, Whole: e.Trace, Of: e})
+			return p.frame(&diagram{Test: f.Test, Seed: e.Seed, Path: e.Files[i], Short: true, Whole: e.Trace, Of: e})
 		}
 		if e.Trace != "" && (first == nil || len(first.Of.Evidence) == 0 && len(e.Evidence) > 0) {
-			first = &diagram{Test: t.Test, Seed: e.Seed, Path: e.Trace, Of: e}
+			first = &diagram{Test: f.Test, Seed: e.Seed, Path: e.Trace, Of: e}
 		}
 	}
 	return p.frame(first)
@@ -127,11 +123,24 @@ type gradeView struct {
 	*marks.Grade
 	Page   *gradePage
 	Prefix string
+	losses losses
 }
 
 // View returns one of the results of the page.
 func (p *gradePage) View(g *marks.Grade, prefix string) gradeView {
-	return gradeView{Grade: withNotesOnce(g), Page: p, Prefix: prefix}
+	return gradeView{Grade: withNotesOnce(withoutStubFailures(g)), Page: p, Prefix: prefix, losses: lossesOf(g)}
+}
+
+// Explanations explains why points are missing.
+func (v gradeView) Explanations() []*explanation {
+	if v.Prefix != "" {
+		return explainOther(v.Page.Grade)
+	}
+	return explain(v.Page.Grade)
+}
+
+func (v gradeView) test(part marks.PartScore, t marks.TestScore) testView {
+	return testView{TestScore: t, Page: v.Page, Prefix: v.Prefix, Part: part, losses: v.losses}
 }
 
 // A testView is a test on a page.
@@ -140,8 +149,17 @@ type testView struct {
 	Page   *gradePage
 	Prefix string // see gradeView
 	Part   marks.PartScore
-	Repeat bool // an earlier test on the page has failed for the same reason
+	losses losses // of the whole result
 }
+
+// IsOpen reports whether the test is unfolded at first. It is if the top of the page doesn't explain its result.
+func (v testView) IsOpen() bool { return v.Verdict == marks.Broken && len(v.Evidence) > 0 }
+
+// IsRaceAbove reports whether a failure is a data race that the top of the page already shows.
+func (v testView) IsRaceAbove(e marks.Evidence) bool { return isRace(e) && v.losses.covers(v.Test, e) }
+
+// IsHidden reports whether the page's reader cannot run the test.
+func (v testView) IsHidden() bool { return isHidden(v.Page.Grade, v.Test) }
 
 // Cost returns what a test of a scaled part has cost, or "".
 func (v testView) Cost() string { return pointsOf(v.Part, v.TestScore) }
@@ -150,7 +168,7 @@ func (v testView) Cost() string { return pointsOf(v.Part, v.TestScore) }
 func (v testView) IsScaled() bool { return v.Part.Scaled() }
 
 // Decision describes what a person has decided about the test.
-func (v testView) Decision() string { return decisionOn(v.Part, v.TestScore) }
+func (v testView) Decision() string { return staffDecision(v.Part, v.TestScore) }
 
 // Override returns the command that gives the test all its points. It is "" on a student's page, for a result that does
 // not count, and if the test has earned all points.
@@ -162,10 +180,10 @@ func (v testView) Override() string {
 }
 
 // comesFirst reports whether the page shows a test among the failures. It does not show there what fails only because
-// the submission was not run or the part was not written.
+// of a data race, or because the student's code was not run.
 func (v gradeView) comesFirst(part marks.PartScore, t marks.TestScore) bool {
 	failed := t.Verdict == marks.Fail || t.Verdict == marks.Broken || len(t.Evidence) > 0
-	return failed && wasTested(v.Grade) && v.Tried(part)
+	return failed && !t.OnlyRaced() && wasTested(v.Grade) && v.Tried(part) && !part.OnlyStubs
 }
 
 // Failed returns the tests that the page shows first. Tests that failed for the same reason are adjacent.
@@ -174,15 +192,13 @@ func (v gradeView) Failed() (tests []testView) {
 	for _, part := range v.Parts {
 		for _, t := range part.Tests {
 			if v.comesFirst(part, t) {
-				others = append(others, testView{TestScore: t, Page: v.Page, Prefix: v.Prefix, Part: part})
+				others = append(others, v.test(part, t))
 			}
 		}
 	}
-	for _, l := range failuresOf(v.Grade) {
-		first := len(tests)
+	for _, l := range v.losses {
 		for _, name := range l.Tests {
 			if i := slices.IndexFunc(others, func(t testView) bool { return t.Test == name }); i >= 0 {
-				others[i].Repeat = l.IsRule && len(tests) > first
 				tests = append(tests, others[i])
 				others = slices.Delete(others, i, i+1)
 			}
@@ -205,7 +221,7 @@ func (v gradeView) Fold(part marks.PartScore) fold {
 		if v.comesFirst(part, t) {
 			continue
 		}
-		f.Tests = append(f.Tests, testView{TestScore: t, Page: v.Page, Prefix: v.Prefix, Part: part})
+		f.Tests = append(f.Tests, v.test(part, t))
 		by[outcomeOf(t)]++
 	}
 	var counts []string
@@ -220,7 +236,9 @@ func (v gradeView) Fold(part marks.PartScore) fold {
 func outcomeOf(t marks.TestScore) string {
 	switch {
 	case t.Held:
-		return "shown after the deadline"
+		return "hidden until the deadline"
+	case t.OnlyRaced():
+		return "passed with a data race"
 	case t.Verdict == marks.Pass && len(t.Notes) > 0:
 		return "passed with a note"
 	case t.Verdict == marks.Pass:

@@ -69,6 +69,7 @@ func (r *Report) renew(grades []*marks.Grade) error {
 		}
 		if err == nil {
 			g.Code, err = ReadCode(staff)
+			r.disclosed[g.Slug].Code = g.Code
 		}
 		if err == nil {
 			err = renewDrawings(g, staff)
@@ -88,10 +89,12 @@ func (r *Report) renew(grades []*marks.Grade) error {
 
 // disclosure returns what students may see.
 func (r *Report) disclosure() *decision.Disclosure {
-	if r.Disclosure == nil {
-		return &decision.Disclosure{Lab: r.Lab, Early: true}
+	d := decision.Disclosure{Lab: r.Lab, Early: true}
+	if r.Disclosure != nil {
+		d = *r.Disclosure
 	}
-	return r.Disclosure
+	d.Tests = r.Tests
+	return &d
 }
 
 // folder writes the page of a student, and the files for other programs. code is the student's program for the staff's

@@ -84,20 +84,25 @@ const (
 )
 
 var statuses = []status{
-	{name: "complete", label: "all points", has: func(g *marks.Grade) bool { return isCounted(g) && g.Complete() }},
-	{name: "incomplete", label: "points are missing", has: func(g *marks.Grade) bool { return !g.Complete() }},
+	{name: "complete", label: "full score", has: func(g *marks.Grade) bool { return isCounted(g) && hasFullScore(g) }},
+	{name: "incomplete", label: "lost points", has: func(g *marks.Grade) bool { return !hasFullScore(g) }},
 	{name: "not-run", label: "does not compile or run", has: func(g *marks.Grade) bool { return !isCounted(g) }},
 	{
 		name:  "not-written",
-		label: "a part is not written",
+		label: "did not attempt a part",
 		has:   func(g *marks.Grade) bool { return g.NotWritten() != nil },
 	},
-	{name: "withheld", label: "points are withheld", has: func(g *marks.Grade) bool { return g.Withheld > 0 }},
+	{name: "withheld", label: "points withheld", has: func(g *marks.Grade) bool { return g.Withheld > 0 }},
 	{name: "late", label: "late", has: isLate},
 	{name: "corrected", label: "corrected", has: func(g *marks.Grade) bool { return g.Corrected != nil }},
 	{name: statusByHand, label: "decided by hand", has: func(g *marks.Grade) bool { return g.DecidedByHand() > 0 }},
-	{name: statusUnclear, label: "submission not clear"},
+	{name: statusUnclear, label: "ambiguous submission"},
 	{name: statusAbsent, label: "no submission"},
+}
+
+func hasFullScore(g *marks.Grade) bool {
+	points, most, _ := scoreParts(g)
+	return points >= most
 }
 
 func isLate(g *marks.Grade) bool { return g.Lateness != nil && g.Lateness.Late }
@@ -187,14 +192,14 @@ func (t *studentTable) rowOf(lab *marks.Lab, g *marks.Grade) *studentRow {
 		Keys:     []int{pointsKey(g)},
 		Has:      make(map[string][]int),
 		Grade:    g,
-		Findings: g.Found(),
+		Findings: findingsOf(g),
 	}
 	if len(lab.On) > 0 {
 		row.addCell(numberOn(g, marks.Own), marks.Pass)
 		row.addCell(numberOn(g, marks.Reference), marks.Pass)
 	}
 	passed := 0
-	counted := isCounted(g)
+	included := isCounted(g)
 	for _, part := range g.Parts {
 		row.addCell(part.Points, verdictOf(g, part))
 		if part.Points < part.Max {
@@ -204,13 +209,13 @@ func (t *studentTable) rowOf(lab *marks.Lab, g *marks.Grade) *studentRow {
 			switch {
 			case test.Counted() == marks.Pass:
 				passed++
-			case test.Counted() == marks.Fail && counted && g.Tried(part):
+			case test.Counted() == marks.Fail && included && g.Tried(part):
 				t.choose(row, byTest, test.Test)
 			}
 		}
 	}
 	row.addCell(passed, marks.Pass)
-	if counted {
+	if included {
 		eachViolation(g, func(_ string, e marks.Evidence) { t.choose(row, byRule, e.Rule) })
 	}
 	for _, s := range statuses {
@@ -219,6 +224,37 @@ func (t *studentTable) rowOf(lab *marks.Lab, g *marks.Grade) *studentRow {
 		}
 	}
 	return row
+}
+
+// findingsOf returns the first few causes of lost points, followed by notes that cost nothing.
+func findingsOf(g *marks.Grade) (all []marks.Finding) {
+	const most = 4
+	add := func(what string, v marks.Verdict) {
+		if f := (marks.Finding{What: what, Verdict: v}); !slices.Contains(all, f) {
+			all = append(all, f)
+		}
+	}
+	for _, l := range lossesOf(g) {
+		switch l.kind {
+		case lostByHand, lostToCorrection, lostToLateness: // the row has separate labels for these
+		case pendingReview:
+			add(l.summary(g), marks.Broken)
+		default:
+			add(l.summary(g), marks.Fail)
+		}
+	}
+	if len(g.ChangedTests) > 0 {
+		add("changed public tests", marks.Skipped)
+	}
+	withoutStubFailures(g).EachTried(func(t marks.TestScore) {
+		for _, n := range t.Notes {
+			add("note: "+n.Rule, marks.Skipped)
+		}
+	})
+	if more := len(all) - most; more > 0 {
+		all = append(all[:most], marks.Finding{What: fmt.Sprintf("%d more", more), Verdict: marks.Skipped})
+	}
+	return all
 }
 
 // rowWithout is rowOf for a student without a submission.

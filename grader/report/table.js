@@ -38,7 +38,7 @@ function showChosen(query) {
     const words = choice.run.short ? "Show a short run" : "Show the shortest run";
     const link = add(run, "a", words, {href: choice.run.href, className: "lecture"});
     link.addEventListener("click", showRun);
-    const purpose = choice.run.anonymous ? " without names, for the lecture: " : ", which names the student: ";
+    const purpose = choice.run.anonymous ? " (anonymous, so you can use it in a lecture): " : " (shows the student's name): ";
     add(run, "span", purpose + choice.run.text, {className: "soft"});
   }
 }

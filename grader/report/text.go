@@ -8,71 +8,9 @@ import (
 	"strings"
 
 	"distlabs/grader/decision"
-	"distlabs/grader/handin"
 	"distlabs/grader/marks"
 	"distlabs/grader/say"
 )
-
-// OneLine summarizes a result in a line.
-func OneLine(g *marks.Grade) string {
-	line := fmt.Sprintf("%3d of %d points%s", g.Regular(), g.Max, andBonus(g))
-	if isLate(g) {
-		line += ", late"
-		if g.Lateness.Points > 0 {
-			line += fmt.Sprintf(" (%d %s lost)", g.Lateness.Points, say.Plural(g.Lateness.Points, "point"))
-		}
-	}
-	line += withheld(g)
-	if g.Other != nil {
-		line += fmt.Sprintf(" %s (%d%s %s)", g.OnWhat(), g.Other.Regular(), andBonus(g.Other), g.Other.OnWhat())
-	}
-	switch {
-	case g.Broken != "":
-		return line + ", the grader could not decide: " + say.Plain(g.Broken)
-	case g.Trouble != nil:
-		return fmt.Sprintf("%s, %s: %s", line, g.Trouble.Cause, say.Plain(g.Trouble.Text))
-	}
-	if g.AllStubs {
-		return line + ", unchanged stubs"
-	}
-	if causes := g.Causes(); len(causes) > 0 {
-		line += ", " + strings.Join(causes, ", ")
-	}
-	if why := undecided(g); why != nil {
-		line += ": " + say.Plain(strings.Join(why, "; "))
-	}
-	return line
-}
-
-// undecided returns why the grader could not decide about tests, once for each rule.
-func undecided(g *marks.Grade) (why []string) {
-	seen := make(map[string]bool)
-	g.EachTried(func(t marks.TestScore) {
-		for _, e := range t.Evidence {
-			if t.Withheld > 0 && e.Cause.Ours() && !seen[e.Rule] {
-				seen[e.Rule] = true
-				why = append(why, e.Text)
-			}
-		}
-	})
-	return why
-}
-
-// andBonus returns the bonus points for the end of a phrase with the other points.
-func andBonus(g *marks.Grade) string {
-	if g.Bonus() == 0 {
-		return ""
-	}
-	return fmt.Sprintf(", and %d bonus", g.Bonus())
-}
-
-// withheld returns the withheld points for the end of a phrase with the other points.
-func withheld(g *marks.Grade) string {
-	if g.Withheld == 0 {
-		return ""
-	}
-	return fmt.Sprintf(", %d withheld", g.Withheld)
-}
 
 // A printer writes lines.
 type printer func(format string, args ...any)
@@ -81,98 +19,129 @@ func printTo(b *strings.Builder) printer {
 	return func(format string, args ...any) { fmt.Fprintf(b, format+"\n", args...) }
 }
 
+// textOf returns what a function prints, without leading or trailing newlines.
+func textOf(write func(printer)) string {
+	var b strings.Builder
+	write(printTo(&b))
+	return strings.Trim(b.String(), "\n")
+}
+
+// lines prints lines that may contain a student's text, without wrapping them.
+func (p printer) lines(indent string, lines ...string) {
+	for _, line := range lines {
+		p("%s%s", indent, say.Plain(line))
+	}
+}
+
+// paragraph prints an empty line, followed by wrapped text.
+func (p printer) paragraph(indent, text string) {
+	const width = 100
+	p("")
+	line := ""
+	for word := range strings.FieldsSeq(text) {
+		if line != "" && len(indent+line+word) >= width {
+			p.lines(indent, line)
+			line = ""
+		}
+		line = strings.TrimPrefix(line+" "+word, " ")
+	}
+	p.lines(indent, line)
+}
+
 // WriteText writes a result as text for a terminal or an e-mail.
 func WriteText(w io.Writer, g *marks.Grade) error {
 	var b strings.Builder
 	p := printTo(&b)
-	writeHead(g, p)
-	if lines := lossLines(g); lines != nil {
-		p("\nMissing points:\n%s", indented("  ", lines))
-	}
+	p("%s", titleOf(g))
+	writeSummary(g, p)
 	writeParts(g, p)
 	if sentences := calculationOf(g); sentences != nil {
-		p("\nHow the points are calculated:\n%s", indented("  ", sentences))
+		p.paragraph("", sentences[0])
+		p.lines("  ", sentences[1:]...)
 	}
-	if g.Other != nil {
-		p("\nThe same, %s: %d of %d points%s", g.Other.OnWhat(), g.Other.Regular(), g.Other.Max, andBonus(g.Other))
-		writeTrouble(g.Other, p)
-		if !g.Other.Full() {
-			writeParts(g.Other, p)
-		}
+	if g.Other != nil && !g.Other.Full() {
+		writeOther(g, p)
+		writeParts(g.Other, p)
 	}
 	writeFoot(g, p)
 	_, err := io.WriteString(w, b.String())
 	return err
 }
 
-// writeHead writes everything but the tests.
-func writeHead(g *marks.Grade, p printer) {
-	on := ""
+// titleOf returns the first line of a report.
+func titleOf(g *marks.Grade) string {
+	return fmt.Sprintf("%s, %s: %s; %s", say.Plain(decision.NameOf(g)), g.Lab, scoreOf(g), testsOf(g))
+}
+
+// writeSummary explains why points are missing.
+func writeSummary(g *marks.Grade, p printer) {
 	if g.Ground != "" {
-		on = ", " + g.OnWhat()
+		p.paragraph("", comparisonOf(g))
 	}
-	if on != "" && g.Other != nil {
-		on += fmt.Sprintf(", which counts; %d%s %s", g.Other.Regular(), andBonus(g.Other), g.Other.OnWhat())
-	}
-	p("%s, %s: %d of %d points%s%s; %s",
-		say.Plain(decision.NameOf(g)), g.Lab, g.Regular(), g.Max, andBonus(g), on, testsOf(g))
-	if g.Withheld > 0 {
-		p("%d %s withheld, because the grader could not decide; a person will look at it",
-			g.Withheld, say.Plural(g.Withheld, "point"))
-	}
-	if tests, points := g.Held(); tests > 0 {
-		p("you will see the results of %d %s, worth %d %s, after the deadline",
-			tests, say.Plural(tests, "test"), points, say.Plural(points, "point"))
-	}
-	for _, r := range g.Refused() {
-		writeErrors(r.Cause, r.String(), r.Lines, p)
-	}
-	writeTrouble(g, p)
-	p("")
-	if g.Lateness != nil {
-		p("%s%s", g.Lateness.Says, g.Lateness.Taken())
-	}
-	if g.Corrected != nil {
-		p("%s", g.Corrected.Says())
-		for _, line := range g.Corrected.Changed {
-			p("    %s", say.Plain(line))
-		}
-	}
-	for _, part := range g.Parts {
-		if part.RaceCost > 0 {
-			p("%s", part.Races())
-		}
-	}
-	for _, s := range g.Source {
-		p("Graded: %s", say.Plain(s))
-	}
-	for _, s := range g.Doubts {
-		p("For the staff: %s", say.Plain(s))
-	}
-	p("Files: %s", cmp.Or(say.Plain(strings.Join(g.Files, ", ")), "none"))
-	list := func(heading string, names []string) {
-		if len(names) > 0 {
-			p("%s: %s", heading, say.Plain(strings.Join(names, ", ")))
-		}
-	}
-	list("Unchanged stubs", g.Stubs)
-	list("Not written", g.NotWritten())
-	list("Changed public tests, which were not used", g.ChangedTests)
-	list("The stubs were used for", g.StandIns)
-	list("Not submitted, and other files declare the same names, so the stubs were left out", g.Deleted)
-	for _, l := range listedFiles(g.LeftOut) {
-		p("Left out: %s (%s)", say.Plain(l.Path), l.Why)
-	}
-	for _, warning := range g.OtherWarnings() {
-		p("Warning: %s", say.Plain(warning))
+	for _, x := range explain(g) {
+		writeExplanation(x, p)
 	}
 }
 
-// writeFoot writes how the submission was graded.
+// writeOther explains the points missing from the result that doesn't count, if there are any.
+func writeOther(g *marks.Grade, p printer) {
+	for i, x := range explainOther(g) {
+		if i == 0 {
+			p("\nFor comparison, here is the result %s, which does not count:", groundOf(g.Other))
+		}
+		writeExplanation(x, p)
+	}
+}
+
+func writeExplanation(x *explanation, p printer) {
+	p("\n%s", say.Plain(x.Headline))
+	if x.Why != "" {
+		p.paragraph("  ", x.Why)
+	}
+	for _, e := range x.Examples {
+		p("")
+		if e.Intro != "" {
+			p.lines("  ", e.Intro)
+		}
+		if e.Text != "" {
+			p.lines("    ", e.Text)
+		}
+		p.lines("      ", e.Detail...)
+		p.lines("    ", e.Output...)
+		for _, q := range e.Quotes {
+			p.lines("    ", q.Title, fmt.Sprintf("%5d │ %s", q.Number, q.Text))
+		}
+		if len(e.Story) > 0 {
+			p("")
+			p.lines("    ", e.Story...)
+		}
+	}
+	for _, text := range x.Remarks {
+		p.paragraph("  ", text)
+	}
+	if x.Rule != "" {
+		p.paragraph("  ", x.TestsLabel()+" "+list(x.Tests, mostTests))
+	}
+	for _, s := range x.Steps {
+		p.paragraph("  ", s.Text)
+		if s.Command != "" {
+			p.lines("    ", s.Command)
+		}
+	}
+}
+
+// writeFoot writes what was graded, and how.
 func writeFoot(g *marks.Grade, p printer) {
 	p("")
+	p.lines("", originOf(g)...)
+	p.lines("", "Files graded: "+cmp.Or(strings.Join(g.Files, ", "), "none"))
+	p.lines("", fileNotesOf(g)...)
+	if g.Corrected != nil && g.Corrected.Points == 0 { // otherwise it is among the losses
+		p.lines("", correctionOf(g))
+		p.lines("    ", g.Corrected.Changed...)
+	}
 	if g.Trouble == nil {
-		p("%s.", g.Mix)
+		p.paragraph("", g.Mix+".")
 	}
 	if g.Harness == "" {
 		p("(%s)", g.Sandbox)
@@ -190,7 +159,7 @@ func versionsOf(g *marks.Grade) string {
 }
 
 // testsOf returns how many tests failed. Like the verdict of the result, it leaves out bonus parts, unless only
-// these were graded.
+// these were graded. Moodle's comment includes this text, so its wording must not change.
 func testsOf(g *marks.Grade) string {
 	if g.Trouble != nil {
 		return "no test was run"
@@ -237,27 +206,10 @@ func testsOf(g *marks.Grade) string {
 	return strings.Join(s, ", ")
 }
 
-// writeTrouble writes why nothing was run.
-func writeTrouble(g *marks.Grade, p printer) {
-	if g.Broken != "" {
-		p("\nThe grader could not decide, which is not your fault: %s", say.Plain(g.Broken))
-	}
-	if g.Trouble != nil {
-		writeErrors(g.Trouble.Cause, g.Trouble.Text, g.Trouble.Lines, p)
-	}
-}
-
-// writeErrors writes errors in the submitted files.
-func writeErrors(cause marks.Cause, text string, lines []string, p printer) {
-	p("\n%s: %s", cause, say.Plain(text))
-	for _, line := range lines {
-		p("    %s", say.Plain(line))
-	}
-}
-
-// writeParts writes the results of the tests.
+// writeParts writes a line for each test, followed by anything that the summary hasn't explained.
 func writeParts(g *marks.Grade, p printer) {
-	for _, part := range withNotesOnce(g).Parts {
+	explained := lossesOf(g)
+	for _, part := range withNotesOnce(withoutStubFailures(g)).Parts {
 		bonus := ""
 		if part.Bonus {
 			bonus = " bonus points"
@@ -268,25 +220,47 @@ func writeParts(g *marks.Grade, p printer) {
 			if part.Scaled() {
 				points = fmt.Sprintf("%6s", pointsOf(part, t))
 			}
-			p("  %-7s %s %s%s", t.Counted(), points, t.Test, passedRuns(t))
+			if g.Unwritten(part) {
+				t.Evidence = nil
+			}
+			p("  %-7s %s %s%s%s", t.Counted(), points, t.Test, passedRuns(t), briefFailures(g, t))
 			if t.Policy != (marks.Policy{}).String() {
-				p("      it earns %s", t.Policy)
+				p("      This test earns %s.", t.Policy)
 			}
-			if wasTested(g) && t.Remark != "" {
-				p("      %s", say.Plain(t.Remark))
+			if wasTested(g) && t.Remark != "" && t.Verdict != marks.Fail {
+				p.lines("      ", t.Remark)
 			}
-			for _, line := range findingsIn(part, t) {
-				p("      %s", line)
-			}
+			isExplained := func(e marks.Evidence) bool { return explained.covers(t.Test, e) || len(part.Replaced) > 0 }
+			t.Evidence = slices.DeleteFunc(slices.Clone(t.Evidence), isExplained)
+			p.lines("      ", findings(part, t)...)
 		}
 	}
 }
 
+// briefFailures returns the rules and seeds with which a test failed, for the end of its line.
+func briefFailures(g *marks.Grade, t marks.TestScore) string {
+	var all []string
+	for _, e := range t.Evidence {
+		text := say.Plain(e.Rule)
+		if len(e.Seeds) > 0 && !isRace(e) {
+			text += fmt.Sprintf(", seed %d", e.Seed)
+		}
+		all = append(all, text)
+	}
+	if all == nil {
+		return ""
+	}
+	if isHidden(g, t.Test) {
+		all = append(all, "hidden test")
+	}
+	return ": " + strings.Join(all, "; ")
+}
+
 // findings describes the failures and notes of a test.
-func findings(t marks.TestScore) (lines []string) {
+func findings(part marks.PartScore, t marks.TestScore) (lines []string) {
 	add := func(format string, args ...any) { lines = append(lines, fmt.Sprintf(format, args...)) }
 	if t.ByHand != nil {
-		add("%s", t.ByHand.Says(t.Points, t.Max))
+		add("%s", staffDecision(part, t))
 	}
 	for _, e := range t.Evidence {
 		if e.Text == "" {
@@ -312,7 +286,7 @@ func findings(t marks.TestScore) (lines []string) {
 		add("in %d of %d %s%s", e.Count, t.Runs, say.Plural(t.Runs, "run"), again)
 	}
 	for _, n := range t.Notes {
-		add("note, in %d of %d %s: %s: %s",
+		add("Note (in %d of %d %s): %s: %s",
 			n.Count, t.Runs, say.Plural(t.Runs, "run"), say.Plain(n.Rule), say.Plain(n.Text))
 		if e := n.Ignored; e != nil && e.Text != "" {
 			add("  %s%s: %s", say.Plain(e.Rule), whenAndWhere(*e), say.Plain(e.Sentence()))
@@ -332,7 +306,7 @@ func passedRuns(t marks.TestScore) string {
 	if t.Runs == 0 {
 		return ""
 	}
-	return fmt.Sprintf(" (passed %d of %d %s)", t.Passed, t.Runs, say.Plural(t.Runs, "run"))
+	return fmt.Sprintf(" (passed %d of %d %s)", t.Passed+t.Raced, t.Runs, say.Plural(t.Runs, "run"))
 }
 
 // whenAndWhere returns the virtual time and the nodes of a failure, as far as they are known.
@@ -345,14 +319,4 @@ func whenAndWhere(e marks.Evidence) string {
 		s += ", " + nodes(e.Nodes)
 	}
 	return s
-}
-
-// listedFiles returns the files that a report lists as left out. The submission of a whole repository has hundreds.
-func listedFiles(all []handin.LeftOut) []handin.LeftOut {
-	const most = 25
-	if len(all) <= most {
-		return all
-	}
-	rest := handin.LeftOut{Path: fmt.Sprintf("%d more files", len(all)-most), Why: "see card.json"}
-	return append(slices.Clone(all[:most]), rest)
 }

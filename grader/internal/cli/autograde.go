@@ -69,6 +69,9 @@ func (a *autogradeCommand) Run(ctx context.Context, program *Program, course *tr
 	if r.disclosure, err = class.NewDisclosure(course, lab, false); err != nil {
 		return err
 	}
+	if r.disclosure.Tests, err = course.Tests(lab); err != nil {
+		return err
+	}
 	if err := a.confine(ctx, course, lab); err != nil {
 		return err
 	}
@@ -124,8 +127,9 @@ func (a *autogradeCommand) Run(ctx context.Context, program *Program, course *tr
 	}
 	why := ""
 	if stopped {
-		why = fmt.Sprintf("the grading was stopped at its limit of %.3g min", a.Budget.Minutes())
+		why = fmt.Sprintf("grading reached its time limit of %.3g min", a.Budget.Minutes())
 	}
+	fmt.Fprintln(os.Stderr, "Score:", strings.TrimSpace(report.OneLine(grades[0])))
 	return r.write(grades[0], why)
 }
 
@@ -169,7 +173,7 @@ type resultsFile struct {
 }
 
 // stillGrading is the reason why a result that is written during the grading is incomplete.
-const stillGrading = "the grading had not ended when it was written"
+const stillGrading = "grading was still in progress"
 
 // write replaces the file with the part of the grade that the student may see. If the grade is incomplete, why gives
 // the reason.
@@ -189,7 +193,7 @@ func (r *resultsFile) write(grade *marks.Grade, why string) error {
 		return err
 	}
 	// The staff review the report on a class, but not each result on Gradescope, so remove this promise.
-	return disk.Replace(r.path, bytes.ReplaceAll(text.Bytes(), []byte("; a person will look at it"), nil))
+	return disk.Replace(r.path, bytes.ReplaceAll(text.Bytes(), []byte("; the staff will review this"), nil))
 }
 
 // describeUndecided describes the tests that ran too few times for a verdict. It ignores the tests of parts that

@@ -8,10 +8,12 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"distlabs/grader/class"
 	"distlabs/grader/marks"
+	"distlabs/grader/report"
 	"distlabs/grader/sandbox"
 	"distlabs/grader/say"
 	"distlabs/grader/store"
@@ -90,7 +92,7 @@ func (g *gradeOptions) findClass(
 	if err := c.Preview.Summary(os.Stdout); err != nil || c.Preview.Unfit != nil {
 		return nil, errors.Join(err, c.Preview.Unfit)
 	}
-	fmt.Printf("%s; %s\n", lab.Says(g.Runs), sandbox.InWords(c.Box))
+	fmt.Printf("%s.\n%s\n", lab.Says(g.Runs), sandbox.InWords(c.Box))
 	return c, nil
 }
 
@@ -113,22 +115,23 @@ func (g *gradeOptions) grade(ctx context.Context, program *Program, course *tria
 	page := filepath.Join(g.Out, "index.html")
 	if r.Report.Stopped {
 		graded := count(r.Grades, func(g *marks.Grade) bool { return !g.Unfinished(c.Lab) })
-		fmt.Printf("stopped: %d of %d submissions are graded. "+
-			"The results of all runs are in %s, and the same command continues there.\nreport so far: %s\n",
+		fmt.Printf("Stopped after grading %d of %d submissions. "+
+			"The finished runs are saved in %s, so you can rerun the same command to continue.\nClass page so far: %s\n",
 			graded, len(r.Grades), store.Public(string(g.Options.DB)), page)
 		return context.Canceled
 	}
-	before := ""
+	fmt.Printf("\n%s\n", report.Scores(r.Grades))
+	fmt.Printf("Graded %d %s in %s", len(r.Grades), say.Plural(len(r.Grades), "submission"), say.Round(time.Since(begin)))
 	if r.Made > 0 {
-		before = fmt.Sprintf("; %d runs had been made before", r.Made)
+		fmt.Printf(", reusing %d saved %s", r.Made, say.Plural(r.Made, "run"))
 	}
-	fmt.Printf("graded %d %s in %s%s\nreport: %s\n",
-		len(r.Grades), say.Plural(len(r.Grades), "submission"), say.Round(time.Since(begin)), before, page)
+	fmt.Println(strings.TrimSpace(". " + r.Report.ReferenceResult()))
 	printLines(r.Report.News(), r.LateWork)
+	fmt.Println("Class page:", page)
 	broken := count(r.Grades, func(g *marks.Grade) bool { return g.Verdict() == marks.Broken && g.Trouble == nil })
 	if broken > 0 {
-		err = fmt.Errorf("the grader could not decide about %d submissions, which is not the students' fault: "+
-			"see the report; -broken-again repeats the undecided runs", broken)
+		err = fmt.Errorf("the grader could not decide the score of %d %s. This is not the students' fault. "+
+			"See the class page, or add -broken-again to retry the undecided runs", broken, say.Plural(broken, "submission"))
 	}
 	return errors.Join(c.Preview.Err(), err, r.Report.Withheld())
 }

@@ -1,0 +1,304 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"distlabs/grader/marks"
+)
+
+// mostTests is the number of tests that an explanation names.
+const mostTests = 6
+
+// An explanation tells a student about one loss. The HTML page and the text formats only lay it out.
+type explanation struct {
+	loss
+	Summary  string // a few words, for an overview
+	Headline string // the cost and the cause
+	Why      string // the statement of the rule, or ""
+	Examples []example
+	Remarks  []string // paragraphs that follow the examples
+	Steps    []step   // what to do next
+
+	grade *marks.Grade // the result with the loss
+	whole *marks.Grade // the result that counts; it holds all the code, and may be the same as grade
+}
+
+// An example shows what happened. All of its fields are optional.
+type example struct {
+	Intro  string
+	Text   string
+	Detail []string
+	Output []string // preformatted lines, such as compiler errors
+	Quotes []quote
+	Story  []string
+}
+
+// A step is a piece of advice, optionally followed by a command.
+type step struct{ Text, Command string }
+
+// explain explains each reason for missing points once.
+func explain(g *marks.Grade) (all []*explanation) {
+	for _, l := range lossesOf(g) {
+		all = append(all, newExplanation(l, g, g))
+	}
+	return all
+}
+
+// explainOther is like explain for the result that doesn't count. It doesn't repeat what explain says.
+func explainOther(g *marks.Grade) (all []*explanation) {
+	if g.Other == nil {
+		return nil
+	}
+	above := explain(g)
+	for _, l := range lossesOf(g.Other) {
+		x := newExplanation(l, g.Other, g)
+		isSame := func(y *explanation) bool {
+			return x.kind == y.kind && x.Rule == y.Rule && slices.Equal(x.output(), y.output())
+		}
+		if slices.ContainsFunc(above, isSame) {
+			x = &explanation{loss: l, Summary: x.Summary, Headline: x.Headline + " See the explanation above."}
+		}
+		all = append(all, x)
+	}
+	return all
+}
+
+func newExplanation(l loss, g, whole *marks.Grade) *explanation {
+	x := &explanation{loss: l, Summary: l.summary(g), grade: g, whole: whole}
+	p, rule := l.phrase()
+	x.Headline = x.because(p.clause + rule)
+	switch l.kind {
+	case lostToFailure:
+		x.addFailures()
+	case lostToRace:
+		x.addRaces()
+	case lostToRejection:
+		x.addRejection()
+	case lostToTrouble:
+		x.addTrouble()
+	case lostToStubs:
+		x.addStubs()
+	case lostToMissingRuns, lostByHand:
+		x.addRemarks()
+	case lostToCorrection:
+		x.Examples = []example{{Text: correctionOf(g), Output: g.Corrected.Changed}}
+	case lostToLateness:
+		x.Remarks = []string{g.Lateness.Says}
+		x.advise("If you had an extension or the submission time is wrong, contact the staff.", "")
+	case pendingReview:
+		x.Summary = p.label
+		x.Headline = l.Points() + " withheld because the grader could not reach a verdict; the staff will review this."
+		x.Remarks = []string{"This is not your fault."}
+		if g.Broken != "" {
+			x.Remarks[0] += " " + sentence(g.Broken)
+		}
+	case pendingDeadline:
+		tests, _ := g.Held()
+		x.Headline = fmt.Sprintf("You will see the results of %s, worth %s, after the deadline.",
+			counted(tests, "test"), l.Points())
+	}
+	return x
+}
+
+// because returns the sentence that tells the student what the loss cost, and why.
+func (x *explanation) because(clause string) string {
+	verb := "lost"
+	if x.grade != x.whole {
+		verb = "would lose"
+	}
+	return fmt.Sprintf("You %s %s%s because %s.", verb, x.Points(), inParts(x.Parts), clause)
+}
+
+// TestsLabel introduces the list of tests.
+func (x *explanation) TestsLabel() string {
+	if x.kind == lostToRace {
+		return "Found by " + counted(len(x.Tests), "test") + ":"
+	}
+	return counted(len(x.Tests), "test") + " failed this way:"
+}
+
+func (x *explanation) output() (lines []string) {
+	for _, e := range x.Examples {
+		lines = append(lines, e.Output...)
+	}
+	return lines
+}
+
+func (x *explanation) advise(text, command string) { x.Steps = append(x.Steps, step{text, command}) }
+
+// command returns a lab command for the first affected part. It uses go run, because the student's go.mod may not
+// declare the tool.
+func (x *explanation) command(verb string) string {
+	command := "go run ./labrpc/cmd/lab " + verb + " " + x.grade.Lab
+	if x.Parts != nil {
+		command += " -part " + x.Parts[0]
+	}
+	return command
+}
+
+// affectedParts returns the parts in which the points were lost.
+func (x *explanation) affectedParts() []marks.PartScore {
+	return slices.DeleteFunc(slices.Clone(x.grade.Parts), func(part marks.PartScore) bool {
+		return !slices.Contains(x.Parts, part.Name)
+	})
+}
+
+func isHidden(g *marks.Grade, test string) bool {
+	_, hidden := g.Hidden[test]
+	return hidden
+}
+
+// distinctFailures sorts the failures so that the most helpful come first, and returns the first for each key.
+func (x *explanation) distinctFailures(key func(failure) string) (distinct []failure) {
+	rank := func(f failure) (n int) {
+		for _, isWorse := range []bool{f.Text == "", isHidden(x.grade, f.Test), len(f.Story()) < 2} {
+			n *= 2
+			if isWorse {
+				n++
+			}
+		}
+		return n
+	}
+	slices.SortStableFunc(x.failures, func(a, b failure) int { return cmp.Compare(rank(a), rank(b)) })
+	seen := make(map[string]bool)
+	for _, f := range x.failures {
+		if k := key(f); !seen[k] {
+			seen[k] = true
+			distinct = append(distinct, f)
+		}
+	}
+	return distinct
+}
+
+// addFailures shows one example of a failure. Panics on different lines are different bugs, so each gets an example.
+func (x *explanation) addFailures() {
+	distinct := x.distinctFailures(func(f failure) string {
+		if f.Cause != marks.CausePanic {
+			return ""
+		}
+		return place.FindString(f.Text + " " + strings.Join(f.Detail, " "))
+	})
+	for _, f := range distinct {
+		if f.Text == "" {
+			continue
+		}
+		x.Examples = append(x.Examples, example{
+			Intro:  "In " + f.Test + whenAndWhere(f.Evidence) + ":",
+			Text:   f.Sentence(),
+			Detail: slices.Concat(f.Detail, f.Origin),
+			Quotes: quotesFor(x.whole, f.Failure),
+			Story:  f.Story(),
+		})
+	}
+	first := distinct[0]
+	switch {
+	case first.Why == "":
+	case first.Cause.OfCode():
+		x.advise(first.Why, "")
+	default:
+		x.Why = "Rule: " + first.Why
+	}
+	x.adviseRerun(first, "Reproduce the failure, then rerun this command to check your fix:", "")
+}
+
+// adviseRerun tells the student how to see a failure again. flags are added to the lab stress command.
+func (x *explanation) adviseRerun(f failure, replay, flags string) {
+	switch {
+	case isHidden(x.grade, f.Test):
+		text := f.Test + " is a hidden test, so you can't replay it."
+		task := "Write a test for this failure"
+		if scenario := x.grade.Hidden[f.Test]; scenario != "" {
+			text += " Here is what it checks: " + scenario
+			task = "Rebuild this scenario"
+		}
+		x.advise(text, "")
+		x.advise(task+" in "+marks.OwnTests+", then run it with many seeds:",
+			"go run ./labrpc/cmd/lab stress "+x.grade.Lab+flags)
+	case f.Again != "":
+		x.advise(replay, f.Again)
+	default:
+		x.advise("To find a failing run, try the tests with many seeds:", x.command("stress")+flags)
+	}
+}
+
+// addRaces shows each distinct pair of racing lines, and the penalty in each part.
+func (x *explanation) addRaces() {
+	distinct := x.distinctFailures(func(f failure) string {
+		return strings.Join(slices.Sorted(slices.Values(place.FindAllString(f.Text, -1))), " ")
+	})
+	for i, f := range distinct {
+		e := example{Intro: "Two goroutines used the same variable without a lock:", Quotes: quotesIn(x.whole, f.Text)}
+		if i > 0 {
+			e.Intro = "These two lines also race:"
+		}
+		if len(e.Quotes) < 2 { // a line is not in the student's files
+			e.Intro = ""
+			e.Text = f.Text
+			e.Detail = f.Detail
+		}
+		x.Examples = append(x.Examples, e)
+		if f.Why != "" && !slices.Contains(x.Steps, step{Text: f.Why}) {
+			x.advise(f.Why, "")
+		}
+	}
+	var penalties []string
+	percent := 0
+	for _, part := range x.affectedParts() {
+		penalties = append(penalties, racePenalty(part))
+		percent = part.RacePercent
+	}
+	if percent > 0 {
+		const rule = "%s The penalty applies to each part separately, however many races it has. It is %d%% of the " +
+			"part's points, rounded up, but never more than the value of the tests that found a race."
+		x.Remarks = []string{fmt.Sprintf(rule, strings.Join(penalties, " "), percent)}
+	}
+	if distinct != nil {
+		x.adviseRerun(distinct[0], "Check your fix with the race detector. A race may not show up in every run.", " -race")
+	}
+}
+
+// racePenalty returns a sentence with the cost of a part's data races, or "" if they cost nothing.
+func racePenalty(part marks.PartScore) string {
+	if part.RaceCost == 0 {
+		return ""
+	}
+	return fmt.Sprintf("Data races cost %d of the %d points in part %s.", part.RaceCost, part.Max, part.Name)
+}
+
+func (x *explanation) addStubs() {
+	x.Headline = x.because("your submission has no code for " + agreeing(len(x.Parts), "that part", "those parts"))
+	if x.grade.AllStubs {
+		x.Headline = x.because("you submitted the stubs unchanged")
+	}
+	x.Remarks = []string{`The functions marked "Your code here" were missing or unchanged, so the tests failed.`}
+	x.addWarnings()
+	x.advise("If you did write this code, check that you submitted the right files, and contact the staff.", "")
+	x.advise("Otherwise, follow the handout for part "+x.Parts[0]+" and test your work with:", x.command("test"))
+}
+
+// addWarnings adds the warnings about the submission, which often say why the grader didn't find or compile the code.
+func (x *explanation) addWarnings() {
+	for _, warning := range x.grade.OtherWarnings() {
+		if !lintRule.MatchString(warning) {
+			x.Remarks = append(x.Remarks, "Warning: "+warning)
+		}
+	}
+}
+
+// addRemarks adds the staff's decisions about the tests, or the reasons why the tests didn't run.
+func (x *explanation) addRemarks() {
+	for _, part := range x.affectedParts() {
+		for _, t := range part.Tests {
+			remark := "Part " + part.Name + ": " + cmp.Or(t.Remark, "not every run passed") + "."
+			if t.ByHand != nil {
+				remark = t.Test + ": " + staffDecision(part, t)
+			}
+			if slices.Contains(x.Tests, t.Test) && !slices.Contains(x.Remarks, remark) {
+				x.Remarks = append(x.Remarks, remark)
+			}
+		}
+	}
+}

@@ -1,0 +1,129 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"unicode"
+
+	"distlabs/grader/marks"
+	"distlabs/grader/say"
+	"distlabs/labrpc/simtest"
+)
+
+// A phrase names a cause in two ways.
+type phrase struct {
+	label  string // for tables
+	clause string // completes "You lost 5 points because"
+}
+
+var kindPhrases = map[lossKind]phrase{
+	lostToRace:        {"data race", "your code has a data race"},
+	lostToRejection:   {label: "a file does not compile or was rejected"},
+	lostToTrouble:     {"the submission could not be run", "your submission could not be run"},
+	lostToStubs:       {label: "did not attempt every part"},
+	lostToMissingRuns: {"skipped or unfinished tests", "tests were skipped or did not finish"},
+	lostByHand:        {"staff decision", "of a decision by the staff"},
+	lostToCorrection:  {"files corrected by the staff", "the staff had to correct your files"},
+	lostToLateness:    {"submitted late", "your submission was late"},
+	lostOtherwise:     {"other deductions", "of other deductions"},
+	pendingReview:     {label: "withheld for review"},
+	pendingDeadline:   {label: "hidden until the deadline"},
+}
+
+var rulePhrases = map[string]phrase{
+	simtest.StoppedClock: {"blocked goroutine", "a blocked goroutine stopped the test's clock"},
+	simtest.BusyLoop:     {"busy loop", "your code loops without ever waiting"},
+	simtest.Assertion:    {"failed check", "your code failed a test's check"},
+}
+
+var causePhrases = map[marks.Cause]phrase{
+	marks.CauseStalled: {"stalled run", "your code kept the test's clock from advancing"},
+	marks.CauseBudget:  {"run exceeded its limits", "a run did not finish within its limits"},
+	marks.CausePanic:   {"panic", "your code panicked"},
+	marks.CauseMisuse:  {"network misuse", "your code used the simulated network incorrectly"},
+	marks.CauseLeak:    {"leaked goroutines", "your code left goroutines running"},
+	marks.CauseAssert:  rulePhrases[simtest.Assertion],
+	marks.CauseTimeout: {"timeout", "your code ran out of time"},
+	marks.CauseMemory:  {"out of memory", "your code ran out of memory"},
+	marks.CauseDisk:    {"out of disk space", "your code wrote too much to disk"},
+	marks.CauseExit:    {"early exit", "your program exited before the test finished"},
+	marks.CauseTamper:  {"inconsistent results", "the test process reported inconsistent results"},
+}
+
+// phrase names the cause. For a failure, rule is " (NAME)" unless the phrase itself contains the rule's name.
+func (l loss) phrase() (p phrase, rule string) {
+	if l.kind != lostToFailure {
+		return kindPhrases[l.kind], ""
+	}
+	if p = cmp.Or(rulePhrases[l.Rule], causePhrases[l.failures[0].Cause]); p.label == "" {
+		return phrase{l.Rule + " violated", "your code violated " + l.Rule}, ""
+	}
+	if strings.EqualFold(p.label, l.Rule) {
+		return p, ""
+	}
+	return p, " (" + l.Rule + ")"
+}
+
+// label names the cause in the same way for every student.
+func (l loss) label() string {
+	p, rule := l.phrase()
+	return p.label + rule
+}
+
+// summary describes one student's loss in a few words, such as "MessageOrder violated in 1C".
+func (l loss) summary(g *marks.Grade) string {
+	p, rule := l.phrase()
+	switch {
+	case l.kind == lostToRejection:
+		return rejectionOf(g.Refused())
+	case l.kind == lostToTrouble && g.Trouble.Cause == marks.CauseLint:
+		return "the code was rejected" + lintRules(g.Trouble.Lines)
+	case l.kind == lostToTrouble:
+		return g.Trouble.Text
+	case l.kind == lostToStubs && g.AllStubs:
+		return "submitted the stubs unchanged"
+	case l.kind == lostToStubs:
+		return "did not attempt " + series(l.Parts, "or")
+	case l.kind == pendingReview:
+		return l.Points() + " withheld: " + cmp.Or(g.Broken, strings.Join(undecided(g), "; "), "no verdict")
+	case l.Parts == nil:
+		return p.label
+	}
+	return p.label + " in " + series(l.Parts, "and") + rule
+}
+
+// inParts returns a phrase such as " in parts 1A and 1B", or "" if there are no parts.
+func inParts(parts []string) string {
+	if parts == nil {
+		return ""
+	}
+	return " in " + say.Plural(len(parts), "part") + " " + series(parts, "and")
+}
+
+// series joins words as in "a, b and c".
+func series(words []string, conjunction string) string {
+	last := len(words) - 1
+	if last < 1 {
+		return strings.Join(words, "")
+	}
+	return strings.Join(words[:last], ", ") + " " + conjunction + " " + words[last]
+}
+
+// counted returns a number with a noun, such as "2 tests".
+func counted(n int, noun string) string { return fmt.Sprintf("%d %s", n, say.Plural(n, noun)) }
+
+// agreeing returns the wording that agrees with a count.
+func agreeing(n int, singular, plural string) string {
+	if n == 1 {
+		return singular
+	}
+	return plural
+}
+
+// sentence capitalises a remark and ends it with a full stop.
+func sentence(remark string) string {
+	letters := []rune(strings.TrimRight(remark, ".") + ".")
+	letters[0] = unicode.ToUpper(letters[0])
+	return string(letters)
+}

@@ -1,0 +1,227 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"text/tabwriter"
+
+	"distlabs/grader/decision"
+	"distlabs/grader/marks"
+	"distlabs/grader/say"
+)
+
+// These limits keep the output of Scores to about a screen or two.
+const (
+	mostStudents      = 30 // a larger class is summarised
+	mostStudentCauses = 3
+	mostClassCauses   = 10
+)
+
+// Scores returns a table of scores and the causes of lost points, for a terminal. For a large class, it returns the
+// range of the scores and the most common causes instead.
+func Scores(grades []*marks.Grade) string {
+	var table, out strings.Builder
+	if len(grades) > mostStudents {
+		writeCommonCauses(grades, printTo(&table))
+	} else {
+		writeStudents(grades, printTo(&table))
+	}
+	w := tabwriter.NewWriter(&out, 0, 0, 2, ' ', 0)
+	fmt.Fprint(w, table.String())
+	_ = w.Flush() // a strings.Builder never fails
+	lines := strings.Split(out.String(), "\n")
+	for i := range lines {
+		lines[i] = strings.TrimRight(lines[i], " ")
+	}
+	return strings.Join(lines, "\n")
+}
+
+func writeStudents(grades []*marks.Grade, p printer) {
+	p("Student\t  Score\tLost\tCause")
+	for _, g := range byName(grades) {
+		points, most, _ := scoreParts(g)
+		start := fmt.Sprintf("%s\t%7s", say.Plain(decision.NameOf(g)), fmt.Sprintf("%d/%d", points, most))
+		if g.Max == 0 {
+			start += " bonus"
+		} else if g.Bonus() > 0 {
+			start += fmt.Sprintf(" +%d bonus", g.Bonus())
+		}
+		rows := causeRows(g)
+		if rows == nil {
+			rows = []string{"\t"}
+		}
+		for _, row := range rows {
+			p("%s\t%s", start, row)
+			start = "\t"
+		}
+	}
+}
+
+// causeRows returns the last two columns of a student's rows.
+func causeRows(g *marks.Grade) (rows []string) {
+	add := func(lost, cause string) { rows = append(rows, fmt.Sprintf("%4s\t%s", lost, say.Plain(cause))) }
+	var rest loss
+	others := 0
+	all := lossesOf(g)
+	for i, l := range all {
+		switch {
+		case l.IsPending() || l.total() == 0:
+			add("", l.summary(g))
+		case i < mostStudentCauses || len(all) == mostStudentCauses+1:
+			add(l.column(), l.summary(g))
+		default:
+			rest.Cost += l.Cost
+			rest.Bonus += l.Bonus
+			others++
+		}
+	}
+	if others > 0 {
+		add(rest.column(), counted(others, "other cause"))
+	}
+	if isLate(g) && g.Lateness.Points == 0 {
+		add("", "submitted late, with no penalty")
+	}
+	if g.Other != nil {
+		add("", fmt.Sprintf("(%s %s)", scoreOf(g.Other), g.Other.OnWhat()))
+	}
+	return rows
+}
+
+// column returns the cost for the table of scores.
+func (l loss) column() string {
+	if l.Bonus == 0 {
+		return l.Cost.String()
+	}
+	return fmt.Sprintf("%4s +%s bonus", l.Cost, l.Bonus)
+}
+
+func writeCommonCauses(grades []*marks.Grade, p printer) {
+	var scores []int
+	var causes []string
+	students := make(map[string]int) // by cause
+	full := 0
+	_, most, unit := scoreParts(grades[0])
+	for _, g := range grades {
+		points, _, _ := scoreParts(g)
+		scores = append(scores, points)
+		if points >= most {
+			full++
+		}
+		for _, l := range lossesOf(g) {
+			cause := say.Plain(l.label())
+			if students[cause]++; students[cause] == 1 {
+				causes = append(causes, cause)
+			}
+		}
+	}
+	slices.Sort(scores)
+	p("Scores range from %d to %d, with a median of %g. %d of %d submissions earned all %d %s.",
+		scores[0], scores[len(scores)-1], median(scores), full, len(grades), most, unit)
+	if causes == nil {
+		return
+	}
+	slices.SortFunc(causes, func(a, b string) int { return cmp.Or(students[b]-students[a], cmp.Compare(a, b)) })
+	p("\nSubmissions\tCause of lost points")
+	for _, cause := range causes[:min(len(causes), mostClassCauses)] {
+		p("%11d\t%s", students[cause], cause)
+	}
+	if more := len(causes) - mostClassCauses; more > 0 {
+		p("\tand %s", counted(more, "other cause"))
+	}
+}
+
+// ReferenceResult returns a sentence about the reference solution's result, or "" if it wasn't graded.
+func (r *Report) ReferenceResult() string {
+	g := r.Reference
+	if g == nil {
+		return ""
+	}
+	tests, passed := 0, 0
+	g.EachTest(func(t marks.TestScore) {
+		tests++
+		if t.Verdict == marks.Pass {
+			passed++
+		}
+	})
+	switch {
+	case tests >= len(slices.Collect(r.Lab.Tests())):
+		return "The reference solution scored " + scoreOf(g) + "."
+	case passed < tests:
+		return fmt.Sprintf("The reference solution passed only %d of the %s that this submission failed.",
+			passed, counted(tests, "test"))
+	case tests == 1:
+		return "The reference solution passed the test that this submission failed."
+	}
+	return fmt.Sprintf("The reference solution passed the %d tests that this submission failed.", tests)
+}
+
+// OneLine summarizes a result in a line.
+func OneLine(g *marks.Grade) string {
+	points, most, unit := scoreParts(g)
+	line := fmt.Sprintf("%3d of %d %s%s", points, most, unit, andBonus(g))
+	if isLate(g) {
+		line += ", late"
+		if g.Lateness.Points > 0 {
+			line += fmt.Sprintf(" (%s lost)", counted(g.Lateness.Points, "point"))
+		}
+	}
+	if g.Other != nil {
+		other, _, _ := scoreParts(g.Other)
+		line += fmt.Sprintf(" %s (%d%s %s)", g.OnWhat(), other, andBonus(g.Other), g.Other.OnWhat())
+	}
+	for _, l := range lossesOf(g) {
+		if l.kind != lostToLateness {
+			line += "; " + say.Plain(l.summary(g))
+		}
+	}
+	return line
+}
+
+// scoreParts returns the points, the maximum and their unit. These are bonus points if only bonus parts were graded.
+func scoreParts(g *marks.Grade) (points, most int, unit string) {
+	if g.Max > 0 {
+		return g.Regular(), g.Max, "points"
+	}
+	for _, part := range g.Parts {
+		most += part.Max
+	}
+	return g.Points, most, "bonus points"
+}
+
+// scoreOf returns a phrase such as "82 of 100 points, plus 5 bonus".
+func scoreOf(g *marks.Grade) string {
+	points, most, unit := scoreParts(g)
+	return fmt.Sprintf("%d of %d %s%s", points, most, unit, andBonus(g))
+}
+
+// andBonus returns the bonus points for the end of a phrase with the other points.
+func andBonus(g *marks.Grade) string {
+	if g.Bonus() == 0 || g.Max == 0 {
+		return ""
+	}
+	return fmt.Sprintf(", plus %d bonus", g.Bonus())
+}
+
+// undecided returns why the grader could not decide about tests, once for each rule.
+func undecided(g *marks.Grade) (why []string) {
+	seen := make(map[string]bool)
+	g.EachTried(func(t marks.TestScore) {
+		for _, e := range t.Evidence {
+			if t.Withheld > 0 && e.Cause.Ours() && !seen[e.Rule] {
+				seen[e.Rule] = true
+				why = append(why, e.Text)
+			}
+		}
+	})
+	return why
+}
+
+// withheld returns the withheld points for the end of a phrase with the other points.
+func withheld(g *marks.Grade) string {
+	if g.Withheld == 0 {
+		return ""
+	}
+	return fmt.Sprintf(", %d withheld", g.Withheld)
+}

@@ -1,0 +1,111 @@
+package report
+
+import (
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"distlabs/grader/handin"
+	"distlabs/grader/marks"
+)
+
+// groundOf tells the student whose earlier labs a result ran on.
+func groundOf(g *marks.Grade) string {
+	if g.Ground == marks.Own {
+		return "on your own " + series(g.On, "and")
+	}
+	return g.OnWhat()
+}
+
+// comparisonOf says which result counts, for a lab that builds on earlier labs.
+func comparisonOf(g *marks.Grade) string {
+	text := "This score comes from running your code " + groundOf(g) + "."
+	if g.Other == nil {
+		return text
+	}
+	text += " " + sentence(groundOf(g.Other)+", it would score "+scoreOf(g.Other))
+	if g.Ground == marks.Own && g.Other.Points > g.Points {
+		text += " Start by looking for the problem in your " + series(g.On, "and") + "."
+	}
+	return text
+}
+
+// originOf says when the work was submitted, and which version was graded.
+func originOf(g *marks.Grade) (lines []string) {
+	if g.Lateness != nil && g.Lateness.Points == 0 { // otherwise it is among the losses
+		lines = append(lines, g.Lateness.Says)
+	}
+	for _, s := range g.Source {
+		lines = append(lines, "Graded: "+s)
+	}
+	for _, s := range g.Doubts {
+		lines = append(lines, "For the staff: "+s)
+	}
+	return lines
+}
+
+func correctionOf(g *marks.Grade) string {
+	return fmt.Sprintf("The staff graded a corrected copy of %s: %s.",
+		series(g.Corrected.Files, "and"), strings.TrimRight(g.Corrected.Reason, "."))
+}
+
+// fileNotesOf lists the files that were unchanged, missing or left out, and any warnings about them.
+func fileNotesOf(g *marks.Grade) (lines []string) {
+	add := func(heading string, names []string) {
+		if len(names) > 0 {
+			lines = append(lines, heading+": "+strings.Join(names, ", "))
+		}
+	}
+	add("Unchanged stubs", g.Stubs)
+	add("Public tests that the student changed (the grader used the originals)", g.ChangedTests)
+	add("Stubs used in place of missing or rejected files", g.StandIns)
+	add("Stubs not needed because your other files declare the same names", g.Deleted)
+	lines = append(lines, leftOutOf(g)...)
+	for _, warning := range g.OtherWarnings() {
+		lines = append(lines, "Warning: "+warning)
+	}
+	return lines
+}
+
+// leftOutOf lists the student's files that weren't graded. It skips the course's files, which number in the hundreds
+// when a whole repository is submitted.
+func leftOutOf(g *marks.Grade) (lines []string) {
+	const most = 25
+	for _, l := range g.LeftOut {
+		if rejected := marks.RefusedIn([]handin.LeftOut{l}); rejected != nil {
+			if g.Full() { // otherwise it is among the losses
+				lines = append(lines, "Left out: "+l.Path+" (it has errors, but the tests passed without it)")
+			}
+		} else if !isCourseFile(g, l.Path) {
+			lines = append(lines, fmt.Sprintf("Left out: %s (%s)", l.Path, l.Why))
+		}
+	}
+	if len(lines) > most {
+		lines = append(lines[:most], "Left out: "+counted(len(lines)-most, "more file"))
+	}
+	return lines
+}
+
+var (
+	// courseFile matches the paths of the files that come with every release, wherever the student put the course.
+	courseFile = regexp.MustCompile(`(^|/)(` +
+		`(LICENSE|Makefile|README\.md|go\.mod|go\.sum|update|[^/]*_test\.go)$` +
+		`|(handouts|labgob|labrpc|site|update|schedules)/` +
+		`|lab\d+-[^/]+/(\w+api|\w+test|internal|live)/)`)
+
+	// labFolder matches the start of a lab folder's name, such as "lab4-".
+	labFolder = regexp.MustCompile(`^lab\d+-`)
+)
+
+// isCourseFile reports whether a file came with the course or belongs to an unrelated lab. It goes by the path, because
+// the student may have any release, and a stored result has nothing else.
+func isCourseFile(g *marks.Grade, file string) bool {
+	if courseFile.MatchString(file) {
+		return true
+	}
+	prefix := labFolder.FindString(path.Base(path.Dir(file)))
+	isThatLab := func(dir string) bool { return strings.HasPrefix(dir, prefix) }
+	return !isThatLab(g.Lab) && !slices.ContainsFunc(g.On, isThatLab)
+}
