@@ -35,8 +35,8 @@ func TestOneVoteATerm4A(t *testing.T) {
 			c.Expect(rafttest.OneVotePerTerm, ask(c, 1, 0, term, 0, 0), granted)
 		}
 		for range 3 {
-			c.Idle(1.1) // a server that has just heard from a leader may refuse its vote
-			term += 5
+			c.Idle(2.1) // a follower may refuse its vote until its timer expires, which can take two timeouts
+			term = c.Term(0) + 5
 			c.ExpectVote(rafttest.NewerTermTakenUp, ask(c, 1, 0, term, 0, 0), true)
 			reply, _ := c.Peer(1).AppendEntries(0, raftapi.AppendEntriesArgs{Term: term, LeaderId: 1})
 			c.ExpectReplyTerm(rafttest.NewerTermTakenUp, reply.Term, term)
@@ -74,7 +74,7 @@ func TestVoteFollowsTheLog4B(t *testing.T) {
 		for voter, log := range logs {
 			c.Teach(labrpc.NodeID(voter), log...)
 		}
-		c.Idle(1) // now no server has heard from a leader recently
+		c.Idle(2.1) // a follower may refuse its vote until its timer expires, which can take two timeouts
 		for voter, log := range logs {
 			p := labrpc.NodeID(voter)
 			for candidate, other := range logs {

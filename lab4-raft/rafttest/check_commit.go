@@ -105,7 +105,14 @@ func (s *view) commitLimit(m *serverView, index raftapi.Index) raftapi.Index {
 	if index > limit && s.mayKnow(m, index) {
 		limit = index
 	}
-	if config, _ := s.config(m); isOnlyServer(config, m.id) {
+	config, at := s.config(m)
+	if index > limit && at > m.saved.base {
+		// A server that was alone until this configuration could commit all earlier entries without any message.
+		if before, _ := s.configBefore(m.saved, at); isOnlyServer(before, m.id) {
+			limit = max(limit, at-1)
+		}
+	}
+	if isOnlyServer(config, m.id) {
 		own := m.saved.last().index
 		if s.o.Volatile {
 			own = endless

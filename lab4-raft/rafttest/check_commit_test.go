@@ -453,6 +453,24 @@ func TestJudgeOfJointCommits(t *testing.T) {
 	})
 }
 
+// A server that is alone can commit the entries before C_old,new by itself, but not C_old,new.
+func TestCommitsOfAServerThatWasAlone(t *testing.T) {
+	sendsCommit := func(commit int) func(s *history) {
+		return func(s *history) {
+			s.runs(0, 1)
+			s.appendsOwn(0, 1)
+			s.save(0, func(d *saved) {
+				d.Log = append(d.Log, raftapi.Entry{Index: 2, Term: 1, Config: &config{Old: nodes(0), New: nodes(1)}})
+			})
+			s.request(0, 1, s.from(0, 2, 2, commit))
+		}
+	}
+	check(t, rafttest.CheckerOptions{Servers: nodes(0), Machines: 2}, []testCase{
+		{"the entry before C_old,new", sendsCommit(1), ""},
+		{"C_old,new itself", sendsCommit(2), rafttest.CommitRule},
+	})
+}
+
 func TestJudgeOfServices(t *testing.T) {
 	o := three
 	o.BlackBox = true

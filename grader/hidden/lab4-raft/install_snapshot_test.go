@@ -74,7 +74,7 @@ func TestSnapshotKeepsTheTermOfItsEnd4D(t *testing.T) {
 		trimmed := func() bool { return len(c.Terms(0)) == 0 }
 		c.WaitFor(rafttest.LogIsTrimmed, "the Save of the snapshot without the entries that it contains",
 			rafttest.Patience*c.Timeout(), trimmed)
-		c.Idle(1.1) // a server that has just heard from a leader may refuse its vote
+		c.Idle(2.1) // a follower may refuse its vote until its timer expires, which can take two timeouts
 		asked := c.Term(0) + 9
 		c.ExpectVote(rafttest.VoteUpToDate, ask(c, 2, 0, asked, 2, 2), false)
 		c.ExpectVote(rafttest.VoteUpToDate, ask(c, 2, 0, asked, 9, 1), false)

@@ -196,7 +196,7 @@ func TestCandidateDoesNotDisturbALeader4E(t *testing.T) {
 			c.ExpectVote(rafttest.RemovedDoNotDisrupt, asks(50), false)
 			c.ExpectTerm(rafttest.RemovedDoNotDisrupt, 0, 1)
 		}
-		c.Idle(0.7)
+		c.Idle(2.1) // a follower may refuse its vote until its timer expires, which can take two timeouts
 		c.ExpectVote(rafttest.AnyoneMayVote, asks(60), true)
 
 		term := c.MakeLeader(0, 60)
