@@ -19,7 +19,7 @@ func TestNapsterFindsByKeyword3A(t *testing.T) {
 	peers := []chordapi.Share{
 		searchtest.Songs("Hey Jude.mp3", "Love Me Do.mp3"),
 		searchtest.Songs("All You Need Is Love.mp3"),
-		searchtest.Songs("Yesterday.mp3", "Love Me Do.mp3"),
+		searchtest.Songs("Yesterday [live].mp3", "Love Me Do.mp3"),
 	}
 	runNapster(t, searchtest.Napster{Peers: peers}, func(h *searchtest.Hub) {
 		hits := h.Search(2, "jude HEY")
@@ -28,6 +28,9 @@ func TestNapsterFindsByKeyword3A(t *testing.T) {
 		h.Search(2, "love")
 		h.Search(2, "o.mp3 ov")
 		h.Search(2, "Hey Yesterday")
+		h.Search(2, "[live]") // words are plain text, not patterns
+		h.Search(2, "l.ve")
+		h.Search(2, "l*e")
 	})
 }
 

@@ -156,6 +156,14 @@ func TestHolderAnswers3K(t *testing.T) {
 		g.ExpectGot(chordtest.HolderAnswers, way[12], "FindValue", 0)
 		g.ExpectNoAnswer(way[12], 0, key)
 
+		// The node must remember the latest time, both when it replaces a value and when it rejects one.
+		var latest int64
+		for _, written := range []int64{21, 25, 23, 22, 24, 28, 26, 27, 29} {
+			latest = max(latest, written)
+			g.Play(way[12]).Keep(0, "song", fmt.Sprintf("written at %ds", written), time.Unix(written, 0))
+			g.ExpectAnswer(chordtest.LatestCounts, way[12], 0, "song", fmt.Sprintf("written at %ds", latest))
+		}
+
 		g.Play(way[6]).Has(key, "la")
 		g.ExpectValue(chordtest.HolderAnswers, 0, key, "la")
 		g.ExpectGot(chordtest.HolderAnswers, way[0], "FindValue", 0)
