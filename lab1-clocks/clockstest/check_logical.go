@@ -135,6 +135,7 @@ func CheckLess(h *History[clocksapi.Stamp], less func(a, b clocksapi.Stamp) bool
 // CheckCompare checks [CompareExactly]: compare must return the relation between any
 // two events of a history.
 func CheckCompare(h *History[clocksapi.Vector], compare func(a, b clocksapi.Vector) clocksapi.Order) error {
+	var first, second clocksapi.Vector // copies that compare may modify
 	for i, a := range h.Events {
 		for k, b := range h.Events {
 			want := clocksapi.Equal
@@ -146,7 +147,9 @@ func CheckCompare(h *History[clocksapi.Vector], compare func(a, b clocksapi.Vect
 			case i != k:
 				want = clocksapi.Concurrent
 			}
-			if got := compare(a.Stamp, b.Stamp); got != want {
+			first = append(first[:0], a.Stamp...)
+			second = append(second[:0], b.Stamp...)
+			if got := compare(first, second); got != want {
 				return broken(CompareExactly, "Compare(%v, %v) is %v; it should be %v", a.Stamp, b.Stamp, got, want)
 			}
 		}

@@ -68,7 +68,7 @@ func RunNapster[L Library, X any, S Sharer](t *testing.T, newLibrary func(*labrp
 					return
 				}
 				opens(&h.SearchWorld, env, newLibrary)
-				s := newSharer(env, h.Options, shares[p])
+				s := newSharer(env, h.Options, cloneShare(shares[p]))
 				h.sharers[p] = s
 				h.left[p] = false
 				env.Serve(s)

@@ -76,9 +76,18 @@ func searchOptions(names []string, wire Wire, limits simtest.Limits, realTime bo
 
 // opens starts the library of a node.
 func opens[L Library](w *SearchWorld, env *labrpc.Env, newLibrary func(*labrpc.Env, chordapi.Share) L) {
-	l := newLibrary(env, w.shares[env.ID()])
+	l := newLibrary(env, cloneShare(w.shares[env.ID()]))
 	w.libraries[env.ID()] = l
 	env.Serve(l)
+}
+
+// cloneShare returns a copy of share that the student's code may modify.
+func cloneShare(share chordapi.Share) chordapi.Share {
+	share.Items = slices.Clone(share.Items)
+	for i, item := range share.Items {
+		share.Items[i].Data = slices.Clone(item.Data)
+	}
+	return share
 }
 
 // SetWire changes the network conditions.

@@ -91,6 +91,15 @@ type Swarm struct {
 	checker  *SwarmChecker
 }
 
+// cloneChunks returns a copy of chunks that the student's code may modify.
+func cloneChunks(chunks [][]byte) [][]byte {
+	chunks = slices.Clone(chunks)
+	for i := range chunks {
+		chunks[i] = slices.Clone(chunks[i])
+	}
+	return chunks
+}
+
 // RunSwarm runs body with a tracker and peers. A [SwarmChecker] observes all events.
 func RunSwarm[D any, P SwarmPeer](t *testing.T, newTracker func(*labrpc.Env, chordapi.SwarmOptions) D,
 	newTorrent func(*labrpc.Env, chordapi.Metainfo, [][]byte, chordapi.SwarmOptions) P,
@@ -133,7 +142,9 @@ func RunSwarm[D any, P SwarmPeer](t *testing.T, newTracker func(*labrpc.Env, cho
 					o.Finder = crowd.Finder(env)
 				}
 				w.Uses("SwarmOptions", o)
-				peer := newTorrent(env, meta, held[p], o)
+				ownMeta := meta
+				ownMeta.Chunks = slices.Clone(meta.Chunks)
+				peer := newTorrent(env, ownMeta, cloneChunks(held[p]), o)
 				env.Serve(peer)
 				s.peers[p] = peer
 				peer.Start()

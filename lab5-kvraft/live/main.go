@@ -3,6 +3,8 @@
 package main
 
 import (
+	"slices"
+
 	raft "distlabs/lab4-raft"
 	"distlabs/lab4-raft/live/raftnode"
 	"distlabs/lab4-raft/raftapi"
@@ -37,7 +39,7 @@ func serve(env *labrpc.Env, o cluster.Options) cluster.Server {
 	}
 	s.Change = func(servers []labrpc.NodeID) (possible, done bool) {
 		var reply kvapi.ChangeReply
-		service.ChangeServers(&kvapi.ChangeArgs{Servers: servers}, &reply)
+		service.ChangeServers(&kvapi.ChangeArgs{Servers: slices.Clone(servers)}, &reply)
 		return reply.Change != raftapi.NotLeader, reply.Change == raftapi.Done
 	}
 	return s
@@ -56,6 +58,6 @@ func newClerk(c *cluster.Client, clerks *shards) clerk {
 
 // clerkOf returns a new clerk for one service.
 func clerkOf(env *labrpc.Env, servers []labrpc.NodeID) clerk {
-	k := kvraft.MakeClerk(env, servers)
+	k := kvraft.MakeClerk(env, slices.Clone(servers))
 	return func(command kvapi.Command) kvapi.Result { return kvtest.Call(k, command) }
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -99,7 +100,7 @@ func newShards(c *cluster.Client) *shards {
 		servers = append(servers, labrpc.NodeID(i))
 	}
 	return &shards{
-		ShardClerk: kvraft.MakeShardClerk(c.Services),
+		ShardClerk: kvraft.MakeShardClerk(slices.Clone(c.Services)),
 		placement:  clerkOf(c.Services[0], servers),
 		groups:     len(c.Services) - 1,
 	}

@@ -54,7 +54,7 @@ func TestClerkAsksUntilTheChangeIsDone5D(t *testing.T) {
 		ck := p.Clerk()
 		p.Net().Crash(0)
 		p.Changing(1, raftapi.Refused)
-		call := p.Call("ChangeServers", func() { ck.ChangeServers(servers) })
+		call := p.Call("ChangeServers", func() { ck.ChangeServers(slices.Clone(servers)) })
 		for _, says := range []raftapi.Change{raftapi.Refused, raftapi.UnderWay} {
 			p.Changing(1, says)
 			p.Sleep(simtest.Vary(t, time.Minute, 5*time.Second))
