@@ -84,7 +84,29 @@ func (r *Report) feedback() (written []classFormat, err error) {
 			written = append(written, classFormat{Name: part, What: "only those that have changed since the grading"})
 		}
 	}
-	return written, nil
+	if clones := r.clonesList(); clones != nil {
+		written = append(written, classFormat{Name: clonesFile, What: "where to push each student's report"})
+		err = disk.Replace(filepath.Join(r.Out, clonesFile), clones)
+	}
+	return written, err
+}
+
+// clonesFile is read by the manual's recipe for pushing feedback. Each line has the name of a folder in students, a
+// space, and the path of the clone that was graded. The two names can differ, so the recipe must not guess.
+const clonesFile = moreFeedback + "/clones.txt"
+
+// clonesList returns the contents of clonesFile, or nil if no clone has final points.
+func (r *Report) clonesList() (text []byte) {
+	for _, g := range finalResults(r, r.submissions) {
+		clone := OwnHandIn(r.Out, g)
+		isClone := g.Commit != "" || disk.Exists(filepath.Join(clone, ".git"))
+		// In an empty repository, the feedback branch would become the default branch.
+		hasFiles := len(g.Files) > 0
+		if isClone && hasFiles && !g.Exported && clone != "" && !strings.Contains(clone, "\n") {
+			text = fmt.Appendf(text, "%s %s\n", g.Slug, clone)
+		}
+	}
+	return text
 }
 
 // HasChangedPages reports whether the report in a folder contains a .zip of the pages that have changed since the

@@ -4,19 +4,24 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
 	"distlabs/grader/class"
 	"distlabs/grader/decision"
+	"distlabs/grader/disk"
 	"distlabs/grader/say"
 	"distlabs/grader/trial"
+	"distlabs/labrpc/source"
 )
 
 // A correctCommand grades a submission in which the staff have replaced some files, for example to fix a typo that
 // keeps the code from compiling.
 type correctCommand struct {
-	Report  string   `short:"r" placeholder:"DIR" help:"${report}"`
+	Report  string   `short:"r" placeholder:"DIR" help:"The report (default: the only one in out on the files' lab)."`
 	Reason  string   `placeholder:"TEXT" help:"${reason}"`
 	Deduct  int      `placeholder:"POINTS" help:"The points that the correction costs the student."`
 	By      string   `placeholder:"NAME" help:"${by}"`
@@ -31,8 +36,9 @@ type correctCommand struct {
 }
 
 func (*correctCommand) Help() string {
-	return `Each FILE replaces the student's file with the same name. Put files of an earlier lab into a folder with
-that lab's name, such as lab4-raft/raft.go. The report shows the reason and the deduction.
+	return `Each FILE replaces the student's file with the same name, or is added if there is none. Put files of an
+earlier lab into a folder with that lab's name, such as lab4-raft/raft.go, and choose the report with -r. The report
+shows the reason and the deduction.
 
     grader correct ada fixed/raft.go -deduct 5 -reason 'a typo'`
 }
@@ -48,9 +54,10 @@ func (k *correctCommand) Run(ctx context.Context, program *Program, course *tria
 		return fmt.Errorf("-deduct %d: the number of points must not be negative", k.Deduct)
 	}
 	query := reportQuery{named: k.Report, student: k.Student}
+	query.narrow = func(all []*class.Stored) []*class.Stored { return k.likelyReports(course, all) }
 	return changeReport(ctx, course, query, k.Roster, "correct", func(stored *class.Stored) error {
 		stored.Jobs = program.jobs(k.Jobs)
-		if err := k.change(ctx, stored); err != nil {
+		if err := k.change(ctx, course, stored); err != nil {
 			return err
 		}
 		printLines(stored.News())
@@ -58,14 +65,54 @@ func (k *correctCommand) Run(ctx context.Context, program *Program, course *tria
 	})
 }
 
+// likelyReports returns the reports on the corrected files' lab or, with -undo, those with a correction to undo.
+func (k *correctCommand) likelyReports(course *trial.Course, all []*class.Stored) []*class.Stored {
+	if k.Undo {
+		return preferReports(all, func(s *class.Stored) bool {
+			grade, err := s.Find(k.Student)
+			if err != nil {
+				return false
+			}
+			correction, _ := s.CorrectionOf(grade) // the command reports an unreadable file later
+			return correction != nil
+		})
+	}
+	var labs []string
+	for _, file := range k.Files {
+		labs = append(labs, labsOfFile(course, file)...)
+	}
+	return preferReports(all, func(s *class.Stored) bool { return slices.Contains(labs, s.Lab.Dir) })
+}
+
+// labsOfFile returns the lab with the file's package name, or else the labs that have a file with the same name.
+func labsOfFile(course *trial.Course, file string) (labs []string) {
+	text, _ := os.ReadFile(file) // the command reports a missing file later
+	for _, lab := range course.Labs {
+		if source.PackageName(text) == lab.Package {
+			return []string{lab.Dir}
+		}
+		if disk.Exists(course.Path(lab.Dir + "/" + filepath.Base(file))) {
+			labs = append(labs, lab.Dir)
+		}
+	}
+	return labs
+}
+
 // change applies the command to the opened report.
-func (k *correctCommand) change(ctx context.Context, stored *class.Stored) error {
+func (k *correctCommand) change(ctx context.Context, course *trial.Course, stored *class.Stored) error {
 	grade, err := stored.Find(k.Student)
 	if err != nil {
 		return err
 	}
 	if !decision.Submitted(grade) {
 		return fmt.Errorf("%s has no submission to correct", say.Plain(grade.Student))
+	}
+	for _, file := range k.Files {
+		isGraded := func(lab string) bool { return slices.Contains(stored.Lab.Dirs(), lab) }
+		if labs := labsOfFile(course, file); k.Report == "" && labs != nil && !slices.ContainsFunc(labs, isGraded) {
+			return fmt.Errorf("%s belongs to %s, but %s is a report on %s: choose a report with -r",
+				file, strings.Join(labs, " or "), stored.Out, stored.Lab.Dir)
+		}
 	}
 	if stored.DB = databaseOf(stored.Kept, k.DB); stored.DB == "" {
 		return fmt.Errorf("the results of %s are on a server: name it with -db or in GRADER_DB", stored.Out)
@@ -86,5 +133,11 @@ func (k *correctCommand) change(ctx context.Context, stored *class.Stored) error
 		By:     decidedBy(k.By),
 		When:   time.Now().UTC().Round(time.Second),
 	}
-	return stored.Correct(ctx, grade, by, k.Files, k.box)
+	if err := stored.Correct(ctx, grade, by, k.Files, k.box); err != nil {
+		return err
+	}
+	for _, name := range by.Added {
+		fmt.Printf("%s is a new file, so it was added to the submission\n", say.Plain(name))
+	}
+	return nil
 }

@@ -6,6 +6,8 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"slices"
+	"strings"
 
 	"distlabs/grader/class"
 	"distlabs/grader/disk"
@@ -25,6 +27,9 @@ type reportQuery struct {
 	named   string // the value of -r; if it is not "", the other fields are ignored
 	test    string // a test that the report must contain, or ""
 	student string // if test is "": a student whom the report must contain, or ""
+
+	// If narrow is not nil, it selects the likely reports among those that fit. The query fails if several remain.
+	narrow func([]*class.Stored) []*class.Stored
 }
 
 // find returns the folder of the named report, or else of the newest one that fits. It searches the folder out and the
@@ -33,20 +38,63 @@ func (q reportQuery) find(c *trial.Course) (string, error) {
 	if q.named != "" {
 		return q.named, nil
 	}
-	found := newestReport(func(kept *class.Kept) bool {
-		stored, err := class.Open(c, kept.Out)
-		if err == nil && q.test != "" {
-			_, err = stored.Lab.Test(q.test)
-		} else if err == nil && q.student != "" {
-			_, err = stored.Find(q.student)
-		}
-		return err == nil || errors.Is(err, report.ErrAmbiguous) // the command then refuses the name
-	})
-	if found == "" {
+	found := slices.DeleteFunc(openReports(c), func(stored *class.Stored) bool { return !q.fits(stored) })
+	if len(found) == 0 {
 		return "", fmt.Errorf("no report with %s is in the folder out: name the folder of the report with -r",
 			say.Plain(cmp.Or(q.test, q.student, "grades")))
 	}
-	return found, nil
+	if q.narrow != nil {
+		if found = q.narrow(withoutSuperseded(found)); len(found) > 1 {
+			return "", fmt.Errorf("%s is in several reports (%s): choose one with -r",
+				say.Plain(q.student), strings.Join(foldersOf(found), ", "))
+		}
+	}
+	return slices.MaxFunc(found, func(a, b *class.Stored) int { return a.When.Compare(b.When) }).Out, nil
+}
+
+// fits reports whether a report contains the query's test or student.
+func (q reportQuery) fits(stored *class.Stored) bool {
+	var err error
+	if q.test != "" {
+		_, err = stored.Lab.Test(q.test)
+	} else if q.student != "" {
+		_, err = stored.Find(q.student)
+	}
+	return err == nil || errors.Is(err, report.ErrAmbiguous) // the command then refuses the name
+}
+
+// openReports returns the finished reports in reportFolders.
+func openReports(c *trial.Course) (all []*class.Stored) {
+	for _, dir := range reportFolders() {
+		if stored, err := class.Open(c, dir); err == nil {
+			all = append(all, stored)
+		}
+	}
+	return all
+}
+
+// withoutSuperseded drops the reports that another one in the list has replaced.
+func withoutSuperseded(all []*class.Stored) []*class.Stored {
+	return preferReports(all, func(old *class.Stored) bool {
+		return !slices.ContainsFunc(all, func(newer *class.Stored) bool {
+			return old.RegradedTo != "" && disk.Same(old.RegradedTo, newer.Out) || old.IsBackupOf(newer)
+		})
+	})
+}
+
+// preferReports returns the reports that satisfy a condition, or all reports if none does.
+func preferReports(all []*class.Stored, wanted func(*class.Stored) bool) []*class.Stored {
+	if !slices.ContainsFunc(all, wanted) {
+		return all
+	}
+	return slices.DeleteFunc(slices.Clone(all), func(s *class.Stored) bool { return !wanted(s) })
+}
+
+func foldersOf(reports []*class.Stored) (folders []string) {
+	for _, s := range reports {
+		folders = append(folders, s.Out)
+	}
+	return folders
 }
 
 // announce prints the folder that find has returned, unless the command line names it.

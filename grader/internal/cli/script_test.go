@@ -41,6 +41,7 @@ func TestScripts(t *testing.T) {
 			"fake-report": writeReport,
 			"git-date":    commitAt,
 			"grep-tree":   grepTree,
+			"recipe":      runRecipe,
 			"replace":     replaceText,
 		},
 	})

@@ -33,6 +33,14 @@ func (s *statusCommand) Run(ctx context.Context) error {
 
 // status prints the progress of the batches, the workers, and the length of the queue.
 func status(ctx context.Context, out io.Writer, db *store.Store, verbose bool, now time.Time) error {
+	hasTables, err := db.HasTables(ctx)
+	if err != nil {
+		return err
+	}
+	if !hasTables {
+		_, err := fmt.Fprintln(out, "no batch")
+		return err
+	}
 	students, err := batch.ProgressOf(ctx, db)
 	if err != nil {
 		return err

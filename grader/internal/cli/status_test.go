@@ -1,11 +1,16 @@
 package cli
 
 import (
+	"os"
+	"path/filepath"
+	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/store"
+	"distlabs/grader/store/storetest"
 )
 
 // A printed command never has a password, or a mask in its place.
@@ -25,4 +30,21 @@ func TestAddressFlag(t *testing.T) {
 		require.Equal(t, want.flag, flag, address)
 		require.Equal(t, want.hasNote, note != "", address)
 	}
+}
+
+func TestStatusBeforeTheFirstBatch(t *testing.T) {
+	check := func(t *testing.T, address string) {
+		db, err := store.Open(t.Context(), address, store.Look)
+		require.NoError(t, err)
+		defer db.Close()
+		var out strings.Builder
+		require.NoError(t, status(t.Context(), &out, db, false, time.Now()))
+		require.Equal(t, "no batch\n", out.String())
+	}
+	t.Run("file", func(t *testing.T) {
+		file := filepath.Join(t.TempDir(), "empty.db")
+		require.NoError(t, os.WriteFile(file, nil, 0o644))
+		check(t, file)
+	})
+	t.Run("server", func(t *testing.T) { check(t, storetest.Postgres(t).Address) })
 }

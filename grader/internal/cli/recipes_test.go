@@ -1,0 +1,32 @@
+package cli
+
+import (
+	"os"
+	"os/exec"
+	"regexp"
+
+	"github.com/rogpeppe/go-internal/testscript"
+)
+
+// runRecipe runs the shell block below a heading in the manual's page on git. Any further arguments are a text in the
+// block and its replacement. If the shell isn't installed, it uses sh.
+func runRecipe(ts *testscript.TestScript, _ bool, args []string) {
+	shell, heading := args[0], args[1]
+	page, err := os.ReadFile("../../docs/git.md")
+	ts.Check(err)
+	block := regexp.MustCompile("(?s)## " + heading + "\n.*?```sh\n([^`]*)```").FindSubmatch(page)
+	if block == nil {
+		ts.Fatalf("git.md has no recipe below %q", heading)
+	}
+	if special := regexp.MustCompile("[#!\t]").Find(block[1]); special != nil {
+		ts.Fatalf("the recipe contains %q, which behaves differently when pasted into a terminal", special)
+	}
+	ts.Check(os.WriteFile(ts.MkAbs("recipe.sh"), block[1], 0o644))
+	if len(args) > 2 {
+		replaceText(ts, false, []string{"recipe.sh", args[2], args[3]})
+	}
+	if _, err := exec.LookPath(shell); err != nil {
+		shell = "sh"
+	}
+	ts.Check(ts.Exec(shell, "recipe.sh"))
+}
