@@ -51,7 +51,22 @@ func (g *Grading) Enqueue(ctx context.Context, from []handin.HandIn) (*Queued, e
 	return all, errors.Join(err, end())
 }
 
+// enqueueOne queues every version of a submission, because it isn't known yet which one will count.
 func (g *Grading) enqueueOne(ctx context.Context, h handin.HandIn, scratch string) (q Queued, err error) {
+	q.Nothing = 1
+	for i, version := range g.versionsOf(h) {
+		if err := g.enqueueVersion(ctx, version, filepath.Join(scratch, fmt.Sprint(i)), &q); err != nil {
+			return q, err
+		}
+	}
+	if q.Nothing > 0 {
+		err = g.Store.Replace(ctx, g.Batch, h.Student, "")
+	}
+	return q, err
+}
+
+// enqueueVersion queues one version of a submission, and adds it to the submission's counts in q.
+func (g *Grading) enqueueVersion(ctx context.Context, h handin.HandIn, scratch string, q *Queued) error {
 	sub, readErr := g.Course.Read(h, g.Lab)
 	all := []*prepared{g.prepare(ctx, marks.Own, sub, readErr, filepath.Join(scratch, string(marks.Own)))}
 	if g.usesReference(sub) {
@@ -65,35 +80,32 @@ func (g *Grading) enqueueOne(ctx context.Context, h handin.HandIn, scratch strin
 			q.Faults = append(q.Faults, sub.Student+": "+g.Course.Shorten(p.err.Error()))
 		}
 	}
-	first := ""
-	if len(tasks) == 0 {
-		q.Nothing = 1
-	} else {
-		first = tasks[0].Key
-	}
-	if err := g.Store.Replace(ctx, g.Batch, sub.Student, first); err != nil {
-		return q, err
+	if len(tasks) > 0 && q.Nothing > 0 { // the student's first task
+		q.Nothing = 0
+		if err := g.Store.Replace(ctx, g.Batch, sub.Student, tasks[0].Key); err != nil {
+			return err
+		}
 	}
 	if len(tasks) == 2 {
 		tasks[0].Then = tasks[1].Key
 	}
 	for _, t := range tasks {
 		if err := g.Store.PutTask(ctx, g.Batch, sub.Student, t.stored(), t.planned()); err != nil {
-			return q, err
+			return err
 		}
 	}
 	for _, t := range tasks {
 		now, err := t.standing(ctx, g.Store)
 		if err != nil {
-			return q, err
+			return err
 		}
 		if g.isUncounted(t) {
 			q.Left += now.Left
 			q.Made += now.made
 		}
 		if err := g.queue.Add(ctx, now.Chunks); err != nil || !now.continues(t) {
-			return q, err
+			return err
 		}
 	}
-	return q, nil
+	return nil
 }

@@ -12,7 +12,7 @@ import (
 	"distlabs/grader/say"
 )
 
-// arguments returns what follows "grader grade" in a command that repeats the grading: each flag with its value, and
+// arguments returns the arguments of the grade or batch command that repeats the grading: each flag with its value, and
 // then the paths.
 func (o Options) arguments() []string {
 	if !o.SaltTyped {
@@ -21,6 +21,9 @@ func (o Options) arguments() []string {
 	all := append(keptFlags(reflect.ValueOf(o)), o.ProgramFlags...)
 	if db := string(o.DB); !o.DB.IsZero() && db != filepath.Join(o.Out, "grader.db") {
 		all = append(all, "-db "+say.Quote(db))
+	}
+	if o.DB.IsZero() {
+		all = slices.Concat(o.BatchFlags, all)
 	}
 	all = append(all, "-o "+say.Quote(o.Out))
 	for _, path := range o.Paths {
@@ -31,7 +34,11 @@ func (o Options) arguments() []string {
 
 // gradeCommand returns the command that repeats the grading.
 func (o Options) gradeCommand() string {
-	return say.Grader() + " grade " + strings.Join(o.arguments(), " ")
+	command := " grade "
+	if o.DB.IsZero() && o.BatchFlags != nil {
+		command = " batch "
+	}
+	return say.Grader() + command + strings.Join(o.arguments(), " ")
 }
 
 // RegradeCommand returns the command that regrades the report into a folder. If the folder exists, the command names a

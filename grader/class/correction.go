@@ -131,6 +131,9 @@ func takeOver(again, old *marks.Grade) {
 			g.Lateness = new(*old.Lateness)
 		}
 	}
+	if old.Choice != nil {
+		again.Choice = withNewScores(*old.Choice, again)
+	}
 }
 
 // replace replaces the result of a student, the correction, and the pages.
@@ -199,6 +202,11 @@ func (s *Stored) replace(old, again *marks.Grade, by *decision.Correction, copie
 			return err
 		}
 		s.news = pages.News(again)
+		if c := again.Choice; by != nil && c != nil && len(c.Candidates) > 1 {
+			counted := c.Candidates[c.Counted]
+			s.news = append(s.news, fmt.Sprintf("The correction applies only to %s, whose late penalty is %d. "+
+				"To correct a different commit, first force it with grade -commit.", counted.Commit, counted.Penalty))
+		}
 		return nil
 	})
 }
@@ -273,22 +281,35 @@ func (c *Class) correct(all []decision.Correction) (outdated []string, err error
 			outdated = append(outdated, fmt.Sprintf("the corrected copy for %s, whose submission is not in the export", by.Student))
 			continue
 		}
-		sub, err := c.readOwn(c.HandIns[i])
+		versions := c.HandIns[i : i+1]
+		if r := c.repositories[by.ID]; r != nil {
+			versions = r.versions
+		}
+		j, err := c.correctedVersion(versions, by)
 		if err != nil {
 			return nil, err
 		}
-		otherFiles := by.Of != "" && by.Of != sub.Digest()
-		submittedLater := by.Of == "" && c.HandIns[i].At.After(by.When)
-		if otherFiles || submittedLater {
+		if j < 0 {
 			outdated = append(outdated, lapsed(by))
 			continue
 		}
-		if c.HandIns[i], err = c.copied(c.HandIns[i], filepath.Join(c.Out, filepath.FromSlash(by.Copy))); err != nil {
+		if versions[j], err = c.copied(versions[j], filepath.Join(c.Out, filepath.FromSlash(by.Copy))); err != nil {
 			return nil, err
 		}
 		c.corrections[by.ID] = by
 	}
 	return outdated, nil
+}
+
+// correctedVersion returns the index of the version that a correction was made for, or -1.
+func (c *Class) correctedVersion(versions []handin.HandIn, by decision.Correction) (int, error) {
+	for i, h := range slices.Backward(versions) {
+		sub, err := c.readOwn(h)
+		if err != nil || by.Of == sub.Digest() || by.Of == "" && !h.At.After(by.When) {
+			return i, err
+		}
+	}
+	return -1, nil
 }
 
 // lapsed returns the sentence about a correction that no longer counts.

@@ -9,7 +9,6 @@ import (
 	"strings"
 	"time"
 
-	"distlabs/grader/disk"
 	"distlabs/grader/handin"
 	"distlabs/grader/internal/record"
 	"distlabs/grader/people"
@@ -23,7 +22,7 @@ import (
 // It returns notes for the staff.
 func (c *Class) inheritMatches(all []people.Team) (notes []string) {
 	rows := c.Roster.List().Rows
-	if c.Out == "" || c.Regrades != "" || len(rows) == 0 || !slices.ContainsFunc(c.HandIns, isRepository) {
+	if c.Out == "" || c.Regrades != "" || len(rows) == 0 || !slices.ContainsFunc(c.HandIns, handin.HandIn.IsRepository) {
 		return nil
 	}
 	hasMatch := func(s *record.Student) bool { return s != nil && (s.Submission != "" || s.HandIn != "") }
@@ -47,7 +46,7 @@ func (c *Class) inheritMatches(all []people.Team) (notes []string) {
 			settled[i] = true
 			// A student who has left a pair may have a new repository under their own name.
 			hasNewRepository := slices.ContainsFunc(assigned[i], func(h int) bool { return h >= 0 && !n.has(c.HandIns[h]) })
-			if found := index.Find(cell); len(found) == 1 && isRepository(c.HandIns[found[0]]) && !hasNewRepository {
+			if found := index.Find(cell); len(found) == 1 && c.HandIns[found[0]].IsRepository() && !hasNewRepository {
 				rows[i].HandIn = s.HandIn
 				inherited++
 			}
@@ -58,12 +57,6 @@ func (c *Class) inheritMatches(all []people.Team) (notes []string) {
 		}
 	}
 	return notes
-}
-
-// isRepository reports whether a submission is a git clone, which may be bare.
-func isRepository(h handin.HandIn) bool {
-	has := func(name string) bool { return disk.Exists(filepath.Join(h.Path, name)) }
-	return h.Inside == nil && (has(".git") || has("HEAD") && has("objects"))
 }
 
 // A neighbour is a finished report in, next to or directly above the folder of this grading's report.

@@ -27,7 +27,7 @@ type Preview struct {
 	uncertain []string          // cases that the staff must decide
 	skipped   []string          // rows of the roster that are not students
 	warnings  []string          // about the course itself
-	punctual  []string          // the last punctual commits of late submissions
+	commits   []string          // about the commits that will be graded
 	extended  []string          // the extensions that Moodle has granted
 	unused    []string          // cells of the lists that have no effect
 	deadlines []handin.Deadline // for handIns, then for the places without a submission; may be nil
@@ -273,7 +273,7 @@ func (p *Preview) Summary(w io.Writer) error {
 			untimed++
 		}
 	}
-	for _, line := range p.punctual {
+	for _, line := range p.commits {
 		fmt.Fprintln(w, say.Plain(line))
 	}
 	for _, line := range p.uncertain {

@@ -49,9 +49,13 @@ func (c *Class) settleTimes(dated []handin.HandIn) {
 		h := &dated[i]
 		facts := record.Submission{
 			Files:        h.Digest,
-			ByCommitFlag: c.hasCommitFlag(i),
-			WorseFiles:   c.earlier.Submissions[h.ID].WorseFiles,
+			ByCommitFlag: c.isForced(i),
 			Deadline:     c.deadlines.Of[i],
+		}
+		if c.Regrades != "" {
+			facts.ReadAt = c.earlier.Submissions[h.ID].ReadAt
+		} else if h.IsRepository() {
+			facts.ReadAt = time.Now()
 		}
 		if doubt := c.settleTime(i, h, &facts); doubt != "" {
 			h.Doubts = append(slices.Clone(h.Doubts), doubt)
@@ -98,7 +102,7 @@ func (c *Class) settleTime(i int, h *handin.HandIn, facts *record.Submission) st
 		}
 	case isShown:
 		return c.settleWorksheetTime(h, facts, slices.ContainsFunc(c.students[i].Rows, people.Row.IsReopened))
-	case !facts.At.IsZero() && h.At.After(facts.At):
+	case !facts.At.IsZero() && h.At.After(facts.At) && h.History == nil: // for commits, see doubts.go
 		return keepTime(h, facts, facts.At.In(h.At.Location()))
 	case !h.At.IsZero() && h.Unsure == "":
 		facts.At = h.At

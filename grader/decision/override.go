@@ -109,6 +109,7 @@ func Apply(g *marks.Grade, all []Override) {
 		g.Correct(g.Corrected)
 	}
 	g.BeLate(g.Lateness) // a late submission loses its points last
+	applyToCandidates(g, all)
 	if g.Other != nil {
 		Apply(g.Other, slices.DeleteFunc(slices.Clone(all), func(o Override) bool { return !o.Everybody }))
 	}

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"time"
 
+	"distlabs/grader/internal/commits"
 	"distlabs/grader/sandbox"
 	"distlabs/grader/say"
 )
@@ -135,11 +136,13 @@ const clockSkew = 5 * time.Minute
 // AtCommit returns h with a note about the graded commit, and with any doubts about its date. If h has no
 // submission time and there are no uncommitted changes, the time is taken from the commit.
 func (h HandIn) AtCommit(commit Commit) HandIn {
+	h.History = nil
 	unknown := ""
 	if h.At.IsZero() {
 		unknown = "; the time of submission is unknown"
 	}
 	var note string
+	var doubts []commits.Doubt
 	switch {
 	case commit.unread != "":
 		note = fmt.Sprintf("the current files were graded, because the git repository cannot be read (%s)%s",
@@ -150,11 +153,17 @@ func (h HandIn) AtCommit(commit Commit) HandIn {
 			few(commit.Uncommitted), unknown, commit.ID, say.Time(commit.At))
 	default:
 		h, note = h.committed(commit)
+		doubts = h.History.Doubts
 	}
 	h.Notes = append(slices.Clone(h.Notes), note)
 	if commit.unmerged != "" {
-		h.Doubts = append(slices.Clone(h.Doubts), fmt.Sprintf("%s has commits that were fetched but not merged, "+
-			"so they are not graded. Run git pull in the clone, and grade again", say.Plain(commit.unmerged)))
+		doubts = append(doubts, commits.Doubt{Kind: commits.Unmerged, Detail: say.Plain(commit.unmerged)})
+	}
+	if h.History != nil {
+		h.History.Doubts = doubts
+	}
+	for _, d := range doubts {
+		h.Doubts = append(slices.Clip(h.Doubts), d.String())
 	}
 	return h
 }
@@ -169,7 +178,6 @@ func (h HandIn) committed(commit Commit) (_ HandIn, note string) {
 	}
 	at := func(t time.Time) string { return say.Time(t.In(zone)) }
 	h.Revision = Revision{Name: commit.ID}
-	h.Doubts = slices.Clone(h.Doubts)
 	note = fmt.Sprintf("commit %s of %s, by the clock of the committer", commit.ID, at(commit.At))
 
 	past := commit.history
@@ -178,79 +186,56 @@ func (h HandIn) committed(commit Commit) (_ HandIn, note string) {
 		past.latest = commit.Latest
 		past.resets = nil
 	}
-	done, latest, first := past.since, past.latest, past.first
+	done := past.since
 	if done.id != commit.ID {
 		note += fmt.Sprintf("; its graded files are unchanged since commit %s of %s",
 			short(done.id), at(done.committed))
 	}
 	if commit.unsearched != "" {
-		first.why = "the history cannot be searched (" + commit.unsearched + ")"
+		past.first.kind = commits.Unsearched
+		past.first.why = "the history cannot be searched (" + commit.unsearched + ")"
 	}
 	if h.At.IsZero() {
 		h.At = done.committed
-		h.Earliest = first.at
-		h.Unsure = first.why
+		h.Earliest = past.first.at
+		h.Unsure = past.first.why
 	}
 	h.At = h.At.In(zone)
-
-	const lookUp = "look up the time of the push on the server"
-	doubt := func(format string, args ...any) { h.Doubts = append(h.Doubts, fmt.Sprintf(format, args...)) }
-	late := func(t time.Time) bool { return !h.Deadline.IsZero() && t.After(h.Deadline.Add(h.grace)) }
-	earliest := h
-	earliest.At = h.Earliest
-	switch {
-	case !late(done.committed) && (latest.After(done.committed.Add(clockSkew)) || late(latest)):
-		doubt("commit %s is dated %s, but it is based on a commit of %s. "+
-			"Students can set the date of a commit: ask the student, and %s",
-			done.id, at(done.committed), at(latest), lookUp)
-	case !late(done.committed) && late(done.authored):
-		doubt("commit %s is dated %s, but its author's date is %s. It loses no points: %s",
-			done.id, at(done.committed), at(done.authored), lookUp)
-	case late(h.At) && h.Unsure != "" && !late(h.Earliest):
-		doubt("commit %s of %s is after the deadline, but %s. It loses no points: %s, "+
-			"and write it into the column handed in of a list (-extensions)", done.id, at(h.At), h.Unsure, lookUp)
-	case late(h.At) && h.Unsure != "" && earliest.DaysLate() != h.DaysLate():
-		doubt("commit %s of %s may be less late, because %s: %s, "+
-			"and write it into the column handed in of a list (-extensions)", done.id, at(h.At), h.Unsure, lookUp)
-	}
-	for _, r := range past.resets {
-		if late(r.by.committed) && !late(h.At) {
-			doubt("commit %s of %s has replaced %s by the stub. This may be an update of the course, "+
-				"so it loses no points", short(r.by.id), at(r.by.committed), r.file)
-		}
-	}
-	if commit.unsearched != "" && !late(h.At) {
-		doubt("%s", first.why)
-	}
-	punctual := done
-	for punctual != nil && late(punctual.committed) {
-		punctual = punctual.firstParent()
-	}
-	if punctual != nil && punctual != done {
-		h.Punctual = fmt.Sprintf("%s of %s", short(punctual.id), at(punctual.committed))
-		note += "; the last commit on time is " + h.Punctual
-	}
-	if past.late != nil {
-		h.Ignored = fmt.Sprintf("commit %s of %s", short(past.late.id), at(past.late.began()))
-	}
-	if past.missed != nil {
-		other := short(past.missed.id)
-		doubt("commit %s of %s is from before the deadline, too, and has work on the lab that the graded commit "+
-			"lacks. The history cannot show when it was pushed. To grade it: %s. "+
-			"To let it count, repeat this command with -commit %s",
-			other, at(past.missed.began()), h.command(other), say.Quote(h.Student+"="+other))
-	}
+	commit.history = past
+	h.History = h.historyOf(commit, zone)
 	return h, note
 }
 
-// command returns the command that grades a commit of the repository alone.
-func (h HandIn) command(commit string) string {
-	lab := "LAB"
-	if len(h.labs) > 0 {
-		lab = h.labs[0]
+// historyOf returns what a commit's history shows, and what it leaves in doubt.
+func (h HandIn) historyOf(commit Commit, zone *time.Location) *commits.History {
+	past, done := commit.history, commit.history.since
+	ref := func(n *node) commits.Ref { return commits.Ref{ID: n.id, At: n.committed.In(zone)} }
+	found := &commits.History{Commit: commits.Ref{ID: commit.ID, At: commit.At.In(zone)}, Since: ref(done)}
+	doubt := func(kind commits.Kind, about commits.Ref, date time.Time, detail string) {
+		found.Doubts = append(found.Doubts, commits.Doubt{Kind: kind, Commit: about, Date: date.In(zone), Detail: detail})
 	}
-	// A report directly in out would get the next override, and would count in the course grades.
-	out := filepath.Join("out", "commits", say.Slug(h.Student)+"-"+commit)
-	return fmt.Sprintf("%s grade -lab %s -revision %s -o %s %s",
-		say.Grader(), lab, commit, say.Quote(out), say.Quote(h.Path))
+	daysLate := func(t time.Time) int {
+		if h.Deadline.IsZero() || !t.After(h.Deadline.Add(h.grace)) {
+			return 0
+		}
+		return HandIn{At: t.In(zone), Deadline: h.Deadline}.DaysLate()
+	}
+	switch day := daysLate(done.committed); {
+	case day == 0 && (daysLate(past.latest) > 0 || past.latest.After(done.committed.Add(clockSkew))):
+		doubt(commits.Backdated, ref(done), past.latest, "")
+	case daysLate(done.authored) > day:
+		doubt(commits.Redated, ref(done), done.authored, "")
+	case commit.unsearched != "", past.first.kind != "" && daysLate(past.first.at) < day:
+		doubt(past.first.kind, ref(done), past.first.at, commit.unsearched)
+	}
+	for _, r := range past.resets {
+		if daysLate(r.by.committed) > daysLate(h.At) {
+			doubt(commits.Reset, ref(r.by), done.committed, r.file)
+			found.Erased = ref(r.by.firstParent())
+		}
+	}
+	if n := past.missed; n != nil {
+		doubt(commits.Elsewhere, commits.Ref{ID: n.id, At: n.began().In(zone)}, time.Time{}, "")
+	}
+	return found
 }

@@ -33,6 +33,9 @@ type Deadline struct {
 	// Listed holds the student's deadlines and submission times as the staff wrote them into their lists.
 	Listed string `json:"listed,omitempty"`
 
+	// Commit is the revision that the list of extensions forces, or "".
+	Commit string `json:"commit,omitempty"`
+
 	// Unconfirmed reports that the deadline comes only from course.yaml, and that the platform shows the
 	// submission as on time or still accepts one. Missing such a deadline must not cost points.
 	Unconfirmed bool `json:"unconfirmed,omitempty"`
@@ -237,6 +240,9 @@ func (d *deadlineResolver) finish() error {
 				return errors.New("-before-deadline needs -deadline")
 			}
 			h.Revision.Before = h.Deadline.Add(h.grace)
+		}
+		if commit := d.Of[i].Commit; commit != "" {
+			h.Revision = Revision{Name: commit}
 		}
 	}
 	return nil

@@ -38,7 +38,7 @@ func (d *deadlineResolver) useList() error {
 		return err
 	}
 	if !list.Deadlines {
-		return fmt.Errorf("%s has neither a column deadline nor a column handed in", file)
+		return fmt.Errorf("%s has neither a column deadline nor a column handed in or commit", file)
 	}
 	if disk.Same(d.roster, file) {
 		return nil // useRoster reads the same cells
@@ -110,6 +110,9 @@ func (d *deadlineResolver) useEntry(e entry, found []int) error {
 		if !e.handedIn.IsZero() {
 			d.useTime(e, i)
 		}
+		if err := d.useCommit(e, i); err != nil {
+			return err
+		}
 	}
 	return nil
 }
@@ -133,6 +136,13 @@ func (d *deadlineResolver) useRoster() error {
 			return err
 		}
 		if err := d.useDeadline(e, student); err != nil {
+			return err
+		}
+	}
+	for e, student := range d.rows {
+		if e.Commit != "" && !disk.Same(d.roster, d.dates.Extensions) {
+			d.unused(e, "the commit", "only the -extensions file can force a commit")
+		} else if err := d.useCommit(e, student.Of); err != nil {
 			return err
 		}
 	}
@@ -262,6 +272,20 @@ func (d *deadlineResolver) useTime(e entry, i int) {
 		d.handIns[i].At = e.handedIn
 		d.timeRows[i] = e
 	}
+}
+
+// useCommit forces the commit in a row, if the row has one.
+func (d *deadlineResolver) useCommit(e entry, i int) error {
+	switch other := d.Of[i].Commit; {
+	case e.Commit == "":
+	case i >= len(d.handIns) || !d.handIns[i].IsRepository():
+		d.unused(e, "the commit", "the student has no git repository")
+	case other != "" && other != e.Commit:
+		return e.fail(fmt.Errorf("another row forces commit %s for the same submission; keep only one", say.Plain(other)))
+	default:
+		d.Of[i].Commit = e.Commit
+	}
+	return nil
 }
 
 // matters reports whether the time of a submission is needed from the roster.

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"distlabs/grader/internal/commits"
 	"distlabs/grader/sandbox"
 	"distlabs/grader/say"
 )
@@ -29,13 +30,13 @@ type history struct {
 	first  bound     // the earliest time at which the work may have been complete
 	resets []reset   // the files that were replaced by stubs after since
 	missed *node     // a commit from before the deadline with work that the graded one lacks; may be nil
-	late   *node     // the newest commit after the deadline with such work; may be nil
 }
 
 // A bound is the earliest time at which a version of the files can have existed.
 type bound struct {
-	at  time.Time // zero if nothing limits it
-	why string    // why at can be before the commit's date; "" if it is that date
+	at   time.Time    // zero if nothing limits it
+	why  string       // why at can be before the commit's date; "" if it is that date
+	kind commits.Kind // the same reason, for a doubt
 }
 
 // A node is a commit in the graph of a repository.
@@ -162,12 +163,13 @@ func (g *git) since(found *history, labs []string, sub *Submission, stubs map[st
 // its parents.
 func boundOf(n *node, known map[*node]bound) bound {
 	if n.cut {
-		return bound{why: "the clone has only the newest commits (git fetch --unshallow gets the others)"}
+		return bound{kind: commits.Shallow, why: "the clone has only the newest commits (git fetch --unshallow gets the others)"}
 	}
 	var same, all []bound
 	for i, parent := range n.parents {
 		b := known[parent]
 		if b.why == "" && (i > 0 || parent.version != n.version) {
+			b.kind = commits.Merged
 			b.why = fmt.Sprintf("commit %s merges work of %s", short(n.id), say.Time(b.at.UTC()))
 		}
 		all = append(all, b)
@@ -178,6 +180,7 @@ func boundOf(n *node, known map[*node]bound) bound {
 	byTime := func(a, b bound) int { return a.at.Compare(b.at) }
 	own := bound{at: n.began()}
 	if n.authored.Before(n.committed) {
+		own.kind = commits.Redated
 		own.why = fmt.Sprintf("the author's date of commit %s is %s", short(n.id), say.Time(n.authored.UTC()))
 	}
 	switch {
@@ -218,9 +221,6 @@ func (g *git) missed(found *history, h HandIn, sub *Submission, stubs map[string
 	has := make(map[*node]bool) // whether a commit contains such work
 	for _, n := range slices.Backward(all) {
 		if n.began().After(h.Revision.Before) {
-			if work[n.id] && merged[n] {
-				found.late = n
-			}
 			continue
 		}
 		own := work[n.id] && (merged[n] || found.since == nil || n.began().After(found.since.began()))
@@ -240,14 +240,22 @@ func (g *git) elsewhereBefore(revision string, before time.Time) string {
 	if err != nil {
 		return "" // the caller has an error anyway
 	}
-	all, _ := g.graph(tip.ID, "--branches", "--remotes")
-	all = slices.DeleteFunc(all, func(n *node) bool { return n.began().After(before) })
-	if len(all) == 0 {
+	n := g.newestBefore(tip.ID, before)
+	if n == nil {
 		return ""
 	}
-	n := slices.MaxFunc(all, func(a, b *node) int { return a.began().Compare(b.began()) })
 	return fmt.Sprintf("; commit %s of %s may have been pushed in time: the staff can grade it, "+
 		"with -commit STUDENT=%[1]s", short(n.id), say.Time(n.began().In(before.Location())))
+}
+
+// newestBefore returns the newest commit that was written before a time, on any branch or below tip. It may return nil.
+func (g *git) newestBefore(tip string, before time.Time) *node {
+	all, _ := g.graph(tip, "--branches", "--remotes")
+	all = slices.DeleteFunc(all, func(n *node) bool { return n.began().After(before) })
+	if len(all) == 0 {
+		return nil
+	}
+	return slices.MaxFunc(all, func(a, b *node) int { return a.began().Compare(b.began()) })
 }
 
 // inPattern escapes a path for a pattern of git.

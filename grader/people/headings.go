@@ -24,6 +24,7 @@ const (
 	handIn
 	deadline
 	handedIn
+	commit
 	group // this and the following ones are in Moodle's grading worksheet
 	grade
 	maximum
@@ -64,6 +65,7 @@ var headingsOf = [columns]string{
 	handIn:   "handin submission",
 	deadline: "deadline duedate extension extendedto",
 	handedIn: "handedin submittedat submissiontime",
+	commit:   "commit",
 
 	group: "group gruppe grupo groupe gruppo groep группа группы",
 	grade: "grade bewertung calificación note valutazione voto nota avaliação beoordeling cijfer оценка",

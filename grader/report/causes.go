@@ -12,7 +12,7 @@ func (c cause) isListed() bool { return c != noCause && c != unchanged }
 
 // isFact reports whether the staff need not decide anything about the student.
 func (c cause) isFact() bool {
-	return c == byHand || c == reopened || c == notDue || c == unenrolled || c == notInCanvas
+	return c == byHand || c == reopened || c == notDue || c == unenrolled || c == notInCanvas || c == stillWorking
 }
 
 // isOneDecision reports whether one command settles the cause for all students.

@@ -111,7 +111,7 @@ func canvasPoints(r *Report, g *marks.Grade) (points, of float64) {
 func finalResults(r *Report, grades []*marks.Grade) []*marks.Grade {
 	inDoubt := make(map[string]bool) // by Slug
 	for _, u := range slices.Concat(r.omitted...) {
-		if u.today.graded && (u.cause == unexplained || u.cause == otherDeadline) {
+		if u.today.graded && (u.cause == unexplained || u.cause == otherDeadline || u.today.hold.applies(u.before)) {
 			inDoubt[u.grade.Slug] = true
 		}
 	}

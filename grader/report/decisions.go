@@ -96,10 +96,15 @@ func caseOf(g *marks.Grade, text string) openCase {
 // If the grading had this flag already, it keeps its value: the staff then edit that file.
 func (r *Report) gradeCommand(flag string) string {
 	words := []string{say.Grader(), "grade"}
+	arguments := r.Arguments
+	if len(arguments) > 0 && arguments[0] == "-wait" { // grade would repeat a batch's runs on this machine
+		words = []string{say.Grader(), "batch", "-wait"}
+		arguments = arguments[1:]
+	}
 	if name, _, _ := strings.Cut(flag, " "); name != "" && r.argument(name) == "" {
 		words = append(words, flag)
 	}
-	return strings.Join(append(words, r.Arguments...), " ")
+	return strings.Join(append(words, arguments...), " ")
 }
 
 // argument returns a flag of the grading with its value, or "".
@@ -173,7 +178,9 @@ func (v *ClassView) uncertainMatches() (cases []openCase) {
 }
 
 // aboutPoints lists the causes that need a decision even without an upload, and that no other question covers.
-var aboutPoints = []cause{unreadable, unexplained, otherDeadline, newTime, notExported, unowned}
+var aboutPoints = []cause{
+	unreadable, unexplained, otherDeadline, newTime, notExported, unowned, otherCommit, incompleteClone, doubtfulHistory,
+}
 
 // needsDecision reports whether the class page asks about a row that is left out. Otherwise it only lists the row.
 func (r *Report) needsDecision(u uploadRow) bool {
@@ -232,6 +239,7 @@ func (v *ClassView) uncertainTimes() (cases []openCase) {
 		switch {
 		case len(g.Doubts) > 0:
 			cases = append(cases, caseOf(g, strings.Join(g.Doubts, " ")))
+		case g.Choice != nil: // see gitHoldOf
 		case untimed(g) && v.Report.Lab.Late.PerDay > 0:
 			cases = append(cases, caseOf(g, "The time is not known, so it has lost no points."))
 		}

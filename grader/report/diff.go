@@ -143,6 +143,9 @@ func (d *Diff) Write(w io.Writer) error {
 		name := say.Plain(decision.NameOf(s.New))
 		p("%-24s %3d, now %3d of %d points%s",
 			name, s.Old.Points, s.New.Points, s.New.Max, bonusIn(s.New)+withheld(s.New))
+		if was, is := s.Old.Commit, s.New.Commit; was != is && was != "" && is != "" {
+			p("    commit %.12s, now %.12s", was, is)
+		}
 		for _, t := range s.Tests {
 			p("    %-48s %s %d/%d, now %s %d/%d",
 				t[1].Test, t[0].Verdict, t[0].Points, t[0].Max, t[1].Verdict, t[1].Points, t[1].Max)

@@ -84,6 +84,8 @@ func (u uploadRow) detail() string {
 		return u.grade.Trouble.Text
 	case frozen:
 		return fmt.Sprintf("an upload cannot change the grade of %s to %s", u.grade.Student, decimal(u.today.grade))
+	case stillWorking, otherCommit, incompleteClone, doubtfulHistory:
+		return u.today.hold.detail
 	case deadlineOpen:
 		return u.today.deadline.Open
 	case notDue:
@@ -204,6 +206,9 @@ func (r *Report) Replace(grades []*marks.Grade, name string) (*marks.Grade, erro
 			before.Without = u.now.submissionKey()
 			before.Accepted = u.now.attemptKey(u.today)
 			before.Basis = &u.today.basis
+			if u.cause == u.today.hold.cause { // otherwise the staff haven't been shown the hold yet
+				before.Confirmed = u.today.hold.key
+			}
 			decided = true
 		}
 	}

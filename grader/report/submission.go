@@ -37,6 +37,7 @@ func originOf(g *marks.Grade) (lines []string) {
 	if g.Lateness != nil && g.Lateness.Points == 0 { // otherwise it is among the losses
 		lines = append(lines, g.Lateness.Says)
 	}
+	lines = append(lines, commitLines(g)...)
 	for _, s := range g.Source {
 		lines = append(lines, "Graded: "+s)
 	}

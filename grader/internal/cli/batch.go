@@ -32,6 +32,9 @@ func (b *batchCommand) Run(ctx context.Context, program *Program, course *trial.
 	b.Options.DB = class.Database(b.DB)
 	b.Batch = b.Name
 	b.Elsewhere = !works
+	if store.IsServer(b.DB) {
+		b.BatchFlags = b.flagsToRepeat()
+	}
 	if works || b.Wait {
 		return b.grade(ctx, program, course)
 	}
@@ -40,6 +43,18 @@ func (b *batchCommand) Run(ctx context.Context, program *Program, course *trial.
 		return err
 	}
 	return errors.Join(enqueue(ctx, c), c.Preview.Err())
+}
+
+// flagsToRepeat returns the flags for [class.Options.BatchFlags].
+func (b *batchCommand) flagsToRepeat() []string {
+	flags := []string{"-wait"}
+	if b.Work {
+		flags = append(flags, "-work")
+	}
+	if b.Name != "" {
+		flags = append(flags, "-name "+say.Quote(b.Name))
+	}
+	return flags
 }
 
 // enqueue adds the runs of submissions to the queue, and prints how to continue.

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -376,13 +375,24 @@ func (r *storedReport) hasSlug(slug string) bool {
 
 // rewrite writes the pages of the class without a student.
 func (r *storedReport) rewrite(course *trial.Course, f *forgetCommand) error {
-	mentionsStudent := func(line string) bool {
-		isAboutCommit := func(g *marks.Grade) bool { // see class.Result.LateWork
-			return strings.HasPrefix(line, g.Student+": ") || strings.Contains(line, "-commit '"+g.Student+"=")
-		}
-		return f.isMentionedIn([]byte(line)) || slices.ContainsFunc(r.results, isAboutCommit)
+	var names []string // the ways in which -commit may have named the student
+	for _, g := range r.results {
+		names = append(names, g.Student, say.Plain(g.Student))
 	}
-	maps.DeleteFunc(r.kept.Commit, func(student, _ string) bool { return len(report.Matches(r.results, student)) > 0 })
+	for student := range r.kept.Commit {
+		if len(report.Matches(r.results, student)) > 0 {
+			names = append(names, student)
+			delete(r.kept.Commit, student)
+		}
+	}
+	mentionsStudent := func(line string) bool {
+		// Older reports store lines about late work, which include shell commands.
+		line = strings.ReplaceAll(line, `'\''`, "'")
+		isAboutCommit := func(name string) bool {
+			return strings.HasPrefix(line, name+": ") || strings.Contains(line, "-commit '"+name+"=")
+		}
+		return f.isMentionedIn([]byte(line)) || slices.ContainsFunc(names, isAboutCommit)
+	}
 	r.kept.LeftOut = slices.DeleteFunc(r.kept.LeftOut, mentionsStudent)
 	r.kept.Paths = slices.DeleteFunc(r.kept.Paths, func(path string) bool {
 		isSubmission := r.grade != nil && path == r.grade.HandIn

@@ -49,7 +49,7 @@ The roster is a CSV file from Canvas, Gradescope, Moodle or a spreadsheet. The g
 student on it. For pairs, a column hand_in can name each student's submission.
 
 In the file of -extensions, a student's deadline is a time, or extra time such as 48h or 2 days. A column "handed in"
-sets the time of submission.
+sets the time of submission, and a column "commit" forces a git commit.
 
 With -complete, students on the roster without a submission get 0 in the upload files. A Moodle grading worksheet does
 not need the flag.`
@@ -126,7 +126,7 @@ func (g *gradeOptions) grade(ctx context.Context, program *Program, course *tria
 		fmt.Printf(", reusing %d saved %s", r.Made, say.Plural(r.Made, "run"))
 	}
 	fmt.Println(strings.TrimSpace(". " + r.Report.ReferenceResult()))
-	printLines(r.Report.News(), r.LateWork)
+	printLines(r.LateWork, r.Report.News())
 	fmt.Println("Class page:", page)
 	broken := count(r.Grades, func(g *marks.Grade) bool { return g.Verdict() == marks.Broken && g.Trouble == nil })
 	if broken > 0 {

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -55,6 +56,9 @@ func (k *interviewCommand) Run(ctx context.Context, program *Program, course *tr
 	if err := c.Preview.Summary(os.Stdout); err != nil || c.Preview.Unfit != nil {
 		return errors.Join(err, c.Preview.Unfit)
 	}
+	if err := useGradedCommits(lab, c.HandIns); err != nil {
+		return err
+	}
 	found, names, err := k.selected(c)
 	if err != nil {
 		return err
@@ -99,6 +103,35 @@ func (k *interviewCommand) Run(ctx context.Context, program *Program, course *tr
 	fmt.Printf("questions for %d %s in %s: %s\n", len(sheets), say.Plural(len(sheets), "submission"),
 		say.Round(time.Since(begin)), filepath.Join(k.Out, "index.html"))
 	return c.Preview.Err()
+}
+
+// useGradedCommits selects the commit that counted in each repository, unless the command line selects another. If the
+// parts were graded separately, it follows the report on the last part.
+func useGradedCommits(lab *marks.Lab, handIns []handin.HandIn) error {
+	out := ""
+	for _, part := range lab.Parts {
+		out = cmp.Or(newestReport(func(kept *class.Kept) bool {
+			return kept.Lab == lab.Dir && (kept.Parts == nil || slices.Contains(kept.Parts, part.Name))
+		}), out)
+	}
+	if out == "" {
+		return nil
+	}
+	commits, err := commitsByPath(out, lab)
+	if err != nil {
+		return err
+	}
+	n := 0
+	for i, h := range handIns {
+		if path, err := filepath.Abs(h.Path); err == nil && commits[path] != "" && h.Revision == (handin.Revision{}) {
+			handIns[i].Revision.Name = commits[path]
+			n++
+		}
+	}
+	if n > 0 {
+		fmt.Printf("%d %s: using the commits graded in %s\n", n, say.Plural(n, "submission"), out)
+	}
+	return nil
 }
 
 // selected returns the submissions that -students names, or all by default, and the members of each.

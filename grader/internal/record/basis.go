@@ -24,6 +24,7 @@ type Basis struct {
 	Listed   string `json:"listed,omitempty"`    // a digest of the student's times in the staff's lists, or ""
 
 	ByCommitFlag bool `json:"by_commit_flag,omitempty"` // see [Submission.ByCommitFlag]
+	ByDeadline   bool `json:"by_deadline,omitempty"`    // see [Submission.ByDeadline]
 }
 
 // LateDigest returns a digest of the settings that decide what lateness costs, and which commit is graded.
@@ -63,6 +64,7 @@ func (r *Record) BasisOf(g *marks.Grade) Basis {
 	b.Submission = digest(Key(g))
 	b.Files = s.Files
 	b.ByCommitFlag = s.ByCommitFlag
+	b.ByDeadline = s.ByDeadline
 	if s.Deadline.Listed != "" {
 		b.Listed = digest(s.Deadline.Listed)
 	}
@@ -99,7 +101,7 @@ func (r *Record) IsUnexplained(was, now Basis, wasTaken bool) bool {
 		return true
 	case now.Points > was.Points, was.Submission == "":
 		return false
-	case lostList && (r.BeforeDeadline || now.LateCost > was.LateCost):
+	case lostList && (r.BeforeDeadline || now.ByDeadline || now.LateCost > was.LateCost):
 		return true
 	case lostFlag && was.Files != now.Files:
 		return true

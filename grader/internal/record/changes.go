@@ -108,7 +108,7 @@ func causesOf(earlier *Record, was *Basis, present *Record, is *Basis) (causes [
 		}
 	}
 	otherScoring := was.Scoring != is.Scoring && is.Submission != ""
-	otherCommit := otherFiles(*was, *is) && (earlier.BeforeDeadline || present.BeforeDeadline) &&
+	otherCommit := otherFiles(*was, *is) && (earlier.BeforeDeadline || present.BeforeDeadline || is.ByDeadline) &&
 		(was.Listed != is.Listed || was.LateRule != is.LateRule)
 	otherCost := was.LateCost != is.LateCost || otherCommit
 	add(causeFiles, otherFiles(*was, *is) && !otherCommit)

@@ -1,0 +1,201 @@
+package class
+
+import (
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"distlabs/grader/handin"
+	"distlabs/grader/handin/handintest"
+	"distlabs/grader/internal/choose"
+	"distlabs/grader/marks"
+	"distlabs/grader/sandbox"
+	"distlabs/grader/trial"
+	"distlabs/grader/trial/trialtest"
+)
+
+const oneDay = 24 * time.Hour
+
+var gitDeadline = time.Date(2020, 11, 10, 17, 0, 0, 0, time.UTC)
+
+// For random histories, late rules, extensions and grading days, the grader picks the same commit as a brute-force
+// application of the rule, in both a reused and a fresh folder.
+func TestTheBestCommitCounts(t *testing.T) {
+	toy := trialtest.Toy(t)
+	seeds := uint64(8)
+	if testing.Short() {
+		seeds = 2
+	}
+	for seed := range seeds {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			t.Parallel()
+			random := rand.New(rand.NewPCG(seed, 0))
+			s := newGitStudent(t, toy, random)
+			reused := t.TempDir()
+			pushed, extension := 0, 0
+			lacksOnTimeWork := false // in an earlier round; the real clock is always past the deadline
+			for pushed < len(s.history) {
+				pushed = min(len(s.history), pushed+2+random.IntN(5))
+				extension += random.IntN(3) / 2
+				s.work.Git("reset", "-q", "--hard", s.history[pushed-1].id)
+				deadline := gitDeadline.AddDate(0, 0, extension)
+				want, points := s.bruteForce(s.history[:pushed], deadline)
+				for _, out := range []string{reused, t.TempDir()} {
+					g, graded := s.grade(out, extension)
+					require.Equal(t, points, g.Points)
+					require.Equal(t, want.id, g.Commit)
+					require.Len(t, slices.Compact(slices.Sorted(slices.Values(graded))), len(graded), "files were graded twice")
+					if out != reused || !lacksOnTimeWork {
+						require.Empty(t, choose.OpenDoubts(g))
+					}
+				}
+				lacksOnTimeWork = lacksOnTimeWork || s.lateDays(s.history[pushed-1], deadline) == 0
+			}
+		})
+	}
+}
+
+// Late commits that don't touch the lab cause no extra runs, even if the student has lost points.
+func TestNoExtraRunsWithoutLateChanges(t *testing.T) {
+	s := newGitStudent(t, trialtest.Toy(t), rand.New(rand.NewPCG(1, 0)))
+	const code = "package toy // TestCountsUp0A\n"
+	s.setHistory([]pushedCommit{
+		{at: gitDeadline.Add(-2 * oneDay), code: "package toy\n"},
+		{at: gitDeadline.Add(-oneDay), code: code},
+		{at: gitDeadline.Add(oneDay), code: code},
+	})
+	g, graded := s.grade(t.TempDir(), 0)
+	require.Equal(t, []string{code}, graded)
+	require.Len(t, g.Choice.Candidates, 1)
+}
+
+// A pushedCommit has one graded file, which names the tests that it fails.
+type pushedCommit struct {
+	id, code string
+	at       time.Time
+}
+
+// A gitStudent is a class with one repository.
+type gitStudent struct {
+	*testing.T
+	course  *trial.Course
+	lab     *marks.Lab
+	work    *handintest.Work
+	history []pushedCommit
+}
+
+func newGitStudent(t *testing.T, toy *trial.Course, random *rand.Rand) *gitStudent {
+	s := &gitStudent{T: t, work: handintest.NewWork(t)}
+	s.course = &trial.Course{Root: toy.Root, Labs: slices.Clone(toy.Labs)}
+	s.lab = &s.course.Labs[0]
+	s.lab.Late = marks.Late{PerDay: 1 + random.IntN(2), Most: random.IntN(5), Grace: time.Duration(random.IntN(2)) * 6 * time.Hour}
+	history := make([]pushedCommit, 4+random.IntN(5))
+	at := gitDeadline.Add(-oneDay)
+	for i := range history {
+		at = at.Add(time.Duration(1+random.IntN(6)) * 6 * time.Hour) // often exactly at the end of a day
+		code := "package toy // fails"
+		for test := range s.lab.Tests() {
+			if random.IntN(i+3) < 2 {
+				code += " " + test.Name
+			}
+		}
+		history[i] = pushedCommit{at: at, code: code + "\n"}
+	}
+	s.setHistory(history)
+	return s
+}
+
+func (s *gitStudent) setHistory(history []pushedCommit) {
+	var stream strings.Builder
+	for _, c := range history {
+		fmt.Fprintf(&stream, "commit refs/heads/main\ncommitter A <a@example.org> %d +0000\ndata 0\n", c.at.Unix())
+		fmt.Fprintf(&stream, "M 644 inline lab0-toy/greet.go\ndata %d\n%s\n", len(c.code), c.code)
+	}
+	git := exec.Command("git", "-C", s.work.Dir, "fast-import", "--force")
+	git.Stdin = strings.NewReader(stream.String())
+	require.NoError(s, git.Run())
+	s.work.Git("reset", "-q", "--hard")
+	for i, id := range strings.Fields(s.work.Git("rev-list", "--reverse", "main")) {
+		history[i].id = id
+	}
+	s.history = history
+}
+
+func (s *gitStudent) lateDays(c pushedCommit, deadline time.Time) int {
+	if by := c.at.Sub(deadline); by > s.lab.Late.Grace {
+		return int((by + oneDay - 1) / oneDay)
+	}
+	return 0
+}
+
+// bruteForce applies the rule in the syllabus without skipping any candidates.
+func (s *gitStudent) bruteForce(history []pushedCommit, deadline time.Time) (best pushedCommit, points int) {
+	late := s.lab.Late
+	points = -1
+	for i, c := range history {
+		days := s.lateDays(c, deadline)
+		isPastLimit := late.Most > 0 && (days-1)*late.PerDay >= late.Most
+		if i < len(history)-1 && (isPastLimit || s.lateDays(history[i+1], deadline) == days) {
+			continue
+		}
+		penalty := days * late.PerDay
+		if late.Most > 0 {
+			penalty = min(penalty, late.Most)
+		}
+		earned := -penalty
+		for test := range s.lab.Tests() {
+			if !strings.Contains(c.code, test.Name) {
+				earned += test.Points
+			}
+		}
+		if max(0, earned) > points {
+			best, points = c, max(0, earned)
+		}
+	}
+	return best, points
+}
+
+// grade takes the steps of Class.Grade without running tests. It also returns the code of each commit that it graded.
+func (s *gitStudent) grade(out string, extension int) (g *marks.Grade, graded []string) {
+	o := Options{Lab: s.lab.Dir, Runs: 1, Jobs: 1, Out: out, Paths: []string{s.work.Dir}}
+	o.Dates = handin.Dates{Deadline: gitDeadline.Format(time.RFC3339), Zone: "UTC"}
+	o.Extensions = filepath.Join(s.TempDir(), "extensions.csv")
+	list := fmt.Appendf(nil, "student,deadline\n%s,%d days\n", filepath.Base(s.work.Dir), extension)
+	require.NoError(s, os.WriteFile(o.Extensions, list, 0o644))
+	c, err := Find(s.Context(), s.course, s.lab, o, func(context.Context) (sandbox.Sandbox, error) { return nil, nil })
+	require.NoError(s, err)
+	pages, err := c.newReport()
+	require.NoError(s, err)
+	g = chooser{class: c}.Choose(c.HandIns[0], func(h handin.HandIn) *marks.Grade {
+		sub, err := c.reader().Read(h, s.lab)
+		require.NoError(s, err)
+		code := string(sub.Files["greet.go"])
+		graded = append(graded, code)
+		results := make(marks.Results)
+		for test := range s.lab.Tests() {
+			results[test.Name] = []marks.Outcome{{Verdict: marks.Pass}}
+			if strings.Contains(code, test.Name) {
+				results[test.Name][0].Verdict = marks.Fail
+			}
+		}
+		g := marks.Score(s.lab, sub, marks.Plan{Runs: 1}, nil, results, nil)
+		g.ID = h.ID
+		g.Commit = sub.Commit.ID
+		g.BeLate(s.lab.Late.Lateness(h.AtCommit(*sub.Commit)))
+		return g
+	})
+	c.recordChoices()
+	require.NoError(s, pages.Student(g))
+	require.NoError(s, pages.Class([]*marks.Grade{g}))
+	require.NoError(s, c.keep(pages).Write())
+	return g, graded
+}

@@ -1,0 +1,132 @@
+package class
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"distlabs/grader/decision"
+	"distlabs/grader/handin"
+	"distlabs/grader/internal/choose"
+	"distlabs/grader/internal/commits"
+	"distlabs/grader/marks"
+	"distlabs/grader/say"
+)
+
+// A chooser tells a batch which commits to grade. Different submissions may be graded concurrently.
+type chooser struct {
+	class     *Class
+	overrides []decision.Override
+}
+
+// Versions returns everything that may have to be graded for a submission.
+func (ch chooser) Versions(h handin.HandIn) []handin.HandIn {
+	if r := ch.class.repositories[h.ID]; r != nil {
+		return r.versions
+	}
+	return []handin.HandIn{h}
+}
+
+// Choose grades the versions of a submission that could win, and returns the grade that counts.
+func (ch chooser) Choose(h handin.HandIn, grade func(handin.HandIn) *marks.Grade) *marks.Grade {
+	r := ch.class.repositories[h.ID]
+	if r == nil {
+		return grade(h)
+	}
+	grades := make([]*marks.Grade, len(r.Candidates))
+	for r.Counted = choose.Best(r.Candidates); grades[r.Counted] == nil; r.Counted = choose.Best(r.Candidates) {
+		g := grade(r.versions[r.Counted])
+		ch.class.describe(g)
+		decision.Apply(g, ch.overrides)
+		grades[r.Counted] = g
+		r.Candidates[r.Counted].Scores = choose.ScoresOf(g)
+		if g.Unfinished(ch.class.Lab) {
+			break // grading was stopped, and the report must show that
+		}
+	}
+	g := grades[r.Counted]
+	if r.Seen != nil && r.Rule.FollowsDeadline() && r.Seen.Files == r.onTime().Files {
+		r.Seen.Points = g.Points
+	}
+	g.Choice = &r.Choice
+	g.Doubts = r.handIn.Doubts // the choice holds the doubts about the history
+	return g
+}
+
+// recordChoices notes for the record which files counted.
+func (c *Class) recordChoices() {
+	for id, r := range c.repositories {
+		facts, earlier := c.submissions[id], c.earlier.Submissions[id]
+		facts.ByDeadline = r.Rule.FollowsDeadline()
+		if r.Rule == commits.Best {
+			facts.Files = r.Candidates[r.Counted].Files
+			facts.At = time.Time{} // each candidate has its own
+			facts.ChangedAt = earlier.ChangedAt
+			if earlier.Files != "" && facts.Files != earlier.Files && !slices.Contains(r.earlierFiles, facts.Files) {
+				facts.ChangedAt = time.Now()
+			}
+		}
+		c.submissions[id] = facts
+	}
+}
+
+// withNewScores returns a choice after the counted commit was graded again, with or without a correction.
+func withNewScores(was marks.Choice, again *marks.Grade) *marks.Choice {
+	was.Candidates = slices.Clone(was.Candidates)
+	for i, c := range was.Candidates {
+		if c.Scores != nil && c.Scores.Corrected != nil {
+			was.Candidates[i].Scores = nil // a student has only one correction, so this one is gone
+		}
+	}
+	was.Candidates[was.Counted].Scores = choose.ScoresOf(again)
+	return &was
+}
+
+// forPreview returns the submission as the preview shows it. Only a dry run lists every doubt, because grading will
+// reveal which ones matter.
+func (r *repository) forPreview() handin.HandIn {
+	h := r.newest
+	h.Doubts = slices.Clone(r.handIn.Doubts)
+	if r.class.DryRun {
+		for _, d := range choose.Doubts(&r.Choice) {
+			h.Doubts = append(h.Doubts, d.String())
+		}
+	}
+	if len(r.Candidates) > 1 { // it isn't known yet which commit counts
+		h.Faulty = ""
+		h.Warnings = nil
+		h.Notes = slices.Clone(r.handIn.Notes)
+		for _, c := range r.Candidates {
+			h.Notes = append(h.Notes, fmt.Sprintf("candidate %s, late penalty %d", c.Commit, c.Penalty))
+		}
+	}
+	return h
+}
+
+// aboutCandidates returns the preview's lines about the repositories.
+func (c *Class) aboutCandidates() (lines []string) {
+	n := 0
+	for _, r := range c.repositories {
+		if len(r.Candidates) > 1 {
+			n++
+		}
+	}
+	if n > 0 {
+		lines = append(lines, fmt.Sprintf("%d %s changed after the deadline. The commit with the best score after "+
+			"the late penalty will count.", n, say.Plural(n, "submission")))
+	}
+	if c.DryRun {
+		lines = append(lines, c.ignoredWork()...)
+	}
+	return lines
+}
+
+// ignoredWork returns a line for each student whose newest work isn't graded.
+func (c *Class) ignoredWork() (lines []string) {
+	for _, h := range c.HandIns {
+		if r := c.repositories[h.ID]; r != nil && r.Newer.ID != "" {
+			lines = append(lines, say.Plain(h.Student)+": "+r.Rule.Ignores(r.Newer))
+		}
+	}
+	return lines
+}

@@ -1,0 +1,188 @@
+package class
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"distlabs/grader/handin"
+	"distlabs/grader/internal/commits"
+	"distlabs/grader/marks"
+	"distlabs/grader/report"
+)
+
+// A repository can't show when a commit was pushed, and students can rewrite it. So the grader collects doubts, both
+// from the history and by comparing it with the previous grade. A doubt never affects which commit counts; it can only
+// keep the student out of the upload. See choose.OpenDoubts.
+
+// isAboutOtherWork reports whether a doubt in a commit's history concerns a different commit's files.
+func isAboutOtherWork(d commits.Doubt) bool {
+	return d.Kind == commits.Elsewhere || d.Kind == commits.Unmerged
+}
+
+// doubtsAboutTime returns the doubts about when a version was submitted. A time in a list settles them.
+func (r *repository) doubtsAboutTime(dated handin.HandIn) (doubts []commits.Doubt) {
+	if dated.History == nil || !r.handIn.At.IsZero() {
+		return nil
+	}
+	for _, d := range dated.History.Doubts {
+		if !isAboutOtherWork(d) {
+			doubts = append(doubts, r.withPenalties(d))
+		}
+	}
+	return doubts
+}
+
+// withPenalties returns d with the penalties for its two conflicting dates.
+func (r *repository) withPenalties(d commits.Doubt) commits.Doubt {
+	own, other := r.penaltyAt(d.Commit.At), r.penaltyAt(d.Date)
+	d.MinPenalty = min(own, other)
+	d.MaxPenalty = max(own, other)
+	return d
+}
+
+// addDoubtsAboutOtherWork adds the doubts about work that a version lacks. Forcing a commit settles them.
+func (r *repository) addDoubtsAboutOtherWork(dated handin.HandIn) {
+	if dated.History == nil || r.Rule == commits.Forced {
+		return
+	}
+	for _, d := range dated.History.Doubts {
+		if isAboutOtherWork(d) {
+			r.doubt(d)
+		}
+	}
+	if erased := dated.History.Erased; erased.ID != "" && r.Rule == commits.Newest {
+		r.doubt(commits.Doubt{Kind: commits.Erased, Commit: erased})
+	}
+}
+
+// doubt adds a doubt about work that is in none of the candidates, unless there is already one of its kind.
+func (r *repository) doubt(d commits.Doubt) {
+	if !slices.ContainsFunc(r.Doubts, func(known commits.Doubt) bool { return known.Kind == d.Kind }) {
+		r.Doubts = append(r.Doubts, d)
+	}
+}
+
+// isCovered reports whether the work on another branch is already a candidate without a penalty.
+func (r *repository) isCovered(d commits.Doubt) bool {
+	if d.Kind != commits.Elsewhere {
+		return false
+	}
+	other := r.handIn
+	other.Revision = handin.Revision{Name: d.Commit.ID}
+	files := r.read(other).Digest
+	return slices.ContainsFunc(r.Candidates, func(c marks.Candidate) bool { return c.Files == files && c.Penalty == 0 })
+}
+
+// earlierGrades returns the grades of the report that is being continued or regraded, by submission ID.
+func (c *Class) earlierGrades() map[string]*marks.Grade {
+	from := cmp.Or(c.Regrades, c.Out)
+	all, _ := report.ReadAll(from)        // this includes the students whom the last grading lacked
+	current, _ := report.ReadGrades(from) // an unfinished report has none
+	sameName := func(a marks.PartScore, b marks.Part) bool { return a.Name == b.Name }
+	grades := make(map[string]*marks.Grade)
+	for _, g := range slices.Concat(all, current) {
+		if g.Lab == c.Lab.Dir && (c.Regrades != "" || slices.EqualFunc(g.Parts, c.Lab.Parts, sameName)) {
+			grades[g.ID] = g
+		}
+	}
+	return grades
+}
+
+// sightingOf returns the on-time work of submission i that the report saw after the deadline, or nil if it hasn't
+// looked yet. earlier is the submission's previous grade, if there is one.
+func (c *Class) sightingOf(i int, earlier *marks.Grade) *commits.Sighting {
+	if earlier != nil && earlier.Choice != nil {
+		return earlier.Choice.Seen
+	}
+	seen := &commits.Sighting{At: c.earlierTime}
+	if earlier == nil {
+		for _, s := range c.earlier.Students {
+			if s.Submission == "" && s.Unclear == "" && slices.ContainsFunc(c.Members[i], s.Identity().Is) {
+				seen.Deadline = s.Deadline.At
+			}
+		}
+	} else {
+		was := c.earlier.Submissions[earlier.ID]
+		wasOnTime := earlier.Commit != "" && !was.ByCommitFlag && !was.At.IsZero() && !was.At.After(was.Deadline.At)
+		wasEmpty := earlier.Commit == "" && earlier.Files == nil && earlier.Withheld == 0
+		if wasOnTime || wasEmpty {
+			seen.Deadline = was.Deadline.At
+			seen.Files = was.Files
+			seen.Points = earlier.Points
+		}
+	}
+	if seen.Deadline.IsZero() || !seen.At.After(seen.Deadline.Add(c.Grace)) {
+		return nil
+	}
+	return seen
+}
+
+// compareWith adds the doubts that arise if the history has changed since an earlier grade, and sets r.Seen. Both earlier
+// and seen may be nil.
+func (r *repository) compareWith(earlier *marks.Grade, seen *commits.Sighting, log commits.Log) {
+	r.Seen = seen
+	if !r.Rule.FollowsDeadline() {
+		return
+	}
+	deadline, onTime := r.handIn.Deadline, r.onTime()
+	if seen != nil && (deadline.Before(seen.Deadline) || onTime.Commit.At.After(seen.Deadline.Add(r.class.Grace))) {
+		r.Seen = nil // the staff have moved the deadline, so that another commit is on time
+	}
+	isUnreadable := log.FirstParents == nil && r.Rule == commits.Best || onTime.Commit.ID != "" && onTime.Files == ""
+	isIncomplete := isUnreadable || log.IsShallow || slices.ContainsFunc(r.Doubts, commits.Doubt.IsAboutClone)
+	if now := time.Now(); r.Seen == nil && r.daysLate(now) > 0 && !isIncomplete {
+		r.Seen = &commits.Sighting{At: now, Deadline: deadline, Files: onTime.Files}
+	}
+	r.doubtNewOnTimeWork()
+	for _, d := range r.countedBefore(earlier) {
+		isOnBranch := slices.ContainsFunc(log.FirstParents, func(ref commits.Ref) bool { return ref.ID == d.Commit.ID })
+		if !isOnBranch && !log.IsShallow {
+			r.doubt(d)
+		}
+	}
+}
+
+// onTime returns the on-time candidate, which is zero if there is none.
+func (r *repository) onTime() marks.Candidate {
+	if r.daysLate(r.Candidates[0].Commit.At) > 0 {
+		return marks.Candidate{}
+	}
+	return r.Candidates[0]
+}
+
+// doubtNewOnTimeWork adds a doubt if the on-time files aren't the ones that were seen after the deadline.
+func (r *repository) doubtNewOnTimeWork() {
+	onTime := r.onTime()
+	isNew := r.Seen != nil && onTime.Files != "" && onTime.Files != r.Seen.Files
+	if !isNew || !r.Rule.FollowsDeadline() || !r.handIn.At.IsZero() {
+		return
+	}
+	d := commits.Doubt{
+		Kind:   commits.Appeared,
+		Commit: onTime.Commit,
+		Date:   r.Seen.At.In(r.handIn.Deadline.Location()),
+		Points: r.Seen.Points,
+	}
+	d.MaxPenalty = r.penaltyAt(time.Now()) // it may have been pushed just now
+	r.Candidates[0].Doubts = append(onTime.Doubts, d)
+}
+
+// countedBefore returns a doubt for each commit that used to count and may have left the branch, the best one first.
+func (r *repository) countedBefore(earlier *marks.Grade) (doubts []commits.Doubt) {
+	if earlier == nil {
+		return nil
+	}
+	counted := commits.Ref{ID: earlier.Commit}
+	wasForced := r.class.earlier.Submissions[earlier.ID].ByCommitFlag
+	if was := earlier.Choice; was != nil {
+		counted = was.Candidates[was.Counted].Commit
+		wasForced = was.Rule == commits.Forced
+		doubts = slices.DeleteFunc(slices.Clone(was.Doubts), func(d commits.Doubt) bool { return d.Kind != commits.Rewritten })
+	}
+	if counted.ID != "" && !wasForced {
+		doubts = append(doubts, commits.Doubt{Kind: commits.Rewritten, Commit: counted, Points: earlier.Points})
+	}
+	slices.SortStableFunc(doubts, func(a, b commits.Doubt) int { return b.Points - a.Points })
+	return doubts
+}

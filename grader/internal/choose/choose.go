@@ -1,0 +1,113 @@
+// Package choose decides which of a student's commits counts: the one with the best score after its late penalty, or
+// the earliest of those if there is a tie. To run as few tests as possible, grade only what [Best] returns:
+//
+//	for i := choose.Best(all); all[i].Scores == nil; i = choose.Best(all) {
+//		all[i].Scores = choose.ScoresOf(grade(all[i]))
+//	}
+//
+// The functions depend only on their arguments, so every command gets the same answer from the same candidates.
+package choose
+
+import (
+	"math"
+	"slices"
+
+	"distlabs/grader/marks"
+)
+
+// Unlimited is more points than any lab has. As a penalty, it means that late work isn't accepted.
+const Unlimited = math.MaxInt32
+
+// Best returns the index of the earliest candidate that could earn the most points. If that candidate has no scores
+// yet, it must be graded before the choice is final. If some of its points are withheld, so is the student's grade.
+func Best(all []marks.Candidate) int {
+	full := fullPoints(all)
+	best := 0
+	for i, c := range all {
+		if atMost(c, full, c.Penalty) > atMost(all[best], full, all[best].Penalty) {
+			best = i
+		}
+	}
+	return best
+}
+
+// Challenger returns the candidate that could earn more than the counted one, or nil. There can be one only if an
+// override or a correction changed the scores after the choice was made.
+func Challenger(g *marks.Grade) *marks.Candidate {
+	if g.Choice == nil {
+		return nil
+	}
+	all := g.Choice.Candidates
+	best := Best(all)
+	if best == g.Choice.Counted || atMost(all[best], fullPoints(all), all[best].Penalty) <= g.Points {
+		return nil
+	}
+	return &all[best]
+}
+
+// ScoresOf returns a copy of the parts of a grade that overrides and [Best] need.
+func ScoresOf(g *marks.Grade) *marks.Grade {
+	scores := &marks.Grade{
+		Schema:   g.Schema,
+		Lab:      g.Lab,
+		Student:  g.Student,
+		ID:       g.ID,
+		Points:   g.Points,
+		Max:      g.Max,
+		Withheld: g.Withheld,
+		Parts:    slices.Clone(g.Parts),
+	}
+	for i := range scores.Parts {
+		tests := slices.Clone(scores.Parts[i].Tests)
+		for j := range tests {
+			tests[j].Evidence = nil
+			tests[j].Notes = nil
+		}
+		scores.Parts[i].Tests = tests
+	}
+	if g.Lateness != nil {
+		scores.Lateness = &marks.Lateness{Cost: g.Lateness.Cost}
+	}
+	if g.Corrected != nil {
+		scores.Corrected = &marks.Corrected{Cost: g.Corrected.Cost}
+	}
+	return scores
+}
+
+// atMost returns the most points that a candidate could earn with the given penalty.
+func atMost(c marks.Candidate, full, penalty int) int {
+	if c.Scores == nil {
+		return max(0, full-penalty)
+	}
+	return max(0, earned(c.Scores)+c.Scores.Withheld-penalty)
+}
+
+// earned returns a grade's points before the late penalty.
+func earned(g *marks.Grade) (points int) {
+	for _, part := range g.Parts {
+		points += part.Points
+	}
+	if g.Corrected != nil {
+		points -= g.Corrected.Cost
+	}
+	return points
+}
+
+// fullPoints returns what an on-time commit would earn if it passed every test. Overrides apply to all candidates alike,
+// so any candidate's scores will do to work this out.
+func fullPoints(all []marks.Candidate) int {
+	i := slices.IndexFunc(all, func(c marks.Candidate) bool { return c.Scores != nil })
+	if i < 0 {
+		return Unlimited
+	}
+	perfect := ScoresOf(all[i].Scores)
+	for _, part := range perfect.Parts {
+		for j, t := range part.Tests {
+			if t.ByHand == nil {
+				part.Tests[j] = marks.TestScore{Points: t.Max, Max: t.Max}
+			}
+		}
+	}
+	perfect.AddUp()
+	return perfect.Points
+}

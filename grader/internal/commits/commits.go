@@ -1,0 +1,72 @@
+// Package commits describes what the history of a student's repository shows, and what it leaves in doubt. Package
+// handin finds these facts, results store them, and package choose decides whether they matter.
+package commits
+
+import (
+	"fmt"
+	"time"
+
+	"distlabs/grader/say"
+)
+
+// A Ref identifies a commit.
+type Ref struct {
+	ID string    `json:"id"`
+	At time.Time `json:"at,omitzero"` // by the student's clock, in the course's time zone
+}
+
+// Short returns the abbreviated hash.
+func (r Ref) Short() string { return fmt.Sprintf("%.12s", r.ID) }
+
+func (r Ref) String() string {
+	if r.At.IsZero() {
+		return "commit " + r.Short()
+	}
+	return fmt.Sprintf("commit %s (%s)", r.Short(), say.Time(r.At))
+}
+
+// A History holds what a repository shows about one commit's graded files.
+type History struct {
+	Commit Ref
+	Since  Ref // the commit that gave the files their contents
+	Erased Ref // the last commit before a late commit replaced a file with its stub; may be zero
+	Doubts []Doubt
+}
+
+// A Log lists the commits of the graded branch.
+type Log struct {
+	FirstParents []Ref // newest first
+	IsShallow    bool  // older commits are missing from the clone
+
+	// Elsewhere is the newest commit on any branch that was written on time. It is set only if all FirstParents are late.
+	Elsewhere Ref
+}
+
+// A Rule says how the commit to grade is selected. Reports store the values.
+type Rule string
+
+const (
+	Best   Rule = "best"    // the best score after the late penalty
+	OnTime Rule = "on time" // the last commit before the deadline
+	Forced Rule = "forced"  // the staff named the commit
+	Newest Rule = "newest"  // there is no deadline or no late penalty, or a list gives the submission time
+)
+
+// FollowsDeadline reports whether a different deadline could select a different commit.
+func (r Rule) FollowsDeadline() bool { return r == Best || r == OnTime }
+
+// Ignores tells the staff that the rule kept newer work from being graded.
+func (r Rule) Ignores(newer Ref) string {
+	if r == OnTime {
+		return fmt.Sprintf("-before-deadline ignores the late work in %s", newer)
+	}
+	return fmt.Sprintf("the forced commit hides newer work in %s", newer)
+}
+
+// A Sighting records the on-time work that the grader found when it first read a repository after the deadline.
+type Sighting struct {
+	At       time.Time `json:"at"`
+	Deadline time.Time `json:"deadline"`
+	Files    string    `json:"files,omitempty"` // a digest; "" if there was no on-time commit
+	Points   int       `json:"points"`          // the student's points when these files were last seen
+}
