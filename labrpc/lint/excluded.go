@@ -48,8 +48,8 @@ func Explain(errors []string, excluded map[string][]byte) (lines []string) {
 			}
 		}
 		if missing != nil {
-			lines = append(lines, fmt.Sprintf("%s declares %s, but is left out: %s. "+
-				"Move the declaration to another file, or rename this one.",
+			lines = append(lines, fmt.Sprintf("%s declares %s, but the file isn't compiled because %s. "+
+				"Move the declaration to another file, or rename this file.",
 				name, strings.Join(missing, ", "), source.Excluded(name, excluded[name])))
 		}
 	}

@@ -42,11 +42,11 @@ func TestExplain(t *testing.T) {
 		"lab/broken.go":  []byte("packag"),
 	}
 	for errors, want := range map[string]string{
-		"lab/a.go:3:4: undefined: later": "lab/a_test.go declares later, but is left out: " +
+		"lab/a.go:3:4: undefined: later": "lab/a_test.go declares later, but the file isn't compiled because " +
 			"the grader uses its own tests",
 		"lab/a.go:3:4: b.open undefined (type *Box[int] has no field or method open)": "lab/t_plan9.go " +
-			"declares Box.open, but is left out: its name limits it to plan9",
-		"lab/a.go:3:4: undefined: limit": "lab/ignored.go declares limit, but is left out: " +
+			"declares Box.open, but the file isn't compiled because its name limits it to plan9",
+		"lab/a.go:3:4: undefined: limit": "lab/ignored.go declares limit, but the file isn't compiled because " +
 			"its build constraint excludes it",
 		"lab/a.go:3:4: undefined: other":                                               "",
 		`lab/a.go:3:4: cannot use "undefined: later" (untyped string constant) as int`: "",

@@ -20,21 +20,22 @@ func (k *checker) checkImports() {
 			}
 			switch {
 			case p == "C":
-				k.add(ruleImport, s.Pos(), `import "C" adds C code`)
+				k.add(ruleImport, s.Pos(), `import "C" brings in C code, which is not allowed`)
 			case slices.Contains([]string{"net/http", "net/rpc", "net/smtp", "crypto/tls", "log/syslog"}, p) ||
 				strings.HasPrefix(p, "net/http/") || strings.HasPrefix(p, "net/rpc/"):
 				k.add(ruleNetwork, s.Pos(), "Package %s opens real connections", p)
 			case renamed(k.lab, p) != "":
 				k.add(ruleRenamed, s.Pos(),
-					`Package %s is %s in the course: run gofmt -w -r '"%[1]s" -> "%[2]s"' . in its folder`,
+					"In this course, package %s is called %s. "+
+						"To fix the import, run gofmt -w -r '\"%[1]s\" -> \"%[2]s\"' . in this file's folder",
 					p, renamed(k.lab, p))
 			case !mayImport(k.lab, p) && partly[p] == nil:
 				k.add(ruleImport, s.Pos(), "Package %s is not allowed: it %s", p, whyRefused(k.lab, p))
 			case s.Name != nil && s.Name.Name == ".":
 				k.add(ruleImport, s.Pos(),
-					`The import of %q with a dot hides what you use of the package; remove the dot`, p)
+					"The dot import of %q hides which names you use from that package, so the dot is not allowed", p)
 			case p == "crypto/rand":
-				k.add(ruleRandom, s.Pos(), "All nodes share the random numbers of package crypto/rand")
+				k.add(ruleRandom, s.Pos(), "Package crypto/rand uses a generator that all nodes share")
 			}
 		}
 	}
@@ -61,7 +62,7 @@ func (k *checker) checkDirectives() {
 				case word == "//go:embed":
 					k.add(ruleDirect, c.Pos(), "//go:embed copies a file into the program")
 				case directive.MatchString(c.Text) && !slices.Contains(harmless, word):
-					k.add(ruleDirect, c.Pos(), "%s is an instruction for the compiler", word)
+					k.add(ruleDirect, c.Pos(), "%s is a compiler directive", word)
 				case isLineDirective(c.Text) && (c.Text[1] == '*' || k.Position(c.Pos()).Column == 1):
 					k.add(ruleDirect, c.Pos(), "A line directive changes the positions in error messages")
 				}
@@ -141,7 +142,7 @@ func (k *checker) checkRandom(sel *ast.SelectorExpr, path, name string) {
 	case name == "Seed":
 		k.add(ruleRandom, sel.Pos(), "rand.Seed has no effect here, because the test has already set the seed")
 	default:
-		k.add(ruleRandom, sel.Pos(), "All nodes share the random numbers of rand.%s", name)
+		k.add(ruleRandom, sel.Pos(), "rand.%s uses a generator that all nodes share", name)
 	}
 }
 
@@ -154,7 +155,7 @@ func (k *checker) addClock(sel *ast.SelectorExpr, path string) {
 			return // reported by outside
 		}
 	case "log", "log/slog":
-		instead = ", because its output contains the exact time; use log.Printf or env.Logf"
+		instead = ": its output contains the exact time, so use log.Printf or env.Logf instead"
 	}
-	k.add(ruleClock, sel.Pos(), "%s does not use the clock of your node%s", source.Text(sel), instead)
+	k.add(ruleClock, sel.Pos(), "%s bypasses your node's clock%s", source.Text(sel), instead)
 }

@@ -14,7 +14,7 @@ func (k *checker) checkHandlers() {
 		}
 		if call := k.callWithin(fn); call != nil {
 			at := k.Position(call.Pos())
-			k.add(ruleHandler, fn.Name.Pos(), "%s, which other nodes call, waits for %s at %s:%d",
+			k.add(ruleHandler, fn.Name.Pos(), "The RPC handler %s waits for %s at %s:%d",
 				fn.Name.Name, source.Text(call.Fun), at.Filename, at.Line)
 		}
 	}

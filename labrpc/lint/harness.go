@@ -15,7 +15,7 @@ func (k *checker) checkHarness(x *ast.Ident, sel *ast.SelectorExpr) {
 	path, _ := k.Qualified(sel)
 	switch {
 	case slices.Contains(harnessOnly[k.Imported(x)], name):
-		k.add(ruleHarness, sel.Pos(), "%s.%s is for tests", x.Name, name)
+		k.add(ruleHarness, sel.Pos(), "%s.%s is only for tests", x.Name, name)
 	case allowed[path] != nil && !slices.Contains(allowed[path], name):
 		k.add(ruleUnlisted, sel.Pos(), "Package %s has no %s that your code may use", path, name)
 	}
@@ -27,7 +27,7 @@ func (k *checker) checkHarnessMember(sel *ast.SelectorExpr) {
 	owner := foreignType(k.Info.TypeOf(sel.X))
 	switch {
 	case slices.Contains(harnessOnly[owner], name) || owner == "" && k.mayBeHarnessMethod(sel):
-		k.add(ruleHarness, sel.Sel.Pos(), "The method %s of package labrpc is for tests", name)
+		k.add(ruleHarness, sel.Sel.Pos(), "The labrpc method %s is only for tests", name)
 	case allowed[owner] != nil && !slices.Contains(allowed[owner], name):
 		k.add(ruleUnlisted, sel.Sel.Pos(), "Type %s has no method or field %s that your code may use", owner, name)
 	}

@@ -67,23 +67,23 @@ type refusal struct {
 var refusals = []refusal{
 	{
 		packages: []string{"os/exec", "plugin", "syscall", "unsafe", "golang.org/x/sys"},
-		why:      "gives access to the operating system or to any memory",
+		why:      "gives direct access to the operating system or to arbitrary memory",
 	},
 	{
 		packages: []string{"embed", "io/fs", "io/ioutil", "path/filepath"},
-		why:      "can read files; a node has only its Persister",
+		why:      "can read files, but a node's only storage is its Persister",
 	},
 	{
 		packages: []string{"flag", "os"},
-		why:      "acts on the process in which all nodes and the test run, or on its files",
+		why:      "gives access to the process that runs all the nodes and the test, or to its files",
 	},
 	{
 		packages: []string{"runtime"},
-		why:      "can inspect, stop or change the process in which all nodes and the test run",
+		why:      "can inspect, stop or change the process that runs all the nodes and the test",
 	},
 	{
 		packages: []string{"net/mail", "net/netip", "net/url"},
-		why:      "is for addresses in real networks; the address of a node is its labrpc.NodeID",
+		why:      "is for real network addresses, but nodes are addressed by labrpc.NodeID",
 	},
 	{
 		packages: []string{"net"},
@@ -91,7 +91,7 @@ var refusals = []refusal{
 	},
 	{
 		packages: []string{"html/template", "reflect", "text/template"},
-		why:      "can read and call what is not yours, such as the state of another node",
+		why:      "can reach code and data that aren't yours, such as another node's state",
 	},
 	{
 		packages: []string{"expvar", "unique"},
@@ -99,15 +99,16 @@ var refusals = []refusal{
 	},
 	{
 		packages: []string{"weak"},
-		why:      "depends on the garbage collector, so the same seed would not repeat a run",
+		why:      "depends on the garbage collector, so runs could not be reproduced from their seed",
 	},
 	{
 		packages: []string{"hash/maphash"},
-		why:      "has other results in each process, so the same seed would not repeat a run; use hash/fnv",
+		why: "gives different results in each process, " +
+			"so runs could not be reproduced from their seed; use hash/fnv",
 	},
 	{
 		packages: []string{"encoding/json/jsontext", "encoding/json/v2"},
-		why:      "does not exist in all versions of Go with which your code may be graded; use encoding/json",
+		why:      "isn't available in every Go version that the grader may use; use encoding/json",
 	},
 	{
 		packages: []string{"testing", "distlabs/labrpc/attest", "distlabs/labrpc/simtest", "distlabs/solutions", "distlabs/grader"},
@@ -139,7 +140,7 @@ func whyRefused(l course.Lab, p string) string {
 		return "is not one of the course packages that this lab may use. " +
 			"If you wrote it, move its code into the lab's folder, because only files directly in that folder are graded"
 	case strings.Contains(root, "."):
-		return "belongs to another module, and a submission may use only the standard library and the course"
+		return "belongs to another module, and you may use only the standard library and the course's packages"
 	}
-	return "is not on the list of packages that are known to be safe in a grading"
+	return "is not on the grader's list of safe packages"
 }

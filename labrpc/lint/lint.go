@@ -109,7 +109,7 @@ func refuse(lab course.Lab, files map[string][]byte) *checker {
 	if length > maxSource {
 		k := &checker{Package: &source.Package{Set: token.NewFileSet()}}
 		first := k.Set.AddFile(slices.Min(slices.Collect(maps.Keys(files))), -1, 1)
-		k.add(ruleLength, first.Pos(0), "Your files contain %d kB of Go code, and the maximum is %d kB",
+		k.add(ruleLength, first.Pos(0), "Your files contain %d kB of Go code, but the limit is %d kB",
 			length>>10+1, maxSource>>10)
 		return k
 	}

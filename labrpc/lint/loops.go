@@ -38,11 +38,11 @@ func (k *checker) checkLoop(loop *ast.ForStmt, traits trait) {
 	case loop.Cond == nil && traits&leaves == 0:
 		k.add(ruleSpin, loop.Pos(), "This loop never ends and never waits")
 	case loop.Cond != nil && k.asksOthers(loop.Cond):
-		k.add(ruleSpin, loop.Pos(), "This loop checks %s repeatedly and never waits", source.Text(loop.Cond))
+		k.add(ruleSpin, loop.Pos(), "This loop keeps checking %s without ever waiting", source.Text(loop.Cond))
 	case loop.Cond != nil && len(loop.Body.List) == 0:
-		k.add(ruleSpin, loop.Pos(), "This loop does nothing until %s changes", source.Text(loop.Cond))
+		k.add(ruleSpin, loop.Pos(), "This loop spins until %s changes", source.Text(loop.Cond))
 	case loop.Cond == nil && traits&(polls|works) == polls:
-		k.add(ruleSpin, loop.Pos(), "This loop checks for a change repeatedly and never waits")
+		k.add(ruleSpin, loop.Pos(), "This loop keeps checking for a change without ever waiting")
 	}
 }
 

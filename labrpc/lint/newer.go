@@ -32,5 +32,5 @@ func ExplainVersion(errors []string, version string) []string {
 		return nil
 	}
 	return []string{fmt.Sprintf("The grader compiles with %s, which does not have %s. "+
-		"If a newer version of Go has it, write the code without it.", version, strings.Join(names, ", "))}
+		"Rewrite any code that relies on a newer version of Go.", version, strings.Join(names, ", "))}
 }

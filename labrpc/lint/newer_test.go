@@ -9,7 +9,7 @@ import (
 // Only what a standard package lacks may be newer than the compiler.
 func TestExplainVersion(t *testing.T) {
 	want := []string{"The grader compiles with go1.26.8, which does not have strings.Newer, sync.WaitGroup.Gone, " +
-		"rand.Later. If a newer version of Go has it, write the code without it."}
+		"rand.Later. Rewrite any code that relies on a newer version of Go."}
 	require.Equal(t, want,
 		ExplainVersion([]string{
 			"lab1-clocks/a.go:3:1: undefined: strings.Newer",

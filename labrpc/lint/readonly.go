@@ -60,7 +60,7 @@ func (k *checker) changedBy(e ast.Expr, shared bool, seen map[types.Object]bool)
 				return nil
 			}
 			if _, isArray := under(k.Info.TypeOf(e)).(*types.Array); isArray && shared {
-				return &change{p.Pos(), "slices it, so that it can change through the slice"}
+				return &change{p.Pos(), "slices it, which allows changes through the slice"}
 			}
 			e = p
 			continue
@@ -76,7 +76,7 @@ func (k *checker) changedBy(e ast.Expr, shared bool, seen map[types.Object]bool)
 				continue
 			}
 			if k.holdsRef(e) || shared && k.wantsPointer(p) {
-				return &change{p.Pos(), "uses its method as a value"}
+				return &change{p.Pos(), "uses one of its methods as a value"}
 			}
 			return nil
 		case *ast.TypeAssertExpr:
@@ -151,13 +151,13 @@ func (k *checker) changedIn(e ast.Expr, shared bool, seen map[types.Object]bool)
 		return k.changedByCall(p, e, seen)
 	case *ast.ReturnStmt:
 		if k.holdsRef(e) {
-			return &change{e.Pos(), "returns it without a copy"}
+			return &change{e.Pos(), "returns it without copying it"}
 		}
 	case *ast.TypeAssertExpr: // of a type switch
-		return &change{e.Pos(), "uses it in a type switch, which may change its content"}
+		return &change{e.Pos(), "uses it in a type switch, which may change its contents"}
 	case *ast.SendStmt, *ast.CompositeLit, *ast.KeyValueExpr:
 		if k.holdsRef(e) {
-			return &change{e.Pos(), "stores it elsewhere without a copy"}
+			return &change{e.Pos(), "stores it elsewhere without copying it"}
 		}
 	}
 	return nil
@@ -181,7 +181,7 @@ func (k *checker) flows(e, to ast.Expr, seen map[types.Object]bool) *change {
 		if !k.holdsRef(e) {
 			return nil
 		}
-		return &change{e.Pos(), "stores it elsewhere without a copy"}
+		return &change{e.Pos(), "stores it elsewhere without copying it"}
 	}
 	obj := k.Info.ObjectOf(id)
 	if obj == nil || !isUnknown(obj.Type()) && !isInterface(obj.Type()) && !k.isOrHoldsRef(obj.Type()) {
@@ -200,7 +200,7 @@ func (k *checker) changedAs(obj types.Object, e ast.Expr, seen map[types.Object]
 }
 
 func hidden(e ast.Expr) *change {
-	return &change{e.Pos(), "stores it in an interface without a copy"}
+	return &change{e.Pos(), "stores it in an interface without copying it"}
 }
 
 // changeOfContents is change for another variable that refers to the same data. That
@@ -225,7 +225,7 @@ func (k *checker) changedByMethod(sel *ast.SelectorExpr, e ast.Expr, shared bool
 		return k.changedByStranger(sel, e, shared)
 	}
 	if shared && k.wantsPointer(sel) {
-		return &change{sel.Pos(), "calls its method " + sel.Sel.Name + ", which gets a pointer to it"}
+		return &change{sel.Pos(), "calls its method " + sel.Sel.Name + ", which has a pointer receiver"}
 	}
 	if !k.holdsRef(e) || len(fn.Recv.List[0].Names) == 0 {
 		return nil
@@ -296,7 +296,7 @@ func (k *checker) changedByBuiltin(name string, arg int, e ast.Expr, call *ast.C
 			return nil
 		}
 		if !call.Ellipsis.IsValid() && k.holdsRef(e) {
-			return &change{e.Pos(), "stores it elsewhere without a copy"}
+			return &change{e.Pos(), "stores it elsewhere without copying it"}
 		}
 	}
 	return nil

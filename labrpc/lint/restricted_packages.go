@@ -35,8 +35,8 @@ func (k *checker) checkPartly(sel *ast.SelectorExpr, path string) {
 			"or as the first argument of a function such as log.New, slog.NewTextHandler or tabwriter.NewWriter",
 			source.Text(sel))
 	case path == "os" && strings.HasSuffix(strings.ToLower(sel.Sel.Name), "env") && !k.readsSetting(sel):
-		k.add(ruleImport, sel.Pos(), `%s may only read a variable of your own, with its name in quotes, `+
-			`as in os.Getenv("VERBOSE")`, source.Text(sel))
+		k.add(ruleImport, sel.Pos(), "%s may only read your own environment variables, "+
+			"and the name must be a string literal, as in os.Getenv(\"VERBOSE\")", source.Text(sel))
 	}
 }
 

@@ -37,41 +37,42 @@ const (
 var (
 	ruleState = rule{
 		name: "PackageState",
-		why: "All nodes run in one process and would share the variable, which real machines cannot do, " +
-			"and it would survive a crash. Keep the value in the struct of your node." + mayUse,
+		why: "All nodes run in one process, so they would share this variable and it would survive a crash. " +
+			"Neither can happen on real machines. Keep the value in your node's struct." + mayUse,
 	}
 	ruleChannel = rule{
 		name: "PackageChannel",
-		why: "All nodes would share the channel, and virtual time stops while a goroutine waits for it. " +
-			"Create it in the constructor of your node and keep it in the struct." + mayUse,
+		why: "All nodes would share the channel, " +
+			"and virtual time would stop whenever a goroutine blocked on it. " +
+			"Create it in your node's constructor and keep it in the struct." + mayUse,
 	}
 	ruleLock = rule{
 		name: "PackageLock",
-		why: "All nodes would share it, and virtual time stops while a goroutine waits for it. " +
-			"Keep it in the struct of your node, next to the fields that it protects." + mayUse,
+		why: "All nodes would share it, and virtual time would stop whenever a goroutine blocked on it. " +
+			"Keep it in your node's struct, next to the fields it protects." + mayUse,
 	}
 	ruleTimer = rule{
 		name: "PackageTimer",
-		why: "It is created before the test, so it runs in real time instead of virtual time. " +
+		why: "The timer is created before the test starts, so it runs in real time instead of virtual time. " +
 			"Create it in the goroutine that waits for it." + mayUse,
 	}
 	ruleWallClock = rule{
 		name:    "PackageTimer",
 		warning: true,
-		why: "The program starts before the test, and virtual time begins at another date, " +
-			"so a difference between the two times is meaningless. " +
-			"Read the time in the constructor of your node." + mayUse,
+		why: "This value is read before the test starts, and virtual time begins on a different date, " +
+			"so comparing the two is meaningless. Read the time in your node's constructor." + mayUse,
 	}
 	ruleInit = rule{
 		name: "InitGoroutine",
-		why: "It runs outside the test, in real time, and all nodes share it. " +
-			"Start goroutines where your node starts." + mayUse,
+		why: "It runs outside the test, in real time, and is shared by all nodes. " +
+			"Start your goroutines when the node starts." + mayUse,
 	}
 	ruleRandom = rule{
 		name:     "GlobalRandom",
 		warning:  true,
 		harmless: true,
-		why:      "This costs no points, but the same seed may not repeat a failure. Use env.Rand()." + virtualTime,
+		why: "This won't cost you points, but rerunning a seed may not reproduce a failure. " +
+			"Use env.Rand() instead." + virtualTime,
 	}
 	ruleTimeSeed = rule{
 		name:    "TimeAsSeed",
@@ -98,68 +99,68 @@ var (
 	}
 	ruleNetwork = rule{
 		name: "RealNetwork",
-		why: "A goroutine that waits for a real connection stops virtual time, " +
-			"and the tests cannot check the messages. Use Call on one of env.Peers()." + mayUse,
+		why: "Waiting on a real connection stops virtual time, and the tests can't see messages sent that way. " +
+			"Use Call on one of env.Peers() instead." + mayUse,
 	}
 	ruleImport = rule{
 		name: "ForbiddenImport",
-		why:  "Write your code without it." + mayUse,
+		why:  "Change your code so that it doesn't need this." + mayUse,
 	}
 	ruleRenamed = rule{
 		name: "ForbiddenImport",
-		why: "The grader compiles your files in the module distlabs. " +
-			"If go.mod has another name in its first line, also run: go mod edit -module distlabs",
+		why: "The grader compiles your files as part of the distlabs module. " +
+			"If the first line of go.mod has a different module name, also run: go mod edit -module distlabs",
 	}
 	ruleHarness = rule{
 		name: "HarnessOnly",
-		why: "It controls the simulated network or the test, or shows how your code is tested. " +
-			"Use only the arguments of your node's constructor." + mayUse,
+		why: "It controls the simulation or reveals how your code is being tested. " +
+			"Use only what is passed to your node's constructor." + mayUse,
 	}
 	ruleUnlisted = rule{
 		name: "HarnessOnly",
-		why:  "Check the spelling; go doc lists the names of a package or a type." + mayUse,
+		why:  "Check the spelling, or run go doc to see what is available." + mayUse,
 	}
 	ruleShared = rule{
 		name: "SharedState",
-		why: "All nodes run in one process and share the packages that they import, " +
-			"which real machines cannot do. Keep everything that changes in the struct of your node." + mayUse,
+		why: "Unlike real machines, all nodes run in one process and share the packages they import. " +
+			"Keep all mutable state in your node's struct." + mayUse,
 	}
 	ruleLogger = rule{
 		name:     "SharedState",
 		warning:  true,
 		harmless: true,
-		why: "All nodes print with the same logger, so the last change applies to all of them. " +
-			"Use env.Logf, which also prints the node, or create a logger with log.New." + mayUse,
+		why: "The most recent change therefore affects every node's output. " +
+			"Use env.Logf, which labels each line with its node, or create your own logger with log.New." + mayUse,
 	}
 	ruleLength = rule{
 		name: "TooLong",
-		why: "Lint and the grader do not read more. Our solutions have a few dozen kB. " +
-			"Remove unused code, and compute long tables instead of writing them down." + mayUse,
+		why: "Lint and the grader won't read more than that. For comparison, our solutions are a few dozen kB. " +
+			"Remove unused code, and compute large tables instead of hard-coding them." + mayUse,
 	}
 	ruleDirect = rule{
 		name: "Directive",
-		why: "It changes how the compiler, the race detector or the error messages treat your code. " +
-			"Remove the line." + mayUse,
+		why: "Directives can change how your code is compiled, checked for races or shown in error messages. " +
+			"Remove this line." + mayUse,
 	}
 	ruleClock = rule{
 		name: "PerfectTime",
-		why: "In this lab each node has its own clock, which is not exact, " +
-			"but package time gives all nodes the same exact time. Use env.Clock(): " +
-			"Now reads the time, and Sleep waits." + mayUse,
+		why: "In this lab, each node has its own imperfect clock, " +
+			"but the time package gives every node the exact time. " +
+			"Use env.Clock().Now to read the time and env.Clock().Sleep to wait." + mayUse,
 	}
 	ruleWait = rule{
 		name:    LockHeld,
 		warning: true,
-		why: "Virtual time stops if another goroutine needs the lock meanwhile, " +
-			"and two nodes that call each other wait for ever. " +
-			"Copy the values that you need, unlock, wait, lock again, " +
-			"and check whether the state has changed." + locks,
+		why: "If another goroutine needs the lock in the meantime, virtual time stops, " +
+			"and two nodes that call each other will deadlock. " +
+			"Copy the values you need and unlock before waiting. " +
+			"Afterwards, lock again and check whether the state has changed." + locks,
 	}
 	ruleUnlock = rule{
 		name:    MissingUnlock,
 		warning: true,
-		why: "The next Lock then waits for ever, and virtual time stops. " +
-			"Unlock before each return, or write defer Unlock directly after Lock." + locks,
+		why: "The next Lock will block forever, which stops virtual time. " +
+			"Unlock before every return, or defer the Unlock right after the Lock." + locks,
 	}
 	ruleCopy = rule{
 		name:    "CopiedMutex",
@@ -170,39 +171,38 @@ var (
 	ruleTimerCopy = rule{
 		name:    "CopiedTimer",
 		warning: true,
-		why: "Go finds a timer by its address, so Reset or Stop on a copy can crash the program, " +
-			"even if it works in most tests. Keep the pointer, in a *time.Timer or *time.Ticker." + locks,
+		why: "Go identifies a timer by its address, so calling Reset or Stop on a copy can crash the program, " +
+			"even if it works in most tests. Store a *time.Timer or *time.Ticker instead." + locks,
 	}
 	ruleTwice = rule{
 		name:    "NestedRLock",
 		warning: true,
-		why: "RLock waits while a goroutine holds Lock or waits for it, " +
-			"and that goroutine cannot continue before this one unlocks. Lock only once: " +
-			"call a function that expects the mutex to be held." + locks,
+		why: "This can deadlock: RLock blocks while a writer holds the mutex or is waiting for it, " +
+			"and the writer can't continue until you unlock. " +
+			"Lock only once, and call a helper that expects the mutex to be held." + locks,
 	}
 	ruleHandler = rule{
 		name:    HandlerWaits,
 		warning: true,
-		why: "Its caller waits as long, and the caller's Call returns false if this takes longer than " +
-			"the timeout. This is a mistake if the reply does not need the result: " +
-			"start a goroutine for the call, and return. " +
-			"If the reply needs the result, as in a recursive lookup, the code may be right.",
+		why: "This keeps the handler's caller waiting too, so the caller's Call may time out and return false. " +
+			"If the reply doesn't depend on the result, make the call in a new goroutine and return right away. " +
+			"If it does, as in a recursive lookup, your code may be fine.",
 	}
 	ruleSpin = rule{
 		name:    "BusyLoop",
 		warning: true,
-		why: "Virtual time passes only while all goroutines wait, so it stops here. " +
-			"Sleep in the loop, or wait for a channel or a sync.Cond." + locks,
+		why: "Virtual time only advances when all goroutines are blocked, so this loop stops the clock. " +
+			"Sleep inside the loop, or wait on a channel or a sync.Cond." + locks,
 	}
 	ruleSystem = rule{
 		name:    "OneSystem",
 		warning: true,
-		why:     "The grader may run on another system, and then leaves the file out. Rename it.",
+		why:     "If the grader runs on a different system, it will skip this file. Rename the file.",
 	}
 	ruleSyntax = rule{
 		name:    Syntax,
 		warning: true,
-		why:     "The rest of the file was not checked. Correct the error and run lint again.",
+		why:     "The rest of the file was not checked. Fix the error and run lint again.",
 	}
 )
 

@@ -25,17 +25,17 @@ var sharedBy = map[string]string{
 	"encoding/gob.RegisterName":    changesList + "; call gob.Register in func init()",
 
 	"fmt.ScanState": "is reused by all nodes; parse the text with strings or strconv",
-	"fmt.State":     "is reused by all nodes; write a method String",
+	"fmt.State":     "is reused by all nodes; write a String method instead",
 
-	"log.Default":   "returns " + sharedLogger + "; call log.Printf, or env.Logf",
-	"log.Flags":     "reads " + sharedLogger + "; set all flags, as in log.SetFlags(log.Lmicroseconds)",
-	"log.Prefix":    "reads " + sharedLogger + "; keep the text in your node",
+	"log.Default":   "returns " + sharedLogger + "; call log.Printf or env.Logf instead",
+	"log.Flags":     "reads " + sharedLogger + "; set all the flags at once, as in log.SetFlags(log.Lmicroseconds)",
+	"log.Prefix":    "reads " + sharedLogger + "; keep the prefix in your node's struct",
 	"log.SetOutput": "changes " + sharedLogger + "; only io.Discard, os.Stdout and os.Stderr are allowed",
 	"log.SetPrefix": "changes " + sharedLogger,
-	"log.Writer":    "returns the output of " + sharedLogger + "; call log.Printf, or env.Logf",
+	"log.Writer":    "returns the output of " + sharedLogger + "; call log.Printf or env.Logf instead",
 
-	"log/slog.Default":           "returns " + sharedLogger + "; call slog.Info, or slog.With",
-	"log/slog.SetDefault":        "changes " + sharedLogger + "; keep your logger in the struct of your node",
+	"log/slog.Default":           "returns " + sharedLogger + "; call slog.Info or slog.With instead",
+	"log/slog.SetDefault":        "changes " + sharedLogger + "; keep your logger in your node's struct",
 	"log/slog.SetLogLoggerLevel": "changes " + sharedLogger + "; use slog.Info for the lines that you want to see",
 }
 
@@ -72,7 +72,7 @@ func (k *checker) checkShared() {
 			}
 			if c := k.changedBy(variable, true, seen); c != nil {
 				p := k.Position(c.at)
-				k.add(ruleShared, sel.Pos(), "%s belongs to its package, but line %d%s %s",
+				k.add(ruleShared, sel.Pos(), "%s belongs to an imported package, but line %d%s %s",
 					source.Text(sel), p.Line, k.elsewhere(p.Filename, sel.Pos()), c.how)
 			}
 			return true

@@ -36,7 +36,7 @@ func (k *checker) checkPackageVars() {
 				if isInit(d) {
 					k.inspect(d, func(n ast.Node) bool {
 						if g, ok := n.(*ast.GoStmt); ok {
-							k.add(ruleInit, g.Pos(), "A goroutine starts in init")
+							k.add(ruleInit, g.Pos(), "This goroutine is started in init")
 						}
 						return true
 					})
@@ -182,7 +182,7 @@ func (k *checker) typeState(t types.Type, seen map[types.Type]bool) (rule, strin
 		if r, what := k.typeState(t.Elem(), seen); what != "" {
 			return r, what
 		}
-		return ruleState, "contains a pointer through which it can change"
+		return ruleState, "contains a pointer to data that can change"
 	case *types.Chan:
 		return ruleChannel, "contains a channel"
 	case *types.Slice:
@@ -219,7 +219,7 @@ func (k *checker) exprState(e ast.Expr) string {
 		return k.exprState(e.X)
 	case *ast.UnaryExpr:
 		if e.Op == token.AND {
-			return "contains a pointer through which it can change"
+			return "contains a pointer to data that can change"
 		}
 		return k.exprState(e.X)
 	case *ast.BinaryExpr:
@@ -301,7 +301,7 @@ func (k *checker) callState(e *ast.CallExpr) string {
 	}
 	if path, name := k.Qualified(fun); path != "" {
 		if !isPure(path, name) {
-			return "contains the result of " + source.Text(fun) + ", which may have state"
+			return "contains the result of " + source.Text(fun) + ", which may hold state"
 		}
 		refers := func(arg ast.Expr) bool { return k.holdsRef(k.handlerOptions(e, arg)) }
 		if i := slices.IndexFunc(e.Args, refers); i >= 0 && slices.Contains(keepers, path+"."+name) {
@@ -314,7 +314,7 @@ func (k *checker) callState(e *ast.CallExpr) string {
 	}
 	t := k.Info.Types[e].Type
 	if t != nil && keepsSecret(t, make(map[types.Type]bool)) {
-		return "contains a function, interface or pointer that a call returned and that may have state"
+		return "contains a function, interface or pointer that comes from a call and may hold state"
 	}
 	return ""
 }

@@ -43,5 +43,6 @@ func (s session) prepareInBackground(ctx context.Context, l lab, o buildOptions)
 		return
 	}
 	build.Process.Release()
-	s.printf("Go now compiles the course for the race detector, once, in the background. You can keep working.\n")
+	s.printf("The course is being compiled for the race detector in the background. " +
+		"This happens only once, and you can keep working.\n")
 }

@@ -75,6 +75,6 @@ func begins(file *ast.File, stubs course.Stubs) bool {
 // printLeftOut prints one line about the bonus parts that are left out, if there are any.
 func (s session) printLeftOut(parts []string) {
 	if len(parts) > 0 {
-		s.printf("left out: bonus parts that are still stubs (-part %s tests them)\n", strings.Join(parts, ","))
+		s.printf("skipped: bonus parts you haven't started (use -part %s to test them)\n", strings.Join(parts, ","))
 	}
 }

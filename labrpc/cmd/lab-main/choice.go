@@ -84,7 +84,7 @@ func (l lab) choose(tests []string, list, run string) ([]string, error) {
 	}
 	if len(chosen) == 0 {
 		where := strings.TrimSpace(l.name + " " + list)
-		return nil, fmt.Errorf("no test of %s matches %q; the tests are: %s", where, run, strings.Join(tests, ", "))
+		return nil, fmt.Errorf("no test in %s matches %q; the tests are: %s", where, run, strings.Join(tests, ", "))
 	}
 	slices.SortStableFunc(chosen, func(a, b string) int {
 		return cmp.Or(strings.Compare(l.partOf(a), l.partOf(b)), ownLast(a, b))

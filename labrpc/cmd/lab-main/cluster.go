@@ -19,10 +19,11 @@ func cluster(ctx context.Context, s session, args []string) error {
 	fs.Bool("fresh", false, "delete the saved data before starting")
 	addresses := fs.String("addresses", "", "spread the nodes over several computers; `FILE` lists their addresses")
 	fs.String("here", "", "with -addresses, run only `NODES` on this computer (default: all)")
-	fs.String("part", "", "run the program of `PART`, if the lab has several")
+	fs.String("part", "", "run the program for `PART`, if the lab has more than one")
 	fs.Bool("fast-reads", false, "serve reads without adding log entries (5C)")
 	fs.Float64("max-drift", 0, "use leader leases, assuming that clocks drift by at most `FACTOR` (5C)")
-	fs.Duration("delay", 0, "delay each message by `DURATION` to show it in flight; timeouts grow too (not for Chord)")
+	fs.Duration("delay", 0, "delay each message by `DURATION` so that you can watch it in flight; "+
+		"timeouts are extended to match (not for Chord)")
 	fs.Duration("chaos", 0, "inject faults for `DURATION` while clients run, then check the results "+
 		"(key-value service only)")
 	fs.Uint64("seed", 0, "with -chaos, generate the faults from `SEED` (default: random)")

@@ -48,8 +48,8 @@ var groups = []group{{
 		args:    "LAB [TEST]",
 		summary: "print the trace of the last failed run",
 		forms:   []string{"LAB [TEST]", "PATH"},
-		about: "Print the trace of the last failed run of a lab or test. PATH is a trace file,\n" +
-			"or a folder that contains one.",
+		about: "Print the trace of a lab's or test's last failed run. PATH is a trace file, or\n" +
+			"a folder that contains one.",
 		run: show,
 	}, {
 		name:    "replay",
@@ -63,8 +63,8 @@ var groups = []group{{
 		args:    "LAB TEST",
 		summary: "step through a run in the browser",
 		forms:   []string{"LAB TEST [-seed SEED]", "LAB SCHEDULE"},
-		about: "Step through a run in the browser. SCHEDULE is a schedule file, or the name of\n" +
-			"one in the lab's schedules folder.",
+		about: "Step through a run in the browser. SCHEDULE is the path to a schedule file, or\n" +
+			"the name of a schedule in the lab's schedules folder.",
 		run: debug,
 	}},
 }, {
@@ -89,9 +89,9 @@ var groups = []group{{
 	commands: []command{{
 		name:    "why",
 		args:    "LAB FILE:LINE",
-		summary: "show what breaks without a line of your code",
+		summary: "show what breaks if you remove a line",
 		forms:   []string{"LAB FILE:LINE", "LAB -part PART"},
-		about:   "Show what breaks if a line of your code is left out.",
+		about:   "Show what breaks if you remove a line from your code.",
 		run:     whyLab,
 	}, {
 		name:    "quiz",
@@ -116,7 +116,7 @@ var groups = []group{{
 		summary: "send requests to the running cluster",
 		forms:   []string{"[LAB] [REQUEST]"},
 		about: "Send a request, such as \"put KEY VALUE\" or \"get KEY\", to the running cluster.\n" +
-			"Without a request, start a shell. The request \"help\" lists all requests.",
+			"Omit the request to start an interactive shell. Use \"help\" to list all requests.",
 		run: kv,
 	}},
 }}
@@ -135,8 +135,8 @@ use these actions in another terminal:
   add               add a node to a ring
   leave NODES       make the nodes leave a ring
 
-NODES is a list of node numbers, such as 0,2. For more than two sides, give
-partition several lists.`
+NODES is a list of node numbers, such as 0,2. To split the cluster into more
+than two groups, pass several lists to partition.`
 
 // findCommand returns the command with a name.
 func findCommand(name string) (c command, ok bool) {

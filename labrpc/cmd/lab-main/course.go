@@ -48,14 +48,14 @@ func findCourse(s session) (string, error) {
 	if s.course != "" {
 		root := filepath.Clean(s.path(s.course))
 		if !isCourse(root) {
-			return "", fmt.Errorf("%s is not the folder of the course, which contains go.mod and the labs", root)
+			return "", fmt.Errorf("%s is not the course folder (the one that contains go.mod and the labs)", root)
 		}
 		return root, nil
 	}
 	if root := course.Root(s.dir, s.program, isCourse); root != "" {
 		return root, nil
 	}
-	return "", fmt.Errorf("%s is not in the folder of the course: go there with cd, or use -course", s.dir)
+	return "", fmt.Errorf("%s is outside the course folder; cd into the course, or use -course", s.dir)
 }
 
 // isCourse reports whether a folder contains a go.mod and labs.
@@ -161,7 +161,7 @@ func (l lab) checkTest(tests []string, name string) error {
 
 // nameTest returns the error for a command without the name of a test. test is an example.
 func (l lab) nameTest(command, test string) error {
-	return fmt.Errorf("the name of a test is missing; example: %s %s %s %s", l.self, command, l.name, test)
+	return fmt.Errorf("missing test name; for example: %s %s %s %s", l.self, command, l.name, test)
 }
 
 // partOf returns the part of a test, or "".

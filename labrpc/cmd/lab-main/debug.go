@@ -34,8 +34,8 @@ func debug(ctx context.Context, s session, args []string) error {
 	if len(names) == 1 {
 		test := bin.playable()
 		if test == "" {
-			return fmt.Errorf("no test of %s can run step by step, because their scripts send messages themselves; "+
-				"open the trace of a failed test instead", l.name)
+			return fmt.Errorf("the tests in %s can't be stepped through, "+
+				"because they send their own scripted messages; open a failed test's trace instead", l.name)
 		}
 		return l.nameTest("debug", test)
 	}
@@ -75,7 +75,7 @@ func (l lab) schedule(s session, name string) (path, test string, err error) {
 	}
 	saved, err := simtest.ReadSchedule(path)
 	if errors.Is(err, os.ErrNotExist) {
-		return "", "", fmt.Errorf("%s is neither a test nor a schedule of %s", name, l.name)
+		return "", "", fmt.Errorf("%s is neither a test nor a schedule in %s", name, l.name)
 	}
 	return path, saved.Test, err
 }

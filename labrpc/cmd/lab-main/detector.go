@@ -43,7 +43,7 @@ func whyNoDetector(out string) error {
 	case strings.Contains(out, "CGO_ENABLED=1"):
 		return noDetector("the race detector needs cgo; set the environment variable CGO_ENABLED to 1")
 	}
-	return noDetector(fmt.Sprintf("the race detector needs a C compiler that works, and this one fails (%s); %s",
+	return noDetector(fmt.Sprintf("the race detector needs a working C compiler, but yours failed (%s); %s",
 		firstError(out), install))
 }
 
@@ -87,7 +87,7 @@ var (
 func installCompiler(system, release string) string {
 	switch system {
 	case "windows":
-		return "run this command, and open a new terminal: winget install BrechtSanders.WinLibs.POSIX.UCRT"
+		return "run this command and then open a new terminal: winget install BrechtSanders.WinLibs.POSIX.UCRT"
 	case "darwin":
 		return "run: xcode-select --install"
 	}
@@ -98,7 +98,7 @@ func installCompiler(system, release string) string {
 			}
 		}
 	}
-	return "install the package gcc of your system"
+	return "use your package manager to get gcc"
 }
 
 // raceCosts returns a sentence with the points that data races cost, according to the handout of the
@@ -107,7 +107,7 @@ func (l lab) raceCosts() string {
 	for _, page := range []string{l.name, "testing"} {
 		text, err := os.ReadFile(filepath.Join(l.root, "handouts", page+".md"))
 		if percent := course.RaceCost(text); err == nil && percent > 0 {
-			return fmt.Sprintf("Data races cost %d %% of the points of a part, once.", percent)
+			return fmt.Sprintf("If a part has any data races, you lose %d%% of its points.", percent)
 		}
 	}
 	return ""
@@ -115,5 +115,5 @@ func (l lab) raceCosts() string {
 
 // graderChecks returns the warning for a student whose computer has no race detector.
 func (l lab) graderChecks() string {
-	return strings.TrimSpace("The grader checks them. " + l.raceCosts())
+	return strings.TrimSpace("The grader will still check for races. " + l.raceCosts())
 }

@@ -17,8 +17,8 @@ func TestInstallCompiler(t *testing.T) {
 		{"linux", "ID=\"rocky\"\nID_LIKE=\"rhel centos fedora\"\n", "dnf install"},
 		{"linux", "ID=\"opensuse-tumbleweed\"\nID_LIKE=\"opensuse suse\"\n", "zypper install"},
 		{"linux", "ID=manjaro\r\nID_LIKE=arch\r\n", "pacman -S"},
-		{"linux", "VERSION_ID=debian\n", "the package gcc"},
-		{"linux", "", "the package gcc"},
+		{"linux", "VERSION_ID=debian\n", "package manager to get gcc"},
+		{"linux", "", "package manager to get gcc"},
 		{"windows", "", "winget install"},
 		{"darwin", "", "xcode-select --install"},
 	} {
@@ -44,11 +44,11 @@ func TestRaceCosts(t *testing.T) {
 	}
 	require.NoError(t, os.Mkdir(filepath.Join(l.root, "handouts"), 0o777))
 	require.Empty(t, l.raceCosts())
-	require.Equal(t, "The grader checks them.", l.graderChecks())
+	require.Equal(t, "The grader will still check for races.", l.graderChecks())
 	write("testing.md", "A race takes <!-- race-cost -->20 % away.")
-	require.Equal(t, "Data races cost 20 % of the points of a part, once.", l.raceCosts())
+	require.Equal(t, "If a part has any data races, you lose 20% of its points.", l.raceCosts())
 	write("lab1-fake.md", "Here it takes <!-- race-cost -->5 %.")
-	require.Equal(t, "Data races cost 5 % of the points of a part, once.", l.raceCosts())
+	require.Equal(t, "If a part has any data races, you lose 5% of its points.", l.raceCosts())
 }
 
 // The real handouts contain the mark that raceCosts looks for.

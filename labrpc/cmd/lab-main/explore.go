@@ -63,8 +63,8 @@ func exploreLab(ctx context.Context, s session, args []string) error {
 // first that fails, and returns errFailed. If none fails, it returns what it has tried, in one line.
 func (s session) search(ctx context.Context, l lab, bin *binary, tests []string, seed *uint64,
 	limit time.Duration) (tried string, err error) {
-	s.printf("Searching for %.0fs in random schedules: messages arrive in any order, "+
-		"and are lost where the tests allow it. Ctrl-C ends the search.\n", limit.Seconds())
+	s.printf("Trying random schedules for %.0fs. "+
+		"Messages can arrive in any order, or be lost if the tests allow it. Press Ctrl-C to stop.\n", limit.Seconds())
 	first := uint64(1)
 	if seed != nil {
 		first = *seed
@@ -94,7 +94,7 @@ func (s session) search(ctx context.Context, l lab, bin *binary, tests []string,
 			return "", err
 		case !written:
 			part := l.partOf(h.found.test)
-			s.printf("Part %s is left out, because none of its tests passes.\n", part)
+			s.printf("Skipping part %s because none of its tests pass.\n", part)
 			h.tests = slices.DeleteFunc(h.tests, func(t string) bool { return l.partOf(t) == part })
 			continue
 		}
@@ -126,7 +126,7 @@ func (s session) search(ctx context.Context, l lab, bin *binary, tests []string,
 	case f == nil:
 		return h.counts() + "; none violated a safety rule or panicked", nil
 	case !f.repeats() && f.ranTooLong():
-		const text = "%s; one did not end, but each of its %d repetitions did: the machine may have been too busy"
+		const text = "%s; one run timed out, but all %d reruns finished, so your computer may just have been busy"
 		return fmt.Sprintf(text, h.counts(), f.Repeated), nil
 	}
 	h.printCounts()
@@ -242,8 +242,8 @@ func (f *finding) title() string {
 	if f.name != "" {
 		schedule = "the schedule " + f.name
 	}
-	return schedule + " with the nodes of " + f.test
+	return schedule + " using the nodes from " + f.test
 }
 
-var errScripts = errors.New("these tests cannot be explored, because their scripts send messages themselves; " +
-	"run them with many seeds instead: lab stress")
+var errScripts = errors.New("these tests cannot be explored, because they send their own scripted messages; " +
+	"use lab stress to run them with many seeds instead")

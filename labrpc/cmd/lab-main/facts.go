@@ -50,17 +50,17 @@ func (o *outcome) addShortRun(s *screen.Screen) bool {
 		return false
 	case !slices.Contains(f.Files, simtest.ShortFile) || !a.IsShort():
 		if a.Stops != nil {
-			facts.Heading = "In another run, the test fails although goroutines stop only at these places:"
+			facts.Heading = "The test also fails in a run that pauses goroutines only at these lines:"
 			facts.Rows = screen.Story(append([]string{facts.Heading}, a.Stops...)).Rows
 		}
 		return false
 	}
-	short := factsOf(a, "The end of a shorter run that also fails:")
+	short := factsOf(a, "The last steps of a shorter run that breaks a different rule:")
 	if short.Rows == nil {
 		return false
 	}
 	if end := a.Failure; end.Rule != f.Rule {
-		short.Rows = append(short.Rows, screen.Row{At: end.At, Text: "it fails with " + end.Rule + ": " + end.Text})
+		short.Rows = append(short.Rows, screen.Row{At: end.At, Text: "this run fails with " + end.Rule + ": " + end.Text})
 	} else { // the whole screen describes the short run
 		m := recordedMessage(end)
 		m.shortenPaths(o.job.lab.root)

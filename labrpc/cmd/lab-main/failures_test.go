@@ -145,7 +145,7 @@ func TestTooSlowForTheRaceDetector(t *testing.T) {
 		again:  true,
 		errs:   timeout,
 		word:   "SLOW",
-		reason: "too slow for the race detector, which is no failure\n      " + traffic + "\n",
+		reason: "too slow under the race detector; this doesn't count as a failure\n      " + traffic + "\n",
 	}, {
 		errs:   timeout,
 		word:   "FAIL",
@@ -181,7 +181,7 @@ func TestOneFailureIsExplained(t *testing.T) {
 	var out strings.Builder
 	s := session{out: &out, failures: &failures{tests: all}}
 	s.printEnd(s.lastScreen(screenOptions{}), func(s session) { s.printf("the summary\n") })
-	require.Contains(t, out.String(), "Correct this first: TestA (2 more alike, 1 different)")
+	require.Contains(t, out.String(), "Fix this first: TestA (plus 2 similar, 1 different)")
 	require.Equal(t, 1, strings.Count(out.String(), "Panic: boom"))
 	require.NotContains(t, out.String(), "Order")
 	require.Regexp(t, `replay lab1-fake TestA\nthe summary\n\z`, out.String())
@@ -195,8 +195,8 @@ func TestWarningsThatExplainFailures(t *testing.T) {
 	stopped := simtest.Failure{Cause: simtest.Stalled, Rule: simtest.StoppedClock}
 	progress := simtest.Failure{Cause: simtest.Violation, Rule: "Progress", Liveness: true}
 	const (
-		likely  = " at lab1-fake/fake.go:7 can be the cause of a failure"
-		certain = "the one for lab1-fake/fake.go:7 is the cause of StoppedClock"
+		likely  = " at lab1-fake/fake.go:7 may explain a failure"
+		certain = "the problem at lab1-fake/fake.go:7 caused StoppedClock"
 	)
 	for _, c := range []struct {
 		rule string

@@ -25,9 +25,9 @@ type buildOptions struct {
 }
 
 func (o *buildOptions) define(fs *flag.FlagSet) {
-	const race = "use the race detector in every run; -race=false never uses it; " +
-		"with either, lab test tries no other seeds and no random schedules " +
-		"(default: only lab test uses it, once the tests pass)"
+	const race = "use the race detector in every run, or never with -race=false; " +
+		"either setting makes lab test skip other seeds and random schedules (default: only lab test uses the " +
+		"detector, after the tests pass)"
 	fs.BoolFunc("race", race, func(s string) error {
 		yes, err := strconv.ParseBool(s)
 		o.race = &yes
@@ -77,7 +77,7 @@ func (o *runOptions) defineSeed(fs *flag.FlagSet, usage string) {
 	fs.Func("seed", usage, func(s string) error {
 		seed, err := strconv.ParseUint(s, 10, 64)
 		if err != nil {
-			return errors.New("a seed is a whole number from 0 to 18446744073709551615")
+			return errors.New("the seed must be a whole number from 0 to 18446744073709551615")
 		}
 		o.seed = &seed
 		return nil
@@ -86,7 +86,7 @@ func (o *runOptions) defineSeed(fs *flag.FlagSet, usage string) {
 
 func (o *runOptions) definePauses(fs *flag.FlagSet) {
 	fs.BoolVar(&o.pauses, "pauses", false, "pause goroutines between critical sections, if the lab supports it; "+
-		"rules that depend on timing are then not checked")
+		"this turns off the rules that depend on timing")
 }
 
 // defineProcesses defines the flags of the commands that start one process for each run.
@@ -167,7 +167,7 @@ func parse(s *session, fs *flag.FlagSet, args []string, least, most int, usage s
 		args = fs.Args()[1:]
 	}
 	if len(names) < least {
-		return nil, fmt.Errorf("an argument is missing; usage: %s", usage)
+		return nil, fmt.Errorf("missing argument; usage: %s", usage)
 	}
 	if len(names) > most {
 		return nil, fmt.Errorf("unexpected argument %q; usage: %s", names[most], usage)

@@ -222,10 +222,10 @@ func TestPanicsAreLocated(t *testing.T) {
 
 func TestWarningsThatCanCostPoints(t *testing.T) {
 	found := []lint.Finding{{Rule: "GlobalRandom", Warning: true, Harmless: true}, {Rule: "PackageState"}}
-	require.Equal(t, "warnings of this kind cost no points", lintCount{found: found}.costs())
+	require.Equal(t, "this kind of warning won't cost you points", lintCount{found: found}.costs())
 	held := lint.Finding{Rule: lint.LockHeld, Warning: true}
 	found = append(found, held, lint.Finding{Rule: "BusyLoop", Warning: true}, held)
-	require.Equal(t, "LockHeldWhileWaiting and BusyLoop can cost points: "+
-		"a hidden test may fail, even if the public ones pass",
+	require.Equal(t, "LockHeldWhileWaiting and BusyLoop could make "+
+		"a hidden test fail, even if the public tests pass",
 		lintCount{found: found}.costs())
 }

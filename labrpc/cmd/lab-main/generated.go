@@ -61,7 +61,7 @@ type batch struct {
 
 // search runs the tests until one fails, the time is over, or ctx ends. It reports a failure and returns errFailed.
 func (g *generation) search(ctx context.Context, seed *uint64, limit time.Duration) error {
-	g.printf("Running generated tests for %.0fs: the test plays all servers but one. Ctrl-C ends the search.\n",
+	g.printf("Running generated tests for %.0fs. They simulate all but one of the servers. Press Ctrl-C to stop.\n",
 		limit.Seconds())
 	first := uint64(1)
 	if seed != nil {
@@ -119,7 +119,7 @@ func (g *generation) show(ctx context.Context, b *batch) error {
 	case err != nil:
 		return err
 	case !written:
-		g.printf("%s is left out, because no test of its part passes.\n", b.test)
+		g.printf("Skipping %s because none of the tests in its part pass.\n", b.test)
 		g.tests = slices.DeleteFunc(g.tests, func(test string) bool { return test == b.test })
 		return nil
 	}

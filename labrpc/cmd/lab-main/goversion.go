@@ -37,7 +37,7 @@ func (t *goTrial) warn(ctx context.Context, s session, l lab, race bool) {
 	}
 	*tried = true
 	compiler := goversion.Go{Root: l.root, Command: l.goCommand, Begin: func(string) {}}
-	defer computer.Compiling("a check of this Go version")()
+	defer computer.Compiling("a compatibility check for this Go version")()
 	err := compiler.Try(ctx, race)
 	if t.failed = errors.As(err, new(*goversion.Failure)); t.failed {
 		newest := goversion.Tested[len(goversion.Tested)-1]

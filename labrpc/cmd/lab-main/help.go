@@ -27,8 +27,8 @@ func printCommands(w io.Writer, self string) {
 			fmt.Fprintf(w, "  %-8s%-21s%s\n", c.name, c.args, c.summary)
 		}
 	}
-	fmt.Fprintf(w, "\nLAB is the name of a lab's folder, or only the part before the hyphen.\n")
-	fmt.Fprintf(w, "For the flags of a command, run: %s help COMMAND\n", self)
+	fmt.Fprintf(w, "\nLAB is the name of a lab's folder, or just the part before the hyphen.\n")
+	fmt.Fprintf(w, "To see a command's flags, run: %s help COMMAND\n", self)
 }
 
 // printHelp prints the description of a command, and all of its flags that have an effect.

@@ -58,9 +58,9 @@ func (n lintCount) costs() string {
 		}
 	}
 	if rules == nil {
-		return "warnings of this kind cost no points"
+		return "this kind of warning won't cost you points"
 	}
-	return strings.Join(rules, " and ") + " can cost points: a hidden test may fail, even if the public ones pass"
+	return strings.Join(rules, " and ") + " could make a hidden test fail, even if the public tests pass"
 }
 
 // lintPrint lints the student's files in a lab and in the labs that it builds on, which are submitted together. It

@@ -66,7 +66,8 @@ func (l lab) raceMessage(races []testrun.Race) message {
 		m.why = simtest.Protect
 	}
 	if more := len(races) - 1; more > 0 {
-		m.details = append(m.details, "The race detector has reported "+plural(more, "more pair")+" of lines.")
+		m.details = append(m.details, "The race detector also "+
+			"found races between "+plural(more, "more pair")+" of lines.")
 	}
 	return m
 }

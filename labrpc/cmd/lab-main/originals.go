@@ -51,14 +51,15 @@ func (l lab) checkOriginals(ctx context.Context, overlay string) error {
 	case err != nil && !computer.ShowsCode(string(out)):
 		return computer.BuildError(l.name, "", strings.TrimSpace(string(out)))
 	case err != nil:
-		err = computer.BuildError(l.name, "as the grader compiles it", r.withOriginalPaths(string(out), overlay))
+		err = computer.BuildError(l.name, "the way the grader builds it", r.withOriginalPaths(string(out), overlay))
 	default:
 		if err = l.checkVersion(ctx, overlay); err == nil {
 			return nil
 		}
 	}
-	return fmt.Errorf("%w\nThe grader uses its own go.mod and its own copies of the course's files, and gives no points for code "+
-		"that needs your changes:\n    %s\nUndo the changes that your code needs. Your own declarations belong in your files in %s",
+	return fmt.Errorf("%w\nThe grader uses its own go.mod and its own copies of the course files, "+
+		"so code that depends on these changes will get no points:\n    %s\n"+
+		"Undo the changes that your code depends on, and move your declarations into your own files in %s",
 		err, strings.Join(r.changes, "\n    "), l.name)
 }
 

@@ -22,7 +22,7 @@ const manyPackages = 20
 func (s session) prepare(ctx context.Context, l lab, o buildOptions) error {
 	kind := "race"
 	flags := []string{"-race"}
-	purpose := "the race detector, which finds data races"
+	purpose := "the race detector"
 	if o.debug {
 		kind = "debug"
 		flags = []string{debuggable}
@@ -37,7 +37,7 @@ func (s session) prepare(ctx context.Context, l lab, o buildOptions) error {
 	if len(stale) < manyPackages {
 		return nil
 	}
-	s.printf("Go compiles the course for %s. This happens only once.\n", purpose)
+	s.printf("Compiling the course for %s. This happens only once.\n", purpose)
 	build := l.goCommand(ctx, slices.Concat([]string{"build", "-v"}, flags, stale)...)
 	names, err := build.StderrPipe()
 	if err == nil {

@@ -28,7 +28,7 @@ func (s session) printResult(o *outcome, verbose bool) {
 	}
 	s.printf("\n")
 	if o.late {
-		s.printf("      too slow for the race detector, which is no failure\n")
+		s.printf("      too slow under the race detector; this doesn't count as a failure\n")
 	}
 	if o.late && o.traffic != "" {
 		s.printf("      %s\n", s.safe(o.traffic))

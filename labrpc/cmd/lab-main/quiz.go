@@ -56,7 +56,7 @@ func (t *examiner) quiz(ctx context.Context, c *switched, part string, asPage bo
 		}
 	}
 	m.Subjects = quiz.ReadSubjects(t.lab.handout().joined())
-	t.printf("Running the tests of your program …\n")
+	t.printf("Testing your code …\n")
 	whole, err := m.Check(ctx)
 	if err != nil {
 		return err
@@ -100,11 +100,12 @@ func (t *examiner) printFailures(w why.Whole, part string) error {
 	case first == nil:
 		return nil
 	case len(failed) < all:
-		t.printf("Not built yet, or not correct: part %s. The questions are about the other parts.\n",
+		t.printf("Skipping the parts that don't pass their tests yet (%s). The quiz covers the rest.\n",
 			strings.Join(failed, ", "))
 		return nil
 	}
 	explanation := strings.ReplaceAll(first.Failure.Explain(), "\n", "\n    ")
-	t.printf("The questions need a program that passes its tests. Yours fails %s:\n    %s\n", first.Failed, explanation)
+	t.printf("Your code must pass its tests before you can take the quiz, but it fails %s:\n    %s\n",
+		first.Failed, explanation)
 	return errFailed
 }

@@ -37,15 +37,15 @@ func TestPageOfQuestions(t *testing.T) {
 	press("ArrowDown", 40, "") // the second option
 	press("Tab", 9, "")
 	press("Enter", 13, "\r")
-	require.Contains(t, p.Text(".verdict"), "No. The right answer is a.")
-	require.Equal(t, "0 of 1 answers are right.", p.Text("#score"))
+	require.Contains(t, p.Text(".verdict"), "Not quite. The correct answer is a.")
+	require.Equal(t, "0 of 1 correct so far.", p.Text("#score"))
 	require.Equal(t, 1, p.Count(".wrong"))
 	p.Click("form:last-of-type label:last-of-type input")
 	p.Click("form:last-of-type button")
-	require.Equal(t, "1 of 2 answers are right.", p.Text("#score"))
+	require.Equal(t, "1 of 2 correct so far.", p.Text("#score"))
 	p.Reload()
 	require.Equal(t, 2, p.Count(".reason:not([hidden])"))
-	require.Equal(t, "1 of 2 answers are right.", p.Text("#score"))
+	require.Equal(t, "1 of 2 correct so far.", p.Text("#score"))
 	require.Empty(t, p.Complaints())
 }
 

@@ -52,7 +52,7 @@ func (t *examiner) play(ctx context.Context, questions <-chan quiz.Question) {
 		t.results.Save() // the end of the quiz reports an error
 		t.printReason(&q, answer)
 	}
-	t.printf("%d of %d answers were right.\n", t.right, t.asked)
+	t.printf("You got %d of %d right.\n", t.right, t.asked)
 }
 
 const (
@@ -83,11 +83,12 @@ func (t *examiner) next(ctx context.Context, questions <-chan quiz.Question) (q 
 		waited := time.Since(began)
 		if waited > longestWait {
 			t.clear()
-			t.printf("\nNo further question was found within %.0f seconds. The next quiz continues the search.\n",
+			t.printf("\nCouldn't find another question within %.0f seconds. "+
+				"Run the quiz again to continue the search.\n",
 				longestWait.Seconds())
 			return q, false
 		}
-		text := fmt.Sprintf("Preparing a question: %.0fs, %d statements left out (Ctrl-C ends the quiz)",
+		text := fmt.Sprintf("Preparing a question: %.0fs, %d statements tried (Ctrl-C to quit)",
 			waited.Seconds(), t.results.Tried())
 		if t.terminal {
 			t.printf("\r%s\x1b[K", text)
@@ -107,17 +108,18 @@ func (t *examiner) clear() {
 // noMore explains why there is no further question.
 func (t *examiner) noMore() string {
 	if t.asked > 0 {
-		return "\nThere are no more questions with new options. The next quiz has others.\n"
+		return "\nThe remaining questions would repeat answers you've already seen. " +
+			"Run the quiz again for a different set.\n"
 	}
-	return fmt.Sprintf("\nNo question was found: too few lines of your program have a test that fails without them. "+
-		"\"%s why %s FILE:LINE%s\" shows what a line is for.\n", t.lab.self, t.lab.name, t.flags)
+	return fmt.Sprintf("\nCouldn't create any questions, because too few of your lines make a test fail when "+
+		"removed. To see what a line is for, run \"%s why %s FILE:LINE%s\".\n", t.lab.self, t.lab.name, t.flags)
 }
 
 // answer reads the number of an option. ok is false if the student ends the quiz.
 func (t *examiner) answer(ctx context.Context, q *quiz.Question, lines <-chan string) (option int, ok bool) {
 	last := letter(len(q.Options) - 1)
 	for {
-		t.printf("Your answer (a to %s, or q to end): ", last)
+		t.printf("Your answer (a to %s, or q to quit): ", last)
 		var line string
 		select {
 		case line, ok = <-lines:
@@ -133,7 +135,7 @@ func (t *examiner) answer(ctx context.Context, q *quiz.Question, lines <-chan st
 				return i, true
 			}
 		}
-		t.printf("Enter one of the letters a to %s, or q to end the quiz.\n", last)
+		t.printf("Enter a letter from a to %s, or q to quit.\n", last)
 	}
 }
 
@@ -169,9 +171,9 @@ func (t *examiner) printQuestion(n int, q *quiz.Question) {
 // printReason prints whether an answer is right, and why.
 func (t *examiner) printReason(q *quiz.Question, answer int) {
 	if answer == q.Right {
-		t.printf("\nRight.\n")
+		t.printf("\nCorrect.\n")
 	} else {
-		t.printf("\nNo. The right answer is %s.\n", letter(q.Right))
+		t.printf("\nNot quite. The correct answer is %s.\n", letter(q.Right))
 		for _, line := range q.Options[answer].Reason {
 			t.print("", line)
 		}

@@ -60,11 +60,11 @@ func TestPlay(t *testing.T) {
 	for _, text := range []string{
 		"Question 1 of 3 · 4A: votes\n\nTestVotes fails:\n    Server 1 votes twice.\n",
 		"a) server 1 → server 2: vote\n   → server 2 votes twice\n",
-		"Enter one of the letters a to b, or q to end the quiz.\n",
-		"\nRight.\nWithout it, raft.go:8:2 is wrong.\n",
-		"\nNo. The right answer is b.\nThis run passes.\n\nWithout it, raft.go:9:2 is wrong.\n",
+		"Enter a letter from a to b, or q to quit.\n",
+		"\nCorrect.\nWithout it, raft.go:8:2 is wrong.\n",
+		"\nNot quite. The correct answer is b.\nThis run passes.\n\nWithout it, raft.go:9:2 is wrong.\n",
 		"lab why lab4-raft raft.go:9:2\n",
-		"The next quiz has others.\n1 of 2 answers were right.\n",
+		"Run the quiz again for a different set.\nYou got 1 of 2 right.\n",
 	} {
 		require.Contains(t, out, text)
 	}
@@ -74,7 +74,7 @@ func TestPlay(t *testing.T) {
 func TestEnd(t *testing.T) {
 	for _, in := range []string{"a\nq\n", "a\n", "a\nQUIT"} {
 		out, _ := play(t, t.Context(), strings.NewReader(in), question("raft.go:8:2", 0), question("raft.go:9:2", 1))
-		require.True(t, strings.HasSuffix(out, "\n1 of 1 answers were right.\n"), out)
+		require.True(t, strings.HasSuffix(out, "\nYou got 1 of 1 right.\n"), out)
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	in, typed := io.Pipe()
@@ -83,7 +83,7 @@ func TestEnd(t *testing.T) {
 		cancel()
 	}()
 	out, _ := play(t, ctx, in, question("raft.go:8:2", 0), question("raft.go:9:2", 1))
-	require.Regexp(t, `(^|\n)0 of [01] answers were right.\n$`, out)
+	require.Regexp(t, `(^|\n)You got 0 of [01] right.\n$`, out)
 }
 
 // The progress changes one line of a terminal. Elsewhere, it has few lines.

@@ -36,7 +36,7 @@ func (j job) repeat(ctx context.Context, seen *testrun.Record, seeds []uint64) (
 			return nil, nil
 		}
 		if failed != nil {
-			failed.remarks = append(failed.remarks, fmt.Sprintf("Repeated with the same seed, the test %s.", t))
+			failed.remarks = append(failed.remarks, fmt.Sprintf("When rerun with the same seed, the test %s.", t))
 			return failed, nil
 		}
 		if seed == suspects[0] {
@@ -46,8 +46,8 @@ func (j job) repeat(ctx context.Context, seen *testrun.Record, seeds []uint64) (
 	j.seed = &suspects[0]
 	o, err := j.asSeen(seen)
 	if o != nil && tally.Runs > 0 {
-		const text = "The same seed did not fail again: the test %s. " +
-			"The mistake probably depends on the order of goroutines."
+		const text = "Rerunning the seed did not reproduce this: the test %s. " +
+			"The bug probably depends on the order in which goroutines run."
 		o.remarks = append(o.remarks, fmt.Sprintf(text, tally))
 	}
 	return o, err

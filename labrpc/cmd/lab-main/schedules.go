@@ -21,7 +21,7 @@ func (s session) follow(ctx context.Context, l lab, bin *binary, tests []string,
 	start func(test string) *testrun.Process) (*finding, error) {
 	schedules, err := testrun.Schedules(l.dir)
 	if err != nil {
-		return nil, fmt.Errorf("read the schedules of %s: %w", l.name, err)
+		return nil, fmt.Errorf("read the schedules for %s: %w", l.name, err)
 	}
 	unwritten := make(map[string]bool) // parts
 	for _, schedule := range schedules {

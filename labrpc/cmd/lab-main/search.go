@@ -254,9 +254,9 @@ func (s *search) printCounts() { s.session.printf("%s\n", s.counts()) }
 func (s *search) counts() string {
 	states := "" // they are not counted when the tests themselves run
 	if n := s.countStates(); n >= maxStates {
-		states = fmt.Sprintf(" more than %d different states,", n)
+		states = fmt.Sprintf(" more than %d distinct states,", n)
 	} else if n > 0 {
-		states = fmt.Sprintf(" %d different states,", n)
+		states = fmt.Sprintf(" %d distinct states,", n)
 	}
 	return fmt.Sprintf("%d schedules,%s %.0fs", s.runs, states, time.Since(s.began).Seconds())
 }

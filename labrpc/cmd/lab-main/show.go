@@ -27,7 +27,7 @@ func show(ctx context.Context, s session, args []string) error {
 	fs := newFlags("show")
 	diagram := fs.Bool("html", false, "print the path of the diagram instead of the trace")
 	open := fs.Bool("open", false, "open the diagram in a browser")
-	node := fs.String("node", "", "print only the events of `NODES`, by number or name, such as 0,2")
+	node := fs.String("node", "", "print only the events on `NODES`, given by number or name, such as 0,2")
 	window := fs.Int("window", 40, "print `N` events before and after the failure")
 	event := fs.Int64("event", 0, "print only event number `N`, in full")
 	all := fs.Bool("all", false, "print all events")
@@ -118,7 +118,8 @@ func nodesOf(t trace.Trace, list string) (nodes []int, err error) {
 			n = slices.Index(t.Header.Nodes, word)
 		}
 		if n < 0 || n >= len(t.Header.Nodes) {
-			return nil, fmt.Errorf("the run has no node %s; there are: %s", word, strings.Join(t.Header.Nodes, ", "))
+			return nil, fmt.Errorf("this run has no node %s; its nodes are: %s",
+				word, strings.Join(t.Header.Nodes, ", "))
 		}
 		nodes = append(nodes, n)
 	}
@@ -138,7 +139,7 @@ func findTrace(s session, names []string) (string, error) {
 		}
 		found, err := newest(path)
 		if err == nil && found == "" {
-			err = fmt.Errorf("there is no %s in or below %s", simtest.TraceFile, path)
+			err = fmt.Errorf("there is no %s in %s or its subfolders", simtest.TraceFile, path)
 		}
 		return found, err
 	}
@@ -152,7 +153,7 @@ func findTrace(s session, names []string) (string, error) {
 	}
 	found, err := newest(folders...)
 	if err == nil && found == "" {
-		err = fmt.Errorf("there is no failed run of %s; run: %s test %s",
+		err = fmt.Errorf("no failed run was found for %s; run the tests first: %s test %s",
 			strings.Join(append([]string{l.name}, names[1:]...), " "), l.self, l.name)
 	}
 	return found, err

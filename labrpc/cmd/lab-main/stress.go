@@ -27,7 +27,7 @@ func stress(ctx context.Context, s session, args []string) error {
 		return err
 	}
 	if *runs < 1 {
-		return fmt.Errorf("-runs %d: the number must be at least 1", *runs)
+		return fmt.Errorf("-runs must be at least 1, got %d", *runs)
 	}
 	l, bin, err := b.compile(ctx, s, names[0])
 	if err != nil {
@@ -40,7 +40,7 @@ func stress(ctx context.Context, s session, args []string) error {
 	s.printLeftOut(leftOut)
 	dir := filepath.Join(l.out, "stress", l.name)
 	if err := files.RemoveAll(dir); err != nil {
-		return fmt.Errorf("remove the files of earlier runs: %w", err)
+		return fmt.Errorf("remove the files from earlier runs: %w", err)
 	}
 
 	// All tests run with the first seed, then with the second, and so on, so that an interruption
@@ -60,7 +60,7 @@ func stress(ctx context.Context, s session, args []string) error {
 			shown = true
 			bar.end()
 			s.printResult(out, false)
-			s.printf("This is the first run that failed. Ctrl-C ends the runs, and explains a failure.\n")
+			s.printf("That was the first failure. Press Ctrl-C to stop early and see an explanation.\n")
 		}
 	}
 	// rounds runs the tests once with each of the seeds.
@@ -104,7 +104,7 @@ func stress(ctx context.Context, s session, args []string) error {
 	}
 	bar.end()
 	if ctx.Err() != nil {
-		s.printf("interrupted; the results so far:\n")
+		s.printf("interrupted; results so far:\n")
 	} else if err != nil {
 		return err
 	}

@@ -134,7 +134,8 @@ func (t *tally) print(s session, l lab) (failed bool) {
 		c := t.byTest[name]
 		if part := t.unwritten(name); part != "" {
 			if part != printed {
-				s.printf("%s: no test has passed, so they were not repeated; -part %s shows the failures\n", part, part)
+				s.printf("%s: none of the tests passed, so they were not repeated; use -part %s to see the failures\n",
+					part, part)
 			}
 			printed = part
 			continue
@@ -172,6 +173,6 @@ func (t *tally) print(s session, l lab) (failed bool) {
 	if !written {
 		return true
 	}
-	s.printf("%s: no run failed\n", l.short())
+	s.printf("%s: no runs failed\n", l.short())
 	return false
 }

@@ -19,7 +19,7 @@ func findTested(s session, name, overlay string) (lab, error) {
 	if l.elsewhere(s) {
 		s.printf("This command uses the files in %s, not those in %s.\n", l.dir, s.dir)
 		if own := l.forSubmission(s); own != "" {
-			s.printf("To use a submission in this folder:\n    %s\n", own)
+			s.printf("To use the submission in this folder instead, run:\n    %s\n", own)
 		}
 	}
 	return l, nil

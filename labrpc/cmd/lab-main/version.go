@@ -27,7 +27,7 @@ func (l lab) checkVersion(ctx context.Context, overlay string) error {
 	out, err := run("list", "-overlay="+overlay, "-f", format, "./"+l.name)
 	versions := strings.Fields(out) // of the module, and all up to the installed one
 	if err != nil || len(versions) == 0 {
-		return fmt.Errorf("find the version of Go: %w\n%s", err, out)
+		return fmt.Errorf("determine the Go version: %w\n%s", err, out)
 	}
 	course := version.Lang(versions[0])
 	if version.Compare(course, versions[len(versions)-1]) >= 0 {
@@ -44,6 +44,6 @@ func (l lab) checkVersion(ctx context.Context, overlay string) error {
 	if lines == nil {
 		return ctx.Err()
 	}
-	return fmt.Errorf("%s does not compile with %s, the version of the course, which the grader may have:\n%s",
+	return fmt.Errorf("%s does not compile with %s, which the course targets and the grader may use:\n%s",
 		l.name, course, strings.Join(lines, "\n"))
 }

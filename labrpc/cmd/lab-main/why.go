@@ -15,8 +15,8 @@ func whyLab(ctx context.Context, s session, args []string) error {
 	var o buildOptions
 	fs := newFlags("why")
 	defineOverlay(fs, &o.overlay)
-	limit := fs.Duration("time", 0, "search for at most `DURATION` in total (default: about 4s for a line)")
-	part := fs.String("part", "", "write a web page with the answer for every line that the tests of `PART` run")
+	limit := fs.Duration("time", 0, "search for at most `DURATION` in total (default: about 4s per line)")
+	part := fs.String("part", "", "write a web page explaining every line that the tests for `PART` execute")
 	names, err := parse(&s, fs, args, 1, 2, "lab why LAB FILE:LINE")
 	if err != nil {
 		return err
@@ -27,7 +27,7 @@ func whyLab(ctx context.Context, s session, args []string) error {
 			return err
 		}
 		number, _, _ := strings.Cut(strings.TrimPrefix(l.name, "lab"), "-")
-		return fmt.Errorf("give a line or a part; examples: lab why %s FILE.go:57, lab why %[1]s -part %sA",
+		return fmt.Errorf("specify a line or a part, as in \"lab why %s FILE.go:57\" or \"lab why %[1]s -part %sA\"",
 			l.name, number)
 	}
 	var at codePlace
@@ -74,7 +74,7 @@ func (c *explainer) explain(ctx context.Context, at codePlace, part string) (err
 	}
 	c.began = time.Now()
 	if c.limit > 0 {
-		fmt.Fprintf(c.err, "The search takes at most %v.\n", c.limit)
+		fmt.Fprintf(c.err, "The search will take at most %v.\n", c.limit)
 	}
 	if part != "" {
 		return c.page(ctx, part)
@@ -90,7 +90,8 @@ func (c *explainer) check(ctx context.Context) (err error) {
 
 // failed prints the failure of a part.
 func (c *explainer) failed(p *why.Checked) error {
-	c.printf("Your program fails a test of part %s. The answers need a program that passes.\n\n%s\n", p.Name, p.Failed)
+	c.printf("Your code fails a test in part %s. "+
+		"Fix that first, because lab why only works on code that passes.\n\n%s\n", p.Name, p.Failed)
 	for line := range strings.Lines(p.Failure.Explain()) {
 		c.printf("    %s", line)
 	}

@@ -29,7 +29,7 @@ func (c *explainer) line(ctx context.Context, at codePlace) error {
 	}
 	last := strings.Count(strings.TrimSuffix(string(c.code.Files[file]), "\n"), "\n") + 1
 	if line < 1 || line > last {
-		return fmt.Errorf("%s has only lines 1 to %d", file, last)
+		return fmt.Errorf("line number out of range: %s has %d lines", file, last)
 	}
 	if c.code.Line(file, line) == "" {
 		return fmt.Errorf("line %d of %s is empty", line, file)
@@ -241,7 +241,7 @@ type codePlace struct {
 func parsePlace(text string) (p codePlace, err error) {
 	m := placeForm.FindStringSubmatch(filepath.ToSlash(text))
 	if m == nil {
-		return p, fmt.Errorf("%s is not a line; example: FILE.go:57", text)
+		return p, fmt.Errorf("%s is not a valid location; expected something like FILE.go:57", text)
 	}
 	p.file = path.Base(m[1])
 	p.line, err = strconv.Atoi(m[2])

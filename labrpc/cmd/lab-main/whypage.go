@@ -70,7 +70,7 @@ func (c *explainer) page(ctx context.Context, part string) error {
 	if err != nil {
 		return err
 	}
-	c.printf("%d lines\nThe page grows with the answers: %s\n", len(lines), c.rel(p.path))
+	c.printf("Checking %d lines.\nResults will appear on this page as they come in: %s\n", len(lines), c.rel(p.path))
 	began := time.Now()
 	_, err = c.answers(ctx, lines, wholePage, func(n int) error {
 		if n*10/len(lines) > (n-1)*10/len(lines) {
@@ -85,10 +85,10 @@ func (c *explainer) page(ctx context.Context, part string) error {
 	if p, err = c.writePage(part, lines); err != nil {
 		return err
 	}
-	c.printf("%d of %d lines have an answer.\n", p.Explained, p.Count)
+	c.printf("Found an explanation for %d of %d lines.\n", p.Explained, p.Count)
 	if p.Late > 0 {
-		c.printf("There was no time for %d of the others. "+
-			"Repeat the command: it keeps the answers, and continues the search.\n", p.Late)
+		c.printf("Time ran out for %d of the remaining lines. Run the command again to pick up where it left off.\n",
+			p.Late)
 	}
 	c.printf("page: %s\n", c.rel(p.path))
 	return ctx.Err()

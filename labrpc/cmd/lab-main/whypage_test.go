@@ -145,7 +145,7 @@ func TestInterruptedPage(t *testing.T) {
 	browser := browsertest.Open(t).Open(t, browsertest.FileURL(filepath.Join(c.out, "9A.html"), ""), 1200, 900)
 	rules := browser.Eval(`[...document.querySelectorAll(".rule")].map(e => e.textContent)`)
 	require.Equal(t, []any{"OneVote", "no time", "found by another command"}, rules)
-	require.Contains(t, browser.Text(".late"), "There was no time for 1 line")
+	require.Contains(t, browser.Text(".late"), "Time ran out before checking 1 line")
 }
 
 func TestParsePlace(t *testing.T) {
@@ -161,5 +161,5 @@ func TestParsePlace(t *testing.T) {
 		require.Equal(t, want, p, text)
 	}
 	_, err := parsePlace("vote.go")
-	require.EqualError(t, err, "vote.go is not a line; example: FILE.go:57")
+	require.EqualError(t, err, "vote.go is not a valid location; expected something like FILE.go:57")
 }

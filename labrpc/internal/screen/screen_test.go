@@ -142,7 +142,7 @@ func TestPanicQuotesTheLastChange(t *testing.T) {
 	require.Contains(t, s.String(), `
   node.go:27, in Node.wait
      27 │ return n.log[0]
-  node.go:19, in Node.lead: last change at node 0: len(log) 1 → 0
+  node.go:19, in Node.lead: last change on node 0: len(log) 1 → 0
      19 │ n.log = nil
 `)
 	require.NotContains(t, s.String(), s.Facts.Heading, "the sentence names the line")
