@@ -93,7 +93,7 @@ func TestStudentsSeeWhyARunIsUndecided(t *testing.T) {
 	require.NoError(t, err)
 	for i, want := range []string{
 		"more than 576 MB Look for a list.",
-		"the grader could not decide about this run The computer was too busy.",
+		"the grader could not reach a verdict on this run The computer was too busy.",
 	} {
 		e := shown.Parts[0].Tests[i].Evidence[0]
 		require.Equal(t, want, e.Text+" "+e.Why)

@@ -43,17 +43,17 @@ func TestMixOfRuns(t *testing.T) {
 
 // Reports describe the number of runs of each kind.
 func TestMixInWords(t *testing.T) {
-	const usual = "20 runs of each test on one processor, and 1 more under the race detector on two"
+	const usual = "Each test runs up to 20 times, plus once under the race detector"
 	lab := &Lab{Parts: []Part{{Tests: []Test{{Name: "TestX"}}}}}
 	require.Equal(t, usual, lab.Says(20))
-	require.Equal(t, "1 run of each test on one processor, and 1 more under the race detector on two", lab.Says(1))
+	require.Equal(t, "Each test runs once, plus once under the race detector", lab.Says(1))
 
 	lab.Parts[0].Tests = []Test{{Name: "TestY", RealTime: true}}
-	require.Equal(t, usual+"; some tests have 3 under the race detector, the last one in real time", lab.Says(20))
+	require.Equal(t, usual+". Some tests get 3 race-detector runs, the last of which uses real time", lab.Says(20))
 
 	lab.Parts[0].Tests = []Test{{Name: "TestX", Cases: 5}, {Name: "TestY", RealTime: true}}
 	lab.Mix = allRace
-	require.Regexp(t, "^4 runs of each test .*, and 4 more under the race detector on two; .* real time; some slow tests", lab.Says(4))
+	require.Regexp(t, "up to 4 times, plus 4 times under the race detector.* real time. Some slow tests", lab.Says(4))
 }
 
 // Runs that are alike share a process. A run in real time and a run of a test that failed

@@ -136,7 +136,7 @@ func TestSettledTestsAreNotRunOn(t *testing.T) {
 		}
 		require.Equal(t, tc.over, made, "%v of %s", tc.policy, tc.runs)
 		if tc.over < 10 {
-			require.Contains(t, ScoreTest(test, plan, all[:made], nil).Remark, "more would not change its points")
+			require.Contains(t, ScoreTest(test, plan, all[:made], nil).Remark, "more runs could not change the score")
 		}
 		plan.All = true
 		require.False(t, slices.ContainsFunc([]int{1, 3, 9}, func(n int) bool { return plan.Over(test, all[:n]) }))

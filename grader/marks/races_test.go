@@ -153,7 +153,7 @@ func TestRunsAreCounted(t *testing.T) {
 	require.Equal(t, 1, ts.Evidence[0].Count)
 	require.Len(t, ts.Evidence[0].Seeds, 1)
 	require.Equal(t, 1, ts.Notes[0].Count)
-	require.Contains(t, ts.Remark, "not run again: 1 run failed")
+	require.Contains(t, ts.Remark, "more runs could not change the score")
 }
 
 // The runs under the race detector of a test that has reported a data race share a process. Plain runs

@@ -187,10 +187,10 @@ func TestAllRunsOrNoPoints(t *testing.T) {
 		{"one fails", []Outcome{pass, fails, pass}, Fail, ""},
 		{"one is broken", []Outcome{pass, ours, pass}, Broken, ""},
 		{"one fails and one is broken", []Outcome{ours, fails, pass}, Fail, ""},
-		{"two stalls", []Outcome{stalls, stalls}, Fail, "not run again after 2 runs"},
-		{"stopped", []Outcome{pass}, Skipped, "the grading was stopped after 1 of 3 runs"},
-		{"stopped after a failure", []Outcome{panics}, Fail, "the grading was stopped after 1 of 3 runs"},
-		{"not begun", nil, Skipped, "the grading was stopped"},
+		{"two stalls", []Outcome{stalls, stalls}, Fail, "because 2 runs stalled"},
+		{"stopped", []Outcome{pass}, Skipped, "grading was stopped after 1 of 3 runs"},
+		{"stopped after a failure", []Outcome{panics}, Fail, "grading was stopped after 1 of 3 runs"},
+		{"not begun", nil, Skipped, "grading was stopped"},
 	} {
 		results := Results{"TestCountsUp0A": tc.outcomes}
 		ts := Score(lab, &handin.Submission{}, Plan{Runs: 3}, nil, results, nil).Parts[0].Tests[0]

@@ -36,13 +36,13 @@ func TestBonusPointsInTheReports(t *testing.T) {
 		return grade
 	}
 	grade := score(lab)
-	require.Equal(t, "  8 of 8 points, and 3 bonus", OneLine(grade))
+	require.Equal(t, "  8 of 8 points, plus 3 bonus", OneLine(grade))
 	require.NoError(t, r.Student(grade))
 	require.NoError(t, r.Class([]*marks.Grade{grade}))
 	for file, has := range map[string]string{
-		"index.html":                "/ 8, and 3 bonus",
-		"staff/ada/index.html":      "of 8 points, and 3 bonus",
-		"staff/ada/report.txt":      "8 of 8 points, and 3 bonus; 1 of 1 required test passed\n",
+		"index.html":                "/ 8, plus 3 bonus",
+		"staff/ada/index.html":      "of 8 points, plus 3 bonus",
+		"staff/ada/report.txt":      "8 of 8 points, plus 3 bonus; 1 of 1 required test passed\n",
 		"students/ada/report.txt":   "Part 0B, greeting: 3 of 3 bonus points\n",
 		"students/ada/report.md":    "| 0B, greeting (bonus) | 3 / 3 |",
 		"students/ada/results.json": `"score": 11,`,
@@ -57,6 +57,8 @@ func TestBonusPointsInTheReports(t *testing.T) {
 
 	alone, err := lab.Only([]string{"0B"})
 	require.NoError(t, err)
+	require.Equal(t, "  3 of 3 bonus points", OneLine(score(alone)))
+	require.Contains(t, Scores([]*marks.Grade{score(alone)}), "3/3 bonus")
 	before := score(&marks.Lab{
 		Dir:   lab.Dir,
 		Parts: []marks.Part{lab.Parts[0], {Name: "0B", Tests: lab.Parts[1].Tests}},

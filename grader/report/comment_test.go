@@ -47,7 +47,7 @@ func TestCommentExplainsThePoints(t *testing.T) {
 		"lab/bully.go:12:2: undefined: retrun. "+
 		"Agreement: TestOne.", comment(stub))
 	require.Equal(t, []string{"ring.go:3:1: a loop without a pause"}, stub.OtherWarnings())
-	require.Equal(t, "bully.go does not compile", stub.Found()[0].What)
+	require.Equal(t, "bully.go does not compile", findingsOf(stub)[0].What)
 
 	corrected := grade(test("TestOne", 4), test("TestTwo", 4))
 	corrected.Correct(&marks.Corrected{Files: []string{"bully.go"}, Reason: "a typing error", Cost: 2})

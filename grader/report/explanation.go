@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"distlabs/grader/marks"
+	"distlabs/labrpc/lint"
 )
 
 // mostTests is the number of tests that an explanation names.
@@ -97,7 +98,7 @@ func newExplanation(l loss, g, whole *marks.Grade) *explanation {
 		}
 	case pendingDeadline:
 		tests, _ := g.Held()
-		x.Headline = fmt.Sprintf("You will see the results of %s, worth %s, after the deadline.",
+		x.Headline = fmt.Sprintf("This summary leaves out %s, worth %s, whose results are hidden until the deadline.",
 			counted(tests, "test"), l.Points())
 	}
 	return x
@@ -154,7 +155,7 @@ func isHidden(g *marks.Grade, test string) bool {
 // distinctFailures sorts the failures so that the most helpful come first, and returns the first for each key.
 func (x *explanation) distinctFailures(key func(failure) string) (distinct []failure) {
 	rank := func(f failure) (n int) {
-		for _, isWorse := range []bool{f.Text == "", isHidden(x.grade, f.Test), len(f.Story()) < 2} {
+		for _, isWorse := range []bool{f.Text == "", len(f.Short) < 2, len(f.Changes) == 0, isHidden(x.grade, f.Test)} {
 			n *= 2
 			if isWorse {
 				n++
@@ -185,8 +186,12 @@ func (x *explanation) addFailures() {
 		if f.Text == "" {
 			continue
 		}
+		test := f.Test
+		if isHidden(x.grade, test) {
+			test = "the hidden test " + test
+		}
 		x.Examples = append(x.Examples, example{
-			Intro:  "In " + f.Test + whenAndWhere(f.Evidence) + ":",
+			Intro:  "In " + test + whenAndWhere(f.Evidence) + ":",
 			Text:   f.Sentence(),
 			Detail: slices.Concat(f.Detail, f.Origin),
 			Quotes: quotesFor(x.whole, f.Failure),
@@ -201,17 +206,35 @@ func (x *explanation) addFailures() {
 	default:
 		x.Why = "Rule: " + first.Why
 	}
-	x.adviseRerun(first, "Reproduce the failure, then rerun this command to check your fix:", "")
+	x.addLintWarnings()
+	x.adviseRerun("Reproduce the failure, then rerun this command to check your fix:", "")
 }
 
-// adviseRerun tells the student how to see a failure again. flags are added to the lab stress command.
-func (x *explanation) adviseRerun(f failure, replay, flags string) {
+// addLintWarnings adds the lint warnings about mistakes that could cause the failure.
+func (x *explanation) addLintWarnings() {
+	var warnings []string
+	for _, warning := range x.grade.OtherWarnings() {
+		if m := lintRule.FindStringSubmatch(warning); m != nil && lint.Explains(m[1], x.Rule) {
+			warnings = append(warnings, warning)
+		}
+	}
+	if warnings != nil {
+		intro := agreeing(len(warnings), "This lint warning", "These lint warnings") + " may explain the failure:"
+		x.Examples = append(x.Examples, example{Intro: intro, Detail: warnings})
+	}
+}
+
+// adviseRerun tells the student how to see the failure again, in a public test if possible. replay introduces the
+// replay command, and flags are added to the stress command.
+func (x *explanation) adviseRerun(replay, flags string) {
+	isPublic := func(f failure) bool { return !isHidden(x.grade, f.Test) }
+	f := x.failures[max(0, slices.IndexFunc(x.failures, isPublic))]
 	switch {
 	case isHidden(x.grade, f.Test):
 		text := f.Test + " is a hidden test, so you can't replay it."
 		task := "Write a test for this failure"
 		if scenario := x.grade.Hidden[f.Test]; scenario != "" {
-			text += " Here is what it checks: " + scenario
+			text += " Its scenario is: " + scenario
 			task = "Rebuild this scenario"
 		}
 		x.advise(text, "")
@@ -256,7 +279,8 @@ func (x *explanation) addRaces() {
 		x.Remarks = []string{fmt.Sprintf(rule, strings.Join(penalties, " "), percent)}
 	}
 	if distinct != nil {
-		x.adviseRerun(distinct[0], "Check your fix with the race detector. A race may not show up in every run.", " -race")
+		x.addLintWarnings()
+		x.adviseRerun("Check your fix with the race detector. A race may not show up in every run.", " -race")
 	}
 }
 

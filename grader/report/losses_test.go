@@ -17,6 +17,13 @@ func failedBy(cause marks.Cause, rule string) []marks.Outcome {
 	return []marks.Outcome{{Verdict: marks.Fail, Failures: []marks.Failure{{Cause: cause, Rule: rule}}}}
 }
 
+func headlines(g *marks.Grade) (all []string) {
+	for _, x := range explain(g) {
+		all = append(all, x.Headline)
+	}
+	return all
+}
+
 // drawResult returns a lab with own points, and a result with failures, data races, errors of the grader, a decision
 // by hand and deductions.
 func drawResult(r *rand.Rand) (*marks.Lab, *marks.Grade) {
@@ -60,13 +67,11 @@ func TestLossesAddUp(t *testing.T) {
 		for _, g := range []*marks.Grade{whole, early} {
 			var sum cost
 			for _, l := range lossesOf(g) {
-				require.GreaterOrEqual(t, l.Cost, cost(0), l.Reason)
-				require.NotEqual(t, "other deductions", l.Reason)
-				if !l.Bonus {
-					sum += l.Cost
-				}
+				require.GreaterOrEqual(t, l.Cost, cost(0), l.label())
+				require.NotEqual(t, lostOtherwise, l.kind)
+				sum += l.Cost
 			}
-			require.Equal(t, onePoint*cost(g.Max-g.Regular()), sum, "%q", lossLines(g))
+			require.Equal(t, onePoint*cost(g.Max-g.Regular()), sum, "%q", headlines(g))
 		}
 	}
 }
@@ -84,7 +89,10 @@ func TestStudentsSeePointsAndNotWeights(t *testing.T) {
 	results["Test3_0A"] = []marks.Outcome{{Verdict: marks.Pass}}
 	lab := &marks.Lab{Parts: []marks.Part{part}}
 	g := marks.Score(lab, &handin.Submission{Student: "ada"}, marks.Plan{Runs: 1}, nil, results, nil)
-	require.Equal(t, []string{"6.92 points: Order (2 tests)", "3.08 points: Count (1 test)"}, lossLines(g))
+	require.Equal(t, []string{
+		"You lost 6.92 points in part 0A because your code violated Order.",
+		"You lost 3.08 points in part 0A because your code violated Count.",
+	}, headlines(g))
 
 	var text, markdown strings.Builder
 	require.NoError(t, WriteText(&text, g))
@@ -94,5 +102,5 @@ func TestStudentsSeePointsAndNotWeights(t *testing.T) {
 		require.NotRegexp(t, `0(/| of )[45]\b`, written)
 		require.Equal(t, 1, strings.Count(written, g.Parts[0].Scaling()))
 	}
-	require.Equal(t, 3, strings.Count(markdown.String(), "<details>"), "two reasons, and the calculation")
+	require.Equal(t, 2, strings.Count(markdown.String(), "<details>"), "the tests, and the calculation")
 }

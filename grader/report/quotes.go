@@ -28,7 +28,12 @@ func quotesFor(g *marks.Grade, f marks.Failure) []quote {
 	if quotes := quotesIn(g, append([]string{f.Text}, f.Detail...)...); quotes != nil {
 		return firstLines(quotes)
 	}
-	quotes := quotesIn(g, f.Story()...)
+	// A story marks what the student's code did with a dot. Its other lines only say where a message was sent.
+	isStep := func(line string) bool { return !strings.Contains(line, "· ") }
+	quotes := quotesIn(g, slices.DeleteFunc(slices.Clone(f.Story()), isStep)...)
+	if quotes == nil {
+		quotes = quotesIn(g, f.Story()...)
+	}
 	slices.Reverse(quotes) // the last steps are closest to the failure
 	quotes = firstLines(quotes)
 	slices.Reverse(quotes)

@@ -23,14 +23,13 @@ func racyGrade(lab *marks.Lab) *marks.Grade {
 		marks.Results{"TestCountsUp0A": {race}, "TestCountsForTwo0A": {race}, "TestGreets0B": {{}}}, nil)
 }
 
-// Every form of the result explains the deduction in the same sentence.
+// Every form of the result explains the deduction.
 func TestDataRacesAreExplained(t *testing.T) {
 	lab := markstest.Toy()
 	g := racyGrade(lab)
-	says := g.Parts[0].Races()
-	require.NotEmpty(t, says)
+	const says = "Data races cost 2 of the 8 points in part 0A."
 	require.Equal(t, "3 of 3 tests passed, 2 with a data race", testsOf(g))
-	require.Contains(t, comment(g), says)
+	require.Contains(t, comment(g), "Part 0A loses 2 of its 8 points because of data races: 20 %, once, although")
 	for name, write := range map[string]func(b *strings.Builder) error{
 		"text":       func(b *strings.Builder) error { return WriteText(b, g) },
 		"Markdown":   func(b *strings.Builder) error { return writeMarkdown(b, g) },
@@ -45,13 +44,14 @@ func TestDataRacesAreExplained(t *testing.T) {
 	require.NoError(t, r.Student(g))
 	for _, folder := range []string{"staff", "students"} {
 		page := readFile(t, filepath.Join(r.Out, folder, "ada", "index.html"))
-		require.Equal(t, 2, strings.Count(page, says), "below the points of the submission, and of the part")
+		require.Equal(t, 1, strings.Count(page, says))
+		require.NotContains(t, page, "Failed tests")
 		require.NotContains(t, page, "chip fail")
 	}
 	require.NoError(t, r.Class([]*marks.Grade{g}))
 	class := readFile(t, r.Out, "index.html")
 	require.NotContains(t, class, `"test":[0`, "the tests count as passed")
-	require.Contains(t, class, `✗ DataRace</span>`)
+	require.Contains(t, class, `✗ data race in 0A</span>`)
 	require.Equal(t, marks.Pass, g.Verdict())
 }
 

@@ -29,6 +29,7 @@ func gradeWithCode(lab *marks.Lab, code map[string][]byte, f marks.Failure) *mar
 		Test:     "TestCounts0A",
 		Verdict:  marks.Fail,
 		Runs:     1,
+		Max:      1,
 		Tells:    marks.TellAll,
 		Evidence: []marks.Evidence{{Failure: f, Seed: 7}},
 	}

@@ -206,9 +206,12 @@ func testsOf(g *marks.Grade) string {
 	return strings.Join(s, ", ")
 }
 
-// writeParts writes a line for each test, followed by anything that the summary hasn't explained.
+// writeParts writes a line for each test, followed by anything that the report hasn't explained yet.
 func writeParts(g *marks.Grade, p printer) {
-	explained := lossesOf(g)
+	explained := make(map[string]bool) // by rule
+	for _, l := range lossesOf(g) {
+		explained[l.Rule] = true
+	}
 	for _, part := range withNotesOnce(withoutStubFailures(g)).Parts {
 		bonus := ""
 		if part.Bonus {
@@ -230,9 +233,12 @@ func writeParts(g *marks.Grade, p printer) {
 			if wasTested(g) && t.Remark != "" && t.Verdict != marks.Fail {
 				p.lines("      ", t.Remark)
 			}
-			isExplained := func(e marks.Evidence) bool { return explained.covers(t.Test, e) || len(part.Replaced) > 0 }
+			isExplained := func(e marks.Evidence) bool { return explained[e.Rule] || len(part.Replaced) > 0 }
 			t.Evidence = slices.DeleteFunc(slices.Clone(t.Evidence), isExplained)
 			p.lines("      ", findings(part, t)...)
+			for _, e := range t.Evidence {
+				explained[e.Rule] = !e.Cause.Ours() // the staff need the details of each undecided test
+			}
 		}
 	}
 }

@@ -112,7 +112,7 @@ func TestAutograderWithoutAVerdict(t *testing.T) {
 	submission := course.Path("solutions/lab0-toy")
 	mustRunGrader(t, course, "autograde", "-unsafe", "-lab", "lab0-toy", "-runs", "1", submission, results)
 	text := trialtest.ReadText(t, results)
-	require.Contains(t, text, "4 points withheld, because the grader could not decide\\n")
+	require.Contains(t, text, "4 points withheld because the grader could not reach a verdict.\\n")
 	require.Contains(t, text, "Counts: it cannot be told")
 }
 

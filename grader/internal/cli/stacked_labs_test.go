@@ -91,6 +91,8 @@ func TestPagesOfASet(t *testing.T) {
 		}
 	}
 	require.Equal(t, map[string]int{
+		"cause-1":               1,
+		"cause-2":               1,
 		"TestSells1A":           1,
 		"TestSign1B":            1,
 		"reference":             1,
@@ -117,7 +119,7 @@ func TestPagesOfASet(t *testing.T) {
 	index, err := os.ReadFile(filepath.Join(pages.Out, "index.html"))
 	require.NoError(t, err)
 	require.Contains(t, string(index),
-		"the student's own lab0-toy. Reference: the points on the reference solution. The first counts")
+		"the student's own lab0-toy, and “Reference” is the score on the reference solution. The first score counts")
 }
 
 // A missing file earns the same points as its stub.

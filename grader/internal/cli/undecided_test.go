@@ -67,8 +67,8 @@ func TestUndecidedRunsAreMadeAgain(t *testing.T) {
 	}{
 		{
 			test: "TestCannotTell", runs: 5, want: marks.Broken, made: 6, points: 2, withheld: 4,
-			remark: "not run again after 2 runs that could not be decided (2 of 5 runs made); " +
-				"a person must look at it: 4 points withheld",
+			remark: "stopped after 2 of 5 runs because 2 runs were inconclusive; " +
+				"4 points withheld for the staff to review",
 		},
 		{test: "TestTellsInTheEnd", runs: 1, want: marks.Pass, made: 3, points: 6},
 		{test: "TestFailsInTheEnd", runs: 1, want: marks.Fail, made: 3},
@@ -102,8 +102,8 @@ func TestNothingIsRunTwice(t *testing.T) {
 		{again: true, made: 6, before: 1},
 	} {
 		grade, before := u.grade(t, "TestCannotTell", 1, tc.again, pages.Student)
-		require.Equal(t, "a person must look at it: 4 points withheld", grade.Parts[0].Tests[0].Remark)
-		require.Equal(t, "  2 of 6 points, 4 withheld, undecided: it cannot be told", report.OneLine(grade))
+		require.Equal(t, "4 points withheld for the staff to review", grade.Parts[0].Tests[0].Remark)
+		require.Equal(t, "  2 of 6 points; 4 points withheld: it cannot be told", report.OneLine(grade))
 		require.Equal(t, []marks.Finding{{What: "Counts", Verdict: marks.Broken}}, grade.Found())
 		require.Equal(t, tc.made, u.runs(t, "TestCannotTell"))
 		require.Equal(t, tc.before, before)

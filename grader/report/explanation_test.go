@@ -1,0 +1,199 @@
+package report
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"distlabs/grader/decision"
+	"distlabs/grader/handin"
+	"distlabs/grader/marks"
+	"distlabs/grader/marks/markstest"
+)
+
+// toyGrade returns a result in which the given tests of the toy lab fail and the others pass.
+func toyGrade(lab *marks.Lab, student string, failures map[string]marks.Failure) *marks.Grade {
+	results := make(marks.Results)
+	for test := range lab.Tests() {
+		var o marks.Outcome
+		if f, fails := failures[test.Name]; fails {
+			o.Fail(f)
+		}
+		results[test.Name] = []marks.Outcome{o}
+	}
+	g := marks.Score(lab, &handin.Submission{Student: student}, marks.Plan{Runs: 1}, nil, results, nil)
+	g.Code = map[string][]byte{"lab/counter.go": []byte("func Add()\n\tsecond()\n\tthird()\n\tfourth()\n")}
+	return g
+}
+
+func violationOf(rule string) marks.Failure {
+	return marks.Failure{Cause: marks.CauseViolation, Rule: rule, Text: "the sum was wrong"}
+}
+
+// feedbackFor returns each form of a student's report by its file name, with the lines unwrapped.
+func feedbackFor(t *testing.T, r *Report, g *marks.Grade) map[string]string {
+	r.Out = t.TempDir()
+	require.NoError(t, r.Student(g))
+	all := make(map[string]string)
+	for _, name := range []string{"index.html", "report.txt", "report.md", "results.json"} {
+		text := strings.ReplaceAll(readFile(t, r.Out, "students", g.Slug, name), `\n`, " ")
+		all[name] = strings.Join(strings.Fields(text), " ")
+	}
+	return all
+}
+
+func rejectCounter(g *marks.Grade) {
+	g.Refusals = []marks.Refused{{Path: "lab/counter.go", Cause: marks.CauseCompile}}
+	g.Warnings = []string{"lab/counter.go:3:2: undefined: third"}
+	g.StandIns = []string{"counter.go"}
+	g.Parts[0].Replaced = g.StandIns
+}
+
+func TestStubsAreNotBlamedOnTheStudent(t *testing.T) {
+	lab := markstest.Toy()
+	g := toyGrade(lab, "ada", map[string]marks.Failure{"TestCountsUp0A": violationOf("StubRule")})
+	rejectCounter(g)
+	for _, onlyStubs := range []bool{true, false} {
+		g.Parts[0].OnlyStubs = onlyStubs
+		for name, text := range feedbackFor(t, &Report{Lab: lab}, g) {
+			require.Contains(t, text, "You lost 4 points in part 0A because counter.go does not compile.", name)
+			require.Contains(t, text, "third()", name)
+			require.Equal(t, !onlyStubs, strings.Contains(text, "StubRule"), name)
+		}
+		require.Equal(t, []marks.Finding{{What: "counter.go does not compile", Verdict: marks.Fail}}, findingsOf(g))
+	}
+
+	g.Parts[0].Replaced = nil // as in an old report
+	require.Equal(t, "counter.go does not compile.", headlines(g)[0])
+	require.Contains(t, explain(g)[0].Remarks[0], "may come from the stubs")
+}
+
+func TestErrorsOnTheReferenceAreShown(t *testing.T) {
+	lab := markstest.Toy()
+	for _, counts := range []marks.Ground{marks.Own, marks.Reference} {
+		own := toyGrade(lab, "ada", nil)
+		ours := toyGrade(lab, "ada", map[string]marks.Failure{"TestCountsUp0A": violationOf("StubRule")})
+		own.Ground, ours.Ground = marks.Own, marks.Reference
+		rejectCounter(ours)
+		for name, text := range feedbackFor(t, &Report{Lab: lab}, marks.Together(counts, own, ours)) {
+			require.Equal(t, 1, strings.Count(text, "undefined: third"), text)
+			require.Contains(t, text, "compiled against the reference", name)
+		}
+	}
+}
+
+func TestEachRaceIsShownOnce(t *testing.T) {
+	race := func(a, b int) marks.Failure {
+		text := fmt.Sprintf("read at counter.go:%d in Add, write at counter.go:%d in Add", a, b)
+		return marks.Failure{Cause: marks.CauseRace, Rule: "DataRace", Text: text}
+	}
+	lab := markstest.Toy()
+	lab.RaceCost = 20
+	g := toyGrade(lab, "ada", map[string]marks.Failure{
+		"TestCountsUp0A":     race(2, 3),
+		"TestCountsForTwo0A": race(3, 2),
+		"TestGreets0B":       race(4, 3),
+	})
+	for name, text := range feedbackFor(t, &Report{Lab: lab}, g) {
+		for _, once := range []string{"counter.go:2", "second()", "fourth()", "rounded up", "1 of the 2 points in part 0B"} {
+			require.Equal(t, 1, strings.Count(text, once), "%s in %s", once, name)
+		}
+	}
+}
+
+func TestHiddenFailuresHaveANextStep(t *testing.T) {
+	for tells, showsScenario := range map[marks.Disclosure]bool{marks.TellAll: true, marks.TellRule: false} {
+		lab := markstest.Toy()
+		lab.Tells = tells
+		g := toyGrade(lab, "ada", map[string]marks.Failure{"TestGreets0B": violationOf("Greets")})
+		r := &Report{Lab: lab, Tests: map[string]marks.TestSource{"TestGreets0B": {About: "Two guests arrive."}}}
+		for name, text := range feedbackFor(t, r, g) {
+			require.Regexp(t, "TestGreets0B is a hidden test.*own_test.go.*lab stress lab0-toy", text, name)
+			require.Equal(t, showsScenario, strings.Contains(text, "Two guests arrive."), name)
+		}
+	}
+}
+
+func TestGradescopeSummaryHidesLaterResults(t *testing.T) {
+	lab := markstest.Toy()
+	lab.RaceCost = 20
+	lab.Parts[0].Worth = 7
+	lab.Parts[0].Tests[1].Tells = marks.TellLater
+	failures := map[string]marks.Failure{"TestCountsUp0A": violationOf("Visible")}
+	summary := func() string {
+		shown, err := (&decision.Disclosure{Lab: lab}).ForStudent(toyGrade(lab, "ada", failures))
+		require.NoError(t, err)
+		return gradescopeOutput(shown)
+	}
+	ifItPasses := summary()
+	require.Contains(t, ifItPasses, "your code violated Visible")
+	for _, f := range []marks.Failure{violationOf("Visible"), violationOf("Secret"), {Cause: marks.CauseRace}} {
+		failures["TestCountsForTwo0A"] = f
+		require.Equal(t, ifItPasses, summary())
+	}
+}
+
+func TestLintWarningsAccompanyTheirFailure(t *testing.T) {
+	g := toyGrade(markstest.Toy(), "ada", map[string]marks.Failure{"TestGreets0B": violationOf("Greets")})
+	g.Warnings = []string{"counter.go:2: CopiedMutex: copied", "counter.go:3: BusyLoop: unrelated"}
+	require.Equal(t, g.Warnings[:1], explain(g)[0].Examples[1].Detail)
+}
+
+func TestQuotesNeverGuessTheFile(t *testing.T) {
+	g := &marks.Grade{Code: map[string][]byte{"lab4/members.go": []byte("Change"), "lab5/members.go": []byte("Replace")}}
+	for message, want := range map[string]string{
+		"members.go:1":                   "",
+		"lab4/members.go:1":              "Change",
+		"lab4/members.go:9":              "",
+		"members.go:1, in (*KV).Replace": "Replace",
+		"members.go:1 in ofTheReference": "",
+	} {
+		got := ""
+		for _, q := range quotesIn(g, message) {
+			got += q.Text
+		}
+		require.Equal(t, want, got, message)
+	}
+}
+
+func TestCourseFilesAreNotListed(t *testing.T) {
+	g := &marks.Grade{Lab: "lab5-kvraft", On: []string{"lab4-raft"}}
+	for file, listed := range map[string]bool{
+		"LICENSE":                      false,
+		"course/labrpc/network.go":     false,
+		"lab1-clocks/lamport.go":       false,
+		"lab5-kvraft/kvtest/rules.go":  false,
+		"lab5-kvraft/kvraft_test.go":   false,
+		"lab5-kvraft/server.go.txt":    true,
+		"lab5-kvraft/helpers/queue.go": true,
+		"backup/lab4-raft/raft.go":     true,
+		"server.go":                    true,
+	} {
+		g.LeftOut = []handin.LeftOut{{Path: file}}
+		require.Equal(t, listed, leftOutOf(g) != nil, file)
+	}
+}
+
+func TestScores(t *testing.T) {
+	lab := markstest.Toy()
+	failures := map[string]marks.Failure{"TestCountsUp0A": violationOf("Counts"), "TestGreets0B": violationOf("Greets")}
+	grades := []*marks.Grade{toyGrade(lab, "ben", failures), toyGrade(lab, "ada", nil)}
+	require.Equal(t, `Student    Score  Lost  Cause
+ada        10/10
+ben         4/10     4  Counts violated in 0A
+                     2  Greets violated in 0B
+`, Scores(grades))
+
+	delete(failures, "TestCountsUp0A")
+	for range mostStudents {
+		grades = append(grades, toyGrade(lab, "cleo", failures))
+	}
+	require.Equal(t, `Scores range from 4 to 10, with a median of 8. 1 of 32 submissions earned all 10 points.
+
+Submissions  Cause of lost points
+         31  Greets violated
+          1  Counts violated
+`, Scores(grades))
+}
