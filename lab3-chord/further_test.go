@@ -138,7 +138,7 @@ func TestFurtherSecondHandshake3B(t *testing.T) {
 		before := neighbour.Got("Unchoke")
 		neighbour.ShakeHands(1)
 		repeated := func() bool { return neighbour.Got("Unchoke") > before }
-		const what = "another Unchoke after the second Handshake of peer 2"
+		const what = "another Unchoke after peer 2's second Handshake"
 		s.WaitFor(swarmtest.OptimisticUnchoke, what, s.Options.Choke/2, repeated)
 	})
 }

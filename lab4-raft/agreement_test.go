@@ -121,8 +121,8 @@ func TestOldEntriesAreNotCommittedByCounting4B(t *testing.T) {
 		}
 		if commit > 0 && !own {
 			c.Fail(rafttest.Rules.Broken(rafttest.CommitRule,
-				"the leader of term %d sent LeaderCommit %d, but no entry of its own term", term, commit).
-				Because("An entry of an earlier term can still be overwritten although a majority has stored it."))
+				"the leader of term %d sent LeaderCommit %d, but it hasn't sent any entry from its own term", term, commit).
+				Because("An entry from an earlier term can be overwritten even after a majority has stored it."))
 		}
 		if !own {
 			c.ExpectNotExecuted(rafttest.CommitRule, rafttest.Command(2, 2))
@@ -163,7 +163,7 @@ func TestBytesOfReplication4B(t *testing.T) {
 		}
 		bytes := int64(2 * commands * size)
 		c.ExpectAtMost(rafttest.ByteBudget, c.Since(before).Bytes, bytes+bytes/2,
-			"bytes were sent to have 10 commands of 5000 bytes on two followers")
+			"bytes were sent to replicate 10 commands of 5000 bytes to two followers")
 	})
 }
 

@@ -26,7 +26,7 @@ func install(c *cluster, server labrpc.NodeID, term raftapi.Term, log []raftapi.
 	})
 	if ok && reply.Term < term {
 		c.Failf(rafttest.NewerTermTakenUp,
-			"server %d replied to an InstallSnapshot of the leader of term %d with term %d", server, term, reply.Term)
+			"server %d replied to an InstallSnapshot from the leader of term %d with term %d", server, term, reply.Term)
 	}
 }
 
@@ -58,8 +58,8 @@ func TestLateSnapshotChangesNothing4D(t *testing.T) {
 		c.ExpectEntry(rafttest.SnapshotNeverGoesBack, 0, 2, 5, 2, true)
 		if !c.Executed(0, rafttest.Command(5, 2)) {
 			c.Failf(rafttest.SnapshotNeverGoesBack,
-				"the service of server 0 had executed the commands up to index 5, "+
-					"but has lost command 5 since a snapshot up to index 3 arrived")
+				"server 0's service had executed the commands up to index 5, but it lost command 5 when a snapshot "+
+					"up to index 3 arrived")
 		}
 		send(c, 0, 2, log, 5, 6)
 		c.WaitForAgreementAmong(c.Group(0), rafttest.Command(6, 2))

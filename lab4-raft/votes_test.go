@@ -128,8 +128,8 @@ func TestOlderTermIsRefused4A(t *testing.T) {
 		if c.Term(0) == term {
 			c.Peer(2).WaitForVoteRequest(term) // otherwise the old requests are not the reason
 			c.Fail(rafttest.Rules.Broken(rafttest.StaleTermRefused,
-				"server 0, a candidate in term %d, received only requests of the old term 4, one every 100ms, "+
-					"and started no election in 2s",
+				"server 0, a candidate in term %d, received only requests from the old term 4, one every 100ms, but "+
+					"it didn't start an election for 2s",
 				term).
 				Because("Such a request does not restart the election timer. Otherwise a deposed leader could " +
 					"prevent elections."))
@@ -153,8 +153,8 @@ func TestCandidateYieldsToLeader4A(t *testing.T) {
 			for _, a := range c.Peer(p).Votes() {
 				if a.Term == term {
 					c.Failf(rafttest.StepsDown,
-						"server 0 received a heartbeat from the leader of its term %d, "+
-							"but then requested the vote of server %d again",
+						"server 0 received a heartbeat from the leader of its term %d, but then asked server %d for "+
+							"its vote again",
 						term, p)
 				}
 			}
@@ -176,7 +176,7 @@ func TestElectionsRepeat4A(t *testing.T) {
 		began := c.Peer(1).WaitForElections(elections + 1)
 		if began[0] < 130*ms {
 			c.Failf(rafttest.ElectionTimeouts,
-				"server 0 started its first election %v after its start; election timeouts are 150ms to 300ms",
+				"server 0 started its first election %v after starting up; election timeouts are 150ms to 300ms",
 				began[0])
 		}
 		shortest, longest := time.Hour, time.Duration(0)
@@ -213,11 +213,11 @@ func TestElectionsRepeat4A(t *testing.T) {
 		// With a heartbeat interval of 50 ms, a candidate sends three to six requests in an election.
 		if requests := len(c.Peer(1).Votes()); requests < 2*elections {
 			c.Fail(rafttest.Rules.Broken(rafttest.CandidateAsksAll,
-				"server 0 sent %d RequestVote in %d elections to server 1, which never replied; "+
-					"it should repeat the request in each heartbeat interval until the election is over",
+				"server 0 sent %d RequestVotes in %d elections to server 1, which never replied; it should resend "+
+					"the request every heartbeat interval until the election is over",
 				requests, elections).
-				Because("A Call that gets no reply returns only after a second, so the next request must not wait " +
-					"for it. Start each Call in a goroutine of its own."))
+				Because("An unanswered Call takes a second to return, so the next request must not wait for it. Make " +
+					"each Call in its own goroutine."))
 		}
 	})
 }

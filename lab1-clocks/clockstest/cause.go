@@ -64,7 +64,7 @@ func check(w *simtest.World, err error, clients ...*Client) {
 	for _, c := range clients {
 		c.site.watcher.showReply(b, c.number)
 		if c.set {
-			b.Show(nil, "the last correction of client %d began at %s; after it, Interval returned %v",
+			b.Show(nil, "client %d's last correction began at %s, and Interval then returned %v",
 				c.number, trace.Seconds(c.received), c.interval.Round(rounding))
 		}
 	}

@@ -15,7 +15,7 @@ const mostShown = 12
 // wrongClock explains why the clock of machine m is ahead of the true time by got, and not by want.
 func (g *Group) wrongClock(rule string, m int, got, want, tolerance time.Duration) *trace.RuleError {
 	b := g.diagnose(rule, m, got, want, tolerance).violation(
-		"the clock of machine %d is %v %s the true time; it should be %v %s it",
+		"machine %d's clock is %v %s the true time; it should be %v %s it",
 		m, got.Abs(), direction(got), want.Abs(), direction(want))
 	if g.before != nil {
 		first := g.before[:min(len(g.before), mostShown)]
@@ -27,8 +27,8 @@ func (g *Group) wrongClock(rule string, m int, got, want, tolerance time.Duratio
 
 // adjustedAtOnce explains why several goroutines that sent the same rounds have adjusted a machine by got.
 func adjustedAtOnce(machine, rounds int, by, want, got time.Duration) *trace.RuleError {
-	return broken(AdjustOnce, "goroutines called Adjust of machine %d at the same time, each with the same %d rounds; "+
-		"each round must adjust the clock once, by %v, and so all together by %v, but they adjusted it by %v",
+	return broken(AdjustOnce, "several goroutines called Adjust on machine %d at the same time, each with the same "+
+		"%d rounds; each round should adjust the clock once by %v, for a total of %v, but the total was %v",
 		machine, rounds, by, want, got).
 		Because("Adjust must check the round and change the clock in one critical section.")
 }
@@ -54,25 +54,24 @@ type diagnosis struct {
 
 var mistakes = [...]diagnosis{
 	ownLeftOut:     {rule: Average, text: "this is the average without the averager's own clock"},
-	notCompensated: {rule: DelayCompensated, text: "this is the result if RTT/2 is not added to the readings"},
+	notCompensated: {rule: DelayCompensated, text: "this is what you get if RTT/2 isn't added to the readings"},
 	silentCount: {
 		rule: LiveOnly,
-		text: "this is the average if the machines that did not reply count with the averager's own time",
+		text: "this is what you get by using the averager's own time for machines that didn't reply",
 	},
 	outliersCount: {
 		rule: OutlierLeftOut,
-		text: "this is the average with the clocks that differ from the median by more than Outlier",
+		text: "this is the average including clocks that differ from the median by more than Outlier",
 	},
 	laterMedian: {
 		rule:    OutlierLeftOut,
-		text:    "this is the result if the median is the later of the two clocks in the middle",
-		because: "Of an even number of clocks, the median is the earlier of the two in the middle.",
+		text:    "this is what you get by taking the later of the two middle clocks as the median",
+		because: "With an even number of clocks, the median is the earlier of the two middle clocks.",
 	},
 	hardwareClock: {
-		rule: Average,
-		text: "this is the result if the averager compares the readings with its hardware clock",
-		because: "The averager's own clock is that of its Machine. " +
-			"Unlike env.Clock(), it includes the earlier adjustments.",
+		rule:    Average,
+		text:    "this is what you get if the averager compares the readings with its hardware clock",
+		because: "The averager must use its Machine's clock. Unlike env.Clock(), it includes the earlier adjustments.",
 	},
 }
 
@@ -110,13 +109,13 @@ func (g *Group) diagnose(rule string, m int, got, want, tolerance time.Duration)
 		case len(found) == 1:
 			return mistakes[found[0]]
 		case m == g.own && near(g.before[m]):
-			return g.unadjusted(m, want, "the last round has not changed it")
+			return g.unadjusted(m, want, "the last round didn't change it")
 		case slices.ContainsFunc(found, func(x mistake) bool { return mistakes[x].rule == rule }):
 			return diagnosis{rule: rule}
 		}
 		return diagnosis{rule: Average}
 	case last == nil:
-		return g.unadjusted(m, want, "it has received no adjustment of the last round")
+		return g.unadjusted(m, want, "it received no adjustment in the last round")
 	case rule == AdjustOnce:
 		return diagnosis{rule: rule}
 	}
@@ -127,21 +126,21 @@ func (g *Group) diagnose(rule string, m int, got, want, tolerance time.Duration)
 	}
 	return diagnosis{
 		rule:    RelativeToPresent,
-		text:    "this is not the result of the adjustments that it has received",
-		because: "The adjustments of earlier rounds remain in effect.",
+		text:    "this doesn't match the adjustments it received",
+		because: "Adjustments from earlier rounds remain in effect.",
 	}
 }
 
 // unadjusted returns the diagnosis for a machine that the last round has not adjusted.
 func (g *Group) unadjusted(m int, want time.Duration, text string) diagnosis {
 	if (g.before[m] - want).Abs() > g.outlier {
-		return diagnosis{rule: OutlierLeftOut, text: text, because: "Otherwise it would stay wrong for ever."}
+		return diagnosis{rule: OutlierLeftOut, text: text, because: "Otherwise it would stay wrong forever."}
 	}
 	return diagnosis{
 		rule: Average,
 		text: text,
-		because: "Round must adjust the averager's own machine and each one that has replied, " +
-			"and wait for these calls.",
+		because: "Round must adjust the averager's own machine and every machine that replied, then wait for those " +
+			"calls to return.",
 	}
 }
 
@@ -245,7 +244,7 @@ func (w *watcher) showAdjusts(b *trace.RuleError, machine int) {
 	arrived := slices.DeleteFunc(slices.Clone(w.Since(0)), func(e *trace.Event) bool { return adjustment(e).By == 0 })
 	for _, e := range arrived[max(0, len(arrived)-most):] {
 		args := adjustment(e)
-		b.Show(e, "at %s machine %d received an adjustment of round %d by %v",
+		b.Show(e, "at %s, machine %d received round %d's adjustment of %v",
 			e.Time(), machine, args.Round, args.By.Round(rounding))
 	}
 }

@@ -22,7 +22,7 @@ func notLater(a, b Event[clocksapi.Stamp]) *trace.RuleError {
 
 // wrongRelation explains that the vectors of the events a and b have the relation got, and not want.
 func wrongRelation(a, b Event[clocksapi.Vector], got, want clocksapi.Order) *trace.RuleError {
-	out := broken(HappensBefore, "%v, and %v; the relation of these events is %q, but that of their vectors is %q",
+	out := broken(HappensBefore, "%v, and %v; the true relation between these events is %q, but their vectors say %q",
 		a, b, want, got)
 	out.Nodes = []int{a.Process, b.Process}
 	out.Evidence = []int64{a.Trace, b.Trace}
@@ -34,14 +34,14 @@ func wrongRelation(a, b Event[clocksapi.Vector], got, want clocksapi.Order) *tra
 func Miscounted(events int, want, got uint64) error {
 	switch {
 	case got == 0:
-		return broken(EveryEventCounts, "a process had %d events at the same time, and one of them has the number 0; "+
-			"the first event has the number 1",
+		return broken(EveryEventCounts, "a process had %d events at the same time, and one of them is numbered 0; "+
+			"numbering starts at 1",
 			events)
 	case got < want:
-		return broken(EveryEventCounts, "a process had %d events at the same time, and two of them have the number %d",
+		return broken(EveryEventCounts, "a process had %d events at the same time, and two of them are numbered %d",
 			events, got)
 	}
 	return broken(EveryEventCounts,
-		"a process had %d events at the same time, and none of them has the number %d; the next number is %d",
+		"a process had %d events at the same time, and none of them is numbered %d; the next number is %d",
 		events, want, got)
 }

@@ -9,19 +9,18 @@ import (
 
 // waitsUnset explains why Interval must not return wait before the first Sync.
 func (c *Client) waitsUnset(wait time.Duration) *trace.RuleError {
-	return broken(ResyncWhenDue, "before its first Sync, Interval of client %d returned %v", c.number, wait).
-		Because("A clock whose error is clocksapi.UnknownError must be synchronised at once, " +
-			"so Interval must return 0.")
+	return broken(ResyncWhenDue, "before its first Sync, Interval on client %d returned %v", c.number, wait).
+		Because("If a clock's error is clocksapi.UnknownError, it needs to be synchronised immediately, so Interval " +
+			"must return 0.")
 }
 
 // waitsTooLong explains why an Interval of wait is too long: the next reply may arrive after latest, and not after due.
 func (c *Client) waitsTooLong(wait, latest, due time.Duration) *trace.RuleError {
-	return broken(ResyncWhenDue, "Interval of client %d returned %v; "+
-		"if its clock is slow and the exchange takes MaxRTT, the next reply arrives %v after the last one, "+
-		"but it is due after %v",
+	return broken(ResyncWhenDue, "Interval on client %d returned %v; if its clock is slow and the exchange takes "+
+		"MaxRTT, the next reply will arrive %v after the last one, but it is due within %v",
 		c.number, wait, latest, due).
-		Because("Interval must allow for the error e of the last estimate, for the time of the next exchange, " +
-			"and for a slow clock, which shows less time than has passed.")
+		Because("Interval must allow for the last estimate's error e, the duration of the next exchange, and the " +
+			"chance that the clock is running slow.")
 }
 
 // showReply adds the last reply of the time server that a client has received.

@@ -113,7 +113,7 @@ func CheckLess(h *History[clocksapi.Stamp], less func(a, b clocksapi.Stamp) bool
 			if i == k {
 				if less(a.Stamp, a.Stamp) {
 					return broken(TotalOrder,
-						"Less returns true for two equal timestamps, %v, but no event comes before itself",
+						"Less returned true for two equal timestamps (%v), but an event can't come before itself",
 						a.Stamp)
 				}
 				continue
@@ -121,7 +121,7 @@ func CheckLess(h *History[clocksapi.Stamp], less func(a, b clocksapi.Stamp) bool
 			want := a.Stamp.Time < b.Stamp.Time || a.Stamp.Time == b.Stamp.Time && a.Stamp.Process < b.Stamp.Process
 			if got := less(a.Stamp, b.Stamp); got != want {
 				return broken(TotalOrder,
-					"Less returns %t for the timestamps %v and %v; by time and then by process it should be %t",
+					"Less returned %t for the timestamps %v and %v; comparing by time and then by process gives %t",
 					got, a.Stamp, b.Stamp, want)
 			}
 			if h.HappensBefore(i, k) && !less(a.Stamp, b.Stamp) {

@@ -48,7 +48,7 @@ func (c *ClockChecker) Observe(r Reading) error {
 		if off := r.Shown.Sub(r.Hardware); off.Abs() > rounding {
 			shown, hardware := clocks(r.Shown, r.Hardware)
 			return broken(FreeRunning,
-				"before its first Sync, the clock of client %d showed %s, but its hardware clock showed %s",
+				"before its first Sync, client %d's clock showed %s, but its hardware clock showed %s",
 				r.Client, shown, hardware)
 		}
 	}
@@ -64,12 +64,12 @@ func (c *ClockChecker) Observe(r Reading) error {
 		return broken(ErrorBound,
 			"before its first Sync, client %d returned a Bound of %v; it must return clocksapi.UnknownError",
 			r.Client, r.Bound).
-			Because("Until an exchange has succeeded, the error of the clock is unknown.")
+			Because("The clock's error is unknown until the first successful exchange.")
 	}
 	// The drift may be calculated from the true time or from the time of the clock.
 	// The results differ by a factor of r², which is allowed.
 	if off := r.Off(); off.Abs()-portion(2*c.Drift, off)-rounding > r.Bound {
-		return broken(ErrorBound, "the clock of client %d was %v %s the true time, but Bound returned only %v",
+		return broken(ErrorBound, "client %d's clock was %v %s the true time, but Bound returned only %v",
 			r.Client, off.Abs(), direction(off), r.Bound)
 	}
 	return nil
@@ -81,12 +81,12 @@ func (c *ClockChecker) rate(last, r *Reading) error {
 	moved := r.Shown.Sub(last.Shown)
 	passed := r.Hardware.Sub(last.Hardware)
 	if moved < 0 {
-		return broken(Monotonic, "the clock of client %d went back by %v, from %s to %s",
+		return broken(Monotonic, "client %d's clock went back by %v, from %s to %s",
 			r.Client, -moved, clock(last.Shown), clock(r.Shown))
 	}
 	if gain := moved - passed; gain.Abs() > portion(c.Slew, passed)+rounding {
-		return broken(SlewLimit, "the clock of client %d moved by %v while its hardware clock moved by %v; "+
-			"with s = %g they may differ by %v",
+		return broken(SlewLimit, "client %d's clock moved by %v while its hardware clock moved by %v; with s = %g, "+
+			"the two may differ by at most %v",
 			r.Client, moved, passed, c.Slew, portion(c.Slew, passed))
 	}
 	return nil
@@ -116,7 +116,7 @@ func (c *SkewChecker) Observe(at []Reading) error {
 	skew := most.Shown.Sub(least.Shown)
 	c.Worst = max(c.Worst, skew)
 	if skew > c.MaxSkew+rounding {
-		return broken(SkewBound, "the clock of client %d was %v ahead of that of client %d; δ is %v",
+		return broken(SkewBound, "client %d's clock was %v ahead of client %d's; δ is %v",
 			most.Client, skew, least.Client, c.MaxSkew)
 	}
 	return nil
@@ -145,23 +145,22 @@ func CheckExchange(d clocksapi.Discipline, x Exchange) error {
 	if off := x.Estimate.RTT - x.Took; off.Abs() > spare {
 		return broken(CristianBound, "client %d measured an RTT of %v, but the exchange took %v",
 			x.Client, x.Estimate.RTT, x.Took).
-			Because("Each Sync must measure its own round trip with the hardware clock, which corrections do not " +
-				"change.")
+			Because("Each Sync must measure its own round trip with the hardware clock, which isn't affected by corrections.")
 	}
 	most := x.Took/2 - d.MinDelay + spare
 	off := x.Estimate.Time.Sub(x.True)
 	if off.Abs() > most {
 		return broken(CristianBound,
-			"the estimate of client %d was %v %s the true time; with an RTT of %v and min = %v it may be wrong by %v",
+			"client %d's estimate was %v %s the true time; with an RTT of %v and min = %v, it may be off by at most %v",
 			x.Client, off.Abs(), direction(off), x.Took, d.MinDelay, most)
 	}
 	if off.Abs()-secondOrder(d, x.Took)-rounding > x.Estimate.Error {
-		return broken(CristianBound, "the estimate of client %d was %v %s the true time, but its Error was only %v",
+		return broken(CristianBound, "client %d's estimate was %v %s the true time, but its Error was only %v",
 			x.Client, off.Abs(), direction(off), x.Estimate.Error)
 	}
 	if x.Estimate.Error > most {
 		return broken(CristianBound,
-			"the estimate of client %d had an Error of %v; with an RTT of %v and min = %v it must be at most %v",
+			"client %d's estimate had an Error of %v; with an RTT of %v and min = %v, it must be at most %v",
 			x.Client, x.Estimate.Error, x.Took, d.MinDelay, most)
 	}
 	return nil

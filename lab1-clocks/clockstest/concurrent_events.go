@@ -66,11 +66,11 @@ func (c *Cast[S]) interleave(number func(S) uint64) {
 		mu.Unlock()
 		switch {
 		case twice:
-			fail(c.World, EveryEventCounts, "several goroutines of process 0 called Tick, Send and Receive "+
-				"at the same time, and two events have the number %d; one of them was %s", n, what)
+			fail(c.World, EveryEventCounts, "several goroutines in process 0 called Tick, Send and Receive at the "+
+				"same time, and two events got the number %d; one of them was %s", n, what)
 		case n <= before:
-			fail(c.World, EveryEventCounts, "process 0 had an event with the number %d, and after it %s with the "+
-				"number %d, while other goroutines used the clock", before, what, n)
+			fail(c.World, EveryEventCounts, "process 0 had an event numbered %d, followed by %s numbered %d, while "+
+				"other goroutines were using the clock", before, what, n)
 		}
 	}
 	const goroutines = 2
@@ -85,8 +85,8 @@ func (c *Cast[S]) interleave(number func(S) uint64) {
 	for g := range goroutines {
 		all.Go(func() {
 			for i := g; i < len(messages); i += goroutines {
-				event("the receiving of a message", func() S { return clock.Receive(messages[i]) }, messages[i])
-				event("the sending of a message", clock.Send)
+				event("a receive event", func() S { return clock.Receive(messages[i]) }, messages[i])
+				event("a send event", clock.Send)
 			}
 		})
 	}
@@ -104,8 +104,8 @@ func (c *Cast[S]) interleave(number func(S) uint64) {
 			want = again.Send()
 		}
 		if e.stamp.String() != want.String() {
-			fail(c.World, EveryEventCounts, "several goroutines of process 0 called Send and Receive at the same "+
-				"time, and event %d has the timestamp %v; after the events before it, it should be %v",
+			fail(c.World, EveryEventCounts, "several goroutines in process 0 called Send and Receive at the same "+
+				"time, and event %d has the timestamp %v; given the earlier events, it should be %v",
 				e.number, e.stamp, want)
 		}
 	}
@@ -127,7 +127,7 @@ func (c *Cast[S]) expectCount(number func(S) uint64, numbers []uint64) {
 		texts = append(texts, stamps[len(stamps)-1].String())
 	}
 	if now := message.String(); now != sent {
-		b := broken(FrozenStamps, "Receive of process 0 changed the timestamp of the message from %s to %s", sent, now)
+		b := broken(FrozenStamps, "Receive on process 0 changed the message's timestamp from %s to %s", sent, now)
 		c.Fail(b.Because("Receive must not change its argument, because other processes may receive the same message."))
 	}
 	for i, s := range stamps {
@@ -136,8 +136,8 @@ func (c *Cast[S]) expectCount(number func(S) uint64, numbers []uint64) {
 				texts[i], now)
 		}
 		if number(s) != uint64(i+1) {
-			fail(c.World, c.rule, "Tick, Send and Receive of process 0, called one after the other, returned the "+
-				"timestamps %s; each event must add 1", strings.Join(texts, ", "))
+			fail(c.World, c.rule, "calling Tick, Send and Receive in turn on process 0 returned the timestamps %s; "+
+				"each event must add 1", strings.Join(texts, ", "))
 		}
 	}
 	c.Require(err)

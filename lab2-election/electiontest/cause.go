@@ -28,12 +28,12 @@ func (r *record) showLatest(b *trace.RuleError, begin int64, p int) {
 	all := r.Calls(begin)
 	received := all.To(p).Arrived().Last()
 	if received == nil {
-		b.Show(nil, "process %d has received no new message%s", p, r.since(begin))
+		b.Show(nil, "process %d has not received any new messages%s", p, r.since(begin))
 	}
 	show(b, received)
 	sent := all.From(p).Last()
 	if sent == nil {
-		b.Show(nil, "process %d has sent no message%s", p, r.since(begin))
+		b.Show(nil, "process %d has not sent any messages%s", p, r.since(begin))
 	}
 	show(b, sent)
 }
@@ -62,7 +62,7 @@ func showSince(b *trace.RuleError, all trace.Calls, m *trace.Call) {
 		seen[r] = true
 		text := fmt.Sprintf("%v: %v", r, o)
 		if same := later.Of(r.method).From(r.from).To(r.to); len(same) > 1 {
-			text += fmt.Sprintf("; sent again until %s, %d times in all", same.Last().Time(), len(same))
+			text += fmt.Sprintf("; resent until %s, %d times in total", same.Last().Time(), len(same))
 		}
 		b.Show(o.Event, "%s", text)
 	}
@@ -87,7 +87,7 @@ func showHabits(b *trace.RuleError, all trace.Calls) {
 		end := cmp.Or(o.Expired, o.Returned)
 		waited := end != nil && end.ID < m.ID && end.At == m.At
 		if waited && !answers(all, m) {
-			b.Show(m.Event, "process %d sent %s to process %d only at %s, after its Call to process %d had returned",
+			b.Show(m.Event, "process %d didn't send %s to process %d until %s, after its Call to process %d had returned",
 				m.From, nameOf(m.Method), m.To, m.Time(), o.To)
 			b.Cite(o.ID)
 			return
@@ -111,7 +111,7 @@ func (r *record) choice(p int, e interface{ Chosen() (labrpc.NodeID, bool) }) (t
 	if !ok {
 		return fmt.Sprintf("process %d has no coordinator", p), false
 	}
-	text = fmt.Sprintf("process %d has process %d as its coordinator", p, chosen)
+	text = fmt.Sprintf("process %d thinks the coordinator is process %d", p, chosen)
 	if crash := r.crash(int(chosen)); crash != nil {
 		return fmt.Sprintf("%s, which crashed at %s", text, crash.Time()), false
 	}

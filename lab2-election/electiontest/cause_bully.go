@@ -10,7 +10,7 @@ import (
 // unaskedTakeOver explains a TAKE-OVER that answers no ELECTION.
 func (c *bullyChecker) unaskedTakeOver(e *trace.Event) *trace.RuleError {
 	b := Rules.BrokenAt(TakeOverAnswers, e,
-		"process %d sent TAKE-OVER to process %d, but had received no new ELECTION from it",
+		"process %d sent TAKE-OVER to process %d without receiving a new ELECTION from it",
 		e.From, e.To)
 	all := c.record.messages()
 	show(b, lastOn(all[:len(all)-1], route{method: "Bully.TakeOver", from: e.From, to: e.To}))
@@ -42,8 +42,8 @@ func (c *bullyChecker) showOldTimer(b *trace.RuleError, victory *trace.Event) {
 		return heavier(c.cfg, m.From, m.To) && m.Arrived.ID > began.ID
 	}).First()
 	if end != nil {
-		cause := fmt.Sprintf("process %d sent VICTORY T1 after its ELECTION of %s, "+
-			"but the VICTORY of process %d had ended this election at %s",
+		cause := fmt.Sprintf("process %d sent VICTORY T1 after its ELECTION at %s, but a VICTORY from process %d had "+
+			"already ended that election at %s",
 			victory.From, began.Time(), end.From, end.Arrived.Time())
 		because(b, cause, trace.Calls{began, end})
 	}
@@ -62,7 +62,7 @@ func (c *bullyChecker) showElection(b *trace.RuleError, victory *trace.Event, q 
 	elections := all.Of("Bully.Election").From(victory.From)
 	show(b, elections.Where(func(m *trace.Call) bool { return m.At >= began }).First())
 	if asked == nil {
-		b.Show(nil, "process %d had sent no ELECTION to process %d%s", victory.From, q, c.record.since(c.record.begin))
+		b.Show(nil, "process %d had not sent ELECTION to process %d%s", victory.From, q, c.record.since(c.record.begin))
 		return
 	}
 	show(b, asked)

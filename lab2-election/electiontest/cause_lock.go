@@ -12,7 +12,7 @@ import (
 
 // secondHolder explains why a process got the lock at event e while another one held it.
 func (c *holderChecker) secondHolder(e *trace.Event) *trace.RuleError {
-	b := Rules.Broken(AtMostOneHolder, "process %d got the lock while process %d held it, since %s",
+	b := Rules.Broken(AtMostOneHolder, "process %d got the lock while process %d held it (since %s)",
 		e.Node, c.holder.Node, trace.Seconds(c.holder.At))
 	b.Nodes = []int{c.holder.Node, e.Node}
 	b.Evidence = []int64{c.holder.ID, e.ID}
@@ -23,18 +23,16 @@ func (c *holderChecker) secondHolder(e *trace.Event) *trace.RuleError {
 	}
 	history := newLockHistory(all)
 	if len(history.order) == 0 { // the messages are the student's own (2D)
-		return b.Because("A coordinator, also a new one, grants it only after the holder has released it or crashed, " +
-			"however long that takes. A GRANT of a coordinator that has been replaced must not count.")
+		return b.Because("Even a new coordinator must wait until the holder releases the lock or crashes, however " +
+			"long that takes. Processes must ignore GRANTs from a coordinator that has been replaced.")
 	}
 	for _, got := range []*trace.Event{c.holder, e} {
 		r := history.latest(got.Node)
 		if number, grant := history.mistaken(r, got.ID); grant != nil {
-			cause := fmt.Sprintf("process %d had sent request %d, but had received GRANTs only up to "+
-				"request %d when it got the lock",
+			cause := fmt.Sprintf("process %d got the lock for request %d, but it had only received GRANTs up to request %d",
 				got.Node, r.number, number)
 			because(b, cause, trace.Calls{grant})
-			return b.Because("A GRANT can arrive late or twice. " +
-				"Lock must wait for the GRANT with the number of its own request.")
+			return b.Because("A GRANT can arrive late or twice. Lock must wait for the GRANT that matches its own request number.")
 		}
 	}
 	cause, events := c.wrongRelease(b, history, e)
@@ -70,22 +68,21 @@ func (c *holderChecker) wrongRelease(b *trace.RuleError, h *lockHistory, e *trac
 			granted := h.sent[lockMessage{"Client.Grant", key.request}].First()
 			firstArrival := i == 0 && sent[0].Arrived == a
 			if firstArrival && granted != nil && granted.ID < from.ID {
-				return fmt.Sprintf("the coordinator granted request %d of process %d at %s, but %s arrived only at %s",
+				return fmt.Sprintf("the coordinator granted request %d from process %d at %s, but %s didn't arrive until %s",
 					held.number, held.process, from.Time(), key, a.Time()), sent[:1]
 			}
-			text := fmt.Sprintf("%s arrived at %s, "+
-				"after the coordinator had first granted request %d of process %d at %s",
+			text := fmt.Sprintf("%s arrived at %s, after the coordinator had first granted request %d from process %d at %s",
 				key, a.Time(), held.number, held.process, from.Time())
 			switch {
 			case sent[i].Arrived != a:
 				text += " (the network delivered the RELEASE twice)"
 			case i > 0 && sent[i-1].Expired != nil && sent[i-1].Expired.ID < sent[i].ID:
-				text += " (the RELEASE was sent again after a Call had returned false)"
+				text += " (the RELEASE was resent after a Call returned false)"
 			case i > 0:
 				text += " (the RELEASE was sent again)"
 			}
-			b.Because("A RELEASE can arrive late or twice. " +
-				"It frees the lock only if it has the process and the number of the request that was granted last.")
+			b.Because("A RELEASE can arrive late or twice. It frees the lock only if its process and request number " +
+				"match the most recent grant.")
 			return text, sent[max(0, i-1) : i+1]
 		}
 	}
@@ -94,8 +91,8 @@ func (c *holderChecker) wrongRelease(b *trace.RuleError, h *lockHistory, e *trac
 
 // overtaken explains the GRANT e for the request this, which arrived after the request first.
 func overtaken(e *trace.Event, this, first arrival) *trace.RuleError {
-	b := Rules.Broken(FirstComeFirstServed, "the coordinator granted request %d of process %d, which arrived at %s, "+
-		"before request %d of process %d, which arrived at %s",
+	b := Rules.Broken(FirstComeFirstServed, "the coordinator granted request %d from process %d, which arrived at "+
+		"%s, before request %d from process %d, which arrived at %s",
 		this.number, this.process, trace.Seconds(this.at), first.number, first.process, trace.Seconds(first.at))
 	b.Nodes = []int{this.process, first.process}
 	b.Evidence = []int64{first.event, this.event, e.ID}
@@ -116,7 +113,7 @@ func notThreeMessages(all trace.Calls, method string, sent, entries int) *trace.
 func (g *Group) disagreement(p int, want labrpc.NodeID) *trace.RuleError {
 	all := g.record.messages()
 	text, _ := g.record.choice(p, g.members[p])
-	b := Rules.Broken(Agreement, "after %s, %s; it should have process %d, the heaviest one that is up",
+	b := Rules.Broken(Agreement, "after %s, %s; expected process %d, the heaviest live process",
 		trace.Seconds(patience), text, want)
 	if chosen, known := g.members[p].Chosen(); known {
 		g.record.showUnnoticed(b, int(chosen))
@@ -227,11 +224,11 @@ func (u *Users) waiting() string {
 	}
 	switch len(waiting) {
 	case 0:
-		return "no process waits for the lock, and " + holder
+		return "no process is waiting for the lock, and " + holder
 	case 1:
-		return fmt.Sprintf("%s waits for the lock, and %s", namesOf(waiting), holder)
+		return fmt.Sprintf("%s is waiting for the lock, and %s", namesOf(waiting), holder)
 	}
-	return fmt.Sprintf("%s wait for the lock, and %s", namesOf(waiting), holder)
+	return fmt.Sprintf("%s are waiting for the lock, and %s", namesOf(waiting), holder)
 }
 
 // namesOf returns a text such as "process 1" or "processes 1, 2".

@@ -54,10 +54,9 @@ func (c *Electorate) explainRemovedCoordinator(b *trace.RuleError, all trace.Cal
 	b.Detail, b.Evidence = nil, nil
 	b.Nodes = []int{m.To}
 	show(b, m)
-	b.Show(m.Arrived, "process %d did not send this COORDINATOR on; it had hops = %d and a list of %d processes",
+	b.Show(m.Arrived, "process %d did not forward this COORDINATOR, which had hops = %d and a list of %d processes",
 		m.To, args.Hops, len(args.Living))
-	b.Because("A process must send the COORDINATOR of another initiator on " +
-		"as long as hops is less than the length of the list.")
+	b.Because("A process must forward another initiator's COORDINATOR as long as hops is less than the length of the list.")
 	return true
 }
 
@@ -77,10 +76,9 @@ func (c *Electorate) explainReusedRound(b *trace.RuleError, all trace.Calls) boo
 			return starts && r == round && m.ID < restart.ID
 		}).Last()
 		if before != nil {
-			because(b, fmt.Sprintf("process %d started round %d at %s, and again at %s, after its restart",
+			because(b, fmt.Sprintf("process %d started round %d at %s and reused that number at %s, after restarting",
 				again.From, round, before.Time(), again.Time()), trace.Calls{before, again})
-			b.Because("Messages from before a crash can still return. " +
-				"So the rounds after a restart must differ from those before it.")
+			b.Because("Messages from before a crash can still come back, so a restarted process must not reuse its round numbers.")
 			return true
 		}
 	}
@@ -99,7 +97,7 @@ func (c *Electorate) explainIgnoredVictory(b *trace.RuleError, all trace.Calls) 
 	if since.Of("Bully.Election", "Bully.Victory") != nil {
 		return
 	}
-	because(b, fmt.Sprintf("process %d received the VICTORY of the lighter process %d at %s, but started no election",
+	because(b, fmt.Sprintf("process %d received a VICTORY from process %d, which is lighter, at %s, but didn't start an election",
 		lighter.To, lighter.From, lighter.Arrived.Time()), trace.Calls{lighter})
 	b.Because("It is not enough to ignore this VICTORY, because other processes may have accepted it.")
 }
@@ -122,7 +120,7 @@ func (c *Electorate) explainIgnoredRestart(b *trace.RuleError, all trace.Calls) 
 	}
 	if first != nil {
 		show(b, first)
-		b.Because("It has done so here, so the mistake is in this election. " +
-			"The others must treat the process like any other that is up.")
+		b.Because("The process did start an election here, so the bug is in that election. The others must treat it " +
+			"like any other live process.")
 	}
 }

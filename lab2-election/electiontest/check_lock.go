@@ -110,7 +110,7 @@ func (c *queueChecker) grant(e *trace.Event, w request) *trace.RuleError {
 	i := slices.IndexFunc(c.waiting, func(a arrival) bool { return a.request == w })
 	if i < 0 {
 		return Rules.BrokenAt(GrantAnswersRequest, e,
-			"the coordinator granted request %d of process %d, which had not arrived",
+			"the coordinator granted request %d from process %d, which had not arrived",
 			w.number, w.process)
 	}
 	if first, this := c.waiting[0], c.waiting[i]; first.at < this.at {

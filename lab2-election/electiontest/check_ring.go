@@ -85,18 +85,18 @@ func (c *ringChecker) election(e *trace.Event, args *electionapi.RingElectionArg
 	}
 	if len(args.List) == 0 || args.List[len(args.List)-1] != labrpc.NodeID(e.From) {
 		return Rules.BrokenAt(ListIsTheLiving, e,
-			"process %d sent an ELECTION with the list %v, which does not end with itself",
+			"process %d sent an ELECTION with the list %v, which doesn't end with its own number",
 			e.From, args.List)
 	}
 	rest := args.List[:len(args.List)-1]
 	switch {
 	case slices.Contains(rest, labrpc.NodeID(e.From)):
 		return Rules.BrokenAt(ListIsTheLiving, e,
-			"process %d sent an ELECTION with the list %v, which contains itself twice",
+			"process %d sent an ELECTION with the list %v, which contains its own number twice",
 			e.From, args.List)
 	case int(args.Initiator) == e.From && len(rest) > 0:
 		return Rules.BrokenAt(ListIsTheLiving, e,
-			"process %d started an ELECTION with the list %v; at the start the list must contain only the initiator",
+			"process %d started an ELECTION with the list %v; the initial list must contain only the initiator",
 			e.From, args.List)
 	case int(args.Initiator) != e.From && !c.lists[listKey(e.From, args.Initiator, rest)]:
 		return c.inventedList(e, args, rest)
@@ -123,11 +123,11 @@ func (c *ringChecker) coordinator(e *trace.Event, args *electionapi.RingCoordina
 	case initiates && !c.lists[listKey(e.From, args.Initiator, args.Living)]:
 		return c.changedList(e, args)
 	case args.Hops < 1:
-		return Rules.BrokenAt(OneTurn, e, "process %d sent a COORDINATOR with hops = %d; they begin at 1",
+		return Rules.BrokenAt(OneTurn, e, "process %d sent a COORDINATOR with hops = %d; the count starts at 1",
 			e.From, args.Hops)
 	case args.Hops > len(args.Living):
-		return Rules.BrokenAt(OneTurn, e, "process %d sent the COORDINATOR of process %d (round %d) with hops = %d, "+
-			"but its list has only %d processes; it must be removed when hops equals the length of the list",
+		return Rules.BrokenAt(OneTurn, e, "process %d sent process %d's COORDINATOR (round %d) with hops = %d, but "+
+			"its list has only %d processes; the message must be discarded once hops equals the length of the list",
 			e.From, args.Initiator, args.Round, args.Hops, len(args.Living))
 	}
 	return c.next(e)
@@ -168,7 +168,7 @@ func (c *ringChecker) passes(e *trace.Event, initiator labrpc.NodeID, round int6
 	key := fmt.Sprint(e.Method, e.To, initiator, round)
 	if first, ok := c.seen[key]; ok {
 		b := Rules.BrokenAt(OneTurn, e,
-			"process %d sent the %s of process %d (round %d) to process %d, which had received it at %s",
+			"process %d sent the %s started by process %d (round %d) to process %d, which had already received it at %s",
 			e.From, names[e.Method], initiator, round, e.To, first.Time())
 		b.Evidence = []int64{first.ID, e.Cause, e.ID}
 		return b

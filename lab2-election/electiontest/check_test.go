@@ -371,8 +371,8 @@ func TestHolderCheckerShowsTheWrongRelease(t *testing.T) {
 	var b *trace.RuleError
 	require.ErrorAs(t, s.violation, &b)
 	require.Equal(t, electiontest.AtMostOneHolder, b.Rule)
-	require.Contains(t, b.Text, "the RELEASE for request 1 of process 1 arrived at 0.060s, "+
-		"after the coordinator had first granted request 1 of process 2 at 0.050s "+
-		"(the RELEASE was sent again after a Call had returned false); process 3 got the lock")
+	require.Contains(t, b.Text, "the RELEASE for request 1 from process 1 arrived at 0.060s, "+
+		"after the coordinator had first granted request 1 from process 2 at 0.050s "+
+		"(the RELEASE was resent after a Call returned false); process 3 got the lock")
 	require.Subset(t, b.Evidence, []int64{first.ID, again.ID})
 }

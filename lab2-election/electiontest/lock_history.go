@@ -18,7 +18,7 @@ type lockMessage struct {
 }
 
 func (m lockMessage) String() string {
-	return fmt.Sprintf("the %s for request %d of process %d", names[m.method], m.number, m.process)
+	return fmt.Sprintf("the %s for request %d from process %d", names[m.method], m.number, m.process)
 }
 
 // A lockHistory contains the messages of 2A. It is empty if the processes use other messages.
@@ -55,7 +55,7 @@ func (h *lockHistory) odd() (text string, events trace.Calls) {
 	for _, key := range h.order {
 		if sent := h.sent[key]; len(sent) > 1 && (again == nil || sent[1].ID < again.ID) {
 			again = sent[1]
-			text = fmt.Sprintf("%s was sent again at %s", key, again.Time())
+			text = fmt.Sprintf("%s was resent at %s", key, again.Time())
 			events = sent[:2]
 		}
 	}
@@ -130,8 +130,8 @@ func (h *lockHistory) reused(process int) (text string, events trace.Calls) {
 	if asked == nil || released == nil || asked.ID < released.ID {
 		return "", nil
 	}
-	return fmt.Sprintf("process %d sent a REQUEST with the number %d at %s, but had already used this number; "+
-		"it had sent the RELEASE for it at %s",
+	return fmt.Sprintf("process %d sent REQUEST number %d at %s, but had already used this number; it sent the "+
+		"matching RELEASE at %s",
 		process, key.number, asked.Time(), released.Time()), trace.Calls{released, asked}
 }
 
@@ -142,8 +142,8 @@ func (h *lockHistory) stuck() (text string, events trace.Calls) {
 		first, end := sent[0], sent[len(sent)-1]
 		if key.method == "Coordinator.Release" {
 			if number, grant := h.mistaken(key.request, first.ID); grant != nil {
-				return fmt.Sprintf("process %d released the lock for request %d at %s, "+
-					"but had received GRANTs only up to request %d",
+				return fmt.Sprintf("process %d released the lock for request %d at %s, but it had only received "+
+					"GRANTs up to request %d",
 					key.process, key.number, first.Time(), number), trace.Calls{grant, first}
 			}
 		}
@@ -151,7 +151,7 @@ func (h *lockHistory) stuck() (text string, events trace.Calls) {
 		switch {
 		case arrived, first.Lost == nil && first.Expired == nil:
 		case len(sent) == 1:
-			return fmt.Sprintf("%s was lost and not sent again after %s", key, end.Time()), sent
+			return fmt.Sprintf("%s was lost and wasn't resent after %s", key, end.Time()), sent
 		default:
 			return fmt.Sprintf("%s was sent %d times from %s to %s, but never arrived",
 				key, len(sent), first.Time(), end.Time()), trace.Calls{first, end}
@@ -164,15 +164,14 @@ func (h *lockHistory) stuck() (text string, events trace.Calls) {
 	released := h.sent[lockMessage{"Coordinator.Release", key.request}]
 	switch {
 	case granted == nil:
-		return "the coordinator has sent no GRANT", h.sent[h.order[0]][:1]
+		return "the coordinator has not sent any GRANTs", h.sent[h.order[0]][:1]
 	case released == nil:
 		return fmt.Sprintf("there was no RELEASE after %s", key), trace.Calls{granted}
 	case again && released[0].ID < granted.ID:
-		return fmt.Sprintf("%s was sent again at %s, after its RELEASE",
+		return fmt.Sprintf("%s was resent at %s, after its RELEASE",
 			key, granted.Time()), trace.Calls{released[0], granted}
 	default:
-		return fmt.Sprintf("the coordinator has granted no other request after the RELEASE "+
-			"for request %d of process %d",
+		return fmt.Sprintf("the coordinator has not granted another request since the RELEASE for request %d from process %d",
 			key.number, key.process), trace.Calls{granted, released[0]}
 	}
 }

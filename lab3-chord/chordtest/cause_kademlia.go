@@ -11,15 +11,15 @@ import (
 func (g *Grove) wrongContacts(rule string, target uint64, named, want []uint64) *trace.RuleError {
 	for i, id := range want {
 		if i >= len(named) {
-			return Rules.Broken(rule, "node 0 replied to FindNode for %d with %v, without %d", target, named, id)
+			return Rules.Broken(rule, "node 0 replied to FindNode for %d with %v, which is missing %d", target, named, id)
 		}
 		if self := g.o.id(0).Lo; named[i] != id {
-			return Rules.Broken(rule, "node 0, with the identifier %d, replied to FindNode for %d with %v, not %v: "+
-				"contact %d is %d, with the distance %d from the target, and should be %d, with the distance %d",
+			return Rules.Broken(rule, "node 0 (identifier %d) replied to FindNode for %d with %v, not %v: contact %d "+
+				"is %d, at distance %d from the target, but should be %d, at distance %d",
 				self, target, named, want, i+1, named[i], named[i]^target, id, id^target)
 		}
 	}
-	return Rules.Broken(rule, "node 0 replied to FindNode for %d with %v, but should not know %d",
+	return Rules.Broken(rule, "node 0 replied to FindNode for %d with %v, but it shouldn't know about %d",
 		target, named, named[len(want)])
 }
 
@@ -49,7 +49,7 @@ func (g *Grove) lastMessage(p, q labrpc.NodeID) peertest.Reason {
 		return c.From == int(p) && c.To == int(q) || c.From == int(q) && c.To == int(p)
 	}).Last()
 	if last == nil {
-		return peertest.Because("they have exchanged no message")
+		return peertest.Because("they haven't exchanged any messages")
 	}
-	return peertest.Because("their last message was that of node %d, %v", last.From, peertest.Sent(last))
+	return peertest.Because("their last message was from node %d: %v", last.From, peertest.Sent(last))
 }

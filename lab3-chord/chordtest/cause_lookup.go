@@ -13,10 +13,9 @@ import (
 func (c *Ring) ownerNotFound(rule string, of lookup, got, want chordapi.Contact, err error) *trace.RuleError {
 	var b *trace.RuleError
 	if err != nil {
-		b = Rules.Broken(rule, "Lookup(%v) of node %d returned an error: %v", of.id, of.from, err)
+		b = Rules.Broken(rule, "Lookup(%v) on node %d returned an error: %v", of.id, of.from, err)
 	} else {
-		b = Rules.Broken(rule, "Lookup(%v) of node %d found node %d with the identifier %v, "+
-			"but node %d with the identifier %v is the owner%v",
+		b = Rules.Broken(rule, "Lookup(%v) on node %d found node %d (identifier %v), but the owner is node %d (identifier %v)%v",
 			of.id, of.from, got.Machine, got.ID, want.Machine, want.ID, c.gone(got.Machine))
 	}
 	c.explain(b, of)
@@ -36,9 +35,9 @@ func (c *Ring) wrongStep(p labrpc.NodeID, id chordapi.ID, got, want chordapi.Nex
 	case got.Lost:
 		why = "it has successors"
 	default:
-		why = fmt.Sprintf("node %d, which it knows, is in (%v, %v)", want.Node.Machine, got.Node.ID, id)
+		why = fmt.Sprintf("it knows about node %d, which is in (%v, %v)", want.Node.Machine, got.Node.ID, id)
 	}
-	return Rules.Broken(ClosestPreceding, "node %d replied to Next for %v with %s, not with %s: %s",
+	return Rules.Broken(ClosestPreceding, "node %d replied to Next for %v with %s instead of %s: %s",
 		p, id, answer(got), answer(want), why)
 }
 
@@ -47,7 +46,7 @@ func (c *Ring) wrongAnswer(rule string, got, want chordapi.NextReply) *trace.Rul
 	var asked chordapi.NextArgs
 	last := c.Past.Sent("Chord.Next").Last()
 	_ = last.Payload.Unmarshal(&asked)
-	return Rules.Broken(rule, "node %d replied to Next for %v with %s, not with %s; the nodes to avoid were: %s",
+	return Rules.Broken(rule, "node %d replied to Next for %v with %s instead of %s; the nodes to avoid were: %s",
 		last.To, asked.ID, answer(got), answer(want), machines(asked.Avoid))
 }
 

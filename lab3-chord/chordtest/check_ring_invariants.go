@@ -76,14 +76,14 @@ func BadRing(states []chordapi.RingState) *trace.RuleError {
 	rings := cycles(nodes, best)
 	switch {
 	case len(rings) == 0:
-		return about(AtLeastOneRing, nodes, "the nodes form no ring; their first successors that are up are %s",
+		return about(AtLeastOneRing, nodes, "the nodes don't form a ring; their first live successors are %s",
 			arrows(nodes, best))
 	case len(rings) > 1:
 		return about(AtMostOneRing, rings[1],
-			"there are %d rings; one consists of nodes %s, and another one of nodes %s",
+			"there are %d rings; one consists of nodes %s, and another of nodes %s",
 			len(rings), machines(rings[0]), machines(rings[1]))
 	case len(adrift) > 0:
-		return about(ConnectedAppendages, adrift[:1], "all successors of node %d are down: %s",
+		return about(ConnectedAppendages, adrift[:1], "all of node %d's successors are down: %s",
 			adrift[0].Machine, machines(lists[adrift[0]]))
 	}
 	return badOrder(rings[0])
@@ -96,7 +96,7 @@ func badOrder(ring []chordapi.Contact) *trace.RuleError {
 		for _, x := range ring {
 			if x != next && onWay(x.ID, n.ID, next.ID) {
 				return about(OrderedRing, []chordapi.Contact{n, x, next}, "node %d follows node %d on the ring, "+
-					"although the identifier of node %d is between them; the ring is %s",
+					"although node %d's identifier is between them; the ring is %s",
 					next.Machine, n.Machine, x.Machine, machines(ring))
 			}
 		}

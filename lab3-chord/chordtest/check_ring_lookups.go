@@ -39,7 +39,7 @@ func (s *steps) Observe(e *trace.Event) error {
 		s.calls[e.Call] = of
 		s.count[of]++
 		if s.count[of] > mostSteps {
-			b := Rules.BrokenAt(ClosestPreceding, e, "the lookup of identifier %v by node %d goes in circles",
+			b := Rules.BrokenAt(ClosestPreceding, e, "the lookup of identifier %v by node %d is going round in circles",
 				of.id, of.from)
 			s.c.explain(b, of)
 			return b

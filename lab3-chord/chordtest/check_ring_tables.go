@@ -49,7 +49,7 @@ func (c *Ring) WaitForRing(rule string) {
 	c.Settle(limit, c.options.Stabilise/2, func() *trace.RuleError {
 		b := cmp.Or(c.badNeighbours(rule), c.badFingers(), c.badKeys())
 		if b != nil {
-			b.Text += fmt.Sprintf("; this had to be repaired by %s, %s after the last change",
+			b.Text += fmt.Sprintf("; this should have been repaired by %s, %s after the last change",
 				trace.Seconds(deadline), peertest.Seconds(limit))
 		}
 		return b
@@ -78,7 +78,7 @@ func (c *Ring) ExpectKept(rule string) {
 	}
 	for _, key := range c.Keys() {
 		if !kept[key] {
-			c.failKey(rule, key, "no node of the ring stores the key %q any more", key)
+			c.failKey(rule, key, "the key %q is no longer stored on any node in the ring", key)
 		}
 	}
 }
@@ -101,11 +101,11 @@ func (c *Ring) badNeighbour(t truth, p labrpc.NodeID, s chordapi.RingState, rule
 	id := c.ids[p]
 	if s.Self != c.Contact(p) {
 		return Rules.Broken(HashIsSHA1,
-			"State of node %d returned Self = node %d with the identifier %v, not node %d with %v",
+			"State on node %d returned Self = node %d with the identifier %v, not node %d with %v",
 			p, s.Self.Machine, s.Self.ID, p, id)
 	}
 	if most := c.options.Successors; len(s.Successors) > most {
-		return Rules.Broken(rule, "node %d has a list of %d successors (%s), but the option Successors is %d",
+		return Rules.Broken(rule, "node %d has a list of %d successors (%s), but the Successors option is %d",
 			p, len(s.Successors), machines(s.Successors), most)
 	}
 	if want := t.successors(id); !c.sameList(s.Successors, want, s.Self) {
@@ -125,7 +125,7 @@ func (c *Ring) badPredecessor(rule string, p labrpc.NodeID, s chordapi.RingState
 	if s.HasPredecessor {
 		why = c.gone(s.Predecessor.Machine)
 	}
-	return Rules.Broken(rule, "the predecessor of node %d is %s, not node %d%v", p, predecessor(s), want.Machine, why)
+	return Rules.Broken(rule, "node %d's predecessor is %s, not node %d%v", p, predecessor(s), want.Machine, why)
 }
 
 // sameList reports whether the successor list of node self is correct.
@@ -174,7 +174,7 @@ func (c *Ring) badFingers() *trace.RuleError {
 // badTable returns a violation unless got, the finger table of node p, equals want.
 func (c *Ring) badTable(t truth, p labrpc.NodeID, got, want []chordapi.Contact) *trace.RuleError {
 	if len(got) != len(want) {
-		return Rules.Broken(FingerTable, "the finger table of node %d has %d rows, not %d", p, len(got), len(want))
+		return Rules.Broken(FingerTable, "node %d's finger table has %d rows, not %d", p, len(got), len(want))
 	}
 	for i := range want {
 		if got[i] != want[i] {

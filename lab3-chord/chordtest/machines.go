@@ -98,7 +98,7 @@ func (m *Machines) Join(p, known labrpc.NodeID) {
 	m.Acted(joinAction, p, fmt.Sprint(known))
 	m.start(p)
 	if err := m.operate(p, "Join", func(chordapi.DHT) error { return m.holders[p].Join(known) }); err != nil {
-		m.Failf(JoinersAreKnown, "Join of node %d through node %d, which is up, returned an error: %v", p, known, err)
+		m.Failf(JoinersAreKnown, "Join on node %d returned an error even though its contact, node %d, is up: %v", p, known, err)
 	}
 }
 

@@ -13,10 +13,10 @@ import (
 func (c *Ring) Join(p, known labrpc.NodeID) {
 	c.Acted(joinAction, p, fmt.Sprint(known))
 	if err := c.insist(func() error { return c.Node(p).Join(known) }); err != nil {
-		c.Failf(JoinSucceeds, "Join of node %d through node %d returned an error: %v", p, known, err)
+		c.Failf(JoinSucceeds, "node %d tried to join through node %d, but Join returned an error: %v", p, known, err)
 	}
 	if len(c.stateOf(p).Successors) == 0 {
-		c.Failf(JoinSucceeds, "Join of node %d through node %d returned nil, but the node has no successor", p, known)
+		c.Failf(JoinSucceeds, "node %d joined through node %d, and Join returned nil, but the node has no successor", p, known)
 	}
 	c.mark(p, true)
 }
@@ -39,7 +39,7 @@ func (c *Ring) insist(act func() error) (err error) {
 // ExpectJoinRefused fails the test with rule unless Join returns an error.
 func (c *Ring) ExpectJoinRefused(rule string, p, known labrpc.NodeID) {
 	if c.Node(p).Join(known) == nil {
-		c.Failf(rule, "Join of node %d returned nil, although another node also has the identifier %v", p, c.ids[p])
+		c.Failf(rule, "Join on node %d returned nil, although another node also has the identifier %v", p, c.ids[p])
 	}
 }
 
@@ -52,7 +52,7 @@ func (c *Ring) JoinAtOnce(known labrpc.NodeID, nodes ...labrpc.NodeID) {
 func (c *Ring) Leave(p labrpc.NodeID) {
 	c.Acted(leaveAction, p, "")
 	if err := c.insist(c.Node(p).Leave); err != nil {
-		c.Failf(LeaverHandsOver, "Leave of node %d returned an error: %v", p, err)
+		c.Failf(LeaverHandsOver, "Leave on node %d returned an error: %v", p, err)
 	}
 	c.mark(p, false)
 }

@@ -22,7 +22,7 @@ func (c *Ring) ExpectSuccessors(rule string, p labrpc.NodeID, successors ...labr
 		want = append(want, c.Contact(s))
 	}
 	if got := c.stateOf(p).Successors; !slices.Equal(got, want) {
-		b := Rules.Broken(rule, "node %d has the successors %s, not %s", p, machines(got), machines(want))
+		b := Rules.Broken(rule, "node %d's successors are %s; expected %s", p, machines(got), machines(want))
 		c.addNews(b, p)
 		c.Fail(b)
 	}
@@ -76,8 +76,8 @@ func (c *Ring) ExpectTaken(p labrpc.NodeID, ids ...uint64) {
 func (c *Ring) ExpectTakesOver(taken bool, p labrpc.NodeID, want bool) {
 	if taken != want {
 		r := c.Past.Sent("Chord.Leaving").Last()
-		c.Failf(LeaverHandsOver, "at %v, node %d sent its items to node %d in a Leaving, "+
-			"and the reply has Taken = %t, not %t; the predecessor of node %d is %s",
+		c.Failf(LeaverHandsOver, "at %v, node %d sent its items to node %d in a Leaving, and the reply had Taken = "+
+			"%t, not %t; node %d's predecessor is %s",
 			peertest.MomentOf(r.Event), r.From, p, taken, want, p, predecessor(c.stateOf(p)))
 	}
 }
@@ -92,7 +92,7 @@ func (c *Ring) ExpectHeld(rule string, p labrpc.NodeID, key string) {
 // ExpectTraffic waits until a node sends a message. After a time limit, rule is violated.
 func (c *Ring) ExpectTraffic(rule string, p labrpc.NodeID) {
 	c.Until(roundLimit, 0, func() bool { return c.sentBy(p) > 0 }, func() *trace.RuleError {
-		return Rules.Broken(rule, "node %d sent no message within %s; on average, there is a round every %s",
+		return Rules.Broken(rule, "node %d didn't send any messages for %s; on average, it should run a round every %s",
 			p, peertest.Seconds(roundLimit), peertest.Seconds(c.options.Stabilise))
 	})
 }
@@ -103,7 +103,7 @@ func (c *Ring) ExpectTraffic(rule string, p labrpc.NodeID) {
 func (c *Ring) ExpectSilence(p labrpc.NodeID) {
 	killed := c.Now()
 	c.Until(roundLimit, 0, func() bool { return c.sentBy(p) == 0 }, func() *trace.RuleError {
-		return Rules.Broken(KilledNodesAreSilent, "node %d was killed at %s and still sent %v; it must stop within %s",
+		return Rules.Broken(KilledNodesAreSilent, "node %d was killed at %s but still sent %v; it must stop within %s",
 			p, trace.Seconds(killed), peertest.Sent(c.Past.Sent().From(int(p)).Last()), peertest.Seconds(roundLimit))
 	})
 }

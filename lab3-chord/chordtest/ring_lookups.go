@@ -42,8 +42,8 @@ func (c *Ring) ExpectShortPaths(lookups int, most float64) {
 			of = lookup{p, id}
 		}
 		if float64(total) > most*float64(lookups) {
-			b := Rules.Broken(LogarithmicPath, "%d lookups among %d nodes took %d hops, which is %.1f on average, "+
-				"not %.1f at most; Lookup(%v) of node %d took %d",
+			b := Rules.Broken(LogarithmicPath, "%d lookups among %d nodes took %d hops, an average of %.1f; the "+
+				"limit is %.1f; Lookup(%v) on node %d took %d",
 				done+1, len(c.Members()), total, float64(total)/float64(done+1), most, of.id, of.from, longest)
 			c.explain(b, of)
 			c.Fail(b)
@@ -65,25 +65,25 @@ func (c *Ring) ExpectRoute(from labrpc.NodeID, id chordapi.ID, owner labrpc.Node
 	for i, r := range sent {
 		switch {
 		case i >= len(want):
-			c.Failf(Iterative, "Lookup(%v) of node %d sent %v after the path had ended with %s",
+			c.Failf(Iterative, "Lookup(%v) on node %d sent %v after the path had ended with %s",
 				id, from, peertest.Sent(r), want[i-1])
 		case r.From != int(from) || fmt.Sprintf("%s to node %d", r.Method, r.To) != want[i]:
 			c.Failf(Iterative,
-				"in Lookup(%v) of node %d, node %d sent %v, but the next message on the path is %s from node %d",
+				"during Lookup(%v) on node %d, node %d sent %v, but the next message on the path is %s from node %d",
 				id, from, r.From, peertest.Sent(r), want[i], from)
 		}
 	}
 	switch {
 	case err != nil:
-		c.Failf(Iterative, "Lookup(%v) of node %d returned an error: %v", id, from, err)
+		c.Failf(Iterative, "Lookup(%v) on node %d returned an error: %v", id, from, err)
 	case len(sent) < len(want):
-		c.Failf(Iterative, "Lookup(%v) of node %d returned without sending %v", id, from, want[len(sent)])
+		c.Failf(Iterative, "Lookup(%v) on node %d returned without sending %v", id, from, want[len(sent)])
 	case found.Owner != c.Contact(owner):
-		c.Failf(Iterative, "Lookup(%v) of node %d found node %d, but nodes %v lead to node %d",
+		c.Failf(Iterative, "Lookup(%v) on node %d found node %d, but nodes %v lead to node %d",
 			id, from, found.Owner.Machine, via, owner)
 	case found.Hops != len(via) || found.Timeouts != 0:
-		c.Failf(Iterative, "Lookup(%v) of node %d returned Hops = %d and Timeouts = %d, "+
-			"but it called %d nodes up to the owner's predecessor, and all of them replied",
+		c.Failf(Iterative, "Lookup(%v) on node %d returned Hops = %d and Timeouts = %d, but it called %d nodes up to "+
+			"the owner's predecessor, and all of them replied",
 			id, from, found.Hops, found.Timeouts, len(via))
 	}
 }

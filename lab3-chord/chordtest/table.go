@@ -36,7 +36,7 @@ func (t *table) Put(p labrpc.NodeID, key, value string) {
 	t.Uses("value", value)
 	t.Acted(putAction, p, itemText(key, value))
 	if err := t.operate(p, "Put", func(node chordapi.DHT) error { return node.Put(key, value) }); err != nil {
-		t.Failf(t.rule, "Put(%q) of node %d returned an error: %v", key, p, err)
+		t.Failf(t.rule, "Put(%q) on node %d returned an error: %v", key, p, err)
 	}
 	t.stored(key, value)
 }
@@ -104,7 +104,7 @@ func (t *table) get(p labrpc.NodeID, key string) (value string, found bool) {
 		return err
 	})
 	if err != nil {
-		t.failKey(t.rule, key, "Get(%q) of node %d returned an error: %v", key, p, err)
+		t.failKey(t.rule, key, "Get(%q) on node %d returned an error: %v", key, p, err)
 	}
 	return value, found
 }
@@ -120,11 +120,11 @@ func (t *table) expectResult(rule string, p labrpc.NodeID, key, want string, sto
 	value, found := t.get(p, key)
 	switch {
 	case !stored && found:
-		t.Failf(rule, "Get(%q) of node %d returned %q, although this key has no value", key, p, value)
+		t.Failf(rule, "Get(%q) on node %d returned %q, although this key has no value", key, p, value)
 	case stored && !found:
-		t.failKey(rule, key, "Get(%q) of node %d returned no value, not %q", key, p, want)
+		t.failKey(rule, key, "Get(%q) on node %d returned no value; expected %q", key, p, want)
 	case stored && value != want:
-		t.failKey(rule, key, "Get(%q) of node %d returned %q, not the latest value, %q", key, p, value, want)
+		t.failKey(rule, key, "Get(%q) on node %d returned %q, not the latest value, %q", key, p, value, want)
 	}
 }
 
@@ -142,7 +142,7 @@ func (t *table) Owner(p labrpc.NodeID, key string) (owner labrpc.NodeID) {
 		return err
 	})
 	if err != nil {
-		t.Failf(t.rule, "Owner(%q) of node %d returned an error: %v", key, p, err)
+		t.Failf(t.rule, "Owner(%q) on node %d returned an error: %v", key, p, err)
 	}
 	return owner
 }

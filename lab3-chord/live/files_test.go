@@ -46,7 +46,7 @@ func TestWatcher(t *testing.T) {
 	require.Equal(t, []step{{Node: 4, Replied: true}, {Node: 8}, {Node: 9, Replied: true}}, steps)
 	require.Equal(t, 3, owner)
 	require.Equal(t, "Node 0 has asked: 4, 8 (no reply), 9.", pathOf(lookup{Steps: steps}))
-	require.Equal(t, "Node 6 had to ask no other node.", pathOf(lookup{From: 6}))
+	require.Equal(t, "Node 6 didn't need to ask any other nodes.", pathOf(lookup{From: 6}))
 }
 
 // The shells of Windows do not replace patterns.

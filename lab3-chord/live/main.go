@@ -129,7 +129,7 @@ func (f *Files) join(known labrpc.NodeID) error {
 		return err
 	}
 	if len(f.node.State().Successors) == 0 {
-		return fmt.Errorf("%s has returned, but the node has no successor; lab cluster needs part 3C", method)
+		return fmt.Errorf("%s returned, but the node has no successor; lab cluster needs part 3C", method)
 	}
 	return nil
 }

@@ -72,7 +72,7 @@ func matching(args []string) (paths []string) {
 
 func (p *person) put(name, contents string) error {
 	if name == "" {
-		return errors.New("the name of a file must not be empty")
+		return errors.New("the file name must not be empty")
 	}
 	r, err := request(p.client, Request{Op: Put, Key: name, Value: contents})
 	if err != nil {
@@ -107,7 +107,7 @@ func (p *person) get(name string) error {
 // pathOf describes the path of a lookup in a sentence.
 func pathOf(l lookup) string {
 	if len(l.Steps) == 0 {
-		return fmt.Sprintf("Node %d had to ask no other node.", l.From)
+		return fmt.Sprintf("Node %d didn't need to ask any other nodes.", l.From)
 	}
 	var asked []string
 	for _, s := range l.Steps {
@@ -154,10 +154,10 @@ func requestAt(c *cluster.Client, node labrpc.NodeID, r Request) (result Result,
 	r.ID = rand.Int64()
 	for began := time.Now(); !c.Env.Peer(node).Call("Files.Do", &r, &result); {
 		if err := c.Reach(node, time.Second); err != nil {
-			return result, fmt.Errorf("node %d does not reply: %w", node, err)
+			return result, fmt.Errorf("node %d is not responding: %w", node, err)
 		}
 		if time.Since(began) > giveUp {
-			return result, fmt.Errorf("node %d has not replied within %v", node, giveUp)
+			return result, fmt.Errorf("node %d didn't reply within %v", node, giveUp)
 		}
 	}
 	if result.Err != "" {

@@ -37,7 +37,7 @@ func (s *Script) Send(to labrpc.NodeID, method string, args, reply any) bool {
 // MustSend is like Send, but the receiver is up. If it does not reply, rule is violated.
 func (s *Script) MustSend(rule string, to labrpc.NodeID, method string, args, reply any) {
 	if !s.Send(to, method, args, reply) {
-		s.World.Failf(rule, "node %d, which is up, did not respond to %s of node %d", to, method, s.Node)
+		s.World.Failf(rule, "node %d is up but didn't respond to %s from node %d", to, method, s.Node)
 	}
 }
 

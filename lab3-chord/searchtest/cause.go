@@ -20,7 +20,7 @@ func (h *Hub) lastNews(owner labrpc.NodeID) peertest.Reason {
 // wrongNeighbours explains why servent m must have the neighbours want, and not got.
 func (o *Overlay) wrongNeighbours(m labrpc.NodeID, got, want []labrpc.NodeID) *trace.RuleError {
 	other := peertest.Difference(got, want)
-	b := Rules.Broken(NeighboursOfEachOther, "servent %d has the neighbours %v, not %v", m, got, want)
+	b := Rules.Broken(NeighboursOfEachOther, "servent %d's neighbours are %v; expected %v", m, got, want)
 	for _, c := range o.Past.Sent("Servent.Connect") {
 		if ends := []int{c.From, c.To}; slices.Contains(ends, int(m)) && slices.Contains(ends, int(other)) {
 			b.Show(c.Event, "Servent %d sent %v.", c.From, peertest.Sent(c))
@@ -35,12 +35,12 @@ func (s *PlayedServent) wrongTTLs(method string, id chordapi.MessageID, got, wan
 	if query, ok := s.o.query(id); ok && method == "Query" {
 		what = fmt.Sprintf("the query %q,", query)
 	}
-	why := peertest.Because("it has received no message")
+	why := peertest.Because("it hasn't received any messages")
 	if last := s.o.Past.Sent().To(int(s.Node)).Last(); last != nil {
 		why = peertest.Because("the last message to it was %s from servent %d at %v",
 			last.Method, last.From, peertest.MomentOf(last.Event))
 	}
-	return Rules.Broken(Horizon, "servent %d received %s %v with the TTLs %v, not %v; %s",
+	return Rules.Broken(Horizon, "servent %d received %s %v with TTLs %v instead of %v; %s",
 		s.Node, what, id, got, want, why)
 }
 
@@ -57,12 +57,12 @@ func (s *PlayedServent) failHits(id chordapi.MessageID, hits []chordapi.Hit, got
 	}
 	for _, owner := range owners {
 		if !s.o.found(id, owner) {
-			s.o.Failf(AnswerIsComplete, "servent %d received query %v, which is %q, "+
-				"but no servent sent a Hit with the matching files of servent %d",
+			s.o.Failf(AnswerIsComplete, "servent %d received query %v (%q), but nobody sent a Hit with servent %d's "+
+				"matching files",
 				owner, id, query, owner)
 		}
 	}
-	s.o.Failf(ReversePath, "servent %d received %s for query %v, which is %q; it should have received %s",
+	s.o.Failf(ReversePath, "servent %d received %s for query %v (%q); it should have received %s",
 		s.Node, sentBy("Hit", got), id, query, sentBy("Hit", owners))
 }
 
@@ -94,16 +94,16 @@ func sentBy(kind string, servents []labrpc.NodeID) string {
 	case 1:
 		return fmt.Sprintf("a %s of servent %d", kind, servents[0])
 	}
-	return fmt.Sprintf("a %s of each of servents %v", kind, servents)
+	return fmt.Sprintf("a %s from each of servents %v", kind, servents)
 }
 
 // noSupernode explains why an ordinary node must belong to a supernode after a search.
 func (n *Tiers) noSupernode(m labrpc.NodeID) *trace.RuleError {
 	why := ""
 	if i := slices.IndexFunc(n.knows[m], n.Net().Up); i >= 0 {
-		why = fmt.Sprintf(", although it has known supernode %d from the beginning, which is up", n.knows[m][i])
+		why = fmt.Sprintf(", even though it has always known about supernode %d, which is up", n.knows[m][i])
 	}
-	return Rules.Broken(BelongsToOne, "node %d belongs to no supernode after a search%s", m, why)
+	return Rules.Broken(BelongsToOne, "node %d still has no supernode after a search%s", m, why)
 }
 
 // whyMissing describes why a search through the supernode own has not found the files of owner.
@@ -124,11 +124,12 @@ func (n *Tiers) whyMissing(own, owner labrpc.NodeID) peertest.Reason {
 func (n *Tiers) surplusHit(m labrpc.NodeID, query string, hit chordapi.Hit) *trace.RuleError {
 	if !n.Net().Up(hit.Owner) {
 		return Rules.Broken(NoStaleEntry,
-			"the search of node %d for %q found %q of node %d, which crashed at %v; Expiry is %s",
+			"node %d's search for %q found %q at node %d, which crashed at %v; Expiry is %s",
 			m, query, hit.File.Name, hit.Owner, n.Past.Crash(hit.Owner), peertest.Seconds(n.Options.Expiry))
 	}
 	return Rules.Broken(AnswersAreTrue,
-		"the search of node %d for %q found %q of node %d, which does not share it or whose supernode was not reached",
+		"node %d's search for %q found %q at node %d, but either that node doesn't share the file or the query "+
+			"didn't reach its supernode",
 		m, query, hit.File.Name, hit.Owner)
 }
 
@@ -138,8 +139,8 @@ func (t *Transfer) wrongContent(want []byte) *trace.RuleError {
 	for same < min(len(t.data), len(want)) && t.data[same] == want[same] {
 		same++
 	}
-	return Rules.Broken(StraightFromOwner, "Get of node %d for %q returned %d bytes, but node %d has %d; "+
-		"they are equal up to offset %d, and a block has %d bytes",
+	return Rules.Broken(StraightFromOwner, "node %d's Get for %q returned %d bytes, but node %d has %d; the contents "+
+		"match up to offset %d, and the block size is %d bytes",
 		t.to, t.hit.File.Name, len(t.data), t.hit.Owner, len(want), same, chordapi.BlockSize)
 }
 
@@ -147,7 +148,7 @@ func (t *Transfer) wrongContent(want []byte) *trace.RuleError {
 func noMatch(hit chordapi.Hit, query string) *trace.RuleError {
 	why := "which does not match"
 	if strings.TrimSpace(query) == "" {
-		why = "but a query without words matches nothing"
+		why = "but a query with no words shouldn't match anything"
 	}
 	return Rules.Broken(AnswersAreTrue, "the search for %q found %q, %s", query, hit.File.Name, why)
 }

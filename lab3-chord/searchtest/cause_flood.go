@@ -23,7 +23,7 @@ func (a *arrival) String() string {
 // copyAt describes the last further copy of the question that has reached a node.
 func (f *flood) copyAt(m int) (why peertest.Reason) {
 	if again, ok := f.again[m]; ok {
-		why = peertest.Because("; another copy of the question had reached it at %v", again)
+		why = peertest.Because("; another copy of the request had reached it at %v", again)
 	}
 	return why
 }
@@ -46,7 +46,7 @@ func (j *floodChecker) lostHit(origin, answers, owner labrpc.NodeID) peertest.Re
 	switch {
 	case last == nil:
 		if got := f.first[int(answers)]; got != nil {
-			return peertest.Because("; node %d received the query from %v, but sent no hit of node %d",
+			return peertest.Because("; node %d received the query from %v, but didn't send a hit for node %d",
 				answers, got, owner)
 		}
 		return peertest.Reason{}

@@ -147,8 +147,8 @@ func (j *floodChecker) sends(e *trace.Event) *trace.RuleError {
 		return nil
 	}
 	if int(args.From) != e.From {
-		return Rules.BrokenAt(ReversePath, e, "node %d sent %s %v to node %d with the field From = %d; "+
-			"it must be the node that sends the message on this hop",
+		return Rules.BrokenAt(ReversePath, e, "node %d sent %s %v to node %d with From = %d; From must be the node "+
+			"sending the message on this hop",
 			e.From, j.question, args.ID, e.To, args.From).
 			Because("The receiver sends its answers to the node in this field.")
 	}
@@ -161,7 +161,7 @@ func (j *floodChecker) sends(e *trace.Event) *trace.RuleError {
 func (j *floodChecker) passedOn(e *trace.Event, f *flood, args chordapi.QueryArgs) *trace.RuleError {
 	link := [2]int{e.From, e.To}
 	if before, again := f.sent[link]; again {
-		return Rules.BrokenAt(OnceEach, e, "node %d sent %s %v to node %d again; it had sent it at %v%v",
+		return Rules.BrokenAt(OnceEach, e, "node %d sent %s %v to node %d again; it had already sent it at %v%v",
 			e.From, j.question, args.ID, e.To, before, f.copyAt(e.From))
 	}
 	f.sent[link] = peertest.MomentOf(e)
@@ -174,7 +174,7 @@ func (j *floodChecker) passedOn(e *trace.Event, f *flood, args chordapi.QueryArg
 	}
 	got := f.first[e.From]
 	if got == nil {
-		return Rules.BrokenAt(Horizon, e, "node %d sent %s %v to node %d before it had received it",
+		return Rules.BrokenAt(Horizon, e, "node %d sent %s %v to node %d before receiving it",
 			e.From, j.question, args.ID, e.To)
 	}
 	if _, back := got.from[e.To]; back && len(got.from) == 1 {
@@ -199,20 +199,20 @@ func (j *floodChecker) answered(e *trace.Event, id chordapi.MessageID) *trace.Ru
 	}
 	f := j.floods[id]
 	if f == nil || f.first[e.From] == nil {
-		return Rules.BrokenAt(ReversePath, e, "node %d sent %s %v, but has not received the question",
+		return Rules.BrokenAt(ReversePath, e, "node %d sent %s %v, but it never received the matching request",
 			e.From, j.answer, id)
 	}
 	got := f.first[e.From]
 	if _, ok := got.from[e.To]; !ok {
 		return Rules.BrokenAt(ReversePath, e,
-			"node %d sent %s %v to node %d, but had received the question first from %v",
+			"node %d sent %s %v to node %d, but it first received the request from %v",
 			e.From, j.answer, id, e.To, got)
 	}
 	f.due[e.From]--
 	if f.due[e.From] < 0 {
-		return Rules.BrokenAt(OnceEach, e, "node %d sent one %s more for %v than it had received, plus its own%v",
+		return Rules.BrokenAt(OnceEach, e, "node %d sent one %s too many for %v, counting those it received plus its own%v",
 			e.From, j.answer, id, f.copyAt(e.From)).
-			Because("So it answers once, and sends each answer that it receives on once.")
+			Because("It should therefore answer once and forward each answer it receives once.")
 	}
 	return nil
 }

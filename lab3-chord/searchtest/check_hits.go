@@ -35,7 +35,7 @@ func (w *SearchWorld) checkHits(asker labrpc.NodeID, query string, hits, must []
 		w.checkHit(hit, query)
 		key := fmt.Sprint(hit.Owner, hit.File.Name)
 		if seen[key] {
-			fail(Rules.Broken(AnswersAreTrue, "the search of node %d for %q returned %q of node %d twice",
+			fail(Rules.Broken(AnswersAreTrue, "node %d's search for %q returned %q at node %d twice",
 				asker, query, hit.File.Name, hit.Owner), hit.Owner)
 		}
 		seen[key] = true
@@ -47,7 +47,7 @@ func (w *SearchWorld) checkHits(asker labrpc.NodeID, query string, hits, must []
 	}
 	for _, hit := range must {
 		if hit.Owner != asker && !slices.Contains(hits, hit) {
-			fail(Rules.Broken(AnswerIsComplete, "the search of node %d for %q found %s; %q of node %d is missing%s",
+			fail(Rules.Broken(AnswerIsComplete, "node %d's search for %q found %s; %q at node %d is missing%s",
 				asker, query, listHits(hits), hit.File.Name, hit.Owner, why(hit.Owner)), hit.Owner)
 		}
 	}
@@ -67,8 +67,8 @@ func (w *SearchWorld) checkHit(hit chordapi.Hit, query string) {
 	}
 	own := w.shares[hit.Owner]
 	if file := own.Items[i].File; hit.File != file || hit.Bandwidth != own.Bandwidth {
-		w.Failf(AnswersAreTrue, "the search found %q of node %d with %d bytes, %d kbit/s and the bandwidth %d, "+
-			"but the node shares it with %d bytes, %d kbit/s and the bandwidth %d",
+		w.Failf(AnswersAreTrue, "the search found %q at node %d with %d bytes, %d kbit/s and bandwidth %d, but the "+
+			"node shares it with %d bytes, %d kbit/s and bandwidth %d",
 			hit.File.Name, hit.Owner, hit.File.Size, hit.File.Rate, hit.Bandwidth, file.Size, file.Rate, own.Bandwidth)
 	}
 }

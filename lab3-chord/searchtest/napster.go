@@ -153,7 +153,7 @@ func (h *Hub) search(p labrpc.NodeID, query string, must []chordapi.Hit) []chord
 		return nil
 	}
 	if !ok {
-		h.Failf(AnswerIsComplete, "the search of peer %d for %q returned false, although the index is up", p, query)
+		h.Failf(AnswerIsComplete, "peer %d's search for %q returned false, although the index is up", p, query)
 	}
 	h.ExpectCount(OneQuestion, h.Past.Requests.Calls(before).Of("Index.Query").From(int(p)), "Index.Query", 1, 1)
 	h.checkHits(p, query, hits, must, h.lastNews, func(hit chordapi.Hit) *trace.RuleError {
@@ -161,7 +161,7 @@ func (h *Hub) search(p labrpc.NodeID, query string, must []chordapi.Hit) []chord
 			return nil
 		}
 		return Rules.Broken(NoStaleEntry,
-			"the search of peer %d for %q found %q of peer %d, which does not share it any more%s",
+			"peer %d's search for %q found %q at peer %d, which no longer shares it%s",
 			p, query, hit.File.Name, hit.Owner, h.lastNews(hit.Owner))
 	})
 	return hits
@@ -171,7 +171,7 @@ func (h *Hub) search(p labrpc.NodeID, query string, must []chordapi.Hit) []chord
 func (h *Hub) SearchInVain(p labrpc.NodeID, query string) {
 	if hits, ok := h.sharers[p].Search(query); ok {
 		h.Failf(SilenceIsNoAnswer,
-			"the search of peer %d for %q returned true with %d hits, although the index is down",
+			"peer %d's search for %q returned true with %d hits, although the index is down",
 			p, query, len(hits))
 	}
 }

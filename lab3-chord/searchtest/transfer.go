@@ -46,7 +46,7 @@ func (t *Transfer) Succeeds() {
 	want := t.content()
 	switch {
 	case !t.ok:
-		t.w.Failf(StraightFromOwner, "Get of node %d for %q returned false, although node %d has the file",
+		t.w.Failf(StraightFromOwner, "node %d's Get for %q returned false, although node %d has the file",
 			t.to, t.hit.File.Name, t.hit.Owner)
 	case !bytes.Equal(t.data, want):
 		t.w.Fail(t.wrongContent(want))
@@ -60,13 +60,13 @@ func (t *Transfer) Fails() {
 	t.wait()
 	if t.ok && t.w.item(t.hit) < 0 {
 		t.w.Fail(Rules.Broken(StraightFromOwner,
-			"Get of node %d for %q returned true, although node %d does not have the file",
+			"node %d's Get for %q returned true, although node %d does not have the file",
 			t.to, t.hit.File.Name, t.hit.Owner).
 			Because("Get must return false unless it has received the whole file."))
 	}
 	if t.ok && !bytes.Equal(t.data, t.content()) {
-		t.w.Fail(Rules.Broken(StraightFromOwner, "Get of node %d for %q returned %d bytes and true, "+
-			"although node %d crashed before it had sent the whole file",
+		t.w.Fail(Rules.Broken(StraightFromOwner, "node %d's Get for %q returned %d bytes and true, although node %d "+
+			"crashed before sending the whole file",
 			t.to, t.hit.File.Name, len(t.data), t.hit.Owner).
 			Because("Get must return false unless it has received the whole file."))
 	}
@@ -77,9 +77,9 @@ func (t *Transfer) Fails() {
 func (w *SearchWorld) straight() {
 	for _, c := range w.Past.Sent("Library.Fetch") {
 		if !w.fetches[[2]labrpc.NodeID{labrpc.NodeID(c.From), labrpc.NodeID(c.To)}] {
-			w.Fail(Rules.Broken(StraightFromOwner, "node %d sent %v, which is not the owner in the hit",
+			w.Fail(Rules.Broken(StraightFromOwner, "node %d sent %v, but that node isn't the owner listed in the hit",
 				c.From, peertest.Sent(c)).
-				Because("An index that also carried the files would be too slow."))
+				Because("The index would be too slow if the files passed through it as well."))
 		}
 	}
 }

@@ -118,7 +118,7 @@ func (w *SearchWorld) ExpectOncePerPeriod(name string, period time.Duration) {
 		link := [2]int{c.From, c.To}
 		sent[link]++
 		if sent[link] > periods*3/2 {
-			w.Failf(OncePerPeriod, "node %d sent %v more than %d times within %d periods; a period is %s",
+			w.Failf(OncePerPeriod, "node %d sent %v more than %d times in %d periods (Period is %s)",
 				c.From, peertest.Sent(c), periods*3/2, periods, peertest.Seconds(period))
 		}
 	}
@@ -126,9 +126,9 @@ func (w *SearchWorld) ExpectOncePerPeriod(name string, period time.Duration) {
 	for _, link := range slices.SortedFunc(maps.Keys(sent), inOrder) {
 		if times := sent[link]; times < periods*4/5 {
 			w.Fail(Rules.Broken(OncePerPeriod,
-				"node %d sent %s to node %d only %d times within %d periods; a period is %s",
+				"node %d sent %s to node %d only %d times in %d periods (Period is %s)",
 				link[0], name, link[1], times, periods, peertest.Seconds(period)).
-				Because("Other nodes conclude from these messages that it is up."))
+				Because("Other nodes rely on these messages to tell that it is up."))
 		}
 	}
 }

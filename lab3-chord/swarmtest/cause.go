@@ -37,8 +37,8 @@ func (j *SwarmChecker) repeats(seed labrpc.NodeID) string {
 	if 2*sent <= 3*len(different) {
 		return ""
 	}
-	return fmt.Sprintf("The first %d chunks that peer %d sent were only %d different ones. "+
-		"If its neighbours request different chunks, they can exchange them.",
+	return fmt.Sprintf("The first %d chunks that peer %d sent included only %d different ones. If its neighbours "+
+		"request different chunks, they can trade them with each other.",
 		sent, seed, len(different))
 }
 
@@ -47,9 +47,9 @@ func (j *SwarmChecker) repeats(seed labrpc.NodeID) string {
 func (j *SwarmChecker) obstacle(p int) peertest.Reason {
 	j.mu.Lock()
 	defer j.mu.Unlock()
-	why := peertest.Because("No other peer that is up has one of them.")
+	why := peertest.Because("No other live peer has any of them.")
 	if !slices.Contains(j.peers[p].has, false) {
-		why = peertest.Because("Peer %d has received all chunks. Some may be equal.", p)
+		why = peertest.Because("Peer %d has received every chunk. Note that some chunks may be identical.", p)
 	}
 	for other, q := range j.peers {
 		l := j.link(other, p)
@@ -64,17 +64,17 @@ func (j *SwarmChecker) obstacle(p int) peertest.Reason {
 		born := j.peers[p].born
 		switch {
 		case !l.unchoked && l.opened.Event != 0 && l.opened.Event < born.Event && l.shut.At <= l.opened.At:
-			return peertest.Because("Peer %d has chunk %d, and had unchoked peer %d at %v. "+
-				"Peer %d restarted at %v and has forgotten this, but peer %d has sent it no Unchoke since then.",
+			return peertest.Because("Peer %d has chunk %d and unchoked peer %d at %v. Peer %d restarted at %v and "+
+				"forgot this, but peer %d hasn't sent it another Unchoke.",
 				other, i, p, l.opened, p, born, other)
 		case !l.unchoked:
-			why = peertest.Because("Peer %d has chunk %d, but peer %d is now choked by all peers with chunks that it lacks.",
+			why = peertest.Because("Peer %d has chunk %d, but peer %d is now choked by every peer that has a chunk it needs.",
 				other, i, p)
 		case r == nil:
-			return peertest.Because("Peer %d unchoked peer %d at %v and has chunk %d, but peer %d does not request it.",
+			return peertest.Because("Peer %d unchoked peer %d at %v and has chunk %d, but peer %d isn't requesting it.",
 				other, p, l.opened, i, p)
 		default:
-			return peertest.Because("Peer %d requested chunk %d from peer %d at %v, and waits for the reply.",
+			return peertest.Because("Peer %d requested chunk %d from peer %d at %v and is waiting for the reply.",
 				p, r.chunk, other, r.Moment)
 		}
 	}
@@ -92,7 +92,7 @@ func (s *Swarm) wrongPeers(rule string, p labrpc.NodeID, torrent chordapi.InfoHa
 	}).Last()
 	switch {
 	case other == p:
-		why = peertest.Because("is the receiver of the reply")
+		why = peertest.Because("is the peer that asked")
 	case last != nil:
 		why = peertest.Because("last announced itself at %v, and Forget is %s",
 			peertest.MomentOf(last.Event), peertest.Seconds(s.Options.Forget))
@@ -103,7 +103,7 @@ func (s *Swarm) wrongPeers(rule string, p labrpc.NodeID, torrent chordapi.InfoHa
 
 // unannounced explains that peer of has not announced a chunk to the scripted peer p.
 func (s *Swarm) unannounced(p, of labrpc.NodeID, chunk int) *trace.RuleError {
-	why := peertest.Because("has sent it no Have")
+	why := peertest.Because("hasn't sent it a Have")
 	if last := s.Past.Sent("Torrent.Have").From(int(of)).To(int(p)).Last(); last != nil {
 		why = peertest.Because("sent it the last Have at %v", peertest.MomentOf(last.Event))
 	}
@@ -116,15 +116,15 @@ func (s *Swarm) unannounced(p, of labrpc.NodeID, chunk int) *trace.RuleError {
 // longer interested.
 func (s *Swarm) stillChoked(seed labrpc.NodeID, first *trace.Call, satisfied labrpc.NodeID) *trace.RuleError {
 	choked := labrpc.NodeID(first.To)
-	why := peertest.Because("has sent no Unchoke since then")
+	why := peertest.Because("hasn't sent an Unchoke since then")
 	unchokes := s.Past.Requests.Calls(first.ID).Of("Torrent.Unchoke").From(int(seed))
 	if last := unchokes.To(first.To).Last(); last != nil {
 		why = peertest.Because("sent an Unchoke at %v, which overtook the Choke; "+
 			"it must wait until the Choke has been acknowledged",
 			peertest.MomentOf(last.Event))
 	}
-	return Rules.Broken(SeedsTakeTurns, "peer %d sent a Choke to peer %d at %v. "+
-		"A moment later peer %d was no longer interested, so that peer %d must get a slot; peer %d %v",
+	return Rules.Broken(SeedsTakeTurns, "peer %d sent a Choke to peer %d at %v. A moment later peer %d was no longer "+
+		"interested, so peer %d should have got a slot; peer %d %v",
 		seed, choked, peertest.MomentOf(first.Event), satisfied, choked, seed, why).
 		Because("The last Choke or Unchoke that reaches a neighbour must be the last one that was sent to it.")
 }
@@ -135,10 +135,10 @@ func (s *Swarm) failOptimistic(p labrpc.NodeID, players []labrpc.NodeID, single 
 	format string, args ...any) {
 	if several := s.Now() - single; several > 2*time.Second {
 		s.Fail(Rules.Broken(TitForTat,
-			"peer %d has had several neighbours unchoked for %s, now peers %v, although none of them uploads",
+			"peer %d has kept several neighbours unchoked for %s (currently peers %v), although none of them is uploading",
 			p, peertest.Seconds(several), s.unchoked(p, players)).
-			Because("A neighbour that has sent no chunk gets none of these slots, even if they are free. " +
-				"It can get only the optimistic slot."))
+			Because("A neighbour that hasn't sent any chunks doesn't get a normal slot, even if one is free. It can " +
+				"get only the optimistic slot."))
 	}
 	s.Failf(OptimisticUnchoke, format, args...)
 }
@@ -148,7 +148,7 @@ func (t *PlayedPeer) notUnchoked(rule string, by labrpc.NodeID, limit time.Durat
 	open := t.s.unchoked(by, t.s.crowd.Played)
 	others := cmp.Or(strings.Trim(fmt.Sprint(open), "[]"), "no other neighbour")
 	b := Rules.Broken(rule,
-		"peer %d, which is interested, has waited %s for an Unchoke of peer %d, which has %d slots and has unchoked %s",
+		"peer %d, which is interested, has waited %s for an Unchoke from peer %d, which has %d slots and has unchoked %s",
 		t.Node, peertest.Seconds(limit), by, t.s.Options.Slots+1, others)
 	for _, p := range open {
 		if crash := t.s.Past.Crash(p); crash.Event != 0 && !t.s.Net().Up(p) {
@@ -165,7 +165,7 @@ func (s *Swarm) incomplete(rule string, limit time.Duration, peers, lacks []labr
 	if rule == GoneIsGone && last.Event != 0 && last.At >= s.Now()-s.Options.Choke {
 		rule = SwarmFinishes // the peer has continued after the crash, but it is too slow
 	}
-	b := Rules.Broken(rule, "after %s %s; %s could have the whole file by now",
+	b := Rules.Broken(rule, "after %s, %s; %s could have the whole file by now",
 		peertest.Seconds(limit), s.lacking(lacks), peersNamed(peers))
 	s.obstacle(lacks[0]).Explain(b)
 	if seeds := s.crowd.Seeds; len(seeds) == 1 {
@@ -183,7 +183,7 @@ func (m *Meeting) wrongPeers(rule string, p labrpc.NodeID, peers, want []labrpc.
 	if last := m.Past.Sent("Trackerless.Track").From(int(other)).Last(); last != nil {
 		why = peertest.Because("it last sent %v", peertest.Sent(last))
 	}
-	return Rules.Broken(rule, "Announce of node %d returned the peers %v, not %v; the difference is node %d: %v",
+	return Rules.Broken(rule, "Announce on node %d returned the peers %v, not %v; the difference is node %d: %v",
 		p, peers, want, other, why)
 }
 
@@ -193,10 +193,10 @@ func (s *Swarm) obstacle(p labrpc.NodeID) peertest.Reason {
 	if len(met.From(int(p))) > 0 || len(met.To(int(p))) > 0 {
 		return s.checker.obstacle(int(p))
 	}
-	why := peertest.Because("Peer %d has no neighbour, because it has neither sent nor received a Handshake.", p)
+	why := peertest.Because("Peer %d has no neighbours because it has neither sent nor received a Handshake.", p)
 	ofOthers := s.Past.Sent("Tracker.Announce").Where(func(c *trace.Call) bool { return c.From != int(p) })
 	if last := ofOthers.Last(); last != nil {
-		why = peertest.Because("%v The last announcement of another peer was that of peer %d at %v.",
+		why = peertest.Because("%v The last announcement by another peer came from peer %d at %v.",
 			why, last.From, peertest.MomentOf(last.Event))
 	}
 	return why
@@ -204,13 +204,13 @@ func (s *Swarm) obstacle(p labrpc.NodeID) peertest.Reason {
 
 // lacking describes what these peers lack.
 func (s *Swarm) lacking(peers []labrpc.NodeID) string {
-	text := fmt.Sprintf("peer %d lacks %d of %d chunks", peers[0], s.Missing(peers[0]), s.crowd.Chunks)
+	text := fmt.Sprintf("peer %d is missing %d of %d chunks", peers[0], s.Missing(peers[0]), s.crowd.Chunks)
 	switch len(peers) {
 	case 1:
 	case 2:
-		text += fmt.Sprintf(", and peer %d lacks some", peers[1])
+		text += fmt.Sprintf(", and peer %d is missing some too", peers[1])
 	default:
-		text += fmt.Sprintf(", and peers %v lack some", peers[1:])
+		text += fmt.Sprintf(", and peers %v are missing some too", peers[1:])
 	}
 	return text
 }

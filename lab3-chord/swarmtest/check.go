@@ -241,7 +241,7 @@ func (j *SwarmChecker) possession(e *trace.Event, i int, does string) *trace.Rul
 		return nil
 	case p.fooled[i]:
 		return Rules.BrokenAt(ChunksAreChecked, e,
-			"peer %d %s chunk %d, of which it has received only a corrupted copy",
+			"peer %d %s chunk %d, but it has only received a corrupted copy",
 			e.Node, does, i)
 	}
 	return Rules.BrokenAt(SenderHasIt, e, "peer %d %s chunk %d, which it does not have", e.Node, does, i)
@@ -287,7 +287,7 @@ func (j *SwarmChecker) asks(e *trace.Event) *trace.RuleError {
 	}
 	if first != nil {
 		return Rules.BrokenAt(OneAtATime, e,
-			"peer %d requested chunk %d from peer %d, but its request for chunk %d, sent at %v, was still under way",
+			"peer %d requested chunk %d from peer %d, but its request for chunk %d, sent at %v, was still pending",
 			e.From, args.Chunk, e.To, first.chunk, first.Moment)
 	}
 	if b := j.asksAgain(e, args.Chunk); b != nil {
@@ -297,7 +297,7 @@ func (j *SwarmChecker) asks(e *trace.Event) *trace.RuleError {
 	justChoked := l.closed.Event != 0 && e.At <= l.closed.At+grace
 	if !l.unchoked && !justChoked {
 		return Rules.BrokenAt(ChokedGetNothing, e, "peer %d requested chunk %d from peer %d, %v",
-			e.From, args.Chunk, e.To, choked(l.closed, "from which it has no Unchoke", "which choked it"))
+			e.From, args.Chunk, e.To, choked(l.closed, "which hasn't unchoked it", "which choked it"))
 	}
 	return nil
 }
@@ -341,8 +341,8 @@ func (j *SwarmChecker) asksAgain(e *trace.Event, chunk int) *trace.RuleError {
 		return nil
 	}
 	return Rules.BrokenAt(RarestFirst, e,
-		"peer %d requested chunk %d from peer %d, but it had requested this chunk from peer %d at %v and was still "+
-			"waiting for it; chunk %d, for example, was missing too and had not been requested",
+		"peer %d requested chunk %d from peer %d, but it had already requested that chunk from peer %d at %v and was "+
+			"still waiting for it; it could have asked for another missing chunk, such as chunk %d",
 		e.From, chunk, e.To, first.to, first.Moment, others[0])
 }
 
@@ -376,7 +376,7 @@ func (j *SwarmChecker) sendsChunk(e *trace.Event, r *upload, data []byte) *trace
 		return b
 	}
 	if !r.right {
-		return Rules.BrokenAt(ChunksAreChecked, e, "peer %d sent %q as chunk %d, which has another SHA-1 sum",
+		return Rules.BrokenAt(ChunksAreChecked, e, "peer %d sent %q as chunk %d, but the SHA-1 sum doesn't match",
 			e.Node, data, r.chunk)
 	}
 	p := j.peers[e.Node]
@@ -391,7 +391,7 @@ func (j *SwarmChecker) sendsChunk(e *trace.Event, r *upload, data []byte) *trace
 	p.uploaded = e.At
 	if took < j.o.Uplink-j.o.Uplink/1000 {
 		return Rules.BrokenAt(UplinkIsALine, e,
-			"peer %d sent chunk %d to peer %d after %s; its uplink takes %s for a chunk",
+			"peer %d sent chunk %d to peer %d after %s; its uplink takes %s per chunk",
 			e.Node, r.chunk, r.from, peertest.Seconds(took), peertest.Seconds(j.o.Uplink))
 	}
 	return nil
@@ -461,8 +461,8 @@ func (j *SwarmChecker) slots(e *trace.Event) *trace.RuleError {
 		return nil
 	}
 	return Rules.BrokenAt(UnchokeSlots, e,
-		"peer %d unchoked peer %d at %v, which was one too many, and has choked no other neighbour since; "+
-			"it has %d slots, and these are unchoked: %v",
+		"peer %d unchoked peer %d at %v, which was one too many, and hasn't choked anyone since; it has %d slots, "+
+			"and these peers are unchoked: %v",
 		e.Node, p.over.To, peertest.MomentOf(p.over), j.o.Slots+1, slices.Sorted(maps.Keys(p.open)))
 }
 

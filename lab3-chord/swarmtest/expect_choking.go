@@ -21,8 +21,8 @@ func (s *Swarm) ExpectUnchoked(rule string, p labrpc.NodeID, d time.Duration, pl
 	s.Sleep(d)
 	for _, other := range players {
 		if open := s.Play(other).unchokedFor(p) - before[other]; open < d-s.Options.Choke-grace {
-			s.Failf(rule, "peer %d had peer %d unchoked for only %s of %s, "+
-				"although this is one of the %d interested neighbours from which it downloads most",
+			s.Failf(rule, "peer %d had peer %d unchoked for only %s out of %s, although that peer is one of its %d "+
+				"fastest interested neighbours",
 				p, other, peertest.Seconds(open), peertest.Seconds(d), s.Options.Slots)
 		}
 	}
@@ -40,7 +40,7 @@ func (s *Swarm) ExpectKeepsSlots(rule string, p labrpc.NodeID, players []labrpc.
 	d := s.Now() - begin
 	for _, other := range players {
 		if choked := d - (s.Play(other).unchokedFor(p) - before[other]); choked > 2*time.Second {
-			s.Failf(rule, "peer %d had peer %d choked for %s of %s, although no other neighbour could take its slot",
+			s.Failf(rule, "peer %d had peer %d choked for %s out of %s, although no other neighbour could take its slot",
 				p, other, peertest.Seconds(choked), peertest.Seconds(d))
 		}
 	}
@@ -54,7 +54,7 @@ func (s *Swarm) ExpectChokesInOrder(seed labrpc.NodeID, players ...labrpc.NodeID
 	s.Net().SetLinks(labrpc.Link{Delay: labrpc.Fixed(time.Second)})
 	before := s.Past.Requests.Latest()
 	choke := func() *trace.Call { return s.Past.Requests.Calls(before).Of("Torrent.Choke").From(int(seed)).First() }
-	what := fmt.Sprintf("a Choke of peer %d, a seed with %d interested neighbours,", seed, len(players))
+	what := fmt.Sprintf("a Choke from peer %d, a seed with %d interested neighbours,", seed, len(players))
 	s.WaitFor(SeedsTakeTurns, what, 2*s.Options.Choke, func() bool { return choke() != nil })
 	s.Net().SetLinks(s.crowd.Link)
 	first := choke()
@@ -93,8 +93,8 @@ func (s *Swarm) ExpectSlotsInUse(rule string, p labrpc.NodeID, d time.Duration, 
 	want := time.Duration(s.Options.Slots+1) * d
 	// While a slot changes, its Unchoke may arrive later than the Choke.
 	if free := want - (total() - before); free > s.Options.Choke*3/4 {
-		s.Failf(rule, "peer %d left a slot free for %s of %s, "+
-			"although %d neighbours are interested and it has %d slots; a neighbour cannot have two slots",
+		s.Failf(rule, "peer %d left a slot free for %s out of %s, although %d neighbours are interested and it has "+
+			"%d slots; a neighbour cannot have two slots",
 			p, peertest.Seconds(free), peertest.Seconds(d), len(players), s.Options.Slots+1)
 	}
 }
@@ -121,7 +121,7 @@ func (s *Swarm) ExpectLuck(p labrpc.NodeID, rotations int, players ...labrpc.Nod
 				none = s.Now()
 			}
 			if s.Now() > none+s.Options.Choke {
-				fail("peer %d has had no neighbour unchoked for %s, although %d are interested",
+				fail("peer %d has kept all its neighbours choked for %s, although %d are interested",
 					p, peertest.Seconds(s.Now()-none), len(players))
 			}
 		case now[0] != last:
@@ -135,8 +135,8 @@ func (s *Swarm) ExpectLuck(p labrpc.NodeID, rotations int, players ...labrpc.Nod
 			none = 0
 			lucky[last] = true
 		case s.Now() > since+most:
-			fail("peer %d has had peer %d, which uploads nothing, unchoked for %s; "+
-				"the optimistic slot must change every %s",
+			fail("peer %d has had peer %d unchoked for %s, although that peer uploads nothing; the optimistic slot "+
+				"must rotate every %s",
 				p, last, peertest.Seconds(s.Now()-since), peertest.Seconds(s.Options.Optimistic))
 		}
 	}
@@ -170,9 +170,8 @@ func (s *Swarm) ExpectTurns(seed labrpc.NodeID, rounds int, players ...labrpc.No
 				waited[p] = 0
 			}
 			if waited[p] > most {
-				s.Failf(SeedsTakeTurns, "peer %d, a seed, has had peer %d choked for %d decisions, "+
-					"and has unchoked others again in the meantime; "+
-					"the slots must go to those that have waited longest",
+				s.Failf(SeedsTakeTurns, "peer %d, a seed, has had peer %d choked for %d rounds while giving others a "+
+					"second turn; the slots must go to the peers that have waited longest",
 					seed, p, waited[p])
 			}
 		}
@@ -180,7 +179,7 @@ func (s *Swarm) ExpectTurns(seed labrpc.NodeID, rounds int, players ...labrpc.No
 	}
 	for _, p := range players {
 		if !served[p] {
-			s.Failf(SeedsTakeTurns, "peer %d, a seed, had peer %d choked after each of %d decisions", seed, p, rounds)
+			s.Failf(SeedsTakeTurns, "peer %d, a seed, had peer %d choked in all %d rounds", seed, p, rounds)
 		}
 	}
 }
@@ -199,13 +198,13 @@ func (s *Swarm) ExpectShare(least, most float64, riders ...labrpc.NodeID) {
 		}
 	}
 	if got == 0 {
-		s.Failf(SwarmFinishes, "no peer that uploads has received a chunk within %s", peertest.Seconds(s.Now()))
+		s.Failf(SwarmFinishes, "none of the uploading peers received a chunk within %s", peertest.Seconds(s.Now()))
 	}
 	rider := float64(gained) / float64(len(riders))
 	other := float64(got) / float64(others)
 	if share := rider / other; share < least || share > most {
-		s.Failf(FreeRiderShare, "peers %v, which upload nothing, received %.1f chunks each, and the others %.1f: "+
-			"this is %.0f %%, not %.0f to %.0f %%",
+		s.Failf(FreeRiderShare, "peers %v, which upload nothing, received %.1f chunks each, while the others "+
+			"received %.1f; that is %.0f%%, but it should be %.0f to %.0f%%",
 			riders, rider, other, 100*share, 100*least, 100*most)
 	}
 }

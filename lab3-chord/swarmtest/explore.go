@@ -107,7 +107,7 @@ func (m *Meeting) explore(s *explore.Scheduler) {
 			for _, other := range before {
 				if !slices.Contains(peers, other) {
 					m.Failf(PeersAreFound,
-						"Announce of node %d returned the peers %v, without node %d, which has announced itself before",
+						"Announce on node %d returned the peers %v, leaving out node %d, which had already announced itself",
 						p, peers, other)
 				}
 			}

@@ -260,11 +260,11 @@ func (s *Swarm) WaitForFile(rule string, limit time.Duration, peers ...labrpc.No
 func (s *Swarm) expectChunks(p labrpc.NodeID) {
 	for i, want := range s.file {
 		if data := s.peers[p].Chunk(i); data != nil && !bytes.Equal(data, want) {
-			s.Failf(ChunksAreChecked, "Chunk(%d) of peer %d returned %q, not %q", i, p, data, want)
+			s.Failf(ChunksAreChecked, "Chunk(%d) on peer %d returned %q, not %q", i, p, data, want)
 		}
 	}
 	if says, lacks := s.peers[p].Missing(), s.nils(p); says != lacks {
-		s.Failf(SenderHasIt, "Missing of peer %d returned %d, but Chunk returned nil for %d chunks", p, says, lacks)
+		s.Failf(SenderHasIt, "Missing on peer %d returned %d, but Chunk returned nil for %d chunks", p, says, lacks)
 	}
 }
 

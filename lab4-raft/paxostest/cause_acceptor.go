@@ -10,7 +10,7 @@ import (
 // The functions in this file describe the violations that check_acceptor.go has found.
 
 func promiseBroken(e *trace.Event, r reply) *trace.RuleError {
-	b := Rules.BrokenAt(PromiseKept, e, "acceptor %d %s number %d, but it had promised or accepted number %d before",
+	b := Rules.BrokenAt(PromiseKept, e, "acceptor %d %s number %d, but it had already promised or accepted number %d",
 		e.Node, r.verb(), r.number, r.before.promised)
 	b.Cite(r.before.event)
 	return b
@@ -80,7 +80,7 @@ func acceptedText(n paxosapi.Number, value string) string {
 // in these events.
 func (j *checker) secondValueChosen(p proposal, nodes []int, events []int64) *trace.RuleError {
 	b := Rules.Broken(OneValueChosen,
-		"acceptors %[3]v have chosen %[1]q with number %[2]d, but %[4]q was chosen before with number %[5]d",
+		"acceptors %[3]v chose %[1]q with number %[2]d, but %[4]q had already been chosen with number %[5]d",
 		p.value, p.number, nodes, j.first.value, j.first.number)
 	b.Nodes = nodes
 	b.Evidence = slices.Concat(j.firstEvents, events)

@@ -14,13 +14,13 @@ func numberNotUnique(e *trace.Event, t *call, u *use) *trace.RuleError {
 	var b *trace.RuleError
 	switch {
 	case t.number <= 0:
-		b = Rules.BrokenAt(UniqueNumbers, e, "proposer %d uses number %d, but numbers start at 1", e.Node, t.number)
+		b = Rules.BrokenAt(UniqueNumbers, e, "proposer %d used number %d, but numbers start at 1", e.Node, t.number)
 	case u.proposer != e.Node:
-		b = Rules.BrokenAt(UniqueNumbers, e, "proposer %d uses number %d, which proposer %d has used before",
+		b = Rules.BrokenAt(UniqueNumbers, e, "proposer %d used number %d, which proposer %d had already used",
 			e.Node, t.number, u.proposer)
 		b.Nodes = append(b.Nodes, u.proposer)
 	default:
-		b = Rules.BrokenAt(UniqueNumbers, e, "proposer %d uses number %d, which it had already used before it crashed",
+		b = Rules.BrokenAt(UniqueNumbers, e, "proposer %d used number %d, which it had already used before it crashed",
 			e.Node, t.number)
 	}
 	b.Cite(u.event)
@@ -29,7 +29,7 @@ func numberNotUnique(e *trace.Event, t *call, u *use) *trace.RuleError {
 
 func secondValue(e *trace.Event, t *call, u *use) *trace.RuleError {
 	b := Rules.BrokenAt(UniqueNumbers, e,
-		"proposer %d sent Accept with the value %q and number %d, but it had sent the value %q with the same number",
+		"proposer %d sent Accept with the value %q and number %d, but it had already sent the value %q with the same number",
 		e.Node, t.value, t.number, *u.value)
 	b.Cite(u.events...)
 	return b
@@ -37,7 +37,7 @@ func secondValue(e *trace.Event, t *call, u *use) *trace.RuleError {
 
 func (j *checker) tooFewPromises(e *trace.Event, t *call, u *use) *trace.RuleError {
 	b := Rules.BrokenAt(MajorityOfDistinct, e,
-		"proposer %d sent Accept with number %d after it had received promises from only %d of %d acceptors",
+		"proposer %d sent Accept with number %d after receiving promises from only %d of %d acceptors",
 		e.Node, t.number, len(u.promises), len(j.Acceptors))
 	b.Cite(u.events...)
 	return b
@@ -73,7 +73,7 @@ func (s *sent) describe(p labrpc.NodeID, b *trace.RuleError) *trace.RuleError {
 	sent := s.Calls(0).From(int(p))
 	last := sent.Last()
 	if last == nil {
-		b.Show(nil, "it has sent no request")
+		b.Show(nil, "it hasn't sent any requests")
 		return b
 	}
 	b.Show(last.Event, "last request, to node %d: %s %s, %v", last.To, last.Method, last.Payload.Text(200), last)
@@ -89,10 +89,10 @@ func (s *sent) describe(p labrpc.NodeID, b *trace.RuleError) *trace.RuleError {
 // and no rule is violated.
 func (s *Synod) failUndecided(p labrpc.NodeID) {
 	if why := s.hopeless(p); why != "" {
-		s.Errorf("The test waits for the Propose of proposer %d, but %s", p, why)
+		s.Errorf("The test is waiting for Propose on proposer %d, but %s", p, why)
 		s.FailNow()
 	}
-	b := Rules.Broken(Termination, "Propose of proposer %d has not returned after %v", p, patience)
+	b := Rules.Broken(Termination, "Propose on proposer %d has not returned after %v", p, patience)
 	s.Fail(s.sent.describe(p, b))
 }
 

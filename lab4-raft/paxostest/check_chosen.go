@@ -53,10 +53,10 @@ func (j *checker) checkResult(e *trace.Event) *trace.RuleError {
 	switch {
 	case j.first == nil:
 		return Rules.BrokenAt(ReturnedIsChosen, e,
-			"Propose of proposer %d returned %q, but no proposal has been accepted by a majority", e.Node, e.Value)
+			"Propose on proposer %d returned %q, but no proposal has been accepted by a majority", e.Node, e.Value)
 	case j.first.value != e.Value:
 		return Rules.BrokenAt(ReturnedIsChosen, e,
-			"Propose of proposer %d returned %q, but %q was chosen with number %d",
+			"Propose on proposer %d returned %q, but %q was chosen with number %d",
 			e.Node, e.Value, j.first.value, j.first.number)
 	}
 	return nil

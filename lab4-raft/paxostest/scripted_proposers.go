@@ -30,7 +30,7 @@ func (s *Synod) Outbid(p, by labrpc.NodeID, proposals int) {
 		}
 		if s.Now() > begun[len(begun)-1]+patience {
 			s.Failf(Termination,
-				"proposer %d has made only %d proposals, which were all refused, and no other one within %v",
+				"proposer %d made only %d proposals, all of which were refused, and then didn't try again for %v",
 				p, len(begun), patience)
 		}
 		if now := s.Sent(p, acceptMethod); now > accepts {
@@ -79,7 +79,7 @@ func (s *Synod) Accept(p, acceptor labrpc.NodeID, n paxosapi.Number, value strin
 func (s *Synod) ask(p, acceptor labrpc.NodeID, method string, args, reply any) {
 	if !s.Net().Ends(p)[acceptor].Call(method, args, reply) {
 		s.Fail(Rules.Broken(Termination, "acceptor %d is up but did not reply to %s", acceptor, method).
-			Because("For this, an acceptor must reply to every request."))
+			Because("To make progress possible, an acceptor must reply to every request."))
 	}
 }
 

@@ -9,7 +9,7 @@ import (
 
 func restoredOlderSnapshot(e *trace.Event, v *service, index raftapi.Index) *trace.RuleError {
 	b := Rules.BrokenAt(SnapshotNeverGoesBack, e,
-		"the service of server %d received a snapshot up to index %d after the command at index %d",
+		"server %d's service received a snapshot up to index %d after the command at index %d",
 		e.Node, index, v.last)
 	return with(b, e.Node, v.event)
 }
@@ -31,7 +31,7 @@ func (s *view) appliedOutOfOrder(e *trace.Event, v *service, index raftapi.Index
 func appliedSkippedIndex(e *trace.Event, index raftapi.Index, command any, other execution) *trace.RuleError {
 	b := Rules.BrokenAt(StateMachineSafety, e, "server %d applied %s at index %d, but server %d skipped this index",
 		e.Node, commandText(command), index, other.node).
-		Because("A server must apply every committed command, and leave none out.")
+		Because("A server must apply every committed command without skipping any.")
 	return with(b, other.node, other.event)
 }
 
@@ -39,7 +39,7 @@ func skippedAppliedIndex(e *trace.Event, index raftapi.Index, other execution) *
 	b := Rules.BrokenAt(StateMachineSafety, e,
 		"server %d applied index %d and skipped index %d, where server %d applied %s",
 		e.Node, e.N, index, other.node, commandText(other.command)).
-		Because("A server must apply every committed command, and leave none out.")
+		Because("A server must apply every committed command without skipping any.")
 	return with(b, other.node, other.event)
 }
 

@@ -16,7 +16,7 @@ func skippedCommand(p labrpc.NodeID, command any) *trace.RuleError {
 		"the server that accepted command %s has executed it, but server %d has not, "+
 			"although it has executed later commands",
 		bareText(command), p).
-		Because("A server must apply every committed command, and leave none out.")
+		Because("A server must apply every committed command without skipping any.")
 }
 
 // A slowCommand describes a command that took longer than its share of a limit.
@@ -37,13 +37,13 @@ func (c *Cluster) describeSlow(index raftapi.Index, proposed, took time.Duration
 func activeAfterKill(e *trace.Event) *trace.RuleError {
 	var b *trace.RuleError
 	if e.Kind == trace.Send {
-		b = Rules.BrokenAt(KilledIsSilent, e, "server %d has sent %s to server %d, although it was killed",
+		b = Rules.BrokenAt(KilledIsSilent, e, "server %d sent %s to server %d, although it was killed",
 			e.Node, e.Method, e.To)
 	} else {
 		b = Rules.BrokenAt(KilledIsSilent, e,
-			"server %d has sent its service the command at index %d, although it was killed", e.Node, e.N)
+			"server %d sent its service the command at index %d, although it was killed", e.Node, e.N)
 	}
-	return b.Because("Every goroutine must check whether the server was killed, and Kill must wake those that wait.")
+	return b.Because("Every goroutine must check whether the server was killed, and Kill must wake any that are blocked.")
 }
 
 func executedText(command any, ok bool) string {

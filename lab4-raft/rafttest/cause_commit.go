@@ -15,13 +15,13 @@ import (
 
 func committedUnsavedAlone(e *trace.Event, m *serverView, index raftapi.Index, did string) *trace.RuleError {
 	return Rules.BrokenAt(PersistBeforePromise, e,
-		"server %d, the only server of its configuration, %s index %d before it saved this entry", m.id, did, index).
-		Because("An entry must also be on the disk of the leader before the leader counts itself for it.")
+		"server %d, the only server in its configuration, %s index %d before saving that entry", m.id, did, index).
+		Because("The leader must have an entry on its own disk before counting itself towards the majority.")
 }
 
 func committedBeyondLeader(e *trace.Event, m *serverView, index, limit raftapi.Index, did string) *trace.RuleError {
 	b := Rules.BrokenAt(CommitWithinReach, e,
-		"server %d %s index %d, but the messages of its leaders confirm only the entries up to index %d",
+		"server %d %s index %d, but its leaders have only confirmed the entries up to index %d",
 		m.id, did, index, limit)
 	return m.withRequest(b, anyRequest)
 }
@@ -30,7 +30,7 @@ func committedBeforeOwnDisk(e *trace.Event, m *serverView, index raftapi.Index, 
 	b := Rules.BrokenAt(PersistBeforePromise, e,
 		"server %d, the leader of term %d, %s index %d before this entry was on its own disk",
 		m.id, m.leads.term, did, index).
-		Because("An entry must also be on the disk of the leader before the leader counts itself for it.")
+		Because("The leader must have an entry on its own disk before counting itself towards the majority.")
 	b.Show(nil,
 		"Save does not wait for the disk, but messages sent afterwards do: "+
 			"if a leader saves an entry before it sends it, the entry is on its own disk when a follower replies")
@@ -49,8 +49,7 @@ func (s *view) committedWithoutMajority(
 	}
 	b := Rules.BrokenAt(CommitRule, e, "server %d, the leader of term %d, %s index %d, but %s",
 		m.id, term, did, index, m.leads.storedBy(config, own, index)).
-		Because("A follower counts only for the entries of a request of this term to which it has replied with " +
-			"Success. Half of the servers are not a majority.")
+		Because("Count a follower only for entries that it accepted in a request from this term. Exactly half is not a majority.")
 	needed := index // a follower counts if it has confirmed this index
 	if m.leads.reached(config, own) >= index {
 		needed = cmp.Or(m.leads.own, endless)
@@ -59,11 +58,11 @@ func (s *view) committedWithoutMajority(
 			old = fmt.Sprintf("term %d", t)
 		}
 		b = Rules.BrokenAt(CommitRule, e,
-			"server %d, the leader of term %d, %s index %d, whose entry is of %s, "+
-				"but no entry of term %d is on a majority yet",
+			"server %d, the leader of term %d, %s index %d, whose entry is from %s, but no entry from term %d is on "+
+				"a majority yet",
 			m.id, term, did, index, old, term).
-			Because("An entry of an earlier term can still be overwritten although a majority has stored it.")
-		b.Show(nil, "a majority has stored index %d, but this commits only an entry of the leader's own term", index)
+			Because("An entry from an earlier term can be overwritten even after a majority has stored it.")
+		b.Show(nil, "a majority has stored index %d, but that is only enough to commit an entry from the leader's own term", index)
 	}
 	m.leads.showUncounted(b, index, needed)
 	return with(b, m.id, 0)
@@ -85,19 +84,19 @@ func (l *leadership) showUncounted(b *trace.RuleError, index, needed raftapi.Ind
 			continue
 		}
 		if a := heard.stale; a != nil {
-			all = append(all, uncounted{a, fmt.Sprintf("its request is of term %d", a.to.term)})
+			all = append(all, uncounted{a, fmt.Sprintf("it answers a request from term %d", a.to.term)})
 		}
 		if a := heard.refused; a != nil && (heard.accepted == nil || a.to.last() >= index) {
-			all = append(all, uncounted{a, "it is a refusal"})
+			all = append(all, uncounted{a, "it is a rejection"})
 		}
 		if a := heard.accepted; a != nil && a.to.last() < index {
 			all = append(all, uncounted{a, fmt.Sprintf("it confirms only index %d", a.to.last())})
 		} else if a != nil {
-			all = append(all, uncounted{a, fmt.Sprintf("it confirms no entry of term %d", l.term)})
+			all = append(all, uncounted{a, fmt.Sprintf("it doesn't confirm any entry from term %d", l.term)})
 		}
 	}
 	if all == nil && l.newer == nil {
-		b.Show(nil, "since it became the leader, it has received no reply from a server that has not confirmed this entry")
+		b.Show(nil, "since becoming the leader, it hasn't received a reply from any server that has yet to confirm this entry")
 	}
 	slices.SortFunc(all, func(x, y uncounted) int { return cmp.Compare(x.event, y.event) })
 	for _, a := range all[max(0, len(all)-mostUncounted):] {
@@ -109,7 +108,7 @@ func (l *leadership) showUncounted(b *trace.RuleError, index, needed raftapi.Ind
 
 func commitDecreased(e *trace.Event, m *serverView, r *request, before sentCommit) *trace.RuleError {
 	b := Rules.BrokenAt(CommitNeverDecreases, e,
-		"server %d sent LeaderCommit %d to server %d, but it had sent %d at %s",
+		"server %d sent LeaderCommit %d to server %d, but it had already sent %d at %s",
 		m.id, r.commit, r.to, before.index, trace.Seconds(before.at))
 	return with(b, m.id, before.event)
 }

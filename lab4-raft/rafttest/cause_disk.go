@@ -9,27 +9,27 @@ import (
 
 func acceptedBeyondLog(e *trace.Event, m *serverView, r *request, last raftapi.Index) *trace.RuleError {
 	return Rules.BrokenAt(LogMatching, e,
-		"server %d accepted the AppendEntries of server %d of term %d with PrevLogIndex %d and PrevLogTerm %d, "+
-			"but its log ends at index %d",
+		"server %d accepted an AppendEntries from server %d in term %d with PrevLogIndex %d and PrevLogTerm %d, but "+
+			"its log ends at index %d",
 		m.id, r.from, r.term, r.index, r.indexOf, last)
 }
 
 func acceptedMismatch(e *trace.Event, m *serverView, r *request, t raftapi.Term) *trace.RuleError {
 	return Rules.BrokenAt(LogMatching, e,
-		"server %d accepted the AppendEntries of server %d of term %d with PrevLogIndex %d and PrevLogTerm %d, "+
-			"but its own entry at index %d is of term %d",
+		"server %d accepted an AppendEntries from server %d in term %d with PrevLogIndex %d and PrevLogTerm %d, but "+
+			"its own entry at index %d is from term %d",
 		m.id, r.from, r.term, r.index, r.indexOf, r.index, t)
 }
 
 func acknowledgedUnsaved(e *trace.Event, m *serverView, r *request, n *entry) *trace.RuleError {
 	return Rules.BrokenAt(PersistBeforePromise, e,
-		"server %d acknowledged to server %d the entry with index %d and term %d before it was on disk",
+		"server %d told server %d that it had stored the entry with index %d and term %d before that entry was on disk",
 		m.id, r.from, n.index, n.term)
 }
 
 func keptConflict(e *trace.Event, m *serverView, r *request, n *entry, old entry) *trace.RuleError {
 	return Rules.BrokenAt(ConflictRemoved, e,
-		"server %d acknowledged to server %d the entry with index %d and term %d, "+
-			"but the entry at index %d on its disk is still from term %d. Was the log saved?",
+		"server %d told server %d that it had stored the entry with index %d and term %d, but the entry at index %d "+
+			"on its disk is still from term %d. Was the log saved?",
 		m.id, r.from, n.index, n.term, n.index, old.term)
 }

@@ -13,7 +13,7 @@ func unreadableSave(e *trace.Event, err error) *trace.RuleError {
 	if errors.As(err, &g) && g.index > 0 {
 		return Rules.BrokenAt(LogMatching, e, "server %d saved a log in which the entry after index %d has index %d",
 			e.Node, g.after, g.index).
-			Because("The entries of a log have consecutive indexes.")
+			Because("Log entries must have consecutive indexes.")
 	}
 	return Rules.BrokenAt(SavedIsReadable, e, "the state that server %d saved cannot be decoded: %v", e.Node, err)
 }
@@ -21,10 +21,9 @@ func unreadableSave(e *trace.Event, err error) *trace.RuleError {
 func unreadableRequest(e *trace.Event, r *request, err error) *trace.RuleError {
 	if g := (gap{}); errors.As(err, &g) {
 		return Rules.BrokenAt(MessageIsReadable, e,
-			"the %v from server %d to server %d has PrevLogIndex %d, "+
-				"but an entry with index %d where index %d should be",
+			"the %v from server %d to server %d has PrevLogIndex %d, but contains an entry with index %d where index %d should be",
 			r.kind, e.From, e.To, r.index, g.index, g.after+1).
-			Because("The entries of an AppendEntries must follow PrevLogIndex without a gap.")
+			Because("The entries in an AppendEntries must follow PrevLogIndex without a gap.")
 	}
 	return Rules.BrokenAt(MessageIsReadable, e, "the %v from server %d to server %d cannot be decoded: %v",
 		r.kind, e.From, e.To, err)

@@ -12,15 +12,15 @@ import (
 
 func entriesDiffer(e *trace.Event, n entry, old *placed, verb string) *trace.RuleError {
 	b := Rules.BrokenAt(LogMatching, e,
-		"the entry with index %d and term %d is %v, as server %d %s it, but %v on server %d",
+		"the entry with index %d and term %d was %v when server %d %s it, but it is %v on server %d",
 		n.index, n.term, n, e.Node, verb, old.entry, old.node)
 	return with(b, old.node, old.event)
 }
 
 func predecessorsDiffer(e *trace.Event, n entry, before raftapi.Term, old *placed, verb string) *trace.RuleError {
 	b := Rules.BrokenAt(LogMatching, e,
-		"the entry with index %d and term %d follows one of term %d, as server %d %s it, "+
-			"but one of term %d on server %d",
+		"the entry with index %d and term %d followed an entry from term %d when server %d %s it, but it follows an "+
+			"entry from term %d on server %d",
 		n.index, n.term, before, e.Node, verb, old.before, old.node)
 	return with(b, old.node, old.event)
 }
@@ -45,10 +45,10 @@ func removedWithoutConflict(e *trace.Event, m *serverView, d, was *image, old en
 	switch {
 	case restarted:
 		b = Rules.BrokenAt(PersistBeforePromise, e,
-			"server %d has forgotten its log in a restart: the entry with index %d and term %d was on its disk, "+
-				"and the log that it saved next has no entry from before",
+			"server %d forgot its log when it restarted: the entry with index %d and term %d was on its disk, but "+
+				"the next log it saved has none of the old entries",
 			m.id, old.index, old.term).
-			Because("A server that restarts must read its term, its vote and its log from its disk.")
+			Because("When a server restarts, it must read its term, vote and log from disk.")
 	case candidate && !follows:
 		b = Rules.BrokenAt(LeaderAppendOnly, e,
 			"server %d, a candidate or the leader of term %d, removed the entry with index %d and term %d from its log",

@@ -18,25 +18,25 @@ func (c *Cluster) failChange(
 	var w cause
 	switch {
 	case len(servers) == 0 || slices.ContainsFunc(servers, unknown):
-		w.Why = "ChangeServers also refuses a configuration that is empty or has a server that does not exist."
+		w.Why = "ChangeServers also refuses a configuration that is empty or includes an unknown server."
 	case slices.Contains(want, raftapi.NotLeader):
 		w.Why = "Only the leader can begin or continue a change."
 	case slices.Contains(want, raftapi.Refused):
-		w.Why = "While a change is in progress, ChangeServers refuses each request for other servers."
+		w.Why = "While a change is in progress, ChangeServers refuses requests for any other set of servers."
 	default:
-		w.Why = "ChangeServers returns UnderWay for the change that it begins or that is in progress, " +
-			"and Done only after the new configuration is committed."
+		w.Why = "ChangeServers returns UnderWay when it starts a change and while that change is in progress. It " +
+			"returns Done only after the new configuration is committed."
 	}
-	c.fail(w, rule, "ChangeServers of server %d for %v returned %q; it should return %q", server, servers, got, want)
+	c.fail(w, rule, "server %d's ChangeServers for %v returned %q; it should return %q", server, servers, got, want)
 }
 
 // withoutLeader describes why TryChange has returned raftapi.NotLeader.
 func (c *Cluster) withoutLeader() string {
 	if p, term, ok := c.leader(c.All()); ok {
-		return fmt.Sprintf("ChangeServers of server %d returned %q, although it is the leader of term %d",
+		return fmt.Sprintf("ChangeServers on server %d returned %q, although that server is the leader of term %d",
 			p, raftapi.NotLeader, term)
 	}
-	return "there is no leader that a majority follows: " + c.states(c.All())
+	return "no leader has the support of a majority: " + c.states(c.All())
 }
 
 // withoutChange returns the cause if no server has begun or continued a change.
@@ -54,6 +54,6 @@ func (c *Cluster) failDisturbed(leader labrpc.NodeID, term raftapi.Term) {
 		what = "now " + c.states(c.All())
 	}
 	c.fail(w, RemovedDoNotDisrupt,
-		"server %d was the leader of term %d, and no server of its configuration has failed since then, but %s",
+		"server %d was the leader of term %d, and no server in its configuration has failed since then, but %s",
 		leader, term, what)
 }

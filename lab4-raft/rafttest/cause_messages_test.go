@@ -72,7 +72,7 @@ func TestMessagesNameTheCause(t *testing.T) {
 					s.save(1, func(d *saved) { d.CurrentTerm, d.LastIncludedIndex, d.LastIncludedTerm = 1, 1, 1 })
 				})
 			},
-			want: "server 1 saved the snapshot of server 0 with no configuration, " +
+			want: "server 1 saved server 0's snapshot with no configuration, " +
 				"but received it with the configuration of servers 0 and 1",
 		},
 	} {

@@ -15,7 +15,7 @@ import (
 // failResult fails the test because got is not want.
 func (c *Cluster) failResult(rule string, got, want any) {
 	if asked, ok := got.(raftapi.RequestVoteArgs); ok {
-		c.Failf(rule, "server %d requested votes with %s; it should be %s",
+		c.Failf(rule, "server %d requested votes with %s; expected %s",
 			asked.CandidateId, fields(got), fields(want))
 	}
 	last, calls := c.lastAsked()
@@ -36,7 +36,7 @@ func (c *Cluster) failResult(rule string, got, want any) {
 	}
 	text := ""
 	if last != nil {
-		text = fmt.Sprintf("; the last request of a scripted server was from server %d to server %d: %s",
+		text = fmt.Sprintf("; the last scripted request was from server %d to server %d: %s",
 			last.from, last.to, last.text())
 	}
 	c.fail(last.evidence(), rule, "the result is %s; it should be %s%s", fields(got), fields(want), text)
@@ -82,8 +82,7 @@ func (c *Cluster) failReply(rule string, last *call, got, want string) {
 func (c *Cluster) expectNoElection(server labrpc.NodeID, now, known raftapi.Term) {
 	if now > known {
 		c.Failf(ElectionTimeouts,
-			"server %d started an election for term %d before its election timeout was over; "+
-				"no other server is in a term above %d",
+			"server %d started an election for term %d before its election timeout expired; no other server is in a term above %d",
 			server, now, known)
 	}
 }
@@ -93,7 +92,7 @@ func (c *Cluster) expectVoter(asked *call, calls []*call) {
 	ownRequest := func(m *call) bool { return m.kind == voteRequest && m.from == asked.to && m.term == asked.term }
 	if slices.ContainsFunc(calls, ownRequest) {
 		c.Failf(ElectionTimeouts,
-			"server %d started an election for term %d before its election timeout was over, and voted for itself",
+			"server %d started an election for term %d before its election timeout expired, and voted for itself",
 			asked.to, asked.term)
 	}
 }

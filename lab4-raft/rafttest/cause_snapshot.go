@@ -18,18 +18,17 @@ func sentSnapshotWithWrongIndex(e *trace.Event, m *serverView, r *request) *trac
 
 func snapshotTermChanged(e *trace.Event, m *serverView, d, was *image) *trace.RuleError {
 	return Rules.BrokenAt(LogMatching, e,
-		"server %d saved a snapshot up to index %d with term %d, but it had saved the same index with term %d before",
+		"server %d saved a snapshot up to index %d with term %d, but it had previously saved the same index with term %d",
 		m.id, d.base, d.baseTerm, was.baseTerm).
-		Because("A snapshot keeps the index and the term of its last entry, because the consistency check of " +
-			"the next entry needs them.")
+		Because("A snapshot keeps its last entry's index and term, because they are needed for the next entry's " +
+			"consistency check.")
 }
 
 func snapshotDeleted(e *trace.Event, m *serverView, d *image) *trace.RuleError {
 	return Rules.BrokenAt(SnapshotAndLogTogether, e,
-		"server %d saved its state without the snapshot up to index %d, and so deleted this snapshot: "+
-			"Save replaces both",
+		"server %d saved its state without the snapshot up to index %d, which deleted that snapshot, because Save replaces both",
 		m.id, d.base).
-		Because("So each Save must pass the current snapshot. A server that restarts reads it from its disk.")
+		Because("Every Save must therefore include the current snapshot. After a restart, read the snapshot back from disk.")
 }
 
 func snapshotWithOldLog(e *trace.Event, m *serverView, d *image) *trace.RuleError {
@@ -41,19 +40,18 @@ func snapshotWithOldLog(e *trace.Event, m *serverView, d *image) *trace.RuleErro
 
 func snapshotReplacedByOlder(e *trace.Event, m *serverView, d *image) *trace.RuleError {
 	return Rules.BrokenAt(SnapshotNeverGoesBack, e,
-		"server %d replaced its snapshot up to index %d by an older one, "+
-			"which contains only the commands up to index %d",
+		"server %d replaced its snapshot up to index %d with an older one, which contains only the commands up to index %d",
 		m.id, d.base, endOf(d.snapshot))
 }
 
 func snapshotIndexDecreased(e *trace.Event, m *serverView, d, was *image) *trace.RuleError {
 	return Rules.BrokenAt(SnapshotNeverGoesBack, e,
-		"server %d saved a snapshot up to index %d, but it had saved one up to index %d before", m.id, d.base, was.base)
+		"server %d saved a snapshot up to index %d, but it had already saved one up to index %d", m.id, d.base, was.base)
 }
 
 func trimmedWithoutSnapshot(e *trace.Event, m *serverView, d *image) *trace.RuleError {
 	return Rules.BrokenAt(SnapshotAndLogTogether, e,
-		"server %d saved a log without the entries up to index %d, but no snapshot of them", m.id, d.base)
+		"server %d dropped the entries up to index %d from its saved log without saving a snapshot of them", m.id, d.base)
 }
 
 func snapshotOfUnapplied(e *trace.Event, m *serverView, d *image) *trace.RuleError {
@@ -64,16 +62,16 @@ func snapshotOfUnapplied(e *trace.Event, m *serverView, d *image) *trace.RuleErr
 
 func snapshotWithoutLeadersConfig(e *trace.Event, m *serverView, d *image, from *request) *trace.RuleError {
 	return Rules.BrokenAt(SnapshotKeepsConfig, e,
-		"server %d saved the snapshot of server %d with %s, but received it with %s",
+		"server %d saved server %d's snapshot with %s, but received it with %s",
 		m.id, from.from, configText(d.first), configText(from.config))
 }
 
 func snapshotWithWrongTerm(e *trace.Event, m *serverView, d *image, term raftapi.Term) *trace.RuleError {
 	return Rules.BrokenAt(LogMatching, e,
-		"server %d saved a snapshot up to index %d with term %d, but this entry is of term %d",
+		"server %d saved a snapshot up to index %d with term %d, but this entry is from term %d",
 		m.id, d.base, d.baseTerm, term).
-		Because("A snapshot keeps the index and the term of its last entry, because the consistency check of " +
-			"the next entry needs them.")
+		Because("A snapshot keeps its last entry's index and term, because they are needed for the next entry's " +
+			"consistency check.")
 }
 
 func snapshotWithWrongConfig(e *trace.Event, m *serverView, d *image, want *raftapi.Config) *trace.RuleError {

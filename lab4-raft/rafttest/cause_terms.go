@@ -9,7 +9,7 @@ import (
 // The functions in this file describe the violations that check_terms.go has found.
 
 func acceptedStaleTerm(e *trace.Event, m *serverView, r *request, came arrival) *trace.RuleError {
-	b := Rules.BrokenAt(StaleTermRefused, e, "server %d, in term %d, accepted the %v of server %d of term %d",
+	b := Rules.BrokenAt(StaleTermRefused, e, "server %d, in term %d, accepted the %v that server %d sent in term %d",
 		m.id, came.term, r.kind, r.from, r.term)
 	return with(b, r.from, came.event)
 }
@@ -20,10 +20,9 @@ func repliedWithOlderTerm(e *trace.Event, m *serverView, a *reply, came arrival)
 	if a.term == 0 {
 		what = termNotSet
 	}
-	b := Rules.BrokenAt(TermsNeverDecrease, e, "server %d was in term %d when it received the %v of server %d, but %s",
+	b := Rules.BrokenAt(TermsNeverDecrease, e, "server %d was in term %d when it received the %v from server %d, but %s",
 		m.id, came.term, r.kind, r.from, what).
-		Because("Every reply carries the current term of its server, so that the sender of an old request " +
-			"learns of this term.")
+		Because("Every reply carries the server's current term, so that the sender of a stale request finds out about it.")
 	return with(b, r.from, came.event)
 }
 
@@ -33,16 +32,16 @@ func sentTermBeforeStart(e *trace.Event, m *serverView, r *request) *trace.RuleE
 }
 
 func sentInOtherName(e *trace.Event, m *serverView, r *request) *trace.RuleError {
-	return Rules.BrokenAt(FollowersArePassive, e, "server %d sent %v with the number of server %d as the sender",
+	return Rules.BrokenAt(FollowersArePassive, e, "server %d sent %v that claims to be from server %d",
 		m.id, r.kind, r.name).
-		Because("The receiver takes the number of the sender from the request.")
+		Because("The receiver relies on the request to identify the sender.")
 }
 
 func ledWithoutElection(e *trace.Event, m *serverView, r *request) *trace.RuleError {
 	return Rules.BrokenAt(FollowersArePassive, e,
 		"server %d sent %v with term %d, but it was not a candidate in this term", m.id, r.kind, r.term).
-		Because("A server that has adopted a larger term is a follower, which only replies. So check the role " +
-			"and read the term of a request in the same critical section.")
+		Because("Once a server adopts a larger term, it is a follower and must not send requests. Check the role and " +
+			"read the term for a request in the same critical section.")
 }
 
 func ledAfterLargerTerm(e *trace.Event, m *serverView, r *request, h *learnedTerm) *trace.RuleError {

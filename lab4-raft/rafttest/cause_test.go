@@ -20,7 +20,7 @@ func TestRefusedVotes(t *testing.T) {
 			reply:   &reply{event: event, to: r, term: term, yes: yes},
 		}
 	}
-	logs := "the last entry in the voter's messages has index 3 and term 2, that of the candidate index 3 and term 2"
+	logs := "the last entry in the voter's messages has index 3 and term 2, while the candidate's has index 3 and term 2"
 	for _, c := range []struct {
 		name  string
 		calls []*call // the last one is the refused vote
@@ -34,7 +34,7 @@ func TestRefusedVotes(t *testing.T) {
 		{
 			name:  "another candidate",
 			calls: []*call{request(voteRequest, 2, 2, 0, 0, false), request(voteRequest, 0, 2, 0, 0, false)},
-			want:  ", because no other candidate had the vote of term 2",
+			want:  ", because it had not voted for another candidate in term 2",
 		},
 		{
 			name:  "a candidate of another term",

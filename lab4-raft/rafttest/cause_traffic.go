@@ -5,7 +5,7 @@ import "slices"
 // The functions in this file describe the wrong numbers of messages that traffic.go has found.
 
 func (c *Cluster) failTooMany(w cause, rule string, got, limit int64, what string) {
-	c.fail(w, rule, "%d %s; it should be at most %d", got, what, limit)
+	c.fail(w, rule, "%d %s; expected at most %d", got, what, limit)
 }
 
 func (c *Cluster) failTooFew(rule string, got, limit int64, what string) {
@@ -13,10 +13,10 @@ func (c *Cluster) failTooFew(rule string, got, limit int64, what string) {
 	if rule == CandidateAsksAll || rule == HeartbeatRate {
 		w.Why = "The interval is Options.Heartbeat."
 		if slices.ContainsFunc(c.calls(), func(m *call) bool { return m.Returned == nil }) {
-			w.Why += " A Call that gets no reply returns only after a second, so the next request must not wait for it."
+			w.Why += " An unanswered Call takes a second to return, so the next request must not wait for it."
 		}
 	}
-	c.fail(w, rule, "%d %s; it should be at least %d", got, what, limit)
+	c.fail(w, rule, "%d %s; expected at least %d", got, what, limit)
 }
 
 // firstSurplus describes the first request that was not necessary. With a limit of 0, none was.

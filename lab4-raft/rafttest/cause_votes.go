@@ -38,8 +38,8 @@ func votedForOlderLog(e *trace.Event, m *serverView, r *request, came int64) *tr
 
 func claimedNewerLog(e *trace.Event, m *serverView, r *request) *trace.RuleError {
 	b := Rules.BrokenAt(VoteUpToDate, e,
-		"server %d requested votes in term %d with a last entry of index %d and term %d, "+
-			"but its most up-to-date log ends with index %d and term %d",
+		"server %d requested votes in term %d with a last entry at index %d and term %d, but its most up-to-date log "+
+			"ends with index %d and term %d",
 		m.id, r.term, r.index, r.indexOf, m.newest.index, m.newest.term)
 	return with(b, m.id, m.saved.event)
 }
@@ -67,7 +67,7 @@ func electedWithoutMajority(
 	for _, p := range voters {
 		with(out, int(p), b.votes[p])
 		if n := b.replies[p]; n > 1 {
-			out.Show(nil, "server %d has granted its vote in %d replies, which count as one vote", p, n)
+			out.Show(nil, "server %d granted its vote in %d replies, which count as one vote", p, n)
 		}
 	}
 	for _, t := range slices.Sorted(maps.Keys(m.ballots)) {
@@ -79,7 +79,7 @@ func electedWithoutMajority(
 			}
 		}
 		if late != nil {
-			out.Show(nil, "votes of %v for term %d arrived in term %d, in which they do not count", late, t, term)
+			out.Show(nil, "votes from %v for term %d arrived in term %d, when they no longer counted", late, t, term)
 		}
 	}
 	return out
@@ -93,7 +93,7 @@ func votesText(voters Group, own bool) string {
 	case len(voters) == 0:
 		return "no vote"
 	case own:
-		return fmt.Sprintf("its own vote and the votes of %v", voters)
+		return fmt.Sprintf("its own vote and votes from %v", voters)
 	}
 	return fmt.Sprintf("the votes of %v", voters)
 }

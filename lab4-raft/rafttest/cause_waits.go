@@ -29,8 +29,8 @@ func proposalNotExecuted(p Proposal, g, have, without Group) lack {
 	switch {
 	case without == nil:
 		l.among = g
-		l.what = fmt.Sprintf("%v cannot be executed by %v: server %d is not connected with a server of this group "+
-			"that is up and in its configuration",
+		l.what = fmt.Sprintf("%v cannot be executed by %v: server %d can't reach any live server in this group that "+
+			"belongs to its configuration",
 			p, g, p.Server)
 	case have == nil:
 		l.what = fmt.Sprintf("%v has not been executed by %v", p, without)
@@ -45,7 +45,7 @@ func proposalNotExecuted(p Proposal, g, have, without Group) lack {
 func (c *Cluster) failWait(l lack) {
 	if l.rule == LeaderElected && l.among != nil {
 		if why := c.hopeless(l.among); why != "" {
-			c.Errorf("The test waits until one of %v is a leader that is connected with a majority, but %s: %s",
+			c.Errorf("The test is waiting for one of %v to be a leader that can reach a majority, but %s: %s",
 				l.among, why, c.states(c.All()))
 			c.FailNow()
 		}
@@ -70,8 +70,8 @@ func (c *Cluster) executedElsewhere(l lack) string {
 	}
 	for _, q := range c.running(l.among) {
 		if index, ok := c.server(q).service.find(p.Command); ok && !c.has(q, p) {
-			return fmt.Sprintf("server %d has executed command %s at index %d, but not at index %d, "+
-				"which Start of server %d returned for it in term %d",
+			return fmt.Sprintf("server %d has executed command %s at index %d, but not at index %d, which Start on "+
+				"server %d returned for it in term %d",
 				q, bareText(p.Command), index, p.Index, p.Server, p.Term)
 		}
 	}
@@ -128,7 +128,7 @@ func (c *Cluster) hopeless(g Group) string {
 			}
 		}
 		if !HasMajority(c.config(p), func(q labrpc.NodeID) bool { return q != p && !follows[q] }) {
-			return fmt.Sprintf("the heartbeats of server %d prevent an election, although the replies to them are lost",
+			return fmt.Sprintf("server %d's heartbeats are preventing an election, although the replies to them are being lost",
 				p)
 		}
 	}
@@ -185,7 +185,7 @@ func (c *Cluster) senders() (lines []string) {
 func (c *Cluster) unanswered() (said string) {
 	for _, p := range c.running(c.All()) {
 		if method := c.server(p).service.waitsFor(); method != "" {
-			said += fmt.Sprintf("; the service of server %d waits for %s to return and receives no messages until then",
+			said += fmt.Sprintf("; server %d's service is waiting for %s to return and can't receive messages until then",
 				p, method)
 		}
 	}

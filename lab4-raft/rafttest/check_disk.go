@@ -112,5 +112,5 @@ func (s *view) checkInstalled(e *trace.Event, m *serverView, r *request) *trace.
 		return nil
 	}
 	return Rules.BrokenAt(PersistBeforePromise, e,
-		"server %d acknowledged the snapshot of server %d up to index %d before it was on disk", m.id, r.from, r.index)
+		"server %d acknowledged server %d's snapshot up to index %d before it was on disk", m.id, r.from, r.index)
 }

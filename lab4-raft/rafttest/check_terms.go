@@ -20,7 +20,7 @@ func (s *view) checkTerms(e *trace.Event) *trace.RuleError {
 	case s.sentReply != nil:
 		return s.checkReplyTerm(e, m, s.sentReply)
 	case s.newImage != nil && s.newImage.term < s.oldImage.term:
-		b := Rules.BrokenAt(TermsNeverDecrease, e, "server %d saved term %d, but it had saved term %d before",
+		b := Rules.BrokenAt(TermsNeverDecrease, e, "server %d saved term %d, but it had already saved term %d",
 			m.id, s.newImage.term, s.oldImage.term)
 		return with(b, m.id, s.oldImage.event)
 	}

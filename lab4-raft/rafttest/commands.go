@@ -48,8 +48,8 @@ func (c *Cluster) TryPropose(server labrpc.NodeID, command any) (p Proposal, ok 
 	returned()
 	if ok && term < before && c.Up(server) {
 		c.Fail(Rules.Broken(TermsNeverDecrease,
-			"Start of server %d returned term %d, after GetState had returned term %d", server, term, before).
-			Because("Start returns the current term, which is that of the new entry."))
+			"Start on server %d returned term %d, after GetState had returned term %d", server, term, before).
+			Because("Start returns the current term, which is also the new entry's term."))
 	}
 	if ok {
 		if b := c.rival(server, term); b != nil {
@@ -70,7 +70,7 @@ func (c *Cluster) ProposeAt(server labrpc.NodeID, commands ...any) (p Proposal) 
 		var ok bool
 		if p, ok = c.TryPropose(server, command); !ok {
 			c.Failf(LeaderTakesCommands,
-				"server %d did not accept command %s, although it had reported that it is the leader: %s",
+				"server %d did not accept command %s, although it had reported that it was the leader: %s",
 				server, bareText(command), c.states(Group{server}))
 		}
 	}
@@ -118,7 +118,7 @@ func (c *Cluster) commit(leaders, g Group, command any) raftapi.Index {
 		}
 		at, proposed = c.TryPropose(leader, command)
 		if !proposed {
-			what := fmt.Sprintf("no server accepts command %s: %s", bareText(command), c.states(leaders))
+			what := fmt.Sprintf("no server accepted command %s: %s", bareText(command), c.states(leaders))
 			return lack{rule: LeaderTakesCommands, what: what, among: leaders}
 		}
 		return c.missing(at, g)
@@ -267,7 +267,7 @@ func Together(things ...func()) {
 func (c *Cluster) ExpectRising(indexes ...raftapi.Index) {
 	if !slices.IsSortedFunc(indexes, func(a, b raftapi.Index) int { return cmp.Or(cmp.Compare(a, b), -1) }) {
 		c.Failf(LeaderTakesCommands,
-			"commands that were committed one after the other have the indexes %v, which should increase", indexes)
+			"commands committed one after another got the indexes %v; the indexes should increase", indexes)
 	}
 }
 
@@ -329,7 +329,7 @@ func (c *Cluster) ExpectTrimmed(limit int) {
 	for _, p := range c.running(c.All()) {
 		if size := c.Net().Disk(p).RaftStateSize(); size > limit {
 			c.Failf(LogIsTrimmed,
-				"the state on the disk of server %d has %d bytes without the snapshot; it should have at most %d",
+				"server %d's saved state takes up %d bytes, not counting the snapshot; the limit is %d",
 				p, size, limit)
 		}
 	}
@@ -349,7 +349,7 @@ func (c *Cluster) CommitQuickly(g Group, count int, limit time.Duration) {
 	}
 	if took := c.Now() - began; took > limit {
 		c.fail(first.cause, Progress,
-			"%d commands, one after the other, took %s until %v had executed them; they should take at most %s%s",
+			"%d commands, submitted one at a time, took %s to be executed by %v; the limit is %s%s",
 			count, trace.Seconds(took), g, trace.Seconds(limit), first.text)
 	}
 }

@@ -58,8 +58,7 @@ func (c *Cluster) CrashAt(p labrpc.NodeID, point labrpc.CrashPoint) {
 func (c *Cluster) WaitForCrash(rule string, p labrpc.NodeID) {
 	c.wait(rule, func() string {
 		if c.Up(p) {
-			return fmt.Sprintf("server %d has not reached the point at which it was to crash, "+
-				"because it has saved or sent less than expected",
+			return fmt.Sprintf("server %d never reached its planned crash point, because it saved or sent less than expected",
 				p)
 		}
 		return ""
@@ -167,7 +166,7 @@ func (c *Cluster) CrashNear(p labrpc.NodeID, point labrpc.CrashPoint) {
 func (c *Cluster) ExpectCrash(_ string, p labrpc.NodeID) {
 	for deadline := c.Now() + 4*c.Timeout(); c.Up(p); c.Sleep(ms) {
 		if c.Now() >= deadline {
-			c.Notef("server %d did not reach the point at which it was to crash, and was crashed at another one", p)
+			c.Notef("server %d didn't reach its planned crash point, so it was crashed at a different point", p)
 			c.Net().CancelCrash(p)
 			c.Crash(p)
 		}

@@ -29,7 +29,7 @@ func generate(t *testing.T, maker Maker[raftapi.Raft], steps int, pauses Pausing
 	parts := []string{"4A", "4B", "4C", "4D"}
 	i := slices.IndexFunc(parts, func(part string) bool { return ofPart(t.Name(), part) })
 	if i < 0 {
-		t.Fatalf("the name of a generated test must end in 4A, 4B, 4C or 4D, and %s does not", t.Name())
+		t.Fatalf("a generated test's name must end in 4A, 4B, 4C or 4D, got %s", t.Name())
 	}
 	config := solotest.Config{Part: parts[i], Make: maker, Decode: states.decode, Options: soloOptions}
 	config.Pauses = pauses != NoPauses

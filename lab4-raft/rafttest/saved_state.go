@@ -138,7 +138,7 @@ func samePrefix(a, b []entry) int {
 type gap struct{ after, index raftapi.Index }
 
 func (g gap) Error() string {
-	return fmt.Sprintf("its log has an entry of index %d where index %d should be", g.index, g.after+1)
+	return fmt.Sprintf("its log has an entry with index %d where index %d should be", g.index, g.after+1)
 }
 
 // An image is the state written by one Save, see raftapi.Saved. It is immutable, except for texts.

@@ -60,15 +60,15 @@ func (c *Cluster) append(server labrpc.NodeID, args raftapi.AppendEntriesArgs) {
 	reply, ok := leader.AppendEntries(server, args)
 	switch {
 	case !ok:
-		c.Failf(AcceptsWhatFits, "server %d did not reply to an AppendEntries of the leader of term %d",
+		c.Failf(AcceptsWhatFits, "server %d did not reply to an AppendEntries from the leader of term %d",
 			server, args.Term)
 	case reply.Term < args.Term:
-		c.Failf(NewerTermTakenUp, "server %d replied to an AppendEntries of the leader of term %d with term %d",
+		c.Failf(NewerTermTakenUp, "server %d replied to an AppendEntries from the leader of term %d with term %d",
 			server, args.Term, reply.Term)
 	case !reply.Success && len(args.Entries) > 0: // in 4A a heartbeat may be refused
 		c.Failf(AcceptsWhatFits,
-			"server %d refused an AppendEntries of the leader of term %d with PrevLogIndex %d and PrevLogTerm %d, "+
-				"although it has this entry, and replied with term %d",
+			"server %d rejected an AppendEntries from the leader of term %d with PrevLogIndex %d and PrevLogTerm %d, "+
+				"although it has that entry; it replied with term %d",
 			server, args.Term, args.PrevLogIndex, args.PrevLogTerm, reply.Term)
 	}
 }
@@ -157,8 +157,7 @@ func (c *Cluster) ExpectWholeLog(rule string, server labrpc.NodeID, leads raftap
 		default:
 			c.expectNoElection(server, c.Term(server), leads)
 			c.Failf(rule,
-				"the log of server %d should have entries of the terms %v, "+
-					"but it has no entry with index %d and term %d",
+				"server %d's log should have entries with terms %v, but it has no entry with index %d and term %d",
 				server, want, i+1, term)
 		}
 	}
@@ -175,7 +174,7 @@ func (c *Cluster) ExpectLast(
 	c.set(server, 0, Silent)
 	asked := c.LeaderOf(after).WaitForVoteRequest(after)
 	if asked.LastLogIndex != index || asked.LastLogTerm != term {
-		c.Failf(rule, "the last entry of server %d has index %d and term %d; it should have index %d and term %d",
+		c.Failf(rule, "server %d's last entry has index %d and term %d; it should have index %d and term %d",
 			server, asked.LastLogIndex, asked.LastLogTerm, index, term)
 	}
 	return asked.Term
@@ -222,6 +221,6 @@ func (c *Cluster) ExpectTerms(rule string, p labrpc.NodeID, want ...raftapi.Term
 
 func (c *Cluster) expectTerms(rule string, p labrpc.NodeID, got, want []raftapi.Term) {
 	if !slices.Equal(got, want) {
-		c.Failf(rule, "the log of server %d has entries of the terms %v; they should be %v", p, got, want)
+		c.Failf(rule, "server %d's log has entries with terms %v; expected %v", p, got, want)
 	}
 }

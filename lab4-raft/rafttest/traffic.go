@@ -73,7 +73,7 @@ func (c *Cluster) ExpectHeartbeats(leader labrpc.NodeID, timeouts float64) {
 			c.failTooMany(c.firstRepeat(began), HeartbeatRate, sent, limit, what)
 		}
 		if sent := c.SentTo(before, p, leader); sent > 0 && !c.foreign {
-			what := fmt.Sprintf("requests were sent by the follower %d", p)
+			what := fmt.Sprintf("requests were sent by follower %d", p)
 			c.failTooMany(c.firstRequest(Group{p}, began), FollowersArePassive, sent, 0, what)
 		}
 	}
@@ -112,14 +112,13 @@ func (c *Cluster) ExpectFastBackUp(followers Group, f func() (leader labrpc.Node
 	took := c.Now() - began
 	if took > limit*c.Timeout() {
 		c.fail(c.stepsBack(followers[0], began), BackUpIsFast,
-			"it took %s until the logs of %v matched that of their leader; "+
-				"it should take at most %d election timeouts, %s",
+			"it took %s for the logs of %v to match the leader's log; the limit is %d election timeouts (%s)",
 			trace.Seconds(took), followers, limit, trace.Seconds(limit*c.Timeout()))
 	}
 	for _, p := range followers {
 		most := int64(took/c.Heartbeat()) + steps
 		if sent := c.SentTo(before, leader, p); sent > most && c.refusedIndexes(p, began) > fewIndexes {
-			what := fmt.Sprintf("requests were sent to server %d, in %s, until its log matched that of its leader",
+			what := fmt.Sprintf("requests were sent to server %d over %s before its log matched the leader's",
 				p, trace.Seconds(took))
 			c.failTooMany(c.stepsBack(p, began), BackUpIsFast, sent, most, what)
 		}

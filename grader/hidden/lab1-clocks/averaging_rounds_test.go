@@ -30,11 +30,11 @@ func TestOutlierIsLeftOut1B(t *testing.T) {
 	runGroup(t, clockstest.Averaging{Machines: make([]clockstest.Hardware, 3)}, func(g *clockstest.Group) {
 		g.Round()
 		if sent := g.Net().Counts().Methods["Machine.Adjust"].Requests; sent < 2 {
-			g.Fail(clockstest.Rules.Broken(clockstest.AdjustOnce, "two machines with the average time replied, "+
-				"but the averager sent %d adjustments; "+
-				"a machine that receives none still accepts a late one of an earlier round",
+			g.Fail(clockstest.Rules.Broken(clockstest.AdjustOnce, "two machines with the average time replied, but "+
+				"the averager sent %d adjustments; a machine that isn't sent one will still accept a late adjustment "+
+				"from an earlier round",
 				sent).
-				Because("An adjustment of 0 must be sent too, because it carries the number of the round."))
+				Because("Send the adjustment even if it is 0, because it carries the round number."))
 		}
 	})
 }

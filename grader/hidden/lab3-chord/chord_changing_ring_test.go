@@ -70,7 +70,7 @@ func TestRingShrinks3D(t *testing.T) {
 		}
 		c.WaitForRing(chordtest.RingHeals)
 		if c.Node(4).Leave() == nil {
-			c.Failf(chordtest.LeaverHandsOver, "Leave of node 4 returned nil, although no other node is in the ring")
+			c.Failf(chordtest.LeaverHandsOver, "Leave on node 4 returned nil, although no other node is in the ring")
 		}
 		c.GetAll()
 	})
@@ -119,7 +119,7 @@ func TestOneIsLeft3D(t *testing.T) {
 		key := c.KeysFor(7)[0]
 		if c.Node(1).Put(key, "kept") == nil && !slices.Contains(c.Node(1).State().Keys, key) {
 			c.Failf(chordtest.EachKeyAtItsOwner,
-				"Put of node 1 returned nil, although all other nodes had crashed and node 1 does not store the key %q",
+				"Put on node 1 returned nil, although all other nodes had crashed and node 1 does not store the key %q",
 				key)
 		}
 	})
@@ -250,10 +250,10 @@ func TestNodeComesBackAndStaysAway3D(t *testing.T) {
 	runRing(t, circle, func(c *chordtest.Ring) {
 		if c.Node(9).Join(3) == nil {
 			c.Failf(chordtest.JoinSucceeds,
-				"Join of node 9 returned nil, although node 3, through which it joined, is in no ring")
+				"Join on node 9 returned nil, although node 3, through which it joined, isn't in a ring")
 		}
 		if c.Node(3).Leave() == nil {
-			c.Failf(chordtest.LeaverHandsOver, "Leave of node 3 returned nil, although the node is in no ring")
+			c.Failf(chordtest.LeaverHandsOver, "Leave on node 3 returned nil, although the node isn't in a ring")
 		}
 		c.Join(9, 7)
 		c.WaitForRing(chordtest.RingHeals)
@@ -314,12 +314,12 @@ func TestJoinsAndCrashes3D(t *testing.T) {
 		c.Play(12).WaitFor(chordtest.JoinSucceeds, "Notify")
 		c.Crash(4, 12)
 		if <-joined == nil {
-			c.Failf(chordtest.JoinSucceeds, "Join of node 8 returned nil, although all nodes of the ring had crashed")
+			c.Failf(chordtest.JoinSucceeds, "Join on node 8 returned nil, although every node in the ring had crashed")
 		}
 		expectOutside(c, chordtest.JoinSucceeds, 10, 8, "Join returned an error")
 		if c.Play(0).Got("Notify") > 0 {
-			c.Failf(chordtest.JoinSucceeds, "after its successor had crashed, node 8 notified node 0, "+
-				"which is in no ring and which no reply has named")
+			c.Failf(chordtest.JoinSucceeds, "after its successor had crashed, node 8 notified node 0, which isn't in "+
+				"a ring and wasn't mentioned in any reply")
 		}
 	})
 	circle = chordtest.RingSetup{Machines: 37, Members: on(0, 4, 9), Numbered: true, Bits: 4, Played: on(10, 36)}

@@ -250,7 +250,7 @@ func TestItemsAreForTheNext3D(t *testing.T) {
 			c.Play(12).IsBetween(6, 4)
 			c.Sleep(300 * ms)
 			refused := c.Play(12).Got("Notify")
-			c.WaitFor(chordtest.JoinSucceeds, "another Notify of node 8 to node 12, which refused it for 0.3s,",
+			c.WaitFor(chordtest.JoinSucceeds, "another Notify from node 8 to node 12, which refused it for 0.3s,",
 				time.Minute, func() bool { return c.Play(12).Got("Notify") > refused })
 			sendItems(c, 12, 8)
 		})

@@ -58,7 +58,7 @@ func TestNodeRefusesWhatIsNotItsOwn3C(t *testing.T) {
 		c.Sleep(10 * ms)
 		select {
 		case <-joined:
-			c.Failf(chordtest.JoinSucceeds, "Join of node 8 returned nil, but the node had not received the first Take")
+			c.Failf(chordtest.JoinSucceeds, "Join on node 8 returned nil, but the node had not received the first Take")
 		default:
 		}
 		sendItems(c, 12, 8)
@@ -91,7 +91,7 @@ func TestHandsOverWhatThePredecessorOwns3C(t *testing.T) {
 		c.Sleep(time.Second)
 		c.ExpectHeld(chordtest.EachKeyAtItsOwner, 12, key)
 		c.Play(9).SayNotify(12, false)
-		c.WaitFor(chordtest.EachKeyAtItsOwner, "another Take of node 12 to node 9, which refused the first one,",
+		c.WaitFor(chordtest.EachKeyAtItsOwner, "another Take from node 12 to node 9, which refused the first one,",
 			time.Minute, func() bool { return c.Play(9).Got("Take") > 1 })
 	})
 }

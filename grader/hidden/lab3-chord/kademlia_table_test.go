@@ -305,8 +305,8 @@ func TestMachinesComeAndGo3K(t *testing.T) {
 		g.Net().CrashAt(1, labrpc.BeforeReply("Kademlia.Store", 1))
 		if g.Node(0).Put(key, "la") == nil {
 			if _, found := g.Get(0, key); !found {
-				g.Failf(chordtest.StoredAtTheK, "Put(%q) of node 0 returned nil, but no node stores the value: "+
-					"node 1 crashed before it replied to the Store",
+				g.Failf(chordtest.StoredAtTheK, "Put(%q) on node 0 returned nil, but no node stores the value: node "+
+					"1 crashed before it replied to the Store",
 					key)
 			}
 		}

@@ -109,8 +109,8 @@ func TestLuckGoesAround3B(t *testing.T) {
 			s.Sleep(5 * time.Second)
 		})
 		if !inTime {
-			s.Failf(swarmtest.OptimisticUnchoke, "peer 2, which had the optimistic slot of peer 1, crashed, "+
-				"but 2s after its last reply was due, peer 6, which is interested, had not got the slot")
+			s.Failf(swarmtest.OptimisticUnchoke, "peer 2 crashed while it had peer 1's optimistic slot, but 2s after "+
+				"its last reply was due, the slot still hadn't gone to peer 6, which is interested")
 		}
 	})
 	runSwarm(t, lacking(2, 2), func(s *swarmtest.Swarm) {
@@ -130,7 +130,7 @@ func TestLuckGoesAround3B(t *testing.T) {
 		s.Sleep(time.Second) // the Unchoke has been acknowledged
 		before := s.Play(2).Got("Unchoke")
 		s.Play(2).ShakeHands(1)
-		s.WaitFor(swarmtest.OptimisticUnchoke, "another Unchoke after the second Handshake of peer 2",
+		s.WaitFor(swarmtest.OptimisticUnchoke, "another Unchoke after peer 2's second Handshake",
 			s.Options.Choke/2, func() bool { return s.Play(2).Got("Unchoke") > before })
 		s.ExpectKeepsSlots(swarmtest.OptimisticUnchoke, 1, peers(2), func() { s.Sleep(3 * s.Options.Optimistic) })
 	})

@@ -115,7 +115,7 @@ func TestNeighboursAreToldOfChunks3B(t *testing.T) {
 		s.Play(2).SayHave(3, 12) // as before a restart, after which peer 1 learns of this chunk only from the Handshake
 		s.Play(2).ShakeHands(1)
 		s.Play(2).SayUnchoke(1)
-		s.WaitFor(swarmtest.SwarmFinishes, "the arrival of chunk 12, which is in the second Handshake of peer 2,",
+		s.WaitFor(swarmtest.SwarmFinishes, "the arrival of chunk 12, which is in peer 2's second Handshake,",
 			5*time.Second, func() bool { return s.Missing(1) == 11 })
 		s.Play(2).SayHave(1, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11)
 		s.WaitForFile(swarmtest.SwarmFinishes, 5*time.Second, 1)

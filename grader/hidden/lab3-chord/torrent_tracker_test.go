@@ -127,7 +127,7 @@ func TestFourNeighboursAreEnough3B(t *testing.T) {
 			s.Play(p).ShakeHands(1)
 		}
 		s.Announce(10, s.Meta.InfoHash)
-		const what = "the Handshake of peer 1, which has eight neighbours and needs nine, with peer 10"
+		const what = "a Handshake from peer 1 (which has eight neighbours and needs nine) to peer 10"
 		limit := 2*s.Options.Period + 5*time.Second
 		s.WaitFor(swarmtest.PeersAnnounce, what, limit, func() bool { return s.Play(10).Got("Handshake") > 0 })
 	})
@@ -137,7 +137,7 @@ func TestFourNeighboursAreEnough3B(t *testing.T) {
 		s.CrashTracker()
 		s.RestartTracker()
 		s.Announce(3, s.Meta.InfoHash)
-		const what = "the Handshake of peer 1 with peer 3, which must replace peer 2, which has crashed,"
+		const what = "a Handshake from peer 1 to peer 3, to replace the crashed peer 2,"
 		s.WaitFor(swarmtest.PeersAnnounce, what, time.Minute, func() bool { return s.Play(3).Got("Handshake") > 0 })
 	}
 	// Peer 2 crashes before it replies to a request. It has the optimistic slot, which peer
@@ -197,7 +197,7 @@ func TestPeersMeetWithoutATracker3B(t *testing.T) {
 			s.Fail(swarmtest.Rules.Broken(swarmtest.PeersAnnounce,
 				"only peers %v of 1, 2 and 3 announced themselves with the Finder in their options",
 				wall.Names()).
-				Because("If its options contain a Finder, it uses this instead of the tracker."))
+				Because("If a peer's options contain a Finder, the peer uses it instead of the tracker."))
 		}
 	})
 }

@@ -142,7 +142,7 @@ func swarmOnATable(t *testing.T, newTable func(*labrpc.Env) joiner) {
 					return
 				}
 				if s.Now() >= deadline {
-					s.Failf(swarmtest.SwarmGoesOn, "Join of peer %d through peer %d returned an error: %v",
+					s.Failf(swarmtest.SwarmGoesOn, "peer %d tried to join through peer %d, but Join returned an error: %v",
 						p, known, err)
 				}
 			}
@@ -154,7 +154,7 @@ func swarmOnATable(t *testing.T, newTable func(*labrpc.Env) joiner) {
 		s.WaitForFile(swarmtest.SwarmGoesOn, 2*time.Minute, machines(2, 7)...)
 		owner, err := tables[7].Owner(s.Meta.InfoHash.Key())
 		if err != nil {
-			s.Failf(swarmtest.SwarmGoesOn, "Owner of peer 7 returned an error: %v", err)
+			s.Failf(swarmtest.SwarmGoesOn, "Owner on peer 7 returned an error: %v", err)
 		}
 		s.Crash(owner)
 		s.Sleep(3 * s.Options.Period)

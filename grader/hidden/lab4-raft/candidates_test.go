@@ -25,8 +25,8 @@ func TestRefusedCandidatesDoNotDelay4B(t *testing.T) {
 		}
 		if len(c.Peer(1).Votes()) == 0 {
 			c.Failf(rafttest.OnlyVotesDelay,
-				"server 0 refused a vote request every 100ms because its own log was more up to date, "+
-					"and started no election in 2s")
+				"server 0 refused a vote request every 100ms because its own log was more up to date, but it didn't "+
+					"start an election for 2s")
 		}
 	})
 }
@@ -54,7 +54,7 @@ func TestNewerTermInAReply4A(t *testing.T) {
 			term, leads := c.State(0)
 			return term >= 20 && !leads
 		}
-		c.WaitFor(rafttest.StepsDown, "the step of server 0 from leader to follower after a reply with term 20",
+		c.WaitFor(rafttest.StepsDown, "server 0's change from leader to follower after a reply with term 20",
 			3*c.Timeout(), steppedDown)
 		c.Peer(2).Forget()
 		c.Peer(2).WaitForVoteRequest(0)
@@ -62,7 +62,7 @@ func TestNewerTermInAReply4A(t *testing.T) {
 		const far = 1 << 40
 		c.Peer(1).Answers(refuses(far))
 		adopted := func() bool { return c.Term(0) >= far }
-		c.WaitFor(rafttest.StepsDown, "the change of server 0 to a much larger term after a reply with this term",
+		c.WaitFor(rafttest.StepsDown, "server 0's switch to a much larger term after a reply with that term",
 			2*c.Timeout(), adopted)
 		if reply := ask(c, 2, 0, far, 9, 49); reply.Term == far { // otherwise it has started another election
 			c.ExpectVote(rafttest.NewerTermTakenUp, reply, true) // it has not voted in this term
@@ -116,8 +116,8 @@ func TestOneVoterIsOneVote4A(t *testing.T) {
 			c.Idle(0.25)
 			if term, leads := c.State(0); leads {
 				c.Failf(rafttest.ElectionQuorum,
-					"server 0 reports that it is the leader of term %d, "+
-						"but of five servers it has only its own vote and that of server 1, which was granted %d times",
+					"server 0 reports that it is the leader of term %d, but out of five votes it has only its own "+
+						"and server 1's, which was granted %d times",
 					term, len(c.Peer(1).Votes()))
 			}
 		}

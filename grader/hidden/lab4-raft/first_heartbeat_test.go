@@ -24,8 +24,8 @@ func TestNewLeaderSendsHeartbeats4A(t *testing.T) {
 			// One loop may count the votes and another send the heartbeats, each once in an interval.
 			if took := f.waited(); took > 2*c.Heartbeat() {
 				c.Failf(rafttest.HeartbeatRate,
-					"server 0 received the votes of all servers, but sent its first heartbeat %v later; "+
-						"it should send it immediately",
+					"server 0 received votes from every server, but sent its first heartbeat %v later; it should "+
+						"send it immediately",
 					took)
 			}
 			c.Peer(1).Forget()

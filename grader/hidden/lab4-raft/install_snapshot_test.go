@@ -54,8 +54,8 @@ func TestSnapshotOfAnOlderTerm4D(t *testing.T) {
 		}
 		if !slices.ContainsFunc(c.Peer(1).Votes(), func(a raftapi.RequestVoteArgs) bool { return a.Term > term }) {
 			c.Fail(rafttest.Rules.Broken(rafttest.StaleTermRefused,
-				"server 0, a candidate in term %d, received a snapshot of the old term 2 every 100ms, "+
-					"and started no election in 2s",
+				"server 0, a candidate in term %d, received a snapshot from the old term 2 every 100ms, but it "+
+					"didn't start an election for 2s",
 				term).
 				Because("Such a request does not restart the election timer. Otherwise a deposed leader could " +
 					"prevent elections."))
@@ -88,7 +88,7 @@ func TestSnapshotKeepsTheTermOfItsEnd4D(t *testing.T) {
 		}
 		c.MakeLeader(0, 60)
 		c.Answer(rafttest.Willing, 1, 2)
-		c.Peer(1).WaitForAppend("PrevLogIndex 3, which a follower that has everything accepts, so it needs no snapshot",
+		c.Peer(1).WaitForAppend("PrevLogIndex 3 (an up-to-date follower would accept it and wouldn't need a snapshot)",
 			func(a raftapi.AppendEntriesArgs) bool { return a.PrevLogIndex >= 3 })
 		c.ProposeAt(0, "x")
 		c.Peer(1).WaitForAppend("x after entry 3 of term 2", func(a raftapi.AppendEntriesArgs) bool {
@@ -112,8 +112,7 @@ func TestSnapshotsDelayElections4D(t *testing.T) {
 			for _, a := range c.Peer(1).Votes() {
 				if a.Term == term {
 					c.Failf(rafttest.StepsDown,
-						"server 0 received a snapshot from the leader of its term %d, "+
-							"but then requested the vote of server 1 again",
+						"server 0 received a snapshot from the leader of its term %d, but then asked server 1 for its vote again",
 						term)
 				}
 				if a.Term > term {

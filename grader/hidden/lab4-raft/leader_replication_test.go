@@ -48,8 +48,8 @@ func TestLeaderOfFigure7_4B(t *testing.T) {
 			c.Peer(labrpc.NodeID(i+1)).WaitForAppend("all entries that its log lacks", hasAll)
 			if _, refusals := f.terms(); refusals > 14 {
 				c.Failf(rafttest.BackUpIsFast,
-					"server %d refused %d AppendEntries until its log matched that of the leader; "+
-						"for eleven entries at most eleven steps back are necessary",
+					"server %d rejected %d AppendEntries before its log matched the leader's; eleven entries should "+
+						"take at most eleven steps back",
 					i+1, refusals)
 			}
 		}
@@ -148,7 +148,7 @@ func TestLateAnswersChangeNothing4B(t *testing.T) {
 				for _, a := range c.Peer(1).Appends() {
 					if len(a.Entries) > 0 && a.PrevLogIndex < acknowledged {
 						c.Failf(rafttest.MatchGoesForward,
-							"server 1 had acknowledged all entries up to index %d of the leader of term %d, but "+
+							"server 1 had acknowledged all entries up to index %d to the leader of term %d, but "+
 								"after %s to an older request arrived late, the leader sent entries from index %d on",
 							acknowledged, a.Term, tc.reply, a.PrevLogIndex+1)
 					}

@@ -110,9 +110,9 @@ func TestNewServersTakeOverASnapshot4E(t *testing.T) {
 			c.TryPropose(leader, c.Next())
 			if c.Now() > deadline {
 				c.Failf(rafttest.ChangesEnd,
-					"server %d has not added server 3 within %d election timeouts, "+
-						"while it got a command every 15ms and a round trip to server 3 took 40ms; "+
-						"server 3 needs only the entries that the log had at the beginning",
+					"server %d didn't add server 3 within %d election timeouts, while it was getting a command every "+
+						"15ms and a round trip to server 3 took 40ms; server 3 only needs to catch up with the log "+
+						"as it was when the change began",
 					leader, rafttest.Patience)
 			}
 		}

@@ -61,8 +61,8 @@ func TestLeaderSendsWhatItWasGiven4B(t *testing.T) {
 		for began := c.Now(); c.Leads(0) && !c.Executed(0, "x"); c.Sleep(c.Heartbeat() / 2) {
 			if c.Now()-began > rafttest.Patience*c.Timeout() {
 				c.Failf(rafttest.LeaderReplicates,
-					"the first requests with x were lost, and server 0 has not committed x in %d election timeouts, "+
-						"in which it accepted a command every %v",
+					"the first requests with x were lost, and server 0 didn't commit x within %d election timeouts, "+
+						"during which it accepted a command every %v",
 					rafttest.Patience, c.Heartbeat()/2)
 			}
 			c.TryPropose(0, c.Next())
@@ -199,7 +199,7 @@ func TestLeaderSendsItsSnapshot4D(t *testing.T) {
 		// The next refusal arrives in time. The leader must step down, and has not voted in the new term.
 		refuseSnapshot(term + 5)
 		adopted := func() bool { return c.Term(0) > term }
-		c.WaitFor(rafttest.StepsDown, "the change of server 0 to the larger term in the reply to its snapshot",
+		c.WaitFor(rafttest.StepsDown, "server 0's switch to the larger term in the reply to its snapshot",
 			c.Timeout()/2, adopted)
 		// A server that has just been the leader may refuse its vote.
 		c.Idle(0.55)

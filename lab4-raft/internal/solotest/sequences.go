@@ -153,7 +153,7 @@ func (h *run) calm(r *rand.Rand) {
 	peers := h.others(r)[:pick(r, h.servers/2, h.servers-1, h.servers-1)]
 	slices.Sort(peers)
 	t := &truce{peers: peers, term: h.term, began: h.now, requests: make([]int, h.servers)}
-	h.note("from now on, the servers %v reply immediately", peers)
+	h.note("from now on, servers %v reply immediately", peers)
 	h.setBusy(false)
 	goal := empty
 	if h.part >= partB {

@@ -151,9 +151,9 @@ func (h *run) kill() {
 func (h *run) setBusy(busy bool) {
 	switch {
 	case busy && !h.busy:
-		h.note("the service is busy and receives nothing")
+		h.note("the service is busy and stops reading applyCh")
 	case !busy && h.busy:
-		h.note("the service receives again")
+		h.note("the service resumes reading applyCh")
 	}
 	h.busy = busy
 }

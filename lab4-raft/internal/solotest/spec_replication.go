@@ -48,18 +48,18 @@ func (s *spec) sendsAsLeader(m request) {
 	case t.ended > 0 && s.now > t.ended+deposedLag:
 		s.violates(stepsDown, "your server has not been the leader for %v, but sent: %v", s.since(t.ended), m)
 	case m.last.term != m.term && !t.log.has(m.last):
-		s.violates(leaderAppendOnly, "your server was elected with the log %v, but sent entries of the log %v",
+		s.violates(leaderAppendOnly, "your server was elected with the log %v, but sent entries from the log %v",
 			t.log, m.last)
 	case m.commit > s.mayCommit.index:
-		s.violates(s.ruleOfCommit(m.commit, commitRule), "your server can know only that the log is committed up "+
-			"to index %d, but sent: %v", s.mayCommit.index, m)
+		s.violates(s.ruleOfCommit(m.commit, commitRule), "your server has no evidence that the log is committed "+
+			"beyond index %d, but it sent: %v", s.mayCommit.index, m)
 	}
 	s.promise(m.term, s.id)
 	if t.ended > 0 {
 		return
 	}
 	hasEntries := func(log *entry) bool { return log.has(m.last) }
-	s.keepLogs(hasEntries, leaderAppendOnly, "your server sent entries of the log %v", m.last)
+	s.keepLogs(hasEntries, leaderAppendOnly, "your server sent entries from the log %v", m.last)
 	if !t.sent[m] { // Freedom: a request may be repeated with its old contents.
 		s.checkGoesForward(m)
 	}
@@ -133,14 +133,14 @@ func (s *spec) progressLimit(log *entry) time.Duration {
 func (s *spec) onNoProgress(log *entry, lacking []labrpc.NodeID) {
 	switch {
 	case len(lacking) > 0:
-		s.violates(leaderReplicates, "server %d has replied immediately for %v, but has not received the log %v",
+		s.violates(leaderReplicates, "server %d has been replying promptly for %v, but it still hasn't received the log %v",
 			lacking[0], s.progressLimit(log), log)
 	case !s.applied.has(log) && s.highestCommitSent() < log.index:
 		s.violates(progress, "a majority has confirmed index %d, but your server has not committed it", log.index)
 	case !s.applied.has(log):
 		s.violates(agreement, "your server has committed index %d, but its service has not received it", log.index)
 	}
-	s.violates(agreement, "your server has committed index %d, but has not informed all servers that reply",
+	s.violates(agreement, "your server has committed index %d, but it hasn't told all the reachable servers",
 		log.index)
 }
 
@@ -205,7 +205,7 @@ func (s *spec) follows(m *arrival, accepted bool) {
 			m.prev.index, m.prev.term)
 	case logs == nil:
 		differs := func(log *entry) bool { return !log.has(m.prev) }
-		s.violatesByLog(differs, acceptsWhatFits, "your server refused PrevLogIndex %d with PrevLogTerm %d",
+		s.violatesByLog(differs, acceptsWhatFits, "your server rejected PrevLogIndex %d with PrevLogTerm %d",
 			m.prev.index, m.prev.term)
 	}
 	before := s.logs[0]
@@ -230,7 +230,7 @@ func (s *spec) learnsCommit(log *entry) {
 // onApply: the service receives committed commands in the order of their indexes, each once.
 func (s *spec) onApply(a raftapi.ApplyMsg) {
 	if a.CommandValid == a.SnapshotValid {
-		s.violates(appliesInOrder, "the service received a message with both or neither of a command and a snapshot")
+		s.violates(appliesInOrder, "the service received a message that contains both a command and a snapshot, or neither")
 	}
 	s.applyDeadline = s.now + applyLag
 	if a.SnapshotValid {
@@ -245,8 +245,8 @@ func (s *spec) onApply(a raftapi.ApplyMsg) {
 	case e.index < index && s.killedAt > 0:
 		return // Freedom: a write that ends after Kill may commit entries. The test no longer reads writes.
 	case e.index < index:
-		s.violates(s.ruleOfCommit(index, s.ruleOfRole()), "the service received index %d, but your server can know "+
-			"only that the log is committed up to index %d", index, e.index)
+		s.violates(s.ruleOfCommit(index, s.ruleOfRole()), "the service received index %d, but your server has no "+
+			"evidence that the log is committed beyond index %d", index, e.index)
 	case e == s.assumedNoOp:
 		s.violatesByAssumption("the service received the command %v at this index", a.Command)
 	case !e.hasCommand(index, a.Command):
@@ -264,8 +264,8 @@ func (s *spec) checkApplied(receiving bool) {
 		s.applyDeadline = s.now + applyLag
 	}
 	if s.owesCommands() && s.now > s.applyDeadline {
-		s.violates(agreement, "your server has been informed that index %d is committed, but its service has "+
-			"received the log only up to index %d", s.mustCommit.index, s.applied.index)
+		s.violates(agreement, "your server was told that index %d is committed, but its service has only received "+
+			"the log up to index %d", s.mustCommit.index, s.applied.index)
 	}
 }
 

@@ -25,13 +25,13 @@ func (s *spec) promiseSnapshot() {
 func (s *spec) savesSnapshot(base *entry, data []byte) {
 	switch {
 	case !s.mayCommit.has(base):
-		s.violates(snapshotOfApplied, "your server saved a snapshot up to index %d, but can know only that the log is "+
-			"committed up to index %d", base.index, s.mayCommit.index)
+		s.violates(snapshotOfApplied, "your server saved a snapshot up to index %d, but it has no evidence that the "+
+			"log is committed beyond index %d", base.index, s.mayCommit.index)
 	case string(data) != base.snapshot():
 		s.violates(snapshotAndLogTogether, "your server saved a log that begins after index %d together with the "+
 			"snapshot %q", base.index, data)
 	case !base.has(s.disk.snapshot):
-		s.violates(snapshotNeverGoesBack, "your server saved a snapshot up to index %d after one up to index %d",
+		s.violates(snapshotNeverGoesBack, "your server saved a snapshot up to index %d after saving one up to index %d",
 			base.index, s.disk.snapshot.index)
 	}
 }

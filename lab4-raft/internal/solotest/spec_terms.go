@@ -109,7 +109,7 @@ func (s *spec) onNoReply() {
 	if s.pendingRequest.method == requestVote {
 		rule = leaderElected
 	}
-	s.violates(rule, "your server has not replied for %v to: %v",
+	s.violates(rule, "after %v, your server still hasn't replied to: %v",
 		s.since(s.pendingRequest.at), s.pendingRequest.request)
 }
 
@@ -118,7 +118,7 @@ func (s *spec) onReply(r reply) {
 	m := s.pendingRequest
 	ignored := m.mayIgnore && !r.yes
 	if r.term < m.term && m.term >= s.term && !ignored {
-		s.violates(newerTermTakenUp, "your server replied with term %d to a request of term %d", r.term, m.term)
+		s.violates(newerTermTakenUp, "your server replied with term %d to a request from term %d", r.term, m.term)
 	}
 	if r.term < s.term {
 		s.violates(termsNeverDecrease, "your server replied with term %d, but it was in term %d", r.term, s.term)
@@ -126,13 +126,13 @@ func (s *spec) onReply(r reply) {
 	s.showsTerm(r.term)
 	switch {
 	case m.term < r.term && r.yes:
-		s.violates(staleTermRefused, "your server accepted a request of term %d in term %d", m.term, r.term)
+		s.violates(staleTermRefused, "your server accepted a request from term %d while it was in term %d", m.term, r.term)
 	case m.method == requestVote && r.yes:
 		s.grantsVote(m)
 	case m.method == requestVote:
 		s.refusesVote(m)
 	case m.term < r.term:
-		s.noTimerRestart(staleTermRefused, "a request of an old term")
+		s.noTimerRestart(staleTermRefused, "a request from an old term")
 	default:
 		s.follows(m, r.yes)
 	}
@@ -178,7 +178,7 @@ func (s *spec) onAnswer(m request, sent time.Duration, r reply) {
 // onSend: the server has sent a request at the given time, in its own name.
 func (s *spec) onSend(m request, sent time.Duration) {
 	if m.from != s.id {
-		s.violates(followersArePassive, "your server sent a request in the name of server %d", m.from)
+		s.violates(followersArePassive, "your server sent a request that claims to be from server %d", m.from)
 	}
 	s.showsTerm(m.term)
 	if m.term == s.term {

@@ -245,7 +245,7 @@ func (h *run) readReply(payload trace.Payload, to *flight) {
 func (h *run) decodeReply(payload trace.Payload, m request) reply {
 	var w wireReply
 	if err := payload.Unmarshal(&w); err != nil {
-		h.violates(messageIsReadable, "the reply of %s cannot be decoded: %v", m.method, err)
+		h.violates(messageIsReadable, "the reply to %s cannot be decoded: %v", m.method, err)
 	}
 	r := reply{method: m.method, term: w.Term}
 	switch m.method {

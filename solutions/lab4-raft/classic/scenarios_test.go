@@ -187,7 +187,7 @@ func TestScenarios(t *testing.T) {
 				"TestConflictInTheMiddle4B":    "the test has scripted servers",
 				"TestPartitionDuringAChange4E": "the test changes the configuration",
 			} {
-				skipped := `(?s)=== RUN +` + test + `\n[^\n]*not for a Raft with its own messages: ` + why +
+				skipped := `(?s)=== RUN +` + test + `\n[^\n]*doesn't apply to a Raft with its own message types: ` + why +
 					`[^\n]*\n--- SKIP: ` + test
 				require.Regexp(t, skipped, string(out))
 			}
