@@ -90,7 +90,7 @@ func TestCostlyBadServicesGetASentence(t *testing.T) {
 		student: "gina",
 		test:    "TestLeaderCrashes5A",
 		rule:    "Progress",
-		text:    "has not returned within",
+		text:    "did not return within",
 		where:   `(?m)^client's node: client\.go:\d+, in \(\*Clerk\)\.chooseServer, waits: chan receive$`,
 	}})
 }

@@ -19,7 +19,7 @@ func TestClerkReturnsWhatItWasTold5A(t *testing.T) {
 		ck := p.Clerk()
 		expect := func(what string, got, want kvapi.Result) {
 			if got != want {
-				p.Failf(kvtest.AsksUntilAnswered, "%s of a clerk returned %+v; expected %+v after the calls before it",
+				p.Failf(kvtest.AsksUntilAnswered, "the clerk's %s returned %+v; expected %+v, given the earlier calls",
 					what, got, want)
 			}
 		}
@@ -40,14 +40,13 @@ func TestClerkReturnsWhatItWasTold5A(t *testing.T) {
 			expect("Put(x) with an empty value", kvapi.Result{Version: ck.Put("x", "")}, kvapi.Result{Version: 4})
 			expect("Get(x)", get(), kvapi.Result{Version: 4})
 			expect("Delete(x)", kvapi.Result{OK: ck.Delete("x")}, kvapi.Result{OK: true})
-			expect("Delete(x) of an absent key", kvapi.Result{OK: ck.Delete("x")}, kvapi.Result{})
-			expect("Get(x) of an absent key", get(), kvapi.Result{})
+			expect("Delete(x) on a missing key", kvapi.Result{OK: ck.Delete("x")}, kvapi.Result{})
+			expect("Get(x) on a missing key", get(), kvapi.Result{})
 		}).ExpectEnd(soon)
 	})
 }
 
-// The servers execute an append, but their replies are lost. The clerk repeats the command
-// with the same id. (Raft §8)
+// The servers execute an append, but their replies are lost. The clerk must retry with the same id. (Raft §8)
 func TestClerkAsksAgainWithTheSameID5A(t *testing.T) {
 	onServers(t, 3, func(p *play) {
 		ck := p.Clerk()
@@ -58,13 +57,13 @@ func TestClerkAsksAgainWithTheSameID5A(t *testing.T) {
 		call.ExpectEnd(soon)
 		p.ExpectOneCommand()
 		if got := p.Held("x"); got != (kvapi.Value{Value: "a", Version: 1}) {
-			p.Failf(kvtest.SameIDAgain, "a clerk appended %q once, but the key is %q", "a", got.Value)
+			p.Failf(kvtest.SameIDAgain, "a clerk appended %q once, but the value is %q", "a", got.Value)
 		}
 	})
 }
 
-// Server 1 is the leader. The other servers name it, name no leader, or are down. The clerk must find it, and all its
-// requests for a command must have the same id.
+// Server 1 is the leader. The other servers point to it, don't know the leader, or are down. The clerk must find the
+// leader and use the same id in every request for a command.
 func TestClerkFindsTheLeader5A(t *testing.T) {
 	for _, tc := range []struct {
 		name   string
@@ -93,8 +92,8 @@ func TestClerkFindsTheLeader5A(t *testing.T) {
 	}
 }
 
-// There is no leader for three seconds. The servers name no leader, or each names another
-// one. The clerk must pause between its requests, which must all have the same id.
+// There is no leader for three seconds, and the servers either name nobody or point to each other. The clerk must
+// pause between requests and use the same id in all of them.
 func TestClerkPauses5A(t *testing.T) {
 	for _, tc := range []struct {
 		name    string

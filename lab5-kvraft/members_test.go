@@ -9,7 +9,7 @@ import (
 // busy is the load during changes of the servers.
 var busy = kvtest.Load{Clients: 6, Keys: 3, Think: 100 * ms}
 
-// A server is replaced by another one while clients are running.
+// A server is replaced while clients are running.
 func TestMachineIsReplaced5D(t *testing.T) {
 	run(t, options{Servers: 3, More: 1, Clients: 2}, func(c *cluster) {
 		load := c.Begin(busy)
@@ -21,7 +21,7 @@ func TestMachineIsReplaced5D(t *testing.T) {
 	})
 }
 
-// A crashed server is replaced by another one while clients are running.
+// A crashed server is replaced while clients are running.
 func TestCrashedMachineIsReplaced5D(t *testing.T) {
 	run(t, options{Servers: 3, More: 1, Clients: 2}, func(c *cluster) {
 		load := c.Begin(busy)
@@ -36,7 +36,7 @@ func TestCrashedMachineIsReplaced5D(t *testing.T) {
 	})
 }
 
-// The service grows to five servers and shrinks to three, on a bad network.
+// On an unreliable network, the service grows to five servers and then shrinks to three.
 func TestServiceGrowsAndShrinks5D(t *testing.T) {
 	run(t, options{Servers: 3, More: 2, Clients: 2, Link: kvtest.Bad}, func(c *cluster) {
 		load := c.Begin(busy)

@@ -21,8 +21,8 @@ func TestNoAnswerBeforeExecution5A(t *testing.T) {
 	})
 }
 
-// Clients repeat commands after another client has changed all keys. They get the results of
-// the first execution. (Raft §8)
+// Clients retry their commands after another client has changed all the keys. They must get the original results.
+// (Raft §8)
 func TestRepeatedCommandHasItsOldResult5A(t *testing.T) {
 	onLogs(t, 1, func(s *stage) {
 		s.Log(0).Lead(1)
@@ -68,9 +68,8 @@ func TestRepeatedCommandHasItsOldResult5A(t *testing.T) {
 	})
 }
 
-// The leader has executed a command, and its reply is lost. The client repeats the command at
-// the next leader, which has executed it as a follower. So does a client whose command has failed, and
-// would succeed now.
+// The leader executes a command, but its reply is lost. The client retries with the next leader, which already
+// executed the command as a follower. Another client retries a command that failed but would now succeed.
 func TestNewLeaderKnowsWhatWasExecuted5A(t *testing.T) {
 	onLogs(t, 2, func(s *stage) {
 		s.Log(0).Lead(1)
@@ -99,8 +98,8 @@ func TestSerialsAreAClientsOwn5A(t *testing.T) {
 	})
 }
 
-// A leader is deposed twice while requests are waiting. It must reply NotLeader, although nothing
-// more is committed.
+// A leader is deposed twice while requests are waiting. It must reply NotLeader, even though nothing else is
+// committed.
 func TestDeposedLeaderLetsClientsGo5A(t *testing.T) {
 	onLogs(t, 1, func(s *stage) {
 		for _, term := range []int{1, 3} {

@@ -12,17 +12,17 @@ import (
 // often makes servers take a snapshot every few commands.
 var often = kvapi.Options{MaxState: 1 << 10}
 
-// A hundred clients use forty keys. They pause between their calls. Otherwise the servers
-// would get twenty thousand commands per second of virtual time, which is too much for a Raft
-// that sends and saves its whole log with each of them.
+// A hundred clients use forty keys, pausing between calls. Without the pauses, the servers would get twenty thousand
+// commands per second of virtual time, which is too many for a Raft that sends and saves its whole log for every
+// command.
 func TestManyClientsAndSnapshots5B(t *testing.T) {
 	run(t, options{Servers: 3, Clients: 4, KV: kvapi.Options{MaxState: 12 << 10}}, func(c *cluster) {
 		c.Begin(kvtest.Load{Clients: 100, Keys: 40, Ops: 15, Think: 400 * ms}).Wait()
 	})
 }
 
-// A server is cut off while the others delete parts of their logs. Afterwards it gets a
-// snapshot, which also contains the last commands of the clients.
+// A server is cut off while the others trim their logs. It then receives a snapshot, which also covers each client's
+// last command.
 func TestLaggardGetsASnapshot5B(t *testing.T) {
 	run(t, options{Servers: 3, Clients: 2, KV: often}, func(c *cluster) {
 		away := c.Others(c.WaitForLeader())[0]
@@ -54,7 +54,7 @@ func TestCrashesAndSnapshots5B(t *testing.T) {
 	})
 }
 
-// The network loses and duplicates messages while servers make snapshots, crash and restart.
+// The network loses and duplicates messages while servers take snapshots, crash and restart.
 func TestBadNetworkAndSnapshots5B(t *testing.T) {
 	run(t, options{Servers: 3, Clients: 3, Link: kvtest.Bad, KV: often}, func(c *cluster) {
 		load := c.Begin(kvtest.Load{Clients: 8, Keys: 3})

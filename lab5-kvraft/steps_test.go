@@ -8,9 +8,9 @@ import (
 	"distlabs/labrpc"
 )
 
-// A command enters the log after the entry that freezes its shard, and before that entry is executed. The
-// group must refuse it. It must execute another command that is just before this entry. Two requests wait
-// for the refused command, and two clients for the Freeze. All of them must get their replies.
+// A command is logged after the entry that freezes its shard, but before that entry is executed. The group must
+// reject this command, but execute the one logged just before the Freeze. Two requests are waiting for the rejected
+// command and two clients for the Freeze, and all of them must get replies.
 func TestShardFreezesInTheLog5E(t *testing.T) {
 	onGroups(t, 0, func(s *stage) {
 		shard := kvapi.ShardOf("x")
@@ -25,7 +25,7 @@ func TestShardFreezesInTheLog5E(t *testing.T) {
 		secondFreeze := s.Client().Ask(1, 1, kvtest.Step(kvapi.Freeze, shard, 3, ""))
 		s.Settle()
 		s.Result(freeze)
-		const reason = "its entry in the log follows the one that froze the shard"
+		const reason = "its log entry comes after the entry that froze the shard"
 		s.ExpectElsewhere(kvtest.OneGroupServes, late, reason)
 		s.ExpectElsewhere(kvtest.OneGroupServes, lateAgain, reason)
 		s.ExpectResult(kvtest.OneGroupServes, early, kvapi.Result{OK: true, Version: 2})
@@ -37,8 +37,8 @@ func TestShardFreezesInTheLog5E(t *testing.T) {
 	})
 }
 
-// Two clients take the steps of the same move, one after the other. Both must get the contents, but no
-// step may take effect twice, not even if the log contains it twice with a command in between.
+// Two clients perform the steps of the same move, one after the other. Both must get the contents, but no step may
+// take effect twice, even if it appears in the log twice with a command in between.
 func TestStepsAreRepeated5E(t *testing.T) {
 	onGroups(t, 0, func(s *stage) {
 		shard := kvapi.ShardOf("x")
@@ -49,8 +49,8 @@ func TestStepsAreRepeated5E(t *testing.T) {
 		frozen := two.Step(1, kvapi.Freeze, shard, 3, "")
 		if !frozen.OK {
 			s.Failf(kvtest.MovesEnd,
-				"the second Freeze of move 3 returned OK = false, although the group still has the shard. "+
-					"The client that sent the first one may have crashed.")
+				"the second Freeze for move 3 returned OK = false, although the group still has the shard. "+
+					"The client that sent the first Freeze may have crashed.")
 		}
 		take := kvtest.Step(kvapi.Take, shard, 3, frozen.Value)
 		first := two.Propose(2, 2, take)
@@ -67,15 +67,15 @@ func TestStepsAreRepeated5E(t *testing.T) {
 		s.ExpectIgnored(1, kvtest.Step(kvapi.Forget, shard, 3, ""), "x", false)
 		if one.Step(1, kvapi.Freeze, shard, 3, "").OK {
 			s.Failf(kvtest.StaleStepsAreIgnored,
-				"the Freeze of move 3 returned OK = true, although the group has already deleted the shard. "+
-					"The client would send empty contents to the new group.")
+				"the Freeze for move 3 returned OK = true, although the group had already deleted the shard. "+
+					"The client would send an empty shard to the new group.")
 		}
 	})
 }
 
-// A shard moves away and back. Then steps of earlier moves arrive, before and after the servers of both
-// groups restart from snapshots. They must change nothing. Another server that receives the snapshot must
-// serve the shard, and must keep it when it is frozen and an old Forget arrives.
+// A shard moves away and back. Steps from earlier moves then arrive, both before and after the two groups restart
+// from snapshots, and must have no effect. Another server that receives the snapshot must serve the shard, and must
+// keep it if a stale Forget arrives while the shard is frozen.
 func TestStaleSteps5E(t *testing.T) {
 	onGroups(t, 2000, func(s *stage) {
 		filled := kvapi.ShardOf("filled") // of FillUntilTrimmed
@@ -110,7 +110,7 @@ func TestStaleSteps5E(t *testing.T) {
 		s.ExpectResult(kvtest.SnapshotHasShards, s.Client().Ask(1, 1, kvtest.Get(x)), want)
 		foreign := s.Client().Ask(1, 1, kvtest.Get(kvtest.KeyIn((shard+1)%kvapi.Shards, "x")))
 		s.ExpectElsewhere(kvtest.SnapshotHasShards, foreign,
-			"the group has never had the shard, and has restarted from a snapshot")
+			"the group, which restarted from a snapshot, has never had the shard")
 		sendStale()
 		s.Log(0).Install(s.Log(1)) // another server of group 1
 		s.Log(0).Lead(3)
@@ -120,15 +120,15 @@ func TestStaleSteps5E(t *testing.T) {
 		s.ExpectIgnored(0, kvtest.Step(kvapi.Forget, shard, 3, ""), x, false)
 		if !s.Client().Step(0, kvapi.Freeze, shard, 7, "").OK {
 			s.Failf(kvtest.StaleStepsAreIgnored,
-				"the second Freeze of move 7 returned OK = false. "+
-					"Only the Forget of move 3 arrived after the first one, so the group must still have the contents.")
+				"the second Freeze for move 7 returned OK = false. "+
+					"Only move 3's Forget has arrived since the first Freeze, "+
+					"so the group must still have the contents.")
 		}
 	})
 }
 
-// Two clients have sent commands to both groups. When a shard moves, the new group must keep the later
-// one of the two sessions of each client. The old group must keep the session of a client that has used
-// another shard.
+// Two clients have sent commands to both groups. When a shard moves, the new group must keep the newer of each
+// client's two sessions. The old group must keep the session of a client that has used another shard.
 func TestSessionsOfBothGroups5E(t *testing.T) {
 	onGroups(t, 0, func(s *stage) {
 		shard := kvapi.ShardOf("x")
@@ -156,8 +156,8 @@ func TestSessionsOfBothGroups5E(t *testing.T) {
 	})
 }
 
-// A shard moves, and then late copies of earlier commands arrive in both groups. Their clients have used
-// other shards since. No command may be executed again, not even one that has failed and would succeed now.
+// After a shard moves, delayed copies of earlier commands reach both groups. Their clients have since used other
+// shards. No command may be executed again, not even one that failed but would now succeed.
 func TestLateCopiesAfterAMove5E(t *testing.T) {
 	onGroups(t, 0, func(s *stage) {
 		shard := kvapi.ShardOf("x")

@@ -7,8 +7,8 @@ import (
 	"distlabs/lab5-kvraft/kvtest"
 )
 
-// A server has executed commands and deleted them from its log after a snapshot. Clients
-// repeat these commands before and after the server restarts.
+// A server executes some commands, takes a snapshot and trims them from its log. Clients retry those commands before
+// and after the server restarts.
 func TestSnapshotRemembersWhatWasExecuted5B(t *testing.T) {
 	onTrimmedLogs(t, 1, 1000, func(s *stage) {
 		s.Log(0).Lead(1)
@@ -33,8 +33,8 @@ func TestSnapshotRemembersWhatWasExecuted5B(t *testing.T) {
 	})
 }
 
-// A follower lacks entries that the leader has deleted, and gets a snapshot. The follower has
-// a key that is not in the snapshot.
+// A follower is missing entries that the leader has discarded, so it receives a snapshot. The follower has a key that
+// is not in the snapshot.
 func TestSnapshotReplacesTheState5B(t *testing.T) {
 	onTrimmedLogs(t, 2, 1000, func(s *stage) {
 		s.Log(0).Lead(1)

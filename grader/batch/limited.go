@@ -35,11 +35,11 @@ func (g *Grading) credit(grade *marks.Grade) *marks.Grade {
 			ts.Points = ts.Max
 			if ts.Raced == 0 {
 				ts.Verdict = marks.Pass
-				ts.Remark = fmt.Sprintf("the time ended after %d of %d runs, which all passed", ts.Runs, ts.Planned)
+				ts.Remark = fmt.Sprintf("time ran out after %d of %d runs, all of which passed", ts.Runs, ts.Planned)
 			} else {
 				ts.Verdict = marks.Fail
 				ts.RaceCost = ts.Max
-				ts.Remark = fmt.Sprintf("the time ended after %d of %d runs", ts.Runs, ts.Planned)
+				ts.Remark = fmt.Sprintf("time ran out after %d of %d runs", ts.Runs, ts.Planned)
 			}
 		}
 	}

@@ -68,7 +68,8 @@ func LackOfWorkers(ctx context.Context, db *store.Store) (string, error) {
 	case err != nil || connected.Workers > 0:
 		return "", err
 	case connected.OtherWorkers > 0:
-		return "no worker is connected, except for other versions of the grader: rebuild and restart them", nil
+		return "all connected workers are running a different version of the grader; rebuild and restart them", nil
 	}
-	return "no worker is connected, so the runs wait. Start one with the same database: " + say.Grader() + " worker", nil
+	return "no worker is connected, so nothing is running. " +
+		"Start a worker on the same database: " + say.Grader() + " worker", nil
 }

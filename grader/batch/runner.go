@@ -105,8 +105,8 @@ func (r *Runner) do(ctx context.Context, c store.Chunk, attempt int) (more bool,
 				more = len(runs) > 0
 				if more && attempt >= lastAttempt {
 					o := &marks.Outcome{Test: runs[0].Test.Name, Shot: runs[0].Shot}
-					o.Break(fmt.Sprintf("the run could not be made: workers have started it, "+
-						"or one in the same process, %d times, and crashed or failed", attempt))
+					o.Break(fmt.Sprintf("could not run the test: workers crashed or failed in all %d attempts at "+
+						"this run or at another run in the same process", attempt))
 					if err := r.record(ctx, t, runs[0], o); err != nil {
 						return nil, err
 					}

@@ -33,13 +33,14 @@ func (s *Solved) Error() string {
 	if len(s.Tests) > 3 {
 		tests = fmt.Sprintf("%s and %d more", strings.Join(s.Tests[:3], ", "), len(s.Tests)-3)
 	}
-	restore := "install the course again from a checkout with the stubs"
+	restore := "reinstall the course from a checkout that still has the stubs"
 	if disk.Exists(filepath.Join(s.Root, ".git")) {
-		restore = "run git stash there, which keeps your changes, or leave the branch solutions with git switch main"
+		restore = "run git stash there to set your changes aside, " +
+			"or run git switch main if you are on the solutions branch"
 	}
 	return fmt.Sprintf("the course in %s is partly solved, so nothing was graded: "+
-		"students who submit nothing would get the points of %s. "+
-		"Restore the stubs in %s: %s", s.Root, tests, strings.Join(s.Files, ", "), restore)
+		"even an empty submission would earn the points for %s. Restore the stubs in %s: %s",
+		s.Root, tests, strings.Join(s.Files, ", "), restore)
 }
 
 // checkStubs runs the hidden tests once on the stubs of the lab and of the labs that it builds on. It returns
@@ -53,7 +54,7 @@ func (g *Grading) checkStubs(ctx context.Context) error {
 		}
 		some, err := g.passingStubs(ctx, whole.Plain())
 		if err != nil {
-			return fmt.Errorf("run the tests of %s on the stubs: %w", lab.Dir, err)
+			return fmt.Errorf("run the %s tests on the stubs: %w", lab.Dir, err)
 		}
 		if len(some) > 0 {
 			passed = append(passed, some...)

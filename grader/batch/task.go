@@ -116,7 +116,7 @@ func (t *Task) planned() int {
 func (t *Task) testsOf(c store.Chunk) ([]marks.Test, error) {
 	tests := slices.Collect(t.lab().Tests())
 	if c.Test < 0 || c.Tests < 0 || c.Test+c.Tests > len(tests) {
-		return nil, fmt.Errorf("%s does not have the tests %d to %d", t.lab().Dir, c.Test+1, c.Test+c.Tests)
+		return nil, fmt.Errorf("%s does not have tests %d to %d", t.lab().Dir, c.Test+1, c.Test+c.Tests)
 	}
 	return tests[c.Test : c.Test+c.Tests], nil
 }
@@ -251,7 +251,7 @@ func (t *Task) runKey(test marks.Test, run int) string {
 func outcomeOf(r store.Result, shot marks.Shot) (o marks.Outcome, err error) {
 	if r.Outcome != nil {
 		if err := json.Unmarshal(r.Outcome, &o); err != nil {
-			return o, fmt.Errorf("the outcome of run %d of %s cannot be read: %w", r.Run, r.Test, err)
+			return o, fmt.Errorf("read the outcome of run %d of %s: %w", r.Run, r.Test, err)
 		}
 		return o, nil
 	}

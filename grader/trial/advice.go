@@ -25,8 +25,8 @@ func (c *Course) checkAdvice(run marks.Run, lab *marks.Lab, p *Ending) marks.Out
 	passed.Real = p.Real
 	o := c.Check(run, lab, &passed)
 	if f, _, students := c.panicked(lab, p.Stderr); students {
-		text := "Your code panicked in a run in which goroutines stop between critical sections. This costs no points. " +
-			"The message: " + f.Text
+		text := "Your code panicked when the test paused goroutines between critical sections. " +
+			"This doesn't cost you any points. The message was: " + f.Text
 		for _, line := range f.Detail {
 			text += "; " + line
 		}

@@ -58,7 +58,7 @@ func (c *Course) buildBox(dir string) sandbox.Box {
 func (c *Course) Confine(ctx context.Context, s sandbox.Sandbox, lab *marks.Lab) error {
 	cmd := c.Go(ctx, "list", "-deps", "-test", "-f", "", "./"+lab.Hidden(), "./"+lab.Dir)
 	if out, err := cmd.CombinedOutput(); err != nil {
-		return fmt.Errorf("download the modules for the suite of %s: %w\n%s", lab.Dir, err, out)
+		return fmt.Errorf("download the modules for the %s tests: %w\n%s", lab.Dir, err, out)
 	}
 	out, err := c.Go(ctx, "env", "GOROOT", "GOMODCACHE", "GOCACHE").Output()
 	lines := strings.Split(strings.TrimSpace(string(out)), "\n")

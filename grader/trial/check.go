@@ -38,7 +38,7 @@ func (c *Course) Check(run marks.Run, lab *marks.Lab, p *Ending) marks.Outcome {
 		o.Fail(marks.Failure{
 			Cause: marks.CauseTamper,
 			Rule:  "Statement",
-			Text:  "the report of the process cannot be trusted: " + p.Forged,
+			Text:  "the results reported by the test process cannot be trusted: " + p.Forged,
 		})
 	}
 	passed := len(p.Records) > 0
@@ -61,7 +61,7 @@ func (c *Course) Check(run marks.Run, lab *marks.Lab, p *Ending) marks.Outcome {
 		case r.Failure != nil:
 			o.Fail(*r.Failure)
 		case !r.Passed:
-			broken = "the record of a failed run has no reason"
+			broken = "the run failed without recording a reason"
 		}
 	}
 	broken = cmp.Or(c.checkRace(&o, lab, p, raced), broken)
@@ -93,7 +93,7 @@ func (c *Course) checkKilled(o *marks.Outcome, lab *marks.Lab, p *Ending) (broke
 		}
 		where := c.busy(lab, p.Stderr)
 		if !p.initializes() { // else the place explains it
-			where = append(where, fmt.Sprintf("in %v it had %v of processor time",
+			where = append(where, fmt.Sprintf("it ran for %v and used %v of CPU time",
 				p.Real.Round(time.Second), p.Used.Round(time.Millisecond)))
 		}
 		o.Fail(marks.Failure{
@@ -106,7 +106,8 @@ func (c *Course) checkKilled(o *marks.Outcome, lab *marks.Lab, p *Ending) (broke
 		megabytes := lab.Limits.Memory >> 20
 		if o.RealTime {
 			return fmt.Sprintf(
-				"a run in real time, where work piles up on a busy computer, used more than %d MB of memory", megabytes)
+				"a real-time run used more than %d MB of memory, possibly because work piled up on a busy computer",
+				megabytes)
 		}
 		o.Fail(marks.Failure{
 			Cause: marks.CauseMemory,
@@ -115,7 +116,7 @@ func (c *Course) checkKilled(o *marks.Outcome, lab *marks.Lab, p *Ending) (broke
 			Why:   stack.Explain("fatal error: out of memory").Why,
 		})
 	case sandbox.Disk:
-		text := fmt.Sprintf("the run wrote more than %d MB of files, or thousands of files, and was killed",
+		text := fmt.Sprintf("the run was killed because it wrote more than %d MB to disk or created thousands of files",
 			sandbox.MaxFiles>>20)
 		o.Fail(marks.Failure{Cause: marks.CauseDisk, Rule: "Disk", Text: text})
 	}
@@ -137,7 +138,7 @@ func (c *Course) checkRace(o *marks.Outcome, lab *marks.Lab, p *Ending, recorded
 	case found:
 		return "the race detector reported a race outside the student's code: " + strings.Join(race.Detail, "; ")
 	case recorded != nil && completeOutput:
-		return "there was a data race, but " + p.unreadable("the reports of the race detector")
+		return "there was a data race, but " + p.unreadable("the race detector's reports")
 	case recorded != nil: // the report is lost, for example because the submission has printed too much
 		o.Fail(*recorded)
 	}
@@ -201,7 +202,8 @@ func (p *Ending) starved(shot marks.Shot, limit time.Duration) string {
 	if !shot.RealTime && (waits || p.Used >= enough) {
 		return ""
 	}
-	return fmt.Sprintf("the computer was too busy for the run: in %v it had %v of processor time, and its limit is %v",
+	return fmt.Sprintf("the computer was too busy: after %v, the run had received only %v of CPU time (its "+
+		"limit is %v)",
 		p.Real.Round(time.Second), p.Used.Round(time.Millisecond), limit)
 }
 
@@ -224,20 +226,21 @@ func checkStatement(o *marks.Outcome, test marks.Test, p *Ending, passed bool) (
 	ended := s.Ended && p.Exit == exitPass
 	switch {
 	case p.Exit == exitRace:
-		return "the exit status indicates a data race, but there is no report of one"
+		return "the exit status indicates a data race, but no race was reported"
 	case p.Killed == "" && s.Ended && s.Status != p.Exit:
 		o.Fail(marks.Failure{
 			Cause: marks.CauseTamper,
 			Rule:  "Statement",
-			Text:  fmt.Sprintf("the tests ended with status %d, and the process with %d", s.Status, p.Exit),
+			Text: fmt.Sprintf("the tests finished with status %d, but the process exited with status %d",
+				s.Status, p.Exit),
 		})
 	case ended && passed:
 	case ended && strings.Contains(p.Stderr, "testing: warning: no tests to run"):
-		return "the suite has no test of this name"
+		return "the suite has no test with this name"
 	case ended && strings.Contains("\n"+p.Stdout, "\n--- SKIP: "+test.Name):
 		return "the test skipped itself"
 	case ended && !test.Plain:
-		return "the test passed and left no record"
+		return "the test passed but did not record a result"
 	case ended:
 	case s.Ended && p.Exit == exitFail:
 		o.Fail(marks.Failure{
@@ -249,10 +252,10 @@ func checkStatement(o *marks.Outcome, test marks.Test, p *Ending, passed bool) (
 	case !s.Started && neverStarted(p.Stderr):
 		return "the process did not start: " + p.Stderr
 	case s.Started && len(s.Records) == 0 && strings.HasPrefix(p.Stderr, "flag provided but not defined"):
-		return "the suite does not have the simulator's flags; it may not import simtest"
+		return "the suite does not accept the simulator's flags; check that it imports simtest"
 	case !s.Started && unloaded.MatchString(p.Stderr):
-		return "the process did not start, because this computer has another or an older C library " +
-			"than the one where it was built: " + p.Stderr
+		return "the process did not start because it was built for a newer or different C library than this " +
+			"computer has: " + p.Stderr
 	default:
 		return earlyExit(o, p)
 	}
@@ -265,7 +268,8 @@ var signalsOfOthers = []string{outOfMemory, "terminated", "interrupt", "hangup"}
 
 // killedByOthers describes a process that neither the grader nor the process itself ended.
 func killedByOthers(what, signal string) string {
-	return fmt.Sprintf("%s was ended from outside (%s); perhaps the computer had no memory left", what, signal)
+	return fmt.Sprintf("%s was terminated from outside the grader (%s); the computer may have run out of memory",
+		what, signal)
 }
 
 // earlyExit adds the failure of a process that ended before its test. It returns why the
@@ -275,7 +279,7 @@ func earlyExit(o *marks.Outcome, p *Ending) (broken string) {
 		return cmp.Or(p.Lacked, killedByOthers("the process", p.Signal))
 	}
 	if o.Race && !p.Statement.Started && (p.Signal != "" || strings.Contains(p.Stderr, "ThreadSanitizer")) {
-		return "programs with the race detector do not start on this computer: " + cmp.Or(p.Stderr, p.Signal)
+		return "programs built with the race detector do not start on this computer: " + cmp.Or(p.Stderr, p.Signal)
 	}
 	state := "signal: " + p.Signal
 	if p.Signal == "" {

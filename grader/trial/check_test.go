@@ -369,12 +369,12 @@ func TestCheck(t *testing.T) {
 		{
 			name: "pass without a record",
 			p:    sandbox.Process{Stdout: passed},
-			want: marks.Broken, cause: marks.CauseGrader, says: "left no record",
+			want: marks.Broken, cause: marks.CauseGrader, says: "did not record a result",
 		},
 		{
 			name: "no such test",
 			p:    sandbox.Process{Stderr: "testing: warning: no tests to run\n", Stdout: "PASS\n"},
-			want: marks.Broken, cause: marks.CauseGrader, says: "no test of this name",
+			want: marks.Broken, cause: marks.CauseGrader, says: "no test with this name",
 		},
 		{
 			name: "no such flag",
@@ -502,5 +502,5 @@ func TestNoSuchProgram(t *testing.T) {
 	o, err := course.RunOnce(t.Context(), bin, marks.Test{Name: "TestX"}, marks.Shot{Seed: 1, Processors: 1})
 	require.NoError(t, err)
 	require.Equal(t, marks.Broken, o.Verdict)
-	require.Contains(t, o.Failures[0].Text, "could not be made")
+	require.Contains(t, o.Failures[0].Text, "could not run the test")
 }

@@ -56,8 +56,9 @@ func (c *Course) neededChanges(tree *handin.Tree, sub *handin.Submission, lab *m
 		if len(names) == 0 || c.inHistory(copied.Text) {
 			continue
 		}
-		const text = "%s has added or changed %s, and the submitted code uses this name. The grader does not use this file, " +
-			"but the course's own version of the package, so code that needs the change does not compile"
+		const text = "%s adds or changes %s, which the submitted code uses. " +
+			"The grader ignores this file and uses the course's version of the package, " +
+			"so code that relies on the change will not compile"
 		warnings = append(warnings, fmt.Sprintf(text, copied.Path, strings.Join(names[:min(len(names), mostNames)], ", ")))
 	}
 	return warnings
@@ -79,7 +80,8 @@ func newerVersion(copied handin.CourseFile, original []byte) []string {
 	if ours == "" || version.Compare(theirs, ours) <= 0 {
 		return nil
 	}
-	const text = "%s names %s, but the grader uses the course's own go.mod, with %s. Code that needs the newer version does not compile"
+	const text = "%s asks for %s, but the grader uses the course's go.mod, which specifies %s. " +
+		"Code that needs the newer version will not compile"
 	return []string{fmt.Sprintf(text, copied.Path, theirs, ours)}
 }
 

@@ -72,15 +72,15 @@ func lintAll(ctx context.Context, jobs []lintJob) (findings []lint.Finding, err 
 		return nil, errors.New(killedByOthers("the linter", p.Signal))
 	case p.Killed == sandbox.Timeout:
 		return nil, fmt.Errorf(
-			"this computer was too busy to lint it: the linter did not get %v of processor time within %v",
+			"this computer was too busy to lint it: the linter got less than %v of CPU time in %v",
 			linterLimits.Real, limits.Real)
 	case p.Killed != "" || p.Exit != 0:
-		advice := fmt.Sprintf("The lint did not finish within %v and %d MB of memory. "+
-			"Look for types or constants that double again and again, and for code that is nested very deeply.",
+		advice := fmt.Sprintf("The linter did not finish within %v and %d MB of memory. "+
+			"Look for very deeply nested code, or for types or constants that repeatedly double in size.",
 			linterLimits.Real, linterLimits.Memory>>20)
 		return nil, &marks.Trouble{
 			Cause: marks.CauseLint,
-			Text:  "the code could not be checked; it was not run",
+			Text:  "the code could not be checked, so it was not run",
 			Lines: []string{advice},
 		}
 	}

@@ -31,11 +31,11 @@ func misnamed(missing []string, leftOut []handin.LeftOut) (warnings []string) {
 			}
 			do := "Rename it to " + file
 			if path.Base(l.Path) == file {
-				do = "Move it into the folder of the lab"
+				do = "Move it into the lab's folder"
 			} else if strings.HasSuffix(l.Path, ".icloud") {
 				do = "It is a placeholder for a file that is still in iCloud. Download that file"
 			}
-			warnings = append(warnings, fmt.Sprintf("%s was not submitted, but %s was. %s, and submit again",
+			warnings = append(warnings, fmt.Sprintf("%s was not submitted, but %s was. %s and resubmit",
 				name, say.Plain(l.Path), do))
 		}
 	}

@@ -85,7 +85,7 @@ func TestWorkAfterTheDeadline(t *testing.T) {
 	for _, at := range []string{w.Dir, w.Bare()} {
 		warnings := read(at)
 		require.Len(t, warnings, 1)
-		require.Contains(t, warnings[0], "before the deadline. Changed versions came after it: "+
+		require.Contains(t, warnings[0], "at the deadline. Changes were made later "+
 			"on the branch main (counter.go, last commit of 2026-11-12 12:00 UTC)")
 	}
 	w.Git("checkout", "-q", "done")
@@ -96,7 +96,7 @@ func TestWorkAfterTheDeadline(t *testing.T) {
 	require.Len(t, warnings, 2)
 	require.Contains(t, warnings[0], "on the branch main")
 	require.NotContains(t, warnings[0], "done")
-	require.Contains(t, warnings[1], "changed versions on the branch done (counter.go). If these are yours")
+	require.Contains(t, warnings[1], "modified versions on the branch done (counter.go). If those are yours")
 }
 
 // A folder with a repository of its own is not part of the repository around it. The message contains the
@@ -113,7 +113,7 @@ func TestRepositoryInARepository(t *testing.T) {
 		_, err := course.Read(handin.At(at), &course.Labs[0])
 		trouble := new(marks.Trouble)
 		require.ErrorAs(t, err, &trouble)
-		require.Equal(t, "no .go file of lab0-toy was submitted", trouble.Text)
+		require.Equal(t, "no .go files were submitted for lab0-toy", trouble.Text)
 		require.Len(t, trouble.Lines, 1)
 		require.Contains(t, trouble.Lines[0], "git rm --cached lab0-toy && git add lab0-toy")
 		require.Contains(t, course.Date(handin.At(at), &course.Labs[0]).Faulty, trouble.Lines[0])

@@ -52,7 +52,7 @@ func (c *Course) RunOnce(ctx context.Context, bin *Binary, test marks.Test, shot
 	}
 	if err != nil {
 		o := marks.Outcome{Test: test.Name, Shot: shot}
-		o.Break("the run could not be made: " + c.Shorten(err.Error()))
+		o.Break("could not run the test: " + c.Shorten(err.Error()))
 		return o, nil
 	}
 	o := c.Check(run, bin.Lab, p)
@@ -144,7 +144,7 @@ func (c *Course) Execute(
 		p.Killed = ""
 		p.Signal = outOfMemory
 		p.Lacked = fmt.Sprintf(
-			"the run used more than %d MB of memory, and this computer or container has no more for it",
+			"the run used more than %d MB of memory, which is all this computer or container can spare",
 			limits.Memory>>20)
 	}
 	p.Records, err = recordsOf(p.Statement, dir)

@@ -63,7 +63,7 @@ func (l *listener) end() (statement attest.Statement, forged string) {
 	l.from.Close()
 	switch {
 	case errors.Is(l.err, os.ErrDeadlineExceeded):
-		return l.statement, "a process that it started still has the grader's pipe"
+		return l.statement, "one of its child processes still has the grader's pipe open"
 	case l.err != nil:
 		return l.statement, l.err.Error()
 	}
@@ -88,7 +88,8 @@ func recordsOf(s attest.Statement, dir string) (records []*simtest.Result, err e
 				continue
 			}
 			if rel, err := filepath.Rel(dir, attested.Dir); err != nil || !filepath.IsLocal(rel) {
-				return nil, fmt.Errorf("%s has its files in %s, which is not in its folder", name, attested.Dir)
+				return nil, fmt.Errorf("%s refers to files in %s, which is outside the run's folder",
+					name, attested.Dir)
 			}
 			if f.Trace != "" {
 				f.Trace = simtest.HTMLFile

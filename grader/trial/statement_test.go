@@ -76,13 +76,13 @@ func TestCheckByStatement(t *testing.T) {
 			name:    "another status than said",
 			p:       Ending{Statement: over(1), Process: sandbox.Process{Stdout: passed}},
 			records: good,
-			want:    marks.Fail, cause: marks.CauseTamper, says: "ended with status 1, and the process with 0",
+			want:    marks.Fail, cause: marks.CauseTamper, says: "finished with status 1, but the process exited with status 0",
 		},
 		{
 			name:    "a failure said to be a pass",
 			p:       Ending{Statement: over(0), Process: sandbox.Process{Exit: 1}},
 			records: good,
-			want:    marks.Fail, cause: marks.CauseTamper, says: "with status 0, and the process with 1",
+			want:    marks.Fail, cause: marks.CauseTamper, says: "with status 0, but the process exited with status 1",
 		},
 		{
 			name:    "forged",
@@ -99,7 +99,7 @@ func TestCheckByStatement(t *testing.T) {
 		{
 			name: "killed for its files",
 			p:    Ending{Statement: begun, Process: sandbox.Process{Killed: sandbox.Disk, Exit: -1}},
-			want: marks.Fail, cause: marks.CauseDisk, says: "MB of files",
+			want: marks.Fail, cause: marks.CauseDisk, says: "MB to disk",
 		},
 		{
 			name: "a signal",
@@ -109,23 +109,23 @@ func TestCheckByStatement(t *testing.T) {
 		{
 			name: "a system without memory",
 			p:    Ending{Statement: begun, Process: sandbox.Process{Exit: 137, Signal: "killed"}},
-			want: marks.Broken, cause: marks.CauseGrader, says: "ended from outside (killed)",
+			want: marks.Broken, cause: marks.CauseGrader, says: "terminated from outside the grader (killed)",
 		},
 		{
 			name: "a service that is stopped",
 			p:    Ending{Statement: begun, Process: sandbox.Process{Exit: -1, Signal: "terminated"}},
-			want: marks.Broken, cause: marks.CauseGrader, says: "ended from outside (terminated)",
+			want: marks.Broken, cause: marks.CauseGrader, says: "terminated from outside the grader (terminated)",
 		},
 		{
 			name: "no record",
 			p:    Ending{Statement: over(0)},
-			want: marks.Broken, cause: marks.CauseGrader, says: "left no record",
+			want: marks.Broken, cause: marks.CauseGrader, says: "did not record a result",
 		},
 		{
 			name:  "no such test",
 			p:     Ending{Statement: over(0), Process: sandbox.Process{Stderr: "testing: warning: no tests to run\n"}},
 			plain: true,
-			want:  marks.Broken, cause: marks.CauseGrader, says: "no test of this name",
+			want:  marks.Broken, cause: marks.CauseGrader, says: "no test with this name",
 		},
 		{
 			name: "the sandbox did not start",
@@ -229,7 +229,7 @@ func TestRefusedRecords(t *testing.T) {
 	require.Equal(t, "/left/_artifacts/1/trace.html", records[0].Failure.Trace)
 	require.Equal(t, []string{"/left/_artifacts/1/x.html"}, records[0].Failure.Files)
 	_, err = recordsOf(statementOf(t, "/left/../etc", result), "/left")
-	require.ErrorContains(t, err, "not in its folder")
+	require.ErrorContains(t, err, "outside the run's folder")
 	_, err = recordsOf(attest.Statement{Records: [][]byte{[]byte("{")}}, "/left")
 	require.Error(t, err)
 	_, err = recordsOf(statementOf(t, "/left", map[string]any{"schema": 2, "seed": "1"}), "/left")

@@ -46,8 +46,8 @@ func TestBadRaftsAreNamed(t *testing.T) {
 		{"TestFollowerIsAwaited", "Assertion", "which is not among them, is the leader of term"},
 		{"TestLeaderHearsNothing", "Assertion", "prevent an election"},
 		{"TestProposerIsCutOff", "Assertion", "it can reach only 2 of 4 acceptors"},
-		{"TestServiceHasNoMajority", "Assertion", "no majority of the servers is up and connected"},
-		{"TestEarlierSerial", "Assertion", "the client has sent serial 2 before"},
+		{"TestServiceHasNoMajority", "Assertion", "too few servers are up and connected"},
+		{"TestEarlierSerial", "Assertion", "the client already sent serial 2"},
 		{"TestAsksForPreVotesOnly", "CandidateAsksAll", "Raft.PreVote"},
 	} {
 		t.Run(c.test, func(t *testing.T) {

@@ -47,7 +47,7 @@ func show(b *trace.RuleError, exchanges []*exchange, proposed []proposal) {
 		}
 		text := x.String()
 		if all := i - first; all > 1 {
-			text += fmt.Sprintf(". The same happened until %s, %d times in all", exchanges[i-1].Time(), all)
+			text += fmt.Sprintf(". This repeated until %s, %d times in all", exchanges[i-1].Time(), all)
 		}
 		lines = append(lines, line{at: x.At, text: text, ids: x.events()})
 	}
@@ -89,7 +89,7 @@ func (c *Cluster) loggedAgain(key string, before time.Duration) (lines []string)
 				lines = append(lines, p.String())
 			}
 		}
-		return append([]string{"The last change of this key that was passed to Raft more than once:"}, lines...)
+		return append([]string{"The last write to this key that was passed to Raft more than once:"}, lines...)
 	}
 	return nil
 }

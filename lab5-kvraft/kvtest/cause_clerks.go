@@ -34,19 +34,19 @@ func (c *Calling) stuck(within time.Duration) *trace.RuleError {
 	p := c.p
 	all := p.journal.exchanges(func(x *exchange) bool { return x.At >= c.began })
 	b := Rules.Broken(AsksUntilAnswered,
-		"%s has not returned after %s, although a leader is up and replies. The clerk has sent %d requests.",
+		"%s did not return within %s, although a leader is up and responding. The clerk sent %d requests.",
 		c.what, span(within), len(all))
 	show(b, lastOfEach(ended(all)), nil)
 	skipsServer := false
 	for _, id := range p.servers {
 		if !slices.ContainsFunc(all, func(x *exchange) bool { return x.to == id }) {
-			b.Show(nil, "no request for this call was sent to server %d", id)
+			b.Show(nil, "the clerk never tried server %d for this call", id)
 			skipsServer = true
 		}
 	}
 	if skipsServer && len(all) > len(p.servers) {
-		b.Because("Servers may be down, and what they report about the leader may be outdated. So the clerk must try " +
-			"all of them in turn.")
+		b.Because("Servers may be down and their leader hints may be out of date, " +
+			"so the clerk must try every server in turn.")
 	}
 	b.Detail = append(b.Detail, places("clients", p.Stuck(labrpc.NodeID(len(p.servers))))...)
 	return b
@@ -76,7 +76,7 @@ func (p *Play) commandChanged(first, r Request) *trace.RuleError {
 
 // returnedEarly describes a call that has returned, as a violation of rule. because is the reason why it cannot.
 func (c *Cluster) returnedEarly(rule string, p *Pending, because string) *trace.RuleError {
-	b := Rules.Broken(rule, "client %d's %v has returned %s, although %s",
+	b := Rules.Broken(rule, "client %d's %v returned %s, although %s",
 		p.k.number, p.command, key.Output(p.command, p.result), because)
 	show(b, c.journal.withCommand(p.k.host, p.command), nil)
 	return b

@@ -19,14 +19,14 @@ func (l *Log) recordReplaced(keep int, by []entry) {
 			if by[i].Term == old.Term {
 				continue
 			}
-			now = "an entry without a command of a client"
+			now = "an entry with no client command"
 			for _, c := range commandsIn(by[i].Command) {
 				now = identified(c)
 			}
 		}
 		for _, c := range commandsIn(old.Command) {
 			index := l.base + keep + 1 + i
-			line := fmt.Sprintf("log of server %d, index %d: %s was replaced by %s", l.id, index, identified(c), now)
+			line := fmt.Sprintf("server %d's log, index %d: %s was replaced by %s", l.id, index, identified(c), now)
 			l.replaced = append(l.replaced, line)
 		}
 	}
@@ -44,11 +44,11 @@ func (l *Log) whyNoRead(arrived time.Duration) string {
 		case !r.ok:
 			return "ReadIndex returned false"
 		default:
-			return fmt.Sprintf("ReadIndex returned index %d and the server has executed the log only up to index %d",
+			return fmt.Sprintf("ReadIndex returned index %d and the server has only executed up to index %d",
 				r.index, executed)
 		}
 	}
-	return "no call of ReadIndex that began after the arrival of the read has returned"
+	return "no ReadIndex call made after the read arrived has returned yet"
 }
 
 // describe describes the snapshot, if there is one, entries that were replaced, and the
@@ -67,7 +67,7 @@ func (l *Log) describe(match func(kvapi.Command) bool) (lines []string) {
 		}
 		for _, c := range commandsIn(e.Command) {
 			if match(c) {
-				line := fmt.Sprintf("log of server %d, index %d: %s, %s", l.id, index, identified(c), state)
+				line := fmt.Sprintf("server %d's log, index %d: %s, %s", l.id, index, identified(c), state)
 				lines = append(lines, line)
 			}
 		}
@@ -75,7 +75,7 @@ func (l *Log) describe(match func(kvapi.Command) bool) (lines []string) {
 	lines = append(slices.Clone(l.replaced), lines...)
 	lines = lines[max(0, len(lines)-most):]
 	if l.base > 0 {
-		snapshot := fmt.Sprintf("log of server %d: a snapshot has replaced the entries up to index %d", l.id, l.base)
+		snapshot := fmt.Sprintf("server %d's log: a snapshot replaced the entries up to index %d", l.id, l.base)
 		lines = append([]string{snapshot}, lines...)
 	}
 	return lines

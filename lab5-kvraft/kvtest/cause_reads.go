@@ -17,7 +17,7 @@ func (c *Cluster) readsInLog(grown, writes, reads, most int64) *trace.RuleError 
 		grown, writes, reads, most)
 	if logged := c.proposed(func(p proposal) bool { return p.command.Op == kvapi.Get }); len(logged) > 0 {
 		first := logged[0]
-		b.Text = fmt.Sprintf("%s passed %v to its Raft at %s, for index %d. %d reads followed.",
+		b.Text = fmt.Sprintf("%s passed %v to Raft at %s (index %d), followed by %d more reads.",
 			first.server, first.command, trace.Seconds(first.at), first.index, len(logged)-1)
 		show(b, c.journal.exchanges(func(x *exchange) bool { return x.command == first.command }), nil)
 	}
@@ -29,8 +29,8 @@ func (c *Cluster) withEarlyMessage(
 	b *trace.RuleError, messages *trace.Record, heartbeat time.Duration,
 ) *trace.RuleError {
 	if e := earlyMessage(messages.Since(0), len(c.nodes), heartbeat/2); e != nil {
-		b.Text = fmt.Sprintf("at %s, after the arrival of a read, "+
-			"server %d sent %s to server %d earlier than the next heartbeat. In total, %s",
+		b.Text = fmt.Sprintf("at %s, just after a read arrived, server %d sent %s to server %d before the next "+
+			"heartbeat was due. In total, %s",
 			e.Time(), e.From, e.Method, e.To, b.Text)
 		b.Nodes = []int{e.From}
 		b.Evidence = []int64{e.Cause, e.ID}

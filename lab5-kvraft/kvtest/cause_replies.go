@@ -21,10 +21,11 @@ func (a *Asked) failf(rule, format string, args ...any) {
 // shows the latest command of the client.
 func (a *Asked) failLate(rule string, got, want kvapi.Result) {
 	serial := a.s.latest[a.Command.Client]
-	b := Rules.Broken(rule, "%v, which replied %s; expected %q, because the client has already sent serial %d, "+
-		"or else the result of the first execution, %s", a, a.text(got), kvapi.Old, serial, a.text(want)).
-		Because("A session has only the result of the latest command. If it has a larger serial than the request, " +
-			"the reply is Old. This also applies to a request that is already waiting.")
+	b := Rules.Broken(rule, "%v, which replied %s; expected either %q (the client has already sent serial %d) or the "+
+		"original result, %s", a, a.text(got), kvapi.Old, serial, a.text(want)).
+		Because("A session only stores the latest command's result. " +
+			"If the session's serial is higher than the request's, the reply is Old, " +
+			"even if the request was already waiting.")
 	latest := a.s.journal.exchanges(func(x *exchange) bool {
 		return x.command.Client == a.Command.Client && x.command.Serial == serial
 	})
@@ -53,8 +54,8 @@ func (a *Asked) failElsewhere(rule, after string) {
 func (a *Asked) failOld() {
 	s := a.s
 	if latest := s.latest[a.Command.Client]; latest > a.Command.Serial {
-		s.Errorf("The test expects a result of %v, but the client has sent serial %d before. "+
-			"The server may have only the result of this one, and reply Old: use ExpectOld.",
+		s.Errorf("The test expects a result after %v, but the client already sent serial %d. "+
+			"The server may keep only the newer result and reply Old, so use ExpectOld.",
 			a, latest)
 		s.FailNow()
 	}
@@ -74,21 +75,21 @@ func (a *Asked) failOtherResult(got, want kvapi.Result) {
 	if a.s.latest[a.Command.Client] > a.Command.Serial {
 		a.failLate(AnswersItsOwn, got, want)
 	}
-	a.failf(AnswersItsOwn, "%v, which replied %s; expected %s, or another status than Done",
+	a.failf(AnswersItsOwn, "%v, which replied %s; expected %s, or a status other than Done",
 		a, a.text(got), a.text(want))
 }
 
 // wrongHint describes a reply to what that names hint as the leader.
 func wrongHint(server labrpc.NodeID, what string, hint, leader labrpc.NodeID) *trace.RuleError {
-	want := fmt.Sprintf("server %d, which its Raft reports, or none", leader)
+	want := fmt.Sprintf("server %d (as its Raft reports) or nobody", leader)
 	if leader == raftapi.Nobody {
-		want = fmt.Sprintf("none (%d), which its Raft reports", leader)
+		want = fmt.Sprintf("nobody (%d), as its Raft reports", leader)
 	}
 	return Rules.Broken(OnlyLeadersAnswer,
-		"server %d is not the leader and replied to %s that server %d is the leader; expected %s",
+		"server %d is not the leader, and its reply to %s named server %d as the leader; expected %s",
 		server, what, hint, want).
-		Because("Clerks send their next request to this server. A reply that names none must have raftapi.Nobody, " +
-			"because 0 is a server.")
+		Because("Clerks send their next request to the server named in the reply. To name nobody, " +
+			"use raftapi.Nobody, because 0 is a valid server.")
 }
 
 // role describes a server that must not answer new commands, for a sentence.
@@ -97,7 +98,7 @@ func (s *Stage) role(server labrpc.NodeID) string {
 		return "was killed"
 	}
 	if _, leads := s.logs[server].leads(); leads {
-		return "leads again, in a later term,"
+		return "was re-elected in a later term"
 	}
 	return "is not the leader"
 }
@@ -140,9 +141,9 @@ func expectedExecution(server labrpc.NodeID, due, base raftapi.Index) (rule, bec
 // executedTooLittle describes a server whose state has only this index.
 func (s *Stage) executedTooLittle(server labrpc.NodeID, index raftapi.Index, onlySnapshot bool, because string) string {
 	if onlySnapshot {
-		return fmt.Sprintf("%s, but with this snapshot its state is that of index %d%s",
+		return fmt.Sprintf("%s, but the server's state is at index %d%s",
 			because, index, s.logs[server].untaken())
 	}
-	return fmt.Sprintf("%s, but it has executed the log only up to index %d%s",
+	return fmt.Sprintf("%s, but it has only executed up to index %d%s",
 		because, index, s.logs[server].untaken())
 }

@@ -17,7 +17,7 @@ import (
 func (m *Moving) incomplete(now kvapi.Place, version kvapi.Version, want kvapi.Place) *trace.RuleError {
 	got := held(kvapi.Value{Value: now.String(), Version: version})
 	b := Rules.Broken(MovesEnd,
-		"client %d's Move(%d, %d) has returned, but the placement service has %s for key %s; expected %q",
+		"client %d's Move(%d, %d) returned, but the placement service has %s for key %s; expected %q",
 		m.k.number, m.shard, m.group, got, kvapi.PlaceKey(m.shard), want)
 	m.k.c.showMove(b, m.shard)
 	return b
@@ -27,7 +27,7 @@ func (m *Moving) incomplete(now kvapi.Place, version kvapi.Version, want kvapi.P
 func (c *Cluster) notSoon(rule string, limit time.Duration, a *Pending, although string) *trace.RuleError {
 	b := c.stuck(a.k, limit)
 	b.Rule, b.Why = rule, Rules.Broken(rule, "").Why
-	b.Text = fmt.Sprintf("client %d's %v has not returned within %s, although %s",
+	b.Text = fmt.Sprintf("client %d's %v did not return within %s, although %s",
 		a.k.number, a.command, span(limit), although)
 	c.showMove(b, kvapi.ShardOf(a.command.Key))
 	return b
@@ -62,8 +62,7 @@ func (c *Cluster) showMove(b *trace.RuleError, shard int) {
 	}
 	if now, move := c.place(shard); now.From != now.To {
 		b.Show(nil,
-			"so move %d of shard %d, from group %d to group %d, is not complete. "+
-				"Any client must be able to complete it",
+			"so move %d of shard %d (group %d to group %d) is unfinished. Any client must be able to finish it",
 			move, shard, now.From, now.To)
 	}
 }
@@ -71,7 +70,7 @@ func (c *Cluster) showMove(b *trace.RuleError, shard int) {
 // explain returns lines about a key whose history is not linearizable.
 func (c *Cluster) explain(key string, at time.Duration) (lines []string) {
 	if steps := c.steps(kvapi.ShardOf(key), at); len(steps) > 0 {
-		heading := fmt.Sprintf("The last steps of moves of shard %d, which has this key:", kvapi.ShardOf(key))
+		heading := fmt.Sprintf("The latest steps in moving shard %d, which holds this key:", kvapi.ShardOf(key))
 		lines = append([]string{heading}, steps...)
 	}
 	return append(lines, c.loggedAgain(key, at)...)
@@ -80,7 +79,7 @@ func (c *Cluster) explain(key string, at time.Duration) (lines []string) {
 // keyNotForgotten describes a key that a server still stores, although its shard is in another group.
 func (c *Cluster) keyNotForgotten(p labrpc.NodeID, key string, now kvapi.Place) *trace.RuleError {
 	shard := kvapi.ShardOf(key)
-	b := Rules.Broken(ShardIsForgotten, "%s still has key %s of shard %d, which is in group %d",
+	b := Rules.Broken(ShardIsForgotten, "%s still has key %s from shard %d, which belongs to group %d",
 		c.journal.name(p), kvapi.KeyText(key), shard, now.To)
 	b.Nodes = []int{int(p)}
 	c.showMove(b, shard)
@@ -90,7 +89,7 @@ func (c *Cluster) keyNotForgotten(p labrpc.NodeID, key string, now kvapi.Place) 
 // diskTooLarge describes a server with more than limit bytes on its disk, as a violation of rule.
 func (c *Cluster) diskTooLarge(rule string, p labrpc.NodeID, limit int, although string) *trace.RuleError {
 	disk := c.Net().Disk(p)
-	b := Rules.Broken(rule, "%s has a snapshot of %d bytes and a log of %d bytes, although %s; expected at most %d",
+	b := Rules.Broken(rule, "%s has a %d-byte snapshot and a %d-byte log, although %s; expected at most %d bytes",
 		c.journal.name(p), disk.SnapshotSize(), disk.RaftStateSize(), although, limit)
 	size := 0
 	for key, v := range c.stateOf(p).Data {
@@ -98,8 +97,8 @@ func (c *Cluster) diskTooLarge(rule string, p labrpc.NodeID, limit int, although
 	}
 	if size < limit {
 		b.Show(nil,
-			"State returns keys and values of only %d bytes, so the rest is elsewhere in the snapshot, "+
-				"for example the result of Freeze in a session",
+			"State returns only %d bytes of keys and values, so the snapshot holds something else, "+
+				"such as a Freeze result in a session",
 			size)
 	}
 	b.Nodes = []int{int(p)}

@@ -36,7 +36,7 @@ func (x *explored) orRaft(b *trace.RuleError) *trace.RuleError {
 				return b // the Raft has messages of its own
 			}
 			raft.At = e.At
-			raft.Detail = append(raft.Detail, fmt.Sprintf("Therefore the service violated %s: %s", b.Rule, b.Text))
+			raft.Detail = append(raft.Detail, fmt.Sprintf("As a result, the service violated %s: %s", b.Rule, b.Text))
 			return raft
 		}
 	}
@@ -47,16 +47,16 @@ func mapNotCopied(
 	server labrpc.NodeID, name string, index raftapi.Index, key string, then, now kvapi.Value,
 ) *trace.RuleError {
 	b := Rules.Broken(StateTellsItsIndex,
-		"State of %s returned index %d with key %s = %s. "+
-			"Later commands have changed the same map, where the key is %s now. State must return a copy.",
+		"on %s, State returned index %d with key %s = %s. Later commands modified the returned map, "+
+			"so the key is now %s. State must return a copy.",
 		name, index, kvapi.KeyText(key), held(then), held(now)).
-		Because("The caller reads the map while the server executes further commands.")
+		Because("The caller reads the map while the server keeps executing commands.")
 	b.Nodes = []int{int(server)}
 	return b
 }
 
 func (c *Cluster) tokenTwice(p labrpc.NodeID, key, token string) *trace.RuleError {
-	b := Rules.Broken(ExactlyOnce, "on %s, the value of key %s contains %q twice, but it was appended once",
+	b := Rules.Broken(ExactlyOnce, "on %s, key %s contains %q twice, but it was only appended once",
 		c.journal.name(p), kvapi.KeyText(key), token)
 	b.Nodes = []int{int(p)}
 	show(b, c.journal.exchanges(func(x *exchange) bool { return x.command.Value == token }),
@@ -68,11 +68,11 @@ func (c *Cluster) tokenTwice(p labrpc.NodeID, key, token string) *trace.RuleErro
 func (c *Cluster) changedWithoutCommand(p labrpc.NodeID, then sight, s kvapi.State) *trace.RuleError {
 	key, _ := difference(then.data, s.Data)
 	b := Rules.Broken(SameLogSameState,
-		"on %s, key %s was %s at %s and is %s now, but the server has executed no command in between: "+
+		"on %s, key %s was %s at %s and is now %s, but the server executed nothing in between: "+
 			"State returned index %d both times",
 		c.journal.name(p), kvapi.KeyText(key), held(then.data[key]), trace.Seconds(then.at), held(s.Data[key]), s.Index)
 	b.Nodes = []int{int(p)}
-	b.Why = "Only the execution of a command may change the state, and it must change the index at the same time. " +
+	b.Why = "The state may only change when a command is executed, and the index must change at the same time. " +
 		"(package kvapi, State)"
 	return b
 }
@@ -92,7 +92,7 @@ func (c *Cluster) statesDiffer(p labrpc.NodeID, then sight, s kvapi.State, pair 
 		b.Show(nil, "after index %d, both had the same state", before)
 	}
 	if c.o.KV.MaxState == 0 {
-		b.Show(nil, "this test has no snapshots, so the same commands have had different effects")
+		b.Show(nil, "this test doesn't use snapshots, so the same commands had different effects")
 	}
 	b.Nodes = slices.Compact([]int{int(pair[0]), int(pair[1])})
 	service := c.service(p)

@@ -57,7 +57,7 @@ func TestRaftIsBlamedFirst(t *testing.T) {
 			require.Equal(t, c.rule, b.Rule)
 			if c.rule != SameLogSameState {
 				require.Equal(t, time.Second, b.At)
-				require.Contains(t, b.Detail, "Therefore the service violated SameLogSameState: two states differ")
+				require.Contains(t, b.Detail, "As a result, the service violated SameLogSameState: two states differ")
 			}
 		})
 	}

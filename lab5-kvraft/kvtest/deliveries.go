@@ -83,8 +83,8 @@ func (c *Cluster) blameRaft(wrong string) {
 		return
 	}
 	c.Blame(
-		"Look at your Raft first: it has sent wrong messages to applyCh, which can cause the failure below.",
-		fmt.Sprintf("    At %s in a repetition of this run, %s.", trace.Seconds(c.Now()), wrong),
+		"Look at your Raft first: it sent incorrect messages on applyCh, which may have caused the failure below.",
+		fmt.Sprintf("    At %s in a replay of this run, %s.", trace.Seconds(c.Now()), wrong),
 		"    Test it with: "+course.Command(".")+" test lab4-raft",
 	)
 }
@@ -141,7 +141,7 @@ func (d *deliveries) compare(at logIndex, now delivery) string {
 	if first.server == now.server {
 		first.server += " before its restart"
 	}
-	return fmt.Sprintf("the servers differed at index %d: %v, but %v", at.index, first, now)
+	return fmt.Sprintf("the servers disagreed at index %d: %v, but %v", at.index, first, now)
 }
 
 func (d delivery) String() string {
@@ -153,7 +153,7 @@ func (d delivery) String() string {
 	case d.skipped:
 		return d.server + " received nothing"
 	case texts == nil:
-		return d.server + " received an entry without a command of a client"
+		return d.server + " received an entry with no client command"
 	}
 	return d.server + " received " + strings.Join(texts, " and ")
 }

@@ -178,7 +178,7 @@ type proposal struct {
 }
 
 func (p proposal) String() string {
-	return fmt.Sprintf("%s: %s passed %s to its Raft, for index %d in term %d",
+	return fmt.Sprintf("%s: %s passed %s to Raft (index %d, term %d)",
 		trace.Seconds(p.at), p.server, identified(p.command), p.index, p.term)
 }
 

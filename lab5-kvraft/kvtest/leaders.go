@@ -52,7 +52,7 @@ func (c *Cluster) WaitForSteadyLeader() labrpc.NodeID {
 			return leader
 		}
 		if c.Now() > deadline {
-			c.Failf(Progress, "within %s, no server was the leader for %s without interruption",
+			c.Failf(Progress, "the test waited %s, but no server stayed leader for %s at a stretch",
 				span(c.patience()), span(c.Timeout()))
 		}
 	}

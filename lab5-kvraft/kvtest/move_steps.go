@@ -39,12 +39,12 @@ func (s *Stage) ExpectIgnored(server labrpc.NodeID, step kvapi.Command, key stri
 	s.Client().Do(server, 1, step)
 	if now := s.WaitForExecution(server).Data[key]; now != before {
 		s.Failf(StaleStepsAreIgnored,
-			"server %d received %v again, or after a later move. This changed key %s from %s to %s.",
+			"server %d received a duplicate or stale %v, which changed key %s from %s to %s.",
 			server, step, kvapi.KeyText(key), held(before), held(now))
 	}
 	get := s.Client().Ask(server, 1, Get(key))
 	if has {
-		s.result(get, StaleStepsAreIgnored, fmt.Sprintf(" after an old %v", step))
+		s.result(get, StaleStepsAreIgnored, fmt.Sprintf(" after a stale %v", step))
 	} else {
 		because := fmt.Sprintf("its group has frozen the shard or given it away, and must ignore %v", step)
 		s.ExpectElsewhere(StaleStepsAreIgnored, get, because)

@@ -49,8 +49,8 @@ func (c *Cluster) ExpectFewMessages(l Load) {
 	reads := int64(r.Ops()) - r.writes.Load()
 	if most := 2*beats + reads/10; sent > most {
 		b := Rules.Broken(LeasesSaveMessages,
-			"the servers sent %d requests to each other during %d reads in %s; "+
-				"expected at most %d, which includes twice the number of heartbeats",
+			"the servers sent each other %d requests during %d reads in %s; expected at most %d, "+
+				"which allows for twice the usual heartbeats",
 			sent, reads, span(c.Now()-began), most)
 		c.Fail(c.withEarlyMessage(b, messages, heartbeat))
 	}

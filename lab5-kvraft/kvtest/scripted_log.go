@@ -127,14 +127,14 @@ func (l *Log) do(change func(), what string, args ...any) {
 		l.since = l.s.Now()
 	}
 	if err := l.save(); err != nil {
-		panic(fmt.Sprintf("kvtest: save a log whose commands could be encoded before: %v", err))
+		panic(fmt.Sprintf("kvtest: save a log whose commands were encoded successfully earlier: %v", err))
 	}
 	l.raft.signal()
 }
 
 // Lead makes the server the leader of a term. Its log stays as it is.
 func (l *Log) Lead(term raftapi.Term) {
-	l.do(func() { l.term, l.leader = term, l.id }, "is the leader of term %d", term)
+	l.do(func() { l.term, l.leader = term, l.id }, "is the leader in term %d", term)
 }
 
 // Depose moves the server to the next term, which has no leader yet.
@@ -165,7 +165,7 @@ func (l *Log) follow(leader *Log, install bool) {
 	for _, e := range theirs {
 		command, err := copied(e.Command)
 		if err != nil {
-			l.s.Failf(CommandsTravel, "a command of server %d cannot be decoded: %v", leader.id, err)
+			l.s.Failf(CommandsTravel, "a command from server %d cannot be decoded: %v", leader.id, err)
 		}
 		entries = append(entries, entry{e.Term, command})
 	}
@@ -181,7 +181,7 @@ func (l *Log) follow(leader *Log, install bool) {
 		l.entries = append(l.entries[:keep:keep], entries[l.base+keep-base:]...)
 		l.term, l.leader = term, leader.id
 		l.committed = max(l.committed, committed)
-	}, "has the log of server %d, committed up to index %d", leader.id, committed)
+	}, "has server %d's log, committed up to index %d", leader.id, committed)
 }
 
 // Commit commits the whole log.

@@ -36,7 +36,7 @@ func (r *scriptedRaft) Start(command any) (raftapi.Index, raftapi.Term, bool) {
 		err = r.l.save()
 	}
 	if err != nil {
-		r.fail(CommandsTravel, "server %d passed a %T to Start, which cannot be encoded with labgob: %v",
+		r.fail(CommandsTravel, "server %d passed a %T to Start, but labgob cannot encode it: %v",
 			r.l.id, command, err)
 		return 0, r.l.term, false
 	}
@@ -85,18 +85,18 @@ func (r *scriptedRaft) Snapshot(index raftapi.Index, snapshot []byte) {
 	case r.ended() || index <= r.l.base:
 		return
 	case r.maxState == 0:
-		r.fail(LogIsTrimmed, "server %d made a snapshot, although Options.MaxState is 0", r.l.id)
+		r.fail(LogIsTrimmed, "server %d took a snapshot, although Options.MaxState is 0", r.l.id)
 		return
 	case index > r.l.handed:
 		r.fail(SnapshotOfExecuted,
-			"server %d made a snapshot up to index %d, but has received the log only up to index %d",
+			"server %d took a snapshot up to index %d, but has only received entries up to index %d",
 			r.l.id, index, r.l.handed)
 		return
 	}
 	r.l.entries = slices.Clone(r.l.entries[index-r.l.base:])
 	r.l.base, r.l.snapshot = index, slices.Clone(snapshot)
 	if err := r.l.save(); err != nil {
-		r.fail(CommandsTravel, "the log of server %d cannot be saved: %v", r.l.id, err)
+		r.fail(CommandsTravel, "server %d's log cannot be saved: %v", r.l.id, err)
 	}
 }
 

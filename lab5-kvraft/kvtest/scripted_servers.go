@@ -172,7 +172,7 @@ func (p *Play) ClerkOf(servers ...labrpc.NodeID) Clerk {
 	p.mu.Lock()
 	env := p.clients
 	p.mu.Unlock()
-	defer p.Limit(simtest.Call{Node: env.ID(), Method: "the constructor of a clerk"})()
+	defer p.Limit(simtest.Call{Node: env.ID(), Method: "the clerk's constructor"})()
 	return p.made.clerk(env, slices.Clone(servers))
 }
 
@@ -268,10 +268,10 @@ func (c *Calling) ExpectEnd(within time.Duration) {
 	requests, changes, last := len(p.requests), len(p.changes), p.last
 	p.mu.Unlock()
 	if requests+changes == 0 {
-		p.Failf(AsksUntilAnswered, "%s has returned, but no server has received a request for it", c.what)
+		p.Failf(AsksUntilAnswered, "%s returned before any server received a request for it", c.what)
 	}
 	if changes > 0 && last != raftapi.Done {
-		p.Failf(ChangesEnd, "%s has returned, although the last reply of the leader was %q", c.what, last)
+		p.Failf(ChangesEnd, "%s returned, although the leader's last reply was %q", c.what, last)
 	}
 }
 

@@ -24,8 +24,8 @@ const patience = 30 * time.Second
 // error unless all calls return in the end and their results are linearizable.
 func underFaults(c *cluster.Client, args []string) error {
 	fs := flag.NewFlagSet("chaos", flag.ContinueOnError)
-	length := fs.Duration("for", time.Minute, "how long the nodes fail")
-	seed := fs.Uint64("seed", 0, "of the faults and the calls")
+	length := fs.Duration("for", time.Minute, "how long to inject faults")
+	seed := fs.Uint64("seed", 0, "random seed for the faults and calls")
 	if err := fs.Parse(args); err != nil {
 		return err
 	}
@@ -41,7 +41,7 @@ func underFaults(c *cluster.Client, args []string) error {
 			return err
 		}
 	}
-	fmt.Printf("%d clients use the service for %v while nodes fail. The seed is %d.\n", clients, *length, *seed)
+	fmt.Printf("Running %d clients for %v while injecting faults. The seed is %d.\n", clients, *length, *seed)
 	l := Start(*seed, func() clerk { return newClerk(c, newShards(c)) })
 	mark := func(lane, what string) {
 		l.Mark(lane, what)
@@ -73,23 +73,23 @@ func underFaults(c *cluster.Client, args []string) error {
 		open = append(open, "Move")
 	}
 	if len(open) > 0 {
-		fmt.Printf("%v after the last fault, these calls have not returned:\n    %s\n",
+		fmt.Printf("These calls still had not returned %v after the last fault:\n    %s\n",
 			patience, strings.Join(open, "\n    "))
 	}
 	began := time.Now()
 	report := l.Check()
-	fmt.Printf("%d calls on %d keys were checked in %v.\n",
+	fmt.Printf("Checked %d calls on %d keys in %v.\n",
 		report.Calls, report.Keys, time.Since(began).Round(100*time.Millisecond))
 	switch b := report.Breach; {
 	case report.Verdict == linear.Illegal:
-		return fmt.Errorf("%w\nrepeat:   -seed %d makes the same faults, but processes run differently each time",
+		return fmt.Errorf("%w\nrepeat:   -seed %d injects the same faults, but timing varies from run to run",
 			violation(report, picture), *seed)
 	case len(open) > 0:
-		return errors.New("the service does not recover from faults: " + why(c, needsAll(c)))
+		return errors.New("the service did not recover from the faults: " + why(c, needsAll(c)))
 	case report.Verdict != linear.Legal:
-		return fmt.Errorf("it is unknown whether the history is linearizable: %s %s", b.Text, b.Why)
+		return fmt.Errorf("could not determine whether the history is linearizable: %s %s", b.Text, b.Why)
 	}
-	fmt.Println("The history is linearizable, and nothing that was acknowledged is lost.")
+	fmt.Println("The history is linearizable, and no acknowledged writes were lost.")
 	return nil
 }
 

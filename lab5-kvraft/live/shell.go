@@ -63,23 +63,23 @@ func parse(args []string, usage string) (c kvapi.Command, err error) {
 	}
 	o, ok := ops[args[0]]
 	if !ok {
-		return c, fmt.Errorf("there is no command %s; the commands are:\n%s", args[0], usage)
+		return c, fmt.Errorf("unknown command %s; the commands are:\n%s", args[0], usage)
 	}
 	args = args[1:]
 	if len(args) < o.args || len(args) > 1 && o.args == 1 {
-		return c, fmt.Errorf("the arguments are wrong; the commands are:\n%s", usage)
+		return c, fmt.Errorf("wrong arguments; the commands are:\n%s", usage)
 	}
 	c = kvapi.Command{Op: o.op, Key: args[0]}
 	if o.op == kvapi.CompareAndSwap {
 		if c.Version, err = strconv.ParseInt(args[1], 10, 64); err != nil || c.Version < 0 {
-			return c, fmt.Errorf("%q is not a version: it must be a number from 0", args[1])
+			return c, fmt.Errorf("the version must be a non-negative integer, got %q", args[1])
 		}
 	}
 	if o.args > 1 {
 		c.Value = strings.Join(args[o.args-1:], " ")
 	}
 	if !utf8.ValidString(c.Key + c.Value) {
-		return c, errors.New("keys and values must be text in UTF-8")
+		return c, errors.New("keys and values must be valid UTF-8")
 	}
 	return c, nil
 }
@@ -97,9 +97,9 @@ func (s *service) execute(args []string) error {
 	s.wait(needs{shard: kvapi.ShardOf(c.Key)}, func() { r = s.do(c) })
 	switch {
 	case c.Op == kvapi.CompareAndSwap && !r.OK:
-		return fmt.Errorf("%s has not been set: its version is %d", c.Key, r.Version)
+		return fmt.Errorf("%s was not set because its version is %d", c.Key, r.Version)
 	case !r.OK && (c.Op == kvapi.Get || c.Op == kvapi.Delete):
-		return fmt.Errorf("%s is absent", c.Key)
+		return fmt.Errorf("%s does not exist", c.Key)
 	case c.Op == kvapi.Get:
 		fmt.Fprintln(s.out, r.Value)
 	case c.Op == kvapi.Delete:
@@ -112,7 +112,7 @@ func (s *service) execute(args []string) error {
 
 // wait calls f. If this takes long, it prints the reason.
 func (s *service) wait(n needs, f func()) {
-	explained("There is no answer yet: %s. Ctrl-C gives up.\n", func() string { return why(s.client, n) }, f)
+	explained("No reply yet: %s. Press Ctrl-C to give up.\n", func() string { return why(s.client, n) }, f)
 }
 
 // silence is the time after which there must be an explanation.

@@ -20,13 +20,13 @@ func TestCommandsOfShell(t *testing.T) {
 		{"put x hello world", "version 1\n"},
 		{"get x", "hello world\n"},
 		{"append x !", "version 2\n"},
-		{"cas x 1 a", "x has not been set: its version is 2"},
+		{"cas x 1 a", "x was not set because its version is 2"},
 		{"cas x 2 a b", "version 3\n"},
-		{"cas x two a", `"two" is not a version: it must be a number from 0`},
+		{"cas x two a", `the version must be a non-negative integer, got "two"`},
 		{"delete x", "deleted\n"},
-		{"delete x", "x is absent"},
-		{"get x", "x is absent"},
-		{"put x \xff", "keys and values must be text in UTF-8"},
+		{"delete x", "x does not exist"},
+		{"get x", "x does not exist"},
+		{"put x \xff", "keys and values must be valid UTF-8"},
 		{"shards", errNoGroups.Error()},
 		{"move 3 2", errNoGroups.Error()},
 	} {
@@ -54,27 +54,27 @@ func TestWhyThereIsNoAnswer(t *testing.T) {
 		{
 			nodes: []control.Node{down, up, paused},
 			want: "node 0 is down; node 2 is paused; " +
-				"a majority is missing (2 of 3 nodes needed, 1 running and connected)",
+				"there is no majority (2 of 3 nodes needed, 1 running and connected)",
 		},
 		{
 			nodes: []control.Node{up, up, remote},
-			want:  "node 2 does not answer (no route); the nodes have not elected a leader",
+			want:  "node 2 is not responding (no route); the nodes have not elected a leader",
 		},
 		{
 			nodes: []control.Node{up, leader, up},
-			want:  "node 1 is the leader of term 4, but it has not executed the command",
+			want:  "node 1 is the leader in term 4, but it has not executed the command",
 		},
 		{
 			nodes: []control.Node{up, leader, up},
 			sides: [][]int{{0}, {1}, {2}},
 			want: "there is a partition (0 | 1 | 2); " +
-				"a majority is missing (2 of 3 nodes needed, 1 running and connected)",
+				"there is no majority (2 of 3 nodes needed, 1 running and connected)",
 		},
 		{
 			nodes: []control.Node{up, up, down},
 			sides: [][]int{{0}, {1, 2}},
 			want: "node 2 is down; there is a partition (0 | 1, 2); " +
-				"a majority is missing (2 of 3 nodes needed, 1 running and connected)",
+				"there is no majority (2 of 3 nodes needed, 1 running and connected)",
 		},
 	} {
 		require.Equal(t, c.want, reasonOf(c.nodes, 0, c.sides, needs{shard: 3}))
@@ -95,50 +95,50 @@ func TestWhyThereIsNoAnswer(t *testing.T) {
 		{
 			down:  -1,
 			needs: needs{shard: 0},
-			want: "shard 0 is in group 1; group 1, server 0 is the leader of term 4, " +
+			want: "shard 0 is in group 1; group 1, server 0 is the leader in term 4, " +
 				"but it has not executed the command",
 		},
 		{
 			down:  5,
 			needs: needs{shard: 0},
-			want: "shard 0 is in group 1; group 1, server 0 is the leader of term 4, " +
+			want: "shard 0 is in group 1; group 1, server 0 is the leader in term 4, " +
 				"but it has not executed the command",
 		},
 		{
 			down:  3,
 			needs: needs{shard: 0},
 			want: "shard 0 is in group 1; group 1, server 1 is down; " +
-				"a majority of group 1 is missing (2 of 2 nodes needed, 1 running and connected)",
+				"there is no majority of group 1 (2 of 2 nodes needed, 1 running and connected)",
 		},
 		{
 			down:  5,
 			needs: needs{shard: 0, groups: []int{2}},
 			want: "shard 0 is in group 1; group 2, server 1 is down; " +
-				"a majority of group 2 is missing (2 of 2 nodes needed, 1 running and connected)",
+				"there is no majority of group 2 (2 of 2 nodes needed, 1 running and connected)",
 		},
 		{
 			down:  0,
 			needs: needs{shard: -1},
-			want: "placement, server 0 is down; a majority of the placement service is missing (2 of 2 nodes needed, " +
+			want: "placement, server 0 is down; there is no majority of the placement service (2 of 2 nodes needed, " +
 				"1 running and connected)",
 		},
 		{
 			down:  -1,
 			needs: needs{shard: 1},
 			want: "shard 1 is moving from group 1 to group 2; " +
-				"if the client that moves it has crashed, complete the move: lab kv move 1 2",
+				"if the client moving it has crashed, finish the move with: lab kv move 1 2",
 		},
 		{
 			down:  -1,
 			needs: needs{shard: 2},
-			want:  "no group has shard 2; the shards are distributed after the start of the cluster",
+			want:  "no group has shard 2; shards are distributed once the cluster has started",
 		},
 		{
 			down:  -1,
 			sides: [][]int{{2}, {0, 1, 3, 4, 5}},
 			needs: needs{shard: 0},
 			want: "shard 0 is in group 1; there is a partition (group 1, server 0 | placement; group 1, server 1; " +
-				"group 2); a majority of group 1 is missing (2 of 2 nodes needed, 1 running and connected)",
+				"group 2); there is no majority of group 1 (2 of 2 nodes needed, 1 running and connected)",
 		},
 	} {
 		nodes := slices.Clone(working)

@@ -35,7 +35,7 @@ func why(c *cluster.Client, n needs) string {
 		return err.Error()
 	}
 	if err != nil {
-		return "the cluster has ended"
+		return "the cluster has stopped"
 	}
 	return reason(s, n, func(node int) error { return c.Reach(labrpc.NodeID(node), time.Second) })
 }
@@ -49,9 +49,9 @@ func reason(s control.Status, n needs, reach func(node int) error) string {
 		known = append(known, p.text(n.shard))
 		n.groups = append(n.groups, p.From, p.To)
 		if p.To == 0 {
-			hint = "the shards are distributed after the start of the cluster"
+			hint = "shards are distributed once the cluster has started"
 		} else if p.From != p.To {
-			hint = fmt.Sprintf("if the client that moves it has crashed, complete the move: lab kv move %d %d",
+			hint = fmt.Sprintf("if the client moving it has crashed, finish the move with: lab kv move %d %d",
 				n.shard, p.To)
 		}
 	}
@@ -85,7 +85,7 @@ func state(s control.Status, service control.Service, reach func(node int) error
 		default:
 			err := reach(i)
 			if works[i] = err == nil; err != nil {
-				causes = append(causes, fmt.Sprintf("%s does not answer (%v)", n.Name, err))
+				causes = append(causes, fmt.Sprintf("%s is not responding (%v)", n.Name, err))
 			}
 		}
 	}
@@ -111,10 +111,10 @@ func state(s control.Status, service control.Service, reach func(node int) error
 	}
 	last := "the nodes" + service.Of() + " have not elected a leader"
 	if majority := len(service.Nodes)/2 + 1; most < majority {
-		last = fmt.Sprintf("a majority%s is missing (%d of %d nodes needed, %d running and connected)",
+		last = fmt.Sprintf("there is no majority%s (%d of %d nodes needed, %d running and connected)",
 			service.Of(), majority, len(service.Nodes), most)
 	} else if leader := service.Leader; leader >= 0 {
-		last = fmt.Sprintf("%s is the leader of term %d, but it has not executed the command",
+		last = fmt.Sprintf("%s is the leader in term %d, but it has not executed the command",
 			s.Nodes[leader].Name, s.Nodes[leader].Term)
 		leads = true
 	}

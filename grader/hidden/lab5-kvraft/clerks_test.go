@@ -15,8 +15,8 @@ import (
 	"distlabs/labrpc/simtest"
 )
 
-// Server 2 is the leader. The others name each other, themselves or a crashed server. The clerk must find server 2
-// nevertheless, and not ask the same servers in a circle.
+// Server 2 is the leader, but the other servers point to each other, to themselves or to a crashed server. The clerk
+// must still find server 2 instead of going round in circles.
 func TestClerkBelievesNoOldHints5A(t *testing.T) {
 	to, leads := kvtest.PointsTo, kvtest.Script(kvtest.Leads)
 	for _, tc := range []struct {
@@ -44,7 +44,7 @@ func TestClerkBelievesNoOldHints5A(t *testing.T) {
 }
 
 // The leader crashes after a clerk has found it, and then the next leader crashes too. The clerk must find the new
-// leader each time. A reply may take almost as long as Call waits.
+// leader each time. A reply may arrive just before Call times out.
 func TestClerkLeavesADeadLeader5A(t *testing.T) {
 	onServers(t, 3, func(p *play) {
 		p.Net().SetLinks(labrpc.Link{Delay: labrpc.Fixed(simtest.Vary(t, 400*time.Millisecond, time.Millisecond))})
@@ -61,9 +61,9 @@ func TestClerkLeavesADeadLeader5A(t *testing.T) {
 	})
 }
 
-// A clerk is made for three of four servers, in an unusual order. Each of them is the leader once, and the others name
-// it. Two other clerks are made for a single server and for two servers, which name each other until one becomes the
-// leader. The clerks must find the leader each time, and try again until there is one, with pauses.
+// A clerk is given three of the four servers, in an unusual order. Each takes a turn as leader while the others point
+// to it. A second clerk is given a single server, and a third is given two servers that point to each other until one
+// becomes leader. The clerks must find the leader each time, pausing and retrying until there is one.
 func TestClerkAsksTheServersItWasGiven5A(t *testing.T) {
 	onServers(t, 4, func(p *play) {
 		elect := func(leader labrpc.NodeID) {
@@ -91,17 +91,17 @@ func TestClerkAsksTheServersItWasGiven5A(t *testing.T) {
 		for _, r := range p.Requests() {
 			if r.Server == 0 {
 				p.Fail(kvtest.Rules.Broken(kvtest.AsksUntilAnswered,
-					"a clerk that was made with the servers 3, 1 and 2 sent a request to server 0").
-					Because("It may call only the servers in its list. A position in this list is not the number " +
-						"of a server."))
+					"a clerk created with servers 3, 1 and 2 sent a request to server 0").
+					Because("A clerk may only call the servers in its list. " +
+						"A server's position in the list is not its id."))
 			}
 		}
 	})
 }
 
-// All servers are down for forty minutes. Then two of them are up, but none is the leader for two minutes, until the
-// third one returns. It becomes the leader immediately or after six minutes. The clerk must keep trying all servers,
-// and its pauses must not become longer and longer.
+// All servers are down for forty minutes. Two then come back, but neither is the leader. The third returns two
+// minutes later, and becomes leader either immediately or after six minutes. The clerk must keep trying every server,
+// without letting its pauses grow indefinitely.
 func TestClerkOutlastsASilence5A(t *testing.T) {
 	onServers(t, 3, func(p *play) {
 		ck := p.Clerk()
@@ -113,8 +113,8 @@ func TestClerkOutlastsASilence5A(t *testing.T) {
 			p.Sleep(long)
 			if call.Ended() {
 				p.Fail(kvtest.Rules.Broken(kvtest.AsksUntilAnswered,
-					"Append(x, a) of a clerk has returned, although %s", why).
-					Because("It never gives up, however long this takes."))
+					"the clerk's Append(x, a) returned, although %s", why).
+					Because("A clerk never gives up, no matter how long it has to wait."))
 			}
 		}
 		wait("all servers are down", 40*time.Minute)
@@ -123,9 +123,9 @@ func TestClerkOutlastsASilence5A(t *testing.T) {
 		p.Answer(scripts...)
 		p.Net().Restart(labrpc.NodeID((leader + 1) % 3))
 		p.Net().Restart(labrpc.NodeID((leader + 2) % 3))
-		wait("no server is the leader", 2*time.Minute)
+		wait("there is no leader", 2*time.Minute)
 		p.Net().Restart(labrpc.NodeID(leader))
-		wait("no server is the leader", simtest.Rarely(t, 6*time.Minute, 0))
+		wait("there is no leader", simtest.Rarely(t, 6*time.Minute, 0))
 		scripts[leader] = kvtest.Leads
 		p.Answer(scripts...)
 		call.ExpectEnd(soon)
@@ -133,7 +133,7 @@ func TestClerkOutlastsASilence5A(t *testing.T) {
 	})
 }
 
-// Each command must have a unique id, also among the clerks of one node and after the node has restarted.
+// Every command must have a unique id, even if several clerks share a node or the node restarts.
 func TestClerksHaveIDsOfTheirOwn5A(t *testing.T) {
 	onServers(t, 3, func(p *play) {
 		type id struct{ client, serial int64 }
@@ -153,13 +153,13 @@ func TestClerksHaveIDsOfTheirOwn5A(t *testing.T) {
 					switch {
 					case i == 0 && clients[c.Client] || seen[id{c.Client, c.Serial}]:
 						p.Failf(kvtest.NewIDForNew,
-							"a new clerk sent a command with client %d and serial %d, "+
-								"but another clerk already uses client %d",
+							"a new clerk sent a command with client id %d and serial %d, "+
+								"but another clerk already uses id %d",
 							c.Client, c.Serial, c.Client)
 					case i > 0 && (c.Client != last.Client || c.Serial <= last.Serial):
 						p.Failf(kvtest.NewIDForNew,
-							"a clerk sent a command with client %d and serial %d, and the next one with client %d "+
-								"and serial %d; expected the same client and a larger serial",
+							"a clerk sent a command with client id %d and serial %d, "+
+								"then one with client id %d and serial %d; expected the same id and a higher serial",
 							last.Client, last.Serial, c.Client, c.Serial)
 					case c.Serial < 1:
 						p.Failf(kvtest.NewIDForNew, "a clerk sent a command with serial %d; expected at least 1",
@@ -174,8 +174,7 @@ func TestClerksHaveIDsOfTheirOwn5A(t *testing.T) {
 	})
 }
 
-// Another client appends to the same key after the first request of a clerk. Neither append
-// may be lost.
+// After a clerk's first request, another client appends to the same key. Neither append may be lost.
 func TestAppendLosesNothing5A(t *testing.T) {
 	onServers(t, 3, func(p *play) {
 		ck := p.Clerk()
@@ -191,13 +190,13 @@ func TestAppendLosesNothing5A(t *testing.T) {
 		p.Call("Append(x, a)", func() { ck.Append("x", "a") }).ExpectEnd(soon)
 		if got := p.Held("x").Value; !strings.Contains(got, "a") || !strings.Contains(got, "b") {
 			p.Failf(kvtest.AppendIsOneCommand,
-				"a clerk appended %q and another client %q at the same time, but the key is %q", "a", "b", got)
+				"a clerk appended %q while another client appended %q, but the value is %q", "a", "b", got)
 		}
 	})
 }
 
-// A thousand clerks on one node append at the same time. Each must have a number of its own, so that no append is taken
-// for that of another clerk.
+// A thousand clerks on one node append at the same time. Each needs its own client id, so that no append is mistaken
+// for another clerk's.
 func TestManyClerks5A(t *testing.T) {
 	const clerks = 1000
 	onServers(t, 3, func(p *play) {
@@ -217,7 +216,7 @@ func TestManyClerks5A(t *testing.T) {
 			other, used := seen[id{c.Client, c.Serial}]
 			if used && other != c {
 				p.Failf(kvtest.NewIDForNew,
-					"two of %d clerks sent commands with client %d and serial %d: Append(x, %s) and Append(x, %s)",
+					"two of the %d clerks both used client id %d and serial %d, for Append(x, %s) and Append(x, %s)",
 					clerks, c.Client, c.Serial, other.Value, c.Value)
 			}
 			seen[id{c.Client, c.Serial}] = c

@@ -21,8 +21,8 @@ func TestOneAfterTheOtherCrashes5A(t *testing.T) {
 	})
 }
 
-// A majority of the servers is down for some time. No command may be acknowledged meanwhile, and the service must go on
-// when they are back.
+// A majority of the servers go down for a while. No command may be acknowledged during that time, and the service
+// must resume when they come back.
 func TestMajorityIsAway5A(t *testing.T) {
 	run(t, options{Servers: 5, Clients: 2}, func(c *cluster) {
 		load := c.Begin(few)
@@ -36,7 +36,7 @@ func TestMajorityIsAway5A(t *testing.T) {
 	})
 }
 
-// Disks are slow, so that servers crash while they write. No acknowledged command may be lost.
+// The disks are slow, so servers crash in the middle of writes. No acknowledged command may be lost.
 func TestSlowDisks5A(t *testing.T) {
 	run(t, options{Servers: 3, Clients: 2, Disk: labrpc.Disk{Latency: labrpc.Uniform(10*ms, 40*ms)}}, func(c *cluster) {
 		load := c.Begin(few)
@@ -51,8 +51,8 @@ func TestSlowDisks5A(t *testing.T) {
 	})
 }
 
-// A clients' node crashes while calls are running. Their commands may or may not be executed.
-// New clients on this node must be different clients.
+// A client node crashes with calls in progress, so those commands may or may not be executed. New clients on that
+// node must not be mistaken for the old ones.
 func TestClientsCrash5A(t *testing.T) {
 	run(t, options{Servers: 3, Clients: 2}, func(c *cluster) {
 		load := c.Begin(few)

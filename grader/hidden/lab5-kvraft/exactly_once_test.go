@@ -10,8 +10,8 @@ import (
 	"distlabs/labrpc/simtest"
 )
 
-// A client repeats a command that is in the log but not committed. It has no result yet, so
-// both requests must wait, and both get its result.
+// A client retries a command that is in the log but not yet committed. Both requests must wait, and both must get the
+// command's result.
 func TestRepeatWaitsForTheFirst5A(t *testing.T) {
 	onLogs(t, 1, func(s *stage) {
 		s.Log(0).Lead(1)
@@ -26,8 +26,8 @@ func TestRepeatWaitsForTheFirst5A(t *testing.T) {
 	})
 }
 
-// Two leaders have added the same command to the log, because the second one had not executed the first entry yet. Both
-// entries are committed. All servers must execute it once, and the client must get the first result.
+// Two leaders append the same command, because the second leader hasn't executed the first entry yet. Both entries
+// are committed. Every server must execute the command only once, and the client must get the first result.
 func TestCommandIsInTheLogTwice5A(t *testing.T) {
 	onLogs(t, 2, func(s *stage) {
 		s.Log(0).Lead(1)
@@ -45,10 +45,9 @@ func TestCommandIsInTheLogTwice5A(t *testing.T) {
 	})
 }
 
-// A client has received the results of three commands. Then late copies of the first two
-// arrive at this leader and at the next two. They must not be executed again. The last leader has
-// restarted and has not executed its log yet, so it adds the copies to the log. Nobody waits for
-// its replies, but they must not contain another result.
+// A client gets the results of three commands. Delayed copies of the first two then reach this leader and the next
+// two leaders, and must not be executed again. The last leader has restarted and hasn't replayed its log yet, so it
+// appends the copies. Nobody is waiting for its replies, but they still must not contain a different result.
 func TestOldCommandsAreNotExecutedAgain5A(t *testing.T) {
 	onLogs(t, 3, func(s *stage) {
 		s.Log(0).Lead(1)
@@ -78,8 +77,8 @@ func TestOldCommandsAreNotExecutedAgain5A(t *testing.T) {
 	})
 }
 
-// The serials of a client are not consecutive. Each command must be executed nevertheless. The last one is repeated
-// after some time.
+// A client's serials are not consecutive, but every command must still be executed. The client retries the last
+// command after a while.
 func TestSerialsMayHaveGaps5A(t *testing.T) {
 	onLogs(t, 1, func(s *stage) {
 		s.Log(0).Lead(1)
@@ -96,9 +95,9 @@ func TestSerialsMayHaveGaps5A(t *testing.T) {
 	})
 }
 
-// A leader accepts a command, is deposed and becomes the leader again. In between, another
-// leader has replaced the entry. The command was never executed, so it must be executed when
-// the client sends it again. The reply to the first request may name only the new leader.
+// A leader accepts a command, is deposed, and is later re-elected. In between, another leader overwrites the entry.
+// The command was never executed, so it must be executed when the client retries. If the reply to the first request
+// names a leader, it must be the new one.
 func TestLostCommandIsExecutedLater5A(t *testing.T) {
 	onLogs(t, 2, func(s *stage) {
 		s.Log(0).Lead(1)
@@ -117,8 +116,8 @@ func TestLostCommandIsExecutedLater5A(t *testing.T) {
 	})
 }
 
-// A leader is deposed and replies NotLeader, but the next leader has the command in its log
-// and commits it. The first server must execute it although no request is waiting.
+// A leader is deposed and replies NotLeader, but the next leader has the command in its log and commits it. The first
+// server must execute the command even though no request is waiting for it.
 func TestCommandIsCommittedAfterAll5A(t *testing.T) {
 	onLogs(t, 2, func(s *stage) {
 		s.Log(0).Lead(1)
@@ -164,8 +163,8 @@ func TestAnotherCommandStandsThere5A(t *testing.T) {
 	}
 }
 
-// A server that is not the leader must reply NotLeader. If it names a leader, this must be the one that its Raft
-// reports, also after Kill, and none if its Raft knows none.
+// A server that is not the leader must reply NotLeader. It may only name the leader that its Raft reports, even after
+// Kill. If its Raft doesn't know of a leader, it must name nobody.
 func TestFollowerSendsClientsAway5A(t *testing.T) {
 	onLogs(t, 3, func(s *stage) {
 		s.Log(0).Lead(1)
@@ -188,8 +187,8 @@ func TestFollowerSendsClientsAway5A(t *testing.T) {
 	})
 }
 
-// A server replies Done to the request that waits for a command. It must also reply if the
-// command is committed, and may be executed, before Start returns.
+// A server replies Done to the request waiting for a command. It must do so even if the command is committed, and
+// possibly executed, before Start returns.
 func TestCommandIsCommittedAtOnce5A(t *testing.T) {
 	onLogs(t, 1, func(s *stage) {
 		s.Log(0).Lead(1)
@@ -203,8 +202,8 @@ func TestCommandIsCommittedAtOnce5A(t *testing.T) {
 	})
 }
 
-// The commands of twenty or hundreds of clients are committed together. Each client must get the
-// result of its own command.
+// Commands from many clients (twenty, or hundreds) are committed together. Each client must get the result of its own
+// command.
 func TestManyClientsAtOnce5A(t *testing.T) {
 	clients := simtest.Rarely(t, 500, 20)
 	onLogs(t, 1, func(s *stage) {

@@ -36,9 +36,9 @@ func offClocks(c *cluster, slow labrpc.NodeID) {
 	c.SetDrift(slow, -drift)
 }
 
-// A leader with a slow clock is cut off with clients that read from it. The others elect a new
-// leader and change the key. By then the lease of the old leader must have ended. If no bound of the
-// clocks' errors is known, it has none. Of five servers, one follower still replies to the old leader.
+// A leader with a slow clock is cut off, along with clients that read from it. The other servers elect a new leader
+// and change the key. By then, the old leader's lease must have expired. Without a known bound on clock drift, there
+// is no lease at all. In runs with five servers, one follower still replies to the old leader.
 func TestLeaseEndsBeforeTheNextLeader5C(t *testing.T) {
 	for _, name := range []string{"known", "unknown"} {
 		t.Run(name, func(t *testing.T) {
@@ -66,9 +66,8 @@ func TestLeaseEndsBeforeTheNextLeader5C(t *testing.T) {
 	}
 }
 
-// Replies to the leader are slow. The leader is cut off while some of them are in flight, and the
-// others elect a new leader. The lease of the old one began when it sent its last messages, and not
-// when the replies arrive.
+// Replies to the leader are slow. The leader is cut off while some are still in flight, and the other servers elect a
+// new leader. The old leader's lease starts when it sends its last messages, not when the replies arrive.
 func TestLeaseBeginsWithTheMessage5C(t *testing.T) {
 	run(t, leased(), func(c *cluster) {
 		for round := range 4 {
@@ -101,8 +100,8 @@ func cutOff(c *cluster, leader labrpc.NodeID) {
 	}
 }
 
-// A server has replied to the leader, crashes, and restarts. The lease of the leader relies on
-// this reply, so the server must still not vote for another candidate.
+// A server replies to the leader, crashes and restarts. The leader's lease relies on that reply, so the server still
+// must not vote for another candidate.
 func TestRestartedServerKeepsTheLease5C(t *testing.T) {
 	run(t, leased(), func(c *cluster) {
 		for round := range 4 {
@@ -125,7 +124,7 @@ func TestRestartedServerKeepsTheLease5C(t *testing.T) {
 	})
 }
 
-// With a lease, a leader must answer thousands of reads without messages to other servers.
+// A leader that holds a lease must answer thousands of reads without contacting other servers.
 func TestLeasesSaveMessages5C(t *testing.T) {
 	run(t, leased(), func(c *cluster) {
 		c.Begin(kvtest.Load{Clients: 2, Keys: 20, Ops: 30, Gets: 1}).Wait()
@@ -133,9 +132,9 @@ func TestLeasesSaveMessages5C(t *testing.T) {
 	})
 }
 
-// The leader crashes immediately after it has replied to a client. The next leader has the
-// command in its log but may not know yet that it is committed. A read must see it. If there is
-// only one server, it restarts and is the next leader itself.
+// The leader crashes right after replying to a client. The next leader has the command in its log but may not yet
+// know that it is committed. A read must still see it. If there is only one server, it restarts and becomes leader
+// again.
 func TestNewLeaderReadsWhatWasCommitted5C(t *testing.T) {
 	for _, servers := range []int{simtest.Vary(t, 3, 5, 4), 1} {
 		run(t, options{Servers: servers, Clients: 2, KV: fast}, func(c *cluster) {
@@ -156,12 +155,12 @@ func TestNewLeaderReadsWhatWasCommitted5C(t *testing.T) {
 	}
 }
 
-// Replies to the leader are slow. The leader is cut off while some of them are in flight, and the others elect a new
-// leader. Then a client reads from the old one. The replies belong to messages that it sent before the read, so they do
-// not show that it is still the leader. The old leader must not answer this read.
+// Replies to the leader are slow. The leader is cut off while some are still in flight, and the other servers elect a
+// new leader. A client then reads from the old leader, which must not answer: the replies are for messages sent
+// before the read, so they don't prove that it is still the leader.
 //
-// In the second run, the old leader is connected again at the moment of the read. The replies have a later term, and
-// confirm nothing either.
+// In the second run, the old leader is reconnected just as the read arrives. The replies carry a later term, so they
+// don't confirm anything either.
 func TestOldRepliesProveNothing5C(t *testing.T) {
 	run(t, options{Servers: 3, Clients: 2, KV: fast}, func(c *cluster) {
 		for round := range 3 {
@@ -190,12 +189,13 @@ func TestOldRepliesProveNothing5C(t *testing.T) {
 	})
 }
 
-// Servers restart one after the other while clients read. Each restarted server has another clock drift. No read may
-// return an old value.
+// Servers restart one at a time while clients read, and each comes back with a different clock drift. No read may
+// return a stale value.
 //
-// The other runs set MaxState, but require no snapshot. Reads must work when a snapshot has replaced the whole log,
-// when the servers have restarted from it, and when a follower needs it. A late reply to a snapshot must not confirm
-// a read, and a read that waits for its index must end when a received snapshot contains this index.
+// The other runs set MaxState but don't require snapshots. Reads must work when a snapshot has replaced the whole
+// log, when the servers have restarted from it, and when a follower needs it. A late reply to a snapshot must not
+// confirm a read, and a read waiting for its index must finish when the server receives a snapshot that covers that
+// index.
 func TestReadsWhileMachinesAreReplaced5C(t *testing.T) {
 	run(t, leased(), func(c *cluster) {
 		load := c.Begin(kvtest.Load{Clients: 6, Keys: 3, Think: 25 * ms, Gets: 70})

@@ -32,8 +32,8 @@ func TestCutOffLeaderAnswersNobody5A(t *testing.T) {
 	})
 }
 
-// The network is partitioned for long times, each time in another way. The service must remain linearizable, and a
-// majority that is connected must go on.
+// The network goes through several long partitions, each with a different split. The service must remain
+// linearizable, and a connected majority must keep making progress.
 func TestLongPartitions5A(t *testing.T) {
 	run(t, options{Servers: 5, Clients: 3}, func(c *cluster) {
 		load := c.Begin(few)
@@ -47,10 +47,10 @@ func TestLongPartitions5A(t *testing.T) {
 	})
 }
 
-// The leader can send to the other servers but receives nothing from them. Later a leader receives everything but
-// cannot send. In both cases it must not reply to commands that no majority has stored, and the service must go on
-// after the repair.
-// In the second run, Leader of a follower must name the current leader, and never that of an earlier term.
+// The leader can send to the other servers but can't hear from them. Later, a leader can receive but not send. In
+// both cases, it must not reply to commands that a majority hasn't stored, and the service must resume once the
+// network heals. In the second run, calling Leader on a follower must return the current leader, never a leader from
+// an earlier term.
 func TestOneWayCuts5A(t *testing.T) {
 	run(t, options{Servers: 3, Clients: 2}, func(c *cluster) {
 		load := c.Begin(few)
@@ -75,7 +75,7 @@ func TestOneWayCuts5A(t *testing.T) {
 			namesOther := func(p labrpc.NodeID) bool { return c.KnownLeader(p) != leader }
 			return ok && !slices.ContainsFunc(c.Others(leader), namesOther)
 		}
-		c.WaitFor(kvtest.OnlyLeadersAnswer, "a state in which Raft.Leader of each follower returns the current leader",
+		c.WaitFor(kvtest.OnlyLeadersAnswer, "agreement on the current leader (Raft.Leader on every follower)",
 			10*c.Timeout(), allNameTheLeader)
 		leader := c.WaitForSteadyLeader()
 		before, _ := c.GetState(leader)
@@ -85,7 +85,7 @@ func TestOneWayCuts5A(t *testing.T) {
 		if term, _ := c.GetState(away); term > before+1 && c.KnownLeader(away) != raftapi.Nobody {
 			c.Failf(kvtest.OnlyLeadersAnswer,
 				"server %d is cut off and has reached term %d, which has no leader, "+
-					"but Leader of its Raft returns %d, not Nobody",
+					"but Raft.Leader returns %d instead of Nobody",
 				away, term, c.KnownLeader(away))
 		}
 		c.Heal()

@@ -8,8 +8,9 @@ import (
 	"distlabs/lab5-kvraft/kvtest"
 )
 
-// A read begins while another one waits for its index. A command is committed in between, so the second read must get a
-// later index, and see the command. A third read waits when the server is killed, and must not be answered.
+// A read starts while an earlier read is waiting for its index. A command is committed in between, so the second read
+// must get a later index and see that command. A third read is still waiting when the server is killed, and must not
+// be answered.
 func TestReadHasAnIndexOfItsOwn5C(t *testing.T) {
 	onFastLogs(t, func(s *stage) {
 		log, c := s.Log(0), s.Client()

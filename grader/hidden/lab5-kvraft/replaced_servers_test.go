@@ -15,10 +15,10 @@ func withFastReads(on bool, o options) options {
 	return o
 }
 
-// All servers are replaced one after the other. The clients know the old and the new servers, and also try those that
-// are not in the configuration. The service must remain linearizable, and go on when only new servers are left.
-// Some runs replace a single server three times, or three of five servers. Some set MaxState, but require no snapshot.
-// In the end all servers restart.
+// All servers are replaced, one at a time. The clients know both the old and the new servers, so they also try
+// servers outside the configuration. The service must remain linearizable and keep working when only new servers are
+// left. Some runs replace a single server three times, or three out of five servers. Some set MaxState but don't
+// require snapshots. Finally, all servers restart.
 func TestAllMachinesAreReplaced5D(t *testing.T) {
 	servers := simtest.Vary(t, 3, 3, 1, 5, 5, 1)
 	o := withFastReads(simtest.Vary(t, false, true), options{Servers: servers, More: 3, Clients: 2})
@@ -37,12 +37,12 @@ func TestAllMachinesAreReplaced5D(t *testing.T) {
 	})
 }
 
-// The leader itself is removed from the service while clients are running. The others must go on, and the service must
+// The leader itself is removed while clients are running. The other servers must carry on, and the service must
 // remain linearizable.
 //
-// The other runs set FastReads, some of them with leases. A leader is cut off before, during or after a change,
-// together with servers that are not enough for a commit. Their replies must not confirm a read. A service that answers
-// reads before a change must also answer them when the last entry of its log is a configuration.
+// The other runs set FastReads, and some use leases. A leader is cut off before, during or after a change, along with
+// too few servers to commit anything. Their replies must not confirm a read. If a service answers reads before a
+// change, it must also answer them when its last log entry is a configuration.
 func TestLeaderIsReplaced5D(t *testing.T) {
 	run(t, options{Servers: 3, More: 1, Clients: 2}, func(c *cluster) {
 		load := c.Begin(busy)

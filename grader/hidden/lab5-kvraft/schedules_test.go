@@ -7,28 +7,28 @@ import (
 	"distlabs/labrpc/simtest"
 )
 
-// After a first Put, random schedules follow: messages arrive in any order or never, and servers crash and restart at
-// any time. Each client must get results as from a single server.
+// After an initial Put, the test tries random schedules in which messages are reordered or lost and servers crash and
+// restart at any time. To each client, the service must look like a single server.
 func TestRandomSchedules5A(t *testing.T) { anySchedule(t, options{Servers: 3, Clients: 2}) }
 
-// After a first Put, random schedules follow: messages arrive in any order or never, and servers crash, restart and
-// make snapshots at any time. Each client must get results as from a single server.
+// After an initial Put, the test tries random schedules in which messages are reordered or lost and servers crash,
+// restart and take snapshots at any time. To each client, the service must look like a single server.
 func TestRandomSchedules5B(t *testing.T) {
 	anySchedule(t, options{Servers: 3, Clients: 2, KV: kvapi.Options{MaxState: 1 << 10}})
 }
 
-// After a first Put, random schedules follow: messages arrive in any order or never, and servers crash and restart at
-// any time. A read without a log entry must not return an old value.
+// After an initial Put, the test tries random schedules in which messages are reordered or lost and servers crash and
+// restart at any time. A read that bypasses the log must not return a stale value.
 func TestRandomSchedules5C(t *testing.T) { anySchedule(t, options{Servers: 3, Clients: 2, KV: fast}) }
 
-// After a first Put, random schedules follow: servers are replaced, crash and restart at any time, and messages
-// arrive in any order or never. Each client must get results as from a single server.
+// After an initial Put, the test tries random schedules in which messages are reordered or lost and servers crash,
+// restart or are replaced at any time. To each client, the service must look like a single server.
 func TestRandomSchedules5D(t *testing.T) {
 	anySchedule(t, withFastReads(simtest.Vary(t, false, true), options{Servers: 3, More: 1, Clients: 2}))
 }
 
-// After a first Put, random schedules follow: shards move between two groups, and requests of clients arrive in any
-// order or never. Each client must get results as from a single server.
+// After an initial Put, the test tries random schedules in which shards move between two groups and client requests
+// are reordered or lost. To each client, the service must look like a single server.
 func TestRandomSchedules5E(t *testing.T) {
 	simtest.Explore(t, 2000, func(t *testing.T) { runGroups(t, 2, options{Servers: 3, Clients: 2}, putFirst) })
 }

@@ -12,8 +12,8 @@ import (
 	"distlabs/labrpc/simtest"
 )
 
-// A leader has Take in its log and is deposed. The next leader commits another step at the same index. The client
-// must not get Done, because it would then delete the shard in its old group.
+// A leader is deposed with a Take in its log, and the next leader commits a different step at the same index. The
+// client must not get Done, because it would then delete the shard from the old group.
 func TestLostStepIsNotDone5E(t *testing.T) {
 	onGroups(t, 0, func(s *stage) {
 		shard := kvapi.ShardOf("x")
@@ -26,9 +26,10 @@ func TestLostStepIsNotDone5E(t *testing.T) {
 	})
 }
 
-// A client has frozen a shard and crashed. The group must keep the contents, also when an old step arrives or the
-// server restarts from a snapshot, and must not answer reads from them. Some keys and values are unusual, and each has
-// another client, which repeats its command in the end. So do clients whose commands have failed, and would succeed now.
+// A client freezes a shard and crashes. The group must keep the contents, even if a stale step arrives or the server
+// restarts from a snapshot, but must not serve reads from them. Some keys and values are unusual. Each comes from a
+// different client, which retries its command at the end. Clients whose commands failed, but would now succeed, also
+// retry.
 func TestFrozenShardIsKept5E(t *testing.T) {
 	onGroups(t, 2000, func(s *stage) {
 		shard := kvapi.ShardOf("x")
@@ -69,8 +70,8 @@ func TestFrozenShardIsKept5E(t *testing.T) {
 		frozen := other.Step(1, kvapi.Freeze, shard, 7, "")
 		if !frozen.OK {
 			s.Failf(kvtest.MovesEnd,
-				"the second Freeze of move 7 returned OK = false, "+
-					"although the group has frozen the shard and not deleted it since")
+				"the second Freeze for move 7 returned OK = false, "+
+					"although the group froze the shard and has not deleted it")
 		}
 		other.Step(2, kvapi.Take, shard, 7, frozen.Value)
 		s.ExpectHeld(kvtest.ShardIsComplete, 2, "x", kvapi.Value{Value: "a", Version: 1})
@@ -86,9 +87,9 @@ func TestFrozenShardIsKept5E(t *testing.T) {
 	})
 }
 
-// No group has shard 0 yet. Commands on its keys must wait until a client has moved the shard to a group, also if
-// another client has crashed during this move. Afterwards the clerks must not rely on the places that they remember,
-// and find the shard also if a client has crashed after Take. In some runs there are eleven groups of one server.
+// No group has shard 0 yet. Commands on its keys must wait until a client moves the shard to a group, even if another
+// client crashed during that move. After that, clerks must not rely on cached placements, and must find the shard
+// even if a client crashed after Take. Some runs use eleven single-server groups.
 func TestFirstMove5E(t *testing.T) {
 	last := simtest.Vary(t, 2, 11, 2) // the number of the last group
 	runGroups(t, last, options{Servers: simtest.Vary(t, 3, 1, 5), Clients: 2, NoHome: 1}, func(c *cluster) {
@@ -111,19 +112,19 @@ func TestFirstMove5E(t *testing.T) {
 	})
 }
 
-// A group that has never had a shard restarts from a snapshot. It must still refuse all commands.
-// In the second run, a follower has a shard, and receives a snapshot in which the group has frozen it. The follower must
-// refuse commands too, and keep the contents.
+// A group that has never had a shard restarts from a snapshot, and must still reject all commands. In the second run,
+// a follower that has a shard receives a snapshot in which the shard is frozen. The follower must reject commands
+// too, but keep the contents.
 func TestGroupWithoutShards5E(t *testing.T) {
 	onGroups(t, 1000, func(s *stage) {
 		for range 100 {
 			put := s.Client().Ask(1, 1, kvtest.Put("x", strings.Repeat("a", 50)))
-			s.ExpectElsewhere(kvtest.OneGroupServes, put, "the group has no shard")
+			s.ExpectElsewhere(kvtest.OneGroupServes, put, "the group has no shards")
 		}
 		s.Restart(1)
 		s.Log(1).Lead(2)
 		put := s.Client().Ask(1, 1, kvtest.Put("x", "a"))
-		s.ExpectElsewhere(kvtest.SnapshotHasShards, put, "the group has never had a shard, and has restarted")
+		s.ExpectElsewhere(kvtest.SnapshotHasShards, put, "the restarted group has never had a shard")
 	})
 	onGroups(t, 1000, func(s *stage) {
 		filled := kvapi.ShardOf("filled") // of FillUntilTrimmed
@@ -149,8 +150,8 @@ func TestGroupWithoutShards5E(t *testing.T) {
 	})
 }
 
-// Shards move on a bad network. During each move the leader of the old or the new group crashes. No
-// change may be lost or executed twice.
+// Shards move over an unreliable network. During each move, the leader of either the old or the new group crashes. No
+// write may be lost or executed twice.
 func TestShardsMoveOnABadNetwork5E(t *testing.T) {
 	runGroups(t, 2, options{Clients: 3, Link: kvtest.Bad, KV: often}, func(c *cluster) {
 		load := c.Begin(steady)
@@ -171,8 +172,8 @@ func TestShardsMoveOnABadNetwork5E(t *testing.T) {
 	})
 }
 
-// A client crashes after the first request of a move, in the next move after the second, and so on, until
-// the move needs no more requests. Another client must complete each move, or move the shard back.
+// A client crashes after sending the first request of a move. In the next move, it crashes after the second request,
+// and so on until there are no requests left. Each time, another client must finish the move or move the shard back.
 func TestMoverCrashesAtEachStep5E(t *testing.T) {
 	runGroups(t, 2, options{Clients: 3}, func(c *cluster) {
 		load := c.Begin(kvtest.Load{Clients: 4, Keys: 12, Think: 40 * ms, Hosts: []int{1, 2}})
@@ -193,9 +194,8 @@ func TestMoverCrashesAtEachStep5E(t *testing.T) {
 	})
 }
 
-// Two clients move the same shard to different groups at the same time. Every second time the first one
-// is cut off in the middle of its move, and continues when the shard has moved on. No change may be lost
-// or executed twice.
+// Two clients move the same shard to different groups at the same time. In every other round, the first client is cut
+// off partway through, and resumes after the shard has moved on. No write may be lost or executed twice.
 func TestTwoMoversAtOnce5E(t *testing.T) {
 	runGroups(t, 2, options{Clients: 3}, func(c *cluster) {
 		load := c.Begin(kvtest.Load{Clients: 4, Keys: 12, Think: 40 * ms, Hosts: []int{1, 2}})
@@ -216,8 +216,8 @@ func TestTwoMoversAtOnce5E(t *testing.T) {
 	})
 }
 
-// All servers of group 1 restart, and nobody moves a shard. Their new leader does not commit the log before a new
-// entry, but the shards must be served all the same. (Raft §5.4.2)
+// All servers in group 1 restart, and nobody moves a shard. The new leader can't commit its log until it gets a new
+// entry, but the group must still serve its shards. (Raft §5.4.2)
 func TestGroupRestarts5E(t *testing.T) {
 	runGroups(t, 2, options{Clients: 1, KV: kvapi.Options{MaxState: 1 << 20}}, func(c *cluster) {
 		k := c.User(0)
@@ -229,11 +229,11 @@ func TestGroupRestarts5E(t *testing.T) {
 	})
 }
 
-// A client has read the place of a shard. Before its next request arrives, another client moves the shard.
-// Then the same happens before the last request of a move, and the place becomes the same as before. No change
-// may be lost.
+// A client reads a shard's placement, but another client moves the shard before the first client's next request
+// arrives. This happens again just before the last request of a move, and the placement ends up with its earlier
+// value. No write may be lost.
 //
-// In some runs, the other client is faster twelve times in a row. Move must not give up.
+// In some runs, the other client wins the race twelve times in a row. Move must not give up.
 func TestPlaceHasChanged5E(t *testing.T) {
 	runGroups(t, 3, options{Clients: 3}, func(c *cluster) {
 		load := c.Begin(kvtest.Load{Clients: 4, Keys: 12, Think: 40 * ms, Hosts: []int{1, 2}})
@@ -278,8 +278,8 @@ func TestPlaceHasChanged5E(t *testing.T) {
 	}
 }
 
-// Group 1 gives a large shard away. Its servers must not keep the contents, also if the first client has
-// crashed during the move.
+// Group 1 gives away a large shard. Its servers must not keep the contents, even if the first client crashed during
+// the move.
 func TestMovedShardIsForgotten5E(t *testing.T) {
 	const size = 60_000
 	runGroups(t, 2, options{Clients: 2, KV: kvapi.Options{MaxState: 4 << 10}}, func(c *cluster) {

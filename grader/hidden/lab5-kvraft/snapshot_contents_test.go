@@ -13,12 +13,12 @@ import (
 	"distlabs/labrpc/simtest"
 )
 
-// A server that has received a snapshot becomes the leader. Clients repeat commands that it has never had in its log.
-// It must not execute them again, but reply with the old results from the snapshot. The snapshot is longer than the
-// limit for the log, and has unusual keys and values.
+// A server receives a snapshot and then becomes leader. Clients retry commands that were never in its log. It must
+// reply with the results stored in the snapshot instead of executing the commands again. The snapshot is larger than
+// the log size limit and contains unusual keys and values.
 //
-// In the other runs, sixty clients send one random command each. Then all keys are deleted, and perhaps put again. All
-// clients repeat their commands.
+// In the other runs, sixty clients each send one random command. All keys are then deleted and possibly rewritten,
+// and every client retries its command.
 func TestInstalledSnapshotRemembers5B(t *testing.T) {
 	onTrimmedLogs(t, 2, 1000, func(s *stage) {
 		s.Log(0).Lead(1)
@@ -94,9 +94,9 @@ func TestInstalledSnapshotRemembers5B(t *testing.T) {
 	}
 }
 
-// Three requests wait at a deposed leader. The command of the first one is part of the snapshot that
-// the server receives, so it never comes from the log. The server must reply nevertheless. The
-// command of the second one was never committed. The snapshot has a later result for the client of the third one.
+// Three requests are waiting at a deposed leader when it receives a snapshot. The first request's command is covered
+// by the snapshot, so it never arrives through the log, but the server must still reply. The second request's command
+// was never committed. For the third request, the snapshot has a later result from the same client.
 func TestSnapshotHasWhatAClientWaitsFor5B(t *testing.T) {
 	onTrimmedLogs(t, 2, 1000, func(s *stage) {
 		s.Log(0).Lead(1)
@@ -120,9 +120,9 @@ func TestSnapshotHasWhatAClientWaitsFor5B(t *testing.T) {
 	})
 }
 
-// A server makes many snapshots and restarts several times. Another server receives some of them.
-// Before each restart, many commands are committed together. The snapshot must contain those up to
-// its index and no others. The last time, the server starts with the limit 0, and must read its snapshot all the same.
+// A server takes many snapshots and restarts several times, and another server receives some of the snapshots. Many
+// commands are committed together before each restart. A snapshot must reflect exactly the commands up to its index.
+// On the last restart, MaxState is 0, but the server must still read its snapshot.
 func TestRestartsFromSnapshots5B(t *testing.T) {
 	onTrimmedLogs(t, 2, 1200, func(s *stage) {
 		m := make(kvtest.Model)
@@ -178,11 +178,10 @@ func TestRestartsFromSnapshots5B(t *testing.T) {
 	})
 }
 
-// The log must stay short during three hundred commands with long values, a hundred per second, although all values
-// together are much longer.
-// Then another server follows the leader, and its log must stay short too. In the second run, a hundred commands
-// are in the log before the first one is executed. In the third run, the snapshot is longer than the limit and the log
-// is short. The server must not make a snapshot after each command.
+// Three hundred commands with long values arrive, at a hundred per second. The log must stay short, even though the
+// values add up to much more. Another server then follows the leader, and its log must stay short too. In the second
+// run, a hundred commands are in the log before the first is executed. In the third run, the snapshot exceeds the
+// limit but the log is short, so the server must not take a snapshot after every command.
 func TestLogIsTrimmedUnderLoad5B(t *testing.T) {
 	const maxState = 20000
 	onTrimmedLogs(t, 2, maxState, func(s *stage) {
@@ -226,9 +225,9 @@ func TestLogIsTrimmedUnderLoad5B(t *testing.T) {
 	})
 }
 
-// A client reads a long value two hundred times, and a CompareAndSwap of another client with a much longer value fails.
-// A third one deletes a hundred long keys. The snapshot must contain only the last result of each client, and no
-// deleted key.
+// One client reads a long value two hundred times, a second sends a failing CompareAndSwap with a much longer value,
+// and a third deletes a hundred long keys. The snapshot must keep only each client's last result, and must not
+// contain deleted keys.
 func TestSnapshotHasOneResultOfAClient5B(t *testing.T) {
 	const (
 		length  = 200 // bytes of the value that is read
@@ -253,10 +252,9 @@ func TestSnapshotHasOneResultOfAClient5B(t *testing.T) {
 		s.FillUntilTrimmed(0, s.Log(0).Last())
 		if _, size := s.Log(0).Trimmed(); size > most {
 			s.Failf(kvtest.SnapshotIsSmall,
-				"a client has read a value of %d bytes %d times, "+
-					"a CompareAndSwap with a value of %d bytes has failed, %d keys of 100 bytes were deleted, "+
-					"and there is only one other key, with 50 bytes. The snapshot of server 0 has %d bytes; "+
-					"expected at most %d",
+				"a client read a %d-byte value %d times, a CompareAndSwap with a %d-byte value failed, "+
+					"and %d keys of 100 bytes were deleted. The only other key holds 50 bytes, "+
+					"but server 0's snapshot is %d bytes; expected at most %d",
 				length, reads, 2*most, deleted, size, most)
 		}
 	})

@@ -7,8 +7,8 @@ import (
 	"distlabs/labrpc"
 )
 
-// The network is partitioned three times while servers make snapshots. The service must remain linearizable, also with
-// servers that return and receive a snapshot.
+// The network is partitioned three times while servers take snapshots. The service must remain linearizable, even
+// when servers rejoin and receive a snapshot.
 func TestPartitionsAndSnapshots5B(t *testing.T) {
 	run(t, options{Servers: 5, Clients: 2, KV: often}, func(c *cluster) {
 		load := c.Begin(kvtest.Load{Clients: 6, Keys: 3, Think: 160 * ms})

@@ -13,8 +13,9 @@ import (
 	"distlabs/labrpc/simtest"
 )
 
-// 120 random commands of one client must have the right results. Then keys and values follow that are unusual. They may
-// contain any bytes, and all keys differ. Finally a client repeats a Get of a long value that has been deleted since.
+// One client sends 120 random commands, which must all return the right results. It then uses unusual keys and
+// values, which may contain any bytes; all the keys are distinct. Finally, a client retries a Get for a long value
+// that has since been deleted.
 func TestResults5A(t *testing.T) {
 	onLogs(t, 1, func(s *stage) {
 		s.Log(0).Lead(1)
@@ -56,8 +57,8 @@ func TestSwapIsJudgedWhenExecuted5A(t *testing.T) {
 	})
 }
 
-// A CompareAndSwap arrives before the key has the expected version. It must succeed, because
-// the key has this version when the command is executed.
+// A CompareAndSwap arrives before the key has the expected version. It must succeed, because the key reaches that
+// version by the time the command is executed.
 func TestSwapOfAVersionToCome5A(t *testing.T) {
 	onLogs(t, 1, func(s *stage) {
 		s.Log(0).Lead(1)
@@ -70,16 +71,15 @@ func TestSwapOfAVersionToCome5A(t *testing.T) {
 		s.ExpectResult(kvtest.JudgedWhenExecuted, swap, kvapi.Result{OK: true, Version: 2})
 		if got := s.Result(read).Version; got != 1 && got != 2 {
 			s.Failf(kvtest.JudgedWhenExecuted,
-				"a Get that is in the log after a Put and next to a CompareAndSwap returned version %d; "+
-					"expected 1 or 2",
+				"a Get logged after a Put and next to a CompareAndSwap returned version %d; expected 1 or 2",
 				got)
 		}
 	})
 }
 
-// A leader is deposed while 260 clients wait, and must reply to all of them. Then the next leader commits
-// their commands together. Both servers must execute them in the order of the log, and still know the
-// first client afterwards.
+// A leader is deposed while 260 clients are waiting, and must reply to all of them. The next leader then commits
+// their commands together. Both servers must execute them in log order and still remember the first client
+// afterwards.
 func TestCommandsAreExecutedInOrder5A(t *testing.T) {
 	const entries = 260
 	onLogs(t, 2, func(s *stage) {
@@ -108,9 +108,9 @@ func TestCommandsAreExecutedInOrder5A(t *testing.T) {
 	})
 }
 
-// A leader executes eighty commands of many clients during a minute. Two other servers with
-// different clocks execute the same log at once. All servers must have the same state, also
-// after the clients have repeated their last commands.
+// Over one minute, a leader executes eighty commands from many clients. Two other servers with different clocks
+// execute the same log in one go. All servers must have the same state, even after the clients retry their last
+// commands.
 func TestSameLogSameState5A(t *testing.T) {
 	const clients, commands = 40, 80
 	onLogs(t, 3, func(s *stage) {
@@ -156,9 +156,9 @@ func TestSameLogSameState5A(t *testing.T) {
 	})
 }
 
-// The same command is in the log twice. One server executes the second entry immediately, and another one a day later
-// by its clock. Both must execute it only once. A server that deletes old sessions by its own clock would execute the
-// command again.
+// The same command is in the log twice. One server reaches the second entry immediately, while another reaches it a
+// day later by its own clock. Both must execute the command only once. A server that expired sessions by its own
+// clock would execute it twice.
 func TestClientsAreNotForgottenByTheClock5A(t *testing.T) {
 	onLogs(t, 2, func(s *stage) {
 		s.Log(0).Lead(1)
@@ -178,8 +178,8 @@ func TestClientsAreNotForgottenByTheClock5A(t *testing.T) {
 	})
 }
 
-// Some entries have no command, because a leader may add entries of its own. The commands after them must be executed,
-// and have their results.
+// Some entries have no command, because a leader may append no-ops. The commands that follow must still be executed
+// and return their results.
 func TestIndexesMayHaveGaps5A(t *testing.T) {
 	onLogs(t, 2, func(s *stage) {
 		s.Log(0).Lead(1)
@@ -198,8 +198,8 @@ func TestIndexesMayHaveGaps5A(t *testing.T) {
 	})
 }
 
-// A killed server must execute nothing more and reply NotLeader. If it was already waiting for the next command, it may
-// still execute this one and reply to its client.
+// A killed server must stop executing commands and reply NotLeader. If it was already waiting for the next command,
+// it may still execute that one and reply to the client.
 func TestKilledServerExecutesNothing5A(t *testing.T) {
 	onLogs(t, 1, func(s *stage) {
 		s.Log(0).Lead(1)
@@ -216,8 +216,8 @@ func TestKilledServerExecutesNothing5A(t *testing.T) {
 		s.ExpectSentAway(kvtest.KilledIsSilent, later, s.Client().Ask(0, 1, kvtest.Append("x", "d")))
 		if v := s.State(0).Data["x"].Value; v != "a" && v != "ab" {
 			s.Failf(kvtest.KilledIsSilent,
-				"server 0 was killed when key x was %q. Afterwards two commands that appended %q and %q were "+
-					"committed, and key x is %q; expected %q or %q",
+				"server 0 was killed when key x was %q. Two commands appending %q and %q were committed later, "+
+					"and x is now %q; expected %q or %q",
 				"a", "b", "c", v, "a", "ab")
 		}
 	})

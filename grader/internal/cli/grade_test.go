@@ -225,9 +225,9 @@ func TestOurOwnFaultsAreBroken(t *testing.T) {
 		return grades[0]
 	}
 	says := map[string]string{
-		"TestLeavesNoRecord": "left no record",
+		"TestLeavesNoRecord": "did not record a result",
 		"TestHarnessPanics":  "panicked outside the student's code",
-		"TestIsNotThere":     "no test of this name",
+		"TestIsNotThere":     "no test with this name",
 	}
 	grade := ours(func(l *marks.Lab) {
 		l.Parts = nil
