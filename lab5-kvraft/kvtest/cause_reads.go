@@ -47,7 +47,7 @@ func earlyMessage(events []*trace.Event, servers int, interval time.Duration) *t
 		if e.Kind == trace.Deliver && !e.Reply && e.Method == "KV.Do" {
 			read = e.ID
 		}
-		if e.Kind != trace.Send || e.Reply || e.From >= servers || e.To >= servers {
+		if !isRaftRequest(e, servers) {
 			continue
 		}
 		link := [2]int{e.From, e.To}

@@ -2,6 +2,7 @@ package kvtest
 
 import (
 	"cmp"
+	"sync/atomic"
 	"time"
 
 	"distlabs/labrpc"
@@ -17,6 +18,11 @@ func (c *Cluster) raftMessages() (count int64) {
 		}
 	}
 	return count
+}
+
+// isRaftRequest reports whether e is a server sending a request to another server.
+func isRaftRequest(e *trace.Event, servers int) bool {
+	return e.Kind == trace.Send && !e.Reply && e.From < servers && e.To < servers
 }
 
 // ExpectNoEntries runs a load and fails the run if its reads added entries to the log.
@@ -37,21 +43,47 @@ func (c *Cluster) ExpectNoEntries(l Load) *Running {
 // ExpectFewMessages runs a load and fails the run if the servers sent messages for its
 // reads. They may send two heartbeats per interval, and one message for ten reads.
 func (c *Cluster) ExpectFewMessages(l Load) {
+	if b := c.countMessagesDuring(l); b != nil {
+		c.Fail(b)
+	}
+}
+
+// countMessagesDuring runs a load and returns a violation of LeasesSaveMessages, or nil.
+//
+// The load stops early once the servers have sent twice what the whole load allows. Reads that go through the log make
+// every Save larger, so finishing the load could take more time and memory than a run has.
+func (c *Cluster) countMessagesDuring(l Load) *trace.RuleError {
 	heartbeat := cmp.Or(c.o.Timing.Heartbeat, 50*time.Millisecond)
 	c.WaitForLeader()
 	before, began := c.raftMessages(), c.Now()
+	allowed := func(now time.Duration, reads int64) int64 {
+		beats := int64((now-began)/heartbeat+2) * int64(len(c.nodes))
+		return 2*beats + reads/10
+	}
+	var running atomic.Pointer[Running]
+	var sentSoFar int64
+	stopEarly := trace.CheckerFunc(func(e *trace.Event) *trace.RuleError {
+		if isRaftRequest(e, len(c.nodes)) {
+			sentSoFar++
+		}
+		if sentSoFar > 2*allowed(e.At, int64(l.Clients*l.Ops)) && running.Load() != nil {
+			running.Load().stopped.Store(true)
+		}
+		return nil
+	})
 	messages := new(trace.Record)
-	c.Check(messages)
+	c.Check(messages, stopEarly)
 	r := c.Begin(l)
+	running.Store(r)
 	r.Wait()
 	sent := c.raftMessages() - before
-	beats := int64((c.Now()-began)/heartbeat+2) * int64(len(c.nodes))
 	reads := int64(r.Ops()) - r.writes.Load()
-	if most := 2*beats + reads/10; sent > most {
+	if most := allowed(c.Now(), reads); sent > most {
 		b := Rules.Broken(LeasesSaveMessages,
 			"the servers sent each other %d requests during %d reads in %s; expected at most %d, "+
 				"which allows for twice the usual heartbeats",
 			sent, reads, span(c.Now()-began), most)
-		c.Fail(c.withEarlyMessage(b, messages, heartbeat))
+		return c.withEarlyMessage(b, messages, heartbeat)
 	}
+	return nil
 }
