@@ -24,7 +24,7 @@ const (
 	replace    = "-replace STUDENT"
 	newRoster  = "-roster FILE"
 	givePoints = "STUDENT TEST POINTS -reason REASON"
-	orReplace  = ". To upload 0, or the points that you have given, anyway"
+	orReplace  = ". To go ahead and upload 0 (or any points you awarded)"
 )
 
 var (
@@ -33,7 +33,7 @@ var (
 
 	unidentified = cause{
 		flag:   newRoster,
-		reason: "the participant number is not known, and a folder's number may belong to a group",
+		reason: "the student's participant number is unknown, and the number in the folder name may be a group's",
 		advice: "Use Moodle's grading worksheet as the roster (-roster)",
 	}
 	notInCanvas = cause{
@@ -57,76 +57,76 @@ var (
 	unclear = cause{
 		flag:   newRoster,
 		reason: "it is not clear which submission is the student's",
-		advice: "Name it in the column hand_in of the roster, and grade again",
+		advice: "Enter the submission's name in the roster's hand_in column, then grade again",
 	}
 	unreadable = cause{
 		reason: "the submission could not be read, and the student may not be at fault",
-		advice: "Remove the cause, and grade again",
+		advice: "Fix the problem, then grade again",
 	}
 	pointsWithheld = cause{
-		reason:  "the grader could not decide about some points",
-		advice:  "Grade again with -broken-again, or decide",
+		reason:  "the grader could not decide some of the points",
+		advice:  "Grade again with -broken-again, or set the points yourself",
 		command: givePoints,
 	}
-	unfinished = cause{reason: "the grading was stopped", advice: "Repeat the grade command"}
+	unfinished = cause{reason: "grading was stopped early", advice: "Rerun the grade command"}
 	onScale    = cause{
 		flag:   newRoster,
-		reason: "the assignment has a scale, and scales are not supported",
-		advice: `Set its type of grade to "Point", and use a new worksheet as the roster (-roster)`,
+		reason: "the assignment is graded on a scale, which the grader doesn't support",
+		advice: `Set its grade type to "Point", then use a new worksheet as the roster (-roster)`,
 	}
 	frozen = cause{
 		flag:   newRoster,
 		reason: "the grade was overridden or locked in Moodle's gradebook",
-		advice: `Clear the checkbox "Override" in "Single view", and use a new worksheet as the roster (-roster)`,
+		advice: `Clear the "Override" checkbox in "Single view", then use a new worksheet as the roster (-roster)`,
 	}
-	byHand  = cause{reason: "the grade was entered by hand, and counts as it stands", advice: "To replace it", command: replace}
+	byHand  = cause{reason: "the grade was entered by hand, so it takes precedence", advice: "To replace it", command: replace}
 	cleared = cause{
-		reason: "the grade was cleared, by hand or by a new attempt",
-		advice: `If Moodle has opened the attempt itself, first set "Grant attempts" to "Manually". ` +
+		reason: "the grade was cleared, either by hand or by a new attempt",
+		advice: `If Moodle opened the attempt automatically, first set "Grant attempts" to "Manually". ` +
 			"To upload the grade again",
 		command: replace,
 	}
 	unexplained = cause{
-		reason:  "the points have changed without new files or a decision",
-		advice:  "Check the roster, the extensions and the flags -commit, and grade again. To confirm the new points",
+		reason:  "the points have changed even though there are no new files or overrides",
+		advice:  "Check the roster, the extensions and any -commit flags, then grade again. To confirm the new points",
 		command: replace,
 	}
 	otherDeadline = cause{
 		flag: "-deadline TIME",
 		reason: "the platform shows that the submission is on time or still open, but the deadline in course.yaml " +
 			"has passed",
-		advice: "Compare the deadlines and the time zones. Then grade again with the right one in -deadline, " +
+		advice: "Compare the deadlines and the time zones. Then grade again with the correct -deadline, " +
 			"or list these students in -extensions",
 	}
 	reopened = cause{
-		reason:  "the attempt was reopened, and the earlier result counts until there are new files",
+		reason:  "the attempt was reopened, so the earlier result counts until the student submits new files",
 		advice:  "To upload it for the new attempt",
 		command: replace,
 	}
 	newTime = cause{
-		reason: "the platform shows a time of submission that does not belong to the graded files",
-		advice: "Grade a new export, or set the time in the column handed in of -extensions. " +
-			"To upload the present points anyway",
+		reason: "the platform shows a submission time that doesn't match the graded files",
+		advice: `Grade a new export, or enter the time in the "handed in" column of the -extensions file. ` +
+			"To upload the current points anyway",
 		command: replace,
 	}
 	notExported = cause{
 		reason:  "the student has submitted, but is not in the export",
-		advice:  "Grade an export with this student" + orReplace,
+		advice:  "Grade an export that includes this student" + orReplace,
 		command: replace,
 	}
 	deadlineOpen = cause{
 		reason:  "the student's deadline is not known",
-		advice:  "Write it into the list of extensions" + orReplace,
+		advice:  "Add the deadline to the -extensions file" + orReplace,
 		command: replace,
 	}
 	notDue = cause{
 		reason:  "nothing was submitted, but the student's deadline had not passed",
-		advice:  "Grade a new export after it" + orReplace,
+		advice:  "Grade a new export after that deadline" + orReplace,
 		command: replace,
 	}
 	unowned = cause{
-		reason:  "a submission that belongs to nobody on the roster may be the student's",
-		advice:  "Write the name of the student's submission, or none, into the column hand_in, and grade again" + orReplace,
+		reason:  "an unmatched submission may belong to this student",
+		advice:  `Enter the submission's name (or "none") in the roster's hand_in column, then grade again` + orReplace,
 		command: replace,
 	}
 	unenrolled = cause{
@@ -136,8 +136,8 @@ var (
 	}
 	absenceUnconfirmed = cause{
 		reason: "no submission was found, but the report cannot rule out a submission or an extension",
-		advice: "If the export has all submissions, repeat the grade command with -complete. " +
-			"To give only this student 0",
+		advice: "If the export includes every submission, rerun the grade command with -complete. " +
+			"To give just this student a zero",
 		command: replace,
 	}
 )

@@ -97,11 +97,11 @@ func TestWhatNeedsADecision(t *testing.T) {
 		titles = append(titles, q.Title)
 	}
 	require.Equal(t, []string{
-		"The reference solution failed, so the files for upload were not written",
+		"The reference solution failed, so the upload files were not written",
 		"Points are withheld: 1 submission",
 		"Left out of moodle.csv, because it is excused: 2 students",
 		"Left out of moodle.csv, because it is a draft: 1 student",
-		"The time of submission is uncertain: 1 submission",
+		"The submission time is uncertain: 1 submission",
 	}, titles)
 }
 

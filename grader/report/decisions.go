@@ -36,15 +36,14 @@ func (v *ClassView) Questions() []*question {
 		v.failedReference(),
 		withCount("submission", &question{
 			Title:   "Points are withheld",
-			Advice:  "The grader could not decide. Set the points of each test, or run these tests again:",
+			Advice:  "The grader could not reach a verdict on some tests. Set their points yourself, or rerun them:",
 			Command: r.gradeCommand("-broken-again"),
 			Status:  "withheld",
 			Cases:   v.withheldPoints(),
 		}),
 		withCount("student", &question{
-			Title: "The submission is uncertain",
-			Advice: "Name the submission of each of these students in the column hand_in of the roster, " +
-				"and grade again:",
+			Title:   "The match to a submission is uncertain",
+			Advice:  "Enter each student's submission in the roster's hand_in column, then grade again:",
 			Command: r.gradeCommand("-roster FILE"),
 			Cases:   v.uncertainMatches(),
 		}),
@@ -52,26 +51,26 @@ func (v *ClassView) Questions() []*question {
 	all = append(all, v.omittedRows()...)
 	all = append(all,
 		withCount("submission", &question{
-			Title: "The time of submission is uncertain",
-			Advice: "To set the time, add the student to a list with the columns student and handed in, " +
-				"and grade again:",
+			Title: "The submission time is uncertain",
+			Advice: `To set the time, list the student in a CSV file with "student" and "handed in" columns, ` +
+				"then grade again:",
 			Command: r.gradeCommand("-extensions FILE"),
 			Cases:   v.uncertainTimes(),
 		}),
 		withCount("decision", &question{
-			Title:  "Made for earlier files",
-			Advice: "These students have submitted again since you set their points.",
+			Title:  "Made before a resubmission",
+			Advice: "These students have resubmitted since you set their points.",
 			Cases:  casesOf(r.inheritedDecisions()),
 		}),
 		withCount("case", &question{
-			Title:   "Without an effect",
-			Advice:  "These decisions or cells of the roster were not used. Correct the cause, and grade again:",
+			Title:   "Had no effect",
+			Advice:  "These overrides or roster entries were ignored. Fix them, then grade again:",
 			Command: r.gradeCommand(""),
 			Cases:   casesOf(r.noEffectLines),
 		}),
 		withCount("case", &question{
-			Title:   "Not known",
-			Advice:  "A new grading stores everything:",
+			Title:   "Missing information",
+			Advice:  "Grade the class again to record it:",
 			Command: r.gradeCommand(""),
 			Cases:   casesOf(r.newRecord.Unknown),
 		}),
@@ -127,10 +126,10 @@ func (v *ClassView) failedReference() *question {
 		return nil
 	}
 	q := &question{
-		Title: "The reference solution failed, so the files for upload were not written",
-		Advice: "The tests or the computer may be at fault, and the grades may be wrong. " +
-			"The page for the instructor shows the failures. " +
-			"Correct the cause and grade again, leave the tests out, or accept the grades as they are:",
+		Title: "The reference solution failed, so the upload files were not written",
+		Advice: "The tests or the computer may be at fault, so the grades may be wrong. " +
+			"The instructor's page shows the failures. " +
+			"You can fix the problem and grade again, leave the tests out, or accept the grades as they are:",
 		Command: r.gradeCommand("-despite-reference"),
 	}
 	for _, test := range r.referenceFailures() {
@@ -170,7 +169,7 @@ func (v *ClassView) uncertainMatches() (cases []openCase) {
 	}
 	for i, g := range v.Report.results {
 		if similar := v.Report.newRecord.Students[i].Similar; similar != "" {
-			text := fmt.Sprintf("got the points of %s, whose name is only similar", similar)
+			text := fmt.Sprintf("was given the points for %s, although the names don't match exactly", similar)
 			cases = append(cases, openCase{Student: g.Student, Slug: g.Slug, Text: text})
 		}
 	}
@@ -209,7 +208,7 @@ func (v *ClassView) omittedRows() (all []*question) {
 		q := &question{Title: "The points are not final, because " + why.reason, Advice: why.advice + ":"}
 		if r.uses(p) {
 			q.Title = fmt.Sprintf("Left out of %s, because %s", p.file, why.reason)
-			q.Advice = fmt.Sprintf("The upload does not change their grades in %s. %s", p.name, q.Advice)
+			q.Advice = fmt.Sprintf("The upload will not change their grades in %s. %s", p.name, q.Advice)
 		}
 		if why == unknownColumn {
 			q.Command = r.gradeCommand(why.flag)
@@ -241,7 +240,7 @@ func (v *ClassView) uncertainTimes() (cases []openCase) {
 			cases = append(cases, caseOf(g, strings.Join(g.Doubts, " ")))
 		case g.Choice != nil: // see gitHoldOf
 		case untimed(g) && v.Report.Lab.Late.PerDay > 0:
-			cases = append(cases, caseOf(g, "The time is not known, so it has lost no points."))
+			cases = append(cases, caseOf(g, "The submission time is unknown, so no late penalty was applied."))
 		}
 	}
 	return cases

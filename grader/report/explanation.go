@@ -18,7 +18,7 @@ type explanation struct {
 	loss
 	Summary  string // a few words, for an overview
 	Headline string // the cost and the cause
-	Why      string // the statement of the rule, or ""
+	Why      string // the violated rule or the grading policy, or ""
 	Examples []example
 	Remarks  []string // paragraphs that follow the examples
 	Steps    []step   // what to do next
@@ -29,12 +29,13 @@ type explanation struct {
 
 // An example shows what happened. All of its fields are optional.
 type example struct {
-	Intro  string
-	Text   string
-	Detail []string
-	Output []string // preformatted lines, such as compiler errors
-	Quotes []quote
-	Story  []string
+	Intro   string
+	Text    string
+	Detail  []string
+	Output  []string // preformatted lines, such as compiler errors
+	Caption string   // introduces Quotes
+	Quotes  []quote
+	Story   []string
 }
 
 // A step is a piece of advice, optionally followed by a command.
@@ -186,16 +187,18 @@ func (x *explanation) addFailures() {
 		if f.Text == "" {
 			continue
 		}
+		caption, quotes := quotesFor(x.whole, f.Failure)
 		test := f.Test
 		if isHidden(x.grade, test) {
 			test = "the hidden test " + test
 		}
 		x.Examples = append(x.Examples, example{
-			Intro:  "In " + test + whenAndWhere(f.Evidence) + ":",
-			Text:   f.Sentence(),
-			Detail: slices.Concat(f.Detail, f.Origin),
-			Quotes: quotesFor(x.whole, f.Failure),
-			Story:  f.Story(),
+			Intro:   "In " + test + whenAndWhere(f.Evidence) + ":",
+			Text:    f.Sentence(),
+			Detail:  slices.Concat(f.Detail, f.Origin),
+			Caption: caption,
+			Quotes:  quotes,
+			Story:   f.Story(),
 		})
 	}
 	first := distinct[0]
@@ -207,7 +210,7 @@ func (x *explanation) addFailures() {
 		x.Why = "Rule: " + first.Why
 	}
 	x.addLintWarnings()
-	x.adviseRerun("Reproduce the failure, then rerun this command to check your fix:", "")
+	x.adviseRerun("Use this command to reproduce the failure, and again to check your fix:", "")
 }
 
 // addLintWarnings adds the lint warnings about mistakes that could cause the failure.
@@ -240,6 +243,8 @@ func (x *explanation) adviseRerun(replay, flags string) {
 		x.advise(text, "")
 		x.advise(task+" in "+marks.OwnTests+", then run it with many seeds:",
 			"go run ./labrpc/cmd/lab stress "+x.grade.Lab+flags)
+	case f.Again != "" && isHidden(x.grade, x.failures[0].Test):
+		x.advise("You can't replay a hidden test, but a public test fails in the same way. "+replay, f.Again)
 	case f.Again != "":
 		x.advise(replay, f.Again)
 	default:
@@ -267,16 +272,10 @@ func (x *explanation) addRaces() {
 			x.advise(f.Why, "")
 		}
 	}
-	var penalties []string
-	percent := 0
-	for _, part := range x.affectedParts() {
-		penalties = append(penalties, racePenalty(part))
-		percent = part.RacePercent
-	}
-	if percent > 0 {
+	if parts := x.affectedParts(); len(parts) > 0 && parts[0].RacePercent > 0 {
 		const rule = "%s The penalty applies to each part separately, however many races it has. It is %d%% of the " +
 			"part's points, rounded up, but never more than the value of the tests that found a race."
-		x.Remarks = []string{fmt.Sprintf(rule, strings.Join(penalties, " "), percent)}
+		x.Why = fmt.Sprintf(rule, racePenalty(parts...), parts[0].RacePercent)
 	}
 	if distinct != nil {
 		x.addLintWarnings()
@@ -284,12 +283,18 @@ func (x *explanation) addRaces() {
 	}
 }
 
-// racePenalty returns a sentence with the cost of a part's data races, or "" if they cost nothing.
-func racePenalty(part marks.PartScore) string {
-	if part.RaceCost == 0 {
+// racePenalty returns a sentence with the cost of data races in each part, or "" if they cost nothing.
+func racePenalty(parts ...marks.PartScore) string {
+	var costs []string
+	for _, part := range parts {
+		if part.RaceCost > 0 {
+			costs = append(costs, fmt.Sprintf("%d of the %d points in part %s", part.RaceCost, part.Max, part.Name))
+		}
+	}
+	if costs == nil {
 		return ""
 	}
-	return fmt.Sprintf("Data races cost %d of the %d points in part %s.", part.RaceCost, part.Max, part.Name)
+	return "Data races cost " + series(costs, "and") + "."
 }
 
 func (x *explanation) addStubs() {

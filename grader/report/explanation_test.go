@@ -78,7 +78,7 @@ func TestErrorsOnTheReferenceAreShown(t *testing.T) {
 		own.Ground, ours.Ground = marks.Own, marks.Reference
 		rejectCounter(ours)
 		for name, text := range feedbackFor(t, &Report{Lab: lab}, marks.Together(counts, own, ours)) {
-			require.Equal(t, 1, strings.Count(text, "undefined: third"), text)
+			require.Equal(t, 1, strings.Count(text, "counter.go:3:2: undefined: third"), name)
 			require.Contains(t, text, "compiled against the reference", name)
 		}
 	}
@@ -156,6 +156,18 @@ func TestQuotesNeverGuessTheFile(t *testing.T) {
 		}
 		require.Equal(t, want, got, message)
 	}
+}
+
+func TestOnlyTheLastStepIsQuoted(t *testing.T) {
+	caption, quotes := quotesFor(toyGrade(markstest.Toy(), "ada", nil), marks.Failure{Short: []string{
+		"  · node 0: sum 0 → 1 (counter.go:2, in Add)",
+		"reply: 1 (counter.go:3, in Add)",
+		"  · node 1: sum 0 → 5 (counter.go:4, in Add)",
+		"Counts violated",
+	}})
+	require.Contains(t, caption, "may be elsewhere")
+	require.Len(t, quotes, 1)
+	require.Equal(t, "fourth()", quotes[0].Text)
 }
 
 func TestCourseFilesAreNotListed(t *testing.T) {

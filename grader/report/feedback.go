@@ -32,8 +32,8 @@ type feedbackFormat struct {
 }
 
 var feedbackFormats = []feedbackFormat{
-	{Name: "feedback-moodle.zip", What: "pages for Moodle", files: pagesForMoodle, divided: true},
-	{Name: "feedback-canvas.zip", What: "pages for Canvas", files: pagesForCanvas},
+	{Name: "feedback-moodle.zip", What: "students' reports for Moodle", files: pagesForMoodle, divided: true},
+	{Name: "feedback-canvas.zip", What: "students' reports for Canvas", files: pagesForCanvas},
 }
 
 // moreFeedback is the folder with the other parts of a .zip, and with the pages that have changed since the grading.
@@ -81,7 +81,7 @@ func (r *Report) feedback() (written []classFormat, err error) {
 			return nil, err
 		}
 		for _, part := range parts {
-			written = append(written, classFormat{Name: part, What: "only those that have changed since the grading"})
+			written = append(written, classFormat{Name: part, What: "only the reports that have changed since grading"})
 		}
 	}
 	if clones := r.clonesList(); clones != nil {

@@ -45,17 +45,17 @@ func Untimed(grades []*marks.Grade) (lines []string) {
 		}
 	}
 	if n := len(late); n == 1 {
-		lines = append(lines, "1 submission was late, but its time is not known, so it has lost no points: "+someNames(late))
+		lines = append(lines, "1 submission was late, but its time is unknown, so no penalty was applied: "+someNames(late))
 	} else if n > 1 {
-		lines = append(lines, fmt.Sprintf("%d submissions were late, but their times are not known, "+
-			"so they have lost no points: %s", n, someNames(late)))
+		lines = append(lines, fmt.Sprintf("%d submissions were late, but their times are unknown, "+
+			"so no penalty was applied: %s", n, someNames(late)))
 	}
 	if n := len(others); n > 0 {
-		lines = append(lines, fmt.Sprintf("%d %s without a time of submission may be late, "+
-			"but no points were subtracted: %s",
+		lines = append(lines, fmt.Sprintf("%d %s without a timestamp may be late, "+
+			"but no points were deducted: %s",
 			n, say.Plural(n, "submission"), someNames(others)))
 	}
-	const list = "a list with the columns student and handed in (-extensions)"
+	const list = `an -extensions file with "student" and "handed in" columns`
 	lacksWorksheet := func(g *marks.Grade) bool { return isFromMoodle(g) && len(g.Doubts) == 0 }
 	if slices.ContainsFunc(others, lacksWorksheet) {
 		lines = append(lines, "To add times, use Moodle's grading worksheet as the roster, or "+list)
@@ -110,22 +110,22 @@ func (r *Report) aboutMoodle() (lines []string) {
 	switch most := maximum(r.results[0]); {
 	case sheet.Max == 0:
 		lines = append(lines, fmt.Sprintf(
-			"moodle.csv: the maximum grade of the assignment in Moodle must be %d, or grades are wrong or missing",
+			"moodle.csv: the assignment's maximum grade in Moodle must be %d, or grades will be wrong or missing",
 			most))
 	case sheet.Max != float64(most):
 		lines = append(lines, fmt.Sprintf(
-			"moodle.csv: %d points are converted to %s, the maximum grade of the assignment in Moodle",
+			"moodle.csv: %d points are converted to %s, the assignment's maximum grade in Moodle",
 			most, decimal(sheet.Max)))
 	}
 	lines = append(lines, `moodle.csv: when you upload it, tick "Allow updating records that have been modified `+
 		`more recently in Moodle than in the spreadsheet"`)
 	if slices.ContainsFunc(finalResults(r, r.results), lostPointsLate) {
-		lines = append(lines, "moodle.csv: late submissions have already lost points here. "+
-			`In Moodle 5, set "Grade penalties" to "No" in the settings of the assignment`)
+		lines = append(lines, "moodle.csv: these grades already include late penalties. "+
+			`In Moodle 5, set "Grade penalties" to "No" in the assignment's settings`)
 	}
 	if r.gradebook().Worksheet == nil {
 		lines = append(lines, "moodle.csv may replace grades and comments that were entered by hand: "+
-			"the roster is not a grading worksheet of Moodle")
+			"the roster is not a Moodle grading worksheet")
 	}
 	if sheet.Workflow {
 		lines = append(lines, "moodle.csv: the assignment has a marking workflow, so students see nothing and the "+
@@ -139,19 +139,19 @@ func (r *Report) aboutPages() (lines []string) {
 	if pages, groups, without := r.moodlePages(); groups {
 		if len(pages) > 0 {
 			lines = append(lines, "feedback-moodle.zip: before you confirm the upload, Moodle lists the students "+
-				"who get a page. If members of groups are missing there, do not confirm: older versions of Moodle "+
+				"who will get a report. If any group members are missing, don't confirm, because older versions of Moodle "+
 				"mistake a group's number for another student's")
 		}
 		if len(without) > 0 {
-			lines = append(lines, fmt.Sprintf("feedback-moodle.zip has no page for %s: Moodle finds students only by "+
-				"their group. Give them their pages from the folder students yourself", someNames(without)))
+			lines = append(lines, fmt.Sprintf("feedback-moodle.zip has no page for %s: Moodle can only find students by "+
+				"group. Send them their reports from the students folder yourself", someNames(without)))
 		}
 	}
 	const usual = 2 // MB; the limit of a new installation of Moodle
 	info, err := os.Stat(filepath.Join(r.Out, feedbackFormats[0].Name))
 	if err == nil && r.UploadLimit == 0 && info.Size() > usual<<20 {
-		lines = append(lines, fmt.Sprintf("%s is %d MB. If Moodle accepts only smaller files, grade again with "+
-			"the number of MB that Moodle shows in the form: %s",
+		lines = append(lines, fmt.Sprintf("%s is %d MB. If that is too large for Moodle, grade again with "+
+			"the limit in MB shown on Moodle's upload form: %s",
 			info.Name(), info.Size()>>20, r.gradeCommand("-upload-limit MB")))
 	}
 	return lines
@@ -169,18 +169,18 @@ func (r *Report) aboutCanvas() (lines []string) {
 	}
 	switch most := maximum(fromCanvas[0]); {
 	case book.Points == 0:
-		lines = append(lines, fmt.Sprintf("canvas.csv: the assignment in Canvas must have %d points", r.Lab.Points()))
+		lines = append(lines, fmt.Sprintf("canvas.csv: the assignment in Canvas must be worth %d points", r.Lab.Points()))
 	case book.Points != float64(most):
-		lines = append(lines, fmt.Sprintf("canvas.csv: %d points are converted to %s, the points of %q in Canvas",
+		lines = append(lines, fmt.Sprintf("canvas.csv: %d points are converted to %s, the maximum for %q in Canvas",
 			most, decimal(book.Points), say.Plain(book.Heading)))
 	}
 	if slices.ContainsFunc(fromCanvas, lostPointsLate) {
-		lines = append(lines, "canvas.csv: late submissions have already lost points here. "+
-			"Switch off Canvas's own deduction before the import: Grades, Settings, Late Policies")
+		lines = append(lines, "canvas.csv: these grades already include late penalties. "+
+			"Before importing, turn off Canvas's own late policy under Grades, Settings, Late Policies")
 	}
 	if book.Heading == "" {
 		lines = append(lines, fmt.Sprintf("canvas.csv may replace grades that were entered by hand, and the grades of "+
-			"excused students: the roster is not a gradebook of Canvas with exactly one assignment %q "+
+			"excused students: the roster is not a Canvas gradebook with exactly one assignment %q "+
 			"for the graded parts", r.Lab.Title))
 	}
 	return lines

@@ -170,13 +170,13 @@ func TestMoodleImportsAllGrades(t *testing.T) {
 	require.Equal(t, map[int]float64{17: 80, 18: 80, 19: 100, 20: 100, 21: 0}, moodle.Shown())
 	require.Equal(t, []string{
 		r.unseenWarning()[0],
-		"moodle.csv: 60 points are converted to 100, the maximum grade of the assignment in Moodle",
+		"moodle.csv: 60 points are converted to 100, the assignment's maximum grade in Moodle",
 		`moodle.csv: when you upload it, tick "Allow updating records that have been modified ` +
 			`more recently in Moodle than in the spreadsheet"`,
-		"moodle.csv: late submissions have already lost points here. " +
-			`In Moodle 5, set "Grade penalties" to "No" in the settings of the assignment`,
-		"feedback-moodle.zip: before you confirm the upload, Moodle lists the students who get a page. " +
-			"If members of groups are missing there, do not confirm: " +
+		"moodle.csv: these grades already include late penalties. " +
+			`In Moodle 5, set "Grade penalties" to "No" in the assignment's settings`,
+		"feedback-moodle.zip: before you confirm the upload, Moodle lists the students who will get a report. " +
+			"If any group members are missing, don't confirm, because " +
 			"older versions of Moodle mistake a group's number for another student's",
 	}, r.Imports(grades))
 }
@@ -222,7 +222,7 @@ func TestMoodleWithoutAWorksheet(t *testing.T) {
 	r = &Report{Out: t.TempDir(), Lab: importedLab()}
 	grades = graded(t, r, export, passed)
 	require.NotContains(t, readFile(t, r.Out, "moodle.csv"), "81")
-	require.Contains(t, strings.Join(r.Imports(grades), "\n"), "Ada Lovelace: the participant number is not known")
+	require.Contains(t, strings.Join(r.Imports(grades), "\n"), "Ada Lovelace: the student's participant number is unknown")
 }
 
 // A grade that falls to 0 replaces the old one, whatever the maximum of the assignment is, and a later one replaces

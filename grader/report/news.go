@@ -33,7 +33,7 @@ func (r *Report) News(about ...*marks.Grade) []string {
 		}
 	}
 	if r.olderRoster {
-		lines = append(lines, fmt.Sprintf("%s is older than the gradebook that the report has read, so its grades are ignored",
+		lines = append(lines, fmt.Sprintf("%s is older than the gradebook that the report has already read, so its grades are ignored",
 			r.Roster.File()))
 	}
 	for _, n := range r.notices() {
@@ -58,7 +58,7 @@ func (r *Report) Changes() (lines []string) {
 	}
 	changes := r.Record.Latest()
 	if n := len(changes); n > 0 {
-		lines = append(lines, fmt.Sprintf("changed points (%d %s):", n, say.Plural(n, "student")))
+		lines = append(lines, fmt.Sprintf("The points changed for %d %s:", n, say.Plural(n, "student")))
 	}
 	type line struct{ submission, text string }
 	var order []line
@@ -70,7 +70,7 @@ func (r *Report) Changes() (lines []string) {
 			l.submission = s.Submission
 		}
 		if c.After == nil {
-			l.text += "; no upload changes the grade"
+			l.text += "; uploading won't change the grade"
 		} else if effect := effects[c.Key]; effect != "" {
 			l.text += "; " + effect
 		}
@@ -145,12 +145,17 @@ func (r *Report) newRows(named map[string]bool) (lines []string) {
 				included = append(included, say.Plain(u.grade.Student))
 			}
 		}
+		file := "The upload"
+		if r.uses(p) {
+			file = p.file
+		}
 		if zeros != nil {
-			lines = append(lines, fmt.Sprintf("new 0 in %s (%d): %s", r.fileFor(p), len(zeros), strings.Join(zeros, "; ")))
+			lines = append(lines, fmt.Sprintf("%s now gives %s a zero: %s.",
+				file, counted(len(zeros), "student"), strings.Join(zeros, "; ")))
 		}
 		if included != nil {
-			lines = append(lines, fmt.Sprintf("no longer left out of %s (%d): %s",
-				r.fileFor(p), len(included), strings.Join(included, "; ")))
+			lines = append(lines, fmt.Sprintf("%s now includes %s that it previously left out: %s.",
+				file, counted(len(included), "student"), strings.Join(included, "; ")))
 		}
 	}
 	return append(lines, r.omissionLines(func(u uploadRow) bool {

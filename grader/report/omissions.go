@@ -83,7 +83,7 @@ func (u uploadRow) detail() string {
 	case unreadable:
 		return u.grade.Trouble.Text
 	case frozen:
-		return fmt.Sprintf("an upload cannot change the grade of %s to %s", u.grade.Student, decimal(u.today.grade))
+		return fmt.Sprintf("an upload cannot change %s's grade to %s", u.grade.Student, decimal(u.today.grade))
 	case stillWorking, otherCommit, incompleteClone, doubtfulHistory:
 		return u.today.hold.detail
 	case deadlineOpen:
@@ -213,7 +213,7 @@ func (r *Report) Replace(grades []*marks.Grade, name string) (*marks.Grade, erro
 		}
 	}
 	if !decided {
-		return nil, cmp.Or(refusal, fmt.Errorf("%s is not left out of the files for upload", say.Plain(g.Student)))
+		return nil, cmp.Or(refusal, fmt.Errorf("%s is not left out of the upload files", say.Plain(g.Student)))
 	}
 	return g, nil
 }

@@ -23,21 +23,26 @@ type quote struct {
 // mention matches a source position in a message. Its groups are the file, the line and the function, if there is one.
 var mention = regexp.MustCompile(`(?:(?:read|write) at )?([\pL\d_./-]+\.go):(\d+)(?:,? in (?:\(\*\w+\)\.)?(\w+)(?:\.\w+)*)?`)
 
-// quotesFor returns the lines that a failure's message names. If it names none, they come from the failure's story.
-func quotesFor(g *marks.Grade, f marks.Failure) []quote {
+// quotesFor returns the lines that a failure's message names. If it names none, quotesFor returns the last lines in the
+// failure's story, with a caption that says so.
+func quotesFor(g *marks.Grade, f marks.Failure) (caption string, quotes []quote) {
 	if quotes := quotesIn(g, append([]string{f.Text}, f.Detail...)...); quotes != nil {
-		return firstLines(quotes)
+		return "", firstLines(quotes)
 	}
-	// A story marks what the student's code did with a dot. Its other lines only say where a message was sent.
-	isStep := func(line string) bool { return !strings.Contains(line, "· ") }
-	quotes := quotesIn(g, slices.DeleteFunc(slices.Clone(f.Story()), isStep)...)
+	// A story marks what the student's code did with a dot. Earlier steps usually involve other, innocent nodes.
+	for _, line := range slices.Backward(f.Story()) {
+		if strings.Contains(line, "· ") {
+			quotes = append(quotes, quotesIn(g, line)...)
+		} else if quotes != nil {
+			break
+		}
+	}
 	if quotes == nil {
-		quotes = quotesIn(g, f.Story()...)
+		return "", nil
 	}
-	slices.Reverse(quotes) // the last steps are closest to the failure
 	quotes = firstLines(quotes)
 	slices.Reverse(quotes)
-	return quotes
+	return "This code ran shortly before the failure, but the bug itself may be elsewhere:", quotes
 }
 
 // firstLines returns the first few quotes that show different lines.

@@ -65,7 +65,7 @@ func ReadGrades(out string) ([]*marks.Grade, error) {
 		classifyTrouble(g)
 		grades[i] = g
 		if g.Lab != grades[0].Lab {
-			return nil, fmt.Errorf("%s has results of %s and of %s; remove those of one lab", out, grades[0].Lab, g.Lab)
+			return nil, fmt.Errorf("%s contains results for both %s and %s; remove one lab's results", out, grades[0].Lab, g.Lab)
 		}
 	}
 	return grades, nil
@@ -180,6 +180,6 @@ func Find(grades []*marks.Grade, student string) (*marks.Grade, error) {
 	for _, g := range found {
 		names = append(names, say.Plain(decision.TeamOf(g).With(g.Roster).String()))
 	}
-	return nil, fmt.Errorf("%s %w: %s; name the student by a number, "+
-		"an address or the folder in the report", say.Plain(student), ErrAmbiguous, strings.Join(names, "; "))
+	return nil, fmt.Errorf("%s %w: %s; identify the student by ID number, "+
+		"email address or report folder", say.Plain(student), ErrAmbiguous, strings.Join(names, "; "))
 }

@@ -93,7 +93,7 @@ func (r *Report) addDoubts(s *Standing, u uploadRow) {
 	case u.cause == byHand && err == nil, u.cause == automaticZero:
 		most := float64(maximum(u.grade))
 		s.ByHand = new(grade * most / cmp.Or(u.today.maxGrade, r.gradebook().Points, most, 1))
-		s.Note = fmt.Sprintf("graded by hand (%s), which counts as it stands", u.detail())
+		s.Note = fmt.Sprintf("graded by hand (%s), which takes precedence", u.detail())
 		if u.cause == automaticZero {
 			s.Note = "counted as 0: " + r.describe(u)
 		}
@@ -113,7 +113,7 @@ func (r *Report) addDoubts(s *Standing, u uploadRow) {
 func (r *Report) describe(u uploadRow) string {
 	c := u.why()
 	if u.cause == byHand {
-		c.reason = "the grade by hand is not a number"
+		c.reason = "the grade entered by hand is not a number"
 	}
 	return u.withDetail(c.reason) + ". " + r.advice(c, record.Identifier(u.student))
 }

@@ -49,7 +49,7 @@ func (r *Report) assignResults(grades []*marks.Grade) (err error) {
 	for _, o := range r.overrides {
 		if r.IsOrphan(o) {
 			r.noEffectLines = append(r.noEffectLines, fmt.Sprintf("the decision about %s for %s has no effect, because the "+
-				"student has left the report, or has another submission than at that time. To remove it: %s",
+				"student has left the report, or now has a different submission. To remove it: %s",
 				o.Test, say.Plain(o.Student), r.overrideCommand("STUDENT "+o.Test+" -undo", o.Student)))
 		}
 	}
@@ -65,8 +65,8 @@ func (r *Report) inheritedDecisions() (lines []string) {
 				continue
 			}
 			if t, err := g.ScoreOf(o.Test); err == nil && t.ByHand != nil && t.ByHand.Was != t.Points {
-				lines = append(lines, fmt.Sprintf("the decision about %s for %s was made for earlier files, and still "+
-					"counts: %d instead of %d. Repeat it, or remove it: %s", o.Test, say.Plain(decision.NameOf(g)),
+				lines = append(lines, fmt.Sprintf("the decision about %s for %s was made for earlier files but still "+
+					"counts: %d instead of %d. Repeat the decision to confirm it, or remove it with: %s", o.Test, say.Plain(decision.NameOf(g)),
 					t.Points, t.ByHand.Was, r.overrideCommand("STUDENT "+o.Test+" -undo", argumentFor(g))))
 			}
 		}
@@ -126,7 +126,7 @@ func (r *Report) FindStudent(grades []*marks.Grade, name string) (*marks.Grade, 
 		return nil, err
 	}
 	if r.newRecord.Students[i].Alike != nil {
-		return nil, fmt.Errorf("this report is from an earlier version, and does not show which submission belongs to "+
+		return nil, fmt.Errorf("this report is from an earlier version and does not record which submission belongs to "+
 			"%s: name the submission instead", say.Plain(name))
 	}
 	return r.results[i], nil
@@ -176,7 +176,7 @@ func ambiguity(name string, teams []people.Team, found []int) error {
 	for _, i := range found {
 		names = append(names, say.Plain(teams[i].String()))
 	}
-	return fmt.Errorf("%s %w: %s; name the student by a number or an address",
+	return fmt.Errorf("%s %w: %s; identify the student by ID number or email address",
 		say.Plain(name), ErrAmbiguous, strings.Join(names, "; "))
 }
 

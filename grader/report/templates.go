@@ -6,6 +6,7 @@ import (
 	"html/template"
 	"io"
 	"path"
+	"regexp"
 	"strconv"
 	"strings"
 	"time"
@@ -21,6 +22,7 @@ var templates embed.FS
 
 var pages = template.Must(template.New("report").Funcs(template.FuncMap{
 	"style":      Style,
+	"command":    commandHTML,
 	"script":     script,
 	"versions":   versionsOf,
 	"share":      share,
@@ -78,6 +80,14 @@ func script(names ...string) (template.JS, error) {
 		all = append(all, text...)
 	}
 	return template.JS(all), nil
+}
+
+var commandFlag = regexp.MustCompile(` (-[a-z]+)`)
+
+// commandHTML marks the flags in a command, so that browsers don't break a line after the hyphen.
+func commandHTML(command string) template.HTML {
+	escaped := template.HTMLEscapeString(say.Plain(command))
+	return template.HTML(commandFlag.ReplaceAllString(escaped, ` <span class="flag">$1</span>`))
 }
 
 // share returns part of whole in percent, at most 100.

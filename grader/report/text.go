@@ -108,6 +108,9 @@ func writeExplanation(x *explanation, p printer) {
 		}
 		p.lines("      ", e.Detail...)
 		p.lines("    ", e.Output...)
+		if e.Caption != "" {
+			p.paragraph("  ", e.Caption)
+		}
 		for _, q := range e.Quotes {
 			p.lines("    ", q.Title, fmt.Sprintf("%5d │ %s", q.Number, q.Text))
 		}

@@ -161,7 +161,7 @@ func TestGradesThatMoodleDoesNotChange(t *testing.T) {
 	c.download()
 	require.Empty(t, c.write())
 	c.points[83] = 60
-	require.Contains(t, c.write(), "cannot change the grade of Cy ")
+	require.Contains(t, c.write(), "cannot change Cy's grade ")
 	c.upload()
 	require.Zero(t, c.moodle.Shown()[83])
 	c.moodle.Students[83].Overridden = false

@@ -65,8 +65,8 @@ func (r *Report) Withheld() error {
 	if failed == "" || r.DespiteReference {
 		return nil
 	}
-	return fmt.Errorf("%s. The files for upload were not written. "+
-		"See %s; then correct the cause, or grade again with -despite-reference",
+	return fmt.Errorf("%s. The upload files were not written. "+
+		"See %s; then fix the problem, or grade again with -despite-reference",
 		failed, filepath.Join(r.Out, "instructor.html"))
 }
 
