@@ -46,6 +46,14 @@ const flawsOfAStop = `(() => {
 	const all = (selector) => [...document.querySelectorAll(selector)], box = (e) => e.getBoundingClientRect();
 	if (document.documentElement.scrollWidth > innerWidth) flaws.push("the page is too wide");
 	if (innerWidth > 1000 && box(document.querySelector(".stage")).bottom > innerHeight) flaws.push("it is too high");
+	const buttons = box(document.querySelector("main > nav")), bottom = box(document.querySelector(".stage")).bottom;
+	if (innerWidth < 600 && bottom > buttons.top) flaws.push("the buttons cover " + (bottom - buttons.top) + "px");
+	const caption = parseFloat(getComputedStyle(document.querySelector(".caption")).fontSize);
+	if (caption < innerWidth / 90) flaws.push("the caption is too small for the screen");
+	for (const e of all(".stage .message")) {
+		const width = (selector) => e.querySelector(selector).getBBox().width;
+		if (width("text") >= width("rect")) flaws.push("wider than its box: " + e.textContent);
+	}
 	if (document.querySelector(".rest").textContent) flaws.push("a message has no room");
 	if (!svg.getAttribute("aria-label").includes(". ")) flaws.push("the drawing has no description");
 	for (const e of all(".rows, .entry small")) {
@@ -66,8 +74,8 @@ const flawsOfAStop = `(() => {
 	return flaws.join("\n");
 })()`
 
-// Each lesson plays from a file to its end: with the keyboard on a laptop, and with the button on a phone in the dark.
-// The flag -update draws the picture of the README again.
+// Each lesson plays from a file to its end: with the keyboard on a laptop, with a remote on a projector, and with the
+// button on two phones in dark mode. The flag -update draws the picture of the README again.
 func TestCostlyLessonsInABrowser(t *testing.T) {
 	if !*update {
 		trialtest.Costly(t)
@@ -107,7 +115,19 @@ func TestCostlyLessonsInABrowser(t *testing.T) {
 			p := b.Open(t, browsertest.FileURL(page, ""), 1366, 768)
 			play(t, p, "light", func() { p.Key("ArrowRight") })
 		})
-		t.Run(name+" on a phone", func(t *testing.T) {
+		t.Run(name+" on a projector", func(t *testing.T) {
+			p := b.Open(t, browsertest.FileURL(page, ""), 1920, 1080)
+			play(t, p, "light", func() { p.Key("PageDown") })
+			p.Key("PageUp")
+			waitFor(p, stops-1)
+			p.Key(" ")
+			waitFor(p, stops)
+		})
+		t.Run(name+" on a short phone", func(t *testing.T) {
+			p := b.Open(t, browsertest.FileURL(page, ""), 390, 664)
+			play(t, p, "dark", func() { p.Click("button.next") })
+		})
+		t.Run(name+" on a narrow phone", func(t *testing.T) {
 			p := b.Open(t, browsertest.FileURL(page, ""), 360, 740)
 			play(t, p, "dark", func() { p.Click("button.next") })
 		})

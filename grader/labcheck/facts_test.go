@@ -58,7 +58,6 @@ func lessonRunOf(reply simtest.Reply) *lessonRun {
 	}
 	nodes := make([]stopNode, len(r.names))
 	for k := range len(reply.Steps) + 1 {
-		nodes = slices.Clone(nodes)
 		m := reply.Film.Moments[min(k, len(reply.Film.Moments)-1)] // a step that fails the test has no moment
 		for i := range nodes {
 			nodes[i].Down = slices.Contains(m.Down, i)
@@ -69,7 +68,7 @@ func lessonRunOf(reply simtest.Reply) *lessonRun {
 				}
 			}
 		}
-		r.moments = append(r.moments, nodes)
+		r.moments = append(r.moments, withDerivedStates(nodes, r.names, reply.Steps[:k], m.At))
 	}
 	return r
 }
@@ -77,8 +76,8 @@ func lessonRunOf(reply simtest.Reply) *lessonRun {
 // Every picture shows the states in alwaysShown. It shows those in logStates if a fact of the run is about a log. Any
 // other state of a node appears with the first fact that names it.
 var (
-	alwaysShown = []string{"role", "term", "lock", "successors", "stores"}
-	logStates   = []string{"log", "commands", "applied"}
+	alwaysShown = []string{"role", "term", "lock", "successors", "stores", "time"}
+	logStates   = []string{"log", "commands", "applied", "ids"}
 )
 
 // stops returns the pictures of items.
@@ -112,6 +111,7 @@ func (r *lessonRun) stops(items []string) (stops []stop, err error) {
 // find returns the first picture, from a moment on, in which facts are true. Semicolons separate the facts:
 //
 //	1 lock held              node 1 has this state, as in "until" of a schedule; also "1 down" and "1 up"
+//	1 request 2              node 1 has this derived state; see [withDerivedStates]
 //	0 to 1 GRANT 1           a message whose summary begins with these words has arrived since the item before
 //	delayed 0 to 1 GRANT 1   such a message is in the network
 //	0 4 cut off              since the item before, no message has arrived between these nodes and the others

@@ -13,7 +13,7 @@ var forwarding = template.Must(template.New("forwarding").Parse(`<!doctype html>
 <meta charset="utf-8">
 <meta http-equiv="refresh" content="0; url={{.Href}}">
 <title>{{.Text}}</title>
-<p>Continue at <a href="{{.Href}}">{{.Text}}</a>.</p>
+<p>This page has moved to <a href="{{.Href}}">{{.Text}}</a>.</p>
 </html>
 `))
 

@@ -19,8 +19,8 @@ export function newPlayer({ bar, picture, deliver, lose, toggle, moved, more = [
     back: button("◀ Back", "One step back (←)", () => goTo(at - 1)),
     forward: button("Forward ▶", "One step forward (→)", () => goTo(at + 1)),
     last: button("End", "Go to the end (End)", () => goTo(end())),
-    change: button("Next change", "Go to the next step that changes a state (n)", () => goTo(nextChange())),
-    screen: button("Full screen", "Only the picture, for a projector (f)", () => lecture()),
+    change: button("Next change", "Go to the next step that changes a node's state (n)", () => goTo(nextChange())),
+    screen: button("Full screen", "Show only the picture, for a projector (f)", () => lecture()),
   };
   const speed = tag("select", { "aria-label": "Speed" }, ...["½", "1", "2", "4"].map((s) => tag("option", { value: s === "½" ? 0.5 : s, selected: s === "1" }, `${s}×`)));
   const position = tag("input", { type: "range", min: 0, max: 0, value: 0, "aria-label": "Step", input: (e) => goTo(Number(e.target.value)) });
@@ -93,19 +93,21 @@ export function newPlayer({ bar, picture, deliver, lose, toggle, moved, more = [
   // lecture shows only the picture. If the browser refuses the full screen, it fills the window.
   function lecture(on = !document.documentElement.classList.contains("lecture")) {
     document.documentElement.classList.toggle("lecture", on);
-    buttons.screen.textContent = on ? "Small" : "Full screen";
+    buttons.screen.textContent = on ? "Exit full screen" : "Full screen";
     if (on) document.documentElement.requestFullscreen?.().catch(() => {});
     else if (document.fullscreenElement) document.exitFullscreen();
   }
   document.addEventListener("fullscreenchange", () => { if (!document.fullscreenElement) lecture(false); });
 
   const keys = { ArrowLeft: () => goTo(at - 1), ArrowRight: () => goTo(at + 1), Home: () => goTo(0), End: () => goTo(end()), n: () => goTo(nextChange()), f: () => lecture(), " ": play, Escape: () => lecture(false) };
+  const remote = { PageUp: keys.ArrowLeft, PageDown: keys.ArrowRight }; // outside a lecture, these keys scroll
   // key handles a key, and reports whether it has a meaning.
   function key(e) {
     if (!run || e.target.matches("input:not([type=range]), select, textarea") || e.ctrlKey || e.metaKey || e.altKey) return false;
-    if (!keys[e.key] || e.key === " " && e.target.closest("button, summary, a") || e.key === "Escape" && !document.documentElement.classList.contains("lecture")) return false;
+    const lecturing = document.documentElement.classList.contains("lecture"), act = keys[e.key] ?? (lecturing && remote[e.key]);
+    if (!act || e.key === " " && e.target.closest("button, summary, a") || e.key === "Escape" && !lecturing) return false;
     e.preventDefault();
-    keys[e.key]();
+    act();
     return true;
   }
 
