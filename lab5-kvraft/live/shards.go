@@ -116,7 +116,8 @@ func (s *shards) place(shard int) place {
 func (s *shards) move(shard, group int) error {
 	s.Move(shard, group)
 	if p := s.place(shard); p.From == 0 {
-		return fmt.Errorf("Move(%d, %d) has returned, but %s. This needs part 5E: lab test lab5-kvraft -part 5E",
+		return fmt.Errorf("Move(%d, %d) returned, but %s. Moving shards requires part 5E: "+
+			"lab test lab5-kvraft -part 5E",
 			shard, group, p.text(shard))
 	}
 	return nil // another client may have moved it since
@@ -173,7 +174,7 @@ func distribute(c *cluster.Client, _ []string) error {
 		return errNoGroups
 	}
 	count, err := 0, error(nil)
-	explained("The shards are not distributed yet: %s.\n", func() string { return why(c, needsAll(c)) }, func() {
+	explained("The shards have not been distributed yet: %s.\n", func() string { return why(c, needsAll(c)) }, func() {
 		count, err = distributeShards(func() *shards { return newShards(c) })
 	})
 	if count > 0 {
@@ -184,7 +185,8 @@ func distribute(c *cluster.Client, _ []string) error {
 	return err
 }
 
-var errNoGroups = errors.New("the cluster has no groups; start one that has: lab cluster lab5-kvraft -groups 2 -fresh")
+var errNoGroups = errors.New("this cluster has no groups; to start one with groups, run: " +
+	"lab cluster lab5-kvraft -groups 2 -fresh")
 
 // executeShards executes the command "shards" or "move".
 func (s *service) executeShards(args []string) error {
@@ -199,7 +201,7 @@ func (s *service) executeShards(args []string) error {
 		return nil
 	}
 	if len(args) != 3 {
-		return errors.New("move needs a shard and a group, such as: move 3 2")
+		return errors.New("move needs a shard and a group, for example: move 3 2")
 	}
 	shard, err := strconv.Atoi(args[1])
 	if err != nil || shard < 0 || shard >= kvapi.Shards {

@@ -201,7 +201,7 @@ func TestCommandsForShards(t *testing.T) {
 		{"move 8 1", "there is no shard 8; the shards are 0 to 7"},
 		{"move x 1", "there is no shard x; the shards are 0 to 7"},
 		{"move 3 0", "there is no group 0; the groups are 1 to 2"},
-		{"move 3", "move needs a shard and a group, such as: move 3 2"},
+		{"move 3", "move needs a shard and a group, for example: move 3 2"},
 		{"shards 3", `"shards" has no arguments`},
 	} {
 		out.Reset()
@@ -216,5 +216,5 @@ func TestCommandsForShards(t *testing.T) {
 
 	unplaced := newStore()
 	s.shards = &shards{ShardClerk: fakeGroups{store: unplaced, broken: true}, placement: unplaced.do, groups: 2}
-	require.ErrorContains(t, s.execute([]string{"move", "3", "2"}), "no group has shard 3. This needs part 5E")
+	require.ErrorContains(t, s.execute([]string{"move", "3", "2"}), "no group has shard 3. Moving shards requires part 5E")
 }

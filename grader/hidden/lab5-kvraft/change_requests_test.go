@@ -16,8 +16,8 @@ func sameServers(a, b []labrpc.NodeID) bool {
 	return slices.Equal(slices.Sorted(slices.Values(a)), slices.Sorted(slices.Values(b)))
 }
 
-// The Raft refuses a change, begins it and completes it. The server must reply the same. When
-// a leader has been removed, it must reply to the requests that wait, although its term stays.
+// Raft first refuses a membership change, then starts it, then completes it. The server must pass on each answer. A
+// leader that has been removed must reply to its waiting requests, even though its term hasn't changed.
 func TestRaftDecidesChanges5D(t *testing.T) {
 	onLogs(t, 2, func(s *stage) {
 		s.Log(0).Lead(1)
@@ -27,15 +27,15 @@ func TestRaftDecidesChanges5D(t *testing.T) {
 			s.Log(0).Changes(says)
 			if got := s.ChangeServers(0, servers...).Change; got != says {
 				s.Failf(kvtest.RaftDecidesChanges,
-					"the Raft of server 0 returned %q for a change, but the server replied %q", says, got)
+					"server 0's Raft returned %q for a membership change, but the server replied %q", says, got)
 			}
 			if got := s.Log(0).Wanted(); !sameServers(got, servers) {
 				s.Failf(kvtest.RaftDecidesChanges,
-					"server 0 received a change to the servers %v, but passed %v to its Raft", servers, got)
+					"server 0 was asked to switch to servers %v, but passed %v to Raft", servers, got)
 			}
 		}
 		if got := s.ChangeServers(1, servers...).Change; got != raftapi.NotLeader {
-			s.Failf(kvtest.RaftDecidesChanges, "server 1 is not the leader, but replied %q to a change", got)
+			s.Failf(kvtest.RaftDecidesChanges, "server 1 is not the leader, but replied %q to a membership change", got)
 		}
 		s.Log(1).Lead(2)
 		s.Log(0).Follow(s.Log(1))
@@ -46,8 +46,8 @@ func TestRaftDecidesChanges5D(t *testing.T) {
 	})
 }
 
-// A clerk requests a change while one server is down and the leader refuses it, because
-// another change is under way. It must repeat the request until the change is done, which may take minutes.
+// A clerk requests a change while one server is down, and the leader refuses because another change is under way. The
+// clerk must keep retrying until the change is done, which may take minutes.
 func TestClerkAsksUntilTheChangeIsDone5D(t *testing.T) {
 	servers := []labrpc.NodeID{2, 0}
 	onServers(t, 3, func(p *play) {
@@ -60,7 +60,7 @@ func TestClerkAsksUntilTheChangeIsDone5D(t *testing.T) {
 			p.Sleep(simtest.Vary(t, time.Minute, 5*time.Second))
 			if call.Ended() {
 				p.Failf(kvtest.ChangesEnd,
-					"ChangeServers of a clerk has returned, although the leader has only replied %q", says)
+					"the clerk's ChangeServers returned, although the leader had only replied %q", says)
 			}
 		}
 		p.Changing(2, raftapi.UnderWay, raftapi.UnderWay, raftapi.Done)
@@ -68,15 +68,14 @@ func TestClerkAsksUntilTheChangeIsDone5D(t *testing.T) {
 		for _, change := range p.Changes() {
 			if !sameServers(change.Servers, servers) {
 				p.Failf(kvtest.ChangesEnd,
-					"ChangeServers was called with the servers %v, but the clerk sent server %d a change to %v",
+					"ChangeServers was called with servers %v, but the clerk asked server %d to switch to %v",
 					servers, change.Server, change.Servers)
 			}
 		}
 	})
 }
 
-// A change stays under way or is refused, or there is no leader. The clerk must pause between
-// its requests.
+// A change is still under way, is refused, or finds no leader. In each case, the clerk must pause between requests.
 func TestClerkPausesWhileAChangeIsUnderWay5D(t *testing.T) {
 	for _, says := range []struct {
 		name   string

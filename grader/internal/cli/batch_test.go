@@ -339,7 +339,7 @@ func TestCostlyTheServerDies(t *testing.T) {
 	worker, ended := e.start(t, "work")
 	require.Eventually(t, func() bool { return made() >= 3 }, time.Minute, 10*time.Millisecond)
 	server.Die()
-	require.ErrorContains(t, grading(), "the database does not answer any more")
+	require.ErrorContains(t, grading(), "the database stopped responding")
 
 	server.Start()
 	before := made()
