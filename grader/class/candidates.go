@@ -128,6 +128,7 @@ func (r *repository) addDays(log commits.Log, head handin.HandIn) {
 		}
 	}
 	r.addDoubtsAboutOtherWork(head)
+	r.doubtRebasedDays(log)
 	if _, hasOnTime := lastOfDay[0]; !hasOnTime && log.IsShallow {
 		r.doubt(commits.Doubt{Kind: commits.Shallow, Commit: log.FirstParents[len(log.FirstParents)-1]})
 	} else if log.Elsewhere.ID != "" {

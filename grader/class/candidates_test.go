@@ -1,6 +1,7 @@
 package class
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math/rand/v2"
@@ -19,6 +20,7 @@ import (
 	"distlabs/grader/internal/choose"
 	"distlabs/grader/marks"
 	"distlabs/grader/sandbox"
+	"distlabs/grader/store"
 	"distlabs/grader/trial"
 	"distlabs/grader/trial/trialtest"
 )
@@ -78,10 +80,56 @@ func TestNoExtraRunsWithoutLateChanges(t *testing.T) {
 	require.Len(t, g.Choice.Candidates, 1)
 }
 
+// A rebase moves every commit to the same day, which must not silently raise the penalty for slightly late work.
+func TestRebasedLateWorkIsInDoubt(t *testing.T) {
+	s := newGitStudent(t, trialtest.Toy(t), rand.New(rand.NewPCG(1, 0)))
+	s.lab.Late = marks.Late{PerDay: 1, Most: 5}
+	rebased := gitDeadline.Add(9 * oneDay)
+	s.setHistory([]pushedCommit{
+		{at: rebased, authored: gitDeadline.Add(oneDay), code: "package toy\n"},
+		{at: rebased, code: "package toy // a comment\n"},
+	})
+	g, _ := s.grade(t.TempDir(), 0)
+	open := choose.OpenDoubts(g)
+	require.Len(t, open, 1)
+	require.Equal(t, s.history[0].id, open[0].Commit.ID)
+}
+
+func TestABatchQueuesEveryDistinctCandidate(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it compiles the candidates")
+	}
+	s := newGitStudent(t, trialtest.Toy(t), rand.New(rand.NewPCG(1, 0)))
+	s.lab.Late = marks.Late{PerDay: 1}
+	const code = "package toy\n\nfunc Greet(name string) string { return name }\n"
+	s.setHistory([]pushedCommit{
+		{at: gitDeadline, code: code},
+		{at: gitDeadline.Add(oneDay), code: code + "// a comment\n"},
+		{at: gitDeadline.Add(2 * oneDay), code: code},
+	})
+	o := Options{Lab: s.lab.Dir, Runs: 1, Jobs: 1, Out: t.TempDir(), Paths: []string{s.work.Dir}, Elsewhere: true}
+	o.Deadline = gitDeadline.Format(time.RFC3339)
+	o.DB = Database(filepath.Join(t.TempDir(), "runs.db"))
+	c, err := Find(t.Context(), s.course, s.lab, o, withoutSandbox)
+	require.NoError(t, err)
+	_, err = c.Enqueue(t.Context())
+	require.NoError(t, err)
+
+	db, err := store.Open(t.Context(), string(o.DB), store.Work)
+	require.NoError(t, err)
+	defer db.Close()
+	tasks, err := db.Needs(t.Context())
+	require.NoError(t, err)
+	require.Len(t, slices.DeleteFunc(tasks, func(n store.Need) bool { return n.Student == Reference }), 2)
+}
+
+func withoutSandbox(context.Context) (sandbox.Sandbox, error) { return nil, nil }
+
 // A pushedCommit has one graded file, which names the tests that it fails.
 type pushedCommit struct {
 	id, code string
 	at       time.Time
+	authored time.Time // zero if it equals at
 }
 
 // A gitStudent is a class with one repository.
@@ -95,7 +143,7 @@ type gitStudent struct {
 
 func newGitStudent(t *testing.T, toy *trial.Course, random *rand.Rand) *gitStudent {
 	s := &gitStudent{T: t, work: handintest.NewWork(t)}
-	s.course = &trial.Course{Root: toy.Root, Labs: slices.Clone(toy.Labs)}
+	s.course = &trial.Course{Root: toy.Root, Labs: slices.Clone(toy.Labs), Main: toy.Main}
 	s.lab = &s.course.Labs[0]
 	s.lab.Late = marks.Late{PerDay: 1 + random.IntN(2), Most: random.IntN(5), Grace: time.Duration(random.IntN(2)) * 6 * time.Hour}
 	history := make([]pushedCommit, 4+random.IntN(5))
@@ -117,7 +165,8 @@ func newGitStudent(t *testing.T, toy *trial.Course, random *rand.Rand) *gitStude
 func (s *gitStudent) setHistory(history []pushedCommit) {
 	var stream strings.Builder
 	for _, c := range history {
-		fmt.Fprintf(&stream, "commit refs/heads/main\ncommitter A <a@example.org> %d +0000\ndata 0\n", c.at.Unix())
+		fmt.Fprintf(&stream, "commit refs/heads/main\nauthor A <a@example.org> %d +0000\n", cmp.Or(c.authored, c.at).Unix())
+		fmt.Fprintf(&stream, "committer A <a@example.org> %d +0000\ndata 0\n", c.at.Unix())
 		fmt.Fprintf(&stream, "M 644 inline lab0-toy/greet.go\ndata %d\n%s\n", len(c.code), c.code)
 	}
 	git := exec.Command("git", "-C", s.work.Dir, "fast-import", "--force")
@@ -171,7 +220,7 @@ func (s *gitStudent) grade(out string, extension int) (g *marks.Grade, graded []
 	o.Extensions = filepath.Join(s.TempDir(), "extensions.csv")
 	list := fmt.Appendf(nil, "student,deadline\n%s,%d days\n", filepath.Base(s.work.Dir), extension)
 	require.NoError(s, os.WriteFile(o.Extensions, list, 0o644))
-	c, err := Find(s.Context(), s.course, s.lab, o, func(context.Context) (sandbox.Sandbox, error) { return nil, nil })
+	c, err := Find(s.Context(), s.course, s.lab, o, withoutSandbox)
 	require.NoError(s, err)
 	pages, err := c.newReport()
 	require.NoError(s, err)

@@ -2,6 +2,7 @@ package class
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -53,6 +54,26 @@ func (r *repository) addDoubtsAboutOtherWork(dated handin.HandIn) {
 	}
 	if erased := dated.History.Erased; erased.ID != "" && r.Rule == commits.Newest {
 		r.doubt(commits.Doubt{Kind: commits.Erased, Commit: erased})
+	}
+}
+
+// doubtRebasedDays adds a doubt if a late commit would have been a candidate, had a rebase not moved it to a later day.
+// The search for work elsewhere already finds such commits if they were written on time.
+func (r *repository) doubtRebasedDays(log commits.Log) {
+	lastOfDay := make(map[int]commits.Ref)
+	for _, commit := range slices.Backward(log.FirstParents) {
+		lastOfDay[r.daysLate(log.Authored[commit.ID])] = commit
+	}
+	for _, day := range slices.Sorted(maps.Keys(lastOfDay)) {
+		commit := lastOfDay[day]
+		if day == 0 || day >= r.daysLate(commit.At) || r.isPenaltyAtLimit(day-1) {
+			continue
+		}
+		files := r.read(r.at(commit)).Digest
+		if !slices.ContainsFunc(r.Candidates, func(c marks.Candidate) bool { return c.Files == files }) {
+			r.doubt(r.withPenalties(commits.Doubt{Kind: commits.Redated, Commit: commit, Date: log.Authored[commit.ID]}))
+			return
+		}
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"distlabs/grader/internal/commits"
 	"distlabs/grader/sandbox"
@@ -22,10 +23,13 @@ func (h HandIn) Log(box sandbox.Sandbox) (log commits.Log, err error) {
 		if err != nil {
 			return err
 		}
-		text, err := g.run("", maxRefBytes, "rev-list", "--first-parent", "--timestamp", tip.ID, "--")
+		text, err := g.run("", maxRefBytes, "log", "--first-parent", "--format=%H %at %ct", tip.ID, "--")
+		log.Authored = make(map[string]time.Time)
 		for line := range strings.Lines(text) {
-			seconds, id, _ := strings.Cut(strings.TrimSpace(line), " ")
-			log.FirstParents = append(log.FirstParents, commits.Ref{ID: id, At: unixTime(seconds).In(zone)})
+			id, dates, _ := strings.Cut(strings.TrimSpace(line), " ")
+			authored, committed, _ := strings.Cut(dates, " ")
+			log.FirstParents = append(log.FirstParents, commits.Ref{ID: id, At: unixTime(committed).In(zone)})
+			log.Authored[id] = unixTime(authored).In(zone)
 		}
 		log.IsShallow = isFile(filepath.Join(g.dir, "shallow"))
 		if !slices.ContainsFunc(log.FirstParents, func(r commits.Ref) bool { return !r.At.After(due) }) {

@@ -98,7 +98,7 @@ func (g *gradeOptions) findClass(
 
 // grade grades submissions, and prints the result.
 func (g *gradeOptions) grade(ctx context.Context, program *Program, course *trial.Course) error {
-	unlock, err := class.Lock(g.Out)
+	unlock, err := class.LockContext(ctx, g.Out)
 	if err != nil {
 		return err
 	}

@@ -35,8 +35,9 @@ type History struct {
 
 // A Log lists the commits of the graded branch.
 type Log struct {
-	FirstParents []Ref // newest first
-	IsShallow    bool  // older commits are missing from the clone
+	FirstParents []Ref                // newest first
+	Authored     map[string]time.Time // their author dates, by ID
+	IsShallow    bool                 // older commits are missing from the clone
 
 	// Elsewhere is the newest commit on any branch that was written on time. It is set only if all FirstParents are late.
 	Elsewhere Ref
