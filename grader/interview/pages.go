@@ -62,7 +62,7 @@ type page struct {
 // Write writes the pages into a folder. It replaces the pages from an earlier call.
 func (p *Pages) Write(dir string) error {
 	if entries, err := os.ReadDir(dir); err == nil && len(entries) > 0 && !disk.Exists(filepath.Join(dir, printed)) {
-		return fmt.Errorf("%s already contains files other than interview pages; choose another folder with -o", dir)
+		return fmt.Errorf("%s is not empty and is not from an earlier interview; choose another folder with -o", dir)
 	}
 	err := errors.Join(os.RemoveAll(filepath.Join(dir, "students")), os.RemoveAll(filepath.Join(dir, "staff")))
 	write := func(to, name string, data any) {
