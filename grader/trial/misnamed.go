@@ -6,7 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"distlabs/grader/disk"
 	"distlabs/grader/handin"
+	"distlabs/grader/marks"
 	"distlabs/grader/say"
 )
 
@@ -21,12 +23,11 @@ var otherEndings = []string{
 }
 
 // misnamed returns warnings about files that are missing, but were submitted under a similar name.
-func misnamed(missing []string, leftOut []handin.LeftOut) (warnings []string) {
+func (c *Course) misnamed(lab *marks.Lab, missing []string, leftOut []handin.LeftOut) (warnings []string) {
 	for _, name := range missing {
 		file := path.Base(name)
 		for _, l := range leftOut {
-			ours := strings.Contains("/"+l.Path, "/reference/") // a release may contain the reference solution there
-			if ours || !resembles(path.Base(l.Path), file) {
+			if !resembles(path.Base(l.Path), file) || c.providesOutside(lab, l.Path) {
 				continue
 			}
 			do := "Rename it to " + file
@@ -40,6 +41,22 @@ func misnamed(missing []string, leftOut []handin.LeftOut) (warnings []string) {
 		}
 	}
 	return warnings
+}
+
+// releaseFolders contain only the course's files, in any version of a release.
+var releaseFolders = []string{"labrpc", "labgob", "site", "update", "reference"}
+
+// providesOutside reports whether a submitted path is one of the course's own files outside a lab's folder. The
+// student's copy of the course may be in a subfolder of the submission.
+func (c *Course) providesOutside(lab *marks.Lab, file string) bool {
+	names := strings.Split(file, "/")
+	isInLab := path.Base(path.Dir(file)) == lab.Dir
+	for i, folder := range names[:len(names)-1] {
+		if slices.Contains(releaseFolders, folder) || !isInLab && disk.Exists(c.Path(path.Join(names[i:]...))) {
+			return true
+		}
+	}
+	return false
 }
 
 // resembles reports whether name is the name of the .go file with another extension, or with text around it.

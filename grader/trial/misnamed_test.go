@@ -72,3 +72,18 @@ func TestFilesWithAnotherEnding(t *testing.T) {
 		}
 	}
 }
+
+func TestCourseFilesAreNotMisplacedWork(t *testing.T) {
+	course := toyCourse(t)
+	for file, wantWarnings := range map[string]int{
+		"lab1-till/doc.go":                 0,
+		"my-copy/lab1-till/doc.go":         0,
+		"labrpc/removed/doc.go":            0,
+		"site/code/lab1-till--doc.go.html": 0,
+		"lab1-till/counter.go":             1,
+		"backup/lab0-toy/counter.go":       1,
+	} {
+		warnings := course.misnamed(&course.Labs[0], []string{"counter.go", "doc.go"}, []handin.LeftOut{{Path: file}})
+		require.Len(t, warnings, wantWarnings, file)
+	}
+}
