@@ -34,14 +34,34 @@ func appendUint(b []byte, x uint64) []byte {
 // appendRaw appends the n bytes at p.
 //
 //go:norace
+//go:nocheckptr
 func appendRaw(b []byte, p unsafe.Pointer, n int) []byte {
 	if !raceEnabled {
 		return append(b, unsafe.Slice((*byte)(p), n)...)
 	}
-	for i := range n {
-		b = append(b, *(*byte)(unsafe.Add(p, i)))
+	start := len(b)
+	if start+n > cap(b) {
+		grown := make([]byte, start, 2*start+n)
+		copyUnseen(grown, b)
+		b = grown
 	}
+	b = b[:start+n]
+	copyUnseen(b[start:], unsafe.Slice((*byte)(p), n))
 	return b
+}
+
+// copyUnseen copies src to dst, which must be at least as long, without reporting either to the race detector.
+//
+//go:norace
+func copyUnseen(dst, src []byte) {
+	const block = 64
+	for len(src) >= block {
+		*(*[block]byte)(dst) = [block]byte(src)
+		dst, src = dst[block:], src[block:]
+	}
+	for i := range src {
+		dst[i] = src[i]
+	}
 }
 
 // ReadUint reads the number at b[i] and returns the position after it, or -1 if b

@@ -66,6 +66,8 @@ func (t *typeTable) define(n *sender) int64 {
 }
 
 // numberOf returns the number of a type, or 0 if it has none yet.
+//
+//go:norace
 func (t typeTable) numberOf(n *sender) int64 {
 	if number := basicTypes[n.op]; number != 0 {
 		return number

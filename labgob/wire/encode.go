@@ -21,6 +21,9 @@ type failure struct{ error }
 
 // An encoder encodes one value. It reads the value in ordinary code, so that the
 // race detector sees the reads, and hides that it writes the bytes.
+//
+// Methods that only touch the encoder and its plans are norace, because checking those accesses would take most of the
+// time. A function that reads the value must never be inlined into one of them, where its reads would go unchecked.
 type encoder struct {
 	buf    []byte
 	depth  int
@@ -40,8 +43,10 @@ type sliceHeader struct {
 
 type eface struct{ word, data unsafe.Pointer }
 
+//go:norace
 func (e *encoder) uint(x uint64) { e.buf = appendUint(e.buf, x) }
 
+//go:norace
 func (e *encoder) raw(p unsafe.Pointer, n int) {
 	e.buf = appendUint(e.buf, uint64(n))
 	e.buf = appendRaw(e.buf, p, n)
@@ -62,6 +67,7 @@ func (e *encoder) leave() {
 
 func (e *encoder) fail(format string, args ...any) { panic(failure{fmt.Errorf(format, args...)}) }
 
+//go:norace
 func (e *encoder) down() {
 	if e.depth++; e.depth > gobtype.MaxDepth {
 		e.fail("nests deeper than %d levels, probably in a cycle; encode values without cycles", gobtype.MaxDepth)
@@ -70,6 +76,8 @@ func (e *encoder) down() {
 
 // top encodes a value at the top of a message or of an interface. As in gob, a
 // value that is not a struct has a zero before it.
+//
+//go:norace
 func (e *encoder) top(plan *sendPlan, p unsafe.Pointer) {
 	if plan.root.op != opStruct {
 		e.buf = appendByte(e.buf, 0)
@@ -77,6 +85,7 @@ func (e *encoder) top(plan *sendPlan, p unsafe.Pointer) {
 	e.value(plan.root, p)
 }
 
+//go:noinline
 func follow(p unsafe.Pointer, indir int) unsafe.Pointer {
 	for ; indir > 0 && p != nil; indir-- {
 		p = *(*unsafe.Pointer)(p)
@@ -119,6 +128,8 @@ func loadComplex(p unsafe.Pointer, size uintptr) complex128 {
 func (e *encoder) float(f float64) { e.uint(bits.ReverseBytes64(math.Float64bits(f))) }
 
 // value encodes the value at p, even if it is zero.
+//
+//go:noinline
 func (e *encoder) value(n *sender, p unsafe.Pointer) {
 	switch n.op {
 	case opBool:
@@ -179,6 +190,8 @@ func elemSize(n *sender) uintptr {
 
 // structure encodes the fields that are not zero, each after the difference between
 // its index and the previous one. A zero ends the struct.
+//
+//go:norace
 func (e *encoder) structure(n *sender, base unsafe.Pointer) {
 	last := -1
 	for i := range n.fields {
@@ -202,6 +215,8 @@ func (e *encoder) structure(n *sender, base unsafe.Pointer) {
 }
 
 // unsent reports whether gob omits a field with the value at p.
+//
+//go:noinline
 func unsent(n *sender, p unsafe.Pointer) bool {
 	switch n.op {
 	case opBool:
@@ -227,6 +242,7 @@ func unsent(n *sender, p unsafe.Pointer) bool {
 	return false // structs and arrays are always sent
 }
 
+//go:norace
 func (e *encoder) elements(n *sender, data unsafe.Pointer, count int, step uintptr) {
 	e.uint(uint64(count))
 	for i := range count {

@@ -54,6 +54,8 @@ func (s *Stream) Write(w io.Writer, v any) (ok bool, err error) {
 func (s *Stream) Continue(w io.Writer) *gob.Encoder { return gob.NewEncoder(w) }
 
 // dynamic writes the value at p, which is in an interface: the number of its type, its length, and the value.
+//
+//go:norace
 func (s *Stream) dynamic(e *encoder, plan *sendPlan, p unsafe.Pointer) {
 	e.uint(zigzag(s.types.define(plan.root)))
 	start := len(e.buf)

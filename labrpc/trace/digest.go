@@ -173,7 +173,10 @@ func HashBytes(contents ...[]byte) uint64 {
 	return finish(h)
 }
 
-// mixString adds the length and the bytes of s to h, eight at a time.
+// mixString adds the length and the bytes of s to h, eight at a time. Nobody changes these bytes, and the race detector
+// would check each of them at every Save.
+//
+//go:norace
 func mixString[S string | []byte](h uint64, s S) uint64 {
 	h = mix(h, uint64(len(s)))
 	for len(s) >= 8 {

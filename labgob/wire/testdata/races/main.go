@@ -124,12 +124,23 @@ func clean() {
 	receivers.Wait()
 }
 
-// args changes a value while it is being sent.
-func args() {
-	v := &vote{1, 2}
+// changes holds a write for each way in which the encoder reads a value.
+var changes = map[string]func(v *appendArgs){
+	"args":        func(v *appendArgs) { v.Term = 2 },
+	"zero field":  func(v *appendArgs) { v.Term = 0 },
+	"slice":       func(v *appendArgs) { v.Data[1] = 'x' },
+	"length":      func(v *appendArgs) { v.Entries = v.Entries[:1] },
+	"element":     func(v *appendArgs) { v.Tags["a"][0] = "x" },
+	"nil pointer": func(v *appendArgs) { v.Leader = nil },
+	"interface":   func(v *appendArgs) { v.Entries[1].Command.(*vote).Term = 2 },
+}
+
+// changeWhileSending changes a value while it is being sent.
+func changeWhileSending(change func(*appendArgs)) {
+	v := values(1)[1].(*appendArgs)
 	done := make(chan bool)
 	go func() {
-		v.Term = 2
+		change(v)
 		hidden(func() { done <- true })
 	}()
 	hidden(func() { <-done })
@@ -138,17 +149,21 @@ func args() {
 	}
 }
 
-// sliceArgs changes a slice of bytes while it is being sent.
-func sliceArgs() {
-	v := &appendArgs{Data: []byte("abc")}
-	done := make(chan bool)
-	go func() {
-		v.Data[1] = 'x'
-		hidden(func() { done <- true })
-	}()
-	hidden(func() { <-done })
-	if _, err := wire.Marshal(v); err != nil {
-		fmt.Println(err)
+// longValues checks the copying code that only runs under the race detector.
+func longValues() {
+	text := ""
+	for i := range 200 {
+		text += strconv.Itoa(i % 10)
+		sent := op{Key: text, Value: text[1:]}
+		var got op
+		m, err := wire.Marshal(&sent)
+		if err == nil {
+			err = m.Unmarshal(&got)
+		}
+		if err != nil || got != sent {
+			fmt.Println("sent", sent, "but got", got, err)
+			os.Exit(1)
+		}
 	}
 }
 
@@ -206,10 +221,8 @@ func main() {
 	switch os.Args[1] {
 	case "clean":
 		clean()
-	case "args":
-		args()
-	case "slice":
-		sliceArgs()
+	case "long values":
+		longValues()
 	case "reply":
 		reply()
 	case "bystander cold":
@@ -227,5 +240,7 @@ func main() {
 		}()
 		hidden(func() { <-done })
 		bystander()
+	default:
+		changeWhileSending(changes[os.Args[1]])
 	}
 }
