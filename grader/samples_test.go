@@ -55,7 +55,7 @@ func TestCostlyBadRaftsGetASentence(t *testing.T) {
 		student: "kim",
 		test:    "TestKilledServersAreSilent4A",
 		rule:    "ChannelStaysOpen",
-		text:    "has closed the channel to its service",
+		text:    "closed the channel to its service",
 	}, {
 		student: "lea",
 		test:    "TestSnapshotsTrimTheLog4D",

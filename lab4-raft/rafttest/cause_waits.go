@@ -59,7 +59,7 @@ func (c *Cluster) failWait(l lack) {
 		w.Nodes = l.servers()
 	}
 	w.Detail = append(w.Detail, c.senders()...)
-	c.fail(w, l.rule, "after %d election timeouts %s", Patience, l.what+c.unanswered())
+	c.fail(w, l.rule, "after %d election timeouts, %s", Patience, l.what+c.unanswered())
 }
 
 // executedElsewhere describes a proposal that a server which lacks it has executed at another index, or returns "".
