@@ -236,7 +236,7 @@ func (f *finding) write(page []byte) error {
 	return err
 }
 
-// title returns what has failed: "a random schedule with the nodes of TestLock2A".
+// title returns what has failed: "a random schedule using the nodes from TestLock2A".
 func (f *finding) title() string {
 	schedule := "a random schedule"
 	if f.name != "" {

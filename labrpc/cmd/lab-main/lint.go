@@ -60,6 +60,9 @@ func (n lintCount) costs() string {
 	if rules == nil {
 		return "this kind of warning won't cost you points"
 	}
+	if last := len(rules) - 1; last > 1 {
+		rules = []string{strings.Join(rules[:last], ", "), rules[last]}
+	}
 	return strings.Join(rules, " and ") + " could make a hidden test fail, even if the public tests pass"
 }
 

@@ -3,6 +3,7 @@ package screen
 import (
 	"fmt"
 	"slices"
+	"strings"
 )
 
 // longestCycle is the largest number of rows that are folded together, such as the requests of one round of retries.
@@ -39,5 +40,5 @@ func (r *Row) countedText() string {
 	if r.Repeats == 0 {
 		return r.Text
 	}
-	return fmt.Sprintf("(%d times) %s", r.Repeats+1, r.Text)
+	return strings.TrimSpace(fmt.Sprintf("(%d times) %s", r.Repeats+1, r.Text))
 }
