@@ -169,9 +169,10 @@ func (s *spec) beginsInSnapshot(m request) bool {
 	return m.method == appendEntries && m.prev.index < max(s.disk.snapshot.index, s.serviceSnapshot.index)
 }
 
-// installs: Freedom: a follower may refuse entries until its service has received its snapshot.
+// installs: Freedom: a follower may refuse entries until its service has received its snapshot. This includes a
+// snapshot that ends at the last entry that the service has already received.
 func (s *spec) installs(m request) bool {
-	return m.method == appendEntries && !s.applied.has(s.disk.snapshot)
+	return m.method == appendEntries && (!s.applied.has(s.disk.snapshot) || s.pendingSnapshots > 0)
 }
 
 // onLeaderRequest: the server may save entries and apply commands before it replies.
@@ -179,6 +180,10 @@ func (s *spec) onLeaderRequest(m request) {
 	s.leaders[m.term] = m.from
 	if m.term < s.term {
 		return
+	}
+	if m.method == installSnapshot && m.last.has(s.applied) {
+		s.pendingSnapshots++
+		s.snapshotDeadline = s.now + applyLag
 	}
 	for _, log := range slices.Concat(s.outcomes(m, true), s.outcomes(m, false)) {
 		s.promised.log = s.promised.log.common(log)
@@ -234,6 +239,7 @@ func (s *spec) onApply(a raftapi.ApplyMsg) {
 	}
 	s.applyDeadline = s.now + applyLag
 	if a.SnapshotValid {
+		s.pendingSnapshots = max(0, s.pendingSnapshots-1)
 		s.appliesSnapshot(a)
 		return
 	}
@@ -262,6 +268,9 @@ func (s *spec) onApply(a raftapi.ApplyMsg) {
 func (s *spec) checkApplied(receiving bool) {
 	if !receiving {
 		s.applyDeadline = s.now + applyLag
+	}
+	if s.now > max(s.snapshotDeadline, s.applyDeadline) {
+		s.pendingSnapshots = 0
 	}
 	if s.owesCommands() && s.now > s.applyDeadline {
 		s.violates(agreement, "your server was told that index %d is committed, but its service has only received "+

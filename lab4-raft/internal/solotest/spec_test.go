@@ -186,6 +186,14 @@ func TestHistories(t *testing.T) {
 			first := raftapi.Entry{Index: 1, Term: 1, Command: either[any](wrong, "x", nil)}
 			h.find("an AppendEntries", 0, 0, []raftapi.Entry{first})
 		}},
+		{"a refusal after a snapshot of applied entries", partD, acceptsWhatFits, func(h *history, wrong bool) {
+			log := h.log(1)
+			h.store(log)
+			h.exchange(request{method: installSnapshot, from: 1, term: 1, prev: empty, last: log, commit: 1}, 1, true)
+			h.now += either(wrong, applyLag+ms, applyLag)
+			h.checkApplied(true)
+			h.exchange(entries(1, log, 1), 1, false)
+		}},
 		{"a refusal while a snapshot waits for the service", partD, acceptsWhatFits, func(h *history, wrong bool) {
 			log := h.log(1)
 			h.onCommitIndex(log)
