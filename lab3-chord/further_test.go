@@ -86,6 +86,32 @@ func TestFurtherSilentPeerExpires3A(t *testing.T) {
 	})
 }
 
+// Nodes must not send more messages than necessary. A Napster peer registers once per Period, a servent drops its own
+// query if it comes back, and an ordinary node sends each search to its supernode once.
+func TestFurtherNoExtraMessages3A(t *testing.T) {
+	help := searchtest.Songs("Help.mp3")
+	napster := searchtest.Napster{Index: 2, Period: 8 * time.Second, Peers: []chordapi.Share{help}}
+	runNapster(t, napster, func(h *searchtest.Hub) {
+		h.ExpectOncePerPeriod("Index.Register", h.Options.Period)
+	})
+	runGnutella(t, searchtest.Gnutella{Graph: searchtest.Circle(3), Songs: songs{1: help}}, func(o *searchtest.Overlay) {
+		quick := labrpc.Link{Delay: labrpc.Fixed(ms)}
+		o.Net().SetLink(0, 1, quick)
+		o.Net().SetLink(1, 2, quick) // servent 2 hears from servent 1 first, and forwards the query to servent 0
+		o.ExpectFloodCost(o.Search(0, "help"))
+	})
+	kazaa := searchtest.Kazaa{
+		Supernodes: searchtest.Line(2),
+		Songs:      songs{1: help},
+		Ordinary:   []searchtest.Ordinary{{Knows: nodes(0)}},
+	}
+	runKazaa(t, kazaa, func(n *searchtest.Tiers) {
+		n.Count()
+		n.Search(2, "help")
+		n.ExpectSent(searchtest.FloodCost, 1, "Supernode.Search")
+	})
+}
+
 // In a larger swarm, several neighbours offer the same chunks. A peer must request each from only one.
 func TestFurtherLargerSwarm3B(t *testing.T) {
 	runSwarm(t, swarmtest.Crowd{Peers: 8, Chunks: 40, Seeds: peers(1)}, func(s *swarmtest.Swarm) {
@@ -102,6 +128,73 @@ func TestFurtherTrackerRestarts3B(t *testing.T) {
 		s.RestartTracker()
 		s.Join(3)
 		s.WaitForFile(swarmtest.PeersAnnounce, 4*s.Options.Period, 3)
+	})
+}
+
+// The tracker knows more peers than fit in a reply, so it must pick View of them at random. Once some have gone
+// silent, it must pick only from the rest.
+func TestFurtherTrackerPicksPeers3B(t *testing.T) {
+	crowd := swarmtest.Crowd{Peers: 8, Chunks: 1, Options: chordapi.UsualSwarm(), Played: machines(1, 8)}
+	crowd.Options.View = 4
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+		for _, p := range crowd.Played {
+			s.Announce(p, s.Meta.InfoHash)
+		}
+		named := make(map[labrpc.NodeID]bool)
+		for range 30 {
+			for _, p := range s.ExpectFew(1) {
+				named[p] = true
+			}
+		}
+		s.ExpectAll(named, 1)
+
+		s.Sleep(s.Options.Forget - 5*time.Second)
+		for _, p := range machines(2, 5) {
+			s.Announce(p, s.Meta.InfoHash)
+		}
+		s.Sleep(s.Options.Period + 6*time.Second)
+		s.ExpectNamed(swarmtest.TrackerForgets, 1, s.Meta.InfoHash, machines(2, 5)...)
+	})
+}
+
+// Peer 1's only neighbour crashes before answering a request. Peer 1 must replace it.
+func TestFurtherNeighbourIsReplaced3B(t *testing.T) {
+	crowd := swarmtest.Crowd{Peers: 3, Chunks: 2, Seeds: peers(2), Played: peers(2, 3), Options: chordapi.UsualSwarm()}
+	crowd.Options.View = 1
+	crowd.Options.Period = 6 * time.Second
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+		s.Play(2).Pace(time.Hour)
+		s.Play(2).ShakeHands(1)
+		s.Play(2).SayUnchoke(1)
+		s.Play(2).WaitUntilAsked(swarmtest.SwarmFinishes, 1, 5*time.Second)
+		s.Crash(2)
+		s.Announce(3, s.Meta.InfoHash)
+		const what = "peer 1's Handshake with peer 3, to replace the crashed peer 2,"
+		s.WaitFor(swarmtest.PeersAnnounce, what, time.Minute, func() bool { return s.Play(3).Got("Handshake") > 0 })
+	})
+}
+
+// Peer 1 must tell its neighbours about each new chunk in time. That includes peer 4, even though the chunks arrive
+// while the Handshake to peer 4 is still in flight.
+func TestFurtherNeighboursLearnOfChunks3B(t *testing.T) {
+	crowd := swarmtest.Crowd{
+		Peers: 4, Chunks: 4, Late: peers(1), Played: peers(2, 3, 4),
+		Held: map[labrpc.NodeID][]int{2: {0, 1, 2}},
+	}
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+		s.Announce(4, s.Meta.InfoHash)
+		s.Net().SetLink(1, 4, labrpc.Link{Delay: labrpc.Fixed(8 * time.Second)})
+		s.Join(1)
+		s.Sleep(time.Second)
+		s.Net().SetLink(1, 4, labrpc.Link{Delay: labrpc.Fixed(10 * ms)}) // only the Handshake is slow
+
+		s.Play(2).Pace(time.Second)
+		s.Play(2).ShakeHands(1)
+		s.Play(3).ShakeHands(1)
+		s.Play(2).SayUnchoke(1)
+		s.ExpectToldInTime(1, 3, 2, 3)
+		s.Sleep(s.Options.Tell + 10*time.Second)
+		s.ExpectKnows(4, 1, 0, 2)
 	})
 }
 
@@ -123,6 +216,25 @@ func TestFurtherSlotsOfASeed3B(t *testing.T) {
 			s.Play(p).ShakeHands(1)
 		}
 		s.ExpectTurns(1, 5, crowd.Played...)
+	})
+}
+
+// Options.Slots is 1, so a seed has two slots. A Have from a neighbour must not change whose turn it is.
+func TestFurtherSeedWithTwoSlots3B(t *testing.T) {
+	crowd := swarmtest.Crowd{Peers: 6, Chunks: 20, Seeds: peers(1), Played: machines(2, 6), Options: chordapi.UsualSwarm()}
+	crowd.Options.Slots = 1
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+		for _, p := range crowd.Played {
+			s.Play(p).ShakeHands(1)
+		}
+		go func() {
+			for chunk := range 16 {
+				s.Sleep(3 * time.Second)
+				s.Play(6).SayHave(1, chunk)
+			}
+		}()
+		s.ExpectTurns(1, 6, crowd.Played...)
+		s.ExpectSent(swarmtest.SeedsTakeTurns, "Torrent.Unchoke", 2, 28) // twice what 7 decisions about 2 slots need
 	})
 }
 
@@ -210,6 +322,24 @@ func TestFurtherNeighboursJoin3C(t *testing.T) {
 	})
 }
 
+// Node 12 has the same identifier as node 4, so its Join must fail and leave the ring unchanged.
+func TestFurtherSameIdentifier3C(t *testing.T) {
+	ring := chordtest.RingSetup{Machines: 13, Members: on(0, 1, 4), Numbered: true, Bits: 3}
+	runRing(t, ring, func(c *chordtest.Ring) {
+		c.ExpectJoinRefused(chordtest.OneNodeAnIdentifier, 12, 0)
+		c.ExpectRing()
+	})
+}
+
+// A lookup starts at the closest preceding finger, and the node calls every node on the path itself.
+func TestFurtherLookupPath3C(t *testing.T) {
+	ring := chordtest.RingSetup{
+		Machines: 13, Numbered: true, Bits: 4, Successors: 1,
+		Members: on(0, 2, 4, 6, 9, 12), Played: on(2, 4, 6, 9, 12),
+	}
+	runRing(t, ring, func(c *chordtest.Ring) { c.ExpectRoute(0, number(7), 9, 4, 6) })
+}
+
 // Three of six nodes crash at the same time. The successor lists must close the ring.
 func TestFurtherNodesCrash3D(t *testing.T) {
 	runRing(t, chordtest.RingSetup{Machines: 6, Stabilise: 200 * ms}, func(c *chordtest.Ring) {
@@ -217,6 +347,25 @@ func TestFurtherNodesCrash3D(t *testing.T) {
 		c.WaitForRing(chordtest.RingHeals)
 		c.PutMany(30)
 		c.GetAll()
+	})
+}
+
+// Node 4 has crashed, and the ring hasn't healed yet. A lookup must find a way around it. Its successor, node 6, must
+// be able to leave without having a predecessor.
+func TestFurtherBeforeTheRingHeals3D(t *testing.T) {
+	ring := chordtest.RingSetup{Machines: 13, Members: on(0, 2, 4, 6, 9, 12), Numbered: true, Bits: 4}
+	runRing(t, ring, func(c *chordtest.Ring) {
+		c.Crash(4)
+		c.ExpectOwner(chordtest.DeadAreSkipped, 0, number(5))
+		c.ExpectOwner(chordtest.DeadAreSkipped, 0, number(3))
+	})
+	ring.Stabilise = time.Second
+	runRing(t, ring, func(c *chordtest.Ring) {
+		c.Put(6, c.KeysFor(5)[0], "kept")
+		c.Crash(4)
+		c.Node(6).CheckPredecessor()
+		c.Leave(6)
+		c.ExpectKept(chordtest.LeaverHandsOver)
 	})
 }
 

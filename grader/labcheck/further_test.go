@@ -29,15 +29,51 @@ var (
 
 // omissions are mutants with mistakes that students make who skim the handout. "lab test" must find each of them.
 var omissions = map[string][]string{
-	"lab1-clocks":   {"C17", "C61"},
-	"lab2-election": {"E87-rounds-begin-again", "E96-ignores-a-lighter-victory"},
-	"lab3-chord": {
-		"B14-forgets-who-restarts",
-		"B25-slots-for-those-that-send-nothing",
-		"C43-old-value-replaces-a-new-one",
+	"lab1-clocks": {"C17", "C61"},
+	"lab2-election": {
+		"E08-victory-to-the-lighter",
+		"E60-coordinator-is-process-0",
+		"E87-rounds-begin-again",
+		"E96-ignores-a-lighter-victory",
 	},
-	"lab4-raft":   {"R187-late-refusal-goes-below-match"},
-	"lab5-kvraft": {"K14-answers-by-index", "K109-late-copy-gets-a-newer-result"},
+	"lab3-chord": {
+		"B10-every-have-is-a-decision",
+		"B14-forgets-who-restarts",
+		"B16-dead-neighbour-counts",
+		"B23-chunk-during-a-handshake",
+		"B25-slots-for-those-that-send-nothing",
+		"C15-stops-at-a-dead-finger",
+		"C23-twins",
+		"C31-begins-at-the-successor",
+		"C43-old-value-replaces-a-new-one",
+		"P18-names-all",
+		"P47-answers-itself",
+		"P76-searches-twice",
+		"P108-usual-slots",
+		"P109-usual-period",
+		"P113-draws-before-it-forgets",
+	},
+	"lab4-raft": {
+		"F12-match-index-of-an-earlier-term",
+		"R77-leaves-out-what-does-not-fit",
+		"R172-short-values",
+		"R183-index-of-a-conflict-as-a-position",
+		"R187-late-refusal-goes-below-match",
+		"X8-tries-again-at-once",
+	},
+	"lab5-kvraft": {
+		"F05-nobody-is-server-0",
+		"K01b-checks-only-when-asked",
+		"K14-answers-by-index",
+		"K26-counts-for-itself",
+		"K51-executes-but-replies-not-leader",
+		"K93-hint-is-a-position",
+		"K104-deleted-keys-stay",
+		"K106-request-gets-a-later-result",
+		"K109-late-copy-gets-a-newer-result",
+		"K130-applier-ignores-kill",
+		"K131-expects-consecutive-indexes",
+	},
 }
 
 // Each part has a further test, and the reserved names are in the reserved file and only there.
