@@ -67,7 +67,7 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: OncePerPeriod, Kind: trace.Safety,
-		Statement:   "A peer registers, publishes its files or sends a ping exactly once per Period.",
+		Statement:   "A peer registers, publishes its files or sends a ping once per Period, and no more often than that.",
 		Explanation: "These messages are sent all the time, even when nobody is searching.",
 	},
 	{

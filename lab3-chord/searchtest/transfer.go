@@ -77,7 +77,7 @@ func (t *Transfer) Fails() {
 func (w *SearchWorld) straight() {
 	for _, c := range w.Past.Sent("Library.Fetch") {
 		if !w.fetches[[2]labrpc.NodeID{labrpc.NodeID(c.From), labrpc.NodeID(c.To)}] {
-			w.Fail(Rules.Broken(StraightFromOwner, "node %d sent %v, but that node isn't the owner listed in the hit",
+			w.Fail(Rules.Broken(StraightFromOwner, "node %d sent %v, but the receiver isn't the owner listed in the hit",
 				c.From, peertest.Sent(c)).
 				Because("The index would be too slow if the files passed through it as well."))
 		}

@@ -18,7 +18,7 @@ func (c *Cluster) failChange(
 	var w cause
 	switch {
 	case len(servers) == 0 || slices.ContainsFunc(servers, unknown):
-		w.Why = "ChangeServers also refuses a configuration that is empty or includes an unknown server."
+		w.Why = "ChangeServers also refuses a configuration that is empty or includes a nonexistent server."
 	case slices.Contains(want, raftapi.NotLeader):
 		w.Why = "Only the leader can begin or continue a change."
 	case slices.Contains(want, raftapi.Refused):

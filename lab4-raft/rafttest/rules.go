@@ -110,7 +110,7 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: LeaderCompleteness, Kind: trace.Safety, Async: true,
-		Statement:   "Once an entry is committed, the leaders of all later terms have it in their logs.",
+		Statement:   "If an entry is committed in some term, the leaders of all later terms have it in their logs.",
 		Explanation: "Otherwise the new leader would overwrite it.",
 		Source:      "Raft, Figure 3, §5.4",
 	},
