@@ -37,8 +37,8 @@ func TestCostlyBadRaftsGetASentence(t *testing.T) {
 		student: "gina",
 		test:    "TestFollowerTakesOverASnapshot4D",
 		rule:    "StoppedClock",
-		text:    "for a mutex",
-		where: `It may be held by a goroutine of node \d, which waits for a Call ` +
+		text:    "for a locked mutex",
+		where: `It may be held by a goroutine on node \d, which waits for a Call ` +
 			`at snapshot\.go:\d+, in \(\*Raft\)\.sendSnapshot`,
 	}, {
 		student: "ines",
@@ -60,14 +60,14 @@ func TestCostlyBadRaftsGetASentence(t *testing.T) {
 		student: "lea",
 		test:    "TestSnapshotsTrimTheLog4D",
 		rule:    "StoppedClock",
-		text:    "in (*Raft).Snapshot, for a mutex",
+		text:    "in (*Raft).Snapshot, for a locked mutex",
 		where:   `which waits for a select at apply\.go:\d+, in \(\*Raft\)\.handOver`,
 	}, {
 		student: "nora",
 		test:    "TestServersAreAdded4E",
 		rule:    "StoppedClock",
-		text:    "in (*Raft).GetState, for a mutex",
-		where:   `by this goroutine itself, if a caller has locked it: members\.go:\d+, in \(\*Raft\)\.ChangeServers`,
+		text:    "in (*Raft).GetState, for a locked mutex",
+		where:   `by this goroutine itself, if one of its callers locked it: members\.go:\d+, in \(\*Raft\)\.ChangeServers`,
 	}, {
 		student: "pia",
 		test:    "TestInitialElection4A",

@@ -59,7 +59,7 @@ func (enc *LabEncoder) Encode(e any) error { return enc.EncodeValue(reflect.Valu
 // EncodeValue is like Encode for the value in v.
 func (enc *LabEncoder) EncodeValue(v reflect.Value) (err error) {
 	if !v.IsValid() {
-		return errors.New("labgob: nil cannot be encoded; encode a value")
+		return errors.New("labgob: nil cannot be encoded; pass a non-nil value")
 	}
 	defer recovered(&err, "encoded", v.Type())
 	enc.mu.Lock()

@@ -81,7 +81,7 @@ func (p CrashPoint) String() string {
 // then closes the channel. A node may have several crash points.
 func (n *Network) CrashAt(id NodeID, p CrashPoint) (reached <-chan struct{}) {
 	if p.number < 1 {
-		panic(fmt.Sprintf("labrpc: CrashAt %v: the numbers begin at 1", p))
+		panic(fmt.Sprintf("labrpc: CrashAt %v: numbering starts at 1", p))
 	}
 	a := &pendingCrash{CrashPoint: p, reached: make(chan struct{})}
 	n.Command(func() {

@@ -282,7 +282,7 @@ func (n *Network) SetLink(from, to NodeID, l Link) {
 	n.do(func() { faults = n.cfg.Faults })
 	links, ok := faults.(*Links)
 	if !ok {
-		panic("labrpc: SetLink needs the fault model Links; call SetLinks first")
+		panic("labrpc: SetLink requires the Links fault model; call SetLinks first")
 	}
 	n.Command(func() { links.set(from, to, l) })
 }

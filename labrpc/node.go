@@ -128,7 +128,7 @@ func (n *Network) Restart(id NodeID) {
 	var nd *node
 	n.do(func() { nd = n.node(id) })
 	if nd.program == nil {
-		panic(fmt.Sprintf("labrpc: Restart of %s, which has never been started", nd.name))
+		panic(fmt.Sprintf("labrpc: cannot restart %s, which has never been started", nd.name))
 	}
 	n.boot(nd, Restart)
 }
@@ -145,7 +145,7 @@ func (n *Network) boot(nd *node, act Act) {
 		}
 	})
 	if inc == nil {
-		panic(fmt.Sprintf("labrpc: start of %s, which is already running; call Crash first", nd.name))
+		panic(fmt.Sprintf("labrpc: cannot start %s, which is already running; call Crash first", nd.name))
 	}
 	env := n.newEnv(inc)
 	// The goroutines that the program starts inherit the labels.

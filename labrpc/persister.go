@@ -96,7 +96,7 @@ func (i *Image) Text(int) string {
 
 // Unmarshal returns an error, because only the lab can decode the contents.
 func (i *Image) Unmarshal(any) error {
-	return fmt.Errorf("a saved image is decoded by the lab: use State and Snapshot")
+	return fmt.Errorf("only the lab can decode a saved image; use State and Snapshot")
 }
 
 // Hash returns a hash of the contents.

@@ -284,7 +284,7 @@ func TestDiagramsShareTheDrawing(t *testing.T) {
 	tab = browser.Open(t, browsertest.FileURL(file, ""), 1000, 800)
 	require.NotZero(t, tab.Count("#plot .arrow"))
 	require.Zero(t, tab.Eval(places))
-	require.Regexp(t, `^The picture needs the file drawing-\w+.js of the report$`, tab.Text("#moment"))
+	require.Regexp(t, `^The picture needs the file drawing-\w+.js from the report$`, tab.Text("#moment"))
 }
 
 // The staff see the student's code at the places that a failure names, also after the report was written again.

@@ -338,7 +338,7 @@ func TestCheck(t *testing.T) {
 		{
 			name: "timeout",
 			p:    sandbox.Process{Killed: sandbox.Timeout, Exit: 2, Stderr: quit},
-			want: marks.Fail, cause: marks.CauseTimeout, says: "did not end within 3s",
+			want: marks.Fail, cause: marks.CauseTimeout, says: "did not finish within 3s",
 		},
 		{
 			name: "memory",

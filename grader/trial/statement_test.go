@@ -233,5 +233,5 @@ func TestRefusedRecords(t *testing.T) {
 	_, err = recordsOf(attest.Statement{Records: [][]byte{[]byte("{")}}, "/left")
 	require.Error(t, err)
 	_, err = recordsOf(statementOf(t, "/left", map[string]any{"schema": 2, "seed": "1"}), "/left")
-	require.ErrorContains(t, err, "has schema 2, and this program reads schema 1")
+	require.ErrorContains(t, err, "uses schema 2, but this program reads schema 1")
 }

@@ -26,7 +26,7 @@ type decoder struct {
 	field string
 }
 
-var errDamaged = errors.New("labgob: the message is damaged; this is a bug of the lab, not of your program")
+var errDamaged = errors.New("labgob: the message is corrupt; this is a bug in the lab, not in your program")
 
 func (d *decoder) fail(err error) { panic(err) }
 
@@ -328,8 +328,8 @@ func (d *decoder) iface(n *receiver, p unsafe.Pointer) {
 		return
 	}
 	if !named.typ.AssignableTo(n.typ) {
-		d.fail(fmt.Errorf("labgob: a %s was sent in an interface and cannot be stored in %s, "+
-			"because it does not have the methods of %s; use the same type on both sides",
+		d.fail(fmt.Errorf("labgob: a %s was sent in an interface and cannot be stored in %s, because it does not "+
+			"implement %s; use the same type on both sides",
 			named.typ, n.name, n.typ))
 	}
 	reflect.NewAt(n.typ, p).Elem().Set(v.Elem())
@@ -340,8 +340,8 @@ func (d *decoder) unknown(from, length int) {
 	if d.from == nil {
 		d.fail(errDamaged)
 	}
-	d.fail(fmt.Errorf("labgob: another process has sent a %s in an interface, "+
-		"and this process has not registered that type; call labgob.Register in func init()",
+	d.fail(fmt.Errorf("labgob: another process sent a %s in an interface, but this process has not registered that "+
+		"type; call labgob.Register in func init()",
 		readString(d.buf, from, length)))
 }
 
@@ -379,11 +379,11 @@ func (d *decoder) decode(plan *receivePlan, t reflect.Type, p unsafe.Pointer) (e
 		switch r := recover().(type) {
 		case nil:
 		case *reflect.ValueError:
-			err = fmt.Errorf("labgob: decoding a %s panics: %v", t, r)
+			err = fmt.Errorf("labgob: decoding a %s panicked: %v", t, r)
 		case error:
 			err = r
 		default:
-			err = fmt.Errorf("labgob: decoding a %s panics: %v", t, r)
+			err = fmt.Errorf("labgob: decoding a %s panicked: %v", t, r)
 		}
 	}()
 	d.top(plan, t, p)

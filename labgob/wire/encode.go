@@ -70,7 +70,7 @@ func (e *encoder) fail(format string, args ...any) { panic(failure{fmt.Errorf(fo
 //go:norace
 func (e *encoder) down() {
 	if e.depth++; e.depth > gobtype.MaxDepth {
-		e.fail("nests deeper than %d levels, probably in a cycle; encode values without cycles", gobtype.MaxDepth)
+		e.fail("is nested more than %d levels deep, probably because of a cycle; cyclic values cannot be encoded", gobtype.MaxDepth)
 	}
 }
 
@@ -389,7 +389,7 @@ func (e *encoder) complain(plan *sendPlan) {
 	}
 	where := complaint.Where()
 	if where == "" && e.method != "" {
-		where = "the reply of " + e.method
+		where = "the reply to " + e.method
 	}
 	gobtype.Complain(plan.typ, plan.lower, where)
 }
@@ -414,7 +414,7 @@ func (e *encoder) encode(plan *sendPlan, p unsafe.Pointer) (err error) {
 		case failure:
 			err = r.error
 		default:
-			err = fmt.Errorf("panics while it is encoded: %v", r)
+			err = fmt.Errorf("caused a panic during encoding: %v", r)
 		}
 	}()
 	e.top(plan, p)

@@ -36,7 +36,7 @@ func (w *Writer) Append(b []byte, m Message) []byte {
 		return append(b, 0)
 	}
 	if plan.dialect != nil {
-		panic("labgob: a message of another process cannot be passed on")
+		panic("labgob: cannot forward a message from another process")
 	}
 	var types, names []byte
 	number, known := w.numbers[plan]
@@ -119,7 +119,7 @@ func unseen(b []byte) []byte {
 	return appendRaw(nil, unsafe.Pointer(unsafe.SliceData(b)), len(b))
 }
 
-var errForeign = errors.New("labgob: the message of another process is damaged")
+var errForeign = errors.New("labgob: received a corrupt message from another process")
 
 // A dialect has the types of a program that runs in other processes. There is one for all
 // processes of the same program, and it remains, because the plans for receiving its types do.
@@ -262,7 +262,7 @@ func describe(roots map[string]*sender) []byte {
 func (d *dialect) read(text []byte) (map[string]*sendPlan, error) {
 	var described description
 	if err := json.Unmarshal(text, &described); err != nil {
-		return nil, fmt.Errorf("labgob: read the types of another process: %w", err)
+		return nil, fmt.Errorf("labgob: cannot read the types sent by another process: %w", err)
 	}
 	nodes := make([]*sender, len(described.Types))
 	for i := range nodes {

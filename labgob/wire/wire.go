@@ -122,8 +122,7 @@ func (m Message) UnmarshalValue(ptr reflect.Value) error {
 		return errors.New("labgob: the message is empty")
 	}
 	if ptr.Kind() != reflect.Pointer || ptr.IsNil() {
-		return fmt.Errorf("labgob: a %s can only be stored through a pointer that is not nil; "+
-			"pass the address of a variable", plan)
+		return fmt.Errorf("labgob: a %s can only be stored through a non-nil pointer; pass the address of a variable", plan)
 	}
 	t := ptr.Type().Elem()
 	to := receivePlanFor(plan, t)

@@ -42,7 +42,7 @@ func Read(from io.Reader, key []byte) (Statement, error) {
 		}
 		body, code := rest[:length], rest[length:]
 		if !hmac.Equal(code, sum(key, count, head, body)) {
-			return s, fmt.Errorf("%w: message %d has a wrong code", ErrForged, count)
+			return s, fmt.Errorf("%w: message %d has the wrong authentication code", ErrForged, count)
 		}
 		switch kind := head[0]; {
 		case kind == started && count == 0:
@@ -53,7 +53,7 @@ func Read(from io.Reader, key []byte) (Statement, error) {
 			s.Ended = true
 			s.Status = int(body[0])
 		default:
-			return s, fmt.Errorf("%w: message %d is in the wrong place", ErrForged, count)
+			return s, fmt.Errorf("%w: message %d is out of order", ErrForged, count)
 		}
 	}
 }

@@ -100,13 +100,13 @@ func Main(p Program) {
 		exit(runNode(p))
 	}
 	if len(os.Args) < 3 || p.Commands[os.Args[1]] == nil {
-		exit(errors.New("this program is started by lab"))
+		exit(errors.New("this program must be started by lab"))
 	}
 	c, err := Join(os.Args[2])
 	if err == nil {
 		go func() {
 			<-c.ended
-			exit(errors.New("the cluster has ended"))
+			exit(errors.New("the cluster has stopped"))
 		}()
 		err = p.Commands[os.Args[1]](c, os.Args[3:])
 	}
@@ -138,7 +138,7 @@ func newTransport(n *labrpc.Network, key string) *transport.Transport {
 	var printed sync.Map
 	t.TooLarge = func(method string, size int) {
 		if _, again := printed.LoadOrStore(method, true); !again {
-			fmt.Fprintf(os.Stderr, "A message is lost, because it is too large: %s has %d MB. The limit is %d MB.\n",
+			fmt.Fprintf(os.Stderr, "A message was dropped because it is too large: %s is %d MB, and the limit is %d MB.\n",
 				method, size>>20, transport.MaxMessage>>20)
 		}
 	}

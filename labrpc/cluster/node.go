@@ -77,7 +77,7 @@ func runNode(p Program) error {
 	orders := json.NewDecoder(os.Stdin)
 	var first Order
 	if err := orders.Decode(&first); err != nil || first.Start == nil {
-		return errors.New("a node is started by lab cluster")
+		return errors.New("nodes must be started by lab cluster")
 	}
 	s := first.Start
 	l, err := net.Listen("tcp", s.Listen)
@@ -101,7 +101,7 @@ func runNode(p Program) error {
 	}
 	disk.Slow(s.Options.DiskLatency)
 	go func() {
-		fmt.Fprintf(os.Stderr, "This node ends, because its data cannot be saved: %v\n", <-disk.Failed())
+		fmt.Fprintf(os.Stderr, "This node is shutting down because it cannot save its data: %v\n", <-disk.Failed())
 		os.Exit(1)
 	}()
 	state, snapshot := disk.Contents()
@@ -202,8 +202,8 @@ func sizeWarning() func(size int) {
 	return func(size int) {
 		if size > largeSnapshot && !warned {
 			warned = true
-			fmt.Fprintf(os.Stderr, "The snapshot has %d MB. It contains the whole store, "+
-				"so the service becomes slow; see the limits in handouts/cluster.md.\n", size>>20)
+			fmt.Fprintf(os.Stderr, "The snapshot is %d MB. It contains the whole store, so the service will slow "+
+				"down; see the limits in handouts/cluster.md.\n", size>>20)
 		}
 	}
 }

@@ -107,7 +107,7 @@ func IsLab(name string) bool { return labFolder.MatchString(name) }
 func Labs(root string) (dirs []string, err error) {
 	entries, err := os.ReadDir(root)
 	if err != nil {
-		return nil, fmt.Errorf("find the labs: %w", err)
+		return nil, fmt.Errorf("cannot find the labs: %w", err)
 	}
 	for _, e := range entries {
 		if e.IsDir() && IsLab(e.Name()) {

@@ -17,8 +17,8 @@ func OwnModule(root, output string) string {
 	for _, m := range unfound.FindAllStringSubmatch(output, -1) {
 		for dir := path.Clean(m[1]); dir != "."; dir = path.Dir(dir) {
 			if _, err := os.Stat(filepath.Join(root, filepath.FromSlash(dir), "go.mod")); err == nil {
-				return fmt.Sprintf("Delete the file %s/go.mod. "+
-					"Because of it, this folder does not belong to the course, whose go.mod is in %s.", dir, root)
+				return fmt.Sprintf("Delete the file %s/go.mod. It makes Go treat this folder as separate from the "+
+					"course, whose go.mod is in %s.", dir, root)
 			}
 		}
 	}

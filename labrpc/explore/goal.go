@@ -164,7 +164,7 @@ func (v *View) instead(step *Step) string {
 		}
 	}
 	if there == nil {
-		return fmt.Sprintf("Nothing of this kind was possible at node %d", step.To)
+		return fmt.Sprintf("No step of this kind was possible at node %d", step.To)
 	}
 	return "The possible steps were: " + strings.Join(there, ", ")
 }

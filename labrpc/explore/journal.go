@@ -36,7 +36,7 @@ func openJournal(path string) (*journal, error) {
 	}
 	var err error
 	if j.file, err = os.OpenFile(path, os.O_RDWR|os.O_CREATE|os.O_APPEND, 0o666); err != nil {
-		return nil, fmt.Errorf("open the journal of the search: %w", err)
+		return nil, fmt.Errorf("cannot open the search journal: %w", err)
 	}
 	for in := json.NewDecoder(j.file); ; {
 		var t trial

@@ -60,7 +60,7 @@ func (s *Step) UnmarshalJSON(data []byte) error {
 	}
 	kinds := []Kind{Deliver, Drop, Duplicate, Act, Pause, Wait}
 	if !slices.Contains(kinds, read.Kind) {
-		return fmt.Errorf("a step has the kind %q; there are: %q", read.Kind, kinds)
+		return fmt.Errorf("unknown step kind %q; the valid kinds are: %q", read.Kind, kinds)
 	}
 	if *s = Step(read); s.Kind == Act || s.Kind == Pause {
 		s.From = s.To

@@ -10,7 +10,7 @@ import (
 )
 
 // ErrLocked means that another process has locked a file.
-var ErrLocked = errors.New("another process uses it")
+var ErrLocked = errors.New("another process is using it")
 
 // turn is how long Update waits for other processes. Each of them needs some milliseconds.
 const turn = 20 * time.Second

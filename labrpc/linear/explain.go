@@ -16,13 +16,13 @@ var whyOrder = trace.Explained(trace.Rule{
 	Kind:   trace.Safety,
 	Async:  true,
 	Source: "Herlihy and Wing, 1990",
-	Statement: "The calls of all clients must be linearizable: " +
-		"each call must seem to take effect at one instant between its beginning and its return.",
+	Statement: "Client calls must be linearizable: each call must appear to take effect at a single instant between " +
+		"when it starts and when it returns.",
 })[Linearizable]
 
 const (
 	whyOpen  = "A call that has not returned may or may not have taken effect, so the checker has to try both."
-	whyLimit = "This is a limit of the checker and says nothing about the tested program."
+	whyLimit = "This is a limitation of the checker and says nothing about the program being tested."
 )
 
 // violation returns the violation of an object that is not legal, and its picture if
@@ -42,16 +42,16 @@ func (o *object[S, I, O]) violation(faults []fault) (b *trace.RuleError, picture
 			}
 			return b, func(w io.Writer) error { return e.draw(w, faults) }
 		}
-		text := fmt.Sprintf("there is no valid order of the %d calls of %s. "+
-			"Too many of them run at the same time to find the wrong one.", len(o.calls), o.key)
+		text := fmt.Sprintf("there is no valid order for the %d calls on %s. Too many of them overlap to tell which one is wrong.",
+			len(o.calls), o.key)
 		return &trace.RuleError{Rule: Linearizable, Why: whyOrder, Text: text}, nil
 	case o.undecidedByOpen():
-		text := fmt.Sprintf("%d of the %d calls of %s have not returned. "+
-			"These are too many to decide whether the results of the other calls are right.",
+		text := fmt.Sprintf("%d of the %d calls on %s have not returned. That is too many for the checker to decide "+
+			"whether the other results are correct.",
 			o.open, len(o.calls), o.key)
 		return &trace.RuleError{Rule: CallsReturn, Why: whyOpen, Undecided: true, Text: text}, nil
 	}
-	text := fmt.Sprintf("the checker cannot decide whether there is a valid order of the %d calls of %s: %v",
+	text := fmt.Sprintf("the checker cannot decide whether there is a valid order for the %d calls on %s: %v",
 		len(o.calls), o.key, o.why)
 	return &trace.RuleError{Rule: Linearizable, Why: whyLimit, Undecided: true, Text: text}, nil
 }
@@ -247,7 +247,7 @@ func (e *explanation[S, I, O]) text() string {
 		}
 		text += ", although " + strings.Join(others, " and ") + "."
 	} else {
-		text += ". No order of the calls allows this result."
+		text += ". No ordering of the calls gives this result."
 	}
 	if len(e.expected) > 0 {
 		text += " Expected " + strings.Join(e.expected[:min(maxNamed, len(e.expected))], " or ")

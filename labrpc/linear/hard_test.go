@@ -59,7 +59,7 @@ func TestUnknown(t *testing.T) {
 	require.Equal(t, linear.Unknown, report.Verdict)
 	require.Equal(t, linear.CallsReturn, report.Breach.Rule)
 	require.True(t, report.Breach.Undecided)
-	require.Contains(t, report.Breach.Text, "40 of the 41 calls of x have not returned")
+	require.Contains(t, report.Breach.Text, "40 of the 41 calls on x have not returned")
 
 	require.Equal(t, linear.Legal, silentCrowd(8, "B").Check().Verdict)
 	require.Equal(t, linear.Illegal, silentCrowd(8, "?").Check().Verdict)

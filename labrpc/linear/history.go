@@ -157,7 +157,7 @@ func (o Op[S, I, O]) End(out O) {
 	o.c.mu.Lock()
 	defer o.c.mu.Unlock()
 	if !o.r.open(atEnd) {
-		panic("linear: a call of " + o.r.key + " ended twice")
+		panic("linear: a call on " + o.r.key + " ended twice")
 	}
 	o.r.ret = number
 	o.r.out = out

@@ -64,7 +64,7 @@ func TestEndedTwice(t *testing.T) {
 	require.Same(t, h.Client(1), h.Client(1))
 	op := h.Client(1).Begin("x", 1)
 	op.End(1)
-	require.PanicsWithValue(t, "linear: a call of x ended twice", func() { op.End(1) })
+	require.PanicsWithValue(t, "linear: a call on x ended twice", func() { op.End(1) })
 }
 
 // Keys are checked separately. Of two keys that fail, the one that failed first is

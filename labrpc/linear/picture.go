@@ -56,8 +56,8 @@ func (e *explanation[S, I, O]) draw(w io.Writer, faults []fault) error {
 	}
 	violation := trace.Event{At: end, Kind: trace.Violation, Node: trace.Nobody, Key: Linearizable, Text: e.text()}
 	return trace.WriteHTML(w, p.trace(violation), trace.HTMLOptions{
-		Title: "The calls of " + e.key,
-		About: e.beginning(from) + " Each bar is a call of a client, from its beginning to its return."})
+		Title: "Calls on " + e.key,
+		About: e.beginning(from) + " Each bar shows one client call, from when it started to when it returned."})
 }
 
 // window returns the cut at which the picture begins: the first one that leaves at most

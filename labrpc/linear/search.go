@@ -39,7 +39,7 @@ type config[S comparable] struct {
 
 var (
 	errSteps = errors.New("there are too many orders to try")
-	errSlots = fmt.Errorf("more than %d calls of one key run at the same time", maxSlots)
+	errSlots = fmt.Errorf("more than %d concurrent calls on one key", maxSlots)
 )
 
 func newSearch[S comparable, I any, O comparable](m *Model[S, I, O], horizon int64, steps *int) *search[S, I, O] {

@@ -29,11 +29,11 @@ func (f *files) keep(a artifact, r *Result) error {
 		return nil
 	}
 	if a.name != filepath.Base(a.name) {
-		return fmt.Errorf("the artifact %s must be a file name without a folder", a.name)
+		return fmt.Errorf("the artifact name %s must be a plain file name, not a path", a.name)
 	}
 	err := f.create(a.name, func(w *os.File) error { return a.write(&bounded{w: w, left: MaxArtifact}) })
 	if err != nil {
-		r.Notes = append(r.Notes, Note{"Artifact", fmt.Sprintf("%s is not kept: %v", a.name, err)})
+		r.Notes = append(r.Notes, Note{"Artifact", fmt.Sprintf("%s was not saved: %v", a.name, err)})
 		return disk.RemoveAll(filepath.Join(f.t.ArtifactDir(), a.name))
 	}
 	fail.Files = append(fail.Files, a.name)

@@ -17,7 +17,7 @@ import (
 // never watched.
 
 var watchFlag = flag.Bool("sim.watch", false,
-	"record the fields of the student's structs for the message and the diagram of a failure; -sim.shrink implies it")
+	"record the fields of the student's structs for use in failure messages and diagrams (implied by -sim.shrink)")
 
 // watchesMain reports whether this process repeats a test only to explain its failure.
 func watchesMain() bool { return *watchFlag || *shrinkFlag > 0 }

@@ -15,23 +15,23 @@ import (
 // would print the descriptions of all flags.
 var (
 	seedFlag = flag.String("sim.seed", "",
-		"the seed of the run (default: computed from the test's name; "+
-			"with -count, the later runs have 1, 2, 3 and so on); "+
-			"with -sim.row one for each run, as in 7,9,12 or TestX=7,9,TestY=12")
-	realFlag  = flag.Bool("sim.realtime", false, "run in real time the tests that support it")
+		"the random seed (default: derived from the test's name; with -count, later runs use 1, 2, 3 and so on); "+
+			"with -sim.row, give one seed per run, as in 7,9,12 or TestX=7,9,TestY=12")
+	realFlag  = flag.Bool("sim.realtime", false, "use real time in tests that support it")
 	traceFlag = flag.String("sim.trace", "",
-		"write the events of the run to this `file` while they happen, as JSON lines")
-	logFlag = flag.Bool("sim.log", false, "also print the lines of Env.Logf")
+		"stream the run's events to this `file` as JSON lines")
+	logFlag = flag.Bool("sim.log", false, "also print Env.Logf output")
 	rowFlag = flag.String("sim.row", "",
 		"with -test.count: run all seeds given by -sim.seed, and append each result to this `file` as a line of "+
 			"JSON")
 	debugFlag = flag.Bool("sim.debug", false,
-		"for debuggers: no limits of real time (not necessary on Linux, where an attached debugger is detected)")
+		"disable real-time limits so that you can use a debugger (not needed on Linux, where debuggers are detected "+
+			"automatically)")
 	allFlag = flag.Bool("sim.all", false,
-		"continue after violations of rules, and list all violated ones in the result; "+
-			"the failure is the first violation. After a run that does not end, the other tests are skipped")
+		"keep going after a violation and list every violated rule in the result; the first violation is reported as "+
+			"the failure. If a run hangs, the remaining tests are skipped")
 	budgetFlag = flag.String("sim.budget", "",
-		"the `limits` of each run, as in virtual=600s,real=60s,events=5000000 (each is optional)")
+		"the `limits` for each run, as in virtual=600s,real=60s,events=5000000 (each is optional)")
 )
 
 // Limits are the limits of a run. Zero means the default.
@@ -80,10 +80,10 @@ func parseLimits(s string) (l Limits, err error) {
 			l.Real, err = parseDuration(part, value)
 		case "events":
 			if l.Events, err = strconv.ParseInt(value, 10, 64); err != nil || l.Events <= 0 {
-				err = fmt.Errorf("%q is not a positive number of events, such as events=5000000", part)
+				err = fmt.Errorf("%q must give a positive number of events, such as events=5000000", part)
 			}
 		default:
-			err = fmt.Errorf("%q is none of virtual=DURATION, real=DURATION, events=NUMBER", part)
+			err = fmt.Errorf("%q must be virtual=DURATION, real=DURATION or events=NUMBER", part)
 		}
 		if err != nil {
 			return Limits{}, err
@@ -95,7 +95,7 @@ func parseLimits(s string) (l Limits, err error) {
 func parseDuration(part, value string) (time.Duration, error) {
 	d, err := time.ParseDuration(value)
 	if err != nil || d <= 0 {
-		return 0, fmt.Errorf("%q is not a positive duration, such as 90s or 10m", part)
+		return 0, fmt.Errorf("%q must give a positive duration, such as 90s or 10m", part)
 	}
 	return d, nil
 }
@@ -104,7 +104,7 @@ func parseDuration(part, value string) (time.Duration, error) {
 func seedFor(t *testing.T) uint64 {
 	t.Helper()
 	if crowded(t) {
-		t.Skip("skipped: earlier runs have left goroutines in this process that would disturb this run")
+		t.Skip("skipped: goroutines left over from earlier runs would interfere with this run")
 	}
 	seed, err := seedOf(t)
 	if err != nil {

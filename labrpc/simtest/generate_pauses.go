@@ -96,10 +96,10 @@ func (g *generation) advice(steps int, furtherTest string) (note *Note, ended bo
 	for _, line := range lines[max(1, len(lines)-adviceLines):] {
 		story = append(story, strings.Join(strings.Fields(line), " "))
 	}
-	text := fmt.Sprintf("%s This happened in a run in which goroutines stop between critical sections, and costs no "+
-		"points. %s The run: %s.", sentence(short.failure.Text), lines[0], strings.Join(story, "; "))
+	text := fmt.Sprintf("%s This happened in a run where goroutines were paused between critical sections, so it "+
+		"costs no points. %s Steps: %s.", sentence(short.failure.Text), lines[0], strings.Join(story, "; "))
 	if furtherTest != "" {
-		text += " One of your tests has the same run: " + again(&Result{Lab: g.result.Lab, Test: furtherTest, Seed: g.result.Seed})
+		text += " One of your tests reproduces this run: " + again(&Result{Lab: g.result.Lab, Test: furtherTest, Seed: g.result.Seed})
 	}
 	return &Note{Rule: short.failure.Rule, Text: text}, true
 }

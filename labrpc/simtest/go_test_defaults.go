@@ -30,7 +30,7 @@ func seedOfRepetition(t *testing.T) uint64 {
 	}
 	if repetition > announced { // a panic in a goroutine ends the process before a test can print its seed
 		announced = repetition
-		fmt.Fprintf(os.Stderr, "run %d of each test has --sim.seed=%d\n", repetition+1, repetition)
+		fmt.Fprintf(os.Stderr, "run %d of each test uses --sim.seed=%d\n", repetition+1, repetition)
 	}
 	return uint64(repetition)
 }

@@ -9,8 +9,8 @@ import (
 	"os"
 )
 
-var journalFlag = flag.String("sim.journal", "", "record the generated runs of one test in this `file`; "+
-	"if one of them ends the process, another process with the same file continues")
+var journalFlag = flag.String("sim.journal", "", "record a test's generated runs in this `file`, so that a new "+
+	"process can resume from it if a run kills this one")
 
 // A journal records the generated runs of a test. If a panic in a goroutine ends the process, the next one takes the
 // results of these runs from the journal, and so continues to shorten the failure. The last process writes the story of
@@ -54,7 +54,7 @@ func openJournal(path string) (*journal, error) {
 		}
 	}
 	if j.file, err = os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o666); err != nil {
-		return nil, fmt.Errorf("open the journal of the generated runs: %w", err)
+		return nil, fmt.Errorf("cannot open the journal of generated runs: %w", err)
 	}
 	return j, nil
 }
@@ -65,7 +65,7 @@ func readJournal(path string) (lines []journalLine, err error) {
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	} else if err != nil {
-		return nil, fmt.Errorf("read the journal of the generated runs: %w", err)
+		return nil, fmt.Errorf("cannot read the journal of generated runs: %w", err)
 	}
 	defer f.Close()
 	for in := json.NewDecoder(f); ; {

@@ -30,7 +30,7 @@ func (r *run) leftovers() {
 	}
 	if leak != "" && !r.opt.LeaksFail {
 		if !r.failed() {
-			r.note(LeakedGoroutines, "goroutines still waited after the end of the test, "+leak)
+			r.note(LeakedGoroutines, "goroutines were still waiting after the test ended, "+leak)
 		}
 		return
 	}
@@ -50,14 +50,14 @@ func (r *run) leftovers() {
 		return // all remaining goroutines belong to the test
 	}
 	if *rowFlag != "" {
-		leak = fmt.Sprintf("as they did after %s: %s %s",
+		leak = fmt.Sprintf("as they were after %s: %s %s",
 			r.t.Name(), strings.Join(counted(places), " "), whyLeaked(left))
 	}
-	text := fmt.Sprintf("%d goroutines still waited", len(left))
+	text := fmt.Sprintf("%d goroutines were still waiting", len(left))
 	if len(left) == 1 {
-		text = "a goroutine still waited"
+		text = "a goroutine was still waiting"
 	}
-	text += fmt.Sprintf(" %s after the end of the test, when Kill had been called on every node", span(drain))
+	text += fmt.Sprintf(" %s after the test ended and Kill was called on every node", span(drain))
 	detail := counted(places)
 	f := &Failure{Cause: Leaked, Rule: LeakedGoroutines, Text: text + ".", Nodes: nodesOf(left...), Detail: detail,
 		Why: whyLeaked(left)}
@@ -71,12 +71,12 @@ func (r *run) leftovers() {
 // The ways to end a goroutine, for what it may wait for.
 const (
 	endSleep   = "In a loop, use env.Sleep, which returns false after Kill: for env.Sleep(interval) { … }"
-	endLoop    = "A loop of calls must end after Kill, for example when env.Sleep returns false."
-	endReceive = "Let Kill close a channel, and receive from it too, in the same select."
-	endSend    = "Let Kill close a channel, and send in a select that also receives from it. " +
-		"For a single reply, a channel with a buffer is enough."
-	endCond  = "Let Kill set a flag and call Broadcast, and check the flag in the loop around Wait."
-	endGroup = "Each goroutine of a sync.WaitGroup must return and call Done."
+	endLoop    = "A loop that makes calls must stop after Kill, for example when env.Sleep returns false."
+	endReceive = "Close a channel in Kill, and wait on that channel in the same select."
+	endSend    = "Close a channel in Kill, and put the send in a select that also waits on that channel. For a " +
+		"single reply, a buffered channel is enough."
+	endCond  = "Have Kill set a flag and call Broadcast, then check the flag in the loop around Wait."
+	endGroup = "Every goroutine in a sync.WaitGroup must finish and call Done."
 )
 
 // whyLeaked returns the advice that fits what the goroutines wait for.
@@ -99,6 +99,6 @@ func whyLeaked(left []goroutine) string {
 		}
 	}
 	slices.Sort(advice)
-	advice = slices.Insert(slices.Compact(advice), 0, "After Kill, every goroutine of the node must return.")
+	advice = slices.Insert(slices.Compact(advice), 0, "After Kill, all of the node's goroutines must return.")
 	return strings.Join(advice, " ") + ` (handout "Virtual time")`
 }

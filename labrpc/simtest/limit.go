@@ -36,7 +36,7 @@ func (w *World) Limit(c Call) (returned func()) {
 
 // stuck returns the failure for a call that has not returned.
 func (w *World) stuck(c Call) *Failure {
-	const format = "the test called %s of %s, which has not returned after %s."
+	const format = "the test called %s on %s, but the call did not return within %s."
 	args := []any{c.Method, w.NodeName(c.Node), span(CallLimit)}
 	f := &Failure{
 		Cause: Budget,

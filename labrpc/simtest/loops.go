@@ -24,7 +24,7 @@ const (
 	maxRepeats = 100_000
 )
 
-var errLoop = errors.New("a loop of calls does not end")
+var errLoop = errors.New("endless loop of calls")
 
 // loops observes a run and counts repeated requests.
 type loops struct {
@@ -118,7 +118,7 @@ func (l *loops) explain() *Failure {
 	inside := l.stacks()
 	r := l.often(1)[0]
 	return &Failure{Cause: Budget, Rule: EndlessLoop, Nodes: []int{r.last.From}, Evidence: []int64{r.last.ID},
-		Text:   fmt.Sprintf("a loop of calls does not end: %s.", l.sentence(r, inside)),
+		Text:   fmt.Sprintf("endless loop of calls: %s.", l.sentence(r, inside)),
 		Detail: l.describe(fewRepeats/2, inside)[1:], Why: whyEndless}
 }
 
@@ -152,8 +152,7 @@ func (l *loops) sentence(r *repeated, inside []goroutine) string {
 	if isReply && last.Payload != nil {
 		answer = ", and the last reply was " + last.Payload.Text(mostAnswer)
 	}
-	return fmt.Sprintf("node %d has called %s of node %d%s %d times since %s, "+
-		"with the same arguments and without a pause%s",
+	return fmt.Sprintf("node %d has called %s on node %d%s %d times since %s, with the same arguments and without pausing%s",
 		e.From, e.Method, e.To, place, r.times, trace.Seconds(r.since), answer)
 }
 

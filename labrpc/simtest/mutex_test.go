@@ -75,10 +75,10 @@ func TestTheSourcesShowWhoHoldsAMutex(t *testing.T) {
 
 	forgets := fmt.Sprintf("coordinator.go:%d: Request returns here, but c.mu is still locked (since line %d).",
 		line("return"), line("// locks"))
-	holds := fmt.Sprintf("It is probably held by a goroutine of node 0, "+
+	holds := fmt.Sprintf("It is probably held by a goroutine on node 0, "+
 		"which waits for a Call at coordinator.go:%d, in (*Coordinator).tell.", line("// holds\n"))
 	sends := strings.NewReplacer("chan receive", "chan send", "(*ClientEnd).Call", "send").Replace(other)
-	maybe := fmt.Sprintf("It may be held by a goroutine of node 0, "+
+	maybe := fmt.Sprintf("It may be held by a goroutine on node 0, "+
 		"which waits for a channel send at coordinator.go:%d, in (*Coordinator).grant.", line("// holds another"))
 	correct := strings.Replace(coordinator, "return\n", "c.mu.Unlock(); return\n", 1)
 	for _, tc := range []struct {
@@ -88,12 +88,12 @@ func TestTheSourcesShowWhoHoldsAMutex(t *testing.T) {
 	}{
 		{coordinator, other, []string{forgets}, whyUnlock},
 		{coordinator, other + holder, []string{forgets, holds}, whyUnlock},
-		{correct, other + holder, []string{holds, "If not: a function returned without its Unlock."}, whyLocks},
-		{correct, sends, []string{maybe, "If not: a function returned without its Unlock."}, whyLocks},
+		{correct, other + holder, []string{holds, "Otherwise, a function returned without unlocking it."}, whyLocks},
+		{correct, sends, []string{maybe, "Otherwise, a function returned without unlocking it."}, whyLocks},
 		{
 			program: correct,
 			others:  other,
-			lines:   []string{"No waiting goroutine seems to hold it. Perhaps a function returned without its Unlock."},
+			lines:   []string{"No waiting goroutine seems to hold it. Perhaps a function returned without unlocking it."},
 			why:     whyUnlock,
 		},
 	} {

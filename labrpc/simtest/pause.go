@@ -19,15 +19,15 @@ import (
 	"distlabs/labrpc/trace"
 )
 
-var pausesFlag = flag.Bool("sim.pauses", false, "let goroutines of the nodes stop between critical sections, "+
-	"in tests that allow it; then only rules count that hold in an asynchronous system")
+var pausesFlag = flag.Bool("sim.pauses", false, "pause the nodes' goroutines between critical sections in tests that "+
+	"allow it; only rules that hold in an asynchronous system are then enforced")
 
 // compiledUnchanged is set by the linker if the student's files do not compile with pauses; see computer.UnchangedFlag.
 var compiledUnchanged string
 
-const noPauses = "the course could not add pauses to this program, so the tests ran it unchanged. " +
-	"They may miss a mistake between two critical sections, and a seed may not repeat its run. " +
-	"This is a fault of the course and costs no points; the staff should report it."
+const noPauses = "the framework could not add pauses to this program, so the tests ran it unchanged. They may miss " +
+	"bugs that occur between critical sections, and the same seed may not reproduce a run. This is a bug in the " +
+	"course and costs no points; the staff should report it."
 
 // longestPause limits the pauses in a test's own runs to 2^6 ms; see [explore.Pauses]. Tests wait for progress, so
 // their pauses are short.

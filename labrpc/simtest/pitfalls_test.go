@@ -261,8 +261,8 @@ var volatile = []struct {
 	// How long a test took.
 	{regexp.MustCompile(`\(\d+\.\d+s\)`), "(#s)"},
 	// How fast the machine is.
-	{regexp.MustCompile(`in which \d+\.\d+s of`), "in which #s of"},
-	{regexp.MustCompile(`had \d+\.\d+s of`), "had #s of"},
+	{regexp.MustCompile(`real time \(\d+\.\d+s of`), "real time (#s of"},
+	{regexp.MustCompile(`used \d+\.\d+s of`), "used #s of"},
 	{regexp.MustCompile(`RealBudget at \d+\.\d+s`), "RealBudget at #s"},
 	// TestPolling may be in either state.
 	{regexp.MustCompile(`node 1 (?:runs|waits for a sleep) at node.go:25`), "node 1 # at node.go:25"},

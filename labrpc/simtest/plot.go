@@ -146,6 +146,6 @@ func storyOf(lines []string) []string {
 	if earlier <= 1 {
 		return lines
 	}
-	omitted := fmt.Sprintf("    … %d earlier lines; the trace has the whole run", earlier)
+	omitted := fmt.Sprintf("    … %d earlier lines; see the trace for the whole run", earlier)
 	return slices.Concat(lines[:1], []string{omitted}, lines[1+earlier:])
 }

@@ -80,7 +80,7 @@ func appendToRow(r *Result) error {
 func ReadRow(path string) ([]Result, error) {
 	text, err := os.ReadFile(path)
 	if err != nil {
-		return nil, fmt.Errorf("read the results of a row: %w", err)
+		return nil, fmt.Errorf("cannot read the -sim.row results: %w", err)
 	}
 	var results []Result
 	for line := range bytes.Lines(text) {
@@ -89,7 +89,7 @@ func ReadRow(path string) ([]Result, error) {
 		}
 		var r Result
 		if err := json.Unmarshal(line, &r); err != nil {
-			return nil, fmt.Errorf("line %d of %s is not the result of a run: %w", len(results)+1, path, err)
+			return nil, fmt.Errorf("line %d of %s is not a valid run result: %w", len(results)+1, path, err)
 		}
 		if err := r.readable(path); err != nil {
 			return nil, err

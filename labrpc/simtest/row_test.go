@@ -114,7 +114,7 @@ func TestARowThatWasCutShort(t *testing.T) {
 	require.Len(t, row, 1)
 	require.EqualValues(t, 7, row[0].Seed)
 
-	for text, want := range map[string]string{"{}\n": "has schema 0", line + "\nno\n": "line 2 of " + path} {
+	for text, want := range map[string]string{"{}\n": "uses schema 0", line + "\nno\n": "line 2 of " + path} {
 		require.NoError(t, os.WriteFile(path, []byte(text), 0o644))
 		_, err = simtest.ReadRow(path)
 		require.ErrorContains(t, err, want)

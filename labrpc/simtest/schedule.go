@@ -29,7 +29,7 @@ func ReadSchedule(path string) (s Schedule, err error) {
 		err = json.Unmarshal(data, &s)
 	}
 	if err != nil {
-		return Schedule{}, fmt.Errorf("read the schedule %s: %w", path, err)
+		return Schedule{}, fmt.Errorf("cannot read the schedule %s: %w", path, err)
 	}
 	return s, nil
 }
@@ -41,7 +41,7 @@ func (s *Schedule) Write(path string) error {
 		err = os.WriteFile(path, append(data, '\n'), 0o666)
 	}
 	if err != nil {
-		return fmt.Errorf("save the schedule: %w", err)
+		return fmt.Errorf("cannot save the schedule: %w", err)
 	}
 	return nil
 }
@@ -150,8 +150,8 @@ func (x *test) advise(passed *run, events int) {
 			steps = append(steps, strings.Join(strings.Fields(line), " "))
 		}
 		passed.note(a.Failure.Rule, fmt.Sprintf(
-			"%s This happens only if a goroutine stops between two critical sections, "+
-				"and costs no points. The run: %s", sentence(a.Failure.Text), strings.Join(steps, "; ")))
+			"%s This only happens if a goroutine pauses between two critical sections, so it costs no points. Steps: %s",
+			sentence(a.Failure.Text), strings.Join(steps, "; ")))
 		return
 	}
 }

@@ -12,8 +12,8 @@ import (
 )
 
 var shrinkFlag = flag.Int("sim.shrink", 0,
-	"after the violation of a rule, look for a short run that violates it; "+
-		"the `cost` of the search is at most this number of events (0: no search)")
+	"after a rule is violated, search for a short run that also violates it; `cost` is the maximum number of events "+
+		"to simulate (0 disables the search)")
 
 // ShortBudget is the cost of the search after a failed test, in events. The students' commands and the grader use the
 // same budget, so that they find the same runs, on every machine. It takes at most about two seconds of processor time.
@@ -63,7 +63,7 @@ func (r *Result) AddShort(a Reply, diagram func(*os.File) error, dir string) err
 	}
 	if a.Failed > 0 && a.Failed == a.Repeated {
 		if err := writeFile(filepath.Join(dir, ShortFile), diagram); err != nil {
-			return fmt.Errorf("write the diagram of the short run: %w", err)
+			return fmt.Errorf("cannot write the short run's diagram: %w", err)
 		}
 		f.Files = append(f.Files, ShortFile)
 	}
@@ -74,16 +74,15 @@ func (r *Result) AddShort(a Reply, diagram func(*os.File) error, dir string) err
 // has violated.
 func (a *Reply) Short(rule string) (lines []string) {
 	if len(a.Stops) > 0 {
-		heading := "In another run, the test fails although goroutines stop only at these places. " +
-			"The last pause at each:"
+		heading := "The test also fails in a run where goroutines pause only at these places (last pause shown for each):"
 		lines = append([]string{heading}, a.Stops...)
 	}
 	if !a.IsShort() {
 		return lines
 	}
 	if a.Failed < a.Repeated {
-		return append(lines, fmt.Sprintf("The same messages do not always lead to this failure: "+
-			"it fails in %d of %d repetitions.", a.Failed, a.Repeated))
+		return append(lines, fmt.Sprintf("The same messages do not always lead to this failure: it occurred in %d of "+
+			"%d repetitions.", a.Failed, a.Repeated))
 	}
 	heading := "A short run that violates the same rule:"
 	if a.Failure.Rule != rule {

@@ -33,7 +33,7 @@ func (r *run) enter() {
 	if !stacksAreReadable() {
 		r.unreadable.Store(true)
 		r.note(unreadableStacks, stack.Unreadable("stacks", runtime.Version())+
-			", so goroutines do not pause, and printed lines are not in the trace")
+			", so goroutines will not be paused and printed lines will not appear in the trace")
 		return
 	}
 	bubble := bubbleOf()
@@ -46,7 +46,7 @@ func stoppedUnexplained() *Failure {
 		Cause: Undecided,
 		Rule:  unreadableStacks,
 		Text:  "virtual time has stopped, and " + stack.Unreadable("stacks", runtime.Version()) + ".",
-		Why: "To see the cause, use a version of Go that the README names. " +
-			"A goroutine may hold a mutex while it waits.",
+		Why: "To see the cause, use one of the Go versions listed in the README. A goroutine may be holding a mutex " +
+			"while it waits.",
 	}
 }

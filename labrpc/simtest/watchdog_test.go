@@ -71,8 +71,8 @@ func TestParseStacks(t *testing.T) {
 	require.Equal(t, "cluster.go:12", all[3].place())
 
 	require.Equal(t, []string{
-		"It may be held by a goroutine of node 2, which waits for a Call at append.go:41, in (*Raft).broadcast.func1.",
-		"If not: this goroutine has locked it already, or a function returned without its Unlock.",
+		"It may be held by a goroutine on node 2, which waits for a Call at append.go:41, in (*Raft).broadcast.func1.",
+		"Otherwise, this goroutine has already locked it, or a function returned without unlocking it.",
 	}, detail(holders(&waiter, all)))
 }
 
@@ -133,12 +133,12 @@ distlabs/lab4-raft.(*Raft).serve(0xc000116000)
 	/course/lab4-raft/apply.go:9 +0x1
 `)
 	f := explainFreeze(all[:1], all)
-	require.Contains(t, f.Text, "raft.go:30, in (*Raft).GetState, for a mutex")
+	require.Contains(t, f.Text, "raft.go:30, in (*Raft).GetState, for a locked mutex")
 	require.Equal(t, []string{
 		"It may be held by a goroutine, which waits for a select at apply.go:24, in (*Raft).handOver.",
-		"It may be held by this goroutine itself, if a caller has locked it: raft.go:40, in (*Raft).Start.",
+		"It may be held by this goroutine itself, if one of its callers locked it: raft.go:40, in (*Raft).Start.",
 		"It may be held by a goroutine, which waits for a select at apply.go:16, in (*Raft).apply.",
-		"If not: a function returned without its Unlock.",
+		"Otherwise, a function returned without unlocking it.",
 	}, f.Detail)
 }
 
@@ -176,7 +176,7 @@ distlabs/lab3-chord.(*Servent).Join(0xc000116000, 0x1)
 	require.Equal(t, []string{
 		"It may be held by a goroutine, which waits for a Call at gnutella.go:24, in (*Servent).Join.",
 		"It may be held by a goroutine, which waits for a sleep at gnutella.go:16, in (*Servent).Start.func1.",
-		"If not: this goroutine has locked it already, or a function returned without its Unlock.",
+		"Otherwise, this goroutine has already locked it, or a function returned without unlocking it.",
 	}, detail(holders(&all[0], all)))
 }
 
@@ -229,7 +229,7 @@ distlabs/lab2-election.(*Coordinator).grantNext(0xc000116000)
 
 	lines, why = holders(&all[0], all[:2])
 	want := []string{"No waiting goroutine seems to hold it. Perhaps " +
-		"this goroutine has locked it already, or a function returned without its Unlock."}
+		"this goroutine has already locked it, or a function returned without unlocking it."}
 	require.Equal(t, want, lines)
 	require.Equal(t, whyUnlock, why)
 }

@@ -33,7 +33,7 @@ func ReadOverlay(name, root string) (map[string]string, error) {
 		err = json.Unmarshal(text, &overlay)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("read the overlay %s: %w", name, err)
+		return nil, fmt.Errorf("cannot read the overlay %s: %w", name, err)
 	}
 	absolute := func(path string) string {
 		switch {
@@ -57,7 +57,7 @@ func WriteOverlay(replace map[string]string, name string) error {
 		err = os.WriteFile(name, text, 0o666)
 	}
 	if err != nil {
-		return fmt.Errorf("write the overlay %s: %w", name, err)
+		return fmt.Errorf("cannot write the overlay %s: %w", name, err)
 	}
 	return nil
 }
@@ -139,7 +139,7 @@ func Compiled(dir string, overlay map[string]string) (map[string][]byte, error) 
 func Read(dir string, overlay map[string]string) (*Package, error) {
 	files, err := Compiled(dir, overlay)
 	if err != nil {
-		return nil, fmt.Errorf("read the program: %w", err)
+		return nil, fmt.Errorf("cannot read the program: %w", err)
 	}
 	return New(files), nil
 }

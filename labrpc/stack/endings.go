@@ -38,38 +38,38 @@ var endings = []struct {
 	{
 		match: `^(?:panic: test )?timed out after (.+)`,
 		rule:  Timeout,
-		text:  "the test did not end within $1 of real time and was stopped",
+		text:  "the test did not finish within $1 of real time and was stopped",
 	},
 	{
 		match: `^fatal error: (?:runtime: )?(?:out of memory|cannot allocate memory)`,
 		rule:  OutOfMemory,
 		text:  "the program ran out of memory",
-		why:   "Look for a list, a map or a number of goroutines that always grows.",
+		why:   "Look for a slice or map that keeps growing, or for goroutines that pile up.",
 	},
 	{
 		match: `^signal: killed`,
 		rule:  OutOfMemory,
-		text:  "the system ended the process, probably because the computer had no memory left",
-		why: "Look for a list, a map or a number of goroutines that always grows. " +
-			"If there is none, close other programs, and run the test again.",
+		text:  "the system killed the process, probably because the computer ran out of memory",
+		why: "Look for a slice or map that keeps growing, or for goroutines that pile up. If you don't find any, " +
+			"close other programs and rerun the test.",
 	},
 	{
 		match: `^(fatal error: stack overflow)`,
 		rule:  Panic,
 		text:  "$1",
-		why:   "A function calls itself without end.",
+		why:   "A function is stuck in infinite recursion.",
 	},
 	{
 		match: `^(fatal error: concurrent map .+)`,
 		rule:  Panic,
 		text:  "$1",
-		why:   "Two goroutines use a map at the same time. Protect it with a mutex.",
+		why:   "Two goroutines accessed a map at the same time. Protect it with a mutex.",
 	},
 	{
 		match: `^(fatal error: sync: R?[Uu]nlock of unlocked .+)`,
 		rule:  Panic,
 		text:  "$1",
-		why: "The code unlocks a mutex that is not locked. Either a Lock is missing, or it unlocks twice, " +
+		why: "The code unlocks a mutex that is not locked. Either a Lock is missing, or the mutex is unlocked twice, " +
 			"for example before a return and again with defer.",
 	},
 	{
@@ -82,37 +82,37 @@ var endings = []struct {
 		match: `^panic: (.*closed channel.*)`,
 		rule:  Panic,
 		text:  "$1",
-		why: "Do not close a channel to which several goroutines send. " +
-			"Use another channel, which you only close, to stop the receiver.",
+		why: "Do not close a channel that several goroutines send on. To stop the receiver, close a separate channel " +
+			"that nobody sends on.",
 	},
 	{
 		match: `^panic: (.*entry in nil map.*)`,
 		rule:  Panic,
 		text:  "$1",
-		why:   "Create the map with make before the code writes to it, for example in the constructor of the node.",
+		why:   "Create the map with make before writing to it, for example in the node's constructor.",
 	},
 	{
 		match: `^panic: (.*nil pointer dereference.*)`,
 		rule:  Panic,
 		text:  "$1",
-		why: "A pointer or an interface is nil. Check where it gets its value, " +
-			"and whether this code can run earlier.",
+		why:   "A pointer or interface is nil. Check where it is set, and whether this code can run before that happens.",
 	},
 	{match: `^panic: unexpected call to os\.Exit\((0)\) during test`, rule: Exit, text: ended, why: whyExit},
 	{match: `^exit status (\w+)`, rule: Exit, text: ended, why: whyExit},
 	{
 		match: `^signal: (.+)`,
 		rule:  Exit,
-		text:  "a signal ($1) ended the process before the test was over",
+		text:  "the process was killed by a signal ($1) before the test finished",
 	},
 	{match: `^panic: ?(.*)`, rule: Panic, text: "$1", why: whyPanic},
 	{match: `^(fatal error:.*)`, rule: Panic, text: "$1", why: whyPanic},
 }
 
 const (
-	ended    = "the process ended with status $1 before the test was over"
-	whyExit  = "One process runs all nodes: os.Exit and log.Fatal end them all, and the test. Return an error instead."
-	whyPanic = `A panic would end a real server. Check what the code assumes at this place. ` +
+	ended   = "the process exited with status $1 before the test finished"
+	whyExit = "All nodes run in one process, so os.Exit and log.Fatal stop every node and the test itself. Return " +
+		"an error instead."
+	whyPanic = `A panic would crash a real server. Check what your code assumes at this line. ` +
 		`(handout "Reading a failure")`
 )
 

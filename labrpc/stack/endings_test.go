@@ -10,7 +10,7 @@ import (
 
 // The lines are those of the Go runtime, of package testing, and of os.ProcessState.
 func TestExplain(t *testing.T) {
-	const general, grows, exits = "what the code assumes", "that always grows", "Return an error instead"
+	const general, grows, exits = "what your code assumes", "that keeps growing", "Return an error instead"
 	for line, want := range map[string]stack.Ending{ // Why is a part of the advice
 		"panic: boom":         {stack.Panic, "boom", general},
 		"panic: ":             {stack.Panic, "", general},
@@ -26,7 +26,7 @@ func TestExplain(t *testing.T) {
 			stack.Panic, "close of closed channel", "sync.Once",
 		},
 		"panic: send on closed channel": {
-			stack.Panic, "send on closed channel", "to which several goroutines send",
+			stack.Panic, "send on closed channel", "that several goroutines send on",
 		},
 		"fatal error: ": {
 			stack.Panic, "fatal error:", general,
@@ -38,7 +38,7 @@ func TestExplain(t *testing.T) {
 			stack.Panic, "fatal error: concurrent map writes", "Protect it with a mutex",
 		},
 		"fatal error: stack overflow": {
-			stack.Panic, "fatal error: stack overflow", "calls itself",
+			stack.Panic, "fatal error: stack overflow", "infinite recursion",
 		},
 		"fatal error: out of memory": {
 			stack.OutOfMemory, "the program ran out of memory", grows,
@@ -48,23 +48,23 @@ func TestExplain(t *testing.T) {
 		},
 		"signal: killed": {
 			stack.OutOfMemory,
-			"the system ended the process, probably because the computer had no memory left",
+			"the system killed the process, probably because the computer ran out of memory",
 			"close other programs",
 		},
 		"panic: test timed out after 2m0s": {
-			stack.Timeout, "the test did not end within 2m0s of real time and was stopped", "",
+			stack.Timeout, "the test did not finish within 2m0s of real time and was stopped", "",
 		},
 		stack.Late + "3s": {
-			stack.Timeout, "the test did not end within 3s of real time and was stopped", "",
+			stack.Timeout, "the test did not finish within 3s of real time and was stopped", "",
 		},
 		"exit status 3": {
-			stack.Exit, "the process ended with status 3 before the test was over", exits,
+			stack.Exit, "the process exited with status 3 before the test finished", exits,
 		},
 		"panic: unexpected call to os.Exit(0) during test": {
-			stack.Exit, "the process ended with status 0 before the test was over", exits,
+			stack.Exit, "the process exited with status 0 before the test finished", exits,
 		},
 		"signal: segmentation fault (core dumped)": {
-			stack.Exit, "a signal (segmentation fault (core dumped)) ended the process before the test was over", "",
+			stack.Exit, "the process was killed by a signal (segmentation fault (core dumped)) before the test finished", "",
 		},
 	} {
 		got := stack.Explain(line)

@@ -99,5 +99,5 @@ func Addresses(text string) (all []uintptr) {
 // Unreadable returns the message for a text that this package cannot parse. what names the text, and version is the
 // version of Go that has printed it.
 func Unreadable(what, version string) string {
-	return "the course cannot read " + what + " in the format of " + version
+	return "the course cannot read " + what + " in the format used by " + version
 }

@@ -164,7 +164,7 @@ func drawsOddTraces(t *testing.T, b *browsertest.Browser) {
 			marks: 2,
 			words: "seed 0, 1 node, 2 events",
 		},
-		"long":    {long(1000, 800), 300, "In this page: 300 events. Left out: 574 before and 126 after these."},
+		"long":    {long(1000, 800), 300, "This page shows 300 events and omits 574 before and 126 after them."},
 		"hostile": {hostile(), len(hostile().Events), "id=\"verdict\""},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -104,7 +104,7 @@ func (l *Log) WriteDigest(w io.Writer) error {
 		buf = binary.LittleEndian.AppendUint64(buf, h)
 	}
 	if _, err := w.Write(buf); err != nil {
-		return fmt.Errorf("write the run's digest: %w", err)
+		return fmt.Errorf("cannot write the run's digest: %w", err)
 	}
 	return nil
 }
@@ -124,10 +124,10 @@ func ReadDigest(r io.Reader) (*Digest, error) {
 	br := bufio.NewReader(r)
 	head := make([]byte, len(digestMagic)+3*8)
 	if _, err := io.ReadFull(br, head); err != nil {
-		return nil, fmt.Errorf("not the digest of a run, because it is too short: %w", err)
+		return nil, fmt.Errorf("this file is too short to be a run digest: %w", err)
 	}
 	if string(head[:8]) != digestMagic {
-		return nil, fmt.Errorf("not the digest of a run, or one of another version; record the run again")
+		return nil, fmt.Errorf("this file is not a run digest, or was written by another version; record the run again")
 	}
 	word := func(i int) uint64 { return binary.LittleEndian.Uint64(head[8*i:]) }
 	d := &Digest{stride: int64(word(1)), total: int64(word(2)), final: word(3)}

@@ -77,7 +77,7 @@ func TestADamagedDigestIsRefused(t *testing.T) {
 	whole := file.String()
 	for name, c := range map[string]struct{ file, want string }{
 		"empty":   {"", "too short"},
-		"other":   {strings.Repeat("x", 64), "not the digest of a run"},
+		"other":   {strings.Repeat("x", 64), "not a run digest"},
 		"cut":     {whole[:len(whole)-3], "after 9 of 10"},
 		"stride":  {whole[:8] + "\x03" + whole[9:], "damaged"},
 		"endless": {whole[:16] + "\xff\xff\xff\xff\xff\xff\xff\x7f" + whole[24:], "damaged"},

@@ -67,7 +67,7 @@ func WriteHTML(w io.Writer, t Trace, opt HTMLOptions) error {
 	f := failureOf(all, violation, append(slices.Clone(t.Header.Evidence), opt.Evidence...))
 	data, err := json.Marshal(pageOf(t, all, f, opt)) // escapes <, > and &
 	if err != nil {
-		return fmt.Errorf("write the trace as a page: %w", err)
+		return fmt.Errorf("cannot write the trace as HTML: %w", err)
 	}
 	script, style := pageScript(), stage.Style()+pageCSS
 	page := struct {
@@ -98,10 +98,10 @@ func WriteHTML(w io.Writer, t Trace, opt HTMLOptions) error {
 	}
 	var out bytes.Buffer
 	if err := pageTemplate().Execute(&out, page); err != nil {
-		return fmt.Errorf("write the trace as a page: %w", err)
+		return fmt.Errorf("cannot write the trace as HTML: %w", err)
 	}
 	if _, err := w.Write(out.Bytes()); err != nil {
-		return fmt.Errorf("write the trace as a page: %w", err)
+		return fmt.Errorf("cannot write the trace as HTML: %w", err)
 	}
 	return nil
 }

@@ -42,10 +42,10 @@ func (w *Writer) Write(e *Event) error { return w.line(lineOfEvent(e, w.payloadM
 func (w *Writer) line(v any) error {
 	w.buf.Reset()
 	if err := w.enc.Encode(v); err != nil {
-		return fmt.Errorf("write the trace: %w", err)
+		return fmt.Errorf("cannot write the trace: %w", err)
 	}
 	if _, err := w.w.Write(w.buf.Bytes()); err != nil {
-		return fmt.Errorf("write the trace: %w", err)
+		return fmt.Errorf("cannot write the trace: %w", err)
 	}
 	return nil
 }
@@ -66,7 +66,7 @@ func Write(w io.Writer, h Header, events []Event) error {
 		}
 	}
 	if err := buffered.Flush(); err != nil {
-		return fmt.Errorf("write the trace: %w", err)
+		return fmt.Errorf("cannot write the trace: %w", err)
 	}
 	return nil
 }
@@ -81,7 +81,7 @@ func Read(r io.Reader) (Trace, error) {
 		line, err := in.ReadBytes('\n')
 		end := errors.Is(err, io.EOF)
 		if err != nil && !end {
-			return t, fmt.Errorf("read the trace, line %d: %w", n, err)
+			return t, fmt.Errorf("cannot read the trace, line %d: %w", n, err)
 		}
 		switch line = bytes.TrimSpace(line); {
 		case len(line) > 0 && n == 1:
@@ -94,7 +94,7 @@ func Read(r io.Reader) (Trace, error) {
 			err = nil
 		}
 		if err != nil {
-			return t, fmt.Errorf("read the trace, line %d: %w", n, err)
+			return t, fmt.Errorf("cannot read the trace, line %d: %w", n, err)
 		}
 		if end {
 			return t, nil
@@ -124,14 +124,14 @@ func lineOfEvent(e *Event, payloadMax int) eventLine {
 func parseHeader(line []byte) (Header, error) {
 	var h Header
 	if err := json.Unmarshal(line, &h); err != nil {
-		return Header{}, fmt.Errorf("not the header of a trace: %w", err)
+		return Header{}, fmt.Errorf("invalid trace header: %w", err)
 	}
 	switch {
 	case h.Schema <= 0:
 		return Header{}, errors.New(`the header has no "schema", so this is not a trace`)
 	case h.Schema > Schema:
-		return Header{}, fmt.Errorf("the trace has schema %d, but this program reads only schemas up to %d; "+
-			"use the program that wrote it, or a newer one", h.Schema, Schema)
+		return Header{}, fmt.Errorf("the trace uses schema %d, but this program only supports schemas up to %d; use "+
+			"the program that wrote it, or a newer one", h.Schema, Schema)
 	}
 	return h, nil
 }
@@ -152,7 +152,7 @@ func (t *Trace) parseEvent(line []byte) error {
 	case in.Cause < 0 || in.Cause >= in.ID:
 		return fmt.Errorf("event %d cannot be caused by event %d", in.ID, in.Cause)
 	case in.Node < Nobody:
-		return fmt.Errorf("event %d has the invalid node %d", in.ID, in.Node)
+		return fmt.Errorf("event %d has an invalid node: %d", in.ID, in.Node)
 	}
 	e := in.Event
 	if in.From != nil {
@@ -179,7 +179,7 @@ func (r Rendered) Text(max int) string { return shorten(string(r), max) }
 
 // Unmarshal returns an error, because the value is not in the file.
 func (r Rendered) Unmarshal(any) error {
-	return errors.New("a payload from a trace file has only its text; repeat the run to see its value")
+	return errors.New("trace files only store a payload's text; replay the run to see its value")
 }
 
 // render returns the text of p in at most max bytes.

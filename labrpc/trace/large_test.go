@@ -244,7 +244,7 @@ func tellsWhatIsClicked(t *testing.T, l large) {
 		p.Eval(fmt.Sprintf(`[...document.querySelectorAll("#detail .follow button")]
 			.find(b => b.textContent === %q).click()`, button))
 	}
-	follow("events of this call")
+	follow("events in this call")
 	require.Equal(t, 4, p.Count(".ev.past"))
 	require.Equal(t, 2, p.Count(".arrow.past"))
 	follow("hide all others")

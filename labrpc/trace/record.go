@@ -60,7 +60,7 @@ func (r *Record) Unmarshal(e *Event, ptr any) error {
 	if e.Kind != Send {
 		sent := r.Since(e.Cause - 1)
 		if len(sent) == 0 || sent[0].ID != e.Cause {
-			return errors.New("the trace does not contain its sending")
+			return errors.New("the send event is not in the trace")
 		}
 		e = sent[0]
 	}

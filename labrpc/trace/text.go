@@ -41,7 +41,7 @@ func WriteText(w io.Writer, t Trace, opt TextOptions) error {
 		fmt.Fprintf(out, "%s at %ss: %s\n", clean(v.Key), at[f.at], clean(v.Text))
 	}
 	if len(f.evidence) > 0 {
-		fmt.Fprintln(out, "The events marked with > show it.")
+		fmt.Fprintln(out, "The events marked with > show the violation.")
 	}
 
 	shown, nodeWidth := f.around(t.Events, opt), len("node")
@@ -86,7 +86,7 @@ func WriteText(w io.Writer, t Trace, opt TextOptions) error {
 	}
 	writeOmitted(out, omitted, "after")
 	if err := out.Flush(); err != nil {
-		return fmt.Errorf("write the trace as text: %w", err)
+		return fmt.Errorf("cannot write the trace as text: %w", err)
 	}
 	return nil
 }

@@ -29,7 +29,7 @@ func (t Trace) Traffic() string {
 		more = "more than "
 	}
 	if 2*counts[methods[0]] <= total {
-		most = fmt.Sprintf("%d %% of them %s", 100*counts[methods[0]]/total, methods[0])
+		most = fmt.Sprintf("%d%% of them %s", 100*counts[methods[0]]/total, methods[0])
 	}
 	return fmt.Sprintf("%s%s messages so far, %s", more, thousands(total), most)
 }

@@ -23,7 +23,7 @@ func TestTraffic(t *testing.T) {
 		},
 		{
 			slices.Concat(sent("A.A", 400), sent("A.B", 400), sent("A.C", 450)),
-			"1,250 messages so far, 36 % of them A.C",
+			"1,250 messages so far, 36% of them A.C",
 		},
 		{
 			append([]Event{{ID: 7}}, sent("Node.Ask", 1_234_567)...),

@@ -71,8 +71,8 @@ func (c *checker) fields(b reflect.Type, path string) {
 		}
 	}
 	if encoded == 0 && b.NumField() > 0 {
-		c.fail(fmt.Errorf("labgob: %s has type %s, which has no field that begins with a capital letter, "+
-			"so nothing can be encoded; rename its fields, or remove it from the value",
+		c.fail(fmt.Errorf("labgob: %s has type %s, which has no exported fields, so there is nothing to encode; "+
+			"capitalise its field names or remove it from the value",
 			at(c.top, path), b))
 	}
 }
@@ -96,9 +96,8 @@ func Complain(t reflect.Type, fields []LowerCaseField, where string) {
 	for _, f := range fields {
 		complaint.Raise(complaint.Complaint{
 			Rule: complaint.LowerCaseField, Type: t.String(), Field: f.Path, Where: where,
-			Text: fmt.Sprintf("a %s is encoded%s without its field %s, "+
-				"because the name of the field begins with a lower-case letter. "+
-				"Begin it with a capital letter, or remove the field from struct %s.",
+			Text: fmt.Sprintf("a %s is encoded%s without its field %s, because the field's name starts with a "+
+				"lower-case letter. Capitalise the name, or remove the field from struct %s.",
 				t, atPlace(where), f.Path, f.Struct),
 		})
 	}
@@ -113,8 +112,8 @@ func ComplainStale(owner reflect.Type, field, where string) {
 	}
 	complaint.Raise(complaint.Complaint{
 		Rule: complaint.DecodeIntoNonZero, Type: owner.String(), Field: field, Where: where,
-		Text: fmt.Sprintf("a %s is decoded%s into a variable that is not empty, and %s keeps old content. "+
-			"Zero values are not sent, and maps keep their old entries. Decode into a new variable each time.",
+		Text: fmt.Sprintf("a %s is decoded%s into a non-empty variable, so %s keeps its old contents. Zero values "+
+			"are not sent, and maps keep their old entries. Decode into a new variable each time.",
 			owner, atPlace(where), what),
 	})
 }

@@ -176,7 +176,7 @@ var ErrNone = errors.New("no cluster is running")
 var ErrStarting = errors.New("the cluster is starting")
 
 // ErrSilent means that a cluster is running, but does not reply in time.
-var ErrSilent = errors.New(`the cluster does not reply. If it was stopped with Ctrl-Z, enter "fg" in its terminal`)
+var ErrSilent = errors.New(`the cluster is not responding. If you suspended it with Ctrl-Z, enter "fg" in its terminal`)
 
 // Find returns the control interface of a running cluster. dir is the folder of all clusters, which contains one folder
 // for each lab. If several clusters are running, Find selects the one that was started last. If labs are given, it
@@ -329,7 +329,7 @@ func (c *Client) call(method, what string, body, result any) error {
 		return ErrSilent
 	}
 	if err != nil {
-		return fmt.Errorf("the cluster does not reply: %w", errors.Unwrap(err)) // without the key
+		return fmt.Errorf("the cluster is not responding: %w", errors.Unwrap(err)) // without the key
 	}
 	defer r.Body.Close()
 	if r.StatusCode != http.StatusOK {

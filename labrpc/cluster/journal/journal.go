@@ -49,7 +49,7 @@ type Journal struct {
 func Open(dir string, written func(number int64)) (*Journal, error) {
 	j, err := open(dir, written)
 	if err != nil {
-		return nil, fmt.Errorf("open the journal %s: %w", dir, err)
+		return nil, fmt.Errorf("cannot open the journal %s: %w", dir, err)
 	}
 	return j, nil
 }
@@ -159,7 +159,7 @@ func (j *Journal) run() {
 		if len(numbers) > 0 {
 			time.Sleep(latency)
 			if err := j.log.write(next); err != nil {
-				j.err = fmt.Errorf("save the state of the node: %w", err)
+				j.err = fmt.Errorf("cannot save the node's state: %w", err)
 				j.failed <- j.err
 				return
 			}

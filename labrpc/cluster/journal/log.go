@@ -151,7 +151,7 @@ func (l *log) complete(contents [2][]byte) error {
 			h, _, ok := parse(b, at)
 			later := h.Epoch > l.epoch || h.Epoch == l.epoch && h.Record >= l.records
 			if ok && h.Record > 0 && later {
-				return fmt.Errorf("%s is damaged at byte %d: data follow that were written later",
+				return fmt.Errorf("%s is damaged at byte %d: newer data follows the damaged record",
 					l.files[i].Name(), damaged)
 			}
 		}

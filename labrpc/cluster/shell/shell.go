@@ -24,7 +24,7 @@ func Run(usage string, execute func(args []string) error, args []string, history
 	signal.Notify(interrupted, os.Interrupt)
 	go func() {
 		<-interrupted
-		fmt.Fprintln(os.Stderr, "\nInterrupted. A command without an answer may still be executed.")
+		fmt.Fprintln(os.Stderr, "\nInterrupted. A command that got no reply may still be executed.")
 		os.Exit(1)
 	}()
 	switch {
@@ -65,7 +65,7 @@ func words(line string) (words []string, err error) {
 		}
 		quoted, err := strconv.QuotedPrefix(line)
 		if err != nil {
-			return nil, errors.New("a text in quotes does not end")
+			return nil, errors.New("missing closing quote")
 		}
 		word, err := strconv.Unquote(quoted)
 		if err != nil {
@@ -117,8 +117,8 @@ func (s shell) script(in io.Reader) error {
 
 // interactive executes what is typed until the end of the input.
 func (s shell) interactive(history string) error {
-	fmt.Fprintln(s.out, "The Tab key completes commands and keys. Ctrl-D ends. "+
-		"\"run FILE\" executes the commands in a file. Commands:\n"+s.usage)
+	fmt.Fprintln(s.out, "Press Tab to complete commands and keys, or Ctrl-D to quit. \"run FILE\" runs the commands "+
+		"in a file. Commands:\n"+s.usage)
 	t := term.NewTerminal(struct {
 		io.Reader
 		io.Writer
@@ -136,8 +136,8 @@ func (s shell) interactive(history string) error {
 			return err
 		}
 		if cut(line) {
-			fmt.Fprintf(s.out, "This command was not executed: a typed line can only have %d characters. "+
-				"Write it to a file, and enter: run FILE\n", maxTyped-1)
+			fmt.Fprintf(s.out, "This command was not executed because typed lines are limited to %d characters. Save "+
+				"it in a file and enter: run FILE\n", maxTyped-1)
 		} else if err := s.line(line); err != nil {
 			fmt.Fprintln(s.out, err)
 		}

@@ -28,7 +28,7 @@ func TestLines(t *testing.T) {
 		{"  say   x y ", "x|y"},
 		{`say "a b" ""`, "a b|"},
 		{`say "  \"you\"\n"`, "  \"you\"\n"},
-		{`say "a`, "a text in quotes does not end"},
+		{`say "a`, "missing closing quote"},
 		{"help", "say TEXT\n"},
 	} {
 		out.Reset()

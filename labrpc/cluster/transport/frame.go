@@ -109,7 +109,7 @@ type reader struct {
 	methods map[string]string // so that each name is stored once
 }
 
-var errFrame = errors.New("the other process has sent a damaged message")
+var errFrame = errors.New("the other process sent a corrupt message")
 
 func (r *reader) read() (f frame, err error) {
 	var head [4]byte

@@ -137,7 +137,7 @@ func (t *Transport) Reach(node labrpc.NodeID, limit time.Duration) error {
 	case <-c.opened:
 		return c.err
 	case <-time.After(limit):
-		return errors.New("it does not reply")
+		return errors.New("it is not responding")
 	}
 }
 
@@ -216,7 +216,7 @@ func (t *Transport) serve(node labrpc.NodeID, conn net.Conn) {
 			if ok && t.Answered != nil {
 				t.Answered(f.from, time.Since(arrived))
 			}
-			if ok && !t.fits("the reply of "+f.method, m) {
+			if ok && !t.fits("the reply to "+f.method, m) {
 				m, ok = wire.Message{}, false
 			}
 			out.put(frame{number: f.number, lost: !ok, message: m}, math.MaxInt)
@@ -376,10 +376,10 @@ func (c *connection) open(address string) (net.Conn, *bufio.Reader, error) {
 	}
 	reply, err := r.ReadString('\n')
 	if err != nil {
-		return nil, nil, fmt.Errorf("connect with %s: %w", address, err)
+		return nil, nil, fmt.Errorf("cannot connect to %s: %w", address, err)
 	}
 	if reply = strings.TrimSuffix(reply, "\n"); reply != welcome {
-		return nil, nil, fmt.Errorf("connect with %s: %s", address, reply)
+		return nil, nil, fmt.Errorf("cannot connect to %s: %s", address, reply)
 	}
 	conn.SetDeadline(time.Time{})
 	return conn, r, nil

@@ -199,6 +199,6 @@ func TestTooLarge(t *testing.T) {
 	close(e.gate)
 	require.True(t, <-open, "the other request is not lost")
 	require.False(t, call(strings.Repeat("x", 7000)))
-	require.Equal(t, "the reply of Echo.Say", <-refused)
+	require.Equal(t, "the reply to Echo.Say", <-refused)
 	require.True(t, call("hello"))
 }

@@ -82,7 +82,7 @@ func (a about) choose(part string) (string, error) {
 	case part == "" || slices.Contains(a.Parts, part):
 		return part, nil
 	case len(a.Parts) == 0:
-		return "", errors.New("-part is only for labs with several programs")
+		return "", errors.New("-part only applies to labs with several programs")
 	}
 	return "", fmt.Errorf("-part %s cannot run as a cluster; these parts can: %s", part, strings.Join(a.Parts, ", "))
 }

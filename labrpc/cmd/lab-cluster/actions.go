@@ -37,7 +37,7 @@ func (s *starter) kill(n *node) error {
 	}
 	s.mu.Unlock()
 	if p == nil {
-		return fmt.Errorf("%s is down already", name)
+		return fmt.Errorf("%s is already down", name)
 	}
 	return p.kill()
 }
@@ -50,9 +50,9 @@ func (s *starter) Add() (number int, err error) {
 	case !s.about.Grows:
 		err = fmt.Errorf("%s has a fixed number of nodes", s.lab)
 	case s.fixed:
-		err = errors.New("the file with the addresses fixes the number of nodes")
+		err = errors.New("the number of nodes is fixed by the address file")
 	case number == maxNodes:
-		err = fmt.Errorf("there are already %d nodes; start one that is down", maxNodes)
+		err = fmt.Errorf("there are already %d nodes; restart a stopped node instead", maxNodes)
 	default:
 		s.nodes = append(s.nodes, &node{number: number, here: true, address: "127.0.0.1:0"})
 		s.saved.Nodes++
@@ -72,7 +72,7 @@ func (s *starter) Leave(number int) error {
 		return err
 	}
 	if !s.about.Grows {
-		return fmt.Errorf("the nodes of %s cannot leave", s.lab)
+		return fmt.Errorf("nodes cannot leave a %s cluster", s.lab)
 	}
 	n.changes.Lock()
 	defer n.changes.Unlock()
@@ -177,7 +177,7 @@ func (s *starter) Partition(groups ...[]int) error {
 	}
 	for i, number := range all {
 		if slices.Contains(all[:i], number) {
-			return fmt.Errorf("%s is on two sides of the partition", s.name(number))
+			return fmt.Errorf("%s is on more than one side of the partition", s.name(number))
 		}
 	}
 	s.groups = groups

@@ -30,7 +30,7 @@ func kv(ctx context.Context, o settings, args []string) error {
 	selected, args := selectLab(names, args)
 	if selected == nil {
 		if len(args) > 0 && labs[args[0]].Goal != "" {
-			return fmt.Errorf("%s stores nothing; %s kv uses %s", args[0], o.self, strings.Join(names, " or "))
+			return fmt.Errorf("%s does not store data; %s kv works with %s", args[0], o.self, strings.Join(names, " or "))
 		}
 		selected = names
 	}
@@ -65,7 +65,7 @@ func find(dir string, labs ...string) (*control.Client, error) {
 			return c, err
 		}
 		if !printed {
-			fmt.Fprintln(os.Stderr, "The cluster is starting. This command waits for it; Ctrl-C gives up.")
+			fmt.Fprintln(os.Stderr, "Waiting for the cluster to start. Press Ctrl-C to cancel.")
 			printed = true
 		}
 	}
@@ -84,7 +84,7 @@ func failed(err error) error {
 // the clients need an empty store.
 func (o *settings) prepareChaos() error {
 	if !o.source.about.Chaos {
-		return fmt.Errorf("-chaos needs a service whose results can be checked, and %s has none", o.source.lab)
+		return fmt.Errorf("-chaos needs a service whose results can be checked, but %s does not have one", o.source.lab)
 	}
 	o.fresh = true
 	o.options.DiskLatency = 10 * time.Millisecond

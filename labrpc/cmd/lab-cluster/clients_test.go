@@ -52,7 +52,7 @@ func TestCommandsWaitForTheStart(t *testing.T) {
 	command := func(printed io.Writer, args ...string) error {
 		return run(t.Context(), append([]string{"-root", root, "-out", out}, args...), strings.NewReader(""), printed)
 	}
-	require.ErrorContains(t, command(io.Discard, "lab5-kvraft"), "running already")
+	require.ErrorContains(t, command(io.Discard, "lab5-kvraft"), "already running")
 
 	var printed output
 	ended := make(chan error)
@@ -66,5 +66,5 @@ func TestCommandsWaitForTheStart(t *testing.T) {
 	s.begun = true
 	s.mu.Unlock()
 	require.NoError(t, <-ended)
-	require.Contains(t, printed.String(), "All nodes reach each other.")
+	require.Contains(t, printed.String(), "All nodes can reach each other.")
 }

@@ -124,7 +124,7 @@ func startLab(t *testing.T, lab, out string, flags ...string) *running {
 	r.end = sync.OnceFunc(func() {
 		closed.Close()
 		require.NoError(t, <-ended)
-		require.Contains(t, printed.String(), "All nodes have ended.")
+		require.Contains(t, printed.String(), "All nodes have stopped.")
 	})
 	for {
 		c, err := control.Open(r.dir)
@@ -266,7 +266,7 @@ func testFaults(t *testing.T, r *running) {
 		require.NoError(t, r.Resume(old))
 	}
 	require.ErrorContains(t, r.Kill(3), "there is no node 3")
-	require.ErrorContains(t, r.Start(0), "running already")
+	require.ErrorContains(t, r.Start(0), "already running")
 }
 
 // A lab without data on the disk can run with another number of nodes the next time.
@@ -294,13 +294,13 @@ func TestPlaces(t *testing.T) {
 		{saved: true, nodes: 5, here: []int{0, 1, 2, 3, 4}},
 		{flags: settings{nodes: 2}, nodes: 2, here: []int{0, 1}},
 		{flags: settings{addresses: list, here: "0,2"}, nodes: 3, here: []int{0, 2}},
-		{flags: settings{nodes: 3}, saved: true, err: "the data in .* are of a cluster with -nodes 5"},
-		{flags: settings{nodes: -1}, err: "-nodes must be from 1"},
-		{flags: settings{here: "0"}, err: "-here selects nodes of the file"},
-		{flags: settings{addresses: list, here: "3"}, err: "-here selects nodes of the file"},
-		{flags: settings{addresses: list, here: "x"}, err: `"x" is not the number of a node`},
+		{flags: settings{nodes: 3}, saved: true, err: "the data in .* is from a cluster with -nodes 5"},
+		{flags: settings{nodes: -1}, err: "-nodes must be between 1"},
+		{flags: settings{here: "0"}, err: "-here requires -addresses"},
+		{flags: settings{addresses: list, here: "3"}, err: "-here requires -addresses"},
+		{flags: settings{addresses: list, here: "x"}, err: `"x" is not a node number`},
 		{flags: settings{addresses: list, nodes: 2}, err: "-nodes is 2, but .* has 3 addresses"},
-		{flags: settings{addresses: filepath.Join(dir, savedName)}, err: "is not an address such as"},
+		{flags: settings{addresses: filepath.Join(dir, savedName)}, err: "is not a valid address"},
 	} {
 		var printed string
 		s := &starter{

@@ -60,7 +60,7 @@ func controls(c controller, key string) *localpage.Server {
 		s.Handle("POST /"+name, func(w http.ResponseWriter, r *http.Request) error {
 			var o control.Order
 			if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 1<<20)).Decode(&o); err != nil {
-				return fmt.Errorf("read the request: %w", err)
+				return fmt.Errorf("cannot read the request: %w", err)
 			}
 			ended := make(chan error, 1)
 			go func() { ended <- execute(o) }()
@@ -71,7 +71,7 @@ func controls(c controller, key string) *localpage.Server {
 				}
 				return localpage.Reply(w, nil)
 			case <-time.After(control.Patience):
-				return fmt.Errorf("%s has taken more than %v", name, control.Patience)
+				return fmt.Errorf("%s took more than %v", name, control.Patience)
 			}
 		})
 	}

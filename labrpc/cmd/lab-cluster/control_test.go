@@ -81,7 +81,7 @@ func TestCommandsAreBounded(t *testing.T) {
 		w := httptest.NewRecorder()
 		controls(f, "key").ServeHTTP(w, r)
 		require.Equal(t, http.StatusInternalServerError, w.Code)
-		require.Contains(t, w.Body.String(), "kill has taken more than")
+		require.Contains(t, w.Body.String(), "kill took more than")
 		close(f.hangs)
 	})
 }

@@ -20,14 +20,14 @@ func TestNotation(t *testing.T) {
 	}{
 		{"0,2", control.Divide(3, 0), []int{0, 2}, ""},
 		{"7", control.Divide(3, 0), []int{7}, ""}, // the cluster refuses it
-		{"2.1", control.Divide(3, 0), nil, `"2.1" is not the number of a node`},
+		{"2.1", control.Divide(3, 0), nil, `"2.1" is not a node number`},
 		{"", groups, nil, ""},
 		{"2.1", groups, []int{7}, ""},
 		{"0.2, 1", groups, []int{2, 3, 4, 5}, ""},
 		{"3", groups, nil, "there is no group 3; the groups are 1 to 2, and 0 is the placement service"},
 		{"2.3", groups, nil, "group 2 has no server 3; its servers are 0 to 2"},
-		{"2.x", groups, nil, `"2.x" is no server; 2.1 is server 1 of group 2`},
-		{"-1", groups, nil, `"-1" is no server`},
+		{"2.x", groups, nil, `"2.x" is not a server; 2.1 is server 1 of group 2`},
+		{"-1", groups, nil, `"-1" is not a server`},
 	} {
 		nodes, err := read(c.text, c.services)
 		require.Equal(t, c.want, nodes, c.text)
@@ -57,17 +57,17 @@ func TestPlacesOfGroups(t *testing.T) {
 		{
 			saved: saved{Nodes: 3, Groups: 2},
 			flags: settings{groups: 3},
-			err:   "are of a cluster with 2 groups; use -groups 2",
+			err:   "is from a cluster with 2 groups; use -groups 2",
 		},
 		{
 			saved: saved{Nodes: 3},
 			flags: settings{groups: 3},
-			err:   "are of a cluster without groups; delete them with -fresh",
+			err:   "is from a cluster without groups; delete it with -fresh",
 		},
 		{flags: settings{groups: -1}, err: "-groups must be at least 1"},
 		{
 			flags: settings{groups: 30},
-			err:   "there would be 93 nodes for the placement service and 30 groups; a cluster has at most 64",
+			err:   "that would make 93 nodes for the placement service and 30 groups; a cluster can have at most 64",
 		},
 		{lab: "lab4-raft", flags: settings{groups: 2}, err: "-groups does not work with lab4-raft"},
 	} {
@@ -119,7 +119,7 @@ func TestGroups(t *testing.T) {
 	require.Equal(t, "a\n", r.kv("", "get", "shard1"))
 	require.Regexp(t, `(?m)^placement, server 0 +leader(.|\n)*^group 2, server 0 +down`, command("status"))
 	require.Equal(t, "Group 2, server 0 is running again.\n", command("start", "2.0"))
-	require.Equal(t, "Only nodes on the same side reach each other: group 1 | placement; group 2\n",
+	require.Equal(t, "Only nodes on the same side can reach each other: group 1 | placement; group 2\n",
 		command("partition", "1"))
 	r.end()
 

@@ -71,9 +71,9 @@ type settings struct {
 
 // define defines the flags. "lab cluster" sets the first three, and passes the others on; its help describes them.
 func (o *settings) define(fs *flag.FlagSet) {
-	fs.StringVar(&o.self, "self", "lab", "the `COMMAND` that starts the program lab")
-	fs.StringVar(&o.source.root, "root", ".", "the `FOLDER` of the course")
-	fs.StringVar(&o.out, "out", "out/cluster", "the `FOLDER` for the data of clusters")
+	fs.StringVar(&o.self, "self", "lab", "the `COMMAND` used to run lab")
+	fs.StringVar(&o.source.root, "root", ".", "the course's top-level `FOLDER`")
+	fs.StringVar(&o.out, "out", "out/cluster", "the `FOLDER` where clusters store their data")
 
 	const passedOn = "see: lab help cluster"
 	fs.StringVar(&o.source.overlay, "overlay", "", passedOn)
@@ -107,7 +107,7 @@ func run(ctx context.Context, args []string, in io.Reader, out io.Writer) error 
 		}
 	})
 	if fs.NArg() == 0 {
-		return errors.New("the name of the lab is missing")
+		return errors.New("missing lab name")
 	}
 	if fs.Arg(0) == "kv" {
 		return kv(ctx, o, fs.Args()[1:])
@@ -127,12 +127,12 @@ func run(ctx context.Context, args []string, in io.Reader, out io.Writer) error 
 				args[0], strings.Join(names, ", "))
 		default:
 			known := slices.Sorted(maps.Keys(orders))
-			return fmt.Errorf("there is no command %s; the commands are: %s", args[0], strings.Join(known, ", "))
+			return fmt.Errorf("unknown command %s; the commands are: %s", args[0], strings.Join(known, ", "))
 		}
 		return interruptible(ctx, func() error {
 			c, err := find(o.out, selected...)
 			if errors.Is(err, control.ErrNone) && selected != nil {
-				return fmt.Errorf("no cluster of %s is running", selected[0])
+				return fmt.Errorf("no %s cluster is running", selected[0])
 			}
 			if err != nil {
 				return err
@@ -166,9 +166,9 @@ func (o settings) checkDelay() error {
 	switch d := o.options.Delay; {
 	case d == 0:
 	case d < minDelay || d > maxDelay:
-		return fmt.Errorf("-delay must be from %v to %v", minDelay, maxDelay)
+		return fmt.Errorf("-delay must be between %v and %v", minDelay, maxDelay)
 	case !o.source.about.Delays:
-		return fmt.Errorf("-delay does not work with %s, whose page shows no single messages", o.source.lab)
+		return fmt.Errorf("-delay does not work with %s, because its page does not show individual messages", o.source.lab)
 	case o.chaos > 0:
 		return errors.New("-delay and -chaos cannot be used together")
 	}
@@ -197,12 +197,12 @@ func (o settings) start(ctx context.Context, out io.Writer) error {
 		dir += "-chaos"
 	}
 	if _, err := control.Open(dir); err == nil || errors.Is(err, control.ErrStarting) {
-		return fmt.Errorf("a cluster of %s is running already; end it with Ctrl-C in its terminal", o.source.lab)
+		return fmt.Errorf("a %s cluster is already running; press Ctrl-C in its terminal to stop it", o.source.lab)
 	} else if errors.Is(err, control.ErrSilent) {
 		return err
 	}
 	if err := clean(dir, o.fresh); err != nil {
-		return fmt.Errorf("delete the data of the last cluster: %w", err)
+		return fmt.Errorf("cannot delete the previous cluster's data: %w", err)
 	}
 	var printing sync.Mutex
 	s := &starter{source: o.source, self: o.self, dir: dir, key: rand.Text(), options: o.options, ctx: ctx}
@@ -219,7 +219,7 @@ func (o settings) start(ctx context.Context, out io.Writer) error {
 	}
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
-		return fmt.Errorf("open the control interface: %w", err)
+		return fmt.Errorf("cannot open the control interface: %w", err)
 	}
 	key := rand.Text()
 	handler := s.handler(key)
@@ -252,9 +252,9 @@ func (o settings) start(ctx context.Context, out io.Writer) error {
 	<-ctx.Done()
 	s.end()
 	if s.about.Keeps {
-		s.say("All nodes have ended. Their data are in %s, and the next start continues with them.", dir)
+		s.say("All nodes have stopped. Their data is saved in %s and will be loaded the next time you start the cluster.", dir)
 	} else {
-		s.say("All nodes have ended. They had their data only in memory.")
+		s.say("All nodes have stopped. Their data was only kept in memory.")
 	}
 	return nil
 }
@@ -264,12 +264,12 @@ func (s *starter) introduce(page string) {
 	nodes := s.Status().Nodes
 	for _, n := range nodes {
 		if n.Here && len(nodes) <= manyNodes {
-			s.say("%s serves requests at %s (process %d).", capital(n.Name), n.Address, n.Process)
+			s.say("%s is listening on %s (process %d).", capital(n.Name), n.Address, n.Process)
 		}
 	}
 	groups := s.options.Groups > 0
 	if groups {
-		s.say("%d servers are running, %d in the placement service and in each group.", len(nodes), s.saved.Nodes)
+		s.say("%d servers are running: the placement service and each group have %d.", len(nodes), s.saved.Nodes)
 	} else if len(nodes) > manyNodes {
 		s.say("%d nodes are running.", len(nodes))
 	}
@@ -285,17 +285,17 @@ func (s *starter) introduce(page string) {
 	for _, e := range s.about.Groups {
 		line(groups, "kv "+e.Command, e.Effect)
 	}
-	line(true, "cluster status", "what the nodes report")
-	line(!groups, "cluster kill 2", `end node 2 at once; "start 2" starts it again`)
-	line(groups, "cluster kill 2.1", `end server 1 of group 2 at once; "start 2.1" starts it again`)
-	line(groups, "cluster kill 2", "end all servers of group 2; 0 is the placement service")
-	line(s.about.Grows, "cluster leave 3", "let node 3 give its files to another node, and end it")
+	line(true, "cluster status", "show each node's status")
+	line(!groups, "cluster kill 2", `kill node 2; "start 2" restarts it`)
+	line(groups, "cluster kill 2.1", `kill server 1 of group 2; "start 2.1" restarts it`)
+	line(groups, "cluster kill 2", "kill all servers in group 2; 0 is the placement service")
+	line(s.about.Grows, "cluster leave 3", "hand node 3's files over to another node and stop it")
 	line(s.about.Grows, "cluster add", "add a node")
-	line(!groups, "cluster restart 2", "replace node 2 by your current code")
-	line(groups, "cluster restart 2.1", "replace this server by your current code")
-	line(!s.about.Grows && !groups, "cluster partition 0", `separate node 0 from the others, until "heal"`)
-	line(groups, "cluster partition 2.1", `separate this server from the others, until "heal"`)
-	s.say("Ctrl-C ends all nodes.\n")
+	line(!groups, "cluster restart 2", "restart node 2 with your current code")
+	line(groups, "cluster restart 2.1", "restart this server with your current code")
+	line(!s.about.Grows && !groups, "cluster partition 0", `cut node 0 off from the others until "heal"`)
+	line(groups, "cluster partition 2.1", `cut this server off from the others until "heal"`)
+	s.say("Press Ctrl-C to stop all nodes.\n")
 }
 
 // manyNodes is the number of nodes above which their addresses are not printed.

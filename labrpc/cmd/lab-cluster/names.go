@@ -52,7 +52,7 @@ func read(text string, services []control.Service) (nodes []int, err error) {
 		}
 		n, err := strconv.Atoi(word)
 		if err != nil || n < 0 {
-			return nil, fmt.Errorf("%q is not the number of a node", word)
+			return nil, fmt.Errorf("%q is not a node number", word)
 		}
 		nodes = append(nodes, n)
 	}
@@ -69,8 +69,8 @@ func readGroup(word string, services []control.Service) ([]int, error) {
 	}
 	switch {
 	case err != nil || group < 0 || server < 0:
-		return nil, fmt.Errorf("%q is no server; 2.1 is server 1 of group 2, "+
-			"0.1 is server 1 of the placement service, and 2 stands for all servers of group 2", word)
+		return nil, fmt.Errorf("%q is not a server; 2.1 is server 1 of group 2, 0.1 is server 1 of the placement "+
+			"service, and 2 means all servers in group 2", word)
 	case group >= len(services):
 		return nil, fmt.Errorf("there is no group %d; the groups are 1 to %d, and 0 is the placement service",
 			group, len(services)-1)

@@ -22,19 +22,19 @@ var orders = map[string]action{
 	"kill":      withLosses(forNodes((*control.Client).Kill, "has been killed.")),
 	"start":     forNodes((*control.Client).Start, "is running again."),
 	"add":       add,
-	"leave":     forNodes((*control.Client).Leave, "has left and has ended."),
-	"restart":   withLosses(forNodes((*control.Client).Restart, "runs the current code.")),
+	"leave":     forNodes((*control.Client).Leave, "has left and shut down."),
+	"restart":   withLosses(forNodes((*control.Client).Restart, "is now running your current code.")),
 	"pause":     forNodes((*control.Client).Pause, "is paused."),
 	"resume":    forNodes((*control.Client).Resume, "continues."),
 	"partition": partition,
 	"heal": func(c *control.Client, out io.Writer, args []string) error {
 		if len(args) > 0 {
-			return errors.New("heal has no arguments")
+			return errors.New("heal takes no arguments")
 		}
 		if err := c.Partition(); err != nil {
 			return err
 		}
-		fmt.Fprintln(out, "All nodes reach each other.")
+		fmt.Fprintln(out, "All nodes can reach each other.")
 		return nil
 	},
 }
@@ -51,7 +51,7 @@ func forNodes(order func(*control.Client, int) error, done string) action {
 			return err
 		}
 		if len(nodes) == 0 {
-			return errors.New("the number of the node is missing; nodes have numbers from 0")
+			return errors.New("missing node number; nodes are numbered from 0")
 		}
 		var last error
 		for _, n := range nodes {
@@ -92,12 +92,12 @@ func add(c *control.Client, out io.Writer, args []string) error {
 	if len(args) > 0 {
 		var err error
 		if count, err = strconv.Atoi(args[0]); err != nil || count < 1 || len(args) > 1 {
-			return errors.New("add has at most one argument, the number of new nodes")
+			return errors.New("add takes at most one argument: the number of nodes to add")
 		}
 		if s, err := c.Status(); err != nil {
 			return err
 		} else if n := len(s.Nodes); count > 1 && n+count > maxNodes {
-			return fmt.Errorf("there are %d nodes, and a cluster has at most %d", n, maxNodes)
+			return fmt.Errorf("there are %d nodes, and a cluster can have at most %d", n, maxNodes)
 		}
 	}
 	for range count {
@@ -105,7 +105,7 @@ func add(c *control.Client, out io.Writer, args []string) error {
 		if err != nil {
 			return err
 		}
-		fmt.Fprintf(out, "Node %d is new.\n", node)
+		fmt.Fprintf(out, "Added node %d.\n", node)
 	}
 	return nil
 }
@@ -113,7 +113,7 @@ func add(c *control.Client, out io.Writer, args []string) error {
 // partition separates the nodes into sides, such as "0 1,2". The others form one more side.
 func partition(c *control.Client, out io.Writer, args []string) error {
 	if len(args) == 0 {
-		return errors.New("the nodes are missing; example: lab cluster partition 0")
+		return errors.New("specify which nodes to cut off, for example: lab cluster partition 0")
 	}
 	s, err := c.Status()
 	if err != nil {
@@ -131,7 +131,7 @@ func partition(c *control.Client, out io.Writer, args []string) error {
 		return err
 	}
 	s, err = c.Status()
-	fmt.Fprintln(out, "Only nodes on the same side reach each other:", s.Sides())
+	fmt.Fprintln(out, "Only nodes on the same side can reach each other:", s.Sides())
 	return err
 }
 
@@ -236,5 +236,5 @@ func lost(files []string) string {
 	if more := len(files) - most; more > 0 {
 		text += fmt.Sprintf(" and %d more", more)
 	}
-	return "Lost, because each file is stored only once: " + text
+	return "Lost because files are not replicated: " + text
 }

@@ -87,7 +87,7 @@ func (s *starter) ChangeServers(servers ...int) error {
 	}
 	status := s.Status()
 	if leader := status.Leader(); leader < 0 || !status.Nodes[leader].Changes {
-		return errors.New("the servers cannot be changed: there is no leader whose code can do this")
+		return errors.New("cannot change the servers: there is no leader that supports membership changes")
 	}
 	if len(servers) == 0 {
 		return errors.New("the service needs at least one node")

@@ -74,7 +74,7 @@ func testPage(t *testing.T, r *running) {
 
 	r.end()
 	page.Until(`document.querySelector("main").inert`)
-	require.Contains(t, page.Text("#status"), "has ended")
+	require.Contains(t, page.Text("#status"), "has stopped")
 }
 
 // The page of a ring shows the nodes, the files and the latest lookups, on small screens, too. The ring has no files.
@@ -132,7 +132,7 @@ func testPageOfGroups(t *testing.T, r *running) {
 	page.Until(`document.querySelector("#table tr:nth-child(3)").textContent.includes("6")`)
 	click("Kill: Group 2, server 0")
 	page.Until(`document.getElementById("status").textContent
-		.includes("There is no leader of group 2: 0 of 1 servers are running.")`)
+		.includes("There is no leader in group 2: 0 of 1 servers are running.")`)
 	click("Move shard 6 to group 1")
 	page.Until(`document.querySelectorAll("#table .moves").length === 2`)
 	page.Until(`document.querySelector("#drawing .message").textContent.includes("shard 6")`)
@@ -285,8 +285,8 @@ func TestDelays(t *testing.T) {
 		args []string
 		err  string
 	}{
-		{"lab2-election", []string{"-delay", "200ms"}, "-delay must be from 1s to 10s"},
-		{"lab2-election", []string{"-delay", "11s"}, "-delay must be from 1s to 10s"},
+		{"lab2-election", []string{"-delay", "200ms"}, "-delay must be between 1s and 10s"},
+		{"lab2-election", []string{"-delay", "11s"}, "-delay must be between 1s and 10s"},
 		{"lab3-chord", []string{"-delay", "1s"}, "-delay does not work with lab3-chord"},
 		{"lab5-kvraft", []string{"-delay", "1s", "-chaos", "1s"}, "-delay and -chaos cannot be used together"},
 	} {

@@ -35,7 +35,7 @@ func (s *starter) place(o settings) error {
 			return fmt.Errorf("-nodes is %d, but %s has %d addresses%s", o.nodes, o.addresses, len(addresses), of)
 		}
 		if len(addresses)%services != 0 {
-			return fmt.Errorf("%s has %d addresses%s, which must all have the same number of servers",
+			return fmt.Errorf("%s has %d addresses%s, but each must have the same number of servers",
 				o.addresses, len(addresses), of)
 		}
 		o.nodes = len(addresses) / services
@@ -45,19 +45,19 @@ func (s *starter) place(o settings) error {
 	}
 	switch {
 	case o.nodes < 0 || o.nodes > maxNodes:
-		return fmt.Errorf("-nodes must be from 1 to %d", maxNodes)
+		return fmt.Errorf("-nodes must be between 1 and %d", maxNodes)
 	case o.nodes == 0 && s.saved.Nodes == 0:
 		o.nodes = 3
 	case o.nodes == 0:
 		o.nodes = s.saved.Nodes
 	case s.about.Keeps && s.saved.Nodes != 0 && s.saved.Nodes != o.nodes:
-		return fmt.Errorf("the data in %s are of a cluster with -nodes %d; "+
-			"use the same number, or delete them with -fresh", s.dir, s.saved.Nodes)
+		return fmt.Errorf("the data in %s is from a cluster with -nodes %d; use the same number, or delete the data with -fresh",
+			s.dir, s.saved.Nodes)
 	}
 	s.saved.Nodes = o.nodes
 	all := o.nodes * services
 	if all > maxNodes {
-		return fmt.Errorf("there would be %d nodes%s; a cluster has at most %d", all, of, maxNodes)
+		return fmt.Errorf("that would make %d nodes%s; a cluster can have at most %d", all, of, maxNodes)
 	}
 	here, err := read(o.here, control.Divide(all, s.options.Groups))
 	if err != nil {
@@ -71,7 +71,7 @@ func (s *starter) place(o settings) error {
 		s.nodes = append(s.nodes, n)
 	}
 	if i := slices.IndexFunc(here, func(i int) bool { return i >= all }); i >= 0 || len(here) > 0 && !s.fixed {
-		return errors.New("-here selects nodes of the file given by -addresses")
+		return errors.New("-here requires -addresses, because it selects nodes from that file")
 	}
 	for _, n := range s.nodes {
 		if err := reachable(n, s.nodes, net.ResolveTCPAddr); err != nil {
@@ -79,8 +79,8 @@ func (s *starter) place(o settings) error {
 		}
 	}
 	if open := slices.IndexFunc(addresses, func(a string) bool { return !loopback(a) }); open >= 0 {
-		s.say("Warning: other computers can reach these nodes, for example at %s. "+
-			"There is no authentication: everyone who can reach them can read and change the data.", addresses[open])
+		s.say("Warning: other computers can reach these nodes, for example at %s. There is no authentication, so "+
+			"anyone who can reach them can read and change the data.", addresses[open])
 	}
 	return nil
 }
@@ -93,13 +93,13 @@ func (s *starter) divide(groups int) error {
 	case groups < 0:
 		return errors.New("-groups must be at least 1")
 	case groups > 0 && len(s.about.Groups) == 0:
-		return fmt.Errorf("-groups does not work with %s, whose nodes form one service", s.lab)
+		return fmt.Errorf("-groups does not work with %s, because its nodes form a single service", s.lab)
 	case groups == 0:
 		groups = s.saved.Groups
 	case s.saved.Nodes != 0 && s.saved.Groups == 0:
-		return fmt.Errorf("the data in %s are of a cluster without groups; delete them with -fresh", s.dir)
+		return fmt.Errorf("the data in %s is from a cluster without groups; delete it with -fresh", s.dir)
 	case s.saved.Nodes != 0 && s.saved.Groups != groups:
-		return fmt.Errorf("the data in %s are of a cluster with %d groups; use -groups %d, or delete them with -fresh",
+		return fmt.Errorf("the data in %s is from a cluster with %d groups; use -groups %d, or delete the data with -fresh",
 			s.dir, s.saved.Groups, s.saved.Groups)
 	}
 	if groups > 0 && (s.options.FastReads || s.options.MaxDrift > 0) {
@@ -123,12 +123,12 @@ func readAddresses(path string) (addresses []string, err error) {
 			continue
 		}
 		if _, port, err := net.SplitHostPort(address); err != nil || port == "" || port == "0" {
-			return nil, fmt.Errorf("%s: %q is not an address such as 192.168.0.7:4000", path, address)
+			return nil, fmt.Errorf("%s: %q is not a valid address; expected something like 192.168.0.7:4000", path, address)
 		}
 		addresses = append(addresses, address)
 	}
 	if len(addresses) == 0 && lines.Err() == nil {
-		return nil, fmt.Errorf("%s has no addresses; write one into each line, such as 192.168.0.7:4000", path)
+		return nil, fmt.Errorf("%s has no addresses; list one per line, such as 192.168.0.7:4000", path)
 	}
 	return addresses, lines.Err()
 }
@@ -145,8 +145,8 @@ func reachable(n *node, all []*node, resolve func(network, address string) (*net
 		return err
 	}
 	if a.IP.IsLoopback() {
-		return fmt.Errorf("other computers cannot reach %s, because it leads to %v here. "+
-			"Write the IP address that this computer has in your network", n.address, a.IP)
+		return fmt.Errorf("other computers cannot reach %s, because it resolves to %v here. Use this computer's IP "+
+			"address on your network instead", n.address, a.IP)
 	}
 	return nil
 }

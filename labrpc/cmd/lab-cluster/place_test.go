@@ -22,7 +22,7 @@ func TestOthersMustReachANode(t *testing.T) {
 		want        string
 	}{
 		{"192.168.0.7:4000", "192.168.0.8:4000", true, ""},
-		{"ada:4000", "ben:4000", true, "cannot reach ada:4000, because it leads to 127.0.1.1"},
+		{"ada:4000", "ben:4000", true, "cannot reach ada:4000, because it resolves to 127.0.1.1"},
 		{"127.0.0.1:4000", "192.168.0.8:4000", true, ""},
 		{"ada:4000", "ada:4001", false, ""},
 		{"127.0.0.1:4000", "localhost:4001", true, ""}, // from another terminal of the same computer

@@ -112,6 +112,6 @@ func (p *process) kill() error {
 	case <-p.ended: // Kill fails if the process has just ended
 		return nil
 	case <-time.After(noticing):
-		return fmt.Errorf("end process %d: %w", p.cmd.Process.Pid, err)
+		return fmt.Errorf("cannot stop process %d: %w", p.cmd.Process.Pid, err)
 	}
 }

@@ -32,7 +32,7 @@ func readSaved(dir string) (s saved, err error) {
 		err = json.Unmarshal(text, &s)
 	}
 	if err != nil {
-		return s, fmt.Errorf("read the data of the last cluster: %w; -fresh deletes them", err)
+		return s, fmt.Errorf("cannot read the previous cluster's data: %w; use -fresh to delete it", err)
 	}
 	return s, nil
 }

@@ -65,7 +65,7 @@ func (s *starter) find(number int) (*node, error) {
 	if n := s.nodes[number]; n.here {
 		return n, nil
 	}
-	return nil, fmt.Errorf("%s runs on another computer; use this command there", s.name(number))
+	return nil, fmt.Errorf("%s runs on another computer; run this command there", s.name(number))
 }
 
 // exist returns an error unless there are nodes with these numbers. The caller holds s.mu.
@@ -126,7 +126,7 @@ func (s *starter) start(n *node) error {
 	name := s.name(n.number)
 	if n.process != nil || s.ended {
 		s.mu.Unlock()
-		return fmt.Errorf("%s is running already", name)
+		return fmt.Errorf("%s is already running", name)
 	}
 	first := s.state()
 	first.Start = &cluster.Start{
@@ -160,9 +160,9 @@ func (s *starter) start(n *node) error {
 	case <-ready:
 		return nil
 	case <-p.ended:
-		return fmt.Errorf("%s has ended: %w", name, p.err)
+		return fmt.Errorf("%s exited: %w", name, p.err)
 	case <-time.After(starting):
-		return fmt.Errorf("%s has not started within %v: MakeWith or another function of the lab does not return",
+		return fmt.Errorf("%s did not start within %v: MakeWith or another function in the lab has not returned",
 			name, starting)
 	}
 }
@@ -200,7 +200,7 @@ func (s *starter) watch(n *node, p *process) {
 	}
 	s.down(n)
 	if !s.ended {
-		s.say("%s has ended (%v). To start it with your current code: %s cluster restart %s",
+		s.say("%s exited (%v). To restart it with your current code: %s cluster restart %s",
 			capital(s.name(n.number)), p.err, s.self, short(n.number, s.services()))
 	}
 }

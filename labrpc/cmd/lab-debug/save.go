@@ -28,7 +28,7 @@ const (
 func saveTest(dir, name string, s simtest.Schedule) (test string, err error) {
 	words := strings.FieldsFunc(name, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
 	if len(words) == 0 {
-		return "", errors.New("the name of the test must contain letters or digits")
+		return "", errors.New("the test name must contain letters or digits")
 	}
 	file := schedulesFolder + "/" + strings.ToLower(strings.Join(words, "-")) + ".json"
 	test = "TestOwn"
@@ -38,20 +38,20 @@ func saveTest(dir, name string, s simtest.Schedule) (test string, err error) {
 	}
 	test += course.PartOf(filepath.Base(dir), s.Test)
 	if _, err := os.Stat(filepath.Join(dir, file)); err == nil {
-		return "", fmt.Errorf("%s exists already: use another name", file)
+		return "", fmt.Errorf("%s already exists; choose another name", file)
 	}
 	code, err := withTest(filepath.Join(dir, schedulesTest), dir, test, file, s.Test)
 	if err != nil {
 		return "", err
 	}
 	if err := os.MkdirAll(filepath.Join(dir, schedulesFolder), 0o777); err != nil {
-		return "", fmt.Errorf("save the schedule: %w", err)
+		return "", fmt.Errorf("cannot save the schedule: %w", err)
 	}
 	if err := s.Write(filepath.Join(dir, file)); err != nil {
 		return "", err
 	}
 	if err := os.WriteFile(filepath.Join(dir, schedulesTest), code, 0o666); err != nil {
-		return "", fmt.Errorf("save the test: %w", err)
+		return "", fmt.Errorf("cannot save the test: %w", err)
 	}
 	return test, nil
 }
@@ -66,10 +66,10 @@ func withTest(path, dir, test, file, original string) ([]byte, error) {
 		}
 		code = fmt.Appendf(nil, "package %s\n\nimport (\n\t\"testing\"\n\n\t\"distlabs/labrpc/simtest\"\n)\n", pkg)
 	} else if err != nil {
-		return nil, fmt.Errorf("save the test: %w", err)
+		return nil, fmt.Errorf("cannot save the test: %w", err)
 	}
 	if bytes.Contains(code, []byte("func "+test+"(")) {
-		return nil, fmt.Errorf("%s has a test %s already: use another name", schedulesTest, test)
+		return nil, fmt.Errorf("%s already has a test called %s; choose another name", schedulesTest, test)
 	}
 	code = fmt.Appendf(code, "\nfunc %s(t *testing.T) { simtest.Follow(t, %q, %s) }\n", test, file, original)
 	formatted, err := format.Source(code)
@@ -89,14 +89,14 @@ func testPackage(dir string) (string, error) {
 	for _, file := range tests {
 		text, err := os.ReadFile(filepath.Join(dir, file))
 		if err != nil {
-			return "", fmt.Errorf("save the test: %w", err)
+			return "", fmt.Errorf("cannot save the test: %w", err)
 		}
 		if name = cmp.Or(source.PackageName(text), name); strings.HasSuffix(name, "_test") {
 			return name, nil
 		}
 	}
 	if name == "" {
-		return "", fmt.Errorf("the tests in %s have no package", dir)
+		return "", fmt.Errorf("the test files in %s have no package clause", dir)
 	}
 	return name, nil
 }

@@ -149,7 +149,7 @@ func TestTooSlowForTheRaceDetector(t *testing.T) {
 	}, {
 		errs:   timeout,
 		word:   "FAIL",
-		reason: "Timeout: the test did not end within 2s of real time and was stopped\n  • " + traffic + ".\n",
+		reason: "Timeout: the test did not finish within 2s of real time and was stopped\n  • " + traffic + ".\n",
 	}, {
 		again:  true,
 		errs:   report(yourWrite, yourRead) + timeout,

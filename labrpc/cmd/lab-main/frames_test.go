@@ -202,7 +202,7 @@ func TestPanicsAreLocated(t *testing.T) {
 		output: "panic: test timed out after 2s\n\trunning tests:\n\t\tTestX (2s)\n\n" + first +
 			"\ngoroutine 7 [chan receive]:\ncourse/lab1-fake.Wait()\n\t/course/lab1-fake/fake.go:29 +0x1\n",
 		want: []string{
-			"Timeout: the test did not end within 2s of real time and was stopped",
+			"Timeout: the test did not finish within 2s of real time and was stopped",
 			"One of your goroutines was at lab1-fake/fake.go:29, in Wait",
 		},
 	}} {

@@ -34,7 +34,7 @@ function matchesOf(data, text) {
   return new Set(data.events.map((_, i) => i).filter(i => words.every(w => textOf(data, i).includes(w))));
 }
 
-const KINDS = {request: "requests", reply: "replies", drop: "lost", duplicate: "duplicates", timeout: "timeouts", state: "states", save: "saves", durable: "saves on disk",
+const KINDS = {request: "requests", reply: "replies", drop: "lost", duplicate: "duplicates", timeout: "timeouts", state: "states", save: "saves", durable: "durable saves",
   apply: "applies", log: "log lines", note: "notes", crash: "crashes", restart: "restarts", partition: "links cut, healed", refused: "discarded"};
 
 // drawFilter fills the panel with checkboxes, and calls changed after each change.

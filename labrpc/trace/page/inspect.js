@@ -68,7 +68,7 @@ function newInspector(data, makeView) {
   function tell(i) {
     detail.replaceChildren();
     if (i < 0) {
-      element(detail, "p", data.events.length ? "Point at an event or an arrow to see its details and the events before it. Click to select it. Then use the arrow keys to go to other events." : "", "hint");
+      element(detail, "p", data.events.length ? "Hover over an event or arrow to see its details and the events that led to it. Click to select it, then use the arrow keys to move between events." : "", "hint");
       if (data.fields && data.violation >= 0) tellFieldsAtViolation();
       return;
     }
@@ -95,14 +95,14 @@ function newInspector(data, makeView) {
     if (e.payload) element(detail, "pre", e.payload);
     const cause = causeOf(data, i);
     if (cause >= 0) link(fact("cause", ""), cause, "event " + e.cause + ", " + data.events[cause].kind);
-    else if (e.cause) fact("cause", "event " + e.cause + ", not in this page");
+    else if (e.cause) fact("cause", "event " + e.cause + ", not on this page");
     const save = data.saveOf.get(i);
     if (save !== undefined) link(fact("saved by", ""), save, "event " + data.events[save].id);
     const states = e.node >= 0 && e.kind !== "drop" ? statesAt(data, i) : new Map();
     if (states.size) {
       fact("node state", [...states].map(([key, value]) => key + " = " + value).join(", "));
     }
-    fact("before it", (pastOf(data, i).size - 1).toLocaleString("en") + " events in this page");
+    fact("before it", (pastOf(data, i).size - 1).toLocaleString("en") + " events on this page");
     if (i === inspector.chosen) followButtons(i);
   }
 
@@ -156,7 +156,7 @@ function newInspector(data, makeView) {
     };
     if (call && isMessage(data.events[i])) {
       button("events before it", follow === "past", () => { follow = "past"; release(); });
-      button("events of this call", follow === "call", () => { follow = "call"; release(); });
+      button("events in this call", follow === "call", () => { follow = "call"; release(); });
     }
     const {only} = view.filter;
     button("hide all others", only !== null, () => { view.filter.only = only ? null : followed(i); inspector.changed(); });

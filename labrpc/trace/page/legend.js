@@ -76,7 +76,7 @@ function drawLegend(parent, data, colours) {
     element(line, "span", text, "sign");
     element(line, "span", words);
   };
-  if (has(e => e.kind === "send")) sign("3×", "three equal messages");
+  if (has(e => e.kind === "send")) sign("3×", "three identical messages");
   if (data.fold.events.size > 0) sign("again", "the count includes folded repetitions");
   for (const [key, values] of colours.seen) {
     element(parent, "h3", key);
@@ -85,7 +85,7 @@ function drawLegend(parent, data, colours) {
     }); continue; }
     for (const value of values.keys()) row(value || "(empty)", svg => make(svg, "rect", {class: colours.classOf(key, value), x: 18, width: 10, height: 18, rx: 2}));
   }
-  const keys = [["+ −", "zoom (also Ctrl and mouse wheel, or the wheel over the times)"], ["0", "show the whole run"],
+  const keys = [["+ −", "zoom (or Ctrl+scroll, or scroll over the time axis)"], ["0", "show the whole run"],
     ["1", "show every event with its text"], ["V", "go to the violation"],
     ["E", "show only the evidence"], ["P", "show this moment as a picture"], ["/", "search"],
     ["arrows", "scroll, or go to the next event if one is selected"], ["Esc", "clear the selection"]];

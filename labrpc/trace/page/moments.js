@@ -86,7 +86,7 @@ function wirePicture(data, inspector) {
     if (!player) {
       if (!drawing()) {
         byId("moment").disabled = true;
-        byId("moment").textContent = "The picture needs the file " + byId("drawing").src.split("/").pop() + " of the report";
+        byId("moment").textContent = "The picture needs the file " + byId("drawing").src.split("/").pop() + " from the report";
         return;
       }
       const close = element(document.createElement("p"), "button", "Close");

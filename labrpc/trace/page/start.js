@@ -9,7 +9,7 @@ function drawHeader(data, go) {
     const parts = [];
     if (data.before > 0) parts.push(data.before.toLocaleString("en") + " before");
     if (data.after > 0) parts.push(data.after.toLocaleString("en") + " after");
-    byId("omitted").textContent = "In this page: " + data.events.length.toLocaleString("en") + " events. Left out: " + parts.join(" and ") + " these.";
+    byId("omitted").textContent = "This page shows " + data.events.length.toLocaleString("en") + " events and omits " + parts.join(" and ") + " them.";
     byId("omitted").hidden = false;
   }
   if (data.replay) {

@@ -31,7 +31,7 @@ func CheckRules(t *testing.T, rules []trace.Rule) {
 		have = append(have, r.Name)
 		require.Contains(t, []trace.RuleKind{trace.Safety, trace.Liveness}, r.Kind, r.Name)
 		require.Regexp(t, `^[A-Z].*\.$`, r.Statement, r.Name)
-		require.NotContains(t, r.Statement, "|", "%s: a handout has it in a table", r.Name)
+		require.NotContains(t, r.Statement, "|", "%s: the text must fit in a handout's table", r.Name)
 	}
 	require.ElementsMatch(t, declared, have)
 }

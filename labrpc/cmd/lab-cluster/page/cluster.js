@@ -61,9 +61,9 @@ function actions(n, i) {
   if (!n.Here) return [];
   if (!n.Process) return [{ label: "Start", run: () => command("start", { Node: i }, "starting") }];
   const all = [{ label: "Kill", run: () => command("kill", { Node: i }) }];
-  if (view.Grows && n.Up) all.push({ label: "Leave", title: "Give the files to the successor, and end", run: () => command("leave", { Node: i }, "leaving") });
+  if (view.Grows && n.Up) all.push({ label: "Leave", title: "Hand the files over to the successor and shut down", run: () => command("leave", { Node: i }, "leaving") });
   if (!n.Up) return all;
-  all.push({ label: "Restart", title: "Replace the node by your current code", run: () => command("restart", { Node: i }, "compiling") });
+  all.push({ label: "Restart", title: "Restart the node with your current code", run: () => command("restart", { Node: i }, "compiling") });
   if (view.Pauses) all.push(n.Paused ? { label: "Resume", run: () => command("resume", { Node: i }) } : { label: "Pause", run: () => command("pause", { Node: i }) });
   return all;
 }
@@ -92,7 +92,7 @@ function condition(n, i) {
   if (!n.Process) return "down ✝";
   if (!n.Up) return "starting …";
   if (n.Paused) return "paused";
-  if (n.Silent) return "does not reply";
+  if (n.Silent) return "not responding";
   if (leads(n, i)) return view.Title;
   return n.Leader ? "old leader" : "up";
 }
@@ -113,7 +113,7 @@ function card(n, i) {
 
 // summary describes the cluster in a few sentences.
 function summary() {
-  const separated = view.Groups?.length ? ` A partition separates the nodes ${view.Groups.map((nodes) => nodes.map(short).join(", ")).join(" | ")}.` : "";
+  const separated = view.Groups?.length ? ` A partition separates nodes ${view.Groups.map((nodes) => nodes.map(short).join(", ")).join(" | ")}.` : "";
   if (lab.summary) return lab.summary(view) + separated;
   if (view.Services.length > 1) return leaders() + separated;
   const list = (nodes) => nodes.join(", ");
@@ -122,7 +122,7 @@ function summary() {
   else if (view.Nodes.some((n) => !n.Here)) parts.push("No node on this computer is the leader.");
   else parts.push(`There is no leader. ${view.Nodes.filter((n) => n.Up && !n.Paused && !n.Silent).length} of ${view.Nodes.length} nodes are running.`);
   if (separated) parts.push(separated.trim());
-  if (changing()) parts.push(`The service is moving to the nodes ${list(view.Servers)}.`);
+  if (changing()) parts.push(`The service is moving to nodes ${list(view.Servers)}.`);
   return parts.join(" ");
 }
 
@@ -131,7 +131,7 @@ function leaders() {
   const [some, none] = [view.Services.filter((s) => s.Leader >= 0), view.Services.filter((s) => s.Leader < 0)];
   const running = ({ Nodes }) => Nodes.filter((i) => view.Nodes[i].Up && !view.Nodes[i].Paused && !view.Nodes[i].Silent).length;
   return [...(some.length ? [`Leaders: ${some.map((s) => view.Nodes[s.Leader].Name).join("; ")}.`] : []),
-    ...none.map((s) => `There is no leader of ${s.Name}: ${running(s)} of ${s.Nodes.length} servers are running.`)].join(" ");
+    ...none.map((s) => `There is no leader in ${s.Name}: ${running(s)} of ${s.Nodes.length} servers are running.`)].join(" ");
 }
 
 function drawRequests() {
@@ -141,9 +141,9 @@ function drawRequests() {
   const highest = Math.max(1, ...rates.map((r) => r.rate));
   $("requests").hidden = !view.Service;
   $("rate").textContent = m ? Math.round(m.Requests) : "–";
-  $("latency").textContent = m?.Requests ? `Half of them take up to ${milliseconds(m.Median)}, and 99 % up to ${milliseconds(m.Most)}.` : "";
+  $("latency").textContent = m?.Requests ? `Half of them finish within ${milliseconds(m.Median)}, and 99% within ${milliseconds(m.Most)}.` : "";
   $("rates").setAttribute("points", rates.map((r) => `${60 - (now - r.time) / 1000},${1 - 0.95 * r.rate / highest}`).join(" "));
-  $("scale").textContent = `The last minute; at most ${Math.round(highest)} per second`;
+  $("scale").textContent = `Last minute; peak of ${Math.round(highest)} per second`;
 }
 
 function drawPartition() {
@@ -242,7 +242,7 @@ async function refresh() {
     view = await call("view", undefined, { signal: AbortSignal.timeout(patience) });
   } catch {
     main.inert = true;
-    say("The cluster has ended, or it does not reply. After the next start, open the address that it prints then.");
+    say("The cluster has stopped or is not responding. If you restart it, open the new URL that it prints.");
     return;
   }
   main.inert = false;

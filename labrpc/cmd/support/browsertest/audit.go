@@ -30,7 +30,7 @@ func NewAuditor(t *testing.T) *Auditor {
 			return &Auditor{string(script)}
 		}
 	}
-	t.Skip("axe-core is not installed: make axe installs it")
+	t.Skip("axe-core is not installed; run make axe to install it")
 	return nil
 }
 

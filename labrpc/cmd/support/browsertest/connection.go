@@ -20,7 +20,7 @@ const idleSeconds = 0.05
 
 var (
 	errIdle   = errors.New("the browser's pages have stopped working")
-	errBroken = errors.New("the browser does not answer")
+	errBroken = errors.New("the browser is not responding")
 )
 
 // A connection exchanges messages of the DevTools protocol with a browser: JSON objects that end with a zero byte.

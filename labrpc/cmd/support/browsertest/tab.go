@@ -35,7 +35,7 @@ func (p *Tab) wait(done func() bool) {
 	p.t.Helper()
 	if !done() {
 		_, err := p.b.conn.await(func(message) bool { return done() })
-		require.NoError(p.t, err, "the page has not been loaded")
+		require.NoError(p.t, err, "the page did not load")
 	}
 }
 

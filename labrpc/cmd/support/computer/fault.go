@@ -26,31 +26,30 @@ var kinds = []kind{
 	{
 		texts: alternatives("no space left on device", "disk quota exceeded", "not enough space on the disk",
 			"file too large", "signal: file size limit exceeded"),
-		advice: "The disk is full, or your quota is used up. Delete files that you do not need. " +
-			"The command go clean -cache deletes what Go has compiled.",
+		advice: "The disk is full, or you have exceeded your quota. Delete any files you don't need. You can also " +
+			"run go clean -cache to clear Go's build cache.",
 	},
 	{
 		texts: alternatives("cannot allocate memory", "signal: killed", "out of memory",
 			"resource temporarily unavailable", "too many open files"),
-		advice: "This computer has too little memory left. Close other programs, and run the command again.",
+		advice: "This computer is running out of memory. Close other programs and try again.",
 	},
 	{
 		texts: refused("fork/exec"),
-		advice: "No program may run in this folder. Use a copy of the course in another folder. " +
-			"The environment variable GOTMPDIR selects the one for Go's temporary files.",
+		advice: "Programs are not allowed to run from this folder. Copy the course to another folder. To move Go's " +
+			"temporary files, set the GOTMPDIR environment variable.",
 	},
 	{
 		texts: append(
 			alternatives("read-only file system", "failed to initialize build cache", "build cache is required"),
 			refused("open", "mkdir", "write", "rename", "remove", "unlinkat", "lstat", "stat", "creating")...),
-		advice: "You cannot use this file or folder. Use a copy of the course in a folder of your own. " +
-			"The environment variables GOCACHE and GOTMPDIR select other folders for Go's files.",
+		advice: "You don't have access to this file or folder. Copy the course to a folder that you own. To move " +
+			"Go's own files, set the GOCACHE and GOTMPDIR environment variables.",
 	},
 	{
 		texts: alternatives("input/output error", "stale file handle", "stale nfs file handle",
 			"structure needs cleaning"),
-		advice: "The disk or the network folder does not work. " +
-			"Run the command again, or use a copy of the course in another folder.",
+		advice: "The disk or network folder is not working properly. Try again, or copy the course to another folder.",
 	},
 }
 
@@ -141,8 +140,9 @@ func BuildError(folder, how, output string) error {
 	if ShowsCode(output) {
 		return errors.New(strings.TrimSpace(folder+" does not compile "+how) + ":\n" + output)
 	}
-	return errors.New("Go could not build " + folder + ", and names no line of your code:\n" + output + "\n" +
-		"Unless this message is about your files, the cause is this computer, for example a virus scanner.")
+	return errors.New("Go could not build " + folder + ", but the error does not point to a line in your code:\n" +
+		output + "\nUnless this message is " +
+		"about your files, the cause is something on this computer, such as a virus scanner.")
 }
 
 // Explain returns an error that names the fault of the computer in err, such as the output of a command, and
@@ -152,5 +152,5 @@ func Explain(err error) error {
 	if line == "" {
 		return err
 	}
-	return errors.New("this is a problem of the computer, not of your code: " + line + "\n" + of.advice)
+	return errors.New("this is a problem with the computer, not with your code: " + line + "\n" + of.advice)
 }

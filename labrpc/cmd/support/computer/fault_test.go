@@ -25,8 +25,8 @@ func TestFault(t *testing.T) {
 			"open /home/ada/.cache/go-build/00/00-d: permission denied",
 			"build cache is required, but could not be located: GOCACHE is not defined and $HOME is not defined",
 		},
-		"No program may run":    {"fork/exec /tmp/go-build1/b001/exe/lab: permission denied"},
-		"Run the command again": {"link: mapping output file failed: input/output error"},
+		"not allowed to run": {"fork/exec /tmp/go-build1/b001/exe/lab: permission denied"},
+		"Try again":          {"link: mapping output file failed: input/output error"},
 	} {
 		for _, line := range lines {
 			output := "# distlabs/lab0-toy\n" + line + "\nlab0-toy/counter.go:3:15: undefined: x\n"

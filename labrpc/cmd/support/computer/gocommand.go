@@ -41,7 +41,7 @@ var cgoWorks = sync.OnceValue(func() bool { return exec.Command("go", "build", "
 type Command func(ctx context.Context, args ...string) *exec.Cmd
 
 // ErrDetectorDoesNotStart means that programs with the race detector are built, but do not run.
-var ErrDetectorDoesNotStart = errors.New("programs with the race detector do not start on this computer")
+var ErrDetectorDoesNotStart = errors.New("programs built with the race detector do not start on this computer")
 
 // TryRaceDetector builds an empty program with the race detector, and runs it. If the build fails, the error contains
 // the go command's output. If the program fails, it wraps [ErrDetectorDoesNotStart]. After another program has failed,

@@ -58,7 +58,7 @@ func (g Go) Try(ctx context.Context, race bool) error {
 	out, err := g.Command(ctx, "env", "GOVERSION", "GOEXPERIMENT", "GOOS", "GOARCH").Output()
 	settings := strings.Split(string(out), "\n")
 	if err != nil || len(settings) < 2 {
-		return errors.Join(errors.New("go env does not print the version of Go"), err)
+		return errors.Join(errors.New("go env did not print the Go version"), err)
 	}
 	version := strings.TrimSpace(settings[0])
 	if experiments := strings.TrimSpace(settings[1]); experiments != "" {
@@ -74,7 +74,7 @@ func (g Go) Try(ctx context.Context, race bool) error {
 	g.Begin(version)
 	reason, err := g.probe(ctx, race)
 	if err != nil {
-		return fmt.Errorf("%s could not be tried: %w", version, err)
+		return fmt.Errorf("could not test %s: %w", version, err)
 	}
 	if reason != "" {
 		return &Failure{Version: version, Reason: reason}

@@ -43,9 +43,9 @@ type check struct {
 
 var checks = []check{
 	{test: "TestCorrect", claim: "a correct program passes", holds: passes},
-	{test: "TestPrint", claim: "a printed line has its node", holds: printsWithNode},
+	{test: "TestPrint", claim: "printed lines are labelled with their node", holds: printsWithNode},
 	{test: "TestPause", claim: "a goroutine pauses", holds: passes, pauses: true},
-	{test: "TestRandom", claim: "a seed repeats the numbers of math/rand", holds: passes},
+	{test: "TestRandom", claim: "the same seed gives the same math/rand numbers", holds: passes},
 	{test: "TestLeak", claim: "a goroutine that never ends is reported", holds: failsAtNode(simtest.LeakedGoroutines)},
 	{test: "TestHandlerPanic", claim: "a panic in a handler is explained", holds: failsAtNode(simtest.HandlerPanic)},
 	{test: "TestGoroutinePanic", claim: "a panic in a goroutine is explained", holds: diesAtNode},
@@ -108,7 +108,7 @@ func (g Go) probe(ctx context.Context, race bool) (reason string, err error) {
 			return "", err
 		case c.holds(record):
 		case lackedResources(record):
-			undecided = fmt.Errorf("this computer was too busy to show that %s", c.claim)
+			undecided = fmt.Errorf("this computer was too busy to check that %s", c.claim)
 		default:
 			return "it fails the check that " + c.claim, nil
 		}

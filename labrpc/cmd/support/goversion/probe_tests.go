@@ -80,7 +80,7 @@ func TestPause(t *testing.T) {
 	o.Checkers = []trace.Checker{seen}
 	simtest.Run(t, o, func(w *simtest.World) { call(w, "Count", 200) })
 	if seen.count == 0 {
-		t.Error("no goroutine has paused")
+		t.Error("no goroutine paused")
 	}
 }
 
@@ -90,6 +90,6 @@ func TestRandom(t *testing.T) {
 		simtest.Run(t, options, func(*simtest.World) { drawn[i] = Draw() })
 	}
 	if drawn[0] != drawn[1] {
-		t.Errorf("the same seed has given %d and %d", drawn[0], drawn[1])
+		t.Errorf("the same seed produced both %d and %d", drawn[0], drawn[1])
 	}
 }

@@ -79,14 +79,14 @@ func Find(all []Statement, places string) (numbers string, err error) {
 			return s.Place() == place || s.begin() == place || fmt.Sprintf("%s:%d", s.File, s.Line) == place
 		})
 		if at < 0 {
-			return "", fmt.Errorf("no statement that can be left out begins at %s", place)
+			return "", fmt.Errorf("there is no removable statement starting at %s", place)
 		}
 		st, isCondition := all[at], true
 		if always {
 			st, isCondition = Always(st)
 		}
 		if !isCondition {
-			return "", fmt.Errorf("no condition of an if or a case begins at %s", place)
+			return "", fmt.Errorf("there is no if or case condition starting at %s", place)
 		}
 		found = append(found, fmt.Sprint(st.Number))
 	}

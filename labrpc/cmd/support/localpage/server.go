@@ -96,8 +96,8 @@ func (s *Server) Script(name, path string) {
 func (s *Server) Handle(pattern string, f func(w http.ResponseWriter, r *http.Request) error) {
 	s.mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {
 		if subtle.ConstantTimeCompare([]byte(r.URL.Query().Get("key")), []byte(s.key)) != 1 {
-			http.Error(w, "The address of this page is incomplete or belongs to an earlier run. "+
-				"Open the one that the command has printed.", http.StatusForbidden)
+			http.Error(w, "This URL is incomplete or belongs to an earlier run. Open the URL shown in your terminal.",
+				http.StatusForbidden)
 			return
 		}
 		if err := f(w, r); err != nil {
@@ -109,7 +109,7 @@ func (s *Server) Handle(pattern string, f func(w http.ResponseWriter, r *http.Re
 // ServeHTTP refuses requests from other websites, and prevents them from embedding the page.
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if !addressed(r) {
-		http.Error(w, "this page is only for this computer", http.StatusForbidden)
+		http.Error(w, "this page can only be opened on the computer that serves it", http.StatusForbidden)
 		return
 	}
 	w.Header().Set("Referrer-Policy", "no-referrer")

@@ -35,7 +35,7 @@ func Adopt(path string, p *why.Program, results *why.Results) error {
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	} else if err != nil {
-		return fmt.Errorf("read the earlier answers: %w", err)
+		return fmt.Errorf("cannot read the earlier answers: %w", err)
 	}
 	var earlier struct {
 		Right map[string]bool `json:"right"`

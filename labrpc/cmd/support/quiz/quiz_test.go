@@ -163,7 +163,7 @@ func TestQuestions(t *testing.T) {
 		for i, o := range q.Options {
 			require.Equal(t, i == q.Right, len(o.Reason) == 0)
 			if i != q.Right {
-				require.Contains(t, o.Reason[0], "After the change that you chose, Test")
+				require.Contains(t, o.Reason[0], "With the change you chose, Test")
 			}
 		}
 		for _, name := range names {

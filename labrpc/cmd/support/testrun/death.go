@@ -67,7 +67,7 @@ func (r *Record) Death(code Code) *Death {
 		d.Text += ". It printed: " + printed
 		d.Why = ""
 	} else if last := cmp.Or(lastLine(r.Errors), lastLine(r.Output)); last != "" {
-		d.Text += ". The last line that it printed: " + last
+		d.Text += ". The last line it printed was: " + last
 	}
 	return d
 }
@@ -140,8 +140,8 @@ func (d *Death) locate(all []stack.Goroutine, code Code) {
 func (d *Death) Lines(show func(stack.Frame) string) []string {
 	lines := []string{d.Rule + ": " + d.Text}
 	if d.Printed > 0 {
-		lines = append(lines, fmt.Sprintf("The program has printed %d thousand lines, which takes time. "+
-			"Print less, and run the test again.", d.Printed/1000))
+		lines = append(lines, fmt.Sprintf("The program printed %d thousand lines, which slows it down. Print less "+
+			"and rerun the test.", d.Printed/1000))
 	}
 	switch {
 	case d.Traffic != "": // a goroutine that handles messages explains little

@@ -32,19 +32,19 @@ func TestDeath(t *testing.T) {
 		},
 		"exited": {
 			testrun.Record{Output: began + "bye\n", Exit: 3, State: "exit status 3"},
-			"the process ended with status 3 before the test was over. The last line that it printed: bye",
+			"the process exited with status 3 before the test finished. The last line it printed was: bye",
 		},
 		"in init": {
 			testrun.Record{Errors: "no disk\nusage\n", Exit: 1, State: "exit status 1"},
-			"the process ended with status 1 before the test was over. It printed: no disk",
+			"the process exited with status 1 before the test finished. It printed: no disk",
 		},
 		"too slow": {
 			testrun.Record{Output: began, Exit: -1, State: "signal: killed", Slow: true, Limit: 5e9},
-			"the test did not end within 5s of real time and was stopped",
+			"the test did not finish within 5s of real time and was stopped",
 		},
 		"no memory": {
 			testrun.Record{Output: began, Exit: -1, State: "signal: killed"},
-			"the system ended the process, probably because the computer had no memory left",
+			"the system killed the process, probably because the computer ran out of memory",
 		},
 	} {
 		d := c.r.Death(testrun.Code{})
@@ -71,7 +71,7 @@ func TestTooMuchOutput(t *testing.T) {
 		Limit:  5 * time.Second,
 		Used:   4 * time.Second,
 	}
-	require.Contains(t, r.Death(testrun.Code{}).Lines(nil)[1], "has printed 120 thousand lines")
+	require.Contains(t, r.Death(testrun.Code{}).Lines(nil)[1], "printed 120 thousand lines")
 	r.Used = time.Minute // most of it for something else
 	require.Len(t, r.Death(testrun.Code{}).Lines(nil), 1)
 	r.Lines, r.Used = 100, time.Millisecond

@@ -125,7 +125,7 @@ func (p *Process) ask(q simtest.Request) (a Response, err error) {
 			p.files, err = os.MkdirTemp("", "lab-explore-")
 		}
 		if err != nil {
-			return a, fmt.Errorf("start the test: %w", err)
+			return a, fmt.Errorf("cannot start the test: %w", err)
 		}
 	}
 	q.Trials = filepath.Join(p.files, "trials.json")
@@ -147,7 +147,7 @@ func (p *Process) ask(q simtest.Request) (a Response, err error) {
 	if err == nil {
 		if err := json.Unmarshal(line, &a.Reply); err != nil {
 			p.end()
-			return a, fmt.Errorf("read the reply of the test process: %w", err)
+			return a, fmt.Errorf("cannot read the test process's reply: %w", err)
 		}
 		if a.Unsupported != "" {
 			return Response{}, fmt.Errorf("%s %w: %s", p.Test, ErrUnsupported, a.Unsupported)
@@ -167,10 +167,10 @@ func (p *Process) ask(q simtest.Request) (a Response, err error) {
 	}
 	switch {
 	case p.Run != nil:
-		a.Crash = cmp.Or(a.Crash, "the process ended without a reply")
+		a.Crash = cmp.Or(a.Crash, "the process exited without replying")
 	case a.Crash == "" || p.stopped.Load():
 		printed := strings.TrimSpace(p.record.Printed())
-		return Response{}, fmt.Errorf("the test process has ended without a reply: %s", printed)
+		return Response{}, fmt.Errorf("the test process exited without replying: %s", printed)
 	default:
 		a.Seed, a.Steps = readJournal(q.Journal)
 	}
@@ -241,7 +241,7 @@ func (p *Process) start() (err error) {
 		return nil
 	}
 	if p.stopped.Load() {
-		return errors.New("start the test: it was stopped")
+		return errors.New("the test was stopped before it could start")
 	}
 	only := "^" + strings.ReplaceAll(regexp.QuoteMeta(p.Test), "/", "$/^") + "$" // with a subtest, if Test names one
 	cmd := exec.Command(p.Binary,
@@ -257,10 +257,10 @@ func (p *Process) start() (err error) {
 	p.record, p.errs = new(Record), new(Output)
 	cmd.Stderr = p.errs
 	if err := errors.Join(err1, err2); err != nil {
-		return fmt.Errorf("start the test: %w", err)
+		return fmt.Errorf("cannot start the test: %w", err)
 	}
 	if err := cmd.Start(); err != nil {
-		return fmt.Errorf("start the test: %w", err)
+		return fmt.Errorf("cannot start the test: %w", err)
 	}
 	if p.running.Store(cmd.Process); p.stopped.Load() {
 		cmd.Process.Kill()

@@ -62,8 +62,8 @@ func isCall(f stack.Frame) bool { return f.Name() == "(*ClientEnd).Call" }
 // Text returns a summary of the race.
 func (r *Race) Text() string {
 	if !r.Yours {
-		return "two goroutines use the same variable without a lock, and neither of them in your files. " +
-			"Please report this to the staff of the course."
+		return "two goroutines use the same variable without a lock, but neither access is in your files. Please " +
+			"report this to the course staff."
 	}
 	return "two goroutines use the same variable without a lock"
 }

@@ -90,13 +90,13 @@ func (b Binary) List(ctx context.Context) (tests []string, err error) {
 		return nil, err
 	}
 	if r.Exit != 0 && !computer.ShowsCode(r.Printed()) {
-		return nil, fmt.Errorf("the program ended before the first test. Either this computer does not let it run, "+
-			"or an init function or the value of a package-level variable has ended it: %s\n%s",
+		return nil, fmt.Errorf("the program exited before the first test. Either this computer blocked it, or it "+
+			"exited in an init function or while initialising a package-level variable: %s\n%s",
 			r.State, strings.TrimSpace(r.Printed()))
 	}
 	if r.Exit != 0 {
-		return nil, fmt.Errorf("the program ended before the first test, "+
-			"in an init function or the value of a package-level variable: %s\n%s",
+		return nil, fmt.Errorf("the program exited before the first test, in an init function or while initialising "+
+			"a package-level variable: %s\n%s",
 			r.State, strings.TrimSpace(r.Printed()))
 	}
 	for line := range strings.Lines(r.Output) {
@@ -112,7 +112,7 @@ func (b Binary) List(ctx context.Context) (tests []string, err error) {
 func (b Binary) Test(ctx context.Context, t Tests) (*Record, error) {
 	scratch, err := os.MkdirTemp("", "lab-tests-")
 	if err != nil {
-		return nil, fmt.Errorf("run the tests: %w", err)
+		return nil, fmt.Errorf("cannot run the tests: %w", err)
 	}
 	defer os.RemoveAll(scratch)
 	if t.Race {
@@ -145,7 +145,7 @@ func (b Binary) Test(ctx context.Context, t Tests) (*Record, error) {
 	if t.Reach {
 		text, err := os.ReadFile(reached)
 		if err != nil && !(r.Slow && errors.Is(err, fs.ErrNotExist)) {
-			return nil, fmt.Errorf("read which statements the tests have reached: %w", err)
+			return nil, fmt.Errorf("cannot read the test coverage data: %w", err)
 		}
 		r.Reached = Reached(text)
 	}
@@ -276,7 +276,7 @@ func (b Binary) run(ctx context.Context, limit time.Duration, env []string, args
 	case limited.Err() != nil:
 		r.Slow = true
 	case err != nil && !errors.As(err, &exit) && !errors.Is(err, exec.ErrWaitDelay):
-		return nil, fmt.Errorf("run the tests: %w", err)
+		return nil, fmt.Errorf("cannot run the tests: %w", err)
 	}
 	return r, nil
 }

@@ -75,7 +75,7 @@ func (p *Program) opening(st leaveout.Statement, without []int) string {
 		case stays:
 			return "If the condition is never true"
 		case call != "":
-			return fmt.Sprintf("Without this `if` statement and its call of `%s`", call)
+			return fmt.Sprintf("Without this `if` statement and its call to `%s`", call)
 		}
 		return "Without this `if` statement"
 	case *ast.ForStmt, *ast.RangeStmt:

@@ -59,7 +59,7 @@ func TestOpening(t *testing.T) {
 		{15, 0}:  "Without the calls that lock and unlock s.mu in lines 15, 17, 19 and 21 of raft.go",
 		{17, 0}:  "If s.mu stays locked from line 17 to line 19",
 		{22, 0}:  "Without lines 22 to 23",
-		{29, 0}:  "Without this `if` statement and its call of `Call`",
+		{29, 0}:  "Without this `if` statement and its call to `Call`",
 		{24, 15}: "If `min(a+1, b)` is reduced to `b`",
 		{24, 20}: "If `min(a+1, b)` is reduced to `a+1`",
 	} {

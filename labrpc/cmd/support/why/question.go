@@ -393,7 +393,7 @@ func (q *question) shorten(ctx context.Context, p Nodes, test string, run simtes
 		return false, nil // for example, the nodes cannot follow schedules
 	}
 	if a.Diagram, err = p.Diagram(); err != nil {
-		return false, fmt.Errorf("read the diagram of %s: %w", test, err)
+		return false, fmt.Errorf("cannot read the diagram of %s: %w", test, err)
 	}
 	if f, err := q.engine.Replay(ctx, a); err != nil || f != nil {
 		if f != nil && kindOf(f) == Safety {
@@ -436,7 +436,7 @@ func (q *question) confirm(ctx context.Context, a *Answer) (bool, error) {
 			continue
 		}
 		if endless {
-			a.Failure.Text, a.Failure.Detail = "the test does not end", nil
+			a.Failure.Text, a.Failure.Detail = "the test never finishes", nil
 			busy := a.Failure.Rule == stack.Timeout && without.Used < longer*q.engine.whole.Cost(a.Test)
 			return !busy, nil
 		}

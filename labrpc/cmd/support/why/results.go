@@ -51,7 +51,7 @@ func OpenResults(folder, program string) (*Results, error) {
 	r := &Results{path: filepath.Join(folder, resultsFile), program: program}
 	text, err := files.Read(r.path)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("read the earlier results: %w", err)
+		return nil, fmt.Errorf("cannot read the earlier results: %w", err)
 	}
 	if r.kept = parseKept(text); r.kept.Program == program {
 		return r, nil
@@ -74,17 +74,17 @@ func OpenResults(folder, program string) (*Results, error) {
 func ResultsOf(folder, binary string) (*Results, error) {
 	self, err := os.Executable()
 	if err != nil {
-		return nil, fmt.Errorf("read this command: %w", err)
+		return nil, fmt.Errorf("cannot read this command's executable: %w", err)
 	}
 	sum := sha256.New()
 	for _, path := range []string{binary, self} {
 		f, err := os.Open(path)
 		if err != nil {
-			return nil, fmt.Errorf("find the earlier results: %w", err)
+			return nil, fmt.Errorf("cannot find the earlier results: %w", err)
 		}
 		_, err = io.Copy(sum, f)
 		if err := errors.Join(err, f.Close()); err != nil {
-			return nil, fmt.Errorf("find the earlier results: %w", err)
+			return nil, fmt.Errorf("cannot find the earlier results: %w", err)
 		}
 	}
 	return OpenResults(folder, fmt.Sprintf("%x", sum.Sum(nil)))
@@ -121,7 +121,7 @@ func removeAbandoned(folder string) error {
 func (r *Results) write(change func(kept) kept) error {
 	err := files.Update(r.path, func(old []byte) ([]byte, error) { return json.Marshal(change(parseKept(old))) })
 	if err != nil {
-		return fmt.Errorf("keep the results: %w", err)
+		return fmt.Errorf("cannot save the results: %w", err)
 	}
 	return nil
 }

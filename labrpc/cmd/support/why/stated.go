@@ -21,18 +21,18 @@ func (p *Program) Stated(st leaveout.Statement) string {
 	case n == nil || st.Part:
 		return ""
 	case p.displays(n):
-		return "This line changes only what the output and the diagram show."
+		return "This line only affects what appears in the output and the diagram."
 	}
 	if h := p.held(st); h != nil && h.until == 0 {
 		if h.waits != 0 {
-			return fmt.Sprintf("Without this line, %s would stay locked while line %d waits, "+
-				"and the next Lock would wait for ever.", h.mutex, h.waits)
+			return fmt.Sprintf("Without this line, %s would stay locked while line %d waits, and the next Lock would "+
+				"block forever.", h.mutex, h.waits)
 		}
-		return fmt.Sprintf("Without this line, %s would stay locked. "+
-			"What follows would run with the lock, and the next Lock would wait for ever.", h.mutex)
+		return fmt.Sprintf("Without this line, %s would stay locked. The code after it would run with the lock held, "+
+			"and the next Lock would block forever.", h.mutex)
 	}
 	if loop := p.pauses(n, around); loop != nil {
-		return fmt.Sprintf("%s, the loop in lines %d to %d would never pause. Virtual time would stop.",
+		return fmt.Sprintf("%s, the loop in lines %d to %d would never pause, so virtual time would stop.",
 			p.opening(st, []int{st.Number}), p.lineOf(loop.Pos()), p.lineOf(loop.End()))
 	}
 	return ""
@@ -130,7 +130,7 @@ func (p *Program) Declared(file string, line, column int) string {
 	case strings.HasPrefix(p.Line(file, line), "//"):
 		return "This line contains no code."
 	}
-	return "No experiment can leave out this line, because the program may not compile without it."
+	return "This line cannot be left out, because the program might not compile without it."
 }
 
 // defines reports whether a declaration or a definition begins on a line.

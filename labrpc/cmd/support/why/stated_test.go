@@ -25,8 +25,8 @@ type server struct { //= declared
 
 func (s *server) run() { //= declared
 	for s.next() > 0 {
-		s.env.Logf("tick %d", len("x"), strconv.Itoa(1)) //= This line changes only what the output and the diagram show.
-		time.Sleep(time.Second) //= Without this line, the loop in lines 14 to 17 would never pause. Virtual time would stop.
+		s.env.Logf("tick %d", len("x"), strconv.Itoa(1)) //= This line only affects what appears in the output and the diagram.
+		time.Sleep(time.Second) //= Without this line, the loop in lines 14 to 17 would never pause, so virtual time would stop.
 	}
 	for i := 0; i < 3; i++ {
 		time.Sleep(time.Second)
@@ -62,13 +62,13 @@ func (s *server) unlock() { s.mu.Unlock() } //= declared
 // set has a lock of its own.
 func (s *server) set(n int) { //= declared
 	s.mu.Lock()
-	s.mu.Unlock() //= Without this line, s.mu would stay locked. What follows would run with the lock, and the next Lock would wait for ever.
+	s.mu.Unlock() //= Without this line, s.mu would stay locked. The code after it would run with the lock held, and the next Lock would block forever.
 	s.term = n
 }
 
 func (s *server) wait() {
 	s.mu.Lock()
-	s.mu.Unlock() //= Without this line, s.mu would stay locked while line 59 waits, and the next Lock would wait for ever.
+	s.mu.Unlock() //= Without this line, s.mu would stay locked while line 59 waits, and the next Lock would block forever.
 	time.Sleep(time.Second)
 }
 
@@ -116,7 +116,7 @@ func TestStated(t *testing.T) {
 			continue
 		}
 		if want == "declared" {
-			want = "No experiment can leave out this line, because the program may not compile without it."
+			want = "This line cannot be left out, because the program might not compile without it."
 		}
 		got := p.Declared("raft.go", i+1, 0)
 		if got == "" {

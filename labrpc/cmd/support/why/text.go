@@ -41,8 +41,8 @@ func (a *Answer) unreached() string {
 	text := "No public test runs this line"
 	switch {
 	case a.Text != "":
-		return fmt.Sprintf("%s. In a random schedule, "+
-			"your program violates %s with it and without it; see lab explore.", text, a.Text)
+		return fmt.Sprintf("%s. In a random schedule, your program violates %s with or without this line; see lab explore.",
+			text, a.Text)
 	case a.Tried.Schedules > 0:
 		text += ", and without it, no rule was violated in " + plural(a.Tried.Schedules, "random schedule")
 	}
@@ -63,11 +63,11 @@ func (a *Answer) nothing() string {
 		passed = tests + " passed"
 	}
 	if a.Tried.Unfinished > 0 {
-		text := a.opening() + ", the search is not finished: "
+		text := a.opening() + ", the search is incomplete: "
 		if passed != "" {
 			text += passed + ", but "
 		}
-		text += fmt.Sprintf("there was no time for %s.", plural(a.Tried.Unfinished, "test"))
+		text += fmt.Sprintf("there was no time left for %s.", plural(a.Tried.Unfinished, "test"))
 		if a.Tried.Busy {
 			text += " The computer is busy with other work."
 		}
@@ -77,13 +77,13 @@ func (a *Answer) nothing() string {
 	if a.Tried.Tests == 0 {
 		text += "no public test depends on it"
 		if passed == "" {
-			return text + ". A hidden test may."
+			return text + ". A hidden test might need it."
 		}
 		text += ", and "
 	}
 	text += passed + "."
 	if a.Tried.Busy {
-		return text + " The computer is busy with other work. Ask again later."
+		return text + " The computer is busy with other work. Try again later."
 	}
 	return text + " Another run may still fail."
 }

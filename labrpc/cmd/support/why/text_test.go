@@ -9,7 +9,7 @@ import (
 
 func TestNothingFound(t *testing.T) {
 	for want, tried := range map[string]Tried{
-		"no public test depends on it. A hidden test may.":                                          {},
+		"no public test depends on it. A hidden test might need it.":                                {},
 		"no public test depends on it, and 20 random schedules passed. Another run may still fail.": {Schedules: 20},
 		"3 runs of the public tests and 20 random schedules passed. Another run may still fail.": {
 			Tests:     3,
@@ -20,22 +20,22 @@ func TestNothingFound(t *testing.T) {
 		require.Equal(t, "Without this line, no failure was found: "+want, a.Heading())
 	}
 	for want, tried := range map[string]Tried{
-		"3 runs of the public tests passed, but there was no time for 1 test.": {
+		"3 runs of the public tests passed, but there was no time left for 1 test.": {
 			Tests:      3,
 			Unfinished: 1,
 		},
-		"there was no time for 5 tests. The computer is busy with other work.": {
+		"there was no time left for 5 tests. The computer is busy with other work.": {
 			Unfinished: 5,
 			Busy:       true,
 		},
-		"1 random schedule passed, but there was no time for 5 tests. The computer is busy with other work.": {
+		"1 random schedule passed, but there was no time left for 5 tests. The computer is busy with other work.": {
 			Schedules:  1,
 			Unfinished: 5,
 			Busy:       true,
 		},
 	} {
 		a := Answer{Kind: Nothing, Tried: tried}
-		require.Equal(t, "Without this line, the search is not finished: "+want, a.Heading())
+		require.Equal(t, "Without this line, the search is incomplete: "+want, a.Heading())
 		require.Equal(t, "no time", a.Margin())
 	}
 }
@@ -47,7 +47,7 @@ func TestUnreached(t *testing.T) {
 	require.Equal(t, "No public test runs this line, and without it, no rule was violated in 20 random schedules. "+
 		"A hidden test may need it.", a.Heading())
 	a.Text = "OneVote"
-	require.Contains(t, a.Heading(), "your program violates OneVote with it and without it")
+	require.Contains(t, a.Heading(), "your program violates OneVote with or without this line")
 }
 
 func TestBusy(t *testing.T) {

@@ -10,7 +10,7 @@ export function stepTitle(step, names) {
     case "pause": return `${names[step.to]}: ${step.summary}`;
     case "act": return `${names[step.to] ?? "the test"}: ${step.method}${step.arg ? " " + step.arg : ""}`;
     case "drop": return `lost: ${messageTitle(step, names)}`;
-    case "duplicate": return `${messageTitle(step, names)}, and it stays in flight`;
+    case "duplicate": return `${messageTitle(step, names)} (a copy stays in flight)`;
   }
   return messageTitle(step, names);
 }
