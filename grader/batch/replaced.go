@@ -25,13 +25,15 @@ func (g *Grading) markReplaced(grade *marks.Grade, sub *handin.Submission, missi
 		isUsed := func(name string) bool { return slices.Contains(used, name) }
 		hasStub, hasOwnCode := false, false
 		for _, name := range slices.Sorted(maps.Keys(stubs)) {
+			marked := source.MarkedParts(string(stubs[name]))
+			standsIn := slices.Contains(sub.StandIns, name)
+			if standsIn && slices.ContainsFunc(marked, isUsed) && !slices.Contains(missing, name) {
+				part.Replaced = append(part.Replaced, name)
+			}
 			switch {
-			case !slices.ContainsFunc(source.MarkedParts(string(stubs[name])), isUsed):
-			case slices.Contains(sub.StandIns, name):
+			case !slices.Contains(marked, part.Name):
+			case standsIn:
 				hasStub = true
-				if !slices.Contains(missing, name) {
-					part.Replaced = append(part.Replaced, name)
-				}
 			case slices.Contains(sub.Deleted, name): // the student moved this code to another file
 				hasOwnCode = true
 			case sub.Paths[name] != "" && !handin.SameText(sub.Files[name], stubs[name]):

@@ -79,7 +79,7 @@ func leftOutOf(g *marks.Grade) (lines []string) {
 			if g.Full() { // otherwise it is among the losses
 				lines = append(lines, "Left out: "+l.Path+" (it has errors, but the tests passed without it)")
 			}
-		} else if !isCourseFile(g, l.Path) {
+		} else if !isCourseFile(g, l) {
 			lines = append(lines, fmt.Sprintf("Left out: %s (%s)", l.Path, l.Why))
 		}
 	}
@@ -100,13 +100,13 @@ var (
 	labFolder = regexp.MustCompile(`^lab\d+-`)
 )
 
-// isCourseFile reports whether a file came with the course or belongs to an unrelated lab. It goes by the path, because
-// the student may have any release, and a stored result has nothing else.
-func isCourseFile(g *marks.Grade, file string) bool {
-	if courseFile.MatchString(file) {
+// isCourseFile reports whether a file came with the course or belongs to an unrelated lab. A stored result has
+// only the file's path and the reason why it was left out.
+func isCourseFile(g *marks.Grade, file handin.LeftOut) bool {
+	if courseFile.MatchString(file.Path) || file.Why == "the course provides this file" {
 		return true
 	}
-	prefix := labFolder.FindString(path.Base(path.Dir(file)))
+	prefix := labFolder.FindString(path.Base(path.Dir(file.Path)))
 	isThatLab := func(dir string) bool { return strings.HasPrefix(dir, prefix) }
 	return !isThatLab(g.Lab) && !slices.ContainsFunc(g.On, isThatLab)
 }

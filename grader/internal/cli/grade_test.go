@@ -147,13 +147,13 @@ func reportsOn(t *testing.T, course *trial.Course, lab *marks.Lab, pattern strin
 	for i, recipe := range recipes {
 		t.Run(handIns[i].Student, func(t *testing.T) {
 			grades[i].AddCommands()
+			// The stacks do not always include a running goroutine; TestCheck has such a line.
+			for _, e := range grades[i].Failures() {
+				e.Detail = slices.DeleteFunc(e.Detail, func(line string) bool { return strings.Contains(line, "(running)") })
+			}
 			var b strings.Builder
 			require.NoError(t, report.WriteText(&b, grades[i]))
 			got := strings.ReplaceAll(b.String(), filepath.Dir(handIns[i].Path)+"/", "")
-			// The stacks do not always include a running goroutine; TestCheck has such a line.
-			got = strings.Join(slices.DeleteFunc(slices.Collect(strings.Lines(got)), func(line string) bool {
-				return strings.Contains(line, "a goroutine (running) was at")
-			}), "")
 			got = lintText.ReplaceAllString(got, "$1…")
 			golden(t, strings.TrimSuffix(recipe, ".txtar")+".golden", got)
 		})
