@@ -165,7 +165,7 @@ func TestCostlyUpdateKeepsPastedTests(t *testing.T) {
 	require.NoError(t, err)
 	printed := runIn(t, student, "go", "run", "./update", staff.Dir, "student")
 	require.Contains(t, printed, "Your files are unchanged.")
-	require.NotContains(t, printed, "both changed")
+	require.NotContains(t, printed, "changed both")
 
 	for name, text := range work {
 		require.Equal(t, string(text), trialtest.ReadText(t, student, name), name)

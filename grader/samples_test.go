@@ -218,7 +218,7 @@ func TestCostlyInterview(t *testing.T) {
 	students, err := os.ReadDir(filepath.Join(out, "students"))
 	require.NoError(t, err)
 	require.Len(t, students, 2, "ben has no questions")
-	require.ErrorContains(t, interviewWith("alan"), "no submission of alan")
+	require.ErrorContains(t, interviewWith("alan"), "no submission from alan")
 }
 
 // A submission of lab 5 may lack the files of lab 4. Then the questions are about a program that runs on the reference,

@@ -45,7 +45,7 @@ func TestProposedRoster(t *testing.T) {
 	c, text := find(filepath.Join(dir, "roster.csv"))
 	require.ErrorContains(t, c.Preview.Err(), "2 uncertain cases")
 	agreed := filepath.Join(dir, "out", "roster.csv")
-	require.Contains(t, text, "use it as the roster: -roster "+agreed)
+	require.Contains(t, text, "use the copy as your roster: -roster "+agreed)
 	require.Equal(t, "\ufeffname,sid,hand_in\nAda Maria Ny,17,Ada Ny\nBob Miller,18,Miller_Bob\nCy,19\n",
 		trialtest.ReadText(t, agreed))
 

@@ -105,7 +105,7 @@ func (s *Stored) ownFiles(c *Class, student *marks.Grade) (handin.HandIn, error)
 	h := handin.At(storedCode(s.Out, student))
 	h.Student = student.Student
 	if graded == "" || c.reader().Date(h, s.Lab).Digest != graded {
-		return h, fmt.Errorf("the submission of %s has changed or is missing: it was %s",
+		return h, fmt.Errorf("the submission from %s has changed or is missing: it was %s",
 			say.Plain(decision.NameOf(student)), say.Plain(report.OwnHandIn(s.Out, student)))
 	}
 	return h, nil
@@ -314,8 +314,8 @@ func (c *Class) correctedVersion(versions []handin.HandIn, by decision.Correctio
 
 // lapsed returns the sentence about a correction that no longer counts.
 func lapsed(by decision.Correction) string {
-	return fmt.Sprintf("the corrected copy of %s for %s (%s), because the student has submitted other files since. "+
-		"These are graded; correct them again if they need it", strings.Join(by.Files, ", "), by.Student, by.Reason)
+	return fmt.Sprintf("the corrected copy of %s for %s (%s), because the student has since resubmitted. The new "+
+		"files are graded instead; correct them again if necessary", strings.Join(by.Files, ", "), by.Student, by.Reason)
 }
 
 // copied returns the corrected copy of a submission in a folder.

@@ -19,7 +19,7 @@ func ReadDiff(before, after string) (*report.Diff, error) {
 		return nil, err
 	}
 	if was != is && was != "" && is != "" {
-		return nil, fmt.Errorf("%s is about %s, and %s about %s: name two reports on the same lab",
+		return nil, fmt.Errorf("%s covers %s, but %s covers %s: choose two reports on the same lab",
 			before, was, after, is)
 	}
 	return report.DiffOf(cmp.Or(is, was), old, now), nil

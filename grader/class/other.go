@@ -49,7 +49,7 @@ func (c *Class) moveOther() error {
 		return nil
 	}
 	if err := report.Move(c.Out, c.Aside, KeptFile, DiffFile, listsFolder); err != nil {
-		return fmt.Errorf("keep the report of other students or of another lab in %s: %w", c.Out, err)
+		return fmt.Errorf("cannot move aside the report on a different class or lab in %s: %w", c.Out, err)
 	}
 	for i, h := range c.HandIns {
 		if below, err := filepath.Rel(c.Out, h.Path); err == nil && !disk.Exists(h.Path) { // see keepReopened

@@ -16,8 +16,8 @@ import (
 func NewReport(c *trial.Course, lab *marks.Lab, o Options) (*report.Report, error) {
 	students := filepath.Join(o.Out, "students")
 	if disk.Exists(students) && !disk.Exists(filepath.Join(o.Out, "staff")) {
-		return nil, fmt.Errorf("the report would replace the folder %s, which no grading created: "+
-			"name another folder with -o", students)
+		return nil, fmt.Errorf("the report would replace the folder %s, which the grader did not create: choose "+
+			"another folder with -o", students)
 	}
 	r := &report.Report{
 		Out:         o.Out,

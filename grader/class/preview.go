@@ -72,8 +72,8 @@ func (p *Preview) aboutRows(roster *people.List) (warnings []string) {
 	for i, row := range roster.Rows {
 		switch place := p.places[i]; {
 		case place.Of >= 0 && row.IsDraft():
-			warnings = append(warnings, fmt.Sprintf("the files of %s are only a draft in Moodle: the student has not "+
-				"submitted them. They are graded like a submission", say.Plain(place.Student)))
+			warnings = append(warnings, fmt.Sprintf("%s left their files as a draft in Moodle and never submitted "+
+				"them. The draft is graded as a submission", say.Plain(place.Student)))
 		case place.Of < 0 && place.Unclear == "" && row.HandIn != "" && !row.HasNone():
 			warnings = append(warnings, say.Plain(fmt.Sprintf("line %d of the roster names the submission %q for %s, "+
 				"but there is no such submission", row.Line, row.HandIn, place.Student)))
@@ -81,11 +81,11 @@ func (p *Preview) aboutRows(roster *people.List) (warnings []string) {
 	}
 	if sheet := roster.Worksheet; sheet != nil && sheet.Scale {
 		warnings = append(warnings,
-			"the assignment in Moodle has a scale, which is not supported: moodle.csv will have no grades")
+			"the Moodle assignment is graded on a scale, which is not supported, so moodle.csv will have no grades")
 	}
 	if sheet := roster.Worksheet; sheet != nil && sheet.Workflow {
 		warnings = append(warnings,
-			"the assignment in Moodle has a marking workflow, which hides the grades until you release them")
+			"the Moodle assignment uses a marking workflow, which hides the grades until you release them")
 	}
 	return warnings
 }
@@ -106,16 +106,16 @@ func (p *Preview) aboutGroups() []string {
 	if len(groups) == 0 || len(p.places) == 0 {
 		return nil
 	}
-	return []string{fmt.Sprintf("nobody on the roster fits %s. "+
-		"If these are groups, add a column hand_in to the roster, with %s for each member",
+	return []string{fmt.Sprintf("nobody on the roster matches %s. If these are groups, add a hand_in column to the "+
+		"roster and enter %s for each member",
 		strings.Join(groups, ", "), groups[0])}
 }
 
 // aboutMoodle returns warnings if the roster is not sufficient for an export of Moodle.
 func (p *Preview) aboutMoodle() (warnings []string) {
 	if slices.ContainsFunc(p.others, func(i int) bool { return p.handIns[i].Groups }) {
-		warnings = append(warnings, "these are submissions of groups, and Moodle's export does not name the "+
-			"members. Groups need a roster with the column hand_in, or Moodle's grading worksheet as the roster")
+		warnings = append(warnings, "these are group submissions, but Moodle's export does not list the members. Use "+
+			"a roster with a hand_in column, or use Moodle's grading worksheet as the roster")
 	}
 	for i, h := range p.handIns {
 		if !slices.ContainsFunc(h.People, func(p people.Person) bool { return p.MoodleGroup == "0" }) {
@@ -124,15 +124,14 @@ func (p *Preview) aboutMoodle() (warnings []string) {
 		ofOthers := func(place decision.Place) bool { return place.Of != i }
 		members := len(slices.DeleteFunc(slices.Clone(p.places), ofOthers))
 		if members > 1 {
-			warnings = append(warnings, fmt.Sprintf("%d students without a group share the submission of %s, "+
-				"because Moodle has only one for all of them. They all get its points. "+
-				"To prevent this, switch on \"Require group to make submission\" in the settings of the assignment "+
-				"before the lab begins", members, say.Plain(h.Student)))
+			warnings = append(warnings, fmt.Sprintf("%d students without a group share the submission of %s, because "+
+				"Moodle treats them as a single group. They will all get the same points. To prevent this, turn on "+
+				"\"Require group to make submission\" in the assignment settings before the lab begins", members, say.Plain(h.Student)))
 		}
 	}
 	if isOtherAssignment(p.places) {
-		warnings = append(warnings, "the roster has the participant numbers of another assignment, "+
-			"so Moodle will ignore moodle.csv. Use the grading worksheet of this assignment as the roster")
+		warnings = append(warnings, "the roster's participant numbers are from a different assignment, so Moodle "+
+			"will ignore moodle.csv. Use this assignment's grading worksheet as the roster")
 	}
 	return warnings
 }
@@ -300,8 +299,8 @@ func (p *Preview) Summary(w io.Writer) error {
 			absent = append(absent, place.Student)
 		}
 	}
-	list("taken as the same name, please check", similar)
-	list("extensions in Moodle, which count unless -extensions has a deadline for the student", p.extended)
+	list("treated as the same name (please check)", similar)
+	list("extensions in Moodle, which apply unless -extensions sets a deadline for the student", p.extended)
 	list("on the roster, without a submission", absent)
 	if len(p.places) > 0 {
 		for _, i := range p.others {
@@ -318,7 +317,7 @@ func (p *Preview) Summary(w io.Writer) error {
 		unknown = fmt.Sprintf(", %d with an unknown time", untimed)
 	}
 	offset := time.Now().In(p.zone).Format("MST, UTC-07:00")
-	_, err := fmt.Fprintf(w, "%s: %d %s, %d late%s; times are in the zone %s\n", p.lab.Dir,
+	_, err := fmt.Fprintf(w, "%s: %d %s, %d late%s; times are in %s\n", p.lab.Dir,
 		len(p.handIns), say.Plural(len(p.handIns), "submission"), late, unknown, offset)
 	return err
 }
@@ -331,6 +330,7 @@ func (p *Preview) Err() error {
 	if len(p.uncertain) == 0 {
 		return nil
 	}
-	return fmt.Errorf("%d uncertain %s (see above): the students concerned have no points or no extension yet",
+	return fmt.Errorf("%d uncertain %s (see above): the affected students won't get their points or extensions until "+
+		"this is resolved",
 		len(p.uncertain), say.Plural(len(p.uncertain), "case"))
 }

@@ -71,7 +71,7 @@ func TestPreview(t *testing.T) {
 		"cannot be graded: Zoë: it holds no .go file",
 		"on the roster, without a submission (3): Cy, Prof, x",
 		"not on the roster (1): Zoë",
-		"lab0-toy: 4 submissions, 1 late; times are in the zone CET, UTC+01:00",
+		"lab0-toy: 4 submissions, 1 late; times are in CET, UTC+01:00",
 	}, slices.Delete(lines, uncertain, uncertain+1))
 	require.ErrorContains(t, p.Err(), "1 uncertain case")
 
@@ -92,8 +92,8 @@ func TestPreviewOfMoodle(t *testing.T) {
 		folders []string
 		warning string // the beginning, or "" if everything is known
 	}{
-		"no roster":               {"", groups, "these are submissions of groups"},
-		"a roster without groups": {"Name\nAda\n", groups, "these are submissions of groups"},
+		"no roster":               {"", groups, "these are group submissions"},
+		"a roster without groups": {"Name\nAda\n", groups, "these are group submissions"},
 		"a roster with hand_in":   {"Name,hand_in\nAda,Team 1\nBen,Default group\n", groups, ""},
 		"the worksheet": {
 			roster:  head + "Participant 17,Ben,Default group,,100,-\nParticipant 18,Ada,Team 1,,100,-\n",
@@ -110,7 +110,7 @@ func TestPreviewOfMoodle(t *testing.T) {
 		"an older worksheet": {
 			roster:  head + "Participant 17,Ada,,,100,-\n",
 			folders: []string{"Ada_81_assignsubmission_file"},
-			warning: "the roster has the participant numbers of another assignment",
+			warning: "the roster's participant numbers are from a different assignment",
 		},
 		"the worksheet of a class": {
 			roster:  head + "Participant 81,Ada,,,100,-\n",

@@ -142,8 +142,8 @@ func (c *Class) keepMatches(all []people.Team) (unused []string) {
 			continue
 		}
 		if row.HandIn != "" && isRestored {
-			unused = append(unused, fmt.Sprintf("%s, line %d: the cell hand_in of %s, because it has changed since "+
-				"the grading; to use it, name the file with -roster", c.Options.Roster, row.Line, row))
+			unused = append(unused, fmt.Sprintf("%s, line %d: the hand_in cell for %s, because it was changed after "+
+				"grading; to use it, pass the file with -roster", c.Options.Roster, row.Line, row))
 		}
 		row.HandIn = cell
 	}
@@ -171,7 +171,7 @@ func (c *Class) keepReopened() {
 			h.ID = g.ID
 			h.Keys = g.Keys
 			h.People = g.People
-			h.Notes = []string{"these are the files of the earlier attempt, because the new attempt has none"}
+			h.Notes = []string{"these files are from the earlier attempt, because the new attempt has no files"}
 			c.HandIns = append(c.HandIns, h)
 			s.Submission = record.Key(g) // for keepMatches, if the student has a new name
 		}
@@ -261,8 +261,7 @@ func (s *Stored) UseRoster(file string) error {
 	}
 	places, _ := roster.Places(all)
 	if same, other := rec.SameAssignment(rows); isOtherAssignment(places) || same == 0 && other > 0 {
-		return fmt.Errorf("%s has the participant numbers of another assignment: "+
-			"use the grading worksheet of this one", file)
+		return fmt.Errorf("%s has participant numbers from a different assignment: use this assignment's grading worksheet", file)
 	}
 	if !rec.HasNewerGradebook(roster, s.Lab) {
 		s.Roster = file
@@ -286,7 +285,7 @@ func (s *Stored) UseClassList(file string) error {
 	if same, other := rec.SameAssignment(list.Rows); list.Worksheet == nil || same > other {
 		isWorksheet := func(r *decision.Roster) bool { return r.List().Worksheet != nil }
 		if isWorksheet(roster) && slices.ContainsFunc(s.gradebooks, isWorksheet) {
-			return fmt.Errorf("%s is a second worksheet of the same assignment: name only the newest one", file)
+			return fmt.Errorf("%s is a second worksheet for the same assignment: pass only the newest one", file)
 		}
 		s.gradebooks = append(s.gradebooks, roster)
 	} else {

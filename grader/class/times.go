@@ -98,7 +98,8 @@ func (c *Class) settleTime(i int, h *handin.HandIn, facts *record.Submission) st
 			facts.WorksheetTime = shown.Format(time.DateTime)
 		}
 		if facts.StaleList {
-			return "the files have changed, but their time in the column handed in has not. It still counts: check it"
+			return "the files have changed, but their time in the \"handed in\" column has not. That time still " +
+				"applies, so please check it"
 		}
 	case isShown:
 		return c.settleWorksheetTime(h, facts, slices.ContainsFunc(c.students[i].Rows, people.Row.IsReopened))
@@ -127,7 +128,7 @@ func (c *Class) settleWorksheetTime(h *handin.HandIn, facts *record.Submission, 
 		h.At = time.Time{}
 		return facts.RejectedTime + ", and the worksheet does not show when the files were submitted"
 	case shown == facts.StaleTime:
-		return "the files have changed, but their time has not. The worksheet may be older than the export"
+		return "the files have changed, but the submission time has not. The worksheet may be older than the export"
 	case c.Lab.Late.Lateness(*h).Late && !uploaded.IsZero() && h.At.Sub(uploaded) > filesOlderBy:
 		facts.RejectedTime = fmt.Sprintf("%s, but the files are from %s", say.Time(h.At), uploaded.Format(time.DateOnly))
 		h.At = time.Time{}
@@ -144,7 +145,7 @@ func (c *Class) settleWorksheetTime(h *handin.HandIn, facts *record.Submission, 
 func keepTime(h *handin.HandIn, facts *record.Submission, first time.Time) string {
 	facts.RejectedTime = fmt.Sprintf("now %s, but these files were submitted on %s", say.Time(h.At), say.Time(first))
 	h.At = first
-	return "the time of submission is " + facts.RejectedTime + ". They keep their time"
+	return "the submission time is " + facts.RejectedTime + ". The original time still applies"
 }
 
 // aboutTimes returns warnings about the sources of the deadlines. dated holds the submissions with their times.
@@ -168,16 +169,16 @@ func (c *Class) aboutTimes(dated []handin.HandIn) (warnings []string) {
 	}
 	if unconfirmed != nil {
 		warnings = append(warnings, fmt.Sprintf("the deadline in course.yaml has passed, but the platform shows that "+
-			"these submissions are on time or still open: %s. They lose no points and are not uploaded until you "+
-			"confirm the deadline with -deadline or -extensions", strings.Join(unconfirmed, "; ")))
+			"these submissions are on time or still open: %s. They won't be penalised or uploaded until you confirm "+
+			"the deadline with -deadline or -extensions", strings.Join(unconfirmed, "; ")))
 	}
 	if lateInMoodle != nil {
-		warnings = append(warnings, fmt.Sprintf("Moodle shows these submissions as late, but they are on time here: %s. "+
-			"Compare the deadlines and the time zones", strings.Join(lateInMoodle, "; ")))
+		warnings = append(warnings, fmt.Sprintf("Moodle shows these submissions as late, but the grader considers "+
+			"them on time: %s. Compare the deadlines and the time zones", strings.Join(lateInMoodle, "; ")))
 	}
 	if withoutDueDates {
-		warnings = append(warnings, "Gradescope's export has no due dates, so it shows no extensions. "+
-			"If a late student has an extension there, add it with -extensions")
+		warnings = append(warnings, "Gradescope's export does not include due dates or extensions. If a late student "+
+			"has an extension in Gradescope, add it with -extensions")
 	}
 	return warnings
 }

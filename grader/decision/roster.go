@@ -76,9 +76,9 @@ func (r *Roster) Unfit(all []people.Team) error {
 	}
 	row := r.List().Rows[0]
 	student, _ := row.Student(people.Team{})
-	return fmt.Errorf("no student on the roster fits any submission. The roster has the columns %s; "+
-		"its first student is %s, and the first submission is from %s. "+
-		"Use a roster of this class, or add a column hand_in with the names of the submissions",
+	return fmt.Errorf("none of the submissions match a student on the roster. The roster has the columns %s; its "+
+		"first student is %s, and the first submission is from %s. Check that it is the roster for this class, or "+
+		"add a hand_in column with the submission names",
 		strings.Join(r.List().Headings, ", "), student, all[0])
 }
 

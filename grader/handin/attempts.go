@@ -35,8 +35,8 @@ func Attempts(all []HandIn) (warnings []string) {
 	}
 	for _, name := range slices.Sorted(maps.Keys(by)) {
 		if names := slices.Sorted(slices.Values(by[name])); len(names) > 1 && marked[name] {
-			warnings = append(warnings, fmt.Sprintf("%s count as submissions of %d students, "+
-				"but their names look like versions of one submission. If they are, keep only the last one",
+			warnings = append(warnings, fmt.Sprintf("%s are treated as submissions from %d students, but their names "+
+				"suggest that they are versions of one submission. If so, keep only the latest",
 				say.Plain(strings.Join(names, ", ")), len(names)))
 		}
 	}

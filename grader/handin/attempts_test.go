@@ -34,6 +34,6 @@ func TestVersionsOfASubmission(t *testing.T) {
 			continue
 		}
 		require.Len(t, warnings, 1, names)
-		require.True(t, strings.HasPrefix(warnings[0], want+" count as submissions of 2 students"), warnings[0])
+		require.True(t, strings.HasPrefix(warnings[0], want+" are treated as submissions from 2 students"), warnings[0])
 	}
 }

@@ -142,9 +142,9 @@ func canvasExport(l *listing) (*export, error) {
 		r, ok := read[name]
 		switch {
 		case !ok:
-			e.leftOut = append(e.leftOut, l.where(name)+": Canvas does not give such names")
+			e.leftOut = append(e.leftOut, l.where(name)+": the name is not in Canvas's format")
 		case slices.Contains(l.dirs, name) && slices.ContainsFunc(l.archives(), isItsArchive):
-			e.leftOut = append(e.leftOut, l.where(name)+": the archive of that name is graded")
+			e.leftOut = append(e.leftOut, l.where(name)+": the archive with the same name is graded instead")
 		default:
 			files[r.user] = append(files[r.user], name)
 		}

@@ -18,10 +18,9 @@ import (
 // that contain .go files of the same name are the sign of a class.
 
 func unknownClass(path, found string) error {
-	return fmt.Errorf("%s looks like the submissions of a whole class in an unknown form: %s. "+
-		"The grader can read exports of Gradescope (with a %s), of Canvas (files named student_501_9001_name) "+
-		"and of Moodle (names with assignsubmission), "+
-		"and a folder that has a folder, an archive or a repository for each student", path, found, gradescopeIndex)
+	return fmt.Errorf("%s seems to hold a whole class's submissions in an unsupported layout: %s. The grader can "+
+		"read exports from Gradescope (with a %s), Canvas (files named student_501_9001_name) and Moodle (names "+
+		"containing assignsubmission), or a folder with one subfolder, archive or repository per student", path, found, gradescopeIndex)
 }
 
 func few(names []string) string {
@@ -134,11 +133,11 @@ func packedClass(at string, labs []string) error {
 			})
 		}
 		if repeats(l.dirs, labs, goFilesIn) {
-			return unknownClass(at, fmt.Sprintf("it is an archive of %d folders (%s); unpack it, and name the folder",
+			return unknownClass(at, fmt.Sprintf("it is an archive of %d folders (%s); unpack it and pass the folder instead",
 				len(l.dirs), few(l.dirs)))
 		}
 		if archives := l.archives(); len(archives) > 1 {
-			return unknownClass(at, fmt.Sprintf("it is an archive of %d archives (%s); unpack it, and name the folder",
+			return unknownClass(at, fmt.Sprintf("it is an archive of %d archives (%s); unpack it and pass the folder instead",
 				len(archives), few(archives)))
 		}
 		if len(l.dirs) != 1 {
@@ -174,7 +173,7 @@ func flatClass(l *listing) error {
 			})
 			declared[symbol] = append(declared[symbol], name)
 			if len(others) > 1 || len(others) == 1 && sameEnd(others[0], name) {
-				found := fmt.Sprintf("%s and %s both declare %s; put each student's files into a folder",
+				found := fmt.Sprintf("%s and %s both declare %s; put each student's files in a separate folder",
 					say.Plain(others[0]), say.Plain(name), symbol)
 				return unknownClass(l.path, found)
 			}
@@ -200,8 +199,8 @@ func strayClass(l *listing, labs []string) error {
 	isOnTop := func(file string) bool { return slices.Contains(l.files, path.Base(file)) }
 	otherGoFiles := func(name string) []string { return slices.DeleteFunc(goFiles(l.where(name)), isOnTop) }
 	if !l.hasLab(labs) && repeats(l.dirs, labs, otherGoFiles) {
-		return unknownClass(l.path, fmt.Sprintf("it contains .go files, "+
-			"and %d folders (%s) with the same .go files in several; keep only the files or the folders there",
+		return unknownClass(l.path, fmt.Sprintf("it contains both .go files and %d folders (%s), some of which have "+
+			".go files with the same names; keep either the files or the folders",
 			len(l.dirs), few(l.dirs)))
 	}
 	return nil
@@ -231,6 +230,6 @@ func refuseExports(dir string, all []HandIn) error {
 	if len(exports) == 0 || slices.ContainsFunc(all, hasCode) {
 		return nil
 	}
-	return unknownClass(dir, fmt.Sprintf("it contains %d %s (%s); name that, and not the folder",
+	return unknownClass(dir, fmt.Sprintf("it contains %d %s (%s); pass the export itself instead of the folder",
 		len(exports), say.Plural(len(exports), "export"), few(exports)))
 }

@@ -139,17 +139,16 @@ func (h HandIn) AtCommit(commit Commit) HandIn {
 	h.History = nil
 	unknown := ""
 	if h.At.IsZero() {
-		unknown = "; the time of submission is unknown"
+		unknown = "; the submission time is unknown"
 	}
 	var note string
 	var doubts []commits.Doubt
 	switch {
 	case commit.unread != "":
-		note = fmt.Sprintf("the current files were graded, because the git repository cannot be read (%s)%s",
+		note = fmt.Sprintf("the current files were graded because the git repository could not be read (%s)%s",
 			commit.unread, unknown)
 	case len(commit.Uncommitted) > 0:
-		note = fmt.Sprintf("the current files were graded, with uncommitted changes in %s%s. "+
-			"The last commit is %s of %s",
+		note = fmt.Sprintf("the current files were graded, including uncommitted changes in %s%s. The last commit is %s of %s",
 			few(commit.Uncommitted), unknown, commit.ID, say.Time(commit.At))
 	default:
 		h, note = h.committed(commit)
@@ -178,7 +177,7 @@ func (h HandIn) committed(commit Commit) (_ HandIn, note string) {
 	}
 	at := func(t time.Time) string { return say.Time(t.In(zone)) }
 	h.Revision = Revision{Name: commit.ID}
-	note = fmt.Sprintf("commit %s of %s, by the clock of the committer", commit.ID, at(commit.At))
+	note = fmt.Sprintf("commit %s of %s, according to the committer's clock", commit.ID, at(commit.At))
 
 	past := commit.history
 	if past.since == nil {

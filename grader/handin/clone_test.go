@@ -60,15 +60,15 @@ func TestClonesAreGradedAsTheyLie(t *testing.T) {
 			name:  "a changed file",
 			files: map[string]string{"lab0-toy/greet.go": "package toy // mine\n"},
 			at:    time.Time{},
-			want:  "with uncommitted changes in greet.go; the time of submission is unknown",
+			want:  "including uncommitted changes in greet.go; the submission time is unknown",
 		},
 		{
 			name:  "a new file",
 			files: map[string]string{"lab0-toy/new.go": "package toy\n"},
 			at:    time.Time{},
-			want:  "with uncommitted changes in new.go",
+			want:  "including uncommitted changes in new.go",
 		},
-		{"a file less", nil, "lab0-toy/greet.go", time.Time{}, "with uncommitted changes in greet.go"},
+		{"a file less", nil, "lab0-toy/greet.go", time.Time{}, "including uncommitted changes in greet.go"},
 	} {
 		dir := filepath.Join(t.TempDir(), "ada", "lab-ada")
 		w.Git("clone", "-q", "--no-local", w.Dir, dir)
@@ -148,8 +148,8 @@ func TestClonesWithABadRepository(t *testing.T) {
 	require.Len(t, tree.Go, 1)
 	h := At(w.Dir).AtCommit(*commit)
 	require.True(t, h.At.IsZero())
-	require.Contains(t, h.Notes[0], "the git repository cannot be read (objects/info/alternates")
-	require.Contains(t, h.Notes[0], "; the time of submission is unknown")
+	require.Contains(t, h.Notes[0], "the git repository could not be read (objects/info/alternates")
+	require.Contains(t, h.Notes[0], "; the submission time is unknown")
 
 	dir := t.TempDir()
 	handintest.Write(t, dir, map[string]string{"counter.go": "package toy\n", ".git": "gitdir: " + w.Dir + "/.git\n"})
@@ -263,7 +263,7 @@ func TestCommitsWithAnOldDate(t *testing.T) {
 				require.NoError(t, err)
 				if got := h.AtCommit(*commit).Doubts; tc.doubt {
 					require.Len(t, got, 1)
-					require.Contains(t, got[0], "but it is based on a commit of 2026-11-")
+					require.Contains(t, got[0], "but it is based on a commit dated 2026-11-")
 				} else {
 					require.Empty(t, got)
 				}

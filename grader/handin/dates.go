@@ -57,7 +57,7 @@ func (o *Dates) In() (*time.Location, error) {
 	}
 	zone, err := time.LoadLocation(name)
 	if err != nil {
-		return nil, fmt.Errorf("-zone %s is not a time zone; write it as Europe/Berlin or UTC", name)
+		return nil, fmt.Errorf("-zone %s is not a time zone; use a name such as Europe/Berlin or UTC", name)
 	}
 	return zone, nil
 }

@@ -105,7 +105,7 @@ func TestTimesOfAPair(t *testing.T) {
 func TestExtensionsBeforeTheDeadline(t *testing.T) {
 	due := time.Date(2026, 11, 30, 23, 59, 59, 999, time.UTC)
 	for text, want := range map[string]string{
-		"ada,2026-10-02T23:59": "line 2, ada: the extension ends at 2026-10-02 23:59 UTC, before the deadline, " +
+		"ada,2026-10-02T23:59": "line 2, ada: the extension ends at 2026-10-02 23:59 UTC, which is before the deadline (" +
 			"2026-11-30 23:59 UTC",
 		"nobody,2025-12-02":       "line 2, nobody: the extension ends at 2025-12-02 23:59 UTC",
 		"ada,2026-11-30T23:59:00": "",
@@ -155,12 +155,12 @@ func TestExtensionOfAStudentInTwoSubmissions(t *testing.T) {
 
 func TestDatesThatCannotBeRead(t *testing.T) {
 	for _, tc := range []struct{ deadline, zone, text, want string }{
-		{"soon", "", "", `-deadline: "soon" is not a valid time; write it as`},
-		{"3/4/2026", "", "", `can be 3 April 2026 or 4 March 2026`},
+		{"soon", "", "", `-deadline: "soon" is not a valid time; use the format`},
+		{"3/4/2026", "", "", `could mean 3 April 2026 or 4 March 2026`},
 		{"2026-11-20", "Mars", "", "-zone Mars is not a time zone"},
 		{"2026-11-20", "", "student,deadline\nada,later\n", `line 2, ada: "later" is not a valid time`},
 		{"2026-11-20", "", "student,deadline\nada,-2d\n", `ada: "-2d" is not a valid time`},
-		{"2026-11-20", "", "name,until\nada,2d\n", "column deadline"},
+		{"2026-11-20", "", "name,until\nada,2d\n", `needs a "deadline"`},
 		{"2026-11-20", "", "student,handed in\nada,now\n", `ada: "now" is not a valid time`},
 	} {
 		dates := &Dates{Deadline: tc.deadline, Zone: tc.zone}

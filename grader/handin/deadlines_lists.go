@@ -38,7 +38,7 @@ func (d *deadlineResolver) useList() error {
 		return err
 	}
 	if !list.Deadlines {
-		return fmt.Errorf("%s has neither a column deadline nor a column handed in or commit", file)
+		return fmt.Errorf("%s needs a \"deadline\", \"handed in\" or \"commit\" column", file)
 	}
 	if disk.Same(d.roster, file) {
 		return nil // useRoster reads the same cells
@@ -46,7 +46,7 @@ func (d *deadlineResolver) useList() error {
 	d.Unknown = slices.Clone(list.Skipped)
 	d.Unused = slices.Clone(list.Unused)
 	if list.Worksheet != nil {
-		d.Unused = append(d.Unused, file+": Moodle's extensions, times and grades, because it is not the roster")
+		d.Unused = append(d.Unused, file+": Moodle's extensions, times and grades, because this file is not the roster")
 	}
 	index := people.NewIndex(d.students)
 	order := orderOf(list.Rows)
@@ -75,7 +75,7 @@ func (d *deadlineResolver) useList() error {
 // useEntry applies a row of the list of extensions to the students that it matches.
 func (d *deadlineResolver) useEntry(e entry, found []int) error {
 	if len(found) == 0 {
-		d.Unknown = append(d.Unknown, fmt.Sprintf("%s fits no submission", e))
+		d.Unknown = append(d.Unknown, fmt.Sprintf("%s does not match any submission", e))
 		return nil
 	}
 	if len(found) > 1 && !e.IsIn(d.students, found) {
@@ -83,18 +83,18 @@ func (d *deadlineResolver) useEntry(e entry, found []int) error {
 		for _, i := range found {
 			names = append(names, say.Plain(d.students[i].String()))
 			if i >= len(d.handIns) {
-				d.Of[i].Open = fmt.Sprintf("%s fits several students", e)
+				d.Of[i].Open = fmt.Sprintf("%s matches several students", e)
 			}
 		}
-		d.Uncertain = append(d.Uncertain, fmt.Sprintf("%s fits several students, so none of them has the extension: "+
-			"%s; add a student number or an e-mail address", e, strings.Join(names, "; ")))
+		d.Uncertain = append(d.Uncertain, fmt.Sprintf("%s matches several students, so none of them gets the "+
+			"extension: %s; add a student number or an email address", e, strings.Join(names, "; ")))
 		return nil
 	}
 	for _, i := range found {
 		switch none := d.students[i].None; {
 		case none == "" || len(found) > 1: // the student may be in several submissions
 		case none == people.NothingSubmitted:
-			d.Unknown = append(d.Unknown, fmt.Sprintf("%s has submitted nothing", e))
+			d.Unknown = append(d.Unknown, fmt.Sprintf("%s has not submitted anything", e))
 		default:
 			d.Uncertain = append(d.Uncertain, fmt.Sprintf("%s has no extension yet: %s", e, none))
 		}
@@ -155,11 +155,11 @@ func (d *deadlineResolver) useRoster() error {
 			if d.matters(student.Of) {
 				return e.fail(err)
 			}
-			d.unused(e, "the time of submission", err.Error())
+			d.unused(e, "the submission time", err.Error())
 			continue
 		}
 		if d.students[student.Of].None != "" {
-			d.unused(e, "the time of submission", "no submission was found")
+			d.unused(e, "the submission time", "no submission was found")
 		}
 		d.useTime(e, student.Of)
 	}
@@ -211,7 +211,7 @@ func (d *deadlineResolver) checkLater(e entry, until, deadline time.Time) error 
 	if until.IsZero() || !until.Before(deadline.Truncate(time.Minute)) {
 		return nil
 	}
-	return e.fail(fmt.Errorf("the extension ends at %s, before the deadline, %s; correct the date, or remove the line",
+	return e.fail(fmt.Errorf("the extension ends at %s, which is before the deadline (%s); correct the date or remove the line",
 		say.Time(until.In(d.zone)), say.Time(deadline.In(d.zone))))
 }
 
@@ -219,12 +219,12 @@ func (d *deadlineResolver) checkLater(e entry, until, deadline time.Time) error 
 func (d *deadlineResolver) useDeadline(e entry, student people.Member) error {
 	i, until := student.Of, e.until
 	if line := d.deadlineLines[student]; line != "" {
-		d.unused(e, "the earlier one of two deadlines", line+" has one, too")
+		d.unused(e, "the earlier of two deadlines", line+" has one, too")
 	}
 	d.deadlineLines[student] = e.line()
 	d.addListed(i, "deadline", cmp.Or(e.Deadline, e.Due))
 	if e.more != nil && d.general[i].IsZero() {
-		why := fmt.Sprintf("%s has %s more, but there is no deadline; use -deadline", e, e.Deadline)
+		why := fmt.Sprintf("%s has an extension of %s, but there is no deadline to extend; set one with -deadline", e, e.Deadline)
 		d.Of[i].Open = why
 		if i < len(d.handIns) {
 			d.Uncertain = append(d.Uncertain, why)
@@ -263,10 +263,10 @@ func (d *deadlineResolver) useTime(e entry, i int) {
 	case i >= len(d.handIns):
 		return
 	case twice && other.file != e.file:
-		d.unused(e, "the time of submission", other.file+" has one")
+		d.unused(e, "the submission time", other.file+" has one")
 		return
 	case twice && !other.handedIn.Equal(e.handedIn):
-		d.unused(e, "the earlier one of two times of submission", other.line()+" has one, too")
+		d.unused(e, "the earlier of two submission times", other.line()+" has one, too")
 	}
 	if !twice || e.handedIn.After(other.handedIn) {
 		d.handIns[i].At = e.handedIn
@@ -299,8 +299,8 @@ func doubtTime(h *HandIn, e entry) {
 		return
 	}
 	if h.At.Before(h.Deadline.AddDate(-1, 0, 0)) {
-		h.Doubts = append(h.Doubts, fmt.Sprintf("%s: %q is read as %s, more than a year before the deadline. "+
-			"Write it as 2026-11-30T23:59", e.line(), e.HandedIn, say.Time(h.At)))
+		h.Doubts = append(h.Doubts, fmt.Sprintf("%s: %q was read as %s, more than a year before the deadline. Use "+
+			"the format 2026-11-30T23:59", e.line(), e.HandedIn, say.Time(h.At)))
 	}
 	if strings.Contains(e.HandedIn, ":") {
 		return
@@ -311,7 +311,7 @@ func doubtTime(h *HandIn, e entry) {
 	if earliest.DaysLate() != h.DaysLate() {
 		h.Earliest = earliest.At
 		h.Unsure = fmt.Sprintf("%s: %q has no time of day", e.line(), e.HandedIn)
-		h.Doubts = append(h.Doubts, h.Unsure+", so it is not certain how late the submission is. Add the time")
+		h.Doubts = append(h.Doubts, h.Unsure+", so it is unclear how late the submission is. Add the time")
 	}
 }
 

@@ -30,8 +30,8 @@ func (d *deadlineResolver) useMoodle() {
 			d.Of[i].Open = fmt.Sprintf("%s: %v", e.line(), unread)
 		}
 		if unread != nil && i < len(d.handIns) {
-			d.Uncertain = append(d.Uncertain, fmt.Sprintf("%s has an extension in Moodle, and loses no points for "+
-				"lateness yet: %s. Add the student to the list of extensions (-extensions)", e.Row, d.Of[i].Open))
+			d.Uncertain = append(d.Uncertain, fmt.Sprintf("%s has an extension in Moodle, so no late penalty applies "+
+				"for now: %s. Add the student to the -extensions file", e.Row, d.Of[i].Open))
 		}
 		general := d.general[i].Truncate(time.Minute)
 		if !until.IsZero() && until.Before(general) {
@@ -46,8 +46,8 @@ func (d *deadlineResolver) useMoodle() {
 		d.extend(i, until, moodleExtension)
 	}
 	if n := len(early); n > 0 {
-		d.Unused = append(d.Unused, fmt.Sprintf("%s: the due date of %d %s, such as %q in line %d, "+
-			"because it is before the deadline (%s)",
+		d.Unused = append(d.Unused, fmt.Sprintf("%s: the due date for %d %s, such as %q on line %d, because it is "+
+			"before the deadline (%s)",
 			d.roster, n, say.Plural(n, "student"), early[0].Due, early[0].Line, d.from))
 	}
 }
@@ -73,13 +73,13 @@ func (d *deadlineResolver) checkMoodleTimes() error {
 		}
 		switch {
 		case d.timeRows[i].file != "":
-			d.unused(e, "the time of submission in Moodle", d.timeRows[i].file+" has one")
+			d.unused(e, "the submission time in Moodle", d.timeRows[i].file+" has one")
 		case !e.Submitted(d.zone).IsZero():
 		case d.matters(i) && d.handIns[i].At.IsZero():
-			return e.fail(fmt.Errorf("the time of submission cannot be read: %q; download the worksheet in English, "+
-				"or write the time into the column handed in of a list (-extensions)", e.Modified))
+			return e.fail(fmt.Errorf("cannot read the submission time %q; download the worksheet in English, or "+
+				"enter the time in the \"handed in\" column of an -extensions file", e.Modified))
 		default:
-			d.unused(e, "the time of submission", fmt.Sprintf("%q cannot be read", e.Modified))
+			d.unused(e, "the submission time", fmt.Sprintf("%q cannot be read", e.Modified))
 		}
 	}
 	return nil

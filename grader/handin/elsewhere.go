@@ -26,7 +26,7 @@ func (h HandIn) Elsewhere(box sandbox.Sandbox, tree *Tree, commit *Commit,
 	stubs map[string][]byte) (places, late []string) {
 	for dir, names := range tree.versionsOf(stubs) {
 		if dir == "." {
-			dir = "outside of all folders"
+			dir = "at the top level"
 		} else {
 			dir = "in the folder " + dir
 		}
@@ -66,7 +66,7 @@ func (h HandIn) Elsewhere(box sandbox.Sandbox, tree *Tree, commit *Commit,
 		if before := h.Revision.Before; names != nil && !before.IsZero() && last.At.After(before) {
 			inTime, _ := versions(Revision{Name: b.id, Before: before})
 			if inTime == nil {
-				late = append(late, fmt.Sprintf("the branch %s (%s, last commit of %s)",
+				late = append(late, fmt.Sprintf("the branch %s (%s, last commit on %s)",
 					b.name, few(names), say.Time(last.At.In(before.Location()))))
 			}
 			names = inTime

@@ -35,7 +35,7 @@ func (h HandIn) Erase() error {
 
 // eraseZipped rewrites a .zip without the student's files.
 func (h HandIn) eraseZipped() error {
-	other := fmt.Errorf("%s contains the files of other students too, and is not a plain .zip", h.Path)
+	other := fmt.Errorf("%s also contains other students' files and is not a plain .zip", h.Path)
 	from, err := zip.OpenReader(h.Path)
 	if err != nil {
 		return other

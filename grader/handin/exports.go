@@ -43,8 +43,8 @@ func exported(path string) (*export, error) {
 		}
 		if inner := l.inner(); inner != nil {
 			if found, err := recognise(inner); found != nil || err != nil {
-				return nil, fmt.Errorf("%s contains another archive, %s, which is an export of a class: "+
-					"unpack %[1]s, and name the archive in it", path, l.files[0])
+				return nil, fmt.Errorf("%s contains another archive, %s, which is a class export: unpack %[1]s and "+
+					"pass the inner archive instead", path, l.files[0])
 			}
 		}
 		if l.hasGoFile() {
@@ -108,7 +108,7 @@ func recognise(l *listing) (*export, error) {
 			continue
 		}
 		if l.packed() && l.zipped == nil {
-			return nil, fmt.Errorf("%s is %s, but not packed as a .zip: unpack it, and name the folder", l.path, e.form)
+			return nil, fmt.Errorf("%s is %s, but it is not a .zip: unpack it and pass the folder instead", l.path, e.form)
 		}
 		for _, odd := range l.odd {
 			e.leftOut = append(e.leftOut, l.where(odd)+": a link or a special file")

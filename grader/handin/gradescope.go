@@ -135,7 +135,7 @@ func gradescopeExport(l *listing) (*export, error) {
 			nameless[h.ID]++
 		}
 		if h.At, err = gradescopeTime(&entry.CreatedAt); err != nil {
-			leave(dir, "it is graded, but its time of submission cannot be read: %v", err)
+			leave(dir, "the submission is graded, but its timestamp cannot be read: %v", err)
 		}
 		h.order = h.At.Unix()
 		e.found = append(e.found, h)
@@ -148,7 +148,7 @@ func gradescopeExport(l *listing) (*export, error) {
 	}
 	for _, name := range l.files {
 		if name != gradescopeIndex {
-			leave(name, "it belongs to no submission")
+			leave(name, "it is not part of any submission")
 		}
 	}
 	return e, nil

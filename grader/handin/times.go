@@ -108,12 +108,12 @@ func (o dateOrder) parse(s string, zone *time.Location) (time.Time, error) {
 	}
 	switch len(found) {
 	case 0:
-		return time.Time{}, fmt.Errorf("%q is not a valid time; write it as 2026-11-30T23:59, "+
-			"or with a zone as 2026-11-30T23:59:00+01:00", s)
+		return time.Time{}, fmt.Errorf("%q is not a valid time; use the format 2026-11-30T23:59, or "+
+			"2026-11-30T23:59:00+01:00 to include a time zone", s)
 	case 1:
 		return found[0], nil
 	}
-	return time.Time{}, fmt.Errorf("%q can be %s or %s; write it as 2026-11-30T23:59",
+	return time.Time{}, fmt.Errorf("%q could mean %s or %s; use the format 2026-11-30T23:59",
 		s, found[0].Format("2 January 2006"), found[1].Format("2 January 2006"))
 }
 
@@ -187,7 +187,7 @@ func changesClocks(zone *time.Location, after time.Time) bool {
 }
 
 var (
-	errNoLength = errors.New("no length of time")
+	errNoLength = errors.New("not a duration")
 	length      = regexp.MustCompile(`^(\d{1,4}) ?(weeks?|w|days?|d|hours?|hrs?|h|minutes?|mins?|m)(?:,? (?:and )?|$)`)
 )
 

@@ -42,7 +42,7 @@ func TestTimesAsPeopleWriteThem(t *testing.T) {
 		got, err := ParseDeadline(written, berlin)
 		if want == "" {
 			require.Error(t, err, written)
-			require.Contains(t, err.Error(), "write it as 2026-11-30T23:59", written)
+			require.Contains(t, err.Error(), "use the format 2026-11-30T23:59", written)
 			continue
 		}
 		require.NoError(t, err, written)
@@ -176,7 +176,7 @@ func TestOrderOfDayAndMonth(t *testing.T) {
 	} {
 		at, err := orderIn(append(strings.Split(other, " ; "), "12/4/26")).parse("12/4/26", time.UTC)
 		if want == "" {
-			require.ErrorContains(t, err, "can be 12 April 2026 or 4 December 2026", other)
+			require.ErrorContains(t, err, "could mean 12 April 2026 or 4 December 2026", other)
 			continue
 		}
 		require.NoError(t, err, other)

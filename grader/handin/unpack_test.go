@@ -42,7 +42,7 @@ func TestArchivesOfEveryKind(t *testing.T) {
 		}
 		require.Equal(t, []LeftOut{
 			{"notes.txt", "not a .go file"},
-			{"old.zip", "an archive inside the submission is not unpacked; submit its files"},
+			{"old.zip", "archives inside a submission are not unpacked; submit the files directly"},
 		}, tree.LeftOut, name)
 	}
 }

@@ -105,7 +105,7 @@ func (m *Answers) Run(ctx context.Context) error {
 	m.Progress.End()
 	t.print(m.Out)
 	if t.all < all {
-		fmt.Fprintf(m.Out, "%d of %d statements are missing; the same command continues there\n", all-t.all, all)
+		fmt.Fprintf(m.Out, "%d of %d statements remain; rerun the same command to continue\n", all-t.all, all)
 	}
 	return err
 }
@@ -116,14 +116,14 @@ func (t *tally) print(out io.Writer) {
 		return
 	}
 	slices.Sort(t.times)
-	fmt.Fprintf(out, "%d of %d statements and conditions have an answer (%d %%)\n",
+	fmt.Fprintf(out, "%d of %d statements and conditions have an answer (%d%%)\n",
 		t.answered, t.all, 100*t.answered/t.all)
 	for _, kind := range slices.Sorted(maps.Keys(t.kinds)) {
 		fmt.Fprintf(out, "%6d  %s\n", t.kinds[kind], kind)
 	}
-	fmt.Fprintf(out, "no failure was found: %d; a test fails without %d of them\n", t.nothing, t.wrong)
+	fmt.Fprintf(out, "no failure was found for %d statements; removing %d of them does fail a test\n", t.nothing, t.wrong)
 	fmt.Fprintf(out, "not finished: %d\n", t.unfinished)
-	fmt.Fprintf(out, "processor time for an answer: median %.1fs, longest %.1fs\n",
+	fmt.Fprintf(out, "CPU time per answer: median %.1fs, longest %.1fs\n",
 		t.times[len(t.times)/2].Seconds(), t.times[len(t.times)-1].Seconds())
 }
 
@@ -198,7 +198,7 @@ func (m *Answers) measure(ctx context.Context, s *subject, t *tally) error {
 		if p.Failure == nil {
 			tests = append(tests, p.Tests...)
 		} else if m.Verbose {
-			fmt.Fprintf(m.Out, "%s: part %s is not used, because the program fails %s: %s\n",
+			fmt.Fprintf(m.Out, "%s: part %s is skipped because the program fails %s: %s\n",
 				s, p.Name, p.Failed, p.Failure.Text)
 		}
 	}

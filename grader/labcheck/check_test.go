@@ -145,7 +145,7 @@ func (c *Counter) Value() int { return 0 }
 			step:   variants,
 			file:   "solutions/lab0-toy/variants/unlocks-by-hand.variant",
 			text:   "Wrong.\n\n-- counter.go: old --\n\tc.sum += n\n-- counter.go: new --\n\tc.sum++\n",
-			says:   "fails 1 of 1 variants",
+			says:   "fails 1 of 1 correct variants",
 			prints: "unlocks-by-hand: TestCountsUp0A",
 		},
 		{
@@ -161,7 +161,7 @@ func (c *Counter) Value() int { return 0 }
 			file: "solutions/lab0-toy/mutants/adds-one.mutant",
 			text: mutant("Other", "\tc.sum += n"),
 			says: "1 of 1 mutants escaped",
-			prints: "not by Other: TestCountsUp0A failed by Counts (after Add(2) and Add(3) the counter " +
+			prints: "was expected to violate Other, but failed on a different rule: TestCountsUp0A failed by Counts (after Add(2) and Add(3) the counter " +
 				"shows 2) in 20 runs",
 		},
 		{
@@ -169,8 +169,8 @@ func (c *Counter) Value() int { return 0 }
 			step:   mutants,
 			file:   "solutions/lab0-toy/mutants/adds-one.mutant",
 			text:   mutant("Counts\nshows: shows 2\nshows: Add(3)\nshows: Add(4)", "\tc.sum += n"),
-			says:   "the messages for 1 of 1 mutants lack a fact",
-			prints: `adds-one was caught, but "Add(4)" is not in the message of TestCountsUp0A`,
+			says:   "the messages for 1 of 1 mutants are missing an expected detail",
+			prints: `adds-one was caught, but "Add(4)" is missing from the message for TestCountsUp0A`,
 		},
 		{
 			name:   "a mutant that no test sees",
@@ -207,7 +207,7 @@ func TestCheckCountsAViolationUnderTheDetector(t *testing.T) {
 	require.ErrorContains(t, check.reference(t.Context()), "the reference passed 1 of 2 runs")
 	require.Contains(t, out.String(), "under the race detector")
 	check.Plan.Runs = runsPerVariant
-	require.ErrorContains(t, check.variants(t.Context()), "fails 1 of 1 variants")
+	require.ErrorContains(t, check.variants(t.Context()), "fails 1 of 1 correct variants")
 }
 
 // Each part of a lab earns its points without the others, and every variant passes. The check with two runs leaves

@@ -241,8 +241,7 @@ func (f *Family) print(variety *Variety, family []Combination, tallies []report.
 			fmt.Fprintf(f.Out, "%d of %d runs failed: %s\n", t.Failed, t.Runs, family[i].Name())
 		}
 	}
-	fmt.Fprintf(f.Out, "%s, %s: %d solutions, %d runs, %d failed: "+
-		"with 95 %% confidence at most %s of all runs fail (%s)\n",
+	fmt.Fprintf(f.Out, "%s, %s: %d solutions, %d runs, %d failed: with 95%% confidence, at most %s of all runs fail (%s)\n",
 		f.Lab.Dir, kindOf(f.Race, f.Pauses), len(family), sum.Runs, sum.Failed, sum.Atmost(), say.Round(took))
 	if failing > 0 {
 		return fmt.Errorf("%s: the hidden suite fails %d of %d correct solutions", f.Lab.Dir, failing, len(family))

@@ -92,7 +92,7 @@ func (k *Check) buildShared(ctx context.Context, reference map[string][]byte,
 		return nil, nil, context.Cause(ctx)
 	}
 	if err != nil {
-		k.printf("  the mutants do not build together, so each is built by itself: %v\n", err)
+		k.printf("  the mutants do not compile together, so they will be built separately: %v\n", err)
 		return nil, nil, nil
 	}
 	return suite, names, nil
@@ -153,7 +153,7 @@ func lacks(o marks.Outcome, m recipe.Mutant) (lines []string) {
 	message := strings.Join(append([]string{f.Text, f.Why}, f.Detail...), "\n")
 	for _, fact := range m.Shows {
 		if !strings.Contains(message, fact) {
-			lines = append(lines, fmt.Sprintf("%q is not in the message of %s", fact, o.Line()))
+			lines = append(lines, fmt.Sprintf("%q is missing from the message for %s", fact, o.Line()))
 		}
 	}
 	return lines
@@ -197,7 +197,7 @@ func (k *Check) summarize(hunts []*Hunt) error {
 				k.printf("  %s was caught, but %s\n", h.Mutant.Name, h.Unshown)
 			}
 		case h.Other:
-			k.printf("  %s failed by another rule, not by %s: %s\n", h.Mutant.Name, h.Mutant.Breaks, h.Why)
+			k.printf("  %s was expected to violate %s, but failed on a different rule: %s\n", h.Mutant.Name, h.Mutant.Breaks, h.Why)
 		default:
 			k.printf("  %s escaped: %s\n", h.Mutant.Name, h.Why)
 		}
@@ -214,7 +214,7 @@ func (k *Check) summarize(hunts []*Hunt) error {
 		err = fmt.Errorf("%s: %d of %d mutants escaped", k.Lab.Dir, len(hunts)-caught, len(hunts))
 	}
 	if unclear > 0 {
-		err = errors.Join(err, fmt.Errorf("%s: the messages for %d of %d mutants lack a fact",
+		err = errors.Join(err, fmt.Errorf("%s: the messages for %d of %d mutants are missing an expected detail",
 			k.Lab.Dir, unclear, len(hunts)))
 	}
 	return err

@@ -61,7 +61,7 @@ func (k *Check) parts(ctx context.Context) error {
 	k.printf("parts: %d of %d earn all their points without the others (%s)\n",
 		len(k.Lab.Parts)-len(wrong), len(k.Lab.Parts), say.Round(time.Since(begin)))
 	if len(wrong) > 0 {
-		return fmt.Errorf("%s: tests fail on a program that has only what the part builds on: %s",
+		return fmt.Errorf("%s: tests fail on a program that implements only the part and its prerequisites: %s",
 			k.Lab.Dir, strings.Join(wrong, ", "))
 	}
 	return nil
@@ -114,7 +114,7 @@ func buildsOn(c *trial.Course, lab *marks.Lab, parts ...string) ([]string, error
 		name := open[0]
 		below, known := on[name]
 		if !known {
-			return nil, fmt.Errorf("%q is not a part of %s; there are: %s",
+			return nil, fmt.Errorf("%q is not a part of %s; choose from: %s",
 				name, strings.Join(lab.Dirs(), " or "), strings.Join(slices.Sorted(maps.Keys(on)), ", "))
 		}
 		if !needed[name] {

@@ -39,7 +39,7 @@ func TestPartsNeedNoOthers(t *testing.T) {
 	const old, greets = `"after Add(2) and Add(3) the counter shows %d", got)`, `toy.Greet("") == ""`
 	change("if got := c.Value(); got != 5", "if got := c.Value(); got != 5 || "+greets)
 	out, err := parts()
-	require.EqualError(t, err, "lab0-toy: tests fail on a program that has only what the part builds on: 0A")
+	require.EqualError(t, err, "lab0-toy: tests fail on a program that implements only the part and its prerequisites: 0A")
 	require.Regexp(t, `(?m)^  with only 0A: TestCountsUp0A, seed \d+: Counts `, out)
 	require.Contains(t, out, "parts: 1 of 2 earn all their points without the others")
 
@@ -82,7 +82,7 @@ func TestPartialsOfALabThatStandsOnAnother(t *testing.T) {
 
 	till.Parts[1].On = []string{"9Z"}
 	_, err = partialsOf(course, till)
-	require.EqualError(t, err, `"9Z" is not a part of lab1-till or lab0-toy; there are: 0A, 0B, 1A, 1B`)
+	require.EqualError(t, err, `"9Z" is not a part of lab1-till or lab0-toy; choose from: 0A, 0B, 1A, 1B`)
 }
 
 // A recipe removes the code for a missing part from functions that remain.

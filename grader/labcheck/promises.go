@@ -53,11 +53,10 @@ func PromisesIn(read func(page string) ([]byte, error), lab *marks.Lab) (sentenc
 	switch {
 	case races == lab.RaceCost:
 	case races == 0 && common != nil:
-		sentences = append(sentences, fmt.Sprintf("%s does not state what data races cost in %s: "+
-			"write %s%d %% in a sentence", promised, lab.Dir, course.RaceCostMark, lab.RaceCost))
+		sentences = append(sentences, fmt.Sprintf("%s does not state the data race penalty for %s: add a sentence "+
+			"containing %s%d %%", promised, lab.Dir, course.RaceCostMark, lab.RaceCost))
 	case races > 0:
-		sentences = append(sentences, fmt.Sprintf("%s promises that data races cost %d %% of a part in %s; "+
-			"the table of labs has %d %%", promised, races, lab.Dir, lab.RaceCost))
+		sentences = append(sentences, fmt.Sprintf("%s says that data races cost %d%% of a part in %s, but the lab table says %d%%", promised, races, lab.Dir, lab.RaceCost))
 	}
 	rows := make(map[string][]string)
 	for _, m := range partRow.FindAllStringSubmatch(overviewOf(string(text)), -1) {
@@ -66,22 +65,22 @@ func PromisesIn(read func(page string) ([]byte, error), lab *marks.Lab) (sentenc
 	for _, part := range lab.Parts {
 		row, ok := rows[part.Name]
 		if !ok {
-			add("does not promise any points for %s; the table of labs has %d", part.Name, part.Points())
+			add("does not list any points for %s, but the lab table says %d", part.Name, part.Points())
 			continue
 		}
 		delete(rows, part.Name)
 		if row[3] != strconv.Itoa(part.Points()) {
-			add("promises %s points for %s; the table of labs has %d", row[3], part.Name, part.Points())
+			add("promises %s points for %s, but the lab table says %d", row[3], part.Name, part.Points())
 		}
 		switch tagged := strings.Contains(row[2], "(bonus)"); {
 		case tagged && !part.Bonus:
-			add("calls %s a bonus part in its overview; the table of labs requires it", part.Name)
+			add("calls %s a bonus part in its overview, but the lab table requires it", part.Name)
 		case !tagged && part.Bonus:
-			add("does not call %s a bonus part in its overview; the table of labs does", part.Name)
+			add("does not call %s a bonus part in its overview, but the lab table does", part.Name)
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(rows)) {
-		add("promises points for %s, which is not in the table of labs", name)
+		add("promises points for %s, which is not in the lab table", name)
 	}
 	return sentences, nil
 }
@@ -121,7 +120,7 @@ func SolvedStubs(c *trial.Course, lab *marks.Lab) (sentences []string, err error
 	files, err := c.Solved(lab)
 	for _, file := range files {
 		sentences = append(sentences,
-			c.Path(file)+" has code, but should be a stub: students who do not submit this file are graded with it")
+			c.Path(file)+" contains code but should be a stub, because it is used to grade students who do not submit this file")
 	}
 	return sentences, err
 }

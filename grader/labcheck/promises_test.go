@@ -23,17 +23,17 @@ func TestBrokenPromises(t *testing.T) {
 			name:    "another table",
 			handout: "# Lab\n\n## Overview\n\n| 0A counting | 8 |\n| 0B greeting | 2 |\n\n## Weeks\n\n| 0A | 3 |\n",
 		},
-		{"points", "| 0A counting | 9 |\n| 0B greeting | 2 |\n", "promises 9 points for 0A; the table of labs has 8"},
-		{"missing part", "| 0A counting | 8 |\n", "does not promise any points for 0B; the table of labs has 2"},
+		{"points", "| 0A counting | 9 |\n| 0B greeting | 2 |\n", "promises 9 points for 0A, but the lab table says 8"},
+		{"missing part", "| 0A counting | 8 |\n", "does not list any points for 0B, but the lab table says 2"},
 		{
 			name:     "unknown part",
 			handout:  "| 0A counting | 8 |\n| 0B greeting | 2 |\n| 0C more | 1 |\n",
-			sentence: "promises points for 0C, which is not in the table of labs",
+			sentence: "promises points for 0C, which is not in the lab table",
 		},
 		{
 			name:     "bonus in the overview",
 			handout:  "| 0A counting | 8 |\n| 0B greeting (bonus) | 2 |\n",
-			sentence: "calls 0B a bonus part in its overview; the table of labs requires it",
+			sentence: "calls 0B a bonus part in its overview, but the lab table requires it",
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -55,7 +55,7 @@ func TestBrokenPromises(t *testing.T) {
 	broken, err = BrokenPromises(course, lab)
 	require.NoError(t, err)
 	require.Equal(t,
-		[]string{"handouts/lab0-toy.md does not call 0B a bonus part in its overview; the table of labs does"}, broken)
+		[]string{"handouts/lab0-toy.md does not call 0B a bonus part in its overview, but the lab table does"}, broken)
 
 	for _, c := range []struct {
 		own, common string
@@ -67,14 +67,14 @@ func TestBrokenPromises(t *testing.T) {
 		{
 			common: "Data races cost <!-- race-cost -->20 %.",
 			cost:   10,
-			sentence: "handouts/testing.md promises that data races cost 20 % of a part in lab0-toy; " +
-				"the table of labs has 10 %",
+			sentence: "handouts/testing.md says that data races cost 20% of a part in lab0-toy, but " +
+				"the lab table says 10%",
 		},
 		{
 			common: "No word.",
 			cost:   10,
-			sentence: "handouts/testing.md does not state what data races cost in lab0-toy: " +
-				"write <!-- race-cost -->10 % in a sentence",
+			sentence: "handouts/testing.md does not state the data race penalty for lab0-toy: " +
+				"add a sentence containing <!-- race-cost -->10 %",
 		},
 		{
 			own:    "Here, data races cost <!-- race-cost -->10 %.",
@@ -84,8 +84,8 @@ func TestBrokenPromises(t *testing.T) {
 		{
 			own:  "Here, data races cost <!-- race-cost -->10 %.",
 			cost: 0,
-			sentence: "handouts/lab0-toy.md promises that data races cost 10 % of a part in lab0-toy; " +
-				"the table of labs has 0 %",
+			sentence: "handouts/lab0-toy.md says that data races cost 10% of a part in lab0-toy, but " +
+				"the lab table says 0%",
 		},
 	} {
 		lab.RaceCost = c.cost

@@ -91,10 +91,10 @@ func (k *Check) printReplays(hunts []*Hunt) {
 			if r.Others != nil {
 				others = "; also: " + strings.Join(r.Others, ", ")
 			}
-			k.printf("  replay of %s, %s, seed %d: of %d, %d by %s, %d the same run%s\n",
+			k.printf("  replay of %s, %s, seed %d: out of %d replays, %d violated %s and %d were identical%s\n",
 				h.Mutant.Name, r.Failed.Test, r.Failed.Seed, r.Again, r.SameRule,
 				firstRule(r.Failed), r.SameRun, others)
 		}
 	}
-	k.printf("replays: %d of %d show the same rule (%d of %d the same run)\n", sameRule, again, sameRun, again)
+	k.printf("replays: %d of %d violated the same rule (%d of %d were identical)\n", sameRule, again, sameRun, again)
 }

@@ -25,7 +25,7 @@ func TestReplaysOfAMutant(t *testing.T) {
 	require.NoError(t, check.Run(t.Context()), out.String())
 	require.Regexp(t, `adds-one +run 1`, out.String())
 	require.Contains(t, out.String(), "mutants: 1 of 1 caught, all in the first run\n"+
-		"replays: 3 of 3 show the same rule (3 of 3 the same run)\n")
+		"replays: 3 of 3 violated the same rule (3 of 3 were identical)\n")
 }
 
 // A caught mutant is not run again, except for the matrix.
@@ -78,7 +78,7 @@ func TestReplaysThatDiffer(t *testing.T) {
 		replay(failed("A", "1"), failed("A", "1"), failed("A", "2"), failed("B", "1")),
 		replay(failed("Panic", ""), failed("Panic", ""), marks.Outcome{}),
 	}}})
-	require.Equal(t, "  replay of M1, TestX, seed 7: of 3, 2 by A, 1 the same run; also: B\n"+
-		"  replay of M1, TestX, seed 7: of 2, 1 by Panic, 0 the same run; also: none\n"+
-		"replays: 6 of 8 show the same rule (4 of 8 the same run)\n", out.String())
+	require.Equal(t, "  replay of M1, TestX, seed 7: out of 3 replays, 2 violated A and 1 were identical; also: B\n"+
+		"  replay of M1, TestX, seed 7: out of 2 replays, 1 violated Panic and 0 were identical; also: none\n"+
+		"replays: 6 of 8 violated the same rule (4 of 8 were identical)\n", out.String())
 }

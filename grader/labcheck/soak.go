@@ -74,7 +74,7 @@ func (s *Soak) Run(ctx context.Context) error {
 	done, failed, all := s.count()
 	defer printSteps(s.Out, s.Lab, s.steps())
 	if err != nil {
-		s.printf("%s, %s: %d of %d runs are done, %d of them failed; the same command continues there\n",
+		s.printf("%s, %s: %d of %d runs are done and %d failed; rerun the same command to continue\n",
 			s.Lab.Dir, s.kind(), done, all, failed)
 		return err
 	}
@@ -116,7 +116,7 @@ func (s *Soak) soakTest(ctx context.Context, test marks.Test, slots trial.Slots)
 				text = o.Failures[0].Rule + ": " + o.Failures[0].Text
 			} else if together != nil && !together.Failures[0].Cause.Ours() {
 				f := together.Failures[0]
-				text = f.Rule + ": " + f.Text + " (after other runs in the same process; alone it passes)"
+				text = f.Rule + ": " + f.Text + " (after other runs in the same process; it passes on its own)"
 			}
 			steps += o.Counts[simtest.GeneratedSteps]
 			if text != "" {
@@ -195,7 +195,7 @@ func (s *Soak) describeRuns() string {
 	}
 	var parts []string
 	for _, seeds := range slices.Backward(slices.Sorted(maps.Keys(tests))) {
-		parts = append(parts, fmt.Sprintf("%d of each of %d tests", seeds, tests[seeds]))
+		parts = append(parts, fmt.Sprintf("%d for each of %d tests", seeds, tests[seeds]))
 	}
 	if s.After > 0 {
 		parts = append(parts, fmt.Sprintf("after the first %d", s.After))
@@ -240,10 +240,10 @@ func (s *Soak) load() error {
 	sum := fmt.Sprintf("%x", sha256.Sum256(binary))
 	err = disk.ReadJSON(s.stateFile(), &s.state)
 	if err != nil && !disk.Missing(err) {
-		return fmt.Errorf("the progress of the last soak: %w; remove the file to start again", err)
+		return fmt.Errorf("cannot read the last soak's progress: %w; remove the file to start over", err)
 	}
 	if err == nil && s.state.Binary != sum {
-		s.printf("the code has changed since the last soak, so this one starts again\n")
+		s.printf("the code has changed since the last soak, so this soak starts from the beginning\n")
 	}
 	if s.state.Binary != sum || s.state.After != s.After {
 		s.state = report.Soaked{Binary: sum, After: s.After, Done: make(map[string]int)}

@@ -51,10 +51,10 @@ func TestSoakGoesOn(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	out, err := soakOn(ctx, s, stopper{stop: cancel})
 	require.ErrorIs(t, err, context.Canceled)
-	require.Equal(t, "lab0-toy, plain: 50 of 180 runs are done, 0 of them failed; the same command continues there\n",
+	require.Equal(t, "lab0-toy, plain: 50 of 180 runs are done and 0 failed; rerun the same command to continue\n",
 		out)
 
-	const all = "lab0-toy, plain: 180 of 180 runs passed (60 of each of 3 tests)\n"
+	const all = "lab0-toy, plain: 180 of 180 runs passed (60 for each of 3 tests)\n"
 	out, err = soakOn(t.Context(), s, say.Silent{})
 	require.NoError(t, err)
 	require.Equal(t, "50 of 180 runs are done\n"+all, out)
@@ -67,8 +67,8 @@ func TestSoakGoesOn(t *testing.T) {
 	require.NoError(t, os.WriteFile(greet, wrong, 0o644))
 	out, err = soakOn(t.Context(), s, say.Silent{})
 	require.ErrorContains(t, err, "lab0-toy: 60 of 180 runs of the reference failed")
-	require.Equal(t, "the code has changed since the last soak, so this one starts again\n"+
-		"lab0-toy, plain: 120 of 180 runs passed (60 of each of 3 tests)\n", out)
+	require.Equal(t, "the code has changed since the last soak, so this soak starts from the beginning\n"+
+		"lab0-toy, plain: 120 of 180 runs passed (60 for each of 3 tests)\n", out)
 	out, err = soakOn(t.Context(), s, say.Silent{})
 	require.ErrorContains(t, err, "60 of 180 runs of the reference failed", "what failed before counts")
 	require.Contains(t, out, "180 of 180 runs are done")
@@ -88,7 +88,7 @@ func TestSoakOfAFewTests(t *testing.T) {
 	}
 	out, err := soakOn(t.Context(), s, say.Silent{})
 	require.NoError(t, err)
-	require.Equal(t, "lab0-toy, plain: 20 of 20 runs passed (20 of each of 1 tests)\n", out)
+	require.Equal(t, "lab0-toy, plain: 20 of 20 runs passed (20 for each of 1 tests)\n", out)
 	s.Tests = nil
 	out, err = soakOn(t.Context(), s, say.Silent{})
 	require.NoError(t, err)
@@ -97,7 +97,7 @@ func TestSoakOfAFewTests(t *testing.T) {
 	s.After = 10
 	out, err = soakOn(t.Context(), s, say.Silent{})
 	require.NoError(t, err)
-	require.Equal(t, "lab0-toy, plain: 60 of 60 runs passed (20 of each of 3 tests, after the first 10)\n",
+	require.Equal(t, "lab0-toy, plain: 60 of 60 runs passed (20 for each of 3 tests, after the first 10)\n",
 		out, "other seeds")
 }
 
@@ -184,7 +184,7 @@ func TestSoakOfRunsThatMeetAnother(t *testing.T) {
 	_, err := soakOn(t.Context(), s, listener{said: &said})
 	require.ErrorContains(t, err, "5 of 10 runs of the reference failed")
 	require.Contains(t, said.String(), "TestGreets0B, seed 2: Greets: "+
-		"Greet(Ada) is \"you again\" (after other runs in the same process; alone it passes)")
+		"Greet(Ada) is \"you again\" (after other runs in the same process; it passes on its own)")
 }
 
 // A soak repeats a run that has no verdict.
@@ -210,5 +210,5 @@ func TestSoakOfASet(t *testing.T) {
 	soak := &Soak{Course: course, Lab: &course.Labs[1], Runs: 3, Jobs: 1, Dir: t.TempDir()}
 	out, err := soakOn(t.Context(), soak, say.Silent{})
 	require.NoError(t, err)
-	require.Equal(t, "lab1-till, plain: 6 of 6 runs passed (3 of each of 2 tests)\n", out)
+	require.Equal(t, "lab1-till, plain: 6 of 6 runs passed (3 for each of 2 tests)\n", out)
 }

@@ -118,9 +118,9 @@ func TestStatements(t *testing.T) {
 	require.NoError(t, os.WriteFile(file, []byte("Counter.Add\tn < 0 → n <= 0\tZero changes nothing.\n"), 0o644))
 	require.NoError(t, check.reasons(t.Context()))
 	require.NoError(t, os.WriteFile(file, []byte("Counter.Add\tn < 7 → n <= 7\tIt is gone.\n"), 0o644))
-	require.ErrorContains(t, check.reasons(t.Context()), "Counter.Add has no statement")
+	require.ErrorContains(t, check.reasons(t.Context()), "Counter.Add no longer contains the statement")
 	require.NoError(t, os.WriteFile(file, []byte(reasons+"Counter.Add\tc.sum--\tIt is gone.\n"), 0o644))
-	require.ErrorContains(t, check.reasons(t.Context()), `Counter.Add has no statement or change "c.sum--" any more`)
+	require.ErrorContains(t, check.reasons(t.Context()), `Counter.Add no longer contains the statement or change "c.sum--"`)
 	require.NoError(t, os.WriteFile(file, []byte("Counter.Add c.sum--\n"), 0o644))
-	require.ErrorContains(t, check.reasons(t.Context()), "line 1 does not have three fields")
+	require.ErrorContains(t, check.reasons(t.Context()), "line 1 must have three tab-separated fields")
 }

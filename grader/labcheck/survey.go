@@ -88,9 +88,9 @@ func (s *Survey) Run(ctx context.Context) (unexplained int, err error) {
 			break
 		}
 		if !s.Foreign {
-			return 0, fmt.Errorf("%s fails without a mistake: %s", s.Lab.Dir, failure.Line())
+			return 0, fmt.Errorf("%s fails even without an injected bug: %s", s.Lab.Dir, failure.Line())
 		}
-		fmt.Fprintf(s.Out, "left out, because it fails without a mistake: %s\n", failure.Line())
+		fmt.Fprintf(s.Out, "skipped because it fails even without an injected bug: %s\n", failure.Line())
 		s.faulty = append(s.faulty, failure.Test)
 	}
 	clear(s.kills)
@@ -119,7 +119,7 @@ func (s *Survey) Run(ctx context.Context) (unexplained int, err error) {
 			case failure != nil:
 				found++
 				if hasReason(m) {
-					fmt.Fprintf(s.Out, "%s\n    has a reason, but %s\n", m.text, failure.Line())
+					fmt.Fprintf(s.Out, "%s\n    is listed with a reason, but %s\n", m.text, failure.Line())
 				} else if s.Verbose {
 					fmt.Fprintf(s.Out, "%s\n    %s\n", m.text, failure.Line())
 				}

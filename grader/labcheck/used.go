@@ -58,7 +58,7 @@ func (k *Check) inUse(mutants []recipe.Mutant) (used []recipe.Mutant) {
 		case len(m.CaughtBy) > 0 || len(named) == 0:
 			used = append(used, m)
 		case isFor(named, dropped):
-			k.printf("  note: the mutant %s is not checked, because the course does not use %s\n",
+			k.printf("  note: the mutant %s is skipped because the course does not use %s\n",
 				m.Name, strings.Join(named, ", "))
 		}
 	}

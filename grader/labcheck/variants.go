@@ -91,7 +91,7 @@ func readVariants(c *trial.Course, lab *marks.Lab) (*Variety, error) {
 			return nil, fmt.Errorf("%s: parts: %w", variant.Name, err)
 		}
 		if len(variant.Parts) > 0 && (variant.Choice != "" || len(variant.Edits) > 0) {
-			return nil, fmt.Errorf("%s: a variant with parts consists of whole files and has no choice", variant.Name)
+			return nil, fmt.Errorf("%s: a variant with parts must consist of whole files and cannot have a choice", variant.Name)
 		}
 		for _, name := range variant.NotWith {
 			if !slices.ContainsFunc(v.all, func(o *Variant) bool { return o.Name == name && o.Choice != "" }) {
@@ -314,7 +314,7 @@ func (k *Check) solutionsPass(ctx context.Context, lab *marks.Lab, combinations 
 	}
 	k.printf("variants: %d of %d pass\n", len(combinations)-wrong, len(combinations))
 	if wrong > 0 {
-		return fmt.Errorf("%s: the hidden suite fails %d of %d variants, which are correct",
+		return fmt.Errorf("%s: the hidden suite fails %d of %d correct variants",
 			k.Lab.Dir, wrong, len(combinations))
 	}
 	return nil

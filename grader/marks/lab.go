@@ -84,7 +84,7 @@ func FindLab(table []Lab, name string) (*Lab, error) {
 		}
 		names = append(names, table[i].Dir)
 	}
-	return nil, fmt.Errorf("%q is not a lab; there are: %s", name, strings.Join(names, ", "))
+	return nil, fmt.Errorf("%q is not a lab; choose from: %s", name, strings.Join(names, ", "))
 }
 
 // Hidden returns the package of the hidden suite, relative to the course.
@@ -133,7 +133,7 @@ func (l *Lab) Only(parts []string) (*Lab, error) {
 	}
 	for _, name := range parts {
 		if !slices.Contains(names, name) {
-			return nil, fmt.Errorf("%q is not a part of %s; there are: %s", name, l.Dir, strings.Join(names, ", "))
+			return nil, fmt.Errorf("%q is not a part of %s; choose from: %s", name, l.Dir, strings.Join(names, ", "))
 		}
 	}
 	if len(some.Parts) < len(l.Parts) {
@@ -202,7 +202,7 @@ func (l *Lab) Test(name string) (Test, error) {
 		}
 		names = append(names, t.Name)
 	}
-	return Test{}, fmt.Errorf("%s is not a test of %s; there are: %s", name, l.Dir, strings.Join(names, ", "))
+	return Test{}, fmt.Errorf("%s is not a test of %s; choose from: %s", name, l.Dir, strings.Join(names, ", "))
 }
 
 // OwnTests is the file in a lab's folder in which students write tests of their own. It is

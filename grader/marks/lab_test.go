@@ -58,7 +58,7 @@ func TestSomePartsOfALab(t *testing.T) {
 	require.Equal(t, "a toy (0B)", some.Title)
 	require.Equal(t, []string{"0A"}, lab.Parts[1].Needs)
 	_, err = lab.Only([]string{"0B", "0Z"})
-	require.EqualError(t, err, `"0Z" is not a part of lab0-toy; there are: 0A, 0B`)
+	require.EqualError(t, err, `"0Z" is not a part of lab0-toy; choose from: 0A, 0B`)
 }
 
 // A report keeps its maximum if other parts become bonus parts later.

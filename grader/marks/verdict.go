@@ -37,7 +37,7 @@ func (v Verdict) MarshalText() ([]byte, error) { return []byte(v.String()), nil 
 func (v *Verdict) UnmarshalText(text []byte) error {
 	i := slices.Index(verdictNames[:], string(text))
 	if i < 0 {
-		return fmt.Errorf("%q is not a verdict; there are: %v", text, verdictNames)
+		return fmt.Errorf("%q is not a verdict; choose from: %v", text, verdictNames)
 	}
 	*v = Verdict(i)
 	return nil

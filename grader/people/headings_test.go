@@ -67,8 +67,8 @@ func TestListsOfRegistrars(t *testing.T) {
 // An error is that of the file's own separator.
 func TestErrorsOfOtherSeparators(t *testing.T) {
 	for text, want := range map[string]string{
-		"\"CODE\";\"CALLED\"\n\"1\";\"Ada\"\n":           "no line has headings",
-		"\"CODE\"\t\"CALLED\"\n\"1\"\t\"Ada\"\n":         "no line has headings",
+		"\"CODE\";\"CALLED\"\n\"1\";\"Ada\"\n":           "cannot find a header row with a column",
+		"\"CODE\"\t\"CALLED\"\n\"1\"\t\"Ada\"\n":         "cannot find a header row with a column",
 		"\"SID\";\"Name\"\n\"1\";\"Ada\"\n\"2\";B\"en\n": "line 3",
 	} {
 		_, err := Read(write(t, text))

@@ -117,9 +117,9 @@ func TestListsThatCannotBeRead(t *testing.T) {
 	for text, cause := range map[string]string{
 		"":                             "it is empty",
 		"PK\x03\x04 and more":          "a workbook (.xlsx or .ods)",
-		"colour,shape\nred,round\n":    "no line has headings",
+		"colour,shape\nred,round\n":    "cannot find a header row with a column",
 		"student,hand_in\n\"ada,x\n":   "line 2",
-		"student,note\nada,\x00\x00\n": "line 2 has characters that cannot be read",
+		"student,note\nada,\x00\x00\n": "line 2 contains unreadable characters",
 	} {
 		_, err := Read(write(t, text))
 		require.ErrorContains(t, err, cause, "%q", text)

@@ -52,7 +52,7 @@ func decode(text []byte) (string, error) {
 	}
 	if at := bytes.IndexAny(text, "\x00\uFFFD"); at >= 0 {
 		line := 1 + bytes.Count(text[:at], []byte("\n"))
-		return "", fmt.Errorf("line %d has characters that cannot be read; save it as CSV (UTF-8)", line)
+		return "", fmt.Errorf("line %d contains unreadable characters; save the file as CSV (UTF-8)", line)
 	}
 	return strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(string(text)), nil
 }

@@ -110,7 +110,7 @@ func (r Row) Extended(zone *time.Location) (time.Time, error) {
 	case !until.IsZero():
 		return until.Add(time.Minute - 1), nil
 	case dated.MatchString(r.Status):
-		return until, fmt.Errorf("the date of the extension cannot be read: %q", r.Status)
+		return until, fmt.Errorf("the extension date cannot be read: %q", r.Status)
 	}
 	return until, nil
 }

@@ -96,7 +96,7 @@ func (r *Recipe) submission(c *trial.Course, lab *marks.Lab) (files map[string][
 	case "none":
 		files = make(map[string][]byte)
 	default:
-		err = fmt.Errorf("base is %q, not reference, stub or none", base)
+		err = fmt.Errorf("base must be reference, stub or none, got %q", base)
 	}
 	if name := r.Head["mutant"]; name != "" && err == nil {
 		var m Mutant
@@ -123,5 +123,5 @@ func pack(files map[string][]byte, dir, how string) error {
 	case "zip":
 		return disk.Create(dir+".zip", func(w io.Writer) error { return disk.WriteZip(w, files, nil) })
 	}
-	return fmt.Errorf("pack is %q, not folder or zip", how)
+	return fmt.Errorf("pack must be folder or zip, got %q", how)
 }

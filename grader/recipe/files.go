@@ -99,7 +99,7 @@ func MoveAdvice(c *trial.Course) string {
 	if commands == nil {
 		return ""
 	}
-	return "some files of the course are in deprecated folders. They are still read; to move them, run: " +
+	return "some course files are in deprecated folders. They are still read; to move them, run: " +
 		strings.Join(commands, " && ")
 }
 

@@ -77,9 +77,9 @@ func Read(path string, known ...string) (*Recipe, error) {
 		case m == nil && len(r.Head) == 0:
 			prose = append(prose, line)
 		case m == nil && line != "":
-			return nil, fmt.Errorf("%s: %q does not have the form key: value", base, line)
+			return nil, fmt.Errorf("%s: %q is not in the form key: value", base, line)
 		case m != nil && !slices.Contains(known, m[1]):
-			return nil, fmt.Errorf("%s: unknown key %q; there are: %s", base, m[1], strings.Join(known, ", "))
+			return nil, fmt.Errorf("%s: unknown key %q; choose from: %s", base, m[1], strings.Join(known, ", "))
 		case m != nil:
 			r.Head[m[1]] = strings.TrimPrefix(r.Head[m[1]]+"\n"+m[2], "\n")
 		}
@@ -116,7 +116,7 @@ func (r *Recipe) Apply(base map[string][]byte) (map[string][]byte, error) {
 			return nil, fmt.Errorf("%s is stale: there is no file %s", r.Name, e.File)
 		}
 		if n := bytes.Count(files[e.File], e.Old); n != 1 {
-			return nil, fmt.Errorf("%s is stale: its old text occurs %d times in %s, not once:\n%s",
+			return nil, fmt.Errorf("%s is stale: its old text occurs %d times in %s instead of once:\n%s",
 				r.Name, n, e.File, e.Old)
 		}
 		files[e.File] = bytes.Replace(files[e.File], e.Old, e.New, 1)

@@ -85,10 +85,9 @@ func (r *Release) before(ctx context.Context, g *Repository, branch string) (*Co
 	}
 	for _, lab := range r.course.Labs {
 		if len(had.Below(lab.Dir)) > 0 && len(r.Files.Below(lab.Dir)) == 0 {
-			return nil, nil, fmt.Errorf("branch %s has %s, which this release does not have: "+
-				"it would remove what students have begun. "+
-				"Name all labs that are out; or, if the last release was a trial and is not published, "+
-				"remove it with \"release -undo\"", branch, lab.Dir)
+			return nil, nil, fmt.Errorf("branch %s includes %s but this release does not, so it would remove a lab "+
+				"that students have started. List every lab released so far. If the last release was an unpublished "+
+				"trial, you can remove it with \"release -undo\"", branch, lab.Dir)
 		}
 	}
 	return old, had, nil
@@ -110,7 +109,7 @@ func (g *Repository) Undo(ctx context.Context, branch string) (Commit, error) {
 		return Commit{}, err
 	}
 	if pushed != "" {
-		return Commit{}, fmt.Errorf("the last release on branch %s is published: %s has it",
+		return Commit{}, fmt.Errorf("the last release on branch %s has already been published to %s",
 			branch, strings.ReplaceAll(pushed, "\n", ", "))
 	}
 	args := []string{"branch", "--quiet", "-D", branch}

@@ -215,7 +215,7 @@ func TestUndoARelease(t *testing.T) {
 	c.do("remote", "add", "students", course)
 	c.do("push", "-q", "students", "student:main")
 	_, err = c.Undo(t.Context(), "student")
-	require.ErrorContains(t, err, "students/main has it")
+	require.ErrorContains(t, err, "published to students/main")
 	c.do("remote", "remove", "students")
 	_, err = c.Undo(t.Context(), "student")
 	require.NoError(t, err)
@@ -242,7 +242,7 @@ func TestSolutionsStayHandedOut(t *testing.T) {
 	_, there := c.at("student", solution)
 	require.False(t, there)
 
-	require.Contains(t, next(Options{Labs: one, Reference: one}).News, "our solution of lab1-toy")
+	require.Contains(t, next(Options{Labs: one, Reference: one}).News, "our solution to lab1-toy")
 	c.Tree["solutions/lab1-toy/toy.go"] = append(c.Tree["solutions/lab1-toy/toy.go"], "\n// Corrected.\n"...)
 	next(Options{})
 	text, _ := c.at("student", solution)
@@ -260,13 +260,13 @@ func TestMessageOfAReleaseSaysWhatIsNew(t *testing.T) {
 	c := newCheckout(t)
 	one := []string{"lab1-toy"}
 	require.Equal(t, "New: lab1-toy", c.grow(Options{Labs: one, Parts: []string{"1A"}}).News)
-	require.Equal(t, "New: public tests of 1B, lab1-toy/more_test.go, lab1-toy/schedules/nothing.json\n"+
+	require.Equal(t, "New: public tests for 1B, lab1-toy/more_test.go, lab1-toy/schedules/nothing.json\n"+
 		"Changed: lab1-toy/toy_test.go", c.grow(Options{Labs: one}).News)
 
 	c.Tree["lab1-toy/toy_test.go"] = append(c.Tree["lab1-toy/toy_test.go"], "\n// Better.\n"...)
 	c.Tree["lab1-toy/toy.go"] = append(c.Tree["lab1-toy/toy.go"], "\n// A stub that changed.\n"...)
 	delete(c.Tree, "lab1-toy/toyapi/api.go")
-	const news = "New: lab2-shop, our solution of lab1-toy in reference/lab1-toy\nChanged: lab1-toy/toy_test.go\n" +
+	const news = "New: lab2-shop, our solution to lab1-toy in reference/lab1-toy\nChanged: lab1-toy/toy_test.go\n" +
 		"Removed: lab1-toy/toyapi/api.go"
 	require.Equal(t, news, c.grow(Options{Reference: one}).News)
 	require.Contains(t, c.do("log", "-1", "--format=%B", "student", "--"), "\n"+news+"\n")

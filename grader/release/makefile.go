@@ -26,7 +26,7 @@ var (
 func (r *Release) makefile() error {
 	body, _, found := strings.Cut(string(r.course.Tree["Makefile"]), "\n"+staffLine+"\n")
 	if !found {
-		return fmt.Errorf("the Makefile has no line %q, where the part for students ends", staffLine)
+		return fmt.Errorf("the Makefile is missing the line %q, which ends the students' section", staffLine)
 	}
 	lab, part := r.start()
 	var kept []string

@@ -23,12 +23,12 @@ func (r *Release) news(had, changes Tree) string {
 		}
 		wasPublic := func(part string) bool { return slices.Contains(publicParts(had, lab), part) }
 		if parts := slices.DeleteFunc(publicParts(r.Files, lab), wasPublic); len(parts) > 0 {
-			added = append(added, "public tests of "+strings.Join(parts, ", "))
+			added = append(added, "public tests for "+strings.Join(parts, ", "))
 		}
 	}
 	for _, lab := range r.options.Reference {
 		if dir := solutions + "/" + lab; len(had.Below(dir)) == 0 {
-			added = append(added, "our solution of "+lab+" in "+dir)
+			added = append(added, "our solution to "+lab+" in "+dir)
 			whole = append(whole, dir+"/")
 		}
 	}

@@ -100,7 +100,7 @@ func (r *Release) isBegun(part string) bool {
 func known(what string, names, all []string) error {
 	for _, name := range names {
 		if !slices.Contains(all, name) {
-			return fmt.Errorf("%s is not a %s; there are: %s", name, what, strings.Join(all, ", "))
+			return fmt.Errorf("%s is not a %s; choose from: %s", name, what, strings.Join(all, ", "))
 		}
 	}
 	return nil

@@ -182,7 +182,7 @@ func TestStudentsUpdate(t *testing.T) {
 		s.commit()
 		out := s.update(urls[name])
 		require.Contains(t, out, "lab1-toy/toytest/rules.go", name)
-		mentionsWorkflow := strings.Contains(out, ".github/workflows/lab2.yml\nIf GitHub refuses")
+		mentionsWorkflow := strings.Contains(out, ".github/workflows/lab2.yml\nIf GitHub rejects")
 		require.Equal(t, name == "template", mentionsWorkflow, out)
 		require.Contains(t, s.read("lab1-toy/toytest/rules.go"), "the best rules", name)
 		require.Equal(t, tests, s.read("lab1-toy/own_test.go"), name)

@@ -58,10 +58,10 @@ func (r *Release) Verify(ctx context.Context, dir string, out io.Writer) (err er
 		what string
 		run  func() error
 	}{
-		{"it contains nothing of the staff, and all links lead to files", r.Check},
+		{"it contains no staff-only material or broken links", r.Check},
 		{"it compiles", func() error { return goCommand(ctx, dir, "build", "-mod=readonly", "./...") }},
 		{"it passes go vet", func() error { return goCommand(ctx, dir, "vet", "-mod=readonly", "./...") }},
-		{"each public test fails on the stubs by a rule", func() error { return r.testStubs(ctx, dir) }},
+		{"each public test reports a rule violation on the stubs", func() error { return r.testStubs(ctx, dir) }},
 		{"the reference solution passes its tests", func() error { return r.testReference(ctx, dir) }},
 	} {
 		begin := time.Now()
@@ -130,13 +130,13 @@ func (r *Release) fails(dir string, lab Lab, verdict, test string) error {
 	run, err := simtest.ReadResult(filepath.Join(dir, "out", "test", lab.Dir, test, simtest.ResultFile))
 	switch {
 	case err != nil:
-		return fmt.Errorf("left no result within %v: %w", maxReal, err)
+		return fmt.Errorf("produced no result within %v: %w", maxReal, err)
 	case run.Used > maxUsed:
-		return fmt.Errorf("uses %.0f s of processor time to fail, more than %v", run.Used.Seconds(), maxUsed)
+		return fmt.Errorf("takes %.0f s of CPU time to fail; the limit is %v", run.Used.Seconds(), maxUsed)
 	case run.Harness != r.Version:
-		return fmt.Errorf("has version %q of the framework instead of %s", run.Harness, r.Version)
+		return fmt.Errorf("uses version %q of the framework instead of %s", run.Harness, r.Version)
 	case run.Failure.Cause != simtest.Violation && run.Failure.Cause != simtest.Asserted:
-		return fmt.Errorf("fails because of a %s and not by a rule: %s", run.Failure.Cause, run.Failure.Text)
+		return fmt.Errorf("fails with a %s instead of a rule violation: %s", run.Failure.Cause, run.Failure.Text)
 	}
 	return nil
 }
@@ -169,7 +169,7 @@ func (r *Release) leaks() error {
 			if from := secret[line]; from != "" {
 				row++
 				if row >= minLines || students && !strings.HasPrefix(line, "return ") { // stubs return zero values
-					add(i, "has a line of", from)
+					add(i, "contains a line from", from)
 				}
 			} else if len(line) >= minLine {
 				row = 0
@@ -198,7 +198,7 @@ func (r *Release) recipes() error {
 	var found []error
 	for _, name := range slices.DeleteFunc(r.Files.paths(), isDerived) {
 		if recipeName.MatchString(name) {
-			found = append(found, fmt.Errorf("%s is only for the staff: move it to solutions/LAB", name))
+			found = append(found, fmt.Errorf("%s is for staff only: move it to solutions/LAB", name))
 		}
 	}
 	return errors.Join(found...)

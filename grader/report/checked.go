@@ -77,10 +77,10 @@ func ReadChecked(dir string, lab *marks.Lab) (*Checked, error) {
 		return nil, nil
 	}
 	if err == nil && c.Schema != checkedSchema {
-		err = fmt.Errorf("it has schema %d, and this grader reads schema %d", c.Schema, checkedSchema)
+		err = fmt.Errorf("it has schema %d, but this grader reads schema %d", c.Schema, checkedSchema)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("read the results of a check: %s: %w; run grader check again", file, err)
+		return nil, fmt.Errorf("cannot read the check results: %s: %w; run grader check again", file, err)
 	}
 	return c, nil
 }

@@ -91,7 +91,7 @@ var (
 	}
 	otherCommit = cause{
 		reason: "an override or a correction may have made another commit the best one",
-		advice: "Grade again, so that the grader chooses again",
+		advice: "Grade again so that the grader can pick the best commit",
 	}
 	incompleteClone = cause{
 		reason: "the clone lacks commits that could change the points",

@@ -152,12 +152,12 @@ func (d *Diff) Write(w io.Writer) error {
 		}
 	}
 	for _, student := range d.Gone {
-		p("%-24s is in the first report only", say.Plain(student))
+		p("%-24s is only in the first report", say.Plain(student))
 	}
 	for _, student := range d.New {
-		p("%-24s is in the second report only", say.Plain(student))
+		p("%-24s is only in the second report", say.Plain(student))
 	}
-	p("%s: %d %s in both; %d with more points, %d with fewer, %d with as many by other tests",
+	p("%s: %d %s in both; %d with more points, %d with fewer, %d with the same total from different tests",
 		d.Lab, d.Students, say.Plural(d.Students, "student"), up, down, len(d.Changed)-up-down)
 	_, err := io.WriteString(w, b.String())
 	return err

@@ -303,7 +303,7 @@ func TestCanvasImportsAllGrades(t *testing.T) {
 	canvas.upload(t, readFile(t, r.Out, "canvas.csv"))
 	require.Equal(t, map[string]float64{"501": 66, "502": 35, "503": 55, "504": 55, "505": 0},
 		canvas.scores["Lab 0: a toy"])
-	require.Contains(t, r.Imports(grades)[0], "has not seen the gradebook")
+	require.Contains(t, r.Imports(grades)[0], "gradebook has not been read")
 	lines := r.Imports(grades)[1:]
 	require.Len(t, lines, 3)
 	require.Contains(t, lines[0], "60 points")

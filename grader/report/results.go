@@ -50,7 +50,7 @@ func ReadGrades(out string) ([]*marks.Grade, error) {
 	var slugs []string
 	err := disk.ReadJSON(filepath.Join(out, membersFile), &slugs)
 	if disk.Missing(err) {
-		return nil, fmt.Errorf("%s has no report: the file %s is missing; name the folder that grade wrote",
+		return nil, fmt.Errorf("%s has no report: the file %s is missing; specify the folder that grade wrote",
 			out, membersFile)
 	}
 	if err != nil {
@@ -172,7 +172,7 @@ func Find(grades []*marks.Grade, student string) (*marks.Grade, error) {
 		for _, g := range grades {
 			names = append(names, say.Plain(decision.NameOf(g)))
 		}
-		return nil, fmt.Errorf("there is no %s in this report; there are: %s",
+		return nil, fmt.Errorf("there is no %s in this report; choose from: %s",
 			say.Plain(student), strings.Join(names, ", "))
 	case 1:
 		return found[0], nil

@@ -124,10 +124,11 @@ func (r *Report) Unseen() string {
 	if !r.isUnseenSince(r.Uploads.lastWritten()) {
 		return ""
 	}
-	return unseen + ": download the worksheet or the gradebook again, and repeat the command with it as -roster"
+	return unseen + ": download the worksheet or gradebook again, then rerun the command and pass it with -roster"
 }
 
-const unseen = "the report has not seen the gradebook since it wrote grades for upload, so it may miss grades entered by hand"
+const unseen = "the gradebook has not been read since the upload files were written, so the report may be missing " +
+	"grades entered by hand"
 
 // unseenWarning is like Unseen for a command that has written grades for upload. Not every such command can be
 // repeated, so it names one that only reads the gradebook.

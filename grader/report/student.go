@@ -81,7 +81,7 @@ func (r *Report) renew(grades []*marks.Grade) error {
 			err = r.studentPages(g, r.disclosed[g.Slug], staff, student)
 		}
 		if err != nil {
-			return fmt.Errorf("renew the pages of %s: %w", g.Student, err)
+			return fmt.Errorf("update the pages for %s: %w", g.Student, err)
 		}
 	}
 	return nil

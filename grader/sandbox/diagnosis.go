@@ -153,22 +153,22 @@ func (m Machine) Diagnose(tried ...*Failure) *Unavailable {
 	}
 	switch u.Cause {
 	case NotLinux:
-		u.Reason = "a sandbox needs Linux, and this system is " + m.System
-		u.Advice = "Run the grader in a container with Linux"
+		u.Reason = "a sandbox needs Linux, but this system is " + m.System
+		u.Advice = "Run the grader in a Linux container"
 		u.Lines = []string{
 			"docker run --rm -it " + dockerRights + ` -v "${PWD}:/course" -w /course golang bash`,
 			"apt update && apt install -y bubblewrap",
 		}
 	case ClosedFolder:
-		u.Reason = "the users that run the tests cannot reach the folder for temporary files"
-		u.Advice = "Use one that all users can enter, or do not run the grader as root"
+		u.Reason = "the user accounts that run the tests cannot access the temporary folder"
+		u.Advice = "Use a folder that all users can access, or do not run the grader as root"
 		u.Lines = []string{"mkdir -p -m 755 /srv/grader", "export TMPDIR=/srv/grader"}
 	case ClosedContainer:
-		u.Reason = "this container may not create namespaces"
+		u.Reason = "this container is not allowed to create namespaces"
 		u.Advice = "Start it with these options"
 		u.Lines = []string{"docker run " + dockerRights}
 		if m.Kubernetes {
-			u.Advice = "Allow it in the manifest of the pod, for the container"
+			u.Advice = "Allow this for the container in the pod's manifest"
 			u.Lines = []string{
 				"securityContext:",
 				"  runAsUser: 0",
@@ -181,19 +181,19 @@ func (m Machine) Diagnose(tried ...*Failure) *Unavailable {
 		}
 	case MaskedProc:
 		u.Reason = "in a pod, bubblewrap cannot confine the compiler, and the other sandbox needs a node with Landlock"
-		u.Advice = "Use -sandbox auto, on a node with Linux 5.13 or newer on which this file contains landlock"
+		u.Advice = "Use -sandbox auto on a node that runs Linux 5.13 or newer and lists landlock in this file"
 		u.Lines = []string{"/sys/kernel/security/lsm"}
 	case NoNamespacesLeft:
 		now, _ := strconv.Atoi(m.read(maxNamespaces)) // 0 if there is no such file
-		u.Reason = fmt.Sprintf("the kernel creates no more user namespaces: the limit is %d", now)
+		u.Reason = fmt.Sprintf("the kernel has reached its limit of %d user namespaces", now)
 		u.Advice = "Raise the limit"
 		u.Lines = []string{m.asRoot(fmt.Sprintf("sysctl -w user.max_user_namespaces=%d", max(2*now, 10_000)))}
 	case NamespacesForRoot:
-		u.Reason = "on this machine only root may create namespaces"
+		u.Reason = "only root can create namespaces on this machine"
 		u.Advice = "Allow it for all users, or run the grader as root"
 		u.Lines = []string{m.asRoot("sysctl -w kernel.unprivileged_userns_clone=1")}
 	case AppArmor:
-		u.Reason = "AppArmor allows namespaces only to programs that have a profile"
+		u.Reason = "AppArmor only lets programs create namespaces if they have a profile"
 		triedBubblewrap := slices.ContainsFunc(tried, func(f *Failure) bool { return f.Tier == "bubblewrap" })
 		u.Advice, u.Lines = m.appArmorProfile(triedBubblewrap)
 	case NotInstalled:
@@ -204,11 +204,11 @@ func (m Machine) Diagnose(tried ...*Failure) *Unavailable {
 		u.Advice = "Install version 0.4.0 or newer"
 		u.Lines = []string{"https://github.com/containers/bubblewrap/releases"}
 	case OldKernel:
-		u.Reason = "the kernel has no Landlock, which Linux has since version 5.13"
+		u.Reason = "the kernel does not support Landlock, which was added in Linux 5.13"
 		u.Advice, u.Lines = m.install()
 	default:
-		u.Reason = "the cause was not recognised"
-		u.Advice = "The page grader/docs/sandboxes.md lists what a sandbox needs"
+		u.Reason = "the cause is unknown"
+		u.Advice = "See grader/docs/sandboxes.md for the sandbox requirements"
 	}
 	return u
 }
@@ -224,7 +224,7 @@ func (m Machine) appArmorProfile(bubblewrap bool) (advice string, lines []string
 		}
 	}
 	if strings.Contains(m.Program, "go-build") {
-		return "Build the grader first: a profile is for one path, and go run uses a new one each time",
+		return "Build the grader first, because a profile applies to a fixed path and go run uses a new path each time",
 			[]string{"go build -o ~/distlabs-grader ./grader", "~/distlabs-grader selftest -sandbox namespaces"}
 	}
 	return "Load a profile for the grader, or run it as root", []string{
@@ -250,7 +250,7 @@ func (m Machine) asRoot(command string) string {
 var distribution = regexp.MustCompile(`(?m)^ID(?:_LIKE)?=.*\b(debian|fedora|rhel|suse|arch|alpine)\b`)
 
 func (m Machine) install() (advice string, lines []string) {
-	advice = "Install the packages bubblewrap and util-linux"
+	advice = "Install the bubblewrap and util-linux packages"
 	found := distribution.FindStringSubmatch(m.read("etc/os-release"))
 	if found == nil {
 		return advice, nil

@@ -9,7 +9,7 @@ import (
 
 // Sandboxes need Linux.
 
-var errNotLinux = errors.New("this system has no namespaces")
+var errNotLinux = errors.New("this system does not support namespaces")
 
 func newBubblewrap() (Sandbox, error) { return nil, errNotLinux }
 

@@ -147,7 +147,7 @@ func tryOut(ctx context.Context, s Sandbox, proc bool, dir string) error {
 			return err
 		}
 		if p.Exit != 0 || p.Killed != "" {
-			status := fmt.Sprintf("it ended with status %d %s", p.Exit, p.Signal)
+			status := fmt.Sprintf("it exited with status %d %s", p.Exit, p.Signal)
 			return errors.New(strings.TrimSpace(cmp.Or(p.Stderr, status)))
 		}
 	}

@@ -31,9 +31,8 @@ func Scratch() (string, error) {
 		}
 		failed = append(failed, err)
 	}
-	return "", fmt.Errorf("there is no folder for temporary files in which programs can run: "+
-		"set the environment variable TMPDIR to one, "+
-		"on a file system without the mount option noexec\n%w", errors.Join(failed...))
+	return "", fmt.Errorf("cannot find a temporary folder that allows running programs: set TMPDIR to a folder on a "+
+		"file system that is not mounted with noexec\n%w", errors.Join(failed...))
 }
 
 // scratchIn creates a folder below parent, and runs a program there.

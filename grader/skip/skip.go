@@ -26,8 +26,8 @@ const File = "stubs_test.go"
 func Public(m *testing.M) {
 	flag.Parse()
 	if flag.Lookup("test.run").Value.String() == "" && untouched() {
-		none("The tests of %[1]s are skipped, because it contains the stubs. On the reference solution: " +
-			"make test LAB=%[1]s SOLUTIONS=1")
+		none("Skipping the tests for %[1]s because it contains only stubs. To test the reference solution, run: make " +
+			"test LAB=%[1]s SOLUTIONS=1")
 	}
 	m.Run()
 }
@@ -35,8 +35,8 @@ func Public(m *testing.M) {
 // Hidden is the TestMain of hidden tests without a solution. It runs no test.
 func Hidden(m *testing.M) {
 	flag.Parse()
-	none("The hidden tests of %[1]s are skipped, because only the grader builds them with a solution. " +
-		"On the reference solution: make check LAB=%[1]s")
+	none("Skipping the hidden tests for %[1]s because they need the grader to build them with a solution. To test " +
+		"the reference solution, run: make check LAB=%[1]s")
 	m.Run()
 }
 

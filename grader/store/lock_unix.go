@@ -21,7 +21,7 @@ func lock(path string) (unlock func(), err error) {
 	case errors.Is(err, unix.EWOULDBLOCK):
 		err = fmt.Errorf("another grader is using it; wait until it has finished, or use a PostgreSQL database")
 	case errors.Is(err, unix.ENOLCK), errors.Is(err, unix.ENOSYS), errors.Is(err, unix.ENOTSUP):
-		err = fmt.Errorf("this file system has no locks (%w); name a file on a local disk with -db", err)
+		err = fmt.Errorf("this file system does not support locks (%w); use -db to choose a file on a local disk", err)
 	}
 	if err != nil {
 		f.Close()

@@ -39,7 +39,7 @@ func Await(ctx context.Context, log io.Writer, why error, try func() error) erro
 		}
 		err := try()
 		if err == nil {
-			fmt.Fprintln(log, "the database answers again")
+			fmt.Fprintln(log, "the database is responding again")
 		}
 		if !Lost(err) {
 			return err

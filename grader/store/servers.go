@@ -26,7 +26,7 @@ type Server interface {
 var servers Servers
 
 // ErrOnlyFiles is returned for a server's address if the program does not import package store/server.
-var ErrOnlyFiles = errors.New("this program opens only files, not database servers")
+var ErrOnlyFiles = errors.New("this program can only open database files, not connect to servers")
 
 // Use registers s, which [Open] then uses to connect to servers. It must be called before any other function
 // in this package.

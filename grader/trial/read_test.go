@@ -50,7 +50,7 @@ func TestWorkInAnotherPlace(t *testing.T) {
 	handintest.Write(t, dir, map[string]string{"old/counter.go": "package toy // old\n"})
 	warnings := read(dir)
 	require.Len(t, warnings, 1)
-	require.Contains(t, warnings[0], "in the folder old (counter.go), outside of all folders (counter.go)")
+	require.Contains(t, warnings[0], "in the folder old (counter.go), at the top level (counter.go)")
 	handintest.Write(t, dir, map[string]string{"lab0-toy/greet.go": "package toy // mine\n"})
 	require.Empty(t, read(dir), "a file of the lab was changed")
 }
@@ -86,7 +86,7 @@ func TestWorkAfterTheDeadline(t *testing.T) {
 		warnings := read(at)
 		require.Len(t, warnings, 1)
 		require.Contains(t, warnings[0], "at the deadline. Changes were made later "+
-			"on the branch main (counter.go, last commit of 2026-11-12 12:00 UTC)")
+			"on the branch main (counter.go, last commit on 2026-11-12 12:00 UTC)")
 	}
 	w.Git("checkout", "-q", "done")
 	w.Commit(8, mine("in time"))

@@ -136,7 +136,7 @@ func compareLab(dir string, before, now *side) (Lab, error) {
 	rules := l.compareRules(oldSuite.rules, suite.rules)
 	shared := differing(oldSuite.shared, suite.shared)
 	for _, name := range shared {
-		l.detail("code that tests share has changed: %s", name)
+		l.detail("shared test code has changed: %s", name)
 	}
 	l.count(tests, rules, len(shared))
 	return l, nil
@@ -174,7 +174,7 @@ func (l *Lab) compareSettings(before, now *settings.Lab) {
 		l.add("deadline: %s, before %s", cmp.Or(now.Due, "none"), cmp.Or(before.Due, "none"))
 	}
 	if *cmp.Or(before.Late, new(settings.Late)) != *cmp.Or(now.Late, new(settings.Late)) {
-		l.add("the rule for late submissions has changed")
+		l.add("the late policy has changed")
 	}
 }
 
@@ -222,9 +222,9 @@ func (l *Lab) compareTests(before, now map[string]test) int {
 	for _, name := range changed {
 		switch old, t := before[name], now[name]; {
 		case old.code == t.code:
-			l.detail("test changed: %s, only its weight: %d, before %d", name, t.weight, old.weight)
+			l.detail("test changed: %s, weight only: now %d, was %d", name, t.weight, old.weight)
 		case old.weight != t.weight:
-			l.detail("test changed: %s, also its weight: %d, before %d", name, t.weight, old.weight)
+			l.detail("test changed: %s, including its weight: now %d, was %d", name, t.weight, old.weight)
 		default:
 			l.detail("test changed: %s", name)
 		}
@@ -247,7 +247,7 @@ func (l *Lab) compareRules(before, now map[string]rule) int {
 		if before[name].statement != now[name].statement {
 			l.detail("rule changed: %s, now: %s", name, now[name].statement)
 		} else {
-			l.detail("rule changed, in the code that checks it: %s", name)
+			l.detail("the code that checks a rule has changed: %s", name)
 		}
 	}
 	l.list("rules added", added)
@@ -265,7 +265,7 @@ func (l *Lab) count(tests, rules, shared int) {
 		counts = append(counts, fmt.Sprintf("%d %s", rules, say.Plural(rules, "rule")))
 	}
 	if shared > 0 {
-		counts = append(counts, fmt.Sprintf("%d %s in the code that tests share", shared, say.Plural(shared, "place")))
+		counts = append(counts, fmt.Sprintf("%d %s in shared test code", shared, say.Plural(shared, "place")))
 	}
 	if counts != nil {
 		l.Summary = append(l.Summary, "changed: "+strings.Join(counts, ", "))

@@ -35,7 +35,7 @@ func readTable(files map[string][]byte) (*table, error) {
 	}
 	rows := s.initial("labs")
 	if rows == nil {
-		return nil, fmt.Errorf("one of the commits has no table of labs in %s", tableFile)
+		return nil, fmt.Errorf("one of the commits has no lab table in %s", tableFile)
 	}
 	t := &table{scope: s, policies: make(map[string]map[string]string), options: make(map[string]string)}
 	for _, fields := range t.rows(rows) {

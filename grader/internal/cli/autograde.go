@@ -26,7 +26,7 @@ import (
 
 type autogradeCommand struct {
 	Lab  string `required:"" placeholder:"LAB" help:"${lab}"`
-	Runs int    `default:"10" placeholder:"N" help:"How many times each test runs."`
+	Runs int    `default:"10" placeholder:"N" help:"How many times to run each test."`
 	Race bool   `help:"Also run every seed under the race detector."`
 	Salt string `default:"distlabs" env:"GRADER_SALT" placeholder:"SALT" help:"The salt (default: grader/course.salt)."`
 	Jobs int    `placeholder:"N" help:"${jobs}"`
@@ -35,15 +35,15 @@ type autogradeCommand struct {
 
 	DB       string `placeholder:"FILE" help:"A database that caches results, for example for the stubs."`
 	Metadata string `placeholder:"FILE" help:"Gradescope's dates (default: submission_metadata.json next to PATH)."`
-	Path     string `arg:"" help:"The folder of one submission."`
+	Path     string `arg:"" help:"The folder containing the submission."`
 	Results  string `arg:"" help:"The results.json to write."`
 
 	sandboxOptions `embed:""`
 }
 
 func (*autogradeCommand) Help() string {
-	return "The autograder from grader gradescope runs this command. " +
-		"When the time limit is reached, tests with too few runs have no verdict."
+	return "This command is run by the autograder that grader gradescope builds. If it reaches the time limit, tests " +
+		"that haven't had enough runs are left without a verdict."
 }
 
 // Run grades one submission and writes what the student may see. If a test is to be shown only after the due date,
@@ -78,7 +78,7 @@ func (a *autogradeCommand) Run(ctx context.Context, program *Program, course *tr
 	plan := marks.Plan{Runs: a.Runs, Salt: a.Salt}
 	sub, _ := course.Read(submitted, lab) // the grading reports the error
 	empty := marks.Score(lab, sub, plan, nil, nil, nil)
-	empty.Sandbox = "nothing was run yet"
+	empty.Sandbox = "no tests have run yet"
 	empty.Harness = course.Harness
 	if err := r.write(empty, stillGrading); err != nil {
 		return err
@@ -98,7 +98,7 @@ func (a *autogradeCommand) Run(ctx context.Context, program *Program, course *tr
 		Progress: say.NewProgress(os.Stderr),
 		SoFar: func(grade *marks.Grade) {
 			if err := r.write(grade, stillGrading); err != nil {
-				fmt.Fprintln(os.Stderr, "grader: write the result so far:", err)
+				fmt.Fprintln(os.Stderr, "grader: cannot write the partial result:", err)
 			}
 		},
 	}
@@ -140,7 +140,7 @@ func confirmFailures(ctx context.Context, grading *batch.Grading, submission *ma
 		return err
 	}
 	if failed := report.FailedTests(reference); failed != nil {
-		return fmt.Errorf("there is no result, because %s fails %s, too", class.Reference, strings.Join(failed, ", "))
+		return fmt.Errorf("there is no result because %s also fails %s", class.Reference, strings.Join(failed, ", "))
 	}
 	return nil
 }
@@ -183,10 +183,10 @@ func (r *resultsFile) write(grade *marks.Grade, why string) error {
 		return err
 	}
 	if shown.Sandbox == sandbox.InWords(nil) {
-		shown.Sandbox = "no sandbox but the container"
+		shown.Sandbox = "no sandbox other than the container"
 	}
 	if why != "" {
-		why = fmt.Sprintf("This result is not complete: %s, and %s.", why, r.describeUndecided(grade))
+		why = fmt.Sprintf("This result is incomplete: %s, and %s.", why, r.describeUndecided(grade))
 	}
 	var text bytes.Buffer
 	if err := report.WriteUnfinished(&text, shown, why); err != nil {

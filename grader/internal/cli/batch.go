@@ -22,7 +22,7 @@ type batchCommand struct {
 }
 
 func (*batchCommand) Help() string {
-	return "Works like grade, but puts the runs into a PostgreSQL database, where workers take them.\n\n" + inputHelp
+	return "Works like grade, but queues the runs in a PostgreSQL database for workers to pick up.\n\n" + inputHelp
 }
 
 // Run queues the runs of the submissions. With -wait or -work, it waits for them and writes the report. If the
@@ -70,17 +70,17 @@ func enqueue(ctx context.Context, c *class.Class) error {
 		err = context.Canceled
 	}
 	if err != nil {
-		fmt.Println("not all runs are in the queue; the same command continues there")
+		fmt.Println("some runs have not been queued yet; rerun the same command to continue")
 		return err
 	}
-	fmt.Printf("%d submissions, %d of them with nothing to run; %d runs are in the queue, and %d were made before\n",
+	fmt.Printf("%d submissions, %d of them with nothing to run; %d runs are queued and %d were already done\n",
 		len(c.HandIns), q.Nothing, q.Left, q.Made)
 	if note != "" {
 		fmt.Println(note)
 	}
 	fmt.Printf("run the tests:     %s worker%s\n", say.Grader(), flag)
 	fmt.Printf("see the progress:  %s status%s\n", say.Grader(), flag)
-	fmt.Println("write the report:  the same command with -wait")
+	fmt.Println("write the report:  rerun this command with -wait")
 	return nil
 }
 
@@ -91,7 +91,7 @@ func addressFlag(db string) (flag, note string) {
 	case db == os.Getenv(store.AddressVariable):
 		return "", ""
 	case public != db:
-		return "", "the address has a password, so put it into " + store.AddressVariable + " for these commands"
+		return "", "the address contains a password, so put it in " + store.AddressVariable + " for these commands"
 	}
 	return " -db " + say.Quote(db), ""
 }

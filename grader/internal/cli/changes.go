@@ -16,9 +16,9 @@ import (
 )
 
 type changesCommand struct {
-	Branch  string `default:"student" placeholder:"BRANCH" help:"The branch with the releases."`
+	Branch  string `default:"student" placeholder:"BRANCH" help:"The release branch."`
 	Details bool   `help:"List each test, rule and declaration that has changed."`
-	Old     string `arg:"" optional:"" help:"A commit of the course (default: the source of the last release)."`
+	Old     string `arg:"" optional:"" help:"A course commit (default: the one the last release was built from)."`
 	New     string `arg:"" optional:"" default:"HEAD" help:"The commit to compare it with."`
 }
 
@@ -35,10 +35,10 @@ func (c *changesCommand) Run(ctx context.Context, course *trial.Course) error {
 		}
 	}
 	if c.Old == "" {
-		return fmt.Errorf("branch %s has no release: name a commit, as in %s changes HEAD~1", c.Branch, say.Grader())
+		return fmt.Errorf("branch %s has no release: specify a commit, as in %s changes HEAD~1", c.Branch, say.Grader())
 	}
 	if dirty, err := repo.Uncommitted(ctx); err == nil && dirty && c.New == "HEAD" {
-		fmt.Println("uncommitted changes are left out, except for those in course.yaml")
+		fmt.Println("uncommitted changes are ignored, except for those in course.yaml")
 	}
 	return c.print(ctx, course, nil)
 }
@@ -66,7 +66,7 @@ func (c *changesCommand) print(ctx context.Context, course *trial.Course, dirs [
 	if err != nil {
 		return err
 	}
-	fmt.Printf("changes for grades from commit %.12s to %.12s:\n", hashes[0], hashes[1])
+	fmt.Printf("changes that affect grading from commit %.12s to %.12s:\n", hashes[0], hashes[1])
 	changed := found.Framework != nil
 	for _, lab := range found.Labs {
 		if dirs == nil || slices.Contains(dirs, lab.Dir) {
@@ -78,11 +78,10 @@ func (c *changesCommand) print(ctx context.Context, course *trial.Course, dirs [
 	case found.Framework != nil && c.Details:
 		fmt.Printf("the simulated network or the scoring has changed in: %s\n", strings.Join(found.Framework, ", "))
 	case found.Framework != nil:
-		fmt.Println("the simulated network or the scoring has changed, " +
-			"so a program with a rare bug may get other points")
+		fmt.Println("the simulated network or the scoring has changed, so a program with a rare bug may get a different score")
 	}
 	if changed && !c.Details {
-		fmt.Printf("for each change: %s changes -details %.12s %s\n", say.Grader(), hashes[0], say.Quote(c.New))
+		fmt.Printf("to list every change: %s changes -details %.12s %s\n", say.Grader(), hashes[0], say.Quote(c.New))
 	}
 	return nil
 }
@@ -95,11 +94,11 @@ func (c *changesCommand) printLab(course *trial.Course, lab changes.Lab, framewo
 		fmt.Printf("%s: no changes\n", lab.Dir)
 		return
 	case lab.Lines == nil:
-		fmt.Printf("%s: the same tests and rules; grades can move only through the change below\n", lab.Dir)
+		fmt.Printf("%s: the tests and rules are unchanged; only the change below can affect grades\n", lab.Dir)
 	case lab.Max[0] == lab.Max[1]:
-		fmt.Printf("%s: grades can move; the maximum stays %d points\n", lab.Dir, lab.Max[1])
+		fmt.Printf("%s: grades may change; the maximum is still %d points\n", lab.Dir, lab.Max[1])
 	default:
-		fmt.Printf("%s: grades can move; the maximum changes from %d to %d points\n", lab.Dir, lab.Max[0], lab.Max[1])
+		fmt.Printf("%s: grades may change; the maximum changes from %d to %d points\n", lab.Dir, lab.Max[0], lab.Max[1])
 	}
 	lines := lab.Summary
 	if c.Details {
@@ -113,8 +112,8 @@ func (c *changesCommand) printLab(course *trial.Course, lab changes.Lab, framewo
 		return
 	}
 	if stated := course.Settings.Lab(lab.Dir); stated != nil && time.Now().Before(stated.Deadline) {
-		fmt.Printf("warning: the grading of %s changes, and its deadline, %s, has not passed. "+
-			"Tell the students who have begun it\n", lab.Dir, say.Time(stated.Deadline))
+		fmt.Printf("warning: this changes how %s is graded before its deadline (%s). Tell any students who have "+
+			"already started it\n", lab.Dir, say.Time(stated.Deadline))
 	}
 }
 
@@ -148,7 +147,7 @@ func reviewRelease(ctx context.Context, course *trial.Course, branch, commit str
 	compare := &changesCommand{Old: last, New: commit}
 	if err := compare.print(ctx, course, dirs); err != nil {
 		// This happens after a rebase, for example. It does not affect the release.
-		fmt.Println("warning: the changes since the last release are not known:", err)
+		fmt.Println("warning: cannot determine what has changed since the last release:", err)
 	}
 	return ctx.Err()
 }

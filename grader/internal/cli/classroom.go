@@ -13,8 +13,8 @@ type classroomCommand struct {
 
 // Run prints a deprecation notice, and then writes the same file as grader workflow.
 func (k *classroomCommand) Run(course *trial.Course) error {
-	fmt.Fprintln(os.Stderr, "grader classroom is deprecated, because GitHub Classroom was closed on 28 August 2026. "+
-		"Use grader workflow, which writes the same file and needs no classroom, "+
-		"or grader classroom50 for Classroom 50.")
+	fmt.Fprintln(os.Stderr, "grader classroom is deprecated because GitHub Classroom shut down on 28 August 2026. "+
+		"Use grader workflow, which writes the same file and doesn't need a classroom, or grader classroom50 for "+
+		"Classroom 50.")
 	return k.workflowCommand.Run(course)
 }

@@ -53,13 +53,13 @@ type classroom50Test struct {
 type classroom50Command struct {
 	Lab    string   `required:"" placeholder:"LAB" help:"${lab}"`
 	Parts  []string `placeholder:"PART" help:"The parts to grade (default: all)."`
-	Hidden bool     `help:"Run the hidden tests, too. Anyone who can read your GitHub Pages can then read them."`
+	Hidden bool     `help:"Also run the hidden tests. This exposes them to anyone who can see your GitHub Pages site."`
 	Out    string   `short:"o" placeholder:"DIR" help:"The folder to write (default: out/classroom50-LAB)."`
 }
 
 func (*classroom50Command) Help() string {
-	return "The autograder runs the public tests. " +
-		"Copy its folder to CLASSROOM/autograders/ASSIGNMENT in your repository classroom50."
+	return "The autograder runs the public tests. Copy its folder to CLASSROOM/autograders/ASSIGNMENT in your " +
+		"classroom50 repository."
 }
 
 // Run writes the folder.
@@ -86,19 +86,18 @@ func (k *classroom50Command) Run(ctx context.Context, course *trial.Course) erro
 		return err
 	}
 	for _, line := range solved {
-		fmt.Fprintf(os.Stderr, "grader: %s, and everybody can read it on your GitHub Pages\n", line)
+		fmt.Fprintf(os.Stderr, "grader: %s, and anyone can read it on your GitHub Pages site\n", line)
 	}
 	points := 0
 	for _, part := range lab.Parts {
 		_, weight := plan.testsOf(part)
 		points += part.Earns(weight)
 	}
-	fmt.Printf("%s: %d tests, %d points. "+
-		"Copy the folder to CLASSROOM/autograders/ASSIGNMENT in your repository classroom50.\n",
+	fmt.Printf("%s: %d tests, %d points. Copy the folder to CLASSROOM/autograders/ASSIGNMENT in your classroom50 repository.\n",
 		k.Out, len(plan.Tests), points)
 	if k.Hidden {
-		fmt.Fprintf(os.Stderr, "grader: %s contains the hidden tests. "+
-			"Classroom 50 publishes it on your GitHub Pages: use it only if students may read them.\n", k.Out)
+		fmt.Fprintf(os.Stderr, "grader: %s contains the hidden tests. Classroom 50 publishes it on your GitHub Pages "+
+			"site, so use it only if students are allowed to see them.\n", k.Out)
 	}
 	return nil
 }
@@ -169,7 +168,7 @@ func (p *classroom50Plan) testsOf(part marks.Part) (names []string, weight int) 
 func writeClassroom50(dir string, made *release.Release, plan *classroom50Plan) error {
 	planFile := filepath.Join(dir, "plan.json")
 	if hasFiles(dir) && !disk.Exists(planFile) {
-		return fmt.Errorf("%s is not empty and contains no autograder: name another folder with -o", dir)
+		return fmt.Errorf("%s is not empty and does not contain an autograder: choose another folder with -o", dir)
 	}
 	return errors.Join(
 		disk.WriteJSON(planFile, plan),

@@ -21,9 +21,9 @@ import (
 // A correctCommand grades a submission in which the staff have replaced some files, for example to fix a typo that
 // keeps the code from compiling.
 type correctCommand struct {
-	Report  string   `short:"r" placeholder:"DIR" help:"The report (default: the only one in out on the files' lab)."`
+	Report  string   `short:"r" placeholder:"DIR" help:"The report (default: the only one in out for the files' lab)."`
 	Reason  string   `placeholder:"TEXT" help:"${reason}"`
-	Deduct  int      `placeholder:"POINTS" help:"The points that the correction costs the student."`
+	Deduct  int      `placeholder:"POINTS" help:"How many points to deduct for the correction."`
 	By      string   `placeholder:"NAME" help:"${by}"`
 	DB      string   `placeholder:"ADDRESS" help:"${results}"`
 	Undo    bool     `help:"Go back to the student's own files."`
@@ -36,8 +36,8 @@ type correctCommand struct {
 }
 
 func (*correctCommand) Help() string {
-	return `Each FILE replaces the student's file with the same name, or is added if there is none. Put files of an
-earlier lab into a folder with that lab's name, such as lab4-raft/raft.go, and choose the report with -r. The report
+	return `Each FILE replaces the student's file with the same name, or is added if there is none. Put files from an
+earlier lab in a folder named after that lab, such as lab4-raft/raft.go, and choose the report with -r. The report
 shows the reason and the deduction.
 
     grader correct ada fixed/raft.go -deduct 5 -reason 'a typo'`
@@ -47,7 +47,7 @@ shows the reason and the deduction.
 func (k *correctCommand) Run(ctx context.Context, program *Program, course *trial.Course) error {
 	switch {
 	case !k.Undo && len(k.Files) == 0:
-		return errors.New("name the corrected files, or use -undo")
+		return errors.New("specify the corrected files, or use -undo")
 	case !k.Undo && strings.TrimSpace(k.Reason) == "":
 		return errNoReason
 	case k.Deduct < 0:
@@ -115,7 +115,7 @@ func (k *correctCommand) change(ctx context.Context, course *trial.Course, store
 		}
 	}
 	if stored.DB = databaseOf(stored.Kept, k.DB); stored.DB == "" {
-		return fmt.Errorf("the results of %s are on a server: name it with -db or in GRADER_DB", stored.Out)
+		return fmt.Errorf("the results for %s are on a database server: give its address with -db or GRADER_DB", stored.Out)
 	}
 	switch old, err := stored.CorrectionOf(grade); {
 	case err != nil:

@@ -28,8 +28,8 @@ func (p *Program) openCourse(named string) (*trial.Course, error) {
 		return nil, err
 	}
 	if !p.sameTable(root) {
-		fmt.Fprintf(os.Stderr, "grader: %s has changed since this program was built, "+
-			"and the program uses its own points, tests and limits. Run make install there, or go run ./grader.\n",
+		fmt.Fprintf(os.Stderr, "grader: %s has changed since this program was built, so the program is still using "+
+			"the old points, tests and limits. Run make install in the course folder, or use go run ./grader.\n",
 			filepath.Join(root, "grader", "labs.go"))
 	}
 	return p.courseIn(root)
@@ -44,8 +44,7 @@ func locateCourse(named, dir, program string) (string, error) {
 	if named != "" {
 		root, err := filepath.Abs(named)
 		if err == nil && !isCourse(root) {
-			err = fmt.Errorf("%s is not the folder of a course: "+
-				"it needs the go.mod of module distlabs and a folder grader", root)
+			err = fmt.Errorf("%s is not a course folder: it must contain a grader folder and the go.mod for module distlabs", root)
 		}
 		return root, err
 	}
@@ -59,8 +58,8 @@ func locateCourse(named, dir, program string) (string, error) {
 	if root := course.Root(dir, program, isCourse); root != "" {
 		return root, nil
 	}
-	return "", fmt.Errorf("%s is not in a course, and no course was installed with this program: "+
-		"change into the course's folder, or name it with -course or %s", dir, course.Variable)
+	return "", fmt.Errorf("%s is not inside a course, and no course was installed with this program: change to the "+
+		"course folder, or specify it with -course or %s", dir, course.Variable)
 }
 
 // isCourse reports whether dir is the top folder of a course with the staff's files, as opposed to a release.
@@ -99,7 +98,7 @@ func workFolder(c *trial.Course) (string, error) {
 	}
 	cache, err := os.UserCacheDir()
 	if err != nil {
-		return "", errors.Join(errors.New("there is no folder for temporary files: name one with -o"), err)
+		return "", errors.Join(errors.New("no temporary folder is available: choose a folder with -o"), err)
 	}
 	return filepath.Join(cache, "distlabs"), nil
 }

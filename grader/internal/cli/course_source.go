@@ -50,10 +50,10 @@ func courseAt(
 		return from, nil, err
 	}
 	if dirty {
-		warning := "there are uncommitted changes; they are left out, because this is made from commit "
+		warning := "uncommitted changes are not included, because this is built from commit "
 		warning += from.Hash[:12]
 		if c.Settings != nil {
-			warning += "; only " + settings.File + " counts as it is now"
+			warning += "; only " + settings.File + " is read from the working tree"
 		}
 		fmt.Fprintln(os.Stderr, "grader:", warning)
 	}
@@ -63,7 +63,7 @@ func courseAt(
 	}
 	for _, lab := range c.Labs {
 		if len(source.Tree.Below(lab.Dir)) == 0 {
-			return from, nil, fmt.Errorf("commit %.12s has no %s: run the grader of that commit", from.Hash, lab.Dir)
+			return from, nil, fmt.Errorf("commit %.12s does not contain %s: use the grader from that commit", from.Hash, lab.Dir)
 		}
 	}
 	source.Names, err = repo.Staff(ctx, from)

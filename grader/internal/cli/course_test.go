@@ -104,9 +104,9 @@ func TestWhereWorkingFilesAre(t *testing.T) {
 func TestUnknownNamesSayWhatThereIs(t *testing.T) {
 	table := trialtest.Toy(t).Labs
 	_, err := marks.FindLab(table, "lab9")
-	require.EqualError(t, err, `"lab9" is not a lab; there are: lab0-toy, lab1-till`)
+	require.EqualError(t, err, `"lab9" is not a lab; choose from: lab0-toy, lab1-till`)
 	_, err = table[0].Test("TestX")
-	require.ErrorContains(t, err, "there are: TestCountsUp0A, TestCountsForTwo0A, TestGreets0B")
+	require.ErrorContains(t, err, "choose from: TestCountsUp0A, TestCountsForTwo0A, TestGreets0B")
 	_, err = locateCourse("", t.TempDir(), "")
 	require.ErrorContains(t, err, course.Variable)
 }

@@ -31,8 +31,8 @@ import (
 // next grading would read them again.
 type forgetCommand struct {
 	In      string `short:"r" placeholder:"DIR" default:"out" help:"The folder to search for reports."`
-	DB      string `env:"GRADER_DB" placeholder:"ADDRESS" help:"A database server to delete the results from, too."`
-	Yes     bool   `help:"Really delete. Without it, the command only lists what it would delete."`
+	DB      string `env:"GRADER_DB" placeholder:"ADDRESS" help:"Also delete the results from this database server."`
+	Yes     bool   `help:"Delete the data instead of just listing what would be deleted."`
 	Student string `arg:"" help:"${student}"`
 
 	person          people.Person // the student's name and identifiers, merged from the reports and lists
@@ -41,8 +41,8 @@ type forgetCommand struct {
 }
 
 func (*forgetCommand) Help() string {
-	return "Deletes the student's code, results and pages in all reports and their databases, " +
-		"and also the submissions and the rows in rosters that these reports were made from."
+	return "Deletes the student's code, results and pages from all reports and their databases. It also deletes the " +
+		"student's original submissions and roster rows that those reports were based on."
 }
 
 // An erasure deletes the student's data in one place. Reports are erased last, because a repeated command needs them
@@ -88,24 +88,24 @@ func (f *forgetCommand) Run(ctx context.Context, course *trial.Course) error {
 		}
 	}
 	if len(f.erasures) == 0 {
-		return fmt.Errorf("there is no %s in the reports below %s, or in the lists that they name",
+		return fmt.Errorf("cannot find %s in the reports under %s or in the student lists they refer to",
 			say.Plain(f.Student), f.In)
 	}
 	for _, e := range f.erasures {
 		fmt.Println(e.description)
 		if f.Yes {
 			if err := e.erase(ctx); err != nil {
-				return fmt.Errorf("%s: %w; the remaining data was not deleted: repeat the command", e.description, err)
+				return fmt.Errorf("%s: %w; the remaining data was not deleted, so rerun the command", e.description, err)
 			}
 		}
 	}
 	if !f.Yes {
-		fmt.Println("nothing was deleted yet: repeat the command with -yes")
+		fmt.Println("nothing has been deleted yet: rerun the command with -yes")
 		return nil
 	}
 	fmt.Println("deleted")
 	for _, file := range f.remainingFiles(reports) {
-		fmt.Println("this file still names the student:", file)
+		fmt.Println("this file still mentions the student:", file)
 	}
 	return nil
 }
@@ -193,7 +193,7 @@ func (f *forgetCommand) read(r *storedReport) error {
 		r.listed = true
 		f.person = f.person.Merge(recorded[0].AcrossAssignments())
 	default:
-		return fmt.Errorf("%s: %s can be %s or %s; name the student by a number or an address",
+		return fmt.Errorf("%s: %s could be %s or %s; identify the student by ID number or email address",
 			r.dir, say.Plain(f.Student), say.Plain(recorded[0].String()), say.Plain(recorded[1].String()))
 	}
 	found := report.Matches(grades, r.student)
@@ -237,7 +237,7 @@ func (f *forgetCommand) addDatabases(reports []*storedReport) {
 			if r.results == nil || !store.IsServer(address) && !disk.Exists(address) {
 				continue
 			}
-			what := store.Public(address) + ": the runs of this student, and those that no grading needs now"
+			what := store.Public(address) + ": this student's runs, and any runs that are no longer needed"
 			f.add(what, func(ctx context.Context) error {
 				db, err := store.Open(ctx, address, store.Work)
 				if err != nil {
@@ -303,7 +303,7 @@ func (f *forgetCommand) addSubmissions(course *trial.Course, reports []*storedRe
 			return nil
 		}
 		if h := find(); h != nil {
-			f.add(relative(h.Where())+": the submission, and older ones", func(context.Context) error {
+			f.add(relative(h.Where())+": the submission and its earlier versions", func(context.Context) error {
 				for h := find(); h != nil; h = find() {
 					if err := h.Erase(); err != nil {
 						return err
@@ -336,12 +336,12 @@ func (f *forgetCommand) mayErase(course *trial.Course, path string) bool {
 func (r *storedReport) description() string {
 	switch {
 	case r.grade == nil:
-		return r.dir + ": the lists of the class"
+		return r.dir + ": the class lists"
 	case r.results == nil:
 		name := say.Plain(decision.NameOf(r.grade))
-		return fmt.Sprintf("%s: nothing, because others have submitted %s too", r.dir, name)
+		return fmt.Sprintf("%s: nothing, because %s is shared with other students", r.dir, name)
 	}
-	return fmt.Sprintf("%s: the code, the results and the pages of %s", r.dir, say.Plain(decision.NameOf(r.grade)))
+	return fmt.Sprintf("%s: the code, results and pages for %s", r.dir, say.Plain(decision.NameOf(r.grade)))
 }
 
 // erase writes the pages of the class without the student, and deletes the student's folders and decisions. An

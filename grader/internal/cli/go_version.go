@@ -29,8 +29,8 @@ func checkGoVersion(ctx context.Context, course *trial.Course) error {
 		Flags:   []string{trial.Tag},
 		Begin: func(version string) {
 			note.Do(func() {
-				fmt.Fprintf(os.Stderr, "grader: the course was not tested with %s, so it is tried first. "+
-					"This may take some minutes.\n", version)
+				fmt.Fprintf(os.Stderr, "grader: the course has not been tested with %s, so the grader will check "+
+					"that version first. This may take a few minutes.\n", version)
 			})
 		},
 	}
@@ -52,7 +52,7 @@ func checkGoVersion(ctx context.Context, course *trial.Course) error {
 // with GOTOOLCHAIN=local, so setting that variable alone would not select another version.
 func goVersionAdvice() string {
 	newest := goversion.Tested[len(goversion.Tested)-1]
-	return fmt.Sprintf("Nothing was graded, because the grades could be wrong. Switch to %s, and repeat the command:\n"+
-		"    export PATH=\"$(GOTOOLCHAIN=%[1]s go env GOROOT)/bin:$PATH\" GOTOOLCHAIN=local\n"+
-		"To grade with this version anyway, add -any-go", newest)
+	return fmt.Sprintf("Nothing was graded, because the grades could be wrong. Switch to %s and rerun the "+
+		"command:\n    export PATH=\"$(GOTOOLCHAIN=%[1]s go env GOROOT)/bin:$PATH\" GOTOOLCHAIN=local\nTo grade with "+
+		"this version anyway, add -any-go", newest)
 }

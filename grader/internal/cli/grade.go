@@ -33,8 +33,8 @@ type gradeCommand struct {
 }
 
 func (*gradeCommand) Help() string {
-	return `Runs the public and the hidden tests on each submission, and writes the class page (index.html), a page for
-each student, and the files to upload. If it is interrupted, the same command continues.
+	return `Runs the public and hidden tests on each submission, and writes the class page (index.html), a page for
+each student, and the files to upload. If it is interrupted, rerun the same command to continue.
 
     grader grade -lab lab4-raft -roster class.csv -o out/lab4 export.zip
 
@@ -46,18 +46,18 @@ const inputHelp = `A PATH is a student's folder, archive or git repository, a fo
 from Gradescope, Canvas or Moodle.
 
 The roster is a CSV file from Canvas, Gradescope, Moodle or a spreadsheet. The grade files then have a row for each
-student on it. For pairs, a column hand_in can name each student's submission.
+student on it. For pairs, a hand_in column can name each student's submission.
 
-In the file of -extensions, a student's deadline is a time, or extra time such as 48h or 2 days. A column "handed in"
-sets the time of submission, and a column "commit" forces a git commit.
+In the -extensions file, a student's deadline is a date or extra time, such as 48h or 2 days. A "handed in" column
+sets the submission time, and a "commit" column forces a git commit.
 
-With -complete, students on the roster without a submission get 0 in the upload files. A Moodle grading worksheet does
-not need the flag.`
+With -complete, students on the roster without a submission get 0 in the upload files. You don't need this flag if
+the roster is a Moodle grading worksheet.`
 
 // Run grades the submissions. It fails if one of them is left without a verdict, or if the reference fails.
 func (g *gradeCommand) Run(ctx context.Context, program *Program, course *trial.Course) error {
 	if store.IsServer(g.DB) {
-		return fmt.Errorf("-db %s is a server; grader batch and grader worker use one", store.Public(g.DB))
+		return fmt.Errorf("-db %s is a database server; to grade with a server, use grader batch and grader worker", store.Public(g.DB))
 	}
 	g.Options.DB = class.Database(cmp.Or(g.DB, filepath.Join(g.Out, "grader.db")))
 	return g.grade(ctx, program, course)
@@ -82,11 +82,11 @@ func (g *gradeOptions) findClass(
 		return nil, errors.Join(c.Preview.Write(os.Stdout), c.Preview.Err())
 	}
 	if c.Aside != "" && writesReport {
-		about := "about other students, or about another lab or part"
+		about := "for different students, or for a different lab or part"
 		if c.Continues {
-			about = "with many submissions that this export lacks"
+			about = "with many submissions that are missing from this export"
 		}
-		fmt.Printf("%s had a report %s. It is now %s; the new one will be %s\n",
+		fmt.Printf("%s already contained a report %s. That report has been moved to %s; the new one will be %s\n",
 			g.Out, about, filepath.Join(c.Aside, "index.html"), filepath.Join(g.Out, "index.html"))
 	}
 	if err := c.Preview.Summary(os.Stdout); err != nil || c.Preview.Unfit != nil {

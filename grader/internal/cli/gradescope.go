@@ -39,7 +39,7 @@ var autograderFiles embed.FS
 type gradescopeCommand struct {
 	Lab string `required:"" placeholder:"LAB" help:"${lab}"`
 	// Ten runs of lab 5, which may run on two Rafts, fit into the budget with half a processor.
-	Runs int    `default:"10" placeholder:"N" help:"How many times each test runs."`
+	Runs int    `default:"10" placeholder:"N" help:"How many times to run each test."`
 	Race bool   `help:"Also run every seed under the race detector."`
 	Salt string `default:"distlabs" env:"GRADER_SALT" placeholder:"SALT" help:"The salt (default: see above)."`
 	Out  string `short:"o" placeholder:"FILE" help:"The .zip to write (default: out/gradescope-LAB.zip)."`
@@ -48,10 +48,10 @@ type gradescopeCommand struct {
 }
 
 func (*gradescopeCommand) Help() string {
-	return `Upload the .zip as the autograder of a programming assignment. Ten runs fit into half a processor and ten
-minutes. Set -budget to one minute less than the assignment's timeout.
+	return `Upload the .zip as the autograder for a programming assignment. Ten runs finish within ten minutes on half a
+processor. Set -budget to one minute less than the assignment's timeout.
 
-The default salt is derived from grader/course.salt or GRADER_SALT, which itself stays on this computer.`
+The default salt is derived from grader/course.salt or GRADER_SALT, which never leaves this computer.`
 }
 
 // Run writes the .zip.
@@ -71,7 +71,7 @@ func (g *gradescopeCommand) Run(ctx context.Context, course *trial.Course) error
 		err = disk.Create(g.Out, func(w io.Writer) error { return disk.WriteZip(w, files, executable) })
 	}
 	if err == nil {
-		fmt.Printf("%s: %s. Upload this file as the autograder of a programming assignment.\n", g.Out, lab.Says(g.Runs))
+		fmt.Printf("%s: %s. Upload this file as the autograder for a programming assignment.\n", g.Out, lab.Says(g.Runs))
 	}
 	return err
 }
@@ -149,9 +149,9 @@ var releasePrefix = regexp.MustCompile(`^go1(\.\d+)+((rc|beta)\d+)?`)
 func goRelease(version string) (string, error) {
 	release := releasePrefix.FindString(version)
 	if release == "" || strings.Contains(version, "devel") {
-		return "", fmt.Errorf("this grader was compiled by Go %q, "+
-			"which is not a release that the autograder's image can download: "+
-			"set GOTOOLCHAIN to a release, such as GOTOOLCHAIN=go1.26.0, and run the command again", version)
+		return "", fmt.Errorf("this grader was compiled with Go %q, which is not a release that the autograder's "+
+			"image can download: set GOTOOLCHAIN to a release, such as GOTOOLCHAIN=go1.26.0, and run the command "+
+			"again", version)
 	}
 	return release, nil
 }

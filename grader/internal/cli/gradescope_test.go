@@ -79,7 +79,7 @@ func TestCostlyAutograderGradesAHandIn(t *testing.T) {
 	source, err := courseNow(course)
 	require.NoError(t, err)
 	require.Contains(t, result.Output, "harness "+source.Version(), "the version in the .zip")
-	require.Regexp(t, `sandbox: |no sandbox but the container`, result.Output)
+	require.Regexp(t, `sandbox: |no sandbox other than the container`, result.Output)
 	require.Contains(t, result.Output, "1 run of each test")
 	require.NotContains(t, string(text), root)
 }

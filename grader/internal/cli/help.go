@@ -17,25 +17,24 @@ var groups = kong.Groups{
 	"platforms":   "Platforms:",
 	"machines":    "Several machines:",
 	"maintenance": "Maintaining the labs:",
-	"global":      "Flags of all commands:",
+	"global":      "Global flags:",
 }
 
 // sharedHelp holds the help of flags and arguments that several commands share. Struct tags refer to it as ${name}.
 var sharedHelp = kong.Vars{
 	"lab":         "The lab, such as lab4-raft.",
-	"jobs":        "How many processes run in parallel (default: one per processor, with 1 GB of memory each).",
-	"student":     "The student's name, number or e-mail address, or the name of the student's folder in the report.",
+	"jobs":        "How many processes to run in parallel (default: one per processor, allowing 1 GB of memory each).",
+	"student":     "The student's name, ID number, email address or folder name in the report.",
 	"submissions": "Submissions or an export, as for grade.",
 	"solution":    "A correct solution, as a student would submit it (default: the reference). It is not sandboxed.",
 	"report":      "The report's folder (default: the newest matching report in out).",
-	"reason":      "The reason. The student sees it in the report.",
-	"by":          "The name of the person who decided (default: your login).",
+	"reason":      "The reason, which is shown in the student's report.",
+	"by":          "Who made the decision (default: your login).",
 	"database":    "The database: postgres://... or a file.",
-	"results":     "The database with the results (default: the report's file, or the server in GRADER_DB).",
+	"results":     "The results database (default: the report's file, or the server in GRADER_DB).",
 	"pauses":      "Pause goroutines between critical sections. Only rules that do not depend on time are checked.",
 	"sandbox":     "The sandbox: bubblewrap, namespaces, or auto for the first one that works.",
-	"new_roster": "A fresh roster or Moodle grading worksheet. " +
-		"The upload files then keep the grades that were changed by hand.",
+	"new_roster":  "An up-to-date roster or Moodle grading worksheet, so that uploads preserve grades changed by hand.",
 }
 
 // helpOptions returns the options of the parser that determine the help.

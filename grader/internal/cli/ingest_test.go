@@ -65,7 +65,7 @@ func TestExportsAreGraded(t *testing.T) {
 		require.Len(t, sub.Files, 2)
 	}
 	_, err = submissionOf("nobody")
-	require.ErrorContains(t, err, "has no submission of nobody")
+	require.ErrorContains(t, err, "has no submission from nobody")
 }
 
 // Students who submitted together have a line each in the files with grades.

@@ -19,9 +19,9 @@ import (
 type initCommand struct{}
 
 func (initCommand) Help() string {
-	return "Writes grader/course.yaml with the settings of your course, and grader/course.salt with a random salt. " +
-		"It never replaces these files: if they exist, it checks the settings and prints a summary. " +
-		"It writes no salt if GRADER_SALT is set, and nothing into an installed copy."
+	return "Creates grader/course.yaml for your course settings and grader/course.salt with a random salt. If these " +
+		"files already exist, it leaves them alone, checks the settings and prints a summary. It skips the salt if " +
+		"GRADER_SALT is set, and never writes to an installed copy."
 }
 
 // Run writes the instructor's files that are missing, and prints a summary of the course. It never replaces a file.
@@ -55,14 +55,14 @@ func writeSettings(course *trial.Course) error {
 	if err != nil {
 		return err
 	}
-	if err := writeNew(course, settings.File, text, 0o644, "Edit it, and commit it"); err != nil {
+	if err := writeNew(course, settings.File, text, 0o644, "Edit it, then commit it"); err != nil {
 		return err
 	}
 	if os.Getenv(settings.SaltVariable) != "" { // a second salt would be used whenever the variable is forgotten
-		fmt.Printf("%s is set, so no salt is written.\n", settings.SaltVariable)
+		fmt.Printf("%s is set, so no salt file was written.\n", settings.SaltVariable)
 		return nil
 	}
-	advice := "It is the secret salt, and git ignores it. Keep a copy, and give one to everybody who grades"
+	advice := "This is the secret salt, which git ignores. Back it up and share it with everyone who grades"
 	return writeNew(course, settings.SaltFile, settings.NewSalt(), 0o600, advice)
 }
 
@@ -70,10 +70,10 @@ func writeSettings(course *trial.Course) error {
 // delete. It returns an error if there are no settings to check.
 func checkInstalled(course *trial.Course) error {
 	if !disk.Exists(course.Path(settings.File)) {
-		return fmt.Errorf("%s is an installed copy, so init writes nothing there: "+
-			"run it in your checkout of the course, and install again", course.Root)
+		return fmt.Errorf("%s is an installed copy, so init will not write to it: run it in your checkout of the "+
+			"course, then reinstall", course.Root)
 	}
-	fmt.Printf("%s is an installed copy, so nothing is written.\n", course.Root)
+	fmt.Printf("%s is an installed copy, so nothing was written.\n", course.Root)
 	if os.Getenv(settings.SaltVariable) == "" {
 		fmt.Printf("To grade with it, set %s to the contents of %s in your checkout.\n",
 			settings.SaltVariable, settings.SaltFile)
@@ -103,7 +103,7 @@ func printLab(lab *marks.Lab, course *settings.Course) {
 	stated := course.Lab(lab.Dir)
 	fmt.Printf("\n%s: %d points", lab.Dir, lab.Points())
 	if share := course.Share(lab.Dir); share > 0 {
-		fmt.Printf(", %.4g %% of the course grade", share)
+		fmt.Printf(", %.4g%% of the course grade", share)
 	}
 	fmt.Println()
 	for _, part := range lab.Parts {

@@ -251,7 +251,7 @@ func TestForgetEndsAtAnyMoment(t *testing.T) {
 		killed := filepath.Join(t.TempDir(), "out")
 		require.NoError(t, os.CopyFS(killed, os.DirFS(out)))
 		if err := runGrader(t.Context(), course, "forget", "-yes", "-r", killed, "Xiomara"); err != nil {
-			require.ErrorContains(t, err, "there is no Xiomara")
+			require.ErrorContains(t, err, "cannot find Xiomara")
 		}
 		require.NoError(t, filepath.WalkDir(killed, func(path string, e fs.DirEntry, err error) error {
 			if err == nil && e.Type().IsRegular() {

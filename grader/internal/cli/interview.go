@@ -142,7 +142,7 @@ func (k *interviewCommand) selected(c *class.Class) (some []handin.HandIn, membe
 	for _, student := range k.Students {
 		at := slices.IndexFunc(c.HandIns, func(h handin.HandIn) bool { return h.Student == student })
 		if at < 0 {
-			return nil, nil, fmt.Errorf("there is no submission of %s", student)
+			return nil, nil, fmt.Errorf("there is no submission from %s", student)
 		}
 		some = append(some, c.HandIns[at])
 		members = append(members, c.Members[at])

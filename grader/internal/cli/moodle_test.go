@@ -89,5 +89,5 @@ func TestCorrectionsForMoodle(t *testing.T) {
 
 	// The worksheet of another assignment has other participant numbers.
 	save("other.csv", strings.ReplaceAll(decided, "Participant 8", "Participant 9"))
-	require.ErrorContains(t, correct("other.csv"), "participant numbers of another assignment")
+	require.ErrorContains(t, correct("other.csv"), "participant numbers from a different assignment")
 }

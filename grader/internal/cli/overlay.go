@@ -17,7 +17,7 @@ import (
 type overlayCommand struct {
 	Lab   string   `required:"" placeholder:"LAB" help:"${lab}"`
 	Out   string   `short:"o" placeholder:"DIR" help:"The output folder (default: out/_overlay, or one in your cache)."`
-	Parts []string `placeholder:"PART" help:"Use the reference only for these parts and those that they build on."`
+	Parts []string `placeholder:"PART" help:"Use the reference only for these parts and their prerequisites."`
 	Dir   string   `arg:"" optional:"" help:"The submission (default: the reference)."`
 }
 
@@ -31,13 +31,13 @@ func (o *overlayCommand) submission(course *trial.Course, lab *marks.Lab) (*hand
 		sub, err := course.Submission(o.Dir, lab)
 		refused := new(marks.Trouble)
 		if errors.As(err, &refused) && len(lab.FilesOf(lab, sub.Files)) > 0 {
-			fmt.Fprintf(os.Stderr, "%s; the overlay has the reference instead\n", refused.Text)
+			fmt.Fprintf(os.Stderr, "%s; the overlay uses the reference instead\n", refused.Text)
 			return course.OnReference(sub, lab)
 		}
 		return sub, err
 	}
 	if o.Dir != "" {
-		return nil, errors.New("-parts selects parts of the reference: remove it, or remove the submission")
+		return nil, errors.New("-parts selects parts of the reference, so it cannot be used with a submission")
 	}
 	parts, files, err := labcheck.ReferenceWith(course, lab, o.Parts...)
 	return handin.Of("the reference with "+strings.Join(parts, ", "), files), err

@@ -16,12 +16,12 @@ import (
 )
 
 type releaseCommand struct {
-	Labs    []string `placeholder:"LAB" help:"The labs to release (default: all that the course uses)."`
-	Parts   []string `placeholder:"PART" help:"Release the public tests of these parts (default: all in use)."`
-	Handout []string `name:"handout-solutions" placeholder:"LAB" help:"Include the reference solutions of these labs."`
+	Labs    []string `placeholder:"LAB" help:"The labs to release (default: every lab in the course)."`
+	Parts   []string `placeholder:"PART" help:"Release the public tests for these parts (default: all in use)."`
+	Handout []string `name:"handout-solutions" placeholder:"LAB" help:"Include the reference solutions to these labs."`
 	Raft    bool     `name:"with-reference-raft" hidden:"" help:"The same as -handout-solutions lab4-raft."`
 	Rev     string   `default:"HEAD" placeholder:"REV" help:"The commit to release."`
-	Out     string   `short:"o" default:"out/release" placeholder:"DIR" help:"The folder. A .tar.gz goes next to it."`
+	Out     string   `short:"o" default:"out/release" placeholder:"DIR" help:"The output folder. A .tar.gz is written next to it."`
 	Branch  string   `default:"student" placeholder:"BRANCH" help:"The branch that students merge, or '' for none."`
 	Trial   bool     `help:"Write only the folder and the archive, not the branch."`
 	Undo    bool     `help:"Remove the last release from the branch, unless it was pushed."`
@@ -31,7 +31,7 @@ func (*releaseCommand) Help() string {
 	return `The release is verified first: it must compile, the reference solution must pass its tests, and it must not
 leak solutions or hidden tests. It includes the labs and parts that the selected ones build on.
 
-Use -handout-solutions only after the deadlines of these labs. All later releases contain the solutions, too.`
+Use -handout-solutions only after those labs' deadlines. All later releases will also contain the solutions.`
 }
 
 // Run verifies a release, writes it to the folder, and commits it to the branch. Errors in
@@ -76,7 +76,7 @@ func (r *releaseCommand) Run(ctx context.Context, course *trial.Course) error {
 		return err
 	}
 	if labs := made.Solutions(); len(labs) > 0 {
-		fmt.Printf("students get our solution of %s\n", strings.Join(labs, ", "))
+		fmt.Printf("students will get our solution to %s\n", strings.Join(labs, ", "))
 	}
 	if err := made.Tidy(ctx); err != nil {
 		return err

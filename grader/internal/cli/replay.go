@@ -26,7 +26,7 @@ type replayCommand struct {
 	Race       bool   `help:"Use the race detector."`
 	Processors int    `default:"1" placeholder:"N" help:"The number of processors."`
 	RealTime   bool   `name:"realtime" help:"Run in real time, if the test supports it."`
-	Out        string `short:"o" default:"out/replay" placeholder:"DIR" help:"The folder for the trace of a failure."`
+	Out        string `short:"o" default:"out/replay" placeholder:"DIR" help:"The folder for failure traces."`
 	Student    string `placeholder:"NAME" help:"The student, if PATH is an export."`
 	Revision   string `placeholder:"REV" help:"The commit, if PATH is a git repository (default: HEAD)."`
 	Path       string `arg:"" optional:"" help:"A folder, archive, git repository or export (default: the reference)."`
@@ -39,8 +39,8 @@ type replayCommand struct {
 }
 
 func (*replayCommand) Help() string {
-	return "To repeat a run from a report, grader rerun is shorter. " +
-		"If the lab builds on earlier labs, -on selects the student's own files of those or the reference."
+	return "To repeat a run from a report, it is easier to use grader rerun. If the lab builds on earlier labs, -on " +
+		"chooses between the student's own code and the reference for those labs."
 }
 
 // submission reads the submission.
@@ -56,9 +56,9 @@ func (r *replayCommand) submission(course *trial.Course, lab *marks.Lab) (*handi
 	switch fit := people.Find(people.Row{Who: r.Student}, handin.Teams(found)); {
 	case i >= 0:
 	case len(fit) == 0:
-		return nil, fmt.Errorf("%s has no submission of %s", r.Path, say.Plain(r.Student))
+		return nil, fmt.Errorf("%s has no submission from %s", r.Path, say.Plain(r.Student))
 	case len(fit) > 1:
-		return nil, fmt.Errorf("%s has several submissions that fit %s; use the name in the report",
+		return nil, fmt.Errorf("%s has several submissions that match %s; use the name shown in the report",
 			r.Path, say.Plain(r.Student))
 	default:
 		i = fit[0]
@@ -76,7 +76,7 @@ const maxRealTimeRuns = 3
 // Run runs one test several times with the same seed, and fails if one of the runs does.
 func (r *replayCommand) Run(ctx context.Context, course *trial.Course, scratch scratchFolder) error {
 	if hasFiles(r.Out) && !disk.Exists(filepath.Join(r.Out, replayFile)) {
-		return fmt.Errorf("%s is not empty, and replay did not create it: name another folder with -o", r.Out)
+		return fmt.Errorf("%s is not empty and was not created by replay: choose another folder with -o", r.Out)
 	}
 	lab, err := marks.FindLab(course.Labs, r.Lab)
 	if err != nil {
@@ -116,9 +116,9 @@ func (r *replayCommand) Run(ctx context.Context, course *trial.Course, scratch s
 		return err
 	}
 	if tally.Failed == 0 && r.storedFailure != "" {
-		fmt.Printf("%s %s now. This does not disprove the failure in the report.\n%s\n",
+		fmt.Printf("%s %s this time. That does not mean the reported failure was wrong.\n%s\n",
 			test.Name, tally, r.storedFailure)
-		return fmt.Errorf("%s: the stored failure did not happen again", test.Name)
+		return fmt.Errorf("%s: the recorded failure could not be reproduced", test.Name)
 	}
 	o := shown.outcome
 	output := course.Shorten(shown.printed) + fmt.Sprintf("%s: %s\n", o.Verdict, o.Line())

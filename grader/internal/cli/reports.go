@@ -40,7 +40,7 @@ func (q reportQuery) find(c *trial.Course) (string, error) {
 	}
 	found := slices.DeleteFunc(openReports(c), func(stored *class.Stored) bool { return !q.fits(stored) })
 	if len(found) == 0 {
-		return "", fmt.Errorf("no report with %s is in the folder out: name the folder of the report with -r",
+		return "", fmt.Errorf("cannot find a report with %s in the out folder: specify the report's folder with -r",
 			say.Plain(cmp.Or(q.test, q.student, "grades")))
 	}
 	if q.narrow != nil {
@@ -159,8 +159,8 @@ func changeReport(
 		return err
 	}
 	if newer := stored.RegradedTo; newer != "" && disk.Exists(filepath.Join(newer, class.KeptFile)) {
-		fmt.Printf("warning: %s was regraded, and the new report lacks this change. If that one counts, "+
-			"repeat the command with -r %s\n", out, say.Quote(relative(newer)))
+		fmt.Printf("warning: %s has been regraded, and this change is not in the new report. To apply it there, "+
+			"rerun the command with -r %s\n", out, say.Quote(relative(newer)))
 	}
 	return nil
 }

@@ -17,7 +17,7 @@ import (
 // A rerunCommand looks up a run in a report, and repeats it with a replayCommand.
 type rerunCommand struct {
 	Report  string `short:"r" placeholder:"DIR" help:"${report}"`
-	Out     string `short:"o" default:"out/replay" placeholder:"DIR" help:"The folder for the trace of a failure."`
+	Out     string `short:"o" default:"out/replay" placeholder:"DIR" help:"The folder for failure traces."`
 	Student string `arg:"" help:"${student}"`
 	Test    string `arg:"" help:"The test's name."`
 	Seed    uint64 `arg:"" optional:"" help:"The seed (default: the first one that failed)."`
@@ -70,19 +70,18 @@ func describeEvidence(dir string, g *marks.Grade, r *replayCommand) string {
 		if e.Cause.Ours() || e.Seed != r.Seed && !slices.Contains(e.Seeds, r.Seed) {
 			continue
 		}
-		text := fmt.Sprintf("The grading found: %s: %s\n", e.Rule, say.Plain(e.Text))
+		text := fmt.Sprintf("Failure during grading: %s: %s\n", e.Rule, say.Plain(e.Text))
 		folder := filepath.Join(dir, "staff", g.Slug)
 		switch {
 		case e.Trace == "":
-			text += "The stored failure remains the evidence: " + folder
+			text += "The recorded failure still stands as evidence: " + folder
 		case e.Seed != r.Seed:
-			text += fmt.Sprintf("The stored trace of seed %d remains the evidence: %s",
+			text += fmt.Sprintf("The recorded trace for seed %d still stands as evidence: %s",
 				e.Seed, filepath.Join(folder, e.Trace))
 		default:
-			text += "The stored trace remains the evidence: " + filepath.Join(folder, e.Trace)
+			text += "The recorded trace still stands as evidence: " + filepath.Join(folder, e.Trace)
 		}
-		return text + "\nThe failure may depend on the order of goroutines, " +
-			"or the submission or the course may have changed."
+		return text + "\nThe failure may depend on goroutine scheduling, or the submission or the course may have changed."
 	}
 	return ""
 }
@@ -95,7 +94,7 @@ func replayFor(g *marks.Grade, lab *marks.Lab, name string, seed uint64, plan ma
 		return nil, err
 	}
 	if g.HandIn == "" {
-		return nil, fmt.Errorf("the report does not store the path of the submission of %s; use grader replay",
+		return nil, fmt.Errorf("the report does not record the path to %s's submission; use grader replay",
 			say.Plain(g.Student))
 	}
 	score, err := g.ScoreOf(name)
@@ -115,7 +114,7 @@ func replayFor(g *marks.Grade, lab *marks.Lab, name string, seed uint64, plan ma
 		}
 	}
 	if seed == 0 {
-		return nil, fmt.Errorf("no run of %s failed for %s: name a seed", name, say.Plain(g.Student))
+		return nil, fmt.Errorf("no run of %s failed for %s: specify a seed", name, say.Plain(g.Student))
 	}
 	for _, e := range score.AllEvidence() {
 		if slices.Contains(e.Seeds, seed) {

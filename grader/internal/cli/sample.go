@@ -15,7 +15,8 @@ type sampleCommand struct {
 }
 
 func (*sampleCommand) Help() string {
-	return "If -size is larger than the sample class, the lab's mutants are added, and then copies of the reference."
+	return "If -size is larger than the sample class, the class is padded with the lab's mutants and then with " +
+		"copies of the reference."
 }
 
 // Run writes the sample class.
@@ -32,6 +33,6 @@ func (s *sampleCommand) Run(course *trial.Course) error {
 	if err != nil {
 		return err
 	}
-	fmt.Printf("%d submissions of %s in %s\n", n, lab.Dir, s.Dir)
+	fmt.Printf("%d submissions for %s in %s\n", n, lab.Dir, s.Dir)
 	return nil
 }

@@ -14,7 +14,7 @@ import (
 // sandboxOptions are the flags of commands that run submissions.
 type sandboxOptions struct {
 	Sandbox string `default:"auto" enum:"auto,bubblewrap,namespaces" placeholder:"KIND" help:"${sandbox}"`
-	Unsafe  bool   `help:"If no sandbox works, run submissions without one. Only for code that you trust."`
+	Unsafe  bool   `help:"If no sandbox works, run submissions without one. Use only for code you trust."`
 }
 
 // A sandboxSearch is sandbox.Find or sandbox.FindForRuns.
@@ -35,8 +35,8 @@ func (o sandboxOptions) find(ctx context.Context, search sandboxSearch) (sandbox
 		fmt.Fprintf(os.Stderr, "grader: %s (%s)\n", sandbox.InWords(nil), none.Reason)
 		return nil, nil
 	}
-	return nil, fmt.Errorf("there is no sandbox on this machine: %w\n"+
-		"With -unsafe, submissions run without one: they can then read, change and send everything that you can", err)
+	return nil, fmt.Errorf("no sandbox is available on this machine: %w\nYou can use -unsafe to run submissions "+
+		"without one, but they will be able to read, change and send anything that you can", err)
 }
 
 // box returns the sandbox for submissions, or nil if they run without one.

@@ -13,7 +13,7 @@ import (
 )
 
 type selftestCommand struct {
-	Bench   int  `placeholder:"N" help:"Instead, time N runs of a test with the sandbox and N without it."`
+	Bench   int  `placeholder:"N" help:"Time N runs of a test with and without the sandbox instead."`
 	Verbose bool `short:"v" help:"Print how each layer stopped an attack."`
 	Jobs    int  `placeholder:"N" help:"${jobs}"`
 

@@ -44,8 +44,8 @@ func continueWithServers(command any, course string) error {
 	}
 	program, err := programWithServers(course)
 	if err != nil {
-		return fmt.Errorf("%s is a server, which needs the program grader-servers: %w.\n"+
-			"To use servers on a computer without Go, build the grader with go build %s ./grader",
+		return fmt.Errorf("%s is a server, which requires the grader-servers program: %w.\nTo use servers on a "+
+			"computer without Go, build the grader with go build %s ./grader",
 			store.Public(c.database()), err, serversTag)
 	}
 	return syscall.Exec(program, append([]string{program}, os.Args[1:]...), os.Environ())
@@ -78,7 +78,7 @@ func programWithServers(named string) (string, error) {
 		return "", err
 	}
 	program := filepath.Join(work, "bin", serversProgram)
-	defer computer.Compiling("the packages for PostgreSQL")()
+	defer computer.Compiling("the PostgreSQL packages")()
 	build := exec.Command("go", "build", "-buildvcs=false", serversTag, "-o", program, "./grader")
 	build.Dir = root
 	build.Stderr = os.Stderr

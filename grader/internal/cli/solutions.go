@@ -27,9 +27,9 @@ func (s *solutionsCommand) Run(ctx context.Context, course *trial.Course) error 
 	fmt.Printf("branch %s: %.12s, which is %.12s with the reference solutions instead of the stubs\n",
 		s.Branch, made.Hash, from.Hash)
 	// The course has a folder named solutions, so git checkout and a diff without "--" would be ambiguous.
-	fmt.Printf("change to it:  git switch %s\n", s.Branch)
-	fmt.Printf("change back:   git switch -\n")
+	fmt.Printf("switch to it:  git switch %s\n", s.Branch)
+	fmt.Printf("switch back:   git switch -\n")
 	fmt.Printf("compare:       git diff %.12s %s --\n", from.Hash, s.Branch)
-	fmt.Println("edits belong in solutions/LAB on main: those on this branch never reach the reference")
+	fmt.Println("make your edits in solutions/LAB on main, because edits on this branch do not affect the reference")
 	return nil
 }

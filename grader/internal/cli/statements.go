@@ -17,15 +17,15 @@ import (
 )
 
 type statementsCommand struct {
-	Lab      string   `placeholder:"LAB" help:"The lab. With -why it is optional."`
-	Parts    []string `placeholder:"PART" help:"Run only the tests of these parts (default: all)."`
-	Runs     int      `default:"6" placeholder:"N" help:"How many times each test runs at most on each program."`
+	Lab      string   `placeholder:"LAB" help:"The lab (optional with -why)."`
+	Parts    []string `placeholder:"PART" help:"Run only the tests for these parts (default: all)."`
+	Runs     int      `default:"6" placeholder:"N" help:"The maximum number of runs per test and program."`
 	Salt     string   `default:"distlabs" env:"GRADER_SALT" placeholder:"SALT" help:"The salt for the seeds."`
 	Jobs     int      `placeholder:"N" help:"${jobs}"`
 	Only     string   `placeholder:"REGEXP" help:"Try only matching statements: raft.go:57, Raft.RequestVote, or code."`
 	Verbose  bool     `short:"v" help:"Print the first failure of each program. With -why, print the answers."`
 	Changes  int      `placeholder:"N" help:"Try N random small changes instead of removing statements."`
-	Mistakes string   `placeholder:"DIR" help:"Try the programs in the folders of DIR instead, each with one bug."`
+	Mistakes string   `placeholder:"DIR" help:"Try the programs in DIR's subfolders instead, each with one bug."`
 	Path     string   `arg:"" optional:"" help:"${solution}"`
 
 	Why      bool     `help:"Measure how many statements lab why can explain, and check its answers."`
@@ -39,13 +39,13 @@ type statementsCommand struct {
 }
 
 func (*statementsCommand) Help() string {
-	return `Removes one statement of the reference at a time, and prints those whose removal no test detects.
+	return `Removes statements from the reference one at a time, and lists the removals that no test detects.
 
-With -changes, it tries a slightly different comparison, another number, the usual value of an option, two swapped
-statements, a loop that gives up, or a field that is not set.
+With -changes, it makes small edits instead: altering a comparison or a number, replacing an option with its usual
+value, swapping two statements, ending a loop early, or leaving a field unset.
 
-With -why, the answers are kept in out/answers (outside a checkout, in your cache), and the same command continues
-there.`
+With -why, the answers are saved in out/answers (or in your cache, outside a checkout), so you can rerun the same
+command to continue.`
 }
 
 // Run prints the mistakes that no test finds. For the reference, it fails unless reasons.tsv explains each of them.
@@ -59,7 +59,7 @@ func (s *statementsCommand) Run(ctx context.Context, program *Program, course *t
 		return s.answers(ctx, course, only)
 	}
 	if s.Lab == "" {
-		return errors.New("name a lab with -lab")
+		return errors.New("specify a lab with -lab")
 	}
 	lab, err := class.Lab(course, s.Lab, s.Parts, false)
 	if err != nil {
@@ -94,8 +94,8 @@ func (s *statementsCommand) Run(ctx context.Context, program *Program, course *t
 	}
 	unexplained, err := survey.Run(ctx)
 	if err == nil && unexplained > 0 && s.Path == "" {
-		err = fmt.Errorf("%s: no test finds %d %s in the reference, and %s gives no reason for them: "+
-			"write a test, or the reason, or remove the statement",
+		err = fmt.Errorf("%s: the tests miss %d %s in the reference, and %s does not explain why: add a test, record "+
+			"the reason, or remove the statement",
 			lab.Dir, unexplained, say.Plural(unexplained, "mistake"), labcheck.ReasonsFile(lab))
 	}
 	return err
@@ -108,7 +108,7 @@ func (s *statementsCommand) answers(ctx context.Context, course *trial.Course, o
 		return err
 	}
 	if s.Path != "" && s.Lab == "" {
-		return errors.New("name the lab of the solution with -lab")
+		return errors.New("specify the solution's lab with -lab")
 	}
 	var solutions, variants []labcheck.Solution
 	for i := range labs {
@@ -125,7 +125,7 @@ func (s *statementsCommand) answers(ctx context.Context, course *trial.Course, o
 		variants = append(variants, more...)
 	}
 	if len(variants) == 0 && len(s.Variants) > 0 {
-		return errors.New("-variants: no variant with one of these names is a whole program")
+		return errors.New("-variants: none of these names matches a variant that is a whole program")
 	}
 	if s.Out == "" {
 		work, err := workFolder(course)

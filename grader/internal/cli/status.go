@@ -77,7 +77,7 @@ func status(ctx context.Context, out io.Writer, db *store.Store, verbose bool, n
 	for _, version := range slices.Sorted(maps.Keys(versions)) {
 		other := ""
 		if version != batch.Version() {
-			other = fmt.Sprintf("for workers of another version of the grader, %.12s", version)
+			other = fmt.Sprintf("for workers running a different grader version, %.12s", version)
 		}
 		fmt.Fprintf(w, "queue\t%d chunks waiting\t%d running\t%s\n", waiting[version], running[version], other)
 	}

@@ -25,7 +25,7 @@ func (stubsCommand) Run(course *trial.Course) error {
 			fmt.Println(f)
 		}
 		if len(found) == 0 {
-			fmt.Printf("%s: the stubs and the reference match in all declarations\n", lab.Dir)
+			fmt.Printf("%s: all declarations in the stubs match the reference\n", lab.Dir)
 		}
 		differences += len(found)
 	}

@@ -19,15 +19,15 @@ import (
 
 type totalCommand struct {
 	Out     string   `short:"o" default:"out/course-grades.csv" placeholder:"FILE" help:"The CSV file to write."`
-	Limit   float64  `placeholder:"PERCENT" help:"Cap each lab before its late penalty, say at 110 (default: no cap)."`
-	Roster  []string `sep:"none" placeholder:"FILE" help:"The final roster, or a lab's fresh worksheet. Repeatable."`
+	Limit   float64  `placeholder:"PERCENT" help:"Cap each lab's percentage before late penalties, e.g. 110 (default: no cap)."`
+	Roster  []string `sep:"none" placeholder:"FILE" help:"The final roster, or a lab's latest worksheet. Repeatable."`
 	Reports []string `arg:"" optional:"" name:"report" help:"A report's folder (default: out and the folders in it)."`
 
 	MissingIsZero bool `help:"Count a missing submission as 0 points. Withheld points stay unknown."`
 }
 
 func (*totalCommand) Help() string {
-	return "The weights of the labs come from grader/course.yaml."
+	return "The lab weights come from grader/course.yaml."
 }
 
 // Run writes the course grades, and prints the students who have none.
@@ -62,13 +62,12 @@ func (t *totalCommand) Run(ctx context.Context, course *trial.Course) error {
 		}
 	}
 	if labs == nil {
-		return fmt.Errorf("no lab has a weight: add them to %s, which %s init writes", settings.File, say.Grader())
+		return fmt.Errorf("none of the labs has a weight: add weights to %s, which you can create with %s init", settings.File, say.Grader())
 	}
 	options := total.Options{Limit: t.Limit, MissingIsZero: t.MissingIsZero, HasRoster: t.Roster != nil}
 	rows := total.Rows(labs, options)
 	if t.Roster != nil && !slices.ContainsFunc(rows, (*total.Row).HasSubmitted) && len(rows) > 0 {
-		return fmt.Errorf("no student on the roster %s has a submission in any report: "+
-			"use a roster of this class", strings.Join(t.Roster, ", "))
+		return fmt.Errorf("no student on the roster %s has a submission in any report: check that it is the roster for this class", strings.Join(t.Roster, ", "))
 	}
 	if err := disk.Create(t.Out, func(w io.Writer) error { return total.Write(w, labs, rows) }); err != nil {
 		return err
@@ -91,7 +90,7 @@ func (t *totalCommand) open(course *trial.Course) (map[string][]*class.Stored, e
 	for _, stored := range all {
 		dir := stored.Out
 		if i := slices.IndexFunc(all, stored.IsBackupOf); i >= 0 {
-			fmt.Printf("left out: %s, because %s is a later grading of its submissions\n", dir, all[i].Out)
+			fmt.Printf("left out: %s, because %s is a newer report on the same submissions\n", dir, all[i].Out)
 			continue
 		}
 		if course.Settings.Share(stored.Lab.Dir) == 0 {
@@ -122,8 +121,8 @@ func labResults(row *marks.Lab, share float64, reports []*class.Stored) (total.L
 		}
 		for _, part := range graded.Parts {
 			if other, twice := in[part.Name]; twice {
-				return lab, fmt.Errorf("%s and %s both have part %s: "+
-					"name only the reports that count, as in %s total REPORT REPORT",
+				return lab, fmt.Errorf("%s and %s both cover part %s: list only the reports that count, as in %s "+
+					"total REPORT REPORT",
 					other, stored.Out, part.Name, say.Grader())
 			}
 			in[part.Name] = stored.Out
@@ -137,12 +136,12 @@ func labResults(row *marks.Lab, share float64, reports []*class.Stored) (total.L
 		}
 	}
 	if missing != nil {
-		return lab, fmt.Errorf("no report has %s of %s: grade it, or name the folders of all reports. "+
-			"For a grade without this lab, give it the weight 0 in %s",
+		return lab, fmt.Errorf("no report covers %s of %s: grade it, or list all the report folders. To compute "+
+			"grades without this lab, set its weight to 0 in %s",
 			strings.Join(missing, ", "), row.Dir, settings.File)
 	}
 	if lab.Max() == 0 {
-		return lab, fmt.Errorf("%s has only bonus points, so it has no percentage: give it the weight 0", row.Dir)
+		return lab, fmt.Errorf("%s has only bonus points, so it has no percentage: set its weight to 0", row.Dir)
 	}
 	return lab, nil
 }
@@ -153,7 +152,7 @@ func (t *totalCommand) print(labs []total.Lab, rows []*total.Row) {
 		for _, r := range lab.Reports {
 			dirs = append(dirs, r.Dir)
 		}
-		fmt.Printf("%s: %.4g %% of the grade, %d points, from %s\n",
+		fmt.Printf("%s: %.4g%% of the grade, %d points, from %s\n",
 			lab.Dir, lab.Share, lab.Max(), strings.Join(dirs, " and "))
 	}
 	graded := 0
@@ -172,7 +171,7 @@ func (t *totalCommand) print(labs []total.Lab, rows []*total.Row) {
 		graded++
 	}
 	if apart != nil {
-		fmt.Printf("not on the roster, and listed last without a grade (%d): %s\n",
+		fmt.Printf("not on the roster, so listed last without a grade (%d): %s\n",
 			len(apart), strings.Join(apart, "; "))
 	}
 	students := len(rows) - len(apart)

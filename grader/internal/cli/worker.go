@@ -29,8 +29,8 @@ type workerCommand struct {
 // Run runs queued tests until it is interrupted or, with -drain, until nothing is left.
 func (w *workerCommand) Run(ctx context.Context, program *Program, scratch scratchFolder) (err error) {
 	if !store.IsServer(w.DB) {
-		fmt.Printf("%s is a file: grader grade and grader batch run its tests themselves. "+
-			"To continue an interrupted grading, repeat its command.\n", w.DB)
+		fmt.Printf("%s is a file, so grader grade and grader batch run its tests without workers. If grading was "+
+			"interrupted, rerun the original command to continue.\n", w.DB)
 		return nil
 	}
 	box, err := w.find(ctx, sandbox.FindForRuns)
@@ -56,7 +56,7 @@ func (w *workerCommand) Run(ctx context.Context, program *Program, scratch scrat
 		Slots:    trial.NewSlots(program.jobs(w.Jobs)),
 		Recorded: func(string) { made.Add(1) },
 	}
-	fmt.Printf("worker %s: %d processes at the same time; %s; version %.12s; database %s\n",
+	fmt.Printf("worker %s: %d processes in parallel; %s; version %.12s; database %s\n",
 		runner.Name, runner.Jobs, sandbox.InWords(box), batch.Version(), store.Public(w.DB))
 	begin := time.Now()
 	inner, stop := context.WithCancelCause(ctx)
@@ -70,11 +70,11 @@ func (w *workerCommand) Run(ctx context.Context, program *Program, scratch scrat
 	if err := context.Cause(inner); ctx.Err() == nil && err != errDone {
 		return err
 	}
-	fmt.Printf("worker %s: %d runs made in %s\n", runner.Name, made.Load(), say.Round(time.Since(begin)))
+	fmt.Printf("worker %s: %d runs completed in %s\n", runner.Name, made.Load(), say.Round(time.Since(begin)))
 	return nil
 }
 
-var errDone = errors.New("nothing is left to do")
+var errDone = errors.New("nothing left to do")
 
 // waitUntilDone returns errDone when nothing has been left twice in a row.
 func waitUntilDone(ctx context.Context, db *store.Store) error {

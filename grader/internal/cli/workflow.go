@@ -39,7 +39,7 @@ func publicPart(c *trial.Course, lab *marks.Lab) ([]marks.Test, error) {
 		}
 	}
 	if len(tests) == 0 {
-		return nil, fmt.Errorf("%s has no public test in the table", lab.Title)
+		return nil, fmt.Errorf("%s has no public tests in the lab table", lab.Title)
 	}
 	return tests, nil
 }
@@ -99,13 +99,13 @@ func writeWorkflow(w io.Writer, c *trial.Course, lab *marks.Lab, parts []string)
 
 type workflowCommand struct {
 	Lab   string   `required:"" placeholder:"LAB" help:"${lab}"`
-	Parts []string `placeholder:"PART" help:"Run only the public tests of these parts (default: all)."`
+	Parts []string `placeholder:"PART" help:"Run only the public tests for these parts (default: all)."`
 	Out   string   `short:"o" placeholder:"FILE" help:"The file to write (default: standard output)."`
 }
 
 func (*workflowCommand) Help() string {
-	return "Save it as .github/workflows/LAB.yml in the students' repository. " +
-		"It shows the points of the public tests. Students can change it, so these points are not a grade."
+	return "Save the workflow as .github/workflows/LAB.yml in the students' repository. It shows the points earned " +
+		"on the public tests. Students can edit it, so don't use these points as a grade."
 }
 
 // Run writes the workflow.

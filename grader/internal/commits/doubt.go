@@ -49,7 +49,7 @@ func (d Doubt) String() string {
 	date := say.Time(d.Date)
 	switch d.Kind {
 	case Backdated:
-		return fmt.Sprintf("%s looks on time, but it is based on a commit of %s", d.Commit, date)
+		return fmt.Sprintf("%s looks on time, but it is based on a commit dated %s", d.Commit, date)
 	case Redated:
 		return fmt.Sprintf("%s contains work with the author date %s, so it may have been rebased", d.Commit, date)
 	case Merged:

@@ -155,7 +155,7 @@ func (c *Course) cut(page string, lines []line) error {
 			return ""
 		})
 		if mark := anyMark.FindString(l.text); mark != "" {
-			return fmt.Errorf("%d: %s must be one of a pair in this line, or on a line of its own", i+1, mark)
+			return fmt.Errorf("%d: %s must either be paired on this line or appear on a line by itself", i+1, mark)
 		}
 		unwanted := c.missing(l.subject())
 		if m := only.FindStringSubmatch(l.text); m != nil {
@@ -167,7 +167,7 @@ func (c *Course) cut(page string, lines []line) error {
 		}
 	}
 	if len(open) > 0 {
-		return fmt.Errorf("%d: no line <!-- end --> follows", open[0]+1)
+		return fmt.Errorf("%d: the closing <!-- end --> line is missing", open[0]+1)
 	}
 	return nil
 }

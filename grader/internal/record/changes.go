@@ -137,7 +137,7 @@ func (c Change) String() string {
 		text = fmt.Sprintf("%s, now %s", c.Before.withUnit(), c.After)
 	}
 	if c.Causes == nil {
-		return text + "; the cause is not known"
+		return text + "; the cause is unknown"
 	}
 	var causes []string
 	for _, cause := range c.Causes {

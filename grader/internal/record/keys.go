@@ -73,8 +73,8 @@ func (r *Record) carryKeys(earlier []*Student) (unclear []string) {
 		}
 		s.Key = key
 		if was := rivals[s]; was != nil {
-			unclear = append(unclear, say.Plain(fmt.Sprintf("it is unclear whether %s is the earlier %s, "+
-				"so they count as two students", s.Identity(), was.Identity())))
+			unclear = append(unclear, say.Plain(fmt.Sprintf("it is unclear whether %s is the student previously "+
+				"listed as %s, so they are treated as two students", s.Identity(), was.Identity())))
 		}
 	}
 	return unclear

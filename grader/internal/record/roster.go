@@ -98,8 +98,8 @@ func (r *Record) Add(roster *decision.Roster, lab *marks.Lab, grades []*marks.Gr
 			continue
 		}
 		if s.identify(row); row.HandIn != "" && fresh[i].Submission != s.Submission {
-			unused = append(unused, fmt.Sprintf("the roster names another submission for %s. "+
-				"This has no effect until you grade again", s.Name))
+			unused = append(unused, fmt.Sprintf("the roster lists a different submission for %s. This has no effect "+
+				"until you grade again", s.Name))
 		}
 		if s.Submission == "" && fresh[i].Submission == "" {
 			s.extend(fresh[i].Deadline, !hadList && (list.Worksheet != nil || s.Undated))

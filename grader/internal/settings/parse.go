@@ -67,7 +67,7 @@ func (p *parser) keys(e entry, names []string, example string) map[string]entry 
 	found := make(map[string]entry)
 	for _, below := range p.entries(e, example) {
 		if level := levelOf(below.key); level != "" && !slices.Contains(names, below.key) {
-			p.fail(below, "%s belongs to %s, and not to %s: check the indentation", below.key, level, e.key)
+			p.fail(below, "%s belongs to %s, not to %s: check the indentation", below.key, level, e.key)
 			continue
 		}
 		switch {
@@ -142,18 +142,18 @@ func (p *parser) late(e entry) *Late {
 	if perDay, ok := keys["per_day"]; ok {
 		late.PerDay, late.Percent = p.amount(perDay, 0)
 	} else if len(p.mistakes) == before {
-		p.fail(e, "late needs per_day: the points, or the percentage, that each day costs")
+		p.fail(e, "late needs per_day, the number of points or the percentage to deduct for each day")
 	}
 	if most, ok := keys["most"]; ok {
 		var percent bool
 		if late.Most, percent = p.amount(most, 1); percent != late.Percent && len(p.mistakes) == before {
-			p.fail(most, "per_day and most must both be points, or both have %%")
+			p.fail(most, "per_day and most must both be points or both be percentages (%%)")
 		}
 	}
 	if grace, ok := keys["grace"]; ok && grace.value.Value != "0" {
 		var err error
 		if late.Grace, err = handin.ParseLength(p.text(grace)); err != nil {
-			p.fail(grace, "grace needs a length of time, such as 15m, 1h or 2 days, and not %q", grace.value.Value)
+			p.fail(grace, "grace must be a duration such as 15m, 1h or 2 days, got %q", grace.value.Value)
 		}
 	}
 	return late
@@ -167,12 +167,12 @@ func (p *parser) labs(e entry, common Lab) (labs []Lab) {
 	}
 	all := p.entries(e, dirs[0]+": ...")
 	if all == nil && e.value.Kind != yaml.ScalarNode {
-		p.fail(e, "labs is empty: name the labs that you use, or remove it to use all")
+		p.fail(e, "labs is empty: list the labs you use, or remove the key to use them all")
 	}
 	var unweighted []entry
 	for _, named := range all {
 		if slices.Contains(labKeys, named.key) {
-			p.fail(named, "%s belongs to a lab, and not to labs: check the indentation", named.key)
+			p.fail(named, "%s belongs under a specific lab, not directly under labs: check the indentation", named.key)
 			continue
 		}
 		if !p.known(named, "a lab", dirs) {
@@ -186,7 +186,7 @@ func (p *parser) labs(e entry, common Lab) (labs []Lab) {
 	}
 	if len(unweighted) < len(labs) && p.mistakes == nil {
 		for _, named := range unweighted {
-			p.fail(named, "%s has no weight, but other labs have one: add it, or 0 if the lab does not count",
+			p.fail(named, "%s has no weight, but other labs do: add a weight, using 0 if the lab does not count",
 				named.key)
 		}
 	}
@@ -211,7 +211,7 @@ func (p *parser) lab(row *marks.Lab, keys map[string]entry, lab Lab) Lab {
 		lab.Tests = p.tests(e, row)
 		for _, part := range lab.apply(*row, nil).Parts {
 			if len(part.Tests) == 0 {
-				p.fail(e, "all tests of %s are dropped: remove the part from parts instead", part.Name)
+				p.fail(e, "all tests in %s are dropped: remove the part from parts instead", part.Name)
 			}
 		}
 	}
@@ -233,7 +233,7 @@ func (p *parser) deadline(e entry, text string) time.Time {
 		return at.In(zone)
 	}
 	if elsewhere, _ := handin.ParseDeadline(text, time.FixedZone("", 3600)); !elsewhere.Equal(at) {
-		p.fail(e, `a deadline needs the time zone: add a line such as "zone: America/New_York" at the top level`)
+		p.fail(e, `a deadline needs a time zone: add a line such as "zone: America/New_York" at the top level`)
 	}
 	return at
 }
@@ -242,11 +242,11 @@ func (p *parser) parts(e entry, row *marks.Lab) (parts []Part) {
 	names := partsOf(row)
 	all := p.entries(e, names[0]+": {points: 25}")
 	if all == nil && e.value.Kind != yaml.ScalarNode {
-		p.fail(e, "parts is empty: name the parts that you use, or remove it to use all")
+		p.fail(e, "parts is empty: list the parts you use, or remove the key to use them all")
 	}
 	for _, named := range all {
 		if slices.Contains(labKeys, named.key) || slices.Contains(partKeys, named.key) {
-			p.fail(named, "%s belongs to %s, and not to parts: check the indentation", named.key, levelOf(named.key))
+			p.fail(named, "%s belongs to %s, not to parts: check the indentation", named.key, levelOf(named.key))
 			continue
 		}
 		if !p.known(named, "a part of "+row.Dir, names) {
@@ -282,7 +282,7 @@ func (p *parser) tests(e entry, row *marks.Lab) (tests []Test) {
 	if p.suites != nil {
 		var err error
 		if suite, err = p.suites(row); err != nil {
-			p.fail(e, "the tests of %s cannot be read: %v", row.Dir, err)
+			p.fail(e, "cannot read the tests for %s: %v", row.Dir, err)
 			return nil
 		}
 	}
@@ -294,7 +294,7 @@ func (p *parser) tests(e entry, row *marks.Lab) (tests []Test) {
 		_, notInTable := row.Test(test.Name)
 		if parts := partsOf(row); notInTable != nil && test.Weight > 0 &&
 			!slices.Contains(parts, course.PartOf(row.Dir, test.Name)) {
-			p.fail(named, "the name of %s must end in its part: %s", test.Name, strings.Join(parts, ", "))
+			p.fail(named, "the test name %s must end with the name of its part: %s", test.Name, strings.Join(parts, ", "))
 		}
 		tests = append(tests, test)
 	}
@@ -310,6 +310,6 @@ func (p *parser) testWeight(e entry) int {
 	case text != "0" && wholeNumber.MatchString(text):
 		return max(1, p.points(e))
 	}
-	p.fail(e, "%s needs a weight, such as 1, or the word %s, and not %q", e.key, dropped, e.value.Value)
+	p.fail(e, "%s must have a weight (such as 1) or the word %s, got %q", e.key, dropped, e.value.Value)
 	return 1
 }

@@ -93,8 +93,8 @@ func Gaps(lab *marks.Lab, graded []marks.Lab) (sentences []string) {
 		for _, on := range prerequisites(part) {
 			switch isBonus, used := bonus[on]; {
 			case !used:
-				sentences = append(sentences, fmt.Sprintf("%s builds on %s, which is not in %s: students must write %[2]s "+
-					"and its prerequisites too, so a release has them with 0 points", part.Name, on, File))
+				sentences = append(sentences, fmt.Sprintf("%s builds on %s, which is not in %s: students still have "+
+					"to write %[2]s and its prerequisites, so releases include them for 0 points", part.Name, on, File))
 			case isBonus && !part.Bonus:
 				sentences = append(sentences, fmt.Sprintf("%s is required, but builds on the bonus part %s", part.Name, on))
 			}

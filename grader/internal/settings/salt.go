@@ -38,7 +38,7 @@ func ReadSalt(root string) (string, error) {
 	}
 	salt := strings.TrimSpace(string(text))
 	if salt == "" {
-		return "", fmt.Errorf("%s is empty: restore it, or remove it and draw a new salt with grader init", path)
+		return "", fmt.Errorf("%s is empty: restore it, or remove it and generate a new salt with grader init", path)
 	}
 	return salt, nil
 }

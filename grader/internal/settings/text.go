@@ -56,7 +56,7 @@ func linesOf(raw []byte) ([]string, error) {
 	}
 	text := strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(strings.TrimRight(string(decoded), "\x1a"))
 	if strings.TrimSpace(text) == "" { // an editor may have failed to save it
-		return nil, &Error{1, "the file is empty: restore it, or remove it to use our labs and points"}
+		return nil, &Error{1, "the file is empty: restore it, or remove it to use the default labs and points"}
 	}
 	lines := strings.Split(text, "\n")
 	for i, line := range lines {
@@ -64,13 +64,13 @@ func linesOf(raw []byte) ([]string, error) {
 		indent := line[:len(line)-len(rest)]
 		switch {
 		case strings.HasPrefix(line, `{\rtf`), strings.ContainsAny(line, "\x00\uFFFD"):
-			return nil, &Error{i + 1, "some characters cannot be read: save the file as plain text in UTF-8"}
+			return nil, &Error{i + 1, "some characters cannot be read: save the file as plain UTF-8 text"}
 		case rest == "", rest[0] == '#':
 			lines[i] = rest
 		case strings.Contains(indent, "\t"):
-			return nil, &Error{i + 1, "the line is indented with a tab: use spaces, two for each level"}
+			return nil, &Error{i + 1, "the line is indented with a tab: use two spaces per level"}
 		case strings.Trim(indent, " ") != "":
-			return nil, &Error{i + 1, "the line is indented with non-breaking spaces: use ordinary ones"}
+			return nil, &Error{i + 1, "the line is indented with non-breaking spaces: use ordinary spaces"}
 		default:
 			lines[i] = strings.ReplaceAll(line, "\u00a0", " ")
 		}
@@ -94,8 +94,8 @@ func syntaxError(err error, lines []string) error {
 		}
 	}
 	line = min(line, len(lines))
-	text := fmt.Sprintf("%q is not valid YAML here (%s). Check the indentation, the brackets and the space "+
-		"after each colon, and put a text that contains a colon or begins with a sign in double quotes",
+	text := fmt.Sprintf("%q is not valid YAML here (%s). Check the indentation, the brackets and the space after "+
+		"each colon. Put double quotes around any value that contains a colon or starts with a symbol",
 		strings.TrimSpace(lines[line-1]), yamlPlace.ReplaceAllString(err.Error(), ""))
 	return &Error{line, text}
 }

@@ -34,7 +34,7 @@ func (r *reader) entries(e entry, example string) (all []entry) {
 		}
 		found := entry{key: key.Value, line: key.Line, value: value}
 		if i := slices.IndexFunc(all, func(old entry) bool { return old.key == found.key }); i >= 0 {
-			r.fail(found, "%s is already in line %d: keep only one of them", found.key, all[i].line)
+			r.fail(found, "%s already appears on line %d: keep only one of them", found.key, all[i].line)
 			return
 		}
 		all = append(all, found)
@@ -53,8 +53,7 @@ func (r *reader) entries(e entry, example string) (all []entry) {
 		case item.Kind == yaml.ScalarNode && item != e.value:
 			add(item, &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!null"})
 		default:
-			r.fail(entry{line: item.Line}, "%s needs keys with values, "+
-				"such as %q with a space after the colon, and not %q", e.key, example, item.Value)
+			r.fail(entry{line: item.Line}, "%s must contain key-value pairs such as %q (with a space after the colon), got %q", e.key, example, item.Value)
 		}
 	}
 	return all
@@ -68,10 +67,10 @@ func (r *reader) known(e entry, what string, names []string) bool {
 	}
 	text := fmt.Sprintf("%q is not %s; did you mean %s?", e.key, what, nearest(e.key, names))
 	if strings.Contains(e.key, ":") {
-		text += " A colon needs a space after it."
+		text += " Put a space after the colon."
 	}
 	if len(names) <= most {
-		text += " There are: " + strings.Join(names, ", ")
+		text += " Choose from: " + strings.Join(names, ", ")
 	}
 	r.fail(e, "%s", text)
 	return false
@@ -80,7 +79,7 @@ func (r *reader) known(e entry, what string, names []string) bool {
 // text returns a value as one line.
 func (r *reader) text(e entry) string {
 	if e.value.Kind != yaml.ScalarNode {
-		r.fail(e, "%s needs a single value: if it has brackets or a colon, put it in double quotes", e.key)
+		r.fail(e, "%s needs a single value: if it contains brackets or a colon, put it in double quotes", e.key)
 		return ""
 	}
 	separates := func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) }
@@ -92,7 +91,7 @@ var numberSign = regexp.MustCompile(`^#[^ #]`)
 // prose returns a text that students read.
 func (r *reader) prose(e entry) string {
 	if e.value.Style == 0 && numberSign.MatchString(e.value.LineComment) {
-		r.fail(e, "%q is read as a comment: put the whole text in double quotes, or a space after the #",
+		r.fail(e, "%q is read as a comment: put the whole value in double quotes, or add a space after the #",
 			e.value.LineComment)
 	}
 	return r.text(e)
@@ -101,7 +100,7 @@ func (r *reader) prose(e entry) string {
 // choice returns a value that is one of some words.
 func (r *reader) choice(e entry, words ...string) string {
 	word := entry{key: strings.ToLower(r.text(e)), line: e.line}
-	if e.value.Kind != yaml.ScalarNode || !r.known(word, "a value of "+e.key, words) {
+	if e.value.Kind != yaml.ScalarNode || !r.known(word, "a valid value for "+e.key, words) {
 		return ""
 	}
 	return word.key
@@ -126,7 +125,7 @@ func (r *reader) amount(e entry, least int) (n int, percent bool) {
 		}
 	}
 	if e.value.Kind == yaml.ScalarNode {
-		r.fail(e, "%s needs a whole number from %d to %d, and not %q", e.key, least, maxNumber, text)
+		r.fail(e, "%s must be a whole number from %d to %d, got %q", e.key, least, maxNumber, text)
 	}
 	return 0, false
 }
@@ -135,7 +134,7 @@ func (r *reader) amount(e entry, least int) (n int, percent bool) {
 func (r *reader) points(e entry) int {
 	n, percent := r.amount(e, 1)
 	if percent {
-		r.fail(e, "%s needs a number without %%", e.key)
+		r.fail(e, "%s must be a number without a %% sign", e.key)
 	}
 	return n
 }
@@ -146,7 +145,7 @@ var fraction = regexp.MustCompile(`^(\d{1,6}(?:\.\d+|,\d{1,2})?) ?%?$`)
 func (r *reader) weight(e entry) float64 {
 	m := fraction.FindStringSubmatch(r.text(e))
 	if m == nil {
-		r.fail(e, "%s needs a number, such as 40 or 12.5, and not %q", e.key, e.value.Value)
+		r.fail(e, "%s must be a number such as 40 or 12.5, got %q", e.key, e.value.Value)
 		return 0
 	}
 	weight, _ := strconv.ParseFloat(strings.Replace(m[1], ",", ".", 1), 64) // the pattern has checked it
@@ -161,7 +160,7 @@ func (r *reader) zone(e entry) *time.Location {
 		return zone
 	}
 	if len(name) <= len("CEST") && !strings.EqualFold(name, "UTC") {
-		r.fail(e, "%q is not the name of a time zone: write it as America/New_York, Europe/Berlin or UTC", name)
+		r.fail(e, "%q is not a time zone name: use a name such as America/New_York, Europe/Berlin or UTC", name)
 	} else {
 		r.fail(e, "%q is not a time zone; did you mean %s? A zone is named after its largest city",
 			name, nearest(name, zoneNames()))

@@ -46,9 +46,9 @@ const versionFile = "labrpc/simtest/version.txt"
 var news = regexp.MustCompile(`(?m)^(?:New|Changed|Removed): \PC+$`)
 
 func update(from []string) error {
-	const commit = "Commit your work, and try again:\n    git add -A\n    git commit -m \"my work\""
+	const commit = "Commit your work and try again:\n    git add -A\n    git commit -m \"my work\""
 	if _, err := os.Stat(versionFile); err != nil {
-		return errors.New("run this in the folder that has go.mod and the labs")
+		return errors.New("run this in the folder that contains go.mod and the labs")
 	}
 	if _, err := git("rev-parse", "--git-dir"); err != nil {
 		return fmt.Errorf("%w\nIf this folder is not in a repository yet, run git init. %s", err, commit)
@@ -74,7 +74,7 @@ func update(from []string) error {
 	}
 	version, err := git("show", release+":"+versionFile)
 	if err != nil {
-		return fmt.Errorf("%s has no release of the course", strings.Join(from, " "))
+		return fmt.Errorf("%s does not contain a course release", strings.Join(from, " "))
 	}
 	if _, err := git("merge-base", "HEAD", release); err != nil {
 		if err := join(mine, release); err != nil {
@@ -98,15 +98,14 @@ func update(from []string) error {
 		fmt.Println(line)
 	}
 	if len(replaced) > 0 {
-		fmt.Printf("You and the course had both changed these files. They now have the course's version:\n    %s\n"+
-			"To see your version: git show HEAD~1:./%s\n",
+		fmt.Printf("These files were changed both by you and by the update. They have been replaced with the "+
+			"course's version:\n    %s\nTo see your version: git show HEAD~1:./%s\n",
 			strings.Join(replaced, "\n    "), replaced[0])
 	}
 	workflows, err := git("diff-tree", "-r", "--name-only", mine, "HEAD:./", "--", ".github/workflows")
 	if workflows != "" {
-		fmt.Printf("New workflows for GitHub:\n%s\nIf GitHub refuses your next push because of them, "+
-			"your access token needs the scope \"workflow\". "+
-			"You can add it in the settings of the token.\n", workflows)
+		fmt.Printf("New GitHub workflows:\n%s\nIf GitHub rejects your next push because of them, add the "+
+			"\"workflow\" scope in your access token's settings.\n", workflows)
 	}
 	return err
 }

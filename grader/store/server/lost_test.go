@@ -82,7 +82,7 @@ func TestWorkerOutlivesTheServer(t *testing.T) {
 	require.NoError(t, q.Add(t.Context(), []store.Chunk{{Task: "task"}}))
 	started.await(t, "task")
 	server.Die()
-	log.await(t, "waiting for the database: the queue: the connection is lost")
+	log.await(t, "waiting for the database: the queue: the connection was lost")
 	server.Start()
 	started.await(t, "task")
 	stop()

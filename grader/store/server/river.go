@@ -138,7 +138,7 @@ func (s *server) vouch(ctx context.Context, id, version string, stop context.Can
 			WHERE state = 'running' AND NOT EXISTS (SELECT 1 FROM `+heldLocks+` AND classid = $1
 				AND objid::bigint = hashtext(attempted_by[cardinality(attempted_by)])::bigint & 4294967295)`, alive)
 		if err != nil {
-			stop(fmt.Errorf("the connection is lost: %w", err))
+			stop(fmt.Errorf("the connection was lost: %w", err))
 		}
 	}()
 	return nil

@@ -10,8 +10,8 @@ import (
 
 // ErrPooled is returned if the address belongs to a proxy that may use a different server connection for each
 // transaction. The queue needs locks and LISTEN, which belong to one connection.
-var ErrPooled = errors.New("the address belongs to a proxy, such as PgBouncer in transaction mode, " +
-	"which does not keep connections; use the address of the server itself, or of a pool in session mode")
+var ErrPooled = errors.New("the address points to a proxy that does not preserve sessions, such as PgBouncer in " +
+	"transaction mode; connect directly to the server, or use a pool in session mode")
 
 // ownSession returns ErrPooled if connections do not keep their session. PostgreSQL has a process for each
 // session. If two connections share a process, or if the process of one changes while the other is in a
