@@ -43,7 +43,7 @@ func TestFoldersOfSeveralLabs(t *testing.T) {
 			name:  "flat",
 			files: []string{"till.go", "counter.go"},
 			taken: map[string]string{"till.go": "till.go", "counter.go": "counter.go"},
-			says:  "no .go files were submitted for lab0-toy, which lab1-till depends on",
+			says:  "no .go file of lab0-toy was submitted, and lab1-till runs on it",
 		},
 		{
 			name:  "flat and a folder",
@@ -59,13 +59,13 @@ func TestFoldersOfSeveralLabs(t *testing.T) {
 			name:  "flat and a folder of the lab's name",
 			files: []string{"counter.go", "lab1-till/till.go"},
 			taken: map[string]string{"till.go": "lab1-till/till.go"},
-			says:  "no .go files were submitted for lab0-toy",
+			says:  "no .go file of lab0-toy was submitted",
 		},
 		{
 			name:  "the other lab alone",
 			files: []string{"lab0-toy/counter.go"},
 			taken: map[string]string{"lab0-toy/counter.go": "lab0-toy/counter.go"},
-			says:  "no .go files were submitted for lab1-till",
+			says:  "no .go file of lab1-till was submitted",
 		},
 		{
 			name: "tests and what is given",

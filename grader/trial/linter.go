@@ -75,12 +75,12 @@ func lintAll(ctx context.Context, jobs []lintJob) (findings []lint.Finding, err 
 			"this computer was too busy to lint it: the linter got less than %v of CPU time in %v",
 			linterLimits.Real, limits.Real)
 	case p.Killed != "" || p.Exit != 0:
-		advice := fmt.Sprintf("The linter did not finish within %v and %d MB of memory. "+
-			"Look for very deeply nested code, or for types or constants that repeatedly double in size.",
+		advice := fmt.Sprintf("The lint did not finish within %v and %d MB of memory. "+
+			"Look for types or constants that double again and again, and for code that is nested very deeply.",
 			linterLimits.Real, linterLimits.Memory>>20)
 		return nil, &marks.Trouble{
 			Cause: marks.CauseLint,
-			Text:  "the code could not be checked, so it was not run",
+			Text:  "the code could not be checked; it was not run",
 			Lines: []string{advice},
 		}
 	}

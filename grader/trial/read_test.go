@@ -113,7 +113,7 @@ func TestRepositoryInARepository(t *testing.T) {
 		_, err := course.Read(handin.At(at), &course.Labs[0])
 		trouble := new(marks.Trouble)
 		require.ErrorAs(t, err, &trouble)
-		require.Equal(t, "no .go files were submitted for lab0-toy", trouble.Text)
+		require.Equal(t, "no .go file of lab0-toy was submitted", trouble.Text)
 		require.Len(t, trouble.Lines, 1)
 		require.Contains(t, trouble.Lines[0], "git rm --cached lab0-toy && git add lab0-toy")
 		require.Contains(t, course.Date(handin.At(at), &course.Labs[0]).Faulty, trouble.Lines[0])

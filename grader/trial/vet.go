@@ -73,7 +73,7 @@ func (c *Course) wrongPackages(sub *handin.Submission, lab *marks.Lab) (lines []
 		files := lab.FilesOf(owner, sub.Files)
 		for _, base := range slices.Sorted(maps.Keys(files)) {
 			if name := source.PackageName(files[base]); name != "" && name != owner.Package {
-				const text = "%s:1: the file is in package %s, but files in this lab must be in package %s"
+				const text = "%s:1: the file begins with package %s; the files of this lab begin with package %s"
 				path := sub.Paths[lab.Named(owner, base)]
 				lines = append(lines, fmt.Sprintf(text, path, name, owner.Package))
 			}
