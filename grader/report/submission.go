@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"distlabs/grader/handin"
+	"distlabs/grader/internal/provided"
 	"distlabs/grader/marks"
 )
 
@@ -79,7 +80,7 @@ func leftOutOf(g *marks.Grade) (lines []string) {
 			if g.Full() { // otherwise it is among the losses
 				lines = append(lines, "Left out: "+l.Path+" (it has errors, but the tests passed without it)")
 			}
-		} else if !isCourseFile(g, l) {
+		} else if !provided.IsCourseFile(l) && !inUnrelatedLab(g, l.Path) {
 			lines = append(lines, fmt.Sprintf("Left out: %s (%s)", l.Path, l.Why))
 		}
 	}
@@ -89,24 +90,12 @@ func leftOutOf(g *marks.Grade) (lines []string) {
 	return lines
 }
 
-var (
-	// courseFile matches the paths of the files that come with every release, wherever the student put the course.
-	courseFile = regexp.MustCompile(`(^|/)(` +
-		`(LICENSE|Makefile|README\.md|go\.mod|go\.sum|update|[^/]*_test\.go)$` +
-		`|(handouts|labgob|labrpc|site|update|schedules)/` +
-		`|lab\d+-[^/]+/(\w+api|\w+test|internal|live)/)`)
+// labFolder matches the start of a lab folder's name, such as "lab4-".
+var labFolder = regexp.MustCompile(`^lab\d+-`)
 
-	// labFolder matches the start of a lab folder's name, such as "lab4-".
-	labFolder = regexp.MustCompile(`^lab\d+-`)
-)
-
-// isCourseFile reports whether a file came with the course or belongs to an unrelated lab. A stored result has
-// only the file's path and the reason why it was left out.
-func isCourseFile(g *marks.Grade, file handin.LeftOut) bool {
-	if courseFile.MatchString(file.Path) || file.Why == "the course provides this file" {
-		return true
-	}
-	prefix := labFolder.FindString(path.Base(path.Dir(file.Path)))
+// inUnrelatedLab reports whether a file is in the folder of a lab that a result doesn't depend on.
+func inUnrelatedLab(g *marks.Grade, file string) bool {
+	prefix := labFolder.FindString(path.Base(path.Dir(file)))
 	isThatLab := func(dir string) bool { return strings.HasPrefix(dir, prefix) }
 	return !isThatLab(g.Lab) && !slices.ContainsFunc(g.On, isThatLab)
 }

@@ -8,6 +8,7 @@ import (
 
 	"distlabs/grader/disk"
 	"distlabs/grader/handin"
+	"distlabs/grader/internal/provided"
 	"distlabs/grader/marks"
 	"distlabs/grader/say"
 )
@@ -27,8 +28,12 @@ func (c *Course) misnamed(lab *marks.Lab, missing []string, leftOut []handin.Lef
 	for _, name := range missing {
 		file := path.Base(name)
 		for _, l := range leftOut {
-			if !resembles(path.Base(l.Path), file) || c.providesOutside(lab, l.Path) {
+			if !resembles(path.Base(l.Path), file) || provided.IsCourseFile(l) {
 				continue
+			}
+			folder := path.Base(path.Dir(l.Path))
+			if folder != lab.Dir && folder != "." && disk.Exists(c.Path(path.Join(folder, path.Base(l.Path)))) {
+				continue // another lab has a file with this name
 			}
 			do := "Rename it to " + file
 			if path.Base(l.Path) == file {
@@ -41,22 +46,6 @@ func (c *Course) misnamed(lab *marks.Lab, missing []string, leftOut []handin.Lef
 		}
 	}
 	return warnings
-}
-
-// releaseFolders contain only the course's files, in any version of a release.
-var releaseFolders = []string{"labrpc", "labgob", "site", "update", "reference"}
-
-// providesOutside reports whether a submitted path is one of the course's own files outside a lab's folder. The
-// student's copy of the course may be in a subfolder of the submission.
-func (c *Course) providesOutside(lab *marks.Lab, file string) bool {
-	names := strings.Split(file, "/")
-	isInLab := path.Base(path.Dir(file)) == lab.Dir
-	for i, folder := range names[:len(names)-1] {
-		if slices.Contains(releaseFolders, folder) || !isInLab && disk.Exists(c.Path(path.Join(names[i:]...))) {
-			return true
-		}
-	}
-	return false
 }
 
 // resembles reports whether name is the name of the .go file with another extension, or with text around it.
