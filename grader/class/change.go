@@ -35,7 +35,7 @@ type change struct {
 // changeReport calls write, which must call moveAside before it replaces anything. If write fails or the process ends,
 // the report stays as it was.
 func changeReport(out string, write func(*change) error) error {
-	return whileLocked(out, func() error {
+	return whileLocked(context.Background(), out, func() error { // commands already hold the lock
 		err := write(&change{out: out})
 		if err == nil {
 			err = os.RemoveAll(filepath.Join(out, undoFolder, undoList))
@@ -69,12 +69,13 @@ func (c *change) moveAside(paths ...string) error {
 // old returns where the old version of a file or folder is.
 func (c *change) old(path string) string { return filepath.Join(c.out, undoFolder, "old", path) }
 
-// restore undoes an interrupted change of a report. If another process is changing the report, restore waits for it.
-func restore(out string) error {
+// Restore undoes an interrupted change of a report. If another process is changing the report, Restore waits until
+// it finishes or ctx is done. [Read], [Grades] and [Open] also restore the report, but their wait can't be cancelled.
+func Restore(ctx context.Context, out string) error {
 	if !disk.Exists(filepath.Join(out, undoFolder)) {
 		return nil
 	}
-	return whileLocked(out, func() error { return nil })
+	return whileLocked(ctx, out, func() error { return nil })
 }
 
 // locked is the set of the reports that this process has locked with [Lock], by their absolute paths.
@@ -104,12 +105,13 @@ func LockContext(ctx context.Context, out string) (unlock func(), err error) {
 	}, nil
 }
 
-// whileLocked locks the report, undoes an interrupted change, and calls f.
-func whileLocked(out string, f func() error) error {
+// whileLocked locks the report, undoes an interrupted change, and calls f. Cancelling ctx only ends a wait for the
+// lock, so a stopped command can still write its results.
+func whileLocked(ctx context.Context, out string, f func() error) error {
 	if err := os.MkdirAll(out, 0o755); err != nil {
 		return err
 	}
-	unlock, err := Lock(out)
+	unlock, err := LockContext(ctx, out)
 	if err != nil {
 		return err
 	}

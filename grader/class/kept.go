@@ -1,6 +1,7 @@
 package class
 
 import (
+	"context"
 	"fmt"
 	"path/filepath"
 	"time"
@@ -36,7 +37,7 @@ const DiffFile = "diff.txt"
 
 // Read reads [KeptFile] from the folder of a report. It first undoes an interrupted change of the report.
 func Read(out string) (*Kept, error) {
-	if err := restore(out); err != nil {
+	if err := Restore(context.Background(), out); err != nil {
 		return nil, err
 	}
 	return read(out)

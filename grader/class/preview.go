@@ -126,7 +126,8 @@ func (p *Preview) aboutMoodle() (warnings []string) {
 		if members > 1 {
 			warnings = append(warnings, fmt.Sprintf("%d students without a group share the submission of %s, because "+
 				"Moodle treats them as a single group. They will all get the same points. To prevent this, turn on "+
-				"\"Require group to make submission\" in the assignment settings before the lab begins", members, say.Plain(h.Student)))
+				"\"Require group to make submission\" in the assignment settings before the lab begins",
+				members, say.Plain(h.Student)))
 		}
 	}
 	if isOtherAssignment(p.places) {

@@ -261,7 +261,8 @@ func (s *Stored) UseRoster(file string) error {
 	}
 	places, _ := roster.Places(all)
 	if same, other := rec.SameAssignment(rows); isOtherAssignment(places) || same == 0 && other > 0 {
-		return fmt.Errorf("%s has participant numbers from a different assignment: use this assignment's grading worksheet", file)
+		return fmt.Errorf("%s has participant numbers from a different assignment: use this assignment's "+
+			"grading worksheet", file)
 	}
 	if !rec.HasNewerGradebook(roster, s.Lab) {
 		s.Roster = file

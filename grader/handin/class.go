@@ -20,7 +20,8 @@ import (
 func unknownClass(path, found string) error {
 	return fmt.Errorf("%s seems to hold a whole class's submissions in an unsupported layout: %s. The grader can "+
 		"read exports from Gradescope (with a %s), Canvas (files named student_501_9001_name) and Moodle (names "+
-		"containing assignsubmission), or a folder with one subfolder, archive or repository per student", path, found, gradescopeIndex)
+		"containing assignsubmission), or a folder with one subfolder, archive or repository per student",
+		path, found, gradescopeIndex)
 }
 
 func few(names []string) string {
@@ -133,11 +134,13 @@ func packedClass(at string, labs []string) error {
 			})
 		}
 		if repeats(l.dirs, labs, goFilesIn) {
-			return unknownClass(at, fmt.Sprintf("it is an archive of %d folders (%s); unpack it and pass the folder instead",
+			return unknownClass(at, fmt.Sprintf("it is an archive of %d folders (%s); unpack it and pass "+
+				"the folder instead",
 				len(l.dirs), few(l.dirs)))
 		}
 		if archives := l.archives(); len(archives) > 1 {
-			return unknownClass(at, fmt.Sprintf("it is an archive of %d archives (%s); unpack it and pass the folder instead",
+			return unknownClass(at, fmt.Sprintf("it is an archive of %d archives (%s); unpack it and pass "+
+				"the folder instead",
 				len(archives), few(archives)))
 		}
 		if len(l.dirs) != 1 {

@@ -148,7 +148,8 @@ func (h HandIn) AtCommit(commit Commit) HandIn {
 		note = fmt.Sprintf("the current files were graded because the git repository could not be read (%s)%s",
 			commit.unread, unknown)
 	case len(commit.Uncommitted) > 0:
-		note = fmt.Sprintf("the current files were graded, including uncommitted changes in %s%s. The last commit is %s of %s",
+		note = fmt.Sprintf("the current files were graded, including uncommitted changes in %s%s. The last "+
+			"commit is %s of %s",
 			few(commit.Uncommitted), unknown, commit.ID, say.Time(commit.At))
 	default:
 		h, note = h.committed(commit)

@@ -211,7 +211,8 @@ func (d *deadlineResolver) checkLater(e entry, until, deadline time.Time) error 
 	if until.IsZero() || !until.Before(deadline.Truncate(time.Minute)) {
 		return nil
 	}
-	return e.fail(fmt.Errorf("the extension ends at %s, which is before the deadline (%s); correct the date or remove the line",
+	return e.fail(fmt.Errorf("the extension ends at %s, which is before the deadline (%s); correct the date or "+
+		"remove the line",
 		say.Time(until.In(d.zone)), say.Time(deadline.In(d.zone))))
 }
 
@@ -224,7 +225,8 @@ func (d *deadlineResolver) useDeadline(e entry, student people.Member) error {
 	d.deadlineLines[student] = e.line()
 	d.addListed(i, "deadline", cmp.Or(e.Deadline, e.Due))
 	if e.more != nil && d.general[i].IsZero() {
-		why := fmt.Sprintf("%s has an extension of %s, but there is no deadline to extend; set one with -deadline", e, e.Deadline)
+		why := fmt.Sprintf("%s has an extension of %s, but there is no deadline to extend; set one with -deadline",
+			e, e.Deadline)
 		d.Of[i].Open = why
 		if i < len(d.handIns) {
 			d.Uncertain = append(d.Uncertain, why)

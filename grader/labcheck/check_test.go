@@ -161,7 +161,8 @@ func (c *Counter) Value() int { return 0 }
 			file: "solutions/lab0-toy/mutants/adds-one.mutant",
 			text: mutant("Other", "\tc.sum += n"),
 			says: "1 of 1 mutants escaped",
-			prints: "was expected to violate Other, but failed on a different rule: TestCountsUp0A failed by Counts (after Add(2) and Add(3) the counter " +
+			prints: "was expected to violate Other, but failed on a different rule: TestCountsUp0A failed by " +
+				"Counts (after Add(2) and Add(3) the counter " +
 				"shows 2) in 20 runs",
 		},
 		{

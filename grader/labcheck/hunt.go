@@ -197,7 +197,8 @@ func (k *Check) summarize(hunts []*Hunt) error {
 				k.printf("  %s was caught, but %s\n", h.Mutant.Name, h.Unshown)
 			}
 		case h.Other:
-			k.printf("  %s was expected to violate %s, but failed on a different rule: %s\n", h.Mutant.Name, h.Mutant.Breaks, h.Why)
+			k.printf("  %s was expected to violate %s, but failed on a different rule: %s\n",
+				h.Mutant.Name, h.Mutant.Breaks, h.Why)
 		default:
 			k.printf("  %s escaped: %s\n", h.Mutant.Name, h.Why)
 		}

@@ -56,7 +56,8 @@ func PromisesIn(read func(page string) ([]byte, error), lab *marks.Lab) (sentenc
 		sentences = append(sentences, fmt.Sprintf("%s does not state the data race penalty for %s: add a sentence "+
 			"containing %s%d %%", promised, lab.Dir, course.RaceCostMark, lab.RaceCost))
 	case races > 0:
-		sentences = append(sentences, fmt.Sprintf("%s says that data races cost %d%% of a part in %s, but the lab table says %d%%", promised, races, lab.Dir, lab.RaceCost))
+		sentences = append(sentences, fmt.Sprintf("%s says that data races cost %d%% of a part in %s, but the "+
+			"lab table says %d%%", promised, races, lab.Dir, lab.RaceCost))
 	}
 	rows := make(map[string][]string)
 	for _, m := range partRow.FindAllStringSubmatch(overviewOf(string(text)), -1) {
@@ -120,7 +121,8 @@ func SolvedStubs(c *trial.Course, lab *marks.Lab) (sentences []string, err error
 	files, err := c.Solved(lab)
 	for _, file := range files {
 		sentences = append(sentences,
-			c.Path(file)+" contains code but should be a stub, because it is used to grade students who do not submit this file")
+			c.Path(file)+" contains code but should be a stub, because it is used to grade students who do not "+
+				"submit this file")
 	}
 	return sentences, err
 }

@@ -54,7 +54,8 @@ func parseReasons(file, text string) ([]Reason, error) {
 	for i, line := range strings.Split(strings.TrimRight(text, "\n"), "\n") {
 		fields := strings.Split(line, "\t")
 		if len(fields) != 3 || slices.Contains(fields, "") {
-			return nil, fmt.Errorf("%s: line %d must have three tab-separated fields: a function, a statement and a reason", file, i+1)
+			return nil, fmt.Errorf("%s: line %d must have three tab-separated fields: a function, a "+
+				"statement and a reason", file, i+1)
 		}
 		all = append(all, Reason{function: fields[0], text: fields[1], why: fields[2], file: file})
 	}
@@ -98,7 +99,8 @@ func (k *Check) reasons(ctx context.Context) error {
 	var errs []error
 	for _, r := range all {
 		if !slices.ContainsFunc(statements, r.explains) && !slices.ContainsFunc(changes, r.explainsChange) {
-			errs = append(errs, fmt.Errorf("%s: %s no longer contains the statement or change %q", r.file, r.function, r.text))
+			errs = append(errs, fmt.Errorf("%s: %s no longer contains the statement or change %q",
+				r.file, r.function, r.text))
 		}
 	}
 	return errors.Join(errs...)

@@ -91,7 +91,8 @@ func readVariants(c *trial.Course, lab *marks.Lab) (*Variety, error) {
 			return nil, fmt.Errorf("%s: parts: %w", variant.Name, err)
 		}
 		if len(variant.Parts) > 0 && (variant.Choice != "" || len(variant.Edits) > 0) {
-			return nil, fmt.Errorf("%s: a variant with parts must consist of whole files and cannot have a choice", variant.Name)
+			return nil, fmt.Errorf("%s: a variant with parts must consist of whole files and cannot have a choice",
+				variant.Name)
 		}
 		for _, name := range variant.NotWith {
 			if !slices.ContainsFunc(v.all, func(o *Variant) bool { return o.Name == name && o.Choice != "" }) {

@@ -23,7 +23,8 @@ const (
 // stubs. The commit's only parent is from, so each call discards the branch's previous commit.
 func (c *Course) Solutions(ctx context.Context, g *Repository, branch string, from Commit) (Commit, error) {
 	if _, err := g.tip(ctx, branch); errors.Is(err, errOtherWork) {
-		return Commit{}, fmt.Errorf("%w. Edits on this branch do not affect the reference: make them in solutions/LAB on main", err)
+		return Commit{}, fmt.Errorf("%w. Edits on this branch do not affect the reference: make them in "+
+			"solutions/LAB on main", err)
 	} else if err != nil {
 		return Commit{}, err
 	}

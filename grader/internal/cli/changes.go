@@ -45,6 +45,9 @@ func (c *changesCommand) Run(ctx context.Context, course *trial.Course) error {
 
 // print prints the differences in the labs dirs, or in all labs in use if dirs is nil.
 func (c *changesCommand) print(ctx context.Context, course *trial.Course, dirs []string) error {
+	if err := awaitChanges(ctx, reportFolders()...); err != nil {
+		return err
+	}
 	repo := &release.Repository{Dir: course.Root}
 	var hashes [2]string
 	var commits [2]changes.Commit
@@ -78,7 +81,8 @@ func (c *changesCommand) print(ctx context.Context, course *trial.Course, dirs [
 	case found.Framework != nil && c.Details:
 		fmt.Printf("the simulated network or the scoring has changed in: %s\n", strings.Join(found.Framework, ", "))
 	case found.Framework != nil:
-		fmt.Println("the simulated network or the scoring has changed, so a program with a rare bug may get a different score")
+		fmt.Println("the simulated network or the scoring has changed, so a program with a rare bug may get a " +
+			"different score")
 	}
 	if changed && !c.Details {
 		fmt.Printf("to list every change: %s changes -details %.12s %s\n", say.Grader(), hashes[0], say.Quote(c.New))

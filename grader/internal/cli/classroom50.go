@@ -93,7 +93,8 @@ func (k *classroom50Command) Run(ctx context.Context, course *trial.Course) erro
 		_, weight := plan.testsOf(part)
 		points += part.Earns(weight)
 	}
-	fmt.Printf("%s: %d tests, %d points. Copy the folder to CLASSROOM/autograders/ASSIGNMENT in your classroom50 repository.\n",
+	fmt.Printf("%s: %d tests, %d points. Copy the folder to CLASSROOM/autograders/ASSIGNMENT in your "+
+		"classroom50 repository.\n",
 		k.Out, len(plan.Tests), points)
 	if k.Hidden {
 		fmt.Fprintf(os.Stderr, "grader: %s contains the hidden tests. Classroom 50 publishes it on your GitHub Pages "+

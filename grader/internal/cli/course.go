@@ -44,7 +44,8 @@ func locateCourse(named, dir, program string) (string, error) {
 	if named != "" {
 		root, err := filepath.Abs(named)
 		if err == nil && !isCourse(root) {
-			err = fmt.Errorf("%s is not a course folder: it must contain a grader folder and the go.mod for module distlabs", root)
+			err = fmt.Errorf("%s is not a course folder: it must contain a grader folder and the go.mod for "+
+				"module distlabs", root)
 		}
 		return root, err
 	}

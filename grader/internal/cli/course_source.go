@@ -63,7 +63,8 @@ func courseAt(
 	}
 	for _, lab := range c.Labs {
 		if len(source.Tree.Below(lab.Dir)) == 0 {
-			return from, nil, fmt.Errorf("commit %.12s does not contain %s: use the grader from that commit", from.Hash, lab.Dir)
+			return from, nil, fmt.Errorf("commit %.12s does not contain %s: use the grader from that commit",
+				from.Hash, lab.Dir)
 		}
 	}
 	source.Names, err = repo.Staff(ctx, from)

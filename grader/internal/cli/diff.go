@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"os"
 
 	"distlabs/grader/class"
@@ -12,7 +13,10 @@ type diffCommand struct {
 }
 
 // Run prints the differences between the grades in two reports.
-func (d *diffCommand) Run() error {
+func (d *diffCommand) Run(ctx context.Context) error {
+	if err := awaitChanges(ctx, d.Old, d.New); err != nil {
+		return err
+	}
 	diff, err := class.ReadDiff(d.Old, d.New)
 	if err != nil {
 		return err

@@ -56,7 +56,7 @@ func (f *forgetCommand) database() string { return f.DB }
 
 // Run lists the places that store data about the student. With -yes, it deletes the data.
 func (f *forgetCommand) Run(ctx context.Context, course *trial.Course) error {
-	reports, others, err := reportsBelow(f.In)
+	reports, others, err := reportsBelow(ctx, f.In)
 	if err != nil {
 		return err
 	}
@@ -132,7 +132,7 @@ type storedReport struct {
 }
 
 // reportsBelow returns the reports in a folder and below it, and all other files and folders.
-func reportsBelow(dir string) (reports []*storedReport, rest []string, err error) {
+func reportsBelow(ctx context.Context, dir string) (reports []*storedReport, rest []string, err error) {
 	ours := []string{"staff", "students", report.CorrectedFolder, report.BeforeFolder}
 	err = filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
 		if err != nil {
@@ -142,6 +142,9 @@ func reportsBelow(dir string) (reports []*storedReport, rest []string, err error
 			isParent := func(r *storedReport) bool { return r.dir == filepath.Dir(path) }
 			if slices.Contains(ours, e.Name()) && slices.ContainsFunc(reports, isParent) {
 				return fs.SkipDir
+			}
+			if err := awaitChanges(ctx, path); err != nil {
+				return err
 			}
 			kept, err := class.Read(path)
 			if err != nil && disk.Exists(filepath.Join(path, class.KeptFile)) {

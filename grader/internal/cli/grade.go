@@ -57,7 +57,8 @@ the roster is a Moodle grading worksheet.`
 // Run grades the submissions. It fails if one of them is left without a verdict, or if the reference fails.
 func (g *gradeCommand) Run(ctx context.Context, program *Program, course *trial.Course) error {
 	if store.IsServer(g.DB) {
-		return fmt.Errorf("-db %s is a database server; to grade with a server, use grader batch and grader worker", store.Public(g.DB))
+		return fmt.Errorf("-db %s is a database server; to grade with a server, use grader batch and grader worker",
+			store.Public(g.DB))
 	}
 	g.Options.DB = class.Database(cmp.Or(g.DB, filepath.Join(g.Out, "grader.db")))
 	return g.grade(ctx, program, course)

@@ -56,7 +56,7 @@ func (k *interviewCommand) Run(ctx context.Context, program *Program, course *tr
 	if err := c.Preview.Summary(os.Stdout); err != nil || c.Preview.Unfit != nil {
 		return errors.Join(err, c.Preview.Unfit)
 	}
-	if err := useGradedCommits(lab, c.HandIns); err != nil {
+	if err := useGradedCommits(ctx, lab, c.HandIns); err != nil {
 		return err
 	}
 	found, names, err := k.selected(c)
@@ -107,7 +107,10 @@ func (k *interviewCommand) Run(ctx context.Context, program *Program, course *tr
 
 // useGradedCommits selects the commit that counted in each repository, unless the command line selects another. If the
 // parts were graded separately, it follows the report on the last part.
-func useGradedCommits(lab *marks.Lab, handIns []handin.HandIn) error {
+func useGradedCommits(ctx context.Context, lab *marks.Lab, handIns []handin.HandIn) error {
+	if err := awaitChanges(ctx, reportFolders()...); err != nil {
+		return err
+	}
 	out := ""
 	for _, part := range lab.Parts {
 		out = cmp.Or(newestReport(func(kept *class.Kept) bool {

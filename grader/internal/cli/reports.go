@@ -22,6 +22,17 @@ func reportFolders() []string {
 	return append(inside, "out")
 }
 
+// awaitChanges waits for other commands to finish changing these reports, and fails only if it is cancelled. Any other
+// error comes up again when the report is read.
+func awaitChanges(ctx context.Context, reports ...string) error {
+	for _, out := range reports {
+		if err := class.Restore(ctx, out); errors.Is(err, context.Canceled) {
+			return err
+		}
+	}
+	return nil
+}
+
 // A reportQuery selects the report of a command.
 type reportQuery struct {
 	named   string // the value of -r; if it is not "", the other fields are ignored
@@ -34,9 +45,12 @@ type reportQuery struct {
 
 // find returns the folder of the named report, or else of the newest one that fits. It searches the folder out and the
 // folders directly in it.
-func (q reportQuery) find(c *trial.Course) (string, error) {
+func (q reportQuery) find(ctx context.Context, c *trial.Course) (string, error) {
 	if q.named != "" {
-		return q.named, nil
+		return q.named, awaitChanges(ctx, q.named)
+	}
+	if err := awaitChanges(ctx, reportFolders()...); err != nil {
+		return "", err
 	}
 	found := slices.DeleteFunc(openReports(c), func(stored *class.Stored) bool { return !q.fits(stored) })
 	if len(found) == 0 {
@@ -117,14 +131,14 @@ func newestReport(fits func(*class.Kept) bool) string {
 
 // lock finds the report and locks it. If a regrade has held the lock, its new report may be the newest one by then.
 func (q reportQuery) lock(ctx context.Context, c *trial.Course) (out string, unlock func(), err error) {
-	if out, err = q.find(c); err != nil {
+	if out, err = q.find(ctx, c); err != nil {
 		return "", nil, err
 	}
 	if unlock, err = class.LockContext(ctx, out); err != nil {
 		return "", nil, err
 	}
 	if kept, err := class.Read(out); err == nil && kept.RegradedTo != "" {
-		if newest, err := q.find(c); err == nil && newest != out {
+		if newest, err := q.find(ctx, c); err == nil && newest != out {
 			unlock()
 			return q.lock(ctx, c)
 		}

@@ -29,7 +29,7 @@ type rerunCommand struct {
 func (r *rerunCommand) Run(ctx context.Context, course *trial.Course, scratch scratchFolder) error {
 	query := reportQuery{named: r.Report, test: r.Test}
 	var err error
-	if r.Report, err = query.find(course); err != nil {
+	if r.Report, err = query.find(ctx, course); err != nil {
 		return err
 	}
 	query.announce(r.Report)

@@ -62,12 +62,14 @@ func (t *totalCommand) Run(ctx context.Context, course *trial.Course) error {
 		}
 	}
 	if labs == nil {
-		return fmt.Errorf("none of the labs has a weight: add weights to %s, which you can create with %s init", settings.File, say.Grader())
+		return fmt.Errorf("none of the labs has a weight: add weights to %s, which you can create with %s init",
+			settings.File, say.Grader())
 	}
 	options := total.Options{Limit: t.Limit, MissingIsZero: t.MissingIsZero, HasRoster: t.Roster != nil}
 	rows := total.Rows(labs, options)
 	if t.Roster != nil && !slices.ContainsFunc(rows, (*total.Row).HasSubmitted) && len(rows) > 0 {
-		return fmt.Errorf("no student on the roster %s has a submission in any report: check that it is the roster for this class", strings.Join(t.Roster, ", "))
+		return fmt.Errorf("no student on the roster %s has a submission in any report: check that it is the "+
+			"roster for this class", strings.Join(t.Roster, ", "))
 	}
 	if err := disk.Create(t.Out, func(w io.Writer) error { return total.Write(w, labs, rows) }); err != nil {
 		return err

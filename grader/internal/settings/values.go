@@ -53,7 +53,8 @@ func (r *reader) entries(e entry, example string) (all []entry) {
 		case item.Kind == yaml.ScalarNode && item != e.value:
 			add(item, &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!null"})
 		default:
-			r.fail(entry{line: item.Line}, "%s must contain key-value pairs such as %q (with a space after the colon), got %q", e.key, example, item.Value)
+			r.fail(entry{line: item.Line}, "%s must contain key-value pairs such as %q (with a space after "+
+				"the colon), got %q", e.key, example, item.Value)
 		}
 	}
 	return all

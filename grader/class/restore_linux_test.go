@@ -1,0 +1,29 @@
+package class
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"distlabs/grader/disk"
+)
+
+func TestCancellingStopsTheWaitToRestore(t *testing.T) {
+	out := t.TempDir()
+	pending := filepath.Join(out, undoFolder)
+	require.NoError(t, os.Mkdir(pending, 0o755))
+	unlock, err := disk.LockFolderContext(t.Context(), out, func() {})
+	require.NoError(t, err)
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+
+	require.ErrorIs(t, Restore(ctx, out), context.Canceled)
+	require.DirExists(t, pending, "the other command is still changing the report")
+
+	unlock()
+	require.NoError(t, Restore(t.Context(), out))
+	require.NoDirExists(t, pending)
+}
