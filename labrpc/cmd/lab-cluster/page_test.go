@@ -249,7 +249,7 @@ func TestKillWhileStarting(t *testing.T) {
 	go func() { started <- s.Start(0) }()
 	require.Eventually(t, func() bool { return s.Status().Nodes[0].Process != 0 }, time.Minute, time.Millisecond)
 	require.NoError(t, s.Kill(0))
-	require.ErrorContains(t, <-started, "node 0 has ended")
+	require.ErrorContains(t, <-started, "node 0 exited")
 }
 
 // With -delay, the page shows each message on its way, and elections still end, because the timeouts are longer, too.
