@@ -46,6 +46,9 @@ func (k *checkCommand) Run(ctx context.Context, program *Program, course *trial.
 		if only, err = regexp.Compile(k.Mutants); err != nil {
 			return fmt.Errorf("-mutants: %w", err)
 		}
+		if err := checkMutantPattern(only, course, labs); err != nil {
+			return err
+		}
 	}
 	var problems []error
 	for i := range labs {

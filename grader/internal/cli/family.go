@@ -33,6 +33,9 @@ func (f *familyCommand) Run(ctx context.Context, program *Program, course *trial
 	if err != nil {
 		return err
 	}
+	if err := checkTestPattern(f.Test, labs...); err != nil {
+		return err
+	}
 	var problems []error
 	for i := range labs {
 		family := &labcheck.Family{

@@ -36,6 +36,9 @@ func (s *soakCommand) Run(ctx context.Context, program *Program, course *trial.C
 	if err != nil {
 		return err
 	}
+	if err := checkTestPattern(s.Test, *lab); err != nil {
+		return err
+	}
 	sub, err := course.Submission(s.Path, lab)
 	if err != nil {
 		return err
