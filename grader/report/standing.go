@@ -90,13 +90,10 @@ func (r *Report) addDoubts(s *Standing, u uploadRow) {
 	switch {
 	case u.cause == byHand && u.now.isExcused():
 		s.Excused = true
-	case u.cause == byHand && err == nil, u.cause == automaticZero:
+	case u.cause == byHand && err == nil:
 		most := float64(maximum(u.grade))
 		s.ByHand = new(grade * most / cmp.Or(u.today.maxGrade, r.gradebook().Points, most, 1))
 		s.Note = fmt.Sprintf("graded by hand (%s), which takes precedence", u.detail())
-		if u.cause == automaticZero {
-			s.Note = "counted as 0: " + r.describe(u)
-		}
 		s.Deducted = 0
 		s.Missing = false
 		s.Open = ""
@@ -121,6 +118,10 @@ func (r *Report) describe(u uploadRow) string {
 // Unseen returns a line if the platform's grades may have been changed by hand since the report last saw them, or "".
 // It is valid after [Report.Standings].
 func (r *Report) Unseen() string {
+	if r.gradebook().Choices != nil {
+		return unknownColumn.reason + ", so excused students and grades entered by hand may be missing: " +
+			"grade again with " + unknownColumn.flag
+	}
 	if !r.isUnseenSince(r.Uploads.lastWritten()) {
 		return ""
 	}
