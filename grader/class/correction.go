@@ -75,7 +75,43 @@ func (s *Stored) corrected(c *Class, student *marks.Grade,
 	if err := c.copy(own, files, folder, by); err != nil {
 		return own, err
 	}
+	if student.Choice != nil && own.IsRepository() {
+		if err := c.checkCorrectedCommit(own, student.Choice, folder, by.Files); err != nil {
+			return own, err
+		}
+	}
 	return c.copied(own, folder)
+}
+
+// checkCorrectedCommit rejects a correction to a file that the student only began after the commit that counted.
+// Applying it to that commit would waive the late penalty. folder holds the corrected copy.
+func (c *Class) checkCorrectedCommit(own handin.HandIn, choice *marks.Choice, folder string, names []string) error {
+	stubs, stubsErr := c.course.Stubs(c.Lab)
+	counted, countedErr := c.readOwn(own)
+	corrected, correctedErr := c.readOwn(handin.At(folder))
+	if err := errors.Join(stubsErr, countedErr, correctedErr); err != nil {
+		return err
+	}
+	hasWork := func(sub *handin.Submission, name string) bool {
+		return sub.Files[name] != nil && !handin.SameText(sub.Files[name], stubs[name])
+	}
+	for _, candidate := range choice.Candidates[choice.Counted+1:] {
+		own.Revision = handin.Revision{Name: candidate.Commit.ID}
+		later, err := c.readOwn(own)
+		if err != nil {
+			return err
+		}
+		for _, name := range names {
+			wasForgotten := handin.SameText(later.Files[name], corrected.Files[name])
+			if !hasWork(counted, name) && hasWork(later, name) && !wasForgotten {
+				return fmt.Errorf("%s counted, but the work in %s first appears in %s. Choose the commit to correct by "+
+					"grading again with -commit %s (or the other commit), then rerun this command",
+					choice.Candidates[choice.Counted].Commit, name, candidate.Commit,
+					say.Quote(say.Plain(own.Student)+"="+candidate.Commit.Short()))
+			}
+		}
+	}
+	return nil
 }
 
 // ownFiles returns the submission that the grading has read for a student. If it has changed or is gone, the copy in
