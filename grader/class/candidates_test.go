@@ -95,6 +95,58 @@ func TestRebasedLateWorkIsInDoubt(t *testing.T) {
 	require.Equal(t, s.history[0].id, open[0].Commit.ID)
 }
 
+// A commit from a computer with the wrong date must not silently hide the real on-time work.
+func TestAnOnTimeDateAfterLateWorkIsInDoubt(t *testing.T) {
+	s := newGitStudent(t, trialtest.Toy(t), rand.New(rand.NewPCG(1, 0)))
+	const broken = "package toy // TestCountsUp0A\n"
+	s.setHistory([]pushedCommit{
+		{at: gitDeadline.Add(-oneDay), code: "package toy\n"},
+		{at: gitDeadline.Add(oneDay), code: broken},
+		{at: gitDeadline.Add(-2 * oneDay), code: broken},
+	})
+	g, _ := s.grade(t.TempDir(), 0)
+	open := choose.OpenDoubts(g)
+	require.Len(t, open, 1)
+	require.Equal(t, s.history[2].id, open[0].Commit.ID)
+}
+
+func TestWorkThatAppearsAfterAnExtensionIsInDoubt(t *testing.T) {
+	s := newGitStudent(t, trialtest.Toy(t), rand.New(rand.NewPCG(1, 0)))
+	out := t.TempDir()
+	s.setHistory([]pushedCommit{{at: gitDeadline, code: "package toy // TestCountsUp0A\n"}})
+	s.grade(out, 0)
+	s.grade(out, 2)
+	s.setHistory(append(s.history, pushedCommit{at: gitDeadline.Add(oneDay), code: "package toy\n"}))
+	g, _ := s.grade(out, 2)
+	require.Len(t, choose.OpenDoubts(g), 1)
+}
+
+// A partner's newer commit on the graded branch doesn't show that the work on another branch was abandoned.
+func TestOlderWorkOnAnotherBranch(t *testing.T) {
+	for _, test := range []struct {
+		name, file string
+		isSquashed bool
+		doubts     int
+	}{
+		{name: "abandoned", file: "greet.go"},
+		{name: "squashed late", file: "greet.go", isSquashed: true, doubts: 1},
+		{name: "still a stub", file: "counter.go", doubts: 1},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			s := newGitStudent(t, trialtest.Toy(t), rand.New(rand.NewPCG(1, 0)))
+			const finished = "package toy // finished\n"
+			history := []pushedCommit{{at: gitDeadline, code: "package toy // TestCountsUp0A\n"}}
+			if test.isSquashed {
+				history = append(history, pushedCommit{at: gitDeadline.Add(oneDay), code: finished})
+			}
+			s.setHistory(history)
+			s.importBranch("side", test.file, []pushedCommit{{at: gitDeadline.Add(-oneDay), code: finished}})
+			g, _ := s.grade(t.TempDir(), 0)
+			require.Len(t, choose.OpenDoubts(g), test.doubts)
+		})
+	}
+}
+
 func TestABatchQueuesEveryDistinctCandidate(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it compiles the candidates")
@@ -162,16 +214,20 @@ func newGitStudent(t *testing.T, toy *trial.Course, random *rand.Rand) *gitStude
 	return s
 }
 
-func (s *gitStudent) setHistory(history []pushedCommit) {
+func (s *gitStudent) importBranch(branch, file string, history []pushedCommit) {
 	var stream strings.Builder
 	for _, c := range history {
-		fmt.Fprintf(&stream, "commit refs/heads/main\nauthor A <a@example.org> %d +0000\n", cmp.Or(c.authored, c.at).Unix())
+		fmt.Fprintf(&stream, "commit refs/heads/%s\nauthor A <a@example.org> %d +0000\n", branch, cmp.Or(c.authored, c.at).Unix())
 		fmt.Fprintf(&stream, "committer A <a@example.org> %d +0000\ndata 0\n", c.at.Unix())
-		fmt.Fprintf(&stream, "M 644 inline lab0-toy/greet.go\ndata %d\n%s\n", len(c.code), c.code)
+		fmt.Fprintf(&stream, "M 644 inline lab0-toy/%s\ndata %d\n%s\n", file, len(c.code), c.code)
 	}
 	git := exec.Command("git", "-C", s.work.Dir, "fast-import", "--force")
 	git.Stdin = strings.NewReader(stream.String())
 	require.NoError(s, git.Run())
+}
+
+func (s *gitStudent) setHistory(history []pushedCommit) {
+	s.importBranch("main", "greet.go", history)
 	s.work.Git("reset", "-q", "--hard")
 	for i, id := range strings.Fields(s.work.Git("rev-list", "--reverse", "main")) {
 		history[i].id = id

@@ -31,6 +31,11 @@ func (r *repository) doubtsAboutTime(dated handin.HandIn) (doubts []commits.Doub
 			doubts = append(doubts, r.withPenalties(d))
 		}
 	}
+	// Even if it changes no graded file, a commit with a false date takes the place of the true on-time commit.
+	commit, work := dated.History.Commit, dated.History.Since
+	if r.Rule.FollowsDeadline() && r.daysLate(commit.At) == 0 && r.daysLate(work.At) > 0 {
+		doubts = append(doubts, r.withPenalties(commits.Doubt{Kind: commits.Backdated, Commit: commit, Date: work.At}))
+	}
 	return doubts
 }
 
@@ -152,7 +157,8 @@ func (r *repository) compareWith(earlier *marks.Grade, seen *commits.Sighting, l
 	}
 	isUnreadable := log.FirstParents == nil && r.Rule == commits.Best || onTime.Commit.ID != "" && onTime.Files == ""
 	isIncomplete := isUnreadable || log.IsShallow || slices.ContainsFunc(r.Doubts, commits.Doubt.IsAboutClone)
-	if now := time.Now(); r.Seen == nil && r.daysLate(now) > 0 && !isIncomplete {
+	needsRenewal := seen != nil && deadline.After(seen.Deadline) && onTime.Files == seen.Files // after an unused extension
+	if now := time.Now(); (r.Seen == nil || needsRenewal) && r.daysLate(now) > 0 && !isIncomplete {
 		r.Seen = &commits.Sighting{At: now, Deadline: deadline, Files: onTime.Files}
 	}
 	r.doubtNewOnTimeWork()

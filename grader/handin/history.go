@@ -196,7 +196,8 @@ func boundOf(n *node, known map[*node]bound) bound {
 func short(id string) string { return id[:min(len(id), 12)] }
 
 // missed finds the newest commit from before the deadline that has work on the lab which the graded commit
-// lacks. On a branch that was never merged, work counts only if it is newer than the graded work.
+// lacks. On a branch that was never merged, work that is older than the graded work is taken for an abandoned attempt,
+// unless the graded file is still a stub or the work was copied to the graded branch later, as in a squash merge.
 func (g *git) missed(found *history, h HandIn, sub *Submission, stubs map[string][]byte) error {
 	tip, err := g.find(Revision{Name: h.Revision.Name})
 	if err != nil {
@@ -211,6 +212,15 @@ func (g *git) missed(found *history, h HandIn, sub *Submission, stubs map[string
 	if err != nil {
 		return err
 	}
+	newest, err := g.files(tip)
+	if err != nil {
+		return err
+	}
+	isNeeded := func(changed gitFile) bool {
+		name := path.Base(changed.name)
+		isStub := stubs[name] != nil && SameText(sub.Files[name], stubs[name]) || slices.Contains(sub.StandIns, name)
+		return isStub || slices.ContainsFunc(newest, func(f gitFile) bool { return f.id == changed.id })
+	}
 	merged := make(map[*node]bool)
 	for _, n := range all {
 		merged[n] = merged[n] || n.id == tip.ID
@@ -223,7 +233,8 @@ func (g *git) missed(found *history, h HandIn, sub *Submission, stubs map[string
 		if n.began().After(h.Revision.Before) {
 			continue
 		}
-		own := work[n.id] && (merged[n] || found.since == nil || n.began().After(found.since.began()))
+		isNewer := found.since == nil || n.began().After(found.since.began())
+		own := work[n.id] != nil && (merged[n] || isNewer || slices.ContainsFunc(work[n.id], isNeeded))
 		has[n] = own || slices.ContainsFunc(n.parents, func(parent *node) bool { return has[parent] })
 		adds := own || has[n] && len(n.parents) > 1
 		if adds && (found.missed == nil || !n.began().Before(found.missed.began())) {
@@ -261,8 +272,8 @@ func (g *git) newestBefore(tip string, before time.Time) *node {
 // inPattern escapes a path for a pattern of git.
 var inPattern = strings.NewReplacer(`\`, `\\`, "[", `\[`, "*", `\*`, "?", `\?`)
 
-// work returns the commits that change a lab's file to contents that match neither the submission nor the stubs.
-func (g *git) work(revisions, labs []string, sub *Submission, stubs map[string][]byte) (map[string]bool, error) {
+// work returns, by commit, the lab's files whose new contents match neither the submission nor the stubs.
+func (g *git) work(revisions, labs []string, sub *Submission, stubs map[string][]byte) (map[string][]gitFile, error) {
 	args := []string{"log", "--no-merges", "--full-history", "--raw", "--no-abbrev", "--no-renames", "--format=%H"}
 	args = slices.Concat(args, revisions, []string{"--", ":(exclude,glob)**/*_test.go"})
 	for _, lab := range labs {
@@ -279,14 +290,14 @@ func (g *git) work(revisions, labs []string, sub *Submission, stubs map[string][
 		known[blobID(bytes.ReplaceAll(withLF(file), []byte("\n"), []byte("\r\n")), sub.Commit.ID)] = true
 		known[blobID(pointerTo(file), sub.Commit.ID)] = true
 	}
-	work := make(map[string]bool)
+	work := make(map[string][]gitFile)
 	commit := ""
 	for line := range strings.Lines(text) {
 		switch fields := strings.Fields(line); {
 		case len(fields) == 1:
 			commit = fields[0]
 		case len(fields) > 4 && !known[fields[3]]: // both modes, the old and the new contents, the kind of change
-			work[commit] = true
+			work[commit] = append(work[commit], gitFile{name: fields[len(fields)-1], id: fields[3]})
 		}
 	}
 	return work, err
