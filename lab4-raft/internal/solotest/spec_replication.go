@@ -170,8 +170,11 @@ func (s *spec) beginsInSnapshot(m request) bool {
 }
 
 // installs: Freedom: a follower may refuse entries until its service has received its snapshot. This includes a
-// snapshot that ends at the last entry that the service has already received.
+// snapshot that ends at the last entry that the service has already received. The refusal may be sent later.
 func (s *spec) installs(m request) bool {
+	if s.pendingRequest != nil && s.pendingRequest.duringInstall {
+		return true
+	}
 	return m.method == appendEntries && (!s.applied.has(s.disk.snapshot) || s.pendingSnapshots > 0)
 }
 

@@ -79,6 +79,7 @@ func (s *spec) onRequest(m request) {
 	if m.method == requestVote {
 		s.pendingRequest.mayIgnore = s.mayHaveLeader()
 	} else {
+		s.pendingRequest.duringInstall = s.installs(m)
 		s.onLeaderRequest(m)
 	}
 }

@@ -194,6 +194,15 @@ func TestHistories(t *testing.T) {
 			h.checkApplied(true)
 			h.exchange(entries(1, log, 1), 1, false)
 		}},
+		{"a snapshot reaches the service during a refusal", partD, acceptsWhatFits, func(h *history, wrong bool) {
+			log := h.log(1)
+			h.store(log)
+			h.exchange(request{method: installSnapshot, from: 1, term: 1, prev: empty, last: log, commit: 1}, 1, true)
+			h.onRequest(entries(1, log, 1))
+			h.onApply(raftapi.ApplyMsg{SnapshotValid: true, Snapshot: []byte(log.snapshot()), SnapshotIndex: 1, SnapshotTerm: 1})
+			h.onReply(reply{method: appendEntries, term: 1})
+			h.exchange(entries(1, log, 1), 1, !wrong)
+		}},
 		{"a refusal while a snapshot waits for the service", partD, acceptsWhatFits, func(h *history, wrong bool) {
 			log := h.log(1)
 			h.onCommitIndex(log)
