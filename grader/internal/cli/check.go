@@ -16,20 +16,20 @@ import (
 )
 
 type checkCommand struct {
-	Lab     string `placeholder:"LAB" help:"The lab (default: all that the course uses)."`
-	Runs    int    `default:"20" placeholder:"N" help:"How many times each test runs on the reference and each mutant."`
+	Lab     string `placeholder:"LAB" help:"The lab (default: every lab in the course)."`
+	Runs    int    `default:"20" placeholder:"N" help:"How many times to run each test on the reference and each mutant."`
 	Salt    string `default:"distlabs" env:"GRADER_SALT" placeholder:"SALT" help:"The salt for the seeds."`
 	Jobs    int    `placeholder:"N" help:"${jobs}"`
 	Verbose bool   `short:"v" help:"Run all tests on each mutant, and print the matrix."`
 	Mutants string `aliases:"only" xor:"only" placeholder:"REGEXP" help:"Check only the matching mutants and variants."`
-	Out     string `short:"o" placeholder:"DIR" help:"Write the results here. Class reports show those in out/check."`
-	Parts   bool   `xor:"only" help:"Check only that each part passes with just the parts that it builds on."`
+	Out     string `short:"o" placeholder:"DIR" help:"Write the results here. Class reports include results from out/check."`
+	Parts   bool   `xor:"only" help:"Only check that each part passes with just its prerequisites."`
 	Replays int    `placeholder:"N" help:"Replay a failed run of each mutant N times, and count identical failures."`
 }
 
 func (*checkCommand) Help() string {
-	return "The tests must pass the reference and the variants (other correct solutions), " +
-		"and must fail the stubs and the mutants (solutions with one known bug)."
+	return "Checks that the reference and the variants (other correct solutions) pass the tests, and that the stubs " +
+		"and the mutants (solutions with one known bug) fail them."
 }
 
 // Run checks one lab or all.
@@ -39,7 +39,7 @@ func (k *checkCommand) Run(ctx context.Context, program *Program, course *trial.
 		return err
 	}
 	if k.Out != "" && (k.Mutants != "" || k.Parts) {
-		return errors.New("-o needs a whole check: remove it, or remove -mutants and -parts")
+		return errors.New("-o requires a full check, so it cannot be combined with -mutants or -parts")
 	}
 	var only *regexp.Regexp
 	if k.Mutants != "" {

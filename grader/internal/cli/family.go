@@ -13,8 +13,8 @@ import (
 )
 
 type familyCommand struct {
-	Lab    string         `placeholder:"LAB" help:"The lab (default: all that the course uses)."`
-	Runs   int            `default:"100" placeholder:"N" help:"How many times each test runs on each solution."`
+	Lab    string         `placeholder:"LAB" help:"The lab (default: every lab in the course)."`
+	Runs   int            `default:"100" placeholder:"N" help:"How many times to run each test on each solution."`
 	Race   bool           `help:"Use the race detector."`
 	Pauses bool           `help:"${pauses}"`
 	Test   *regexp.Regexp `placeholder:"REGEXP" help:"Run only the matching tests."`
@@ -23,8 +23,8 @@ type familyCommand struct {
 }
 
 func (*familyCommand) Help() string {
-	return "Combines the variants into correct solutions, and fails if a test fails one of them. " +
-		"If it is interrupted, the same command continues."
+	return "Combines the variants into correct solutions and checks that they all pass the tests. If it is " +
+		"interrupted, rerun the same command to continue."
 }
 
 // Run runs the tests on combinations of the variants, and returns an error if one of them fails a test.

@@ -15,8 +15,8 @@ import (
 
 type soakCommand struct {
 	Lab    string         `required:"" placeholder:"LAB" help:"${lab}"`
-	Parts  []string       `placeholder:"PART" help:"Run only the tests of these parts (default: all)."`
-	Runs   int            `default:"10000" placeholder:"N" help:"How many seeds each test runs with."`
+	Parts  []string       `placeholder:"PART" help:"Run only the tests for these parts (default: all)."`
+	Runs   int            `default:"10000" placeholder:"N" help:"How many seeds to run each test with."`
 	After  int            `placeholder:"N" help:"Skip the first N seeds, to share the work with another machine."`
 	Race   bool           `help:"Use the race detector."`
 	Pauses bool           `help:"${pauses}"`
@@ -27,7 +27,7 @@ type soakCommand struct {
 }
 
 func (*soakCommand) Help() string {
-	return "If it is interrupted, the same command continues. Each solution needs its own folder (-o)."
+	return "If it is interrupted, rerun the same command to continue. Each solution needs its own folder (-o)."
 }
 
 // Run runs the tests on the solution with many seeds, and returns an error if a run fails.
@@ -44,7 +44,7 @@ func (s *soakCommand) Run(ctx context.Context, program *Program, course *trial.C
 		return err
 	}
 	if s.After < 0 {
-		return fmt.Errorf("-after %d: seeds begin with 1", s.After)
+		return fmt.Errorf("-after %d: seeds start at 1", s.After)
 	}
 	soak := &labcheck.Soak{
 		Course:   course,
