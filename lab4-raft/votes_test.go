@@ -190,7 +190,7 @@ func TestElectionsRepeat4A(t *testing.T) {
 				"elections without replies started after %v to %v; election timeouts are 150ms to 300ms",
 				shortest, longest)
 			if longest > 300*ms+look {
-				b.Show(nil, "%s", simtest.ExactTime)
+				b.Show(nil, "%s", simtest.ExactSleep)
 			}
 			c.Fail(b)
 		}

@@ -13,3 +13,8 @@ const Interrupted = explore.Interrupted
 //
 // Deprecated: use [CallReadsLater].
 const WhyCallRaces = "Call reads its arguments after you have unlocked; a slice in them is a view of yours: clone it."
+
+// ExactTime is the former text of ExactSleep.
+//
+// Deprecated: use [ExactSleep].
+const ExactTime = "One possible cause: exactly d has passed after Sleep(d), so compare times with >= or !Before."

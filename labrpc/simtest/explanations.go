@@ -2,8 +2,8 @@ package simtest
 
 import "distlabs/labgob"
 
-// ExactTime is a detail for failures of timers that would work with a real clock, on which a sleep always ends late.
-const ExactTime = "One possible cause: exactly d has passed after Sleep(d), so compare times with >= or !Before."
+// ExactSleep is a detail for failures of timers that would work with a real clock, on which a sleep always ends late.
+const ExactSleep = "One possible cause: sleeps never overshoot in tests, so check timeouts with >= or !Before."
 
 // The explanations of failures that can occur in every lab.
 const (

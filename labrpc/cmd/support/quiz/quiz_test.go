@@ -386,7 +386,7 @@ func TestCancel(t *testing.T) {
 // A wrong option may violate the same rule as the right one. Its explanation must not suggest another rule or cause.
 func TestWrongOptionWithTheSameRule(t *testing.T) {
 	violating := func(rule string) *experiment {
-		f := &simtest.Failure{Rule: rule, Text: "two votes", Detail: []string{"in term 1", simtest.ExactTime}}
+		f := &simtest.Failure{Rule: rule, Text: "two votes", Detail: []string{"in term 1", simtest.ExactSleep}}
 		return &experiment{right: &why.Answer{Test: "TestVotes", Failure: f}, Violations: new(why.Violations)}
 	}
 	var m Maker
