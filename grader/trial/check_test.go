@@ -183,7 +183,7 @@ func TestCheck(t *testing.T) {
 			name:    "race whose report has another format",
 			p:       sandbox.Process{Stdout: failed, Stderr: "RACE: counter.go:31\n", Exit: 66},
 			records: record(marks.CauseRace, "DataRace"),
-			want:    marks.Broken, cause: marks.CauseGrader, says: "cannot read the reports",
+			want:    marks.Broken, cause: marks.CauseGrader, says: "cannot read the race detector's reports",
 		},
 		{
 			name: "panic whose stack has another format",
@@ -414,7 +414,7 @@ func TestCheck(t *testing.T) {
 			name:    "a record that says nothing",
 			p:       sandbox.Process{Stdout: failed, Exit: 1},
 			records: []*simtest.Result{{}},
-			want:    marks.Broken, cause: marks.CauseGrader, says: "no reason",
+			want:    marks.Broken, cause: marks.CauseGrader, says: "without recording a reason",
 		},
 	} {
 		t.Run(tc.name, func(t *testing.T) {

@@ -50,7 +50,7 @@ func TestWorkInAnotherPlace(t *testing.T) {
 	handintest.Write(t, dir, map[string]string{"old/counter.go": "package toy // old\n"})
 	warnings := read(dir)
 	require.Len(t, warnings, 1)
-	require.Contains(t, warnings[0], "in the folder old (counter.go), at the top level (counter.go)")
+	require.Contains(t, warnings[0], "at the top level (counter.go), in the folder old (counter.go)")
 	handintest.Write(t, dir, map[string]string{"lab0-toy/greet.go": "package toy // mine\n"})
 	require.Empty(t, read(dir), "a file of the lab was changed")
 }
