@@ -69,6 +69,7 @@ func (c *Class) readRepository(i int, dated handin.HandIn, earlier *marks.Grade)
 	}
 	if c.Regrades != "" {
 		r.restore(dated, earlier)
+		r.doubtExtension(c.deadlines.Ambiguous[i])
 		return r
 	}
 	var log commits.Log
@@ -88,6 +89,8 @@ func (c *Class) readRepository(i int, dated handin.HandIn, earlier *marks.Grade)
 	}
 	r.Doubts = slices.DeleteFunc(r.Doubts, r.isCovered)
 	r.compareWith(earlier, c.sightingOf(i, earlier), log)
+	r.doubtNewLateWork(earlier, log)
+	r.doubtExtension(c.deadlines.Ambiguous[i])
 	return r
 }
 
@@ -160,6 +163,7 @@ func (r *repository) restore(dated handin.HandIn, earlier *marks.Grade) {
 	r.Doubts = was.Doubts
 	r.Seen = was.Seen
 	r.doubtNewOnTimeWork()
+	r.doubtNewLateWork(earlier, commits.Log{})
 }
 
 // add adds a candidate, unless an earlier one has the same files. dated is the version after it was read.
@@ -190,10 +194,16 @@ func (r *repository) workAfter(dated handin.HandIn) commits.Ref {
 	head := r.handIn
 	head.At = time.Time{} // a time in a list belongs to the graded commit
 	head.Revision = handin.Revision{Name: "HEAD"}
-	if head = r.read(head); head.History == nil || head.Faulty != "" || head.Digest == dated.Digest {
+	head = r.read(head)
+	if isEmpty := head.Digest == handin.Of("", nil).Digest(); isEmpty || head.Digest == dated.Digest {
 		return commits.Ref{}
 	}
-	work := head.History.Since
+	var work commits.Ref
+	if head.Digest != "" && head.History != nil {
+		work = head.History.Since
+	} else if log, _ := head.Log(r.class.Box); log.FirstParents != nil { // the files were refused
+		work = log.FirstParents[0]
+	}
 	if graded := dated.History; graded != nil && (work.ID == graded.Since.ID || work.At.Before(graded.Since.At)) {
 		return commits.Ref{}
 	}

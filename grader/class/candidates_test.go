@@ -18,6 +18,7 @@ import (
 	"distlabs/grader/handin"
 	"distlabs/grader/handin/handintest"
 	"distlabs/grader/internal/choose"
+	"distlabs/grader/internal/commits"
 	"distlabs/grader/marks"
 	"distlabs/grader/sandbox"
 	"distlabs/grader/store"
@@ -56,8 +57,9 @@ func TestTheBestCommitCounts(t *testing.T) {
 					require.Equal(t, points, g.Points)
 					require.Equal(t, want.id, g.Commit)
 					require.Len(t, slices.Compact(slices.Sorted(slices.Values(graded))), len(graded), "files were graded twice")
-					if out != reused || !lacksOnTimeWork {
-						require.Empty(t, choose.OpenDoubts(g))
+					for _, d := range choose.OpenDoubts(g) {
+						isNewLateWork := d.Kind == commits.Appeared && d.MinPenalty > 0
+						require.True(t, out == reused && (lacksOnTimeWork || isNewLateWork), d)
 					}
 				}
 				lacksOnTimeWork = lacksOnTimeWork || s.lateDays(s.history[pushed-1], deadline) == 0
@@ -119,6 +121,50 @@ func TestWorkThatAppearsAfterAnExtensionIsInDoubt(t *testing.T) {
 	s.setHistory(append(s.history, pushedCommit{at: gitDeadline.Add(oneDay), code: "package toy\n"}))
 	g, _ := s.grade(out, 2)
 	require.Len(t, choose.OpenDoubts(g), 1)
+}
+
+func TestWorkThatAppearsAfterItsLateDayIsInDoubt(t *testing.T) {
+	for days, doubts := range map[int]int{1: 1, 3: 0} { // the penalty can't rise after the third day
+		s := newGitStudent(t, trialtest.Toy(t), rand.New(rand.NewPCG(1, 0)))
+		s.lab.Late = marks.Late{PerDay: 1, Most: 3}
+		out := t.TempDir()
+		s.setHistory([]pushedCommit{{at: gitDeadline, code: "package toy // TestCountsUp0A\n"}})
+		s.grade(out, 0)
+		s.setHistory(append(s.history, pushedCommit{at: gitDeadline.AddDate(0, 0, days), code: "package toy\n"}))
+		for range 2 {
+			g, _ := s.grade(out, 0)
+			require.Equal(t, g.Max-days, g.Points)
+			require.Len(t, choose.OpenDoubts(g), doubts)
+		}
+	}
+}
+
+func TestAnAmbiguousExtensionIsInDoubt(t *testing.T) {
+	s := newGitStudent(t, trialtest.Toy(t), rand.New(rand.NewPCG(1, 0)))
+	dir := t.TempDir()
+	o := Options{Roster: filepath.Join(dir, "roster.csv")}
+	o.Extensions = filepath.Join(dir, "extensions.csv")
+	roster := "name,email,hand_in\nKim Lee,a@example.org," + filepath.Base(s.work.Dir) + "\nKim Lee,b@example.org,none\n"
+	require.NoError(t, os.WriteFile(o.Roster, []byte(roster), 0o644))
+	for student, doubts := range map[string]int{"Kim Lee": 1, "b@example.org": 0} {
+		require.NoError(t, os.WriteFile(o.Extensions, []byte("student,deadline\n"+student+",2 days\n"), 0o644))
+		require.Len(t, s.find(o).Doubts, doubts)
+	}
+}
+
+func TestAForcedCommitMentionsNewerWorkThatCannotBeGraded(t *testing.T) {
+	s := newGitStudent(t, trialtest.Toy(t), rand.New(rand.NewPCG(1, 0)))
+	check := func(code string) {
+		s.setHistory([]pushedCommit{{at: gitDeadline, code: "package toy\n"}, {at: gitDeadline.Add(oneDay), code: code}})
+		var o Options
+		o.Revision = s.history[0].id
+		r := s.find(o)
+		require.NotEmpty(t, r.read(r.at(r.Newer)).Faulty)
+		require.Equal(t, s.history[1].id, r.Newer.ID)
+	}
+	check("package toy\n" + strings.Repeat("// too large\n", 1<<19))
+	s.lab = &s.course.Labs[1] // it needs the files of two labs
+	check("package toy // newer\n")
 }
 
 // A partner's newer commit on the graded branch doesn't show that the work on another branch was abandoned.
@@ -267,6 +313,16 @@ func (s *gitStudent) bruteForce(history []pushedCommit, deadline time.Time) (bes
 		}
 	}
 	return best, points
+}
+
+// find reads the repository without grading it.
+func (s *gitStudent) find(o Options) *repository {
+	o.Lab, o.Runs, o.Jobs = s.lab.Dir, 1, 1
+	o.Out, o.Paths = s.TempDir(), []string{s.work.Dir}
+	o.Deadline = gitDeadline.Format(time.RFC3339)
+	c, err := Find(s.Context(), s.course, s.lab, o, withoutSandbox)
+	require.NoError(s, err)
+	return c.repositories[c.HandIns[0].ID]
 }
 
 // grade takes the steps of Class.Grade without running tests. It also returns the code of each commit that it graded.

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"distlabs/grader/handin"
+	"distlabs/grader/internal/choose"
 	"distlabs/grader/internal/commits"
 	"distlabs/grader/marks"
 	"distlabs/grader/report"
@@ -163,7 +164,7 @@ func (r *repository) compareWith(earlier *marks.Grade, seen *commits.Sighting, l
 	}
 	r.doubtNewOnTimeWork()
 	for _, d := range r.countedBefore(earlier) {
-		isOnBranch := slices.ContainsFunc(log.FirstParents, func(ref commits.Ref) bool { return ref.ID == d.Commit.ID })
+		isOnBranch := indexOfCommit(log.FirstParents, d.Commit) >= 0
 		if !isOnBranch && !log.IsShallow {
 			r.doubt(d)
 		}
@@ -193,6 +194,58 @@ func (r *repository) doubtNewOnTimeWork() {
 	}
 	d.MaxPenalty = r.penaltyAt(time.Now()) // it may have been pushed just now
 	r.Candidates[0].Doubts = append(onTime.Doubts, d)
+}
+
+// doubtNewLateWork adds a doubt to each late candidate that was missing at an earlier grading, although the penalty had
+// already risen by then. The doubt stays with those files in later gradings.
+func (r *repository) doubtNewLateWork(earlier *marks.Grade, log commits.Log) {
+	if r.Rule != commits.Best || earlier == nil || earlier.Choice == nil || earlier.Choice.Rule != commits.Best ||
+		slices.ContainsFunc(choose.Doubts(earlier.Choice), commits.Doubt.IsAboutClone) {
+		return
+	}
+	points := earlier.Points                // before any work appeared
+	missingAt := make(map[string]time.Time) // by digest; zero if the files were never missing
+	newCommits := log.FirstParents
+	for _, c := range earlier.Choice.Candidates {
+		missingAt[c.Files] = time.Time{}
+		for _, d := range c.Doubts {
+			if d.Kind == commits.Appeared {
+				missingAt[c.Files] = d.Date
+				points = min(points, d.Points)
+			}
+		}
+		if i := indexOfCommit(newCommits, c.Commit); i >= 0 {
+			newCommits = newCommits[:i]
+		}
+	}
+	for i, c := range r.Candidates {
+		at, isKnown := missingAt[c.Files]
+		if !isKnown && indexOfCommit(newCommits, c.Commit) >= 0 {
+			at = r.class.earlier.Submissions[earlier.ID].ReadAt
+		}
+		if !at.IsZero() && c.Penalty > 0 && r.penaltyAt(at) > c.Penalty {
+			r.Candidates[i].Doubts = append(c.Doubts, commits.Doubt{
+				Kind:       commits.Appeared,
+				Commit:     c.Commit,
+				Date:       at.In(r.handIn.Deadline.Location()),
+				MinPenalty: c.Penalty,
+				MaxPenalty: r.penaltyAt(time.Now()),
+				Points:     points,
+			})
+		}
+	}
+}
+
+func indexOfCommit(all []commits.Ref, commit commits.Ref) int {
+	return slices.IndexFunc(all, func(ref commits.Ref) bool { return ref.ID == commit.ID })
+}
+
+// doubtExtension replaces any stored doubt about the student's extension. row is the ambiguous row, or "".
+func (r *repository) doubtExtension(row string) {
+	r.Doubts = slices.DeleteFunc(slices.Clone(r.Doubts), func(d commits.Doubt) bool { return d.Kind == commits.Extension })
+	if row != "" {
+		r.doubt(commits.Doubt{Kind: commits.Extension, Detail: row})
+	}
 }
 
 // countedBefore returns a doubt for each commit that used to count and may have left the branch, the best one first.

@@ -21,6 +21,9 @@ func TestScrub(t *testing.T) {
 		"waits at deep/x_test.go:8, in (*suite).run, for a mutex":  "waits at a hidden test, for a mutex",
 		`"see \u003cx_test.go:8\n\tgrader/hidden/lab/helper.go:3"`: `"see \u003ca hidden test\n\ta hidden test:3"`,
 
+		"called from the test at vector_test.go:40":    "called from the test",
+		"meanwhile, the test was at vector_test.go:40": "meanwhile, the test was still running",
+
 		"write at lock_test.go:8 in TestX2A.func1, read at lock.go:9 in (*Lock).Take": "write at a hidden test, " +
 			"read at lock.go:9 in (*Lock).Take",
 	} {

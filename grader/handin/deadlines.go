@@ -47,6 +47,9 @@ type Deadlines struct {
 	Unknown   []string   // rows in the list of extensions that match no submission
 	Uncertain []string   // cases that the staff must decide
 	Unused    []string   // cells that have no effect, with the reason
+
+	// Ambiguous maps a submission's index to a row in the list of extensions that also matches other students.
+	Ambiguous map[int]string
 }
 
 // A deadlineResolver holds the state of [Dates.Apply].

@@ -45,6 +45,7 @@ func (d *deadlineResolver) useList() error {
 	}
 	d.Unknown = slices.Clone(list.Skipped)
 	d.Unused = slices.Clone(list.Unused)
+	d.Ambiguous = make(map[int]string)
 	if list.Worksheet != nil {
 		d.Unused = append(d.Unused, file+": Moodle's extensions, times and grades, because this file is not the roster")
 	}
@@ -84,6 +85,8 @@ func (d *deadlineResolver) useEntry(e entry, found []int) error {
 			names = append(names, say.Plain(d.students[i].String()))
 			if i >= len(d.handIns) {
 				d.Of[i].Open = fmt.Sprintf("%s matches several students", e)
+			} else {
+				d.Ambiguous[i] = e.line()
 			}
 		}
 		d.Uncertain = append(d.Uncertain, fmt.Sprintf("%s matches several students, so none of them gets the "+

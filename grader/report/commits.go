@@ -89,6 +89,12 @@ var (
 		advice:  "After the student's deadline, update the clone and grade again. To upload the current points anyway",
 		command: replace,
 	}
+	unclearExtension = cause{
+		reason: "the student may have an extension that could change the points",
+		advice: "Give the extension a row with a student number or an email address in the -extensions file, and grade " +
+			"again. To upload the current points anyway",
+		command: replace,
+	}
 	otherCommit = cause{
 		reason: "an override or a correction may have made another commit the best one",
 		advice: "Grade again so that the grader can pick the best commit",
@@ -128,6 +134,9 @@ func (r *Report) gitHoldOf(g *marks.Grade, today result) gitHold {
 		hold.detail = "deadline " + say.Time(deadline.At)
 		return hold
 	}
+	if !readAt.IsZero() && deadline.Open != "" {
+		return gitHold{cause: unclearExtension, detail: deadline.Open, key: hold.key + ", unknown deadline"}
+	}
 	open := choose.OpenDoubts(g)
 	if open == nil {
 		return gitHold{}
@@ -135,6 +144,8 @@ func (r *Report) gitHoldOf(g *marks.Grade, today result) gitHold {
 	hold.cause = doubtfulHistory
 	if slices.ContainsFunc(open, commits.Doubt.IsAboutClone) {
 		hold.cause = incompleteClone
+	} else if slices.ContainsFunc(open, func(d commits.Doubt) bool { return d.Kind == commits.Extension }) {
+		hold.cause = unclearExtension
 	}
 	details := []string{fmt.Sprintf("currently %d %s", g.Points, say.Plural(g.Points, "point"))}
 	for _, d := range open {

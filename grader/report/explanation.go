@@ -213,7 +213,8 @@ func (x *explanation) addFailures() {
 	x.adviseRerun("Use this command to reproduce the failure, and again to check your fix:", "")
 }
 
-// addLintWarnings adds the lint warnings about mistakes that could cause the failure.
+// addLintWarnings adds the lint warnings about mistakes that could cause the failure. They come first, because
+// they are often the best clue.
 func (x *explanation) addLintWarnings() {
 	var warnings []string
 	for _, warning := range x.grade.OtherWarnings() {
@@ -223,7 +224,7 @@ func (x *explanation) addLintWarnings() {
 	}
 	if warnings != nil {
 		intro := agreeing(len(warnings), "This lint warning", "These lint warnings") + " may explain the failure:"
-		x.Examples = append(x.Examples, example{Intro: intro, Detail: warnings})
+		x.Examples = slices.Insert(x.Examples, 0, example{Intro: intro, Detail: warnings})
 	}
 }
 
@@ -241,6 +242,11 @@ func (x *explanation) adviseRerun(replay, flags string) {
 			task = "Rebuild this scenario"
 		}
 		x.advise(text, "")
+		if part, isRandom := strings.CutPrefix(f.Test, "TestRandomSchedules"); isRandom {
+			x.advise("Its schedules are random, so search for one that fails in the same way:",
+				"go run ./labrpc/cmd/lab explore "+x.grade.Lab+" -part "+part+flags)
+			task = "You can also write a test for this failure"
+		}
 		x.advise(task+" in "+marks.OwnTests+", then run it with many seeds:",
 			"go run ./labrpc/cmd/lab stress "+x.grade.Lab+flags)
 	case f.Again != "" && isHidden(x.grade, x.failures[0].Test):
@@ -273,8 +279,8 @@ func (x *explanation) addRaces() {
 		}
 	}
 	if parts := x.affectedParts(); len(parts) > 0 && parts[0].RacePercent > 0 {
-		const rule = "%s The penalty applies to each part separately, however many races it has. It is %d%% of the " +
-			"part's points, rounded up, but never more than the value of the tests that found a race."
+		const rule = "%s A part with one or more races loses %d%% of its points, rounded up. " +
+			"If the tests that found the races are worth less than that, you lose only their points."
 		x.Why = fmt.Sprintf(rule, racePenalty(parts...), parts[0].RacePercent)
 	}
 	if distinct != nil {

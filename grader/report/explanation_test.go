@@ -138,7 +138,7 @@ func TestGradescopeSummaryHidesLaterResults(t *testing.T) {
 func TestLintWarningsAccompanyTheirFailure(t *testing.T) {
 	g := toyGrade(markstest.Toy(), "ada", map[string]marks.Failure{"TestGreets0B": violationOf("Greets")})
 	g.Warnings = []string{"counter.go:2: CopiedMutex: copied", "counter.go:3: BusyLoop: unrelated"}
-	require.Equal(t, g.Warnings[:1], explain(g)[0].Examples[1].Detail)
+	require.Equal(t, g.Warnings[:1], explain(g)[0].Examples[0].Detail)
 }
 
 func TestQuotesNeverGuessTheFile(t *testing.T) {
@@ -208,4 +208,36 @@ Submissions  Cause of lost points
          31  Greets violated
           1  Counts violated
 `, Scores(grades))
+}
+
+func TestABonusPartWithoutPointsIsExplainedIfAttempted(t *testing.T) {
+	lab := markstest.Toy()
+	lab.Parts[1].Bonus = true
+	g := toyGrade(lab, "ada", map[string]marks.Failure{"TestGreets0B": violationOf("Greets")})
+	require.Equal(t, []string{"You lost 2 bonus points in part 0B because your code violated Greets."}, headlines(g))
+	g.Ground = marks.Reference
+	require.Empty(t, headlines(g))
+	g.Ground = marks.Own
+	g.Parts[1].Stubs = true
+	require.Empty(t, headlines(g))
+}
+
+func TestRandomScheduleFailuresSuggestExplore(t *testing.T) {
+	lab := markstest.Toy()
+	lab.Parts[1].Tests[0].Name = "TestRandomSchedules0B"
+	g := toyGrade(lab, "ada", map[string]marks.Failure{"TestRandomSchedules0B": violationOf("Greets")})
+	for name, text := range feedbackFor(t, &Report{Lab: lab}, g) {
+		require.Regexp(t, "lab explore lab0-toy .*-part.*0B", text, name)
+	}
+}
+
+func TestThePageSaysWhatWasLostAndWhatWasMissing(t *testing.T) {
+	lab := markstest.Toy()
+	g := toyGrade(lab, "ada", map[string]marks.Failure{"TestCountsUp0A": violationOf("A"), "TestGreets0B": violationOf("B")})
+	rejectCounter(g)
+	g.StandIns = []string{"counter.go", "greet.go"}
+	page := feedbackFor(t, &Report{Lab: lab}, g)["index.html"]
+	for _, want := range []string{"4 points lost:", "missing files: greet.go", "files with errors: counter.go"} {
+		require.Contains(t, page, want)
+	}
 }

@@ -195,7 +195,7 @@ func bonusDeducted(g *marks.Grade) int {
 
 // chargeTests charges each test's lost points to one reason. It skips bonus parts that the student didn't attempt.
 func (all *losses) chargeTests(g *marks.Grade, part marks.PartScore) {
-	if part.Bonus && g.Max > 0 && !g.Tried(part) && !ranOnReplacement(g, part) {
+	if part.Bonus && g.Max > 0 && !wasAttempted(g, part) && !ranOnReplacement(g, part) {
 		return
 	}
 	costs := costsOf(part)
@@ -206,6 +206,12 @@ func (all *losses) chargeTests(g *marks.Grade, part marks.PartScore) {
 			all.charge(l, part, c)
 		}
 	}
+}
+
+// wasAttempted is like [marks.Grade.Tried], but includes a bonus part whose code was written and earned nothing. On the
+// reference, a part can look written because of the reference's code, so only its points count.
+func wasAttempted(g *marks.Grade, part marks.PartScore) bool {
+	return g.Tried(part) || g.Trouble == nil && g.Ground != marks.Reference && !g.Unwritten(part) && !part.OnlyStubs
 }
 
 // ranOnReplacement reports whether the student attempted a part, but a stub replaced a file that the part needs.

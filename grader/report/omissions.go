@@ -84,7 +84,7 @@ func (u uploadRow) detail() string {
 		return u.grade.Trouble.Text
 	case frozen:
 		return fmt.Sprintf("an upload cannot change %s's grade to %s", u.grade.Student, decimal(u.today.grade))
-	case stillWorking, otherCommit, incompleteClone, doubtfulHistory:
+	case stillWorking, unclearExtension, otherCommit, incompleteClone, doubtfulHistory:
 		return u.today.hold.detail
 	case deadlineOpen:
 		return u.today.deadline.Open

@@ -183,7 +183,7 @@ func (v testView) Override() string {
 // of a data race, or because the student's code was not run.
 func (v gradeView) comesFirst(part marks.PartScore, t marks.TestScore) bool {
 	failed := t.Verdict == marks.Fail || t.Verdict == marks.Broken || len(t.Evidence) > 0
-	return failed && !t.OnlyRaced() && wasTested(v.Grade) && v.Tried(part) && !part.OnlyStubs
+	return failed && !t.OnlyRaced() && wasTested(v.Grade) && wasAttempted(v.Grade, part) && !part.OnlyStubs
 }
 
 // Failed returns the tests that the page shows first. Tests that failed for the same reason are adjacent.

@@ -62,13 +62,30 @@ func fileNotesOf(g *marks.Grade) (lines []string) {
 	}
 	add("Unchanged stubs", g.Stubs)
 	add("Public tests that the student changed (the grader used the originals)", g.ChangedTests)
-	add("Stubs used in place of missing or rejected files", g.StandIns)
+	missing, rejected := standInsOf(g)
+	add("Stubs used in place of missing files", missing)
+	add("Stubs used in place of files with errors", rejected)
 	add("Stubs not needed because your other files declare the same names", g.Deleted)
 	lines = append(lines, leftOutOf(g)...)
 	for _, warning := range g.OtherWarnings() {
 		lines = append(lines, "Warning: "+warning)
 	}
 	return lines
+}
+
+// standInsOf divides the stubs that were used by whether the student's file was missing or rejected.
+func standInsOf(g *marks.Grade) (missing, rejected []string) {
+	refused := slices.Concat(g.Refusals, marks.RefusedIn(g.LeftOut))
+	for _, stub := range g.StandIns {
+		hasSameName := func(r marks.Refused) bool { return path.Base(r.Path) == path.Base(stub) }
+		ranOnIt := func(part marks.PartScore) bool { return slices.Contains(part.Replaced, stub) }
+		if slices.ContainsFunc(refused, hasSameName) || slices.ContainsFunc(g.Parts, ranOnIt) {
+			rejected = append(rejected, stub)
+		} else {
+			missing = append(missing, stub)
+		}
+	}
+	return missing, rejected
 }
 
 // leftOutOf lists the student's files that weren't graded. It skips the course's files, which number in the hundreds

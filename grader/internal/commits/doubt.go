@@ -33,7 +33,7 @@ const (
 	Reset      Kind = "reset"      // it replaces a file with its stub
 	Shallow    Kind = "shallow"    // its ancestors are missing from the clone
 	Unsearched Kind = "unsearched" // git failed to read its ancestors
-	Appeared   Kind = "appeared"   // it is dated on time, but was missing when the class was graded after the deadline
+	Appeared   Kind = "appeared"   // it was missing when the class was graded, although its deadline or late day was over
 )
 
 // These doubts are about work that wasn't graded.
@@ -42,6 +42,7 @@ const (
 	Erased    Kind = "erased"    // a late commit replaced work with a stub
 	Unmerged  Kind = "unmerged"  // the clone has fetched commits without merging them
 	Rewritten Kind = "rewritten" // the commit that used to count has left the branch
+	Extension Kind = "extension" // an extension may belong to this student or to another one
 )
 
 // String describes the doubt to the staff.
@@ -61,7 +62,13 @@ func (d Doubt) String() string {
 		return fmt.Sprintf("%s is late, but the clone has only the newest commits", d.Commit)
 	case Unsearched:
 		return fmt.Sprintf("the history of %s can't be searched (%s)", d.Commit, d.Detail)
+	case Extension:
+		return fmt.Sprintf("the extension in %s matches several students", d.Detail)
 	case Appeared:
+		if d.MinPenalty > 0 {
+			return fmt.Sprintf("%s may be later than it looks, because it was missing when the class was graded on %s",
+				d.Commit, date)
+		}
 		return fmt.Sprintf("%s looks on time, but its work was missing when the class was graded on %s", d.Commit, date)
 	case Elsewhere:
 		return fmt.Sprintf("%s has on-time work that wasn't on the graded branch at the deadline", d.Commit)
