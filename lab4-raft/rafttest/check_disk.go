@@ -54,6 +54,13 @@ func (m *serverView) voted(term int, candidate int) bool {
 	return ok && v.candidate == labrpc.NodeID(candidate) && v.number <= m.durable.number
 }
 
+// savedLeaderAsVote reports whether the vote on a server's disk is for the leader of its term. A follower may replace
+// its vote with the leader, even before saving that vote, because the term has already been won.
+func (s *view) savedLeaderAsVote(m *serverView) bool {
+	leader := s.leaders[m.durable.term]
+	return leader != nil && m.durable.vote == labrpc.NodeID(leader.server)
+}
+
 // checkAnswer checks [PersistBeforePromise]: the term of a reply, and the vote, the entries or the snapshot that it
 // confirms, must be on disk when it leaves.
 func (s *view) checkAnswer(e *trace.Event, m *serverView, a *reply) *trace.RuleError {
@@ -64,7 +71,7 @@ func (s *view) checkAnswer(e *trace.Event, m *serverView, a *reply) *trace.RuleE
 		return Rules.BrokenAt(PersistBeforePromise, e,
 			"server %d replied to server %d with term %d, but the term on its disk is %d",
 			m.id, r.from, a.term, m.durable.term)
-	case r.kind == voteRequest && a.yes && sameTerm && !m.voted(r.term, r.from):
+	case r.kind == voteRequest && a.yes && sameTerm && !m.voted(r.term, r.from) && !s.savedLeaderAsVote(m):
 		return Rules.BrokenAt(PersistBeforePromise, e,
 			"server %d voted in term %d for server %d before this vote was on its disk", m.id, r.term, r.from)
 	case r.kind == appendRequest && a.yes && sameTerm:

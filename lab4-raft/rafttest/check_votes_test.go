@@ -460,3 +460,19 @@ func TestMessageOfAReplyWithoutATerm(t *testing.T) {
 		require.Equal(t, hint, strings.Contains(s.violation.Error(), "is reply.Term set?"), s.violation)
 	}
 }
+
+// Server 3 votes for the loser of an election, but saves another server as its vote. That server must be the winner.
+func TestLeaderReplacesAnUnsavedVote(t *testing.T) {
+	savesVoteFor := func(server int) func(s *history) {
+		return func(s *history) {
+			s.runs(4, 1)
+			s.elects(0, 1, 1, 2)
+			s.deliver(s.request(0, 3, appends{Term: 1, LeaderId: 0}))
+			s.exchange(4, 3, s.ballot(4, 1), voted{Term: 1, VoteGranted: true}, func() { s.votes(3, server, 1) })
+		}
+	}
+	check(t, rafttest.CheckerOptions{Servers: nodes(0, 1, 2, 3, 4), Machines: 5}, []testCase{
+		{"the leader", savesVoteFor(0), ""},
+		{"another server", savesVoteFor(1), rafttest.PersistBeforePromise},
+	})
+}
