@@ -80,7 +80,7 @@ func TestDueDatesOfAnExport(t *testing.T) {
 	require.Equal(t, "2026-11-22 18:59 EST", handIns[0].Deadline.Format("2006-01-02 15:04 MST"))
 	require.True(t, handIns[1].Deadline.Equal(due))
 	require.Len(t, uncertain, 1)
-	require.Contains(t, uncertain[0], "Cy has 1 day more")
+	require.Contains(t, uncertain[0], "Cy has an extension of 1 day")
 	require.True(t, handIns[2].Deadline.IsZero())
 }
 

@@ -63,7 +63,7 @@ func TestTallyOfAnswers(t *testing.T) {
 	tally.add(&why.Answer{Kind: why.Nothing}, true)
 	var out strings.Builder
 	tally.print(&out)
-	require.Contains(t, out.String(), "1 of 4 statements and conditions have an answer (25 %)")
+	require.Contains(t, out.String(), "1 of 4 statements and conditions have an answer (25%)")
 	require.Contains(t, out.String(), "no failure was found for 2 statements; removing 1 of them does fail a "+
 		"test\nnot finished: 1\n")
 }

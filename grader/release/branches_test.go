@@ -191,7 +191,7 @@ func TestStudentsMerge(t *testing.T) {
 	tip := c.do("rev-parse", "student")
 	onlyToy := released(t, c.Course, Options{Labs: []string{"lab1-toy"}})
 	_, err = onlyToy.Grow(t.Context(), c.Repository, "student", c.head)
-	require.ErrorContains(t, err, "branch student has lab2-shop")
+	require.ErrorContains(t, err, "branch student includes lab2-shop")
 	require.Equal(t, tip, c.do("rev-parse", "student"))
 }
 

@@ -32,7 +32,7 @@ func TestChaos(t *testing.T) { // not parallel, because all calls must return in
 		require.Equal(t, flags != nil, strings.Contains(printed.String(), "moves to group"))
 	}
 	err := run(t.Context(), []string{"-root", root, "-chaos", "4s", "lab4-raft"}, in, new(output))
-	require.ErrorContains(t, err, "lab4-raft has none")
+	require.ErrorContains(t, err, "lab4-raft does not have one")
 }
 
 func TestClientWithoutCluster(t *testing.T) {
