@@ -62,7 +62,7 @@ func TestReadSaysWhichLineIsWrong(t *testing.T) {
 		"no id":        {header + `{"kind":"log"}`, "id must be 1 or more"},
 		"gap":          {header + first + `{"id":3,"kind":"log"}`, "event 3 cannot follow event 1"},
 		"cause":        {header + `{"id":1,"kind":"log","cause":1}`, "event 1 cannot be caused by event 1"},
-		"node":         {header + `{"id":1,"kind":"log","node":-2}`, "node -2"},
+		"node":         {header + `{"id":1,"kind":"log","node":-2}`, "invalid node: -2"},
 		"from":         {header + `{"id":1,"kind":"send","from":-7}`, "from node -7"},
 	} {
 		t.Run(name, func(t *testing.T) {

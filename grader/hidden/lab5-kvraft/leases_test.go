@@ -124,7 +124,7 @@ func TestRestartedServerKeepsTheLease5C(t *testing.T) {
 	})
 }
 
-// A leader that holds a lease must answer thousands of reads without contacting other servers.
+// A leader that holds a lease must answer thousands of reads without sending extra messages.
 func TestLeasesSaveMessages5C(t *testing.T) {
 	run(t, leased(), func(c *cluster) {
 		c.Begin(kvtest.Load{Clients: 2, Keys: 20, Ops: 30, Gets: 1}).Wait()
