@@ -80,7 +80,7 @@ func TestCostlyAutograderGradesAHandIn(t *testing.T) {
 	require.NoError(t, err)
 	require.Contains(t, result.Output, "harness "+source.Version(), "the version in the .zip")
 	require.Regexp(t, `sandbox: |no sandbox other than the container`, result.Output)
-	require.Contains(t, result.Output, "1 run of each test")
+	require.Contains(t, result.Output, "Each test runs once")
 	require.NotContains(t, string(text), root)
 }
 
