@@ -86,23 +86,31 @@ func TestFurtherSilentPeerExpires3A(t *testing.T) {
 	})
 }
 
-// Nodes must not send more messages than necessary. A Napster peer registers once per Period, a servent drops its own
-// query if it comes back, and an ordinary node sends each search to its supernode once.
-func TestFurtherNoExtraMessages3A(t *testing.T) {
+// Period is longer than usual. A Napster peer must still register only once per Period.
+func TestFurtherLongPeriod3A(t *testing.T) {
 	help := searchtest.Songs("Help.mp3")
 	napster := searchtest.Napster{Index: 2, Period: 8 * time.Second, Peers: []chordapi.Share{help}}
 	runNapster(t, napster, func(h *searchtest.Hub) {
 		h.ExpectOncePerPeriod("Index.Register", h.Options.Period)
 	})
+}
+
+// A servent's own query comes back to it over a cycle. It must not send any more messages for that query.
+func TestFurtherOwnQueryComesBack3A(t *testing.T) {
+	help := searchtest.Songs("Help.mp3")
 	runGnutella(t, searchtest.Gnutella{Graph: searchtest.Circle(3), Songs: songs{1: help}}, func(o *searchtest.Overlay) {
 		quick := labrpc.Link{Delay: labrpc.Fixed(ms)}
 		o.Net().SetLink(0, 1, quick)
 		o.Net().SetLink(1, 2, quick) // servent 2 hears from servent 1 first, and forwards the query to servent 0
 		o.ExpectFloodCost(o.Search(0, "help"))
 	})
+}
+
+// An ordinary node must send its supernode only one message per search.
+func TestFurtherSearchIsSentOnce3A(t *testing.T) {
 	kazaa := searchtest.Kazaa{
 		Supernodes: searchtest.Line(2),
-		Songs:      songs{1: help},
+		Songs:      songs{1: searchtest.Songs("Help.mp3")},
 		Ordinary:   []searchtest.Ordinary{{Knows: nodes(0)}},
 	}
 	runKazaa(t, kazaa, func(n *searchtest.Tiers) {
@@ -350,8 +358,7 @@ func TestFurtherNodesCrash3D(t *testing.T) {
 	})
 }
 
-// Node 4 has crashed, and the ring hasn't healed yet. A lookup must find a way around it. Its successor, node 6, must
-// be able to leave without having a predecessor.
+// Node 4 has crashed, and the ring hasn't healed yet. A lookup must find a way around it.
 func TestFurtherBeforeTheRingHeals3D(t *testing.T) {
 	ring := chordtest.RingSetup{Machines: 13, Members: on(0, 2, 4, 6, 9, 12), Numbered: true, Bits: 4}
 	runRing(t, ring, func(c *chordtest.Ring) {
@@ -359,7 +366,11 @@ func TestFurtherBeforeTheRingHeals3D(t *testing.T) {
 		c.ExpectOwner(chordtest.DeadAreSkipped, 0, number(5))
 		c.ExpectOwner(chordtest.DeadAreSkipped, 0, number(3))
 	})
-	ring.Stabilise = time.Second
+}
+
+// Node 6's predecessor has crashed. Node 6 must be able to leave before it has found a new one.
+func TestFurtherLeaveWithoutPredecessor3D(t *testing.T) {
+	ring := chordtest.RingSetup{Machines: 13, Members: on(0, 2, 4, 6, 9, 12), Numbered: true, Bits: 4, Stabilise: time.Second}
 	runRing(t, ring, func(c *chordtest.Ring) {
 		c.Put(6, c.KeysFor(5)[0], "kept")
 		c.Crash(4)
