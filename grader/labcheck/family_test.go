@@ -128,7 +128,7 @@ func TestFamilyOfALabOnAnother(t *testing.T) {
 
 func TestVariantsThatDoNotFit(t *testing.T) {
 	for name, text := range map[string]string{
-		"there is no variant nobody with a choice":  "A solution.\n\nchoice: greeting\nnot-with: nobody\n",
+		"there is no variant nobody with a choice":             "A solution.\n\nchoice: greeting\nnot-with: nobody\n",
 		"must consist of whole files and cannot have a choice": "A solution.\n\nparts: 0B\nchoice: greeting\n",
 		"its old text occurs 0 times": "A solution.\n\n" +
 			"choice: greeting\n" +

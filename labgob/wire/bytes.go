@@ -59,6 +59,7 @@ func copyUnseen(dst, src []byte) {
 		*(*[block]byte)(dst) = [block]byte(src)
 		dst, src = dst[block:], src[block:]
 	}
+	//lint:ignore S1001 copy reports its accesses to the race detector, even in a norace function
 	for i := range src {
 		dst[i] = src[i]
 	}
