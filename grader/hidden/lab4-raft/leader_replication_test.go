@@ -192,9 +192,11 @@ func TestAcknowledgedInThisTerm4B(t *testing.T) {
 			return len(a.Entries) > 0 && a.Entries[len(a.Entries)-1].Command == "e"
 		})
 		c.Link(1, 0, labrpc.Link{Delay: labrpc.Fixed(900 * ms)})
-		c.ProposeAt(0, "f")
+		f := c.ProposeAt(0, "f")
+		// If its heartbeats carry entries, the leader gets too few replies and may step down before sending f. Once it is
+		// re-elected, server 1 acknowledges f by accepting a heartbeat.
 		c.Peer(1).WaitForAppend("f", func(a raftapi.AppendEntriesArgs) bool {
-			return len(a.Entries) > 0 && a.Entries[len(a.Entries)-1].Command == "f"
+			return a.PrevLogIndex+len(a.Entries) >= f.Index
 		})
 		c.Link(1, 0, labrpc.Link{}) // the last reply is still on its way
 		next := term + 3
