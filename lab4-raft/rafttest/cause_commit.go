@@ -95,7 +95,7 @@ func (l *leadership) showUncounted(b *trace.RuleError, index, needed raftapi.Ind
 			all = append(all, uncounted{a, fmt.Sprintf("it doesn't confirm any entry from term %d", l.term)})
 		}
 	}
-	if all == nil && l.newer == nil {
+	if all == nil && !l.wasRefused {
 		b.Show(nil, "since becoming the leader, it hasn't received a reply from any server that has yet to confirm this entry")
 	}
 	slices.SortFunc(all, func(x, y uncounted) int { return cmp.Compare(x.event, y.event) })

@@ -3,6 +3,7 @@ package rafttest_test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -474,5 +475,24 @@ func TestLeaderReplacesAnUnsavedVote(t *testing.T) {
 	check(t, rafttest.CheckerOptions{Servers: nodes(0, 1, 2, 3, 4), Machines: 5}, []testCase{
 		{"the leader", savesVoteFor(0), ""},
 		{"another server", savesVoteFor(1), rafttest.PersistBeforePromise},
+	})
+}
+
+// A leader may stop waiting for a reply after ElectionMax, so it may never see the larger term in a slow reply.
+func TestSlowReplyWithALargerTerm(t *testing.T) {
+	keepsLeading := func(delay time.Duration) func(*history) {
+		return func(s *history) {
+			s.elects(0, 1, 1)
+			s.runs(2, 2)
+			s.exchange(0, 2, s.from(0, 1, 0, 0), added{Term: 2}, func() { s.after(delay) })
+			s.after(600 * ms)
+			s.request(0, 1, s.from(0, 1, 0, 0))
+		}
+	}
+	o := three
+	o.ElectionMax = 300 * ms
+	check(t, o, []testCase{
+		{"the reply is in time", keepsLeading(250 * ms), rafttest.StepsDown},
+		{"the reply is late", keepsLeading(350 * ms), ""},
 	})
 }

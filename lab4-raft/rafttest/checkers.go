@@ -1,6 +1,8 @@
 package rafttest
 
 import (
+	"time"
+
 	"distlabs/labrpc"
 	"distlabs/labrpc/trace"
 )
@@ -17,6 +19,8 @@ type CheckerOptions struct {
 	// BlackBox means that messages and saved states may have any form. Only what
 	// the services receive is checked.
 	BlackBox bool
+	// ElectionMax is how long a leader must wait for a reply. If it is 0, the leader must handle every reply.
+	ElectionMax time.Duration
 }
 
 // NewCheckers returns checkers of all rules that must hold in every run, whatever

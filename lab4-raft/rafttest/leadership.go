@@ -21,14 +21,15 @@ type ballot struct {
 // A leadership is the time during which one incarnation leads a term, from its
 // first message on.
 type leadership struct {
-	server int
-	term   raftapi.Term
-	event  int64           // of its first message
-	own    raftapi.Index   // the first entry of its term, or 0
-	match  []raftapi.Index // by server: the last index that it has acknowledged
-	bound  raftapi.Index   // the largest index that the leader may have committed
-	heard  []lastReplies   // by server
-	newer  *learnedTerm    // the first larger term in a reply to it, or nil
+	server     int
+	term       raftapi.Term
+	event      int64           // of its first message
+	own        raftapi.Index   // the first entry of its term, or 0
+	match      []raftapi.Index // by server: the last index that it has acknowledged
+	bound      raftapi.Index   // the largest index that the leader may have committed
+	heard      []lastReplies   // by server
+	newer      *learnedTerm    // the first larger term in a reply to it, or nil
+	wasRefused bool            // a reply had a larger term, even if the leader may have stopped waiting for it
 }
 
 // lastReplies are the last replies of each kind that a leader has received from a follower. Each may be nil.
@@ -84,7 +85,9 @@ func (s *view) count(m *serverView, a *reply, e *trace.Event) {
 		return
 	}
 	if a.term > r.term {
-		if l.newer == nil {
+		l.wasRefused = true
+		mayHaveGivenUp := s.o.ElectionMax > 0 && e.At-r.at >= s.o.ElectionMax
+		if l.newer == nil && !mayHaveGivenUp {
 			l.newer = &learnedTerm{term: a.term, at: e.At, event: e.ID}
 		}
 		return

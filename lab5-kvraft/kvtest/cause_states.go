@@ -21,8 +21,9 @@ func (x *explored) orRaft(b *trace.RuleError) *trace.RuleError {
 		return b // the checkers follow one Raft
 	}
 	checkers := rafttest.NewCheckers(rafttest.CheckerOptions{
-		Servers:  x.Servers()[:x.o.Servers],
-		Machines: len(x.Servers()),
+		Servers:     x.Servers()[:x.o.Servers],
+		Machines:    len(x.Servers()),
+		ElectionMax: x.Timeout(),
 	})
 	for _, e := range x.events {
 		for _, checker := range checkers {
