@@ -93,13 +93,13 @@ func (d *disk) save(n *Network, inc *incarnation, i *Image) bool {
 			Node:    int(inc.id()),
 			Life:    inc.number,
 			N:       d.saves,
-			Bytes:   size(i.state) + size(i.snapshot),
+			Bytes:   i.stateSize + len(i.snapshot),
 			Payload: i,
 		}
 		n.mail.put(op{kind: opEvent, inc: inc, event: saved})
 		if d.write != nil {
 			unhide()
-			d.write(d.saves, outside.Contents{State: i.state, Snapshot: i.snapshot})
+			d.write(d.saves, outside.Contents{State: i.copyState(), Snapshot: i.snapshot})
 			hide()
 		}
 	}

@@ -1,11 +1,6 @@
 package labrpc
 
-import (
-	"bytes"
-	"fmt"
-
-	"distlabs/labrpc/trace"
-)
+import "distlabs/labrpc/trace"
 
 // A Persister is the disk of a node. It stores a state and a snapshot, which remain
 // after a crash. See [Disk] for when a write is durable.
@@ -55,16 +50,16 @@ func (p *Persister) image() (i *Image) {
 }
 
 // ReadRaftState returns the saved state, or nil.
-func (p *Persister) ReadRaftState() []byte { return clone(p.image().state) }
+func (p *Persister) ReadRaftState() []byte { return p.image().copyState() }
 
 // ReadSnapshot returns the saved snapshot, or nil.
 func (p *Persister) ReadSnapshot() []byte { return clone(p.image().snapshot) }
 
 // RaftStateSize returns the length of the saved state in bytes.
-func (p *Persister) RaftStateSize() int { return size(p.image().state) }
+func (p *Persister) RaftStateSize() int { return p.image().stateSize }
 
 // SnapshotSize returns the length of the saved snapshot in bytes.
-func (p *Persister) SnapshotSize() int { return size(p.image().snapshot) }
+func (p *Persister) SnapshotSize() int { return len(p.image().snapshot) }
 
 // Copy returns a new disk with the same contents, which belongs to no node.
 func (p *Persister) Copy() *Persister {
@@ -78,43 +73,3 @@ func (p *Persister) Saves() int64 {
 	_, _, saves := p.disk.read()
 	return saves
 }
-
-// An Image holds the data of one Save. It is the payload of the events Save and
-// Durable in the trace, and must not be changed.
-type Image struct{ state, snapshot []byte }
-
-// State returns the saved state.
-func (i *Image) State() []byte { return i.state }
-
-// Snapshot returns the saved snapshot.
-func (i *Image) Snapshot() []byte { return i.snapshot }
-
-// Text returns the sizes, because only the lab can decode the contents.
-func (i *Image) Text(int) string {
-	return fmt.Sprintf("state %d bytes, snapshot %d bytes", size(i.state), size(i.snapshot))
-}
-
-// Unmarshal returns an error, because only the lab can decode the contents.
-func (i *Image) Unmarshal(any) error {
-	return fmt.Errorf("only the lab can decode a saved image; use State and Snapshot")
-}
-
-// Hash returns a hash of the contents.
-func (i *Image) Hash() uint64 { return trace.HashBytes(i.state, i.snapshot) }
-
-//go:norace
-func newImage(state, snapshot []byte) *Image { return &Image{clone(state), clone(snapshot)} }
-
-// next returns the image of a Save after i. They share the snapshot if it has not changed, because programs
-// save their state much more often than a new snapshot, which may be large.
-//
-//go:norace
-func (i *Image) next(state, snapshot []byte) *Image {
-	if len(snapshot) > 0 && bytes.Equal(i.snapshot, snapshot) {
-		return &Image{clone(state), i.snapshot}
-	}
-	return newImage(state, snapshot)
-}
-
-//go:norace
-func size(b []byte) int { return len(b) }

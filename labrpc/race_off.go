@@ -20,6 +20,8 @@ func receive(unsafe.Pointer) {}
 
 func reads([]byte) {}
 
+func copyHidden(dst, src []byte) { copy(dst, src) }
+
 func clone(b []byte) []byte { return bytes.Clone(b) }
 
 func cloneString(s string) string { return s }

@@ -35,18 +35,24 @@ func reads(b []byte) {
 	}
 }
 
-// clone and cloneString copy without reporting it to the race detector. They copy
+// copyHidden, clone and cloneString copy without reporting it to the race detector. They copy
 // in loops, because copy and append report whole slices even in a norace function.
 //
+//go:norace
+func copyHidden(dst, src []byte) {
+	//lint:ignore S1001 see above
+	for i := range src {
+		dst[i] = src[i]
+	}
+}
+
 //go:norace
 func clone(b []byte) []byte {
 	if b == nil {
 		return nil
 	}
 	out := make([]byte, len(b))
-	for i := range out {
-		out[i] = b[i]
-	}
+	copyHidden(out, b)
 	return out
 }
 

@@ -45,10 +45,11 @@ func readSave(e *trace.Event, before *image) (*image, error) {
 	out := blank()
 	out.event, out.number = e.ID, e.N
 	out.snapshot = saved.Snapshot()
-	if len(saved.State()) == 0 {
+	data := saved.State()
+	if len(data) == 0 {
 		return out, nil
 	}
-	state, err := states.decode(saved.State())
+	state, err := states.decode(data)
 	if err != nil {
 		return nil, err
 	}
