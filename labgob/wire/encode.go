@@ -19,11 +19,11 @@ import (
 // A failure is the reason why a value cannot be encoded, without the place.
 type failure struct{ error }
 
-// An encoder encodes one value. It reads the value in ordinary code, so that the
-// race detector sees the reads, and hides that it writes the bytes.
+// An encoder encodes one value. The race detector sees it read the value, but not write the bytes.
 //
-// Methods that only touch the encoder and its plans are norace, because checking those accesses would take most of the
-// time. A function that reads the value must never be inlined into one of them, where its reads would go unchecked.
+// The methods that run for every log entry are norace, because checking their accesses to the encoder and its plans
+// would take most of the time. They report their reads of the value with raceRead. Other functions that read the value
+// must never be inlined into them, where those reads would go unchecked.
 type encoder struct {
 	buf    []byte
 	depth  int
@@ -31,6 +31,9 @@ type encoder struct {
 	method string    // whose reply this is, for complaints; or ""
 	stream *Stream   // to which the value is written; nil for a message
 	recent *sendPlan // of the last value in an interface, because the next one often has the same type
+
+	numbered *sendPlan // the last type whose number was looked up in the stream
+	number   int64
 
 	tracing bool // keep the path; only for the second run that finds the place of an error
 	path    []string
@@ -86,6 +89,7 @@ func (e *encoder) top(plan *sendPlan, p unsafe.Pointer) {
 }
 
 //go:noinline
+//go:nocheckptr
 func follow(p unsafe.Pointer, indir int) unsafe.Pointer {
 	for ; indir > 0 && p != nil; indir-- {
 		p = *(*unsafe.Pointer)(p)
@@ -129,8 +133,38 @@ func (e *encoder) float(f float64) { e.uint(bits.ReverseBytes64(math.Float64bits
 
 // value encodes the value at p, even if it is zero.
 //
-//go:noinline
+//go:norace
+//go:nocheckptr
 func (e *encoder) value(n *sender, p unsafe.Pointer) {
+	if n.op <= opBytes {
+		e.basic(n, p)
+		return
+	}
+	e.down()
+	switch n.op {
+	case opSlice:
+		raceRead(p, int(n.size))
+		h := *(*sliceHeader)(p)
+		e.elements(n, h.data, h.len, elemSize(n))
+	case opArray:
+		e.elements(n, p, n.length, elemSize(n))
+	case opMap:
+		e.mapping(n, p)
+	case opStruct:
+		e.structure(n, p)
+	case opInterface:
+		e.iface(n, p)
+	case opSelf:
+		e.self(n, p)
+	}
+	e.depth--
+}
+
+// basic encodes a value that contains no other values.
+//
+//go:noinline
+//go:nocheckptr
+func (e *encoder) basic(n *sender, p unsafe.Pointer) {
 	switch n.op {
 	case opBool:
 		if *(*bool)(p) {
@@ -155,28 +189,6 @@ func (e *encoder) value(n *sender, p unsafe.Pointer) {
 		h := *(*sliceHeader)(p)
 		raceRead(h.data, h.len)
 		e.raw(h.data, h.len)
-	default:
-		e.down()
-		e.composite(n, p)
-		e.depth--
-	}
-}
-
-func (e *encoder) composite(n *sender, p unsafe.Pointer) {
-	switch n.op {
-	case opSlice:
-		h := *(*sliceHeader)(p)
-		e.elements(n, h.data, h.len, elemSize(n))
-	case opArray:
-		e.elements(n, p, n.length, elemSize(n))
-	case opMap:
-		e.mapping(n, p)
-	case opStruct:
-		e.structure(n, p)
-	case opInterface:
-		e.iface(n, p)
-	case opSelf:
-		e.self(n, p)
 	}
 }
 
@@ -192,6 +204,7 @@ func elemSize(n *sender) uintptr {
 // its index and the previous one. A zero ends the struct.
 //
 //go:norace
+//go:nocheckptr
 func (e *encoder) structure(n *sender, base unsafe.Pointer) {
 	last := -1
 	for i := range n.fields {
@@ -202,13 +215,31 @@ func (e *encoder) structure(n *sender, base unsafe.Pointer) {
 				continue
 			}
 		}
-		if unsent(f.node, p) {
+		// Most fields are integers or strings. Handling them here saves two calls and a second read.
+		switch node := f.node; {
+		case node.op == opInt && node.size == 8:
+			raceRead(p, 8)
+			x := *(*int64)(p)
+			if x == 0 {
+				continue
+			}
+			e.buf = appendUint(appendUint(e.buf, uint64(i-last)), zigzag(x))
+		case node.op == opString:
+			raceRead(p, int(node.size))
+			s := *(*string)(p)
+			if s == "" {
+				continue
+			}
+			e.uint(uint64(i - last))
+			e.raw(unsafe.Pointer(unsafe.StringData(s)), len(s))
+		case unsent(node, p):
 			continue
+		default:
+			e.uint(uint64(i - last))
+			e.enterField(f.name)
+			e.value(node, p)
+			e.leave()
 		}
-		e.uint(uint64(i - last))
-		e.enterField(f.name)
-		e.value(f.node, p)
-		e.leave()
 		last = i
 	}
 	e.buf = appendByte(e.buf, 0)
@@ -217,6 +248,7 @@ func (e *encoder) structure(n *sender, base unsafe.Pointer) {
 // unsent reports whether gob omits a field with the value at p.
 //
 //go:noinline
+//go:nocheckptr
 func unsent(n *sender, p unsafe.Pointer) bool {
 	switch n.op {
 	case opBool:
@@ -246,7 +278,10 @@ func unsent(n *sender, p unsafe.Pointer) bool {
 func (e *encoder) elements(n *sender, data unsafe.Pointer, count int, step uintptr) {
 	e.uint(uint64(count))
 	for i := range count {
-		p := follow(unsafe.Add(data, uintptr(i)*step), n.elemIndir)
+		p := unsafe.Add(data, uintptr(i)*step)
+		if n.elemIndir > 0 {
+			p = follow(p, n.elemIndir)
+		}
 		if e.tracing {
 			e.path = append(e.path, "["+strconv.Itoa(i)+"]")
 		}
@@ -260,6 +295,8 @@ func (e *encoder) elements(n *sender, data unsafe.Pointer, count int, step uintp
 
 // mapping encodes the entries in the order of their keys, so that equal maps have
 // equal messages.
+//
+//go:noinline
 func (e *encoder) mapping(n *sender, p unsafe.Pointer) {
 	m := reflect.NewAt(n.typ, p).Elem()
 	count := m.Len()
@@ -305,7 +342,11 @@ func (e *encoder) entry(n *sender, indir int, p unsafe.Pointer) {
 }
 
 // iface encodes the name of the dynamic type and then the value.
+//
+//go:norace
+//go:nocheckptr
 func (e *encoder) iface(n *sender, p unsafe.Pointer) {
+	raceRead(p, int(n.size))
 	var word eface
 	if n.empty {
 		word = *(*eface)(p)
@@ -363,6 +404,7 @@ func selfReceiver(t reflect.Type, indir int, p unsafe.Pointer) (_ reflect.Value,
 	return v, true
 }
 
+//go:noinline
 func (e *encoder) self(n *sender, p unsafe.Pointer) {
 	v, ok := selfReceiver(n.typ, n.raw.EncIndir, p)
 	if !ok {

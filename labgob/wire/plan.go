@@ -3,12 +3,13 @@ package wire
 import (
 	"fmt"
 	"reflect"
+	"sync/atomic"
 	"unsafe"
 
 	"distlabs/labgob/internal/gobtype"
 )
 
-// An op is the kind of a value.
+// An op is the kind of a value. The kinds up to opBytes contain no other values.
 type op uint8
 
 const (
@@ -76,6 +77,8 @@ type sendPlan struct {
 	name     string // as registered, or "" if it was not when the plan was compiled
 	preamble preamble
 	dialect  *dialect // of the process that has sent the type; nil for this one
+
+	lastSize atomic.Int64 // of the last value written to a Stream, in bytes; only set under the race detector
 }
 
 // A receiver describes how to store a value of one type in a variable of another

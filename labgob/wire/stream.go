@@ -26,8 +26,11 @@ func (s *Stream) Write(w io.Writer, v any) (ok bool, err error) {
 	if err != nil {
 		return false, err
 	}
-	b := new([]byte)
-	if !raceEnabled { // for the race detector, a pool would order the goroutines that use it
+	var b *[]byte
+	if raceEnabled { // for the race detector, a pool would order the goroutines that use it
+		b = plan.newBuffer()
+		defer plan.recordSize(b)
+	} else {
 		b = buffers.Get().(*[]byte)
 		defer buffers.Put(b)
 	}
@@ -57,9 +60,35 @@ func (s *Stream) Continue(w io.Writer) *gob.Encoder { return gob.NewEncoder(w) }
 //
 //go:norace
 func (s *Stream) dynamic(e *encoder, plan *sendPlan, p unsafe.Pointer) {
-	e.uint(zigzag(s.types.define(plan.root)))
+	if e.numbered != plan {
+		e.numbered, e.number = plan, s.types.define(plan.root)
+	}
+	e.uint(zigzag(e.number))
+	e.buf = appendByte(e.buf, 0) // room for the length, which usually takes one byte
 	start := len(e.buf)
 	e.top(plan, p)
 	var space [9]byte
-	e.buf = slices.Insert(e.buf, start, appendUint(space[:0], uint64(len(e.buf)-start))...)
+	length := appendUint(space[:0], uint64(len(e.buf)-start))
+	e.buf[start-1] = length[0]
+	if len(length) > 1 {
+		e.buf = slices.Insert(e.buf, start, length[1:]...)
+	}
+}
+
+// newBuffer returns a buffer that will probably hold the next value of the plan's type. Under the race detector,
+// growing a buffer step by step costs more than filling it.
+func (plan *sendPlan) newBuffer() *[]byte {
+	raceDisable()
+	size := plan.lastSize.Load()
+	raceEnable()
+	b := make([]byte, 0, size+size/8+64)
+	return &b
+}
+
+// recordSize tells newBuffer how much of a buffer was used.
+func (plan *sendPlan) recordSize(b *[]byte) {
+	size := int64(len(*b))
+	raceDisable()
+	plan.lastSize.Store(size)
+	raceEnable()
 }

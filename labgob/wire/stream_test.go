@@ -13,6 +13,7 @@ import (
 	"math/rand/v2"
 	"reflect"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -94,6 +95,22 @@ func TestEqualValuesHaveTheSameBytes(t *testing.T) {
 		require.NoError(t, gob.NewDecoder(&b).Decode(&read))
 		require.Equal(t, state, read)
 	}
+}
+
+// A value in an interface is preceded by its length, which takes one, two or three bytes here.
+func TestGobReadsCommandsOfAnyLength(t *testing.T) {
+	labgob.Register(savedPut{})
+	labgob.Register(savedGet{})
+	var log []any
+	for size := range 300 {
+		put := savedPut{Value: strings.Repeat("v", size)}
+		log = append(log, put, savedGet{Inner: put})
+	}
+	var b bytes.Buffer
+	require.NoError(t, labgob.NewEncoder(&b).Encode(log))
+	var read []any
+	require.NoError(t, gob.NewDecoder(&b).Decode(&read))
+	require.Equal(t, log, read)
 }
 
 // As in package gob, one decoder can read what several encoders have written, if their types differ.

@@ -5,6 +5,7 @@ package main
 
 import (
 	"fmt"
+	"io"
 	"math/big"
 	"os"
 	"runtime"
@@ -132,6 +133,9 @@ var changes = map[string]func(v *appendArgs){
 	"length":      func(v *appendArgs) { v.Entries = v.Entries[:1] },
 	"element":     func(v *appendArgs) { v.Tags["a"][0] = "x" },
 	"nil pointer": func(v *appendArgs) { v.Leader = nil },
+	"command":     func(v *appendArgs) { v.Entries[0].Command = 7 },
+	"string":      func(v *appendArgs) { *v.Leader = "" },
+	"map":         func(v *appendArgs) { v.Tags["new"] = nil },
 	"interface":   func(v *appendArgs) { v.Entries[1].Command.(*vote).Term = 2 },
 }
 
@@ -202,6 +206,9 @@ func bystander() {
 				_ = m.Unmarshal(dst) // most types do not fit
 			}
 			_, _ = m.Hash(), m.Text(100)
+			if _, err := new(wire.Stream).Write(io.Discard, v); err != nil {
+				fmt.Println(err)
+			}
 		}
 	}
 	done := make(chan bool)
