@@ -231,6 +231,6 @@ func (w *chunkWork) binary(ctx context.Context, race bool) (*trial.Binary, error
 	if !disk.Exists(dir) {
 		dir = w.dir // on another computer the tests find no files, as in a sandbox
 	}
-	w.bins[i] = &trial.Binary{Path: path, Lab: w.task.studentsLab(), Dir: dir}
+	w.bins[i] = &trial.Binary{Path: path, Lab: w.task.studentsLab(), Dir: dir, Env: []string{onlyDiagram}}
 	return w.bins[i], nil
 }

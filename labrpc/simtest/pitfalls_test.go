@@ -235,6 +235,16 @@ func TestPitfalls(t *testing.T) {
 	}
 }
 
+func TestGraderGetsOnlyTheDiagram(t *testing.T) {
+	dir := t.TempDir()
+	p := startWith(t, "DISTLABS_ONLY_DIAGRAM=1", "^TestUnsendable$", "-test.artifacts", "-test.outputdir", dir)
+	p.dir = dir
+	require.Equal(t, "Unsendable", p.result(t).Failure.Rule)
+	require.NotEmpty(t, p.file(t, simtest.HTMLFile))
+	require.Empty(t, p.file(t, simtest.TraceFile))
+	require.Empty(t, p.file(t, simtest.TextFile))
+}
+
 // Printed lines are in the trace, with their node.
 func TestPrintsAreInTheTrace(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "trace.jsonl")

@@ -154,9 +154,13 @@ func (h Header) idle(lanes []lane) string {
 
 func pageEventOf(e *Event, payloadMax int, words *words) pageEvent {
 	line := lineOfEvent(e, payloadMax)
+	label := line.Label
+	if _, isSummarized := e.Payload.(summarizer); !isSummarized {
+		label = e.Summary(labelMax)
+	}
 	short := func(s string) int { return words.of(clean(shorten(s, textMax))) }
 	return pageEvent{
-		eventLine: line, Load: words.of(clean(line.Load)), Label: words.of(clean(e.Summary(labelMax))),
+		eventLine: line, Load: words.of(clean(line.Load)), Label: words.of(clean(label)),
 		Meth: short(line.Method), Key: short(line.Key), Value: short(line.Value), Text: short(line.Text),
 	}
 }
