@@ -1,12 +1,10 @@
 package sandbox
 
 import (
-	"bytes"
 	"context"
 	"fmt"
 	"os"
 	"os/exec"
-	"sync"
 	"time"
 )
 
@@ -62,7 +60,7 @@ func RunIn(ctx context.Context, s Sandbox, cmd *exec.Cmd, box Box, limits Limits
 		}
 	}
 	stdout, stderr := &capped{limit: limits.Output}, &capped{limit: limits.Output}
-	cmd.Stdout, cmd.Stderr = stdout, stderr
+	cmd.Stdout, cmd.Stderr = &batching{to: stdout}, &batching{to: stderr}
 	cmd.WaitDelay = Grace // a grandchild may keep the pipes open
 	ownGroup(cmd)
 	begin := time.Now()
@@ -124,40 +122,6 @@ func RunIn(ctx context.Context, s Sandbox, cmd *exec.Cmd, box Box, limits Limits
 	p.Stdout = stdout.String()
 	p.Stderr = stderr.String()
 	return p, nil
-}
-
-// A capped writer keeps the first and the last half of its limit. It accepts all data, so that a process that
-// prints endlessly reaches its time limit and does not block.
-type capped struct {
-	limit int64 // immutable
-
-	mu         sync.Mutex // protects the fields below
-	head, tail bytes.Buffer
-	dropped    int
-}
-
-func (c *capped) Write(data []byte) (int, error) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	half := int(c.limit / 2)
-	first := min(max(0, half-c.head.Len()), len(data))
-	c.head.Write(data[:first])
-	c.tail.Write(data[first:])
-	if over := c.tail.Len() - half; over > 0 {
-		c.tail.Next(over)
-		c.dropped += over
-	}
-	return len(data), nil
-}
-
-// String returns the kept output, with a note in the middle if some is missing.
-func (c *capped) String() string {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.dropped == 0 {
-		return c.head.String() + c.tail.String()
-	}
-	return fmt.Sprintf("%s\n[%d bytes left out]\n%s", c.head.String(), c.dropped, c.tail.String())
 }
 
 // PipeOf returns the read end of a pipe that contains text. The text must fit into the pipe's buffer.
