@@ -18,17 +18,14 @@ import (
 func TestCostlyDifficultCombinations(t *testing.T) {
 	trialtest.Costly(t)
 	course := theCourse(t)
-	lab, err := marks.FindLab(course.Labs, "lab4-raft")
-	require.NoError(t, err)
-	variety, err := readVariants(course, lab)
-	require.NoError(t, err)
-
 	for _, tc := range []struct {
 		name     string
+		lab      string
 		variants []string
 		tests    string
 	}{{
 		name: "a leader steps down before sending its last command",
+		lab:  "lab4-raft",
 		variants: []string{
 			"leads-with-a-majority", "sends-from-new-goroutines", "waits-for-the-heartbeat",
 			"spares-silent-peers", "saves-every-2-ms", "checks-its-timer-every-50-ms",
@@ -36,10 +33,25 @@ func TestCostlyDifficultCombinations(t *testing.T) {
 		tests: "^TestAcknowledgedInThisTerm4B$",
 	}, {
 		name:     "a follower refuses votes for two timeouts",
+		lab:      "lab4-raft",
 		variants: []string{"sleeps-and-checks-a-flag", "knows-the-leader-of-its-term"},
 		tests:    "CandidateDoesNotDisturbALeader4E|OneVoteATerm4A|SnapshotKeepsTheTermOfItsEnd4D|VoteFollowsTheLog4B",
+	}, {
+		name: "a random clerk loses the leader's reply",
+		lab:  "lab5-kvraft",
+		variants: []string{
+			"asks-at-random", "asks-the-old-group-first", "begins-a-term-with-an-entry", "clerk-outlives-its-node",
+			"executes-late", "filters-when-applied", "follows-one-hint", "gives-up-after-a-while", "kill-sets-a-flag",
+			"leaves-out-serials", "looks-for-the-result", "looks-up-each-shard", "pauses-longer-each-time",
+			"raft-looks-for-what-is-committed", "snapshots-by-count",
+		},
+		tests: "^TestServiceGrowsAndShrinks5D$",
 	}} {
 		t.Run(tc.name, func(t *testing.T) {
+			lab, err := marks.FindLab(course.Labs, tc.lab)
+			require.NoError(t, err)
+			variety, err := readVariants(course, lab)
+			require.NoError(t, err)
 			isOther := func(v *Variant) bool { return !slices.Contains(tc.variants, v.Name) }
 			variants := slices.DeleteFunc(slices.Clone(variety.all), isOther)
 			require.Len(t, variants, len(tc.variants))

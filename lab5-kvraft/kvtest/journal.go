@@ -32,13 +32,16 @@ type exchange struct {
 	server   string        // the name of to
 	command  kvapi.Command // zero for a change of the servers
 	what     string        // the request as text
-	status   kvapi.Status  // of the reply to a command, if there is one
+	status   kvapi.Status  // of the reply, if there is one; only NotLeader for a change of the servers
 	answer   string        // the reply as text
 	value    string        // that a Get has read
 }
 
 // ended reports whether the reply has arrived, or the client has lost it.
 func (x *exchange) ended() bool { return x.Returned != nil || x.Lost != nil || x.Expired != nil }
+
+// isLost reports whether the network lost the request or its reply while the client was waiting.
+func (x *exchange) isLost() bool { return x.Lost != nil && x.Returned == nil && !x.HandlerWasRunning() }
 
 // exchanges returns the exchanges that match, in the order in which they began.
 func (j *journal) exchanges(match func(x *exchange) bool) (all []*exchange) {
@@ -83,6 +86,7 @@ func (x *exchange) readReply() {
 		if change.Change != raftapi.NotLeader {
 			return
 		}
+		x.status = kvapi.NotLeader
 	} else if x.Replied.Payload.Unmarshal(&do) == nil {
 		x.status = do.Status
 		x.answer, leader = fmt.Sprintf("%q", do.Status), do.Leader

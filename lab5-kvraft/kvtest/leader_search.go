@@ -4,35 +4,71 @@ import (
 	"slices"
 	"time"
 
+	"distlabs/lab4-raft/raftapi"
 	"distlabs/lab5-kvraft/kvapi"
+	"distlabs/labrpc"
 )
 
-// searches is how often the limit of a call is extended while the clerk searches the leader.
+// searches is how often a call's time limit is extended while the clerk looks for the leader.
 const searches = 10
 
-// searching reports whether the clerk still sends requests for its running call, but no leader
-// has had one for long enough to execute it. A clerk that selects servers at random, with pauses,
-// may need much longer than others to find the leader.
+// searching reports whether the clerk is still sending requests for its running call, but hasn't had a fair chance to
+// get a result from a leader. A clerk that picks servers at random and pauses in between may need much longer than
+// others to find the leader. Call it each time the limit expires.
 func (k *User) searching(limit time.Duration) bool {
 	now, c := k.call.Load(), k.c
 	leaders := c.leaders()
 	if now == nil || len(leaders) == 0 {
 		return false
 	}
-	tries, recent := false, c.Now()-limit/2
+	s := search{since: c.Now() - limit, recent: c.Now() - limit/2, before: now.leaders, leaders: make(executedBy)}
+	for _, p := range leaders {
+		s.leaders[p] = c.stateOf(p).Index
+	}
+	now.leaders = s.leaders
 	requests := c.requested(k, now)
-	doneRecently := func(x *exchange) bool { return x.status == kvapi.Done && x.At > recent }
+	doneRecently := func(x *exchange) bool { return x.status == kvapi.Done && x.At > s.recent && !x.isLost() }
 	if now.shard >= 0 && slices.ContainsFunc(requests, doneRecently) {
 		return false // Move has found the leader, and needs only a few requests
 	}
-	for _, x := range unanswered(requests) {
-		atLeader := slices.Contains(leaders, x.to) && x.status != kvapi.NotLeader
-		if atLeader && c.Now()-limit < x.At && x.At < recent {
-			return false
+	return s.continues(unanswered(requests))
+}
+
+// executedBy maps servers to the last index they have executed.
+type executedBy map[labrpc.NodeID]raftapi.Index
+
+// A search is a period of one time limit in which a call didn't return.
+type search struct {
+	since, recent   time.Duration // the period's start and middle
+	before, leaders executedBy    // the leaders at its start and end; before is nil in a call's first period
+}
+
+// continues reports whether the requests show a clerk that has merely been unlucky.
+func (s search) continues(requests []*exchange) bool {
+	var isTrying, foundLeader, lostLeader bool
+	for _, x := range requests {
+		isTrying = isTrying || x.At > s.recent
+		if _, toLeader := s.leaders[x.to]; !toLeader || x.At <= s.since {
+			continue
 		}
-		tries = tries || x.At > recent
+		lostLeader = x.isLost() // the clerk then moves on, and has to find the leader again
+		if x.At < s.recent && !x.isLost() && s.wasAccepted(x) {
+			foundLeader = true
+		}
 	}
-	return tries
+	return isTrying && (!foundLeader || lostLeader)
+}
+
+// wasAccepted reports whether the leader worked on a request. A handler that times out replies NotLeader, which normally
+// sends the clerk away through no fault of its own. But if the leader has executed nothing for the whole period,
+// finding it again won't help.
+func (s search) wasAccepted(x *exchange) bool {
+	if x.status != kvapi.NotLeader {
+		return true
+	}
+	before, wasLeader := s.before[x.to]
+	timedOut := x.Replied.At > x.Arrived.At
+	return timedOut && wasLeader && before == s.leaders[x.to]
 }
 
 // requested returns the requests that the node of a client has sent for its running call. Another

@@ -44,15 +44,10 @@ func (m *Moving) Wait() { m.k.await(m.done, 2*m.k.c.patience()) }
 // WaitOr waits until the call has returned or the client has crashed. It reports whether the call has
 // returned.
 func (m *Moving) WaitOr(crashed <-chan struct{}) bool {
-	select {
-	case <-m.done:
-		return true
-	case <-crashed:
-		return false
-	case <-time.After(2 * m.k.c.patience()):
-		m.k.c.Fail(m.k.c.stuck(m.k, 2*m.k.c.patience()))
-		return false
+	if limit := 2 * m.k.c.patience(); !m.k.waitFor(m.done, crashed, limit) {
+		m.k.c.Fail(m.k.c.stuck(m.k, limit))
 	}
+	return m.Returned()
 }
 
 // WaitForRequests waits until the client's node has sent this many requests for the call. It does not
