@@ -146,6 +146,7 @@ func (all *losses) chargePoints(l loss, part marks.PartScore, points int) {
 
 // lossesOf returns all reasons for missing points. Their costs, excluding bonus points, add up to g.Max - g.Regular().
 // Errors in files come first, even if no points can be traced to them, and the other reasons follow by cost.
+// Bonus points only break ties, because a bonus part can earn a few points without being attempted.
 func lossesOf(g *marks.Grade) losses {
 	var all losses
 	if g.Trouble != nil && g.Broken == "" {
@@ -178,7 +179,9 @@ func lossesOf(g *marks.Grade) losses {
 		deduct(lostToLateness, g.Lateness.Points)
 	}
 	deduct(lostOtherwise, deducted)
-	slices.SortStableFunc(all[errors:], func(a, b loss) int { return cmp.Compare(b.total(), a.total()) })
+	slices.SortStableFunc(all[errors:], func(a, b loss) int {
+		return cmp.Or(cmp.Compare(b.Cost, a.Cost), cmp.Compare(b.Bonus, a.Bonus))
+	})
 	return all
 }
 

@@ -104,3 +104,18 @@ func TestStudentsSeePointsAndNotWeights(t *testing.T) {
 	}
 	require.Equal(t, 2, strings.Count(markdown.String(), "<details>"), "the tests, and the calculation")
 }
+
+func TestRequiredPointsComeBeforeBonusPoints(t *testing.T) {
+	lab := &marks.Lab{Parts: []marks.Part{
+		{Name: "0A", Tests: []marks.Test{{Name: "TestRequired0A", Points: 1}}},
+		{Name: "0B", Bonus: true, Tests: []marks.Test{{Name: "TestEasy0B", Points: 1}, {Name: "TestHard0B", Points: 9}}},
+	}}
+	results := marks.Results{
+		"TestRequired0A": failedBy(marks.CauseViolation, "Required"),
+		"TestEasy0B":     {{Verdict: marks.Pass}},
+		"TestHard0B":     failedBy(marks.CauseViolation, "Bonus"),
+	}
+	all := lossesOf(marks.Score(lab, &handin.Submission{}, marks.Plan{Runs: 1}, nil, results, nil))
+	require.Len(t, all, 2)
+	require.Equal(t, "Required", all[0].Rule)
+}

@@ -27,7 +27,9 @@ func comparisonOf(g *marks.Grade) string {
 		return text
 	}
 	text += " " + sentence(groundOf(g.Other)+", it would score "+scoreOf(g.Other))
-	if g.Ground == marks.Own && g.Other.Points > g.Points {
+	// The reference implements the earlier labs' bonus parts, so extra bonus points say nothing about lost required points.
+	doesBetter := g.Other.Regular() > g.Regular() || g.Complete() && g.Other.Points > g.Points
+	if g.Ground == marks.Own && doesBetter {
 		text += " Start by looking for the problem in your " + series(g.On, "and") + "."
 	}
 	return text
