@@ -193,8 +193,7 @@ const initShare = 50
 // stacks show.
 func (p *Ending) starved(shot marks.Shot, limit time.Duration) string {
 	goroutines := stack.Goroutines(p.Stderr)
-	runs := func(g stack.Goroutine) bool { return g.ID > 0 && g.Runs() } // goroutine 0 belongs to the runtime
-	waits := len(goroutines) > 0 && !slices.ContainsFunc(goroutines, runs)
+	waits := len(goroutines) > 0 && !slices.ContainsFunc(goroutines, needsCPU)
 	enough := limit * time.Duration(max(1, shot.Processors))
 	if p.initializes() {
 		enough = limit / initShare
@@ -205,6 +204,14 @@ func (p *Ending) starved(shot marks.Shot, limit time.Duration) string {
 	return fmt.Sprintf("the computer was too busy: after %v, the run had received only %v of CPU time (its "+
 		"limit is %v)",
 		p.Real.Round(time.Second), p.Used.Round(time.Millisecond), limit)
+}
+
+// needsCPU reports whether a goroutine would continue if its process got more CPU time. That includes waiting for the
+// garbage collector, which takes most of the time of a run that is close to its memory limit.
+func needsCPU(g stack.Goroutine) bool {
+	collecting := []string{"GC assist", "GC worker (active)", "GC mark termination", "garbage collection"}
+	isInState := func(state string) bool { return strings.HasPrefix(g.State, state) }
+	return g.ID > 0 && (g.Runs() || slices.ContainsFunc(collecting, isInState)) // goroutine 0 belongs to the runtime
 }
 
 // beforeStart are the beginnings of messages from programs that run before the test:

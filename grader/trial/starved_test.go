@@ -1,0 +1,26 @@
+package trial
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"distlabs/grader/marks"
+)
+
+func TestWaitingForTheGarbageCollectorIsNoDeadlock(t *testing.T) {
+	for state, isExcused := range map[string]bool{
+		"GC assist wait":                       true,
+		"GC assist marking, synctest bubble 1": true,
+		"GC worker (active)":                   true,
+		"GC worker (idle)":                     false,
+		"GC sweep wait":                        false,
+		"chan receive":                         false,
+	} {
+		p := new(Ending)
+		p.Real, p.Used = 4*time.Minute, 30*time.Second
+		p.Stderr = "goroutine 7 [" + state + "]:\nraft.save()\n\traft.go:31 +0x1d\n"
+		require.Equal(t, isExcused, p.starved(marks.Shot{Processors: 1}, time.Minute) != "", state)
+	}
+}
