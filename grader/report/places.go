@@ -1,6 +1,7 @@
 package report
 
 import (
+	"bytes"
 	"encoding/json"
 	"fmt"
 	"go/ast"
@@ -124,13 +125,12 @@ type diagramEvent struct {
 	Method int   // an index in Words
 }
 
-var dataOf = regexp.MustCompile(`(?s)<script id="data" type="application/json">(.*?)</script>`)
-
 // readDiagram returns what the text of a diagram contains. The student's code could write it, so everything may be
 // wrong.
 func readDiagram(text []byte) (d diagramData) {
-	if m := dataOf.FindSubmatch(text); m != nil {
-		_ = json.Unmarshal(m[1], &d) // without data, the page shows less
+	_, rest, _ := bytes.Cut(text, []byte(`<script id="data" type="application/json">`))
+	if data, _, found := bytes.Cut(rest, []byte("</script>")); found {
+		_ = json.Unmarshal(data, &d) // without data, the page shows less
 	}
 	return d
 }
