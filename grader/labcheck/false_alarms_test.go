@@ -46,6 +46,17 @@ func TestCostlyDifficultCombinations(t *testing.T) {
 			"raft-looks-for-what-is-committed", "snapshots-by-count",
 		},
 		tests: "^TestServiceGrowsAndShrinks5D$",
+	}, {
+		name: "a slow mover gets ahead of the scripted one",
+		lab:  "lab5-kvraft",
+		variants: []string{
+			"asks-at-random", "clerk-has-its-own-timeout", "every-clerk-completes-moves", "follows-one-hint",
+			"forgets-the-leader", "kill-sets-a-flag", "looks-for-the-result", "many-commands-in-an-entry",
+			"names-no-leader", "overwrites-its-inputs", "pauses-longer-each-time", "raft-asks-all-peers",
+			"raft-checks-its-timer-every-50-ms", "raft-saves-at-once", "reads-wait-for-a-heartbeat",
+			"says-elsewhere-early", "session-for-each-shard", "snapshots-by-count", "steps-have-sessions",
+		},
+		tests: "^TestPlaceHasChanged5E$",
 	}} {
 		t.Run(tc.name, func(t *testing.T) {
 			lab, err := marks.FindLab(course.Labs, tc.lab)

@@ -88,8 +88,14 @@ func (c *Cluster) BreakMove(host, shard, group int) {
 
 // BreakMoveAfter begins to move a shard, like a client that crashes after the command last. This is
 // CompareAndSwap, which begins the move, or one of the steps Freeze, Take and Forget.
+//
+// It does nothing if the shard is already moving or already in the group, because a correct client wouldn't begin a
+// move then, and nobody could complete it.
 func (c *Cluster) BreakMoveAfter(last kvapi.Op, host, shard, group int) {
 	now, version := c.place(shard)
+	if now.From != now.To || now.To == group {
+		return
+	}
 	begun := c.send(host, 0, Swap(kvapi.PlaceKey(shard), version, kvapi.Place{From: now.To, To: group}.String()))
 	if !begun.OK || now.To == 0 { // another client has moved the shard, or no group had it
 		return
