@@ -86,16 +86,20 @@ func TestSoFar(t *testing.T) {
 	suite := course.Path("grader/hidden/lab0-toy/toy_test.go")
 	text, err := os.ReadFile(suite)
 	require.NoError(t, err)
-	waits := fmt.Sprintf(`for _, err := os.Stat(%q); err != nil && toy.Greet("Ada") != ""; _, err = os.Stat(%[1]q) {
+	// The run waits before it calls sim.Run, which would report a long wait as a deadlock.
+	const lastTest = "func TestGreets0B(t *testing.T) {"
+	waits := fmt.Sprintf(`
+for _, err := os.Stat(%q); err != nil && toy.Greet("Ada") != ""; _, err = os.Stat(%[1]q) {
 time.Sleep(time.Millisecond)
-}
-if got := toy.Greet("Ada")`, told)
+}`, told)
+	require.Contains(t, string(text), lastTest)
 	changed := strings.NewReplacer(
-		`if got := toy.Greet("Ada")`, waits,
+		lastTest, lastTest+waits,
 		"\t\"testing\"\n", "\t\"testing\"\n\t\"time\"\n",
 	).Replace(string(text))
 	require.NoError(t, os.WriteFile(suite, []byte(changed), 0o644))
 	lab := &course.Labs[0]
+	lab.Limits.Real = time.Minute
 	files, err := course.Reference(lab)
 	require.NoError(t, err)
 	dir := t.TempDir()
