@@ -392,6 +392,18 @@ func TestFurtherNeighboursLeave3D(t *testing.T) {
 	})
 }
 
+// Node 6 leaves before node 8 has heard of it, and names node 4 as its predecessor. Node 8 must take
+// its keys but keep node 5, which is closer, as its own predecessor.
+func TestFurtherUnknownNodeLeaves3D(t *testing.T) {
+	runRing(t, trio, func(c *chordtest.Ring) {
+		c.ExpectAccepted(chordtest.NotifyMovesForward, c.Play(5).SayNotify(8, false), true)
+		c.Sleep(100 * ms)
+		item := chordapi.Item{Key: c.KeysFor(6)[0], Value: "kept"}
+		c.ExpectTakesOver(c.Play(6).SayLeaving(8, 4, 8, item), 8, true)
+		c.ExpectPredecessor(chordtest.NotifyMovesForward, 8, 5)
+	})
+}
+
 // A node restarts before the others have noticed its crash. It is in no ring until it joins again,
 // so the others must close the ring without it.
 func TestFurtherNodeRestarts3D(t *testing.T) {

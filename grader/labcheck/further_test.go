@@ -46,6 +46,7 @@ var omissions = map[string][]string{
 		"C23-twins",
 		"C31-begins-at-the-successor",
 		"C43-old-value-replaces-a-new-one",
+		"C78-predecessor-of-any-leaver",
 		"P18-names-all",
 		"P47-answers-itself",
 		"P76-searches-twice",
