@@ -107,7 +107,7 @@ func refuse(lab course.Lab, files map[string][]byte) *checker {
 		length += len(text)
 	}
 	if length > maxSource {
-		k := &checker{Package: &source.Package{Set: token.NewFileSet()}}
+		k := &checker{Package: &source.Package{Set: token.NewFileSet()}, lab: lab}
 		first := k.Set.AddFile(slices.Min(slices.Collect(maps.Keys(files))), -1, 1)
 		k.add(ruleLength, first.Pos(0), "Your files contain %d kB of Go code, but the limit is %d kB",
 			length>>10+1, maxSource>>10)

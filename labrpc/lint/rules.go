@@ -3,6 +3,8 @@ package lint
 import (
 	"fmt"
 	"go/token"
+
+	"distlabs/labrpc/internal/project"
 )
 
 // A rule explains why something is not allowed, and what to do instead. The place that finds a
@@ -32,6 +34,8 @@ const (
 	virtualTime = ` (handout "Virtual time")`
 
 	sameInstant = "Virtual time stands still while your code runs, so nodes often read exactly the same nanosecond. "
+
+	useLargestInteger = "Use math.MaxInt or math.MinInt instead, or math.MaxInt64 for a duration."
 )
 
 var (
@@ -88,8 +92,7 @@ var (
 		name:    "InfinityAsInteger",
 		warning: true,
 		why: "For example, int(math.Inf(1)) is the largest int on arm64 but the smallest on amd64, " +
-			"so your code may pass on your computer and fail during grading. " +
-			"Use math.MaxInt or math.MinInt instead, or math.MaxInt64 for a duration.",
+			"so your code may pass on your computer and fail during grading. " + useLargestInteger,
 	}
 	ruleOwnHelper = rule{
 		name:    "NotInReference",
@@ -209,6 +212,12 @@ var (
 // add records the violation of a rule. The format describes it in a sentence without the
 // full stop.
 func (k *checker) add(r rule, at token.Pos, format string, args ...any) {
+	if k.lab.Dir == project.Folder {
+		var applies bool
+		if r, applies = r.inProject(); !applies {
+			return
+		}
+	}
 	p := k.Position(at) // ignores //line directives
 	k.found = append(k.found, Finding{
 		File: p.Filename, Line: p.Line, Col: max(p.Column, 1), Rule: r.name,

@@ -115,9 +115,9 @@ func ownLast(a, b string) int {
 }
 
 // splitFurther separates the further tests from the others, if there are others.
-func splitFurther(tests []string) (first, further []string) {
+func (l lab) splitFurther(tests []string) (first, further []string) {
 	for _, test := range tests {
-		if course.IsFurther(test) {
+		if course.IsFurther(test) && !l.isProject() {
 			further = append(further, test)
 		} else {
 			first = append(first, test)

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -8,9 +9,10 @@ import (
 
 	"distlabs/labrpc/cmd/support/why"
 	"distlabs/labrpc/course"
+	"distlabs/labrpc/internal/project"
 )
 
-// A lab is a folder of the course.
+// A lab is a folder of the course, or the student's own project.
 type lab struct {
 	name string // "lab1-clocks"
 	root string // the absolute path of the course
@@ -23,10 +25,13 @@ type lab struct {
 	without string // the value of -without; may be ""
 }
 
+// isProject reports whether the folder is the student's own project, which has no parts and isn't graded.
+func (l lab) isProject() bool { return l.name == project.Folder }
+
 // short returns the name without the number: "clocks".
 func (l lab) short() string {
 	_, after, _ := strings.Cut(l.name, "-")
-	return after
+	return cmp.Or(after, l.name)
 }
 
 // rel returns a path relative to the course's folder, with slashes.
@@ -87,6 +92,11 @@ func findLab(s session, name string) (lab, error) {
 		return lab{}, err
 	}
 	name = strings.TrimSuffix(filepath.ToSlash(filepath.Clean(name)), "/")
+	if exists(filepath.Join(root, project.Folder)) {
+		names = append(names, project.Folder)
+	} else if name == project.Folder {
+		return lab{}, fmt.Errorf("there is no folder named %s in %s; to start a project, see %s", name, root, project.Tutorial)
+	}
 	if !slices.Contains(names, name) {
 		var begin []string
 		for _, n := range names {
@@ -149,6 +159,9 @@ func (l lab) checkTest(tests []string, name string) error {
 	if similar, err := l.choose(tests, "", "(?i)"+name); err == nil {
 		return fmt.Errorf("%s has no test named %s; similar names: %s", l.name, name, strings.Join(similar, ", "))
 	}
+	if l.isProject() {
+		return fmt.Errorf("%s has no test named %s; the tests are: %s", l.name, name, strings.Join(tests, ", "))
+	}
 	stress := l.self + " stress " + l.name
 	if part := l.partOf(name); slices.Contains(l.partsOf(tests), part) {
 		stress += " -part " + part
@@ -165,7 +178,12 @@ func (l lab) nameTest(command, test string) error {
 }
 
 // partOf returns the part of a test, or "".
-func (l lab) partOf(test string) string { return course.PartOf(l.name, test) }
+func (l lab) partOf(test string) string {
+	if l.isProject() {
+		return ""
+	}
+	return course.PartOf(l.name, test)
+}
 
 // checkPart returns an error unless name is one of the parts.
 func (l lab) checkPart(parts []why.Part, name string) error {
@@ -180,5 +198,8 @@ func (l lab) checkPart(parts []why.Part, name string) error {
 }
 
 func (l lab) noPart(name string, parts []string) error {
+	if l.isProject() {
+		return fmt.Errorf("%s has no parts, so leave out -part", l.name)
+	}
 	return fmt.Errorf("%s has no part %s; the parts are: %s", l.name, name, strings.Join(parts, ", "))
 }

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"distlabs/labrpc/cmd/support/testrun"
+	"distlabs/labrpc/internal/project"
 	"distlabs/labrpc/simtest"
 )
 
@@ -51,8 +52,12 @@ func exploreLab(ctx context.Context, s session, args []string) error {
 		}
 		*limit -= share
 	}
-	tests, _ := splitFurther(others) // they use the same kinds of nodes as the public tests
+	tests, _ := l.splitFurther(others) // they use the same kinds of nodes as the public tests
 	tried, err := s.search(ctx, l, bin, tests, r.seed, *limit)
+	if errors.Is(err, errScripts) && l.isProject() {
+		return fmt.Errorf("these tests cannot be explored, because they don't give simtest.RunNodes a function that "+
+			"offers their actions; see %s", project.Tutorial)
+	}
 	if err == nil {
 		s.printf("%s\n", tried)
 	}

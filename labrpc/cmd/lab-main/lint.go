@@ -35,7 +35,7 @@ func lintLab(ctx context.Context, s session, args []string) error {
 	}
 	costs := ""
 	if bad.errors == 0 && bad.warnings > 0 {
-		costs = "; " + bad.costs()
+		costs = "; " + l.warningsCost(bad)
 	}
 	s.printf("%s: %s and %s%s\n", l.short(), plural(bad.errors, "error"), plural(bad.warnings, "warning"), costs)
 	if bad.errors > 0 {
@@ -47,6 +47,14 @@ func lintLab(ctx context.Context, s session, args []string) error {
 type lintCount struct {
 	errors, warnings int
 	found            []lint.Finding
+}
+
+// warningsCost describes what may happen if the student ignores the warnings.
+func (l lab) warningsCost(n lintCount) string {
+	if l.isProject() {
+		return "such code can hide bugs or cause failures that are hard to reproduce"
+	}
+	return n.costs()
 }
 
 // costs describes which warnings can cost points.

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"distlabs/labrpc/course"
+	"distlabs/labrpc/internal/project"
 )
 
 // manyPackages is more than a student changes between two runs.
@@ -67,7 +67,7 @@ func (l lab) staleDependencies(ctx context.Context, flags []string) (stale []str
 	if err != nil {
 		return nil
 	}
-	folders := course.Find(l.name).Folders()
+	folders := project.Folders(l.dir)
 	isStudents := func(pkg string) bool { return slices.Contains(folders, path.Base(pkg)) }
 	for line := range strings.Lines(string(out)) {
 		if packages := strings.Fields(line); len(packages) > 0 && !slices.ContainsFunc(packages, isStudents) {

@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"distlabs/labrpc/course"
+	"distlabs/labrpc/internal/project"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/trace"
 )
@@ -130,7 +131,8 @@ func nodesOf(t trace.Trace, list string) (nodes []int, err error) {
 // folder, or the newest one of a lab or test.
 func findTrace(s session, names []string) (string, error) {
 	path := s.path(names[0])
-	if info, err := os.Stat(path); len(names) == 1 && err == nil && !course.IsLab(filepath.Base(path)) {
+	isTested := course.IsLab(filepath.Base(path)) || filepath.Clean(names[0]) == project.Folder
+	if info, err := os.Stat(path); len(names) == 1 && err == nil && !isTested {
 		if !info.IsDir() {
 			if filepath.Ext(path) == ".html" {
 				path = filepath.Join(filepath.Dir(path), simtest.TraceFile)
