@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"distlabs/lab4-raft/raftapi"
 	"distlabs/lab5-kvraft/kvapi"
 	"distlabs/lab5-kvraft/kvtest"
 )
@@ -108,6 +109,138 @@ func TestDeposedLeaderLetsClientsGo5A(t *testing.T) {
 			b := s.Client().Propose(0, 1, kvtest.Append("y", "b"))
 			s.Log(0).Depose()
 			s.ExpectSentAway(kvtest.AnswersAfterExecution, a, b)
+		}
+	})
+}
+
+// A server that is not the leader must reply NotLeader. It may only name the leader that its Raft reports, even after
+// Kill. If its Raft doesn't know of a leader, it must name nobody.
+func TestFollowerSendsClientsAway5A(t *testing.T) {
+	onLogs(t, 3, func(s *stage) {
+		s.Log(0).Lead(1)
+		c := s.Client()
+		s.ExpectSentAway(kvtest.OnlyLeadersAnswer, c.Ask(1, 1, kvtest.Append("x", "a")))
+		s.Log(1).Follow(s.Log(0))
+		write := c.Ask(1, 1, kvtest.Append("x", "a"))
+		read := s.Client().Ask(1, 1, kvtest.Get("x"))
+		s.ExpectSentAway(kvtest.OnlyLeadersAnswer, write, read)
+		s.ExpectResult(kvtest.ResultsAreRight, c.Ask(0, 1, kvtest.Append("x", "a")), kvapi.Result{OK: true, Version: 1})
+		s.Log(1).Follow(s.Log(0))
+		s.Log(1).Lead(2)
+		s.Log(2).Follow(s.Log(1))
+		s.ExpectHints(2, 1)
+		s.Log(2).Depose()
+		s.ExpectHints(2, raftapi.Nobody)
+		s.Log(2).Follow(s.Log(1))
+		s.Kill(2)
+		s.ExpectHints(2, 1)
+	})
+}
+
+// A server replies Done to the request waiting for a command. It must do so even if the command is committed, and
+// possibly executed, before Start returns.
+func TestCommandIsCommittedAtOnce5A(t *testing.T) {
+	onLogs(t, 1, func(s *stage) {
+		s.Log(0).Lead(1)
+		s.Client().Do(0, 1, kvtest.Append("x", "a")) // now the server has noticed that it is the leader
+		s.ExpectDone(s.Client().Propose(0, 1, kvtest.Append("x", "a")))
+		s.Log(0).CommitsAtOnce()
+		for i := range 20 {
+			asked := s.Client().Ask(0, 1, kvtest.Append("x", "a"))
+			s.ExpectResult(kvtest.EveryCommandCounts, asked, kvapi.Result{OK: true, Version: int64(i) + 3})
+		}
+	})
+}
+
+// A leader accepts a command, is deposed, and is later re-elected. In between, another leader overwrites the entry.
+// The command was never executed, so it must be executed when the client retries. If the reply to the first request
+// names a leader, it must be the new one.
+func TestLostCommandIsExecutedLater5A(t *testing.T) {
+	onLogs(t, 2, func(s *stage) {
+		s.Log(0).Lead(1)
+		c, other := s.Client(), s.Client()
+		lost := c.Propose(0, 1, kvtest.Append("x", "a"))
+		s.Log(1).Lead(2)
+		other.Do(1, 1, kvtest.Append("y", "b"))
+		s.Log(0).Follow(s.Log(1))
+		s.WaitForExecution(0)
+		s.ExpectSentAway(kvtest.AnswersItsOwn, lost)
+		s.ExpectSentTo(1, lost)
+		s.Log(0).Lead(3)
+		again := c.Ask(0, 1, kvtest.Append("x", "a"))
+		s.ExpectResult(kvtest.EveryCommandCounts, again, kvapi.Result{OK: true, Version: 1})
+		s.ExpectHeld(kvtest.ExactlyOnce, 0, "x", kvapi.Value{Value: "a", Version: 1})
+	})
+}
+
+// A leader is deposed and replies NotLeader, but the next leader has the command in its log and commits it. The first
+// server must execute the command even though no request is waiting for it.
+func TestCommandIsCommittedAfterAll5A(t *testing.T) {
+	onLogs(t, 2, func(s *stage) {
+		s.Log(0).Lead(1)
+		c, other := s.Client(), s.Client()
+		asked := c.Propose(0, 1, kvtest.Append("x", "a"))
+		s.Log(1).Follow(s.Log(0))
+		s.Log(0).Depose()
+		s.ExpectSentAway(kvtest.AnswersAfterExecution, asked)
+		s.Log(1).Lead(3)
+		other.Do(1, 1, kvtest.Append("x", "b"))
+		s.Log(0).Follow(s.Log(1))
+		for p := range s.Servers() {
+			s.ExpectHeld(kvtest.EveryCommandCounts, p, "x", kvapi.Value{Value: "ab", Version: 2})
+		}
+		s.ExpectResult(kvtest.OldResponse, c.Ask(1, 1, kvtest.Append("x", "a")), kvapi.Result{OK: true, Version: 1})
+	})
+}
+
+// A leader has a client's command at index 1, but another leader's command is committed there.
+// The waiting client must not get the result of that command, even if the server has become
+// the leader again.
+func TestAnotherCommandStandsThere5A(t *testing.T) {
+	for _, name := range []string{"deposed", "elected again"} {
+		t.Run(name, func(t *testing.T) {
+			onLogs(t, 2, func(s *stage) {
+				s.Log(0).Lead(1)
+				c, other := s.Client(), s.Client()
+				waits := c.Propose(0, 1, kvtest.Append("x", "a"))
+				s.Log(1).Lead(2)
+				other.Propose(1, 1, kvtest.Append("y", "b"))
+				s.Log(0).Follow(s.Log(1))
+				if name == "elected again" {
+					s.Log(0).Lead(3)
+				}
+				s.Log(0).Commit()
+				s.WaitForExecution(0)
+				s.ExpectNotDone(kvtest.AnswersItsOwn, waits)
+				s.ExpectHeld(kvtest.AnswersItsOwn, 0, "x", kvapi.Value{})
+				s.Log(0).Lead(4)
+				s.ExpectResult(kvtest.AnswersItsOwn, waits, kvapi.Result{OK: true, Version: 1})
+			})
+		})
+	}
+}
+
+// A killed server must stop executing commands and reply NotLeader. If it was already waiting for the next command,
+// it may still execute that one and reply to the client.
+func TestKilledServerExecutesNothing5A(t *testing.T) {
+	onLogs(t, 1, func(s *stage) {
+		s.Log(0).Lead(1)
+		s.Client().Do(0, 1, kvtest.Append("x", "a"))
+		next := s.Client().Propose(0, 1, kvtest.Append("x", "b"))
+		index := s.Log(0).Last()
+		later := s.Client().Propose(0, 1, kvtest.Append("x", "c"))
+		s.Kill(0)
+		s.Settle()
+		s.Log(0).CommitTo(index)
+		s.Settle()
+		s.Log(0).Commit()
+		s.ExpectReleased(next, kvapi.Result{OK: true, Version: 2})
+		s.ExpectSentAway(kvtest.KilledIsSilent, later, s.Client().Ask(0, 1, kvtest.Append("x", "d")))
+		if v := s.State(0).Data["x"].Value; v != "a" && v != "ab" {
+			s.Failf(kvtest.KilledIsSilent,
+				"server 0 was killed when key x was %q. Two commands appending %q and %q were committed later, "+
+					"and x is now %q; expected %q or %q",
+				"a", "b", "c", v, "a", "ab")
 		}
 	})
 }
