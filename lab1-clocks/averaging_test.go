@@ -6,6 +6,7 @@ import (
 
 	"distlabs/lab1-clocks/clockstest"
 	"distlabs/labrpc"
+	"distlabs/labrpc/simtest"
 )
 
 // Clocks that show 3:00, 3:25 and 2:50 must agree on 3:05. (Tanenbaum) Twelve clocks, each a minute ahead of the one
@@ -84,5 +85,81 @@ func TestAdjustmentIsMadeOnce1B(t *testing.T) {
 		g.Sleep(time.Second)
 		g.Expect(clockstest.AdjustOnce, time.Minute+2*time.Second, 5*ms, 1)
 		g.AdjustAtOnce(1, 1000)
+	})
+}
+
+// One clock is wrong by an hour or by years. It must not count for the average, but it must be adjusted. Another one
+// differs from the median by exactly Outlier, so it counts. Hundreds of machines may already have the average time.
+// In the second run, all adjustments are 0. They must be sent too.
+func TestOutlierIsLeftOut1B(t *testing.T) {
+	const year = 365 * 24 * time.Hour
+	machines := []clockstest.Hardware{
+		{Ahead: 10 * time.Second}, {Ahead: -10 * time.Second}, {Ahead: simtest.Vary(t, 30*year, -time.Hour)},
+		{Ahead: -30 * time.Second}, {Ahead: 70 * time.Second},
+	}
+	for range simtest.Vary(t, 0, 300) {
+		machines = append(machines, clockstest.Hardware{Ahead: 10 * time.Second})
+	}
+	o := clockstest.Averaging{Machines: machines, Outlier: time.Minute, Averager: simtest.Vary(t, 0, 1)}
+	runGroup(t, o, func(g *clockstest.Group) {
+		g.Round()
+		// A sum of hundreds of times is not exact in floats.
+		g.Expect(clockstest.OutlierLeftOut, 10*time.Second, ms, 0, 1, 2, 3, 4)
+	})
+	runGroup(t, clockstest.Averaging{Machines: make([]clockstest.Hardware, 3)}, func(g *clockstest.Group) {
+		g.Round()
+		if sent := g.Net().Counts().Methods["Machine.Adjust"].Requests; sent < 2 {
+			g.Fail(clockstest.Rules.Broken(clockstest.AdjustOnce, "two machines with the average time replied, but "+
+				"the averager sent %d adjustments; a machine that isn't sent one will still accept a late adjustment "+
+				"from an earlier round",
+				sent).
+				Because("Send the adjustment even if it is 0, because it carries the round number."))
+		}
+	})
+}
+
+// The averager's own clock is wrong by an hour. It must not count for the average, but it must be adjusted. The number
+// of clocks is even, so the median is the earlier of the two in the middle. In the second run all other machines are
+// down, or there is none.
+func TestAveragerIsTheOutlier1B(t *testing.T) {
+	runGroup(t, clockstest.Averaging{
+		Machines: []clockstest.Hardware{
+			{Ahead: -time.Hour}, {Ahead: 0}, {Ahead: 2 * time.Second}, {Ahead: 61 * time.Second},
+			{Ahead: 0}, {Ahead: 2 * time.Second}, {Ahead: 0}, {Ahead: 2 * time.Second},
+		},
+		Outlier: time.Minute,
+	}, func(g *clockstest.Group) {
+		g.Round()
+		g.Expect(clockstest.OutlierLeftOut, time.Second, 0, 0, 1, 2, 3)
+	})
+	machines := make([]clockstest.Hardware, simtest.Vary(t, 200, 1))
+	machines[0].Ahead = time.Hour
+	runGroup(t, clockstest.Averaging{Machines: machines}, func(g *clockstest.Group) {
+		for down := 1; down < len(machines); down++ {
+			g.Net().Crash(labrpc.NodeID(down))
+		}
+		g.Round()
+		g.Expect(clockstest.Average, time.Hour, 0, 0)
+	})
+}
+
+// Every machine has a different delay, which is the same in both directions. A round takes two round trips to the
+// slowest machine, which is little less than two call timeouts. The averager must allow for the time that each reading
+// was in progress. Then a machine crashes, and what it said before must not count any more.
+func TestReadingsAreCompensated1B(t *testing.T) {
+	runGroup(t, clockstest.Averaging{
+		Machines:    []clockstest.Hardware{{Ahead: 100 * ms}, {Ahead: -500 * ms}, {Ahead: 300 * ms}, {Ahead: 901 * ms}},
+		CallTimeout: 700 * ms,
+	}, func(g *clockstest.Group) {
+		for to, delay := range []time.Duration{0, 10 * ms, 80 * ms, 330 * ms} {
+			link := labrpc.Link{Delay: labrpc.Fixed(delay)}
+			g.Net().SetLink(0, labrpc.NodeID(to), link)
+			g.Net().SetLink(labrpc.NodeID(to), 0, link)
+		}
+		g.Round()
+		g.Expect(clockstest.DelayCompensated, 200*ms+ms/4, 0, 0, 1, 2, 3)
+		g.Net().Crash(3)
+		g.Round()
+		g.Expect(clockstest.LiveOnly, 200*ms+ms/4, 0, 0, 1, 2)
 	})
 }

@@ -1,12 +1,15 @@
 package clocks_test
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
+	clocks "distlabs/lab1-clocks"
 	"distlabs/lab1-clocks/clocksapi"
 	"distlabs/lab1-clocks/clockstest"
 	"distlabs/labrpc"
+	"distlabs/labrpc/simtest"
 )
 
 const ms = time.Millisecond
@@ -84,5 +87,116 @@ func TestBoundHoldsOnABadNetwork1A(t *testing.T) {
 			s.Client(2).Sync()
 			s.Watch(2*time.Second, 100*ms)
 		}
+	})
+}
+
+// One message takes all of the additional delay, so the estimate is wrong by the
+// largest possible error. The client's clock is slow and measures a round trip that is
+// slightly too short. Error must allow for this too.
+func TestOneSidedDelayAttainsTheBound1A(t *testing.T) {
+	runSite(t, clockstest.Physical{
+		Clients:    []clockstest.Hardware{{Ahead: 10 * ms, Drift: -1e-4}},
+		Discipline: clocksapi.Discipline{Drift: 1e-4, MinDelay: 5 * ms, MaxRTT: 100 * ms, MaxSkew: 100 * ms, Slew: 0.2},
+	}, func(s *clockstest.Site) {
+		c := s.Client(1)
+		quick := labrpc.Link{Delay: labrpc.Fixed(5 * ms)}
+		slow := labrpc.Link{Delay: labrpc.Fixed(45 * ms)}
+		s.Net().SetLink(1, 0, quick)
+		s.Net().SetLink(0, 1, slow)
+		c.ExpectEstimate(c.MustSync(), -20*ms)
+		s.Net().SetLink(1, 0, slow)
+		s.Net().SetLink(0, 1, quick)
+		c.ExpectEstimate(c.MustSync(), 20*ms)
+	})
+}
+
+// One reply takes a second, which would cause an error of up to 500 ms. The client must ignore it.
+// Before that, Bound shrinks during a correction, and two goroutines call Sync at the same time.
+func TestLateReplyIsThrownAway1A(t *testing.T) {
+	runSite(t, clockstest.Physical{
+		Clients:     []clockstest.Hardware{{Ahead: 30 * ms}},
+		Discipline:  clocksapi.Discipline{Drift: 1e-6, MinDelay: 5 * ms, MaxRTT: 50 * ms, MaxSkew: 50 * ms, Slew: 0.1},
+		Link:        labrpc.Link{Delay: labrpc.Fixed(5 * ms)},
+		CallTimeout: 3 * time.Second,
+	}, func(s *clockstest.Site) {
+		c := s.Client(1)
+		estimate := c.MustSync()
+		s.Sleep(200 * ms)
+		now, bound := c.Reading()
+		if off := now.Sub(s.True()).Abs(); bound > off+ms {
+			s.Failf(clockstest.ErrorBound, "200ms after an exchange with an Error of %v, client 1's clock was off by "+
+				"%v, but Bound returned %v; Bound should include only the part of the correction that hasn't been "+
+				"applied yet",
+				estimate.Error, off, bound)
+		}
+		c.Settle(estimate)
+		c.Overlap(8 * ms)
+		s.Net().SetLink(0, 1, labrpc.Link{Delay: labrpc.Fixed(time.Second)})
+		c.Sync()
+		s.Watch(10*time.Second, 100*ms)
+		c.Settle(estimate)
+	})
+}
+
+// ResyncInterval must return (δ-2e)/(2r), or 0 if there is no time left.
+func TestResyncInterval1A(t *testing.T) {
+	runSite(t, clockstest.Physical{}, func(s *clockstest.Site) {
+		for _, x := range []struct {
+			skew, residual time.Duration
+			drift          float64
+			want           time.Duration
+		}{
+			{ms, 0, 1e-5, 50 * time.Second},
+			{ms, 250 * time.Microsecond, 1e-5, 25 * time.Second},
+			{100 * ms, 10 * ms, 1e-3, 40 * time.Second},
+			{2 * time.Second, 0, 1.0 / 86400, 24 * time.Hour},
+			{time.Minute, 0, 1e-3, 30_000 * time.Second},
+			{ms, 500 * time.Microsecond, 1e-5, 0},
+			{ms, time.Second, 1e-5, 0},
+		} {
+			s.ExpectInterval(fmt.Sprintf("ResyncInterval(%v, %v, %g)", x.skew, x.residual, x.drift),
+				clocks.ResyncInterval(x.skew, x.residual, x.drift), x.want)
+		}
+	})
+}
+
+// Interval allows for a slow clock, for the error of the last estimate and for the
+// duration of the next exchange. The error of the estimate is 5 ms. So there is no time to
+// wait if two clients may differ by 10 ms, and almost none if they may differ by 10.1 ms. There
+// is none before the first exchange either.
+func TestIntervalIsInTrueTime1A(t *testing.T) {
+	for _, skew := range []time.Duration{100 * ms, 10*ms + 100*time.Microsecond, 10 * ms} {
+		runSite(t, clockstest.Physical{
+			Clients:    []clockstest.Hardware{{Ahead: 40 * ms, Drift: -1e-3}},
+			Discipline: clocksapi.Discipline{Drift: 1e-3, MinDelay: 5 * ms, MaxRTT: 30 * ms, MaxSkew: skew, Slew: 0.05},
+		}, func(s *clockstest.Site) {
+			s.Net().SetLink(1, 0, labrpc.Link{Delay: labrpc.Fixed(5 * ms)})
+			s.Net().SetLink(0, 1, labrpc.Link{Delay: labrpc.Fixed(15 * ms)})
+			c := s.Client(1)
+			c.ExpectDue(clocksapi.Estimate{Error: clocksapi.UnknownError})
+			c.ExpectDue(c.MustSync())
+		})
+	}
+}
+
+// Goroutines read the clock during an exchange. Now and Bound must return immediately, and not wait for the reply. The
+// clock shows any time before, the time server need not be the first node, and an exchange takes exactly MaxRTT.
+func TestNowDoesNotWaitForTheNetwork1A(t *testing.T) {
+	const year = 365 * 24 * time.Hour
+	ahead := simtest.Vary(t, -100*time.Hour, 30*time.Minute, -30*year, 100*year, 0)
+	server := simtest.Vary[labrpc.NodeID](t, 2, 0, 3)
+	runSite(t, clockstest.Physical{
+		Clients: []clockstest.Hardware{{Ahead: ahead}},
+		Discipline: clocksapi.Discipline{
+			Server: server, Drift: 1e-5, MinDelay: 200 * ms, MaxRTT: 400 * ms, MaxSkew: time.Second, Slew: 0.1,
+		},
+		Link: labrpc.Link{Delay: labrpc.Fixed(200 * ms)},
+	}, func(s *clockstest.Site) {
+		c := s.Client(1)
+		readers := s.Readers(c, 4, 10*ms)
+		for range 3 {
+			c.MustSync()
+		}
+		readers()
 	})
 }

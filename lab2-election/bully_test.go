@@ -1,9 +1,11 @@
 package election_test
 
 import (
+	"math"
 	"testing"
 
 	"distlabs/lab2-election/electiontest"
+	"distlabs/labrpc"
 )
 
 // The example of the handout: process 7 is down, and process 4 starts an election.
@@ -75,4 +77,152 @@ func TestCrashesDuringElections2B(t *testing.T) {
 			c.Settle()
 		}
 	})
+}
+
+// If only the last of n processes is down and only process i starts an election, it takes
+// (n-1-i)² + n-2 messages.
+func TestBullyCount2B(t *testing.T) {
+	const n = 8
+	runBully(t, electiontest.Election{Processes: n, Random: true}, func(c *electiontest.Electorate) {
+		c.Crash(n - 1)
+		for i, want := range []int{55, 42, 31, 22, 15, 10, 7} {
+			c.Settle()
+			c.Count()
+			c.Elect(node(i), node(i)) // the second call has no effect
+			c.WaitForCoordinator(electiontest.Agreement)
+			c.Settle()
+			c.ExpectSent(electiontest.BullyCount, want, "Bully.Election", "Bully.TakeOver", "Bully.Victory")
+		}
+	})
+}
+
+// All processes are up, and process 0 starts an election. Each message takes the whole bound. During the next election
+// process 0 still considers the winner the coordinator. In the second run there is no other process. The heaviest
+// process must win.
+func TestHeaviestWins2B(t *testing.T) {
+	for _, n := range []int{4, 1} {
+		runBully(t, electiontest.Election{Processes: n}, func(c *electiontest.Electorate) {
+			c.Elect(0)
+			c.WaitForCoordinator(electiontest.Agreement)
+			c.Settle()
+			c.Expect(electiontest.Agreement, node(n-1), node(n-1))
+			c.Elect(0)
+			c.Expect(electiontest.Agreement, 0, node(n-1))
+		})
+	}
+}
+
+// The weight decides, not the number. The number decides only if two weights are equal. At first there is no
+// coordinator.
+func TestWeightsDecide2B(t *testing.T) {
+	weights := []int{30, -5, math.MaxInt, math.MinInt, math.MaxInt, 99}
+	runBully(t, electiontest.Election{Processes: 6, Weights: weights}, func(c *electiontest.Electorate) {
+		c.ExpectNone(electiontest.Agreement, 1)
+		c.Elect(1)
+		c.WaitForChosen(electiontest.Agreement, 4)
+		c.Crash(4)
+		c.Elect(3)
+		c.WaitForChosen(electiontest.Agreement, 2)
+		c.Crash(2)
+		c.Elect(0)
+		c.WaitForChosen(electiontest.Agreement, 5)
+	})
+}
+
+// Process 2 takes over from process 1 and sends its VICTORY late. Process 1 must not send one. In the second run,
+// process 2 has just won another election. Its VICTORY ends the election of process 1, and the TAKE-OVER that follows
+// has no effect, not even on the next election. In the third run, process 2 sends one TAKE-OVER after the other and no
+// VICTORY. Process 1 must start again nevertheless, as often as necessary, and keep its last coordinator. In the fourth
+// run, T2 of an election that has ended expires during the next one, and must have no effect.
+func TestTakenOverIsOutOfTheRace2B(t *testing.T) {
+	runBully(t, electiontest.Election{Processes: 3, Played: []labrpc.NodeID{0, 2}}, func(c *electiontest.Electorate) {
+		c.Elect(1)
+		c.Play(2).WaitFor(electiontest.HeavierOnly, "ELECTION")
+		c.Play(2).SayTakeOver(1)
+		c.Sleep(c.Config.T1())
+		c.ExpectSent(electiontest.OutOfTheRace, 0, "Bully.Victory")
+		c.Play(2).SayVictory(1)
+		c.Expect(electiontest.Agreement, 1, 2)
+		c.Settle()
+		// One of each, and the VICTORY is that of process 2.
+		c.ExpectSent(electiontest.OutOfTheRace, 2, "Bully.Election", "Bully.Victory")
+	})
+	runBully(t, electiontest.Election{Processes: 3, Played: []labrpc.NodeID{0, 2}}, func(c *electiontest.Electorate) {
+		c.Elect(1)
+		c.Play(2).WaitFor(electiontest.HeavierOnly, "ELECTION")
+		go c.Play(2).SayVictory(1)
+		c.Sleep(ms)
+		c.Play(2).SayTakeOver(1)
+		c.Settle()
+		c.ExpectSent(electiontest.ElectionsEnd, 1, "Bully.Election")
+		c.Expect(electiontest.Agreement, 1, 2)
+		c.Play(2).SayTakeOver(1)
+		c.Crash(2)
+		c.Elect(1)
+		c.WaitForChosen(electiontest.Agreement, 1)
+		c.ExpectSent(electiontest.BullyCount, 2, "Bully.Election")
+	})
+	runBully(t, electiontest.Election{Processes: 3, Played: []labrpc.NodeID{0, 2}}, func(c *electiontest.Electorate) {
+		c.Play(2).SayVictory(1)
+		c.Elect(1)
+		c.Play(2).WaitFor(electiontest.HeavierOnly, "ELECTION")
+		go func() {
+			for {
+				c.Play(2).SayTakeOver(1)
+				c.Sleep(c.Config.Bound / 2) // so that one arrives within each T1
+			}
+		}()
+		c.WaitUntilSent(electiontest.SecondTimeout, 6, "Bully.Election")
+		c.WaitUntilSent(electiontest.SecondTimeout, 12, "Bully.Election")
+		c.Expect(electiontest.Agreement, 1, 2)
+	})
+	runBully(t, electiontest.Election{Processes: 2, Played: []labrpc.NodeID{1}}, func(c *electiontest.Electorate) {
+		c.Elect(0)
+		c.Play(1).SayTakeOver(0)
+		c.Play(1).SayVictory(0)
+		c.Elect(0)
+		c.Play(1).SayTakeOver(0)
+		c.Sleep(c.Config.T2() - 2*c.Config.Bound) // the TAKE-OVER arrived one Bound ago
+		c.ExpectSent(electiontest.SecondTimeout, 2, "Bully.Election")
+	})
+}
+
+// Processes 2 and 3 are up but send no TAKE-OVER. The winner must send VICTORY to them too. In the second run,
+// process 2 is down at first, and up when process 0 starts again after T2.
+func TestVictoryGoesToAll2B(t *testing.T) {
+	runBully(t, electiontest.Election{Processes: 4, Played: []labrpc.NodeID{0, 2, 3}}, func(c *electiontest.Electorate) {
+		c.Elect(1)
+		for _, p := range []labrpc.NodeID{0, 2, 3} {
+			c.Play(p).WaitFor(electiontest.VictoryToAll, "VICTORY")
+		}
+		c.WaitForChosen(electiontest.Agreement, 1)
+	})
+	runBully(t, electiontest.Election{Processes: 3, Played: []labrpc.NodeID{1, 2}}, func(c *electiontest.Electorate) {
+		c.Crash(2)
+		c.Elect(0)
+		c.Play(1).SayTakeOver(0)
+		c.Sleep(2 * c.Config.Bound)
+		c.Restart(2)
+		c.Play(2).WaitFor(electiontest.VictoryToAll, "VICTORY")
+	})
+}
+
+// Process 0 sends VICTORY to process 2, which is heavier and starts an election. It does so again when it
+// is the coordinator, because others may have accepted the same VICTORY. In the second run, all have the same
+// weight, and process 2 is heavier by its number.
+func TestLighterVictoryIsContested2B(t *testing.T) {
+	for _, weights := range [][]int{nil, make([]int, 4)} {
+		o := electiontest.Election{Processes: 4, Weights: weights, Played: []labrpc.NodeID{0}}
+		runBully(t, o, func(c *electiontest.Electorate) {
+			c.Crash(3)
+			c.Play(0).SayVictory(2)
+			c.WaitForChosen(electiontest.LighterYields, 2)
+			c.Play(0).WaitFor(electiontest.LighterYields, "VICTORY")
+			c.Settle()
+			c.Count()
+			c.Play(0).SayVictory(2)
+			c.Settle()
+			c.ExpectSent(electiontest.LighterYields, 1+2, "Bully.Victory")
+		})
+	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"distlabs/lab2-election/electiontest"
 	"distlabs/labrpc"
+	"distlabs/labrpc/simtest"
 )
 
 // One process uses the lock twice. It must get the lock each time, with three messages: REQUEST, GRANT and RELEASE.
@@ -89,5 +90,96 @@ func TestLockOnABadNetwork2A(t *testing.T) {
 		c.Sleep(5 * time.Second)
 		c.Net().SetLinks(bad)
 		c.WaitForHolder(2)
+	})
+}
+
+// Every message arrives twice. A duplicate REQUEST must not be queued, and gets no GRANT of its own. This also holds
+// for the very first messages after many others. Each use of the lock must take exactly three messages.
+func TestRepeatedRequestIsOneRequest2A(t *testing.T) {
+	desk := electiontest.Desk{
+		Clients: 3,
+		Link:    labrpc.Link{Delay: labrpc.Uniform(ms, 10*ms), Duplicate: 1},
+		Limits:  simtest.Limits{Virtual: 2 * time.Hour},
+	}
+	times := simtest.Rarely(t, 120, 12)
+	runLock(t, desk, func(c *electiontest.Clients) {
+		for p := 1; p <= 3; p++ {
+			c.Visit(node(p), times, 5*ms)
+		}
+		c.WaitForVisits()
+		c.ExpectThreeMessagesAnEntry()
+		c.SayRequest(1, 1)
+		c.WantInTurn(2, 3)
+		c.WaitForHolder(2)
+		c.SayRequest(2, 1)
+		c.SayRelease(2, 1)
+		c.SayGrant(3, 1)
+		c.Sleep(100 * ms)
+		c.ExpectOutside(electiontest.AtMostOneHolder, 3)
+		c.Leave(2)
+		c.WaitForHolder(3)
+	})
+}
+
+// The first RELEASE of process 1 arrives again while it holds the lock for the second time. It must not free the lock:
+// process 2 must wait.
+func TestReleaseOfAnEarlierEntry2A(t *testing.T) {
+	runLock(t, electiontest.Desk{Clients: 2}, func(c *electiontest.Clients) {
+		c.Want(1)
+		c.WaitForHolder(1)
+		c.Leave(1)
+		c.WantInTurn(1, 2)
+		c.WaitForHolder(1)
+		c.SayRelease(1, 1)
+		c.Sleep(100 * ms)
+		c.ExpectOutside(electiontest.AtMostOneHolder, 2)
+		c.Leave(1)
+		c.WaitForHolder(2)
+	})
+}
+
+// A GRANT arrives several times. In the first case, the first GRANT of process 1 arrives again while it waits for
+// the second one, for up to six minutes. In the second case, all acknowledgements of process 1 are lost for three
+// seconds while it holds the lock. Then the GRANT for process 2 is lost for up to four minutes. A process must
+// take the lock only with the GRANT for its present request, and the coordinator must repeat a GRANT until it is
+// acknowledged.
+func TestRepeatedGrantIsHarmless2A(t *testing.T) {
+	t.Run("late", func(t *testing.T) {
+		runLock(t, electiontest.Desk{Clients: 2}, func(c *electiontest.Clients) {
+			c.Want(1)
+			c.WaitForHolder(1)
+			c.Leave(1)
+			c.SayGrant(1, 1) // it is not waiting
+			c.WantInTurn(2, 1)
+			c.WaitForHolder(2)
+			c.SayGrant(1, 1)
+			c.Sleep(simtest.Rarely(t, 6*time.Minute, time.Second))
+			c.ExpectOutside(electiontest.AtMostOneHolder, 1)
+			c.Leave(2)
+			c.WaitForHolder(1)
+			c.SayGrant(1, 2)
+			c.Leave(1)
+			c.Want(1)
+			c.WaitForHolder(1)
+		})
+	})
+	t.Run("unacknowledged", func(t *testing.T) {
+		runLock(t, electiontest.Desk{Clients: 2}, func(c *electiontest.Clients) {
+			c.WantInTurn(2, 1)
+			c.WaitForHolder(2)
+			c.Net().SetLink(1, 0, labrpc.Link{Loss: 1})
+			c.Leave(2)
+			c.Sleep(5 * ms)
+			c.Want(2)
+			c.WaitForHolder(1)
+			c.Sleep(3 * time.Second)
+			c.ExpectOutside(electiontest.AtMostOneHolder, 2)
+			c.Net().SetLink(1, 0, labrpc.Link{Delay: labrpc.Fixed(10 * ms)})
+			c.Net().SetLink(0, 2, labrpc.Link{Loss: 1})
+			c.Leave(1)
+			c.Sleep(simtest.Rarely(t, 4*time.Minute, 3*time.Second))
+			c.Net().SetLink(0, 2, labrpc.Link{Delay: labrpc.Fixed(10 * ms)})
+			c.WaitForHolder(2)
+		})
 	})
 }

@@ -1,11 +1,13 @@
 package election_test
 
 import (
+	"math"
 	"testing"
 	"time"
 
 	"distlabs/lab2-election/electiontest"
 	"distlabs/labrpc"
+	"distlabs/labrpc/simtest"
 )
 
 // An election takes two messages for each process.
@@ -76,5 +78,84 @@ func TestCrashesDuringElections2C(t *testing.T) {
 		c.Net().SetLinks(labrpc.Link{Delay: quick})
 		c.Settle()
 		c.Expect(electiontest.Agreement, 0, 3)
+	})
+}
+
+// The heaviest process is neither the first nor the last one on the list, and the weights are negative, or as
+// different as possible. It must become the coordinator nevertheless, and after its crash the next one.
+func TestHeaviestOfTheList2C(t *testing.T) {
+	weights := simtest.Vary(t, []int{-50, -12, -3, -3, -9}, []int{math.MinInt, -1, math.MaxInt, math.MaxInt, 0})
+	runRing(t, electiontest.Election{Processes: 5, Weights: weights}, func(c *electiontest.Electorate) {
+		c.Elect(0)
+		c.WaitForChosen(electiontest.Agreement, 3)
+		c.Elect(3) // now process 2 is the last one on the list
+		c.Settle()
+		c.WaitForChosen(electiontest.Agreement, 3)
+		c.Crash(3)
+		c.Elect(4)
+		c.WaitForChosen(electiontest.Agreement, 2)
+	})
+}
+
+// An election takes two messages for each process that is up, and two for process 6, which is
+// down. After that no more messages are sent. In the second run, process 0 crashes before the
+// COORDINATOR reaches it, so that the message returns with fewer hops than the list has processes.
+// The initiator removes it. In the third run, the next election begins shortly before two turns after the start of the
+// first one, which has ended. Its messages must not be sent twice.
+func TestMessagesAreRemoved2C(t *testing.T) {
+	runRing(t, electiontest.Election{Processes: 7, Random: true}, func(c *electiontest.Electorate) {
+		c.Crash(6)
+		c.Elect(3, 3) // the second call has no effect
+		c.WaitForCoordinator(electiontest.Agreement)
+		c.Settle()
+		c.ExpectSent(electiontest.RingCount, 2*6+2, "Ring.Election", "Ring.Coordinator")
+	})
+	runRing(t, electiontest.Election{Processes: 5}, func(c *electiontest.Electorate) {
+		c.Elect(1)
+		c.WaitUntilSent(electiontest.Agreement, 1, "Ring.Coordinator")
+		c.Crash(0)
+		c.Settle()
+		c.ExpectSent(electiontest.OneTurn, 4+1, "Ring.Coordinator")
+	})
+	runRing(t, electiontest.Election{Processes: 5}, func(c *electiontest.Electorate) {
+		c.Elect(1)
+		c.Sleep(2*c.Config.Turn() - 3*c.Config.Bound)
+		c.Elect(1)
+		c.Settle()
+		c.ExpectSent(electiontest.RingCount, 2*5, "Ring.Election")
+	})
+}
+
+// The messages from process 2 to process 0 arrive again 9 ms later. Then process 1, which was on the list, has crashed,
+// and process 0 has started its next election. No message takes longer than the bound. The old messages must not change
+// the result of the new election: process 2 is the coordinator.
+func TestMessagesOfAnEarlierRound2C(t *testing.T) {
+	runRing(t, electiontest.Election{Processes: 3, Weights: []int{0, 2, 1}}, func(c *electiontest.Electorate) {
+		quick := labrpc.Fixed(ms / 10)
+		c.Net().SetLinks(labrpc.Link{Delay: quick})
+		c.Net().SetLink(2, 0, labrpc.Link{Delay: quick, Duplicate: 1, ReorderBy: labrpc.Fixed(9 * ms)})
+		c.Elect(0)
+		c.WaitForChosen(electiontest.Agreement, 1)
+		c.Crash(1)
+		c.Elect(0)
+		c.Settle()
+		c.WaitForChosen(electiontest.Agreement, 2)
+	})
+}
+
+// All other processes are down. In the second run there are none. The process has no coordinator at first, and must
+// become the coordinator itself.
+func TestAlone2C(t *testing.T) {
+	runRing(t, electiontest.Election{Processes: 8}, func(c *electiontest.Electorate) {
+		c.Crash(0, 2, 3, 4, 5, 6, 7)
+		c.ExpectNone(electiontest.Agreement, 1)
+		c.Elect(1)
+		c.WaitForCoordinator(electiontest.Agreement)
+		c.Settle()
+	})
+	runRing(t, electiontest.Election{Processes: 1}, func(c *electiontest.Electorate) {
+		c.Elect(0)
+		c.WaitForCoordinator(electiontest.Agreement)
+		c.Settle()
 	})
 }

@@ -9,37 +9,11 @@ import (
 	"testing"
 	"time"
 
-	"distlabs/lab3-chord/chordapi"
 	"distlabs/lab3-chord/chordtest"
 	"distlabs/lab3-chord/searchtest"
 	"distlabs/lab3-chord/swarmtest"
 	"distlabs/labrpc"
 )
-
-// Peer 1 crashes, and the index must remove it after Expiry. Peer 2 registers again and again, and must stay.
-func TestFurtherPeersExpire3A(t *testing.T) {
-	shares := []chordapi.Share{searchtest.Songs("Help.mp3"), searchtest.Songs("Help.mp3"), {}}
-	runNapster(t, searchtest.Napster{Peers: shares}, func(h *searchtest.Hub) {
-		h.Search(3, "help")
-		h.Crash(1)
-		h.WaitForExpiry()
-		h.Search(3, "help")
-	})
-}
-
-// A hit arrives after the search has returned. It must be ignored.
-func TestFurtherLateHit3A(t *testing.T) {
-	network := searchtest.Gnutella{
-		Graph:  searchtest.Line(2),
-		Played: nodes(1),
-		Songs:  songs{1: searchtest.Songs("Girl.mp3")},
-	}
-	runGnutella(t, network, func(o *searchtest.Overlay) {
-		o.Search(0, "help")
-		o.Play(1).AnswersWhatItHas(0, o.Play(1).LastQuery(), "girl")
-		o.Search(0, "help")
-	})
-}
 
 // Two servents of a larger network search at the same time. Their queries must have different ids.
 func TestFurtherTwoSearches3A(t *testing.T) {
@@ -72,26 +46,6 @@ func TestFurtherServentsCrash3A(t *testing.T) {
 		o.Crash(0, 4)
 		o.WaitForNeighbours(5)
 		o.ExpectEverybody(o.Search(1, "help"))
-	})
-}
-
-// A peer crashes. The index must remove its files after Expiry.
-func TestFurtherSilentPeerExpires3A(t *testing.T) {
-	shares := []chordapi.Share{searchtest.Songs("Help.mp3"), searchtest.Songs("Help.mp3")}
-	runNapster(t, searchtest.Napster{Peers: shares}, func(h *searchtest.Hub) {
-		h.Search(2, "help")
-		h.Crash(1)
-		h.WaitForExpiry()
-		h.Search(2, "help")
-	})
-}
-
-// Period is longer than usual. A Napster peer must still register only once per Period.
-func TestFurtherLongPeriod3A(t *testing.T) {
-	help := searchtest.Songs("Help.mp3")
-	napster := searchtest.Napster{Index: 2, Period: 8 * time.Second, Peers: []chordapi.Share{help}}
-	runNapster(t, napster, func(h *searchtest.Hub) {
-		h.ExpectOncePerPeriod("Index.Register", h.Options.Period)
 	})
 }
 
@@ -139,83 +93,6 @@ func TestFurtherTrackerRestarts3B(t *testing.T) {
 	})
 }
 
-// The tracker knows more peers than fit in a reply, so it must pick View of them at random. Once some have gone
-// silent, it must pick only from the rest.
-func TestFurtherTrackerPicksPeers3B(t *testing.T) {
-	crowd := swarmtest.Crowd{Peers: 8, Chunks: 1, Options: chordapi.UsualSwarm(), Played: machines(1, 8)}
-	crowd.Options.View = 4
-	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
-		for _, p := range crowd.Played {
-			s.Announce(p, s.Meta.InfoHash)
-		}
-		named := make(map[labrpc.NodeID]bool)
-		for range 30 {
-			for _, p := range s.ExpectFew(1) {
-				named[p] = true
-			}
-		}
-		s.ExpectAll(named, 1)
-
-		s.Sleep(s.Options.Forget - 5*time.Second)
-		for _, p := range machines(2, 5) {
-			s.Announce(p, s.Meta.InfoHash)
-		}
-		s.Sleep(s.Options.Period + 6*time.Second)
-		s.ExpectNamed(swarmtest.TrackerForgets, 1, s.Meta.InfoHash, machines(2, 5)...)
-	})
-}
-
-// Peer 1's only neighbour crashes before answering a request. Peer 1 must replace it.
-func TestFurtherNeighbourIsReplaced3B(t *testing.T) {
-	crowd := swarmtest.Crowd{Peers: 3, Chunks: 2, Seeds: peers(2), Played: peers(2, 3), Options: chordapi.UsualSwarm()}
-	crowd.Options.View = 1
-	crowd.Options.Period = 6 * time.Second
-	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
-		s.Play(2).Pace(time.Hour)
-		s.Play(2).ShakeHands(1)
-		s.Play(2).SayUnchoke(1)
-		s.Play(2).WaitUntilAsked(swarmtest.SwarmFinishes, 1, 5*time.Second)
-		s.Crash(2)
-		s.Announce(3, s.Meta.InfoHash)
-		const what = "peer 1's Handshake with peer 3, to replace the crashed peer 2,"
-		s.WaitFor(swarmtest.PeersAnnounce, what, time.Minute, func() bool { return s.Play(3).Got("Handshake") > 0 })
-	})
-}
-
-// Peer 1 must tell its neighbours about each new chunk in time. That includes peer 4, even though the chunks arrive
-// while the Handshake to peer 4 is still in flight.
-func TestFurtherNeighboursLearnOfChunks3B(t *testing.T) {
-	crowd := swarmtest.Crowd{
-		Peers: 4, Chunks: 4, Late: peers(1), Played: peers(2, 3, 4),
-		Held: map[labrpc.NodeID][]int{2: {0, 1, 2}},
-	}
-	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
-		s.Announce(4, s.Meta.InfoHash)
-		s.Net().SetLink(1, 4, labrpc.Link{Delay: labrpc.Fixed(8 * time.Second)})
-		s.Join(1)
-		s.Sleep(time.Second)
-		s.Net().SetLink(1, 4, labrpc.Link{Delay: labrpc.Fixed(10 * ms)}) // only the Handshake is slow
-
-		s.Play(2).Pace(time.Second)
-		s.Play(2).ShakeHands(1)
-		s.Play(3).ShakeHands(1)
-		s.Play(2).SayUnchoke(1)
-		s.ExpectToldInTime(1, 3, 2, 3)
-		s.Sleep(s.Options.Tell + 10*time.Second)
-		s.ExpectKnows(4, 1, 0, 2)
-	})
-}
-
-// Two neighbours upload nothing. Neither may get a normal slot, although all are free. They must
-// get the optimistic slot in turn.
-func TestFurtherNeighboursUploadNothing3B(t *testing.T) {
-	runSwarm(t, lacking(2, 3), func(s *swarmtest.Swarm) {
-		s.Play(2).ShakeHands(1)
-		s.Play(3).ShakeHands(1)
-		s.ExpectLuck(1, 4, 2, 3)
-	})
-}
-
 // A seed has seven interested neighbours and four slots. The neighbours must get them in turn.
 func TestFurtherSlotsOfASeed3B(t *testing.T) {
 	crowd := swarmtest.Crowd{Peers: 8, Chunks: 40, Seeds: peers(1), Played: peers(2, 3, 4, 5, 6, 7, 8)}
@@ -225,127 +102,6 @@ func TestFurtherSlotsOfASeed3B(t *testing.T) {
 		}
 		s.ExpectTurns(1, 5, crowd.Played...)
 	})
-}
-
-// Options.Slots is 1, so a seed has two slots. A Have from a neighbour must not change whose turn it is.
-func TestFurtherSeedWithTwoSlots3B(t *testing.T) {
-	crowd := swarmtest.Crowd{Peers: 6, Chunks: 20, Seeds: peers(1), Played: machines(2, 6), Options: chordapi.UsualSwarm()}
-	crowd.Options.Slots = 1
-	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
-		for _, p := range crowd.Played {
-			s.Play(p).ShakeHands(1)
-		}
-		go func() {
-			for chunk := range 16 {
-				s.Sleep(3 * time.Second)
-				s.Play(6).SayHave(1, chunk)
-			}
-		}()
-		s.ExpectTurns(1, 6, crowd.Played...)
-		s.ExpectSent(swarmtest.SeedsTakeTurns, "Torrent.Unchoke", 2, 28) // twice what 7 decisions about 2 slots need
-	})
-}
-
-// A neighbour that has a slot sends another Handshake, as it does after a restart. It must get
-// another Unchoke.
-func TestFurtherSecondHandshake3B(t *testing.T) {
-	runSwarm(t, lacking(1, 2), func(s *swarmtest.Swarm) {
-		neighbour := s.Play(2)
-		neighbour.ShakeHands(1)
-		neighbour.WaitUntilUnchoked(swarmtest.OptimisticUnchoke, 1, s.Options.Choke/2)
-		s.Sleep(time.Second) // the Unchoke has been acknowledged
-
-		before := neighbour.Got("Unchoke")
-		neighbour.ShakeHands(1)
-		repeated := func() bool { return neighbour.Got("Unchoke") > before }
-		const what = "another Unchoke after peer 2's second Handshake"
-		s.WaitFor(swarmtest.OptimisticUnchoke, what, s.Options.Choke/2, repeated)
-	})
-}
-
-// Peer 4 announces chunks 2 and 3 three times, but they remain rarer than chunks 0 and 1. In the second run,
-// chunks 4 and 5 become the rarest when two of their owners crash.
-func TestFurtherRarityChanges3B(t *testing.T) {
-	crowd := swarmtest.Crowd{
-		Peers: 5, Chunks: 4, Seeds: peers(2), Played: peers(2, 3, 4, 5),
-		Held: map[labrpc.NodeID][]int{3: {0, 1}, 5: {0, 1}},
-	}
-	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
-		for _, p := range crowd.Played {
-			s.Play(p).ShakeHands(1)
-		}
-		for range 3 {
-			s.Play(4).SayHave(1, 2, 3)
-		}
-		s.Play(2).SayUnchoke(1)
-		s.WaitForFile(swarmtest.SwarmFinishes, time.Minute, 1)
-		s.ExpectOrder(swarmtest.RarestFirst, 2, []int{2, 3}, []int{0, 1})
-	})
-	common := []int{0, 1, 2, 3}
-	crowd = swarmtest.Crowd{
-		Peers: 6, Chunks: 7, Seeds: peers(2), Played: peers(2, 3, 4, 5, 6),
-		Held: map[labrpc.NodeID][]int{3: {4, 5}, 4: {4, 5}, 5: common, 6: {6}},
-	}
-	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
-		for _, p := range crowd.Played {
-			s.Play(p).ShakeHands(1)
-		}
-		for _, p := range peers(3, 4) {
-			s.Play(p).Pace(time.Hour)
-			s.Play(p).SayUnchoke(1)
-			s.Play(p).WaitUntilAsked(swarmtest.SwarmFinishes, 1, 5*time.Second)
-		}
-		s.Crash(3, 4)
-		s.Play(6).SayUnchoke(1) // its chunk causes a Have, which peers 3 and 4 do not acknowledge
-		s.Sleep(4 * s.Net().CallTimeout())
-		s.Play(2).SayUnchoke(1)
-		s.WaitForFile(swarmtest.GoneIsGone, time.Minute, 1)
-		s.ExpectOrder(swarmtest.RarestFirst, 2, []int{4, 5}, common)
-	})
-}
-
-// A Have and an Unchoke of peer 2 overtake its reply to the Handshake of peer 1. They must count,
-// also after the reply has arrived with the older bitfield.
-func TestFurtherHandshakeIsOvertaken3B(t *testing.T) {
-	crowd := swarmtest.Crowd{Peers: 2, Chunks: 6, Late: peers(1), Played: peers(2)}
-	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
-		neighbour := s.Play(2)
-		neighbour.Pace(time.Second)
-		neighbour.DelayHandshakeReply(1)
-		neighbour.SayHave(1, 0, 1, 2, 3, 4, 5)
-		neighbour.SayUnchoke(1)
-		s.WaitForFile(swarmtest.SwarmFinishes, time.Minute, 1)
-	})
-}
-
-// Two nodes join next to each other. Each must receive only the keys that it owns.
-func TestFurtherNeighboursJoin3C(t *testing.T) {
-	ring := chordtest.RingSetup{Machines: 8, Members: on(0, 1, 4), Numbered: true, Bits: 3}
-	runRing(t, ring, func(c *chordtest.Ring) {
-		c.PutMany(20)
-		c.Join(6, 1)
-		c.Join(5, 0)
-		c.ExpectRing()
-		c.GetAll()
-	})
-}
-
-// Node 12 has the same identifier as node 4, so its Join must fail and leave the ring unchanged.
-func TestFurtherSameIdentifier3C(t *testing.T) {
-	ring := chordtest.RingSetup{Machines: 13, Members: on(0, 1, 4), Numbered: true, Bits: 3}
-	runRing(t, ring, func(c *chordtest.Ring) {
-		c.ExpectJoinRefused(chordtest.OneNodeAnIdentifier, 12, 0)
-		c.ExpectRing()
-	})
-}
-
-// A lookup starts at the closest preceding finger, and the node calls every node on the path itself.
-func TestFurtherLookupPath3C(t *testing.T) {
-	ring := chordtest.RingSetup{
-		Machines: 13, Numbered: true, Bits: 4, Successors: 1,
-		Members: on(0, 2, 4, 6, 9, 12), Played: on(2, 4, 6, 9, 12),
-	}
-	runRing(t, ring, func(c *chordtest.Ring) { c.ExpectRoute(0, number(7), 9, 4, 6) })
 }
 
 // Three of six nodes crash at the same time. The successor lists must close the ring.
@@ -392,18 +148,6 @@ func TestFurtherNeighboursLeave3D(t *testing.T) {
 	})
 }
 
-// Node 6 leaves before node 8 has heard of it, and names node 4 as its predecessor. Node 8 must take
-// its keys but keep node 5, which is closer, as its own predecessor.
-func TestFurtherUnknownNodeLeaves3D(t *testing.T) {
-	runRing(t, trio, func(c *chordtest.Ring) {
-		c.ExpectAccepted(chordtest.NotifyMovesForward, c.Play(5).SayNotify(8, false), true)
-		c.Sleep(100 * ms)
-		item := chordapi.Item{Key: c.KeysFor(6)[0], Value: "kept"}
-		c.ExpectTakesOver(c.Play(6).SayLeaving(8, 4, 8, item), 8, true)
-		c.ExpectPredecessor(chordtest.NotifyMovesForward, 8, 5)
-	})
-}
-
 // A node restarts before the others have noticed its crash. It is in no ring until it joins again,
 // so the others must close the ring without it.
 func TestFurtherNodeRestarts3D(t *testing.T) {
@@ -413,36 +157,6 @@ func TestFurtherNodeRestarts3D(t *testing.T) {
 		c.WaitForRing(chordtest.RingHeals)
 		c.PutMany(30)
 		c.GetAll()
-	})
-}
-
-// Node 10 joins while node 8 waits for the neighbours of node 12. It must remain the successor. In the second
-// run, node 8 is alone, and must find its successor through its predecessor.
-func TestFurtherSuccessorChanges3D(t *testing.T) {
-	runRing(t, trio, func(c *chordtest.Ring) {
-		c.Net().SetLinks(labrpc.Link{Delay: labrpc.Fixed(10 * ms)})
-		c.Net().SetLink(10, 8, labrpc.Link{Delay: labrpc.Fixed(ms)})
-		c.Play(10).IsBetween(8, 12, 4)
-		c.While(c.Node(8).Stabilise, func() {
-			c.Sleep(ms)
-			c.Play(10).SayNewSuccessor(8)
-		})
-		c.ExpectSuccessors(chordtest.StabiliseMovesNearer, 8, 10, 12, 4)
-	})
-	alone := chordtest.RingSetup{Machines: 16, Members: on(8), Numbered: true, Bits: 4, Successors: 3, Played: on(12)}
-	runRing(t, alone, func(c *chordtest.Ring) {
-		c.Play(12).IsBetween(8, 8)
-		c.ExpectAccepted(chordtest.NotifyMovesForward, c.Play(12).SayNotify(8, false), true)
-		c.Node(8).Stabilise()
-		c.ExpectSuccessors(chordtest.StabiliseMovesNearer, 8, 12)
-	})
-}
-
-// The rounds must end at Kill.
-func TestFurtherKilledNode3D(t *testing.T) {
-	runRing(t, moving(3), func(c *chordtest.Ring) {
-		c.Kill(1)
-		c.ExpectSilence(1)
 	})
 }
 
@@ -457,29 +171,6 @@ func TestFurtherJoinAfterACrash3D(t *testing.T) {
 		c.Node(8).CheckPredecessor()
 		c.Join(6, 1)
 		c.ExpectHeld(chordtest.EachKeyAtItsOwner, 6, key)
-	})
-}
-
-// Node 12 sends node 8 the same item twice. A value that has been stored between the two Takes is
-// newer, and must remain.
-func TestFurtherRepeatedTake3D(t *testing.T) {
-	runRing(t, trio, func(c *chordtest.Ring) {
-		key := c.KeysFor(7)[0]
-		take := &chordapi.TakeArgs{From: c.Contact(12), Items: []chordapi.Item{{Key: key, Value: "old"}}}
-		c.Play(12).Send(8, "Chord.Take", take, new(chordapi.TakeReply))
-		c.Put(8, key, "new")
-		c.Play(12).Send(8, "Chord.Take", take, new(chordapi.TakeReply))
-		c.Get(8, key)
-	})
-}
-
-// A peer is silent for longer than Forget. The node in charge of the torrent must not name it any more.
-func TestFurtherSilentPeerIsForgotten3E(t *testing.T) {
-	runMeeting(t, swarmtest.Meetings{Machines: 4}, func(m *swarmtest.Meeting) {
-		m.InCharge(film, 3)
-		m.ExpectFound(swarmtest.PeersAreFound, film, 0)
-		m.Sleep(m.Options.Forget + m.Options.Period + time.Second)
-		m.ExpectFound(swarmtest.SilentAreGone, film, 1)
 	})
 }
 

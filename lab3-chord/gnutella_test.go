@@ -84,3 +84,56 @@ func TestGnutellaJoin3A(t *testing.T) {
 		o.ExpectEverybody(o.Search(0, "help"))
 	})
 }
+
+// Servents 0 and 2, the neighbours of servent 1, are scripted. Servent 1 answers a query
+// with a TTL of 1 and does not forward it. It forwards one with a TTL of 2. A second
+// copy from servent 2 changes nothing: all answers go to servent 0. Neither does a copy that
+// arrives after a thousand other queries. Pings and pongs travel in the same way. Servent 1
+// looks for no neighbours, so its own pings have a TTL of 1. It sends nobody a hit for its own
+// search, even if the search has ended.
+func TestGnutellaServentAlone3A(t *testing.T) {
+	g := searchtest.Gnutella{
+		Graph:  searchtest.Line(3),
+		Played: nodes(0, 2),
+		Songs:  songs{1: searchtest.Songs("Girl.mp3"), 2: searchtest.Songs("Girl.mp3")},
+	}
+	runGnutella(t, g, func(o *searchtest.Overlay) {
+		left, right := o.Play(0), o.Play(2)
+		left.Asks(1, 71, 1, "girl")
+		left.ExpectHits(71, 1)
+		right.ExpectQueries(71)
+		left.Asks(1, 72, 2, "girl")
+		right.ExpectQueries(72, 1)
+		right.Asks(1, 72, 5, "girl")
+		left.ExpectHits(72, 1)
+		left.ExpectQueries(72)
+		right.ExpectHits(72)
+		for id := range chordapi.MessageID(1000) {
+			go left.Asks(1, 1000+id, 1, "help")
+		}
+		o.Sleep(o.Options.Period)
+		left.Asks(1, 72, 2, "girl")
+		right.ExpectQueries(72, 1)
+		left.ExpectHits(72, 1)
+		right.Asks(1, 72, 5, "girl")
+		right.AnswersWhatItHas(1, 72, "girl")
+		left.ExpectHits(72, 1, 2)
+		right.AnswersWhatItHas(1, 73, "girl") // there is no such query
+		left.ExpectHits(73)
+		left.Asks(1, 74, 1, " ") // this query matches nothing
+		left.ExpectHits(74)
+
+		left.SaysPing(1, 81, 1)
+		left.ExpectPongs(81, 1)
+		right.ExpectPings(81)
+		left.SaysPing(1, 82, 2)
+		right.ExpectPings(82, 1)
+		right.SaysPong(1, 82)
+		left.ExpectPongs(82, 1, 2)
+
+		o.Search(1, "help")
+		right.AnswersWhatItHas(1, right.LastQuery(), "girl")
+		o.Sleep(o.Options.Period)
+		o.ExpectOncePerPeriod("Servent.Ping", o.Options.Period)
+	})
+}

@@ -2,10 +2,12 @@ package chord_test
 
 import (
 	"testing"
+	"time"
 
 	chord "distlabs/lab3-chord"
 	"distlabs/lab3-chord/searchtest"
 	"distlabs/labrpc"
+	"distlabs/labrpc/simtest"
 )
 
 func runKazaa(t *testing.T, k searchtest.Kazaa, body func(n *searchtest.Tiers)) {
@@ -53,5 +55,94 @@ func TestKazaaSupernodeDies3A(t *testing.T) {
 		n.ExpectSupernode(2, 1)
 		n.Search(4, "help")
 		n.Search(3, "girl")
+	})
+}
+
+// The supernodes form a line, and the TTL is 2. A search must find the files within this distance, and none farther
+// away.
+func TestKazaaHorizon3A(t *testing.T) {
+	k := searchtest.Kazaa{Supernodes: searchtest.Line(5), TTL: 2, Ordinary: []searchtest.Ordinary{
+		{Knows: nodes(0), Share: searchtest.Songs("Été Girl Help 0.mp3", "Été Here Day 1.mp3")},
+		{Knows: nodes(1), Share: searchtest.Songs("Girl Me Love 0.mp3", "Me Love Été 1.mp3")},
+		{Knows: nodes(2), Share: searchtest.Songs("Yesterday.mp3")},
+		{Knows: nodes(3), Share: searchtest.Songs("Yesterday.mp3")},
+		{Knows: nodes(4), Share: searchtest.Songs("Help Comes Girl 0.mp3")},
+	}}
+	runKazaa(t, k, func(n *searchtest.Tiers) {
+		n.ExpectReached(n.Search(5, "yesterday"), 1, 2)
+		n.ExpectReached(n.Search(6, "yesterday"), 0, 2, 3)
+	})
+}
+
+// The supernode of node 14 crashes together with eleven others, among them its neighbour, the only supernode that
+// it has named. The node notices it only when it searches. It must publish to the only one left that it knew from
+// the beginning, and then search there, without more Connects than there are supernodes. Node 16 has heard of the
+// two that are left only from its supernode. In the second run, node 2 knows only supernode 1, which is down. It
+// must not use supernode 0. Node 4 uses supernode 0 in the meantime, and must return to supernode 1, which has
+// restarted, when supernode 0 crashes. In the end, both are down.
+func TestKazaaSearchFindsASupernode3A(t *testing.T) {
+	k := searchtest.Kazaa{Supernodes: searchtest.RegularTree(13, 1), Ordinary: []searchtest.Ordinary{
+		{Knows: machines(1, 12)},
+		{Knows: nodes(12), Share: searchtest.Songs("Help.mp3")},
+		{Knows: nodes(0)},
+	}}
+	runKazaa(t, k, func(n *searchtest.Tiers) {
+		n.ExpectFloodCost(n.Search(16, "help"))
+		n.WaitForPeriod()
+		n.Crash(machines(0, 11)...)
+		s := n.Search(14, "help")
+		n.ExpectSupernode(14, 12)
+		n.Get(14, s.Hits[0]).Succeeds()
+		n.WaitForExpiry()
+		n.ExpectSupernode(16, 12, 13)
+	})
+	k = searchtest.Kazaa{Supernodes: make(searchtest.Graph, 2), Ordinary: []searchtest.Ordinary{
+		{Knows: nodes(1)},
+		{Knows: nodes(0), Share: searchtest.Songs("Help.mp3")},
+		{Knows: nodes(1, 0)},
+	}}
+	runKazaa(t, k, func(n *searchtest.Tiers) {
+		n.Crash(1)
+		n.ExpectNoSupernode(2, "help")
+		n.ExpectNoSupernode(2, "help") // now the node may belong to no supernode when it begins
+		n.Sleep(time.Minute)
+		n.Restart(1)
+		n.WaitForPeriod()
+		n.ExpectSupernode(2, 1)
+		n.ExpectSupernode(4, 0)
+		n.Crash(0)
+		n.WaitForPeriod()
+		n.ExpectSupernode(4, 1)
+		n.Crash(1)
+		n.ExpectLastSupernode(4, 1)
+	})
+}
+
+// A node must publish to one supernode, and to another one only after that has crashed. It must not publish more often
+// when it searches. Node 4 starts with supernode 0 only, and learns of others from it. It must not return when
+// supernode 0 has restarted. A period may be longer than usual.
+func TestKazaaBelongsToOne3A(t *testing.T) {
+	period := simtest.Vary(t, 5*time.Second, time.Second)
+	k := searchtest.Kazaa{Period: period, Supernodes: searchtest.Circle(4), Ordinary: []searchtest.Ordinary{
+		{Knows: nodes(0), Share: searchtest.Songs("Help.mp3")},
+		{Knows: nodes(1, 0)},
+		{Knows: nodes(3, 2, 1), Share: searchtest.Songs("Help.mp3")},
+	}}
+	runKazaa(t, k, func(n *searchtest.Tiers) {
+		n.ExpectSupernode(6, 3)
+		n.ExpectOneSupernode()
+		go func() {
+			for range 10 {
+				n.Search(5, "help")
+			}
+		}()
+		n.ExpectOncePerPeriod("Supernode.Publish", n.Options.Period)
+		n.Crash(3, 0)
+		n.WaitForPeriod()
+		n.Restart(0)
+		n.ExpectOneSupernode()
+		n.ExpectSupernode(4, 1)
+		n.ExpectSupernode(6, 1, 2)
+		n.Search(5, "help")
 	})
 }

@@ -1,6 +1,7 @@
 package chord_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -8,6 +9,7 @@ import (
 	"distlabs/lab3-chord/chordapi"
 	"distlabs/lab3-chord/swarmtest"
 	"distlabs/labrpc"
+	"distlabs/labrpc/simtest"
 )
 
 func runSwarm(t *testing.T, crowd swarmtest.Crowd, body func(s *swarmtest.Swarm)) {
@@ -209,5 +211,476 @@ func TestTrackerDies3B(t *testing.T) {
 		s.Join(5)
 		s.WaitForFile(swarmtest.GoneIsGone, 4*s.Bound(), 2, 3, 4)
 		s.ExpectLost(5)
+	})
+}
+
+// Peer 3 is silent, while peer 1 announces itself repeatedly. The tracker must forget peer 3, and no other. It may
+// check only once in a Period which peers are silent. Another torrent has a similar info hash, and peer 3 still
+// announces itself for this one. The options may be unusual.
+func TestTrackerForgetsTheSilent3B(t *testing.T) {
+	unusual := chordapi.SwarmOptions{
+		Tracker: 20, Period: 9 * time.Second, Forget: 30 * time.Second, View: 20,
+		Slots: 1, Choke: 4 * time.Second, Optimistic: 12 * time.Second, Tell: 3 * time.Second, Uplink: 300 * ms,
+	}
+	o := simtest.Vary(t, unusual, chordapi.UsualSwarm())
+	runSwarm(t, swarmtest.Crowd{Peers: 4, Chunks: 1, Played: peers(1, 2, 3, 4), Options: o}, func(s *swarmtest.Swarm) {
+		film := s.Meta.InfoHash
+		for _, p := range peers(1, 2, 3) {
+			s.Announce(p, film)
+		}
+		similar := film
+		similar[len(similar)-1]++
+		s.ExpectNamed(swarmtest.TrackerNames, 4, similar)
+		s.Sleep(s.Options.Forget - time.Second)
+		s.ExpectNamed(swarmtest.TrackerForgets, 3, similar, 4)
+		s.ExpectNamed(swarmtest.TrackerForgets, 1, film, 2, 3)
+		s.ExpectNamed(swarmtest.TrackerForgets, 2, film, 1, 3)
+		s.Sleep(s.Options.Period + 2*time.Second)
+		s.ExpectNamed(swarmtest.TrackerForgets, 4, film, 1, 2)
+		s.ExpectNamed(swarmtest.TrackerForgets, 1, film, 2, 4)
+	})
+}
+
+// A swarm has twelve peers, but each reply names only five. The reply must be random, so that after some time each peer
+// has been named. Peers that have become silent must not take the places of the others.
+func TestListsAreEquallyLong3B(t *testing.T) {
+	o := chordapi.UsualSwarm()
+	o.View = 5
+	crowd := swarmtest.Crowd{Peers: 12, Chunks: 1, Options: o}
+	for p := range 12 {
+		crowd.Played = append(crowd.Played, labrpc.NodeID(p+1))
+	}
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+		for _, p := range crowd.Played {
+			s.Announce(p, s.Meta.InfoHash)
+		}
+		named := make(map[labrpc.NodeID]bool)
+		for range 30 {
+			for _, p := range s.ExpectFew(1) {
+				named[p] = true
+			}
+		}
+		s.ExpectAll(named, 1)
+		s.Sleep(o.Forget - 5*time.Second)
+		for _, p := range machines(2, 6) {
+			s.Announce(p, s.Meta.InfoHash)
+		}
+		s.Sleep(o.Period + 6*time.Second)
+		s.ExpectNamed(swarmtest.TrackerForgets, 1, s.Meta.InfoHash, machines(2, 6)...)
+	})
+}
+
+// A swarm has ten peers when peer 1 arrives. It must send a Handshake to four of them, and to no more later. In
+// the second run, it has eight neighbours and needs one more. In the other runs, a neighbour of peer 1 crashes,
+// and peer 1 must replace it by peer 3.
+func TestFourNeighboursAreEnough3B(t *testing.T) {
+	o := chordapi.UsualSwarm()
+	o.View = 4
+	o.Period = 6 * time.Second
+	crowd := swarmtest.Crowd{Peers: 11, Chunks: 2, Options: o, Late: peers(1), Played: machines(2, 11)}
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+		announce := func() {
+			for _, p := range crowd.Played {
+				s.Announce(p, s.Meta.InfoHash)
+			}
+		}
+		announce()
+		s.Join(1)
+		for range 4 {
+			s.Sleep(s.Options.Period)
+			announce()
+		}
+		s.ExpectSent(swarmtest.PeersAnnounce, "Torrent.Handshake", 4, 4)
+	})
+	crowd.Options.View = 9
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+		s.Join(1)
+		for _, p := range machines(2, 9) {
+			s.Play(p).ShakeHands(1)
+		}
+		s.Announce(10, s.Meta.InfoHash)
+		const what = "a Handshake from peer 1 (which has eight neighbours and needs nine) to peer 10"
+		limit := 2*s.Options.Period + 5*time.Second
+		s.WaitFor(swarmtest.PeersAnnounce, what, limit, func() bool { return s.Play(10).Got("Handshake") > 0 })
+	})
+
+	// The tracker restarts, so that it names only peer 3.
+	expectReplaced := func(s *swarmtest.Swarm) {
+		s.CrashTracker()
+		s.RestartTracker()
+		s.Announce(3, s.Meta.InfoHash)
+		const what = "a Handshake from peer 1 to peer 3, to replace the crashed peer 2,"
+		s.WaitFor(swarmtest.PeersAnnounce, what, time.Minute, func() bool { return s.Play(3).Got("Handshake") > 0 })
+	}
+	// Peer 2 crashes before it replies to a request. It has the optimistic slot, which peer
+	// 3 gets immediately.
+	o.View = 1
+	crowd = swarmtest.Crowd{
+		Peers: 3, Chunks: 2, Options: o, Late: peers(1), Played: peers(2, 3),
+		Held: map[labrpc.NodeID][]int{1: {0}, 2: {1}},
+	}
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+		s.Announce(2, s.Meta.InfoHash)
+		s.Join(1)
+		s.Sleep(time.Second)
+		s.ExpectSent(swarmtest.PeersAnnounce, "Torrent.Handshake", 1, 1)
+		s.Play(2).Pace(time.Hour)
+		s.Play(2).SayUnchoke(1)
+		s.Play(2).WaitUntilAsked(swarmtest.SwarmFinishes, 1, 5*time.Second)
+		s.Crash(2)
+		expectReplaced(s)
+		s.Play(3).WaitUntilUnchoked(swarmtest.OptimisticUnchoke, 1, s.Options.Choke/2)
+	})
+	// Peer 2 crashes before it replies to the Handshake.
+	crowd.Held = nil
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+		s.Announce(2, s.Meta.InfoHash)
+		s.Crash(2)
+		s.Join(1)
+		s.Sleep(time.Second)
+		expectReplaced(s)
+	})
+	// Peer 2 crashes before it acknowledges a Have for a chunk of peer 4.
+	o.View = 2
+	crowd = swarmtest.Crowd{
+		Peers: 4, Chunks: 2, Options: o, Late: peers(1), Played: peers(2, 3, 4),
+		Held: map[labrpc.NodeID][]int{4: {0}},
+	}
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+		s.Announce(2, s.Meta.InfoHash)
+		s.Join(1)
+		s.Sleep(time.Second)
+		s.Crash(2)
+		s.Play(4).ShakeHands(1)
+		s.Play(4).SayUnchoke(1)
+		expectReplaced(s)
+	})
+}
+
+// The options of the peers contain a Finder. They must use it instead of the tracker, and download the file.
+func TestPeersMeetWithoutATracker3B(t *testing.T) {
+	wall := swarmtest.NewWall()
+	crowd := swarmtest.Crowd{Peers: 3, Chunks: 8, Seeds: peers(2), Finder: wall.At}
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+		s.CrashTracker()
+		s.WaitForFile(swarmtest.PeersAnnounce, 30*time.Second, 1, 3)
+		s.ExpectSent(swarmtest.PeersAnnounce, "Tracker.Announce", 0, 0)
+		if !slices.Equal(wall.Names(), peers(1, 2, 3)) {
+			s.Fail(swarmtest.Rules.Broken(swarmtest.PeersAnnounce,
+				"only peers %v of 1, 2 and 3 announced themselves with the Finder in their options",
+				wall.Names()).
+				Because("If a peer's options contain a Finder, the peer uses it instead of the tracker."))
+		}
+	})
+}
+
+// Peers 3 to 5 announce chunks 2 and 3, which become the most common. Peer 5 announces chunks 4 and 5 three times,
+// in a Have and in a Handshake, but they remain the rarest. In the second run, peers 3 and 4 crash, and chunks 12
+// and 13 become the rarest. Peer 1 notices this because they do not reply to its request, and do not acknowledge
+// chunk 14, which peer 6 sends it.
+//
+// In the last run, a Have and an Unchoke of peer 2 overtake its reply to the Handshake of peer 1, in either order, and
+// perhaps after a Handshake of its own. They must count, also after the reply has arrived with the older bitfield.
+func TestRarityFollowsTheNews3B(t *testing.T) {
+	crowd := swarmtest.Crowd{
+		Peers: 5, Chunks: 6, Seeds: peers(2), Played: peers(2, 3, 4, 5),
+		Held: map[labrpc.NodeID][]int{3: {0, 1}, 4: {0, 1}},
+	}
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+		for _, p := range crowd.Played {
+			s.Play(p).ShakeHands(1)
+		}
+		for _, p := range peers(3, 4, 5) {
+			s.Play(p).SayHave(1, 2, 3)
+			s.Play(5).SayHave(1, 4, 5)
+			s.Play(5).ShakeHands(1)
+		}
+		s.Play(2).SayUnchoke(1)
+		s.WaitForFile(swarmtest.SwarmFinishes, time.Minute, 1)
+		s.ExpectOrder(swarmtest.RarestFirst, 2, []int{4, 5}, []int{0, 1}, []int{2, 3})
+	})
+	most := []int{0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11}
+	crowd = swarmtest.Crowd{
+		Peers: 6, Chunks: 15, Seeds: peers(2), Played: peers(2, 3, 4, 5, 6),
+		Held: map[labrpc.NodeID][]int{3: {12, 13}, 4: {12, 13}, 5: most, 6: {14}},
+	}
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+		for _, p := range crowd.Played {
+			s.Play(p).ShakeHands(1)
+		}
+		for _, p := range peers(3, 4) {
+			s.Play(p).Pace(time.Hour)
+			s.Play(p).SayUnchoke(1)
+			s.Play(p).WaitUntilAsked(swarmtest.SwarmFinishes, 1, 5*time.Second)
+		}
+		s.Crash(3, 4)
+		s.Play(6).SayUnchoke(1)
+		s.Sleep(4 * s.Net().CallTimeout())
+		s.Play(2).SayUnchoke(1)
+		s.WaitForFile(swarmtest.GoneIsGone, time.Minute, 1)
+		s.ExpectOrder(swarmtest.RarestFirst, 2, []int{12, 13}, most)
+	})
+	crowd = swarmtest.Crowd{
+		Peers: 2, Chunks: 7, Late: peers(1), Played: peers(2),
+		Held: map[labrpc.NodeID][]int{2: {0}},
+	}
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+		early := s.Play(2)
+		have := func() { early.SayHave(1, 1, 2, 3, 4, 5, 6) }
+		unchoke := func() { early.SayUnchoke(1) }
+		handshake := func() { early.ShakeHands(1) }
+		early.Pace(time.Second)
+		early.DelayHandshakeReply(1)
+		orders := [][]func(){{have, unchoke}, {unchoke, have}, {handshake, have, unchoke}}
+		for _, send := range simtest.Vary(t, orders...) {
+			send()
+		}
+		s.WaitForFile(swarmtest.SwarmFinishes, time.Minute, 1)
+	})
+}
+
+// Peer 1 downloads chunks from peer 2. It must announce each of them to peers 2 and 3, and all of them to peer 4, which
+// arrives later. It needs only one neighbour, but must accept the others too. In the second run, peer 2 is the last of
+// eleven neighbours. It refuses a request and then unchokes peer 1 again. The Unchoke overtakes the empty reply, and
+// peer 1 must continue. In the third run, peer 2 receives twelve chunks after it has unchoked peer 1. In the fourth
+// run, peer 2 restarts before its first chunk has arrived. In the fifth run, peer 1 receives its chunks while its
+// Handshake is on the way to peer 3, which must learn of them too.
+func TestNeighboursAreToldOfChunks3B(t *testing.T) {
+	crowd := swarmtest.Crowd{
+		Peers: 4, Chunks: 12, Played: peers(2, 3, 4), Options: chordapi.UsualSwarm(),
+		Held: map[labrpc.NodeID][]int{2: {0, 1, 2, 3, 4, 5, 6, 7, 8, 9}},
+	}
+	crowd.Options.View = 1
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+		s.Play(2).Pace(time.Second)
+		s.Play(2).ShakeHands(1)
+		s.Play(3).ShakeHands(1)
+		s.Play(2).SayUnchoke(1)
+		s.ExpectToldInTime(1, 10, 2, 3)
+		s.Play(4).ShakeHands(1)
+		s.ExpectKnows(4, 1, 0, 9)
+	})
+	crowd = swarmtest.Crowd{Peers: 12, Chunks: 4, Seeds: peers(2), Played: machines(2, 12)}
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+		for p := labrpc.NodeID(12); p > 1; p-- {
+			s.Play(p).ShakeHands(1)
+		}
+		s.Play(2).SayUnchokeTwice(1)
+		s.WaitForFile(swarmtest.SwarmFinishes, time.Minute, 1)
+		s.Sleep(s.Options.Tell + time.Second)
+		s.ExpectKnows(2, 1, 0, 3)
+	})
+	crowd = swarmtest.Crowd{Peers: 3, Chunks: 13, Held: map[labrpc.NodeID][]int{2: {0}}, Played: peers(2, 3)}
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+		s.Play(2).ShakeHands(1)
+		s.Play(2).SayUnchoke(1)
+		s.WaitFor(swarmtest.SwarmFinishes, "the arrival of chunk 0",
+			5*time.Second, func() bool { return s.Missing(1) == 12 })
+		s.Play(2).SayHave(3, 12) // as before a restart, after which peer 1 learns of this chunk only from the Handshake
+		s.Play(2).ShakeHands(1)
+		s.Play(2).SayUnchoke(1)
+		s.WaitFor(swarmtest.SwarmFinishes, "the arrival of chunk 12, which is in peer 2's second Handshake,",
+			5*time.Second, func() bool { return s.Missing(1) == 11 })
+		s.Play(2).SayHave(1, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11)
+		s.WaitForFile(swarmtest.SwarmFinishes, 5*time.Second, 1)
+	})
+	o := chordapi.UsualSwarm()
+	o.Uplink = 5 * time.Second
+	runSwarm(t, swarmtest.Crowd{Peers: 2, Chunks: 2, Seeds: peers(1), Options: o}, func(s *swarmtest.Swarm) {
+		s.Sleep(2 * time.Second)
+		s.Crash(2)
+		s.Join(2)
+		s.WaitForFile(swarmtest.SwarmFinishes, time.Minute, 2)
+	})
+	crowd = swarmtest.Crowd{Peers: 3, Chunks: 2, Seeds: peers(2), Late: peers(1), Played: peers(2, 3)}
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+		s.Announce(3, s.Meta.InfoHash)
+		s.Net().SetLink(1, 3, labrpc.Link{Delay: labrpc.Fixed(8 * time.Second)})
+		s.Join(1)
+		s.Sleep(time.Second)
+		s.Play(2).ShakeHands(1)
+		s.Play(2).SayUnchoke(1)
+		s.WaitForFile(swarmtest.SwarmFinishes, 6*time.Second, 1)
+		s.Sleep(8 * time.Second)
+		s.Net().SetLink(1, 3, labrpc.Link{Delay: labrpc.Fixed(10 * ms)})
+		s.Sleep(s.Options.Tell + 10*time.Second) // a Have may have been sent over the slow link
+		s.ExpectKnows(3, 1, 0, 1)
+	})
+}
+
+// The fastest three neighbours are seeds, which are not interested, and peers 9 and 10 send
+// only wrong chunks. So the next three get the slots. In the second run, peer 13 is the only
+// neighbour that is not a seed, and gets the optimistic slot immediately. In the third run,
+// peer 3 gets it as soon as peer 1 has received its first chunk.
+func TestSeedsNeedNoSlot3B(t *testing.T) {
+	crowd := lacking(9, 260)
+	crowd.Seeds = peers(2, 3, 4)
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+		for chunk := range crowd.Chunks {
+			s.Play(9).Corrupt(chunk)
+			s.Play(10).Corrupt(chunk)
+		}
+		for _, p := range crowd.Played {
+			s.Play(p).ShakeHands(1)
+			s.Play(p).Pace(time.Second)
+			if 5 <= p && p <= 8 {
+				s.Play(p).Pace(3 * time.Second)
+			}
+			if p != 8 {
+				s.Play(p).SayUnchoke(1)
+			}
+		}
+		s.Sleep(2*s.Options.Choke + time.Second)
+		s.ExpectUnchoked(swarmtest.TitForTat, 1, 3*s.Options.Choke, 5, 6, 7)
+	})
+	crowd = lacking(12, 2)
+	crowd.Seeds = machines(2, 12)
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+		for _, p := range crowd.Played {
+			s.Play(p).ShakeHands(1)
+		}
+		s.Play(13).WaitUntilUnchoked(swarmtest.OptimisticUnchoke, 1, s.Options.Choke/2)
+	})
+	three := swarmtest.Crowd{Peers: 3, Chunks: 2, Held: map[labrpc.NodeID][]int{2: {0}}, Played: peers(2, 3)}
+	runSwarm(t, three, func(s *swarmtest.Swarm) {
+		for _, p := range crowd.Played[:2] {
+			s.Play(p).ShakeHands(1)
+		}
+		s.Sleep(s.Options.Choke + time.Second)
+		s.Play(2).Pace(time.Second)
+		s.Play(2).SayUnchoke(1)
+		s.Play(3).WaitUntilUnchoked(swarmtest.OptimisticUnchoke, 1, s.Options.Choke/2)
+	})
+}
+
+// Six or two neighbours upload nothing, and get the optimistic slot in turn. In the second run, peer 2 has it at first.
+// So peers 3 to 5 get the others, and not peer 6, which is slower. Later, too, four of the five must have a slot. In
+// the third run, peers 3 to 5 keep their slots when peer 2 crashes, and peer 6 gets the optimistic one immediately. The
+// other neighbours are seeds. In the fourth run, nobody else uploads, and peer 3 gets the slot of peer 2. In the fifth
+// run, peer 2 is the only neighbour and keeps the slot, also after another Handshake.
+// In the sixth run, peer 2 is not interested any more, and peer 3 gets its slot.
+func TestLuckGoesAround3B(t *testing.T) {
+	idle := simtest.Vary(t, machines(2, 7), peers(2, 3))
+	runSwarm(t, lacking(len(idle), 3), func(s *swarmtest.Swarm) {
+		for _, p := range idle {
+			s.Play(p).ShakeHands(1)
+		}
+		s.ExpectLuck(1, 12, idle...)
+	})
+	upload := func(s *swarmtest.Swarm) {
+		s.Play(2).ShakeHands(1)
+		s.Play(2).WaitUntilUnchoked(swarmtest.OptimisticUnchoke, 1, s.Options.Choke/2)
+		for _, p := range peers(6, 3, 4, 5) {
+			s.Play(p).ShakeHands(1)
+		}
+		for _, p := range peers(3, 4, 5) {
+			s.Play(p).Pace(3 * time.Second)
+			s.Play(p).SayUnchoke(1)
+		}
+	}
+	runSwarm(t, lacking(5, 260), func(s *swarmtest.Swarm) {
+		s.Play(2).Pace(3 * time.Second)
+		s.Play(6).Pace(8 * time.Second)
+		upload(s)
+		s.Play(2).SayUnchoke(1)
+		s.Play(6).SayUnchoke(1)
+		s.Sleep(s.Options.Choke + time.Second)
+		s.ExpectUnchoked(swarmtest.TitForTat, 1, s.Options.Choke*3/2, 2, 3, 4, 5)
+		s.ExpectSlotsInUse(swarmtest.OptimisticUnchoke, 1, 10*s.Options.Choke, 2, 3, 4, 5, 6)
+	})
+	crowd := lacking(12, 100)
+	crowd.Seeds = machines(7, 13)
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+		for _, p := range crowd.Seeds {
+			s.Play(p).ShakeHands(1)
+		}
+		upload(s)
+		s.Sleep(s.Options.Choke + time.Second)
+		inTime := false
+		s.ExpectKeepsSlots(swarmtest.TitForTat, 1, peers(3, 4, 5), func() {
+			s.Play(2).Pace(time.Hour)
+			s.Play(2).SayUnchoke(1)
+			s.Play(2).WaitUntilAsked(swarmtest.SwarmFinishes, 1, 5*time.Second)
+			s.Crash(2)
+			s.Sleep(s.Net().CallTimeout() + 2*time.Second)
+			inTime = s.Play(6).Got("Unchoke") > 0
+			s.Sleep(5 * time.Second)
+		})
+		if !inTime {
+			s.Failf(swarmtest.OptimisticUnchoke, "peer 2 crashed while it had peer 1's optimistic slot, but 2s after "+
+				"its last reply was due, the slot still hadn't gone to peer 6, which is interested")
+		}
+	})
+	runSwarm(t, lacking(2, 2), func(s *swarmtest.Swarm) {
+		s.Play(2).ShakeHands(1)
+		s.Play(2).WaitUntilUnchoked(swarmtest.OptimisticUnchoke, 1, s.Options.Choke/2)
+		s.Play(3).ShakeHands(1)
+		s.Sleep(s.Options.Choke / 4)
+		s.Play(2).Pace(time.Hour)
+		s.Play(2).SayUnchoke(1)
+		s.Play(2).WaitUntilAsked(swarmtest.SwarmFinishes, 1, 5*time.Second)
+		s.Crash(2)
+		s.Play(3).WaitUntilUnchoked(swarmtest.OptimisticUnchoke, 1, s.Net().CallTimeout()+3*time.Second)
+	})
+	runSwarm(t, lacking(1, 2), func(s *swarmtest.Swarm) {
+		s.Play(2).ShakeHands(1)
+		s.Play(2).WaitUntilUnchoked(swarmtest.OptimisticUnchoke, 1, s.Options.Choke/2)
+		s.Sleep(time.Second) // the Unchoke has been acknowledged
+		before := s.Play(2).Got("Unchoke")
+		s.Play(2).ShakeHands(1)
+		s.WaitFor(swarmtest.OptimisticUnchoke, "another Unchoke after peer 2's second Handshake",
+			s.Options.Choke/2, func() bool { return s.Play(2).Got("Unchoke") > before })
+		s.ExpectKeepsSlots(swarmtest.OptimisticUnchoke, 1, peers(2), func() { s.Sleep(3 * s.Options.Optimistic) })
+	})
+	runSwarm(t, lacking(2, 2), func(s *swarmtest.Swarm) {
+		s.Play(2).ShakeHands(1)
+		s.Play(2).WaitUntilUnchoked(swarmtest.OptimisticUnchoke, 1, s.Options.Choke/2)
+		s.Play(3).ShakeHands(1)
+		s.Play(2).SayHave(1, 0)
+		s.Play(3).WaitUntilUnchoked(swarmtest.OptimisticUnchoke, 1, s.Options.Choke+2*time.Second)
+	})
+}
+
+// Peer 1 receives its only chunks from peer 13, and is then a seed with eleven interested neighbours. Four of them have
+// a slot at any time. Peer 12 receives other chunks in the meantime, which does not change its turn. In the other runs,
+// peer 1 is a seed at first, and gives its slots away immediately. In the second one, it has two or twelve slots for
+// thirteen neighbours, and none for another seed. In the last one, a Choke takes long, and the next Unchoke must not
+// overtake it.
+func TestSeedTakesTurns3B(t *testing.T) {
+	crowd := swarmtest.Crowd{Peers: 13, Chunks: 40, Seeds: peers(13), Played: machines(2, 13)}
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+		for _, p := range crowd.Played {
+			s.Play(p).ShakeHands(1)
+		}
+		s.Play(13).SayUnchoke(1)
+		s.WaitForFile(swarmtest.SwarmFinishes, time.Minute, 1)
+		s.Sleep(s.Options.Choke) // until its first decision as a seed
+		go func() {
+			for chunk := range 30 {
+				s.Sleep(4 * time.Second)
+				s.Play(12).SayHave(1, chunk)
+			}
+		}()
+		s.ExpectTurns(1, 12, crowd.Played[:11]...)
+		s.ExpectSent(swarmtest.SeedsTakeTurns, "Torrent.Unchoke", 4, 100) // 12 decisions about 4 slots
+	})
+	unusual := chordapi.SwarmOptions{
+		Tracker: 20, Period: 9 * time.Second, Forget: 30 * time.Second, View: 20,
+		Slots: 1, Choke: 4 * time.Second, Optimistic: 12 * time.Second, Tell: 3 * time.Second, Uplink: 300 * ms,
+	}
+	crowd = swarmtest.Crowd{Peers: 15, Chunks: 40, Seeds: peers(1, 15), Played: machines(2, 15), Options: unusual}
+	crowd.Options.Slots = simtest.Vary(t, 1, 11)
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+		for _, p := range crowd.Played {
+			s.Play(p).ShakeHands(1)
+		}
+		s.ExpectTurns(1, 12, crowd.Played[:13]...)
+	})
+	crowd = swarmtest.Crowd{Peers: 6, Chunks: 2, Seeds: peers(1), Played: peers(2, 3, 4, 5, 6)}
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+		for _, p := range crowd.Played {
+			s.Play(p).ShakeHands(1)
+		}
+		s.ExpectChokesInOrder(1, crowd.Played...)
 	})
 }

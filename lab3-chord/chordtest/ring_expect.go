@@ -72,6 +72,26 @@ func (c *Ring) ExpectTaken(p labrpc.NodeID, ids ...uint64) {
 	}
 }
 
+// ExpectTakes sends a Take with one item from a scripted node. It fails the test unless the receiver
+// accepts the item, or rejects it if want is false.
+func (c *Ring) ExpectTakes(from, to labrpc.NodeID, want bool) {
+	item := chordapi.Item{Key: c.KeysFor(uint64(to))[0], Value: "a value"}
+	if taken := c.Play(from).SayTake(to, item); taken != want {
+		c.Failf(EachKeyAtItsOwner, "node %d sent an item to node %d in a Take, and the reply has Taken = %t, not %t",
+			from, to, taken, want)
+	}
+}
+
+// ExpectOutside pings node p from a scripted node, and fails the test with rule if p claims to be in a
+// ring. The message gives why as the reason that p is outside, such as "Leave returned nil".
+func (c *Ring) ExpectOutside(rule string, asker, p labrpc.NodeID, why string) {
+	var reply chordapi.PingReply
+	c.Play(asker).Send(p, "Chord.Ping", &chordapi.PingArgs{}, &reply)
+	if reply.InRing {
+		c.Failf(rule, "node %d replied to Chord.Ping with InRing = true, although its %s", p, why)
+	}
+}
+
 // ExpectTakesOver fails the test unless the reply to a Leaving has this result.
 func (c *Ring) ExpectTakesOver(taken bool, p labrpc.NodeID, want bool) {
 	if taken != want {

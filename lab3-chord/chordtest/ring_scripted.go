@@ -86,6 +86,13 @@ func (n *PlayedNode) SayNewSuccessor(to labrpc.NodeID) {
 		&chordapi.Ack{})
 }
 
+// SayTake sends a Take and reports whether the receiver accepted the items.
+func (n *PlayedNode) SayTake(to labrpc.NodeID, items ...chordapi.Item) (taken bool) {
+	var reply chordapi.TakeReply
+	n.Send(to, "Chord.Take", &chordapi.TakeArgs{From: n.c.Contact(n.Node), Items: items}, &reply)
+	return reply.Taken
+}
+
 // SayLeaving sends a Leaving of this node, which has the given neighbours.
 func (n *PlayedNode) SayLeaving(to, predecessor, successor labrpc.NodeID, items ...chordapi.Item) (taken bool) {
 	var reply chordapi.LeavingReply

@@ -261,7 +261,7 @@ func TestNodeComesBackAndStaysAway3D(t *testing.T) {
 	runRing(t, trio, func(c *chordtest.Ring) {
 		c.Crash(9)
 		c.Restart(9)
-		expectTaken(c, 12, 9, false)
+		c.ExpectTakes(12, 9, false)
 		c.ExpectTakesOver(c.Play(4).SayLeaving(9, 2, 9, chordapi.Item{Key: c.KeysFor(3)[0], Value: "lost"}), 9, false)
 		c.Play(10).SayNewSuccessor(9)
 		c.ExpectSuccessors(chordtest.Neighbours, 9)
@@ -316,7 +316,7 @@ func TestJoinsAndCrashes3D(t *testing.T) {
 		if <-joined == nil {
 			c.Failf(chordtest.JoinSucceeds, "Join on node 8 returned nil, although every node in the ring had crashed")
 		}
-		expectOutside(c, chordtest.JoinSucceeds, 10, 8, "Join returned an error")
+		c.ExpectOutside(chordtest.JoinSucceeds, 10, 8, "Join returned an error")
 		if c.Play(0).Got("Notify") > 0 {
 			c.Failf(chordtest.JoinSucceeds, "after its successor had crashed, node 8 notified node 0, which isn't in "+
 				"a ring and wasn't mentioned in any reply")
@@ -327,7 +327,7 @@ func TestJoinsAndCrashes3D(t *testing.T) {
 		c.Crash(0)
 		c.Node(4).CheckPredecessor()
 		c.ExpectJoinRefused(chordtest.OneNodeAnIdentifier, 20, 9)
-		expectOutside(c, chordtest.OneNodeAnIdentifier, 10, 20, "Join returned an error")
+		c.ExpectOutside(chordtest.OneNodeAnIdentifier, 10, 20, "Join returned an error")
 		c.ExpectAccepted(chordtest.OneNodeAnIdentifier, c.Play(36).SayNotify(9, true), false)
 	})
 	runRing(t, slowRounds, func(c *chordtest.Ring) {
@@ -347,23 +347,4 @@ func TestJoinsAndCrashes3D(t *testing.T) {
 // slowRounds is a ring on which an operation can end before the next round repairs anything.
 var slowRounds = chordtest.RingSetup{
 	Machines: 13, Members: []labrpc.NodeID{1, 4, 8, 12}, Numbered: true, Bits: 4, Stabilise: time.Second,
-}
-
-// expectOutside fails the test with rule if node p, which is in no ring, tells a scripted node
-// that it is in one.
-func expectOutside(c *chordtest.Ring, rule string, asker, p labrpc.NodeID, why string) {
-	var reply chordapi.PingReply
-	c.Play(asker).Send(p, "Chord.Ping", &chordapi.PingArgs{}, &reply)
-	if reply.InRing {
-		c.Failf(rule, "node %d replied to Chord.Ping with InRing = true, although its %s", p, why)
-	}
-}
-
-// A node that performs rounds is killed. It must not send any more messages.
-func TestKilledNodesAreSilent3D(t *testing.T) {
-	runRing(t, moving(4), func(c *chordtest.Ring) {
-		c.ExpectTraffic(chordtest.RingHeals, 2)
-		c.Kill(2)
-		c.ExpectSilence(2)
-	})
 }

@@ -1,29 +1,12 @@
 package chord_test
 
 import (
-	"math"
 	"testing"
 	"time"
 
-	chord "distlabs/lab3-chord"
-	"distlabs/lab3-chord/chordapi"
 	"distlabs/lab3-chord/chordtest"
 	"distlabs/labrpc/simtest"
 )
-
-// Start must be correct for identifiers of different lengths up to 160 bits.
-func TestStartsOfRows3C(t *testing.T) {
-	runRing(t, slides, func(c *chordtest.Ring) {
-		for n := range uint64(8) {
-			c.ExpectStarts(chord.Start, number(n), 3)
-		}
-		for _, bits := range []int{1, 64, 65, 128, 129, 160} {
-			c.ExpectStarts(chord.Start, c.RandomID().Low(bits), bits)
-			largest := chordapi.ID{Hi: math.MaxUint32, Mid: math.MaxUint64, Lo: math.MaxUint64}
-			c.ExpectStarts(chord.Start, largest.Low(bits), bits)
-		}
-	})
-}
 
 // Forty nodes have the identifiers that SHA-1 gives them. Their tables must be correct, also after a caller has
 // changed the lists that State returned. Each lookup must find the owner.
@@ -82,22 +65,6 @@ func TestPathsOfManyNodes3C(t *testing.T) {
 	})
 }
 
-// A node that is alone must be its own successor and own all keys. Then a second one joins, and must receive more
-// than a thousand keys.
-func TestNodeAlone3C(t *testing.T) {
-	circle := chordtest.RingSetup{Machines: 8, Members: on(3), Numbered: true, Bits: 3}
-	runRing(t, circle, func(c *chordtest.Ring) {
-		c.ExpectRing()
-		c.PutMany(1200)
-		c.ExpectRing()
-		c.Join(2, 3)
-		c.ExpectNeighbours(chordtest.PredecessorIsTold, 3)
-		c.FixFingers()
-		c.ExpectRing()
-		c.GetAll()
-	})
-}
-
 // A ring grows from one node to twelve. Each node joins through a random one. After each join, every key must be at its
 // new owner, and the new node must have its fingers.
 func TestRingGrows3C(t *testing.T) {
@@ -111,31 +78,6 @@ func TestRingGrows3C(t *testing.T) {
 			c.Get(c.AnyNode(), c.Keys()[0])
 		}
 		c.FixFingers()
-		c.ExpectRing()
-		c.GetAll()
-	})
-}
-
-// Nodes join between nodes 0 and 8. Each must receive only the keys that it owns.
-func TestOnlyWhatIsHandedOverMoves3C(t *testing.T) {
-	circle := chordtest.RingSetup{Machines: 16, Members: on(0, 8), Numbered: true, Bits: 4}
-	runRing(t, circle, func(c *chordtest.Ring) {
-		c.PutMany(64)
-		for _, p := range on(3, 5, 7, 6, 1, 12) {
-			c.Join(p, 0)
-			c.ExpectKeys()
-		}
-		c.GetAll()
-	})
-}
-
-// A node with the identifier of another one tries to join. Join must return an error, and the ring must not change.
-func TestIdentifierIsTaken3C(t *testing.T) {
-	circle := chordtest.RingSetup{Machines: 21, Members: on(0, 4, 9), Numbered: true, Bits: 4}
-	runRing(t, circle, func(c *chordtest.Ring) {
-		c.PutMany(10)
-		c.ExpectRing()
-		c.ExpectJoinRefused(chordtest.OneNodeAnIdentifier, 20, 9) // with identifier 4
 		c.ExpectRing()
 		c.GetAll()
 	})

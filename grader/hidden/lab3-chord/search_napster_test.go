@@ -1,17 +1,14 @@
 package chord_test
 
 import (
-	"bytes"
 	"fmt"
 	"math/rand/v2"
 	"strings"
 	"testing"
-	"time"
 
 	"distlabs/lab3-chord/chordapi"
 	"distlabs/lab3-chord/searchtest"
 	"distlabs/labrpc"
-	"distlabs/labrpc/simtest"
 )
 
 // words are the words in the names of a library.
@@ -46,98 +43,5 @@ func TestNapsterNamesEverybody3A(t *testing.T) {
 			h.Search(labrpc.NodeID(1+h.Rand().IntN(40)), word+" "+words[(i+3)%len(words)])
 		}
 		h.Search(1, strings.Repeat("do ", 10)+"help")
-	})
-}
-
-// Peers crash, and the index must remove them after Expiry, but not earlier. Peers that are up must stay
-// registered. Peer 4 leaves before, just when it would register again. Its files must be found only after it has
-// restarted.
-func TestNapsterForgetsWhoIsSilent3A(t *testing.T) {
-	peers := []chordapi.Share{
-		searchtest.Songs("Help.mp3"), searchtest.Songs("Help.mp3", "Girl.mp3"), {}, searchtest.Songs("Help.mp3"), {},
-	}
-	runNapster(t, searchtest.Napster{Peers: peers, Played: nodes(3)}, func(h *searchtest.Hub) {
-		h.Search(5, "help")
-		said := h.SayRegister(3, searchtest.Songs("Help.mp3"))
-		h.Sleep(h.Options.Expiry - 100*ms)
-		h.SearchFor(5, "help", said...)
-		h.Sleep(h.Options.Period + 200*ms)
-		h.Search(5, "help")
-		h.Sleep(h.Past.Sent("Index.Register").From(4).Last().At + h.Options.Period - 5*ms - h.Now())
-		h.Leave(4)
-		h.Search(5, "help")
-		h.Crash(1, 4)
-		h.WaitForExpiry()
-		h.Search(5, "help")
-		h.Restart(4)
-		h.Sleep(50 * ms)
-		h.Search(5, "help")
-		h.WaitForExpiry()
-		h.WaitForExpiry()
-		h.Search(5, "help")
-		h.Search(5, "girl")
-	})
-}
-
-// A peer registers again with other files, and then without any. Searches must not find the old ones. The index need
-// not be node 0, and a period may be longer.
-func TestNapsterRegistrationReplaces3A(t *testing.T) {
-	peers := []chordapi.Share{{}, searchtest.Songs("Girl.mp3")}
-	o := searchtest.Napster{
-		Index:  simtest.Vary[labrpc.NodeID](t, 3, 0),
-		Period: simtest.Vary(t, 15*time.Second, time.Second),
-		Peers:  peers,
-		Played: nodes(1),
-	}
-	runNapster(t, o, func(h *searchtest.Hub) {
-		h.SayRegister(1, searchtest.Songs("Help.mp3", "Girl.mp3"))
-		said := h.SayRegister(1, searchtest.Songs("Michelle.mp3", "Girl.mp3"))
-		h.SearchFor(2, "girl", said[1])
-		h.SearchFor(2, "michelle", said[0])
-		h.SearchFor(2, "help")
-		h.SayRegister(1, chordapi.Share{})
-		h.SearchFor(2, "girl")
-		h.ExpectOncePerPeriod("Index.Register", h.Options.Period)
-	})
-}
-
-// Users have entered wrong sizes and any names, but the files arrive completely. Some files are empty, have a
-// single byte or end with a block, and a long one takes almost a minute. Two owners have different files with the
-// same name. When an owner crashes during a transfer, Get must not return a part of the file. It must not return a
-// file that the owner does not have, either.
-func TestFileIsAsItsOwnerHasIt3A(t *testing.T) {
-	small, large := searchtest.Songs("Help.mp3"), searchtest.Songs("Girl.mp3", "Help.mp3")
-	small.Items[0].File.Size = 100
-	large.Items[0].File.Size = 1 << 40
-	large.Items[1].Data = large.Items[0].Data
-	var noise chordapi.Share
-	for _, size := range []int{0, 1, chordapi.BlockSize, 2 * chordapi.BlockSize, 1400*chordapi.BlockSize + 1} {
-		file := chordapi.File{Name: fmt.Sprintf("Noise %d.mp3", size), Size: int64(size)}
-		noise.Items = append(noise.Items, chordapi.SharedFile{File: file, Data: bytes.Repeat([]byte{0xff}, size)})
-	}
-	noise.Items = append(noise.Items, searchtest.Songs(simtest.Texts()...).Items...)
-	noise.Bandwidth = simtest.Vary(t, simtest.Numbers()...)
-	runNapster(t, searchtest.Napster{Peers: []chordapi.Share{small, large, {}, noise}}, func(h *searchtest.Hub) {
-		h.Search(3, "noise")
-		h.Search(3, "x")
-		h.Net().SetLinks(labrpc.Link{Delay: labrpc.Fixed(20 * ms)})
-		for _, file := range noise.Files() {
-			h.Get(3, chordapi.Hit{File: file, Owner: 4, Bandwidth: noise.Bandwidth}).Succeeds()
-		}
-		h.SetWire(searchtest.Wire{})
-		hits := h.Search(3, "help")
-		for range 2 {
-			first, second := h.Get(3, hits[0]), h.Get(3, hits[1])
-			first.Succeeds()
-			second.Succeeds()
-		}
-		h.Get(3, h.Search(3, "girl")[0]).Succeeds()
-		missing := hits[0]
-		missing.File.Name = "Yesterday.mp3"
-		h.Get(3, missing).Fails()
-		transfer := h.Get(3, hits[0])
-		h.Sleep(25 * ms) // one block has come
-		h.Crash(hits[0].Owner)
-		transfer.Fails()
 	})
 }
