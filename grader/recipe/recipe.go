@@ -131,6 +131,7 @@ func (r *Recipe) List(key string) []string {
 }
 
 // A Mutant is a recipe that adds one bug to the reference. The hidden tests must detect the bug.
+// If the students' tests can't, the recipe gives the reason in a line "hidden-only: REASON".
 type Mutant struct {
 	*Recipe
 	CaughtBy []string // the tests that must fail
@@ -157,7 +158,7 @@ func Mutants(c *trial.Course, lab *marks.Lab) ([]Mutant, error) {
 
 // ReadMutant reads one mutant, and checks that the tests in its line "caught-by:" belong to the lab.
 func ReadMutant(path string, lab *marks.Lab) (Mutant, error) {
-	r, err := Read(path, "caught-by", "breaks", "shows")
+	r, err := Read(path, "caught-by", "breaks", "shows", "hidden-only")
 	if err != nil {
 		return Mutant{}, err
 	}
