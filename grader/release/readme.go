@@ -36,6 +36,7 @@ type readmeData struct {
 	Late      []string // the rules for late submissions
 	Lessons   []lesson
 	Models    string // the path of the page that joins the labs; "" if the release has none
+	Tutorial  string // the path of the page about projects; "" if the release has none
 	Open      []opened
 	Unused    string // the parts that the release omits, although the stubs mention them
 	Reference []handedOut
@@ -155,6 +156,9 @@ func (r *Release) readmeText(onSite bool) ([]byte, error) {
 	data.Lessons = r.lessons()
 	if r.Files[modelsPage] != nil {
 		data.Models = modelsPage
+	}
+	if r.Files[tutorialPage] != nil {
+		data.Tutorial = tutorialPage
 	}
 	data.Unused = strings.Join(r.unusedMarks(), ", ")
 	for _, lab := range r.labs {
