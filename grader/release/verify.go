@@ -58,7 +58,7 @@ func (r *Release) Verify(ctx context.Context, dir string, out io.Writer) (err er
 		what string
 		run  func() error
 	}{
-		{"it contains no staff-only material or broken links", r.Check},
+		{"it contains no staff-only material, conflicts or broken links", r.Check},
 		{"it compiles", func() error { return goCommand(ctx, dir, "build", "-mod=readonly", "./...") }},
 		{"it passes go vet", func() error { return goCommand(ctx, dir, "vet", "-mod=readonly", "./...") }},
 		{"each public test reports a rule violation on the stubs", func() error { return r.testStubs(ctx, dir) }},
@@ -74,8 +74,10 @@ func (r *Release) Verify(ctx context.Context, dir string, out io.Writer) (err er
 }
 
 // Check returns an error if the release contains a solution, a mutant or other recipe, a hidden test, a name of the
-// staff outside of the pages, or a link to a file that is not released.
-func (r *Release) Check() error { return errors.Join(r.leaks(), r.recipes(), r.dangling()) }
+// staff outside of the pages, an unresolved merge conflict, or a link to a file that is not released.
+func (r *Release) Check() error {
+	return errors.Join(r.conflicts(), r.leaks(), r.recipes(), r.dangling())
+}
 
 // outcome matches a result that "lab test" prints.
 var outcome = regexp.MustCompile(`(?m)^(PASS|FAIL)  (Test\w+) `)
@@ -264,6 +266,26 @@ func (r *Release) hiddenTests() []string {
 	return slices.DeleteFunc(slices.Compact(hidden), func(test string) bool {
 		return bytes.Contains(public.Bytes(), []byte("func "+test+"("))
 	})
+}
+
+// conflictMarker matches the first or last line of a merge conflict. The line of = between them is valid Markdown.
+var conflictMarker = regexp.MustCompile(`(?m)^(<{7}|>{7})( |\r?$)`)
+
+// conflicts returns an error for each released file that contains a conflict marker.
+func (r *Release) conflicts() error {
+	var found []error
+	for _, name := range slices.DeleteFunc(r.Files.paths(), isDerived) {
+		text := r.Files[name]
+		if strings.HasPrefix(name, "handouts/") {
+			text = r.course.Tree[name] // the released page may lack some lines
+		}
+		if at := conflictMarker.FindIndex(text); at != nil {
+			line := 1 + bytes.Count(text[:at[0]], []byte("\n"))
+			found = append(found, fmt.Errorf("%s:%d: contains a merge conflict marker: resolve the conflict and commit "+
+				"the file, or indent the line if it is only an example", name, line))
+		}
+	}
+	return errors.Join(found...)
 }
 
 // dangling returns an error for each link of a page to a file that is not released.
