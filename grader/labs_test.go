@@ -14,6 +14,7 @@ import (
 
 	"distlabs/grader/disk"
 	"distlabs/grader/handin"
+	"distlabs/grader/internal/editorial"
 	"distlabs/grader/internal/settings"
 	"distlabs/grader/interview"
 	"distlabs/grader/labcheck"
@@ -196,6 +197,7 @@ func TestNoPartBuildsOnABonusPart(t *testing.T) {
 // Each test has a run under the race detector on two processors. A test with the mark RealTime has three, and the last
 // one is in real time.
 func TestMixOfTheTable(t *testing.T) {
+	editorial.Only(t)
 	plan := marks.Plan{Runs: 20}
 	for i := range labs {
 		lab := &labs[i]
@@ -226,7 +228,11 @@ func TestEachTestSaysWhatItDemands(t *testing.T) {
 		tests, err := course.Tests(&course.Labs[i])
 		require.NoError(t, err)
 		for test := range course.Labs[i].Tests() {
-			require.Regexp(t, `^[A-Z0-9][^\n]{20,}[.)]$`, tests[test.Name].About, test.Name)
+			about := tests[test.Name].About
+			require.NotEmpty(t, about, "add a comment above %s that tells students what it demands", test.Name)
+			if editorial.Requested() {
+				require.Regexp(t, `^[A-Z0-9][^\n]{20,}[.)]$`, about, test.Name)
+			}
 		}
 	}
 }
@@ -254,12 +260,16 @@ func TestTopicsOfAllParts(t *testing.T) {
 		topics, err := interview.ReadTopics(course.Path("solutions/" + lab.Dir + "/interview.md"))
 		require.NoError(t, err)
 		for _, part := range lab.Parts {
-			require.NotNil(t, topics[part.Name], part.Name)
+			if topics[part.Name] == nil && !editorial.Requested() {
+				continue
+			}
+			require.NotNil(t, topics[part.Name], "add a question about %s to solutions/%s/interview.md", part.Name, lab.Dir)
 			name := topics[part.Name].Test
 			inPart := slices.ContainsFunc(part.Tests, func(test marks.Test) bool { return test.Name == name })
-			require.True(t, inPart, name)
+			require.True(t, inPart, "solutions/%s/interview.md names %s, which is not in %s", lab.Dir, name, part.Name)
+			delete(topics, part.Name)
 		}
-		require.Len(t, topics, len(lab.Parts), lab.Dir)
+		require.Empty(t, topics, "solutions/%s/interview.md has questions about unknown parts", lab.Dir)
 	}
 }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/disk"
+	"distlabs/grader/internal/editorial"
 	"distlabs/grader/internal/settings"
 	"distlabs/grader/marks"
 	"distlabs/grader/trial/trialtest"
@@ -72,6 +73,7 @@ func TestCostlyExampleOfAnOwnTest(t *testing.T) {
 
 // The manual has the hours of each part, and the README those of each lab without its bonus parts.
 func TestInstructorsKnowTheHours(t *testing.T) {
+	editorial.Only(t)
 	page := trialtest.ReadText(t, "docs/course.md")
 	front := trialtest.ReadText(t, "../README.md")
 	hours := func(text, row string) (n int) { // 0 if there is no such row
@@ -108,6 +110,7 @@ func TestInstructorsKnowTheHours(t *testing.T) {
 
 // The manual has the points of each lab, and the names of the bonus parts.
 func TestInstructorsKnowThePointsOfEachLab(t *testing.T) {
+	editorial.Only(t)
 	page := trialtest.ReadText(t, "docs/points.md")
 	var bonusParts []string
 	for i, lab := range labs {

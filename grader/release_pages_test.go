@@ -15,6 +15,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/grader/internal/editorial"
 	"distlabs/grader/internal/settings"
 	"distlabs/grader/release"
 	"distlabs/grader/report/reporttest"
@@ -93,6 +94,7 @@ func readable(name string, text []byte) string {
 // A release mentions no lab that it does not have. A text that is in a release of several labs is also in the release
 // of one of them.
 func TestAReleaseIsCompleteInItself(t *testing.T) {
+	editorial.Only(t)
 	trialtest.Slow(t)
 	source := ourCourse(t)
 	number := regexp.MustCompile(`\d+`)

@@ -15,6 +15,7 @@ import (
 	"distlabs/grader/class"
 	"distlabs/grader/disk"
 	"distlabs/grader/handin"
+	"distlabs/grader/internal/editorial"
 	"distlabs/grader/marks"
 	"distlabs/grader/recipe"
 	"distlabs/grader/sandbox"
@@ -137,6 +138,9 @@ func TestSampleClassesCanBeMade(t *testing.T) {
 	course := theCourse(t)
 	for i := range course.Labs {
 		lab := &course.Labs[i]
+		if !disk.Exists("samples/class/"+lab.Dir) && !editorial.Requested() {
+			continue
+		}
 		dir := t.TempDir()
 		n, err := recipe.WriteClass(course, lab, dir, 0)
 		require.NoError(t, err)

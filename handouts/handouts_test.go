@@ -1,6 +1,6 @@
 // Package handouts contains the pages for students. Its tests check that everything exists
 // that the pages refer to: files, declarations, tests, commands, rules and headings. They skip the sections
-// that an instructor has added.
+// that an instructor has added, and check our house style only on request.
 package handouts
 
 import (
@@ -58,6 +58,7 @@ func labs(t *testing.T) (names []string) {
 // pagesOf returns a lab's overview page, followed by the pages that it links to, in order.
 func pagesOf(t *testing.T, lab string) []string {
 	pages := []string{lab + ".md"}
+	require.FileExists(t, pages[0], "%s has no handout: see grader/docs/maintainers/adding-a-lab.md", lab)
 	number, _, _ := strings.Cut(lab, "-")
 	for _, m := range link.FindAllStringSubmatch(read(t, pages[0]), -1) {
 		file, _, _ := strings.Cut(m[2], "#")
@@ -108,7 +109,7 @@ func TestCitedHeadingsExist(t *testing.T) {
 				return fs.SkipDir
 			case strings.HasSuffix(path, ".go") && !strings.HasSuffix(path, "_test.go"):
 				for _, m := range citation.FindAllStringSubmatch(read(t, path), -1) {
-					require.Contains(t, have, m[1], "cited in %s", path)
+					require.Contains(t, have, m[1], "a message in %s cites this heading: restore it, or change the message", path)
 				}
 			}
 			return nil
@@ -118,34 +119,27 @@ func TestCitedHeadingsExist(t *testing.T) {
 
 var link = regexp.MustCompile(`\[([^\]]+)\]\(([^)\s]+)\)`)
 
+// codeSpan matches a block of code or code within a line, in which brackets are not links.
+var codeSpan = regexp.MustCompile("(?s)```.*?```|`[^`\n]*`")
+
 // Every link leads to a file. If its text is an identifier, a Go file must declare it.
 func TestLinksLead(t *testing.T) {
 	for _, pattern := range []string{"*.md", "quiz/*.md", "lessons/*.md"} {
 		for name, text := range texts(t, pattern) {
-			for _, m := range link.FindAllStringSubmatch(text, -1) {
+			for _, m := range link.FindAllStringSubmatch(codeSpan.ReplaceAllString(text, "…"), -1) {
 				label, target := m[1], m[2]
-				if strings.Contains(target, "://") {
+				if strings.Contains(target, ":") { // such as https: or mailto:
 					continue
 				}
 				file := filepath.Join(filepath.Dir(name), strings.Split(target, "#")[0])
-				require.FileExists(t, withGo(t, file), "%s links to %s", name, target)
-				if token.IsIdentifier(label) && strings.HasSuffix(file, ".go") {
+				_, err := os.Stat(file)
+				require.NoError(t, err, "%s links to %s", name, target)
+				if isEditorial() && token.IsIdentifier(label) && strings.HasSuffix(file, ".go") {
 					require.Contains(t, declared(t, file), label, "%s links to it in %s", name, target)
 				}
 			}
 		}
 	}
-}
-
-// withGo returns the file, or a Go file in it if it is a folder.
-func withGo(t *testing.T, file string) string {
-	if info, err := os.Stat(file); err == nil && info.IsDir() {
-		inside, err := filepath.Glob(filepath.Join(file, "*.go"))
-		require.NoError(t, err)
-		require.NotEmpty(t, inside, file)
-		return inside[0]
-	}
-	return file
 }
 
 // declared returns the names of all functions, methods, types, constants and variables that a
@@ -193,7 +187,7 @@ func TestTablesOfRules(t *testing.T) {
 	for lab, whole := range handouts(t) {
 		t.Run(lab, func(t *testing.T) {
 			left := slices.Clone(rules[lab])
-			require.NotEmpty(t, left)
+			require.NotEmpty(t, left, "add the AllRules of %s to the variable rules in handouts/handouts_test.go", lab)
 			statements := make(map[string]string) // of the rules that have had a row
 			for _, page := range pagesOf(t, lab) {
 				original, checked := read(t, page), ours(t, page)
@@ -210,7 +204,7 @@ func TestTablesOfRules(t *testing.T) {
 						statements[name] = left[i].Statement
 						left = slices.Delete(left, i, i+1)
 					}
-					require.Contains(t, statements, name, "it is not a rule of the lab")
+					require.Contains(t, statements, name, "%s lists a rule that is not in the lab's AllRules", page)
 					current := fmt.Sprintf("| `%s` | %s |", name, statements[name])
 					if mark.ReplaceAllString(row, "") == current {
 						return row // with its marks
@@ -223,7 +217,8 @@ func TestTablesOfRules(t *testing.T) {
 				}
 				require.True(t, updated == text, "the tables of %s are out of date: go test ./handouts -update", page)
 			}
-			require.Empty(t, left, "these rules are missing in the handout: go test ./handouts -update")
+			require.Empty(t, left, "the handout lacks these rules: add a row | `NAME` | | for each to a table of rules, "+
+				"and run go test ./handouts -update")
 		})
 	}
 }
@@ -245,6 +240,7 @@ var author = regexp.MustCompile(`^[^\d,§]+`)
 
 // The handout of a lab names the works that the lab's rules cite.
 func TestSourcesAreNamed(t *testing.T) {
+	editorialOnly(t)
 	for lab, text := range handouts(t) {
 		for _, rule := range rules[lab] {
 			for source := range strings.SplitSeq(rule.Source, "; ") {
@@ -271,7 +267,7 @@ func TestNamedTestsExist(t *testing.T) {
 			have = append(have, declared(t, file)...)
 		}
 		for _, name := range testName.FindAllString(text, -1) {
-			require.Contains(t, have, name, lab)
+			require.Contains(t, have, name, "the handout of %s names a test that students don't have", lab)
 		}
 	}
 }
@@ -293,10 +289,12 @@ func TestCommandsExist(t *testing.T) {
 	}
 	makefile := read(t, "../Makefile")
 	pages := handouts(t)
-	pages["the pages for all labs"] = ours(t, "testing.md") + ours(t, "tools.md")
+	pages["the pages for all labs"] = ours(t, "testing.md") + ours(t, "tools.md") + ours(t, "own-protocol.md")
 	for name, text := range pages {
 		commands := command.FindAllStringSubmatch(text, -1)
-		require.NotEmpty(t, commands, name)
+		if isEditorial() {
+			require.NotEmpty(t, commands, "%s shows no command", name)
+		}
 		for _, m := range commands {
 			words := strings.Fields(m[1])
 			usage := help(words[0])
@@ -322,6 +320,7 @@ var (
 // The students' pages use only commands that Windows shells also have. Those shells do not expand patterns such as
 // *.md, so lab does it itself.
 func TestCommandsWorkOnWindows(t *testing.T) {
+	editorialOnly(t)
 	for _, pattern := range []string{"*.md", "quiz/*.md", "lessons/*.md", "../grader/release/README.md.tmpl"} {
 		for name, text := range texts(t, pattern) {
 			require.Empty(t, unixCommand.FindString(text), name)
@@ -336,6 +335,7 @@ var goBlock = regexp.MustCompile("(?ms)^```go\n(.+?)^```$")
 
 // Go code in the pages is an exact quotation from a Go file, so that it compiles.
 func TestGoIsQuoted(t *testing.T) {
+	editorialOnly(t)
 	var code strings.Builder
 	require.NoError(t, filepath.WalkDir("..", func(path string, d fs.DirEntry, err error) error {
 		switch {
@@ -350,6 +350,9 @@ func TestGoIsQuoted(t *testing.T) {
 	}))
 	for _, pattern := range []string{"*.md", "quiz/*.md", "../grader/docs/*.md", "../grader/docs/*/*.md"} {
 		for name, text := range texts(t, pattern) {
+			if name == "own-protocol" {
+				continue // TestTutorial runs its code, which includes a bug
+			}
 			for _, m := range goBlock.FindAllStringSubmatch(text, -1) {
 				quoted := strings.Contains(code.String(), "\n"+m[1])
 				require.True(t, quoted, "no Go file contains this code of %s:\n%s", name, m[1])
@@ -362,6 +365,7 @@ var question = regexp.MustCompile(`(?m)^(\d+)\. `)
 
 // Each lab has a quiz. The answers, which students do not get, have the same numbers.
 func TestEveryQuestionHasAnAnswer(t *testing.T) {
+	editorialOnly(t)
 	for lab := range handouts(t) {
 		numbers := func(file string) (out []string) {
 			for _, m := range question.FindAllStringSubmatch(read(t, file), -1) {
@@ -391,6 +395,8 @@ func TestSchedulesAreNamed(t *testing.T) {
 	}
 	have, err := filepath.Glob("../lab*/schedules/*.json")
 	require.NoError(t, err)
-	slices.Sort(named)
-	require.ElementsMatch(t, have, slices.Compact(named))
+	require.Subset(t, have, named, "a page names a schedule that doesn't exist")
+	if isEditorial() {
+		require.Subset(t, named, have, "no page names this schedule")
+	}
 }

@@ -21,6 +21,11 @@ var lessonSections = regexp.MustCompile(`(?s)\n## The story\n.*\n## What happens
 func TestLessonsHaveTheirForm(t *testing.T) {
 	for name, text := range texts(t, "lessons/*.md") {
 		t.Run(name, func(t *testing.T) {
+			sections := lessonSections.FindStringSubmatch(text)
+			require.NotNil(t, sections, "the player needs the same five sections as in the other lessons")
+			if !isEditorial() {
+				return
+			}
 			head := lessonHead.FindStringSubmatch(text)
 			require.NotNil(t, head, "the title and the link to the part")
 			needed, part, page := head[1], head[2], read(t, head[3])
@@ -29,9 +34,6 @@ func TestLessonsHaveTheirForm(t *testing.T) {
 			require.Contains(t, page, "]("+name+".md)")
 			require.Contains(t, text, "`site/handouts/"+name+".html`")
 			require.NotRegexp(t, goBlock, text)
-
-			sections := lessonSections.FindStringSubmatch(text)
-			require.NotNil(t, sections, "the five sections")
 			require.Equal(t, 1, strings.Count(sections[1], "?"), "questions")
 		})
 	}

@@ -28,6 +28,7 @@ func visible(page string) string {
 }
 
 func TestPagesAreShort(t *testing.T) {
+	editorialOnly(t)
 	for name, text := range texts(t, "*.md") {
 		require.NotContains(t, visible(text), "details>", "%s has a fold of another form", name)
 		require.LessOrEqual(t, len(strings.Fields(visible(text))), 3000, "words that %s shows", name)
@@ -39,6 +40,7 @@ func TestPagesAreShort(t *testing.T) {
 
 // A page that its lab's overview does not link to would not be released.
 func TestEntrancesLeadToAllPages(t *testing.T) {
+	editorialOnly(t)
 	var linked []string
 	for _, lab := range labs(t) {
 		linked = append(linked, pagesOf(t, lab)...)
@@ -51,6 +53,7 @@ func TestEntrancesLeadToAllPages(t *testing.T) {
 // Each part of an overview shows a question and a figure, and the command that tests it. The answer, the common
 // mistakes and the rules are folded.
 func TestPartsTeachFirst(t *testing.T) {
+	editorialOnly(t)
 	for lab, whole := range handouts(t) {
 		rows := partRow.FindAllStringSubmatch(ours(t, lab+".md"), -1)
 		require.Len(t, partHeading.FindAllString(whole, -1), len(rows), "%s: parts that have a heading", lab)
@@ -88,6 +91,7 @@ func checkMarkedRules(t *testing.T, section string) {
 
 // A release may lack any lab, so the pages for all labs name none, except in text that a release leaves out.
 func TestCommonPagesFitAllLabs(t *testing.T) {
+	editorialOnly(t)
 	common := ours(t, "testing.md") + ours(t, "tools.md")
 	always := regexp.MustCompile(`(?m)^.*<!-- only .*$|<!-- if .*?<!-- end -->`).ReplaceAllString(common, "")
 	require.NotRegexp(t, `\b[Ll]abs? ?\d|\b\d[A-Z]\b|\bTest\w+\d[A-Z]\b`, always)

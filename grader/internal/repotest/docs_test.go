@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/disk"
+	"distlabs/grader/internal/editorial"
 	"distlabs/grader/trial/trialtest"
 )
 
@@ -33,6 +34,7 @@ func staffPages(t *testing.T) []string {
 
 // An instructor can read the whole manual in an hour. Words are counted as wc -w counts them.
 func TestTheManualIsShort(t *testing.T) {
+	editorial.Only(t)
 	enterRepository(t)
 	words := 0
 	for _, page := range pagesIn(t, "grader/docs") {
@@ -43,6 +45,7 @@ func TestTheManualIsShort(t *testing.T) {
 
 // Every page of the manual is one link away from the README, and every maintainers' page from their index.
 func TestEveryPageIsListed(t *testing.T) {
+	editorial.Only(t)
 	enterRepository(t)
 	readme := trialtest.ReadText(t, "README.md")
 	for _, page := range pagesIn(t, "grader/docs") {
@@ -85,7 +88,7 @@ func TestLinksOfTheManual(t *testing.T) {
 	for _, page := range staffPages(t) {
 		for _, m := range pageLink.FindAllStringSubmatch(trialtest.ReadText(t, page), -1) {
 			target, anchor := m[1], m[2]
-			if strings.Contains(target, "://") {
+			if strings.Contains(target, ":") { // such as https: or mailto:
 				continue
 			}
 			linked := page

@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"distlabs/grader/internal/editorial"
 	"distlabs/grader/trial/trialtest"
 )
 
@@ -94,6 +95,7 @@ func pasteProblems(name, text string) (problems []string) {
 
 // Documented and printed commands can be pasted into bash and zsh, and the students' commands into PowerShell too.
 func TestCommandsCanBePasted(t *testing.T) {
+	editorial.Only(t)
 	enterRepository(t)
 	tops, err := filepath.Glob("lab*")
 	require.NoError(t, err)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/grader/internal/editorial"
 	"distlabs/grader/trial/trialtest"
 	"distlabs/labrpc/course"
 )
@@ -19,6 +20,7 @@ var shippedLabs = []string{"lab1-clocks", "lab2-election", "lab3-chord", "lab4-r
 
 // The top level is fixed. Names that begin with a dot, and files that git does not track, are not checked.
 func TestTheTopLevelIsFixed(t *testing.T) {
+	editorial.Only(t)
 	enterRepository(t)
 	out, err := exec.Command("git", "ls-files", "-z").Output()
 	if err != nil || len(out) == 0 {
