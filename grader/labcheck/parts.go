@@ -137,16 +137,15 @@ func withParts(c *trial.Course, lab *marks.Lab, parts []string) (map[string][]by
 	all := make(map[string][]byte)
 	for _, owner := range c.LabsOf(lab) {
 		files := lab.FilesOf(owner, reference)
-		recipes, err := recipe.PartFiles(owner).Find(c)
+		recipes, err := partRecipes(c, owner)
 		if err != nil {
 			return nil, err
 		}
-		for _, path := range recipes {
-			r, err := recipe.Read(path)
-			if err == nil && !isFor(strings.Split(r.Name, "-"), parts) {
-				files, err = r.Apply(files)
+		for _, r := range recipes {
+			if isFor(strings.Split(r.Name, "-"), parts) {
+				continue
 			}
-			if err != nil {
+			if files, err = r.Apply(files); err != nil {
 				return nil, err
 			}
 		}
@@ -162,6 +161,19 @@ func withParts(c *trial.Course, lab *marks.Lab, parts []string) (map[string][]by
 		}
 	}
 	return all, nil
+}
+
+// partRecipes reads the recipes that remove parts from a lab's reference.
+func partRecipes(c *trial.Course, lab *marks.Lab) (recipes []*recipe.Recipe, err error) {
+	paths, err := recipe.PartFiles(lab).Find(c)
+	for _, path := range paths {
+		r, err := recipe.Read(path)
+		if err != nil {
+			return nil, err
+		}
+		recipes = append(recipes, r)
+	}
+	return recipes, err
 }
 
 // ReferenceWith returns the given parts together with all parts that they build on, and the files of

@@ -203,13 +203,16 @@ func (v *Variety) matching(names *regexp.Regexp) ([]Combination, error) {
 
 func (v *Variety) combinations(all [][]*Variant) ([]Combination, error) {
 	var made []Combination
-	var errs error
+	var errs []error
 	for _, variants := range all {
 		c, err := v.combination(variants...)
 		made = append(made, c)
-		errs = errors.Join(errs, err)
+		isRepeated := func(earlier error) bool { return earlier.Error() == err.Error() }
+		if err != nil && !slices.ContainsFunc(errs, isRepeated) { // a stale variant is in many combinations
+			errs = append(errs, err)
+		}
 	}
-	return made, errs
+	return made, errors.Join(errs...)
 }
 
 // combination applies variants to the reference; nil ones change nothing.
@@ -222,6 +225,9 @@ func (v *Variety) combination(variants ...*Variant) (Combination, error) {
 		return c, nil
 	}
 	for _, variant := range variants {
+		if _, err := variant.Apply(v.reference); err != nil {
+			return c, err // the other variants are not at fault
+		}
 		files, err := variant.Apply(c.Files)
 		if err != nil {
 			return c, fmt.Errorf("%s: %w", c.Name(), err)
