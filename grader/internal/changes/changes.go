@@ -1,5 +1,5 @@
 // Package changes compares two commits of the course, and lists what may change a grade: tests and rules that were
-// added, removed or changed, and points.
+// added, removed or changed, tests that became public, and points.
 //
 //	found, err := changes.Compare(changes.Commit{Files: released}, changes.Commit{Files: today}, nil)
 //
@@ -35,6 +35,8 @@ type Lab struct {
 	Max     [2]int   // the lab's points before and now; 0 if the commit does not have the lab
 	Summary []string // a few lines, however much has changed
 	Lines   []string // one for each difference
+
+	Published []string // the hidden tests that have become public
 }
 
 // Found holds the differences between two commits.
@@ -132,6 +134,7 @@ func compareLab(dir string, before, now *side) (Lab, error) {
 		l.add("%s has changed in labs.go", field)
 	}
 	l.compareParts(old, lab)
+	l.comparePublic(publicIn(old, oldSuite), publicIn(lab, suite))
 	tests := l.compareTests(before.tests(old, oldSuite), now.tests(lab, suite))
 	rules := l.compareRules(oldSuite.rules, suite.rules)
 	shared := differing(oldSuite.shared, suite.shared)

@@ -138,3 +138,25 @@ func TestChangesWithoutSettings(t *testing.T) {
 	_, err = Compare(commitOf(sample), commitOf(strings.Replace(sample, "Points: 4", "Points: some()", 1)), nil)
 	require.ErrorContains(t, err, "some()")
 }
+
+// A test that only moves to the other folder hasn't changed. The points of its part are scaled, and 1B is not in use.
+func TestMovedTests(t *testing.T) {
+	const moved = "func TestTwo1A(t *testing.T) { atest.Run(t, 2) }\nfunc TestOther1B(t *testing.T) { btest.Run(t, 9) }\n"
+	used := &settings.Course{Labs: []settings.Lab{{Dir: "lab1-a", Parts: []settings.Part{{Name: "1A", Points: 50}}}}}
+	hidden := commitOf(sample)
+	public := commitOf(strings.Replace(sample, moved, "", 1) + "-- lab1-a/two_test.go --\npackage a_test\n" + moved)
+	hidden.Settings, public.Settings = used, used
+
+	found, err := Compare(hidden, public, used)
+	require.NoError(t, err)
+	lab := found.Labs[0]
+	require.Equal(t, []string{"TestTwo1A"}, lab.Published)
+	require.Equal(t, [2]int{50, 50}, lab.Max)
+	require.Regexp(t, `^.*public: TestTwo1A\n.*rises from 0 to 33 points$`, strings.Join(lab.Summary, "\n"))
+
+	found, err = Compare(public, hidden, used)
+	require.NoError(t, err)
+	lab = found.Labs[0]
+	require.Empty(t, lab.Published)
+	require.Regexp(t, `^.*hidden: TestTwo1A\n.*falls from 33 to 0 points$`, strings.Join(lab.Lines, "\n"))
+}

@@ -16,6 +16,7 @@ import (
 // A declaration is a function, a method, a type, a variable or a constant.
 type declaration struct {
 	name  string // a method has its type before the name
+	file  string
 	node  ast.Node
 	code  string
 	names map[string]bool // the identifiers in it
@@ -44,16 +45,17 @@ func readScope(files map[string][]byte, selected func(name string) bool) (*scope
 		if err != nil {
 			return nil, err
 		}
-		s.addFile(file, files[name])
+		s.addFile(name, file, files[name])
 	}
 	return s, nil
 }
 
-func (s *scope) addFile(file *ast.File, text []byte) {
+func (s *scope) addFile(fileName string, file *ast.File, text []byte) {
 	add := func(id *ast.Ident, name string, node ast.Node) {
 		code := tokens(text[node.Pos()-file.FileStart : node.End()-file.FileStart])
 		s.declared[id.Name] = append(s.declared[id.Name], declaration{
 			name:  name,
+			file:  fileName,
 			node:  node,
 			code:  code,
 			names: namesIn(node),

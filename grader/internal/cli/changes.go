@@ -115,6 +115,10 @@ func (c *changesCommand) printLab(course *trial.Course, lab changes.Lab, framewo
 	if lab.Lines == nil {
 		return
 	}
+	if n := len(lab.Published); n > 0 {
+		fmt.Printf("warning: releasing %s gives students %d previously hidden %s, which can't be undone\n",
+			lab.Dir, n, say.Plural(n, "test"))
+	}
 	if stated := course.Settings.Lab(lab.Dir); stated != nil && time.Now().Before(stated.Deadline) {
 		fmt.Printf("warning: this changes how %s is graded before its deadline (%s). Tell any students who have "+
 			"already started it\n", lab.Dir, say.Time(stated.Deadline))
