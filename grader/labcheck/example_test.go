@@ -12,6 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/grader/internal/editorial"
 	"distlabs/grader/marks"
 	"distlabs/grader/recipe"
 	"distlabs/grader/trial/trialtest"
@@ -25,6 +26,7 @@ var exampleOfAFailure = regexp.MustCompile("(?s)```\n(FAIL  TestSecondClientWait
 // The README shows how a mutant of lab 2 fails, and the page about tests shows the diagram of this run.
 // With -update, a browser draws the diagram anew.
 func TestExampleOfAFailure(t *testing.T) {
+	editorial.Only(t)
 	trialtest.Slow(t)
 	course := theCourse(t)
 	lab, err := marks.FindLab(course.Labs, "lab2-election")

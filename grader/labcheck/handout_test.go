@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/net/html"
 
+	"distlabs/grader/internal/editorial"
 	"distlabs/grader/internal/handout"
 	"distlabs/grader/recipe"
 	"distlabs/grader/report"
@@ -84,6 +85,7 @@ func TestLinksLeadToSectionsOfHandouts(t *testing.T) {
 // Students and instructors keep links to the sections of released handouts. If a section moves, its heading stays
 // on the old page, as a link to the new one.
 func TestReleasedAnchorsKeepWorking(t *testing.T) {
+	editorial.Only(t)
 	for link := range strings.FieldsSeq(trialtest.ReadText(t, "../../handouts/testdata/anchors.txt")) {
 		requirePlace(t, testingPage, link)
 	}
