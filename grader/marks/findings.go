@@ -84,7 +84,8 @@ func (g *Grade) Causes() []string {
 }
 
 // Tried reports whether the student has probably worked on a part. A bonus part without
-// points does not count, unless only bonus parts were graded.
+// points does not count, unless only bonus parts were graded. Uploads depend on this, so it must not change for a stored
+// result; the pages of a report also consider the code of a bonus part.
 func (g *Grade) Tried(p PartScore) bool {
 	required := !p.Bonus || g.Max == 0
 	return p.Points+p.Withheld > 0 || required && !g.Unwritten(p)

@@ -202,7 +202,7 @@ func (v *ClassView) countTests() {
 		for j, test := range part.Tests {
 			t := TestView{Part: part.Name, Name: test.Name, Points: test.Points}
 			for _, g := range v.tested {
-				if g.Tried(g.Parts[i]) {
+				if wasAttempted(g, g.Parts[i]) {
 					t.Of++
 					t.By[g.Parts[i].Tests[j].Counted()]++
 				}
@@ -267,25 +267,36 @@ func (v *ClassView) Parts() (parts []partView) {
 	return parts
 }
 
-// eachViolation calls visit with each failure that is the student's fault, in the parts that the student has worked
-// on.
-func eachViolation(g *marks.Grade, visit func(test string, e marks.Evidence)) {
-	g.EachTried(func(t marks.TestScore) {
-		for _, e := range t.Evidence {
-			if !e.Cause.Ours() {
-				visit(t.Test, e)
+// A partFilter selects parts of a result.
+type partFilter func(*marks.Grade, marks.PartScore) bool
+
+// eachViolation calls visit with each failure that is the student's fault, in the parts that a filter includes. It
+// leaves out the tests that the staff decided.
+func eachViolation(g *marks.Grade, includes partFilter, visit func(test string, e marks.Evidence)) {
+	for _, part := range g.Parts {
+		if !includes(g, part) {
+			continue
+		}
+		for _, t := range part.Tests {
+			for _, e := range t.Evidence {
+				if t.ByHand == nil && !e.Cause.Ours() {
+					visit(t.Test, e)
+				}
 			}
 		}
-	})
+	}
 }
 
 // brokenRules returns the rules by which submissions failed tests, the most frequent first.
-func brokenRules(grades []*marks.Grade) []RuleView {
+func brokenRules(grades []*marks.Grade) []RuleView { return brokenRulesIn(grades, wasAttempted) }
+
+// brokenRulesIn is like brokenRules for the parts that a filter includes.
+func brokenRulesIn(grades []*marks.Grade, includes partFilter) []RuleView {
 	var rules []RuleView
 	index := make(map[string]int)
 	tests := make(map[string]map[string]int) // by rule: how many submissions failed each test by it
 	for _, g := range grades {
-		eachViolation(g, func(test string, e marks.Evidence) {
+		eachViolation(g, includes, func(test string, e marks.Evidence) {
 			if _, known := index[e.Rule]; !known {
 				index[e.Rule] = len(rules)
 				tests[e.Rule] = make(map[string]int)
@@ -309,10 +320,10 @@ func brokenRules(grades []*marks.Grade) []RuleView {
 
 // unwrittenParts returns the parts that students have not written.
 func unwrittenParts(lab *marks.Lab, grades []*marks.Grade) (parts []RuleView) {
-	for _, part := range lab.Parts {
+	for i, part := range lab.Parts {
 		v := RuleView{Rule: part.Name, Of: len(grades)}
 		for _, g := range grades {
-			if slices.Contains(g.NotWritten(), part.Name) {
+			if wasSkipped(g, g.Parts[i]) {
 				v.Grades = append(v.Grades, g)
 			}
 		}
@@ -325,7 +336,7 @@ func unwrittenParts(lab *marks.Lab, grades []*marks.Grade) (parts []RuleView) {
 
 // rulesOfTests returns the rules by which tests of a submission failed, the rule with the most tests first.
 func rulesOfTests(g *marks.Grade) []RuleView {
-	rules := brokenRules([]*marks.Grade{g})
+	rules := brokenRulesIn([]*marks.Grade{g}, (*marks.Grade).Tried) // Moodle's comment on a stored result must not change
 	slices.SortStableFunc(rules, func(a, b RuleView) int { return len(b.Tests) - len(a.Tests) })
 	return rules
 }

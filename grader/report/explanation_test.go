@@ -216,8 +216,7 @@ func TestABonusPartWithoutPointsIsExplainedIfAttempted(t *testing.T) {
 	g := toyGrade(lab, "ada", map[string]marks.Failure{"TestGreets0B": violationOf("Greets")})
 	require.Equal(t, []string{"You lost 2 bonus points in part 0B because your code violated Greets."}, headlines(g))
 	g.Ground = marks.Reference
-	require.Empty(t, headlines(g))
-	g.Ground = marks.Own
+	require.Len(t, headlines(g), 1)
 	g.Parts[1].Stubs = true
 	require.Empty(t, headlines(g))
 }

@@ -119,7 +119,7 @@ func instructor(r *Report, grades []*marks.Grade) (*Instructor, error) {
 		for j, test := range part.Tests {
 			t := TestReport{Part: part.Name, Test: test, Alone: alone[test.Name]}
 			for _, g := range grades {
-				if g.Tried(g.Parts[i]) {
+				if wasAttempted(g, g.Parts[i]) {
 					t.count(g.Parts[i].Tests[j])
 				}
 			}

@@ -122,7 +122,7 @@ func junitSuiteOf(g *marks.Grade, name string, parts ...marks.PartScore) junitSu
 
 // junitOf returns the reason why a test did not pass.
 func junitOf(g *marks.Grade, part marks.PartScore, ts marks.TestScore) *junitVerdict {
-	dropStubFailures(part, &ts)
+	dropStubFailures(g, part, &ts)
 	v := &junitVerdict{Message: say.Plain(ts.Remark)}
 	lines := findings(part, ts)
 	if len(ts.Evidence) > 0 {

@@ -30,7 +30,7 @@ type lectureRuns struct{ byRule, byTest map[string]*lectureRun }
 func (r *Report) lectureRuns(grades []*marks.Grade) lectureRuns {
 	runs := lectureRuns{byRule: make(map[string]*lectureRun), byTest: make(map[string]*lectureRun)}
 	for _, g := range grades {
-		eachViolation(g, func(test string, e marks.Evidence) {
+		eachViolation(g, wasAttempted, func(test string, e marks.Evidence) {
 			run := r.lectureRunOf(g, test, e)
 			if run.betterThan(runs.byRule[e.Rule]) {
 				runs.byRule[e.Rule] = run

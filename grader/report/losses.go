@@ -146,7 +146,7 @@ func (all *losses) chargePoints(l loss, part marks.PartScore, points int) {
 
 // lossesOf returns all reasons for missing points. Their costs, excluding bonus points, add up to g.Max - g.Regular().
 // Errors in files come first, even if no points can be traced to them, and the other reasons follow by cost.
-// Bonus points only break ties, because a bonus part can earn a few points without being attempted.
+// Bonus points only break ties, because the required parts matter more.
 func lossesOf(g *marks.Grade) losses {
 	var all losses
 	if g.Trouble != nil && g.Broken == "" {
@@ -198,7 +198,7 @@ func bonusDeducted(g *marks.Grade) int {
 
 // chargeTests charges each test's lost points to one reason. It skips bonus parts that the student didn't attempt.
 func (all *losses) chargeTests(g *marks.Grade, part marks.PartScore) {
-	if part.Bonus && g.Max > 0 && !wasAttempted(g, part) && !ranOnReplacement(g, part) {
+	if isOptional(g, part) && !wasAttempted(g, part) && !ranOnReplacement(g, part) {
 		return
 	}
 	costs := costsOf(part)
@@ -211,15 +211,9 @@ func (all *losses) chargeTests(g *marks.Grade, part marks.PartScore) {
 	}
 }
 
-// wasAttempted is like [marks.Grade.Tried], but includes a bonus part whose code was written and earned nothing. On the
-// reference, a part can look written because of the reference's code, so only its points count.
-func wasAttempted(g *marks.Grade, part marks.PartScore) bool {
-	return g.Tried(part) || g.Trouble == nil && g.Ground != marks.Reference && !g.Unwritten(part) && !part.OnlyStubs
-}
-
 // ranOnReplacement reports whether the student attempted a part, but a stub replaced a file that the part needs.
 func ranOnReplacement(g *marks.Grade, part marks.PartScore) bool {
-	return len(part.Replaced) > 0 && !g.Unwritten(part)
+	return len(part.Replaced) > 0 && !wasSkipped(g, part)
 }
 
 // reasonOf returns why a test lost points. If it violated several rules, the first one counts.
@@ -231,7 +225,7 @@ func reasonOf(g *marks.Grade, part marks.PartScore, t marks.TestScore) loss {
 		return loss{kind: lostToTrouble}
 	case ranOnReplacement(g, part):
 		return loss{kind: lostToRejection}
-	case g.Unwritten(part), part.OnlyStubs:
+	case wasSkipped(g, part), part.OnlyStubs:
 		return loss{kind: lostToStubs}
 	}
 	for _, e := range t.Evidence {

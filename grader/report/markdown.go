@@ -32,8 +32,8 @@ func writeMarkdown(w io.Writer, g *marks.Grade) error {
 		if part.Bonus {
 			bonus = " (bonus)"
 		}
-		p("| %s, %s%s | %d / %d | %d / %d |",
-			part.Name, part.Title, bonus, part.Points, part.Max, passed, len(part.Tests))
+		p("| %s, %s%s | %d / %d%s | %d / %d |",
+			part.Name, part.Title, bonus, part.Points, part.Max, skippedLabel(g, part), passed, len(part.Tests))
 	}
 	fold := func(summary, body string) { p("\n<details><summary>%s</summary>\n\n%s\n\n</details>", summary, body) }
 	fold("Results of each test", codeBlock(textOf(func(p printer) { writeParts(g, p) })))

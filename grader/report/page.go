@@ -229,6 +229,9 @@ func (v gradeView) Fold(part marks.PartScore) fold {
 		counts = append(counts, fmt.Sprintf("%d %s %s", by[outcome], say.Plural(by[outcome], "test"), outcome))
 	}
 	f.Summary = strings.Join(counts, ", ")
+	if wasSkipped(v.Grade, part) {
+		f.Summary = "This part was " + notAttempted + " (" + f.Summary + ")"
+	}
 	return f
 }
 

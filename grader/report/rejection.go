@@ -156,15 +156,21 @@ func (x *explanation) ownResult() *marks.Grade {
 }
 
 // withoutStubFailures returns a copy of a result without the failures of tests that ran only our stubs.
-func withoutStubFailures(g *marks.Grade) *marks.Grade { return withTests(g, dropStubFailures) }
+func withoutStubFailures(g *marks.Grade) *marks.Grade {
+	return withTests(g, func(part marks.PartScore, t *marks.TestScore) { dropStubFailures(g, part, t) })
+}
 
-func dropStubFailures(part marks.PartScore, t *marks.TestScore) {
+func dropStubFailures(g *marks.Grade, part marks.PartScore, t *marks.TestScore) {
 	switch {
 	case t.Verdict != marks.Fail || t.Runs == 0:
 	case part.OnlyStubs:
 		t.Evidence = nil
 		t.Notes = nil
 		t.Remark = "this test ran the original stub instead of your code"
+	case wasSkipped(g, part):
+		t.Evidence = nil
+		t.Notes = nil
+		t.Remark = "part " + part.Name + " was " + notAttempted
 	case len(part.Replaced) > 0:
 		t.Remark = "this failure may come from our stub code in " + series(part.Replaced, "and")
 	}

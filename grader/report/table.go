@@ -63,6 +63,7 @@ type studentRow struct {
 type numberCell struct {
 	Text    string
 	Verdict marks.Verdict // only Fail and Broken are marked
+	Skipped bool          // the number is the score of a part that was not attempted
 }
 
 // Marked reports whether the cell has a sign.
@@ -87,11 +88,7 @@ var statuses = []status{
 	{name: "complete", label: "full score", has: func(g *marks.Grade) bool { return isCounted(g) && hasFullScore(g) }},
 	{name: "incomplete", label: "lost points", has: func(g *marks.Grade) bool { return !hasFullScore(g) }},
 	{name: "not-run", label: "does not compile or run", has: func(g *marks.Grade) bool { return !isCounted(g) }},
-	{
-		name:  "not-written",
-		label: "did not attempt a part",
-		has:   func(g *marks.Grade) bool { return g.NotWritten() != nil },
-	},
+	{name: "not-written", label: "did not attempt a part", has: skippedRequiredPart},
 	{name: "withheld", label: "points withheld", has: func(g *marks.Grade) bool { return g.Withheld > 0 }},
 	{name: "late", label: "late", has: isLate},
 	{name: "corrected", label: "corrected", has: func(g *marks.Grade) bool { return g.Corrected != nil }},
@@ -202,6 +199,7 @@ func (t *studentTable) rowOf(lab *marks.Lab, g *marks.Grade) *studentRow {
 	included := isCounted(g)
 	for _, part := range g.Parts {
 		row.addCell(part.Points, verdictOf(g, part))
+		row.Cells[len(row.Cells)-1].Skipped = wasSkipped(g, part) && part.Points == 0
 		if part.Points < part.Max {
 			t.choose(row, byPart, part.Name)
 		}
@@ -209,14 +207,14 @@ func (t *studentTable) rowOf(lab *marks.Lab, g *marks.Grade) *studentRow {
 			switch {
 			case test.Counted() == marks.Pass:
 				passed++
-			case test.Counted() == marks.Fail && included && g.Tried(part):
+			case test.Counted() == marks.Fail && included && wasAttempted(g, part):
 				t.choose(row, byTest, test.Test)
 			}
 		}
 	}
 	row.addCell(passed, marks.Pass)
 	if included {
-		eachViolation(g, func(_ string, e marks.Evidence) { t.choose(row, byRule, e.Rule) })
+		eachViolation(g, wasAttempted, func(_ string, e marks.Evidence) { t.choose(row, byRule, e.Rule) })
 	}
 	for _, s := range statuses {
 		if s.has != nil && s.has(g) {
@@ -315,7 +313,7 @@ func verdictOf(g *marks.Grade, part marks.PartScore) marks.Verdict {
 		return marks.Broken
 	case part.Points >= part.Max:
 		return marks.Pass
-	case part.Bonus && !g.Tried(part):
+	case part.Bonus && !wasAttempted(g, part):
 		return marks.Skipped
 	}
 	return marks.Fail

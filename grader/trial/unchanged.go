@@ -18,6 +18,7 @@ import (
 
 	"distlabs/grader/handin"
 	"distlabs/grader/marks"
+	"distlabs/labrpc/course"
 	"distlabs/labrpc/source"
 )
 
@@ -47,22 +48,20 @@ func unchanged(files, stubs map[string][]byte) bool {
 }
 
 // Unwritten returns the parts of the lab that the student has not begun: the functions that the stubs mark only for
-// this part are unchanged. If all functions of a part belong to other parts too, all of them must be unchanged.
+// this part are unchanged, and the code uses none of the part's [course.Stubs.Calls]. If a part has neither, all the
+// functions that it shares with other parts must be unchanged.
+//
+// The result decides how a part is reported, but never what it earns.
 func (c *Course) Unwritten(sub *handin.Submission, lab *marks.Lab) (parts []string, err error) {
 	stubs, err := c.Stubs(lab)
 	if err != nil {
 		return nil, err
 	}
-	written := make(map[string]string) // the submitted functions
-	for name, text := range sub.Files {
-		file, err := parser.ParseFile(token.NewFileSet(), "", text, parser.SkipObjectResolution)
-		if err != nil {
-			return nil, nil // a syntax error hides which parts the student has begun
-		}
-		for f := range functionsOf(file) {
-			written[path.Dir(name)+source.FuncName(f)] = bodyOf(f)
-		}
+	written, ok := outlineOf(sub.Files)
+	if !ok {
+		return nil, nil // a syntax error hides which parts the student has begun
 	}
+	provided := c.outlineOfEarlierLabs(lab)
 	refused := marks.RefusedIn(sub.LeftOut) != nil
 	// Both maps record, by part, whether one of its functions was changed.
 	ownChanged := make(map[string]bool)    // the functions that belong only to this part
@@ -73,7 +72,11 @@ func (c *Course) Unwritten(sub *handin.Submission, lab *marks.Lab) (parts []stri
 			return nil, err
 		}
 		for f := range functionsOf(file) {
-			body, found := written[path.Dir(name)+source.FuncName(f)]
+			key := functionKey(name, f)
+			body, found := written.bodies[key]
+			if ours, isProvided := provided.bodies[key]; isProvided && body == ours {
+				body = bodyOf(f) // the student didn't write it
+			}
 			stubIsUsed := !found && !refused && slices.Contains(sub.StandIns, name)
 			same := stubIsUsed || found && body == bodyOf(f)
 			marked := PartsOf(file, f)
@@ -83,6 +86,13 @@ func (c *Course) Unwritten(sub *handin.Submission, lab *marks.Lab) (parts []stri
 			}
 			for _, part := range marked {
 				changed[part] = changed[part] || !same
+			}
+		}
+	}
+	for _, part := range course.Find(lab.Dir).Stubs {
+		for name := range strings.FieldsSeq(part.Calls) {
+			if written.uses[name] || !refused { // a rejected file may have used the name
+				ownChanged[part.Part] = ownChanged[part.Part] || written.uses[name]
 			}
 		}
 	}
@@ -97,6 +107,46 @@ func (c *Course) Unwritten(sub *handin.Submission, lab *marks.Lab) (parts []stri
 	}
 	return parts, nil
 }
+
+// An outline holds what [Course.Unwritten] needs to know about a program.
+type outline struct {
+	bodies map[string]string // by functionKey
+	uses   map[string]bool   // the methods and fields that are used in the lab's own folder
+}
+
+// outlineOf returns the outline of a submission's files, or false if they have a syntax error.
+func outlineOf(files map[string][]byte) (outline, bool) {
+	o := outline{bodies: make(map[string]string), uses: make(map[string]bool)}
+	for name, text := range files {
+		file, err := parser.ParseFile(token.NewFileSet(), "", text, parser.SkipObjectResolution)
+		if err != nil {
+			return outline{}, false
+		}
+		for f := range functionsOf(file) {
+			o.bodies[functionKey(name, f)] = bodyOf(f)
+		}
+		for node := range ast.Preorder(file) {
+			if use, ok := node.(*ast.SelectorExpr); ok && path.Dir(name) == "." {
+				o.uses[use.Sel.Name] = true
+			}
+		}
+	}
+	return o, true
+}
+
+// outlineOfEarlierLabs returns the outline of our solutions to the labs that a lab builds on, which a submission may
+// use. It is empty if this copy of the course lacks them.
+func (c *Course) outlineOfEarlierLabs(lab *marks.Lab) outline {
+	ours, err := c.OnReference(new(handin.Submission), lab)
+	if err != nil {
+		return outline{}
+	}
+	o, _ := outlineOf(ours.Files)
+	return o
+}
+
+// functionKey identifies a function, even if it moves to another file in the same folder.
+func functionKey(file string, f *ast.FuncDecl) string { return path.Dir(file) + source.FuncName(f) }
 
 func functionsOf(file *ast.File) func(yield func(*ast.FuncDecl) bool) {
 	return func(yield func(*ast.FuncDecl) bool) {

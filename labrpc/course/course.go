@@ -29,7 +29,10 @@ type Lab struct {
 type Stubs struct {
 	Part  string
 	Names []string // the types and the methods that belong only to this part: "Acceptor", "Raft.ChangeServers"
-	Calls string   // a method that only this part calls, if it has no stubs of its own in the lab's folder
+
+	// Calls lists the methods and fields that only this part uses, separated by spaces. It is set if students start the
+	// part by extending an earlier part's functions.
+	Calls string
 }
 
 // special holds a row for each lab that sets any field besides Dir. The instructors' table of labs, which students do
@@ -67,7 +70,7 @@ var special = []Lab{{
 	Stubs: []Stubs{
 		{Part: "4A", Names: []string{"Raft.RequestVote"}},
 		{Part: "4B", Names: []string{"Raft.Start"}},
-		{Part: "4C", Calls: "ReadRaftState"},
+		{Part: "4C", Calls: "Save ReadRaftState"},
 		{Part: "4D", Names: []string{"Raft.Snapshot", "Raft.InstallSnapshot"}},
 		{Part: "4E", Names: []string{"Raft.ChangeServers"}},
 		{Part: "4P", Names: []string{"Acceptor", "Proposer"}},
@@ -77,10 +80,10 @@ var special = []Lab{{
 	On:  []string{"lab4-raft"},
 	Stubs: []Stubs{
 		{Part: "5A", Names: []string{"KV.Do"}},
-		{Part: "5B", Calls: "Snapshot"},
-		{Part: "5C", Calls: "ReadIndex"},
+		{Part: "5B", Calls: "MaxState Snapshot ReadSnapshot"},
+		{Part: "5C", Calls: "FastReads ReadIndex"},
 		{Part: "5D", Names: []string{"KV.ChangeServers", "Clerk.ChangeServers"}},
-		{Part: "5E", Names: []string{"ShardClerk"}},
+		{Part: "5E", Names: []string{"ShardClerk"}, Calls: "Sharded"},
 	},
 }}
 

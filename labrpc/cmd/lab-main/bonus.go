@@ -58,7 +58,7 @@ func begins(file *ast.File, stubs course.Stubs) bool {
 	for node := range ast.Preorder(file) {
 		switch node := node.(type) {
 		case *ast.SelectorExpr:
-			if node.Sel.Name == stubs.Calls {
+			if slices.Contains(strings.Fields(stubs.Calls), node.Sel.Name) {
 				return true
 			}
 		case *ast.FuncDecl:

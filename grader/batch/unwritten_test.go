@@ -1,0 +1,26 @@
+package batch
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"distlabs/grader/handin"
+	"distlabs/grader/marks"
+	"distlabs/grader/trial/trialtest"
+)
+
+// Part 1B builds on part 0B of another lab, whose file is missing.
+func TestUnwrittenPrerequisites(t *testing.T) {
+	course := trialtest.Toy(t)
+	g := &Grading{Course: course, Lab: &course.Labs[1]}
+	files, err := course.Reference(g.Lab)
+	require.NoError(t, err)
+	delete(files, "lab0-toy/greet.go")
+	sub := handin.Of("ada", files)
+	sub.StandIns = []string{"lab0-toy/greet.go"}
+
+	grade := &marks.Grade{Parts: []marks.PartScore{{Name: "1A"}, {Name: "1B"}}}
+	require.NoError(t, g.markUnwritten(grade, sub))
+	require.Equal(t, []marks.PartScore{{Name: "1A"}, {Name: "1B", Lacks: []string{"0B"}}}, grade.Parts)
+}

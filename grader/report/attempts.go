@@ -1,0 +1,71 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+
+	"distlabs/grader/marks"
+	"distlabs/grader/say"
+)
+
+// Every test of a skipped part fails, but these failures are not bugs. A real attempt can earn nothing too, so the code
+// decides which of the two a report describes.
+
+// notAttempted is the label of a skipped part.
+const notAttempted = "not attempted"
+
+// wasSkipped reports whether the student wrote no code for a part. Points show that there is code after all, unless the
+// staff awarded them.
+func wasSkipped(g *marks.Grade, part marks.PartScore) bool {
+	mayHavePassed := func(t marks.TestScore) bool { return t.ByHand == nil && t.Points+t.Withheld > 0 }
+	onlyByHand := g.Trouble == nil && part.Stubs && !slices.ContainsFunc(part.Tests, mayHavePassed)
+	return g.Unwritten(part) || onlyByHand
+}
+
+// wasAttempted is like [marks.Grade.Tried], but includes a bonus part whose code was written and earned nothing.
+func wasAttempted(g *marks.Grade, part marks.PartScore) bool {
+	ranOwnCode := g.Trouble == nil && !part.OnlyStubs
+	return !wasSkipped(g, part) && (g.Tried(part) || ranOwnCode)
+}
+
+// isOptional reports whether a full score is possible without a part.
+func isOptional(g *marks.Grade, part marks.PartScore) bool { return part.Bonus && g.Max > 0 }
+
+// skippedRequiredPart reports whether a skipped part kept the student from a full score.
+func skippedRequiredPart(g *marks.Grade) bool {
+	return slices.ContainsFunc(g.Parts, func(p marks.PartScore) bool { return wasSkipped(g, p) && !isOptional(g, p) })
+}
+
+// skippedBonus names the optional parts that the student skipped, which are not among the losses. It returns "" if there
+// are none.
+func skippedBonus(g *marks.Grade) string {
+	var parts []string
+	for _, part := range g.Parts {
+		if isOptional(g, part) && wasSkipped(g, part) {
+			parts = append(parts, part.Name)
+		}
+	}
+	if parts == nil || g.AllStubs {
+		return ""
+	}
+	return fmt.Sprintf("did not attempt bonus %s %s", say.Plural(len(parts), "part"), series(parts, "or"))
+}
+
+// skippedLabel returns the words that follow the score of a skipped part, or "" for any other part.
+func skippedLabel(g *marks.Grade, part marks.PartScore) string {
+	if !wasSkipped(g, part) {
+		return ""
+	}
+	return " (" + notAttempted + ")"
+}
+
+// addPrerequisites points out that a failure is in a part that builds on unwritten parts.
+func (x *explanation) addPrerequisites() {
+	for _, part := range x.affectedParts() {
+		if part.Lacks != nil {
+			const text = "Part %s builds on %s %s, for which your submission has no code. Write that code first, " +
+				"because these tests may fail without it even if %[1]s is correct."
+			x.advise(fmt.Sprintf(text, part.Name, say.Plural(len(part.Lacks), "part"), series(part.Lacks, "and")), "")
+		}
+	}
+}
