@@ -69,6 +69,10 @@ func (t *Tree) sortByPackage(labs []string) {
 	}
 	for _, lab := range unnamed {
 		files := packages()[packageOf(lab)]
+		inProject := func(v version) bool { return slices.Contains(strings.Split(path.Dir(v.name), "/"), "project") }
+		if outside := slices.DeleteFunc(slices.Clone(files), inProject); len(outside) > 0 {
+			files = outside // a student's own project may contain a copy of the lab
+		}
 		inOtherFolder := func(v version) bool { return path.Dir(v.name) != path.Dir(files[0].name) }
 		if files == nil || slices.ContainsFunc(files, inOtherFolder) {
 			continue

@@ -77,3 +77,15 @@ func TestSearchForPackagesLeavesFilesWhole(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, len(large), len(tree.Go["lab4-raft/raft.go"]))
 }
+
+// A copy of the lab in the student's project counts only if there is no other.
+func TestAProjectDoesNotHideTheLab(t *testing.T) {
+	for _, want := range []string{"myraft/raft.go", "project/raft.go"} {
+		dir := t.TempDir()
+		handintest.Write(t, dir, map[string]string{"project/raft.go": "package raft\n", want: "package raft\n"})
+		tree, err := readTree([]string{"lab4-raft"}, dir)
+		require.NoError(t, err)
+		require.Len(t, tree.Go, 1)
+		require.Contains(t, tree.Go, want)
+	}
+}
