@@ -40,11 +40,15 @@ func (d *deadlineResolver) useList() error {
 	if !list.Deadlines {
 		return fmt.Errorf("%s needs a \"deadline\", \"handed in\" or \"commit\" column", file)
 	}
+	if n := len(list.Ignored); n > 0 && list.Worksheet == nil {
+		d.Unused = append(d.Unused, fmt.Sprintf(`%s: %s %s, because the grader reads only the student, "deadline", `+
+			`"handed in" and "commit"`, file, say.Plural(n, "column"), strings.Join(list.Ignored, ", ")))
+	}
 	if disk.Same(d.roster, file) {
 		return nil // useRoster reads the same cells
 	}
 	d.Unknown = slices.Clone(list.Skipped)
-	d.Unused = slices.Clone(list.Unused)
+	d.Unused = append(d.Unused, list.Unused...)
 	d.Ambiguous = make(map[int]string)
 	if list.Worksheet != nil {
 		d.Unused = append(d.Unused, file+": Moodle's extensions, times and grades, because this file is not the roster")
