@@ -1,7 +1,9 @@
 package class
 
 import (
+	"cmp"
 	"maps"
+	"math"
 	"slices"
 	"time"
 
@@ -28,6 +30,9 @@ type repository struct {
 	earlierFiles []string // the digests of the previous grade's candidates
 }
 
+// noFiles is the digest of a commit that has none of the lab's files.
+var noFiles = handin.Of("", nil).Digest()
+
 // findCandidates sets c.repositories. dated holds the submissions after they were read, and is updated for the preview.
 func (c *Class) findCandidates(dated []handin.HandIn) {
 	if c.Out == "" || !slices.ContainsFunc(c.HandIns, handin.HandIn.IsRepository) {
@@ -48,6 +53,7 @@ func (c *Class) findCandidates(dated []handin.HandIn) {
 	for i, r := range found {
 		if r != nil {
 			c.repositories[r.handIn.ID] = r
+			r.checkListedTime(earlier[r.handIn.ID])
 			dated[i] = r.forPreview()
 		}
 	}
@@ -62,6 +68,10 @@ func (c *Class) readRepository(i int, dated handin.HandIn, earlier *marks.Grade)
 	}
 	r := &repository{class: c, handIn: h}
 	r.Rule = c.ruleFor(i)
+	if until := c.Lab.Late.Until; until > 0 && !h.Deadline.IsZero() {
+		const day = 24 * time.Hour
+		r.ClosesAt = h.Deadline.AddDate(0, 0, int(until/day)).Add(until % day)
+	}
 	if earlier != nil && earlier.Choice != nil {
 		for _, candidate := range earlier.Choice.Candidates {
 			r.earlierFiles = append(r.earlierFiles, candidate.Files)
@@ -69,29 +79,39 @@ func (c *Class) readRepository(i int, dated handin.HandIn, earlier *marks.Grade)
 	}
 	if c.Regrades != "" {
 		r.restore(dated, earlier)
-		r.doubtExtension(c.deadlines.Ambiguous[i])
-		return r
+	} else {
+		log := r.search(dated)
+		r.compareWith(earlier, c.sightingOf(i, earlier), log)
+		r.doubtNewLateWork(earlier, log)
 	}
-	var log commits.Log
+	if c.isForced(i) && (c.Regrades == "" || r.hasNewClosingTime(earlier)) {
+		r.doubtNewerWork(dated)
+	}
+	r.doubtExtension(c.deadlines.Ambiguous[i])
+	return r
+}
+
+// search adds the candidates and the doubts that the history shows. dated is r.handIn after it was read.
+func (r *repository) search(dated handin.HandIn) (log commits.Log) {
 	if r.Rule.FollowsDeadline() {
 		var err error
-		if log, err = h.Log(c.Box); err != nil && dated.History != nil {
+		if log, err = r.handIn.Log(r.class.Box); err != nil && dated.History != nil {
 			r.doubt(commits.Doubt{Kind: commits.Unsearched, Commit: dated.History.Commit, Detail: err.Error()})
 		}
 	}
 	if r.Rule == commits.Best && log.FirstParents != nil {
 		r.addDays(log, dated)
 	} else {
-		r.add(h, dated)
+		r.add(r.handIn, dated)
 	}
 	if r.Rule == commits.Forced || r.Rule == commits.OnTime {
 		r.Newer = r.workAfter(dated)
 	}
 	r.Doubts = slices.DeleteFunc(r.Doubts, r.isCovered)
-	r.compareWith(earlier, c.sightingOf(i, earlier), log)
-	r.doubtNewLateWork(earlier, log)
-	r.doubtExtension(c.deadlines.Ambiguous[i])
-	return r
+	if r.Rule == commits.Best {
+		r.searchLateDays(log, dated)
+	}
+	return log
 }
 
 // ruleFor returns the rule that selects the commit of submission i.
@@ -104,38 +124,36 @@ func (c *Class) ruleFor(i int) commits.Rule {
 		return commits.OnTime
 	case c.Revision != "":
 		return commits.Forced
-	case c.Lab.Late.PerDay > 0 && !h.Deadline.IsZero() && h.At.IsZero():
+	case (c.Lab.Late.PerDay > 0 || c.Lab.Late.Until > 0) && !h.Deadline.IsZero() && h.At.IsZero():
 		return commits.Best
 	}
 	return commits.Newest
 }
 
-// addDays adds the last on-time commit, the last commit of each late day until the penalty reaches its limit, and the
-// newest commit, which has already been read as head.
+// addDays adds the last commit of each period before the closing time. head is the newest commit after it was read.
 func (r *repository) addDays(log commits.Log, head handin.HandIn) {
-	lastOfDay := make(map[int]commits.Ref)
+	r.Head = log.FirstParents[0].ID
+	lastOf := make(map[int]commits.Ref)
 	for _, commit := range slices.Backward(log.FirstParents) {
-		lastOfDay[r.daysLate(commit.At)] = commit
+		lastOf[r.periodOf(commit.At)] = commit
 	}
-	for _, day := range slices.Sorted(maps.Keys(lastOfDay)) {
-		version := r.at(lastOfDay[day])
+	for _, period := range slices.Sorted(maps.Keys(lastOf)) {
+		version := r.at(lastOf[period])
 		switch {
-		case day == 0:
+		case period == afterClosing && r.Candidates != nil: // otherwise the report needs a commit to explain the 0
+		case period == 0:
 			fromHead := version
-			fromHead.Revision.Name = "" // so that the search knows which branches were merged later
+			fromHead.Revision.Name = r.handIn.Revision.Name // so that the search knows which branches were merged later
 			r.add(version, r.read(fromHead))
 		case version.Revision.Name == head.Revision.Name:
 			r.add(version, head)
-		case !r.isPenaltyAtLimit(day - 1):
+		default:
 			r.add(version, r.read(version))
 		}
 	}
 	r.addDoubtsAboutOtherWork(head)
-	r.doubtRebasedDays(log)
-	if _, hasOnTime := lastOfDay[0]; !hasOnTime && log.IsShallow {
+	if _, hasOnTime := lastOf[0]; !hasOnTime && log.IsShallow {
 		r.doubt(commits.Doubt{Kind: commits.Shallow, Commit: log.FirstParents[len(log.FirstParents)-1]})
-	} else if log.Elsewhere.ID != "" {
-		r.doubt(commits.Doubt{Kind: commits.Elsewhere, Commit: log.Elsewhere})
 	}
 }
 
@@ -151,6 +169,23 @@ func (r *repository) restore(dated handin.HandIn, earlier *marks.Grade) {
 	}
 	was := earlier.Choice
 	r.Rule = was.Rule
+	if was.Rule == commits.Best && r.hasNewClosingTime(earlier) { // other commits in the same history may count now
+		r.handIn.Revision = handin.Revision{Name: headOf(was)}
+		r.search(r.read(r.handIn))
+		for _, d := range was.Doubts {
+			if d.Kind == commits.Rewritten || d.Kind == commits.Unmerged {
+				r.doubt(d)
+			}
+		}
+	} else {
+		r.restoreCandidates(dated, was)
+	}
+	r.Seen = was.Seen
+	r.doubtNewOnTimeWork()
+	r.doubtNewLateWork(earlier, commits.Log{})
+}
+
+func (r *repository) restoreCandidates(dated handin.HandIn, was *marks.Choice) {
 	for _, candidate := range was.Candidates {
 		if was.Rule == commits.Best {
 			version := r.at(candidate.Commit)
@@ -159,11 +194,27 @@ func (r *repository) restore(dated handin.HandIn, earlier *marks.Grade) {
 			r.add(r.handIn, dated)
 		}
 	}
+	r.Head = was.Head
 	r.Newer = was.Newer
-	r.Doubts = was.Doubts
-	r.Seen = was.Seen
-	r.doubtNewOnTimeWork()
-	r.doubtNewLateWork(earlier, commits.Log{})
+	r.Doubts = slices.Clone(was.Doubts)
+	for i, d := range r.Doubts { // the deadline or the penalty may have changed
+		switch d.Kind {
+		case commits.Elsewhere, commits.Newer:
+			r.Doubts[i].MinPenalty = r.penaltyAt(d.Commit.At)
+		case commits.Redated:
+			r.Doubts[i] = r.withPenalties(d)
+		}
+	}
+}
+
+// hasNewClosingTime reports whether the closing time has changed since an earlier grade, which may be nil.
+func (r *repository) hasNewClosingTime(earlier *marks.Grade) bool {
+	return earlier != nil && earlier.Choice != nil && !earlier.Choice.ClosesAt.Equal(r.ClosesAt)
+}
+
+// headOf returns the newest commit that a choice is known to have seen. Older reports store only the candidates.
+func headOf(c *marks.Choice) string {
+	return cmp.Or(c.Head, c.Candidates[len(c.Candidates)-1].Commit.ID)
 }
 
 // add adds a candidate, unless an earlier one has the same files. dated is the version after it was read.
@@ -195,7 +246,7 @@ func (r *repository) workAfter(dated handin.HandIn) commits.Ref {
 	head.At = time.Time{} // a time in a list belongs to the graded commit
 	head.Revision = handin.Revision{Name: "HEAD"}
 	head = r.read(head)
-	if isEmpty := head.Digest == handin.Of("", nil).Digest(); isEmpty || head.Digest == dated.Digest {
+	if head.Digest == noFiles || head.Digest == dated.Digest {
 		return commits.Ref{}
 	}
 	var work commits.Ref
@@ -232,13 +283,34 @@ func (r *repository) daysLate(at time.Time) int {
 	return handin.HandIn{At: at, Deadline: r.handIn.Deadline}.DaysLate()
 }
 
+// Each period has one candidate. Period 0 ends at the deadline, and each late day is a period until the penalty reaches
+// its limit. These two periods follow.
+const (
+	afterLimit   = math.MaxInt - 1
+	afterClosing = math.MaxInt
+)
+
+// periodOf returns the period that a time falls in.
+func (r *repository) periodOf(at time.Time) int {
+	switch day := r.daysLate(at); {
+	case day == 0:
+		return 0
+	case r.penaltyAt(at) == choose.Unlimited:
+		return afterClosing
+	case day > 1 && r.isPenaltyAtLimit(day-1):
+		return afterLimit
+	default:
+		return day
+	}
+}
+
 // penaltyAt returns the late penalty for work that was submitted at a time.
 func (r *repository) penaltyAt(at time.Time) int {
 	lateness := r.class.Lab.Late.Lateness(handin.HandIn{At: at, Deadline: r.handIn.Deadline})
 	switch {
 	case lateness == nil:
 		return 0
-	case lateness.Late && r.Rule == commits.OnTime:
+	case lateness.Closed, lateness.Late && r.Rule == commits.OnTime:
 		return choose.Unlimited
 	}
 	return lateness.Cost

@@ -20,6 +20,7 @@ import (
 	"distlabs/grader/internal/choose"
 	"distlabs/grader/internal/commits"
 	"distlabs/grader/marks"
+	"distlabs/grader/report"
 	"distlabs/grader/sandbox"
 	"distlabs/grader/store"
 	"distlabs/grader/trial"
@@ -237,6 +238,9 @@ type gitStudent struct {
 	lab     *marks.Lab
 	work    *handintest.Work
 	history []pushedCommit
+
+	listedCommit, listedTime string         // the cells in the extensions file
+	pages                    *report.Report // of the last grading
 }
 
 func newGitStudent(t *testing.T, toy *trial.Course, random *rand.Rand) *gitStudent {
@@ -288,10 +292,15 @@ func (s *gitStudent) lateDays(c pushedCommit, deadline time.Time) int {
 	return 0
 }
 
+func (s *gitStudent) isClosed(at, deadline time.Time) bool {
+	return s.lab.Late.Until > 0 && at.After(deadline.Add(s.lab.Late.Until))
+}
+
 // bruteForce applies the rule in the syllabus without skipping any candidates.
 func (s *gitStudent) bruteForce(history []pushedCommit, deadline time.Time) (best pushedCommit, points int) {
 	late := s.lab.Late
 	points = -1
+	history = slices.DeleteFunc(slices.Clone(history), func(c pushedCommit) bool { return s.isClosed(c.at, deadline) })
 	for i, c := range history {
 		days := s.lateDays(c, deadline)
 		isPastLimit := late.Most > 0 && (days-1)*late.PerDay >= late.Most
@@ -312,7 +321,7 @@ func (s *gitStudent) bruteForce(history []pushedCommit, deadline time.Time) (bes
 			best, points = c, max(0, earned)
 		}
 	}
-	return best, points
+	return best, max(0, points)
 }
 
 // find reads the repository without grading it.
@@ -330,7 +339,8 @@ func (s *gitStudent) grade(out string, extension int) (g *marks.Grade, graded []
 	o := Options{Lab: s.lab.Dir, Runs: 1, Jobs: 1, Out: out, Paths: []string{s.work.Dir}}
 	o.Dates = handin.Dates{Deadline: gitDeadline.Format(time.RFC3339), Zone: "UTC"}
 	o.Extensions = filepath.Join(s.TempDir(), "extensions.csv")
-	list := fmt.Appendf(nil, "student,deadline\n%s,%d days\n", filepath.Base(s.work.Dir), extension)
+	list := fmt.Appendf(nil, "student,deadline,commit,handed in\n%s,%d days,%s,%s\n",
+		filepath.Base(s.work.Dir), extension, s.listedCommit, s.listedTime)
 	require.NoError(s, os.WriteFile(o.Extensions, list, 0o644))
 	c, err := Find(s.Context(), s.course, s.lab, o, withoutSandbox)
 	require.NoError(s, err)
@@ -339,7 +349,7 @@ func (s *gitStudent) grade(out string, extension int) (g *marks.Grade, graded []
 	g = chooser{class: c}.Choose(c.HandIns[0], func(h handin.HandIn) *marks.Grade {
 		sub, err := c.reader().Read(h, s.lab)
 		require.NoError(s, err)
-		code := string(sub.Files["greet.go"])
+		code := string(sub.Files["greet.go"]) + string(sub.Files["counter.go"])
 		graded = append(graded, code)
 		results := make(marks.Results)
 		for test := range s.lab.Tests() {
@@ -358,5 +368,20 @@ func (s *gitStudent) grade(out string, extension int) (g *marks.Grade, graded []
 	require.NoError(s, pages.Student(g))
 	require.NoError(s, pages.Class([]*marks.Grade{g}))
 	require.NoError(s, c.keep(pages).Write())
+	s.pages = pages
 	return g, graded
+}
+
+// isHeld reports whether the last grading left the student out of the upload.
+func (s *gitStudent) isHeld() bool {
+	upload := trialtest.ReadText(s.T, filepath.Join(s.pages.Out, "canvas.csv"))
+	return !strings.Contains(upload, "\n"+filepath.Base(s.work.Dir)+",")
+}
+
+// confirm does what override -replace does.
+func (s *gitStudent) confirm(g *marks.Grade) {
+	_, err := s.pages.Replace([]*marks.Grade{g}, g.Student)
+	require.NoError(s, err)
+	require.NoError(s, s.pages.Class([]*marks.Grade{g}))
+	require.False(s, s.isHeld())
 }

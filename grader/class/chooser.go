@@ -97,7 +97,11 @@ func (r *repository) forPreview() handin.HandIn {
 		h.Warnings = nil
 		h.Notes = slices.Clone(r.handIn.Notes)
 		for _, c := range r.Candidates {
-			h.Notes = append(h.Notes, fmt.Sprintf("candidate %s, late penalty %d", c.Commit, c.Penalty))
+			penalty := fmt.Sprint("late penalty ", c.Penalty)
+			if c.Penalty == choose.Unlimited {
+				penalty = "with work from after the closing time"
+			}
+			h.Notes = append(h.Notes, fmt.Sprintf("candidate %s, %s", c.Commit, penalty))
 		}
 	}
 	return h
@@ -121,11 +125,11 @@ func (c *Class) aboutCandidates() (lines []string) {
 	return lines
 }
 
-// ignoredWork returns a line for each student whose newest work isn't graded.
+// ignoredWork returns a line for each student whose newest work doesn't count.
 func (c *Class) ignoredWork() (lines []string) {
 	for _, h := range c.HandIns {
-		if r := c.repositories[h.ID]; r != nil && r.Newer.ID != "" {
-			lines = append(lines, say.Plain(h.Student)+": "+r.Rule.Ignores(r.Newer))
+		if r := c.repositories[h.ID]; r != nil && choose.IgnoredWork(&r.Choice) != "" {
+			lines = append(lines, say.Plain(h.Student)+": "+choose.IgnoredWork(&r.Choice))
 		}
 	}
 	return lines

@@ -2,7 +2,6 @@ package class
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"time"
 
@@ -32,10 +31,16 @@ func (r *repository) doubtsAboutTime(dated handin.HandIn) (doubts []commits.Doub
 			doubts = append(doubts, r.withPenalties(d))
 		}
 	}
-	// Even if it changes no graded file, a commit with a false date takes the place of the true on-time commit.
-	commit, work := dated.History.Commit, dated.History.Since
-	if r.Rule.FollowsDeadline() && r.daysLate(commit.At) == 0 && r.daysLate(work.At) > 0 {
-		doubts = append(doubts, r.withPenalties(commits.Doubt{Kind: commits.Backdated, Commit: commit, Date: work.At}))
+	checkOrder := func(commit commits.Ref, ancestorAt time.Time) {
+		if r.periodOf(commit.At) < r.periodOf(ancestorAt) {
+			d := commits.Doubt{Kind: commits.Backdated, Commit: commit, Date: ancestorAt, Day: r.daysLate(commit.At)}
+			doubts = append(doubts, r.withPenalties(d))
+		}
+	}
+	if history := dated.History; r.Rule.FollowsDeadline() {
+		checkOrder(history.Since, history.BasedOn)
+		// Even if it changes no graded file, a commit with a false date takes the place of its period's true last commit.
+		checkOrder(history.Commit, history.Since.At)
 	}
 	return doubts
 }
@@ -63,26 +68,6 @@ func (r *repository) addDoubtsAboutOtherWork(dated handin.HandIn) {
 	}
 }
 
-// doubtRebasedDays adds a doubt if a late commit would have been a candidate, had a rebase not moved it to a later day.
-// The search for work elsewhere already finds such commits if they were written on time.
-func (r *repository) doubtRebasedDays(log commits.Log) {
-	lastOfDay := make(map[int]commits.Ref)
-	for _, commit := range slices.Backward(log.FirstParents) {
-		lastOfDay[r.daysLate(log.Authored[commit.ID])] = commit
-	}
-	for _, day := range slices.Sorted(maps.Keys(lastOfDay)) {
-		commit := lastOfDay[day]
-		if day == 0 || day >= r.daysLate(commit.At) || r.isPenaltyAtLimit(day-1) {
-			continue
-		}
-		files := r.read(r.at(commit)).Digest
-		if !slices.ContainsFunc(r.Candidates, func(c marks.Candidate) bool { return c.Files == files }) {
-			r.doubt(r.withPenalties(commits.Doubt{Kind: commits.Redated, Commit: commit, Date: log.Authored[commit.ID]}))
-			return
-		}
-	}
-}
-
 // doubt adds a doubt about work that is in none of the candidates, unless there is already one of its kind.
 func (r *repository) doubt(d commits.Doubt) {
 	if !slices.ContainsFunc(r.Doubts, func(known commits.Doubt) bool { return known.Kind == d.Kind }) {
@@ -95,9 +80,7 @@ func (r *repository) isCovered(d commits.Doubt) bool {
 	if d.Kind != commits.Elsewhere {
 		return false
 	}
-	other := r.handIn
-	other.Revision = handin.Revision{Name: d.Commit.ID}
-	files := r.read(other).Digest
+	files := r.filesIn(d.Commit)
 	return slices.ContainsFunc(r.Candidates, func(c marks.Candidate) bool { return c.Files == files && c.Penalty == 0 })
 }
 
@@ -186,54 +169,106 @@ func (r *repository) doubtNewOnTimeWork() {
 	if !isNew || !r.Rule.FollowsDeadline() || !r.handIn.At.IsZero() {
 		return
 	}
-	d := commits.Doubt{
-		Kind:   commits.Appeared,
-		Commit: onTime.Commit,
-		Date:   r.Seen.At.In(r.handIn.Deadline.Location()),
-		Points: r.Seen.Points,
-	}
-	d.MaxPenalty = r.penaltyAt(time.Now()) // it may have been pushed just now
-	r.Candidates[0].Doubts = append(onTime.Doubts, d)
+	r.Candidates[0].Doubts = append(onTime.Doubts, r.appeared(onTime.Commit, r.Seen.At, r.Seen.Points))
 }
 
 // doubtNewLateWork adds a doubt to each late candidate that was missing at an earlier grading, although the penalty had
-// already risen by then. The doubt stays with those files in later gradings.
+// already risen or submissions had closed by then. The doubt stays with those files in later gradings.
 func (r *repository) doubtNewLateWork(earlier *marks.Grade, log commits.Log) {
-	if r.Rule != commits.Best || earlier == nil || earlier.Choice == nil || earlier.Choice.Rule != commits.Best ||
-		slices.ContainsFunc(choose.Doubts(earlier.Choice), commits.Doubt.IsAboutClone) {
+	was, readAt := r.previousReading(earlier)
+	if r.Rule != commits.Best || was == nil {
 		return
 	}
-	points := earlier.Points                // before any work appeared
-	missingAt := make(map[string]time.Time) // by digest; zero if the files were never missing
-	newCommits := log.FirstParents
-	for _, c := range earlier.Choice.Candidates {
-		missingAt[c.Files] = time.Time{}
+	points := 0 // before any work appeared
+	if earlier != nil {
+		points = earlier.Points
+	}
+	missingAt := make(map[string]time.Time) // by digest
+	newCommits := commitsAfter(log.FirstParents, was.Head)
+	for _, c := range was.Candidates {
 		for _, d := range c.Doubts {
 			if d.Kind == commits.Appeared {
 				missingAt[c.Files] = d.Date
 				points = min(points, d.Points)
 			}
 		}
-		if i := indexOfCommit(newCommits, c.Commit); i >= 0 {
-			newCommits = newCommits[:i]
-		}
+		newCommits = commitsAfter(newCommits, c.Commit.ID)
 	}
 	for i, c := range r.Candidates {
-		at, isKnown := missingAt[c.Files]
-		if !isKnown && indexOfCommit(newCommits, c.Commit) >= 0 {
-			at = r.class.earlier.Submissions[earlier.ID].ReadAt
+		wasSeen := slices.ContainsFunc(was.Candidates, func(old marks.Candidate) bool {
+			return old.Files == c.Files && r.penaltyAt(old.Commit.At) <= r.penaltyAt(c.Commit.At)
+		})
+		at := missingAt[c.Files]
+		if !wasSeen && indexOfCommit(newCommits, c.Commit) >= 0 {
+			at = readAt
 		}
-		if !at.IsZero() && c.Penalty > 0 && r.penaltyAt(at) > c.Penalty {
-			r.Candidates[i].Doubts = append(c.Doubts, commits.Doubt{
-				Kind:       commits.Appeared,
-				Commit:     c.Commit,
-				Date:       at.In(r.handIn.Deadline.Location()),
-				MinPenalty: c.Penalty,
-				MaxPenalty: r.penaltyAt(time.Now()),
-				Points:     points,
-			})
+		if r.wasOverdue(c.Commit, at) {
+			r.Candidates[i].Doubts = append(c.Doubts, r.appeared(c.Commit, at, points))
 		}
 	}
+	r.doubtDisplacedWork(was, newCommits, readAt, points)
+}
+
+// doubtDisplacedWork adds a doubt if an overdue commit has taken the place of the one that counted, without becoming a
+// candidate itself. This happens if it restores an earlier candidate's files.
+func (r *repository) doubtDisplacedWork(was *marks.Choice, newCommits []commits.Ref, readAt time.Time, points int) {
+	for _, d := range was.Doubts {
+		if d.Kind == commits.Appeared {
+			r.doubt(d)
+		}
+	}
+	if was.Candidates == nil {
+		return
+	}
+	period := r.periodOf(was.Candidates[was.Counted].Commit.At)
+	last := r.lastBy(period, newCommits)
+	isCandidate := slices.ContainsFunc(r.Candidates, func(c marks.Candidate) bool { return c.Commit.ID == last.ID })
+	if !isCandidate && r.wasOverdue(last, readAt) {
+		r.doubt(r.appeared(last, readAt, points))
+	}
+}
+
+// previousReading returns the choice that the previous grading made, and when. The choice is empty if the student had
+// no commits, and nil if it can't show what was missing.
+func (r *repository) previousReading(earlier *marks.Grade) (*marks.Choice, time.Time) {
+	if earlier == nil || earlier.Choice == nil {
+		// See sightingOf, which decides whether that grading looked for the student's work.
+		if (earlier == nil || earlier.Commit == "") && r.Seen != nil && r.Seen.At.Equal(r.class.earlierTime) {
+			return new(marks.Choice), r.Seen.At
+		}
+		return nil, time.Time{}
+	}
+	was := earlier.Choice
+	if was.Rule != commits.Best || slices.ContainsFunc(choose.Doubts(was), commits.Doubt.IsAboutClone) {
+		return nil, time.Time{}
+	}
+	return was, r.class.earlier.Submissions[earlier.ID].ReadAt
+}
+
+// wasOverdue reports whether a late commit that was still missing at a time deserves a higher penalty than its date.
+func (r *repository) wasOverdue(commit commits.Ref, missingAt time.Time) bool {
+	return r.daysLate(commit.At) > 0 && r.penaltyAt(missingAt) > r.penaltyAt(commit.At)
+}
+
+// appeared returns the doubt about an overdue commit. points is what the student had earned without it.
+func (r *repository) appeared(commit commits.Ref, missingAt time.Time, points int) commits.Doubt {
+	return commits.Doubt{
+		Kind:       commits.Appeared,
+		Commit:     commit,
+		Date:       missingAt.In(r.handIn.Deadline.Location()),
+		Day:        r.daysLate(commit.At),
+		MinPenalty: r.penaltyAt(commit.At),
+		MaxPenalty: r.penaltyAt(time.Now()), // it may have been pushed just now
+		Points:     points,
+	}
+}
+
+// commitsAfter returns a branch's commits after the one with a hash, or all of them if it isn't on the branch.
+func commitsAfter(branch []commits.Ref, id string) []commits.Ref {
+	if i := indexOfCommit(branch, commits.Ref{ID: id}); i >= 0 {
+		return branch[:i]
+	}
+	return branch
 }
 
 func indexOfCommit(all []commits.Ref, commit commits.Ref) int {

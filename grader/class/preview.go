@@ -236,6 +236,8 @@ func (p *Preview) howLate(h handin.HandIn) string {
 	l := p.lab.Late.Lateness(h)
 	timed := l != nil && l.HandedIn != "" && l.Deadline != ""
 	switch {
+	case timed && l.Closed:
+		return say.Length(h.At.Sub(h.Deadline)) + " late, after the closing time"
 	case timed && l.Late:
 		return say.Length(h.At.Sub(h.Deadline)) + " late"
 	case timed:

@@ -8,7 +8,9 @@ import (
 	"time"
 
 	"distlabs/grader/handin"
+	"distlabs/grader/internal/commits"
 	"distlabs/grader/internal/record"
+	"distlabs/grader/marks"
 	"distlabs/grader/people"
 	"distlabs/grader/say"
 )
@@ -80,26 +82,22 @@ func (c *Class) settleTimes(dated []handin.HandIn) {
 func (c *Class) settleTime(i int, h *handin.HandIn, facts *record.Submission) string {
 	earlier := c.earlier.Submissions[h.ID]
 	shown, isShown := c.worksheetTimes[i]
-	sameListed := facts.Deadline.HandedIn && facts.Deadline.Listed == earlier.Deadline.Listed
+	if facts.Deadline.HandedIn && slices.Equal(listedTimes(facts.Deadline), listedTimes(earlier.Deadline)) {
+		compareListedFiles(facts, earlier)
+	}
 	if earlier.Files == facts.Files && facts.Files != "" {
 		facts.At = earlier.At
 		facts.WorksheetTime = earlier.WorksheetTime
 		facts.StaleTime = earlier.StaleTime
 		facts.ChangedAt = earlier.ChangedAt
-		facts.StaleList = earlier.StaleList && sameListed
 	} else if earlier.Files != "" && facts.Files != "" {
 		facts.StaleTime = cmp.Or(earlier.WorksheetTime, earlier.StaleTime)
 		facts.ChangedAt = time.Now()
-		facts.StaleList = sameListed
 	}
 	switch {
 	case facts.Deadline.HandedIn: // the staff have set the time
 		if isShown {
 			facts.WorksheetTime = shown.Format(time.DateTime)
-		}
-		if facts.StaleList {
-			return "the files have changed, but their time in the \"handed in\" column has not. That time still " +
-				"applies, so please check it"
 		}
 	case isShown:
 		return c.settleWorksheetTime(h, facts, slices.ContainsFunc(c.students[i].Rows, people.Row.IsReopened))
@@ -109,6 +107,46 @@ func (c *Class) settleTime(i int, h *handin.HandIn, facts *record.Submission) st
 		facts.At = h.At
 	}
 	return ""
+}
+
+// listedTimes returns a submission's "handed in" cells.
+func listedTimes(d handin.Deadline) []string {
+	return slices.DeleteFunc(strings.Split(d.Listed, "; "), func(cell string) bool { return !strings.HasPrefix(cell, "handed in ") })
+}
+
+// compareListedFiles notes whether an unchanged "handed in" time was entered for other files.
+func compareListedFiles(facts *record.Submission, earlier record.Submission) {
+	listed := earlier.ListedFiles
+	if listed == "" && !earlier.StaleList {
+		listed = earlier.Files
+	}
+	if listed == "" && facts.Deadline.Commit != earlier.Deadline.Commit {
+		return // the staff have now named the commit that the time belongs to
+	}
+	if facts.Files != listed {
+		facts.ListedFiles = listed
+		facts.StaleList = earlier.StaleList || listed != "" && facts.Files != ""
+	}
+}
+
+// checkListedTime marks a "handed in" time without a commit as stale if the checked-out work was written later, and
+// would cost more. If the report had already seen that work, the staff entered the time to overrule its date.
+func (r *repository) checkListedTime(earlier *marks.Grade) {
+	c, h := r.class, r.handIn
+	facts := c.submissions[h.ID]
+	if r.Rule != commits.Newest || !facts.Deadline.HandedIn || c.Regrades != "" {
+		return
+	}
+	sawHead := earlier != nil && earlier.Choice != nil && earlier.Choice.Head == r.Candidates[0].Commit.ID
+	sawFiles := slices.Contains(r.earlierFiles, facts.Files) || c.earlier.Submissions[h.ID].Files == facts.Files
+	if sawHead || sawFiles {
+		return
+	}
+	h.At = time.Time{}
+	if writtenAt := r.read(h).Earliest; r.penaltyAt(writtenAt) > r.Candidates[0].Penalty {
+		facts.StaleList = true
+		c.submissions[h.ID] = facts
+	}
 }
 
 // settleWorksheetTime is settleTime for a submission whose time is from Moodle's grading worksheet.
@@ -160,6 +198,10 @@ func (c *Class) aboutTimes(dated []handin.HandIn) (warnings []string) {
 			continue
 		}
 		h := dated[i]
+		if c.submissions[h.ID].StaleList {
+			warnings = append(warnings, say.Plain(h.Student)+`: the files have changed, but their time in the "handed in" `+
+				"column has not")
+		}
 		if lateness := c.Lab.Late.Lateness(h); lateness != nil && lateness.Late {
 			withoutDueDates = withoutDueDates || c.timedByExport && h.Due.IsZero() && deadline.Listed == ""
 		} else if h.At.Before(h.Deadline) && !h.At.IsZero() && deadline.Listed == "" &&

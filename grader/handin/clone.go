@@ -211,6 +211,9 @@ func (h HandIn) historyOf(commit Commit, zone *time.Location) *commits.History {
 	past, done := commit.history, commit.history.since
 	ref := func(n *node) commits.Ref { return commits.Ref{ID: n.id, At: n.committed.In(zone)} }
 	found := &commits.History{Commit: commits.Ref{ID: commit.ID, At: commit.At.In(zone)}, Since: ref(done)}
+	found.BasedOn = past.latest.In(zone)
+	found.Paths = past.paths
+	found.IsPacked = done.version == done.id // see git.versions
 	doubt := func(kind commits.Kind, about commits.Ref, date time.Time, detail string) {
 		found.Doubts = append(found.Doubts, commits.Doubt{Kind: kind, Commit: about, Date: date.In(zone), Detail: detail})
 	}

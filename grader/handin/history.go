@@ -25,6 +25,7 @@ const maxCommits = 2000
 
 // A history describes a repository's work on a lab.
 type history struct {
+	paths  []string  // of the graded files
 	since  *node     // the commit that completed the work
 	latest time.Time // the latest date of the commits that since is based on
 	first  bound     // the earliest time at which the work may have been complete
@@ -77,10 +78,11 @@ func (h HandIn) ReadHistory(box sandbox.Sandbox, sub *Submission, stubs map[stri
 	if sub.Commit == nil || sub.Commit.ID == "" || len(sub.Commit.Uncommitted) > 0 {
 		return
 	}
+	found := &sub.Commit.history
+	found.paths = slices.Sorted(maps.Values(sub.Paths))
 	if !h.At.IsZero() && h.Revision.Before.IsZero() {
 		return // a list or the platform gives the time
 	}
-	found := &sub.Commit.history
 	err := inRepository(box, gitDir(h.home()), func(g *git) error {
 		if err := g.since(found, h.labs, sub, stubs); err != nil || h.Revision.Before.IsZero() {
 			return err
@@ -272,24 +274,44 @@ func (g *git) newestBefore(tip string, before time.Time) *node {
 // inPattern escapes a path for a pattern of git.
 var inPattern = strings.NewReplacer(`\`, `\\`, "[", `\[`, "*", `\*`, "?", `\?`)
 
+// labPathspec returns the git arguments that select students' files, both in the labs' folders and next to paths.
+func labPathspec(labs, paths []string) []string {
+	args := []string{"--", ":(exclude,glob)**/*_test.go"}
+	for _, lab := range labs {
+		args = append(args, ":(glob)**/"+lab+"/*.go")
+		if !slices.ContainsFunc(paths, func(name string) bool { return isSolution(path.Dir(name), lab) }) {
+			args = append(args, ":(exclude,glob)**/reference/"+lab+"/*.go")
+		}
+	}
+	for _, name := range paths {
+		args = append(args, ":(glob)"+path.Join(inPattern.Replace(path.Dir(name)), "*.go"))
+	}
+	if len(paths) == 0 {
+		args = append(args, ":(glob)*.go") // another branch may have the files at the top level
+	}
+	return args
+}
+
+// blobIDs returns the object names that files can have in git, and the name for a missing file. See [blobID] for like.
+func blobIDs(like string, sets ...map[string][]byte) map[string]bool {
+	ids := map[string]bool{strings.Repeat("0", len(like)): true}
+	for _, files := range sets {
+		for _, file := range files {
+			ids[blobID(file, like)] = true
+			ids[blobID(withLF(file), like)] = true
+			ids[blobID(bytes.ReplaceAll(withLF(file), []byte("\n"), []byte("\r\n")), like)] = true
+			ids[blobID(pointerTo(file), like)] = true
+		}
+	}
+	return ids
+}
+
 // work returns, by commit, the lab's files whose new contents match neither the submission nor the stubs.
 func (g *git) work(revisions, labs []string, sub *Submission, stubs map[string][]byte) (map[string][]gitFile, error) {
 	args := []string{"log", "--no-merges", "--full-history", "--raw", "--no-abbrev", "--no-renames", "--format=%H"}
-	args = slices.Concat(args, revisions, []string{"--", ":(exclude,glob)**/*_test.go"})
-	for _, lab := range labs {
-		args = append(args, ":(glob)**/"+lab+"/*.go")
-	}
-	for _, name := range sub.Paths {
-		args = append(args, ":(glob)"+path.Join(inPattern.Replace(path.Dir(name)), "*.go"))
-	}
+	args = slices.Concat(args, revisions, labPathspec(labs, sub.Commit.history.paths))
 	text, err := g.run("", maxRefBytes, args...)
-	known := map[string]bool{strings.Repeat("0", len(sub.Commit.ID)): true} // a deleted file
-	for _, file := range slices.AppendSeq(slices.Collect(maps.Values(sub.Files)), maps.Values(stubs)) {
-		known[blobID(file, sub.Commit.ID)] = true
-		known[blobID(withLF(file), sub.Commit.ID)] = true
-		known[blobID(bytes.ReplaceAll(withLF(file), []byte("\n"), []byte("\r\n")), sub.Commit.ID)] = true
-		known[blobID(pointerTo(file), sub.Commit.ID)] = true
-	}
+	known := blobIDs(sub.Commit.ID, sub.Files, stubs)
 	work := make(map[string][]gitFile)
 	commit := ""
 	for line := range strings.Lines(text) {

@@ -1,6 +1,10 @@
 package marks
 
-import "distlabs/grader/internal/commits"
+import (
+	"time"
+
+	"distlabs/grader/internal/commits"
+)
 
 // A Choice records which of a repository's commits counts, and which others were considered.
 type Choice struct {
@@ -12,6 +16,12 @@ type Choice struct {
 	// Counted is the index of the candidate that the grade describes.
 	// Invariant: 0 <= Counted < len(Candidates).
 	Counted int `json:"counted"`
+
+	// Head is the hash of the graded branch's newest commit. It is set only if the best score counts.
+	Head string `json:"head,omitempty"`
+
+	// ClosesAt is the student's closing time, if there is one.
+	ClosesAt time.Time `json:"closes_at,omitzero"`
 
 	// Newer is the newest work that the rule ignores, if there is any.
 	Newer commits.Ref `json:"newer,omitzero"`

@@ -2,6 +2,7 @@ package marks
 
 import (
 	"fmt"
+	"math"
 	"time"
 
 	"distlabs/grader/handin"
@@ -17,6 +18,7 @@ type Late struct {
 	Grace  time.Duration // a submission that is at most this late is still on time
 	PerDay int           // points for each calendar day that has begun since the deadline
 	Most   int           // the largest penalty; 0 means no limit
+	Until  time.Duration // how long after a student's deadline submissions close; 0 means never
 
 	PercentOf int // if not 0, PerDay and Most are percentages of this many points, rounded down
 
@@ -49,8 +51,26 @@ func (l Late) costs(days int) int {
 	return points
 }
 
+// isClosed reports whether a time is after the closing time. Like late days, the days in Until are calendar days.
+func (l Late) isClosed(at, deadline time.Time) bool {
+	const day = 24 * time.Hour
+	days, rest := int(l.Until/day), l.Until%day
+	return l.Until > 0 && handin.HandIn{At: at.Add(-rest), Deadline: deadline}.DaysLate() > days
+}
+
 // String describes the rule in sentences.
 func (l Late) String() string {
+	if l.Until == 0 {
+		return l.describePenalty()
+	}
+	return l.describePenalty() + " " + l.describeClosing()
+}
+
+func (l Late) describeClosing() string {
+	return fmt.Sprintf("Submissions close %s after the deadline, and later work earns no points.", say.Length(l.Until))
+}
+
+func (l Late) describePenalty() string {
 	if l.PerDay == 0 || l.labPoints > 0 && l.gradedPoints == 0 {
 		return "A late submission loses no points."
 	}
@@ -89,6 +109,7 @@ type Lateness struct {
 	HandedIn string `json:"handed_in,omitempty"` // the submission time in RFC 3339; "" if not known
 	Deadline string `json:"deadline,omitempty"`  // this student's deadline in RFC 3339; "" if there is none
 	Late     bool   `json:"late,omitempty"`
+	Closed   bool   `json:"closed,omitempty"` // it came after the closing time, so Cost exceeds any lab's points
 	Cost     int    `json:"cost,omitempty"`   // the penalty by the lab's rule, in points
 	Points   int    `json:"points,omitempty"` // the points subtracted: Cost, or the points earned if fewer
 	Says     string `json:"says"`             // a description for the student
@@ -128,6 +149,12 @@ func (l Late) Lateness(h handin.HandIn) *Lateness {
 		n.HandedIn = ""
 		n.Says = fmt.Sprintf("The deadline was %s. It is not certain whether the submission was on time.",
 			say.Time(h.Deadline))
+	case l.isClosed(h.At, h.Deadline) && (h.Unsure == "" || l.isClosed(h.Earliest, h.Deadline)):
+		n.Late = true
+		n.Closed = true
+		n.Cost = math.MaxInt32
+		n.Says = fmt.Sprintf("Submitted on %s, %s late (%s). %s",
+			say.Time(h.At), say.Length(by), say.Time(h.Deadline), l.describeClosing())
 	default:
 		n.Late = true
 		n.Cost = l.costs(h.DaysLate())

@@ -22,3 +22,29 @@ func TestLatenessThatIsOpen(t *testing.T) {
 		require.Equal(t, cost > 0, got.HandedIn != "", earliest)
 	}
 }
+
+func TestClosingTime(t *testing.T) {
+	zone, err := time.LoadLocation("Europe/Berlin")
+	require.NoError(t, err)
+	deadline := time.Date(2026, 10, 24, 12, 0, 0, 0, zone) // the next day has 25 hours
+	closing := time.Date(2026, 10, 26, 18, 0, 0, 0, zone)
+	after := closing.Add(time.Second)
+	rule := Late{PerDay: 10, Grace: time.Hour, Until: 54 * time.Hour}
+	for name, test := range map[string]struct {
+		handin.HandIn
+		points int
+	}{
+		"at closing":       {handin.HandIn{At: closing}, 70},
+		"after closing":    {handin.HandIn{At: after}, 0},
+		"perhaps before":   {handin.HandIn{At: after, Earliest: closing, Unsure: "a merge"}, 70},
+		"certainly after":  {handin.HandIn{At: after, Earliest: after, Unsure: "a merge"}, 0},
+		"only a late flag": {handin.HandIn{Marked: true}, 100},
+		"no time":          {handin.HandIn{}, 100},
+	} {
+		test.Deadline = deadline
+		g := &Grade{Points: 100}
+		g.BeLate(rule.Lateness(test.HandIn))
+		require.Equal(t, test.points, g.Points, name)
+		require.Equal(t, test.points == 0, g.Lateness.Closed, name)
+	}
+}

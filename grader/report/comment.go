@@ -35,9 +35,10 @@ func comment(g *marks.Grade) string {
 	if g.Corrected != nil {
 		add(g.Corrected.Says())
 	}
-	if lostPointsLate(g) {
+	if lostPointsLate(g) || isClosed(g) {
 		add(g.Lateness.Says + g.Lateness.Taken())
 	}
+	add(workAfterClosing(g))
 	for _, part := range g.Parts {
 		add(part.Races())
 	}

@@ -3,7 +3,6 @@ package report
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"distlabs/grader/decision"
 	"distlabs/grader/internal/choose"
@@ -25,6 +24,8 @@ func commitLines(g *marks.Grade) (lines []string) {
 	for i, other := range c.Candidates {
 		switch {
 		case i == c.Counted:
+		case other.Penalty == choose.Unlimited:
+			lines = append(lines, fmt.Sprintf("We skipped %s, because it has work from after the closing time.", other.Commit))
 		case other.Scores == nil:
 			lines = append(lines, fmt.Sprintf("We skipped %s, because it couldn't have earned more%s.",
 				other.Commit, afterPenalty(other)))
@@ -36,13 +37,24 @@ func commitLines(g *marks.Grade) (lines []string) {
 				other.Commit, points, say.Plural(points, "point"), afterPenalty(other)))
 		}
 	}
-	if c.Newer.ID != "" {
+	if line := workAfterClosing(g); line != "" {
+		lines = append(lines, line)
+	} else if c.Newer.ID != "" {
 		lines = append(lines, fmt.Sprintf("Your newer work in %s wasn't graded.", c.Newer))
 	}
 	for _, d := range choose.Doubts(c) {
 		lines = append(lines, say.Plain(fmt.Sprintf("For the staff: %s.", d)))
 	}
 	return lines
+}
+
+// workAfterClosing tells a student which work was ignored because it came too late. It returns "" if there is none.
+func workAfterClosing(g *marks.Grade) string {
+	c := g.Choice
+	if c == nil || c.Rule != commits.Best || c.Newer.ID == "" {
+		return ""
+	}
+	return fmt.Sprintf("Your work in %s wasn't graded, because submissions closed on %s.", c.Newer, say.Time(c.ClosesAt))
 }
 
 // whyItCounts returns the end of the sentence that names the graded commit.
@@ -57,6 +69,8 @@ func whyItCounts(g *marks.Grade) string {
 		return ", because it is your last commit before the deadline"
 	case c.Rule == commits.Newest:
 		return ", because it is your newest commit"
+	case isClosed(g):
+		return ", but it earns no points because its work came after the closing time"
 	case g.Withheld > 0 || slices.ContainsFunc(c.Candidates, scoresMore):
 		return ", but your grade isn't final yet"
 	case slices.ContainsFunc(c.Candidates[c.Counted+1:], scoresSame):
@@ -72,92 +86,12 @@ func afterPenalty(c marks.Candidate) string {
 	return fmt.Sprintf(" after its %d-point late penalty", c.Penalty)
 }
 
-// IgnoredWork returns a line for each student whose newest work wasn't graded.
+// IgnoredWork returns a line for each student whose newest work doesn't count.
 func (v *ClassView) IgnoredWork() (lines []string) {
 	for _, g := range v.Grades {
-		if c := g.Choice; c != nil && c.Newer.ID != "" {
-			lines = append(lines, decision.NameOf(g)+": "+c.Rule.Ignores(c.Newer))
+		if line := choose.IgnoredWork(g.Choice); line != "" {
+			lines = append(lines, decision.NameOf(g)+": "+line)
 		}
 	}
 	return lines
-}
-
-// These causes keep a git student out of the upload.
-var (
-	stillWorking = cause{
-		reason:  "the student still has time to push more work",
-		advice:  "After the student's deadline, update the clone and grade again. To upload the current points anyway",
-		command: replace,
-	}
-	unclearExtension = cause{
-		reason: "the student may have an extension that could change the points",
-		advice: "Give the extension a row with a student number or an email address in the -extensions file, and grade " +
-			"again. To upload the current points anyway",
-		command: replace,
-	}
-	otherCommit = cause{
-		reason: "an override or a correction may have made another commit the best one",
-		advice: "Grade again so that the grader can pick the best commit",
-	}
-	incompleteClone = cause{
-		reason: "the clone lacks commits that could change the points",
-		advice: "Run git pull in the clone (git pull --unshallow if it is shallow), and grade again. " +
-			"To upload the current points anyway",
-		command: replace,
-	}
-	doubtfulHistory = cause{
-		reason: "the points depend on when a commit was pushed",
-		advice: `Look up the push on your git server. Then enter the commit that should count and its push time in the ` +
-			`columns "commit" and "handed in" of the -extensions file, and grade again. To accept the current points instead`,
-		command: replace,
-	}
-)
-
-// A gitHold is a reason why a repository's points aren't final.
-type gitHold struct {
-	cause  cause // noCause if they are final
-	detail string
-	key    string // identifies what the staff confirm with Report.Replace
-}
-
-// gitHoldOf returns why the points of a repository aren't final.
-func (r *Report) gitHoldOf(g *marks.Grade, today result) gitHold {
-	readAt, deadline := today.submission.ReadAt, today.deadline
-	isExtended := deadline.Listed != "" || deadline.IsExtendedInMoodle()
-	hasTime := !readAt.IsZero() && readAt.Before(deadline.At.Add(r.Lab.Late.Grace))
-	if other := choose.Challenger(g); other != nil {
-		return gitHold{cause: otherCommit, detail: other.Commit.String()}
-	}
-	hold := gitHold{key: "files " + today.submission.Files}
-	if hasTime && (isExtended || g.Points == 0) {
-		hold.cause = stillWorking
-		hold.detail = "deadline " + say.Time(deadline.At)
-		return hold
-	}
-	if !readAt.IsZero() && deadline.Open != "" {
-		return gitHold{cause: unclearExtension, detail: deadline.Open, key: hold.key + ", unknown deadline"}
-	}
-	open := choose.OpenDoubts(g)
-	if open == nil {
-		return gitHold{}
-	}
-	hold.cause = doubtfulHistory
-	if slices.ContainsFunc(open, commits.Doubt.IsAboutClone) {
-		hold.cause = incompleteClone
-	} else if slices.ContainsFunc(open, func(d commits.Doubt) bool { return d.Kind == commits.Extension }) {
-		hold.cause = unclearExtension
-	}
-	details := []string{fmt.Sprintf("currently %d %s", g.Points, say.Plural(g.Points, "point"))}
-	for _, d := range open {
-		details = append(details, d.String())
-		hold.key += fmt.Sprintf(", %s %s", d.Kind, d.Commit.ID)
-	}
-	hold.detail = strings.Join(details, "; ")
-	return hold
-}
-
-// applies reports whether the hold keeps a student with this upload history out of the upload.
-func (h gitHold) applies(before history) bool {
-	isConfirmed := h.key != "" && h.key == before.Confirmed
-	return h.cause != noCause && !isConfirmed
 }

@@ -179,6 +179,7 @@ func (v *ClassView) uncertainMatches() (cases []openCase) {
 // aboutPoints lists the causes that need a decision even without an upload, and that no other question covers.
 var aboutPoints = []cause{
 	unreadable, unexplained, otherDeadline, newTime, notExported, unowned, otherCommit, incompleteClone, doubtfulHistory,
+	newerWork, staleTime, afterClosing,
 }
 
 // needsDecision reports whether the class page asks about a row that is left out. Otherwise it only lists the row.
@@ -238,8 +239,8 @@ func (v *ClassView) uncertainTimes() (cases []openCase) {
 		switch {
 		case len(g.Doubts) > 0:
 			cases = append(cases, caseOf(g, strings.Join(g.Doubts, " ")))
-		case g.Choice != nil: // see gitHoldOf
-		case untimed(g) && v.Report.Lab.Late.PerDay > 0:
+		case g.Choice != nil: // see holdOf
+		case untimed(g) && (v.Report.Lab.Late.PerDay > 0 || v.Report.Lab.Late.Until > 0):
 			cases = append(cases, caseOf(g, "The submission time is unknown, so no late penalty was applied."))
 		}
 	}

@@ -84,7 +84,7 @@ func (u uploadRow) detail() string {
 		return u.grade.Trouble.Text
 	case frozen:
 		return fmt.Sprintf("an upload cannot change %s's grade to %s", u.grade.Student, decimal(u.today.grade))
-	case stillWorking, unclearExtension, otherCommit, incompleteClone, doubtfulHistory:
+	case stillWorking, unclearExtension, otherCommit, incompleteClone, doubtfulHistory, newerWork, staleTime, afterClosing:
 		return u.today.hold.detail
 	case deadlineOpen:
 		return u.today.deadline.Open
@@ -206,8 +206,8 @@ func (r *Report) Replace(grades []*marks.Grade, name string) (*marks.Grade, erro
 			before.Without = u.now.submissionKey()
 			before.Accepted = u.now.attemptKey(u.today)
 			before.Basis = &u.today.basis
-			if u.cause == u.today.hold.cause { // otherwise the staff haven't been shown the hold yet
-				before.Confirmed = u.today.hold.key
+			if u.cause.isListed() && u.cause == u.today.hold.cause { // otherwise the staff haven't been shown the hold yet
+				r.confirmHold(u)
 			}
 			decided = true
 		}

@@ -189,7 +189,7 @@ func (r *Report) resultOf(u uploadRow, student *record.Student) result {
 	}
 	today.submission = r.newRecord.Submissions[student.Submission]
 	today.deadline = today.submission.Deadline
-	today.hold = r.gitHoldOf(g, today)
+	today.hold = r.holdOf(g, today)
 	if was := u.before.Basis; was != nil {
 		hadIt := func(h *history) bool { return h.Basis != nil && h.Basis.Submission == today.basis.Submission }
 		wasTaken := !hadIt(&u.before) && slices.ContainsFunc(slices.Collect(maps.Values(r.Uploads.all.Histories)), hadIt)

@@ -80,7 +80,9 @@ func causeRows(g *marks.Grade) (rows []string) {
 	if others > 0 {
 		add(rest.column(), counted(others, "other cause"))
 	}
-	if isLate(g) && g.Lateness.Points == 0 {
+	if isClosed(g) {
+		add("", "submitted after the closing time")
+	} else if isLate(g) && g.Lateness.Points == 0 {
 		add("", "submitted late, with no penalty")
 	}
 	if g.Other != nil {

@@ -46,7 +46,7 @@ type history struct {
 	Without  string `json:"without,omitempty"`  // the key of a submission that the result does not need
 	Accepted string `json:"accepted,omitempty"` // the key of an attempt for which the graded files count
 
-	// Confirmed is the key of a gitHold that the staff have lifted with Report.Replace.
+	// Confirmed is the key of a hold that the staff have lifted with Report.Replace.
 	Confirmed string `json:"confirmed,omitempty"`
 
 	// ZeroIsByHand is true if a 0 in Canvas is known not to come from its missing-submission policy.

@@ -12,6 +12,7 @@ import (
 	"math"
 	"slices"
 
+	"distlabs/grader/internal/commits"
 	"distlabs/grader/marks"
 )
 
@@ -43,6 +44,18 @@ func Challenger(g *marks.Grade) *marks.Candidate {
 		return nil
 	}
 	return &all[best]
+}
+
+// IgnoredWork tells the staff why a student's newest work doesn't count. It returns "" if it does, or if c is nil.
+func IgnoredWork(c *marks.Choice) string {
+	switch {
+	case c == nil:
+	case c.Newer.ID != "":
+		return c.Rule.Ignores(c.Newer)
+	case c.Rule == commits.Best && c.Candidates[0].Penalty == Unlimited:
+		return c.Rule.Ignores(c.Candidates[0].Commit)
+	}
+	return ""
 }
 
 // ScoresOf returns a copy of the parts of a grade that overrides and [Best] need.

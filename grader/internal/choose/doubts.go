@@ -25,7 +25,7 @@ func OpenDoubts(g *marks.Grade) (open []commits.Doubt) {
 	full := fullPoints(all)
 	for _, d := range g.Choice.Doubts {
 		atStake := full - d.MinPenalty
-		if d.Kind == commits.Rewritten {
+		if d.Kind == commits.Rewritten || d.Kind == commits.Appeared {
 			atStake = min(full, d.Points)
 		}
 		if atStake > g.Points {
@@ -37,8 +37,8 @@ func OpenDoubts(g *marks.Grade) (open []commits.Doubt) {
 			mayBeLater := i == g.Choice.Counted && d.MaxPenalty > c.Penalty
 			couldFall := mayBeLater && guaranteed(all) < g.Points
 			couldRise := d.MinPenalty < c.Penalty && atMost(c, full, d.MinPenalty) > g.Points
-			// A commit with a false date takes the place of the true on-time commit, which may be better.
-			hidesWork := d.Kind == commits.Backdated && d.MaxPenalty > 0 && g.Points < full ||
+			// A commit with a false date takes the place of that day's true last commit, which may be better.
+			hidesWork := d.Kind == commits.Backdated && d.MaxPenalty > d.MinPenalty && g.Points < full-d.MinPenalty ||
 				d.Kind == commits.Appeared && g.Points < d.Points
 			changedNothing := d.Kind == commits.Appeared && g.Points == d.Points
 			if (couldFall || couldRise || hidesWork) && !changedNothing {

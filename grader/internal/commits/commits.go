@@ -31,13 +31,16 @@ type History struct {
 	Since  Ref // the commit that gave the files their contents
 	Erased Ref // the last commit before a late commit replaced a file with its stub; may be zero
 	Doubts []Doubt
+
+	BasedOn  time.Time // the latest date among the ancestors of Since
+	Paths    []string  // where the graded files are in the commit
+	IsPacked bool      // they are in an archive
 }
 
 // A Log lists the commits of the graded branch.
 type Log struct {
-	FirstParents []Ref                // newest first
-	Authored     map[string]time.Time // their author dates, by ID
-	IsShallow    bool                 // older commits are missing from the clone
+	FirstParents []Ref // newest first
+	IsShallow    bool  // older commits are missing from the clone
 
 	// Elsewhere is the newest commit on any branch that was written on time. It is set only if all FirstParents are late.
 	Elsewhere Ref
@@ -50,7 +53,7 @@ const (
 	Best   Rule = "best"    // the best score after the late penalty
 	OnTime Rule = "on time" // the last commit before the deadline
 	Forced Rule = "forced"  // the staff named the commit
-	Newest Rule = "newest"  // there is no deadline or no late penalty, or a list gives the submission time
+	Newest Rule = "newest"  // there is no deadline or no late rule, or a list gives the submission time
 )
 
 // FollowsDeadline reports whether a different deadline could select a different commit.
@@ -58,8 +61,11 @@ func (r Rule) FollowsDeadline() bool { return r == Best || r == OnTime }
 
 // Ignores tells the staff that the rule kept newer work from being graded.
 func (r Rule) Ignores(newer Ref) string {
-	if r == OnTime {
+	switch r {
+	case OnTime:
 		return fmt.Sprintf("-before-deadline ignores the late work in %s", newer)
+	case Best:
+		return fmt.Sprintf("the work in %s came after the closing time, so it doesn't count", newer)
 	}
 	return fmt.Sprintf("the forced commit hides newer work in %s", newer)
 }

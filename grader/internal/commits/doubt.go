@@ -13,6 +13,8 @@ type Doubt struct {
 	Commit Ref       `json:"commit,omitzero"`
 	Date   time.Time `json:"date,omitzero"`    // the date that conflicts with the commit's; zero if it is unknown
 	Detail string    `json:"detail,omitempty"` // a file, a branch or git's error, depending on Kind
+	Day    int       `json:"day,omitempty"`    // the commit's late day, if the description depends on it
+	Files  string    `json:"files,omitempty"`  // the digest of the ungraded files; may be ""
 
 	// The true late penalty lies between these two values.
 	MinPenalty int `json:"min_penalty,omitempty"`
@@ -38,7 +40,8 @@ const (
 
 // These doubts are about work that wasn't graded.
 const (
-	Elsewhere Kind = "elsewhere" // on-time work wasn't on the graded branch at the deadline
+	Elsewhere Kind = "elsewhere" // work wasn't on the graded branch at the deadline, or at the end of its late day
+	Newer     Kind = "newer"     // work is newer than the forced commit
 	Erased    Kind = "erased"    // a late commit replaced work with a stub
 	Unmerged  Kind = "unmerged"  // the clone has fetched commits without merging them
 	Rewritten Kind = "rewritten" // the commit that used to count has left the branch
@@ -50,6 +53,9 @@ func (d Doubt) String() string {
 	date := say.Time(d.Date)
 	switch d.Kind {
 	case Backdated:
+		if d.Day > 0 {
+			return fmt.Sprintf("%s may be later than it looks, because it is based on a commit dated %s", d.Commit, date)
+		}
 		return fmt.Sprintf("%s looks on time, but it is based on a commit dated %s", d.Commit, date)
 	case Redated:
 		return fmt.Sprintf("%s contains work with the author date %s, so it may have been rebased", d.Commit, date)
@@ -65,12 +71,18 @@ func (d Doubt) String() string {
 	case Extension:
 		return fmt.Sprintf("the extension in %s matches several students", d.Detail)
 	case Appeared:
-		if d.MinPenalty > 0 {
+		if d.Day > 0 || d.MinPenalty > 0 {
 			return fmt.Sprintf("%s may be later than it looks, because it was missing when the class was graded on %s",
 				d.Commit, date)
 		}
 		return fmt.Sprintf("%s looks on time, but its work was missing when the class was graded on %s", d.Commit, date)
+	case Newer:
+		return fmt.Sprintf("%s has work that the forced commit lacks", d.Commit)
 	case Elsewhere:
+		if d.Day > 0 {
+			return fmt.Sprintf("%s has work from late day %d that may not have been on the graded branch that day",
+				d.Commit, d.Day)
+		}
 		return fmt.Sprintf("%s has on-time work that wasn't on the graded branch at the deadline", d.Commit)
 	case Erased:
 		return fmt.Sprintf("%s has work that was replaced with a stub after the deadline", d.Commit)

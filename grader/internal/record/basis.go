@@ -25,13 +25,20 @@ type Basis struct {
 
 	ByCommitFlag bool `json:"by_commit_flag,omitempty"` // see [Submission.ByCommitFlag]
 	ByDeadline   bool `json:"by_deadline,omitempty"`    // see [Submission.ByDeadline]
+
+	// CommittedAt is when the graded files were committed, in RFC 3339. It is set only if ByDeadline is true.
+	CommittedAt string `json:"committed_at,omitempty"`
 }
 
 // LateDigest returns a digest of the settings that decide what lateness costs, and which commit is graded.
 func LateDigest(lab *marks.Lab, d handin.Dates) string {
 	late := lab.Late
-	return digest(late.Grace, late.PerDay, late.Most, late.PercentOf,
+	settings := digest(late.Grace, late.PerDay, late.Most, late.PercentOf,
 		d.Deadline != "", cmp.Or(d.Deadline, d.CourseDeadline), cmp.Or(d.Zone, d.CourseZone), d.Revision, d.BeforeDeadline)
+	if late.Until == 0 {
+		return settings // as in reports that predate closing times
+	}
+	return digest(settings, late.Until)
 }
 
 // BasisOf returns the basis of one of the [Record.Results].
@@ -70,6 +77,9 @@ func (r *Record) BasisOf(g *marks.Grade) Basis {
 	}
 	if g.Lateness != nil {
 		b.LateCost = g.Lateness.Cost
+		if s.ByDeadline {
+			b.CommittedAt = g.Lateness.HandedIn
+		}
 	}
 	return b
 }
@@ -94,6 +104,7 @@ func (r *Record) IsUnexplained(was, now Basis, wasTaken bool) bool {
 	// The staff may have forgotten to repeat -extensions or -commit.
 	lostList := was.Listed != "" && !r.HasTimeList
 	lostFlag := was.ByCommitFlag && !now.ByCommitFlag
+	committedAgain := was.CommittedAt != "" && now.CommittedAt != "" && was.CommittedAt != now.CommittedAt
 	switch {
 	case now.Points == was.Points:
 		return false
@@ -105,7 +116,7 @@ func (r *Record) IsUnexplained(was, now Basis, wasTaken bool) bool {
 		return true
 	case lostFlag && was.Files != now.Files:
 		return true
-	case otherFiles(was, now):
+	case otherFiles(was, now), committedAgain:
 		return false
 	case now.LateCost > was.LateCost:
 		return now.Listed == was.Listed && now.LateRule == was.LateRule && now.Scoring == was.Scoring

@@ -19,7 +19,7 @@ var (
 	courseKeys = []string{"name", "contact", "zone", "late", "students_see", "labs"}
 	labKeys    = []string{"deadline", "weight", "parts", "tests", "late", "students_see"}
 	partKeys   = []string{"points", "bonus"}
-	lateKeys   = []string{"per_day", "most", "grace"}
+	lateKeys   = []string{"per_day", "most", "grace", "until"}
 
 	listKeys = []string{"labs", "parts", "tests"} // they may be empty
 )
@@ -154,6 +154,14 @@ func (p *parser) late(e entry) *Late {
 		var err error
 		if late.Grace, err = handin.ParseLength(p.text(grace)); err != nil {
 			p.fail(grace, "grace must be a duration such as 15m, 1h or 2 days, got %q", grace.value.Value)
+		}
+	}
+	if until, ok := keys["until"]; ok {
+		var err error
+		if late.Until, err = handin.ParseLength(p.text(until)); err != nil {
+			p.fail(until, "until must be a duration after the deadline, such as 7 days or 36h, got %q", until.value.Value)
+		} else if late.Until == 0 || late.Until < late.Grace {
+			p.fail(until, "until must be greater than 0 and at least as long as grace, got %q", until.value.Value)
 		}
 	}
 	return late

@@ -46,6 +46,7 @@ type Late struct {
 	Most    int           `json:"most,omitempty"`    // the largest penalty; 0 means no limit
 	Percent bool          `json:"percent,omitempty"` // the numbers are percentages of the lab's points
 	Grace   time.Duration `json:"grace_ns,omitempty"`
+	Until   time.Duration `json:"until_ns,omitempty"` // from the deadline to the closing time; 0 means never
 }
 
 // A Part holds the settings of a part that is in use.
@@ -135,7 +136,7 @@ func (l *Lab) apply(row marks.Lab, also []string) marks.Lab {
 		row.Tells = l.Sees
 	}
 	if l.Late != nil {
-		row.Late = marks.Late{PerDay: l.Late.PerDay, Most: l.Late.Most, Grace: l.Late.Grace}
+		row.Late = marks.Late{PerDay: l.Late.PerDay, Most: l.Late.Most, Grace: l.Late.Grace, Until: l.Late.Until}
 		if l.Late.Percent && row.Points() > 0 {
 			row.Late.PercentOf = row.Points()
 		} else if l.Late.Percent {

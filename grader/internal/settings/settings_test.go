@@ -178,3 +178,13 @@ func TestMistakesHaveALineAndARemedy(t *testing.T) {
 		require.Contains(t, mistake.Text, tc.says)
 	}
 }
+
+func TestClosingTime(t *testing.T) {
+	c, err := parse("late: {per_day: 0, until: 1 week}")
+	require.NoError(t, err)
+	require.Equal(t, marks.Late{Until: 7 * 24 * time.Hour}, c.Apply(markstest.Toys(), nil)[0].Late)
+	for _, until := range []string{"7", "0 days", "-1h", "2027-03-12", "1h, grace: 2h"} {
+		_, err := parse("late: {per_day: 1, until: " + until + "}")
+		require.ErrorContains(t, err, "until", until)
+	}
+}

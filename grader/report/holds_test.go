@@ -17,9 +17,9 @@ func TestAnUnclearExtensionHoldsBackARepository(t *testing.T) {
 	r := &Report{Lab: markstest.Toy()}
 	perfect := toyGrade(r.Lab, "ada", nil)
 	today := result{deadline: handin.Deadline{Open: "the date cannot be read"}}
-	require.Equal(t, noCause, r.gitHoldOf(perfect, today).cause, "it isn't a repository")
+	require.Equal(t, noCause, r.holdOf(perfect, today).cause, "it isn't a repository")
 	today.submission.ReadAt = time.Now()
-	require.Equal(t, unclearExtension, r.gitHoldOf(perfect, today).cause)
+	require.Equal(t, unclearExtension, r.holdOf(perfect, today).cause)
 
 	flawed := toyGrade(r.Lab, "ada", map[string]marks.Failure{"TestGreets0B": violationOf("Greets")})
 	for g, want := range map[*marks.Grade]cause{perfect: noCause, flawed: unclearExtension} {
@@ -27,6 +27,6 @@ func TestAnUnclearExtensionHoldsBackARepository(t *testing.T) {
 			Candidates: []marks.Candidate{{Scores: choose.ScoresOf(g)}},
 			Doubts:     []commits.Doubt{{Kind: commits.Extension}},
 		}
-		require.Equal(t, want, r.gitHoldOf(g, result{}).cause)
+		require.Equal(t, want, r.holdOf(g, result{}).cause)
 	}
 }
