@@ -85,6 +85,9 @@ func causeRows(g *marks.Grade) (rows []string) {
 	} else if isLate(g) && g.Lateness.Points == 0 {
 		add("", "submitted late, with no penalty")
 	}
+	if skipped := skippedBonus(g); skipped != "" {
+		add("", "("+skipped+")")
+	}
 	if g.Other != nil {
 		add("", fmt.Sprintf("(%s %s)", scoreOf(g.Other), g.Other.OnWhat()))
 	}
