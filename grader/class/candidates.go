@@ -223,6 +223,11 @@ func (r *repository) add(version, dated handin.HandIn) {
 	if dated.Digest != "" && slices.ContainsFunc(r.Candidates, isSame) {
 		return
 	}
+	if r.Rule == commits.Best && dated.History != nil && !dated.History.ResetAt.IsZero() {
+		// The earlier files are a candidate too, so restoring a stub can be dated like any other late change.
+		version.At = dated.History.ResetAt
+		dated = r.read(version)
+	}
 	candidate := marks.Candidate{
 		Commit: commits.Ref{ID: version.Revision.Name},
 		Files:  dated.Digest,

@@ -83,6 +83,20 @@ func TestNoExtraRunsWithoutLateChanges(t *testing.T) {
 	require.Len(t, g.Choice.Candidates, 1)
 }
 
+// Giving up on a file can repair other parts. In a linear history, that is ordinary late work.
+func TestRestoringAStubIsLateWork(t *testing.T) {
+	toy := trialtest.Toy(t)
+	s := newGitStudent(t, toy, rand.New(rand.NewPCG(1, 0)))
+	s.lab.Late = marks.Late{PerDay: 1}
+	s.setHistory([]pushedCommit{
+		{at: gitDeadline, code: "package toy // TestCountsUp0A\n"},
+		{at: gitDeadline.Add(oneDay), code: trialtest.ReadText(t, toy.Path("lab0-toy/greet.go"))},
+	})
+	g, _ := s.grade(t.TempDir(), 0)
+	require.Equal(t, g.Max-1, g.Points)
+	require.False(t, s.isHeld())
+}
+
 // A rebase moves every commit to the same day, which must not silently raise the penalty for slightly late work.
 func TestRebasedLateWorkIsInDoubt(t *testing.T) {
 	s := newGitStudent(t, trialtest.Toy(t), rand.New(rand.NewPCG(1, 0)))

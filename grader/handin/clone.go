@@ -231,11 +231,19 @@ func (h HandIn) historyOf(commit Commit, zone *time.Location) *commits.History {
 	case commit.unsearched != "", past.first.kind != "" && daysLate(past.first.at) < day:
 		doubt(past.first.kind, ref(done), past.first.at, commit.unsearched)
 	}
+	isCertain := true
 	for _, r := range past.resets {
 		if daysLate(r.by.committed) > daysLate(h.At) {
 			doubt(commits.Reset, ref(r.by), done.committed, r.file)
 			found.Erased = ref(r.by.firstParent())
+			isCertain = isCertain && len(r.by.parents) == 1 && daysLate(r.by.authored) == daysLate(r.by.committed)
+			if r.by.committed.After(found.ResetAt) {
+				found.ResetAt = r.by.committed.In(zone)
+			}
 		}
+	}
+	if !isCertain {
+		found.ResetAt = time.Time{}
 	}
 	if n := past.missed; n != nil {
 		doubt(commits.Elsewhere, commits.Ref{ID: n.id, At: n.began().In(zone)}, time.Time{}, "")

@@ -32,6 +32,10 @@ type History struct {
 	Erased Ref // the last commit before a late commit replaced a file with its stub; may be zero
 	Doubts []Doubt
 
+	// ResetAt is when the last late commit replaced a file with its stub. It is zero if there is none, or if any such
+	// commit is a merge or was rebased.
+	ResetAt time.Time
+
 	BasedOn  time.Time // the latest date among the ancestors of Since
 	Paths    []string  // where the graded files are in the commit
 	IsPacked bool      // they are in an archive
