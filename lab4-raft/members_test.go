@@ -12,6 +12,7 @@ func TestServersAreAdded4E(t *testing.T) {
 	run(t, options{Servers: 3, More: 2, RealTime: true}, func(c *cluster) {
 		c.CommitAmong(nodes(0, 1, 2), "three")
 		c.Change(c.All())
+		c.ExpectSavedConfig(c.All())
 		c.Commit("five")
 		c.WaitForAgreement("three")
 
@@ -26,6 +27,7 @@ func TestServersAreRemoved4E(t *testing.T) {
 		c.Commit("five")
 		members := c.Any(3, c.All())
 		c.Change(members)
+		c.ExpectSavedConfig(members)
 		c.CommitAmong(members, "three")
 
 		c.Crash(c.Rest(members)...)
@@ -44,6 +46,7 @@ func TestLeaderIsRemoved4E(t *testing.T) {
 		c.BeginChange(members)
 		c.WaitUntilItStepsDown(leader)
 		c.Change(members)
+		c.ExpectSavedConfig(members)
 		c.CommitAmong(members, "three")
 
 		c.Crash(leader, members[2])
@@ -58,6 +61,7 @@ func TestAllServersAreReplaced4E(t *testing.T) {
 		c.CommitAmong(nodes(0, 1, 2), "first")
 		for _, members := range [][]labrpc.NodeID{{1, 2, 3}, {2, 3, 4}, {3, 4, 5}} {
 			c.Change(members)
+			c.ExpectSavedConfig(members)
 			c.CommitAmong(members, c.Next())
 			c.Crash(members[0] - 1)
 		}
@@ -82,6 +86,7 @@ func TestDeadServers4E(t *testing.T) {
 		c.CommitAmong(old, "one is dead")
 		c.Restart(4)
 		c.Change(two)
+		c.ExpectSavedConfig(two)
 		c.Change(five)
 		c.CommitAmong(five, "five")
 
@@ -100,6 +105,7 @@ func TestRemovedServersDisturbNobody4E(t *testing.T) {
 		removed := c.Any(2, c.Others(leader))
 		members := c.Rest(removed)
 		c.Change(members)
+		c.ExpectSavedConfig(members)
 		c.ExpectUndisturbed(leader, 20)
 		c.Crash(leader)
 		c.CommitAmong(members, "two of three")
@@ -118,6 +124,7 @@ func TestChangesUnderLoad4E(t *testing.T) {
 			c.Idle(2)
 			c.SetLinks(rafttest.Good)
 			c.Change(servers)
+			c.ExpectSavedConfig(servers)
 			c.SetLinks(rafttest.Bad)
 		}
 		executed := clients.Stop()

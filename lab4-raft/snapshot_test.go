@@ -34,6 +34,7 @@ func TestFollowerTakesOverASnapshot4D(t *testing.T) {
 					"but the snapshot that it received does not contain the first one",
 				behind)
 		}
+		c.ExpectSnapshot()
 	})
 }
 
@@ -53,6 +54,7 @@ func TestFollowerRestartsFarBehind4D(t *testing.T) {
 			c.Restart(behind)
 			c.Commit(c.Next())
 		}
+		c.ExpectSnapshot()
 	})
 }
 
@@ -71,6 +73,7 @@ func TestSnapshotsOnABadNetwork4D(t *testing.T) {
 		c.SetLinks(rafttest.Good)
 		c.Commit("last")
 		c.ExpectExecuted(executed...)
+		c.ExpectSnapshot()
 	})
 	// A snapshot arrives while a slow service has not received all older commands.
 	t.Run("slow service", func(t *testing.T) {

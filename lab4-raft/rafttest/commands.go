@@ -335,6 +335,29 @@ func (c *Cluster) ExpectTrimmed(limit int) {
 	}
 }
 
+// ExpectSnapshot fails the test unless some server saves a snapshot. Correct results don't show that snapshots work,
+// because a server that keeps its whole log has the same results.
+//
+// If no disk has a snapshot yet, the services that haven't taken one do so now. At least one running server must have
+// executed a command or received a snapshot.
+func (c *Cluster) ExpectSnapshot() {
+	hasSnapshot := func(p labrpc.NodeID) bool { return c.Net().Disk(p).SnapshotSize() > 0 }
+	if slices.ContainsFunc(c.All(), hasSnapshot) {
+		return
+	}
+	for _, p := range c.running(c.All()) {
+		if c.server(p).service.owesFirstSnapshot() {
+			c.Trim(p)
+		}
+	}
+	c.wait(LogIsTrimmed, func() string {
+		if slices.ContainsFunc(c.All(), hasSnapshot) {
+			return ""
+		}
+		return "no server has saved a snapshot, although at least one was given a snapshot by its service or by a leader"
+	})
+}
+
 // CommitQuickly commits new commands among a group, one after the other. The test
 // fails if this takes longer than limit.
 func (c *Cluster) CommitQuickly(g Group, count int, limit time.Duration) {

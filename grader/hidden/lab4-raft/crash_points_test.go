@@ -99,6 +99,7 @@ func TestCrashWhileTrimming4D(t *testing.T) {
 				c.ExpectCrash(rafttest.PersistBeforePromise, follower)
 				c.Restart(follower)
 				c.CommitNext(2)
+				c.ExpectSnapshot()
 			})
 		})
 	}

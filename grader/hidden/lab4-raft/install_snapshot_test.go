@@ -38,7 +38,8 @@ func TestSnapshotReplacesWhatDoesNotFit4D(t *testing.T) {
 	}
 }
 
-// A snapshot from the leader of an old term must be refused, and must not delay elections.
+// A snapshot from the leader of an old term must be refused, and must not delay elections. A snapshot from a new leader
+// must then be saved.
 func TestSnapshotOfAnOlderTerm4D(t *testing.T) {
 	run(t, alone(2), func(c *cluster) {
 		c.Teach(0, 1, 3)
@@ -60,6 +61,8 @@ func TestSnapshotOfAnOlderTerm4D(t *testing.T) {
 				Because("Such a request does not restart the election timer. Otherwise a deposed leader could " +
 					"prevent elections."))
 		}
+		install(c, 0, c.Term(0)+5, rafttest.Log(1, 3, 3))
+		c.ExpectSnapshot()
 	})
 }
 
@@ -124,5 +127,6 @@ func TestSnapshotsDelayElections4D(t *testing.T) {
 				}
 			}
 		}
+		c.ExpectSnapshot()
 	})
 }

@@ -173,7 +173,7 @@ func TestNewServersCatchUpFirst4E(t *testing.T) {
 // A removed server requests the vote of server 0 with a much larger term. Server 0 must ignore it while it hears from a
 // leader and while it is the leader itself. Each request of the leader counts: also a snapshot, an old snapshot, and
 // entries that do not fit. When the leader is silent, the removed server must receive the vote. All times are several
-// times as long as usual.
+// times as long as usual. Finally, the undisturbed leader must be able to remove another server.
 func TestCandidateDoesNotDisturbALeader4E(t *testing.T) {
 	o := joining(3, 1)
 	o.Timing = slow
@@ -205,6 +205,8 @@ func TestCandidateDoesNotDisturbALeader4E(t *testing.T) {
 		c.ExpectVote(rafttest.RemovedDoNotDisrupt, asks(100), false)
 		c.ExpectUndisturbed(0, 1)
 		c.ExpectTerm(rafttest.RemovedDoNotDisrupt, 0, term)
+		c.Change(nodes(0, 1))
+		c.ExpectSavedConfig(nodes(0, 1))
 	})
 }
 

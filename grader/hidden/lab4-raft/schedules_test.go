@@ -31,17 +31,28 @@ func TestRandomSchedules4C(t *testing.T) {
 	generated(t)
 }
 
-// After a first command, random schedules follow: messages arrive in any order or never, servers crash and
-// restart at any time, and their services often make a snapshot. All committed commands must remain. Then one server
-// runs alone, with generated inputs.
+// After a first command and a snapshot, random schedules follow: messages arrive in any order or never, servers crash
+// and restart at any time, and their services often make a snapshot. All committed commands must remain. Then one
+// server runs alone, with generated inputs.
 func TestRandomSchedules4D(t *testing.T) {
-	anySchedule(t, 500, options{Servers: 5, SnapshotEvery: 5}, commitFirst)
+	anySchedule(t, 500, options{Servers: 5, SnapshotEvery: 5}, func(c *cluster) {
+		commitFirst(c)
+		c.ExpectSnapshot()
+	})
 	generated(t)
 }
 
-// After a first command, random schedules follow: messages arrive in any order or never, servers crash and
-// restart at any time, and the configuration changes. All committed commands must remain.
-func TestRandomSchedules4E(t *testing.T) { anySchedule(t, 400, options{Servers: 5}, commitFirst) }
+// After a first command and the removal of a crashed follower, random schedules follow: messages arrive in any order or
+// never, servers crash and restart at any time, and the configuration changes. All committed commands must remain.
+func TestRandomSchedules4E(t *testing.T) {
+	anySchedule(t, 400, options{Servers: 5}, func(c *cluster) {
+		commitFirst(c)
+		follower := c.Others(c.WaitForLeader())[0]
+		c.Crash(follower)
+		c.Change(c.Others(follower))
+		c.ExpectSavedConfig(c.Others(follower))
+	})
+}
 
 func commitFirst(c *cluster) { c.Commit("first") }
 

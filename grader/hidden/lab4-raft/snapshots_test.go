@@ -33,6 +33,7 @@ func TestLeaderComesBackFarBehind4D(t *testing.T) {
 			c.Heal()
 			c.Commit(c.Next())
 		}
+		c.ExpectSnapshot()
 	})
 }
 
@@ -46,6 +47,7 @@ func TestChurnWithSnapshots4D(t *testing.T) {
 		c.SetLinks(rafttest.Good)
 		c.Commit("last")
 		c.ExpectExecuted(executed...)
+		c.ExpectSnapshot()
 	})
 }
 
@@ -63,6 +65,7 @@ func TestAllRestartFromSnapshots4D(t *testing.T) {
 		c.RestartAll()
 		c.WaitForLeader()
 		c.Commit("last")
+		c.ExpectSnapshot()
 	})
 }
 
@@ -107,6 +110,7 @@ func TestFollowerTrimsFirst4D(t *testing.T) {
 		c.Trim(follower)
 		c.Heal()
 		c.Commit("d")
+		c.ExpectSnapshot()
 	})
 	// The leader must go back quickly too if the indexes are larger than the length of its log.
 	t.Run("far behind", func(t *testing.T) {
