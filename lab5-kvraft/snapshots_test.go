@@ -17,6 +17,7 @@ var often = kvapi.Options{MaxState: 1 << 10}
 // command.
 func TestManyClientsAndSnapshots5B(t *testing.T) {
 	run(t, options{Servers: 3, Clients: 4, KV: kvapi.Options{MaxState: 12 << 10}}, func(c *cluster) {
+		c.ExpectSnapshot()
 		c.Begin(kvtest.Load{Clients: 100, Keys: 40, Ops: 15, Think: 400 * ms}).Wait()
 	})
 }
@@ -34,6 +35,7 @@ func TestLaggardGetsASnapshot5B(t *testing.T) {
 		c.Crash(c.Others(away)[0])
 		c.Idle(5)
 		load.Stop()
+		c.ExpectSnapshot()
 	})
 }
 
@@ -51,6 +53,7 @@ func TestCrashesAndSnapshots5B(t *testing.T) {
 		}
 		c.Restart(c.CrashAll()...)
 		load.Stop()
+		c.ExpectSnapshot()
 	})
 }
 
@@ -66,5 +69,6 @@ func TestBadNetworkAndSnapshots5B(t *testing.T) {
 		}
 		c.Net().SetLinks(kvtest.Good)
 		load.Stop()
+		c.ExpectSnapshot()
 	})
 }

@@ -91,6 +91,7 @@ func TestSnapshotHasOneResultOfAClient5B(t *testing.T) {
 					"but server 0's snapshot is %d bytes; expected at most %d",
 				length, reads, 2*most, deleted, size, most)
 		}
+		s.ExpectSnapshot(0)
 	})
 }
 

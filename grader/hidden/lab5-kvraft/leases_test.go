@@ -49,6 +49,7 @@ func TestLeaseEndsBeforeTheNextLeader5C(t *testing.T) {
 				o.Timing.MaxDrift = 0
 			}
 			run(t, o, func(c *cluster) {
+				c.ExpectFastRead()
 				for round := range 4 {
 					leader := c.WaitForLeader()
 					offClocks(c, leader)
@@ -70,6 +71,7 @@ func TestLeaseEndsBeforeTheNextLeader5C(t *testing.T) {
 // new leader. The old leader's lease starts when it sends its last messages, not when the replies arrive.
 func TestLeaseBeginsWithTheMessage5C(t *testing.T) {
 	run(t, leased(), func(c *cluster) {
+		c.ExpectFastRead()
 		for round := range 4 {
 			leader := c.WaitForLeader()
 			offClocks(c, leader)
@@ -104,6 +106,7 @@ func cutOff(c *cluster, leader labrpc.NodeID) {
 // must not vote for another candidate.
 func TestRestartedServerKeepsTheLease5C(t *testing.T) {
 	run(t, leased(), func(c *cluster) {
+		c.ExpectFastRead()
 		for round := range 4 {
 			leader := c.WaitForLeader()
 			offClocks(c, leader)
@@ -124,20 +127,24 @@ func TestRestartedServerKeepsTheLease5C(t *testing.T) {
 	})
 }
 
-// A leader that holds a lease must answer thousands of reads without sending extra messages.
+// A leader that holds a lease must answer thousands of reads without sending extra messages. At the end, a deposed
+// leader must not answer a read.
 func TestLeasesSaveMessages5C(t *testing.T) {
 	run(t, leased(), func(c *cluster) {
+		c.ExpectFastRead()
 		c.Begin(kvtest.Load{Clients: 2, Keys: 20, Ops: 30, Gets: 1}).Wait()
 		c.ExpectFewMessages(kvtest.Load{Clients: 50, Keys: 20, Ops: 100, Gets: 100})
+		c.ReadFromDeposedLeader()
 	})
 }
 
 // The leader crashes right after replying to a client. The next leader has the command in its log but may not yet
 // know that it is committed. A read must still see it. If there is only one server, it restarts and becomes leader
-// again.
+// again. With several servers, the test ends with a read that a deposed leader must not answer.
 func TestNewLeaderReadsWhatWasCommitted5C(t *testing.T) {
 	for _, servers := range []int{simtest.Vary(t, 3, 5, 4), 1} {
 		run(t, options{Servers: servers, Clients: 2, KV: fast}, func(c *cluster) {
+			c.ExpectFastRead()
 			for round := range 4 {
 				leader := c.WaitForSteadyLeader()
 				c.Press(0, kvtest.Put("x", fmt.Sprint(round)), leader)
@@ -151,6 +158,9 @@ func TestNewLeaderReadsWhatWasCommitted5C(t *testing.T) {
 				c.Restart(leader)
 				c.Idle(2)
 			}
+			if servers > 1 {
+				c.ReadFromDeposedLeader()
+			}
 		})
 	}
 }
@@ -163,6 +173,7 @@ func TestNewLeaderReadsWhatWasCommitted5C(t *testing.T) {
 // don't confirm anything either.
 func TestOldRepliesProveNothing5C(t *testing.T) {
 	run(t, options{Servers: 3, Clients: 2, KV: fast}, func(c *cluster) {
+		c.ExpectFastRead()
 		for round := range 3 {
 			leader := c.WaitForSteadyLeader()
 			slowReplies(c, leader, 900*ms)
@@ -198,6 +209,7 @@ func TestOldRepliesProveNothing5C(t *testing.T) {
 // index.
 func TestReadsWhileMachinesAreReplaced5C(t *testing.T) {
 	run(t, leased(), func(c *cluster) {
+		c.ExpectFastRead()
 		load := c.Begin(kvtest.Load{Clients: 6, Keys: 3, Think: 25 * ms, Gets: 70})
 		for p := range labrpc.NodeID(3) {
 			c.Idle(3)

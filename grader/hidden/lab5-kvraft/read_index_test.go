@@ -16,6 +16,7 @@ func TestReadHasAnIndexOfItsOwn5C(t *testing.T) {
 		log, c := s.Log(0), s.Client()
 		log.Lead(1)
 		c.Do(0, 1, kvtest.Put("x", "a"))
+		s.ExpectFastRead(0)
 		early := log.Last()
 		log.ReadsAt(func() (raftapi.Index, bool) {
 			s.Net().Sleep(300 * ms)

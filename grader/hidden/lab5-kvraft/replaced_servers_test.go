@@ -29,6 +29,7 @@ func TestAllMachinesAreReplaced5D(t *testing.T) {
 		for p := labrpc.NodeID(0); p < 3; p++ {
 			c.Idle(2)
 			admin.ChangeServers(c.Servers()[p+1:][:servers]...)
+			c.ExpectSavedChange()
 			c.Crash(p)
 		}
 		c.Idle(4)
@@ -49,6 +50,7 @@ func TestLeaderIsReplaced5D(t *testing.T) {
 		c.Idle(4)
 		leader := c.WaitForLeader()
 		c.User(0).ChangeServers(c.Others(leader)...)
+		c.ExpectSavedChange()
 		c.Idle(4)
 		load.Stop()
 	})

@@ -11,20 +11,30 @@ import (
 // restart at any time. To each client, the service must look like a single server.
 func TestRandomSchedules5A(t *testing.T) { anySchedule(t, options{Servers: 3, Clients: 2}) }
 
-// After an initial Put, the test tries random schedules in which messages are reordered or lost and servers crash,
-// restart and take snapshots at any time. To each client, the service must look like a single server.
+// Once a server has saved a snapshot, the test tries random schedules in which messages are reordered or lost and
+// servers crash, restart and take snapshots at any time. To each client, the service must look like a single server.
 func TestRandomSchedules5B(t *testing.T) {
-	anySchedule(t, options{Servers: 3, Clients: 2, KV: kvapi.Options{MaxState: 1 << 10}})
+	anyScheduleAfter(t, options{Servers: 3, Clients: 2, KV: kvapi.Options{MaxState: 1 << 10}}, (*cluster).ExpectSnapshot)
 }
 
-// After an initial Put, the test tries random schedules in which messages are reordered or lost and servers crash and
-// restart at any time. A read that bypasses the log must not return a stale value.
-func TestRandomSchedules5C(t *testing.T) { anySchedule(t, options{Servers: 3, Clients: 2, KV: fast}) }
+// After a read that avoids the log and a read from a deposed leader, the test tries random schedules in which messages
+// are reordered or lost and servers crash and restart at any time. A read that bypasses the log must not return a stale
+// value.
+func TestRandomSchedules5C(t *testing.T) {
+	anyScheduleAfter(t, options{Servers: 3, Clients: 2, KV: fast}, func(c *cluster) {
+		c.ExpectFastRead()
+		c.ReadFromDeposedLeader()
+	})
+}
 
-// After an initial Put, the test tries random schedules in which messages are reordered or lost and servers crash,
+// After adding a server, the test tries random schedules in which messages are reordered or lost and servers crash,
 // restart or are replaced at any time. To each client, the service must look like a single server.
 func TestRandomSchedules5D(t *testing.T) {
-	anySchedule(t, withFastReads(simtest.Vary(t, false, true), options{Servers: 3, More: 1, Clients: 2}))
+	o := withFastReads(simtest.Vary(t, false, true), options{Servers: 3, More: 1, Clients: 2})
+	anyScheduleAfter(t, o, func(c *cluster) {
+		c.User(0).ChangeServers(c.Servers()...)
+		c.ExpectSavedChange()
+	})
 }
 
 // After an initial Put, the test tries random schedules in which shards move between two groups and client requests
@@ -33,8 +43,11 @@ func TestRandomSchedules5E(t *testing.T) {
 	simtest.Explore(t, 2000, func(t *testing.T) { runGroups(t, 2, options{Servers: 3, Clients: 2}, putFirst) })
 }
 
-func anySchedule(t *testing.T, o options) {
-	simtest.Explore(t, 2500, func(t *testing.T) { run(t, o, putFirst) })
+func anySchedule(t *testing.T, o options) { anyScheduleAfter(t, o, putFirst) }
+
+// anyScheduleAfter runs first, and then tries random schedules on a new service with the same options.
+func anyScheduleAfter(t *testing.T, o options, first func(*cluster)) {
+	simtest.Explore(t, 2500, func(t *testing.T) { run(t, o, first) })
 }
 
 func putFirst(c *cluster) { c.User(0).Put("x", "first") }

@@ -13,7 +13,8 @@ import (
 )
 
 // A leader is deposed with a Take in its log, and the next leader commits a different step at the same index. The
-// client must not get Done, because it would then delete the shard from the old group.
+// client must not get Done, because it would then delete the shard from the old group. The new leader must serve the
+// shard only after the Take is sent again.
 func TestLostStepIsNotDone5E(t *testing.T) {
 	onGroups(t, 0, func(s *stage) {
 		shard := kvapi.ShardOf("x")
@@ -23,6 +24,11 @@ func TestLostStepIsNotDone5E(t *testing.T) {
 		s.Log(1).Follow(s.Log(0))
 		s.WaitForExecution(1)
 		s.ExpectNotDone(kvtest.AnswersItsOwn, waits)
+
+		put := kvtest.Put("x", "a")
+		s.ExpectElsewhere(kvtest.OneGroupServes, s.Client().Ask(0, 1, put), "the Take for the shard was never committed")
+		s.Client().Step(0, kvapi.Take, shard, 1, "")
+		s.ExpectResult(kvtest.OneGroupServes, s.Client().Ask(0, 1, put), kvapi.Result{OK: true, Version: 1})
 	})
 }
 

@@ -98,6 +98,7 @@ func TestLogIsTrimmedUnderLoad5B(t *testing.T) {
 			c.Do(0, serial, kvtest.Get(strings.Repeat("k", 1000)))
 			s.ExpectTrimmed(0, 4*maxState)
 		}
+		s.ExpectSnapshot(0)
 	})
 	onTrimmedLogs(t, 1, maxState, func(s *stage) {
 		s.Log(0).Lead(1)

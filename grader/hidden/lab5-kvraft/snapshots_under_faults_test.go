@@ -20,6 +20,7 @@ func TestPartitionsAndSnapshots5B(t *testing.T) {
 			c.Idle(2)
 		}
 		load.Stop()
+		c.ExpectSnapshot()
 	})
 }
 
@@ -27,6 +28,7 @@ func TestPartitionsAndSnapshots5B(t *testing.T) {
 // command may be lost or executed twice.
 func TestManyClientsAndCrashes5B(t *testing.T) {
 	run(t, options{Servers: 3, Clients: 4, KV: often}, func(c *cluster) {
+		c.ExpectSnapshot()
 		load := c.Begin(kvtest.Load{Clients: 20, Keys: 20, Ops: 50, Think: 60 * ms})
 		for i := range 3 {
 			c.Idle(1)
