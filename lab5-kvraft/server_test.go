@@ -137,16 +137,26 @@ func TestFollowerSendsClientsAway5A(t *testing.T) {
 	})
 }
 
-// A server replies Done to the request waiting for a command. It must do so even if the command is committed, and
-// possibly executed, before Start returns.
+// A server replies Done to the request waiting for a command, whatever the operation, and also if several requests are
+// waiting. It must do so even if the command is committed, and possibly executed, before Start returns.
 func TestCommandIsCommittedAtOnce5A(t *testing.T) {
 	onLogs(t, 1, func(s *stage) {
 		s.Log(0).Lead(1)
 		s.Client().Do(0, 1, kvtest.Append("x", "a")) // now the server has noticed that it is the leader
 		s.ExpectDone(s.Client().Propose(0, 1, kvtest.Append("x", "a")))
+		var together []*kvtest.Asked
+		for _, command := range []kvapi.Command{
+			kvtest.Put("y", "a"), kvtest.Get("y"), kvtest.Swap("y", 9, "b"), kvtest.Delete("y"),
+		} {
+			together = append(together, s.Client().Ask(0, 1, command))
+		}
+		for _, asked := range together {
+			s.ExpectDone(asked)
+		}
 		s.Log(0).CommitsAtOnce()
 		for i := range 20 {
 			asked := s.Client().Ask(0, 1, kvtest.Append("x", "a"))
+			s.ExpectDone(asked)
 			s.ExpectResult(kvtest.EveryCommandCounts, asked, kvapi.Result{OK: true, Version: int64(i) + 3})
 		}
 	})
