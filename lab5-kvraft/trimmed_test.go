@@ -14,7 +14,7 @@ import (
 )
 
 // A server executes some commands, takes a snapshot and trims them from its log. Clients retry those commands before
-// and after the server restarts.
+// and after the server restarts. On a second restart, MaxState is 0, but the server must still read its snapshot.
 func TestSnapshotRemembersWhatWasExecuted5B(t *testing.T) {
 	onTrimmedLogs(t, 1, 1000, func(s *stage) {
 		s.Log(0).Lead(1)
@@ -36,6 +36,10 @@ func TestSnapshotRemembersWhatWasExecuted5B(t *testing.T) {
 		s.ExpectResult(kvtest.OldResponse, again, kvapi.Result{OK: true, Version: 1})
 		s.ExpectResult(kvtest.OldResponse, b.Ask(0, 7, kvtest.Get("x")), kvapi.Result{OK: true, Version: 1, Value: "a"})
 		s.ExpectResult(kvtest.OldResponse, c.Ask(0, 3, kvtest.Swap("x", 9, "c")), kvapi.Result{Version: 1})
+
+		s.Limit(0)
+		s.Restart(0)
+		s.ExpectHeld(kvtest.SnapshotOfExecuted, 0, "y", kvapi.Value{Value: "d", Version: 1})
 	})
 }
 

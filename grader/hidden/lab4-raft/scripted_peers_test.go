@@ -161,7 +161,7 @@ func TestLeaderSendsItsSnapshot4D(t *testing.T) {
 
 		// The reply arrives when the leader has a newer snapshot. It confirms only the one that was sent.
 		c.Link(1, 0, labrpc.Link{Delay: labrpc.Fixed(200 * ms)})
-		c.Peer(1).Answers(rafttest.Script{Snapshot: rafttest.Willing.Snapshot})
+		c.Peer(1).Answers(rafttest.Script{Append: rafttest.Unwilling.Append, Snapshot: rafttest.Willing.Snapshot})
 		c.Peer(1).Forget()
 		c.Peer(1).WaitForSnapshot()
 		c.Peer(1).Answers(rafttest.Silent)

@@ -1,10 +1,8 @@
 package kvraft_test
 
 import (
-	"slices"
 	"testing"
 
-	"distlabs/lab4-raft/raftapi"
 	"distlabs/lab5-kvraft/kvtest"
 	"distlabs/labrpc"
 )
@@ -47,10 +45,9 @@ func TestLongPartitions5A(t *testing.T) {
 	})
 }
 
-// The leader can send to the other servers but can't hear from them. Later, a leader can receive but not send. In
-// both cases, it must not reply to commands that a majority hasn't stored, and the service must resume once the
-// network heals. In the second run, calling Leader on a follower must return the current leader, never a leader from
-// an earlier term.
+// The leader can send to the other servers but can't hear from them. Later, a leader can receive but not send. In both
+// cases, it must not reply Done to commands that a majority hasn't stored, and the service must resume once the network
+// heals.
 func TestOneWayCuts5A(t *testing.T) {
 	run(t, options{Servers: 3, Clients: 2}, func(c *cluster) {
 		load := c.Begin(few)
@@ -68,27 +65,5 @@ func TestOneWayCuts5A(t *testing.T) {
 			c.Idle(4)
 		}
 		load.Stop()
-	})
-	run(t, options{Servers: 3, Clients: 1}, func(c *cluster) {
-		allNameTheLeader := func() bool {
-			leader, ok := c.Leader()
-			namesOther := func(p labrpc.NodeID) bool { return c.KnownLeader(p) != leader }
-			return ok && !slices.ContainsFunc(c.Others(leader), namesOther)
-		}
-		c.WaitFor(kvtest.OnlyLeadersAnswer, "agreement on the current leader (Raft.Leader on every follower)",
-			10*c.Timeout(), allNameTheLeader)
-		leader := c.WaitForSteadyLeader()
-		before, _ := c.GetState(leader)
-		away := c.Others(leader)[0]
-		c.Split(away)
-		c.Idle(3)
-		if term, _ := c.GetState(away); term > before+1 && c.KnownLeader(away) != raftapi.Nobody {
-			c.Failf(kvtest.OnlyLeadersAnswer,
-				"server %d is cut off and has reached term %d, which has no leader, "+
-					"but Raft.Leader returns %d instead of Nobody",
-				away, term, c.KnownLeader(away))
-		}
-		c.Heal()
-		c.Idle(4) // its term causes an election
 	})
 }

@@ -12,7 +12,6 @@ import (
 
 // A server takes many snapshots and restarts several times, and another server receives some of the snapshots. Many
 // commands are committed together before each restart. A snapshot must reflect exactly the commands up to its index.
-// On the last restart, MaxState is 0, but the server must still read its snapshot.
 func TestRestartsFromSnapshots5B(t *testing.T) {
 	onTrimmedLogs(t, 2, 1200, func(s *stage) {
 		m := make(kvtest.Model)
@@ -59,12 +58,6 @@ func TestRestartsFromSnapshots5B(t *testing.T) {
 		s.ExpectAll(kvtest.SnapshotOfExecuted, 0, m)
 		s.Log(1).Install(s.Log(0))
 		s.ExpectSame(kvtest.SnapshotReplaces, 0, 1)
-
-		s.Limit(0)
-		s.Restart(0)
-		s.Log(0).Lead(13)
-		s.Log(0).Commit()
-		s.ExpectAll(kvtest.SnapshotOfExecuted, 0, m)
 	})
 }
 
