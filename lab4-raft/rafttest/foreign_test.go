@@ -141,6 +141,17 @@ func TestForeignRaft(t *testing.T) {
 	})
 }
 
+// Other testers ignore a message with neither a command nor a snapshot, so a foreign Raft may send one.
+func TestForeignRaftSendsAnEmptyMessage(t *testing.T) {
+	sendsEmpty := func(env *labrpc.Env, applyCh chan raftapi.ApplyMsg) raftapi.Raft {
+		applyCh <- raftapi.ApplyMsg{}
+		return adapt(env, applyCh)
+	}
+	rafttest.RunForeign(t, sendsEmpty, rafttest.Options{Servers: 3, Instant: true}, func(c *rafttest.Cluster) {
+		c.ExpectRising(c.Commit("a"), c.Commit("b"))
+	})
+}
+
 // A dreamer needs some time to start. It records what is called after its node has crashed.
 type dreamer struct {
 	env  *labrpc.Env
