@@ -30,7 +30,8 @@ func MakeWith(env *labrpc.Env, o raftapi.Options, applyCh chan raftapi.ApplyMsg)
 // Kill stops the server: it sends no more messages, neither to its peers nor to
 // its service, and its goroutines return. Kill does not wait for them. It is called
 // at most once. The service may still call other methods: they return, and their
-// results are not used.
+// results are not used. The server may still deliver commands that it had already
+// taken from its log.
 func (rf *Raft) Kill() {
 	// Your code here (4A, 4B).
 }

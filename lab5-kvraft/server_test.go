@@ -9,7 +9,7 @@ import (
 	"distlabs/lab5-kvraft/kvtest"
 )
 
-// A leader replies only after a command has been committed and executed, even if this takes
+// A leader replies Done only after a command has been committed and executed, even if this takes
 // half a minute. (Raft §5.3)
 func TestNoAnswerBeforeExecution5A(t *testing.T) {
 	onLogs(t, 1, func(s *stage) {

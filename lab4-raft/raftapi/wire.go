@@ -61,7 +61,7 @@ type InstallSnapshotArgs struct {
 	LeaderId          labrpc.NodeID
 	LastIncludedIndex Index   // index of the last entry that the snapshot replaces
 	LastIncludedTerm  Term    // term of this entry
-	Config            *Config // the newest one up to this entry; nil means the first configuration (4E)
+	Config            *Config // the newest one up to this entry; nil means the initial configuration (4E)
 	Data              []byte  // the snapshot
 }
 
@@ -82,6 +82,6 @@ type Saved struct {
 	LastIncludedIndex Index
 	LastIncludedTerm  Term
 	// Config is the newest configuration up to LastIncludedIndex. Nil means the
-	// first configuration (4E).
+	// initial configuration (4E).
 	Config *Config
 }

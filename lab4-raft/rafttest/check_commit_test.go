@@ -389,7 +389,7 @@ func TestJudgeOfLeaderCompleteness(t *testing.T) {
 	})
 }
 
-// A joint commit needs a majority of Old and one of New. The configuration in the
+// A joint commit needs a majority of Old and a majority of New. The configuration in the
 // leader's log decides.
 func TestJudgeOfJointCommits(t *testing.T) {
 	o := rafttest.CheckerOptions{Servers: nodes(0, 1, 2), Machines: 5}

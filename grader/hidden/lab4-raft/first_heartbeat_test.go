@@ -9,8 +9,8 @@ import (
 	"distlabs/lab4-raft/rafttest"
 )
 
-// A new leader must send heartbeats immediately, and then one in each interval. Otherwise other servers start elections
-// that are not necessary. (Raft §5.2)
+// A new leader must send heartbeats within one heartbeat interval, and then one in each interval. Otherwise other
+// servers start elections that are not necessary. (Raft §5.2)
 func TestNewLeaderSendsHeartbeats4A(t *testing.T) {
 	run(t, alone(2), func(c *cluster) {
 		for range 10 {
@@ -25,7 +25,7 @@ func TestNewLeaderSendsHeartbeats4A(t *testing.T) {
 			if took := f.waited(); took > 2*c.Heartbeat() {
 				c.Failf(rafttest.HeartbeatRate,
 					"server 0 received votes from every server, but sent its first heartbeat %v later; it should "+
-						"send it immediately",
+						"send it within one heartbeat interval",
 					took)
 			}
 			c.Peer(1).Forget()

@@ -10,7 +10,7 @@ import (
 )
 
 // Server 0 has C_old,new in its log and does not know whether it is committed. It must become the leader only with a
-// majority of Old and one of New. (Raft §6)
+// majority of Old and a majority of New. (Raft §6)
 //
 // In the second run, server 0 loses an election, and the winner makes it the only server. Then a refusal of a vote
 // arrives. The election is over, so its own vote must not make server 0 a second leader of this term.
@@ -38,8 +38,8 @@ func TestElectionNeedsBothMajorities4E(t *testing.T) {
 	})
 }
 
-// Three servers are replaced by nine others. A majority of all twelve servers is
-// not enough if it does not contain a majority of the three and one of the nine.
+// Three servers are replaced by nine others. A majority of all twelve servers is not enough unless it includes a
+// majority of the three and a majority of the nine.
 func TestOneMajorityIsNotTwo4E(t *testing.T) {
 	run(t, joining(3, 9), func(c *cluster) {
 		nine := nodes(3, 4, 5, 6, 7, 8, 9, 10, 11)
@@ -50,8 +50,8 @@ func TestOneMajorityIsNotTwo4E(t *testing.T) {
 	})
 }
 
-// A leader has C_old,new in its log. An entry that only a majority of Old or only one of New has stored must not be
-// committed. When both have stored it, C_new must follow.
+// A leader has C_old,new in its log. An entry must not be committed until a majority of Old and a majority of New have
+// stored it. C_new must then follow.
 func TestCommitmentNeedsBothMajorities4E(t *testing.T) {
 	run(t, joining(3, 2), func(c *cluster) {
 		c.TeachLog(0, rafttest.With(rafttest.Log(1), 1, joint))

@@ -17,8 +17,8 @@ func sometime(c *cluster, limit time.Duration) {
 
 // Three servers become five. During the change, the leader and the new servers are separated from the other two. These
 // two are a majority of the old servers, and the others are a majority of all five. Clients send commands to both
-// sides. Only a majority of the old servers together with one of the new servers may commit, so never may both sides.
-// After the partition, the change must be completed.
+// sides. A commit needs a majority of the old servers and a majority of the new servers, so the two sides must never
+// both commit. After the partition, the change must be completed.
 func TestPartitionDuringAChange4E(t *testing.T) {
 	run(t, options{Servers: 3, More: 2}, func(c *cluster) {
 		c.CommitAmong(nodes(0, 1, 2), "three")

@@ -7,7 +7,7 @@ import (
 	"distlabs/labrpc"
 )
 
-// A leader in a minority partition must not reply to its clients. Commands that the majority
+// A leader in a minority partition must not reply Done to its clients. Commands that the majority
 // executes in the meantime must still be there after the partition.
 func TestCutOffLeaderAnswersNobody5A(t *testing.T) {
 	run(t, options{Servers: 5, Clients: 2}, func(c *cluster) {

@@ -9,8 +9,8 @@ import (
 )
 
 // A read starts while an earlier read is waiting for its index. A command is committed in between, so the second read
-// must get a later index and see that command. A third read is still waiting when the server is killed, and must not
-// be answered.
+// must get a later index and see that command. A third read is still waiting when the server is killed, and must get
+// NotLeader.
 func TestReadHasAnIndexOfItsOwn5C(t *testing.T) {
 	onFastLogs(t, func(s *stage) {
 		log, c := s.Log(0), s.Client()
