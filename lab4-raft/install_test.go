@@ -47,7 +47,7 @@ func TestSnapshotKeepsWhatFollows4D(t *testing.T) {
 }
 
 // A snapshot arrives late: the server has already executed more commands than it
-// contains. Afterwards, the server must save its own service's snapshot.
+// contains. A newer snapshot must still reach the service.
 func TestLateSnapshotChangesNothing4D(t *testing.T) {
 	run(t, alone(2), func(c *cluster) {
 		log := rafttest.Log(1, 1, 1, 2, 2, 2)
@@ -63,6 +63,7 @@ func TestLateSnapshotChangesNothing4D(t *testing.T) {
 		}
 		send(c, 0, 2, log, 5, 6)
 		c.WaitForAgreementAmong(c.Group(0), rafttest.Command(6, 2))
-		c.ExpectSnapshot()
+		install(c, 0, c.Term(0)+5, rafttest.Log(1, 1, 1, 2, 2, 2, 2))
+		c.WaitForAgreementAmong(c.Group(0), rafttest.Command(7, 2))
 	})
 }

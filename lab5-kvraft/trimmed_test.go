@@ -203,5 +203,6 @@ func TestSnapshotHasWhatAClientWaitsFor5B(t *testing.T) {
 		s.Log(0).Lead(3)
 		s.ExpectResult(kvtest.OldResponse, c.Ask(0, 1, kvtest.Append("x", "a")), kvapi.Result{OK: true, Version: 1})
 		s.ExpectHeld(kvtest.ExactlyOnce, 0, "x", kvapi.Value{Value: "a", Version: 1})
+		s.ExpectSnapshot(0)
 	})
 }
