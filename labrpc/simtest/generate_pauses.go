@@ -97,7 +97,7 @@ func (g *generation) advice(steps int, furtherTest string) (note *Note, ended bo
 		story = append(story, strings.Join(strings.Fields(line), " "))
 	}
 	text := fmt.Sprintf("%s This happened in a run where goroutines were paused between critical sections, so it "+
-		"costs no points. %s Steps: %s.", sentence(short.failure.Text), lines[0], strings.Join(story, "; "))
+		"%s. %s Steps: %s.", sentence(short.failure.Text), costsNothing(), lines[0], strings.Join(story, "; "))
 	if furtherTest != "" {
 		text += " One of your tests reproduces this run: " + again(&Result{Lab: g.result.Lab, Test: furtherTest, Seed: g.result.Seed})
 	}

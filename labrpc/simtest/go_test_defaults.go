@@ -35,12 +35,12 @@ func seedOfRepetition(t *testing.T) uint64 {
 	return uint64(repetition)
 }
 
-// limitProcessors limits a plain test of a lab to one processor, because only then a seed repeats a run. The race
-// detector gets two, as in grading: it finds more with several, but each one makes the watchdog slower to report an
-// endless loop. Nothing changes if the student has selected the number.
+// limitProcessors limits a plain test of a lab or project to one processor, because only then a seed repeats a run. The
+// race detector gets two, as in grading: it finds more with several, but each one makes the watchdog slower to report
+// an endless loop. Nothing changes if the student has selected the number.
 func limitProcessors(t *testing.T) {
 	selected := testFlag("cpu") != "" || os.Getenv("GOMAXPROCS") != ""
-	if !plain() || selected || *realFlag || !testsOfLab() {
+	if !plain() || selected || *realFlag || !testsOfLab() && testedProject() == "" {
 		return
 	}
 	processors := 1

@@ -13,6 +13,7 @@ import (
 	"sync"
 
 	"distlabs/labrpc/course"
+	"distlabs/labrpc/internal/project"
 	"distlabs/labrpc/lint"
 	"distlabs/labrpc/source"
 	"distlabs/labrpc/stack"
@@ -53,11 +54,11 @@ var programs = sync.OnceValue(func() map[string]mutex {
 	return programsIn(dir)
 })
 
-// programsIn reads the lab in a folder, and the labs that it builds on.
+// programsIn reads the lab or project in a folder, and the labs that it builds on.
 func programsIn(dir string) map[string]mutex {
 	all := make(map[string]mutex)
-	if name := filepath.Base(dir); labName.MatchString(name) {
-		for _, lab := range course.Find(name).Folders() {
+	if name := filepath.Base(dir); labName.MatchString(name) || name == project.Folder {
+		for _, lab := range project.Folders(dir) {
 			files := studentFiles(filepath.Join(filepath.Dir(dir), lab))
 			all[lab] = mutex{lab: lab, program: source.New(files), findings: lint.Check(course.Find(lab), files)}
 		}

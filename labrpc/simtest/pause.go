@@ -25,9 +25,9 @@ var pausesFlag = flag.Bool("sim.pauses", false, "pause the nodes' goroutines bet
 // compiledUnchanged is set by the linker if the student's files do not compile with pauses; see computer.UnchangedFlag.
 var compiledUnchanged string
 
-const noPauses = "the framework could not add pauses to this program, so the tests ran it unchanged. They may miss " +
+var noPauses = "the framework could not add pauses to this program, so the tests ran it unchanged. They may miss " +
 	"bugs that occur between critical sections, and the same seed may not reproduce a run. This is a bug in the " +
-	"course and costs no points; the staff should report it."
+	"course and " + costsNothing() + "; the staff should report it."
 
 // longestPause limits the pauses in a test's own runs to 2^6 ms; see [explore.Pauses]. Tests wait for progress, so
 // their pauses are short.

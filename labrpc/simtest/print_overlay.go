@@ -8,7 +8,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"distlabs/labrpc/course"
+	"distlabs/labrpc/internal/project"
 	"distlabs/labrpc/source"
 )
 
@@ -41,7 +41,7 @@ func importOverlay(lab, base, into string, rewrite func(map[string][]byte) map[s
 	if err != nil {
 		return "", err
 	}
-	for _, name := range course.Find(filepath.Base(lab)).Folders() {
+	for _, name := range project.Folders(lab) {
 		files, err := source.StudentFiles(filepath.Join(root, name), replace)
 		if err != nil {
 			return "", err

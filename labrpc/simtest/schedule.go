@@ -150,8 +150,8 @@ func (x *test) advise(passed *run, events int) {
 			steps = append(steps, strings.Join(strings.Fields(line), " "))
 		}
 		passed.note(a.Failure.Rule, fmt.Sprintf(
-			"%s This only happens if a goroutine pauses between two critical sections, so it costs no points. Steps: %s",
-			sentence(a.Failure.Text), strings.Join(steps, "; ")))
+			"%s This only happens if a goroutine pauses between two critical sections, so it %s. Steps: %s",
+			sentence(a.Failure.Text), costsNothing(), strings.Join(steps, "; ")))
 		return
 	}
 }
