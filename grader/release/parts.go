@@ -42,7 +42,8 @@ func (r *Release) chooseTests() error {
 				return fmt.Errorf("the public tests in %s: %w", name, err)
 			}
 			r.Files[name] = text
-			if empty && !owned(lab, name) {
+			isLinked := path.Base(name) == course.FurtherTests // from the lab's handout
+			if empty && !owned(lab, name) && !isLinked {
 				delete(r.Files, name)
 			}
 		}
