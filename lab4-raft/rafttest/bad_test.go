@@ -31,7 +31,7 @@ func TestBadRaftsAreNamed(t *testing.T) {
 		{"TestOneAppliesAnother", "StateMachineSafety", "server 2 applied \"another\""},
 		{"TestOneSkips", "StateMachineSafety", "index 1"},
 		{"TestAppliesTwice", "AppliesInOrder", "index 1"},
-		{"TestHandsOverNothing", "AppliesInOrder", "neither"},
+		{"TestHandsOverNothing", "Agreement", "has not been executed by servers 0, 1 and 2"},
 		{"TestClosesItsChannel", "ChannelStaysOpen", "closed the channel to its service"},
 		{"TestHandsOverBoth", "AppliesInOrder", "in one message"},
 		{"TestHandsOverGarbage", "AppliesInOrder", "index -7"},
