@@ -47,17 +47,23 @@ func (c *capped) String() string {
 type batching struct {
 	to     io.Writer
 	writes int
+	bytes  int64
 }
 
 const (
 	promptWrites = 200     // the first writes don't pause, so that quiet processes end without delay
 	smallWrite   = 8 << 10 // bytes; after a larger write, a pause could fill the pipe and block the process
 	batchPause   = 5 * time.Millisecond
+
+	// After this many bytes there are no more pauses. They would slow down an endless loop that prints, so that it
+	// would take minutes to use up its CPU time.
+	batchedBytes = 4 << 20
 )
 
 func (b *batching) Write(data []byte) (int, error) {
 	b.writes++
-	if b.writes > promptWrites && len(data) < smallWrite {
+	b.bytes += int64(len(data))
+	if b.writes > promptWrites && b.bytes < batchedBytes && len(data) < smallWrite {
 		time.Sleep(batchPause)
 	}
 	return b.to.Write(data)

@@ -207,11 +207,14 @@ func (p *Ending) starved(shot marks.Shot, limit time.Duration) string {
 }
 
 // needsCPU reports whether a goroutine would continue if its process got more CPU time. That includes waiting for the
-// garbage collector, which takes most of the time of a run that is close to its memory limit.
+// garbage collector, which takes most of the time of a run that is close to its memory limit, and waiting for
+// the grader to read the output.
 func needsCPU(g stack.Goroutine) bool {
 	collecting := []string{"GC assist", "GC worker (active)", "GC mark termination", "garbage collection"}
 	isInState := func(state string) bool { return strings.HasPrefix(g.State, state) }
-	return g.ID > 0 && (g.Runs() || slices.ContainsFunc(collecting, isInState)) // goroutine 0 belongs to the runtime
+	prints := func(f stack.Frame) bool { return f.Func == "os.(*File).Write" }
+	waitsForMachine := slices.ContainsFunc(collecting, isInState) || slices.ContainsFunc(g.Frames, prints)
+	return g.ID > 0 && (g.Runs() || waitsForMachine) // goroutine 0 belongs to the runtime
 }
 
 // beforeStart are the beginnings of messages from programs that run before the test:

@@ -24,3 +24,12 @@ func TestWaitingForTheGarbageCollectorIsNoDeadlock(t *testing.T) {
 		require.Equal(t, isExcused, p.starved(marks.Shot{Processors: 1}, time.Minute) != "", state)
 	}
 }
+
+func TestWaitingToPrintIsNoDeadlock(t *testing.T) {
+	p := new(Ending)
+	p.Real, p.Used = 4*time.Minute, 30*time.Second
+	p.Stderr = "goroutine 7 [syscall]:\nos.(*File).Write(0xc0001)\n\tfile.go:9 +0x1\nraft.poll()\n\traft.go:31 +0x1d\n"
+	require.NotEmpty(t, p.starved(marks.Shot{Processors: 1}, time.Minute))
+	p.Used = time.Minute
+	require.Empty(t, p.starved(marks.Shot{Processors: 1}, time.Minute))
+}

@@ -16,6 +16,9 @@ import (
 //
 // A machine that was suspended or is busy must not cause a failure. So if all goroutines wait,
 // the watchdog counts its own looks, and if one runs, the processor time of the process.
+//
+// A loop that prints is usually seen waiting for its output to be written. So is a correct program
+// whose output is read slowly, but that program uses no processor time meanwhile.
 const (
 	heartbeat  = 20 * time.Millisecond // virtual time between the first two publications, see nextBeat
 	look       = 50 * time.Millisecond // real time between two looks of the watchdog
@@ -26,7 +29,7 @@ const (
 	// that waits for the system is a failure.
 	patience = 100
 
-	mostDumps = 0.75 // the minimum share of dumps in which an endless loop is running
+	mostDumps = 0.75 // the minimum share of dumps in which an endless loop is busy
 
 	// Progress means at least this much virtual time for each look of processor time, or
 	// this many events: 1% of the time, or 200 events a second.
@@ -53,7 +56,8 @@ type watchdog struct {
 
 	progress       pulse               // the pulse at the last progress
 	usedBefore     time.Duration       // the result of used at that time
-	dumps          int                 // number of dumps since then
+	dumps          int                 // number of dumps that were counted since then
+	lastCounted    float64             // the result of usedLooks at the last of these dumps
 	looks          int                 // number of looks since then
 	lastDumpLook   int                 // the look of the last dump
 	lastDumpPulse  pulse               // the pulse at the last dump
@@ -67,6 +71,16 @@ type sighting struct {
 	call   string      // see goroutine.call
 	ran    []goroutine // its stacks when it was running
 	waited []goroutine // its stacks when it waited for virtual time
+	queued int         // how often it waited for a lock or for the machine while another goroutine had its turn
+}
+
+// busy returns the number of dumps in which the goroutine ran or was waiting for its turn. Loops that print take turns
+// at the lock of a logger or a node. A goroutine that was seen running only once may just have waited for a long time.
+func (s *sighting) busy() int {
+	if len(s.ran) < 2 {
+		return len(s.ran)
+	}
+	return len(s.ran) + s.queued
 }
 
 // usual returns the most frequent of several stacks.
@@ -103,9 +117,12 @@ func (w *watchdog) look() *Failure {
 	}
 	before, stood := w.frozen, w.lastDumpPulse.now == now.now
 	w.lastDumpLook, w.lastDumpPulse = w.looks, now
-	w.dumps++
 	w.frozen = frozen(inside)
-	w.sight(inside)
+	if hasWorked := had-w.lastCounted >= between/2; hasWorked || !onlyMachineIsBusy(inside) {
+		w.dumps++
+		w.lastCounted = had
+		w.sight(inside)
+	}
 	defer func() { w.usedBefore += w.used() - used }() // the time for reading the stacks does not count
 	unchanged := w.frozen != nil && stood && same(w.frozen, before)
 	switch {
@@ -123,14 +140,16 @@ func (w *watchdog) usedLooks(used time.Duration) float64 {
 	return float64(used-w.usedBefore) / float64(runtime.GOMAXPROCS(0)) / float64(look)
 }
 
-// sight records which goroutines run and which wait.
+// sight records which goroutines run and which wait. If none runs, those that wait for the machine count as running.
 func (w *watchdog) sight(inside []goroutine) {
 	if w.seen == nil {
 		w.seen = make(map[int64]*sighting)
 	}
+	forMachine := onlyMachineIsBusy(inside)
 	for _, g := range inside {
+		runs := g.Runs() || forMachine && g.waitsForMachine()
 		if g.harness() {
-			if g.Runs() && !g.keepsTime() {
+			if runs && !g.keepsTime() {
 				w.harnessRunning++
 			}
 			continue
@@ -146,10 +165,23 @@ func (w *watchdog) sight(inside []goroutine) {
 		switch {
 		case g.durable(), sleeps(&g):
 			s.waited = append(s.waited, g)
-		case g.Runs():
+		case runs:
 			s.ran = append(s.ran, g)
+		case g.waitsForMachine(), strings.HasPrefix(g.State, "sync."):
+			s.queued++
 		}
 	}
+}
+
+// onlyMachineIsBusy reports whether no goroutine runs, but one is printing or waits for the garbage collector.
+func onlyMachineIsBusy(inside []goroutine) (busy bool) {
+	for _, g := range inside {
+		if g.Runs() {
+			return false
+		}
+		busy = busy || g.waitsForMachine()
+	}
+	return busy
 }
 
 // frozen returns the goroutines that stop virtual time: those that wait for something

@@ -461,3 +461,69 @@ distlabs/lab3-chord.(*Torrent).run(0x1)
 	require.True(t, all[0].waitsInCourse())
 	require.False(t, all[1].waitsInCourse())
 }
+
+// blocked returns a goroutine of node 1 that waits in a function of the standard library.
+func blocked(id int, state, function string) goroutine {
+	return parseStacks(fmt.Sprintf("goroutine %d [%s, synctest bubble 7 labels:{\"node\": \"1\"}]:\n"+
+		"%s(0xc0001)\n\t/go/library.go:9 +0x1\n"+
+		"distlabs/lab3-chord.(*Node).fill(0xc0005)\n\t/course/lab3-chord/node.go:50 +0x1\n", id, state, function))[0]
+}
+
+func printing(id int) goroutine { return blocked(id, "syscall", "os.(*File).Write") }
+
+// A loop that prints is detected after as much processor time as a silent one, however fast its output is read.
+func TestABusyLoopMayPrint(t *testing.T) {
+	// takingTurns returns the dumps of several loops, of which one prints while the others wait.
+	takingTurns := func(loops int, state, function string) func(int) []goroutine {
+		return func(n int) (all []goroutine) {
+			for id := range loops {
+				all = append(all, blocked(id+1, state, function))
+			}
+			all[n%loops] = printing(n%loops + 1)
+			return all
+		}
+	}
+	for name, next := range map[string]func(n int) []goroutine{
+		"one loop": func(int) []goroutine { return []goroutine{printing(5)} },
+		"sometimes seen running": func(n int) []goroutine {
+			return []goroutine{printing(5), running(5, "0xc0005", false)}[n%2:][:1]
+		},
+		"several loops with one file":   takingTurns(5, "semacquire", "os.(*File).Write"),
+		"several loops with one logger": takingTurns(5, "sync.Mutex.Lock", "log.(*Logger).output"),
+	} {
+		for _, share := range []float64{1, 0.5, 0.02} {
+			n := 0
+			w := watched(func() []goroutine { n++; return next(n) }, share)
+			var f *Failure
+			looks := 0
+			for ; f == nil; looks++ {
+				require.Less(t, float64(looks), 1.5*patience/share, "%s, with %v of the processors", name, share)
+				f = w.look()
+			}
+			require.GreaterOrEqual(t, float64(looks), patience/share-1, name)
+			require.Equal(t, BusyLoop, f.Rule, name)
+			require.Contains(t, f.Text, "node.go:50", name)
+		}
+	}
+}
+
+// A goroutine that waits for a slow reader isn't blamed for the processor time that others use.
+func TestASlowReaderMakesNoBusyLoop(t *testing.T) {
+	checker := parseStacks("goroutine 9 [running, synctest bubble 7]:\n" +
+		"distlabs/lab4-raft_test.check()\n\t/course/lab4-raft/a_test.go:8\n")[0]
+	for name, other := range map[string]func(n int) goroutine{
+		"the test computes":             func(int) goroutine { return checker },
+		"one goroutine after the other": func(n int) goroutine { return running(100+n, "0xc0001", false) },
+	} {
+		w := watched(func() []goroutine { return []goroutine{printing(5)} }, 0)
+		for range 10 * patient {
+			require.Nil(t, w.look(), name)
+		}
+		n := 0
+		w.stacks = func() []goroutine { n++; return []goroutine{printing(5), other(n)} }
+		w.used = watched(nil, 1).used
+		for range patient {
+			require.Nil(t, w.look(), name)
+		}
+	}
+}
