@@ -31,8 +31,9 @@ func (k *checker) checkPartly(sel *ast.SelectorExpr, path string) {
 		k.add(ruleImport, sel.Pos(), "%s is not allowed, because package %s %s. From this package, you may use only %s",
 			source.Text(sel), path, whyRefused(k.lab, path), strings.Join(names, ", "))
 	case path == "os" && strings.HasPrefix(sel.Sel.Name, "Std") && !k.isPrintedTo(sel):
-		k.add(ruleImport, sel.Pos(), "%s may only be used for output: fmt.Fprintf(%[1]s, …), %[1]s.WriteString(…), "+
-			"or as the first argument of a function such as log.New, slog.NewTextHandler or tabwriter.NewWriter",
+		k.add(ruleImport, sel.Pos(), "%s is not allowed here, because lint can't be sure that "+
+			"you only write to it. Use it directly: fmt.Fprintf(%[1]s, …), %[1]s.WriteString(…), or as the first argument "+
+			"of log.New, a logger's SetOutput, slog.NewTextHandler or tabwriter.NewWriter",
 			source.Text(sel))
 	case path == "os" && strings.HasSuffix(strings.ToLower(sel.Sel.Name), "env") && !k.readsSetting(sel):
 		k.add(ruleImport, sel.Pos(), "%s may only read your own environment variables, "+
@@ -48,7 +49,7 @@ var printers = []string{
 }
 
 // isPrintedTo reports whether a file is only written to: with one of its methods, or as the first argument of one of
-// the printers.
+// the printers or of a logger's SetOutput.
 func (k *checker) isPrintedTo(file *ast.SelectorExpr) bool {
 	if method, ok := k.up(file).(*ast.SelectorExpr); ok {
 		return method.Sel.Name == "Write" || method.Sel.Name == "WriteString"
@@ -58,7 +59,18 @@ func (k *checker) isPrintedTo(file *ast.SelectorExpr) bool {
 		return false
 	}
 	path, name := k.Qualified(call.Fun)
-	return slices.Contains(printers, path+"."+name)
+	return slices.Contains(printers, path+"."+name) || k.setsLoggerOutput(call)
+}
+
+// setsLoggerOutput reports whether a call is to a log.Logger's SetOutput.
+func (k *checker) setsLoggerOutput(call *ast.CallExpr) bool {
+	method, ok := call.Fun.(*ast.SelectorExpr)
+	if !ok || method.Sel.Name != "SetOutput" {
+		return false
+	}
+	receiver, _ := behind(k.Info.TypeOf(method.X))
+	name, _ := plainName(receiver)
+	return name == "log.Logger"
 }
 
 // readsSetting reports whether a function of package os is called with a literal name.
