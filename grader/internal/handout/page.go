@@ -170,9 +170,22 @@ func (p *Page) ID(fragment string) string {
 }
 
 // Links returns the destinations of the links and the figures, in their order.
-func (p *Page) Links() []string {
+func (p *Page) Links() []string { return linksBelow(p.doc) }
+
+// tableLinks is like Links, but only for the page's tables.
+func (p *Page) tableLinks() []string {
 	var all []string
 	for _, n := range nodes(p.doc) {
+		if n.Kind() == table.KindTable {
+			all = append(all, linksBelow(n)...)
+		}
+	}
+	return all
+}
+
+func linksBelow(root ast.Node) []string {
+	var all []string
+	for _, n := range nodes(root) {
 		switch n := n.(type) {
 		case *ast.Link:
 			all = append(all, string(n.Destination))
@@ -207,12 +220,18 @@ func BelongsTo(page, lab string) bool {
 	return path.Ext(page) == ".md" && strings.HasPrefix(page, "handouts/"+number+"-")
 }
 
-// PagesOf returns the entrance of a lab and the other pages of its handout, in the order of the first links to them.
+// PagesOf returns the entrance of a lab and the other pages of its handout. The pages follow the entrance's
+// overview table, and those that it doesn't list come last, in the order of the first links to them.
 // The function read returns nil for a page that does not exist.
 func PagesOf(lab string, read func(page string) []byte) []string {
 	pages := []string{Entrance(lab)}
 	for i := 0; i < len(pages); i++ {
-		for _, link := range Parse(read(pages[i]), make(IDs)).Links() {
+		page := Parse(read(pages[i]), make(IDs))
+		links := page.Links()
+		if i == 0 {
+			links = append(page.tableLinks(), links...)
+		}
+		for _, link := range links {
 			file, _, ok := Target(pages[i], link)
 			if ok && BelongsTo(file, lab) && !slices.Contains(pages, file) && read(file) != nil {
 				pages = append(pages, file)
