@@ -54,6 +54,7 @@ func TestHelpOfEachCommand(t *testing.T) {
 		t.Run(command.Name, func(t *testing.T) {
 			help := helpOf(t, command.Name)
 			require.NotRegexp(t, kongNotation, help)
+			require.NotContains(t, help, "”", "kong prints two apostrophes as a quotation mark")
 			for _, argument := range command.Positional {
 				require.Regexp(t, sentence, argument.Help, argument.Name)
 				require.Contains(t, help, strings.ToUpper(argument.Name))

@@ -22,7 +22,7 @@ type releaseCommand struct {
 	Raft    bool     `name:"with-reference-raft" hidden:"" help:"The same as -handout-solutions lab4-raft."`
 	Rev     string   `default:"HEAD" placeholder:"REV" help:"The commit to release."`
 	Out     string   `short:"o" default:"out/release" placeholder:"DIR" help:"The output folder. A .tar.gz is written next to it."`
-	Branch  string   `default:"student" placeholder:"BRANCH" help:"The branch that students merge, or '' for none."`
+	Branch  string   `default:"student" placeholder:"BRANCH" help:"The branch that students merge. Leave it empty for none."`
 	Trial   bool     `help:"Write only the folder and the archive, not the branch."`
 	Undo    bool     `help:"Remove the last release from the branch, unless it was pushed."`
 }
