@@ -124,7 +124,7 @@ func (d *Diff) Write(w io.Writer) error {
 	var b strings.Builder
 	p := printTo(&b)
 	if d.Harness[0] != d.Harness[1] {
-		p("harness %s, now %s", d.Harness[0], d.Harness[1])
+		p("test framework %s, now %s", d.Harness[0], d.Harness[1])
 	}
 	if d.Go[0] != d.Go[1] && d.Go[0] != "" && d.Go[1] != "" {
 		p("compiled with %s, now %s", d.Go[0], d.Go[1])

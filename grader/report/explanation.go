@@ -3,6 +3,7 @@ package report
 import (
 	"cmp"
 	"fmt"
+	"os"
 	"slices"
 	"strings"
 
@@ -36,6 +37,7 @@ type example struct {
 	Caption string   // introduces Quotes
 	Quotes  []quote
 	Story   []string
+	Test    string // the test that Story comes from
 }
 
 // A step is a piece of advice, optionally followed by a command.
@@ -199,6 +201,7 @@ func (x *explanation) addFailures() {
 			Caption: caption,
 			Quotes:  quotes,
 			Story:   f.Story(),
+			Test:    f.Test,
 		})
 	}
 	first := distinct[0]
@@ -210,7 +213,7 @@ func (x *explanation) addFailures() {
 		x.Why = "Rule: " + first.Why
 	}
 	x.addLintWarnings()
-	x.adviseRerun("Use this command to reproduce the failure, and again to check your fix:", "")
+	x.adviseRerun(failureRerun)
 }
 
 // addLintWarnings adds the lint warnings about mistakes that could cause the failure. They come first, because
@@ -228,9 +231,28 @@ func (x *explanation) addLintWarnings() {
 	}
 }
 
-// adviseRerun tells the student how to see the failure again, in a public test if possible. replay introduces the
-// replay command, and flags are added to the stress command.
-func (x *explanation) adviseRerun(replay, flags string) {
+// A rerun holds the advice on running a failed test again.
+type rerun struct {
+	both      string // introduces a command that reproduces the failure and also checks a fix
+	reproduce string // introduces a command that always runs the graded code
+	flags     string // for lab explore and lab stress
+}
+
+var (
+	failureRerun = rerun{
+		both:      "Use this command to reproduce the failure, and again to check your fix:",
+		reproduce: "This command reproduces the failure in the code that was graded:",
+	}
+	raceRerun = rerun{
+		both:      "Check your fix with the race detector. A race may not show up in every run.",
+		reproduce: "This command runs the graded code with the race detector. A race may not show up in every run.",
+		flags:     " -race",
+	}
+)
+
+// adviseRerun tells the student how to see the failure again, in a public test if possible.
+func (x *explanation) adviseRerun(r rerun) {
+	flags := r.flags
 	isPublic := func(f failure) bool { return !isHidden(x.grade, f.Test) }
 	f := x.failures[max(0, slices.IndexFunc(x.failures, isPublic))]
 	switch {
@@ -250,12 +272,36 @@ func (x *explanation) adviseRerun(replay, flags string) {
 		x.advise(task+" in "+marks.OwnTests+", then run it with many seeds:",
 			"go run ./labrpc/cmd/lab stress "+x.grade.Lab+flags)
 	case f.Again != "" && isHidden(x.grade, x.failures[0].Test):
-		x.advise("You can't replay a hidden test, but a public test fails in the same way. "+replay, f.Again)
+		x.advise("You can't replay a hidden test, but a public test fails in the same way. "+r.both, f.Again)
 	case f.Again != "":
-		x.advise(replay, f.Again)
+		if check, differs := x.checkOfFix(f); differs {
+			x.advise(r.reproduce, f.Again)
+			x.Steps = append(x.Steps, check)
+		} else {
+			x.advise(r.both, f.Again)
+		}
 	default:
 		x.advise("To find a failing run, try the tests with many seeds:", x.command("stress")+flags)
 	}
+}
+
+// checkOfFix returns the step that repeats a failed run on the current code, if the command that reproduces the
+// failure can't do that because it selects a commit, an archive or the staff's corrected copy.
+func (x *explanation) checkOfFix(f failure) (check step, differs bool) {
+	g := x.grade
+	if g.HandIn == "" { // a student's copy of the report has lab commands, which test the current code
+		return step{}, false
+	}
+	again := g.Repeat(f.Test, f.Shot(), g.Ground)
+	again.Revision = ""
+	info, err := os.Stat(g.HandIn)
+	isArchive := err == nil && !info.IsDir()
+	if isArchive || g.Exported || x.whole.Corrected != nil {
+		again.Student = ""
+		again.Path = "FOLDER"
+		return step{"To check your fix, replace FOLDER with the folder that holds your current code:", again.String()}, true
+	}
+	return step{"To check your fix, repeat the run on your current code:", again.String()}, g.Commit != ""
 }
 
 // addRaces shows each distinct pair of racing lines, and the penalty in each part.
@@ -285,7 +331,7 @@ func (x *explanation) addRaces() {
 	}
 	if distinct != nil {
 		x.addLintWarnings()
-		x.adviseRerun("Check your fix with the race detector. A race may not show up in every run.", " -race")
+		x.adviseRerun(raceRerun)
 	}
 }
 

@@ -2,6 +2,8 @@ package report
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -239,4 +241,59 @@ func TestThePageSaysWhatWasLostAndWhatWasMissing(t *testing.T) {
 	for _, want := range []string{"4 points lost:", "missing files: greet.go", "files with errors: counter.go"} {
 		require.Contains(t, page, want)
 	}
+}
+
+// The staff's copy of a report keeps the command that reproduces the grade, and offers another one if that command
+// can't test a fix.
+func TestAFixIsCheckedOnTheCurrentCode(t *testing.T) {
+	archive := filepath.Join(t.TempDir(), "ada.zip")
+	require.NoError(t, os.WriteFile(archive, nil, 0o644))
+	for name, c := range map[string]struct {
+		submit func(*marks.Grade)
+		path   string // in the second command; "" if one command does both
+	}{
+		"a folder":     {submit: func(*marks.Grade) {}},
+		"a repository": {func(g *marks.Grade) { g.Commit = "abc123" }, "work"},
+		"an archive":   {func(g *marks.Grade) { g.HandIn = archive }, "FOLDER"},
+		"an export":    {func(g *marks.Grade) { g.Exported = true }, "FOLDER"},
+		"a correction": {func(g *marks.Grade) { g.Corrected = &marks.Corrected{Files: []string{"greet.go"}} }, "FOLDER"},
+	} {
+		for _, f := range []marks.Failure{violationOf("Greets"), {Cause: marks.CauseRace, Rule: "DataRace"}} {
+			lab := markstest.Toy()
+			g := toyGrade(lab, "ada", map[string]marks.Failure{"TestGreets0B": f})
+			g.HandIn = "work"
+			c.submit(g)
+			g.AddCommands()
+			x := explain(g)[0]
+			require.Equal(t, x.failures[0].Again, x.Steps[0].Command, name)
+			if c.path == "" {
+				require.Len(t, x.Steps, 1)
+				require.Contains(t, x.Steps[0].Text, "your fix")
+				continue
+			}
+			check := marks.Repeat{Lab: lab.Dir, Test: "TestGreets0B", Shot: x.failures[0].Shot(), Path: c.path}
+			require.Len(t, x.Steps, 2, name)
+			require.NotContains(t, x.Steps[0].Text, "fix", name)
+			require.Equal(t, check.String(), x.Steps[1].Command, name)
+
+			r := &Report{Lab: lab}
+			for file, text := range feedbackFor(t, r, g) {
+				require.NotContains(t, text, "replay -lab", "%s: the student's %s", name, file)
+			}
+			for _, file := range []string{"index.html", "report.txt"} {
+				require.Contains(t, readFile(t, r.Out, "staff", g.Slug, file), "To check your fix", "%s: %s", name, file)
+			}
+		}
+	}
+}
+
+func TestTheLabCommandsFilesAreNotListed(t *testing.T) {
+	g := toyGrade(markstest.Toy(), "ada", nil)
+	for _, name := range []string{
+		"out/bin/lab1-clocks.test", "out/quiz.json", "me/out/test/lab1-clocks/TestX1A/trace.html",
+		"out/bin/1/lab1-clocks-physical.go", "out/greet.go", "layout/old/notes.txt",
+	} {
+		g.LeftOut = append(g.LeftOut, handin.LeftOut{Path: name, Why: "unused"})
+	}
+	require.Equal(t, []string{"Left out: out/greet.go (unused)", "Left out: layout/old/notes.txt (unused)"}, leftOutOf(g))
 }

@@ -149,11 +149,11 @@ func writeFoot(g *marks.Grade, p printer) {
 	if g.Harness == "" {
 		p("(%s)", g.Sandbox)
 	} else {
-		p("(%s; harness %s)", g.Sandbox, versionsOf(g))
+		p("(%s; test framework %s)", g.Sandbox, versionsOf(g))
 	}
 }
 
-// versionsOf returns the version of the harness, and the Go version if it is known.
+// versionsOf returns the version of the test framework, and the Go version if it is known.
 func versionsOf(g *marks.Grade) string {
 	if g.Go == "" {
 		return g.Harness

@@ -129,6 +129,9 @@ func (g *gradeOptions) grade(ctx context.Context, program *Program, course *tria
 	fmt.Println(strings.TrimSpace(". " + r.Report.ReferenceResult()))
 	printLines(r.LateWork, r.Report.News())
 	fmt.Println("Class page:", page)
+	if len(r.Grades) == 1 {
+		fmt.Println("Report:", filepath.Join(g.Out, "staff", r.Grades[0].Slug, "index.html"))
+	}
 	broken := count(r.Grades, func(g *marks.Grade) bool { return g.Verdict() == marks.Broken && g.Trouble == nil })
 	if broken > 0 {
 		err = fmt.Errorf("the grader could not decide the score of %d %s. This is not the students' fault. "+

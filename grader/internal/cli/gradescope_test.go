@@ -78,7 +78,7 @@ func TestCostlyAutograderGradesAHandIn(t *testing.T) {
 	require.Equal(t, worth, result.Score)
 	source, err := courseNow(course)
 	require.NoError(t, err)
-	require.Contains(t, result.Output, "harness "+source.Version(), "the version in the .zip")
+	require.Contains(t, result.Output, "test framework "+source.Version(), "the version in the .zip")
 	require.Regexp(t, `sandbox: |no sandbox other than the container`, result.Output)
 	require.Contains(t, result.Output, "Each test runs once")
 	require.NotContains(t, string(text), root)

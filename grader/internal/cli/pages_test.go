@@ -59,8 +59,8 @@ func TestPagesOfAGradedClass(t *testing.T) {
 	t.Run("the harness has the version of a release", func(t *testing.T) {
 		source, err := courseNow(course)
 		require.NoError(t, err)
-		require.Contains(t, text.String(), "; harness "+source.Version()+", go1.")
-		require.Contains(t, studentPage, "Harness "+source.Version()+", go1.")
+		require.Contains(t, text.String(), "; test framework "+source.Version()+", go1.")
+		require.Contains(t, studentPage, "Test framework "+source.Version()+", go1.")
 	})
 }
 

@@ -28,7 +28,7 @@ type replayCommand struct {
 	RealTime   bool   `name:"realtime" help:"Run in real time, if the test supports it."`
 	Out        string `short:"o" default:"out/replay" placeholder:"DIR" help:"The folder for failure traces."`
 	Student    string `placeholder:"NAME" help:"The student, if PATH is an export."`
-	Revision   string `placeholder:"REV" help:"The commit, if PATH is a git repository (default: HEAD)."`
+	Revision   string `placeholder:"REV" help:"The commit, if PATH is a git repository (default: its current files)."`
 	Path       string `arg:"" optional:"" help:"A folder, archive, git repository or export (default: the reference)."`
 
 	On marks.Ground `default:"own" enum:"own,reference" placeholder:"WHOSE" help:"Earlier labs: own or reference."`
