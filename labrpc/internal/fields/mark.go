@@ -113,13 +113,25 @@ func (c *scratch) count(s *snapshot, marks []mark) {
 	}
 }
 
-// remove returns groups without the changes of scratch space.
+// contains reports whether a change is in scratch space.
+func (c *scratch) contains(change Change) bool {
+	field, _, nested := strings.Cut(change.Field, ".")
+	return nested && c.turns >= leastTurns && c.resets[field] == c.turns
+}
+
+// remove returns groups without the changes of scratch space. If nothing else changes on a node, the replaced struct
+// must be that node's state, so its changes stay.
 func (c *scratch) remove(groups []Group) (lasting []Group) {
+	hasOtherState := make(map[int]bool) // by node
 	for _, g := range groups {
-		g.Changes = slices.DeleteFunc(slices.Clone(g.Changes), func(change Change) bool {
-			field, _, nested := strings.Cut(change.Field, ".")
-			return nested && c.turns >= leastTurns && c.resets[field] == c.turns
-		})
+		if !g.First && slices.ContainsFunc(g.Changes, func(change Change) bool { return !c.contains(change) }) {
+			hasOtherState[g.Node] = true
+		}
+	}
+	for _, g := range groups {
+		if hasOtherState[g.Node] {
+			g.Changes = slices.DeleteFunc(slices.Clone(g.Changes), c.contains)
+		}
 		if len(g.Changes) > 0 {
 			lasting = append(lasting, g)
 		}

@@ -128,6 +128,30 @@ func TestLastChangeOfEachVariable(t *testing.T) {
 	require.Equal(t, []string{"role 0 → 1 (here)", "next[0] 33 → 34 (here)"}, lines(w, 8))
 }
 
+// A struct that is replaced in every step is hidden as scratch space, unless it is the node's only state.
+func TestScratchSpace(t *testing.T) {
+	type replica struct {
+		current inner
+		term    int
+	}
+	w, _ := watch(t)
+	r := new(replica)
+	Add(1, r, func() bool { return true })
+	w.Look()
+	for i := range leastTurns {
+		r.current = inner{votes: i + 1}
+		Wrote(r, "current", true, 0, 0)
+		w.Look()
+	}
+	require.Equal(t, []string{"current.votes 3 → 4 (here)"}, lines(w, 8))
+
+	r.current, r.term = inner{}, 1
+	Wrote(r, "current", true, 0, 0)
+	Wrote(r, "term", true, 0, 0)
+	w.Look()
+	require.Equal(t, []string{"term 0 → 1 (here)"}, lines(w, 8))
+}
+
 func TestRequestsHaveTheirLines(t *testing.T) {
 	w, _ := watch(t)
 	Sent(1, 0, "Node.Once")
