@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/labrpc/cmd/support/testrun"
+	"distlabs/labrpc/internal/project"
 	"distlabs/labrpc/lint"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/stack"
@@ -194,6 +195,8 @@ func TestWarningsThatExplainFailures(t *testing.T) {
 	}
 	stopped := simtest.Failure{Cause: simtest.Stalled, Rule: simtest.StoppedClock}
 	progress := simtest.Failure{Cause: simtest.Violation, Rule: "Progress", Liveness: true}
+	inProject := failed("TestA", progress)
+	inProject.job.lab.name = project.Folder
 	const (
 		likely  = " at lab1-fake/fake.go:7 may explain a failure"
 		certain = "the problem at lab1-fake/fake.go:7 caused StoppedClock"
@@ -206,6 +209,7 @@ func TestWarningsThatExplainFailures(t *testing.T) {
 		{lint.HandlerWaits, failed("TestA", progress), "HandlerWaitsForCall" + likely},
 		{lint.HandlerWaits, failed("TestA", simtest.Failure{}, "Panic: boom", "at a.go:3, in F"), ""},
 		{lint.HandlerWaits, &outcome{passed: true}, ""},
+		{lint.HandlerWaits, inProject, ""},
 		{lint.MissingUnlock, failed("TestA", progress), ""},
 		{lint.MissingUnlock, failed("TestA", stopped, "    fake.go:7: F returns here"), certain},
 		{lint.LockHeld, failed("TestA", stopped, "waits for a Call at fake.go:7, in F."), certain},
