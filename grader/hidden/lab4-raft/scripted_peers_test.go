@@ -2,6 +2,7 @@ package raft_test
 
 import (
 	"slices"
+	"sync/atomic"
 	"testing"
 
 	"distlabs/lab4-raft/raftapi"
@@ -177,27 +178,33 @@ func TestLeaderSendsItsSnapshot4D(t *testing.T) {
 			}
 		}
 
-		refuseSnapshot := func(with raftapi.Term) {
+		var hasRefused atomic.Bool
+		refuseSnapshots := func(with raftapi.Term) {
 			refuse := func(raftapi.InstallSnapshotArgs) raftapi.InstallSnapshotReply {
+				hasRefused.Store(true)
 				return raftapi.InstallSnapshotReply{Term: with}
 			}
 			c.Peer(1).Answers(rafttest.Script{Append: rafttest.Unwilling.Append, Snapshot: refuse})
 			c.Peer(1).Forget()
-			c.Peer(1).WaitForSnapshot()
-			c.Peer(1).Answers(rafttest.Silent)
 		}
 
 		// Another snapshot is refused with a larger term. When the reply arrives, server 0 leads this term. The reply
-		// confirms nothing.
+		// confirms nothing. A leader that doesn't wait for such slow replies may send no snapshot here.
 		c.Link(1, 0, labrpc.Link{Delay: labrpc.Fixed(600 * ms)})
-		refuseSnapshot(term + 6)
+		refuseSnapshots(term + 6)
+		for end := c.Now() + 5*c.Timeout(); !hasRefused.Load() && c.Now() < end; {
+			c.Sleep(10 * ms)
+		}
+		c.Peer(1).Answers(rafttest.Silent)
 		c.Link(1, 0, rafttest.Good)
 		term = c.MakeLeader(0, term+5)
 		c.Peer(2).Answers(rafttest.Willing)
 		c.Sleep(600 * ms)
 
 		// The next refusal arrives in time. The leader must step down, and has not voted in the new term.
-		refuseSnapshot(term + 5)
+		refuseSnapshots(term + 5)
+		c.Peer(1).WaitForSnapshot()
+		c.Peer(1).Answers(rafttest.Silent)
 		adopted := func() bool { return c.Term(0) > term }
 		c.WaitFor(rafttest.StepsDown, "server 0's switch to the larger term in the reply to its snapshot",
 			c.Timeout()/2, adopted)
