@@ -52,6 +52,23 @@ func (l lab) notBegun(among []string) (parts []string, err error) {
 	return parts, nil
 }
 
+// unwrittenLabs returns the labs that this one builds on and that still consist of stubs.
+func (l lab) unwrittenLabs() (names []string) {
+	for _, name := range course.Find(l.name).On {
+		earlier := l
+		earlier.name = name
+		earlier.dir = filepath.Join(l.root, name)
+		var parts []string
+		for _, stubs := range course.Find(name).Stubs {
+			parts = append(parts, stubs.Part)
+		}
+		if stubs, _ := earlier.notBegun(parts); stubs != nil && slices.Equal(stubs, parts) { // an error lists no parts
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
 // begins reports whether a file contains the student's code for a part. Comments do not count, because students keep
 // "Your code here" in functions that they have written.
 func begins(file *ast.File, stubs course.Stubs) bool {

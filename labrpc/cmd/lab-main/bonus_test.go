@@ -42,6 +42,18 @@ func TestStubsAreRecognised(t *testing.T) {
 	require.Contains(t, allBonus, "4E")
 }
 
+func TestUnwrittenLabs(t *testing.T) {
+	l := lab{name: "lab5-kvraft", root: t.TempDir()}
+	require.NoError(t, os.Mkdir(filepath.Join(l.root, "lab4-raft"), 0o777))
+	for code, want := range map[string][]string{
+		"func (rf *Raft) RequestVote() {}":            {"lab4-raft"},
+		"func (rf *Raft) RequestVote() { rf.term++ }": nil,
+	} {
+		require.NoError(t, os.WriteFile(filepath.Join(l.root, "lab4-raft", "raft.go"), []byte("package raft\n\n"+code), 0o666))
+		require.Equal(t, want, l.unwrittenLabs(), code)
+	}
+}
+
 // A part counts as begun with its first statement, wherever that is, and whatever the comments say.
 func TestWhatBeginsAPart(t *testing.T) {
 	for code, begun := range map[string]bool{
