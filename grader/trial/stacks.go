@@ -57,18 +57,16 @@ func (c *Course) inLabgob(f stack.Frame) bool {
 	return strings.HasPrefix(f.File, c.Path("labgob")+string(filepath.Separator))
 }
 
-// call is the method that sends a request.
-const call = "(*ClientEnd).Call"
-
-// reads are the methods that read the variables of their caller.
-var reads = map[string]bool{call: true, "(*Persister).Save": true}
+// isCall reports whether a frame belongs to the method that sends a request.
+func isCall(f stack.Frame) bool { return f.Name() == "(*ClientEnd).Call" }
 
 // race returns the first data race in stderr in which the student's code accesses the variable, and sets mine. If
 // there is no such race, it returns the first race, in which only the course's code accesses the variable.
 func (c *Course) race(lab *marks.Lab, stderr string) (f marks.Failure, found, mine bool) {
 	reports := stack.Races(stderr)
+	isStudents := func(f stack.Frame) bool { return c.inStudentFile(lab, f) }
 	for _, accesses := range reports {
-		var sites []string
+		var sites, owners []string // the lines to show, and the lines that decide whose race it is
 		touched, sends := false, false
 		for _, a := range accesses {
 			fs := a.Frames
@@ -77,18 +75,14 @@ func (c *Course) race(lab *marks.Lab, stderr string) (f marks.Failure, found, mi
 			for at > 0 && at+1 < len(fs) && c.inLabgob(fs[at]) {
 				at++
 			}
-			touched = touched || c.inStudentFile(lab, fs[at])
+			touched = touched || isStudents(fs[at])
+			owners = append(owners, a.Op+" at "+c.position(lab, fs[at]))
 			if i := slices.IndexFunc(fs[:at], func(f stack.Frame) bool { return c.isWrapper(lab, f) }); i >= 0 {
 				sites = append(sites, a.Op+" while copying the value receiver of "+fs[i].Name())
 				continue
 			}
-			// Report the place that passes the variable to the network or the disk, not their implementation.
-			reader := slices.IndexFunc(fs, func(f stack.Frame) bool { return reads[f.Name()] })
-			if reader >= at && reader+1 < len(fs) {
-				sends = sends || fs[reader].Name() == call
-				at = reader + 1
-			}
-			sites = append(sites, a.Op+" at "+c.position(lab, fs[at]))
+			sends = sends || slices.ContainsFunc(fs[at:], isCall)
+			sites = append(sites, a.Op+" at "+c.position(lab, a.Line(isStudents, c.inCourse)))
 		}
 		if sites == nil {
 			continue // a submission has printed this text
@@ -100,7 +94,7 @@ func (c *Course) race(lab *marks.Lab, stderr string) (f marks.Failure, found, mi
 				Rule:   "DataRace",
 				Text:   "two goroutines used the same variable without a lock: " + strings.Join(sites, ", "),
 				Why:    simtest.Protect,
-				Detail: sites,
+				Detail: owners,
 			}
 			if sends {
 				f.Why = simtest.CallReadsLater

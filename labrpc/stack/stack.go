@@ -132,6 +132,16 @@ type Access struct {
 	Frames []Frame // innermost first
 }
 
+// Line returns the frame to show for an access. Libraries and the framework act for their callers, so this is the
+// innermost frame in the student's files. If there is none, it is the innermost frame in the course, or else anywhere.
+func (a Access) Line(isStudents, isCourses func(Frame) bool) Frame {
+	at := slices.IndexFunc(a.Frames, isStudents)
+	if at < 0 {
+		at = slices.IndexFunc(a.Frames, isCourses)
+	}
+	return a.Frames[max(at, 0)]
+}
+
 // Races returns the accesses in each report of the race detector. An access whose stack
 // is lost is left out.
 func Races(text string) (reports [][]Access) {

@@ -1,7 +1,6 @@
 package testrun
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -33,7 +32,7 @@ func racesIn(output string, code Code) (races []Race) {
 		var r Race
 		for i, a := range accesses[:2] {
 			owner := first(a.Frames, course) // inner frames belong to libraries, which act for their caller
-			r.At[i] = *cmp.Or(first(a.Frames, code.Own), owner, &a.Frames[0])
+			r.At[i] = a.Line(code.Own, course)
 			r.Writes[i] = strings.Contains(a.Op, "write")
 			r.Yours = r.Yours || owner != nil && code.Own(*owner)
 			r.Call = r.Call || !r.Writes[i] && first(a.Frames, isCall) != nil
