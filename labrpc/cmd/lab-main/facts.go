@@ -40,13 +40,14 @@ func (o *outcome) facts() screen.Facts {
 }
 
 // addShortRun searches for a short run that fails in the same way, and reports whether this has replaced the history on
-// a screen. A stall keeps its history, because a short run does not show which variable has stayed set.
+// a screen. A stall keeps its history, because a short run does not show which variable has stayed set. So does a
+// failure that blames an earlier lab, because the evidence for that comes from the long run.
 func (o *outcome) addShortRun(s *screen.Screen) bool {
 	facts := &s.Facts
 	a := o.shorten()
 	f := o.failure()
 	switch {
-	case a == nil || f.IsStall():
+	case a == nil || f.IsStall() || f.Origin != nil:
 		return false
 	case !slices.Contains(f.Files, simtest.ShortFile) || !a.IsShort():
 		if a.Stops != nil {
@@ -55,7 +56,7 @@ func (o *outcome) addShortRun(s *screen.Screen) bool {
 		}
 		return false
 	}
-	short := factsOf(a, "The last steps of a shorter run that breaks a different rule:")
+	short := factsOf(a, "The last steps of a short run that breaks a different rule:")
 	if short.Rows == nil {
 		return false
 	}
@@ -64,9 +65,9 @@ func (o *outcome) addShortRun(s *screen.Screen) bool {
 	} else { // the whole screen describes the short run
 		m := recordedMessage(end)
 		m.shortenPaths(o.job.lab.root)
-		s.Sentence = m.headline
-		s.Details = append(m.details, o.details[len(f.Detail):]...) // such as a data race
-		short.Heading = "The last steps of the shortened run:"
+		m.details = append(m.details, o.details[len(f.Detail):]...) // such as a data race
+		o.job.lab.setMessage(s, m)
+		short.Heading = "The last steps of the short run:"
 	}
 	facts.Evidence = nil // it belongs to the long run
 	facts.Heading = short.Heading
