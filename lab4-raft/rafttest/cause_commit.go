@@ -64,7 +64,7 @@ func (s *view) committedWithoutMajority(
 			Because("An entry from an earlier term can be overwritten even after a majority has stored it.")
 		b.Show(nil, "a majority has stored index %d, but that is only enough to commit an entry from the leader's own term", index)
 	}
-	m.leads.showUncounted(b, index, needed)
+	m.leads.showUncounted(b, config, index, needed)
 	return with(b, m.id, 0)
 }
 
@@ -73,15 +73,19 @@ const mostUncounted = 4
 
 // showUncounted adds the last replies that the leader may have counted for index by mistake, with the reason why each
 // does not count. They are from the followers that have not confirmed the index needed.
-func (l *leadership) showUncounted(b *trace.RuleError, index, needed raftapi.Index) {
+func (l *leadership) showUncounted(b *trace.RuleError, c *raftapi.Config, index, needed raftapi.Index) {
 	type uncounted struct {
 		*reply
 		reason string
 	}
 	var all []uncounted
+	var lacking Group // the members of c among these followers
 	for p, heard := range l.heard {
 		if p == l.server || l.match[p] >= needed {
 			continue
+		}
+		if id := labrpc.NodeID(p); slices.Contains(c.Old, id) || slices.Contains(c.New, id) {
+			lacking = append(lacking, id)
 		}
 		if a := heard.stale; a != nil {
 			all = append(all, uncounted{a, fmt.Sprintf("it answers a request from term %d", a.to.term)})
@@ -95,8 +99,8 @@ func (l *leadership) showUncounted(b *trace.RuleError, index, needed raftapi.Ind
 			all = append(all, uncounted{a, fmt.Sprintf("it doesn't confirm any entry from term %d", l.term)})
 		}
 	}
-	if all == nil && !l.wasRefused {
-		b.Show(nil, "since becoming the leader, it hasn't received a reply from any server that has yet to confirm this entry")
+	if all == nil && lacking != nil && !l.wasRefused {
+		b.Show(nil, "since becoming the leader, it has received no reply to its entries or heartbeats from %v", lacking)
 	}
 	slices.SortFunc(all, func(x, y uncounted) int { return cmp.Compare(x.event, y.event) })
 	for _, a := range all[max(0, len(all)-mostUncounted):] {
