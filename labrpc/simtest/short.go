@@ -127,7 +127,7 @@ func (r *run) diagram(w *os.File) error {
 	variables := r.fieldsAt(each(byEvent))
 	if r.schedule != nil {
 		variables = r.fieldsInShortTrace(evidence)
-		t, evidence, states = r.schedule.Trace(t, evidence, states)
+		t, evidence, states = r.shortTrace(evidence, states)
 		steps = len(r.steps())
 	}
 	if r.failure == nil {

@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -60,6 +61,48 @@ func (r *run) story() (steps []explore.StoryStep, rows []screen.Row, acts int) {
 	return steps, slices.Concat(history[max(0, len(history)-mostSteps):]...), acts
 }
 
+// shortTrace calls [explore.Scheduler.Trace]. If the run was watched, the trace also keeps the timeouts that changed
+// only the student's variables.
+func (r *run) shortTrace(evidence []int64, states []trace.Event) (short trace.Trace, ids []int64, observed []trace.Event) {
+	whole := r.log.Trace()
+	kept := slices.Concat(evidence, r.timeoutsWithChanges(whole.Events))
+	kept = slices.DeleteFunc(kept, func(id int64) bool { return r.log.Event(id) == nil })
+	slices.Sort(kept)
+	kept = slices.Compact(kept)
+	short, renumbered, observed := r.schedule.Trace(whole, kept, states)
+	for i, id := range renumbered {
+		if slices.Contains(evidence, kept[i]) {
+			ids = append(ids, id)
+		}
+	}
+	return short, ids, observed
+}
+
+// timeoutsWithChanges returns timeouts at whose instant a node that the failure shows changed its variables. Many
+// programs count their calls in progress, so only the last such timeout of each node and method is returned.
+func (r *run) timeoutsWithChanges(events []trace.Event) (ids []int64) {
+	if r.fields.Load() == nil || r.failure == nil {
+		return nil
+	}
+	type caller struct {
+		node   int
+		method string
+	}
+	last := make(map[caller]int64)
+	for _, g := range r.changesOf(r.shownNodes()) {
+		for _, e := range slices.Backward(events[:min(g.Event, int64(len(events)))]) {
+			if e.At != g.At || e.Node == g.Node && e.Step() {
+				break
+			}
+			if e.Node == g.Node && e.Kind == trace.Timeout {
+				last[caller{e.Node, e.Method}] = e.ID
+				break
+			}
+		}
+	}
+	return slices.Collect(maps.Values(last))
+}
+
 // inShortTrace returns the short trace of a run that has followed a schedule, and for each of some moments in the order
 // of their events, the last event in it that is not later. The trace keeps the evidence.
 func (r *run) inShortTrace(moments []fields.Moment, evidence []int64) (short trace.Trace, positions []int64) {
@@ -67,7 +110,7 @@ func (r *run) inShortTrace(moments []fields.Moment, evidence []int64) (short tra
 	for i, m := range moments {
 		markers[i].Cause = m.Event
 	}
-	short, _, markers = r.schedule.Trace(r.log.Trace(), evidence, markers)
+	short, _, markers = r.shortTrace(evidence, markers)
 	actions := lastActions(r.schedule.Steps(), short.Events)
 	for i, m := range moments {
 		positions = append(positions, max(markers[i].Cause, actions[min(m.Step, len(actions)-1)]))
