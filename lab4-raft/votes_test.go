@@ -189,7 +189,8 @@ func TestElectionsRepeat4A(t *testing.T) {
 			b := rafttest.Rules.Broken(rafttest.ElectionTimeouts,
 				"elections without replies started after %v to %v; election timeouts are 150ms to 300ms",
 				shortest, longest)
-			if longest > 300*ms+look {
+			// A loop that compares with > sleeps twice before each election.
+			if shortest >= 2*130*ms && longest > 300*ms+look && longest <= 2*(300*ms+look) {
 				b.Show(nil, "%s", simtest.ExactSleep)
 			}
 			c.Fail(b)

@@ -44,7 +44,7 @@ func (c *Cluster) withoutChange() cause {
 	if _, _, ok := c.leader(c.All()); ok {
 		return cause{Why: "ChangeServers returns NotLeader only if the server is not the leader."}
 	}
-	return c.lastElection(c.All())
+	return c.missingLeader(c.All())
 }
 
 // failDisturbed fails the test because a removed server has deposed the leader of a term.

@@ -1,0 +1,51 @@
+package simtest
+
+import (
+	"runtime"
+	"slices"
+	"strings"
+	"time"
+
+	"distlabs/labrpc/stack"
+)
+
+// A loop that sleeps until a deadline and then compares with > never ends in virtual time, because all its further
+// sleeps have the length 0. This file tells such a loop from other endless loops; see [ExactSleep].
+
+// spinSamples is the number of further stacks that are read after a loop has been found. It makes it very unlikely that
+// they all miss the loop's use of the clock.
+const spinSamples = 40
+
+// samples returns further stacks of a goroutine.
+func (w *watchdog) samples(id int64) (all []goroutine) {
+	for range spinSamples {
+		runtime.Gosched()
+		all = append(all, slices.DeleteFunc(slices.Clone(w.stacks()), func(g goroutine) bool { return g.ID != id })...)
+	}
+	return all
+}
+
+// mayAwaitOvershoot reports whether the stacks of an endless loop fit a loop that waits for a deadline to be exceeded.
+// now is the virtual time at which it spins.
+func mayAwaitOvershoot(stacks []goroutine, now time.Duration) (fits bool) {
+	for _, g := range stacks {
+		if g.durable() {
+			return false // it really waits, so the time passes any deadline
+		}
+		// Reading the clock counts only if a sleep may have ended. Printing takes so long that it hides everything else.
+		readsClock := g.waitsForMachine() || slices.ContainsFunc(g.Frames, isOfClock)
+		fits = fits || sleeps(&g) || slices.ContainsFunc(g.Frames, preparesWait) || now > 0 && readsClock
+	}
+	return fits
+}
+
+// isOfClock reports whether a frame belongs to package time or to a node's clock.
+func isOfClock(f stack.Frame) bool {
+	return strings.HasPrefix(f.Func, "time.") || strings.HasPrefix(f.Func, "distlabs/labrpc.(*Clock).")
+}
+
+// preparesWait reports whether a frame sets a timer, or computes the time that is left.
+func preparesWait(f stack.Frame) bool {
+	isTime := isOfClock(f) || strings.HasPrefix(f.Func, "distlabs/labrpc/seeded.")
+	return isTime && slices.Contains([]string{"Until", "After", "NewTimer", "(*Timer).Reset", "(*Clock).Sleep"}, f.Name())
+}
