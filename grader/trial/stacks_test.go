@@ -20,3 +20,28 @@ func TestARaceOnAValueReceiverNamesTheMethod(t *testing.T) {
 	require.Contains(t, f.Text, "value receiver of (*Counter).Total")
 	require.NotContains(t, f.Text, "sim.go")
 }
+
+// Save has no frame in a report, so the innermost frames of the course belong to its implementation.
+func TestARaceOnSaveNamesItsCaller(t *testing.T) {
+	course := &Course{Root: t.TempDir()}
+	frame := func(function, file, line string) string {
+		return "  " + function + "()\n      " + course.Path(file) + ":" + line + " +0x44\n"
+	}
+	save := "\nPrevious read at 0x01 by goroutine 7:\n" + frame("toy/sim.copyImage", "sim/image.go", "3") +
+		frame("toy/lab0-toy.(*Counter).persist", "lab0-toy/counter.go", "30")
+	const write = "WARNING: DATA RACE\nWrite at 0x01 by goroutine 8:\n"
+	add := frame("toy/lab0-toy.(*Counter).Add", "lab0-toy/counter.go", "14")
+	lab := &marks.Lab{Dir: "lab0-toy"}
+
+	f, _, mine := course.race(lab, write+add+save)
+	require.True(t, mine)
+	require.Regexp(t, `write at counter\.go:14.*read at counter\.go:30`, f.Text)
+	require.NotContains(t, f.Text, "image.go")
+
+	// If the course makes both accesses, the race is the course's, although the student's code has called it.
+	f, found, mine := course.race(lab, write+frame("toy/sim.count", "sim/sim.go", "8")+add+save)
+	require.True(t, found)
+	require.False(t, mine)
+	require.Contains(t, f.Detail[0], "sim.go:8")
+	require.Contains(t, f.Detail[1], "image.go:3")
+}

@@ -98,3 +98,14 @@ func TestCommitRuleShowsTheRepliesThatDoNotCount(t *testing.T) {
 	require.NotContains(t, b.Nodes, 2)
 	require.Contains(t, b.Detail[len(b.Detail)-1], "only index 0: server 3")
 }
+
+func TestCommitRuleNamesTheServersThatHaveNotReplied(t *testing.T) {
+	b := violationOf(t, five, func(s *history) {
+		s.elects(0, 1, 1, 2)
+		s.appendsOwn(0, 1)
+		s.replicates(0, 1, 1, 0, 2)
+		s.applies(0, 1, rafttest.Command(1, 1))
+	})
+	require.Equal(t, rafttest.CommitRule, b.Rule)
+	require.Contains(t, b.Detail[len(b.Detail)-1], "servers 1, 3 and 4")
+}

@@ -16,11 +16,16 @@ import (
 // they all miss the loop's use of the clock.
 const spinSamples = 40
 
-// samples returns further stacks of a goroutine.
-func (w *watchdog) samples(id int64) (all []goroutine) {
+// samples returns further stacks of a goroutine, and of the student's other running goroutines, because a loop may
+// leave its timer to one of them.
+func (w *watchdog) samples(of *goroutine) (all []goroutine) {
 	for range spinSamples {
 		runtime.Gosched()
-		all = append(all, slices.DeleteFunc(slices.Clone(w.stacks()), func(g goroutine) bool { return g.ID != id })...)
+		for _, g := range w.stacks() {
+			if g.ID == of.ID || g.bubble == of.bubble && g.Runs() && !g.harness() {
+				all = append(all, g)
+			}
+		}
 	}
 	return all
 }
@@ -29,8 +34,8 @@ func (w *watchdog) samples(id int64) (all []goroutine) {
 // now is the virtual time at which it spins.
 func mayAwaitOvershoot(stacks []goroutine, now time.Duration) (fits bool) {
 	for _, g := range stacks {
-		if g.durable() {
-			return false // it really waits, so the time passes any deadline
+		if g.durable() && sleeps(&g) {
+			return false // its sleeps take time, so it gets past any deadline
 		}
 		// Reading the clock counts only if a sleep may have ended. Printing takes so long that it hides everything else.
 		readsClock := g.waitsForMachine() || slices.ContainsFunc(g.Frames, isOfClock)

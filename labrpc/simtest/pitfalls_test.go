@@ -235,6 +235,20 @@ func TestPitfalls(t *testing.T) {
 	}
 }
 
+// These loops compare the time with >. The other endless loops in TestPitfalls don't get the hint.
+func TestAStrictComparisonGetsItsHint(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes seconds of processor time")
+	}
+	for _, test := range []string{"TestStrictSleep", "TestStrictTimer", "TestStrictEventLoop"} {
+		t.Run(test, func(t *testing.T) {
+			t.Parallel()
+			p := start(t, "^"+test+"$")
+			require.Contains(t, p.result(t).Failure.Detail, simtest.ExactSleep, p.out)
+		})
+	}
+}
+
 func TestGraderGetsOnlyTheDiagram(t *testing.T) {
 	dir := t.TempDir()
 	p := startWith(t, "DISTLABS_ONLY_DIAGRAM=1", "^TestUnsendable$", "-test.artifacts", "-test.outputdir", dir)

@@ -135,10 +135,12 @@ distlabs/lab4-raft.(*Raft).serve(0xc000116000)
 	f := explainFreeze(all[:1], all)
 	require.Contains(t, f.Text, "raft.go:30, in (*Raft).GetState, for a locked mutex")
 	require.Equal(t, []string{
-		"It may be held by a goroutine, which waits for a select at apply.go:24, in (*Raft).handOver.",
+		"It may be held by a goroutine, which waits for a select at apply.go:24, in (*Raft).handOver, " +
+			"called from apply.go:9, in (*Raft).serve.",
 		"It may be held by this goroutine itself, if one of its callers locked it: raft.go:40, in (*Raft).Start.",
 		"It may be held by a goroutine, which waits for a select at apply.go:16, in (*Raft).apply.",
 		"Otherwise, a function returned without unlocking it.",
+		"(*Raft).GetState was called from raft.go:40, in (*Raft).Start.",
 	}, f.Detail)
 }
 
@@ -273,7 +275,7 @@ func TestABusyLoopIsToldByItsProcessorTime(t *testing.T) {
 		}
 		require.GreaterOrEqual(t, float64(looks), patience/share-1, "with %v of the processors", share)
 		require.Equal(t, BusyLoop, f.Rule)
-		require.Regexp(t, ` \d+\.\ds .* 5\.0s`, f.Detail[len(f.Detail)-2])
+		require.Regexp(t, ` \d+\.\ds .* 5\.0s`, f.Detail[len(f.Detail)-1])
 	}
 	w := watched(loop, 0)
 	for range patient {
@@ -396,7 +398,7 @@ func TestASleeperIsNotAccusedOfWhatTheTestComputes(t *testing.T) {
 	checker := parseStacks("goroutine 9 [running, synctest bubble 7]:\n" +
 		"distlabs/lab4-raft_test.check()\n\t/course/lab4-raft/a_test.go:8\n")[0]
 
-	w := watchdog{}
+	w := watchdog{stacks: func() []goroutine { return []goroutine{sleeper} }}
 	for range 9 {
 		w.sight([]goroutine{sleeper})
 	}

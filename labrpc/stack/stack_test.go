@@ -87,3 +87,13 @@ Write at 0x00c000014000 by goroutine 8:
 		{"atomic read", []Frame{{"distlabs/lab1-clocks.Run", "", "/course/lab1-clocks/run.go", 20}}},
 	}, nil}, reports)
 }
+
+func TestLineOfAnAccess(t *testing.T) {
+	library, framework, student := Frame{File: "bytes.go"}, Frame{File: "image.go"}, Frame{File: "raft.go"}
+	line := func(frames ...Frame) Frame {
+		return Access{Frames: frames}.Line(func(f Frame) bool { return f == student }, func(f Frame) bool { return f != library })
+	}
+	require.Equal(t, student, line(library, framework, student, framework))
+	require.Equal(t, framework, line(library, framework))
+	require.Equal(t, library, line(library))
+}

@@ -1,6 +1,7 @@
 package solotest
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
@@ -11,12 +12,18 @@ import (
 )
 
 // A history tells the specification what server 0 of three receives and shows.
-type history struct{ spec }
+type history struct {
+	spec
+	message string // of its violation
+}
 
 // A violation is the rule that a history has violated.
 type violation string
 
-func (*history) violates(rule, _ string, _ ...any) { panic(violation(rule)) }
+func (h *history) violates(rule, format string, args ...any) {
+	h.message = fmt.Sprintf(format, args...)
+	panic(violation(rule))
+}
 
 func (*history) tell(string, ...any) {}
 

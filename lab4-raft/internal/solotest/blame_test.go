@@ -1,0 +1,55 @@
+package solotest
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"distlabs/labrpc/simtest"
+)
+
+// A missing election is blamed on a comparison with > only if the server's earlier elections fit that mistake.
+func TestHintAboutStrictComparisons(t *testing.T) {
+	elects := func(h *history, after time.Duration) {
+		h.now += after
+		h.send(own(1, bid(0, h.term+1, empty)))
+	}
+	for _, c := range []struct {
+		name    string
+		before  func(h *history)
+		hasHint bool
+		shows   string
+	}{
+		{name: "the timer never expires", before: func(*history) {}, hasHint: true},
+		{name: "a candidate may need two timeouts", before: func(h *history) { elects(h, 400*ms) }, hasHint: true},
+		{name: "only the first election is punctual", before: func(h *history) { elects(h, 200*ms) }, hasHint: true},
+		{name: "a candidate's timer has worked", before: func(h *history) {
+			elects(h, 200*ms)
+			elects(h, 200*ms)
+		}},
+		{name: "a follower's timer has worked", before: func(h *history) {
+			elects(h, 200*ms)
+			h.exchange(entries(2, empty, 0), 2, true)
+		}},
+		{name: "a deposed leader", shows: "stopped leading at 0.211s", before: func(h *history) {
+			h.lead()
+			h.now += 10 * ms
+			h.exchange(entries(2, empty, 0), 2, true)
+		}},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			var failed *history
+			rule := ruleOf("4A", func(h *history) {
+				failed = h
+				c.before(h)
+				h.after(time.Second)
+			})
+			require.Equal(t, candidateAsksAll, rule)
+			require.Contains(t, failed.message, "in time")
+			require.Contains(t, failed.message, c.shows)
+			require.Equal(t, c.hasHint, strings.Contains(failed.message, simtest.ExactSleep), failed.message)
+		})
+	}
+}

@@ -1,0 +1,28 @@
+package simtest
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// The callers in the protocol's file matter, and not the helper's inner calls.
+func TestCallersOfABlockedHelper(t *testing.T) {
+	all := parseStacks(`goroutine 7 [chan send (durable), synctest bubble 7 labels:{"node": "1"}]:
+distlabs/lab2-election.(*actor).post(0xc000116000)
+	/course/lab2-election/actor.go:9 +0x1
+distlabs/lab2-election.(*actor).do(0xc000116000)
+	/course/lab2-election/actor.go:20 +0x1
+distlabs/lab2-election.(*Bully).Elect(0xc000117000)
+	/course/lab2-election/bully.go:40 +0x1
+distlabs/lab2-election.(*Bully).Victory.func1()
+	/course/lab2-election/bully.go:77 +0x1
+distlabs/lab2-election.(*actor).loop(0xc000116000)
+	/course/lab2-election/actor.go:30 +0x1
+`)
+	g := &all[0]
+	require.Equal(t, ", called from bully.go:40, in (*Bully).Elect, called from bully.go:77, in (*Bully).Victory.func1",
+		calledFrom(g.callersOf(g.studentFrame(), ofLab), mostCallers))
+	require.Equal(t, []string{"A goroutine on node 1 waits for a channel send at actor.go:9, in (*actor).post, " +
+		"called from bully.go:40, in (*Bully).Elect."}, waiting(all))
+}
