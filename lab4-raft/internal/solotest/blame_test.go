@@ -24,13 +24,13 @@ func TestHintAboutStrictComparisons(t *testing.T) {
 	}{
 		{name: "the timer never expires", before: func(*history) {}, hasHint: true},
 		{name: "a candidate may need two timeouts", before: func(h *history) { elects(h, 400*ms) }, hasHint: true},
-		{name: "only the first election is punctual", before: func(h *history) { elects(h, 200*ms) }, hasHint: true},
-		{name: "a candidate's timer has worked", before: func(h *history) {
-			elects(h, 200*ms)
-			elects(h, 200*ms)
+		{name: "a candidate's timer has worked", before: func(h *history) { elects(h, 200*ms) }},
+		{name: "the timer has started a PreVote", before: func(h *history) {
+			h.now += 200 * ms
+			h.onOwnMethod()
 		}},
 		{name: "a follower's timer has worked", before: func(h *history) {
-			elects(h, 200*ms)
+			elects(h, 400*ms)
 			h.exchange(entries(2, empty, 0), 2, true)
 		}},
 		{name: "a deposed leader", shows: "stopped leading at 0.211s", before: func(h *history) {
