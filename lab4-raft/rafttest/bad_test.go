@@ -4,9 +4,11 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"strings"
 	"testing"
 
 	"distlabs/labrpc/cmd/support/testcache"
+	"distlabs/labrpc/simtest"
 
 	"github.com/stretchr/testify/require"
 )
@@ -49,6 +51,7 @@ func TestBadRaftsAreNamed(t *testing.T) {
 		{"TestServiceHasNoMajority", "Assertion", "too few servers are up and connected"},
 		{"TestEarlierSerial", "Assertion", "the client already sent serial 2"},
 		{"TestAsksForPreVotesOnly", "CandidateAsksAll", "Raft.PreVote"},
+		{"TestOnlyPreVotesAndNoLeader", "LeaderElected", "in term 0"},
 	} {
 		t.Run(c.test, func(t *testing.T) {
 			out, err := exec.Command(bin, "-test.run=^"+c.test+"$").CombinedOutput()
@@ -57,6 +60,8 @@ func TestBadRaftsAreNamed(t *testing.T) {
 			require.NotNil(t, said, string(out))
 			require.Equal(t, c.rule, string(said[1]), string(out))
 			require.Contains(t, string(said[2]), c.text)
+			hasSilentTimers := c.test == "TestNobodyLeads"
+			require.Equal(t, hasSilentTimers, strings.Contains(string(out), simtest.ExactSleep), string(out))
 		})
 	}
 }

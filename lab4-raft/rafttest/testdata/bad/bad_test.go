@@ -278,3 +278,12 @@ func TestAsksForPreVotesOnly(t *testing.T) {
 		c.Peer(1).WaitForVoteRequest(0)
 	})
 }
+
+func TestOnlyPreVotesAndNoLeader(t *testing.T) {
+	rafttest.Run(t, func(env *labrpc.Env, _ raftapi.Options, applyCh chan raftapi.ApplyMsg) *fake {
+		f := &fake{env: env, applyCh: applyCh, snapshot: func(int) {}, kill: func() {}}
+		f.state = func() (int, bool) { return 0, false }
+		go env.Peers()[2].Call("Raft.PreVote", &struct{}{}, &struct{}{})
+		return f
+	}, rafttest.Options{Servers: 3, Played: []labrpc.NodeID{2}}, func(c *rafttest.Cluster) { c.WaitForLeader() })
+}
