@@ -4,7 +4,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
-	"strings"
 	"testing"
 
 	"distlabs/labrpc/cmd/support/testcache"
@@ -60,8 +59,7 @@ func TestBadRaftsAreNamed(t *testing.T) {
 			require.NotNil(t, said, string(out))
 			require.Equal(t, c.rule, string(said[1]), string(out))
 			require.Contains(t, string(said[2]), c.text)
-			hasSilentTimers := c.test == "TestNobodyLeads"
-			require.Equal(t, hasSilentTimers, strings.Contains(string(out), simtest.ExactSleep), string(out))
+			require.NotContains(t, string(out), simtest.ExactSleep, "no run here suggests a comparison with >")
 		})
 	}
 }

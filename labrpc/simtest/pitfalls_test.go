@@ -244,7 +244,9 @@ func TestAStrictComparisonGetsItsHint(t *testing.T) {
 		t.Run(test, func(t *testing.T) {
 			t.Parallel()
 			p := start(t, "^"+test+"$")
-			require.Contains(t, p.result(t).Failure.Detail, simtest.ExactSleep, p.out)
+			f := p.result(t).Failure
+			require.NotNil(t, f, p.out)
+			require.Contains(t, f.Detail, simtest.ExactSleep, p.out)
 		})
 	}
 }

@@ -26,3 +26,13 @@ distlabs/lab2-election.(*actor).loop(0xc000116000)
 	require.Equal(t, []string{"A goroutine on node 1 waits for a channel send at actor.go:9, in (*actor).post, " +
 		"called from bully.go:40, in (*Bully).Elect."}, waiting(all))
 }
+
+func TestAStoppedClockNamesTheHelpersCaller(t *testing.T) {
+	all := parseStacks(`goroutine 7 [chan send, synctest bubble 7 labels:{"node": "1"}]:
+distlabs/lab2-election.post()
+	/course/lab2-election/actor.go:9 +0x1
+distlabs/lab2-election.(*Bully).Elect(0xc000117000)
+	/course/lab2-election/bully.go:40 +0x1
+`)
+	require.Equal(t, []string{"post was called from bully.go:40, in (*Bully).Elect."}, explainFreeze(all, all).Detail)
+}

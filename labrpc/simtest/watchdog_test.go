@@ -140,7 +140,6 @@ distlabs/lab4-raft.(*Raft).serve(0xc000116000)
 		"It may be held by this goroutine itself, if one of its callers locked it: raft.go:40, in (*Raft).Start.",
 		"It may be held by a goroutine, which waits for a select at apply.go:16, in (*Raft).apply.",
 		"Otherwise, a function returned without unlocking it.",
-		"(*Raft).GetState was called from raft.go:40, in (*Raft).Start.",
 	}, f.Detail)
 }
 

@@ -27,7 +27,6 @@ import (
 	relock "distlabs/labrpc/simtest/testdata/pitfalls/lab0-relock"
 	rwmutex "distlabs/labrpc/simtest/testdata/pitfalls/lab0-rwmutex"
 	socket "distlabs/labrpc/simtest/testdata/pitfalls/lab0-socket"
-	strict "distlabs/labrpc/simtest/testdata/pitfalls/lab0-strict-deadline"
 	tinysleeps "distlabs/labrpc/simtest/testdata/pitfalls/lab0-tiny-sleeps"
 	"distlabs/labrpc/trace"
 )
@@ -102,12 +101,6 @@ func TestBusyLoop(t *testing.T) { started(t, busyloop.Start) }
 func TestGosched(t *testing.T) { started(t, gosched.Start) }
 
 func TestTinySleeps(t *testing.T) { started(t, tinysleeps.Start) }
-
-func TestStrictSleep(t *testing.T) { started(t, strict.Sleep) }
-
-func TestStrictTimer(t *testing.T) { started(t, strict.Timer) }
-
-func TestStrictEventLoop(t *testing.T) { started(t, strict.EventLoop) }
 
 func TestLeak(t *testing.T) {
 	world(t, func(w *simtest.World) {

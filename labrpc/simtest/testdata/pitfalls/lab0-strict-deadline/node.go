@@ -15,11 +15,11 @@ type Node struct {
 }
 
 // Sleep runs a node that sleeps until the deadline.
-func Sleep(env *labrpc.Env) {
+func Sleep(*labrpc.Env) {
 	n := &Node{deadline: time.Now().Add(time.Second)}
 	go func() {
 		for !n.hasExpired() {
-			env.Sleep(n.deadline.Sub(time.Now()))
+			time.Sleep(time.Until(n.deadline))
 		}
 	}()
 }
