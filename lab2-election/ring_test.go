@@ -159,3 +159,55 @@ func TestAlone2C(t *testing.T) {
 		c.Settle()
 	})
 }
+
+// Processes crash before they send the message on. Its initiator starts again. In the first run it is the
+// ELECTION, twice, and in the second run the COORDINATOR, which processes 4 and 0 have not received. In both, the
+// processes that are up must agree on a coordinator.
+func TestCarrierDies2C(t *testing.T) {
+	runRing(t, electiontest.Election{Processes: 7}, func(c *electiontest.Electorate) {
+		c.Elect(1)
+		c.WaitUntilSent(electiontest.Agreement, 3, "Ring.Election") // from process 3 to process 4
+		c.Sleep(12 * ms)                                            // process 4 has sent it on
+		c.Crash(4, 5)                                               // before it arrives at process 5
+		c.Count()
+		// From process 3 to process 6, in the next round.
+		c.WaitUntilSent(electiontest.EveryElectionEnds, 5, "Ring.Election")
+		c.Sleep(12 * ms)
+		c.Crash(6, 0)
+		c.WaitForCoordinator(electiontest.EveryElectionEnds)
+		c.Settle()
+		c.Expect(electiontest.Agreement, 1, 3)
+	})
+	runRing(t, electiontest.Election{Processes: 5}, func(c *electiontest.Electorate) {
+		c.Elect(1)
+		c.WaitUntilSent(electiontest.Agreement, 1, "Ring.Coordinator") // from process 1 to process 2
+		c.Sleep(12 * ms)                                               // process 2 has sent it on
+		c.Crash(2, 3)                                                  // before it arrives at process 3
+		c.WaitForCoordinator(electiontest.EveryElectionEnds)
+		c.Settle()
+		c.Expect(electiontest.Agreement, 0, 4)
+	})
+}
+
+// The heaviest process restarts twice and becomes the coordinator each time. Its first election after a restart must
+// succeed, and take exactly two messages for each process.
+func TestRecoveredProcessElects2C(t *testing.T) {
+	runRing(t, electiontest.Election{Processes: 4, Random: true}, func(c *electiontest.Electorate) {
+		elect := func(p labrpc.NodeID) {
+			c.Elect(p)
+			c.WaitForCoordinator(electiontest.Agreement)
+			c.Settle()
+		}
+		for range 2 {
+			elect(3)
+			elect(3)
+			c.Crash(3)
+			elect(0)
+			c.Count()
+			c.Restart(3)
+			c.WaitForCoordinator(electiontest.RecoveredElects)
+			c.Settle()
+			c.ExpectSent(electiontest.RingCount, 2*4, "Ring.Election", "Ring.Coordinator")
+		}
+	})
+}
