@@ -18,6 +18,8 @@ import (
 //   - A process has crashed in this round. It may have sent the message on without
 //     acknowledging it. The process before it cannot know this, and sends the message to the
 //     next process too.
+//
+// A process that has tried all the others may call its own handler instead of sending itself the message.
 func NewRingChecker(cfg electionapi.Config) trace.Checker {
 	c := &ringChecker{
 		cfg:    cfg,
@@ -101,6 +103,9 @@ func (c *ringChecker) election(e *trace.Event, args *electionapi.RingElectionArg
 	case int(args.Initiator) != e.From && !c.lists[listKey(e.From, args.Initiator, rest)]:
 		return c.inventedList(e, args, rest)
 	}
+	if c.isLastTry(e) {
+		c.lists[listKey(e.From, args.Initiator, args.List)] = true
+	}
 	return c.next(e)
 }
 
@@ -108,11 +113,7 @@ func (c *ringChecker) election(e *trace.Event, args *electionapi.RingElectionArg
 // ([ListIsTheLiving]). The hops begin at 1, grow by 1 at each process, and end at the length of the list ([OneTurn]).
 func (c *ringChecker) coordinator(e *trace.Event, args *electionapi.RingCoordinatorArgs) *trace.RuleError {
 	if e.Arrives(e.Method) {
-		at := turnOf(e.To, args)
-		if c.hops[at] == nil {
-			c.hops[at] = make(map[int]bool)
-		}
-		c.hops[at][args.Hops] = true
+		c.recordHops(e.To, args)
 		return c.passes(e, args.Initiator, args.Round)
 	}
 	initiates := int(args.Initiator) == e.From
@@ -130,7 +131,25 @@ func (c *ringChecker) coordinator(e *trace.Event, args *electionapi.RingCoordina
 			"its list has only %d processes; the message must be discarded once hops equals the length of the list",
 			e.From, args.Initiator, args.Round, args.Hops, len(args.Living))
 	}
+	if c.isLastTry(e) {
+		c.recordHops(e.From, args)
+	}
 	return c.next(e)
+}
+
+// recordHops records that a process has received a COORDINATOR.
+func (c *ringChecker) recordHops(process int, args *electionapi.RingCoordinatorArgs) {
+	at := turnOf(process, args)
+	if c.hops[at] == nil {
+		c.hops[at] = make(map[int]bool)
+	}
+	c.hops[at][args.Hops] = true
+}
+
+// isLastTry reports whether e sends a message to the sender's predecessor, which may be down. If so, the sender may
+// handle the message itself, and the network won't show that it has received it.
+func (c *ringChecker) isLastTry(e *trace.Event) bool {
+	return (e.To+1)%len(c.cfg.Weights) == e.From && c.roster.crashed[e.To]
 }
 
 // turnOf identifies the turn of a COORDINATOR at a process.

@@ -303,6 +303,19 @@ func TestRingChecker(t *testing.T) {
 			around(s)
 			announce(s, 0, 1, electionapi.RingCoordinatorArgs{Initiator: 0, Round: 1, Living: list(0, 1)})
 		}, electiontest.ListIsTheLiving},
+		{"handles its own message when all others are down", func(s *story) {
+			s.crash(1)
+			s.crash(2)
+			elect(s, 0, 1, election{Initiator: 0, Round: 1, List: list(0)})
+			elect(s, 0, 2, election{Initiator: 0, Round: 1, List: list(0)})
+			announce(s, 0, 1, electionapi.RingCoordinatorArgs{Initiator: 0, Round: 1, Living: list(0), Hops: 1})
+		}, ""},
+		{"handles its own message before trying all others", func(s *story) {
+			s.crash(1)
+			s.crash(2)
+			elect(s, 0, 1, election{Initiator: 0, Round: 1, List: list(0)})
+			announce(s, 0, 1, electionapi.RingCoordinatorArgs{Initiator: 0, Round: 1, Living: list(0), Hops: 1})
+		}, electiontest.ListIsTheLiving},
 		{"a process crashes after sending the message on", func(s *story) {
 			elect(s, 0, 1, election{Initiator: 0, Round: 1, List: list(0)})
 			elect(s, 1, 2, election{Initiator: 0, Round: 1, List: list(0, 1)})
