@@ -89,8 +89,8 @@ func TestAdjustmentIsMadeOnce1B(t *testing.T) {
 }
 
 // One clock is wrong by an hour or by years. It must not count for the average, but it must be adjusted. Another one
-// differs from the median by exactly Outlier, so it counts. Hundreds of machines may already have the average time.
-// In the second run, all adjustments are 0. They must be sent too.
+// differs from the median by exactly Outlier, so it counts. With some seeds, hundreds of other machines already show
+// the average time. In the second run, all adjustments are 0, but the averager must still send them.
 func TestOutlierIsLeftOut1B(t *testing.T) {
 	const year = 365 * 24 * time.Hour
 	machines := []clockstest.Hardware{
@@ -119,8 +119,8 @@ func TestOutlierIsLeftOut1B(t *testing.T) {
 }
 
 // The averager's own clock is wrong by an hour. It must not count for the average, but it must be adjusted. The number
-// of clocks is even, so the median is the earlier of the two in the middle. In the second run all other machines are
-// down, or there is none.
+// of clocks is even, so the median is the earlier of the two in the middle. In the second run, the averager is the
+// only machine that is up, so its clock must not change.
 func TestAveragerIsTheOutlier1B(t *testing.T) {
 	runGroup(t, clockstest.Averaging{
 		Machines: []clockstest.Hardware{
@@ -143,9 +143,9 @@ func TestAveragerIsTheOutlier1B(t *testing.T) {
 	})
 }
 
-// Every machine has a different delay, which is the same in both directions. A round takes two round trips to the
-// slowest machine, which is little less than two call timeouts. The averager must allow for the time that each reading
-// was in progress. Then a machine crashes, and what it said before must not count any more.
+// Each machine has a different delay, which is the same in both directions. The averager must add half of the round-trip
+// time to each reading. The slowest round trip takes almost a whole call timeout, so there is no time for extra calls.
+// Then a machine crashes, and its earlier reading must not count in the next round.
 func TestReadingsAreCompensated1B(t *testing.T) {
 	runGroup(t, clockstest.Averaging{
 		Machines:    []clockstest.Hardware{{Ahead: 100 * ms}, {Ahead: -500 * ms}, {Ahead: 300 * ms}, {Ahead: 901 * ms}},

@@ -29,13 +29,14 @@ func furtherSite(drift float64) clockstest.Physical {
 	}
 }
 
-// The server is down for five minutes. Bound must grow while the clock drifts.
+// The server is down for five minutes. Bound must grow while the clock drifts, but no faster than necessary.
 func TestFurtherServerIsDown1A(t *testing.T) {
 	runSite(t, furtherSite(1e-3), func(s *clockstest.Site) {
-		s.Client(1).MustSync()
+		estimate := s.Client(1).MustSync()
 		s.Net().Crash(0)
 		s.Client(1).Sync()
 		s.Watch(5*time.Minute, 5*time.Second)
+		s.Client(1).Settle(estimate)
 	})
 }
 

@@ -55,9 +55,8 @@ func TestRandomHistoriesKeepOrder1C(t *testing.T) {
 	})
 }
 
-// The receiver may have had fewer or more events than the sender. In both cases, the receiving must have a larger
-// time than the sending and than earlier events of the receiver. Less must order these events and the first ones
-// of all processes.
+// The receiver may have had fewer or more events than the sender. Either way, the receive must get a larger time than
+// both the send and the receiver's earlier events. Less must order all these events, even among hundreds of processes.
 func TestReceiptComesAfterSending1C(t *testing.T) {
 	runLamport(t, clockstest.Processes{Count: simtest.Vary(t, 300, 3)}, func(c *clockstest.Cast[clocksapi.Stamp]) {
 		c.Receive(1, c.Send(0)) // the first event of both processes

@@ -160,10 +160,9 @@ func TestResyncInterval1A(t *testing.T) {
 	})
 }
 
-// Interval allows for a slow clock, for the error of the last estimate and for the
-// duration of the next exchange. The error of the estimate is 5 ms. So there is no time to
-// wait if two clients may differ by 10 ms, and almost none if they may differ by 10.1 ms. There
-// is none before the first exchange either.
+// Interval must allow for a slow clock, the last estimate's error and the duration of the next exchange. The error is
+// 5 ms, so there is no time to wait if two clients may differ by 10 ms, and almost none if they may differ by 10.1 ms.
+// Interval must return 0 before the first exchange, and a failed exchange must not change it.
 func TestIntervalIsInTrueTime1A(t *testing.T) {
 	for _, skew := range []time.Duration{100 * ms, 10*ms + 100*time.Microsecond, 10 * ms} {
 		runSite(t, clockstest.Physical{
@@ -174,13 +173,18 @@ func TestIntervalIsInTrueTime1A(t *testing.T) {
 			s.Net().SetLink(0, 1, labrpc.Link{Delay: labrpc.Fixed(15 * ms)})
 			c := s.Client(1)
 			c.ExpectDue(clocksapi.Estimate{Error: clocksapi.UnknownError})
-			c.ExpectDue(c.MustSync())
+			estimate := c.MustSync()
+			c.ExpectDue(estimate)
+			s.Net().Crash(0)
+			c.Sync()
+			c.ExpectDue(estimate)
 		})
 	}
 }
 
-// Goroutines read the clock during an exchange. Now and Bound must return immediately, and not wait for the reply. The
-// clock shows any time before, the time server need not be the first node, and an exchange takes exactly MaxRTT.
+// Goroutines read the clock during an exchange. Now and Bound must return immediately instead of waiting for the reply.
+// The hardware clock may be off by many years, and the time server isn't always node 0. Each exchange takes exactly
+// MaxRTT, so Sync must still accept it.
 func TestNowDoesNotWaitForTheNetwork1A(t *testing.T) {
 	const year = 365 * 24 * time.Hour
 	ahead := simtest.Vary(t, -100*time.Hour, 30*time.Minute, -30*year, 100*year, 0)

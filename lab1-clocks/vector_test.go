@@ -49,8 +49,8 @@ func TestRandomHistoriesMatchHappensBefore1D(t *testing.T) {
 	})
 }
 
-// The timestamp of a message must not change while its sender has further events. The last of hundreds of
-// processes counts like the others.
+// A message's timestamp must not change when its sender has more events, or when another process receives it. There may
+// be hundreds of processes, and Compare must look at every entry, including the last.
 func TestMessageKeepsItsStamp1D(t *testing.T) {
 	runVector(t, clockstest.Processes{Count: simtest.Vary(t, 300, 3)}, func(c *clockstest.Cast[clocksapi.Vector]) {
 		m := c.Send(0)

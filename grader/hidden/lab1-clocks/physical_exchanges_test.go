@@ -47,7 +47,6 @@ func TestBoundGrowsWhileTheServerIsAway1A(t *testing.T) {
 		first, second := s.Client(1).MustSync(), s.Client(2).MustSync()
 		s.Net().Crash(0)
 		s.Client(1).Sync()
-		s.Client(1).ExpectDue(first)
 		s.Watch(300*time.Second, time.Second)
 		s.Client(1).Settle(first)
 		s.Client(2).Settle(second)
