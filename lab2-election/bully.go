@@ -21,8 +21,8 @@ func NewBully(env *labrpc.Env, cfg electionapi.Config) *Bully {
 	return &Bully{}
 }
 
-// Start is called once, as soon as other processes can reach this one. If the process
-// has restarted after a crash (env.Life() > 1), Start starts an election.
+// Start is called each time the process starts, as soon as other processes can reach it.
+// It starts an election only if the process has restarted after a crash (env.Life() > 1).
 func (b *Bully) Start() {
 	// Your code here (2B).
 }
@@ -39,8 +39,8 @@ func (b *Bully) Chosen() (labrpc.NodeID, bool) {
 	return 0, false
 }
 
-// Elect starts an election and returns immediately. It does nothing if an election of
-// this process is already running. The election ends only with the VICTORY of this or
+// Elect starts an election and returns immediately. It does nothing if this process is
+// already running an election. The election ends only with the VICTORY of this or
 // another process.
 func (b *Bully) Elect() {
 	// Your code here (2B).

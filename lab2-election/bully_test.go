@@ -35,19 +35,21 @@ func TestAllHoldElections2B(t *testing.T) {
 	})
 }
 
-// Process 2 restarts and replaces the coordinator, which is lighter.
+// Process 2 restarts and replaces the coordinator, which is lighter. It must do so again after a second crash.
 func TestRecoveredProcessBullies2B(t *testing.T) {
 	runBully(t, electiontest.Election{Processes: 3}, func(c *electiontest.Electorate) {
-		c.Crash(2)
-		c.Elect(0)
-		c.WaitForChosen(electiontest.Agreement, 1)
-		c.Settle()
-		c.Count()
-		c.Restart(2)
-		c.WaitUntilSent(electiontest.RecoveredElects, 2, "Bully.Victory")
-		c.WaitForChosen(electiontest.LighterYields, 2)
-		c.Settle()
-		c.Expect(electiontest.LighterYields, 1, 2)
+		for range 2 {
+			c.Crash(2)
+			c.Elect(0)
+			c.WaitForChosen(electiontest.Agreement, 1)
+			c.Settle()
+			c.Count()
+			c.Restart(2)
+			c.WaitUntilSent(electiontest.RecoveredElects, 2, "Bully.Victory")
+			c.WaitForChosen(electiontest.LighterYields, 2)
+			c.Settle()
+			c.Expect(electiontest.LighterYields, 1, 2)
+		}
 	})
 }
 
@@ -96,12 +98,12 @@ func TestBullyCount2B(t *testing.T) {
 	})
 }
 
-// All processes are up, and process 0 starts an election. Each message takes the whole bound. During the next election
-// process 0 still considers the winner the coordinator. In the second run there is no other process. The heaviest
-// process must win.
+// All processes are up, and process 0 starts an election. Config.Bound is 70 ms, and every message takes that long. The
+// heaviest process must win, and Chosen must still return it during the next election. In the second run, process 0 is
+// the only process.
 func TestHeaviestWins2B(t *testing.T) {
 	for _, n := range []int{4, 1} {
-		runBully(t, electiontest.Election{Processes: n}, func(c *electiontest.Electorate) {
+		runBully(t, electiontest.Election{Processes: n, Bound: 70 * ms}, func(c *electiontest.Electorate) {
 			c.Elect(0)
 			c.WaitForCoordinator(electiontest.Agreement)
 			c.Settle()
@@ -112,8 +114,8 @@ func TestHeaviestWins2B(t *testing.T) {
 	}
 }
 
-// The weight decides, not the number. The number decides only if two weights are equal. At first there is no
-// coordinator.
+// The process with the largest weight must win, and process numbers only break ties. Some weights are so far apart that
+// subtracting them overflows. Before the first election, Chosen must return false.
 func TestWeightsDecide2B(t *testing.T) {
 	weights := []int{30, -5, math.MaxInt, math.MinInt, math.MaxInt, 99}
 	runBully(t, electiontest.Election{Processes: 6, Weights: weights}, func(c *electiontest.Electorate) {
@@ -129,11 +131,12 @@ func TestWeightsDecide2B(t *testing.T) {
 	})
 }
 
-// Process 2 takes over from process 1 and sends its VICTORY late. Process 1 must not send one. In the second run,
-// process 2 has just won another election. Its VICTORY ends the election of process 1, and the TAKE-OVER that follows
-// has no effect, not even on the next election. In the third run, process 2 sends one TAKE-OVER after the other and no
-// VICTORY. Process 1 must start again nevertheless, as often as necessary, and keep its last coordinator. In the fourth
-// run, T2 of an election that has ended expires during the next one, and must have no effect.
+// The test sends the heavier process's messages. In the first run, process 2 takes over from process 1 and sends its
+// VICTORY late, and process 1 must not declare itself the winner in the meantime. In the second run, the VICTORY
+// arrives first and ends process 1's election, so later TAKE-OVERs must have no effect, not even on the next election.
+// In the third run, process 2 keeps sending TAKE-OVER but never wins. Process 1 must start over each time T2 expires,
+// and keep its previous coordinator. In the fourth run, a finished election's T2 expires during the next election and
+// must have no effect.
 func TestTakenOverIsOutOfTheRace2B(t *testing.T) {
 	runBully(t, electiontest.Election{Processes: 3, Played: []labrpc.NodeID{0, 2}}, func(c *electiontest.Electorate) {
 		c.Elect(1)
@@ -144,7 +147,7 @@ func TestTakenOverIsOutOfTheRace2B(t *testing.T) {
 		c.Play(2).SayVictory(1)
 		c.Expect(electiontest.Agreement, 1, 2)
 		c.Settle()
-		// One of each, and the VICTORY is that of process 2.
+		// Process 1's ELECTION and process 2's VICTORY.
 		c.ExpectSent(electiontest.OutOfTheRace, 2, "Bully.Election", "Bully.Victory")
 	})
 	runBully(t, electiontest.Election{Processes: 3, Played: []labrpc.NodeID{0, 2}}, func(c *electiontest.Electorate) {
@@ -187,8 +190,8 @@ func TestTakenOverIsOutOfTheRace2B(t *testing.T) {
 	})
 }
 
-// Processes 2 and 3 are up but send no TAKE-OVER. The winner must send VICTORY to them too. In the second run,
-// process 2 is down at first, and up when process 0 starts again after T2.
+// Processes 2 and 3 are up but don't send TAKE-OVER. The winner must send VICTORY to them too. In the second run,
+// process 2 is down at first, but is back when process 0 starts over after T2, so it must get the VICTORY.
 func TestVictoryGoesToAll2B(t *testing.T) {
 	runBully(t, electiontest.Election{Processes: 4, Played: []labrpc.NodeID{0, 2, 3}}, func(c *electiontest.Electorate) {
 		c.Elect(1)
@@ -207,9 +210,11 @@ func TestVictoryGoesToAll2B(t *testing.T) {
 	})
 }
 
-// Process 0 sends VICTORY to process 2, which is heavier and starts an election. It does so again when it
-// is the coordinator, because others may have accepted the same VICTORY. In the second run, all have the same
-// weight, and process 2 is heavier by its number.
+// Process 0 sends VICTORY to process 2, which is heavier and must start an election. It must do so even if it is
+// already the coordinator, because others may have accepted the same VICTORY. In the second run, all weights are equal,
+// so process 2 is heavier only by its number. In the third run, process 1 receives process 0's VICTORY three times:
+// when it has no coordinator, when it is the coordinator, and when process 2 is. Chosen must never return process 0,
+// not even during the election that follows.
 func TestLighterVictoryIsContested2B(t *testing.T) {
 	for _, weights := range [][]int{nil, make([]int, 4)} {
 		o := electiontest.Election{Processes: 4, Weights: weights, Played: []labrpc.NodeID{0}}
@@ -225,4 +230,14 @@ func TestLighterVictoryIsContested2B(t *testing.T) {
 			c.ExpectSent(electiontest.LighterYields, 1+2, "Bully.Victory")
 		})
 	}
+	runBully(t, electiontest.Election{Processes: 3, Played: []labrpc.NodeID{0, 2}}, func(c *electiontest.Electorate) {
+		c.Play(0).SayVictory(1)
+		c.ExpectNone(electiontest.LighterYields, 1)
+		c.WaitForChosen(electiontest.LighterYields, 1) // process 2 doesn't take over
+		c.Play(0).SayVictory(1)
+		c.Expect(electiontest.LighterYields, 1, 1)
+		c.Play(2).SayVictory(1)
+		c.Play(0).SayVictory(1)
+		c.Expect(electiontest.LighterYields, 1, 2)
+	})
 }

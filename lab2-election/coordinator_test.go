@@ -93,8 +93,9 @@ func TestLockOnABadNetwork2A(t *testing.T) {
 	})
 }
 
-// Every message arrives twice. A duplicate REQUEST must not be queued, and gets no GRANT of its own. This also holds
-// for the very first messages after many others. Each use of the lock must take exactly three messages.
+// Every message arrives twice. The coordinator must not queue a duplicate REQUEST or answer it with another GRANT, so
+// each use of the lock must still take exactly three messages. At the end, the clients' very first messages arrive
+// once more and must be ignored too.
 func TestRepeatedRequestIsOneRequest2A(t *testing.T) {
 	desk := electiontest.Desk{
 		Clients: 3,
@@ -138,11 +139,10 @@ func TestReleaseOfAnEarlierEntry2A(t *testing.T) {
 	})
 }
 
-// A GRANT arrives several times. In the first case, the first GRANT of process 1 arrives again while it waits for
-// the second one, for up to six minutes. In the second case, all acknowledgements of process 1 are lost for three
-// seconds while it holds the lock. Then the GRANT for process 2 is lost for up to four minutes. A process must
-// take the lock only with the GRANT for its present request, and the coordinator must repeat a GRANT until it is
-// acknowledged.
+// A process may take the lock only with the GRANT for its current request, and the coordinator must resend a GRANT
+// until it is acknowledged. In "late", process 1's first GRANT arrives again during its second call to Lock, which has
+// to wait for up to six minutes. In "unacknowledged", all of process 1's acknowledgements are lost for three seconds
+// while it holds the lock. Then every GRANT for process 2 is lost for up to four minutes.
 func TestRepeatedGrantIsHarmless2A(t *testing.T) {
 	t.Run("late", func(t *testing.T) {
 		runLock(t, electiontest.Desk{Clients: 2}, func(c *electiontest.Clients) {

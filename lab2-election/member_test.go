@@ -31,7 +31,7 @@ func TestMembersShareALock2D(t *testing.T) {
 }
 
 // The coordinator crashes while process 0 holds the lock and others wait for it. Process 0 must keep the lock, and then
-// the others must get it.
+// the others must get it. In the second run, the group has only one member, which must not wait for anyone's report.
 func TestCoordinatorDies2D(t *testing.T) {
 	runMembers(t, electiontest.Members{Count: 4}, func(g *electiontest.Group) {
 		g.Want(0)
@@ -45,15 +45,23 @@ func TestCoordinatorDies2D(t *testing.T) {
 		g.Leave(0)
 		g.WaitForServed(1, 2)
 	})
+	runMembers(t, electiontest.Members{Count: 1}, func(g *electiontest.Group) {
+		for range 2 {
+			g.Want(0)
+			g.WaitForServed(0)
+		}
+	})
 }
 
-// A member crashes while it holds the lock and others wait for it. The others must get the lock.
+// A member crashes while it holds the lock and others wait for it. The others must get the lock. Process 2 is the
+// heaviest, so it must be the coordinator.
 func TestHolderDies2D(t *testing.T) {
-	runMembers(t, electiontest.Members{Count: 4}, func(g *electiontest.Group) {
+	runMembers(t, electiontest.Members{Count: 4, Weights: []int{0, 1, 3, 2}}, func(g *electiontest.Group) {
 		g.Want(1)
 		g.WaitForHolder(1)
 		g.Want(0, 2)
 		g.Sleep(50 * ms)
+		g.Coordinator()
 		g.Crash(1)
 		g.WaitForServed(0, 2)
 	})

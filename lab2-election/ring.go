@@ -20,8 +20,8 @@ func NewRing(env *labrpc.Env, cfg electionapi.Config) *Ring {
 	return &Ring{}
 }
 
-// Start is called once, as soon as other processes can reach this one. If the process
-// has restarted after a crash (env.Life() > 1), Start starts an election.
+// Start is called each time the process starts, as soon as other processes can reach it.
+// It starts an election only if the process has restarted after a crash (env.Life() > 1).
 func (r *Ring) Start() {
 	// Your code here (2C).
 }

@@ -45,12 +45,15 @@ func TestTwoInitiators2C(t *testing.T) {
 	})
 }
 
-// The last process is the heaviest, and the first one starts the election.
+// The last process is the heaviest, and the first one starts the election. During the next election, Chosen must still
+// return the winner.
 func TestEveryoneIsOnTheList2C(t *testing.T) {
 	runRing(t, electiontest.Election{Processes: 3}, func(c *electiontest.Electorate) {
 		c.Elect(0)
 		c.WaitForCoordinator(electiontest.Agreement)
 		c.Settle()
+		c.Expect(electiontest.Agreement, 0, 2)
+		c.Elect(0)
 		c.Expect(electiontest.Agreement, 0, 2)
 	})
 }
@@ -81,11 +84,11 @@ func TestCrashesDuringElections2C(t *testing.T) {
 	})
 }
 
-// The heaviest process is neither the first nor the last one on the list, and the weights are negative, or as
-// different as possible. It must become the coordinator nevertheless, and after its crash the next one.
+// The heaviest process must become the coordinator wherever it is on the list, and the second heaviest must replace it
+// after a crash. The weights are negative, or so far apart that subtracting them overflows. Config.Bound is 70 ms.
 func TestHeaviestOfTheList2C(t *testing.T) {
 	weights := simtest.Vary(t, []int{-50, -12, -3, -3, -9}, []int{math.MinInt, -1, math.MaxInt, math.MaxInt, 0})
-	runRing(t, electiontest.Election{Processes: 5, Weights: weights}, func(c *electiontest.Electorate) {
+	runRing(t, electiontest.Election{Processes: 5, Weights: weights, Bound: 70 * ms}, func(c *electiontest.Electorate) {
 		c.Elect(0)
 		c.WaitForChosen(electiontest.Agreement, 3)
 		c.Elect(3) // now process 2 is the last one on the list
@@ -99,9 +102,9 @@ func TestHeaviestOfTheList2C(t *testing.T) {
 
 // An election takes two messages for each process that is up, and two for process 6, which is
 // down. After that no more messages are sent. In the second run, process 0 crashes before the
-// COORDINATOR reaches it, so that the message returns with fewer hops than the list has processes.
-// The initiator removes it. In the third run, the next election begins shortly before two turns after the start of the
-// first one, which has ended. Its messages must not be sent twice.
+// COORDINATOR reaches it, so the message comes back with fewer hops than the length of its list.
+// The initiator must still discard it. In the third run, a finished election's two-turn timeout expires during the
+// next election, and must not make the initiator start over.
 func TestMessagesAreRemoved2C(t *testing.T) {
 	runRing(t, electiontest.Election{Processes: 7, Random: true}, func(c *electiontest.Electorate) {
 		c.Crash(6)
@@ -126,9 +129,9 @@ func TestMessagesAreRemoved2C(t *testing.T) {
 	})
 }
 
-// The messages from process 2 to process 0 arrive again 9 ms later. Then process 1, which was on the list, has crashed,
-// and process 0 has started its next election. No message takes longer than the bound. The old messages must not change
-// the result of the new election: process 2 is the coordinator.
+// Each message from process 2 to process 0 arrives a second time 9 ms later, which is still within the bound. By then
+// the winner, process 1, has crashed, and process 0 has started another election. The old messages must not affect the
+// new election, which process 2 must win.
 func TestMessagesOfAnEarlierRound2C(t *testing.T) {
 	runRing(t, electiontest.Election{Processes: 3, Weights: []int{0, 2, 1}}, func(c *electiontest.Electorate) {
 		quick := labrpc.Fixed(ms / 10)
@@ -143,8 +146,8 @@ func TestMessagesOfAnEarlierRound2C(t *testing.T) {
 	})
 }
 
-// All other processes are down. In the second run there are none. The process has no coordinator at first, and must
-// become the coordinator itself.
+// All the other processes are down, so process 1 must become the coordinator. Before its election, Chosen must return
+// false. In the second run, the ring has only one process.
 func TestAlone2C(t *testing.T) {
 	runRing(t, electiontest.Election{Processes: 8}, func(c *electiontest.Electorate) {
 		c.Crash(0, 2, 3, 4, 5, 6, 7)
@@ -160,9 +163,9 @@ func TestAlone2C(t *testing.T) {
 	})
 }
 
-// Processes crash before they send the message on. Its initiator starts again. In the first run it is the
-// ELECTION, twice, and in the second run the COORDINATOR, which processes 4 and 0 have not received. In both, the
-// processes that are up must agree on a coordinator.
+// A message is lost because its sender and its receiver both crash, so the initiator must start over. In the first run,
+// the ELECTION is lost in two rounds in a row. In the second run, the COORDINATOR is lost before it reaches processes 4
+// and 0. Both times, the processes that are up must agree on a coordinator.
 func TestCarrierDies2C(t *testing.T) {
 	runRing(t, electiontest.Election{Processes: 7}, func(c *electiontest.Electorate) {
 		c.Elect(1)

@@ -43,8 +43,8 @@ func NewBully(env *labrpc.Env, cfg electionapi.Config) *Bully {
 	return &Bully{env: env, id: env.ID(), cfg: cfg, over: make(chan struct{})}
 }
 
-// Start is called once, as soon as other processes can reach this one. If the process
-// has restarted after a crash (env.Life() > 1), Start starts an election.
+// Start is called each time the process starts, as soon as other processes can reach it.
+// It starts an election only if the process has restarted after a crash (env.Life() > 1).
 func (b *Bully) Start() {
 	if b.env.Life() > 1 {
 		b.Elect()
@@ -62,8 +62,8 @@ func (b *Bully) Chosen() (labrpc.NodeID, bool) {
 	return b.coordinator, b.known
 }
 
-// Elect starts an election and returns immediately. It does nothing if an election of
-// this process is already running. The election ends only with the VICTORY of this or
+// Elect starts an election and returns immediately. It does nothing if this process is
+// already running an election. The election ends only with the VICTORY of this or
 // another process.
 func (b *Bully) Elect() {
 	b.mu.Lock()

@@ -49,8 +49,8 @@ type ticket struct {
 //
 // The caller registers the Member with env.Serve. NewMember must do the same for all
 // other types whose methods other members call, such as the election that it uses. When
-// the process crashes, Kill is called for each registered value. So Member.Kill must not
-// call the Kill of another one.
+// the process crashes, Kill is called for each registered value. Member.Kill must
+// therefore not call Kill on those values.
 func NewMember(env *labrpc.Env, cfg electionapi.Config) *Member {
 	m := &Member{env: env, id: env.ID(), cfg: cfg, elector: NewBully(env, cfg), over: make(chan struct{})}
 	env.Serve(m.elector)
@@ -58,7 +58,7 @@ func NewMember(env *labrpc.Env, cfg electionapi.Config) *Member {
 	return m
 }
 
-// Start is called once after NewMember, also after a restart.
+// Start is called each time the process starts, after NewMember.
 func (m *Member) Start() {
 	m.elector.Start()
 	go m.run()

@@ -37,8 +37,8 @@ func NewRing(env *labrpc.Env, cfg electionapi.Config) *Ring {
 	return &Ring{env: env, id: env.ID(), cfg: cfg, over: make(chan struct{}), round: int64(env.Life()-1) * roundsPerLife}
 }
 
-// Start is called once, as soon as other processes can reach this one. If the process
-// has restarted after a crash (env.Life() > 1), Start starts an election.
+// Start is called each time the process starts, as soon as other processes can reach it.
+// It starts an election only if the process has restarted after a crash (env.Life() > 1).
 func (r *Ring) Start() {
 	if r.env.Life() > 1 {
 		r.Elect()

@@ -11,8 +11,7 @@ import (
 )
 
 // The coordinator crashes while it holds the lock itself. In the second run, only one process remains, which may have
-// waited for a long time. The processes that wait must get the lock. In the third run, the group has only one member.
-// Messages may take longer than in other tests.
+// waited for a long time. The processes that wait must get the lock. Messages may take longer than in other tests.
 func TestCoordinatorHoldsAndDies2D(t *testing.T) {
 	bound := simtest.Vary(t, 70*ms, 10*ms)
 	runMembers(t, electiontest.Members{Count: 4, Bound: bound}, func(g *electiontest.Group) {
@@ -31,12 +30,6 @@ func TestCoordinatorHoldsAndDies2D(t *testing.T) {
 		g.Sleep(simtest.Rarely(t, 25*time.Minute, 50*ms))
 		g.Crash(1)
 		g.WaitForServed(0)
-	})
-	runMembers(t, electiontest.Members{Count: 1}, func(g *electiontest.Group) {
-		for range 2 {
-			g.Want(0)
-			g.WaitForServed(0)
-		}
 	})
 }
 
@@ -108,7 +101,8 @@ func TestThreeCoordinatorsDie2D(t *testing.T) {
 // The old coordinator restarts and replaces the new one, which is lighter and still up. Then process 0 crashes, which
 // has held the lock since the first coordinator granted it. Nobody else may get the lock before the crash, and
 // afterwards all that wait must get it. In the second run, process 0 releases the lock while the new coordinator
-// collects its information. All that wait must get it then, too.
+// collects its information. All that wait must get it then, too. In the third run, messages take up to 100 ms, and all
+// members request the lock whenever the old coordinator comes back. Only one may get it at a time.
 func TestOldCoordinatorComesBack2D(t *testing.T) {
 	runMembers(t, electiontest.Members{Count: 4, Random: true}, func(g *electiontest.Group) {
 		g.Want(0)
@@ -139,6 +133,18 @@ func TestOldCoordinatorComesBack2D(t *testing.T) {
 			g.Sleep(after)
 			g.Leave(0)
 			g.WaitForServed(1, 2)
+		}
+	})
+	runMembers(t, electiontest.Members{Count: 4, Bound: 100 * ms, Random: true}, func(g *electiontest.Group) {
+		for range 30 {
+			g.Crash(3)
+			g.Want(0)
+			g.WaitForServed(0)
+			g.Restart(3)
+			for p := range 4 {
+				g.Visit(node(p), 1, 3*g.Config.Bound)
+			}
+			g.WaitForVisits()
 		}
 	})
 }

@@ -25,13 +25,12 @@ func TestDeadAreNotOnTheList2C(t *testing.T) {
 		c.WaitForCoordinator(electiontest.Agreement)
 		c.Settle()
 		c.Expect(electiontest.ListIsTheLiving, 0, heaviest)
-		c.Elect(0)
-		c.Expect(electiontest.Agreement, 0, heaviest) // until the next election ends
 	})
 }
 
 // All processes start an election at the same time. Each ELECTION and each COORDINATOR must go around the ring once,
-// and all must agree on the heaviest process.
+// and all must agree on the heaviest process. In the second run, half of the ring is down. If the messages wait for each
+// other, they don't come back within two turns.
 func TestAllInitiate2C(t *testing.T) {
 	const n = 6
 	runRing(t, electiontest.Election{Processes: n, Random: true}, func(c *electiontest.Electorate) {
@@ -41,9 +40,15 @@ func TestAllInitiate2C(t *testing.T) {
 		c.ExpectSent(electiontest.EveryElectionEnds, n*n, "Ring.Election")
 		c.ExpectSent(electiontest.EveryElectionEnds, n*n, "Ring.Coordinator")
 	})
+	runRing(t, electiontest.Election{Processes: 2 * n, Random: true}, func(c *electiontest.Electorate) {
+		c.Crash(6, 7, 8, 9, 10, 11)
+		c.Elect(0, 1, 2, 3, 4, 5)
+		c.WaitForCoordinator(electiontest.EveryElectionEnds)
+		c.Settle()
+	})
 }
 
-// The initiator crashes while its ELECTION travels around the ring. The message must not travel for ever, and the
+// The initiator crashes while its ELECTION travels around the ring. The message must not travel forever, and the
 // others must agree on a coordinator. Later that one crashes, and so does the initiator of the next election, twice.
 func TestInitiatorDies2C(t *testing.T) {
 	runRing(t, electiontest.Election{Processes: 8}, func(c *electiontest.Electorate) {
@@ -61,7 +66,7 @@ func TestInitiatorDies2C(t *testing.T) {
 }
 
 // The initiator crashes while its COORDINATOR travels around the ring. The message must not
-// travel for ever.
+// travel forever.
 func TestInitiatorDiesTelling2C(t *testing.T) {
 	runRing(t, electiontest.Election{Processes: 5}, func(c *electiontest.Electorate) {
 		c.Elect(1)
