@@ -22,12 +22,13 @@ import (
 // A process that has tried all the others may call its own handler instead of sending itself the message.
 func NewRingChecker(cfg electionapi.Config) trace.Checker {
 	c := &ringChecker{
-		cfg:    cfg,
-		roster: newRoster(),
-		lists:  make(map[string]bool),
-		seen:   make(map[string]*trace.Event),
-		hops:   make(map[string]map[int]bool),
-		began:  make(map[string]int),
+		cfg:     cfg,
+		roster:  newRoster(),
+		lists:   make(map[string]bool),
+		seen:    make(map[string]*trace.Event),
+		hops:    make(map[string]map[int]bool),
+		began:   make(map[string]int),
+		onCrash: make(map[int][]func()),
 	}
 	return trace.CheckerFunc(c.observe)
 }
@@ -41,6 +42,7 @@ type ringChecker struct {
 	lists    map[string]bool         // the lists that each process has received
 	seen     map[string]*trace.Event // the messages that each process has received
 	hops     map[string]map[int]bool // the hops of the COORDINATORs that each process has received
+	onCrash  map[int][]func()        // by process: the shortcuts that its first crash allows
 	repeated bool                    // the network has duplicated a message
 	cut      bool                    // the test has cut links, so processes cannot know which others are up
 }
@@ -52,6 +54,10 @@ func (c *ringChecker) observe(e *trace.Event) (b *trace.RuleError) {
 	switch e.Kind {
 	case trace.Crash:
 		c.crashes++
+		for _, receive := range c.onCrash[e.Node] {
+			receive()
+		}
+		delete(c.onCrash, e.Node)
 	case trace.Duplicate:
 		c.repeated = true
 	case trace.Partition:
@@ -103,9 +109,8 @@ func (c *ringChecker) election(e *trace.Event, args *electionapi.RingElectionArg
 	case int(args.Initiator) != e.From && !c.lists[listKey(e.From, args.Initiator, rest)]:
 		return c.inventedList(e, args, rest)
 	}
-	if c.isLastTry(e) {
-		c.lists[listKey(e.From, args.Initiator, args.List)] = true
-	}
+	sender := e.From
+	c.allowShortcut(e, func() { c.lists[listKey(sender, args.Initiator, args.List)] = true })
 	return c.next(e)
 }
 
@@ -131,9 +136,8 @@ func (c *ringChecker) coordinator(e *trace.Event, args *electionapi.RingCoordina
 			"its list has only %d processes; the message must be discarded once hops equals the length of the list",
 			e.From, args.Initiator, args.Round, args.Hops, len(args.Living))
 	}
-	if c.isLastTry(e) {
-		c.recordHops(e.From, args)
-	}
+	sender := e.From
+	c.allowShortcut(e, func() { c.recordHops(sender, args) })
 	return c.next(e)
 }
 
@@ -146,10 +150,17 @@ func (c *ringChecker) recordHops(process int, args *electionapi.RingCoordinatorA
 	c.hops[at][args.Hops] = true
 }
 
-// isLastTry reports whether e sends a message to the sender's predecessor, which may be down. If so, the sender may
-// handle the message itself, and the network won't show that it has received it.
-func (c *ringChecker) isLastTry(e *trace.Event) bool {
-	return (e.To+1)%len(c.cfg.Weights) == e.From && c.roster.crashed[e.To]
+// allowShortcut lets the sender of e handle the message itself if the receiver is its predecessor, the last process to
+// try, and may be down. The network won't show that receipt, so receive records it. The predecessor may also crash while
+// the message is on its way.
+func (c *ringChecker) allowShortcut(e *trace.Event, receive func()) {
+	switch {
+	case (e.To+1)%len(c.cfg.Weights) != e.From:
+	case c.roster.crashed[e.To]:
+		receive()
+	default:
+		c.onCrash[e.To] = append(c.onCrash[e.To], receive)
+	}
 }
 
 // turnOf identifies the turn of a COORDINATOR at a process.

@@ -310,6 +310,17 @@ func TestRingChecker(t *testing.T) {
 			elect(s, 0, 2, election{Initiator: 0, Round: 1, List: list(0)})
 			announce(s, 0, 1, electionapi.RingCoordinatorArgs{Initiator: 0, Round: 1, Living: list(0), Hops: 1})
 		}, ""},
+		{"handles its own message after the last receiver crashes", func(s *story) {
+			s.crash(1)
+			s.send(0, 2, "Ring.Election", election{Initiator: 0, Round: 1, List: list(0)})
+			s.crash(2)
+			announce(s, 0, 1, electionapi.RingCoordinatorArgs{Initiator: 0, Round: 1, Living: list(0), Hops: 1})
+		}, ""},
+		{"handles its own message although the last receiver is up", func(s *story) {
+			s.crash(1)
+			elect(s, 0, 2, election{Initiator: 0, Round: 1, List: list(0)})
+			announce(s, 0, 1, electionapi.RingCoordinatorArgs{Initiator: 0, Round: 1, Living: list(0), Hops: 1})
+		}, electiontest.ListIsTheLiving},
 		{"handles its own message before trying all others", func(s *story) {
 			s.crash(1)
 			s.crash(2)
