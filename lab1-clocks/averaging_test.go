@@ -143,9 +143,9 @@ func TestAveragerIsTheOutlier1B(t *testing.T) {
 	})
 }
 
-// Each machine has a different delay, which is the same in both directions. The averager must add half of the round-trip
-// time to each reading. The slowest round trip takes almost a whole call timeout, so there is no time for extra calls.
-// Then a machine crashes, and its earlier reading must not count in the next round.
+// Each machine has a different delay, which is the same in both directions. The averager must add half of the
+// round-trip time to each reading. The slowest round trip takes almost a whole call timeout, so there is no time for
+// extra calls. Then a machine crashes, and its earlier reading must not count in the next round.
 func TestReadingsAreCompensated1B(t *testing.T) {
 	runGroup(t, clockstest.Averaging{
 		Machines:    []clockstest.Hardware{{Ahead: 100 * ms}, {Ahead: -500 * ms}, {Ahead: 300 * ms}, {Ahead: 901 * ms}},

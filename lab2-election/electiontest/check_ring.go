@@ -151,8 +151,8 @@ func (c *ringChecker) recordHops(process int, args *electionapi.RingCoordinatorA
 }
 
 // allowShortcut lets the sender of e handle the message itself if the receiver is its predecessor, the last process to
-// try, and may be down. The network won't show that receipt, so receive records it. The predecessor may also crash while
-// the message is on its way.
+// try, and may be down. The network won't show that receipt, so receive records it. The predecessor may also crash
+// while the message is on its way.
 func (c *ringChecker) allowShortcut(e *trace.Event, receive func()) {
 	switch {
 	case (e.To+1)%len(c.cfg.Weights) != e.From:

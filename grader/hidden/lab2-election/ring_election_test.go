@@ -29,8 +29,8 @@ func TestDeadAreNotOnTheList2C(t *testing.T) {
 }
 
 // All processes start an election at the same time. Each ELECTION and each COORDINATOR must go around the ring once,
-// and all must agree on the heaviest process. In the second run, half of the ring is down. If the messages wait for each
-// other, they don't come back within two turns.
+// and all must agree on the heaviest process. In the second run, half of the ring is down. If the messages wait for
+// each other, they don't come back within two turns.
 func TestAllInitiate2C(t *testing.T) {
 	const n = 6
 	runRing(t, electiontest.Election{Processes: n, Random: true}, func(c *electiontest.Electorate) {
