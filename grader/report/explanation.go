@@ -204,6 +204,7 @@ func (x *explanation) addFailures() {
 			Test:    f.Test,
 		})
 	}
+	x.addPrerequisites()
 	first := distinct[0]
 	switch {
 	case first.Why == "":

@@ -220,7 +220,7 @@ func writeParts(g *marks.Grade, p printer) {
 		if part.Bonus {
 			bonus = " bonus points"
 		}
-		p("\nPart %s, %s: %d of %d%s", part.Name, part.Title, part.Points, part.Max, bonus)
+		p("\nPart %s, %s: %d of %d%s%s", part.Name, part.Title, part.Points, part.Max, bonus, skippedLabel(g, part))
 		for _, t := range part.Tests {
 			points := fmt.Sprintf("%2d/%-2d", t.Points, t.Max)
 			if part.Scaled() {
