@@ -81,26 +81,17 @@ func TestFurtherLargerSwarm3B(t *testing.T) {
 	})
 }
 
-// The tracker restarts without any peers. They must announce themselves again, so that peer 3 finds them.
+// The tracker is down for ten periods and restarts without any peers. They must announce themselves again, so that
+// peer 3 finds them.
 func TestFurtherTrackerRestarts3B(t *testing.T) {
 	crowd := swarmtest.Crowd{Peers: 3, Chunks: 8, Seeds: peers(1), Late: peers(3)}
 	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
 		s.Sleep(time.Second)
 		s.CrashTracker()
+		s.Sleep(10 * s.Options.Period)
 		s.RestartTracker()
 		s.Join(3)
 		s.WaitForFile(swarmtest.PeersAnnounce, 4*s.Options.Period, 3)
-	})
-}
-
-// A seed has seven interested neighbours and four slots. The neighbours must get them in turn.
-func TestFurtherSlotsOfASeed3B(t *testing.T) {
-	crowd := swarmtest.Crowd{Peers: 8, Chunks: 40, Seeds: peers(1), Played: peers(2, 3, 4, 5, 6, 7, 8)}
-	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
-		for _, p := range crowd.Played {
-			s.Play(p).ShakeHands(1)
-		}
-		s.ExpectTurns(1, 5, crowd.Played...)
 	})
 }
 

@@ -56,6 +56,7 @@ func TestGnutellaHorizon3A(t *testing.T) {
 
 // Every message arrives twice, and messages overtake each other. The servents process each
 // of them once, and return all matching files. The query must take no more messages than without duplicates.
+// Then three searches for the same word run at once, two of them on servent 2. These are three different queries.
 func TestGnutellaDuplicatesAreNothingNew3A(t *testing.T) {
 	many := searchtest.Songs("Love Me Do.mp3", "All You Need Is Love.mp3", "Girl.mp3", "And I Love Her.mp3")
 	g := searchtest.Gnutella{
@@ -63,11 +64,17 @@ func TestGnutellaDuplicatesAreNothingNew3A(t *testing.T) {
 		Wire:  searchtest.Wire{Random: true, Duplicate: 1},
 		Songs: songs{0: many, 1: many, 3: many},
 	}
-	runGnutella(t, g, func(o *searchtest.Overlay) { o.ExpectFloodCost(o.Search(0, "LOVE mp3")) })
+	runGnutella(t, g, func(o *searchtest.Overlay) {
+		o.ExpectFloodCost(o.Search(0, "LOVE mp3"))
+		o.SearchTogether("girl", 2, 2, 4)
+	})
 }
 
-// Eight servents join, each through one other servent, and find two more neighbours. They must not send more
-// Connects than they need neighbours.
+// Eight servents join, each through one other servent, and find two more neighbours. They must not send more Connects
+// than they need neighbours. Joining through a crashed servent must fail.
+//
+// In the second run, the TTL option is 3. Servent 1 hears of five others and connects to one of them. Later all its
+// neighbours crash at once, so it must connect to others that it has heard of.
 func TestGnutellaJoin3A(t *testing.T) {
 	g := searchtest.Gnutella{
 		Graph:      make(searchtest.Graph, 8),
@@ -82,15 +89,30 @@ func TestGnutellaJoin3A(t *testing.T) {
 		o.WaitForNeighbours(4)
 		o.ExpectFewConnects()
 		o.ExpectEverybody(o.Search(0, "help"))
+		o.Crash(7)
+		o.JoinInVain(0, 7)
+	})
+	g = searchtest.Gnutella{
+		Graph:      searchtest.Graph{{1}, {0}, {}, {}, {}, {}, {}},
+		TTL:        3,
+		Neighbours: 2,
+		Played:     nodes(0, 2, 3, 4, 5, 6),
+	}
+	runGnutella(t, g, func(o *searchtest.Overlay) {
+		o.Play(0).NamesOthers(1, 2, 3, 4, 5, 6)
+		o.WaitForNeighbours(5)
+		o.Sleep(10 * o.Options.Period)
+		o.CrashNeighbours(1)
+		o.WaitForNeighbours(5)
 	})
 }
 
-// Servents 0 and 2, the neighbours of servent 1, are scripted. Servent 1 answers a query
-// with a TTL of 1 and does not forward it. It forwards one with a TTL of 2. A second
-// copy from servent 2 changes nothing: all answers go to servent 0. Neither does a copy that
-// arrives after a thousand other queries. Pings and pongs travel in the same way. Servent 1
-// looks for no neighbours, so its own pings have a TTL of 1. It sends nobody a hit for its own
-// search, even if the search has ended.
+// Servent 1's neighbours, servents 0 and 2, are scripted. Servent 1 must answer a query with a TTL of 1 without
+// forwarding it, and must forward a query with a TTL of 2. It must ignore further copies, even after a thousand other
+// queries, and pass all hits to servent 0, which sent the first copy. Pings and pongs travel in the same way.
+//
+// Servent 1 has enough neighbours, so its own pings must have a TTL of 1. It must not forward a hit for an unknown
+// query or for its own search, even if that search has ended.
 func TestGnutellaServentAlone3A(t *testing.T) {
 	g := searchtest.Gnutella{
 		Graph:  searchtest.Line(3),

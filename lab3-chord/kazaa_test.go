@@ -74,12 +74,13 @@ func TestKazaaHorizon3A(t *testing.T) {
 	})
 }
 
-// The supernode of node 14 crashes together with eleven others, among them its neighbour, the only supernode that
-// it has named. The node notices it only when it searches. It must publish to the only one left that it knew from
-// the beginning, and then search there, without more Connects than there are supernodes. Node 16 has heard of the
-// two that are left only from its supernode. In the second run, node 2 knows only supernode 1, which is down. It
-// must not use supernode 0. Node 4 uses supernode 0 in the meantime, and must return to supernode 1, which has
-// restarted, when supernode 0 crashes. In the end, both are down.
+// Supernodes 0 to 11 crash, and node 14 searches before it has noticed. It must publish to supernode 12, the last one
+// in its initial list, and then search there. Node 16 must switch to supernode 12 or 13, which it knows only from
+// supernode 0's replies.
+//
+// In the second run, node 2 knows only supernode 1, which is down. Its searches must find nothing, and it must keep
+// trying until supernode 1 restarts. Node 4 uses supernode 0 in the meantime, and must return to supernode 1 when
+// supernode 0 crashes. Once both are down, Supernode must return either false or the last supernode that responded.
 func TestKazaaSearchFindsASupernode3A(t *testing.T) {
 	k := searchtest.Kazaa{Supernodes: searchtest.RegularTree(13, 1), Ordinary: []searchtest.Ordinary{
 		{Knows: machines(1, 12)},
@@ -118,9 +119,12 @@ func TestKazaaSearchFindsASupernode3A(t *testing.T) {
 	})
 }
 
-// A node must publish to one supernode, and to another one only after that has crashed. It must not publish more often
-// when it searches. Node 4 starts with supernode 0 only, and learns of others from it. It must not return when
-// supernode 0 has restarted. A period may be longer than usual.
+// A node must publish to one supernode once per Period, however often it searches, and switch only if that supernode
+// crashes. Node 4 starts with supernode 0 and learns of others from it. After switching, it must not go back when
+// supernode 0 restarts.
+//
+// In the second run, supernode 0's only node crashes. Its files must expire, although nobody publishes there any
+// more.
 func TestKazaaBelongsToOne3A(t *testing.T) {
 	period := simtest.Vary(t, 5*time.Second, time.Second)
 	k := searchtest.Kazaa{Period: period, Supernodes: searchtest.Circle(4), Ordinary: []searchtest.Ordinary{
@@ -144,5 +148,15 @@ func TestKazaaBelongsToOne3A(t *testing.T) {
 		n.ExpectSupernode(4, 1)
 		n.ExpectSupernode(6, 1, 2)
 		n.Search(5, "help")
+	})
+	k = searchtest.Kazaa{Supernodes: searchtest.Line(2), Ordinary: []searchtest.Ordinary{
+		{Knows: nodes(0), Share: searchtest.Songs("Help.mp3")},
+		{Knows: nodes(1)},
+	}}
+	runKazaa(t, k, func(n *searchtest.Tiers) {
+		n.Search(3, "help")
+		n.Crash(2)
+		n.WaitForExpiry()
+		n.Search(3, "help")
 	})
 }

@@ -22,7 +22,7 @@ func runNapster(t *testing.T, o searchtest.Napster, body func(h *searchtest.Hub)
 func TestNapsterFindsByKeyword3A(t *testing.T) {
 	peers := []chordapi.Share{
 		searchtest.Songs("Hey Jude.mp3", "Love Me Do.mp3"),
-		searchtest.Songs("All You Need Is Love.mp3"),
+		searchtest.Songs("All You Need Is Love.mp3", "Été.mp3"),
 		searchtest.Songs("Yesterday [live].mp3", "Love Me Do.mp3"),
 	}
 	runNapster(t, searchtest.Napster{Peers: peers}, func(h *searchtest.Hub) {
@@ -35,6 +35,7 @@ func TestNapsterFindsByKeyword3A(t *testing.T) {
 		h.Search(2, "[live]") // words are plain text, not patterns
 		h.Search(2, "l.ve")
 		h.Search(2, "l*e")
+		h.Search(1, "éTÉ")
 	})
 }
 
@@ -69,9 +70,9 @@ func TestNapsterIndexDies3A(t *testing.T) {
 	})
 }
 
-// Peers crash, and the index must remove them after Expiry, but not earlier. Peers that are up must stay
-// registered. Peer 4 leaves before, just when it would register again. Its files must be found only after it has
-// restarted.
+// The index must remove silent peers after Expiry, but no earlier, and live peers must stay registered. Peer 3 is
+// scripted and registers only once, and peer 1 crashes. Peer 4 leaves just before its next registration is due, so
+// its files must not be found until it has restarted.
 func TestNapsterForgetsWhoIsSilent3A(t *testing.T) {
 	peers := []chordapi.Share{
 		searchtest.Songs("Help.mp3"), searchtest.Songs("Help.mp3", "Girl.mp3"), {}, searchtest.Songs("Help.mp3"), {},
@@ -99,8 +100,8 @@ func TestNapsterForgetsWhoIsSilent3A(t *testing.T) {
 	})
 }
 
-// A peer registers again with other files, and then without any. Searches must not find the old ones. The index need
-// not be node 0, and a period may be longer.
+// A peer registers again with different files, and then with none. Searches must not find the old files. Depending on
+// the seed, the options name another node as the index and set a longer Period.
 func TestNapsterRegistrationReplaces3A(t *testing.T) {
 	peers := []chordapi.Share{{}, searchtest.Songs("Girl.mp3")}
 	o := searchtest.Napster{
@@ -121,10 +122,9 @@ func TestNapsterRegistrationReplaces3A(t *testing.T) {
 	})
 }
 
-// Users have entered wrong sizes and any names, but the files arrive completely. Some files are empty, have a
-// single byte or end with a block, and a long one takes almost a minute. Two owners have different files with the
-// same name. When an owner crashes during a transfer, Get must not return a part of the file. It must not return a
-// file that the owner does not have, either.
+// Files must arrive complete, even if their names are unusual or their listed sizes are wrong. Some are empty, one
+// byte long or an exact number of blocks, and one takes almost a minute to fetch. Two owners have different files
+// with the same name. Get must return false if the owner doesn't have the file or crashes during the transfer.
 func TestFileIsAsItsOwnerHasIt3A(t *testing.T) {
 	small, large := searchtest.Songs("Help.mp3"), searchtest.Songs("Girl.mp3", "Help.mp3")
 	small.Items[0].File.Size = 100

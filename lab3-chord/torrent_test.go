@@ -171,10 +171,10 @@ func TestTitForTat3B(t *testing.T) {
 }
 
 // Two peers have half of the file each. Neither has sent anything to the other, so one
-// of them must begin.
+// of them must begin. The last chunk is shorter than the others.
 func TestTwoHalvesMakeAWhole3B(t *testing.T) {
 	halves := map[labrpc.NodeID][]int{1: {0, 1, 2, 3, 4}, 2: {5, 6, 7, 8, 9}}
-	runSwarm(t, swarmtest.Crowd{Peers: 2, Chunks: 10, Held: halves}, func(s *swarmtest.Swarm) {
+	runSwarm(t, swarmtest.Crowd{Peers: 2, Chunks: 10, Rest: true, Held: halves}, func(s *swarmtest.Swarm) {
 		s.WaitForFile(swarmtest.OptimisticUnchoke, 2*s.Options.Optimistic, 1, 2)
 	})
 }
@@ -214,12 +214,12 @@ func TestTrackerDies3B(t *testing.T) {
 	})
 }
 
-// Peer 3 is silent, while peer 1 announces itself repeatedly. The tracker must forget peer 3, and no other. It may
-// check only once in a Period which peers are silent. Another torrent has a similar info hash, and peer 3 still
-// announces itself for this one. The options may be unusual.
+// Peer 3 stops announcing itself for one torrent, but continues for another torrent with a similar info hash. The
+// tracker must drop it from the first torrent after Forget, and keep the other peers. It may take up to one more
+// Period to do so. Depending on the seed, the options differ from the usual ones.
 func TestTrackerForgetsTheSilent3B(t *testing.T) {
 	unusual := chordapi.SwarmOptions{
-		Tracker: 20, Period: 9 * time.Second, Forget: 30 * time.Second, View: 20,
+		Period: 9 * time.Second, Forget: 30 * time.Second, View: 20,
 		Slots: 1, Choke: 4 * time.Second, Optimistic: 12 * time.Second, Tell: 3 * time.Second, Uplink: 300 * ms,
 	}
 	o := simtest.Vary(t, unusual, chordapi.UsualSwarm())
@@ -270,9 +270,9 @@ func TestListsAreEquallyLong3B(t *testing.T) {
 	})
 }
 
-// A swarm has ten peers when peer 1 arrives. It must send a Handshake to four of them, and to no more later. In
-// the second run, it has eight neighbours and needs one more. In the other runs, a neighbour of peer 1 crashes,
-// and peer 1 must replace it by peer 3.
+// A swarm has ten peers when peer 1 arrives, and View is 4. Peer 1 must send only four Handshakes, but must keep
+// announcing itself. In the second run, it has eight neighbours and needs one more. In the other runs, one of its
+// neighbours crashes, and it must replace that neighbour with peer 3.
 func TestFourNeighboursAreEnough3B(t *testing.T) {
 	o := chordapi.UsualSwarm()
 	o.View = 4
@@ -291,6 +291,10 @@ func TestFourNeighboursAreEnough3B(t *testing.T) {
 			announce()
 		}
 		s.ExpectSent(swarmtest.PeersAnnounce, "Torrent.Handshake", 4, 4)
+		if sent := len(s.Past.Sent("Tracker.Announce").From(1)); sent < 3 {
+			s.Failf(swarmtest.PeersAnnounce, "peer 1's announcements in four periods: %d sent, at least 3 expected; "+
+				"a peer must announce itself every Period (%v), even if it has enough neighbours", sent, o.Period)
+		}
 	})
 	crowd.Options.View = 9
 	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
@@ -374,13 +378,14 @@ func TestPeersMeetWithoutATracker3B(t *testing.T) {
 	})
 }
 
-// Peers 3 to 5 announce chunks 2 and 3, which become the most common. Peer 5 announces chunks 4 and 5 three times,
-// in a Have and in a Handshake, but they remain the rarest. In the second run, peers 3 and 4 crash, and chunks 12
-// and 13 become the rarest. Peer 1 notices this because they do not reply to its request, and do not acknowledge
-// chunk 14, which peer 6 sends it.
+// Peer 1 must keep track of which chunks are rarest. Peers 3 to 5 announce chunks 2 and 3, which become the most
+// common. Peer 5 announces chunks 4 and 5 repeatedly, in Haves and Handshakes, but they remain the rarest.
 //
-// In the last run, a Have and an Unchoke of peer 2 overtake its reply to the Handshake of peer 1, in either order, and
-// perhaps after a Handshake of its own. They must count, also after the reply has arrived with the older bitfield.
+// In the second run, peers 3 and 4 crash, which makes chunks 12 and 13 the rarest. Peer 1 can tell because neither
+// peer replies to its request or acknowledges its Have for chunk 14.
+//
+// In the third run, peer 2's Have and Unchoke overtake its reply to peer 1's Handshake. They must still count after
+// the reply arrives with an older list of chunks.
 func TestRarityFollowsTheNews3B(t *testing.T) {
 	crowd := swarmtest.Crowd{
 		Peers: 5, Chunks: 6, Seeds: peers(2), Played: peers(2, 3, 4, 5),
@@ -439,12 +444,19 @@ func TestRarityFollowsTheNews3B(t *testing.T) {
 	})
 }
 
-// Peer 1 downloads chunks from peer 2. It must announce each of them to peers 2 and 3, and all of them to peer 4, which
-// arrives later. It needs only one neighbour, but must accept the others too. In the second run, peer 2 is the last of
-// eleven neighbours. It refuses a request and then unchokes peer 1 again. The Unchoke overtakes the empty reply, and
-// peer 1 must continue. In the third run, peer 2 receives twelve chunks after it has unchoked peer 1. In the fourth
-// run, peer 2 restarts before its first chunk has arrived. In the fifth run, peer 1 receives its chunks while its
-// Handshake is on the way to peer 3, which must learn of them too.
+// Peer 1 downloads chunks from peer 2. It must announce each chunk to peers 2 and 3, and all of them to peer 4, which
+// arrives later. It needs only one neighbour, but must accept the others too.
+//
+// In the second run, peer 2 rejects a request and then unchokes peer 1 again. The Unchoke overtakes the empty reply,
+// and peer 1 must keep downloading.
+//
+// In the third run, peer 2 unchokes peer 1 and then gets more chunks. It lists one in a second Handshake and eleven
+// in a Have, and peer 1 must download all of them.
+//
+// In the fourth run, peer 2 restarts before its first chunk arrives, so the seed must unchoke it again.
+//
+// In the fifth run, peer 1 receives chunks while its Handshake is on the way to peer 3, and must tell peer 3 about
+// them.
 func TestNeighboursAreToldOfChunks3B(t *testing.T) {
 	crowd := swarmtest.Crowd{
 		Peers: 4, Chunks: 12, Played: peers(2, 3, 4), Options: chordapi.UsualSwarm(),
@@ -508,10 +520,11 @@ func TestNeighboursAreToldOfChunks3B(t *testing.T) {
 	})
 }
 
-// The fastest three neighbours are seeds, which are not interested, and peers 9 and 10 send
-// only wrong chunks. So the next three get the slots. In the second run, peer 13 is the only
-// neighbour that is not a seed, and gets the optimistic slot immediately. In the third run,
-// peer 3 gets it as soon as peer 1 has received its first chunk.
+// Peer 1's three fastest neighbours are seeds, which aren't interested, and peers 9 and 10 send only corrupted
+// chunks. The normal slots must therefore go to peers 5 to 7.
+//
+// In the second run, peer 13 is the only interested neighbour, so it must get the optimistic slot immediately. In the
+// third run, peer 3 must get that slot as soon as peer 1 has its first chunk.
 func TestSeedsNeedNoSlot3B(t *testing.T) {
 	crowd := lacking(9, 260)
 	crowd.Seeds = peers(2, 3, 4)
@@ -553,12 +566,17 @@ func TestSeedsNeedNoSlot3B(t *testing.T) {
 	})
 }
 
-// Six or two neighbours upload nothing, and get the optimistic slot in turn. In the second run, peer 2 has it at first.
-// So peers 3 to 5 get the others, and not peer 6, which is slower. Later, too, four of the five must have a slot. In
-// the third run, peers 3 to 5 keep their slots when peer 2 crashes, and peer 6 gets the optimistic one immediately. The
-// other neighbours are seeds. In the fourth run, nobody else uploads, and peer 3 gets the slot of peer 2. In the fifth
-// run, peer 2 is the only neighbour and keeps the slot, also after another Handshake.
-// In the sixth run, peer 2 is not interested any more, and peer 3 gets its slot.
+// None of peer 1's neighbours upload anything, so they must take turns in the optimistic slot. In all further runs,
+// peer 2 starts with that slot.
+//
+// In the second run, peers 2 to 6 all upload. The normal slots must go to peers 3 to 5, because peer 2 already has a
+// slot and peer 6 is slower. All four slots must stay in use.
+//
+// In the third and fourth runs, peer 2 crashes. A waiting neighbour must get its slot immediately, and the normal
+// slots must not change.
+//
+// In the fifth run, peer 2 is the only neighbour. It must keep the slot, and get another Unchoke after its second
+// Handshake. In the sixth run, peer 2 is no longer interested, so peer 3 must get its slot.
 func TestLuckGoesAround3B(t *testing.T) {
 	idle := simtest.Vary(t, machines(2, 7), peers(2, 3))
 	runSwarm(t, lacking(len(idle), 3), func(s *swarmtest.Swarm) {
@@ -641,11 +659,12 @@ func TestLuckGoesAround3B(t *testing.T) {
 	})
 }
 
-// Peer 1 receives its only chunks from peer 13, and is then a seed with eleven interested neighbours. Four of them have
-// a slot at any time. Peer 12 receives other chunks in the meantime, which does not change its turn. In the other runs,
-// peer 1 is a seed at first, and gives its slots away immediately. In the second one, it has two or twelve slots for
-// thirteen neighbours, and none for another seed. In the last one, a Choke takes long, and the next Unchoke must not
-// overtake it.
+// Peer 1 downloads the file from peer 13 and becomes a seed. Its eleven interested neighbours must then take turns in
+// its four slots. Peer 12 announces new chunks in the meantime, which must not affect its turn.
+//
+// In the second run, peer 1 starts as a seed with two or twelve slots, depending on the seed of the test. Thirteen
+// neighbours are interested, and another seed must not get a slot. In the third run, a Choke is delayed, and the next
+// Unchoke must not overtake it.
 func TestSeedTakesTurns3B(t *testing.T) {
 	crowd := swarmtest.Crowd{Peers: 13, Chunks: 40, Seeds: peers(13), Played: machines(2, 13)}
 	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
@@ -665,7 +684,7 @@ func TestSeedTakesTurns3B(t *testing.T) {
 		s.ExpectSent(swarmtest.SeedsTakeTurns, "Torrent.Unchoke", 4, 100) // 12 decisions about 4 slots
 	})
 	unusual := chordapi.SwarmOptions{
-		Tracker: 20, Period: 9 * time.Second, Forget: 30 * time.Second, View: 20,
+		Period: 9 * time.Second, Forget: 30 * time.Second, View: 20,
 		Slots: 1, Choke: 4 * time.Second, Optimistic: 12 * time.Second, Tell: 3 * time.Second, Uplink: 300 * ms,
 	}
 	crowd = swarmtest.Crowd{Peers: 15, Chunks: 40, Seeds: peers(1, 15), Played: machines(2, 15), Options: unusual}

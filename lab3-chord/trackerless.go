@@ -15,7 +15,7 @@ type Trackerless struct {
 }
 
 // NewTrackerless returns a Trackerless that uses the given hash table. The caller
-// registers it as a service. It uses only Forget and View of o.
+// registers it as a service. A Trackerless uses only o.Forget and o.View.
 func NewTrackerless(env *labrpc.Env, table chordapi.DHT, o chordapi.SwarmOptions) *Trackerless {
 	// Your code here (3E).
 	return &Trackerless{}

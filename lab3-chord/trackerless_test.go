@@ -7,6 +7,7 @@ import (
 	chord "distlabs/lab3-chord"
 	"distlabs/lab3-chord/chordapi"
 	"distlabs/lab3-chord/swarmtest"
+	"distlabs/labrpc"
 )
 
 var film, song = chordapi.InfoHash{0xf1}, chordapi.InfoHash{0x50}
@@ -57,12 +58,12 @@ func TestMachineInChargeDies3E(t *testing.T) {
 	})
 }
 
-// Node 3 is silent for too long and is forgotten, although it announces itself for another torrent. Later, so are all
-// except the peer that announces itself. The owner must not name peers that it has forgotten. Then another node is the
-// owner, which knows no peers yet. Node 1 must not get those that it was told of long ago.
+// Node 3 stops announcing itself for one torrent, but continues for another. The owner must drop it from the first
+// torrent after Forget, and later drop the other silent peers too. Finally, the torrent gets a new owner that doesn't
+// know any peers yet, so Announce must not return peers from earlier replies.
 func TestSilentAreGone3E(t *testing.T) {
 	unusual := chordapi.SwarmOptions{
-		Tracker: 20, Period: 9 * time.Second, Forget: 30 * time.Second, View: 20,
+		Period: 9 * time.Second, Forget: 30 * time.Second, View: 20,
 		Slots: 1, Choke: 4 * time.Second, Optimistic: 12 * time.Second, Tell: 3 * time.Second, Uplink: 300 * ms,
 	}
 	runMeeting(t, swarmtest.Meetings{Machines: 4, Options: unusual}, func(m *swarmtest.Meeting) {
@@ -83,10 +84,11 @@ func TestSilentAreGone3E(t *testing.T) {
 	})
 }
 
-// Node 1 was the owner and is still up, but now node 2 is the owner. Peers must look for the owner at each
-// announcement, and not return to the old one. Node 1 still owns another torrent, and must keep its list. In the second
-// run there are twelve peers, and each reply must name only five. In the third run, the table finds no owner, so
-// Announce must return false.
+// A torrent's owner changes from node 1 to node 2, although node 1 is still up. Peers must look up the owner for each
+// announcement instead of returning to node 1. Node 1 still owns another torrent and must keep that torrent's list.
+//
+// In the second run, there are twelve peers and View is 5, so a reply must list only five. In the third run, the
+// table can't find an owner, so Announce must return false.
 func TestAnotherComesToBeInCharge3E(t *testing.T) {
 	runMeeting(t, swarmtest.Meetings{Machines: 4}, func(m *swarmtest.Meeting) {
 		m.InCharge(film, 1)
@@ -107,4 +109,30 @@ func TestAnotherComesToBeInCharge3E(t *testing.T) {
 		m.ExpectSome(film, 0, 5)
 	})
 	runMeeting(t, swarmtest.Meetings{Machines: 2}, func(m *swarmtest.Meeting) { m.ExpectNobody(film, 1) })
+}
+
+// Your Torrent uses your Trackerless as its Finder, and the tracker is down. Peer 1 has the file, and peer 5 arrives
+// after the others have become neighbours. The node that owns the info hash crashes before peer 6 arrives. All peers
+// must find each other and download the file.
+func TestSwarmWhoseTrackerDied3E(t *testing.T) {
+	oracle := swarmtest.NewOracle()
+	finder := func(env *labrpc.Env) chordapi.Finder {
+		trackerless := chord.NewTrackerless(env, oracle.At(env), chordapi.UsualSwarm())
+		env.Serve(trackerless)
+		return trackerless
+	}
+	crowd := swarmtest.Crowd{Peers: 6, Chunks: 8, Seeds: peers(1), Late: peers(5, 6), Finder: finder}
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+		s.CrashTracker()
+		oracle.InCharge(s.Meta.InfoHash.Key(), 2)
+		s.WaitForFile(swarmtest.SwarmGoesOn, time.Minute, 2, 3, 4)
+		s.Join(5)
+		s.WaitForFile(swarmtest.SwarmGoesOn, time.Minute, 5)
+		s.Sleep(s.Options.Period)
+		s.Crash(2)
+		oracle.InCharge(s.Meta.InfoHash.Key(), 3)
+		s.Sleep(s.Options.Period)
+		s.Join(6)
+		s.WaitForFile(swarmtest.SwarmGoesOn, time.Minute, 6)
+	})
 }

@@ -55,13 +55,14 @@ func putFirst(c *chordtest.Ring) {
 	c.GetAll()
 }
 
-// After a first search for peers, random schedules follow: machines announce themselves at the same time, crash
-// and restart.
+// After one peer has found another, random schedules follow: machines announce themselves at the same time, crash and
+// restart.
 func TestRandomSchedules3E(t *testing.T) {
 	simtest.Explore(t, 1000, func(t *testing.T) {
 		runMeeting(t, swarmtest.Meetings{Machines: 4}, func(m *swarmtest.Meeting) {
 			m.InCharge(film, 3)
 			m.ExpectFound(swarmtest.PeersAreFound, film, 0)
+			m.ExpectFound(swarmtest.PeersAreFound, film, 1, 0)
 		})
 	})
 }

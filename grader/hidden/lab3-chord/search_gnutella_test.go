@@ -75,9 +75,7 @@ func TestGnutellaRandomDelays3A(t *testing.T) {
 }
 
 // All servents know only servent 0, which accepts each of them. It crashes, and so do two others. The remaining nine
-// must find four neighbours each, so that they stay connected. In the second run, servent 1 hears of five others and
-// connects to one of them. Later all its neighbours crash at the same time. It must connect to others that it has heard
-// of. Its pings have another TTL than usual.
+// must find four neighbours each, so that they stay connected.
 func TestGnutellaNodesLeave3A(t *testing.T) {
 	g := searchtest.Gnutella{
 		Graph:      make(searchtest.Graph, 12),
@@ -95,21 +93,7 @@ func TestGnutellaNodesLeave3A(t *testing.T) {
 		}
 		o.WaitForNeighbours(4)
 		o.Crash(0, 4, 7)
-		o.JoinInVain(1, 0)
 		o.WaitForNeighbours(5)
 		o.ExpectEverybody(o.Search(1, "help"))
-	})
-	g = searchtest.Gnutella{
-		Graph:      searchtest.Graph{{1}, {0}, {}, {}, {}, {}, {}},
-		TTL:        3,
-		Neighbours: 2,
-		Played:     nodes(0, 2, 3, 4, 5, 6),
-	}
-	runGnutella(t, g, func(o *searchtest.Overlay) {
-		o.Play(0).NamesOthers(1, 2, 3, 4, 5, 6)
-		o.WaitForNeighbours(5)
-		o.Sleep(10 * o.Options.Period)
-		o.CrashNeighbours(1)
-		o.WaitForNeighbours(5)
 	})
 }

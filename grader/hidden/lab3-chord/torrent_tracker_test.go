@@ -8,9 +8,8 @@ import (
 	"distlabs/lab3-chord/swarmtest"
 )
 
-// unusual are options that differ from those of UsualSwarm. The tracker has a larger number than the peers of a test.
+// unusual are options that differ from those of UsualSwarm.
 var unusual = chordapi.SwarmOptions{
-	Tracker:    20,
 	Period:     9 * time.Second,
 	Forget:     30 * time.Second,
 	View:       20,
@@ -21,14 +20,13 @@ var unusual = chordapi.SwarmOptions{
 	Uplink:     300 * time.Millisecond,
 }
 
-// The tracker restarts without any peers. Peers 1 and 2 announce themselves again, so that peer 3, which arrived
-// in the meantime, finds them. They do so although one neighbour is enough for them. The last chunk is shorter
-// than the others. Then peers 1 and 3 leave, and peer 4 arrives. It must find peer 2, which has had the whole file
-// for a long time.
+// The tracker is down for ten periods and restarts without any peers. Peers 1 and 2 must announce themselves again,
+// although one neighbour is enough for them, so that peer 3, which arrived in the meantime, finds them. Then peers 1
+// and 3 leave, and peer 4 arrives. It must find peer 2, which has had the whole file for a long time.
 func TestTrackerComesBack3B(t *testing.T) {
 	o := chordapi.UsualSwarm()
 	o.View = 1
-	crowd := swarmtest.Crowd{Peers: 4, Chunks: 8, Rest: true, Seeds: peers(1), Late: peers(3, 4), Options: o}
+	crowd := swarmtest.Crowd{Peers: 4, Chunks: 8, Seeds: peers(1), Late: peers(3, 4), Options: o}
 	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
 		s.WaitForFile(swarmtest.SwarmFinishes, 30*time.Second, 2)
 		s.CrashTracker()

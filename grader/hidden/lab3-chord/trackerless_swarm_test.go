@@ -1,6 +1,7 @@
 package chord_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -11,36 +12,35 @@ import (
 	"distlabs/labrpc"
 )
 
-// The tracker is down, and peer 1 has the file. Peer 5 arrives after the others have become neighbours. The owner
-// crashes before peer 6 arrives. All peers must find each other without the tracker, and download the file.
-func TestSwarmWhoseTrackerDied3E(t *testing.T) {
-	oracle := swarmtest.NewOracle()
-	finder := func(env *labrpc.Env) chordapi.Finder { return withoutTracker(env, oracle.At(env)) }
-	crowd := swarmtest.Crowd{Peers: 6, Chunks: 8, Seeds: peers(1), Late: peers(5, 6), Finder: finder}
-	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
-		s.CrashTracker()
-		oracle.InCharge(s.Meta.InfoHash.Key(), 2)
-		s.WaitForFile(swarmtest.SwarmGoesOn, time.Minute, 2, 3, 4)
-		s.Join(5)
-		s.WaitForFile(swarmtest.SwarmGoesOn, time.Minute, 5)
-		s.Sleep(s.Options.Period)
-		s.Crash(2)
-		oracle.InCharge(s.Meta.InfoHash.Key(), 3)
-		s.Sleep(s.Options.Period)
-		s.Join(6)
-		s.WaitForFile(swarmtest.SwarmGoesOn, time.Minute, 6)
-	})
-}
-
-// Sixteen Chord nodes are one table: each must find the values that any other has stored, and nothing under other keys.
+// Sixteen Chord nodes form one table, so each must find the values that the others have stored. Then they announce
+// themselves for a torrent, one after another, and each must learn of all the earlier ones.
 func TestRingIsOneTable3E(t *testing.T) {
-	chordtest.RunTable(t, func(env *labrpc.Env) joiner { return newRing(env, 0, 0) }, 16, func(m *chordtest.Machines) {
-		oneTable(m, 16)
+	const count = 16
+	finders := make([]chordapi.Finder, count)
+	newNode := func(env *labrpc.Env) joiner {
+		ring := newRing(env, 0, 0)
+		finders[env.ID()] = withoutTracker(env, ring)
+		return ring
+	}
+	chordtest.RunTable(t, newNode, count, func(m *chordtest.Machines) {
+		oneTable(m, count)
+		for p := range labrpc.NodeID(count) {
+			found, ok := finders[p].Announce(film)
+			if !ok {
+				m.Fail(swarmtest.Rules.Broken(swarmtest.PeersAreFound,
+					"Announce on node %d returned false, although all nodes of the ring are up", p))
+			}
+			if want := machines(0, p-1); !slices.Equal(slices.Sorted(slices.Values(found)), want) {
+				m.Fail(swarmtest.Rules.Broken(swarmtest.PeersAreFound,
+					"Announce on node %d returned the peers %v; expected %v, which had already announced themselves",
+					p, found, want))
+			}
+		}
 	})
 }
 
-// The peers of a swarm without a tracker form a ring. The owner of the file crashes, the ring recovers, and peer 8
-// arrives. It must download the file, too.
+// The peers of a swarm without a tracker form a ring. The node that owns the info hash crashes, the ring recovers,
+// and peer 8 arrives. It must download the file, too.
 func TestSwarmOnARing3E(t *testing.T) {
 	swarmOnATable(t, func(env *labrpc.Env) joiner {
 		ring := newRing(env, 1, 2*time.Second)
@@ -58,8 +58,8 @@ func newRing(env *labrpc.Env, first labrpc.NodeID, stabilise time.Duration) join
 	return ring
 }
 
-// The peers of a swarm without a tracker are the nodes of a Kademlia tree. The owner of the file crashes, the tree
-// recovers, and peer 8 arrives. It must download the file, too.
+// The peers of a swarm without a tracker are the nodes of a Kademlia tree. The node that owns the info hash crashes,
+// the tree recovers, and peer 8 arrives. It must download the file, too.
 func TestSwarmOnATree3K(t *testing.T) {
 	swarmOnATable(t, func(env *labrpc.Env) joiner {
 		o := chordapi.TreeOptions{Bits: chordapi.MaxBits, K: 4, Alpha: 3, Refresh: 10 * time.Second}
