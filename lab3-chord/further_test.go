@@ -105,28 +105,6 @@ func TestFurtherNodesCrash3D(t *testing.T) {
 	})
 }
 
-// Node 4 has crashed, and the ring hasn't healed yet. A lookup must find a way around it.
-func TestFurtherBeforeTheRingHeals3D(t *testing.T) {
-	ring := chordtest.RingSetup{Machines: 13, Members: on(0, 2, 4, 6, 9, 12), Numbered: true, Bits: 4}
-	runRing(t, ring, func(c *chordtest.Ring) {
-		c.Crash(4)
-		c.ExpectOwner(chordtest.DeadAreSkipped, 0, number(5))
-		c.ExpectOwner(chordtest.DeadAreSkipped, 0, number(3))
-	})
-}
-
-// Node 6's predecessor has crashed. Node 6 must be able to leave before it has found a new one.
-func TestFurtherLeaveWithoutPredecessor3D(t *testing.T) {
-	ring := chordtest.RingSetup{Machines: 13, Members: on(0, 2, 4, 6, 9, 12), Numbered: true, Bits: 4, Stabilise: time.Second}
-	runRing(t, ring, func(c *chordtest.Ring) {
-		c.Put(6, c.KeysFor(5)[0], "kept")
-		c.Crash(4)
-		c.Node(6).CheckPredecessor()
-		c.Leave(6)
-		c.ExpectKept(chordtest.LeaverHandsOver)
-	})
-}
-
 // Two neighbours leave at the same time. No key may be lost.
 func TestFurtherNeighboursLeave3D(t *testing.T) {
 	ring := chordtest.RingSetup{Machines: 8, Members: on(0, 1, 4, 6), Numbered: true, Bits: 3, Stabilise: 200 * ms}
@@ -148,20 +126,6 @@ func TestFurtherNodeRestarts3D(t *testing.T) {
 		c.WaitForRing(chordtest.RingHeals)
 		c.PutMany(30)
 		c.GetAll()
-	})
-}
-
-// Node 8 has forgotten its crashed predecessor when node 6 joins. Node 6 must have its keys when Join
-// returns.
-func TestFurtherJoinAfterACrash3D(t *testing.T) {
-	ring := chordtest.RingSetup{Machines: 13, Members: on(1, 4, 8, 12), Numbered: true, Bits: 4, Stabilise: time.Second}
-	runRing(t, ring, func(c *chordtest.Ring) {
-		key := c.KeysFor(5)[0]
-		c.Put(8, key, "moves")
-		c.Crash(4)
-		c.Node(8).CheckPredecessor()
-		c.Join(6, 1)
-		c.ExpectHeld(chordtest.EachKeyAtItsOwner, 6, key)
 	})
 }
 

@@ -1,6 +1,7 @@
 package chord_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -102,7 +103,8 @@ func TestValueIsStoredAtTheClosest3K(t *testing.T) {
 }
 
 // The second closest node to the key is down, and so is one on the path to it, although
-// other nodes still name them.
+// other nodes still name them. In the second run, a reply names a crashed node that is far
+// from the key. Node 0 has never heard from that node, so it must not become a contact.
 func TestDeadHoldUpNobody3K(t *testing.T) {
 	runTree(t, chordtest.Tree{Machines: 14, K: 3, Played: machines(1, 13)}, func(g *chordtest.Grove) {
 		g.Start(0)
@@ -114,5 +116,18 @@ func TestDeadHoldUpNobody3K(t *testing.T) {
 		g.Net().Crash(way[8])
 		g.Put(0, key, "la")
 		g.ExpectStored(chordtest.DeadHoldUpNobody, way[0], way[2], way[3])
+	})
+	o := chordtest.Tree{Machines: 5, Bits: 8, K: 2, IDs: []uint64{0, 1, 2, 200, 4}, Played: machines(1, 4)}
+	runTree(t, o, func(g *chordtest.Grove) {
+		g.Start(0)
+		g.Play(1).Hello(0)
+		g.Play(1).Names(2, 3)
+		g.Net().Crash(3)
+		g.Put(0, g.KeyNear(0), "la")
+		g.Sleep(time.Second)
+		if crashed := g.Contact(3); slices.Contains(g.Play(4).Ask(0, crashed.ID), crashed) {
+			g.Failf(chordtest.SendersAreKnown, "node 0's reply to FindNode included node 3, which is down and never "+
+				"sent it a message; node 1 only mentioned it in a reply, so it doesn't belong in a bucket")
+		}
 	})
 }

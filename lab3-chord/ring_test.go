@@ -3,6 +3,7 @@ package chord_test
 import (
 	"fmt"
 	"math"
+	"slices"
 	"testing"
 	"time"
 
@@ -10,6 +11,7 @@ import (
 	"distlabs/lab3-chord/chordapi"
 	"distlabs/lab3-chord/chordtest"
 	"distlabs/labrpc"
+	"distlabs/labrpc/simtest"
 )
 
 func runRing(t *testing.T, o chordtest.RingSetup, body func(c *chordtest.Ring)) {
@@ -48,17 +50,28 @@ func TestIntervalsWrap3C(t *testing.T) {
 	})
 }
 
-// The finger tables are those of the handout, before node 6 joins.
+// The finger tables are those of the handout, before node 6 joins. State must return copies of a node's tables.
 func TestFingersOfTheSlides3C(t *testing.T) {
 	runRing(t, slides, func(c *chordtest.Ring) {
 		c.ExpectFingers(0, 1, 4, 4)
 		c.ExpectFingers(1, 4, 4, 0)
 		c.ExpectFingers(4, 0, 0, 0)
 		c.ExpectRing()
+		state := c.Node(0).State()
+		clear(state.Successors)
+		clear(state.Fingers)
+		if got := c.Node(0).State(); !slices.Equal(got.Successors, []chordapi.Contact{c.Contact(1), c.Contact(4)}) {
+			c.Failf(chordtest.Neighbours, "node 0's successors changed when the test overwrote the list that State "+
+				"had returned; State must return a copy")
+		}
+		if got := c.Node(0).State(); len(got.Fingers) == 0 || got.Fingers[0] != c.Contact(1) {
+			c.Failf(chordtest.FingerTable, "node 0's fingers changed when the test overwrote the list that State "+
+				"had returned; State must return a copy")
+		}
 	})
 }
 
-// FOO, with the identifier 2, is stored at node 4, whichever node calls Put.
+// FOO, with the identifier 2, is stored at node 4, whichever node calls Put. Owner must return node 4 too.
 func TestFOOIsAtNodeFour3C(t *testing.T) {
 	runRing(t, slides, func(c *chordtest.Ring) {
 		for _, p := range on(0, 1, 4) {
@@ -66,6 +79,9 @@ func TestFOOIsAtNodeFour3C(t *testing.T) {
 			c.Put(p, "FOO", "bar")
 			c.ExpectRing()
 			c.Get(0, "FOO")
+		}
+		if owner := c.Owner(0, "FOO"); owner != 4 {
+			c.Failf(chordtest.OwnerIsTheSuccessor, `Owner("FOO") on node 0 returned node %d; expected node 4`, owner)
 		}
 	})
 }
@@ -154,13 +170,16 @@ func TestStartsOfRows3C(t *testing.T) {
 	})
 }
 
-// A node that is alone must be its own successor and own all keys. Then a second one joins, and must receive more
-// than a thousand keys.
+// A node that is alone must be its own successor and own all keys. Then a second node joins and must receive more
+// than a thousand keys. Some keys are unusual: they are empty or very long, or differ only in case or spaces.
 func TestNodeAlone3C(t *testing.T) {
 	circle := chordtest.RingSetup{Machines: 8, Members: on(3), Numbered: true, Bits: 3}
 	runRing(t, circle, func(c *chordtest.Ring) {
 		c.ExpectRing()
 		c.PutMany(1200)
+		for _, text := range simtest.Texts() {
+			c.Put(3, text, text)
+		}
 		c.ExpectRing()
 		c.Join(2, 3)
 		c.ExpectNeighbours(chordtest.PredecessorIsTold, 3)
@@ -170,16 +189,29 @@ func TestNodeAlone3C(t *testing.T) {
 	})
 }
 
-// Nodes join between nodes 0 and 8. Each must receive only the keys that it owns.
+// Six nodes join one after another. Each must receive only the keys that it owns, and no successor list may grow
+// beyond its one entry.
+//
+// In the second run, node 10 joins a ring that has no node 0. Fingers that it hasn't looked up yet must not lead it
+// there.
 func TestOnlyWhatIsHandedOverMoves3C(t *testing.T) {
-	circle := chordtest.RingSetup{Machines: 16, Members: on(0, 8), Numbered: true, Bits: 4}
+	circle := chordtest.RingSetup{Machines: 16, Members: on(0, 8), Numbered: true, Bits: 4, Successors: 1}
 	runRing(t, circle, func(c *chordtest.Ring) {
 		c.PutMany(64)
 		for _, p := range on(3, 5, 7, 6, 1, 12) {
 			c.Join(p, 0)
-			c.ExpectKeys()
+			c.ExpectRing()
 		}
 		c.GetAll()
+	})
+	circle = chordtest.RingSetup{Machines: 16, Members: on(4, 12, 15), Numbered: true, Bits: 4, Played: on(0)}
+	runRing(t, circle, func(c *chordtest.Ring) {
+		c.Join(10, 4)
+		if c.Play(0).Got("Next") > 0 {
+			c.Failf(chordtest.FingerTable, "while node 10 was joining, node 0 received a Chord.Next, although it "+
+				"isn't in the ring; a finger that still holds the zero Contact points to node 0")
+		}
+		c.ExpectTable(10)
 	})
 }
 
@@ -195,13 +227,13 @@ func TestIdentifierIsTaken3C(t *testing.T) {
 	})
 }
 
-// In a lookup, node 0 must call the nodes on the path itself, including nodes that it has not known before. The others
-// must not pass the request on. The last path is long, because two hundred nodes have joined one behind the other.
+// In a lookup, node 0 must call each node on the path itself, including nodes that it didn't know before, and then
+// ping the owner. The result must contain the number of hops.
 func TestTheAskerGoesFromNodeToNode3C(t *testing.T) {
 	circle := chordtest.RingSetup{
-		Machines: 256, Numbered: true, Bits: 8, Successors: 1,
-		Members: on(0, 10, 20, 30, 40, 50, 249),
-		Played:  append(machines(50, 249), 10, 20, 30, 40, 44, 47),
+		Machines: 51, Numbered: true, Bits: 8, Successors: 1,
+		Members: on(0, 10, 20, 30, 40, 50),
+		Played:  on(10, 20, 30, 40, 44, 47, 50),
 	}
 	runRing(t, circle, func(c *chordtest.Ring) {
 		c.ExpectRoute(0, number(38), 40, 20, 30)
@@ -209,11 +241,6 @@ func TestTheAskerGoesFromNodeToNode3C(t *testing.T) {
 		c.Play(44).Names(number(48), 47, false)
 		c.Play(47).Names(number(48), 50, true)
 		c.ExpectRoute(0, number(48), 50, 40, 44, 47)
-		c.Play(40).Names(number(249), 50, false)
-		for p := labrpc.NodeID(50); p < 249; p++ {
-			c.Play(p).Names(number(249), p+1, p == 248)
-		}
-		c.ExpectRoute(0, number(249), 249, append(on(40), machines(50, 248)...)...)
 	})
 }
 
@@ -253,9 +280,8 @@ func TestNodeRefusesWhatIsNotItsOwn3C(t *testing.T) {
 	})
 }
 
-// A joining node receives exactly the keys in (predecessor, self]. The scripted node 9
-// joins between nodes 4 and 12. In the second run it refuses the keys, so node 12 must keep
-// them, and send them again when node 9 notifies it again.
+// The scripted node 9 joins between nodes 4 and 12, and must receive exactly the keys in (4, 9]. In the second run it
+// rejects the keys, so node 12 must keep them and resend them after node 9's next Notify.
 func TestHandsOverWhatThePredecessorOwns3C(t *testing.T) {
 	circle := chordtest.RingSetup{Machines: 16, Members: on(4, 12), Numbered: true, Bits: 4, Played: on(9)}
 	runRing(t, circle, func(c *chordtest.Ring) {

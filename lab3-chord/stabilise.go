@@ -1,8 +1,7 @@
 package chord
 
-// Stabilise performs one round: it updates the successor list and notifies the
-// successor. It returns when this is done. (Stoica et al. 2001, Figure 7 and section
-// 5.2)
+// Stabilise updates the successor list and notifies the successor. It returns when this
+// is done. (Stoica et al. 2001, Figure 7 and section 5.2)
 //
 // If options.Stabilise is not zero, a node in a ring calls Stabilise, CheckPredecessor
 // and FixFingers at random intervals, options.Stabilise on average.

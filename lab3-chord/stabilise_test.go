@@ -1,12 +1,14 @@
 package chord_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 
 	"distlabs/lab3-chord/chordapi"
 	"distlabs/lab3-chord/chordtest"
 	"distlabs/labrpc"
+	"distlabs/labrpc/simtest"
 )
 
 // trio is a ring of 16 identifiers. The test checks node 8. Nodes 4 and 12 are scripted,
@@ -52,7 +54,11 @@ func TestNodeLeaves3D(t *testing.T) {
 	})
 }
 
-// A node crashes. Its predecessor continues with the next node in its list.
+// A node crashes. Its predecessor must continue with the next node in its list.
+//
+// In the second run, node 8 is joining, and its successor crashes before sending the keys. Join must not wait
+// forever. In the third run, the rest of the ring crashes too, so Join must return an error and leave node 8 outside
+// any ring.
 func TestSuccessorDies3D(t *testing.T) {
 	runRing(t, chordtest.RingSetup{Machines: 6, Stabilise: 200 * ms}, func(c *chordtest.Ring) {
 		c.PutMany(30)
@@ -61,10 +67,52 @@ func TestSuccessorDies3D(t *testing.T) {
 		c.PutMany(30)
 		c.GetAll()
 	})
+	circle := chordtest.RingSetup{Machines: 16, Members: on(4, 12), Numbered: true, Bits: 4, Played: on(12)}
+	runRing(t, circle, func(c *chordtest.Ring) {
+		joined := make(chan struct{})
+		go func() {
+			defer close(joined)
+			for c.Node(8).Join(4) != nil {
+				c.Sleep(100 * ms)
+			}
+		}()
+		c.Play(12).WaitFor(chordtest.JoinSucceeds, "Notify")
+		c.Crash(12)
+		c.Node(4).Stabilise()
+		c.Node(4).CheckPredecessor()
+		select {
+		case <-joined:
+		case <-time.After(time.Minute):
+			c.Failf(chordtest.JoinSucceeds,
+				"a minute after its successor, node 12, crashed, node 8 has not joined through node 4")
+		}
+	})
+	circle.Played = on(0, 4, 10, 12)
+	runRing(t, circle, func(c *chordtest.Ring) {
+		c.Play(0).IsBetween(0, 0)
+		joined := make(chan error)
+		go func() { joined <- c.Node(8).Join(4) }()
+		c.Play(12).WaitFor(chordtest.JoinSucceeds, "Notify")
+		c.Crash(4, 12)
+		if <-joined == nil {
+			c.Failf(chordtest.JoinSucceeds, "Join on node 8 returned nil, although every node in the ring had crashed")
+		}
+		c.ExpectOutside(chordtest.JoinSucceeds, 10, 8, "Join returned an error")
+		if c.Play(0).Got("Notify") > 0 {
+			c.Failf(chordtest.JoinSucceeds, "after its successor had crashed, node 8 notified node 0, which isn't in "+
+				"a ring and wasn't mentioned in any reply")
+		}
+	})
 }
 
-// Nodes join, leave and crash one after another, while four nodes stay. There must be
-// exactly one ring at all times.
+// Nodes join, leave and crash one after another, while four nodes stay. There must be exactly one ring at all times,
+// so the other runs check nodes that aren't part of it.
+//
+// In the second run, node 3 isn't in a ring, so it can't leave, and node 9 can't join through it. In the third run,
+// node 9 has restarted and must reject keys and successors that were meant for its earlier incarnation.
+//
+// In the fourth run, nodes 20 and 36 have the same identifier as node 4. They must be kept out, even though node 4
+// has lost its predecessor.
 func TestOneRingAllTheWhile3D(t *testing.T) {
 	circle := chordtest.RingSetup{Machines: 10, Members: on(0, 1, 2, 3, 4, 5), Successors: 3, Stabilise: 200 * ms}
 	runRing(t, circle, func(c *chordtest.Ring) {
@@ -73,6 +121,34 @@ func TestOneRingAllTheWhile3D(t *testing.T) {
 		c.Churn(12, 0, 1, 2, 3)
 		c.WaitForRing(chordtest.RingHeals)
 		c.GetAll()
+	})
+	circle = chordtest.RingSetup{Machines: 16, Members: on(0, 4, 7), Numbered: true, Bits: 4, Stabilise: 200 * ms}
+	runRing(t, circle, func(c *chordtest.Ring) {
+		if c.Node(9).Join(3) == nil {
+			c.Failf(chordtest.JoinSucceeds,
+				"Join on node 9 returned nil, although node 3, through which it joined, isn't in a ring")
+		}
+		if c.Node(3).Leave() == nil {
+			c.Failf(chordtest.LeaverHandsOver, "Leave on node 3 returned nil, although the node isn't in a ring")
+		}
+		c.Join(9, 7)
+		c.WaitForRing(chordtest.RingHeals)
+	})
+	runRing(t, trio, func(c *chordtest.Ring) {
+		c.Crash(9)
+		c.Restart(9)
+		c.ExpectTakes(12, 9, false)
+		c.ExpectTakesOver(c.Play(4).SayLeaving(9, 2, 9, chordapi.Item{Key: c.KeysFor(3)[0], Value: "lost"}), 9, false)
+		c.Play(10).SayNewSuccessor(9)
+		c.ExpectSuccessors(chordtest.Neighbours, 9)
+	})
+	circle = chordtest.RingSetup{Machines: 37, Members: on(0, 4, 9), Numbered: true, Bits: 4, Played: on(10, 36)}
+	runRing(t, circle, func(c *chordtest.Ring) {
+		c.Crash(0)
+		c.Node(4).CheckPredecessor()
+		c.ExpectJoinRefused(chordtest.OneNodeAnIdentifier, 20, 9)
+		c.ExpectOutside(chordtest.OneNodeAnIdentifier, 10, 20, "Join returned an error")
+		c.ExpectAccepted(chordtest.OneNodeAnIdentifier, c.Play(36).SayNotify(9, true), false)
 	})
 }
 
@@ -103,10 +179,18 @@ func TestNothingIsMissedMeanwhile3D(t *testing.T) {
 	})
 }
 
-// The predecessor of node 8 is node 4. Node 8 accepts only nodes that are between the
-// present predecessor and itself.
+// Node 12 keeps reporting node 4 as its predecessor, so each Stabilise on node 8 must notify it. Then other nodes
+// notify node 8, whose predecessor is node 4. It must accept only those that lie between its current predecessor and
+// itself.
 func TestNotifyMovesForward3D(t *testing.T) {
 	runRing(t, trio, func(c *chordtest.Ring) {
+		c.Play(12).IsBetween(4, 4)
+		for range 2 {
+			before := c.Play(12).Got("Notify")
+			c.Node(8).Stabilise()
+			c.WaitFor(chordtest.RingHeals, "a Notify from node 8 to node 12, which reported node 4 as its predecessor,",
+				20*time.Second, func() bool { return c.Play(12).Got("Notify") > before })
+		}
 		expect := func(p labrpc.NodeID, accepted bool, predecessor labrpc.NodeID) {
 			reply := c.Play(p).SayNotify(8, false)
 			c.ExpectAccepted(chordtest.NotifyMovesForward, reply, accepted)
@@ -159,8 +243,13 @@ func TestDeadPredecessorIsForgotten3D(t *testing.T) {
 	})
 }
 
-// Node 0 must avoid certain nodes in its replies. It names the next best one. The owner
-// is the first of its successors that is not to be avoided.
+// Node 0's replies to Next must leave out the nodes in Avoid and name the next best node instead. The owner is the
+// first of its successors that isn't in Avoid.
+//
+// In the second run, node 30 has crashed. It was on the path to identifier 38 and owned identifier 25, and both
+// lookups must find node 40. Node 40 then forgets its predecessor, but its lookups must still find other owners.
+//
+// In the third run, all nodes except node 1 have crashed. Put must return an error or store the value on node 1.
 func TestStepsAvoidTheDead3D(t *testing.T) {
 	circle := chordtest.RingSetup{
 		Machines: 64, Members: on(0, 4, 9, 22, 31, 32, 40), Numbered: true, Bits: 6, Successors: 3, Played: on(22),
@@ -182,11 +271,30 @@ func TestStepsAvoidTheDead3D(t *testing.T) {
 		expect(10, 22, true, 4, 9)
 		c.ExpectAnswer(chordtest.DeadAreSkipped, asker.Ask(0, number(3), 4, 9, 22), chordapi.NextReply{Lost: true})
 	})
+	circle = chordtest.RingSetup{Machines: 51, Members: on(0, 10, 20, 30, 40, 50), Numbered: true, Bits: 6}
+	runRing(t, circle, func(c *chordtest.Ring) {
+		c.Crash(30)
+		c.ExpectOwner(chordtest.DeadAreSkipped, 0, number(38))
+		c.ExpectOwner(chordtest.DeadAreSkipped, 10, number(25))
+		c.Node(40).CheckPredecessor()
+		c.ExpectOwner(chordtest.DeadAreSkipped, 40, number(15))
+	})
+	runRing(t, chordtest.RingSetup{Machines: 8, Numbered: true, Bits: 3, Successors: 2}, func(c *chordtest.Ring) {
+		c.Crash(0, 2, 3, 4, 5, 6, 7)
+		key := c.KeysFor(7)[0]
+		if c.Node(1).Put(key, "kept") == nil && !slices.Contains(c.Node(1).State().Keys, key) {
+			c.Failf(chordtest.EachKeyAtItsOwner,
+				"Put on node 1 returned nil, although all other nodes had crashed and node 1 does not store the key %q",
+				key)
+		}
+	})
 }
 
-// The list of node 8 consists of its successor and the successor's list, as far as it
-// fits and does not go past node 8. When the successor crashes, the next node replaces
-// it, and the list of that node counts.
+// Node 8's list must be its successor followed by that successor's list, as far as it fits and doesn't go past node
+// 8. When the successor crashes, one Stabilise must replace it with the next node and copy that node's list.
+//
+// In the second run, both of node 1's successors crash, so one Stabilise must fall back on a finger. In the third
+// run, all other nodes crash, and node 0's finger lookups fail. After three rounds, it must be a ring of its own.
 func TestListFollowsTheSuccessors3D(t *testing.T) {
 	runRing(t, trio, func(c *chordtest.Ring) {
 		c.Play(12).IsBetween(8, 2, 4)
@@ -204,15 +312,32 @@ func TestListFollowsTheSuccessors3D(t *testing.T) {
 		c.ExpectSuccessors(chordtest.ListFollowsSuccessor, 8, 14, 4, 5)
 		c.Play(14).WaitFor(chordtest.RingHeals, "Notify")
 	})
+	runRing(t, chordtest.RingSetup{Machines: 8, Numbered: true, Bits: 3, Successors: 2}, func(c *chordtest.Ring) {
+		c.Crash(2, 3)
+		c.Node(1).Stabilise()
+		c.ExpectSuccessors(chordtest.ListFollowsSuccessor, 1, 4, 5)
+	})
+	runRing(t, chordtest.RingSetup{Machines: 3}, func(c *chordtest.Ring) {
+		c.Crash(1, 2)
+		for range 3 {
+			c.FixFingers()
+			c.Node(0).Stabilise()
+			c.Node(0).CheckPredecessor()
+		}
+		c.FixFingers()
+		c.ExpectRing()
+	})
 }
 
-// Node 10 reports that it has joined between nodes 8 and 12, and becomes the successor.
-// Node 14 reports the same, but is farther away. In the second run, the report of node 10
-// arrives while node 8 waits for the neighbours of node 12, which does not know node 10 yet.
-// In the third run, node 8 is alone and is notified by node 12, which sends nothing else.
-// After one round, node 12 is its successor. In the fourth run, node 12 crashes first, and node 4
-// notifies node 8 during the round. Node 4 must remain its predecessor. In the last run, the predecessor of node 8 has
-// crashed, and node 6 notifies node 8 while it waits for the reply to its Ping. Node 6 must remain its predecessor.
+// Nodes 14 and 10 each tell node 8 that they are its new successor. Only node 10 is closer than node 12.
+//
+// In the second run, node 10's message arrives while node 8 is waiting for node 12's neighbours. Node 12 doesn't know
+// node 10 yet, but node 10 must remain the successor.
+//
+// In the third run, node 8 is alone until node 12 notifies it. After one Stabilise, node 12 must be its successor.
+//
+// In the last two runs, node 8's predecessor has crashed, and another node notifies it during Stabilise or
+// CheckPredecessor. That node must remain its predecessor.
 func TestNewSuccessorMustBeNearer3D(t *testing.T) {
 	runRing(t, trio, func(c *chordtest.Ring) {
 		c.Play(14).SayNewSuccessor(8)
@@ -258,17 +383,20 @@ func TestNewSuccessorMustBeNearer3D(t *testing.T) {
 	})
 }
 
-// Node 4 leaves and gives its items to node 8. Then node 12 leaves, which was the
-// successor of node 8.
+// Node 8's predecessor leaves and gives it a key, and then its successor leaves. In runs 2 to 8, node 8 itself
+// leaves.
 //
-// In the second run, node 8 leaves during a round. Node 12 receives its items, and node 4 receives none. In the third
-// run, node 12 has crashed, so node 4 receives them. In the fourth run, node 12 is leaving too. Meanwhile, node 8
-// accepts no predecessor and no keys, not even those of its neighbours, and passes on none. In the fifth run, its
-// predecessor has crashed, and all others refuse its items for a minute. If Leave returns an error before, node 8 must
-// own its keys again, and continue its rounds.
+// In run 2, it leaves during a round, and only node 12 may receive its keys. In run 3, node 12 has crashed, so node 4
+// must receive them. In run 4, node 12 is leaving too. While node 8 waits, it must reject new predecessors and all
+// keys.
 //
-// In the last two runs, there are no rounds. Node 8 leaves with hundreds of keys, and both its neighbours learn of each
-// other. When node 4 crashes, the list of node 0 still contains node 8, which is up but owns nothing.
+// In run 5, its predecessor has crashed, and the others reject its keys for a minute. If Leave returns an error, node
+// 8 must own its keys again and continue its rounds.
+//
+// Runs 6 and 7 have no rounds, so its neighbours must learn of each other from its messages. It has hundreds of keys
+// in run 6. In run 7, node 0's list still contains node 8, and a lookup must skip it.
+//
+// In run 8, it leaves right after a neighbour has crashed. In run 9, a node is alone, so Leave must return an error.
 func TestNodeIsLeft3D(t *testing.T) {
 	runRing(t, trio, func(c *chordtest.Ring) {
 		key := c.KeysFor(3)[0]
@@ -344,19 +472,44 @@ func TestNodeIsLeft3D(t *testing.T) {
 		c.Crash(4)
 		c.ExpectOwner(chordtest.DeadAreSkipped, 0, number(7))
 	})
+	slow := chordtest.RingSetup{Machines: 13, Members: on(1, 4, 8, 12), Numbered: true, Bits: 4, Stabilise: time.Second}
+	runRing(t, slow, func(c *chordtest.Ring) {
+		c.Put(8, c.KeysFor(7)[0], "kept")
+		c.Crash(simtest.Vary[labrpc.NodeID](t, 4, 4, 12))
+		if simtest.Vary(t, true, false, false) {
+			c.Node(8).CheckPredecessor()
+		}
+		c.Leave(8)
+		c.ExpectKept(chordtest.LeaverHandsOver)
+		c.WaitForRing(chordtest.RingHeals)
+		c.GetAll()
+	})
+	runRing(t, chordtest.RingSetup{Machines: 1}, func(c *chordtest.Ring) {
+		c.PutMany(3)
+		if c.Node(0).Leave() == nil {
+			c.Failf(chordtest.LeaverHandsOver, "Leave on node 0 returned nil, although no other node is in the ring")
+		}
+		c.GetAll()
+	})
 }
 
-// Node 5 notifies node 8, which must no longer reply to requests for its keys, although node 5 does not take them
-// yet. Then node 4 leaves, but does not know node 5, which is between 4 and 8. Node 8 must not accept the items,
-// because they belong to node 5. Then node 6 leaves, which node 8 does not know yet. Node 8 must accept its items,
-// also if it has no predecessor. It then owns all keys. In the second run, node 12 sends node 8 the same item
-// twice, because node 8 has notified it twice. A new value that has been stored between these two messages must
-// remain. In the third run, node 8 joins. Before it has received its keys, it cannot give node 6 those that node 6
-// should own, so it must not accept it.
+// Keys must reach their owner while the ring changes. Node 5 notifies node 8, which must give up node 5's keys even
+// before node 5 takes them. Node 8 must then reject the keys of the leaving node 4, which belong to node 5, but
+// accept those of the leaving node 6, even if it has no predecessor.
 //
-// In the fourth run, node 12 refuses node 8 at first, which joins. Meanwhile node 6 joins. When node
-// 12 accepts node 8, it names node 6, which is then the predecessor of node 8. In the last run, the
-// Take overtakes the reply to the Notify, which names node 4. Node 6 has notified node 8 in between.
+// In run 2, node 8 receives the same Take twice. A value that was stored in between must remain.
+//
+// In runs 3 to 5, node 8 joins. In run 3, it must reject node 6's Notify until it has its own keys. In run 4, node 12
+// rejects it at first, and later reports node 6 as its predecessor. In run 5, node 6 notifies it before the reply to
+// its own Notify arrives, and must remain its predecessor.
+//
+// In run 6, node 6 joins and leaves. It returns a key before its reply to the Take arrives, so node 8 must keep that
+// key.
+//
+// In run 7, node 12 rejects its keys for a second, so Put and Get must retry. In run 8, two owners of a key crash in
+// turn, and Put and Get must find the new owner.
+//
+// In run 9, node 6 joins right after its predecessor has crashed. It must have its keys when Join returns.
 func TestItemsAreForTheNext3D(t *testing.T) {
 	runRing(t, trio, func(c *chordtest.Ring) {
 		c.Put(8, c.KeysFor(5)[0], "moves")
@@ -425,6 +578,52 @@ func TestItemsAreForTheNext3D(t *testing.T) {
 		if accepted {
 			c.ExpectPredecessor(chordtest.NotifyMovesForward, 8, 6)
 		}
+	})
+	runRing(t, trio, func(c *chordtest.Ring) {
+		key := c.KeysFor(5)[0]
+		c.Put(8, key, "returns")
+		c.Net().SetLinks(labrpc.Link{Delay: labrpc.Fixed(ms)})
+		c.Net().SetLink(6, 8, labrpc.Link{Delay: labrpc.Fixed(20 * ms)})
+		taken := false
+		c.While(func() { c.Play(6).SayNotify(8, true) }, func() {
+			c.Play(6).WaitFor(chordtest.EachKeyAtItsOwner, "Take")
+			c.Net().SetLink(6, 8, labrpc.Link{Delay: labrpc.Fixed(ms)})
+			taken = c.Play(6).SayLeaving(8, 4, 8, chordapi.Item{Key: key, Value: "returns"})
+		})
+		c.Sleep(100 * ms)
+		if taken {
+			c.ExpectHeld(chordtest.LeaverHandsOver, 8, key)
+		}
+	})
+	runRing(t, trio, func(c *chordtest.Ring) {
+		c.Play(12).OwnsNothingFor(time.Second)
+		c.Put(8, c.KeysFor(11)[0], "a value")
+		c.Play(12).OwnsNothingFor(time.Second)
+		c.Get(8, c.Keys()[0])
+	})
+	circle = chordtest.RingSetup{Machines: 8, Members: on(0, 2, 4, 6), Numbered: true, Bits: 3}
+	runRing(t, circle, func(c *chordtest.Ring) {
+		key := c.KeysFor(3)[0]
+		c.Put(2, key, "a value")
+		c.Crash(4)
+		c.Node(6).CheckPredecessor()
+		c.Put(2, key, "another value")
+		c.Crash(6)
+		c.Node(0).CheckPredecessor()
+		c.Get(2, key)
+	})
+	slow := chordtest.RingSetup{Machines: 13, Members: on(1, 4, 8, 12), Numbered: true, Bits: 4, Stabilise: time.Second}
+	runRing(t, slow, func(c *chordtest.Ring) {
+		key := c.KeysFor(5)[0]
+		c.Put(8, key, "moves")
+		c.Crash(4)
+		if simtest.Vary(t, true, false) {
+			c.Node(8).CheckPredecessor()
+		}
+		c.Join(6, 1)
+		c.ExpectHeld(chordtest.EachKeyAtItsOwner, 6, key)
+		c.WaitForRing(chordtest.RingHeals)
+		c.GetAll()
 	})
 }
 

@@ -32,9 +32,9 @@ type RingState struct {
 
 // A Lookup is the result of a lookup.
 type Lookup struct {
-	Owner    Contact // was up
-	Hops     int     // nodes on the path up to the owner's predecessor, without the first
-	Timeouts int     // calls without a reply
+	Owner    Contact // the key's owner, which was up during the lookup
+	Hops     int     // the number of steps from this node to the owner's predecessor; 0 if this node is that predecessor
+	Timeouts int     // calls without a reply; you may leave this at 0
 }
 
 // The messages of Chord are Chord.Next, Chord.Neighbours, Chord.Notify,
@@ -94,8 +94,8 @@ type Item struct {
 	Key, Value string
 }
 
-// TakeArgs gives a node's predecessor the keys that it owns. It is sent to a joining
-// node even if there are none, because the node owns its keys only from then on.
+// TakeArgs carries the keys that now belong to the sender's predecessor. It is sent to a
+// joining node even if there are none, because the node owns its keys only from then on.
 type TakeArgs struct {
 	From  Contact
 	Items []Item // in ascending order of their keys

@@ -183,7 +183,7 @@ func (c *Chord) NewSuccessor(args *chordapi.NewSuccessorArgs, reply *chordapi.Ac
 }
 
 // Take stores the keys that this node owns now. With the first Take, a joining node
-// becomes the owner of its keys. A node that is leaving accepts none.
+// becomes the owner of its keys. A node that is leaving or isn't in a ring rejects them.
 func (c *Chord) Take(args *chordapi.TakeArgs, reply *chordapi.TakeReply) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -203,9 +203,9 @@ func (c *Chord) Take(args *chordapi.TakeArgs, reply *chordapi.TakeReply) {
 }
 
 // Leaving handles the message of a neighbour that leaves. The successor of args.Node
-// stores its items. If args.Node was its predecessor, args.Predecessor is the next one. If it
-// has another predecessor, args.Predecessor may replace it only if it is closer. The predecessor
-// of args.Node takes over its successors.
+// stores its items. If args.Node was this node's predecessor, args.Predecessor becomes the
+// new predecessor. Otherwise, args.Predecessor may replace the current predecessor only if it
+// is closer. The predecessor of args.Node takes over its successors.
 //
 // The node does not accept the items if it is leaving too, is in no ring, or has a
 // predecessor between args.Node and itself. While it is joining, it may accept or refuse them.

@@ -26,15 +26,14 @@ func (c *Chord) maintain() {
 	}
 }
 
-// Stabilise performs one round: it updates the successor list and notifies the
-// successor. It returns when this is done. (Stoica et al. 2001, Figure 7 and section
-// 5.2)
+// Stabilise updates the successor list and notifies the successor. It returns when this
+// is done. (Stoica et al. 2001, Figure 7 and section 5.2)
 //
 // If options.Stabilise is not zero, a node in a ring calls Stabilise, CheckPredecessor
 // and FixFingers at random intervals, options.Stabilise on average.
 func (c *Chord) Stabilise() { c.stabilise() }
 
-// stabilise performs a round, and reports whether the successor has accepted this node
+// stabilise is like Stabilise, and reports whether the successor has accepted this node
 // as its predecessor.
 func (c *Chord) stabilise() (accepted bool) {
 	c.mu.Lock()

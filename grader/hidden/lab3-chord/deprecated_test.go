@@ -1,6 +1,8 @@
 package chord_test
 
 import (
+	"time"
+
 	"distlabs/lab3-chord/chordapi"
 	"distlabs/lab3-chord/chordtest"
 	"distlabs/labrpc"
@@ -21,4 +23,11 @@ func expectTaken(c *chordtest.Ring, from, to labrpc.NodeID, want bool) {
 // Deprecated: Use [chordtest.Ring.ExpectOutside].
 func expectOutside(c *chordtest.Ring, rule string, asker, p labrpc.NodeID, why string) {
 	c.ExpectOutside(rule, asker, p, why)
+}
+
+// slowRounds is a ring on which an operation can end before the next round repairs anything.
+//
+// Deprecated: Declare the ring in the test.
+var slowRounds = chordtest.RingSetup{
+	Machines: 13, Members: []labrpc.NodeID{1, 4, 8, 12}, Numbered: true, Bits: 4, Stabilise: time.Second,
 }

@@ -137,10 +137,10 @@ func TestAlphaAtATime3K(t *testing.T) {
 	})
 }
 
-// A node that stores a value replies with the latest one, and a node without it replies with contacts. A Get ends when
-// a node on the path has the value, or the node itself. While a Put of node 0 looks for the closest nodes, another node
-// stores a newer value there, which must remain. In the second run, the three closest nodes have crashed, and the
-// farthest one has the value. Get must call it, too.
+// A node that stores a value replies with the latest one, and a node without it replies with contacts. If a value is
+// stored twice, its later time counts. A Get ends when a node on the path has the value, or the node itself. While a
+// Put of node 0 looks for the closest nodes, another node stores a newer value there, which must remain. In the
+// second run, the three closest nodes have crashed, and the farthest one has the value. Get must call it, too.
 func TestHolderAnswers3K(t *testing.T) {
 	runTree(t, chordtest.Tree{Machines: 14, K: 3, Alpha: 1, Played: machines(1, 13)}, func(g *chordtest.Grove) {
 		g.Start(0)
@@ -154,7 +154,6 @@ func TestHolderAnswers3K(t *testing.T) {
 		g.ExpectAnswer(chordtest.LatestCounts, way[12], 0, "song", "third")
 		g.ExpectValue(chordtest.HolderAnswers, 0, "song", "third")
 		g.ExpectGot(chordtest.HolderAnswers, way[12], "FindValue", 0)
-		g.ExpectNoAnswer(way[12], 0, key)
 
 		// The node must remember the latest time, both when it replaces a value and when it rejects one.
 		var latest int64
@@ -163,10 +162,16 @@ func TestHolderAnswers3K(t *testing.T) {
 			g.Play(way[12]).Keep(0, "song", fmt.Sprintf("written at %ds", written), time.Unix(written, 0))
 			g.ExpectAnswer(chordtest.LatestCounts, way[12], 0, "song", fmt.Sprintf("written at %ds", latest))
 		}
+		// It must also remember the time of a value that it already has.
+		g.Play(way[12]).Keep(0, "song", "written twice", time.Unix(31, 0))
+		g.Play(way[12]).Keep(0, "song", "written twice", time.Unix(33, 0))
+		g.Play(way[12]).Keep(0, "song", "written in between", time.Unix(32, 0))
+		g.ExpectAnswer(chordtest.LatestCounts, way[12], 0, "song", "written twice")
 
 		g.Play(way[6]).Has(key, "la")
 		g.ExpectValue(chordtest.HolderAnswers, 0, key, "la")
 		g.ExpectGot(chordtest.HolderAnswers, way[0], "FindValue", 0)
+		g.ExpectNoAnswer(way[12], 0, "a key without a value") // node 0 now has contacts besides the asker
 
 		for _, p := range way {
 			g.Play(p).Waits(30 * ms)

@@ -44,10 +44,17 @@ func TestRandomSchedules3C(t *testing.T) {
 	simtest.Explore(t, 1000, func(t *testing.T) { runRing(t, slides, putFirst) })
 }
 
-// After the first items, random schedules follow: nodes join, leave and crash while others store and find keys.
+// A node crashes, and the ring must recover. Then random schedules follow: nodes join, leave and crash while others
+// store and find keys.
 func TestRandomSchedules3D(t *testing.T) {
 	circle := chordtest.RingSetup{Machines: 4, Stabilise: 200 * ms}
-	simtest.Explore(t, 1000, func(t *testing.T) { runRing(t, circle, putFirst) })
+	simtest.Explore(t, 1000, func(t *testing.T) {
+		runRing(t, circle, func(c *chordtest.Ring) {
+			putFirst(c)
+			c.Crash(3)
+			c.WaitForRing(chordtest.RingHeals)
+		})
+	})
 }
 
 func putFirst(c *chordtest.Ring) {
