@@ -75,6 +75,8 @@ func TestGnutellaDuplicatesAreNothingNew3A(t *testing.T) {
 //
 // In the second run, the TTL option is 3. Servent 1 hears of five others and connects to one of them. Later all its
 // neighbours crash at once, so it must connect to others that it has heard of.
+//
+// In the third run, five servents join through servent 0. It must accept them all, although it needs only one.
 func TestGnutellaJoin3A(t *testing.T) {
 	g := searchtest.Gnutella{
 		Graph:      make(searchtest.Graph, 8),
@@ -104,6 +106,14 @@ func TestGnutellaJoin3A(t *testing.T) {
 		o.Sleep(10 * o.Options.Period)
 		o.CrashNeighbours(1)
 		o.WaitForNeighbours(5)
+	})
+	g = searchtest.Gnutella{Graph: make(searchtest.Graph, 6), Neighbours: 1, Period: 400 * ms}
+	runGnutella(t, g, func(o *searchtest.Overlay) {
+		for m := labrpc.NodeID(1); m < 6; m++ {
+			o.Join(m, 0)
+			o.Sleep(o.Options.Period / 4)
+			o.ExpectLink(m, 0)
+		}
 	})
 }
 
