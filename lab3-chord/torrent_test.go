@@ -34,8 +34,8 @@ func TestTrackerNamesTheOthers3B(t *testing.T) {
 	})
 }
 
-// Peer 1 is a seed, and three peers download the file. All times are a fiftieth of the
-// usual ones.
+// Peer 1 is a seed, and three peers download the file, whose last chunk is shorter than
+// the others. All times are a fiftieth of the usual ones.
 func TestThreeDownloadFromASeed3B(t *testing.T) {
 	o := chordapi.UsualSwarm()
 	o.Period = 400 * ms
@@ -47,6 +47,7 @@ func TestThreeDownloadFromASeed3B(t *testing.T) {
 	crowd := swarmtest.Crowd{
 		Peers:    4,
 		Chunks:   20,
+		Rest:     true,
 		Seeds:    peers(1),
 		Options:  o,
 		RealTime: true,
@@ -171,10 +172,10 @@ func TestTitForTat3B(t *testing.T) {
 }
 
 // Two peers have half of the file each. Neither has sent anything to the other, so one
-// of them must begin. The last chunk is shorter than the others.
+// of them must begin.
 func TestTwoHalvesMakeAWhole3B(t *testing.T) {
 	halves := map[labrpc.NodeID][]int{1: {0, 1, 2, 3, 4}, 2: {5, 6, 7, 8, 9}}
-	runSwarm(t, swarmtest.Crowd{Peers: 2, Chunks: 10, Rest: true, Held: halves}, func(s *swarmtest.Swarm) {
+	runSwarm(t, swarmtest.Crowd{Peers: 2, Chunks: 10, Held: halves}, func(s *swarmtest.Swarm) {
 		s.WaitForFile(swarmtest.OptimisticUnchoke, 2*s.Options.Optimistic, 1, 2)
 	})
 }
