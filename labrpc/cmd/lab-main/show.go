@@ -154,11 +154,14 @@ func findTrace(s session, names []string) (string, error) {
 		folders = append(folders, filepath.Join(append([]string{l.out, command, l.name}, names[1:]...)...))
 	}
 	found, err := newest(folders...)
-	if err == nil && found == "" {
-		err = fmt.Errorf("no failed run was found for %s; run the tests first: %s test %s",
-			strings.Join(append([]string{l.name}, names[1:]...), " "), l.self, l.name)
+	if err != nil || found != "" {
+		return found, err
 	}
-	return found, err
+	if diagram := filepath.Join(l.out, "explore", l.name, simtest.ShortFile); len(names) == 1 && exists(diagram) {
+		return "", fmt.Errorf("only a random schedule has failed, and its events are in the diagram %s", diagram)
+	}
+	return "", fmt.Errorf("no failed run was found for %s; run the tests first: %s test %s",
+		strings.Join(append([]string{l.name}, names[1:]...), " "), l.self, l.name)
 }
 
 // newest returns the newest trace in some folders and those below them, or "".
