@@ -2,12 +2,15 @@ package labcheck
 
 import (
 	"encoding/json"
+	"errors"
+	"flag"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/handin"
@@ -57,6 +60,48 @@ func replaceFiles(t *testing.T, course *trial.Course, suite *trial.Suite, dir st
 	overlay, err := json.Marshal(map[string]any{"Replace": replace})
 	require.NoError(t, err)
 	require.NoError(t, os.WriteFile(file, overlay, 0o644))
+}
+
+var exploreRuns = flag.Int("explore.runs", 5, "try `N` random schedules with the nodes of each public test")
+
+// "lab test" and "lab explore" run random schedules with the nodes of any public test. Whatever that test's setup is,
+// they must not fail a correct program.
+func TestCostlyExploringPassesTheReference(t *testing.T) {
+	trialtest.Costly(t)
+	t.Parallel()
+	course := theCourse(t)
+	for i := range course.Labs {
+		lab := &course.Labs[i]
+		t.Run(lab.Dir, func(t *testing.T) {
+			reference, err := course.Reference(lab)
+			require.NoError(t, err)
+			public, err := course.PublicNames(lab)
+			require.NoError(t, err)
+			binary := binaryOf(t, course, lab, reference)
+			for test := range lab.Tests() {
+				if !public[test.Name] {
+					continue
+				}
+				p := &testrun.Process{Lab: lab.Dir, Test: test.Name, Binary: binary, Dir: course.Path(lab.Dir)}
+				searchPasses(t, p, simtest.Request{Seed: 1, Runs: *exploreRuns})
+				searchPasses(t, p, simtest.Request{Seed: 1, Runs: *exploreRuns / 5, Pauses: true})
+				p.Stop()
+			}
+		})
+	}
+}
+
+// searchPasses checks that none of a request's runs fails, unless the test's nodes can't follow schedules.
+func searchPasses(t *testing.T, p *testrun.Process, q simtest.Request) {
+	a, err := p.Ask(q)
+	if errors.Is(err, testrun.ErrUnsupported) {
+		return
+	}
+	assert.NoError(t, err, p.Test)
+	assert.Empty(t, a.Crash, p.Test)
+	if f := a.Failure; f != nil && f.Cause != simtest.Undecided {
+		t.Errorf("%s, seed %d: %s: %s", p.Test, a.Seed, f.Rule, f.Text)
+	}
 }
 
 // Random schedules find mutants, and one of the first three that fail is shown in a few steps.
