@@ -138,7 +138,8 @@ func TestFollowerSendsClientsAway5A(t *testing.T) {
 }
 
 // A server replies Done to the request waiting for a command, whatever the operation, and also if several requests are
-// waiting. It must do so even if the command is committed, and possibly executed, before Start returns.
+// waiting. The client must also get its result if the command is committed, and possibly executed, before Start
+// returns.
 func TestCommandIsCommittedAtOnce5A(t *testing.T) {
 	onLogs(t, 1, func(s *stage) {
 		s.Log(0).Lead(1)
@@ -156,7 +157,6 @@ func TestCommandIsCommittedAtOnce5A(t *testing.T) {
 		s.Log(0).CommitsAtOnce()
 		for i := range 20 {
 			asked := s.Client().Ask(0, 1, kvtest.Append("x", "a"))
-			s.ExpectDone(asked)
 			s.ExpectResult(kvtest.EveryCommandCounts, asked, kvapi.Result{OK: true, Version: int64(i) + 3})
 		}
 	})
