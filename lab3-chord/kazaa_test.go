@@ -74,6 +74,8 @@ func TestKazaaHorizon3A(t *testing.T) {
 	})
 }
 
+// A search must reach all 13 supernodes with as many messages as a flood needs.
+//
 // Supernodes 0 to 11 crash, and node 14 searches before it has noticed. It must publish to supernode 12, the last one
 // in its initial list, and then search there. Node 16 must switch to supernode 12 or 13, which it knows only from
 // supernode 0's replies.
