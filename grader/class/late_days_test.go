@@ -113,7 +113,7 @@ func (p *gitPair) act() {
 // edit commits a random version of a file.
 func (p *gitPair) edit(parent, file int) int {
 	files := p.all[parent].files
-	files[file] = "package toy //"
+	files[file] = fmt.Sprint("package toy // file ", file) // as in a real program, the two files are never the same
 	for _, test := range [][]string{{"TestGreets0B"}, {"TestCountsUp0A", "TestCountsForTwo0A"}}[file] {
 		if p.random.IntN(3) == 0 {
 			files[file] += " " + test
