@@ -65,7 +65,8 @@ type gitPair struct {
 
 type pairCommit struct {
 	pushedCommit
-	files [2]string // greet.go and counter.go
+	files   [2]string // greet.go and counter.go
+	parents []int
 }
 
 func (p *gitPair) deadline() time.Time { return gitDeadline.AddDate(0, 0, p.extension) }
@@ -134,7 +135,7 @@ func (p *gitPair) merge(first, second, file int) int {
 func (p *gitPair) commit(files [2]string, parents ...int) int {
 	i := len(p.all)
 	c := pushedCommit{id: "c" + strconv.Itoa(i), code: files[0] + files[1], at: time.Now().UTC()}
-	p.all = append(p.all, pairCommit{c, files})
+	p.all = append(p.all, pairCommit{pushedCommit: c, files: files, parents: parents})
 	p.Logf("%s: %v after the deadline, parents %v, %q", c.id, time.Since(gitDeadline), parents, files)
 	fmt.Fprintf(&p.stream, "commit refs/tags/%s\nmark :%d\ncommitter A <a@example.org> %d +0000\ndata 0\n", c.id, i+1, c.at.Unix())
 	for j, parent := range parents {
@@ -149,6 +150,16 @@ func (p *gitPair) commit(files [2]string, parents ...int) int {
 func (p *gitPair) push(commit int) {
 	p.main = commit
 	p.pushes = append(p.pushes, p.all[commit].pushedCommit)
+}
+
+// firstParents returns the main branch as the staff's clone shows it, starting with the oldest commit.
+func (p *gitPair) firstParents() (branch []pushedCommit) {
+	for c := p.all[p.main]; ; c = p.all[c.parents[0]] {
+		branch = slices.Insert(branch, 0, c.pushedCommit)
+		if c.parents == nil {
+			return branch
+		}
+	}
 }
 
 // check updates the staff's clone, grades it, and compares the grade with the rule.
@@ -170,7 +181,9 @@ func (p *gitPair) check(out string) *marks.Grade {
 	}
 	if p.settledAt.IsZero() {
 		_, want := p.bruteForce(p.pushes, p.deadline())
-		require.Equal(p, want, g.Points)
+		// A pull can turn a worse version into a second parent. The grader can't know that it was pushed in time.
+		_, onFirstParents := p.bruteForce(p.firstParents(), p.deadline())
+		require.Contains(p, []int{want, max(want, onFirstParents)}, g.Points)
 	}
 	for branch, history := range map[string][]pushedCommit{"main": p.pushes, "side": p.sideWork} {
 		best, points := p.bruteForce(history, p.deadline())
