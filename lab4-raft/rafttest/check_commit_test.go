@@ -423,6 +423,34 @@ func TestJudgeOfJointCommits(t *testing.T) {
 			s.replicates(0, 1, 1, 0, 3, 4)
 			s.request(0, 1, s.from(0, 1, 1, 1))
 		}, rafttest.CommitRule},
+		{"the new servers commit before C_new is saved", func(s *history) {
+			s.elects(0, 1, 1)
+			adds(s, both)
+			s.appendsOwn(0, 1)
+			s.replicates(0, 1, 2, 0, 3)
+			s.replicates(0, 1, 1, 0, 1)
+			s.applies(0, 2, rafttest.Command(2, 1))
+		}, ""},
+		{"the old servers commit alone after C_old,new is committed", func(s *history) {
+			s.elects(0, 1, 1)
+			adds(s, both)
+			s.appendsOwn(0, 1)
+			s.replicates(0, 1, 1, 0, 3)
+			s.replicates(0, 1, 2, 0, 1, 2)
+			s.applies(0, 2, rafttest.Command(2, 1))
+		}, rafttest.CommitRule},
+		{"both configurations are committed before the leader saves them", func(s *history) {
+			s.elects(0, 1, 1)
+			log := rafttest.With(rafttest.With(nil, 1, both), 1, next)
+			sends := func(a appends, to ...int) {
+				for _, q := range to {
+					s.exchange(0, q, a, added{Term: 1, Success: true}, func() { s.takes(q, a) })
+				}
+			}
+			sends(appends{Term: 1, Entries: log[:1]}, 1, 2, 3, 4)
+			sends(appends{Term: 1, Entries: log, LeaderCommit: 1}, 3, 4)
+			s.request(0, 3, appends{Term: 1, PrevLogIndex: 2, PrevLogTerm: 1, LeaderCommit: 2})
+		}, ""},
 		{"a removed leader counts itself", func(s *history) {
 			s.elects(0, 1, 1)
 			adds(s, config{Old: nodes(0, 1, 2), New: nodes(1, 2, 3, 4)})

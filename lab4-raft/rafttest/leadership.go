@@ -27,6 +27,7 @@ type leadership struct {
 	own        raftapi.Index   // the first entry of its term, or 0
 	match      []raftapi.Index // by server: the last index that it has acknowledged
 	bound      raftapi.Index   // the largest index that the leader may have committed
+	sent       entry           // the newest configuration entry that it has sent; its config is nil if there is none
 	heard      []lastReplies   // by server
 	newer      *learnedTerm    // the first larger term in a reply to it, or nil
 	wasRefused bool            // a reply had a larger term, even if the leader may have stopped waiting for it
@@ -52,7 +53,15 @@ func (s *view) lead(m *serverView, r *request) {
 		m.leads.grow(s, m)
 	}
 	l := m.leads
-	if l.term != r.term || l.own != 0 && l.own <= r.index {
+	if l.term != r.term {
+		return
+	}
+	for _, n := range r.entries {
+		if n.config != nil && n.index > l.sent.index {
+			l.sent = n
+		}
+	}
+	if l.own != 0 && l.own <= r.index {
 		return
 	}
 	for i := r.index; i <= r.last(); i++ {
@@ -119,9 +128,22 @@ func (l *leadership) grow(s *view, m *serverView) {
 	if s.noDisks {
 		own = endless
 	}
-	config, _ := s.config(m)
-	if n := l.reached(config, own); l.own != 0 && n >= l.own && n != endless {
-		l.bound = max(l.bound, n)
+	count := func(config *raftapi.Config) {
+		if n := l.reached(config, own); l.own != 0 && n >= l.own && n != endless {
+			l.bound = max(l.bound, n)
+		}
+	}
+	config, at := s.config(m)
+	count(config)
+
+	// A leader uses a configuration as soon as it appends the entry, which may be before it saves the entry. We know
+	// of such an entry if the leader has sent it, and C_new may follow at any time once C_old,new is committed.
+	if l.sent.index > at {
+		config, at = l.sent.config, l.sent.index
+		count(config)
+	}
+	if isJoint(config) && at <= m.committed() {
+		count(&raftapi.Config{Old: config.New})
 	}
 }
 
