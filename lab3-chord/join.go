@@ -46,8 +46,9 @@ func (c *Chord) NewSuccessor(args *chordapi.NewSuccessorArgs, reply *chordapi.Ac
 	// Your code here (3C).
 }
 
-// Take stores the keys that this node owns now. With the first Take, a joining node
-// becomes the owner of its keys. A node that is leaving or isn't in a ring rejects them.
+// Take stores every item that it receives, but if this node already has a value for a
+// key, it keeps that value. With the first Take, a joining node becomes the owner of its
+// keys. A node that is leaving or isn't in a ring rejects them.
 func (c *Chord) Take(args *chordapi.TakeArgs, reply *chordapi.TakeReply) {
 	// Your code here (3C).
 }

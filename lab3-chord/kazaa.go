@@ -88,7 +88,7 @@ func (n *OrdinaryNode) Supernode() (labrpc.NodeID, bool) {
 // of each owner once. They may include files of this node.
 //
 // If the supernode does not respond, the node first publishes its files to another one and
-// sends the query there. If none responds, Search returns no hits.
+// sends the query there with a new ID. If none responds, Search returns no hits.
 func (n *OrdinaryNode) Search(query string, wait time.Duration) []chordapi.Hit {
 	// Your code here (3A).
 	return nil

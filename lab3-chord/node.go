@@ -45,7 +45,7 @@ func (c *Chord) Form(members []chordapi.Contact) {
 // It returns an error if no node is left to ask.
 //
 // This node calls all nodes on the path itself (Chord.Next), and finally the owner
-// (Chord.Ping). If it owns id itself, it may return immediately.
+// (Chord.Ping). If it has a predecessor and owns id itself, it may return immediately.
 func (c *Chord) Lookup(id chordapi.ID) (chordapi.Lookup, error) {
 	// Your code here (3C, 3D).
 	return chordapi.Lookup{}, nil
@@ -106,6 +106,9 @@ func (c *Chord) Store(args *chordapi.StoreArgs, reply *chordapi.StoreReply) {
 }
 
 // Fetch replies with the value of a key if the node owns the key.
+//
+// As in Store, a node without a predecessor replies Mine for all keys, unless it is
+// joining, leaving or in no ring.
 func (c *Chord) Fetch(args *chordapi.FetchArgs, reply *chordapi.FetchReply) {
 	// Your code here (3C).
 }

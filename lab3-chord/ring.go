@@ -3,6 +3,7 @@ package chord
 import "distlabs/lab3-chord/chordapi"
 
 // Hash returns the identifier of a key or an address: the lowest bits of its SHA-1 sum.
+// The parameter bits says how many.
 func Hash(name string, bits int) chordapi.ID {
 	// Your code here (3C).
 	return chordapi.ID{}

@@ -7,5 +7,5 @@ package raft
 // order; an old request must not remove entries that a newer one has added. See
 // Figure 2 of the Raft paper.
 func (rf *Raft) AppendEntries(args *AppendEntriesArgs, reply *AppendEntriesReply) {
-	// Your code here (4A, 4B, 4C).
+	// Your code here (4A, 4B, 4C, 4D).
 }

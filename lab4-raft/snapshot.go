@@ -3,9 +3,9 @@ package raft
 import "distlabs/lab4-raft/raftapi"
 
 // Snapshot replaces the log up to and including index by a snapshot of the
-// service. The service must have executed all of these entries. A snapshot that is
-// older than the saved one is ignored. A snapshot is never empty, and nobody changes
-// it afterwards.
+// service. The service must have executed all of these entries. A snapshot is ignored
+// if the saved one already covers its index. A snapshot is never empty, and nobody
+// changes it afterwards.
 //
 // The service calls Snapshot between two receives from applyCh. See §7 of the Raft
 // paper.

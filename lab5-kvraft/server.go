@@ -8,7 +8,7 @@ import (
 
 // A KV is one server of the service.
 type KV struct {
-	// Your fields here (5A, 5B, 5C, 5D).
+	// Your fields here (5A, 5B, 5C, 5D, 5E).
 }
 
 // MakeKV starts a server and returns it. The server begins with the snapshot on its disk,
@@ -27,11 +27,12 @@ func (kv *KV) Kill() {
 // Do handles a client's command. It replies Done with the result when the command has been
 // committed and executed.
 //
-// Do never executes a command twice: if the client sends it again, the reply has the
-// result of the first execution. If this server is not the leader, or loses leadership
-// while the request is waiting, Do replies NotLeader. (Raft §8)
+// Do never executes a command twice: if the client sends its latest command again, the
+// reply has the result of the first execution. An earlier command gets the reply Old. If
+// this server is not the leader, or loses leadership while the request is waiting, Do
+// replies NotLeader. (Raft §8)
 func (kv *KV) Do(args *kvapi.DoArgs, reply *kvapi.DoReply) {
-	// Your code here (5A, 5C).
+	// Your code here (5A, 5C, 5E).
 }
 
 // State returns a copy of the server's state.

@@ -19,7 +19,8 @@ func MakeShardClerk(services []*labrpc.Env) *ShardClerk {
 }
 
 // Do gives a command a new id, and returns the result when the group that has the shard of the key
-// has executed the command, however long that takes.
+// has executed the command, however long that takes. Like Move, it also returns when env.Sleep
+// returns false.
 func (k *ShardClerk) Do(command kvapi.Command) kvapi.Result {
 	// Your code here (5E).
 	return kvapi.Result{}

@@ -10,7 +10,7 @@ type Config struct {
 	Weights []int
 
 	// Bound is the longest time that a message can take. A message to a process that is
-	// up is never lost.
+	// up is never lost, but it may be delivered twice.
 	Bound time.Duration
 }
 

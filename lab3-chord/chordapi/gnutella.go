@@ -12,7 +12,7 @@ import (
 // Servents exchange the messages Servent.Connect, Servent.Ping, Servent.Pong,
 // Servent.Query and Servent.Hit. The reply to each of them is an Ack.
 type GnutellaOptions struct {
-	TTL        int           // initial TTL of queries and pings, usually DefaultTTL
+	TTL        int           // initial TTL of queries, and of pings that look for neighbours; usually DefaultTTL
 	Neighbours int           // a servent with fewer neighbours looks for more
 	Period     time.Duration // interval between pings
 }

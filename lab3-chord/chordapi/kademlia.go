@@ -21,7 +21,7 @@ type TreeOptions struct {
 // The messages of Kademlia are Kademlia.Ping, Kademlia.FindNode, Kademlia.FindValue
 // and Kademlia.Store. Each contains its sender, so that the receiver learns of it.
 
-// HelloArgs requests an empty answer (Kademlia.Ping).
+// HelloArgs requests the receiver's contact (Kademlia.Ping).
 type HelloArgs struct {
 	From Contact
 }

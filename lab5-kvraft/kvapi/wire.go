@@ -20,7 +20,7 @@ const (
 	// NotLeader means that the client must try another server. The command may
 	// nevertheless have been executed, or may be executed later.
 	NotLeader Status = "not leader"
-	// Old means that the client has already received the result of a later command.
+	// Old means that the server has already executed a later command from this client.
 	// This command has been executed or never will be, and its result is no longer
 	// stored.
 	Old Status = "old"

@@ -12,8 +12,8 @@ import (
 // A Bully is a process that takes part in bully elections: the heaviest process that is
 // up becomes the coordinator. See Garcia-Molina, 1982.
 //
-// Each message is sent only once. No message to a process that is up is lost or takes
-// longer than cfg.Bound.
+// Send each message only once. No message to a process that is up is lost or takes
+// longer than cfg.Bound, but the network may deliver a message twice.
 type Bully struct {
 	env  *labrpc.Env        // immutable
 	id   labrpc.NodeID      // immutable
@@ -64,7 +64,7 @@ func (b *Bully) Chosen() (labrpc.NodeID, bool) {
 
 // Elect starts an election and returns immediately. It does nothing if this process is
 // already running an election. The election ends only with the VICTORY of this or
-// another process.
+// a heavier process.
 func (b *Bully) Elect() {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -175,7 +175,8 @@ func (b *Bully) TakeOver(args *electionapi.TakeOverArgs, reply *electionapi.Ack)
 }
 
 // Victory handles a VICTORY. A heavier sender becomes the coordinator, even if this
-// process was the coordinator. A lighter sender does not.
+// process was the coordinator. A lighter sender does not, and this process starts an
+// election instead.
 func (b *Bully) Victory(args *electionapi.VictoryArgs, reply *electionapi.Ack) {
 	if heavier(b.cfg, b.id, args.From) {
 		b.Elect()

@@ -33,8 +33,9 @@ func NewServent(env *labrpc.Env, o chordapi.GnutellaOptions, share chordapi.Shar
 }
 
 // Start makes the servent ping its neighbours every Period until it is killed. If it has
-// fewer than o.Neighbours, it also looks for more. Start returns immediately. It is
-// called once, when other nodes can reach the servent.
+// fewer than o.Neighbours, it also looks for more, and its pings start with o.TTL.
+// Otherwise their TTL is 1. Start returns immediately. It is called once, when other
+// nodes can reach the servent.
 func (s *Servent) Start() { go s.lookAfterNeighbours() }
 
 // Kill stops the servent. It sends nothing after that.

@@ -181,7 +181,7 @@ func (n *OrdinaryNode) Supernode() (labrpc.NodeID, bool) {
 // of each owner once. They may include files of this node.
 //
 // If the supernode does not respond, the node first publishes its files to another one and
-// sends the query there. If none responds, Search returns no hits.
+// sends the query there with a new ID. If none responds, Search returns no hits.
 func (n *OrdinaryNode) Search(query string, wait time.Duration) []chordapi.Hit {
 	for {
 		// The supernode may have forwarded the query before it crashed. So each attempt is a new one.

@@ -7,6 +7,7 @@ import (
 )
 
 // Hash returns the identifier of a key or an address: the lowest bits of its SHA-1 sum.
+// The parameter bits says how many.
 func Hash(name string, bits int) chordapi.ID {
 	return chordapi.FromSum(sha1.Sum([]byte(name))).Low(bits)
 }

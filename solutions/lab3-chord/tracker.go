@@ -31,7 +31,8 @@ func NewTracker(env *labrpc.Env, o chordapi.SwarmOptions) *Tracker {
 // this swarm, each once. If there are more than o.View, it replies with o.View of them,
 // chosen at random each time.
 //
-// A peer that has been silent for longer than o.Forget is removed.
+// A peer is removed from a swarm if it hasn't announced that torrent for longer than
+// o.Forget.
 func (t *Tracker) Announce(args *chordapi.AnnounceArgs, reply *chordapi.AnnounceReply) {
 	now := t.env.Clock().Now()
 	t.mu.Lock()

@@ -32,7 +32,7 @@ func MakeClerk(env *labrpc.Env, servers []labrpc.NodeID) *Clerk {
 // Get returns the value and the version of a key. The version of an absent key is 0.
 //
 // Like all methods of a Clerk, Get returns only when a server has executed the command,
-// however long that takes.
+// however long that takes, or when env.Sleep returns false.
 func (c *Clerk) Get(key string) (value string, version kvapi.Version) {
 	r := c.do(kvapi.Command{Op: kvapi.Get, Key: key})
 	return r.Value, r.Version

@@ -13,7 +13,8 @@ func (kv *KV) ChangeServers(args *kvapi.ChangeArgs, reply *kvapi.ChangeReply) {
 }
 
 // ChangeServers makes the service run on exactly these servers. It returns when the change
-// is complete, however long that takes. Only one client at a time may change the servers.
+// is complete, however long that takes, or when env.Sleep returns false. Only one client at
+// a time may change the servers.
 func (c *Clerk) ChangeServers(servers []labrpc.NodeID) {
 	args := &kvapi.ChangeArgs{Servers: servers}
 	for c.env.Sleep(0) {
