@@ -61,7 +61,8 @@ func isStub(text []byte) bool { return bytes.Contains(text, []byte(placeholder))
 // It returns nil if git fails, because a course need not be in a repository.
 func (g *Repository) CheckStubs(ctx context.Context, rev string) error {
 	tip := cmp.Or(rev, "HEAD")
-	solved, _ := g.git(ctx, nil, "log", "-1", "--first-parent", "--format=%H", "--grep=^"+solutionsSubject, tip, "--")
+	solved, _ := g.git(ctx, nil, "log", "-1", "--first-parent", "--format=%H",
+		"--basic-regexp", "--grep=^"+solutionsSubject, tip, "--")
 	if solved == "" {
 		return nil
 	}

@@ -3,6 +3,7 @@ package skip
 import (
 	"os"
 	"os/exec"
+	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -18,6 +19,9 @@ func TestUntouched(t *testing.T) {
 	}
 	t.Chdir(t.TempDir())
 	t.Setenv("GIT_CEILING_DIRECTORIES", os.TempDir())
+	config := filepath.Join(t.TempDir(), "gitconfig")
+	write(config, "[status]\nbranch = true\nshowUntrackedFiles = all\n[color]\nui = always\n") // these must not matter
+	t.Setenv("GIT_CONFIG_GLOBAL", config)
 	write("one_test.go", "package x // Your code here\n")
 	write("one.go", "package x\n")
 	require.False(t, untouched(), "there is no stub")

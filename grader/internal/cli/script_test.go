@@ -2,6 +2,7 @@ package cli
 
 import (
 	"archive/zip"
+	"cmp"
 	"context"
 	"io"
 	"io/fs"
@@ -29,6 +30,7 @@ func TestScripts(t *testing.T) {
 			e.Setenv("REFERENCE", filepath.Join(root, "solutions", "lab0-toy"))
 			e.Setenv("DB", filepath.Join(e.WorkDir, "results.db"))
 			e.Setenv("GIT_CONFIG_NOSYSTEM", "1")
+			e.Setenv("GIT_DEFAULT_HASH", cmp.Or(os.Getenv("GIT_DEFAULT_HASH"), "sha1"))
 			for _, role := range []string{"AUTHOR", "COMMITTER"} {
 				e.Setenv("GIT_"+role+"_NAME", "student")
 				e.Setenv("GIT_"+role+"_EMAIL", "student@example.org")

@@ -1,6 +1,7 @@
 package repotest
 
 import (
+	"cmp"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -44,6 +45,7 @@ func TestScriptsOfCI(t *testing.T) {
 			}
 			e.Setenv("PATH", bin+string(filepath.ListSeparator)+e.Getenv("PATH"))
 			e.Setenv("GIT_CEILING_DIRECTORIES", e.WorkDir)
+			e.Setenv("GIT_DEFAULT_HASH", cmp.Or(os.Getenv("GIT_DEFAULT_HASH"), "sha1"))
 			e.Cd = filepath.Join(e.WorkDir, "course")
 			return os.CopyFS(filepath.Join(e.Cd, ".ci"), os.DirFS(scripts))
 		},
