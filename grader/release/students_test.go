@@ -96,9 +96,7 @@ func TestStudentsUpdate(t *testing.T) {
 	template.write(".github/workflows/public.yml", "on: push\n")
 	template.commit()
 
-	program := filepath.Join(t.TempDir(), "update.exe")
-	out, err := exec.Command("go", "build", "-o", program, "./update").CombinedOutput()
-	require.NoError(t, err, string(out))
+	program := buildUpdate(t)
 	starts := map[string]func(student) (student, string){
 		"clone": func(s student) (student, string) {
 			c.do("clone", "-q", course, s.dir)
@@ -196,4 +194,12 @@ func TestStudentsUpdate(t *testing.T) {
 	require.Equal(t, "All my courses.\n", outer.read("README.md"))
 	require.Contains(t, students["template"].read(".github/workflows/public.yml"), "push")
 	require.Contains(t, students["clone"].update(course), "already")
+}
+
+// buildUpdate compiles the program update, and returns its path.
+func buildUpdate(t *testing.T) string {
+	program := filepath.Join(t.TempDir(), "update.exe")
+	out, err := exec.Command("go", "build", "-buildvcs=false", "-o", program, "./update").CombinedOutput()
+	require.NoError(t, err, string(out))
+	return program
 }

@@ -14,12 +14,16 @@
 // template. If your repository and the course's have no commit in common, Update looks
 // for the release that you began with and merges it first, without changing a file.
 // After that, git can merge later releases by itself.
+//
+// Git identifies commits by SHA-1 or by SHA-256, and can't combine the two. If your repository
+// and the course's differ in this, Update converts the releases. Your commits stay as they are.
 package main
 
 import (
 	"bytes"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"os"
 	"os/exec"
@@ -51,7 +55,11 @@ func update(from []string) error {
 		return errors.New("run this in the folder that contains go.mod and the labs")
 	}
 	if _, err := git("rev-parse", "--git-dir"); err != nil {
-		return fmt.Errorf("%w\nIf this folder is not in a repository yet, run git init. %s", err, commit)
+		return fmt.Errorf("%w\nIf this folder is not in a repository yet, run %s\n%s", err, initCommand(from[0]), commit)
+	}
+	if isRebasing() {
+		return errors.New("git is in the middle of a rebase. If git pull started it, cancel it and merge instead:\n" +
+			"    git rebase --abort\n    git pull --no-rebase")
 	}
 	mine, err := git("rev-parse", "--verify", "--quiet", "HEAD:./")
 	if err != nil {
@@ -65,14 +73,11 @@ func update(from []string) error {
 		return fmt.Errorf("these files have uncommitted changes:\n%s\n%s", changed, commit)
 	}
 
-	if _, err := git(append([]string{"fetch", "--quiet", "--no-tags", "--"}, from...)...); err != nil {
-		return err
-	}
-	release, err := git("rev-parse", "--verify", "FETCH_HEAD^{commit}")
+	release, err := fetch(from, formatOf(mine))
 	if err != nil {
 		return err
 	}
-	version, err := git("show", release+":"+versionFile)
+	version, err := git("cat-file", "blob", release+":"+versionFile)
 	if err != nil {
 		return fmt.Errorf("%s does not contain a course release", strings.Join(from, " "))
 	}
@@ -102,13 +107,120 @@ func update(from []string) error {
 			"course's version:\n    %s\nTo see your version: git show HEAD~1:./%s\n",
 			strings.Join(replaced, "\n    "), replaced[0])
 	}
-	workflows, err := git("diff-tree", "-r", "--name-only", mine, "HEAD:./", "--", ".github/workflows")
-	if workflows != "" {
+	changes, err := differences(mine, "HEAD:./")
+	workflows := slices.DeleteFunc(changes, func(name string) bool { return !strings.HasPrefix(name, ".github/workflows/") })
+	if len(workflows) > 0 {
 		fmt.Printf("New GitHub workflows:\n%s\nIf GitHub rejects your next push because of them, add the "+
-			"\"workflow\" scope in your access token's settings.\n", workflows)
+			"\"workflow\" scope in your access token's settings.\n", strings.Join(workflows, "\n"))
 	}
+	fmt.Println("If you have to pull before you can push, use git pull --no-rebase. A rebase would undo this merge " +
+		"and cause conflicts in your files.")
 	return err
 }
+
+// initCommand returns the command that creates a repository with the same hash function as the course's. The course's
+// server is known to support that function, and the student's work will probably be pushed there too.
+func initCommand(url string) string {
+	if format := remoteFormat(url); format != "" {
+		return "git init --object-format=" + format
+	}
+	return "git init"
+}
+
+// isRebasing reports whether a rebase has stopped, for example because of a conflict.
+func isRebasing() bool {
+	return slices.ContainsFunc([]string{"rebase-merge", "rebase-apply"}, func(state string) bool {
+		path, _ := git("rev-parse", "--git-path", state) // after an error, the empty path does not exist
+		_, err := os.Stat(path)
+		return err == nil
+	})
+}
+
+// formatOf returns git's name for the function that produced a hash, or "" if it is not a hash.
+func formatOf(hash string) string {
+	return map[int]string{40: "sha1", 64: "sha256"}[len(hash)]
+}
+
+// remoteFormat returns the hash function of a repository, or "" if the repository is empty or can't be read.
+func remoteFormat(url string) string {
+	refs, _ := git("ls-remote", "--", url)
+	hash, _, _ := strings.Cut(refs, "\t")
+	return formatOf(hash)
+}
+
+// fetch copies the releases into the student's repository, whose hash function is mine, and returns the newest one.
+func fetch(from []string, mine string) (release string, err error) {
+	_, failed := git(append([]string{"fetch", "--quiet", "--no-tags", "--"}, from...)...)
+	if failed == nil {
+		return git("rev-parse", "--verify", "FETCH_HEAD^{commit}")
+	}
+	theirs := remoteFormat(from[0])
+	if theirs == "" || theirs == mine {
+		return "", failed
+	}
+	if release, err = fetchConverted(from, theirs); err != nil {
+		return "", fmt.Errorf("your repository identifies commits by %s, but the course's uses %s, and the releases "+
+			"could not be converted: %w\nYour work is unchanged. To get the release, clone the course's repository into "+
+			"a new folder and copy your files there. Keep this folder, because it holds your commits", mine, theirs, err)
+	}
+	return release, nil
+}
+
+// fetchConverted is fetch for a course with another hash function. It fetches the releases into a temporary repository,
+// and recreates their commits in the student's. A release gets the same hash each time, so git recognises the releases
+// that the student or a partner merged earlier.
+func fetchConverted(from []string, format string) (release string, err error) {
+	dir, err := os.MkdirTemp("", "releases-")
+	if err != nil {
+		return "", err
+	}
+	defer os.RemoveAll(dir)
+	url, err := git("ls-remote", "--get-url", "--", from[0]) // it may be the name of a remote
+	if err != nil {
+		return "", err
+	}
+	top, err := git("rev-parse", "--show-cdup")
+	if err != nil {
+		return "", err
+	}
+	if _, err := os.Stat(top + url); err == nil {
+		url = top + url // in the student's repository, git resolves a relative path from the top folder
+	}
+	const ref = "refs/course/converted"
+	temporary := "--git-dir=" + dir
+	for _, args := range [][]string{
+		{"init", "--quiet", "--bare", "--object-format=" + format, dir},
+		append([]string{temporary, "fetch", "--quiet", "--no-tags", "--", url}, from[1:]...),
+		{temporary, "update-ref", ref, "FETCH_HEAD^{commit}"},
+	} {
+		if _, err := git(args...); err != nil {
+			return "", err
+		}
+	}
+	commits, err := gitOutput(nil, temporary, "fast-export", "--reencode=no", ref)
+	if err != nil {
+		return "", err
+	}
+	if _, err := gitOutput(strings.NewReader(commits), "fast-import", "--quiet", "--force"); err != nil {
+		return "", err
+	}
+	if release, err = git("rev-parse", "--verify", ref); err != nil {
+		return "", err
+	}
+	_, err = git("update-ref", "-d", ref)
+	return release, err
+}
+
+// differences returns the files that differ between two trees or commits.
+func differences(a, b string) ([]string, error) {
+	// In a subfolder, git would compare only the files whose paths begin with that folder.
+	names, err := git("diff-tree", "-r", "-z", "--name-only", a, b, "--", ":/")
+	return strings.FieldsFunc(names, func(r rune) bool { return r == 0 }), err
+}
+
+// mergeCommand begins each merge. Its flags override the student's settings, because releases are not signed, and later
+// updates need the merge commit.
+var mergeCommand = []string{"merge", "--quiet", "--ff", "--commit", "--no-squash", "--no-verify-signatures"}
 
 // join merges the release with which the student began, without changing a file. This is the release
 // from which the student's files differ least. Of several it takes the oldest, because the later ones are
@@ -121,16 +233,16 @@ func join(mine, newest string) error {
 	begun := ""
 	fewest := 0
 	for _, commit := range strings.Fields(commits) {
-		different, err := git("diff-tree", "-r", "--name-only", commit, mine)
+		different, err := differences(commit, mine)
 		if err != nil {
 			return err
 		}
-		if n := len(strings.Fields(different)); begun == "" || n < fewest {
+		if n := len(different); begun == "" || n < fewest {
 			begun, fewest = commit, n
 		}
 	}
-	_, err = git("merge", "--quiet", "--strategy=ours", "--allow-unrelated-histories",
-		"-m", "Begin with a release of the course", begun)
+	_, err = git(slices.Concat(mergeCommand, []string{"--strategy=ours", "--allow-unrelated-histories",
+		"-m", "Begin with a release of the course", begun})...)
 	return err
 }
 
@@ -145,7 +257,7 @@ func isYours(name string) bool {
 // merge merges a release. It returns the files that both the student and the course had changed, and that
 // were replaced by the course's version.
 func merge(release string) (replaced []string, err error) {
-	args := []string{"merge", "--quiet", "--ff", "-m", "Merge a release of the course", "-Xno-renames"}
+	args := slices.Concat(mergeCommand, []string{"-m", "Merge a release of the course", "-Xno-renames"})
 	inside, err := git("rev-parse", "--show-prefix") // if the repository has more than the course
 	if err != nil {
 		return nil, err
@@ -187,15 +299,31 @@ func merge(release string) (replaced []string, err error) {
 	return replaced, err
 }
 
+// fixedSettings override the student's settings that would change what git prints, or how it leaves a conflict.
+var fixedSettings = []string{
+	"-c", "log.showSignature=false",
+	"-c", "i18n.logOutputEncoding=UTF-8",
+	"-c", "color.ui=false",
+	"-c", "core.quotePath=false",
+	"-c", "rerere.enabled=false",
+}
+
 // git runs a git command and returns its output without the space at the end.
 func git(args ...string) (string, error) {
-	cmd := exec.Command("git", args...)
+	out, err := gitOutput(os.Stdin, args...)
+	return strings.TrimRight(out, " \r\n"), err
+}
+
+// gitOutput runs a git command with an input, and returns its exact output.
+func gitOutput(in io.Reader, args ...string) (string, error) {
+	cmd := exec.Command("git", slices.Concat(fixedSettings, args)...)
 	var out, errs bytes.Buffer
-	cmd.Stdin = os.Stdin
+	cmd.Stdin = in
 	cmd.Stdout = &out
 	cmd.Stderr = &errs
 	if err := cmd.Run(); err != nil {
-		return "", fmt.Errorf("git %s: %w\n%s", args[0], err, strings.TrimSpace(errs.String()+out.String()))
+		command := args[slices.IndexFunc(args, func(arg string) bool { return !strings.HasPrefix(arg, "-") })]
+		return "", fmt.Errorf("git %s: %w\n%s", command, err, strings.TrimSpace(errs.String()+out.String()))
 	}
-	return strings.TrimRight(out.String(), " \r\n"), nil
+	return out.String(), nil
 }
