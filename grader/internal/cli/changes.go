@@ -73,7 +73,7 @@ func (c *changesCommand) print(ctx context.Context, course *trial.Course, dirs [
 	changed := found.Framework != nil
 	for _, lab := range found.Labs {
 		if dirs == nil || slices.Contains(dirs, lab.Dir) {
-			c.printLab(course, lab, found.Framework != nil)
+			c.printLab(ctx, course, lab, found.Framework != nil)
 			changed = changed || lab.Lines != nil
 		}
 	}
@@ -92,7 +92,7 @@ func (c *changesCommand) print(ctx context.Context, course *trial.Course, dirs [
 
 // printLab prints whether the grades of a lab can move and why, how to see the effect, and a warning if students may be
 // working on the lab.
-func (c *changesCommand) printLab(course *trial.Course, lab changes.Lab, frameworkChanged bool) {
+func (c *changesCommand) printLab(ctx context.Context, course *trial.Course, lab changes.Lab, frameworkChanged bool) {
 	switch {
 	case lab.Lines == nil && !frameworkChanged:
 		fmt.Printf("%s: no changes\n", lab.Dir)
@@ -119,7 +119,9 @@ func (c *changesCommand) printLab(course *trial.Course, lab changes.Lab, framewo
 		fmt.Printf("warning: releasing %s gives students %d previously hidden %s, which can't be undone\n",
 			lab.Dir, n, say.Plural(n, "test"))
 	}
-	if stated := course.Settings.Lab(lab.Dir); stated != nil && time.Now().Before(stated.Deadline) {
+	stated := course.Settings.Lab(lab.Dir)
+	isOpen := stated != nil && time.Now().Before(stated.Deadline)
+	if repo := (&release.Repository{Dir: course.Root}); isOpen && repo.HasReleased(ctx, c.Branch, lab.Dir) {
 		fmt.Printf("warning: this changes how %s is graded before its deadline (%s). Tell any students who have "+
 			"already started it\n", lab.Dir, say.Time(stated.Deadline))
 	}
@@ -152,7 +154,7 @@ func reviewRelease(ctx context.Context, course *trial.Course, branch, commit str
 	if err != nil || last == "" {
 		return err
 	}
-	compare := &changesCommand{Old: last, New: commit}
+	compare := &changesCommand{Branch: branch, Old: last, New: commit}
 	if err := compare.print(ctx, course, dirs); err != nil {
 		// This happens after a rebase, for example. It does not affect the release.
 		fmt.Println("warning: cannot determine what has changed since the last release:", err)
