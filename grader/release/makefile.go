@@ -3,12 +3,16 @@ package release
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 )
 
 // staffLine is the line of the Makefile that includes the staff's targets. In a release,
 // noLab replaces this line and everything after it.
 const staffLine = "-include grader/staff.mk"
+
+// inLabHelp begins the line of make help that holds only for labs with their own Makefile.
+const inLabHelp = "#\tIn a lab's folder,"
 
 const noLab = `ifeq ($(LAB),)
 test stress replay show lint:
@@ -29,8 +33,12 @@ func (r *Release) makefile() error {
 		return fmt.Errorf("the Makefile is missing the line %q, which ends the students' section", staffLine)
 	}
 	lab, part := r.start()
+	lacksMakefile := slices.ContainsFunc(r.labs, func(l Lab) bool { return !r.course.hasMakefile(l.Dir) })
 	var kept []string
 	for line := range strings.SplitSeq(body, "\n") {
+		if lacksMakefile && strings.HasPrefix(line, inLabHelp) {
+			continue
+		}
 		if strings.HasPrefix(line, "#") {
 			line = exampleLab.ReplaceAllString(line, "LAB="+lab)
 			line = examplePart.ReplaceAllString(line, part)
@@ -50,3 +58,6 @@ func (r *Release) makefile() error {
 	}
 	return nil
 }
+
+// hasMakefile reports whether the lab in the folder dir has its own Makefile, which is optional.
+func (c *Course) hasMakefile(dir string) bool { return c.Tree[dir+"/Makefile"] != nil }

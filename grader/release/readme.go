@@ -42,6 +42,8 @@ type readmeData struct {
 	Reference []handedOut
 	Version   string
 	OnSite    bool // the page is the first one of the web site
+
+	HasMakefile bool // make works in the folder of the first lab
 }
 
 // A labRow is a row in the README's table of labs.
@@ -153,6 +155,7 @@ func (r *Release) readmeText(onSite bool) ([]byte, error) {
 	data := readmeData{Version: r.Version, Late: r.lateRules(), OnSite: onSite}
 	data.Name, data.Contact = r.course.nameAndContact()
 	data.First, data.Part = r.start()
+	data.HasMakefile = r.course.hasMakefile(data.First)
 	data.Lessons = r.lessons()
 	if r.Files[modelsPage] != nil {
 		data.Models = modelsPage
