@@ -11,24 +11,17 @@
 package change
 
 import (
-	"bytes"
 	"context"
-	"errors"
-	"fmt"
 	"go/ast"
-	"go/importer"
 	"go/parser"
 	"go/token"
 	"go/types"
-	"io"
 	"maps"
 	"math/rand/v2"
-	"os"
-	"os/exec"
 	"slices"
 	"strings"
 
-	"distlabs/labrpc/cmd/support/computer"
+	"distlabs/grader/internal/goadvice"
 )
 
 // A Program is a correct program that consists of one package, with its type information.
@@ -70,13 +63,11 @@ func Load(ctx context.Context, root string, files, given map[string][]byte) (*Pr
 		}
 		p.syntax[name] = f
 	}
-	compiled, err := compiledPackages(ctx, root, slices.Sorted(maps.Keys(imports)))
+	imported, err := loadImports(ctx, p.set, root, slices.Sorted(maps.Keys(imports)))
 	if err != nil {
-		return nil, err
+		return nil, goadvice.Explain(err)
 	}
-	p.config.Importer = importer.ForCompiler(p.set, "gc", func(path string) (io.ReadCloser, error) {
-		return os.Open(compiled[path])
-	})
+	p.config.Importer = imported
 	p.info = &types.Info{
 		Types: make(map[ast.Expr]types.TypeAndValue),
 		Defs:  make(map[*ast.Ident]types.Object),
@@ -94,26 +85,6 @@ func Load(ctx context.Context, root string, files, given map[string][]byte) (*Pr
 		}
 	}
 	return p, nil
-}
-
-// compiledPackages returns the files that describe the types of some packages and their dependencies.
-func compiledPackages(ctx context.Context, root string, imports []string) (map[string]string, error) {
-	defer computer.Compiling("the packages that the solution imports")()
-	const format = `{{if .Export}}{{.ImportPath}} {{.Export}}{{end}}`
-	list := exec.CommandContext(ctx, "go", append([]string{"list", "-export", "-deps", "-f", format}, imports...)...)
-	list.Dir = root
-	out, err := list.Output()
-	if failed := (*exec.ExitError)(nil); errors.As(err, &failed) {
-		return nil, fmt.Errorf("go list: %s", bytes.TrimSpace(failed.Stderr))
-	} else if err != nil {
-		return nil, err
-	}
-	compiled := make(map[string]string)
-	for line := range strings.Lines(string(out)) {
-		path, file, _ := strings.Cut(strings.TrimSpace(line), " ")
-		compiled[path] = file
-	}
-	return compiled, nil
 }
 
 // check checks the types of the program with some files, and fills in the info.

@@ -4,9 +4,6 @@ import (
 	"go/importer"
 	"go/token"
 	"go/types"
-	"io"
-	"os"
-	"os/exec"
 	"slices"
 	"strings"
 	"testing"
@@ -80,16 +77,13 @@ func TestHarnessMethodsHaveSignatures(t *testing.T) {
 	}
 }
 
-// imported returns a package as the compiler has exported it.
+// sources type-checks packages from their source, because the format of compiled packages depends on the Go version.
+var sources = importer.ForCompiler(token.NewFileSet(), "source", nil)
+
+// imported returns the types of a package.
 func imported(t *testing.T, path string) *types.Package {
 	testcache.Packages(t, path)
-	pkg, err := importer.ForCompiler(token.NewFileSet(), "gc", func(path string) (io.ReadCloser, error) {
-		file, err := exec.Command("go", "list", "-export", "-f", "{{.Export}}", path).Output()
-		if err != nil {
-			return nil, err
-		}
-		return os.Open(strings.TrimSpace(string(file)))
-	}).Import(path)
+	pkg, err := sources.Import(path)
 	require.NoError(t, err)
 	return pkg
 }

@@ -7,6 +7,8 @@ import (
 	"os"
 	"sync"
 
+	"distlabs/grader/internal/goadvice"
+	"distlabs/grader/marks"
 	"distlabs/grader/trial"
 	"distlabs/labrpc/cmd/support/goversion"
 )
@@ -48,11 +50,16 @@ func checkGoVersion(ctx context.Context, course *trial.Course) error {
 	return nil
 }
 
-// goVersionAdvice returns the advice for an unusable version of Go. The grader runs the first go command in the PATH
-// with GOTOOLCHAIN=local, so setting that variable alone would not select another version.
+// goVersionAdvice returns the advice for an unusable version of Go.
 func goVersionAdvice() string {
-	newest := goversion.Tested[len(goversion.Tested)-1]
 	return fmt.Sprintf("Nothing was graded, because the grades could be wrong. Switch to %s and rerun the "+
-		"command:\n    export PATH=\"$(GOTOOLCHAIN=%[1]s go env GOROOT)/bin:$PATH\" GOTOOLCHAIN=local\nTo grade with "+
-		"this version anyway, add -any-go", newest)
+		"command:\n    %s\nTo grade with this version anyway, add -any-go", goadvice.Version(), goadvice.Command())
+}
+
+// explainCompileError points out an untested version of Go if err reports that a test suite does not compile.
+func explainCompileError(err error) error {
+	if trouble, ok := errors.AsType[*marks.Trouble](err); ok && trouble.Cause == marks.CauseCompile {
+		return goadvice.Explain(err)
+	}
+	return err
 }

@@ -20,6 +20,7 @@ import (
 
 	"distlabs/grader/class"
 	"distlabs/grader/disk"
+	"distlabs/grader/internal/goadvice"
 	"distlabs/grader/internal/settings"
 	"distlabs/grader/marks"
 	"distlabs/grader/say"
@@ -97,7 +98,7 @@ func compileGrader(ctx context.Context, c *trial.Course) ([]byte, error) {
 	cmd.Dir = c.Root
 	cmd.Env = append(os.Environ(), "CGO_ENABLED=0", "GOOS=linux", "GOARCH=amd64", "GOWORK=off")
 	if out, err := cmd.CombinedOutput(); err != nil {
-		return nil, fmt.Errorf("compile the grader for Gradescope: %w\n%s", err, out)
+		return nil, goadvice.Explain(fmt.Errorf("compile the grader for Gradescope: %w\n%s", err, out))
 	}
 	return os.ReadFile(program)
 }

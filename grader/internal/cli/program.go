@@ -47,7 +47,7 @@ func exitOnError(err error) {
 		fmt.Fprintln(os.Stderr, "grader: stopped")
 		os.Exit(130)
 	case err != nil:
-		fmt.Fprintln(os.Stderr, "grader:", err)
+		fmt.Fprintln(os.Stderr, "grader:", explainCompileError(err))
 		os.Exit(1)
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"syscall"
 
 	"distlabs/grader/disk"
+	"distlabs/grader/internal/goadvice"
 	"distlabs/grader/store"
 	"distlabs/grader/trial"
 	"distlabs/labrpc/cmd/support/computer"
@@ -83,7 +84,7 @@ func programWithServers(named string) (string, error) {
 	build.Dir = root
 	build.Stderr = os.Stderr
 	if err := build.Run(); err != nil {
-		return "", errors.Join(errors.New("go cannot build it"), err)
+		return "", goadvice.Explain(errors.Join(errors.New("go cannot build it"), err))
 	}
 	return program, nil
 }

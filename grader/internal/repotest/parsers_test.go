@@ -19,6 +19,7 @@ var parsers = map[string]string{
 	"grader/trial/unchanged.go":    "the stubs and a student's files, to find functions that are still stubs",
 
 	"grader/batch/imported.go":          "the imports of the course's packages, for the key of a run",
+	"grader/change/imports.go":          "the packages that a reference imports",
 	"grader/change/program.go":          "correct solutions, with the exact types of everything, to change them",
 	"grader/change/usual.go":            "tests, for the usual values of options",
 	"grader/internal/changes/code.go":   "the tests and the table of labs in two commits",

@@ -144,6 +144,7 @@ func TestKilledProcess(t *testing.T) {
 				require.NoError(t, c.Process.Kill())
 			}
 		}
+		require.NoError(t, lines.Err())
 		c.Wait()
 		j, err := Open(dir, nil)
 		require.NoError(t, err)

@@ -8,6 +8,7 @@ import (
 
 	"distlabs/labrpc/cmd/support/computer"
 	"distlabs/labrpc/cmd/support/goversion"
+	"distlabs/labrpc/internal/toolchain"
 )
 
 // goCommand returns a go command that runs in the course's folder.
@@ -40,8 +41,6 @@ func (t *goTrial) warn(ctx context.Context, s session, l lab, race bool) {
 	defer computer.Compiling("a compatibility check for this Go version")()
 	err := compiler.Try(ctx, race)
 	if t.failed = errors.As(err, new(*goversion.Failure)); t.failed {
-		newest := goversion.Tested[len(goversion.Tested)-1]
-		s.fail("warning: %v. Results may be wrong. "+
-			"To use a tested version, set the environment variable GOTOOLCHAIN to %s.\n", err, newest)
+		s.fail("warning: %v. Results may be wrong. %s\n", err, toolchain.HowToSwitch())
 	}
 }

@@ -13,6 +13,7 @@ import (
 
 	"distlabs/labrpc/cmd/support/computer"
 	"distlabs/labrpc/internal/parent"
+	"distlabs/labrpc/internal/toolchain"
 )
 
 // start compiles and runs another program of the course, which runs schedules with the tests
@@ -79,7 +80,7 @@ func (l lab) program(ctx context.Context, name string) (path string, err error) 
 	defer computer.Compiling("the program " + name)()
 	cmd := l.goCommand(ctx, "build", "-o", path, "./labrpc/cmd/"+name)
 	if out, err := cmd.CombinedOutput(); err != nil {
-		return "", fmt.Errorf("compile %s: %w\n%s", name, err, out)
+		return "", toolchain.Explain(fmt.Errorf("compile %s: %w\n%s", name, err, out))
 	}
 	return path, nil
 }

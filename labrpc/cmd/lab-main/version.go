@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"distlabs/labrpc/cmd/support/computer"
+	"distlabs/labrpc/internal/toolchain"
 	"distlabs/labrpc/source"
 )
 
@@ -27,7 +28,7 @@ func (l lab) checkVersion(ctx context.Context, overlay string) error {
 	out, err := run("list", "-overlay="+overlay, "-f", format, "./"+l.name)
 	versions := strings.Fields(out) // of the module, and all up to the installed one
 	if err != nil || len(versions) == 0 {
-		return fmt.Errorf("determine the Go version: %w\n%s", err, out)
+		return toolchain.Explain(fmt.Errorf("determine the Go version: %w\n%s", err, out))
 	}
 	course := version.Lang(versions[0])
 	if version.Compare(course, versions[len(versions)-1]) >= 0 {

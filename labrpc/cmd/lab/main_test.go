@@ -15,6 +15,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"distlabs/labrpc/internal/toolchain"
 )
 
 // mainSource is the source of a program that takes the place of lab-main.
@@ -55,6 +57,7 @@ func TestLab(t *testing.T) {
 	}{
 		{"compiles once", compilesOnce},
 		{"compile error", compileError},
+		{"untested Go", untestedGo},
 		{"full disk", fullDisk},
 		{"signals", signals},
 		{"signals while compiling", signalsWhileCompiling},
@@ -81,7 +84,8 @@ func newStarter(t *testing.T) *starter {
 	s.write("go.sum", "")
 	s.write("labgob/labgob.go", "package labgob\n")
 	s.write("labrpc/cmd/lab/main.go", read(t, "main.go"))
-	for _, pattern := range []string{"cmd/support/computer/*.go", "files/*.go", "internal/parent/*.go"} {
+	imported := []string{"cmd/support/computer/*.go", "files/*.go", "internal/parent/*.go", "internal/toolchain/*.go"}
+	for _, pattern := range imported {
 		sources, err := filepath.Glob(filepath.Join("..", "..", pattern))
 		require.NoError(t, err)
 		for _, file := range sources {
@@ -208,13 +212,33 @@ func signals(t *testing.T, s *starter) {
 	require.Equal(t, syscall.SIGTERM.String(), answerTo(t, goTool, os.Kill), "lab-main stops if only go is killed")
 }
 
+// If the course does not compile with an untested Go, the error shows how to switch.
+func untestedGo(t *testing.T, s *starter) {
+	if runtime.GOOS == "windows" {
+		t.Skip("needs a shell")
+	}
+	dir := t.TempDir()
+	command := "#!/bin/sh\n[ $1 != env ] || exec echo $VERSION\necho 'labrpc/a.go:1:1: too old' >&2; exit 1\n"
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "go"), []byte(command), 0o755))
+	t.Setenv("PATH", dir+":"+os.Getenv("PATH"))
+	s.write("labrpc/cmd/lab-main/main.go", mainSource+"\n// Not compiled yet.\n")
+	for version, advises := range map[string]bool{"go1.99.0": true, toolchain.Newest(): false} {
+		t.Setenv("VERSION", version)
+		status, _, errs := s.run("test")
+		require.Equal(t, 2, status)
+		require.Contains(t, errs, "too old")
+		require.Equal(t, advises, strings.Contains(errs, "not been tested with "+version), errs)
+		require.Equal(t, advises, strings.Contains(errs, "go env -w GOTOOLCHAIN="+toolchain.Newest()), errs)
+	}
+}
+
 // A signal cancels the compilation, and the command fails. A script that never finishes takes the place of go build.
 func signalsWhileCompiling(t *testing.T, s *starter) {
 	if runtime.GOOS == "windows" {
 		t.Skip("needs a shell and signals")
 	}
 	dir := t.TempDir()
-	command := "#!/bin/sh\n[ \"$2\" = runtime/cgo ] || exec sleep 120\n"
+	command := "#!/bin/sh\n[ \"$3\" != -v ] || exec sleep 120\n"
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "go"), []byte(command), 0o755))
 	t.Setenv("PATH", dir+":"+os.Getenv("PATH"))
 	s.write("labrpc/cmd/lab-main/main.go", mainSource+"\n// Never compiled.\n")

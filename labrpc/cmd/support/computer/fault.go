@@ -8,7 +8,10 @@ package computer
 import (
 	"embed"
 	"errors"
+	"path/filepath"
 	"strings"
+
+	"distlabs/labrpc/internal/toolchain"
 )
 
 // Source holds the files of this package that can affect the result of a run. The grader hashes them into its version.
@@ -135,8 +138,31 @@ func Fault(output string) string {
 func ShowsCode(output string) bool { return isCompileError(output) }
 
 // BuildError returns the error for a build of a folder that has failed with this output. how may continue the
-// sentence "The folder does not compile". The error blames the code only if the output shows it.
+// sentence "The folder does not compile". The error blames the code only if the output shows it. If the output
+// shows none of the student's files, the error also points out an untested version of Go.
 func BuildError(folder, how, output string) error {
+	err := buildError(folder, how, output)
+	if showsLabFile(output, folder) {
+		return err
+	}
+	return toolchain.Explain(err)
+}
+
+// showsLabFile reports whether the output of a build names a position in a file that is directly in the folder that
+// was built, or in a lab's folder.
+func showsLabFile(output, folder string) bool {
+	for line := range strings.Lines(output) {
+		file, _, _ := strings.Cut(line, ".go:")
+		dir := filepath.Base(filepath.Dir(file))
+		isLab, _ := filepath.Match("lab[0-9]*", dir) // the pattern is valid
+		if isCompileError(line) && (isLab || dir == "." || dir == filepath.Base(folder)) {
+			return true
+		}
+	}
+	return false
+}
+
+func buildError(folder, how, output string) error {
 	if ShowsCode(output) {
 		return errors.New(strings.TrimSpace(folder+" does not compile "+how) + ":\n" + output)
 	}

@@ -35,7 +35,22 @@ func Go(ctx context.Context, dir string, args ...string) *exec.Cmd {
 // is one.
 func CgoWorks() bool { return cgoWorks() }
 
-var cgoWorks = sync.OnceValue(func() bool { return exec.Command("go", "build", "runtime/cgo").Run() == nil })
+var cgoWorks = sync.OnceValue(tryCgo)
+
+// tryCgo compiles a package that imports "C", because any package of the standard library may stop doing so.
+func tryCgo() bool {
+	dir, err := os.MkdirTemp(os.Getenv("GOTMPDIR"), "cgo-")
+	if err != nil {
+		return false
+	}
+	defer os.RemoveAll(dir)
+	// The overlay gives the file the same path each time, so that Go's build cache can answer.
+	name := filepath.Join(filepath.Dir(dir), "uses_cgo.go")
+	file, overlay := filepath.Join(dir, "cgo.go"), filepath.Join(dir, "overlay.json")
+	return os.WriteFile(file, []byte("package probe\n\nimport \"C\"\n"), 0o666) == nil &&
+		os.WriteFile(overlay, fmt.Appendf(nil, `{"Replace": {%q: %q}}`, name, file), 0o666) == nil &&
+		exec.Command("go", "build", "-buildvcs=false", "-overlay", overlay, name).Run() == nil
+}
 
 // A Command returns a go command with these arguments.
 type Command func(ctx context.Context, args ...string) *exec.Cmd

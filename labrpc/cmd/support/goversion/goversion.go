@@ -12,23 +12,19 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"distlabs/labrpc/cmd/support/computer"
+	"distlabs/labrpc/internal/toolchain"
 )
 
-// Tested lists the versions with which CI runs all tests, the oldest first. CI reads them from this line. Other patch
-// releases of these versions count as tested.
-var Tested = []string{"go1.26.8", "go1.27.3"}
+// Tested lists the versions with which CI runs all tests, the oldest first. Other patch releases of these versions
+// count as tested.
+var Tested = toolchain.Tested
 
-// isTested reports whether a version, as go env prints it, is a release of a tested one. A release candidate is
-// not, and neither is a Go with experiments ("go1.26.1-X:jsonv2").
-func isTested(version string) bool {
-	return !strings.Contains(version, "X:") && slices.ContainsFunc(Tested, func(tested string) bool {
-		return strings.HasPrefix(version, tested[:strings.LastIndexByte(tested, '.')+1])
-	})
-}
+// Untested returns the version of the first go command in the PATH, which the grader uses, if the course has not been
+// tested with it. It returns "" if the version is tested or unknown.
+func Untested() string { return toolchain.Untested("GOTOOLCHAIN=local") }
 
 // A Go is the go command that compiles a course.
 type Go struct {
@@ -64,7 +60,7 @@ func (g Go) Try(ctx context.Context, race bool) error {
 	if experiments := strings.TrimSpace(settings[1]); experiments != "" {
 		version += " X:" + experiments
 	}
-	if isTested(version) {
+	if toolchain.IsTested(version) {
 		return nil
 	}
 	passed := passedFile(string(out), race)
