@@ -19,6 +19,7 @@ import (
 	"golang.org/x/tools/txtar"
 
 	"distlabs/grader/disk"
+	"distlabs/grader/internal/editorial"
 	"distlabs/grader/release"
 	"distlabs/grader/skip"
 	"distlabs/grader/trial"
@@ -57,6 +58,9 @@ func TestCostlyTheReleaseIsFit(t *testing.T) {
 	require.NoError(t, made.Check())
 	if *trialtest.All {
 		require.NoError(t, made.Verify(t.Context(), dir, &out))
+		if editorial.Requested() {
+			require.NotContains(t, out.String(), "warning:", "go vet must find nothing in our own release")
+		}
 	}
 	back, err := release.ReadFolder(dir)
 	require.NoError(t, err)

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"text/template"
 
+	"distlabs/grader/internal/goadvice"
 	"distlabs/grader/say"
 	"distlabs/labrpc/course"
 )
@@ -41,7 +42,8 @@ type readmeData struct {
 	Unused    string // the parts that the release omits, although the stubs mention them
 	Reference []handedOut
 	Version   string
-	OnSite    bool // the page is the first one of the web site
+	Go        string // the version of Go that students should keep
+	OnSite    bool   // the page is the first one of the web site
 
 	HasMakefile bool // make works in the folder of the first lab
 }
@@ -152,7 +154,7 @@ func (r *Release) readme() (err error) {
 }
 
 func (r *Release) readmeText(onSite bool) ([]byte, error) {
-	data := readmeData{Version: r.Version, Late: r.lateRules(), OnSite: onSite}
+	data := readmeData{Version: r.Version, Go: goadvice.Version(), Late: r.lateRules(), OnSite: onSite}
 	data.Name, data.Contact = r.course.nameAndContact()
 	data.First, data.Part = r.start()
 	data.HasMakefile = r.course.hasMakefile(data.First)

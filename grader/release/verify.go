@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"distlabs/grader/disk"
+	"distlabs/grader/internal/goadvice"
 	"distlabs/labrpc/simtest"
 )
 
@@ -60,7 +61,7 @@ func (r *Release) Verify(ctx context.Context, dir string, out io.Writer) (err er
 	}{
 		{"it contains no staff-only material, conflicts or broken links", r.Check},
 		{"it compiles", func() error { return goCommand(ctx, dir, "build", "-mod=readonly", "./...") }},
-		{"it passes go vet", func() error { return goCommand(ctx, dir, "vet", "-mod=readonly", "./...") }},
+		{"go vet has checked it", func() error { return vet(ctx, dir, out) }},
 		{"each public test reports a rule violation on the stubs", func() error { return r.testStubs(ctx, dir) }},
 		{"the reference solution passes its tests", func() error { return r.testReference(ctx, dir) }},
 	} {
@@ -100,7 +101,8 @@ func (r *Release) testStubs(ctx context.Context, dir string) error {
 	var wrong []error
 	for _, lab := range r.labs {
 		parts := strings.Join(publicParts(r.Files, lab), ",") // by default, the command leaves out bonus parts
-		if parts == "" {
+		if parts == "" {                                      // there is nothing to run, but the lab's own_test.go must compile
+			wrong = append(wrong, goCommand(ctx, dir, "test", "-c", "-vet=off", "-o", os.DevNull, "./"+lab.Dir))
 			continue
 		}
 		args := []string{"test", lab.Dir, "-part=" + parts, "-race=false", "-limit=" + maxReal.String()}
@@ -110,7 +112,7 @@ func (r *Release) testStubs(ctx context.Context, dir string) error {
 		out, err := cmd.CombinedOutput()
 		tests := outcome.FindAllStringSubmatch(string(out), -1)
 		if cmd.ProcessState.ExitCode() != 1 || len(tests) == 0 { // the status 1 means that a test failed
-			return fmt.Errorf("lab test %s: %w\n%s", lab.Dir, err, out)
+			return goadvice.Explain(fmt.Errorf("lab test %s: %w\n%s", lab.Dir, err, out))
 		}
 		for _, m := range tests {
 			if strings.HasPrefix(m[2], "TestOwn") {
