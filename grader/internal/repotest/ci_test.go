@@ -17,18 +17,20 @@ import (
 )
 
 // standIns are the programs that the scripts of CI get in place of the real ones. make prints its arguments, and fails
-// if they contain $FAILING.
+// if they contain $FAILING. go has the version $GO_VERSION, and fails to test or run anything, with the output $GO_TEST.
 var standIns = map[string]string{
 	"make":    `echo "make $*"; case "$*" in *"${FAILING:-nothing}"*) exit 1; esac; printf 'ok\tmade\n'`,
 	"apt-get": `exit 1`,
 	"go": `case "$*" in
 		"env GOROOT") echo "$WORK";;
+		"env GOVERSION") echo "$GO_VERSION";;
+		test*|run*) echo "$GO_TEST"; exit 1;;
 		list*lab5-kvraft) printf 'distlabs/lab4-raft/raftapi\ndistlabs/lab5-kvraft\n';;
 		list*) echo "distlabs/${4#./}";;
 		esac`,
 }
 
-// TestScriptsOfCI runs .ci/run and .ci/quick in the folder course of each script in testdata.
+// TestScriptsOfCI runs the scripts of .ci in the folder course of each script in testdata.
 func TestScriptsOfCI(t *testing.T) {
 	scripts := filepath.Join(trialtest.Root(t), ".ci")
 	testscript.Run(t, testscript.Params{
