@@ -16,6 +16,9 @@ func (l lab) goCommand(ctx context.Context, args ...string) *exec.Cmd {
 	return computer.Go(ctx, l.root, args...)
 }
 
+// triesGo is false in this package's tests, because many of their courses lack the simulator that the trial needs.
+var triesGo = true
+
 // A goTrial tries a version of Go with which the course was not tested, at most once in a command.
 type goTrial struct {
 	mu     sync.Mutex // protects the fields below
@@ -33,7 +36,7 @@ func (t *goTrial) warn(ctx context.Context, s session, l lab, race bool) {
 	if race {
 		tried = &t.race
 	}
-	if *tried || t.failed {
+	if *tried || t.failed || !triesGo {
 		return
 	}
 	*tried = true
