@@ -124,8 +124,8 @@ func printLab(lab *marks.Lab, course *settings.Course) {
 	}
 }
 
-// warnAboutLabs prints a warning for each test in the labs dirs that is not run, and for each part that builds on a
-// part that students need not write.
+// warnAboutLabs prints a warning for each test in the labs dirs that is not run, for each part that builds on a
+// part that students need not write, and for each late rule that drops some of the course's rule.
 func warnAboutLabs(c *trial.Course, dirs []string) error {
 	graded := c.Settings.Graded(c.Labs, nil)
 	for _, lab := range c.Labs {
@@ -139,6 +139,7 @@ func warnAboutLabs(c *trial.Course, dirs []string) error {
 		if used, err := marks.FindLab(graded, lab.Dir); err == nil && c.Settings != nil {
 			warnings = append(warnings, settings.Gaps(used, graded)...)
 		}
+		warnings = append(warnings, c.Settings.Lab(lab.Dir).LateWarnings()...)
 		for _, warning := range warnings {
 			fmt.Println("warning:", warning)
 		}

@@ -128,15 +128,21 @@ func (p *parser) course(keys map[string]entry) *Course {
 // policies reads the keys that may be set for all labs or for one.
 func (p *parser) policies(lab *Lab, keys map[string]entry) {
 	if e, ok := keys["late"]; ok {
-		lab.Late = p.late(e)
+		lab.Late, lab.Omitted = p.late(e, lab.Late)
 	}
 	if e, ok := keys["students_see"]; ok {
 		lab.Sees = marks.Disclosure(p.choice(e, string(marks.TellAll), string(marks.TellRule), string(marks.TellLater)))
 	}
 }
 
-func (p *parser) late(e entry) *Late {
-	late := new(Late)
+// late parses a rule that replaces an earlier one, which may be nil. omitted holds the earlier rule's values whose keys
+// the new rule lacks.
+func (p *parser) late(e entry, replaced *Late) (late *Late, omitted Late) {
+	late = new(Late)
+	if replaced != nil {
+		omitted = *replaced
+		omitted.PerDay = 0 // every rule has this key
+	}
 	before := len(p.mistakes)
 	keys := p.keys(e, lateKeys, "per_day: 10")
 	if perDay, ok := keys["per_day"]; ok {
@@ -145,18 +151,21 @@ func (p *parser) late(e entry) *Late {
 		p.fail(e, "late needs per_day, the number of points or the percentage to deduct for each day")
 	}
 	if most, ok := keys["most"]; ok {
+		omitted.Most = 0
 		var percent bool
 		if late.Most, percent = p.amount(most, 1); percent != late.Percent && len(p.mistakes) == before {
 			p.fail(most, "per_day and most must both be points or both be percentages (%%)")
 		}
 	}
-	if grace, ok := keys["grace"]; ok && grace.value.Value != "0" {
+	if grace, ok := keys["grace"]; ok {
+		omitted.Grace = 0
 		var err error
-		if late.Grace, err = handin.ParseLength(p.text(grace)); err != nil {
+		if late.Grace, err = handin.ParseLength(p.text(grace)); err != nil && grace.value.Value != "0" {
 			p.fail(grace, "grace must be a duration such as 15m, 1h or 2 days, got %q", grace.value.Value)
 		}
 	}
 	if until, ok := keys["until"]; ok {
+		omitted.Until = 0
 		var err error
 		if late.Until, err = handin.ParseLength(p.text(until)); err != nil {
 			p.fail(until, "until must be a duration after the deadline, such as 7 days or 36h, got %q", until.value.Value)
@@ -164,7 +173,7 @@ func (p *parser) late(e entry) *Late {
 			p.fail(until, "until must be greater than 0 and at least as long as grace, got %q", until.value.Value)
 		}
 	}
-	return late
+	return late, omitted
 }
 
 // labs returns the labs in the order of the table.

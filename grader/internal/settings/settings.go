@@ -38,6 +38,9 @@ type Lab struct {
 	Sees     marks.Disclosure `json:"students_see,omitempty"` // "" if not set
 	Parts    []Part           `json:"parts,omitempty"`        // the parts in use; nil means all
 	Tests    []Test           `json:"tests,omitempty"`
+
+	// Omitted holds the values of the course's late rule that the lab's own rule doesn't mention, and so loses.
+	Omitted Late `json:"-"`
 }
 
 // A Late is the rule for late submissions.

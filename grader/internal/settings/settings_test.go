@@ -188,3 +188,26 @@ func TestClosingTime(t *testing.T) {
 		require.ErrorContains(t, err, "until", until)
 	}
 }
+
+func TestALabsLateRuleNamesWhatItDrops(t *testing.T) {
+	const whole = "{per_day: 10%, most: 50%, grace: 15m, until: 7 days}"
+	for _, c := range []struct{ course, lab, dropped string }{
+		{whole, "{per_day: 20%}", "closing time (until: 7 days), penalty limit (most: 50%) and grace period (grace: 15 min)"},
+		{whole, "{per_day: 2, most: 9, grace: 0}", "closing time (until: 7 days)"},
+		{"{per_day: 1, most: 5}", "{per_day: 2, until: 36h}", "penalty limit (most: 5)"},
+		{whole, "{per_day: 2, most: 9, grace: 15 min, until: 1 day 12 h}", ""},
+		{whole, "", ""},
+		{"{per_day: 1}", "{per_day: 2}", ""},
+		{"", "{per_day: 2}", ""},
+	} {
+		course, err := parse("late: " + c.course + "\nlabs:\n  lab0-toy:\n    late: " + c.lab + "\n  lab1-till:\n")
+		require.NoError(t, err)
+		warnings := course.Lab("lab0-toy").LateWarnings()
+		if c.dropped == "" {
+			require.Empty(t, warnings, c)
+		} else {
+			require.Contains(t, warnings[0], "the course's "+c.dropped+".")
+		}
+		require.Empty(t, course.Lab("lab1-till").LateWarnings())
+	}
+}
