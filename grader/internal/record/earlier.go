@@ -68,6 +68,7 @@ func (o Old) Record() *Record {
 			r.Students[i].Basis.Withheld = rows[i].number("withheld")
 		}
 	}
+	r.restoreWork(rows)
 	o.addWorksheet(r)
 	r.carryKeys(nil)
 	return r

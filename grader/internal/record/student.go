@@ -52,6 +52,9 @@ type Student struct {
 	// Basis holds the student's points, and what they depended on, when the record was written.
 	Basis Basis `json:"basis"`
 
+	// Work describes the student's last files that lost no work. It is nil until the student has earned points.
+	Work *Work `json:"work,omitempty"`
+
 	// OnRoster is true if the student is on the roster that the running command has read. It is not stored.
 	OnRoster bool `json:"-"`
 

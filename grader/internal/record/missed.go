@@ -1,0 +1,131 @@
+package record
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"distlabs/grader/decision"
+	"distlabs/grader/marks"
+)
+
+// If a whole class is far too late, the deadline is probably wrong: it may be last year's, or in the wrong month.
+
+const (
+	// fewestToQuestion is the number of submissions with work that it takes to question a deadline.
+	fewestToQuestion = 3
+
+	// usualClosing takes the place of the closing time if the late rule has none.
+	usualClosing = 7 * day
+
+	day = 24 * time.Hour
+)
+
+// A MissedDeadline is a deadline that the whole class has missed.
+type MissedDeadline struct {
+	At        time.Time
+	From      string    // see [handin.Deadline.From]
+	FirstWork time.Time // the earliest work in any submission
+}
+
+// dateWork sets the fields WorkAt and IsBlank of a result's submission.
+func (r *Record) dateWork(earlier *Record, g *marks.Grade) {
+	s := r.Submissions[Key(g)]
+	times := []time.Time{s.WorkAt, earlier.Submissions[Key(g)].WorkAt}
+	hasWork := slices.ContainsFunc(g.Parts, func(part marks.PartScore) bool { return !isBlank(g, part) })
+	if hasWork {
+		times = append(times, submittedAt(g))
+	} else if c := g.Choice; c != nil && !s.WorkAt.After(c.Candidates[c.Counted].Commit.At) {
+		times = times[1:] // the history led to stubs, so it shows only edits such as a new comment
+	}
+	if g.Choice != nil {
+		times = append(times, timesOfOtherWork(g.Choice)...)
+	}
+	s.WorkAt = time.Time{}
+	if times = slices.DeleteFunc(times, time.Time.IsZero); len(times) > 0 {
+		s.WorkAt = slices.MinFunc(times, time.Time.Compare)
+	}
+	s.IsBlank = !hasWork && s.WorkAt.IsZero()
+	r.Submissions[Key(g)] = s
+}
+
+// timesOfOtherWork returns the dates of the commits that don't count, but are known to contain work.
+func timesOfOtherWork(c *marks.Choice) (times []time.Time) {
+	passesATest := func(part marks.PartScore) bool {
+		return slices.ContainsFunc(part.Tests, func(t marks.TestScore) bool { return t.ByHand == nil && t.Points > 0 })
+	}
+	for i, other := range c.Candidates {
+		if i != c.Counted && other.Scores != nil && slices.ContainsFunc(other.Scores.Parts, passesATest) {
+			times = append(times, other.Commit.At)
+		}
+	}
+	if c.Rule.FollowsDeadline() {
+		times = append(times, c.Newer.At)
+	}
+	return times
+}
+
+// MissedDeadline returns the class's deadline if no submission contained work before the closing time, and the staff
+// haven't confirmed it. Otherwise it returns nil. It is valid after [Record.TrackWork].
+//
+// The submissions of earlier gradings count too, so a batch of stragglers raises no question. A submission with an
+// unknown time, or one that is in time only because of an extension, shows nothing about the class's deadline. A few of
+// those don't prevent the question, but most of the submissions with work must be known to be too late.
+func (r *Record) MissedDeadline(rule marks.Late, today []*marks.Grade) *MissedDeadline {
+	length := cmp.Or(rule.Until, usualClosing)
+	isTooLate := func(work, deadline time.Time) bool {
+		return !deadline.IsZero() && work.After(deadline.AddDate(0, 0, int(length/day)).Add(length%day))
+	}
+	deadlines := make(map[string]time.Time) // of today's submissions
+	misses := make(map[int64]int)           // by deadline
+	var missed MissedDeadline
+	for _, g := range today {
+		if _, isCounted := deadlines[Key(g)]; isCounted || !decision.Submitted(g) {
+			continue
+		}
+		s := r.Submissions[Key(g)]
+		at := s.Deadline.At
+		if s.Deadline.Unconfirmed { // it costs nothing, and is questioned already
+			at = time.Time{}
+		}
+		deadlines[Key(g)] = at
+		if !isTooLate(s.WorkAt, at) {
+			continue
+		}
+		misses[at.Unix()]++
+		if lead := misses[at.Unix()] - misses[missed.At.Unix()]; lead > 0 || lead == 0 && at.Before(missed.At) {
+			missed = MissedDeadline{At: at, From: s.Deadline.From}
+		}
+	}
+	if missed.At.IsZero() || missed.At.Equal(r.ConfirmedDeadline) {
+		return nil
+	}
+	withWork, tooLate := 0, 0
+	for key, s := range r.Submissions {
+		if s.IsBlank {
+			continue
+		}
+		withWork++
+		own, isToday := deadlines[key]
+		if !isToday {
+			own = missed.At
+			s.WorkAt = cmp.Or(s.WorkAt, s.At) // earlier versions have stored only At
+		}
+		if s.WorkAt.IsZero() {
+			continue
+		}
+		if !isTooLate(s.WorkAt, missed.At) {
+			return nil
+		}
+		if isTooLate(s.WorkAt, own) {
+			tooLate++
+		}
+		if missed.FirstWork.IsZero() || s.WorkAt.Before(missed.FirstWork) {
+			missed.FirstWork = s.WorkAt.In(missed.At.Location())
+		}
+	}
+	if withWork < fewestToQuestion || 2*tooLate <= withWork {
+		return nil
+	}
+	return &missed
+}
