@@ -14,6 +14,7 @@ import (
 	"distlabs/grader/disk"
 	"distlabs/grader/handin"
 	"distlabs/grader/internal/record"
+	"distlabs/grader/internal/stubtext"
 	"distlabs/grader/marks"
 	"distlabs/grader/report"
 	"distlabs/grader/say"
@@ -93,7 +94,7 @@ func (c *Class) checkCorrectedCommit(own handin.HandIn, choice *marks.Choice, fo
 		return err
 	}
 	hasWork := func(sub *handin.Submission, name string) bool {
-		return sub.Files[name] != nil && !handin.SameText(sub.Files[name], stubs[name])
+		return sub.Files[name] != nil && !stubtext.Untouched(sub.Files[name], stubs[name])
 	}
 	for _, candidate := range choice.Candidates[choice.Counted+1:] {
 		own.Revision = handin.Revision{Name: candidate.Commit.ID}
@@ -234,6 +235,7 @@ func (s *Stored) replace(old, again *marks.Grade, by *decision.Correction, copie
 				grades[i] = again
 			}
 		}
+		pages.MoveAside = ch.moveAside
 		if err := pages.Class(grades); err != nil {
 			return err
 		}

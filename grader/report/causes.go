@@ -17,7 +17,7 @@ func (c cause) isFact() bool {
 
 // isOneDecision reports whether one command settles the cause for all students.
 func (c cause) isOneDecision() bool {
-	return c == otherDeadline || c == unknownColumn || c == automaticZero
+	return c == otherDeadline || c == unknownColumn || c == automaticZero || c == missedByClass
 }
 
 const (

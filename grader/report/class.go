@@ -31,7 +31,6 @@ func (r *Report) classPages(grades []*marks.Grade, more []classFormat) error {
 		return err
 	}
 	return errors.Join(
-		r.renew(grades),
 		r.handout(r.Out),
 		writePage("tests.html", filepath.Join(r.Out, testsPage), r),
 		writeMembers(r.Out, grades),

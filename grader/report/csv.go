@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"encoding/csv"
 	"io"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -17,7 +16,7 @@ import (
 
 // writeGrades writes grades.csv.
 func writeGrades(w io.Writer, r *Report) error {
-	return csv.NewWriter(w).WriteAll(gradeRows(r.Lab, r.results))
+	return csv.NewWriter(w).WriteAll(gradeRows(r))
 }
 
 // writeExcel writes grades-excel.csv, the same table in UTF-16 with tabs. With commas, Excel shows one column in
@@ -27,13 +26,14 @@ func writeExcel(w io.Writer, r *Report) error {
 	table := csv.NewWriter(encoded)
 	table.Comma = '\t'
 	table.UseCRLF = true
-	return table.WriteAll(gradeRows(r.Lab, r.results))
+	return table.WriteAll(gradeRows(r))
 }
 
 // gradeRows returns a table with a row for each student. The points include bonus points, the maximum does not. They
 // are the sum of the parts, minus the deductions for lateness and a correction. The columns with identifiers use the
 // same headings as a roster. New columns are added at the end.
-func gradeRows(lab *marks.Lab, grades []*marks.Grade) [][]string {
+func gradeRows(r *Report) [][]string {
+	lab := r.Lab
 	head := []string{"student", "points", "max"}
 	if len(lab.On) > 0 {
 		head = append(head, string(marks.Own), string(marks.Reference))
@@ -43,8 +43,10 @@ func gradeRows(lab *marks.Lab, grades []*marks.Grade) [][]string {
 	}
 	head = append(head, "late", "withheld", "verdict", "causes")
 	head = append(head, "name", "sid", "login", "email", "canvas_id", "moodle_id", "moodle_folder", "correction")
+	head = append(head, "final_points", "not_final_because")
 	rows := [][]string{head}
-	for _, g := range grades {
+	for i, f := range r.finalities() {
+		g := r.results[i]
 		row := []string{say.Cell(g.Student), strconv.Itoa(g.Points), strconv.Itoa(g.Max)}
 		if len(lab.On) > 0 {
 			row = append(row, pointsOn(g, marks.Own), pointsOn(g, marks.Reference))
@@ -65,7 +67,11 @@ func gradeRows(lab *marks.Lab, grades []*marks.Grade) [][]string {
 		if g.Corrected != nil {
 			correction = strconv.Itoa(g.Corrected.Points)
 		}
-		row = append(row, correction)
+		final := ""
+		if f.held == nil {
+			final = strconv.Itoa(g.Points)
+		}
+		row = append(row, correction, final, say.Cell(f.reason()))
 		rows = append(rows, row)
 	}
 	return rows
@@ -105,17 +111,4 @@ func canvasPoints(r *Report, g *marks.Grade) (points, of float64) {
 		points *= possible / float64(most)
 	}
 	return rounded(points), 0
-}
-
-// finalResults returns the results with final points.
-func finalResults(r *Report, grades []*marks.Grade) []*marks.Grade {
-	inDoubt := make(map[string]bool) // by Slug
-	for _, u := range slices.Concat(r.omitted...) {
-		if u.today.graded && (u.cause == unexplained || u.cause == otherDeadline || u.today.hold.applies(u.before)) {
-			inDoubt[u.grade.Slug] = true
-		}
-	}
-	return slices.DeleteFunc(slices.Clone(grades), func(g *marks.Grade) bool {
-		return g.Withheld > 0 || g.Unfinished(r.Lab) || inDoubt[g.Slug]
-	})
 }

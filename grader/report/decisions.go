@@ -176,15 +176,14 @@ func (v *ClassView) uncertainMatches() (cases []openCase) {
 	return cases
 }
 
-// aboutPoints lists the causes that need a decision even without an upload, and that no other question covers.
-var aboutPoints = []cause{
-	unreadable, unexplained, otherDeadline, newTime, notExported, unowned, otherCommit, incompleteClone, doubtfulHistory,
-	newerWork, staleTime, afterClosing,
-}
+// aboutPoints lists the causes besides holds that need a decision even without an upload, and that no other question
+// covers.
+var aboutPoints = []cause{unreadable, unexplained, otherDeadline, newTime, notExported, unowned, missedByClass}
 
 // needsDecision reports whether the class page asks about a row that is left out. Otherwise it only lists the row.
 func (r *Report) needsDecision(u uploadRow) bool {
-	return r.uses(u.platform) && !u.cause.isFact() || slices.Contains(aboutPoints, u.cause)
+	isAboutPoints := u.cause == u.today.hold.cause || slices.Contains(aboutPoints, u.cause)
+	return !u.cause.isFact() && (r.uses(u.platform) || isAboutPoints)
 }
 
 // Facts returns lines about the students whom an upload leaves out, although nobody needs to decide anything.
@@ -214,6 +213,12 @@ func (v *ClassView) omittedRows() (all []*question) {
 		if why == unknownColumn {
 			q.Command = r.gradeCommand(why.flag)
 			q.Cases = []openCase{{Text: r.columnChoices()}}
+			all = append(all, q)
+			continue
+		}
+		if why == missedByClass {
+			q.Command = r.overrideCommand(why.command, "")
+			q.Cases = []openCase{{Text: sentence(rows[0].detail())}}
 			all = append(all, q)
 			continue
 		}

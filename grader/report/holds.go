@@ -9,6 +9,7 @@ import (
 
 	"distlabs/grader/internal/choose"
 	"distlabs/grader/internal/commits"
+	"distlabs/grader/internal/record"
 	"distlabs/grader/marks"
 	"distlabs/grader/say"
 )
@@ -59,6 +60,18 @@ var (
 			"-extensions file and grade again. To upload 0",
 		command: replace,
 	}
+	lostFiles = cause{
+		reason: "the resubmission lacks work that earned points before",
+		advice: "To keep the earlier grade, replace the resubmission with the earlier files, enter their time in the " +
+			`"handed in" column of the -extensions file, and grade again. To accept the lower points instead`,
+		command: replace,
+	}
+	lostInCommit = cause{
+		reason: "the graded commit lacks work that earned points before",
+		advice: `To keep the earlier grade, enter the earlier commit in the "commit" column of the -extensions file, and ` +
+			"grade again. To accept the lower points instead",
+		command: replace,
+	}
 )
 
 // A hold is a reason why a submission's points aren't final.
@@ -71,7 +84,10 @@ type hold struct {
 	key string
 }
 
-const keySeparator = ", "
+const (
+	keySeparator = ", "
+	closedKey    = "closed"
+)
 
 // holdOf returns why a submission's points aren't final.
 func (r *Report) holdOf(g *marks.Grade, today result) hold {
@@ -94,7 +110,7 @@ func (r *Report) holdOf(g *marks.Grade, today result) hold {
 	consideredEarlierWork := g.Choice != nil && g.Choice.Rule == commits.Best
 	if isClosed(g) && !consideredEarlierWork {
 		at, _ := time.Parse(time.RFC3339, g.Lateness.HandedIn) // the grader wrote it
-		h.add(afterClosing, "closed", "submitted "+say.Length(at.Sub(deadline.At))+" late")
+		h.add(afterClosing, closedKey, "submitted "+say.Length(at.Sub(deadline.At))+" late")
 	}
 	if today.submission.StaleList {
 		h.add(staleTime, "stale time", deadline.Listed)
@@ -108,6 +124,24 @@ func (r *Report) holdOf(g *marks.Grade, today result) hold {
 		h.add(causeOfDoubts(open), key, d.String())
 	}
 	return h
+}
+
+// addLostWork adds a question if any parts of the student's earlier work are lost; see [record.Record.LostParts].
+func (h *hold) addLostWork(g *marks.Grade, earlier *record.Work, parts []string) {
+	if parts == nil || h.cause == otherCommit || h.cause == stillWorking { // other files may count later
+		return
+	}
+	c, source := lostFiles, "the earlier files"
+	if g.Choice != nil {
+		c = lostInCommit
+	}
+	if earlier.Commit != "" {
+		source = commits.Ref{ID: earlier.Commit}.String()
+	} else if !earlier.At.IsZero() {
+		source = "the files from " + say.Time(earlier.At)
+	}
+	h.add(c, "lost work of "+earlier.Files, fmt.Sprintf("%s earned %d, but the code for %s is now missing",
+		source, earlier.Points, series(parts, "and")))
 }
 
 // isClosed reports whether the graded files came after the closing time.
@@ -161,6 +195,9 @@ func (r *Report) confirmHold(row uploadRow) {
 		}
 		before := r.Uploads.of(u.key, u.student)
 		before.Confirmed = row.today.hold.key
+		if r.Record != nil && r.Record.ByKey(u.studentKey) != nil {
+			r.Record.ByKey(u.studentKey).Work = nil // later files are compared with the confirmed ones
+		}
 		if was := row.before.Basis; was != nil && before.Basis != nil && *before.Basis == *was {
 			before.Basis = &u.today.basis // the staff have accepted the same change of points
 		}

@@ -85,7 +85,7 @@ func TestNamesakesInMoodle(t *testing.T) {
 		require.Contains(t, readFile(t, r.Out, "index.html"), decision.NameOf(grades[i]))
 		require.Contains(t, readFile(t, r.Out, "staff", grades[i].Slug, "index.html"),
 			"<h1>"+decision.NameOf(grades[i])+"</h1>")
-		require.Contains(t, readFile(t, r.Out, "grades.csv"), ","+number+",\n")
+		require.Contains(t, readFile(t, r.Out, "grades.csv"), ","+number+",,45,\n")
 		again, err := Find(grades, decision.NameOf(grades[i]))
 		require.NoError(t, err)
 		require.Equal(t, grades[i], again)

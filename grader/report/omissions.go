@@ -8,38 +8,22 @@ import (
 	"strings"
 	"time"
 
-	"distlabs/grader/decision"
 	"distlabs/grader/internal/record"
 	"distlabs/grader/marks"
 	"distlabs/grader/say"
 )
 
-// obstacleIn returns why the points of a student are not final or cannot be uploaded, or noCause.
+// obstacleIn returns why the file for a platform cannot have a row for a student, or noCause.
 func (r *Report) obstacleIn(p *platform, g *marks.Grade) cause {
 	switch {
-	case !decision.Submitted(g) && !decision.Absent(g):
-		return unclear
 	case p == moodle && record.PersonOf(g).Moodle == "":
 		return unidentified
 	case p == canvas && r.gradebook().CanvasLacks(record.PersonOf(g)):
 		return notInCanvas
-	case g.Trouble.IsKind(marks.ForStaff) && !allDecided(g):
-		return unreadable
-	case g.Withheld > 0:
-		return pointsWithheld
-	case g.Unfinished(r.Lab):
-		return unfinished
 	case p == canvas && r.gradebook().Choices != nil:
 		return unknownColumn
 	}
 	return noCause
-}
-
-// allDecided reports whether the staff have decided about all tests of a result.
-func allDecided(g *marks.Grade) bool {
-	tests := 0
-	g.EachTest(func(marks.TestScore) { tests++ })
-	return g.DecidedByHand() == tests
 }
 
 // omissions returns the rows that the file for a platform leaves out, grouped by their reason. The grades of these
@@ -84,8 +68,10 @@ func (u uploadRow) detail() string {
 		return u.grade.Trouble.Text
 	case frozen:
 		return fmt.Sprintf("an upload cannot change %s's grade to %s", u.grade.Student, decimal(u.today.grade))
-	case stillWorking, unclearExtension, otherCommit, incompleteClone, doubtfulHistory, newerWork, staleTime, afterClosing:
+	case u.today.hold.cause:
 		return u.today.hold.detail
+	case missedByClass:
+		return describeMissed(u.today.missedDeadline)
 	case deadlineOpen:
 		return u.today.deadline.Open
 	case notDue:
@@ -158,6 +144,9 @@ func (r *Report) omissionLine(student string, rows ...uploadRow) string {
 	if c := rows[0].cause; c == unknownColumn { // it applies to the whole class
 		return fmt.Sprintf("  %s. %s %s: %s", c.reason, r.columnChoices(), c.advice, r.gradeCommand(c.flag))
 	}
+	if c := rows[0].cause; c == missedByClass {
+		return fmt.Sprintf("  %s. %s", rows[0].withDetail(c.reason), r.advice(c, ""))
+	}
 	var names []string
 	for _, u := range rows {
 		names = append(names, u.withDetail(u.grade.Student))
@@ -184,8 +173,15 @@ func (r *Report) advice(c cause, student string) string {
 }
 
 // Replace decides that the next files for upload include the points of a student, whatever the platform shows now. It
-// returns the student's result. [Report.Class] stores the decision.
+// returns the student's result. If name is "", it confirms a deadline that the whole class has missed, and returns nil.
+// [Report.Class] stores the decision.
 func (r *Report) Replace(grades []*marks.Grade, name string) (*marks.Grade, error) {
+	if name == "" {
+		if err := r.prepare(grades); err != nil {
+			return nil, err
+		}
+		return nil, r.confirmDeadline()
+	}
 	i, err := r.findStudent(grades, name)
 	if err != nil {
 		return nil, err
@@ -199,7 +195,7 @@ func (r *Report) Replace(grades []*marks.Grade, name string) (*marks.Grade, erro
 		case !u.cause.isListed() && !u.today.keepsComment:
 		case u.cause.isListed() && u.cause.command != replace && u.cause != automaticZero:
 			refusal = fmt.Errorf("%s cannot include %s, because %s. %s",
-				p.file, say.Plain(g.Student), u.cause.reason, u.cause.advice)
+				p.file, say.Plain(g.Student), u.cause.reason, r.advice(u.cause, record.Identifier(u.student)))
 		default:
 			before := r.Uploads.of(u.key, u.student)
 			before.Replace = u.now.key()

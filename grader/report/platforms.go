@@ -71,6 +71,7 @@ type uploadRow struct {
 	now        gradebookEntry // what the platform shows
 	before     history        // what earlier uploads contained
 	today      result         // what this upload would contain
+	doubt      cause          // why the points are not final, or noCause
 	cause      cause          // why the student is left out, or noCause
 }
 
@@ -93,7 +94,8 @@ func (r *Report) rowsFor(p *platform) (rows []uploadRow) {
 		u.now.mayBeAutomatic = u.mayShowAutomaticZero()
 		u.today = r.resultOf(u, s)
 		u.today.keepsComment = u.before.Replace != u.now.key() && u.now.hasCommentByHand(u.before, u.today)
-		u.cause = decide(u.now, u.before, u.today)
+		u.doubt = doubtAbout(u.now, u.before, u.today)
+		u.cause = decide(u.now, u.before, u.today, u.doubt)
 		rows = append(rows, u)
 	}
 	return rows
@@ -164,7 +166,9 @@ func decimalsOf(grade string) int {
 func (r *Report) resultOf(u uploadRow, student *record.Student) result {
 	p, g := u.platform, u.grade
 	today := result{
+		undecided:      r.undecidedIn(g),
 		obstacle:       r.obstacleIn(p, g),
+		missedDeadline: r.missedDeadline,
 		graded:         decision.Submitted(g),
 		decidedByHand:  g.DecidedByHand() > 0,
 		asOf:           cmp.Or(r.When, time.Now()),
@@ -190,6 +194,7 @@ func (r *Report) resultOf(u uploadRow, student *record.Student) result {
 	today.submission = r.newRecord.Submissions[student.Submission]
 	today.deadline = today.submission.Deadline
 	today.hold = r.holdOf(g, today)
+	today.hold.addLostWork(g, student.Work, r.newRecord.LostParts(student, g))
 	if was := u.before.Basis; was != nil {
 		hadIt := func(h *history) bool { return h.Basis != nil && h.Basis.Submission == today.basis.Submission }
 		wasTaken := !hadIt(&u.before) && slices.ContainsFunc(slices.Collect(maps.Values(r.Uploads.all.Histories)), hadIt)

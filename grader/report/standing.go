@@ -3,6 +3,7 @@ package report
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strconv"
 	"time"
 
@@ -36,7 +37,8 @@ func (r *Report) Standings(grades []*marks.Grade) ([]Standing, error) {
 		return nil, err
 	}
 	all := make([]Standing, len(r.results))
-	for i, g := range r.results {
+	for i, f := range r.finalities() {
+		g := r.results[i]
 		recorded := r.newRecord.Students[i]
 		all[i] = Standing{
 			Student:  g.Student,
@@ -54,55 +56,52 @@ func (r *Report) Standings(grades []*marks.Grade) ([]Standing, error) {
 		if g.Corrected != nil {
 			all[i].Deducted += g.Corrected.Points
 		}
-	}
-	for _, p := range r.platforms() {
-		for i, u := range r.rowsFor(p) {
-			if all[i].ByHand == nil {
-				r.addDoubts(&all[i], u)
-			}
-		}
+		r.addFinality(&all[i], f)
 	}
 	return all, nil
 }
 
-// addDoubts adds the reasons to leave a student out of an upload that also concern the course grade.
-func (r *Report) addDoubts(s *Standing, u uploadRow) {
-	// Obstacles to the upload itself do not matter here.
-	u.today.obstacle = r.obstacleIn(nil, u.grade)
-	if !u.today.graded {
-		u.today.unowned = "" // the other labs may show whose submission it is
+// addFinality adds whether a student's points count for the course grade, and what the gradebook has in their place.
+func (r *Report) addFinality(s *Standing, f finality) {
+	if u := f.rowWith(byHand); u != nil {
+		r.addGradeByHand(s, *u)
+		return
 	}
-	if u.now.frozen {
-		s.Note = "the grade was overridden in Moodle's gradebook, and the worksheet does not show that grade"
-		u.now.frozen = false
+	for _, u := range f.rows {
+		if u.now.frozen {
+			s.Note = "the grade was overridden in Moodle's gradebook, and the worksheet does not show that grade"
+		}
+		if u.cause == reopened {
+			s.Note = r.describe(u)
+		}
 	}
-	if u.now.usesScale {
-		u.now.usesScale = false
-		u.now.entry = entry{}
+	switch u := f.held; {
+	case u == nil:
+	case u.today.hasPoints():
+		s.Open = r.describe(*u)
+	case !slices.Contains(onlyAboutAbsence, u.doubt):
+		s.Open = r.describe(*u.because(u.doubt))
 	}
-	u.cause = decide(u.now, u.before, u.today)
-	if u.today.graded && (u.cause == reopened || u.cause == newTime) {
-		s.Note = r.describe(u)
-		u.before.Accepted = u.now.attemptKey(u.today)
-		u.cause = decide(u.now, u.before, u.today)
-	}
+}
+
+// onlyAboutAbsence lists the doubts that leave the points of a student without a submission to the total command. It
+// gives no 0 unless the staff ask for that, and the other labs may show whose an unmatched submission is.
+var onlyAboutAbsence = []cause{noCause, absenceUnconfirmed, unenrolled, unowned}
+
+// addGradeByHand replaces a student's points with the platform's grade or excuse.
+func (r *Report) addGradeByHand(s *Standing, u uploadRow) {
 	grade, err := strconv.ParseFloat(u.now.shown(), 64)
 	switch {
-	case u.cause == byHand && u.now.isExcused():
+	case u.now.isExcused():
 		s.Excused = true
-	case u.cause == byHand && err == nil:
+	case err != nil:
+		s.Open = r.describe(u)
+	default:
 		most := float64(maximum(u.grade))
 		s.ByHand = new(grade * most / cmp.Or(u.today.maxGrade, r.gradebook().Points, most, 1))
 		s.Note = fmt.Sprintf("graded by hand (%s), which takes precedence", u.detail())
 		s.Deducted = 0
 		s.Missing = false
-		s.Open = ""
-	case !u.cause.isListed(), u.cause == absenceUnconfirmed, u.cause == unenrolled:
-		if u.today.graded && r.Withheld() != nil {
-			s.Open = cmp.Or(s.Open, r.referenceFailed())
-		}
-	default:
-		s.Open = r.describe(u)
 	}
 }
 

@@ -57,34 +57,65 @@ func (r *Report) studentPages(g, shown *marks.Grade, staff, student string) erro
 	return errors.Join(r.code(p, staff), r.folder(staff, g, p), r.folder(student, shown, nil))
 }
 
-// renew rewrites the students' pages that an earlier version of the grader wrote. The results stay the same, so the
-// folders are valid even if the command is interrupted and undone.
-func (r *Report) renew(grades []*marks.Grade) error {
+// renew rewrites the students' pages that an earlier version of the grader wrote, and the pages of the submissions in
+// restated, which say something else about whether the points are final.
+func (r *Report) renew(grades []*marks.Grade, restated map[string]bool) error {
 	for _, g := range grades {
-		staff := filepath.Join(r.Out, "staff", g.Slug)
-		student := filepath.Join(r.Out, "students", g.Slug)
-		page, err := os.ReadFile(filepath.Join(staff, "index.html"))
-		if disk.Missing(err) || bytes.Contains(page, []byte(`<script src="../../`+classScript)) {
+		page, err := os.ReadFile(filepath.Join(r.Out, "staff", g.Slug, "index.html"))
+		isOld := !bytes.Contains(page, []byte(`<script src="../../`+classScript))
+		if disk.Missing(err) || !isOld && !restated[g.Slug] {
 			continue
 		}
-		if err == nil {
-			g.Code, err = ReadCode(staff)
-			r.disclosed[g.Slug].Code = g.Code
+		if err == nil && restated[g.Slug] && r.MoveAside != nil && !r.pagesWritten[g.Slug] {
+			err = r.MoveAside(pagesOf(g)...)
 		}
 		if err == nil {
-			err = renewDrawings(g, staff)
-		}
-		if err == nil {
-			err = shareTraces(r.disclosed[g.Slug], staff, student)
-		}
-		if err == nil {
-			err = r.studentPages(g, r.disclosed[g.Slug], staff, student)
+			err = r.rewritePages(g, isOld)
 		}
 		if err != nil {
 			return fmt.Errorf("update the pages for %s: %w", g.Student, err)
 		}
 	}
 	return nil
+}
+
+// pagesOf returns the files that [Report.folder] writes for a submission, relative to the report.
+func pagesOf(g *marks.Grade) []string {
+	staff, student := filepath.Join("staff", g.Slug), filepath.Join("students", g.Slug)
+	paths := []string{
+		filepath.Join(staff, "index.html"),
+		filepath.Join(student, "index.html"),
+		filepath.Join(student, "handout.html"),
+	}
+	for _, f := range staffFormats {
+		paths = append(paths, filepath.Join(staff, f.Name))
+	}
+	for _, f := range studentFormats {
+		paths = append(paths, filepath.Join(student, f.Name))
+	}
+	return paths
+}
+
+// rewritePages writes a submission's pages again. If an earlier version wrote them, it also renews the diagrams and the
+// page with the code. These show the same results, so they are valid even if the command is interrupted and undone.
+func (r *Report) rewritePages(g *marks.Grade, isOld bool) (err error) {
+	staff := filepath.Join(r.Out, "staff", g.Slug)
+	student := filepath.Join(r.Out, "students", g.Slug)
+	shown := r.disclosed[g.Slug]
+	if g.Code, err = ReadCode(staff); err != nil {
+		return err
+	}
+	shown.Code = g.Code
+	if !isOld {
+		return errors.Join(r.folder(student, shown, nil), r.folder(staff, g, newProgram(g, staff)))
+	}
+	if err := renewDrawings(g, staff); err != nil {
+		return err
+	}
+	if err := shareTraces(shown, staff, student); err != nil {
+		return err
+	}
+	return r.studentPages(g, shown, staff, student)
 }
 
 // disclosure returns what students may see.

@@ -46,6 +46,8 @@ func (r *Report) assignResults(grades []*marks.Grade) (err error) {
 			decision.ApplyToAbsent(g, r.overrides)
 		}
 	}
+	r.newRecord.TrackWork(r.Record, r.Lab, r.results)
+	r.missedDeadline = r.newRecord.MissedDeadline(r.Lab.Late, r.results)
 	for _, o := range r.overrides {
 		if r.IsOrphan(o) {
 			r.noEffectLines = append(r.noEffectLines, fmt.Sprintf("the decision about %s for %s has no effect, because the "+

@@ -79,9 +79,10 @@ type status struct {
 }
 
 const (
-	statusAbsent  = "absent"
-	statusByHand  = "by-hand"
-	statusUnclear = "unclear"
+	statusAbsent   = "absent"
+	statusByHand   = "by-hand"
+	statusNotFinal = "not-final"
+	statusUnclear  = "unclear"
 )
 
 var statuses = []status{
@@ -90,6 +91,7 @@ var statuses = []status{
 	{name: "not-run", label: "does not compile or run", has: func(g *marks.Grade) bool { return !isCounted(g) }},
 	{name: "not-written", label: "did not attempt a part", has: skippedRequiredPart},
 	{name: "withheld", label: "points withheld", has: func(g *marks.Grade) bool { return g.Withheld > 0 }},
+	{name: statusNotFinal, label: "not final", has: func(g *marks.Grade) bool { return g.Provisional }},
 	{name: "late", label: "late", has: isLate},
 	{name: "corrected", label: "corrected", has: func(g *marks.Grade) bool { return g.Corrected != nil }},
 	{name: statusByHand, label: "decided by hand", has: func(g *marks.Grade) bool { return g.DecidedByHand() > 0 }},
@@ -277,6 +279,9 @@ func (t *studentTable) addDecided(row *studentRow, g *marks.Grade) {
 		row.Cells[i-2].Text = strconv.Itoa(part.Points) // the name and the points have no cells
 	}
 	t.choose(row, byStatus, statusByHand)
+	if g.Provisional {
+		t.choose(row, byStatus, statusNotFinal)
+	}
 }
 
 // pointsKey returns the key of the column with the points. Bonus points decide only between equal points.

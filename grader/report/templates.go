@@ -38,6 +38,7 @@ var pages = template.Must(template.New("report").Funcs(template.FuncMap{
 	"sentence":   sentence,
 	"isRace":     isRace,
 	"passedRuns": func(t marks.TestScore) string { return strings.Trim(passedRuns(t), " ()") },
+	"notFinal":   func() string { return provisionalNotice },
 	"mostTests":  func() int { return mostTests },
 	"seconds":    func(d time.Duration) string { return fmt.Sprintf("%.3f s", d.Seconds()) },
 	"nodes":      nodes,

@@ -73,8 +73,11 @@ func titleOf(g *marks.Grade) string {
 	return fmt.Sprintf("%s, %s: %s; %s", say.Plain(decision.NameOf(g)), g.Lab, scoreOf(g), testsOf(g))
 }
 
-// writeSummary explains why points are missing.
+// writeSummary says if the points aren't final, and explains why points are missing.
 func writeSummary(g *marks.Grade, p printer) {
+	if g.Provisional {
+		p.paragraph("", provisionalNotice)
+	}
 	if g.Ground != "" {
 		p.paragraph("", comparisonOf(g))
 	}

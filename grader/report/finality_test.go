@@ -1,0 +1,301 @@
+package report
+
+import (
+	"encoding/csv"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	"golang.org/x/text/encoding/unicode"
+
+	"distlabs/grader/handin"
+	"distlabs/grader/internal/choose"
+	"distlabs/grader/internal/commits"
+	"distlabs/grader/internal/record"
+	"distlabs/grader/marks"
+	"distlabs/grader/marks/markstest"
+)
+
+var toyDeadline = time.Date(2020, 12, 20, 23, 59, 0, 0, time.UTC)
+
+// A toyClass is one grading of Ada's, Ben's and Cleo's clones. Unless a test changes it, all of them earn 8 of 10
+// points on time.
+type toyClass struct {
+	*Report
+	t      *testing.T
+	grades []*marks.Grade
+	ada    *marks.Grade
+	facts  record.Submission // about Ada's submission
+}
+
+// The rosters of a toyClass.
+const (
+	classList  = "name,login\nada,ada\nben,ben\ncleo,cleo\n"
+	canvasBook = "Student,ID,SIS User ID,SIS Login ID,Section,Toy (501)\n    Points Possible,,,,,10.00\n" +
+		"ada,1,91,ada,A,\nben,2,92,ben,A,\ncleo,3,93,cleo,A,\n"
+	moodleSheet = "Identifier,Full name,Grade,Maximum grade,Last modified (grade)\n" +
+		"Participant 1,ada,,10,-\nParticipant 2,ben,,10,-\nParticipant 3,cleo,,10,-\n"
+)
+
+func newToyClass(t *testing.T, out, roster string) *toyClass {
+	c := &toyClass{t: t, Report: &Report{Out: out, Lab: markstest.Toy(), Roster: readRoster(t, roster)}}
+	c.Lab.Late = marks.Late{PerDay: 1, Until: 7 * 24 * time.Hour}
+	if strings.HasPrefix(roster, "Student,") {
+		c.Column = "Toy"
+	}
+	c.Submissions = make(map[string]record.Submission)
+	c.facts = record.Submission{Files: "first", Deadline: handin.Deadline{At: toyDeadline, From: "course.yaml"}}
+	for _, name := range []string{"ada", "ben", "cleo"} {
+		g := toyGrade(c.Lab, name, map[string]marks.Failure{"TestGreets0B": violationOf("Greets")})
+		g.ID = name
+		g.Commit = "0123abc"
+		g.HandIn = "clones/" + name
+		g.Files = []string{"lab/counter.go"}
+		c.submit(g, 0)
+		c.grades = append(c.grades, g)
+		c.Submissions[name] = c.facts
+	}
+	c.ada = c.grades[0]
+	return c
+}
+
+// submit sets the time of a submission, in days after the deadline.
+func (c *toyClass) submit(g *marks.Grade, days int) {
+	g.AddUp()
+	g.BeLate(c.Lab.Late.Lateness(handin.HandIn{At: toyDeadline.AddDate(0, 0, days), Deadline: toyDeadline}))
+}
+
+// write writes the report.
+func (c *toyClass) write() {
+	c.Submissions["ada"] = c.facts
+	for _, g := range c.grades {
+		require.NoError(c.t, c.Student(g))
+	}
+	require.NoError(c.t, c.Class(c.grades))
+}
+
+// open returns the report as another command finds it.
+func (c *toyClass) open() (*Report, []*marks.Grade) {
+	grades, err := ReadGrades(c.Out)
+	require.NoError(c.t, err)
+	return &Report{Out: c.Out, Lab: c.Lab, Opened: true, Complete: c.Complete}, grades
+}
+
+// adaInCSV returns the points, the final points and the reason from Ada's row, which both CSV files must have.
+func (c *toyClass) adaInCSV() (points, final, reason string) {
+	rows, err := csv.NewReader(strings.NewReader(readFile(c.t, c.Out, "grades.csv"))).ReadAll()
+	require.NoError(c.t, err)
+	decoder := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewDecoder()
+	excel := csv.NewReader(decoder.Reader(strings.NewReader(readFile(c.t, c.Out, "grades-excel.csv"))))
+	excel.Comma = '\t'
+	same, err := excel.ReadAll()
+	require.NoError(c.t, err)
+	require.Equal(c.t, rows, same)
+	row := rows[1]
+	require.Equal(c.t, "ada", row[0])
+	return row[1], row[len(row)-2], row[len(row)-1]
+}
+
+// isUploaded reports whether the file for the class's platform has a row for Ada.
+func (c *toyClass) isUploaded() bool {
+	text, _ := os.ReadFile(filepath.Join(c.Out, c.platforms()[0].file)) // it may be withheld
+	return strings.Contains(string(text), "ada,")
+}
+
+// requireHeld checks that all outputs except the upload agree on Ada's points. They must be final if reason is "".
+func (c *toyClass) requireHeld(reason string) {
+	t := c.t
+	t.Helper()
+	isHeld := reason != ""
+	points, final, why := c.adaInCSV()
+	if isHeld {
+		require.Empty(t, final)
+		require.Contains(t, why, reason)
+	} else {
+		require.Equal(t, []string{points, ""}, []string{final, why})
+	}
+	r, grades := c.open()
+	standings, err := r.Standings(grades)
+	require.NoError(t, err)
+	require.Equal(t, points, strconv.Itoa(standings[0].Points))
+	require.Equal(t, isHeld, standings[0].Open != "", "total")
+	require.Contains(t, standings[0].Open, reason)
+
+	_, row, _ := strings.Cut(readFile(t, c.Out, "index.html"), `<th scope="row"><a href="staff/ada/`)
+	row, _, _ = strings.Cut(row, "\n")
+	require.Equal(t, isHeld, strings.Contains(row, ">not final<"), "the class page")
+	require.Equal(t, isHeld, strings.Contains(readFile(t, c.Out, "staff/ada/index.html"), ">not final<"))
+	for _, name := range []string{"index.html", "report.txt", "report.md", "results.json"} {
+		require.Equal(t, isHeld, strings.Contains(readFile(t, c.Out, "students/ada", name), provisionalNotice), name)
+	}
+	clones, _ := os.ReadFile(filepath.Join(c.Out, clonesFile)) // it may be empty
+	require.Equal(t, isHeld, !strings.Contains(string(clones), "ada "), clonesFile)
+}
+
+// A holdCase causes one kind of hold for Ada, after an ordinary first grading.
+type holdCase struct {
+	cause  cause
+	change func(c *toyClass)
+}
+
+var holdCases = []holdCase{
+	{stillWorking, func(c *toyClass) {
+		c.facts.ReadAt = toyDeadline.Add(-time.Hour)
+		c.facts.Deadline.Listed = "deadline 2020-12-20"
+	}},
+	{unclearExtension, func(c *toyClass) {
+		c.facts.ReadAt = time.Now()
+		c.facts.Deadline.Open = "the date cannot be read"
+	}},
+	{doubtfulHistory, func(c *toyClass) {
+		c.ada.Choice = &marks.Choice{
+			Candidates: []marks.Candidate{{Scores: choose.ScoresOf(c.ada)}},
+			Doubts:     []commits.Doubt{{Kind: commits.Elsewhere, Commit: commits.Ref{ID: "4567def"}}},
+		}
+	}},
+	{otherCommit, func(c *toyClass) {
+		better := toyGrade(c.Lab, "ada", nil)
+		c.ada.Choice = &marks.Choice{
+			Candidates: []marks.Candidate{{Scores: choose.ScoresOf(c.ada)}, {Scores: choose.ScoresOf(better)}},
+		}
+	}},
+	{staleTime, func(c *toyClass) { c.facts.StaleList = true }},
+	{afterClosing, func(c *toyClass) {
+		c.facts.Files = "second"
+		c.submit(c.ada, 8)
+	}},
+	{lostFiles, func(c *toyClass) {
+		c.facts.Files = "second"
+		c.ada.Parts[0].Stubs = true
+		for i := range c.ada.Parts[0].Tests {
+			c.ada.Parts[0].Tests[i].Points = 0
+		}
+		c.ada.AddUp()
+	}},
+	{missedByClass, func(c *toyClass) {
+		c.facts.Deadline.At = toyDeadline.AddDate(-1, 0, 0)
+		for name := range c.Submissions {
+			c.Submissions[name] = c.facts
+		}
+	}},
+	{unexplained, func(c *toyClass) { c.submit(c.ada, 2) }},
+	{newTime, func(c *toyClass) { c.facts.RejectedTime = "a later time" }},
+	{otherDeadline, func(c *toyClass) { c.facts.Deadline.Unconfirmed = true }},
+	{pointsWithheld, func(c *toyClass) { c.ada.BreakAll("the disk is full") }},
+	{unreadable, func(c *toyClass) {
+		c.ada.Trouble = &marks.Trouble{Cause: marks.CauseIngest, Kind: marks.ForStaff, Text: "permission denied"}
+		c.ada.BreakAll(c.ada.Trouble.Text)
+	}},
+	{unfinished, func(c *toyClass) {
+		*c.ada = *marks.Score(c.Lab, &handin.Submission{Student: "ada"}, marks.Plan{Runs: 1}, nil, nil, nil)
+		c.ada.ID = "ada"
+	}},
+	{cause{reason: "the reference solution failed"}, func(c *toyClass) { c.Reference = c.grades[1] }},
+}
+
+// All outputs agree on each kind of hold, and on its end, whatever the roster is.
+func TestOutputsAgreeOnHolds(t *testing.T) {
+	for _, hc := range holdCases {
+		for name, roster := range map[string]string{"list": classList, "Canvas": canvasBook, "Moodle": moodleSheet} {
+			t.Run(hc.cause.reason+"/"+name, func(t *testing.T) {
+				c := newToyClass(t, t.TempDir(), roster)
+				c.write()
+				c.requireHeld("")
+				require.True(t, c.isUploaded())
+
+				c = newToyClass(t, c.Out, roster)
+				hc.change(c)
+				c.write()
+				c.requireHeld(hc.cause.reason)
+				require.False(t, c.isUploaded())
+
+				if student, canConfirm := map[string]string{replace: "ada", missedByClass.command: ""}[hc.cause.command]; canConfirm {
+					c.confirm(student)
+					c.requireHeld("")
+					require.True(t, c.isUploaded())
+				}
+			})
+		}
+	}
+}
+
+// confirm does what override -replace does.
+func (c *toyClass) confirm(student string) {
+	r, grades := c.open()
+	_, err := r.Replace(grades, student)
+	require.NoError(c.t, err)
+	require.NoError(c.t, r.Class(grades))
+}
+
+// A grade isn't held just because an upload has no row for it, but a hold still applies to such a grade.
+func TestOmittedGradesCanBeFinal(t *testing.T) {
+	showing := func(grade string) string { return strings.Replace(canvasBook, "ada,A,", "ada,A,"+grade, 1) }
+	for name, roster := range map[string]string{
+		"uploaded": showing("8.00"),
+		"by hand":  showing("9.50"),
+		"excused":  showing("EX"),
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := newToyClass(t, t.TempDir(), roster)
+			c.write()
+			c.requireHeld("")
+			require.False(t, c.isUploaded())
+
+			c = newToyClass(t, c.Out, roster)
+			c.facts.StaleList = true
+			c.write()
+			_, final, _ := c.adaInCSV()
+			require.Empty(t, final)
+		})
+	}
+}
+
+// The staff can see and confirm a hold even if no upload could contain the student.
+func TestHoldsWithoutAnUpload(t *testing.T) {
+	c := newToyClass(t, t.TempDir(), canvasBook)
+	c.Column = "" // the gradebook has no assignment with the lab's title
+	c.facts.StaleList = true
+	c.write()
+	c.requireHeld(staleTime.reason)
+	require.Contains(t, strings.Join(c.News(), "\n"), "-replace 91")
+	c.confirm("ada")
+	c.requireHeld("")
+	require.False(t, c.isUploaded())
+}
+
+func TestAZeroFromCanvasIsHeld(t *testing.T) {
+	c := newToyClass(t, t.TempDir(), strings.Replace(canvasBook, "ada,A,", "ada,A,0.00", 1))
+	c.write()
+	c.requireHeld(automaticZero.reason)
+	c.confirm("ada")
+	c.requireHeld("")
+}
+
+func TestAMissingSubmissionIsFinalOnlyIfAnUploadGivesZero(t *testing.T) {
+	for _, tc := range []struct {
+		roster     string
+		isComplete bool
+		final      string
+	}{
+		{classList, false, ""},
+		{classList, true, "0"},
+		{canvasBook, false, ""},
+		{canvasBook, true, "0"},
+		{strings.Replace(canvasBook, "ada,A,", "ada,A,EX", 1), true, ""},
+		{strings.Replace(canvasBook, "ada,A,", "ada,A,7", 1), true, ""},
+	} {
+		c := newToyClass(t, t.TempDir(), tc.roster)
+		c.Complete = tc.isComplete
+		c.grades = slices.Delete(c.grades, 0, 1)
+		c.write()
+		_, final, reason := c.adaInCSV()
+		require.Equal(t, tc.final, final, tc)
+		require.Equal(t, final == "", reason != "", tc)
+		require.Equal(t, final != "", c.isUploaded(), tc)
+	}
+}
