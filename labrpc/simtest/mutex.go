@@ -13,6 +13,7 @@ import (
 	"sync"
 
 	"distlabs/labrpc/course"
+	"distlabs/labrpc/internal/precheck"
 	"distlabs/labrpc/internal/project"
 	"distlabs/labrpc/lint"
 	"distlabs/labrpc/source"
@@ -59,7 +60,7 @@ func programsIn(dir string) map[string]mutex {
 	all := make(map[string]mutex)
 	if name := filepath.Base(dir); labName.MatchString(name) || name == project.Folder {
 		for _, lab := range project.Folders(dir) {
-			files := studentFiles(filepath.Join(filepath.Dir(dir), lab))
+			files := precheck.StudentFiles(filepath.Join(filepath.Dir(dir), lab))
 			all[lab] = mutex{lab: lab, program: source.New(files), findings: lint.Check(course.Find(lab), files)}
 		}
 	}

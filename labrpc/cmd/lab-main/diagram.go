@@ -1,0 +1,73 @@
+package main
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+
+	"distlabs/labrpc/files"
+	"distlabs/labrpc/simtest"
+)
+
+// A run that fails writes its trace when it ends. If the process dies first, there is a trace only if the events were
+// written as they happened, which takes longer than the run itself. Most tests pass, so they first run without that.
+
+// runForDiagram runs the job, and runs it once more with a live trace if it failed without leaving a trace. The second
+// run never changes the verdict: it replaces the first only if it fails in the same way.
+func (j job) runForDiagram(ctx context.Context) (*outcome, error) {
+	first, err := j.run(ctx)
+	if err != nil || !first.lacksTrace() {
+		return first, err
+	}
+	traced := j
+	traced.live = true
+	traced.dir += "-again"
+	defer os.RemoveAll(traced.dir) // an error only wastes space
+	again, err := traced.run(ctx)
+	switch {
+	case err != nil: // the failure is worth showing without a diagram
+		return first, nil
+	case !again.repeats(first):
+		first.remarks = append(first.remarks, notRepeated(again))
+		return first, nil
+	}
+	if err := files.RemoveAll(j.dir); err != nil {
+		return nil, err
+	}
+	again.job.dir = j.dir
+	return again, files.Rename(traced.dir, j.dir)
+}
+
+// lacksTrace reports whether a test failed in or after a simulated run, but left no trace of it.
+func (o *outcome) lacksTrace() bool {
+	if o.passed || o.late || o.rule == simtest.DataRace { // a diagram doesn't show a race
+		return false
+	}
+	wasSimulated := o.diedInRun || o.best != nil
+	return wasSimulated && !exists(filepath.Join(o.job.dir, simtest.TraceFile))
+}
+
+// repeats reports whether a second run shows the failure of the first.
+func (o *outcome) repeats(first *outcome) bool {
+	switch {
+	case o.passed || o.late || first.race && !o.race:
+		return false
+	case first.panicked() && o.panicked():
+		wasShortened := o.Story != nil || o.failure().Generated // the short run may panic at another line
+		return wasShortened || o.like(first)
+	}
+	return o.rule == first.rule
+}
+
+// notRepeated explains why a failure has no diagram.
+func notRepeated(again *outcome) string {
+	result := "it failed in a different way"
+	switch {
+	case again.passed:
+		result = "it passed"
+	case again.late:
+		result = "it was too slow"
+	}
+	return "There is no diagram, because this failure did not repeat: when the test was rerun with the same seed, " +
+		result + ". The failure is still a real bug."
+}
