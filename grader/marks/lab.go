@@ -47,6 +47,10 @@ type Part struct {
 	// Worth fixes the part's points. The points of its tests are then weights, so a new test does not change the
 	// maximum. If Worth is 0, the part is worth the sum of its tests' points.
 	Worth int
+
+	// Avoidable lists the parts in On that our reference solution uses, but that another permitted design can do
+	// without. Reports never tell a student to write these parts first.
+	Avoidable []string `json:",omitempty"`
 }
 
 // A Test is a hidden test and its points.
