@@ -7,6 +7,7 @@ import (
 
 	"distlabs/labrpc/files"
 	"distlabs/labrpc/simtest"
+	"distlabs/labrpc/stack"
 )
 
 // A run that fails writes its trace when it ends. If the process dies first, there is a trace only if the events were
@@ -38,13 +39,17 @@ func (j job) runForDiagram(ctx context.Context) (*outcome, error) {
 	return again, files.Rename(traced.dir, j.dir)
 }
 
-// lacksTrace reports whether a test failed in or after a simulated run, but left no trace of it.
+// lacksTrace reports whether a test failed without leaving a trace, although a second run could record one.
 func (o *outcome) lacksTrace() bool {
-	if o.passed || o.late || o.rule == simtest.DataRace { // a diagram doesn't show a race
+	switch {
+	case o.passed || o.late || exists(filepath.Join(o.job.dir, simtest.TraceFile)):
 		return false
+	case o.rule == simtest.DataRace: // a diagram doesn't show a race
+		return false
+	case o.rule == simtest.Assertion || o.rule == stack.Timeout:
+		return o.diedInRun || o.best != nil // otherwise the test has no network
 	}
-	wasSimulated := o.diedInRun || o.best != nil
-	return wasSimulated && !exists(filepath.Join(o.job.dir, simtest.TraceFile))
+	return true // a crash; in a generated run, it leaves no files at all
 }
 
 // repeats reports whether a second run shows the failure of the first.
