@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"distlabs/grader/handin"
+	"distlabs/grader/internal/stubtext"
 	"distlabs/grader/marks"
 	"distlabs/labrpc/source"
 )
@@ -21,7 +22,7 @@ func (g *Grading) markReplaced(grade *marks.Grade, sub *handin.Submission, missi
 	}
 	for i := range grade.Parts {
 		part := &grade.Parts[i]
-		used := partsUsedBy(g.Course.Labs, part.Name)
+		used := partsBelow(g.Course.Labs, part.Name, func(p marks.Part) []string { return p.On })
 		isUsed := func(name string) bool { return slices.Contains(used, name) }
 		hasStub, hasOwnCode := false, false
 		for _, name := range slices.Sorted(maps.Keys(stubs)) {
@@ -36,7 +37,7 @@ func (g *Grading) markReplaced(grade *marks.Grade, sub *handin.Submission, missi
 				hasStub = true
 			case slices.Contains(sub.Deleted, name): // the student moved this code to another file
 				hasOwnCode = true
-			case sub.Paths[name] != "" && !handin.SameText(sub.Files[name], stubs[name]):
+			case sub.Paths[name] != "" && !stubtext.Untouched(sub.Files[name], stubs[name]):
 				hasOwnCode = true
 			}
 		}
@@ -45,13 +46,14 @@ func (g *Grading) markReplaced(grade *marks.Grade, sub *handin.Submission, missi
 	return nil
 }
 
-// partsUsedBy returns a part and all the parts that it builds on, directly or indirectly.
-func partsUsedBy(labs []marks.Lab, name string) []string {
+// partsBelow returns a part and all the parts that it builds on, directly or indirectly. on returns the parts that one
+// part builds on directly.
+func partsBelow(labs []marks.Lab, name string, on func(marks.Part) []string) []string {
 	used := []string{name}
 	for _, lab := range slices.Backward(labs) { // parts only build on earlier parts
 		for _, part := range slices.Backward(lab.Parts) {
 			if slices.Contains(used, part.Name) {
-				used = append(used, part.On...)
+				used = append(used, on(part)...)
 			}
 		}
 	}

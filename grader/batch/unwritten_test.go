@@ -23,4 +23,9 @@ func TestUnwrittenPrerequisites(t *testing.T) {
 	grade := &marks.Grade{Parts: []marks.PartScore{{Name: "1A"}, {Name: "1B"}}}
 	require.NoError(t, g.markUnwritten(grade, sub))
 	require.Equal(t, []marks.PartScore{{Name: "1A"}, {Name: "1B", Lacks: []string{"0B"}}}, grade.Parts)
+
+	g.Lab.Parts[1].Avoidable = []string{"0B"}
+	grade = &marks.Grade{Parts: []marks.PartScore{{Name: "1B"}}}
+	require.NoError(t, g.markUnwritten(grade, sub))
+	require.Empty(t, grade.Parts[0].Lacks, "some designs don't need 0B")
 }

@@ -59,6 +59,42 @@ func skippedLabel(g *marks.Grade, part marks.PartScore) string {
 	return " (" + notAttempted + ")"
 }
 
+// addStubs explains the loss of parts that were not attempted.
+func (x *explanation) addStubs() {
+	x.Headline = x.because("your submission has no code for " + agreeing(len(x.Parts), "that part", "those parts"))
+	if x.grade.AllStubs {
+		x.Headline = x.because("you submitted the stubs unchanged")
+	} else {
+		x.addMissingCode()
+	}
+	if x.Remarks == nil {
+		x.Remarks = []string{`The functions marked "Your code here" were missing or unchanged, so the tests failed.`}
+	}
+	x.addWarnings()
+	x.advise("If you did write this code, check that you submitted the right files, and contact the staff.", "")
+	x.advise("Otherwise, follow the handout for part "+x.Parts[0]+" and test your work with:", x.command("test"))
+}
+
+// mostStubs is the number of stubs that a sentence names.
+const mostStubs = 4
+
+// addMissingCode states which code the affected parts were seen to lack.
+func (x *explanation) addMissingCode() {
+	for _, part := range x.affectedParts() {
+		switch stubs := slices.Clone(part.StubFunctions); {
+		case len(stubs) > 0:
+			verb := agreeing(len(stubs), "is still a stub", "are still stubs")
+			if more := len(stubs) - mostStubs; more > 1 {
+				stubs = append(stubs[:mostStubs], fmt.Sprintf("%d more functions", more))
+			}
+			x.Remarks = append(x.Remarks, fmt.Sprintf("In part %s, %s %s.", part.Name, series(stubs, "and"), verb))
+		case len(part.Unused) > 0:
+			const text = "For part %s, your code doesn't use %s."
+			x.Remarks = append(x.Remarks, fmt.Sprintf(text, part.Name, series(part.Unused, "or")))
+		}
+	}
+}
+
 // addPrerequisites points out that a failure is in a part that builds on unwritten parts.
 func (x *explanation) addPrerequisites() {
 	for _, part := range x.affectedParts() {

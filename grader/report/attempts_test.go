@@ -1,6 +1,7 @@
 package report
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -33,5 +34,24 @@ func TestAnAttemptThatLacksAnEarlierPartSaysSo(t *testing.T) {
 	for name, text := range feedbackFor(t, &Report{Lab: lab}, g) {
 		require.Contains(t, text, "Part 0B builds on part 4D, for which your submission has no code.", name)
 		require.Contains(t, text, "violated Greets", name)
+	}
+}
+
+func TestReportsSayWhichCodeIsMissing(t *testing.T) {
+	lab := markstest.Toy()
+	for want, seen := range map[string]marks.PartScore{
+		"In part 0B, Raft.Start is still a stub.":   {StubFunctions: []string{"Raft.Start"}},
+		"A, B, C, D and 2 more functions are still": {Stubs: true, StubFunctions: strings.Fields("A B C D E F")},
+		"use Save or ReadRaftState.":                {Stubs: true, Unused: []string{"Save", "ReadRaftState"}},
+		"were missing or unchanged":                 {Stubs: true}, // a report from an earlier release
+	} {
+		g := toyGrade(lab, "ada", map[string]marks.Failure{"TestGreets0B": violationOf("Greets")})
+		part := &g.Parts[1]
+		part.Stubs, part.StubFunctions, part.Unused = seen.Stubs, seen.StubFunctions, seen.Unused
+		for name, text := range feedbackFor(t, &Report{Lab: lab}, g) {
+			require.Contains(t, text, want, name)
+			require.Equal(t, seen.Stubs, strings.Contains(text, notAttempted), name)
+			require.Equal(t, !seen.Stubs, strings.Contains(text, "violated Greets"), name)
+		}
 	}
 }

@@ -204,6 +204,7 @@ func (x *explanation) addFailures() {
 			Test:    f.Test,
 		})
 	}
+	x.addMissingCode()
 	x.addPrerequisites()
 	first := distinct[0]
 	switch {
@@ -348,17 +349,6 @@ func racePenalty(parts ...marks.PartScore) string {
 		return ""
 	}
 	return "Data races cost " + series(costs, "and") + "."
-}
-
-func (x *explanation) addStubs() {
-	x.Headline = x.because("your submission has no code for " + agreeing(len(x.Parts), "that part", "those parts"))
-	if x.grade.AllStubs {
-		x.Headline = x.because("you submitted the stubs unchanged")
-	}
-	x.Remarks = []string{`The functions marked "Your code here" were missing or unchanged, so the tests failed.`}
-	x.addWarnings()
-	x.advise("If you did write this code, check that you submitted the right files, and contact the staff.", "")
-	x.advise("Otherwise, follow the handout for part "+x.Parts[0]+" and test your work with:", x.command("test"))
 }
 
 // addWarnings adds the warnings about the submission, which often say why the grader didn't find or compile the code.

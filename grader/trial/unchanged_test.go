@@ -1,6 +1,7 @@
 package trial
 
 import (
+	"bytes"
 	"maps"
 	"os"
 	"path/filepath"
@@ -91,20 +92,37 @@ func TestWhatIsUnchanged(t *testing.T) {
 	}
 }
 
-// Public tests of an earlier commit of the course come from an older release.
+// Public tests of an earlier commit of the course come from an older release, whichever hash function git uses.
 func TestTestsOfAnOlderRelease(t *testing.T) {
-	course := toyCourse(t)
-	w := handintest.NewWork(t)
-	for day, text := range []string{"package toy // old\n", "package toy // new\n"} {
-		w.Commit(day+1, map[string]string{"lab0-toy/toy_test.go": text})
+	for _, format := range []string{"sha1", "sha256"} {
+		course := toyCourse(t)
+		w := handintest.NewWork(t)
+		require.NoError(t, os.RemoveAll(filepath.Join(w.Dir, ".git")))
+		w.Git("init", "-q", "-b", "main", "--object-format="+format)
+		for day, text := range []string{"package toy // old\n", "package toy // new\n"} {
+			w.Commit(day+1, map[string]string{"lab0-toy/toy_test.go": text})
+		}
+		course.Root = w.Dir
+		sub := &handin.Submission{Excluded: map[string][]byte{"toy_test.go": []byte("package toy // old\r\n")}}
+		changed, err := course.ChangedTests(sub, &course.Labs[0])
+		require.NoError(t, err)
+		require.Empty(t, changed, format)
+		sub.Excluded["toy_test.go"] = []byte("package toy // mine\n")
+		changed, err = course.ChangedTests(sub, &course.Labs[0])
+		require.NoError(t, err)
+		require.Equal(t, []string{"toy_test.go"}, changed, format)
 	}
-	course.Root = w.Dir
-	sub := &handin.Submission{Excluded: map[string][]byte{"toy_test.go": []byte("package toy // old\r\n")}}
-	changed, err := course.ChangedTests(sub, &course.Labs[0])
+}
+
+// An earlier release may have worded the comments of a stub differently.
+func TestStubsOfAnOlderRelease(t *testing.T) {
+	course := toyCourse(t)
+	lab := &course.Labs[0]
+	files, err := course.StubsOf(lab)
 	require.NoError(t, err)
-	require.Empty(t, changed)
-	sub.Excluded["toy_test.go"] = []byte("package toy // mine\n")
-	changed, err = course.ChangedTests(sub, &course.Labs[0])
+	files["greet.go"] = bytes.ReplaceAll(files["greet.go"], []byte("// "), []byte("// Formerly: "))
+	paths, all, err := course.Unchanged(handin.Of("ada", files), lab)
 	require.NoError(t, err)
-	require.Equal(t, []string{"toy_test.go"}, changed)
+	require.True(t, all)
+	require.Contains(t, paths, "greet.go")
 }

@@ -25,13 +25,15 @@ type Lab struct {
 	Searched []string // the parts in which "lab test" searches random schedules; nil means all
 }
 
-// Stubs names the code that shows whether a student has begun a part.
+// Stubs says where students start a part. If they have written none of this code, and none of the functions that are
+// marked only for the part, then the part is untouched, even if a function that it shares with an earlier part has
+// changed. So Stubs must cover the first step of every order that the handout allows.
 type Stubs struct {
 	Part  string
-	Names []string // the types and the methods that belong only to this part: "Acceptor", "Raft.ChangeServers"
+	Names []string // the types and the methods in which any code shows that the part is begun: "Acceptor", "KV.Do"
 
-	// Calls lists the methods and fields that only this part uses, separated by spaces. It is set if students start the
-	// part by extending an earlier part's functions.
+	// Calls lists methods and fields that this part uses and no earlier part needs, separated by spaces. It is set if
+	// students can start the part by extending an earlier part's functions. Uses in a later part's code don't count.
 	Calls string
 }
 
@@ -61,7 +63,8 @@ var special = []Lab{{
 		{Part: "3A", Names: []string{"Library", "Index", "Sharer", "Servent", "Supernode", "OrdinaryNode"}},
 		{Part: "3B", Names: []string{"Tracker", "Torrent"}},
 		{Part: "3C", Names: []string{"Chord"}},
-		{Part: "3D", Names: []string{"Chord.Stabilise", "Chord.CheckPredecessor", "Chord.Leave"}},
+		{Part: "3D", Names: []string{"Chord.Stabilise", "Chord.CheckPredecessor", "Chord.Leave"},
+			Calls: "Stabilise CheckPredecessor"},
 		{Part: "3E", Names: []string{"Trackerless"}},
 		{Part: "3K", Names: []string{"Kademlia"}},
 	},
@@ -69,7 +72,8 @@ var special = []Lab{{
 	Dir: "lab4-raft",
 	Stubs: []Stubs{
 		{Part: "4A", Names: []string{"Raft.RequestVote"}},
-		{Part: "4B", Names: []string{"Raft.Start"}},
+		{Part: "4B", Names: []string{"Raft.Start"},
+			Calls: "PrevLogIndex PrevLogTerm Entries LeaderCommit LastLogIndex LastLogTerm"},
 		{Part: "4C", Calls: "Save ReadRaftState"},
 		{Part: "4D", Names: []string{"Raft.Snapshot", "Raft.InstallSnapshot"}},
 		{Part: "4E", Names: []string{"Raft.ChangeServers"}},
@@ -83,7 +87,7 @@ var special = []Lab{{
 		{Part: "5B", Calls: "MaxState Snapshot ReadSnapshot"},
 		{Part: "5C", Calls: "FastReads ReadIndex"},
 		{Part: "5D", Names: []string{"KV.ChangeServers", "Clerk.ChangeServers"}},
-		{Part: "5E", Names: []string{"ShardClerk"}, Calls: "Sharded"},
+		{Part: "5E", Names: []string{"ShardClerk"}, Calls: "Sharded ShardOf"},
 	},
 }}
 

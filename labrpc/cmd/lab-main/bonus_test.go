@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/labrpc/cmd/support/attempt"
 	"distlabs/labrpc/course"
 )
 
@@ -24,7 +25,7 @@ func TestStubsAreRecognised(t *testing.T) {
 		for _, stubs := range course.Find(name).Stubs {
 			parts = append(parts, stubs.Part)
 		}
-		l := lab{name: name, root: root, dir: filepath.Join(root, name)}
+		l := lab{name: name, root: root}
 		bonus, err := l.bonusParts()
 		require.NoError(t, err)
 		require.Subset(t, parts, bonus, "package course must name the stubs of each bonus part")
@@ -34,10 +35,12 @@ func TestStubsAreRecognised(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, parts, stubs)
 
-		l.dir = filepath.Join(root, "solutions", name)
-		stubs, err = l.notBegun(parts)
+		l.root = filepath.Join(root, "solutions") // as if they had been copied over the stubs
+		attempts, err := l.attempts()
 		require.NoError(t, err)
-		require.Empty(t, stubs)
+		for _, part := range parts {
+			require.Equal(t, attempt.Begun, attempts[part].State, part)
+		}
 	}
 	require.Contains(t, allBonus, "4E")
 }
@@ -63,8 +66,9 @@ func TestWhatBeginsAPart(t *testing.T) {
 		"func (a *Acceptor) Prepare() {\n// Your code here (4P).\na.promised++\n}": true,
 		"func (p *Proposer) Propose() (string, bool) { return p.propose() }":       true,
 	} {
-		l := lab{name: "lab4-raft", dir: t.TempDir()}
-		require.NoError(t, os.WriteFile(filepath.Join(l.dir, "mine.go"), []byte("package raft\n\n"+code), 0o666))
+		l := lab{name: "lab4-raft", root: t.TempDir()}
+		require.NoError(t, os.Mkdir(filepath.Join(l.root, l.name), 0o777))
+		require.NoError(t, os.WriteFile(filepath.Join(l.root, l.name, "mine.go"), []byte("package raft\n\n"+code), 0o666))
 		stubs, err := l.notBegun([]string{"4P"})
 		require.NoError(t, err)
 		require.Equal(t, begun, len(stubs) == 0, code)

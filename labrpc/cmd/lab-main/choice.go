@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"distlabs/labrpc/cmd/support/attempt"
 	"distlabs/labrpc/course"
 )
 
@@ -16,7 +17,7 @@ type choice struct{ part, run string }
 
 func (c *choice) define(fs *flag.FlagSet) {
 	const usage = "run only the tests of `PART`; separate several parts with commas " +
-		"(default: all parts except bonus parts that are still stubs)"
+		"(default: all parts except bonus parts that you haven't started)"
 	fs.Func("part", usage, func(list string) error {
 		c.part = strings.Join(partsIn(c.part+","+list), ",")
 		return nil
@@ -31,33 +32,33 @@ func partsIn(list string) []string {
 	return slices.Compact(parts)
 }
 
-// apply returns the chosen tests of a lab. Without -part, it leaves out the bonus parts that are still
-// stubs, unless no test would remain.
-func (c choice) apply(l lab, bin *binary) (tests, leftOut []string, err error) {
+// apply returns the chosen tests of a lab. Without -part, it leaves out the bonus parts that are not known to be begun,
+// unless no test would remain.
+func (c choice) apply(l lab, bin *binary) (tests []string, leftOut map[attempt.State][]string, err error) {
 	tests, err = l.choose(bin.tests, c.part, c.run)
 	if err != nil || c.part != "" {
 		return tests, nil, err
 	}
 	bonus, err := l.bonusParts()
+	if err != nil || bonus == nil {
+		return tests, nil, err
+	}
+	attempts, err := l.attempts()
 	if err != nil {
 		return nil, nil, err
 	}
-	stubs, err := l.notBegun(bonus)
-	if err != nil {
-		return nil, nil, err
-	}
-	var written []string
-	for _, test := range tests {
-		if part := l.partOf(test); slices.Contains(stubs, part) {
-			leftOut = append(leftOut, part)
-		} else {
-			written = append(written, test)
+	leftOut = make(map[attempt.State][]string)
+	written := slices.Clone(tests)
+	for _, part := range l.partsOf(tests) {
+		if state := attempts[part].State; state != attempt.Begun && slices.Contains(bonus, part) {
+			leftOut[state] = append(leftOut[state], part)
+			written = slices.DeleteFunc(written, func(test string) bool { return l.partOf(test) == part })
 		}
 	}
-	if written == nil {
+	if len(written) == 0 {
 		return tests, nil, nil
 	}
-	return written, slices.Compact(leftOut), nil
+	return written, leftOut, nil
 }
 
 // choose returns the tests of the parts in a list whose names match a regular expression. Both may be "". The
