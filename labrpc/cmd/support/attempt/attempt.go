@@ -50,7 +50,7 @@ const (
 // A Part is the state of one part, and the observations behind it.
 type Part struct {
 	State  State
-	Stubs  []string // the part's functions that are still stubs, such as "Raft.Start"
+	Stubs  []string // the part's functions that are still stubs and can't stay so, such as "Raft.Start"
 	Unused []string // the part's [course.Stubs.Calls], if it isn't begun and the program uses none of them
 }
 
@@ -112,7 +112,7 @@ func (all observations) addFunctions(f *folder, isEarlierLab bool) {
 			o := all.of(part)
 			switch {
 			case m.isStub():
-				if !strings.HasSuffix(m.name, ".Kill") { // it may stay empty if all goroutines wait in Env.Sleep
+				if !f.mayStay(m.written) {
 					o.stubs = append(o.stubs, m.name)
 				}
 			case isEarlierLab && m.written != nil && f.solution.has(m.written):

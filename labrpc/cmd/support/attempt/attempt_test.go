@@ -170,6 +170,9 @@ func TestObservations(t *testing.T) {
 	require.Equal(t, Part{State: Begun, Stubs: []string{"Raft.Start"}}, w.Parts()["4B"])
 	require.Equal(t, Part{State: Untouched, Unused: []string{"Save", "ReadRaftState"}}, w.Parts()["4C"])
 
+	require.Equal(t, []string{"Acceptor.Prepare", "Acceptor.Accept", "Proposer.Propose"}, w.Parts()["4P"].Stubs,
+		"the constructors and Kill may stay as they are")
+
 	w.Incomplete = true
 	require.Equal(t, Part{State: Unknown}, w.Parts()["4C"], "a missing file may use Save")
 }

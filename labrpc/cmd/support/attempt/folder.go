@@ -209,3 +209,9 @@ func (f *folder) isFromSolution(d *declaration) bool {
 	receiver := f.program.find(d.receiver)
 	return receiver != nil && f.solution.has(receiver) && !f.stubs.has(receiver) && f.solution.find(d.name) != nil
 }
+
+// mayStay reports whether a finished program could still contain a stub. Kill may stay empty if all goroutines wait in
+// Env.Sleep, and a constructor may return its type's zero value.
+func (f *folder) mayStay(stub *declaration) bool {
+	return strings.HasSuffix(stub.name, ".Kill") || stub.isConstructor() || f.solution.has(stub)
+}

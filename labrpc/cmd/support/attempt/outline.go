@@ -199,6 +199,16 @@ func (d *declaration) isReceiver(x ast.Expr) bool {
 	return len(declared) == 1 && declared[0].Name == name.Name
 }
 
+// isConstructor reports whether a declaration is a function, not a method, that creates a value with a literal.
+func (d *declaration) isConstructor() bool {
+	for node := range ast.Preorder(d.node) {
+		if _, ok := node.(*ast.CompositeLit); ok {
+			return d.function != nil && d.receiver == ""
+		}
+	}
+	return false
+}
+
 // embedded returns the names of the package's types that a struct embeds.
 func (d *declaration) embedded() (names []string) {
 	for node := range ast.Preorder(d.node) {
