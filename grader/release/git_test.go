@@ -218,3 +218,23 @@ func updateAsPair(t *testing.T, program, courseFormat, pairFormat string) {
 	require.Empty(t, ben.git("status", "--porcelain", "--untracked-files=all"))
 	ben.git("merge-base", "--is-ancestor", before, "HEAD")
 }
+
+// The first update merges the release that the student began with, even if there is no newer one.
+func TestFirstUpdateWarnsOfARebase(t *testing.T) {
+	if testing.Short() {
+		t.Skip("compiles a program")
+	}
+	useUnusualSettings(t, "sha256")
+	c := newCheckout(t)
+	c.grow(Options{})
+	s := student{t: t, dir: t.TempDir(), program: buildUpdate(t)}
+	require.NoError(t, released(t, c.Course, Options{}).Files.WriteFolder(s.dir))
+	s.git("init", "-q")
+	s.commit()
+	for _, merges := range []bool{true, false} {
+		out, err := s.run(s.program, c.Repository.Dir, "student")
+		require.NoError(t, err, out)
+		require.Contains(t, out, "already")
+		require.Equal(t, merges, strings.Contains(out, "git pull --no-rebase"), out)
+	}
+}

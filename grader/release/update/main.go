@@ -49,6 +49,10 @@ const versionFile = "labrpc/simtest/version.txt"
 // news matches the lines in the message of a release that list what is new.
 var news = regexp.MustCompile(`(?m)^(?:New|Changed|Removed): \PC+$`)
 
+// noRebase follows each merge. A rebase would drop the merge, and then apply the stubs on top of the student's work.
+const noRebase = "If you have to pull before you can push, use git pull --no-rebase. A rebase would undo this merge " +
+	"and cause conflicts in your files."
+
 func update(from []string) error {
 	const commit = "Commit your work and try again:\n    git add -A\n    git commit -m \"my work\""
 	if _, err := os.Stat(versionFile); err != nil {
@@ -81,13 +85,19 @@ func update(from []string) error {
 	if err != nil {
 		return fmt.Errorf("%s does not contain a course release", strings.Join(from, " "))
 	}
-	if _, err := git("merge-base", "HEAD", release); err != nil {
+	_, err = git("merge-base", "HEAD", release)
+	unrelated := err != nil
+	if unrelated {
 		if err := join(mine, release); err != nil {
 			return err
 		}
 	}
 	if _, err := git("merge-base", "--is-ancestor", release, "HEAD"); err == nil {
 		fmt.Printf("You already have the newest release of %s, version %s.\n", from[0], version)
+		if unrelated {
+			fmt.Println("It has been merged into your history, so that later updates know where to start.")
+			fmt.Println(noRebase)
+		}
 		return nil
 	}
 	messages, err := git("log", "--reverse", "--format=%b", "HEAD.."+release)
@@ -113,8 +123,7 @@ func update(from []string) error {
 		fmt.Printf("New GitHub workflows:\n%s\nIf GitHub rejects your next push because of them, add the "+
 			"\"workflow\" scope in your access token's settings.\n", strings.Join(workflows, "\n"))
 	}
-	fmt.Println("If you have to pull before you can push, use git pull --no-rebase. A rebase would undo this merge " +
-		"and cause conflicts in your files.")
+	fmt.Println(noRebase)
 	return err
 }
 
