@@ -116,7 +116,7 @@ var labs = []marks.Lab{{
 			{Name: "TestCrashesDuringElections2C", Points: 1},
 			{Name: "TestRandomSchedules2C", Points: 1},
 		}},
-		{Name: "2D", Title: "fault-tolerant lock", On: []string{"2B"}, Tests: []marks.Test{
+		{Name: "2D", Title: "fault-tolerant lock", On: []string{"2B"}, Avoidable: []string{"2B"}, Tests: []marks.Test{
 			{Name: "TestMembersShareALock2D", Points: 2},
 			{Name: "TestCoordinatorDies2D", Points: 2},
 			{Name: "TestHolderDies2D", Points: 2},
@@ -252,7 +252,7 @@ var labs = []marks.Lab{{
 			{Name: "TestSwarmOnARing3E", Points: 1, On: "3D"},
 			{Name: "TestRandomSchedules3E", Points: 1},
 		}},
-		{Name: "3K", Title: "Kademlia", On: []string{"3C"}, Bonus: true, Tests: []marks.Test{
+		{Name: "3K", Title: "Kademlia", On: []string{"3C"}, Avoidable: []string{"3C"}, Bonus: true, Tests: []marks.Test{
 			{Name: "TestOneTable3K", Points: 1, RealTime: true},
 			{Name: "TestClosestAreNamed3K", Points: 1},
 			{Name: "TestOldContactsStay3K", Points: 1},
