@@ -44,6 +44,8 @@ func (r *Record) dateWork(earlier *Record, g *marks.Grade) {
 	s.WorkAt = time.Time{}
 	if times = slices.DeleteFunc(times, time.Time.IsZero); len(times) > 0 {
 		s.WorkAt = slices.MinFunc(times, time.Time.Compare)
+	} else if !hasWork && g.Choice != nil {
+		s.WorkAt = firstSkipped(g.Choice)
 	}
 	s.IsBlank = !hasWork && s.WorkAt.IsZero()
 	r.Submissions[Key(g)] = s
@@ -63,6 +65,17 @@ func timesOfOtherWork(c *marks.Choice) (times []time.Time) {
 		times = append(times, c.Newer.At)
 	}
 	return times
+}
+
+// firstSkipped returns the date of the first later version that wasn't graded, or zero if there is none. If the stubs
+// count, such a version was skipped because its penalty would have taken all of its points.
+func firstSkipped(c *marks.Choice) time.Time {
+	for _, later := range c.Candidates[c.Counted+1:] {
+		if later.Scores == nil {
+			return later.Commit.At
+		}
+	}
+	return time.Time{}
 }
 
 // MissedDeadline returns the class's deadline if no submission contained work before the closing time, and the staff
