@@ -140,7 +140,7 @@ func (h *hold) addLostWork(g *marks.Grade, earlier *record.Work, parts []string)
 	} else if !earlier.At.IsZero() {
 		source = "the files from " + say.Time(earlier.At)
 	}
-	h.add(c, "lost work of "+earlier.Files, fmt.Sprintf("%s earned %d, but the code for %s is now missing",
+	h.add(c, "lost work of "+earlier.Files, fmt.Sprintf("%s earned %d, but code for %s is now missing",
 		source, earlier.Points, series(parts, "and")))
 }
 

@@ -19,6 +19,9 @@ type Work struct {
 	Points int            `json:"points"`
 	Parts  map[string]int `json:"parts"` // the points of each part that earned any
 
+	// StubFunctions lists the functions in those parts that were still stubs.
+	StubFunctions []string `json:"stub_functions,omitempty"`
+
 	Submission string    `json:"submission"`       // see [Basis.Submission]
 	Files      string    `json:"files,omitempty"`  // see [Submission.Files]
 	Commit     string    `json:"commit,omitempty"` // "" if the files aren't from a commit, or if it is not known
@@ -38,6 +41,7 @@ func workOf(g *marks.Grade, b Basis) *Work {
 	for _, part := range g.Parts {
 		if part.Points > 0 && !isBlank(g, part) {
 			w.Parts[part.Name] = part.Points
+			w.StubFunctions = append(w.StubFunctions, part.StubFunctions...)
 		}
 	}
 	if len(w.Parts) == 0 {
@@ -61,8 +65,8 @@ func isBlank(g *marks.Grade, part marks.PartScore) bool {
 	return hasNoFiles || g.AllStubs || part.Stubs || lacksItsFiles
 }
 
-// LostParts returns the parts that earned points with a student's earlier files, but whose code is now missing or
-// back to the stubs. It returns nil unless the total has fallen. g is the student's element of [Record.Results].
+// LostParts returns the parts that earned points with a student's earlier files, but now earn less and have code
+// that is missing or back to the stubs. It returns nil unless the total has fallen. g is the student's element of [Record.Results].
 func (r *Record) LostParts(s *Student, g *marks.Grade) (parts []string) {
 	was := s.Work
 	if was == nil || !decision.Submitted(g) || g.Points >= was.Points {
@@ -71,9 +75,11 @@ func (r *Record) LostParts(s *Student, g *marks.Grade) (parts []string) {
 	if was.Files != "" && was.Files == r.Submissions[s.Submission].Files {
 		return nil
 	}
+	wasWritten := func(function string) bool { return !slices.Contains(was.StubFunctions, function) }
 	for _, part := range g.Parts {
-		lacksItsBase := len(part.Lacks) > 0 && part.Points == 0 // for example, lab 5 on the stubs of lab 4
-		if part.Points < was.Parts[part.Name] && (isBlank(g, part) || lacksItsBase) {
+		lacksSomeCode := slices.ContainsFunc(part.StubFunctions, wasWritten) // a part can have several files
+		lacksItsBase := len(part.Lacks) > 0 && part.Points == 0              // for example, lab 5 on the stubs of lab 4
+		if part.Points < was.Parts[part.Name] && (isBlank(g, part) || lacksSomeCode || lacksItsBase) {
 			parts = append(parts, part.Name)
 		}
 	}
