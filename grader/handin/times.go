@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"distlabs/grader/internal/lateday"
 )
 
 // dateLayouts are the formats of a date that can be read in only one way.
@@ -126,28 +128,7 @@ type extraTime struct {
 
 // after returns t plus l, counting days in zone.
 func (l extraTime) after(t time.Time, zone *time.Location) time.Time {
-	return daysAfter(t.In(zone), l.days, zone).Add(l.exact)
-}
-
-// daysAfter returns the time at which a clock in a zone shows the same as at t, some days later. If the clocks are
-// put back and show it twice, this is the second time. If they are put forward and do not show it, it is as late as
-// if they had not been.
-func daysAfter(t time.Time, days int, zone *time.Location) time.Time {
-	clock := time.Date(t.Year(), t.Month(), t.Day()+days, t.Hour(), t.Minute(), t.Second(), t.Nanosecond(), time.UTC)
-	var shown, others []time.Time
-	for _, near := range []time.Duration{-24 * time.Hour, 24 * time.Hour} { // the clocks may change in between
-		_, offset := clock.Add(near).In(zone).Zone()
-		at := clock.Add(-time.Duration(offset) * time.Second).In(zone)
-		if _, there := at.Zone(); there == offset {
-			shown = append(shown, at)
-		} else {
-			others = append(others, at)
-		}
-	}
-	if shown == nil {
-		shown = others
-	}
-	return slices.MaxFunc(shown, time.Time.Compare)
+	return lateday.End(t.In(zone), l.days).Add(l.exact)
 }
 
 // DaysLate returns the number of late days, rounded up. A late day ends when the clock shows the deadline's
@@ -155,36 +136,7 @@ func daysAfter(t time.Time, days int, zone *time.Location) time.Time {
 //
 // In an export, both times can have a fixed offset. If these differ by up to an hour, the clocks have changed in
 // between.
-func (h HandIn) DaysLate() (days int) {
-	due, at := h.Deadline, h.At
-	if !at.After(due) {
-		return 0
-	}
-	_, dueOffset := due.Zone()
-	_, atOffset := at.Zone()
-	switch zone := due.Location(); {
-	case changesClocks(zone, due), at.Location() == time.UTC:
-		at = at.In(zone)
-	case changesClocks(at.Location(), due), zone == time.UTC:
-		due = due.In(at.Location())
-	case max(dueOffset-atOffset, atOffset-dueOffset) > 3600: // seconds
-		at = at.In(zone)
-	}
-	for days = max(1, int(at.Sub(due)/(24*time.Hour))-1); at.After(daysAfter(due, days, at.Location())); days++ {
-	}
-	return days
-}
-
-// changesClocks reports whether the clocks of a zone change in the year after a time.
-func changesClocks(zone *time.Location, after time.Time) bool {
-	_, offset := after.In(zone).Zone()
-	for month := range 12 {
-		if _, other := after.AddDate(0, month, 0).In(zone).Zone(); other != offset {
-			return true
-		}
-	}
-	return false
-}
+func (h HandIn) DaysLate() (days int) { return lateday.Of(h.At, h.Deadline) }
 
 var (
 	errNoLength = errors.New("not a duration")

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distlabs/grader/handin"
+	"distlabs/grader/internal/lateday"
 	"distlabs/grader/say"
 )
 
@@ -53,9 +54,7 @@ func (l Late) costs(days int) int {
 
 // isClosed reports whether a time is after the closing time. Like late days, the days in Until are calendar days.
 func (l Late) isClosed(at, deadline time.Time) bool {
-	const day = 24 * time.Hour
-	days, rest := int(l.Until/day), l.Until%day
-	return l.Until > 0 && handin.HandIn{At: at.Add(-rest), Deadline: deadline}.DaysLate() > days
+	return l.Until > 0 && lateday.IsClosed(at, deadline, l.Until)
 }
 
 // String describes the rule in sentences.
