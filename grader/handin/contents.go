@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"distlabs/grader/internal/stubtext"
 	"distlabs/labrpc/source"
 )
 
@@ -38,7 +39,7 @@ func foldersOf(labs []string, sub *Submission, stubs map[string][]byte) []*labFo
 			}
 			folders = append(folders, &labFolder{lab: lab, dir: dir, stubs: make(map[string][]byte)})
 		}
-		if f := folders[i]; SameText(sub.Files[name], stubs[name]) {
+		if f := folders[i]; stubs[name] != nil && stubtext.Untouched(sub.Files[name], stubs[name]) {
 			f.stubs[base] = stubs[name]
 		} else {
 			f.work = append(f.work, base)
@@ -193,7 +194,7 @@ func (g *git) deleted(then, now map[string]string, stubs map[string][]byte) (nam
 		if err != nil {
 			return nil, err
 		}
-		isStub := slices.ContainsFunc(texts, func(stub []byte) bool { return SameText(text, stub) })
+		isStub := slices.ContainsFunc(texts, func(stub []byte) bool { return stubtext.Untouched(text, stub) })
 		if !isStub && source.Excluded(name, text) == "" {
 			names = append(names, name)
 		}
@@ -221,7 +222,7 @@ func (g *git) resets(f *labFolder, last, first *node) (found []reset, err error)
 		if err != nil {
 			return nil, err
 		}
-		if !SameText(text, f.stubs[name]) {
+		if !stubtext.Untouched(text, f.stubs[name]) {
 			found = append(found, reset{by: n, file: name})
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"path"
 	"slices"
 
+	"distlabs/grader/internal/stubtext"
 	"distlabs/grader/sandbox"
 	"distlabs/grader/say"
 	"distlabs/labrpc/source"
@@ -97,7 +98,7 @@ func (t *Tree) versionsOf(stubs map[string][]byte) map[string][]string {
 			continue
 		}
 		stub := stubs[path.Base(name)]
-		if !SameText(text, stub) && source.PackageName(text) == source.PackageName(stub) {
+		if !stubtext.Untouched(text, stub) && source.PackageName(text) == source.PackageName(stub) {
 			found[path.Dir(name)] = append(found[path.Dir(name)], path.Base(name))
 		}
 	}
