@@ -24,7 +24,17 @@ type Progress interface {
 
 // NewProgress returns a Progress that draws a bar if out is a terminal, and otherwise prints a line
 // every ten seconds.
-func NewProgress(out *os.File) Progress {
+func NewProgress(out *os.File) Progress { return newProgress(out, "runs") }
+
+// NewBar returns a Progress that counts things other than runs, and prints nothing unless out is a terminal.
+func NewBar(out *os.File, things string) Progress {
+	if p := newProgress(out, things); p.terminal {
+		return p
+	}
+	return Silent{}
+}
+
+func newProgress(out *os.File, things string) *progress {
 	width := func() int {
 		columns, _, err := term.GetSize(int(out.Fd()))
 		if err != nil {
@@ -32,7 +42,7 @@ func NewProgress(out *os.File) Progress {
 		}
 		return columns
 	}
-	return &progress{out: out, terminal: term.IsTerminal(int(out.Fd())), width: width}
+	return &progress{out: out, things: things, terminal: term.IsTerminal(int(out.Fd())), width: width}
 }
 
 // Silent is a Progress that prints nothing.
@@ -48,6 +58,7 @@ func (Silent) End()               {}
 // A progress ignores errors of its output.
 type progress struct {
 	out      io.Writer
+	things   string // what is counted, in the plural
 	terminal bool
 	width    func() int // of the terminal
 
@@ -95,14 +106,14 @@ func (p *progress) Done(runs int) {
 		p.draw(now)
 	default:
 		p.next = now.Add(lineEvery)
-		fmt.Fprintf(p.out, "Finished %d of %d runs%s.\n", p.done, p.all, p.details(now))
+		fmt.Fprintf(p.out, "Finished %d of %d %s%s.\n", p.done, p.all, p.things, p.details(now))
 	}
 }
 
 // draw replaces the last line by a bar. p.mu must be held.
 func (p *progress) draw(now time.Time) {
 	p.next = now.Add(barEvery)
-	text := fmt.Sprintf(" %d of %d runs%s", p.done, p.all, p.details(now))
+	text := fmt.Sprintf(" %d of %d %s%s", p.done, p.all, p.things, p.details(now))
 	text = text[:min(len(text), max(0, p.width()-3))]
 	width := min(40, max(0, p.width()-3-len(text)))
 	full := width * min(p.done, p.all) / max(1, p.all)

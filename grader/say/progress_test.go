@@ -12,7 +12,7 @@ import (
 // first run.
 func TestLinesTellHowFarItIs(t *testing.T) {
 	var out strings.Builder
-	p := &progress{out: &out}
+	p := &progress{out: &out, things: "runs"}
 	p.Start(500)
 	p.Had(300)
 	p.Done(10)
@@ -30,7 +30,7 @@ func TestLinesTellHowFarItIs(t *testing.T) {
 // On a terminal, a bar is the last line, and it never wraps.
 func TestBar(t *testing.T) {
 	var out strings.Builder
-	p := &progress{out: &out, terminal: true, width: func() int { return 30 }}
+	p := &progress{out: &out, things: "runs", terminal: true, width: func() int { return 30 }}
 	p.Start(8)
 	p.next = time.Time{}
 	p.Done(4)

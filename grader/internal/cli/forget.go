@@ -17,6 +17,7 @@ import (
 	"distlabs/grader/decision"
 	"distlabs/grader/disk"
 	"distlabs/grader/handin"
+	"distlabs/grader/internal/fetch"
 	"distlabs/grader/internal/record"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
@@ -75,6 +76,7 @@ func (f *forgetCommand) Run(ctx context.Context, course *trial.Course) error {
 	}
 	f.addDatabases(reports)
 	f.addLists(reports)
+	f.addFetchRecords(reports)
 	f.addSubmissions(course, reports)
 	for _, path := range others { // such as the questions of an interview
 		slug := strings.TrimSuffix(filepath.Base(path), ".html")
@@ -280,6 +282,28 @@ func (f *forgetCommand) addLists(reports []*storedReport) {
 					}
 					return disk.Replace(path, text)
 				})
+			}
+		}
+	}
+}
+
+// addFetchRecords adds an erasure for the record of each repository that is the student's alone. It must come before
+// the erasure of the clone, which a fetch would otherwise restore.
+func (f *forgetCommand) addFetchRecords(reports []*storedReport) {
+	for _, r := range reports {
+		if r.kept == nil {
+			continue
+		}
+		for _, g := range r.results {
+			name := filepath.Base(report.OwnHandIn(r.dir, g))
+			for _, clone := range r.kept.Paths { // each is a clone, or a folder of clones
+				if filepath.Base(clone) != name || disk.Exists(fetch.RecordFolder(filepath.Join(clone, name))) {
+					clone = filepath.Join(clone, name)
+				}
+				if folder := fetch.RecordFolder(clone); disk.Exists(folder) {
+					what := relative(folder) + ": the record of fetches, and the line in the list of repositories"
+					f.add(what, func(ctx context.Context) error { return fetch.Forget(ctx, clone) })
+				}
 			}
 		}
 	}

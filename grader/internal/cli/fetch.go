@@ -1,0 +1,68 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"time"
+
+	"distlabs/grader/disk"
+	"distlabs/grader/internal/fetch"
+	"distlabs/grader/say"
+)
+
+// A fetchCommand clones or updates the class's repositories, and records what their servers showed.
+type fetchCommand struct {
+	List    string        `arg:"" optional:"" default:"repositories.txt" help:"A file with a folder name and a URL on each line."`
+	Out     string        `short:"o" default:"submissions" placeholder:"DIR" help:"The folder for the clones."`
+	Timeout time.Duration `default:"2m" placeholder:"TIME" help:"How long one repository may take."`
+}
+
+func (*fetchCommand) Help() string {
+	return `Clones or updates each repository, and records which commit its default branch has now. Run it every hour,
+so that the grader knows when work was pushed and doesn't have to trust the commits' dates. It discards any edits in
+the clones.`
+}
+
+// Run fetches all repositories. It fails if any of them can't be fetched.
+func (f *fetchCommand) Run(ctx context.Context) error {
+	all, failures, err := fetch.ReadList(f.List)
+	if disk.Missing(err) {
+		return fmt.Errorf("%s doesn't exist: create it, with a folder name and a repository's URL on each line", f.List)
+	} else if err != nil {
+		return err
+	}
+	listed := len(all) + len(failures)
+	class := fetch.Class{List: f.List, Folder: f.Out, Timeout: f.Timeout}
+	results := class.FetchAll(ctx, all, say.NewBar(os.Stderr, "repositories"))
+	if ctx.Err() != nil {
+		return ctx.Err()
+	}
+	changed, empty := 0, 0
+	for i, result := range results {
+		switch {
+		case result.Err != nil:
+			failures = append(failures, fmt.Errorf("%s: %w", say.Plain(all[i].Name), result.Err))
+		case result.IsEmpty:
+			empty++
+		case result.IsChanged:
+			changed++
+		}
+	}
+	fmt.Printf("Fetched %d of %d %s into %s: %d changed, %d empty.\n",
+		listed-len(failures), listed, repositories(listed), f.Out, changed, empty)
+	for _, failure := range failures {
+		fmt.Fprintln(os.Stderr, "FAILED:", failure)
+	}
+	if n := len(failures); n > 0 {
+		return fmt.Errorf("%d %s could not be fetched, so the grader can't see any new work there", n, repositories(n))
+	}
+	return nil
+}
+
+func repositories(n int) string {
+	if n == 1 {
+		return "repository"
+	}
+	return "repositories"
+}

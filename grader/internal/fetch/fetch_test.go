@@ -1,0 +1,159 @@
+//go:build unix
+
+package fetch
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"strconv"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"distlabs/grader/handin"
+	"distlabs/grader/handin/handintest"
+	"distlabs/grader/say"
+)
+
+func recordOf(t *testing.T, clone string) Record {
+	r, unlock, err := Open(t.Context(), clone)
+	defer unlock()
+	require.NoError(t, err)
+	return r
+}
+
+// useSSH makes git run a shell script in place of ssh.
+func useSSH(t *testing.T, script string) {
+	file := filepath.Join(t.TempDir(), "ssh")
+	require.NoError(t, os.WriteFile(file, []byte("#!/bin/sh\n"+script+"\n"), 0o755))
+	t.Setenv("GIT_SSH_COMMAND", file)
+	t.Setenv("GIT_SSH_VARIANT", "simple")
+}
+
+func TestAFetchThatHangsOrIsInterruptedRecordsNothing(t *testing.T) {
+	w := handintest.NewWork(t)
+	w.Commit(1, map[string]string{"counter.go": "package toy\n"})
+	class := Class{Folder: t.TempDir(), Timeout: time.Minute}
+	clone := filepath.Join(class.Folder, "ada")
+	require.NoError(t, class.Fetch(t.Context(), Repository{Name: "ada", URL: w.Dir}).Err)
+	before := recordOf(t, clone)
+
+	useSSH(t, "sleep 600")
+	hangs := Repository{Name: "ada", URL: "ssh://127.0.0.1/ada"}
+	ctx, cancel := context.WithCancel(t.Context())
+	time.AfterFunc(50*time.Millisecond, cancel)
+	require.ErrorIs(t, class.Fetch(ctx, hangs).Err, context.Canceled)
+	class.Timeout = 50 * time.Millisecond
+	require.ErrorContains(t, class.Fetch(t.Context(), hangs).Err, "took longer than 50ms")
+	require.Equal(t, before, recordOf(t, clone))
+}
+
+func TestSSHCannotAskQuestions(t *testing.T) {
+	handintest.NewWork(t)
+	useSSH(t, `(: </dev/tty) 2>/dev/null && echo "has a terminal" >&2; echo "askpass: $SSH_ASKPASS_REQUIRE" >&2; exit 1`)
+	class := Class{Folder: t.TempDir(), Timeout: time.Minute}
+	err := class.Fetch(t.Context(), Repository{Name: "ada", URL: "ssh://127.0.0.1/ada"}).Err
+	require.ErrorContains(t, err, "askpass: never")
+	require.NotContains(t, err.Error(), "has a terminal")
+}
+
+// While two fetches follow forced pushes, a reader always finds the recorded commit checked out, and can read it later.
+func TestFetchesAndReadersOverlap(t *testing.T) {
+	w := handintest.NewWork(t)
+	class := Class{Folder: t.TempDir(), Timeout: time.Minute}
+	ada, clone := Repository{Name: "ada", URL: w.Dir}, filepath.Join(class.Folder, "ada")
+	first := w.Commit(1, map[string]string{"counter.go": "package toy\n"})
+	require.NoError(t, class.Fetch(t.Context(), ada).Err)
+	for day := 2; day < 5; day++ {
+		w.Git("reset", "-q", "--hard", first)
+		pushed := w.Commit(day, map[string]string{"greet.go": "package toy\n"})
+		var fetches sync.WaitGroup
+		var results [2]Result
+		for i := range results {
+			fetches.Go(func() { results[i] = class.Fetch(t.Context(), ada) })
+		}
+		record, unlock, err := Open(t.Context(), clone)
+		require.NoError(t, err)
+		h := handin.At(clone)
+		_, head, err := h.Read(nil)
+		unlock()
+		require.NoError(t, err)
+		require.Equal(t, record.Fetches[len(record.Fetches)-1].Commit, head.ID)
+		h.Revision.Name = head.ID
+		_, _, err = h.Read(nil)
+		require.NoError(t, err)
+
+		fetches.Wait()
+		require.NoError(t, results[0].Err)
+		require.NoError(t, results[1].Err)
+		require.Len(t, recordOf(t, clone).Fetches, day)
+		require.Equal(t, pushed, recordOf(t, clone).Fetches[day-1].Commit)
+	}
+}
+
+func TestAFolderThatIsNoCloneIsLeftAlone(t *testing.T) {
+	w := handintest.NewWork(t)
+	w.Commit(1, map[string]string{"counter.go": "package toy\n"})
+	class := Class{Folder: t.TempDir(), Timeout: time.Minute}
+	handintest.Write(t, class.Folder, map[string]string{"ada/raft.go": "package raft\n"})
+	require.ErrorContains(t, class.Fetch(t.Context(), Repository{Name: "ada", URL: w.Dir}).Err, "isn't a clone")
+	require.FileExists(t, filepath.Join(class.Folder, "ada", "raft.go"))
+}
+
+func TestASpanEndsWithAChangeOrAMissedFetch(t *testing.T) {
+	var r Record
+	start := time.Date(2026, 11, 1, 0, 0, 0, 0, time.UTC)
+	add := func(hour int, url, commit string) error {
+		return r.Add(start.Add(time.Duration(hour)*time.Hour), url, "main", commit)
+	}
+	require.NoError(t, add(0, "https://token@example.org/ada", "a"))
+	require.NoError(t, add(2, "https://ta:renewed@example.org/ada", "a"))
+	require.Len(t, r.Fetches, 1)
+	require.Equal(t, "https://example.org/ada", r.Fetches[0].URL)
+	require.NoError(t, add(5, "https://example.org/ada", "a"))
+	require.NoError(t, add(6, "https://example.org/ada", "b"))
+	require.NoError(t, add(7, "https://example.org/renamed", "b"))
+	require.Len(t, r.Fetches, 4)
+	require.ErrorContains(t, add(6, "https://example.org/renamed", "b"), "clock")
+}
+
+func TestDefaultBranch(t *testing.T) {
+	const both = "a\trefs/heads/main\nb\trefs/heads/reports\n"
+	for _, test := range []struct{ listing, last, want string }{
+		{listing: "", want: ""},
+		{listing: "ref: refs/heads/reports\tHEAD\nb\tHEAD\n" + both, last: "main", want: "reports"},
+		{listing: "a\tHEAD\n" + both, want: "main"},
+		{listing: both, last: "main", want: "main"},
+	} {
+		got, err := defaultBranch(test.listing, test.last)
+		require.NoError(t, err)
+		require.Equal(t, test.want, got, test.listing)
+	}
+	_, err := defaultBranch(both, "")
+	require.ErrorContains(t, err, "no default branch")
+}
+
+// The class has 200 repositories with the files of lab 4, and nobody has pushed anything.
+func BenchmarkUnchangedClass(b *testing.B) {
+	server := clone{dir: b.TempDir()}
+	require.NoError(b, os.CopyFS(server.dir, os.DirFS("../../../lab4-raft")))
+	commit := []string{"-c", "user.name=A", "-c", "user.email=a@example.org", "commit", "-m", "work"}
+	require.NoError(b, server.gitAll(b.Context(), []string{"init"}, []string{"add", "."}, commit))
+	class := Class{Folder: b.TempDir(), Timeout: time.Minute}
+	all := make([]Repository, 200)
+	for i := range all {
+		all[i] = Repository{Name: strconv.Itoa(i), URL: server.dir}
+	}
+	fetchAll := func() {
+		for _, result := range class.FetchAll(b.Context(), all, say.Silent{}) {
+			require.NoError(b, result.Err)
+		}
+	}
+	fetchAll()
+	for b.Loop() {
+		fetchAll()
+	}
+}

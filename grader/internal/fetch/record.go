@@ -1,0 +1,127 @@
+package fetch
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/url"
+	"os"
+	"path/filepath"
+	"time"
+
+	"distlabs/grader/disk"
+	"distlabs/grader/internal/commits"
+	"distlabs/grader/say"
+)
+
+// The record of the clone FOLDER/NAME is the file FOLDER/.fetched/NAME/fetches.json. The folder around that file is also
+// the clone's lock.
+const (
+	recordsFolder = ".fetched"
+	recordFile    = "fetches.json"
+)
+
+// schema is the version of the file.
+const schema = 1
+
+// A Record lists what the successful fetches of one repository have found.
+type Record struct {
+	Schema  int            `json:"schema"`
+	List    string         `json:"list"` // the absolute path of the list that names the repository
+	Fetches []commits.Span `json:"fetches"`
+}
+
+// RecordFolder returns the folder for a clone's record.
+func RecordFolder(clone string) string {
+	if abs, err := filepath.Abs(clone); err == nil {
+		clone = abs // "." doesn't show the clone's name
+	}
+	return filepath.Join(filepath.Dir(clone), recordsFolder, filepath.Base(clone))
+}
+
+// Open returns a clone's record, which is empty if there is none. No fetch changes the clone or the record until the
+// caller calls unlock, which it must do even after an error.
+func Open(ctx context.Context, clone string) (r Record, unlock func(), err error) {
+	// Git never checks out a folder named .git. Requiring one rules out a repository and a record that a student has
+	// committed to another repository.
+	if !disk.Exists(RecordFolder(clone)) || !disk.Exists(filepath.Join(clone, ".git")) {
+		return Record{}, func() {}, nil
+	}
+	return openLocked(ctx, RecordFolder(clone))
+}
+
+func openLocked(ctx context.Context, folder string) (r Record, unlock func(), err error) {
+	if unlock, err = disk.LockFolderContext(ctx, folder, func() {}); err != nil {
+		return Record{}, func() {}, err
+	}
+	file := filepath.Join(folder, recordFile)
+	switch err := disk.ReadJSON(file, &r); {
+	case err != nil && !disk.Missing(err):
+		return Record{}, unlock, err
+	case r.Schema > schema:
+		return Record{}, unlock, fmt.Errorf("read %s: a newer version of the grader wrote it", file)
+	}
+	return r, unlock, nil
+}
+
+// Add records a fetch. It extends the last span if nothing has changed and no fetch was missed.
+func (r *Record) Add(at time.Time, address, branch, commit string) error {
+	next := commits.Span{
+		Commit: commit,
+		First:  at,
+		Last:   at,
+		URL:    withoutPassword(address),
+		Branch: branch,
+	}
+	if n := len(r.Fetches); n > 0 {
+		last := &r.Fetches[n-1]
+		if at.Before(last.Last) {
+			return fmt.Errorf("the last fetch was on %s, which is in the future; check this machine's clock", say.Time(last.Last))
+		}
+		isSame := last.Commit == next.Commit && last.URL == next.URL && last.Branch == next.Branch
+		if isSame && at.Sub(last.Last) <= commits.MaxGap {
+			last.Last = at
+			return nil
+		}
+	}
+	r.Fetches = append(r.Fetches, next)
+	return nil
+}
+
+// Write replaces a clone's record.
+func (r Record) Write(clone string) error {
+	r.Schema = schema
+	return disk.WriteJSON(filepath.Join(RecordFolder(clone), recordFile), r)
+}
+
+// lastBranch returns the default branch that was recorded last, or "".
+func (r Record) lastBranch() string {
+	if len(r.Fetches) == 0 {
+		return ""
+	}
+	return r.Fetches[len(r.Fetches)-1].Branch
+}
+
+// withoutPassword removes the user and the password from a URL, because either of them can be a token.
+func withoutPassword(address string) string {
+	u, err := url.Parse(address)
+	if err != nil || u.User == nil {
+		return address
+	}
+	u.User = nil
+	return u.String()
+}
+
+// Forget deletes a clone's record, and its line in the list, because the next fetch would bring the clone back.
+func Forget(ctx context.Context, clone string) error {
+	r, unlock, _ := openLocked(ctx, RecordFolder(clone)) // a damaged record must be deleted too
+	defer unlock()
+	err := ctx.Err()
+	if r.List != "" {
+		err = errors.Join(err, removeFromList(r.List, filepath.Base(RecordFolder(clone))))
+	}
+	if err != nil {
+		return err
+	}
+	return os.RemoveAll(RecordFolder(clone))
+}
