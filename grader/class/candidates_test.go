@@ -46,7 +46,6 @@ func TestTheBestCommitCounts(t *testing.T) {
 			s := newGitStudent(t, toy, random)
 			reused := t.TempDir()
 			pushed, extension := 0, 0
-			lacksOnTimeWork := false // in an earlier round; the real clock is always past the deadline
 			for pushed < len(s.history) {
 				pushed = min(len(s.history), pushed+2+random.IntN(5))
 				extension += random.IntN(3) / 2
@@ -59,11 +58,10 @@ func TestTheBestCommitCounts(t *testing.T) {
 					require.Equal(t, want.id, g.Commit)
 					require.Len(t, slices.Compact(slices.Sorted(slices.Values(graded))), len(graded), "files were graded twice")
 					for _, d := range choose.OpenDoubts(g) {
-						isNewLateWork := d.Kind == commits.Appeared && d.MinPenalty > 0
-						require.True(t, out == reused && (lacksOnTimeWork || isNewLateWork), d)
+						// The real clock is years past the deadline, so every new commit was missing when it was due.
+						require.True(t, out == reused && d.Kind == commits.Appeared, d)
 					}
 				}
-				lacksOnTimeWork = lacksOnTimeWork || s.lateDays(s.history[pushed-1], deadline) == 0
 			}
 		})
 	}
@@ -174,7 +172,7 @@ func TestAForcedCommitMentionsNewerWorkThatCannotBeGraded(t *testing.T) {
 		var o Options
 		o.Revision = s.history[0].id
 		r := s.find(o)
-		require.NotEmpty(t, r.read(r.at(r.Newer)).Faulty)
+		require.NotEmpty(t, r.class.readCommit(r.handIn, r.Newer.ID).Faulty)
 		require.Equal(t, s.history[1].id, r.Newer.ID)
 	}
 	check("package toy\n" + strings.Repeat("// too large\n", 1<<19))
@@ -182,20 +180,21 @@ func TestAForcedCommitMentionsNewerWorkThatCannotBeGraded(t *testing.T) {
 	check("package toy // newer\n")
 }
 
-// A partner's newer commit on the graded branch doesn't show that the work on another branch was abandoned.
+// Older work on another branch holds a grade only if it would earn more.
 func TestOlderWorkOnAnotherBranch(t *testing.T) {
 	for _, test := range []struct {
-		name, file string
-		isSquashed bool
-		doubts     int
+		name, file, fails string
+		isSquashed        bool
+		doubts            int
 	}{
-		{name: "abandoned", file: "greet.go"},
+		{name: "better", file: "greet.go", doubts: 1},
+		{name: "abandoned", file: "greet.go", fails: "TestCountsUp0A TestGreets0B"},
 		{name: "squashed late", file: "greet.go", isSquashed: true, doubts: 1},
-		{name: "still a stub", file: "counter.go", doubts: 1},
+		{name: "another file", file: "counter.go", doubts: 1},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			s := newGitStudent(t, trialtest.Toy(t), rand.New(rand.NewPCG(1, 0)))
-			const finished = "package toy // finished\n"
+			finished := "package toy // finished " + test.fails + "\n"
 			history := []pushedCommit{{at: gitDeadline, code: "package toy // TestCountsUp0A\n"}}
 			if test.isSquashed {
 				history = append(history, pushedCommit{at: gitDeadline.Add(oneDay), code: finished})
@@ -353,8 +352,12 @@ func (s *gitStudent) grade(out string, extension int) (g *marks.Grade, graded []
 	o := Options{Lab: s.lab.Dir, Runs: 1, Jobs: 1, Out: out, Paths: []string{s.work.Dir}}
 	o.Dates = handin.Dates{Deadline: gitDeadline.Format(time.RFC3339), Zone: "UTC"}
 	o.Extensions = filepath.Join(s.TempDir(), "extensions.csv")
-	list := fmt.Appendf(nil, "student,deadline,commit,handed in\n%s,%d days,%s,%s\n",
-		filepath.Base(s.work.Dir), extension, s.listedCommit, s.listedTime)
+	extraTime := ""
+	if extension > 0 {
+		extraTime = fmt.Sprint(extension, " days")
+	}
+	list := fmt.Appendf(nil, "student,deadline,commit,handed in\n%s,%s,%s,%s\n",
+		filepath.Base(s.work.Dir), extraTime, s.listedCommit, s.listedTime)
 	require.NoError(s, os.WriteFile(o.Extensions, list, 0o644))
 	c, err := Find(s.Context(), s.course, s.lab, o, withoutSandbox)
 	require.NoError(s, err)

@@ -22,7 +22,7 @@ type chooser struct {
 // Versions returns everything that may have to be graded for a submission.
 func (ch chooser) Versions(h handin.HandIn) []handin.HandIn {
 	if r := ch.class.repositories[h.ID]; r != nil {
-		return r.versions
+		return slices.Concat(r.versions, r.otherVersions)
 	}
 	return []handin.HandIn{h}
 }
@@ -33,21 +33,23 @@ func (ch chooser) Choose(h handin.HandIn, grade func(handin.HandIn) *marks.Grade
 	if r == nil {
 		return grade(h)
 	}
-	grades := make([]*marks.Grade, len(r.Candidates))
-	for r.Counted = choose.Best(r.Candidates); grades[r.Counted] == nil; r.Counted = choose.Best(r.Candidates) {
-		g := grade(r.versions[r.Counted])
+	grades := make(map[*marks.Candidate]*marks.Grade)
+	for next := choose.Next(&r.Choice); next != nil; next = choose.Next(&r.Choice) {
+		g := grade(r.versionOf(next))
 		ch.class.describe(g)
 		decision.Apply(g, ch.overrides)
-		grades[r.Counted] = g
-		r.Candidates[r.Counted].Scores = choose.ScoresOf(g)
+		grades[next] = g
+		next.Scores = choose.ScoresOf(g)
 		if g.Unfinished(ch.class.Lab) {
 			break // grading was stopped, and the report must show that
 		}
 	}
-	g := grades[r.Counted]
-	if r.Seen != nil && r.Rule.FollowsDeadline() && r.Seen.Files == r.onTime().Files {
-		r.Seen.Points = g.Points
+	r.Counted = choose.Best(r.Candidates)
+	if grades[&r.Candidates[r.Counted]] == nil { // grading was stopped
+		r.Counted = slices.IndexFunc(r.Candidates, func(c marks.Candidate) bool { return c.Scores != nil })
 	}
+	g := grades[&r.Candidates[r.Counted]]
+	r.keepKeys(g)
 	g.Choice = &r.Choice
 	g.Doubts = r.handIn.Doubts // the choice holds the doubts about the history
 	return g
@@ -58,16 +60,27 @@ func (c *Class) recordChoices() {
 	for id, r := range c.repositories {
 		facts, earlier := c.submissions[id], c.earlier.Submissions[id]
 		facts.ByDeadline = r.Rule.FollowsDeadline()
+		facts.Files = r.Candidates[r.Counted].Files
+		facts.WorkAt = r.firstWork()
 		if r.Rule == commits.Best {
-			facts.Files = r.Candidates[r.Counted].Files
 			facts.At = time.Time{} // each candidate has its own
 			facts.ChangedAt = earlier.ChangedAt
-			if earlier.Files != "" && facts.Files != earlier.Files && !slices.Contains(r.earlierFiles, facts.Files) {
+			if earlier.Files != "" && facts.Files != earlier.Files && !r.hadCandidate(facts.Files) {
 				facts.ChangedAt = time.Now()
 			}
 		}
 		c.submissions[id] = facts
 	}
+}
+
+// firstWork returns the date of the earliest commit with work on any branch, or zero if it is unknown.
+func (r *repository) firstWork() (at time.Time) {
+	for _, n := range r.graph {
+		if n.HasWork && !r.isPacked && (at.IsZero() || n.WrittenAt.Before(at)) {
+			at = n.WrittenAt
+		}
+	}
+	return at
 }
 
 // withNewScores returns a choice after the counted commit was graded again, with or without a correction.

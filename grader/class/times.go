@@ -10,7 +10,6 @@ import (
 	"distlabs/grader/handin"
 	"distlabs/grader/internal/commits"
 	"distlabs/grader/internal/record"
-	"distlabs/grader/marks"
 	"distlabs/grader/people"
 	"distlabs/grader/say"
 )
@@ -101,7 +100,7 @@ func (c *Class) settleTime(i int, h *handin.HandIn, facts *record.Submission) st
 		}
 	case isShown:
 		return c.settleWorksheetTime(h, facts, slices.ContainsFunc(c.students[i].Rows, people.Row.IsReopened))
-	case !facts.At.IsZero() && h.At.After(facts.At) && h.History == nil: // for commits, see doubts.go
+	case !facts.At.IsZero() && h.At.After(facts.At) && h.History == nil: // for commits, see package timeline
 		return keepTime(h, facts, facts.At.In(h.At.Location()))
 	case !h.At.IsZero() && h.Unsure == "":
 		facts.At = h.At
@@ -131,19 +130,19 @@ func compareListedFiles(facts *record.Submission, earlier record.Submission) {
 
 // checkListedTime marks a "handed in" time without a commit as stale if the checked-out work was written later, and
 // would cost more. If the report had already seen that work, the staff entered the time to overrule its date.
-func (r *repository) checkListedTime(earlier *marks.Grade) {
-	c, h := r.class, r.handIn
+func (r *repository) checkListedTime() {
+	c, h, earlier := r.class, r.handIn, r.earlier
 	facts := c.submissions[h.ID]
 	if r.Rule != commits.Newest || !facts.Deadline.HandedIn || c.Regrades != "" {
 		return
 	}
 	sawHead := earlier != nil && earlier.Choice != nil && earlier.Choice.Head == r.Candidates[0].Commit.ID
-	sawFiles := slices.Contains(r.earlierFiles, facts.Files) || c.earlier.Submissions[h.ID].Files == facts.Files
+	sawFiles := r.hadCandidate(facts.Files) || c.earlier.Submissions[h.ID].Files == facts.Files
 	if sawHead || sawFiles {
 		return
 	}
 	h.At = time.Time{}
-	if writtenAt := r.read(h).Earliest; r.penaltyAt(writtenAt) > r.Candidates[0].Penalty {
+	if writtenAt := c.read(h).Earliest; r.penaltyAt(writtenAt) > r.Candidates[0].Penalty {
 		facts.StaleList = true
 		c.submissions[h.ID] = facts
 	}

@@ -1,13 +1,17 @@
 package decision
 
-import "distlabs/grader/marks"
+import (
+	"slices"
+
+	"distlabs/grader/marks"
+)
 
 // applyToCandidates applies a student's overrides to every commit that was graded.
 func applyToCandidates(g *marks.Grade, all []Override) {
 	if g.Choice == nil {
 		return
 	}
-	for _, c := range g.Choice.Candidates {
+	for _, c := range slices.Concat(g.Choice.Candidates, g.Choice.Others) {
 		if c.Scores != nil {
 			Apply(c.Scores, all)
 		}
@@ -22,6 +26,8 @@ func (d *Disclosure) redactChoice(shown *marks.Grade) {
 		return
 	}
 	choice.Doubts = nil
+	choice.Others = nil
+	choice.Evidence = nil
 	choice.Seen = nil
 	for i, c := range choice.Candidates {
 		choice.Candidates[i].Doubts = nil

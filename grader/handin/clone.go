@@ -16,6 +16,7 @@ import (
 	"distlabs/grader/internal/commits"
 	"distlabs/grader/sandbox"
 	"distlabs/grader/say"
+	"distlabs/labrpc/course"
 )
 
 // A clone is a folder with a git repository in it. Its current files are graded, unless a revision or a time
@@ -90,7 +91,9 @@ func readClone(box sandbox.Sandbox, labs []string, dir string) (*Tree, *Commit, 
 		return tree, &Commit{unread: pathless(unread, dir).Error()}, err
 	}
 	inLabFolder := func(name string) bool { return slices.Contains(labs, path.Base(path.Dir(name))) }
-	if len(tree.Go) == 0 && slices.ContainsFunc(slices.Collect(maps.Keys(ids)), inLabFolder) {
+	isFromAnotherLab := func(name string) bool { return course.IsLab(path.Base(path.Dir(name))) && !inLabFolder(name) }
+	lacksLab := len(tree.Go) == 0 || slices.ContainsFunc(slices.Collect(maps.Keys(tree.Go)), isFromAnotherLab)
+	if lacksLab && slices.ContainsFunc(slices.Collect(maps.Keys(ids)), inLabFolder) {
 		// The checkout is sparse or incomplete.
 		return readRepository(box, labs, gitDir(dir), Revision{})
 	}
@@ -129,9 +132,6 @@ func blobID(text []byte, like string) string {
 	}
 	return fmt.Sprintf("%x", sha1.Sum(object))
 }
-
-// clockSkew is the amount by which the clocks of two machines may differ.
-const clockSkew = 5 * time.Minute
 
 // AtCommit returns h with a note about the graded commit, and with any doubts about its date. If h has no
 // submission time and there are no uncommitted changes, the time is taken from the commit.
@@ -224,29 +224,18 @@ func (h HandIn) historyOf(commit Commit, zone *time.Location) *commits.History {
 		return HandIn{At: t.In(zone), Deadline: h.Deadline}.DaysLate()
 	}
 	switch day := daysLate(done.committed); {
-	case day == 0 && (daysLate(past.latest) > 0 || past.latest.After(done.committed.Add(clockSkew))):
+	case day == 0 && (daysLate(past.latest) > 0 || past.latest.After(done.committed.Add(commits.ClockSkew))):
 		doubt(commits.Backdated, ref(done), past.latest, "")
 	case daysLate(done.authored) > day:
 		doubt(commits.Redated, ref(done), done.authored, "")
 	case commit.unsearched != "", past.first.kind != "" && daysLate(past.first.at) < day:
 		doubt(past.first.kind, ref(done), past.first.at, commit.unsearched)
 	}
-	isCertain := true
 	for _, r := range past.resets {
 		if daysLate(r.by.committed) > daysLate(h.At) {
 			doubt(commits.Reset, ref(r.by), done.committed, r.file)
 			found.Erased = ref(r.by.firstParent())
-			isCertain = isCertain && len(r.by.parents) == 1 && daysLate(r.by.authored) == daysLate(r.by.committed)
-			if r.by.committed.After(found.ResetAt) {
-				found.ResetAt = r.by.committed.In(zone)
-			}
 		}
-	}
-	if !isCertain {
-		found.ResetAt = time.Time{}
-	}
-	if n := past.missed; n != nil {
-		doubt(commits.Elsewhere, commits.Ref{ID: n.id, At: n.began().In(zone)}, time.Time{}, "")
 	}
 	return found
 }

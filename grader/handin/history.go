@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"os"
-	"path"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -30,7 +29,6 @@ type history struct {
 	latest time.Time // the latest date of the commits that since is based on
 	first  bound     // the earliest time at which the work may have been complete
 	resets []reset   // the files that were replaced by stubs after since
-	missed *node     // a commit from before the deadline with work that the graded one lacks; may be nil
 }
 
 // A bound is the earliest time at which a version of the files can have existed.
@@ -70,25 +68,18 @@ func (n *node) unchangedSince() *node {
 	return n
 }
 
-// ReadHistory searches a repository for the commit that gave a submission's files their present contents, and
-// for work from before the deadline that the graded commit lacks. [HandIn.AtCommit] uses the results. Files
-// that are the same as the stubs do not count. If the history cannot be searched, the submission loses no
-// points for lateness.
+// ReadHistory searches a repository for the commit that gave a submission's files their present contents.
+// [HandIn.AtCommit] uses the result. Files that are the same as the stubs do not count.
 func (h HandIn) ReadHistory(box sandbox.Sandbox, sub *Submission, stubs map[string][]byte) {
 	if sub.Commit == nil || sub.Commit.ID == "" || len(sub.Commit.Uncommitted) > 0 {
 		return
 	}
 	found := &sub.Commit.history
 	found.paths = slices.Sorted(maps.Values(sub.Paths))
-	if !h.At.IsZero() && h.Revision.Before.IsZero() {
-		return // a list or the platform gives the time
+	if !h.At.IsZero() {
+		return // the time is already known
 	}
-	err := inRepository(box, gitDir(h.home()), func(g *git) error {
-		if err := g.since(found, h.labs, sub, stubs); err != nil || h.Revision.Before.IsZero() {
-			return err
-		}
-		return g.missed(found, h, sub, stubs)
-	})
+	err := inRepository(box, gitDir(h.home()), func(g *git) error { return g.since(found, h.labs, sub, stubs) })
 	if err != nil {
 		sub.Commit.unsearched = pathless(err, h.Path).Error()
 	}
@@ -96,8 +87,13 @@ func (h HandIn) ReadHistory(box sandbox.Sandbox, sub *Submission, stubs map[stri
 
 // graph returns the newest commits that revisions select, children before their parents.
 func (g *git) graph(revisions ...string) ([]*node, error) {
-	args := []string{"log", "--topo-order", fmt.Sprint("--max-count=", maxCommits), "--format=%H %at %ct %P"}
-	text, err := g.run("", maxRefBytes, slices.Concat(args, revisions, []string{"--"})...)
+	return g.log("", append([]string{fmt.Sprint("--max-count=", maxCommits)}, revisions...)...)
+}
+
+// log returns the commits that git log lists, children before their parents.
+func (g *git) log(input string, options ...string) ([]*node, error) {
+	args := []string{"log", "--topo-order", "--format=%H %at %ct %P"}
+	text, err := g.run(input, maxRefBytes, slices.Concat(args, options, []string{"--"})...)
 	if err != nil {
 		return nil, err
 	}
@@ -197,55 +193,6 @@ func boundOf(n *node, known map[*node]bound) bound {
 // short returns the beginning of the name of a commit.
 func short(id string) string { return id[:min(len(id), 12)] }
 
-// missed finds the newest commit from before the deadline that has work on the lab which the graded commit
-// lacks. On a branch that was never merged, work that is older than the graded work is taken for an abandoned attempt,
-// unless the graded file is still a stub or the work was copied to the graded branch later, as in a squash merge.
-func (g *git) missed(found *history, h HandIn, sub *Submission, stubs map[string][]byte) error {
-	tip, err := g.find(Revision{Name: h.Revision.Name})
-	if err != nil {
-		return err
-	}
-	revisions := []string{tip.ID, "--branches", "--remotes", "^" + sub.Commit.ID}
-	all, err := g.graph(revisions...)
-	if err != nil || len(all) == 0 {
-		return err
-	}
-	work, err := g.work(revisions, h.labs, sub, stubs)
-	if err != nil {
-		return err
-	}
-	newest, err := g.files(tip)
-	if err != nil {
-		return err
-	}
-	isNeeded := func(changed gitFile) bool {
-		name := path.Base(changed.name)
-		isStub := stubs[name] != nil && SameText(sub.Files[name], stubs[name]) || slices.Contains(sub.StandIns, name)
-		return isStub || slices.ContainsFunc(newest, func(f gitFile) bool { return f.id == changed.id })
-	}
-	merged := make(map[*node]bool)
-	for _, n := range all {
-		merged[n] = merged[n] || n.id == tip.ID
-		for _, parent := range n.parents {
-			merged[parent] = merged[parent] || merged[n]
-		}
-	}
-	has := make(map[*node]bool) // whether a commit contains such work
-	for _, n := range slices.Backward(all) {
-		if n.began().After(h.Revision.Before) {
-			continue
-		}
-		isNewer := found.since == nil || n.began().After(found.since.began())
-		own := work[n.id] != nil && (merged[n] || isNewer || slices.ContainsFunc(work[n.id], isNeeded))
-		has[n] = own || slices.ContainsFunc(n.parents, func(parent *node) bool { return has[parent] })
-		adds := own || has[n] && len(n.parents) > 1
-		if adds && (found.missed == nil || !n.began().Before(found.missed.began())) {
-			found.missed = n
-		}
-	}
-	return nil
-}
-
 // elsewhereBefore returns a sentence about the newest commit from before a time, which is not among the first parents
 // of a revision. It returns "" if there is none.
 func (g *git) elsewhereBefore(revision string, before time.Time) string {
@@ -269,58 +216,4 @@ func (g *git) newestBefore(tip string, before time.Time) *node {
 		return nil
 	}
 	return slices.MaxFunc(all, func(a, b *node) int { return a.began().Compare(b.began()) })
-}
-
-// inPattern escapes a path for a pattern of git.
-var inPattern = strings.NewReplacer(`\`, `\\`, "[", `\[`, "*", `\*`, "?", `\?`)
-
-// labPathspec returns the git arguments that select students' files, both in the labs' folders and next to paths.
-func labPathspec(labs, paths []string) []string {
-	args := []string{"--", ":(exclude,glob)**/*_test.go"}
-	for _, lab := range labs {
-		args = append(args, ":(glob)**/"+lab+"/*.go")
-		if !slices.ContainsFunc(paths, func(name string) bool { return isSolution(path.Dir(name), lab) }) {
-			args = append(args, ":(exclude,glob)**/reference/"+lab+"/*.go")
-		}
-	}
-	for _, name := range paths {
-		args = append(args, ":(glob)"+path.Join(inPattern.Replace(path.Dir(name)), "*.go"))
-	}
-	if len(paths) == 0 {
-		args = append(args, ":(glob)*.go") // another branch may have the files at the top level
-	}
-	return args
-}
-
-// blobIDs returns the object names that files can have in git, and the name for a missing file. See [blobID] for like.
-func blobIDs(like string, sets ...map[string][]byte) map[string]bool {
-	ids := map[string]bool{strings.Repeat("0", len(like)): true}
-	for _, files := range sets {
-		for _, file := range files {
-			ids[blobID(file, like)] = true
-			ids[blobID(withLF(file), like)] = true
-			ids[blobID(bytes.ReplaceAll(withLF(file), []byte("\n"), []byte("\r\n")), like)] = true
-			ids[blobID(pointerTo(file), like)] = true
-		}
-	}
-	return ids
-}
-
-// work returns, by commit, the lab's files whose new contents match neither the submission nor the stubs.
-func (g *git) work(revisions, labs []string, sub *Submission, stubs map[string][]byte) (map[string][]gitFile, error) {
-	args := []string{"log", "--no-merges", "--full-history", "--raw", "--no-abbrev", "--no-renames", "--format=%H"}
-	args = slices.Concat(args, revisions, labPathspec(labs, sub.Commit.history.paths))
-	text, err := g.run("", maxRefBytes, args...)
-	known := blobIDs(sub.Commit.ID, sub.Files, stubs)
-	work := make(map[string][]gitFile)
-	commit := ""
-	for line := range strings.Lines(text) {
-		switch fields := strings.Fields(line); {
-		case len(fields) == 1:
-			commit = fields[0]
-		case len(fields) > 4 && !known[fields[3]]: // both modes, the old and the new contents, the kind of change
-			work[commit] = append(work[commit], gitFile{name: fields[len(fields)-1], id: fields[3]})
-		}
-	}
-	return work, err
 }

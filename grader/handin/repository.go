@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"distlabs/grader/disk"
+	"distlabs/grader/internal/commits"
 	"distlabs/grader/sandbox"
 	"distlabs/grader/say"
 )
@@ -30,8 +31,8 @@ import (
 
 // Limits of a repository.
 const (
-	maxObjects  = 64 << 20 // bytes of its packs and loose objects
-	maxRefs     = 10_000   // branches and tags
+	maxObjects  = 4 << 30 // bytes of its packs and loose objects
+	maxRefs     = 10_000  // branches and tags
 	maxRefBytes = 4 << 20
 	gitTime     = 10 * time.Second
 	gitMemory   = 1 << 30
@@ -157,11 +158,13 @@ func checkObjects(dir string) error {
 	entries := 0
 	size := int64(0)
 	return filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
-		if err != nil {
-			return err
+		var info fs.FileInfo
+		if err == nil {
+			info, err = e.Info()
 		}
-		info, err := e.Info()
-		if err != nil {
+		if disk.Missing(err) && path != dir {
+			return nil // a running fetch has renamed a temporary file
+		} else if err != nil {
 			return err
 		}
 		name, _ := filepath.Rel(filepath.Dir(dir), path) // it is below this folder
@@ -176,7 +179,7 @@ func checkObjects(dir string) error {
 			return fmt.Errorf("%s refers to objects in another repository; "+
 				"submit a complete one (git clone --bare --no-local)", name)
 		case size > maxObjects:
-			return mistakef("the repository is larger than %d MB", maxObjects>>20)
+			return fmt.Errorf("the repository is larger than %d GB", maxObjects>>30)
 		}
 		return nil
 	})
@@ -223,26 +226,30 @@ func (g *git) copyRefs(from string) error {
 	err = fs.WalkDir(root.FS(), ".", func(name string, e fs.DirEntry, err error) error {
 		ref := name == "HEAD" || strings.HasPrefix(name, below+"/")
 		switch {
+		case disk.Missing(err) && ref: // a running fetch has pruned it
+			return nil
 		case err != nil || name == ".":
 			return err
-		case e.IsDir() && name != below && !ref:
+		case e.IsDir() && (name != below && !ref || name == commits.KeptRefs):
 			return fs.SkipDir
 		case e.IsDir():
 			return nil
-		case !ref && name != "packed-refs" && name != "shallow":
+		case !ref && name != "packed-refs" && name != "shallow", strings.HasSuffix(name, ".lock"):
 			return nil
 		case !e.Type().IsRegular() && name != "HEAD": // old versions of git made HEAD a link
 			return fmt.Errorf("%s is a link or a special file", say.Plain(name))
 		}
 		open := func() (io.ReadCloser, error) { return root.Open(filepath.FromSlash(name)) }
 		text, err := readAll(open, maxRefBytes+1)
-		if err != nil {
+		if disk.Missing(err) && ref {
+			return nil
+		} else if err != nil {
 			return err
 		}
 		refs++
 		total += len(text)
 		if refs > maxRefs || total > maxRefBytes {
-			return mistakef("the repository has more than %d branches and tags", maxRefs)
+			return fmt.Errorf("the repository has more than %d branches and tags", maxRefs)
 		}
 		if ref && below != reftable && !refLine.Match(bytes.TrimSpace(text)) {
 			return fmt.Errorf("%s of the repository names no commit", say.Plain(name))

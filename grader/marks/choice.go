@@ -26,10 +26,22 @@ type Choice struct {
 	// Newer is the newest work that the rule ignores, if there is any.
 	Newer commits.Ref `json:"newer,omitzero"`
 
-	// Doubts lists the doubts about work that is in none of the candidates. Only staff may see it.
+	// Branches lists the other branches with work on the lab, which doesn't count.
+	Branches []commits.Branch `json:"branches,omitempty"`
+
+	// Only staff may see the remaining fields.
+
+	// Doubts lists the second possibilities that the evidence leaves open.
 	Doubts []commits.Doubt `json:"doubts,omitempty"`
 
-	// Seen is nil until the repository has been graded after its deadline. Only staff may see it.
+	// Others lists the commits that count only in a second possibility. No two have the same files, and none has a
+	// candidate's files.
+	Others []Candidate `json:"others,omitempty"`
+
+	// Evidence is what the choice was based on. It is nil in older reports.
+	Evidence *commits.Evidence `json:"evidence,omitempty"`
+
+	// Seen is set only in reports without Evidence, once the repository has been graded after its deadline.
 	Seen *commits.Sighting `json:"seen,omitempty"`
 }
 
@@ -39,7 +51,17 @@ type Candidate struct {
 	Files   string      `json:"files,omitempty"`   // the digest of the graded files; "" if they can't be read
 	Penalty int         `json:"penalty,omitempty"` // the late penalty, in points
 
-	// Doubts lists the doubts about when the work was done. Only staff may see it.
+	// Version identifies the same files in a history, if they are in another commit.
+	Version string `json:"version,omitempty"`
+
+	// At is the submission time. It is zero if it is unknown, and in reports without [Choice.Evidence].
+	At time.Time `json:"at,omitzero"`
+
+	// SeenAt is when a fetch first found these files on the default branch. It is zero if none did.
+	SeenAt time.Time `json:"seen_at,omitzero"`
+
+	// Doubts lists the doubts about when the work was done. Only reports without [Choice.Evidence] have them, and only
+	// staff may see them.
 	Doubts []commits.Doubt `json:"doubts,omitempty"`
 
 	// Scores holds the commit's scores, without its failures. It is nil if the commit was skipped.

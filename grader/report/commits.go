@@ -21,6 +21,9 @@ func commitLines(g *marks.Grade) (lines []string) {
 	if graded := c.Candidates[c.Counted].Commit; graded.ID != "" {
 		lines = append(lines, fmt.Sprintf("We graded %s%s.", graded, whyItCounts(g)))
 	}
+	if seenAt := c.Candidates[c.Counted].SeenAt; !seenAt.IsZero() && g.Lateness != nil && g.Lateness.Cost > 0 {
+		lines = append(lines, fmt.Sprintf("We first saw this work on your default branch on %s.", say.Time(seenAt)))
+	}
 	for i, other := range c.Candidates {
 		switch {
 		case i == c.Counted:
@@ -41,6 +44,10 @@ func commitLines(g *marks.Grade) (lines []string) {
 		lines = append(lines, line)
 	} else if c.Newer.ID != "" {
 		lines = append(lines, fmt.Sprintf("Your newer work in %s wasn't graded.", c.Newer))
+	}
+	for _, b := range c.Branches {
+		lines = append(lines, fmt.Sprintf("Your work on the branch %s doesn't count, because it wasn't merged into your "+
+			"default branch.", b.Name))
 	}
 	for _, d := range choose.Doubts(c) {
 		lines = append(lines, say.Plain(fmt.Sprintf("For the staff: %s.", d)))
@@ -65,7 +72,7 @@ func whyItCounts(g *marks.Grade) string {
 	switch {
 	case c.Rule == commits.Forced:
 		return ", because the staff selected it"
-	case c.Rule == commits.OnTime:
+	case c.Rule == commits.OnTime && len(c.Candidates) == 1:
 		return ", because it is your last commit before the deadline"
 	case c.Rule == commits.Newest:
 		return ", because it is your newest commit"

@@ -232,6 +232,11 @@ func (v *ClassView) omittedRows() (all []*question) {
 			default:
 				q.Command = r.gradeCommand(why.flag)
 			}
+			if other := u.otherGrade(); other != nil {
+				c.Text += fmt.Sprintf(". To give %s, run the first command. %s, then run the second.",
+					counted(u.grade.Points, "point"), other.howToGive())
+				c.Commands = append(c.Commands, r.gradeCommand("-extensions FILE"))
+			}
 			q.Cases = append(q.Cases, c)
 		}
 		all = append(all, withCount("student", q))

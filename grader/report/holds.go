@@ -31,24 +31,6 @@ var (
 		reason: "an override or a correction may have made another commit the best one",
 		advice: "Grade again so that the grader can pick the best commit",
 	}
-	incompleteClone = cause{
-		reason: "the clone lacks commits that could change the points",
-		advice: "Run git pull in the clone (git pull --unshallow if it is shallow), and grade again. " +
-			"To upload the current points anyway",
-		command: replace,
-	}
-	doubtfulHistory = cause{
-		reason: "the points depend on when a commit was pushed",
-		advice: `Look up the push on your git server. Then enter the commit that should count and its push time in the ` +
-			`columns "commit" and "handed in" of the -extensions file, and grade again. To accept the current points instead`,
-		command: replace,
-	}
-	newerWork = cause{
-		reason: "work that is newer than the forced commit could earn more",
-		advice: `To let it count, update or remove the student's "commit" and "handed in" cells in the -extensions file ` +
-			"(or the -commit flag), and grade again. To accept the current points instead",
-		command: replace,
-	}
 	staleTime = cause{
 		reason:  `the files have changed, but their "handed in" time hasn't`,
 		advice:  `Update or remove that time (for git, you can also fill in "commit"), and grade again. If the time is right`,
@@ -78,6 +60,7 @@ var (
 type hold struct {
 	cause  cause // noCause if they are final
 	detail string
+	other  *otherGrade // nil unless the staff can choose between two grades
 
 	// key identifies what the staff confirm with Report.Replace: the graded files, followed by each open question.
 	// Reports store it.
@@ -115,14 +98,7 @@ func (r *Report) holdOf(g *marks.Grade, today result) hold {
 	if today.submission.StaleList {
 		h.add(staleTime, "stale time", deadline.Listed)
 	}
-	open := choose.OpenDoubts(g)
-	for _, d := range open {
-		key := fmt.Sprintf("%s %s", d.Kind, d.Commit.ID)
-		if d.Files != "" { // a merge can bring the same work in another commit
-			key = fmt.Sprintf("%s %s at penalty %d", d.Kind, d.Files, d.MinPenalty)
-		}
-		h.add(causeOfDoubts(open), key, d.String())
-	}
+	h.addDoubts(g)
 	return h
 }
 
@@ -146,22 +122,6 @@ func (h *hold) addLostWork(g *marks.Grade, earlier *record.Work, parts []string)
 
 // isClosed reports whether the graded files came after the closing time.
 func isClosed(g *marks.Grade) bool { return g.Lateness != nil && g.Lateness.Closed }
-
-// causeOfDoubts returns the cause whose advice the staff should follow first.
-func causeOfDoubts(open []commits.Doubt) cause {
-	has := func(kind commits.Kind) bool {
-		return slices.ContainsFunc(open, func(d commits.Doubt) bool { return d.Kind == kind })
-	}
-	switch {
-	case slices.ContainsFunc(open, commits.Doubt.IsAboutClone):
-		return incompleteClone
-	case has(commits.Extension):
-		return unclearExtension
-	case has(commits.Newer):
-		return newerWork
-	}
-	return doubtfulHistory
-}
 
 // add adds an open question. The first one determines the cause.
 func (h *hold) add(c cause, key, detail string) {

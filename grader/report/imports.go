@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"distlabs/grader/decision"
+	"distlabs/grader/internal/choose"
 	"distlabs/grader/marks"
 	"distlabs/grader/say"
 )
@@ -37,7 +38,7 @@ func Untimed(grades []*marks.Grade) (lines []string) {
 	var late, others []*marks.Grade
 	for _, g := range grades {
 		switch {
-		case !untimed(g):
+		case !untimed(g), len(choose.OpenDoubts(g)) > 0: // a hold has its own advice
 		case g.Lateness.Late:
 			late = append(late, g)
 		default:

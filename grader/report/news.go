@@ -120,7 +120,7 @@ func (r *Report) effectOf(u uploadRow) string {
 	if u.cause == byHand {
 		reason = c.reason // the detail is the same two grades
 	}
-	return fmt.Sprintf("%s: %s. %s", effect, reason, r.advice(c, record.Identifier(u.student)))
+	return fmt.Sprintf("%s: %s. %s", effect, reason, r.adviceFor(u, record.Identifier(u.student)))
 }
 
 // fileFor names the file for a platform. If the class uses none, it does not name the default.

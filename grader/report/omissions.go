@@ -106,7 +106,7 @@ func (u uploadRow) withDetail(text string) string {
 }
 
 // omissionLines returns the list of the selected omissions for the terminal. Many students with the same reason share a
-// line.
+// line, unless the reason is a doubt about their repositories.
 func (r *Report) omissionLines(selected func(uploadRow) bool) (lines []string) {
 	const most = 3 // students with the same reason who have lines of their own
 	for _, p := range r.platforms() {
@@ -127,7 +127,8 @@ func (r *Report) omissionLines(selected func(uploadRow) bool) (lines []string) {
 				p.file, n, students, say.Plural(n, "grade"), p.name))
 		}
 		for _, rows := range groups {
-			if len(rows) > most || len(rows) > 0 && rows[0].cause.isOneDecision() {
+			hasOwnDetails := slices.ContainsFunc(rows, uploadRow.isInDoubt)
+			if len(rows) > most && !hasOwnDetails || len(rows) > 0 && rows[0].cause.isOneDecision() {
 				lines = append(lines, r.omissionLine("STUDENT", rows...))
 				continue
 			}
@@ -156,7 +157,7 @@ func (r *Report) omissionLine(student string, rows ...uploadRow) string {
 	if rows[0].cause.isFact() {
 		return line
 	}
-	return line + ". " + r.advice(c, student)
+	return line + ". " + r.adviceFor(rows[0], student)
 }
 
 // columnChoices lists the assignments that -column can name.

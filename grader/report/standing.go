@@ -111,7 +111,7 @@ func (r *Report) describe(u uploadRow) string {
 	if u.cause == byHand {
 		c.reason = "the grade entered by hand is not a number"
 	}
-	return u.withDetail(c.reason) + ". " + r.advice(c, record.Identifier(u.student))
+	return u.withDetail(c.reason) + ". " + r.adviceFor(u, record.Identifier(u.student))
 }
 
 // Unseen returns a line if the platform's grades may have been changed by hand since the report last saw them, or "".

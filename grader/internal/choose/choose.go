@@ -1,9 +1,10 @@
 // Package choose decides which of a student's commits counts: the one with the best score after its late penalty, or
-// the earliest of those if there is a tie. To run as few tests as possible, grade only what [Best] returns:
+// the earliest of those if there is a tie. To run as few tests as possible, grade only what [Next] returns:
 //
-//	for i := choose.Best(all); all[i].Scores == nil; i = choose.Best(all) {
-//		all[i].Scores = choose.ScoresOf(grade(all[i]))
+//	for next := choose.Next(choice); next != nil; next = choose.Next(choice) {
+//		next.Scores = choose.ScoresOf(grade(next))
 //	}
+//	choice.Counted = choose.Best(choice.Candidates)
 //
 // The functions depend only on their arguments, so every command gets the same answer from the same candidates.
 package choose
@@ -21,8 +22,9 @@ const Unlimited = math.MaxInt32
 
 // Best returns the index of the earliest candidate that could earn the most points. If that candidate has no scores
 // yet, it must be graded before the choice is final. If some of its points are withheld, so is the student's grade.
-func Best(all []marks.Candidate) int {
-	full := fullPoints(all)
+func Best(all []marks.Candidate) int { return bestOf(all, fullPoints(all)) }
+
+func bestOf(all []marks.Candidate, full int) int {
 	best := 0
 	for i, c := range all {
 		if atMost(c, full, c.Penalty) > atMost(all[best], full, all[best].Penalty) {
@@ -68,6 +70,7 @@ func ScoresOf(g *marks.Grade) *marks.Grade {
 		Points:   g.Points,
 		Max:      g.Max,
 		Withheld: g.Withheld,
+		AllStubs: g.AllStubs,
 		Parts:    slices.Clone(g.Parts),
 	}
 	for i := range scores.Parts {

@@ -3,12 +3,74 @@ package choose
 import (
 	"slices"
 
+	"distlabs/grader/handin"
 	"distlabs/grader/internal/commits"
 	"distlabs/grader/marks"
 )
 
+// maxOthers limits the commits that are graded only to settle doubts, because a student can create any number of
+// branches. Any further commit is assumed to earn full points.
+const maxOthers = 12
+
+// Next returns the commit to grade next: first to find the best candidate, and then to find the grade in each second
+// possibility. It returns nil if both are known.
+func Next(c *marks.Choice) *marks.Candidate {
+	if best := &c.Candidates[Best(c.Candidates)]; best.Scores == nil {
+		return best
+	}
+	isUngraded := func(other marks.Candidate) bool { return other.Scores == nil }
+	if len(slices.DeleteFunc(slices.Clone(c.Others), isUngraded)) >= maxOthers {
+		return nil
+	}
+	for _, d := range c.Doubts {
+		if d.Instead == nil || !isRelevant(c, d) {
+			continue
+		}
+		option, _ := Instead(c, d)
+		if next := find(c, option); next.Scores == nil {
+			return next
+		}
+	}
+	return nil
+}
+
+// Instead returns the commit that counts if a doubt's second possibility is true, and the most points that it could
+// earn. d.Instead must not be nil.
+func Instead(c *marks.Choice, d commits.Doubt) (best commits.Option, points int) {
+	all := make([]marks.Candidate, len(d.Instead))
+	for i, option := range d.Instead {
+		all[i] = marks.Candidate{Scores: find(c, option).Scores, Penalty: option.Penalty}
+	}
+	full := fullPoints(c.Candidates)
+	i := bestOf(all, full)
+	return d.Instead[i], atMost(all[i], full, all[i].Penalty)
+}
+
+// IsGraded reports whether an option's files have been graded.
+func IsGraded(c *marks.Choice, option commits.Option) bool { return find(c, option).Scores != nil }
+
+// HasFilesOf reports whether a candidate and an option have the same files.
+func HasFilesOf(c marks.Candidate, option commits.Option) bool {
+	return c.Files == option.Files && (c.Files != "" || c.Commit.ID == option.Commit.ID)
+}
+
+// find returns the candidate or the other commit that has an option's files.
+func find(c *marks.Choice, option commits.Option) *marks.Candidate {
+	for _, list := range [][]marks.Candidate{c.Candidates, c.Others} {
+		for i := range list {
+			if HasFilesOf(list[i], option) {
+				return &list[i]
+			}
+		}
+	}
+	return new(marks.Candidate) // only in a damaged report
+}
+
 // Doubts returns all doubts about a repository's history.
 func Doubts(c *marks.Choice) []commits.Doubt {
+	if c.Evidence != nil {
+		return c.Doubts
+	}
 	all := slices.Clone(c.Doubts)
 	for _, candidate := range c.Candidates {
 		all = append(all, candidate.Doubts...)
@@ -17,58 +79,47 @@ func Doubts(c *marks.Choice) []commits.Doubt {
 }
 
 // OpenDoubts returns the doubts that could change a grade's points.
-func OpenDoubts(g *marks.Grade) (open []commits.Doubt) {
-	if g.Choice == nil {
+func OpenDoubts(g *marks.Grade) []commits.Doubt {
+	switch {
+	case g.Choice == nil:
 		return nil
+	case g.Choice.Evidence == nil:
+		return openByPenalties(g)
 	}
-	all := g.Choice.Candidates
-	full := fullPoints(all)
-	for _, d := range g.Choice.Doubts {
-		atStake := full - d.MinPenalty
-		if d.Kind == commits.Rewritten || d.Kind == commits.Appeared {
-			atStake = min(full, d.Points)
-		}
-		if atStake > g.Points {
-			open = append(open, d)
-		}
-	}
-	for i, c := range all {
-		for _, d := range c.Doubts {
-			mayBeLater := i == g.Choice.Counted && d.MaxPenalty > c.Penalty
-			couldFall := mayBeLater && guaranteed(all) < g.Points
-			couldRise := d.MinPenalty < c.Penalty && atMost(c, full, d.MinPenalty) > g.Points
-			// A commit with a false date takes the place of that day's true last commit, which may be better.
-			hidesWork := d.Kind == commits.Backdated && d.MaxPenalty > d.MinPenalty && g.Points < full-d.MinPenalty ||
-				d.Kind == commits.Appeared && g.Points < d.Points
-			changedNothing := d.Kind == commits.Appeared && g.Points == d.Points
-			if (couldFall || couldRise || hidesWork) && !changedNothing {
-				open = append(open, d)
-			}
-		}
-	}
-	return onePerCommit(open)
+	return slices.DeleteFunc(slices.Clone(g.Choice.Doubts), func(d commits.Doubt) bool { return !isOpen(g.Choice, d) })
 }
 
-// guaranteed returns the points that remain if every doubt is decided against the student.
-func guaranteed(all []marks.Candidate) (points int) {
-	for _, c := range all {
-		penalty := c.Penalty
-		for _, d := range c.Doubts {
-			penalty = max(penalty, d.MaxPenalty)
-		}
-		if c.Scores != nil {
-			points = max(points, earned(c.Scores)-penalty)
-		}
+func isOpen(c *marks.Choice, d commits.Doubt) bool {
+	counted, full := c.Candidates[c.Counted], fullPoints(c.Candidates)
+	points := atMost(counted, full, counted.Penalty)
+	if d.Instead != nil {
+		option, other := Instead(c, d)
+		mayBeLower := !IsGraded(c, option) && d.Files == "" // ungraded work can only raise a grade
+		return isRelevant(c, d) && (other != points || mayBeLower)
 	}
-	return points
+	switch d.Kind {
+	case commits.Unfetched:
+		return true
+	case commits.Unsearched:
+		return points < full || c.Rule.FollowsDeadline()
+	case commits.Rewritten:
+		return points < min(full, d.Points)
+	case commits.Appeared:
+		return points < min(full, d.Points) || points > d.Points && d.Commit.ID == counted.Commit.ID
+	}
+	return points < full // the missing commits or the extension could give any grade
 }
 
-// onePerCommit keeps the first doubt about each commit, because one decision settles all of them.
-func onePerCommit(all []commits.Doubt) (kept []commits.Doubt) {
-	for _, d := range all {
-		if !slices.ContainsFunc(kept, func(k commits.Doubt) bool { return k.Commit.ID == d.Commit.ID }) {
-			kept = append(kept, d)
-		}
+// noFiles is the digest of a commit that has none of the lab's files.
+var noFiles = handin.Of("", nil).Digest()
+
+// isRelevant reports whether a second possibility must be considered. Work on another branch doesn't count, so it
+// matters only if the student seems to have used the wrong branch.
+func isRelevant(c *marks.Choice, d commits.Doubt) bool {
+	isBegun := func(part marks.PartScore) bool { return !part.Stubs || part.Points > 0 }
+	hasWork := func(c marks.Candidate) bool {
+		hasFiles := c.Commit.ID != "" && c.Files != noFiles && c.Penalty != Unlimited
+		return hasFiles && c.Scores != nil && !c.Scores.AllStubs && slices.ContainsFunc(c.Scores.Parts, isBegun)
 	}
-	return kept
+	return d.Kind != commits.WrongBranch || !slices.ContainsFunc(c.Candidates, hasWork)
 }

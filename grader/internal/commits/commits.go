@@ -1,5 +1,6 @@
 // Package commits describes what the history of a student's repository shows, and what it leaves in doubt. Package
-// handin finds these facts, results store them, and package choose decides whether they matter.
+// handin finds these facts, package timeline draws conclusions from them, results store both, and package choose
+// decides which commit counts.
 package commits
 
 import (
@@ -8,6 +9,9 @@ import (
 
 	"distlabs/grader/say"
 )
+
+// ClockSkew is the amount by which the clocks of two machines may differ.
+const ClockSkew = 5 * time.Minute
 
 // A Ref identifies a commit.
 type Ref struct {
@@ -32,13 +36,12 @@ type History struct {
 	Erased Ref // the last commit before a late commit replaced a file with its stub; may be zero
 	Doubts []Doubt
 
-	// ResetAt is when the last late commit replaced a file with its stub. It is zero if there is none, or if any such
-	// commit is a merge or was rebased.
-	ResetAt time.Time
-
 	BasedOn  time.Time // the latest date among the ancestors of Since
 	Paths    []string  // where the graded files are in the commit
 	IsPacked bool      // they are in an archive
+
+	// Others lists further commits that handin's Graph must include, although they may be on no branch.
+	Others []string
 }
 
 // A Log lists the commits of the graded branch.
@@ -74,7 +77,8 @@ func (r Rule) Ignores(newer Ref) string {
 	return fmt.Sprintf("the forced commit hides newer work in %s", newer)
 }
 
-// A Sighting records the on-time work that the grader found when it first read a repository after the deadline.
+// A Sighting records the on-time work that the grader found when it first read a repository after the deadline. Only
+// reports without [Evidence] have one.
 type Sighting struct {
 	At       time.Time `json:"at"`
 	Deadline time.Time `json:"deadline"`

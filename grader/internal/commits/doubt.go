@@ -7,46 +7,78 @@ import (
 	"distlabs/grader/say"
 )
 
-// A Doubt is a question about a student's work that the repository can't answer.
+// A Doubt is a second possibility that the evidence leaves open.
 type Doubt struct {
 	Kind   Kind      `json:"kind"`
 	Commit Ref       `json:"commit,omitzero"`
 	Date   time.Time `json:"date,omitzero"`    // the date that conflicts with the commit's; zero if it is unknown
 	Detail string    `json:"detail,omitempty"` // a file, a branch or git's error, depending on Kind
 	Day    int       `json:"day,omitempty"`    // the commit's late day, if the description depends on it
-	Files  string    `json:"files,omitempty"`  // the digest of the ungraded files; may be ""
 
-	// The true late penalty lies between these two values.
-	MinPenalty int `json:"min_penalty,omitempty"`
+	// Instead lists the commits that count if the second possibility is true. It is nil if they are unknown.
+	Instead []Option `json:"instead,omitempty"`
+
+	// If the doubt is about ungraded work, which is the last of those commits, then Files identifies that work and
+	// MinPenalty is its late penalty.
+	Files      string `json:"files,omitempty"`
+	MinPenalty int    `json:"min_penalty,omitempty"`
+
+	// MaxPenalty is the highest possible late penalty. Only reports without [Evidence] have it.
 	MaxPenalty int `json:"max_penalty,omitempty"`
 
-	// Points is what the student had earned before the history changed. Only Appeared and Rewritten use it.
+	// Points is what the student had earned before the history changed. It is set only if Instead is nil, for Appeared
+	// and Rewritten.
 	Points int `json:"points,omitempty"`
+
+	// KnownAs is the key under which an older grader asked the same question, or "". See [Doubt.Key].
+	KnownAs string `json:"known_as,omitempty"`
 }
 
 // A Kind is the reason for a doubt. Reports store the values.
 type Kind string
 
-// These doubts are about when a commit's work was done.
+// These doubts are about a commit's date.
 const (
-	Backdated  Kind = "backdated"  // one of its ancestors has a later date
-	Redated    Kind = "redated"    // its author date differs, as after a rebase
-	Merged     Kind = "merged"     // it merges older work
-	Reset      Kind = "reset"      // it replaces a file with its stub
-	Shallow    Kind = "shallow"    // its ancestors are missing from the clone
-	Unsearched Kind = "unsearched" // git failed to read its ancestors
-	Appeared   Kind = "appeared"   // it was missing when the class was graded, although its deadline or late day was over
+	Backdated Kind = "backdated" // one of its ancestors has a later date
+	Future    Kind = "future"    // it already existed before its date
+	Redated   Kind = "redated"   // its author date differs, as after a rebase
+	Merged    Kind = "merged"    // it merges older work
+	Reset     Kind = "reset"     // it replaces a file with its stub
+	Appeared  Kind = "appeared"  // it was missing when the class was graded, although its deadline or late day was over
 )
 
-// These doubts are about work that wasn't graded.
+// These doubts are about work that doesn't count.
 const (
-	Elsewhere Kind = "elsewhere" // work wasn't on the graded branch at the deadline, or at the end of its late day
-	Newer     Kind = "newer"     // work is newer than the forced commit
-	Erased    Kind = "erased"    // a late commit replaced work with a stub
-	Unmerged  Kind = "unmerged"  // the clone has fetched commits without merging them
-	Rewritten Kind = "rewritten" // the commit that used to count has left the branch
-	Extension Kind = "extension" // an extension may belong to this student or to another one
+	Elsewhere   Kind = "elsewhere"    // work may have been on the graded branch at the end of a period
+	WrongBranch Kind = "wrong branch" // work was never on the graded branch; it matters only if that branch has no work
+	Newer       Kind = "newer"        // work is newer than the forced commit
+	Erased      Kind = "erased"       // a late commit replaced work with a stub
+	Rewritten   Kind = "rewritten"    // a commit that was on the graded branch has left it
 )
+
+// These doubts are about the evidence itself.
+const (
+	Moved      Kind = "moved"      // the repository's URL or default branch has changed
+	Unfetched  Kind = "unfetched"  // no fetch has succeeded since the deadline
+	Unmerged   Kind = "unmerged"   // the clone has fetched commits without merging them
+	Shallow    Kind = "shallow"    // older commits are missing from the clone
+	Unsearched Kind = "unsearched" // the history or the record of fetches can't be read
+	Extension  Kind = "extension"  // an extension may belong to this student or to another one
+)
+
+// Key identifies the question that the staff answer when they confirm a grade. Reports store it.
+func (d Doubt) Key() string {
+	switch {
+	case d.KnownAs != "":
+		return d.KnownAs
+	case d.Files == "":
+		return fmt.Sprintf("%s %s", d.Kind, d.Commit.ID)
+	case d.Kind == Newer:
+		return fmt.Sprintf("%s %s at penalty %d", Newer, d.Files, d.MinPenalty)
+	}
+	// A merge or a rebase can bring the same work in another commit, which is no new question.
+	return fmt.Sprintf("%s %s at penalty %d", Elsewhere, d.Files, d.MinPenalty)
+}
 
 // String describes the doubt to the staff.
 func (d Doubt) String() string {
@@ -57,42 +89,64 @@ func (d Doubt) String() string {
 			return fmt.Sprintf("%s may be later than it looks, because it is based on a commit dated %s", d.Commit, date)
 		}
 		return fmt.Sprintf("%s looks on time, but it is based on a commit dated %s", d.Commit, date)
+	case Future:
+		return fmt.Sprintf("%s has a wrong date, because it already existed on %s", d.Commit, date)
 	case Redated:
 		return fmt.Sprintf("%s contains work with the author date %s, so it may have been rebased", d.Commit, date)
 	case Merged:
 		return fmt.Sprintf("%s is late, but it merges work from %s", d.Commit, date)
 	case Reset:
-		return fmt.Sprintf("%s replaced %s with its stub, which wasn't counted as late work because "+
-			"a course update can do that", d.Commit, d.Detail)
-	case Shallow:
-		return fmt.Sprintf("%s is late, but the clone has only the newest commits", d.Commit)
-	case Unsearched:
-		return fmt.Sprintf("the history of %s can't be searched (%s)", d.Commit, d.Detail)
-	case Extension:
-		return fmt.Sprintf("the extension in %s matches several students", d.Detail)
+		return d.describeReset()
 	case Appeared:
 		if d.Day > 0 || d.MinPenalty > 0 {
 			return fmt.Sprintf("%s may be later than it looks, because it was missing when the class was graded on %s",
 				d.Commit, date)
 		}
 		return fmt.Sprintf("%s looks on time, but its work was missing when the class was graded on %s", d.Commit, date)
-	case Newer:
-		return fmt.Sprintf("%s has work that the forced commit lacks", d.Commit)
 	case Elsewhere:
 		if d.Day > 0 {
 			return fmt.Sprintf("%s has work from late day %d that may not have been on the graded branch that day",
 				d.Commit, d.Day)
 		}
-		return fmt.Sprintf("%s has on-time work that wasn't on the graded branch at the deadline", d.Commit)
+		return fmt.Sprintf("%s has on-time work that may not have been on the graded branch at the deadline", d.Commit)
+	case WrongBranch:
+		return fmt.Sprintf("the default branch has no work for this assignment, but the branch %s has work in %s",
+			d.Detail, d.Commit)
+	case Newer:
+		return fmt.Sprintf("%s has work that the forced commit lacks", d.Commit)
 	case Erased:
 		return fmt.Sprintf("%s has work that was replaced with a stub after the deadline", d.Commit)
-	case Unmerged:
-		return fmt.Sprintf("%s has commits that were fetched but not merged, so they weren't graded", d.Detail)
 	case Rewritten:
+		if d.Instead != nil {
+			return fmt.Sprintf("the graded branch was rewritten, and %s may have been its newest commit on %s", d.Commit, date)
+		}
 		return fmt.Sprintf("%s earned %d %s, but is no longer on the graded branch",
 			d.Commit, d.Points, say.Plural(d.Points, "point"))
+	case Moved:
+		return fmt.Sprintf("the repository's %s changed by %s, so the earlier fetches may not apply", d.Detail, date)
+	case Unfetched:
+		return fmt.Sprintf("the last successful fetch was on %s", date)
+	case Unmerged:
+		return fmt.Sprintf("%s has commits that were fetched but not merged, so they weren't graded", d.Detail)
+	case Shallow:
+		return fmt.Sprintf("%s is late, but the clone has only the newest commits", d.Commit)
+	case Unsearched:
+		if d.Commit.ID == "" {
+			return fmt.Sprintf("the history can't be searched (%s)", d.Detail)
+		}
+		return fmt.Sprintf("the history of %s can't be searched (%s)", d.Commit, d.Detail)
+	case Extension:
+		return fmt.Sprintf("the extension in %s matches several students", d.Detail)
 	}
 	return fmt.Sprintf("%s is in doubt (%s)", d.Commit, d.Kind) // a newer grader wrote the report
+}
+
+func (d Doubt) describeReset() string {
+	if d.Detail == "" {
+		return fmt.Sprintf("%s only restores stubs, which a course update can do, so it may not be late work", d.Commit)
+	}
+	return fmt.Sprintf("%s replaced %s with its stub, which wasn't counted as late work because "+
+		"a course update can do that", d.Commit, d.Detail)
 }
 
 // IsAboutClone reports whether the staff's clone is incomplete, so that updating it removes the doubt.

@@ -2,7 +2,10 @@ package commits
 
 import (
 	"slices"
+	"strings"
 	"time"
+
+	"distlabs/grader/say"
 )
 
 // A Graph lists the commits on all of a repository's branches, children before their parents.
@@ -11,10 +14,21 @@ type Graph []Node
 // A Node is a commit in a [Graph].
 type Node struct {
 	Ref
-	WrittenAt time.Time // the earlier of its two dates; a rebase changes only At
-	Parents   []string
-	HasWork   bool // it changes the lab's files, other than by adding or updating stubs
+	AuthoredAt time.Time
+	WrittenAt  time.Time // the earlier of its two dates; a rebase changes only At
+	Parents    []string
+	IsCut      bool     // its parents are missing from the clone
+	Branches   []string // the branches that end here
+
+	// HasWork is true if it changes the lab's files, other than by adding, updating or restoring stubs.
+	HasWork bool
+
+	// Version identifies the contents of the lab's files, ignoring stubs and the name of their folder.
+	Version string
 }
+
+// NoWork is the version of a commit in which all of the lab's files are stubs or missing.
+const NoWork = "none"
 
 // Ancestors returns the hashes of a commit and of everything that it is based on.
 func (g Graph) Ancestors(id string) map[string]bool {
@@ -50,4 +64,16 @@ func (g Graph) Tips(selected map[string]bool) (tips []Node) {
 		}
 	}
 	return tips
+}
+
+// BranchesOutside returns the branches that a commit doesn't contain. If a branch and the server's copy of it end at the
+// same commit, it lists only one of them.
+func (g Graph) BranchesOutside(id string) (branches []Branch) {
+	isInside := g.Ancestors(id)
+	for _, n := range g {
+		if n.Branches != nil && !isInside[n.ID] {
+			branches = append(branches, Branch{Name: say.Plain(strings.TrimPrefix(n.Branches[0], "origin/")), Commit: n.ID})
+		}
+	}
+	return branches
 }

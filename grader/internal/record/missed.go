@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distlabs/grader/decision"
+	"distlabs/grader/internal/lateday"
 	"distlabs/grader/marks"
 )
 
@@ -16,9 +17,7 @@ const (
 	fewestToQuestion = 3
 
 	// usualClosing takes the place of the closing time if the late rule has none.
-	usualClosing = 7 * day
-
-	day = 24 * time.Hour
+	usualClosing = 7 * 24 * time.Hour
 )
 
 // A MissedDeadline is a deadline that the whole class has missed.
@@ -58,7 +57,7 @@ func timesOfOtherWork(c *marks.Choice) (times []time.Time) {
 	}
 	for i, other := range c.Candidates {
 		if i != c.Counted && other.Scores != nil && slices.ContainsFunc(other.Scores.Parts, passesATest) {
-			times = append(times, other.Commit.At)
+			times = append(times, cmp.Or(other.At, other.Commit.At))
 		}
 	}
 	if c.Rule.FollowsDeadline() {
@@ -87,7 +86,7 @@ func firstSkipped(c *marks.Choice) time.Time {
 func (r *Record) MissedDeadline(rule marks.Late, today []*marks.Grade) *MissedDeadline {
 	length := cmp.Or(rule.Until, usualClosing)
 	isTooLate := func(work, deadline time.Time) bool {
-		return !deadline.IsZero() && work.After(deadline.AddDate(0, 0, int(length/day)).Add(length%day))
+		return !deadline.IsZero() && lateday.IsClosed(work, deadline, length)
 	}
 	deadlines := make(map[string]time.Time) // of today's submissions
 	misses := make(map[int64]int)           // by deadline

@@ -1,0 +1,256 @@
+package class
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"distlabs/grader/handin"
+	"distlabs/grader/internal/choose"
+	"distlabs/grader/internal/commits"
+	"distlabs/grader/internal/fetch"
+	"distlabs/grader/marks"
+	"distlabs/grader/report"
+)
+
+// A clone holds the state of a repository at one moment, because a fetch may change it during the grading.
+type clone struct {
+	head      handin.HandIn // the checked-out commit after it was read
+	readAt    time.Time
+	fetches   []commits.Span
+	recordErr error
+}
+
+// readClone reads a repository and its record of fetches. It also returns the submission after it was read.
+func (c *Class) readClone(ctx context.Context, h handin.HandIn) (handin.HandIn, *clone) {
+	if c.Regrades != "" {
+		return c.read(h), new(clone) // the report has the evidence
+	}
+	record, unlock, err := fetch.Open(ctx, h.Path)
+	defer unlock()
+	found := &clone{readAt: time.Now(), fetches: record.Fetches, recordErr: err}
+	dated := c.read(h)
+	isCheckout := h.Revision == handin.Revision{}
+	if isCheckout && dated.History == nil && record.Fetches != nil {
+		// The server has no uncommitted changes. Git can report some anyway, for example because of .gitattributes.
+		h.Revision.Name = "HEAD"
+		dated = c.read(h)
+	}
+	found.head = dated
+	if !isCheckout || !h.At.IsZero() || dated.History == nil {
+		found.head = c.readCommit(h, "HEAD")
+	}
+	return dated, found
+}
+
+func (c *Class) read(h handin.HandIn) handin.HandIn { return c.reader().Date(h, c.Lab) }
+
+// readCommit reads a submission at a commit, and dates it by its history.
+func (c *Class) readCommit(h handin.HandIn, name string) handin.HandIn {
+	h.At = time.Time{}
+	h.Revision = handin.Revision{Name: name}
+	return c.read(h)
+}
+
+// earlierGrades returns the grades of the report that is being continued or regraded, by submission ID.
+func (c *Class) earlierGrades() map[string]*marks.Grade {
+	from := cmp.Or(c.Regrades, c.Out)
+	all, _ := report.ReadAll(from)        // this includes the students whom the last grading lacked
+	current, _ := report.ReadGrades(from) // an unfinished report has none
+	sameName := func(a marks.PartScore, b marks.Part) bool { return a.Name == b.Name }
+	grades := make(map[string]*marks.Grade)
+	for _, g := range slices.Concat(all, current) {
+		if g.Lab == c.Lab.Dir && (c.Regrades != "" || slices.EqualFunc(g.Parts, c.Lab.Parts, sameName)) {
+			grades[g.ID] = g
+		}
+	}
+	return grades
+}
+
+// storedEvidence returns the evidence that the previous grading had for submission i. If the report doesn't store it, it
+// is derived from the grade. Its ReadAt is zero if that grading didn't show what the clone had.
+func (r *repository) storedEvidence(i int) commits.Evidence {
+	c, earlier := r.class, r.earlier
+	if earlier == nil {
+		for _, s := range c.earlier.Students {
+			if s.Submission == "" && s.Unclear == "" && slices.ContainsFunc(c.Members[i], s.Identity().Is) {
+				return commits.Evidence{ReadAt: c.earlierTime} // the student had no repository
+			}
+		}
+		return commits.Evidence{}
+	}
+	if earlier.Choice != nil && earlier.Choice.Evidence != nil {
+		return *earlier.Choice.Evidence
+	}
+	was := c.earlier.Submissions[earlier.ID]
+	e := commits.Evidence{Head: earlier.Commit, ReadAt: cmp.Or(was.ReadAt, c.earlierTime)}
+	if choice := earlier.Choice; choice != nil {
+		e.Head = cmp.Or(choice.Head, choice.Newer.ID, choice.Candidates[len(choice.Candidates)-1].Commit.ID)
+		for _, d := range choose.OpenDoubts(earlier) {
+			if d.Kind == commits.Appeared || d.Kind == commits.Rewritten {
+				e.Earlier = append(e.Earlier, d)
+			} else if d.Kind == commits.Unmerged {
+				e.Unmerged = d.Detail
+			}
+		}
+	}
+	wasEmpty := earlier.Files == nil && earlier.Withheld == 0
+	wasForced := was.ByCommitFlag || earlier.Choice != nil && earlier.Choice.Rule == commits.Forced
+	if deadline := was.Deadline.At.Add(c.Grace); c.earlier.BeforeDeadline && e.ReadAt.After(deadline) && e.Head == earlier.Commit {
+		e.ReadAt = deadline.Add(time.Second) // that grading showed only the last on-time commit
+	}
+	if wasForced || e.Head == "" && !wasEmpty {
+		e.ReadAt = time.Time{}
+	}
+	return e
+}
+
+// withNewGrading returns the evidence for a new grading, given that of the previous one.
+func (r *repository) withNewGrading(was commits.Evidence, now *clone, dated handin.HandIn) commits.Evidence {
+	e := commits.Evidence{
+		ReadAt:   now.readAt,
+		Fetches:  mergeFetches(was.Fetches, now.fetches),
+		Gradings: slices.Clone(was.Gradings),
+		OnTime:   cmp.Or(r.acceptedWork(), was.OnTime),
+		Earlier:  was.Earlier,
+	}
+	if past := now.head.History; past != nil {
+		e.Head = past.Commit.ID
+	}
+	if past := dated.History; past != nil {
+		for _, d := range past.Doubts {
+			if d.Kind == commits.Unmerged {
+				e.Unmerged = d.Detail
+			}
+		}
+	}
+	isIncomplete := func(d commits.Doubt) bool { return d.IsAboutClone() || d.Kind == commits.Unsearched }
+	wasIncomplete := r.earlier != nil && r.earlier.Choice != nil && slices.ContainsFunc(choose.Doubts(r.earlier.Choice), isIncomplete)
+	sawOnlyLastFetch := was.Fetches != nil && was.Fetches[len(was.Fetches)-1].Commit == was.Head
+	switch last := len(e.Gradings) - 1; {
+	case was.ReadAt.IsZero(), wasIncomplete, sawOnlyLastFetch:
+	case last >= 0 && e.Gradings[last].Commit == was.Head:
+		e.Gradings[last].Last = was.ReadAt
+	default:
+		e.Gradings = append(e.Gradings, commits.Span{Commit: was.Head, First: was.ReadAt, Last: was.ReadAt, Version: was.Version})
+	}
+	return e
+}
+
+// mergeFetches combines the fetches in a report with those in the clone's record, which may have been deleted, restarted
+// or restored from a backup since.
+func mergeFetches(stored, recorded []commits.Span) []commits.Span {
+	all := slices.Clone(stored)
+	for _, s := range recorded {
+		i, found := slices.BinarySearchFunc(all, s, func(a, b commits.Span) int { return a.First.Compare(b.First) })
+		if !found {
+			all = slices.Insert(all, i, s)
+		} else if s.Last.After(all[i].Last) {
+			all[i].Last = s.Last
+		}
+	}
+	return all
+}
+
+// acceptedWork returns the work that the previous grading counted as on time without a hold, or nil.
+func (r *repository) acceptedWork() *commits.Accepted {
+	g := r.earlier
+	if g == nil || g.Choice == nil || !g.Choice.Rule.FollowsDeadline() || len(choose.OpenDoubts(g)) > 0 {
+		return nil
+	}
+	first, deadline := g.Choice.Candidates[0], r.class.earlier.Submissions[g.ID].Deadline.At
+	at := cmp.Or(first.At, first.Commit.At)
+	if first.Commit.ID == "" || at.After(deadline.Add(r.class.Grace)) {
+		return nil
+	}
+	return &commits.Accepted{Commit: first.Commit.ID, Version: first.Version, At: at, Deadline: deadline}
+}
+
+// readGraph reads the commits that the evidence mentions, and all branches. It adds to the evidence what the graph shows.
+// graded describes the forced commit or the head.
+func (r *repository) readGraph(graded commits.History, head handin.HandIn, keepBranches bool) error {
+	c, e := r.class, r.Evidence
+	graded.Others = []string{e.Head}
+	for _, s := range slices.Concat(e.Fetches, e.Gradings) {
+		graded.Others = append(graded.Others, s.Commit)
+	}
+	for _, b := range e.Branches {
+		graded.Others = append(graded.Others, b.Commit)
+	}
+	if e.OnTime != nil {
+		graded.Others = append(graded.Others, e.OnTime.Commit)
+	}
+	if past := head.History; past != nil {
+		graded.Paths = slices.Concat(graded.Paths, past.Paths)
+		graded.IsPacked = graded.IsPacked || past.IsPacked
+	}
+	stubs, err := c.reader().Stubs(c.Lab)
+	if err != nil {
+		return err
+	}
+	h := r.handIn.For(c.Lab.Dirs())
+	h.History = &graded
+	if r.graph, err = h.Graph(c.Box, stubs); err != nil {
+		return err
+	}
+	r.isPacked = graded.IsPacked
+	e.Version = r.versionAt(e.Head)
+	for _, spans := range [][]commits.Span{e.Fetches, e.Gradings} {
+		for i, s := range spans {
+			spans[i].Version = cmp.Or(r.versionAt(s.Commit), s.Version)
+		}
+	}
+	e.Branches = slices.DeleteFunc(slices.Clone(e.Branches), func(b commits.Branch) bool { return r.versionAt(b.Commit) == "" })
+	if !keepBranches {
+		e.Branches = r.graph.BranchesOutside(e.Head)
+	}
+	return nil
+}
+
+// versionAt returns a commit's version, or "" if the commit isn't in the graph.
+func (r *repository) versionAt(id string) string {
+	if i := slices.IndexFunc(r.graph, func(n commits.Node) bool { return n.ID == id }); i >= 0 {
+		return r.graph[i].Version
+	}
+	return ""
+}
+
+// noteVanishedWork adds a doubt to the evidence if the commit that used to count can't be graded again.
+func (r *repository) noteVanishedWork() {
+	if r.earlier == nil || r.class.earlier.Submissions[r.earlier.ID].ByCommitFlag {
+		return
+	}
+	counted := commits.Ref{ID: r.earlier.Commit}
+	if was := r.earlier.Choice; was != nil {
+		counted = was.Candidates[was.Counted].Commit
+	}
+	if counted.ID != "" && r.versionAt(counted.ID) == "" {
+		vanished := commits.Doubt{Kind: commits.Rewritten, Commit: counted, Points: r.earlier.Points}
+		r.Evidence.Earlier = append(slices.Clip(r.Evidence.Earlier), vanished)
+	}
+}
+
+// keepKeys makes an earlier confirmation cover the same doubts, although an older grader described them differently. It
+// doesn't if the points have changed, because the staff confirmed other points.
+func (r *repository) keepKeys(g *marks.Grade) {
+	if r.earlier == nil || r.earlier.Choice == nil || r.earlier.Points != g.Points {
+		return
+	}
+	was := r.earlier.Choice
+	for _, old := range choose.OpenDoubts(r.earlier) {
+		key := old.Key()
+		old.KnownAs = ""
+		known := r.graph.Ancestors(old.Commit.ID)
+		for i, d := range r.Doubts {
+			wasAsked := d.Key() == old.Key()
+			if was.Evidence == nil {
+				hasSameFiles := r.versionAt(d.Commit.ID) == r.versionAt(old.Commit.ID)
+				wasAsked = d.Instead != nil && d.Commit.ID != "" && (known[d.Commit.ID] || hasSameFiles)
+			}
+			if wasAsked && d.Key() != key && d.KnownAs == "" {
+				r.Doubts[i].KnownAs = key
+			}
+		}
+	}
+}

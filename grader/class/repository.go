@@ -1,0 +1,293 @@
+package class
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"distlabs/grader/handin"
+	"distlabs/grader/internal/choose"
+	"distlabs/grader/internal/commits"
+	"distlabs/grader/internal/lateday"
+	"distlabs/grader/internal/timeline"
+	"distlabs/grader/marks"
+	"distlabs/grader/say"
+)
+
+// A repository holds the commits that could count for one submission.
+type repository struct {
+	marks.Choice
+
+	class   *Class
+	handIn  handin.HandIn // as it was found, before any commit was read
+	earlier *marks.Grade  // the previous grade; may be nil
+
+	graph    commits.Graph
+	isPacked bool // the graded files are in an archive
+
+	// versions and otherVersions hold what is graded: the commit, or its corrected copy.
+	// Invariant: versions[i] belongs to Candidates[i], and otherVersions[i] to Others[i].
+	versions, otherVersions []handin.HandIn
+
+	newest  handin.HandIn     // the last candidate after it was read
+	digests map[string]string // of the graded files, by commit
+}
+
+// findCandidates sets c.repositories. dated holds the submissions after they were read, and is updated for the preview.
+func (c *Class) findCandidates(dated []handin.HandIn) {
+	if !slices.ContainsFunc(c.clones, func(found *clone) bool { return found != nil }) {
+		return
+	}
+	earlier := c.earlierGrades()
+	found := make([]*repository, len(dated))
+	var group errgroup.Group
+	group.SetLimit(c.Jobs)
+	for i, h := range dated {
+		if c.clones[i] != nil {
+			group.Go(func() error {
+				found[i] = c.readRepository(i, h, earlier[h.ID])
+				return nil
+			})
+		}
+	}
+	group.Wait()
+	c.repositories = make(map[string]*repository)
+	for i, r := range found {
+		if r != nil {
+			c.repositories[r.handIn.ID] = r
+			r.checkListedTime()
+			dated[i] = r.forPreview()
+		}
+	}
+}
+
+// readRepository finds the candidates of submission i. It returns nil if the graded files don't come from a commit.
+// dated is the submission after it was read, and earlier is its previous grade, if there is one.
+func (c *Class) readRepository(i int, dated handin.HandIn, earlier *marks.Grade) *repository {
+	r := &repository{class: c, handIn: c.HandIns[i], earlier: earlier, digests: make(map[string]string)}
+	r.Rule = c.ruleFor(i)
+	if r.Rule == commits.Best && c.Regrades != "" && (earlier == nil || earlier.Choice == nil) {
+		r.Rule = commits.Newest // the report doesn't show which other commits there were
+	}
+	if until := c.Lab.Late.Until; until > 0 && !r.handIn.Deadline.IsZero() {
+		r.ClosesAt = lateday.Closing(r.handIn.Deadline, until)
+	}
+	facts, ok := r.gatherFacts(i, dated)
+	if !ok {
+		return nil
+	}
+	r.apply(timeline.Decide(facts), dated)
+	if row := c.deadlines.Ambiguous[i]; row != "" {
+		r.Doubts = append(r.Doubts, commits.Doubt{Kind: commits.Extension, Detail: row})
+	}
+	return r
+}
+
+// ruleFor returns the rule that selects the commit of submission i.
+func (c *Class) ruleFor(i int) commits.Rule {
+	h := c.HandIns[i]
+	switch {
+	case c.isForced(i):
+		return commits.Forced
+	case c.BeforeDeadline && !h.Deadline.IsZero():
+		return commits.OnTime
+	case c.Revision != "":
+		return commits.Forced
+	case c.hasLateRule() && !h.Deadline.IsZero() && h.At.IsZero():
+		return commits.Best
+	}
+	return commits.Newest
+}
+
+// gatherFacts reads everything that the decision depends on, and sets r.Evidence. It returns false if the graded files
+// don't come from a commit, and nothing suggests that they should.
+func (r *repository) gatherFacts(i int, dated handin.HandIn) (f timeline.Facts, ok bool) {
+	c, now := r.class, r.class.clones[i]
+	e, head := r.storedEvidence(i), now.head
+	hasBranches := false
+	if c.Regrades == "" {
+		e = r.withNewGrading(e, now, dated)
+	} else {
+		e.ReadAt = cmp.Or(e.ReadAt, time.Now())
+		if head = dated; e.Head != "" {
+			head = c.readCommit(r.handIn, e.Head)
+		}
+		// If the closing time has moved, work that was pushed since may deserve to count.
+		was := r.earlier
+		hasBranches = was != nil && was.Choice != nil && was.Choice.Evidence != nil && was.Choice.ClosesAt.Equal(r.ClosesAt)
+	}
+	if e.OnTime != nil && !e.OnTime.Deadline.Equal(r.handIn.Deadline) {
+		e.OnTime = nil
+	}
+	r.Evidence = new(e.In(r.zone()))
+
+	graded := head.History
+	if r.Rule == commits.Forced || graded == nil {
+		graded = dated.History
+	}
+	hasOwnFiles := dated.History == nil && head.Digest != "" && r.handIn.Revision == handin.Revision{}
+	if hasOwnFiles || graded == nil && r.Rule == commits.Forced {
+		return f, false // there are uncommitted changes, or the forced commit doesn't exist
+	}
+	f = timeline.Facts{Rule: r.Rule, IsPersonal: c.isForced(i), HandedIn: r.handIn.At}
+	if graded != nil {
+		f.Graded = *graded
+	}
+	switch err := cmp.Or(now.recordErr, r.readGraph(f.Graded, head, hasBranches)); {
+	case err != nil:
+		f.Unreadable = err.Error()
+	case head.History == nil && r.graph != nil && r.Rule != commits.Forced:
+		f.Unreadable = head.Faulty
+	case c.Regrades == "":
+		r.noteVanishedWork()
+	}
+	if graded == nil && r.Evidence.Fetches == nil && (f.Unreadable == "" || !r.Rule.FollowsDeadline()) {
+		return f, false // the repository is empty, or its history doesn't matter
+	}
+	f.Evidence = *r.Evidence
+	f.Graph = r.graph
+	f.Periods = r.periods(e.ReadAt)
+	return f, true
+}
+
+// zone returns the course's time zone.
+func (r *repository) zone() *time.Location {
+	if !r.handIn.Deadline.IsZero() {
+		return r.handIn.Deadline.Location()
+	}
+	zone, _ := r.class.In() // reading the deadlines has checked it
+	return zone
+}
+
+// apply reads the commits of a decision, and stores it in r.Choice. dated is r.handIn after it was read.
+func (r *repository) apply(d timeline.Decision, dated handin.HandIn) {
+	isTooLate := r.Rule == commits.OnTime && d.Options != nil && r.isIgnored(d.Options[0])
+	switch {
+	case isTooLate && dated.History != nil: // the commit's date is on time, but the fetches show otherwise
+		refused := r.handIn.Refused("the repository had no commit at the deadline, " + say.Time(r.handIn.Deadline))
+		r.addCandidate(refused, r.class.read(refused), commits.Option{})
+	case isTooLate, d.Options == nil, r.isDatedByItself(dated):
+		r.addCandidate(r.handIn, dated, commits.Option{})
+	default:
+		for _, option := range d.Options {
+			version := r.at(option)
+			r.addCandidate(version, r.class.read(version), option)
+		}
+	}
+	for _, doubt := range d.Doubts {
+		r.addDoubt(doubt)
+	}
+	r.Branches = d.Unmerged
+	if r.Rule == commits.Best {
+		r.Head = r.Evidence.Head
+	}
+	if id := d.Ignored.ID; id != "" && !r.hasCandidate(r.digestAt(id)) {
+		r.Newer = d.Ignored
+	}
+}
+
+// isDatedByItself reports whether the files that were read are the ones that count, and no fetch can correct their date.
+// They are then graded as they were found, because a checkout may have files that only Git LFS can provide.
+func (r *repository) isDatedByItself(dated handin.HandIn) bool {
+	return r.Rule == commits.Newest && r.Evidence.Fetches == nil && dated.Revision.Name == r.Evidence.Head
+}
+
+// isIgnored reports whether -before-deadline keeps a commit from counting.
+func (r *repository) isIgnored(option commits.Option) bool {
+	return r.Rule == commits.OnTime && option.At.After(r.handIn.Deadline.Add(r.class.Grace))
+}
+
+// at returns the submission at a commit and a time.
+func (r *repository) at(option commits.Option) handin.HandIn {
+	h := r.handIn
+	h.Revision = handin.Revision{Name: option.Commit.ID}
+	h.At = cmp.Or(h.At, option.At.In(r.zone()))
+	if due := h.Deadline.Add(r.class.Grace); r.Rule.FollowsDeadline() && !option.At.After(due) && !option.Commit.At.After(due) {
+		h.Revision.Before = due // so that a warning about stubs can say which work came later
+	}
+	return h
+}
+
+// addCandidate adds a candidate, unless an earlier one has the same files. dated is the version after it was read.
+func (r *repository) addCandidate(version, dated handin.HandIn, option commits.Option) {
+	if dated.History != nil {
+		option.Commit = dated.History.Commit
+		r.digests[option.Commit.ID] = dated.Digest
+	}
+	if r.hasCandidate(dated.Digest) {
+		return
+	}
+	r.Candidates = append(r.Candidates, marks.Candidate{
+		Commit:  option.Commit,
+		Files:   dated.Digest,
+		Version: r.versionAt(option.Commit.ID),
+		Penalty: r.penaltyOf(dated),
+		At:      dated.At,
+		SeenAt:  option.SeenAt,
+	})
+	r.versions = append(r.versions, version)
+	r.newest = dated
+}
+
+func (r *repository) hasCandidate(files string) bool { return hasFiles(&r.Choice, files) }
+
+// hadCandidate reports whether the previous grading considered some files.
+func (r *repository) hadCandidate(files string) bool {
+	return r.earlier != nil && r.earlier.Choice != nil && hasFiles(r.earlier.Choice, files)
+}
+
+func hasFiles(c *marks.Choice, files string) bool {
+	return files != "" && slices.ContainsFunc(c.Candidates, func(c marks.Candidate) bool { return c.Files == files })
+}
+
+// addDoubt adds a doubt with the files and the penalty of each commit that it mentions.
+func (r *repository) addDoubt(d commits.Doubt) {
+	d.Instead = slices.Clone(d.Instead)
+	for i, option := range d.Instead {
+		version := r.at(option)
+		if d.Kind == commits.Newer && i > 0 {
+			version.At = option.At.In(r.zone()) // a listed time belongs to the forced commit
+			version.Unsure = ""
+		}
+		option.At = version.At
+		option.Files = r.digestAt(option.Commit.ID)
+		option.Penalty = r.penaltyOf(version)
+		if r.isIgnored(d.Instead[i]) {
+			option.Penalty = choose.Unlimited
+		}
+		d.Instead[i] = option
+		if d.Files != "" {
+			d.MinPenalty = option.Penalty
+		}
+		if !slices.ContainsFunc(slices.Concat(r.Candidates, r.Others), func(c marks.Candidate) bool { return choose.HasFilesOf(c, option) }) {
+			r.Others = append(r.Others, marks.Candidate{Commit: option.Commit, Files: option.Files, Penalty: option.Penalty, At: option.At})
+			r.otherVersions = append(r.otherVersions, version)
+		}
+	}
+	r.Doubts = append(r.Doubts, d)
+}
+
+// digestAt returns the digest of a commit's graded files, or "" if they can't be read.
+func (r *repository) digestAt(id string) string {
+	digest, ok := r.digests[id]
+	if !ok {
+		h := r.handIn
+		h.Revision = handin.Revision{Name: id}
+		h.At = r.Evidence.ReadAt // with a time, the history isn't searched
+		digest = r.class.read(h).Digest
+		r.digests[id] = digest
+	}
+	return digest
+}
+
+// versionOf returns what is graded for one of r.Candidates or r.Others.
+func (r *repository) versionOf(c *marks.Candidate) handin.HandIn {
+	for i := range r.Others {
+		if c == &r.Others[i] {
+			return r.otherVersions[i]
+		}
+	}
+	return r.versions[slices.IndexFunc(r.Candidates, func(other marks.Candidate) bool { return other.Commit.ID == c.Commit.ID })]
+}

@@ -1,0 +1,173 @@
+package timeline
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"distlabs/grader/internal/commits"
+)
+
+// doubtsAboutClone returns the doubts that arise if the clone is out of date or can't be read.
+func (t timeline) doubtsAboutClone() (doubts []commits.Doubt) {
+	if t.Unreadable != "" && (t.Rule.FollowsDeadline() || t.IsPersonal) {
+		doubts = append(doubts, commits.Doubt{Kind: commits.Unsearched, Commit: t.Graded.Commit, Detail: t.Unreadable})
+	}
+	if t.Rule == commits.Forced {
+		return doubts
+	}
+	if deadline := t.Periods[0].End; exists(t.lastFetch) && deadline.Before(t.ReadAt) && !t.lastFetch.Last.After(deadline) {
+		doubts = append(doubts, commits.Doubt{Kind: commits.Unfetched, Date: t.lastFetch.Last})
+	}
+	if t.Unmerged != "" {
+		doubts = append(doubts, commits.Doubt{Kind: commits.Unmerged, Detail: t.Unmerged})
+	}
+	return doubts
+}
+
+// missingCommits returns a doubt if the clone lacks a commit that could count.
+func (t timeline) missingCommits() (doubts []commits.Doubt) {
+	hasOnTimeCommit := t.commitsAtEndOf(0)[0] != nil
+	for n := range t.firstParents(t.Head) {
+		if n.IsCut && !hasOnTimeCommit {
+			doubts = append(doubts, commits.Doubt{Kind: commits.Shallow, Commit: n.Ref})
+		}
+	}
+	for _, lost := range t.lostFetches {
+		if _, next := around(t.Fetches, lost.Last); !exists(next) || next.First.After(t.Periods[0].End) {
+			const why = "a fetch found this commit, but it is no longer in the clone"
+			doubts = append(doubts, commits.Doubt{Kind: commits.Unsearched, Commit: commits.Ref{ID: lost.Commit}, Detail: why})
+		}
+	}
+	return doubts
+}
+
+// earlierDoubts returns the stored doubts that still apply: a commit has appeared and stayed, or has left and not
+// returned.
+func (t timeline) earlierDoubts() []commits.Doubt {
+	return slices.DeleteFunc(slices.Clone(t.Earlier), func(d commits.Doubt) bool {
+		isOnBranch := slices.Contains(slices.Collect(t.firstParents(t.Head)), t.nodes[d.Commit.ID])
+		return isOnBranch != (d.Kind == commits.Appeared)
+	})
+}
+
+// lastMove returns the index of the first fetch from the present URL and default branch, and which of them changed.
+func lastMove(fetches []commits.Span) (first int, what string) {
+	branch := ""
+	for i, s := range fetches {
+		switch {
+		case i > 0 && s.URL != fetches[i-1].URL:
+			first, what = i, "URL"
+		case branch != "" && s.Branch != "" && s.Branch != branch:
+			first, what = i, "default branch"
+		}
+		branch = cmp.Or(s.Branch, branch) // an empty repository has none
+	}
+	return first, what
+}
+
+// otherAssumptions repeats the decision under each other assumption, and returns a doubt if the commits or their periods
+// differ. Only the first assumption can affect a period whose end has close fetches.
+func (t timeline) otherAssumptions(picks []pick) (doubts []commits.Doubt) {
+	add := func(other timeline, explain func(lost, gained pick) commits.Doubt) {
+		otherPicks := other.picks()
+		lost, gained := firstMissing(picks, otherPicks), firstMissing(otherPicks, picks)
+		if lost.Node != nil || gained.Node != nil {
+			d := explain(lost, gained)
+			d.Instead = other.options(otherPicks)
+			doubts = append(doubts, d)
+		}
+	}
+
+	// The earlier fetches may have been from the wrong repository or branch.
+	if first, what := lastMove(t.Fetches); first > 0 {
+		f := t.Facts
+		f.Fetches = f.Fetches[first:]
+		f.OnTime = nil
+		add(newTimeline(f), func(_, _ pick) commits.Doubt {
+			return commits.Doubt{Kind: commits.Moved, Date: f.Fetches[0].First, Detail: what}
+		})
+	}
+
+	// A commit can't be older than its parents, or than its author date.
+	inOrder := t.withDates(func(n *commits.Node, ofParents time.Time) time.Time {
+		return later(later(n.At, n.AuthoredAt), ofParents)
+	})
+	add(inOrder, func(lost, gained pick) commits.Doubt {
+		p := cmp.Or(lost, gained)
+		d := commits.Doubt{Kind: commits.Backdated, Commit: p.Ref, Date: inOrder.date(p.Node), Day: t.Periods[p.period].Day}
+		if d.Date.Equal(p.AuthoredAt) {
+			d.Kind = commits.Redated
+		}
+		return d
+	})
+
+	// A commit with an impossible date may have been pushed right after its parents.
+	early := t.withDates(func(n *commits.Node, ofParents time.Time) time.Time {
+		if t.isFromFuture(n) {
+			return ofParents
+		}
+		return n.At
+	})
+	add(early, func(lost, gained pick) commits.Doubt {
+		p := cmp.Or(gained, lost)
+		return commits.Doubt{Kind: commits.Future, Commit: p.Ref, Date: t.existedBy[p.ID]}
+	})
+
+	// The clone may have been up to date at each earlier grading.
+	upToDate := t
+	upToDate.observations = merged(t.Fetches, t.Gradings)
+	add(upToDate, func(lost, gained pick) commits.Doubt {
+		if lost.Node == nil || gained.Node != nil && !t.contains(t.Head, gained.ID) {
+			return t.rewritten(gained)
+		}
+		missingAt := t.lastLacking(lost.ID)
+		if missingAt.IsZero() {
+			return t.rewritten(cmp.Or(gained, lost))
+		}
+		return commits.Doubt{Kind: commits.Appeared, Commit: lost.Ref, Date: missingAt, Day: t.Periods[lost.period].Day}
+	})
+	return doubts
+}
+
+// firstMissing returns the first pick that another list lacks, ignoring commits with the same files. It may be zero.
+func firstMissing(picks, others []pick) pick {
+	for _, p := range picks {
+		if !slices.ContainsFunc(others, func(o pick) bool { return o.period == p.period && o.Version == p.Version }) {
+			return p
+		}
+	}
+	return pick{}
+}
+
+// withDates returns a timeline with other dates. dateOf receives the latest of the new dates of the commit's parents.
+func (t timeline) withDates(dateOf func(n *commits.Node, ofParents time.Time) time.Time) timeline {
+	dates := make(map[string]time.Time)
+	for _, n := range slices.Backward(t.Graph) {
+		var ofParents time.Time
+		for _, parent := range n.Parents {
+			ofParents = later(ofParents, dates[parent])
+		}
+		dates[n.ID] = earlier(dateOf(&n, ofParents), t.existedBy[n.ID])
+	}
+	t.date = func(n *commits.Node) time.Time { return dates[n.ID] }
+	return t
+}
+
+func (t timeline) isFromFuture(n *commits.Node) bool {
+	return n.At.After(t.existedBy[n.ID].Add(commits.ClockSkew))
+}
+
+// lastLacking returns the time of the last earlier grading that lacked a commit, or zero.
+func (t timeline) lastLacking(id string) (at time.Time) {
+	for _, s := range t.Gradings {
+		if !t.contains(s.Commit, id) {
+			at = s.Last
+		}
+	}
+	return at
+}
+
+func (t timeline) rewritten(p pick) commits.Doubt {
+	return commits.Doubt{Kind: commits.Rewritten, Commit: p.Ref, Date: earlier(t.Periods[p.period].End, t.ReadAt)}
+}

@@ -1,0 +1,169 @@
+package timeline
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"distlabs/grader/internal/commits"
+)
+
+// A pick is a commit that was on the default branch at the end of a period.
+type pick struct {
+	*commits.Node
+	period int // an index in Periods
+}
+
+// picks returns the commits of all periods, in order.
+func (t timeline) picks() (all []pick) {
+	for period := range t.Periods {
+		for _, n := range t.commitsAtEndOf(period) {
+			if n != nil {
+				all = append(all, pick{n, period})
+			}
+		}
+	}
+	return all
+}
+
+// commitsAtEndOf returns the commits that count for a period. An element is nil if the repository was empty.
+func (t timeline) commitsAtEndOf(period int) []*commits.Node {
+	end := t.Periods[period].End
+	if before, after := around(t.Fetches, end); areClose(before, after) {
+		ownDate := func(n *commits.Node) time.Time { return n.At }
+		inBetween := t.lastPushed(before.Commit, after.Commit, end, ownDate)
+		return []*commits.Node{t.nodes[before.Commit], inBetween, t.nodes[after.Commit]}
+	}
+	before, after := t.tipsAround(end)
+	tip := t.lastPushed(before, after, end, t.date)
+	if period == 0 {
+		tip = t.withAcceptedWork(tip)
+	}
+	return []*commits.Node{tip}
+}
+
+// tipsAround returns the commits that were observed before and after a time. The clone is the last observation.
+func (t timeline) tipsAround(at time.Time) (before, after string) {
+	last, next := around(t.observations, at)
+	if !exists(next) {
+		return last.Commit, t.Head
+	}
+	return last.Commit, next.Commit
+}
+
+// lastPushed returns the commit that the branch had at a time, while it moved from one commit to another.
+func (t timeline) lastPushed(from, to string, at time.Time, date func(*commits.Node) time.Time) *commits.Node {
+	isStep := t.stepsBetween(from, to)
+	for n := range t.firstParents(to) {
+		if isStep(n.ID) && !date(n).After(at) {
+			return n
+		}
+	}
+	return t.nodes[from]
+}
+
+// stepsBetween returns a function that reports whether a branch can have pointed to a commit while it moved from one
+// commit to another.
+func (t timeline) stepsBetween(from, to string) func(id string) bool {
+	if from == to {
+		return func(string) bool { return false }
+	}
+	isNew := func(id string) bool { return t.contains(to, id) && !t.contains(from, id) }
+	if from == "" || !t.contains(to, from) { // the first push, or a forced push
+		return isNew
+	}
+	// A commit that lacks the earlier one can't have been pushed on its own. It was merged, as git pull does.
+	isBasedOnIt := t.Graph.Descendants(from)
+	return func(id string) bool { return isNew(id) && isBasedOnIt[id] }
+}
+
+// withAcceptedWork returns the on-time commit, given the one that the dates suggest, which may be nil. Work that was
+// graded as on time stays on time, unless newer on-time work has replaced it or a fetch contradicts it.
+func (t timeline) withAcceptedWork(byDate *commits.Node) *commits.Node {
+	deadline := t.Periods[0].End
+	if t.OnTime == nil || t.OnTime.At.After(deadline) {
+		return byDate
+	}
+	accepted := t.find(t.OnTime.Commit, t.OnTime.Version)
+	if accepted == nil {
+		return byDate
+	}
+	if lacked, _ := t.arrival(t.Fetches, accepted.ID); lacked.Last.After(deadline) {
+		return byDate
+	}
+	if byDate == nil {
+		return accepted
+	}
+	// A pull or a rebase can move the accepted work behind other work that has an on-time date.
+	wasMoved := t.containsVersion(t.Head, accepted.Version) && !t.containsVersion(byDate.ID, accepted.Version)
+	isReplaced := t.contains(byDate.ID, accepted.ID) || t.date(byDate).After(t.OnTime.At) && !wasMoved
+	if isReplaced {
+		return byDate
+	}
+	return accepted
+}
+
+// options returns the commits that count, each with the time of its earliest period.
+func (t timeline) options(picks []pick) (all []commits.Option) {
+	for _, p := range picks {
+		isListed := slices.ContainsFunc(all, func(o commits.Option) bool { return o.Commit.ID == p.ID })
+		isIgnored := t.Periods[p.period].IsClosed && all != nil // otherwise the report needs a commit to explain the 0
+		if !isListed && !isIgnored {
+			all = append(all, t.option(p, t.date(t.since(p.Node))))
+		}
+	}
+	return all
+}
+
+// option returns a commit with its submission time. That is the claimed time, as far as the observations and the period
+// allow. The claimed time is zero if it is unknown.
+func (t timeline) option(p pick, claimed time.Time) commits.Option {
+	var start time.Time
+	if p.period > 0 {
+		start = t.Periods[p.period-1].End
+	}
+	end := t.Periods[p.period].End
+	since := t.since(p.Node).ID
+	lacked, had := t.arrival(t.observations, since)
+	at := notBefore(cmp.Or(claimed, end), lacked, had)
+	at = later(at, start.Truncate(time.Second).Add(time.Second))
+	at = earlier(at, end)
+
+	_, first := t.arrival(t.Fetches, since)
+	if !first.First.After(start) { // the files had been replaced, and came back
+		first = t.firstFetchOf(p.Version, start)
+	}
+	return commits.Option{Commit: p.Ref, At: at.Truncate(time.Second), SeenAt: first.First}
+}
+
+// notBefore returns the claimed time, unless an observation lacked the commit after it. had is the next observation.
+func notBefore(claimed time.Time, lacked, had commits.Span) time.Time {
+	switch {
+	case claimed.After(lacked.Last):
+		return claimed
+	case areClose(lacked, had):
+		return had.First
+	}
+	return lacked.Last
+}
+
+// firstFetchOf returns the first fetch after a time that found a version of the files. It is zero if there is none.
+func (t timeline) firstFetchOf(version string, after time.Time) commits.Span {
+	for _, s := range t.Fetches {
+		if s.First.After(after) && s.Commit != "" && t.nodes[s.Commit].Version == version {
+			return s
+		}
+	}
+	return commits.Span{}
+}
+
+// closedWork returns the newest work if it arrived in a closed period.
+func (t timeline) closedWork(picks []pick) commits.Ref {
+	last := picks[len(picks)-1]
+	countedBefore := func(p pick) bool { return !t.Periods[p.period].IsClosed && p.Version == last.Version }
+	if last.Version == commits.NoWork || slices.ContainsFunc(picks, countedBefore) {
+		return commits.Ref{}
+	}
+	since := t.since(last.Node)
+	return commits.Ref{ID: since.ID, At: t.option(last, t.date(since)).At}
+}
