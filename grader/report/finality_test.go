@@ -268,6 +268,37 @@ func TestHoldsWithoutAnUpload(t *testing.T) {
 	require.False(t, c.isUploaded())
 }
 
+// A caller can undo the rewriting of a student's pages, because it is told about every file first.
+func TestPagesAreMovedAsideBeforeTheyChange(t *testing.T) {
+	c := newToyClass(t, t.TempDir(), classList)
+	c.facts.StaleList = true
+	c.write()
+	before := make(map[string]os.FileInfo)
+	paths, err := filepath.Glob(filepath.Join(c.Out, "st*", "*", "*.*"))
+	require.NoError(t, err)
+	for _, path := range paths {
+		before[path], err = os.Stat(path)
+		require.NoError(t, err)
+	}
+	r, grades := c.open()
+	var moved []string
+	r.MoveAside = func(paths ...string) error {
+		for _, path := range paths {
+			moved = append(moved, filepath.Join(c.Out, path))
+		}
+		return nil
+	}
+	_, err = r.Replace(grades, "ada")
+	require.NoError(t, err)
+	require.NoError(t, r.Class(grades))
+	require.NotEmpty(t, moved)
+	for path, old := range before {
+		now, err := os.Stat(path)
+		require.NoError(t, err)
+		require.Equal(t, slices.Contains(moved, path), !os.SameFile(old, now) || !old.ModTime().Equal(now.ModTime()), path)
+	}
+}
+
 func TestAZeroFromCanvasIsHeld(t *testing.T) {
 	c := newToyClass(t, t.TempDir(), strings.Replace(canvasBook, "ada,A,", "ada,A,0.00", 1))
 	c.write()
