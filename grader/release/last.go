@@ -9,7 +9,7 @@ import (
 // madeFrom matches the line with the course's commit in the message of a release.
 var madeFrom = regexp.MustCompile(`(?m)^Made from ([0-9a-f]+)\.$`)
 
-// releaseRefs returns the places of a release branch. They include origin/BRANCH, because a new clone has no local branch.
+// releaseRefs returns the places of a release branch. A new clone has only origin/BRANCH.
 func releaseRefs(branch string) []string {
 	return []string{"refs/heads/" + branch, "refs/remotes/origin/" + branch}
 }

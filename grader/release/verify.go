@@ -101,7 +101,8 @@ func (r *Release) testStubs(ctx context.Context, dir string) error {
 	var wrong []error
 	for _, lab := range r.labs {
 		parts := strings.Join(publicParts(r.Files, lab), ",") // by default, the command leaves out bonus parts
-		if parts == "" {                                      // there is nothing to run, but the lab's own_test.go must compile
+		if parts == "" {
+			// There is nothing to run, but the lab's own_test.go must compile.
 			wrong = append(wrong, goCommand(ctx, dir, "test", "-c", "-vet=off", "-o", os.DevNull, "./"+lab.Dir))
 			continue
 		}

@@ -118,7 +118,9 @@ func update(from []string) error {
 			strings.Join(replaced, "\n    "), replaced[0])
 	}
 	changes, err := differences(mine, "HEAD:./")
-	workflows := slices.DeleteFunc(changes, func(name string) bool { return !strings.HasPrefix(name, ".github/workflows/") })
+	workflows := slices.DeleteFunc(changes, func(name string) bool {
+		return !strings.HasPrefix(name, ".github/workflows/")
+	})
 	if len(workflows) > 0 {
 		fmt.Printf("New GitHub workflows:\n%s\nIf GitHub rejects your next push because of them, add the "+
 			"\"workflow\" scope in your access token's settings.\n", strings.Join(workflows, "\n"))
