@@ -112,10 +112,11 @@ func NewHistory(now func() time.Duration) *linear.History[kvapi.Value, kvapi.Com
 // key is the model of one key. Results are compared completely: presence, version and
 // value.
 var key = linear.Model[kvapi.Value, kvapi.Command, kvapi.Result]{
-	Step:   execute,
-	Input:  kvapi.Command.String,
-	Output: resultText,
-	State:  held,
+	Step:     execute,
+	ReadOnly: func(c kvapi.Command, r kvapi.Result) bool { return c.Op == kvapi.Get || !r.OK },
+	Input:    kvapi.Command.String,
+	Output:   resultText,
+	State:    held,
 }
 
 // resultText formats the result of a command. Different results have different texts.

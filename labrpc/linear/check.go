@@ -51,6 +51,10 @@ type Report struct {
 const (
 	effort  = 1_500_000
 	perCall = 50
+
+	// recheck is how many times as many steps a check may take to confirm its rejections.
+	// Without Model.ReadOnly, each read has to be tried as a change too.
+	recheck = 4
 )
 
 // Check checks each object of the history. Open calls may or may not have taken
@@ -59,12 +63,15 @@ const (
 func (h *History[S, I, O]) Check() *Report {
 	calls := h.calls()
 	left := effort + perCall*len(calls)
+	leftToConfirm := recheck * left
 	report := &Report{Calls: len(calls)}
 	objects := objectsOf(&h.model, calls)
 	report.Keys = len(objects)
 	var worst *object[S, I, O] // the object to report, if any is not legal
 	for _, o := range objects {
-		o.decide(&left)
+		if certain := o.decide(&left, true); !certain {
+			o.decide(&leftToConfirm, false)
+		}
 		if o.verdict != Legal && (worst == nil || o.before(worst)) {
 			worst = o
 		}
@@ -151,26 +158,36 @@ func (o *object[S, I, O]) before(p *object[S, I, O]) bool {
 	return o.events[o.wrong].number < p.events[p.wrong].number
 }
 
-// decide sets the object's verdict, and takes the steps that it uses from left.
+// decide sets the object's verdict, and takes the steps that it uses from left. A hasty search is faster, but if it
+// finds no order, the verdict may remain uncertain.
 //
 // If calls are open, each of them might take effect at any time, so there may be too many orders to try all. But in
 // most histories, hardly any return needs several of them. So the search tries orders with few of them first.
-func (o *object[S, I, O]) decide(left *int) {
+func (o *object[S, I, O]) decide(left *int, hasty bool) (certain bool) {
+	perRound := effort/3 + perCall*len(o.calls)
+	if !hasty {
+		perRound *= recheck
+	}
 	for _, most := range []int{1, 2, maxSlots} {
-		share := min(*left, effort/3+perCall*len(o.calls))
+		share := min(*left, perRound)
 		*left -= share
-		at, complete, err := newSearch(o.model, atEnd, &share).order(o.events, most)
-		if err == nil && at < len(o.events) && complete {
+		s := newSearch(o.model, atEnd, &share)
+		s.hasty = hasty
+		at, complete, err := s.order(o.events, most)
+		ended := err == nil && complete
+		rejected := ended && at < len(o.events)
+		if rejected && !s.discardedSpare {
 			o.verdict = Illegal
 			o.wrong, o.horizon = o.firstWrong(at, &share)
 		}
 		*left += max(0, share)
-		if err == nil && complete {
-			return
+		if ended {
+			return !rejected || !s.discardedSpare
 		}
 		o.why = err
 	}
 	o.verdict = Unknown
+	return true
 }
 
 // firstWrong returns the first return that fits no order even if the later returns
@@ -201,7 +218,9 @@ func (o *object[S, I, O]) undecidedByOpen() bool {
 		return false
 	}
 	left := effort/3 + perCall*len(o.calls)
-	_, err := newSearch(o.model, atEnd, &left).run(eventsOf(o.returned()))
+	s := newSearch(o.model, atEnd, &left)
+	s.hasty = true
+	_, err := s.run(eventsOf(o.returned()))
 	return err == nil
 }
 

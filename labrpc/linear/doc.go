@@ -18,7 +18,12 @@
 // "Linearizability: A Correctness Condition for Concurrent Objects", 1990).
 //
 // The result is [Legal], [Illegal] or [Unknown]. It is Illegal only if there is no valid order, and Unknown if there
-// are too many orders to try. The tests compare the results with porcupine's.
+// are too many orders to try. The tests compare the results with brute force and with porcupine, for registers, sets,
+// queues and random state machines.
+//
+// A violation comes with a table of calls. Starting from the state that the table gives, these calls have no valid
+// order, and adding any of the omitted calls doesn't change that. If the table is too short for all the calls that this
+// takes, it says so, and [Report.Picture] shows them.
 //
 // A call that never returns may or may not have taken effect. Therefore the history
 // of a service that never replies is legal, and a test must check separately that

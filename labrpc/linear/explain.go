@@ -74,7 +74,8 @@ type explanation[S comparable, I any, O comparable] struct {
 	expected []string               // right outputs instead of the wrong one
 	more     bool                   // there may be further right outputs
 	contrary []*record[I, O]        // the calls whose results exclude the wrong one, as far as they are known
-	from     cut[S, I, O]           // where the table begins
+	from     cut[S, I, O]           // the last cut before these calls
+	proof    proof[S, I, O]
 }
 
 // explain goes through the object's events once more, up to the wrong return.
@@ -84,6 +85,9 @@ func (o *object[S, I, O]) explain() (*explanation[S, I, O], error) {
 		call:    o.events[o.wrong].record,
 		left:    effort + perCall*len(o.calls),
 		changes: make(map[*record[I, O]]bool),
+	}
+	if o.model.ReadOnly == nil {
+		e.left *= recheck
 	}
 	s := newSearch(o.model, o.horizon, &e.left)
 	s.blank = e.call
@@ -121,6 +125,7 @@ func (o *object[S, I, O]) explain() (*explanation[S, I, O], error) {
 	} else {
 		e.contrary = e.findContrary()
 	}
+	e.proof = e.prove()
 	return e, nil
 }
 
@@ -135,8 +140,7 @@ func (s *search[S, I, O]) changes(r *record[I, O]) bool {
 
 // outputs appends to outputs what r would return now in each possible configuration.
 func (s *search[S, I, O]) outputs(r *record[I, O], outputs []O) []O {
-	var seen set[S]
-	s.explore(&seen, func(c config[S]) bool {
+	s.explore(s.configs, func(c config[S]) bool {
 		_, out := s.model.Step(c.state, r.in)
 		if len(outputs) < maxTried && !slices.Contains(outputs, out) {
 			outputs = append(outputs, out)
@@ -263,7 +267,7 @@ func (e *explanation[S, I, O]) text() string {
 // server 1 at 1.204s".
 func (e *explanation[S, I, O]) described(r *record[I, O], returned string) string {
 	from := ""
-	if reply := r.cause(); reply != nil {
+	if reply := r.source(); reply != nil {
 		from = " from " + e.name(labrpc.NodeID(reply.From))
 	}
 	input, output := short(e.model.Input(r.in)), short(e.model.Output(r.in, r.out))
@@ -275,7 +279,7 @@ func (e *explanation[S, I, O]) described(r *record[I, O], returned string) strin
 // call.
 func (e *explanation[S, I, O]) evidence() (ids []int64) {
 	for _, r := range append(slices.Clone(e.contrary), e.call) {
-		if reply := r.cause(); reply != nil {
+		if reply := r.source(); reply != nil {
 			ids = append(ids, reply.ID)
 		}
 	}

@@ -32,8 +32,8 @@ type History[S comparable, I any, O comparable] struct {
 
 	last atomic.Int64 // the number of the latest event
 
-	name    func(labrpc.NodeID) string  // returns a node's name; set by Watch, like the next field
-	arrived atomic.Pointer[trace.Event] // the latest reply that arrived at a node, or nil
+	name    func(labrpc.NodeID) string // returns a node's name; set by Watch
+	replies replies                    // empty without Watch
 
 	mu      sync.Mutex
 	clients map[int]*Client[S, I, O] // guarded by mu
@@ -75,7 +75,7 @@ type record[I, O any] struct {
 	call, ret  int64 // the numbers of its events; ret is 0 while the call is open
 	calledAt   time.Duration
 	returnedAt time.Duration
-	reply      *trace.Event // the last that had arrived at a node when the call returned, or nil
+	reply      *reply // the latest reply when the call began, and later the one that made it return; may be nil
 }
 
 // atEnd is larger than the number of any event.
@@ -83,15 +83,6 @@ const atEnd = math.MaxInt64
 
 // open reports whether the call has not returned up to the event with this number.
 func (r *record[I, O]) open(number int64) bool { return r.ret == 0 || r.ret > number }
-
-// cause returns the reply whose arrival made the call return. It is nil if the call returned for
-// another reason, such as a timeout. It reads the event, so it must not run next to the network.
-func (r *record[I, O]) cause() *trace.Event {
-	if r.reply == nil || r.reply.At != r.returnedAt {
-		return nil
-	}
-	return r.reply
-}
 
 // A fault is an event other than a call, such as a crash. The picture shows it.
 type fault struct {
@@ -140,7 +131,7 @@ type Op[S comparable, I any, O comparable] struct {
 // Begin records that the client calls the object key. It must be called before the
 // call itself.
 func (c *Client[S, I, O]) Begin(key string, in I) Op[S, I, O] {
-	r := &record[I, O]{client: c.number, key: key, in: in, calledAt: c.h.now()}
+	r := &record[I, O]{client: c.number, key: key, in: in, calledAt: c.h.now(), reply: c.h.replies.latest()}
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.records = append(c.records, r)
@@ -153,7 +144,7 @@ func (c *Client[S, I, O]) Begin(key string, in I) Op[S, I, O] {
 func (o Op[S, I, O]) End(out O) {
 	number := o.c.h.number()
 	at := o.c.h.now()
-	reply := o.c.h.latestReply()
+	reply := o.c.h.replies.latest()
 	o.c.mu.Lock()
 	defer o.c.mu.Unlock()
 	if !o.r.open(atEnd) {
@@ -162,6 +153,9 @@ func (o Op[S, I, O]) End(out O) {
 	o.r.ret = number
 	o.r.out = out
 	o.r.returnedAt = at
+	if reply == o.r.reply {
+		reply = nil // it arrived before the call began
+	}
 	o.r.reply = reply
 }
 
@@ -171,20 +165,6 @@ func (h *History[S, I, O]) number() int64 {
 	hide()
 	defer unhide()
 	return h.last.Add(1)
-}
-
-// latestReply returns the latest reply that arrived at a node. In virtual time, nothing
-// else happens before the client that received it waits again, and no time passes.
-func (h *History[S, I, O]) latestReply() *trace.Event {
-	hide()
-	defer unhide()
-	return h.arrived.Load()
-}
-
-func (h *History[S, I, O]) setLatestReply(e *trace.Event) {
-	hide()
-	defer unhide()
-	h.arrived.Store(e)
 }
 
 // Len returns the number of calls that have begun.
@@ -257,12 +237,8 @@ func (h *History[S, I, O]) Watch(w *simtest.World) {
 // observe adds the faults and the replies of a run. It reports no violations.
 func (h *History[S, I, O]) observe(e *trace.Event) *trace.RuleError {
 	f := fault{at: e.At, lane: networkLane, what: e.Text}
+	h.replies.observe(e)
 	switch e.Kind {
-	case trace.Deliver:
-		if e.Reply {
-			h.setLatestReply(e)
-		}
-		return nil
 	case trace.Note:
 		f.lane = testLane
 	case trace.Partition:

@@ -49,6 +49,7 @@ var kv = linear.Model[held, command, result]{
 		}
 		return s, result{version: s.version, ok: true}
 	},
+	ReadOnly: func(c command, r result) bool { return c.op == "Get" || !r.ok },
 	Input: func(c command) string {
 		switch c.op {
 		case "Get", "Delete":

@@ -5,16 +5,25 @@ import "slices"
 // A level holds the configurations that are possible before an event, in the order in which they are tried.
 type level[S comparable] struct {
 	set[S]
-	depth []int // the number of calls that have taken effect since the last event, by configuration
-	tried int   // configurations from which the search has gone on to the next event
-	added int   // configurations to which one more call has been added
+	paths []path // by configuration
+	tried int    // configurations from which the search has gone on to the next event
+	added int    // configurations to which one more call has been added
 }
 
-func (l *level[S]) push(c config[S], depth int) bool {
+// A path describes how the search has reached a configuration since the last event.
+type path struct {
+	depth int32 // the number of calls that have taken effect
+
+	// detour means that the returning call was already a spare earlier on the path. The search has gone on to the next
+	// event from there, so it only remains to try the call as a change.
+	detour bool
+}
+
+func (l *level[S]) push(c config[S], p path) bool {
 	if !l.add(c) {
 		return false
 	}
-	l.depth = append(l.depth, depth)
+	l.paths = append(l.paths, p)
 	return true
 }
 
@@ -25,11 +34,14 @@ func (l *level[S]) push(c config[S], depth int) bool {
 // out for this reason and none was found, complete is false.
 func (s *search[S, I, O]) order(events []event[I, O], most int) (fits int, complete bool, err error) {
 	levels := make([]level[S], 1, 1+len(events))
+	// Most levels have only one configuration, so its memory is allocated for all of them at once.
+	firstConfigs, firstPaths := make([]config[S], len(events)), make([]path, len(events))
 	for _, c := range s.configs {
-		levels[0].push(c, 0)
+		levels[0].push(c, path{})
 	}
 	complete = true
 	extra := 0 // configurations besides the first one of each level
+	var others []int
 	for at := 0; ; {
 		if at == len(events) {
 			return at, true, nil
@@ -40,8 +52,11 @@ func (s *search[S, I, O]) order(events []event[I, O], most int) (fits int, compl
 		l, e := &levels[at], events[at]
 		switch {
 		case l.tried < len(l.list):
-			c := l.list[l.tried]
+			c, p := l.list[l.tried], l.paths[l.tried]
 			l.tried++
+			if p.detour {
+				continue
+			}
 			c, ok, err := s.pass(c, e)
 			if err != nil {
 				return 0, false, err
@@ -50,9 +65,9 @@ func (s *search[S, I, O]) order(events []event[I, O], most int) (fits int, compl
 				continue
 			}
 			if len(levels) == at+1 {
-				levels = append(levels, level[S]{})
+				levels = append(levels, level[S]{set: set[S]{list: firstConfigs[at : at : at+1]}, paths: firstPaths[at : at : at+1]})
 			}
-			if !levels[at+1].push(c, 0) { // it has been tried before
+			if !levels[at+1].push(c, path{}) { // it has been tried before
 				s.undo(e)
 				continue
 			}
@@ -61,23 +76,31 @@ func (s *search[S, I, O]) order(events []event[I, O], most int) (fits int, compl
 				extra++
 			}
 		case e.returns && l.added < len(l.list):
-			c, depth := l.list[l.added], l.depth[l.added]
+			c, depth := l.list[l.added], l.paths[l.added].depth
 			l.added++
 			slot := s.slot[e.record]
-			if c.done.has(slot) {
+			if c.finished().has(slot) {
 				continue
 			}
-			others := slices.SortedFunc(s.used.without(c.done).without(only(slot)).all, func(a, b int) int {
+			isSpare := c.spare.has(slot)
+			if isSpare {
+				next, ok := s.step(c.state, e.record)
+				if ok && next != c.state && l.push(s.settled(c.changedBy(slot, next), s.used), path{depth: depth}) {
+					extra++
+				}
+			}
+			others = slices.AppendSeq(others[:0], s.used.without(c.finished()).without(only(slot)).all)
+			slices.SortFunc(others, func(a, b int) int {
 				// A call that has begun long ago has probably taken effect, or never will.
 				return int(s.slots[b].call - s.slots[a].call)
 			})
 			for _, other := range others {
 				if next, ok := s.step(c.state, s.slots[other]); ok && next != c.state {
-					if depth == most {
+					if int(depth) == most {
 						complete = false
 						break
 					}
-					if l.push(s.settled(config[S]{next, c.done.with(other)}, s.used), depth+1) {
+					if l.push(s.settled(c.changedBy(other, next), s.used), path{depth + 1, isSpare}) {
 						extra++
 					}
 				}
@@ -111,12 +134,11 @@ func (s *search[S, I, O]) pass(c config[S], e event[I, O]) (after config[S], ok 
 		if !ok {
 			return c, false, nil
 		}
-		c = s.settled(config[S]{next, c.done.with(slot)}, s.used)
+		c = s.settled(c.changedBy(slot, next), s.used)
 	}
-	c.done = c.done.without(only(slot))
 	s.slots[slot] = nil
 	s.used = s.used.without(only(slot))
-	return c, true, nil
+	return c.returned(slot), true, nil
 }
 
 // undo goes back to before an event.

@@ -25,6 +25,9 @@ func (e *explanation[S, I, O]) draw(w io.Writer, faults []fault) error {
 	for _, r := range e.since(from) {
 		shown[r] = !r.open(e.horizon) || e.changes[r] // other calls have neither a result nor an effect
 	}
+	for _, r := range e.proof.calls {
+		shown[r] = true
+	}
 	var p picture
 	running := make(map[*record[I, O]]lane)
 	for _, event := range e.events[:e.wrong+1] {
@@ -60,15 +63,15 @@ func (e *explanation[S, I, O]) draw(w io.Writer, faults []fault) error {
 		About: e.beginning(from) + " Each bar shows one client call, from when it started to when it returned."})
 }
 
-// window returns the cut at which the picture begins: the first one that leaves at most
-// pictureCalls calls, or else the last one.
+// window returns the cut at which the picture begins. This is the first one that leaves at most pictureCalls calls,
+// unless the picture would then not prove the violation.
 func (e *explanation[S, I, O]) window() cut[S, I, O] {
 	for _, c := range e.cuts {
-		if e.length(c) <= pictureCalls {
+		if c.next < e.proof.from.next && e.length(c) <= pictureCalls && e.newProver().isStart(c) {
 			return c
 		}
 	}
-	return e.cuts[len(e.cuts)-1]
+	return e.proof.from
 }
 
 // role describes a call in the legend.

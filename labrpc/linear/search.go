@@ -12,14 +12,22 @@ import (
 // linearization.) The method order looks for one valid order of all events. The method
 // next, for explanations, keeps all configurations that are possible after an event.
 //
-// A call that does not change the state and returns the right output takes effect
-// immediately, because waiting cannot help. Therefore any number of reads adds no
-// configurations.
+// If a call returns the right output without changing the state, it is done immediately,
+// so any number of reads adds no configurations. However, the same call might change a
+// later state: writing the current value does nothing now, but could undo a concurrent
+// write. The call therefore remains available as a spare until it returns.
 type search[S comparable, I any, O comparable] struct {
 	model   *Model[S, I, O]
 	steps   *int          // the steps that are left
 	horizon int64         // a call that returns after this event counts as open
 	blank   *record[I, O] // a call whose output is ignored, or nil
+
+	optional map[*record[I, O]]bool // calls that either return their output or don't happen at all; may be nil
+
+	// A hasty search keeps no spares. The orders that it finds are valid, but once it
+	// has discarded a spare, it may miss some.
+	hasty          bool
+	discardedSpare bool
 
 	slots   []*record[I, O]       // the running calls
 	used    slots                 // the slots that belong to a running call
@@ -27,14 +35,32 @@ type search[S comparable, I any, O comparable] struct {
 	configs []config[S]           // the possible configurations
 }
 
-// maxConfigs limits the memory of a search to about 50 MB.
+// maxConfigs limits the memory of a search to about 80 MB.
 const maxConfigs = 1 << 18
 
-// A config is a state of the object, together with the running calls that have taken
-// effect, as a set of slots.
+// A config is a state of the object, together with the progress of the running calls.
 type config[S comparable] struct {
 	state S
-	done  slots
+	done  slots // the calls that may return now
+	spare slots // the done calls that haven't changed the state, but still may
+}
+
+// finished returns the running calls that cannot take effect any more.
+func (c *config[S]) finished() slots { return c.done.without(c.spare) }
+
+// changedBy returns c after the call in a slot has changed the state to next.
+func (c config[S]) changedBy(slot int, next S) config[S] {
+	c.state = next
+	c.done = c.done.with(slot)
+	c.spare = c.spare.without(only(slot))
+	return c
+}
+
+// returned returns c after the call in a slot has returned.
+func (c config[S]) returned(slot int) config[S] {
+	c.done = c.done.without(only(slot))
+	c.spare = c.spare.without(only(slot))
+	return c
 }
 
 var (
@@ -87,15 +113,24 @@ func (s *search[S, I, O]) place(r *record[I, O], slot int) {
 // there are none, it returns false and changes nothing.
 func (s *search[S, I, O]) ret(r *record[I, O]) (ok bool, err error) {
 	slot := s.slot[r]
-	var left, seen set[S]
-	if !s.explore(&seen, func(c config[S]) bool {
+	var left set[S]
+	var spares []config[S] // the configurations in which r could change the state instead
+	untilDone := func(c config[S]) (further bool) {
 		if c.done.has(slot) {
-			c.done = c.done.without(only(slot))
-			left.add(c)
-			return false
+			left.add(c.returned(slot))
 		}
-		return true
-	}) {
+		if c.spare.has(slot) {
+			spares = append(spares, c)
+		}
+		return !c.done.has(slot)
+	}
+	untilChanged := func(c config[S]) (further bool) {
+		if !c.spare.has(slot) {
+			left.add(c.returned(slot))
+		}
+		return c.spare.has(slot)
+	}
+	if !s.explore(s.configs, untilDone) || !s.explore(spares, untilChanged) {
 		return false, errSteps
 	}
 	if len(left.list) == 0 {
@@ -108,11 +143,12 @@ func (s *search[S, I, O]) ret(r *record[I, O]) (ok bool, err error) {
 	return true, nil
 }
 
-// explore visits the configurations and all that can follow from them when running
+// explore visits some configurations and all that can follow from them when running
 // calls take effect. It does not continue from a configuration for which visit
 // returns false. It returns false if there are too many.
-func (s *search[S, I, O]) explore(seen *set[S], visit func(config[S]) (further bool)) bool {
-	for _, c := range s.configs {
+func (s *search[S, I, O]) explore(from []config[S], visit func(config[S]) (further bool)) bool {
+	var seen set[S]
+	for _, c := range from {
 		seen.add(c)
 	}
 	for i := 0; i < len(seen.list); i++ {
@@ -120,9 +156,9 @@ func (s *search[S, I, O]) explore(seen *set[S], visit func(config[S]) (further b
 		if !visit(c) {
 			continue
 		}
-		for slot := range s.used.without(c.done).all {
+		for slot := range s.used.without(c.finished()).all {
 			if next, ok := s.step(c.state, s.slots[slot]); ok && next != c.state {
-				seen.add(s.settled(config[S]{next, c.done.with(slot)}, s.used))
+				seen.add(s.settled(c.changedBy(slot, next), s.used))
 			}
 		}
 		if s.spent() != nil || len(seen.list) > maxConfigs {
@@ -132,16 +168,26 @@ func (s *search[S, I, O]) explore(seen *set[S], visit func(config[S]) (further b
 	return true
 }
 
-// settled returns c after applying each running call in some that does not change the state and returns the right
-// output.
+// settled returns c after marking the running calls in some as done if they are optional, or if they return the right
+// output without changing the state.
 func (s *search[S, I, O]) settled(c config[S], some slots) config[S] {
 	for slot := range some.without(c.done).all {
 		r := s.slots[slot]
 		if s.open(r) {
 			continue // it need not take effect
 		}
-		if next, ok := s.step(c.state, r); ok && next == c.state {
-			c.done = c.done.with(slot)
+		if !s.optional[r] {
+			if next, ok := s.step(c.state, r); !ok || next != c.state {
+				continue
+			}
+		}
+		c.done = c.done.with(slot)
+		switch {
+		case s.model.isReadOnly(r):
+		case s.hasty:
+			s.discardedSpare = true
+		default:
+			c.spare = c.spare.with(slot)
 		}
 	}
 	return c
@@ -172,8 +218,12 @@ type set[S comparable] struct {
 
 // add reports whether c is new.
 func (s *set[S]) add(c config[S]) bool {
-	const few = 6
-	if s.has == nil && slices.Contains(s.list, c) || s.has[c] {
+	const few = 16
+	if s.has != nil {
+		if s.has[c] = true; len(s.has) == len(s.list) {
+			return false
+		}
+	} else if slices.Contains(s.list, c) {
 		return false
 	}
 	s.list = append(s.list, c)
@@ -182,8 +232,6 @@ func (s *set[S]) add(c config[S]) bool {
 		for _, other := range s.list {
 			s.has[other] = true
 		}
-	} else if s.has != nil {
-		s.has[c] = true
 	}
 	return true
 }
@@ -223,10 +271,10 @@ func (c cut[S, I, O]) states() (states []S) {
 	return states
 }
 
-// pending returns the open calls that may not have taken effect yet.
-func (c cut[S, I, O]) pending() (calls []*record[I, O]) {
-	for slot, r := range c.open {
-		if r != nil && slices.ContainsFunc(c.configs, func(p config[S]) bool { return !p.done.has(slot) }) {
+// running returns the calls that are open at the cut, in the order in which they began.
+func (c cut[S, I, O]) running() (calls []*record[I, O]) {
+	for _, r := range c.open {
+		if r != nil {
 			calls = append(calls, r)
 		}
 	}

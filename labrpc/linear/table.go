@@ -2,15 +2,17 @@ package linear
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"text/tabwriter"
+	"time"
 
 	"distlabs/labrpc/trace"
 )
 
 const (
 	minRows     = 4 // calls since the beginning of a table, if there are so many
-	recentRows  = 6 // the latest calls that a table may show; earlier ones appear only if the message names them
+	maxRows     = 6 // with its first line, the table then fits on a failure screen
 	notReturned = "not returned"
 )
 
@@ -26,34 +28,80 @@ func (e *explanation[S, I, O]) recent(missed *record[I, O]) cut[S, I, O] {
 	return from
 }
 
-// table shows the calls that the message names, and recent ones that may have changed the
-// object.
+// table shows the proof. If that has too many calls, the table says so, and shows the calls
+// that the message names and the latest others.
 func (e *explanation[S, I, O]) table() []string {
-	calls := e.since(e.from)
+	lines := []string{e.beginning(e.proof.from)}
+	calls := e.proof.calls
+	if len(calls) > maxRows {
+		calls = e.excerpt(calls, maxRows-1)
+		lines = append(lines, fmt.Sprintf("%d more calls are missing from this table. See %s for all of them.",
+			len(e.proof.calls)-len(calls), PictureFile))
+	}
+	order := e.orderOfTies(calls)
+	if order != nil {
+		lines[0] += " The numbers after # give the order of events."
+	}
 	var b strings.Builder
 	out := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
-	for i, r := range calls {
-		if e.remark(r) != "" || e.changes[r] && i >= len(calls)-recentRows {
-			fmt.Fprintln(out, e.row(r))
-		}
+	for _, r := range calls {
+		fmt.Fprintln(out, e.row(r, order))
 	}
 	out.Flush() // a strings.Builder returns no errors
-	lines := []string{e.beginning(e.from)}
 	for line := range strings.Lines(b.String()) {
 		lines = append(lines, strings.TrimRight(line, " \n"))
 	}
 	return lines
 }
 
+// excerpt returns a number of the calls. It leaves out the earliest ones, and keeps those that the message names
+// if it can.
+func (e *explanation[S, I, O]) excerpt(calls []*record[I, O], most int) []*record[I, O] {
+	calls = slices.Clone(calls)
+	for i := 0; i < len(calls) && len(calls) > most; i++ {
+		if e.remark(calls[i]) == "" {
+			calls = slices.Delete(calls, i, i+1)
+			i--
+		}
+	}
+	for len(calls) > most {
+		i := slices.IndexFunc(calls, func(r *record[I, O]) bool { return r != e.call })
+		calls = slices.Delete(calls, i, i+1)
+	}
+	return calls
+}
+
+// orderOfTies returns the sorted numbers of the calls' events if their times don't show which calls overlap, and nil
+// otherwise. In a short run, most events happen in the same millisecond.
+func (e *explanation[S, I, O]) orderOfTies(calls []*record[I, O]) (numbers []int64) {
+	tied := false
+	for _, r := range calls {
+		numbers = append(numbers, r.call)
+		if r.open(e.horizon) {
+			continue
+		}
+		numbers = append(numbers, r.ret)
+		for _, other := range calls {
+			inTurn := other.client == r.client && (other.call > r.ret || !other.open(r.call))
+			tied = tied || other != r && !inTurn && trace.Seconds(other.calledAt) == trace.Seconds(r.returnedAt)
+		}
+	}
+	if !tied {
+		return nil
+	}
+	slices.Sort(numbers)
+	return numbers
+}
+
 // length returns the number of calls that since returns.
 func (e *explanation[S, I, O]) length(c cut[S, I, O]) int {
-	return len(c.pending()) + e.begun - c.begun
+	return len(c.running()) + e.begun - c.begun
 }
 
 // since returns the calls that were open at a cut or began after it, up to the wrong
 // return, in the order in which they began.
 func (e *explanation[S, I, O]) since(c cut[S, I, O]) []*record[I, O] {
-	calls := c.pending()
+	calls := c.running()
 	for _, event := range e.events[c.next:e.wrong] {
 		if !event.returns {
 			calls = append(calls, event.record)
@@ -68,9 +116,6 @@ func (e *explanation[S, I, O]) beginning(c cut[S, I, O]) string {
 	for _, s := range c.states() {
 		states = append(states, short(e.model.State(s)))
 	}
-	if len(states) > 3 {
-		states = []string{fmt.Sprintf("in one of %d states", len(states))}
-	}
 	when := "Initially"
 	if c.next > 0 {
 		when = "At " + trace.Seconds(e.events[c.next-1].at())
@@ -78,12 +123,18 @@ func (e *explanation[S, I, O]) beginning(c cut[S, I, O]) string {
 	return fmt.Sprintf("%s, %s is %s.", when, e.key, strings.Join(states, " or "))
 }
 
-func (e *explanation[S, I, O]) row(r *record[I, O]) string {
-	end := trace.Seconds(r.returnedAt)
-	out := short(e.model.Output(r.in, r.out))
-	if r.open(e.horizon) {
-		end, out = "…", notReturned
+// row returns the row of a call. order is the result of orderOfTies.
+func (e *explanation[S, I, O]) row(r *record[I, O], order []int64) string {
+	when := func(at time.Duration, number int64) string {
+		if order == nil {
+			return trace.Seconds(at)
+		}
+		return fmt.Sprintf("%s #%d", trace.Seconds(at), 1+slices.Index(order, number))
+	}
+	end, out := "…", notReturned
+	if !r.open(e.horizon) {
+		end, out = when(r.returnedAt, r.ret), short(e.model.Output(r.in, r.out))
 	}
 	return fmt.Sprintf("client %d\t%s\t%s to %s\t%s%s",
-		r.client, short(e.model.Input(r.in)), trace.Seconds(r.calledAt), end, out, e.remark(r))
+		r.client, short(e.model.Input(r.in)), when(r.calledAt, r.call), end, out, e.remark(r))
 }
