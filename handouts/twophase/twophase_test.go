@@ -57,6 +57,13 @@ func follow(c *cluster, s *explore.Scheduler) {
 	})
 	s.Offer(explore.Option{Name: "crash", Node: 0, Rate: 10, Do: func(string) { c.Net().Crash(0) }})
 	s.Play(c.Net())
+	c.Net().Heal()
+	if !c.Net().Up(0) {
+		c.Net().Restart(0)
+	}
+	if c.begun && c.coordinator.Life() == 1 {
+		c.WaitFor("Termination", "a decision", time.Minute, c.done)
+	}
 }
 
 // run runs a script on a network that loses the given share of messages.

@@ -21,7 +21,8 @@
 // possible, so that the same schedule fits different programs. See [Goal] and [Soon].
 //
 // A lab supports this with one function, which starts the nodes and calls
-// [Scheduler.Offer] for each action that a test can take.
+// [Scheduler.Offer] for each action that a test can take. After [Scheduler.Play], messages
+// arrive by themselves, so the function can also check liveness.
 //
 // A schedule repeats a run if the nodes take their random numbers from the simulation.
 // A node that selects between two timers that fire at the same time may behave

@@ -82,10 +82,7 @@ func (v *View) reached(g *Goal) bool {
 
 // states returns the states of a node, such as "role leader".
 func (v *View) states(node int) (texts []string) {
-	if v.s.States == nil {
-		return nil
-	}
-	if all := v.s.States(); node >= 0 && node < len(all) {
+	if all := v.s.currentStates(); node >= 0 && node < len(all) {
 		for _, state := range all[node] {
 			texts = append(texts, state.Key+" "+state.Value)
 		}
@@ -97,8 +94,8 @@ const (
 	patience = 30 * time.Second      // the longest time that a step written by hand waits
 	look     = 10 * time.Millisecond // a node may reach its state without a message
 
-	// delay is the delay of messages before a goal is reached. Without it, nodes that send without a pause would stop
-	// the clock.
+	// delay is the delay of messages before a goal is reached, and after the schedule. Without it, nodes that send
+	// without a pause would stop the clock.
 	delay = time.Millisecond
 )
 
@@ -149,9 +146,9 @@ func (v *View) instead(step *Step) string {
 	var there []string
 	if step.Kind == Wait {
 		for _, node := range slices.Sorted(maps.Keys(step.Until)) {
-			state := "is down"
-			if !v.s.down[node] {
-				state = "has " + strings.Join(v.states(node), ", ")
+			state := "has " + cmp.Or(strings.Join(v.states(node), ", "), "not reported any state")
+			if v.s.down[node] {
+				state = "is down"
 			}
 			there = append(there, fmt.Sprintf("node %d %s", node, state))
 		}

@@ -14,7 +14,8 @@ const Interrupted = 2
 type trial struct {
 	Steps []Step `json:"steps,omitempty"` // up to the failure
 	Fails bool   `json:"fails,omitempty"`
-	Rule  string `json:"rule,omitempty"` // the rule that was violated
+	Rule  string `json:"rule,omitempty"`  // the rule that was violated
+	After bool   `json:"after,omitempty"` // the failure happened after the end of the schedule
 	Cost  int    `json:"cost"`
 	Ended bool   `json:"ended,omitempty"` // the schedule has not ended the process
 }

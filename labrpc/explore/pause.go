@@ -108,7 +108,7 @@ func (s *Script) canPause() bool {
 // Pause lets the strategy of the run decide whether a goroutine stops.
 func (s *Scheduler) Pause(at *Place, now time.Duration, node func() int) time.Duration {
 	p, ok := s.strategy.(Pauser)
-	if !ok || s.before < 0 {
+	if !ok || s.before < 0 || s.ended != nil {
 		return 0
 	}
 	return p.Pause(at, now, node)

@@ -80,7 +80,8 @@ type Option struct {
 	// If reports whether the action is possible now. It may be nil. It is called when all
 	// nodes wait, and must not call the network.
 	If func() bool
-	// Arg returns a new argument, such as a command. It may be nil.
+	// Arg returns a new argument, such as a command. It may be nil. It must not
+	// return "", because a replay would then draw another argument.
 	Arg func(r *rand.Rand) string
 	// Do takes the action. It may block; then the action is not offered meanwhile.
 	Do func(arg string)
@@ -117,8 +118,9 @@ type Scheduler struct {
 	// are not steps, and Trace leaves them out. Before Play, all messages do, so that the test can prepare the nodes.
 	// It may be nil; then no message arrives before Play.
 	Aside func(from, to labrpc.NodeID) bool
-	// States returns what can be observed about each node, such as its role. It may be
-	// nil. It is called when all nodes wait, and must not call the network.
+	// States returns what can be observed about each node, such as its role. It is called
+	// when all nodes wait, and must not call the network. If it is nil, the states are the
+	// values that each node has passed to [labrpc.Env.State] since it last started.
 	States func() [][]State
 	// Watch records how the states change, for Trace.
 	Watch bool
@@ -145,6 +147,7 @@ type Scheduler struct {
 	events   int64         // the number of events so far
 	before   int64         // the number of events before Play; -1 until then
 	states   [][]State     // at the last step, by node
+	reported reported      // stays empty if States is set
 	changed  bool          // a state has changed long after the last step, so that the next one will show it
 	changes  []trace.Event // states and actions that are not in the trace; Cause is the event before
 	observed []trace.Event // all states, with the event before as Cause
@@ -152,13 +155,10 @@ type Scheduler struct {
 	// arrived is when a message arrived without a step. The next step is later, so that a replay has the same order.
 	arrived time.Duration
 
-	finish *labrpc.Choice // makes Play return; nil before Play and after the end
-}
+	delivered int // the number of messages that have arrived during the schedule
 
-// A State is a value that can be observed about a node, such as its role.
-type State struct {
-	Key, Value string
-	Known      bool `json:"-"` // the events of the run show its changes already
+	finish *labrpc.Choice // makes Play return; nil before Play
+	ended  *ending        // nil until the schedule has ended
 }
 
 // New returns a scheduler for one run.
@@ -174,6 +174,10 @@ func (s *Scheduler) Offer(o Option) { s.options[offer{o.Name, o.Node}] = &offere
 
 // Play begins the schedule and waits until it has ended. The test calls it after it has
 // started the nodes. If the run fails meanwhile, Play ends the calling goroutine.
+//
+// When Play returns, the nodes are as the schedule left them, and no more actions are taken. As soon as the test lets
+// time pass, the messages in flight arrive, and each new message arrives after about a millisecond. To check liveness,
+// a test can therefore heal the network, restart the nodes that are down, and wait.
 func (s *Scheduler) Play(net *labrpc.Network) {
 	s.sorted = slices.SortedFunc(maps.Values(s.options), func(a, b *offered) int {
 		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Node, b.Node))
@@ -199,10 +203,14 @@ func (s *Scheduler) Steps() []Step {
 	if o := s.options[offer{Small, trace.Nobody}]; o != nil && s.before < 0 && s.Small() {
 		return []Step{{Kind: Act, From: trace.Nobody, To: trace.Nobody, Method: Small, Arg: o.Arg(nil)}}
 	}
+	if s.ended != nil && s.ended.waited {
+		return s.stepsToEnd()
+	}
 	return s.steps
 }
 
-// Choices returns the choices after the last step, with the contents of the messages.
+// Choices returns the choices after the last step, with the contents of the messages. It returns nil until the
+// schedule has ended.
 func (s *Scheduler) Choices() []Step { return s.choices }
 
 // Now returns the time at which the schedule ended.
@@ -225,7 +233,14 @@ func (s *Scheduler) Observe(e *trace.Event) error {
 	if step, ok := pauseOf(e); ok {
 		s.add(step)
 	}
+	if s.States == nil {
+		s.reported.observe(e)
+	}
 	switch e.Kind {
+	case trace.Deliver, trace.Duplicate:
+		if s.before >= 0 && s.ended == nil {
+			s.delivered++
+		}
 	case trace.Crash:
 		s.down[e.Node] = true
 	case trace.Restart:
@@ -236,6 +251,9 @@ func (s *Scheduler) Observe(e *trace.Event) error {
 
 // Next implements [labrpc.Scheduler].
 func (s *Scheduler) Next(now time.Duration, pending *labrpc.Pending) labrpc.Decision {
+	if s.ended != nil {
+		return s.afterEnd(now, pending)
+	}
 	v := &s.view
 	v.Now = now
 	v.Taken = len(s.steps)
@@ -307,7 +325,7 @@ func (s *Scheduler) Next(now time.Duration, pending *labrpc.Pending) labrpc.Deci
 		if late != nil {
 			return s.arrive(late)
 		}
-		return labrpc.Decision{Until: now + 2}
+		return labrpc.Decision{Until: now + instant}
 	}
 	s.observe(now)
 	step, until := s.strategy.Next(v)
@@ -341,73 +359,6 @@ func (s *Scheduler) arrive(c *labrpc.Choice) labrpc.Decision {
 	s.observe(s.view.Now)
 	step := s.view.step(c)
 	return s.take(&step)
-}
-
-// observe records which states have changed.
-func (s *Scheduler) observe(now time.Duration) {
-	if s.Film != nil {
-		s.act(now)
-		defer s.record(now)
-	}
-	if s.States == nil || !s.Watch && s.Seen == nil {
-		return
-	}
-	states := labrpc.Inspected(s.States)
-	if s.Seen != nil {
-		s.Seen[s.hash(states)] = true
-	}
-	if !s.Watch {
-		return
-	}
-	for node := range states {
-		if s.down[node] && s.states != nil {
-			states[node] = s.states[node]
-		}
-		for i, state := range states[node] {
-			if s.states != nil && s.states[node][i] == state {
-				continue
-			}
-			change := trace.Event{
-				At:    now,
-				Kind:  trace.State,
-				Node:  node,
-				Cause: s.events,
-				Key:   state.Key,
-				Value: state.Value,
-			}
-			s.observed = append(s.observed, change)
-			if s.states == nil {
-				continue
-			}
-			if n := len(s.steps); n > 0 && now <= s.steps[n-1].At+effect {
-				s.steps[n-1].Changes = true
-			} else {
-				s.changed = true
-			}
-			if !state.Known {
-				s.changes = append(s.changes, change)
-			}
-		}
-	}
-	s.states = states
-}
-
-// hash returns a hash of the states of all nodes (FNV-1a), which is the same in every process.
-func (s *Scheduler) hash(states [][]State) uint64 {
-	const prime = 1099511628211
-	h := uint64(14695981039346656037)
-	for node := range states {
-		if s.down[node] {
-			h++
-		}
-		for _, state := range states[node] {
-			for i := range len(state.Value) {
-				h = (h ^ uint64(state.Value[i])) * prime
-			}
-			h *= prime
-		}
-	}
-	return h
 }
 
 // take adds a step to the schedule, and returns the decision.
@@ -452,21 +403,5 @@ func (s *Scheduler) add(taken Step) {
 	s.steps = append(s.steps, taken)
 	if s.Journal != nil {
 		json.NewEncoder(s.Journal).Encode(taken) // without it, only a panic cannot be shown
-	}
-}
-
-func (s *Scheduler) end() {
-	if s.Film != nil {
-		s.develop(s.view.Now)
-	}
-	s.choices = s.view.Choices()
-	for i := range s.choices {
-		c := &s.choices[i]
-		c.describe()
-		c.content()
-		c.choice = nil
-	}
-	if s.AtEnd != nil {
-		s.AtEnd()
 	}
 }

@@ -71,3 +71,20 @@ func TestStepsUpToFailure(t *testing.T) {
 	require.Equal(t, steps[:2], late[:2])
 	require.Equal(t, Step{Kind: Wait, At: 2500 * time.Millisecond, From: -1, To: -1}, late[2])
 }
+
+// A long failure is shortened itself if the budget allows, even if a random schedule violates the same rule.
+func TestOwnFailureComesFirst(t *testing.T) {
+	runs := 0
+	test := needing(&runs, 17, 60, 199)
+	replay := test.Run
+	test.Run = func(strategy Strategy, seed uint64) Outcome {
+		if _, isRandom := strategy.(*Walk); isRandom {
+			t.Fatal("the search tried a random schedule")
+		}
+		return replay(strategy, seed)
+	}
+	s := Search{Test: test, Rule: "InOrder", Budget: 100_000}
+	short, err := s.Shorten(schedule(200), 1)
+	require.NoError(t, err)
+	require.Equal(t, []int64{17, 60, 199}, callsOf(short.Steps))
+}

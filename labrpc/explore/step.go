@@ -47,6 +47,7 @@ type Step struct {
 	*Goal // only if Kind is Wait and At is Soon
 
 	choice *labrpc.Choice
+	end    *ending // set in the last step of a schedule if the test then let time pass
 }
 
 // UnmarshalJSON implements [json.Unmarshaler]. A step without a time is taken [Soon].

@@ -58,7 +58,7 @@ func (w *Walk) Next(v *View) (*Step, time.Duration) {
 		w.old = w.newest
 		w.idle = v.Now + w.Pause
 	}
-	n := v.Rand.IntN(1000)
+	n := v.Rand.IntN(v.totalRate())
 	for _, o := range v.s.sorted {
 		if o.choice == nil {
 			continue
@@ -90,6 +90,23 @@ func (w *Walk) Next(v *View) (*Step, time.Duration) {
 		c.Kind = Duplicate
 	}
 	return &c, 0
+}
+
+// totalRate returns the number that the rates of the actions are shares of. It is a thousand, unless the possible
+// actions would then take every step, so that messages and the last actions never get their turn.
+func (v *View) totalRate() int {
+	sum, actions := 0, 0
+	for _, o := range v.s.sorted {
+		if o.choice != nil {
+			sum += o.Rate
+			actions++
+		}
+	}
+	hasMessages := v.s.Bound == 0 && len(v.pending) > actions // with a bound, they arrive without steps
+	if sum >= 1000 && actions > 1 && hasMessages {
+		return 2 * sum
+	}
+	return 1000
 }
 
 // arriving returns the messages that can arrive now.

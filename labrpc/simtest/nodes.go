@@ -67,7 +67,7 @@ func (x *test) explorable() *explore.Test {
 }
 
 func (o Options) size() explore.Size {
-	return explore.Size{Nodes: o.Nodes, Timeout: cmp.Or(o.CallTimeout, labrpc.DefaultCallTimeout)}
+	return explore.Size{Nodes: max(o.Nodes, len(o.Names)), Timeout: cmp.Or(o.CallTimeout, labrpc.DefaultCallTimeout)}
 }
 
 // Acted records an action of the test's script, such as a command to a node. A schedule

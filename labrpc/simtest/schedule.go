@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"distlabs/labrpc/explore"
+	"distlabs/labrpc/internal/tried"
 	"distlabs/labrpc/trace"
 )
 
@@ -91,6 +92,7 @@ var exploring int
 //
 // The schedules depend on the seed of the test. They may cost this number of events, and not a time, so that the
 // result is the same on every machine. Under the race detector, which takes several times as long, there are none.
+// Outside the labs, "go test -v" shows how often the schedules took each action.
 func Explore(t *testing.T, events int, test func(*testing.T)) {
 	t.Helper()
 	exploring = events
@@ -106,10 +108,12 @@ func (x *test) explore(passed *run, events int) (decides *run, ended bool) {
 	defer loud()
 	nodes, seed := x.explorable(), x.result.Seed
 	nodes.Pauses = nodes.Pauses && *pausesFlag // otherwise they cost no points; see advise
+	var counts tried.Counts
 	for n, left := seed, events; left > 0; n++ {
 		r, ended := x.run(seed, explore.New(nodes.Random(n), n))
 		left -= explore.Cost(r.log.Len())
 		if !r.failed() {
+			counts.Add(tried.By(r.schedule))
 			continue
 		}
 		again := x.begin(seed, explore.New(explore.Replay(r.steps()), seed))
@@ -121,6 +125,9 @@ func (x *test) explore(passed *run, events int) (decides *run, ended bool) {
 		if !ended {
 			return passed, true // its goroutines may still run
 		}
+	}
+	if lab := x.result.Lab; lab == "" || lab == testedProject() {
+		x.t.Log("The random schedules passed.\n" + strings.Join(counts.Lines(), "\n"))
 	}
 	if seed%adviceEach == 0 {
 		x.advise(passed, events/4)

@@ -23,6 +23,11 @@ func (r *run) story() (steps []explore.StoryStep, rows []screen.Row, acts int) {
 	}
 	short, positions := r.inShortTrace(moments, nil)
 	steps = explore.Story(short)
+	if r.failure != nil && r.schedule.Choices() != nil { // a check after the run may have found an earlier failure
+		steps = slices.DeleteFunc(steps, func(s explore.StoryStep) bool {
+			return s.At > r.failure.At && s.At >= r.schedule.Now()
+		})
+	}
 	places := r.replyPlaces()
 	for i := range steps {
 		step := &steps[i]
@@ -67,6 +72,14 @@ func (r *run) shortTrace(evidence []int64, states []trace.Event) (short trace.Tr
 	whole := r.log.Trace()
 	kept := slices.Concat(evidence, r.timeoutsWithChanges(whole.Events))
 	kept = slices.DeleteFunc(kept, func(id int64) bool { return r.log.Event(id) == nil })
+	if f := r.failure; f != nil && r.failedAfterSchedule() {
+		// A long wait for convergence would bury the schedule. Any other failure needs the messages that led to it.
+		if f.IsStall() {
+			kept = slices.DeleteFunc(kept, func(id int64) bool { return r.log.Event(id).At > r.schedule.Now() })
+		} else if last := r.latest(f.At); last > 0 {
+			kept = append(kept, last)
+		}
+	}
 	slices.Sort(kept)
 	kept = slices.Compact(kept)
 	short, renumbered, observed := r.schedule.Trace(whole, kept, states)
@@ -76,6 +89,11 @@ func (r *run) shortTrace(evidence []int64, states []trace.Event) (short trace.Tr
 		}
 	}
 	return short, ids, observed
+}
+
+// failedAfterSchedule reports whether a failed run's test was waiting after the end of its schedule.
+func (r *run) failedAfterSchedule() bool {
+	return r.schedule.Choices() != nil && r.failure.At > r.schedule.Now()
 }
 
 // timeoutsWithChanges returns timeouts at whose instant a node that the failure shows changed its variables. Many

@@ -8,10 +8,12 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"distlabs/labrpc/cmd/support/testrun"
 	"distlabs/labrpc/internal/project"
+	"distlabs/labrpc/internal/tried"
 	"distlabs/labrpc/simtest"
 )
 
@@ -53,29 +55,40 @@ func exploreLab(ctx context.Context, s session, args []string) error {
 		*limit -= share
 	}
 	tests, _ := l.splitFurther(others) // they use the same kinds of nodes as the public tests
-	tried, err := s.search(ctx, l, bin, tests, r.seed, *limit)
+	report, err := s.search(ctx, l, bin, tests, r.seed, *limit)
 	if errors.Is(err, errScripts) && l.isProject() {
 		return fmt.Errorf("these tests cannot be explored, because they don't give simtest.RunNodes a function that "+
 			"offers their actions; see %s", project.Tutorial)
 	}
 	if err == nil {
-		s.printf("%s\n", tried)
+		s.printf("%s\n", report)
 	}
 	return err
 }
 
 // search runs the schedules of the lab, and then random ones with the nodes of some tests. It reports the
-// first that fails, and returns errFailed. If none fails, it returns what it has tried, in one line.
+// first that fails, and returns errFailed. If none fails, it returns what it has tried: one line, and for
+// a project the counts of its steps.
 func (s session) search(ctx context.Context, l lab, bin *binary, tests []string, seed *uint64,
-	limit time.Duration) (tried string, err error) {
+	limit time.Duration) (report string, err error) {
 	s.printf("Trying random schedules for %.0fs. "+
 		"Messages can arrive in any order, or be lost if the tests allow it. Press Ctrl-C to stop.\n", limit.Seconds())
 	first := uint64(1)
 	if seed != nil {
 		first = *seed
 	}
+	env := bin.env
+	var counts *os.File
+	if l.isProject() { // its author wrote the actions, and needs to know whether they work
+		if counts, err = os.CreateTemp("", "lab-tried-"); err != nil {
+			return "", err
+		}
+		defer os.Remove(counts.Name())
+		defer counts.Close()
+		env = append(slices.Clone(env), tried.Variable+"="+counts.Name())
+	}
 	start := func(test string) *testrun.Process {
-		return &testrun.Process{Lab: l.name, Test: test, Binary: bin.path, Dir: bin.dir, Env: bin.env}
+		return &testrun.Process{Lab: l.name, Test: test, Binary: bin.path, Dir: bin.dir, Env: env}
 	}
 	h := &search{session: s, seed: first, tests: tests, limit: limit, start: start}
 	f, err := s.follow(ctx, l, bin, tests, h.start)
@@ -128,6 +141,9 @@ func (s session) search(ctx context.Context, l lab, bin *binary, tests []string,
 		}
 	}
 	switch {
+	case f == nil && counts != nil:
+		sum, err := tried.Sum(counts)
+		return h.counts() + "; none violated a rule or panicked\n" + strings.Join(sum.Lines(), "\n"), err
 	case f == nil:
 		return h.counts() + "; none violated a safety rule or panicked", nil
 	case !f.repeats() && f.ranTooLong():

@@ -40,14 +40,17 @@ func (o *outcome) facts() screen.Facts {
 }
 
 // addShortRun searches for a short run that fails in the same way, and reports whether this has replaced the history on
-// a screen. A stall keeps its history, because a short run does not show which variable has stayed set. So does a
-// failure that blames an earlier lab, because the evidence for that comes from the long run.
+// a screen. A stall keeps its history, because a short run does not show which variable has stayed set, unless a
+// project's schedule stalls in the same way. A failure that blames an earlier lab keeps its history too, because the
+// evidence for that comes from the long run.
 func (o *outcome) addShortRun(s *screen.Screen) bool {
 	facts := &s.Facts
 	a := o.shorten()
 	f := o.failure()
 	switch {
-	case a == nil || f.IsStall() || f.Origin != nil:
+	case a == nil || f.Origin != nil:
+		return false
+	case f.IsStall() && !(o.job.lab.isProject() && a.Failure != nil && a.Failure.Rule == f.Rule):
 		return false
 	case !slices.Contains(f.Files, simtest.ShortFile) || !a.IsShort():
 		if a.Stops != nil {

@@ -1,0 +1,115 @@
+package explore
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"distlabs/labrpc"
+	"distlabs/labrpc/trace"
+)
+
+// A State is a value that can be observed about a node, such as its role.
+type State struct {
+	Key, Value string
+	Known      bool `json:"-"` // the events of the run show its changes already
+}
+
+// reported holds the values that each node has passed to [labrpc.Env.State] since it last started, sorted by key. A
+// node's slice is replaced instead of changed, so earlier copies stay valid.
+type reported [][]State
+
+// observe records an event of the run.
+func (r *reported) observe(e *trace.Event) {
+	if e.Node < 0 || e.Kind != trace.State && e.Kind != trace.Restart {
+		return
+	}
+	for len(*r) <= e.Node {
+		*r = append(*r, nil)
+	}
+	states := []State{} // not nil, which a film would take for no change
+	if e.Kind == trace.State {
+		states = slices.DeleteFunc(slices.Clone((*r)[e.Node]), func(s State) bool { return s.Key == e.Key })
+		states = append(states, State{Key: e.Key, Value: e.Value, Known: true})
+		slices.SortFunc(states, func(a, b State) int { return cmp.Compare(a.Key, b.Key) })
+	}
+	(*r)[e.Node] = states
+}
+
+// currentStates returns the states of all nodes.
+func (s *Scheduler) currentStates() [][]State {
+	if s.States != nil {
+		return labrpc.Inspected(s.States)
+	}
+	return append([][]State{}, s.reported...)
+}
+
+// observe records which states have changed.
+func (s *Scheduler) observe(now time.Duration) {
+	if s.Film != nil {
+		s.act(now)
+		defer s.record(now)
+	}
+	if !s.Watch && s.Seen == nil {
+		return
+	}
+	states := s.currentStates()
+	if s.Seen != nil && len(states) > 0 {
+		s.Seen[s.hash(states)] = true
+	}
+	if !s.Watch {
+		return
+	}
+	for node := range states {
+		before := s.StatesOf(node)
+		if s.down[node] && node < len(s.states) {
+			states[node] = before
+		}
+		for _, state := range states[node] {
+			if slices.Contains(before, state) {
+				continue
+			}
+			change := trace.Event{
+				At:    now,
+				Kind:  trace.State,
+				Node:  node,
+				Cause: s.events,
+				Key:   state.Key,
+				Value: state.Value,
+			}
+			if s.States != nil { // otherwise the trace has the same event
+				s.observed = append(s.observed, change)
+			}
+			if s.states == nil {
+				continue
+			}
+			if n := len(s.steps); n > 0 && now <= s.steps[n-1].At+effect {
+				s.steps[n-1].Changes = true
+			} else {
+				s.changed = true
+			}
+			if !state.Known {
+				s.changes = append(s.changes, change)
+			}
+		}
+	}
+	s.states = states
+}
+
+// hash returns a hash of the states of all nodes (FNV-1a), which is the same in every process.
+func (s *Scheduler) hash(states [][]State) uint64 {
+	const prime = 1099511628211
+	h := uint64(14695981039346656037)
+	for node := range states {
+		if s.down[node] {
+			h++
+		}
+		for _, state := range states[node] {
+			for i := range len(state.Value) {
+				h = (h ^ uint64(state.Value[i])) * prime
+			}
+			h *= prime
+		}
+	}
+	return h
+}
