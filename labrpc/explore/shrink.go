@@ -161,21 +161,33 @@ func (s *shrinker) answer() {
 // shortest is the shortest pause that hurry shortens.
 const shortest = 5 * time.Millisecond
 
-// hurry shortens the pauses between steps, so that fewer other things happen.
+// hurry shortens the pauses between steps, so that fewer other things happen. A wait at the end can be most of a
+// schedule, so it is shortened for as long as that works.
 func (s *shrinker) hurry() {
 	for i := 0; i < len(s.steps); i++ {
-		pause := s.steps[i].At
-		if i > 0 {
-			pause -= s.steps[i-1].At
+		s.hurryStep(i)
+	}
+	for last := len(s.steps) - 1; last >= 0 && s.steps[last].Kind == Wait; last = len(s.steps) - 1 {
+		before := s.steps[last].At
+		if s.hurryStep(last); s.steps[len(s.steps)-1].At >= before {
+			return
 		}
-		for cut := pause; cut > shortest; cut /= 2 {
-			sooner := slices.Clone(s.steps)
-			for j := i; j < len(sooner); j++ {
-				sooner[j].At -= cut
-			}
-			if s.keep(sooner) {
-				break
-			}
+	}
+}
+
+// hurryStep shortens the pause before a step once.
+func (s *shrinker) hurryStep(i int) {
+	pause := s.steps[i].At
+	if i > 0 {
+		pause -= s.steps[i-1].At
+	}
+	for cut := pause; cut > shortest; cut /= 2 {
+		sooner := slices.Clone(s.steps)
+		for j := i; j < len(sooner); j++ {
+			sooner[j].At -= cut
+		}
+		if s.keep(sooner) {
+			return
 		}
 	}
 }

@@ -98,7 +98,9 @@ func (o *outcome) shorten() *simtest.Reply {
 	if err != nil {
 		return nil // for example, the test's nodes cannot follow schedules
 	}
-	if a.Failure != nil && a.Failure.Text == o.failure().Text && len(a.Steps) <= 1 && len(a.Stops) == 0 {
+	// In a liveness failure, a single step that waits can stand for many timeouts.
+	isTrivial := len(a.Steps) <= 1 && len(a.Stops) == 0 && !(o.failure().Liveness && len(a.StorySteps) > 1)
+	if a.Failure != nil && a.Failure.Text == o.failure().Text && isTrivial {
 		return nil // the run would only repeat the message
 	}
 	writeDiagram := func(w *os.File) error {
