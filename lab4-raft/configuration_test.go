@@ -168,8 +168,8 @@ func TestNewLeaderEndsAChange4E(t *testing.T) {
 }
 
 // A new server without a configuration must not request votes, but it must vote. When it has received a configuration
-// with a snapshot, it must start elections. A server with a configuration must also vote for a candidate that is not in
-// it.
+// in its log or with a snapshot, it must start elections, even if it is only in the new half of C_old,new. A server
+// with a configuration must also vote for a candidate that is not in it.
 func TestNewServerWaitsAndVotes4E(t *testing.T) {
 	o := joining(3, 1)
 	o.Played = nodes(0, 1, 2)
@@ -184,6 +184,16 @@ func TestNewServerWaitsAndVotes4E(t *testing.T) {
 		install(c, 3, 7, rafttest.With(rafttest.Log(1, 1, 1), 1, raftapi.Config{Old: c.All()}))
 		c.ElectedBy(3, 7, 0, 1)
 	})
+	adding := rafttest.With(rafttest.Log(1, 1, 1), 1, raftapi.Config{Old: oldServers, New: nodes(0, 1, 2, 3)})
+	for _, receive := range []func(c *cluster){
+		func(c *cluster) { send(c, 3, 1, adding, 0, 0) },
+		func(c *cluster) { install(c, 3, 1, adding) },
+	} {
+		run(t, o, func(c *cluster) {
+			receive(c)
+			c.ElectedBy(3, 1, 0, 1)
+		})
+	}
 	run(t, joining(3, 1), func(c *cluster) {
 		c.Idle(1)
 		reply := ask(c, 3, 0, 70, 4, 2)

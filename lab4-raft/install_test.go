@@ -67,3 +67,14 @@ func TestLateSnapshotChangesNothing4D(t *testing.T) {
 		c.WaitForAgreementAmong(c.Group(0), rafttest.Command(7, 2))
 	})
 }
+
+// expectAcceptedAfterSnapshot is like send, for server 0 that has just received a snapshot of the log up to prev. The
+// server may refuse the entries until its service has received the snapshot. Then it must accept them.
+func expectAcceptedAfterSnapshot(c *cluster, term raftapi.Term, log []raftapi.Entry, prev int, commit raftapi.Index) {
+	if send(c, 0, term, log, prev, commit).Success {
+		return
+	}
+	c.WaitForAgreementAmong(c.Group(0), log[0].Command)
+	c.Sleep(ms) // the server may note only afterwards that its service has the snapshot
+	c.ExpectSuccess(rafttest.AcceptsWhatFits, send(c, 0, term, log, prev, commit), true)
+}

@@ -3,8 +3,10 @@ package raft_test
 import (
 	"testing"
 
+	"distlabs/lab4-raft/raftapi"
 	"distlabs/lab4-raft/rafttest"
 	"distlabs/labrpc"
+	"distlabs/labrpc/simtest"
 )
 
 // Two servers are added to three. Afterwards any two of the five may fail.
@@ -132,5 +134,71 @@ func TestChangesUnderLoad4E(t *testing.T) {
 		c.Change(c.All())
 		c.Commit("last")
 		c.ExpectExecuted(executed...)
+	})
+}
+
+// New servers receive the configuration with a snapshot. After a restart, when no log contains it any more, they must
+// continue without the old servers.
+// In the second run, a new server is slow and never has the latest command. The change must end nevertheless.
+// In the third run, a new server votes and restarts before it has a configuration. It must still start no election.
+func TestNewServersTakeOverASnapshot4E(t *testing.T) {
+	run(t, options{Servers: 3, More: 2, SnapshotEvery: 5}, func(c *cluster) {
+		c.CommitLongAmong(nodes(0, 1, 2), 23, 10)
+		members := nodes(2, 3, 4)
+		c.Change(members)
+		c.ExpectSavedConfig(members)
+		c.CommitLongAmong(members, 23, 10)
+		c.CrashAll()
+		c.Restart(3, 4)
+		c.CommitAmong(members, "without the old")
+		c.Restart(0, 1)
+		c.ExpectNoLeader(nodes(0, 1), 2)
+		c.Restart(2)
+		c.CommitAmong(members, "last")
+	})
+	run(t, options{Servers: 3, More: 1}, func(c *cluster) {
+		leader := c.WaitForLeader()
+		c.Slow(3, labrpc.Fixed(20*ms))
+		for deadline := c.Now() + rafttest.Patience*c.Timeout(); ; c.Sleep(15 * ms) {
+			if change := c.ChangeAt(leader, c.All()); change == raftapi.Done || change == raftapi.NotLeader {
+				break
+			}
+			c.TryPropose(leader, c.Next())
+			if c.Now() > deadline {
+				c.Failf(rafttest.ChangesEnd,
+					"server %d didn't add server 3 within %d election timeouts, while it was getting a command every "+
+						"15ms and a round trip to server 3 took 40ms; server 3 only needs to catch up with the log "+
+						"as it was when the change began",
+					leader, rafttest.Patience)
+			}
+		}
+	})
+	o := joining(3, 1)
+	o.Played = nodes(0, 1, 2)
+	run(t, o, func(c *cluster) {
+		c.Idle(1)
+		c.ExpectVote(rafttest.AnyoneMayVote, ask(c, 1, 3, 7, 4, 2), true)
+		c.Crash(3)
+		c.Restart(3)
+		c.Idle(3)
+		c.ExpectTerm(rafttest.NewServersWait, 3, 7)
+	})
+}
+
+// All servers except one are removed, and it must continue alone. Then the others are added again. All times are as
+// usual, or several times as long.
+func TestOneServerIsEnough4E(t *testing.T) {
+	one := simtest.Vary(t, texts, "")
+	run(t, options{Servers: 3, Timing: simtest.Vary(t, slow, raftapi.Options{})}, func(c *cluster) {
+		c.Commit("three")
+		alone := c.Any(1, c.All())
+		c.Change(alone)
+		c.ExpectSavedConfig(alone)
+		c.Crash(c.Rest(alone)...)
+		c.CommitAmong(alone, one)
+		c.RestartAll()
+		c.Change(c.All())
+		c.Commit("three again")
+		c.WaitForAgreement(one)
 	})
 }

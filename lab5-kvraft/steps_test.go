@@ -1,11 +1,13 @@
 package kvraft_test
 
 import (
+	"strings"
 	"testing"
 
 	"distlabs/lab5-kvraft/kvapi"
 	"distlabs/lab5-kvraft/kvtest"
 	"distlabs/labrpc"
+	"distlabs/labrpc/simtest"
 )
 
 // A command is logged after the entry that freezes its shard, but before that entry is executed. The group must
@@ -127,8 +129,8 @@ func TestStaleSteps5E(t *testing.T) {
 	})
 }
 
-// Two clients have sent commands to both groups. When a shard moves, the new group must keep the newer of each
-// client's two sessions. The old group must keep the session of a client that has used another shard.
+// Several clients have sent commands to both groups. When a shard moves, the new group must keep the newer of each
+// client's two sessions, with its result. The old group must keep the session of a client that has used another shard.
 func TestSessionsOfBothGroups5E(t *testing.T) {
 	onGroups(t, 0, func(s *stage) {
 		shard := kvapi.ShardOf("x")
@@ -140,6 +142,11 @@ func TestSessionsOfBothGroups5E(t *testing.T) {
 		a.Do(2, 2, kvtest.Append(y, "a"))
 		b.Do(2, 1, kvtest.Append(y, "b"))
 		b.Do(1, 2, kvtest.Append("x", "b"))
+		reader, writer := s.Client(), s.Client() // the two sessions of each have different results
+		reader.Do(2, 1, kvtest.Swap(y, 7, "c"))
+		reader.Do(1, 2, kvtest.Get("x"))
+		writer.Do(1, 1, kvtest.Get("x"))
+		writer.Do(2, 2, kvtest.Swap(y, 7, "c"))
 		mover.Step(1, kvapi.Take, kvapi.ShardOf(z), 1, "")
 		other.Do(1, 1, kvtest.Append(z, "c"))
 		contents := mover.Step(1, kvapi.Freeze, shard, 3, "").Value
@@ -150,6 +157,9 @@ func TestSessionsOfBothGroups5E(t *testing.T) {
 		s.ExpectHeld(kvtest.SessionsMoveAlong, 2, "x", kvapi.Value{Value: "ab", Version: 2})
 		s.ExpectResult(kvtest.SessionsMoveAlong, again[0], kvapi.Result{OK: true, Version: 1})
 		s.ExpectResult(kvtest.SessionsMoveAlong, again[1], kvapi.Result{OK: true, Version: 2})
+		read := kvapi.Result{OK: true, Version: 2, Value: "ab"}
+		s.ExpectResult(kvtest.SessionsMoveAlong, reader.Ask(2, 2, kvtest.Get("x")), read)
+		s.ExpectResult(kvtest.SessionsMoveAlong, writer.Ask(2, 2, kvtest.Swap(y, 7, "c")), kvapi.Result{Version: 2})
 		mover.Step(1, kvapi.Forget, shard, 3, "")
 		other.Again(1, 1, kvtest.Append(z, "c"))
 		s.ExpectHeld(kvtest.ExactlyOnce, 1, z, kvapi.Value{Value: "c", Version: 1})
@@ -194,5 +204,124 @@ func TestLateCopiesAfterAMove5E(t *testing.T) {
 		s.ExpectHeld(kvtest.SessionsMoveAlong, 2, "x", kvapi.Value{Value: "ab", Version: 2})
 		s.ExpectOld(kvtest.ExactlyOnce, b.Ask(1, 1, kvtest.Append(z, "b")), kvapi.Result{OK: true, Version: 2})
 		s.ExpectHeld(kvtest.ExactlyOnce, 1, z, kvapi.Value{Value: "ab", Version: 2})
+	})
+}
+
+// A leader is deposed with a Take in its log, and the next leader commits a different step at the same index. The
+// client must not get Done, because it would then delete the shard from the old group. The new leader must serve the
+// shard only after the Take is sent again.
+func TestLostStepIsNotDone5E(t *testing.T) {
+	onGroups(t, 0, func(s *stage) {
+		shard := kvapi.ShardOf("x")
+		waits := s.Client().Propose(1, 1, kvtest.Step(kvapi.Take, shard, 1, ""))
+		s.Log(0).Lead(2) // another server of group 1
+		s.Client().Step(0, kvapi.Take, (shard+1)%kvapi.Shards, 1, "")
+		s.Log(1).Follow(s.Log(0))
+		s.WaitForExecution(1)
+		s.ExpectNotDone(kvtest.AnswersItsOwn, waits)
+
+		put := kvtest.Put("x", "a")
+		s.ExpectElsewhere(kvtest.OneGroupServes, s.Client().Ask(0, 1, put), "the Take for the shard was never committed")
+		s.Client().Step(0, kvapi.Take, shard, 1, "")
+		s.ExpectResult(kvtest.OneGroupServes, s.Client().Ask(0, 1, put), kvapi.Result{OK: true, Version: 1})
+	})
+}
+
+// A client freezes a shard and crashes. The group must keep the contents, even if a stale step arrives or the server
+// restarts from a snapshot, but must not serve reads from them. Some keys and values are unusual. Each comes from a
+// different client, which retries its command at the end. Clients whose commands failed, but would now succeed, also
+// retry.
+func TestFrozenShardIsKept5E(t *testing.T) {
+	onGroups(t, 2000, func(s *stage) {
+		shard := kvapi.ShardOf("x")
+		mover, a := s.Client(), s.Client()
+		mover.Step(1, kvapi.Take, shard, 1, "")
+		mover.Step(1, kvapi.Take, kvapi.ShardOf("filled"), 1, "") // for FillUntilTrimmed
+		a.Do(1, 1, kvtest.Put("x", "a"))
+		m := make(kvtest.Model)
+		var clients []*kvtest.Client
+		command := func(text string) kvapi.Command { return kvtest.Append(kvtest.KeyIn(shard, text), text) }
+		for i, text := range simtest.Texts() {
+			clients = append(clients, s.Client())
+			clients[i].Do(1, 1, command(text))
+			m.Execute(command(text))
+		}
+		absent := kvtest.KeyIn(shard, "absent")
+		failures := []kvapi.Command{kvtest.Get(absent), kvtest.Swap(absent, 1, "b"), kvtest.Delete(absent)}
+		var failed []*kvtest.Client
+		for i, command := range failures {
+			failed = append(failed, s.Client())
+			failed[i].Do(1, 1, command)
+		}
+		contents := mover.Step(1, kvapi.Freeze, shard, 3, "").Value
+		mover.Step(2, kvapi.Take, shard, 3, contents)
+		mover.Step(1, kvapi.Forget, shard, 3, "")
+		contents = mover.Step(2, kvapi.Freeze, shard, 5, "").Value
+		mover.Step(1, kvapi.Take, shard, 5, contents)
+		mover.Step(2, kvapi.Forget, shard, 5, "")
+		mover.Step(1, kvapi.Freeze, shard, 7, "")
+		get := s.Client().Ask(1, 1, kvtest.Get("x"))
+		s.ExpectElsewhere(kvtest.OneGroupServes, get, "the group has frozen the shard")
+
+		other := s.Client()
+		other.Step(1, kvapi.Forget, shard, 3, "") // a late copy
+		s.FillUntilTrimmed(1, s.Log(1).Last())
+		s.Restart(1)
+		s.Log(1).Lead(2)
+		frozen := other.Step(1, kvapi.Freeze, shard, 7, "")
+		if !frozen.OK {
+			s.Failf(kvtest.MovesEnd,
+				"the second Freeze for move 7 returned OK = false, "+
+					"although the group froze the shard and has not deleted it")
+		}
+		other.Step(2, kvapi.Take, shard, 7, frozen.Value)
+		s.ExpectHeld(kvtest.ShardIsComplete, 2, "x", kvapi.Value{Value: "a", Version: 1})
+		s.ExpectAll(kvtest.ShardIsComplete, 2, m)
+		for i, text := range simtest.Texts() {
+			clients[i].Again(2, 1, command(text))
+		}
+		s.ExpectAll(kvtest.SessionsMoveAlong, 2, m)
+		s.Client().Do(2, 1, kvtest.Put(absent, "a"))
+		for i, command := range failures {
+			s.ExpectResult(kvtest.SessionsMoveAlong, failed[i].Ask(2, 1, command), kvapi.Result{})
+		}
+	})
+}
+
+// A group that has never had a shard restarts from a snapshot, and must still reject all commands. In the second run,
+// a follower that has a shard receives a snapshot in which the shard is frozen. The follower must reject commands
+// too, but keep the contents.
+func TestGroupWithoutShards5E(t *testing.T) {
+	onGroups(t, 1000, func(s *stage) {
+		for range 100 {
+			put := s.Client().Ask(1, 1, kvtest.Put("x", strings.Repeat("a", 50)))
+			s.ExpectElsewhere(kvtest.OneGroupServes, put, "the group has no shards")
+		}
+		s.Restart(1)
+		s.Log(1).Lead(2)
+		put := s.Client().Ask(1, 1, kvtest.Put("x", "a"))
+		s.ExpectElsewhere(kvtest.SnapshotHasShards, put, "the restarted group has never had a shard")
+	})
+	onGroups(t, 1000, func(s *stage) {
+		filled := kvapi.ShardOf("filled") // of FillUntilTrimmed
+		shard := (filled + 1) % kvapi.Shards
+		x := kvtest.KeyIn(shard, "x")
+		mover, a := s.Client(), s.Client()
+		mover.Step(1, kvapi.Take, filled, 1, "")
+		mover.Step(1, kvapi.Take, shard, 1, "")
+		s.Log(0).Follow(s.Log(1)) // another server of group 1
+		s.WaitForExecution(0)
+		a.Do(1, 1, kvtest.Append(x, "a"))
+		mover.Step(1, kvapi.Freeze, shard, 3, "")
+		s.FillUntilTrimmed(1, s.Log(1).Last())
+		s.Log(0).Install(s.Log(1))
+		s.Log(0).Lead(2)
+		put := s.Client().Ask(0, 1, kvtest.Put(x, "b"))
+		s.ExpectElsewhere(kvtest.SnapshotHasShards, put, "it has received a snapshot in which the shard is frozen")
+
+		contents := mover.Step(0, kvapi.Freeze, shard, 3, "").Value
+		mover.Step(2, kvapi.Take, shard, 3, contents)
+		s.ExpectHeld(kvtest.ShardIsComplete, 2, x, kvapi.Value{Value: "a", Version: 1})
+		s.ExpectResult(kvtest.SessionsMoveAlong, a.Ask(2, 1, kvtest.Append(x, "a")), kvapi.Result{OK: true, Version: 1})
 	})
 }

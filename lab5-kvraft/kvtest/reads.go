@@ -87,3 +87,29 @@ func (c *Cluster) countMessagesDuring(l Load) *trace.RuleError {
 	}
 	return nil
 }
+
+// ExpectReadFromLease makes each round trip between servers take 30 ms, and fails the run unless some Get returns
+// sooner. Counting messages isn't enough to recognise a lease, because many reads can share one round of heartbeats.
+// Afterwards, the links are as they were at the start of the run.
+func (c *Cluster) ExpectReadFromLease() {
+	const roundTrip, attempts = 30 * ms, 40
+	for _, from := range c.Servers() {
+		for _, to := range c.Others(from) {
+			c.Net().SetLink(from, to, labrpc.Link{Delay: labrpc.Fixed(roundTrip / 2)})
+		}
+	}
+	fastest := c.patience()
+	for i := 0; i < attempts && fastest >= roundTrip; i++ {
+		c.Sleep(time.Duration(i) * ms) // so that the reads arrive at different times between two heartbeats
+		began := c.Now()
+		c.Press(0, Get("first"), c.Servers()...)
+		fastest = min(fastest, c.Now()-began)
+	}
+	if fastest >= roundTrip {
+		c.Fail(neverSeen(LeasesSaveMessages,
+			"a round trip between the servers took %s, and the fastest of %d Gets took %s; "+
+				"a leader that holds a lease should answer without waiting for its followers",
+			span(roundTrip), attempts, span(fastest)))
+	}
+	c.Net().SetLinks(c.o.Link)
+}

@@ -130,7 +130,6 @@ func TestLeaderStaysOnASlowNetwork4A(t *testing.T) {
 // Unusual times. Their ratios differ too. A server may check its timer every 50 ms, so ElectionMax must be at least
 // 150 ms above ElectionMin. Otherwise all servers would become candidates at the same time, again and again.
 var (
-	slow    = raftapi.Options{ElectionMin: 600 * ms, ElectionMax: 900 * ms, Heartbeat: 200 * ms}
 	distant = raftapi.Options{ElectionMin: 1000 * ms, ElectionMax: 2000 * ms, Heartbeat: 50 * ms}
 	brisk   = raftapi.Options{ElectionMin: 50 * ms, ElectionMax: 200 * ms, Heartbeat: 10 * ms}
 )

@@ -7,9 +7,6 @@ import (
 	"distlabs/labrpc/simtest"
 )
 
-// texts has everything that is unusual in a text.
-var texts = strings.Join(simtest.Texts(), " ")
-
 // A follower was away while long and short commands were committed, and texts and numbers that are unusual. It must
 // receive all of them in order, also from a leader that limits the size of its messages.
 func TestLongAndShortCommands4B(t *testing.T) {

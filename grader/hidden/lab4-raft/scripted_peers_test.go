@@ -71,17 +71,6 @@ func TestLeaderSendsWhatItWasGiven4B(t *testing.T) {
 	})
 }
 
-// expectAcceptedAfterSnapshot is like send, for server 0 that has just received a snapshot of the log up to prev. The
-// server may refuse the entries until its service has received the snapshot. Then it must accept them.
-func expectAcceptedAfterSnapshot(c *cluster, term raftapi.Term, log []raftapi.Entry, prev int, commit raftapi.Index) {
-	if send(c, 0, term, log, prev, commit).Success {
-		return
-	}
-	c.WaitForAgreementAmong(c.Group(0), log[0].Command)
-	c.Sleep(ms) // the server may note only afterwards that its service has the snapshot
-	c.ExpectSuccess(rafttest.AcceptsWhatFits, send(c, 0, term, log, prev, commit), true)
-}
-
 // A follower without entries receives a snapshot and the entry after it. It must pass on both, in this order.
 func TestFollowerTakesASnapshotAndGoesOn4D(t *testing.T) {
 	run(t, alone(2), func(c *cluster) {
@@ -170,6 +159,8 @@ func TestLeaderSendsItsSnapshot4D(t *testing.T) {
 		c.Sleep(150 * ms)
 		c.Peer(1).Forget()
 		c.Sleep(300 * ms)
+		c.ProposeAt(0, 12) // if the leader has appended a no-op, its newest snapshot may cover its whole log
+		c.Sleep(150 * ms)
 		for _, a := range c.Peer(1).Appends() {
 			if a.PrevLogIndex > sent.LastIncludedIndex && len(a.Entries) > 0 {
 				c.Failf(rafttest.LeaderReplicates,

@@ -38,10 +38,20 @@ var (
 	send func(c *cluster, server labrpc.NodeID, term raftapi.Term,
 		log []raftapi.Entry, prev int, commit raftapi.Index) raftapi.AppendEntriesReply
 	install func(c *cluster, server labrpc.NodeID, term raftapi.Term, log []raftapi.Entry)
+
+	expectAcceptedAfterSnapshot func(c *cluster, term raftapi.Term, log []raftapi.Entry, prev int, commit raftapi.Index)
+
+	slow  raftapi.Options
+	texts string
 )
 
-// The configurations of the tests in configuration_test.go.
-var (
-	oldServers, newServers []labrpc.NodeID
-	joint, confirmed       raftapi.Config
-)
+type plain struct {
+	loses bool
+	log   []raftapi.Entry
+}
+
+func (f *plain) script() rafttest.Script { return rafttest.Script{} }
+
+func (f *plain) length() int { return len(f.log) }
+
+func (f *plain) terms() (terms []raftapi.Term, refusals int) { return nil, 0 }

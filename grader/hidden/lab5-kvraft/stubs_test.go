@@ -18,6 +18,8 @@ func TestMain(m *testing.M) { skip.Hidden(m) }
 const (
 	ms   = time.Millisecond
 	soon = 12 * time.Second
+
+	drift = 0.2
 )
 
 type (
@@ -30,6 +32,9 @@ type (
 var (
 	few, busy, steady kvtest.Load
 	fast, often       kvapi.Options
+
+	leased                       func() options
+	withSnapshots, withFastReads func(on bool, o options) options
 
 	constructors  func() kvtest.Made
 	run           func(*testing.T, options, func(*cluster))

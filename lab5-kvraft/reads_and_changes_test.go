@@ -2,6 +2,7 @@ package kvraft_test
 
 import (
 	"slices"
+	"time"
 
 	"distlabs/lab4-raft/rafttest"
 	"distlabs/lab5-kvraft/kvtest"
@@ -11,7 +12,8 @@ import (
 // Three servers grow to five. The leader is cut off with the two new ones, which are a majority of C_new with it.
 func expectNewServersConfirmNothing(c *cluster) {
 	old := readingLeader(c)
-	c.Split(old, 3, 4, c.Host(0))
+	delayGradually(c, old, c.Others(old, 3, 4))
+	separate(c, old, 3, 4)
 	c.TryChange(0, c.Servers(), old)
 	readFromOldLeader(c, old, c.Others(old, 3, 4))
 }
@@ -29,7 +31,8 @@ func expectReadsAfterAChange(c *cluster) {
 
 	old := readingLeader(c)
 	loyal := c.Others(old)[0]
-	c.Split(old, loyal, c.Host(0))
+	delayGradually(c, old, c.Others(old, loyal))
+	separate(c, old, loyal)
 	readFromOldLeader(c, old, c.Others(old, loyal))
 }
 
@@ -37,17 +40,30 @@ func expectReadsAfterAChange(c *cluster) {
 func expectRemovedLeaderDoesNotCount(c *cluster) {
 	old := readingLeader(c)
 	members := c.Others(old)[:3]
+	delayGradually(c, old, c.Others(old, members[0]))
 	c.TryChange(0, members, old)
 	hasLeft := func() bool {
 		config := rafttest.ConfigOn(c.Net().Disk(old), c.Servers())
 		return !slices.Contains(config.Old, old)
 	}
-	for deadline := c.Now() + c.Timeout(); !hasLeft() && c.Now() < deadline; {
+	for deadline := c.Now() + 3*time.Second; !hasLeft() && c.Now() < deadline; {
 		c.Sleep(ms)
 	}
-	c.Split(old, members[0], c.Host(0))
+	separate(c, old, members[0])
 	readFromOldLeader(c, old, c.Others(old, members[0]))
 	c.User(0).ChangeServers(members...)
+}
+
+// separate cuts off the leader and some companions from the other servers. Only the others' messages to the leader
+// still arrive.
+func separate(c *cluster, leader labrpc.NodeID, companions ...labrpc.NodeID) {
+	for _, p := range c.Others(append(companions, leader)...) {
+		c.Net().Cut(leader, p)
+		for _, companion := range companions {
+			c.Net().Cut(companion, p)
+			c.Net().Cut(p, companion)
+		}
+	}
 }
 
 // readingLeader returns a leader that has received a read. It may need an entry of its term before it can answer one.
@@ -59,11 +75,12 @@ func readingLeader(c *cluster) labrpc.NodeID {
 }
 
 // readFromOldLeader changes a key at the servers of the majority, reads it from a leader that is cut off from them,
-// and ends the partition.
+// and repairs the network.
 func readFromOldLeader(c *cluster, old labrpc.NodeID, majority []labrpc.NodeID) {
 	c.WaitForLeader(majority...)
 	c.Press(1, kvtest.Put("k0", "new"), majority...)
 	c.Try(0, kvtest.Get("k0"), old)
 	c.Idle(1)
 	c.Heal()
+	c.Net().SetLinks(kvtest.Good)
 }

@@ -42,7 +42,7 @@ func expectReadsWithALaggard(c *cluster) {
 	old := c.WaitForSteadyLeader()
 	user.Get("x")
 
-	slowReplies(c, old, 900*ms)
+	delayGradually(c, old, c.Others(old))
 	c.Restart(laggard)
 	c.Sleep(100 * ms)
 	cutOff(c, old)

@@ -69,9 +69,9 @@ func TestCommitmentNeedsBothMajorities4E(t *testing.T) {
 	})
 }
 
-// A later leader removes C_old,new before it is committed. The server must then use the configuration before it, also
-// if this is not the first one, and if the server has made a snapshot in between, which ends before C_old,new. The
-// same holds if the leader's snapshot replaces the whole log, or contains the configuration before the removed one.
+// A later leader removes C_old,new before it is committed. The server must then use the configuration before it, even
+// if this is not the first one, if the server has restarted, or if it has taken a snapshot that ends before C_old,new.
+// The same holds if the leader's snapshot replaces the whole log, or contains the configuration before the removed one.
 func TestRemovedConfigurationIsForgotten4E(t *testing.T) {
 	run(t, joining(3, 2), func(c *cluster) {
 		c.TeachLog(0, rafttest.With(rafttest.Log(1), 1, joint))
@@ -79,14 +79,20 @@ func TestRemovedConfigurationIsForgotten4E(t *testing.T) {
 		c.NotElectedBy(0, 2, 3, 4)
 		c.ElectedBy(0, c.Term(0)+1, 2)
 	})
-	run(t, joining(3, 2), func(c *cluster) {
-		changed := rafttest.With(rafttest.With(rafttest.Log(1), 1, joint), 1, confirmed)
-		send(c, 0, 1, rafttest.With(changed, 1, raftapi.Config{Old: newServers, New: oldServers}), 0, 3)
-		replaced := append(changed, rafttest.Log(1, 1, 1, 2)[3])
-		c.ExpectSuccess(rafttest.AcceptsWhatFits, send(c, 0, 2, replaced, 3, 3), true)
-		c.NotElectedBy(0, 2, 1, 2)
-		c.ElectedBy(0, c.Term(0)+1, 3)
-	})
+	for _, restarts := range []bool{false, true} {
+		run(t, joining(3, 2), func(c *cluster) {
+			changed := rafttest.With(rafttest.With(rafttest.Log(1), 1, joint), 1, confirmed)
+			send(c, 0, 1, rafttest.With(changed, 1, raftapi.Config{Old: newServers, New: oldServers}), 0, 3)
+			if restarts { // the server no longer knows that the first change is committed
+				c.Crash(0)
+				c.Restart(0)
+			}
+			replaced := append(changed, rafttest.Log(1, 1, 1, 2)[3])
+			c.ExpectSuccess(rafttest.AcceptsWhatFits, send(c, 0, 2, replaced, 3, 3), true)
+			c.NotElectedBy(0, 2, 1, 2)
+			c.ElectedBy(0, c.Term(0)+1, 3)
+		})
+	}
 	o := joining(3, 2)
 	o.SnapshotEvery = 3
 	run(t, o, func(c *cluster) {
@@ -212,7 +218,8 @@ func TestCandidateDoesNotDisturbALeader4E(t *testing.T) {
 
 // Server 0 is the only server and is replaced by server 1. It crashes when no
 // other server has C_new. Although it is not in C_new, only server 0 can be
-// elected, so it must request votes. Then a leader leaves, and is needed after its return.
+// elected, so it must request votes. A removed leader that knows that C_new is committed must not request votes.
+// Finally, a leader leaves, and is needed after its return.
 func TestWhoLeavesMayStillBeNeeded4E(t *testing.T) {
 	run(t, joining(1, 1), func(c *cluster) {
 		c.WaitForLeaderAmong(c.Group(0))
@@ -224,6 +231,22 @@ func TestWhoLeavesMayStillBeNeeded4E(t *testing.T) {
 		c.Answer(rafttest.Willing, 1)
 		c.Peer(1).Forget()
 		c.Peer(1).WaitForVoteRequest(0)
+	})
+	t.Run("committed", func(t *testing.T) {
+		run(t, joining(3, 0), func(c *cluster) {
+			c.MakeLeader(0, 0)
+			c.Answer(rafttest.Willing, 1, 2)
+			c.BeginChange(nodes(1, 2))
+			c.WaitUntilItStepsDown(0)
+			c.Peer(1).Forget()
+			c.Idle(5)
+			if votes := c.Peer(1).Votes(); len(votes) > 0 {
+				c.Failf(rafttest.RemovedLeaderStepsDown,
+					"server 0 committed C_new, which doesn't include it, and stepped down, "+
+						"but then it started an election for term %d",
+					votes[0].Term)
+			}
+		})
 	})
 	t.Run("after its return", func(t *testing.T) { run(t, options{Servers: 3}, expectReturnedLeaderServes) })
 }
