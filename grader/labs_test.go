@@ -197,7 +197,6 @@ func TestNoPartBuildsOnABonusPart(t *testing.T) {
 // Each test has a run under the race detector on two processors. A test with the mark RealTime has three, and the last
 // one is in real time.
 func TestMixOfTheTable(t *testing.T) {
-	editorial.Only(t)
 	plan := marks.Plan{Runs: 20}
 	for i := range labs {
 		lab := &labs[i]

@@ -132,10 +132,10 @@ func buildForStudents(t *testing.T, course *trial.Course, lab *marks.Lab, refere
 func furtherTestsPass(t *testing.T, lab *marks.Lab, bin testrun.Binary, parts []string) {
 	tests, err := bin.List(t.Context())
 	require.NoError(t, err)
-	require.NotEmpty(t, tests)
 	tests = slices.DeleteFunc(tests, func(test string) bool {
 		return !labcourse.IsFurther(test) || len(parts) > 0 && !slices.Contains(parts, labcourse.PartOf(lab.Dir, test))
 	})
+	require.NotEmpty(t, tests)
 	var runs []testrun.Tests // a process for each, because a correct program may leave goroutines
 	for _, test := range tests {
 		runs = append(runs, testrun.Tests{Tests: []string{test}, Limit: time.Hour})

@@ -18,8 +18,8 @@ import (
 // otherSeeds are the first seeds that "lab test" tries after each test's default seed.
 var otherSeeds = []uint64{1, 2, 3, 4, 5}
 
-// Each mutant of a required part fails a test that students have, or explains in a line "hidden-only:" why it doesn't.
-// A mutant that names a public test under "caught-by:" isn't run, because make check verifies that line.
+// Each mutant fails a test that students have, with a seed that they try, or explains in a line "hidden-only:" why it
+// doesn't.
 //
 // The subtests are named LAB/MUTANT.
 func TestCostlyStudentsFindMutants(t *testing.T) {
@@ -35,28 +35,18 @@ func TestCostlyStudentsFindMutants(t *testing.T) {
 			require.NoError(t, err)
 			paths, err := recipe.MutantFiles(lab).Find(course)
 			require.NoError(t, err)
-			mutants := requiredMutants(t, lab, paths)
+			mutants := gradedMutants(t, lab, paths)
 			programs := make(map[string]map[string][]byte)
-			listed := 0
 			for _, m := range mutants {
-				if isHiddenOnly(m) {
-					listed++
-				}
-				if !slices.ContainsFunc(m.CaughtBy, func(test string) bool { return public[test] }) {
-					programs[m.Name], err = m.Apply(reference)
-					require.NoError(t, err)
-				}
+				programs[m.Name], err = m.Apply(reference)
+				require.NoError(t, err)
 			}
-			t.Logf("%d of %d mutants of required parts are hidden-only", listed, len(mutants))
+			logHiddenOnly(t, lab, mutants)
 			binaryOf := buildForStudents(t, course, lab, reference, programs)
 
 			for _, m := range mutants {
 				t.Run(m.Name, func(t *testing.T) {
-					found := `a public test under "caught-by:"`
-					if programs[m.Name] != nil {
-						found = foundBy(t, lab, binaryOf(t, m.Name), public, m)
-					}
-					switch {
+					switch found := foundBy(t, lab, binaryOf(t, m.Name), public, m); {
 					case found == "" && !isHiddenOnly(m):
 						t.Error(`the students' tests pass; extend one of them, or add a line "hidden-only: REASON"`)
 					case found != "" && isHiddenOnly(m):
@@ -72,23 +62,39 @@ func TestCostlyStudentsFindMutants(t *testing.T) {
 
 func isHiddenOnly(m recipe.Mutant) bool { return m.Head["hidden-only"] != "" }
 
-// requiredMutants reads the mutants that name a test of a required part in labs.go.
-func requiredMutants(t *testing.T, lab *marks.Lab, paths []string) (mutants []recipe.Mutant) {
+// logHiddenOnly logs how many of each part's mutants are hidden-only.
+func logHiddenOnly(t *testing.T, lab *marks.Lab, mutants []recipe.Mutant) {
+	all, hidden := make(map[string]int), make(map[string]int)
+	for _, m := range mutants {
+		for _, part := range partsNamedBy(lab, m) {
+			all[part]++
+			if isHiddenOnly(m) {
+				hidden[part]++
+			}
+		}
+	}
+	for _, part := range lab.Parts {
+		t.Logf("%s: %d of %d mutants are hidden-only", part.Name, hidden[part.Name], all[part.Name])
+	}
+}
+
+// gradedMutants reads the mutants that name a test in labs.go.
+func gradedMutants(t *testing.T, lab *marks.Lab, paths []string) (mutants []recipe.Mutant) {
 	for _, path := range paths {
 		m, err := recipe.ReadMutant(path, lab)
 		require.NotEmpty(t, m.CaughtBy, "%v", err) // any other error means that it names an instructor's own test
-		if len(requiredParts(lab, m)) > 0 {
+		if len(partsNamedBy(lab, m)) > 0 {
 			mutants = append(mutants, m)
 		}
 	}
 	return mutants
 }
 
-// requiredParts returns the required parts whose tests a mutant names.
-func requiredParts(lab *marks.Lab, m recipe.Mutant) (parts []string) {
+// partsNamedBy returns the parts whose tests a mutant names.
+func partsNamedBy(lab *marks.Lab, m recipe.Mutant) (parts []string) {
 	isNamed := func(test marks.Test) bool { return slices.Contains(m.CaughtBy, test.Name) }
 	for _, part := range lab.Parts {
-		if !part.Bonus && slices.ContainsFunc(part.Tests, isNamed) {
+		if slices.ContainsFunc(part.Tests, isNamed) {
 			parts = append(parts, part.Name)
 		}
 	}
@@ -96,20 +102,34 @@ func requiredParts(lab *marks.Lab, m recipe.Mutant) (parts []string) {
 }
 
 // foundBy runs the public and further tests of a mutant's parts, and describes the first failure. It returns "" if
-// all of them pass. A hidden-only mutant gets only the default seeds, which is enough to notice an outdated line.
+// all of them pass. The public tests that the mutant names run first, because they usually fail at once. A hidden-only
+// mutant gets only the default seeds in the other tests, which is enough to notice an outdated line.
 func foundBy(t *testing.T, lab *marks.Lab, bin testrun.Binary, public map[string]bool, m recipe.Mutant) string {
+	named := slices.DeleteFunc(slices.Clone(m.CaughtBy), func(test string) bool { return !public[test] })
+	if len(named) > 0 {
+		if found := failureForStudents(t, bin, named); found != "" {
+			return found
+		}
+	}
 	tests, err := bin.List(t.Context())
 	require.NoError(t, err)
-	parts := requiredParts(lab, m)
+	parts := partsNamedBy(lab, m)
 	tests = slices.DeleteFunc(tests, func(test string) bool {
 		isOurs := public[test] || labcourse.IsFurther(test)
-		return !isOurs || !slices.Contains(parts, labcourse.PartOf(lab.Dir, test))
+		return !isOurs || slices.Contains(named, test) || !slices.Contains(parts, labcourse.PartOf(lab.Dir, test))
 	})
-	found := firstFailure(t, bin, tests, nil)
-	if found == "" && !isHiddenOnly(m) {
-		found = firstFailure(t, bin, tests, otherSeeds)
+	if isHiddenOnly(m) {
+		return firstFailure(t, bin, tests, nil)
 	}
-	return found
+	return failureForStudents(t, bin, tests)
+}
+
+// failureForStudents is like firstFailure, with each test's default seed and then with otherSeeds.
+func failureForStudents(t *testing.T, bin testrun.Binary, tests []string) string {
+	if found := firstFailure(t, bin, tests, nil); found != "" {
+		return found
+	}
+	return firstFailure(t, bin, tests, otherSeeds)
 }
 
 // firstFailure runs tests until one fails, and describes that run. It returns "" if all of them pass.

@@ -15,7 +15,8 @@ import (
 	"distlabs/grader/trial/trialtest"
 )
 
-// Following a handout must never lower a part's score, and merely claiming success must earn nothing.
+// Following a handout must never lower a part's score, the steps before the last must earn something, and merely
+// claiming success must earn nothing.
 //
 // In testdata/steps/PART, each numbered recipe undoes one step of the handout. They are applied to the reference one
 // after another, starting with the last step. Each recipe named claims-… then edits the program that is left.
@@ -48,6 +49,7 @@ func TestCostlyPartialWork(t *testing.T) {
 						scores = append(scores, pointsEarned(t, check, suite, name, part))
 					}
 					assert.Zero(t, scores[0], "the points before the first step")
+					assert.Positive(t, scores[len(scores)-1], "the points before the last step")
 					assert.IsNonDecreasing(t, scores, "the points before each step are %v", scores)
 					for _, name := range work.claims[part.Name] {
 						assert.Zero(t, pointsEarned(t, check, suite, name, part), name)
@@ -63,6 +65,8 @@ type partialWork struct {
 	programs map[string]map[string][]byte // the files of each program, by its name
 	steps    map[string][]string          // by part: the program before each step, in the handout's order
 	claims   map[string][]string          // by part: the programs that only claim success
+
+	checkpoints map[string][]string // by the program before a step: the tests that the step names
 }
 
 func readPartialWork(t *testing.T, lab *marks.Lab, reference map[string][]byte) partialWork {
@@ -70,11 +74,14 @@ func readPartialWork(t *testing.T, lab *marks.Lab, reference map[string][]byte) 
 		programs: make(map[string]map[string][]byte),
 		steps:    make(map[string][]string),
 		claims:   make(map[string][]string),
+
+		checkpoints: make(map[string][]string),
 	}
 	add := func(prefix, path string, base map[string][]byte) (name string) {
-		r, err := recipe.Read(path)
+		r, err := recipe.Read(path, "checkpoint")
 		require.NoError(t, err)
 		name = prefix + r.Name
+		work.checkpoints[name] = r.List("checkpoint")
 		work.programs[name], err = r.Apply(base)
 		require.NoError(t, err)
 		return name
