@@ -96,15 +96,17 @@ func TestRestartedServerKeepsTheLease5C(t *testing.T) {
 		for round := range 2 {
 			leader := c.WaitForSteadyLeader()
 			offClocks(c, leader)
-			reads := c.Begin(readers)
 			loyal, lost := c.Others(leader)[0], c.Others(leader)[1]
-			c.Net().Cut(leader, lost)
-			c.Net().Cut(lost, leader)
-			for deadline := c.Now() + 3*c.Timeout(); c.Now() < deadline; c.Sleep(5 * ms) {
-				if _, elected := c.GetState(lost); elected {
-					break
-				}
+			before, _ := c.GetState(lost)
+			for _, p := range c.Others(lost) { // with nobody to ask, even a server that uses PreVote becomes a candidate
+				c.Net().Cut(p, lost)
+				c.Net().Cut(lost, p)
 			}
+			watchState(c, lost, func(term raftapi.Term, _ bool) bool { return term > before })
+			reads := c.Begin(readers)
+			c.Net().Mend(loyal, lost)
+			c.Net().Mend(lost, loyal)
+			watchState(c, lost, func(_ raftapi.Term, elected bool) bool { return elected })
 			c.Split(leader, c.Host(0))
 			c.Press(1, kvtest.Put("k0", fmt.Sprint(round)), loyal, lost)
 			c.Sleep(60 * ms)
@@ -132,6 +134,13 @@ func TestRestartedServerKeepsTheLease5C(t *testing.T) {
 			reads.Stop()
 		}
 	})
+}
+
+// watchState waits until a server's state satisfies a condition, but for no more than three election timeouts.
+func watchState(c *cluster, server labrpc.NodeID, condition func(term raftapi.Term, isLeader bool) bool) {
+	for deadline := c.Now() + 3*c.Timeout(); c.Now() < deadline && !condition(c.GetState(server)); {
+		c.Sleep(5 * ms)
+	}
 }
 
 // A leader that holds a lease must answer thousands of reads without sending extra messages. It must not wait for its
