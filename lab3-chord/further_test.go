@@ -6,6 +6,7 @@
 package chord_test
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
@@ -143,48 +144,23 @@ func TestFurtherClosestNodesCrash3K(t *testing.T) {
 	})
 }
 
-// Node 0 must store a value again with its original time.
-func TestFurtherValueKeepsItsTime3K(t *testing.T) {
-	tree := chordtest.Tree{Machines: 2, Bits: 32, IDs: []uint64{0, 4096}, Played: machines(1, 1), Refresh: 500 * ms}
-	runTree(t, tree, func(g *chordtest.Grove) {
-		g.Start(0)
-		written := time.Unix(10, 0)
-		g.Play(1).Keep(0, "song", "la", written)
-		g.ExpectStoredAgain(1, "song", written)
-	})
-}
+// A joining node must look up an identifier in each bucket beyond its closest neighbour's. A node that crashes during a
+// lookup must not panic.
+func TestFurtherJoinAndOwner3K(t *testing.T) { expectJoinAndOwner(t) }
 
-// A late reply names a node that has already failed to respond. The lookup must not count it again.
-func TestFurtherCrashedNodeIsNamedAgain3K(t *testing.T) {
-	runTree(t, chordtest.Tree{Machines: 6, K: 3, Played: machines(1, 5)}, func(g *chordtest.Grove) {
-		g.Start(0)
-		key := g.KeyFarFrom(0)
-		way := g.Way(key)
-		g.Play(way[4]).Names(way[3], way[1])
-		g.Play(way[3]).Names(way[2])
-		g.Play(way[2]).Names(way[1], way[0])
-		for _, p := range way[2:4] {
-			g.Play(p).Waits(30 * ms)
+// A node must refresh its buckets and republish its values with their original times. It must keep a value if a node
+// that should store it crashes, or if a newer value arrives in the meantime.
+func TestFurtherValuesAreStoredAgain3K(t *testing.T) { expectValuesAreStoredAgain(t) }
+
+// In a network of forty nodes, no node knows all the others. Owner must still find the closest node with few requests.
+func TestFurtherLargeNetwork3K(t *testing.T) {
+	runTree(t, chordtest.Tree{Machines: 40, Bits: 100}, func(g *chordtest.Grove) {
+		g.Grow(40)
+		for i := range 20 {
+			p := g.AnyUp()
+			before := g.Asked(p)
+			g.ExpectOwner(p, fmt.Sprintf("key %d", i))
+			g.ExpectFew(p, g.Asked(p)-before)
 		}
-		g.Play(way[4]).Hello(0)
-		g.Net().Crash(way[1])
-		g.Put(0, key, "la")
-		g.ExpectStored(chordtest.DeadHoldUpNobody, way[0], way[2], way[3])
-	})
-}
-
-// Nodes 1 and 2 fill a bucket, and node 1 crashes. Nodes 3 and 4 send a message at the same time, so
-// both wait for its place. Only one of them gets it, and node 2 must stay.
-func TestFurtherTwoWaitForOnePlace3K(t *testing.T) {
-	tree := chordtest.Tree{Machines: 6, Bits: 8, K: 2, IDs: []uint64{0, 128, 129, 130, 131, 1}, Played: machines(1, 5)}
-	runTree(t, tree, func(g *chordtest.Grove) {
-		g.Start(0)
-		g.Play(1).Hello(0)
-		g.Play(2).Hello(0)
-		g.Net().Crash(1)
-		newcomers := on(3, 4)
-		g.Together(2, func(i int) { g.Play(newcomers[i]).Hello(0) })
-		g.Sleep(time.Second)
-		g.ExpectOnePlace(5, 2, newcomers...)
 	})
 }

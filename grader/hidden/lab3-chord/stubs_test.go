@@ -35,6 +35,8 @@ var (
 	moving           func(size int, members ...labrpc.NodeID) chordtest.RingSetup
 	lacking          func(neighbours, chunks int) swarmtest.Crowd
 
+	expectJoinAndOwner, expectValuesAreStoredAgain func(*testing.T)
+
 	runRing     func(*testing.T, chordtest.RingSetup, func(*chordtest.Ring))
 	runNapster  func(*testing.T, searchtest.Napster, func(*searchtest.Hub))
 	runGnutella func(*testing.T, searchtest.Gnutella, func(*searchtest.Overlay))

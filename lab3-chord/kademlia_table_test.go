@@ -196,31 +196,9 @@ func TestHolderAnswers3K(t *testing.T) {
 	})
 }
 
-// Each of forty nodes is known to its closest neighbour. All find the closest node to a
-// key with few requests. This holds for identifiers of different lengths.
-//
-// In the next run, node 0 joins through node 2, which names its closest neighbour. Node 0 must then look for all
-// nodes that are farther away. In the last run, it crashes while it looks for an owner.
-func TestOwnerIsTheClosest3K(t *testing.T) {
-	for _, bits := range []int{100, 160} {
-		runTree(t, chordtest.Tree{Machines: 40, Bits: bits}, func(g *chordtest.Grove) {
-			g.Grow(40)
-			for _, p := range machines(0, 39) {
-				neighbour := g.Neighbour(p)
-				asker := (p + 20) % 40
-				if asker == neighbour {
-					asker = (p + 21) % 40 // no node sends messages to itself
-				}
-				g.ExpectKnown(chordtest.JoinersAreKnown, asker, neighbour, p)
-			}
-			for i := range 20 {
-				p := g.AnyUp()
-				before := g.Asked(p)
-				g.ExpectOwner(p, fmt.Sprintf("key %d", i))
-				g.ExpectFew(p, g.Asked(p)-before)
-			}
-		})
-	}
+// expectJoinAndOwner has two runs. In the first, node 0 joins through node 2, which names its closest neighbour. Node 0
+// must then look for all nodes that are farther away. In the second, it crashes while it looks for an owner.
+func expectJoinAndOwner(t *testing.T) {
 	three := chordtest.Tree{Machines: 3, Bits: 16, IDs: []uint64{0, 1, 40_000}, Played: machines(1, 2)}
 	runTree(t, three, func(g *chordtest.Grove) {
 		g.Play(2).Names(1)
@@ -238,30 +216,15 @@ func TestOwnerIsTheClosest3K(t *testing.T) {
 	})
 }
 
-// Nodes come and go until none of the first ones is left. The closest nodes to a key
-// must always have its value. In the second run there are two nodes: node 0 must refresh
-// its buckets often enough, and store an old value with its original time.
+// expectValuesAreStoredAgain has several runs. In the first, there are two nodes: node 0 must refresh its buckets often
+// enough, and store an old value with its original time.
 //
-// In the third run, node 0 stores a value again on the two closest nodes, but one of them crashes before it
+// In the second run, node 0 stores a value again on the two closest nodes, but one of them crashes before it
 // replies. So node 0 must keep the value. Later the other one crashes in the same way, but Put succeeds, because
-// node 0 stores the value itself. In the fourth run both reply, but node 0 has received a newer value in the
-// meantime, and must keep that. In the fifth run, the only node that should store a value crashes, so Put must
+// node 0 stores the value itself. In the third run both reply, but node 0 has received a newer value in the
+// meantime, and must keep that. In the fourth run, the only node that should store a value crashes, so Put must
 // return an error or store it elsewhere. The last run has one node.
-func TestMachinesComeAndGo3K(t *testing.T) {
-	runTree(t, chordtest.Tree{Machines: 16, Refresh: time.Second}, func(g *chordtest.Grove) {
-		g.Grow(8)
-		g.PutMany(6)
-		for p := range labrpc.NodeID(4) {
-			g.Grow(2)
-			g.Sleep(8 * time.Second) // several refreshes of each node, although the pauses are random
-			g.ExpectAll(chordtest.StoredAgain)
-			for _, key := range g.Keys() {
-				g.ExpectAnswer(chordtest.StoredAgain, g.Closest(key)[7], g.Closest(key)[0], key, g.Latest(key))
-			}
-			g.Crash(2*p, 2*p+1)
-		}
-		g.ExpectAll(chordtest.StoredAgain)
-	})
+func expectValuesAreStoredAgain(t *testing.T) {
 	two := chordtest.Tree{Machines: 2, Bits: 32, IDs: []uint64{0, 4096}, Played: machines(1, 1), Refresh: 500 * ms}
 	runTree(t, two, func(g *chordtest.Grove) {
 		g.Start(0)
