@@ -65,7 +65,8 @@ func (s *search[S, I, O]) order(events []event[I, O], most int) (fits int, compl
 				continue
 			}
 			if len(levels) == at+1 {
-				levels = append(levels, level[S]{set: set[S]{list: firstConfigs[at : at : at+1]}, paths: firstPaths[at : at : at+1]})
+				first := set[S]{list: firstConfigs[at : at : at+1]}
+				levels = append(levels, level[S]{set: first, paths: firstPaths[at : at : at+1]})
 			}
 			if !levels[at+1].push(c, path{}) { // it has been tried before
 				s.undo(e)
