@@ -78,13 +78,16 @@ func (t *term) expect(points int, open ...commits.Kind) {
 func (t *term) expectOf(commit, points int, open ...commits.Kind) {
 	t.Helper()
 	t.last = t.gradeAt(commit, t.out, 0)
-	var kinds []commits.Kind
-	for _, d := range choose.OpenDoubts(t.last) {
-		kinds = append(kinds, d.Kind)
-	}
-	require.Equal(t, open, kinds)
+	require.Equal(t, open, kindsOf(choose.OpenDoubts(t.last)))
 	require.Equal(t, points, t.last.Points)
 	require.Equal(t, open != nil, t.isHeld())
+}
+
+func kindsOf(doubts []commits.Doubt) (kinds []commits.Kind) {
+	for _, d := range doubts {
+		kinds = append(kinds, d.Kind)
+	}
+	return kinds
 }
 
 func (t *term) studentReport() string {
