@@ -89,7 +89,8 @@ func TestHostileRepositories(t *testing.T) {
 		"[filter \"evil\"]\n\tsmudge = EVIL\n\tclean = EVIL\n\tprocess = EVIL\n\trequired = true\n[diff \"evil\"]\n" +
 		"\ttextconv = EVIL\n\tcommand = EVIL\n" +
 		"[pager]\n\tcat-file = EVIL\n\tls-tree = EVIL\n[alias]\n\tls-tree = !EVIL\n" +
-		"[extensions]\n\tpartialClone = origin\n[remote \"origin\"]\n\turl = ext::EVIL\n\tpromisor = true\n" +
+		"[extensions]\n\tobjectFormat = " + w.Git("rev-parse", "--show-object-format") + "\n" +
+		"\tpartialClone = origin\n[remote \"origin\"]\n\turl = ext::EVIL\n\tpromisor = true\n" +
 		"\tuploadpack = EVIL\n[protocol]\n\tallow = always\n"
 	handintest.Write(t, hostile, map[string]string{"config": strings.ReplaceAll(config, "EVIL", evil)})
 
@@ -153,7 +154,7 @@ func TestLinksAndSubmodules(t *testing.T) {
 	require.NoError(t, os.Symlink("AGENTS.md", filepath.Join(w.Dir, "CLAUDE.md")))
 	require.NoError(t, os.Symlink("/etc/passwd", filepath.Join(w.Dir, "lab0-toy/link.go")))
 	w.Git("add", "-A")
-	w.Git("update-index", "--add", "--cacheinfo", "160000,"+strings.Repeat("a", 40)+",dep")
+	w.Git("update-index", "--add", "--cacheinfo", "160000,"+strings.Repeat("a", len(w.Git("write-tree")))+",dep")
 	w.Git("commit", "-q", "-m", "work")
 	clone := filepath.Join(t.TempDir(), "ada")
 	w.Git("clone", "-q", w.Dir, clone)
