@@ -156,7 +156,7 @@ func TestOutcomesWithFetches(t *testing.T) {
 		"a branch is never merged": func(t *term) {
 			t.on(0).side = t.commitOn(0, ten, time.Now())
 			t.on(8).expect(2)
-			require.Contains(t, t.studentReport(), "Your work on the branch side doesn't count")
+			require.Contains(t, t.studentReport(), "Your work on the branch 'side' doesn't count")
 			require.Nil(t, t.last.Choice.Others[0].Scores, "it was graded")
 		},
 		"the URL changes": func(t *term) {

@@ -46,7 +46,7 @@ func commitLines(g *marks.Grade) (lines []string) {
 		lines = append(lines, fmt.Sprintf("Your newer work in %s wasn't graded.", c.Newer))
 	}
 	for _, b := range c.Branches {
-		lines = append(lines, fmt.Sprintf("Your work on the branch %s doesn't count, because it wasn't merged into your "+
+		lines = append(lines, fmt.Sprintf("Your work on the branch '%s' doesn't count, because it wasn't merged into your "+
 			"default branch.", b.Name))
 	}
 	for _, d := range choose.Doubts(c) {
