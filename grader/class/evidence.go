@@ -68,8 +68,8 @@ func (c *Class) earlierGrades() map[string]*marks.Grade {
 	return grades
 }
 
-// storedEvidence returns the evidence that the previous grading had for submission i. If the report doesn't store it, it
-// is derived from the grade. Its ReadAt is zero if that grading didn't show what the clone had.
+// storedEvidence returns the evidence that the previous grading had for submission i. Its ReadAt is zero if that grading
+// didn't show what the clone had.
 func (r *repository) storedEvidence(i int) commits.Evidence {
 	c, earlier := r.class, r.earlier
 	if earlier == nil {
@@ -83,27 +83,7 @@ func (r *repository) storedEvidence(i int) commits.Evidence {
 	if earlier.Choice != nil && earlier.Choice.Evidence != nil {
 		return *earlier.Choice.Evidence
 	}
-	was := c.earlier.Submissions[earlier.ID]
-	e := commits.Evidence{Head: earlier.Commit, ReadAt: cmp.Or(was.ReadAt, c.earlierTime)}
-	if choice := earlier.Choice; choice != nil {
-		e.Head = cmp.Or(choice.Head, choice.Newer.ID, choice.Candidates[len(choice.Candidates)-1].Commit.ID)
-		for _, d := range choose.OpenDoubts(earlier) {
-			if d.Kind == commits.Appeared || d.Kind == commits.Rewritten {
-				e.Earlier = append(e.Earlier, d)
-			} else if d.Kind == commits.Unmerged {
-				e.Unmerged = d.Detail
-			}
-		}
-	}
-	wasEmpty := earlier.Files == nil && earlier.Withheld == 0
-	wasForced := was.ByCommitFlag || earlier.Choice != nil && earlier.Choice.Rule == commits.Forced
-	if deadline := was.Deadline.At.Add(c.Grace); c.earlier.BeforeDeadline && e.ReadAt.After(deadline) && e.Head == earlier.Commit {
-		e.ReadAt = deadline.Add(time.Second) // that grading showed only the last on-time commit
-	}
-	if wasForced || e.Head == "" && !wasEmpty {
-		e.ReadAt = time.Time{}
-	}
-	return e
+	return c.derivedEvidence(earlier)
 }
 
 // withNewGrading returns the evidence for a new grading, given that of the previous one.
@@ -111,7 +91,7 @@ func (r *repository) withNewGrading(was commits.Evidence, now *clone, dated hand
 	e := commits.Evidence{
 		ReadAt:   now.readAt,
 		Fetches:  mergeFetches(was.Fetches, now.fetches),
-		Gradings: slices.Clone(was.Gradings),
+		Gradings: r.gradingsUpTo(was),
 		OnTime:   cmp.Or(r.acceptedWork(), was.OnTime),
 		Earlier:  was.Earlier,
 	}
@@ -125,17 +105,29 @@ func (r *repository) withNewGrading(was commits.Evidence, now *clone, dated hand
 			}
 		}
 	}
-	isIncomplete := func(d commits.Doubt) bool { return d.IsAboutClone() || d.Kind == commits.Unsearched }
-	wasIncomplete := r.earlier != nil && r.earlier.Choice != nil && slices.ContainsFunc(choose.Doubts(r.earlier.Choice), isIncomplete)
-	sawOnlyLastFetch := was.Fetches != nil && was.Fetches[len(was.Fetches)-1].Commit == was.Head
-	switch last := len(e.Gradings) - 1; {
-	case was.ReadAt.IsZero(), wasIncomplete, sawOnlyLastFetch:
-	case last >= 0 && e.Gradings[last].Commit == was.Head:
-		e.Gradings[last].Last = was.ReadAt
-	default:
-		e.Gradings = append(e.Gradings, commits.Span{Commit: was.Head, First: was.ReadAt, Last: was.ReadAt, Version: was.Version})
-	}
 	return e
+}
+
+// gradingsUpTo returns what the gradings so far have seen, given the evidence of the last one. That grading is left out
+// if its clone is known to have been incomplete or no newer than the last fetch.
+func (r *repository) gradingsUpTo(was commits.Evidence) []commits.Span {
+	all := slices.Clone(was.Gradings)
+	showsGap := func(d commits.Doubt) bool { return d.IsAboutClone() || d.Kind == commits.Unsearched }
+	wasIncomplete := r.earlier != nil && r.earlier.Choice != nil && slices.ContainsFunc(r.earlier.Choice.Doubts, showsGap)
+	sawOnlyLastFetch := was.Fetches != nil && was.Fetches[len(was.Fetches)-1].Commit == was.Head
+	if was.ReadAt.IsZero() || wasIncomplete || sawOnlyLastFetch {
+		return all
+	}
+	if last := len(all) - 1; last >= 0 && all[last].Commit == was.Head {
+		all[last].Last = was.ReadAt
+		return all
+	}
+	return append(all, commits.Span{
+		Commit:  was.Head,
+		First:   was.ReadAt,
+		Last:    was.ReadAt,
+		Version: was.Version,
+	})
 }
 
 // mergeFetches combines the fetches in a report with those in the clone's record, which may have been deleted, restarted
@@ -228,29 +220,5 @@ func (r *repository) noteVanishedWork() {
 	if counted.ID != "" && r.versionAt(counted.ID) == "" {
 		vanished := commits.Doubt{Kind: commits.Rewritten, Commit: counted, Points: r.earlier.Points}
 		r.Evidence.Earlier = append(slices.Clip(r.Evidence.Earlier), vanished)
-	}
-}
-
-// keepKeys makes an earlier confirmation cover the same doubts, although an older grader described them differently. It
-// doesn't if the points have changed, because the staff confirmed other points.
-func (r *repository) keepKeys(g *marks.Grade) {
-	if r.earlier == nil || r.earlier.Choice == nil || r.earlier.Points != g.Points {
-		return
-	}
-	was := r.earlier.Choice
-	for _, old := range choose.OpenDoubts(r.earlier) {
-		key := old.Key()
-		old.KnownAs = ""
-		known := r.graph.Ancestors(old.Commit.ID)
-		for i, d := range r.Doubts {
-			wasAsked := d.Key() == old.Key()
-			if was.Evidence == nil {
-				hasSameFiles := r.versionAt(d.Commit.ID) == r.versionAt(old.Commit.ID)
-				wasAsked = d.Instead != nil && d.Commit.ID != "" && (known[d.Commit.ID] || hasSameFiles)
-			}
-			if wasAsked && d.Key() != key && d.KnownAs == "" {
-				r.Doubts[i].KnownAs = key
-			}
-		}
 	}
 }

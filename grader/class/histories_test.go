@@ -94,7 +94,8 @@ func (p *gitPair) run() {
 
 	out := p.TempDir()
 	time.Sleep(time.Until(gitDeadline.Add(-2 * oneDay)))
-	p.push(p.commit(serverCommit{files: [2]string{"package toy // TestGreets0B\n", "package toy // TestCountsUp0A TestCountsForTwo0A\n"}}))
+	starter := [2]string{"package toy // TestGreets0B\n", "package toy // TestCountsUp0A TestCountsForTwo0A\n"}
+	p.push(p.commit(serverCommit{files: starter}))
 	for range 10 {
 		p.waitUntil(p.nextMoment(), p.offset, p.isUp)
 		p.act()

@@ -261,8 +261,9 @@ func (r *repository) addDoubt(d commits.Doubt) {
 		if d.Files != "" {
 			d.MinPenalty = option.Penalty
 		}
-		if !slices.ContainsFunc(slices.Concat(r.Candidates, r.Others), func(c marks.Candidate) bool { return choose.HasFilesOf(c, option) }) {
-			r.Others = append(r.Others, marks.Candidate{Commit: option.Commit, Files: option.Files, Penalty: option.Penalty, At: option.At})
+		hasSameFiles := func(c marks.Candidate) bool { return choose.HasFilesOf(c, option) }
+		if !slices.ContainsFunc(slices.Concat(r.Candidates, r.Others), hasSameFiles) {
+			r.Others = append(r.Others, marks.Candidate{Commit: option.Commit, Files: option.Files})
 			r.otherVersions = append(r.otherVersions, version)
 		}
 	}

@@ -52,7 +52,8 @@ func (s *gitServer) commit(c serverCommit) int {
 	}
 	i := len(s.all)
 	s.all = append(s.all, c)
-	s.Logf("%s: dated %v, authored %v, parents %v, %q", tagOf(i), c.at.Sub(gitDeadline), c.authored.Sub(gitDeadline), c.parents, c.files)
+	s.Logf("%s: dated %v, authored %v, parents %v, %q",
+		tagOf(i), c.at.Sub(gitDeadline), c.authored.Sub(gitDeadline), c.parents, c.files)
 	fmt.Fprintf(&s.stream, "commit refs/tags/%s\nmark :%d\n", tagOf(i), i+1)
 	fmt.Fprintf(&s.stream, "author A <a@example.org> %d +0000\n", c.authored.Unix())
 	fmt.Fprintf(&s.stream, "committer A <a@example.org> %d +0000\ndata <<END\n%d\nEND\n", c.at.Unix(), i)

@@ -70,7 +70,6 @@ func ScoresOf(g *marks.Grade) *marks.Grade {
 		Points:   g.Points,
 		Max:      g.Max,
 		Withheld: g.Withheld,
-		AllStubs: g.AllStubs,
 		Parts:    slices.Clone(g.Parts),
 	}
 	for i := range scores.Parts {

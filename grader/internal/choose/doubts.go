@@ -3,7 +3,6 @@ package choose
 import (
 	"slices"
 
-	"distlabs/grader/handin"
 	"distlabs/grader/internal/commits"
 	"distlabs/grader/marks"
 )
@@ -22,8 +21,8 @@ func Next(c *marks.Choice) *marks.Candidate {
 	if len(slices.DeleteFunc(slices.Clone(c.Others), isUngraded)) >= maxOthers {
 		return nil
 	}
-	for _, d := range c.Doubts {
-		if d.Instead == nil || !isRelevant(c, d) {
+	for _, d := range Doubts(c) {
+		if d.Instead == nil {
 			continue
 		}
 		option, _ := Instead(c, d)
@@ -69,7 +68,7 @@ func find(c *marks.Choice, option commits.Option) *marks.Candidate {
 // Doubts returns all doubts about a repository's history.
 func Doubts(c *marks.Choice) []commits.Doubt {
 	if c.Evidence != nil {
-		return c.Doubts
+		return slices.DeleteFunc(slices.Clone(c.Doubts), func(d commits.Doubt) bool { return !isRelevant(c, d) })
 	}
 	all := slices.Clone(c.Doubts)
 	for _, candidate := range c.Candidates {
@@ -86,7 +85,7 @@ func OpenDoubts(g *marks.Grade) []commits.Doubt {
 	case g.Choice.Evidence == nil:
 		return openByPenalties(g)
 	}
-	return slices.DeleteFunc(slices.Clone(g.Choice.Doubts), func(d commits.Doubt) bool { return !isOpen(g.Choice, d) })
+	return slices.DeleteFunc(Doubts(g.Choice), func(d commits.Doubt) bool { return !isOpen(g.Choice, d) })
 }
 
 func isOpen(c *marks.Choice, d commits.Doubt) bool {
@@ -95,7 +94,7 @@ func isOpen(c *marks.Choice, d commits.Doubt) bool {
 	if d.Instead != nil {
 		option, other := Instead(c, d)
 		mayBeLower := !IsGraded(c, option) && d.Files == "" // ungraded work can only raise a grade
-		return isRelevant(c, d) && (other != points || mayBeLower)
+		return other != points || mayBeLower
 	}
 	switch d.Kind {
 	case commits.Unfetched:
@@ -110,16 +109,15 @@ func isOpen(c *marks.Choice, d commits.Doubt) bool {
 	return points < full // the missing commits or the extension could give any grade
 }
 
-// noFiles is the digest of a commit that has none of the lab's files.
-var noFiles = handin.Of("", nil).Digest()
-
 // isRelevant reports whether a second possibility must be considered. Work on another branch doesn't count, so it
 // matters only if the student seems to have used the wrong branch.
 func isRelevant(c *marks.Choice, d commits.Doubt) bool {
 	isBegun := func(part marks.PartScore) bool { return !part.Stubs || part.Points > 0 }
 	hasWork := func(c marks.Candidate) bool {
-		hasFiles := c.Commit.ID != "" && c.Files != noFiles && c.Penalty != Unlimited
-		return hasFiles && c.Scores != nil && !c.Scores.AllStubs && slices.ContainsFunc(c.Scores.Parts, isBegun)
+		if c.Commit.ID == "" || c.Version == commits.NoWork || c.Penalty == Unlimited {
+			return false
+		}
+		return c.Scores == nil || slices.ContainsFunc(c.Scores.Parts, isBegun)
 	}
 	return d.Kind != commits.WrongBranch || !slices.ContainsFunc(c.Candidates, hasWork)
 }
