@@ -15,8 +15,8 @@ import (
 // parsers are the files outside package source that parse Go code, with the code that they parse. Whatever decides if
 // a student's program is allowed, or rewrites it, uses package source, so that all commands give the same answers.
 var parsers = map[string]string{
-	"grader/trial/course_files.go": "a student's copies of the course's files, for a warning",
-	"grader/trial/unchanged.go":    "the stubs and a student's files, to find functions that are still stubs",
+	"grader/trial/course_files.go":          "a student's copies of the course's files, for a warning",
+	"labrpc/cmd/support/attempt/outline.go": "the stubs and a student's files, to find the parts that are begun",
 
 	"grader/batch/imported.go":          "the imports of the course's packages, for the key of a run",
 	"grader/change/imports.go":          "the packages that a reference imports",
