@@ -87,3 +87,21 @@ func TestCourseFilesAreNotMisplacedWork(t *testing.T) {
 		require.Len(t, warnings, wantWarnings, file)
 	}
 }
+
+// Another lab's files are reported as missing files, and not as code that doesn't compile.
+func TestFilesOfAnotherLab(t *testing.T) {
+	course := toyCourse(t)
+	for _, folder := range []string{".", "lab1-till", "lab0-toy"} {
+		dir := t.TempDir()
+		handintest.Write(t, dir, map[string]string{filepath.Join(folder, "till.go"): "package till"})
+		_, err := course.Read(handin.At(dir), &course.Labs[0])
+		var trouble *marks.Trouble
+		require.ErrorAs(t, err, &trouble)
+		require.Equal(t, marks.Mistake, trouble.Kind)
+		require.Contains(t, trouble.Lines[0], "lab1-till")
+
+		handintest.Write(t, dir, map[string]string{filepath.Join(folder, "greet.go"): "package toy"})
+		_, err = course.Read(handin.At(dir), &course.Labs[0])
+		require.NoError(t, err)
+	}
+}
