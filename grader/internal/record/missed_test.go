@@ -62,7 +62,7 @@ func TestMissedDeadline(t *testing.T) {
 		"stubs on time":            {class: []timedWork{late, late, late, stubs}, isMissed: true},
 		"one on the seventh day":   {class: []timedWork{late, late, late, {day: 7}}},
 		"one with an early commit": {class: []timedWork{late, late, {day: 8, firstDay: -1}}},
-		"a later closing time":     {until: 8 * day, class: []timedWork{late, late, late}},
+		"a later closing time":     {until: 8 * 24 * time.Hour, class: []timedWork{late, late, late}},
 		"an earlier closing time":  {until: 36 * time.Hour, class: []timedWork{{day: 2}, {day: 2}, {day: 3}}, isMissed: true},
 		"one unknown time":         {class: []timedWork{late, late, late, untimed}, isMissed: true},
 		"mostly unknown times":     {class: []timedWork{late, late, late, untimed, untimed, untimed}},
@@ -89,6 +89,6 @@ func TestMissedDeadlineAfterEarlierGradings(t *testing.T) {
 	require.True(t, isMissed(recordOf(tooLate, 3, late)), "a partial export doesn't settle the question")
 	tooLate.ConfirmedDeadline = deadline
 	require.False(t, isMissed(recordOf(tooLate, 0, late, late, late, late)))
-	tooLate.ConfirmedDeadline = deadline.Add(-day)
+	tooLate.ConfirmedDeadline = deadline.AddDate(0, 0, -1)
 	require.True(t, isMissed(recordOf(tooLate, 0, late, late, late)), "another deadline was confirmed")
 }
