@@ -8,7 +8,7 @@ import (
 )
 
 // Servers restart one at a time while clients read, and each comes back with a different clock drift. No read may
-// return a stale value.
+// return a stale value. At the end, a deposed leader must not answer a read.
 func TestReadsWhileMachinesAreReplaced5C(t *testing.T) {
 	run(t, leased(), func(c *cluster) {
 		c.ExpectFastRead()
@@ -22,5 +22,6 @@ func TestReadsWhileMachinesAreReplaced5C(t *testing.T) {
 		}
 		c.Idle(4)
 		load.Stop()
+		c.ReadFromDeposedLeader()
 	})
 }
