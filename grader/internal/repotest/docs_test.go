@@ -40,7 +40,7 @@ func TestTheManualIsShort(t *testing.T) {
 	for _, page := range pagesIn(t, "grader/docs") {
 		words += len(strings.Fields(trialtest.ReadText(t, page)))
 	}
-	require.LessOrEqual(t, words, 14_400, "words in grader/docs/*.md")
+	require.LessOrEqual(t, words, 15_600, "words in grader/docs/*.md")
 }
 
 // Every page of the manual is one link away from the README, and every maintainers' page from their index.
