@@ -88,9 +88,9 @@ func (c *Class) aboutGaps() (warnings []string) {
 			for len(gaps) > 0 && gaps[0].From.Equal(first.From) {
 				last, gaps = gaps[0], gaps[1:]
 			}
-			periods := "at " + r.endOf(first.Period)
+			periods := r.endOf(first.Period)
 			if last.Period != first.Period {
-				periods = "from " + r.endOf(first.Period) + " to " + r.endOf(last.Period)
+				periods = "each cutoff from " + periods + " to " + r.endOf(last.Period)
 			}
 			// Each repository is fetched at a slightly different moment.
 			key := fmt.Sprint(periods, "\n", first.From.Truncate(commits.MaxGap), first.To.Truncate(commits.MaxGap))
@@ -128,6 +128,6 @@ func (g *sharedGap) describe(periods string) string {
 	} else if g.To.IsZero() {
 		when = "after " + say.Time(g.From)
 	}
-	return fmt.Sprintf("there was no successful fetch for %s %s, so commit dates decide what had been pushed %s",
+	return fmt.Sprintf("there was no successful fetch for %s %s, so commit dates decide which work met %s",
 		who, when, periods)
 }

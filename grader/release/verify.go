@@ -61,7 +61,7 @@ func (r *Release) Verify(ctx context.Context, dir string, out io.Writer) (err er
 	}{
 		{"it contains no staff-only material, conflicts or broken links", r.Check},
 		{"it compiles", func() error { return goCommand(ctx, dir, "build", "-mod=readonly", "./...") }},
-		{"go vet has checked it", func() error { return vet(ctx, dir, out) }},
+		{"go vet has run", func() error { return vet(ctx, dir, out) }},
 		{"each public test reports a rule violation on the stubs", func() error { return r.testStubs(ctx, dir) }},
 		{"the reference solution passes its tests", func() error { return r.testReference(ctx, dir) }},
 	} {

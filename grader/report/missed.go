@@ -13,7 +13,7 @@ import (
 
 // missedByClass holds every student's points; see [record.Record.MissedDeadline].
 var missedByClass = cause{
-	reason:  "the whole class missed the deadline, so it may be wrong",
+	reason:  "the whole class missed the deadline, so that date may be wrong",
 	advice:  "Correct the deadline and grade again. If it is right, confirm all of the late grades",
 	command: "-replace everybody",
 }

@@ -27,7 +27,7 @@ type Lab struct {
 
 // Stubs says where students start a part. If they have written none of this code, and none of the functions that are
 // marked only for the part, then the part is untouched, even if a function that it shares with an earlier part has
-// changed. So Stubs must cover the first step of every order that the handout allows.
+// changed. So Stubs must cover every place where the handout lets students start.
 type Stubs struct {
 	Part  string
 	Names []string // the types and the methods in which any code shows that the part is begun: "Acceptor", "KV.Do"

@@ -110,8 +110,7 @@ func (d Doubt) String() string {
 		}
 		return fmt.Sprintf("%s has on-time work that may not have been on the graded branch at the deadline", d.Commit)
 	case WrongBranch:
-		return fmt.Sprintf("the default branch has no work for this assignment, unlike %s on the branch '%s'",
-			d.Commit, d.Detail)
+		return fmt.Sprintf("the only work for this assignment is in %s, on the unmerged branch '%s'", d.Commit, d.Detail)
 	case Newer:
 		return fmt.Sprintf("%s has work that the forced commit lacks", d.Commit)
 	case Erased:

@@ -33,6 +33,6 @@ func (s session) printLeftOut(leftOut map[attempt.State][]string) {
 		s.printf("skipped: bonus parts you haven't started (use -part %s to test them)\n", parts)
 	}
 	if parts := strings.Join(leftOut[attempt.Unknown], ","); parts != "" {
-		s.printf("skipped: bonus parts that you may not have started (use -part %s to test them)\n", parts)
+		s.printf("skipped: bonus parts that you might not have started (use -part %s to test them)\n", parts)
 	}
 }
