@@ -48,7 +48,8 @@ func (c *Chord) NewSuccessor(args *chordapi.NewSuccessorArgs, reply *chordapi.Ac
 
 // Take stores every item that it receives, but if this node already has a value for a
 // key, it keeps that value. With the first Take, a joining node becomes the owner of its
-// keys. A node that is leaving or isn't in a ring rejects them.
+// keys. A node rejects the items if it is leaving, or if it isn't in a ring and so has no
+// successor.
 func (c *Chord) Take(args *chordapi.TakeArgs, reply *chordapi.TakeReply) {
 	// Your code here (3C).
 }

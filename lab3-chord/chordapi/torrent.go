@@ -28,7 +28,7 @@ type SwarmOptions struct {
 	Tracker labrpc.NodeID
 	Finder  Finder        // used instead of the tracker if it is not nil
 	Period  time.Duration // interval between announcements
-	Forget  time.Duration // the tracker drops a peer from a torrent that it hasn't announced for longer
+	Forget  time.Duration // how long the tracker keeps a peer in a swarm after its last announcement there
 	View    int           // maximum number of peers in a reply; a peer with fewer neighbours looks for more
 
 	Slots      int           // number of neighbours that are unchoked because they upload most

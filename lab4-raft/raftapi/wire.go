@@ -76,7 +76,7 @@ type InstallSnapshotReply struct {
 type Saved struct {
 	CurrentTerm Term
 	VotedFor    labrpc.NodeID // [Nobody] if the server has not voted in CurrentTerm
-	Log         []Entry       // the entries after the snapshot; remove earlier ones, which count towards the size limit
+	Log         []Entry       // the entries after the snapshot; remove earlier ones, or they count towards the size limit too
 
 	// The last entry that the snapshot replaces, or 0 without a snapshot (4D).
 	LastIncludedIndex Index
