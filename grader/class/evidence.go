@@ -86,6 +86,29 @@ func (r *repository) storedEvidence(i int) commits.Evidence {
 	return c.derivedEvidence(earlier)
 }
 
+// forRegrade returns the stored evidence with its gaps filled, and its head after it was read. dated is the commit that
+// counted.
+func (r *repository) forRegrade(e commits.Evidence, dated handin.HandIn) (_ commits.Evidence, head handin.HandIn) {
+	e.ReadAt = cmp.Or(e.ReadAt, time.Now())
+	if e.Head != "" {
+		return e, r.class.readCommit(r.handIn, e.Head)
+	}
+	if dated.History != nil && !wasEmpty(r.earlier) {
+		e.Head = dated.History.Commit.ID
+	}
+	return e, dated
+}
+
+// wasEmpty reports whether a grade, which may be nil, has evidence that the repository had no commits.
+func wasEmpty(g *marks.Grade) bool {
+	if g == nil || g.Choice == nil || g.Choice.Evidence == nil {
+		return false
+	}
+	isUnread := func(d commits.Doubt) bool { return d.Kind == commits.Unsearched }
+	c := g.Choice
+	return c.Evidence.Head == "" && c.Candidates[0].Files == "" && g.Withheld == 0 && !slices.ContainsFunc(c.Doubts, isUnread)
+}
+
 // withNewGrading returns the evidence for a new grading, given that of the previous one.
 func (r *repository) withNewGrading(was commits.Evidence, now *clone, dated handin.HandIn) commits.Evidence {
 	e := commits.Evidence{
@@ -151,17 +174,18 @@ func (r *repository) acceptedWork() *commits.Accepted {
 	if g == nil || g.Choice == nil || !g.Choice.Rule.FollowsDeadline() || len(choose.OpenDoubts(g)) > 0 {
 		return nil
 	}
-	first, deadline := g.Choice.Candidates[0], r.class.earlier.Submissions[g.ID].Deadline.At
-	at := cmp.Or(first.At, first.Commit.At)
-	if first.Commit.ID == "" || at.After(deadline.Add(r.class.Grace)) {
-		return nil
+	deadline := r.class.earlier.Submissions[g.ID].Deadline.At
+	for _, c := range slices.Backward(g.Choice.Candidates) {
+		if at := cmp.Or(c.At, c.Commit.At); c.Commit.ID != "" && !at.After(deadline.Add(r.class.Grace)) {
+			return &commits.Accepted{Commit: c.Commit.ID, Version: c.Version, At: at, Deadline: deadline}
+		}
 	}
-	return &commits.Accepted{Commit: first.Commit.ID, Version: first.Version, At: at, Deadline: deadline}
+	return nil
 }
 
 // readGraph reads the commits that the evidence mentions, and all branches. It adds to the evidence what the graph shows.
 // graded describes the forced commit or the head.
-func (r *repository) readGraph(graded commits.History, head handin.HandIn, keepBranches bool) error {
+func (r *repository) readGraph(graded commits.History, head handin.HandIn) error {
 	c, e := r.class, r.Evidence
 	graded.Others = []string{e.Head}
 	for _, s := range slices.Concat(e.Fetches, e.Gradings) {
@@ -193,11 +217,29 @@ func (r *repository) readGraph(graded commits.History, head handin.HandIn, keepB
 			spans[i].Version = cmp.Or(r.versionAt(s.Commit), s.Version)
 		}
 	}
-	e.Branches = slices.DeleteFunc(slices.Clone(e.Branches), func(b commits.Branch) bool { return r.versionAt(b.Commit) == "" })
-	if !keepBranches {
-		e.Branches = r.graph.BranchesOutside(e.Head)
-	}
 	return nil
+}
+
+// listBranches sets the evidence's branches from the graph. A regrade keeps the stored ones, unless the closing time has
+// moved, because work that was pushed since may then deserve to count.
+func (r *repository) listBranches() {
+	e, isRegrade := r.Evidence, r.class.Regrades != ""
+	var was marks.Choice
+	if r.earlier != nil && r.earlier.Choice != nil {
+		was = *r.earlier.Choice
+	}
+	hasNewClosingTime := isRegrade && !was.ClosesAt.Equal(r.ClosesAt)
+	if isRegrade && was.Evidence != nil && !hasNewClosingTime {
+		e.Branches = slices.DeleteFunc(slices.Clone(e.Branches), func(b commits.Branch) bool { return r.versionAt(b.Commit) == "" })
+		return
+	}
+	e.Branches = r.graph.BranchesOutside(e.Head)
+	if isRegrade {
+		e.BranchesAt = time.Now()
+	}
+	if (isRegrade || e.Fetches != nil) && !hasNewClosingTime { // the default branch may have moved since Head was read
+		e.Branches = slices.DeleteFunc(e.Branches, func(b commits.Branch) bool { return b.IsDefault })
+	}
 }
 
 // versionAt returns a commit's version, or "" if the commit isn't in the graph.

@@ -174,6 +174,35 @@ func TestOutcomesWithFetches(t *testing.T) {
 			t.isFetching = true
 			t.on(3).expect(10)
 		},
+		"a confirmed grade doesn't fall silently": func(t *term) {
+			t.on(-2).pushFiles(ten)
+			t.on(-1).isFetching = false
+			t.on(0).pushFiles(six)
+			t.on(2).expect(10, commits.Unfetched)
+			t.confirm(t.last)
+			t.isFetching = true
+			g := t.on(3).gradeAt(t.main, t.out, 0)
+			require.Equal(t, 6, g.Points)
+			require.True(t, t.isHeld())
+			t.confirm(g)
+			t.on(4).expect(6)
+		},
+		"a fetch saw that graded work was withdrawn in time": func(t *term) {
+			t.on(-2).pushFiles(ten)
+			best := t.main
+			t.pushFiles(six)
+			t.at(noonOf(-2).Add(time.Hour)).expect(6)
+			t.on(-1).push(best)
+			t.on(0).isFetching = false
+			t.on(2).isFetching = true
+			t.on(8).expect(10)
+		},
+		"a forced commit is merged late": func(t *term) {
+			t.on(0).side = t.commitOn(0, ten, time.Now())
+			t.listedCommit = tagOf(t.side)
+			t.on(3).push(t.commit(serverCommit{files: ten, parents: []int{0, t.side}}))
+			t.on(8).expect(10)
+		},
 		"the record vanishes": func(t *term) {
 			t.on(2).push(t.commitOn(0, six, noonOf(0)))
 			t.on(3).expect(4)
@@ -230,6 +259,10 @@ func TestOutcomesWithoutFetches(t *testing.T) {
 		"another branch is no better": func(t *term) {
 			t.on(0).side = t.commitOn(0, notes, time.Now())
 			t.on(8).expectOf(t.main, 2)
+		},
+		"another branch is dated next year": func(t *term) {
+			t.on(0).side = t.commitOn(0, ten, noonOf(365))
+			t.on(8).expectOf(t.main, 2, commits.Elsewhere)
 		},
 		"the clock is ahead": func(t *term) {
 			t.on(0).push(t.commitOn(0, ten, noonOf(365)))

@@ -26,6 +26,7 @@ type repository struct {
 
 	graph    commits.Graph
 	isPacked bool // the graded files are in an archive
+	isEmpty  bool // it had no commits when the evidence was read
 
 	// versions and otherVersions hold what is graded: the commit, or its corrected copy.
 	// Invariant: versions[i] belongs to Candidates[i], and otherVersions[i] to Others[i].
@@ -106,50 +107,54 @@ func (c *Class) ruleFor(i int) commits.Rule {
 func (r *repository) gatherFacts(i int, dated handin.HandIn) (f timeline.Facts, ok bool) {
 	c, now := r.class, r.class.clones[i]
 	e, head := r.storedEvidence(i), now.head
-	hasBranches := false
 	if c.Regrades == "" {
 		e = r.withNewGrading(e, now, dated)
 	} else {
-		e.ReadAt = cmp.Or(e.ReadAt, time.Now())
-		if head = dated; e.Head != "" {
-			head = c.readCommit(r.handIn, e.Head)
-		}
-		// If the closing time has moved, work that was pushed since may deserve to count.
-		was := r.earlier
-		hasBranches = was != nil && was.Choice != nil && was.Choice.Evidence != nil && was.Choice.ClosesAt.Equal(r.ClosesAt)
+		e, head = r.forRegrade(e, dated)
 	}
 	if e.OnTime != nil && !e.OnTime.Deadline.Equal(r.handIn.Deadline) {
 		e.OnTime = nil
 	}
 	r.Evidence = new(e.In(r.zone()))
-
-	graded := head.History
-	if r.Rule == commits.Forced || graded == nil {
-		graded = dated.History
-	}
-	hasOwnFiles := dated.History == nil && head.Digest != "" && r.handIn.Revision == handin.Revision{}
-	if hasOwnFiles || graded == nil && r.Rule == commits.Forced {
-		return f, false // there are uncommitted changes, or the forced commit doesn't exist
-	}
 	f = timeline.Facts{Rule: r.Rule, IsPersonal: c.isForced(i), HandedIn: r.handIn.At}
-	if graded != nil {
-		f.Graded = *graded
-	}
-	switch err := cmp.Or(now.recordErr, r.readGraph(f.Graded, head, hasBranches)); {
-	case err != nil:
-		f.Unreadable = err.Error()
-	case head.History == nil && r.graph != nil && r.Rule != commits.Forced:
-		f.Unreadable = head.Faulty
-	case c.Regrades == "":
-		r.noteVanishedWork()
-	}
-	if graded == nil && r.Evidence.Fetches == nil && (f.Unreadable == "" || !r.Rule.FollowsDeadline()) {
-		return f, false // the repository is empty, or its history doesn't matter
+
+	if r.isEmpty = c.Regrades != "" && wasEmpty(r.earlier); !r.isEmpty {
+		graded := head.History
+		if r.Rule == commits.Forced || graded == nil {
+			graded = dated.History
+		}
+		hasOwnFiles := dated.History == nil && head.Digest != "" && r.handIn.Revision == handin.Revision{}
+		if hasOwnFiles || graded == nil && r.Rule == commits.Forced {
+			return f, false // there are uncommitted changes, or the forced commit doesn't exist
+		}
+		if graded != nil {
+			f.Graded = *graded
+		}
+		f.Unreadable = r.readHistory(f.Graded, head, now.recordErr)
+		r.isEmpty = graded == nil && f.Unreadable == ""
+		if graded == nil && r.Evidence.Fetches == nil && (r.isEmpty || !r.Rule.FollowsDeadline()) {
+			return f, false // there is no evidence, or it doesn't matter
+		}
 	}
 	f.Evidence = *r.Evidence
 	f.Graph = r.graph
-	f.Periods = r.periods(e.ReadAt)
+	f.Periods = r.periods(cmp.Or(r.Evidence.BranchesAt, e.ReadAt))
 	return f, true
+}
+
+// readHistory reads the graph. It returns why the history or the record of fetches can't be read, or "".
+func (r *repository) readHistory(graded commits.History, head handin.HandIn, recordErr error) string {
+	if err := cmp.Or(recordErr, r.readGraph(graded, head)); err != nil {
+		return err.Error()
+	}
+	if head.History == nil && r.graph != nil && r.Rule != commits.Forced {
+		return head.Faulty
+	}
+	r.listBranches()
+	if r.class.Regrades == "" {
+		r.noteVanishedWork()
+	}
+	return ""
 }
 
 // zone returns the course's time zone.
@@ -165,9 +170,10 @@ func (r *repository) zone() *time.Location {
 func (r *repository) apply(d timeline.Decision, dated handin.HandIn) {
 	isTooLate := r.Rule == commits.OnTime && d.Options != nil && r.isIgnored(d.Options[0])
 	switch {
+	case r.isEmpty: // a fetch may have changed that since
+		r.refuse("the repository has no commit yet")
 	case isTooLate && dated.History != nil: // the commit's date is on time, but the fetches show otherwise
-		refused := r.handIn.Refused("the repository had no commit at the deadline, " + say.Time(r.handIn.Deadline))
-		r.addCandidate(refused, r.class.read(refused), commits.Option{})
+		r.refuse("the repository had no commit at the deadline, " + say.Time(r.handIn.Deadline))
 	case isTooLate, d.Options == nil, r.isDatedByItself(dated):
 		r.addCandidate(r.handIn, dated, commits.Option{})
 	default:
@@ -186,6 +192,12 @@ func (r *repository) apply(d timeline.Decision, dated handin.HandIn) {
 	if id := d.Ignored.ID; id != "" && !r.hasCandidate(r.digestAt(id)) {
 		r.Newer = d.Ignored
 	}
+}
+
+// refuse adds a candidate without any files.
+func (r *repository) refuse(reason string) {
+	refused := r.handIn.Refused(reason)
+	r.addCandidate(refused, r.class.read(refused), commits.Option{})
 }
 
 // isDatedByItself reports whether the files that were read are the ones that count, and no fetch can correct their date.

@@ -14,6 +14,7 @@ import (
 	"distlabs/grader/internal/commits"
 	"distlabs/grader/internal/stubtext"
 	"distlabs/grader/sandbox"
+	"distlabs/grader/say"
 )
 
 // Graph lists the commits that lead up to any branch, to HEAD or to the graded commit. h.History must be set.
@@ -26,10 +27,12 @@ func (h HandIn) Graph(box sandbox.Sandbox, stubs map[string][]byte) (graph commi
 		if err != nil {
 			return err
 		}
-		names := make(map[string][]string)
+		current := g.currentBranch()
+		names := make(map[string][]commits.Branch)
 		tips := append([]string{"HEAD", past.Commit.ID}, past.Others...)
 		for _, b := range branches {
-			names[b.id] = append(names[b.id], b.name)
+			name := strings.TrimPrefix(b.name, "origin/")
+			names[b.id] = append(names[b.id], commits.Branch{Name: say.Plain(name), Commit: b.id, IsDefault: name == current})
 			tips = append(tips, b.id)
 		}
 		if tips, err = g.existing(tips); err != nil || tips == nil {

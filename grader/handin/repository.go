@@ -350,9 +350,8 @@ func (g *git) find(at Revision) (*Commit, error) {
 // unmerged returns the server's copy of the current branch if it has commits that were fetched but not merged, and
 // otherwise "". Unless before is zero, only earlier commits count.
 func (g *git) unmerged(before time.Time) string {
-	const format = "--format=%(if)%(HEAD)%(then)%(refname:lstrip=2)%(end)"
-	current, err := g.run("", maxRefBytes, "for-each-ref", format, "refs/heads/")
-	if current = strings.TrimSpace(current); err != nil || current == "" {
+	current := g.currentBranch()
+	if current == "" {
 		return ""
 	}
 	args := []string{"rev-list", "--max-count=1"}
@@ -364,6 +363,13 @@ func (g *git) unmerged(before time.Time) string {
 		return ""
 	}
 	return "origin/" + current
+}
+
+// currentBranch returns the name of HEAD's branch, or "" if it has none.
+func (g *git) currentBranch() string {
+	const format = "--format=%(if)%(HEAD)%(then)%(refname:lstrip=2)%(end)"
+	current, _ := g.run("", maxRefBytes, "for-each-ref", format, "refs/heads/") // it is "" after an error
+	return strings.TrimSpace(current)
 }
 
 // latest returns the latest date of the commits on which a commit is based. It returns the zero time if there are

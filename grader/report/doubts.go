@@ -7,6 +7,7 @@ import (
 
 	"distlabs/grader/internal/choose"
 	"distlabs/grader/internal/commits"
+	"distlabs/grader/internal/record"
 	"distlabs/grader/marks"
 )
 
@@ -33,6 +34,12 @@ var (
 		reason: "the points depend on when a commit was pushed",
 		advice: `Look up the push on your git server. Then enter the commit that should count and its push time in the ` +
 			`columns "commit" and "handed in" of the -extensions file, and grade again. To accept the current points instead`,
+		command: replace,
+	}
+	belowConfirmed = cause{
+		reason: "new commits or fetches have lowered a grade that you confirmed",
+		advice: `To keep the earlier grade, enter its commit and time in the columns "commit" and "handed in" of the ` +
+			"-extensions file, and grade again. To accept the lower points instead",
 		command: replace,
 	}
 	newerWork = cause{
@@ -94,6 +101,18 @@ func (h *hold) addDoubts(g *marks.Grade) {
 				h.other = &otherGrade{points: points, option: option}
 			}
 		}
+	}
+}
+
+// addFall adds a question if new evidence about a repository has lowered a confirmed grade. The doubt that the staff
+// settled may be gone by now, so it can't hold the grade.
+func (h *hold) addFall(confirmed, now record.Basis) {
+	hasSameSettings := confirmed.Listed == now.Listed && confirmed.LateRule == now.LateRule &&
+		confirmed.Scoring == now.Scoring && confirmed.Decisions == now.Decisions
+	hasOtherChoice := confirmed.Files != now.Files || confirmed.LateCost != now.LateCost
+	mayStillChange := h.cause == otherCommit || h.cause == stillWorking
+	if now.ByDeadline && now.Points < confirmed.Points && hasSameSettings && hasOtherChoice && !mayStillChange {
+		h.add(belowConfirmed, fmt.Sprint("fell to ", now.Points), fmt.Sprint("previously ", confirmed.Points))
 	}
 }
 

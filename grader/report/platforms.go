@@ -196,6 +196,9 @@ func (r *Report) resultOf(u uploadRow, student *record.Student) result {
 	today.hold = r.holdOf(g, today)
 	today.hold.addLostWork(g, student.Work, r.newRecord.LostParts(student, g))
 	if was := u.before.Basis; was != nil {
+		if u.before.Confirmed != "" {
+			today.hold.addFall(*was, today.basis)
+		}
 		hadIt := func(h *history) bool { return h.Basis != nil && h.Basis.Submission == today.basis.Submission }
 		wasTaken := !hadIt(&u.before) && slices.ContainsFunc(slices.Collect(maps.Values(r.Uploads.all.Histories)), hadIt)
 		today.unexplained = r.newRecord.IsUnexplained(*was, today.basis, wasTaken)

@@ -20,6 +20,9 @@ type Evidence struct {
 	Branches []Branch  `json:"branches,omitempty"` // the branches that Head doesn't contain
 	Unmerged string    `json:"unmerged,omitempty"` // the server's copy of Head's branch, if it has commits that Head lacks
 
+	// BranchesAt is when a regrade read the branches again. It is zero if they are from ReadAt.
+	BranchesAt time.Time `json:"branches_at,omitzero"`
+
 	// Fetches lists what the server's default branch pointed to, the oldest first.
 	// Invariant: within each span, consecutive fetches are at most MaxGap apart.
 	Fetches []Span `json:"fetches,omitempty"`
@@ -68,6 +71,9 @@ type Span struct {
 type Branch struct {
 	Name   string `json:"name"`
 	Commit string `json:"commit"`
+
+	// IsDefault is true for the checked-out branch and for the server's copy of it.
+	IsDefault bool `json:"default,omitempty"`
 }
 
 // Accepted describes work that was graded as on time.

@@ -2,10 +2,7 @@ package commits
 
 import (
 	"slices"
-	"strings"
 	"time"
-
-	"distlabs/grader/say"
 )
 
 // A Graph lists the commits on all of a repository's branches, children before their parents.
@@ -18,7 +15,7 @@ type Node struct {
 	WrittenAt  time.Time // the earlier of its two dates; a rebase changes only At
 	Parents    []string
 	IsCut      bool     // its parents are missing from the clone
-	Branches   []string // the branches that end here
+	Branches   []Branch // the branches that end here
 
 	// HasWork is true if it changes the lab's files, other than by adding, updating or restoring stubs.
 	HasWork bool
@@ -70,9 +67,10 @@ func (g Graph) Tips(selected map[string]bool) (tips []Node) {
 // same commit, it lists only one of them.
 func (g Graph) BranchesOutside(id string) (branches []Branch) {
 	isInside := g.Ancestors(id)
+	isDefault := func(b Branch) bool { return b.IsDefault }
 	for _, n := range g {
 		if n.Branches != nil && !isInside[n.ID] {
-			branches = append(branches, Branch{Name: say.Plain(strings.TrimPrefix(n.Branches[0], "origin/")), Commit: n.ID})
+			branches = append(branches, n.Branches[max(0, slices.IndexFunc(n.Branches, isDefault))])
 		}
 	}
 	return branches

@@ -46,8 +46,7 @@ func (t timeline) missingCommits() (doubts []commits.Doubt) {
 // returned.
 func (t timeline) earlierDoubts() []commits.Doubt {
 	return slices.DeleteFunc(slices.Clone(t.Earlier), func(d commits.Doubt) bool {
-		isOnBranch := slices.Contains(slices.Collect(t.firstParents(t.Head)), t.nodes[d.Commit.ID])
-		return isOnBranch != (d.Kind == commits.Appeared)
+		return t.isFirstParent(t.Head, d.Commit.ID) != (d.Kind == commits.Appeared)
 	})
 }
 

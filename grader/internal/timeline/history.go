@@ -46,8 +46,9 @@ func newTimeline(f Facts) timeline {
 	for _, s := range merged(t.Fetches, t.Gradings) {
 		t.markSeen(s.Commit, s.First)
 	}
+	t.markSeen(f.Head, f.ReadAt)
 	for _, n := range f.Graph {
-		t.markSeen(n.ID, f.ReadAt)
+		t.markSeen(n.ID, later(f.ReadAt, f.BranchesAt))
 	}
 	t.date = func(n *commits.Node) time.Time { return earlier(n.At, t.existedBy[n.ID]) }
 	return t
@@ -112,6 +113,11 @@ func (t timeline) firstParents(id string) iter.Seq[*commits.Node] {
 			n = t.nodes[n.Parents[0]]
 		}
 	}
+}
+
+// isFirstParent reports whether a commit is the tip or one of its first parents.
+func (t timeline) isFirstParent(tip, commit string) bool {
+	return slices.Contains(slices.Collect(t.firstParents(tip)), t.nodes[commit])
 }
 
 // since returns the commit that gave another commit's files their contents, following first parents.

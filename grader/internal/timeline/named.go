@@ -27,13 +27,27 @@ func (t timeline) forOneCommit() Decision {
 // The claimed time is zero if it is unknown.
 func (t timeline) submittedAt(claimed time.Time) []commits.Option {
 	since := t.Graded.Since
-	lacked, had := t.arrival(t.Fetches, since.ID)
+	lacked, had := t.arrivalOfGraded()
 	at := notBefore(cmp.Or(claimed, earlier(since.At, t.Periods[0].End)), lacked, had)
 	at = earlier(at, cmp.Or(t.existedBy[since.ID], t.ReadAt))
 	if areClose(lacked, had) { // the first fetch after a period's end decides
 		at = earlier(at, t.Periods[t.periodOf(lacked.Last)].End)
 	}
 	return []commits.Option{{Commit: t.Graded.Commit, At: at.Truncate(time.Second), SeenAt: had.First}}
+}
+
+// arrivalOfGraded returns the fetches between which the graded files became the default branch's. Both are zero if the
+// files were only merged into it or never reached it, because the fetches don't show when other branches were pushed.
+func (t timeline) arrivalOfGraded() (lacked, had commits.Span) {
+	since := t.Graded.Since.ID
+	lacked, had = t.arrival(t.Fetches, since)
+	switch {
+	case exists(had) && t.isFirstParent(had.Commit, since):
+		return lacked, had
+	case !exists(had) && t.isFirstParent(t.Head, since): // the clone was updated by hand
+		return t.lastFetch, commits.Span{}
+	}
+	return commits.Span{}, commits.Span{}
 }
 
 // doubtsAboutDate returns a doubt for each other time at which the graded files may have been submitted.
@@ -55,6 +69,14 @@ func (t timeline) doubtsAboutDate(graded commits.Option) (doubts []commits.Doubt
 			Commit:  since.Ref,
 			Date:    t.existedBy[since.ID],
 			Instead: t.submittedAt(time.Time{}),
+		})
+	}
+	if own := t.Graded.Since; t.Rule == commits.Forced && !t.IsPersonal && t.periodOf(own.At) < t.periodOf(graded.At) {
+		doubts = append(doubts, commits.Doubt{ // the revision may be a tag or a branch that was pushed earlier
+			Kind:    commits.Elsewhere,
+			Commit:  own,
+			Day:     t.Periods[t.periodOf(own.At)].Day,
+			Instead: []commits.Option{{Commit: graded.Commit, At: own.At}},
 		})
 	}
 	if erased := t.Graded.Erased; erased.ID != "" && t.Rule == commits.Newest {

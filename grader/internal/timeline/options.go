@@ -37,7 +37,9 @@ func (t timeline) commitsAtEndOf(period int) []*commits.Node {
 	before, after := t.tipsAround(end)
 	tip := t.lastPushed(before, after, end, t.date)
 	if period == 0 {
-		tip = t.withAcceptedWork(tip)
+		if accepted := t.acceptedWork(); accepted != nil {
+			return t.onTimeCommits(accepted, tip)
+		}
 	}
 	return []*commits.Node{tip}
 }
@@ -77,30 +79,44 @@ func (t timeline) stepsBetween(from, to string) func(id string) bool {
 	return func(id string) bool { return isNew(id) && isBasedOnIt[id] }
 }
 
-// withAcceptedWork returns the on-time commit, given the one that the dates suggest, which may be nil. Work that was
-// graded as on time stays on time, unless newer on-time work has replaced it or a fetch contradicts it.
-func (t timeline) withAcceptedWork(byDate *commits.Node) *commits.Node {
+// acceptedWork returns the commit that an earlier grading accepted as on time. It returns nil if there is none, or if a
+// fetch shows that its files arrived after the deadline or had left before it.
+func (t timeline) acceptedWork() *commits.Node {
 	deadline := t.Periods[0].End
 	if t.OnTime == nil || t.OnTime.At.After(deadline) {
-		return byDate
+		return nil
 	}
 	accepted := t.find(t.OnTime.Commit, t.OnTime.Version)
 	if accepted == nil {
-		return byDate
+		return nil
 	}
-	if lacked, _ := t.arrival(t.Fetches, accepted.ID); lacked.Last.After(deadline) {
-		return byDate
-	}
-	if byDate == nil {
-		return accepted
-	}
-	// A pull or a rebase can move the accepted work behind other work that has an on-time date.
-	wasMoved := t.containsVersion(t.Head, accepted.Version) && !t.containsVersion(byDate.ID, accepted.Version)
-	isReplaced := t.contains(byDate.ID, accepted.ID) || t.date(byDate).After(t.OnTime.At) && !wasMoved
-	if isReplaced {
-		return byDate
+	lacked, _ := t.arrival(t.Fetches, accepted.ID)
+	last, _ := around(t.Fetches, deadline)
+	hadLeft := last.Last.After(t.existedBy[accepted.ID]) && !t.containsVersion(last.Commit, accepted.Version)
+	if lacked.Last.After(deadline) || hadLeft {
+		return nil
 	}
 	return accepted
+}
+
+// onTimeCommits returns the commits that count as on time, given the accepted one and the one that the dates suggest,
+// which may be nil. Accepted work stays on time, unless newer on-time work has replaced it.
+func (t timeline) onTimeCommits(accepted, byDate *commits.Node) []*commits.Node {
+	if byDate == nil {
+		return []*commits.Node{accepted}
+	}
+	isInHistory := t.containsVersion(t.Head, accepted.Version)
+	wasMoved := isInHistory && !t.containsVersion(byDate.ID, accepted.Version) // by a pull or a rebase
+	wasSeenAfterDeadline := slices.ContainsFunc(t.Gradings, func(s commits.Span) bool {
+		return s.Last.After(t.Periods[0].End) && t.contains(s.Commit, accepted.ID)
+	})
+	switch {
+	case t.contains(byDate.ID, accepted.ID), t.date(byDate).After(t.OnTime.At) && !wasMoved:
+		return []*commits.Node{byDate}
+	case !isInHistory && !wasSeenAfterDeadline: // the student may have gone back to the older commit in time
+		return []*commits.Node{byDate, accepted}
+	}
+	return []*commits.Node{accepted}
 }
 
 // options returns the commits that count, each with the time of its earliest period.

@@ -108,7 +108,7 @@ func (t timeline) courseUpdateAfter(commit, tip string) (next *commits.Node) {
 func (t timeline) branchWork(period int) (all []otherWork) {
 	for _, b := range t.Branches {
 		for _, n := range t.newest(func(n *commits.Node) bool {
-			return t.isBranchWork(b, n) && t.periodOf(t.writtenAt(n)) == period
+			return t.isBranchWork(b, n) && t.periodOf(t.writtenAt(t.lastWithPossibleDate(n))) == period
 		}) {
 			p := pick{n, period}
 			wasSuperseded := func(old commits.Node) bool { // as after a squash merge and further commits
@@ -116,7 +116,7 @@ func (t timeline) branchWork(period int) (all []otherWork) {
 			}
 			switch {
 			case slices.ContainsFunc(t.Graph, wasSuperseded):
-			case !t.isWatched(period):
+			case !t.isWatched(period), b.IsDefault:
 				all = append(all, otherWork{p, t.elsewhere(p)})
 			case !t.containsVersion(t.Head, n.Version):
 				all = append(all, otherWork{p, commits.Doubt{Kind: commits.WrongBranch, Commit: n.Ref, Detail: b.Name}})
@@ -124,6 +124,16 @@ func (t timeline) branchWork(period int) (all []otherWork) {
 		}
 	}
 	return all
+}
+
+// lastWithPossibleDate returns a commit, or its nearest ancestor whose date isn't from the future.
+func (t timeline) lastWithPossibleDate(commit *commits.Node) *commits.Node {
+	for n := range t.firstParents(commit.ID) {
+		if commit = n; !t.isFromFuture(n) {
+			break
+		}
+	}
+	return commit
 }
 
 // isBranchWork reports whether a commit changes the lab's files, and is on a branch but not on the default branch.
@@ -135,7 +145,7 @@ func (t timeline) isBranchWork(b commits.Branch, n *commits.Node) bool {
 func (t timeline) unmergedBranches() (branches []commits.Branch) {
 	for _, b := range t.Branches {
 		hasWork := slices.ContainsFunc(t.Graph, func(n commits.Node) bool { return t.isBranchWork(b, &n) })
-		if hasWork && !t.containsVersion(t.Head, t.nodes[b.Commit].Version) {
+		if hasWork && !b.IsDefault && !t.containsVersion(t.Head, t.nodes[b.Commit].Version) {
 			branches = append(branches, b)
 		}
 	}
@@ -145,7 +155,7 @@ func (t timeline) unmergedBranches() (branches []commits.Branch) {
 func (t timeline) elsewhere(p pick) commits.Doubt {
 	return commits.Doubt{
 		Kind:   commits.Elsewhere,
-		Commit: commits.Ref{ID: p.ID, At: t.writtenAt(p.Node)},
+		Commit: commits.Ref{ID: p.ID, At: p.WrittenAt},
 		Day:    t.Periods[p.period].Day,
 	}
 }
