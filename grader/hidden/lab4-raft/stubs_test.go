@@ -15,6 +15,8 @@ import (
 // this file. It declares what they use from the public tests, so that editors and go vet
 // work, and makes "go test" skip them.
 
+//lint:file-ignore U1000 Instructors' own hidden tests may use any of these names.
+
 func TestMain(m *testing.M) { skip.Hidden(m) }
 
 const ms = time.Millisecond
@@ -43,6 +45,12 @@ var (
 
 	slow  raftapi.Options
 	texts string
+)
+
+// The configurations of the tests in configuration_test.go.
+var (
+	oldServers, newServers []labrpc.NodeID
+	joint, confirmed       raftapi.Config
 )
 
 type plain struct {

@@ -13,6 +13,8 @@ import (
 // this file. It declares what they use of them, so that editors and go vet resolve it, and
 // "go test" skips them.
 
+//lint:file-ignore U1000 Instructors' own hidden tests may use any of these names.
+
 func TestMain(m *testing.M) { skip.Hidden(m) }
 
 const (
