@@ -223,7 +223,8 @@ func signs(cells []string) (first []string) {
 func sortAndFilter(t *testing.T, a *assistant) {
 	a.reach("select[name=status]")
 	a.Eval(`document.querySelector("select[name=status]").focus()`) // a headless browser shows no menu to click in
-	a.write("ll") // the second option with this letter; "la" would fail after a pause of a second between the keys
+	// "Late" is the second option with this letter. Typing "la" would fail after a pause between the keys.
+	a.write("ll")
 	require.Equal(t, multiples(25), a.students())
 	a.use("#table th:nth-child(2) button")
 	require.IsNonDecreasing(t, a.points())
