@@ -29,6 +29,7 @@ func (t *term) useOlderReport(name string, points int, open ...commits.Kind) {
 }
 
 func TestGradingAgainIntoAReportWithoutEvidence(t *testing.T) {
+	t.Setenv("GIT_DEFAULT_HASH", "sha1") // the stored reports name the commits
 	runTerms(t, false, map[string]func(*term){
 		"confirmed points don't change silently": func(t *term) {
 			work := t.on(0).commitOn(0, ten, time.Now())
