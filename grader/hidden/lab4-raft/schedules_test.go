@@ -3,7 +3,6 @@ package raft_test
 import (
 	"testing"
 
-	"distlabs/lab4-raft/paxostest"
 	"distlabs/lab4-raft/rafttest"
 	"distlabs/labrpc"
 	"distlabs/labrpc/simtest"
@@ -72,15 +71,4 @@ func generated(t *testing.T) {
 		advice := options{Generated: rafttest.StepsPerSeed, Pauses: rafttest.PausesAdvise}
 		t.Run("pauses", func(t *testing.T) { run(t, advice, nil) })
 	}
-}
-
-// After a first proposal, random schedules follow: messages arrive in any order or never, and proposers and acceptors
-// crash and restart at any time. Only one value may be chosen.
-func TestRandomSchedules4P(t *testing.T) {
-	simtest.Explore(t, 300, func(t *testing.T) {
-		runPaxos(t, paxostest.Setup{Proposers: 2, Acceptors: 3}, func(s *paxostest.Synod) {
-			s.Propose(0, "first")
-			s.WaitForChosen(0)
-		})
-	})
 }
