@@ -256,6 +256,25 @@ func TestOutcomesWithoutFetches(t *testing.T) {
 			t.on(0).pushFiles(six)
 			t.on(8).expectOf(t.main, 6)
 		},
+		"work that was graded early is reset to a better commit": func(t *term) {
+			t.on(-2).pushFiles(ten)
+			best := t.main
+			t.pushFiles(six)
+			t.at(noonOf(-2).Add(time.Hour)).expectOf(t.main, 6)
+			t.on(-1).push(best)
+			t.on(2).expectOf(t.main, 10, commits.Rewritten)
+			_, ifResetLate := choose.Instead(t.last.Choice, choose.OpenDoubts(t.last)[0])
+			require.Equal(t, 8, ifResetLate)
+		},
+		"a reset is graded before the deadline": func(t *term) {
+			t.on(-2).pushFiles(ten)
+			best := t.main
+			t.pushFiles(six)
+			t.at(noonOf(-2).Add(time.Hour)).expectOf(t.main, 6)
+			t.on(-1).push(best)
+			t.on(0).expectOf(t.main, 10)
+			t.on(8).expectOf(t.main, 10)
+		},
 		"another branch is no better": func(t *term) {
 			t.on(0).side = t.commitOn(0, notes, time.Now())
 			t.on(8).expectOf(t.main, 2)

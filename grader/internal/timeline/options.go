@@ -47,10 +47,13 @@ func (t timeline) commitsAtEndOf(period int) []*commits.Node {
 // tipsAround returns the commits that were observed before and after a time. The clone is the last observation.
 func (t timeline) tipsAround(at time.Time) (before, after string) {
 	last, next := around(t.observations, at)
-	if !exists(next) {
+	switch {
+	case exists(next):
+		return last.Commit, next.Commit
+	case at.Before(t.ReadAt):
 		return last.Commit, t.Head
 	}
-	return last.Commit, next.Commit
+	return t.Head, t.Head
 }
 
 // lastPushed returns the commit that the branch had at a time, while it moved from one commit to another.
