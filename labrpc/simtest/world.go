@@ -49,8 +49,12 @@ func (w *World) NodeName(id labrpc.NodeID) string {
 // may use it.
 func (w *World) Rand() *rand.Rand { return w.rand }
 
-// Now returns the virtual time since the run began.
+// Now returns the virtual time since the run began. In a function of [World.AfterRun], it returns the time at which the
+// test ended.
 func (w *World) Now() time.Duration {
+	if ended := w.run.finalTime.Load(); ended != nil {
+		return *ended // the network would read the real clock now
+	}
 	w.run.loops.active.Store(true)
 	return w.net.Now()
 }
