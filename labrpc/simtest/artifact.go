@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -21,22 +22,33 @@ type artifact struct {
 
 var errTooLarge = fmt.Errorf("it is larger than %d MB", MaxArtifact>>20)
 
-// keep writes an artifact and adds it to the files of the result's failure. If it cannot
+// keepArtifacts writes the artifacts of a run into a folder. f is the run's failure; without one, nothing is written.
+func (r *run) keepArtifacts(f *Failure, dir string) (err error) {
+	if f == nil {
+		return nil
+	}
+	for _, a := range r.artifacts {
+		err = errors.Join(err, r.keep(a, f, dir))
+	}
+	return err
+}
+
+// keep writes an artifact and adds it to the files of the run's failure. If it cannot
 // be written, the result gets a note.
-func (f *files) keep(a artifact, r *Result) error {
-	fail := r.Failure
-	if slices.Contains(fail.Files, a.name) {
+func (r *run) keep(a artifact, f *Failure, dir string) error {
+	if slices.Contains(f.Files, a.name) {
 		return nil
 	}
 	if a.name != filepath.Base(a.name) {
 		return fmt.Errorf("the artifact name %s must be a plain file name, not a path", a.name)
 	}
-	err := f.create(a.name, func(w *os.File) error { return a.write(&bounded{w: w, left: MaxArtifact}) })
+	path := filepath.Join(dir, a.name)
+	err := writeFile(path, func(w *os.File) error { return a.write(&bounded{w: w, left: MaxArtifact}) })
 	if err != nil {
-		r.Notes = append(r.Notes, Note{"Artifact", fmt.Sprintf("%s was not saved: %v", a.name, err)})
-		return disk.RemoveAll(filepath.Join(f.t.ArtifactDir(), a.name))
+		r.result.Notes = append(r.result.Notes, Note{"Artifact", fmt.Sprintf("%s was not saved: %v", a.name, err)})
+		return disk.RemoveAll(path)
 	}
-	fail.Files = append(fail.Files, a.name)
+	f.Files = append(f.Files, a.name)
 	return nil
 }
 

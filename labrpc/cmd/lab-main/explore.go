@@ -88,7 +88,7 @@ func (s session) search(ctx context.Context, l lab, bin *binary, tests []string,
 		env = append(slices.Clone(env), tried.Variable+"="+counts.Name())
 	}
 	start := func(test string) *testrun.Process {
-		return &testrun.Process{Lab: l.name, Test: test, Binary: bin.path, Dir: bin.dir, Env: env}
+		return &testrun.Process{Lab: l.name, Test: test, Binary: bin.path, Dir: bin.dir, Env: env, Files: processFolder()}
 	}
 	h := &search{session: s, seed: first, tests: tests, limit: limit, start: start}
 	f, err := s.follow(ctx, l, bin, tests, h.start)
@@ -159,7 +159,7 @@ func (s session) search(ctx context.Context, l lab, bin *binary, tests []string,
 func (s session) report(f *finding) error {
 	var err error
 	if !f.repeats() {
-		err = f.write(f.firstDiagram)
+		err = f.write(f.first.diagram, f.first.files)
 	}
 	s.printf("%s  %s\n", s.colour("31", "FAIL"), f.title())
 	s.failures.schedule = f
@@ -176,7 +176,7 @@ func (s *search) shorten(l lab) (*finding, error) {
 
 // shortened shortens a schedule that has failed. If it does not fail again, the finding describes the original run.
 func (first *failing) shortened(l lab, p *testrun.Process) *finding {
-	f := &finding{lab: l, test: first.test, Response: shorten(p, first.Response), firstDiagram: first.diagram}
+	f := &finding{lab: l, test: first.test, Response: shorten(p, first.Response), first: first}
 	if repeated := f.Repeated; !f.repeats() {
 		f.Response = first.Response
 		f.Repeated = repeated
@@ -194,7 +194,7 @@ type finding struct {
 	saved   bool   // the schedule has been written to [finding.folder]
 	diagram string // the path; "" if the program panics before the first step
 
-	firstDiagram []byte // the diagram of the run before it was shortened, or nil
+	first *failing // the run before it was shortened
 }
 
 // folder returns the folder for the files of the finding.
@@ -229,18 +229,21 @@ func (f *finding) complete(p *testrun.Process) error {
 		f.Steps = f.Steps[:n] // the last step was not necessary
 	}
 	if f.Crash != "" && len(f.Steps) == 0 {
-		return f.write(nil)
+		return f.write(nil, nil)
 	}
 	page, err := p.Diagram()
 	if err != nil {
 		return err
 	}
-	return f.write(page)
+	return f.write(page, shortFilesOf(p, f.Failure))
 }
 
-// write writes the schedule and its diagram, which may be nil.
-func (f *finding) write(page []byte) error {
+// write writes the schedule, its diagram, which may be nil, and the files that the test has added.
+func (f *finding) write(page []byte, added shortFiles) error {
 	if err := os.MkdirAll(f.folder(), 0o777); err != nil {
+		return err
+	}
+	if err := added.write(f.folder()); err != nil {
 		return err
 	}
 	diagram := filepath.Join(f.folder(), simtest.ShortFile)

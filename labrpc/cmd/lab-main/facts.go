@@ -66,7 +66,7 @@ func (o *outcome) addShortRun(s *screen.Screen) bool {
 	if end := a.Failure; end.Rule != f.Rule {
 		short.Rows = append(short.Rows, screen.Row{At: end.At, Text: "this run fails with " + end.Rule + ": " + end.Text})
 	} else { // the whole screen describes the short run
-		m := recordedMessage(end)
+		m := shortRunMessage(end)
 		m.shortenPaths(o.job.lab.root)
 		m.details = append(m.details, o.details[len(f.Detail):]...) // such as a data race
 		o.job.lab.setMessage(s, m)
@@ -85,7 +85,14 @@ func (o *outcome) shorten() *simtest.Reply {
 		return nil
 	}
 	bin := o.job.bin
-	p := testrun.Process{Test: o.best.Test, Seed: o.best.Seed, Binary: bin.path, Dir: bin.dir, Env: bin.env}
+	p := &testrun.Process{
+		Test:   o.best.Test,
+		Seed:   o.best.Seed,
+		Binary: bin.path,
+		Dir:    bin.dir,
+		Env:    bin.env,
+		Files:  processFolder(),
+	}
 	defer p.Stop()
 	a, err := p.Ask(simtest.Request{
 		Seed:   o.best.Seed,
@@ -110,7 +117,7 @@ func (o *outcome) shorten() *simtest.Reply {
 		}
 		return err
 	}
-	if o.best.AddShort(a.Reply, writeDiagram, o.job.dir) != nil {
+	if shortFilesOf(p, a.Failure).write(o.job.dir) != nil || o.best.AddShort(a.Reply, writeDiagram, o.job.dir) != nil {
 		return nil // the failure is shown without it
 	}
 	return &a.Reply

@@ -43,11 +43,12 @@ type failing struct {
 	inTestRun bool // the test itself has failed, with pauses
 
 	diagram []byte // the diagram of the failed run; nil if the run ended the process
+	files   shortFiles
 }
 
 // failingIn returns the run of the last response of a process.
 func failingIn(p *testrun.Process, a testrun.Response) *failing {
-	f := &failing{Response: a, test: p.Test}
+	f := &failing{Response: a, test: p.Test, files: shortFilesOf(p, a.Failure)}
 	if a.Failure != nil {
 		f.diagram, _ = p.Diagram() // the failure counts also without it
 	}
