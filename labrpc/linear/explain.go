@@ -69,7 +69,7 @@ type explanation[S comparable, I any, O comparable] struct {
 
 	call     *record[I, O]          // whose return fits no order
 	begun    int                    // the number of calls that had begun by then
-	cuts     []cut[S, I, O]         // before this return, in order
+	cuts     []cut[S, I, O]         // before this return, in order; only calls that outlast it are running at them
 	changes  map[*record[I, O]]bool // the calls that may have changed the object
 	expected []string               // right outputs instead of the wrong one
 	more     bool                   // there may be further right outputs
@@ -93,9 +93,13 @@ func (o *object[S, I, O]) explain() (*explanation[S, I, O], error) {
 	s.blank = e.call
 	running := 0 // calls that have begun and return before the wrong one
 	var outputs []O
+	var beforeCall cut[S, I, O]
 	for i, event := range o.events[:o.wrong] {
 		if running == 0 {
 			e.cuts = append(e.cuts, s.cut(i, e.begun))
+		}
+		if event.record == e.call {
+			beforeCall = s.cut(i, e.begun)
 		}
 		e.changes[event.record] = e.changes[event.record] || s.changes(event.record)
 		if _, err := s.next(event); err != nil {
@@ -112,7 +116,7 @@ func (o *object[S, I, O]) explain() (*explanation[S, I, O], error) {
 	}
 	for _, out := range outputs {
 		text := short(o.model.Output(e.call.in, out))
-		if e.right(out) && !slices.Contains(e.expected, text) {
+		if e.right(beforeCall, out) && !slices.Contains(e.expected, text) {
 			e.expected = append(e.expected, text)
 		}
 	}
@@ -151,11 +155,10 @@ func (s *search[S, I, O]) outputs(r *record[I, O], outputs []O) []O {
 }
 
 // right reports whether there would be a valid order if the wrong call had returned
-// out.
-func (e *explanation[S, I, O]) right(out O) bool {
+// out. The search resumes at from, which is before the call begins.
+func (e *explanation[S, I, O]) right(from cut[S, I, O], out O) bool {
 	better := *e.call
 	better.out = out
-	from := e.cuts[len(e.cuts)-1]
 	events := slices.Clone(e.events[from.next : e.wrong+1])
 	for i := range events {
 		if events[i].record == e.call {

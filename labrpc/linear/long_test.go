@@ -67,19 +67,24 @@ func busy(clients, keys, calls int, spoil func(call int, past []held) (held, boo
 	return s
 }
 
+// withStaleRead returns a history of five thousand calls, in which one late read returns an old state.
+func withStaleRead(clients, keys int) (s *scene, stale held) {
+	s = busy(clients, keys, 5000, func(call int, past []held) (held, bool) {
+		last := len(past) - 1
+		if stale.version > 0 || call < 4000 || last < 7 || past[last-6].version == 0 {
+			return held{}, false
+		}
+		stale = past[last-6]
+		return stale, true
+	})
+	return s, stale
+}
+
 // One stale read among five thousand calls is found and explained in a dozen lines.
 func TestOneStaleRead(t *testing.T) {
 	for _, keys := range []int{1, 20} {
 		t.Run(fmt.Sprint(keys, " keys"), func(t *testing.T) {
-			var stale held
-			s := busy(5, keys, 5000, func(call int, past []held) (held, bool) {
-				last := len(past) - 1
-				if stale.version > 0 || call < 4000 || last < 7 || past[last-6].version == 0 {
-					return held{}, false
-				}
-				stale = past[last-6]
-				return stale, true
-			})
+			s, stale := withStaleRead(5, keys)
 			report := s.Check()
 			require.Equal(t, linear.Illegal, report.Verdict)
 			b := report.Breach
@@ -119,6 +124,20 @@ func BenchmarkCheckOneKey(b *testing.B) {
 		}
 	}
 	b.ReportMetric(float64(calls)*float64(b.N)/b.Elapsed().Seconds(), "calls/s")
+}
+
+// BenchmarkReject checks and explains a history with one stale read.
+func BenchmarkReject(b *testing.B) {
+	for _, size := range []struct{ clients, keys int }{{5, 20}, {5, 1}, {10, 1}} {
+		b.Run(fmt.Sprintf("%d clients, %d keys", size.clients, size.keys), func(b *testing.B) {
+			s, _ := withStaleRead(size.clients, size.keys)
+			for b.Loop() {
+				if report := s.Check(); report.Verdict != linear.Illegal {
+					b.Fatal(report.Verdict)
+				}
+			}
+		})
+	}
 }
 
 func BenchmarkRecord(b *testing.B) {

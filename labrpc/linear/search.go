@@ -236,8 +236,7 @@ func (s *set[S]) add(c config[S]) bool {
 	return true
 }
 
-// A cut is a point between two events at which no call is running, except calls that
-// do not return before the wrong one. The calls before a cut can be summarised by the
+// A cut is a point between two events. The calls before a cut can be summarised by the
 // configurations that are possible after them.
 type cut[S comparable, I any, O comparable] struct {
 	next    int // the index of the event after the cut

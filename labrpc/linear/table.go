@@ -57,18 +57,20 @@ func (e *explanation[S, I, O]) table() []string {
 // excerpt returns a number of the calls. It leaves out the earliest ones, and keeps those that the message names
 // if it can.
 func (e *explanation[S, I, O]) excerpt(calls []*record[I, O], most int) []*record[I, O] {
-	calls = slices.Clone(calls)
-	for i := 0; i < len(calls) && len(calls) > most; i++ {
-		if e.remark(calls[i]) == "" {
-			calls = slices.Delete(calls, i, i+1)
-			i--
+	surplus := len(calls) - most
+	var kept []*record[I, O]
+	for _, r := range calls {
+		if surplus > 0 && e.remark(r) == "" {
+			surplus--
+		} else {
+			kept = append(kept, r)
 		}
 	}
-	for len(calls) > most {
-		i := slices.IndexFunc(calls, func(r *record[I, O]) bool { return r != e.call })
-		calls = slices.Delete(calls, i, i+1)
+	for len(kept) > most {
+		i := slices.IndexFunc(kept, func(r *record[I, O]) bool { return r != e.call })
+		kept = slices.Delete(kept, i, i+1)
 	}
-	return calls
+	return kept
 }
 
 // orderOfTies returns the sorted numbers of the calls' events if their times don't show which calls overlap, and nil
