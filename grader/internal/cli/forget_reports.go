@@ -1,0 +1,250 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"distlabs/grader/class"
+	"distlabs/grader/decision"
+	"distlabs/grader/disk"
+	"distlabs/grader/internal/record"
+	"distlabs/grader/marks"
+	"distlabs/grader/people"
+	"distlabs/grader/report"
+	"distlabs/grader/say"
+	"distlabs/grader/trial"
+)
+
+// A storedReport is a finished or unfinished report, with the student's results in it.
+type storedReport struct {
+	dir     string
+	record  *record.Record // empty for an unfinished report
+	student string         // the name or identifier that finds the student in this report
+	kept    *class.Kept    // nil for an unfinished report
+	grade   *marks.Grade   // the student's grade, or nil if the report contains none
+	listed  bool           // the student is in the record or on the roster, or has an extension
+
+	// results holds what is deleted: grade, and the results of the same submission under other names. It is nil if the
+	// submission is a group's.
+	results []*marks.Grade
+}
+
+// reportsBelow returns the reports in a folder and below it, and all other files and folders.
+func reportsBelow(ctx context.Context, dir string) (reports []*storedReport, rest []string, err error) {
+	ours := []string{"staff", "students", report.CorrectedFolder, report.BeforeFolder}
+	err = filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
+		if err != nil {
+			return err
+		}
+		if e.IsDir() {
+			isParent := func(r *storedReport) bool { return r.dir == filepath.Dir(path) }
+			if slices.Contains(ours, e.Name()) && slices.ContainsFunc(reports, isParent) {
+				return fs.SkipDir
+			}
+			if err := awaitChanges(ctx, path); err != nil {
+				return err
+			}
+			kept, err := class.Read(path)
+			if err != nil && disk.Exists(filepath.Join(path, class.KeptFile)) {
+				return err
+			}
+			cards, _ := fs.Glob(os.DirFS(path), "staff/*/"+report.CardFile)
+			if err == nil {
+				reports = append(reports, &storedReport{dir: path, kept: kept})
+			} else if len(cards) > 0 {
+				reports = append(reports, &storedReport{dir: path})
+			}
+		}
+		rest = append(rest, path)
+		return nil
+	})
+	return reports, rest, err
+}
+
+// nameIn returns the name or identifier of the student in a record. It may differ from the one in a regrade.
+func (f *forgetCommand) nameIn(rec *record.Record, reports []*storedReport) string {
+	for _, other := range reports {
+		students := other.record.Students
+		for _, i := range people.Find(people.Row{Who: f.Student}, record.Teams(students)) {
+			if same := rec.ByKey(students[i].Key); same != nil && rec.Find(f.Student) == nil {
+				return record.Identifier(same.Identity())
+			}
+		}
+	}
+	return f.Student
+}
+
+// read finds the student's result in a report.
+func (f *forgetCommand) read(r *storedReport) error {
+	grades, err := report.ReadAll(r.dir)
+	if err != nil {
+		return err
+	}
+	r.record.Name(grades)
+	if r.kept != nil && len(report.Matches(grades, r.student)) == 0 {
+		// An old report lacks identifiers that its roster may still contain.
+		unnamed := slices.DeleteFunc(slices.Clone(grades), func(g *marks.Grade) bool { return g.Roster != nil })
+		if roster, err := decision.ReadRoster(r.kept.Roster); err == nil {
+			roster.Name(unnamed)
+		}
+	}
+	switch recorded := r.record.Find(r.student); len(recorded) {
+	case 0:
+	case 1:
+		r.listed = true
+		f.person = f.person.Merge(recorded[0].AcrossAssignments())
+	default:
+		return fmt.Errorf("%s: %s could be %s or %s; identify the student by ID number or email address",
+			r.dir, say.Plain(f.Student), say.Plain(recorded[0].String()), say.Plain(recorded[1].String()))
+	}
+	found := report.Matches(grades, r.student)
+	isOther := func(g *marks.Grade) bool { return g != found[0] && (g.ID == "" || g.ID != found[0].ID) }
+	if slices.ContainsFunc(found, isOther) {
+		_, err := report.Find(grades, r.student)
+		return fmt.Errorf("%s: %w", r.dir, err)
+	}
+	if len(found) == 0 {
+		return nil
+	}
+	r.grade = found[0]
+	authors := r.grade.Roster
+	if len(authors) == 0 {
+		authors = r.grade.People
+	}
+	if len(authors) > 1 {
+		return nil
+	}
+	for _, p := range authors {
+		f.person = f.person.Merge(p.AcrossAssignments())
+	}
+	r.results = slices.DeleteFunc(grades, isOther)
+	for _, g := range r.results {
+		f.submissionNames = append(f.submissionNames, g.Student)
+	}
+	return nil
+}
+
+// description returns the line that forget prints for the report.
+func (r *storedReport) description() string {
+	switch {
+	case r.grade == nil:
+		return r.dir + ": the class lists"
+	case r.results == nil:
+		name := say.Plain(decision.NameOf(r.grade))
+		return fmt.Sprintf("%s: nothing, because %s is shared with other students", r.dir, name)
+	}
+	return fmt.Sprintf("%s: the code, results and pages for %s", r.dir, say.Plain(decision.NameOf(r.grade)))
+}
+
+// erase writes the pages of the class without the student, and deletes the student's folders and decisions. An
+// interrupted command can be repeated, because it finds the student in the folder that is deleted last.
+func (r *storedReport) erase(ctx context.Context, course *trial.Course, f *forgetCommand) error {
+	unlock, err := class.LockContext(ctx, r.dir)
+	if err != nil {
+		return err
+	}
+	defer unlock()
+	if r.kept != nil {
+		if r.kept, err = class.Read(r.dir); err != nil { // it may have changed since the search
+			return err
+		}
+		if err := r.rewrite(course, f); err != nil {
+			return err
+		}
+	}
+	for _, g := range r.results {
+		if err := report.Erase(r.dir, g); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// hasSlug reports whether slug names the folder of one of the student's results.
+func (r *storedReport) hasSlug(slug string) bool {
+	return slices.ContainsFunc(r.results, func(g *marks.Grade) bool { return g.Slug == slug })
+}
+
+// rewrite writes the pages of the class without a student.
+func (r *storedReport) rewrite(course *trial.Course, f *forgetCommand) error {
+	var names []string // the ways in which -commit may have named the student
+	for _, g := range r.results {
+		names = append(names, g.Student, say.Plain(g.Student))
+	}
+	for student := range r.kept.Commit {
+		if len(report.Matches(r.results, student)) > 0 {
+			names = append(names, student)
+			delete(r.kept.Commit, student)
+		}
+	}
+	mentionsStudent := func(line string) bool {
+		// Older reports store lines about late work, which include shell commands.
+		line = strings.ReplaceAll(line, `'\''`, "'")
+		isAboutCommit := func(name string) bool {
+			return strings.HasPrefix(line, name+": ") || strings.Contains(line, "-commit '"+name+"=")
+		}
+		return f.isMentionedIn([]byte(line)) || slices.ContainsFunc(names, isAboutCommit)
+	}
+	r.kept.LeftOut = slices.DeleteFunc(r.kept.LeftOut, mentionsStudent)
+	r.kept.Paths = slices.DeleteFunc(r.kept.Paths, func(path string) bool {
+		isSubmission := r.grade != nil && path == r.grade.HandIn
+		return isSubmission && !disk.Exists(path)
+	})
+	r.kept.Changed = slices.DeleteFunc(r.kept.Changed, r.hasSlug)
+	if err := r.kept.Write(); err != nil {
+		return err
+	}
+	if err := os.RemoveAll(filepath.Join(r.dir, class.DiffFile)); err != nil {
+		return err
+	}
+	grades, err := report.ReadGrades(r.dir)
+	if err != nil {
+		return err
+	}
+	grades = slices.DeleteFunc(grades, func(g *marks.Grade) bool { return r.hasSlug(g.Slug) })
+	lab, err := marks.FindLab(course.Labs, r.kept.Lab)
+	if err != nil {
+		return err
+	}
+	if len(grades) > 0 {
+		lab = lab.Of(grades[0])
+	} else if some, err := r.kept.GradedLab(course); err == nil {
+		lab = some
+	}
+	pages, err := r.kept.Pages(course, lab)
+	if err != nil {
+		return err
+	}
+	forgotten := []people.Person{f.person}
+	submission := ""
+	for _, g := range r.results {
+		submission = record.Key(g)
+		forgotten = slices.Concat(forgotten, g.People, g.Roster, []people.Person{{Name: g.Student}})
+	}
+	for _, p := range append(pages.Record.Find(r.student), f.person) {
+		forgotten = append(forgotten, pages.Record.Forget(p, submission)...)
+	}
+	for _, p := range forgotten {
+		pages.Uploads.Forget(p)
+	}
+	all, err := decision.ReadOverrides(r.dir)
+	remaining := slices.Concat(pages.Record.Students, pages.Record.Former)
+	others := slices.DeleteFunc(slices.Clone(all), func(o decision.Override) bool {
+		if o.Key != "" {
+			return !slices.ContainsFunc(remaining, func(s *record.Student) bool { return s.Key == o.Key })
+		}
+		return o.Absent.Is(f.person) || slices.ContainsFunc(r.results, o.Of)
+	})
+	if len(others) < len(all) {
+		err = decision.WriteOverrides(r.dir, others)
+	}
+	if err != nil {
+		return err
+	}
+	return pages.Class(grades)
+}
