@@ -460,6 +460,17 @@ func TestHistories(t *testing.T) {
 			}
 			h.exchange(entries(1, log, 2), 1, true)
 		}},
+		{"a leader refuses a request before it saves its snapshot", partD, logIsTrimmed, func(h *history, wrong bool) {
+			log := h.log(1, 1)
+			h.store(log)
+			if !wrong {
+				h.save(2, 0, log, empty)
+				h.lead()
+			}
+			h.onSnapshot(log)
+			h.after(lag + ms)
+			h.exchange(entries(1, log, 2), either(wrong, 1, 2), wrong)
+		}},
 		{"a request that begins in the snapshot", partD, acceptsWhatFits, func(h *history, wrong bool) {
 			log := h.log(1, 1)
 			h.store(log)
