@@ -133,9 +133,15 @@ func (all observations) addHelpers(f *folder) {
 		return // nothing shows what is new
 	}
 	for _, d := range f.program.all {
-		part := f.partOf[d]
-		if part != "" && !f.isMarked[d] && !f.stubs.has(d) && !f.isFromSolution(d) {
+		part, isKept := f.partOf[d]
+		switch {
+		case f.isMarked[d] || f.stubs.has(d) || f.isFromSolution(d):
+		case part != "":
 			all.of(part).mayHaveCode = true
+		case isKept && d.receiver != "": // a type that nothing uses yet could be the first step of any part
+			for _, m := range f.marked {
+				all.of(m.parts[0]).mayHaveCode = true
+			}
 		}
 	}
 }
@@ -146,11 +152,12 @@ func (all observations) addStartingPoints(f *folder, table []course.Stubs, isInc
 		o := all.of(row.Part)
 		o.startIsKnown = true
 		calls := strings.Fields(row.Calls)
+		used := slices.DeleteFunc(slices.Clone(calls), func(name string) bool { return !f.uses(name, row.Part) })
 		switch {
 		case len(calls) == 0:
-		case slices.ContainsFunc(calls, func(name string) bool { return f.uses(name, row.Part) }):
+		case slices.ContainsFunc(used, func(name string) bool { return !f.declaresMethod(name) }):
 			o.hasCode = true
-		case isIncomplete:
+		case isIncomplete, len(used) > 0: // without types, we can't tell our method from the student's
 			o.mayHaveCode = true
 		default:
 			o.unused = calls

@@ -151,6 +151,16 @@ func TestFirstStepsOfTheHandouts(t *testing.T) {
 		"Kademlia's distance": {"lab3-chord", map[string]string{
 			"lab3-chord/kademlia.go": "func distance(a, b int) int { return a ^ b }",
 		}, "3K?"},
+		"a type in a new file": {"lab3-chord", map[string]string{
+			"lab3-chord/buckets.go": "type bucket []int\nfunc (b bucket) oldest() int { return b[0] }",
+		}, "3A? 3B? 3C? 3D? 3E? 3K?"},
+		"an unused function in a new file": {"lab3-chord", map[string]string{
+			"lab3-chord/debug.go": "func debug() { println() }",
+		}, ""},
+		"the student's own method Snapshot": {"lab5-kvraft", map[string]string{
+			"KV.Do":                 "store{}.Snapshot()",
+			"lab5-kvraft/server.go": "type store struct{}\nfunc (store) Snapshot() {}",
+		}, "5A 5B?"},
 		"Chord's helper in Kademlia's file": {"lab3-chord", map[string]string{
 			"Between":                "distance(a, b)",
 			"lab3-chord/kademlia.go": "func distance(a, b int) int { return b - a }",
@@ -181,6 +191,16 @@ func TestAHandedOutRaftIsNotTheStudents(t *testing.T) {
 	stubs := stubsOf(t, "lab5-kvraft")
 	ours := edited(t, stubs, map[string]string{"Raft.ReadIndex": "rf.confirm()", "Raft.Leader": "rf.lock()"})
 	require.Empty(t, touched(Work{Lab: "lab5-kvraft", Files: ours, Stubs: stubs, Solutions: ours}))
+}
+
+// The handout of 4C offers two functions of the reference. Only the grader has the reference, but it must agree with lab.
+func TestAHelperFromTheHandoutStartsItsPart(t *testing.T) {
+	stubs := stubsOf(t, "lab4-raft")
+	pasted := map[string]string{"lab4-raft/disk.go": "func write() { disk.Save(nil, nil) }"}
+	w := Work{Lab: "lab4-raft", Files: edited(t, stubs, pasted), Stubs: stubs}
+	require.Equal(t, "4C", touched(w))
+	w.Solutions = w.Files
+	require.Equal(t, "4C", touched(w))
 }
 
 // An instructor's lab needs only its markers.

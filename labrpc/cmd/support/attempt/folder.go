@@ -134,6 +134,12 @@ func (f *folder) divide() {
 			f.assign(m.written, m.parts[0])
 		}
 	}
+	// A copy of the solution without some parts keeps their helpers. But a student may also have pasted a helper from the
+	// handout, to use it in the next step.
+	isBasedOnSolution := slices.ContainsFunc(f.program.all, func(d *declaration) bool {
+		_, isUsed := f.partOf[d]
+		return isUsed && !f.isMarked[d] && f.solution.has(d) && !f.stubs.has(d)
+	})
 	byReceiver := func(d *declaration) (string, bool) {
 		part, ok := f.partOf[f.program.find(d.receiver)]
 		return part, ok
@@ -146,7 +152,8 @@ func (f *folder) divide() {
 	for _, choose := range []func(*declaration) (string, bool){byReceiver, byFile, anyPart} {
 		for _, d := range f.program.all {
 			_, isAssigned := f.partOf[d]
-			if isLeftOver := f.solution.has(d) && !f.mayBeMarked(d); isAssigned || isLeftOver {
+			isLeftOver := isBasedOnSolution && f.solution.has(d) && !f.mayBeMarked(d)
+			if isAssigned || isLeftOver {
 				continue
 			}
 			if part, ok := choose(d); ok {
@@ -198,6 +205,13 @@ func (f *folder) uses(name, part string) bool {
 		}
 	}
 	return false
+}
+
+// declaresMethod reports whether the student has added a method with a name.
+func (f *folder) declaresMethod(name string) bool {
+	return slices.ContainsFunc(f.program.byReference["."+name], func(d *declaration) bool {
+		return f.hasStubs && f.stubs.find(d.name) == nil
+	})
 }
 
 // isFromSolution reports whether a helper comes from the reference solution. If the solution's own struct is there, so do
