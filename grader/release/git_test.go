@@ -217,6 +217,21 @@ func updateAsPair(t *testing.T, program, courseFormat, pairFormat string) {
 	require.FileExists(t, filepath.Join(ben.dir, "lab2-shop/shop.go"))
 	require.Empty(t, ben.git("status", "--porcelain", "--untracked-files=all"))
 	ben.git("merge-base", "--is-ancestor", before, "HEAD")
+
+	// Neither a wrong branch nor an unresolved conflict gets advice about something else.
+	out, err = ben.run(program, course, "missing")
+	require.Error(t, err)
+	require.NotContains(t, out, "identifies commits")
+	ada.write("lab1-toy/toy.go", solved+"// Ada's\n")
+	ada.commit()
+	ada.git("push", "-q")
+	ben.write("lab1-toy/toy.go", solved+"// Ben's\n")
+	ben.commit()
+	_, err = ben.run("git", "pull", "--no-rebase", "--no-verify-signatures")
+	require.Error(t, err)
+	out, err = ben.run(program, course)
+	require.Error(t, err)
+	require.Contains(t, out, "merge conflicts")
 }
 
 // The first update merges the release that the student began with, even if there is no newer one.

@@ -65,6 +65,10 @@ func update(from []string) error {
 		return errors.New("git is in the middle of a rebase. If git pull started it, cancel it and merge instead:\n" +
 			"    git rebase --abort\n    git pull --no-rebase")
 	}
+	if conflicts, _ := git("ls-files", "--unmerged", "--", ":/"); conflicts != "" {
+		return errors.New("some files have merge conflicts. Run git status to list them, resolve the conflicts and commit. " +
+			"Then try again")
+	}
 	mine, err := git("rev-parse", "--verify", "--quiet", "HEAD:./")
 	if err != nil {
 		return errors.New("this folder has not been committed yet. " + commit)
@@ -152,9 +156,10 @@ func formatOf(hash string) string {
 	return map[int]string{40: "sha1", 64: "sha256"}[len(hash)]
 }
 
-// remoteFormat returns the hash function of a repository, or "" if the repository is empty or can't be read.
-func remoteFormat(url string) string {
-	refs, _ := git("ls-remote", "--", url)
+// remoteFormat returns the hash function of a repository, given its URL and perhaps a branch. It returns "" if the
+// repository is empty, can't be read or lacks the branch.
+func remoteFormat(from ...string) string {
+	refs, _ := git(append([]string{"ls-remote", "--"}, from...)...)
 	hash, _, _ := strings.Cut(refs, "\t")
 	return formatOf(hash)
 }
@@ -166,8 +171,11 @@ func fetch(from []string, mine string) (release string, err error) {
 		return git("rev-parse", "--verify", "FETCH_HEAD^{commit}")
 	}
 	theirs := remoteFormat(from[0])
-	if theirs == "" || theirs == mine {
+	switch {
+	case theirs == "" || theirs == mine:
 		return "", failed
+	case remoteFormat(from...) == "":
+		return "", fmt.Errorf("%s has no branch named %s", from[0], from[len(from)-1])
 	}
 	if release, err = fetchConverted(from, theirs); err != nil {
 		return "", fmt.Errorf("your repository identifies commits by %s, but the course's uses %s, and the releases "+
