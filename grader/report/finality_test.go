@@ -224,6 +224,29 @@ func TestOutputsAgreeOnHolds(t *testing.T) {
 	}
 }
 
+// If many students are held for the same reason, the advice is printed once, and each student gets a short line.
+func TestManyHoldsShareTheirAdvice(t *testing.T) {
+	c := newToyClass(t, t.TempDir(), classList+"dan,dan\n")
+	dan := toyGrade(c.Lab, "dan", nil)
+	dan.ID = "dan"
+	c.submit(dan, 0)
+	c.grades = append(c.grades, dan)
+	for _, g := range c.grades {
+		g.Choice = &marks.Choice{
+			Candidates: []marks.Candidate{{Scores: choose.ScoresOf(g)}},
+			Doubts:     []commits.Doubt{{Kind: commits.Unfetched, Date: toyDeadline}},
+			Evidence:   new(commits.Evidence),
+		}
+	}
+	c.write()
+	lines := c.omissionLines(func(uploadRow) bool { return true })
+	require.Len(t, lines, 6)
+	require.Contains(t, lines[1], notFetched.reason)
+	for i, g := range c.grades {
+		require.Regexp(t, `^    `+g.ID+` \(currently [^;]*; the last successful fetch [^;]*\)$`, lines[2+i])
+	}
+}
+
 // confirm does what override -replace does.
 func (c *toyClass) confirm(student string) {
 	r, grades := c.open()

@@ -39,6 +39,7 @@ func Untimed(grades []*marks.Grade) (lines []string) {
 	for _, g := range grades {
 		switch {
 		case !untimed(g), len(choose.OpenDoubts(g)) > 0: // a hold has its own advice
+		case g.Choice != nil && g.Choice.Candidates[g.Choice.Counted].Commit.ID == "": // the repository was empty
 		case g.Lateness.Late:
 			late = append(late, g)
 		default:

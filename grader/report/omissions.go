@@ -106,7 +106,7 @@ func (u uploadRow) withDetail(text string) string {
 }
 
 // omissionLines returns the list of the selected omissions for the terminal. Many students with the same reason share a
-// line, unless the reason is a doubt about their repositories.
+// line, unless the reason is a doubt about their own work.
 func (r *Report) omissionLines(selected func(uploadRow) bool) (lines []string) {
 	const most = 3 // students with the same reason who have lines of their own
 	for _, p := range r.platforms() {
@@ -127,6 +127,10 @@ func (r *Report) omissionLines(selected func(uploadRow) bool) (lines []string) {
 				p.file, n, students, say.Plural(n, "grade"), p.name))
 		}
 		for _, rows := range groups {
+			if len(rows) > most && rows[0].isAboutOwnWork() {
+				lines = append(lines, r.sharedAdvice(rows)...)
+				continue
+			}
 			hasOwnDetails := slices.ContainsFunc(rows, uploadRow.isInDoubt)
 			if len(rows) > most && !hasOwnDetails || len(rows) > 0 && rows[0].cause.isOneDecision() {
 				lines = append(lines, r.omissionLine("STUDENT", rows...))
@@ -136,6 +140,21 @@ func (r *Report) omissionLines(selected func(uploadRow) bool) (lines []string) {
 				lines = append(lines, r.omissionLine(record.Identifier(u.student), u))
 			}
 		}
+	}
+	return lines
+}
+
+// isAboutOwnWork reports whether a row is held for a reason that has the same advice for everyone, but long details.
+func (u uploadRow) isAboutOwnWork() bool {
+	return u.cause == notFetched || u.cause == incompleteClone || u.cause == belowConfirmed || u.cause == lostFiles
+}
+
+// sharedAdvice describes rows with the same reason, with a line for each student's details.
+func (r *Report) sharedAdvice(rows []uploadRow) []string {
+	lines := []string{fmt.Sprintf("  For the next %d students, %s. %s",
+		len(rows), rows[0].why().reason, r.adviceFor(rows[0], "STUDENT"))}
+	for _, u := range rows {
+		lines = append(lines, "    "+u.withDetail(u.grade.Student))
 	}
 	return lines
 }
