@@ -219,6 +219,22 @@ func TestOutcomesWithFetches(t *testing.T) {
 			t.on(5).isFetching = true
 			t.on(8).expect(8)
 		},
+		"a clone is updated by hand after a fetch that lacked the work": func(t *term) {
+			t.on(1).isFetching = false
+			lastFetch := t.fetches[len(t.fetches)-1].at
+			t.push(t.commitOn(0, ten, noonOf(0)))
+			t.on(2).expectOf(t.main, 9)
+			require.WithinDuration(t, lastFetch, t.last.Choice.Candidates[t.last.Choice.Counted].At, time.Second)
+		},
+		"without a late rule, a forced push removes all work": func(t *term) {
+			t.lab.Late = marks.Late{}
+			t.on(0).pushFiles(ten)
+			stub := func(name string) string { return trialtest.ReadText(t.T, trialtest.Toy(t.T).Path("lab0-toy/"+name)) }
+			failing := strings.Replace(stub("counter.go"), "Add adds n.", "TestCountsUp0A TestCountsForTwo0A", 1)
+			stubs := [2]string{stub("greet.go"), failing}
+			t.on(2).push(t.commit(serverCommit{files: stubs, at: time.Now()}))
+			t.on(3).expect(2, commits.Rewritten)
+		},
 		"a push is forced during an outage": func(t *term) {
 			t.on(-2).pushFiles(ten)
 			t.on(-1).isFetching = false

@@ -39,8 +39,10 @@ func (h HandIn) Elsewhere(box sandbox.Sandbox, tree *Tree, commit *Commit,
 		return places, nil
 	}
 	var branches []branch
+	var head *Commit
 	_ = inRepository(box, at, func(g *git) (err error) { // an error has been reported, or has no effect on the result
 		branches, err = g.branches("refs/heads/", "refs/remotes/")
+		head, _ = g.find(Revision{})
 		return err
 	})
 	seen := make(map[string]bool)
@@ -72,7 +74,8 @@ func (h HandIn) Elsewhere(box sandbox.Sandbox, tree *Tree, commit *Commit,
 			}
 			names = inTime
 		}
-		if names != nil {
+		isGradedBranch := head != nil && b.id == head.ID && !h.Revision.Before.IsZero() // its work was pushed too late
+		if names != nil && !isGradedBranch {
 			places = append(places, fmt.Sprintf("on the branch %s (%s)", b.name, few(names)))
 		}
 	}

@@ -10,6 +10,7 @@
 package choose
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -55,7 +56,8 @@ func IgnoredWork(c *marks.Choice) string {
 	case c.Newer.ID != "":
 		return c.Rule.Ignores(c.Newer)
 	case c.Rule == commits.Best && c.Candidates[0].Penalty == Unlimited:
-		return c.Rule.Ignores(c.Candidates[0].Commit)
+		only := c.Candidates[0]
+		return c.Rule.Ignores(commits.Ref{ID: only.Commit.ID, At: cmp.Or(only.At, only.Commit.At)})
 	}
 	return ""
 }

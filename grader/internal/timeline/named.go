@@ -20,7 +20,31 @@ func (t timeline) forOneCommit() Decision {
 	if t.IsPersonal && t.Unreadable == "" {
 		d.Doubts = append(d.Doubts, t.newerWork(d.Options[0])...)
 	}
+	if t.Rule == commits.Newest && t.Fetches != nil && t.Unreadable == "" {
+		d.Unmerged = t.unmergedBranches()
+		d.Doubts = append(d.Doubts, t.misplacedWork(d.Options[0], d.Unmerged)...)
+	}
 	return d
+}
+
+// misplacedWork returns a doubt for each version of the files that the student may have meant to submit instead of the
+// newest commit: the work on an unmerged branch, and on-time work that a forced push has replaced with the stubs.
+func (t timeline) misplacedWork(graded commits.Option, unmerged []commits.Branch) (doubts []commits.Doubt) {
+	add := func(d commits.Doubt, n *commits.Node) {
+		d.Files = n.Version
+		d.Instead = []commits.Option{graded, {Commit: n.Ref, At: t.writtenAt(n)}}
+		doubts = append(doubts, d)
+	}
+	for _, b := range unmerged {
+		tip := t.nodes[b.Commit]
+		add(commits.Doubt{Kind: commits.WrongBranch, Commit: tip.Ref, Detail: b.Name}, tip)
+	}
+	last, _ := around(t.Fetches, t.Periods[0].End)
+	onTime, head := t.nodes[last.Commit], t.nodes[t.Head]
+	if onTime != nil && head != nil && head.Version == commits.NoWork && !t.containsVersion(t.Head, onTime.Version) {
+		add(commits.Doubt{Kind: commits.Rewritten, Commit: onTime.Ref, Date: earlier(last.Last, t.Periods[0].End)}, onTime)
+	}
+	return doubts
 }
 
 // submittedAt returns the graded commit with its submission time. That is the claimed time, as far as the fetches allow.

@@ -144,6 +144,9 @@ func (t timeline) option(p pick, claimed time.Time) commits.Option {
 	end := t.Periods[p.period].End
 	since := t.since(p.Node).ID
 	lacked, had := t.arrival(t.observations, since)
+	if !exists(had) && t.isFirstParent(t.Head, since) { // the clone was updated by hand
+		lacked = t.lastFetch
+	}
 	at := notBefore(cmp.Or(claimed, end), lacked, had)
 	at = later(at, start.Truncate(time.Second).Add(time.Second))
 	at = earlier(at, end)
