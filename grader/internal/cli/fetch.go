@@ -11,6 +11,9 @@ import (
 	"distlabs/grader/say"
 )
 
+// clonesFolder is the default of the flag -o.
+const clonesFolder = "submissions"
+
 // A fetchCommand clones or updates the class's repositories, and records what their servers showed.
 type fetchCommand struct {
 	List    string        `arg:"" optional:"" default:"repositories.txt" help:"A file with a folder name and a URL on each line."`
@@ -40,6 +43,10 @@ func (f *fetchCommand) Run(ctx context.Context) error {
 	}
 	changed, empty := 0, 0
 	for i, result := range results {
+		if result.CheckoutErr != nil {
+			fmt.Printf("warning: %s was fetched and can be graded, but the files in its folder are out of date: %v\n",
+				say.Plain(all[i].Name), result.CheckoutErr)
+		}
 		switch {
 		case result.Err != nil:
 			failures = append(failures, fmt.Errorf("%s: %w", say.Plain(all[i].Name), result.Err))

@@ -57,7 +57,8 @@ func (f *forgetCommand) database() string { return f.DB }
 // Run lists the places that store data about the student. With -yes, it deletes the data.
 func (f *forgetCommand) Run(ctx context.Context, course *trial.Course) error {
 	reports, others, err := reportsBelow(ctx, f.In)
-	if err != nil {
+	isBeforeFirstGrading := !disk.Exists(f.In) && fetch.Clones(clonesFolder) != nil
+	if err != nil && !isBeforeFirstGrading {
 		return err
 	}
 	for _, r := range reports {
@@ -77,6 +78,7 @@ func (f *forgetCommand) Run(ctx context.Context, course *trial.Course) error {
 	f.addLists(reports)
 	f.addFetchRecords(reports)
 	f.addSubmissions(course, reports)
+	f.addUngradedClones(reports)
 	for _, path := range others { // such as the questions of an interview
 		slug := strings.TrimSuffix(filepath.Base(path), ".html")
 		if slices.ContainsFunc(reports, func(r *storedReport) bool { return r.hasSlug(slug) }) {
@@ -190,10 +192,40 @@ func (f *forgetCommand) addFetchRecords(reports []*storedReport) {
 				if filepath.Base(clone) != name || disk.Exists(fetch.RecordFolder(filepath.Join(clone, name))) {
 					clone = filepath.Join(clone, name)
 				}
-				if folder := fetch.RecordFolder(clone); disk.Exists(folder) {
-					what := relative(folder) + ": the record of fetches, and the line in the list of repositories"
-					f.add(what, func(ctx context.Context) error { return fetch.Forget(ctx, clone) })
+				if disk.Exists(fetch.RecordFolder(clone)) {
+					f.addFetchRecord(clone)
 				}
+			}
+		}
+	}
+}
+
+func (f *forgetCommand) addFetchRecord(clone string) {
+	what := relative(fetch.RecordFolder(clone)) + ": the record of fetches, and the line in the list of repositories"
+	f.add(what, func(ctx context.Context) error { return fetch.Forget(ctx, clone) })
+}
+
+// addUngradedClones adds erasures for the clones that no report has graded, if they are named after the student.
+func (f *forgetCommand) addUngradedClones(reports []*storedReport) {
+	folders := []string{clonesFolder}
+	var graded []string
+	for _, r := range reports {
+		if r.kept != nil {
+			folders = append(folders, r.kept.Paths...)
+		}
+		graded = append(graded, r.handIns...)
+	}
+	names := []string{f.Student, f.person.Login, f.person.Number, f.person.Email}
+	for _, folder := range folders {
+		for _, clone := range fetch.Clones(folder) {
+			name := filepath.Base(clone)
+			isOwn := slices.ContainsFunc(names, func(own string) bool { return strings.EqualFold(own, name) })
+			if !isOwn || slices.Contains(graded, name) {
+				continue
+			}
+			f.addFetchRecord(clone)
+			if abs, err := filepath.Abs(clone); err == nil && disk.Exists(abs) {
+				f.add(relative(abs)+": the clone", func(context.Context) error { return os.RemoveAll(abs) })
 			}
 		}
 	}

@@ -29,6 +29,8 @@ type storedReport struct {
 	grade   *marks.Grade   // the student's grade, or nil if the report contains none
 	listed  bool           // the student is in the record or on the roster, or has an extension
 
+	handIns []string // the file or folder names of all students' submissions
+
 	// results holds what is deleted: grade, and the results of the same submission under other names. It is nil if the
 	// submission is a group's.
 	results []*marks.Grade
@@ -84,6 +86,9 @@ func (f *forgetCommand) read(r *storedReport) error {
 	grades, err := report.ReadAll(r.dir)
 	if err != nil {
 		return err
+	}
+	for _, g := range grades {
+		r.handIns = append(r.handIns, filepath.Base(report.OwnHandIn(r.dir, g)))
 	}
 	r.record.Name(grades)
 	if r.kept != nil && len(report.Matches(grades, r.student)) == 0 {

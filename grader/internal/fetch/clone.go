@@ -1,6 +1,7 @@
 package fetch
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -21,8 +22,8 @@ type clone struct {
 	url string
 }
 
-// update makes the clone match the server, and checks out the default branch. It returns that branch, which is zero if
-// the repository is empty. lastBranch is the default branch at the previous fetch, or "".
+// update makes the clone's branches and HEAD match the server. It returns the default branch, which is zero if the
+// repository is empty. lastBranch is the default branch at the previous fetch, or "".
 func (c clone) update(ctx context.Context, lastBranch string) (commits.Branch, error) {
 	listing, err := runGit(ctx, "ls-remote", "--symref", "--", c.url, "HEAD", "refs/heads/*")
 	if err != nil {
@@ -30,7 +31,7 @@ func (c clone) update(ctx context.Context, lastBranch string) (commits.Branch, e
 	}
 	name, unclear := defaultBranch(listing, lastBranch)
 	if err := c.download(ctx, listing != ""); err != nil {
-		return commits.Branch{}, err
+		return commits.Branch{}, cmp.Or(c.checkFormat(ctx, listing), err)
 	}
 	if name == "" {
 		return commits.Branch{}, unclear
@@ -40,12 +41,39 @@ func (c clone) update(ctx context.Context, lastBranch string) (commits.Branch, e
 	if err != nil {
 		return commits.Branch{}, err
 	}
-	err = c.gitAll(ctx,
-		[]string{"update-ref", commits.KeptRefs + "/" + commit, commit},
-		[]string{"checkout", "--quiet", "--force", "--track", "-B", name, remote},
+	commands := [][]string{{"update-ref", commits.KeptRefs + "/" + commit, commit}}
+	if lastBranch != "" && lastBranch != name { // it could be in the way, because main and main/lab1 can't both exist
+		commands = append(commands, []string{"update-ref", "-d", "refs/heads/" + lastBranch})
+	}
+	commands = append(commands,
+		[]string{"update-ref", "refs/heads/" + name, commit},
+		[]string{"symbolic-ref", "HEAD", "refs/heads/" + name},
+	)
+	return commits.Branch{Name: name, Commit: commit}, c.gitAll(ctx, commands...)
+}
+
+// checkFormat returns an error if the clone and the server use different hash functions. listing is the output of git
+// ls-remote.
+func (c clone) checkFormat(ctx context.Context, listing string) error {
+	ours, err := c.git(ctx, "for-each-ref", "--count=1", "--format=%(objectname)")
+	for line := range strings.Lines(listing) {
+		theirs, _, _ := strings.Cut(line, "\t")
+		if err == nil && ours != "" && !strings.HasPrefix(theirs, "ref:") && len(theirs) != len(ours) {
+			return fmt.Errorf("the repository has changed between SHA-1 and SHA-256, which git can't combine. Move %s out "+
+				"of its folder and fetch again. Keep the old clone, because any grade that may depend on its commits will "+
+				"be held until you decide", c.dir)
+		}
+	}
+	return nil
+}
+
+// checkOut makes the clone's files match a branch. A student's commit can make this fail, for example with a file name
+// that is too long for this computer. The grader doesn't need these files, because it can read the commit.
+func (c clone) checkOut(ctx context.Context, branch string) error {
+	return c.gitAll(ctx,
+		[]string{"checkout", "--quiet", "--force", "--track", "-B", branch, "refs/remotes/origin/" + branch},
 		[]string{"clean", "--quiet", "--force", "-d"},
 	)
-	return commits.Branch{Name: name, Commit: commit}, err
 }
 
 // defaultBranch finds the default branch in the output of git ls-remote. It returns "" if there are no branches.
@@ -110,7 +138,12 @@ func (c clone) create(ctx context.Context) error {
 	if err := os.RemoveAll(unfinished); err != nil {
 		return err
 	}
-	_, err := runGit(ctx, "clone", "--quiet", "--no-local", "--template=", "--origin=origin", "--", c.url, unfinished)
+	_, err := runGit(ctx, "clone", "--quiet", "--no-local", "--no-checkout", "--template=", "--origin=origin",
+		"--", c.url, unfinished)
+	if err == nil {
+		clone{dir: unfinished}.git(ctx, "checkout", "--quiet") // checkOut will report a failure
+		err = ctx.Err()
+	}
 	if err == nil {
 		err = errors.Join(os.RemoveAll(c.dir), os.Rename(unfinished, c.dir))
 	}

@@ -35,6 +35,9 @@ type Result struct {
 	Err       error
 	IsChanged bool // the default branch has a different commit than at the previous fetch
 	IsEmpty   bool
+
+	// CheckoutErr says why the clone's files don't match the commit. The fetch has succeeded anyway.
+	CheckoutErr error
 }
 
 // parallel stays below the 10 simultaneous logins that an ssh server accepts by default.
@@ -87,7 +90,12 @@ func (c Class) fetch(ctx context.Context, r Repository) (Result, error) {
 	}
 	// The record holds the time at which the fetch began, because the fetch finds everything that was pushed by then.
 	began := time.Now()
-	head, err := clone{dir: dir, url: url}.update(ctx, record.lastBranch())
+	local := clone{dir: dir, url: url}
+	head, err := local.update(ctx, record.lastBranch())
+	var checkoutErr error
+	if err == nil && head.Name != "" {
+		checkoutErr = local.checkOut(ctx, head.Name)
+	}
 	if ctx.Err() != nil {
 		return Result{}, context.Cause(ctx)
 	} else if err != nil {
@@ -101,5 +109,10 @@ func (c Class) fetch(ctx context.Context, r Repository) (Result, error) {
 		return Result{}, err
 	}
 	record.List = list
-	return Result{IsChanged: head.Commit != previous, IsEmpty: head.Commit == ""}, record.Write(dir)
+	result := Result{
+		IsChanged:   head.Commit != previous,
+		IsEmpty:     head.Commit == "",
+		CheckoutErr: checkoutErr,
+	}
+	return result, record.Write(dir)
 }

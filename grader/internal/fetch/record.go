@@ -1,6 +1,7 @@
 package fetch
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -42,6 +43,9 @@ func RecordFolder(clone string) string {
 // Open returns a clone's record, which is empty if there is none. No fetch changes the clone or the record until the
 // caller calls unlock, which it must do even after an error.
 func Open(ctx context.Context, clone string) (r Record, unlock func(), err error) {
+	if target, err := filepath.EvalSymlinks(clone); err == nil && !disk.Exists(RecordFolder(clone)) {
+		clone = target // a TA may grade a folder of links to some of the clones
+	}
 	// Git never checks out a folder named .git. Requiring one rules out a repository and a record that a student has
 	// committed to another repository.
 	if !disk.Exists(RecordFolder(clone)) || !disk.Exists(filepath.Join(clone, ".git")) {
@@ -112,14 +116,40 @@ func withoutPassword(address string) string {
 	return u.String()
 }
 
+// Clones returns the paths of the clones in a folder that a fetch has tried to create, even if it failed.
+func Clones(folder string) (paths []string) {
+	entries, _ := os.ReadDir(filepath.Join(folder, recordsFolder)) // most folders have no records
+	for _, e := range entries {
+		if e.IsDir() {
+			paths = append(paths, filepath.Join(folder, e.Name()))
+		}
+	}
+	return paths
+}
+
+// WasFetched reports whether a fetch has stored commits in a clone. That remains so if the clone loses its record.
+func WasFetched(clone string) bool {
+	packed, _ := os.ReadFile(filepath.Join(clone, ".git", "packed-refs"))
+	return disk.Exists(filepath.Join(clone, ".git", commits.KeptRefs)) || bytes.Contains(packed, []byte(" "+commits.KeptRefs+"/"))
+}
+
+// listOf returns the list that names a clone. A clone that was never fetched has no record, so the records of the other
+// clones in its folder are used too. If there are none, it returns the default list.
+func listOf(clone string) string {
+	for _, path := range append([]string{clone}, Clones(filepath.Dir(clone))...) {
+		var r Record
+		if disk.ReadJSON(filepath.Join(RecordFolder(path), recordFile), &r) == nil && r.List != "" {
+			return r.List
+		}
+	}
+	return "repositories.txt"
+}
+
 // Forget deletes a clone's record, and its line in the list, because the next fetch would bring the clone back.
 func Forget(ctx context.Context, clone string) error {
-	r, unlock, _ := openLocked(ctx, RecordFolder(clone)) // a damaged record must be deleted too
+	_, unlock, _ := openLocked(ctx, RecordFolder(clone)) // a damaged record must be deleted too
 	defer unlock()
-	err := ctx.Err()
-	if r.List != "" {
-		err = errors.Join(err, removeFromList(r.List, filepath.Base(RecordFolder(clone))))
-	}
+	err := errors.Join(ctx.Err(), removeFromList(listOf(clone), filepath.Base(RecordFolder(clone))))
 	if err != nil {
 		return err
 	}
