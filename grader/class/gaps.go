@@ -36,12 +36,13 @@ func (c *Class) aboutMissingFetches() (warnings []string) {
 		}
 	}
 	if unrecorded != nil {
-		warnings = append(warnings, fmt.Sprintf("the record of fetches is missing for %s, so commit dates decide what is "+
-			"late. If you copied the clones, copy the hidden folder .fetched too", someOf(unrecorded)))
+		warnings = append(warnings, fmt.Sprintf("the record of fetches is missing for %s. The grader will therefore use "+
+			"commit dates, which students can forge. If you copied the clones, also copy the hidden folder .fetched that is "+
+			"next to them, and grade again", someOf(unrecorded)))
 	}
 	if uncloned != nil {
-		warnings = append(warnings, fmt.Sprintf("there is no clone for %s, although grader fetch has tried to make one. "+
-			"Run grader fetch to see why, before you give a zero for missing work", someOf(uncloned)))
+		warnings = append(warnings, fmt.Sprintf("the clone is missing for %s. Before you give a zero for missing work, "+
+			"run grader fetch and check for failures", someOf(uncloned)))
 	}
 	return warnings
 }

@@ -146,12 +146,12 @@ func (r *Report) omissionLines(selected func(uploadRow) bool) (lines []string) {
 
 // isAboutOwnWork reports whether a row is held for a reason that has the same advice for everyone, but long details.
 func (u uploadRow) isAboutOwnWork() bool {
-	return u.cause == notFetched || u.cause == incompleteClone || u.cause == belowConfirmed || u.cause == lostFiles
+	return slices.Contains([]cause{notFetched, incompleteClone, belowConfirmed, lostFiles, lostInCommit}, u.cause)
 }
 
 // sharedAdvice describes rows with the same reason, with a line for each student's details.
 func (r *Report) sharedAdvice(rows []uploadRow) []string {
-	lines := []string{fmt.Sprintf("  For the next %d students, %s. %s",
+	lines := []string{fmt.Sprintf("  For the following %d students, %s. %s",
 		len(rows), rows[0].why().reason, r.adviceFor(rows[0], "STUDENT"))}
 	for _, u := range rows {
 		lines = append(lines, "    "+u.withDetail(u.grade.Student))

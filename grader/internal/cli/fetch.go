@@ -44,8 +44,8 @@ func (f *fetchCommand) Run(ctx context.Context) error {
 	changed, empty := 0, 0
 	for i, result := range results {
 		if result.CheckoutErr != nil {
-			fmt.Printf("warning: %s was fetched and can be graded, but the files in its folder are out of date: %v\n",
-				say.Plain(all[i].Name), result.CheckoutErr)
+			fmt.Printf("warning: %s's repository was fetched, but git couldn't update the clone's files. The grader will "+
+				"read the commit instead. Git reported: %v\n", say.Plain(all[i].Name), result.CheckoutErr)
 		}
 		switch {
 		case result.Err != nil:

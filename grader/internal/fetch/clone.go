@@ -59,9 +59,10 @@ func (c clone) checkFormat(ctx context.Context, listing string) error {
 	for line := range strings.Lines(listing) {
 		theirs, _, _ := strings.Cut(line, "\t")
 		if err == nil && ours != "" && !strings.HasPrefix(theirs, "ref:") && len(theirs) != len(ours) {
-			return fmt.Errorf("the repository has changed between SHA-1 and SHA-256, which git can't combine. Move %s out "+
-				"of its folder and fetch again. Keep the old clone, because any grade that may depend on its commits will "+
-				"be held until you decide", c.dir)
+			return fmt.Errorf("git can't update the clone, because one side uses SHA-1 and the other SHA-256. Move %s to "+
+				"somewhere outside %s, and fetch again. Keep the old clone, because it may be the only copy of on-time work. "+
+				"If a grade may depend on its commits, grade will leave it out of the upload and ask you",
+				c.dir, filepath.Dir(c.dir))
 		}
 	}
 	return nil

@@ -66,8 +66,8 @@ func update(from []string) error {
 			"    git rebase --abort\n    git pull --no-rebase")
 	}
 	if conflicts, _ := git("ls-files", "--unmerged", "--", ":/"); conflicts != "" {
-		return errors.New("some files have merge conflicts. Run git status to list them, resolve the conflicts and commit. " +
-			"Then try again")
+		return errors.New("some files have merge conflicts. Run git status to list them. " +
+			"Resolve the conflicts, run git add and git commit, and then try again")
 	}
 	mine, err := git("rev-parse", "--verify", "--quiet", "HEAD:./")
 	if err != nil {
