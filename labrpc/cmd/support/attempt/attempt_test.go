@@ -196,11 +196,14 @@ func TestAHandedOutRaftIsNotTheStudents(t *testing.T) {
 // The handout of 4C offers two functions of the reference. Only the grader has the reference, but it must agree with lab.
 func TestAHelperFromTheHandoutStartsItsPart(t *testing.T) {
 	stubs := stubsOf(t, "lab4-raft")
-	pasted := map[string]string{"lab4-raft/disk.go": "func write() { disk.Save(nil, nil) }"}
-	w := Work{Lab: "lab4-raft", Files: edited(t, stubs, pasted), Stubs: stubs}
-	require.Equal(t, "4C", touched(w))
-	w.Solutions = w.Files
-	require.Equal(t, "4C", touched(w))
+	pasted := edited(t, stubs, map[string]string{"lab4-raft/disk.go": "func write() { disk.Save(nil, nil) }"})
+	ours := edited(t, pasted, map[string]string{"Raft.RequestVote": "lock()", "lab4-raft/lock.go": "func lock() {}"})
+	withState := edited(t, ours, map[string]string{"lab4-raft/disk.go": "type onDisk struct{}"})
+	for want, files := range map[string]map[string][]byte{"4C": pasted, "4A 4C": withState} {
+		require.Equal(t, want, touched(Work{Lab: "lab4-raft", Files: files, Stubs: stubs}))
+		require.Equal(t, want, touched(Work{Lab: "lab4-raft", Files: files, Stubs: stubs, Solutions: ours}))
+	}
+	require.Equal(t, "4A", touched(Work{Lab: "lab4-raft", Files: ours, Stubs: stubs, Solutions: ours}), "a left-over")
 }
 
 // An instructor's lab needs only its markers.

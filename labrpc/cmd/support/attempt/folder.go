@@ -134,12 +134,7 @@ func (f *folder) divide() {
 			f.assign(m.written, m.parts[0])
 		}
 	}
-	// A copy of the solution without some parts keeps their helpers. But a student may also have pasted a helper from the
-	// handout, to use it in the next step.
-	isBasedOnSolution := slices.ContainsFunc(f.program.all, func(d *declaration) bool {
-		_, isUsed := f.partOf[d]
-		return isUsed && !f.isMarked[d] && f.solution.has(d) && !f.stubs.has(d)
-	})
+	isCopied := f.filesFromSolution()
 	byReceiver := func(d *declaration) (string, bool) {
 		part, ok := f.partOf[f.program.find(d.receiver)]
 		return part, ok
@@ -152,7 +147,7 @@ func (f *folder) divide() {
 	for _, choose := range []func(*declaration) (string, bool){byReceiver, byFile, anyPart} {
 		for _, d := range f.program.all {
 			_, isAssigned := f.partOf[d]
-			isLeftOver := isBasedOnSolution && f.solution.has(d) && !f.mayBeMarked(d)
+			isLeftOver := isCopied[d.file] && f.solution.has(d) && !f.mayBeMarked(d)
 			if isAssigned || isLeftOver {
 				continue
 			}
@@ -161,6 +156,26 @@ func (f *folder) divide() {
 			}
 		}
 	}
+}
+
+// filesFromSolution returns the files in which an unused helper of the solution is a left-over. A copy of the solution
+// without some parts keeps their helpers, but a student may also have pasted one from the handout for the next step.
+// It must be called when only the marked functions have been assigned.
+func (f *folder) filesFromSolution() map[string]bool {
+	usesSolution := slices.ContainsFunc(f.program.all, func(d *declaration) bool {
+		_, isUsed := f.partOf[d]
+		return isUsed && d.function != nil && !f.isMarked[d] && f.solution.has(d) && !f.stubs.has(d)
+	})
+	files := make(map[string]bool)
+	for _, d := range f.program.all {
+		files[d.file] = usesSolution
+	}
+	for _, d := range f.program.all {
+		if f.solution.find(d.name) == nil {
+			files[d.file] = false
+		}
+	}
+	return files
 }
 
 // assign records that a part uses a declaration, and everything that the declaration refers to. Marked functions keep
