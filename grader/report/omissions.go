@@ -106,7 +106,7 @@ func (u uploadRow) withDetail(text string) string {
 }
 
 // omissionLines returns the list of the selected omissions for the terminal. Many students with the same reason share a
-// line, unless the reason is a doubt about their own work.
+// line, unless each of them has long details or needs different advice.
 func (r *Report) omissionLines(selected func(uploadRow) bool) (lines []string) {
 	const most = 3 // students with the same reason who have lines of their own
 	for _, p := range r.platforms() {
@@ -127,7 +127,7 @@ func (r *Report) omissionLines(selected func(uploadRow) bool) (lines []string) {
 				p.file, n, students, say.Plural(n, "grade"), p.name))
 		}
 		for _, rows := range groups {
-			if len(rows) > most && rows[0].isAboutOwnWork() {
+			if len(rows) > most && rows[0].hasLongDetails() {
 				lines = append(lines, r.sharedAdvice(rows)...)
 				continue
 			}
@@ -144,8 +144,8 @@ func (r *Report) omissionLines(selected func(uploadRow) bool) (lines []string) {
 	return lines
 }
 
-// isAboutOwnWork reports whether a row is held for a reason that has the same advice for everyone, but long details.
-func (u uploadRow) isAboutOwnWork() bool {
+// hasLongDetails reports whether a row is held for a reason that has the same advice for everyone, but long details.
+func (u uploadRow) hasLongDetails() bool {
 	return slices.Contains([]cause{notFetched, incompleteClone, belowConfirmed, lostFiles, lostInCommit}, u.cause)
 }
 

@@ -69,7 +69,7 @@ type explanation[S comparable, I any, O comparable] struct {
 
 	call     *record[I, O]          // whose return fits no order
 	begun    int                    // the number of calls that had begun by then
-	cuts     []cut[S, I, O]         // before this return, in order; only calls that outlast it are running at them
+	cuts     []cut[S, I, O]         // earlier points, in order, at which every running call outlasts the wrong one
 	changes  map[*record[I, O]]bool // the calls that may have changed the object
 	expected []string               // right outputs instead of the wrong one
 	more     bool                   // there may be further right outputs

@@ -56,9 +56,12 @@ func (c clone) update(ctx context.Context, lastBranch string) (commits.Branch, e
 // ls-remote.
 func (c clone) checkFormat(ctx context.Context, listing string) error {
 	ours, err := c.git(ctx, "for-each-ref", "--count=1", "--format=%(objectname)")
+	if err != nil || ours == "" {
+		return nil // the clone has no commits to compare
+	}
 	for line := range strings.Lines(listing) {
 		theirs, _, _ := strings.Cut(line, "\t")
-		if err == nil && ours != "" && !strings.HasPrefix(theirs, "ref:") && len(theirs) != len(ours) {
+		if !strings.HasPrefix(theirs, "ref:") && len(theirs) != len(ours) {
 			return fmt.Errorf("git can't update the clone, because one side uses SHA-1 and the other SHA-256. Move %s to "+
 				"somewhere outside %s, and fetch again. Keep the old clone, because it may be the only copy of on-time work. "+
 				"If a grade may depend on its commits, grade will leave it out of the upload and ask you",

@@ -44,7 +44,7 @@ func RecordFolder(clone string) string {
 // caller calls unlock, which it must do even after an error.
 func Open(ctx context.Context, clone string) (r Record, unlock func(), err error) {
 	if target, err := filepath.EvalSymlinks(clone); err == nil && !disk.Exists(RecordFolder(clone)) {
-		clone = target // a TA may grade a folder of links to some of the clones
+		clone = target // the record is next to the clone itself, not next to a link to it
 	}
 	// Git never checks out a folder named .git. Requiring one rules out a repository and a record that a student has
 	// committed to another repository.
@@ -116,7 +116,7 @@ func withoutPassword(address string) string {
 	return u.String()
 }
 
-// Clones returns the paths of the clones in a folder that a fetch has tried to create, even if it failed.
+// Clones returns the paths of the clones in a folder, including those that a fetch failed to create.
 func Clones(folder string) (paths []string) {
 	entries, _ := os.ReadDir(filepath.Join(folder, recordsFolder)) // most folders have no records
 	for _, e := range entries {
@@ -127,7 +127,7 @@ func Clones(folder string) (paths []string) {
 	return paths
 }
 
-// WasFetched reports whether a fetch has stored commits in a clone. That remains so if the clone loses its record.
+// WasFetched reports whether a fetch has stored commits in a clone, even if the clone has lost its record.
 func WasFetched(clone string) bool {
 	packed, _ := os.ReadFile(filepath.Join(clone, ".git", "packed-refs"))
 	return disk.Exists(filepath.Join(clone, ".git", commits.KeptRefs)) || bytes.Contains(packed, []byte(" "+commits.KeptRefs+"/"))
@@ -149,8 +149,8 @@ func listOf(clone string) string {
 func Forget(ctx context.Context, clone string) error {
 	_, unlock, _ := openLocked(ctx, RecordFolder(clone)) // a damaged record must be deleted too
 	defer unlock()
-	err := errors.Join(ctx.Err(), removeFromList(listOf(clone), filepath.Base(RecordFolder(clone))))
-	if err != nil {
+	name := filepath.Base(RecordFolder(clone))
+	if err := errors.Join(ctx.Err(), removeFromList(listOf(clone), name)); err != nil {
 		return err
 	}
 	return os.RemoveAll(RecordFolder(clone))

@@ -14,7 +14,7 @@ func (s *spec) onSnapshot(log *entry) {
 }
 
 // promiseSnapshot: the snapshot is on disk when a later reply leaves. Freedom: it need not be saved before. A
-// leader's replies are refusals that don't depend on its log, so it may save only when it next sends entries.
+// leader's replies are refusals that don't depend on its log, so it may wait until it next sends entries.
 func (s *spec) promiseSnapshot() {
 	if s.role != leader && s.now > s.serviceSnapshotAt+lag && !s.disk.snapshot.has(s.serviceSnapshot) {
 		s.violates(logIsTrimmed, "the service called Snapshot with index %d, but the snapshot on the disk still ends "+

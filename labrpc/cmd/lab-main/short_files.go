@@ -27,7 +27,7 @@ func shortFilesOf(p *testrun.Process, f *simtest.Failure) shortFiles {
 	}
 	all := make(shortFiles)
 	for _, name := range f.Files {
-		if text, err := os.ReadFile(filepath.Join(p.Files, name)); err == nil { // the failure counts also without it
+		if text, err := os.ReadFile(filepath.Join(p.Files, name)); err == nil { // otherwise the failure is shown without it
 			all[name] = text
 		}
 	}

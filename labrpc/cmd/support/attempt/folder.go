@@ -222,7 +222,7 @@ func (f *folder) uses(name, part string) bool {
 	return false
 }
 
-// declaresMethod reports whether the student has added a method with a name.
+// declaresMethod reports whether the student has added a method with this name.
 func (f *folder) declaresMethod(name string) bool {
 	return slices.ContainsFunc(f.program.byReference["."+name], func(d *declaration) bool {
 		return f.hasStubs && f.stubs.find(d.name) == nil
