@@ -21,6 +21,9 @@ type Race struct {
 func (r *Record) Races(code Code) []Race { return racesIn(r.Printed(), code) }
 
 func racesIn(output string, code Code) (races []Race) {
+	if code.Own == nil {
+		code.Own = func(stack.Frame) bool { return false }
+	}
 	course := code.Course
 	if course == nil {
 		course = code.Own
