@@ -1,9 +1,12 @@
 package labcheck
 
 import (
+	"maps"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -12,62 +15,119 @@ import (
 	"distlabs/grader/recipe"
 	"distlabs/grader/trial"
 	"distlabs/grader/trial/trialtest"
+	"distlabs/labrpc/cmd/support/testrun"
 	labcourse "distlabs/labrpc/course"
 )
 
-// A checkpoint is a step of a handout that ends with "Make `Test…` pass". Its tests must pass without the later steps.
-// At least one of them must fail at the previous checkpoint, or they wouldn't check the step.
+// A checkpoint is a step of a handout that ends with "Make `Test…` pass". Its tests must pass without the later steps,
+// and keep passing at the later checkpoints. At least one of them must fail at the previous checkpoint, or they wouldn't
+// check the step.
 //
-// The programs are those of TestCostlyPartialWork. A step's recipe names its tests in a line "checkpoint:".
+// The subtests are named LAB/PART.
 func TestCostlyCheckpoints(t *testing.T) {
 	trialtest.Costly(t)
 	t.Parallel()
 	course := theCourse(t)
-	for _, dir := range []string{"lab4-raft", "lab5-kvraft"} {
-		t.Run(dir, func(t *testing.T) {
-			lab, err := marks.FindLab(course.Labs, dir)
-			require.NoError(t, err)
-			reference, err := course.Reference(lab)
-			require.NoError(t, err)
-			complete := withSlowerFollowers(t, course, lab, reference)
-			work := readPartialWork(t, lab, complete)
-			const finished = "finished"
-			work.programs[finished] = complete
-			binaryOf := buildForStudents(t, course, lab, reference, work.programs)
+	inHandouts := checkpointsInHandouts(t, course)
+	for i := range course.Labs {
+		lab := &course.Labs[i]
+		t.Run(lab.Dir, func(t *testing.T) {
+			reader := newStageReader(t, course, lab)
+			stages := make(map[string][]stage) // by part
+			for _, part := range lab.Parts {
+				stages[part.Name] = reader.stages(t, part)
+			}
+			suite := buildStages(t, reader, slices.Concat(slices.Collect(maps.Values(stages))...))
 
 			for _, part := range lab.Parts {
-				steps := work.steps[part.Name]
-				if steps == nil {
-					continue
-				}
 				t.Run(part.Name, func(t *testing.T) {
-					programs := append(steps, finished)
-					previous := programs[0]
-					var named [][]string
-					for i, before := range steps {
-						tests, after := work.checkpoints[before], programs[i+1]
-						if len(tests) == 0 {
-							continue
-						}
-						named = append(named, tests)
-						assert.NotEmpty(t, firstFailure(t, binaryOf(t, previous), tests, nil),
-							"%v already pass on the program %s", tests, previous)
-						assert.Empty(t, failureForStudents(t, binaryOf(t, after), tests),
-							"the program %s needs a later step", after)
-						previous = after
-					}
-					assert.Equal(t, checkpointsInHandout(t, course, lab, part.Name), named,
-						`the lines "checkpoint:" must name the same tests as the handout`)
+					require.Equal(t, inHandouts[part.Name], checkpointsOf(stages[part.Name]),
+						"each checkpoint in the handout needs a recipe in testdata/steps/%s that names the same tests",
+						part.Name)
+					checkCheckpoints(t, suite, stages[part.Name])
 				})
 			}
 		})
 	}
 }
 
-// withSlowerFollowers returns the reference with a leader that waits briefly before it sends. A test that needs a later
-// step only when a follower falls behind would otherwise pass by luck.
+// checkCheckpoints runs the tests of a part's checkpoints on its stages.
+func checkCheckpoints(t *testing.T, suite *trial.Suite, stages []stage) {
+	previous := stages[0]
+	existing, err := stageBinary(t, suite, previous, false).List(t.Context())
+	require.NoError(t, err)
+	var earlier []string
+	for _, s := range stages {
+		if len(s.checkpoint) == 0 {
+			continue
+		}
+		require.Subset(t, existing, s.checkpoint, "%s names a test that students don't have", s.name)
+		before, after := stageBinary(t, suite, previous, s.race), stageBinary(t, suite, s, s.race)
+		if s.race {
+			assert.True(t, hasDataRace(t, before, s.checkpoint), "%v find no race in %s", s.checkpoint, previous.name)
+			assert.False(t, hasDataRace(t, after, s.checkpoint), "%s has a data race", s.name)
+		} else {
+			failure := firstFailure(t, before, s.checkpoint, nil)
+			if assert.NotEmpty(t, failure, "%v already pass on %s", s.checkpoint, previous.name) {
+				t.Logf("%s fails %s", previous.name, failure)
+			}
+		}
+		assert.Empty(t, failureForStudents(t, after, s.checkpoint), "%s needs a later step", s.name)
+		if len(earlier) > 0 {
+			assert.Empty(t, firstFailure(t, after, earlier, nil), "%s fails an earlier checkpoint", s.name)
+		}
+		previous = s
+		earlier = append(earlier, s.checkpoint...)
+	}
+}
+
+// hasDataRace reports whether the race detector finds a race while it runs some tests.
+func hasDataRace(t *testing.T, bin testrun.Binary, tests []string) bool {
+	record, err := bin.Test(t.Context(), testrun.Tests{Tests: tests, Limit: time.Hour, Race: true})
+	require.NoError(t, err)
+	if len(record.Races(testrun.Code{})) > 0 {
+		return true
+	}
+	require.Zero(t, record.Exit, record.Printed())
+	return false
+}
+
+// buildStages returns the students' tests with some stages in one binary.
+func buildStages(t *testing.T, reader stageReader, stages []stage) *trial.Suite {
+	course, lab := reader.course, reader.lab
+	programs := make(map[string]map[string][]byte)
+	for _, s := range stages {
+		programs[s.name] = withSlowerFollowers(t, course, lab, s.files)
+	}
+	base := withSlowerFollowers(t, course, lab, reader.reference)
+	suite, shared, err := course.BuildShared(lab, base, programs, lab.Dir, t.TempDir())
+	require.NoError(t, err)
+	require.ElementsMatch(t, slices.Collect(maps.Keys(programs)), shared, "recipes may only edit function bodies")
+	return suite
+}
+
+// stageBinary returns the tests of one stage. If race is true, they can also run under the race detector.
+func stageBinary(t *testing.T, shared *trial.Suite, s stage, race bool) testrun.Binary {
+	suite := shared.Solution(s.name, t.TempDir())
+	plain, err := suite.Binary(t.Context(), false)
+	require.NoError(t, err)
+	bin := testrun.Binary{Path: plain.Path, Dir: plain.Dir, Env: plain.Env}
+	if race {
+		racy, err := suite.Binary(t.Context(), true)
+		require.NoError(t, err)
+		bin.Racy = racy.Path
+	}
+	return bin
+}
+
+// withSlowerFollowers makes a program's Raft leader, if it has one, wait briefly before it sends. A test that needs a
+// later step only when a follower falls behind would otherwise pass by luck.
 func withSlowerFollowers(t *testing.T, course *trial.Course, lab *marks.Lab, files map[string][]byte) map[string][]byte {
-	raft, err := marks.FindLab(course.Labs, "lab4-raft")
+	const raftDir = "lab4-raft"
+	if !slices.Contains(lab.Dirs(), raftDir) {
+		return files
+	}
+	raft, err := marks.FindLab(course.Labs, raftDir)
 	require.NoError(t, err)
 	variant, err := recipe.Read(recipe.VariantFiles(raft).Path(course, "collects-entries-for-2-ms"), "choice", "not-with")
 	require.NoError(t, err)
@@ -79,21 +139,45 @@ func withSlowerFollowers(t *testing.T, course *trial.Course, lab *marks.Lab, fil
 	return files
 }
 
+// checkpointsOf returns the tests that each checkpoint among some stages names.
+func checkpointsOf(stages []stage) (all [][]string) {
+	for _, s := range stages {
+		if len(s.checkpoint) > 0 {
+			all = append(all, s.checkpoint)
+		}
+	}
+	return all
+}
+
 var (
 	checkpointSentence = regexp.MustCompile("Make `Test[^.\n]*")
 	testName           = regexp.MustCompile(`Test\w+`)
 )
 
-// checkpointsInHandout returns the tests that each of a part's checkpoints names.
-func checkpointsInHandout(t *testing.T, course *trial.Course, lab *marks.Lab, part string) (all [][]string) {
-	pages, err := filepath.Glob(course.Path("handouts/lab*.md"))
+// checkpointsInHandouts returns the tests that each checkpoint names, by part.
+func checkpointsInHandouts(t *testing.T, course *trial.Course) map[string][][]string {
+	pages, err := filepath.Glob(course.Path("handouts/*.md"))
 	require.NoError(t, err)
+	all := make(map[string][][]string)
 	for _, page := range pages {
 		for _, sentence := range checkpointSentence.FindAllString(trialtest.ReadText(t, page), -1) {
-			if tests := testName.FindAllString(sentence, -1); labcourse.PartOf(lab.Dir, tests[0]) == part {
-				all = append(all, tests)
-			}
+			tests := testName.FindAllString(sentence, -1)
+			part := partOfTest(course, tests[0])
+			require.NotEmpty(t, part, "%s: %s doesn't belong to any part", page, tests[0])
+			all[part] = append(all[part], tests)
 		}
 	}
 	return all
+}
+
+// partOfTest returns the name of a test's part, or "" if the course has no such part.
+func partOfTest(course *trial.Course, test string) string {
+	for _, lab := range course.Labs {
+		for _, part := range lab.Parts {
+			if labcourse.PartOf(lab.Dir, test) == part.Name {
+				return part.Name
+			}
+		}
+	}
+	return ""
 }

@@ -1,7 +1,6 @@
 package labcheck
 
 import (
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -10,16 +9,15 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/marks"
-	"distlabs/grader/recipe"
 	"distlabs/grader/trial"
 	"distlabs/grader/trial/trialtest"
 )
 
+// partsWithPartialWork are the parts that have a recipe for every step, and not just for every checkpoint.
+var partsWithPartialWork = []string{"4D", "4E", "5B", "5C", "5D"}
+
 // Following a handout must never lower a part's score, the steps before the last must earn something, and merely
 // claiming success must earn nothing.
-//
-// In testdata/steps/PART, each numbered recipe undoes one step of the handout. They are applied to the reference one
-// after another, starting with the last step. Each recipe named claims-… then edits the program that is left.
 func TestCostlyPartialWork(t *testing.T) {
 	trialtest.Costly(t)
 	t.Parallel()
@@ -32,10 +30,9 @@ func TestCostlyPartialWork(t *testing.T) {
 			check.Lab = lab.Plain()
 			check.Plan = marks.Plan{Runs: 1, Salt: "test"}
 			check.slots = trial.NewSlots(check.Jobs)
-			reference, err := course.Reference(lab)
-			require.NoError(t, err)
-			work := readPartialWork(t, lab, reference)
-			suite, shared, err := check.buildShared(t.Context(), reference, work.programs)
+			reader := newStageReader(t, course, lab)
+			work := readPartialWork(t, reader)
+			suite, shared, err := check.buildShared(t.Context(), reader.reference, work.programs)
 			require.NoError(t, err)
 			require.Len(t, shared, len(work.programs), "the recipes must compile, and may only edit function bodies")
 
@@ -65,41 +62,27 @@ type partialWork struct {
 	programs map[string]map[string][]byte // the files of each program, by its name
 	steps    map[string][]string          // by part: the program before each step, in the handout's order
 	claims   map[string][]string          // by part: the programs that only claim success
-
-	checkpoints map[string][]string // by the program before a step: the tests that the step names
 }
 
-func readPartialWork(t *testing.T, lab *marks.Lab, reference map[string][]byte) partialWork {
+func readPartialWork(t *testing.T, reader stageReader) partialWork {
 	work := partialWork{
 		programs: make(map[string]map[string][]byte),
 		steps:    make(map[string][]string),
 		claims:   make(map[string][]string),
-
-		checkpoints: make(map[string][]string),
 	}
-	add := func(prefix, path string, base map[string][]byte) (name string) {
-		r, err := recipe.Read(path, "checkpoint")
-		require.NoError(t, err)
-		name = prefix + r.Name
-		work.checkpoints[name] = r.List("checkpoint")
-		work.programs[name], err = r.Apply(base)
-		require.NoError(t, err)
-		return name
-	}
-	for _, part := range lab.Parts {
-		recipes := func(pattern string) []string {
-			paths, err := filepath.Glob(filepath.Join("testdata", "steps", part.Name, pattern))
-			require.NoError(t, err)
-			return paths
+	for _, part := range reader.lab.Parts {
+		if !slices.Contains(partsWithPartialWork, part.Name) {
+			continue
 		}
-		files := reference
-		for _, path := range slices.Backward(recipes("[1-9]-*")) {
-			name := add(part.Name+"-before-", path, files)
-			work.steps[part.Name] = slices.Insert(work.steps[part.Name], 0, name)
-			files = work.programs[name]
+		stages := reader.stages(t, part)
+		for _, s := range stages[:len(stages)-1] {
+			work.programs[s.name] = s.files
+			work.steps[part.Name] = append(work.steps[part.Name], s.name)
 		}
-		for _, path := range recipes("claims-*") {
-			work.claims[part.Name] = append(work.claims[part.Name], add(part.Name+"-", path, files))
+		for _, file := range stepRecipes(t, part, "claims-*") {
+			s := reader.apply(t, part, file, stages[0].files)
+			work.programs[s.name] = s.files
+			work.claims[part.Name] = append(work.claims[part.Name], s.name)
 		}
 	}
 	return work
