@@ -129,6 +129,12 @@ func TestRacesAreTheStudentsOnlyIfTheirCodeTouchesTheVariable(t *testing.T) {
 	}
 }
 
+func TestRacesWithoutAnyOwner(t *testing.T) {
+	races := (&testrun.Record{Errors: report(yourWrite, yourRead)}).Races(testrun.Code{})
+	require.Len(t, races, 1)
+	require.False(t, races[0].Yours)
+}
+
 func TestARaceOnAValueReceiverNamesTheMethod(t *testing.T) {
 	l := lab{name: "lab1-fake", root: t.TempDir()}
 	l.dir = filepath.Join(l.root, l.name)
