@@ -168,7 +168,12 @@ func (g *Group) adjusted(m int) (ahead time.Duration, any bool) {
 	var last int64 // the largest round so far
 	for _, e := range g.watcher.Since(0) {
 		var args clocksapi.AdjustArgs
-		if !e.Arrives("Machine.Adjust") || e.To != m || g.watcher.Unmarshal(e, &args) != nil || args.Round <= last {
+		if !e.Arrives("Machine.Adjust") || e.To != m || g.watcher.Unmarshal(e, &args) != nil {
+			continue
+		}
+		// Rounds have no numbers until the handout's last step. Until then, each round's first adjustment counts.
+		isFirstUnnumbered := last == 0 && !any
+		if args.Round <= last && !isFirstUnnumbered {
 			continue
 		}
 		last = args.Round
