@@ -29,10 +29,20 @@ func furtherSite(drift float64) clockstest.Physical {
 	}
 }
 
-// The server is down for five minutes. Bound must grow while the clock drifts, but no faster than necessary.
+// The client synchronises twice, and the second correction must replace the rest of the first. Its clock is slow and
+// so are the replies, so each estimate has the largest possible error. Then the server is down for five minutes. Bound
+// must grow while the clock drifts, but no faster than necessary.
 func TestFurtherServerIsDown1A(t *testing.T) {
-	runSite(t, furtherSite(1e-3), func(s *clockstest.Site) {
+	site := furtherSite(-1e-3)
+	site.CallTimeout = 60 * ms // less than MaxRTT, so only Call's result shows that there was no reply
+	runSite(t, site, func(s *clockstest.Site) {
+		s.Net().SetLink(1, 0, labrpc.Link{Delay: labrpc.Fixed(5 * ms)})
+		s.Net().SetLink(0, 1, labrpc.Link{Delay: labrpc.Fixed(45 * ms)})
+		s.Client(1).MustSync()
+		s.Watch(200*ms, 50*ms)
 		estimate := s.Client(1).MustSync()
+		s.Watch(2*time.Second, 500*ms)
+		s.Client(1).Settle(estimate)
 		s.Net().Crash(0)
 		s.Client(1).Sync()
 		s.Watch(5*time.Minute, 5*time.Second)
@@ -41,16 +51,21 @@ func TestFurtherServerIsDown1A(t *testing.T) {
 }
 
 // After the first round all clocks agree, so a second round must not change them. The averager
-// must compare the readings with its adjusted clock, not with its hardware clock.
+// must compare the readings with its adjusted clock, not with its hardware clock. Machine 3 is down
+// until the third round, which must adjust every clock again.
 func TestFurtherSecondRound1B(t *testing.T) {
 	group := clockstest.Averaging{
-		Machines: []clockstest.Hardware{{}, {Ahead: 3 * time.Second}, {Ahead: 6 * time.Second}},
+		Machines: []clockstest.Hardware{{}, {Ahead: 3 * time.Second}, {Ahead: 6 * time.Second}, {Ahead: 7 * time.Second}},
 	}
 	runGroup(t, group, func(g *clockstest.Group) {
+		g.Net().Crash(3)
 		for range 2 {
 			g.Round()
 			g.Expect(clockstest.Average, 3*time.Second, 0, 0, 1, 2)
 		}
+		g.Net().Restart(3)
+		g.Round()
+		g.Expect(clockstest.Average, 4*time.Second, 0, 0, 1, 2, 3)
 	})
 }
 
