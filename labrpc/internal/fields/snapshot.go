@@ -37,6 +37,7 @@ type snapshot struct {
 	values   map[string]value
 	structs  map[address]string // their paths
 	isStruct map[string]bool    // by path
+	listed   map[string]int     // by path: the lengths of the maps and slices whose elements are among the values
 }
 
 // read takes a snapshot of the struct to which object points. size is the expected number of values.
@@ -48,6 +49,7 @@ func read(object any, o *Options, apart []address, size int) *snapshot {
 		values:   make(map[string]value, size),
 		structs:  make(map[address]string),
 		isStruct: make(map[string]bool),
+		listed:   make(map[string]int),
 	}
 	s.walk("", reflect.ValueOf(object).Elem(), 0)
 	return s
@@ -73,15 +75,18 @@ func (s *snapshot) isReachedFrom(pointer any) bool {
 	return inside || slices.Contains(s.apart, addressOf(pointer))
 }
 
+// isFull reports whether the snapshot has stopped taking values.
+func (s *snapshot) isFull() bool { return len(s.paths) > mostValues }
+
 func (s *snapshot) add(path string, v value) {
-	if _, twice := s.values[path]; !twice { // a field may hide one of an embedded struct
+	if _, twice := s.values[path]; !twice && !s.isFull() { // a field may hide one of an embedded struct
 		s.paths = append(s.paths, path)
 		s.values[path] = v
 	}
 }
 
 func (s *snapshot) walk(path string, v reflect.Value, depth int) {
-	if !v.IsValid() || depth > mostDepth || len(s.paths) > mostValues {
+	if !v.IsValid() || depth > mostDepth || s.isFull() {
 		return
 	}
 	if leaf, isLeaf := s.valueOf(v); isLeaf {
@@ -143,6 +148,7 @@ func (s *snapshot) walkMap(path string, v reflect.Value, depth int) {
 		s.add(path, value{text: strconv.Itoa(v.Len()), isLength: true})
 		return
 	}
+	s.listed[path] = v.Len()
 	type element struct {
 		key   string
 		value reflect.Value
@@ -174,6 +180,7 @@ func (s *snapshot) walkList(path string, v reflect.Value, depth int) {
 		}
 		s.add(path, length)
 	default:
+		s.listed[path] = v.Len()
 		for i := range v.Len() {
 			s.walk(path+"["+strconv.Itoa(i)+"]", v.Index(i), depth+1)
 		}
@@ -222,45 +229,4 @@ func (s *snapshot) brief(v reflect.Value, depth int) string {
 		fields = append(fields, s.brief(fieldOf(v, i), depth+1))
 	}
 	return "{" + strings.Join(fields, " ") + "}"
-}
-
-// changes compares two snapshots. old may be nil.
-func changes(old, now *snapshot) (all []Change) {
-	if old == nil {
-		old = new(snapshot)
-	}
-	for _, path := range now.paths {
-		is := now.values[path]
-		if was, existed := old.values[path]; !existed || was != is {
-			all = append(all, Change{
-				Field:     path,
-				Old:       was.text,
-				New:       is.text,
-				IsLength:  is.isLength,
-				IsTime:    is.isTime,
-				IsTrivial: !existed && is.isZero,
-			})
-		}
-	}
-	for _, path := range old.paths {
-		was := old.values[path]
-		if _, exists := now.values[path]; !exists && !hasMoved(path, old, now) {
-			all = append(all, Change{
-				Field:     path,
-				Old:       was.text,
-				IsLength:  was.isLength,
-				IsTime:    was.isTime,
-				IsTrivial: was.isZero,
-			})
-		}
-	}
-	return all
-}
-
-// hasMoved reports whether a value of the old snapshot belongs to a struct that has a snapshot of its own now.
-func hasMoved(path string, old, now *snapshot) bool {
-	return slices.ContainsFunc(now.apart, func(at address) bool {
-		base, inside := old.structs[at]
-		return inside && within(path, base)
-	})
 }

@@ -16,7 +16,7 @@ type Change struct {
 	IsTime   bool        // the values are times
 	Place    stack.Frame // the first line of the assignment; Line is 0 if none or several fit
 
-	IsTrivial bool // an element with the zero value was added or removed
+	IsTrivial bool // an element with the zero value was added or removed, or a value crossed a snapshot's limits
 }
 
 // Name returns the name of the value: "len(log)" or "votedFor".

@@ -2,6 +2,8 @@
 //
 // A position in the run is {after, at}: the event or step, and the time until which its consequences count.
 
+const notShown = "(not shown)"; // for example, the value of an element after its map has grown too large to list
+
 const isUntil = (change, { after, at }) => change.after < after || change.after === after && change.at <= at;
 
 function addTo(parent, tag, text, className) {
@@ -64,7 +66,7 @@ export function fieldList(fields, node, before, now, { goTo, onPlace }) {
   list.className = "fields";
   for (const [name, { old, last }] of [...values].sort(([, a], [, b]) => b.recency - a.recency)) {
     const changed = old !== last && !!(old || last.place);
-    if (!last.value && !changed) continue; // it was removed earlier
+    if ((!last.value || last.value === notShown) && !changed) continue; // it disappeared earlier
     const row = addTo(list, "li", undefined, changed ? "changed" : ""), line = addTo(row, "div");
     addToggle(line, name, row, (box) => addHistory(box, changes.filter((c) => c.field === name), last));
     addTo(line, "span", (changed && old?.value ? `${old.value} → ` : "= ") + (last.value ?? "none"));
