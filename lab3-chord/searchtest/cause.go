@@ -101,9 +101,9 @@ func sentBy(kind string, servents []labrpc.NodeID) string {
 func (n *Tiers) noSupernode(m labrpc.NodeID) *trace.RuleError {
 	why := ""
 	if i := slices.IndexFunc(n.knows[m], n.Net().Up); i >= 0 {
-		why = fmt.Sprintf(", even though it has always known about supernode %d, which is up", n.knows[m][i])
+		why = fmt.Sprintf(", even though the node has always known about supernode %d, which is up", n.knows[m][i])
 	}
-	return Rules.Broken(BelongsToOne, "node %d still has no supernode after a search%s", m, why)
+	return Rules.Broken(BelongsToOne, "node %d's Supernode method returned false after a search%s", m, why)
 }
 
 // whyMissing describes why a search through the supernode own has not found the files of owner.
