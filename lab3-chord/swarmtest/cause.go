@@ -49,7 +49,8 @@ func (j *SwarmChecker) obstacle(p int) peertest.Reason {
 	defer j.mu.Unlock()
 	why := peertest.Because("No other live peer has any of them.")
 	if !slices.Contains(j.peers[p].has, false) {
-		why = peertest.Because("Peer %d has received every chunk. Note that some chunks may be identical.", p)
+		why = peertest.Because("Peer %d has received every chunk, but its Missing or Chunk method says otherwise. "+
+			"Note that some chunks may be identical.", p)
 	}
 	for other, q := range j.peers {
 		l := j.link(other, p)
