@@ -168,7 +168,7 @@ func (h *lockHistory) stuck() (text string, events trace.Calls) {
 	case released == nil:
 		return fmt.Sprintf("there was no RELEASE after %s", key), trace.Calls{granted}
 	case again && released[0].ID < granted.ID:
-		return fmt.Sprintf("%s was resent at %s, after its RELEASE",
+		return fmt.Sprintf("%s was resent at %s, after its RELEASE (check that you ignore duplicate REQUESTs)",
 			key, granted.Time()), trace.Calls{released[0], granted}
 	default:
 		return fmt.Sprintf("the coordinator has not granted another request since the RELEASE for request %d from process %d",
