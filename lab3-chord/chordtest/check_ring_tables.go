@@ -78,7 +78,7 @@ func (c *Ring) ExpectKept(rule string) {
 	}
 	for _, key := range c.Keys() {
 		if !kept[key] {
-			c.failKey(rule, key, "the key %q is no longer stored on any node in the ring", key)
+			c.failKey(rule, key, "the key %q is missing from State().Keys on every node in the ring", key)
 		}
 	}
 }

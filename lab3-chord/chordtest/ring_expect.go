@@ -97,7 +97,8 @@ func (c *Ring) ExpectTakesOver(taken bool, p labrpc.NodeID, want bool) {
 	if taken != want {
 		r := c.Past.Sent("Chord.Leaving").Last()
 		c.Failf(LeaverHandsOver, "at %v, node %d sent its items to node %d in a Leaving, and the reply had Taken = "+
-			"%t, not %t; node %d's predecessor is %s",
+			"%t, not %t; node %d's predecessor is %s; a node rejects the items if it is leaving too, isn't in a ring, "+
+			"or has a predecessor between the sender and itself",
 			peertest.MomentOf(r.Event), r.From, p, taken, want, p, predecessor(c.stateOf(p)))
 	}
 }
@@ -105,7 +106,7 @@ func (c *Ring) ExpectTakesOver(taken bool, p labrpc.NodeID, want bool) {
 // ExpectHeld fails the test with rule unless a node stores a key.
 func (c *Ring) ExpectHeld(rule string, p labrpc.NodeID, key string) {
 	if !slices.Contains(c.stateOf(p).Keys, key) {
-		c.failKey(rule, key, "node %d does not store the key %q", p, key)
+		c.failKey(rule, key, "State().Keys on node %d doesn't contain the key %q", p, key)
 	}
 }
 
