@@ -375,13 +375,182 @@ func TestFurtherTrackerRestarts3B(t *testing.T) {
 	})
 }
 
-// Three of six nodes crash at the same time. The successor lists must close the ring.
+// Form must work for a node that is alone, and for a ring that is larger than a successor list. The identifiers are
+// the hashes of the nodes' addresses.
+func TestFurtherTables3C(t *testing.T) {
+	for _, size := range []int{1, 6} {
+		runRing(t, chordtest.RingSetup{Machines: size}, func(c *chordtest.Ring) { c.ExpectRing() })
+	}
+}
+
+// Twenty keys share eight identifiers, and each must keep its own value. Node 1 must reject a key that node 4 owns.
+func TestFurtherOnlyTheOwnerStores3C(t *testing.T) {
+	ring := slides
+	ring.Played = on(7)
+	runRing(t, ring, func(c *chordtest.Ring) {
+		c.PutMany(20)
+		c.GetAll()
+		c.ExpectMine(c.Play(7), 1, "FOO", false)
+	})
+}
+
+// Node 10 joins between nodes 4 and 12. It must be in the ring while it waits for its keys, and know its successors and
+// its predecessor afterwards. In the second run, node 6 takes over a key, and node 3 joins without receiving any.
+func TestFurtherJoinerFindsItsNeighbours3C(t *testing.T) {
+	ring := chordtest.RingSetup{Machines: 16, Members: on(4, 12, 14, 15), Numbered: true, Bits: 4, Successors: 3}
+	ring.Played = ring.Members
+	runRing(t, ring, func(c *chordtest.Ring) {
+		c.Net().SetLinks(labrpc.Link{Delay: labrpc.Fixed(ms)})
+		c.While(func() { c.Join(10, 4) }, func() {
+			c.Play(12).WaitFor(chordtest.JoinSucceeds, "Notify")
+			var reply chordapi.PingReply
+			c.Play(12).MustSend(chordtest.JoinSucceeds, 10, "Chord.Ping", &chordapi.PingArgs{}, &reply)
+			if !reply.InRing {
+				c.Failf(chordtest.JoinSucceeds,
+					"node 10 replied to Chord.Ping with InRing = false, although it had already notified its successor")
+			}
+			if next := c.Play(4).Ask(10, number(2)); !next.Lost && next.Node.Machine == 0 {
+				c.Failf(chordtest.FingerTable, "while node 10 was joining, it replied to Chord.Next with node 0, which "+
+					"isn't in the ring; a finger that still holds the zero Contact points to node 0")
+			}
+			c.Play(12).SayTake(10)
+		})
+		c.ExpectSuccessors(chordtest.Neighbours, 10, 12, 14, 15)
+		c.ExpectPredecessor(chordtest.Neighbours, 10, 4)
+	})
+	runRing(t, slides, func(c *chordtest.Ring) {
+		c.Put(0, c.KeysFor(5)[0], "moves")
+		c.Join(6, 1)
+		c.Join(3, 1)
+		c.ExpectKeys()
+	})
+}
+
+// furtherGap is a ring of the scripted nodes 4 and 12, which node 8 can join.
+var furtherGap = chordtest.RingSetup{Machines: 16, Members: on(4, 12), Numbered: true, Bits: 4, Played: on(4, 6, 12)}
+
+// Stabilise and Notify must work without the rest of a round.
+func TestFurtherStabilise3D(t *testing.T) {
+	// Node 1 skips a crashed successor. Then its whole list fails, so it needs a finger. Finally, it is alone.
+	ring := chordtest.RingSetup{Machines: 16, Members: on(1, 2, 3, 4, 9, 12), Numbered: true, Bits: 4, Successors: 2}
+	runRing(t, ring, func(c *chordtest.Ring) {
+		c.Crash(2)
+		c.Node(1).Stabilise()
+		c.ExpectSuccessors(chordtest.ListFollowsSuccessor, 1, 3, 4)
+		c.Crash(3, 4)
+		c.Restart(3) // it responds, but it isn't in a ring
+		c.Node(1).Stabilise()
+		c.ExpectSuccessors(chordtest.ListFollowsSuccessor, 1, 9, 12)
+		c.Crash(9, 12)
+		c.Node(1).Stabilise()
+		c.ExpectSuccessors(chordtest.ListFollowsSuccessor, 1, 1)
+	})
+
+	// Node 8 is alone until node 12 notifies it. Later, node 10 joins while node 8 is waiting for node 12's neighbours.
+	ring = trio
+	ring.Members = on(8)
+	runRing(t, ring, func(c *chordtest.Ring) {
+		c.Put(8, c.KeysFor(11)[0], "moves")
+		c.Play(12).IsBetween(8, 8)
+		c.Play(12).SayNotify(8, false)
+		c.Play(12).WaitFor(chordtest.EachKeyAtItsOwner, "Take")
+		c.Node(8).Stabilise()
+		c.ExpectSuccessors(chordtest.StabiliseMovesNearer, 8, 12)
+
+		c.Net().SetLinks(labrpc.Link{Delay: labrpc.Fixed(10 * ms)})
+		c.Net().SetLink(10, 8, labrpc.Link{Delay: labrpc.Fixed(ms)})
+		c.Play(10).IsBetween(8, 12, 8)
+		c.While(c.Node(8).Stabilise, func() {
+			c.Sleep(ms)
+			c.Play(10).SayNewSuccessor(8)
+		})
+		c.ExpectSuccessors(chordtest.StabiliseMovesNearer, 8, 10, 12)
+	})
+
+	// Node 8 must reject a new predecessor while it waits for its own keys.
+	runRing(t, furtherGap, func(c *chordtest.Ring) {
+		c.While(func() { c.Join(8, 4) }, func() {
+			c.Play(12).WaitFor(chordtest.JoinSucceeds, "Notify")
+			c.ExpectAccepted(chordtest.NotifyMovesForward, c.Play(6).SayNotify(8, true), false)
+			c.Play(12).SayTake(8)
+		})
+	})
+}
+
+// Three of six nodes crash at the same time. The successor lists must close the ring. Then another node joins, and must
+// run rounds too.
 func TestFurtherNodesCrash3D(t *testing.T) {
-	runRing(t, chordtest.RingSetup{Machines: 6, Stabilise: 200 * ms}, func(c *chordtest.Ring) {
+	runRing(t, moving(7, 0, 1, 2, 3, 4, 5), func(c *chordtest.Ring) {
 		c.Crash(2, 3, 4)
 		c.WaitForRing(chordtest.RingHeals)
 		c.PutMany(30)
 		c.GetAll()
+		c.Join(6, 0)
+		c.WaitForRing(chordtest.RingHeals)
+		c.ExpectTraffic(chordtest.RingHeals, 6)
+	})
+}
+
+// Keys must stay available while their owner changes.
+func TestFurtherKeysMove3D(t *testing.T) {
+	runRing(t, trio, func(c *chordtest.Ring) {
+		// Node 12 rejects its key for a second, so Put and Get must retry.
+		key := c.KeysFor(11)[0]
+		c.Play(12).OwnsNothingFor(time.Second)
+		c.Put(8, key, "a value")
+		c.Play(12).OwnsNothingFor(time.Second)
+		c.Get(8, key)
+
+		// Node 9 isn't in a ring, so it must reject a Take.
+		c.ExpectTakes(12, 9, false)
+
+		// A Take must not replace a newer value.
+		key = c.KeysFor(7)[0]
+		c.Put(8, key, "new")
+		c.Play(12).SayTake(8, chordapi.Item{Key: key, Value: "old"})
+		c.Get(8, key)
+
+		// Without a predecessor, node 8 must accept the crashed node's keys.
+		c.Crash(4)
+		c.Node(8).CheckPredecessor()
+		c.ExpectMine(c.Play(12), 8, c.KeysFor(3)[0], true)
+	})
+}
+
+// Node 8 restarts and joins while the others still point to it. Its successor reports node 8 as its predecessor in the
+// first run, and no predecessor in the second.
+//
+// In the third run, node 8's keys and node 6's Notify overtake the reply to its own Notify. If it accepts node 6 as its
+// predecessor, it must keep that node.
+func TestFurtherJoinDuringChurn3D(t *testing.T) {
+	ring := chordtest.RingSetup{Machines: 16, Members: on(4, 8, 12), Numbered: true, Bits: 4}
+	for _, forgotten := range []bool{false, true} {
+		runRing(t, ring, func(c *chordtest.Ring) {
+			c.Crash(8)
+			if forgotten {
+				c.Node(12).CheckPredecessor()
+			}
+			c.Restart(8)
+			c.Join(8, 4)
+			if s := c.Node(8).State(); s.HasPredecessor && s.Predecessor != c.Contact(4) {
+				c.Failf(chordtest.Neighbours, "after node 8 restarted and joined, its State reports node %d as its "+
+					"predecessor; expected node 4 or no predecessor", s.Predecessor.Machine)
+			}
+		})
+	}
+	runRing(t, furtherGap, func(c *chordtest.Ring) {
+		c.Net().SetLinks(labrpc.Link{Delay: labrpc.Fixed(ms)})
+		c.Net().SetLink(12, 8, labrpc.Link{Delay: labrpc.Fixed(20 * ms)})
+		accepted := false
+		c.While(func() { c.Join(8, 4) }, func() {
+			c.Play(12).WaitFor(chordtest.JoinSucceeds, "Notify")
+			c.Net().SetLink(12, 8, labrpc.Link{Delay: labrpc.Fixed(ms)})
+			c.Play(12).SayTake(8)
+			accepted = c.Play(6).SayNotify(8, false).Accepted
+		})
+		if accepted {
+			c.ExpectPredecessor(chordtest.NotifyMovesForward, 8, 6)
+		}
 	})
 }
 
@@ -398,7 +567,7 @@ func TestFurtherNeighboursLeave3D(t *testing.T) {
 }
 
 // A node restarts before the others have noticed its crash. It is in no ring until it joins again,
-// so the others must close the ring without it.
+// so the others must close the ring without it. The second run has no rounds, so lookups must avoid the node.
 func TestFurtherNodeRestarts3D(t *testing.T) {
 	runRing(t, chordtest.RingSetup{Machines: 6, Stabilise: 200 * ms}, func(c *chordtest.Ring) {
 		c.Crash(2)
@@ -406,6 +575,114 @@ func TestFurtherNodeRestarts3D(t *testing.T) {
 		c.WaitForRing(chordtest.RingHeals)
 		c.PutMany(30)
 		c.GetAll()
+	})
+	runRing(t, slides, func(c *chordtest.Ring) {
+		c.Crash(1)
+		c.Restart(1)
+		c.ExpectOwner(chordtest.DeadAreSkipped, 4, number(1))
+		c.ExpectOwner(chordtest.DeadAreSkipped, 0, number(2))
+	})
+}
+
+// Nodes 1 to 4 belong in the same bucket, which has room for two. Every kind of message must move its sender to the end
+// of the bucket. When the first contact crashes, only one of two newcomers may take its place.
+func TestFurtherBuckets3K(t *testing.T) {
+	tree := chordtest.Tree{Machines: 6, Bits: 8, K: 2, IDs: []uint64{0, 128, 129, 130, 131, 1}, Played: machines(1, 5)}
+	runTree(t, tree, func(g *chordtest.Grove) {
+		g.Start(0)
+		g.Play(1).Hello(0)
+		g.Play(2).Keep(0, "song", "la", time.Unix(1, 0))
+		g.ExpectKnown(chordtest.SendersAreKnown, 5, 0, 2)
+		g.ExpectNoAnswer(5, 0, "another song")
+		g.ExpectAnswer(chordtest.HolderAnswers, 1, 0, "song", "la") // now node 2 has been silent longest
+
+		g.Play(3).Ask(0, number(1))
+		g.Sleep(100 * ms)
+		g.ExpectGot(chordtest.OldContactsStay, 2, "Ping", 1) // its reply puts node 1 first again
+
+		g.Crash(1)
+		newcomers := on(3, 4)
+		g.Together(2, func(i int) { g.Play(newcomers[i]).Hello(0) })
+		g.Sleep(time.Second)
+		g.ExpectOnePlace(5, 2, newcomers...)
+	})
+}
+
+// Owner must follow the four steps of a lookup. Node 3 is closest to the key, followed by nodes 2, 1 and 0.
+func TestFurtherLookup3K(t *testing.T) {
+	run := func(k int, contacts []labrpc.NodeID, body func(g *chordtest.Grove, key string)) {
+		tree := chordtest.Tree{Machines: 4, Bits: 8, K: k, Alpha: 2, IDs: []uint64{0, 1, 2, 4}, Played: machines(1, 3)}
+		runTree(t, tree, func(g *chordtest.Grove) {
+			g.Start(0)
+			for _, p := range contacts {
+				g.Play(p).Hello(0)
+			}
+			body(g, g.KeyFarFrom(0))
+		})
+	}
+	expectOwner := func(g *chordtest.Grove, key string, want labrpc.NodeID) {
+		if owner := g.Owner(0, key); owner != want {
+			g.Failf(chordtest.OwnerIsTheClosest, "Owner(%q) on node 0 returned node %d, but the closest live node is node %d",
+				key, owner, want)
+		}
+	}
+
+	// Until a reply arrives, node 0 must ask exactly the Alpha closest nodes. It owns another key itself.
+	run(3, on(1, 2, 3), func(g *chordtest.Grove, key string) {
+		g.Play(2).Waits(30 * ms)
+		g.Play(3).Waits(30 * ms)
+		g.While(func() { expectOwner(g, key, 3) }, func() {
+			g.Sleep(20 * ms)
+			g.ExpectGot(chordtest.AlphaAtATime, 3, "FindNode", 1)
+			g.ExpectGot(chordtest.AlphaAtATime, 2, "FindNode", 1)
+			g.ExpectGot(chordtest.AlphaAtATime, 1, "FindNode", 0)
+		})
+		expectOwner(g, g.KeyNear(0), 0)
+	})
+
+	// The K closest contacts have crashed, so the lookup needs the third.
+	run(2, on(1, 2, 3), func(g *chordtest.Grove, key string) {
+		g.Crash(2, 3)
+		expectOwner(g, key, 1)
+	})
+
+	// Only the last reply mentions node 3, which becomes a contact when it responds.
+	run(2, on(1, 2), func(g *chordtest.Grove, key string) {
+		g.Play(1).Names(3)
+		g.Play(1).Waits(30 * ms)
+		expectOwner(g, key, 3)
+		g.ExpectKnown(chordtest.SendersAreKnown, 1, 0, 3)
+	})
+
+	// A reply mentions a crashed node, which must not become a contact.
+	run(2, on(1), func(g *chordtest.Grove, _ string) {
+		g.Play(1).Names(3)
+		g.Crash(3)
+		expectOwner(g, g.KeyNear(0), 0)
+		g.Sleep(time.Second)
+		if crashed := g.Contact(3); slices.Contains(g.Play(1).Ask(0, crashed.ID), crashed) {
+			g.Failf(chordtest.SendersAreKnown,
+				"node 0's reply to FindNode included node 3, which is down and never sent it a message")
+		}
+	})
+}
+
+// Node 0 must keep the value with the latest timestamp, even if it received the same value earlier. Then the only node
+// that should store another value crashes, so Put must return an error or store the value on node 0.
+func TestFurtherLaterValueStays3K(t *testing.T) {
+	runTree(t, chordtest.Tree{Machines: 3, K: 1, Played: machines(1, 2)}, func(g *chordtest.Grove) {
+		g.Start(0)
+		g.Play(1).Keep(0, "song", "written at 1s and 3s", time.Unix(1, 0))
+		g.Play(1).Keep(0, "song", "written at 1s and 3s", time.Unix(3, 0))
+		g.Play(1).Keep(0, "song", "written at 2s", time.Unix(2, 0))
+		g.ExpectAnswer(chordtest.LatestCounts, 1, 0, "song", "written at 1s and 3s")
+
+		key := g.KeyNear(1)
+		g.Net().CrashAt(1, labrpc.BeforeReply("Kademlia.Store", 1))
+		if g.Node(0).Put(key, "la") == nil && !g.Play(2).AskValue(0, key).Found {
+			g.Failf(chordtest.StoredAtTheK, "Put(%q) on node 0 returned nil, but no other node acknowledged a Store, "+
+				"and node 0 replied to FindValue without the value", key)
+		}
 	})
 }
 
