@@ -144,6 +144,6 @@ func (s *Stage) executedTooLittle(server labrpc.NodeID, index raftapi.Index, onl
 		return fmt.Sprintf("%s, but the server's state is at index %d%s",
 			because, index, s.logs[server].untaken())
 	}
-	return fmt.Sprintf("%s, but it has only executed up to index %d%s",
+	return fmt.Sprintf("%s, but its State returns index %d%s",
 		because, index, s.logs[server].untaken())
 }
