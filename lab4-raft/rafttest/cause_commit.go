@@ -90,7 +90,7 @@ func (l *leadership) showUncounted(b *trace.RuleError, c *raftapi.Config, index,
 		if a := heard.stale; a != nil {
 			all = append(all, uncounted{a, fmt.Sprintf("it answers a request from term %d", a.to.term)})
 		}
-		if a := heard.refused; a != nil && (heard.accepted == nil || a.to.last() >= index) {
+		if a := heard.refused; a != nil && (heard.accepted == nil && needed == index || a.to.last() >= needed) {
 			all = append(all, uncounted{a, "it is a rejection"})
 		}
 		if a := heard.accepted; a != nil && a.to.last() < index {

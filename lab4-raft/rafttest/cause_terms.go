@@ -39,7 +39,7 @@ func sentInOtherName(e *trace.Event, m *serverView, r *request) *trace.RuleError
 
 func ledWithoutElection(e *trace.Event, m *serverView, r *request) *trace.RuleError {
 	return Rules.BrokenAt(FollowersArePassive, e,
-		"server %d sent %v with term %d, but it was not a candidate in this term", m.id, r.kind, r.term).
+		"server %d sent %v with term %d, but it had sent no RequestVote in this term", m.id, r.kind, r.term).
 		Because("Once a server adopts a larger term, it is a follower and must not send requests. Check the role and " +
 			"read the term for a request in the same critical section.")
 }
