@@ -49,6 +49,11 @@ func (s stepOrder) stepOf(test string) int {
 	return len(s.checkpoints)
 }
 
+// areCheckpoints reports whether all the tests are checkpoints.
+func (s stepOrder) areCheckpoints(tests []string) bool {
+	return !slices.ContainsFunc(tests, func(test string) bool { return !slices.Contains(s.checkpoints, test) })
+}
+
 // checkpointsBefore returns the checkpoints among some tests that come before another test.
 func (s stepOrder) checkpointsBefore(other string, among []string) []string {
 	return slices.DeleteFunc(slices.Clone(among), func(test string) bool {
