@@ -13,7 +13,7 @@ import (
 	"distlabs/grader/trial/trialtest"
 )
 
-// partsWithPartialWork are the parts that have a recipe for every step, and not just for every checkpoint.
+// partsWithPartialWork are the parts whose programs are graded. They also have recipes between their checkpoints.
 var partsWithPartialWork = []string{"4D", "4E", "5B", "5C", "5D"}
 
 // Following a handout must never lower a part's score, the steps before the last must earn something, and merely
@@ -46,8 +46,9 @@ func TestCostlyPartialWork(t *testing.T) {
 						scores = append(scores, pointsEarned(t, check, suite, name, part))
 					}
 					assert.Zero(t, scores[0], "the points before the first step")
-					assert.Positive(t, scores[len(scores)-1], "the points before the last step")
-					assert.IsNonDecreasing(t, scores, "the points before each step are %v", scores)
+					assert.Positive(t, scores[len(scores)-2], "the points before the last step")
+					assert.Equal(t, part.Points(), scores[len(scores)-1], "the points after the last step")
+					assert.IsNonDecreasing(t, scores, "the points along the way are %v", scores)
 					for _, name := range work.claims[part.Name] {
 						assert.Zero(t, pointsEarned(t, check, suite, name, part), name)
 					}
@@ -60,7 +61,7 @@ func TestCostlyPartialWork(t *testing.T) {
 // partialWork holds a lab's unfinished programs.
 type partialWork struct {
 	programs map[string]map[string][]byte // the files of each program, by its name
-	steps    map[string][]string          // by part: the program before each step, in the handout's order
+	steps    map[string][]string          // by part: the untouched program, then the program after each step
 	claims   map[string][]string          // by part: the programs that only claim success
 }
 
@@ -75,7 +76,7 @@ func readPartialWork(t *testing.T, reader stageReader) partialWork {
 			continue
 		}
 		stages := reader.stages(t, part)
-		for _, s := range stages[:len(stages)-1] {
+		for _, s := range stages {
 			work.programs[s.name] = s.files
 			work.steps[part.Name] = append(work.steps[part.Name], s.name)
 		}
