@@ -1,5 +1,5 @@
-// This file has the further tests: situations that the hidden tests also check. "lab test" runs
-// them when the other tests have passed. They earn no points, and the grader ignores this file.
+// This file has the further tests: single steps of the handout, and situations that the hidden tests also check.
+// "lab test" runs them when the other tests have passed. They earn no points, and the grader ignores this file.
 // Updates of the course replace it, so write your own tests in own_test.go. Names that begin with
 // TestFurther or further are reserved for this file.
 
@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	chord "distlabs/lab3-chord"
 	"distlabs/lab3-chord/chordapi"
 	"distlabs/lab3-chord/chordtest"
 	"distlabs/lab3-chord/peertest"
@@ -72,7 +73,9 @@ func TestFurtherIndex3A(t *testing.T) {
 		h.SayRegister(1, searchtest.Songs("Help.mp3"))
 		latest := h.SayRegister(1, searchtest.Songs("Girl.mp3"))
 		h.SearchFor(2, "mp3", latest...)
-		h.Search(2, " ")
+		if chord.Matches("Girl.mp3", " ") {
+			h.Failf(searchtest.AnswersAreTrue, "Matches returned true for a query without words")
+		}
 		h.Crash(3)
 		h.SearchInVain(2, "girl")
 	})
@@ -139,11 +142,19 @@ func TestFurtherPublishing3A(t *testing.T) {
 }
 
 // The only supernode is down for ten periods. Once it restarts, its node must publish there again, even without a search.
+// During a second outage, the node restarts too, so not even its first attempt succeeds.
 func TestFurtherSupernodeRestarts3A(t *testing.T) {
 	kazaa := searchtest.Kazaa{Supernodes: make(searchtest.Graph, 1), Ordinary: []searchtest.Ordinary{{Knows: nodes(0)}}}
 	runKazaa(t, kazaa, func(n *searchtest.Tiers) {
 		n.Crash(0)
 		n.Sleep(10 * n.Options.Period)
+		n.Restart(0)
+		n.ExpectOneSupernode()
+
+		n.Crash(0)
+		n.Crash(1)
+		n.Restart(1)
+		n.Sleep(3 * n.Options.Period)
 		n.Restart(0)
 		n.ExpectOneSupernode()
 	})
@@ -477,17 +488,25 @@ func TestFurtherStabilise3D(t *testing.T) {
 	})
 }
 
-// Three of six nodes crash at the same time. The successor lists must close the ring. Then another node joins, and must
-// run rounds too.
+// Two of eight nodes crash, and the rounds must repair all the tables. Then another node joins, and must run rounds too.
+// The ring stays larger than a successor list, so no list can keep a crashed node that lookups would have to avoid.
+func TestFurtherRounds3D(t *testing.T) {
+	runRing(t, moving(9, 0, 1, 2, 3, 4, 5, 6, 7), func(c *chordtest.Ring) {
+		c.Crash(2, 3)
+		c.WaitForRing(chordtest.RingHeals)
+		c.Join(8, 0)
+		c.WaitForRing(chordtest.RingHeals)
+		c.ExpectTraffic(chordtest.RingHeals, 8)
+	})
+}
+
+// Three of six nodes crash at the same time. The successor lists must close the ring.
 func TestFurtherNodesCrash3D(t *testing.T) {
-	runRing(t, moving(7, 0, 1, 2, 3, 4, 5), func(c *chordtest.Ring) {
+	runRing(t, chordtest.RingSetup{Machines: 6, Stabilise: 200 * ms}, func(c *chordtest.Ring) {
 		c.Crash(2, 3, 4)
 		c.WaitForRing(chordtest.RingHeals)
 		c.PutMany(30)
 		c.GetAll()
-		c.Join(6, 0)
-		c.WaitForRing(chordtest.RingHeals)
-		c.ExpectTraffic(chordtest.RingHeals, 6)
 	})
 }
 
@@ -540,7 +559,7 @@ func TestFurtherJoinDuringChurn3D(t *testing.T) {
 	}
 	runRing(t, furtherGap, func(c *chordtest.Ring) {
 		c.Net().SetLinks(labrpc.Link{Delay: labrpc.Fixed(ms)})
-		c.Net().SetLink(12, 8, labrpc.Link{Delay: labrpc.Fixed(20 * ms)})
+		c.Net().SetLink(12, 8, labrpc.Link{Delay: labrpc.Fixed(10 * ms)})
 		accepted := false
 		c.While(func() { c.Join(8, 4) }, func() {
 			c.Play(12).WaitFor(chordtest.JoinSucceeds, "Notify")
@@ -701,8 +720,16 @@ func TestFurtherClosestNodesCrash3K(t *testing.T) {
 }
 
 // A joining node must look up an identifier in each bucket beyond its closest neighbour's. A node that crashes during a
-// lookup must not panic.
-func TestFurtherJoinAndOwner3K(t *testing.T) { expectJoinAndOwner(t) }
+// lookup must not panic. In the last run, the node's identifier isn't 0, so identifiers differ from distances.
+func TestFurtherJoinAndOwner3K(t *testing.T) {
+	expectJoinAndOwner(t)
+	tree := chordtest.Tree{Machines: 3, Bits: 16, IDs: []uint64{50_000, 50_001, 7}, Played: machines(1, 2)}
+	runTree(t, tree, func(g *chordtest.Grove) {
+		g.Play(2).Names(1)
+		g.Join(0, 2)
+		g.ExpectSpread(1)
+	})
+}
 
 // A node must refresh its buckets and republish its values with their original times. It must keep a value if a node
 // that should store it crashes, or if a newer value arrives in the meantime.

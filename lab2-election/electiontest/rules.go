@@ -161,7 +161,8 @@ var AllRules = []trace.Rule{
 		Name: EveryElectionEnds, Kind: trace.Liveness,
 		Statement: "Each initiator's messages come back to it, even if other elections are running at the same " +
 			"time.",
-		Explanation: "If a message is lost in a crash, its initiator must start over after two turns.",
+		Explanation: "A process must forward every election's messages. If one is lost in a crash, its initiator " +
+			"must start over after two turns.",
 	},
 	{
 		Name: RingCount, Kind: trace.Safety,

@@ -147,7 +147,11 @@ func (s *Swarm) failOptimistic(p labrpc.NodeID, players []labrpc.NodeID, single 
 // notUnchoked explains why the peer by, which has a free slot, has not unchoked this one within limit.
 func (t *PlayedPeer) notUnchoked(rule string, by labrpc.NodeID, limit time.Duration) *trace.RuleError {
 	open := t.s.unchoked(by, t.s.crowd.Played)
-	others := cmp.Or(strings.Trim(fmt.Sprint(open), "[]"), "no other neighbour")
+	var names []string
+	for _, p := range open {
+		names = append(names, fmt.Sprintf("peer %d", p))
+	}
+	others := cmp.Or(strings.Join(names, ", "), "no other neighbour")
 	b := Rules.Broken(rule,
 		"peer %d, which is interested, has waited %s for an Unchoke from peer %d, which has %d slots and has unchoked %s",
 		t.Node, peertest.Seconds(limit), by, t.s.Options.Slots+1, others)

@@ -44,7 +44,7 @@ func (l *Log) whyNoRead(arrived time.Duration) string {
 		case !r.ok:
 			return "ReadIndex returned false"
 		default:
-			return fmt.Sprintf("ReadIndex returned index %d and the server has only executed up to index %d",
+			return fmt.Sprintf("ReadIndex returned index %d and the server's State returns index %d",
 				r.index, executed)
 		}
 	}
