@@ -55,7 +55,9 @@ func TestFurtherServerIsDown1A(t *testing.T) {
 // until the third round, which must adjust every clock again.
 func TestFurtherSecondRound1B(t *testing.T) {
 	group := clockstest.Averaging{
-		Machines: []clockstest.Hardware{{}, {Ahead: 3 * time.Second}, {Ahead: 6 * time.Second}, {Ahead: 7 * time.Second}},
+		Machines: []clockstest.Hardware{
+			{}, {Ahead: 3 * time.Second}, {Ahead: 6 * time.Second}, {Ahead: 7 * time.Second},
+		},
 	}
 	runGroup(t, group, func(g *clockstest.Group) {
 		g.Net().Crash(3)

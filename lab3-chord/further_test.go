@@ -128,7 +128,8 @@ func TestFurtherPublishing3A(t *testing.T) {
 		n.Script(3).MustSend(searchtest.BelongsToOne, 1, "Supernode.Publish", &chordapi.RegisterArgs{From: 3}, &reply)
 		if !slices.Contains(reply.Supernodes, 0) {
 			n.Failf(searchtest.BelongsToOne,
-				"supernode 1's reply to Publish lists the supernodes %v, but not its neighbour, supernode 0", reply.Supernodes)
+				"supernode 1's reply to Publish lists the supernodes %v, but not its neighbour, supernode 0",
+				reply.Supernodes)
 		}
 		n.Crash(0, 2)
 		n.Restart(2)
@@ -141,8 +142,8 @@ func TestFurtherPublishing3A(t *testing.T) {
 	})
 }
 
-// The only supernode is down for ten periods. Once it restarts, its node must publish there again, even without a search.
-// During a second outage, the node restarts too, so not even its first attempt succeeds.
+// The only supernode is down for ten periods. Once it restarts, its node must publish there again, even without a
+// search. During a second outage, the node restarts too, so not even its first attempt succeeds.
 func TestFurtherSupernodeRestarts3A(t *testing.T) {
 	kazaa := searchtest.Kazaa{Supernodes: make(searchtest.Graph, 1), Ordinary: []searchtest.Ordinary{{Knows: nodes(0)}}}
 	runKazaa(t, kazaa, func(n *searchtest.Tiers) {
@@ -183,7 +184,8 @@ func TestFurtherSearchIsSentOnce3A(t *testing.T) {
 			}
 			if first, used := sentTo[args.ID]; used && first != call.To {
 				n.Failf(searchtest.AnswerIsComplete, "node 2 sent a Search with the ID %v to supernode %d and then to "+
-					"supernode %d; the second Search needs a new ID, or supernodes that have seen the first will ignore it",
+					"supernode %d; the second Search needs a new ID, or supernodes that "+
+					"have seen the first will ignore it",
 					args.ID, first, call.To)
 			}
 			sentTo[args.ID] = call.To
@@ -641,7 +643,8 @@ func TestFurtherLookup3K(t *testing.T) {
 	}
 	expectOwner := func(g *chordtest.Grove, key string, want labrpc.NodeID) {
 		if owner := g.Owner(0, key); owner != want {
-			g.Failf(chordtest.OwnerIsTheClosest, "Owner(%q) on node 0 returned node %d, but the closest live node is node %d",
+			g.Failf(chordtest.OwnerIsTheClosest,
+				"Owner(%q) on node 0 returned node %d, but the closest live node is node %d",
 				key, owner, want)
 		}
 	}

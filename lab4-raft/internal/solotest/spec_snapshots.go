@@ -27,7 +27,8 @@ func (s *spec) savesSnapshot(base *entry, data []byte) {
 	switch {
 	case !s.mayCommit.has(base) && base.index <= s.mayCommit.index:
 		s.violates(snapshotOfApplied, "your server saved a snapshot with LastIncludedIndex %d and LastIncludedTerm %d, "+
-			"but the committed entry at that index has term %d", base.index, base.term, s.mayCommit.upTo(base.index).term)
+			"but the committed entry at that index has term %d",
+			base.index, base.term, s.mayCommit.upTo(base.index).term)
 	case !s.mayCommit.has(base):
 		s.violates(snapshotOfApplied, "your server saved a snapshot up to index %d, but it has no evidence that the "+
 			"log is committed beyond index %d", base.index, s.mayCommit.index)
