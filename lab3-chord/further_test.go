@@ -439,8 +439,10 @@ func TestFurtherJoinerFindsItsNeighbours3C(t *testing.T) {
 	})
 }
 
-// furtherGap is a ring of the scripted nodes 4 and 12, which node 8 can join.
-var furtherGap = chordtest.RingSetup{Machines: 16, Members: on(4, 12), Numbered: true, Bits: 4, Played: on(4, 6, 12)}
+// furtherScriptedRing has the scripted members 4 and 12. Node 8 can join between them.
+var furtherScriptedRing = chordtest.RingSetup{
+	Machines: 16, Members: on(4, 12), Numbered: true, Bits: 4, Played: on(4, 6, 12),
+}
 
 // Stabilise and Notify must work without the rest of a round.
 func TestFurtherStabilise3D(t *testing.T) {
@@ -481,7 +483,7 @@ func TestFurtherStabilise3D(t *testing.T) {
 	})
 
 	// Node 8 must reject a new predecessor while it waits for its own keys.
-	runRing(t, furtherGap, func(c *chordtest.Ring) {
+	runRing(t, furtherScriptedRing, func(c *chordtest.Ring) {
 		c.While(func() { c.Join(8, 4) }, func() {
 			c.Play(12).WaitFor(chordtest.JoinSucceeds, "Notify")
 			c.ExpectAccepted(chordtest.NotifyMovesForward, c.Play(6).SayNotify(8, true), false)
@@ -559,7 +561,7 @@ func TestFurtherJoinDuringChurn3D(t *testing.T) {
 			}
 		})
 	}
-	runRing(t, furtherGap, func(c *chordtest.Ring) {
+	runRing(t, furtherScriptedRing, func(c *chordtest.Ring) {
 		c.Net().SetLinks(labrpc.Link{Delay: labrpc.Fixed(ms)})
 		c.Net().SetLink(12, 8, labrpc.Link{Delay: labrpc.Fixed(10 * ms)})
 		accepted := false

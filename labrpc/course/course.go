@@ -139,8 +139,9 @@ func PartOf(lab, test string) string {
 	return part
 }
 
-// FurtherTests is the file in a lab's folder with situations that the hidden tests also check. "lab test" runs
-// its tests after the others have passed. They earn no points, and the grader ignores the file.
+// FurtherTests is the file in a lab's folder that tests single steps of the handout, and situations that the hidden
+// tests also check. "lab test" runs its tests after the others have passed. They earn no points, and the grader ignores
+// the file.
 const FurtherTests = "further_test.go"
 
 // IsFurther reports whether a test has a name that is reserved for [FurtherTests].
