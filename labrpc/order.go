@@ -51,8 +51,8 @@ func (a *rank) compare(b *rank) int {
 }
 
 // inOrder sorts ops that happened at the same time, so that their order does not
-// depend on the Go scheduler. Log lines keep their order, and so do states with the
-// same key. A Save or Apply stays between the ops of its node before and after it. A
+// depend on the Go scheduler. A node's log lines keep their order, and so do its
+// states. A Save or Apply stays between the ops of its node before and after it. A
 // goroutine waits after a Call or a reply, so these are its last ops at that time and
 // may change places.
 // The end of the network comes before everything else that happens at its time.
@@ -112,7 +112,7 @@ func (n *Network) sort(ops []op) {
 			r.node = NodeID(o.event.Node)
 			r.class = 0
 			if o.event.Kind == trace.State {
-				r.class, r.method = 1, o.event.Key
+				r.class = 1
 			}
 			if o.inc != nil {
 				r.node = o.inc.id()
