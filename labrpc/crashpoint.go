@@ -84,7 +84,8 @@ func (n *Network) CrashAt(id NodeID, p CrashPoint) (reached <-chan struct{}) {
 		panic(fmt.Sprintf("labrpc: CrashAt %v: numbering starts at 1", p))
 	}
 	done := make(chan struct{})
-	n.Command(func() { n.node(id).addCrashPoint(&pendingCrash{CrashPoint: p, reached: func() { close(done) }}) })
+	announce := func() { n.release(func() { close(done) }) }
+	n.Command(func() { n.node(id).addCrashPoint(&pendingCrash{CrashPoint: p, reached: announce}) })
 	return done
 }
 
@@ -143,7 +144,7 @@ func (n *Network) crashAt(nd *node, a *pendingCrash) {
 	n.retire(nd, n.crashText(nd, a))
 	inc.interrupted = a.isScheduled
 	for _, k := range inc.takeKillables() {
-		inc.killHidden(k, server)
+		n.release(func() { inc.killHidden(k, server) })
 	}
 	a.reached()
 }

@@ -32,6 +32,7 @@ type dispatcher struct {
 	callCount   int64         // the number of calls so far
 	ranks       []rank        // reused by sort
 	spare       []op          // the queue that replaces the mailbox's next
+	releases    []func()      // see release
 	violated    bool          // a checker has returned an error
 
 	distributed bool              // nodes run in other processes, so no seed repeats the run
@@ -108,16 +109,36 @@ func (n *Network) step() state {
 		batch[i].forget()
 	}
 	n.spare = batch
+	n.runReleases()
 	if n.waitsForNodes && len(batch) > 0 {
 		return busy // the nodes may react to the batch
 	}
 	d := n.cfg.Scheduler.Next(n.at, &n.pending)
 	if d.Take != nil {
 		n.take(d)
+		n.runReleases()
 		return busy
 	}
 	n.setAlarm(d.Until)
 	return idle
+}
+
+// release calls wake, which lets another goroutine continue, once the current batch of operations or the current choice
+// has been handled completely. On a second processor, that goroutine would otherwise overtake the dispatcher, and act on
+// events that the checkers haven't seen yet.
+//
+// Messages and timeouts don't need release, because the dispatcher records each one before it hands it over.
+func (n *Network) release(wake func()) { n.releases = append(n.releases, wake) }
+
+// runReleases calls the functions that were passed to release, in the same order.
+//
+//go:norace
+func (n *Network) runReleases() {
+	for i, wake := range n.releases {
+		n.releases[i] = nil
+		wake()
+	}
+	n.releases = n.releases[:0]
 }
 
 // lockTurn and unlockTurn enclose a step. Seize takes the lock to prevent the next
@@ -150,12 +171,14 @@ func (n *Network) setAlarm(until time.Duration) {
 	unhide()
 }
 
-// end makes all calls return and closes the mailbox.
+// end closes the mailbox and records its remaining events. It stops the nodes before it makes their calls return, so
+// that a node can tell the end from a lost message.
 func (n *Network) end(rest []op) {
+	var calls []*call
 	for _, o := range append(rest, n.mail.close()...) {
 		switch o.kind {
 		case opCall:
-			n.finish(o.call, wire.Message{}, false)
+			calls = append(calls, o.call)
 		case opDo:
 			o.fn()
 		case opProblem, opEvent:
@@ -165,13 +188,17 @@ func (n *Network) end(rest []op) {
 	for c := n.pending.Earliest(); c != nil; c = n.pending.Earliest() {
 		n.pending.remove(c)
 		if c.Act == Expire {
-			n.finish(c.call, wire.Message{}, false)
+			calls = append(calls, c.call)
 		}
 	}
 	for _, nd := range n.nodes {
 		if nd.inc != nil {
-			nd.inc.wake()
+			n.release(nd.inc.wake)
 		}
+	}
+	n.runReleases()
+	for _, c := range calls {
+		n.finish(c, wire.Message{}, false)
 	}
 	hide()
 	n.alarm.Stop()

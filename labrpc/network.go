@@ -141,7 +141,7 @@ func (n *Network) do(fn func()) {
 	ok := n.mail.put(op{kind: opDo, fn: func() {
 		receive(unsafe.Pointer(&n.sync))
 		fn()
-		close(done)
+		n.release(func() { close(done) })
 	}})
 	if !ok {
 		<-n.stopped
@@ -171,7 +171,10 @@ func (n *Network) add(act Act, node NodeID, name string, fn func()) {
 		n.actionCount++
 		n.pending.add(&Choice{
 			ID: newChance(uint64(act), uint64(node), n.actionCount).state, Act: act, At: n.at, To: node, Method: name,
-			fn: func() { fn(); close(done) },
+			fn: func() {
+				fn()
+				n.release(func() { close(done) })
+			},
 		})
 	})
 	select {

@@ -191,10 +191,10 @@ func (n *Network) retire(nd *node, why string) {
 		return
 	}
 	inc.die()
-	inc.wake()
 	nd.inc, nd.server = nil, nil
 	n.event(trace.Event{Kind: trace.Crash, Node: int(nd.id), Life: inc.number, Text: why})
 	n.lose(nd, inc)
+	n.release(inc.wake)
 }
 
 // kill calls the Kill methods of services. It does not wait, because a Kill may
@@ -227,7 +227,7 @@ func (n *Network) KillService(id NodeID, service any) {
 			named := func(k killable) bool { return reflect.TypeOf(k) == reflect.TypeOf(service) }
 			found = slices.DeleteFunc(slices.Clone(inc.killables), func(k killable) bool { return !named(k) })
 			if inc.killables = slices.DeleteFunc(slices.Clone(inc.killables), named); len(inc.killables) == 0 {
-				inc.wake()
+				n.release(inc.wake)
 			}
 		}
 	})
@@ -246,7 +246,7 @@ func (n *Network) Kill() {
 			if nd.inc != nil {
 				incs = append(incs, nd.inc)
 				killables = append(killables, nd.inc.takeKillables())
-				nd.inc.wake()
+				n.release(nd.inc.wake)
 			}
 		}
 	})

@@ -43,14 +43,23 @@ func (c *Cluster) Crash(servers ...labrpc.NodeID) {
 // CrashAt makes a server crash when it reaches a point in its execution, see
 // [Cluster.WaitForCrash].
 func (c *Cluster) CrashAt(p labrpc.NodeID, point labrpc.CrashPoint) {
-	reached := c.Net().CrashAt(p, point)
-	go func() {
-		select {
-		case <-reached:
-			c.setUp(p, false)
-		case <-c.silence:
+	c.mu.Lock()
+	c.hasCrashPoint[p] = true
+	c.mu.Unlock()
+	c.Net().CrashAt(p, point)
+}
+
+// observeCrashPoints marks a server as down when it reaches a point that was set with CrashAt. It runs as a checker,
+// so that Up is already false when the crash interrupts a call to one of the server's methods.
+func (c *Cluster) observeCrashPoints(e *trace.Event) *trace.RuleError {
+	if e.Kind == trace.Crash && e.Text != "" { // only a crash point has a text
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		if c.hasCrashPoint[e.Node] {
+			c.up[e.Node] = false
 		}
-	}()
+	}
+	return nil
 }
 
 // WaitForCrash waits until a server has reached the point that was set with
