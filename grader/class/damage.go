@@ -1,7 +1,6 @@
 package class
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"os"
@@ -14,6 +13,7 @@ import (
 	"distlabs/grader/handin"
 	"distlabs/grader/internal/commits"
 	"distlabs/grader/internal/fileop"
+	"distlabs/grader/internal/instant"
 	"distlabs/grader/internal/record"
 	"distlabs/grader/marks"
 	"distlabs/grader/report"
@@ -71,7 +71,7 @@ func (c *Class) repositoriesWithoutCards() (ids []string) {
 // the case if the fetches ran without a gap from before the deadline until the last grading.
 func (r *repository) hasCompleteFetches() bool {
 	gradedAt := r.class.earlier.Submissions[r.handIn.ID].ReadAt
-	coveredUntil := cmp.Or(r.handIn.Deadline, gradedAt)
+	coveredUntil := instant.Or(r.handIn.Deadline, gradedAt)
 	if gradedAt.IsZero() || r.Evidence == nil {
 		return false
 	}

@@ -12,6 +12,7 @@ import (
 	"distlabs/grader/internal/choose"
 	"distlabs/grader/internal/commits"
 	"distlabs/grader/internal/fetch"
+	"distlabs/grader/internal/instant"
 	"distlabs/grader/marks"
 	"distlabs/grader/report"
 )
@@ -36,7 +37,7 @@ func (c *Class) readClone(ctx context.Context, h handin.HandIn) (handin.HandIn, 
 	defer unlock()
 	found := &clone{readAt: time.Now(), fetches: record.Fetches, recordErr: err}
 	dated := c.read(h)
-	isCheckout := h.Revision == handin.Revision{}
+	isCheckout := usesCheckout(h)
 	if isCheckout && dated.History == nil && record.Fetches != nil {
 		// The server has no uncommitted changes. Git can report some anyway, for example because of .gitattributes.
 		h.Revision.Name = "HEAD"
@@ -51,6 +52,9 @@ func (c *Class) readClone(ctx context.Context, h handin.HandIn) (handin.HandIn, 
 	}
 	return dated, found
 }
+
+// usesCheckout reports whether neither a name nor a time selects a submission's commit.
+func usesCheckout(h handin.HandIn) bool { return h.Revision.Name == "" && h.Revision.Before.IsZero() }
 
 // newestFetch returns the time of the class's newest successful fetch, or zero. It includes the clones that aren't being
 // graded, so that grading one student gives the same result as grading everyone.
@@ -132,7 +136,7 @@ func (r *repository) storedEvidence(i int) commits.Evidence {
 // forRegrade returns the stored evidence with its gaps filled, and its head after it was read. dated is the commit that
 // counted.
 func (r *repository) forRegrade(e commits.Evidence, dated handin.HandIn) (_ commits.Evidence, head handin.HandIn) {
-	e.ReadAt = cmp.Or(e.ReadAt, time.Now())
+	e.ReadAt = instant.Or(e.ReadAt, time.Now())
 	if e.Head != "" {
 		return e, r.class.readCommit(r.handIn, e.Head)
 	}
@@ -190,7 +194,7 @@ func (r *repository) gradingsUpTo(was commits.Evidence) []commits.Span {
 	if was.ReadAt.IsZero() || wasIncomplete || wasUnfetched || sawOnlyLastFetch {
 		return all
 	}
-	seenAt := cmp.Or(was.PulledAt, was.ReadAt) // the clone shows nothing about the time since it was pulled
+	seenAt := instant.Or(was.PulledAt, was.ReadAt) // the clone shows nothing about the time since it was pulled
 	if last := len(all) - 1; last >= 0 && all[last].Commit == was.Head {
 		all[last].Last = seenAt
 		return all
@@ -228,7 +232,7 @@ func (r *repository) acceptedWork() *commits.Accepted {
 	}
 	deadline := r.class.earlier.Submissions[g.ID].Deadline.At
 	for _, c := range slices.Backward(g.Choice.Candidates) {
-		if at := cmp.Or(c.At, c.Commit.At); c.Commit.ID != "" && !at.After(deadline.Add(r.class.Grace)) {
+		if at := instant.Or(c.At, c.Commit.At); c.Commit.ID != "" && !at.After(deadline.Add(r.class.Grace)) {
 			return &commits.Accepted{Commit: c.Commit.ID, Version: c.Version, At: at, Deadline: deadline}
 		}
 	}

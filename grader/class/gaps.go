@@ -9,6 +9,7 @@ import (
 
 	"distlabs/grader/handin"
 	"distlabs/grader/internal/commits"
+	"distlabs/grader/internal/instant"
 	"distlabs/grader/internal/timeline"
 	"distlabs/grader/say"
 )
@@ -87,7 +88,7 @@ func (r *repository) aboutGaps() (warnings []fetchWarning) {
 			last, gaps = gaps[0], gaps[1:]
 		}
 		periods := r.endOf(first.Period)
-		if last.Period != first.Period {
+		if !last.Period.End.Equal(first.Period.End) {
 			periods = "each cutoff from " + periods + " to " + r.endOf(last.Period)
 		}
 		when := fmt.Sprintf("between %s and %s", say.Time(first.From), say.Time(first.To))
@@ -115,7 +116,7 @@ func (r *repository) aboutStop() []fetchWarning {
 	if e.Fetches == nil || r.Rule == commits.Forced {
 		return nil
 	}
-	updatedAt := cmp.Or(e.PulledAt, lastOf(e.Fetches))
+	updatedAt := instant.Or(e.PulledAt, lastOf(e.Fetches))
 	periods := r.periods(e.ReadAt)
 	p := periods[slices.IndexFunc(periods, func(p timeline.Period) bool { return !p.End.Before(updatedAt) })]
 	isForClass := slices.ContainsFunc(r.Doubts, e.IsClassUnfetched)

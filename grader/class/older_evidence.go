@@ -6,13 +6,14 @@ import (
 
 	"distlabs/grader/internal/choose"
 	"distlabs/grader/internal/commits"
+	"distlabs/grader/internal/instant"
 	"distlabs/grader/marks"
 )
 
 // derivedEvidence returns the evidence behind a grade in a report that doesn't store any.
 func (c *Class) derivedEvidence(earlier *marks.Grade) commits.Evidence {
 	was := c.earlier.Submissions[earlier.ID]
-	e := commits.Evidence{Head: earlier.Commit, ReadAt: cmp.Or(was.ReadAt, c.earlierTime)}
+	e := commits.Evidence{Head: earlier.Commit, ReadAt: instant.Or(was.ReadAt, c.earlierTime)}
 	if choice := earlier.Choice; choice != nil {
 		e.Head = cmp.Or(choice.Head, choice.Newer.ID, choice.Candidates[len(choice.Candidates)-1].Commit.ID)
 		for _, d := range choose.OpenDoubts(earlier) {

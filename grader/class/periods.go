@@ -1,10 +1,10 @@
 package class
 
 import (
-	"cmp"
 	"time"
 
 	"distlabs/grader/handin"
+	"distlabs/grader/internal/instant"
 	"distlabs/grader/internal/lateday"
 	"distlabs/grader/internal/timeline"
 )
@@ -17,7 +17,7 @@ func (r *repository) periods(now time.Time) []timeline.Period {
 		return []timeline.Period{{End: timeline.Never}}
 	}
 	all := []timeline.Period{{End: deadline.Add(r.class.Grace)}}
-	closing := cmp.Or(r.ClosesAt, timeline.Never)
+	closing := instant.Or(r.ClosesAt, timeline.Never)
 	if r.class.BeforeDeadline {
 		closing = all[0].End
 	}

@@ -10,6 +10,7 @@ import (
 	"distlabs/grader/handin"
 	"distlabs/grader/internal/choose"
 	"distlabs/grader/internal/commits"
+	"distlabs/grader/internal/instant"
 	"distlabs/grader/internal/lateday"
 	"distlabs/grader/internal/timeline"
 	"distlabs/grader/marks"
@@ -124,7 +125,7 @@ func (r *repository) gatherFacts(i int, dated handin.HandIn) (f timeline.Facts, 
 		if r.Rule == commits.Forced || graded == nil {
 			graded = dated.History
 		}
-		hasOwnFiles := dated.History == nil && head.Digest != "" && r.handIn.Revision == handin.Revision{}
+		hasOwnFiles := dated.History == nil && head.Digest != "" && usesCheckout(r.handIn)
 		if hasOwnFiles || graded == nil && r.Rule == commits.Forced {
 			return f, false // there are uncommitted changes, or the forced commit doesn't exist
 		}
@@ -139,7 +140,7 @@ func (r *repository) gatherFacts(i int, dated handin.HandIn) (f timeline.Facts, 
 	}
 	f.Evidence = *r.Evidence
 	f.Graph = r.graph
-	f.Periods = r.periods(cmp.Or(r.Evidence.BranchesAt, e.ReadAt))
+	f.Periods = r.periods(instant.Or(r.Evidence.BranchesAt, e.ReadAt))
 	return f, true
 }
 
@@ -228,7 +229,7 @@ func (r *repository) isIgnored(option commits.Option) bool {
 func (r *repository) at(option commits.Option) handin.HandIn {
 	h := r.handIn
 	h.Revision = handin.Revision{Name: option.Commit.ID}
-	h.At = cmp.Or(h.At, option.At.In(r.zone()))
+	h.At = instant.Or(h.At, option.At.In(r.zone()))
 	if due := h.Deadline.Add(r.class.Grace); r.Rule.FollowsDeadline() && !option.At.After(due) && !option.Commit.At.After(due) {
 		h.Revision.Before = due // so that a warning about stubs can say which work came later
 	}

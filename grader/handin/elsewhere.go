@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"distlabs/grader/internal/commits"
+	"distlabs/grader/internal/instant"
 	"distlabs/grader/internal/stubtext"
 	"distlabs/grader/sandbox"
 	"distlabs/grader/say"
@@ -71,7 +72,7 @@ func (g *git) branchesWithWork(graded string, deadline time.Time, stubs map[stri
 		}
 		seen[b.id] = true
 		var inTime []string
-		if n := graph.LastBy(b.id, cmp.Or(deadline, tip.At)); n != nil {
+		if n := graph.LastBy(b.id, instant.Or(deadline, tip.At)); n != nil {
 			inTime = snapshots[n.ID].changedStubs(stubs)
 		}
 		isDefault := !hasDefault || slices.ContainsFunc(tip.Branches, func(b commits.Branch) bool { return b.IsDefault })

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"distlabs/grader/internal/commits"
+	"distlabs/grader/internal/instant"
 	"distlabs/grader/sandbox"
 	"distlabs/grader/say"
 )
@@ -131,7 +132,7 @@ func (g *git) find(at Revision) (*Commit, error) {
 	case graph == nil:
 		return nil, fmt.Errorf("the repository has no commit %s", name)
 	}
-	n := graph.LastBy(graph[0].ID, cmp.Or(at.Before, graph[0].At))
+	n := graph.LastBy(graph[0].ID, instant.Or(at.Before, graph[0].At))
 	if n == nil {
 		return nil, g.errTooLate(graph[0].ID, at.Before)
 	}

@@ -1,12 +1,12 @@
 package report
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 	"time"
 
 	"distlabs/grader/decision"
+	"distlabs/grader/internal/instant"
 	"distlabs/grader/internal/record"
 	"distlabs/grader/marks"
 )
@@ -55,7 +55,7 @@ func (r *Report) factsAbout(s *record.Student, home onPlatform) gradeFacts {
 		class:            &r.newRecord,
 		recorded:         s,
 		missedDeadline:   r.missedDeadline,
-		gradedAt:         cmp.Or(r.When, time.Now()),
+		gradedAt:         instant.Or(r.When, time.Now()),
 		askedAt:          time.Now(),
 		isExportComplete: r.Complete,
 	}

@@ -10,12 +10,12 @@
 package choose
 
 import (
-	"cmp"
 	"math"
 	"slices"
 	"strings"
 
 	"distlabs/grader/internal/commits"
+	"distlabs/grader/internal/instant"
 	"distlabs/grader/marks"
 	"distlabs/grader/say"
 )
@@ -59,7 +59,7 @@ func IgnoredWork(c *marks.Choice) string {
 	}
 	ignored := c.Newer
 	if only := c.Candidates[0]; ignored.ID == "" && c.Rule == commits.Best && only.Penalty == Unlimited {
-		ignored = commits.Ref{ID: only.Commit.ID, At: cmp.Or(only.At, only.Commit.At)}
+		ignored = commits.Ref{ID: only.Commit.ID, At: instant.Or(only.At, only.Commit.At)}
 	}
 	switch scores := c.Candidates[c.Counted].Scores; {
 	case ignored.ID == "" || scores != nil && HasFullPoints(scores):

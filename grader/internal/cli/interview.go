@@ -126,7 +126,8 @@ func useGradedCommits(ctx context.Context, lab *marks.Lab, handIns []handin.Hand
 	}
 	n := 0
 	for i, h := range handIns {
-		if path, err := filepath.Abs(h.Path); err == nil && commits[path] != "" && h.Revision == (handin.Revision{}) {
+		usesCheckout := h.Revision.Name == "" && h.Revision.Before.IsZero()
+		if path, err := filepath.Abs(h.Path); err == nil && commits[path] != "" && usesCheckout {
 			handIns[i].Revision.Name = commits[path]
 			n++
 		}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distlabs/grader/decision"
+	"distlabs/grader/internal/instant"
 	"distlabs/grader/internal/lateday"
 	"distlabs/grader/marks"
 )
@@ -60,7 +61,7 @@ func timesOfOtherWork(c *marks.Choice) (times []time.Time) {
 	}
 	for i, other := range c.Candidates {
 		if i != c.Counted && other.Scores != nil && slices.ContainsFunc(other.Scores.Parts, passesATest) {
-			times = append(times, cmp.Or(other.At, other.Commit.At))
+			times = append(times, instant.Or(other.At, other.Commit.At))
 		}
 	}
 	if c.Rule.FollowsDeadline() {
@@ -123,7 +124,7 @@ func (r *Record) MissedDeadline(rule marks.Late, today []*marks.Grade) *MissedDe
 		own, isToday := deadlines[key]
 		if !isToday {
 			own = missed.At
-			s.WorkAt = cmp.Or(s.WorkAt, s.At) // earlier versions have stored only At
+			s.WorkAt = instant.Or(s.WorkAt, s.At) // earlier versions have stored only At
 		}
 		if s.WorkAt.IsZero() {
 			continue

@@ -1,11 +1,11 @@
 package timeline
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
 	"distlabs/grader/internal/commits"
+	"distlabs/grader/internal/instant"
 )
 
 // forOneCommit dates the graded commit, which counts whatever its time because the staff named it or it is the newest.
@@ -52,8 +52,8 @@ func (t timeline) misplacedWork(graded commits.Option, unmerged []commits.Branch
 func (t timeline) submittedAt(claimed time.Time) []commits.Option {
 	since := t.Graded.Since
 	lacked, had := t.arrivalOfGraded()
-	at := notBefore(cmp.Or(claimed, earlier(since.At, t.Periods[0].End)), lacked, had)
-	at = earlier(at, cmp.Or(t.existedBy[since.ID], t.ReadAt))
+	at := notBefore(instant.Or(claimed, earlier(since.At, t.Periods[0].End)), lacked, had)
+	at = earlier(at, instant.Or(t.existedBy[since.ID], t.ReadAt))
 	if areClose(lacked, had) { // the first fetch after a period's end decides
 		at = earlier(at, t.Periods[t.periodOf(lacked.Last)].End)
 	}

@@ -1,11 +1,11 @@
 package timeline
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
 	"distlabs/grader/internal/commits"
+	"distlabs/grader/internal/instant"
 )
 
 // A pick is a commit that was on the default branch at the end of a period.
@@ -144,7 +144,7 @@ func (t timeline) option(p pick, claimed time.Time) commits.Option {
 	if !exists(had) && t.isFirstParent(t.Head, since) { // the clone was updated by hand
 		lacked = t.lastFetch
 	}
-	at := notBefore(cmp.Or(claimed, end), lacked, had)
+	at := notBefore(instant.Or(claimed, end), lacked, had)
 	at = later(at, start.Truncate(time.Second).Add(time.Second))
 	at = earlier(at, end)
 

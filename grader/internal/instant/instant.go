@@ -1,0 +1,12 @@
+// Package instant handles times without regard to their zones.
+package instant
+
+import "time"
+
+// Or returns t, or fallback if t is zero. Unlike cmp.Or, it recognises a zero time that was converted to another zone.
+func Or(t, fallback time.Time) time.Time {
+	if t.IsZero() {
+		return fallback
+	}
+	return t
+}
