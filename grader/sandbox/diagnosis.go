@@ -156,8 +156,9 @@ func (m Machine) Diagnose(tried ...*Failure) *Unavailable {
 		u.Reason = "a sandbox needs Linux, but this system is " + m.System
 		u.Advice = "Run the grader in a Linux container"
 		u.Lines = []string{
-			"docker run --rm -it " + dockerRights + ` -v "${PWD}:/course" -w /course golang bash`,
-			"apt update && apt install -y bubblewrap",
+			`printf 'FROM golang\nRUN apt-get update && apt-get install -y bubblewrap\n' | docker build -t distlabs -`,
+			"docker run --rm -it " + dockerRights + ` -v "${PWD}:${PWD}" -w "${PWD}" ` +
+				"-v distlabs-go:/go -e HOME=/go -e GRADER_SALT distlabs bash",
 		}
 	case ClosedFolder:
 		u.Reason = "the user accounts that run the tests cannot access the temporary folder"
@@ -165,7 +166,7 @@ func (m Machine) Diagnose(tried ...*Failure) *Unavailable {
 		u.Lines = []string{"mkdir -p -m 755 /srv/grader", "export TMPDIR=/srv/grader"}
 	case ClosedContainer:
 		u.Reason = "this container is not allowed to create namespaces"
-		u.Advice = "Start it with these options"
+		u.Advice = "Start it with these options (grader/docs/sandboxes.md has others for Ubuntu 24.04 and rootless Podman)"
 		u.Lines = []string{"docker run " + dockerRights}
 		if m.Kubernetes {
 			u.Advice = "Allow this for the container in the pod's manifest"
@@ -237,7 +238,7 @@ func (m Machine) appArmorProfile(bubblewrap bool) (advice string, lines []string
 }
 
 // dockerRights are the options with which a container may create namespaces.
-const dockerRights = "--user root --cap-add SYS_ADMIN --security-opt seccomp=unconfined " +
+const dockerRights = `--user "$(id -u):$(id -g)" --cap-drop ALL --security-opt seccomp=unconfined ` +
 	"--security-opt apparmor=unconfined --security-opt systempaths=unconfined"
 
 func (m Machine) asRoot(command string) string {

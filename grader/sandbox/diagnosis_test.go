@@ -118,7 +118,7 @@ func TestDiagnosis(t *testing.T) {
 			files:   docker,
 			tried:   []*Failure{creating, cloneDenied},
 			cause:   ClosedContainer,
-			line:    "docker run --user root --cap-add SYS_ADMIN --security-opt seccomp=unconfined",
+			line:    `docker run --user "$(id -u):$(id -g)" --cap-drop ALL --security-opt seccomp=unconfined`,
 		},
 		{
 			name:    "Docker with its AppArmor profile",
