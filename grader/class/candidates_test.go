@@ -365,7 +365,7 @@ func (s *gitStudent) find(o Options) *repository {
 func (s *gitStudent) grade(out string, extension int) (g *marks.Grade, graded []string) {
 	o := Options{Lab: s.lab.Dir, Runs: 1, Jobs: 1, Out: out, Paths: []string{cmp.Or(s.folder, s.work.Dir)}}
 	o.Complete = s.folder != ""
-	o.Dates = handin.Dates{Deadline: gitDeadline.Format(time.RFC3339), Zone: "UTC"}
+	o.Dates = handin.Dates{Deadline: gitDeadline.Format(time.RFC3339), Zone: "Asia/Kolkata"}
 	o.Extensions = filepath.Join(s.TempDir(), "extensions.csv")
 	extraTime := ""
 	if extension > 0 {

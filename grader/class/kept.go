@@ -8,6 +8,7 @@ import (
 
 	"distlabs/grader/decision"
 	"distlabs/grader/disk"
+	"distlabs/grader/internal/locate"
 	"distlabs/grader/report"
 )
 
@@ -36,6 +37,7 @@ const KeptFile = "grading.json"
 const DiffFile = "diff.txt"
 
 // Read reads [KeptFile] from the folder of a report. It first recovers from an interrupted change of the report.
+// If the report has moved, the paths lead to the files that moved with it.
 func Read(out string) (*Kept, error) {
 	if err := Restore(context.Background(), out); err != nil {
 		return nil, err
@@ -50,15 +52,19 @@ func read(out string) (*Kept, error) {
 		err = fmt.Errorf("%s has no finished report: the file %s is missing", out, KeptFile)
 	}
 	k.Out = out
+	if k.RegradedTo != "" {
+		k.RegradedTo, _ = locate.Since(k.Location.Folder, out).Follow(k.RegradedTo)
+	}
+	k.Location.Update(out, k.storedPaths())
 	return k, err
 }
 
 // Write writes k to [KeptFile] in the folder k.Out, with absolute paths.
 func (k Kept) Write() error {
-	var err error
-	if k.Options, err = k.absolute(); err != nil {
-		return err
+	for _, path := range k.storedPaths() {
+		*path = locate.Absolute(*path)
 	}
+	k.Location.Folder = locate.Absolute(k.Out)
 	return disk.WriteJSON(filepath.Join(k.Out, KeptFile), k)
 }
 

@@ -34,6 +34,8 @@ type Preview struct {
 	proposal  string            // how to accept the proposed matches, or ""
 	Unfit     error             // not nil if no row of the roster matches any submission
 	zone      *time.Location
+
+	hasUnreadClones bool // a dry run had no sandbox for git
 }
 
 // newPreview assigns the submissions to the students on the roster.
@@ -311,6 +313,12 @@ func (p *Preview) Summary(w io.Writer) error {
 		}
 	}
 	list("not on the roster", others)
+	if p.hasUnreadClones {
+		_, err := fmt.Fprintf(w, "%s: %d %s. The git repositories weren't read because there is no sandbox, so their "+
+			"files and commit dates are unchecked. Add -unsafe if you trust them, or run %s selftest to see how to get a sandbox\n",
+			p.lab.Dir, len(p.handIns), say.Plural(len(p.handIns), "submission"), say.Grader())
+		return err
+	}
 	caveat := ""
 	hasDeadline := slices.ContainsFunc(p.handIns, func(h handin.HandIn) bool { return !h.Deadline.IsZero() }) ||
 		slices.ContainsFunc(p.deadlines, func(d handin.Deadline) bool { return d.Unconfirmed })

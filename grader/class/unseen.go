@@ -137,9 +137,16 @@ func (c *Class) hasLostRecord(h handin.HandIn) bool {
 		return false
 	}
 	isCopy := func(h handin.HandIn) bool {
-		return fetch.WasFetched(h.Path) && !disk.Exists(fetch.RecordFolder(h.Path))
+		return c.wasFetched(h) && !disk.Exists(fetch.RecordFolder(h.Path))
 	}
 	return isCopy(h) || r == nil && slices.ContainsFunc(c.HandIns, isCopy)
+}
+
+// wasFetched reports whether grader fetch has stored commits in a submission's clone.
+func (c *Class) wasFetched(h handin.HandIn) bool {
+	return fetch.WasFetched(h.Path) || slices.ContainsFunc(c.clones, func(found *clone) bool {
+		return found != nil && found.head.Path == h.Path && found.head.History != nil && found.head.History.HasKeptRefs
+	})
 }
 
 // needsNoFetch reports whether submission i can be graded without a record of fetches. That is so if the staff chose its

@@ -46,7 +46,7 @@ func (h HandIn) eraseZipped() error {
 	if err := disk.RemoveUnfinished(h.Path); err != nil {
 		return err
 	}
-	return fileop.Replace(h.Path, 0o644, func(w io.Writer) error {
+	return fileop.Replace(h.Path, fileop.FileMode, func(w io.Writer) error {
 		to := zip.NewWriter(w)
 		for _, f := range from.File {
 			name := zippedName(f)

@@ -3,9 +3,11 @@ package handin
 import (
 	"fmt"
 	"maps"
+	"path/filepath"
 	"slices"
 	"time"
 
+	"distlabs/grader/disk"
 	"distlabs/grader/internal/commits"
 	"distlabs/grader/internal/timeline"
 	"distlabs/grader/sandbox"
@@ -27,6 +29,13 @@ func (h HandIn) ReadHistory(box sandbox.Sandbox, sub *Submission, stubs map[stri
 	}
 	err := inRepository(box, gitDir(h.home()), func(g *git) error {
 		g.knownBranches = sub.Commit.branches
+		if disk.Exists(filepath.Join(g.dir, reftable)) {
+			kept, err := g.run("", maxRefBytes, "for-each-ref", "--count=1", commits.KeptRefs)
+			if err != nil {
+				return err
+			}
+			past.HasKeptRefs = kept != ""
+		}
 		return g.readGraph(past, h.labs, stubs)
 	})
 	if err != nil {

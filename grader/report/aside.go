@@ -6,6 +6,7 @@ import (
 
 	"distlabs/grader/decision"
 	"distlabs/grader/disk"
+	"distlabs/grader/internal/fileop"
 	"distlabs/grader/internal/record"
 )
 
@@ -46,7 +47,7 @@ func Move(out, to string, more ...string) error {
 
 // moveFiles moves the named files that exist from one folder to another.
 func moveFiles(out, to string, names []string) error {
-	err := os.MkdirAll(to, 0o755)
+	err := os.MkdirAll(to, fileop.FolderMode)
 	for _, name := range names {
 		if from := filepath.Join(out, name); err == nil && disk.Exists(from) {
 			err = os.Rename(from, filepath.Join(to, name))

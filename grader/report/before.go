@@ -25,7 +25,7 @@ func KeepBefore(staff, to string) error {
 // OwnHandIn returns the path of the student's own submission, even if corrected files were graded.
 func OwnHandIn(out string, g *marks.Grade) string {
 	own := new(marks.Grade)
-	if g.Corrected == nil || disk.ReadJSON(filepath.Join(out, BeforeFolder, g.Slug, CardFile), own) != nil {
+	if g.Corrected == nil || readCard(out, filepath.Join(out, BeforeFolder, g.Slug, CardFile), own) != nil {
 		return g.HandIn
 	}
 	return own.HandIn

@@ -18,6 +18,7 @@ import (
 	"distlabs/grader/decision"
 	"distlabs/grader/disk"
 	"distlabs/grader/internal/fileop"
+	"distlabs/grader/internal/locate"
 	"distlabs/grader/internal/record"
 	"distlabs/grader/marks"
 )
@@ -99,6 +100,9 @@ const clonesFile = moreFeedback + "/clones.txt"
 func (r *Report) clonesList() (text []byte) {
 	for _, g := range finalResults(r, r.submissions) {
 		clone := OwnHandIn(r.Out, g)
+		if !filepath.IsAbs(r.Out) {
+			clone = locate.Short(clone) // so that the recipe still works after the working directory has moved
+		}
 		isClone := g.Commit != "" || disk.Exists(filepath.Join(clone, ".git"))
 		// In an empty repository, the feedback branch would become the default branch.
 		hasFiles := len(g.Files) > 0

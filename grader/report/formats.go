@@ -22,11 +22,13 @@ var studentFormats = []gradeFormat{
 	{Name: "report.txt", What: "text", write: WriteText},
 }
 
-// staffFormats are the files in the staff's folder of a student.
-var staffFormats = []gradeFormat{
-	{Name: CardFile, What: "everything, as JSON", write: writeJSON[*marks.Grade]},
-	{Name: "junit.xml", What: "JUnit", write: writeJUnit},
-	{Name: "report.txt", What: "text", write: WriteText},
+// staffFormats returns the files in the staff's folder of a student.
+func (r *Report) staffFormats() []gradeFormat {
+	return []gradeFormat{
+		{Name: CardFile, What: "everything, as JSON", write: r.writeCard},
+		{Name: "junit.xml", What: "JUnit", write: writeJUnit},
+		{Name: "report.txt", What: "text", write: WriteText},
+	}
 }
 
 // A classFormat is a file with all results.

@@ -77,7 +77,7 @@ func readCards(out string, slugs []string) (grades []*marks.Grade, first error) 
 	for _, slug := range slugs {
 		g := &marks.Grade{Slug: slug}
 		card := filepath.Join(out, "staff", slug, CardFile)
-		err := disk.ReadJSON(card, g)
+		err := readCard(out, card, g)
 		if disk.Missing(err) {
 			err = &fileop.DamageError{Path: card, Cause: fs.ErrNotExist}
 		}

@@ -88,7 +88,7 @@ func (r *Report) renew(grades []*marks.Grade, restated map[string]bool) error {
 		}
 		outdated = append(outdated, g)
 		if !r.pagesWritten[g.Slug] {
-			replaced = append(replaced, pagesOf(g)...)
+			replaced = append(replaced, r.pagesOf(g)...)
 		}
 		if isOld[g.Slug] {
 			replaced = append(replaced, filepath.Join(staff, CodeDir))
@@ -108,14 +108,14 @@ func (r *Report) renew(grades []*marks.Grade, restated map[string]bool) error {
 }
 
 // pagesOf returns the files that [Report.folder] writes for a submission, relative to the report.
-func pagesOf(g *marks.Grade) []string {
+func (r *Report) pagesOf(g *marks.Grade) []string {
 	staff, student := filepath.Join("staff", g.Slug), filepath.Join("students", g.Slug)
 	paths := []string{
 		filepath.Join(staff, "index.html"),
 		filepath.Join(student, "index.html"),
 		filepath.Join(student, "handout.html"),
 	}
-	for _, f := range staffFormats {
+	for _, f := range r.staffFormats() {
 		paths = append(paths, filepath.Join(staff, f.Name))
 	}
 	for _, f := range studentFormats {
@@ -159,7 +159,7 @@ func (r *Report) folder(dir string, g *marks.Grade, code *program) error {
 	staff := code != nil
 	p := &gradePage{Report: r, Grade: g, Staff: staff, Formats: studentFormats, folder: dir, program: code}
 	if staff {
-		p.Formats = staffFormats
+		p.Formats = r.staffFormats()
 	}
 	for _, f := range p.Formats {
 		write := func(w io.Writer) error { return f.write(w, g) }

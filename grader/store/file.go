@@ -9,6 +9,9 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+
+	"distlabs/grader/internal/fileop"
+	"distlabs/grader/internal/lock"
 )
 
 // openFile opens an SQLite file. A commit does not wait for the disk. A power failure can lose the last
@@ -21,7 +24,7 @@ func (s *Store) openFile(ctx context.Context, path string, access Access) error 
 		}
 		return s.lookAt(ctx, path, shared(dir))
 	}
-	if err := os.MkdirAll(dir, 0o755); err != nil {
+	if err := os.MkdirAll(dir, fileop.FolderMode); err != nil {
 		return err
 	}
 	return s.workOn(ctx, path, shared(dir))
@@ -31,11 +34,20 @@ func (s *Store) openFile(ctx context.Context, path string, access Access) error 
 // system does not provide it, so there the process locks the whole file.
 func (s *Store) workOn(ctx context.Context, path string, network bool) error {
 	s.local = newLocalQueue()
-	unlock, err := lock(path + ".lock")
-	if err != nil {
+	held, err := lock.File(path + ".lock")
+	switch {
+	case errors.Is(err, lock.ErrBusy):
+		return errors.New("another grader is using it; wait until it has finished, or use a PostgreSQL database")
+	case errors.Is(err, errors.ErrUnsupported):
+		return fmt.Errorf("this file system does not support locks (%w); use -db to choose a file on a local disk", err)
+	case err != nil:
 		return err
 	}
-	s.unlock = unlock
+	s.unlock = func() { held.Close() }
+	// SQLite would create the file without the group's permission to write, whatever the umask.
+	if f, err := os.OpenFile(path, os.O_CREATE|os.O_EXCL|os.O_WRONLY, fileop.FileMode); err == nil {
+		f.Close()
+	}
 	parameters := url.Values{
 		"_pragma":       {"busy_timeout(20000)", "synchronous(NORMAL)"},
 		"_journal_mode": {"WAL"},

@@ -12,6 +12,7 @@ import (
 
 	"distlabs/grader/class"
 	"distlabs/grader/disk"
+	"distlabs/grader/internal/locate"
 	"distlabs/grader/labcheck"
 	"distlabs/grader/marks"
 	"distlabs/grader/release"
@@ -168,7 +169,7 @@ func (p *classroom50Plan) testsOf(part marks.Part) (names []string, weight int) 
 // contains anything else.
 func writeClassroom50(dir string, made *release.Release, plan *classroom50Plan) error {
 	planFile := filepath.Join(dir, "plan.json")
-	if hasFiles(dir) && !disk.Exists(planFile) {
+	if locate.HasFiles(dir) && !disk.Exists(planFile) {
 		return fmt.Errorf("%s is not empty and does not contain an autograder: choose another folder with -o", dir)
 	}
 	return errors.Join(

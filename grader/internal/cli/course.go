@@ -11,6 +11,7 @@ import (
 	"golang.org/x/mod/modfile"
 
 	"distlabs/grader/disk"
+	"distlabs/grader/internal/locate"
 	"distlabs/grader/marks"
 	"distlabs/grader/trial"
 	"distlabs/labrpc/course"
@@ -94,7 +95,7 @@ func workFolder(c *trial.Course) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	if isBelow(c.Root, dir) {
+	if locate.IsBelow(c.Root, dir) {
 		return "out", nil
 	}
 	cache, err := os.UserCacheDir()

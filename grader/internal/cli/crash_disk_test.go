@@ -20,6 +20,8 @@ import (
 
 	"distlabs/grader/internal/fileop"
 	"distlabs/grader/internal/layout"
+	"distlabs/grader/internal/locate"
+	"distlabs/grader/internal/lock"
 )
 
 // An image holds everything below a folder, by absolute path.
@@ -65,11 +67,12 @@ func (im image) restore(t *testing.T, root string) {
 	}
 }
 
-// digest identifies the image. It ignores what is inside a draft, because grading never reads an old one.
+// digest identifies the image. It ignores what is inside a draft, because grading never reads an old one, and
+// the token in a lock.
 func (im image) digest() string {
 	sum := sha256.New()
 	for _, path := range slices.Sorted(maps.Keys(im)) {
-		if !strings.Contains(filepath.Dir(path), layout.Draft) {
+		if !strings.Contains(filepath.Dir(path), layout.Draft) && filepath.Base(path) != lock.Name {
 			fmt.Fprintln(sum, path, len(im[path].text), im[path].text)
 		}
 	}
@@ -102,7 +105,7 @@ func (c diskCache) apply(op fileop.Op) {
 	case fileop.Move:
 		for _, set := range []map[string]bool{c.contents, c.names} {
 			for path := range maps.Clone(set) {
-				if isBelow(op.Path, path) {
+				if locate.IsBelow(op.Path, path) {
 					delete(set, path)
 					set[op.To+strings.TrimPrefix(path, op.Path)] = true
 				}

@@ -4,7 +4,10 @@ package cli
 
 import (
 	"fmt"
+	"maps"
+	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -12,6 +15,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/internal/fileop"
+	"distlabs/grader/internal/journal"
+	"distlabs/grader/internal/layout"
 	"distlabs/grader/trial/trialtest"
 )
 
@@ -65,6 +70,16 @@ type moment struct {
 	files image
 }
 
+// removedFirst returns what a removal of the journal or of a submission may delete first, because removing a folder
+// isn't atomic.
+func (m moment) removedFirst() (paths []string) {
+	isSubmission := filepath.Base(filepath.Dir(m.op.Path)) == "class"
+	if m.op.Kind != fileop.Remove || filepath.Base(m.op.Path) != journal.Folder && !isSubmission {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(m.files)), func(path string) bool { return filepath.Dir(path) != m.op.Path })
+}
+
 // record calls run, checks the order of its syncs, and returns all of its moments.
 func (c *crashClass) record(run func() error) (moments []moment) {
 	cache := diskCache{contents: make(map[string]bool), names: make(map[string]bool)}
@@ -80,15 +95,23 @@ func (c *crashClass) record(run func() error) (moments []moment) {
 	return moments
 }
 
-// failAt calls run, and makes its operation number n fail.
+// failAt calls run, and makes its operation number n fail. That must fail the command, unless it only leaves a folder
+// that is no longer needed.
 func (c *crashClass) failAt(n int, run func() error) {
-	defer fileop.Intercept(c.root, func(fileop.Op) error {
+	var failed fileop.Op
+	defer fileop.Intercept(c.root, func(op fileop.Op) error {
 		if n--; n == -1 {
+			failed = op
 			return syscall.ENOSPC
 		}
 		return nil
 	})()
-	require.ErrorIs(c.t, run(), syscall.ENOSPC)
+	err := run()
+	if name := filepath.Base(failed.Path); failed.Kind == fileop.Remove && (name == journal.Folder || name == layout.Draft) {
+		require.NoError(c.t, err)
+	} else {
+		require.ErrorIs(c.t, err, syscall.ENOSPC)
+	}
 }
 
 // stopEverywhere interrupts a command at each operation, runs another command, and repeats the first. The result must
@@ -133,6 +156,11 @@ func (c *crashClass) stopEverywhere(command, other []string) {
 		for n, m := range moments {
 			m.files.restore(t, c.root)
 			check(fmt.Sprint("crash before ", m.op))
+			for _, gone := range m.removedFirst() {
+				m.files.restore(t, c.root)
+				require.NoError(t, os.RemoveAll(gone))
+				check(fmt.Sprint("crash during ", m.op, ", after removing ", gone))
+			}
 			if !c.onlyCrashes {
 				from.restore(t, c.root)
 				c.failAt(n, run)
@@ -160,4 +188,24 @@ func (c *crashClass) stopEverywhere(command, other []string) {
 
 	start.restore(t, c.root)
 	c.mustRun(other, command)
+}
+
+// NFS can't remove a folder while a program has one of its files open.
+func TestLeftoversStopOnlyForget(t *testing.T) {
+	c := newCrashClass(t)
+	c.mustRun(c.grade())
+	closeFile := fileop.Intercept(c.root, func(op fileop.Op) error {
+		if op.Kind == fileop.Remove && (filepath.Base(op.Path) == journal.Folder || journal.IsLeftover(op.Path)) {
+			return syscall.ENOTEMPTY
+		}
+		return nil
+	})
+	defer closeFile()
+	c.mustRun(c.override("ada"), c.override("ben"))
+	require.ErrorContains(t, c.run(c.forget("ada")), c.path("out/lab/.leftover"))
+
+	closeFile()
+	c.mustRun(c.forget("ada"))
+	c.requireForgotten("Adler")
+	require.Contains(t, trialtest.ReadText(t, c.path("out/lab/overrides.json")), "ben")
 }

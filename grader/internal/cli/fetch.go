@@ -9,6 +9,7 @@ import (
 
 	"distlabs/grader/disk"
 	"distlabs/grader/internal/fetch"
+	"distlabs/grader/internal/locate"
 	"distlabs/grader/say"
 )
 
@@ -79,7 +80,7 @@ func warnAboutClone(name string, result fetch.Result) {
 	}
 	if result.MovedTo != "" {
 		fmt.Fprintf(os.Stderr, "warning: %s's clone was damaged, so the repository was cloned again. The old clone is now "+
-			"in %s\n", name, relative(result.MovedTo))
+			"in %s\n", name, locate.Short(result.MovedTo))
 	}
 	if result.Lost > 0 {
 		fmt.Fprintf(os.Stderr, "warning: %s's new clone is missing %s that the server no longer has. "+

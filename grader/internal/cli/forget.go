@@ -18,6 +18,7 @@ import (
 	"distlabs/grader/handin"
 	"distlabs/grader/internal/fetch"
 	"distlabs/grader/internal/fileop"
+	"distlabs/grader/internal/locate"
 	"distlabs/grader/internal/record"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
@@ -41,6 +42,9 @@ type forgetCommand struct {
 	erasures        []erasure     // in the order of deletion; no two have the same description
 	paths           []string      // see forgetPlan.Paths
 	plan            forgetPlan    // as an interrupted command left it
+
+	otherPaths []string // the absolute paths that the reports used before a move or copy
+	missing    []string // the places that the reports name, but that don't exist
 }
 
 func (*forgetCommand) Help() string {
@@ -81,6 +85,7 @@ func (f *forgetCommand) Run(ctx context.Context, course *trial.Course) error {
 			return err
 		}
 	}
+	f.restrictToOwnPaths(reports)
 	f.addDatabases(reports)
 	f.addLists(reports)
 	f.addFetchRecords(reports)
@@ -103,6 +108,7 @@ func (f *forgetCommand) Run(ctx context.Context, course *trial.Course) error {
 		}
 	}
 	if len(f.erasures) == 0 && !isResumed {
+		f.printUnreached()
 		return fmt.Errorf("cannot find %s in the reports under %s or in the student lists they refer to",
 			say.Plain(f.Student), f.In)
 	}
@@ -120,8 +126,12 @@ func (f *forgetCommand) Run(ctx context.Context, course *trial.Course) error {
 		}
 	}
 	if !f.Yes {
+		f.printUnreached()
 		fmt.Println("nothing has been deleted yet: rerun the command with -yes")
 		return nil
+	}
+	if err := removeLeftovers(reports, others); err != nil {
+		return err
 	}
 	if err := fileop.RemoveSynced(f.plan.file); err != nil {
 		return err
@@ -130,6 +140,7 @@ func (f *forgetCommand) Run(ctx context.Context, course *trial.Course) error {
 	for _, file := range f.remainingFiles(reports) {
 		fmt.Println("this file still mentions the student:", file)
 	}
+	f.printUnreached()
 	return nil
 }
 
@@ -148,7 +159,7 @@ func (f *forgetCommand) addDatabases(reports []*storedReport) {
 			addresses = []string{filepath.Join(r.dir, "..", "grader.db")}
 		}
 		if r.kept != nil {
-			addresses = append(addresses, relative(string(r.kept.DB)))
+			addresses = append(addresses, locate.Short(string(r.kept.DB)))
 		}
 		if store.IsServer(f.DB) {
 			addresses = append(addresses, f.DB)
@@ -190,7 +201,7 @@ func (f *forgetCommand) addLists(reports []*storedReport) {
 			}
 			if len(rows) > 0 {
 				r.listed = true
-				f.add(fmt.Sprintf("%s: line %d", relative(path), rows[0].Line), func(context.Context) error {
+				f.add(fmt.Sprintf("%s: line %d", locate.Short(path), rows[0].Line), func(context.Context) error {
 					text, err := people.Without(path, find())
 					if err != nil {
 						return err
@@ -224,7 +235,7 @@ func (f *forgetCommand) addFetchRecords(reports []*storedReport) {
 }
 
 func (f *forgetCommand) addFetchRecord(clone string) {
-	what := relative(fetch.RecordFolder(clone)) + ": the record of fetches, any damaged clones, and the line in the list of repositories"
+	what := locate.Short(fetch.RecordFolder(clone)) + ": the record of fetches, any damaged clones, and the line in the list of repositories"
 	f.add(what, func(ctx context.Context) error { return fetch.Forget(ctx, clone) })
 }
 
@@ -243,7 +254,8 @@ func (f *forgetCommand) addUngradedClones(reports []*storedReport) error {
 	names = slices.DeleteFunc(names, func(own string) bool { // a pair's repository may be named after one of them
 		return own == "" || slices.ContainsFunc(graded, func(name string) bool { return strings.EqualFold(own, name) })
 	})
-	for _, folder := range folders {
+	for _, folder := range slices.DeleteFunc(folders, f.isOther) {
+		f.otherPaths = append(f.otherPaths, fetch.ListsLeftBehind(folder)...)
 		found, err := fetch.LinesOf(folder, names...)
 		if err != nil {
 			return err
@@ -259,7 +271,7 @@ func (f *forgetCommand) addUngradedClones(reports []*storedReport) error {
 			}
 			f.addFetchRecord(clone)
 			if abs, err := filepath.Abs(clone); err == nil && disk.Exists(abs) {
-				f.addPath(abs, relative(abs)+": the clone")
+				f.addPath(abs, locate.Short(abs)+": the clone")
 			}
 		}
 	}
@@ -293,7 +305,7 @@ func (f *forgetCommand) addSubmissions(course *trial.Course, reports []*storedRe
 			for _, m := range h.Inside {
 				f.notePath(filepath.Join(h.Path, m.Name))
 			}
-			f.add(relative(h.Where())+": the submission and its earlier versions", func(context.Context) error {
+			f.add(locate.Short(h.Where())+": the submission and its earlier versions", func(context.Context) error {
 				for h := find(); h != nil; h = find() {
 					if err := h.Erase(); err != nil {
 						return err
@@ -301,6 +313,8 @@ func (f *forgetCommand) addSubmissions(course *trial.Course, reports []*storedRe
 				}
 				return nil
 			})
+		} else {
+			f.noteIfMissing(report.OwnHandIn(r.dir, r.grade))
 		}
 	}
 }
@@ -317,8 +331,8 @@ func (f *forgetCommand) mayErase(course *trial.Course, path string) bool {
 	for _, lab := range course.Labs {
 		parts = append(parts, course.Path(lab.Dir))
 	}
-	containsOurs := isBelow(abs, course.Root) || isBelow(abs, reports)
-	inCourse := slices.ContainsFunc(parts, func(part string) bool { return isBelow(part, abs) })
+	containsOurs := locate.IsBelow(abs, course.Root) || locate.IsBelow(abs, reports)
+	inCourse := slices.ContainsFunc(parts, func(part string) bool { return locate.IsBelow(part, abs) })
 	return !containsOurs && !inCourse
 }
 
@@ -333,11 +347,11 @@ func (f *forgetCommand) remainingFiles(reports []*storedReport) (files []string)
 	}
 	for _, dir := range dirs {
 		_ = filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
-			if err != nil || !e.Type().IsRegular() || slices.Contains(files, relative(path)) {
+			if err != nil || !e.Type().IsRegular() || slices.Contains(files, locate.Short(path)) {
 				return nil // an unreadable file is not listed
 			}
 			if text, err := os.ReadFile(path); err == nil && !bytes.Contains(text, []byte{0}) && f.isMentionedIn(text) {
-				files = append(files, relative(path))
+				files = append(files, locate.Short(path))
 			}
 			return nil
 		})

@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"errors"
+	"fmt"
 	"path/filepath"
 	"slices"
 
@@ -10,6 +11,8 @@ import (
 	"distlabs/grader/disk"
 	"distlabs/grader/internal/journal"
 	"distlabs/grader/internal/layout"
+	"distlabs/grader/internal/locate"
+	"distlabs/grader/internal/lock"
 	"distlabs/grader/marks"
 	"distlabs/grader/report"
 	"distlabs/grader/say"
@@ -39,7 +42,7 @@ func (f *forgetCommand) addFoldersWithoutCards(reports []*storedReport) {
 	for _, r := range reports {
 		for _, name := range []string{f.Student, f.person.Name, f.person.Login, f.person.Number, f.person.Email} {
 			dir := filepath.Join(r.dir, "staff", say.Slug(name))
-			if name != "" && hasFiles(dir) && disk.ReadJSON(filepath.Join(dir, report.CardFile), new(marks.Grade)) != nil {
+			if name != "" && locate.HasFiles(dir) && disk.ReadJSON(filepath.Join(dir, report.CardFile), new(marks.Grade)) != nil {
 				f.addPath(dir, dir+": the code and pages")
 			}
 		}
@@ -50,7 +53,7 @@ func (f *forgetCommand) addFoldersWithoutCards(reports []*storedReport) {
 func deletionFrom(dir string, names ...string) func(context.Context) error {
 	hadReport := disk.Exists(filepath.Join(dir, class.KeptFile))
 	return func(ctx context.Context) error {
-		unlock, err := class.LockContext(ctx, dir)
+		unlock, err := journal.Lock(ctx, dir, lock.Write)
 		if err != nil {
 			return err
 		}
@@ -63,4 +66,29 @@ func deletionFrom(dir string, names ...string) func(context.Context) error {
 			return nil
 		})
 	}
+}
+
+// removeLeftovers removes the old files that this command or an earlier one couldn't delete from the reports. paths
+// holds the other files and folders that the search found.
+func removeLeftovers(reports []*storedReport, paths []string) (err error) {
+	var folders []string
+	for _, r := range reports {
+		folders = append(folders, r.dir)
+	}
+	for _, path := range paths {
+		if name := filepath.Base(path); journal.IsLeftover(path) || name == layout.Draft || name == layout.RegradeClaim {
+			folders = append(folders, filepath.Dir(path))
+		}
+	}
+	slices.Sort(folders)
+	for _, dir := range slices.Compact(folders) {
+		if disk.Exists(dir) {
+			err = errors.Join(err, journal.RemoveLeftovers(dir))
+		}
+	}
+	if err != nil {
+		return fmt.Errorf("%w. They may contain the student's data, so close any program that has them open and rerun "+
+			"the command", err)
+	}
+	return nil
 }

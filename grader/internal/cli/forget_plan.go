@@ -8,6 +8,7 @@ import (
 
 	"distlabs/grader/disk"
 	"distlabs/grader/internal/fileop"
+	"distlabs/grader/internal/locate"
 	"distlabs/grader/people"
 	"distlabs/grader/say"
 )
@@ -21,6 +22,9 @@ type forgetPlan struct {
 	// Slugs names the student's folder in each report, by the report's path relative to the searched folder. After the
 	// roster's row is gone, a new grading no longer links that folder to the student's identifiers.
 	Slugs map[string]string `json:"slugs"`
+
+	// Folder is the absolute path of the folder in which the plan was stored. Earlier versions omit it.
+	Folder string `json:"folder,omitempty"`
 
 	file string
 }
@@ -36,6 +40,16 @@ func (f *forgetCommand) readPlan() error {
 		return err
 	}
 	f.person = f.plan.Person
+	move := locate.Since(f.plan.Folder, filepath.Dir(f.plan.file))
+	var own []string
+	for _, path := range f.plan.Paths {
+		if now, isOwn := move.Follow(path); isOwn {
+			own = append(own, now)
+		} else {
+			f.otherPaths = append(f.otherPaths, path)
+		}
+	}
+	f.plan.Paths = own
 	return nil
 }
 
@@ -43,7 +57,7 @@ func (f *forgetCommand) readPlan() error {
 func (f *forgetCommand) addPlanned() {
 	for _, path := range f.plan.Paths {
 		if disk.Exists(path) && !slices.Contains(f.paths, path) {
-			f.addPath(path, relative(path)+": left over from an interrupted forget command")
+			f.addPath(path, locate.Short(path)+": left over from an interrupted forget command")
 		}
 	}
 }
@@ -69,6 +83,7 @@ func (f *forgetCommand) planKey(r *storedReport) string {
 
 func (f *forgetCommand) writePlan(reports []*storedReport) error {
 	plan := forgetPlan{Person: f.person, Paths: f.paths, Slugs: make(map[string]string)}
+	plan.Folder = locate.Absolute(filepath.Dir(f.plan.file))
 	for _, r := range reports {
 		if r.results != nil {
 			plan.Slugs[f.planKey(r)] = r.grade.Slug

@@ -16,6 +16,8 @@ import (
 	"distlabs/grader/internal/fileop"
 	"distlabs/grader/internal/journal"
 	"distlabs/grader/internal/layout"
+	"distlabs/grader/internal/locate"
+	"distlabs/grader/internal/lock"
 	"distlabs/grader/internal/record"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
@@ -50,6 +52,10 @@ func reportsBelow(ctx context.Context, dir string) (reports []*storedReport, res
 	err = filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
 		if err != nil {
 			return err
+		}
+		if e.IsDir() && journal.IsLeftover(path) {
+			rest = append(rest, path)
+			return fs.SkipDir
 		}
 		if e.IsDir() {
 			isParent := func(r *storedReport) bool { return r.dir == filepath.Dir(path) }
@@ -163,7 +169,7 @@ func (r *storedReport) description() string {
 
 // erase writes the pages of the class without the student, and deletes the student's folders and decisions.
 func (r *storedReport) erase(ctx context.Context, course *trial.Course, f *forgetCommand) error {
-	unlock, err := class.LockContext(ctx, r.dir)
+	unlock, err := journal.Lock(ctx, r.dir, lock.Write)
 	if err != nil {
 		return err
 	}
@@ -209,7 +215,7 @@ func (r *storedReport) rewrite(course *trial.Course, f *forgetCommand) error {
 	}
 	r.kept.LeftOut = slices.DeleteFunc(r.kept.LeftOut, mentionsStudent)
 	r.kept.Paths = slices.DeleteFunc(r.kept.Paths, func(path string) bool {
-		isSubmission := r.grade != nil && path == r.grade.HandIn
+		isSubmission := r.grade != nil && path == locate.Absolute(r.grade.HandIn)
 		return isSubmission && !disk.Exists(path)
 	})
 	r.kept.Changed = slices.DeleteFunc(r.kept.Changed, r.hasSlug)

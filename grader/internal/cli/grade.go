@@ -12,6 +12,10 @@ import (
 	"time"
 
 	"distlabs/grader/class"
+	"distlabs/grader/disk"
+	"distlabs/grader/internal/fileop"
+	"distlabs/grader/internal/journal"
+	"distlabs/grader/internal/lock"
 	"distlabs/grader/marks"
 	"distlabs/grader/report"
 	"distlabs/grader/sandbox"
@@ -103,9 +107,14 @@ func (g *gradeOptions) findClass(
 	return c, nil
 }
 
-// grade grades submissions, and prints the result.
+// grade locks the report, and finds and grades the submissions.
 func (g *gradeOptions) grade(ctx context.Context, program *Program, course *trial.Course) error {
-	unlock, err := class.LockContext(ctx, g.Out)
+	access := lock.Write
+	if g.DryRun {
+		access = lock.Read
+	}
+	isNew := !disk.Exists(g.Out)
+	unlock, err := journal.Lock(ctx, g.Out, access)
 	if err != nil {
 		return err
 	}
@@ -114,6 +123,24 @@ func (g *gradeOptions) grade(ctx context.Context, program *Program, course *tria
 	if c == nil || err != nil {
 		return err
 	}
+	if isNew { // the folder is created only now, so that a mistake in the command leaves nothing behind
+		if err := fileop.MkdirSynced(g.Out); err != nil {
+			return err
+		}
+		unlock, err := journal.Lock(ctx, g.Out, access)
+		if err != nil {
+			return err
+		}
+		defer unlock()
+		if disk.Exists(filepath.Join(g.Out, class.KeptFile)) { // another command was faster, so continue its report
+			return g.grade(ctx, program, course)
+		}
+	}
+	return g.gradeClass(ctx, c)
+}
+
+// gradeClass runs the tests, writes the report, and prints the result.
+func (g *gradeOptions) gradeClass(ctx context.Context, c *class.Class) error {
 	begin := time.Now()
 	r, err := c.Grade(ctx)
 	if err != nil {

@@ -16,6 +16,7 @@ import (
 	"distlabs/grader/internal/fileop"
 	"distlabs/grader/internal/journal"
 	"distlabs/grader/internal/layout"
+	"distlabs/grader/internal/lock"
 	"distlabs/grader/report"
 	"distlabs/grader/trial"
 )
@@ -101,11 +102,13 @@ func (r *regradeCommand) notEmptyError() error {
 	return fmt.Errorf("%s is not empty: choose a new folder so that you can compare the two reports", r.New)
 }
 
-// filesBesideClaim lists the new folder, without the claim and its temporary files.
+// filesBesideClaim lists the new folder, without the lock, the claim and its temporary files.
 func (r *regradeCommand) filesBesideClaim() ([]os.DirEntry, error) {
 	entries, err := os.ReadDir(r.New)
-	isClaim := func(e os.DirEntry) bool { return strings.HasPrefix(e.Name(), layout.RegradeClaim) }
-	return slices.DeleteFunc(entries, isClaim), err
+	isOurs := func(e os.DirEntry) bool {
+		return e.Name() == lock.Name || strings.HasPrefix(e.Name(), layout.RegradeClaim)
+	}
+	return slices.DeleteFunc(entries, isOurs), err
 }
 
 // checkNoOwnDecisions returns an error if an override or a correction was made or undone in the new report. The
@@ -150,5 +153,5 @@ func (r *regradeCommand) removeFolder() error {
 	if err != nil {
 		return err
 	}
-	return fileop.RemoveAll(r.New)
+	return journal.RemoveLocked(r.New)
 }

@@ -12,6 +12,8 @@ import (
 
 	"distlabs/grader/disk"
 	"distlabs/grader/handin"
+	"distlabs/grader/internal/fileop"
+	"distlabs/grader/internal/locate"
 	"distlabs/grader/marks"
 	"distlabs/grader/people"
 	"distlabs/grader/say"
@@ -75,7 +77,7 @@ const maxRealTimeRuns = 3
 
 // Run runs one test several times with the same seed, and fails if one of the runs does.
 func (r *replayCommand) Run(ctx context.Context, course *trial.Course, scratch scratchFolder) error {
-	if hasFiles(r.Out) && !disk.Exists(filepath.Join(r.Out, replayFile)) {
+	if locate.HasFiles(r.Out) && !disk.Exists(filepath.Join(r.Out, replayFile)) {
 		return fmt.Errorf("%s is not empty and was not created by replay: choose another folder with -o", r.Out)
 	}
 	lab, err := marks.FindLab(course.Labs, r.Lab)
@@ -190,7 +192,7 @@ func (r *replayCommand) keep(runDir string) error {
 		return err
 	}
 	copyErr := os.CopyFS(r.Out, os.DirFS(runDir))
-	markErr := os.WriteFile(filepath.Join(r.Out, replayFile), []byte(r.String()+"\n"), 0o644)
+	markErr := os.WriteFile(filepath.Join(r.Out, replayFile), []byte(r.String()+"\n"), fileop.FileMode)
 	return errors.Join(copyErr, markErr)
 }
 

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -13,6 +14,9 @@ import (
 	"distlabs/grader/class"
 	"distlabs/grader/disk"
 	"distlabs/grader/internal/fileop"
+	"distlabs/grader/internal/journal"
+	"distlabs/grader/internal/locate"
+	"distlabs/grader/internal/lock"
 	"distlabs/grader/report"
 	"distlabs/grader/say"
 	"distlabs/grader/trial"
@@ -21,7 +25,20 @@ import (
 // reportFolders returns the paths at which commands look for reports.
 func reportFolders() []string {
 	inside, _ := filepath.Glob(filepath.Join("out", "*")) // the pattern is valid
-	return append(inside, "out")
+	return withoutAliases(append(inside, "out"))
+}
+
+// withoutAliases keeps one name for each folder, and prefers a name that isn't a link.
+func withoutAliases(folders []string) (distinct []string) {
+	for _, dir := range folders {
+		i := slices.IndexFunc(distinct, func(other string) bool { return disk.Same(other, dir) })
+		if i < 0 {
+			distinct = append(distinct, dir)
+		} else if _, err := os.Readlink(distinct[i]); err == nil {
+			distinct[i] = dir
+		}
+	}
+	return distinct
 }
 
 // awaitChanges waits for other commands to finish changing these reports, and fails only if it is cancelled. Any other
@@ -152,7 +169,7 @@ func (q reportQuery) lock(ctx context.Context, c *trial.Course) (out string, unl
 	if out, err = q.find(ctx, c); err != nil {
 		return "", nil, err
 	}
-	if unlock, err = class.LockContext(ctx, out); err != nil {
+	if unlock, err = journal.Lock(ctx, out, lock.Write); err != nil {
 		return "", nil, err
 	}
 	if kept, err := class.Read(out); err == nil && kept.RegradedTo != "" {
@@ -192,7 +209,13 @@ func changeReport(
 	}
 	if newer := stored.RegradedTo; newer != "" && disk.Exists(filepath.Join(newer, class.KeptFile)) {
 		fmt.Printf("warning: %s has been regraded, and this change is not in the new report. To apply it there, "+
-			"rerun the command with -r %s\n", out, say.Quote(relative(newer)))
+			"rerun the command with -r %s\n", out, say.Quote(locate.Short(newer)))
 	}
 	return nil
+}
+
+// submissionsGone returns the error for a path that a report was graded from, and that no longer exists.
+func submissionsGone(out, path string) error {
+	return fmt.Errorf("%s was graded from %s, which no longer exists. Put it back, or rerun your grade command with the "+
+		"submissions' new path and -o %s, which keeps your decisions", out, say.Plain(path), say.Quote(out))
 }

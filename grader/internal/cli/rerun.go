@@ -9,6 +9,7 @@ import (
 
 	"distlabs/grader/class"
 	"distlabs/grader/decision"
+	"distlabs/grader/disk"
 	"distlabs/grader/marks"
 	"distlabs/grader/say"
 	"distlabs/grader/trial"
@@ -47,6 +48,9 @@ func (r *rerunCommand) Run(ctx context.Context, course *trial.Course, scratch sc
 	replay, err := replayFor(grade, stored.Lab, r.Test, r.Seed, marks.Plan{Runs: stored.Runs, Salt: stored.Salt})
 	if err != nil {
 		return err
+	}
+	if !disk.Exists(grade.HandIn) {
+		return submissionsGone(r.Report, grade.HandIn)
 	}
 	replay.Out = r.Out
 	replay.storedFailure = describeEvidence(r.Report, grade, replay)

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"distlabs/grader/disk"
+	"distlabs/grader/internal/locate"
 	"distlabs/grader/marks"
 	"distlabs/grader/recipe"
 	"distlabs/grader/trial"
@@ -31,7 +32,7 @@ func (s *sampleCommand) Run(course *trial.Course) error {
 	if err != nil {
 		return err
 	}
-	if !hasFiles(s.Dir) { // otherwise the folder may also hold real submissions
+	if !locate.HasFiles(s.Dir) { // otherwise the folder may also hold real submissions
 		note := []byte("This is a sample class, so grader total leaves out its report.\n")
 		if err := disk.Replace(filepath.Join(s.Dir, sampleMarker), note); err != nil {
 			return err

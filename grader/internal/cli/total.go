@@ -12,6 +12,7 @@ import (
 	"distlabs/grader/class"
 	"distlabs/grader/disk"
 	"distlabs/grader/internal/fileop"
+	"distlabs/grader/internal/locate"
 	"distlabs/grader/internal/settings"
 	"distlabs/grader/internal/total"
 	"distlabs/grader/marks"
@@ -43,7 +44,9 @@ func (t *totalCommand) Run(ctx context.Context, course *trial.Course) error {
 			return err
 		}
 	}
-	for _, dir := range slices.Sorted(slices.Values(t.Reports)) { // one order avoids a deadlock
+	t.Reports = withoutAliases(t.Reports)
+	byRealPath := func(a, b string) int { return strings.Compare(locate.Real(a), locate.Real(b)) }
+	for _, dir := range slices.SortedFunc(slices.Values(t.Reports), byRealPath) { // one order avoids a deadlock
 		unlock, err := class.LockContext(ctx, dir)
 		if err != nil {
 			return err
@@ -108,7 +111,7 @@ func (t *totalCommand) write(labs []total.Lab, rows []*total.Row) error {
 	if info, err := os.Lstat(t.Out); err == nil && !info.Mode().IsRegular() {
 		return disk.Create(t.Out, write)
 	}
-	return fileop.Replace(t.Out, 0o666, write)
+	return fileop.Replace(t.Out, fileop.FileMode, write)
 }
 
 // open returns the reports that count, keyed by the lab's folder.

@@ -45,6 +45,9 @@ type History struct {
 	Graph      Graph
 	Unsearched string
 
+	// HasKeptRefs is set if the repository has references in [KeptRefs], and stores them as a reftable.
+	HasKeptRefs bool
+
 	// Others lists further commits that handin's Graph must include, although they may be on no branch.
 	Others []string
 }

@@ -176,6 +176,9 @@ var errNoBetter = errors.New("git fsck rejects a new clone too")
 // create clones the repository into a hidden folder first, so that a grading never finds half of a clone. It then
 // replaces the old clone, if there is one, which must be empty or damaged.
 func (u *update) create(ctx context.Context, isDamaged bool) (err error) {
+	if err := u.checkReadable(); err != nil {
+		return err
+	}
 	work := filepath.Join(u.scratch(), rand.Text()) // an earlier fetch's git may still be cloning
 	if err := fileop.MkdirAll(work); err != nil {
 		return err

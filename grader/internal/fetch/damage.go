@@ -2,7 +2,9 @@ package fetch
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -43,6 +45,22 @@ func (c clone) isDamaged(ctx context.Context, limit time.Duration) bool {
 	}
 	readAll := c.command(ctx, "cat-file", "--batch-all-objects", "--unordered", "--batch")
 	return isFailureExit(readAll.Run())
+}
+
+// checkReadable returns an error if this account may not read all of the clone. To git, that looks like damage.
+func (c clone) checkReadable() error {
+	files, err := c.gitFiles()
+	for path, info := range files {
+		if !info.Mode().IsRegular() {
+			continue
+		}
+		f, err := os.Open(path)
+		if errors.Is(err, fs.ErrPermission) {
+			return fmt.Errorf("%w; run grader fetch from the account that made the clones", err)
+		}
+		f.Close()
+	}
+	return err
 }
 
 // moveAside keeps a damaged clone, because it may have the only copy of work that a forced push has removed.

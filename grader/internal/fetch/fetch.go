@@ -8,14 +8,13 @@
 //	results := class.FetchAll(ctx, list.Repositories, say.Silent{})
 //
 // A fetch that fails or is interrupted records nothing, and the next one cleans up after it. A commit is on the disk
-// before the record names it. Several processes on one machine may fetch and grade at the same time.
+// before the record names it. Several processes may fetch and grade at the same time.
 package fetch
 
 import (
 	"cmp"
 	"context"
 	"fmt"
-	"os"
 	"path/filepath"
 	"strings"
 	"time"
@@ -24,6 +23,8 @@ import (
 
 	"distlabs/grader/disk"
 	"distlabs/grader/internal/fileop"
+	"distlabs/grader/internal/locate"
+	"distlabs/grader/internal/lock"
 	"distlabs/grader/say"
 )
 
@@ -79,25 +80,22 @@ func (c Class) FetchAll(ctx context.Context, all []Repository, progress say.Prog
 
 func (c Class) fetch(ctx context.Context, r Repository) Result {
 	u := &update{checkTime: c.Timeout / 4}
-	u.dir = absolute(filepath.Join(c.Folder, r.Name))
+	u.dir = locate.Absolute(filepath.Join(c.Folder, r.Name))
 	u.url = r.URL
 	if disk.Exists(r.URL) || disk.Exists(r.URL+".git") { // git runs in the clone, where a relative path would be wrong
-		u.url = absolute(r.URL)
+		u.url = locate.Absolute(r.URL)
 	}
 	folder := RecordFolder(u.dir)
-	unlock, err := disk.LockFolderContext(ctx, folder, func() {})
+	held, err := lock.Folder(ctx, folder, lock.Write, nil)
 	if err != nil {
 		return Result{Err: err}
 	}
-	defer unlock()
-	if _, err := os.Stat(folder); err != nil { // forget had the lock
-		return Result{Err: err}
-	}
+	defer held.Release()
 	if u.record, err = readOrRestart(folder); err != nil {
 		return Result{Err: err}
 	}
 	u.result.RecordErr = u.record.addRestored(folder)
-	u.record.List = absolute(c.List)
+	u.record.List = locate.Absolute(c.List)
 
 	tooSlow := fmt.Errorf("the fetch took longer than %v; raise -timeout if the repository is large", c.Timeout)
 	ctx, cancel := context.WithTimeoutCause(ctx, c.Timeout, tooSlow)

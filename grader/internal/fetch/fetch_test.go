@@ -17,6 +17,7 @@ import (
 
 	"distlabs/grader/handin"
 	"distlabs/grader/handin/handintest"
+	"distlabs/grader/internal/lock"
 	"distlabs/grader/say"
 )
 
@@ -95,6 +96,35 @@ func TestAFailedConnectionIsRetriedOnce(t *testing.T) {
 	calls, err := os.ReadFile(os.Getenv("CALLS"))
 	require.NoError(t, err)
 	require.Len(t, calls, 4+4+2)
+}
+
+func TestTheRetryDoesNotHideTheFirstError(t *testing.T) {
+	f := newFixture(t)
+	f.ada.URL = "ssh://127.0.0.1/ada"
+	t.Setenv("CALLED", filepath.Join(t.TempDir(), "called"))
+	useSSH(t, `[ -e "$CALLED" ] || echo 'your token has expired' >&2; touch "$CALLED"; exit 255`)
+	require.ErrorContains(t, f.try().Err, "expired")
+}
+
+// Git before 2.45 ignores the variable.
+func TestClonesStoreTheirRefsAsFiles(t *testing.T) {
+	f := newFixture(t)
+	t.Setenv("GIT_DEFAULT_REF_FORMAT", "reftable")
+	f.fetch()
+	require.True(t, WasFetched(f.dir))
+}
+
+func TestAFetchWaitsForAnotherMachine(t *testing.T) {
+	f := newFixture(t)
+	f.fetch()
+	otherMachine, err := lock.File(filepath.Join(RecordFolder(f.dir), lock.Name))
+	require.NoError(t, err)
+	defer otherMachine.Close()
+	ctx, cancel := context.WithTimeout(t.Context(), 50*time.Millisecond)
+	defer cancel()
+	require.ErrorIs(t, f.class.fetchOne(ctx, f.ada).Err, context.DeadlineExceeded)
+	_, _, err = Open(ctx, f.dir)
+	require.ErrorIs(t, err, context.DeadlineExceeded)
 }
 
 // While two fetches follow forced pushes, a reader always finds the recorded commit checked out, and can read it later.

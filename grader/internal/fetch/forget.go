@@ -9,23 +9,25 @@ import (
 
 	"distlabs/grader/disk"
 	"distlabs/grader/internal/fileop"
+	"distlabs/grader/internal/locate"
+	"distlabs/grader/internal/lock"
 )
 
 // Forget deletes a clone, its record and its damaged predecessors. It first deletes the clone's lines in the lists,
 // because the next fetch would bring the clone back. [Clones] returns the clone until everything is gone, so that an
 // interrupted call can be repeated.
 func Forget(ctx context.Context, clone string) error {
-	clone = absolute(clone)
+	clone = locate.Absolute(clone)
 	if err := ForgetLines(ctx, filepath.Dir(clone), filepath.Base(clone)); err != nil {
 		return err
 	}
-	unlock, err := disk.LockFolderContext(ctx, RecordFolder(clone), func() {})
+	held, err := lock.Folder(ctx, RecordFolder(clone), lock.Write, nil)
 	if disk.Missing(err) {
 		return nil
 	} else if err != nil {
 		return err
 	}
-	defer unlock()
+	defer held.Release()
 	if disk.Exists(filepath.Join(clone, ".git")) { // renaming it first never leaves half of a clone to be graded
 		if err := fileop.Rename(clone, disk.Unused(filepath.Join(RecordFolder(clone), "forgotten"))); err != nil {
 			return err
@@ -34,7 +36,7 @@ func Forget(ctx context.Context, clone string) error {
 	if err := fileop.Sync(filepath.Dir(clone)); err != nil {
 		return err
 	}
-	return fileop.RemoveSynced(RecordFolder(clone))
+	return held.RemoveFolder()
 }
 
 // LinesOf finds a student's lines in the lists for a folder of clones, including the refused lines. names holds the
@@ -84,6 +86,18 @@ func ForgetLines(ctx context.Context, folder string, names ...string) error {
 	return nil
 }
 
+// ListsLeftBehind returns the lists that stayed where they were when a folder of clones was moved or copied. They may
+// belong to the original, so [ForgetLines] doesn't change them.
+func ListsLeftBehind(folder string) (files []string) {
+	all, _ := readSummaries(folder, nil)
+	for _, s := range all {
+		if s.isLeftBehind(folder) {
+			files = append(files, s.Path)
+		}
+	}
+	return files
+}
+
 // listsFor reads the lists that were fetched into a folder. If none of them is left, it reads the default list.
 func listsFor(folder string) (lists []*List, err error) {
 	records := recordsIn(folder)
@@ -97,7 +111,11 @@ func listsFor(folder string) (lists []*List, err error) {
 	if files == nil && isRegular(defaultList) {
 		files = []string{defaultList}
 	}
+	others := ListsLeftBehind(folder)
 	for _, file := range files {
+		if slices.ContainsFunc(others, func(other string) bool { return disk.Same(other, file) }) {
+			continue
+		}
 		l, err := readList(file, records)
 		if err != nil {
 			return nil, err

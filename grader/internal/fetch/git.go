@@ -42,6 +42,7 @@ func gitCommand(ctx context.Context, args ...string) *exec.Cmd {
 	}
 	cmd := exec.CommandContext(ctx, "git", append(options, args...)...)
 	cmd.Env = append(slices.DeleteFunc(os.Environ(), ofOtherRepository.MatchString), withoutPrompts...)
+	cmd.Env = append(cmd.Env, "GIT_DEFAULT_REF_FORMAT=files") // we read the files with a clone's refs and reflogs
 	cmd.WaitDelay = 5 * time.Second
 	detach(cmd)
 	return cmd
@@ -98,7 +99,11 @@ func (c clone) connect(ctx context.Context, command func(context.Context, ...str
 		case <-time.After(retryPause + rand.N(retryPause)): // connections that failed together shouldn't return together
 		}
 	}
-	return c.run(command(ctx, args...))
+	out, retryErr := c.run(command(ctx, args...))
+	if isFailureExit(retryErr) {
+		return "", err // git erases a rejected token, so only the first error has the server's reason
+	}
+	return out, retryErr
 }
 
 type gitError struct {

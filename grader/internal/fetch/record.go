@@ -14,6 +14,8 @@ import (
 	"distlabs/grader/disk"
 	"distlabs/grader/internal/commits"
 	"distlabs/grader/internal/fileop"
+	"distlabs/grader/internal/locate"
+	"distlabs/grader/internal/lock"
 	"distlabs/grader/say"
 )
 
@@ -40,7 +42,7 @@ type Record struct {
 
 // RecordFolder returns the folder for a clone's record.
 func RecordFolder(clone string) string {
-	clone = absolute(clone) // "." doesn't show the clone's name
+	clone = locate.Absolute(clone) // "." doesn't show the clone's name
 	return filepath.Join(filepath.Dir(clone), recordsFolder, filepath.Base(clone))
 }
 
@@ -56,16 +58,17 @@ func Open(ctx context.Context, clone string) (r Record, unlock func(), err error
 		return Record{}, func() {}, nil
 	}
 	folder := RecordFolder(clone)
-	if unlock, err = disk.LockFolderContext(ctx, folder, func() {}); err != nil {
+	held, err := lock.Folder(ctx, folder, lock.Read, nil)
+	if err != nil {
 		return Record{}, func() {}, err
 	}
 	if r, err = readRecord(filepath.Join(folder, recordFile)); err == nil {
 		err = r.addRestored(folder)
 	}
 	if err != nil {
-		return Record{}, unlock, err
+		return Record{}, held.Release, err
 	}
-	return r, unlock, nil
+	return r, held.Release, nil
 }
 
 // readOrRestart returns the record in a folder. It moves a damaged record aside, so that new pushes are still recorded.
@@ -194,7 +197,8 @@ func Clones(folder string) (paths []string) {
 	return paths
 }
 
-// WasFetched reports whether a fetch has stored commits in a clone, even if the clone has lost its record.
+// WasFetched reports whether a fetch has stored commits in a clone, even if the clone has lost its record. It
+// can't read a reftable; see [commits.History.HasKeptRefs].
 func WasFetched(clone string) bool {
 	packed, _ := os.ReadFile(filepath.Join(clone, ".git", "packed-refs"))
 	return disk.Exists(filepath.Join(clone, ".git", commits.KeptRefs)) || bytes.Contains(packed, []byte(" "+commits.KeptRefs+"/"))

@@ -189,6 +189,36 @@ func TestADamagedCloneIsMovedAside(t *testing.T) {
 	}
 }
 
+func TestADamagedCloneStaysWhileAGitUsesIt(t *testing.T) {
+	f := newFixture(t)
+	f.fetch()
+	git := f.command(t.Context(), "cat-file", "--batch-check")
+	in, err := git.StdinPipe()
+	require.NoError(t, err)
+	out, err := git.StdoutPipe()
+	require.NoError(t, err)
+	require.NoError(t, git.Start())
+	fmt.Fprintln(in, "HEAD")
+	require.True(t, bufio.NewScanner(out).Scan())
+	f.overwrite("config", "")
+	require.ErrorContains(t, f.try().Err, "still running")
+	require.Empty(t, damagedClones(f.dir))
+
+	require.NoError(t, errors.Join(in.Close(), git.Wait()))
+	require.NotEmpty(t, f.fetch().MovedTo)
+}
+
+func TestAPermissionErrorIsNotDamage(t *testing.T) {
+	if os.Geteuid() == 0 {
+		t.Skip("root can read any file")
+	}
+	f := newFixture(t)
+	f.fetch()
+	require.NoError(t, os.Chmod(filepath.Join(f.gitDir(), "config"), 0))
+	require.ErrorIs(t, f.try().Err, os.ErrPermission)
+	require.Empty(t, damagedClones(f.dir))
+}
+
 func TestACloneWithoutItsGitFolderIsMovedAside(t *testing.T) {
 	f := newFixture(t)
 	f.fetch()

@@ -9,13 +9,16 @@ import (
 
 	"distlabs/grader/disk"
 	"distlabs/grader/internal/fileop"
+	"distlabs/grader/internal/locate"
+	"distlabs/grader/internal/lock"
 )
 
 // A summary says what a list contained at its last fetch. It is stored with the clones, because they may be graded on a
 // machine that doesn't have the list. Several lists can share a folder, for example one for each section.
 type summary struct {
-	Path     string `json:"path"`     // absolute
-	Relative string `json:"relative"` // to the folder of clones, in case both are moved or copied together
+	Path     string `json:"path"`             // absolute
+	Relative string `json:"relative"`         // to the folder of clones, in case both are moved or copied together
+	Folder   string `json:"folder,omitempty"` // the absolute path of the folder of clones; earlier versions omit it
 
 	Names     []string         `json:"names,omitempty"`
 	Ambiguous map[string][]int `json:"ambiguous,omitempty"` // the lines of each name that has several URLs
@@ -29,12 +32,13 @@ func summariesFile(folder string) string { return filepath.Join(folder, recordsF
 
 func (l *List) summary(folder string) summary {
 	s := summary{
-		Path:           absolute(l.file),
+		Path:           locate.Absolute(l.file),
+		Folder:         locate.Absolute(folder),
 		Ambiguous:      make(map[string][]int),
 		Refused:        l.Refused(),
 		RefusedDigests: l.refusedDigests(),
 	}
-	s.Relative, _ = filepath.Rel(absolute(folder), s.Path) // Path is enough if this fails
+	s.Relative, _ = filepath.Rel(locate.Absolute(folder), s.Path) // Path is enough if this fails
 	for _, r := range l.Repositories {
 		s.Names = append(s.Names, r.Name)
 	}
@@ -53,6 +57,12 @@ func (s summary) file(folder string) string {
 		return moved
 	}
 	return s.Path
+}
+
+// isLeftBehind reports whether the clones were moved or copied without the list.
+func (s summary) isLeftBehind(folder string) bool {
+	_, isOwn := locate.Since(s.Folder, folder).Follow(s.Path)
+	return !isOwn
 }
 
 // readSummaries returns the summaries of a folder's lists. If they are missing or damaged, it summarises the lists
@@ -98,11 +108,11 @@ func readIfPossible(file string, records map[string]Record) *List {
 // updateSummaries replaces a folder's summaries with the result of change.
 func updateSummaries(ctx context.Context, folder string, change func([]summary) []summary) error {
 	file := summariesFile(folder)
-	unlock, err := disk.LockFolderContext(ctx, filepath.Dir(file), func() {})
+	held, err := lock.Folder(ctx, filepath.Dir(file), lock.Write, nil)
 	if err != nil {
 		return err
 	}
-	defer unlock()
+	defer held.Release()
 	all, _ := readSummaries(folder, recordsIn(folder)) // each list's next fetch restores whatever was lost
 	return errors.Join(disk.RemoveUnfinished(file), disk.WriteJSON(file, change(all)))
 }
@@ -133,13 +143,13 @@ func isListed(all []summary, clone string) bool {
 }
 
 func removeLeftover(ctx context.Context, clone string) error {
-	unlock, err := disk.LockFolderContext(ctx, RecordFolder(clone), func() {})
+	held, err := lock.Folder(ctx, RecordFolder(clone), lock.Write, nil)
 	if err != nil {
 		return err
 	}
-	defer unlock()
+	defer held.Release()
 	if hasRecord(clone) || damagedClones(clone) != nil { // a fetch may have succeeded while we waited
 		return nil
 	}
-	return fileop.RemoveAll(RecordFolder(clone))
+	return held.RemoveFolder()
 }

@@ -21,6 +21,12 @@ import (
 	"distlabs/labrpc/files"
 )
 
+// The permissions of new files and folders. The umask decides whether the group may write, so that TAs can share a report.
+const (
+	FileMode   fs.FileMode = 0o664
+	FolderMode fs.FileMode = 0o775
+)
+
 // Exists reports whether a name is in use, even by a broken link.
 func Exists(path string) bool {
 	_, err := os.Lstat(path)
@@ -32,7 +38,7 @@ func MkdirAll(dir string) error {
 	if info, err := os.Stat(dir); err == nil && info.IsDir() {
 		return nil
 	}
-	return do(Op{Kind: Mkdir, Path: dir}, func() error { return os.MkdirAll(dir, 0o755) })
+	return do(Op{Kind: Mkdir, Path: dir}, func() error { return os.MkdirAll(dir, FolderMode) })
 }
 
 // MkdirSynced is like [MkdirAll], but also syncs the names of the new folders.
@@ -99,7 +105,7 @@ func CopyDir(from, to string) error {
 		if err != nil {
 			return err
 		}
-		return Create(filepath.Join(to, name), 0o666, Text(text))
+		return Create(filepath.Join(to, name), FileMode, Text(text))
 	})
 }
 

@@ -21,7 +21,7 @@ func Replace(path string, mode fs.FileMode, write func(io.Writer) error) error {
 
 // ReplaceUnsynced is a faster [Replace] for files that can be rebuilt after a power cut.
 func ReplaceUnsynced(path string, text []byte) error {
-	return replace(path, 0o644, Text(text), func(...string) error { return nil })
+	return replace(path, FileMode, Text(text), func(...string) error { return nil })
 }
 
 func replace(path string, mode fs.FileMode, write func(io.Writer) error, sync func(...string) error) error {

@@ -11,7 +11,7 @@
 // written and synced, the change commits by writing a second list, with the renames that had to wait until then. After a
 // crash, [Recover] carries out those renames if the second list exists, and otherwise puts the old versions back.
 //
-// The caller must lock the folder. All paths in a change are relative to it.
+// The caller must [Lock] the folder. All paths in a change are relative to it.
 package journal
 
 import (

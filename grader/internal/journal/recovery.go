@@ -32,7 +32,10 @@ func Recover(dir string) error {
 	if err := fileop.RemoveSynced(c.path(undoList)); err != nil {
 		return err
 	}
-	return fileop.RemoveSynced(c.path(Folder))
+	if err := Discard(c.path(Folder)); err != nil {
+		return err
+	}
+	return fileop.Sync(dir)
 }
 
 // checkOwnFolder keeps Recover from deleting somebody else's folder that happens to have the same name.
