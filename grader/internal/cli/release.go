@@ -9,11 +9,15 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"distlabs/grader/internal/fileop"
+	"distlabs/grader/internal/lateday"
+	"distlabs/grader/internal/settings"
 	"distlabs/grader/labcheck"
 	"distlabs/grader/marks"
 	"distlabs/grader/release"
+	"distlabs/grader/say"
 	"distlabs/grader/trial"
 )
 
@@ -34,7 +38,7 @@ func (*releaseCommand) Help() string {
 leak solutions or hidden tests. It includes the labs and parts that the selected ones build on, and it keeps
 the labs and parts that are already on the branch.
 
-Use -handout-solutions only after those labs' deadlines. All later releases will also contain the solutions.`
+Use -handout-solutions only after those labs' closing times. All later releases will also contain the solutions.`
 }
 
 // Run verifies a release, writes it to the folder, and commits it to the branch. Errors in
@@ -98,7 +102,10 @@ func (r *releaseCommand) Run(ctx context.Context, course *trial.Course) error {
 	fmt.Printf("release: %s and %s: %d files, harness %s, from commit %.12s\n",
 		r.Out, archive, len(made.Files), made.Version, from.Hash)
 	fmt.Printf("web site: %s\n", filepath.Join(r.Out, "site", "index.html"))
+	isNew := func(dir string) bool { return r.Branch == "" || !repo.HasReleased(ctx, r.Branch, "reference/"+dir) }
+	warnings := earlySolutions(source.Settings, made.Solutions(), isNew, time.Now())
 	if !grows {
+		printLines(warnings)
 		return nil
 	}
 	grown, err := made.Grow(ctx, repo, r.Branch, from)
@@ -117,7 +124,26 @@ func (r *releaseCommand) Run(ctx context.Context, course *trial.Course) error {
 	if len(options.Labs) > 0 && len(released) > len(options.Labs) {
 		fmt.Printf("students will get %s (this includes prerequisites and labs released earlier)\n", strings.Join(released, ", "))
 	}
+	for _, warning := range warnings {
+		fmt.Println(warning, "If that is a mistake, run make release UNDO=1 before you push.")
+	}
 	return nil
+}
+
+// earlySolutions returns a warning for each newly released solution to a lab that still accepts work.
+func earlySolutions(course *settings.Course, labs []string, isNew func(lab string) bool, now time.Time) (warnings []string) {
+	for _, dir := range labs {
+		lab := course.Lab(dir)
+		end, name := lab.LastDeadline(), "last deadline"
+		if !end.IsZero() && lab.Late != nil && lab.Late.Until > 0 {
+			end, name = lateday.Closing(end, lab.Late.Until), "closing time"
+		}
+		if now.Before(end) && isNew(dir) {
+			warnings = append(warnings, fmt.Sprintf("warning: this release hands out our solution to %s before the lab's %s (%s).",
+				dir, name, say.Time(end)))
+		}
+	}
+	return warnings
 }
 
 // labsWith returns the folders of the labs that contain any of the parts.

@@ -62,6 +62,15 @@ func TestMakeFollowsOrRejectsChoices(t *testing.T) {
 		{"check LABS=lab1-clocks,lab2-election", "one lab at a time", false},
 		{"release LAB=lab1-clocks LABS=lab2-election", "only one of them", false},
 		{"release PART=1A PARTS=1B", "only one of them", false},
+		{"release lab1-clocks", `"lab1-clocks"`, false},
+		{"release PARTS=1A, 1B", `"1B"`, false},
+		{"release solutions", "grader solutions", true},
+		{"release REFERENCE_RAFT=0", "REFERENCE_RAFT=1 or leave it out", false},
+		{"release UNDO=no", "UNDO=1 or leave it out", false},
+		{"release REFERENCE_RAFT=1", "-with-reference-raft", true},
+		{"soak RACE=0 TEST=X", "-runs 200 -test 'X'", true},
+		{"stress LAB=lab4-raft TEST=TestChurn4C", "-run 'TestChurn4C'", true},
+		{"test LAB=lab4-raft RUN=Churn", "-run 'Churn'", true},
 		{"release UNDO=1 LAB=lab1-clocks", "leave out LAB=lab1-clocks", false},
 	} {
 		plan, ok := makePlan(tc.arguments)
@@ -72,4 +81,8 @@ func TestMakeFollowsOrRejectsChoices(t *testing.T) {
 	t.Setenv("LAB", "lab1-clocks")
 	plan, _ := makePlan("release")
 	require.NotContains(t, plan, "lab1-clocks", "an exported LAB is meant for make test")
+
+	t.Setenv("REFERENCE_RAFT", "1")
+	plan, _ = makePlan("release")
+	require.Regexp(t, "set in your environment.*-with-reference-raft", plan)
 }
