@@ -13,6 +13,8 @@ import (
 
 	"distlabs/grader/internal/goadvice"
 	"distlabs/grader/internal/settings"
+	"distlabs/grader/marks"
+	"distlabs/grader/say"
 	"distlabs/labrpc/course"
 )
 
@@ -46,7 +48,7 @@ type readmeData struct {
 	Go        string // the version of Go that students should keep
 	OnSite    bool   // the page is the first one of the web site
 
-	HasSplitLab bool // a lab's parts have different deadlines
+	HasSplitLab bool // a lab with a late penalty in points has several deadlines
 	HasMakefile bool // make works in the folder of the first lab
 }
 
@@ -171,7 +173,8 @@ func (r *Release) readmeText(onSite bool) ([]byte, error) {
 	for _, lab := range r.labs {
 		row := r.row(lab)
 		data.Labs = append(data.Labs, row)
-		data.HasSplitLab = data.HasSplitLab || len(r.course.Settings.Schedule(lab)) > 1
+		hasPenaltyInPoints := lab.Late.PerDay > 0 && lab.Late.PercentOf == 0
+		data.HasSplitLab = data.HasSplitLab || hasPenaltyInPoints && len(r.course.Settings.Schedule(lab)) > 1
 		data.Weights = data.Weights || row.Share != ""
 		data.Open = append(data.Open, r.opened(lab))
 	}
@@ -214,14 +217,34 @@ func (r *Release) lateRules() []string {
 	var rules, named []string
 	for _, lab := range r.labs {
 		if lab.Late.PerDay > 0 {
-			rules = append(rules, lab.Late.String())
-			named = append(named, lab.Dir+": "+lab.Late.String())
+			rules = append(rules, lateRule(lab.Late))
+			named = append(named, lab.Dir+": "+lateRule(lab.Late))
 		}
 	}
 	if len(rules) == len(r.labs) && len(slices.Compact(rules)) == 1 {
 		return rules[:1]
 	}
 	return named
+}
+
+// lateRule describes a late rule. It doesn't convert a percentage to points, because each of a lab's deadlines can be
+// worth a different number.
+func lateRule(l marks.Late) string {
+	if l.PercentOf == 0 {
+		return l.String()
+	}
+	rule := fmt.Sprintf("Each late day costs %d%% of the points due at that deadline", l.PerDay)
+	if l.Most > 0 {
+		rule += fmt.Sprintf(", up to %d%%", l.Most)
+	}
+	rule += ". Part of a day counts as a day. The cost is rounded down."
+	if l.Grace > 0 {
+		rule += fmt.Sprintf(" A delay of up to %s is free.", say.Length(l.Grace))
+	}
+	if l.Until > 0 {
+		rule += fmt.Sprintf(" Submissions close %s after the deadline, and later work earns no points.", say.Length(l.Until))
+	}
+	return rule
 }
 
 // addressOrMarkup matches the address of a web site, a mail address, or a character with a meaning in Markdown.

@@ -3,6 +3,7 @@ package release
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -127,4 +128,10 @@ func TestFilesOfUnusedPartsAreNotListed(t *testing.T) {
 	readme := string(released(t, course, Options{}).Files["README.md"])
 	require.NotContains(t, readme, "lab1-toy/many")
 	require.Contains(t, readme, "[toytest/rules.go](lab1-toy/toytest/rules.go)")
+}
+
+func TestALatePercentageStaysAPercentage(t *testing.T) {
+	rule := lateRule(marks.Late{PerDay: 10, Most: 50, PercentOf: 80, Until: 7 * 24 * time.Hour})
+	require.Regexp(t, `10% of the points due at that deadline, up to 50%.* 7 days`, rule)
+	require.NotContains(t, rule, "8")
 }

@@ -16,6 +16,7 @@ import (
 	"distlabs/grader/decision"
 	"distlabs/grader/disk"
 	"distlabs/grader/handin"
+	"distlabs/grader/internal/settings"
 	"distlabs/grader/marks"
 	"distlabs/grader/report"
 	"distlabs/grader/sandbox"
@@ -25,11 +26,12 @@ import (
 )
 
 type autogradeCommand struct {
-	Lab  string `required:"" placeholder:"LAB" help:"${lab}"`
-	Runs int    `default:"10" placeholder:"N" help:"How many times to run each test."`
-	Race bool   `help:"Also run every seed under the race detector."`
-	Salt string `default:"distlabs" env:"GRADER_SALT" placeholder:"SALT" help:"The salt (default: grader/course.salt)."`
-	Jobs int    `placeholder:"N" help:"${jobs}"`
+	Lab   string   `required:"" placeholder:"LAB" help:"${lab}"`
+	Parts []string `placeholder:"PART" help:"Grade only these parts (default: all in use)."`
+	Runs  int      `default:"10" placeholder:"N" help:"How many times to run each test."`
+	Race  bool     `help:"Also run every seed under the race detector."`
+	Salt  string   `default:"distlabs" env:"GRADER_SALT" placeholder:"SALT" help:"The salt (default: grader/course.salt)."`
+	Jobs  int      `placeholder:"N" help:"${jobs}"`
 
 	Budget time.Duration `default:"9m" placeholder:"DURATION" help:"The time limit, or 0 for none."`
 
@@ -54,7 +56,7 @@ func (*autogradeCommand) Help() string {
 // then reports that the autograder failed, and shows no grade.
 func (a *autogradeCommand) Run(ctx context.Context, program *Program, course *trial.Course, scratch scratchFolder) error {
 	begin := time.Now()
-	lab, err := class.Lab(course, a.Lab, nil, a.Race)
+	lab, err := class.Lab(course, a.Lab, a.Parts, a.Race)
 	if err != nil {
 		return err
 	}
@@ -62,8 +64,8 @@ func (a *autogradeCommand) Run(ctx context.Context, program *Program, course *tr
 	if err != nil {
 		return err
 	}
-	if submitted.Deadline.IsZero() { // Gradescope's due date takes precedence: it includes extensions
-		submitted.Deadline = course.Settings.Lab(lab.Dir).LastDeadline()
+	if submitted.Deadline, err = deadlineFor(course.Settings, lab, submitted.Deadline); err != nil {
+		return err
 	}
 	r := resultsFile{path: a.Results, lab: lab}
 	if r.disclosure, err = class.NewDisclosure(course, lab, false); err != nil {
@@ -131,6 +133,22 @@ func (a *autogradeCommand) Run(ctx context.Context, program *Program, course *tr
 	}
 	fmt.Fprintln(os.Stderr, "Score:", strings.TrimSpace(report.OneLine(grades[0])))
 	return r.write(grades[0], why)
+}
+
+// deadlineFor returns Gradescope's due date, because that includes extensions. If due is zero, it returns the last
+// deadline among the graded parts. The result is in the course's zone, where late days follow daylight saving time.
+func deadlineFor(course *settings.Course, lab *marks.Lab, due time.Time) (time.Time, error) {
+	if due.IsZero() {
+		return course.Lab(lab.Dir).LastDeadlineIn(lab), nil
+	}
+	if course == nil || course.Zone == "" {
+		return due, nil
+	}
+	zone, err := (&handin.Dates{CourseZone: course.Zone}).In()
+	if err != nil {
+		return due, err
+	}
+	return due.In(zone), nil
 }
 
 // confirmFailures returns an error if the reference, too, fails a test that the submission has failed.

@@ -97,6 +97,7 @@ func (k *classroom50Command) Run(ctx context.Context, course *trial.Course) erro
 	fmt.Printf("%s: %d tests, %d points. Copy the folder to CLASSROOM/autograders/ASSIGNMENT in your "+
 		"classroom50 repository.\n",
 		k.Out, len(plan.Tests), points)
+	warnAboutSplitLab(course, lab)
 	if k.Hidden {
 		fmt.Fprintf(os.Stderr, "grader: %s contains the hidden tests. Classroom 50 publishes it on your GitHub Pages "+
 			"site, so use it only if students are allowed to see them.\n", k.Out)

@@ -53,3 +53,16 @@ func (g *gradeOptions) warnAboutKeptDeadline(lab *marks.Lab) {
 	fmt.Fprintf(os.Stderr, "warning: the report's parts no longer share a deadline in %s, so the regrade keeps %s. "+
 		"To use the new dates, run grade with -parts once for each deadline\n", settings.File, kept)
 }
+
+// warnAboutSplitLab prints a warning if an autograder covers parts with different deadlines.
+func warnAboutSplitLab(course *trial.Course, lab *marks.Lab) {
+	schedule := course.Settings.Schedule(*lab)
+	if len(schedule) < 2 {
+		return
+	}
+	fmt.Fprintf(os.Stderr, "warning: this autograder treats parts of %s with different deadlines as one assignment. "+
+		"To make one for each deadline, rerun the command with:\n", lab.Dir)
+	for _, a := range schedule {
+		fmt.Fprintf(os.Stderr, "  -parts %s (%s)\n", strings.Join(a.Parts, ","), a.When())
+	}
+}

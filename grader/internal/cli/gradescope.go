@@ -38,12 +38,13 @@ import (
 var autograderFiles embed.FS
 
 type gradescopeCommand struct {
-	Lab string `required:"" placeholder:"LAB" help:"${lab}"`
+	Lab   string   `required:"" placeholder:"LAB" help:"${lab}"`
+	Parts []string `placeholder:"PART" help:"The assignment's parts (default: all in use)."`
 	// Ten runs of lab 5, which may run on two Rafts, fit into the budget with half a processor.
 	Runs int    `default:"10" placeholder:"N" help:"How many times to run each test."`
 	Race bool   `help:"Also run every seed under the race detector."`
 	Salt string `default:"distlabs" env:"GRADER_SALT" placeholder:"SALT" help:"The salt (default: see above)."`
-	Out  string `short:"o" placeholder:"FILE" help:"The .zip to write (default: out/gradescope-LAB.zip)."`
+	Out  string `short:"o" placeholder:"FILE" help:"The .zip to write (default: out/gradescope-LAB[-PARTS].zip)."`
 
 	Budget time.Duration `default:"9m" placeholder:"DURATION" help:"The time limit for one submission."`
 }
@@ -57,12 +58,12 @@ The default salt is derived from grader/course.salt or GRADER_SALT, which never 
 
 // Run writes the .zip.
 func (g *gradescopeCommand) Run(ctx context.Context, course *trial.Course) error {
-	lab, err := class.Lab(course, g.Lab, nil, g.Race)
+	lab, err := class.Lab(course, g.Lab, g.Parts, g.Race)
 	if err != nil {
 		return err
 	}
 	if g.Out == "" {
-		g.Out = filepath.Join("out", "gradescope-"+lab.Dir+".zip")
+		g.Out = filepath.Join("out", strings.Join(append([]string{"gradescope", lab.Dir}, g.Parts...), "-")+".zip")
 	}
 	files, err := filesOfAutograder(course, lab, g)
 	if err == nil {
@@ -73,6 +74,7 @@ func (g *gradescopeCommand) Run(ctx context.Context, course *trial.Course) error
 	}
 	if err == nil {
 		fmt.Printf("%s: %s. Upload this file as the autograder for a programming assignment.\n", g.Out, lab.Says(g.Runs))
+		warnAboutSplitLab(course, lab)
 	}
 	return err
 }
@@ -126,6 +128,7 @@ func filesOfAutograder(c *trial.Course, lab *marks.Lab, g *gradescopeCommand) (m
 	values := map[string]any{
 		"Lab":    lab.Dir,
 		"Labs":   lab.Dirs(),
+		"Parts":  strings.Join(g.Parts, ","),
 		"Runs":   g.Runs,
 		"Race":   g.Race,
 		"Salt":   say.Quote(g.Salt),

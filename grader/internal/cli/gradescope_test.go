@@ -151,4 +151,11 @@ func TestAutograderOfASet(t *testing.T) {
 	require.NotContains(t, files, "course/solutions/lab5-kvraft/server.go")
 	require.Contains(t, string(files["run_autograder"]), "-lab lab5-kvraft -runs 3 -race -salt s -budget 5m0s -unsafe")
 	require.Contains(t, string(files["setup.sh"]), "cp -r lab5-kvraft lab4-raft ../stubs")
+
+	command.Parts = []string{"5A", "5B"}
+	files, err = filesOfAutograder(course, lab, command)
+	require.NoError(t, err)
+	for _, script := range []string{"run_autograder", "setup.sh"} {
+		require.Contains(t, string(files[script]), "-lab lab5-kvraft -parts 5A,5B -runs")
+	}
 }

@@ -94,6 +94,16 @@ func (l *Lab) DeadlineOf(part string) (deadline time.Time, due string) {
 	return l.Deadline, l.Due
 }
 
+// LastDeadlineIn is like [Lab.LastDeadline], but considers only the parts of graded.
+func (l *Lab) LastDeadlineIn(graded *marks.Lab) (last time.Time) {
+	for _, a := range l.assignments(*graded) {
+		if a.Deadline.After(last) {
+			last = a.Deadline
+		}
+	}
+	return last
+}
+
 // LastDeadline returns the latest deadline among the parts in use, or zero if there is none. l may be nil.
 func (l *Lab) LastDeadline() (last time.Time) {
 	if l == nil {

@@ -22,4 +22,4 @@ fi
 cd "$AUTOGRADER/source/course"
 mkdir -p ../stubs
 cp -r {{range .Labs}}{{.}} {{end}}../stubs
-../grader autograde -lab {{.Lab}} -runs 2 -budget 0 -unsafe -db ../grader.db ../stubs ../stubs.json
+../grader autograde -lab {{.Lab}}{{with .Parts}} -parts {{.}}{{end}} -runs 2 -budget 0 -unsafe -db ../grader.db ../stubs ../stubs.json
