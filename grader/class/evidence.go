@@ -99,6 +99,9 @@ func (c *Class) readCommit(h handin.HandIn, name string) handin.HandIn {
 
 // earlierGrades returns the grades of the report that is being continued or regraded, by submission ID.
 func (c *Class) earlierGrades() map[string]*marks.Grade {
+	if c.isNewTerm {
+		return nil
+	}
 	from := cmp.Or(c.Regrades, c.Out)
 	all, _ := report.ReadAll(from)        // this includes the students whom the last grading lacked
 	current, _ := report.ReadGrades(from) // an unfinished report has none

@@ -100,11 +100,15 @@ func (r *repository) aboutGaps() (warnings []fetchWarning) {
 		case first.From.IsZero():
 			when = "before " + say.Time(first.To)
 		}
+		limit := ""
+		if !first.To.IsZero() {
+			limit = ". Work that was pushed after this gap is late whatever its date, so move the deadline if the server was down"
+		}
 		warnings = append(warnings, fetchWarning{
 			// Each repository is fetched at a slightly different moment.
 			key:    fmt.Sprint(periods, first.From.Truncate(commits.MaxGap), first.To.Truncate(commits.MaxGap)),
 			before: noFetchFor,
-			after:  fmt.Sprintf(" %s, so commit dates decide which work met %s", when, periods),
+			after:  fmt.Sprintf(" %s, so commit dates decide which work met %s%s", when, periods, limit),
 		})
 	}
 	return warnings

@@ -85,6 +85,7 @@ func (c *Class) neighbours() []neighbour {
 		}
 		switch rec, _ := record.Read(dir); {
 		case rec == nil: // students who stay unmatched are listed for the staff
+		case rec.Cohort(kept.Dates).IsOtherThan(c.cohort()): // a student who repeats the course has a new team
 		case c.isSameAssignment(kept):
 			same = append(same, neighbour{kept, rec})
 		default:

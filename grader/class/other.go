@@ -1,6 +1,7 @@
 package class
 
 import (
+	"cmp"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -18,6 +19,38 @@ import (
 	"distlabs/grader/report"
 )
 
+// cohort returns the students and the deadline of this grading.
+func (c *Class) cohort() record.Cohort {
+	dates := c.Dates
+	for _, h := range c.HandIns { // the deadlines haven't been worked out yet
+		if !h.Due.IsZero() && (dates.Due.IsZero() || h.Due.Before(dates.Due)) {
+			dates.Due = h.Due
+		}
+	}
+	return record.NewCohort(c.Roster.List().Rows, dates)
+}
+
+// compareCohorts drops what the report in c.Out has recorded if it is about another term's class. If only the roster has
+// changed, as it would for another section, it just warns.
+func (c *Class) compareCohorts() {
+	kept, err := read(cmp.Or(c.Regrades, c.Out))
+	if err != nil {
+		return
+	}
+	switch was, is := c.earlier.Cohort(kept.Dates), c.cohort(); {
+	case was.IsOtherThan(is) && c.Regrades == "":
+		c.isNewTerm = true
+		c.earlier = record.Record{}
+		c.earlierTime = time.Time{}
+		c.matchNotes = []string{fmt.Sprintf("the deadline and most of the students have changed since %s was graded, so "+
+			"this counts as a new class. None of the old report's decisions or matches will apply", c.Out)}
+	case was.IsReplacedBy(is):
+		c.matchNotes = []string{fmt.Sprintf("most of the students in %s are not on this roster, but that report's decisions "+
+			"still apply to submissions with the same names. If this is another class or section, grade it into its own "+
+			"folder with -o", kept.Out)}
+	}
+}
+
 // asideFolder returns a new folder to which the existing report in c.Out must be moved, or "" if it can be replaced. It
 // must be moved if it is about another lab, about parts that are not graded now, or about other students.
 func (c *Class) asideFolder() string {
@@ -31,24 +64,25 @@ func (c *Class) asideFolder() string {
 	} else if err != nil {
 		return "" // there is no finished report
 	}
-	if !isOther(kept, grades, c.Lab, c.HandIns) {
+	if !c.isNewTerm && !isOther(kept, grades, c.Lab, c.HandIns) {
 		return ""
 	}
-	c.Continues = c.isPartOf(kept, grades)
+	c.Continues = !c.isNewTerm && c.isPartOf(kept, grades)
 	return disk.Unused(filepath.Join(c.Out, kept.asideName()))
 }
 
 // asideName returns the name of the folder to which a later grading moves the report.
 func (k *Kept) asideName() string { return k.Lab + "-" + k.When.Format("2006-01-02-1504") }
 
-// IsBackupOf reports whether a grading has moved the report aside, and a later report covers all of its parts and
-// submissions.
+// IsBackupOf reports whether a grading has moved the report aside, and a later report on the same class covers all of
+// its parts and submissions.
 func (s *Stored) IsBackupOf(later *Stored) bool {
 	isMissing := func(g *marks.Grade) bool {
 		return !slices.ContainsFunc(later.Grades, func(o *marks.Grade) bool { return record.Key(o) == record.Key(g) })
 	}
 	return strings.HasPrefix(filepath.Base(s.Out), s.asideName()) && later.When.After(s.When) &&
-		!isOtherLab(s.Kept, s.Grades, later.Lab) && !slices.ContainsFunc(s.Grades, isMissing)
+		!isOtherLab(s.Kept, s.Grades, later.Lab) && !slices.ContainsFunc(s.Grades, isMissing) &&
+		!record.CohortIn(s.Out, s.Dates).IsOtherThan(record.CohortIn(later.Out, later.Dates))
 }
 
 // startsAfresh reports whether the folder holds a report whose decisions don't apply to this grading.

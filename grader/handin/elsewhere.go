@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -100,17 +101,32 @@ func (s snapshot) changedStubs(stubs map[string][]byte) (names []string) {
 	return slices.Compact(names)
 }
 
+// EditedCopies returns the paths of the files outside the labs' folders that are changed versions of stubs.
+func (t *Tree) EditedCopies(stubs map[string][]byte) (paths []string) {
+	for dir, names := range t.versionsOf(stubs) {
+		for _, name := range names {
+			paths = append(paths, path.Join(dir, name))
+		}
+	}
+	slices.Sort(paths)
+	return paths
+}
+
+// fromTheCourse matches the path of a solution that a release has handed out, or of a copy that the lab command made.
+var fromTheCourse = regexp.MustCompile(`(^|/)(reference|out/.+)/lab\d+-[^/]+/`)
+
 // versionsOf returns the files outside the labs' folders that are changed versions of stubs: their names by
 // their folders.
 func (t *Tree) versionsOf(stubs map[string][]byte) map[string][]string {
 	wanted := make(map[*file]bool)
 	for name, f := range t.files {
-		if stubs[path.Base(name)] != nil && t.Labs[path.Dir(name)] == "" && len(wanted) < maxGoFiles {
+		isElsewhere := t.Labs[path.Dir(name)] == "" && !fromTheCourse.MatchString(name)
+		if stubs[path.Base(name)] != nil && isElsewhere && len(wanted) < maxGoFiles {
 			wanted[f] = true
 		}
 	}
 	found := make(map[string][]string)
-	if err := t.fetch(wanted); err != nil {
+	if len(wanted) == 0 || t.fetch(wanted) != nil {
 		return found // these files only help to explain the result
 	}
 	for _, name := range slices.Sorted(maps.Keys(t.files)) {

@@ -67,6 +67,11 @@ func (x *explanation) addStubs() {
 	} else {
 		x.addMissingCode()
 	}
+	if ignored := workAfterClosing(x.whole); ignored != "" {
+		x.Headline = x.because("you had submitted no code for " + agreeing(len(x.Parts), "that part", "those parts") +
+			" by the closing time")
+		x.Remarks = append([]string{ignored}, x.Remarks...)
+	}
 	if x.Remarks == nil {
 		x.Remarks = []string{`The functions marked "Your code here" were missing or unchanged, so the tests failed.`}
 	}

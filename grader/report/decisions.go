@@ -47,6 +47,11 @@ func (v *ClassView) Questions() []*openDecision {
 	all = append(all, v.omittedRows()...)
 	all = append(all,
 		withCount("submission", r.decisionAbout(uncertainTime, v.casesWith(uncertainTime))),
+		withCount("submission", &openDecision{
+			Title:  "Work in the wrong folder",
+			Advice: misplacedAdvice,
+			Cases:  r.misplacedWork(),
+		}),
 		withCount("decision", &openDecision{
 			Title:  "Made before a resubmission",
 			Advice: "These students have resubmitted since you set their points.",
@@ -191,9 +196,12 @@ func (v *ClassView) omittedRows() (all []*openDecision) {
 			continue
 		}
 		p, why := rows[0].platform, rows[0].cause
-		q := &openDecision{Title: "The points are not final, because " + rows[0].reason, Advice: rows[0].advice + ":"}
+		q := &openDecision{Title: "Held, because " + rows[0].reason, Advice: rows[0].advice + ":"}
 		if r.uses(p) {
 			q.Title = fmt.Sprintf("Left out of %s, because %s", p.file, rows[0].reason)
+			if !slices.ContainsFunc(rows, func(u uploadRow) bool { return !u.grade.Provisional }) {
+				q.Title = fmt.Sprintf("Held and left out of %s, because %s", p.file, rows[0].reason)
+			}
 			q.Advice = fmt.Sprintf("The upload will not change their grades in %s. %s", p.name, q.Advice)
 		}
 		if why.command == "" {

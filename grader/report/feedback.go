@@ -88,6 +88,9 @@ func (r *Report) feedback() (written []classFormat, err error) {
 	if clones := r.clonesList(); clones != nil {
 		written = append(written, classFormat{Name: clonesFile, What: "where to push each student's report"})
 		err = fileop.ReplaceUnsynced(r.uploadPath(clonesFile), clones)
+		if folder := r.newRecord.OriginalFolder; folder != "" && err == nil {
+			err = fileop.ReplaceUnsynced(r.uploadPath(folderFile), []byte(folder+"\n"))
+		}
 	}
 	return written, err
 }
@@ -95,6 +98,9 @@ func (r *Report) feedback() (written []classFormat, err error) {
 // clonesFile is read by the manual's recipe for pushing feedback. Each line has the name of a folder in students, a
 // space, and the path of the clone that was graded. The two names can differ, so the recipe must not guess.
 const clonesFile = moreFeedback + "/clones.txt"
+
+// folderFile tells the same recipe where students expect a regrade's feedback: in the first report's folder.
+const folderFile = moreFeedback + "/folder.txt"
 
 // clonesList returns the contents of clonesFile, or nil if no clone has final points.
 func (r *Report) clonesList() (text []byte) {

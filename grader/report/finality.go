@@ -15,7 +15,7 @@ import (
 // course grade, the pages and the feedback all read that list.
 
 // provisionalNotice begins the report of a student whose points aren't final.
-const provisionalNotice = "The points in this report are not final, so your grade may still change."
+const provisionalNotice = "Your grade is held, so the points in this report may still change."
 
 // A finality holds a student's questions, and the student's state on the platform that keeps the grade.
 type finality struct {

@@ -128,8 +128,8 @@ func (c *toyClass) requireHeld(reason string) {
 
 	_, row, _ := strings.Cut(readFile(t, c.Out, "index.html"), `<th scope="row"><a href="staff/ada/`)
 	row, _, _ = strings.Cut(row, "\n")
-	require.Equal(t, isHeld, strings.Contains(row, ">not final<"), "the class page")
-	require.Equal(t, isHeld, strings.Contains(readFile(t, c.Out, "staff/ada/index.html"), ">not final<"))
+	require.Equal(t, isHeld, strings.Contains(row, ">held<"), "the class page")
+	require.Equal(t, isHeld, strings.Contains(readFile(t, c.Out, "staff/ada/index.html"), ">held<"))
 	for _, name := range []string{"index.html", "report.txt", "report.md", "results.json"} {
 		require.Equal(t, isHeld, strings.Contains(readFile(t, c.Out, "students/ada", name), provisionalNotice), name)
 	}

@@ -65,16 +65,8 @@ func (r *Report) omissionLines(selected func(uploadRow) bool) (lines []string) {
 		for i := range groups {
 			groups[i] = slices.DeleteFunc(groups[i], func(u uploadRow) bool { return !selected(u) })
 		}
-		n := len(slices.Concat(groups...))
-		students := say.Plural(n, "student")
-		if n < all {
-			students = "more " + students
-		}
-		if n > 0 && !r.uses(p) {
-			lines = append(lines, fmt.Sprintf("an upload leaves out %d %s:", n, students))
-		} else if n > 0 {
-			lines = append(lines, fmt.Sprintf("%s leaves out %d %s, whose %s in %s will not change:",
-				p.file, n, students, say.Plural(n, "grade"), p.name))
+		if rows := slices.Concat(groups...); len(rows) > 0 {
+			lines = append(lines, r.omissionHeading(p, rows, len(rows) < all))
 		}
 		for _, rows := range groups {
 			switch {
@@ -91,6 +83,31 @@ func (r *Report) omissionLines(selected func(uploadRow) bool) (lines []string) {
 		}
 	}
 	return lines
+}
+
+// omissionHeading introduces omitted rows. Not all of them need be held, because an upload also skips some final grades.
+func (r *Report) omissionHeading(p *platform, rows []uploadRow, hasOthers bool) string {
+	held := 0
+	for _, u := range rows {
+		if u.grade.Provisional {
+			held++
+		}
+	}
+	more := ""
+	if hasOthers {
+		more = "more "
+	}
+	var kinds []string
+	if held > 0 {
+		kinds = append(kinds, counted(held, more+"held grade"))
+	}
+	if held < len(rows) {
+		kinds = append(kinds, counted(len(rows)-held, more+"final grade"))
+	}
+	if !r.uses(p) {
+		return fmt.Sprintf("an upload won't include %s:", series(kinds, "and"))
+	}
+	return fmt.Sprintf("%s won't include %s, so %s keeps what it has for:", p.file, series(kinds, "and"), p.name)
 }
 
 // sharedAdvice describes rows with the same reason, with a line for each student's details.

@@ -48,6 +48,9 @@ func writeStudents(grades []*marks.Grade, p printer) {
 		} else if g.Bonus() > 0 {
 			start += fmt.Sprintf(" +%d bonus", g.Bonus())
 		}
+		if g.Provisional {
+			start += " (held)"
+		}
 		rows := causeRows(g)
 		if rows == nil {
 			rows = []string{"\t"}

@@ -91,7 +91,7 @@ var statuses = []status{
 	{name: "not-run", label: "does not compile or run", has: func(g *marks.Grade) bool { return !isCounted(g) }},
 	{name: "not-written", label: "did not attempt a part", has: skippedRequiredPart},
 	{name: "withheld", label: "points withheld", has: func(g *marks.Grade) bool { return g.Withheld > 0 }},
-	{name: statusNotFinal, label: "not final", has: func(g *marks.Grade) bool { return g.Provisional }},
+	{name: statusNotFinal, label: "held", has: func(g *marks.Grade) bool { return g.Provisional }},
 	{name: "late", label: "late", has: isLate},
 	{name: "corrected", label: "corrected", has: func(g *marks.Grade) bool { return g.Corrected != nil }},
 	{name: statusByHand, label: "decided by hand", has: func(g *marks.Grade) bool { return g.DecidedByHand() > 0 }},

@@ -7,6 +7,7 @@ import (
 	"os/exec"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -30,6 +31,25 @@ func (c *Course) Unchanged(sub *handin.Submission, lab *marks.Lab) (paths []stri
 	slices.Sort(paths)
 	own := lab.FilesOf(lab, sub.Files)
 	return paths, len(own) > 0 && unchanged(own, stubs), err
+}
+
+// placeForCode matches a stub's comment, and captures the parts that it names.
+var placeForCode = regexp.MustCompile(`Your code here \(([^)]*)\)`)
+
+// unwrittenStubs returns those of a lab's stubs that belong to a graded part, and that the student hasn't replaced.
+func unwrittenStubs(sub *handin.Submission, lab *marks.Lab, stubs map[string][]byte) map[string][]byte {
+	namesGradedPart := func(match [][]byte) bool {
+		return slices.ContainsFunc(lab.Parts, func(p marks.Part) bool { return bytes.Contains(match[1], []byte(p.Name)) })
+	}
+	unwritten := make(map[string][]byte)
+	for name, stub := range stubs {
+		text, isSubmitted := sub.Files[name]
+		isReplaced := isSubmitted && !stubtext.Untouched(text, stub) || slices.Contains(sub.Deleted, name)
+		if !isReplaced && slices.ContainsFunc(placeForCode.FindAllSubmatch(stub, -1), namesGradedPart) {
+			unwritten[name] = stub
+		}
+	}
+	return unwritten
 }
 
 // unchanged reports whether all files of a lab are stubs.

@@ -28,6 +28,8 @@ import (
 type gradeOptions struct {
 	class.Options  `embed:""`
 	sandboxOptions `embed:""`
+
+	expectsSecretSalt bool // the default salt brings a warning
 }
 
 type gradeCommand struct {
@@ -88,6 +90,10 @@ func (g *gradeOptions) findClass(
 	c, err := class.Find(ctx, course, lab, g.Options, g.box)
 	if err != nil {
 		return nil, err
+	}
+	settleSalt(c)
+	if g.expectsSecretSalt {
+		warnAboutDefaultSalt(course, c.Salt)
 	}
 	if g.DryRun {
 		return nil, errors.Join(c.Preview.Write(os.Stdout), c.Preview.Err())

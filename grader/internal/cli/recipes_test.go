@@ -12,11 +12,15 @@ import (
 // block and its replacement. If the shell isn't installed, it uses sh.
 func runRecipe(ts *testscript.TestScript, _ bool, args []string) {
 	shell, heading := args[0], args[1]
-	page, err := os.ReadFile("../../docs/git.md")
-	ts.Check(err)
+	var page []byte
+	for _, name := range []string{"git.md", "releases.md"} {
+		text, err := os.ReadFile("../../docs/" + name)
+		ts.Check(err)
+		page = append(page, text...)
+	}
 	block := regexp.MustCompile("(?s)## " + heading + "\n.*?```sh\n([^`]*)```").FindSubmatch(page)
 	if block == nil {
-		ts.Fatalf("git.md has no recipe below %q", heading)
+		ts.Fatalf("the manual has no recipe below %q", heading)
 	}
 	if special := regexp.MustCompile("[#!\t]").Find(block[1]); special != nil {
 		ts.Fatalf("the recipe contains %q, which behaves differently when pasted into a terminal", special)

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -16,6 +17,7 @@ import (
 	"distlabs/grader/internal/fileop"
 	"distlabs/grader/internal/journal"
 	"distlabs/grader/internal/layout"
+	"distlabs/grader/internal/locate"
 	"distlabs/grader/internal/lock"
 	"distlabs/grader/report"
 	"distlabs/grader/trial"
@@ -70,7 +72,8 @@ func (r *regradeCommand) prepareFolder(course *trial.Course) error {
 		}
 		claim.Copied = old.WrittenAt
 		claim.Decisions = decisions
-		return errors.Join(written.AddTo(r.New), disk.WriteJSON(r.claimFile(), claim))
+		old.OriginalFolder = cmp.Or(old.OriginalFolder, filepath.Base(locate.Absolute(r.Old)))
+		return errors.Join(old.Write(r.New), written.AddTo(r.New), disk.WriteJSON(r.claimFile(), claim))
 	})
 }
 

@@ -13,6 +13,7 @@ import (
 	"distlabs/grader/disk"
 	"distlabs/grader/internal/fileop"
 	"distlabs/grader/internal/locate"
+	"distlabs/grader/internal/record"
 	"distlabs/grader/internal/settings"
 	"distlabs/grader/internal/total"
 	"distlabs/grader/marks"
@@ -124,6 +125,7 @@ func (t *totalCommand) open(course *trial.Course) (map[string][]*class.Stored, e
 		}
 		all = append(all, stored)
 	}
+	warnAboutOtherClasses(all)
 	reports := make(map[string][]*class.Stored)
 	for _, stored := range all {
 		dir := stored.Out
@@ -143,6 +145,22 @@ func (t *totalCommand) open(course *trial.Course) (map[string][]*class.Stored, e
 		reports[stored.Lab.Dir] = append(reports[stored.Lab.Dir], stored)
 	}
 	return reports, nil
+}
+
+// warnAboutOtherClasses names the reports that seem to be about a different class than the newest one. They still count,
+// because sections can have their own rosters and deadlines.
+func warnAboutOtherClasses(all []*class.Stored) {
+	if all == nil {
+		return
+	}
+	newest := slices.MaxFunc(all, func(a, b *class.Stored) int { return a.When.Compare(b.When) })
+	current := record.CohortIn(newest.Out, newest.Dates)
+	for _, stored := range all {
+		if record.CohortIn(stored.Out, stored.Dates).IsOtherThan(current) {
+			fmt.Printf("warning: %s and %s have different deadlines and mostly different students. If one is from an "+
+				"earlier term, move it elsewhere or list only the reports that count\n", stored.Out, newest.Out)
+		}
+	}
 }
 
 // labResults returns the results of a lab. Each required part must be in exactly one report.
@@ -171,6 +189,8 @@ func labResults(row *marks.Lab, share float64, reports []*class.Stored) (total.L
 	for _, part := range row.Parts {
 		if in[part.Name] == "" && !part.Bonus {
 			missing = append(missing, part.Name)
+		} else if in[part.Name] == "" && part.Points() > 0 {
+			lab.UngradedBonus = append(lab.UngradedBonus, part.Name)
 		}
 	}
 	if missing != nil {
@@ -211,6 +231,12 @@ func (t *totalCommand) print(labs []total.Lab, rows []*total.Row) {
 	if apart != nil {
 		fmt.Printf("not on the roster, so listed last without a grade (%d): %s\n",
 			len(apart), strings.Join(apart, "; "))
+	}
+	for _, lab := range labs {
+		if parts := lab.UngradedBonus; parts != nil {
+			fmt.Printf("warning: no report covers bonus %s %s of %s, so nobody gets those points\n",
+				say.Plural(len(parts), "part"), strings.Join(parts, ", "), lab.Dir)
+		}
 	}
 	students := len(rows) - len(apart)
 	fmt.Printf("%s: %d %s, %d with a grade\n", t.Out, students, say.Plural(students, "student"), graded)

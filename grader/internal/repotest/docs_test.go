@@ -38,9 +38,11 @@ func TestTheManualIsShort(t *testing.T) {
 	enterRepository(t)
 	words := 0
 	for _, page := range pagesIn(t, "grader/docs") {
-		words += len(strings.Fields(trialtest.ReadText(t, page)))
+		if filepath.Base(page) != "upgrading.md" {
+			words += len(strings.Fields(trialtest.ReadText(t, page)))
+		}
 	}
-	require.LessOrEqual(t, words, 15_600, "words in grader/docs/*.md")
+	require.LessOrEqual(t, words, 15_000, "words in grader/docs/*.md")
 }
 
 // Every page of the manual is one link away from the README, and every maintainers' page from their index.

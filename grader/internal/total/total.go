@@ -27,6 +27,8 @@ type Lab struct {
 	Dir     string
 	Share   float64 // of the course grade, in percent
 	Reports []Report
+
+	UngradedBonus []string // the bonus parts that no report covers
 }
 
 // Max returns the sum of the maximum points of the lab's reports, without bonus points.
@@ -151,7 +153,7 @@ func (row *Row) scoreIn(lab *Lab, rows []*Row, o Options) score {
 			case doubt != "":
 				note("no submission, but " + doubt)
 				total.known = false
-			case o.MissingIsZero && !row.Apart:
+			case (o.MissingIsZero || r.Max == 0) && !row.Apart: // nobody has to submit bonus parts
 				note("no submission, which counts as 0")
 			default:
 				note("no submission")
