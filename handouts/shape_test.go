@@ -96,3 +96,15 @@ func TestCommonPagesFitAllLabs(t *testing.T) {
 	always := regexp.MustCompile(`(?m)^.*<!-- only .*$|<!-- if .*?<!-- end -->`).ReplaceAllString(common, "")
 	require.NotRegexp(t, `\b[Ll]abs? ?\d|\b\d[A-Z]\b|\bTest\w+\d[A-Z]\b`, always)
 }
+
+// Students may leave every hint closed, so a hint can't hold a checkpoint or tell them what they must do.
+func TestHintsAreOptional(t *testing.T) {
+	editorialOnly(t)
+	for name, text := range texts(t, "lab*.md") {
+		for _, m := range fold.FindAllStringSubmatch(text, -1) {
+			if m[1] == "Hint" {
+				require.NotRegexp(t, "`Test|\\bmust\\b", m[2], name)
+			}
+		}
+	}
+}
