@@ -32,7 +32,7 @@ func search(p *browsertest.Tab, query string) []string {
 		const input = document.querySelector(".search input");
 		input.value = %q;
 		input.dispatchEvent(new Event("input"));
-		[...document.querySelectorAll(".search a")].map(a => a.href.split("/site/").pop()).join(" ");
+		[...document.querySelectorAll(".search li a")].map(a => a.href.split("/site/").pop()).join(" ");
 	}`
 	return strings.Fields(p.Eval(fmt.Sprintf(script, query)).(string))
 }
@@ -59,6 +59,20 @@ func namesInHandouts(t *testing.T) (rules, tests map[string][]string) {
 		}
 	}
 	return rules, tests
+}
+
+// releasedTests returns the names of the tests in the labs' folders.
+func releasedTests(t *testing.T) (names []string) {
+	testFile := regexp.MustCompile(`^lab\d[^/]*/\w+_test\.go$`)
+	declaration := regexp.MustCompile(`(?m)^func (Test\w+)\(t `)
+	for file, text := range ourCourse(t).Tree {
+		if testFile.MatchString(file) {
+			for _, m := range declaration.FindAllSubmatch(text, -1) {
+				names = append(names, string(m[1]))
+			}
+		}
+	}
+	return names
 }
 
 // firstPages returns the pages of the first n addresses.
@@ -120,14 +134,78 @@ func TestCostlyFindingThingsOnTheSite(t *testing.T) {
 		} {
 			require.Contains(t, []int{0, 1, 2}, slices.Index(search(p, term), "handouts/"+place), term)
 		}
-		for _, odd := range []string{"", "(*[\\", "<img src=nowhere>"} {
+		for _, odd := range []string{"", "(*[\\", "<img src=xyzzy>"} {
 			require.Empty(t, search(p, odd), odd)
 		}
 		require.Empty(t, p.Complaints())
 	})
+	t.Run("every released test leads to its part", func(t *testing.T) {
+		p := openSearch(t, 1366)
+		_, named := namesInHandouts(t)
+		tests := releasedTests(t)
+		require.NotEmpty(t, tests)
+		for _, test := range tests {
+			if named[test] == nil {
+				require.NotEmpty(t, search(p, "--- FAIL: "+test+" (0.01s)"), test)
+				require.Regexp(t, "^"+test[len(test)-2:]+": ", p.Text(".search li b"), test)
+			}
+		}
+	})
+	t.Run("what students type", func(t *testing.T) {
+		p := openSearch(t, 1366)
+		const twoHolders = "AtMostOneHolder violated at 0.000s: process 2 got the lock while process 1 held it"
+		for _, c := range []struct{ query, first string }{
+			{twoHolders, "lab2-lock.html#rule-AtMostOneHolder"},
+			{"── TestHolderDies2D ── " + twoHolders, "lab2-member.html#rule-AtMostOneHolder"},
+			{"2D Agreement violated at 12.5s", "lab2-member.html#rule-Agreement"},
+			{"WARNING: DATA RACE", "testing.html#rule-DataRace"},
+			{"WARNING: DATA RACE Write at 0x00c0001 by goroutine 9: raft.(*Raft).Start()", "testing.html#rule-DataRace"},
+			{"panic: nil map " + strings.Repeat("raft.go:12 +0x1d ", 2000), "testing.html#rule-HandlerPanic"},
+			{"FAIL  TestSixJoins3C/seed=4", "lab3-ring.html#joining"},
+			{"How do I submit?", "testing.html#submitting"},
+			{"what's a fencing token", "models.html#why-a-lock-needs-a-fencing-token"},
+			{"xyzzy backtracking", "lab4-log.html#the-leader"},
+		} {
+			found := search(p, c.query)
+			require.NotEmpty(t, found, c.first)
+			require.Equal(t, "handouts/"+c.first, found[0], "%.80s", c.query)
+		}
+		for american, british := range map[string]string{
+			"stabilize":       "stabilise",
+			"neighbors":       "neighbours",
+			"synchronization": "synchronisation",
+			"linearizability": "linearisability",
+			"acknowledgment":  "acknowledgement",
+		} {
+			require.NotEmpty(t, search(p, american), american)
+			require.Equal(t, search(p, british), search(p, american), american)
+		}
+		require.Empty(t, p.Complaints())
+	})
+	t.Run("a course with two labs and deadlines", func(t *testing.T) {
+		p := b.Open(t, browsertest.FileURL(filepath.Join(siteOf(t, twoLabs), "index.html"), ""), 1366, 768)
+		p.Click(".search input")
+		p.Until("window.searchIndex")
+		require.Equal(t, []string{"handouts/lab5-kvraft.html"}, firstPages(search(p, "when is lab 5 due?"), 1))
+		require.Regexp(t, `Due .*16.*23:59`, p.Text(".search li span"))
+		require.Empty(t, search(p, "TestSixJoins3C"))
+	})
+	t.Run("no results", func(t *testing.T) {
+		p := openSearch(t, 1366)
+		search(p, "leader")
+		require.Zero(t, p.Count(".search [role=status] a"))
+		require.Empty(t, search(p, "what is xyzzy"))
+		p.Key("ArrowDown")
+		p.Key("Enter")
+		p.Until(`location.pathname.endsWith("/handouts/testing.html") && document.querySelector("#submitting")`)
+	})
 	t.Run("answers", func(t *testing.T) {
 		p := openSearch(t, 1366)
-		for _, answer := range []string{"almost every key has to move", "server 1 wrote its vote to disk"} {
+		for _, answer := range []string{
+			"almost every key has to move",
+			"server 1 wrote its vote to disk",
+			"a number that grows with each new coordinator",
+		} {
 			search(p, answer)
 			require.NotContains(t, p.Text(".search ol"), answer)
 		}

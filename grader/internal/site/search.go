@@ -11,8 +11,17 @@ import (
 	"distlabs/grader/internal/handout"
 )
 
-//go:embed search.js
-var searchScript []byte
+var (
+	//go:embed query.js
+	queryScript string
+	//go:embed ranking.js
+	rankingScript string
+	//go:embed search.js
+	boxScript string
+)
+
+// searchScript joins the files in a block, which keeps their names apart from those of the page's other scripts.
+var searchScript = "\"use strict\";\n{\n" + queryScript + rankingScript + boxScript + "}\n"
 
 // An entry is a [handout.Passage] in the search index.
 type entry struct {
@@ -51,14 +60,19 @@ func (b *builder) addSearch() error {
 	}
 	index.WriteString("];\n")
 	b.site["search-index.js"] = index.Bytes()
-	b.site["search.js"] = searchScript
+	b.site["search.js"] = []byte(searchScript)
 	return nil
 }
 
 // passages returns what can be found on a page. For a lesson, this is only the title and the story that follows it,
-// because the later sections answer the lesson's question.
+// because the later sections answer the lesson's question. A lab's first page also has the deadline from its header.
 func (b *builder) passages(name string) []*handout.Passage {
 	all := b.pages[name].Passages()
+	for _, lab := range b.labs {
+		if name == lab.pages[0] && lab.Deadline != "" {
+			all = append(all, &handout.Passage{Title: "Deadline", Under: lab.Title, Text: "Due " + lab.Deadline})
+		}
+	}
 	if !slices.Contains(b.lessons, name) || len(all) < 2 {
 		return all
 	}
