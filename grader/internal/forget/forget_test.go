@@ -1,4 +1,4 @@
-package cli
+package forget
 
 import (
 	"path/filepath"
@@ -13,7 +13,7 @@ import (
 func TestForgetKeepsTheCourse(t *testing.T) {
 	course := trialtest.Toy(t)
 	t.Chdir(t.TempDir())
-	forget := parseCommand[forgetCommand](t, "forget", "ada")
+	forget := eraser{Options: Options{Student: "ada", In: "out"}}
 	require.True(t, forget.mayErase(course, "class/Dan Ro"))
 	for _, path := range []string{
 		".",

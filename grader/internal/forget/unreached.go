@@ -1,4 +1,4 @@
-package cli
+package forget
 
 import (
 	"fmt"
@@ -11,7 +11,7 @@ import (
 
 // restrictToOwnPaths hides the paths that didn't move with a report from the later steps, because they may belong to the
 // original of a copy. It notes them for printUnreached, along with the paths that are gone.
-func (f *forgetCommand) restrictToOwnPaths(reports []*storedReport) {
+func (f *eraser) restrictToOwnPaths(reports []*storedReport) {
 	var own []string
 	for _, r := range reports {
 		if r.kept == nil {
@@ -37,19 +37,19 @@ func (f *forgetCommand) restrictToOwnPaths(reports []*storedReport) {
 }
 
 // isOther reports whether a path is one that the reports used only before a move or copy.
-func (f *forgetCommand) isOther(path string) bool {
+func (f *eraser) isOther(path string) bool {
 	return slices.ContainsFunc(f.otherPaths, func(other string) bool { return disk.Same(other, path) })
 }
 
 // noteIfMissing notes a path that a report names, unless it exists or an interrupted command has deleted it.
-func (f *forgetCommand) noteIfMissing(path string) {
+func (f *eraser) noteIfMissing(path string) {
 	if path != "" && !disk.Exists(path) && !slices.Contains(f.plan.Paths, locate.Absolute(path)) {
 		f.missing = append(f.missing, locate.Absolute(path))
 	}
 }
 
 // printUnreached names the places that the staff have to check themselves.
-func (f *forgetCommand) printUnreached() {
+func (f *eraser) printUnreached() {
 	for _, path := range slices.Compact(slices.Sorted(slices.Values(f.otherPaths))) {
 		if disk.Exists(path) {
 			fmt.Printf("not changed: %s, which a report used before it was moved or copied. Delete any data about the "+

@@ -1,4 +1,4 @@
-package cli
+package forget
 
 import (
 	"context"
@@ -20,7 +20,7 @@ import (
 
 // addDrafts adds erasures for what an interrupted grade or regrade left among paths. Those files may be incomplete, and
 // the command will write them again, so all of them are deleted instead of only the student's.
-func (f *forgetCommand) addDrafts(reports []*storedReport, paths []string) {
+func (f *eraser) addDrafts(reports []*storedReport, paths []string) {
 	isKnown := slices.ContainsFunc(reports, (*storedReport).hasStudent)
 	for _, path := range paths {
 		dir := filepath.Dir(path)
@@ -38,7 +38,7 @@ func (f *forgetCommand) addDrafts(reports []*storedReport, paths []string) {
 }
 
 // addFoldersWithoutCards adds erasures for the folders that are named after the student, and whose card was lost.
-func (f *forgetCommand) addFoldersWithoutCards(reports []*storedReport) {
+func (f *eraser) addFoldersWithoutCards(reports []*storedReport) {
 	for _, r := range reports {
 		for _, name := range []string{f.Student, f.person.Name, f.person.Login, f.person.Number, f.person.Email} {
 			dir := filepath.Join(r.dir, "staff", say.Slug(name))

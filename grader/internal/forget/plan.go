@@ -1,4 +1,4 @@
-package cli
+package forget
 
 import (
 	"context"
@@ -13,9 +13,9 @@ import (
 	"distlabs/grader/say"
 )
 
-// A forgetPlan is stored while forget is deleting. A repeated command needs it, because the data that led to a place may
+// A plan is stored while forget is deleting. A repeated command needs it, because the data that led to a place may
 // already be gone, and a half-deleted folder may no longer look like a submission.
-type forgetPlan struct {
+type plan struct {
 	Person people.Person `json:"person"`
 	Paths  []string      `json:"paths"` // absolute paths of the files and folders that are deleted completely
 
@@ -30,10 +30,10 @@ type forgetPlan struct {
 }
 
 // readPlan reads the plan of an interrupted command, or else prepares an empty plan.
-func (f *forgetCommand) readPlan() error {
+func (f *eraser) readPlan() error {
 	name := ".forget-" + say.Slug(f.Student) + ".json"
 	f.plan.file = filepath.Join(f.In, name)
-	if early := filepath.Join(clonesFolder, name); !disk.Exists(f.In) || disk.Exists(early) {
+	if early := filepath.Join(f.Clones, name); !disk.Exists(f.In) || disk.Exists(early) {
 		f.plan.file = early // there were no reports yet
 	}
 	if err := disk.ReadJSON(f.plan.file, &f.plan); err != nil && !disk.Missing(err) {
@@ -54,7 +54,7 @@ func (f *forgetCommand) readPlan() error {
 }
 
 // addPlanned adds an erasure for each path that only the interrupted command could find.
-func (f *forgetCommand) addPlanned() {
+func (f *eraser) addPlanned() {
 	for _, path := range f.plan.Paths {
 		if disk.Exists(path) && !slices.Contains(f.paths, path) {
 			f.addPath(path, locate.Short(path)+": left over from an interrupted forget command")
@@ -63,26 +63,26 @@ func (f *forgetCommand) addPlanned() {
 }
 
 // addPath adds an erasure that deletes a file or folder.
-func (f *forgetCommand) addPath(path, description string) {
+func (f *eraser) addPath(path, description string) {
 	f.notePath(path)
 	f.add(description, func(context.Context) error { return fileop.RemoveSynced(path) })
 }
 
 // notePath notes for the plan that a file or folder will be deleted.
-func (f *forgetCommand) notePath(path string) {
+func (f *eraser) notePath(path string) {
 	if abs, err := filepath.Abs(path); err == nil {
 		f.paths = append(f.paths, abs)
 	}
 }
 
-// planKey returns a report's key in [forgetPlan.Slugs].
-func (f *forgetCommand) planKey(r *storedReport) string {
+// planKey returns a report's key in [plan.Slugs].
+func (f *eraser) planKey(r *storedReport) string {
 	key, _ := filepath.Rel(f.In, r.dir) // it was found below f.In
 	return key
 }
 
-func (f *forgetCommand) writePlan(reports []*storedReport) error {
-	plan := forgetPlan{Person: f.person, Paths: f.paths, Slugs: make(map[string]string)}
+func (f *eraser) writePlan(reports []*storedReport) error {
+	plan := plan{Person: f.person, Paths: f.paths, Slugs: make(map[string]string)}
 	plan.Folder = locate.Absolute(filepath.Dir(f.plan.file))
 	for _, r := range reports {
 		if r.results != nil {

@@ -1,4 +1,4 @@
-package cli
+package forget
 
 import (
 	"context"
@@ -83,7 +83,7 @@ func reportsBelow(ctx context.Context, dir string) (reports []*storedReport, res
 }
 
 // nameIn returns the name or identifier of the student in a record. It may differ from the one in a regrade.
-func (f *forgetCommand) nameIn(rec *record.Record, reports []*storedReport) string {
+func (f *eraser) nameIn(rec *record.Record, reports []*storedReport) string {
 	for _, other := range reports {
 		students := other.record.Students
 		for _, i := range people.Find(people.Row{Who: f.Student}, record.Teams(students)) {
@@ -96,7 +96,7 @@ func (f *forgetCommand) nameIn(rec *record.Record, reports []*storedReport) stri
 }
 
 // read finds the student's result in a report.
-func (f *forgetCommand) read(r *storedReport) error {
+func (f *eraser) read(r *storedReport) error {
 	if _, err := report.ReadGrades(r.dir); err != nil && r.kept != nil {
 		return err // the class pages couldn't be rewritten
 	}
@@ -168,7 +168,7 @@ func (r *storedReport) description() string {
 }
 
 // erase writes the pages of the class without the student, and deletes the student's folders and decisions.
-func (r *storedReport) erase(ctx context.Context, course *trial.Course, f *forgetCommand) error {
+func (r *storedReport) erase(ctx context.Context, course *trial.Course, f *eraser) error {
 	unlock, err := journal.Lock(ctx, r.dir, lock.Write)
 	if err != nil {
 		return err
@@ -194,7 +194,7 @@ func (r *storedReport) hasSlug(slug string) bool {
 }
 
 // rewrite removes the student from a finished report.
-func (r *storedReport) rewrite(course *trial.Course, f *forgetCommand) error {
+func (r *storedReport) rewrite(course *trial.Course, f *eraser) error {
 	var names []string // the ways in which -commit may have named the student
 	for _, g := range r.results {
 		names = append(names, g.Student, say.Plain(g.Student))

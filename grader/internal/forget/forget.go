@@ -1,0 +1,379 @@
+// Package forget deletes a student's data from the reports and their databases, even if the student has left the class.
+// It also deletes the student's submissions, and the student's rows in rosters and extension lists, because the next
+// grading would read them again.
+//
+// An interrupted [Run] can be repeated. It names the places that it couldn't find or may not change.
+package forget
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"distlabs/grader/class"
+	"distlabs/grader/disk"
+	"distlabs/grader/handin"
+	"distlabs/grader/internal/fetch"
+	"distlabs/grader/internal/fileop"
+	"distlabs/grader/internal/locate"
+	"distlabs/grader/internal/record"
+	"distlabs/grader/marks"
+	"distlabs/grader/people"
+	"distlabs/grader/report"
+	"distlabs/grader/say"
+	"distlabs/grader/store"
+	"distlabs/grader/trial"
+)
+
+// Options say whom to forget, and where to look.
+type Options struct {
+	Student string // a name or an identifier
+	In      string // the folder to search for reports
+	Clones  string // a folder of clones that no report may have graded yet
+	DB      string // the address of a database server, or ""
+	Yes     bool   // delete the data instead of just listing it
+}
+
+// An eraser collects the places with a student's data.
+type eraser struct {
+	Options
+
+	person          people.Person // the student's name and identifiers, merged from the reports and lists
+	submissionNames []string      // the names under which the databases store the student's runs
+	erasures        []erasure     // in the order of deletion; no two have the same description
+	paths           []string      // see plan.Paths
+	plan            plan          // as an interrupted command left it
+
+	otherPaths []string // the absolute paths that the reports used before a move or copy
+	missing    []string // the places that the reports name, but that don't exist
+}
+
+// An erasure deletes the student's data in one place. Reports are erased last, because a repeated command needs them
+// to find the other places.
+type erasure struct {
+	description string
+	erase       func(context.Context) error
+}
+
+// Run lists the places that store data about the student. With o.Yes, it deletes the data.
+func Run(ctx context.Context, course *trial.Course, o Options) error {
+	f := &eraser{Options: o}
+	if err := f.readPlan(); err != nil {
+		return err
+	}
+	isResumed := disk.Exists(f.plan.file)
+	reports, others, err := reportsBelow(ctx, f.In)
+	isBeforeFirstGrading := !disk.Exists(f.In) && disk.Exists(f.Clones)
+	if err != nil && !isBeforeFirstGrading {
+		return err
+	}
+	for _, r := range reports {
+		rec, err := class.ReadRecord(course, r.dir)
+		if err != nil {
+			return err
+		}
+		r.record = cmp.Or(rec, new(record.Record))
+	}
+	for _, r := range reports {
+		r.student = f.nameIn(r.record, reports)
+		if err := f.read(r); err != nil {
+			return err
+		}
+	}
+	f.restrictToOwnPaths(reports)
+	f.addDatabases(reports)
+	f.addLists(reports)
+	f.addFetchRecords(reports)
+	f.addSubmissions(course, reports)
+	if err := f.addUngradedClones(reports); err != nil {
+		return err
+	}
+	for _, path := range others { // such as the questions of an interview
+		slug := strings.TrimSuffix(filepath.Base(path), ".html")
+		if slices.ContainsFunc(reports, func(r *storedReport) bool { return r.hasSlug(slug) }) {
+			f.addPath(path, path)
+		}
+	}
+	f.addFoldersWithoutCards(reports)
+	f.addPlanned()
+	f.addDrafts(reports, others)
+	for _, r := range reports {
+		if r.hasStudent() && !r.isDraft() {
+			f.add(r.description(), func(ctx context.Context) error { return r.erase(ctx, course, f) })
+		}
+	}
+	if len(f.erasures) == 0 && !isResumed {
+		f.printUnreached()
+		return fmt.Errorf("cannot find %s in the reports under %s or in the student lists they refer to",
+			say.Plain(f.Student), f.In)
+	}
+	if f.Yes {
+		if err := f.writePlan(reports); err != nil {
+			return err
+		}
+	}
+	for _, e := range f.erasures {
+		fmt.Println(e.description)
+		if f.Yes {
+			if err := e.erase(ctx); err != nil {
+				return fmt.Errorf("%s: %w; the remaining data was not deleted, so rerun the command", e.description, err)
+			}
+		}
+	}
+	if !f.Yes {
+		f.printUnreached()
+		fmt.Println("nothing has been deleted yet: rerun the command with -yes")
+		return nil
+	}
+	if err := removeLeftovers(reports, others); err != nil {
+		return err
+	}
+	if err := fileop.RemoveSynced(f.plan.file); err != nil {
+		return err
+	}
+	fmt.Println("deleted")
+	for _, file := range f.remainingFiles(reports) {
+		fmt.Println("this file still mentions the student:", file)
+	}
+	f.printUnreached()
+	return nil
+}
+
+// add appends an erasure, unless one with the same description exists.
+func (f *eraser) add(what string, erase func(context.Context) error) {
+	if !slices.ContainsFunc(f.erasures, func(e erasure) bool { return e.description == what }) {
+		f.erasures = append(f.erasures, erasure{what, erase})
+	}
+}
+
+// addDatabases adds an erasure for each database of the reports.
+func (f *eraser) addDatabases(reports []*storedReport) {
+	for _, r := range reports {
+		addresses := []string{filepath.Join(r.dir, "grader.db")}
+		if r.isDraft() {
+			addresses = []string{filepath.Join(r.dir, "..", "grader.db")}
+		}
+		if r.kept != nil {
+			addresses = append(addresses, locate.Short(string(r.kept.DB)))
+		}
+		if store.IsServer(f.DB) {
+			addresses = append(addresses, f.DB)
+		}
+		for _, address := range addresses {
+			if r.results == nil || !store.IsServer(address) && !disk.Exists(address) {
+				continue
+			}
+			what := store.Public(address) + ": this student's runs, and any runs that are no longer needed"
+			f.add(what, func(ctx context.Context) error {
+				db, err := store.Open(ctx, address, store.Work)
+				if err != nil {
+					return err
+				}
+				_, err = db.Erase(ctx, f.submissionNames...)
+				return errors.Join(err, db.Close())
+			})
+		}
+	}
+}
+
+// addLists adds an erasure for each roster or extension list that contains the student.
+func (f *eraser) addLists(reports []*storedReport) {
+	for _, r := range reports {
+		if r.kept == nil {
+			continue
+		}
+		for _, path := range append([]string{r.kept.Roster, r.kept.Extensions}, class.ListCopies(r.dir)...) {
+			find := func() []people.Row {
+				list, err := people.Read(path)
+				if err != nil {
+					return nil // there is none, or it is no longer there
+				}
+				return list.RowsOf(r.student, f.person)
+			}
+			rows := find()
+			for _, row := range rows {
+				f.person = f.person.Merge(row.AcrossAssignments())
+			}
+			if len(rows) > 0 {
+				r.listed = true
+				f.add(fmt.Sprintf("%s: line %d", locate.Short(path), rows[0].Line), func(context.Context) error {
+					text, err := people.Without(path, find())
+					if err != nil {
+						return err
+					}
+					return errors.Join(disk.RemoveUnfinished(path), disk.Replace(path, text))
+				})
+			}
+		}
+	}
+}
+
+// addFetchRecords adds an erasure for the record of each repository that is the student's alone. It must come before
+// the erasure of the clone, which a fetch would otherwise restore.
+func (f *eraser) addFetchRecords(reports []*storedReport) {
+	for _, r := range reports {
+		if r.kept == nil {
+			continue
+		}
+		for _, g := range r.results {
+			name := filepath.Base(report.OwnHandIn(r.dir, g))
+			for _, clone := range r.kept.Paths { // each is a clone, or a folder of clones
+				if filepath.Base(clone) != name || disk.Exists(fetch.RecordFolder(filepath.Join(clone, name))) {
+					clone = filepath.Join(clone, name)
+				}
+				if disk.Exists(fetch.RecordFolder(clone)) {
+					f.addFetchRecord(clone)
+				}
+			}
+		}
+	}
+}
+
+func (f *eraser) addFetchRecord(clone string) {
+	what := locate.Short(fetch.RecordFolder(clone)) + ": the record of fetches, any damaged clones, and the line in the list of repositories"
+	f.add(what, func(ctx context.Context) error { return fetch.Forget(ctx, clone) })
+}
+
+// addUngradedClones adds erasures for the clones that no report has graded, and for the lines in the list of
+// repositories that were never fetched, if they are named after the student.
+func (f *eraser) addUngradedClones(reports []*storedReport) error {
+	folders := []string{f.Clones}
+	var graded []string
+	for _, r := range reports {
+		if r.kept != nil {
+			folders = append(folders, r.kept.Paths...)
+		}
+		graded = append(graded, r.handIns...)
+	}
+	names := []string{f.Student, f.person.Name, f.person.Login, f.person.Number, f.person.Email}
+	names = slices.DeleteFunc(names, func(own string) bool { // a pair's repository may be named after one of them
+		return own == "" || slices.ContainsFunc(graded, func(name string) bool { return strings.EqualFold(own, name) })
+	})
+	for _, folder := range slices.DeleteFunc(folders, f.isOther) {
+		f.otherPaths = append(f.otherPaths, fetch.ListsLeftBehind(folder)...)
+		found, err := fetch.LinesOf(folder, names...)
+		if err != nil {
+			return err
+		}
+		for _, lines := range found {
+			f.add(lines.String(), func(ctx context.Context) error { return fetch.ForgetLines(ctx, folder, names...) })
+		}
+		for _, clone := range fetch.Clones(folder) {
+			name := filepath.Base(clone)
+			isOwn := slices.ContainsFunc(names, func(own string) bool { return strings.EqualFold(own, name) })
+			if !isOwn {
+				continue
+			}
+			f.addFetchRecord(clone)
+			if abs, err := filepath.Abs(clone); err == nil && disk.Exists(abs) {
+				f.addPath(abs, locate.Short(abs)+": the clone")
+			}
+		}
+	}
+	return nil
+}
+
+// addSubmissions adds an erasure for each submission that is the student's alone.
+func (f *eraser) addSubmissions(course *trial.Course, reports []*storedReport) {
+	for _, r := range reports {
+		if r.kept == nil || r.results == nil {
+			continue
+		}
+		find := func() *handin.HandIn {
+			lab, err := marks.FindLab(course.Labs, r.kept.Lab)
+			if err != nil {
+				return nil
+			}
+			paths := slices.DeleteFunc(slices.Clone(r.kept.Paths), func(path string) bool { return !disk.Exists(path) })
+			found, _, err := handin.Discover(paths, lab.Dirs())
+			for _, g := range r.results {
+				if i := class.IndexOf(found, g); err == nil && i >= 0 && f.mayErase(course, found[i].Path) {
+					return &found[i]
+				}
+			}
+			return nil
+		}
+		if h := find(); h != nil {
+			if len(h.Inside) == 0 {
+				f.notePath(h.Path)
+			}
+			for _, m := range h.Inside {
+				f.notePath(filepath.Join(h.Path, m.Name))
+			}
+			f.add(locate.Short(h.Where())+": the submission and its earlier versions", func(context.Context) error {
+				for h := find(); h != nil; h = find() {
+					if err := h.Erase(); err != nil {
+						return err
+					}
+				}
+				return nil
+			})
+		} else {
+			f.noteIfMissing(report.OwnHandIn(r.dir, r.grade))
+		}
+	}
+}
+
+// mayErase reports whether the submission at path may be deleted. It must not be a part of the course, which somebody
+// may have graded as a trial, and must not contain the course or the reports.
+func (f *eraser) mayErase(course *trial.Course, path string) bool {
+	abs, err := filepath.Abs(path)
+	reports, failed := filepath.Abs(f.In)
+	if err != nil || failed != nil {
+		return false
+	}
+	parts := []string{course.Path("solutions"), course.Path("grader")}
+	for _, lab := range course.Labs {
+		parts = append(parts, course.Path(lab.Dir))
+	}
+	containsOurs := locate.IsBelow(abs, course.Root) || locate.IsBelow(abs, reports)
+	inCourse := slices.ContainsFunc(parts, func(part string) bool { return locate.IsBelow(part, abs) })
+	return !containsOurs && !inCourse
+}
+
+// remainingFiles returns the text files that still mention the student. It searches the folder with the reports, and
+// the paths from which their submissions were read.
+func (f *eraser) remainingFiles(reports []*storedReport) (files []string) {
+	dirs := []string{f.In}
+	for _, r := range reports {
+		if r.kept != nil {
+			dirs = append(dirs, r.kept.Paths...)
+		}
+	}
+	for _, dir := range dirs {
+		_ = filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
+			if err != nil || !e.Type().IsRegular() || slices.Contains(files, locate.Short(path)) {
+				return nil // an unreadable file is not listed
+			}
+			if text, err := os.ReadFile(path); err == nil && !bytes.Contains(text, []byte{0}) && f.isMentionedIn(text) {
+				files = append(files, locate.Short(path))
+			}
+			return nil
+		})
+	}
+	return files
+}
+
+// isMentionedIn reports whether text contains the student's full name or one of the student's identifiers.
+func (f *eraser) isMentionedIn(text []byte) bool {
+	var ids []string
+	for _, id := range []string{f.person.Email, f.person.Number, f.person.Login, f.person.Name} {
+		isSingleName := id == f.person.Name && !strings.Contains(id, " ")
+		if len(id) > 3 && !isSingleName {
+			ids = append(ids, regexp.QuoteMeta(id))
+		}
+	}
+	if ids == nil {
+		return false
+	}
+	wholeWord := regexp.MustCompile(`(^|[^\pL\pN])(` + strings.Join(ids, "|") + `)($|[^\pL\pN])`)
+	return wholeWord.Match(text)
+}
