@@ -52,7 +52,8 @@ func TestStubsOfEveryReleaseAreUntouched(t *testing.T) {
 	git := func(args ...string) ([]byte, error) {
 		return exec.Command("git", append([]string{"-C", course.Root}, args...)...).Output()
 	}
-	releases := regexp.MustCompile(`\b[0-9a-f]{7,40}\b`).FindAllString(trialtest.ReadText(t, course.Path(".ci/releases")), -1)
+	versions := trialtest.ReadText(t, course.Path("grader/internal/cli/versions.txt"))
+	releases := regexp.MustCompile(`\b[0-9a-f]{7,40}\b`).FindAllString(versions, -1)
 	require.NotEmpty(t, releases)
 	for _, commit := range releases {
 		if _, err := git("cat-file", "-e", commit); err != nil {

@@ -5,6 +5,7 @@ import (
 	"context"
 	_ "embed"
 	"fmt"
+	"regexp"
 	"runtime/debug"
 	"strings"
 
@@ -18,12 +19,21 @@ import (
 //go:embed commit.txt
 var archivedCommit string
 
+// versions is the table of the course's versions, dates and commits.
+//
+//go:embed versions.txt
+var versions string
+
+// currentVersion returns the number in the table's first row.
+func currentVersion() string { return regexp.MustCompile(`(?m)^\d\S*`).FindString(versions) }
+
 // A versionFlag is the flag -version, which needs no command.
 type versionFlag bool
 
-// BeforeReset prints the commit, and ends the program.
+// BeforeReset prints the commit and the version, and ends the program.
 func (versionFlag) BeforeReset(parser *kong.Kong, program *Program) error {
 	fmt.Fprintln(parser.Stdout, "distlabs grader, commit", program.commit())
+	fmt.Fprintln(parser.Stdout, "version", currentVersion())
 	parser.Exit(0)
 	return nil
 }
