@@ -109,6 +109,10 @@ var (
 		name: "ForbiddenImport",
 		why:  "Change your code so that it doesn't need this." + mayUse,
 	}
+	ruleStandIn = rule{
+		name: "ForbiddenImport",
+		why:  "The two packages have the same name, so your editor may suggest the wrong one.",
+	}
 	ruleRenamed = rule{
 		name: "ForbiddenImport",
 		why: "The grader compiles your files as part of the distlabs module. " +
