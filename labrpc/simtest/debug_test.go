@@ -3,6 +3,7 @@ package simtest
 import (
 	"os"
 	"path/filepath"
+	"runtime/debug"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -22,4 +23,10 @@ func TestADebuggerIsDetected(t *testing.T) {
 	*debugFlag = true
 	defer func() { *debugFlag = false }()
 	require.True(t, debugged(status))
+}
+
+func TestADebugBuildIsDetected(t *testing.T) {
+	require.True(t, isDebugBuild(filepath.Join("lab1-clocks", "__debug_bin2718.exe"), nil))
+	require.True(t, isDebugBuild("debug.test", []debug.BuildSetting{{Key: "-gcflags", Value: "all=-N -l"}}))
+	require.False(t, isDebugBuild("clocks.test", []debug.BuildSetting{{Key: "-gcflags", Value: "-m"}}))
 }

@@ -6,10 +6,12 @@ import (
 	"os"
 	"runtime"
 	"runtime/debug"
+	"slices"
 	"strings"
 	"testing"
 
 	"distlabs/labrpc"
+	"distlabs/labrpc/course"
 )
 
 // The command lab and the grader select seeds and processors, and read the results from files. With a plain "go test",
@@ -95,6 +97,19 @@ const ByLab = "DISTLABS_BY_LAB"
 // byGoTest reports whether a person or an editor has started this process. The student's files are then compiled
 // unchanged, so Go makes the random choices that the seed makes in "lab replay".
 func byGoTest() bool { return *rowFlag == "" && !*serveFlag && os.Getenv(ByLab) == "" }
+
+// goTestMessage returns what "go test" prints about a failed run. Its first line is the violation.
+func goTestMessage(r *Result) string {
+	f := *r.Failure
+	f.Detail = slices.Concat(f.Detail, f.Origin)
+	f.Origin = nil
+	text := f.Explain()
+	if r.Lab != "" && f.Cause != Refused {
+		test, _, _ := strings.Cut(r.Test, "/")
+		text += fmt.Sprintf("\nexplain:    %s test %s -run %s %s", course.Command("."), r.Lab, test, labFlags(r))
+	}
+	return text + "\nreproduce:  " + f.Again
+}
 
 // goTestCommand returns the go command that repeats a run, in any folder. It repeats the run as often as "lab replay",
 // because Go's choices differ between runs. Flags with a dot need two dashes, or PowerShell splits them.

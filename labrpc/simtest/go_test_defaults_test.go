@@ -42,3 +42,10 @@ func TestPlainTestsPrintANoteOnce(t *testing.T) {
 	require.Equal(t, 3, strings.Count(p.out, "--- PASS"))
 	require.Equal(t, 1, strings.Count(p.out, "note: LeakedGoroutines"))
 }
+
+// An editor shows only the first line next to the test.
+func TestPlainFailureStartsWithTheViolation(t *testing.T) {
+	p := startPlain(t, "^TestLeakFails$", "-sim.seed=7")
+	require.Contains(t, regexp.MustCompile(`\.go:\d+:.*`).FindString(p.out), "LeakedGoroutines")
+	require.Regexp(t, `explain: .*lab test lab0\S+ -run TestLeakFails -seed 7`, p.out)
+}
