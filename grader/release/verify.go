@@ -19,6 +19,7 @@ import (
 
 	"distlabs/grader/disk"
 	"distlabs/grader/internal/goadvice"
+	"distlabs/labrpc/course"
 	"distlabs/labrpc/simtest"
 )
 
@@ -116,7 +117,7 @@ func (r *Release) testStubs(ctx context.Context, dir string) error {
 			return goadvice.Explain(fmt.Errorf("lab test %s: %w\n%s", lab.Dir, err, out))
 		}
 		for _, m := range tests {
-			if strings.HasPrefix(m[2], "TestOwn") {
+			if strings.HasPrefix(m[2], "TestOwn") || course.IsFurther(m[2]) { // they earn no points, so they may pass
 				continue
 			}
 			if err := r.fails(dir, lab, m[1], m[2]); err != nil {
