@@ -140,8 +140,8 @@ func PartOf(lab, test string) string {
 }
 
 // FurtherTests is the file in a lab's folder that tests single steps of the handout, and situations that the hidden
-// tests also check. "lab test" runs its tests after the others have passed. They earn no points, and the grader ignores
-// the file.
+// tests also check. Unless the handout names them, "lab test" runs its tests after the others have passed. They earn no
+// points, and the grader ignores the file.
 const FurtherTests = "further_test.go"
 
 // IsFurther reports whether a test has a name that is reserved for [FurtherTests].

@@ -22,7 +22,7 @@ var starters = map[string]string{
 
 	"labrpc/cmd/lab/main.go":                    "the program lab-main",
 	"labrpc/cmd/lab-main/start.go":              "another program of the course",
-	"labrpc/cmd/lab-main/show.go":               "a web browser",
+	"labrpc/cmd/lab-main/browser.go":            "a web browser",
 	"labrpc/cmd/lab-main/kv.go":                 "lab-cluster, in the terminal",
 	"labrpc/cmd/lab-cluster/process.go":         "a node of a cluster",
 	"labrpc/cmd/lab-cluster/clients.go":         "a client of a cluster",

@@ -2,61 +2,112 @@ package main
 
 import (
 	"cmp"
+	"fmt"
+	"path/filepath"
 	"regexp"
 	"slices"
+	"strings"
 )
 
-// A checkpoint is a test that a step of the handout tells students to make pass. It needs only the steps up to that one,
-// whereas the other tests may need the whole part.
+// A checkpoint is a sentence in the handout that tells students to make some tests pass. These tests need only the steps
+// up to that sentence, whereas the other tests may need the whole part.
+type checkpoint struct {
+	tests   []string
+	step    string // the bold words at the start of its step; "" if there are none
+	section string // the heading above it
+	file    string // relative to the course, with slashes
+	line    int
+}
 
 var (
 	checkpointSentence = regexp.MustCompile("Make `Test[^.\n]*")
 	quotedTest         = regexp.MustCompile("`(Test\\w+)`")
+
+	headingLine = regexp.MustCompile(`^#+ (.*)`)
+	listMarker  = regexp.MustCompile(`^(\d+\.|[-*]) +`)
+	boldStart   = regexp.MustCompile(`^\*\*(.+?)\*\*`)
+	htmlComment = regexp.MustCompile(`(?s)<!--.*?-->`)
+	markup      = regexp.MustCompile("[`*[]|\\]\\([^)]*\\)")
 )
 
-// A stepOrder sorts tests in the order in which a student who follows the handout makes them pass.
-type stepOrder struct {
-	lab         lab
-	checkpoints []string // those of each part are in the order of its steps
+// checkpoints returns the handout's checkpoints. Those of each part are in the order of its steps.
+func (h handout) checkpoints() (all []checkpoint) {
+	for _, page := range h {
+		all = append(all, page.checkpoints()...)
+	}
+	return all
 }
 
-func (l lab) stepOrder() stepOrder {
-	order := stepOrder{lab: l}
-	for _, sentence := range checkpointSentence.FindAll(l.handout().joined(), -1) {
-		for _, m := range quotedTest.FindAllSubmatch(sentence, -1) {
-			order.checkpoints = append(order.checkpoints, string(m[1]))
+func (p handoutPage) checkpoints() (all []checkpoint) {
+	text := htmlComment.ReplaceAllStringFunc(p.text, func(comment string) string {
+		return strings.Repeat("\n", strings.Count(comment, "\n"))
+	})
+	var section, step, previous string
+	var inCode, inFold bool
+	for number, line := range strings.Split(text, "\n") { // the text starts with an extra line break
+		inFold = inFold || strings.HasPrefix(line, "<details")
+		switch {
+		case strings.HasPrefix(line, "```"):
+			inCode = !inCode
+		case inCode, inFold, line == "", line[0] == ' ', line[0] == '\t': // the step continues
+		case headingLine.MatchString(line):
+			section = titleIn(line, headingLine)
+			step = ""
+		case previous == "" || listMarker.MatchString(line):
+			step = titleIn(listMarker.ReplaceAllString(line, ""), boldStart)
+		}
+		inFold = inFold && !strings.Contains(line, "</details>")
+		previous = line
+
+		for _, sentence := range checkpointSentence.FindAllString(line, -1) {
+			c := checkpoint{step: step, section: section, file: p.file, line: number}
+			for _, m := range quotedTest.FindAllStringSubmatch(sentence, -1) {
+				c.tests = append(c.tests, m[1])
+			}
+			all = append(all, c)
 		}
 	}
-	return order
+	return all
 }
 
-// compare compares two tests by part, and then by step. Tests without a part come last. Without checkpoints, nothing is
-// known about the order, and all tests are equal.
-func (s stepOrder) compare(a, b string) int {
-	if s.checkpoints == nil {
-		return 0
+// titleIn returns the words that a pattern captures in a line, as a preview shows them, or "".
+func titleIn(line string, pattern *regexp.Regexp) string {
+	m := pattern.FindStringSubmatch(line)
+	if m == nil {
+		return ""
 	}
-	const afterAllParts = "~"
-	partOf := func(test string) string { return cmp.Or(s.lab.partOf(test), afterAllParts) }
-	return cmp.Or(cmp.Compare(partOf(a), partOf(b)), cmp.Compare(s.stepOf(a), s.stepOf(b)))
+	return strings.TrimRight(markup.ReplaceAllString(m[1], ""), ".,: ")
 }
 
-// stepOf returns the position of a checkpoint. All other tests share the position after the last checkpoint.
-func (s stepOrder) stepOf(test string) int {
-	if i := slices.Index(s.checkpoints, test); i >= 0 {
-		return i
-	}
-	return len(s.checkpoints)
-}
-
-// areCheckpoints reports whether all the tests are checkpoints.
-func (s stepOrder) areCheckpoints(tests []string) bool {
-	return !slices.ContainsFunc(tests, func(test string) bool { return !slices.Contains(s.checkpoints, test) })
-}
-
-// checkpointsBefore returns the checkpoints among some tests that come before another test.
-func (s stepOrder) checkpointsBefore(other string, among []string) []string {
-	return slices.DeleteFunc(slices.Clone(among), func(test string) bool {
-		return !slices.Contains(s.checkpoints, test) || s.compare(test, other) >= 0
+// positionInHandout tells a student whose earliest failure is this test how far they have got. It returns "" unless a
+// checkpoint names the test. A checkpoint doesn't count if none of its tests exist.
+func (l lab) positionInHandout(failed string, existing []string) string {
+	part := l.partOf(failed)
+	isInPart := func(test string) bool { return l.partOf(test) == part && slices.Contains(existing, test) }
+	all := slices.DeleteFunc(l.handout().checkpoints(), func(c checkpoint) bool {
+		return !slices.ContainsFunc(c.tests, isInPart)
 	})
+	done := slices.IndexFunc(all, func(c checkpoint) bool { return slices.Contains(c.tests, failed) })
+	if part == "" || done < 0 {
+		return ""
+	}
+	next := all[done]
+	return fmt.Sprintf("%s: %d of %s done. Next: %s, %s:%d",
+		part, done, plural(len(all), "checkpoint"), next.title(all, failed), filepath.FromSlash(next.file), next.line)
+}
+
+// title names a checkpoint so that a student can find it in a preview, which has no line numbers. If the same words
+// would lead to another checkpoint too, it adds the name of one of its tests.
+func (c checkpoint) title(all []checkpoint, test string) string {
+	words := cmp.Or(c.step, c.section)
+	isAmbiguous := slices.ContainsFunc(all, func(other checkpoint) bool {
+		return !slices.Equal(other.tests, c.tests) && (other.step == words || other.section == words)
+	})
+	switch {
+	case words == "":
+		return test
+	case isAmbiguous:
+		return fmt.Sprintf(`"%s" up to %s`, words, test)
+	}
+	return `"` + words + `"`
 }

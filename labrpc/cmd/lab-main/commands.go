@@ -49,7 +49,7 @@ var groups = []group{{
 		summary: "print the trace of the last failed run",
 		forms:   []string{"LAB [TEST]", "PATH"},
 		about: "Print the trace of a lab's or test's last failed run. PATH is a trace file, or\n" +
-			"a folder that contains one.",
+			"a folder that contains one. With -open, show the failure's diagram instead.",
 		run: show,
 	}, {
 		name:    "replay",

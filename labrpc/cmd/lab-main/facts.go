@@ -45,7 +45,7 @@ func (o *outcome) facts() screen.Facts {
 // evidence for that comes from the long run.
 func (o *outcome) addShortRun(s *screen.Screen) bool {
 	facts := &s.Facts
-	a := o.shorten()
+	a := o.shorten(s.HasStubs())
 	f := o.failure()
 	switch {
 	case a == nil || f.Origin != nil:
@@ -79,8 +79,9 @@ func (o *outcome) addShortRun(s *screen.Screen) bool {
 }
 
 // shorten looks for a short run that fails in the same way, as lab explore does: in a process of its own, which the
-// student's code may end. It adds the run to the files of the failure, and returns it, or nil.
-func (o *outcome) shorten() *simtest.Reply {
+// student's code may end. It adds the run to the files of the failure, and returns it, or nil. While the part has
+// stubs, the run must break the same rule, because another rule probably belongs to a later step.
+func (o *outcome) shorten(hasStubs bool) *simtest.Reply {
 	if f := o.failure(); o.job.realtime || !f.Repeatable() || f.Generated || o.job.isUnwritten() {
 		return nil
 	}
@@ -104,6 +105,9 @@ func (o *outcome) shorten() *simtest.Reply {
 	})
 	if err != nil {
 		return nil // for example, the test's nodes cannot follow schedules
+	}
+	if hasStubs && a.Failure != nil && a.Failure.Rule != o.failure().Rule {
+		return nil
 	}
 	// In a liveness failure, a single step that waits can stand for many timeouts.
 	isTrivial := len(a.Steps) <= 1 && len(a.Stops) == 0 && !(o.failure().Liveness && len(a.StorySteps) > 1)

@@ -43,12 +43,16 @@ func (n *notes) add(test string, seed *uint64, remarks []simtest.Note) {
 }
 
 // printNotes prints each note once.
-func (s session) printNotes(all notes) {
+func (s session) printNotes(l lab, all notes) {
 	for _, n := range all {
 		where := n.run
 		if len(n.tests) > 1 {
 			where += " and " + plural(len(n.tests)-1, "other test")
 		}
-		s.printf("note: %s in %s: %s\n", n.Rule, where, s.safe(n.Text))
+		text := n.Text
+		if position.MatchString(text) { // otherwise the code need not be read
+			text = l.studentsCode().WithFolders(text)
+		}
+		s.printf("note: %s in %s: %s\n", n.Rule, where, s.safe(text))
 	}
 }

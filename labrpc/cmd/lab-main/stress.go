@@ -108,7 +108,7 @@ func stress(ctx context.Context, s session, args []string) error {
 	} else if err != nil {
 		return err
 	}
-	s.printNotes(t.notes)
+	s.printNotes(l, t.notes)
 	if t.print(s, l) {
 		return errFailed
 	}

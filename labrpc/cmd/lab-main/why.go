@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"distlabs/labrpc/cmd/support/why"
+	"distlabs/labrpc/internal/screen"
 )
 
 // whyLab shows what goes wrong without a line of the program.
@@ -90,11 +91,14 @@ func (c *explainer) check(ctx context.Context) (err error) {
 
 // failed prints the failure of a part.
 func (c *explainer) failed(p *why.Checked) error {
+	printed := c.record()
 	c.printf("Your code fails a test in part %s. "+
 		"Fix that first, because lab why only works on code that passes.\n\n%s\n", p.Name, p.Failed)
 	for line := range strings.Lines(p.Failure.Explain()) {
 		c.printf("    %s", line)
 	}
-	c.printf("\n\nTo see all failures:  %s test %s -part %s%s\n", c.lab.self, c.lab.name, p.Name, c.flags)
+	command := fmt.Sprintf("%s test %s -part %s%s", c.lab.self, c.lab.name, p.Name, c.flags)
+	c.printf("\n\nTo see all failures:  %s\n", command)
+	c.printRecap(printed.String(), screen.Screen{Sentence: p.Failure.Headline(), Command: command})
 	return errFailed
 }

@@ -17,6 +17,7 @@ import (
 	"distlabs/labrpc/cmd/support/why"
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/files"
+	"distlabs/labrpc/internal/screen"
 	"distlabs/labrpc/simtest"
 )
 
@@ -51,7 +52,9 @@ func (c *explainer) line(ctx context.Context, at codePlace) error {
 		}
 		answers, err := c.answers(ctx, sides, why.LineTime, func(int) error { return nil })
 		if err == nil {
+			printed := c.record()
 			c.printParts(answers, true)
+			c.recapFirstFailure(printed.String(), answers)
 		}
 		return err
 	}
@@ -88,6 +91,7 @@ func (c *explainer) line(ctx context.Context, at codePlace) error {
 	if a.Kind == why.Unreached || a.Kind == why.Stated {
 		sides = nil
 	}
+	printed := c.record()
 	first := a.Kind == why.Safety || len(sides) == 0
 	if first {
 		c.printAnswer(&a)
@@ -105,7 +109,19 @@ func (c *explainer) line(ctx context.Context, at codePlace) error {
 		answers = slices.Delete(answers, at, at+1)
 	}
 	c.printParts(answers, !a.Unfinished())
+	c.recapFirstFailure(printed.String(), append([]why.Answer{a}, answers...))
 	return nil
+}
+
+// recapFirstFailure repeats the first answer with a failure if the printed answers don't fit a short terminal.
+func (c *explainer) recapFirstFailure(printed string, answers []why.Answer) {
+	for _, a := range answers {
+		if a.Failure != nil && (a.Statement.Number >= 0 || a.Explains()) {
+			_, command := c.runCommand(&a)
+			c.printRecap(printed, screen.Screen{Before: []string{a.Heading()}, Sentence: a.Failure.Headline(), Command: command})
+			return
+		}
+	}
 }
 
 // printAnswer prints an answer with its run, the rule and the commands.
@@ -185,8 +201,8 @@ func (c *explainer) save(a *why.Answer) error {
 	return nil
 }
 
-// commands returns how to see the run of an answer.
-func (c *explainer) commands(a *why.Answer) (lines []string) {
+// runCommand returns the command that shows an answer's run, with its label. Both are "" if there is no run.
+func (c *explainer) runCommand(a *why.Answer) (label, command string) {
 	var without []string
 	for _, n := range a.Without {
 		without = append(without, c.code.Statement(n).Place())
@@ -198,14 +214,22 @@ func (c *explainer) commands(a *why.Answer) (lines []string) {
 	}
 	if a.Short() {
 		schedule := c.rel(filepath.Join(c.folder(a), scheduleFile))
-		lines = append(lines, fmt.Sprintf("step by step: %s debug %s %s%s", c.lab.self, c.lab.name, schedule, flags))
-	} else if a.Failure != nil {
-		seed := ""
-		if a.Seed != 0 {
-			seed = fmt.Sprintf(" -seed %d", a.Seed)
-		}
-		command := fmt.Sprintf("%s replay %s %s%s%s%s", c.lab.self, c.lab.name, a.Test, seed, race, flags)
-		lines = append(lines, "reproduce:    "+command)
+		return "step by step:", fmt.Sprintf("%s debug %s %s%s", c.lab.self, c.lab.name, schedule, flags)
+	}
+	if a.Failure == nil {
+		return "", ""
+	}
+	seed := ""
+	if a.Seed != 0 {
+		seed = fmt.Sprintf(" -seed %d", a.Seed)
+	}
+	return "reproduce:   ", fmt.Sprintf("%s replay %s %s%s%s%s", c.lab.self, c.lab.name, a.Test, seed, race, flags)
+}
+
+// commands returns how to see the run of an answer.
+func (c *explainer) commands(a *why.Answer) (lines []string) {
+	if label, command := c.runCommand(a); command != "" {
+		lines = append(lines, label+" "+command)
 	}
 	foundNothing := a.Kind == why.Nothing || a.Kind == why.Unreached
 	tried := a.Tried.Tests + a.Tried.Schedules

@@ -82,7 +82,7 @@ func (r *Row) Sentence() string {
 	if r.Place.Line == 0 {
 		return text
 	}
-	return text + " (" + titleOf(r.Place) + ")"
+	return text + " (" + Code{}.titleOf(r.Place) + ")"
 }
 
 // Lines returns the facts as text, for a page that shows the sentence and the code in its own way.

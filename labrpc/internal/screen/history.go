@@ -129,7 +129,7 @@ func (s Screen) step(r *Row) []string {
 	if r.At == NoTime {
 		return s.wrap("    ", "    ", r.countedText(), most)
 	}
-	rows := wrap(plain(r.countedText()), s.Width-timeColumn-2, most)
+	rows := wrap(s.Code.WithFolders(plain(r.countedText())), s.Width-timeColumn-2, most)
 	for i := range rows {
 		if i == 0 {
 			rows[i] = timeOf(r) + rows[i]
@@ -146,14 +146,21 @@ func timeOf(r *Row) string { return fmt.Sprintf("%*s  ", timeColumn-2, trace.Sec
 func (s Screen) tableOf(isShown func(row int) bool) (t table) {
 	for _, withFiles := range []bool{true, false} {
 		t = table{Screen: s, withFiles: withFiles}
-		place := 0
+		place, longestText := 0, 0
 		for i := range s.Facts.Rows {
 			if r := &s.Facts.Rows[i]; isShown(i) {
 				t.node = max(t.node, length(r.Node))
 				place = max(place, length(t.place(r)))
+				if !r.isStep() && longestText < narrowestText {
+					longestText = max(longestText, length(strings.Join(s.Code.texts(r), ", ")))
+				}
 			}
 		}
-		if t.text = s.Width - t.indent() - 2 - place; t.text >= narrowestText {
+		width := s.Width
+		if withFiles { // in a wide terminal, the folder takes no room from the texts
+			width = max(width, min(s.Columns, width+length(s.Code.Lab+"/")))
+		}
+		if t.text = width - t.indent() - 2 - place; t.text >= min(narrowestText, longestText) {
 			break
 		}
 	}
@@ -164,13 +171,13 @@ func (s Screen) tableOf(isShown func(row int) bool) (t table) {
 // indent returns the column at which the texts begin.
 func (t table) indent() int { return timeColumn + length(actMark) + t.node + 2 }
 
-// place returns the last column of an act: "startElection, election.go:31".
+// place returns the last column of an act: "startElection, lab4-raft/election.go:31".
 func (t table) place(r *Row) string {
 	switch {
 	case r.Place.Line == 0:
 		return FunctionOf(r.Place) // "" if that is unknown too
 	case t.withFiles:
-		return FunctionOf(r.Place) + ", " + r.Place.Position()
+		return FunctionOf(r.Place) + ", " + t.Code.link(r.Place)
 	}
 	return fmt.Sprintf("%s:%d", FunctionOf(r.Place), r.Place.Line)
 }

@@ -85,6 +85,19 @@ func TestStubsInAnotherLab(t *testing.T) {
 	require.Empty(t, code.stubs("2A"))
 }
 
+func TestStubsAreListedCompletelyOrNotAtAll(t *testing.T) {
+	for stubs, listed := range map[int]int{mostStubs: mostStubs, mostStubs + 1: 0} {
+		text := "package toy\n"
+		for i := range stubs {
+			text += fmt.Sprintf("func UnwrittenFunction%d() {\n// Your code here (1A).\n}\n", i)
+		}
+		packages := map[string]*source.Package{"lab1-toy": source.New(map[string][]byte{"node.go": []byte(text)})}
+		s := Screen{Code: Code{Lab: "lab1-toy", Packages: packages}, Part: "1A", Width: 60}
+		require.True(t, s.HasStubs())
+		require.Equal(t, listed, strings.Count(s.String(), "(lab1-toy/node.go:"))
+	}
+}
+
 func TestStall(t *testing.T) {
 	s := Screen{
 		Heading:  "TestWorks1A",
@@ -103,21 +116,22 @@ func TestStall(t *testing.T) {
 		Pages:   []string{"trace.html", "other.html"},
 		Command: "lab replay",
 		Width:   80,
+		Columns: 100,
 	}
 	const want = `
 ── TestWorks1A ────────────────────────────────────────────────────────────────
 Progress violated at 5.000s: node 0 has not worked
   • node 1 sent it work at 2.000s
 
-  Not written yet: Node.Leave (node.go:30)
+  Not written yet: Node.Leave (lab1-toy/node.go:30)
 
-  node.go:23, in Node.wait: node 0 still waits here
+  lab1-toy/node.go:23, in Node.wait: node 0 still waits here
      23 │ select {
      24 │ case <-n.work:
      25 │ case <-n.done:
 
   The last changes:
-    1.000s  · node 0  role follower → leader, count 0 → 1  lead, node.go:17
+    1.000s  · node 0  role follower → leader, count 0 → 1  lead, lab1-toy/node.go:17
                       len(log) 1 → 0
     2.000s  · node 1  prints: �[2Jbye
 
@@ -147,11 +161,12 @@ func TestPanicQuotesTheLastChange(t *testing.T) {
 		Width:    Widest,
 	}
 	require.Contains(t, s.String(), `
-  node.go:27, in Node.wait
+  lab1-toy/node.go:27, in Node.wait
      27 │ return n.log[0]
-  node.go:19, in Node.lead: last change on node 0: len(log) 1 → 0
+  lab1-toy/node.go:19, in Node.lead: last change on node 0: len(log) 1 → 0
      19 │ n.log = nil
 `)
+	require.Contains(t, s.String(), "1.000s: lab1-toy/node.go:27, in")
 	require.NotContains(t, s.String(), s.Facts.Heading, "the sentence names the line")
 }
 

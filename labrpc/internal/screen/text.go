@@ -24,8 +24,8 @@ func (s Screen) paint(colour, text string) string {
 	return "\x1b[" + colour + "m" + text + "\x1b[0m"
 }
 
-// Height returns how many rows some lines take in a terminal with a width.
-func Height(lines []string, width int) (rows int) {
+// heightOf returns how many rows some lines take in a terminal with a width.
+func heightOf(lines []string, width int) (rows int) {
 	for _, line := range lines {
 		rows += max(1, (length(escape.ReplaceAllString(line, ""))+width-1)/width)
 	}
@@ -34,7 +34,7 @@ func Height(lines []string, width int) (rows int) {
 
 // wrap breaks a text between words into at most a number of rows. The first row begins with first, the others with next.
 func (s Screen) wrap(first, next, text string, most int) []string {
-	rows := wrap(plain(text), s.Width-length(next), most)
+	rows := wrap(s.Code.WithFolders(plain(text)), s.Width-length(next), most)
 	for i := range rows {
 		if i == 0 {
 			rows[i] = first + rows[i]

@@ -1,0 +1,70 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"os/exec"
+	"runtime"
+
+	"distlabs/labrpc/course"
+)
+
+// openPage opens a file in the student's browser. If that isn't possible, it serves the file until it is interrupted,
+// but only at a terminal, because a script would wait forever.
+func (s session) openPage(ctx context.Context, path string) (err error) {
+	if hasDisplay(runtime.GOOS, os.Getenv) {
+		if err = startBrowser(ctx, path); err == nil || ctx.Err() != nil {
+			return nil
+		}
+	}
+	if !s.interactive {
+		return err
+	}
+	return s.servePage(ctx, path)
+}
+
+// hasDisplay reports whether the student would see a browser that this process starts.
+func hasDisplay(system string, getenv func(string) string) bool {
+	if system == "darwin" || system == "windows" {
+		return getenv("SSH_CONNECTION") == ""
+	}
+	// WSL and VS Code's containers often set DISPLAY, but the browser is outside and can't read their files.
+	isGuest := getenv("WSL_DISTRO_NAME") != "" || getenv("REMOTE_CONTAINERS") != ""
+	return !isGuest && (getenv("DISPLAY") != "" || getenv("WAYLAND_DISPLAY") != "")
+}
+
+func startBrowser(ctx context.Context, path string) error {
+	command := []string{"xdg-open", path}
+	switch runtime.GOOS {
+	case "darwin":
+		command = []string{"open", path}
+	case "windows":
+		command = []string{"rundll32", "url.dll,FileProtocolHandler", path}
+	}
+	if err := exec.CommandContext(ctx, command[0], command[1:]...).Run(); err != nil {
+		return fmt.Errorf("open a browser: %w; please open the file yourself", err)
+	}
+	return nil
+}
+
+// servePage serves a file with the debugger's server.
+func (s session) servePage(ctx context.Context, path string) error {
+	root, err := findCourse(s)
+	if err != nil {
+		return err
+	}
+	labs, err := course.Labs(root)
+	if err != nil {
+		return err
+	}
+	l, err := findLab(s, labs[0]) // all labs share the program, and a course has at least one
+	if err != nil {
+		return err
+	}
+	program, err := l.program(ctx, "lab-debug")
+	if err != nil {
+		return err
+	}
+	return s.execute(ctx, nil, program, "-diagram", path)
+}

@@ -1,0 +1,96 @@
+package screen
+
+import (
+	"slices"
+	"strings"
+)
+
+const (
+	// rowsAfterCommand leaves room for make's error message and the shell's prompt.
+	rowsAfterCommand = 2
+
+	// narrowestRecap is the width below which the terminal is left to break the lines.
+	narrowestRecap = 30
+)
+
+// WithSummary returns the end of a command's output: the screen, the command's summary and the student's progress. If
+// the sentence would scroll out of a short terminal, such as an editor's panel, the output ends with a recap.
+func (s Screen) WithSummary(text string) string {
+	var summary []string
+	for line := range strings.Lines(text) {
+		summary = append(summary, strings.TrimSuffix(line, "\n"))
+	}
+	below := slices.Concat(summary, s.progress())
+	s.Below = heightOf(below, max(s.Width, s.Columns)) + 1 // for make's error message
+	rows := s.fitted()
+	if s.needsRecap(slices.Concat(rows, below)) {
+		below = s.recap(summary)
+	}
+	return "\n" + strings.Join(slices.Concat(rows, below), "\n") + "\n"
+}
+
+// RecapAfter is for a command that has explained the failure in its own way. It returns a recap if that explanation
+// doesn't fit a short terminal, and "" otherwise.
+func (s Screen) RecapAfter(explanation string) string {
+	if !s.needsRecap(strings.Split(strings.TrimSpace(explanation), "\n")) {
+		return ""
+	}
+	return strings.Join(s.recap(nil), "\n") + "\n"
+}
+
+func (s Screen) needsRecap(rows []string) bool {
+	isShort := 0 < s.Rows && s.Rows < usualHeight && s.Columns > 0
+	return isShort && s.spareRows(rows) < 0
+}
+
+// progress returns the rows of the student's position. Only a terminal gets more than one.
+func (s Screen) progress() []string {
+	switch {
+	case s.Progress == "":
+		return nil
+	case s.Rows == 0 || s.Columns < Widest/2: // wrapping could cut the path
+		return []string{s.Progress}
+	}
+	return wrap(s.Progress, s.Columns, largestHeight)
+}
+
+// spareRows returns how many of the terminal's rows some sections leave free. It is negative if they don't fit.
+func (s Screen) spareRows(sections ...[]string) int {
+	return s.Rows - rowsAfterCommand - heightOf(slices.Concat(sections...), s.Columns)
+}
+
+// recap returns the rows that follow the screen in a short terminal. The sentence, the command and the progress stay
+// visible, and the other sections share the remaining rows. If the summary doesn't fit, it goes above the recap.
+func (s Screen) recap(summary []string) []string {
+	s.Width = min(s.Width, max(s.Columns, narrowestRecap))
+	s.Heading = "In short (scroll up for the details)"
+	s.Roomy = false
+	command, progress := s.command(), s.progress()
+	sentence := s.sentence(min(s.spareRows(command, progress), mostSentenceRows))
+
+	spare := s.spareRows(sentence, command, progress)
+	claim := func(rows []string) []string {
+		height := heightOf(rows, s.Columns)
+		if height > spare {
+			return nil
+		}
+		spare -= height
+		return rows
+	}
+	heading := claim(s.heading())
+	var details []string
+	isIntroduction := strings.HasSuffix(s.Sentence, ":") // only the details say what went wrong
+	if isIntroduction {
+		details = claim(s.details(spare))
+	}
+	before := claim(s.before())
+	page := claim(s.pages())
+	above, below := summary, claim(summary)
+	if below != nil {
+		above = nil
+	}
+	if !isIntroduction && (spare > 1 || len(s.Details) == 1) { // a single row would only count the details
+		details = claim(s.details(spare))
+	}
+	return slices.Concat(above, []string{""}, heading, before, sentence, details, page, command, below, progress)
+}

@@ -1,0 +1,60 @@
+package screen
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func failureIn(columns, rows int) Screen {
+	s := crowded(3, 20)
+	s.Facts.Rows = s.Facts.Rows[:8]
+	s.Sentence = "Order violated at 1.000s: " + s.Sentence
+	s.Command = "go tool lab replay lab2-election TestLighterVictoryIsContested2B -seed 555133"
+	s.Progress = `2B: 1 of 4 checkpoints done. Next: "Write the three handlers", handouts/lab2-bully.md:32`
+	s.Width = min(max(columns, 60), Widest)
+	s.Columns, s.Rows = columns, rows
+	return s
+}
+
+// visible returns the lines that the terminal still shows at the next prompt.
+func visible(s Screen, printed string) string {
+	lines := strings.Split(printed+"make: *** Error 1\n$", "\n")
+	for heightOf(lines, s.Columns) > s.Rows {
+		lines = lines[1:]
+	}
+	return strings.Join(lines, "\n")
+}
+
+func TestShortTerminalShowsTheEssentials(t *testing.T) {
+	for _, columns := range []int{40, 80, 116} {
+		for _, rows := range []int{10, 13, usualHeight - 1} {
+			for _, summaryRows := range []int{0, 1, 9} {
+				s := failureIn(columns, rows)
+				printed := s.WithSummary(strings.Repeat("summary\n", summaryRows))
+				for _, want := range []string{"Order violated", s.Command, "2B: 1 of 4", "lab2-bully.md:32\nmake"} {
+					require.Contains(t, visible(s, printed), want, "%d×%d", columns, rows)
+				}
+				require.Equal(t, summaryRows, strings.Count(printed, "summary"))
+			}
+		}
+	}
+}
+
+func TestRecapOfAnAssertionHasItsMessage(t *testing.T) {
+	s := failureIn(80, 10)
+	s.Sentence = "The test failed. It printed:"
+	s.Details = []string{"got 3, want 4"}
+	require.Contains(t, visible(s, s.WithSummary("summary\n")), "got 3, want 4")
+}
+
+func TestNothingElseIsRepeated(t *testing.T) {
+	fits := Screen{Sentence: "Order violated", Width: 80, Columns: 80, Rows: 10}
+	for _, s := range []Screen{failureIn(80, 0), failureIn(80, usualHeight), fits} {
+		s.Roomy = true
+		require.Equal(t, 1, strings.Count(s.WithSummary("summary\n"), "Order violated"))
+	}
+	require.Empty(t, fits.RecapAfter(strings.Repeat("line\n", 8)))
+	require.Contains(t, fits.RecapAfter(strings.Repeat("line\n", 9)), "Order violated")
+}
