@@ -4,12 +4,14 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"math/rand/v2"
 	"path/filepath"
 	"strings"
 
 	"distlabs/labrpc/cmd/support/quiz"
 	"distlabs/labrpc/cmd/support/why"
+	"distlabs/labrpc/internal/screen"
 )
 
 // quizLab runs a quiz about the program.
@@ -105,7 +107,10 @@ func (t *examiner) printFailures(w why.Whole, part string) error {
 		return nil
 	}
 	explanation := strings.ReplaceAll(first.Failure.Explain(), "\n", "\n    ")
+	printed := t.record()
 	t.printf("Your code must pass its tests before you can take the quiz, but it fails %s:\n    %s\n",
 		first.Failed, explanation)
+	command := fmt.Sprintf("%s test %s -part %s%s", t.lab.self, t.lab.name, first.Name, t.lab.flags())
+	t.printRecap(printed.String(), screen.Screen{Sentence: first.Failure.Headline(), Command: command})
 	return errFailed
 }

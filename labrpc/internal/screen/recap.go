@@ -25,6 +25,9 @@ func (s Screen) WithSummary(text string) string {
 	rows := s.fitted()
 	if s.needsRecap(slices.Concat(rows, below)) {
 		below = s.recap(summary)
+		references := slices.Concat(s.pages(), s.command())
+		hasMoved := func(row string) bool { return slices.Contains(references, row) && slices.Contains(below, row) }
+		rows = slices.DeleteFunc(rows, hasMoved)
 	}
 	return "\n" + strings.Join(slices.Concat(rows, below), "\n") + "\n"
 }

@@ -36,6 +36,7 @@ func TestShortTerminalShowsTheEssentials(t *testing.T) {
 				for _, want := range []string{"Order violated", s.Command, "2B: 1 of 4", "lab2-bully.md:32\nmake"} {
 					require.Contains(t, visible(s, printed), want, "%d×%d", columns, rows)
 				}
+				require.Equal(t, 1, strings.Count(printed, "Page:"))
 				require.Equal(t, summaryRows, strings.Count(printed, "summary"))
 			}
 		}
