@@ -49,6 +49,7 @@ func TestKeptOptions(t *testing.T) {
 		"lab": "lab0-toy", "parts": ["0A"], "runs": 3, "race": true, "all": true, "salt": "secret",
 		"paths": ["`+abs("class")+`"],
 		"db": "`+abs("grader.db")+`",
+		"location": {"folder": "`+abs("out")+`"},
 		"roster": "`+abs("class.csv")+`",
 		"dates": {"deadline": "2026-11-30", "extensions": "`+abs("late.csv")+`"},
 		"over": true, "left_out": ["essay.pdf"],

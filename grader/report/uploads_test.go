@@ -114,12 +114,12 @@ func TestGradesChangedInMoodle(t *testing.T) {
 			require.NotContains(t, c.write(), "Ben")
 			c.change(82, grade(30))
 			c.download()
-			require.Contains(t, c.write(), "2 students")
+			require.Contains(t, c.write(), "2 final grades")
 
 			// An older worksheet does not change this.
 			newest := c.sheet
 			c.sheet = first
-			require.Contains(t, c.write(), "2 students")
+			require.Contains(t, c.write(), "2 final grades")
 			c.sheet = newest
 
 			// The staff delete Ada's grade in the worksheet, and Ben's comment in Moodle. His points in the report

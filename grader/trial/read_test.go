@@ -52,7 +52,9 @@ func TestWorkInAnotherPlace(t *testing.T) {
 	require.Len(t, warnings, 1)
 	require.Contains(t, warnings[0], "at the top level (counter.go), in the folder old (counter.go)")
 	handintest.Write(t, dir, map[string]string{"lab0-toy/greet.go": "package toy // mine\n"})
-	require.Empty(t, read(dir), "a file of the lab was changed")
+	require.Len(t, read(dir), 2, "one part was written, but the other part's files are still elsewhere")
+	handintest.Write(t, dir, map[string]string{"lab0-toy/counter.go": mine["counter.go"]})
+	require.Empty(t, read(dir), "both files of the lab were changed")
 }
 
 // If a student has replaced a branch after the deadline, the last commit before it can have only stubs. The
