@@ -27,7 +27,10 @@ import (
 
 // Every choice of labs, parts and bonus parts gives a release whose texts are true. The test tries each part alone,
 // and drawn choices. It compiles nothing.
-func TestEveryChoiceOfPartsGivesATrueRelease(t *testing.T) { checkChoices(t, 15) }
+func TestEveryChoiceOfPartsGivesATrueRelease(t *testing.T) {
+	trialtest.Slow(t)
+	checkChoices(t, 15)
+}
 
 func TestCostlyManyChoicesOfParts(t *testing.T) {
 	trialtest.Costly(t)

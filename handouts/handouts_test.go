@@ -281,11 +281,14 @@ var (
 func TestCommandsExist(t *testing.T) {
 	testcache.Packages(t, "../labrpc/cmd/lab-main")
 	lab := filepath.Join(t.TempDir(), "lab")
-	out, err := exec.Command("go", "build", "-o", lab, "../labrpc/cmd/lab-main").CombinedOutput()
+	out, err := exec.Command("go", "build", "-ldflags=-s -w", "-o", lab, "../labrpc/cmd/lab-main").CombinedOutput()
 	require.NoError(t, err, string(out))
+	usages := make(map[string][]byte)
 	help := func(sub string) string {
-		out, _ := exec.Command(lab, sub, "-h").CombinedOutput() // a flag package's -h exits with 2
-		return string(out)
+		if usages[sub] == nil {
+			usages[sub], _ = exec.Command(lab, sub, "-h").CombinedOutput() // a flag package's -h exits with 2
+		}
+		return string(usages[sub])
 	}
 	makefile := read(t, "../Makefile")
 	pages := handouts(t)

@@ -7,10 +7,12 @@ import (
 
 	"distlabs/grader/disk"
 	"distlabs/grader/trial/trialtest"
+	"distlabs/labrpc"
 )
 
 // The key of an outcome depends on the code of every package with which the grader builds and checks a submission.
 func TestKeyHasImportedPackages(t *testing.T) {
+	skipInMakeTest(t)
 	course := trialtest.CopyOfToy(t)
 	sumWith := func(name, text string) string {
 		require.NoError(t, disk.Replace(course.Path(name), []byte(text)))
@@ -26,4 +28,12 @@ func TestKeyHasImportedPackages(t *testing.T) {
 	require.Equal(t, second, sumWith("labrpc/source/pauses_test.go", "package source\n"))
 	require.Equal(t, second, sumWith("grader/report/report.go", "package report\n"), "nothing imports it")
 	require.NotEqual(t, second, sumWith("labrpc/helper/helper.go", "package helper\n"), "package source imports it")
+}
+
+// skipInMakeTest skips a test that takes seconds. It still runs with the short tests under the race detector.
+func skipInMakeTest(t *testing.T) {
+	t.Helper()
+	if testing.Short() && !labrpc.RaceEnabled {
+		t.Skip("takes seconds; make test-all runs it")
+	}
 }

@@ -79,6 +79,7 @@ func TestCreditAfterADataRace(t *testing.T) {
 
 // SoFar is called while runs are missing. In this test the last run waits for the call.
 func TestSoFar(t *testing.T) {
+	skipInMakeTest(t)
 	defer func(every time.Duration) { soFarEvery = every }(soFarEvery)
 	soFarEvery = 10 * time.Millisecond
 	course := trialtest.CopyOfToy(t)

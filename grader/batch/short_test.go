@@ -20,6 +20,7 @@ import (
 
 // A submission has one short run for each rule, also in a second grading with other runs.
 func TestOneShortRunForEachRule(t *testing.T) {
+	skipInMakeTest(t)
 	course := trialtest.CopyOfToy(t)
 	lab := &course.Labs[0]
 	lab.Parts = []marks.Part{{

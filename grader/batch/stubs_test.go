@@ -17,6 +17,7 @@ import (
 // If somebody has solved a part in the course, nothing is graded, because students without this part would
 // get its points. The result is stored.
 func TestSolvedStubsEndTheGrading(t *testing.T) {
+	skipInMakeTest(t)
 	course := trialtest.CopyOfToy(t)
 	db, err := store.Open(t.Context(), filepath.Join(t.TempDir(), "grader.db"), store.Work)
 	require.NoError(t, err)

@@ -219,6 +219,7 @@ func TestCommentsAreNotInTheKey(t *testing.T) {
 
 // The key of a run depends on all files that are compiled with a submission.
 func TestIngredients(t *testing.T) {
+	skipInMakeTest(t)
 	course := trialtest.CopyOfToy(t)
 	of := func() string {
 		with, err := sourcesOf(t.Context(), course, &course.Labs[0])

@@ -38,6 +38,7 @@ type beforeQueueing struct {
 func (p beforeQueueing) Had(int) { p.call() }
 
 func TestLostChunksAreRequeuedDespiteSoFar(t *testing.T) {
+	skipInMakeTest(t)
 	defer func(every, after time.Duration) { soFarEvery, requeueAfter = every, after }(soFarEvery, requeueAfter)
 	soFarEvery, requeueAfter = 10*time.Millisecond, 200*time.Millisecond
 	course := trialtest.Toy(t)

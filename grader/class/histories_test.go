@@ -24,11 +24,9 @@ var histories = flag.Uint64("histories", 8, "the number of histories that TestEv
 // extensions and settle doubts. The brute-force grade comes from the true time of each push. Each history is graded with
 // hourly fetches, with an outage, with fetches that stop for good or always fail, and without any fetches.
 func TestEveryGradeFollowsTheRuleOrIsHeld(t *testing.T) {
+	trialtest.Slow(t)
 	toy := trialtest.Toy(t)
 	seeds := *histories
-	if testing.Short() {
-		seeds = 1
-	}
 	for _, fetching := range []string{"hourly", "outage", "stopped", "failing", "never"} {
 		var held atomic.Int64
 		t.Run(fetching, func(t *testing.T) {

@@ -25,6 +25,9 @@ import (
 // What unpacks is accepted: archives, folders and repositories of any content give the files of the lab, and
 // the same list of all others.
 func TestWhatUnpacksIsAccepted(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes seconds; make test-all runs it")
+	}
 	for seed := range uint64(8) {
 		r := rand.New(rand.NewPCG(seed, 30))
 		dir := filepath.Join(t.TempDir(), "ada")

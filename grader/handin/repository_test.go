@@ -216,6 +216,9 @@ func TestHeadWithoutABranch(t *testing.T) {
 
 // A few objects can represent millions of files. The grader refuses such a repository.
 func TestRepositoryBomb(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes seconds; make test-all runs it")
+	}
 	w := handintest.NewWork(t)
 	id := gitReads(t, w, "package toy\n", "hash-object", "-w", "--stdin")
 	line := "100644 blob " + id + "\tf"

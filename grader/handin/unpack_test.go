@@ -106,6 +106,9 @@ func TestEntriesThatAreLeftOut(t *testing.T) {
 
 // Archives with too large contents are refused before they are completely unpacked.
 func TestBombsAreRefused(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes seconds; make test-all runs it")
+	}
 	zeros := handintest.Entry{Name: "zeros.bin", Text: string(make([]byte, 32<<20)), Kind: tar.TypeReg}
 	for _, kind := range []string{".tgz", ".tar.zst", ".tar.xz"} {
 		bomb := handintest.Tar(t, filepath.Join(t.TempDir(), "bomb"+kind), handintest.File("counter.go"), zeros)

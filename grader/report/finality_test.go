@@ -202,6 +202,9 @@ var holdCases = []holdCase{
 
 // All outputs agree on each kind of hold, and on its end, whatever the roster is.
 func TestOutputsAgreeOnHolds(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes seconds; make test-all runs it")
+	}
 	for _, hc := range holdCases {
 		for name, roster := range map[string]string{"list": classList, "Canvas": canvasBook, "Moodle": moodleSheet} {
 			t.Run(hc.cause.reason+"/"+name, func(t *testing.T) {

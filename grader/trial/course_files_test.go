@@ -8,10 +8,12 @@ import (
 
 	"distlabs/grader/handin"
 	"distlabs/grader/handin/handintest"
+	"distlabs/labrpc"
 )
 
 // A warning names a changed course file only if the submitted code may need the change.
 func TestChangesToCourseFiles(t *testing.T) {
+	skipInMakeTest(t)
 	const (
 		api    = "lab0-toy/toyapi/api.go"
 		module = "module distlabs\n\ngo 1.26.0\n"
@@ -63,5 +65,13 @@ func TestChangesToCourseFiles(t *testing.T) {
 			require.Contains(t, warnings[0], c.file)
 			require.Contains(t, warnings[0], c.want)
 		}
+	}
+}
+
+// skipInMakeTest skips a test that takes seconds. It still runs with the short tests under the race detector.
+func skipInMakeTest(t *testing.T) {
+	t.Helper()
+	if testing.Short() && !labrpc.RaceEnabled {
+		t.Skip("takes seconds; make test-all runs it")
 	}
 }

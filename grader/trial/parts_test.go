@@ -12,6 +12,7 @@ import (
 
 // A file with forbidden code costs only the parts that need it.
 func TestARefusedFileCostsWhatNeedsIt(t *testing.T) {
+	skipInMakeTest(t)
 	course := toyCourse(t)
 	lab := &course.Labs[0]
 	const refused = `package toy
@@ -64,6 +65,7 @@ func hello() string { return Greeting }
 
 // A file that does not compile costs only the parts that need it.
 func TestAFileThatDoesNotCompileCostsWhatNeedsIt(t *testing.T) {
+	skipInMakeTest(t)
 	course := toyCourse(t)
 	lab := &course.Labs[0]
 	const greets = "package toy\n\nfunc Greet(name string) string { return Greeting + name }\n"
@@ -120,6 +122,7 @@ func TestAFileThatDoesNotCompileCostsWhatNeedsIt(t *testing.T) {
 
 // If a file only lacks one that was left out, the report says so, and shows no error in it.
 func TestAFileThatNeedsOneThatWasLeftOut(t *testing.T) {
+	skipInMakeTest(t)
 	course := toyCourse(t)
 	lab := &course.Labs[0]
 	sub := handin.Of("ada", map[string][]byte{

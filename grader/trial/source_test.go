@@ -11,6 +11,7 @@ import (
 // The keys of stored outcomes depend on the files of Source, but not on the others. So these files
 // must compile alone.
 func TestSourceNeedsNoOtherFile(t *testing.T) {
+	skipInMakeTest(t)
 	entries, err := Source.ReadDir(".")
 	require.NoError(t, err)
 	args := []string{"build", "-o", filepath.Join(t.TempDir(), "trial")}

@@ -38,6 +38,7 @@ func TestVetStopsWhatItCannotRead(t *testing.T) {
 
 // A submission for which the lint does not end is refused after a limited time.
 func TestVetEnds(t *testing.T) {
+	skipInMakeTest(t)
 	defer func(l sandbox.Limits) { linterLimits = l }(linterLimits)
 	linterLimits.Real = time.Second
 	var doubled strings.Builder

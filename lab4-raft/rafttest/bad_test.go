@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"testing"
 
+	"distlabs/labrpc"
 	"distlabs/labrpc/cmd/support/testcache"
 	"distlabs/labrpc/simtest"
 
@@ -18,6 +19,9 @@ var verdict = regexp.MustCompile(`(?m)^\s+([A-Z]\w+)(?: violated)? at \d+\.\d+s:
 // Whatever a Raft does, the run ends, names the violated rule, and the next run
 // starts. If a test waits for something that no Raft can do, no rule is violated.
 func TestBadRaftsAreNamed(t *testing.T) {
+	if testing.Short() && !labrpc.RaceEnabled {
+		t.Skip("takes seconds; make test-all runs it")
+	}
 	bin := filepath.Join(t.TempDir(), "bad.exe")
 	testcache.Packages(t, "./testdata/bad")
 	out, err := exec.Command("go", "test", "-c", "-vet=off", "-o", bin, "./testdata/bad").CombinedOutput()

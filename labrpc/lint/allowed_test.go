@@ -23,6 +23,9 @@ Until then, the grader refuses submissions that use it. If no other package need
 
 // Each exported name of the packages that submissions share with the harness is either allowed or for the harness only.
 func TestEachExportedNameIsDecided(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes seconds; make test-all runs it")
+	}
 	exported := make(map[string][]string)
 	for _, path := range common {
 		if !strings.HasPrefix(path, "distlabs/") {

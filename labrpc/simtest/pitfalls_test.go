@@ -40,7 +40,7 @@ var program = sync.OnceValues(func() (bin string, err error) {
 		return "", err
 	}
 	bin = filepath.Join(programDir, "pitfalls.exe")
-	args := []string{"test", "-vet=off", "-c", "-o", bin}
+	args := []string{"test", "-vet=off", "-ldflags=-s -w", "-c", "-o", bin}
 	if labrpc.RaceEnabled {
 		args = append(args, "-race")
 	}

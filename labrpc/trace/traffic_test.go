@@ -8,6 +8,9 @@ import (
 )
 
 func TestTraffic(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes seconds; make test-all runs it")
+	}
 	sent := func(method string, n int) []Event {
 		return slices.Repeat([]Event{{ID: 1, Kind: Send, Method: method}, {ID: 2, Kind: Deliver, Method: method}}, n)
 	}

@@ -180,7 +180,7 @@ func reports(t *testing.T, dir string) map[string]string {
 			return err
 		}
 		text, err := os.ReadFile(path)
-		files[strings.TrimPrefix(path, dir)] = string(text)
+		files[strings.TrimPrefix(path, dir)] = strings.ReplaceAll(string(text), dir, "REPORT")
 		return err
 	}))
 	require.NotEmpty(t, files)

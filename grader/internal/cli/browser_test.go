@@ -193,6 +193,7 @@ func madeUpCheck(t *testing.T, course *trial.Course, lab *marks.Lab) *report.Che
 }
 
 func TestLinksOfAReportLead(t *testing.T) {
+	trialtest.Slow(t)
 	r := madeUpReport(t)
 	reporttest.LinksLead(t, r.Out)
 	reporttest.MoodleTakes(t, trialtest.ReadText(t, r.Out, "moodle.csv"))

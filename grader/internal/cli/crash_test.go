@@ -192,6 +192,7 @@ func (c *crashClass) stopEverywhere(command, other []string) {
 
 // NFS can't remove a folder while a program has one of its files open.
 func TestLeftoversStopOnlyForget(t *testing.T) {
+	trialtest.Slow(t)
 	c := newCrashClass(t)
 	c.mustRun(c.grade())
 	closeFile := fileop.Intercept(c.root, func(op fileop.Op) error {

@@ -19,6 +19,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"distlabs/grader/class"
+	"distlabs/grader/internal/lock"
 	"distlabs/grader/report"
 	"distlabs/grader/trial"
 	"distlabs/grader/trial/trialtest"
@@ -101,7 +102,7 @@ func beginsNaming(t *testing.T, thread int) bool {
 func filesOf(t *testing.T, dir string) map[string]uint64 {
 	files := make(map[string]uint64)
 	require.NoError(t, filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
-		if err != nil || !e.Type().IsRegular() || strings.HasPrefix(e.Name(), "drawing-") {
+		if err != nil || !e.Type().IsRegular() || strings.HasPrefix(e.Name(), "drawing-") || e.Name() == lock.Name {
 			return err
 		}
 		info, err := e.Info()
@@ -113,12 +114,15 @@ func filesOf(t *testing.T, dir string) map[string]uint64 {
 	return files
 }
 
-// linked returns a folder with the same files.
+// linked returns a folder with the same files, except for the lock, which the traced command still holds.
 func linked(t *testing.T, dir string) string {
 	to := filepath.Join(t.TempDir(), "out")
 	require.NoError(t, filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
 		if err == nil && e.IsDir() {
 			return os.Mkdir(to+strings.TrimPrefix(path, dir), 0o755)
+		}
+		if err == nil && e.Name() == lock.Name {
+			return nil
 		}
 		return errors.Join(err, os.Link(path, to+strings.TrimPrefix(path, dir)))
 	}))
@@ -151,15 +155,8 @@ func correctedClass(t *testing.T, course *trial.Course) (out, fixed string) {
 
 // A correction or an override can end at any moment. The next command finds all files of the report as they were, or
 // all new ones. It can end at any moment, too.
-func TestChangesEndAtAnyMoment(t *testing.T) { endAtAnyMoment(t, 2) }
-
 func TestCostlyChangesEndAtAnyMoment(t *testing.T) {
 	trialtest.Costly(t)
-	endAtAnyMoment(t, 4)
-}
-
-// endAtAnyMoment interrupts the first commands of a list.
-func endAtAnyMoment(t *testing.T, count int) {
 	course := trialtest.Toy(t)
 	out, fixed := correctedClass(t, course)
 	other := filepath.Join(t.TempDir(), "greet.go")
@@ -179,7 +176,7 @@ func endAtAnyMoment(t *testing.T, count int) {
 		{"correct", "-unsafe", "-r", out, "-reason", "another one", "ada", other},
 		{"correct", "-unsafe", "-r", out, "-undo", "ada"},
 	}
-	for _, args := range commands[:count] {
+	for _, args := range commands {
 		before = filesOf(t, out)
 		last := before
 		var moments []map[string]uint64
@@ -235,6 +232,7 @@ func TestFailedCorrectionChangesNothing(t *testing.T) {
 
 // If forget is interrupted, the same command deletes the rest.
 func TestForgetEndsAtAnyMoment(t *testing.T) {
+	trialtest.Slow(t)
 	course := trialtest.Toy(t)
 	lab := &course.Labs[0]
 	out := keptReport(t, lab, gradeFor(lab, "Xiomara", "x", "TestGreets0B"), gradeFor(lab, "ben", "b"))

@@ -15,7 +15,6 @@ import (
 	"distlabs/grader/marks/markstest"
 	"distlabs/grader/sandbox"
 	"distlabs/grader/store"
-	_ "distlabs/grader/store/server" // for the tests with a server
 	"distlabs/grader/trial"
 	"distlabs/grader/trial/trialtest"
 	"distlabs/labrpc/course"

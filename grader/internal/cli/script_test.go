@@ -21,10 +21,18 @@ import (
 )
 
 // TestScripts runs the scripts in testdata/scripts. The README there describes their commands and variables.
-func TestScripts(t *testing.T) {
+func TestScripts(t *testing.T) { runScripts(t, "testdata/scripts") }
+
+// TestCostlyScripts runs the scripts that grade a class several times.
+func TestCostlyScripts(t *testing.T) {
+	trialtest.Costly(t)
+	runScripts(t, "testdata/scripts/costly")
+}
+
+func runScripts(t *testing.T, dir string) {
 	root := trialtest.Toy(t).Root
 	testscript.Run(t, testscript.Params{
-		Dir: "testdata/scripts",
+		Dir: dir,
 		Setup: func(e *testscript.Env) error {
 			e.Setenv("TOY", root)
 			e.Setenv("REFERENCE", filepath.Join(root, "solutions", "lab0-toy"))

@@ -26,6 +26,7 @@ func till(c *trial.Course) *marks.Lab { return &c.Labs[1] }
 // The submissions in testdata/sets are of a lab that builds on another. Their reports show the results on
 // the student's own files of that lab, and on the reference if the first did not earn all points.
 func TestReportsOnSets(t *testing.T) {
+	trialtest.Slow(t)
 	course := trialtest.Toy(t)
 	reportsOn(t, course, till(course), "testdata/sets/*.txtar", 2)
 }

@@ -145,5 +145,8 @@ func ShareGoCaches(script interface{ Setenv(key, value string) }) error {
 	for key, value := range variables {
 		script.Setenv(key, value)
 	}
+	for _, key := range []string{"GOGC", "GOMEMLIMIT"} { // make sets them, because they speed up compiling and linking
+		script.Setenv(key, os.Getenv(key))
+	}
 	return nil
 }

@@ -15,6 +15,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"distlabs/labrpc"
 	"distlabs/labrpc/cluster"
 	"distlabs/labrpc/cluster/control"
 	"distlabs/labrpc/cmd/support/testcache"
@@ -218,6 +219,7 @@ func (r *running) do(op, key, value string) result {
 // The value remains when the leader is killed, when all nodes are, and when the cluster ends and starts again.
 // Then -fresh deletes it. Meanwhile the tests of faults and of the page use the same cluster.
 func TestService(t *testing.T) {
+	skipInMakeTest(t)
 	t.Parallel()
 	out := t.TempDir()
 	r := startCluster(t, out)
@@ -327,5 +329,13 @@ func TestPlaces(t *testing.T) {
 		require.Len(t, s.nodes, c.nodes)
 		require.Equal(t, c.here, here)
 		require.Equal(t, c.flags.addresses != "", strings.Contains(printed, "There is no authentication"))
+	}
+}
+
+// skipInMakeTest skips a test that takes seconds. It still runs with the short tests under the race detector.
+func skipInMakeTest(t *testing.T) {
+	t.Helper()
+	if testing.Short() && !labrpc.RaceEnabled {
+		t.Skip("takes seconds; make test-all runs it")
 	}
 }

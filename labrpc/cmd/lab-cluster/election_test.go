@@ -30,6 +30,7 @@ func (r *running) agree(coordinator int) {
 
 // In each part, the nodes elect a new coordinator when it is killed or paused, and the old one when it is back.
 func TestElections(t *testing.T) {
+	skipInMakeTest(t)
 	t.Parallel()
 	for _, part := range []string{"2B", "2C", "2D"} {
 		t.Run(part, func(t *testing.T) {

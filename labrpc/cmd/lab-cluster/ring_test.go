@@ -94,6 +94,7 @@ func (r *running) full() {
 
 // Sixteen nodes store files. Those of a node that leaves remain, and those of four nodes that are killed are lost.
 func TestRing(t *testing.T) {
+	skipInMakeTest(t)
 	t.Parallel()
 	r := startLab(t, "lab3-chord", t.TempDir(), "-nodes", "16")
 	require.Equal(t, 16, r.ring())

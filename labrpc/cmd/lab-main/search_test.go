@@ -163,6 +163,9 @@ func TestPanicsOnce(t *testing.T) {
 }
 
 func TestPanicWithoutRepetition(t *testing.T) {
+	if testing.Short() && !labrpc.RaceEnabled {
+		t.Skip("takes seconds; make test-all runs it")
+	}
 	binary, err := os.Executable()
 	require.NoError(t, err)
 	p := &testrun.Process{Test: "TestPanicsOnce", Binary: binary, Dir: t.TempDir()}

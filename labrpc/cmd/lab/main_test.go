@@ -50,6 +50,9 @@ func main() {
 
 // The command is compiled once, because each compilation takes about a second.
 func TestLab(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes seconds; make test-all runs it")
+	}
 	s := newStarter(t)
 	for _, c := range []struct {
 		name string
