@@ -30,8 +30,8 @@ const ourHeadings = "testdata/headings.txt"
 
 var (
 	headingLine = regexp.MustCompile(`(?m)^#+ .*`)
-	// structure matches the lines on which other sections depend: headings, and the ends of folds and of marks.
-	structure = regexp.MustCompile(`^(#+ |</?details>|<!--)`)
+	// structure matches the lines on which other sections depend: headings, empty lines, and the ends of folds and marks.
+	structure = regexp.MustCompile(`^(#+ |\n|</?details>|<!--)`)
 )
 
 // ourCourse returns the course without the instructor's settings, and without the text of the instructor's sections.

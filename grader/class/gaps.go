@@ -101,8 +101,9 @@ func (r *repository) aboutGaps() (warnings []fetchWarning) {
 			when = "before " + say.Time(first.To)
 		}
 		limit := ""
-		if !first.To.IsZero() {
-			limit = ". Work that was pushed after this gap is late whatever its date, so move the deadline if the server was down"
+		if !first.From.IsZero() && !first.To.IsZero() {
+			limit = ". Work pushed after fetching resumed is late, whatever its commit date. " +
+				"If an outage kept students from pushing, move the deadline"
 		}
 		warnings = append(warnings, fetchWarning{
 			// Each repository is fetched at a slightly different moment.

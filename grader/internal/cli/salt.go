@@ -55,7 +55,7 @@ func settleSalt(c *class.Class) {
 		return
 	}
 	c.Salt = kept.Salt
-	fmt.Printf("%s was graded with a different salt from yours, and keeps it so that the seeds stay the same. "+
+	fmt.Printf("Your salt differs from the one in %s. Using the report's salt, so that the seeds stay the same. "+
 		"To replace it, use -salt or %s\n", c.Out, settings.SaltVariable)
 }
 

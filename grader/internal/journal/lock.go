@@ -80,7 +80,7 @@ func catchUp(dir string, l *lock.Lock) error {
 		return Recover(dir)
 	}
 	if fileop.Exists(filepath.Join(dir, Folder)) {
-		return fmt.Errorf("an interrupted command has to be cleaned up first: %w", l.WriteErr)
+		return fmt.Errorf("the grader can't recover from an interrupted command: %w", l.WriteErr)
 	}
 	return nil
 }
