@@ -30,11 +30,18 @@ func TestMain(m *testing.M) {
 }
 
 // TestScripts runs the commands that need the real course. The scripts in internal/cli/testdata test all others.
-func TestScripts(t *testing.T) {
+func TestScripts(t *testing.T) { runScripts(t, "testdata/scripts") }
+
+func TestCostlyScripts(t *testing.T) {
+	trialtest.Costly(t)
+	runScripts(t, "testdata/scripts/costly")
+}
+
+func runScripts(t *testing.T, dir string) {
 	course := theCourse(t)
 	testcache.Folders(t, course.Root) // the commands run in processes of their own
 	testscript.Run(t, testscript.Params{
-		Dir: "testdata/scripts",
+		Dir: dir,
 		Setup: func(e *testscript.Env) error {
 			e.Setenv("DISTLABS_COURSE", course.Root)
 			return trialtest.ShareGoCaches(e)

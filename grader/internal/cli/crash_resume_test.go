@@ -25,8 +25,8 @@ func (c *crashClass) crashBefore(suffix string, command []string) {
 	c.t.Fatalf("%s never touched %s", command[0], suffix)
 }
 
-func TestInterruptedCommands(t *testing.T) {
-	trialtest.Slow(t)
+func TestCostlyInterruptedCommands(t *testing.T) {
+	trialtest.Costly(t)
 	c := newCrashClass(t)
 	c.mustRun(c.grade())
 	graded := imageOf(t, c.root)

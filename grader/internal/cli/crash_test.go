@@ -24,7 +24,7 @@ import (
 
 func TestOverrideSurvivesCrashes(t *testing.T) {
 	c := newCrashClass(t)
-	c.onlyCrashes = testing.Short()
+	c.onlyCrashes = true
 	c.mustRun(c.grade())
 	c.stopEverywhere(c.override("ada"), c.override("ben"))
 }
@@ -36,6 +36,11 @@ func TestCostlyCommandsSurviveCrashes(t *testing.T) {
 		c.mustRun(c.grade(), c.override("ada"))
 		return c
 	}
+	t.Run("override", func(t *testing.T) {
+		c := newCrashClass(t)
+		c.mustRun(c.grade())
+		c.stopEverywhere(c.override("ada"), c.override("ben"))
+	})
 	t.Run("first grade", func(t *testing.T) {
 		c := newCrashClass(t)
 		c.onlyCrashes = true
