@@ -14,7 +14,7 @@ import (
 )
 
 // verdict matches the line that names the violated rule.
-var verdict = regexp.MustCompile(`(?m)^\s+([A-Z]\w+)(?: violated)? at \d+\.\d+s: (.*)$`)
+var verdict = regexp.MustCompile(`(?m)^\s+\w+\.go:\d+: ([A-Z]\w+)(?: violated)? at \d+\.\d+s: (.*)$`)
 
 // Whatever a Raft does, the run ends, names the violated rule, and the next run
 // starts. If a test waits for something that no Raft can do, no rule is violated.

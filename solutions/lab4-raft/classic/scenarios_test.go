@@ -212,7 +212,7 @@ func TestScenarios(t *testing.T) {
 			cmd.Env = append(os.Environ(), "FAULT="+f.name)
 			out, err := cmd.CombinedOutput()
 			require.Error(t, err, string(out))
-			require.Regexp(t, regexp.MustCompile(`(?m)^\s+`+f.rule+`( violated)? at `), string(out))
+			require.Regexp(t, regexp.MustCompile(`(?m)^\s+\w+\.go:\d+: `+f.rule+`( violated)? at `), string(out))
 		})
 	}
 }
