@@ -102,7 +102,7 @@ func (c *crashClass) record(run func() error) (moments []moment) {
 
 // failAt calls run, and makes its operation number n fail. That must fail the command, unless it only leaves a folder
 // that is no longer needed.
-func (c *crashClass) failAt(n int, run func() error) {
+func (c *crashClass) failAt(n int, run func() error) (hasFailed bool) {
 	var failed fileop.Op
 	defer fileop.Intercept(c.root, func(op fileop.Op) error {
 		if n--; n == -1 {
@@ -117,6 +117,7 @@ func (c *crashClass) failAt(n int, run func() error) {
 	} else {
 		require.ErrorIs(c.t, err, syscall.ENOSPC)
 	}
+	return err != nil
 }
 
 // stopEverywhere interrupts a command at each operation, runs another command, and repeats the first. The result must
@@ -157,7 +158,7 @@ func (c *crashClass) stopEverywhere(command, other []string) {
 			require.Contains(t, undisturbed, c.outcome(), where)
 		}
 	}
-	stopAtEach := func(from image, moments []moment, run func() error) {
+	stopAtEach := func(from image, moments []moment, run func() error, finished string) {
 		for n, m := range moments {
 			m.files.restore(t, c.root)
 			check(fmt.Sprint("crash before ", m.op))
@@ -168,12 +169,15 @@ func (c *crashClass) stopEverywhere(command, other []string) {
 			}
 			if !c.onlyCrashes {
 				from.restore(t, c.root)
-				c.failAt(n, run)
-				check(fmt.Sprint("error in ", m.op))
+				if where := fmt.Sprint("error in ", m.op); c.failAt(n, run) {
+					check(where)
+				} else {
+					require.Equal(t, finished, c.reports(), where)
+				}
 			}
 		}
 	}
-	stopAtEach(start, moments, run)
+	stopAtEach(start, moments, run, after)
 
 	// Recovery has the most work to do just before and just after a commit.
 	inRecovery := 0
@@ -184,7 +188,7 @@ func (c *crashClass) stopEverywhere(command, other []string) {
 		for _, crashed := range moments[n : n+2] {
 			crashed.files.restore(t, c.root)
 			recovery := c.record(c.recover)
-			stopAtEach(crashed.files, recovery, c.recover)
+			stopAtEach(crashed.files, recovery, c.recover, c.reports())
 			inRecovery += len(recovery)
 		}
 	}
