@@ -128,7 +128,7 @@ func TestOutcomesWithFetches(t *testing.T) {
 		"on-time work is pushed late": func(t *term) {
 			t.on(2).push(t.commitOn(0, ten, noonOf(0)))
 			t.on(8).expect(8)
-			require.Contains(t, t.studentReport(), "We first saw this work on your default branch on 2020-11-12 17:32 IST.")
+			require.Contains(t, t.studentReport(), "We first saw this work on your default branch on 2020-11-12 17:32 +0530.")
 		},
 		"the clock is a year ahead": func(t *term) {
 			t.on(-1).pushFiles(ten)
