@@ -279,6 +279,9 @@ var (
 
 // The commands in the handouts exist and have the flags that are used.
 func TestCommandsExist(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes seconds; make test-all runs it")
+	}
 	testcache.Packages(t, "../labrpc/cmd/lab-main")
 	lab := filepath.Join(t.TempDir(), "lab")
 	out, err := exec.Command("go", "build", "-ldflags=-s -w", "-o", lab, "../labrpc/cmd/lab-main").CombinedOutput()

@@ -60,6 +60,9 @@ func TestEachExportedNameIsDecided(t *testing.T) {
 
 // A program can also reach a method through an interface, so lint needs the signature of each forbidden one.
 func TestHarnessMethodsHaveSignatures(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes seconds; make test-all runs it")
+	}
 	for owner, names := range harnessOnly {
 		path, typeName, isType := strings.Cut(owner, ".")
 		if !isType {
