@@ -1,3 +1,7 @@
+//go:build !maketest
+
+// make test leaves out this file, because its imports would make Go compile the checkers once more.
+
 package labcheck
 
 import (

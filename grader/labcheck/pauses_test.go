@@ -15,7 +15,6 @@ import (
 	"distlabs/grader/recipe"
 	"distlabs/grader/trial"
 	"distlabs/grader/trial/trialtest"
-	"distlabs/lab4-raft/rafttest"
 	"distlabs/labrpc/cmd/support/testrun"
 	"distlabs/labrpc/explore"
 	"distlabs/labrpc/simtest"
@@ -91,7 +90,7 @@ func TestCostlyPausesCostNoPoints(t *testing.T) {
 	require.NoError(t, err)
 	notes := notesOfSchedules(t, lab, files, "TestRandomSchedules", 100)
 	require.True(t, slices.ContainsFunc(notes, func(n simtest.Note) bool {
-		return n.Rule == rafttest.OneVotePerTerm && strings.Contains(n.Text, "the goroutine of RequestVote stopped")
+		return n.Rule == "OneVotePerTerm" && strings.Contains(n.Text, "the goroutine of RequestVote stopped")
 	}))
 }
 

@@ -12,7 +12,6 @@ import (
 	"distlabs/grader/marks"
 	"distlabs/grader/recipe"
 	"distlabs/grader/trial/trialtest"
-	"distlabs/lab2-election/electiontest"
 )
 
 // A lock that polls meets other situations than the reference of 2D, which waits for a GRANT and for Kill.
@@ -55,7 +54,7 @@ func TestCostlyLockThatPolls(t *testing.T) {
 	for _, r := range mistakes {
 		t.Run(r.Name, func(t *testing.T) {
 			failure := firstFailure(t, binaryOf(t, r.Name), r.List("caught-by"), nil)
-			require.Contains(t, failure, electiontest.AtMostOneHolder)
+			require.Contains(t, failure, "AtMostOneHolder")
 		})
 	}
 }

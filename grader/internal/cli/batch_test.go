@@ -27,7 +27,6 @@ import (
 	"distlabs/grader/report"
 	"distlabs/grader/say"
 	"distlabs/grader/store"
-	_ "distlabs/grader/store/server" // for the tests with a server
 	"distlabs/grader/store/storetest"
 	"distlabs/grader/trial"
 	"distlabs/grader/trial/trialtest"

@@ -1,4 +1,4 @@
-//go:build !noservers
+//go:build !maketest
 
 package cli
 

@@ -1,4 +1,4 @@
-package solotest_test
+package rafttest_test
 
 import (
 	"os"
@@ -10,8 +10,9 @@ import (
 	"distlabs/lab4-raft/rafttest"
 )
 
-func TestRulesAreThoseOfTheLab(t *testing.T) {
-	source, err := os.ReadFile("names.go")
+// If this test were in package solotest, Go would compile rafttest once more for it.
+func TestSolotestNamesTheLabsRules(t *testing.T) {
+	source, err := os.ReadFile("../internal/solotest/names.go")
 	require.NoError(t, err)
 	names := regexp.MustCompile(`= "(\w+)"`).FindAllStringSubmatch(string(source), -1)
 	require.NotEmpty(t, names)
