@@ -114,6 +114,7 @@ var (
 // The diagram of packages has only arrows that are imports. Each import between two of its
 // packages is an arrow or follows from several arrows.
 func TestDiagramOfPackages(t *testing.T) {
+	trialtest.Slow(t) // go list downloads the modules for PostgreSQL
 	enterRepository(t)
 	page := trialtest.ReadText(t, "grader/docs/maintainers/architecture.md")
 	diagram := diagramOfPackages.FindStringSubmatch(page)

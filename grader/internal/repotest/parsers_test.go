@@ -36,6 +36,7 @@ var parsers = map[string]string{
 }
 
 func TestFilesThatParseGoAreListed(t *testing.T) {
+	trialtest.Slow(t) // go list downloads the modules for PostgreSQL
 	enterRepository(t)
 	const sources = `{{range .GoFiles}}{{$.ImportPath}}/{{.}} {{end}}`
 	var found []string
