@@ -1,3 +1,4 @@
+// Package solutions tests the labs' harnesses with the reference solutions in its folders.
 package solutions
 
 import (

@@ -37,6 +37,8 @@ func TestMakeTestAvoidsExpensiveBuilds(t *testing.T) {
 
 	drivers := regexp.MustCompile(`github\.com/(jackc|riverqueue)/\S+`)
 	require.Empty(t, drivers.FindString(compiled), "import store/server only in files with the constraint !maketest")
+	again := regexp.MustCompile(`\[grader\] distlabs/grader/\S+`)
+	require.Empty(t, again.FindString(compiled), "a package in with_checkers makes Go compile the grader again")
 	checkers := regexp.MustCompile(`(?m)^\[(.*)\] (distlabs/lab\d[^/]*/\w+test)$`).FindAllStringSubmatch(compiled, -1)
 	require.NotEmpty(t, checkers)
 	for _, m := range checkers {

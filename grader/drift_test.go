@@ -1,8 +1,6 @@
-// Package solutions tests that the reference solutions in its folders match the stubs.
-package solutions
+package main
 
 import (
-	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -14,15 +12,11 @@ import (
 // comments. The reference must have a file for each stub, so that the grader's overlay
 // replaces all of them.
 func TestStubsAndSolutionsDeclareTheSame(t *testing.T) {
-	labs, err := filepath.Glob("lab*")
-	require.NoError(t, err)
+	course := courseOnDisk(t)
 	require.NotEmpty(t, labs)
-	tree, err := release.ReadFolder("..")
-	require.NoError(t, err)
-	course := &release.Course{Tree: tree}
 	for _, lab := range labs {
-		t.Run(lab, func(t *testing.T) {
-			found, err := course.Drift(release.Lab{Dir: lab})
+		t.Run(lab.Dir, func(t *testing.T) {
+			found, err := course.Drift(release.Lab{Dir: lab.Dir})
 			require.NoError(t, err)
 			require.Empty(t, found)
 		})
