@@ -197,7 +197,9 @@ func openInside(l *listing, inside []Member, labs []string) (*Tree, error) {
 		err := error(nil)
 		switch {
 		case folder == m.Name:
-			if err := single.take(m.As, 0, l.file(m.Name)); err != nil {
+			f := l.file(m.Name)
+			f.older = single.files[m.As] // two labs can have files with the same name
+			if err := single.take(m.As, 0, f); err != nil {
 				return nil, err
 			}
 			continue

@@ -89,3 +89,32 @@ func TestAProjectDoesNotHideTheLab(t *testing.T) {
 		require.Contains(t, tree.Go, want)
 	}
 }
+
+// Canvas numbers the second members.go as if it were a newer version of the first.
+func TestCanvasKeepsBothLabsFilesOfOneName(t *testing.T) {
+	const raft, kv, old = "package raft\n", "package kvraft\n", "// old\n"
+	notes := handintest.Packed(t, "notes.zip", handintest.File("notes.txt"))
+	for form, uploads := range map[string][]string{
+		"lab 4 first":     {"members.go", raft, "members-1.go", kv},
+		"lab 5 first":     {"members.go", kv, "members-1.go", raft},
+		"both numbered":   {"members-1.go", raft, "members-2.go", kv},
+		"a newer version": {"members.go", raft + old, "members-1.go", kv, "members-2.go", raft},
+		"with an archive": {"members.go", raft, "members-1.go", kv, "notes.zip", notes},
+	} {
+		export := t.TempDir()
+		for i := 0; i < len(uploads); i += 2 {
+			handintest.Write(t, export, map[string]string{fmt.Sprintf("adlerada_7001_%d_%s", 9000+i, uploads[i]): uploads[i+1]})
+		}
+		for _, labs := range [][]string{{"lab5-kvraft", "lab4-raft"}, {"lab4-raft"}} {
+			found, _, err := Discover([]string{export}, labs)
+			require.NoError(t, err, form)
+			tree, _, err := found[0].Read(nil)
+			require.NoError(t, err, form)
+			require.Len(t, tree.Go, len(labs), form)
+			for name, text := range tree.Go {
+				require.Equal(t, "members.go", path.Base(name), form)
+				require.Equal(t, "package "+packageOf(tree.Labs[path.Dir(name)])+"\n", string(text), form)
+			}
+		}
+	}
+}

@@ -138,7 +138,11 @@ func join(parts []part, labs []string) *Tree {
 				}
 			}
 			f.from = p.name
-			f.older = joined.files[at]
+			oldest := f
+			for oldest.older != nil {
+				oldest = oldest.older
+			}
+			oldest.older = joined.files[at]
 			joined.files[at] = f
 		}
 	}
