@@ -40,3 +40,13 @@ func TestListWithoutRows(t *testing.T) {
 		})
 	}
 }
+
+func TestAHugeListIsRefused(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "class.csv")
+	require.NoError(t, os.WriteFile(path, []byte("student\nada\n"), 0o644))
+	require.NoError(t, os.Truncate(path, 65<<20))
+	_, err := Read(path)
+	require.ErrorContains(t, err, "64 MB")
+	_, err = Without(path, nil)
+	require.ErrorContains(t, err, "64 MB")
+}
