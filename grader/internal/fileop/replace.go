@@ -47,6 +47,17 @@ func replace(path string, mode fs.FileMode, write func(io.Writer) error, sync fu
 	return sync(filepath.Dir(path))
 }
 
+// ShareLikeFolder gives a file its folder's owners, and lets everyone who may change the folder write to it. Like
+// [KeepPermissions], it ignores errors.
+func ShareLikeFolder(path string) {
+	folder, folderErr := os.Stat(filepath.Dir(path))
+	file, fileErr := os.Lstat(path)
+	if folderErr == nil && fileErr == nil && file.Mode().IsRegular() {
+		_ = os.Chmod(path, folder.Mode()&0o666)
+		keepOwners(folder, file, path)
+	}
+}
+
 // KeepPermissions gives the file or folder at path, if there is one, the mode and owners of its old version. It ignores
 // errors, because some file systems have no permissions.
 func KeepPermissions(old fs.FileInfo, path string) {

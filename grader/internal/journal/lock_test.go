@@ -6,6 +6,7 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"syscall"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -79,4 +80,21 @@ func TestLockRemovesLeftovers(t *testing.T) {
 	require.NoError(t, tryLock(t, dir, lock.Write))
 	require.NoDirExists(t, filepath.Join(dir, ".leftover-2"))
 	require.FileExists(t, filepath.Join(dir, ".leftover-notes"))
+}
+
+// A visitor's umask or account must not keep the folder's users from locking it later.
+func TestTheLockFileBelongsToItsFolder(t *testing.T) {
+	dir := t.TempDir()
+	require.NoError(t, os.Chmod(dir, 0o770))
+	owner := os.Getuid()
+	if owner == 0 && os.Chown(dir, 61001, -1) == nil {
+		owner = 61001
+	}
+	unlock, err := Lock(t.Context(), dir, lock.Read)
+	require.NoError(t, err)
+	unlock()
+	info, err := os.Stat(filepath.Join(dir, lock.Name))
+	require.NoError(t, err)
+	require.EqualValues(t, 0o660, info.Mode())
+	require.EqualValues(t, owner, info.Sys().(*syscall.Stat_t).Uid)
 }

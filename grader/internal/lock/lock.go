@@ -57,7 +57,11 @@ func Folder(ctx context.Context, dir string, access Access, whileBusy func() err
 		return nil, err
 	}
 	path := filepath.Join(dir, Name)
+	isNew := !fileop.Exists(path)
 	l.file, err = await(ctx, whileBusy, func() (*os.File, error) { return File(path) })
+	if isNew { // otherwise a visit by root or by another TA would lock out the folder's owner
+		fileop.ShareLikeFolder(path)
+	}
 	if IsDenied(err) {
 		l.WriteErr = fmt.Errorf("cannot change %s, because this account can't lock it: %w", dir, err)
 		err = l.WriteErr
