@@ -19,13 +19,10 @@ const (
 )
 
 // CanRebuild reports whether a file or folder in a report only presents results that are stored elsewhere. Grading again
-// rebuilds it, so it doesn't need to be synced.
+// rebuilds it, so it doesn't need to be synced. The students' pages don't count, because the staff hand them out unread.
 func CanRebuild(path string) bool {
 	names := strings.Split(filepath.ToSlash(path), "/")
-	switch names[0] {
-	case "students":
-		return true
-	case "staff": // the code may be the only copy of an earlier attempt
+	if names[0] == "staff" { // the code may be the only copy of an earlier attempt
 		return len(names) > 2 && names[2] != "card.json" && names[2] != "_code"
 	}
 	return len(names) == 1 && slices.Contains([]string{".html", ".js", ".xml"}, filepath.Ext(path))
