@@ -29,7 +29,8 @@ type gradeOptions struct {
 	class.Options  `embed:""`
 	sandboxOptions `embed:""`
 
-	expectsSecretSalt bool // the default salt brings a warning
+	expectsSecretSalt bool  // the default salt brings a warning
+	saltErr           error // why course.salt can't be read, or nil
 }
 
 type gradeCommand struct {
@@ -91,7 +92,9 @@ func (g *gradeOptions) findClass(
 	if err != nil {
 		return nil, err
 	}
-	settleSalt(c)
+	if err := settleSalt(c, g.saltErr); err != nil {
+		return nil, err
+	}
 	if g.expectsSecretSalt {
 		warnAboutDefaultSalt(course, c.Salt)
 	}

@@ -4,12 +4,13 @@ import (
 	"os"
 	"os/exec"
 	"regexp"
+	"slices"
 
 	"github.com/rogpeppe/go-internal/testscript"
 )
 
-// runRecipe runs the shell block below a heading in the manual's page on git. Any further arguments are a text in the
-// block and its replacement. If the shell isn't installed, it uses sh.
+// runRecipe runs the shell block below a heading in the manual's page on git. Any further arguments are texts in the
+// block, each followed by its replacement. If the shell isn't installed, it uses sh.
 func runRecipe(ts *testscript.TestScript, _ bool, args []string) {
 	shell, heading := args[0], args[1]
 	var page []byte
@@ -26,8 +27,8 @@ func runRecipe(ts *testscript.TestScript, _ bool, args []string) {
 		ts.Fatalf("the recipe contains %q, which behaves differently when pasted into a terminal", special)
 	}
 	ts.Check(os.WriteFile(ts.MkAbs("recipe.sh"), block[1], 0o644))
-	if len(args) > 2 {
-		replaceText(ts, false, []string{"recipe.sh", args[2], args[3]})
+	for pair := range slices.Chunk(args[2:], 2) {
+		replaceText(ts, false, []string{"recipe.sh", pair[0], pair[1]})
 	}
 	if _, err := exec.LookPath(shell); err != nil {
 		shell = "sh"

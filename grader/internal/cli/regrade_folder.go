@@ -72,9 +72,18 @@ func (r *regradeCommand) prepareFolder(course *trial.Course) error {
 		}
 		claim.Copied = old.WrittenAt
 		claim.Decisions = decisions
-		old.OriginalFolder = cmp.Or(old.OriginalFolder, filepath.Base(locate.Absolute(r.Old)))
+		old.OriginalFolder = cmp.Or(old.OriginalFolder, r.originalName())
 		return errors.Join(old.Write(r.New), written.AddTo(r.New), disk.WriteJSON(r.claimFile(), claim))
 	})
+}
+
+// originalName returns the old report's name, before any rename that made room for the new report.
+func (r *regradeCommand) originalName() string {
+	var stored class.Kept // class.Read would update the location
+	if disk.ReadJSON(filepath.Join(r.Old, class.KeptFile), &stored) == nil && disk.Same(stored.Location.Folder, r.New) {
+		return filepath.Base(locate.Absolute(r.New))
+	}
+	return filepath.Base(locate.Absolute(r.Old))
 }
 
 func (r *regradeCommand) hasNewReport() bool {
