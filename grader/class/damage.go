@@ -44,7 +44,7 @@ func (c *Class) noteLostEvidence() {
 
 // repositoriesWithoutCards returns the IDs of the repositories in the earlier report whose cards can't be read.
 func (c *Class) repositoriesWithoutCards() (ids []string) {
-	if c.isNewTerm || c.Regrades != "" { // regrade refuses a damaged report
+	if c.succession == newTerm || c.Regrades != "" { // regrade refuses a damaged report
 		return nil
 	}
 	for _, s := range c.earlier.Students {

@@ -1,7 +1,6 @@
 package class
 
 import (
-	"cmp"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -19,40 +18,8 @@ import (
 	"distlabs/grader/report"
 )
 
-// cohort returns the students and the deadline of this grading.
-func (c *Class) cohort() record.Cohort {
-	dates := c.Dates
-	for _, h := range c.HandIns { // the deadlines haven't been worked out yet
-		if !h.Due.IsZero() && (dates.Due.IsZero() || h.Due.Before(dates.Due)) {
-			dates.Due = h.Due
-		}
-	}
-	return record.NewCohort(c.Roster.List().Rows, dates)
-}
-
-// compareCohorts drops what the report in c.Out has recorded if it is about another term's class. If only the roster has
-// changed, as it would for another section, it just warns.
-func (c *Class) compareCohorts() {
-	kept, err := read(cmp.Or(c.Regrades, c.Out))
-	if err != nil {
-		return
-	}
-	switch was, is := c.earlier.Cohort(kept.Dates), c.cohort(); {
-	case was.IsOtherThan(is) && c.Regrades == "":
-		c.isNewTerm = true
-		c.earlier = record.Record{}
-		c.earlierTime = time.Time{}
-		c.matchNotes = []string{fmt.Sprintf("the deadline and most of the students have changed since %s was graded, so "+
-			"this counts as a new class. None of the old report's decisions or matches will apply", c.Out)}
-	case was.IsReplacedBy(is):
-		c.matchNotes = []string{fmt.Sprintf("most of the students in %s are not on this roster, but that report's decisions "+
-			"still apply to submissions with the same names. If this is another class or section, grade it into its own "+
-			"folder with -o", kept.Out)}
-	}
-}
-
 // asideFolder returns a new folder to which the existing report in c.Out must be moved, or "" if it can be replaced. It
-// must be moved if it is about another lab, about parts that are not graded now, or about other students.
+// must be moved if it is about another lab, about parts that are not graded now, or possibly about other students.
 func (c *Class) asideFolder() string {
 	grades, err := report.ReadGrades(c.Out) // the grading replaces damaged cards
 	if err != nil && len(grades) == 0 {
@@ -64,10 +31,15 @@ func (c *Class) asideFolder() string {
 	} else if err != nil {
 		return "" // there is no finished report
 	}
-	if !c.isNewTerm && !isOther(kept, grades, c.Lab, c.HandIns) {
+	switch {
+	case c.succession == newTerm:
+	case isOther(kept, grades, c.Lab, c.HandIns):
+		c.Continues = c.isPartOf(kept, grades)
+	case c.succession == possiblyNewTerm:
+		c.Continues = true
+	default:
 		return ""
 	}
-	c.Continues = !c.isNewTerm && c.isPartOf(kept, grades)
 	return disk.Unused(filepath.Join(c.Out, kept.asideName()))
 }
 
@@ -88,7 +60,7 @@ func (s *Stored) IsBackupOf(later *Stored) bool {
 // startsAfresh reports whether the folder holds a report whose decisions don't apply to this grading.
 func (c *Class) startsAfresh() bool { return c.Aside != "" && !c.Continues }
 
-// moveOther moves the report of another class to its new folder. After a partial export of the same class, the new
+// moveOther moves the report of another class to its new folder. If it may be the same class, the new
 // report gets a copy of its decisions.
 func (c *Class) moveOther(change *journal.Change) error {
 	if c.Aside == "" {
@@ -98,10 +70,15 @@ func (c *Class) moveOther(change *journal.Change) error {
 		return fmt.Errorf("cannot move aside the report on a different class or lab in %s: %w", c.Out, err)
 	}
 	change.KeepOld(".", filepath.Base(c.Aside))
-	if c.Continues {
-		return CopyRecord(c.course, change.Old("."), c.Out)
+	if !c.Continues {
+		return nil
 	}
-	return nil
+	if uncorrected := change.Old(report.BeforeFolder); disk.Exists(uncorrected) {
+		if err := fileop.CopyDir(uncorrected, filepath.Join(c.Out, report.BeforeFolder)); err != nil {
+			return err
+		}
+	}
+	return CopyRecord(c.course, change.Old("."), c.Out)
 }
 
 // isPartOf reports whether a report is about the same class, although the export lacks most of its submissions. That is

@@ -86,7 +86,7 @@ func storedCode(out string, g *marks.Grade) string {
 // settleColumn checks that -column names an assignment. Without the flag, the report keeps its earlier column.
 func (c *Class) settleColumn() error {
 	if c.Column == "" {
-		if kept, err := read(c.Out); err == nil && c.isSameAssignment(kept) && !c.isNewTerm {
+		if kept, err := read(c.Out); err == nil && c.isSameAssignment(kept) && c.succession != newTerm {
 			c.Column = kept.Column
 		}
 		return nil

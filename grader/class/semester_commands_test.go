@@ -100,6 +100,11 @@ func (s *semester) gradeWith(o Options) {
 			p.last = p.exported
 		}
 	}
+	s.checkCommand(s.publish(c))
+}
+
+// publish scores a class, writes its report, and returns the news.
+func (s *semester) publish(c *Class) []string {
 	pages, err := c.newReport()
 	require.NoError(s, err)
 	overrides, err := c.overrides()
@@ -112,7 +117,7 @@ func (s *semester) gradeWith(o Options) {
 		grades = append(grades, g)
 	}
 	require.NoError(s, changeReport(c.Out, func(change *journal.Change) error { return c.publish(change, pages, grades) }))
-	s.checkCommand(pages.News())
+	return pages.News()
 }
 
 func (s *semester) score(c *Class, h handin.HandIn) *marks.Grade {

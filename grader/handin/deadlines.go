@@ -50,6 +50,16 @@ type Deadlines struct {
 
 	// Ambiguous maps a submission's index to a row in the list of extensions that also matches other students.
 	Ambiguous map[int]string
+
+	// Unmatched lists the rows in the list of extensions that match neither a submission nor a student on the roster.
+	Unmatched []UnmatchedRow
+}
+
+// An UnmatchedRow is a row in the list of extensions that could be meant for anyone.
+type UnmatchedRow struct {
+	Row      people.Row
+	Until    time.Time // the latest deadline that it could give a student, or zero
+	HandedIn time.Time // zero if the row has no submission time
 }
 
 // A deadlineResolver holds the state of [Dates.Apply].

@@ -56,31 +56,59 @@ func (d *deadlineResolver) useList() error {
 	index := people.NewIndex(d.students)
 	order := orderOf(list.Rows)
 	for _, row := range list.Rows {
-		e := entry{Row: row, file: file}
-		if err := d.readDeadline(&e, order); err != nil {
+		e, err := d.readEntry(row, order)
+		if err != nil {
 			return err
-		}
-		if row.Deadline == "" {
-			if e.until, err = d.dueIn(row); err != nil {
-				return e.fail(err)
-			}
-		}
-		if row.HandedIn != "" {
-			if e.handedIn, err = order.parse(row.HandedIn, d.zone); err != nil {
-				return e.fail(err)
-			}
 		}
 		if err := d.useEntry(e, index.Find(row)); err != nil {
 			return err
 		}
 	}
+	for _, row := range list.Nameless { // a spreadsheet may have rounded the student's number
+		if e, err := d.readEntry(row, order); err == nil { // otherwise the row is just a remark
+			d.addUnmatched(e)
+		}
+	}
 	return nil
+}
+
+// readEntry parses the times in a row of the list of extensions.
+func (d *deadlineResolver) readEntry(row people.Row, order dateOrder) (e entry, err error) {
+	e = entry{Row: row, file: d.dates.Extensions}
+	if err := d.readDeadline(&e, order); err != nil {
+		return e, err
+	}
+	if row.Deadline == "" {
+		if e.until, err = d.dueIn(row); err != nil {
+			return e, e.fail(err)
+		}
+	}
+	if row.HandedIn != "" {
+		if e.handedIn, err = order.parse(row.HandedIn, d.zone); err != nil {
+			return e, e.fail(err)
+		}
+	}
+	return e, nil
+}
+
+// addUnmatched notes a row that matches nobody, unless it grants nothing.
+func (d *deadlineResolver) addUnmatched(e entry) {
+	if e.more == nil && e.until.IsZero() && e.handedIn.IsZero() && e.Commit == "" {
+		return
+	}
+	if e.more != nil && len(d.general) > 0 {
+		if latest := slices.MaxFunc(d.general, time.Time.Compare); !latest.IsZero() {
+			e.until = e.more.after(latest, d.zone)
+		}
+	}
+	d.Unmatched = append(d.Unmatched, UnmatchedRow{Row: e.Row, Until: e.until, HandedIn: e.handedIn})
 }
 
 // useEntry applies a row of the list of extensions to the students that it matches.
 func (d *deadlineResolver) useEntry(e entry, found []int) error {
 	if len(found) == 0 {
 		d.Unknown = append(d.Unknown, fmt.Sprintf("%s does not match any submission", e))
+		d.addUnmatched(e)
 		return nil
 	}
 	if len(found) > 1 && !e.IsIn(d.students, found) {

@@ -25,6 +25,7 @@ const (
 	newRoster   = "-roster FILE"
 	givePoints  = "STUDENT TEST POINTS -reason REASON"
 	correctList = "Correct the list, run grader fetch, and grade again"
+	nameMembers = "If students worked in groups, enter each member's upload in the roster's hand_in column, and grade again"
 	orReplace   = ". To go ahead and upload 0 (or any points you awarded)"
 )
 
@@ -166,6 +167,13 @@ var (
 			"To give just this student a zero",
 		command:       replace,
 		isLeftToTotal: true,
+	}
+	groupMember = cause{
+		reason:        "no submission was found, but most uploads seem to be from groups, and Canvas identifies only one member of each",
+		advice:        nameMembers + ". If these students really submitted nothing, confirm all of their zeros",
+		command:       "-replace everybody",
+		isOneDecision: true,
+		isAboutPoints: true,
 	}
 	missedByClass = cause{
 		reason:        "the whole class missed the deadline, so that date may be wrong",

@@ -43,6 +43,7 @@ func (v *ClassView) Questions() []*openDecision {
 			Cases:   v.withheldPoints(),
 		}),
 		withCount("student", r.decisionAbout(similarName, v.uncertainMatches())),
+		r.unmatchedExtensions(),
 	}
 	all = append(all, v.omittedRows()...)
 	all = append(all,
@@ -212,7 +213,7 @@ func (v *ClassView) omittedRows() (all []*openDecision) {
 		switch why {
 		case unknownColumn:
 			q.Cases = []openCase{{Text: r.columnChoices()}}
-		case classNotFetched:
+		case classNotFetched, groupMember:
 			q.Cases = []openCase{{Text: someStudents(rows)}}
 		case missedByClass:
 			q.Cases = []openCase{{Text: sentence(rows[0].detail)}}

@@ -58,8 +58,13 @@ func (r *Report) factsAbout(s *record.Student, home onPlatform) gradeFacts {
 		gradedAt:         instant.Or(r.When, time.Now()),
 		askedAt:          time.Now(),
 		isExportComplete: r.Complete,
+		strayOverrides:   r.strayOverrides,
 	}
-	f.hasOwnOverride = slices.ContainsFunc(r.overrides, func(o decision.Override) bool { return o.Of(home.grade) })
+	for _, o := range r.overrides {
+		if o.Of(home.grade) {
+			f.ownOverrides = append(f.ownOverrides, o)
+		}
+	}
 	if !r.DespiteReference {
 		f.referenceFailure = r.referenceFailed()
 	}

@@ -59,7 +59,7 @@ func (f gradeFacts) aboutFiles() (all questions) {
 		detail := "the earlier result was found to be missing or damaged on " + say.Time(at)
 		all = append(all, f.askAboutFiles(evidenceLost, fmt.Sprint("evidence lost at ", at.Unix()), detail))
 	}
-	if all = slices.Concat(all, f.aboutCommits(), losses); len(all) == 0 {
+	if all = slices.Concat(all, f.aboutCommits(), losses, f.aboutUnmatchedExtensions()); len(all) == 0 {
 		return nil
 	}
 	all[0].detail = fmt.Sprintf("currently %s; %s", counted(g.Points, "point"), all[0].detail)

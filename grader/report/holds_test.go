@@ -110,3 +110,24 @@ func TestGradingNamesEveryoneWithoutFeedback(t *testing.T) {
 		require.Regexp(t, `no feedback for cleo, .*students`, text)
 	}
 }
+
+func TestAnUnmatchedExtensionAndLateCommits(t *testing.T) {
+	c := newToyClass(t, t.TempDir(), classList)
+	c.facts.ReadAt = toyDeadline.AddDate(0, 0, 5)
+	onTime, perfect := choose.ScoresOf(c.ada), choose.ScoresOf(toyGrade(c.Lab, "ada", nil))
+	for name, tc := range map[string]struct {
+		late      []marks.Candidate
+		days      int
+		couldGain bool
+	}{
+		"no late work":                {days: 3},
+		"late work that isn't better": {late: []marks.Candidate{{Scores: onTime, Penalty: 1}}, days: 3},
+		"better late work":            {late: []marks.Candidate{{Scores: perfect, Penalty: 2}}, days: 3, couldGain: true},
+		"ungraded late work":          {late: []marks.Candidate{{Penalty: 3}}, days: 3, couldGain: true},
+		"time to push more":           {days: 6, couldGain: true},
+	} {
+		c.ada.Choice = &marks.Choice{Rule: commits.Best, Candidates: append([]marks.Candidate{{Scores: onTime}}, tc.late...)}
+		f := c.factsAbout(new(record.Student), onPlatform{grade: c.ada, today: result{graded: true, submission: c.facts}})
+		require.Equal(t, tc.couldGain, f.couldGainFrom(record.Extension{Until: toyDeadline.AddDate(0, 0, tc.days)}), name)
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"slices"
 
 	"distlabs/grader/internal/record"
 	"distlabs/grader/say"
@@ -20,12 +21,25 @@ func askAboutMissed(d *record.MissedDeadline) question {
 	return q
 }
 
+// confirmForClass settles the first open question about the whole class, because that is the one that the staff were shown.
+func (r *Report) confirmForClass() error {
+	mayBeInGroup := func(f finality) bool {
+		return slices.ContainsFunc(f.questions, func(q question) bool { return q.cause == groupMember })
+	}
+	switch {
+	case r.Record != nil && r.missedDeadline != nil:
+		r.confirmDeadline()
+	case r.Record != nil && slices.ContainsFunc(r.finalities(), mayBeInGroup):
+		r.Record.ConfirmedZeros = true
+	default:
+		return errors.New("this report has no open decision about the class's deadline or groups; to confirm a grade, name the student")
+	}
+	return nil
+}
+
 // confirmDeadline accepts a deadline that the whole class has missed, including the zeros for work that came after the
 // closing time. Any other reason to leave a student out still applies.
-func (r *Report) confirmDeadline() error {
-	if r.missedDeadline == nil || r.Record == nil {
-		return errors.New("this report has no open decision about the class's deadline; to confirm a grade, name the student")
-	}
+func (r *Report) confirmDeadline() {
 	r.Record.ConfirmedDeadline = r.missedDeadline.At
 	for _, f := range r.finalities() {
 		if f.combined().cause != afterClosing {
@@ -37,5 +51,4 @@ func (r *Report) confirmDeadline() error {
 		}
 		before.Confirmed += keySeparator + closedKey
 	}
-	return nil
 }

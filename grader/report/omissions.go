@@ -128,7 +128,7 @@ func (r *Report) omissionLine(student string, rows ...uploadRow) string {
 	if q := rows[0].question; q.cause == missedByClass {
 		return fmt.Sprintf("  %s. %s", q.withDetail(q.reason), r.advice(q, ""))
 	}
-	if q := rows[0].question; q.cause == classNotFetched && len(rows) > 1 {
+	if q := rows[0].question; (q.cause == classNotFetched || q.cause == groupMember) && len(rows) > 1 {
 		return fmt.Sprintf("  %s: %s. %s", someStudents(rows), q.reason, r.advice(q, student))
 	}
 	var names []string
@@ -169,14 +169,14 @@ func (r *Report) advice(q question, student string) string {
 }
 
 // Replace decides that the next files for upload include the points of a student, whatever the platform shows now. It
-// returns the student's result. If name is "", it confirms a deadline that the whole class has missed, and returns nil.
+// returns the student's result. If name is "", it confirms the open question about the whole class, and returns nil.
 // [Report.Class] stores the decision.
 func (r *Report) Replace(grades []*marks.Grade, name string) (*marks.Grade, error) {
 	if name == "" {
 		if err := r.prepare(grades); err != nil {
 			return nil, err
 		}
-		return nil, r.confirmDeadline()
+		return nil, r.confirmForClass()
 	}
 	i, err := r.findStudent(grades, name)
 	if err != nil {
@@ -192,7 +192,7 @@ func (r *Report) Replace(grades []*marks.Grade, name string) (*marks.Grade, erro
 	for _, u := range shown {
 		switch {
 		case !u.cause.isListed() && !u.today.keepsComment:
-		case u.cause.isListed() && u.cause.command != replace && u.cause != automaticZero:
+		case u.cause.isListed() && u.cause.command != replace && u.cause != automaticZero && u.cause != groupMember:
 			refusal = fmt.Errorf("%s cannot include %s, because %s. %s",
 				u.platform.file, say.Plain(g.Student), u.cause.reason, r.advice(u.question, record.Identifier(u.student)))
 		default:
@@ -203,6 +203,9 @@ func (r *Report) Replace(grades []*marks.Grade, name string) (*marks.Grade, erro
 			before.Basis = &u.today.basis
 			if u.key != "" { // otherwise the staff haven't been shown the hold yet
 				r.confirmHold(u)
+			}
+			for _, key := range u.decisions {
+				delete(r.Record.Doubts.Decisions, key)
 			}
 			decided = true
 		}

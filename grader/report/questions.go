@@ -11,6 +11,7 @@ import (
 	"distlabs/grader/handin"
 	"distlabs/grader/internal/record"
 	"distlabs/grader/marks"
+	"distlabs/grader/people"
 	"distlabs/grader/say"
 )
 
@@ -25,6 +26,8 @@ type question struct {
 	// key identifies a question about the graded files, and is "" for other questions. When the staff confirm the
 	// question, the report stores its key.
 	key string
+
+	decisions []string // the keys in record.Doubts.Decisions that confirming the question settles
 }
 
 // ask returns a question that holds a grade.
@@ -72,7 +75,9 @@ type gradeFacts struct {
 	gradedAt, askedAt time.Time
 	isExportComplete  bool // the staff have confirmed that the export contains all submissions
 	wasTaken          bool // the submission has counted for another student
-	hasOwnOverride    bool // an override is about this student, and not about everybody
+
+	ownOverrides   []decision.Override // about this student, and not about everybody
+	strayOverrides []decision.Override // see Report.strayOverrides
 }
 
 // questionsAbout returns a student's questions. It is the only function that decides whether a grade is held.
@@ -85,7 +90,7 @@ func questionsAbout(f gradeFacts) questions {
 	if f.now.unreplaceable(f.before, f.today) == byHand && f.mayShowAutomaticZero() {
 		all = append(all, f.askAboutEntry(automaticZero))
 	}
-	all = slices.Concat(all, f.aboutResult(), f.aboutFiles(), f.aboutPlatform(), f.aboutDeadline())
+	all = slices.Concat(all, f.aboutResult(), f.aboutDecisions(), f.aboutFiles(), f.aboutPlatform(), f.aboutDeadline())
 	if was := f.before.Basis; was != nil && f.today.graded && f.class.IsUnexplained(*was, f.today.basis, f.wasTaken) {
 		all = append(all, ask(unexplained, fmt.Sprintf("%s before, %d now", counted(was.Points, "point"), f.grade.Points)))
 	}
@@ -148,13 +153,9 @@ func (f gradeFacts) aboutPlatform() (all questions) {
 // and a 0 needs evidence that nothing was submitted.
 func (f gradeFacts) aboutDeadline() (all questions) {
 	deadline, zero := f.deadline(), f.getsZero()
-	seenAt := f.gradedAt
-	if f.now.showsSubmissions {
-		seenAt = f.class.Gradebook.SavedAt
-	}
 	if zero && deadline.Open != "" {
 		all = append(all, ask(deadlineOpen, deadline.Open))
-	} else if zero && deadline.At.Add(f.lab.Late.Grace).After(seenAt) {
+	} else if zero && deadline.At.Add(f.lab.Late.Grace).After(f.seenAt()) {
 		detail := "deadline " + say.Time(deadline.At)
 		if deadline.At.Before(f.askedAt) {
 			detail += ", after the export"
@@ -164,7 +165,7 @@ func (f gradeFacts) aboutDeadline() (all questions) {
 	if (zero || f.today.graded) && deadline.Unconfirmed {
 		all = append(all, ask(otherDeadline, ""))
 	}
-	isDecided := f.today.decidedByHand && f.hasOwnOverride
+	isDecided := f.today.decidedByHand && f.ownOverrides != nil
 	if earnsNothing(f.grade) && !isDecided && !f.isAccepted() {
 		if name := f.class.Unowned(f.recorded); name != "" {
 			all = append(all, ask(unowned, name))
@@ -173,13 +174,32 @@ func (f gradeFacts) aboutDeadline() (all questions) {
 	if zero && f.class.RefusedLines != nil {
 		all = append(all, ask(refusedLines, strings.Join(f.class.RefusedLines, "; ")))
 	}
+	if zero {
+		all = append(all, f.aboutUnmatchedExtensions()...)
+	}
 	mayHaveSubmitted := f.recorded.Undated || !f.now.showsSubmissions && !f.isExportComplete
 	if zero && mayHaveSubmitted && f.now.isMissing {
 		all = append(all, ask(unenrolled, ""))
 	} else if zero && mayHaveSubmitted {
-		all = append(all, ask(absenceUnconfirmed, ""))
+		q := ask(absenceUnconfirmed, "")
+		if f.class.Doubts.SomeGroups {
+			q.advice = nameMembers + ". " + q.advice
+		}
+		all = append(all, q)
+	}
+	hasNone := people.Row{HandIn: f.recorded.HandIn}.HasNone()
+	if zero && f.class.Doubts.MostlyGroups && !f.class.ConfirmedZeros && !hasNone {
+		all = append(all, ask(groupMember, ""))
 	}
 	return all
+}
+
+// seenAt returns the last time at which the report could have noticed a submission.
+func (f gradeFacts) seenAt() time.Time {
+	if f.now.showsSubmissions {
+		return f.class.Gradebook.SavedAt
+	}
+	return f.gradedAt
 }
 
 // warnings returns the questions that don't hold the grade.

@@ -46,6 +46,8 @@ func (r *Report) assignResults(grades []*marks.Grade) (err error) {
 			decision.ApplyToAbsent(g, r.overrides)
 		}
 	}
+	r.carryConfirmations()
+	r.findStrayOverrides()
 	r.newRecord.TrackWork(r.Record, r.Lab, r.results)
 	r.missedDeadline = r.newRecord.MissedDeadline(r.Lab.Late, r.results)
 	for _, o := range r.overrides {
@@ -95,6 +97,7 @@ func (r *Report) decideRecord(grades []*marks.Grade) (err error) {
 	matched, err := record.Match(r.Roster, r.Lab, grades, r.Dates)
 	r.newRecord = *matched
 	r.newRecord.RefusedLines = r.RefusedLines
+	r.newRecord.Doubts = r.Doubts
 	if r.Column != "" {
 		r.newRecord.Gradebook = record.GradebookIn(r.Roster, r.Lab, r.Column)
 	}

@@ -83,6 +83,17 @@ func HasFullPoints(g *marks.Grade) bool {
 	return full > 0 && g.Points >= full
 }
 
+// CouldEarnMore reports whether a perfect commit would beat a grade, given its overrides. g.Choice must not be nil.
+func CouldEarnMore(g *marks.Grade) bool { return g.Points < fullPoints(g.Choice.Candidates) }
+
+// LateWorkCouldEarnMore reports whether a student's late commits could beat the grade if they were on time. g.Choice must
+// not be nil.
+func LateWorkCouldEarnMore(g *marks.Grade) bool {
+	all := g.Choice.Candidates
+	isBetter := func(c marks.Candidate) bool { return atMost(c, fullPoints(all), 0) > g.Points }
+	return slices.ContainsFunc(all, isBetter) || g.Choice.Newer.ID != "" && CouldEarnMore(g)
+}
+
 // GradedParts names the parts that a grade covers, such as "parts 1C, 1D".
 func GradedParts(g *marks.Grade) string {
 	var names []string

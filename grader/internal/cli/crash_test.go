@@ -57,6 +57,13 @@ func TestCostlyCommandsSurviveCrashes(t *testing.T) {
 		c.onlyCrashes = true
 		c.stopEverywhere(c.grade("-parts", "0A"), c.override("ben"))
 	})
+	t.Run("grade that keeps a copy of the report", func(t *testing.T) {
+		c := newCrashClass(t)
+		c.onlyCrashes = true
+		c.mustRun(c.grade("-deadline", "2020-01-01", "-roster", "", "-column", ""), c.override("ada"))
+		c.stopEverywhere(c.grade("-deadline", "2021-01-01"), c.grade("-dry-run"))
+		require.NotContains(t, trialtest.ReadText(t, c.path("out/lab/canvas.csv")), "Adler")
+	})
 	t.Run("regrade", func(t *testing.T) {
 		c := graded(t)
 		c.stopEverywhere(c.regrade(), c.override("ben"))

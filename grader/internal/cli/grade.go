@@ -98,16 +98,11 @@ func (g *gradeOptions) findClass(
 	if g.expectsSecretSalt {
 		warnAboutDefaultSalt(course, c.Salt)
 	}
+	if c.Aside != "" && writesReport {
+		announceAside(c)
+	}
 	if g.DryRun {
 		return nil, errors.Join(c.Preview.Write(os.Stdout), c.Preview.Err())
-	}
-	if c.Aside != "" && writesReport {
-		about := "for different students, or for a different lab or part"
-		if c.Continues {
-			about = "with many submissions that are missing from this export"
-		}
-		fmt.Printf("%s already contained a report %s. That report will be moved to %s; the new one will be %s\n",
-			g.Out, about, filepath.Join(c.Aside, "index.html"), filepath.Join(g.Out, "index.html"))
 	}
 	if err := c.Preview.Summary(os.Stdout); err != nil || c.Preview.Unfit != nil {
 		return nil, errors.Join(err, c.Preview.Unfit)
@@ -157,6 +152,7 @@ func (g *gradeOptions) gradeClass(ctx context.Context, c *class.Class) error {
 	}
 	page := filepath.Join(g.Out, "index.html")
 	if r.Report.Stopped {
+		printLines(howToRestore(c))
 		graded := count(r.Grades, func(g *marks.Grade) bool { return !g.Unfinished(c.Lab) })
 		fmt.Printf("Stopped after grading %d of %d submissions. "+
 			"The finished runs are saved in %s, so you can rerun the same command to continue.\nClass page so far: %s\n",
@@ -169,7 +165,7 @@ func (g *gradeOptions) gradeClass(ctx context.Context, c *class.Class) error {
 		fmt.Printf(", reusing %d saved %s", r.Made, say.Plural(r.Made, "run"))
 	}
 	fmt.Println(strings.TrimSpace(". " + r.Report.ReferenceResult()))
-	printLines(r.LateWork, r.Report.News())
+	printLines(r.LateWork, r.Report.News(), howToRestore(c))
 	fmt.Println("Class page:", page)
 	if len(r.Grades) == 1 {
 		fmt.Println("Report:", filepath.Join(g.Out, "staff", r.Grades[0].Slug, "index.html"))

@@ -12,20 +12,21 @@ import (
 // A Cohort tells one term's class from another's. The submissions' names can't do that, because every term may have a
 // team1.
 type Cohort struct {
-	roster   []people.Row
-	record   *Record   // nil before the grading
-	deadline time.Time // zero if there is none
+	students []people.Person // those on the roster
+	deadline time.Time       // zero if there is none
 }
 
 // NewCohort returns the cohort of a grading.
 func NewCohort(roster []people.Row, dates handin.Dates) Cohort {
-	c := Cohort{roster: slices.Clone(roster), deadline: dates.Due}
-	for i := range c.roster {
-		c.roster[i].Moodle = "" // each assignment has its own participant numbers
+	c := Cohort{deadline: dates.Due}
+	for _, row := range roster {
+		p, _ := row.Student(people.Team{})
+		p.Name = cmp.Or(p.Name, row.String()) // as in Student.Identity
+		c.students = append(c.students, p)
 	}
 	if zone, err := dates.In(); err == nil { // the grading reports these errors
 		if deadline, err := handin.ParseDeadline(cmp.Or(dates.Deadline, dates.CourseDeadline), zone); err == nil {
-			c.deadline = deadline
+			c.deadline = deadline.In(zone)
 		}
 	}
 	return c
@@ -33,14 +34,12 @@ func NewCohort(roster []people.Row, dates handin.Dates) Cohort {
 
 // Cohort returns the cohort of a report that was graded with these dates.
 func (r *Record) Cohort(dates handin.Dates) Cohort {
-	var roster []people.Row
+	c := NewCohort(nil, dates)
 	for _, s := range r.Students {
 		if s.Listed {
-			roster = append(roster, people.Row{Person: s.Identity()})
+			c.students = append(c.students, s.Identity())
 		}
 	}
-	c := NewCohort(roster, dates)
-	c.record = r
 	return c
 }
 
@@ -50,17 +49,29 @@ func CohortIn(out string, dates handin.Dates) Cohort {
 	return cmp.Or(r, new(Record)).Cohort(dates)
 }
 
-// IsReplacedBy reports whether a later roster has other students in place of most of a report's. A roster that has only
-// shrunk or grown doesn't count.
-func (c Cohort) IsReplacedBy(later Cohort) bool {
-	if c.record == nil || len(later.roster) == 0 {
-		return false
-	}
-	remaining := len(slices.DeleteFunc(c.record.Join(later.roster), func(s *Student) bool { return s == nil }))
-	return 2*remaining < len(c.roster) && 2*remaining <= len(later.roster)
+// Overlap compares a report's students with a later roster's.
+func (c Cohort) Overlap(later Cohort) Overlap { return overlapOf(c.students, later.students) }
+
+// Lists reports whether a student is on the roster. isKnown is false if the roster can't show that.
+func (c Cohort) Lists(student people.Person) (isListed, isKnown bool) {
+	isListed = slices.ContainsFunc(c.students, func(p people.Person) bool { return people.Compare(p, student) != people.Different })
+	return isListed, isListed || usualKinds(c.students)&kindsOf(student) != 0
 }
 
-// IsOtherThan reports whether a report is about another class: both its students and its deadline have been replaced.
+// shortestTerm is the number of days between two deadlines from which they may belong to different terms.
+const shortestTerm = 8 * 7
+
+// IsTermApartFrom reports whether both deadlines are known and at least eight weeks apart.
+func (c Cohort) IsTermApartFrom(other Cohort) bool {
+	first, second := c.deadline, other.deadline
+	if second.Before(first) {
+		first, second = second, first
+	}
+	return !first.IsZero() && !second.Before(first.AddDate(0, 0, shortestTerm))
+}
+
+// IsOtherThan reports whether a report seems to be about another class, because it has other students and another
+// deadline. That is not enough evidence to drop a decision.
 func (c Cohort) IsOtherThan(later Cohort) bool {
-	return !c.deadline.Equal(later.deadline) && c.IsReplacedBy(later)
+	return !c.deadline.Equal(later.deadline) && c.Overlap(later) == MostlyReplaced
 }

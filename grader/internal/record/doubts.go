@@ -1,0 +1,78 @@
+package record
+
+import (
+	"slices"
+	"time"
+
+	"distlabs/grader/decision"
+	"distlabs/grader/marks"
+	"distlabs/grader/people"
+)
+
+// Doubts holds what a grading couldn't settle about its inputs. Package report works out which grades that holds.
+type Doubts struct {
+	// Decisions holds the individual decisions that may be from another class, by their [OverrideKey] or
+	// [CorrectionKey]. Each value lists the students for whom the decision was made, and is empty if they are unknown.
+	Decisions map[string][]people.Person `json:"decisions,omitempty"`
+
+	// Extensions lists the rows of the extensions file that match nobody.
+	Extensions []Extension `json:"extensions,omitempty"`
+
+	// Departed holds a digest of each name in that file that belongs to a student who has left the class.
+	Departed []string `json:"departed,omitempty"`
+
+	// SomeGroups is true if some Canvas uploads seem to be from groups whose other members are unknown.
+	SomeGroups bool `json:"some_groups,omitempty"`
+
+	// MostlyGroups is true if most uploads also seem to be from groups.
+	MostlyGroups bool `json:"mostly_groups,omitempty"`
+}
+
+// An Extension is a row of the extensions file.
+type Extension struct {
+	Student  string    `json:"student"`
+	Line     int       `json:"line"`
+	Until    time.Time `json:"until,omitzero"`
+	HandedIn time.Time `json:"handed_in,omitzero"`
+	Commit   string    `json:"commit,omitempty"`
+}
+
+// Key identifies the row's contents, wherever it is in the file.
+func (e Extension) Key() string {
+	return digest(e.Student, e.Until.Unix(), e.HandedIn.Unix(), e.Commit)
+}
+
+// OverrideKey identifies an individual override. Repeating the override gives it a new key.
+func OverrideKey(o decision.Override) string {
+	return digest(o.ID, o.Student, o.Test, o.When.UnixNano())
+}
+
+// CorrectionKey identifies the correction of the submission with an ID.
+func CorrectionKey(id string, c *marks.Corrected) string {
+	return digest(id, c.Cost, c.Reason, c.Changed)
+}
+
+// AuthorsOf returns the students who were last credited with a submission.
+func (r *Record) AuthorsOf(submission string) []people.Person {
+	isOther := func(s *Student) bool { return s.Submission != submission }
+	authors := slices.DeleteFunc(slices.Clone(r.Students), isOther)
+	if len(authors) == 0 {
+		authors = slices.DeleteFunc(slices.Clone(r.Former), isOther)
+	}
+	return Identities(authors)
+}
+
+// IsInherited reports whether a decision is in doubt, and none of the submission's present authors is known to be a
+// student for whom it was made.
+func (r *Record) IsInherited(decisionKey, submission string) bool {
+	madeFor, isInDoubt := r.Doubts.Decisions[decisionKey]
+	wasMeant := func(p people.Person) bool { return slices.ContainsFunc(madeFor, p.Is) }
+	return isInDoubt && !slices.ContainsFunc(r.AuthorsOf(submission), wasMeant)
+}
+
+// forget removes a student's name. The doubts about the student's decisions remain.
+func (d *Doubts) forget(student people.Person) {
+	for key, madeFor := range d.Decisions {
+		d.Decisions[key] = slices.DeleteFunc(slices.Clone(madeFor), student.Is)
+	}
+}
