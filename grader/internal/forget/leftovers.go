@@ -9,6 +9,7 @@ import (
 
 	"distlabs/grader/class"
 	"distlabs/grader/disk"
+	"distlabs/grader/internal/fileop"
 	"distlabs/grader/internal/journal"
 	"distlabs/grader/internal/layout"
 	"distlabs/grader/internal/locate"
@@ -27,10 +28,12 @@ func (f *eraser) addDrafts(reports []*storedReport, paths []string) {
 		switch filepath.Base(path) {
 		case layout.Draft:
 			if isKnown || disk.Exists(filepath.Join(path, "staff", say.Slug(f.Student))) {
+				f.require(fileop.CheckRemovable(path))
 				f.add(path+": left over from an interrupted grade command", deletionFrom(dir, layout.Draft))
 			}
 		case layout.RegradeClaim:
 			if isKnown && !disk.Exists(filepath.Join(dir, class.KeptFile)) {
+				f.require(fileop.CheckWritable(dir))
 				f.add(dir+": the files that an interrupted regrade copied", deletionFrom(dir, report.Files()...))
 			}
 		}

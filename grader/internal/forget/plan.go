@@ -56,7 +56,7 @@ func (f *eraser) readPlan() error {
 // addPlanned adds an erasure for each path that only the interrupted command could find.
 func (f *eraser) addPlanned() {
 	for _, path := range f.plan.Paths {
-		if disk.Exists(path) && !slices.Contains(f.paths, path) {
+		if disk.Exists(path) && !slices.Contains(f.paths, path) && !f.isSpared(path) {
 			f.addPath(path, locate.Short(path)+": left over from an interrupted forget command")
 		}
 	}
@@ -68,8 +68,9 @@ func (f *eraser) addPath(path, description string) {
 	f.add(description, func(context.Context) error { return fileop.RemoveSynced(path) })
 }
 
-// notePath notes for the plan that a file or folder will be deleted.
+// notePath notes for the plan that a file or folder will be deleted, and checks that this is permitted.
 func (f *eraser) notePath(path string) {
+	f.require(fileop.CheckRemovable(path))
 	if abs, err := filepath.Abs(path); err == nil {
 		f.paths = append(f.paths, abs)
 	}

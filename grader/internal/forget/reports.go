@@ -1,6 +1,7 @@
 package forget
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -35,7 +36,12 @@ type storedReport struct {
 	grade   *marks.Grade   // the student's grade, or nil if the report contains none
 	listed  bool           // the student is in the record or on the roster, or has an extension
 
-	handIns []string // the file or folder names of all students' submissions
+	handIns []string       // the file or folder names of all students' submissions
+	grades  []*marks.Grade // all students' results
+	sources []string       // the paths from which they were read, even if the report doesn't own them
+
+	origins  map[*marks.Grade]origin // of each element of grades
+	isSpared bool                    // the submission that grade was read from must not be deleted
 
 	// results holds what is deleted: grade, and the results of the same submission under other names. It is nil if the
 	// submission is a group's.
@@ -71,7 +77,7 @@ func reportsBelow(ctx context.Context, dir string) (reports []*storedReport, res
 			}
 			cards, _ := fs.Glob(os.DirFS(path), "staff/*/"+report.CardFile)
 			if err == nil {
-				reports = append(reports, &storedReport{dir: path, kept: kept})
+				reports = append(reports, &storedReport{dir: path, kept: kept, sources: slices.Clone(kept.Paths)})
 			} else if len(cards) > 0 {
 				reports = append(reports, &storedReport{dir: path})
 			}
@@ -82,12 +88,18 @@ func reportsBelow(ctx context.Context, dir string) (reports []*storedReport, res
 	return reports, rest, err
 }
 
-// nameIn returns the name or identifier of the student in a record. It may differ from the one in a regrade.
-func (f *eraser) nameIn(rec *record.Record, reports []*storedReport) string {
+// nameIn returns the name or identifier of the student in a report. It may differ from the one in a regrade.
+func (f *eraser) nameIn(r *storedReport, reports []*storedReport) string {
+	rec := r.record
 	for _, other := range reports {
 		students := other.record.Students
 		for _, i := range people.Find(people.Row{Who: f.Student}, record.Teams(students)) {
-			if same := rec.ByKey(students[i].Key); same != nil && rec.Find(f.Student) == nil {
+			same := rec.ByKey(students[i].Key)
+			if same == nil || rec.Find(f.Student) != nil {
+				continue
+			}
+			// Without a roster, a key follows the submission's name, even into another term.
+			if same.Identity().Is(students[i].Identity()) || !r.isTermApartFrom(other) {
 				return record.Identifier(same.Identity())
 			}
 		}
@@ -95,8 +107,33 @@ func (f *eraser) nameIn(rec *record.Record, reports []*storedReport) string {
 	return f.Student
 }
 
+func (r *storedReport) isTermApartFrom(other *storedReport) bool {
+	return r.kept != nil && other.kept != nil && r.record.Cohort(r.kept.Dates).IsTermApartFrom(other.record.Cohort(other.kept.Dates))
+}
+
+// isNamedAfterOnly reports whether a result merely has the student's name, as when a partner has kept their repository.
+func (f *eraser) isNamedAfterOnly(r *storedReport, g *marks.Grade, reports []*storedReport) bool {
+	if len(g.Roster) != 1 || slices.ContainsFunc(r.record.Find(r.student), g.Roster[0].Is) {
+		return false
+	}
+	isAnother := func(p people.Person) bool { return record.AreDistinct(p, g.Roster[0]) }
+	if f.plan.Person != (people.Person{}) && isAnother(f.plan.Person) { // the records may no longer have the student
+		return true
+	}
+	return slices.ContainsFunc(reports, func(other *storedReport) bool {
+		return slices.ContainsFunc(other.record.Find(f.Student), isAnother)
+	})
+}
+
+func authorsOf(g *marks.Grade) []people.Person {
+	if len(g.Roster) > 0 {
+		return g.Roster
+	}
+	return g.People
+}
+
 // read finds the student's result in a report.
-func (f *eraser) read(r *storedReport) error {
+func (f *eraser) read(r *storedReport, reports []*storedReport) error {
 	if _, err := report.ReadGrades(r.dir); err != nil && r.kept != nil {
 		return err // the class pages couldn't be rewritten
 	}
@@ -108,6 +145,7 @@ func (f *eraser) read(r *storedReport) error {
 		r.handIns = append(r.handIns, filepath.Base(report.OwnHandIn(r.dir, g)))
 	}
 	r.record.Name(grades)
+	r.grades = slices.Clone(grades)
 	if r.kept != nil && len(report.Matches(grades, r.student)) == 0 {
 		// An old report lacks identifiers that its roster may still contain.
 		unnamed := slices.DeleteFunc(slices.Clone(grades), func(g *marks.Grade) bool { return g.Roster != nil })
@@ -125,6 +163,9 @@ func (f *eraser) read(r *storedReport) error {
 			r.dir, say.Plain(f.Student), say.Plain(recorded[0].String()), say.Plain(recorded[1].String()))
 	}
 	found := report.Matches(grades, r.student)
+	if len(found) == 1 && f.isNamedAfterOnly(r, found[0], reports) {
+		found = report.Matches(slices.DeleteFunc(slices.Clone(grades), func(g *marks.Grade) bool { return g == found[0] }), r.student)
+	}
 	isPlanned := func(g *marks.Grade) bool { return g.Slug == f.plan.Slugs[f.planKey(r)] }
 	if i := slices.IndexFunc(grades, isPlanned); i >= 0 && found == nil {
 		found = []*marks.Grade{grades[i]}
@@ -138,10 +179,7 @@ func (f *eraser) read(r *storedReport) error {
 		return nil
 	}
 	r.grade = found[0]
-	authors := r.grade.Roster
-	if len(authors) == 0 {
-		authors = r.grade.People
-	}
+	authors := authorsOf(r.grade)
 	if len(authors) > 1 {
 		return nil
 	}
@@ -193,6 +231,24 @@ func (r *storedReport) hasSlug(slug string) bool {
 	return slices.ContainsFunc(r.results, func(g *marks.Grade) bool { return g.Slug == slug })
 }
 
+// isOwnSlug reports whether slug names one of the student's results, and nobody else's in any report.
+func (f *eraser) isOwnSlug(slug string, reports []*storedReport) bool {
+	isShared := func(r *storedReport) bool {
+		return slices.ContainsFunc(r.grades, func(g *marks.Grade) bool { return g.Slug == slug && f.creditsAnother(r, g) })
+	}
+	isOwn := func(r *storedReport) bool { return r.hasSlug(slug) }
+	return slices.ContainsFunc(reports, isOwn) && !slices.ContainsFunc(reports, isShared)
+}
+
+// checkWritable returns an error if this account lacks a permission that erase needs.
+func (r *storedReport) checkWritable() error {
+	err := fileop.CheckWritable(r.dir, filepath.Join(r.dir, lock.Name))
+	for _, name := range report.Files() {
+		err = cmp.Or(err, fileop.CheckRemovable(filepath.Join(r.dir, name)))
+	}
+	return err
+}
+
 // rewrite removes the student from a finished report.
 func (r *storedReport) rewrite(course *trial.Course, f *eraser) error {
 	var names []string // the ways in which -commit may have named the student
@@ -237,6 +293,9 @@ func (r *storedReport) rewrite(course *trial.Course, f *eraser) error {
 	if err != nil {
 		return err
 	}
+	pages.Record.Doubts.Extensions = slices.DeleteFunc(pages.Record.Doubts.Extensions, func(e record.Extension) bool {
+		return strings.EqualFold(e.Student, r.student) || f.person.Is(people.Person{Name: e.Student})
+	})
 	forgotten := []people.Person{f.person}
 	submission := ""
 	for _, g := range r.results {

@@ -60,4 +60,5 @@ func (f *eraser) printUnreached() {
 		fmt.Printf("not found: %s. If it has moved, delete any data about the student there yourself\n",
 			say.Plain(locate.Short(path)))
 	}
+	f.printSpared()
 }

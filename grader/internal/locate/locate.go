@@ -23,6 +23,10 @@ type Location struct {
 	// Others lists the paths that the report used before it was moved or copied. They may belong to the original, so
 	// the report can read them but must not change them.
 	Others []string `json:"others,omitempty"`
+
+	// HasFollowed is true if a path outside the report was ever replaced by one beside the report's new place. That
+	// is only a guess, because the files there may merely have the same names.
+	HasFollowed bool `json:"followed,omitempty"`
 }
 
 // Owns reports whether a command may change a path on the report's behalf.
@@ -42,6 +46,7 @@ func (l *Location) Update(dir string, paths []*string) {
 		now, isOwn := move.Follow(*path)
 		if now != *path {
 			own = append(own, now)
+			l.HasFollowed = l.HasFollowed || !IsBelow(l.Folder, now)
 		}
 		if now != *path || !isOwn {
 			others = append(others, *path)
@@ -68,6 +73,9 @@ func Since(was, dir string) Move {
 
 // asideName matches the subfolder into which a grading moves an earlier report.
 var asideName = regexp.MustCompile(`^lab.*-\d{4}-\d\d-\d\d-\d{4}(-\d+)?$`)
+
+// IsSetAside reports whether a folder holds a report that a later grading has replaced.
+func IsSetAside(dir string) bool { return asideName.MatchString(filepath.Base(Absolute(dir))) }
 
 // Follow returns where an absolute path is now. It prefers a version that has moved along with the folder. If there is
 // none, the path stays as it is, and isOwn is true only if the folder was merely renamed.
