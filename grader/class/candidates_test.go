@@ -36,11 +36,7 @@ var gitDeadline = time.Date(2020, 11, 10, 17, 0, 0, 0, time.UTC)
 // application of the rule, in both a reused and a fresh folder.
 func TestTheBestCommitCounts(t *testing.T) {
 	toy := trialtest.Toy(t)
-	seeds := uint64(8)
-	if testing.Short() {
-		seeds = 2
-	}
-	for seed := range seeds {
+	for seed := range uint64(8) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			random := rand.New(rand.NewPCG(seed, 0))
