@@ -12,64 +12,71 @@ import (
 	"flag"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
-	"strings"
 	"testing"
 )
 
 // File is the name of the file that calls this package.
 const File = "stubs_test.go"
 
-// Public is the TestMain of a lab's public tests. It runs no test if the stubs are unchanged, unless
-// -run selects some. The command lab does the same.
+// Public is the TestMain of a lab's public tests. It runs no test if nobody has filled in a stub, unless -run selects
+// some. If -run selects only hidden tests, it fails and prints the command that runs them.
 func Public(m *testing.M) {
 	flag.Parse()
-	if flag.Lookup("test.run").Value.String() == "" && untouched() {
-		none("Skipping the tests for %[1]s because it contains only stubs. To test the reference solution, run: make " +
-			"test LAB=%[1]s SOLUTIONS=1")
+	lab := labName()
+	switch run := option("run"); {
+	case option("list") != "":
+	case run != "":
+		if selected(".", run, option("skip")) == nil {
+			failIfSelected(filepath.Join("..", "grader", "hidden", lab), lab)
+		}
+	case untouched("..", lab):
+		selectNothing()
+		fmt.Printf("Skipping the tests for %[1]s because it contains only stubs. To test the reference solution, run: "+
+			"make test LAB=%[1]s SOLUTIONS=1\n", lab)
 	}
 	m.Run()
 }
 
-// Hidden is the TestMain of hidden tests without a solution. It runs no test.
+// Hidden is the TestMain of hidden tests without a solution. It runs no test. If -run selects some, it fails and
+// prints the command that runs them.
 func Hidden(m *testing.M) {
 	flag.Parse()
-	none("Skipping the hidden tests for %[1]s because they need the grader to build them with a solution. To test " +
-		"the reference solution, run: make check LAB=%[1]s")
+	if lab := labName(); option("list") == "" {
+		failIfSelected(".", lab)
+		selectNothing()
+		fmt.Printf("Skipping the hidden tests for %[1]s because they need the grader to build them with a solution. To "+
+			"test the reference solution, run: make check LAB=%[1]s\n", lab)
+	}
 	m.Run()
 }
 
-// none selects no test and prints the reason with the lab's name, which it takes from the working directory.
-func none(why string) {
-	if flag.Lookup("test.list").Value.String() != "" {
+// failIfSelected exits if -run selects any of the hidden tests in dir, because "ok" would suggest that they passed.
+func failIfSelected(dir, lab string) {
+	names := selected(dir, option("run"), option("skip"))
+	if names == nil {
 		return
 	}
-	dir, err := os.Getwd()
-	if err == nil {
-		err = flag.Set("test.run", "^$")
+	fmt.Printf("No test was run, because hidden tests must be built together with a solution.\n"+
+		"To run %[1]s on the reference solution, use this command in the course's top folder:\n"+
+		"    make test LAB=%[2]s TEST=%[1]s SOLUTIONS=1\n", names[0], lab)
+	os.Exit(1)
+}
+
+// option returns the value of one of go test's flags.
+func option(name string) string { return flag.Lookup("test." + name).Value.String() }
+
+func selectNothing() {
+	if err := flag.Set("test.run", "^$"); err != nil {
+		panic(err)
 	}
+}
+
+// labName returns the name of the working directory, which is the lab's name for both public and hidden tests.
+func labName() string {
+	dir, err := os.Getwd()
 	if err != nil {
 		panic(err)
 	}
-	fmt.Printf(why+"\n", filepath.Base(dir))
-}
-
-// untouched reports whether the working folder contains stubs without uncommitted changes. If there is
-// no git history, it contains stubs.
-func untouched() bool {
-	files, _ := filepath.Glob("*.go") // the pattern is correct
-	stubs := false
-	for _, name := range files {
-		text, err := os.ReadFile(name)
-		isCode := err == nil && !strings.HasSuffix(name, "_test.go")
-		stubs = stubs || isCode && strings.Contains(string(text), "// Your code here")
-	}
-	if !stubs {
-		return false
-	}
-	status := exec.Command("git", "--no-optional-locks", "status", "--porcelain", "--untracked-files=no",
-		"--", ":(glob)*.go", ":(exclude,glob)*_test.go")
-	changed, err := status.Output()
-	return err != nil || len(changed) == 0
+	return filepath.Base(dir)
 }
