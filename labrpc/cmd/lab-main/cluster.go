@@ -47,7 +47,7 @@ func cluster(ctx context.Context, s session, args []string) error {
 	}
 	flags := l.clusterFlags()
 	fs.Visit(func(f *flag.Flag) {
-		if f.Name != "course" {
+		if f.Name != "course" && f.Name != "parts" { // -parts has set -part
 			flags = append(flags, "-"+f.Name+"="+f.Value.String())
 		}
 	})

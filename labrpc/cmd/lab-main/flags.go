@@ -151,10 +151,18 @@ func (s *session) defineCourse(fs *flag.FlagSet) {
 	fs.StringVar(&s.course, "course", s.course, usage)
 }
 
+// defineParts adds -parts, which is the grader's spelling, to a command that has -part.
+func defineParts(fs *flag.FlagSet) {
+	if fs.Lookup("part") != nil {
+		fs.Func("parts", "the same as -part `PART`", func(list string) error { return fs.Set("part", list) })
+	}
+}
+
 // parse parses flags before, between and after the names, and returns the names. Their
 // number must be between least and most. It also defines the flag -course, and stores its value in s.
 func parse(s *session, fs *flag.FlagSet, args []string, least, most int, usage string) ([]string, error) {
 	s.defineCourse(fs)
+	defineParts(fs)
 	var names []string
 	for {
 		if err := parseFlags(fs, args); err != nil {
