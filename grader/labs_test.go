@@ -83,6 +83,11 @@ func TestTheTableIsTheSuite(t *testing.T) {
 		}
 		isInstructors := func(name string) bool { return own.Lab(lab.Dir).Names(name) && !slices.Contains(want, name) }
 		have = slices.DeleteFunc(have, isInstructors)
+		for _, name := range have {
+			if !slices.Contains(want, name) {
+				t.Fatal(settings.WeightAdvice(lab.Dir, name, own != nil))
+			}
+		}
 		slices.Sort(want)
 		slices.Sort(have)
 		require.Equal(t, have, want, "the table of %s", lab.Dir)

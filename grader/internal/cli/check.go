@@ -80,5 +80,5 @@ func (k *checkCommand) Run(ctx context.Context, program *Program, course *trial.
 		}
 		fmt.Printf("%s\tcheck %s\t%s\n", result, lab.Dir, say.Round(time.Since(begin)))
 	}
-	return errors.Join(problems...)
+	return errors.Join(append(problems, warnAboutWeights(course, nil, labs...))...)
 }

@@ -33,7 +33,7 @@ func (f *familyCommand) Run(ctx context.Context, program *Program, course *trial
 	if err != nil {
 		return err
 	}
-	if err := checkTestPattern(f.Test, labs...); err != nil {
+	if err := checkTestPattern(course, f.Test, labs...); err != nil {
 		return err
 	}
 	var problems []error

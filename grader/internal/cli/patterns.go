@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"errors"
 	"fmt"
 	"path/filepath"
 	"regexp"
@@ -12,17 +13,25 @@ import (
 )
 
 // checkTestPattern returns an error if -test doesn't match a test in any of the labs, because a mistyped name would
-// otherwise look like success. A pattern for the empty name, such as ^$, deliberately selects nothing.
-func checkTestPattern(pattern *regexp.Regexp, labs ...marks.Lab) error {
+// otherwise look like success. A pattern for the empty name, such as ^$, deliberately selects nothing. It also
+// reports the matching tests that won't run because they have no weight.
+func checkTestPattern(course *trial.Course, pattern *regexp.Regexp, labs ...marks.Lab) error {
 	if pattern == nil || pattern.MatchString("") {
-		return nil
+		return warnAboutWeights(course, pattern, labs...)
 	}
 	for _, lab := range labs {
 		for test := range lab.Tests() {
 			if pattern.MatchString(test.Name) {
-				return nil
+				return warnAboutWeights(course, pattern, labs...)
 			}
 		}
+	}
+	advice, err := missingWeights(course, pattern, labs...)
+	if err != nil {
+		return err
+	}
+	if advice != nil {
+		return errors.New(strings.Join(advice, "\n"))
 	}
 	return fmt.Errorf("-test '%s' doesn't match any of the selected tests; grader/labs.go lists their names", pattern)
 }

@@ -90,6 +90,9 @@ func (r *replayCommand) Run(ctx context.Context, course *trial.Course, scratch s
 		err = nil
 	}
 	if err != nil {
+		if names, _ := course.SuiteNames(lab); slices.Contains(names, r.Test) {
+			return checkTestPattern(course, regexp.MustCompile("^"+r.Test+"$"), *lab) // it explains the missing weight
+		}
 		return err
 	}
 	sub, err := r.submission(course, lab)
