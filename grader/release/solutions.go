@@ -20,8 +20,12 @@ const (
 )
 
 // Solutions points a branch at a new commit in which the reference solutions replace the
-// stubs. The commit's only parent is from, so each call discards the branch's previous commit.
+// stubs. The commit's only parent is from, so each call discards the branch's previous commit. If
+// somebody has committed fixes on the branch, it returns an error that says how to keep them.
 func (c *Course) Solutions(ctx context.Context, g *Repository, branch string, from Commit) (Commit, error) {
+	if err := c.checkFixes(ctx, g, branch); err != nil {
+		return Commit{}, err
+	}
 	if _, err := g.tip(ctx, branch); errors.Is(err, errOtherWork) {
 		return Commit{}, fmt.Errorf("%w. Edits on this branch do not affect the reference: make them in "+
 			"solutions/LAB on main", err)
