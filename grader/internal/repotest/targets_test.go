@@ -121,6 +121,7 @@ func testCommands(t *testing.T, target string) (commands []*goTest) {
 	lines := recipes(t, target)
 	require.Regexp(t, `(?m)^go run \./grader check +-runs 2 -o `, lines)
 	for line := range strings.Lines(lines) {
+		line = strings.TrimPrefix(line, "go run ./grader/internal/slowest ")
 		rest, ok := strings.CutPrefix(strings.TrimSpace(line), "go test ")
 		if !ok || strings.HasPrefix(rest, "-C ") { // in another module
 			continue
