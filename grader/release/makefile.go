@@ -18,6 +18,8 @@ const noLab = `ifeq ($(LAB),)
 test stress replay show lint:
 	@echo 'make: choose a lab, for example: make $@ LAB=%s' >&2; exit 1
 endif
+
+$(check_input)
 `
 
 var (
