@@ -41,6 +41,7 @@ var starters = map[string]string{
 	"grader/sandbox/scratch.go":                 "the same",
 	"grader/internal/cli/servers_start.go":      "the grader itself, compiled with PostgreSQL",
 	"grader/store/storetest/postgres.go":        "a database",
+	"grader/internal/slowest/main.go":           "go test on our own packages, for CI",
 }
 
 // Only package testrun and the grader's package trial start tests. A new file in this list must not start any:
