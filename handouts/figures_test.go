@@ -1,6 +1,7 @@
 package handouts
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -16,5 +17,24 @@ func TestFiguresHaveABackground(t *testing.T) {
 		for _, theme := range strings.SplitN(text, "prefers-color-scheme", 2) {
 			require.Regexp(t, `svg \{[^}]*background:`, theme, name)
 		}
+	}
+}
+
+// In charts and diagrams of runs, the classes k0, k1 and so on stand for the entries of the legend.
+func TestLinesDifferInMoreThanColour(t *testing.T) {
+	editorialOnly(t)
+	use := regexp.MustCompile(`class="(k\d)"`)
+	rule := regexp.MustCompile(`\.(k\d) \{ stroke-dasharray: ([^;]+);`)
+	for name, text := range texts(t, "figures/*.svg") {
+		dashes := make(map[string]string) // by class; empty for a solid line
+		for _, m := range rule.FindAllStringSubmatch(text, -1) {
+			dashes[m[1]] = m[2]
+		}
+		classes, patterns := make(map[string]bool), make(map[string]bool)
+		for _, m := range use.FindAllStringSubmatch(text, -1) {
+			classes[m[1]] = true
+			patterns[dashes[m[1]]] = true
+		}
+		require.Len(t, patterns, len(classes), name)
 	}
 }

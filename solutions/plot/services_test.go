@@ -25,8 +25,8 @@ func TestReplicatedStateMachine(t *testing.T) {
 	)
 	var (
 		request   = plot.Stroke{Colour: plot.Orange, Arrow: true}
-		replicate = plot.Stroke{Colour: plot.Blue, Arrow: true}
-		execute   = plot.Stroke{Colour: plot.Green, Arrow: true}
+		replicate = plot.Stroke{Colour: plot.Blue, Arrow: true, Dashed: true}
+		execute   = plot.Stroke{Colour: plot.Green, Arrow: true, Dotted: true}
 	)
 	log := []string{"1: x = 1", "2: add 2", "3: double"}
 	servers := []struct {
@@ -79,7 +79,7 @@ func TestShardsInGroups(t *testing.T) {
 	var (
 		lookUp = plot.Stroke{Colour: plot.Grey, Arrow: true, Dashed: true}
 		send   = plot.Stroke{Colour: plot.Grey, Arrow: true}
-		move   = plot.Stroke{Colour: plot.Orange, Arrow: true}
+		move   = plot.Stroke{Colour: plot.Orange, Arrow: true, Dotted: true}
 	)
 	groups := []struct {
 		left   float64

@@ -29,7 +29,7 @@ func TestHandoutFlood(t *testing.T) {
 	link := plot.Stroke{}
 	first := plot.Stroke{Colour: plot.Orange, Arrow: true, Bend: 13, Gap: gap}
 	ignored := plot.Stroke{Colour: plot.Orange, Dashed: true, Arrow: true, Bend: 13, Gap: gap}
-	hit := plot.Stroke{Colour: plot.Blue, Arrow: true, Bend: 13, Gap: gap}
+	hit := plot.Stroke{Colour: plot.Blue, Dotted: true, Arrow: true, Bend: 13, Gap: gap}
 	type hop struct{ from, to int }
 	messages := make(map[hop]plot.Stroke)
 	reached := map[int]bool{0: true}

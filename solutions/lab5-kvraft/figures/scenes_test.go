@@ -234,6 +234,16 @@ func TestHandoutDeposed(t *testing.T) {
 		plot.Kind{Method: "Raft.RequestVote", Name: "RequestVote"})
 	require.Equal(t, []string{`Put(x, "new") → 2`, `Get(x) → "new"`}, s.results())
 	s.dropHeartbeats(read)
+	// Other arrows cover the vote requests, so their dots alone wouldn't identify them.
+	election := s.record.Events[slices.IndexFunc(s.record.Events, func(e trace.Event) bool {
+		return e.At >= d.From && e.Sends("Raft.RequestVote")
+	})]
+	d.Label = func(e trace.Event) string {
+		if e.ID == election.ID {
+			return "← RequestVote"
+		}
+		return s.label(e)
+	}
 	s.show("lab5-deposed", d)
 }
 
