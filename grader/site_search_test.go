@@ -170,6 +170,17 @@ func TestCostlyFindingThingsOnTheSite(t *testing.T) {
 			require.NotEmpty(t, found, c.first)
 			require.Equal(t, "handouts/"+c.first, found[0], "%.80s", c.query)
 		}
+		for query, place := range map[string]string{
+			"test hangs":                   "rule-StoppedClock",
+			"infinite loop":                "rule-BusyLoop",
+			"concurrent map writes":        "rule-DataRace",
+			"nil pointer dereference":      "rule-HandlerPanic",
+			"flaky test":                   "when-a-seed-repeats-a-run",
+			"fails only on the autograder": "what-lab-test-tries",
+			"how to hand in":               "submitting",
+		} {
+			require.Contains(t, []int{0, 1, 2}, slices.Index(search(p, query), "handouts/testing.html#"+place), query)
+		}
 		for american, british := range map[string]string{
 			"stabilize":       "stabilise",
 			"neighbors":       "neighbours",
