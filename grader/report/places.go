@@ -71,15 +71,36 @@ func callsIn(code map[string][]byte) map[string][2]string {
 
 var methodName = regexp.MustCompile(`^\w+\.[A-Z]\w*$`)
 
-// places returns the source locations that a failure names. If it names none, places returns the code that ran at the
-// events that show the violation.
+// places returns the source locations that a failure names. If it names none, places returns the lines that the report
+// quotes from the failure's story, followed by the code that ran at the events that show the violation.
 func (p *program) places(e *marks.Evidence) []string {
-	if places := placesIn(p.grade, e); len(places) > 0 || e.Trace == "" || len(p.grade.Code) == 0 {
-		return places
+	if named := quotesIn(p.grade, append([]string{e.Text}, e.Detail...)...); named != nil {
+		return quotedFirst(named, nil)
 	}
-	text, _ := os.ReadFile(filepath.Join(p.folder, filepath.FromSlash(e.Trace))) // a page without it is still useful
-	d := readDiagram(text)
-	return p.ranAt(&d)
+	others := placesIn(p.grade, e) // unlike a quote, a link may guess between files with the same name
+	if len(others) == 0 && e.Trace != "" && len(p.grade.Code) > 0 {
+		text, _ := os.ReadFile(filepath.Join(p.folder, filepath.FromSlash(e.Trace))) // a page without it is still useful
+		d := readDiagram(text)
+		others = p.ranAt(&d)
+	}
+	_, quotes := quotesFor(p.grade, e.Failure)
+	return quotedFirst(quotes, others)
+}
+
+// quotedFirst returns the quotes' places and then the other places, without duplicates.
+func quotedFirst(quotes []quote, others []string) (places []string) {
+	add := func(place string) {
+		if !slices.Contains(places, place) {
+			places = append(places, place)
+		}
+	}
+	for _, q := range quotes {
+		add(fmt.Sprintf("%s:%d", q.file, q.Number))
+	}
+	for _, place := range others {
+		add(place)
+	}
+	return places
 }
 
 // ranAt returns the code that handled the messages that show the violation, in their order, and the code that ran

@@ -119,6 +119,20 @@ func (*Counter) Add(args *Args, reply *Reply) {}
 	require.Empty(t, page.Complaints())
 }
 
+func TestTheCodeOpensAtTheQuotedLine(t *testing.T) {
+	g := &marks.Grade{Code: map[string][]byte{
+		"lab4/members.go": []byte("Change"),
+		"lab5/members.go": []byte("Replace"),
+		"lab5/server.go":  []byte("Do\nsum++"),
+	}}
+	for want, failure := range map[string]marks.Failure{
+		"lab5/server.go:2":  {Short: []string{"  · node 0: sum 0 → 1 (server.go:2, in Do)", "Counts violated"}},
+		"lab5/members.go:1": {Text: "panic at members.go:1, in (*KV).Replace"},
+	} {
+		require.Equal(t, []string{want}, newProgram(g, "").places(&marks.Evidence{Failure: failure}))
+	}
+}
+
 // The staff see what each test does, and its source. Students see what it does if they may see its failures.
 func TestWhatATestDoes(t *testing.T) {
 	lab := importedLab()
