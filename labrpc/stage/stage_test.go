@@ -44,3 +44,47 @@ func TestStatesOfAProject(t *testing.T) {
 	require.Equal(t, "log,commands,vote", p.Eval(`factsOf({ log: "a b", commands: "put x", vote: "yes" })`))
 	require.Equal(t, "", p.Eval(`factsOf({ log: "snapshot up to 2, terms 1 2", commands: '["x"]', vote: "none" })`))
 }
+
+// raftStage draws a leader, a crashed server and a vote request. All three are buttons, as in lab debug.
+const raftStage = `
+const server = (role, down, act) => ({ down, acts: [act], states: { role, term: "2", log: "terms 1 2", applied: "1" } });
+const stage = newStage(document.querySelector("main"), { toggle() {}, deliver() {} });
+const scene = sceneOf({
+	names: ["server 0", "server 1"],
+	moments: [{ nodes: [server("leader", false, "crash"), server("follower", true, "restart")] }],
+	messages: [{ from: 0, to: 1, summary: "request vote (term 2)", first: 0, last: 0 }],
+}, 0);
+
+// keyframes lets the message leave its sender and then arrive. It returns the keyframes of both animations.
+window.keyframes = async () => {
+	const animate = Element.prototype.animate, all = [];
+	Element.prototype.animate = function (frames, options) {
+		all.push(...frames);
+		return animate.call(this, frames, options);
+	};
+	await stage.show(scene, 1);
+	await stage.show({ ...scene, step: scene.messages[0] }, 1);
+	return all;
+};
+`
+
+func TestPictureOfRaft(t *testing.T) {
+	b := browsertest.Open(t)
+	colours, err := os.ReadFile("../cmd/support/localpage/page/style.css")
+	require.NoError(t, err)
+	page := filepath.Join(t.TempDir(), "page.html")
+	html := fmt.Sprintf(`<!doctype html><html lang="en"><meta charset="utf-8"><title>Raft</title>
+		<style>%s%s</style><main></main><script>%s</script>`, colours, stage.Style(), stage.With(raftStage))
+	require.NoError(t, os.WriteFile(page, []byte(html), 0o644))
+	p := b.Open(t, browsertest.FileURL(page, ""), 1200, 700)
+
+	require.Equal(t, 4.0, p.Eval(`keyframes().then(all => all.filter(frame => frame.transform).length)`),
+		"WebKit puts a keyframe without a position in the middle of the picture")
+	require.Equal(t, "server 0, term 2, leader: click to crash", p.Eval(`document.querySelector(".place").ariaLabel`))
+	require.Equal(t, "server 1 down", p.Text(".logs tr.down th"))
+	auditor := browsertest.NewAuditor(t)
+	for _, theme := range []string{"light", "dark"} {
+		p.Theme(theme)
+		require.Empty(t, auditor.Serious(p), theme)
+	}
+}
