@@ -61,6 +61,11 @@ func TestPagesInABrowser(t *testing.T) {
 		"ten thousand events":     drawsTenThousandEvents,
 		"the picture":             showsAMoment,
 		"variables":               showsVariables,
+		"all the evidence":        showsAllEvidence,
+		"browser zoom":            survivesZoom,
+		"the keyboard":            continuesFromTheEvidence,
+		"colours":                 coloursRolesAlike,
+		"accessibility":           passesTheAudit,
 	} {
 		t.Run(name, func(t *testing.T) { test(t, b) })
 	}

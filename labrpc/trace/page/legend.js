@@ -81,10 +81,11 @@ function drawLegend(parent, data, colours) {
   if (data.fold.events.size > 0) sign("again", "the count includes folded repetitions");
   for (const [key, values] of colours.seen) {
     element(parent, "h3", key);
-    if (!colours.first.has(key)) { row(values.size + " values, alternating", svg => {
+    const coloured = colours.coloured.get(key), grey = values.size - coloured.size;
+    for (const [value, colour] of coloured) row(value || "(empty)", svg => make(svg, "rect", {class: colour, x: 18, width: 10, height: 18, rx: 2}));
+    if (grey > 0) row(grey + (coloured.size ? " other" : "") + " values, alternating", svg => {
       make(svg, "rect", {class: "plain0", x: 18, width: 10, height: 9}); make(svg, "rect", {class: "plain1", x: 18, y: 9, width: 10, height: 9});
-    }); continue; }
-    for (const value of values.keys()) row(value || "(empty)", svg => make(svg, "rect", {class: colours.classOf(key, value), x: 18, width: 10, height: 18, rx: 2}));
+    });
   }
   const keys = [["+ −", "zoom (or Ctrl+scroll, or scroll over the time axis)"], ["0", "show the whole run"],
     ["1", "show every event with its text"], ["V", "go to the violation"],
