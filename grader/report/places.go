@@ -84,7 +84,36 @@ func (p *program) places(e *marks.Evidence) []string {
 		others = p.ranAt(&d)
 	}
 	_, quotes := quotesFor(p.grade, e.Failure)
+	if quotes == nil {
+		quotes = p.quotesNear(e, func(other marks.Evidence) bool { return other.Rule == e.Rule })
+	}
+	if quotes == nil && others == nil {
+		quotes = p.quotesNear(e, func(marks.Evidence) bool { return true })
+	}
 	return quotedFirst(quotes, others)
+}
+
+// quotesNear returns the quotes for another suitable failure in the same part as e. Only a few failures have a story,
+// and the report lets them stand for the rest.
+func (p *program) quotesNear(e *marks.Evidence, isSuitable func(marks.Evidence) bool) []quote {
+	isSame := func(other marks.Evidence) bool {
+		return other.Seed == e.Seed && other.Trace == e.Trace && other.Text == e.Text
+	}
+	for _, part := range p.grade.Parts {
+		var failures []marks.Evidence
+		for _, test := range part.Tests {
+			failures = append(failures, test.Evidence...)
+		}
+		if !slices.ContainsFunc(failures, isSame) {
+			continue
+		}
+		for _, other := range failures {
+			if _, quotes := quotesFor(p.grade, other.Failure); quotes != nil && isSuitable(other) {
+				return quotes
+			}
+		}
+	}
+	return nil
 }
 
 // quotedFirst returns the quotes' places and then the other places, without duplicates.

@@ -131,6 +131,16 @@ func TestTheCodeOpensAtTheQuotedLine(t *testing.T) {
 	} {
 		require.Equal(t, []string{want}, newProgram(g, "").places(&marks.Evidence{Failure: failure}))
 	}
+
+	quoted := func(place string) marks.Evidence {
+		return marks.Evidence{Failure: marks.Failure{Rule: "Counts", Short: []string{"· " + place}}}
+	}
+	plain := marks.Evidence{Seed: 7, Failure: marks.Failure{Rule: "Counts"}}
+	g.Parts = []marks.PartScore{
+		{Tests: []marks.TestScore{{Evidence: []marks.Evidence{quoted("lab4/members.go:1")}}}},
+		{Tests: []marks.TestScore{{Evidence: []marks.Evidence{plain, quoted("server.go:2")}}}},
+	}
+	require.Equal(t, []string{"lab5/server.go:2"}, newProgram(g, "").places(&plain), "the quote from its own part")
 }
 
 // The staff see what each test does, and its source. Students see what it does if they may see its failures.
