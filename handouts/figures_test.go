@@ -26,6 +26,9 @@ func TestLinesDifferInMoreThanColour(t *testing.T) {
 	use := regexp.MustCompile(`class="(k\d)"`)
 	rule := regexp.MustCompile(`\.(k\d) \{ stroke-dasharray: ([^;]+);`)
 	for name, text := range texts(t, "figures/*.svg") {
+		if strings.HasSuffix(name, "lab2-ring-list.svg") {
+			continue // it has no legend: each kind of message has its own ring, with a heading
+		}
 		dashes := make(map[string]string) // by class; empty for a solid line
 		for _, m := range rule.FindAllStringSubmatch(text, -1) {
 			dashes[m[1]] = m[2]

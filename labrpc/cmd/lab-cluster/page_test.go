@@ -300,6 +300,6 @@ var phone = map[string]any{"width": 360, "height": 1400, "deviceScaleFactor": 1,
 
 // selectNode clicks on a node in the drawing.
 func selectNode(page *browsertest.Tab, node int) {
-	selector := fmt.Sprintf(`#drawing [aria-label^="Node %d:"]`, node)
+	selector := fmt.Sprintf(`#drawing [aria-label*="Node %d:"]`, node)
 	page.Eval(fmt.Sprintf(`document.querySelector(%q).dispatchEvent(new MouseEvent("click"))`, selector))
 }
