@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"distlabs/labrpc/stack"
 )
 
 func failureIn(columns, rows int) Screen {
@@ -12,7 +14,8 @@ func failureIn(columns, rows int) Screen {
 	s.Facts.Rows = s.Facts.Rows[:8]
 	s.Sentence = "Order violated at 1.000s: " + s.Sentence
 	s.Command = "go tool lab replay lab2-election TestLighterVictoryIsContested2B -seed 555133"
-	s.Progress = `2B: 1 of 4 checkpoints done. Next: "Write the three handlers", handouts/lab2-bully.md:32`
+	s.Progress = `2B: 1 of 4 checkpoints done. Next: "Write the three handlers", ` +
+		`working towards TestLighterVictoryIsContested2B, handouts/lab2-bully.md:32`
 	s.Width = min(max(columns, 60), Widest)
 	s.Columns, s.Rows = columns, rows
 	return s
@@ -39,6 +42,17 @@ func TestShortTerminalShowsTheEssentials(t *testing.T) {
 				require.Equal(t, 1, strings.Count(printed, "Page:"))
 				require.Equal(t, summaryRows, strings.Count(printed, "summary"))
 			}
+		}
+	}
+}
+
+func TestShortTerminalShowsLintsWarning(t *testing.T) {
+	for _, columns := range []int{60, 80, 116} {
+		s := failureIn(columns, 13)
+		s.Warnings = []Quote{{Place: stack.Frame{File: "log.go", Line: 22}, Caption: "lint: 50 has no unit"}}
+		shown := visible(s, s.WithSummary(strings.Repeat("summary\n", 9)))
+		for _, want := range []string{"Order violated", "log.go:22: lint: 50 has no unit", s.Command, "2B: 1 of 4"} {
+			require.Contains(t, shown, want, "%d columns", columns)
 		}
 	}
 }
