@@ -67,7 +67,7 @@ func TestPartsTeachFirst(t *testing.T) {
 				shown := visible(section)
 				require.Regexp(t, `\n\*\*Before you write\*\*, answer .*\?.*\n\nAnswers?\n`, shown)
 				require.Contains(t, shown, "](figures/")
-				require.Contains(t, shown, "lab test "+lab+" -part "+part+"`")
+				require.Regexp(t, "lab test "+lab+` -part (\w+,)*`+part+"`", shown)
 				require.NotRegexp(t, ruleRow, visible(ours(t, page)))
 				require.NotContains(t, visible(ours(t, page)), "**Common mistake")
 				checkMarkedRules(t, section)

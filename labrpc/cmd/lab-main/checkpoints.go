@@ -1,34 +1,18 @@
 package main
 
 import (
-	"cmp"
 	"fmt"
 	"path/filepath"
-	"regexp"
 	"slices"
-	"strings"
 )
 
 // A checkpoint is a sentence in the handout that tells students to make some tests pass. These tests need only the steps
 // up to that sentence, whereas the other tests may need the whole part.
 type checkpoint struct {
-	tests   []string
-	step    string // the bold words at the start of its step; "" if there are none
-	section string // the heading above it
-	file    string // relative to the course, with slashes
-	line    int
+	tests []string
+	start passage // the first step after the previous checkpoint, or the step that both share
+	file  string  // relative to the course, with slashes
 }
-
-var (
-	checkpointSentence = regexp.MustCompile("Make `Test[^.\n]*")
-	quotedTest         = regexp.MustCompile("`(Test\\w+)`")
-
-	headingLine = regexp.MustCompile(`^#+ (.*)`)
-	listMarker  = regexp.MustCompile(`^(\d+\.|[-*]) +`)
-	boldStart   = regexp.MustCompile(`^\*\*(.+?)\*\*`)
-	htmlComment = regexp.MustCompile(`(?s)<!--.*?-->`)
-	markup      = regexp.MustCompile("[`*[]|\\]\\([^)]*\\)")
-)
 
 // checkpoints returns the handout's checkpoints. Those of each part are in the order of its steps.
 func (h handout) checkpoints() (all []checkpoint) {
@@ -39,75 +23,60 @@ func (h handout) checkpoints() (all []checkpoint) {
 }
 
 func (p handoutPage) checkpoints() (all []checkpoint) {
-	text := htmlComment.ReplaceAllStringFunc(p.text, func(comment string) string {
-		return strings.Repeat("\n", strings.Count(comment, "\n"))
-	})
-	var section, step, previous string
-	var inCode, inFold bool
-	for number, line := range strings.Split(text, "\n") { // the text starts with an extra line break
-		inFold = inFold || strings.HasPrefix(line, "<details")
-		switch {
-		case strings.HasPrefix(line, "```"):
-			inCode = !inCode
-		case inCode, inFold, line == "", line[0] == ' ', line[0] == '\t': // the step continues
-		case headingLine.MatchString(line):
-			section = titleIn(line, headingLine)
-			step = ""
-		case previous == "" || listMarker.MatchString(line):
-			step = titleIn(listMarker.ReplaceAllString(line, ""), boldStart)
+	var between []passage // since the previous checkpoint
+	var current passage   // the latest step
+	for i, here := range p.passages() {
+		if here.startsPart {
+			between = nil
 		}
-		inFold = inFold && !strings.Contains(line, "</details>")
-		previous = line
-
-		for _, sentence := range checkpointSentence.FindAllString(line, -1) {
-			c := checkpoint{step: step, section: section, file: p.file, line: number}
-			for _, m := range quotedTest.FindAllStringSubmatch(sentence, -1) {
-				c.tests = append(c.tests, m[1])
+		between = append(between, here)
+		if i == 0 || here.startsSection || here.marker != "" || here.isProse() {
+			current = here
+		}
+		for _, tests := range here.checkpoints {
+			start, ok := firstStep(between)
+			if !ok {
+				start = current
 			}
-			all = append(all, c)
+			all = append(all, checkpoint{tests: tests, start: start, file: p.file})
+			between = nil
 		}
 	}
 	return all
 }
 
-// titleIn returns the words that a pattern captures in a line, as a preview shows them, or "".
-func titleIn(line string, pattern *regexp.Regexp) string {
-	m := pattern.FindStringSubmatch(line)
-	if m == nil {
-		return ""
-	}
-	return strings.TrimRight(markup.ReplaceAllString(m[1], ""), ".,: ")
-}
-
 // positionInHandout tells a student whose earliest failure is this test how far they have got. It returns "" unless a
-// checkpoint names the test. A checkpoint doesn't count if none of its tests exist.
+// checkpoint names the test.
 func (l lab) positionInHandout(failed string, existing []string) string {
 	part := l.partOf(failed)
-	isInPart := func(test string) bool { return l.partOf(test) == part && slices.Contains(existing, test) }
-	all := slices.DeleteFunc(l.handout().checkpoints(), func(c checkpoint) bool {
-		return !slices.ContainsFunc(c.tests, isInPart)
-	})
+	all := l.checkpointsOf(part, existing)
 	done := slices.IndexFunc(all, func(c checkpoint) bool { return slices.Contains(c.tests, failed) })
 	if part == "" || done < 0 {
 		return ""
 	}
 	next := all[done]
-	return fmt.Sprintf("%s: %d of %s done. Next: %s, %s:%d",
-		part, done, plural(len(all), "checkpoint"), next.title(all, failed), filepath.FromSlash(next.file), next.line)
+	return fmt.Sprintf("%s: %d of %s done. Next: %s, working towards %s, %s:%d", part, done,
+		plural(len(all), "checkpoint"), next.start.title(), failed, filepath.FromSlash(next.file), next.start.line)
 }
 
-// title names a checkpoint so that a student can find it in a preview, which has no line numbers. If the same words
-// would lead to another checkpoint too, it adds the name of one of its tests.
-func (c checkpoint) title(all []checkpoint, test string) string {
-	words := cmp.Or(c.step, c.section)
-	isAmbiguous := slices.ContainsFunc(all, func(other checkpoint) bool {
-		return !slices.Equal(other.tests, c.tests) && (other.step == words || other.section == words)
-	})
-	switch {
-	case words == "":
-		return test
-	case isAmbiguous:
-		return fmt.Sprintf(`"%s" up to %s`, words, test)
+// checkpointsOf returns a part's checkpoints. If none of a checkpoint's tests exist, nothing shows that its steps are
+// written, so they become part of the following checkpoint.
+func (l lab) checkpointsOf(part string, existing []string) (all []checkpoint) {
+	var untested *checkpoint
+	for _, c := range l.handout().checkpoints() {
+		c.tests = slices.DeleteFunc(c.tests, func(test string) bool { return l.partOf(test) != part })
+		if len(c.tests) == 0 {
+			continue
+		}
+		if untested != nil {
+			c.start, c.file = untested.start, untested.file
+		}
+		if slices.ContainsFunc(c.tests, func(test string) bool { return slices.Contains(existing, test) }) {
+			all = append(all, c)
+			untested = nil
+		} else {
+			untested = &c
+		}
 	}
-	return `"` + words + `"`
+	return all
 }

@@ -15,7 +15,7 @@ import (
 	"distlabs/labrpc/course"
 )
 
-func TestCheckpointTitles(t *testing.T) {
+func TestWhereCheckpointsStart(t *testing.T) {
 	const page = `
 # 1A: steps
 1. **Write ['Tick'](clock.go).** Make 'TestA1A' pass.
@@ -45,14 +45,43 @@ Make 'TestD1A' pass.
 # not a heading
 '''
 Make 'TestE1A' pass.
+
+- **A remark.**
+
+## Terms
+1. Adopt a larger term.
+
+## Elections
+1. **Run a timer.**
+2. **Vote.** Make 'TestF1A' pass. Then count. Make 'TestG1A' pass.
+
+Make 'TestH1A' pass.
+
+- **Retry.**
+- **Give up.** Make 'TestI1A' pass.
+
+Finally, all your loops must exit. Make 'TestJ1A' pass.
+
+1. **A step of the old part.**
+
+## 1B: another part
+An introduction.
+
+**Before you write**, answer this question.
+
+Write the acceptor.
+
+Make 'TestK1B' pass.
 `
 	all := handoutPage{text: strings.ReplaceAll(page, "'", "`")}.checkpoints()
 	var got []string
 	for _, c := range all {
-		got = append(got, fmt.Sprint(c.line, " ", c.title(all, c.tests[0])))
+		got = append(got, fmt.Sprint(c.start.line, " ", c.start.title()))
 	}
 	require.Equal(t, []string{
-		`2 "Write Tick"`, `14 "Who counts?"`, `20 "Rounds" up to TestC1A`, `22 "Rounds" up to TestD1A`, `28 "Leaving"`,
+		`2 "Write Tick"`, `11 "Who counts?"`, `18 "Wait"`, `18 "Wait"`, `28 "Leaving"`,
+		`33 "Terms", step 1`, `37 "Vote"`, `37 "Vote"`, `41 "Retry"`, `44 "Finally, all your loops must …"`,
+		`53 "Write the acceptor …"`,
 	}, got)
 }
 
@@ -78,7 +107,7 @@ func TestPositionAtEachCheckpoint(t *testing.T) {
 }
 
 var (
-	positionLine     = regexp.MustCompile(`^(\w+: \d+ of \d+) checkpoints? done\. Next: (".+), (\S+):(\d+)$`)
+	positionLine     = regexp.MustCompile(`^(\w+: \d+ of \d+) checkpoints? done\. Next: (".+), working towards (\w+), (\S+):(\d+)$`)
 	recipeCheckpoint = regexp.MustCompile(`(?m)^checkpoint: (.*\w)`)
 )
 
@@ -86,25 +115,37 @@ var (
 func checkPositions(t *testing.T, l lab, checkpoints [][]string) {
 	all := slices.Concat(checkpoints...)
 	require.True(t, slices.IsSortedFunc(all, l.stepOrder().compare), "the earliest failure is explained")
-	byTitle := make(map[string]int)
 	for done, tests := range checkpoints {
 		for _, test := range tests {
 			m := positionLine.FindStringSubmatch(l.positionInHandout(test, all))
 			require.NotNil(t, m, test)
 			require.Equal(t, fmt.Sprintf("%s: %d of %d", l.partOf(test), done, len(checkpoints)), m[1], test)
+			require.Equal(t, test, m[3])
 
-			if other, isUsed := byTitle[m[2]]; isUsed {
-				require.Equal(t, done, other, "two checkpoints have the title %s", m[2])
-			}
-			byTitle[m[2]] = done
-
-			page, err := os.ReadFile(filepath.Join(l.root, m[3]))
+			page, err := os.ReadFile(filepath.Join(l.root, m[4]))
 			require.NoError(t, err)
-			line, err := strconv.Atoi(m[4])
+			line, err := strconv.Atoi(m[5])
 			require.NoError(t, err)
-			require.Contains(t, strings.Split(string(page), "\n")[line-1], test)
+			checkStart(t, strings.Split(string(page), "\n"), line-1, test)
 		}
 		t.Log(l.positionInHandout(tests[0], all))
+	}
+}
+
+// checkStart checks that a student who starts at lines[start] neither skips a numbered step nor repeats a checkpoint on
+// the way to a test.
+func checkStart(t *testing.T, lines []string, start int, test string) {
+	next := slices.IndexFunc(lines[start:], checkpointSentence.MatchString)
+	require.GreaterOrEqual(t, next, 0, test)
+	require.Contains(t, lines[start+next], "`"+test+"`")
+	inFold := false
+	for _, line := range slices.Backward(lines[:start]) {
+		if checkpointSentence.MatchString(line) || partHeading.MatchString(line) {
+			break
+		}
+		if inFold = line == "</details>" || inFold && line != "<details>"; !inFold {
+			require.NotRegexp(t, `^\d+\. `, line, "a step before %s is skipped", test)
+		}
 	}
 }
 
