@@ -82,7 +82,7 @@ func TestVoteFollowsTheLog4B(t *testing.T) {
 				reply := ask(c, 5, p, term, len(other), other[len(other)-1])
 				if want := votes[candidate][voter]; reply.VoteGranted != want {
 					c.Failf(rafttest.VoteUpToDate,
-						"server %d has a log with the terms %v; "+
+						"server %d had confirmed a log with the terms %v; "+
 							"for a candidate with the terms %v its reply was VoteGranted=%t, but should be %t",
 						p, log, other, reply.VoteGranted, want)
 				}

@@ -87,6 +87,15 @@ func TestFailuresAreSorted(t *testing.T) {
 		all:  []*outcome{failed("TestSafe", violation("Order")), after(70, "TestScripted", progress)},
 		want: "TestScripted|TestSafe",
 	}, {
+		name: "any violation without pauses, then one with pauses, then a timeout",
+		all: []*outcome{
+			timeout,
+			after(10, "TestWithPauses", violation("Terms")),
+			failed("TestLive", progress),
+			failed("TestSafe", violation("Order")),
+		},
+		want: "TestSafe|TestLive|TestWithPauses|TestTimeout",
+	}, {
 		name: "different assertions",
 		all: []*outcome{
 			failed("TestA", asserted, "one"),
