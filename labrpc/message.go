@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"distlabs/labgob/wire"
+	"distlabs/labrpc/internal/flood"
 	"distlabs/labrpc/trace"
 )
 
@@ -23,6 +24,9 @@ func (n *Network) request(c *call) {
 	reachable := true
 	if e.named != nil {
 		c.to, reachable = n.resolve(e.named)
+	}
+	if n.cfg.onCall != nil {
+		n.cfg.onCall(flood.Route{From: int(e.from), To: int(c.to), Method: c.method}, n.at)
 	}
 	s := n.streamOf(e)
 	refused := e.inc != nil && e.inc.isDead()

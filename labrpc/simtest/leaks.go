@@ -28,6 +28,9 @@ func (r *run) leftovers() {
 	if r.schedule != nil || r.generated {
 		return // one of thousands of runs
 	}
+	if r.flooded.Load() {
+		return // the nodes had no time to stop
+	}
 	if leak != "" && !r.opt.LeaksFail {
 		if !r.failed() {
 			r.note(LeakedGoroutines, "goroutines were still waiting after the test ended, "+leak)

@@ -172,6 +172,7 @@ func (w *World) Recover() {
 // alive ends the calling goroutine if the run has failed.
 func (w *World) alive() {
 	w.run.loops.active.Store(true)
+	w.run.floods.TestActed()
 	if w.run.failed() {
 		runtime.Goexit()
 	}

@@ -1,0 +1,28 @@
+package simtest_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"distlabs/labrpc"
+	"distlabs/labrpc/internal/flood"
+	"distlabs/labrpc/simtest"
+)
+
+func TestFloodNamesTheSleep(t *testing.T) {
+	if testing.Short() && labrpc.RaceEnabled {
+		t.Skip("thousands of goroutines are slow under the race detector")
+	}
+	for _, test := range []string{"TestFlood", "TestFloodAfterCrash", "TestFloodAtEnd"} {
+		t.Run(test, func(t *testing.T) {
+			dir := t.TempDir()
+			p := startWith(t, flood.Variable+"=1", "^"+test+"$", "-test.artifacts", "-test.outputdir", dir)
+			p.dir = dir
+			f := p.result(t).Failure
+			require.NotNil(t, f)
+			require.Equal(t, simtest.TinySleeps, f.Rule)
+			require.Contains(t, f.Text, "node.go:14")
+		})
+	}
+}
