@@ -79,7 +79,7 @@ func (l lab) program(ctx context.Context, name string) (path string, err error) 
 	}
 	defer computer.Compiling("the program " + name)()
 	cmd := l.goCommand(ctx, "build", "-o", path, "./labrpc/cmd/"+name)
-	if out, err := cmd.CombinedOutput(); err != nil {
+	if out, err := buildProgram(cmd, path); err != nil {
 		return "", toolchain.Explain(fmt.Errorf("compile %s: %w\n%s", name, err, out))
 	}
 	return path, nil

@@ -59,6 +59,7 @@ func TestLab(t *testing.T) {
 		test func(*testing.T, *starter)
 	}{
 		{"compiles once", compilesOnce},
+		{"damaged program", damagedProgram},
 		{"compile error", compileError},
 		{"untested Go", untestedGo},
 		{"full disk", fullDisk},
@@ -136,6 +137,22 @@ func (s *starter) programs() int {
 	kept, err := filepath.Glob(filepath.Join(s.root, "out", "bin", "*"))
 	require.NoError(s.t, err)
 	return len(kept)
+}
+
+// After a power cut, the compiled program may be truncated or full of zeros.
+func damagedProgram(t *testing.T, s *starter) {
+	s.run("test")
+	for name, damage := range map[string]func(string) string{
+		"truncated": func(program string) string { return program[:len(program)/4] },
+		"zeros":     func(program string) string { return string(make([]byte, len(program))) },
+	} {
+		kept, err := filepath.Glob(filepath.Join(s.root, "out", "bin", "lab-main-*"))
+		require.NoError(t, err)
+		require.Len(t, kept, 1)
+		s.write("out/bin/"+filepath.Base(kept[0]), damage(read(t, kept[0])))
+		status, _, errs := s.run("test")
+		require.Equal(t, 3, status, "%s: %s", name, errs)
+	}
 }
 
 // lab-main is compiled once, and again after a change of its sources. It gets the arguments, and its exit

@@ -39,7 +39,7 @@ func Untested(env ...string) string {
 // HowToSwitch returns the instructions for switching to the newest tested version, and back.
 func HowToSwitch() string {
 	return "To switch to a tested version, run:\n    go env -w GOTOOLCHAIN=" + Newest() +
-		"\nTo undo this after the course, run:\n    go env -u GOTOOLCHAIN"
+		"\nTo undo this after the course, or if the download fails, run:\n    go env -w GOTOOLCHAIN=auto"
 }
 
 // Explain adds advice to the error of a build or a tool if the version of Go is untested. Otherwise it returns err.
