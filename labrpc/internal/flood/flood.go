@@ -47,7 +47,7 @@ type Streak struct {
 
 // A Detector looks for a flood in one run. The zero value is ready to use.
 type Detector struct {
-	testActed atomic.Bool // since the last request
+	testActed atomic.Bool // since Add last checked
 
 	// These fields belong to the network's dispatcher.
 	testActedAt time.Duration
@@ -76,15 +76,19 @@ func (d *Detector) Add(r Route, at time.Duration) *Streak {
 	if r.From < 0 || d.hasty == limit {
 		return nil
 	}
-	if d.testActed.Swap(false) {
-		d.testActedAt = at
-	}
 	s, pause := d.extendStreak(r, at)
-	isPrompted := at == d.testActedAt || r.From < len(d.receivedAt) && at == d.receivedAt[r.From]
+	isPrompted := r.From < len(d.receivedAt) && at == d.receivedAt[r.From]
 	if pause == 0 || isPrompted {
 		return nil
 	}
 	if s.hasty++; s.hasty <= coincidences {
+		return nil
+	}
+	// This check comes last because the race detector treats it as synchronisation, which could hide a race.
+	if d.testActed.Swap(false) {
+		d.testActedAt = at
+	}
+	if at == d.testActedAt {
 		return nil
 	}
 	if at-d.windowStart > window {
