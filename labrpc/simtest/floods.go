@@ -5,6 +5,7 @@ import (
 	"os"
 	"runtime"
 	"slices"
+	"testing/synctest"
 	"time"
 
 	"distlabs/labrpc/internal/flood"
@@ -93,6 +94,7 @@ func (r *run) checkLateFlood() {
 		time.Sleep(wait)
 		if started := runtime.NumGoroutine() - before; started >= lateFlood {
 			r.flooded.Store(true)
+			synctest.Wait() // the loop may have woken at this instant too
 			text := fmt.Sprintf("your code started %d goroutines in %v.%s", started, wait, sourceOfCalls(r.mine()))
 			r.late(&Failure{Cause: Stalled, Rule: TinySleeps, Text: text, Why: whyFlood})
 			return
