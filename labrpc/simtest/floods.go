@@ -49,7 +49,9 @@ func sourceOfCalls(inside []goroutine) string {
 		byID[inside[i].ID] = &inside[i]
 	}
 	var callers, starters []goroutine
-	for _, g := range inside {
+	const samples = 200 // examining every stack would take seconds
+	for group := range slices.Chunk(inside, max(1, len(inside)/samples)) {
+		g := group[0]
 		if !calls(&g) {
 			continue
 		}
