@@ -168,3 +168,15 @@ func checkCount(numbers []uint64) error {
 	}
 	return nil
 }
+
+// checkDistinct checks [EveryEventCounts] for a clock that doesn't count 1, 2, 3: no two events may share a number.
+func checkDistinct(numbers []uint64) error {
+	slices.Sort(numbers)
+	for i := 1; i < len(numbers); i++ {
+		if numbers[i] == numbers[i-1] {
+			return broken(EveryEventCounts, "several goroutines in process 0 used the clock at the same time, and "+
+				"two events got the number %d", numbers[i])
+		}
+	}
+	return nil
+}

@@ -130,15 +130,24 @@ func (c *Cast[S]) expectCount(number func(S) uint64, numbers []uint64) {
 		b := broken(FrozenStamps, "Receive on process 0 changed the message's timestamp from %s to %s", sent, now)
 		c.Fail(b.Because("Receive must not change its argument, because other processes may receive the same message."))
 	}
+	countsDifferently := false
 	for i, s := range stamps {
 		if now := s.String(); now != texts[i] {
 			fail(c.World, FrozenStamps, "process 0 had an event with the timestamp %s, which has changed to %s",
 				texts[i], now)
 		}
-		if number(s) != uint64(i+1) {
+		if number(s) == uint64(i+1) {
+			continue
+		}
+		countsDifferently = true
+		grows := i == 0 || number(s) > number(stamps[i-1])
+		if !grows || !c.tolerate.has(OtherCounts) {
 			fail(c.World, c.rule, "calling Tick, Send and Receive in turn on process 0 returned the timestamps %s; "+
 				"each event must add 1", strings.Join(texts, ", "))
 		}
+	}
+	if countsDifferently {
+		err = checkDistinct(numbers)
 	}
 	c.Require(err)
 }

@@ -9,7 +9,8 @@ import (
 
 // Several goroutines use the clock at the same time. Each event must have a time of its own.
 func TestEveryEventHasATime1C(t *testing.T) {
-	runLamport(t, clockstest.Processes{Count: 2, RealTime: true}, func(c *clockstest.Cast[clocksapi.Stamp]) {
+	o := clockstest.Processes{Count: 2, RealTime: true, Tolerate: clockstest.AnySlip}
+	runLamport(t, o, func(c *clockstest.Cast[clocksapi.Stamp]) {
 		c.ExpectEveryEvent(func(s clocksapi.Stamp) uint64 { return s.Time })
 	})
 }

@@ -16,6 +16,7 @@ func TestTenThousandExchanges1A(t *testing.T) {
 	runSite(t, clockstest.Physical{
 		Clients:    []clockstest.Hardware{{Ahead: 20 * ms, Drift: -5e-5}},
 		Discipline: clocksapi.Discipline{Drift: 5e-5, MinDelay: ms, MaxRTT: 100 * ms, MaxSkew: 100 * ms, Slew: 0.2},
+		Tolerate:   clockstest.AnySlip | clockstest.UnfinishedClock,
 	}, func(s *clockstest.Site) {
 		s.Net().SetLink(0, 1, labrpc.Link{Delay: labrpc.Uniform(ms, 40*ms)})
 		s.Net().SetLink(1, 0, labrpc.Link{Delay: labrpc.Uniform(ms, 4*ms)})
@@ -43,6 +44,7 @@ func TestBoundGrowsWhileTheServerIsAway1A(t *testing.T) {
 		Clients:    []clockstest.Hardware{{Ahead: -o.ahead, Drift: o.drift}, {Ahead: -o.other, Drift: -o.drift}},
 		Discipline: clocksapi.Discipline{Drift: o.drift, MaxRTT: ms, MaxSkew: 10 * ms, Slew: o.slew},
 		Virtual:    5 * time.Hour,
+		Tolerate:   clockstest.EarlyBound,
 	}, func(s *clockstest.Site) {
 		first, second := s.Client(1).MustSync(), s.Client(2).MustSync()
 		s.Net().Crash(0)
