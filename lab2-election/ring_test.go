@@ -23,10 +23,11 @@ func TestOnceAroundTheRing2C(t *testing.T) {
 
 // Processes 2 and 3 are down. Process 1 sends the message to process 4 instead.
 func TestDeadSuccessorsAreSkipped2C(t *testing.T) {
-	runRing(t, electiontest.Election{Processes: 6}, func(c *electiontest.Electorate) {
+	runRing(t, electiontest.Election{Processes: 6, Tolerate: electiontest.AnySlip}, func(c *electiontest.Electorate) {
 		c.Crash(2, 3)
 		c.Elect(0)
 		c.WaitForCoordinator(electiontest.NextThatIsUp)
+		c.WaitUntilSent(electiontest.NextThatIsUp, 4, "Ring.Election") // guessing the winner isn't enough
 		c.Settle()
 		c.Expect(electiontest.Agreement, 1, 5)
 	})
@@ -35,7 +36,8 @@ func TestDeadSuccessorsAreSkipped2C(t *testing.T) {
 // Two processes start an election at the same time. Each election takes two messages for
 // each of the four processes that are up, and two for process 4, which is down.
 func TestTwoInitiators2C(t *testing.T) {
-	runRing(t, electiontest.Election{Processes: 5, RealTime: true}, func(c *electiontest.Electorate) {
+	o := electiontest.Election{Processes: 5, RealTime: true, Tolerate: electiontest.AnySlip}
+	runRing(t, o, func(c *electiontest.Electorate) {
 		c.Crash(4)
 		c.Elect(0, 2)
 		c.WaitForCoordinator(electiontest.EveryElectionEnds)
@@ -48,9 +50,11 @@ func TestTwoInitiators2C(t *testing.T) {
 // The last process is the heaviest, and the first one starts the election. During the next election, Chosen must still
 // return the winner.
 func TestEveryoneIsOnTheList2C(t *testing.T) {
-	runRing(t, electiontest.Election{Processes: 3}, func(c *electiontest.Electorate) {
+	o := electiontest.Election{Processes: 3, Tolerate: electiontest.AnySlip &^ electiontest.UnorderedLists}
+	runRing(t, o, func(c *electiontest.Electorate) {
 		c.Elect(0)
 		c.WaitForCoordinator(electiontest.Agreement)
+		c.WaitUntilSent(electiontest.ListIsTheLiving, 3, "Ring.Election") // guessing the winner isn't enough
 		c.Settle()
 		c.Expect(electiontest.Agreement, 0, 2)
 		c.Elect(0)
@@ -63,7 +67,8 @@ func TestEveryoneIsOnTheList2C(t *testing.T) {
 // once. The old ELECTION returns to it with process 4 on the list, which is down. Process 1 must
 // recognise by the round that the message is old.
 func TestCrashesDuringElections2C(t *testing.T) {
-	runRing(t, electiontest.Election{Processes: 6, Random: true, Duplicate: 0.1}, func(c *electiontest.Electorate) {
+	o := electiontest.Election{Processes: 6, Random: true, Duplicate: 0.1, Tolerate: electiontest.AnySlip}
+	runRing(t, o, func(c *electiontest.Electorate) {
 		for range 5 {
 			c.RandomFaults(4)
 			c.Settle()
@@ -72,7 +77,7 @@ func TestCrashesDuringElections2C(t *testing.T) {
 			c.Settle()
 		}
 	})
-	runRing(t, electiontest.Election{Processes: 5}, func(c *electiontest.Electorate) {
+	runRing(t, electiontest.Election{Processes: 5, Tolerate: electiontest.AnySlip}, func(c *electiontest.Electorate) {
 		c.Elect(1)
 		c.Sleep(45 * time.Millisecond) // process 4 has sent it on
 		c.Crash(4, 1)
@@ -88,7 +93,8 @@ func TestCrashesDuringElections2C(t *testing.T) {
 // after a crash. The weights are negative, or so far apart that subtracting them overflows. Config.Bound is 70 ms.
 func TestHeaviestOfTheList2C(t *testing.T) {
 	weights := simtest.Vary(t, []int{-50, -12, -3, -3, -9}, []int{math.MinInt, -1, math.MaxInt, math.MaxInt, 0})
-	runRing(t, electiontest.Election{Processes: 5, Weights: weights, Bound: 70 * ms}, func(c *electiontest.Electorate) {
+	o := electiontest.Election{Processes: 5, Weights: weights, Bound: 70 * ms, Tolerate: electiontest.AnySlip}
+	runRing(t, o, func(c *electiontest.Electorate) {
 		c.Elect(0)
 		c.WaitForChosen(electiontest.Agreement, 3)
 		c.Elect(3) // now process 2 is the last one on the list
@@ -106,21 +112,22 @@ func TestHeaviestOfTheList2C(t *testing.T) {
 // The initiator must still discard it. In the third run, a finished election's two-turn timeout expires during the
 // next election, and must not make the initiator start over.
 func TestMessagesAreRemoved2C(t *testing.T) {
-	runRing(t, electiontest.Election{Processes: 7, Random: true}, func(c *electiontest.Electorate) {
+	o := electiontest.Election{Processes: 7, Random: true, Tolerate: electiontest.AnySlip}
+	runRing(t, o, func(c *electiontest.Electorate) {
 		c.Crash(6)
 		c.Elect(3, 3) // the second call has no effect
 		c.WaitForCoordinator(electiontest.Agreement)
 		c.Settle()
 		c.ExpectSent(electiontest.RingCount, 2*6+2, "Ring.Election", "Ring.Coordinator")
 	})
-	runRing(t, electiontest.Election{Processes: 5}, func(c *electiontest.Electorate) {
+	runRing(t, electiontest.Election{Processes: 5, Tolerate: electiontest.AnySlip}, func(c *electiontest.Electorate) {
 		c.Elect(1)
 		c.WaitUntilSent(electiontest.Agreement, 1, "Ring.Coordinator")
 		c.Crash(0)
 		c.Settle()
 		c.ExpectSent(electiontest.OneTurn, 4+1, "Ring.Coordinator")
 	})
-	runRing(t, electiontest.Election{Processes: 5}, func(c *electiontest.Electorate) {
+	runRing(t, electiontest.Election{Processes: 5, Tolerate: electiontest.AnySlip}, func(c *electiontest.Electorate) {
 		c.Elect(1)
 		c.Sleep(2*c.Config.Turn() - 3*c.Config.Bound)
 		c.Elect(1)
@@ -133,7 +140,8 @@ func TestMessagesAreRemoved2C(t *testing.T) {
 // the winner, process 1, has crashed, and process 0 has started another election. The old messages must not affect the
 // new election, which process 2 must win.
 func TestMessagesOfAnEarlierRound2C(t *testing.T) {
-	runRing(t, electiontest.Election{Processes: 3, Weights: []int{0, 2, 1}}, func(c *electiontest.Electorate) {
+	o := electiontest.Election{Processes: 3, Weights: []int{0, 2, 1}, Tolerate: electiontest.AnySlip}
+	runRing(t, o, func(c *electiontest.Electorate) {
 		quick := labrpc.Fixed(ms / 10)
 		c.Net().SetLinks(labrpc.Link{Delay: quick})
 		c.Net().SetLink(2, 0, labrpc.Link{Delay: quick, Duplicate: 1, ReorderBy: labrpc.Fixed(9 * ms)})
@@ -149,14 +157,16 @@ func TestMessagesOfAnEarlierRound2C(t *testing.T) {
 // All the other processes are down, so process 1 must become the coordinator. Before its election, Chosen must return
 // false. In the second run, the ring has only one process.
 func TestAlone2C(t *testing.T) {
-	runRing(t, electiontest.Election{Processes: 8}, func(c *electiontest.Electorate) {
+	o := electiontest.Election{Processes: 8, Tolerate: electiontest.AnySlip &^ electiontest.ElectionAtStart}
+	runRing(t, o, func(c *electiontest.Electorate) {
 		c.Crash(0, 2, 3, 4, 5, 6, 7)
 		c.ExpectNone(electiontest.Agreement, 1)
 		c.Elect(1)
 		c.WaitForCoordinator(electiontest.Agreement)
 		c.Settle()
 	})
-	runRing(t, electiontest.Election{Processes: 1}, func(c *electiontest.Electorate) {
+	o = electiontest.Election{Processes: 1, Tolerate: electiontest.AnySlip &^ electiontest.ElectionAtStart}
+	runRing(t, o, func(c *electiontest.Electorate) {
 		c.Elect(0)
 		c.WaitForCoordinator(electiontest.Agreement)
 		c.Settle()
@@ -167,7 +177,7 @@ func TestAlone2C(t *testing.T) {
 // the ELECTION is lost in two rounds in a row. In the second run, the COORDINATOR is lost before it reaches processes 4
 // and 0. Both times, the processes that are up must agree on a coordinator.
 func TestCarrierDies2C(t *testing.T) {
-	runRing(t, electiontest.Election{Processes: 7}, func(c *electiontest.Electorate) {
+	runRing(t, electiontest.Election{Processes: 7, Tolerate: electiontest.AnySlip}, func(c *electiontest.Electorate) {
 		c.Elect(1)
 		c.WaitUntilSent(electiontest.Agreement, 3, "Ring.Election") // from process 3 to process 4
 		c.Sleep(12 * ms)                                            // process 4 has sent it on
@@ -181,7 +191,7 @@ func TestCarrierDies2C(t *testing.T) {
 		c.Settle()
 		c.Expect(electiontest.Agreement, 1, 3)
 	})
-	runRing(t, electiontest.Election{Processes: 5}, func(c *electiontest.Electorate) {
+	runRing(t, electiontest.Election{Processes: 5, Tolerate: electiontest.AnySlip}, func(c *electiontest.Electorate) {
 		c.Elect(1)
 		c.WaitUntilSent(electiontest.Agreement, 1, "Ring.Coordinator") // from process 1 to process 2
 		c.Sleep(12 * ms)                                               // process 2 has sent it on
@@ -195,7 +205,8 @@ func TestCarrierDies2C(t *testing.T) {
 // The heaviest process restarts twice and becomes the coordinator each time. Its first election after a restart must
 // succeed, and take exactly two messages for each process.
 func TestRecoveredProcessElects2C(t *testing.T) {
-	runRing(t, electiontest.Election{Processes: 4, Random: true}, func(c *electiontest.Electorate) {
+	o := electiontest.Election{Processes: 4, Random: true, Tolerate: electiontest.AnySlip}
+	runRing(t, o, func(c *electiontest.Electorate) {
 		elect := func(p labrpc.NodeID) {
 			c.Elect(p)
 			c.WaitForCoordinator(electiontest.Agreement)

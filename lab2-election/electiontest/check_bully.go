@@ -11,12 +11,17 @@ import (
 // NewBullyChecker returns a checker of [HeavierOnly], [TakeOverAnswers] and [HeaviestWins].
 // The test decides which messages the processes in mute send, so they are not checked.
 func NewBullyChecker(cfg electionapi.Config, mute ...labrpc.NodeID) trace.Checker {
+	return newBullyChecker(cfg, 0, mute)
+}
+
+func newBullyChecker(cfg electionapi.Config, tolerate Slips, mute []labrpc.NodeID) trace.Checker {
 	c := &bullyChecker{
-		cfg:    cfg,
-		roster: newRoster(),
-		mute:   make(map[int]bool),
-		owed:   make(map[[2]int]int),
-		asked:  make(map[[2]int]time.Duration),
+		cfg:      cfg,
+		tolerate: tolerate,
+		roster:   newRoster(),
+		mute:     make(map[int]bool),
+		owed:     make(map[[2]int]int),
+		asked:    make(map[[2]int]time.Duration),
 	}
 	for _, p := range mute {
 		c.mute[int(p)] = true
@@ -25,13 +30,14 @@ func NewBullyChecker(cfg electionapi.Config, mute ...labrpc.NodeID) trace.Checke
 }
 
 type bullyChecker struct {
-	cfg    electionapi.Config
-	record record
-	roster roster
-	mute   map[int]bool
-	cut    bool                     // the test has cut links, so processes cannot know which others are up
-	owed   map[[2]int]int           // by heavier and lighter process: ELECTIONs without a TAKE-OVER
-	asked  map[[2]int]time.Duration // by sender and receiver: when the last ELECTION was sent
+	cfg      electionapi.Config
+	tolerate Slips
+	record   record
+	roster   roster
+	mute     map[int]bool
+	cut      bool                     // the test has cut links, so processes cannot know which others are up
+	owed     map[[2]int]int           // by heavier and lighter process: ELECTIONs without a TAKE-OVER
+	asked    map[[2]int]time.Duration // by sender and receiver: when the last ELECTION was sent
 }
 
 // observe checks each message that a process sends, until the test cuts a link.
@@ -64,7 +70,7 @@ func (c *bullyChecker) observe(e *trace.Event) (b *trace.RuleError) {
 
 // election checks [HeavierOnly]: the receiver of an ELECTION must be heavier than its sender.
 func (c *bullyChecker) election(e *trace.Event) *trace.RuleError {
-	if heavier(c.cfg, e.To, e.From) {
+	if heavier(c.cfg, e.To, e.From) || c.tolerate.has(NeedlessMessages) {
 		return nil
 	}
 	return Rules.BrokenAt(HeavierOnly, e, "%s sent ELECTION to %s, which is lighter",

@@ -20,21 +20,25 @@ import (
 //     next process too.
 //
 // A process that has tried all the others may call its own handler instead of sending itself the message.
-func NewRingChecker(cfg electionapi.Config) trace.Checker {
+func NewRingChecker(cfg electionapi.Config) trace.Checker { return newRingChecker(cfg, 0) }
+
+func newRingChecker(cfg electionapi.Config, tolerate Slips) trace.Checker {
 	c := &ringChecker{
-		cfg:     cfg,
-		roster:  newRoster(),
-		lists:   make(map[string]bool),
-		seen:    make(map[string]*trace.Event),
-		hops:    make(map[string]map[int]bool),
-		began:   make(map[string]int),
-		onCrash: make(map[int][]func()),
+		cfg:      cfg,
+		tolerate: tolerate,
+		roster:   newRoster(),
+		lists:    make(map[string]bool),
+		seen:     make(map[string]*trace.Event),
+		hops:     make(map[string]map[int]bool),
+		began:    make(map[string]int),
+		onCrash:  make(map[int][]func()),
 	}
 	return trace.CheckerFunc(c.observe)
 }
 
 type ringChecker struct {
 	cfg      electionapi.Config
+	tolerate Slips
 	roster   roster
 	record   record
 	crashes  int                     // of all processes
@@ -87,16 +91,20 @@ func (c *ringChecker) observe(e *trace.Event) (b *trace.RuleError) {
 // election checks [ListIsTheLiving] for an ELECTION. The initiator must send a list that contains only itself. Every
 // other process must send a list that it has received, with itself appended, and must not be on it already.
 func (c *ringChecker) election(e *trace.Event, args *electionapi.RingElectionArgs) *trace.RuleError {
+	list := args.List
+	if c.tolerate.has(UnorderedLists) {
+		list = inUsualOrder(list, args.Initiator, labrpc.NodeID(e.From))
+	}
 	if e.Arrives(e.Method) {
-		c.lists[listKey(e.To, args.Initiator, args.List)] = true
+		c.lists[c.listKey(e.To, args.Initiator, list)] = true
 		return c.passes(e, args.Initiator, args.Round)
 	}
-	if len(args.List) == 0 || args.List[len(args.List)-1] != labrpc.NodeID(e.From) {
+	if len(list) == 0 || list[len(list)-1] != labrpc.NodeID(e.From) {
 		return Rules.BrokenAt(ListIsTheLiving, e,
 			"process %d sent an ELECTION with the list %v, which doesn't end with its own number",
 			e.From, args.List)
 	}
-	rest := args.List[:len(args.List)-1]
+	rest := list[:len(list)-1]
 	switch {
 	case slices.Contains(rest, labrpc.NodeID(e.From)):
 		return Rules.BrokenAt(ListIsTheLiving, e,
@@ -106,11 +114,11 @@ func (c *ringChecker) election(e *trace.Event, args *electionapi.RingElectionArg
 		return Rules.BrokenAt(ListIsTheLiving, e,
 			"process %d started an ELECTION with the list %v; the initial list must contain only the initiator",
 			e.From, args.List)
-	case int(args.Initiator) != e.From && !c.lists[listKey(e.From, args.Initiator, rest)]:
+	case int(args.Initiator) != e.From && !c.lists[c.listKey(e.From, args.Initiator, rest)]:
 		return c.inventedList(e, args, rest)
 	}
 	sender := e.From
-	c.allowShortcut(e, func() { c.lists[listKey(sender, args.Initiator, args.List)] = true })
+	c.allowShortcut(e, func() { c.lists[c.listKey(sender, args.Initiator, list)] = true })
 	return c.next(e)
 }
 
@@ -123,21 +131,25 @@ func (c *ringChecker) coordinator(e *trace.Event, args *electionapi.RingCoordina
 	}
 	initiates := int(args.Initiator) == e.From
 	received := c.hops[turnOf(e.From, args)]
+	checksHops := !c.tolerate.has(WrongHops)
 	switch {
-	case !initiates && len(received) > 0 && !received[args.Hops-1]:
+	case checksHops && !initiates && len(received) > 0 && !received[args.Hops-1]:
 		return c.wrongHops(e, args, received)
-	case initiates && !c.lists[listKey(e.From, args.Initiator, args.Living)]:
+	case initiates && !c.lists[c.listKey(e.From, args.Initiator, args.Living)]:
 		return c.changedList(e, args)
-	case args.Hops < 1:
+	case checksHops && args.Hops < 1:
 		return Rules.BrokenAt(OneTurn, e, "process %d sent a COORDINATOR with hops = %d; the count starts at 1",
 			e.From, args.Hops)
-	case args.Hops > len(args.Living):
+	case checksHops && args.Hops > len(args.Living):
 		return Rules.BrokenAt(OneTurn, e, "process %d sent process %d's COORDINATOR (round %d) with hops = %d, but "+
 			"its list has only %d processes; the message must be discarded once hops equals the length of the list",
 			e.From, args.Initiator, args.Round, args.Hops, len(args.Living))
 	}
 	sender := e.From
 	c.allowShortcut(e, func() { c.recordHops(sender, args) })
+	if initiates && c.tolerate.has(BroadcastResult) {
+		return nil
+	}
 	return c.next(e)
 }
 
@@ -169,7 +181,10 @@ func turnOf(process int, args *electionapi.RingCoordinatorArgs) string {
 }
 
 // listKey identifies the list in an ELECTION of an initiator that has arrived at a process.
-func listKey(at int, initiator labrpc.NodeID, list []labrpc.NodeID) string {
+func (c *ringChecker) listKey(at int, initiator labrpc.NodeID, list []labrpc.NodeID) string {
+	if c.tolerate.has(UnorderedLists) {
+		list = slices.Compact(slices.Sorted(slices.Values(list)))
+	}
 	return fmt.Sprint(at, initiator, list)
 }
 

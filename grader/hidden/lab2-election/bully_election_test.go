@@ -12,7 +12,8 @@ import (
 func TestTenIsMoreThanNine2B(t *testing.T) {
 	n := simtest.Rarely(t, 201, 11)
 	bound := simtest.Vary(t, 10*ms, 600*ms, 10*ms, 70*ms)
-	runBully(t, electiontest.Election{Processes: n, Bound: bound}, func(c *electiontest.Electorate) {
+	o := electiontest.Election{Processes: n, Bound: bound, Tolerate: electiontest.AnySlip}
+	runBully(t, o, func(c *electiontest.Electorate) {
 		c.Elect(node(n - 3))
 		c.WaitForCoordinator(electiontest.Agreement)
 		c.Settle()
@@ -23,7 +24,7 @@ func TestTenIsMoreThanNine2B(t *testing.T) {
 // Processes restart one after the other, from the lightest to the heaviest, which restarts twice. All have the weight
 // 0, so their numbers decide. Each must take over from the lighter coordinator.
 func TestRecoveredOneByOne2B(t *testing.T) {
-	o := electiontest.Election{Processes: 6, Weights: make([]int, 6), Random: true}
+	o := electiontest.Election{Processes: 6, Weights: make([]int, 6), Random: true, Tolerate: electiontest.AnySlip}
 	runBully(t, o, func(c *electiontest.Electorate) {
 		c.Crash(3, 4, 5)
 		c.Elect(0)

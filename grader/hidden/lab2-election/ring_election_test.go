@@ -16,7 +16,8 @@ func TestDeadAreNotOnTheList2C(t *testing.T) {
 	n := simtest.Rarely(t, 200, 5)
 	down := simtest.Rarely(t, 12, 1)
 	bound := simtest.Vary(t, 10*ms, 70*ms)
-	runRing(t, electiontest.Election{Processes: n, Bound: bound}, func(c *electiontest.Electorate) {
+	o := electiontest.Election{Processes: n, Bound: bound, Tolerate: electiontest.AnySlip}
+	runRing(t, o, func(c *electiontest.Electorate) {
 		for i := range down {
 			c.Crash(node(n - 1 - i))
 		}
@@ -33,14 +34,16 @@ func TestDeadAreNotOnTheList2C(t *testing.T) {
 // each other, they don't come back within two turns.
 func TestAllInitiate2C(t *testing.T) {
 	const n = 6
-	runRing(t, electiontest.Election{Processes: n, Random: true}, func(c *electiontest.Electorate) {
+	o := electiontest.Election{Processes: n, Random: true, Tolerate: electiontest.AnySlip}
+	runRing(t, o, func(c *electiontest.Electorate) {
 		c.Elect(0, 1, 2, 3, 4, 5)
 		c.WaitForCoordinator(electiontest.EveryElectionEnds)
 		c.Settle()
 		c.ExpectSent(electiontest.EveryElectionEnds, n*n, "Ring.Election")
 		c.ExpectSent(electiontest.EveryElectionEnds, n*n, "Ring.Coordinator")
 	})
-	runRing(t, electiontest.Election{Processes: 2 * n, Random: true}, func(c *electiontest.Electorate) {
+	o = electiontest.Election{Processes: 2 * n, Random: true, Tolerate: electiontest.AnySlip}
+	runRing(t, o, func(c *electiontest.Electorate) {
 		c.Crash(6, 7, 8, 9, 10, 11)
 		c.Elect(0, 1, 2, 3, 4, 5)
 		c.WaitForCoordinator(electiontest.EveryElectionEnds)
@@ -51,7 +54,7 @@ func TestAllInitiate2C(t *testing.T) {
 // The initiator crashes while its ELECTION travels around the ring. The message must not travel forever, and the
 // others must agree on a coordinator. Later that one crashes, and so does the initiator of the next election, twice.
 func TestInitiatorDies2C(t *testing.T) {
-	runRing(t, electiontest.Election{Processes: 8}, func(c *electiontest.Electorate) {
+	runRing(t, electiontest.Election{Processes: 8, Tolerate: electiontest.AnySlip}, func(c *electiontest.Electorate) {
 		for initiator, coordinator := range nodes(7, 6, 5) {
 			c.Count()
 			c.Elect(node(initiator))
@@ -68,7 +71,8 @@ func TestInitiatorDies2C(t *testing.T) {
 // The initiator crashes while its COORDINATOR travels around the ring. The message must not
 // travel forever.
 func TestInitiatorDiesTelling2C(t *testing.T) {
-	runRing(t, electiontest.Election{Processes: 5}, func(c *electiontest.Electorate) {
+	o := electiontest.Election{Processes: 5, Tolerate: electiontest.AnySlip &^ electiontest.WrongHops}
+	runRing(t, o, func(c *electiontest.Electorate) {
 		c.Elect(1)
 		c.WaitUntilSent(electiontest.Agreement, 2, "Ring.Coordinator")
 		c.Crash(1)

@@ -27,7 +27,12 @@ func TestRandomSchedules2B(t *testing.T) {
 // After a first election, random schedules follow: processes crash, restart and start ring elections at any time. Every
 // message to a process that is up arrives within the bound.
 func TestRandomSchedules2C(t *testing.T) {
-	simtest.Explore(t, 1000, func(t *testing.T) { runRing(t, electiontest.Election{Processes: 4}, electFirst) })
+	simtest.Explore(t, 1000, func(t *testing.T) {
+		runRing(t, electiontest.Election{Processes: 4}, func(c *electiontest.Electorate) {
+			electFirst(c)
+			c.WaitUntilSent(electiontest.ListIsTheLiving, 4, "Ring.Election") // guessing the winner isn't enough
+		})
+	})
 }
 
 func electFirst(c *electiontest.Electorate) {
