@@ -20,8 +20,9 @@ type songs = map[labrpc.NodeID]chordapi.Share
 // fetched directly from servent 3. The first query must take exactly three messages.
 func TestGnutellaThereAndBack3A(t *testing.T) {
 	g := searchtest.Gnutella{
-		Graph: searchtest.Line(4),
-		Songs: songs{1: searchtest.Songs("Girl.mp3"), 3: searchtest.Songs("Yellow Submarine.mp3")},
+		Graph:    searchtest.Line(4),
+		Songs:    songs{1: searchtest.Songs("Girl.mp3"), 3: searchtest.Songs("Yellow Submarine.mp3")},
+		Tolerate: searchtest.AnySlip &^ searchtest.Echoes,
 	}
 	runGnutella(t, g, func(o *searchtest.Overlay) {
 		s := o.Search(0, "submarine")
@@ -35,8 +36,9 @@ func TestGnutellaThereAndBack3A(t *testing.T) {
 // a servent that already has the query, and end there. The search must take exactly eight messages.
 func TestGnutellaTriangle3A(t *testing.T) {
 	g := searchtest.Gnutella{
-		Graph: searchtest.Graph{{1, 2}, {0, 2, 3}, {0, 1, 3}, {1, 2, 4}, {3}},
-		Songs: songs{4: searchtest.Songs("Girl.mp3")},
+		Graph:    searchtest.Graph{{1, 2}, {0, 2, 3}, {0, 1, 3}, {1, 2, 4}, {3}},
+		Songs:    songs{4: searchtest.Songs("Girl.mp3")},
+		Tolerate: searchtest.AnySlip &^ searchtest.Echoes,
 	}
 	runGnutella(t, g, func(o *searchtest.Overlay) {
 		o.ExpectFloodCost(o.Search(0, "girl"))
@@ -47,7 +49,13 @@ func TestGnutellaTriangle3A(t *testing.T) {
 // finds it.
 func TestGnutellaHorizon3A(t *testing.T) {
 	share := songs{3: searchtest.Songs("Girl.mp3"), 4: searchtest.Songs("Taxman.mp3")}
-	runGnutella(t, searchtest.Gnutella{Graph: searchtest.Line(6), Songs: share, TTL: 3}, func(o *searchtest.Overlay) {
+	g := searchtest.Gnutella{
+		Graph:    searchtest.Line(6),
+		Songs:    share,
+		TTL:      3,
+		Tolerate: searchtest.AnySlip &^ searchtest.LongQueries,
+	}
+	runGnutella(t, g, func(o *searchtest.Overlay) {
 		o.ExpectBall(o.Search(0, "girl"))
 		o.ExpectBall(o.Search(0, "taxman"))
 		o.ExpectBall(o.Search(1, "taxman"))
@@ -60,9 +68,10 @@ func TestGnutellaHorizon3A(t *testing.T) {
 func TestGnutellaDuplicatesAreNothingNew3A(t *testing.T) {
 	many := searchtest.Songs("Love Me Do.mp3", "All You Need Is Love.mp3", "Girl.mp3", "And I Love Her.mp3")
 	g := searchtest.Gnutella{
-		Graph: searchtest.Circle(6),
-		Wire:  searchtest.Wire{Random: true, Duplicate: 1},
-		Songs: songs{0: many, 1: many, 3: many},
+		Graph:    searchtest.Circle(6),
+		Wire:     searchtest.Wire{Random: true, Duplicate: 1},
+		Songs:    songs{0: many, 1: many, 3: many},
+		Tolerate: searchtest.AnySlip &^ searchtest.SplitHits,
 	}
 	runGnutella(t, g, func(o *searchtest.Overlay) {
 		o.ExpectFloodCost(o.Search(0, "LOVE mp3"))
@@ -83,6 +92,7 @@ func TestGnutellaJoin3A(t *testing.T) {
 		Neighbours: 3,
 		Period:     400 * ms,
 		Songs:      songs{5: searchtest.Songs("Help.mp3")},
+		Tolerate:   searchtest.AnySlip &^ searchtest.LongPings,
 	}
 	runGnutella(t, g, func(o *searchtest.Overlay) {
 		for m := labrpc.NodeID(1); m < 8; m++ {
@@ -99,6 +109,7 @@ func TestGnutellaJoin3A(t *testing.T) {
 		TTL:        3,
 		Neighbours: 2,
 		Played:     nodes(0, 2, 3, 4, 5, 6),
+		Tolerate:   searchtest.AnySlip &^ searchtest.LongPings,
 	}
 	runGnutella(t, g, func(o *searchtest.Overlay) {
 		o.Play(0).NamesOthers(1, 2, 3, 4, 5, 6)
@@ -107,7 +118,12 @@ func TestGnutellaJoin3A(t *testing.T) {
 		o.CrashNeighbours(1)
 		o.WaitForNeighbours(5)
 	})
-	g = searchtest.Gnutella{Graph: make(searchtest.Graph, 6), Neighbours: 1, Period: 400 * ms}
+	g = searchtest.Gnutella{
+		Graph:      make(searchtest.Graph, 6),
+		Neighbours: 1,
+		Period:     400 * ms,
+		Tolerate:   searchtest.AnySlip &^ searchtest.LongPings,
+	}
 	runGnutella(t, g, func(o *searchtest.Overlay) {
 		for m := labrpc.NodeID(1); m < 6; m++ {
 			o.Join(m, 0)

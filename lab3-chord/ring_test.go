@@ -73,7 +73,7 @@ func TestFingersOfTheSlides3C(t *testing.T) {
 
 // FOO, with the identifier 2, is stored at node 4, whichever node calls Put. Owner must return node 4 too.
 func TestFOOIsAtNodeFour3C(t *testing.T) {
-	runRing(t, slides, func(c *chordtest.Ring) {
+	runRing(t, tolerantRing(slides), func(c *chordtest.Ring) {
 		for _, p := range on(0, 1, 4) {
 			c.ExpectOwner(chordtest.OwnerIsTheSuccessor, p, number(2))
 			c.Put(p, "FOO", "bar")
@@ -133,9 +133,9 @@ func TestSixJoins3C(t *testing.T) {
 }
 
 // Every node finds the values that others have stored, even after they have been
-// replaced.
+// replaced. Looking up a key must follow the nodes' tables to its owner.
 func TestPutAndGetFromAnyNode3C(t *testing.T) {
-	runRing(t, chordtest.RingSetup{Machines: 20, RealTime: true}, func(c *chordtest.Ring) {
+	runRing(t, tolerantRing(chordtest.RingSetup{Machines: 20, RealTime: true}), func(c *chordtest.Ring) {
 		c.PutMany(60)
 		c.ExpectRing()
 		c.GetAll()
@@ -145,14 +145,21 @@ func TestPutAndGetFromAnyNode3C(t *testing.T) {
 		c.ExpectRing()
 		c.GetAll()
 		c.Get(0, "a key without a value")
+		for _, key := range c.Keys() {
+			c.ExpectFingerRoute(c.AnyNode(), chord.Hash(key, chordapi.MaxBits))
+		}
 	})
 }
 
 // Among 64 nodes with correct fingers, a lookup takes 2.94 hops on average. From
-// successor to successor it would take 32.
+// successor to successor it would take 32. Each hop must follow a node's tables, because
+// a node in a large ring can't know all the members.
 func TestPathsAreShort3C(t *testing.T) {
 	runRing(t, chordtest.RingSetup{Machines: 64}, func(c *chordtest.Ring) {
 		c.ExpectShortPaths(150, 3.7)
+		for range 20 {
+			c.ExpectFingerRoute(c.AnyNode(), c.RandomID())
+		}
 	})
 }
 
@@ -174,7 +181,7 @@ func TestStartsOfRows3C(t *testing.T) {
 // than a thousand keys. Some keys are unusual: they are empty or very long, or differ only in case or spaces.
 func TestNodeAlone3C(t *testing.T) {
 	circle := chordtest.RingSetup{Machines: 8, Members: on(3), Numbered: true, Bits: 3}
-	runRing(t, circle, func(c *chordtest.Ring) {
+	runRing(t, tolerantRing(circle), func(c *chordtest.Ring) {
 		c.ExpectRing()
 		c.PutMany(1200)
 		for _, text := range simtest.Texts() {
@@ -218,7 +225,7 @@ func TestOnlyWhatIsHandedOverMoves3C(t *testing.T) {
 // A node with the identifier of another one tries to join. Join must return an error, and the ring must not change.
 func TestIdentifierIsTaken3C(t *testing.T) {
 	circle := chordtest.RingSetup{Machines: 21, Members: on(0, 4, 9), Numbered: true, Bits: 4}
-	runRing(t, circle, func(c *chordtest.Ring) {
+	runRing(t, tolerantRing(circle), func(c *chordtest.Ring) {
 		c.PutMany(10)
 		c.ExpectRing()
 		c.ExpectJoinRefused(chordtest.OneNodeAnIdentifier, 20, 9) // with identifier 4
@@ -249,7 +256,7 @@ func TestTheAskerGoesFromNodeToNode3C(t *testing.T) {
 // wait for it.
 func TestNodeRefusesWhatIsNotItsOwn3C(t *testing.T) {
 	circle := chordtest.RingSetup{Machines: 16, Members: on(2, 6, 13), Numbered: true, Bits: 4, Played: on(6)}
-	runRing(t, circle, func(c *chordtest.Ring) {
+	runRing(t, tolerantRing(circle), func(c *chordtest.Ring) {
 		c.ExpectRing()
 		for id := range uint64(16) {
 			key := c.KeysFor(id)[0]

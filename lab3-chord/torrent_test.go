@@ -52,6 +52,7 @@ func TestThreeDownloadFromASeed3B(t *testing.T) {
 		Options:  o,
 		RealTime: true,
 		Link:     labrpc.Link{Delay: labrpc.Uniform(1*ms, 3*ms)},
+		Tolerate: swarmtest.AnySlip &^ swarmtest.FastUplink,
 	}
 	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
 		s.WaitForFile(swarmtest.SwarmFinishes, 5*time.Second, 2, 3, 4)
@@ -63,7 +64,7 @@ func TestThreeDownloadFromASeed3B(t *testing.T) {
 // In the second run, peer 2 announces the wrong chunk again, in a Have and in a Handshake.
 func TestCorruptedChunkIsRefused3B(t *testing.T) {
 	crowd := swarmtest.Crowd{Peers: 4, Chunks: 6, Seeds: peers(2, 3), Played: peers(2, 4), Late: peers(3)}
-	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+	runSwarm(t, tolerantSwarm(crowd), func(s *swarmtest.Swarm) {
 		for _, p := range peers(2, 4) {
 			s.Play(p).ShakeHands(1)
 		}
@@ -80,7 +81,8 @@ func TestCorruptedChunkIsRefused3B(t *testing.T) {
 		s.Join(3)
 		s.WaitForFile(swarmtest.ChunksAreChecked, time.Minute, 1)
 	})
-	runSwarm(t, swarmtest.Crowd{Peers: 2, Chunks: 3, Seeds: peers(2), Played: peers(2)}, func(s *swarmtest.Swarm) {
+	crowd = tolerantSwarm(swarmtest.Crowd{Peers: 2, Chunks: 3, Seeds: peers(2), Played: peers(2)})
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
 		s.Play(2).Corrupt(1)
 		s.Play(2).ShakeHands(1)
 		s.Play(2).SayUnchoke(1)
@@ -96,11 +98,12 @@ func TestCorruptedChunkIsRefused3B(t *testing.T) {
 // chunks must be requested first.
 func TestRarestFirst3B(t *testing.T) {
 	crowd := swarmtest.Crowd{
-		Peers:  4,
-		Chunks: 9,
-		Seeds:  peers(2),
-		Held:   map[labrpc.NodeID][]int{3: {0, 1, 2, 3, 4, 5}, 4: {0, 1, 2}},
-		Played: peers(2, 3, 4),
+		Peers:    4,
+		Chunks:   9,
+		Seeds:    peers(2),
+		Held:     map[labrpc.NodeID][]int{3: {0, 1, 2, 3, 4, 5}, 4: {0, 1, 2}},
+		Played:   peers(2, 3, 4),
+		Tolerate: swarmtest.AnySlip &^ swarmtest.ExtraRequests,
 	}
 	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
 		for _, p := range peers(2, 3, 4) {
@@ -116,7 +119,7 @@ func TestRarestFirst3B(t *testing.T) {
 // and must not receive any.
 func TestChokedGetNothing3B(t *testing.T) {
 	crowd := swarmtest.Crowd{Peers: 3, Chunks: 4, Held: map[labrpc.NodeID][]int{1: {0, 1}}, Played: peers(2, 3)}
-	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+	runSwarm(t, tolerantSwarm(crowd), func(s *swarmtest.Swarm) {
 		s.Play(2).ShakeHands(1)
 		s.Play(2).WaitUntilUnchoked(swarmtest.OptimisticUnchoke, 1, s.Options.Choke)
 		s.ExpectGiven(swarmtest.SwarmFinishes, 2, 1, 0)
@@ -145,7 +148,9 @@ func lacking(neighbours, chunks int) swarmtest.Crowd {
 // the others none, although peer 7 requests chunks. Later peers 2 to 4 stop, and their earlier
 // uploads no longer count.
 func TestTitForTat3B(t *testing.T) {
-	runSwarm(t, lacking(12, 400), func(s *swarmtest.Swarm) {
+	crowd := lacking(12, 400)
+	crowd.Tolerate = swarmtest.AnySlip &^ swarmtest.ExtraSlot
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
 		for _, p := range peers(5, 6, 7, 8, 9, 10, 11, 12, 13, 2, 3, 4) {
 			s.Play(p).ShakeHands(1)
 		}
@@ -175,7 +180,8 @@ func TestTitForTat3B(t *testing.T) {
 // of them must begin.
 func TestTwoHalvesMakeAWhole3B(t *testing.T) {
 	halves := map[labrpc.NodeID][]int{1: {0, 1, 2, 3, 4}, 2: {5, 6, 7, 8, 9}}
-	runSwarm(t, swarmtest.Crowd{Peers: 2, Chunks: 10, Held: halves}, func(s *swarmtest.Swarm) {
+	crowd := swarmtest.Crowd{Peers: 2, Chunks: 10, Held: halves, Tolerate: swarmtest.AnySlip}
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
 		s.WaitForFile(swarmtest.OptimisticUnchoke, 2*s.Options.Optimistic, 1, 2)
 	})
 }
@@ -183,7 +189,13 @@ func TestTwoHalvesMakeAWhole3B(t *testing.T) {
 // Peer 2 crashes while a request to it is in flight. In the second run, two of fourteen
 // peers crash shortly before others would unchoke them. Their slots must go to others.
 func TestNeighbourDies3B(t *testing.T) {
-	crowd := swarmtest.Crowd{Peers: 3, Chunks: 4, Seeds: peers(2, 3), Played: peers(2, 3)}
+	crowd := swarmtest.Crowd{
+		Peers:    3,
+		Chunks:   4,
+		Seeds:    peers(2, 3),
+		Played:   peers(2, 3),
+		Tolerate: swarmtest.AnySlip &^ swarmtest.ExtraRequests,
+	}
 	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
 		s.Play(2).Pace(time.Hour)
 		for _, p := range crowd.Played {
@@ -194,7 +206,12 @@ func TestNeighbourDies3B(t *testing.T) {
 		s.Crash(2)
 		s.WaitForFile(swarmtest.GoneIsGone, 30*time.Second, 1)
 	})
-	crowd = swarmtest.Crowd{Peers: 14, Chunks: 100, Seeds: peers(1)}
+	crowd = swarmtest.Crowd{
+		Peers:    14,
+		Chunks:   100,
+		Seeds:    peers(1),
+		Tolerate: swarmtest.AnySlip &^ swarmtest.ExtraRequests,
+	}
 	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
 		s.Sleep(17300 * time.Millisecond)
 		s.Crash(5, 9)
@@ -205,7 +222,14 @@ func TestNeighbourDies3B(t *testing.T) {
 // The tracker crashes when peers 2 to 4 have found the seed. They continue, but peer 5,
 // which arrives later, finds no other peer.
 func TestTrackerDies3B(t *testing.T) {
-	runSwarm(t, swarmtest.Crowd{Peers: 5, Chunks: 80, Seeds: peers(1), Late: peers(5)}, func(s *swarmtest.Swarm) {
+	crowd := swarmtest.Crowd{
+		Peers:    5,
+		Chunks:   80,
+		Seeds:    peers(1),
+		Late:     peers(5),
+		Tolerate: swarmtest.AnySlip &^ swarmtest.ExtraRequests,
+	}
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
 		s.WaitFor(swarmtest.SwarmFinishes, "the first chunk of each peer",
 			time.Minute, func() bool { return min(s.Got(2), s.Got(3), s.Got(4)) > 0 })
 		s.CrashTracker()
@@ -279,7 +303,7 @@ func TestFourNeighboursAreEnough3B(t *testing.T) {
 	o.View = 4
 	o.Period = 6 * time.Second
 	crowd := swarmtest.Crowd{Peers: 11, Chunks: 2, Options: o, Late: peers(1), Played: machines(2, 11)}
-	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+	runSwarm(t, tolerantSwarm(crowd), func(s *swarmtest.Swarm) {
 		announce := func() {
 			for _, p := range crowd.Played {
 				s.Announce(p, s.Meta.InfoHash)
@@ -298,7 +322,7 @@ func TestFourNeighboursAreEnough3B(t *testing.T) {
 		}
 	})
 	crowd.Options.View = 9
-	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+	runSwarm(t, tolerantSwarm(crowd), func(s *swarmtest.Swarm) {
 		s.Join(1)
 		for _, p := range machines(2, 9) {
 			s.Play(p).ShakeHands(1)
@@ -324,7 +348,7 @@ func TestFourNeighboursAreEnough3B(t *testing.T) {
 		Peers: 3, Chunks: 2, Options: o, Late: peers(1), Played: peers(2, 3),
 		Held: map[labrpc.NodeID][]int{1: {0}, 2: {1}},
 	}
-	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+	runSwarm(t, tolerantSwarm(crowd), func(s *swarmtest.Swarm) {
 		s.Announce(2, s.Meta.InfoHash)
 		s.Join(1)
 		s.Sleep(time.Second)
@@ -338,7 +362,7 @@ func TestFourNeighboursAreEnough3B(t *testing.T) {
 	})
 	// Peer 2 crashes before it replies to the Handshake.
 	crowd.Held = nil
-	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+	runSwarm(t, tolerantSwarm(crowd), func(s *swarmtest.Swarm) {
 		s.Announce(2, s.Meta.InfoHash)
 		s.Crash(2)
 		s.Join(1)
@@ -351,7 +375,7 @@ func TestFourNeighboursAreEnough3B(t *testing.T) {
 		Peers: 4, Chunks: 2, Options: o, Late: peers(1), Played: peers(2, 3, 4),
 		Held: map[labrpc.NodeID][]int{4: {0}},
 	}
-	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+	runSwarm(t, tolerantSwarm(crowd), func(s *swarmtest.Swarm) {
 		s.Announce(2, s.Meta.InfoHash)
 		s.Join(1)
 		s.Sleep(time.Second)
@@ -366,7 +390,7 @@ func TestFourNeighboursAreEnough3B(t *testing.T) {
 func TestPeersMeetWithoutATracker3B(t *testing.T) {
 	wall := swarmtest.NewWall()
 	crowd := swarmtest.Crowd{Peers: 3, Chunks: 8, Seeds: peers(2), Finder: wall.At}
-	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+	runSwarm(t, tolerantSwarm(crowd), func(s *swarmtest.Swarm) {
 		s.CrashTracker()
 		s.WaitForFile(swarmtest.PeersAnnounce, 30*time.Second, 1, 3)
 		s.ExpectSent(swarmtest.PeersAnnounce, "Tracker.Announce", 0, 0)
@@ -392,7 +416,7 @@ func TestRarityFollowsTheNews3B(t *testing.T) {
 		Peers: 5, Chunks: 6, Seeds: peers(2), Played: peers(2, 3, 4, 5),
 		Held: map[labrpc.NodeID][]int{3: {0, 1}, 4: {0, 1}},
 	}
-	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+	runSwarm(t, tolerantSwarm(crowd), func(s *swarmtest.Swarm) {
 		for _, p := range crowd.Played {
 			s.Play(p).ShakeHands(1)
 		}
@@ -410,7 +434,7 @@ func TestRarityFollowsTheNews3B(t *testing.T) {
 		Peers: 6, Chunks: 15, Seeds: peers(2), Played: peers(2, 3, 4, 5, 6),
 		Held: map[labrpc.NodeID][]int{3: {12, 13}, 4: {12, 13}, 5: most, 6: {14}},
 	}
-	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+	runSwarm(t, tolerantSwarm(crowd), func(s *swarmtest.Swarm) {
 		for _, p := range crowd.Played {
 			s.Play(p).ShakeHands(1)
 		}
@@ -430,7 +454,7 @@ func TestRarityFollowsTheNews3B(t *testing.T) {
 		Peers: 2, Chunks: 7, Late: peers(1), Played: peers(2),
 		Held: map[labrpc.NodeID][]int{2: {0}},
 	}
-	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+	runSwarm(t, tolerantSwarm(crowd), func(s *swarmtest.Swarm) {
 		early := s.Play(2)
 		have := func() { early.SayHave(1, 1, 2, 3, 4, 5, 6) }
 		unchoke := func() { early.SayUnchoke(1) }
@@ -464,7 +488,7 @@ func TestNeighboursAreToldOfChunks3B(t *testing.T) {
 		Held: map[labrpc.NodeID][]int{2: {0, 1, 2, 3, 4, 5, 6, 7, 8, 9}},
 	}
 	crowd.Options.View = 1
-	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+	runSwarm(t, tolerantSwarm(crowd), func(s *swarmtest.Swarm) {
 		s.Play(2).Pace(time.Second)
 		s.Play(2).ShakeHands(1)
 		s.Play(3).ShakeHands(1)
@@ -474,7 +498,7 @@ func TestNeighboursAreToldOfChunks3B(t *testing.T) {
 		s.ExpectKnows(4, 1, 0, 9)
 	})
 	crowd = swarmtest.Crowd{Peers: 12, Chunks: 4, Seeds: peers(2), Played: machines(2, 12)}
-	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+	runSwarm(t, tolerantSwarm(crowd), func(s *swarmtest.Swarm) {
 		for p := labrpc.NodeID(12); p > 1; p-- {
 			s.Play(p).ShakeHands(1)
 		}
@@ -484,7 +508,7 @@ func TestNeighboursAreToldOfChunks3B(t *testing.T) {
 		s.ExpectKnows(2, 1, 0, 3)
 	})
 	crowd = swarmtest.Crowd{Peers: 3, Chunks: 13, Held: map[labrpc.NodeID][]int{2: {0}}, Played: peers(2, 3)}
-	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+	runSwarm(t, tolerantSwarm(crowd), func(s *swarmtest.Swarm) {
 		s.Play(2).ShakeHands(1)
 		s.Play(2).SayUnchoke(1)
 		s.WaitFor(swarmtest.SwarmFinishes, "the arrival of chunk 0",
@@ -499,14 +523,15 @@ func TestNeighboursAreToldOfChunks3B(t *testing.T) {
 	})
 	o := chordapi.UsualSwarm()
 	o.Uplink = 5 * time.Second
-	runSwarm(t, swarmtest.Crowd{Peers: 2, Chunks: 2, Seeds: peers(1), Options: o}, func(s *swarmtest.Swarm) {
+	crowd = tolerantSwarm(swarmtest.Crowd{Peers: 2, Chunks: 2, Seeds: peers(1), Options: o})
+	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
 		s.Sleep(2 * time.Second)
 		s.Crash(2)
 		s.Join(2)
 		s.WaitForFile(swarmtest.SwarmFinishes, time.Minute, 2)
 	})
 	crowd = swarmtest.Crowd{Peers: 3, Chunks: 2, Seeds: peers(2), Late: peers(1), Played: peers(2, 3)}
-	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+	runSwarm(t, tolerantSwarm(crowd), func(s *swarmtest.Swarm) {
 		s.Announce(3, s.Meta.InfoHash)
 		s.Net().SetLink(1, 3, labrpc.Link{Delay: labrpc.Fixed(8 * time.Second)})
 		s.Join(1)
@@ -529,7 +554,7 @@ func TestNeighboursAreToldOfChunks3B(t *testing.T) {
 func TestSeedsNeedNoSlot3B(t *testing.T) {
 	crowd := lacking(9, 260)
 	crowd.Seeds = peers(2, 3, 4)
-	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+	runSwarm(t, tolerantSwarm(crowd), func(s *swarmtest.Swarm) {
 		for chunk := range crowd.Chunks {
 			s.Play(9).Corrupt(chunk)
 			s.Play(10).Corrupt(chunk)
@@ -549,14 +574,14 @@ func TestSeedsNeedNoSlot3B(t *testing.T) {
 	})
 	crowd = lacking(12, 2)
 	crowd.Seeds = machines(2, 12)
-	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+	runSwarm(t, tolerantSwarm(crowd), func(s *swarmtest.Swarm) {
 		for _, p := range crowd.Played {
 			s.Play(p).ShakeHands(1)
 		}
 		s.Play(13).WaitUntilUnchoked(swarmtest.OptimisticUnchoke, 1, s.Options.Choke/2)
 	})
 	three := swarmtest.Crowd{Peers: 3, Chunks: 2, Held: map[labrpc.NodeID][]int{2: {0}}, Played: peers(2, 3)}
-	runSwarm(t, three, func(s *swarmtest.Swarm) {
+	runSwarm(t, tolerantSwarm(three), func(s *swarmtest.Swarm) {
 		for _, p := range crowd.Played[:2] {
 			s.Play(p).ShakeHands(1)
 		}
@@ -580,7 +605,7 @@ func TestSeedsNeedNoSlot3B(t *testing.T) {
 // Handshake. In the sixth run, peer 2 is no longer interested, so peer 3 must get its slot.
 func TestLuckGoesAround3B(t *testing.T) {
 	idle := simtest.Vary(t, machines(2, 7), peers(2, 3))
-	runSwarm(t, lacking(len(idle), 3), func(s *swarmtest.Swarm) {
+	runSwarm(t, tolerantSwarm(lacking(len(idle), 3)), func(s *swarmtest.Swarm) {
 		for _, p := range idle {
 			s.Play(p).ShakeHands(1)
 		}
@@ -597,7 +622,7 @@ func TestLuckGoesAround3B(t *testing.T) {
 			s.Play(p).SayUnchoke(1)
 		}
 	}
-	runSwarm(t, lacking(5, 260), func(s *swarmtest.Swarm) {
+	runSwarm(t, tolerantSwarm(lacking(5, 260)), func(s *swarmtest.Swarm) {
 		s.Play(2).Pace(3 * time.Second)
 		s.Play(6).Pace(8 * time.Second)
 		upload(s)
@@ -609,7 +634,7 @@ func TestLuckGoesAround3B(t *testing.T) {
 	})
 	crowd := lacking(12, 100)
 	crowd.Seeds = machines(7, 13)
-	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+	runSwarm(t, tolerantSwarm(crowd), func(s *swarmtest.Swarm) {
 		for _, p := range crowd.Seeds {
 			s.Play(p).ShakeHands(1)
 		}
@@ -630,7 +655,7 @@ func TestLuckGoesAround3B(t *testing.T) {
 				"its last reply was due, the slot still hadn't gone to peer 6, which is interested")
 		}
 	})
-	runSwarm(t, lacking(2, 2), func(s *swarmtest.Swarm) {
+	runSwarm(t, tolerantSwarm(lacking(2, 2)), func(s *swarmtest.Swarm) {
 		s.Play(2).ShakeHands(1)
 		s.Play(2).WaitUntilUnchoked(swarmtest.OptimisticUnchoke, 1, s.Options.Choke/2)
 		s.Play(3).ShakeHands(1)
@@ -641,7 +666,7 @@ func TestLuckGoesAround3B(t *testing.T) {
 		s.Crash(2)
 		s.Play(3).WaitUntilUnchoked(swarmtest.OptimisticUnchoke, 1, s.Net().CallTimeout()+3*time.Second)
 	})
-	runSwarm(t, lacking(1, 2), func(s *swarmtest.Swarm) {
+	runSwarm(t, tolerantSwarm(lacking(1, 2)), func(s *swarmtest.Swarm) {
 		s.Play(2).ShakeHands(1)
 		s.Play(2).WaitUntilUnchoked(swarmtest.OptimisticUnchoke, 1, s.Options.Choke/2)
 		s.Sleep(time.Second) // the Unchoke has been acknowledged
@@ -651,7 +676,7 @@ func TestLuckGoesAround3B(t *testing.T) {
 			s.Options.Choke/2, func() bool { return s.Play(2).Got("Unchoke") > before })
 		s.ExpectKeepsSlots(swarmtest.OptimisticUnchoke, 1, peers(2), func() { s.Sleep(3 * s.Options.Optimistic) })
 	})
-	runSwarm(t, lacking(2, 2), func(s *swarmtest.Swarm) {
+	runSwarm(t, tolerantSwarm(lacking(2, 2)), func(s *swarmtest.Swarm) {
 		s.Play(2).ShakeHands(1)
 		s.Play(2).WaitUntilUnchoked(swarmtest.OptimisticUnchoke, 1, s.Options.Choke/2)
 		s.Play(3).ShakeHands(1)
@@ -667,7 +692,13 @@ func TestLuckGoesAround3B(t *testing.T) {
 // neighbours are interested, and another seed must not get a slot. In the third run, a Choke is delayed, and the next
 // Unchoke must not overtake it.
 func TestSeedTakesTurns3B(t *testing.T) {
-	crowd := swarmtest.Crowd{Peers: 13, Chunks: 40, Seeds: peers(13), Played: machines(2, 13)}
+	crowd := swarmtest.Crowd{
+		Peers:    13,
+		Chunks:   40,
+		Seeds:    peers(13),
+		Played:   machines(2, 13),
+		Tolerate: swarmtest.AnySlip &^ swarmtest.ExtraSlot,
+	}
 	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
 		for _, p := range crowd.Played {
 			s.Play(p).ShakeHands(1)
@@ -688,7 +719,14 @@ func TestSeedTakesTurns3B(t *testing.T) {
 		Period: 9 * time.Second, Forget: 30 * time.Second, View: 20,
 		Slots: 1, Choke: 4 * time.Second, Optimistic: 12 * time.Second, Tell: 3 * time.Second, Uplink: 300 * ms,
 	}
-	crowd = swarmtest.Crowd{Peers: 15, Chunks: 40, Seeds: peers(1, 15), Played: machines(2, 15), Options: unusual}
+	crowd = swarmtest.Crowd{
+		Peers:    15,
+		Chunks:   40,
+		Seeds:    peers(1, 15),
+		Played:   machines(2, 15),
+		Options:  unusual,
+		Tolerate: swarmtest.AnySlip &^ swarmtest.ExtraSlot,
+	}
 	crowd.Options.Slots = simtest.Vary(t, 1, 11)
 	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
 		for _, p := range crowd.Played {
@@ -696,7 +734,13 @@ func TestSeedTakesTurns3B(t *testing.T) {
 		}
 		s.ExpectTurns(1, 12, crowd.Played[:13]...)
 	})
-	crowd = swarmtest.Crowd{Peers: 6, Chunks: 2, Seeds: peers(1), Played: peers(2, 3, 4, 5, 6)}
+	crowd = swarmtest.Crowd{
+		Peers:    6,
+		Chunks:   2,
+		Seeds:    peers(1),
+		Played:   peers(2, 3, 4, 5, 6),
+		Tolerate: swarmtest.AnySlip &^ swarmtest.ExtraSlot,
+	}
 	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
 		for _, p := range crowd.Played {
 			s.Play(p).ShakeHands(1)

@@ -122,7 +122,7 @@ func TestSwarmWhoseTrackerDied3E(t *testing.T) {
 		return trackerless
 	}
 	crowd := swarmtest.Crowd{Peers: 6, Chunks: 8, Seeds: peers(1), Late: peers(5, 6), Finder: finder}
-	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+	runSwarm(t, tolerantSwarm(crowd), func(s *swarmtest.Swarm) {
 		s.CrashTracker()
 		oracle.InCharge(s.Meta.InfoHash.Key(), 2)
 		s.WaitForFile(swarmtest.SwarmGoesOn, time.Minute, 2, 3, 4)

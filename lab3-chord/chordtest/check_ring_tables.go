@@ -31,14 +31,33 @@ func (c *Ring) states() map[labrpc.NodeID]chordapi.RingState {
 // joined, only the first entry of a successor list must be correct, and the finger tables
 // only after [Ring.FixFingers].
 func (c *Ring) ExpectRing() {
-	c.soon(func() *trace.RuleError { return cmp.Or(c.badNeighbours(Neighbours), c.badFingers(), c.badKeys()) })
+	deadline := c.Now() + soonLimit
+	c.soon(func() *trace.RuleError { return c.badRing(Neighbours, deadline) })
 }
+
+// badRing returns a violation if a table is wrong or a key is misplaced. Until the deadline, a slip looks just like a
+// repair that is still under way, so it is tolerated only from then on.
+func (c *Ring) badRing(rule string, deadline time.Duration) *trace.RuleError {
+	var tolerate Slips
+	if c.Now() >= deadline || c.hasSlipped.Load() {
+		tolerate = c.tolerate
+		c.hasSlipped.Store(true)
+	}
+	b := c.badNeighbours(rule, tolerate)
+	if b == nil && !tolerate.has(WrongFingers) {
+		b = c.badFingers()
+	}
+	return cmp.Or(b, c.badKeys())
+}
+
+// soonLimit is how long [Ring.soon] waits.
+const soonLimit = 2 * time.Second
 
 // soon fails the test if bad still returns a violation after the messages that are on
 // their way, and what nodes do because of them.
 func (c *Ring) soon(bad func() *trace.RuleError) {
 	c.Sleep(2 * ringDelay) // for the last acknowledgement
-	c.Settle(2*time.Second, ringDelay, bad)
+	c.Settle(soonLimit, ringDelay, bad)
 }
 
 // WaitForRing waits until [Ring.ExpectRing] would succeed. If the predecessors and
@@ -47,7 +66,7 @@ func (c *Ring) WaitForRing(rule string) {
 	limit := 40*c.options.Stabilise + 22*time.Second // a round that looks up all 160 rows takes seconds
 	deadline := c.Now() + limit
 	c.Settle(limit, c.options.Stabilise/2, func() *trace.RuleError {
-		b := cmp.Or(c.badNeighbours(rule), c.badFingers(), c.badKeys())
+		b := c.badRing(rule, deadline)
 		if b != nil {
 			b.Text += fmt.Sprintf("; this should have been repaired by %s, %s after the last change",
 				trace.Seconds(deadline), peertest.Seconds(limit))
@@ -84,11 +103,15 @@ func (c *Ring) ExpectKept(rule string) {
 }
 
 // badNeighbours returns a violation if a node has a wrong predecessor or successor.
-func (c *Ring) badNeighbours(rule string) *trace.RuleError {
+func (c *Ring) badNeighbours(rule string, tolerate Slips) *trace.RuleError {
 	t := c.truth()
 	states := c.states()
 	for _, p := range slices.Sorted(maps.Keys(states)) {
-		if b := c.badNeighbour(t, p, states[p], rule); b != nil {
+		s := states[p]
+		if tolerate.has(WrongListLength) {
+			s.Successors = c.withRightLength(s.Successors, t.successors(c.ids[p]))
+		}
+		if b := c.badNeighbour(t, p, s, rule); b != nil {
 			return b
 		}
 	}

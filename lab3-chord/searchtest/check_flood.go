@@ -20,10 +20,15 @@ import (
 // If a node receives several copies of a question at the same instant, it may consider
 // any of them the first.
 func NewFloodChecker(question, answer string, ttl int, mute ...labrpc.NodeID) trace.Checker {
+	return newFloodChecker(question, answer, ttl, 0, mute)
+}
+
+func newFloodChecker(question, answer string, ttl int, tolerate Slips, mute []labrpc.NodeID) *floodChecker {
 	j := &floodChecker{
 		question:  question,
 		answer:    answer,
 		ttl:       ttl,
+		tolerate:  tolerate,
 		mute:      make(map[int]bool),
 		floods:    make(map[chordapi.MessageID]*flood),
 		latest:    make(map[int]*flood),
@@ -39,6 +44,7 @@ func NewFloodChecker(question, answer string, ttl int, mute ...labrpc.NodeID) tr
 type floodChecker struct {
 	question, answer string       // methods; immutable
 	ttl              int          // immutable
+	tolerate         Slips        // immutable
 	mute             map[int]bool // immutable
 
 	mu        sync.Mutex // protects the fields below
@@ -118,10 +124,11 @@ func (j *floodChecker) sends(e *trace.Event) *trace.RuleError {
 			return simtest.Unreadable(e, err)
 		}
 		j.answers[e.ID] = args.ID
+		b := j.answered(e, args)
 		if f := j.floods[args.ID]; f != nil && len(args.Hits) > 0 {
 			f.hits = append(f.hits, transit{Moment: peertest.MomentOf(e), from: e.From, to: e.To, hits: args.Hits})
 		}
-		return j.answered(e, args.ID)
+		return b
 	}
 	var args chordapi.QueryArgs // a ping has the same fields, except Query
 	if err := e.Payload.Unmarshal(&args); err != nil {
@@ -166,7 +173,7 @@ func (j *floodChecker) passedOn(e *trace.Event, f *flood, args chordapi.QueryArg
 	}
 	f.sent[link] = peertest.MomentOf(e)
 	if e.From == f.origin {
-		if args.TTL > j.ttl || args.TTL < 1 {
+		if (args.TTL > j.ttl || args.TTL < 1) && !j.mayTravelFar() {
 			return Rules.BrokenAt(Horizon, e, "node %d started %s %v with a TTL of %d, not %d",
 				e.From, j.question, args.ID, args.TTL, j.ttl)
 		}
@@ -177,12 +184,12 @@ func (j *floodChecker) passedOn(e *trace.Event, f *flood, args chordapi.QueryArg
 		return Rules.BrokenAt(Horizon, e, "node %d sent %s %v to node %d before receiving it",
 			e.From, j.question, args.ID, e.To)
 	}
-	if _, back := got.from[e.To]; back && len(got.from) == 1 {
+	if _, back := got.from[e.To]; back && len(got.from) == 1 && !j.tolerate.has(Echoes) {
 		return Rules.BrokenAt(NeverBack, e, "node %d sent %s %v back to node %d, from which it had received it at %v",
 			e.From, j.question, args.ID, e.To, got.Moment)
 	}
 	for _, ttl := range got.from {
-		if args.TTL == ttl-1 && args.TTL > 0 {
+		if args.TTL == ttl-1 && args.TTL > 0 || args.TTL >= ttl-1 && j.mayTravelFar() {
 			return nil
 		}
 	}
@@ -191,9 +198,18 @@ func (j *floodChecker) passedOn(e *trace.Event, f *flood, args chordapi.QueryArg
 		Because("Subtract 1 from the TTL first, and then decide whether to forward the message.")
 }
 
+// mayTravelFar reports whether the test tolerates TTLs that let this checker's questions travel too far.
+func (j *floodChecker) mayTravelFar() bool {
+	if j.question == "Servent.Ping" {
+		return j.tolerate.has(LongPings)
+	}
+	return j.tolerate.has(LongQueries)
+}
+
 // answered checks an answer that is sent. It must go to the node from which the question came first ([ReversePath]).
 // A node may send one answer of its own, and one for each answer that it has received ([OnceEach]).
-func (j *floodChecker) answered(e *trace.Event, id chordapi.MessageID) *trace.RuleError {
+func (j *floodChecker) answered(e *trace.Event, args chordapi.HitArgs) *trace.RuleError {
+	id := args.ID
 	if j.mute[e.From] {
 		return nil
 	}
@@ -208,6 +224,9 @@ func (j *floodChecker) answered(e *trace.Event, id chordapi.MessageID) *trace.Ru
 			"node %d sent %s %v to node %d, but it first received the request from %v",
 			e.From, j.answer, id, e.To, got)
 	}
+	if f.due[e.From] == 0 && j.tolerate.has(SplitHits) && f.areNew(e.From, args.Hits) {
+		return nil
+	}
 	f.due[e.From]--
 	if f.due[e.From] < 0 {
 		return Rules.BrokenAt(OnceEach, e, "node %d sent one %s too many for %v, counting those it received plus its own%v",
@@ -215,6 +234,29 @@ func (j *floodChecker) answered(e *trace.Event, id chordapi.MessageID) *trace.Ru
 			Because("It should therefore answer once and forward each answer it receives once.")
 	}
 	return nil
+}
+
+// areNew reports whether there are hits, and a node hasn't sent any of them before.
+func (f *flood) areNew(node int, hits []chordapi.Hit) bool {
+	isAmongThem := func(hit chordapi.Hit) bool { return slices.Contains(hits, hit) }
+	return len(hits) > 0 && !slices.ContainsFunc(f.hits, func(t transit) bool {
+		return t.from == node && slices.ContainsFunc(t.hits, isAmongThem)
+	})
+}
+
+// echoes returns the number of nodes that have sent the question back. If several copies arrived first, at the same
+// instant, a node only has to leave out one of their senders.
+func (f *flood) echoes() (n int) {
+	for node, got := range f.first {
+		wasLeftOut := func(sender int) bool {
+			_, sent := f.sent[[2]int{node, sender}]
+			return !sent
+		}
+		if !slices.ContainsFunc(slices.Collect(maps.Keys(got.from)), wasLeftOut) {
+			n++
+		}
+	}
+	return n
 }
 
 // arrives records the arrival of a question or an answer.
@@ -264,6 +306,9 @@ func (j *floodChecker) last(origin labrpc.NodeID) (f Flood, number int) {
 		}
 	}
 	f.Messages = latest.messages
+	if j.tolerate.has(Echoes) {
+		f.Messages -= latest.echoes()
+	}
 	return f, latest.number
 }
 

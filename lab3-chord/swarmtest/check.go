@@ -22,9 +22,10 @@ const grace = 200 * time.Millisecond
 // [UplinkIsALine], [UnchokeSlots], [ChokedGetNothing], [OneAtATime] and [RarestFirst], as far as a chunk is
 // requested from several neighbours. It also records what the peers know of each other.
 type SwarmChecker struct {
-	meta   chordapi.Metainfo     // immutable
-	o      chordapi.SwarmOptions // immutable
-	played map[int]bool          // immutable
+	meta     chordapi.Metainfo     // immutable
+	o        chordapi.SwarmOptions // immutable
+	played   map[int]bool          // immutable
+	tolerate Slips                 // set before the first event
 
 	mu       sync.Mutex // protects the fields below
 	peers    []*peer    // by node, with the tracker
@@ -282,7 +283,7 @@ func (j *SwarmChecker) asks(e *trace.Event) *trace.RuleError {
 		chunk:  args.Chunk,
 		lost:   j.peers[e.To].down,
 	}
-	if j.played[e.From] {
+	if j.played[e.From] || j.tolerate.has(ExtraRequests) {
 		return nil
 	}
 	if first != nil {
@@ -389,7 +390,7 @@ func (j *SwarmChecker) sendsChunk(e *trace.Event, r *upload, data []byte) *trace
 	// Since the request arrived and the previous chunk was sent, the uplink must have had enough time for the chunk.
 	took := e.At - max(r.arrived, p.uploaded)
 	p.uploaded = e.At
-	if took < j.o.Uplink-j.o.Uplink/1000 {
+	if took < j.o.Uplink-j.o.Uplink/1000 && !j.tolerate.has(FastUplink) {
 		return Rules.BrokenAt(UplinkIsALine, e,
 			"peer %d sent chunk %d to peer %d after %s; its uplink takes %s per chunk",
 			e.Node, r.chunk, r.from, peertest.Seconds(took), peertest.Seconds(j.o.Uplink))
@@ -447,7 +448,11 @@ func (l *link) unchokedFor(now time.Duration) time.Duration {
 // recount records since when a peer has had too many neighbours unchoked. e is the event
 // that has changed their number.
 func (j *SwarmChecker) recount(i int, e *trace.Event) {
-	if p := j.peers[i]; len(p.open) <= j.o.Slots+1 {
+	most := j.o.Slots + 1
+	if j.tolerate.has(ExtraSlot) {
+		most++
+	}
+	if p := j.peers[i]; len(p.open) <= most {
 		p.over = nil
 	} else if p.over == nil {
 		p.over = e

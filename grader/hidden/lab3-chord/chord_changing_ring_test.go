@@ -11,7 +11,7 @@ import (
 
 // Seven nodes join through the only node at the same time. After some rounds, the ring must have all of them in order.
 func TestManyJoinAtOnce3D(t *testing.T) {
-	runRing(t, moving(8, 0), func(c *chordtest.Ring) {
+	runRing(t, tolerantRing(moving(8, 0)), func(c *chordtest.Ring) {
 		c.PutMany(30)
 		c.JoinAtOnce(0, c.Others()...)
 		c.WaitForRing(chordtest.RingHeals)
@@ -24,7 +24,7 @@ func TestNeighboursLeaveAtOnce3D(t *testing.T) {
 	circle := chordtest.RingSetup{
 		Machines: 16, Numbered: true, Bits: 4, Members: on(0, 3, 4, 5, 9), Stabilise: 200 * ms,
 	}
-	runRing(t, circle, func(c *chordtest.Ring) {
+	runRing(t, tolerantRing(circle), func(c *chordtest.Ring) {
 		c.PutMany(40)
 		c.LeaveAtOnce(3, 4, 5)
 		c.ExpectKept(chordtest.LeaverHandsOver)
@@ -37,7 +37,7 @@ func TestNeighboursLeaveAtOnce3D(t *testing.T) {
 // The nodes leave one after another, and each must give its keys to its successor. Some keys are unusual. The last
 // node must have all keys.
 func TestRingShrinks3D(t *testing.T) {
-	runRing(t, moving(5), func(c *chordtest.Ring) {
+	runRing(t, tolerantRing(moving(5)), func(c *chordtest.Ring) {
 		c.PutMany(20)
 		for _, text := range simtest.Texts() {
 			c.Put(c.AnyNode(), text, text)
@@ -54,7 +54,7 @@ func TestRingShrinks3D(t *testing.T) {
 
 // All nodes except one crash. It must then be a ring of its own, and own all keys, for minutes.
 func TestOneIsLeft3D(t *testing.T) {
-	runRing(t, moving(3), func(c *chordtest.Ring) {
+	runRing(t, tolerantRing(moving(3)), func(c *chordtest.Ring) {
 		c.Crash(0, 1)
 		c.WaitForRing(chordtest.RingHeals)
 		c.PutMany(20)
@@ -67,7 +67,7 @@ func TestOneIsLeft3D(t *testing.T) {
 // values.
 func TestThreeNeighboursDie3D(t *testing.T) {
 	circle := chordtest.RingSetup{Machines: 16, Numbered: true, Bits: 4, Stabilise: 200 * ms}
-	runRing(t, circle, func(c *chordtest.Ring) {
+	runRing(t, tolerantRing(circle), func(c *chordtest.Ring) {
 		c.PutMany(20)
 		c.Crash(5, 6, 7)
 		c.WaitForRing(chordtest.RingHeals)
@@ -80,7 +80,7 @@ func TestThreeNeighboursDie3D(t *testing.T) {
 // enough, because the rounds must renew them.
 func TestNeighboursDieInTurn3D(t *testing.T) {
 	circle := chordtest.RingSetup{Machines: 10, Numbered: true, Bits: 4, Successors: 2, Stabilise: 200 * ms}
-	runRing(t, circle, func(c *chordtest.Ring) {
+	runRing(t, tolerantRing(circle), func(c *chordtest.Ring) {
 		for p := labrpc.NodeID(3); p < 8; p++ {
 			c.PutMany(1)
 			c.Crash(p)
@@ -94,7 +94,7 @@ func TestNeighboursDieInTurn3D(t *testing.T) {
 // A third of the nodes crash, and there are no rounds. Each lookup must still find the first node that is up. The
 // lists are so long that one entry is always up, and a round must not shorten them.
 func TestLookupsGoAroundTheDead3D(t *testing.T) {
-	runRing(t, chordtest.RingSetup{Machines: 36, Successors: 13}, func(c *chordtest.Ring) {
+	runRing(t, tolerantRing(chordtest.RingSetup{Machines: 36, Successors: 13}), func(c *chordtest.Ring) {
 		c.Node(0).Stabilise()
 		c.ExpectRing()
 		for _, p := range c.Some(12) {
@@ -108,7 +108,7 @@ func TestLookupsGoAroundTheDead3D(t *testing.T) {
 
 // Two of twelve nodes crash. The nodes that follow them must accept new keys, even before the ring has recovered.
 func TestNextNodeIsInCharge3D(t *testing.T) {
-	runRing(t, moving(12), func(c *chordtest.Ring) {
+	runRing(t, tolerantRing(moving(12)), func(c *chordtest.Ring) {
 		c.PutMany(40)
 		c.Crash(7)
 		c.Crash(2)
@@ -122,7 +122,7 @@ func TestNextNodeIsInCharge3D(t *testing.T) {
 // A node crashes, restarts before any other node has noticed it, and joins again. The ring must recover, with the node
 // in its place.
 func TestNodeComesBackAtOnce3D(t *testing.T) {
-	runRing(t, moving(6), func(c *chordtest.Ring) {
+	runRing(t, tolerantRing(moving(6)), func(c *chordtest.Ring) {
 		for range 3 {
 			c.PutMany(20)
 			c.Crash(3)
@@ -136,7 +136,7 @@ func TestNodeComesBackAtOnce3D(t *testing.T) {
 
 // A node crashes and restarts, but does not join again. It is in no ring, and must not become a neighbour of others.
 func TestNodeComesBackAndStaysAway3D(t *testing.T) {
-	runRing(t, moving(6), func(c *chordtest.Ring) {
+	runRing(t, tolerantRing(moving(6)), func(c *chordtest.Ring) {
 		c.PutMany(20)
 		c.Crash(3)
 		c.Restart(3)
@@ -149,7 +149,7 @@ func TestNodeComesBackAndStaysAway3D(t *testing.T) {
 // Four nodes crash one after another, and a new node joins right after each crash. The ring must recover and store
 // new values.
 func TestJoinsAndCrashes3D(t *testing.T) {
-	runRing(t, moving(12, 0, 1, 2, 3, 4, 5, 6, 7), func(c *chordtest.Ring) {
+	runRing(t, tolerantRing(moving(12, 0, 1, 2, 3, 4, 5, 6, 7)), func(c *chordtest.Ring) {
 		c.PutMany(20)
 		for i, p := range on(8, 9, 10, 11) {
 			c.Crash(labrpc.NodeID(4 + i))

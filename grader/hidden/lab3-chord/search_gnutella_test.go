@@ -19,7 +19,12 @@ func scattered(seed uint64, machines int) songs {
 
 // On a tree with four neighbours each, a query with a TTL of 3 must reach 4 + 12 + 36 servents, with as many messages.
 func TestGnutellaReachesTheHorizon3A(t *testing.T) {
-	g := searchtest.Gnutella{Graph: searchtest.RegularTree(4, 4), TTL: 3, Songs: scattered(1, 161)}
+	g := searchtest.Gnutella{
+		Graph:    searchtest.RegularTree(4, 4),
+		TTL:      3,
+		Songs:    scattered(1, 161),
+		Tolerate: searchtest.AnySlip &^ searchtest.LongQueries,
+	}
 	runGnutella(t, g, func(o *searchtest.Overlay) {
 		s := o.Search(0, "love")
 		o.ExpectBall(s)
@@ -32,7 +37,12 @@ func TestGnutellaReachesTheHorizon3A(t *testing.T) {
 // servents may be missed, but none beyond the TTL may be reached.
 func TestGnutellaReachesTheBall3A(t *testing.T) {
 	graph := searchtest.RandomGraph(rand.New(rand.NewPCG(3, 2)), 40, 55)
-	g := searchtest.Gnutella{Graph: graph, TTL: 3, Songs: scattered(2, 40)}
+	g := searchtest.Gnutella{
+		Graph:    graph,
+		TTL:      3,
+		Songs:    scattered(2, 40),
+		Tolerate: searchtest.AnySlip &^ searchtest.LongQueries,
+	}
 	runGnutella(t, g, func(o *searchtest.Overlay) {
 		for _, m := range nodes(0, 13, 39) {
 			o.ExpectBall(o.Search(m, "day"))
@@ -49,7 +59,8 @@ func TestGnutellaReachesTheBall3A(t *testing.T) {
 // same words at the same time are different queries, also those of the same servent.
 func TestGnutellaFloodCost3A(t *testing.T) {
 	graph := searchtest.RandomGraph(rand.New(rand.NewPCG(3, 3)), 30, 60)
-	runGnutella(t, searchtest.Gnutella{Graph: graph, TTL: 30, Songs: scattered(3, 30)}, func(o *searchtest.Overlay) {
+	g := searchtest.Gnutella{Graph: graph, TTL: 30, Songs: scattered(3, 30), Tolerate: searchtest.AnySlip}
+	runGnutella(t, g, func(o *searchtest.Overlay) {
 		o.ExpectFloodCost(o.Search(7, "girl"))
 		for _, s := range o.SearchTogether("help", 7, 8, 7) {
 			o.ExpectFloodCost(s)
@@ -66,6 +77,7 @@ func TestGnutellaRandomDelays3A(t *testing.T) {
 		Wire:     searchtest.Wire{Random: true},
 		Songs:    scattered(4, 14),
 		RealTime: true,
+		Tolerate: searchtest.AnySlip,
 	}
 	runGnutella(t, g, func(o *searchtest.Overlay) {
 		for _, m := range nodes(3, 11, 13) {
@@ -82,6 +94,7 @@ func TestGnutellaNodesLeave3A(t *testing.T) {
 		Neighbours: 4,
 		Period:     400 * ms,
 		Songs:      songs{9: searchtest.Songs("Help.mp3")},
+		Tolerate:   searchtest.AnySlip,
 	}
 	runGnutella(t, g, func(o *searchtest.Overlay) {
 		for m := labrpc.NodeID(1); m < 12; m++ {

@@ -26,6 +26,7 @@ func TestKazaaFloodCost3A(t *testing.T) {
 		Ordinary:   below(5, 12, 5),
 		Wire:       searchtest.Wire{Random: true},
 		RealTime:   true,
+		Tolerate:   searchtest.AnySlip &^ searchtest.SplitHits,
 	}
 	runKazaa(t, k, func(n *searchtest.Tiers) {
 		for _, m := range nodes(12, 40, 71) {

@@ -34,6 +34,8 @@ var (
 	oneTable         func(*chordtest.Machines, int)
 	moving           func(size int, members ...labrpc.NodeID) chordtest.RingSetup
 	lacking          func(neighbours, chunks int) swarmtest.Crowd
+	tolerantRing     func(chordtest.RingSetup) chordtest.RingSetup
+	tolerantSwarm    func(swarmtest.Crowd) swarmtest.Crowd
 
 	expectJoinAndOwner, expectValuesAreStoredAgain func(*testing.T)
 

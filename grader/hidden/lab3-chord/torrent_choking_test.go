@@ -24,7 +24,7 @@ func TestFreeRidersGetTheirShare3B(t *testing.T) {
 			crowd.Held[p] = append(crowd.Held[p], i)
 		}
 	}
-	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+	runSwarm(t, tolerantSwarm(crowd), func(s *swarmtest.Swarm) {
 		for _, p := range riders {
 			s.Play(p).FreeRide()
 		}

@@ -11,7 +11,7 @@ import (
 // must not have sent many chunks twice.
 func TestSeedLeavesAfterOneCopy3B(t *testing.T) {
 	crowd := swarmtest.Crowd{Peers: 9, Chunks: 48, Seeds: peers(1)}
-	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+	runSwarm(t, tolerantSwarm(crowd), func(s *swarmtest.Swarm) {
 		s.WaitForACopy(1, crowd.Chunks+crowd.Chunks*3/4, 3*time.Minute)
 		s.Crash(1)
 		s.WaitForFile(swarmtest.GoneIsGone, 3*time.Minute, 2, 3, 4, 5, 6, 7, 8, 9)

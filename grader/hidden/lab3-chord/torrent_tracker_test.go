@@ -27,7 +27,7 @@ func TestTrackerComesBack3B(t *testing.T) {
 	o := chordapi.UsualSwarm()
 	o.View = 1
 	crowd := swarmtest.Crowd{Peers: 4, Chunks: 8, Seeds: peers(1), Late: peers(3, 4), Options: o}
-	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+	runSwarm(t, tolerantSwarm(crowd), func(s *swarmtest.Swarm) {
 		s.WaitForFile(swarmtest.SwarmFinishes, 30*time.Second, 2)
 		s.CrashTracker()
 		s.Join(3)

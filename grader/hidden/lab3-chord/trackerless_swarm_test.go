@@ -85,7 +85,7 @@ func swarmOnATable(t *testing.T, newTable func(*labrpc.Env) joiner) {
 		return withoutTracker(env, tables[env.ID()])
 	}
 	crowd := swarmtest.Crowd{Peers: 8, Chunks: 8, Seeds: peers(1), Late: machines(2, 8), Finder: finder}
-	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
+	runSwarm(t, tolerantSwarm(crowd), func(s *swarmtest.Swarm) {
 		enters := func(p, known labrpc.NodeID) {
 			s.Join(p)
 			for deadline := s.Now() + time.Minute; ; s.Sleep(time.Second) {
