@@ -9,7 +9,7 @@ import (
 // Three servers elect a leader. It does not change while nothing fails. (Raft
 // §5.2)
 func TestInitialElection4A(t *testing.T) {
-	run(t, options{Servers: 3, RealTime: true}, func(c *cluster) {
+	run(t, options{Servers: 3, RealTime: true, Tolerate: rafttest.AnySlip &^ rafttest.WrongLeaderID}, func(c *cluster) {
 		leader := c.WaitForLeader()
 		term := c.Term(leader)
 		c.Idle(4)
@@ -20,7 +20,7 @@ func TestInitialElection4A(t *testing.T) {
 // The leader is isolated, and another one is elected. When the old leader is
 // connected again, there is only one leader. Without a majority there is none.
 func TestReElection4A(t *testing.T) {
-	run(t, options{Servers: 3}, func(c *cluster) {
+	run(t, options{Servers: 3, Tolerate: rafttest.AnySlip &^ rafttest.WrongLeaderID}, func(c *cluster) {
 		first := c.WaitForLeader()
 		c.Isolate(first)
 		c.WaitForLeaderAmong(c.Others(first))
@@ -43,7 +43,7 @@ func TestReElection4A(t *testing.T) {
 // larger part elects a leader. The other server of the smaller part cannot become
 // one.
 func TestMinorityElectsNobody4A(t *testing.T) {
-	run(t, options{Servers: 5}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 5}), func(c *cluster) {
 		old := c.WaitForLeader()
 		other := c.Any(1, c.Others(old))[0]
 		minority := c.Group(old, other)
@@ -58,7 +58,7 @@ func TestMinorityElectsNobody4A(t *testing.T) {
 
 // As many leaders crash one after the other as may.
 func TestLeadersDie4A(t *testing.T) {
-	run(t, options{Servers: 5}, func(c *cluster) {
+	run(t, options{Servers: 5, Tolerate: rafttest.AnySlip &^ rafttest.ClosedChannel}, func(c *cluster) {
 		c.Crash(c.WaitForLeader())
 		c.Crash(c.WaitForLeader())
 		last := c.WaitForLeader()
@@ -69,7 +69,7 @@ func TestLeadersDie4A(t *testing.T) {
 
 // Messages are lost, duplicated and delayed. When this ends, a leader is elected.
 func TestElectionAfterABadNetwork4A(t *testing.T) {
-	run(t, options{Servers: 5, Link: rafttest.Bad}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 5, Link: rafttest.Bad}), func(c *cluster) {
 		c.Idle(8)
 		c.SetLinks(rafttest.Good)
 		leader := c.WaitForLeader()

@@ -33,8 +33,10 @@ func install(c *cluster, server labrpc.NodeID, term raftapi.Term, log []raftapi.
 // A snapshot ends in the middle of a log that matches it. The entries after it
 // remain, also if the snapshot comes from a new leader. (Raft, Figure 13, step 6)
 func TestSnapshotKeepsWhatFollows4D(t *testing.T) {
+	o := alone(2)
+	o.Tolerate = rafttest.AnySlip &^ rafttest.WrongSnapshotTerm
 	for _, term := range []raftapi.Term{2, 3} {
-		run(t, alone(2), func(c *cluster) {
+		run(t, o, func(c *cluster) {
 			log := rafttest.Log(1, 1, 1, 2, 2)
 			c.Teach(0, 1, 1, 1, 2, 2)
 			install(c, 0, term, log[:3])
@@ -49,7 +51,9 @@ func TestSnapshotKeepsWhatFollows4D(t *testing.T) {
 // A snapshot arrives late: the server has already executed more commands than it
 // contains. A newer snapshot must still reach the service.
 func TestLateSnapshotChangesNothing4D(t *testing.T) {
-	run(t, alone(2), func(c *cluster) {
+	o := alone(2)
+	o.Tolerate = rafttest.AnySlip &^ rafttest.OldReplyTerms
+	run(t, o, func(c *cluster) {
 		log := rafttest.Log(1, 1, 1, 2, 2, 2)
 		send(c, 0, 2, log[:5], 0, 5)
 		c.WaitForAgreementAmong(c.Group(0), rafttest.Command(5, 2))

@@ -15,13 +15,13 @@ import (
 // In the second run, server 0 loses an election, and the winner makes it the only server. Then a refusal of a vote
 // arrives. The election is over, so its own vote must not make server 0 a second leader of this term.
 func TestElectionNeedsBothMajorities4E(t *testing.T) {
-	run(t, joining(3, 2), func(c *cluster) {
+	run(t, tolerant(joining(3, 2)), func(c *cluster) {
 		c.TeachLog(0, rafttest.With(rafttest.Log(1), 1, joint))
 		c.NotElectedBy(0, 1, 1, 2)
 		c.NotElectedBy(0, c.Term(0)+1, 3, 4)
 		c.ElectedBy(0, c.Term(0)+1, 1, 3)
 	})
-	run(t, alone(2), func(c *cluster) {
+	run(t, tolerant(alone(2)), func(c *cluster) {
 		c.Link(2, 0, labrpc.Link{Delay: labrpc.Fixed(c.Heartbeat())})
 		c.Answer(rafttest.Unwilling, 2)
 		term := c.Peer(2).WaitForVoteRequest(0).Term
@@ -41,7 +41,7 @@ func TestElectionNeedsBothMajorities4E(t *testing.T) {
 // Three servers are replaced by nine others. A majority of all twelve servers is not enough unless it includes a
 // majority of the three and a majority of the nine.
 func TestOneMajorityIsNotTwo4E(t *testing.T) {
-	run(t, joining(3, 9), func(c *cluster) {
+	run(t, tolerant(joining(3, 9)), func(c *cluster) {
 		nine := nodes(3, 4, 5, 6, 7, 8, 9, 10, 11)
 		c.TeachLog(0, rafttest.With(rafttest.Log(1), 1, raftapi.Config{Old: oldServers, New: nine}))
 		c.NotElectedBy(0, 1, 3, 4, 5, 6, 7, 8)
@@ -53,7 +53,7 @@ func TestOneMajorityIsNotTwo4E(t *testing.T) {
 // A leader has C_old,new in its log. An entry must not be committed until a majority of Old and a majority of New have
 // stored it. C_new must then follow.
 func TestCommitmentNeedsBothMajorities4E(t *testing.T) {
-	run(t, joining(3, 2), func(c *cluster) {
+	run(t, tolerant(joining(3, 2)), func(c *cluster) {
 		c.TeachLog(0, rafttest.With(rafttest.Log(1), 1, joint))
 		for _, majority := range [][]labrpc.NodeID{{3, 4}, {1, 2}} {
 			c.ElectedBy(0, c.Term(0)+1, 1, 2, 3, 4)
@@ -73,14 +73,14 @@ func TestCommitmentNeedsBothMajorities4E(t *testing.T) {
 // if this is not the first one, if the server has restarted, or if it has taken a snapshot that ends before C_old,new.
 // The same holds if the leader's snapshot replaces the whole log, or contains the configuration before the removed one.
 func TestRemovedConfigurationIsForgotten4E(t *testing.T) {
-	run(t, joining(3, 2), func(c *cluster) {
+	run(t, tolerant(joining(3, 2)), func(c *cluster) {
 		c.TeachLog(0, rafttest.With(rafttest.Log(1), 1, joint))
 		c.Teach(0, 1, 2)
 		c.NotElectedBy(0, 2, 3, 4)
 		c.ElectedBy(0, c.Term(0)+1, 2)
 	})
 	for _, restarts := range []bool{false, true} {
-		run(t, joining(3, 2), func(c *cluster) {
+		run(t, tolerant(joining(3, 2)), func(c *cluster) {
 			changed := rafttest.With(rafttest.With(rafttest.Log(1), 1, joint), 1, confirmed)
 			send(c, 0, 1, rafttest.With(changed, 1, raftapi.Config{Old: newServers, New: oldServers}), 0, 3)
 			if restarts { // the server no longer knows that the first change is committed
@@ -95,7 +95,7 @@ func TestRemovedConfigurationIsForgotten4E(t *testing.T) {
 	}
 	o := joining(3, 2)
 	o.SnapshotEvery = 3
-	run(t, o, func(c *cluster) {
+	run(t, tolerant(o), func(c *cluster) {
 		send(c, 0, 1, rafttest.With(rafttest.Log(1, 1, 1), 1, joint), 0, 3)
 		trimmed := func() bool { return len(c.Terms(0)) == 1 }
 		c.WaitFor(rafttest.LogIsTrimmed, "the Save of the snapshot without the entries that it contains",
@@ -108,7 +108,7 @@ func TestRemovedConfigurationIsForgotten4E(t *testing.T) {
 		// A snapshot may name the first configuration, or leave it out.
 		named := rafttest.With(rafttest.Log(1, 2), 2, raftapi.Config{Old: oldServers})
 		snapshot := simtest.Vary(t, named, rafttest.Log(1, 2))
-		run(t, joining(3, 2), func(c *cluster) {
+		run(t, tolerant(joining(3, 2)), func(c *cluster) {
 			c.TeachLog(0, rafttest.With(rafttest.Log(1, 1, 1), 1, joint))
 			install(c, 0, 2, snapshot)
 			c.ElectedBy(0, 2, 2)
@@ -116,7 +116,7 @@ func TestRemovedConfigurationIsForgotten4E(t *testing.T) {
 	})
 	t.Run("received snapshot", func(t *testing.T) {
 		for _, restarts := range []bool{false, true} {
-			run(t, joining(3, 2), func(c *cluster) { expectConfigurationOfTheSnapshot(c, restarts) })
+			run(t, tolerant(joining(3, 2)), func(c *cluster) { expectConfigurationOfTheSnapshot(c, restarts) })
 		}
 	})
 }
@@ -147,7 +147,7 @@ func expectConfigurationOfTheSnapshot(c *cluster, restarts bool) {
 // count for a majority.
 func TestNewServersCatchUpFirst4E(t *testing.T) {
 	first := raftapi.Config{Old: oldServers}
-	run(t, joining(3, 2), func(c *cluster) {
+	run(t, tolerant(joining(3, 2)), func(c *cluster) {
 		c.MakeLeader(0, 0)
 		one, two := new(plain), new(plain)
 		c.Answer(one.script(), 1)
@@ -183,7 +183,7 @@ func TestNewServersCatchUpFirst4E(t *testing.T) {
 func TestCandidateDoesNotDisturbALeader4E(t *testing.T) {
 	o := joining(3, 1)
 	o.Timing = slow
-	run(t, o, func(c *cluster) {
+	run(t, tolerant(o), func(c *cluster) {
 		removed := c.Peer(3)
 		asks := func(term raftapi.Term) raftapi.RequestVoteReply {
 			args := raftapi.RequestVoteArgs{Term: term, CandidateId: 3, LastLogIndex: 9, LastLogTerm: 1}
@@ -221,7 +221,7 @@ func TestCandidateDoesNotDisturbALeader4E(t *testing.T) {
 // elected, so it must request votes. A removed leader that knows that C_new is committed must not request votes.
 // Finally, a leader leaves, and is needed after its return.
 func TestWhoLeavesMayStillBeNeeded4E(t *testing.T) {
-	run(t, joining(1, 1), func(c *cluster) {
+	run(t, tolerant(joining(1, 1)), func(c *cluster) {
 		c.WaitForLeaderAmong(c.Group(0))
 		c.Answer(rafttest.NotNew(), 1)
 		c.ExpectChange(rafttest.ChangesEnd, 0, nodes(1), raftapi.UnderWay)
@@ -233,7 +233,7 @@ func TestWhoLeavesMayStillBeNeeded4E(t *testing.T) {
 		c.Peer(1).WaitForVoteRequest(0)
 	})
 	t.Run("committed", func(t *testing.T) {
-		run(t, joining(3, 0), func(c *cluster) {
+		run(t, tolerant(joining(3, 0)), func(c *cluster) {
 			c.MakeLeader(0, 0)
 			c.Answer(rafttest.Willing, 1, 2)
 			c.BeginChange(nodes(1, 2))
@@ -248,7 +248,7 @@ func TestWhoLeavesMayStillBeNeeded4E(t *testing.T) {
 			}
 		})
 	})
-	t.Run("after its return", func(t *testing.T) { run(t, options{Servers: 3}, expectReturnedLeaderServes) })
+	t.Run("after its return", func(t *testing.T) { run(t, tolerant(options{Servers: 3}), expectReturnedLeaderServes) })
 }
 
 // A leader is removed and added again, without a restart. Then the next leader crashes, and one of the two remaining

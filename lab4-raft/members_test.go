@@ -11,7 +11,7 @@ import (
 
 // Two servers are added to three. Afterwards any two of the five may fail.
 func TestServersAreAdded4E(t *testing.T) {
-	run(t, options{Servers: 3, More: 2, RealTime: true}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3, More: 2, RealTime: true}), func(c *cluster) {
 		c.CommitAmong(nodes(0, 1, 2), "three")
 		c.Change(c.All())
 		c.ExpectSavedConfig(c.All())
@@ -25,7 +25,7 @@ func TestServersAreAdded4E(t *testing.T) {
 
 // Two of five servers are removed. Afterwards two servers are a majority.
 func TestServersAreRemoved4E(t *testing.T) {
-	run(t, options{Servers: 5}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 5}), func(c *cluster) {
 		c.Commit("five")
 		members := c.Any(3, c.All())
 		c.Change(members)
@@ -41,7 +41,7 @@ func TestServersAreRemoved4E(t *testing.T) {
 // The leader is removed. It completes the change, and the others continue without
 // it.
 func TestLeaderIsRemoved4E(t *testing.T) {
-	run(t, options{Servers: 4}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 4}), func(c *cluster) {
 		c.Commit("four")
 		leader := c.WaitForLeader()
 		members := c.Others(leader)
@@ -59,7 +59,7 @@ func TestLeaderIsRemoved4E(t *testing.T) {
 // Three servers are replaced by three others, one at a time, and these by three
 // others at once. The last three have all committed commands.
 func TestAllServersAreReplaced4E(t *testing.T) {
-	run(t, options{Servers: 3, More: 6}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3, More: 6}), func(c *cluster) {
 		c.CommitAmong(nodes(0, 1, 2), "first")
 		for _, members := range [][]labrpc.NodeID{{1, 2, 3}, {2, 3, 4}, {3, 4, 5}} {
 			c.Change(members)
@@ -78,7 +78,7 @@ func TestAllServersAreReplaced4E(t *testing.T) {
 // one has the log too, the old servers must continue without them. Old servers that
 // are down do not prevent a change.
 func TestDeadServers4E(t *testing.T) {
-	run(t, options{Servers: 3, More: 3}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3, More: 3}), func(c *cluster) {
 		old, two, five := nodes(0, 1, 2), nodes(3, 4), nodes(0, 1, 2, 3, 4)
 		c.Crash(two...)
 		c.CommitAmong(old, "first")
@@ -102,7 +102,7 @@ func TestDeadServers4E(t *testing.T) {
 // Two removed servers do not know that they are removed and start elections. The
 // leader does not change. When it fails, the others can elect a new one. (Raft §6)
 func TestRemovedServersDisturbNobody4E(t *testing.T) {
-	run(t, options{Servers: 5}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 5}), func(c *cluster) {
 		leader := c.WaitForLeader()
 		removed := c.Any(2, c.Others(leader))
 		members := c.Rest(removed)
@@ -118,7 +118,7 @@ func TestRemovedServersDisturbNobody4E(t *testing.T) {
 // duplicates and delays messages. Each change starts under these conditions and
 // must be completed when the network is good again.
 func TestChangesUnderLoad4E(t *testing.T) {
-	run(t, options{Servers: 3, More: 3, Link: rafttest.Bad}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3, More: 3, Link: rafttest.Bad}), func(c *cluster) {
 		clients := c.StartClients(3)
 		for _, size := range []int{4, 2, 3} {
 			servers := c.Any(size, c.All())
@@ -142,7 +142,7 @@ func TestChangesUnderLoad4E(t *testing.T) {
 // In the second run, a new server is slow and never has the latest command. The change must end nevertheless.
 // In the third run, a new server votes and restarts before it has a configuration. It must still start no election.
 func TestNewServersTakeOverASnapshot4E(t *testing.T) {
-	run(t, options{Servers: 3, More: 2, SnapshotEvery: 5}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3, More: 2, SnapshotEvery: 5}), func(c *cluster) {
 		c.CommitLongAmong(nodes(0, 1, 2), 23, 10)
 		members := nodes(2, 3, 4)
 		c.Change(members)
@@ -156,7 +156,7 @@ func TestNewServersTakeOverASnapshot4E(t *testing.T) {
 		c.Restart(2)
 		c.CommitAmong(members, "last")
 	})
-	run(t, options{Servers: 3, More: 1}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3, More: 1}), func(c *cluster) {
 		leader := c.WaitForLeader()
 		c.Slow(3, labrpc.Fixed(20*ms))
 		for deadline := c.Now() + rafttest.Patience*c.Timeout(); ; c.Sleep(15 * ms) {
@@ -175,7 +175,7 @@ func TestNewServersTakeOverASnapshot4E(t *testing.T) {
 	})
 	o := joining(3, 1)
 	o.Played = nodes(0, 1, 2)
-	run(t, o, func(c *cluster) {
+	run(t, tolerant(o), func(c *cluster) {
 		c.Idle(1)
 		c.ExpectVote(rafttest.AnyoneMayVote, ask(c, 1, 3, 7, 4, 2), true)
 		c.Crash(3)
@@ -189,7 +189,7 @@ func TestNewServersTakeOverASnapshot4E(t *testing.T) {
 // usual, or several times as long.
 func TestOneServerIsEnough4E(t *testing.T) {
 	one := simtest.Vary(t, texts, "")
-	run(t, options{Servers: 3, Timing: simtest.Vary(t, slow, raftapi.Options{})}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3, Timing: simtest.Vary(t, slow, raftapi.Options{})}), func(c *cluster) {
 		c.Commit("three")
 		alone := c.Any(1, c.All())
 		c.Change(alone)

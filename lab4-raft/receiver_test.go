@@ -42,14 +42,14 @@ func send(
 // fails if the log is too short. It also applies to heartbeats. (Raft §5.3)
 func TestConsistencyCheck4B(t *testing.T) {
 	t.Run("match", func(t *testing.T) {
-		run(t, alone(2), func(c *cluster) {
+		run(t, tolerant(alone(2)), func(c *cluster) {
 			c.Teach(0, 1, 1, 2)
 			c.ExpectSuccess(rafttest.AcceptsWhatFits, send(c, 0, 3, rafttest.Log(1, 1, 2, 3), 3, 0), true)
 			c.ExpectWholeLog(rafttest.AppendKeepsWhatFits, 0, 3, 1, 1, 2, 3)
 		})
 	})
 	t.Run("no match", func(t *testing.T) {
-		run(t, alone(2), func(c *cluster) {
+		run(t, tolerant(alone(2)), func(c *cluster) {
 			log := rafttest.Log(1, 1, 2, 2, 2, 3)
 			c.Teach(0, 1, 1, 1)
 			c.ExpectSuccess(rafttest.ConsistencyCheck, send(c, 0, 3, log, 5, 0), false) // too short
@@ -65,11 +65,21 @@ func TestConsistencyCheck4B(t *testing.T) {
 
 // One of several new entries conflicts with the log. The entries before it remain,
 // and those after it are removed.
+//
+// In the second run, the leader's first request starts after the conflict. The server must reject it, or the
+// conflicting entry would stay in its log.
 func TestConflictInTheMiddle4B(t *testing.T) {
-	run(t, alone(2), func(c *cluster) {
+	run(t, tolerant(alone(2)), func(c *cluster) {
 		c.Teach(0, 1, 1, 2, 2, 2, 2)
 		c.ExpectSuccess(rafttest.AcceptsWhatFits, send(c, 0, 3, rafttest.Log(1, 1, 2, 3), 1, 0), true)
 		c.ExpectWholeLog(rafttest.ConflictRemoved, 0, 3, 1, 1, 2, 3)
+	})
+	run(t, tolerant(alone(2)), func(c *cluster) {
+		c.Teach(0, 1, 1, 2, 2, 2, 2)
+		leader := rafttest.Log(1, 1, 2, 3, 3)
+		c.ExpectSuccess(rafttest.ConsistencyCheck, send(c, 0, 3, leader, 4, 0), false)
+		c.ExpectSuccess(rafttest.AcceptsWhatFits, send(c, 0, 3, leader, 1, 0), true)
+		c.ExpectWholeLog(rafttest.ConflictRemoved, 0, 3, 1, 1, 2, 3, 3)
 	})
 }
 
@@ -77,7 +87,7 @@ func TestConflictInTheMiddle4B(t *testing.T) {
 // what is committed from heartbeats, and from requests with entries that it has
 // already. A late heartbeat with a smaller LeaderCommit has no effect.
 func TestFollowerWaitsForCommit4B(t *testing.T) {
-	run(t, alone(2), func(c *cluster) {
+	run(t, tolerant(alone(2)), func(c *cluster) {
 		log := rafttest.Log(1, 1, 1, 1)
 		send(c, 0, 1, log, 0, 0)
 		c.Sleep(20 * ms)
@@ -95,8 +105,10 @@ func TestFollowerWaitsForCommit4B(t *testing.T) {
 // A heartbeat confirms the log only up to PrevLogIndex. The entries after it come
 // from an old leader and are not committed, although LeaderCommit is larger.
 // (Raft, Figure 2)
+//
+// In the second run, the entry at PrevLogIndex is itself from the old leader, so the request doesn't confirm it.
 func TestCommitReachesAsFarAsTheLastNewEntry4B(t *testing.T) {
-	run(t, alone(2), func(c *cluster) {
+	run(t, tolerant(alone(2)), func(c *cluster) {
 		c.Teach(0, 1, 1, 2, 2, 2)
 		leader := rafttest.Log(1, 1, 3, 3)
 		send(c, 0, 3, leader[:2], 2, 4)
@@ -109,12 +121,19 @@ func TestCommitReachesAsFarAsTheLastNewEntry4B(t *testing.T) {
 		send(c, 0, 3, leader, 3, 4)
 		c.WaitForAgreementAmong(c.Group(0), rafttest.Command(4, 3))
 	})
+	run(t, tolerant(alone(2)), func(c *cluster) {
+		c.Teach(0, 1, 1, 2)
+		leader := rafttest.Log(1, 1, 3, 3)
+		c.ExpectSuccess(rafttest.ConsistencyCheck, send(c, 0, 3, leader, 3, 4), false)
+		c.Sleep(20 * ms)
+		c.ExpectNotExecuted(rafttest.CommitWithinReach, rafttest.Command(3, 2))
+	})
 }
 
 // After a crash a follower has all entries that it has acknowledged, and none that
 // it has removed.
 func TestLogSurvivesCrash4C(t *testing.T) {
-	run(t, alone(2), func(c *cluster) {
+	run(t, tolerant(alone(2)), func(c *cluster) {
 		c.Teach(0, 1, 1, 2, 2, 2)
 		c.Crash(0)
 		c.Restart(0)

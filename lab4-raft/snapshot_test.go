@@ -9,7 +9,7 @@ import (
 // The services make a snapshot every ten commands. The logs on the disks remain
 // short.
 func TestSnapshotsTrimTheLog4D(t *testing.T) {
-	run(t, options{Servers: 3, SnapshotEvery: 10}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3, SnapshotEvery: 10}), func(c *cluster) {
 		const size = 500
 		for range 6 {
 			c.CommitLong(9, size)
@@ -21,7 +21,7 @@ func TestSnapshotsTrimTheLog4D(t *testing.T) {
 // A follower is isolated for so long that the others no longer have the entries
 // that it lacks.
 func TestFollowerTakesOverASnapshot4D(t *testing.T) {
-	run(t, options{Servers: 3, SnapshotEvery: 10, RealTime: true}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3, SnapshotEvery: 10, RealTime: true}), func(c *cluster) {
 		c.Commit("first")
 		behind := c.Any(1, c.Others(c.WaitForLeader()))[0]
 		c.Isolate(behind)
@@ -35,6 +35,7 @@ func TestFollowerTakesOverASnapshot4D(t *testing.T) {
 				behind)
 		}
 		c.ExpectSnapshot()
+		c.ExpectDiscarded()
 	})
 }
 
@@ -42,7 +43,8 @@ func TestFollowerTakesOverASnapshot4D(t *testing.T) {
 // restart it continues from its disk and receives a snapshot. Then it restarts again
 // and must still have this snapshot.
 func TestFollowerRestartsFarBehind4D(t *testing.T) {
-	run(t, options{Servers: 3, SnapshotEvery: 10}, func(c *cluster) {
+	o := options{Servers: 3, SnapshotEvery: 10, Tolerate: rafttest.AnySlip &^ rafttest.WrongLeaderID}
+	run(t, o, func(c *cluster) {
 		c.Commit("first")
 		for range 3 {
 			behind := c.Any(1, c.Others(c.WaitForLeader()))[0]
@@ -55,12 +57,13 @@ func TestFollowerRestartsFarBehind4D(t *testing.T) {
 			c.Commit(c.Next())
 		}
 		c.ExpectSnapshot()
+		c.ExpectDiscarded()
 	})
 }
 
 // Snapshots and entries are lost, duplicated and reordered.
 func TestSnapshotsOnABadNetwork4D(t *testing.T) {
-	run(t, options{Servers: 3, SnapshotEvery: 8, Link: rafttest.Bad}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3, SnapshotEvery: 8, Link: rafttest.Bad}), func(c *cluster) {
 		clients := c.StartClients(3)
 		for range 3 {
 			away := c.Any(1, c.All())[0]
@@ -74,10 +77,12 @@ func TestSnapshotsOnABadNetwork4D(t *testing.T) {
 		c.Commit("last")
 		c.ExpectExecuted(executed...)
 		c.ExpectSnapshot()
+		c.ExpectDiscarded()
 	})
 	// A snapshot arrives while a slow service has not received all older commands.
 	t.Run("slow service", func(t *testing.T) {
-		run(t, options{Servers: 3, SnapshotEvery: 5, ServiceTime: 8 * ms, Link: rafttest.Bad}, func(c *cluster) {
+		o := tolerant(options{Servers: 3, SnapshotEvery: 5, ServiceTime: 8 * ms, Link: rafttest.Bad})
+		run(t, o, func(c *cluster) {
 			clients := c.StartClients(3)
 			for range 6 {
 				away := c.Any(1, c.All())[0]

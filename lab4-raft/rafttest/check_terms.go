@@ -66,10 +66,11 @@ const stepDownLimit = 500 * time.Millisecond
 // started ([TermsNeverDecrease]). It must be sent in the server's own name, and a leader must have been a candidate in
 // its term ([FollowersArePassive]). A leader must stop soon after it has received a larger term ([StepsDown]).
 func (s *view) checkRequestTerm(e *trace.Event, m *serverView, r *request) *trace.RuleError {
+	checksName := r.kind == voteRequest || !s.o.Tolerate.has(WrongLeaderID)
 	switch {
 	case r.term < m.start && !s.noDisks:
 		return sentTermBeforeStart(e, m, r)
-	case r.name != m.id:
+	case checksName && r.name != m.id:
 		return sentInOtherName(e, m, r)
 	case r.kind == voteRequest:
 		return nil

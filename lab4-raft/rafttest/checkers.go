@@ -21,6 +21,8 @@ type CheckerOptions struct {
 	BlackBox bool
 	// ElectionMax is how long a leader must wait for a reply. If it is 0, the leader must handle every reply.
 	ElectionMax time.Duration
+	// Tolerate contains the mistakes that the checkers overlook.
+	Tolerate Slips
 }
 
 // NewCheckers returns checkers of all rules that must hold in every run, whatever

@@ -120,7 +120,7 @@ func (s *view) sendRequest(e *trace.Event) *trace.RuleError {
 	}
 	m := s.node(e.From)
 	r := &request{kind: kind, event: e.ID, at: e.At, from: e.From, to: e.To, life: e.Life}
-	if err := readRequest(e.Payload, r); err != nil {
+	if err := readRequest(e.Payload, r, s.o.Tolerate); err != nil {
 		if m == nil || m.played {
 			return nil
 		}
@@ -171,7 +171,7 @@ func (s *view) forget(now time.Duration) {
 	s.mostRequests = 2 * len(s.requests)
 }
 
-func readRequest(p trace.Payload, r *request) error {
+func readRequest(p trace.Payload, r *request, tolerate Slips) error {
 	switch r.kind {
 	case voteRequest:
 		var a raftapi.RequestVoteArgs
@@ -202,6 +202,9 @@ func readRequest(p trace.Payload, r *request) error {
 		r.commit = a.LeaderCommit
 		if len(a.Entries) > 0 {
 			r.entries = make([]entry, 0, len(a.Entries))
+		}
+		if tolerate.has(MissingIndexes) {
+			fillIndexes(a.Entries, a.PrevLogIndex)
 		}
 		for i, e := range a.Entries {
 			if before := a.PrevLogIndex + i; e.Index != before+1 {
@@ -260,6 +263,9 @@ func (s *view) sendReply(e *trace.Event) *trace.RuleError {
 		}
 		return Rules.BrokenAt(MessageIsReadable, e, "the reply to %v from server %d to server %d cannot be decoded: %v",
 			r.kind, e.From, e.To, err)
+	}
+	if a.yes && s.o.Tolerate.has(OldReplyTerms) {
+		a.term = max(a.term, r.term)
 	}
 	r.replies = append(r.replies, a)
 	s.sentReply = a

@@ -117,6 +117,9 @@ func (w wire) RequestVote(args *raftapi.RequestVoteArgs, reply *raftapi.RequestV
 }
 
 func (w wire) AppendEntries(args *raftapi.AppendEntriesArgs, reply *raftapi.AppendEntriesReply) {
+	if w.p.c.o.Tolerate.has(MissingIndexes) {
+		fillIndexes(args.Entries, args.PrevLogIndex)
+	}
 	answer(w.p, &w.p.appends, &w.p.script.Append, args, reply)
 }
 

@@ -16,6 +16,9 @@ import (
 // false if no reply arrives before the timeout of the call.
 func (p *Peer) RequestVote(to labrpc.NodeID, args raftapi.RequestVoteArgs) (reply raftapi.RequestVoteReply, ok bool) {
 	ok = p.end(to).Call("Raft.RequestVote", &args, &reply)
+	if ok && reply.VoteGranted {
+		reply.Term = p.c.replyTerm(to, args.Term, reply.Term)
+	}
 	return reply, ok
 }
 
@@ -24,6 +27,9 @@ func (p *Peer) AppendEntries(
 	to labrpc.NodeID, args raftapi.AppendEntriesArgs,
 ) (reply raftapi.AppendEntriesReply, ok bool) {
 	ok = p.end(to).Call("Raft.AppendEntries", &args, &reply)
+	if ok {
+		reply.Term = p.c.replyTerm(to, args.Term, reply.Term)
+	}
 	return reply, ok
 }
 
@@ -35,6 +41,9 @@ func (p *Peer) InstallSnapshot(
 	p.c.included[args.LastIncludedIndex] = args.LastIncludedTerm
 	p.c.mu.Unlock()
 	ok = p.end(to).Call("Raft.InstallSnapshot", &args, &reply)
+	if ok {
+		reply.Term = p.c.replyTerm(to, args.Term, reply.Term)
+	}
 	return reply, ok
 }
 

@@ -18,8 +18,9 @@ type view struct {
 	requests     map[int64]*request // by the number of the call
 	mostRequests int                // the number at which old ones are removed next
 
-	candidates map[candidacy]bool // which servers have requested votes in which terms
-	noDisks    bool               // saved states are ignored
+	candidates   map[candidacy]bool // which servers have requested votes in which terms
+	noDisks      bool               // saved states are ignored
+	omitsIndexes bool               // see fillSavedIndexes
 
 	given       map[vote]givenVote
 	leaders     map[raftapi.Term]*leadership // by their first messages
@@ -310,7 +311,7 @@ func (s *view) save(e *trace.Event) *trace.RuleError {
 		m.saves(e, snapshotOnly(e))
 		return nil
 	}
-	i, err := readSave(e, m.saved)
+	i, err := s.readSave(e, m.saved)
 	if err != nil && s.o.Volatile {
 		s.ignoreDisks()
 		return nil

@@ -11,7 +11,7 @@ import (
 // Candidates that lack entries of server 0 request its vote again and again. They cannot win and must not prevent
 // server 0 from starting an election. (Raft §5.2, Figure 2)
 func TestRefusedCandidatesDoNotDelay4B(t *testing.T) {
-	run(t, alone(4), func(c *cluster) {
+	run(t, tolerant(alone(4)), func(c *cluster) {
 		c.Teach(0, 1, 1, 2)
 		term := c.MakeCandidate(0, 2)
 		c.Peer(1).Forget()
@@ -45,7 +45,7 @@ func TestNewerTermInAReply4A(t *testing.T) {
 			},
 		}
 	}
-	run(t, alone(2), func(c *cluster) {
+	run(t, tolerant(alone(2)), func(c *cluster) {
 		c.MakeLeader(0, 1)
 		c.Sleep(2 * c.Timeout()) // its election timer would have expired
 		c.Answer(rafttest.Silent, 2)
@@ -68,7 +68,7 @@ func TestNewerTermInAReply4A(t *testing.T) {
 			c.ExpectVote(rafttest.NewerTermTakenUp, reply, true) // it has not voted in this term
 		}
 	})
-	t.Run("the same term", func(t *testing.T) { run(t, alone(2), expectLeaderKeepsItsVote) })
+	t.Run("the same term", func(t *testing.T) { run(t, tolerant(alone(2)), expectLeaderKeepsItsVote) })
 }
 
 // A leader receives a heartbeat from an earlier one, which it refuses. Then it hears nothing from the others. It may
@@ -87,7 +87,7 @@ func expectLeaderKeepsItsVote(c *cluster) {
 // The votes of the first election arrive when the candidate has already started the next one. They must not count: it
 // must not become the leader.
 func TestLateVotesDoNotCount4A(t *testing.T) {
-	run(t, alone(4), func(c *cluster) {
+	run(t, tolerant(alone(4)), func(c *cluster) {
 		for _, p := range c.Others(0) {
 			c.Net().SetLink(p, 0, labrpc.Link{Delay: labrpc.Fixed(400 * ms)})
 			c.Peer(p).Answers(rafttest.Voting)
@@ -108,7 +108,7 @@ func TestLateVotesDoNotCount4A(t *testing.T) {
 // One of four peers grants its vote several times: its replies are so slow that server 0 repeats the request before the
 // first reply arrives. These votes must count once.
 func TestOneVoterIsOneVote4A(t *testing.T) {
-	run(t, alone(4), func(c *cluster) {
+	run(t, tolerant(alone(4)), func(c *cluster) {
 		c.Net().SetLink(1, 0, labrpc.Link{Delay: labrpc.Fixed(120 * ms)})
 		c.Peer(1).Answers(rafttest.Voting)
 		c.Peer(1).WaitForVoteRequest(0)
@@ -128,7 +128,7 @@ func TestOneVoterIsOneVote4A(t *testing.T) {
 // With a third vote it must. The same applies to six and seven votes of thirteen.
 func TestFourServersNeedThreeVotes4A(t *testing.T) {
 	for _, peers := range []int{3, 12} {
-		run(t, alone(peers), func(c *cluster) {
+		run(t, tolerant(alone(peers)), func(c *cluster) {
 			c.Answer(rafttest.Voting, c.Others(0)[:(peers-1)/2]...)
 			c.ExpectNoLeader(c.Group(0), 3)
 			c.Peer(labrpc.NodeID(peers)).Answers(rafttest.Voting)
@@ -142,7 +142,7 @@ func TestFourServersNeedThreeVotes4A(t *testing.T) {
 // from the winner.
 func TestOwnVoteSurvivesCrash4C(t *testing.T) {
 	t.Run("loser", func(t *testing.T) {
-		run(t, alone(2), func(c *cluster) {
+		run(t, tolerant(alone(2)), func(c *cluster) {
 			term := c.MakeCandidate(0, 2)
 			reply, _ := c.Peer(1).AppendEntries(0, raftapi.AppendEntriesArgs{Term: term, LeaderId: 1})
 			c.ExpectReplyTerm(rafttest.NewerTermTakenUp, reply.Term, term)
@@ -151,7 +151,7 @@ func TestOwnVoteSurvivesCrash4C(t *testing.T) {
 			c.ExpectVote(rafttest.OneVotePerTerm, ask(c, 2, 0, term, 9, 1), false)
 		})
 	})
-	run(t, alone(2), func(c *cluster) {
+	run(t, tolerant(alone(2)), func(c *cluster) {
 		c.Hail(0, 2)
 		c.Peer(1).Answers(rafttest.Voting)
 		term := c.Peer(1).WaitForAppend("any contents", func(raftapi.AppendEntriesArgs) bool { return true }).Term

@@ -11,7 +11,7 @@ import (
 // Clients send commands while servers crash, are isolated and return. Executed commands must not be lost, and when the
 // faults end, new commands must be executed.
 func TestChurn4C(t *testing.T) {
-	run(t, options{Servers: 5, RealTime: true}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 5, RealTime: true}), func(c *cluster) {
 		c.WaitForLeader()
 		clients := c.StartClients(2)
 		c.Churn(5)
@@ -25,7 +25,7 @@ func TestChurn4C(t *testing.T) {
 // entries are being replicated. Committed commands must remain, and new ones must be executed after each restart. In
 // the second run, a server that is alone crashes several times when it has executed unusual texts and numbers.
 func TestAllCrashAtAnyMoment4C(t *testing.T) {
-	run(t, options{Servers: 3}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3}), func(c *cluster) {
 		c.Commit("first")
 		clients := c.StartClients(2)
 		for range 8 {
@@ -38,7 +38,7 @@ func TestAllCrashAtAnyMoment4C(t *testing.T) {
 		c.ExpectExecuted(append(executed, "first")...)
 	})
 	t.Run("one server", func(t *testing.T) {
-		run(t, options{Servers: 1, Timing: simtest.Vary(t, raftapi.Options{}, slow)}, func(c *cluster) {
+		run(t, tolerant(options{Servers: 1, Timing: simtest.Vary(t, raftapi.Options{}, slow)}), func(c *cluster) {
 			var commands []any
 			for i, text := range simtest.Texts() {
 				commands = append(commands, text, i-1)

@@ -18,7 +18,7 @@ func TestFollowerCrashesAtEachPoint4C(t *testing.T) {
 	}
 	for _, point := range points {
 		t.Run(point.String(), func(t *testing.T) {
-			run(t, options{Servers: 3}, func(c *cluster) {
+			run(t, tolerant(options{Servers: 3}), func(c *cluster) {
 				c.Commit("before")
 				leader := c.WaitForLeader()
 				follower := c.Any(1, c.Others(leader))[0]
@@ -48,7 +48,7 @@ func TestLeaderCrashesAtEachPoint4C(t *testing.T) {
 	}
 	for _, point := range points {
 		t.Run(point.String(), func(t *testing.T) {
-			run(t, options{Servers: 3}, func(c *cluster) {
+			run(t, tolerant(options{Servers: 3}), func(c *cluster) {
 				c.Commit("before")
 				leader := c.WaitForLeader()
 				c.CrashNear(leader, point)
@@ -67,7 +67,8 @@ func TestLeaderCrashesAtEachPoint4C(t *testing.T) {
 func TestCrashInAnElection4C(t *testing.T) {
 	for _, point := range []labrpc.CrashPoint{labrpc.BeforeSave(1), labrpc.AfterSave(1)} {
 		t.Run(point.String(), func(t *testing.T) {
-			run(t, options{Servers: 3, Disk: labrpc.Disk{Latency: labrpc.Uniform(1*ms, 4*ms)}}, func(c *cluster) {
+			o := tolerant(options{Servers: 3, Disk: labrpc.Disk{Latency: labrpc.Uniform(1*ms, 4*ms)}})
+			run(t, o, func(c *cluster) {
 				c.Commit("before")
 				for range 3 {
 					leader := c.WaitForLeader()
@@ -91,7 +92,7 @@ func TestCrashWhileTrimming4D(t *testing.T) {
 	for write := 1; write <= 6; write++ {
 		point := labrpc.AfterSave(write)
 		t.Run(point.String(), func(t *testing.T) {
-			run(t, options{Servers: 3, SnapshotEvery: 3}, func(c *cluster) {
+			run(t, tolerant(options{Servers: 3, SnapshotEvery: 3}), func(c *cluster) {
 				c.Commit("before")
 				follower := c.Any(1, c.Others(c.WaitForLeader()))[0]
 				c.CrashNear(follower, point)

@@ -14,7 +14,7 @@ import (
 // Three of seven servers are isolated, several times. The other four must elect a leader each time, and never may there
 // be two leaders in a term. In the second run, the first timeouts of servers that start together must differ.
 func TestManyElections4A(t *testing.T) {
-	run(t, options{Servers: 7}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 7}), func(c *cluster) {
 		c.WaitForLeader()
 		for range 5 {
 			away := c.Any(3, c.All())
@@ -27,7 +27,7 @@ func TestManyElections4A(t *testing.T) {
 	// Because of the scripted server, this is skipped for a Raft with its own messages, which also has
 	// its own timeouts.
 	t.Run("the first timeouts", func(t *testing.T) {
-		run(t, options{Servers: 13, Played: nodes(12), Timing: distant}, func(c *cluster) {
+		run(t, tolerant(options{Servers: 13, Played: nodes(12), Timing: distant}), func(c *cluster) {
 			servers := c.Others(12)
 			for _, p := range servers {
 				c.Isolate(p)
@@ -51,7 +51,7 @@ func TestManyElections4A(t *testing.T) {
 
 // Two of four servers are not a majority, and must not elect a leader.
 func TestHalfIsNoMajority4A(t *testing.T) {
-	run(t, options{Servers: 4}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 4}), func(c *cluster) {
 		old := c.WaitForLeader()
 		half := c.Any(2, c.Others(old))
 		c.Partition(half, c.Rest(half))
@@ -63,7 +63,7 @@ func TestHalfIsNoMajority4A(t *testing.T) {
 
 // As many followers crash as may, and restart after a long time. The leader must not change.
 func TestLeaderStaysWhenFollowersDie4A(t *testing.T) {
-	run(t, options{Servers: 5}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 5}), func(c *cluster) {
 		leader := c.WaitForLeader()
 		term := c.Term(leader)
 		for _, p := range c.Any(2, c.Others(leader)) {
@@ -80,7 +80,7 @@ func TestLeaderStaysWhenFollowersDie4A(t *testing.T) {
 
 // The messages of one follower are slow. This must not cause an election.
 func TestSlowFollowerDisturbsNobody4A(t *testing.T) {
-	run(t, options{Servers: 3}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3}), func(c *cluster) {
 		leader := c.WaitForLeader()
 		term := c.Term(leader)
 		c.Slow(c.Any(1, c.Others(leader))[0], labrpc.Uniform(40*ms, 60*ms))
@@ -89,7 +89,7 @@ func TestSlowFollowerDisturbsNobody4A(t *testing.T) {
 	})
 	// The heartbeats are so frequent that hundreds of calls to servers that are down have not returned.
 	t.Run("brisk", func(t *testing.T) {
-		run(t, options{Servers: 5, Timing: brisk}, func(c *cluster) {
+		run(t, tolerant(options{Servers: 5, Timing: brisk}), func(c *cluster) {
 			leader := c.WaitForLeader()
 			term := c.Term(leader)
 			c.Crash(c.Any(2, c.Others(leader))...)
@@ -102,7 +102,7 @@ func TestSlowFollowerDisturbsNobody4A(t *testing.T) {
 // The leader's messages are lost, but it receives those of the others. They must elect a new leader, and the old one
 // must follow it.
 func TestLeaderIsNotHeard4A(t *testing.T) {
-	run(t, options{Servers: 3}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3}), func(c *cluster) {
 		old := c.WaitForLeader()
 		for _, p := range c.Others(old) {
 			c.Cut(old, p)
@@ -117,7 +117,7 @@ func TestLeaderIsNotHeard4A(t *testing.T) {
 
 // All messages are slow, but a round trip is much shorter than the election timeout. The leader must not change.
 func TestLeaderStaysOnASlowNetwork4A(t *testing.T) {
-	run(t, options{Servers: 3, Link: labrpc.Link{Delay: labrpc.Uniform(10*ms, 25*ms)}}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3, Link: labrpc.Link{Delay: labrpc.Uniform(10*ms, 25*ms)}}), func(c *cluster) {
 		c.WaitForLeader()
 		c.Idle(1)
 		leader := c.WaitForLeader()
@@ -140,7 +140,7 @@ var (
 func TestHeartbeats4A(t *testing.T) {
 	slower := raftapi.Options{ElectionMin: 6000 * ms, ElectionMax: 9000 * ms, Heartbeat: 2000 * ms}
 	long := options{Servers: 2, Timing: simtest.Rarely(t, slower, slow), Limits: simtest.Limits{Virtual: 2 * time.Hour}}
-	run(t, long, func(c *cluster) {
+	run(t, tolerant(long), func(c *cluster) {
 		leader := c.WaitForLeader()
 		c.ExpectHeartbeats(leader, simtest.Rarely(t, 250.0, 100))
 		before := c.Count()
@@ -150,7 +150,7 @@ func TestHeartbeats4A(t *testing.T) {
 	t.Run("one late vote", func(t *testing.T) {
 		o := alone(3)
 		o.Timing = slow
-		run(t, o, func(c *cluster) {
+		run(t, tolerant(o), func(c *cluster) {
 			c.Link(3, 0, labrpc.Link{Delay: labrpc.Fixed(450 * ms)})
 			c.Peer(3).Answers(rafttest.Voting)
 			began := c.Peer(1).WaitForElections(20)
@@ -167,7 +167,7 @@ func TestHeartbeats4A(t *testing.T) {
 
 // A leader, a follower and a candidate are killed. They must not send any more messages, and GetState must still return.
 func TestKilledServersAreSilent4A(t *testing.T) {
-	run(t, options{Servers: 5}, func(c *cluster) {
+	run(t, options{Servers: 5, Tolerate: rafttest.AnySlip &^ rafttest.ClosedChannel}, func(c *cluster) {
 		leader := c.WaitForLeader()
 		killed := c.Group(leader, c.Any(1, c.Others(leader))[0])
 		c.Kill(killed...)
@@ -176,7 +176,7 @@ func TestKilledServersAreSilent4A(t *testing.T) {
 		c.ExpectGetStateReturns(killed[0])
 	})
 	t.Run("candidate", func(t *testing.T) {
-		run(t, alone(2), func(c *cluster) {
+		run(t, tolerant(alone(2)), func(c *cluster) {
 			c.MakeCandidate(0, 1)
 			c.Kill(0)
 			c.ExpectSilence(0)

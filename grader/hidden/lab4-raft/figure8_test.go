@@ -11,7 +11,7 @@ import (
 // would now see another one at the same index. The leader must count only copies of entries from its own term. (Raft
 // §5.4.2)
 func TestFigure8Schedule4C(t *testing.T) {
-	run(t, options{Servers: 5}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 5}), func(c *cluster) {
 		c.Commit("before")
 
 		// (a) The leader has replicated x to one follower.
@@ -51,7 +51,7 @@ func TestFigure8Schedule4C(t *testing.T) {
 // Leaders accept commands and crash soon afterwards, most of them before another server has received the command. The
 // servers must agree on one command for each index, and no committed one may be lost.
 func TestLeadersCrashEarly4C(t *testing.T) {
-	run(t, options{Servers: 5}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 5}), func(c *cluster) {
 		c.Commit("first")
 		c.LeadersFail(40, c.Crash, c.Restart)
 		c.RestartAll()
@@ -62,7 +62,7 @@ func TestLeadersCrashEarly4C(t *testing.T) {
 // Leaders accept commands and are isolated soon afterwards, on a network that loses, duplicates and delays messages.
 // The servers must agree on one command for each index, and no committed one may be lost.
 func TestLeadersAreLostOnABadNetwork4C(t *testing.T) {
-	run(t, options{Servers: 5, Link: rafttest.Bad}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 5, Link: rafttest.Bad}), func(c *cluster) {
 		c.LeadersFail(40, c.Isolate, c.Rejoin)
 		c.Heal()
 		c.SetLinks(rafttest.Good)

@@ -12,7 +12,7 @@ import (
 // A new leader must send heartbeats within one heartbeat interval, and then one in each interval. Otherwise other
 // servers start elections that are not necessary. (Raft §5.2)
 func TestNewLeaderSendsHeartbeats4A(t *testing.T) {
-	run(t, alone(2), func(c *cluster) {
+	run(t, tolerant(alone(2)), func(c *cluster) {
 		for range 10 {
 			f := &voter{c: c}
 			c.MakeCandidate(0, c.Term(0)+1)

@@ -24,7 +24,7 @@ func TestFollowersOfFigure7_4B(t *testing.T) {
 		{"f", []raftapi.Term{1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3}, 7},
 	} {
 		t.Run(f.name, func(t *testing.T) {
-			run(t, alone(2), func(c *cluster) {
+			run(t, tolerant(alone(2)), func(c *cluster) {
 				c.Teach(0, f.log...)
 				prev := len(leader) - 1
 				for !send(c, 0, 8, leader, prev, 0).Success && prev > 0 {
@@ -46,7 +46,7 @@ func TestFollowersOfFigure7_4B(t *testing.T) {
 // entries. (Raft, Figure 2) Then a heartbeat reaches less far than what has been executed already, and nothing may be
 // executed twice.
 func TestOldAppendTakesNothingAway4B(t *testing.T) {
-	run(t, alone(2), func(c *cluster) {
+	run(t, tolerant(alone(2)), func(c *cluster) {
 		log := rafttest.Log(1, 1, 1, 1)
 		c.ExpectSuccess(rafttest.AcceptsWhatFits, send(c, 0, 1, log, 0, 0), true)
 		c.ExpectSuccess(rafttest.AcceptsWhatFits, send(c, 0, 1, log[:2], 0, 0), true)

@@ -22,7 +22,7 @@ func TestSnapshotReplacesWhatDoesNotFit4D(t *testing.T) {
 		{name: "another entry", terms: []raftapi.Term{1, 1, 2, 2, 2, 2}},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			run(t, alone(2), func(c *cluster) {
+			run(t, tolerant(alone(2)), func(c *cluster) {
 				log := rafttest.Log(1, 1, 3, 3, 9)
 				for i := range log {
 					log[i].Index += tc.after
@@ -41,7 +41,7 @@ func TestSnapshotReplacesWhatDoesNotFit4D(t *testing.T) {
 // A snapshot from the leader of an old term must be refused, and must not delay elections. A snapshot from a new leader
 // must then be saved.
 func TestSnapshotOfAnOlderTerm4D(t *testing.T) {
-	run(t, alone(2), func(c *cluster) {
+	run(t, tolerant(alone(2)), func(c *cluster) {
 		c.Teach(0, 1, 3)
 		install(c, 0, 2, rafttest.Log(1, 2, 2, 2))
 		c.Sleep(20 * ms)
@@ -71,7 +71,7 @@ func TestSnapshotOfAnOlderTerm4D(t *testing.T) {
 func TestSnapshotKeepsTheTermOfItsEnd4D(t *testing.T) {
 	o := alone(2)
 	o.SnapshotEvery = 3
-	run(t, o, func(c *cluster) {
+	run(t, tolerant(o), func(c *cluster) {
 		send(c, 0, 2, rafttest.Log(1, 1, 2), 0, 3)
 		c.WaitForAgreementAmong(c.Group(0), rafttest.Command(3, 2))
 		trimmed := func() bool { return len(c.Terms(0)) == 0 }
@@ -103,7 +103,7 @@ func TestSnapshotKeepsTheTermOfItsEnd4D(t *testing.T) {
 // A follower receives only snapshots from its leader. Each one must restart its election timer, also if the follower
 // does not need it. (Raft, Figure 13, step 1) The first one must also end the election of a candidate of the same term.
 func TestSnapshotsDelayElections4D(t *testing.T) {
-	run(t, alone(2), func(c *cluster) {
+	run(t, tolerant(alone(2)), func(c *cluster) {
 		term := c.MakeCandidate(0, 1)
 		log := rafttest.Log(slices.Repeat([]raftapi.Term{1}, 20)...)
 		for round := range 2 * len(log) {

@@ -13,8 +13,10 @@ import (
 // The leader of Figure 7 must make the logs of all followers identical with its own, although their refusals contain no
 // information about the conflict. (Raft §5.3) It must not wait for a new command before it sends the entries that a
 // follower lacks.
+//
+// Once a follower has caught up, the leader must not send it the whole log with the next command.
 func TestLeaderOfFigure7_4B(t *testing.T) {
-	run(t, alone(6), func(c *cluster) {
+	run(t, tolerant(alone(6)), func(c *cluster) {
 		c.Teach(0, 1, 1, 1, 4, 4, 5, 5, 6, 6, 6)
 		c.Hail(0, 7)
 		var followers []*plain
@@ -53,6 +55,7 @@ func TestLeaderOfFigure7_4B(t *testing.T) {
 					i+1, refusals)
 			}
 		}
+		expectLeaderMovesOn(c, followers[0])
 	})
 }
 
@@ -67,7 +70,7 @@ func TestOnlySuccessCounts4B(t *testing.T) {
 		{"unanswered", lossy.script()},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			run(t, alone(2), func(c *cluster) {
+			run(t, tolerant(alone(2)), func(c *cluster) {
 				c.Teach(0, 1, 1) // from server 2
 				c.MakeLeader(0, 1)
 				c.Peer(1).Answers(tc.script)
@@ -86,7 +89,7 @@ func TestOnlySuccessCounts4B(t *testing.T) {
 // Followers acknowledge the first command after the leader has accepted the second one. The leader must commit only the
 // first: the second was not in the messages that they acknowledge.
 func TestAcknowledgedIsWhatWasSent4B(t *testing.T) {
-	run(t, alone(4), func(c *cluster) {
+	run(t, tolerant(alone(4)), func(c *cluster) {
 		c.MakeLeader(0, 1)
 		for _, p := range c.Others(0) {
 			c.Link(p, 0, labrpc.Link{Delay: labrpc.Fixed(30 * ms)})
@@ -120,7 +123,7 @@ func TestLateAnswersChangeNothing4B(t *testing.T) {
 		{"no new commands", "a refusal", nil, nil},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			run(t, alone(2), func(c *cluster) {
+			run(t, tolerant(alone(2)), func(c *cluster) {
 				c.Teach(0, 1, 1)
 				c.MakeLeader(0, 1)
 				c.Peer(2).Answers(rafttest.Willing)
@@ -159,8 +162,11 @@ func TestLateAnswersChangeNothing4B(t *testing.T) {
 }
 
 // A new leader must keep all entries of its log.
+//
+// The followers reject them until the leader has backed up to the start of its log. After they have accepted the
+// entries, the leader must move forward again.
 func TestLeaderKeepsItsLog4B(t *testing.T) {
-	run(t, alone(3), func(c *cluster) {
+	run(t, tolerant(alone(3)), func(c *cluster) {
 		c.Teach(0, 1, 1, 2) // from servers 2 and 3
 		c.MakeLeader(0, 2)
 		c.Answer(rafttest.Unwilling, 1, 2, 3)
@@ -175,6 +181,10 @@ func TestLeaderKeepsItsLog4B(t *testing.T) {
 		had := []raftapi.Term{1, 1, 2}
 		n := min(len(terms), len(had))
 		c.Expect(rafttest.LeaderAppendOnly, slices.Equal(terms[:n], had[:n]), true)
+		follower := new(plain)
+		c.Peer(1).Answers(follower.script())
+		c.Answer(new(plain).script(), 2, 3)
+		expectLeaderMovesOn(c, follower)
 	})
 }
 
@@ -182,7 +192,7 @@ func TestLeaderKeepsItsLog4B(t *testing.T) {
 // These acknowledgements, one of which arrives late, must not count in the next term of server 0. It must also send
 // server 1 what replaced them.
 func TestAcknowledgedInThisTerm4B(t *testing.T) {
-	run(t, alone(4), func(c *cluster) {
+	run(t, tolerant(alone(4)), func(c *cluster) {
 		term := c.MakeLeader(0, 1)
 		c.Peer(1).Answers(rafttest.Willing)
 		lossy := &plain{loses: true}
@@ -221,7 +231,7 @@ func TestAcknowledgedInThisTerm4B(t *testing.T) {
 // leader may also have stepped down before, because it had heard from no majority,
 // and even before it sent the entry.
 func TestOldLeaderFinishesACommit4B(t *testing.T) {
-	run(t, options{Servers: 5}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 5}), func(c *cluster) {
 		c.Commit("first")
 		old := c.WaitForLeader()
 		others := c.Others(old)
@@ -265,4 +275,26 @@ func TestOldLeaderFinishesACommit4B(t *testing.T) {
 			c.WaitForAgreement(x)
 		}
 	})
+}
+
+// expectLeaderMovesOn lets server 1, which follower plays, acknowledge a command, and checks that server 0 doesn't send
+// its whole log with the next one. A majority must be replying without delay.
+//
+// A leader may resend an unanswered request, so only a request with the new command shows what it has learned.
+func expectLeaderMovesOn(c *cluster, follower *plain) {
+	acknowledged := c.CommitAmong(c.Group(0), "acknowledged")
+	c.Peer(1).WaitForAppend("all entries that its log lacks", func(a raftapi.AppendEntriesArgs) bool {
+		return a.PrevLogIndex+len(a.Entries) >= acknowledged && follower.length() >= acknowledged
+	})
+	c.Sleep(2 * c.Heartbeat()) // the leader handles the reply
+	c.CommitAmong(c.Group(0), "next")
+	sent := c.Peer(1).WaitForAppend("the next command", func(a raftapi.AppendEntriesArgs) bool {
+		return slices.ContainsFunc(a.Entries, func(e raftapi.Entry) bool { return e.Command == "next" })
+	})
+	if sent.PrevLogIndex == 0 {
+		c.Fail(rafttest.Rules.Broken(rafttest.MatchGoesForward,
+			"server 1 had acknowledged all entries up to index %d, but server 0 sent it the whole log with the next "+
+				"command; expected PrevLogIndex %d", acknowledged, acknowledged).
+			Because("After a successful reply, raise the follower's nextIndex and send only the entries from there on."))
+	}
 }

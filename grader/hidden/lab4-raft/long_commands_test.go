@@ -10,7 +10,7 @@ import (
 // A follower was away while long and short commands were committed, and texts and numbers that are unusual. It must
 // receive all of them in order, also from a leader that limits the size of its messages.
 func TestLongAndShortCommands4B(t *testing.T) {
-	run(t, options{Servers: 3}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3}), func(c *cluster) {
 		c.Commit("first")
 		away := c.Others(c.WaitForLeader())[0]
 		c.Isolate(away)

@@ -18,7 +18,7 @@ func sometime(c *cluster, limit time.Duration) {
 // sides. A commit needs a majority of the old servers and a majority of the new servers, so the two sides must never
 // both commit. After the partition, the change must be completed.
 func TestPartitionDuringAChange4E(t *testing.T) {
-	run(t, options{Servers: 3, More: 2}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3, More: 2}), func(c *cluster) {
 		c.CommitAmong(nodes(0, 1, 2), "three")
 		leader := c.BeginChange(c.All())
 		sometime(c, 30*ms)
@@ -39,7 +39,7 @@ func TestPartitionDuringAChange4E(t *testing.T) {
 // or after C_old,new or C_new is committed. No committed command may be lost, and it must be possible to complete the
 // change.
 func TestCrashesDuringAChange4E(t *testing.T) {
-	run(t, options{Servers: 3, More: 2}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3, More: 2}), func(c *cluster) {
 		c.CommitAmong(nodes(0, 1, 2), "first")
 		for _, members := range [][]labrpc.NodeID{{2, 3, 4}, {0, 1, 2}, {1, 2, 3}, {0, 4}} {
 			leader := c.BeginChange(members)
@@ -64,7 +64,7 @@ func TestCrashesDuringAChange4E(t *testing.T) {
 // The configuration changes while servers crash, services make snapshots, clients send commands and the network is bad.
 // No committed command may be lost, and all servers must execute the same commands in the same order.
 func TestChangesAndCrashes4E(t *testing.T) {
-	run(t, options{Servers: 3, More: 2, Link: rafttest.Bad, SnapshotEvery: 5}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3, More: 2, Link: rafttest.Bad, SnapshotEvery: 5}), func(c *cluster) {
 		clients := c.StartClients(3)
 		for range 8 {
 			c.TryChange(c.Any(3, c.All()))

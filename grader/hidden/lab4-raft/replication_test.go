@@ -12,7 +12,7 @@ import (
 
 // A command must take no more than two requests to each follower.
 func TestRequestsOfReplication4B(t *testing.T) {
-	run(t, options{Servers: 3}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3}), func(c *cluster) {
 		c.Commit(1)
 		leader := c.WaitForLeader()
 		before, began := c.Count(), c.Now()
@@ -32,7 +32,7 @@ func TestRequestsOfReplication4B(t *testing.T) {
 // A follower of four servers is isolated for a long time, and must then receive all entries. The other three are a
 // majority and must not wait for it.
 func TestFollowerCatchesUp4B(t *testing.T) {
-	run(t, options{Servers: 4}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 4}), func(c *cluster) {
 		c.Commit(101)
 		away := c.Any(1, c.Others(c.WaitForLeader()))[0]
 		c.Isolate(away)
@@ -51,7 +51,7 @@ func TestFollowerCatchesUp4B(t *testing.T) {
 // In the second run, the log of a follower is much shorter than that of a new leader, or empty.
 func TestBackUpOverLongLogs4B(t *testing.T) {
 	const many = 80
-	run(t, options{Servers: 5}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 5}), func(c *cluster) {
 		c.Commit(c.Next())
 		first := c.WaitForLeader()
 		pair := c.Group(first, c.Any(1, c.Others(first))[0])
@@ -87,7 +87,7 @@ func TestBackUpOverLongLogs4B(t *testing.T) {
 			return c.WaitForLeader()
 		})
 	})
-	run(t, options{Servers: 3}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3}), func(c *cluster) {
 		if simtest.Vary(t, true, false) {
 			c.Commit(c.Next())
 		}
@@ -117,7 +117,7 @@ func TestRepeatedAndReorderedMessages4B(t *testing.T) {
 		Reorder:   0.3,
 		ReorderBy: labrpc.Uniform(10*ms, 60*ms),
 	}
-	run(t, options{Servers: 3, Link: link}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3, Link: link}), func(c *cluster) {
 		clients := c.StartClients(2)
 		c.Idle(5)
 		executed := clients.Stop()
@@ -130,7 +130,7 @@ func TestRepeatedAndReorderedMessages4B(t *testing.T) {
 // The leader receives no messages, but the others receive its requests. They store its command, but it must not execute
 // it, because it cannot know this.
 func TestLeaderHearsNothing4B(t *testing.T) {
-	run(t, options{Servers: 3}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3}), func(c *cluster) {
 		c.Commit(1)
 		leader := c.WaitForLeader()
 		for _, p := range c.Others(leader) {
@@ -148,7 +148,7 @@ func TestLeaderHearsNothing4B(t *testing.T) {
 // must when the connection is repaired. If the follower becomes the leader, it receives no reply of the old one, so it
 // cannot know the old one's log.
 func TestFollowerHearsNothing4B(t *testing.T) {
-	run(t, options{Servers: 5}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 5}), func(c *cluster) {
 		c.Commit(1)
 		leader := c.WaitForLeader()
 		deaf := c.Any(1, c.Others(leader))[0]
@@ -162,7 +162,7 @@ func TestFollowerHearsNothing4B(t *testing.T) {
 
 // A follower is slow. The others must not wait for it, and it must receive all entries.
 func TestSlowFollower4B(t *testing.T) {
-	run(t, options{Servers: 3}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3}), func(c *cluster) {
 		c.Commit(1)
 		leader := c.WaitForLeader()
 		slow := c.Any(1, c.Others(leader))[0]
@@ -180,7 +180,7 @@ func TestSlowFollower4B(t *testing.T) {
 func TestTwoLeadersTakeCommands4B(t *testing.T) {
 	timing := simtest.Vary(t, raftapi.Options{}, distant, slow)
 	far := simtest.Vary(t, false, true, false)
-	run(t, options{Servers: 5, Timing: timing}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 5, Timing: timing}), func(c *cluster) {
 		if far {
 			// A Raft with its own messages keeps its own timeouts, which may be much shorter.
 			c.SetLinks(labrpc.Link{Delay: labrpc.Fixed(min(90*ms, c.Timeout()*9/200))})
@@ -202,7 +202,7 @@ func TestTwoLeadersTakeCommands4B(t *testing.T) {
 // The services are slow and call their servers between two commands. The servers must not wait for them: no lock may be
 // held while a command is passed on, and many commands may be waiting.
 func TestSlowServices4B(t *testing.T) {
-	run(t, options{Servers: 3, ServiceTime: 3 * ms}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3, ServiceTime: 3 * ms}), func(c *cluster) {
 		leader := c.WaitForLeader()
 		term := c.Term(leader)
 		last := c.ProposeAt(leader, c.NextOnes(simtest.Rarely(t, 600, 280))...)
@@ -217,7 +217,7 @@ func TestSlowServices4B(t *testing.T) {
 	// A service needs seconds for a command. Its server waits and leaves none out.
 	t.Run("for seconds", func(t *testing.T) {
 		const serviceTime = 2500 * ms
-		run(t, options{Servers: 3, ServiceTime: serviceTime}, func(c *cluster) {
+		run(t, tolerant(options{Servers: 3, ServiceTime: serviceTime}), func(c *cluster) {
 			last := c.ProposeAt(c.WaitForLeader(), 1, 2)
 			c.Sleep(serviceTime) // the limit of the next step depends only on the election timeouts
 			c.WaitForProposal(last, c.All())

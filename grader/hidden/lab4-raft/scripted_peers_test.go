@@ -14,7 +14,7 @@ import (
 // A server that hears from no leader must request votes from all others, and send the index and term of its last entry.
 // (Raft §5.4.1)
 func TestCandidateSaysHowFarItsLogGoes4B(t *testing.T) {
-	run(t, alone(2), func(c *cluster) {
+	run(t, tolerant(alone(2)), func(c *cluster) {
 		c.Teach(0, 1, 1, 3)
 		term := c.MakeCandidate(0, 3)
 		for _, p := range nodes(1, 2) {
@@ -28,8 +28,11 @@ func TestCandidateSaysHowFarItsLogGoes4B(t *testing.T) {
 // A server with the log 1 1 2 4 receives the entries of a leader with the log 1 1 3. It must replace its entries from
 // index 3 on, so that both logs are equal. The entries at index 3 have the same command, because a
 // client may repeat it.
+//
+// In the second run, the leader's log is 1 1 3 5, and it first sends only its last entry. The server must reject this
+// request, because that is how the leader learns of the conflict.
 func TestConflictIsRemoved4B(t *testing.T) {
-	run(t, alone(2), func(c *cluster) {
+	run(t, tolerant(alone(2)), func(c *cluster) {
 		c.Teach(0, 1, 1, 2, 4)
 		c.Hail(0, 5)
 		entry := raftapi.Entry{Index: 3, Term: 3, Command: rafttest.Command(3, 2)}
@@ -43,12 +46,21 @@ func TestConflictIsRemoved4B(t *testing.T) {
 		c.ExpectSuccess(rafttest.AcceptsWhatFits, reply, true)
 		c.ExpectWholeLog(rafttest.ConflictRemoved, 0, 5, 1, 1, 3)
 	})
+	run(t, tolerant(alone(2)), func(c *cluster) {
+		c.Teach(0, 1, 1, 2, 4)
+		leader := rafttest.Log(1, 1, 3, 5)
+		c.ExpectSuccess(rafttest.ConsistencyCheck, send(c, 0, 5, leader, 3, 0), false)
+		c.ExpectSuccess(rafttest.AcceptsWhatFits, send(c, 0, 5, leader, 2, 0), true)
+		c.ExpectWholeLog(rafttest.ConflictRemoved, 0, 5, 1, 1, 3, 5)
+	})
 }
 
 // A leader must send a new command to all followers. The requests are lost. It must repeat them, although further
 // commands arrive all the time, or else step down because it has heard nothing.
+//
+// Once the followers have acknowledged the entries, the leader must stop repeating them.
 func TestLeaderSendsWhatItWasGiven4B(t *testing.T) {
-	run(t, alone(11), func(c *cluster) {
+	run(t, tolerant(alone(11)), func(c *cluster) {
 		c.Teach(0, 1, 2)
 		term := c.MakeLeader(0, 2)
 		followers := &plain{log: rafttest.Log(1, 2), loses: true}
@@ -59,7 +71,8 @@ func TestLeaderSendsWhatItWasGiven4B(t *testing.T) {
 				return len(a.Entries) > 0 && a.Entries[len(a.Entries)-1].Command == "x" && a.Term == term
 			})
 		}
-		c.Answer((&plain{log: rafttest.Log(1, 2)}).script(), c.Others(0)...)
+		followers = &plain{log: rafttest.Log(1, 2)}
+		c.Answer(followers.script(), c.Others(0)...)
 		for began := c.Now(); c.Leads(0) && !c.Executed(0, "x"); c.Sleep(c.Heartbeat() / 2) {
 			if c.Now()-began > rafttest.Patience*c.Timeout() {
 				c.Failf(rafttest.LeaderReplicates,
@@ -69,12 +82,13 @@ func TestLeaderSendsWhatItWasGiven4B(t *testing.T) {
 			}
 			c.TryPropose(0, c.Next())
 		}
+		expectLeaderMovesOn(c, followers)
 	})
 }
 
 // A follower without entries receives a snapshot and the entry after it. It must pass on both, in this order.
 func TestFollowerTakesASnapshotAndGoesOn4D(t *testing.T) {
-	run(t, alone(2), func(c *cluster) {
+	run(t, tolerant(alone(2)), func(c *cluster) {
 		leader := c.LeaderOf(2)
 		log := rafttest.Log(1, 1, 2, 2)
 		leader.InstallSnapshot(0, raftapi.InstallSnapshotArgs{
@@ -96,7 +110,7 @@ func TestFollowerTakesASnapshotAndGoesOn4D(t *testing.T) {
 		o := alone(2)
 		o.ServiceTime = 30 * ms
 		o.SnapshotEvery = 3
-		run(t, o, func(c *cluster) {
+		run(t, tolerant(o), func(c *cluster) {
 			log := rafttest.Log(2, 2, 2, 2, 2, 2, 2, 2, 20, 20)
 			send(c, 0, 2, log[:5], 0, 5)
 			c.Sleep(10 * ms)
@@ -114,7 +128,7 @@ func TestFollowerTakesASnapshotAndGoesOn4D(t *testing.T) {
 	t.Run("two snapshots", func(t *testing.T) {
 		o := alone(2)
 		o.ServiceTime = 30 * ms
-		run(t, o, func(c *cluster) {
+		run(t, tolerant(o), func(c *cluster) {
 			log := rafttest.Log(2, 2, 2, 2, 2, 2)
 			send(c, 0, 2, log[:1], 0, 1)
 			c.Sleep(10 * ms)
@@ -134,7 +148,7 @@ func TestFollowerTakesASnapshotAndGoesOn4D(t *testing.T) {
 func TestLeaderSendsItsSnapshot4D(t *testing.T) {
 	o := alone(2)
 	o.SnapshotEvery = 3
-	run(t, o, func(c *cluster) {
+	run(t, tolerant(o), func(c *cluster) {
 		log := rafttest.Log(1, 1, 1)
 		c.Teach(0, 1, 1, 1) // from server 2
 		term := c.MakeLeader(0, 1)

@@ -16,7 +16,7 @@ import (
 func TestLeaderComesBackFarBehind4D(t *testing.T) {
 	first := simtest.Vary(t, texts, "")
 	timing := simtest.Vary(t, raftapi.Options{}, slow)
-	run(t, options{Servers: 3, SnapshotEvery: 12, Timing: timing}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3, SnapshotEvery: 12, Timing: timing}), func(c *cluster) {
 		c.Commit(first)
 		c.Commit(simtest.Vary(t, math.MaxInt, -1, 0))
 		for _, own := range []int{15, 60, 15} {
@@ -34,13 +34,14 @@ func TestLeaderComesBackFarBehind4D(t *testing.T) {
 			c.Commit(c.Next())
 		}
 		c.ExpectSnapshot()
+		c.ExpectDiscarded()
 	})
 }
 
 // Servers crash, are isolated and return on a bad network, while the services make snapshots all the time. No committed
 // command may be lost, and all servers must execute the same ones.
 func TestChurnWithSnapshots4D(t *testing.T) {
-	run(t, options{Servers: 5, SnapshotEvery: 5, Link: rafttest.Bad}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 5, SnapshotEvery: 5, Link: rafttest.Bad}), func(c *cluster) {
 		clients := c.StartClients(3)
 		c.Churn(10)
 		executed := clients.Stop()
@@ -48,13 +49,14 @@ func TestChurnWithSnapshots4D(t *testing.T) {
 		c.Commit("last")
 		c.ExpectExecuted(executed...)
 		c.ExpectSnapshot()
+		c.ExpectDiscarded()
 	})
 }
 
 // All servers restart with everything in a snapshot, with a few entries after the snapshot, and with a log only. They
 // must continue with all committed commands.
 func TestAllRestartFromSnapshots4D(t *testing.T) {
-	run(t, options{Servers: 3, SnapshotEvery: 7}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3, SnapshotEvery: 7}), func(c *cluster) {
 		for range 4 {
 			c.CommitLong(5, 10)
 			c.CrashAll()
@@ -74,7 +76,7 @@ func TestAllRestartFromSnapshots4D(t *testing.T) {
 // heartbeats while it saves it. Then the disk is fast again, because a follower may save at every request, and a leader
 // may stop waiting for a reply after an election timeout.
 func TestLogIsTrimmedWhileAFollowerIsAway4D(t *testing.T) {
-	run(t, options{Servers: 5, SnapshotEvery: 10}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 5, SnapshotEvery: 10}), func(c *cluster) {
 		const size = 500
 		leader := c.WaitForLeader()
 		term := c.Term(leader)
@@ -99,7 +101,7 @@ func TestLogIsTrimmedWhileAFollowerIsAway4D(t *testing.T) {
 // are in this snapshot, together with a new one. (Raft §7) The follower must skip the entries that it has, and store
 // the new one.
 func TestFollowerTrimsFirst4D(t *testing.T) {
-	run(t, options{Servers: 3}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3}), func(c *cluster) {
 		c.Commit("a")
 		leader := c.WaitForLeader()
 		follower := c.Others(leader)[0]
@@ -114,10 +116,11 @@ func TestFollowerTrimsFirst4D(t *testing.T) {
 	})
 	// The leader must go back quickly too if the indexes are larger than the length of its log.
 	t.Run("far behind", func(t *testing.T) {
-		run(t, options{Servers: 3}, func(c *cluster) {
+		run(t, tolerant(options{Servers: 3}), func(c *cluster) {
 			c.WaitForProposal(c.ProposeAt(c.WaitForLeader(), c.NextOnes(130)...), c.All())
 			c.Trim(c.All()...)
 			expectShortLogCatchesUp(c)
+			c.ExpectDiscarded()
 		})
 	})
 }

@@ -33,9 +33,10 @@ var (
 	run      func(*testing.T, options, func(*cluster))
 	runPaxos func(*testing.T, paxostest.Setup, func(*paxostest.Synod))
 
-	alone   func(peers int) options
-	joining func(servers, more int) options
-	ask     func(c *cluster, candidate, server labrpc.NodeID,
+	tolerant func(options) options
+	alone    func(peers int) options
+	joining  func(servers, more int) options
+	ask      func(c *cluster, candidate, server labrpc.NodeID,
 		term raftapi.Term, index raftapi.Index, last raftapi.Term) raftapi.RequestVoteReply
 	send func(c *cluster, server labrpc.NodeID, term raftapi.Term,
 		log []raftapi.Entry, prev int, commit raftapi.Index) raftapi.AppendEntriesReply
