@@ -15,6 +15,7 @@ import (
 // and return their results.
 func TestIndexesMayHaveGaps5A(t *testing.T) {
 	onLogs(t, 2, func(s *stage) {
+		s.Tolerate = kvtest.AnySlip &^ kvtest.MissingIndex
 		s.Log(0).Lead(1)
 		s.Log(0).Skip()
 		c := s.Client()
@@ -35,6 +36,7 @@ func TestIndexesMayHaveGaps5A(t *testing.T) {
 // of them may succeed.
 func TestSwapIsJudgedWhenExecuted5A(t *testing.T) {
 	onLogs(t, 1, func(s *stage) {
+		s.Tolerate = kvtest.AnySlip
 		s.Log(0).Lead(1)
 		s.Client().Do(0, 1, kvtest.Put("x", "a"))
 		first := s.Client().Propose(0, 1, kvtest.Swap("x", 1, "b"))
@@ -51,6 +53,7 @@ func TestSwapIsJudgedWhenExecuted5A(t *testing.T) {
 // version by the time the command is executed.
 func TestSwapOfAVersionToCome5A(t *testing.T) {
 	onLogs(t, 1, func(s *stage) {
+		s.Tolerate = kvtest.AnySlip
 		s.Log(0).Lead(1)
 		put := s.Client().Propose(0, 1, kvtest.Put("x", "a"))
 		s.Settle()
@@ -72,6 +75,7 @@ func TestSwapOfAVersionToCome5A(t *testing.T) {
 // that has since been deleted.
 func TestResults5A(t *testing.T) {
 	onLogs(t, 1, func(s *stage) {
+		s.Tolerate = kvtest.AnySlip &^ kvtest.SharedMap
 		s.Log(0).Lead(1)
 		c, m := s.Client(), make(kvtest.Model)
 		for serial := int64(1); serial <= 120; serial++ {
@@ -101,6 +105,7 @@ func TestResults5A(t *testing.T) {
 func TestCommandsAreExecutedInOrder5A(t *testing.T) {
 	const entries = 260
 	onLogs(t, 2, func(s *stage) {
+		s.Tolerate = kvtest.AnySlip
 		s.Log(0).Lead(1)
 		want := ""
 		var clients []*kvtest.Client

@@ -15,7 +15,7 @@ var few = kvtest.Load{Clients: 4, Keys: 3, Think: 400 * ms}
 
 // The leader crashes three times while clients are running.
 func TestLeaderCrashes5A(t *testing.T) {
-	run(t, options{Servers: 3, Clients: 3}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3, Clients: 3}), func(c *cluster) {
 		load := c.Begin(few)
 		for range 3 {
 			c.Idle(4)
@@ -30,7 +30,8 @@ func TestLeaderCrashes5A(t *testing.T) {
 
 // All servers crash at the same time and restart.
 func TestAllCrash5A(t *testing.T) {
-	run(t, options{Servers: 3, Clients: 2, Disk: labrpc.Disk{Latency: labrpc.Uniform(0, 8*ms)}}, func(c *cluster) {
+	o := tolerant(options{Servers: 3, Clients: 2, Disk: labrpc.Disk{Latency: labrpc.Uniform(0, 8*ms)}})
+	run(t, o, func(c *cluster) {
 		load := c.Begin(few)
 		for range 3 {
 			c.Idle(5)

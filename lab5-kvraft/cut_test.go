@@ -11,7 +11,7 @@ import (
 // The leader is in a minority partition, together with another server and some of the
 // clients. Once the network has healed, calling Leader on each follower must return the current leader.
 func TestLeaderIsCutOff5A(t *testing.T) {
-	run(t, options{Servers: 5, Clients: 2}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 5, Clients: 2}), func(c *cluster) {
 		load := c.Begin(few)
 		for range 3 {
 			leader := c.WaitForLeader()

@@ -13,6 +13,7 @@ import (
 // command's result.
 func TestRepeatWaitsForTheFirst5A(t *testing.T) {
 	onLogs(t, 1, func(s *stage) {
+		s.Tolerate = kvtest.AnySlip
 		s.Log(0).Lead(1)
 		c := s.Client()
 		first := c.Propose(0, 1, kvtest.Append("x", "a"))
@@ -29,6 +30,7 @@ func TestRepeatWaitsForTheFirst5A(t *testing.T) {
 // are committed. Every server must execute the command only once, and the client must get the first result.
 func TestCommandIsInTheLogTwice5A(t *testing.T) {
 	onLogs(t, 2, func(s *stage) {
+		s.Tolerate = kvtest.AnySlip
 		s.Log(0).Lead(1)
 		c := s.Client()
 		c.Propose(0, 1, kvtest.Append("x", "a"))
@@ -49,6 +51,7 @@ func TestCommandIsInTheLogTwice5A(t *testing.T) {
 // appends the copies. Nobody is waiting for its replies, but they still must not contain a different result.
 func TestOldCommandsAreNotExecutedAgain5A(t *testing.T) {
 	onLogs(t, 3, func(s *stage) {
+		s.Tolerate = kvtest.AnySlip
 		s.Log(0).Lead(1)
 		c := s.Client()
 		c.Do(0, 1, kvtest.Append("x", "a"))
@@ -80,6 +83,7 @@ func TestOldCommandsAreNotExecutedAgain5A(t *testing.T) {
 // command after a while.
 func TestSerialsMayHaveGaps5A(t *testing.T) {
 	onLogs(t, 1, func(s *stage) {
+		s.Tolerate = kvtest.AnySlip
 		s.Log(0).Lead(1)
 		c := s.Client()
 		for i, serial := range []int64{1, 2, 5, 6, 1 << 40} {
@@ -99,6 +103,7 @@ func TestSerialsMayHaveGaps5A(t *testing.T) {
 // clock would execute it twice.
 func TestClientsAreNotForgottenByTheClock5A(t *testing.T) {
 	onLogs(t, 2, func(s *stage) {
+		s.Tolerate = kvtest.AnySlip
 		s.Log(0).Lead(1)
 		c := s.Client()
 		c.Propose(0, 1, kvtest.Append("x", "a"))

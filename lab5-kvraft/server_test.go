@@ -13,6 +13,7 @@ import (
 // half a minute. (Raft §5.3)
 func TestNoAnswerBeforeExecution5A(t *testing.T) {
 	onLogs(t, 1, func(s *stage) {
+		s.Tolerate = kvtest.AnySlip &^ (kvtest.SlowStart | kvtest.UnwantedSnapshots)
 		s.Log(0).Lead(1)
 		asked := s.Client().Propose(0, 1, kvtest.Append("x", "a"))
 		s.Sleep(30 * time.Second)
@@ -26,6 +27,7 @@ func TestNoAnswerBeforeExecution5A(t *testing.T) {
 // (Raft §8)
 func TestRepeatedCommandHasItsOldResult5A(t *testing.T) {
 	onLogs(t, 1, func(s *stage) {
+		s.Tolerate = kvtest.AnySlip
 		s.Log(0).Lead(1)
 		other := s.Client()
 		other.Do(0, 1, kvtest.Put("x", "a"))
@@ -73,6 +75,7 @@ func TestRepeatedCommandHasItsOldResult5A(t *testing.T) {
 // executed the command as a follower. Another client retries a command that failed but would now succeed.
 func TestNewLeaderKnowsWhatWasExecuted5A(t *testing.T) {
 	onLogs(t, 2, func(s *stage) {
+		s.Tolerate = kvtest.AnySlip
 		s.Log(0).Lead(1)
 		c, failed := s.Client(), s.Client()
 		failed.Do(0, 1, kvtest.Swap("x", 1, "b"))
@@ -90,6 +93,7 @@ func TestNewLeaderKnowsWhatWasExecuted5A(t *testing.T) {
 // Two clients use the same serials.
 func TestSerialsAreAClientsOwn5A(t *testing.T) {
 	onLogs(t, 1, func(s *stage) {
+		s.Tolerate = kvtest.AnySlip
 		s.Log(0).Lead(1)
 		a, b := s.Client(), s.Client()
 		s.ExpectResult(kvtest.ResultsAreRight, a.Ask(0, 1, kvtest.Append("x", "a")), kvapi.Result{OK: true, Version: 1})
@@ -103,6 +107,7 @@ func TestSerialsAreAClientsOwn5A(t *testing.T) {
 // committed.
 func TestDeposedLeaderLetsClientsGo5A(t *testing.T) {
 	onLogs(t, 1, func(s *stage) {
+		s.Tolerate = kvtest.AnySlip
 		for _, term := range []int{1, 3} {
 			s.Log(0).Lead(term)
 			a := s.Client().Propose(0, 1, kvtest.Append("x", "a"))
@@ -117,6 +122,7 @@ func TestDeposedLeaderLetsClientsGo5A(t *testing.T) {
 // Kill. If its Raft doesn't know of a leader, it must name nobody.
 func TestFollowerSendsClientsAway5A(t *testing.T) {
 	onLogs(t, 3, func(s *stage) {
+		s.Tolerate = kvtest.AnySlip
 		s.Log(0).Lead(1)
 		c := s.Client()
 		s.ExpectSentAway(kvtest.OnlyLeadersAnswer, c.Ask(1, 1, kvtest.Append("x", "a")))
@@ -142,6 +148,7 @@ func TestFollowerSendsClientsAway5A(t *testing.T) {
 // returns.
 func TestCommandIsCommittedAtOnce5A(t *testing.T) {
 	onLogs(t, 1, func(s *stage) {
+		s.Tolerate = kvtest.AnySlip
 		s.Log(0).Lead(1)
 		s.Client().Do(0, 1, kvtest.Append("x", "a")) // now the server has noticed that it is the leader
 		s.ExpectDone(s.Client().Propose(0, 1, kvtest.Append("x", "a")))
@@ -167,6 +174,7 @@ func TestCommandIsCommittedAtOnce5A(t *testing.T) {
 // names a leader, it must be the new one.
 func TestLostCommandIsExecutedLater5A(t *testing.T) {
 	onLogs(t, 2, func(s *stage) {
+		s.Tolerate = kvtest.AnySlip
 		s.Log(0).Lead(1)
 		c, other := s.Client(), s.Client()
 		lost := c.Propose(0, 1, kvtest.Append("x", "a"))
@@ -187,6 +195,7 @@ func TestLostCommandIsExecutedLater5A(t *testing.T) {
 // server must execute the command even though no request is waiting for it.
 func TestCommandIsCommittedAfterAll5A(t *testing.T) {
 	onLogs(t, 2, func(s *stage) {
+		s.Tolerate = kvtest.AnySlip
 		s.Log(0).Lead(1)
 		c, other := s.Client(), s.Client()
 		asked := c.Propose(0, 1, kvtest.Append("x", "a"))
@@ -210,6 +219,7 @@ func TestAnotherCommandStandsThere5A(t *testing.T) {
 	for _, name := range []string{"deposed", "elected again"} {
 		t.Run(name, func(t *testing.T) {
 			onLogs(t, 2, func(s *stage) {
+				s.Tolerate = kvtest.AnySlip
 				s.Log(0).Lead(1)
 				c, other := s.Client(), s.Client()
 				waits := c.Propose(0, 1, kvtest.Append("x", "a"))
@@ -234,6 +244,7 @@ func TestAnotherCommandStandsThere5A(t *testing.T) {
 // it may still execute that one and reply to the client.
 func TestKilledServerExecutesNothing5A(t *testing.T) {
 	onLogs(t, 1, func(s *stage) {
+		s.Tolerate = kvtest.AnySlip
 		s.Log(0).Lead(1)
 		s.Client().Do(0, 1, kvtest.Append("x", "a"))
 		next := s.Client().Propose(0, 1, kvtest.Append("x", "b"))

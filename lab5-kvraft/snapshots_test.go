@@ -16,7 +16,7 @@ var often = kvapi.Options{MaxState: 1 << 10}
 // commands per second of virtual time, which is too many for a Raft that sends and saves its whole log for every
 // command.
 func TestManyClientsAndSnapshots5B(t *testing.T) {
-	run(t, options{Servers: 3, Clients: 4, KV: kvapi.Options{MaxState: 12 << 10}}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3, Clients: 4, KV: kvapi.Options{MaxState: 12 << 10}}), func(c *cluster) {
 		c.ExpectSnapshot()
 		c.Begin(kvtest.Load{Clients: 100, Keys: 40, Ops: 15, Think: 400 * ms}).Wait()
 	})
@@ -25,7 +25,7 @@ func TestManyClientsAndSnapshots5B(t *testing.T) {
 // A server is cut off while the others trim their logs. It then receives a snapshot, which also covers each client's
 // last command.
 func TestLaggardGetsASnapshot5B(t *testing.T) {
-	run(t, options{Servers: 3, Clients: 2, KV: often}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3, Clients: 2, KV: often}), func(c *cluster) {
 		away := c.Others(c.WaitForLeader())[0]
 		c.Split(away)
 		c.Begin(kvtest.Load{Clients: 4, Keys: 3, Ops: 30}).Wait()
@@ -42,7 +42,7 @@ func TestLaggardGetsASnapshot5B(t *testing.T) {
 // Servers crash and restart from their snapshots.
 func TestCrashesAndSnapshots5B(t *testing.T) {
 	disk := labrpc.Disk{Latency: labrpc.Uniform(0, 8*ms)}
-	run(t, options{Servers: 3, Clients: 2, KV: often, Disk: disk}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3, Clients: 2, KV: often, Disk: disk}), func(c *cluster) {
 		load := c.Begin(kvtest.Load{Clients: 6, Keys: 3, Think: 60 * ms})
 		for range 3 {
 			c.Idle(3)
@@ -59,7 +59,7 @@ func TestCrashesAndSnapshots5B(t *testing.T) {
 
 // The network loses and duplicates messages while servers take snapshots, crash and restart.
 func TestBadNetworkAndSnapshots5B(t *testing.T) {
-	run(t, options{Servers: 3, Clients: 3, Link: kvtest.Bad, KV: often}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3, Clients: 3, Link: kvtest.Bad, KV: often}), func(c *cluster) {
 		load := c.Begin(kvtest.Load{Clients: 8, Keys: 3})
 		for i := range 3 {
 			c.Sleep(2 * time.Second)

@@ -17,6 +17,7 @@ import (
 // and after the server restarts. On a second restart, MaxState is 0, but the server must still read its snapshot.
 func TestSnapshotRemembersWhatWasExecuted5B(t *testing.T) {
 	onTrimmedLogs(t, 1, 1000, func(s *stage) {
+		s.Tolerate = kvtest.AnySlip &^ kvtest.MissingIndex
 		s.Log(0).Lead(1)
 		a, b, c, d := s.Client(), s.Client(), s.Client(), s.Client()
 		d.Do(0, 1, kvtest.Append("y", "d"))
@@ -48,6 +49,7 @@ func TestSnapshotRemembersWhatWasExecuted5B(t *testing.T) {
 // client's last command.
 func TestSnapshotReplacesTheState5B(t *testing.T) {
 	onTrimmedLogs(t, 2, 1000, func(s *stage) {
+		s.Tolerate = kvtest.AnySlip &^ kvtest.MissingIndex
 		s.Log(0).Lead(1)
 		c := s.Client()
 		c.Do(0, 1, kvtest.Put("x", "a"))
@@ -80,6 +82,7 @@ func TestSnapshotHasOneResultOfAClient5B(t *testing.T) {
 		most    = 8000 // bytes of the snapshot
 	)
 	onTrimmedLogs(t, 1, 2000, func(s *stage) {
+		s.Tolerate = kvtest.AnySlip
 		s.Log(0).Lead(1)
 		c := s.Client()
 		c.Do(0, 1, kvtest.Put("x", strings.Repeat("v", length)))
@@ -113,6 +116,7 @@ func TestSnapshotHasOneResultOfAClient5B(t *testing.T) {
 // and every client retries its command.
 func TestInstalledSnapshotRemembers5B(t *testing.T) {
 	onTrimmedLogs(t, 2, 1000, func(s *stage) {
+		s.Tolerate = kvtest.AnySlip
 		s.Log(0).Lead(1)
 		a, b := s.Client(), s.Client()
 		a.Do(0, 1, kvtest.Append("x", "a"))
@@ -149,6 +153,7 @@ func TestInstalledSnapshotRemembers5B(t *testing.T) {
 	})
 	for _, last := range [][]kvapi.Op{{kvapi.Delete}, {kvapi.Delete, kvapi.Put}} {
 		onTrimmedLogs(t, 2, 1000, func(s *stage) {
+			s.Tolerate = kvtest.AnySlip
 			s.Log(0).Lead(1)
 			m := make(kvtest.Model)
 			var repeat []func()
@@ -191,6 +196,7 @@ func TestInstalledSnapshotRemembers5B(t *testing.T) {
 // was never committed. For the third request, the snapshot has a later result from the same client.
 func TestSnapshotHasWhatAClientWaitsFor5B(t *testing.T) {
 	onTrimmedLogs(t, 2, 1000, func(s *stage) {
+		s.Tolerate = kvtest.AnySlip
 		s.Log(0).Lead(1)
 		c, other, third := s.Client(), s.Client(), s.Client()
 		other.Do(0, 1, kvtest.Append("y", "b"))

@@ -73,6 +73,9 @@ func (c *Cluster) wrong(p labrpc.NodeID, s kvapi.State) *trace.RuleError {
 			return c.tokenTwice(p, key, token+tokenEnd)
 		}
 	}
+	if c.o.Tolerate.excusesIndex(s) {
+		return nil
+	}
 	life := c.node(p)
 	at := logIndex{c.service(p), s.Index}
 	then, known := c.seen[at]

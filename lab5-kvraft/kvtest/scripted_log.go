@@ -268,6 +268,13 @@ func (l *Log) due() raftapi.Index {
 	return l.lastCommand(l.committed)
 }
 
+// hasDelivered reports whether the service has received the log up to an index.
+func (l *Log) hasDelivered(index raftapi.Index) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.taken >= index
+}
+
 // indexOf returns the index of the last entry with a command, or 0.
 func (l *Log) indexOf(c kvapi.Command) (index raftapi.Index) {
 	l.mu.Lock()

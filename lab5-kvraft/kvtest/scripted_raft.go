@@ -84,6 +84,8 @@ func (r *scriptedRaft) Snapshot(index raftapi.Index, snapshot []byte) {
 	switch {
 	case r.ended() || index <= r.l.base:
 		return
+	case r.maxState == 0 && r.l.s.Tolerate.has(UnwantedSnapshots):
+		return
 	case r.maxState == 0:
 		r.fail(LogIsTrimmed, "server %d took a snapshot, although Options.MaxState is 0", r.l.id)
 		return

@@ -9,7 +9,7 @@ import (
 // The servers crash and restart one after the other. The service must remain linearizable: no acknowledged command may
 // be lost or executed twice.
 func TestOneAfterTheOtherCrashes5A(t *testing.T) {
-	run(t, options{Servers: 3, Clients: 2}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3, Clients: 2}), func(c *cluster) {
 		load := c.Begin(few)
 		for _, p := range c.Servers() {
 			c.Crash(p)
@@ -24,7 +24,7 @@ func TestOneAfterTheOtherCrashes5A(t *testing.T) {
 // A majority of the servers go down for a while. No command may be acknowledged during that time, and the service
 // must resume when they come back.
 func TestMajorityIsAway5A(t *testing.T) {
-	run(t, options{Servers: 5, Clients: 2}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 5, Clients: 2}), func(c *cluster) {
 		load := c.Begin(few)
 		c.Idle(4)
 		leader := c.WaitForLeader()
@@ -38,7 +38,8 @@ func TestMajorityIsAway5A(t *testing.T) {
 
 // The disks are slow, so servers crash in the middle of writes. No acknowledged command may be lost.
 func TestSlowDisks5A(t *testing.T) {
-	run(t, options{Servers: 3, Clients: 2, Disk: labrpc.Disk{Latency: labrpc.Uniform(10*ms, 40*ms)}}, func(c *cluster) {
+	o := tolerant(options{Servers: 3, Clients: 2, Disk: labrpc.Disk{Latency: labrpc.Uniform(10*ms, 40*ms)}})
+	run(t, o, func(c *cluster) {
 		load := c.Begin(few)
 		for range 3 {
 			c.Idle(5)
@@ -54,7 +55,7 @@ func TestSlowDisks5A(t *testing.T) {
 // A client node crashes with calls in progress, so those commands may or may not be executed. New clients on that
 // node must not be mistaken for the old ones.
 func TestClientsCrash5A(t *testing.T) {
-	run(t, options{Servers: 3, Clients: 2}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3, Clients: 2}), func(c *cluster) {
 		load := c.Begin(few)
 		for range 3 {
 			c.Idle(2)

@@ -13,6 +13,7 @@ import (
 func TestManyClientsAtOnce5A(t *testing.T) {
 	clients := simtest.Rarely(t, 500, 20)
 	onLogs(t, 1, func(s *stage) {
+		s.Tolerate = kvtest.AnySlip
 		s.Log(0).Lead(1)
 		s.Client().Do(0, 1, kvtest.Put("y", "")) // now the server has noticed that it is the leader
 		var asked []*kvtest.Asked

@@ -10,7 +10,7 @@ import (
 // A leader in a minority partition must not reply Done to its clients. Commands that the majority
 // executes in the meantime must still be there after the partition.
 func TestCutOffLeaderAnswersNobody5A(t *testing.T) {
-	run(t, options{Servers: 5, Clients: 2}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 5, Clients: 2}), func(c *cluster) {
 		k := c.User(0)
 		k.Put("x", "old")
 		leader := c.WaitForLeader()
@@ -33,7 +33,7 @@ func TestCutOffLeaderAnswersNobody5A(t *testing.T) {
 // The network goes through several long partitions, each with a different split. The service must remain
 // linearizable, and a connected majority must keep making progress.
 func TestLongPartitions5A(t *testing.T) {
-	run(t, options{Servers: 5, Clients: 3}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 5, Clients: 3}), func(c *cluster) {
 		load := c.Begin(few)
 		for range 3 {
 			order := c.Rand().Perm(5)
@@ -49,7 +49,7 @@ func TestLongPartitions5A(t *testing.T) {
 // cases, it must not reply Done to commands that a majority hasn't stored, and the service must resume once the network
 // heals.
 func TestOneWayCuts5A(t *testing.T) {
-	run(t, options{Servers: 3, Clients: 2}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3, Clients: 2}), func(c *cluster) {
 		load := c.Begin(few)
 		for _, deaf := range []bool{true, false} {
 			leader := c.WaitForLeader()

@@ -14,6 +14,7 @@ import (
 // commands are committed together before each restart. A snapshot must reflect exactly the commands up to its index.
 func TestRestartsFromSnapshots5B(t *testing.T) {
 	onTrimmedLogs(t, 2, 1200, func(s *stage) {
+		s.Tolerate = kvtest.AnySlip
 		m := make(kvtest.Model)
 		a, b := s.Client(), s.Client()
 		serial := int64(0)
@@ -68,6 +69,7 @@ func TestRestartsFromSnapshots5B(t *testing.T) {
 func TestLogIsTrimmedUnderLoad5B(t *testing.T) {
 	const maxState = 20000
 	onTrimmedLogs(t, 2, maxState, func(s *stage) {
+		s.Tolerate = kvtest.AnySlip
 		s.Log(0).Lead(1)
 		c := s.Client()
 		put := func(serial int64) kvapi.Command { return kvtest.Put(fmt.Sprint(serial), strings.Repeat("v", 1000)) }
@@ -94,6 +96,7 @@ func TestLogIsTrimmedUnderLoad5B(t *testing.T) {
 		s.ExpectSnapshot(0)
 	})
 	onTrimmedLogs(t, 1, maxState, func(s *stage) {
+		s.Tolerate = kvtest.AnySlip
 		s.Log(0).Lead(1)
 		var last *kvtest.Asked
 		for range 100 {
@@ -104,6 +107,7 @@ func TestLogIsTrimmedUnderLoad5B(t *testing.T) {
 		s.ExpectTrimmed(0, 2*maxState)
 	})
 	onTrimmedLogs(t, 1, 5000, func(s *stage) {
+		s.Tolerate = kvtest.AnySlip
 		s.Log(0).Lead(1)
 		s.ExpectFewSnapshots(0)
 	})

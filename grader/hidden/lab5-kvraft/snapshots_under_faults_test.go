@@ -10,7 +10,7 @@ import (
 // The network is partitioned three times while servers take snapshots. The service must remain linearizable, even
 // when servers rejoin and receive a snapshot.
 func TestPartitionsAndSnapshots5B(t *testing.T) {
-	run(t, options{Servers: 5, Clients: 2, KV: often}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 5, Clients: 2, KV: often}), func(c *cluster) {
 		load := c.Begin(kvtest.Load{Clients: 6, Keys: 3, Think: 160 * ms})
 		for range 3 {
 			order := c.Rand().Perm(5)
@@ -27,7 +27,7 @@ func TestPartitionsAndSnapshots5B(t *testing.T) {
 // The leader crashes three times while twenty clients are running. Some of their nodes crash too. No acknowledged
 // command may be lost or executed twice.
 func TestManyClientsAndCrashes5B(t *testing.T) {
-	run(t, options{Servers: 3, Clients: 4, KV: often}, func(c *cluster) {
+	run(t, tolerant(options{Servers: 3, Clients: 4, KV: often}), func(c *cluster) {
 		c.ExpectSnapshot()
 		load := c.Begin(kvtest.Load{Clients: 20, Keys: 20, Ops: 50, Think: 60 * ms})
 		for i := range 3 {

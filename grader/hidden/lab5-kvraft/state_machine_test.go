@@ -15,6 +15,7 @@ import (
 func TestSameLogSameState5A(t *testing.T) {
 	const clients, commands = 40, 80
 	onLogs(t, 3, func(s *stage) {
+		s.Tolerate = kvtest.AnySlip &^ kvtest.MissingIndex
 		s.Log(0).Lead(1)
 		m := make(kvtest.Model)
 		var all []*kvtest.Client

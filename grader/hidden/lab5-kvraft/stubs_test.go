@@ -35,6 +35,7 @@ var (
 	few, busy, steady kvtest.Load
 	fast, often       kvapi.Options
 
+	tolerant                     func(options) options
 	leased                       func() options
 	withSnapshots, withFastReads func(on bool, o options) options
 
