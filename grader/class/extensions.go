@@ -8,7 +8,6 @@ import (
 	"distlabs/grader/handin"
 	"distlabs/grader/internal/record"
 	"distlabs/grader/people"
-	"distlabs/grader/say"
 )
 
 // recordUnmatchedExtensions notes the rows of the extensions file that could be meant for anyone in the class, and returns
@@ -38,14 +37,14 @@ func (c *Class) recordUnmatchedExtensions() []string {
 			Commit:   u.Row.Commit,
 		}
 		c.doubts.Extensions = append(c.doubts.Extensions, e)
-		rows = append(rows, fmt.Sprint(e.Line))
+		rows = append(rows, fmt.Sprintf("%q (line %d)", e.Student, e.Line))
 	}
 	if rows == nil {
 		return nil
 	}
-	return []string{fmt.Sprintf("nobody matches %s %s of %s. Such a row could be meant for any student, so the grades "+
-		"that it could improve are held. To release them all, correct or delete the row and grade again",
-		say.Plural(len(rows), "line"), strings.Join(rows, ", "), c.givenOptions.Extensions)}
+	return []string{fmt.Sprintf("%s names %s, but nobody in the class matches. An unmatched row could be meant for any "+
+		"student, so the grades that it could improve are held. To release them all, correct or delete the row and "+
+		"grade again", c.givenOptions.Extensions, strings.Join(rows, ", "))}
 }
 
 // hasLeft reports whether an earlier report's student is known to be missing from this grading. A student who has merely

@@ -2,12 +2,15 @@ package cli
 
 import (
 	"fmt"
+	"os"
 	"path/filepath"
 	"strings"
 
 	"distlabs/grader/class"
 	"distlabs/grader/decision"
+	"distlabs/grader/internal/locate"
 	"distlabs/grader/internal/shell"
+	"distlabs/grader/marks"
 	"distlabs/grader/report"
 	"distlabs/grader/say"
 )
@@ -15,15 +18,37 @@ import (
 // announceAside says that the grading will move the existing report, and what becomes of its decisions.
 func announceAside(c *class.Class) {
 	about := " for different students, or for a different lab or part"
-	effect := "It has no overrides or corrections, so no decisions are lost"
+	effect := "It has no overrides or corrections"
 	if c.Continues {
-		about = " with many submissions that are missing from this export, or possibly from another term"
+		about = " with many submissions that are missing from this export"
+		if hasMostSubmissions(c) {
+			about = " that may be from another term"
+		}
 		effect = "All of its decisions still apply"
 	} else if count, _ := decisionsIn(c.Out); count != "" {
 		effect = fmt.Sprintf("Its %s will no longer apply", count)
 	}
 	fmt.Printf("%s already contained a report%s. That report will be moved to %s; the new one will be %s\n%s.\n",
 		c.Out, about, filepath.Join(c.Aside, "index.html"), filepath.Join(c.Out, "index.html"), effect)
+	entries, _ := os.ReadDir(c.Out) // the grading reports an unreadable folder
+	for _, e := range entries {
+		if older := filepath.Join(c.Out, e.Name()); !c.Continues && locate.IsSetAside(older) {
+			if count, paths := decisionsIn(older); count != "" {
+				fmt.Printf("An older report that was set aside has %s, which won't apply either. To change that, wait "+
+					"for this grading, run this command, and grade again:\n%s\n", count, copyCommand(paths, c.Out))
+			}
+		}
+	}
+}
+
+// hasMostSubmissions reports whether a grading has at least half of the existing report's submissions.
+func hasMostSubmissions(c *class.Class) bool {
+	grades, _ := report.ReadGrades(c.Out) // the grading replaces damaged cards
+	return 2*count(grades, func(g *marks.Grade) bool { return class.IndexOf(c.HandIns, g) >= 0 }) >= len(grades)
+}
+
+func copyCommand(quotedPaths []string, out string) string {
+	return fmt.Sprintf("    cp -R %s %s", strings.Join(quotedPaths, " "), shell.Path(out))
 }
 
 // howToRestore returns lines about the decisions that a finished grading has left behind in the moved report.
@@ -35,12 +60,12 @@ func howToRestore(c *class.Class) []string {
 	if count == "" {
 		return nil
 	}
-	lines := []string{fmt.Sprintf("The new report doesn't use the old report's %s. To keep working with the old report, "+
+	lines := []string{fmt.Sprintf("The old report has %s that the new one doesn't use. To keep working with the old report, "+
 		"grade with -o %s", count, shell.Path(c.Aside))}
 	if old, err := class.Read(c.Aside); err == nil && old.Lab == c.Lab.Dir {
 		lines = append(lines,
-			"To bring the decisions back into the new report instead, run this before you make new ones, and grade again:",
-			fmt.Sprintf("    cp -R %s %s", strings.Join(paths, " "), shell.Path(c.Out)))
+			"To use its decisions in the new report instead, run this command before you make new ones, and grade again:",
+			copyCommand(paths, c.Out))
 	}
 	return lines
 }

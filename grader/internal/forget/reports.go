@@ -88,23 +88,34 @@ func reportsBelow(ctx context.Context, dir string) (reports []*storedReport, res
 	return reports, rest, err
 }
 
-// nameIn returns the name or identifier of the student in a report. It may differ from the one in a regrade.
+// nameIn returns the name or identifier of the student in a report. The report may lack the one that was typed,
+// because it is a regrade or its roster has other columns.
 func (f *eraser) nameIn(r *storedReport, reports []*storedReport) string {
-	rec := r.record
+	if r.record.Find(f.Student) != nil {
+		return f.Student
+	}
 	for _, other := range reports {
 		students := other.record.Students
 		for _, i := range people.Find(people.Row{Who: f.Student}, record.Teams(students)) {
-			same := rec.ByKey(students[i].Key)
-			if same == nil || rec.Find(f.Student) != nil {
-				continue
-			}
-			// Without a roster, a key follows the submission's name, even into another term.
-			if same.Identity().Is(students[i].Identity()) || !r.isTermApartFrom(other) {
-				return record.Identifier(same.Identity())
+			known := students[i].Identity().AcrossAssignments()
+			for _, s := range r.record.Students {
+				// Without a roster, a key follows the submission's name, even into another term.
+				hasSameKey := s.Key == students[i].Key && (s.Identity().Is(known) || !r.isTermApartFrom(other))
+				if hasSameKey || isSurely(s.Identity(), known) {
+					return record.Identifier(s.Identity())
+				}
 			}
 		}
 	}
 	return f.Student
+}
+
+// isSurely reports whether two descriptions share an identifier and have no conflicting one. A student number alone isn't
+// enough, because a list may just count its rows.
+func isSurely(a, b people.Person) bool {
+	numberless := a
+	numberless.Number = ""
+	return a.Shares(b) && !a.Differs(b) && numberless.Is(b)
 }
 
 func (r *storedReport) isTermApartFrom(other *storedReport) bool {

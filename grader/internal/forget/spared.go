@@ -79,7 +79,7 @@ func (f *eraser) otherOwner(r *storedReport, reports []*storedReport) string {
 	for _, other := range reports {
 		for _, g := range other.grades {
 			if r.isSameWork(other, g) && f.creditsAnother(other, g) {
-				return other.dir + " credits it to another student"
+				return fmt.Sprintf("%s credits it to another student (its row is %q)", other.dir, decision.NameOf(g))
 			}
 		}
 	}
