@@ -115,6 +115,10 @@ func TestClerkPauses5A(t *testing.T) {
 					p.Sleep(time.Second)
 					p.ExpectPauses(since)
 				}
+				if call.Ended() {
+					p.Fail(kvtest.Rules.Broken(kvtest.AsksUntilAnswered,
+						"the clerk's Append(x, a) returned, although no server had replied Done"))
+				}
 				p.AnswerAll(kvtest.Leads)
 				call.ExpectEnd(soon)
 				p.ExpectOneCommand()
