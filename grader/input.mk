@@ -2,7 +2,7 @@
 # staff.mk, this file is also read in a lab's folder.
 
 uses.grade     = $(call unless,GRADE_LAB,LAB) PART CLASS $(call unless,GRADE_RUNS,RUNS) RACE GRADE_LAB GRADE_RUNS
-uses.release   = UNDO $(if $(UNDO),!LAB !PART,LABS PARTS TRIAL HANDOUT_SOLUTIONS REFERENCE_RAFT)
+uses.release   = UNDO $(if $(UNDO),!LAB !PART !TRIAL,LABS PARTS TRIAL HANDOUT_SOLUTIONS REFERENCE_RAFT) $(addprefix !,$(misspelt))
 uses.solutions = !LAB !PART
 uses.check     = LAB !PART MUTANTS $(call unless,CHECK_RUNS,RUNS) CHECK_RUNS
 uses.selftest  = !LAB !PART
@@ -17,6 +17,7 @@ staff_options = SOLUTIONS
 
 ours += CLASS GRADE_LAB GRADE_RUNS TRIAL UNDO HANDOUT_SOLUTIONS REFERENCE_RAFT MUTANTS CHECK_RUNS PREFIX DESTDIR
 ours += AFTER APPLIED BENCH_LAB CHANGES CODE COUNT FAMILY_RUNS FILES GROUPS LIMIT PAUSES ROUNDS STARTS SYSTEMS TESTS TIME TURN
+misspelt += trial undo TRAIL DRY_RUN MUTANT
 
 advice.release  = $(if $(UNDO),UNDO=1 removes the whole last release.)
 advice.check    = $(if $(typed_parts),To check the whole lab$(comma) write LAB=$(some_lab).)
