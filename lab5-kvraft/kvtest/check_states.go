@@ -156,6 +156,9 @@ func (c *Cluster) expectOneState(service int) {
 		far := slices.Max(slices.Collect(maps.Values(executed)))
 		behind := slices.IndexFunc(c.living(service), func(p labrpc.NodeID) bool { return executed[p] < far })
 		if behind < 0 {
+			if far == 0 && c.o.Tolerate.has(MissingIndex) {
+				c.expectSameData(service)
+			}
 			return
 		}
 		if c.Now() <= deadline {
@@ -169,5 +172,26 @@ func (c *Cluster) expectOneState(service int) {
 		commandsLeft--
 		c.commitAll()
 		deadline = c.Now() + limit
+	}
+}
+
+// expectSameData replaces the comparison by index if State has a [MissingIndex]. Without new commands, all running
+// servers of a service must end up with the same values.
+func (c *Cluster) expectSameData(service int) {
+	servers := c.living(service)
+	deadline := c.Now() + c.patience()
+	for _, p := range servers[1:] {
+		for ; ; c.Sleep(20 * time.Millisecond) {
+			one, other := c.look(servers[0]).Data, c.look(p).Data
+			key, differs := difference(one, other)
+			if !differs {
+				break
+			}
+			if c.Now() > deadline {
+				c.Failf(SameLogSameState, "%s after the last command, key %s was still %s on %s and %s on %s",
+					span(c.patience()), kvapi.KeyText(key),
+					held(one[key]), c.journal.name(servers[0]), held(other[key]), c.journal.name(p))
+			}
+		}
 	}
 }

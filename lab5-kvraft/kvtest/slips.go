@@ -12,7 +12,7 @@ type Slips uint
 
 const (
 	// MissingIndex lets State leave Index at 0. A [Stage] then goes by what the server has received, and a [Cluster]
-	// can check only each server's own state.
+	// compares the servers' values only at the end.
 	MissingIndex Slips = 1 << iota
 	// SharedMap lets State return the server's own map. The race detector still reports this.
 	SharedMap
