@@ -40,13 +40,13 @@ func TestCostlyBadRaftsGetASentence(t *testing.T) {
 		rule:    "StoppedClock",
 		text:    "for a locked mutex",
 		where: `It may be held by a goroutine on node \d, which waits for a Call ` +
-			`at snapshot\.go:\d+, in \(\*Raft\)\.sendSnapshot`,
+			`at snapshot\.go:\d+, in \(\*Raft\)\.sendInstallSnapshot`,
 	}, {
 		student: "ines",
 		test:    "TestFollowerCatchesUp4B",
 		rule:    "HandlerPanic",
 		text:    "Raft.AppendEntries panicked: runtime error: index out of range",
-		where:   `called from replication\.go:\d+, in \(\*Raft\)\.fits`,
+		where:   `called from replication\.go:\d+, in \(\*Raft\)\.conflictAt`,
 	}, {
 		student: "jack",
 		test:    "TestKilledServersAreSilent4A",
@@ -74,13 +74,13 @@ func TestCostlyBadRaftsGetASentence(t *testing.T) {
 		test:    "TestInitialElection4A",
 		rule:    "Panic",
 		text:    "send on closed channel",
-		where:   `(?m)^at election\.go:\d+ in \(\*Raft\)\.voted$`,
+		where:   `(?m)^at election\.go:\d+ in \(\*Raft\)\.handleVoteReply$`,
 	}, {
 		student: "hugo",
 		test:    "TestNewServerWaitsAndVotes4E",
 		rule:    "BusyLoop",
 		text:    "and never waits",
-		where:   `(?m)^called from election\.go:\d+, in \(\*Raft\)\.watch$`,
+		where:   `(?m)^called from election\.go:\d+, in \(\*Raft\)\.runElectionTimer$`,
 	}})
 }
 

@@ -2,11 +2,20 @@ package raft
 
 import "distlabs/lab4-raft/raftapi"
 
-// apply sends committed entries and snapshots to the service. It holds no lock
-// while it waits for the service.
-func (rf *Raft) apply() {
+// commitUpTo sets commitIndex and wakes the applier. The caller must hold rf.mu.
+func (rf *Raft) commitUpTo(index raftapi.Index) {
+	rf.commitIndex = index
+	select {
+	case rf.wakeApplier <- struct{}{}:
+	default:
+	}
+}
+
+// runApplier sends committed entries and snapshots to the service, which is the paper's
+// state machine. It holds no lock while it waits for the service.
+func (rf *Raft) runApplier() {
 	for {
-		for _, m := range rf.committed() {
+		for _, m := range rf.takeCommitted() {
 			select {
 			case rf.applyCh <- m:
 			case <-rf.done:
@@ -14,26 +23,26 @@ func (rf *Raft) apply() {
 			}
 		}
 		select {
-		case <-rf.changed:
+		case <-rf.wakeApplier:
 		case <-rf.done:
 			return
 		}
 	}
 }
 
-// committed returns the messages that have not been sent to the service.
-func (rf *Raft) committed() []raftapi.ApplyMsg {
-	rf.lock()
-	defer rf.unlock()
+// takeCommitted advances lastApplied to commitIndex, and returns the messages that the
+// service must receive to get there.
+func (rf *Raft) takeCommitted() []raftapi.ApplyMsg {
+	rf.mu.Lock()
+	defer rf.mu.Unlock()
+	defer rf.saveIfChanged() // a single server commits Start's entries without sending them first
+
 	var out []raftapi.ApplyMsg
-	if rf.installed {
-		rf.installed = false
-		rf.lastApplied = rf.log.start.Index
-		out = append(out, raftapi.ApplyMsg{SnapshotValid: true, Snapshot: rf.snapshot,
-			SnapshotTerm: rf.log.start.Term, SnapshotIndex: rf.log.start.Index})
+	if rf.snapshotPending { // 4D
+		out = append(out, rf.takePendingSnapshot())
 	}
 	for _, e := range rf.log.between(rf.lastApplied+1, rf.commitIndex) {
-		if e.Command != nil {
+		if e.Command != nil { // 4E and 5C add entries without a command
 			out = append(out, raftapi.ApplyMsg{CommandValid: true, Command: e.Command, CommandIndex: e.Index})
 		}
 	}

@@ -8,6 +8,13 @@ import (
 	"distlabs/labrpc"
 )
 
+// A server must not promise anything that a crash could make it forget. So any code
+// that changes the persistent state sets rf.unsaved, and saveIfChanged runs before the change
+// can reach another server or the service. All changes up to that point share one disk write.
+//
+// Handlers defer saveIfChanged to cover every return. Deferred calls run in reverse order,
+// so the state is saved before the mutex is unlocked. Only Start leaves its change for later.
+
 // saved is the state on disk. It has the fields of raftapi.Saved.
 type saved struct {
 	CurrentTerm       raftapi.Term
@@ -18,10 +25,26 @@ type saved struct {
 	Config            *raftapi.Config
 }
 
+// saveIfChanged saves the persistent state unless the disk already has it. The caller must
+// hold rf.mu.
+func (rf *Raft) saveIfChanged() {
+	if rf.unsaved {
+		rf.save()
+	}
+}
+
 // save writes the state and the snapshot to the disk. The caller must hold rf.mu.
 func (rf *Raft) save() {
-	state := saved{CurrentTerm: rf.term, VotedFor: rf.votedFor, Log: rf.log.entries, LastIncludedIndex: rf.log.start.Index,
-		LastIncludedTerm: rf.log.start.Term, Config: rf.log.start.Config}
+	state := saved{
+		CurrentTerm: rf.currentTerm,
+		VotedFor:    rf.votedFor,
+		Log:         rf.log.entries,
+
+		// 4D, 4E
+		LastIncludedIndex: rf.log.lastIncluded.Index,
+		LastIncludedTerm:  rf.log.lastIncluded.Term,
+		Config:            rf.log.lastIncluded.Config,
+	}
 	write(rf.env.Persister(), &state, rf.snapshot)
 	rf.unsaved = false
 }
@@ -29,25 +52,17 @@ func (rf *Raft) save() {
 // restore reads the state from the disk. If there is none, the server starts for
 // the first time.
 func (rf *Raft) restore() {
-	rf.votedFor, rf.leader = raftapi.Nobody, raftapi.Nobody
-	rf.log.start.Config = &raftapi.Config{Old: rf.options.Servers}
 	var state saved
 	if !read(rf.env.Persister(), &state) {
 		return
 	}
-	rf.term, rf.votedFor = state.CurrentTerm, state.VotedFor
-	rf.log.start.Index, rf.log.start.Term = state.LastIncludedIndex, state.LastIncludedTerm
-	if state.Config != nil {
-		rf.log.start.Config = state.Config
-	}
+	rf.currentTerm = state.CurrentTerm
+	rf.votedFor = state.VotedFor
+	rf.restoreSnapshot(&state) // 4D
 	for _, e := range state.Log {
 		rf.log.append(e)
 	}
-	rf.snapshot = rf.env.Persister().ReadSnapshot()
-	rf.commitIndex, rf.lastApplied = rf.log.start.Index, rf.log.start.Index
-	if rf.options.MaxDrift > 0 {
-		rf.heard = rf.env.Clock().Now() // the previous incarnation may have granted a lease
-	}
+	rf.honourEarlierLease() // 5C
 }
 
 // write saves a state and a snapshot. A crash leaves either both or neither of them

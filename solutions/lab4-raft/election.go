@@ -7,69 +7,81 @@ import (
 	"distlabs/labrpc"
 )
 
-// The election timer always runs. It restarts only when the server receives a request
-// from the current leader, grants a vote or starts an election. A refused vote does
-// not restart it: otherwise a candidate that cannot win could keep the others from
-// starting an election. (Raft §5.2, Figure 2)
+// The election timer always runs, and restarts when it expires or a leader steps down.
+// Otherwise, only a request from the current leader or granting a vote restarts it. Refusing
+// a vote doesn't, or a candidate that cannot win could keep the others from starting an
+// election. (Raft §5.2, Figure 2)
 
-// resetTimer restarts the election timer with a new random timeout. The caller
+// resetElectionTimer restarts the election timer with a new random timeout. The caller
 // must hold rf.mu.
-func (rf *Raft) resetTimer() {
+func (rf *Raft) resetElectionTimer() {
 	spread := rf.options.ElectionMax - rf.options.ElectionMin
 	timeout := rf.options.ElectionMin + time.Duration(rf.env.Rand().Int64N(int64(spread)+1))
-	rf.deadline = time.Now().Add(timeout)
-	rf.timer.Reset(timeout)
+	rf.electionDeadline = time.Now().Add(timeout)
+	rf.electionTimer.Reset(timeout)
 }
 
-// watch starts an election whenever the election timer expires.
-func (rf *Raft) watch() {
+// runElectionTimer handles each expiry of the election timer.
+func (rf *Raft) runElectionTimer() {
 	for {
 		select {
 		case <-rf.done:
 			return
-		case <-rf.timer.C:
-			rf.timeout()
+		case <-rf.electionTimer.C:
+			rf.handleElectionTimeout()
 		}
 	}
 }
 
-func (rf *Raft) timeout() {
-	rf.lock()
-	defer rf.unlock()
-	if time.Now().Before(rf.deadline) {
-		return // the timer was restarted after it had expired
+// handleElectionTimeout starts an election if this server is a follower that hasn't heard
+// from a leader, or a candidate whose election has produced no winner.
+func (rf *Raft) handleElectionTimeout() {
+	rf.mu.Lock()
+	defer rf.mu.Unlock()
+	defer rf.saveIfChanged()
+	if time.Now().Before(rf.electionDeadline) {
+		return // the timer was restarted while we waited for the mutex
 	}
-	rf.resetTimer()
-	if rf.role != leader && rf.mayLead() {
+	rf.resetElectionTimer()
+	if rf.role != leader && rf.mayStartElection() { // the call is always true without 4E
 		rf.startElection()
 	}
 }
 
 // startElection makes this server a candidate and requests votes. The caller must
-// hold rf.mu.
+// hold rf.mu, and has just restarted the election timer. (Raft §5.2)
 func (rf *Raft) startElection() {
-	rf.become(candidate)
-	rf.term++
-	rf.leader = raftapi.Nobody
-	rf.votedFor, rf.unsaved = rf.id, true
+	rf.setRole(candidate)
+	rf.currentTerm++
+	rf.votedFor = rf.id
+	rf.unsaved = true
+	rf.leaderId = raftapi.Nobody // 5A
 	rf.votes = map[labrpc.NodeID]bool{rf.id: true}
-	args := &RequestVoteArgs{Term: rf.term, CandidateId: rf.id, LastLogIndex: rf.log.last(), LastLogTerm: rf.log.lastTerm()}
-	for _, p := range rf.config().servers() {
-		if p != rf.id {
-			go rf.solicit(p, args)
+	rf.saveIfChanged() // before the requests leave
+
+	args := &RequestVoteArgs{
+		Term:         rf.currentTerm,
+		CandidateId:  rf.id,
+		LastLogIndex: rf.log.lastIndex(),
+		LastLogTerm:  rf.log.lastTerm(),
+	}
+	for _, id := range rf.config().servers() {
+		if id != rf.id {
+			go rf.requestVoteFrom(id, args)
 		}
 	}
-	rf.countVotes()
+	rf.maybeBecomeLeader() // a single server needs only its own vote
 }
 
-// solicit requests the vote of a server and repeats the request until the server
-// has replied or the election is over.
-func (rf *Raft) solicit(p labrpc.NodeID, args *RequestVoteArgs) {
-	for rf.needsVote(p, args.Term) {
+// requestVoteFrom asks a server for its vote, and retries until the server replies in this
+// term or the election is over. Each attempt has its own goroutine, so that a lost message
+// can't delay the next attempt.
+func (rf *Raft) requestVoteFrom(id labrpc.NodeID, args *RequestVoteArgs) {
+	for rf.needsVote(id, args.Term) {
 		go func() {
 			var reply RequestVoteReply
-			if rf.env.Peers()[p].Call("Raft.RequestVote", args, &reply) {
-				rf.voted(p, args.Term, &reply)
+			if rf.env.Peers()[id].Call("Raft.RequestVote", args, &reply) {
+				rf.handleVoteReply(id, args.Term, &reply)
 			}
 		}()
 		rf.env.Clock().Sleep(rf.options.Heartbeat)
@@ -77,30 +89,33 @@ func (rf *Raft) solicit(p labrpc.NodeID, args *RequestVoteArgs) {
 }
 
 // needsVote reports whether this server is still a candidate in term and has no
-// reply from p.
-func (rf *Raft) needsVote(p labrpc.NodeID, term raftapi.Term) bool {
-	rf.lock()
-	defer rf.unlock()
-	_, answered := rf.votes[p]
-	return rf.role == candidate && rf.term == term && !answered && !rf.killed()
+// reply from server id in that term.
+func (rf *Raft) needsVote(id labrpc.NodeID, term raftapi.Term) bool {
+	rf.mu.Lock()
+	defer rf.mu.Unlock()
+	_, answered := rf.votes[id]
+	return rf.role == candidate && rf.currentTerm == term && !answered && !rf.killed()
 }
 
-func (rf *Raft) voted(p labrpc.NodeID, term raftapi.Term, reply *RequestVoteReply) {
-	rf.lock()
-	defer rf.unlock()
-	rf.observe(reply.Term)
-	if rf.role != candidate || rf.term != term || reply.Term != term {
+// handleVoteReply counts a server's reply to the vote request that was sent in term.
+func (rf *Raft) handleVoteReply(id labrpc.NodeID, term raftapi.Term, reply *RequestVoteReply) {
+	rf.mu.Lock()
+	defer rf.mu.Unlock()
+	defer rf.saveIfChanged()
+	rf.maybeAdoptTerm(reply.Term)
+	isForThisElection := rf.currentTerm == term && reply.Term == term
+	if rf.role != candidate || !isForThisElection {
 		return
 	}
-	rf.votes[p] = reply.VoteGranted
-	rf.countVotes()
+	rf.votes[id] = reply.VoteGranted
+	rf.maybeBecomeLeader()
 }
 
-// countVotes makes this candidate the leader if it has enough votes. The caller
-// must hold rf.mu.
-func (rf *Raft) countVotes() {
-	if rf.config().agreed(func(p labrpc.NodeID) bool { return rf.votes[p] }) {
-		rf.lead()
+// maybeBecomeLeader makes this candidate the leader if a majority has voted for it. The
+// caller must hold rf.mu.
+func (rf *Raft) maybeBecomeLeader() {
+	if rf.config().hasQuorum(func(id labrpc.NodeID) bool { return rf.votes[id] }) {
+		rf.becomeLeader()
 	}
 }
 
@@ -110,27 +125,41 @@ func (rf *Raft) countVotes() {
 // and restarts in between. It must not vote for a candidate whose log is less up
 // to date than its own. See Figure 2 of the Raft paper.
 func (rf *Raft) RequestVote(args *RequestVoteArgs, reply *RequestVoteReply) {
-	rf.lock()
-	defer rf.unlock()
-	if rf.hasLeader() {
-		reply.Term = rf.term // the candidate may be a removed server (Raft §6)
+	rf.mu.Lock()
+	defer rf.mu.Unlock()
+	defer rf.saveIfChanged() // before the reply leaves
+
+	// Unlike Figure 2, we ignore a candidate and its term while the leader is alive. This
+	// applies in every part, although only 4E and 5C need it. (Raft §6)
+	if rf.hasLiveLeader() {
+		reply.Term = rf.currentTerm
 		return
 	}
-	rf.observe(args.Term)
-	reply.Term = rf.term
-	if args.Term < rf.term || rf.votedFor != raftapi.Nobody && rf.votedFor != args.CandidateId {
+	rf.maybeAdoptTerm(args.Term)
+	reply.Term = rf.currentTerm
+
+	// Step 1: reject a candidate from an earlier term. (Raft §5.1)
+	if args.Term < rf.currentTerm {
 		return
 	}
-	if args.LastLogTerm < rf.log.lastTerm() || args.LastLogTerm == rf.log.lastTerm() && args.LastLogIndex < rf.log.last() {
+
+	// Step 2: vote for one candidate per term, and only if its log isn't behind ours.
+	// (Raft §5.2, §5.4.1)
+	canVote := rf.votedFor == raftapi.Nobody || rf.votedFor == args.CandidateId
+	if !canVote || !rf.candidateIsUpToDate(args.LastLogTerm, args.LastLogIndex) {
 		return
 	}
-	rf.votedFor, rf.unsaved = args.CandidateId, true
+	rf.votedFor = args.CandidateId
+	rf.unsaved = true
 	reply.VoteGranted = true
-	rf.resetTimer()
+	rf.resetElectionTimer()
 }
 
-// hasLeader reports whether this server leads or has heard from a leader within
-// the smallest election timeout. The caller must hold rf.mu.
-func (rf *Raft) hasLeader() bool {
-	return rf.role == leader || rf.env.Clock().Now().Sub(rf.heard) < rf.options.ElectionMin
+// candidateIsUpToDate reports whether a log that ends with the given term and index is at
+// least as up to date as this server's log. The caller must hold rf.mu. (Raft §5.4.1)
+func (rf *Raft) candidateIsUpToDate(lastTerm raftapi.Term, lastIndex raftapi.Index) bool {
+	if lastTerm != rf.log.lastTerm() {
+		return lastTerm > rf.log.lastTerm()
+	}
+	return lastIndex >= rf.log.lastIndex()
 }

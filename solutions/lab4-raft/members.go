@@ -9,32 +9,40 @@ import (
 )
 
 // A change of the configuration has three steps: the leader brings the new servers up
-// to date (rf.change is not nil), commits C_old,new, and commits C_new. A new leader
+// to date (rf.catchUp is not nil), commits C_old,new, and commits C_new. A new leader
 // finds the last two steps in its log and continues. The first step is lost with the
 // old leader, and ChangeServers must be called again. (Raft §6)
 
-// A change describes new servers that are being brought up to date. This happens
+// A catchUp describes new servers that are being brought up to date. This happens
 // in rounds: in each round they receive the entries that the log had when the
 // round began. When a round takes no longer than an election timeout, the servers
 // are close enough. (Ongaro's dissertation, §4.2.1)
-type change struct {
+type catchUp struct {
 	servers []labrpc.NodeID
-	until   time.Time     // when the leader gives up
+	until   time.Time     // after this, the next call of ChangeServers gives up
 	goal    raftapi.Index // the last entry of the current round
 	began   time.Time     // when the current round began
 }
 
-// config returns the newest configuration in the log, committed or not. The caller
-// must hold rf.mu.
-func (rf *Raft) config() quorums {
-	return quorums(*rf.log.at(max(rf.log.config, rf.log.start.Index)).Config)
-}
-
-// mayLead reports whether this server may start an election: it is in the newest
+// mayStartElection reports whether this server may start an election: it is in the newest
 // configuration, or this configuration may still be replaced by an older one. The
 // caller must hold rf.mu.
-func (rf *Raft) mayLead() bool {
-	return slices.Contains(rf.config().servers(), rf.id) || rf.log.config > rf.commitIndex
+func (rf *Raft) mayStartElection() bool {
+	return slices.Contains(rf.config().servers(), rf.id) || rf.log.configIndex > rf.commitIndex
+}
+
+// hasLiveLeader reports whether this server leads or has heard from a leader within the
+// smallest election timeout. Such a server ignores vote requests, because a removed server
+// gets no heartbeats and would keep deposing the leader with its elections. Leases (5C) rely
+// on this too. The caller must hold rf.mu. (Raft §6)
+func (rf *Raft) hasLiveLeader() bool {
+	return rf.role == leader || rf.env.Clock().Now().Sub(rf.lastHeard) < rf.options.ElectionMin
+}
+
+// recordLiveLeader notes that the leader has just sent a request. The caller must hold rf.mu.
+func (rf *Raft) recordLiveLeader(id labrpc.NodeID) {
+	rf.leaderId = id
+	rf.lastHeard = rf.env.Clock().Now()
 }
 
 // ChangeServers requests that the configuration consist of exactly these servers.
@@ -44,8 +52,9 @@ func (rf *Raft) mayLead() bool {
 // another change is in progress, and if servers is empty or contains a number that
 // is not a peer. See §6 of the Raft paper.
 func (rf *Raft) ChangeServers(servers []labrpc.NodeID) raftapi.Change {
-	rf.lock()
-	defer rf.unlock()
+	rf.mu.Lock()
+	defer rf.mu.Unlock()
+	defer rf.saveIfChanged()
 	if rf.role != leader || rf.killed() {
 		return raftapi.NotLeader
 	}
@@ -53,64 +62,88 @@ func (rf *Raft) ChangeServers(servers []labrpc.NodeID) raftapi.Change {
 	if len(servers) == 0 || servers[0] < 0 || int(servers[len(servers)-1]) >= len(rf.env.Peers()) {
 		return raftapi.Refused
 	}
-	if rf.change != nil && time.Now().After(rf.change.until) {
-		rf.change = nil
+	if rf.catchUp != nil && time.Now().After(rf.catchUp.until) {
+		rf.abandonCatchUp()
 		rf.updateFollowers()
 	}
-	config, committed := rf.config(), rf.log.config <= rf.commitIndex
+	config, committed := rf.config(), rf.log.configIndex <= rf.commitIndex
 	same := func(other []labrpc.NodeID) bool { return slices.Equal(servers, slices.Sorted(slices.Values(other))) }
 	switch {
-	case rf.change != nil && same(rf.change.servers),
-		len(config.New) > 0 && same(config.New),
-		len(config.New) == 0 && !committed && same(config.Old):
+	case rf.catchUp != nil && same(rf.catchUp.servers),
+		config.isJoint() && same(config.New),
+		!config.isJoint() && !committed && same(config.Old):
 		return raftapi.UnderWay
-	case rf.change != nil || len(config.New) > 0 || !committed:
+	case rf.catchUp != nil || config.isJoint() || !committed:
 		return raftapi.Refused
 	case same(config.Old):
 		return raftapi.Done
 	}
-	rf.change = &change{
+	rf.catchUp = &catchUp{
 		servers: servers,
 		until:   time.Now().Add(10 * rf.options.ElectionMax),
-		goal:    rf.log.last(),
+		goal:    rf.log.lastIndex(),
 		began:   time.Now(),
 	}
 	rf.updateFollowers()
-	rf.caughtUp()
+	rf.maybeAppendJointConfig()
 	return raftapi.UnderWay
 }
 
-// caughtUp appends C_old,new if the new servers are up to date. The caller must
-// hold rf.mu.
-func (rf *Raft) caughtUp() {
-	c := rf.change
+// abandonCatchUp forgets a change that hasn't reached the log. The caller must hold rf.mu.
+func (rf *Raft) abandonCatchUp() { rf.catchUp = nil }
+
+// maybeAppendJointConfig appends C_old,new if the new servers are up to date. If their last
+// round took too long, it starts another round instead. The caller must hold rf.mu.
+func (rf *Raft) maybeAppendJointConfig() {
+	c := rf.catchUp
 	if c == nil {
 		return
 	}
 	members := rf.config().servers()
-	for _, p := range c.servers {
-		if !slices.Contains(members, p) && rf.progress[p].match < c.goal {
+	for _, id := range c.servers {
+		if !slices.Contains(members, id) && rf.progress[id].matchIndex < c.goal {
 			return
 		}
 	}
-	if last := rf.log.last(); c.goal < last && time.Since(c.began) > rf.options.ElectionMin {
+	if last := rf.log.lastIndex(); c.goal < last && time.Since(c.began) > rf.options.ElectionMin {
 		c.goal, c.began = last, time.Now()
 		return
 	}
-	rf.change = nil
+	rf.catchUp = nil
 	rf.appendAsLeader(Entry{Config: &raftapi.Config{Old: rf.config().Old, New: c.servers}})
 }
 
-// afterCommit continues a change after a configuration has been committed. The
-// caller must hold rf.mu.
-func (rf *Raft) afterCommit() {
+// continueConfigChange takes the next step once the newest configuration is committed:
+// C_old,new is followed by C_new, and a leader that isn't in C_new steps down. The caller
+// must hold rf.mu.
+func (rf *Raft) continueConfigChange() {
 	config := rf.config()
 	switch {
-	case rf.log.config > rf.commitIndex:
-	case len(config.New) > 0:
+	case rf.log.configIndex > rf.commitIndex: // not committed yet
+	case config.isJoint():
 		rf.appendAsLeader(Entry{Config: &raftapi.Config{Old: config.New}})
 	case !slices.Contains(config.Old, rf.id):
-		rf.stepDown()
+		rf.becomeFollower()
+	}
+}
+
+// takeOverConfigChange lets a new leader finish the change that it finds in its log. The caller
+// must hold rf.mu.
+func (rf *Raft) takeOverConfigChange() {
+	if rf.log.configIndex > rf.commitIndex {
+		// A change of servers is under way, and can only be committed with an
+		// entry of this term. (Raft §5.4.2)
+		rf.appendAsLeader(Entry{})
+	} else {
+		rf.continueConfigChange() // C_old,new may be committed, with C_new still to append
+	}
+}
+
+// maybeUpdateFollowers updates the followers if the leader has just appended a configuration,
+// which takes effect before it is committed. The caller must hold rf.mu.
+func (rf *Raft) maybeUpdateFollowers(appended Entry) {
+	if appended.Config != nil {
+		rf.updateFollowers()
 	}
 }
 
@@ -119,62 +152,18 @@ func (rf *Raft) afterCommit() {
 // caller must hold rf.mu.
 func (rf *Raft) updateFollowers() {
 	servers := rf.config().servers()
-	if rf.change != nil {
-		servers = append(servers, rf.change.servers...)
+	if rf.catchUp != nil {
+		servers = append(servers, rf.catchUp.servers...)
 	}
-	for p := range rf.progress {
-		if !slices.Contains(servers, p) {
-			delete(rf.progress, p)
+	for id := range rf.progress {
+		if !slices.Contains(servers, id) {
+			delete(rf.progress, id)
+			rf.reads.forget(id) // 5C
 		}
 	}
-	for _, p := range servers {
-		if p != rf.id && rf.progress[p] == nil {
-			q := &progress{next: rf.log.last() + 1, wake: make(chan struct{}, 1)}
-			rf.progress[p] = q
-			go rf.replicate(p, q, rf.term)
+	for _, id := range servers {
+		if id != rf.id && rf.progress[id] == nil {
+			rf.startReplication(id)
 		}
 	}
-}
-
-// quorums is a configuration that decides whether enough servers agree: a majority
-// of Old and, if New is not empty, a majority of New.
-type quorums raftapi.Config
-
-// servers returns the servers of the configuration, each once.
-func (c quorums) servers() []labrpc.NodeID {
-	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(c.Old, c.New))))
-}
-
-// agreed reports whether the servers for which yes returns true are enough for a
-// decision.
-func (c quorums) agreed(yes func(labrpc.NodeID) bool) bool {
-	return c.quorumIndex(func(p labrpc.NodeID) raftapi.Index {
-		if yes(p) {
-			return 1
-		}
-		return 0
-	}) == 1
-}
-
-// quorumIndex returns the largest index that enough servers have reached.
-func (c quorums) quorumIndex(reached func(labrpc.NodeID) raftapi.Index) raftapi.Index {
-	n := majorityIndex(c.Old, reached)
-	if len(c.New) > 0 {
-		n = min(n, majorityIndex(c.New, reached))
-	}
-	return n
-}
-
-// majorityIndex returns the largest index that a majority of the servers has
-// reached, or 0 if there are no servers.
-func majorityIndex(servers []labrpc.NodeID, reached func(labrpc.NodeID) raftapi.Index) raftapi.Index {
-	if len(servers) == 0 {
-		return 0
-	}
-	var all []raftapi.Index
-	for _, p := range servers {
-		all = append(all, reached(p))
-	}
-	slices.Sort(all)
-	return all[(len(all)-1)/2]
 }

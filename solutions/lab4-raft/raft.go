@@ -8,6 +8,18 @@ import (
 	"distlabs/labrpc"
 )
 
+// Read this package beside Figure 2 of the Raft paper:
+//
+//	raft.go         the state, and the rule for newer terms
+//	election.go     RequestVote, the election timer and the rules for candidates
+//	replication.go  AppendEntries
+//	leader.go       the rules for leaders
+//	apply.go        applying committed entries
+//	disk.go         when the state is saved
+//
+// On a first reading, skip whatever is marked 4D (snapshots), 4E (membership changes),
+// 5A (telling clients who leads) or 5C (reads and leases).
+
 // A Raft is one server of a replicated log.
 type Raft struct {
 	env     *labrpc.Env           // immutable
@@ -16,33 +28,37 @@ type Raft struct {
 	applyCh chan raftapi.ApplyMsg // immutable
 	done    chan struct{}         // closed by Kill
 	kill    sync.Once
-	changed chan struct{} // wakes apply; has a buffer of one
 
-	mu sync.Mutex // protects the fields below; use lock and unlock
+	wakeApplier chan struct{} // has a buffer of one
 
-	// The state that is saved on disk.
-	term     raftapi.Term
-	votedFor labrpc.NodeID
-	log      raftLog
-	snapshot []byte
-	unsaved  bool // the state has changed since it was saved
+	mu sync.Mutex // protects the fields below
 
-	role        role
-	commitIndex raftapi.Index
-	lastApplied raftapi.Index
-	installed   bool          // the snapshot has not been sent to the service yet
-	leader      labrpc.NodeID // of the current term, if known
-	heard       time.Time     // time of its last request, by env.Clock()
-	timer       *time.Timer
-	deadline    time.Time // when timer expires
+	// Persistent state. Any code that changes it must set unsaved.
+	currentTerm raftapi.Term
+	votedFor    labrpc.NodeID // in currentTerm, or raftapi.Nobody
+	log         raftLog
+	snapshot    []byte // 4D
 
-	votes    map[labrpc.NodeID]bool      // of a candidate: the replies, true for a vote
-	progress map[labrpc.NodeID]*progress // of a leader: the state of replication to each server
-	change   *change                     // of a leader: the new servers before C_old,new
+	// Volatile state on all servers.
+	commitIndex      raftapi.Index
+	lastApplied      raftapi.Index
+	role             role
+	unsaved          bool // the persistent state has changed since it was saved
+	electionTimer    *time.Timer
+	electionDeadline time.Time // when electionTimer expires
 
-	sent     int        // of a leader: the number of messages that it has sent
-	asked    int        // of a leader: the value of sent when it last requested confirmations; -1 if never
-	readings []*reading // of a leader: the waiting calls of ReadIndex
+	// Volatile state on candidates.
+	votes map[labrpc.NodeID]bool // the replies so far, true for a granted vote
+
+	// Volatile state on leaders.
+	progress map[labrpc.NodeID]*progress // each follower's nextIndex and matchIndex
+
+	// Volatile state beyond Figure 2.
+	snapshotPending bool          // 4D: the service hasn't received the installed snapshot yet
+	catchUp         *catchUp      // 4E: nil unless this leader is bringing new servers up to date
+	lastHeard       time.Time     // 4E, 5C: when a leader's last request arrived, by env.Clock()
+	leaderId        labrpc.NodeID // 5A: the leader that this server follows, or raftapi.Nobody
+	reads           readTracker   // 5C
 }
 
 type role string
@@ -66,15 +82,26 @@ func Make(env *labrpc.Env, applyCh chan raftapi.ApplyMsg) *Raft {
 // closes the channel. The service may be slow, and it may call any method of the
 // server before it receives the next message.
 func MakeWith(env *labrpc.Env, o raftapi.Options, applyCh chan raftapi.ApplyMsg) *Raft {
-	rf := &Raft{env: env, id: env.ID(), options: o, applyCh: applyCh,
-		done: make(chan struct{}), changed: make(chan struct{}, 1), role: follower}
+	rf := &Raft{
+		env:         env,
+		id:          env.ID(),
+		options:     o,
+		applyCh:     applyCh,
+		done:        make(chan struct{}),
+		wakeApplier: make(chan struct{}, 1),
+		votedFor:    raftapi.Nobody,
+		log:         newLog(o.Servers),
+		role:        follower,
+		leaderId:    raftapi.Nobody,
+	}
 	rf.restore()
-	rf.lock()
-	defer rf.unlock()
-	rf.timer = time.NewTimer(0)
-	rf.resetTimer()
-	go rf.watch()
-	go rf.apply()
+
+	rf.mu.Lock()
+	defer rf.mu.Unlock()
+	rf.electionTimer = time.NewTimer(0)
+	rf.resetElectionTimer()
+	go rf.runElectionTimer()
+	go rf.runApplier()
 	return rf
 }
 
@@ -99,7 +126,7 @@ func (rf *Raft) killed() bool {
 func (rf *Raft) GetState() (term raftapi.Term, isLeader bool) {
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
-	return rf.term, rf.role == leader
+	return rf.currentTerm, rf.role == leader
 }
 
 // Start proposes a command for the log and returns immediately. If this server is
@@ -112,49 +139,45 @@ func (rf *Raft) Start(command any) (index raftapi.Index, term raftapi.Term, isLe
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
 	if rf.role != leader || rf.killed() {
-		return 0, rf.term, false
+		return 0, rf.currentTerm, false
 	}
-	// The entry is saved with the next message to another server or to the service,
-	// together with later ones. Until then nobody relies on it.
-	return rf.appendAsLeader(Entry{Command: command}), rf.term, true
+	// Start doesn't save the entry, because it promises nothing: the service answers its
+	// client only after the command arrives on applyCh. The entry is saved before it
+	// reaches a follower (replicateOnce) or the service (takeCommitted), so a burst of
+	// commands can share one disk write.
+	return rf.appendAsLeader(Entry{Command: command}), rf.currentTerm, true
 }
 
-func (rf *Raft) lock() { rf.mu.Lock() }
-
-// unlock saves the state if it has changed, and unlocks the mutex. So a server
-// never sends a message that depends on unsaved state.
-func (rf *Raft) unlock() {
-	if rf.unsaved {
-		rf.save()
+// maybeAdoptTerm applies Figure 2's rule for all requests and replies: a server that sees
+// a newer term moves to that term as a follower. The caller must hold rf.mu. (Raft §5.1)
+func (rf *Raft) maybeAdoptTerm(term raftapi.Term) {
+	if term <= rf.currentTerm {
+		return
 	}
-	rf.mu.Unlock()
+	rf.currentTerm = term
+	rf.votedFor = raftapi.Nobody
+	rf.unsaved = true
+	rf.leaderId = raftapi.Nobody // 5A
+	rf.becomeFollower()
 }
 
-// become changes the role. The caller must hold rf.mu.
-func (rf *Raft) become(r role) {
+// becomeFollower makes this server a follower, without changing its term or its vote. The
+// caller must hold rf.mu.
+func (rf *Raft) becomeFollower() {
+	if rf.role == leader {
+		rf.resetElectionTimer() // give the next leader a full timeout to reach us
+	}
+	rf.setRole(follower)
+	rf.progress = nil // ends replication; see isReplicating
+
+	rf.abandonCatchUp() // 4E
+	rf.reads.failAll()  // 5C
+}
+
+// setRole changes the role and shows it in the run's diagram. The caller must hold rf.mu.
+func (rf *Raft) setRole(r role) {
 	if rf.role != r {
 		rf.role = r
 		rf.env.State("role", string(r))
 	}
-}
-
-// observe adopts the term of a message if it is larger than the current one, and
-// makes this server a follower. The caller must hold rf.mu. (Raft §5.1)
-func (rf *Raft) observe(term raftapi.Term) {
-	if term <= rf.term {
-		return
-	}
-	rf.term, rf.votedFor, rf.unsaved = term, raftapi.Nobody, true
-	rf.leader = raftapi.Nobody
-	rf.stepDown()
-}
-
-// stepDown makes this server a follower. The caller must hold rf.mu.
-func (rf *Raft) stepDown() {
-	if rf.role == leader {
-		rf.resetTimer()
-	}
-	rf.become(follower)
-	rf.progress, rf.change = nil, nil
-	rf.endReadings()
 }
