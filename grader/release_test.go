@@ -72,12 +72,17 @@ func TestCostlyTheReleaseIsFit(t *testing.T) {
 func TestCostlyEachLabCanBeReleasedAlone(t *testing.T) {
 	trialtest.Slow(t)
 	source := courseOnDisk(t)
+	guide := source.Tree["solutions/README.md"]
+	require.NotEmpty(t, guide)
 	for _, lab := range source.Labs {
 		choices := [][]string{nil, {lab.Dir}}
 		for _, solutions := range choices[:trialtest.Few(1, 2)] {
 			made, err := source.Release(release.Options{Labs: []string{lab.Dir}, Reference: solutions})
 			require.NoError(t, err)
 			require.NoError(t, made.Check())
+			for name, text := range made.Files {
+				require.NotEqual(t, guide, text, "%s is the guide to the solutions, which is for staff only", name)
+			}
 		}
 	}
 }

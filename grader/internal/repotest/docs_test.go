@@ -26,10 +26,11 @@ func pagesIn(t *testing.T, dir string) []string {
 	return pages
 }
 
-// staffPages returns the paths of the README, the instructor's manual and the maintainers' pages.
+// staffPages returns the paths of the READMEs, the instructor's manual and the maintainers' pages.
 func staffPages(t *testing.T) []string {
 	t.Helper()
-	return slices.Concat([]string{"README.md"}, pagesIn(t, "grader/docs"), pagesIn(t, "grader/docs/maintainers"))
+	readmes := []string{"README.md", "solutions/README.md"}
+	return slices.Concat(readmes, pagesIn(t, "grader/docs"), pagesIn(t, "grader/docs/maintainers"))
 }
 
 // An instructor can read the whole manual in about an hour. Words are counted as wc -w counts them.
@@ -103,6 +104,22 @@ func TestLinksOfTheManual(t *testing.T) {
 				require.Contains(t, headings, anchor, "%s links to %s#%s", page, target, anchor)
 			}
 		}
+	}
+}
+
+// declarationLink matches a link whose text is a name in backquotes and whose target is a Go file.
+var declarationLink = regexp.MustCompile("\\[`(\\w+)`\\]\\(([^)]+\\.go)\\)")
+
+// The guide to the solutions links each function or type to the file that declares it.
+func TestTheSolutionsGuideLinksToDeclarations(t *testing.T) {
+	enterRepository(t)
+	links := declarationLink.FindAllStringSubmatch(trialtest.ReadText(t, "solutions/README.md"), -1)
+	require.NotEmpty(t, links)
+	for _, m := range links {
+		name, file := m[1], path.Join("solutions", m[2])
+		declaration := regexp.MustCompile(`(?m)^(type|func|func \([^)]*\)) ` + name + `\b`)
+		require.True(t, declaration.MatchString(trialtest.ReadText(t, file)),
+			"solutions/README.md links to %s in %s, which doesn't declare it", name, file)
 	}
 }
 
