@@ -42,7 +42,7 @@ func (rf *Raft) takeCommitted() []raftapi.ApplyMsg {
 		out = append(out, rf.takePendingSnapshot())
 	}
 	for _, e := range rf.log.between(rf.lastApplied+1, rf.commitIndex) {
-		if e.Command != nil { // 4E and 5C add entries without a command
+		if e.Command != nil { // the service doesn't see no-ops or configurations
 			out = append(out, raftapi.ApplyMsg{CommandValid: true, Command: e.Command, CommandIndex: e.Index})
 		}
 	}

@@ -7,7 +7,7 @@ import (
 	"distlabs/labrpc"
 )
 
-// The election timer always runs, and restarts when it expires or a leader steps down.
+// The election timer always runs, and restarts when it expires or this server stops leading.
 // Otherwise, only a request from the current leader or granting a vote restarts it. Refusing
 // a vote doesn't, or a candidate that cannot win could keep the others from starting an
 // election. (Raft §5.2, Figure 2)
@@ -34,7 +34,8 @@ func (rf *Raft) runElectionTimer() {
 }
 
 // handleElectionTimeout starts an election if this server is a follower that hasn't heard
-// from a leader, or a candidate whose election has produced no winner.
+// from a leader, or a candidate whose election has produced no winner. Unless the
+// membership changes, every server may start one.
 func (rf *Raft) handleElectionTimeout() {
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
@@ -43,7 +44,7 @@ func (rf *Raft) handleElectionTimeout() {
 		return // the timer was restarted while we waited for the mutex
 	}
 	rf.resetElectionTimer()
-	if rf.role != leader && rf.mayStartElection() { // the call is always true without 4E
+	if rf.role != leader && rf.mayStartElection() {
 		rf.startElection()
 	}
 }
@@ -97,7 +98,8 @@ func (rf *Raft) needsVote(id labrpc.NodeID, term raftapi.Term) bool {
 	return rf.role == candidate && rf.currentTerm == term && !answered && !rf.killed()
 }
 
-// handleVoteReply counts a server's reply to the vote request that was sent in term.
+// handleVoteReply counts a server's reply to the vote request that was sent in term. A server
+// that ignored the request (see hasLiveLeader) may reply with an older term, and is asked again.
 func (rf *Raft) handleVoteReply(id labrpc.NodeID, term raftapi.Term, reply *RequestVoteReply) {
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
@@ -129,8 +131,8 @@ func (rf *Raft) RequestVote(args *RequestVoteArgs, reply *RequestVoteReply) {
 	defer rf.mu.Unlock()
 	defer rf.saveIfChanged() // before the reply leaves
 
-	// Unlike Figure 2, we ignore a candidate and its term while the leader is alive. This
-	// applies in every part, although only 4E and 5C need it. (Raft §6)
+	// Unlike Figure 2, we ignore a candidate and its term if we lead or have just heard from
+	// the leader. This applies in every part, although only 4E and 5C need it. (Raft §6)
 	if rf.hasLiveLeader() {
 		reply.Term = rf.currentTerm
 		return

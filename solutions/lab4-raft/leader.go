@@ -142,7 +142,7 @@ func (rf *Raft) sendAppendEntries(to labrpc.NodeID, p *progress, args *AppendEnt
 	defer rf.saveIfChanged()
 	rf.maybeAdoptTerm(reply.Term)
 	if !rf.isReplicating(to, p) {
-		return // we have stepped down since the request, or the follower was removed (4E)
+		return // we have stepped down since the request, or the follower was removed
 	}
 	switch {
 	case reply.Success:
@@ -183,7 +183,7 @@ func (rf *Raft) lowerNextIndex(p *progress, c conflict) {
 // The caller must hold rf.mu. (Raft §5.3)
 func (rf *Raft) nextIndexAfterConflict(next raftapi.Index, c conflict) raftapi.Index {
 	if c.Index == 0 {
-		return next - 1 // the reply has no hint
+		return next - 1 // no hint, as from a follower that implements only Figure 2
 	}
 	if last := rf.log.lastIndexOfTerm(c.Term); last >= c.Index {
 		return min(next-1, last+1) // continue after our last entry from the conflicting term

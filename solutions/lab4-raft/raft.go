@@ -17,8 +17,8 @@ import (
 //	apply.go        applying committed entries
 //	disk.go         when the state is saved
 //
-// On a first reading, skip whatever is marked 4D (snapshots), 4E (membership changes),
-// 5A (telling clients who leads) or 5C (reads and leases).
+// On a first reading, skip any code whose comment begins with 4D (snapshots), 4E (membership
+// changes), 5A (telling clients who leads) or 5C (reads and leases).
 
 // A Raft is one server of a replicated log.
 type Raft struct {
@@ -148,7 +148,7 @@ func (rf *Raft) Start(command any) (index raftapi.Index, term raftapi.Term, isLe
 	return rf.appendAsLeader(Entry{Command: command}), rf.currentTerm, true
 }
 
-// maybeAdoptTerm applies Figure 2's rule for all requests and replies: a server that sees
+// maybeAdoptTerm applies Figure 2's rule for requests and replies: a server that sees
 // a newer term moves to that term as a follower. The caller must hold rf.mu. (Raft §5.1)
 func (rf *Raft) maybeAdoptTerm(term raftapi.Term) {
 	if term <= rf.currentTerm {

@@ -13,7 +13,7 @@ import (
 // replies count as well. (Ongaro's dissertation, §6.4)
 //
 // Replication only has to stamp each request, and pass the stamp to confirmReads when the
-// reply arrives.
+// reply arrives. Stamps use env.Clock(), the node's own clock, which may drift.
 
 // A readTracker holds a leader's waiting reads and the evidence that it still leads. It
 // belongs to one term, and is protected by Raft.mu.
