@@ -39,7 +39,7 @@ func (rf *Raft) runElectionTimer() {
 func (rf *Raft) handleElectionTimeout() {
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
-	defer rf.saveIfChanged()
+	defer rf.saveIfChanged() // before the vote requests leave
 	if time.Now().Before(rf.electionDeadline) {
 		return // the timer was restarted while we waited for the mutex
 	}
@@ -58,8 +58,9 @@ func (rf *Raft) startElection() {
 	rf.unsaved = true
 	rf.leaderId = raftapi.Nobody // 5A
 	rf.votes = map[labrpc.NodeID]bool{rf.id: true}
-	rf.saveIfChanged() // before the requests leave
 
+	// No request can leave before the new term and vote are saved, because each goroutine
+	// first waits for the mutex, and our caller saves before unlocking it.
 	args := &RequestVoteArgs{
 		Term:         rf.currentTerm,
 		CandidateId:  rf.id,
