@@ -2,10 +2,13 @@ package sandbox
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
 	"time"
+
+	"distlabs/grader/internal/drain"
 )
 
 // A Process is the result of a process that has ended.
@@ -42,7 +45,7 @@ func Run(ctx context.Context, cmd *exec.Cmd, limits Limits) (*Process, error) {
 
 // RunIn runs a command until it ends or reaches a limit, and then kills its process group. It confines the
 // command to a box of s, unless s is nil. If dir is not "", the files in dir must not exceed [MaxFiles]
-// bytes. An error means that the process could not be started or that ctx is done.
+// bytes. An error means that the process could not be started, that its input or output was lost, or that ctx is done.
 //
 // Bubblewrap does not wait for the process that it starts, so the kernel does not add its processor time to
 // the command's. RunIn therefore also samples the processor time ten times a second while the process runs.
@@ -60,11 +63,11 @@ func RunIn(ctx context.Context, s Sandbox, cmd *exec.Cmd, box Box, limits Limits
 		}
 	}
 	stdout, stderr := &capped{limit: limits.Output}, &capped{limit: limits.Output}
-	cmd.Stdout, cmd.Stderr = &batching{to: stdout}, &batching{to: stderr}
-	cmd.WaitDelay = Grace // a grandchild may keep the pipes open
+	cmd.WaitDelay = Grace // a grandchild may keep the standard input open without reading it
 	ownGroup(cmd)
 	begin := time.Now()
-	if err := cmd.Start(); err != nil {
+	finishOutput, err := drain.Start(cmd, &batching{to: stdout}, &batching{to: stderr})
+	if err != nil {
 		return nil, err
 	}
 	ended := make(chan error, 1)
@@ -82,11 +85,12 @@ func RunIn(ctx context.Context, s Sandbox, cmd *exec.Cmd, box Box, limits Limits
 	defer look.Stop()
 	for waiting := true; waiting; {
 		select {
-		case <-ended:
+		case err = <-ended:
 			waiting = false
 		case <-ctx.Done():
 			killGroup(cmd)
 			<-ended
+			finishOutput(time.Now().Add(Grace))
 			return nil, context.Cause(ctx)
 		case <-timeout.C:
 			if p.Killed != "" {
@@ -113,6 +117,12 @@ func RunIn(ctx context.Context, s Sandbox, cmd *exec.Cmd, box Box, limits Limits
 	}
 	killGroup(cmd) // other processes of the group may still run
 	p.Real = time.Since(begin)
+	if errors.As(err, new(*exec.ExitError)) || errors.Is(err, exec.ErrWaitDelay) {
+		err = nil
+	}
+	if err := errors.Join(err, finishOutput(time.Now().Add(Grace))); err != nil {
+		return nil, err
+	}
 	p.Used = max(p.Used, cmd.ProcessState.UserTime()+cmd.ProcessState.SystemTime())
 	p.Exit = cmd.ProcessState.ExitCode()
 	p.Signal = signalOf(cmd.ProcessState)

@@ -5,11 +5,13 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"time"
 
+	"distlabs/grader/internal/drain"
 	"distlabs/grader/sandbox"
 	"distlabs/labrpc/attest"
 	"distlabs/labrpc/simtest"
@@ -17,12 +19,9 @@ import (
 
 // A listener receives the statement of one test process; see package attest.
 type listener struct {
-	key       []byte
-	from      *os.File
-	theirs    []*os.File // the pipe ends of the process
-	received  chan struct{}
-	statement attest.Statement // written before received is closed
-	err       error            // written before received is closed
+	key       *os.File // the pipe from which the process reads its key
+	pipe      *drain.Pipe
+	statement attest.Statement // written before pipe.Finish returns
 }
 
 // lingering is how long the pipe of a process that has ended may stay open. The
@@ -31,41 +30,34 @@ const lingering = 30 * time.Second
 
 // listen adds the pipes for a statement to cmd, which must have no ExtraFiles, and starts to read the statement.
 func listen(cmd *exec.Cmd) (*listener, error) {
-	l := &listener{key: make([]byte, attest.KeyLength), received: make(chan struct{})}
-	rand.Read(l.key) // never fails
-	key, err := sandbox.PipeOf(string(l.key))
+	secret := make([]byte, attest.KeyLength)
+	rand.Read(secret) // never fails
+	key, err := sandbox.PipeOf(string(secret))
 	if err != nil {
 		return nil, err
 	}
-	from, to, err := os.Pipe()
+	l := &listener{key: key}
+	l.pipe, err = drain.New(func(from io.Reader) (err error) {
+		l.statement, err = attest.Read(from, secret)
+		return err
+	})
 	if err != nil {
 		return nil, errors.Join(err, key.Close())
 	}
-	l.from = from
-	l.theirs = []*os.File{to, key}
-	cmd.ExtraFiles = l.theirs
+	cmd.ExtraFiles = []*os.File{l.pipe.Writer, key}
 	cmd.Env = append(cmd.Env, attest.Variable+"=on")
-	go func() {
-		defer close(l.received)
-		l.statement, l.err = attest.Read(l.from, l.key)
-	}()
 	return l, nil
 }
 
 // end returns the statement of the process, which has ended, and why the statement
 // cannot be trusted, or "".
 func (l *listener) end() (statement attest.Statement, forged string) {
-	for _, f := range l.theirs {
-		f.Close()
-	}
-	_ = l.from.SetReadDeadline(time.Now().Add(lingering)) // another process may keep the pipe open
-	<-l.received
-	l.from.Close()
-	switch {
-	case errors.Is(l.err, os.ErrDeadlineExceeded):
+	l.key.Close()
+	switch err := l.pipe.Finish(time.Now().Add(lingering)); {
+	case errors.Is(err, drain.ErrStillOpen):
 		return l.statement, "one of its child processes still has the grader's pipe open"
-	case l.err != nil:
-		return l.statement, l.err.Error()
+	case err != nil:
+		return l.statement, err.Error()
 	}
 	return l.statement, ""
 }
