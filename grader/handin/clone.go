@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"distlabs/grader/internal/commits"
+	"distlabs/grader/internal/fault"
 	"distlabs/grader/sandbox"
 	"distlabs/grader/say"
 	"distlabs/labrpc/course"
@@ -55,6 +56,9 @@ func readClone(box sandbox.Sandbox, labs []string, dir string) (*Tree, *Commit, 
 		}
 		return err
 	})
+	if fault.Is(unread) {
+		return nil, nil, unread
+	}
 	if unread == nil && isEmpty(dir) {
 		// It was cloned without a checkout, for example because the server's HEAD names no branch.
 		return readRepository(box, labs, gitDir(dir), Revision{})

@@ -41,9 +41,10 @@ func (h HandIn) Elsewhere(box sandbox.Sandbox, tree *Tree, commit *Commit,
 	}
 	slices.Sort(places)
 	if h.IsRepository() {
-		_ = inRepository(box, gitDir(h.home()), func(g *git) error { // the branches only help to explain the result
+		commit = cmp.Or(commit, new(Commit))
+		_ = commit.inRepository(box, gitDir(h.home()), func(g *git) error { // the branches only help to explain the result
 			var branches []string
-			branches, late = g.branchesWithWork(cmp.Or(commit, new(Commit)).ID, h.Revision.Before, stubs)
+			branches, late = g.branchesWithWork(commit.ID, h.Revision.Before, stubs)
 			places = append(places, branches...)
 			return nil
 		})

@@ -2,6 +2,7 @@ package handin
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -16,6 +17,7 @@ import (
 
 	"distlabs/grader/disk"
 	"distlabs/grader/internal/commits"
+	"distlabs/grader/internal/fault"
 	"distlabs/grader/sandbox"
 	"distlabs/grader/say"
 )
@@ -39,24 +41,28 @@ const (
 	maxHistoryBytes = 64 << 20
 )
 
-// inRepository calls do with a git that can read a repository.
+// inRepository calls do with a git that can read a repository. If a command fails because of the computer, the result is
+// that fault, even if do ignores it or takes it for a missing commit.
 func inRepository(box sandbox.Sandbox, dir string, do func(*git) error) error {
 	temp, err := os.MkdirTemp("", "grader-git-")
 	if err != nil {
-		return err
+		return fault.Errorf("this computer cannot create a temporary folder: %w", errors.Unwrap(err))
 	}
 	defer os.RemoveAll(temp)
 	g := &git{sandbox: box, dir: temp}
 	if g.objects, err = filepath.Abs(filepath.Join(dir, "objects")); err != nil {
 		return err
 	}
-	if err := checkObjects(g.objects); err != nil {
-		return err
+	if err = checkObjects(g.objects); err == nil {
+		err = g.copyRefs(dir)
 	}
-	if err := g.copyRefs(dir); err != nil {
-		return err
+	if failed, ok := errors.AsType[*fs.PathError](err); ok && fault.IsShortage(failed.Err.Error()) {
+		return fault.Errorf("this computer cannot read the repository: %w", failed.Err)
 	}
-	return do(g)
+	if err == nil {
+		err = do(g)
+	}
+	return cmp.Or(g.fault, err)
 }
 
 // checkObjects returns an error if the objects of a repository are in several places or too
@@ -99,6 +105,7 @@ type git struct {
 	objects string // the student's
 
 	knownBranches []branch // a cache for branches
+	fault         error    // the computer's fault that made a command fail; no more commands are run after it
 }
 
 var (
@@ -180,6 +187,26 @@ var errGit = errors.New("git cannot read it")
 
 // run runs a git command and returns its output, which must not be longer than most bytes.
 func (g *git) run(input string, most int64, args ...string) (string, error) {
+	if g.fault != nil {
+		return "", g.fault
+	}
+	limit := gitTime
+	output, err := fault.Retry(context.Background(), func() (string, error) {
+		output, err := g.runOnce(input, most, limit, args)
+		if errors.Is(err, errGit) { // unlike most faults that we don't recognise, damage will show again
+			output, err = g.runOnce(input, most, limit, args)
+		}
+		limit *= 3 // the computer may be busy
+		return output, err
+	})
+	if fault.Is(err) {
+		g.fault = err
+	}
+	return output, err
+}
+
+// runOnce is one attempt of run, with a limit on its real time.
+func (g *git) runOnce(input string, most int64, limit time.Duration, args []string) (string, error) {
 	program, err := exec.LookPath("git")
 	if err != nil {
 		return "", errNoGit
@@ -201,19 +228,30 @@ func (g *git) run(input string, most int64, args ...string) (string, error) {
 		Temp:     16 << 20,
 		Shares:   sandbox.Shares{Processor: gitTime, File: 16 << 20, Files: 256},
 	}
-	limits := sandbox.Limits{Real: gitTime, Output: most, Memory: gitMemory}
+	limits := sandbox.Limits{Real: limit, Output: most, Memory: gitMemory}
 	p, err := sandbox.RunIn(context.Background(), g.sandbox, cmd, box, limits, "")
+	if err != nil {
+		return "", fault.Errorf("this computer cannot run git: %v", pathless(err, g.dir))
+	}
+	// The student must not see paths of the grader's machine.
+	message := strings.NewReplacer(g.objects, "objects", g.dir, "the repository").Replace(p.Stderr)
+	message = strings.TrimSpace(say.Plain(message))
+	usedItsTime := p.Used >= gitTime/2
 	switch {
-	case err != nil:
-		return "", err
-	case p.Killed != "":
+	case p.Killed == sandbox.Timeout && !usedItsTime:
+		return "", fault.Errorf("this computer was too busy to read the repository: git got only %v of CPU time in %v",
+			p.Used.Round(time.Millisecond), limit)
+	case p.Killed != "", p.Signal != "" && usedItsTime:
 		return "", fmt.Errorf("git could not read the repository within %v and %d MB of memory", gitTime, gitMemory>>20)
 	case p.Exit != 0 && strings.Contains(p.Stderr, "unknown repository extension"):
 		return "", errOldGit
+	case fault.IsFromOutside(p.Signal) && !strings.Contains(message, "usage: "): // in a sandbox, status 129 looks like a hangup
+		return "", fault.Killed("git", p.Signal)
+	case p.Exit != 0 && (fault.NeverStarted(message) || fault.IsShortage(message) || message == "" && p.Signal == ""):
+		reason, _, _ := strings.Cut(message, "goroutine ") // a crash of the sandbox ends with its stacks
+		return "", fault.Errorf("git failed on this computer with status %d: %s", p.Exit, reason)
 	case p.Exit != 0:
-		// The student must not see paths of the grader's machine.
-		words := strings.NewReplacer(g.objects, "objects", g.dir, "the repository").Replace(p.Stderr)
-		return "", fmt.Errorf("%w: %s", errGit, strings.TrimSpace(say.Plain(words)))
+		return "", fmt.Errorf("%w: %s", errGit, message)
 	case int64(len(p.Stdout)) > most:
 		return "", mistakef("the repository contains more than %d files or %d MB of .go files",
 			maxEntries, maxAllFiles>>20)

@@ -27,7 +27,7 @@ func (h HandIn) ReadHistory(box sandbox.Sandbox, sub *Submission, stubs map[stri
 	if !h.At.IsZero() {
 		return // the time is already known
 	}
-	err := inRepository(box, gitDir(h.home()), func(g *git) error {
+	err := sub.Commit.inRepository(box, gitDir(h.home()), func(g *git) error {
 		g.knownBranches = sub.Commit.branches
 		if disk.Exists(filepath.Join(g.dir, reftable)) {
 			kept, err := g.run("", maxRefBytes, "for-each-ref", "--count=1", commits.KeptRefs)

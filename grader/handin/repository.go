@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"distlabs/grader/internal/commits"
+	"distlabs/grader/internal/fault"
 	"distlabs/grader/internal/instant"
 	"distlabs/grader/sandbox"
 	"distlabs/grader/say"
@@ -35,6 +36,25 @@ type Commit struct {
 	unmerged string          // a branch of the server that has commits which HEAD lacks, or ""
 	branches []branch        // nil unless they were read with the commit
 	history  commits.History // empty unless HandIn.ReadHistory was called
+	fault    error           // see Fault
+}
+
+// Fault returns an error if git failed because of the computer while reading the commit, its files or its history.
+// Whatever was read may then be incomplete, and must not be graded. c may be nil.
+func (c *Commit) Fault() error {
+	if c == nil {
+		return nil
+	}
+	return c.fault
+}
+
+// inRepository is like the function of the same name, and also records a fault of the computer.
+func (c *Commit) inRepository(box sandbox.Sandbox, dir string, do func(*git) error) error {
+	err := inRepository(box, dir, do)
+	if fault.Is(err) {
+		c.fault = err
+	}
+	return err
 }
 
 // A Revision selects a commit in a repository: the named commit, or the last commit on its branch before a given time.
@@ -74,21 +94,21 @@ func openCommit(box sandbox.Sandbox, dir string, at Revision) (tree *Tree, commi
 	for _, in := range files {
 		f := new(file)
 		if all[f] = in; filepath.Ext(in.name) != ".go" {
-			f.open = func() (io.ReadCloser, error) { return openBlob(box, dir, in.id) }
+			f.open = func() (io.ReadCloser, error) { return commit.openBlob(box, dir, in.id) }
 		}
 		if err := tree.take(in.name, in.mode, f); err != nil {
 			return nil, commit, err
 		}
 	}
 	tree.fetches = append(tree.fetches, func(wanted map[*file]bool, keep func(*file, io.Reader) error) error {
-		return inRepository(box, dir, func(g *git) error { return g.fetch(all, wanted, keep) })
+		return commit.inRepository(box, dir, func(g *git) error { return g.fetch(all, wanted, keep) })
 	})
 	return tree, commit, nil
 }
 
 // openBlob opens an archive in a commit.
-func openBlob(box sandbox.Sandbox, dir, id string) (file io.ReadCloser, err error) {
-	err = inRepository(box, dir, func(g *git) error {
+func (c *Commit) openBlob(box sandbox.Sandbox, dir, id string) (file io.ReadCloser, err error) {
+	err = c.inRepository(box, dir, func(g *git) error {
 		blob, err := g.run("", maxArchive, "cat-file", "blob", id)
 		text := []byte(blob)
 		if err == nil {
@@ -102,7 +122,7 @@ func openBlob(box sandbox.Sandbox, dir, id string) (file io.ReadCloser, err erro
 
 // changedIn returns the time of the last commit that changed a file, or zero.
 func changedIn(box sandbox.Sandbox, dir string, commit *Commit, name string) (at time.Time) {
-	_ = inRepository(box, dir, func(g *git) error { // if it fails, the time is unknown
+	_ = commit.inRepository(box, dir, func(g *git) error { // if it fails, the time is unknown
 		text, err := g.run("", 4096, "log", "--max-count=1", "--format=%ct",
 			"--end-of-options", commit.ID, "--", ":(literal)"+name)
 		if seconds, bad := strconv.ParseInt(strings.TrimSpace(text), 10, 64); err == nil && bad == nil {

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"distlabs/grader/internal/fault"
 	"distlabs/grader/marks"
 	"distlabs/grader/sandbox"
 	"distlabs/labrpc/stack"
@@ -172,7 +173,12 @@ func (c *Course) checkPanic(o *marks.Outcome, lab *marks.Lab, p *Ending) (broken
 
 // initializes reports whether the process was killed while it initialized packages.
 func (p *Ending) initializes() bool {
-	return slices.ContainsFunc(stack.Goroutines(p.Stderr), stack.Goroutine.Initializes)
+	return slices.ContainsFunc(p.goroutinesAtTimeout(), stack.Goroutine.Initializes)
+}
+
+// goroutinesAtTimeout returns the goroutines in the runtime's dump, and ignores any that the submission printed earlier.
+func (p *Ending) goroutinesAtTimeout() []stack.Goroutine {
+	return stack.Goroutines(p.Stderr[max(0, strings.LastIndex(p.Stderr, "SIGQUIT: quit\n")):])
 }
 
 // unreadable returns the message for output of the process that cannot be parsed.
@@ -192,7 +198,7 @@ const initShare = 50
 // of its processor time, if all of its goroutines wait, or if it is still initializing packages, as the
 // stacks show.
 func (p *Ending) starved(shot marks.Shot, limit time.Duration) string {
-	goroutines := stack.Goroutines(p.Stderr)
+	goroutines := p.goroutinesAtTimeout()
 	waits := len(goroutines) > 0 && !slices.ContainsFunc(goroutines, needsCPU)
 	enough := limit * time.Duration(max(1, shot.Processors))
 	if p.initializes() {
@@ -215,15 +221,6 @@ func needsCPU(g stack.Goroutine) bool {
 	prints := func(f stack.Frame) bool { return f.Func == "os.(*File).Write" }
 	waitsForMachine := slices.ContainsFunc(collecting, isInState) || slices.ContainsFunc(g.Frames, prints)
 	return g.ID > 0 && (g.Runs() || waitsForMachine) // goroutine 0 belongs to the runtime
-}
-
-// beforeStart are the beginnings of messages from programs that run before the test:
-// the sandboxes, and package attest.
-var beforeStart = []string{"attest: ", "prlimit: ", "bwrap: ", sandbox.NotCreated}
-
-// neverStarted reports whether output comes from one of the programs that run before the test.
-func neverStarted(output string) bool {
-	return slices.ContainsFunc(beforeStart, func(by string) bool { return strings.HasPrefix(output, by) })
 }
 
 // unloaded matches the message of a system that cannot load a program.
@@ -259,9 +256,9 @@ func checkStatement(o *marks.Outcome, test marks.Test, p *Ending, passed bool) (
 			Text:   "the test failed",
 			Detail: failureLines(p.Stdout),
 		})
-	case !s.Started && neverStarted(p.Stderr):
+	case !s.Started && (fault.NeverStarted(p.Stderr) || strings.HasPrefix(p.Stderr, "attest: ")):
 		return "the process did not start: " + p.Stderr
-	case s.Started && len(s.Records) == 0 && strings.HasPrefix(p.Stderr, "flag provided but not defined"):
+	case s.Started && len(s.Records) == 0 && p.Exit == exitPanic && strings.HasPrefix(p.Stderr, "flag provided but not defined"):
 		return "the suite does not accept the simulator's flags; check that it imports simtest"
 	case !s.Started && unloaded.MatchString(p.Stderr):
 		return "the process did not start because it was built for a newer or different C library than this " +
@@ -272,21 +269,11 @@ func checkStatement(o *marks.Outcome, test marks.Test, p *Ending, passed bool) (
 	return ""
 }
 
-// signalsOfOthers are the signals that a system without free memory sends, or a user who stops a service.
-// Submissions may not import packages that can send a signal.
-var signalsOfOthers = []string{outOfMemory, "terminated", "interrupt", "hangup"}
-
-// killedByOthers describes a process that neither the grader nor the process itself ended.
-func killedByOthers(what, signal string) string {
-	return fmt.Sprintf("%s was terminated from outside the grader (%s); the computer may have run out of memory",
-		what, signal)
-}
-
 // earlyExit adds the failure of a process that ended before its test. It returns why the
 // submission is not to blame, or "".
 func earlyExit(o *marks.Outcome, p *Ending) (broken string) {
-	if slices.Contains(signalsOfOthers, p.Signal) {
-		return cmp.Or(p.Lacked, killedByOthers("the process", p.Signal))
+	if fault.IsFromOutside(p.Signal) { // submissions may not import packages that can send a signal
+		return cmp.Or(p.Lacked, fault.Killed("the process", p.Signal).Error())
 	}
 	if o.Race && !p.Statement.Started && (p.Signal != "" || strings.Contains(p.Stderr, "ThreadSanitizer")) {
 		return "programs built with the race detector do not start on this computer: " + cmp.Or(p.Stderr, p.Signal)

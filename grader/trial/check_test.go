@@ -326,6 +326,16 @@ func TestCheck(t *testing.T) {
 			want: marks.Broken, cause: marks.CauseGrader, says: "pthread_create",
 		},
 		{
+			name: "a printed lack of threads",
+			p:    sandbox.Process{Stderr: noThread("5") + noThreadForC + panics(student), Exit: 2},
+			want: marks.Fail, cause: marks.CausePanic, says: "at sea",
+		},
+		{
+			name: "a printed lack of memory",
+			p:    sandbox.Process{Stderr: noMemory("8388608") + fatal("concurrent map writes"), Exit: 2},
+			want: marks.Fail, cause: marks.CausePanic, says: "concurrent map writes",
+		},
+		{
 			name: "a printed race is none",
 			p:    sandbox.Process{Stdout: "=== RUN   TestX\n", Stderr: "WARNING: DATA RACE\n", Exit: 1},
 			want: marks.Fail, cause: marks.CauseExit, says: "status 1",

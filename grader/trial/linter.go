@@ -4,13 +4,15 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"os"
 	"os/exec"
+	"regexp"
 	"slices"
+	"strings"
 	"time"
 
+	"distlabs/grader/internal/fault"
 	"distlabs/grader/marks"
 	"distlabs/grader/sandbox"
 	"distlabs/labrpc/course"
@@ -51,30 +53,36 @@ func lintAll(ctx context.Context, jobs []lintJob) (findings []lint.Finding, err 
 	if err != nil {
 		return nil, err
 	}
-	var p *sandbox.Process
-	limits := linterLimits
-	limits.Real = max(10*limits.Real, time.Minute)
-	for range 2 { // a system that is out of memory may kill the first
+	return fault.Retry(ctx, func() ([]lint.Finding, error) {
 		cmd := &exec.Cmd{
 			Path:  self,
 			Args:  []string{linterName, linterLimits.Real.String()},
 			Stdin: bytes.NewReader(text),
 		}
-		if p, err = sandbox.Run(ctx, cmd, limits); err != nil {
-			return nil, err
+		limits := linterLimits
+		limits.Real = max(10*limits.Real, time.Minute)
+		p, err := sandbox.Run(ctx, cmd, limits)
+		if err != nil {
+			return nil, fault.Errorf("this computer cannot run the linter: %w", err)
 		}
-		if p.Killed != "" || p.Signal == "" {
-			break
-		}
-	}
+		return findingsOf(p)
+	})
+}
+
+// crashedOnCode matches the crashes of the linter that a submission's code can cause.
+var crashedOnCode = regexp.MustCompile(`(?m)^(panic: |fatal error: stack overflow$)`)
+
+// findingsOf returns the result of the linter's process.
+func findingsOf(p *sandbox.Process) (findings []lint.Finding, err error) {
+	wantedTooMuch := noBlock.MatchString(p.Stderr) && refused(p.Stderr, linterLimits) == ""
 	switch {
-	case p.Killed == "" && p.Signal != "":
-		return nil, errors.New(killedByOthers("the linter", p.Signal))
+	case p.Killed == "" && fault.IsFromOutside(p.Signal):
+		return nil, fault.Killed("the linter", p.Signal)
 	case p.Killed == sandbox.Timeout:
 		return nil, fmt.Errorf(
 			"this computer was too busy to lint it: the linter got less than %v of CPU time in %v",
-			linterLimits.Real, limits.Real)
-	case p.Killed != "" || p.Exit != 0:
+			linterLimits.Real, p.Real.Round(time.Second))
+	case p.Killed != "", p.Exit == exitSpent, wantedTooMuch, crashedOnCode.MatchString(p.Stderr):
 		advice := fmt.Sprintf("The lint did not finish within %v and %d MB of memory. "+
 			"Look for types or constants that double again and again, and for code that is nested very deeply.",
 			linterLimits.Real, linterLimits.Memory>>20)
@@ -83,8 +91,14 @@ func lintAll(ctx context.Context, jobs []lintJob) (findings []lint.Finding, err 
 			Text:  "the code could not be checked; it was not run",
 			Lines: []string{advice},
 		}
+	case p.Exit != 0:
+		reason, _, _ := strings.Cut(p.Stderr, "\n")
+		return nil, fault.Errorf("the linter failed on this computer with status %d: %s", p.Exit, reason)
 	}
-	return findings, json.Unmarshal([]byte(p.Stdout), &findings)
+	if err := json.Unmarshal([]byte(p.Stdout), &findings); err != nil {
+		return nil, fault.Errorf("read the linter's output: %w", err)
+	}
+	return findings, nil
 }
 
 // init runs the lint if this process was started for it. It is not a call in main,

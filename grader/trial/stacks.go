@@ -171,13 +171,33 @@ var (
 // refused returns the message of the runtime if the system gave the process fewer
 // threads or less memory than its limits allow, otherwise "".
 func refused(stderr string, limits sandbox.Limits) string {
-	if m := noThread.FindStringSubmatch(stderr); m != nil && sum(m[1:]) < runProcesses/2 {
+	if m := finalMessage(stderr, noThread, "newosproc"); m != nil && sum(m[1:]) < runProcesses/2 {
 		return m[0]
 	}
-	if m := noBlock.FindStringSubmatch(stderr); m != nil && sum(m[1:]) < limits.Memory {
+	if m := finalMessage(stderr, noBlock, "out of memory"); m != nil && sum(m[1:]) < limits.Memory {
 		return m[0]
 	}
-	return noCgo.FindString(stderr)
+	if m := finalMessage(stderr, noCgo, ""); m != nil {
+		return m[0]
+	}
+	return ""
+}
+
+// finalMessage returns the submatches of the runtime's message about a fatal error, or nil if something else ended the
+// process. A submission can print the same message, but the runtime will then report the real crash after it.
+func finalMessage(stderr string, message *regexp.Regexp, fatalError string) []string {
+	all := message.FindAllStringIndex(stderr, -1)
+	if all == nil {
+		return nil
+	}
+	rest := stderr[all[len(all)-1][0]:]
+	for line := range strings.Lines(rest) {
+		isCrash := strings.Contains(line, "panic: ") || strings.Contains(line, "fatal error: ")
+		if isCrash && line != "fatal error: "+fatalError+"\n" {
+			return nil
+		}
+	}
+	return message.FindStringSubmatch(rest)
 }
 
 // sum adds numbers. The result is at most the largest int64.

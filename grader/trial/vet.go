@@ -139,7 +139,7 @@ func (c *Course) Rest(
 		}
 		found = new(marks.Trouble)
 		if !errors.As(err, &found) {
-			return nil, trouble
+			return nil, err // the remaining files may still earn points
 		}
 	}
 }

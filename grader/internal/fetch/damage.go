@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -20,7 +21,7 @@ import (
 // damage. Its commands fail in a damaged clone, which isDamaged will then find.
 func (c clone) removeDanglingHead(ctx context.Context) {
 	const head = "refs/remotes/origin/HEAD"
-	if _, err := c.git(ctx, "rev-parse", "--verify", head); isFailureExit(err) {
+	if _, err := c.git(ctx, "rev-parse", "--verify", head); showsDamage(err) {
 		c.git(ctx, "symbolic-ref", "--delete", head)
 	}
 }
@@ -33,18 +34,18 @@ func (c clone) isDamaged(ctx context.Context, limit time.Duration) bool {
 	}
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
-	if _, err := c.git(ctx, "fsck", "--no-dangling", "--no-reflogs"); !isFailureExit(err) {
+	if _, err := c.git(ctx, "fsck", "--no-dangling", "--no-reflogs"); !showsDamage(err) {
 		return false
 	}
 	// fsck also objects to things that a new clone would have too, such as a malformed email address in a commit.
 	if _, err := c.git(ctx, "fsck", "--no-dangling", "--no-reflogs", "--connectivity-only"); err != nil {
-		return isFailureExit(err)
+		return showsDamage(err)
 	}
 	if objects, _ := c.git(ctx, "cat-file", "--batch-all-objects", "--batch-check"); strings.Contains(objects, " missing") {
 		return true
 	}
 	readAll := c.command(ctx, "cat-file", "--batch-all-objects", "--unordered", "--batch")
-	return isFailureExit(readAll.Run())
+	return showsDamage(c.runInto(io.Discard, readAll))
 }
 
 // checkReadable returns an error if this account may not read all of the clone. To git, that looks like damage.
@@ -123,7 +124,7 @@ func (c clone) copyCommit(ctx context.Context, commit, alternates string) (bool,
 	if err == nil {
 		pack, err = read(objects, "pack-objects", "--quiet", "--stdout")
 	}
-	if isFailureExit(err) {
+	if showsDamage(err) {
 		return false, nil
 	} else if err != nil {
 		return false, err

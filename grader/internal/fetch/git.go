@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"io"
 	"math/rand/v2"
 	"os"
 	"os/exec"
@@ -12,6 +13,8 @@ import (
 	"strings"
 	"time"
 
+	"distlabs/grader/internal/drain"
+	"distlabs/grader/internal/fault"
 	"distlabs/grader/say"
 )
 
@@ -56,15 +59,36 @@ func (c clone) command(ctx context.Context, args ...string) *exec.Cmd {
 
 // run runs git and returns its output. If git fails, the error holds git's message in one line, without the password.
 func (c clone) run(cmd *exec.Cmd) (string, error) {
-	out, err := cmd.Output()
+	var out strings.Builder
+	if err := c.runInto(&out, cmd); err != nil {
+		return "", err
+	}
+	return out.String(), nil
+}
+
+// runInto is like run, but copies the output to a writer.
+func (c clone) runInto(out io.Writer, cmd *exec.Cmd) error {
+	var stderr lastBytes
+	finishOutput, err := drain.Start(cmd, out, &stderr)
+	if err != nil {
+		return err
+	}
+	err = cmd.Wait()
+	lost := finishOutput(time.Now().Add(cmd.WaitDelay)) // a shared ssh connection may hold the output open
 	if failed, ok := errors.AsType[*exec.ExitError](err); ok {
-		message := cmp.Or(hidePassword(string(failed.Stderr), c.url), "git: "+failed.Error())
-		return "", gitError{say.Plain(strings.Join(strings.Fields(message), " ")), failed}
+		message := cmp.Or(hidePassword(string(stderr), c.url), "git: "+failed.Error())
+		return gitError{say.Plain(strings.Join(strings.Fields(message), " ")), failed}
 	}
-	if errors.Is(err, exec.ErrWaitDelay) { // git succeeded, but a shared ssh connection still holds its output open
-		err = nil
-	}
-	return string(out), err
+	return cmp.Or(err, lost)
+}
+
+// lastBytes keeps the end of git's messages, because a server can send any amount of them.
+type lastBytes []byte
+
+func (b *lastBytes) Write(data []byte) (int, error) {
+	all := append(*b, data...)
+	*b = all[max(0, len(all)-64<<10):]
+	return len(data), nil
 }
 
 // git runs a command in the clone.
@@ -119,3 +143,6 @@ func isFailureExit(err error) bool {
 	failed, ok := errors.AsType[*exec.ExitError](err)
 	return ok && failed.Exited()
 }
+
+// showsDamage reports whether a command that reads the clone failed because of the clone, and not the computer.
+func showsDamage(err error) bool { return isFailureExit(err) && !fault.IsShortage(err.Error()) }

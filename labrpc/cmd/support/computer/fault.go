@@ -34,8 +34,14 @@ var kinds = []kind{
 	},
 	{
 		texts: alternatives("cannot allocate memory", "signal: killed", "out of memory",
-			"resource temporarily unavailable", "too many open files"),
+			"resource temporarily unavailable", "too many open files", "failed to create new os thread",
+			"pthread_create failed", "fatal error: failed to reserve", "fatal error: runtime: cannot ",
+			"failed to map segment"),
 		advice: "This computer is running out of memory. Close other programs and try again.",
+	},
+	{
+		texts:  alternatives("signal: terminated", "signal: hangup", "signal: interrupt", "signal: bus error"),
+		advice: "Something on this computer stopped the compiler. Try again.",
 	},
 	{
 		texts: refused("fork/exec"),
