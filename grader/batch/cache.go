@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 	"sync"
+	"syscall"
 
 	"distlabs/grader/store"
 )
@@ -35,7 +36,11 @@ func (c *cache) link(ctx context.Context, s *store.Store, digest, path string) e
 		if err != nil {
 			return fmt.Errorf("the binary: %w", err)
 		}
-		if err := os.WriteFile(cached, data, 0o755); err != nil {
+		// A process that is being created would inherit the open file, and the binary couldn't be started meanwhile.
+		syscall.ForkLock.RLock()
+		err = os.WriteFile(cached, data, 0o755)
+		syscall.ForkLock.RUnlock()
+		if err != nil {
 			return err
 		}
 	}

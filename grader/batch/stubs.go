@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -98,7 +99,9 @@ func (g *Grading) passingStubs(ctx context.Context, lab *marks.Lab) (passed []st
 		return passed, json.Unmarshal(r.Outcome, &passed)
 	}
 	begin := time.Now()
-	built, err := g.Course.Build(lab, empty, lab.Hidden(), filepath.Join(g.Scratch, "stubs-of-"+lab.Dir))
+	dir := filepath.Join(g.Scratch, "stubs-of-"+lab.Dir)
+	defer os.RemoveAll(dir)
+	built, err := g.Course.Build(lab, empty, lab.Hidden(), dir)
 	if err != nil {
 		return nil, nil
 	}

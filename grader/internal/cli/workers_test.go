@@ -2,11 +2,15 @@ package cli
 
 import (
 	"context"
+	"fmt"
+	"io/fs"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"distlabs/grader/batch"
@@ -110,4 +114,49 @@ func TestDrainWaitsForTheServer(t *testing.T) {
 	none, err = nothingLeft(t.Context(), db)
 	require.NoError(t, err)
 	require.False(t, none)
+}
+
+// A watchingChooser calls a function before each submission is graded.
+type watchingChooser func()
+
+func (watchingChooser) Versions(h handin.HandIn) []handin.HandIn { return []handin.HandIn{h} }
+
+func (before watchingChooser) Choose(h handin.HandIn, grade func(handin.HandIn) *marks.Grade) *marks.Grade {
+	before()
+	return grade(h)
+}
+
+// With one job and no workers, each submission begins once the previous one is queued and its binaries are deleted.
+func TestWaitingSubmissionsTakeNoJob(t *testing.T) {
+	db, err := store.Open(t.Context(), storetest.Postgres(t).Address, store.Work)
+	require.NoError(t, err)
+	defer db.Close()
+	course := trialtest.Toy(t)
+	class := make([]handin.HandIn, 5)
+	for i := range class {
+		class[i] = handin.HandIn{Student: fmt.Sprint("s", i), Path: course.Path("solutions/lab0-toy")}
+	}
+	ctx, stop := context.WithTimeout(t.Context(), 5*time.Minute)
+	defer stop()
+	g := gradingFor(t, course, &course.Labs[0], 1)
+	g.Store = db
+	g.Jobs = 1
+	g.Elsewhere = true
+	var begun atomic.Int64
+	g.Chooser = watchingChooser(func() {
+		earlier := int(begun.Add(1)) - 1
+		queued, err := db.Needs(ctx)
+		assert.NoError(t, err)
+		assert.Len(t, queued, earlier)
+		assert.NoError(t, filepath.WalkDir(g.Scratch, func(path string, _ fs.DirEntry, err error) error {
+			assert.NotEqual(t, ".test", filepath.Ext(path))
+			return err
+		}))
+		if earlier == len(class)-1 {
+			stop()
+		}
+	})
+	_, err = g.Grade(ctx, class, func(*marks.Grade) error { return nil })
+	require.NoError(t, err)
+	require.EqualValues(t, len(class), begun.Load())
 }
