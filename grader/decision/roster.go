@@ -359,8 +359,9 @@ func (r *Roster) Each(lab *marks.Lab, grades []*marks.Grade) []*marks.Grade {
 					add(g, cmp.Or(p.Name, p.IDs(), g.Student), p)
 				}
 			}
+		case len(has[i]) > 0: // it already has a result
 		case len(members) == 1 && r.includes(places, members[0]): // matched elsewhere, or the match is unclear
-		case len(members) < 2 && len(has[i]) == 0 && slices.Contains(left, i):
+		case len(members) < 2 && slices.Contains(left, i):
 			each = append(each, g)
 		}
 	}

@@ -437,5 +437,8 @@ func reversed(name string) string {
 // Fold returns the same text for different spellings of a name. It composes characters, and ignores
 // case and repeated spaces.
 func Fold(s string) string {
+	if !strings.ContainsFunc(s, func(r rune) bool { return r <= ' ' || r > '~' }) {
+		return strings.ToLower(s) // a large class has millions of pairs of identifiers to compare
+	}
 	return norm.NFC.String(cases.Fold().String(strings.Join(strings.Fields(norm.NFC.String(s)), " ")))
 }

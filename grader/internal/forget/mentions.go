@@ -1,0 +1,86 @@
+package forget
+
+import (
+	"bytes"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"distlabs/grader/internal/locate"
+)
+
+// remainingFiles returns the text files that still mention the student. It searches the folder with the reports, and
+// the paths from which their submissions were read.
+func (f *eraser) remainingFiles(reports []*storedReport) (files []string) {
+	dirs := []string{f.In}
+	for _, r := range reports {
+		if r.kept != nil {
+			dirs = append(dirs, r.kept.Paths...)
+		}
+	}
+	var text bytes.Buffer
+	for _, dir := range dirs {
+		_ = filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
+			if err != nil || !e.Type().IsRegular() {
+				return nil // an unreadable file is not listed
+			}
+			if readText(path, &text) && f.isMentionedIn(text.Bytes()) && !slices.Contains(files, locate.Short(path)) {
+				files = append(files, locate.Short(path))
+			}
+			return nil
+		})
+	}
+	return files
+}
+
+// readText replaces a buffer's contents by a file's, and returns false if the file is unreadable or binary. It stops at
+// the first zero byte, because an archive or a database can be too large for the memory.
+func readText(path string, text *bytes.Buffer) bool {
+	file, err := os.Open(path)
+	if err != nil {
+		return false
+	}
+	defer file.Close()
+	text.Reset()
+	for err == nil {
+		checked := text.Len()
+		_, err = io.CopyN(text, file, 256<<10)
+		if bytes.IndexByte(text.Bytes()[checked:], 0) >= 0 {
+			return false
+		}
+	}
+	return err == io.EOF
+}
+
+// isMentionedIn reports whether text contains the student's full name or one of the student's identifiers.
+func (f *eraser) isMentionedIn(text []byte) bool {
+	for _, id := range []string{f.person.Email, f.person.Number, f.person.Login, f.person.Name} {
+		isSingleName := id == f.person.Name && !strings.Contains(id, " ")
+		if len(id) > 3 && !isSingleName && containsWord(text, []byte(id)) {
+			return true
+		}
+	}
+	return false
+}
+
+// containsWord reports whether word appears in text without a letter or a digit next to it. A regular expression would
+// take minutes for a large class's reports.
+func containsWord(text, word []byte) bool {
+	for at := 0; ; at++ {
+		skipped := bytes.Index(text[at:], word)
+		if skipped < 0 {
+			return false
+		}
+		at += skipped
+		before, _ := utf8.DecodeLastRune(text[:at])
+		after, _ := utf8.DecodeRune(text[at+len(word):])
+		if !unicode.In(before, unicode.L, unicode.N) && !unicode.In(after, unicode.L, unicode.N) {
+			return true
+		}
+	}
+}
