@@ -112,16 +112,16 @@ func (c *Course) replaces(lab *marks.Lab, hidden, public string) error {
 }
 
 // rewritten writes an overlay in which changed texts replace some of the student's files, and returns the path of its
-// file. The texts are stored in a folder with the given name.
-func (o *Overlay) rewritten(folder string, changed map[string][]byte) (string, error) {
-	dir := filepath.Join(o.dir, folder)
+// file.
+func (o *Overlay) rewritten(changed map[string][]byte) (string, error) {
+	dir := filepath.Join(o.dir, "_rewritten")
 	replace := maps.Clone(o.replace)
 	for place, original := range o.replace {
 		if name, err := filepath.Rel(o.dir, original); err == nil && changed[filepath.ToSlash(name)] != nil {
 			replace[place] = filepath.Join(dir, name)
 		}
 	}
-	file := filepath.Join(o.dir, folder+".json")
+	file := dir + ".json"
 	return file, errors.Join(disk.WriteAll(dir, changed), source.WriteOverlay(replace, file))
 }
 

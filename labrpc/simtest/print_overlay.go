@@ -3,12 +3,7 @@
 package simtest
 
 import (
-	"bytes"
-	"maps"
-	"os"
-	"path/filepath"
-
-	"distlabs/labrpc/internal/project"
+	"distlabs/labrpc/internal/overlay"
 	"distlabs/labrpc/source"
 )
 
@@ -36,36 +31,12 @@ func SeededOverlay(lab, base, into string) (path string, err error) {
 
 // importOverlay writes an overlay. rewrite returns the files that need further changes, and may be nil.
 func importOverlay(lab, base, into string, rewrite func(map[string][]byte) map[string][]byte) (path string, err error) {
-	root := filepath.Dir(lab)
-	replace, err := source.ReadOverlay(base, root)
+	program, err := overlay.Read(lab, base)
 	if err != nil {
 		return "", err
 	}
-	for _, name := range project.Folders(lab) {
-		files, err := source.StudentFiles(filepath.Join(root, name), replace)
-		if err != nil {
-			return "", err
-		}
-		texts, changed := make(map[string][]byte), make(map[string][]byte)
-		for to, from := range files {
-			text, err := os.ReadFile(from)
-			if err != nil {
-				return "", err
-			}
-			if texts[to] = source.WithPrints(text); !bytes.Equal(texts[to], text) {
-				changed[to] = texts[to]
-			}
-		}
-		if rewrite != nil {
-			maps.Copy(changed, rewrite(texts))
-		}
-		for to, text := range changed {
-			replace[to] = filepath.Join(into, name+"-"+filepath.Base(to))
-			if err := os.WriteFile(replace[to], text, 0o666); err != nil {
-				return "", err
-			}
-		}
+	if rewrite == nil {
+		return program.Write(into, nil)
 	}
-	path = filepath.Join(into, "print-overlay.json")
-	return path, source.WriteOverlay(replace, path)
+	return program.Write(into, rewrite(program.Files))
 }
