@@ -1,4 +1,4 @@
-# The staff's rows in the Makefile's table of variables, and the checks that only the staff's targets need. Unlike
+# The staff's rows in labrpc/input.mk's table of variables, and the checks that only the staff's targets need. Unlike
 # staff.mk, this file is also read in a lab's folder.
 
 uses.grade     = $(call unless,GRADE_LAB,LAB) PART CLASS $(call unless,GRADE_RUNS,RUNS) RACE GRADE_LAB GRADE_RUNS

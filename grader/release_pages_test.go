@@ -75,7 +75,7 @@ func readable(name string, text []byte) string {
 	switch {
 	case path.Ext(name) == ".md":
 		return headingLine.ReplaceAllString(string(text), "") // it may be the instructor's
-	case name == "Makefile" || course.IsLab(path.Dir(name)):
+	case name == "Makefile" || path.Ext(name) == ".mk" || course.IsLab(path.Dir(name)):
 		return string(text)
 	case path.Ext(name) != ".go":
 		return ""

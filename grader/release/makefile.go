@@ -11,6 +11,9 @@ import (
 // noLab replaces this line and everything after it.
 const staffLine = "-include grader/staff.mk"
 
+// inputChecks is the file that the Makefile includes to check its command line. Older commits don't have it.
+const inputChecks = "labrpc/input.mk"
+
 // inLabHelp begins the line of make help that holds only for labs with their own Makefile.
 const inLabHelp = "#\tIn a lab's folder,"
 
@@ -27,13 +30,28 @@ var (
 	examplePart = regexp.MustCompile(`\d+[A-Z]\b`)
 )
 
-// makefile removes the staff's part of the Makefile. Its examples get the lab and the part with which students begin.
-// It also adds the Makefile of each lab that has one.
+// makefile adds the students' part of the Makefile, the file that it includes, and the Makefile of each lab that has one.
 func (r *Release) makefile() error {
 	body, _, found := strings.Cut(string(r.course.Tree["Makefile"]), "\n"+staffLine+"\n")
 	if !found {
 		return fmt.Errorf("the Makefile is missing the line %q, which ends the students' section", staffLine)
 	}
+	lab, _ := r.start()
+	r.Files["Makefile"] = fmt.Appendf(nil, "%s\n"+noLab, r.studentsRules(body), lab)
+	if text, ok := r.course.Tree[inputChecks]; ok {
+		r.Files[inputChecks] = []byte(r.studentsRules(string(text)))
+	}
+	for _, lab := range r.labs {
+		name := lab.Dir + "/Makefile"
+		if text, ok := r.course.Tree[name]; ok {
+			r.Files[name] = text
+		}
+	}
+	return nil
+}
+
+// studentsRules removes a makefile's lines about the grader. Its examples get the lab and the part with which students begin.
+func (r *Release) studentsRules(body string) string {
 	lab, part := r.start()
 	lacksMakefile := slices.ContainsFunc(r.labs, func(l Lab) bool { return !r.course.hasMakefile(l.Dir) })
 	var kept []string
@@ -51,14 +69,7 @@ func (r *Release) makefile() error {
 			kept = kept[:n-1] // the empty line before it
 		}
 	}
-	r.Files["Makefile"] = fmt.Appendf(nil, "%s\n"+noLab, strings.Join(kept, "\n"), lab)
-	for _, lab := range r.labs {
-		name := lab.Dir + "/Makefile"
-		if text, ok := r.course.Tree[name]; ok {
-			r.Files[name] = text
-		}
-	}
-	return nil
+	return strings.Join(kept, "\n")
 }
 
 // hasMakefile reports whether the lab in the folder dir has its own Makefile, which is optional.

@@ -27,3 +27,13 @@ func TestMakeIsPromisedOnlyWhereItWorks(t *testing.T) {
 	readme, help = promises("lab1-toy")
 	require.False(t, readme || help)
 }
+
+func TestTheChecksOfMakesInputAreReleased(t *testing.T) {
+	shipped, err := ReadPaths("../..", inputChecks)
+	require.NoError(t, err)
+	c := toy(t)
+	c.Tree[inputChecks] = shipped[inputChecks]
+	text := string(released(t, c, Options{Labs: []string{"lab1-toy"}}).Files[inputChecks])
+	require.Contains(t, text, "\ncheck_input =")
+	require.NotContains(t, text, "grader/")
+}

@@ -65,7 +65,10 @@ func TestMakeWorksWithAnEarlierGoMod(t *testing.T) {
 	}
 	t.Setenv("MAKEFLAGS", "") // of the make that runs this test
 	dir := t.TempDir()
-	require.NoError(t, os.WriteFile(filepath.Join(dir, "Makefile"), []byte(trialtest.ReadText(t, "Makefile")), 0o666))
+	require.NoError(t, os.Mkdir(filepath.Join(dir, "labrpc"), 0o777))
+	for _, name := range []string{"Makefile", "labrpc/input.mk"} {
+		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(trialtest.ReadText(t, name)), 0o666))
+	}
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "go.mod"), []byte("module distlabs\n"), 0o666))
 	commands := output(t, "make", "--dry-run", "-C", dir, "test", "LAB=lab1-clocks")
 	require.Contains(t, commands, "go run ./labrpc/cmd/lab test lab1-clocks")
