@@ -99,8 +99,7 @@ func (r *Report) feedback() (written []classFormat, err error) {
 // space, and the path of the clone that was graded. The two names can differ, so the recipe must not guess.
 const clonesFile = moreFeedback + "/clones.txt"
 
-// folderFile names the first report's folder, where students expect a regrade's feedback. Only saved copies of version
-// 0.14's recipe read it.
+// folderFile names the first report's folder, where students expect a regrade's feedback. The recipe reads it.
 const folderFile = moreFeedback + "/folder.txt"
 
 // clonesList returns the contents of clonesFile, or nil if no clone has final points.
