@@ -14,6 +14,17 @@ import (
 // that the student gave it. The students without a group have a folder without a number.
 var moodleName = regexp.MustCompile(`^(.+?)(?:_(\d+))?_assignsubmission_([a-z]+)_?(.*)$`)
 
+// isFromMoodle reports whether a name that looks hidden belongs to a submission. A student with only one name is often
+// registered with the first name ".", and a group may call itself ".NET".
+func isFromMoodle(name string) bool {
+	m := moodleName.FindStringSubmatch(name)
+	if m == nil || strings.HasPrefix(name, "._") || inCloud(name) {
+		return false
+	}
+	isFolder := m[4] == ""
+	return isFolder || strings.HasPrefix(strings.TrimLeft(name, ".,"), " ")
+}
+
 // participants are the words that Moodle writes instead of the names with anonymous grading, in several
 // languages and without the characters that file names cannot have.
 var participants = []string{
