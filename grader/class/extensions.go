@@ -1,17 +1,21 @@
 package class
 
 import (
-	"fmt"
+	"cmp"
+	"maps"
 	"slices"
 	"strings"
+	"time"
+	"unicode"
 
 	"distlabs/grader/handin"
+	"distlabs/grader/internal/lookalike"
 	"distlabs/grader/internal/record"
+	"distlabs/grader/internal/sheet"
 	"distlabs/grader/people"
 )
 
-// recordUnmatchedExtensions notes the rows of the extensions file that could be meant for anyone in the class, and returns
-// a warning about them.
+// recordUnmatchedExtensions notes the rows of the extensions file that weren't applied, and returns warnings about them.
 func (c *Class) recordUnmatchedExtensions() []string {
 	if c.deadlines.Unmatched == nil {
 		return nil
@@ -22,29 +26,86 @@ func (c *Class) recordUnmatchedExtensions() []string {
 	}
 	index := people.NewIndex(record.Teams(earlier))
 	hasLeft := func(i int) bool { return c.hasLeft(earlier[i]) }
-	var rows []string
+	zone, _ := c.In() // reading the deadlines has checked it
 	for _, u := range c.deadlines.Unmatched {
-		name := record.Extension{Student: u.Row.String()}.Key()
-		if slices.Contains(c.earlier.Doubts.Departed, name) || slices.ContainsFunc(index.Find(u.Row), hasLeft) {
+		e := record.Extension{
+			Student:     u.Row.String(),
+			Line:        u.Row.Line,
+			Until:       u.Until,
+			HandedIn:    u.HandedIn,
+			Commit:      u.Row.Commit,
+			Problem:     u.Doubt.Problem,
+			IsAmbiguous: u.Doubt.IsAmbiguous,
+			IsInRoster:  u.Doubt.IsInRoster,
+		}
+		switch name := (record.Extension{Student: e.Student}).Key(); {
+		case u.Doubt.Students != nil:
+			e.Only = c.candidatesAmong(u.Doubt.Students)
+		case c.isAwaited(e): // without a roster, a student who is still working would seem to have left
+			e.IsAwaited = true
+			e.Until = e.Until.In(zone)
+			e.Only = c.candidatesAmong(lookalike.Find(u.Row, c.students))
+		case slices.Contains(c.earlier.Doubts.Departed, name) || slices.ContainsFunc(index.Find(u.Row), hasLeft):
 			c.doubts.Departed = append(c.doubts.Departed, name) // the next record may no longer have the student
 			continue
 		}
-		e := record.Extension{
-			Student:  u.Row.String(),
-			Line:     u.Row.Line,
-			Until:    u.Until,
-			HandedIn: u.HandedIn,
-			Commit:   u.Row.Commit,
-		}
 		c.doubts.Extensions = append(c.doubts.Extensions, e)
-		rows = append(rows, fmt.Sprintf("%q (line %d)", e.Student, e.Line))
 	}
-	if rows == nil {
-		return nil
+	return c.aboutExtensions()
+}
+
+func (c *Class) hasRoster() bool { return len(c.Roster.List().Rows) > 0 }
+
+// isAwaited reports whether a row may match nobody just because its student is still working.
+func (c *Class) isAwaited(e record.Extension) bool {
+	hasName := strings.ContainsFunc(e.Student, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) })
+	if c.hasRoster() || !hasName || !e.HandedIn.IsZero() || e.Commit != "" || e.Until.Equal(sheet.Unlimited) {
+		return false
 	}
-	return []string{fmt.Sprintf("%s names %s, but nobody in the class matches. An unmatched row could be meant for any "+
-		"student, so the grades that it could improve are held. To release them all, correct or delete the row and "+
-		"grade again", c.givenOptions.Extensions, strings.Join(rows, ", "))}
+	// A regrade sees no new submissions, so for it no time has passed.
+	wasAwaited := func(was record.Extension) bool { return was.IsAwaited && was.Key() == e.Key() }
+	return e.Until.Add(c.Grace).After(time.Now()) || c.Regrades != "" && slices.ContainsFunc(c.earlier.Doubts.Extensions, wasAwaited)
+}
+
+// candidatesAmong returns the students with some indexes, and the partners who share their deadlines.
+func (c *Class) candidatesAmong(indexes []int) *record.Candidates {
+	found := new(record.Candidates)
+	for _, i := range indexes {
+		if i < len(c.HandIns) {
+			found.Submissions = append(found.Submissions, c.HandIns[i].ID)
+			continue
+		}
+		own := c.students[i].Rows[0]
+		group := cmp.Or(own.HandIn, own.Group)
+		for _, s := range c.students[len(c.HandIns):] {
+			row := s.Rows[0]
+			if row == own || group != "" && !own.HasNone() && cmp.Or(row.HandIn, row.Group) == group {
+				found.Absent = append(found.Absent, s.People...)
+			}
+		}
+	}
+	return found
+}
+
+// aboutExtensions returns one warning for all rows that need the same advice.
+func (c *Class) aboutExtensions() (warnings []string) {
+	rows := make(map[string][]string) // by advice
+	for _, e := range c.doubts.Extensions {
+		if e.IsAmbiguous { // the preview lists it as uncertain
+			continue
+		}
+		advice := e.Advice(c.hasRoster())
+		if e.Only == nil {
+			advice = "Nobody in the class matches, so every grade that such a row could improve is held. " + advice
+		} else if e.IsAwaited {
+			advice = "No submission matches. " + advice
+		}
+		rows[advice] = append(rows[advice], e.String())
+	}
+	for _, advice := range slices.Sorted(maps.Keys(rows)) {
+		warnings = append(warnings, strings.Join(rows[advice], "; ")+". "+advice)
+	}
+	return warnings
 }
 
 // hasLeft reports whether an earlier report's student is known to be missing from this grading. A student who has merely

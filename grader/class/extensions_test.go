@@ -1,6 +1,9 @@
 package class
 
 import (
+	"math/rand/v2"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -50,4 +53,97 @@ func TestANewRosterFormatDoesNotDropAnExtension(t *testing.T) {
 	require.Equal(t, []int{10, 10, 10}, o.finalPoints())
 	o.gradeClass(autumnClass, "2021-03-01")
 	require.Equal(t, []int{10, held, 10}, o.finalPoints())
+}
+
+func TestARunningExtensionWithoutARosterHoldsOnlySimilarNames(t *testing.T) {
+	const times = "benjamin,,2021-03-02 10:00\ndora,,2021-03-03 10:00\n"
+	o := newOffice(t, "benjamin/greet.go", "dora/greet.go")
+	for row, points := range map[string][]int{
+		"cleo,2999-01-01,":            {9, 8},
+		"ben@example.org,2999-01-01,": {held, 8},
+		"cleo,2999-01-01,2021-03-01":  {held, held},
+		"cleo,1 week,":                {held, held},
+		",2999-01-01,":                {held, held},
+	} {
+		o.extensions = times + row
+		c := o.gradeClass("", "2021-03-01")
+		require.Equal(t, points, o.finalPoints(), row)
+		require.Len(t, c.doubts.Extensions, 1)
+		require.Contains(t, o.warnings, "-roster")
+		require.NotContains(t, o.warnings, "delete")
+	}
+}
+
+// Ada and Zoe are namesakes, Ben is on time, and Hal has no submission. The others are three days late.
+func TestADamagedExtensionIsAppliedOrHeld(t *testing.T) {
+	const roster = "login,name,handed in\nada,Kim Lee,2021-03-04 10:00\nzoe,Kim Lee,2021-03-04 10:00\n" +
+		"ben,Ben Brook,2021-03-01 10:00\ncleo,Cleo Cole,2021-03-04 10:00\nhal,Hal Holm,\n"
+	students := []string{"ada", "zoe", "ben", "cleo", "hal"}
+	values := []string{"1 day", "48h", "1 week", "2021-03-03", "5.3.2021 12:00", "2999-01-01"}
+	// Each function damages row i, which is never the first or the last.
+	damages := []func(rows [][]string, i int){
+		func(rows [][]string, i int) { rows[0], rows[i] = rows[i], rows[0] },
+		func(rows [][]string, i int) { rows[i] = []string{strings.Join(rows[i], "\t")} },
+		func(rows [][]string, i int) { rows[i] = []string{rows[i][0] + " " + rows[i][1]} },
+		func(rows [][]string, i int) { rows[i] = slices.Insert(rows[i], 1, "") },
+		func(rows [][]string, i int) { rows[i] = slices.Insert(rows[i], 0, "") },
+		func(rows [][]string, i int) { rows[i-1][2], rows[i+1][2] = `"`, `"` },
+		func(rows [][]string, i int) { rows[i-1][2], rows[i][2] = `"ill`, `ill"` },
+		func(rows [][]string, i int) {
+			rows[i][0] = strings.NewReplacer("ada", "Kim Lee", "zoe", "Kim Lee").Replace(rows[i][0])
+		},
+		func(rows [][]string, i int) {
+			rows[0][2], rows[i][1], rows[i][2] = "extended to", "2021-03-01", rows[i][1]
+		},
+		func(rows [][]string, i int) { rows[0][2], rows[i][1], rows[i][2] = "deadline", "1h", rows[i][1] },
+	}
+	random := rand.New(rand.NewPCG(1, 2))
+	o := newOffice(t, "ada/greet.go", "zoe/greet.go", "ben/greet.go", "cleo/greet.go")
+	o.headings = "Lab 1 extensions,2021-03-09\n"
+	o.uncertain = true
+	grade := func(rows [][]string) []int {
+		separator := []string{",", ";"}[random.IntN(2)]
+		o.extensions = ""
+		for _, row := range rows {
+			o.extensions += strings.Join(row, separator) + "\n"
+		}
+		o.gradeClass(roster, "2021-03-01")
+		return o.finalPoints()
+	}
+	victims := []string{"ada", "cleo", "hal"}
+	if testing.Short() {
+		victims = victims[:1]
+	}
+	for _, victim := range victims {
+		clean := [][]string{{"student", "deadline", "note"}}
+		for _, k := range random.Perm(len(students)) {
+			if students[k] != victim {
+				clean = append(clean, []string{students[k], values[random.IntN(2)], ""})
+			}
+		}
+		i, value := 2+random.IntN(3), values[random.IntN(len(values))]
+		if victim == "hal" { // only a running extension matters without a submission
+			value = "2999-01-01"
+		}
+		clean = slices.Insert(clean, i, []string{victim, value, ""})
+		want := grade(clean)
+		require.Empty(t, o.warnings)
+		for _, damage := range damages {
+			var rows [][]string
+			for _, row := range clean {
+				rows = append(rows, slices.Clone(row))
+			}
+			isUnknown := random.IntN(5) == 0
+			if isUnknown {
+				rows[i][0] += "@example.org"
+			}
+			damage(rows, i)
+			for k, points := range grade(rows) {
+				mayBeTheirs := isUnknown || students[k] == victim || students[k] == "zoe" && rows[i][0] == "Kim Lee"
+				if points != held || !mayBeTheirs || students[k] == "ben" {
+					require.Equal(t, want[k], points, "%s with\n%s", students[k], o.extensions)
+				}
+			}
+		}
+	}
 }

@@ -21,13 +21,16 @@ import (
 // day costs one.
 type office struct {
 	*semester
-	extensions string // the rows of the extensions file
+	headings   string // the start of the extensions file
+	extensions string // the rest of it
+	uncertain  bool   // the gradings may have uncertain cases
 	warnings   string // of the last grading
 }
 
 func newOffice(t *testing.T, files ...string) *office {
 	o := &office{semester: newSemester(t, trialtest.Toy(t), 0)}
 	o.lab.Late = marks.Late{PerDay: 1, Until: 7 * 24 * time.Hour}
+	o.headings = "student,deadline,handed in\n"
 	o.out = filepath.Join(o.dir, "out")
 	for _, file := range files {
 		o.write("export/"+file, "package toy // "+file, semesterBegin)
@@ -44,11 +47,13 @@ func (o *office) gradeClass(roster, deadline string) *Class {
 		options.Roster = o.write("class.csv", roster, time.Now())
 	}
 	if o.extensions != "" {
-		options.Extensions = o.write("extensions.csv", "student,deadline,handed in\n"+o.extensions, time.Now())
+		options.Extensions = o.write("extensions.csv", o.headings+o.extensions, time.Now())
 	}
 	c, err := Find(o.Context(), o.course, o.lab, options, func(context.Context) (sandbox.Sandbox, error) { return nil, nil })
 	require.NoError(o, err)
-	require.NoError(o, c.Preview.Err())
+	if !o.uncertain {
+		require.NoError(o, c.Preview.Err())
+	}
 	o.warnings = strings.Join(c.Preview.warnings, "\n")
 	o.publish(c)
 	return c

@@ -222,7 +222,9 @@ func (c *Class) keepIDs() {
 // IndexOf returns the index in found of the submission that a result belongs to, or -1. It also finds a renamed
 // submission, whose result keeps the old ID.
 func IndexOf(found []handin.HandIn, g *marks.Grade) int {
-	if i := slices.IndexFunc(found, func(h handin.HandIn) bool { return h.ID == g.ID }); i >= 0 {
+	// A Canvas group's result may have the ID of a former member.
+	hasID := func(h handin.HandIn) bool { return h.ID == g.ID && (g.Canvas == "" || h.Canvas == g.Canvas) }
+	if i := slices.IndexFunc(found, hasID); i >= 0 {
 		return i
 	}
 	return slices.IndexFunc(found, func(h handin.HandIn) bool { return h.Student == g.Student && slices.Equal(h.People, g.People) })

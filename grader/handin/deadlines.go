@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"distlabs/grader/internal/sheet"
 	"distlabs/grader/people"
 )
 
@@ -51,15 +52,17 @@ type Deadlines struct {
 	// Ambiguous maps a submission's index to a row in the list of extensions that also matches other students.
 	Ambiguous map[int]string
 
-	// Unmatched lists the rows in the list of extensions that match neither a submission nor a student on the roster.
+	// Unmatched lists the rows in the list of extensions that weren't applied, because it is unclear whose they are or
+	// what they grant.
 	Unmatched []UnmatchedRow
 }
 
-// An UnmatchedRow is a row in the list of extensions that could be meant for anyone.
+// An UnmatchedRow is a row in the list of extensions that the staff must decide about.
 type UnmatchedRow struct {
 	Row      people.Row
-	Until    time.Time // the latest deadline that it could give a student, or zero
-	HandedIn time.Time // zero if the row has no submission time
+	Until    time.Time    // the latest deadline that it could give a student, or zero
+	HandedIn time.Time    // zero if the row has no submission time
+	Doubt    *sheet.Doubt // never nil
 }
 
 // A deadlineResolver holds the state of [Dates.Apply].
@@ -245,6 +248,7 @@ func (d *deadlineResolver) finish() error {
 			h.At = h.At.In(d.zone)
 		}
 		if e, ok := d.timeRows[i]; ok {
+			h.At = withSecondsOf(h.Deadline, h.At)
 			doubtTime(h, e)
 		}
 		h.Revision.Name = d.dates.Revision

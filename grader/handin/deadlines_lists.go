@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"distlabs/grader/disk"
+	"distlabs/grader/internal/sheet"
 	"distlabs/grader/people"
 	"distlabs/grader/say"
 )
@@ -30,46 +31,9 @@ func (e entry) String() string { return fmt.Sprintf("%s: %s", e.line(), e.Row) }
 // fail returns an error about the row.
 func (e entry) fail(err error) error { return fmt.Errorf("%s, %s: %w", e.line(), e.Row, err) }
 
-// useList applies the list of extensions.
-func (d *deadlineResolver) useList() error {
-	file := d.dates.Extensions
-	list, err := people.Read(file)
-	if err != nil {
-		return err
-	}
-	if !list.Deadlines {
-		return fmt.Errorf("%s needs a \"deadline\", \"handed in\" or \"commit\" column", file)
-	}
-	if n := len(list.Ignored); n > 0 && list.Worksheet == nil {
-		d.Unused = append(d.Unused, fmt.Sprintf(`%s: %s %s, because the grader reads only the student, "deadline", `+
-			`"handed in" and "commit"`, file, say.Plural(n, "column"), strings.Join(list.Ignored, ", ")))
-	}
-	if disk.Same(d.roster, file) {
-		return nil // useRoster reads the same cells
-	}
-	d.Unknown = slices.Clone(list.Skipped)
-	d.Unused = append(d.Unused, list.Unused...)
-	d.Ambiguous = make(map[int]string)
-	if list.Worksheet != nil {
-		d.Unused = append(d.Unused, file+": Moodle's extensions, times and grades, because this file is not the roster")
-	}
-	index := people.NewIndex(d.students)
-	order := orderOf(list.Rows)
-	for _, row := range list.Rows {
-		e, err := d.readEntry(row, order)
-		if err != nil {
-			return err
-		}
-		if err := d.useEntry(e, index.Find(row)); err != nil {
-			return err
-		}
-	}
-	for _, row := range list.Nameless { // a spreadsheet may have rounded the student's number
-		if e, err := d.readEntry(row, order); err == nil { // otherwise the row is just a remark
-			d.addUnmatched(e)
-		}
-	}
-	return nil
+// isEmpty reports whether the row grants nothing.
+func (e entry) isEmpty() bool {
+	return e.more == nil && e.until.IsZero() && e.handedIn.IsZero() && e.Commit == ""
 }
 
 // readEntry parses the times in a row of the list of extensions.
@@ -91,27 +55,48 @@ func (d *deadlineResolver) readEntry(row people.Row, order dateOrder) (e entry, 
 	return e, nil
 }
 
-// addUnmatched notes a row that matches nobody, unless it grants nothing.
-func (d *deadlineResolver) addUnmatched(e entry) {
-	if e.more == nil && e.until.IsZero() && e.handedIn.IsZero() && e.Commit == "" {
+// addUnmatched leaves a row to the staff, unless it grants nothing.
+func (d *deadlineResolver) addUnmatched(e entry, doubt sheet.Doubt) {
+	if e.isEmpty() {
 		return
 	}
-	if e.more != nil && len(d.general) > 0 {
-		if latest := slices.MaxFunc(d.general, time.Time.Compare); !latest.IsZero() {
-			e.until = e.more.after(latest, d.zone)
+	general := d.latestGeneral(doubt.Students)
+	if e.more != nil && !general.IsZero() {
+		e.until = e.more.after(general, d.zone)
+	}
+	if e.until.After(d.dates.lastDeadline) && e.until.Before(sheet.Unlimited) {
+		d.dates.lastDeadline = e.until
+	}
+	d.Unmatched = append(d.Unmatched, UnmatchedRow{
+		Row:      e.Row,
+		Until:    e.until,
+		HandedIn: withSecondsOf(general, e.handedIn),
+		Doubt:    &doubt,
+	})
+}
+
+// latestGeneral returns the latest deadline that some students have without the lists. nil stands for all students.
+func (d *deadlineResolver) latestGeneral(students []int) (latest time.Time) {
+	for i, at := range d.general {
+		if at.After(latest) && (students == nil || slices.Contains(students, i)) {
+			latest = at
 		}
 	}
-	d.Unmatched = append(d.Unmatched, UnmatchedRow{Row: e.Row, Until: e.until, HandedIn: e.handedIn})
+	return latest
 }
 
 // useEntry applies a row of the list of extensions to the students that it matches.
 func (d *deadlineResolver) useEntry(e entry, found []int) error {
 	if len(found) == 0 {
 		d.Unknown = append(d.Unknown, fmt.Sprintf("%s does not match any submission", e))
-		d.addUnmatched(e)
+		d.addUnmatched(e, sheet.Doubt{})
 		return nil
 	}
 	if len(found) > 1 && !e.IsIn(d.students, found) {
+		if e.isEmpty() {
+			return nil
+		}
+		d.addUnmatched(e, sheet.Doubt{Problem: "the row matches several students", Students: found, IsAmbiguous: true})
 		var names []string
 		for _, i := range found {
 			names = append(names, say.Plain(d.students[i].String()))
@@ -167,10 +152,11 @@ func (d *deadlineResolver) useRoster() error {
 			d.unused(e, "the deadline", line+" has one")
 			continue
 		}
-		if err := d.readDeadline(&e, order); err != nil {
-			return err
+		err := d.readDeadline(&e, order)
+		if err == nil {
+			err = d.useDeadline(e, student)
 		}
-		if err := d.useDeadline(e, student); err != nil {
+		if err != nil && !d.holdIfRecovered(e, student.Of) {
 			return err
 		}
 	}
@@ -187,7 +173,7 @@ func (d *deadlineResolver) useRoster() error {
 		}
 		var err error
 		if e.handedIn, err = order.parse(e.HandedIn, d.zone); err != nil {
-			if d.matters(student.Of) {
+			if d.matters(student.Of) && !d.holdIfRecovered(e, student.Of) {
 				return e.fail(err)
 			}
 			d.unused(e, "the submission time", err.Error())
@@ -199,6 +185,25 @@ func (d *deadlineResolver) useRoster() error {
 		d.useTime(e, student.Of)
 	}
 	return nil
+}
+
+// holdIfRecovered leaves a roster's row with an invalid time to the staff if the row is outside the table, and reports
+// whether it did. Such a line might not be a row at all, so it mustn't stop the grading.
+func (d *deadlineResolver) holdIfRecovered(e entry, student int) bool {
+	list, err := people.Read(d.roster)
+	if err != nil {
+		return false
+	}
+	s, _ := list.Sheet()
+	i := slices.IndexFunc(s.Lines, func(line sheet.Line) bool { return line.Number == e.Line })
+	if i < 0 || s.Lines[i].Flaw == "" {
+		return false
+	}
+	if !disk.Same(d.roster, d.dates.Extensions) { // otherwise useList has checked the line
+		doubt := sheet.Doubt{Problem: string(s.Lines[i].Flaw), Students: []int{student}, IsInRoster: true}
+		d.addUnmatched(entry{Row: e.Row, until: sheet.Unlimited}, doubt)
+	}
+	return true
 }
 
 // rows yields the rows of the roster, with their students.

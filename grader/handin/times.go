@@ -119,6 +119,16 @@ func (o dateOrder) parse(s string, zone *time.Location) (time.Time, error) {
 		s, found[0].Format("2 January 2006"), found[1].Format("2 January 2006"))
 }
 
+// withSecondsOf prepares a listed submission time for comparison with a deadline. A time without seconds was read as the
+// very end of its minute, so 23:59 would otherwise miss 23:59:59, both at the deadline and on each late day.
+func withSecondsOf(deadline, at time.Time) time.Time {
+	minute := at.Truncate(time.Minute)
+	if deadline.IsZero() || at.Sub(minute) != time.Minute-1 {
+		return at
+	}
+	return minute.Add(deadline.Sub(deadline.Truncate(time.Minute)))
+}
+
 // An extraTime is the length of an extension. Days are calendar days, so they end at the same hour even if
 // the clocks change.
 type extraTime struct {

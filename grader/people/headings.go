@@ -96,6 +96,10 @@ var headings = func() map[string]column {
 // identify are the columns that identify students. A list needs one of them.
 var identify = []column{who, name, last, number, login, email, anyID, canvas, moodle}
 
+func identifies(at [columns]int) bool {
+	return slices.ContainsFunc(identify, func(c column) bool { return at[c] >= 0 })
+}
+
 // meanings returns the index of each column, or -1, and the number of known headings.
 func meanings(cells []string) (at [columns]int, found int) {
 	for c := range at {

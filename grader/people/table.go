@@ -9,13 +9,17 @@ import (
 	"strings"
 
 	"distlabs/grader/internal/charset"
+	"distlabs/grader/internal/sheet"
 )
 
 // A record is a row of a table with the number of its first line.
 type record struct {
 	line  int
 	cells []string
+	flaw  sheet.Flaw
 }
+
+func (r record) lineBreaks() int { return strings.Count(strings.Join(r.cells, ""), "\n") }
 
 // cell returns a cell without the spaces around it, or "" if the record does not have this column. It removes the
 // marks with which programs keep spreadsheets from changing a text: ="0012345" and '0012345.
@@ -82,13 +86,13 @@ func parse(text string, separator rune) ([]record, error) {
 		cells, err := r.Read()
 		if err != nil {
 			if len(cells) == 0 && !errors.As(err, new(*csv.ParseError)) {
-				return all, nil // the end
+				return splitAtDittos(all, strings.Split(text, "\n"), separator), nil // the end
 			}
 			return all, err
 		}
 		line, _ := r.FieldPos(0)
 		if strings.TrimSpace(strings.Join(cells, "")) != "" {
-			all = append(all, record{line, cells})
+			all = append(all, record{line: line, cells: cells})
 		}
 	}
 }

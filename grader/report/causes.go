@@ -169,7 +169,7 @@ var (
 		isLeftToTotal: true,
 	}
 	groupMember = cause{
-		reason:        "no submission was found, but most uploads seem to be from groups, and Canvas identifies only one member of each",
+		reason:        "no submission was found, but some uploads seem to be from groups, and Canvas identifies only one member of each",
 		advice:        nameMembers + ". If these students really submitted nothing, confirm all of their zeros",
 		command:       "-replace everybody",
 		isOneDecision: true,

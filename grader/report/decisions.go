@@ -43,9 +43,8 @@ func (v *ClassView) Questions() []*openDecision {
 			Cases:   v.withheldPoints(),
 		}),
 		withCount("student", r.decisionAbout(similarName, v.uncertainMatches())),
-		r.unmatchedExtensions(),
 	}
-	all = append(all, v.omittedRows()...)
+	all = slices.Concat(all, r.unmatchedExtensions(), v.omittedRows())
 	all = append(all,
 		withCount("submission", r.decisionAbout(uncertainTime, v.casesWith(uncertainTime))),
 		withCount("submission", &openDecision{

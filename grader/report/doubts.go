@@ -45,7 +45,7 @@ type otherGrade struct {
 // aboutCommits returns a question for each doubt that could change the grade. If several doubts lead to the same
 // points, it describes only the first.
 func (f gradeFacts) aboutCommits() (all questions) {
-	choice, open := f.grade.Choice, choose.OpenDoubts(f.grade)
+	choice, open := f.grade.Choice, slices.DeleteFunc(choose.OpenDoubts(f.grade), f.isHarmlessAmbiguity)
 	var shown []int
 	for _, d := range open {
 		q := f.askAboutFiles(causeOfDoubts(open), d.Key(), d.String())

@@ -1,36 +1,49 @@
 package report
 
 import (
-	"fmt"
+	"slices"
 	"time"
 
 	"distlabs/grader/handin"
 	"distlabs/grader/internal/choose"
+	"distlabs/grader/internal/commits"
 	"distlabs/grader/internal/instant"
 	"distlabs/grader/internal/record"
 )
 
-// A row of the extensions file that matches nobody could be meant for any student.
-
-const unmatchedAdvice = "Correct or delete the row and grade again, which releases all the grades that it holds"
+// A row of the extensions file that wasn't applied holds the grades that it could improve.
 
 // aboutUnmatchedExtensions returns a question for each such row that could improve the grade.
 func (f gradeFacts) aboutUnmatchedExtensions() (all questions) {
 	for _, e := range f.class.Doubts.Extensions {
 		var q question
 		switch {
+		case !e.MayMean(f.recorded), e.IsAmbiguous && f.grade.Choice != nil: // see aboutCommits
+			continue
 		case f.today.graded && f.couldGainFrom(e):
-			q = f.askAboutFiles(unclearExtension, "unmatched row "+e.Key(), describeUnmatched(e))
+			q = f.askAboutFiles(unclearExtension, "unmatched row "+e.Key(), e.String())
 		case f.getsZero() && (!e.HandedIn.IsZero() || e.Until.Add(f.lab.Late.Grace).After(f.seenAt())):
-			q = ask(unclearExtension, describeUnmatched(e))
+			q = ask(unclearExtension, e.String())
 		default:
 			continue
 		}
-		q.reason = "an extension that matches nobody could improve this grade"
-		q.advice = unmatchedAdvice + ". To accept just this student's points"
+		_, q.reason = describeKind(e)
+		q.advice = e.Advice(hasRoster(f.class)) + ". To accept just this student's points"
 		all = append(all, q)
 	}
 	return all
+}
+
+// isHarmlessAmbiguity reports whether a doubt is about rows that match several students, but couldn't improve this grade.
+// Older reports don't store those rows, so their doubts remain.
+func (f gradeFacts) isHarmlessAmbiguity(d commits.Doubt) bool {
+	if d.Kind != commits.Extension {
+		return false
+	}
+	rows := slices.DeleteFunc(slices.Clone(f.class.Doubts.Extensions), func(e record.Extension) bool {
+		return !e.IsAmbiguous || !e.MayMean(f.recorded)
+	})
+	return len(rows) > 0 && !slices.ContainsFunc(rows, f.couldGainFrom)
 }
 
 // couldGainFrom reports whether a submission could earn more points if a row were about its student.
@@ -59,19 +72,41 @@ func (f gradeFacts) couldGainFrom(e record.Extension) bool {
 	return instead.Cost < g.Lateness.Points
 }
 
-func describeUnmatched(e record.Extension) string {
-	return fmt.Sprintf("line %d of the extensions file names %q", e.Line, e.Student)
+// describeKind returns the title of the decision about rows like e, and the reason for their holds.
+func describeKind(e record.Extension) (title, reason string) {
+	switch {
+	case e.IsAmbiguous:
+		return "Extensions that match several students", "an extension that matches several students could improve this grade"
+	case e.Problem != "":
+		return "Extensions that could not be read", "an extension that could not be read could improve this grade"
+	case e.IsAwaited:
+		return "Extensions that match nobody yet", "an extension for a similar name could improve this grade"
+	}
+	return "Extensions that match nobody", "an extension that matches nobody could improve this grade"
 }
 
-// unmatchedExtensions returns the decision about the rows, or nil if there are none.
-func (r *Report) unmatchedExtensions() *openDecision {
-	q := &openDecision{
-		Title:   "Extensions that match nobody",
-		Advice:  "Such a row holds any grade that it could improve. " + unmatchedAdvice + ":",
-		Command: r.gradeCommand(""),
-	}
+func hasRoster(class *record.Record) bool {
+	return slices.ContainsFunc(class.Students, func(s *record.Student) bool { return s.Listed })
+}
+
+// unmatchedExtensions returns a decision for each kind of row.
+func (r *Report) unmatchedExtensions() (all []*openDecision) {
+	byTitle := make(map[string]*openDecision)
 	for _, e := range r.newRecord.Doubts.Extensions {
-		q.Cases = append(q.Cases, openCase{Text: sentence(describeUnmatched(e))})
+		title, _ := describeKind(e)
+		q := byTitle[title]
+		if q == nil {
+			q = &openDecision{Title: title, Advice: e.Advice(hasRoster(&r.newRecord)) + ":", Command: r.gradeCommand("")}
+			if e.IsAwaited && e.Problem == "" {
+				q.Command = r.gradeCommand(newRoster)
+			}
+			byTitle[title] = q
+			all = append(all, q)
+		}
+		q.Cases = append(q.Cases, openCase{Text: sentence(e.String())})
 	}
-	return withCount("row", q)
+	for i, q := range all {
+		all[i] = withCount("row", q)
+	}
+	return all
 }

@@ -188,7 +188,7 @@ func (f gradeFacts) aboutDeadline() (all questions) {
 		all = append(all, q)
 	}
 	hasNone := people.Row{HandIn: f.recorded.HandIn}.HasNone()
-	if zero && f.class.Doubts.MostlyGroups && !f.class.ConfirmedZeros && !hasNone {
+	if zero && f.class.Doubts.HoldsZeros && !f.class.ConfirmedZeros && !hasNone {
 		all = append(all, ask(groupMember, ""))
 	}
 	return all

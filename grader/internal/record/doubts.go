@@ -2,7 +2,6 @@ package record
 
 import (
 	"slices"
-	"time"
 
 	"distlabs/grader/decision"
 	"distlabs/grader/marks"
@@ -15,7 +14,7 @@ type Doubts struct {
 	// [CorrectionKey]. Each value lists the students for whom the decision was made, and is empty if they are unknown.
 	Decisions map[string][]people.Person `json:"decisions,omitempty"`
 
-	// Extensions lists the rows of the extensions file that match nobody.
+	// Extensions lists the rows of the extensions file that weren't applied.
 	Extensions []Extension `json:"extensions,omitempty"`
 
 	// Departed holds a digest of each name in that file that belongs to a student who has left the class.
@@ -24,23 +23,19 @@ type Doubts struct {
 	// SomeGroups is true if some Canvas uploads seem to be from groups whose other members are unknown.
 	SomeGroups bool `json:"some_groups,omitempty"`
 
-	// MostlyGroups is true if most uploads also seem to be from groups.
-	MostlyGroups bool `json:"mostly_groups,omitempty"`
+	// HoldsZeros is true if the zeros need the staff's confirmation because of those groups. It equals SomeGroups, except
+	// in reports of version 0.15, which set it only if most uploads seemed to be from groups.
+	HoldsZeros bool `json:"mostly_groups,omitempty"`
+
+	// ConfirmedUploads holds the [UploadKey] of each upload that earlier gradings had while the zeros were confirmed.
+	ConfirmedUploads []string `json:"confirmed_uploads,omitempty"`
+
+	// HasNewGroup is true if any other upload seems to be a group's, which ends the confirmation. It is not stored.
+	HasNewGroup bool `json:"-"`
 }
 
-// An Extension is a row of the extensions file.
-type Extension struct {
-	Student  string    `json:"student"`
-	Line     int       `json:"line"`
-	Until    time.Time `json:"until,omitzero"`
-	HandedIn time.Time `json:"handed_in,omitzero"`
-	Commit   string    `json:"commit,omitempty"`
-}
-
-// Key identifies the row's contents, wherever it is in the file.
-func (e Extension) Key() string {
-	return digest(e.Student, e.Until.Unix(), e.HandedIn.Unix(), e.Commit)
-}
+// UploadKey identifies a Canvas upload. It includes the name, because a group's upload can replace a member's own.
+func UploadKey(id, name string) string { return digest(id, name) }
 
 // OverrideKey identifies an individual override. Repeating the override gives it a new key.
 func OverrideKey(o decision.Override) string {
@@ -71,7 +66,16 @@ func (r *Record) IsInherited(decisionKey, submission string) bool {
 }
 
 // forget removes a student's name. The doubts about the student's decisions remain.
-func (d *Doubts) forget(student people.Person) {
+func (d *Doubts) forget(student people.Person, submission string) {
+	d.Extensions = slices.Clone(d.Extensions)
+	for i, e := range d.Extensions {
+		if e.Only != nil {
+			d.Extensions[i].Only = &Candidates{
+				Submissions: slices.DeleteFunc(slices.Clone(e.Only.Submissions), func(key string) bool { return key == submission }),
+				Absent:      slices.DeleteFunc(slices.Clone(e.Only.Absent), student.Is),
+			}
+		}
+	}
 	for key, madeFor := range d.Decisions {
 		d.Decisions[key] = slices.DeleteFunc(slices.Clone(madeFor), student.Is)
 	}

@@ -1,0 +1,245 @@
+package handin
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+	"unicode"
+
+	"distlabs/grader/disk"
+	"distlabs/grader/internal/lookalike"
+	"distlabs/grader/internal/sheet"
+	"distlabs/grader/people"
+	"distlabs/grader/say"
+)
+
+// The extensions file has one rule: a line that grants something is either applied or added to [Deadlines.Unmatched],
+// so that the staff must decide. This file finds out whose line it is, and extensions_cells.go what it may grant.
+
+// An extensionsFile holds the state of [deadlineResolver.useList].
+type extensionsFile struct {
+	*deadlineResolver
+	sheet.Sheet
+	rowOf      func(sheet.Line) people.Row
+	isListed   map[int]bool // the lines of [people.List.Rows]
+	isNameless map[int]bool // the lines of [people.List.Nameless]
+	index      *people.Index
+	order      dateOrder
+	isRoster   bool // useRoster applies the listed rows
+
+	datesByCell map[string][]time.Time // trying all formats is slow
+}
+
+// useList applies the list of extensions.
+func (d *deadlineResolver) useList() error {
+	file := d.dates.Extensions
+	list, err := people.Read(file)
+	if err != nil {
+		return err
+	}
+	if !list.Deadlines {
+		return fmt.Errorf("%s needs a \"deadline\", \"handed in\" or \"commit\" column", file)
+	}
+	f := &extensionsFile{
+		deadlineResolver: d,
+		isListed:         make(map[int]bool),
+		isNameless:       make(map[int]bool),
+		index:            people.NewIndex(d.students),
+		datesByCell:      make(map[string][]time.Time),
+		isRoster:         disk.Same(d.roster, file),
+	}
+	f.Sheet, f.rowOf = list.Sheet()
+	for _, row := range list.Rows {
+		f.isListed[row.Line] = true
+	}
+	for _, row := range list.Nameless {
+		f.isNameless[row.Line] = true
+	}
+	f.findOrder()
+	f.findTimestamps()
+	f.noteUnused(list)
+	d.Ambiguous = make(map[int]string)
+	var flawed []sheet.Line
+	for _, line := range f.Lines {
+		if split := f.withSplitCell(line); split.Flaw != "" {
+			flawed = append(flawed, split)
+		} else if err := f.useRow(line); err != nil {
+			return err
+		}
+	}
+	for _, line := range flawed { // these come last, so that a conflict is never blamed on an ordinary row
+		f.checkLine(line, f.recoverRow(line))
+	}
+	slices.SortStableFunc(d.Unmatched, func(a, b UnmatchedRow) int { return cmp.Compare(a.Row.Line, b.Row.Line) })
+	return nil
+}
+
+// noteUnused describes the columns and rows that the grader doesn't read.
+func (f *extensionsFile) noteUnused(list *people.List) {
+	file := f.dates.Extensions
+	if n := len(list.Ignored); n > 0 && list.Worksheet == nil {
+		f.Unused = append(f.Unused, fmt.Sprintf(`%s: %s %s, because the grader reads only the student, "deadline", `+
+			`"handed in" and "commit"`, file, say.Plural(n, "column"), strings.Join(list.Ignored, ", ")))
+	}
+	if f.isRoster {
+		return
+	}
+	f.Unknown = slices.Clone(list.Skipped)
+	f.Unused = append(f.Unused, f.NoEffect...)
+	if list.Worksheet != nil {
+		f.Unused = append(f.Unused, file+": Moodle's extensions, times and grades, because this file is not the roster")
+	}
+}
+
+// withSplitCell separates a student from a value in the same cell.
+func (f *extensionsFile) withSplitCell(line sheet.Line) sheet.Line {
+	if row := f.rowOf(line); row.String() != "" && row.Deadline+row.HandedIn+row.Commit != "" {
+		return line
+	}
+	for i, cell := range line.Cells {
+		mayHoldStudent := f.Column(i).Kind == sheet.Student || cell == strings.Join(line.Cells, "")
+		cells, flaw := sheet.SplitCell(cell)
+		if !mayHoldStudent || cells == nil || f.isTime(cell) || f.find(cell) != nil {
+			continue
+		}
+		if flaw == sheet.NoSeparator && !f.isTime(cells[1]) {
+			continue
+		}
+		line.Cells = slices.Concat(line.Cells[:i], cells, line.Cells[i+1:])
+		line.Flaw = cmp.Or(line.Flaw, flaw)
+		line.IsSplit = true
+		break
+	}
+	return line
+}
+
+func (f *extensionsFile) find(student string) []int { return f.index.Find(people.Row{Who: student}) }
+
+// useRow applies an ordinary row.
+func (f *extensionsFile) useRow(line sheet.Line) error {
+	row := f.rowOf(line)
+	updated := f.withNewDeadline(row, line)
+	e, err := f.readEntry(updated, f.order)
+	isRead := true
+	switch {
+	case f.isListed[line.Number] && f.isRoster && updated == row:
+	case f.isListed[line.Number]:
+		if err == nil {
+			err = f.useEntry(e, f.index.Find(row))
+		}
+		if err != nil {
+			return err
+		}
+	case f.isNameless[line.Number] && err == nil && !e.isEmpty(): // a spreadsheet may have rounded the student's number
+		f.addUnmatched(e, sheet.Doubt{})
+	default:
+		isRead = f.isRepeated(row)
+	}
+	f.checkLine(line, isRead)
+	return nil
+}
+
+// isRepeated reports whether a skipped row has the same student and values as a listed one.
+func (f *extensionsFile) isRepeated(row people.Row) bool {
+	return slices.ContainsFunc(f.Lines, func(line sheet.Line) bool {
+		row.Line = line.Number
+		return f.isListed[line.Number] && f.rowOf(line) == row
+	})
+}
+
+// recoverRow applies a flawed line if it has only one meaning, and reports whether it did.
+func (f *extensionsFile) recoverRow(line sheet.Line) bool {
+	row := f.withNewDeadline(f.rowOf(line), line)
+	found := f.index.Find(row)
+	// Whoever used another separator may have followed the manual's order of columns instead of the file's.
+	mayBeOtherOrder := line.IsSplit && row.HandedIn != "" && (f.Index(sheet.Deadline) != 1 || f.Index(sheet.HandedIn) != 2)
+	hasOddCommit := row.Commit != "" && !sheet.IsHash(row.Commit) && line.IsSplit
+	isAmbiguous := len(found) > 1 && !row.IsIn(f.students, found)
+	isRow := slices.Contains([]sheet.Flaw{sheet.AboveHeadings, sheet.OtherSeparator, sheet.BetweenDittos}, line.Flaw)
+	if !isRow || found == nil || isAmbiguous || mayBeOtherOrder || hasOddCommit {
+		return false
+	}
+	e, err := f.readEntry(row, f.order)
+	if err != nil {
+		return false
+	}
+	isLeftToRoster := f.isRoster && f.isListed[line.Number] && !line.IsSplit && row == f.rowOf(line)
+	return isLeftToRoster || f.useEntry(e, found) == nil
+}
+
+// checkLine leaves a line to the staff if it may grant more than was read. isRead is true if its deadline, handed in and
+// commit cells have been dealt with.
+func (f *extensionsFile) checkLine(line sheet.Line, isRead bool) {
+	row, found := f.studentsOn(line)
+	e, problem := f.unreadGrant(line, isRead, found)
+	if e.isEmpty() || found == nil && !f.mayNameStudent(row, line) {
+		return
+	}
+	row.Commit = e.Commit
+	e.Row = row
+	f.addUnmatched(e, sheet.Doubt{Problem: problem, Students: found})
+}
+
+// studentsOn returns the students whom a line names, even in the wrong column.
+func (f *extensionsFile) studentsOn(line sheet.Line) (people.Row, []int) {
+	row := f.rowOf(line)
+	if found := f.index.Find(row); found != nil {
+		return row, found
+	}
+	lacksName := row.String() == "" || f.isTime(row.String())
+	if !lacksName && (!line.IsSplit || sheet.IsTitle(row.String())) {
+		return row, nil
+	}
+	if lacksName {
+		row = people.Row{Line: line.Number}
+	}
+	for i := range line.Cells {
+		cell := line.Cell(i)
+		if cell == "" || f.isTime(cell) {
+			continue
+		}
+		for _, name := range []string{cell, cell + ", " + line.Cell(i+1)} {
+			if found := f.find(name); found != nil {
+				return people.Row{Who: name, Line: line.Number}, found
+			}
+		}
+		if row.String() == "" {
+			row.Who = cell
+		}
+		break // a later name may be a partner's or a TA's
+	}
+	return row, nil
+}
+
+// mayNameStudent reports whether a line that matches nobody is a row, rather than a title or a note.
+func (f *extensionsFile) mayNameStudent(row people.Row, line sheet.Line) bool {
+	name := row.String()
+	hasExtraTime := slices.ContainsFunc(line.Cells, isExtraTime)
+	hasTime := slices.ContainsFunc(line.Cells, func(cell string) bool {
+		return f.isTime(cell) || sheet.IsRoughTime(cell) || sheet.IsHash(cell)
+	})
+	isPartOfNote := line.Flaw == sheet.InQuotes && (line.IsSplit || len(line.Cells) != len(f.Columns))
+	switch {
+	case sheet.IsTitle(name), isPartOfNote:
+		return false
+	case sheet.IsIdentifier(cmp.Or(row.Email, row.Number, name)):
+		return true
+	case !hasTime && line.Flaw != "":
+		return false
+	case name == "":
+		return hasExtraTime && line.Flaw != sheet.InQuotes
+	}
+	resemblesStudent := lookalike.Find(row, f.students) != nil
+	switch line.Flaw {
+	case sheet.AboveHeadings:
+		isNumbered := strings.Contains(name, " ") && strings.ContainsFunc(name, unicode.IsDigit) // as in "Autumn 2026"
+		return resemblesStudent && !isNumbered || hasExtraTime || f.isListed[line.Number] || sheet.IsLogin(name)
+	case sheet.NoSeparator:
+		return resemblesStudent && !strings.Contains(name, " ")
+	case sheet.InQuotes:
+		return resemblesStudent
+	}
+	return true
+}

@@ -1,0 +1,110 @@
+// Package lookalike finds the students whom a row could mean although it doesn't match them: the row may have a typo,
+// only part of a name, or an address in another domain. The result is a reason to ask the staff, and never a match.
+package lookalike
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+
+	"golang.org/x/text/unicode/norm"
+
+	"distlabs/grader/people"
+)
+
+// Find returns the indexes of the teams that a row resembles.
+func Find(row people.Row, teams []people.Team) (found []int) {
+	names := make([][]name, len(teams))
+	teamsWith := make(map[string]int) // by word
+	for i, team := range teams {
+		names[i] = namesOf(team.Names, team.People...)
+		for _, w := range slices.Compact(slices.Sorted(slices.Values(slices.Concat(names[i]...)))) {
+			teamsWith[w]++
+		}
+	}
+	// Repositories often share a prefix, as in lab1-ada.
+	isCommon := func(w string) bool { return teamsWith[w] > max(2, len(teams)*3/4) }
+	written := namesOf([]string{row.Who, row.HandIn}, row.Person)
+	for i, n := range written {
+		if own := slices.DeleteFunc(slices.Clone(n), isCommon); len(own) > 0 {
+			written[i] = own
+		}
+	}
+	for i := range teams {
+		if slices.ContainsFunc(written, func(n name) bool { return slices.ContainsFunc(names[i], n.resembles) }) {
+			found = append(found, i)
+		}
+	}
+	return found
+}
+
+// A name holds the words of a name or an identifier, without capitals, accents or a domain.
+type name []string
+
+var (
+	word   = regexp.MustCompile(`[\pL\d]+`)
+	domain = regexp.MustCompile(`\b@[\pL\d.-]+`)
+)
+
+func namesOf(texts []string, persons ...people.Person) (all []name) {
+	for _, p := range persons {
+		texts = slices.Concat(texts, []string{p.Name, p.Email, p.Login, p.Number, p.Canvas, p.Moodle, p.MoodleFolder})
+	}
+	for _, text := range texts {
+		plain := string(slices.DeleteFunc([]rune(norm.NFD.String(people.Fold(text))), unicode.IsMark))
+		if words := word.FindAllString(domain.ReplaceAllString(plain, ""), -1); words != nil {
+			all = append(all, words)
+		}
+	}
+	return all
+}
+
+func (n name) resembles(known name) bool {
+	if isTypo(strings.Join(n, ""), strings.Join(known, "")) {
+		return true
+	}
+	for _, w := range n {
+		allowsTypo := len(n) == 1 || len(w) >= 5 // many short first names differ by one letter
+		for _, k := range known {
+			if len(w) > 1 && w == k || allowsTypo && isTypo(w, k) || overlaps(w, k) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// overlaps reports whether one word begins or ends with the other, as ada and aadler do with adlerada.
+func overlaps(written, known string) bool {
+	return len(written) >= 3 && (strings.HasPrefix(known, written) || strings.HasSuffix(known, written)) ||
+		len(written) >= 5 && strings.HasPrefix(known, written[1:]) ||
+		len(known) >= 3 && strings.HasPrefix(written, known) ||
+		len(known) >= 4 && strings.Contains(written, known)
+}
+
+// isTypo allows one slip, or two in a long name. Numbers get only one, because a class's numbers are close together.
+func isTypo(a, b string) bool {
+	x, y := []rune(a), []rune(b)
+	switch {
+	case max(len(x), len(y)) < 3:
+		return a == b
+	case min(len(x), len(y)) >= 8 && !strings.ContainsFunc(a, unicode.IsDigit):
+		return isWithin(2, x, y)
+	}
+	return isWithin(1, x, y)
+}
+
+// isWithin reports whether a becomes b after at most this many slips: a wrong, missing or extra letter, or a swap.
+func isWithin(slips int, a, b []rune) bool {
+	for len(a) > 0 && len(b) > 0 && a[0] == b[0] {
+		a, b = a[1:], b[1:]
+	}
+	if len(a) == 0 || len(b) == 0 || slips == 0 {
+		return len(a)+len(b) <= slips
+	}
+	slips--
+	isSwap := len(a) > 1 && len(b) > 1 && a[0] == b[1] && a[1] == b[0]
+	return isWithin(slips, a[1:], b[1:]) || isWithin(slips, a[1:], b) || isWithin(slips, a, b[1:]) ||
+		isSwap && isWithin(slips, a[2:], b[2:])
+}

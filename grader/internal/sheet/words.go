@@ -1,0 +1,130 @@
+package sheet
+
+import (
+	"regexp"
+	"strings"
+)
+
+// A Column is a heading with its meaning.
+type Column struct {
+	Heading string
+	Kind    Kind
+}
+
+// RivalsDeadline reports whether the column is a second one that could hold the deadline.
+func (c Column) RivalsDeadline() bool { return c.Kind == NewDeadline || c.Kind == OtherDeadline }
+
+// A Kind says what a time in a column would mean.
+type Kind int
+
+// The grader reads the first four kinds. [KindOf] recognises the others.
+const (
+	Student Kind = iota
+	Deadline
+	HandedIn
+	Commit
+
+	NewDeadline   // replaces the deadline, such as "extended to"
+	OtherDeadline // could be the deadline, such as "extra days"
+	OtherHandedIn // could be the submission time
+	Timestamp     // when the row was written
+	Unrelated     // has times that grant nothing, such as "days requested"
+	Note
+	Unknown
+	Unheaded
+)
+
+// anyWord matches a text that contains one of some words. Each word is a regular expression.
+func anyWord(words string) *regexp.Regexp {
+	return regexp.MustCompile(`(?i)(^|\PL)(` + strings.Join(strings.Fields(words), "|") + `)(\PL|$)`)
+}
+
+// kinds lists the headings of each kind. The first match counts.
+var kinds = []struct {
+	kind    Kind
+	heading *regexp.Regexp
+}{
+	{Unheaded, regexp.MustCompile(`^$`)},
+	{NewDeadline, regexp.MustCompile(`(?i)^(extension|(extended|extension).?(to|until)|` +
+		`(new|extended|revised|updated|modified).?(deadline|due.?date))\PL*$`)},
+	{Note, anyWord(`notes? comments? reasons? remarks? why (approved|granted).by`)},
+	{OtherHandedIn, anyWord(`handed.?in`)},
+	{Timestamp, anyWord(`time.?stamp zeitstempel horodateur marca.temporal carimbo tijdstempel отметка cronologiche
+		(start|completion|submission).time (requested|asked|approved|granted|decided|updated).(on|at)
+		date.(requested|approved|granted) (request|approval).date submitted created modified received`)},
+	{Unrelated, anyWord(`request(ed)? asked original old previous days.late lateness left remaining \(\d+\)$
+		^(section|group|team|room|parts?|lab|assignment)$`)},
+	{OtherDeadline, anyWord(`days? hours? weeks? extensions? extended extra deadlines? due(date)? until new grace
+		ext moved postponed revised adjusted
+		\pL*frist verlänger\pL+ bis prórroga plazo prolongation délai proroga scadenza prazo uitstel срок`)},
+}
+
+// KindOf returns the kind of column that a heading suggests.
+func KindOf(heading string) Kind {
+	for _, k := range kinds {
+		if k.heading.MatchString(heading) {
+			return k.kind
+		}
+	}
+	return Unknown
+}
+
+var hours, weeks = anyWord(`hours? h`), anyWord(`weeks?`)
+
+// Unit returns the unit of a bare number in the column.
+func (c Column) Unit() string {
+	switch {
+	case hours.MatchString(c.Heading):
+		return "hours"
+	case weeks.MatchString(c.Heading):
+		return "weeks"
+	}
+	return "days"
+}
+
+var titleWords = anyWord(`labs? assignments? homework course class section term semester roster students participants
+	extensions? deadlines? ^due ^date updated? exported generated created printed edited changed modified saved version
+	as.of for by is are was instructor teacher lecturer prof(essor)? contact notes? total maximum default policy ^stand ^liste?`)
+
+// IsTitle reports whether the text in a student's place reads like a title, a label or a sentence.
+func IsTitle(text string) bool {
+	const longestName = 6 // words
+	words := len(strings.Fields(text))
+	if words == 1 && strings.Contains(text, "@") {
+		return false
+	}
+	return words > longestName || strings.Contains(text, ":") || strings.HasPrefix(text, "#") || titleWords.MatchString(text)
+}
+
+var (
+	identifier = regexp.MustCompile(`^(\S+@\S+|\pL{0,3}\d{5,}|\d[.,]\d+E\+\d+)$`)
+	login      = regexp.MustCompile(`^(\p{Ll}[\p{Ll}\d._-]*|\d+)$`)
+	twoNumbers = regexp.MustCompile(`\d[-./, ]\D*\d`)
+	hash       = regexp.MustCompile(`^[0-9a-f]{7,64}$`)
+	value      = regexp.MustCompile(`(?i)[1-9]|(day|week|hour)s?\b|tomorrow|^(yes|same|ditto|["〃”])$`)
+	decoration = regexp.MustCompile(`(?i)^(\+|until |till |extended (to|by) )\s*|\s*(\(.*\)| extension| extra| more|[.,;])$`)
+	roughTime  = regexp.MustCompile(`(?i)^((\d+([.,]\d)?|an?|one|two|three|four|five) (\pL+ )?(day|week|hour)s?|` +
+		`(\d\d?[-. ]+)?(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)\pL*\.? \d\d?(st|nd|rd|th)?( \d{4})?|` +
+		`\d\d?[- ](jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)\pL*)$`)
+)
+
+// IsIdentifier reports whether a text looks like an email address or a student number.
+func IsIdentifier(text string) bool { return identifier.MatchString(text) }
+
+// IsLogin reports whether a text looks like a username or a short ID.
+func IsLogin(text string) bool { return login.MatchString(text) }
+
+// IsHash reports whether a text looks like a commit's hash.
+func IsHash(text string) bool { return hash.MatchString(text) }
+
+// HasTwoNumbers reports whether a text has separate numbers, as every date does.
+func HasTwoNumbers(text string) bool { return twoNumbers.MatchString(text) }
+
+// MayBeValue reports whether a text could be meant as a time or a commit, given that it stands where one is expected.
+func MayBeValue(text string) bool { return value.MatchString(text) }
+
+// IsRoughTime reports whether a text is just a time in words or without a year, such as "two days" or "12-Oct".
+func IsRoughTime(text string) bool { return roughTime.MatchString(text) }
+
+// Undecorated removes what people write around a time, as in "+2 days (ill)".
+func Undecorated(text string) string { return decoration.ReplaceAllString(text, "") }
