@@ -100,7 +100,7 @@ func (c *Class) aboutExtensions() (warnings []string) {
 		} else if e.IsAwaited {
 			advice = "No submission matches. " + advice
 		}
-		rows[advice] = append(rows[advice], e.String())
+		rows[advice] = append(rows[advice], e.Describe(c.givenOptions.Extensions))
 	}
 	for _, advice := range slices.Sorted(maps.Keys(rows)) {
 		warnings = append(warnings, strings.Join(rows[advice], "; ")+". "+advice)

@@ -125,6 +125,8 @@ func (f *extensionsFile) useRow(line sheet.Line) error {
 	isRead := true
 	switch {
 	case f.isListed[line.Number] && f.isRoster && updated == row:
+	case row.Deadline == "" && isExtraTime(row.HandedIn): // it has slipped into the next column
+		isRead = false
 	case f.isListed[line.Number]:
 		if err == nil {
 			err = f.useEntry(e, f.index.Find(row))

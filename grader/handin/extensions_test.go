@@ -72,6 +72,7 @@ func TestEveryGrantIsAppliedOrLeftToTheStaff(t *testing.T) {
 		{"student,deadline,note\nada,,+2 days (ill)\nben,,12-Oct", "ada? 12, ben? any"},
 		{"student,note,deadline\nada,2025-10-12", "ada? 12"},
 		{"student,deadline,note\nada,1 week, 2 days", "ada 17, ada? 19"},
+		{"student,deadline,handed in\nada,,2 days", "ada? 12"},
 		{"student,deadline,commit\nada,,2 days", "ada? 12"},
 		{"student,deadline,handed in\nada,,2999-10-12", "ada? 12"},
 		{"student,deadline,handed in,note\nada,1 day,,2025-10-09 10:00", "ada 11, ada? time"},

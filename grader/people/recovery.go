@@ -61,7 +61,7 @@ func (t *table) recoverRowsAbove() {
 		if own, found := meanings(r.cells); found > 1 && identifies(own) {
 			flaw = sheet.OtherTable
 			titles = append(titles, r)
-		} else if letters(r.cell(0)) == pointsPossible || mayBeStudent(r, at) && (rows != nil || t.beginsRows(r, t.titles[i+1:], at)) {
+		} else if letters(r.cell(0)) == pointsPossible || t.mayBeStudent(r, at) && (rows != nil || t.beginsRows(r, t.titles[i+1:], at)) {
 			rows = append(rows, r)
 		} else {
 			titles = append(titles, r)
@@ -82,7 +82,7 @@ func identifiersIn(r record, at [columns]int) (indexes []int) {
 }
 
 // mayBeStudent reports whether a record's names and identifiers suit their columns.
-func mayBeStudent(r record, at [columns]int) bool {
+func (t *table) mayBeStudent(r record, at [columns]int) bool {
 	indexes := identifiersIn(r, at)
 	misfits := 0
 	for _, i := range indexes {
@@ -97,7 +97,9 @@ func mayBeStudent(r record, at [columns]int) bool {
 		case at[moodle]:
 			fits = hasDigit
 		default:
-			fits = !sheet.IsTitle(cell) && (!hasDigit || !hasSpace || sheet.IsIdentifier(r.cell(at[email])))
+			// "Autumn 2026" is no name, but "Team 2" is one if the other rows are numbered in the same way.
+			isInSeries := len(t.rows) > 0 && hasDigit && withoutNumber(cell) == withoutNumber(t.rows[0].cell(i))
+			fits = isInSeries || !sheet.IsTitle(cell) && (!hasDigit || !hasSpace || sheet.IsIdentifier(r.cell(at[email])))
 		}
 		if !fits || dateOrExtension.MatchString(cell) {
 			misfits++
@@ -105,6 +107,8 @@ func mayBeStudent(r record, at [columns]int) bool {
 	}
 	return len(indexes) > 2*misfits // two good identifiers outweigh an unusual name
 }
+
+func withoutNumber(name string) string { return strings.TrimRightFunc(name, unicode.IsDigit) }
 
 // beginsRows reports whether a record that may be a student is more likely to be the first row than a title.
 // between holds the records between it and the headings.
@@ -125,7 +129,7 @@ func (t *table) beginsRows(r record, between []record, at [columns]int) bool {
 		return slices.ContainsFunc(indexes, isSortedBy) || slices.ContainsFunc(t.rows, looksAlike)
 	}
 	// A student who lacks an identifier is still sorted before the next student.
-	if i := indexes[0]; len(between) > 0 && isSortedBy(i) && mayBeStudent(between[0], at) {
+	if i := indexes[0]; len(between) > 0 && isSortedBy(i) && t.mayBeStudent(between[0], at) {
 		return Fold(r.cell(i)) <= Fold(between[0].cell(i)) || slices.ContainsFunc(t.rows, isAsFull)
 	}
 	// A name by itself looks just like a title.

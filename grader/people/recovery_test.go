@@ -21,6 +21,7 @@ func TestRostersLoseNoStudentsAndGainNoTitles(t *testing.T) {
 		{"Distributed Systems\nAda Adler,ada\nname,login\nZoe Zorn,zoe", 2},
 		{"Ada Adler\nBen Brook\nname\nZoe Zorn", 3},
 		{"Zoe Zorn\nname\nBen Brook\nAda Adler", 3},
+		{"Team 1,t1\nname,login\nTeam 2,t2", 2},
 		{"ada,team1\nstudent,hand_in\nben,team1", 2},
 		{"ada,ada@example.org\nlogin,email", 1},
 		{"Ada Adler,\nBen Brook,ben@example.org\nname,email\nZoe Zorn,zoe@example.org", 3},

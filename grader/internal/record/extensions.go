@@ -51,12 +51,14 @@ func (e Extension) Key() string {
 }
 
 // String names the row, and says what is wrong with it.
-func (e Extension) String() string {
-	file := "extensions file"
+func (e Extension) String() string { return e.Describe("the extensions file") }
+
+// Describe is like String, but uses the extensions file's name.
+func (e Extension) Describe(file string) string {
 	if e.IsInRoster {
-		file = "roster"
+		file = "the roster"
 	}
-	text := fmt.Sprintf("line %d of the %s names %q", e.Line, file, e.Student)
+	text := fmt.Sprintf("line %d of %s names %q", e.Line, file, e.Student)
 	if e.IsAwaited {
 		text += ", whose extension runs until " + say.Time(e.Until)
 	}
@@ -75,8 +77,8 @@ func (e Extension) Advice(hasRoster bool) string {
 		return `Repair the row and grade again. Each row must be below the headings and use their separator, and its ` +
 			`values belong under "deadline", "handed in" or "commit"`
 	case e.IsAwaited:
-		return "The student may not have submitted yet, so keep the row, check its spelling, and grade again after the " +
-			"extension ends. Grading with -roster settles it now"
+		return "The row's student may not have submitted yet, so keep the row, check its spelling, and grade again after " +
+			"the extension ends. Grading with -roster settles it now"
 	case !hasRoster:
 		return "If the name is wrong, correct the row and grade again, which releases all the grades that it holds. " +
 			"If the student hasn't submitted, keep the row and grade again with -roster"
