@@ -104,16 +104,18 @@ func TestSerialsAreAClientsOwn5A(t *testing.T) {
 }
 
 // A leader is deposed twice while requests are waiting. It must reply NotLeader, even though nothing else is
-// committed.
+// committed. While it is the leader, a waiting request must not keep it from logging other clients' commands.
 func TestDeposedLeaderLetsClientsGo5A(t *testing.T) {
 	onLogs(t, 1, func(s *stage) {
-		s.Tolerate = kvtest.AnySlip
+		s.Tolerate = kvtest.AnySlip &^ kvtest.SlowStart
 		for _, term := range []int{1, 3} {
 			s.Log(0).Lead(term)
-			a := s.Client().Propose(0, 1, kvtest.Append("x", "a"))
-			b := s.Client().Propose(0, 1, kvtest.Append("y", "b"))
+			var waiting []*kvtest.Asked
+			for _, key := range []string{"x", "y", "z", "v", "w"} {
+				waiting = append(waiting, s.Client().Propose(0, 1, kvtest.Append(key, "a")))
+			}
 			s.Log(0).Depose()
-			s.ExpectSentAway(kvtest.AnswersAfterExecution, a, b)
+			s.ExpectSentAway(kvtest.AnswersAfterExecution, waiting...)
 		}
 	})
 }
@@ -212,9 +214,9 @@ func TestCommandIsCommittedAfterAll5A(t *testing.T) {
 	})
 }
 
-// A leader has a client's command at index 1, but another leader's command is committed there.
-// The waiting client must not get the result of that command, even if the server has become
-// the leader again.
+// A leader logs a client's command, but another leader's command is committed at that index. The waiting client must
+// not get the result of that command, even if the server has become the leader again, and even if the two commands
+// differ only in their client or only in their serial.
 func TestAnotherCommandStandsThere5A(t *testing.T) {
 	for _, name := range []string{"deposed", "elected again"} {
 		t.Run(name, func(t *testing.T) {
@@ -235,6 +237,46 @@ func TestAnotherCommandStandsThere5A(t *testing.T) {
 				s.ExpectHeld(kvtest.AnswersItsOwn, 0, "x", kvapi.Value{})
 				s.Log(0).Lead(4)
 				s.ExpectResult(kvtest.AnswersItsOwn, waits, kvapi.Result{OK: true, Version: 1})
+			})
+		})
+		command := kvtest.Append("x", "a")
+		// replace overwrites the request's entry with server 1's. It does so as soon as server 0 has logged the
+		// command, because a handler that has timed out can no longer confuse the two.
+		replace := func(s *stage, waits *kvtest.Asked) {
+			before, deadline := s.Log(0).Last(), s.Now()+time.Second
+			for s.Log(0).Last() == before && s.Now() < deadline {
+				s.Sleep(5 * time.Millisecond)
+			}
+			s.Log(0).Follow(s.Log(1))
+			if name == "elected again" {
+				s.Log(0).Lead(3)
+			}
+			s.Log(0).CommitTo(s.Log(1).Last())
+			s.WaitForExecution(0)
+			s.ExpectNotDone(kvtest.AnswersItsOwn, waits)
+		}
+		t.Run(name+" with an equal command", func(t *testing.T) {
+			onLogs(t, 2, func(s *stage) {
+				s.Tolerate = kvtest.AnySlip
+				c, other := s.Client(), s.Client()
+				s.Log(0).Lead(1)
+				s.Log(1).Lead(2)
+				other.Propose(1, 1, command)
+				replace(s, c.Ask(0, 1, command))
+			})
+		})
+		t.Run(name+" with a late copy", func(t *testing.T) {
+			onLogs(t, 2, func(s *stage) {
+				s.Tolerate = kvtest.AnySlip
+				c := s.Client()
+				s.Log(0).Lead(1)
+				c.Propose(0, 1, command)
+				s.Log(1).Follow(s.Log(0))
+				s.Log(0).CommitTo(s.Log(1).Last())
+				s.WaitForExecution(0)
+				s.Log(1).Lead(2)
+				c.Propose(1, 1, command) // server 1 hasn't executed the original, so it logs the copy
+				replace(s, c.Ask(0, 2, command))
 			})
 		})
 	}
