@@ -21,6 +21,10 @@ func Explains(warning, failure string) bool {
 		return !namesOwnCause
 	case ruleTimeSeed.name, ruleTimeID.name:
 		return !namesOwnCause && !isDeadlock
+	case ruleBreak.name: // the loop may spin, or keep waiting after its timeout
+		return !isRace && !isPanic && !isDeadlock
+	case ruleLateAdd.name:
+		return !isDeadlock && failure != ruleSpin.name
 	case ruleInfinity.name:
 		return !isRace && !isDeadlock
 	}

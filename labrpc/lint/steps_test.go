@@ -50,6 +50,10 @@ var shapes = map[string]func(n int) string{
 		return "type T struct{ mu *T }\nfunc (t *T) Lock() *T { return t }\nfunc f(t *T) { t" +
 			strings.Repeat(".mu.Lock()", n) + " }\n"
 	},
+	"goroutines and selects in each other": func(n int) string {
+		return "func f() {" + strings.Repeat(" go func() { go f(); for { select { case <-c: wg.Add(1);", n) +
+			strings.Repeat("break } } }();", n) + "}\n"
+	},
 	"loops in loops": func(n int) string {
 		return "func f() {" + strings.Repeat(" for { mu.Lock();", n) + strings.Repeat("}", n) + "}\n"
 	},
