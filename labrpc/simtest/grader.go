@@ -9,6 +9,8 @@ import "distlabs/labrpc/stack"
 
 func refusal() *Failure { return nil }
 
+func loopsCompareTimes([]goroutine) (compares, isKnown bool) { return false, false }
+
 func mutexOf(*goroutine) *mutex { return nil }
 
 type mutex struct{}

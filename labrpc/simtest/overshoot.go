@@ -44,6 +44,25 @@ func mayAwaitOvershoot(stacks []goroutine, now time.Duration) (fits bool) {
 	return fits
 }
 
+// mayCompareTimes reports whether an endless loop has a comparison that could be too strict. Without the sources, it
+// goes by whether the student's code was seen asking for the time, which a loop that only sets timers never does.
+func mayCompareTimes(stacks []goroutine) bool {
+	if compares, isKnown := loopsCompareTimes(stacks); isKnown {
+		return compares
+	}
+	for _, g := range stacks {
+		at := slices.IndexFunc(g.Frames, func(f stack.Frame) bool { return ofLab(&f) })
+		if at > 0 && asksForTime(g.Frames[at-1]) {
+			return true
+		}
+	}
+	return false
+}
+
+func asksForTime(f stack.Frame) bool {
+	return isOfClock(f) && slices.Contains([]string{"Now", "Since", "Until", "(*Clock).Now"}, f.Name())
+}
+
 // isOfClock reports whether a frame belongs to package time or to a node's clock.
 func isOfClock(f stack.Frame) bool {
 	return strings.HasPrefix(f.Func, "time.") || strings.HasPrefix(f.Func, "distlabs/labrpc.(*Clock).")

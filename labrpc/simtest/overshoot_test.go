@@ -1,10 +1,14 @@
 package simtest
 
 import (
+	"os"
+	"path/filepath"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"distlabs/labrpc/stack"
 )
 
 func TestWhichLoopsMayAwaitAnOvershoot(t *testing.T) {
@@ -25,5 +29,30 @@ func TestWhichLoopsMayAwaitAnOvershoot(t *testing.T) {
 		{"it prints, which hides the rest", printing(5), time.Second, true},
 	} {
 		require.Equal(t, c.want, mayAwaitOvershoot([]goroutine{computes, c.seen}, c.now), c.name)
+	}
+}
+
+func TestWhichLoopsCompareTimes(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "lab0-loop", "node.go")
+	calling := func(function string) []goroutine {
+		loop := stack.Frame{Func: "distlabs/lab0-loop.run", File: filepath.ToSlash(file), Line: 4}
+		return []goroutine{{Goroutine: stack.Goroutine{Frames: []stack.Frame{{Func: function}, loop}}}}
+	}
+	require.False(t, mayCompareTimes(calling("time.After")), "without the sources")
+	require.True(t, mayCompareTimes(calling("time.Since")), "without the sources")
+
+	require.NoError(t, os.Mkdir(filepath.Dir(file), 0o777))
+	for body, want := range map[string]bool{
+		"select { case <-done: case <-time.After(time.Until(end)): }": false,
+		"end = time.Now(); if len(done) > 0 { run(end, done) }":       false,
+		"if time.Since(end) > 0 { return }":                           true,
+		"left := time.Until(end); if left < 0 { return }":             true,
+		"if hasExpired(end) { return }":                               true,
+	} {
+		program := "package loop\nimport \"time\"\nfunc run(end time.Time, done chan int) {\nfor { " + body + " }\n}\n" +
+			"func hasExpired(end time.Time) bool { return time.Now().After(end) }\n"
+		require.NoError(t, os.WriteFile(file, []byte(program), 0o666))
+		require.Equal(t, want, mayCompareTimes(calling("time.Now")), body)
+		require.Equal(t, want, mayCompareTimes(calling("time.After")), body)
 	}
 }

@@ -74,6 +74,9 @@ var (
 	call     = regexp.MustCompile(`^(.*)\((?:\{?(0x[0-9a-f]+)([,})?]))?[^()]*\)?$`)
 	position = regexp.MustCompile(`^\s+(.+):(\d+)(?: \+0x[0-9a-f]+)?(?: fp=\S+ sp=\S+ pc=\S+)?$`)
 	access   = regexp.MustCompile(`^(?:Previous )?((?i:atomic )?(?i:read|write)) at 0x[0-9a-f]+ by `)
+
+	// Unlike the runtime, the race detector spells out type arguments, which can contain the paths of other packages.
+	typeArguments = regexp.MustCompile(`\[.*\]`)
 )
 
 // Goroutines returns the goroutines of a dump, and ignores any other text.
@@ -112,7 +115,7 @@ func frames(lines []string) (all []Frame, gap int) {
 		f := Frame{Func: strings.TrimSpace(lines[i]), File: p[1]}
 		f.Line, _ = strconv.Atoi(p[2])
 		if c := call.FindStringSubmatch(f.Func); c != nil {
-			f.Func = c[1]
+			f.Func = typeArguments.ReplaceAllString(c[1], "[...]")
 			if c[3] != "?" { // the value may be stale
 				f.Arg = c[2]
 			}

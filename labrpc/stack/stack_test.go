@@ -97,3 +97,15 @@ func TestLineOfAnAccess(t *testing.T) {
 	require.Equal(t, framework, line(library, framework))
 	require.Equal(t, library, line(library))
 }
+
+func TestRaceInAGenericFunction(t *testing.T) {
+	const shape = "[go.shape.struct { Log []int; F func(); Hint *distlabs/lab4-raft/raftapi.Hint }]"
+	for printed, want := range map[string]string{
+		"ask" + shape + ".func1":    "ask[...].func1",
+		"(*queue" + shape + ").put": "(*queue[...]).put",
+	} {
+		races := Races("WARNING: DATA RACE\nWrite at 0x1 by goroutine 7:\n  distlabs/lab4-raft." + printed +
+			"()\n      /course/lab4-raft/raft.go:5 +0x1\n")
+		require.Equal(t, want, races[0][0].Frames[0].Name())
+	}
+}

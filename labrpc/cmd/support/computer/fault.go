@@ -141,11 +141,32 @@ func ShowsCode(output string) bool { return isCompileError(output) }
 // sentence "The folder does not compile". The error blames the code only if the output shows it. If the output
 // shows none of the student's files, the error also points out an untested version of Go.
 func BuildError(folder, how, output string) error {
-	err := buildError(folder, how, output)
+	err := buildError(folder, how, withoutModuleAdvice(output))
 	if showsLabFile(output, folder) {
 		return err
 	}
 	return toolchain.Explain(err)
+}
+
+// withoutModuleAdvice replaces Go's advice to add a module that a lab's code imports, because the grader would still
+// refuse the import. Students' own tests and projects may use any module.
+func withoutModuleAdvice(output string) string {
+	lines := strings.Split(output, "\n")
+	for i := 0; i+1 < len(lines); i++ {
+		problem, _, hasAdvice := strings.Cut(lines[i], "; to add")
+		file, _, _ := strings.Cut(problem, ".go:")
+		isSubmitted := isLab(filepath.Base(filepath.Dir(file))) && !strings.HasSuffix(file, "_test")
+		if hasAdvice && isSubmitted && strings.HasPrefix(lines[i+1], "\tgo ") {
+			lines[i] = problem
+			lines[i+1] = "\tThe grader doesn't allow other modules, so change or remove this import."
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+func isLab(folder string) bool {
+	matches, _ := filepath.Match("lab[0-9]*", folder) // the pattern is valid
+	return matches
 }
 
 // showsLabFile reports whether the output of a build names a position in a file that is directly in the folder that
@@ -154,8 +175,7 @@ func showsLabFile(output, folder string) bool {
 	for line := range strings.Lines(output) {
 		file, _, _ := strings.Cut(line, ".go:")
 		dir := filepath.Base(filepath.Dir(file))
-		isLab, _ := filepath.Match("lab[0-9]*", dir) // the pattern is valid
-		if isCompileError(line) && (isLab || dir == "." || dir == filepath.Base(folder)) {
+		if isCompileError(line) && (isLab(dir) || dir == "." || dir == filepath.Base(folder)) {
 			return true
 		}
 	}

@@ -59,3 +59,16 @@ func TestBuildErrorBlamesOnlyCodeThatItNames(t *testing.T) {
 	require.ErrorContains(t, BuildError("lab1", "", blocked), blocked)
 	require.NotContains(t, BuildError("lab1", "", blocked).Error(), "does not compile")
 }
+
+func TestNoAdviceToAddAForbiddenModule(t *testing.T) {
+	for _, problem := range []string{
+		":3:8: no required module provides package example.org/m; to add it:\n\tgo get example.org/m",
+		":3:8: missing go.sum entry for module providing package example.org/m; to add:\n\tgo get distlabs/lab1",
+	} {
+		err := BuildError("lab1", "", "lab1/a.go"+problem)
+		require.ErrorContains(t, err, "package example.org/m")
+		require.NotContains(t, err.Error(), "go get")
+		require.ErrorContains(t, BuildError("lab1", "", "lab1/own_test.go"+problem), problem)
+		require.ErrorContains(t, BuildError("project", "", "project/a.go"+problem), problem)
+	}
+}
