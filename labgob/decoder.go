@@ -39,7 +39,10 @@ func NewDecoder(r io.Reader) *LabDecoder {
 func (dec *LabDecoder) Decode(e any) error {
 	v := reflect.ValueOf(e)
 	if e != nil && v.Kind() != reflect.Pointer {
-		return errors.New("labgob: Decode needs a pointer; pass the address of a variable")
+		return report(errors.New("labgob: Decode needs a pointer; pass the address of a variable"))
+	}
+	if e != nil && v.IsNil() {
+		return report(errors.New("labgob: Decode got a nil pointer; pass the address of a variable"))
 	}
 	return dec.DecodeValue(v)
 }

@@ -59,12 +59,15 @@ func (enc *LabEncoder) Encode(e any) error { return enc.EncodeValue(reflect.Valu
 // EncodeValue is like Encode for the value in v.
 func (enc *LabEncoder) EncodeValue(v reflect.Value) (err error) {
 	if !v.IsValid() {
-		return errors.New("labgob: nil cannot be encoded; pass a non-nil value")
+		return report(errors.New("labgob: nil cannot be encoded; pass a non-nil value"))
 	}
 	defer recovered(&err, "encoded", v.Type())
 	enc.mu.Lock()
 	defer enc.mu.Unlock()
-	_, err = enc.stream.Write(enc.w, v.Interface())
+	isEncodable, err := enc.stream.Write(enc.w, v.Interface())
+	if !isEncodable {
+		return report(err)
+	}
 	return err
 }
 

@@ -185,8 +185,8 @@ func (j *checker) saved(e *trace.Event) *trace.RuleError {
 	var s paxosapi.Saved
 	if err := labgob.NewDecoder(bytes.NewReader(image.State())).Decode(&s); err != nil {
 		return Rules.BrokenAt(PromiseOnDisk, e,
-			"the state that acceptor %d saved cannot be decoded as a paxosapi.Saved: %v", e.Node, err).
-			Because("The tests read the disks, so the saved state must have the fields of paxosapi.Saved.")
+			"the state that acceptor %d saved cannot be decoded with labgob as a paxosapi.Saved: %v", e.Node, err).
+			Because("The tests read the disks, so use labgob to save a struct with the fields of paxosapi.Saved.")
 	}
 	j.acceptors[e.Node].disk = s
 	if s.AcceptedNumber == 0 {

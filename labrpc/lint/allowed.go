@@ -7,7 +7,7 @@ package lint
 
 // harnessOnly are the names that change or show how a run is made.
 var harnessOnly = map[string][]string{
-	"distlabs/labgob": {"Listen"},
+	"distlabs/labgob": {"Listen", "ListenForErrors"},
 	"distlabs/labrpc": {
 		"MakeNetwork", "Network", "New", "SetHost", // the network
 		"Held", "Inspected", "MayPause", "Received", "SetPauser", // the pauses

@@ -23,6 +23,7 @@ import (
 
 	"distlabs/labrpc"
 	"distlabs/labrpc/cmd/support/testcache"
+	"distlabs/labrpc/cmd/support/testrun"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/trace"
 )
@@ -249,6 +250,28 @@ func TestAStrictComparisonGetsItsHint(t *testing.T) {
 			require.Contains(t, f.Detail, simtest.ExactSleep, p.out)
 		})
 	}
+}
+
+func TestAFailureNamesItsHiddenCause(t *testing.T) {
+	for test, place := range map[string]string{
+		"TestIgnoredErrorBeforeFailure": "labgob returned an error at node.go:22,",
+		"TestNoReply":                   "node.go:32,",
+		"TestNoReplyEarlier":            "node.go:32,",
+	} {
+		f := start(t, "^"+test+"$").result(t).Failure
+		require.Equal(t, "Works", f.Rule, test)
+		require.False(t, f.Liveness, test)
+		require.Len(t, f.Detail, 1, test)
+		require.Contains(t, f.Detail[0], place, test)
+	}
+	require.Empty(t, start(t, "^TestNoReplyElsewhere$").result(t).Failure.Detail)
+
+	passed := start(t, "^TestIgnoredErrorAlone$")
+	require.True(t, passed.result(t).Passed)
+	require.NotContains(t, passed.out, "labgob")
+
+	panicked := startWith(t, simtest.ByLab+"=1", "^TestIgnoredErrorBeforePanic$")
+	require.Contains(t, testrun.DeathIn(panicked.errs, testrun.Code{}).Lines(nil)[1], "node.go:22,")
 }
 
 func TestGraderGetsOnlyTheDiagram(t *testing.T) {

@@ -15,9 +15,10 @@ func (w *World) Where(id labrpc.NodeID) []string {
 }
 
 // Stuck is like [World.Where], but leaves out the goroutines that sleep, wait for a Call, or wait for their next task.
-// These are what a healthy node looks like, so they would only distract from a failure.
+// These are what a healthy node looks like, so they would only distract from a failure. It keeps all handlers,
+// because each of them still owes a reply.
 func (w *World) Stuck(id labrpc.NodeID) []string {
-	return w.where(id, func(g *goroutine) bool { return !g.waitsHealthily() })
+	return w.where(id, func(g *goroutine) bool { return g.handler() != nil || !g.waitsHealthily() })
 }
 
 func (w *World) where(id labrpc.NodeID, counts func(*goroutine) bool) []string {

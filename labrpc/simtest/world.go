@@ -97,6 +97,7 @@ func (w *World) Fail(b *trace.RuleError) {
 
 func (w *World) fail(f *Failure) {
 	if !w.run.stopping.Load() {
+		w.addWaitingHandler(f)
 		w.run.fail(f)
 	}
 }

@@ -226,6 +226,7 @@ func (h *run) awaitReply() {
 		panic(undecidable{})
 	}
 	if !h.until(handlerLimit, replied) {
+		h.isReplyOverdue = true
 		h.onNoReply()
 	}
 }

@@ -3,6 +3,7 @@ package gobtype
 import (
 	"fmt"
 	"reflect"
+	"strings"
 
 	"distlabs/labgob/internal/complaint"
 )
@@ -15,6 +16,8 @@ const MaxDepth = 10_000
 type LowerCaseField struct {
 	Path   string       // from the type that is encoded, such as Entries[].cmd
 	Struct reflect.Type // declares the field
+
+	isData bool // capitalising its name would help
 }
 
 // Check returns the lower-case fields in values of type t, and an error if gob cannot
@@ -42,6 +45,11 @@ func (c *checker) walk(t reflect.Type, path string) {
 		return
 	}
 	c.seen[s.Base] = true
+	if isSync(s.Base) {
+		c.fail(fmt.Errorf("labgob: %s has type %s, which cannot be encoded; encode a struct without it",
+			at(c.top, path), s.Base))
+		return
+	}
 	switch b := s.Base; b.Kind() {
 	case reflect.Chan, reflect.Func, reflect.UnsafePointer:
 		c.fail(fmt.Errorf("labgob: %s is a %s (%s), which cannot be encoded; remove it from the value",
@@ -67,14 +75,38 @@ func (c *checker) fields(b reflect.Type, path string) {
 			encoded++
 			c.walk(f.Type, sub)
 		} else if f.Name != "_" {
-			c.lowerCase = append(c.lowerCase, LowerCaseField{sub, b})
+			c.lowerCase = append(c.lowerCase, LowerCaseField{Path: sub, Struct: b, isData: isData(f.Type)})
 		}
 	}
 	if encoded == 0 && b.NumField() > 0 {
-		c.fail(fmt.Errorf("labgob: %s has type %s, which has no exported fields, so there is nothing to encode; "+
-			"capitalise its field names or remove it from the value",
-			at(c.top, path), b))
+		c.fail(fmt.Errorf("labgob: %s has type %s, which has no exported fields, so there is nothing to encode; %s",
+			at(c.top, path), b, remedyForUnexported(b)))
 	}
+}
+
+// remedyForUnexported returns the advice for a struct without exported fields.
+func remedyForUnexported(t reflect.Type) string {
+	for f := range t.Fields() {
+		if !isData(f.Type) {
+			return "copy the data, but not " + f.Name + ", into a struct with exported fields"
+		}
+	}
+	return "capitalise its field names or remove it from the value"
+}
+
+// isSync reports whether t is a mutex, an atomic variable or a similar struct. The tests compile students' files with
+// labrpc's versions of these packages.
+func isSync(t reflect.Type) bool {
+	path := strings.TrimPrefix(t.PkgPath(), "distlabs/labrpc/")
+	return t.Kind() == reflect.Struct && (path == "sync" || path == "sync/atomic")
+}
+
+// isData reports whether a field's type holds data, unlike a mutex, a channel or a function.
+func isData(t reflect.Type) bool {
+	if t.Kind() == reflect.Pointer {
+		t = t.Elem()
+	}
+	return !isSync(t) && t.Kind() != reflect.Chan && t.Kind() != reflect.Func
 }
 
 func (c *checker) fail(err error) {
@@ -94,11 +126,15 @@ func at(t reflect.Type, path string) string {
 // Complain reports the lower-case fields of a value of type t that is encoded at where.
 func Complain(t reflect.Type, fields []LowerCaseField, where string) {
 	for _, f := range fields {
+		remedy := "Capitalise the name, or remove the field"
+		if !f.isData {
+			remedy = "Its type cannot be encoded under any name, so remove the field"
+		}
 		complaint.Raise(complaint.Complaint{
 			Rule: complaint.LowerCaseField, Type: t.String(), Field: f.Path, Where: where,
 			Text: fmt.Sprintf("a %s is encoded%s without its field %s, because the field's name starts with a "+
-				"lower-case letter. Capitalise the name, or remove the field from struct %s.",
-				t, atPlace(where), f.Path, f.Struct),
+				"lower-case letter. %s from struct %s.",
+				t, atPlace(where), f.Path, remedy, f.Struct),
 		})
 	}
 }

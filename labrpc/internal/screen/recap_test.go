@@ -57,6 +57,19 @@ func TestShortTerminalShowsLintsWarning(t *testing.T) {
 	}
 }
 
+func TestShortTerminalShowsTheLineInADetail(t *testing.T) {
+	for _, columns := range []int{60, 80, 116} {
+		s := failureIn(columns, 13)
+		s.Sentence += strings.Repeat("long ", 50)
+		place := s.Code.link(at("lead", 17))
+		s.Details[0] += "at " + place
+		shown := visible(s, s.WithSummary("summary\n"))
+		for _, want := range []string{"Order violated", place, s.Command, "2B: 1 of 4"} {
+			require.Contains(t, shown, want, "%d columns", columns)
+		}
+	}
+}
+
 func TestRecapOfAnAssertionHasItsMessage(t *testing.T) {
 	s := failureIn(80, 10)
 	s.Sentence = "The test failed. It printed:"

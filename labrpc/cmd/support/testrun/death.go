@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"distlabs/labrpc/internal/clue"
 	"distlabs/labrpc/simtest"
 	"distlabs/labrpc/stack"
 )
@@ -61,6 +62,7 @@ func (r *Record) Death(code Code) *Death {
 		return nil
 	}
 	d = &Death{Failure: failureOf(r.State)}
+	d.Detail = clue.Find(r.Errors)
 	printed, _, _ := strings.Cut(strings.TrimSpace(r.Errors), "\n")
 	began := strings.Contains(r.Output, "=== RUN ")
 	if !began && printed != "" {
@@ -85,6 +87,9 @@ func DeathIn(output string, code Code) *Death {
 	}
 	line, stacks, _ := strings.Cut(ending, "\n")
 	d := &Death{Failure: failureOf(line)}
+	if !strings.Contains(line, "labgob: ") { // after panic(err), the clue would only repeat the error
+		d.Detail = clue.Find(output)
+	}
 	if code.Own != nil {
 		d.locate(stack.Goroutines(stacks), code)
 	}
@@ -138,7 +143,7 @@ func (d *Death) locate(all []stack.Goroutine, code Code) {
 
 // Lines returns the message for the student. show formats a frame.
 func (d *Death) Lines(show func(stack.Frame) string) []string {
-	lines := []string{d.Rule + ": " + d.Text}
+	lines := append([]string{d.Rule + ": " + d.Text}, d.Detail...)
 	if d.Printed > 0 {
 		lines = append(lines, fmt.Sprintf("The program printed %d thousand lines, which slows it down. Print less "+
 			"and rerun the test.", d.Printed/1000))
