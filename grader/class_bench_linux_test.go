@@ -90,7 +90,7 @@ func (c *measuredClass) command(args ...string) *exec.Cmd {
 	return cmd
 }
 
-// grading returns the arguments that grade the class. A sandbox would hide the CPU time of its processes.
+// grading returns the arguments that grade the class.
 func (c *measuredClass) grading(command, out string) []string {
 	const format = "%s -unsafe -lab lab1-clocks -jobs 2 -runs %d -roster sheet.csv -o %s class"
 	return strings.Fields(fmt.Sprintf(format, command, *classRuns, out))
@@ -117,7 +117,7 @@ func (c *measuredClass) background(cmd *exec.Cmd) *exec.Cmd {
 func (c *measuredClass) measure(name string, args ...string) { c.measureWhile(func() {}, name, args...) }
 
 // measureWhile runs the grader while it calls meanwhile. It reports the CPU time of the grader and its children, and the
-// peak memory of the grader alone.
+// peak memory of the grader alone. Bubblewrap hides the CPU time of builds and runs, which is the same for any class here.
 func (c *measuredClass) measureWhile(meanwhile func(), name string, args ...string) {
 	var output bytes.Buffer
 	cmd := c.command(args...)
