@@ -41,6 +41,28 @@ func TestListWithoutRows(t *testing.T) {
 	}
 }
 
+func TestDamagedRowsAreRemovedWithoutChangingOtherExtensions(t *testing.T) {
+	const clean = "student,deadline\r\nada,1 day\r\n"
+	for _, tc := range [][2]string{
+		{clean + "ben,1 day\nben;2 days\n", clean},
+		{clean + "ben@example.org\t2025-10-12\n", clean},
+		{clean + "Ben Brook: 2 days\n", clean},
+		{clean + ",ben,2 days\n", clean},
+		{"Ben Brook,2 days\n" + clean, clean},
+		{"student;deadline\nBrook, Ben,2 days\n", "student;deadline\n"},
+		{clean + "ben;cleo;2 days\nben 2,\n", clean + "ben;cleo;2 days\nben 2,\n"},
+		{clean + "cleo,\"\r\nben,\"\r\n", clean + "cleo,1 day\r\n"},
+		{clean + "ben,3 days\ncleo,\"\ndan,\"", clean + "cleo,3 days\ndan,3 days"},
+	} {
+		path := write(t, tc[0])
+		list, err := Read(path)
+		require.NoError(t, err)
+		got, err := Without(path, list.RowsOf("ben", Person{Name: "Ben Brook", Email: "ben@example.org"}))
+		require.NoError(t, err)
+		require.Equal(t, tc[1], string(got))
+	}
+}
+
 func TestAHugeListIsRefused(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "class.csv")
 	require.NoError(t, os.WriteFile(path, []byte("student\nada\n"), 0o644))

@@ -43,7 +43,7 @@ func splitAtDittos(all []record, lines []string, separator rune) (split []record
 				}
 			}
 			if strings.TrimSpace(strings.Join(cells, "")) != "" {
-				split = append(split, record{line: line, cells: cells, flaw: sheet.BetweenDittos})
+				split = append(split, record{line: line, cells: cells, flaw: sheet.BetweenDittos, withDittos: lines[line-1]})
 			}
 		}
 	}

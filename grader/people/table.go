@@ -17,6 +17,8 @@ type record struct {
 	line  int
 	cells []string
 	flaw  sheet.Flaw
+
+	withDittos string // the line as it was written, if splitAtDittos restored it
 }
 
 func (r record) lineBreaks() int { return strings.Count(strings.Join(r.cells, ""), "\n") }

@@ -67,7 +67,10 @@ func (r *Record) IsInherited(decisionKey, submission string) bool {
 
 // forget removes a student's name. The doubts about the student's decisions remain.
 func (d *Doubts) forget(student people.Person, submission string) {
-	d.Extensions = slices.Clone(d.Extensions)
+	d.Extensions = slices.DeleteFunc(slices.Clone(d.Extensions), func(e Extension) bool {
+		hasOneStudent := e.Only != nil && !e.IsAwaited && len(e.Only.Submissions)+len(e.Only.Absent) == 1
+		return hasOneStudent && (slices.Contains(e.Only.Submissions, submission) || slices.ContainsFunc(e.Only.Absent, student.Is))
+	})
 	for i, e := range d.Extensions {
 		if e.Only != nil {
 			d.Extensions[i].Only = &Candidates{
