@@ -109,6 +109,7 @@ func TestTitlesTimestampsAndNotesGrantNothing(t *testing.T) {
 		"student,days requested,extension,approved on\nada,5 days,2 days,2025-10-20\nben,3 days,,2025-10-20",
 		"student,deadline,note\nada,2 days,2025-10-20\nben,,asked for 3 days on 2025-10-20",
 		"student,deadline,handed in,note\nada,2 days,,5 days\nben,,,2 days late",
+		"student,How many days do you need?,extension\nada,5 days,2 days\nben,3,",
 		"student,deadline,section\nada,2 days,3d\nben,,1D",
 		"student,reason,deadline\nada,\"I was ill:\nfever, cough\",2 days",
 		"student,deadline,reason\nada,2 days,\"\nill until\n2025-10-20\n\"",

@@ -114,7 +114,7 @@ func withoutNumber(name string) string { return strings.TrimRightFunc(name, unic
 // between holds the records between it and the headings.
 func (t *table) beginsRows(r record, between []record, at [columns]int) bool {
 	indexes := identifiersIn(r, at)
-	if len(t.rows) == 0 || slices.ContainsFunc(indexes, func(i int) bool { return sheet.IsIdentifier(r.cell(i)) }) {
+	if len(t.rows) == 0 {
 		return true
 	}
 	isAsFull := func(row record) bool { return len(identifiersIn(row, at)) == len(indexes) }
@@ -124,6 +124,14 @@ func (t *table) beginsRows(r record, between []record, at [columns]int) bool {
 	}
 	looksAlike := func(row record) bool {
 		return !slices.ContainsFunc(indexes, func(i int) bool { return shapeOf(r.cell(i)) != shapeOf(row.cell(i)) })
+	}
+	// Titles often name the teacher, either with a label or above an empty line and without a student's other details.
+	isSetApart := t.heads.line-r.line > len(between)+1 && !slices.ContainsFunc(t.rows, isAsFull)
+	if isSetApart || sheet.IsStaffLabel(r.cell(0)) {
+		return false
+	}
+	if slices.ContainsFunc(indexes, func(i int) bool { return sheet.IsIdentifier(r.cell(i)) }) {
+		return true
 	}
 	if len(indexes) > 1 {
 		return slices.ContainsFunc(indexes, isSortedBy) || slices.ContainsFunc(t.rows, looksAlike)
@@ -142,6 +150,7 @@ var shapes = []*regexp.Regexp{
 	regexp.MustCompile(`^\d+$`),
 	regexp.MustCompile(`^\p{Lu}\D*$`),
 	regexp.MustCompile(`^\p{Lu}`),
+	regexp.MustCompile(`^\p{Ll}+\d{3,4}$`),
 }
 
 // shapeOf tells years, numbers, names, codes and usernames apart.

@@ -31,6 +31,11 @@ func TestRostersLoseNoStudentsAndGainNoTitles(t *testing.T) {
 		{"Verteilte Systeme\nname\nAda Adler\nZoe Zorn", 2},
 		{"Distributed Systems,CS425\nname,login\nAda Adler,ada", 1},
 		{"Distributed Systems,2025\nname,SID\nAda Adler,91001", 1},
+		{"Distributed Systems,cs425\nname,login\nAda Adler,ada", 1},
+		{"Ben Brook,bb425\nname,login\nAda Adler,aa1234", 2},
+		{"Kim Lee,kim@example.org,\n,,\nname,email,login\nAda Adler,a@example.org,ada", 1},
+		{"Ben Brook,b@example.org,ben\n,,\nname,email,login\nAda Adler,a@example.org,ada", 2},
+		{"Dozentin;Lee;kim@example.org\nVorname;Nachname;E-Mail-Adresse\nAda;Adler;a@example.org", 1},
 		{"Instructor:,kim@example.org\nExported,2025-10-12\nname,email\nZoe Zorn,z@example.org", 1},
 	} {
 		list, err := Read(write(t, tc.text))

@@ -53,6 +53,7 @@ var kinds = []struct {
 		(start|completion|submission).time (requested|asked|approved|granted|decided|updated).(on|at)
 		date.(requested|approved|granted) (request|approval).date submitted created modified received`)},
 	{Unrelated, anyWord(`request(ed)? asked original old previous days.late lateness left remaining \(\d+\)$
+		you.(need|want|like) requesting beantragte? demandée?s? solicitad[ao]s?
 		^(section|group|team|room|parts?|lab|assignment)$`)},
 	{OtherDeadline, anyWord(`days? hours? weeks? extensions? extended extra deadlines? due(date)? until new grace
 		ext moved postponed revised adjusted
@@ -95,6 +96,12 @@ func IsTitle(text string) bool {
 	}
 	return words > longestName || strings.Contains(text, ":") || strings.HasPrefix(text, "#") || titleWords.MatchString(text)
 }
+
+var staffLabel = regexp.MustCompile(`(?i)^(instructor|teacher|lecturer|profess?or[ae]?|[ck]onta[ck]t|dozent(in)?|docente?|` +
+	`enseignante?|преподаватель) ?:?$`)
+
+// IsStaffLabel reports whether a text is just a label for a teacher's name or address.
+func IsStaffLabel(text string) bool { return staffLabel.MatchString(text) }
 
 var (
 	identifier = regexp.MustCompile(`^(\S+@\S+|\pL{0,3}\d{5,}|\d[.,]\d+E\+\d+)$`)
