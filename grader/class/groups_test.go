@@ -62,8 +62,9 @@ func TestConfirmedZerosLastUntilAnotherGroupSubmits(t *testing.T) {
 	o.gradeUploads(groupsBook, "pair1_1_9001", "pair2_2_9002")
 	o.confirm("")
 	require.Equal(t, []int{10, 10, 10, 0, 0}, o.gradeUploads(groupsBook, "pair1_1_9001", "pair2_2_9003", "colecleo_LATE_3_9004"))
-	for range 2 {
+	for i := range 2 {
 		require.Equal(t, []int{10, 10, 10, held, held}, o.gradeUploads(groupsBook, "pair1_1_9001", "pair2_2_9003", "pair3_3_9005"))
+		require.Equal(t, i == 0, strings.Contains(o.warnings, "pair3"), "the upload that ended the confirmation is named once")
 	}
 	o.confirm("")
 	o.gradeUploads(groupsBook, "pair1_1_9001", "pair2_2_9003")

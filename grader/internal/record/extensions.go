@@ -75,10 +75,10 @@ func (e Extension) Advice(hasRoster bool) string {
 		return "Repair the row by naming its student with a student number or an email address, and grade again"
 	case e.Problem != "":
 		return `Repair the row and grade again. Each row must be below the headings and use their separator, and its ` +
-			`values belong under "deadline", "handed in" or "commit"`
+			`values belong under "deadline", "handed in" or "commit". If another column only looks like an extension, delete it`
 	case e.IsAwaited:
-		return "The row's student may not have submitted yet, so keep the row, check its spelling, and grade again after " +
-			"the extension ends. Grading with -roster settles it now"
+		return "If the name or address is wrong, correct it and grade again. Otherwise, its student may not have submitted " +
+			"yet, so keep the row and grade again after the extension ends, or settle it now with -roster"
 	case !hasRoster:
 		return "If the name is wrong, correct the row and grade again, which releases all the grades that it holds. " +
 			"If the student hasn't submitted, keep the row and grade again with -roster"
