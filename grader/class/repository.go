@@ -126,7 +126,7 @@ func (r *repository) gatherFacts(i int, dated handin.HandIn) (f timeline.Facts, 
 			graded = dated.History
 		}
 		hasOwnFiles := dated.History == nil && head.Digest != "" && usesCheckout(r.handIn)
-		if hasOwnFiles || graded == nil && r.Rule == commits.Forced {
+		if hasOwnFiles || graded == nil && r.Rule == commits.Forced && !dated.Unread {
 			return f, false // there are uncommitted changes, or the forced commit doesn't exist
 		}
 		if graded != nil {
@@ -149,7 +149,7 @@ func (r *repository) readHistory(graded commits.History, head handin.HandIn, rec
 	if err := cmp.Or(recordErr, r.readGraph(graded, head)); err != nil {
 		return err.Error()
 	}
-	if head.History == nil && r.graph != nil && r.Rule != commits.Forced {
+	if head.Unread || head.History == nil && r.graph != nil && r.Rule != commits.Forced {
 		return head.Faulty
 	}
 	r.listBranches()

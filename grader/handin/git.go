@@ -236,6 +236,7 @@ func (g *git) runOnce(input string, most int64, limit time.Duration, args []stri
 	// The student must not see paths of the grader's machine.
 	message := strings.NewReplacer(g.objects, "objects", g.dir, "the repository").Replace(p.Stderr)
 	message = strings.TrimSpace(say.Plain(message))
+	blamesComputer := fault.NeverStarted(message) || fault.IsShortage(message) || strings.Contains(message, "Input/output error")
 	usedItsTime := p.Used >= gitTime/2
 	switch {
 	case p.Killed == sandbox.Timeout && !usedItsTime:
@@ -247,7 +248,7 @@ func (g *git) runOnce(input string, most int64, limit time.Duration, args []stri
 		return "", errOldGit
 	case fault.IsFromOutside(p.Signal) && !strings.Contains(message, "usage: "): // in a sandbox, status 129 looks like a hangup
 		return "", fault.Killed("git", p.Signal)
-	case p.Exit != 0 && (fault.NeverStarted(message) || fault.IsShortage(message) || message == "" && p.Signal == ""):
+	case p.Exit != 0 && (blamesComputer || message == "" && p.Signal == ""):
 		reason, _, _ := strings.Cut(message, "goroutine ") // a crash of the sandbox ends with its stacks
 		return "", fault.Errorf("git failed on this computer with status %d: %s", p.Exit, reason)
 	case p.Exit != 0:

@@ -68,6 +68,7 @@ func TestAFaultOfGitIsNeverAnAnswer(t *testing.T) {
 			got := read()
 			require.True(t, got.Unread, "command %d: %s", n, got.Faulty)
 			require.Nil(t, got.History)
+			require.True(t, course.Date(got, &course.Labs[0]).Unread, "it stays unread although git works again")
 		}
 	}
 }
@@ -83,6 +84,7 @@ func TestAFaultOfTheCompilerIsNotTheStudents(t *testing.T) {
 	for _, output := range []string{
 		threadRefused,
 		"toy: compile: signal: terminated",
+		"toy: compile: signal: segmentation fault",
 		"lab0-toy/counter.go:3:8: could not import sync (open /cache/ab-d: too many open files)",
 		"",
 	} {

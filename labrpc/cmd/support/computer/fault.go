@@ -40,7 +40,8 @@ var kinds = []kind{
 		advice: "This computer is running out of memory. Close other programs and try again.",
 	},
 	{
-		texts:  alternatives("signal: terminated", "signal: hangup", "signal: interrupt", "signal: bus error"),
+		texts: alternatives("signal: terminated", "signal: hangup", "signal: interrupt", "signal: bus error",
+			"signal: segmentation fault", "signal: aborted", "signal: illegal instruction"),
 		advice: "Something on this computer stopped the compiler. Try again.",
 	},
 	{
