@@ -117,7 +117,37 @@ func TestDeposedLeaderLetsClientsGo5A(t *testing.T) {
 			s.Log(0).Depose()
 			s.ExpectSentAway(kvtest.AnswersAfterExecution, waiting...)
 		}
+		s.Log(0).Lead(5)
+		expectLoggedTogether(s, "p", "q", "r")
 	})
+}
+
+// expectLoggedTogether sends the leader, server 0, a command for each key at the same time. It must log them all within
+// 0.1 s. If they arrived one by one, a short timeout could hide that the handlers wait for each other.
+func expectLoggedTogether(s *stage, keys ...string) {
+	s.Client().Propose(0, 1, kvtest.Append("x", "a")) // now the server knows that it is the leader
+	before := s.Log(0).Last()
+	for _, key := range keys {
+		s.Client().Ask(0, 1, kvtest.Append(key, "a"))
+	}
+	s.Sleep(101 * time.Millisecond)
+	if int(s.Log(0).Last()-before) >= len(keys) {
+		return
+	}
+	// An entry may contain several commands, so only executing the log shows which ones are missing.
+	waits := s.Stuck(0)
+	s.Log(0).Commit()
+	state := s.WaitForExecution(0)
+	for _, key := range keys {
+		if _, ok := state.Data[key]; !ok {
+			b := kvtest.Rules.Broken(kvtest.EveryCommandCounts,
+				"%d clients sent commands to server 0 at the same time. It is the leader, but after it executed "+
+					"everything that it had passed to Raft within 0.1s, %v was missing",
+				len(keys), kvtest.Append(key, "a"))
+			b.Detail = waits
+			s.Fail(b)
+		}
+	}
 }
 
 // A server that is not the leader must reply NotLeader. It may only name the leader that its Raft reports, even after
