@@ -2,6 +2,7 @@ package lint
 
 import (
 	"go/ast"
+	"go/token"
 	"go/types"
 
 	"distlabs/labrpc/source"
@@ -13,9 +14,11 @@ type groupUse struct {
 	dones      []*ast.SelectorExpr
 	awaited    map[string]bool // the groups that it waits for
 	startsWork bool            // it starts a goroutine or a timer, which its Add may be for
+	signals    bool            // it sends on a channel or closes one
 
 	isStarted         bool // a go statement starts the function
 	isStartedAfterAdd bool // that statement follows an Add
+	isHeardFirst      bool // its starter receives from a channel before it calls Wait
 }
 
 // checkWaitGroups warns of goroutines that add to a WaitGroup although nothing counts them yet.
@@ -27,7 +30,7 @@ func (k *checker) checkWaitGroups() {
 		}
 	}
 	for body, use := range uses {
-		if !use.isStarted || len(use.adds) == 0 || use.mayBeCounted() {
+		if !use.isStarted || len(use.adds) == 0 || use.mayBeCounted() || use.signals && use.isHeardFirst {
 			continue
 		}
 		for _, add := range use.adds {
@@ -63,6 +66,7 @@ func (uses groupUses) of(body *ast.BlockStmt) *groupUse {
 // recordGroupUse records the use of a function, and of the function literals in it.
 func (k *checker) recordGroupUse(body *ast.BlockStmt, uses groupUses) {
 	use := uses.of(body)
+	var unheard, heard []*groupUse // the goroutines started after and before the latest receive
 	k.inspect(body, func(n ast.Node) bool {
 		switch n := n.(type) {
 		case *ast.FuncLit:
@@ -76,6 +80,15 @@ func (k *checker) recordGroupUse(body *ast.BlockStmt, uses groupUses) {
 				goroutine := uses.of(started)
 				goroutine.isStarted = true
 				goroutine.isStartedAfterAdd = goroutine.isStartedAfterAdd || len(use.adds) > 0
+				unheard = append(unheard, goroutine)
+			}
+		case *ast.SendStmt:
+			use.signals = true
+		case *ast.Ident:
+			use.signals = use.signals || n.Name == "close"
+		case *ast.UnaryExpr:
+			if n.Op == token.ARROW {
+				unheard, heard = nil, append(heard, unheard...)
 			}
 		case *ast.SelectorExpr:
 			switch name := n.Sel.Name; {
@@ -87,6 +100,10 @@ func (k *checker) recordGroupUse(body *ast.BlockStmt, uses groupUses) {
 				use.dones = append(use.dones, n)
 			case name == "Wait" && k.isOfWaitGroup(n):
 				use.awaited[source.Text(n.X)] = true
+				for _, goroutine := range heard {
+					goroutine.isHeardFirst = true
+				}
+				unheard, heard = nil, nil
 			}
 		}
 		return true
