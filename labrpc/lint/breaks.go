@@ -43,8 +43,7 @@ func (k *checker) checkBreaksIn(code ast.Node, signals stopSignals) {
 }
 
 func (k *checker) checkCases(cases []ast.Stmt, signals stopSignals) {
-	// If every case ends with a break or a return, they can't all be meant to leave the loop.
-	if !slices.ContainsFunc(cases, caseContinues) || isOptionalSend(cases) {
+	if isOptionalSend(cases) {
 		return
 	}
 	for _, c := range cases {
