@@ -218,9 +218,7 @@ func (c *Chord) Leaving(args *chordapi.LeavingArgs, reply *chordapi.LeavingReply
 		return
 	}
 	if p := c.predecessor; !c.leaving && (p == nil || *p == args.Node || Between(args.Node.ID, p.ID, c.self.ID)) {
-		for _, item := range args.Items {
-			c.items[item.Key] = item.Value
-		}
+		c.inheritItems(args)
 		reply.Taken = true
 		if p != nil && *p == args.Node {
 			c.predecessor = nil
@@ -237,6 +235,20 @@ func (c *Chord) Leaving(args *chordapi.LeavingArgs, reply *chordapi.LeavingReply
 	for i, f := range c.fingers {
 		if f == args.Node {
 			c.fingers[i] = args.Successors[0]
+		}
+	}
+}
+
+// inheritItems stores a leaving node's items. They may include stale copies, because a node
+// keeps the keys that it hands over until the reply to its Take arrives. If both nodes have
+// a key, the one that comes first after the key owned it more recently, so its value wins.
+// This works even if the leaver doesn't know its predecessor. c.mu must be held.
+func (c *Chord) inheritItems(args *chordapi.LeavingArgs) {
+	for _, item := range args.Items {
+		_, haveValue := c.items[item.Key]
+		weComeFirst := UpTo(Hash(item.Key, c.options.Bits), args.Node.ID, c.self.ID)
+		if !haveValue || !weComeFirst {
+			c.items[item.Key] = item.Value
 		}
 	}
 }
