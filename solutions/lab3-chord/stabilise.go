@@ -128,7 +128,8 @@ func (c *Chord) notify(s chordapi.Contact) (accepted bool) {
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if args.Joining && c.predecessor == nil && reply.HasPredecessor && reply.Predecessor != c.self {
+	isCloser := c.predecessor == nil || Between(reply.Predecessor.ID, c.predecessor.ID, c.self.ID)
+	if args.Joining && reply.HasPredecessor && reply.Predecessor != c.self && isCloser {
 		c.predecessor = &reply.Predecessor
 	}
 	return true
