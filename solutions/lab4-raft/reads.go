@@ -24,7 +24,7 @@ type readTracker struct {
 	roundAfter int // the value of sent before the latest round of heartbeats for reads; -1 if none
 
 	answered map[labrpc.NodeID]requestStamp // the newest request that each follower has answered
-	waiting  []*pendingRead
+	waiting  []*pendingRead                 // oldest first
 }
 
 // A requestStamp says when the leader sent a request.
@@ -91,17 +91,17 @@ func (t *readTracker) hasLease(config configuration, o raftapi.Options) bool {
 }
 
 // release gives index to the reads that a quorum has confirmed, or to all reads if the leader
-// has a lease.
+// has a lease. Replies that confirm a read also confirm all older reads, so it can stop at the
+// first unconfirmed one.
 func (t *readTracker) release(config configuration, index raftapi.Index, leased bool) {
-	var rest []*pendingRead
-	for _, r := range t.waiting {
-		if leased || t.isConfirmedAfter(config, r.after) {
-			r.index <- index
-		} else {
-			rest = append(rest, r)
+	for len(t.waiting) > 0 {
+		oldest := t.waiting[0]
+		if !leased && !t.isConfirmedAfter(config, oldest.after) {
+			return
 		}
+		oldest.index <- index
+		t.waiting = t.waiting[1:]
 	}
-	t.waiting = rest
 }
 
 // maybeStartRound starts a round of heartbeats if reads are waiting and the previous round
