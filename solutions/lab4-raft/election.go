@@ -47,6 +47,7 @@ func (rf *Raft) handleElectionTimeout() {
 	if rf.role != leader && rf.mayStartElection() {
 		rf.startElection()
 	}
+	rf.maybeStepDown() // 4E
 }
 
 // startElection makes this server a candidate and requests votes. The caller must

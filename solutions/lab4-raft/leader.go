@@ -20,6 +20,8 @@ type progress struct {
 	inFlight   bool          // a request is awaiting its reply, so new entries wait for a batch
 
 	wake chan struct{} // there may be something to send; has a buffer of one
+
+	silentSince time.Time // 4E: when the follower last replied, or when replication began
 }
 
 // wakeSender wakes the goroutine that replicates to the follower.
@@ -52,6 +54,7 @@ func (rf *Raft) startReplication(to labrpc.NodeID) {
 		matchIndex: 0,
 		wake:       make(chan struct{}, 1),
 	}
+	p.silentSince = time.Now() // 4E
 	rf.progress[to] = p
 	go rf.replicate(to, p)
 }
@@ -150,6 +153,7 @@ func (rf *Raft) sendAppendEntries(to labrpc.NodeID, p *progress, args *AppendEnt
 	case args.PrevLogIndex == p.nextIndex-1: // otherwise the reply is out of date
 		rf.lowerNextIndex(p, reply.Conflict)
 	}
+	p.silentSince = time.Now() // 4E
 	rf.confirmReads(to, stamp) // 5C
 }
 

@@ -45,6 +45,25 @@ func (rf *Raft) recordLiveLeader(id labrpc.NodeID) {
 	rf.lastHeard = rf.env.Clock().Now()
 }
 
+// stepDownTimeouts is how long a leader carries on without a quorum, in multiples of ElectionMax.
+// A real system would wait for about one. We wait much longer because lab 5's tests run on this
+// Raft, and they can expose a stale read only while a replaced leader still believes that it leads.
+const stepDownTimeouts = 20
+
+// maybeStepDown makes this server a follower if it leads but hasn't heard from a quorum for a long
+// time. hasLiveLeader makes this necessary: such a leader can't commit, but the followers that it
+// still reaches ignore candidates, so the others may be too few to replace it. The caller must
+// hold rf.mu. (Ongaro's dissertation, §6.2)
+func (rf *Raft) maybeStepDown() {
+	isInContact := func(id labrpc.NodeID) bool {
+		p := rf.progress[id]
+		return id == rf.id || p != nil && time.Since(p.silentSince) < stepDownTimeouts*rf.options.ElectionMax
+	}
+	if rf.role == leader && !rf.config().hasQuorum(isInContact) {
+		rf.becomeFollower()
+	}
+}
+
 // ChangeServers requests that the configuration consist of exactly these servers.
 // It returns immediately. The caller repeats the call until the result is Done.
 //

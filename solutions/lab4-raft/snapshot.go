@@ -1,6 +1,8 @@
 package raft
 
 import (
+	"time"
+
 	"distlabs/lab4-raft/raftapi"
 	"distlabs/labrpc"
 )
@@ -64,6 +66,7 @@ func (rf *Raft) sendInstallSnapshot(to labrpc.NodeID, p *progress, args *Install
 		return
 	}
 	rf.recordMatchAndCommit(p, args.LastIncludedIndex)
+	p.silentSince = time.Now() // 4E
 	rf.confirmReads(to, stamp) // 5C
 }
 
