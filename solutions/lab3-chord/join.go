@@ -10,6 +10,28 @@ import (
 	"distlabs/labrpc"
 )
 
+// A phase is a node's place in its life cycle:
+//
+//	from     to       when
+//	outside  member   Form is called
+//	outside  joining  Join finds the successor
+//	joining  member   the successor's Take brings the keys
+//	joining  outside  Join gives up
+//	member   outside  Join gives up after the Take, because no Notify was confirmed
+//	member   leaving  Leave is called
+//	leaving  outside  the successor has accepted the keys
+//	leaving  member   Leave gives up
+//
+// Only a member owns keys, so nobody can change a value while it moves between two nodes.
+type phase int
+
+const (
+	outside phase = iota // isn't in a ring, and has no successors
+	joining              // routes lookups, and is waiting for its keys
+	member               // routes lookups, and owns the keys in (predecessor, self]
+	leaving              // routes lookups, and is handing its keys to its successor
+)
+
 // Join adds the node to the ring of the node known. It returns nil when the node owns
 // its keys and its predecessor has been informed. (Stoica et al. 2001, section 4.4)
 //
@@ -19,46 +41,61 @@ import (
 // If options.Stabilise is not zero, the node then starts its rounds; see
 // [Chord.Stabilise].
 func (c *Chord) Join(known labrpc.NodeID) error {
-	found, err := c.find(chordapi.Contact{Machine: known}, c.self.ID, c.ping, c.self)
+	// Our successor is the current owner of our identifier. The lookup avoids this node,
+	// because others may still point to it from before a restart.
+	found, err := c.findOwner(chordapi.Contact{Machine: known}, c.self.ID, c.ping, c.self)
 	if err != nil {
 		return fmt.Errorf("chord: join through node %d: %w", known, err)
 	}
 	if found.Owner.ID == c.self.ID {
 		return fmt.Errorf("chord: join through node %d: node %d already has the identifier %v", known, found.Owner.Machine, c.self.ID)
 	}
-	c.mu.Lock()
-	c.successors = []chordapi.Contact{found.Owner}
-	c.mu.Unlock()
+	c.beginJoining(found.Owner)
+
+	// Introduce ourselves as in Stabilise. If the successor accepts us as its predecessor,
+	// it sends a Take, which makes us a member.
 	for range attempts {
-		if c.stabilise() && c.awaitTake() {
-			c.settle()
+		successor, ok := c.updateSuccessors()
+		if ok && c.notifySuccessor(successor) && c.awaitKeys() {
+			c.finishJoining()
 			return nil
 		}
 		c.env.Clock().Sleep(pause)
 	}
-	c.mu.Lock()
-	c.successors, c.predecessor = nil, nil
-	c.mu.Unlock()
+	c.abortJoining()
 	return fmt.Errorf("chord: join through node %d: no successor has sent the keys", known)
 }
 
-// awaitTake waits for the first Take. It returns false after a timeout.
-func (c *Chord) awaitTake() bool {
+// beginJoining puts this node into the ring, just before successor.
+func (c *Chord) beginJoining(successor chordapi.Contact) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.phase = joining
+	c.successors = []chordapi.Contact{successor}
+	c.keysArrived = make(chan struct{})
+}
+
+// awaitKeys waits until a Take has made this node a member. It returns false after a timeout.
+func (c *Chord) awaitKeys() bool {
+	c.mu.Lock()
+	keysArrived := c.keysArrived
+	c.mu.Unlock()
 	late := make(chan struct{})
 	go func() {
 		c.env.Clock().Sleep(patience)
 		close(late)
 	}()
 	select {
-	case <-c.given:
+	case <-keysArrived:
 		return true
 	case <-late:
 		return false
 	}
 }
 
-// settle informs the predecessor of this node, which owns its keys now.
-func (c *Chord) settle() {
+// finishJoining tells the predecessor about this new member, looks up the fingers and starts
+// the rounds.
+func (c *Chord) finishJoining() {
 	c.mu.Lock()
 	p := c.predecessor
 	c.mu.Unlock()
@@ -66,58 +103,15 @@ func (c *Chord) settle() {
 		c.call(*p, "Chord.NewSuccessor", &chordapi.NewSuccessorArgs{Node: c.self}, &chordapi.Ack{})
 	}
 	c.FixFingers()
-	c.begin()
+	c.maybeStartRounds()
 }
 
-// Leave gives the node's keys to its successor and informs both neighbours
-// (Chord.Leaving). From the beginning of the call, the node owns no keys and accepts
-// none. After Leave has returned nil, the node is in no ring and may be switched off.
-//
-// It returns an error if the node is alone, or if no successor has accepted the keys. The
-// node then stays in the ring and owns its keys again, and Leave may be called again.
-func (c *Chord) Leave() error {
-	c.mu.Lock()
-	if len(c.successors) == 0 || c.successors[0] == c.self {
-		c.mu.Unlock()
-		return errors.New("chord: leave: there is no other node in the ring")
-	}
-	c.leaving = true
-	c.mu.Unlock()
-	for range attempts {
-		c.Stabilise()
-		args := c.farewell()
-		var reply chordapi.LeavingReply
-		if c.call(args.Successors[0], "Chord.Leaving", args, &reply) && reply.Taken {
-			args.Items = nil
-			if args.HasPredecessor {
-				c.call(args.Predecessor, "Chord.Leaving", args, &chordapi.LeavingReply{})
-			}
-			c.mu.Lock()
-			defer c.mu.Unlock()
-			c.successors, c.predecessor = nil, nil
-			clear(c.items)
-			return nil
-		}
-		c.env.Clock().Sleep(pause)
-	}
+// abortJoining takes this node out of the ring again.
+func (c *Chord) abortJoining() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.leaving = false
-	return errors.New("chord: leave: no successor has accepted the keys")
-}
-
-// farewell returns the message that this node sends when it leaves.
-func (c *Chord) farewell() *chordapi.LeavingArgs {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	args := &chordapi.LeavingArgs{Node: c.self, Successors: c.successors}
-	if c.predecessor != nil {
-		args.Predecessor, args.HasPredecessor = *c.predecessor, true
-	}
-	for _, key := range slices.Sorted(maps.Keys(c.items)) {
-		args.Items = append(args.Items, chordapi.Item{Key: key, Value: c.items[key]})
-	}
-	return args
+	c.phase = outside
+	c.successors, c.predecessor = nil, nil
 }
 
 // Notify handles the message of a node that may be the predecessor. The node accepts it
@@ -131,34 +125,41 @@ func (c *Chord) farewell() *chordapi.LeavingArgs {
 func (c *Chord) Notify(args *chordapi.NotifyArgs, reply *chordapi.NotifyReply) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	p := c.predecessor
-	if p != nil {
+	if p := c.predecessor; p != nil {
 		reply.Predecessor, reply.HasPredecessor = *p, true
 	}
-	if c.leaving || !c.inCharge {
+	if c.phase != member {
 		return
 	}
-	if p != nil && *p != args.Node && !Between(args.Node.ID, p.ID, c.self.ID) {
+	if !c.mayBePredecessor(args.Node) {
 		return
 	}
 	reply.Accepted = true
 	c.predecessor = &args.Node
-	if items := c.foreign(); args.Joining || len(items) > 0 {
+	if items := c.foreignItems(); args.Joining || len(items) > 0 {
 		go c.handOver(args.Node, items)
 	}
 }
 
-// foreign returns the stored items that this node does not own. c.mu must be held.
-func (c *Chord) foreign() (items []chordapi.Item) {
+// mayBePredecessor reports whether node comes directly before this node, as far as this node
+// knows. c.mu must be held.
+func (c *Chord) mayBePredecessor(node chordapi.Contact) bool {
+	p := c.predecessor
+	return p == nil || *p == node || Between(node.ID, p.ID, c.self.ID)
+}
+
+// foreignItems returns the stored items that this node does not own. c.mu must be held.
+func (c *Chord) foreignItems() (items []chordapi.Item) {
 	for _, key := range slices.Sorted(maps.Keys(c.items)) {
-		if !c.mine(key) {
+		if !c.owns(key) {
 			items = append(items, chordapi.Item{Key: key, Value: c.items[key]})
 		}
 	}
 	return items
 }
 
-// handOver sends items to the predecessor, and deletes them after it has stored them.
+// handOver sends items to the predecessor, and deletes them once it has stored them. If the
+// predecessor has left in the meantime, the items are ours again and must stay.
 func (c *Chord) handOver(to chordapi.Contact, items []chordapi.Item) {
 	var reply chordapi.TakeReply
 	if !c.call(to, "Chord.Take", &chordapi.TakeArgs{From: c.self, Items: items}, &reply) || !reply.Taken {
@@ -167,18 +168,9 @@ func (c *Chord) handOver(to chordapi.Contact, items []chordapi.Item) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for _, item := range items {
-		if !c.mine(item.Key) {
+		if !c.owns(item.Key) {
 			delete(c.items, item.Key)
 		}
-	}
-}
-
-// NewSuccessor makes args.Node the successor if it is closer than the present one.
-func (c *Chord) NewSuccessor(args *chordapi.NewSuccessorArgs, reply *chordapi.Ack) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if len(c.successors) > 0 && Between(args.Node.ID, c.self.ID, c.successors[0].ID) {
-		c.successors = c.follow(args.Node, c.successors)
 	}
 }
 
@@ -189,7 +181,7 @@ func (c *Chord) NewSuccessor(args *chordapi.NewSuccessorArgs, reply *chordapi.Ac
 func (c *Chord) Take(args *chordapi.TakeArgs, reply *chordapi.TakeReply) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.leaving || len(c.successors) == 0 {
+	if c.phase == outside || c.phase == leaving {
 		return
 	}
 	for _, item := range args.Items {
@@ -198,10 +190,92 @@ func (c *Chord) Take(args *chordapi.TakeArgs, reply *chordapi.TakeReply) {
 		}
 	}
 	reply.Taken = true
-	if !c.inCharge {
-		c.inCharge = true
-		close(c.given)
+	if c.phase == joining {
+		c.phase = member
+		close(c.keysArrived)
 	}
+}
+
+// NewSuccessor makes args.Node the successor if it is closer than the present one.
+func (c *Chord) NewSuccessor(args *chordapi.NewSuccessorArgs, reply *chordapi.Ack) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.phase != outside && Between(args.Node.ID, c.self.ID, c.successors[0].ID) {
+		c.successors = c.successorList(args.Node, c.successors)
+	}
+}
+
+// Leave gives the node's keys to its successor and informs both neighbours
+// (Chord.Leaving). From the beginning of the call, the node owns no keys and accepts
+// none. After Leave has returned nil, the node is in no ring and may be switched off.
+//
+// It returns an error if the node is alone, or if no successor has accepted the keys. The
+// node then stays in the ring and owns its keys again, and Leave may be called again.
+func (c *Chord) Leave() error {
+	if err := c.beginLeaving(); err != nil {
+		return err
+	}
+	for range attempts {
+		c.Stabilise()
+		args := c.leavingArgs()
+		var reply chordapi.LeavingReply
+		if c.call(args.Successors[0], "Chord.Leaving", args, &reply) && reply.Taken {
+			// The keys are safe. The predecessor only needs to learn its new successors.
+			args.Items = nil
+			if args.HasPredecessor {
+				c.call(args.Predecessor, "Chord.Leaving", args, &chordapi.LeavingReply{})
+			}
+			c.finishLeaving()
+			return nil
+		}
+		c.env.Clock().Sleep(pause)
+	}
+	c.abortLeaving()
+	return errors.New("chord: leave: no successor has accepted the keys")
+}
+
+// beginLeaving makes this node stop serving its keys, unless nobody could take them over.
+func (c *Chord) beginLeaving() error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.phase != member {
+		return errors.New("chord: leave: the node isn't a member of a ring")
+	}
+	if c.successors[0] == c.self {
+		return errors.New("chord: leave: there is no other node in the ring")
+	}
+	c.phase = leaving
+	return nil
+}
+
+// leavingArgs returns the message that this node sends when it leaves.
+func (c *Chord) leavingArgs() *chordapi.LeavingArgs {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	args := &chordapi.LeavingArgs{Node: c.self, Successors: c.successors}
+	if c.predecessor != nil {
+		args.Predecessor, args.HasPredecessor = *c.predecessor, true
+	}
+	for _, key := range slices.Sorted(maps.Keys(c.items)) {
+		args.Items = append(args.Items, chordapi.Item{Key: key, Value: c.items[key]})
+	}
+	return args
+}
+
+// finishLeaving takes this node out of the ring once its successor has the keys.
+func (c *Chord) finishLeaving() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	clear(c.items)
+	c.phase = outside
+	c.successors, c.predecessor = nil, nil
+}
+
+// abortLeaving makes this node serve its keys again.
+func (c *Chord) abortLeaving() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.phase = member
 }
 
 // Leaving handles the message of a neighbour that leaves. The successor of args.Node
@@ -214,29 +288,24 @@ func (c *Chord) Take(args *chordapi.TakeArgs, reply *chordapi.TakeReply) {
 func (c *Chord) Leaving(args *chordapi.LeavingArgs, reply *chordapi.LeavingReply) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if len(c.successors) == 0 {
+	if c.phase == outside {
 		return
 	}
-	if p := c.predecessor; !c.leaving && (p == nil || *p == args.Node || Between(args.Node.ID, p.ID, c.self.ID)) {
+
+	// As the leaver's successor, take over its keys and its predecessor.
+	if c.phase != leaving && c.mayBePredecessor(args.Node) {
 		c.inheritItems(args)
 		reply.Taken = true
-		if p != nil && *p == args.Node {
+		if c.predecessor != nil && *c.predecessor == args.Node {
 			c.predecessor = nil
 			if args.HasPredecessor {
 				c.predecessor = &args.Predecessor
 			}
 		}
 	}
-	if i := slices.Index(c.successors, args.Node); i == 0 {
-		c.successors = c.follow(args.Successors[0], args.Successors[1:])
-	} else if i > 0 {
-		c.successors = slices.Concat(c.successors[:i], c.successors[i+1:])
-	}
-	for i, f := range c.fingers {
-		if f == args.Node {
-			c.fingers[i] = args.Successors[0]
-		}
-	}
+
+	// As either neighbour, stop routing lookups through the leaver.
+	c.bypassLeaver(args)
 }
 
 // inheritItems stores a leaving node's items. They may include stale copies, because a node
@@ -249,6 +318,21 @@ func (c *Chord) inheritItems(args *chordapi.LeavingArgs) {
 		weComeFirst := UpTo(Hash(item.Key, c.options.Bits), args.Node.ID, c.self.ID)
 		if !haveValue || !weComeFirst {
 			c.items[item.Key] = item.Value
+		}
+	}
+}
+
+// bypassLeaver removes a leaving node from the successor list and the finger table. c.mu must
+// be held.
+func (c *Chord) bypassLeaver(args *chordapi.LeavingArgs) {
+	if i := slices.Index(c.successors, args.Node); i == 0 {
+		c.successors = c.successorList(args.Successors[0], args.Successors[1:])
+	} else if i > 0 {
+		c.successors = slices.Concat(c.successors[:i], c.successors[i+1:])
+	}
+	for i, f := range c.fingers {
+		if f == args.Node {
+			c.fingers[i] = args.Successors[0]
 		}
 	}
 }

@@ -21,15 +21,14 @@ type Chord struct {
 	self    chordapi.Contact     // immutable
 	over    chan struct{}        // closed by Kill
 	end     sync.Once
-	given   chan struct{} // closed by the first Take
 
 	mu          sync.Mutex         // protects the fields below
+	phase       phase              // see join.go
+	keysArrived chan struct{}      // wakes Join when the phase changes from joining to member
 	predecessor *chordapi.Contact  // nil if unknown
-	successors  []chordapi.Contact // the nearest first; empty if the node is in no ring; replaced, never changed
+	successors  []chordapi.Contact // the nearest first; empty only while outside; never modified in place
 	fingers     []chordapi.Contact // row i is fingers[i-1]
-	inCharge    bool               // whether the node owns the keys in (predecessor, self]
-	leaving     bool
-	items       map[string]string // by key, because different keys may have the same identifier
+	items       map[string]string  // by key, because different keys may have the same identifier
 }
 
 // NewChord returns a node that is in no ring. Other nodes can reach it only after
@@ -40,7 +39,7 @@ func NewChord(env *labrpc.Env, options chordapi.RingOptions) *Chord {
 		id = *options.ID
 	}
 	return &Chord{env: env, options: options, self: chordapi.Contact{ID: id, Machine: env.ID()},
-		over: make(chan struct{}), given: make(chan struct{}), items: make(map[string]string)}
+		over: make(chan struct{}), items: make(map[string]string)}
 }
 
 // Kill stops the node. It sends nothing after that. Kill may be called more than once.
@@ -77,10 +76,12 @@ func (c *Chord) Form(members []chordapi.Contact) {
 	}
 	predecessor := members[(me+count-1)%count]
 	c.mu.Lock()
-	c.predecessor, c.successors, c.inCharge = &predecessor, successors, true
+	c.phase = member
+	c.predecessor = &predecessor
+	c.successors = successors
 	c.mu.Unlock()
-	c.fill(func(id chordapi.ID) (chordapi.Contact, bool) { return members[owner(id)], true })
-	c.begin()
+	c.fillFingers(func(id chordapi.ID) (chordapi.Contact, bool) { return members[owner(id)], true })
+	c.maybeStartRounds()
 }
 
 // Lookup finds the owner of an identifier: the first node that is up and whose
@@ -90,7 +91,7 @@ func (c *Chord) Form(members []chordapi.Contact) {
 // This node calls all nodes on the path itself (Chord.Next), and finally the owner
 // (Chord.Ping). If it has a predecessor and owns id itself, it may return immediately.
 func (c *Chord) Lookup(id chordapi.ID) (chordapi.Lookup, error) {
-	return c.find(c.self, id, c.ping)
+	return c.findOwner(c.self, id, c.ping)
 }
 
 // Owner returns the node that owns a key.
@@ -134,7 +135,7 @@ const (
 func (c *Chord) atOwner(key string, visit func(owner chordapi.Contact) (answered, mine bool)) error {
 	for range attempts {
 		mine := false
-		c.find(c.self, Hash(key, c.options.Bits), func(owner chordapi.Contact) (answered bool) {
+		c.findOwner(c.self, Hash(key, c.options.Bits), func(owner chordapi.Contact) (answered bool) {
 			answered, mine = visit(owner)
 			return answered
 		})
@@ -152,17 +153,17 @@ func (c *Chord) atOwner(key string, visit func(owner chordapi.Contact) (answered
 // starts before that node. If a node looked up all rows one after another, a round would
 // take seconds, and the ring would recover slowly.
 func (c *Chord) FixFingers() {
-	c.fill(func(id chordapi.ID) (chordapi.Contact, bool) {
+	c.fillFingers(func(id chordapi.ID) (chordapi.Contact, bool) {
 		found, err := c.Lookup(id)
 		return found.Owner, err == nil
 	})
 }
 
-// fill updates the finger table with the nodes that owner returns. If owner finds no
-// node for a row, the row does not change.
-func (c *Chord) fill(owner func(chordapi.ID) (chordapi.Contact, bool)) {
+// fillFingers updates the finger table with the nodes that owner returns. If owner finds
+// no node for a row, the row does not change.
+func (c *Chord) fillFingers(owner func(chordapi.ID) (chordapi.Contact, bool)) {
 	c.mu.Lock()
-	if len(c.successors) == 0 {
+	if c.phase == outside {
 		c.mu.Unlock()
 		return
 	}
@@ -187,26 +188,7 @@ func (c *Chord) fill(owner func(chordapi.ID) (chordapi.Contact, bool)) {
 
 // Next replies with one step of a lookup; see [chordapi.NextReply].
 func (c *Chord) Next(args *chordapi.NextArgs, reply *chordapi.NextReply) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	avoided := func(node chordapi.Contact) bool { return slices.Contains(args.Avoid, node) }
-	i := slices.IndexFunc(c.successors, func(s chordapi.Contact) bool { return !avoided(s) })
-	if i < 0 {
-		reply.Lost = true
-		return
-	}
-	reply.Node = c.successors[i]
-	if UpTo(args.ID, c.self.ID, reply.Node.ID) {
-		reply.Done = true
-		return
-	}
-	for _, known := range [][]chordapi.Contact{c.fingers, c.successors} {
-		for _, node := range known {
-			if Between(node.ID, reply.Node.ID, args.ID) && !avoided(node) {
-				reply.Node = node
-			}
-		}
-	}
+	*reply = c.lookupStep(args.ID, args.Avoid)
 }
 
 // Neighbours replies with the node's predecessor and successors.
@@ -224,7 +206,7 @@ func (c *Chord) Neighbours(args *chordapi.NeighboursArgs, reply *chordapi.Neighb
 func (c *Chord) Ping(args *chordapi.PingArgs, reply *chordapi.PingReply) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	reply.InRing = len(c.successors) > 0
+	reply.InRing = c.phase != outside
 }
 
 // Store stores a value if the node owns its key. Different keys may have the same
@@ -234,7 +216,7 @@ func (c *Chord) Ping(args *chordapi.PingArgs, reply *chordapi.PingReply) {
 func (c *Chord) Store(args *chordapi.StoreArgs, reply *chordapi.StoreReply) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if reply.Mine = c.mine(args.Key); reply.Mine {
+	if reply.Mine = c.owns(args.Key); reply.Mine {
 		c.items[args.Key] = args.Value
 	}
 }
@@ -246,13 +228,13 @@ func (c *Chord) Store(args *chordapi.StoreArgs, reply *chordapi.StoreReply) {
 func (c *Chord) Fetch(args *chordapi.FetchArgs, reply *chordapi.FetchReply) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if reply.Mine = c.mine(args.Key); reply.Mine {
+	if reply.Mine = c.owns(args.Key); reply.Mine {
 		reply.Value, reply.Found = c.items[args.Key]
 	}
 }
 
-// mine reports whether this node owns a key. c.mu must be held.
-func (c *Chord) mine(key string) bool {
-	return c.inCharge && !c.leaving &&
+// owns reports whether this node owns a key. c.mu must be held.
+func (c *Chord) owns(key string) bool {
+	return c.phase == member &&
 		(c.predecessor == nil || UpTo(Hash(key, c.options.Bits), c.predecessor.ID, c.self.ID))
 }

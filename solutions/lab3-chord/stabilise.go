@@ -7,15 +7,15 @@ import (
 	"distlabs/lab3-chord/chordapi"
 )
 
-// begin starts the rounds if the options require them.
-func (c *Chord) begin() {
+// maybeStartRounds starts the rounds if the options require them.
+func (c *Chord) maybeStartRounds() {
 	if c.options.Stabilise > 0 {
-		go c.maintain()
+		go c.runRounds()
 	}
 }
 
-// maintain performs rounds until the node is killed.
-func (c *Chord) maintain() {
+// runRounds performs rounds until the node is killed.
+func (c *Chord) runRounds() {
 	wait := func() time.Duration {
 		return c.options.Stabilise/2 + time.Duration(c.env.Rand().Int64N(int64(c.options.Stabilise)))
 	}
@@ -31,42 +31,52 @@ func (c *Chord) maintain() {
 //
 // If options.Stabilise is not zero, a node in a ring calls Stabilise, CheckPredecessor
 // and FixFingers at random intervals, options.Stabilise on average.
-func (c *Chord) Stabilise() { c.stabilise() }
+func (c *Chord) Stabilise() {
+	if successor, ok := c.updateSuccessors(); ok {
+		c.notifySuccessor(successor)
+	}
+}
 
-// stabilise is like Stabilise, and reports whether the successor has accepted this node
-// as its predecessor.
-func (c *Chord) stabilise() (accepted bool) {
+// updateSuccessors finds this node's current successor s, and rebuilds the successor list
+// from s's list. If it has to leave the list as it was, ok is false.
+func (c *Chord) updateSuccessors() (s chordapi.Contact, ok bool) {
 	c.mu.Lock()
-	before := c.successors
+	isOutside, before := c.phase == outside, c.successors
 	c.mu.Unlock()
-	if len(before) == 0 {
-		return false
+	if isOutside {
+		return s, false
 	}
-	s, around, ok := c.nearest()
+
+	// Step 1: skip crashed nodes.
+	s, around, ok := c.firstLiveSuccessor()
 	if !ok {
-		return false
+		return s, false
 	}
+
+	// Step 2: discover a node x that has joined between us and s.
 	if x := around.Predecessor; around.HasPredecessor && Between(x.ID, c.self.ID, s.ID) {
-		if more, ok := c.neighbours(x); ok {
+		if more, ok := c.askForNeighbours(x); ok {
 			s, around = x, more
 		}
 	}
+
+	// Step 3: rebuild the list, unless a node joined or left while we waited for the replies.
 	c.mu.Lock()
-	if len(c.successors) == 0 || c.successors[0] != before[0] {
-		c.mu.Unlock()
-		return false // a node has joined or left in the meantime
+	defer c.mu.Unlock()
+	if c.phase == outside || c.successors[0] != before[0] {
+		return s, false
 	}
-	c.successors = c.follow(s, around.Successors)
-	c.mu.Unlock()
-	return c.notify(s)
+	c.successors = c.successorList(s, around.Successors)
+	return s, true
 }
 
-// nearest returns the first successor that responds, or else the nearest finger, and its
-// neighbours.
-func (c *Chord) nearest() (s chordapi.Contact, around chordapi.NeighboursReply, ok bool) {
+// firstLiveSuccessor returns the first successor or finger that responds, and that node's
+// neighbours. If none responds, this node is alone and is its own successor. A joining node
+// fails instead, because it would otherwise start a second ring.
+func (c *Chord) firstLiveSuccessor() (s chordapi.Contact, around chordapi.NeighboursReply, ok bool) {
 	c.mu.Lock()
 	candidates := slices.Concat(c.successors, c.fingers)
-	if c.inCharge {
+	if c.phase != joining {
 		candidates = append(candidates, c.self)
 	}
 	c.mu.Unlock()
@@ -75,18 +85,18 @@ func (c *Chord) nearest() (s chordapi.Contact, around chordapi.NeighboursReply, 
 		if gone[s] {
 			continue
 		}
-		if around, ok := c.neighbours(s); ok {
+		if around, ok := c.askForNeighbours(s); ok {
 			return s, around, true
 		}
 		gone[s] = true
-		c.forget(s)
+		c.replaceFinger(s)
 	}
 	return s, around, false
 }
 
-// neighbours requests the neighbours of a node. If the node does not respond or is in no
+// askForNeighbours asks a node for its neighbours. If the node doesn't respond or isn't in a
 // ring, ok is false.
-func (c *Chord) neighbours(of chordapi.Contact) (reply chordapi.NeighboursReply, ok bool) {
+func (c *Chord) askForNeighbours(of chordapi.Contact) (reply chordapi.NeighboursReply, ok bool) {
 	if of == c.self {
 		c.Neighbours(&chordapi.NeighboursArgs{}, &reply)
 		return reply, true
@@ -95,9 +105,9 @@ func (c *Chord) neighbours(of chordapi.Contact) (reply chordapi.NeighboursReply,
 	return reply, ok && len(reply.Successors) > 0
 }
 
-// follow returns the successor list of this node if its successor is s: s, followed by
-// the nodes of list that are before this node, as many as fit.
-func (c *Chord) follow(s chordapi.Contact, list []chordapi.Contact) []chordapi.Contact {
+// successorList returns s followed by the nodes in list. The result ends when it is full, or
+// before it wraps around to this node.
+func (c *Chord) successorList(s chordapi.Contact, list []chordapi.Contact) []chordapi.Contact {
 	out := []chordapi.Contact{s}
 	if s == c.self {
 		return out
@@ -111,25 +121,30 @@ func (c *Chord) follow(s chordapi.Contact, list []chordapi.Contact) []chordapi.C
 	return out
 }
 
-// notify notifies the successor, and reports whether the successor has accepted this
-// node. From the reply a joining node learns its own predecessor. A node that is alone
-// becomes its own predecessor.
-func (c *Chord) notify(s chordapi.Contact) (accepted bool) {
+// notifySuccessor tells s that this node may be its predecessor, and reports whether s agreed.
+// A node that is alone becomes its own predecessor instead.
+func (c *Chord) notifySuccessor(s chordapi.Contact) (accepted bool) {
 	c.mu.Lock()
 	if s == c.self && c.predecessor == nil {
 		c.predecessor = &s
 	}
-	args := &chordapi.NotifyArgs{Node: c.self, Joining: !c.inCharge}
-	leaving := c.leaving
+	args := &chordapi.NotifyArgs{Node: c.self, Joining: c.phase == joining}
+	isStaying := c.phase == joining || c.phase == member
 	c.mu.Unlock()
-	var reply chordapi.NotifyReply
-	if s == c.self || leaving || !c.call(s, "Chord.Notify", args, &reply) || !reply.Accepted {
+	if s == c.self || !isStaying {
 		return false
 	}
+	var reply chordapi.NotifyReply
+	if !c.call(s, "Chord.Notify", args, &reply) || !reply.Accepted {
+		return false
+	}
+
+	// A joining node adopts s's previous predecessor. If the Take overtook this reply, another
+	// node may have notified us already, and the closer of the two wins.
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	isCloser := c.predecessor == nil || Between(reply.Predecessor.ID, c.predecessor.ID, c.self.ID)
-	if args.Joining && reply.HasPredecessor && reply.Predecessor != c.self && isCloser {
+	namesAnotherNode := reply.HasPredecessor && reply.Predecessor != c.self
+	if args.Joining && namesAnotherNode && c.mayBePredecessor(reply.Predecessor) {
 		c.predecessor = &reply.Predecessor
 	}
 	return true
