@@ -6,30 +6,45 @@ import (
 	"distlabs/lab3-chord/chordapi"
 )
 
-// ask requests a chunk from a neighbour, unless a request to it is under way. t.mu must
-// be held.
-func (t *Torrent) ask(n *neighbour) {
-	if !n.open || n.asked || t.dead {
+// A downloadState describes this peer's downloads from one neighbour.
+type downloadState struct {
+	allowed  bool // the neighbour has unchoked us
+	unchokes int  // how many Unchokes it has sent, so that we can recognise a stale refusal
+	pending  bool // we are waiting for the reply to a Request
+
+	thisPeriod int // correct chunks received in the current Choke period
+	lastPeriod int // correct chunks received in the period before
+}
+
+// recentChunks measures how fast the neighbour uploads to us.
+func (d *downloadState) recentChunks() int { return d.thisPeriod + d.lastPeriod }
+
+// maybeRequest requests a chunk from a neighbour if the neighbour has unchoked us, isn't
+// already sending us a chunk, and has one that we need. t.mu must be held.
+func (t *Torrent) maybeRequest(n *neighbour) {
+	if !n.download.allowed || n.download.pending || t.dead {
 		return
 	}
 	if i := t.rarest(n); i >= 0 {
-		n.asked, t.coming[i] = true, true
-		go t.download(n, i, n.opens)
+		n.download.pending, t.requested[i] = true, true
+		go t.download(n, i, n.download.unchokes)
 	}
 }
 
-// rarest returns the chunk to request from a neighbour, or -1 if there is none. t.mu
-// must be held.
+// rarest returns the rarest chunk that a neighbour has and we still need to request, or -1 if
+// there is none. It breaks ties at random, so that peers choose different chunks and can
+// trade them. t.mu must be held.
 func (t *Torrent) rarest(n *neighbour) int {
-	best, ties := -1, 0
+	best, fewest, ties := -1, 0, 0
 	for i, has := range n.have {
-		if !has || t.chunks[i] != nil || t.coming[i] {
+		if !has || t.chunks[i] != nil || t.requested[i] {
 			continue
 		}
-		switch {
-		case best < 0 || t.rarity[i] < t.rarity[best]:
-			best, ties = i, 1
-		case t.rarity[i] == t.rarity[best]:
+		switch copies := t.countCopies(i); {
+		case best < 0 || copies < fewest:
+			best, fewest, ties = i, copies, 1
+		case copies == fewest:
+			// Switching with probability 1/ties gives all tied chunks the same chance.
 			ties++
 			if t.env.Rand().IntN(ties) == 0 {
 				best = i
@@ -39,38 +54,46 @@ func (t *Torrent) rarest(n *neighbour) int {
 	return best
 }
 
-// download requests a chunk from a neighbour. opens is the number of Unchokes received
-// from it so far.
-func (t *Torrent) download(n *neighbour, i, opens int) {
+// countCopies returns how many neighbours have chunk i. t.mu must be held.
+func (t *Torrent) countCopies(i int) (copies int) {
+	for _, n := range t.neighbours {
+		if n.have[i] {
+			copies++
+		}
+	}
+	return copies
+}
+
+// download requests chunk i from a neighbour that has sent unchokesBefore Unchokes so far. It
+// then tries all neighbours again, because another one may have the chunk if this request failed.
+func (t *Torrent) download(n *neighbour, i, unchokesBefore int) {
 	var reply chordapi.RequestReply
 	ok := n.end.Call("Torrent.Request", &chordapi.RequestArgs{From: t.env.ID(), Chunk: i}, &reply)
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	n.asked, t.coming[i] = false, false
+	n.download.pending, t.requested[i] = false, false
 	switch {
 	case !ok:
-		t.leaves(n)
+		t.removeNeighbour(n)
 	case len(reply.Data) == 0:
-		n.open = n.open && n.opens > opens // choked, unless a later Unchoke has arrived
+		// The neighbour has choked us, unless its next Unchoke overtook this reply.
+		if n.download.unchokes == unchokesBefore {
+			n.download.allowed = false
+		}
 	case sha1.Sum(reply.Data) != t.meta.Chunks[i]:
-		t.refuse(n, i)
+		n.recordCorruptChunk(i)
 	default:
-		n.sent++
-		t.keep(i, reply.Data)
+		n.download.thisPeriod++
+		t.storeChunk(i, reply.Data)
 	}
 	for _, other := range t.neighbours {
-		t.ask(other)
+		t.maybeRequest(other)
 	}
 }
 
-// keep adds a correct chunk. t.mu must be held.
-func (t *Torrent) keep(i int, data []byte) {
+// storeChunk adds a correct chunk, which may make neighbours interested. t.mu must be held.
+func (t *Torrent) storeChunk(i int, data []byte) {
 	t.chunks[i] = data
 	t.got = append(t.got, i)
-	for _, n := range t.neighbours {
-		if !n.have[i] {
-			n.wants++
-		}
-	}
-	t.fill()
+	t.assignSlots(midPeriod)
 }

@@ -7,78 +7,72 @@ import (
 	"distlabs/labrpc"
 )
 
-// A peer learns the chunks of a neighbour from Handshakes and Haves. These may arrive in
-// any order, so each of them only adds chunks.
+// A neighbour is what this peer knows about another peer. Torrent.mu protects it.
+type neighbour struct {
+	id  labrpc.NodeID
+	end *labrpc.ClientEnd
 
-// neighbour returns the neighbour with this number. If there is none, it adds one,
-// because a node that sends a message considers this peer its neighbour. t.mu must be
-// held.
-func (t *Torrent) neighbour(id labrpc.NodeID) *neighbour {
+	have      []bool // the chunks that it has, except for the corrupt ones
+	corrupt   []bool // the chunks for which it sent us the wrong data
+	announced int    // we have told it about the chunks in Torrent.got[:announced]
+
+	download downloadState // from the neighbour to us
+	upload   uploadState   // from us to the neighbour
+}
+
+// recordBitfield records the chunks listed in a Handshake or its reply. It only adds chunks,
+// because a newer Have may have overtaken that message.
+func (n *neighbour) recordBitfield(have []bool) {
+	for i, has := range have {
+		if has {
+			n.recordChunk(i)
+		}
+	}
+}
+
+// recordChunk records that the neighbour has chunk i.
+func (n *neighbour) recordChunk(i int) {
+	if i < 0 || i >= len(n.have) || n.corrupt[i] {
+		return
+	}
+	n.have[i] = true
+}
+
+// recordCorruptChunk makes sure that we never ask the neighbour for chunk i again.
+func (n *neighbour) recordCorruptChunk(i int) {
+	n.corrupt[i] = true
+	n.have[i] = false
+}
+
+// findOrAddNeighbour returns the neighbour with this number. It adds an unknown peer, because
+// that peer's messages can overtake its reply to our Handshake. t.mu must be held.
+func (t *Torrent) findOrAddNeighbour(id labrpc.NodeID) *neighbour {
 	for _, n := range t.neighbours {
 		if n.id == id {
 			return n
 		}
 	}
 	n := &neighbour{
-		id:    id,
-		end:   t.env.Peer(id),
-		have:  make([]bool, len(t.chunks)),
-		wrong: make([]bool, len(t.chunks)),
-		wants: len(t.got),
+		id:      id,
+		end:     t.env.Peer(id),
+		have:    make([]bool, len(t.chunks)),
+		corrupt: make([]bool, len(t.chunks)),
 	}
 	t.neighbours = append(t.neighbours, n)
 	return n
 }
 
-// leaves removes a neighbour that has crashed. t.mu must be held.
-func (t *Torrent) leaves(n *neighbour) {
+// removeNeighbour forgets a crashed neighbour, which frees its slot. t.mu must be held.
+func (t *Torrent) removeNeighbour(n *neighbour) {
 	i := slices.Index(t.neighbours, n)
 	if i < 0 {
 		return
 	}
 	t.neighbours = slices.Delete(t.neighbours, i, i+1)
-	for i, has := range n.have {
-		if has {
-			t.rarity[i]--
-		}
+	if t.optimistic == n {
+		t.optimistic = nil
 	}
-	clear(n.have)
-	if t.lucky == n {
-		t.lucky = nil
-	}
-	t.fill()
-}
-
-// learns adds the chunks of a bitfield to those of a neighbour. t.mu must be held.
-func (t *Torrent) learns(n *neighbour, have []bool) {
-	for i, has := range have {
-		if has {
-			t.has(n, i)
-		}
-	}
-	t.ask(n)
-}
-
-// has records that a neighbour has a chunk. t.mu must be held.
-func (t *Torrent) has(n *neighbour, i int) {
-	if i < 0 || i >= len(n.have) || n.have[i] || n.wrong[i] {
-		return
-	}
-	n.have[i] = true
-	t.rarity[i]++
-	if t.chunks[i] != nil {
-		n.wants--
-	}
-}
-
-// refuse records that a neighbour has sent a wrong copy of a chunk. Its later Handshakes and
-// Haves do not change this. t.mu must be held.
-func (t *Torrent) refuse(n *neighbour, i int) {
-	n.wrong[i] = true
-	if n.have[i] {
-		n.have[i] = false
-		t.rarity[i]--
-	}
+	t.assignSlots(midPeriod)
 }
 
 // bitfield returns which chunks this peer has. t.mu must be held.
@@ -92,20 +86,23 @@ func (t *Torrent) bitfield() []bool {
 
 // announce announces this peer, and sends Handshakes to some of the peers in the reply.
 func (t *Torrent) announce() {
-	for _, id := range t.find() {
+	for _, id := range t.announceAndListPeers() {
 		t.mu.Lock()
-		known := slices.ContainsFunc(t.neighbours, func(n *neighbour) bool { return n.id == id })
-		if !known && !t.greeting[id] && id != t.env.ID() && len(t.neighbours)+len(t.greeting) < t.o.View {
-			t.greeting[id] = true
+		isNeighbour := slices.ContainsFunc(t.neighbours, func(n *neighbour) bool { return n.id == id })
+		isStranger := !isNeighbour && !t.handshaking[id] && id != t.env.ID()
+		if isStranger && len(t.neighbours)+len(t.handshaking) < t.o.View {
+			t.handshaking[id] = true
 			args := &chordapi.HandshakeArgs{From: t.env.ID(), Have: t.bitfield()}
-			go t.greet(id, args, len(t.got))
+			go t.sendHandshake(id, args, len(t.got))
 		}
 		t.mu.Unlock()
 	}
 }
 
-// find returns other peers of the swarm.
-func (t *Torrent) find() []labrpc.NodeID {
+// announceAndListPeers tells the tracker that this peer is up, and returns other peers in the
+// swarm.
+func (t *Torrent) announceAndListPeers() []labrpc.NodeID {
+	// 3E: a Finder replaces the tracker.
 	if t.o.Finder != nil {
 		peers, _ := t.o.Finder.Announce(t.meta.InfoHash)
 		return peers
@@ -115,42 +112,43 @@ func (t *Torrent) find() []labrpc.NodeID {
 	return reply.Peers
 }
 
-// greet sends a Handshake, which contains the first told chunks of t.got.
-func (t *Torrent) greet(id labrpc.NodeID, args *chordapi.HandshakeArgs, told int) {
+// sendHandshake makes a peer our neighbour if it responds. args lists the chunks in
+// t.got[:announced], so any later chunks still need a Have.
+func (t *Torrent) sendHandshake(id labrpc.NodeID, args *chordapi.HandshakeArgs, announced int) {
 	var reply chordapi.HandshakeReply
 	ok := t.env.Peer(id).Call("Torrent.Handshake", args, &reply)
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	delete(t.greeting, id)
+	delete(t.handshaking, id)
 	if !ok || t.dead {
 		return
 	}
-	n := t.neighbour(id)
-	n.told = max(n.told, told)
-	t.learns(n, reply.Have)
-	t.fill()
+	n := t.findOrAddNeighbour(id)
+	n.announced = max(n.announced, announced)
+	n.recordBitfield(reply.Have)
+	t.maybeRequest(n)
+	t.assignSlots(midPeriod)
 }
 
-// tellAll sends a Have to each neighbour that does not know all chunks of this peer.
-func (t *Torrent) tellAll() {
+// sendHaves sends a Have to each neighbour that does not know all chunks of this peer.
+func (t *Torrent) sendHaves() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for _, n := range t.neighbours {
-		if n.told < len(t.got) {
-			args := &chordapi.HaveArgs{From: t.env.ID(), Chunks: slices.Clone(t.got[n.told:])}
-			n.told = len(t.got)
-			go t.send(n, "Torrent.Have", args)
+		if n.announced < len(t.got) {
+			args := &chordapi.HaveArgs{From: t.env.ID(), Chunks: slices.Clone(t.got[n.announced:])}
+			n.announced = len(t.got)
+			go t.sendOrRemove(n, "Torrent.Have", args)
 		}
 	}
 }
 
-// send sends a message without an answer, and removes the neighbour if it does not
-// respond.
-func (t *Torrent) send(n *neighbour, method string, args any) {
+// sendOrRemove sends a message, and removes the neighbour if it doesn't acknowledge it.
+func (t *Torrent) sendOrRemove(n *neighbour, method string, args any) {
 	if n.end.Call(method, args, &chordapi.Ack{}) {
 		return
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.leaves(n)
+	t.removeNeighbour(n)
 }

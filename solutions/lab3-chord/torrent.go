@@ -8,6 +8,10 @@ import (
 	"distlabs/labrpc"
 )
 
+// A peer has three jobs. It tracks who has which chunks (neighbours.go), requests the rarest
+// chunks first (download.go), and chooses whom to upload to (choking.go). This file holds
+// its timers and message handlers.
+
 // A Torrent is a peer in the swarm of one file. It downloads missing chunks from its
 // neighbours and uploads chunks to some of them.
 type Torrent struct {
@@ -16,38 +20,16 @@ type Torrent struct {
 	o      chordapi.SwarmOptions // immutable
 	uplink *chordapi.Uplink      // has its own lock
 
-	mu         sync.Mutex // protects the fields below
-	dead       bool
-	chunks     [][]byte // nil for missing chunks
-	got        []int    // the chunks that the peer has, in the order of their arrival
-	coming     []bool   // the chunks that have been requested
-	rarity     []int    // number of neighbours that have each chunk
-	neighbours []*neighbour
-	greeting   map[labrpc.NodeID]bool // peers to which a Handshake is under way
-	lucky      *neighbour             // has the optimistic slot; may be nil
-	luckySince time.Time
-}
+	mu          sync.Mutex // protects the fields below
+	dead        bool
+	chunks      [][]byte // nil for missing chunks
+	got         []int    // the chunks that the peer has, in the order of their arrival
+	requested   []bool   // the chunks that have been requested
+	neighbours  []*neighbour
+	handshaking map[labrpc.NodeID]bool // peers to which a Handshake is under way
 
-// A neighbour is the state of another peer. Torrent.mu protects it.
-type neighbour struct {
-	id    labrpc.NodeID
-	end   *labrpc.ClientEnd
-	have  []bool
-	wrong []bool // chunks of which it has sent a wrong copy
-	told  int    // number of chunks in got that have been announced to it
-
-	wants int // number of chunks that it lacks and this peer has
-
-	open  bool // it has unchoked this peer
-	opens int  // number of its Unchokes
-	asked bool // a request to it is under way
-
-	unchoked bool      // this peer has unchoked it
-	knows    bool      // the value of unchoked that it has acknowledged
-	telling  bool      // a Choke or Unchoke is under way
-	since    time.Time // when unchoked last changed
-	sent     int       // chunks received from it since the last decision
-	sentOld  int       // chunks received in the period before that
+	optimistic      *neighbour // has the optimistic slot; may be nil
+	optimisticSince time.Time
 }
 
 // NewTorrent returns a peer that has the given chunks. Missing chunks are nil, and
@@ -56,8 +38,8 @@ type neighbour struct {
 func NewTorrent(env *labrpc.Env, meta chordapi.Metainfo, chunks [][]byte, o chordapi.SwarmOptions) *Torrent {
 	m := len(meta.Chunks)
 	t := &Torrent{env: env, meta: meta, o: o, uplink: chordapi.NewUplink(env.Clock(), o.Uplink),
-		chunks: make([][]byte, m), coming: make([]bool, m), rarity: make([]int, m),
-		greeting: make(map[labrpc.NodeID]bool)}
+		chunks: make([][]byte, m), requested: make([]bool, m),
+		handshaking: make(map[labrpc.NodeID]bool)}
 	copy(t.chunks, chunks)
 	for i, c := range t.chunks {
 		if c != nil {
@@ -74,8 +56,8 @@ func NewTorrent(env *labrpc.Env, meta chordapi.Metainfo, chunks [][]byte, o chor
 func (t *Torrent) Start() {
 	go t.announce()
 	go t.every(t.o.Period, t.announce)
-	go t.every(t.o.Choke, t.decide)
-	go t.every(t.o.Tell, t.tellAll)
+	go t.every(t.o.Choke, t.endPeriod)
+	go t.every(t.o.Tell, t.sendHaves)
 }
 
 // every calls do at regular intervals until the peer is killed.
@@ -102,6 +84,9 @@ func (t *Torrent) Missing() int {
 // missing is like Missing. t.mu must be held.
 func (t *Torrent) missing() int { return len(t.chunks) - len(t.got) }
 
+// isSeed reports whether this peer has the whole file. t.mu must be held.
+func (t *Torrent) isSeed() bool { return t.missing() == 0 }
+
 // Chunk returns chunk i, or nil if it is missing. The caller must not change it.
 func (t *Torrent) Chunk(i int) []byte {
 	t.mu.Lock()
@@ -114,13 +99,14 @@ func (t *Torrent) Chunk(i int) []byte {
 func (t *Torrent) Handshake(args *chordapi.HandshakeArgs, reply *chordapi.HandshakeReply) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	n := t.neighbour(args.From)
-	n.knows = false // after a restart, it has forgotten earlier messages
-	n.told = len(t.got)
-	t.learns(n, args.Have)
+	n := t.findOrAddNeighbour(args.From)
+	n.upload.ackedUnchoked = false // after a restart, it has forgotten earlier messages
+	n.announced = len(t.got)
+	n.recordBitfield(args.Have)
+	t.maybeRequest(n)
 	reply.Have = t.bitfield()
-	t.fill()
-	t.tell(n)
+	t.assignSlots(midPeriod)
+	t.maybeSendChokeState(n)
 }
 
 // Have records that args.From has received more chunks. It may arrive before the reply
@@ -128,46 +114,46 @@ func (t *Torrent) Handshake(args *chordapi.HandshakeArgs, reply *chordapi.Handsh
 func (t *Torrent) Have(args *chordapi.HaveArgs, reply *chordapi.Ack) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	n := t.neighbour(args.From)
+	n := t.findOrAddNeighbour(args.From)
 	for _, i := range args.Chunks {
-		t.has(n, i)
+		n.recordChunk(i)
 	}
-	t.ask(n)
-	t.fill()
+	t.maybeRequest(n)
+	t.assignSlots(midPeriod)
 }
 
 // Unchoke allows the peer to request chunks from args.From until a Choke arrives.
 func (t *Torrent) Unchoke(args *chordapi.UnchokeArgs, reply *chordapi.Ack) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	n := t.neighbour(args.From)
-	n.open = true
-	n.opens++
-	t.ask(n)
+	n := t.findOrAddNeighbour(args.From)
+	n.download.allowed = true
+	n.download.unchokes++
+	t.maybeRequest(n)
 }
 
 // Choke withdraws the permission of Unchoke.
 func (t *Torrent) Choke(args *chordapi.ChokeArgs, reply *chordapi.Ack) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.neighbour(args.From).open = false
+	t.findOrAddNeighbour(args.From).download.allowed = false
 }
 
 // Request replies with a chunk after the uplink has carried it. If args.From is choked
 // or the chunk is missing, it replies with no data immediately.
 func (t *Torrent) Request(args *chordapi.RequestArgs, reply *chordapi.RequestReply) {
-	if data := t.granted(args); data != nil {
+	if data := t.chunkToUpload(args); data != nil {
 		t.uplink.Carry()
 		reply.Data = data
 	}
 }
 
-// granted returns the requested chunk, or nil if the neighbour is choked or the chunk is
+// chunkToUpload returns the requested chunk, or nil if the neighbour is choked or the chunk is
 // missing.
-func (t *Torrent) granted(args *chordapi.RequestArgs) []byte {
+func (t *Torrent) chunkToUpload(args *chordapi.RequestArgs) []byte {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if !t.neighbour(args.From).unchoked || args.Chunk < 0 || args.Chunk >= len(t.chunks) {
+	if !t.findOrAddNeighbour(args.From).upload.unchoked || args.Chunk < 0 || args.Chunk >= len(t.chunks) {
 		return nil
 	}
 	return t.chunks[args.Chunk]
