@@ -27,7 +27,9 @@ type Bully struct {
 	known       bool // coordinator is valid
 }
 
-// An attempt is one attempt of this process to become the coordinator.
+// An attempt is one try at becoming the coordinator. Timers are never cancelled, so whatever
+// follows a timeout first checks that its attempt is still Bully.attempt. If it isn't, a
+// heavier process's VICTORY has ended the election.
 type attempt struct {
 	takenOver chan struct{}          // receives a value when a TAKE-OVER arrives
 	down      map[labrpc.NodeID]bool // processes that did not acknowledge the ELECTION; Bully.mu guards it
@@ -72,69 +74,72 @@ func (b *Bully) Elect() {
 		return
 	}
 	b.attempt = newAttempt()
-	go b.run(b.attempt)
+	go b.runElection(b.attempt)
 }
 
-// run repeats attempts until one of them ends with a VICTORY. The first one is a. A VICTORY of
-// another process sets b.attempt to nil, which run notices when its timer expires.
-func (b *Bully) run(a *attempt) {
+// runElection makes one attempt after another, starting with a, until this process or a
+// heavier one has won.
+func (b *Bully) runElection(a *attempt) {
+	rivals := b.heavierProcesses()
+	if len(rivals) == 0 {
+		b.maybeDeclareVictory(a)
+		return
+	}
 	for a != nil {
-		wait := b.call(a)
+		// Ask the heavier processes. If none takes over within T1, they are all down.
+		b.sendElections(a, rivals)
 		select {
 		case <-b.over:
 			return
-		case <-time.After(wait):
-			if b.win(a) {
-				b.announce(a)
-			}
+		case <-time.After(b.cfg.T1()):
+			b.maybeDeclareVictory(a)
 			return
 		case <-a.takenOver:
 		}
+
+		// A heavier process has taken over. If no VICTORY arrives within T2, it has crashed.
 		select {
 		case <-b.over:
 			return
 		case <-time.After(b.cfg.T2()):
-			a = b.again(a)
+			a = b.maybeStartOver(a)
 		}
 	}
 }
 
-// call sends ELECTION to all heavier processes. It returns how long to wait for a
-// TAKE-OVER: 0 if there are no heavier processes.
-func (b *Bully) call(a *attempt) (wait time.Duration) {
-	for i, peer := range b.env.Peers() {
-		to := labrpc.NodeID(i)
-		if !heavier(b.cfg, to, b.id) {
-			continue
+// heavierProcesses returns the processes that would beat this one, whether or not they are up.
+func (b *Bully) heavierProcesses() (ids []labrpc.NodeID) {
+	for id := range labrpc.NodeID(len(b.env.Peers())) {
+		if heavier(b.cfg, id, b.id) {
+			ids = append(ids, id)
 		}
-		wait = b.cfg.T1()
+	}
+	return ids
+}
+
+// sendElections sends ELECTION to all rivals in parallel, and records which of them are down.
+func (b *Bully) sendElections(a *attempt, rivals []labrpc.NodeID) {
+	for _, to := range rivals {
 		go func() {
-			if !peer.Call("Bully.Election", &electionapi.ElectionArgs{From: b.id}, &electionapi.Ack{}) {
+			isUp := b.env.Peers()[to].Call("Bully.Election", &electionapi.ElectionArgs{From: b.id}, &electionapi.Ack{})
+			if !isUp {
 				b.mu.Lock()
 				defer b.mu.Unlock()
 				a.down[to] = true
 			}
 		}()
 	}
-	return wait
 }
 
-// win makes this process the coordinator. It returns false if a has already ended.
-func (b *Bully) win(a *attempt) bool {
+// maybeDeclareVictory makes this process the coordinator and sends VICTORY to every process
+// that may be up. It does nothing if attempt a has already ended.
+func (b *Bully) maybeDeclareVictory(a *attempt) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.attempt != a {
-		return false
+		return
 	}
-	b.attempt = nil
-	b.coordinator, b.known = b.id, true
-	return true
-}
-
-// announce sends VICTORY to all processes that may be up.
-func (b *Bully) announce(a *attempt) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
+	b.endElection(b.id)
 	for i, peer := range b.env.Peers() {
 		if to := labrpc.NodeID(i); to != b.id && !a.down[to] {
 			go peer.Call("Bully.Victory", &electionapi.VictoryArgs{From: b.id}, &electionapi.Ack{})
@@ -142,9 +147,9 @@ func (b *Bully) announce(a *attempt) {
 	}
 }
 
-// again starts a new attempt, because no VICTORY has arrived within T2. It returns nil if
-// a has ended in the meantime.
-func (b *Bully) again(a *attempt) *attempt {
+// maybeStartOver replaces attempt a with a new attempt, which it returns. It returns nil if a
+// VICTORY has ended the election.
+func (b *Bully) maybeStartOver(a *attempt) *attempt {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.attempt != a {
@@ -152,6 +157,13 @@ func (b *Bully) again(a *attempt) *attempt {
 	}
 	b.attempt = newAttempt()
 	return b.attempt
+}
+
+// endElection records the winner, and ends this process's attempt if it has one. b.mu must be
+// held.
+func (b *Bully) endElection(winner labrpc.NodeID) {
+	b.coordinator, b.known = winner, true
+	b.attempt = nil
 }
 
 // Election handles an ELECTION of a lighter process, which expects a TAKE-OVER and then
@@ -184,8 +196,7 @@ func (b *Bully) Victory(args *electionapi.VictoryArgs, reply *electionapi.Ack) {
 	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.coordinator, b.known = args.From, true
-	b.attempt = nil
+	b.endElection(args.From)
 }
 
 // heavier reports whether p counts as heavier than q.
