@@ -17,7 +17,7 @@ import (
 //
 // A member repeats its request at regular intervals, and the coordinator repeats its
 // GRANT while others are waiting. In this way both notice a crash. Duplicate messages
-// have no effect.
+// are harmless.
 
 // A term is the time in which one process is the coordinator.
 type term struct {
@@ -35,21 +35,127 @@ func (t term) before(o term) bool {
 	) < 0
 }
 
-// A lockState is the coordinator's information about the lock. Member.mu guards it.
-type lockState struct {
-	term   term // immutable
-	ready  bool // every member has reported
-	held   bool
-	holder ticket // while held
+// A lockServer does the coordinator's work for one term.
+type lockServer struct {
+	member *Member // immutable; the member that runs this server
+	term   term    // immutable
+
+	// member.mu guards:
+	state  serverState
+	holder ticket // valid while the state is held
 	queue  []ticket
 }
 
-// enqueue adds t to the queue, unless it is already there or holds the lock.
-func (s *lockState) enqueue(t ticket) {
-	if s.held && s.holder == t || slices.Contains(s.queue, t) {
+// A serverState is what a server knows about the lock. A server starts by recovering, and then
+// alternates between free and held until it retires.
+type serverState int
+
+const (
+	recovering serverState = iota // somebody may still hold the lock from an earlier term
+	free                          // nobody holds the lock
+	held                          // the holder has the lock, or its GRANT is in flight
+	retired                       // a later term has begun, so this server must not grant again
+)
+
+// recoverHolder finds out whether a member holds the lock from an earlier term. Only then may
+// the server grant it.
+func (s *lockServer) recoverHolder() {
+	reports := s.collectReports()
+	s.member.mu.Lock()
+	defer s.member.mu.Unlock()
+	for _, r := range reports {
+		s.member.maybeAdoptTerm(r.Term)
+	}
+	if s.state == retired {
+		return
+	}
+	s.state = free
+	for _, r := range reports {
+		if r.Holding {
+			s.state, s.holder = held, r.Ticket
+		}
+	}
+	s.maybeGrant()
+}
+
+// collectReports announces the term to all members, including this one, and returns their
+// reports.
+func (s *lockServer) collectReports() []reportReply {
+	peers := s.member.env.Peers()
+	reports := make([]reportReply, len(peers))
+	var calls sync.WaitGroup
+	for i, peer := range peers {
+		calls.Go(func() { reports[i] = s.askForReport(peer) })
+	}
+	calls.Wait()
+	return reports
+}
+
+// askForReport asks one member whether it holds the lock.
+func (s *lockServer) askForReport(peer *labrpc.ClientEnd) reportReply {
+	var report reportReply
+	if isUp := peer.Call("lock.Report", &s.term, &report); !isUp {
+		return reportReply{Holding: false} // a crash releases the lock
+	}
+	return report
+}
+
+// enqueue adds t to the queue, unless it is already there or holds the lock. member.mu must be
+// held.
+func (s *lockServer) enqueue(t ticket) {
+	if s.isHeldBy(t) || slices.Contains(s.queue, t) {
 		return
 	}
 	s.queue = append(s.queue, t)
+}
+
+// isHeldBy reports whether ticket t holds the lock. member.mu must be held.
+func (s *lockServer) isHeldBy(t ticket) bool { return s.state == held && s.holder == t }
+
+// maybeGrant grants the lock to the first ticket in the queue if the lock is free. member.mu
+// must be held.
+func (s *lockServer) maybeGrant() {
+	if s.state != free || len(s.queue) == 0 {
+		return
+	}
+	s.state = held
+	s.holder, s.queue = s.queue[0], s.queue[1:]
+	go s.sendGrant(s.holder)
+}
+
+// sendGrant sends a GRANT for t, and takes the lock back if t's member can't be holding it.
+func (s *lockServer) sendGrant(t ticket) {
+	var reply grantReply
+	isUp := s.member.env.Peers()[t.Process].Call("lock.Grant", &grantArgs{s.term, t}, &reply)
+	s.member.mu.Lock()
+	defer s.member.mu.Unlock()
+	switch {
+	case !isUp:
+		s.release(t) // no message is lost, so the member has crashed
+	case s.term.before(reply.Term):
+		s.member.maybeAdoptTerm(reply.Term) // this server has been replaced
+	case !reply.Taken:
+		s.release(t) // the member has unlocked or restarted
+	}
+}
+
+// release passes the lock on if t holds it. member.mu must be held.
+func (s *lockServer) release(t ticket) {
+	if s.isHeldBy(t) {
+		s.state = free
+		s.maybeGrant()
+	}
+}
+
+// checkHolder repeats the holder's GRANT if others are waiting. This is how the server notices
+// that the holder has crashed, or has sent its RELEASE to another coordinator.
+func (s *lockServer) checkHolder() {
+	s.member.mu.Lock()
+	isContended, holder := s.state == held && len(s.queue) > 0, s.holder
+	s.member.mu.Unlock()
+	if isContended {
+		s.sendGrant(holder)
+	}
 }
 
 // The messages. A request and a release consist of a ticket only.
@@ -72,119 +178,29 @@ type (
 	}
 )
 
-// startTerm starts a new term and collects the reports of all members. If a member has
-// already seen a later term, the next call of startTerm starts one that is later still.
-func (m *Member) startTerm() {
-	m.mu.Lock()
-	mine := term{m.term.Number + 1, m.id, m.env.Life()}
-	m.term = mine
-	s := &lockState{term: mine}
-	m.state = s
-	m.mu.Unlock()
-
-	reports := m.reports(mine)
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	for _, r := range reports {
-		m.observe(r.Term)
-	}
-	if m.state != s {
-		return
-	}
-	for _, r := range reports {
-		if r.Holding {
-			s.held, s.holder = true, r.Ticket
-		}
-	}
-	s.ready = true
-	m.grantNext(s)
-}
-
-// reports returns the report of each member. The report of a member that is down is
-// empty.
-func (m *Member) reports(mine term) []reportReply {
-	peers := m.env.Peers()
-	reports := make([]reportReply, len(peers))
-	var calls sync.WaitGroup
-	for i, peer := range peers {
-		calls.Go(func() { peer.Call("lock.Report", &mine, &reports[i]) })
-	}
-	calls.Wait()
-	return reports
-}
-
-// observe remembers t if it is later than the latest known term. Then this member stops
-// being the coordinator. If it has been elected again, it starts a later term. m.mu must
-// be held.
-func (m *Member) observe(t term) {
-	if m.term.before(t) {
-		m.term, m.state = t, nil
-	}
-}
-
-// grantNext grants the lock to the first ticket in the queue if the lock is free. m.mu
-// must be held.
-func (m *Member) grantNext(s *lockState) {
-	if !s.ready || s.held || len(s.queue) == 0 {
-		return
-	}
-	s.held, s.holder, s.queue = true, s.queue[0], s.queue[1:]
-	go m.grant(s, s.holder)
-}
-
-// grant sends a GRANT for t, which may already hold the lock. If the member is down or no
-// longer needs the lock, the next ticket gets it. If the member has seen a later term,
-// this member stops being the coordinator.
-func (m *Member) grant(s *lockState, t ticket) {
-	var reply grantReply
-	m.env.Peers()[t.Process].Call("lock.Grant", &grantArgs{s.term, t}, &reply)
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	m.observe(reply.Term)
-	if !reply.Taken {
-		m.release(s, t)
-	}
-}
-
-// release frees the lock if t holds it. m.mu must be held.
-func (m *Member) release(s *lockState, t ticket) {
-	if m.state == s && s.holder == t {
-		s.held = false
-		m.grantNext(s)
-	}
-}
-
-// checkHolder repeats the GRANT of the holder if others are waiting.
-func (m *Member) checkHolder(s *lockState) {
-	m.mu.Lock()
-	due, holder := s.held && len(s.queue) > 0, s.holder
-	m.mu.Unlock()
-	if due {
-		m.grant(s, holder)
-	}
-}
-
-// A lock is the RPC service of a member.
+// A lock receives a member's messages. Request and Release are for its server, and Grant and
+// Report are for its client.
 type lock struct{ m *Member }
 
-// Request adds a ticket to the queue.
+// Request adds a ticket to the queue. If the term hasn't started yet, it drops the request,
+// which the client will repeat.
 func (l *lock) Request(args *ticket, reply *requestReply) {
 	coordinator, known := l.m.elector.Chosen()
 	reply.IsCoordinator = known && coordinator == l.m.id
 	l.m.mu.Lock()
 	defer l.m.mu.Unlock()
-	if s := l.m.state; s != nil {
+	if s := l.m.server; s != nil {
 		s.enqueue(*args)
-		l.m.grantNext(s)
+		s.maybeGrant()
 	}
 }
 
-// Release frees the lock.
+// Release frees the lock if the ticket holds it.
 func (l *lock) Release(args *ticket, reply *electionapi.Ack) {
 	l.m.mu.Lock()
 	defer l.m.mu.Unlock()
-	if l.m.state != nil {
-		l.m.release(l.m.state, *args)
+	if s := l.m.server; s != nil {
+		s.release(*args)
 	}
 }
 
@@ -193,23 +209,27 @@ func (l *lock) Grant(args *grantArgs, reply *grantReply) {
 	m := l.m
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.observe(args.Term)
+	m.maybeAdoptTerm(args.Term)
 	reply.Term = m.term
-	if args.Term != m.term || args.Ticket != m.ticket || m.stage == idle {
-		return
+	if args.Term != m.term {
+		return // a later coordinator may have granted the lock to somebody else
 	}
-	if m.stage == waiting {
-		m.stage = holding
-		close(m.granted)
+	if args.Ticket != m.client.ticket || m.client.stage == idle {
+		return // the client has finished with this ticket
+	}
+	if m.client.stage == waiting {
+		m.client.stage = holding
+		close(m.client.granted)
 	}
 	reply.Taken = true
 }
 
-// Report reports whether this member holds the lock.
+// Report tells a new coordinator whether this member holds the lock. Adopting the new term keeps
+// a "no" true, because the member will refuse any earlier GRANT that is still in flight.
 func (l *lock) Report(args *term, reply *reportReply) {
 	m := l.m
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.observe(*args)
-	*reply = reportReply{Term: m.term, Holding: m.stage == holding, Ticket: m.ticket}
+	m.maybeAdoptTerm(*args)
+	*reply = reportReply{Term: m.term, Holding: m.client.stage == holding, Ticket: m.client.ticket}
 }

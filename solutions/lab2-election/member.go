@@ -22,20 +22,25 @@ type Member struct {
 
 	mu sync.Mutex
 	// mu guards:
-	term    term // the latest known term
-	stage   stage
-	ticket  ticket        // of the last Lock
-	granted chan struct{} // closed when this ticket is granted
-	state   *lockState    // of this member's last term as the coordinator; nil if it has seen a later term
+	term   term        // the latest known term
+	client lockClient  // this member's own use of the lock
+	server *lockServer // nil unless this member started the latest known term; see lock.go
 }
 
-// A stage is the state of a member's last ticket.
+// A lockClient tracks a member's most recent call of Lock.
+type lockClient struct {
+	stage   stage
+	ticket  ticket
+	granted chan struct{} // wakes Lock when the stage changes from waiting to holding
+}
+
+// A stage says how far a client has got with its ticket.
 type stage int
 
 const (
-	idle stage = iota
-	waiting
-	holding
+	idle    stage = iota // until Lock is called
+	waiting              // until a GRANT arrives; the poller keeps sending requests
+	holding              // until Unlock is called
 )
 
 // A ticket identifies a call of Lock, also after a restart.
@@ -61,7 +66,7 @@ func NewMember(env *labrpc.Env, cfg electionapi.Config) *Member {
 // Start is called each time the process starts, after NewMember.
 func (m *Member) Start() {
 	m.elector.Start()
-	go m.run()
+	go m.runPoller()
 }
 
 // Kill stops the member. Its goroutines should end, and a Lock that is waiting returns
@@ -78,11 +83,13 @@ func (m *Member) Chosen() (labrpc.NodeID, bool) { return m.elector.Chosen() }
 // Only one goroutine at a time uses Lock and Unlock.
 func (m *Member) Lock() bool {
 	m.mu.Lock()
-	m.ticket = ticket{m.id, m.env.Life(), m.ticket.Number + 1}
-	m.stage = waiting
+	m.client.ticket = ticket{Process: m.id, Life: m.env.Life(), Number: m.client.ticket.Number + 1}
+	m.client.stage = waiting
 	granted := make(chan struct{})
-	m.granted = granted
+	m.client.granted = granted
 	m.mu.Unlock()
+
+	// There is nothing to send here: runPoller sees that we are waiting, and requests the lock.
 	select {
 	case <-granted:
 		return true
@@ -95,44 +102,78 @@ func (m *Member) Lock() bool {
 func (m *Member) Unlock() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.stage = idle
-	released := m.ticket
+	m.client.stage = idle
+	released := m.client.ticket
 	if coordinator, known := m.elector.Chosen(); known {
 		// If the coordinator crashes before this message arrives, the next one finds out.
 		go m.env.Peers()[coordinator].Call("lock.Release", &released, &electionapi.Ack{})
 	}
 }
 
-// run calls tick at regular intervals.
-func (m *Member) run() {
+// runPoller drives the protocol. Nothing wakes a member after a crash or an election, so it
+// keeps checking what its roles require. Repeating a request does three jobs at once:
+// it asks for the lock, detects a crashed coordinator, and refills a new coordinator's queue.
+// The price is that even a first request has to wait for the next tick.
+func (m *Member) runPoller() {
 	for m.env.Sleep(m.cfg.Bound) {
 		m.tick()
 	}
 }
 
-// tick does the regular work of the coordinator, if this member is the coordinator, and
-// repeats the member's own request.
+// tick does one round of the poller's work. The state may change while it waits for a reply,
+// but a stale request is harmless: the client will refuse the resulting GRANT.
 func (m *Member) tick() {
 	coordinator, known := m.elector.Chosen()
 	m.mu.Lock()
-	s, stage, wanted := m.state, m.stage, m.ticket
+	server, client := m.server, m.client
 	m.mu.Unlock()
 
-	switch {
-	case !known || coordinator != m.id:
-	case s == nil:
-		m.startTerm()
-	default:
-		m.checkHolder(s)
+	// As the coordinator, first find out who holds the lock, and from then on watch the holder.
+	if known && coordinator == m.id {
+		if server == nil {
+			server = m.startTerm()
+			server.recoverHolder()
+		} else {
+			server.checkHolder()
+		}
 	}
-	if stage == waiting && (!known || !m.request(coordinator, wanted)) {
-		m.elector.Elect()
+
+	// As a client, request the lock. If no coordinator answers, we need a new one.
+	if client.stage == waiting {
+		reachedCoordinator := known && m.sendRequest(coordinator, client.ticket)
+		if !reachedCoordinator {
+			m.elector.Elect()
+		}
 	}
 }
 
-// request sends a request to the coordinator. It returns false if that process is down or
-// is not the coordinator.
-func (m *Member) request(coordinator labrpc.NodeID, wanted ticket) bool {
+// sendRequest asks the coordinator for the lock. It returns false if that process is down or
+// is no longer the coordinator.
+func (m *Member) sendRequest(coordinator labrpc.NodeID, wanted ticket) bool {
 	var reply requestReply
-	return m.env.Peers()[coordinator].Call("lock.Request", &wanted, &reply) && reply.IsCoordinator
+	isUp := m.env.Peers()[coordinator].Call("lock.Request", &wanted, &reply)
+	return isUp && reply.IsCoordinator
+}
+
+// startTerm starts a term with this member as the coordinator, and returns the term's server.
+func (m *Member) startTerm() *lockServer {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.maybeAdoptTerm(term{Number: m.term.Number + 1, Coordinator: m.id, Life: m.env.Life()})
+	m.server = &lockServer{member: m, term: m.term, state: recovering}
+	return m.server
+}
+
+// maybeAdoptTerm moves on to term t if it is later than ours, which retires our server. If this
+// member is still the elected coordinator, its next tick will start an even later term. m.mu
+// must be held.
+func (m *Member) maybeAdoptTerm(t term) {
+	if !m.term.before(t) {
+		return
+	}
+	m.term = t
+	if m.server != nil {
+		m.server.state = retired
+		m.server = nil
+	}
 }
