@@ -30,17 +30,41 @@ func isStep(c kvapi.Command) bool {
 	return c.Op == kvapi.Freeze || c.Op == kvapi.Take || c.Op == kvapi.Forget
 }
 
-// lookupStep is lookup for a step of a move. The holding shows whether the group has taken the step.
-// So a step needs no session, which would keep the contents.
-func (s *store) lookupStep(c kvapi.Command) (kvapi.Status, kvapi.Result) {
-	shard := kvapi.ShardOf(c.Key)
-	switch h := s.holdings[shard]; {
-	case c.Version > h.Move, c.Version == h.Move && h.State == frozen && c.Op == kvapi.Forget:
-		return "", kvapi.Result{}
-	case c.Version == h.Move && h.State == frozen && c.Op == kvapi.Freeze:
-		return kvapi.Done, kvapi.Result{OK: true, Value: s.contents(shard)}
+// checkDuplicateStep is checkDuplicate for a step of a move. It consults the holding instead of
+// a session, because any client may repeat a step.
+func (s *store) checkDuplicateStep(c kvapi.Command) (out outcome, isDuplicate bool) {
+	if s.isNewStep(c) {
+		return outcome{}, false
 	}
-	return kvapi.Done, kvapi.Result{}
+	return s.stepOutcome(c), true
+}
+
+// executeStep takes a step of a move, unless the group has already taken it. The step's serial
+// makes the client's earlier commands old. Its result stays out of the session, which would
+// otherwise keep the shard's contents after Forget.
+func (s *store) executeStep(c kvapi.Command) outcome {
+	if s.isNewStep(c) {
+		s.take(c)
+		s.sessions[c.Client] = session{Serial: c.Serial}
+	}
+	return s.stepOutcome(c)
+}
+
+// isNewStep reports whether a step belongs to a later move, or is the Forget that a frozen shard
+// is waiting for.
+func (s *store) isNewStep(c kvapi.Command) bool {
+	h := s.holdings[kvapi.ShardOf(c.Key)]
+	return c.Version > h.Move || c.Version == h.Move && h.State == frozen && c.Op == kvapi.Forget
+}
+
+// stepOutcome returns the outcome of a step that the group has taken. A Freeze returns the shard's
+// contents for as long as the shard is frozen for that move.
+func (s *store) stepOutcome(c kvapi.Command) outcome {
+	shard := kvapi.ShardOf(c.Key)
+	if h := s.holdings[shard]; c.Version == h.Move && h.State == frozen && c.Op == kvapi.Freeze {
+		return outcome{status: kvapi.Done, result: kvapi.Result{OK: true, Value: s.contents(shard)}}
+	}
+	return outcome{status: kvapi.Done}
 }
 
 // take takes a new step of a move.
@@ -79,4 +103,24 @@ func (s *store) add(contents string) {
 			s.sessions[client] = theirs
 		}
 	}
+}
+
+// maybeRedirect replaces NotLeader by Elsewhere if the command belongs to another group, so that
+// the client doesn't search for this group's leader.
+//
+// Don't be tempted to check this before proposing the command. A new leader may need that log
+// entry to commit the earlier ones, which may include this shard's Take. (Raft §5.4.2)
+func (kv *KV) maybeRedirect(c kvapi.Command, out outcome) outcome {
+	if out.status == kvapi.NotLeader && kv.belongsElsewhere(c) {
+		return outcome{status: kvapi.Elsewhere}
+	}
+	return out
+}
+
+// belongsElsewhere reports whether c is a new command on a key that this group doesn't serve.
+func (kv *KV) belongsElsewhere(c kvapi.Command) bool {
+	kv.mu.Lock()
+	defer kv.mu.Unlock()
+	_, isDuplicate := kv.store.checkDuplicate(c)
+	return !isStep(c) && !isDuplicate && !kv.store.serves(c.Key)
 }

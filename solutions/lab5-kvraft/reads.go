@@ -15,19 +15,19 @@ type reader struct {
 
 // read reads a key without a log entry. It gets an index from the Raft and waits until the
 // server has executed the log up to there. (Ongaro's dissertation, §6.4)
-func (kv *KV) read(key string) (result kvapi.Result, ok bool) {
+func (kv *KV) read(key string) outcome {
 	index, ok := kv.rf.ReadIndex()
 	if !ok {
-		return kvapi.Result{}, false
+		return outcome{status: kvapi.NotLeader}
 	}
 	select {
 	case <-kv.reached(index):
 	case <-kv.done:
-		return kvapi.Result{}, false
+		return outcome{status: kvapi.NotLeader}
 	}
 	kv.mu.Lock()
 	defer kv.mu.Unlock()
-	return kv.store.get(key), true
+	return outcome{status: kvapi.Done, result: kv.store.get(key)}
 }
 
 // reached returns a channel that is closed when the server has executed index.
