@@ -20,6 +20,7 @@ import (
 	"distlabs/grader/recipe"
 	"distlabs/grader/sandbox"
 	"distlabs/grader/say"
+	"distlabs/grader/store"
 	"distlabs/grader/trial/trialtest"
 )
 
@@ -107,9 +108,12 @@ func getASentence(t *testing.T, labName, healthy string, bad []badSample) {
 	require.NoError(t, err)
 	handIns, _, err := handin.Discover([]string{dir}, lab.Dirs())
 	require.NoError(t, err)
+	// The gradings take turns with one store, so that only the first builds and runs the stubs.
+	db, err := store.Open(t.Context(), filepath.Join(t.TempDir(), "runs.db"), store.Work)
+	require.NoError(t, err)
+	t.Cleanup(func() { require.NoError(t, db.Close()) })
 	for _, b := range bad {
 		t.Run(b.student, func(t *testing.T) {
-			t.Parallel()
 			some := *lab.Plain()
 			some.Parts = nil
 			for _, name := range []string{b.test, healthy} {
@@ -119,7 +123,7 @@ func getASentence(t *testing.T, labName, healthy string, bad []badSample) {
 			}
 			at := slices.IndexFunc(handIns, func(h handin.HandIn) bool { return h.Student == b.student })
 			require.GreaterOrEqual(t, at, 0)
-			grade := gradeOnce(t, &some, handIns[at])[0]
+			grade := gradeOnce(t, db, &some, handIns[at])[0]
 			bad := grade.Parts[0].Tests[0]
 			other := grade.Parts[1].Tests[0]
 			require.Equal(t, marks.Pass, other.Verdict)
@@ -175,7 +179,7 @@ func TestCostlyAServiceOnABadRaft(t *testing.T) {
 	some.Parts = []marks.Part{{Name: "5A", Tests: []marks.Test{test}}}
 	_, files, err := recipe.Submission(course, lab, "samples/class/lab5-kvraft/eve.txtar")
 	require.NoError(t, err)
-	grade := gradeOnce(t, &some, handInOf(t, "eve", files))[0]
+	grade := gradeOnce(t, nil, &some, handInOf(t, "eve", files))[0]
 	require.Zero(t, grade.Points)
 	require.Equal(t, marks.Own, grade.Ground)
 	require.Regexp(t, `^lab4-raft/election\.go:\d+:\d+: .*termOfLast undefined`, grade.Trouble.Lines[0])
@@ -259,8 +263,8 @@ func handInOf(t *testing.T, student string, files map[string][]byte) handin.Hand
 	return handin.HandIn{Student: student, Path: dir}
 }
 
-// gradeOnce grades submissions with one run of each test, without a sandbox.
-func gradeOnce(t *testing.T, lab *marks.Lab, handIns ...handin.HandIn) []*marks.Grade {
+// gradeOnce grades submissions with one run of each test, without a sandbox. If db is nil, it uses a temporary store.
+func gradeOnce(t *testing.T, db *store.Store, lab *marks.Lab, handIns ...handin.HandIn) []*marks.Grade {
 	t.Helper()
 	grading := &batch.Grading{
 		Course:   theCourse(t),
@@ -269,6 +273,7 @@ func gradeOnce(t *testing.T, lab *marks.Lab, handIns ...handin.HandIn) []*marks.
 		Jobs:     2,
 		Scratch:  t.TempDir(),
 		Progress: say.Silent{},
+		Store:    db,
 	}
 	grades, err := grading.Grade(t.Context(), handIns, func(*marks.Grade) error { return nil })
 	require.NoError(t, err)
