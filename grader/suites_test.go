@@ -119,6 +119,9 @@ func testFilesIn(tree release.Tree, dir string) []string {
 	})
 }
 
+// unoptimized speeds up compiling the packages on the command line. Their imports still come from Go's cache.
+const unoptimized = "-gcflags=-N -l -dwarf=false"
+
 // testsCompile compiles the tests in a folder of the course, with some files added or replaced. A nil file is removed.
 func testsCompile(t *testing.T, dir string, files release.Tree) {
 	course, scratch := theCourse(t), t.TempDir()
@@ -132,6 +135,7 @@ func testsCompile(t *testing.T, dir string, files release.Tree) {
 	}
 	overlay := filepath.Join(scratch, "overlay.json")
 	require.NoError(t, source.WriteOverlay(replace, overlay))
-	out, err := course.Go(t.Context(), "test", "-c", "-vet=off", "-overlay", overlay, "-o", scratch, "./"+dir).CombinedOutput()
+	// Unlike go test -c, this doesn't link a binary.
+	out, err := course.Go(t.Context(), "list", "-test", "-export", unoptimized, "-overlay", overlay, "./"+dir).CombinedOutput()
 	require.NoError(t, err, "%s", out)
 }
