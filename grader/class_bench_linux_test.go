@@ -114,7 +114,9 @@ func (c *measuredClass) background(cmd *exec.Cmd) *exec.Cmd {
 	return cmd
 }
 
-func (c *measuredClass) measure(name string, args ...string) { c.measureWhile(func() {}, name, args...) }
+func (c *measuredClass) measure(name string, args ...string) {
+	c.measureWhile(func() {}, name, args...)
+}
 
 // measureWhile runs the grader while it calls meanwhile. It reports the CPU time of the grader and its children, and the
 // peak memory of the grader alone. Bubblewrap hides the CPU time of builds and runs, which is the same for any class here.
