@@ -87,7 +87,7 @@ func (f *extensionsFile) unreadGrant(line sheet.Line, isRead bool, students []in
 		if read.Commit == "" && f.mayBeCommit(line, i) {
 			e.Commit = line.Cell(i)
 		}
-		if e != before {
+		if !e.until.Equal(before.until) || !e.handedIn.Equal(before.handedIn) || e.Commit != before.Commit {
 			problem = cmp.Or(problem, f.problemWith(line, i, isRead))
 		}
 	}
