@@ -41,6 +41,11 @@ func TestCostlyAutograderGradesAHandIn(t *testing.T) {
 			require.NotContains(t, name, "hidden")
 		}
 	}
+	// In a container, setup.sh installs the grader's version of Go in this folder. Here, it may hold another one.
+	const installedGo = "/usr/local/go"
+	require.Contains(t, string(files["env.sh"]), installedGo)
+	goRoot := strings.TrimSpace(output(t, course.Root, "go", "env", "GOROOT"))
+	files["env.sh"] = bytes.ReplaceAll(files["env.sh"], []byte(installedGo), []byte(goRoot))
 	root := t.TempDir()
 	unzip(t, files, filepath.Join(root, "source"))
 
