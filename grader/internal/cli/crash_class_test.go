@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"maps"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -61,25 +60,13 @@ func newCrashClass(t *testing.T) *crashClass {
 	return c
 }
 
-// rememberingGo stands in for the go command. It asks the real one each question about the course only once.
-const rememberingGo = `#!/bin/sh
-case $1 in
-list | env) answer="$0.$(echo "$PWD $*" | cksum)" ;;
-*) exec "$REAL_GO" "$@" ;;
-esac
-[ -e "$answer" ] || { "$REAL_GO" "$@" >"$answer.$$" && mv "$answer.$$" "$answer"; } || exit
-exec cat "$answer"
-`
-
-// shortenStartup installs rememberingGo and disables bubblewrap. Those two programs take most of the time when a class is
-// graded from stored runs, and neither touches the report.
+// shortenStartup remembers the answers of go and git, and disables bubblewrap. Those programs take most of the time when a
+// class is graded from stored runs, and none of them touches the report.
 func shortenStartup(t *testing.T) {
-	realGo, err := exec.LookPath("go")
-	require.NoError(t, err)
 	bin := t.TempDir()
-	require.NoError(t, os.WriteFile(filepath.Join(bin, "go"), []byte(rememberingGo), 0o755))
+	rememberAnswers(t, bin, "go", goQuestions)
+	rememberAnswers(t, bin, "git", "*describe*")
 	require.NoError(t, os.WriteFile(filepath.Join(bin, "bwrap"), []byte("#!/bin/sh\nexit 1\n"), 0o755))
-	t.Setenv("REAL_GO", realGo)
 	t.Setenv("PATH", bin+string(os.PathListSeparator)+os.Getenv("PATH"))
 }
 

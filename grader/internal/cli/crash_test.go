@@ -31,18 +31,24 @@ func TestOverrideSurvivesCrashes(t *testing.T) {
 
 func TestCostlyCommandsSurviveCrashes(t *testing.T) {
 	trialtest.Costly(t)
-	graded := func(t *testing.T) *crashClass {
+	db := filepath.Join(t.TempDir(), "runs.db") // shared, so that only the first grading compiles the class
+	newClass := func(t *testing.T) *crashClass {
 		c := newCrashClass(t)
+		c.db = db
+		return c
+	}
+	graded := func(t *testing.T) *crashClass {
+		c := newClass(t)
 		c.mustRun(c.grade(), c.override("ada"))
 		return c
 	}
 	t.Run("override", func(t *testing.T) {
-		c := newCrashClass(t)
+		c := newClass(t)
 		c.mustRun(c.grade())
 		c.stopEverywhere(c.override("ada"), c.override("ben"))
 	})
 	t.Run("first grade", func(t *testing.T) {
-		c := newCrashClass(t)
+		c := newClass(t)
 		c.onlyCrashes = true
 		c.stopEverywhere(c.grade(), c.grade("-dry-run"))
 	})
@@ -58,7 +64,7 @@ func TestCostlyCommandsSurviveCrashes(t *testing.T) {
 		c.stopEverywhere(c.grade("-parts", "0A"), c.override("ben"))
 	})
 	t.Run("grade that keeps a copy of the report", func(t *testing.T) {
-		c := newCrashClass(t)
+		c := newClass(t)
 		c.onlyCrashes = true
 		c.mustRun(c.grade("-deadline", "2020-01-01", "-roster", "", "-column", ""), c.override("ada"))
 		c.stopEverywhere(c.grade("-deadline", "2021-01-01"), c.grade("-dry-run"))

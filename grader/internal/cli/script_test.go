@@ -21,15 +21,27 @@ import (
 )
 
 // TestScripts runs the scripts in testdata/scripts. The README there describes their commands and variables.
-func TestScripts(t *testing.T) { runScripts(t, "testdata/scripts") }
+func TestScripts(t *testing.T) { runScripts(t, "testdata/scripts", nil) }
 
-// TestCostlyScripts runs the scripts that grade a class several times.
+// TestCostlyScripts runs the scripts that grade a class several times. Nearly all of them would compile the stubs and the
+// reference, so each gets a copy of a database with those results.
 func TestCostlyScripts(t *testing.T) {
 	trialtest.Costly(t)
-	runScripts(t, "testdata/scripts/costly")
+	toy, db := trialtest.Toy(t), filepath.Join(t.TempDir(), "results.db")
+	mustRunGrader(t, toy, "grade", "-unsafe", "-lab", "lab0-toy", "-runs", "1", "-db", db, "-o", t.TempDir(),
+		toy.Path("solutions/lab0-toy"))
+	results := []byte(trialtest.ReadText(t, db))
+	bin := t.TempDir()
+	rememberAnswers(t, bin, "go", goQuestions)
+
+	runScripts(t, "testdata/scripts/costly", func(e *testscript.Env) error {
+		e.Setenv("PATH", bin+string(os.PathListSeparator)+e.Getenv("PATH"))
+		return os.WriteFile(e.Getenv("DB"), results, 0o644)
+	})
 }
 
-func runScripts(t *testing.T, dir string) {
+// runScripts runs the scripts in a folder. If prepare isn't nil, it is called before each script.
+func runScripts(t *testing.T, dir string, prepare func(*testscript.Env) error) {
 	root := trialtest.Toy(t).Root
 	testscript.Run(t, testscript.Params{
 		Dir: dir,
@@ -43,7 +55,10 @@ func runScripts(t *testing.T, dir string) {
 				e.Setenv("GIT_"+role+"_NAME", "student")
 				e.Setenv("GIT_"+role+"_EMAIL", "student@example.org")
 			}
-			return trialtest.ShareGoCaches(e)
+			if err := trialtest.ShareGoCaches(e); err != nil || prepare == nil {
+				return err
+			}
+			return prepare(e)
 		},
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"append":      appendFile,
