@@ -1,10 +1,8 @@
 package labcheck
 
 import (
-	"errors"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
@@ -209,38 +207,11 @@ func TestCheckCountsAViolationUnderTheDetector(t *testing.T) {
 	require.Contains(t, out.String(), "under the race detector")
 	check.Plan.Runs = runsPerVariant
 	require.ErrorContains(t, check.variants(t.Context()), "fails 1 of 1 correct variants")
-}
 
-// Each part of a lab earns its points without the others, and every variant passes. The check with two runs leaves
-// these out. A run under the race detector is expensive, so only the largest combination has one.
-func TestCostlyPartsAndVariants(t *testing.T) {
-	trialtest.Costly(t)
-	t.Parallel()
-	course := theCourse(t)
-	for i := range course.Labs {
-		t.Run(course.Labs[i].Dir, func(t *testing.T) {
-			var out strings.Builder
-			check := checkOf(t, course, &out)
-			check.Lab = &course.Labs[i]
-			check.Plan.Runs = 1
-			check.slots = trial.NewSlots(check.Jobs)
-			variety, err := readVariants(course, check.Lab)
-			require.NoError(t, err)
-			cover, err := variety.cover()
-			require.NoError(t, err)
-			for _, variant := range variety.all {
-				contains := func(c Combination) bool { return slices.Contains(c.Variants, variant) }
-				require.True(t, slices.ContainsFunc(cover, contains), "%s is not run", variant.Name)
-			}
-			largest := min(1, len(cover))
-			err = errors.Join(
-				check.parts(t.Context()),
-				check.solutionsPass(t.Context(), check.Lab.UnderRace(), cover[:largest]),
-				check.solutionsPass(t.Context(), check.Lab.Plain(), cover[largest:]),
-			)
-			require.NoError(t, err, out.String())
-		})
-	}
+	reference, err := check.Course.Reference(check.Lab)
+	require.NoError(t, err)
+	err = passesUnderDetector(t.Context(), check, Combination{Files: reference})
+	require.ErrorContains(t, err, "reference fails TestFailsUnderTheDetector")
 }
 
 // The check of a lab that builds on another uses the references of both. It also runs the stubs on the

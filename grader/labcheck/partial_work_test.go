@@ -42,6 +42,7 @@ func TestCostlyPartialWork(t *testing.T) {
 			suite, shared, err := check.buildShared(t.Context(), reader.reference, work.programs)
 			require.NoError(t, err)
 			require.Len(t, shared, len(work.programs), "the recipes must compile, and may only edit function bodies")
+			writeOnlyDiagrams(t, suite)
 
 			for _, part := range check.Lab.Parts {
 				if work.steps[part.Name] == nil && work.imperfect[part.Name] == nil {

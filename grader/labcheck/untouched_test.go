@@ -30,25 +30,30 @@ func TestCostlyUntouchedParts(t *testing.T) {
 			check := checkOf(t, course, new(strings.Builder))
 			check.Lab = course.Labs[i].Plain()
 			check.slots = trial.NewSlots(check.Jobs)
-			suites := make(map[string]*trial.Suite) // by program, because a program may lack several parts
-			testsFail := func(t *testing.T, c Combination, tests []marks.Test) {
+			shared := buildPrerequisites(t, check)
+			suites := make(map[string]*trial.Suite) // by variant, because a variant may lack several parts
+			suiteOf := func(t *testing.T, c Combination) *trial.Suite {
 				name := say.Slug(c.Name())
 				if suites[name] == nil {
 					suite, _, err := check.build(t.Context(), name, c.Files, check.Lab.Hidden(), plan)
 					require.NoError(t, err)
+					writeOnlyDiagrams(t, suite)
 					suites[name] = suite
 				}
-				results, err := check.runTests(t.Context(), suites[name], tests, plan, 1)
+				return suites[name]
+			}
+			testsFail := func(t *testing.T, suite *trial.Suite, tests []marks.Test) {
+				results, err := check.runTests(t.Context(), suite, tests, plan, 1)
 				require.NoError(t, err)
 				allRunsFail(t, tests, results)
 			}
 			for _, part := range check.Lab.Parts {
 				t.Run(part.Name, func(t *testing.T) {
 					t.Run("prerequisites", func(t *testing.T) {
-						testsFail(t, prerequisitesOf(t, course, check.Lab, part), part.Tests)
+						testsFail(t, shared.Solution(part.Name, t.TempDir()), part.Tests)
 					})
 					for _, c := range variantsWithout(t, course, check.Lab, part) {
-						t.Run(c.Name(), func(t *testing.T) { testsFail(t, c, part.Tests) })
+						t.Run(c.Name(), func(t *testing.T) { testsFail(t, suiteOf(t, c), part.Tests) })
 					}
 				})
 			}
@@ -56,8 +61,30 @@ func TestCostlyUntouchedParts(t *testing.T) {
 	}
 }
 
+// buildPrerequisites returns a shared suite with a program for each part, which has only that part's prerequisites.
+func buildPrerequisites(t *testing.T, check *Check) *trial.Suite {
+	reader := newStageReader(t, check.Course, check.Lab)
+	programs := make(map[string]map[string][]byte)
+	for _, part := range check.Lab.Parts {
+		programs[part.Name] = withBodies(t, reader.reference, bodiesIn(t, prerequisitesOf(t, check.Course, check.Lab, part)))
+	}
+	suite, shared, err := check.Course.BuildShared(check.Lab, reader.reference, programs, check.Lab.Hidden(), t.TempDir())
+	require.NoError(t, err)
+	require.Len(t, shared, len(programs))
+	writeOnlyDiagrams(t, suite)
+	return suite
+}
+
+// writeOnlyDiagrams makes a suite's failing runs leave the same files as in a grading. Writing the other formats of their
+// traces would take a fifth of the time.
+func writeOnlyDiagrams(t *testing.T, suite *trial.Suite) {
+	bin, err := suite.Binary(t.Context(), false)
+	require.NoError(t, err)
+	bin.Env = append(bin.Env, "DISTLABS_ONLY_DIAGRAM=1")
+}
+
 // prerequisitesOf returns the reference with only the parts that a part and its tests build on.
-func prerequisitesOf(t *testing.T, course *trial.Course, lab *marks.Lab, part marks.Part) Combination {
+func prerequisitesOf(t *testing.T, course *trial.Course, lab *marks.Lab, part marks.Part) map[string][]byte {
 	on := slices.Clone(part.On)
 	for _, test := range part.Tests {
 		on = append(on, test.On)
@@ -67,7 +94,7 @@ func prerequisitesOf(t *testing.T, course *trial.Course, lab *marks.Lab, part ma
 	parts = slices.DeleteFunc(parts, func(name string) bool { return name == part.Name }) // a test may use a later part
 	files, err := withParts(course, lab, parts)
 	require.NoError(t, err)
-	return Combination{Files: files, Parts: parts, unfinished: true}
+	return files
 }
 
 // variantsWithout returns the variants that are whole programs and don't implement a part.
