@@ -65,7 +65,7 @@ func newCrashClass(t *testing.T) *crashClass {
 func shortenStartup(t *testing.T) {
 	bin := t.TempDir()
 	rememberAnswers(t, bin, "go", goQuestions)
-	rememberAnswers(t, bin, "git", "*describe*")
+	rememberAnswers(t, bin, "git", "*' log '*")
 	require.NoError(t, os.WriteFile(filepath.Join(bin, "bwrap"), []byte("#!/bin/sh\nexit 1\n"), 0o755))
 	t.Setenv("PATH", bin+string(os.PathListSeparator)+os.Getenv("PATH"))
 }
