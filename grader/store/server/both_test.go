@@ -199,9 +199,12 @@ func chunk(run int) store.Chunk {
 }
 
 // A server hands out a chunk once, or again if its worker stopped or failed, and only to workers of the same version.
-// A chunk that has ended can be added again.
+// A chunk that has ended can be added again. The smallest pool of connections is enough for all this.
 func TestQueue(t *testing.T) {
-	s, err := store.Open(t.Context(), storetest.Postgres(t).Address, store.Work)
+	address := storetest.Postgres(t).Address
+	_, err := store.Open(t.Context(), address+"&pool_max_conns=1", store.Work)
+	require.ErrorContains(t, err, "at least 2")
+	s, err := store.Open(t.Context(), address+"&pool_max_conns=2", store.Work)
 	require.NoError(t, err)
 	defer s.Close()
 	other, err := s.Queue("v2")

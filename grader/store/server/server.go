@@ -36,6 +36,9 @@ func (servers) Open(ctx context.Context, address string, access store.Access,
 	if err != nil {
 		return nil, nil, err
 	}
+	if config.MaxConns < 2 && access != store.Look { // one connection holds locks, so queries would wait forever
+		return nil, nil, errors.New("pool_max_conns must be at least 2")
+	}
 	config.AfterConnect = limitSilence
 	// The pool closes an unused connection before the server ends it and logs an error.
 	config.MaxConnIdleTime = longestSilence / 2

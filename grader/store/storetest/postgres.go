@@ -112,12 +112,12 @@ func (s *Server) run(program string, args ...string) error {
 	return nil
 }
 
-// folder returns the folder with the programs of the newest PostgreSQL, or "".
+// folder returns the folder with PostgreSQL's programs, or "". It prefers the version in the PATH, then the newest.
 func folder() string {
 	places, _ := filepath.Glob("/usr/lib/postgresql/*/bin") // the pattern is well formed
 	slices.Reverse(places)
 	if path, err := exec.LookPath("pg_ctl"); err == nil {
-		places = append(places, filepath.Dir(path))
+		places = slices.Insert(places, 0, filepath.Dir(path))
 	}
 	for _, dir := range places {
 		_, noServer := exec.LookPath(filepath.Join(dir, "pg_ctl"))
