@@ -257,12 +257,12 @@ func checkStatement(o *marks.Outcome, test marks.Test, p *Ending, passed bool) (
 			Detail: failureLines(p.Stdout),
 		})
 	case !s.Started && (fault.NeverStarted(p.Stderr) || strings.HasPrefix(p.Stderr, "attest: ")):
-		return "the process did not start: " + p.Stderr
+		return whyNotStarted(p)
 	case s.Started && len(s.Records) == 0 && p.Exit == exitPanic && strings.HasPrefix(p.Stderr, "flag provided but not defined"):
 		return "the suite does not accept the simulator's flags; check that it imports simtest"
 	case !s.Started && unloaded.MatchString(p.Stderr):
 		return "the process did not start because it was built for a newer or different C library than this " +
-			"computer has: " + p.Stderr
+			"computer's sandbox has (" + strings.TrimSpace(p.Stderr) + "). " + compilerAdvice()
 	default:
 		return earlyExit(o, p)
 	}

@@ -20,5 +20,6 @@ import "embed"
 // the keys under which the grader stores outcomes, so the grader repeats all runs if this code changes. These
 // files do not depend on the package's other files.
 //
-//go:embed advice.go box.go build.go check.go course.go overlay.go pairs.go run.go schedule.go stacks.go statement.go
+//go:embed advice.go box.go build.go c_compiler.go cache.go check.go course.go
+//go:embed overlay.go pairs.go run.go schedule.go stacks.go statement.go
 var Source embed.FS

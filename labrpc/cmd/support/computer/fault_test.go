@@ -15,6 +15,8 @@ func TestFault(t *testing.T) {
 			"go: creating work dir: mkdir /tmp/go-build1: no space left on device",
 			"go: failed to trim cache: write /home/ada/.cache/go-build/trim.txt: disk quota exceeded",
 			"/usr/bin/ld: final link failed: No space left on device",
+			"lab0-toy/a_test.go:2:8: could not import distlabs/lab0-toy (can't find export data (bufio: buffer full))",
+			`C:\my labs\a.go:2:8: could not import sync (expected $$ marker, but found "\x00" (recompile package))`,
 		},
 		"Close other programs": {
 			"fork/exec /usr/local/go/pkg/tool/linux_amd64/link: cannot allocate memory",
@@ -43,6 +45,9 @@ func TestFault(t *testing.T) {
 		"lab0-toy/counter.go:3:15: cannot use \"signal: killed",
 		"lab0-toy/counter.go:3:15: cannot use `a\nno space left on device\nb`",
 		"/home/ada/my course/lab0-toy/counter.go:3:15: cannot use `a\npermission denied\nb`",
+		`lab0-toy/counter.go:3:8: could not import x (invalid package name: "")`,
+		`lab0-toy/counter.go:3:15: cannot use "a.go:1:1: could not import x (EOF)" as int value`,
+		"lab0-toy/counter.go:3:15: cannot use `\na.go:1:1: could not import x (EOF)\n` as int value",
 		"listen tcp 127.0.0.1:80: bind: permission denied",
 		"runtime.main_main·f: function main is undeclared in the main package",
 	} {
