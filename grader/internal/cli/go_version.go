@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"os/exec"
 	"sync"
 
 	"distlabs/grader/internal/goadvice"
@@ -21,6 +22,20 @@ func (g *gradeOptions) writesScores() bool   { return !g.DryRun }
 func (*regradeCommand) writesScores() bool   { return true }
 func (*correctCommand) writesScores() bool   { return true }
 func (*autogradeCommand) writesScores() bool { return true }
+
+// dropGoRoot removes GOROOT from the environment, unless the go command needs it to find its own files. Conda and
+// environment modules set it, and another go command in the PATH would then report its own version but use their
+// compiler.
+func dropGoRoot(ctx context.Context) {
+	if os.Getenv("GOROOT") == "" {
+		return
+	}
+	cmd := exec.CommandContext(ctx, "go", "env", "GOROOT")
+	cmd.Env = append(cmd.Environ(), "GOROOT=", "GOTOOLCHAIN=local")
+	if cmd.Run() == nil {
+		os.Unsetenv("GOROOT")
+	}
+}
 
 // checkGoVersion returns an error if the course does not work with the version of Go that compiles submissions.
 func checkGoVersion(ctx context.Context, course *trial.Course) error {

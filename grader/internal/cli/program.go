@@ -37,6 +37,7 @@ func (p *Program) Main() {
 	context.AfterFunc(ctx, stop)
 
 	line := mustParse(p, os.Args[1:])
+	dropGoRoot(ctx)
 	exitOnError(line.run(ctx, p.openCourse))
 }
 

@@ -11,9 +11,10 @@ import (
 func Version() string { return goversion.Tested[len(goversion.Tested)-1] }
 
 // Command returns the shell command that selects [Version]. The grader runs the first go command in the PATH with
-// GOTOOLCHAIN=local, so setting that variable alone would not affect an installed grader.
+// GOTOOLCHAIN=local, so setting that variable alone would not affect an installed grader. The command clears
+// GOROOT, because conda and environment modules point it at their own version.
 func Command() string {
-	return `export PATH="$(GOTOOLCHAIN=` + Version() + ` go env GOROOT)/bin:$PATH" GOTOOLCHAIN=local`
+	return `export PATH="$(GOTOOLCHAIN=` + Version() + ` go env GOROOT)/bin:$PATH" GOTOOLCHAIN=local GOROOT=`
 }
 
 // Explain adds advice to the error of a build or a tool if the version of Go is untested. Otherwise it returns err.

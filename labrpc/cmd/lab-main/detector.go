@@ -8,7 +8,6 @@ import (
 	"path/filepath"
 	"regexp"
 	"runtime"
-	"slices"
 	"strings"
 
 	"distlabs/labrpc/cmd/support/computer"
@@ -37,22 +36,47 @@ func whyNoDetector(out string) error {
 	}
 	release, _ := os.ReadFile("/etc/os-release") // only Linux has it
 	install := "to install one, " + installCompiler(runtime.GOOS, string(release))
+	chosen, installed := os.Getenv("CC"), installedCompiler()
+	missing := missingCompiler.FindStringSubmatch(out)
 	switch {
-	case !hasCCompiler():
+	case installed == "" && !isInstalled(chosen):
 		return noDetector("the race detector needs a C compiler; " + install)
 	case strings.Contains(out, "CGO_ENABLED=1"):
 		return noDetector("the race detector needs cgo; set the environment variable CGO_ENABLED to 1")
+	case missing != nil && installed != "": // conda's Go expects a compiler that it doesn't install
+		return noDetector(fmt.Sprintf("Go can't find the C compiler %s; %s", missing[1], switchCompiler(installed)))
+	}
+	advice := install
+	if chosen != "" && installed != "" && filepath.Base(chosen) != installed {
+		advice = switchCompiler(installed)
 	}
 	return noDetector(fmt.Sprintf("the race detector needs a working C compiler, but yours failed (%s); %s",
-		firstError(out), install))
+		firstError(out), advice))
 }
 
-// hasCCompiler reports whether a C compiler is installed. It may not work.
-func hasCCompiler() bool {
-	return slices.ContainsFunc([]string{os.Getenv("CC"), "gcc", "clang"}, func(name string) bool {
-		_, err := exec.LookPath(name)
-		return err == nil
-	})
+var missingCompiler = regexp.MustCompile(`C compiler "(.*?)" not found`)
+
+// installedCompiler returns the name of a C compiler in the PATH, or "". It may not work.
+func installedCompiler() string {
+	for _, name := range []string{"gcc", "clang"} {
+		if isInstalled(name) {
+			return name
+		}
+	}
+	return ""
+}
+
+func isInstalled(program string) bool {
+	_, err := exec.LookPath(program)
+	return err == nil
+}
+
+// switchCompiler returns the advice that makes Go use another C compiler.
+func switchCompiler(name string) string {
+	if os.Getenv("CC") != "" { // it overrides go env -w
+		return fmt.Sprintf("to use %s instead, set the environment variable CC to %[1]s", name)
+	}
+	return fmt.Sprintf("to use %s instead, run: go env -w CC=%[1]s", name)
 }
 
 // firstError returns the first line of the output of go that is not a heading.

@@ -36,6 +36,27 @@ func TestWhyNoDetector(t *testing.T) {
 	require.NotErrorIs(t, errors.New("another error"), errNoDetector)
 }
 
+// A student who has a C compiler is told how to use it, not how to install it.
+func TestAdviceForAnInstalledCompiler(t *testing.T) {
+	const missing = "# runtime/cgo\n" + `cgo: C compiler "conda-cc" not found: exec: "conda-cc": not found in $PATH`
+	for _, tc := range []struct{ installed, variable, out, want string }{
+		{"gcc", "", missing, "conda-cc; to use gcc instead, run: go env -w CC=gcc"},
+		{"clang", "", missing, "go env -w CC=clang"},
+		{"gcc", "conda-cc", missing, "variable CC to gcc"},
+		{"gcc", "icc", "no licence", "variable CC to gcc"},
+		{"gcc", "gcc", "stdlib.h is missing", "to install one"},
+		{"make", "", missing, "to install one"},
+	} {
+		dir := t.TempDir()
+		for _, suffix := range []string{"", ".exe"} {
+			require.NoError(t, os.WriteFile(filepath.Join(dir, tc.installed+suffix), nil, 0o777))
+		}
+		t.Setenv("PATH", dir)
+		t.Setenv("CC", tc.variable)
+		require.ErrorContains(t, whyNoDetector(tc.out), tc.want)
+	}
+}
+
 // The page of a lab counts more than the one that applies to all labs.
 func TestRaceCosts(t *testing.T) {
 	l := lab{name: "lab1-fake", root: t.TempDir()}

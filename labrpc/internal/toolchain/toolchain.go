@@ -5,6 +5,7 @@ package toolchain
 
 import (
 	"fmt"
+	"os"
 	"os/exec"
 	"slices"
 	"strings"
@@ -38,7 +39,11 @@ func Untested(env ...string) string {
 
 // HowToSwitch returns the instructions for switching to the newest tested version, and back.
 func HowToSwitch() string {
-	return "To switch to a tested version, run:\n    go env -w GOTOOLCHAIN=" + Newest() +
+	first := ""
+	if os.Getenv("GOTOOLCHAIN") != "" { // conda sets it, and it overrides go env -w
+		first = "unset the environment variable GOTOOLCHAIN, and then "
+	}
+	return "To switch to a tested version, " + first + "run:\n    go env -w GOTOOLCHAIN=" + Newest() +
 		"\nTo undo this after the course, or if the download fails, run:\n    go env -w GOTOOLCHAIN=auto"
 }
 

@@ -21,3 +21,11 @@ func TestIsTested(t *testing.T) {
 		require.Equal(t, tested, IsTested(version), version)
 	}
 }
+
+// The environment overrides go env -w.
+func TestHowToSwitch(t *testing.T) {
+	t.Setenv("GOTOOLCHAIN", "local")
+	require.Contains(t, HowToSwitch(), "unset")
+	t.Setenv("GOTOOLCHAIN", "")
+	require.NotContains(t, HowToSwitch(), "unset")
+}
