@@ -65,8 +65,10 @@ var graderLine = regexp.MustCompile(`(?m)^(?:exec "\S*/|ExecStart=\S*/)?grader"?
 func TestThePageOnManyMachines(t *testing.T) {
 	page, err := os.ReadFile("../../docs/many-machines.md")
 	require.NoError(t, err)
+	services, err := os.ReadFile("../../docs/maintainers/worker-services.md")
+	require.NoError(t, err)
 	t.Setenv(store.AddressVariable, "postgres://db/grades")
-	lines := graderLine.FindAllStringSubmatch(string(page), -1)
+	lines := graderLine.FindAllStringSubmatch(string(page)+string(services), -1)
 	require.Len(t, lines, 6)
 	for _, m := range lines {
 		line := m[1]
