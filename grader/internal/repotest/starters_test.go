@@ -34,6 +34,7 @@ var starters = map[string]string{
 	"grader/internal/fetch/processes.go":        "lsof, to find running gits",
 	"grader/release/verify.go":                  "the program lab of a release",
 	"grader/release/reference.go":               "the same, on the reference solution",
+	"grader/trial/build.go":                     "the go command, by its full path",
 	"grader/trial/linter.go":                    "the grader itself, which then runs lint",
 	"grader/sandbox/bubblewrap_linux.go":        "bubblewrap, to read its version",
 	"grader/sandbox/inside_linux.go":            "the program in a sandbox, in its own place",
