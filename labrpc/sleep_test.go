@@ -2,6 +2,8 @@ package labrpc_test
 
 import (
 	"fmt"
+	"math"
+	"math/rand/v2"
 	"testing"
 	"time"
 
@@ -96,6 +98,61 @@ func TestSleepRepeats(t *testing.T) {
 	}
 	require.NotEmpty(t, lines[0])
 	require.Equal(t, lines[0], lines[1])
+}
+
+// Both nodes' clocks drift alike, but only the sleeper's clock jumps. So the other clock
+// shows how long a sleep lasted.
+func TestSleepNeverEndsEarly(t *testing.T) {
+	for name, sleep := range map[string]func(*labrpc.Env, time.Duration){
+		"Env":   func(env *labrpc.Env, d time.Duration) { env.Sleep(d) },
+		"Clock": func(env *labrpc.Env, d time.Duration) { env.Clock().Sleep(d) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			simtest.Run(t, simtest.Options{Nodes: 2, Limits: simtest.Limits{Virtual: time.Hour}}, func(w *simtest.World) {
+				var sleeper *labrpc.Env
+				w.Net().Start(0, func(env *labrpc.Env) { sleeper = env })
+				random := rand.New(rand.NewPCG(1, 2))
+				for range 1000 {
+					d := time.Duration(1 + random.Int64N(1<<random.IntN(30)))
+					start := w.Net().ClockReading(1)
+					woke := make(chan time.Time, 1)
+					go func() {
+						sleep(sleeper, d)
+						woke <- w.Net().ClockReading(1)
+					}()
+					for range random.IntN(3) {
+						w.Sleep(time.Duration(random.Int64N(int64(d))))
+						drift := random.Float64() - 0.5
+						w.Net().SetClock(0, time.Duration(random.IntN(3)-1)*time.Minute, drift)
+						w.Net().SetClock(1, 0, drift)
+					}
+					slept := (<-woke).Sub(start)
+					require.GreaterOrEqual(w, slept, d)
+					require.LessOrEqual(w, slept, 3*d+20, "the clock's rate can at most triple")
+				}
+			})
+		})
+	}
+}
+
+func TestCrashEndsAProlongedSleep(t *testing.T) {
+	for _, drift := range []float64{-0.9, -1, -2} {
+		for _, d := range []time.Duration{time.Second, math.MaxInt64} {
+			simtest.Run(t, simtest.Options{Nodes: 1}, func(w *simtest.World) {
+				completed := make(chan bool, 1)
+				w.Net().Start(0, func(env *labrpc.Env) {
+					go func() { completed <- env.Sleep(d) }()
+				})
+				w.Sleep(100 * time.Millisecond)
+				w.Net().SetClock(0, 0, drift)
+				w.Sleep(2 * time.Second)
+				w.Net().Crash(0)
+				crashedAt := w.Now()
+				require.False(w, <-completed)
+				require.Equal(w, crashedAt, w.Now())
+			})
+		}
+	}
 }
 
 func TestSleepInRealTime(t *testing.T) {
