@@ -2,6 +2,7 @@ package labrpc
 
 import (
 	"fmt"
+	"slices"
 	"unsafe"
 
 	"distlabs/labrpc/trace"
@@ -63,13 +64,43 @@ func (n *Network) Connect(end, server any) {
 }
 
 // Enable enables or disables an end. Calls on a disabled end return false after a
-// while.
+// while. Disabling an end also fails its calls in progress: their handlers continue,
+// but the replies are discarded, even if the end is enabled again.
 func (n *Network) Enable(end any, enabled bool) {
 	n.Command(func() {
-		if e, ok := n.ends[end]; ok {
-			e.enabled = enabled
+		e, ok := n.ends[end]
+		if !ok {
+			return
 		}
+		if e.enabled && !enabled {
+			n.cutOff(func(from *classicEnd, _ NodeID) bool { return from == e })
+		}
+		e.enabled = enabled
 	})
+}
+
+// cutOff fails the affected calls in progress on ends from MakeEnd. It makes their
+// timeouts due now, so that the callers continue one at a time, in an order that the
+// seed repeats. Only the dispatcher calls it.
+//
+//go:norace
+func (n *Network) cutOff(isAffected func(end *classicEnd, to NodeID) bool) {
+	for _, choice := range slices.Clone(n.pending.heap) { // fix reorders the heap
+		if c := choice.call; choice.Act == Expire && c.end.named != nil && isAffected(c.end.named, c.to) {
+			c.cutOff = true
+			choice.At = min(choice.At, n.at)
+			n.pending.fix(choice)
+		}
+	}
+}
+
+// removeServer ends a node's incarnation, if it has one, and fails the calls to it from
+// classic ends. Only the dispatcher calls it.
+func (n *Network) removeServer(nd *node) {
+	if nd.inc != nil {
+		n.retire(nd, "")
+		n.cutOff(func(_ *classicEnd, to NodeID) bool { return to == nd.id })
+	}
 }
 
 // resolve returns the node to which an end is connected. Only the dispatcher calls
@@ -105,14 +136,14 @@ func (n *Network) LongDelays(yes bool) { n.classic(func(f *Classic) { f.LongDela
 func (n *Network) LongReordering(yes bool) { n.classic(func(f *Classic) { f.LongReordering = yes }) }
 
 // AddServer adds a server to the network. It replaces the server with the same
-// name.
+// name, as if [Network.DeleteServer] had been called first.
 func (n *Network) AddServer(name any, server *Server) {
 	n.Command(func() {
 		id, ok := n.names[name]
 		var nd *node
 		if ok {
 			nd = n.nodes[id]
-			n.retire(nd, "")
+			n.removeServer(nd)
 		} else {
 			nd = n.addNode(name, fmt.Sprint(name))
 		}
@@ -126,11 +157,12 @@ func (n *Network) AddServer(name any, server *Server) {
 }
 
 // DeleteServer removes a server from the network. Replies that it has not sent yet
-// are lost.
+// are lost. Calls to it that are in progress on ends from [Network.MakeEnd] fail
+// without waiting for their handlers.
 func (n *Network) DeleteServer(name any) {
 	n.Command(func() {
 		if id, ok := n.names[name]; ok {
-			n.retire(n.nodes[id], "")
+			n.removeServer(n.nodes[id])
 		}
 	})
 }

@@ -3,9 +3,11 @@ package labrpc_test
 import (
 	"bytes"
 	"slices"
+	"sync"
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"distlabs/labgob"
@@ -122,19 +124,76 @@ func TestClassicUnreachable(t *testing.T) {
 	}
 }
 
-// A server that is deleted while its method runs does not reply. The Call returns
-// false immediately after that.
-func TestClassicDeletedServerDoesNotReply(t *testing.T) {
-	classic(t, func(w *simtest.World, net *labrpc.Network, d *desk, end *labrpc.ClientEnd) {
-		d.takes(50 * time.Millisecond)
-		go func() {
-			w.Sleep(20 * time.Millisecond)
-			net.DeleteServer(99)
-		}()
-		ok, took := ask(w, end, 1)
-		require.False(w, ok)
-		require.InDelta(w, 50*time.Millisecond, took, 5)
-	})
+// classicCuts are the ways to cut off a call in progress.
+var classicCuts = map[string]func(net *labrpc.Network){
+	"disabled": func(net *labrpc.Network) { net.Enable("end1-99", false) },
+	"deleted":  func(net *labrpc.Network) { net.DeleteServer(99) },
+	"replaced": func(net *labrpc.Network) { net.AddServer(99, labrpc.MakeServer()) },
+	"disabled and enabled": func(net *labrpc.Network) {
+		net.Enable("end1-99", false)
+		net.Enable("end1-99", true)
+	},
+}
+
+// Calls fail when they are cut off, whether they are waiting for the handler or for a
+// delayed reply. Long delays apply only to new calls.
+func TestClassicCallsInProgressFail(t *testing.T) {
+	const calls, cutAt = 20, 20 * time.Millisecond
+	for name, cut := range classicCuts {
+		for _, handling := range []time.Duration{0, cutAt + time.Millisecond, 5 * time.Second} {
+			t.Run(name+"/"+handling.String(), func(t *testing.T) {
+				classic(t, func(w *simtest.World, net *labrpc.Network, d *desk, end *labrpc.ClientEnd) {
+					net.LongDelays(true)
+					net.LongReordering(true)
+					d.takes(handling)
+					var callers sync.WaitGroup
+					for n := range calls {
+						callers.Go(func() {
+							if ok, took := ask(w, end, n); took > 0 {
+								assert.False(t, ok)
+								assert.InDelta(t, cutAt, took, 5)
+							}
+						})
+					}
+					w.Sleep(cutAt)
+					cut(net)
+					callers.Wait()
+					w.Sleep(10 * time.Second)
+					require.Len(w, d.asked(), calls)
+				})
+			})
+		}
+	}
+}
+
+func TestClassicCutLeavesOtherCallsAlone(t *testing.T) {
+	for name, cut := range classicCuts {
+		t.Run(name, func(t *testing.T) {
+			classic(t, func(w *simtest.World, net *labrpc.Network, d *desk, _ *labrpc.ClientEnd) {
+				d.takes(500 * time.Millisecond)
+				server := labrpc.MakeServer()
+				server.AddService(labrpc.MakeService(d))
+				net.AddServer(98, server)
+				other := net.MakeEnd("end1-98")
+				net.Connect("end1-98", 98)
+				net.Enable("end1-98", true)
+				peer := net.Ends(1)[0] // to server 99, but not from MakeEnd
+
+				var callers sync.WaitGroup
+				callers.Go(func() {
+					ok, _ := ask(w, other, 1)
+					assert.True(t, ok)
+				})
+				callers.Go(func() {
+					_, took := ask(w, peer, 2)
+					assert.GreaterOrEqual(t, took, 500*time.Millisecond)
+				})
+				w.Sleep(20 * time.Millisecond)
+				cut(net)
+				callers.Wait()
+			})
+		})
+	}
 }
 
 func TestClassicServerIsReplaced(t *testing.T) {

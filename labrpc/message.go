@@ -218,6 +218,10 @@ func (n *Network) deliver(c *Choice) {
 	e := trace.Event{Kind: trace.Deliver, Node: int(c.To), Cause: c.carry.cause, From: int(c.From), To: int(c.To),
 		Call: c.call.number, Reply: c.Reply, Method: c.Method}
 	if c.Reply {
+		if c.call.cutOff {
+			n.drop(c, "the call had been cut off")
+			return
+		}
 		if c.call.finished {
 			n.drop(c, "the call had timed out")
 			return
@@ -271,7 +275,7 @@ func (n *Network) drop(c *Choice, why string) {
 func (n *Network) expire(c *call) {
 	e := trace.Event{Kind: trace.Timeout, Node: int(c.end.from), Cause: c.send, From: int(c.end.from), To: int(c.to),
 		Call: c.number, Method: c.method}
-	if c.handler != nil && !c.handler.isDead() {
+	if c.handler != nil && !c.handler.isDead() && !c.cutOff {
 		e.Text = trace.HandlerRunning
 	}
 	n.event(e)
