@@ -6,6 +6,9 @@ import "distlabs/labrpc/trace"
 // after a crash. See [Disk] for when a write is durable.
 //
 // Save does not block, so it may be called while a mutex is locked.
+//
+// All incarnations of a node share its disk. A crashed incarnation can no longer save,
+// but its goroutines can still read, and will see what its successor has saved.
 type Persister struct {
 	disk *disk
 	net  *Network     // nil for a disk made by MakePersister
@@ -39,7 +42,7 @@ func (p *Persister) Save(state, snapshot []byte) {
 	}
 }
 
-// image returns the last Save, or for a test, the durable one.
+// image returns the last Save of any incarnation, or for a test, the durable one.
 func (p *Persister) image() (i *Image) {
 	if p.inc == nil && p.net != nil {
 		p.net.do(func() { _, i, _ = p.disk.read() }) // in the dispatcher, so that earlier Saves are complete
