@@ -4,8 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"regexp"
-	"strconv"
 	"strings"
 	"unicode"
 
@@ -22,13 +20,21 @@ type Error struct {
 
 func (e *Error) Error() string { return fmt.Sprintf("%s, line %d: %s", File, e.Line, e.Text) }
 
+// MaxSize is the size limit of the file in bytes. A course's settings need only a few kilobytes.
+const MaxSize = 1 << 20
+
 // document returns the top node of the file, or nil if it contains only comments.
 func document(raw []byte) (*yaml.Node, error) {
+	if len(raw) > MaxSize {
+		return nil, fmt.Errorf("%s is larger than the limit of %d MB: check that it contains only your settings",
+			File, MaxSize>>20)
+	}
 	lines, err := linesOf(raw)
 	if err != nil {
 		return nil, err
 	}
-	decoder := yaml.NewDecoder(strings.NewReader(strings.Join(lines, "\n")))
+	input := &lineReader{lines: lines}
+	decoder := yaml.NewDecoder(input)
 	var top *yaml.Node
 	for {
 		var doc yaml.Node
@@ -37,7 +43,7 @@ func document(raw []byte) (*yaml.Node, error) {
 		case errors.Is(err, io.EOF):
 			return top, nil
 		case err != nil:
-			return nil, syntaxError(err, lines)
+			return nil, syntaxError(err, lines[:input.started])
 		case isEmpty(doc.Content[0]):
 		case top != nil:
 			return nil, &Error{doc.Line, "--- begins a second document: remove this line"}
@@ -76,28 +82,6 @@ func linesOf(raw []byte) ([]string, error) {
 		}
 	}
 	return lines, nil
-}
-
-var yamlPlace = regexp.MustCompile(`^yaml: (?:line (\d+): )?`)
-
-// syntaxError returns the error of the YAML parser with advice, and with the line that contains the mistake.
-func syntaxError(err error, lines []string) error {
-	line := 1
-	if m := yamlPlace.FindStringSubmatch(err.Error()); m != nil && m[1] != "" {
-		line, _ = strconv.Atoi(m[1]) // digits
-	}
-	// The parser may name the line at which a block begins. The mistake is where the text stops being valid.
-	for end := len(lines); end > 0; end-- {
-		if yaml.Unmarshal([]byte(strings.Join(lines[:end-1], "\n")), new(yaml.Node)) == nil {
-			line = end
-			break
-		}
-	}
-	line = min(line, len(lines))
-	text := fmt.Sprintf("%q is not valid YAML here (%s). Check the indentation, the brackets and the space after "+
-		"each colon. Put double quotes around any value that contains a colon or starts with a symbol",
-		strings.TrimSpace(lines[line-1]), yamlPlace.ReplaceAllString(err.Error(), ""))
-	return &Error{line, text}
 }
 
 // isEmpty reports whether a key has no value.
