@@ -9,6 +9,9 @@ import (
 	"flag"
 	"fmt"
 	"math"
+	"os"
+	"os/exec"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
@@ -50,6 +53,9 @@ func TestCounterexamples(t *testing.T) {
 	chosen, err := regexp.Compile(*measured)
 	require.NoError(t, err)
 	course := theCourse(t)
+	if *applied {
+		course.Root = copyForForeignRaft(t, course)
+	}
 	fmt.Print("| mutant | rule | test | steps | messages and actions | time to shorten | fails again | tests | " +
 		"lab explore |\n|" + strings.Repeat("---|", 9) + "\n")
 	var all []counterexample
@@ -72,7 +78,7 @@ func TestCounterexamples(t *testing.T) {
 		}
 		public, err := course.PublicNames(lab)
 		require.NoError(t, err)
-		binary := binariesOf(t, course, lab, mutants, appliedOnly(t, course))
+		binary := binariesOf(t, course, lab, mutants)
 		m := measurement{
 			t:          t,
 			course:     course,
@@ -80,6 +86,9 @@ func TestCounterexamples(t *testing.T) {
 			safety:     l.safety,
 			public:     public,
 			explorable: make(map[string]bool),
+		}
+		if *applied && l.name == "lab4-raft" {
+			requireForeign(t, binary(mutants[0]))
 		}
 		for _, mutant := range mutants {
 			bin := binary(mutant)
@@ -110,14 +119,30 @@ var asForeign = strings.NewReplacer(
 	`rafttest.RunForeign(t, func(env *labrpc.Env, applyCh chan raftapi.ApplyMsg) raftapi.Raft { `+
 		`return raft.Make(env, applyCh) },`)
 
-// appliedOnly returns the file that the flag -applied replaces, if it is set.
-func appliedOnly(t *testing.T, course *trial.Course) map[string]string {
-	if !*applied {
-		return nil
+// copyForForeignRaft copies the course's code, applies asForeign to the copy, and returns its root.
+func copyForForeignRaft(t *testing.T, course *trial.Course) string {
+	root := t.TempDir()
+	folders := []string{"labrpc", "labgob"}
+	for _, lab := range course.Labs {
+		folders = append(folders, lab.Dir, lab.Hidden(), lab.Solution())
 	}
-	foreign := asForeign.Replace(trialtest.ReadText(t, course.Path("lab4-raft/run_test.go")))
-	require.Contains(t, foreign, "RunForeign")
-	return map[string]string{"grader/hidden/lab4-raft/run_test.go": foreign}
+	for _, folder := range folders {
+		require.NoError(t, os.CopyFS(filepath.Join(root, folder), os.DirFS(course.Path(folder))))
+	}
+	for _, name := range []string{"go.mod", "go.sum", "lab4-raft/run_test.go"} {
+		text := asForeign.Replace(trialtest.ReadText(t, course.Path(name)))
+		require.NoError(t, os.WriteFile(filepath.Join(root, name), []byte(text), 0o644))
+	}
+	return root
+}
+
+// requireForeign checks that asForeign has reached a binary of lab 4, which then skips membership changes.
+func requireForeign(t *testing.T, bin *trial.Binary) {
+	cmd := exec.CommandContext(t.Context(), bin.Path, "-test.v", "-test.run", "^TestServersAreAdded4E$")
+	cmd.Dir = bin.Dir
+	output, err := cmd.CombinedOutput()
+	require.NoError(t, err, "%s", output)
+	require.Contains(t, string(output), "--- SKIP", "-applied has no effect")
 }
 
 // A counterexample is the first failure of a mutant, and the short run that shows it.
@@ -349,10 +374,18 @@ func summarize(all []counterexample) {
 		return
 	}
 	fmt.Printf("%d failures of tests: %s are shown in at most %d steps (%s with at most %d messages and actions), "+
-		"and %s within %v. Medians: %d steps, %d messages and actions, %s.\n",
+		"and %s within %v. Medians: %s steps, %s messages and actions, %s.\n",
 		len(steps), percentage(steps, fewSteps), fewSteps, percentage(messages, fewSteps), fewSteps,
 		percentage(shorten, shortTime), shortTime,
-		median(steps), median(messages), seconds(median(shorten)))
+		lengthOfRun(median(steps)), lengthOfRun(median(messages)), seconds(median(shorten)))
+}
+
+// lengthOfRun formats a number of steps or messages, which is math.MaxInt if there is no short run.
+func lengthOfRun(n int) string {
+	if n == math.MaxInt {
+		return "–"
+	}
+	return strconv.Itoa(n)
 }
 
 func median[T cmp.Ordered](all []T) T { return slices.Sorted(slices.Values(all))[len(all)/2] }

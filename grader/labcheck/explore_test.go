@@ -1,10 +1,8 @@
 package labcheck
 
 import (
-	"encoding/json"
 	"errors"
 	"flag"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -20,46 +18,22 @@ import (
 	"distlabs/grader/trial/trialtest"
 	"distlabs/labrpc/cmd/support/testrun"
 	"distlabs/labrpc/simtest"
-	"distlabs/labrpc/source"
 )
 
 // binaryOf returns the path of a program with the hidden tests of a lab, which include the public ones, and a solution.
 func binaryOf(t *testing.T, course *trial.Course, lab *marks.Lab, files map[string][]byte) string {
 	t.Helper()
-	return binaryWith(t, course, lab, files, nil).Path
+	return binaryWith(t, course, lab, files).Path
 }
 
-// binaryWith compiles the hidden tests of a lab with a solution, and with some other files, see [replaceFiles].
-func binaryWith(t *testing.T, course *trial.Course, lab *marks.Lab,
-	files map[string][]byte, others map[string]string) *trial.Binary {
+// binaryWith compiles the hidden tests of a lab with a solution.
+func binaryWith(t *testing.T, course *trial.Course, lab *marks.Lab, files map[string][]byte) *trial.Binary {
 	t.Helper()
-	dir := t.TempDir()
-	suite, err := course.Build(lab, handin.Of("solution", files), lab.Hidden(), dir)
+	suite, err := course.Build(lab, handin.Of("solution", files), lab.Hidden(), t.TempDir())
 	require.NoError(t, err)
-	replaceFiles(t, course, suite, dir, others)
 	bin, err := suite.Binary(t.Context(), false)
 	require.NoError(t, err)
 	return bin
-}
-
-// replaceFiles changes the overlay of a suite in dir, from which nothing has been built yet: it replaces or adds
-// files of the course, which are named by their paths.
-func replaceFiles(t *testing.T, course *trial.Course, suite *trial.Suite, dir string, others map[string]string) {
-	t.Helper()
-	if others == nil {
-		return
-	}
-	file := filepath.Join(dir, "overlay.json")
-	replace, err := source.ReadOverlay(file, course.Root)
-	require.NoError(t, err)
-	for name, text := range others {
-		by := filepath.Join(dir, "other-"+filepath.Base(name))
-		replace[course.Path(name)] = by
-		require.NoError(t, os.WriteFile(by, []byte(text), 0o644))
-	}
-	overlay, err := json.Marshal(map[string]any{"Replace": replace})
-	require.NoError(t, err)
-	require.NoError(t, os.WriteFile(file, overlay, 0o644))
 }
 
 var exploreRuns = flag.Int("explore.runs", 5, "try `N` random schedules with the nodes of each public test")
@@ -145,7 +119,7 @@ func TestCostlyExploringFindsMutants(t *testing.T) {
 		if len(mutants) == 0 {
 			continue
 		}
-		binary := binariesOf(t, course, lab, mutants, nil)
+		binary := binariesOf(t, course, lab, mutants)
 		for _, m := range mutants {
 			t.Run(m.Name, func(t *testing.T) {
 				tc := cases[m.Name]
@@ -194,9 +168,9 @@ func checkVariables(t *testing.T, p *testrun.Process, course *trial.Course, lab 
 
 // binariesOf is buildMutants for tests that start a binary by its path. The function that it returns also sets the
 // environment variable that selects the mutant, so the test cannot be parallel.
-func binariesOf(t *testing.T, course *trial.Course, lab *marks.Lab, mutants []recipe.Mutant,
-	others map[string]string) func(recipe.Mutant) *trial.Binary {
-	binary := buildMutants(t, course, lab, mutants, others)
+func binariesOf(t *testing.T, course *trial.Course, lab *marks.Lab,
+	mutants []recipe.Mutant) func(recipe.Mutant) *trial.Binary {
+	binary := buildMutants(t, course, lab, mutants)
 	return func(m recipe.Mutant) *trial.Binary {
 		bin := binary(m)
 		for _, variable := range bin.Env {
@@ -207,10 +181,10 @@ func binariesOf(t *testing.T, course *trial.Course, lab *marks.Lab, mutants []re
 	}
 }
 
-// buildMutants returns a function that returns the tests of a lab with a mutant, and with some other files
-// replaced or added. Most mutants share a binary, in which its Env selects one of them.
-func buildMutants(t *testing.T, course *trial.Course, lab *marks.Lab, mutants []recipe.Mutant,
-	others map[string]string) func(recipe.Mutant) *trial.Binary {
+// buildMutants returns a function that returns the tests of a lab with a mutant. Most mutants share a binary,
+// in which its Env selects one of them.
+func buildMutants(t *testing.T, course *trial.Course, lab *marks.Lab,
+	mutants []recipe.Mutant) func(recipe.Mutant) *trial.Binary {
 	reference, err := course.Reference(lab)
 	require.NoError(t, err)
 	files := make(map[string]map[string][]byte)
@@ -218,13 +192,11 @@ func buildMutants(t *testing.T, course *trial.Course, lab *marks.Lab, mutants []
 		files[m.Name], err = m.Apply(reference)
 		require.NoError(t, err)
 	}
-	dir := t.TempDir()
-	shared, names, err := course.BuildShared(lab, reference, files, lab.Hidden(), dir)
+	shared, names, err := course.BuildShared(lab, reference, files, lab.Hidden(), t.TempDir())
 	require.NoError(t, err)
-	replaceFiles(t, course, shared, dir, others)
 	return func(m recipe.Mutant) *trial.Binary {
 		if !slices.Contains(names, m.Name) {
-			return binaryWith(t, course, lab, files[m.Name], others)
+			return binaryWith(t, course, lab, files[m.Name])
 		}
 		bin, err := shared.Solution(m.Name, t.TempDir()).Binary(t.Context(), false)
 		require.NoError(t, err)

@@ -183,10 +183,10 @@ func buildLessonPrograms(t *testing.T, course *trial.Course, table labSchedules)
 	reference, err := course.Reference(lab)
 	require.NoError(t, err)
 	mutants := table.readMutants(t, course, lab)
-	binary := buildMutants(t, course, lab, mutants, nil)
+	binary := buildMutants(t, course, lab, mutants)
 	return &lessonPrograms{
 		dir:       course.Path(lab.Dir),
-		reference: binaryWith(t, course, lab, reference, nil),
+		reference: binaryWith(t, course, lab, reference),
 		mutant: func(schedule string) *trial.Binary {
 			isItsMutant := func(m recipe.Mutant) bool { return m.Name == table.mutants[schedule][0] }
 			return binary(mutants[slices.IndexFunc(mutants, isItsMutant)])

@@ -38,7 +38,7 @@ func TestCostlyPausesFindMutants(t *testing.T) {
 		if mutants == nil {
 			continue
 		}
-		binary := binariesOf(t, course, lab, mutants, nil)
+		binary := binariesOf(t, course, lab, mutants)
 		for _, m := range mutants {
 			t.Run(m.Name, func(t *testing.T) { pausesFind(t, lab, m, binary(m)) })
 		}

@@ -123,7 +123,7 @@ func TestCostlySchedulesFitAllPrograms(t *testing.T) {
 			caught[m[0]] = [2]string{path, m[1]}
 		}
 		mutants := tc.readMutants(t, course, lab)
-		binary := binariesOf(t, course, lab, mutants, nil)
+		binary := binariesOf(t, course, lab, mutants)
 		for _, m := range mutants {
 			run(m.Name, func(*testing.T) string { return binary(m).Path }, caught[m.Name][1], caught[m.Name][0])
 		}
