@@ -36,6 +36,10 @@ func (s *spec) onStartCommand(command any, index, term int, leads bool) {
 	s.advance()
 }
 
+// askAboutCopy names the usual reason why a request's entries don't belong to its term: the log changed after the
+// request was built, and the request shares the log's array.
+const askAboutCopy = "Does it copy the entries (slices.Clone) and the term in one critical section?"
+
 // sendsAsLeader is step 2: a request contains a part of the leader's log, and a commit index that the leader can know.
 func (s *spec) sendsAsLeader(m request) {
 	t := s.tenures[m.term]
@@ -48,8 +52,8 @@ func (s *spec) sendsAsLeader(m request) {
 	case t.ended > 0 && s.now > t.ended+deposedLag:
 		s.violates(stepsDown, "your server has not been the leader for %v, but sent: %v", s.since(t.ended), m)
 	case m.last.term != m.term && !t.log.has(m.last):
-		s.violates(leaderAppendOnly, "your server was elected with the log %v, but sent entries from the log %v",
-			t.log, m.last)
+		s.violates(leaderAppendOnly,
+			"your server was elected with the log %v, but sent entries from the log %v. "+askAboutCopy, t.log, m.last)
 	case m.commit > s.mayCommit.index:
 		s.violates(s.ruleOfCommit(m.commit, commitRule), "your server has no evidence that the log is committed "+
 			"beyond index %d, but it sent: %v", s.mayCommit.index, m)

@@ -46,6 +46,38 @@ func TestShortTerminalShowsTheEssentials(t *testing.T) {
 	}
 }
 
+// From the usual height up, there is a recap exactly if the sentence would otherwise scroll away.
+func TestTallTerminalShowsTheSentence(t *testing.T) {
+	for kind, change := range map[string]func(*Screen){
+		"violation":     func(*Screen) {},
+		"generated run": func(s *Screen) { s.Facts = crowded(3, 20).Facts; s.Facts.IsOnlyRecord = true },
+		"many details":  func(s *Screen) { s.Details = crowded(20, 20).Details },
+		"with origin":   func(s *Screen) { s.Before = []string{"It began earlier:", "  at node 1"} },
+		"panic":         func(s *Screen) { s.Sentence += s.Code.link(at("lead", 17)) },
+		"assertion":     func(s *Screen) { s.Sentence += "It printed:"; s.Facts = Facts{} },
+		"verbose":       func(s *Screen) { s.Roomy = true },
+	} {
+		for _, columns := range []int{80, 116} {
+			for _, rows := range []int{usualHeight, 30, 70} {
+				for _, summaryRows := range []int{1, 2, 3, 9, 30} {
+					s := failureIn(columns, rows)
+					change(&s)
+					summary := strings.Repeat("summary\n", summaryRows)
+					printed := s.WithSummary(summary)
+					for _, want := range []string{"Order violated", s.Command, "2B: 1 of 4"} {
+						require.Contains(t, visible(s, printed), want, "%s, %d×%d", kind, columns, rows)
+					}
+					endless := s
+					endless.Rows = 1000
+					if whole := endless.WithSummary(summary); strings.Contains(visible(s, whole), "Order violated") {
+						require.Equal(t, whole, printed, "%s, %d×%d", kind, columns, rows)
+					}
+				}
+			}
+		}
+	}
+}
+
 func TestShortTerminalShowsLintsWarning(t *testing.T) {
 	for _, columns := range []int{60, 80, 116} {
 		s := failureIn(columns, 13)
@@ -79,7 +111,10 @@ func TestRecapOfAnAssertionHasItsMessage(t *testing.T) {
 
 func TestNothingElseIsRepeated(t *testing.T) {
 	fits := Screen{Sentence: "Order violated", Width: 80, Columns: 80, Rows: 10}
-	for _, s := range []Screen{failureIn(80, 0), failureIn(80, usualHeight), fits} {
+	replay := failureIn(80, usualHeight)
+	replay.IsReplay = true
+	require.Empty(t, failureIn(80, usualHeight).RecapAfter(strings.Repeat("line\n", 50)))
+	for _, s := range []Screen{failureIn(80, 0), replay, fits} {
 		s.Roomy = true
 		require.Equal(t, 1, strings.Count(s.WithSummary("summary\n"), "Order violated"))
 	}
