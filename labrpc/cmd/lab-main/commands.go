@@ -56,8 +56,9 @@ var groups = []group{{
 		args:    "LAB TEST -seed SEED",
 		summary: "reproduce a failure with its seed",
 		forms:   []string{"LAB TEST [-seed SEED] [-times N]"},
-		about:   "Run one test several times with the same seed, and compare the runs.",
-		run:     replay,
+		about: "Run one test several times with the same seed, and compare the runs. Without\n" +
+			"-times, stop after two failures that each took at least two seconds.",
+		run: replay,
 	}, {
 		name:    "debug",
 		args:    "LAB TEST",
