@@ -4,7 +4,10 @@ import (
 	"os"
 	"path/filepath"
 	"runtime/debug"
+	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/stretchr/testify/require"
 )
@@ -29,4 +32,38 @@ func TestADebugBuildIsDetected(t *testing.T) {
 	require.True(t, isDebugBuild(filepath.Join("lab1-clocks", "__debug_bin2718.exe"), nil))
 	require.True(t, isDebugBuild("debug.test", []debug.BuildSetting{{Key: "-gcflags", Value: "all=-N -l"}}))
 	require.False(t, isDebugBuild("clocks.test", []debug.BuildSetting{{Key: "-gcflags", Value: "-m"}}))
+}
+
+// printedInDebugger supervises a run that makes no progress, and returns what was printed.
+func printedInDebugger(t *testing.T, r *run, all ...goroutine) string {
+	var out strings.Builder
+	synctest.Test(t, func(t *testing.T) {
+		const length = patient * look
+		began, done := time.Now(), make(chan struct{})
+		time.AfterFunc(length, func() { close(done) })
+		r.superviseInDebugger(watched(func() []goroutine { return all }, 1), time.Tick(look), done, &out)
+		require.Equal(t, length, time.Since(began), "the run stays alive")
+	})
+	return out.String()
+}
+
+func TestADeadlockIsExplainedOnceInADebugger(t *testing.T) {
+	r := new(run)
+	printed := printedInDebugger(t, r, parseStacks(stacks)...)
+	require.Equal(t, 1, strings.Count(printed, StoppedClock))
+	require.Contains(t, printed, "append.go:88")
+	require.Contains(t, printed, "goroutine 34")
+	require.False(t, r.failed())
+
+	r.failure = &Failure{Cause: Panicked, Rule: HandlerPanic}
+	require.Regexp(t, "(?s)^"+HandlerPanic+".*"+StoppedClock, printedInDebugger(t, r, parseStacks(stacks)...))
+}
+
+// The student steps through a critical section while another goroutine waits for its mutex.
+func TestSteppingIsNotADeadlock(t *testing.T) {
+	for _, state := range []string{"running", "runnable", "syscall", "debug call"} {
+		stepped := running(5, "0xc000116000", false)
+		stepped.State = state
+		require.Empty(t, printedInDebugger(t, new(run), append(parseStacks(stacks), stepped)...), state)
+	}
 }

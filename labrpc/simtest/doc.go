@@ -55,8 +55,9 @@
 // -sim.seed=N selects one seed for all runs. Outside the race detector, a lab's tests use one
 // processor unless -cpu or GOMAXPROCS is set. See go_test_defaults.go.
 //
-// In a debugger, the watchdog and the limits of real time are off. On Linux an attached
-// debugger is detected. Elsewhere give the test the flag -sim.debug, as in
+// In a debugger, the limits of real time are off. The watchdog reports only a deadlock, and
+// leaves the run alive for inspection. On Linux an attached debugger is detected.
+// Elsewhere give the test the flag -sim.debug, as in
 // "dlv test ./lab2-election -- --test.run TestSecondClientWaits2A --sim.debug".
 //
 // A seed does not always repeat a run: a program may have other sources of randomness, and

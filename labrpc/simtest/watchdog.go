@@ -54,6 +54,9 @@ type watchdog struct {
 	used   func() time.Duration // processor time of the process, on all processors together
 	stacks func() []goroutine   // returns all goroutines
 
+	// onlyDeadlocks turns off the failures that depend on how long something takes.
+	onlyDeadlocks bool
+
 	progress       pulse               // the pulse at the last progress
 	usedBefore     time.Duration       // the result of used at that time
 	dumps          int                 // number of dumps that were counted since then
@@ -103,7 +106,10 @@ func (w *watchdog) look() *Failure {
 	had := w.usedLooks(used)
 	if now.now-w.progress.now >= max(1, time.Duration(had*float64(timeEachLook))) ||
 		now.events-w.progress.events >= max(1, int64(had*eventsEachLook)) {
-		*w = watchdog{pulse: w.pulse, bubble: w.bubble, used: w.used, stacks: w.stacks, progress: now, usedBefore: used}
+		*w = watchdog{
+			pulse: w.pulse, bubble: w.bubble, used: w.used, stacks: w.stacks, onlyDeadlocks: w.onlyDeadlocks,
+			progress: now, usedBefore: used,
+		}
 		return nil
 	}
 	if w.looks < suspicious || w.lastDumpLook > 0 && w.looks-w.lastDumpLook < between {
@@ -118,15 +124,21 @@ func (w *watchdog) look() *Failure {
 	before, stood := w.frozen, w.lastDumpPulse.now == now.now
 	w.lastDumpLook, w.lastDumpPulse = w.looks, now
 	w.frozen = frozen(inside)
+	unchanged := w.frozen != nil && stood && same(w.frozen, before)
+	if isDeadlock := unchanged && !slices.ContainsFunc(w.frozen, system); isDeadlock {
+		return explainFreeze(w.frozen, inside)
+	}
+	if w.onlyDeadlocks {
+		return nil
+	}
 	if hasWorked := had-w.lastCounted >= between/2; hasWorked || !onlyMachineIsBusy(inside) {
 		w.dumps++
 		w.lastCounted = had
 		w.sight(inside)
 	}
 	defer func() { w.usedBefore += w.used() - used }() // the time for reading the stacks does not count
-	unchanged := w.frozen != nil && stood && same(w.frozen, before)
 	switch {
-	case unchanged && (w.looks >= patience || !slices.ContainsFunc(w.frozen, system)):
+	case unchanged && w.looks >= patience:
 		return explainFreeze(w.frozen, inside)
 	case had >= patience && w.frozen == nil:
 		return w.explainSpin(inside, time.Duration(had*float64(look)))

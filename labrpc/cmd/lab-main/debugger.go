@@ -35,6 +35,8 @@ For GoLand, create a Go Test run configuration with these settings:
 
 In a debugger, as with plain go test, the seed doesn't control map iteration order, which select case runs,
 or the order of simultaneous timers. A failure that depends on these may take several tries to reproduce.
+The global functions of math/rand/v2 don't repeat their numbers there either, so use env.Rand() instead.
+No pauses are inserted into your code, even with -pauses, so a failure that needs a pause won't appear.
 `, tests[0], dir, quote(l.rel(bin.path)), args, strings.ReplaceAll(args, " ", `", "`), flags, quote(dir))
 	return nil
 }
