@@ -34,15 +34,18 @@ func TestADebugBuildIsDetected(t *testing.T) {
 	require.False(t, isDebugBuild("clocks.test", []debug.BuildSetting{{Key: "-gcflags", Value: "-m"}}))
 }
 
-// printedInDebugger supervises a run that makes no progress, and returns what was printed.
+// printedInDebugger supervises a run that makes no progress, and returns what was printed. The bubble deadlocks if
+// the supervisor stops taking ticks before the run is done.
 func printedInDebugger(t *testing.T, r *run, all ...goroutine) string {
 	var out strings.Builder
-	synctest.Test(t, func(t *testing.T) {
-		const length = patient * look
-		began, done := time.Now(), make(chan struct{})
-		time.AfterFunc(length, func() { close(done) })
-		r.superviseInDebugger(watched(func() []goroutine { return all }, 1), time.Tick(look), done, &out)
-		require.Equal(t, length, time.Since(began), "the run stays alive")
+	synctest.Test(t, func(*testing.T) {
+		tick, done := make(chan time.Time), make(chan struct{})
+		go r.superviseInDebugger(watched(func() []goroutine { return all }, 1), tick, done, &out)
+		for range patient {
+			tick <- time.Now()
+		}
+		close(done)
+		synctest.Wait()
 	})
 	return out.String()
 }
