@@ -170,7 +170,7 @@ func (s *Swarm) incomplete(rule string, limit time.Duration, peers, lacks []labr
 	if rule == GoneIsGone && last.Event != 0 && last.At >= s.Now()-s.Options.Choke {
 		rule = SwarmFinishes // the peer has continued after the crash, but it is too slow
 	}
-	b := Rules.Broken(rule, "after %s, %s; %s could have the whole file by now",
+	b := Rules.Broken(rule, "after a wait of %s, %s; %s could have the whole file by now",
 		peertest.Seconds(limit), s.lacking(lacks), peersNamed(peers))
 	s.obstacle(lacks[0]).Explain(b)
 	if seeds := s.crowd.Seeds; len(seeds) == 1 {
