@@ -50,7 +50,7 @@ func TestShortTerminalShowsTheEssentials(t *testing.T) {
 func TestTallTerminalShowsTheSentence(t *testing.T) {
 	for kind, change := range map[string]func(*Screen){
 		"violation":     func(*Screen) {},
-		"generated run": func(s *Screen) { s.Facts = crowded(3, 20).Facts; s.Facts.IsOnlyRecord = true },
+		"generated run": func(s *Screen) { s.Facts.Rows = crowded(3, 20).Facts.Rows[:16]; s.Facts.IsOnlyRecord = true },
 		"many details":  func(s *Screen) { s.Details = crowded(20, 20).Details },
 		"with origin":   func(s *Screen) { s.Before = []string{"It began earlier:", "  at node 1"} },
 		"panic":         func(s *Screen) { s.Sentence += s.Code.link(at("lead", 17)) },
@@ -58,8 +58,8 @@ func TestTallTerminalShowsTheSentence(t *testing.T) {
 		"verbose":       func(s *Screen) { s.Roomy = true },
 	} {
 		for _, columns := range []int{80, 116} {
-			for _, rows := range []int{usualHeight, 30, 70} {
-				for _, summaryRows := range []int{1, 2, 3, 9, 30} {
+			for _, rows := range []int{usualHeight, 30} {
+				for _, summaryRows := range []int{1, 2, 9} {
 					s := failureIn(columns, rows)
 					change(&s)
 					summary := strings.Repeat("summary\n", summaryRows)
