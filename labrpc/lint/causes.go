@@ -11,7 +11,7 @@ func Explains(warning, failure string) bool {
 	isPanic := strings.HasSuffix(failure, "Panic")
 	namesOwnCause := isRace || isPanic || failure == ruleSpin.name
 	switch warning {
-	case ruleCopy.name, ruleReceiver.name, ruleReply.name: // a lost change can break any rule
+	case ruleCopy.name, ruleReceiver.name, ruleReply.name, ruleLocalCopy.name: // a lost change can break any rule
 		return true
 	case ruleNoUnit.name, ruleTwoUnits.name: // so can a wait that is a million times too short or too long
 		return true

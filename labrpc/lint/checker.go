@@ -20,6 +20,7 @@ type checker struct {
 	// Results that are kept, so that no code is read twice:
 	remote    map[*ast.FuncDecl]*ast.CallExpr // see callWithin
 	unlocks   map[*ast.FuncDecl]bool          // see unlocksFirst
+	setters   map[*ast.FuncDecl]bool          // see isSetter
 	readLocks map[*ast.FuncDecl][]string      // see readLocksOf
 	uses      map[ast.Node][]lockUse          // see lockUses
 	traits    map[ast.Node]trait              // see traitsOf
@@ -50,6 +51,7 @@ func newChecker(lab course.Lab, p *source.Package) *checker {
 		lists:     make(map[types.Object]bool),
 		remote:    make(map[*ast.FuncDecl]*ast.CallExpr),
 		unlocks:   make(map[*ast.FuncDecl]bool),
+		setters:   make(map[*ast.FuncDecl]bool),
 		readLocks: make(map[*ast.FuncDecl][]string),
 		uses:      make(map[ast.Node][]lockUse),
 		traits:    make(map[ast.Node]trait),
@@ -77,6 +79,21 @@ func (k *checker) inspect(n ast.Node, f func(ast.Node) bool) {
 	ast.Inspect(n, func(n ast.Node) bool {
 		k.steps++
 		return f(n)
+	})
+}
+
+// walk calls enter before it visits a node's children, and leave afterwards.
+func (k *checker) walk(root ast.Node, enter, leave func(ast.Node)) {
+	var stack []ast.Node
+	k.inspect(root, func(n ast.Node) bool {
+		if n != nil {
+			stack = append(stack, n)
+			enter(n)
+		} else {
+			leave(stack[len(stack)-1])
+			stack = stack[:len(stack)-1]
+		}
+		return true
 	})
 }
 

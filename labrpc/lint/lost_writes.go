@@ -89,7 +89,7 @@ func (k *checker) writeTo(e ast.Expr) ast.Stmt {
 	case *ast.IncDecStmt:
 		return s
 	case *ast.AssignStmt:
-		if slices.Contains(s.Lhs, e) {
+		if e.Pos() < s.TokPos {
 			return s
 		}
 	}
@@ -149,10 +149,10 @@ func (k *checker) checkReceiver(fn *ast.FuncDecl, receiver *types.Var, isShared 
 	}
 }
 
-// partOfCopy returns the largest expression around a receiver that is known to lie within the receiver's copy, and the
-// receiver's field that contains it. Whatever is behind a pointer, a slice or a map is shared with the original.
-func (k *checker) partOfCopy(receiver *ast.Ident) (part ast.Expr, field string) {
-	for part = receiver; ; {
+// partOfCopy returns the largest expression around a variable that is known to lie within the variable, and the
+// variable's field that contains it. Whatever is behind a pointer, a slice or a map is shared with the original.
+func (k *checker) partOfCopy(variable *ast.Ident) (part ast.Expr, field string) {
+	for part = variable; ; {
 		switch around := k.up(part).(type) {
 		case *ast.SelectorExpr:
 			s := k.Info.Selections[around]

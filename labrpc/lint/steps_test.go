@@ -96,6 +96,38 @@ var shapes = map[string]func(n int) string{
 		}
 		return b.String() + "func g(x []int) {" + strings.Repeat(" _ = x[0];", n) + "}\n"
 	},
+	"a struct changed in nested loops": func(n int) string {
+		return "type T struct{ a, b int }\nfunc f(t T) {" + strings.Repeat(" for t.a > 0 { u := t; u.b = t.b;", n) +
+			strings.Repeat("}", n) + "}\n"
+	},
+	"many calls of a long setter": func(n int) string {
+		return "type T struct{ a int }\nfunc (t *T) set() {" + strings.Repeat(" t.a++;", n) + "}\n" +
+			"func f(t T) {" + strings.Repeat(" t.set();", n) + "}\n"
+	},
+	"many fields in one assignment": func(n int) string {
+		return "type T struct{ a int }\nfunc f(t T) { t.a" + strings.Repeat(", t.a", n) + " = g() }\n"
+	},
+	"a channel passed down a chain": func(n int) string {
+		var b strings.Builder
+		for i := range n {
+			fmt.Fprintf(&b, "func f%d(c chan int) { c = make(chan int); f%d(c); c <- 1\n", i, (i+1)%n)
+			b.WriteString(" select { case <-c: case <-time.After(d): } }\n")
+		}
+		return b.String()
+	},
+	"many channels in one select with many callers": func(n int) string {
+		var makes, cases strings.Builder
+		for i := range n {
+			fmt.Fprintf(&makes, " c%d := make(chan int)\n", i)
+			fmt.Fprintf(&cases, " case <-c%d: f()\n case c%d <- 1:\n", i, i)
+		}
+		return "func f() {" + makes.String() + "select {" + cases.String() + " case <-time.After(d): } }\n"
+	},
+	"timeouts in timeouts": func(n int) string {
+		return "func f() {" +
+			strings.Repeat(" c := make(chan int); c <- 1; for { select { case <-c: return; case <-time.After(d):", n) +
+			strings.Repeat("return } };", n) + "}\n"
+	},
 	"copies of what others share": func(n int) string {
 		return "func f() { x := io.EOF\n" + strings.Repeat(" x = io.EOF\n", n) + "}\n"
 	},
