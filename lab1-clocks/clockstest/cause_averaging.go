@@ -98,6 +98,9 @@ func (g *Group) diagnose(rule string, m int, got, want, tolerance time.Duration)
 	last := g.watcher.Calls(g.began).Of("Machine.Adjust").To(m).Arrived().Last()
 	switch {
 	case m == g.own || any && near(adjusted): // the machine has done what the averager has computed
+		if d, ok := g.diagnoseOffsets((got - want).Abs() - tolerance); ok {
+			return d
+		}
 		var found []mistake
 		for x := range mistakes {
 			result, ok := g.result(m, mistake(x))
@@ -146,7 +149,13 @@ func (g *Group) unadjusted(m int, want time.Duration, text string) diagnosis {
 
 // diagnoseApart returns why the clocks of two machines differ by more than tolerance.
 func (g *Group) diagnoseApart(rule string, least, most int, tolerance time.Duration) diagnosis {
-	if g.before == nil || g.own != least && g.own != most {
+	if g.before == nil {
+		return diagnosis{rule: rule}
+	}
+	if d, ok := g.diagnoseOffsets(g.Ahead(most) - g.Ahead(least) - tolerance); ok {
+		return d
+	}
+	if g.own != least && g.own != most {
 		return diagnosis{rule: rule}
 	}
 	other := least + most - g.own
