@@ -10,6 +10,9 @@ import (
 	"distlabs/labrpc/trace"
 )
 
+const releaseKeepsNumber = "A RELEASE must have the same process and number as the request that it ends, even if it " +
+	"is resent after the next call of Lock."
+
 // secondHolder explains why a process got the lock at event e while another one held it.
 func (c *holderChecker) secondHolder(e *trace.Event) *trace.RuleError {
 	b := Rules.Broken(AtMostOneHolder, "process %d got the lock while process %d held it (since %s)",
@@ -35,9 +38,35 @@ func (c *holderChecker) secondHolder(e *trace.Event) *trace.RuleError {
 			return b.Because("A GRANT can arrive late or twice. Lock must wait for the GRANT that matches its own request number.")
 		}
 	}
+	for _, got := range []*trace.Event{c.holder, e} {
+		if cause, events := c.earlyRelease(history, got); cause != "" {
+			because(b, cause, events)
+			return b.Because(releaseKeepsNumber)
+		}
+	}
 	cause, events := c.wrongRelease(b, history, e)
 	because(b, cause, events)
 	return b
+}
+
+// earlyRelease returns the RELEASE that freed the lock, if it had the number of the request for which a process got the
+// lock at an event. The process must still hold the lock.
+func (c *holderChecker) earlyRelease(h *lockHistory, got *trace.Event) (string, trace.Calls) {
+	r := h.latest(got.Node)
+	grant := h.sent[lockMessage{"Client.Grant", r}].First()
+	if grant == nil {
+		return "", nil
+	}
+	isReused := slices.ContainsFunc(c.record.Since(grant.ID), func(e *trace.Event) bool {
+		return isLock(e) && e.Value == lockHeld && e.Node == got.Node && e.ID < got.ID
+	})
+	releases := h.sent[lockMessage{"Coordinator.Release", r}].From(got.Node).Arrived()
+	release := releases.Where(func(m *trace.Call) bool { return m.Arrived.ID > grant.ID }).First()
+	if isReused || release == nil {
+		return "", nil
+	}
+	return fmt.Sprintf("process %d sent a RELEASE with number %d at %s, before Unlock was called for that request",
+		r.process, r.number, release.Time()), trace.Calls{grant, release}
 }
 
 // wrongRelease returns the RELEASE that reached the coordinator between the GRANTs for the holder and for the
@@ -179,6 +208,10 @@ func (u *Users) standstill(what string) *trace.RuleError {
 		}
 	}
 	b := Rules.Broken(NobodyWaitsForEver, "%s", waiting)
+	if text, messages := history.misnumbered(); text != "" {
+		cause, events = text, messages
+		b.Because(releaseKeepsNumber)
+	}
 	because(b, cause, events)
 	if use := u.record.lastUse(); use != "" {
 		b.Show(nil, "%s", use)

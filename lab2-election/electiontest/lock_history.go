@@ -130,9 +130,58 @@ func (h *lockHistory) reused(process int) (text string, events trace.Calls) {
 	if asked == nil || released == nil || asked.ID < released.ID {
 		return "", nil
 	}
+	if granted := h.firstArrival(lockMessage{"Client.Grant", key}); granted == nil || granted.ID > released.ID {
+		return "", nil // the RELEASE didn't end an earlier use of this number
+	}
 	return fmt.Sprintf("process %d sent REQUEST number %d at %s, but had already used this number; it sent the "+
 		"matching RELEASE at %s",
 		process, key.number, asked.Time(), released.Time()), trace.Calls{released, asked}
+}
+
+// firstArrival returns the event at which any copy of a message first arrived, or nil.
+func (h *lockHistory) firstArrival(key lockMessage) (first *trace.Event) {
+	for _, m := range h.sent[key].Arrived() {
+		if first == nil || m.Arrived.ID < first.ID {
+			first = m.Arrived
+		}
+	}
+	return first
+}
+
+// misnumbered returns the RELEASE that the last holder sent in place of the one that the coordinator is waiting for.
+func (h *lockHistory) misnumbered() (text string, events trace.Calls) {
+	held, _, _ := h.lastGranted()
+	grant, granted := h.sent[held].First(), h.firstArrival(held)
+	isRequested := h.sent[lockMessage{"Coordinator.Request", held.request}] != nil
+	expected := lockMessage{"Coordinator.Release", held.request}
+	if granted == nil || !isRequested {
+		return "", nil
+	}
+	releases := h.sent[expected]
+	isFreed := slices.ContainsFunc(releases.Arrived(), func(m *trace.Call) bool { return m.Arrived.ID > grant.ID })
+	isReleasedTooEarly := releases != nil && releases.Last().ID < granted.ID // see mistaken and stuck
+	if isFreed || isReleasedTooEarly {
+		return "", nil
+	}
+	for _, key := range h.order {
+		if key.method != expected.method || key == expected {
+			continue
+		}
+		sent := h.sent[key].From(held.process)
+		for i, m := range sent {
+			isRetry := i > 0 && (sent[i-1].Returned == nil || releases != nil)
+			if m.ID < granted.ID || isRetry {
+				continue
+			}
+			wrong := fmt.Sprintf("number %d", key.number)
+			if key.process != held.process {
+				wrong = fmt.Sprintf("process %d and %s", key.process, wrong)
+			}
+			return fmt.Sprintf("the coordinator granted request %d from process %d, but this process then sent a RELEASE "+
+				"with %s at %s", held.number, held.process, wrong, m.Time()), trace.Calls{grant, m}
+		}
+	}
+	return "", nil
 }
 
 // stuck returns the event after which no process could get the lock.
