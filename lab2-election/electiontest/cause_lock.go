@@ -142,7 +142,7 @@ func notThreeMessages(all trace.Calls, method string, sent, entries int) *trace.
 func (g *Group) disagreement(p int, want labrpc.NodeID) *trace.RuleError {
 	all := g.record.messages()
 	text, _ := g.record.choice(p, g.members[p])
-	b := Rules.Broken(Agreement, "after %s, %s; expected process %d, the heaviest live process",
+	b := Rules.Broken(Agreement, "after a wait of %s, %s; expected process %d, the heaviest live process",
 		trace.Seconds(patience), text, want)
 	if chosen, known := g.members[p].Chosen(); known {
 		g.record.showUnnoticed(b, int(chosen))
