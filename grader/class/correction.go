@@ -383,7 +383,7 @@ func CopyDecisions(from, to string) error { return CopyRecord(nil, from, to) }
 func CopyRecord(course *trial.Course, from, to string) error {
 	earlier, recordErr := ReadRecord(course, from)
 	uploads, uploadsErr := report.ReadUploads(from)
-	overrides, overridesErr := decision.ReadOverrides(from)
+	overrides, _, overridesErr := readCompletedOverrides(from)
 	corrections, correctionsErr := decision.ReadCorrections(from)
 	if err := errors.Join(recordErr, uploadsErr, overridesErr, correctionsErr); err != nil {
 		return err

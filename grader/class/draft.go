@@ -30,6 +30,9 @@ func (c *Class) publish(change *journal.Change, pages *report.Report, grades []*
 	if err := c.moveOther(change); err != nil {
 		return err
 	}
+	if err := completeOverrides(change, c.Out); err != nil {
+		return err
+	}
 	if c.Regrades == "" {
 		change.Delete(layout.RegradeClaim) // the folder no longer belongs to an interrupted regrade
 	}

@@ -23,6 +23,12 @@ type Override struct {
 	By        string    `json:"by"`
 	When      time.Time `json:"when"`
 
+	// Max is the test's maximum when an individual override was made. If the maximum changes, the override awards the
+	// same share of it. Old reports lack Max until they are graded again. If it can't be recovered then, MaxUnknown
+	// is set, so that no later maximum is mistaken for it.
+	Max        int  `json:"max,omitempty"`
+	MaxUnknown bool `json:"max_unknown,omitempty"`
+
 	Absent people.Person `json:"absent,omitzero"` // the student, if the decision is about one without a submission
 	Key    string        `json:"key,omitempty"`   // that student's key in the record; "" in old reports
 }
@@ -130,7 +136,7 @@ func (o Override) apply(ts *marks.TestScore) {
 		return // there is nothing to decide
 	}
 	ts.ByHand = &marks.ByHand{Reason: o.Reason, By: o.By, Was: ts.Points, Withheld: ts.Withheld, Verdict: ts.Verdict}
-	ts.Points = o.Points
+	ts.Points = o.pointsOutOf(ts.Max)
 	ts.Withheld = 0
 	switch {
 	case o.LeftOut:
@@ -142,6 +148,17 @@ func (o Override) apply(ts *marks.TestScore) {
 	default:
 		ts.Verdict = marks.Fail
 	}
+}
+
+// pointsOutOf returns the points that the override awards, given the test's current maximum.
+func (o Override) pointsOutOf(most int) int {
+	switch {
+	case o.Everybody:
+		return most
+	case o.Max > 0 && o.Points <= o.Max:
+		return o.Points * most / o.Max
+	}
+	return min(o.Points, most)
 }
 
 // Counting returns a copy of the lab in which the tests that were left out have no points.

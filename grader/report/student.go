@@ -65,7 +65,7 @@ func (r *Report) studentPages(g, shown *marks.Grade, staff, student string) erro
 }
 
 // renew rewrites the students' pages that an earlier version of the grader wrote, and the pages of the submissions in
-// restated, which say something else about whether the points are final.
+// restated, which no longer show the right points or whether they are final.
 func (r *Report) renew(grades []*marks.Grade, restated map[string]bool) error {
 	var outdated []*marks.Grade
 	var replaced []string
