@@ -12,7 +12,7 @@ import (
 // may count, it leaves half of the time until the deadline for the runs on the reference.
 func (g *Grading) firstContext(ctx context.Context) (context.Context, context.CancelFunc) {
 	end, limited := ctx.Deadline()
-	if !limited || len(g.Lab.On) == 0 || g.Lab.Counts == marks.Own {
+	if !limited || !g.referenceMayCount() {
 		return ctx, func() {}
 	}
 	return context.WithTimeout(ctx, time.Until(end)/2)

@@ -44,6 +44,11 @@ func NewReport(c *trial.Course, lab *marks.Lab, o Options) (*report.Report, erro
 		return nil, err
 	}
 	used := o.Settings.Apply(c.Labs, o.Parts)
+	for i := range used { // a stored report keeps its policies, even if labs.go has changed
+		used[i].RaceCost = lab.RaceCost
+		used[i].FreeRaces = lab.FreeRaces
+		used[i].Counts = lab.Counts
+	}
 	r.Handout, err = report.ReadHandoutOf(c.Labs, used, c.Path("handouts/"+lab.Dir+".md"), c.Path("handouts/testing.md"))
 	if err != nil {
 		return nil, err

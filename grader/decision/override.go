@@ -86,7 +86,31 @@ func (o Override) Of(g *marks.Grade) bool {
 
 // Apply undoes the overrides that were applied to a result before, and applies the given ones. A test passes if a
 // person gives it all points. A decision about one student replaces the points that everybody gets.
+//
+// If the better of two results counts, Apply chooses again, so g and g.Other may trade their scores.
 func Apply(g *marks.Grade, all []Override) {
+	applyToCandidates(g, all)
+	all = slices.DeleteFunc(slices.Clone(all), func(o Override) bool { return !o.Everybody && !o.Of(g) })
+	switch {
+	case g.Other == nil:
+		applyToTests(g, all)
+	case g.Counts == marks.Better:
+		applyToBetter(g, all)
+	default:
+		applyToTests(g, all)
+		applyToTests(g.Other, slices.DeleteFunc(all, func(o Override) bool { return !o.Everybody }))
+	}
+	for ; g != nil; g = g.Other {
+		if g.Corrected != nil {
+			g.Correct(g.Corrected)
+		}
+		g.BeLate(g.Lateness) // a late submission loses its points last
+	}
+}
+
+// applyToTests replaces the overrides in one result, and adds up its points before deductions. The individual overrides
+// in all must be for the result's student.
+func applyToTests(g *marks.Grade, all []Override) {
 	for i := range g.Parts {
 		for j := range g.Parts[i].Tests {
 			ts := &g.Parts[i].Tests[j]
@@ -98,7 +122,7 @@ func Apply(g *marks.Grade, all []Override) {
 				ts.ByHand = nil
 			}
 			forAll := slices.IndexFunc(all, func(o Override) bool { return o.Everybody && o.Test == ts.Test })
-			own := slices.IndexFunc(all, func(o Override) bool { return o.Of(g) && o.Test == ts.Test })
+			own := slices.IndexFunc(all, func(o Override) bool { return !o.Everybody && o.Test == ts.Test })
 			switch {
 			case forAll >= 0 && (all[forAll].LeftOut || own < 0):
 				all[forAll].apply(ts)
@@ -111,14 +135,6 @@ func Apply(g *marks.Grade, all []Override) {
 		}
 	}
 	g.AddUp()
-	if g.Corrected != nil {
-		g.Correct(g.Corrected)
-	}
-	g.BeLate(g.Lateness) // a late submission loses its points last
-	applyToCandidates(g, all)
-	if g.Other != nil {
-		Apply(g.Other, slices.DeleteFunc(slices.Clone(all), func(o Override) bool { return !o.Everybody }))
-	}
 }
 
 // ApplyToAbsent applies the overrides about a student without a submission. Overrides for everybody give no points to

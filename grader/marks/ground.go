@@ -9,7 +9,7 @@ type Ground string
 const (
 	Own       Ground = "own"       // the student's own Raft
 	Reference Ground = "reference" // the reference Raft
-	Better    Ground = "better"    // only in labs.go: the result with more points counts, or Own if they are equal
+	Better    Ground = "better"    // only as a setting: the result with more points counts, or Own if they are equal
 )
 
 // Says returns sentences that explain which of the two results counts.

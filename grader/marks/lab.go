@@ -4,6 +4,7 @@
 package marks
 
 import (
+	"cmp"
 	"fmt"
 	"path"
 	"slices"
@@ -30,6 +31,10 @@ type Lab struct {
 	// RaceCost is the penalty for data races, as a percentage of a part's points. It is deducted once for
 	// each part. If it is 0, each test that reports a race earns no points. See [PartScore.AddUp].
 	RaceCost int
+
+	// FreeRaces reverses the meaning of a zero RaceCost: races are reported, but cost nothing. It must be false if
+	// RaceCost is not 0.
+	FreeRaces bool `json:",omitempty"`
 
 	On     []string // the labs that it builds on, whose files are part of a submission
 	Counts Ground   // which result counts if On is not empty
@@ -147,10 +152,10 @@ func (l *Lab) Only(parts []string) (*Lab, error) {
 	return &some, nil
 }
 
-// As returns a copy of the lab in which each part's Bonus and Worth are the values recorded in g, so that a
-// regenerated report keeps its maximum.
+// As returns a copy of the lab with the policies recorded in g, and with each part's recorded Bonus and Worth, so that
+// a regenerated report keeps its rules and its maximum.
 func (l *Lab) As(g *Grade) *Lab {
-	was := *l
+	was := l.withPoliciesOf(g)
 	was.Parts = slices.Clone(l.Parts)
 	for i := range was.Parts {
 		part := &was.Parts[i]
@@ -162,10 +167,10 @@ func (l *Lab) As(g *Grade) *Lab {
 	return &was
 }
 
-// Of returns a copy of the lab with the parts and tests recorded in g, so that an old report can be regenerated
-// after labs.go has changed.
+// Of returns a copy of the lab with the policies, parts and tests recorded in g, so that an old report can be
+// regenerated after labs.go has changed.
 func (l *Lab) Of(g *Grade) *Lab {
-	was := *l
+	was := l.withPoliciesOf(g)
 	was.Parts = nil
 	for _, p := range g.Parts {
 		part := Part{Name: p.Name, Title: p.Title, Bonus: p.Bonus, Worth: p.Worth}
@@ -182,6 +187,17 @@ func (l *Lab) Of(g *Grade) *Lab {
 		was.Parts = append(was.Parts, part)
 	}
 	return &was
+}
+
+// withPoliciesOf returns a copy of the lab that charges for races, and chooses between two results, as g's grading did.
+func (l *Lab) withPoliciesOf(g *Grade) Lab {
+	was := *l
+	was.Counts = cmp.Or(g.Counts, l.Counts)
+	if len(g.Parts) > 0 {
+		was.RaceCost = g.Parts[0].RacePercent
+		was.FreeRaces = g.Parts[0].FreeRaces
+	}
+	return was
 }
 
 // Tests yields the tests of all parts.

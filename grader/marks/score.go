@@ -38,9 +38,10 @@ func Score(lab *Lab, sub *handin.Submission, plan Plan, warnings []string, resul
 			Bonus:       part.Bonus,
 			Worth:       part.Worth,
 			RacePercent: lab.RaceCost,
+			FreeRaces:   lab.FreeRaces,
 		}
 		for _, test := range part.Tests {
-			ts := scoreTest(test, plan, results[test.Name], trouble, lab.RaceCost > 0)
+			ts := scoreTest(test, plan, results[test.Name], trouble, lab.RaceCost > 0 || lab.FreeRaces)
 			ts.Tells = lab.Told(test)
 			real += TotalReal(results[test.Name])
 			if need := g.Unmet(part); need != "" && len(results[test.Name]) == 0 && trouble == nil {

@@ -54,12 +54,13 @@ func (r *Release) selectLabs(o Options, had Tree) error {
 // without points if it is listed in kept, or if another part builds on it.
 func (c *Course) labs(named, also, kept []string) []Lab {
 	graded := c.Settings.Graded(c.Labs, also)
-	for _, lab := range c.Labs {
+	table := c.Settings.WithRaceCost(c.Labs)
+	for _, lab := range table {
 		if slices.Contains(named, lab.Dir) && c.Settings != nil && c.Settings.Lab(lab.Dir) == nil {
 			graded = append(graded, lab) // it was selected explicitly
 		}
 	}
-	return settings.WithPrerequisites(c.Labs, graded, named, kept...)
+	return settings.WithPrerequisites(table, graded, named, kept...)
 }
 
 func labNames(labs []Lab) (dirs []string) {

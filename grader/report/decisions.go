@@ -139,10 +139,16 @@ func (v *ClassView) withheldPoints() (cases []openCase) {
 		if g.Withheld == 0 || g.Trouble.IsKind(marks.ForStaff) { // repeating the runs does not help there
 			continue
 		}
-		why := cmp.Or(g.Broken, strings.Join(undecided(g), "; "))
-		c := caseOf(g, fmt.Sprintf("%d withheld. %s", g.Withheld, why))
+		open, text := g, fmt.Sprintf("%d withheld. ", g.Withheld)
+		hasWithheld := func(p marks.PartScore) bool { return p.Withheld > 0 }
+		if g.Other != nil && !slices.ContainsFunc(g.Parts, hasWithheld) {
+			open = g.Other
+			text += "The result " + open.OnWhat() + " could still be the better one. " +
+				"If you override an undecided test, your points apply to both results. "
+		}
+		c := caseOf(g, text+cmp.Or(open.Broken, strings.Join(undecided(open), "; ")))
 		var tests []string
-		g.EachTest(func(t marks.TestScore) {
+		open.EachTest(func(t marks.TestScore) {
 			if t.Withheld > 0 {
 				tests = append(tests, t.Test)
 			}

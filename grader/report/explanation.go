@@ -330,6 +330,10 @@ func (x *explanation) addRaces() {
 			"If the tests that found the races are worth less than that, you lose only their points."
 		x.Why = fmt.Sprintf(rule, racePenalty(parts...), parts[0].RacePercent)
 	}
+	if x.isFreeRace {
+		x.Headline = "Your code has a data race" + inParts(x.Parts) + "."
+		x.Why = "Races don't cost points in this course, but fix them anyway, because they can cause wrong results."
+	}
 	if distinct != nil {
 		x.addLintWarnings()
 		x.adviseRerun(raceRerun)

@@ -84,6 +84,8 @@ type loss struct {
 	Parts    []string
 	Tests    []string
 	failures []failure
+
+	isFreeRace bool // the course reports data races without charging for them
 }
 
 // A failure is the evidence from one test.
@@ -122,7 +124,7 @@ func (all *losses) charge(l loss, part marks.PartScore, c cost) {
 	i := slices.IndexFunc(*all, func(old loss) bool { return old.kind == l.kind && old.Rule == l.Rule })
 	if i < 0 {
 		i = len(*all)
-		*all = append(*all, loss{kind: l.kind, Rule: l.Rule})
+		*all = append(*all, loss{kind: l.kind, Rule: l.Rule, isFreeRace: l.isFreeRace})
 	}
 	sum := &(*all)[i]
 	if part.Bonus {
@@ -159,7 +161,9 @@ func lossesOf(g *marks.Grade) losses {
 	deducted := -g.Regular() // from the points of the required parts
 	for _, part := range g.Parts {
 		all.chargeTests(g, part)
-		all.chargePoints(racesOf(part), part, part.RaceCost)
+		if races := racesOf(part); part.RaceCost > 0 || part.FreeRaces && races.Tests != nil {
+			all.charge(races, part, onePoint*cost(part.RaceCost))
+		}
 		all.chargePoints(loss{kind: pendingReview}, part, part.Withheld)
 		all.chargePoints(loss{kind: pendingDeadline}, part, heldPoints(part))
 		if !part.Bonus {
@@ -233,7 +237,7 @@ func reasonOf(g *marks.Grade, part marks.PartScore, t marks.TestScore) loss {
 		case e.Cause.Ours():
 		case e.Cause != marks.CauseRace:
 			return loss{kind: lostToFailure, Rule: e.Rule, failures: []failure{{t.Test, e}}}
-		case part.RacePercent == 0:
+		case part.RacePercent == 0 && !part.FreeRaces:
 			return loss{kind: lostToRace, Rule: e.Rule, failures: []failure{{t.Test, e}}}
 		}
 	}
@@ -242,7 +246,7 @@ func reasonOf(g *marks.Grade, part marks.PartScore, t marks.TestScore) loss {
 
 // racesOf returns the data races of a part as a reason, without their cost.
 func racesOf(part marks.PartScore) loss {
-	l := loss{kind: lostToRace, Rule: simtest.DataRace}
+	l := loss{kind: lostToRace, Rule: simtest.DataRace, isFreeRace: part.FreeRaces}
 	for _, t := range part.Tests {
 		if i := slices.IndexFunc(t.Evidence, isRace); i >= 0 && t.ByHand == nil {
 			l.Tests = append(l.Tests, t.Test)

@@ -81,3 +81,20 @@ func TestDataRacesOfHeldTests(t *testing.T) {
 	require.Equal(t, 4, shown.Points, "4 + 2 - 2 points")
 	require.Contains(t, shown.Parts[0].Races(), "the test that reports them")
 }
+
+func TestFreeRacesAreReported(t *testing.T) {
+	lab := markstest.Toy()
+	lab.FreeRaces = true
+	race := marks.Outcome{}
+	race.Fail(marks.Failure{Cause: marks.CauseRace, Rule: "DataRace", Text: "two goroutines used the same variable"})
+	g := marks.Score(lab, &handin.Submission{Student: "ada"}, marks.Plan{Runs: 1}, nil,
+		marks.Results{"TestCountsUp0A": {race}, "TestCountsForTwo0A": {race}, "TestGreets0B": {{}}}, nil)
+	require.Equal(t, g.Max, g.Points)
+	require.Contains(t, gradescopeOutput(g), "two goroutines used the same variable")
+	require.NotContains(t, gradescopeOutput(g), "You lost")
+
+	// A stored result keeps its penalty, whatever the lab says now.
+	charged := lab.As(racyGrade(markstest.Toy()))
+	require.Equal(t, []any{20, false}, []any{charged.RaceCost, charged.FreeRaces})
+	require.Equal(t, lab, charged.As(g))
+}

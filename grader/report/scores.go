@@ -118,6 +118,9 @@ func writeCommonCauses(grades []*marks.Grade, p printer) {
 			full++
 		}
 		for _, l := range lossesOf(g) {
+			if l.isFreeRace {
+				continue
+			}
 			cause := say.Plain(l.label())
 			if students[cause]++; students[cause] == 1 {
 				causes = append(causes, cause)

@@ -27,6 +27,12 @@ func comparisonOf(g *marks.Grade) string {
 		return text
 	}
 	text += " " + sentence(groundOf(g.Other)+", it would score "+scoreOf(g.Other))
+	if g.Counts == marks.Better && g.Points < g.Other.Points {
+		return text + " The two results were compared before the staff adjusted your points."
+	}
+	if g.Counts == marks.Better {
+		return text + " The better result counts."
+	}
 	// The reference implements the earlier labs' bonus parts, so extra bonus points say nothing about lost required points.
 	doesBetter := g.Other.Regular() > g.Regular() || g.Complete() && g.Other.Points > g.Points
 	if g.Ground == marks.Own && doesBetter {

@@ -9,6 +9,10 @@ import (
 // is a comment, so readers do not see it, and the sentence around it can have any wording.
 const RaceCostMark = "<!-- race-cost -->"
 
+// FreeRacesMark is added to a released page if data races cost nothing. A 0 after [RaceCostMark] isn't enough, because
+// it can also mean that a test with a race earns no points.
+const FreeRacesMark = "<!-- free-races -->"
+
 var markedRaceCost = regexp.MustCompile(regexp.QuoteMeta(RaceCostMark) + `(\d{1,3})`)
 
 // RaceCost returns the number after [RaceCostMark] in a page, or 0 if there is none.

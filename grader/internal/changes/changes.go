@@ -130,9 +130,7 @@ func compareLab(dir string, before, now *side) (Lab, error) {
 		return l, err
 	}
 	l.compareSettings(before.Settings.Lab(dir), now.Settings.Lab(dir), lab.Parts)
-	for _, field := range differing(before.table.policies[dir], now.table.policies[dir]) {
-		l.add("%s has changed in labs.go", field)
-	}
+	l.comparePolicies(before, now)
 	l.compareParts(old, lab)
 	l.comparePublic(publicIn(old, oldSuite), publicIn(lab, suite))
 	tests := l.compareTests(before.tests(old, oldSuite), now.tests(lab, suite))
@@ -187,6 +185,30 @@ func (l *Lab) compareSettings(before, now *settings.Lab, parts []marks.Part) {
 	if *cmp.Or(before.Late, new(settings.Late)) != *cmp.Or(now.Late, new(settings.Late)) {
 		l.add("the late policy has changed")
 	}
+}
+
+// comparePolicies records the changed grading rules. An edit of labs.go doesn't count if course.yaml overrides it.
+func (l *Lab) comparePolicies(before, now *side) {
+	edited := differing(before.table.policies[l.Dir], now.table.policies[l.Dir])
+	for _, p := range settings.Policies {
+		if !p.IsStated(before.Settings, l.Dir) && !p.IsStated(now.Settings, l.Dir) {
+			continue
+		}
+		edited = slices.DeleteFunc(edited, func(field string) bool { return field == p.Field })
+		if was, is := before.valueOf(p, l.Dir), now.valueOf(p, l.Dir); was != is {
+			l.add("%s: %s, before %s", p.Key, is, was)
+		}
+	}
+	for _, field := range edited {
+		l.add("%s has changed in labs.go", field)
+	}
+}
+
+func (s *side) valueOf(p settings.Policy, lab string) string {
+	if !p.IsStated(s.Settings, lab) && slices.Contains(s.table.unknown[lab], p.Field) {
+		return "set in labs.go"
+	}
+	return p.Value(s.labs[lab])
 }
 
 func (l *Lab) compareParts(before, now *marks.Lab) {

@@ -111,6 +111,21 @@ func TestWhatHasChanged(t *testing.T) {
 	}
 }
 
+func TestChangedPolicies(t *testing.T) {
+	course := strings.Replace(sample, "RaceCost:", `On: []string{"lab0"}, Counts: marks.Better, RaceCost:`, 1) +
+		"-- grader/course.yaml --\nname: x\n"
+	for _, tc := range []struct{ old, now, want string }{
+		{"", "race_cost: 20%\ngraded_on: better", ""},
+		{"", "race_cost: 0%", "race_cost: 0%, before 20%"},
+		{"race_cost: 10%", "", "race_cost: 20%, before 10%"},
+		{"", "labs: {lab1-a: {graded_on: own}}", "graded_on: own, before better"},
+	} {
+		found, err := Compare(commitOf(course+tc.old), commitOf(course+tc.now), nil)
+		require.NoError(t, err)
+		require.Equal(t, tc.want, strings.Join(found.Labs[0].Lines, "\n"), tc.now)
+	}
+}
+
 func TestMovedDeadlines(t *testing.T) {
 	const course = sample + `-- grader/course.yaml --
 zone: UTC

@@ -10,6 +10,7 @@ import (
 	"go/token"
 	"maps"
 	"slices"
+	"strings"
 
 	"distlabs/grader/marks"
 )
@@ -19,9 +20,10 @@ const tableFile = "grader/labs.go"
 
 // A table is the table of labs of a commit, as far as its text shows it.
 type table struct {
-	labs     []marks.Lab                  // only with names and points
+	labs     []marks.Lab                  // only with names, points and the fields that [table.lab] reads
 	policies map[string]map[string]string // the code of the other fields that affect grades, by the lab and the field
 	options  map[string]string            // the same for each test, by the test's name
+	unknown  map[string][]string          // by lab: the fields whose values are missing from labs
 
 	scope *scope
 	err   error // the first value that is not constant
@@ -37,11 +39,16 @@ func readTable(files map[string][]byte) (*table, error) {
 	if rows == nil {
 		return nil, fmt.Errorf("one of the commits has no lab table in %s", tableFile)
 	}
-	t := &table{scope: s, policies: make(map[string]map[string]string), options: make(map[string]string)}
+	t := &table{
+		scope:    s,
+		policies: make(map[string]map[string]string),
+		options:  make(map[string]string),
+		unknown:  make(map[string][]string),
+	}
 	for _, fields := range t.rows(rows) {
-		lab := marks.Lab{Dir: t.text(fields["Dir"])}
+		lab := t.lab(fields)
 		policies := make(map[string]string)
-		for _, name := range []string{"RaceCost", "Late", "Mix", "Limits", "Counts", "Imports"} {
+		for _, name := range []string{"RaceCost", "FreeRaces", "Late", "Mix", "Limits", "Counts", "Imports"} {
 			policies[name] = t.code(fields[name])
 		}
 		for _, fields := range t.rows(fields["Parts"]) {
@@ -53,6 +60,26 @@ func readTable(files map[string][]byte) (*table, error) {
 		t.policies[lab.Dir] = policies
 	}
 	return t, t.err
+}
+
+// lab returns a lab without its parts. A policy's field may hold any expression, so it is not an error if its value
+// can't be worked out. Such a field is entered in t.unknown.
+func (t *table) lab(fields map[string]ast.Expr) marks.Lab {
+	lab := marks.Lab{Dir: t.text(fields["Dir"])}
+	if on := fields["On"]; on != nil {
+		lab.On = []string{string(printed(on))} // it only matters that the lab builds on others
+	}
+	if cost := fields["RaceCost"]; t.scope.value(cost).Kind() == constant.Int {
+		lab.RaceCost = t.number(cost)
+	} else if cost != nil {
+		t.unknown[lab.Dir] = append(t.unknown[lab.Dir], "RaceCost")
+	}
+	if name, ok := fields["Counts"].(*ast.SelectorExpr); ok {
+		lab.Counts = marks.Ground(strings.ToLower(name.Sel.Name))
+	} else if fields["Counts"] != nil {
+		t.unknown[lab.Dir] = append(t.unknown[lab.Dir], "Counts")
+	}
+	return lab
 }
 
 func (t *table) part(fields map[string]ast.Expr) marks.Part {

@@ -129,6 +129,13 @@ func ScoresOf(g *marks.Grade) *marks.Grade {
 	if g.Corrected != nil {
 		scores.Corrected = &marks.Corrected{Cost: g.Corrected.Cost}
 	}
+	if g.Counts == marks.Better { // an override can change which result counts
+		scores.Counts = g.Counts
+		scores.Ground = g.Ground
+		if g.Other != nil {
+			scores.Other = ScoresOf(g.Other)
+		}
+	}
 	return scores
 }
 

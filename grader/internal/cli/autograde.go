@@ -127,6 +127,7 @@ func (a *autogradeCommand) Run(ctx context.Context, program *Program, course *tr
 		}
 		return err
 	}
+	decision.Apply(grades[0], nil) // as in a report, withholds the points that the other result could still add
 	why := ""
 	if stopped {
 		why = fmt.Sprintf("grading reached its time limit of %.3g min", a.Budget.Minutes())
@@ -234,6 +235,9 @@ func (r *resultsFile) describeUndecided(grade *marks.Grade) string {
 			}
 		}
 		points += part.AtStake(weight)
+	}
+	if tests == 0 && grade.Counts == marks.Better && grade.Other != nil && grade.Other.Unfinished(r.lab) {
+		return "some tests " + grade.Other.OnWhat() + " have no verdict, so that result could still improve"
 	}
 	if tests == 0 {
 		return "all tests have a verdict, although some may have had fewer runs than planned"

@@ -36,6 +36,8 @@ type classroom50Plan struct {
 	Only    string              `json:"only"` // a regular expression for the tests
 	Tests   []classroom50Test   `json:"tests"`
 	Scaled  []classroom50Part   `json:"scaled,omitempty"`
+
+	FreeRaces bool `json:"free_races,omitempty"` // a race must not fail a test, so the detector stays off
 }
 
 // A classroom50Part is a part with fixed points, so the points of its tests are weights.
@@ -98,6 +100,7 @@ func (k *classroom50Command) Run(ctx context.Context, course *trial.Course) erro
 		"classroom50 repository.\n",
 		k.Out, len(plan.Tests), points)
 	warnAboutSplitLab(course, lab)
+	warnAboutReference(lab)
 	if k.Hidden {
 		fmt.Fprintf(os.Stderr, "grader: %s contains the hidden tests. Classroom 50 publishes it on your GitHub Pages "+
 			"site, so use it only if students are allowed to see them.\n", k.Out)
@@ -116,10 +119,11 @@ func (k *classroom50Command) bundle(c *trial.Course, lab *marks.Lab) (*release.R
 		return nil, nil, err
 	}
 	plan := &classroom50Plan{
-		Lab:     lab.Dir,
-		Given:   make(map[string][]string),
-		Package: lab.Dir,
-		Only:    onlyTests(c, lab, k.Parts),
+		Lab:       lab.Dir,
+		Given:     make(map[string][]string),
+		Package:   lab.Dir,
+		Only:      onlyTests(c, lab, k.Parts),
+		FreeRaces: lab.FreeRaces,
 	}
 	for _, owner := range c.LabsOf(lab) {
 		plan.Given[owner.Dir] = append([]string{}, owner.Given...)

@@ -74,7 +74,8 @@ def test(lab, plan):
     found = {}
     if status != 1:  # with an error of the lint a submission earns nothing
         only = ["-run", plan["only"]] if plan["only"] else []
-        status, output = run(lab, "test", plan["lab"], "-package", plan["package"], *only)
+        race = ["-race=false"] if plan.get("free_races") else []
+        status, output = run(lab, "test", plan["lab"], "-package", plan["package"], *only, *race)
         for line in output.splitlines():
             verdict = VERDICT.match(line)
             if verdict:

@@ -89,12 +89,21 @@ func writeWorkflow(w io.Writer, c *trial.Course, lab *marks.Lab, parts []string)
 		lines = append(lines, workflowTest{test, scaledPart(lab, test)})
 	}
 	return workflow.Execute(w, map[string]any{
-		"Lab":   lab.Dir,
-		"Go":    strings.TrimPrefix(version.Lang(goversion.Tested[0]), "go"),
-		"Paths": strings.Join(paths, ", "),
-		"Tests": lines,
-		"Only":  onlyTests(c, lab, parts),
+		"Lab":       lab.Dir,
+		"Go":        strings.TrimPrefix(version.Lang(goversion.Tested[0]), "go"),
+		"Paths":     strings.Join(paths, ", "),
+		"Tests":     lines,
+		"Only":      onlyTests(c, lab, parts),
+		"FreeRaces": lab.FreeRaces,
 	})
+}
+
+// warnAboutReference warns if a public autograder can't follow the lab's graded_on setting.
+func warnAboutReference(lab *marks.Lab) {
+	if lab.Counts == marks.Reference || lab.Counts == marks.Better {
+		fmt.Fprintf(os.Stderr, "warning: these tests always run on the student's own %s, despite graded_on: %s, "+
+			"because including our solution would publish it\n", strings.Join(lab.On, " and "), lab.Counts)
+	}
 }
 
 type workflowCommand struct {
@@ -114,6 +123,7 @@ func (k *workflowCommand) Run(course *trial.Course) error {
 	if err != nil {
 		return err
 	}
+	warnAboutReference(lab)
 	if k.Out == "" {
 		return writeWorkflow(os.Stdout, course, lab, k.Parts)
 	}

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"distlabs/grader/marks"
-	"distlabs/labrpc/course"
 )
 
 // A Course describes the labs and parts to which the pages are adapted. The zero value leaves all text and
@@ -19,7 +18,7 @@ type Course struct {
 
 // Fit returns the pages as students get them. The keys are paths relative to the course.
 //
-// It corrects the points and the tag "(bonus)" in the row of each part, and the number after [course.RaceCostMark].
+// It corrects the points and the tag "(bonus)" in the row of each part, and the text about grading policies.
 // Below the heading of a part, it adds a note if the part is a bonus part or has no points. It removes the pages,
 // sections and rows of labs and parts that are not used, and replaces links to them by their text. Other text can be
 // marked with a list of labs and parts, of which one must be used:
@@ -34,6 +33,8 @@ func (c *Course) Fit(pages map[string][]byte) (map[string][]byte, error) {
 	gone := make(map[string]bool) // pages, and places as PAGE#FRAGMENT
 	for name, text := range pages {
 		lines := split(string(text))
+		c.chooseAlternatives(name, lines)
+		c.correctRaceCost(name, lines)
 		if err := c.cut(name, lines); err != nil {
 			return nil, fmt.Errorf("%s:%w", name, err)
 		}
@@ -47,7 +48,7 @@ func (c *Course) Fit(pages map[string][]byte) (map[string][]byte, error) {
 				gone[name+"#"+fragments.add(slug(l.heading()))] = l.cut
 			}
 		}
-		c.correctPoints(name, lines)
+		c.correctPoints(lines)
 		kept[name] = lines
 	}
 	fitted := make(map[string][]byte)
@@ -176,15 +177,11 @@ func (c *Course) cut(page string, lines []line) error {
 var partRow = regexp.MustCompile(`^(\|[^|]*?) *\| *\d+ *\|`)
 
 // correctPoints writes the points of the course into a page.
-func (c *Course) correctPoints(page string, lines []line) {
-	raceCost := c.raceCost(page)
+func (c *Course) correctPoints(lines []line) {
 	for i := range lines {
 		l := &lines[i]
 		if l.code || l.cut {
 			continue
-		}
-		if raceCost > 0 {
-			l.text = course.WithRaceCost(l.text, raceCost)
 		}
 		part, _ := find(c.Used, l.subject())
 		if part == nil {
@@ -222,19 +219,4 @@ func noteOn(part *marks.Part) string {
 		return "\n\nThis is a bonus part."
 	}
 	return ""
-}
-
-// raceCost returns what data races cost in the labs to which a page applies, or 0 if they differ.
-func (c *Course) raceCost(page string) int {
-	var costs []int
-	for _, lab := range c.Used {
-		if BelongsTo(page, lab.Dir) {
-			return lab.RaceCost
-		}
-		costs = append(costs, lab.RaceCost)
-	}
-	if costs = slices.Compact(costs); len(costs) != 1 {
-		return 0
-	}
-	return costs[0]
 }

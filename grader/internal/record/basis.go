@@ -44,24 +44,28 @@ func LateDigest(lab *marks.Lab, d handin.Dates) string {
 // BasisOf returns the basis of one of the [Record.Results].
 func (r *Record) BasisOf(g *marks.Grade) Basis {
 	b := Basis{Points: g.Points, Withheld: g.Withheld, LateRule: r.LateDigest}
-	var results, decisions, scoring []any
+	var decisions, scoring []any
+	// The default policies add nothing, so that the digests in older reports still match.
+	if g.Counts != "" && g.Counts != marks.Own {
+		scoring = append(scoring, g.Counts)
+	}
 	for _, part := range g.Parts {
 		scoring = append(scoring, part.Name, part.Bonus, part.Worth, part.RacePercent)
+		if part.FreeRaces {
+			scoring = append(scoring, "free races")
+		}
 		for _, t := range part.Tests {
 			if was := t.ByHand; was != nil {
 				decisions = append(decisions, t.Test, t.Points, was.LeftOut)
-				t.Points = was.Was
-				t.Verdict = was.Verdict
 				t.Max += was.LeftOut
 			}
 			scoring = append(scoring, t.Test, t.Max)
-			results = append(results, t.Test, int(t.Verdict), 1000*t.Points/max(1, t.Max), t.RaceCost > 0)
 		}
 	}
 	if g.Corrected != nil {
 		decisions = append(decisions, g.Corrected.Cost, g.Corrected.Changed)
 	}
-	b.Results = digest(results...)
+	b.Results = resultsDigest(g)
 	b.Decisions = digest(decisions...)
 	b.Scoring = digest(scoring...)
 	if !decision.Submitted(g) {
@@ -82,6 +86,31 @@ func (r *Record) BasisOf(g *marks.Grade) Basis {
 		}
 	}
 	return b
+}
+
+// resultsDigest returns the value for [Basis.Results]. If the better of two results counts, it covers both in a fixed
+// order, because a decision can change which one that is.
+func resultsDigest(g *marks.Grade) string {
+	var results []any
+	add := func(t marks.TestScore) {
+		if was := t.ByHand; was != nil {
+			t.Points = was.Was
+			t.Verdict = was.Verdict
+			t.Max += was.LeftOut
+		}
+		results = append(results, t.Test, int(t.Verdict), 1000*t.Points/max(1, t.Max), t.RaceCost > 0)
+	}
+	switch {
+	case g.Counts != marks.Better || g.Other == nil:
+		g.EachTest(add)
+	case g.Ground == marks.Own:
+		g.EachTest(add)
+		g.Other.EachTest(add)
+	default:
+		g.Other.EachTest(add)
+		g.EachTest(add)
+	}
+	return digest(results...)
 }
 
 // otherFiles reports whether two bases are known to refer to different files.

@@ -16,8 +16,8 @@ import (
 
 // The keys of each level of the file.
 var (
-	courseKeys = []string{"name", "contact", "zone", "late", "students_see", "labs"}
-	labKeys    = []string{"deadline", "weight", "parts", "tests", "late", "students_see"}
+	courseKeys = []string{"name", "contact", "zone", "late", "students_see", "race_cost", "graded_on", "labs"}
+	labKeys    = []string{"deadline", "weight", "parts", "tests", "late", "students_see", "graded_on"}
 	partKeys   = []string{"points", "bonus", "deadline"}
 	lateKeys   = []string{"per_day", "most", "grace", "until"}
 
@@ -114,6 +114,9 @@ func (p *parser) course(keys map[string]entry) *Course {
 		p.location = p.zone(e)
 		c.Zone = p.location.String()
 	}
+	if e, ok := keys["race_cost"]; ok {
+		c.RaceCost = new(p.percentage(e))
+	}
 	var common Lab
 	p.policies(&common, keys)
 	if e, ok := keys["labs"]; ok {
@@ -134,6 +137,9 @@ func (p *parser) policies(lab *Lab, keys map[string]entry) {
 	}
 	if e, ok := keys["students_see"]; ok {
 		lab.Sees = marks.Disclosure(p.choice(e, string(marks.TellAll), string(marks.TellRule), string(marks.TellLater)))
+	}
+	if e, ok := keys["graded_on"]; ok {
+		lab.GradedOn = marks.Ground(p.choice(e, string(marks.Own), string(marks.Reference), string(marks.Better)))
 	}
 }
 
@@ -216,6 +222,10 @@ func (p *parser) labs(e entry, common Lab) (labs []Lab) {
 func (p *parser) lab(row *marks.Lab, keys map[string]entry, lab Lab) Lab {
 	lab.Dir = row.Dir
 	p.policies(&lab, keys)
+	if e, ok := keys["graded_on"]; ok && len(row.On) == 0 {
+		p.fail(e, "graded_on has no effect here, because %s doesn't build on another lab: move it to a lab that does",
+			row.Dir)
+	}
 	if e, ok := keys["weight"]; ok {
 		lab.Weight = p.weight(e)
 	}

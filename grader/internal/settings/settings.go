@@ -26,6 +26,8 @@ type Course struct {
 	Contact string `json:"contact,omitempty"` // one line of plain text
 	Zone    string `json:"zone,omitempty"`    // the time zone of the deadlines; "" if not set
 	Labs    []Lab  `json:"labs"`              // the labs in use, in the order of the table
+
+	RaceCost *int `json:"race_cost,omitempty"` // in percent of a part; nil if not set, and 0 if races cost nothing
 }
 
 // A Lab holds the settings of a lab that is in use, including the settings that the file states for all labs.
@@ -36,6 +38,7 @@ type Lab struct {
 	Due      string           `json:"due,omitempty"`     // the deadline as the file spells it
 	Late     *Late            `json:"late,omitempty"`
 	Sees     marks.Disclosure `json:"students_see,omitempty"` // "" if not set
+	GradedOn marks.Ground     `json:"graded_on,omitempty"`    // "" if not set
 	Parts    []Part           `json:"parts,omitempty"`        // the parts in use; nil means all
 	Tests    []Test           `json:"tests,omitempty"`
 
@@ -105,10 +108,10 @@ func (c *Course) Share(dir string) float64 {
 	return 100 * lab.Weight / sum
 }
 
-// Apply returns a copy of the table with the settings applied. Labs that are not in use stay in it, unchanged. The
-// parts listed in also, which a flag has named, count as used.
+// Apply returns a copy of the table with the settings applied. Labs that are not in use stay in it, and get only the
+// race penalty. The parts listed in also, which a flag has named, count as used.
 func (c *Course) Apply(table []marks.Lab, also []string) []marks.Lab {
-	labs := slices.Clone(table)
+	labs := c.WithRaceCost(table)
 	for i := range labs {
 		if lab := c.Lab(labs[i].Dir); lab != nil {
 			labs[i] = lab.apply(labs[i], also)
@@ -140,6 +143,9 @@ func (l *Lab) apply(row marks.Lab, also []string) marks.Lab {
 	}
 	if l.Sees != "" {
 		row.Tells = l.Sees
+	}
+	if l.GradedOn != "" && len(row.On) > 0 {
+		row.Counts = l.GradedOn
 	}
 	if l.Late != nil {
 		row.Late = marks.Late{PerDay: l.Late.PerDay, Most: l.Late.Most, Grace: l.Late.Grace, Until: l.Late.Until}

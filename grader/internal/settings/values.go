@@ -140,6 +140,20 @@ func (r *reader) points(e entry) int {
 	return n
 }
 
+// percentage returns a number from 0 to 100. Any number but 0 needs a % sign, because it could be meant as points.
+func (r *reader) percentage(e entry) int {
+	text := r.text(e)
+	if m := wholeNumber.FindStringSubmatch(text); m != nil {
+		if n, err := strconv.Atoi(m[1]); err == nil && n <= 100 && (m[2] == "%" || n == 0) {
+			return n
+		}
+	}
+	if e.value.Kind == yaml.ScalarNode {
+		r.fail(e, "%s must be a whole percentage from 0%% to 100%%, such as 10%%, got %q", e.key, text)
+	}
+	return 0
+}
+
 var fraction = regexp.MustCompile(`^(\d{1,6}(?:\.\d+|,\d{1,2})?) ?%?$`)
 
 // weight returns a number that may have a fraction.
