@@ -23,6 +23,12 @@ type Override struct {
 	By        string    `json:"by"`
 	When      time.Time `json:"when"`
 
+	// Max is the test's maximum when an individual override was made. If the maximum changes, the override awards the
+	// same share of it. Old reports lack Max until they are graded again. If it can't be recovered then, MaxUnknown
+	// is set, so that no later maximum is mistaken for it.
+	Max        int  `json:"max,omitempty"`
+	MaxUnknown bool `json:"max_unknown,omitempty"`
+
 	Absent people.Person `json:"absent,omitzero"` // the student, if the decision is about one without a submission
 	Key    string        `json:"key,omitempty"`   // that student's key in the record; "" in old reports
 }
@@ -80,7 +86,31 @@ func (o Override) Of(g *marks.Grade) bool {
 
 // Apply undoes the overrides that were applied to a result before, and applies the given ones. A test passes if a
 // person gives it all points. A decision about one student replaces the points that everybody gets.
+//
+// If the better of two results counts, Apply chooses again, so g and g.Other may trade their scores.
 func Apply(g *marks.Grade, all []Override) {
+	applyToCandidates(g, all)
+	all = slices.DeleteFunc(slices.Clone(all), func(o Override) bool { return !o.Everybody && !o.Of(g) })
+	switch {
+	case g.Other == nil:
+		applyToTests(g, all)
+	case g.Counts == marks.Better:
+		applyToBetter(g, all)
+	default:
+		applyToTests(g, all)
+		applyToTests(g.Other, slices.DeleteFunc(all, func(o Override) bool { return !o.Everybody }))
+	}
+	for ; g != nil; g = g.Other {
+		if g.Corrected != nil {
+			g.Correct(g.Corrected)
+		}
+		g.BeLate(g.Lateness) // a late submission loses its points last
+	}
+}
+
+// applyToTests replaces the overrides in one result, and adds up its points before deductions. The individual overrides
+// in all must be for the result's student.
+func applyToTests(g *marks.Grade, all []Override) {
 	for i := range g.Parts {
 		for j := range g.Parts[i].Tests {
 			ts := &g.Parts[i].Tests[j]
@@ -92,7 +122,7 @@ func Apply(g *marks.Grade, all []Override) {
 				ts.ByHand = nil
 			}
 			forAll := slices.IndexFunc(all, func(o Override) bool { return o.Everybody && o.Test == ts.Test })
-			own := slices.IndexFunc(all, func(o Override) bool { return o.Of(g) && o.Test == ts.Test })
+			own := slices.IndexFunc(all, func(o Override) bool { return !o.Everybody && o.Test == ts.Test })
 			switch {
 			case forAll >= 0 && (all[forAll].LeftOut || own < 0):
 				all[forAll].apply(ts)
@@ -105,14 +135,6 @@ func Apply(g *marks.Grade, all []Override) {
 		}
 	}
 	g.AddUp()
-	if g.Corrected != nil {
-		g.Correct(g.Corrected)
-	}
-	g.BeLate(g.Lateness) // a late submission loses its points last
-	applyToCandidates(g, all)
-	if g.Other != nil {
-		Apply(g.Other, slices.DeleteFunc(slices.Clone(all), func(o Override) bool { return !o.Everybody }))
-	}
 }
 
 // ApplyToAbsent applies the overrides about a student without a submission. Overrides for everybody give no points to
@@ -130,7 +152,7 @@ func (o Override) apply(ts *marks.TestScore) {
 		return // there is nothing to decide
 	}
 	ts.ByHand = &marks.ByHand{Reason: o.Reason, By: o.By, Was: ts.Points, Withheld: ts.Withheld, Verdict: ts.Verdict}
-	ts.Points = o.Points
+	ts.Points = o.pointsOutOf(ts.Max)
 	ts.Withheld = 0
 	switch {
 	case o.LeftOut:
@@ -142,6 +164,17 @@ func (o Override) apply(ts *marks.TestScore) {
 	default:
 		ts.Verdict = marks.Fail
 	}
+}
+
+// pointsOutOf returns the points that the override awards, given the test's current maximum.
+func (o Override) pointsOutOf(most int) int {
+	switch {
+	case o.Everybody:
+		return most
+	case o.Max > 0 && o.Points <= o.Max:
+		return o.Points * most / o.Max
+	}
+	return min(o.Points, most)
 }
 
 // Counting returns a copy of the lab in which the tests that were left out have no points.
