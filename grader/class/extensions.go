@@ -8,12 +8,26 @@ import (
 	"time"
 	"unicode"
 
+	"distlabs/grader/disk"
 	"distlabs/grader/handin"
 	"distlabs/grader/internal/lookalike"
 	"distlabs/grader/internal/record"
 	"distlabs/grader/internal/sheet"
 	"distlabs/grader/people"
 )
+
+// extensionsReading returns the rules for the extensions file. A regrade keeps its report's rules.
+func (o Options) extensionsReading() sheet.Reading {
+	switch {
+	case o.Extensions == "":
+		return ""
+	case o.Regrades != "":
+		return cmp.Or(o.Reading, sheet.Lenient)
+	case disk.Same(o.Roster, o.Extensions):
+		return sheet.AsRoster
+	}
+	return sheet.Strict
+}
 
 // recordUnmatchedExtensions notes the rows of the extensions file that weren't applied, and returns warnings about them.
 func (c *Class) recordUnmatchedExtensions() []string {
@@ -29,14 +43,16 @@ func (c *Class) recordUnmatchedExtensions() []string {
 	zone, _ := c.In() // reading the deadlines has checked it
 	for _, u := range c.deadlines.Unmatched {
 		e := record.Extension{
-			Student:     u.Row.String(),
-			Line:        u.Row.Line,
-			Until:       u.Until,
-			HandedIn:    u.HandedIn,
-			Commit:      u.Row.Commit,
-			Problem:     u.Doubt.Problem,
-			IsAmbiguous: u.Doubt.IsAmbiguous,
-			IsInRoster:  u.Doubt.IsInRoster,
+			Student:         u.Row.String(),
+			Line:            u.Row.Line,
+			Until:           u.Until,
+			HandedIn:        u.HandedIn,
+			Commit:          u.Row.Commit,
+			Problem:         u.Doubt.Problem,
+			IsAmbiguous:     u.Doubt.IsAmbiguous,
+			IsInRoster:      u.Doubt.IsInRoster,
+			Conditions:      u.Doubt.Conditions,
+			HasTimeOrCommit: u.Doubt.HasTimeOrCommit,
 		}
 		switch name := (record.Extension{Student: e.Student}).Key(); {
 		case u.Doubt.Students != nil:
@@ -87,11 +103,11 @@ func (c *Class) candidatesAmong(indexes []int) *record.Candidates {
 	return found
 }
 
-// aboutExtensions returns one warning for all rows that need the same advice.
+// aboutExtensions returns one warning for all rows that need the same advice, and one for each unclear column.
 func (c *Class) aboutExtensions() (warnings []string) {
 	rows := make(map[string][]string) // by advice
 	for _, e := range c.doubts.Extensions {
-		if e.IsAmbiguous { // the preview lists it as uncertain
+		if e.IsAmbiguous || e.Conditions != nil { // the preview lists an ambiguous row as uncertain
 			continue
 		}
 		advice := e.Advice(c.hasRoster())
@@ -104,6 +120,12 @@ func (c *Class) aboutExtensions() (warnings []string) {
 	}
 	for _, advice := range slices.Sorted(maps.Keys(rows)) {
 		warnings = append(warnings, strings.Join(rows[advice], "; ")+". "+advice)
+	}
+	if messages := c.doubts.DescribeConditions(); messages != nil {
+		for _, message := range messages {
+			warnings = append(warnings, c.givenOptions.Extensions+": "+message)
+		}
+		warnings[len(warnings)-1] += ".\n  Any grade that these rows could improve is held. " + c.doubts.AdviceOnConditions()
 	}
 	return warnings
 }

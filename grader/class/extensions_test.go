@@ -1,6 +1,7 @@
 package class
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -146,4 +147,71 @@ func TestADamagedExtensionIsAppliedOrHeld(t *testing.T) {
 			}
 		}
 	}
+}
+
+// Ben is on time, Hal has no submission, and the others are three days late.
+func TestARefusedExtensionChangesNoFinalGrade(t *testing.T) {
+	const roster = "login,handed in\nada,2021-03-04 10:00\nben,2021-03-01 10:00\ncleo,2021-03-04 10:00\nhal,\n"
+	students := []string{"ada", "ben", "cleo", "hal"}
+	random := rand.New(rand.NewPCG(3, 4))
+	pick := func(from ...string) string { return from[random.IntN(len(from))] }
+	word := func() (w string) {
+		for range 5 + random.IntN(5) {
+			w += string(rune('a' + random.IntN(26)))
+		}
+		return w
+	}
+	o := newOffice(t, "ada/greet.go", "ben/greet.go", "cleo/greet.go")
+	o.headings = ""
+	rounds := 12
+	if testing.Short() {
+		rounds = 3
+	}
+	for range rounds {
+		// A familiar word in the heading must not excuse the column.
+		heading := pick("", "", "request ", "reason ", "approved ", "extension ", "date ", "student ") + word()
+		format := pick("%s,%s,%s\n", "%[3]s;%[1]s;%[2]s\n", "%[1]s\t%[3]s\t%[2]s\n")
+		deadline, approval := pick("deadline", "extension", "New due date"), pick("approved", "", word())
+		clean := "student,deadline\n"
+		var rows []string
+		for _, student := range students {
+			if value := pick("", "1 day", "48h"); value != "" {
+				clean += student + "," + value + "\n"
+				rows = append(rows, fmt.Sprintf(format, student, value, approval))
+			}
+			if random.IntN(4) > 0 {
+				refusal := pick(word(), word()+" approved", "", "yes", "2", "2021-02-27")
+				rows = append(rows, fmt.Sprintf(format, student, pick("48h", "1 week", "2999-01-01"), refusal))
+			}
+		}
+		random.Shuffle(len(rows), func(i, k int) { rows[i], rows[k] = rows[k], rows[i] })
+
+		o.extensions = clean
+		o.gradeClass(roster, "2021-03-01")
+		want := o.finalPoints()
+		require.NotContains(t, want, held)
+
+		o.extensions = fmt.Sprintf(format, "student", deadline, heading) + strings.Join(rows, "")
+		o.gradeClass(roster, "2021-03-01")
+		for k, points := range o.finalPoints() {
+			if points != held || students[k] == "ben" {
+				require.Equal(t, want[k], points, "%s with\n%s", students[k], o.extensions)
+			}
+		}
+	}
+}
+
+// Fay's work came after the closing time, so her first question isn't about the extension.
+func TestAcceptingThePointsRefusesAnUnclearExtension(t *testing.T) {
+	o := newOffice(t, threeTeams...)
+	o.headings = "student,deadline,handed in,Ticket\n"
+	o.extensions = "dan,1 day,2021-03-01 10:00,7\nfay,2 weeks,2021-03-12 10:00,8\ngil,2 days,2021-03-03 10:00,9\n"
+	o.gradeClass(autumnClass, "2021-03-01")
+	require.Equal(t, []int{10, held, held}, o.finalPoints())
+	for _, s := range o.standings()[1:] {
+		require.Contains(t, s.Open, "refuses the extension")
+	}
+	o.confirm("fay")
+	o.confirm("gil")
+	require.Equal(t, []int{10, 0, 8}, o.finalPoints())
 }

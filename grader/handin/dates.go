@@ -7,6 +7,7 @@ import (
 	"time"
 	_ "time/tzdata" // for -zone on a machine without a database of time zones
 
+	"distlabs/grader/internal/sheet"
 	"distlabs/grader/people"
 )
 
@@ -26,6 +27,9 @@ type Dates struct {
 
 	// Due is the earliest due date in the export, for students without a submission. Apply sets it.
 	Due time.Time `json:"due,omitzero" kong:"-"`
+
+	// Reading says which rules apply to the extensions file. Leave it empty for a new grading.
+	Reading sheet.Reading `json:"extensions_reading,omitempty" kong:"-"`
 
 	// Grace is the time after a deadline in which a submission still counts as on time.
 	Grace time.Duration `json:"-" kong:"-"`

@@ -48,6 +48,7 @@ type Deadlines struct {
 	Unknown   []string   // rows in the list of extensions that match no submission
 	Uncertain []string   // cases that the staff must decide
 	Unused    []string   // cells that have no effect, with the reason
+	Warnings  []string   // cells that count, but may have been misunderstood
 
 	// Ambiguous maps a submission's index to a row in the list of extensions that also matches other students.
 	Ambiguous map[int]string

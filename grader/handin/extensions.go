@@ -16,7 +16,8 @@ import (
 )
 
 // The extensions file has one rule: a line that grants something is either applied or added to [Deadlines.Unmatched],
-// so that the staff must decide. This file finds out whose line it is, and extensions_cells.go what it may grant.
+// so that the staff must decide. This file finds out whose line it is, extensions_cells.go what it may grant, and
+// extensions_conditions.go whether it counts.
 
 // An extensionsFile holds the state of [deadlineResolver.useList].
 type extensionsFile struct {
@@ -28,6 +29,15 @@ type extensionsFile struct {
 	index      *people.Index
 	order      dateOrder
 	isRoster   bool // useRoster applies the listed rows
+	isExempt   bool // nothing in the file is a [sheet.Condition]
+
+	studentRows   []sheet.Line // the ordinary rows that match a student
+	hasExtensions bool
+	blockTitles   []sheet.Condition
+	exportTimes   []time.Time // the submissions' times before any row replaced them
+
+	hasEffect          map[int]bool // the columns that approved an extension or made it unclear
+	hasUnconfirmedTime bool         // a time that may be a request's was applied
 
 	datesByCell map[string][]time.Time // trying all formats is slow
 }
@@ -39,9 +49,6 @@ func (d *deadlineResolver) useList() error {
 	if err != nil {
 		return err
 	}
-	if !list.Deadlines {
-		return fmt.Errorf("%s needs a \"deadline\", \"handed in\" or \"commit\" column", file)
-	}
 	f := &extensionsFile{
 		deadlineResolver: d,
 		isListed:         make(map[int]bool),
@@ -49,17 +56,13 @@ func (d *deadlineResolver) useList() error {
 		index:            people.NewIndex(d.students),
 		datesByCell:      make(map[string][]time.Time),
 		isRoster:         disk.Same(d.roster, file),
+		hasEffect:        make(map[int]bool),
 	}
 	f.Sheet, f.rowOf = list.Sheet()
-	for _, row := range list.Rows {
-		f.isListed[row.Line] = true
+	if !list.Deadlines && f.Index(sheet.NewDeadline) < 0 {
+		return fmt.Errorf("%s needs a \"deadline\", \"handed in\" or \"commit\" column", file)
 	}
-	for _, row := range list.Nameless {
-		f.isNameless[row.Line] = true
-	}
-	f.findOrder()
-	f.findTimestamps()
-	f.noteUnused(list)
+	f.survey(list)
 	d.Ambiguous = make(map[int]string)
 	var flawed []sheet.Line
 	for _, line := range f.Lines {
@@ -73,24 +76,67 @@ func (d *deadlineResolver) useList() error {
 		f.checkLine(line, f.recoverRow(line))
 	}
 	slices.SortStableFunc(d.Unmatched, func(a, b UnmatchedRow) int { return cmp.Compare(a.Row.Line, b.Row.Line) })
+	f.noteUnused(list)
+	f.warnAboutRequestTimes()
 	return nil
+}
+
+// survey finds out what must be known about the whole file before any row is applied.
+func (f *extensionsFile) survey(list *people.List) {
+	isClassList := f.isRoster || f.dates.Reading == sheet.AsRoster || list.Worksheet != nil || list.Gradebook
+	f.isExempt = isClassList || f.dates.Reading == sheet.Lenient
+	if f.dates.Reading == sheet.Lenient {
+		f.Variants = nil
+	}
+	for _, row := range list.Rows {
+		f.isListed[row.Line] = true
+	}
+	for _, row := range list.Nameless {
+		f.isNameless[row.Line] = true
+	}
+	for _, line := range f.Lines {
+		if line.Flaw == "" && f.index.Find(f.rowOf(line)) != nil {
+			f.studentRows = append(f.studentRows, line)
+		}
+	}
+	for _, h := range f.handIns {
+		f.exportTimes = append(f.exportTimes, h.At)
+	}
+	f.findOrder()
+	f.findTimestamps()
+	f.hasExtensions = slices.ContainsFunc(f.Lines, f.hasExtension)
+	f.blockTitles = f.findBlockTitles()
 }
 
 // noteUnused describes the columns and rows that the grader doesn't read.
 func (f *extensionsFile) noteUnused(list *people.List) {
 	file := f.dates.Extensions
-	if n := len(list.Ignored); n > 0 && list.Worksheet == nil {
+	ignored, skipped := list.Ignored, list.Skipped
+	for i := range f.Width {
+		if column := f.Column(i); f.hasEffect[i] || i == f.Index(sheet.NewDeadline) {
+			ignored = withoutText(ignored, sheet.Condition{At: i + 1, Heading: column.Heading}.Name())
+			f.NoEffect = withoutText(f.NoEffect, column.NoEffect)
+		}
+	}
+	for _, message := range f.Variants {
+		skipped = withoutText(skipped, message)
+	}
+	if n := len(ignored); n > 0 && list.Worksheet == nil {
 		f.Unused = append(f.Unused, fmt.Sprintf(`%s: %s %s, because the grader reads only the student, "deadline", `+
-			`"handed in" and "commit"`, file, say.Plural(n, "column"), strings.Join(list.Ignored, ", ")))
+			`"handed in" and "commit"`, file, say.Plural(n, "column"), strings.Join(ignored, ", ")))
 	}
 	if f.isRoster {
 		return
 	}
-	f.Unknown = slices.Clone(list.Skipped)
+	f.Unknown = slices.Concat(skipped, f.Unknown)
 	f.Unused = append(f.Unused, f.NoEffect...)
 	if list.Worksheet != nil {
 		f.Unused = append(f.Unused, file+": Moodle's extensions, times and grades, because this file is not the roster")
 	}
+}
+
+func withoutText(all []string, text string) []string {
+	return slices.DeleteFunc(slices.Clone(all), func(other string) bool { return other == text })
 }
 
 // withSplitCell separates a student from a value in the same cell.
@@ -129,11 +175,13 @@ func (f *extensionsFile) useRow(line sheet.Line) error {
 		isRead = false
 	case f.isListed[line.Number]:
 		if err == nil {
-			err = f.useEntry(e, f.index.Find(row))
+			err = f.useUnderstood(e, line, f.index.Find(row))
 		}
 		if err != nil {
 			return err
 		}
+	case f.Variants[line.Number] != "" && (!f.isRoster || updated != row): // it may have another new deadline or decision
+		isRead = err == nil && f.useUnderstood(e, line, f.index.Find(row)) == nil
 	case f.isNameless[line.Number] && err == nil && !e.isEmpty(): // a spreadsheet may have rounded the student's number
 		f.addUnmatched(e, sheet.Doubt{})
 	default:
@@ -168,7 +216,7 @@ func (f *extensionsFile) recoverRow(line sheet.Line) bool {
 		return false
 	}
 	isLeftToRoster := f.isRoster && f.isListed[line.Number] && !line.IsSplit && row == f.rowOf(line)
-	return isLeftToRoster || f.useEntry(e, found) == nil
+	return isLeftToRoster || f.useUnderstood(e, line, found) == nil
 }
 
 // checkLine leaves a line to the staff if it may grant more than was read. isRead is true if its deadline, handed in and

@@ -34,7 +34,7 @@ func (f *extensionsFile) findTimestamps() {
 		return
 	}
 	granting := slices.DeleteFunc(slices.Clone(f.Lines), func(line sheet.Line) bool {
-		return line.Flaw != "" || !f.extends(line.Cell(f.Index(sheet.Deadline)), f.latestGeneral(nil))
+		return line.Flaw != "" || !f.extends(line.Cell(f.deadlineColumn()), f.latestGeneral(nil))
 	})
 	for i, c := range f.Columns {
 		lacksDate := func(line sheet.Line) bool { return f.datesIn(line.Cell(i)) == nil }
@@ -132,7 +132,7 @@ func (f *extensionsFile) follows(kind sheet.Kind, line sheet.Line, i int) bool {
 // asDeadline returns the latest deadline that a cell could give, or zero if that is no extension.
 func (f *extensionsFile) asDeadline(line sheet.Line, i int, general time.Time) time.Time {
 	column, cell := f.Column(i), sheet.Undecorated(line.Cell(i))
-	own := line.Cell(f.Index(sheet.Deadline))
+	own := line.Cell(f.deadlineColumn())
 	isRival := column.RivalsDeadline()
 	if isNumber(cell) && isRival {
 		cell += " " + column.Unit()
@@ -145,6 +145,8 @@ func (f *extensionsFile) asDeadline(line sheet.Line, i int, general time.Time) t
 		return time.Time{}
 	case column.Kind == sheet.Note && f.extends(own, general) && !isExtraTime(cell): // a date in a note about an extension
 		return time.Time{}
+	case f.isOnlyDeadline(i) && !sheet.IsNone(cell) && general.Sub(until) >= time.Minute && f.index.Find(f.rowOf(line)) != nil:
+		return sheet.Unlimited // the time is invalid, or the date must be wrong
 	case until.IsZero():
 		isExpected := column.Kind == sheet.Deadline || isRival && !f.extends(own, general)
 		if isExpected && sheet.MayBeValue(cell) || sheet.IsRoughTime(cell) {
@@ -163,6 +165,19 @@ func (f *extensionsFile) asDeadline(line sheet.Line, i int, general time.Time) t
 		}
 	}
 	return until
+}
+
+// deadlineColumn returns the index of the main column with deadlines, or -1.
+func (f *extensionsFile) deadlineColumn() int {
+	if i := f.Index(sheet.NewDeadline); f.isOnlyDeadline(i) {
+		return i
+	}
+	return f.Index(sheet.Deadline)
+}
+
+// isOnlyDeadline reports whether a column such as "new deadline" takes the place of the deadline column.
+func (f *extensionsFile) isOnlyDeadline(i int) bool {
+	return i == f.Index(sheet.NewDeadline) && f.Index(sheet.Deadline) < 0 && f.dates.Reading != sheet.Lenient
 }
 
 // asHandedIn returns the earliest submission time that a cell could give, or zero.
@@ -194,11 +209,13 @@ func (f *extensionsFile) mayBeCommit(line sheet.Line, i int) bool {
 // problemWith says why a cell wasn't read.
 func (f *extensionsFile) problemWith(line sheet.Line, i int, isRead bool) string {
 	column, cell := f.Column(i), line.Cell(i)
-	switch deadline := f.Index(sheet.Deadline); {
+	switch deadline := f.deadlineColumn(); {
 	case line.Flaw != "" && (!isRead || line.IsSplit):
 		return string(line.Flaw)
-	case column.RivalsDeadline() && deadline >= 0:
+	case column.RivalsDeadline() && deadline >= 0 && deadline != i:
 		return fmt.Sprintf("the columns %q and %q could both be the deadline", f.Column(deadline).Heading, column.Heading)
+	case isRead && f.isOnlyDeadline(i):
+		return fmt.Sprintf("%q is neither extra time nor an unambiguous date after the deadline", cell)
 	case column.Kind == sheet.Unheaded:
 		return fmt.Sprintf("%q is in a column without a heading", cell)
 	case !isRead && f.index.Find(f.rowOf(line)) == nil:

@@ -72,3 +72,9 @@ func TestAHugeListIsRefused(t *testing.T) {
 	_, err = Without(path, nil)
 	require.ErrorContains(t, err, "64 MB")
 }
+
+func TestRowsOfIncludesRepeatedRows(t *testing.T) {
+	list, err := Read(write(t, "student,new deadline\nada,1 day\nben,1 day\nada,2 days\n"))
+	require.NoError(t, err)
+	require.Len(t, list.RowsOf("ada", Person{}), 2)
+}

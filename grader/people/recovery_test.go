@@ -36,6 +36,11 @@ func TestRostersLoseNoStudentsAndGainNoTitles(t *testing.T) {
 		{"Kim Lee,kim@example.org,\n,,\nname,email,login\nAda Adler,a@example.org,ada", 1},
 		{"Ben Brook,b@example.org,ben\n,,\nname,email,login\nAda Adler,a@example.org,ada", 2},
 		{"Dozentin;Lee;kim@example.org\nVorname;Nachname;E-Mail-Adresse\nAda;Adler;a@example.org", 1},
+		{"name,email\nAda,a@example.org\nTotal enrolled: 9,\nExported on 2025-10-12,", 1},
+		{"name,SID\nAda,1\nBen,2\nTotal,2\n2 students\nAntal deltagare:,2\nPage 1 of 1", 2},
+		{"name,SID\nAda,1\nTotal Order,2\nCount Basie,3\nStudent 4,4\ntotal5,", 5},
+		{"name,note\nAda,\nBen,group: 1", 2},
+		{"note,name\n,Ada\nupdated by Kim,Ben", 2},
 		{"Instructor:,kim@example.org\nExported,2025-10-12\nname,email\nZoe Zorn,z@example.org", 1},
 	} {
 		list, err := Read(write(t, tc.text))

@@ -30,10 +30,14 @@ func (l *List) Sheet() (s sheet.Sheet, read func(sheet.Line) Row) {
 		case c.Kind == sheet.NewDeadline:
 			about := l.aboutUnusedColumn(i, at)
 			s.NoEffect = slices.DeleteFunc(s.NoEffect, func(text string) bool { return text == about })
+		default:
+			c.NoEffect = l.aboutUnusedColumn(i, at)
 		}
 		s.Columns = append(s.Columns, c)
 	}
 	second := t.secondTable()
+	s.Width = cmp.Or(second, t.width())
+	s.Variants = l.variants
 	for _, r := range slices.Concat(t.titles, t.rows) {
 		line := sheet.Line{Number: r.line, Flaw: r.flaw}
 		for i := range r.cells {

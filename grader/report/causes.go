@@ -26,6 +26,7 @@ const (
 	givePoints  = "STUDENT TEST POINTS -reason REASON"
 	correctList = "Correct the list, run grader fetch, and grade again"
 	nameMembers = "If students worked in groups, enter each member's upload in the roster's hand_in column, and grade again"
+	orRefuse    = ". To accept a student's current points instead, which refuses the extension"
 	orReplace   = ". To go ahead and upload 0 (or any points you awarded)"
 )
 
@@ -196,7 +197,7 @@ var (
 	unclearExtension = cause{
 		reason: "the student may have an extension that could change the points",
 		advice: "Give the extension a row with a student number or an email address in the -extensions file, and grade " +
-			"again. To upload the current points anyway",
+			"again" + orRefuse,
 		command: replace,
 	}
 	otherCommit = cause{

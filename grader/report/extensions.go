@@ -2,6 +2,7 @@ package report
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"distlabs/grader/handin"
@@ -9,6 +10,7 @@ import (
 	"distlabs/grader/internal/commits"
 	"distlabs/grader/internal/instant"
 	"distlabs/grader/internal/record"
+	"distlabs/grader/internal/sheet"
 )
 
 // A row of the extensions file that wasn't applied holds the grades that it could improve.
@@ -20,7 +22,7 @@ func (f gradeFacts) aboutUnmatchedExtensions() (all questions) {
 		switch {
 		case !e.MayMean(f.recorded), e.IsAmbiguous && f.grade.Choice != nil: // see aboutCommits
 			continue
-		case f.today.graded && f.couldGainFrom(e):
+		case f.today.graded && (f.couldGainFrom(e) || f.isLaterThanCommit(e)):
 			q = f.askAboutFiles(unclearExtension, "unmatched row "+e.Key(), e.String())
 		case f.getsZero() && (!e.HandedIn.IsZero() || e.Until.Add(f.lab.Late.Grace).After(f.seenAt())):
 			q = ask(unclearExtension, e.String())
@@ -28,10 +30,31 @@ func (f gradeFacts) aboutUnmatchedExtensions() (all questions) {
 			continue
 		}
 		_, q.reason = describeKind(e)
-		q.advice = e.Advice(hasRoster(f.class)) + ". To accept just this student's points"
+		q.advice = adviceOn(e, f.class) + orRefuse
 		all = append(all, q)
 	}
 	return all
+}
+
+// withRefusal adds a warning to a question if confirming it also settles a question about an extension.
+func (all questions) withRefusal(next question) question {
+	isSettled := func(q question) bool {
+		return q.blocks && q.cause == unclearExtension && (q.key == "") == (next.key == "")
+	}
+	if next.cause != unclearExtension && next.cause.command == replace && slices.ContainsFunc(all, isSettled) {
+		next.detail = strings.TrimPrefix(next.detail+"; accepting the current points refuses the extension", "; ")
+	}
+	return next
+}
+
+// isLaterThanCommit reports whether a time that may be a request's would raise a repository's late penalty. Such a time
+// is set aside before the commits are read, so ignoring it could make the grade too high.
+func (f gradeFacts) isLaterThanCommit(e record.Extension) bool {
+	g, submission := f.grade, f.today.submission
+	if !sheet.HasKind(e.Conditions, sheet.RequestTime) || submission.ReadAt.IsZero() || g.Lateness == nil || g.Points == 0 {
+		return false
+	}
+	return f.lab.Late.Lateness(handin.HandIn{At: e.HandedIn, Deadline: submission.Deadline.At}).Cost > g.Lateness.Cost
 }
 
 // isHarmlessAmbiguity reports whether a doubt is about rows that match several students, but couldn't improve this grade.
@@ -77,12 +100,21 @@ func describeKind(e record.Extension) (title, reason string) {
 	switch {
 	case e.IsAmbiguous:
 		return "Extensions that match several students", "an extension that matches several students could improve this grade"
+	case e.Conditions != nil:
+		return "Extensions that may not count", "an unclear row in the extensions file could change this grade"
 	case e.Problem != "":
 		return "Extensions that could not be read", "an extension that could not be read could improve this grade"
 	case e.IsAwaited:
 		return "Extensions that match nobody yet", "an extension for a similar name could improve this grade"
 	}
 	return "Extensions that match nobody", "an extension that matches nobody could improve this grade"
+}
+
+func adviceOn(e record.Extension, class *record.Record) string {
+	if e.Conditions != nil {
+		return class.Doubts.AdviceOnConditions()
+	}
+	return e.Advice(hasRoster(class))
 }
 
 func hasRoster(class *record.Record) bool {
@@ -92,21 +124,29 @@ func hasRoster(class *record.Record) bool {
 // unmatchedExtensions returns a decision for each kind of row.
 func (r *Report) unmatchedExtensions() (all []*openDecision) {
 	byTitle := make(map[string]*openDecision)
+	rows := make(map[*openDecision]int)
 	for _, e := range r.newRecord.Doubts.Extensions {
 		title, _ := describeKind(e)
 		q := byTitle[title]
 		if q == nil {
-			q = &openDecision{Title: title, Advice: e.Advice(hasRoster(&r.newRecord)) + ":", Command: r.gradeCommand("")}
+			q = &openDecision{Title: title, Advice: adviceOn(e, &r.newRecord) + ":", Command: r.gradeCommand("")}
 			if e.IsAwaited && e.Problem == "" {
 				q.Command = r.gradeCommand(newRoster)
 			}
 			byTitle[title] = q
 			all = append(all, q)
 		}
-		q.Cases = append(q.Cases, openCase{Text: sentence(e.String())})
+		rows[q]++
+		if e.Conditions == nil {
+			q.Cases = append(q.Cases, openCase{Text: sentence(e.String())})
+		} else if q.Cases == nil {
+			for _, message := range r.newRecord.Doubts.DescribeConditions() {
+				q.Cases = append(q.Cases, openCase{Text: sentence(message)})
+			}
+		}
 	}
-	for i, q := range all {
-		all[i] = withCount("row", q)
+	for _, q := range all {
+		q.Title += ": " + counted(rows[q], "row")
 	}
 	return all
 }

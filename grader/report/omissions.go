@@ -71,7 +71,7 @@ func (r *Report) omissionLines(selected func(uploadRow) bool) (lines []string) {
 		for _, rows := range groups {
 			switch {
 			case len(rows) == 0:
-			case len(rows) > most && rows[0].cause.hasLongDetails:
+			case len(rows) > most && rows[0].cause.hasLongDetails, len(rows) > 1 && rows[0].cause == unclearExtension:
 				lines = append(lines, r.sharedAdvice(rows)...)
 			case len(rows) > most && !rows[0].cause.hasTwoGrades, rows[0].cause.isOneDecision:
 				lines = append(lines, r.omissionLine("STUDENT", rows...))

@@ -57,9 +57,9 @@ func (all questions) next() question {
 	case i < 0:
 		return question{}
 	case all[i].key != "":
-		return all.combined()
+		return all.withRefusal(all.combined())
 	}
-	return all[i]
+	return all.withRefusal(all[i])
 }
 
 // A gradeFacts holds everything that a student's questions depend on.

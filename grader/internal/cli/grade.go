@@ -56,7 +56,7 @@ The roster is a CSV file from Canvas, Gradescope, Moodle or a spreadsheet. The g
 student on it. For pairs, a hand_in column can name each student's submission.
 
 In the -extensions file, a student's deadline is a date or extra time, such as 48h or 2 days. A "handed in" column
-sets the submission time, and a "commit" column forces a git commit.
+sets the submission time, and a "commit" column forces a git commit. List only the extensions that you granted.
 
 With -complete, students on the roster without a submission get 0 in the upload files. You don't need this flag if
 the roster is a Moodle grading worksheet.`

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"distlabs/grader/internal/sheet"
 	"distlabs/grader/people"
 	"distlabs/grader/say"
 )
@@ -19,6 +20,12 @@ type Extension struct {
 
 	// Problem says why the row couldn't be read. It is "" if the row's only fault is to match nobody.
 	Problem string `json:"problem,omitempty"`
+
+	// Conditions is set if the problem is that the row may not count. Until and HandedIn then hold what wasn't applied.
+	Conditions []sheet.Condition `json:"conditions,omitempty"`
+
+	// HasTimeOrCommit is true if deleting a row with conditions would lose more than its extension.
+	HasTimeOrCommit bool `json:"time_or_commit,omitempty"`
 
 	// IsAmbiguous is true if the problem is that the row matches several students.
 	IsAmbiguous bool `json:"ambiguous,omitempty"`
@@ -68,7 +75,7 @@ func (e Extension) Describe(file string) string {
 	return text
 }
 
-// Advice says how the staff can settle the row.
+// Advice says how the staff can settle the row. For a row with conditions, see [Doubts.AdviceOnConditions].
 func (e Extension) Advice(hasRoster bool) string {
 	switch {
 	case e.IsAmbiguous:

@@ -21,12 +21,20 @@ type Doubt struct {
 	Students    []int // the indexes of the students whose row it may be, or nil if it could be anyone's
 	IsAmbiguous bool  // it is an ordinary row that matches several students
 	IsInRoster  bool  // it is in the roster, and not in the extensions file
+
+	Conditions      []Condition // set if the row was read, but may not count
+	HasTimeOrCommit bool        // deleting the row would lose more than its extension
 }
 
 // A Sheet holds a list's columns, and all of its lines except for the headings.
 type Sheet struct {
 	Columns []Column
 	Lines   []Line
+	Width   int // the number of columns, including those without a heading, but not those of a second table
+
+	// Variants holds the rows that were skipped as duplicates although they differ in another column. It maps their
+	// lines to the messages about them.
+	Variants map[int]string
 
 	// NoEffect describes what has no effect in an extensions file, which also uses [NewDeadline] columns.
 	NoEffect []string
@@ -60,6 +68,11 @@ func (l Line) Cell(i int) string {
 		return ""
 	}
 	return strings.TrimSpace(l.Cells[i])
+}
+
+// First returns the index of the first cell that isn't empty, or -1.
+func (l Line) First() int {
+	return slices.IndexFunc(l.Cells, func(cell string) bool { return strings.TrimSpace(cell) != "" })
 }
 
 // A Flaw says why a line isn't an ordinary row.

@@ -2,14 +2,19 @@ package sheet
 
 import (
 	"regexp"
+	"strconv"
 	"strings"
 )
 
 // A Column is a heading with its meaning.
 type Column struct {
-	Heading string
-	Kind    Kind
+	Heading  string
+	Kind     Kind
+	NoEffect string // the column's entry in [Sheet.NoEffect], or ""
 }
+
+// IsRead reports whether the column holds the student, the deadline, the submission time or the commit.
+func (c Column) IsRead() bool { return c.Kind <= Commit }
 
 // RivalsDeadline reports whether the column is a second one that could hold the deadline.
 func (c Column) RivalsDeadline() bool { return c.Kind == NewDeadline || c.Kind == OtherDeadline }
@@ -54,6 +59,7 @@ var kinds = []struct {
 		date.(requested|approved|granted) (request|approval).date submitted created modified received`)},
 	{Unrelated, anyWord(`request(ed)? asked original old previous days.late lateness left remaining \(\d+\)$
 		you.(need|want|like) requesting beantragte? demandée?s? solicitad[ao]s?
+		^(hours|hrs|minutes|mins|weeks|time|how).?late\PL*$ ^late.?by(\PL+(days|hours|hrs|h|minutes))?\PL*$
 		^(section|group|team|room|parts?|lab|assignment)$`)},
 	{OtherDeadline, anyWord(`days? hours? weeks? extensions? extended extra deadlines? due(date)? until new grace
 		ext moved postponed revised adjusted
@@ -95,6 +101,28 @@ func IsTitle(text string) bool {
 		return false
 	}
 	return words > longestName || strings.Contains(text, ":") || strings.HasPrefix(text, "#") || titleWords.MatchString(text)
+}
+
+var (
+	isAboutCount = onlyWords(`(sub)?total count enrolled enroll?ment students participants records rows
+		anzahl gesamt summe teilnehmer studierende estudiantes alumnos étudiants inscrits totale studenti alunos totaal
+		studenten итого всего`, `grand number no of in class student record row registered listed found de`)
+	oneSmallNumber = regexp.MustCompile(`^(\D*[\s=(])?\d{1,4}([\s)]\D*)?$`)
+	provenance     = regexp.MustCompile(`(?i)^((report |last )?(generated|exported|printed|downloaded|updated)` +
+		`(:| on | at | by | from | \d)|page \d+ of \d+$|\PL*end of (list|report|roster)\PL*$)`)
+)
+
+// IsFooter reports whether a line that follows a number of students is about the list, such as "Total enrolled: 9".
+// It is stricter than [IsTitle], because a mistake would lose a student, or a team called "Total Order".
+func (l Line) IsFooter(students int) bool {
+	text := strings.TrimSpace(strings.Join(l.Cells, " "))
+	if label, _, hasLabel := strings.Cut(l.Cell(l.First()), ":"); hasLabel {
+		_, value, _ := strings.Cut(text, ":")
+		if isAboutCount(label) || strings.TrimSpace(value) == strconv.Itoa(students) {
+			return true
+		}
+	}
+	return oneSmallNumber.MatchString(text) && isAboutCount(text) || provenance.MatchString(text)
 }
 
 var staffLabel = regexp.MustCompile(`(?i)^(instructor|teacher|lecturer|profess?or[ae]?|[ck]onta[ck]t|dozent(in)?|docente?|` +

@@ -1,0 +1,218 @@
+package handin
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"distlabs/grader/internal/sheet"
+)
+
+// Extra time counts only if the grader understands the rest of its row, because a sheet may also list refused requests
+// and extensions for other labs.
+
+// useUnderstood applies a row, except for what depends on a [sheet.Condition]. The rest must still count, because a
+// submission without its time would escape the late penalty.
+func (f *extensionsFile) useUnderstood(e entry, line sheet.Line, found []int) error {
+	isAmbiguous := len(found) > 1 && !e.IsIn(f.students, found)
+	if f.isExempt || len(found) == 0 || isAmbiguous {
+		return f.useEntry(e, found)
+	}
+	unclear := entry{Row: e.Row}
+	unclear.Commit = ""
+	doubt := sheet.Doubt{Students: found, HasTimeOrCommit: !e.handedIn.IsZero() || e.Commit != ""}
+
+	general := f.latestGeneral(found)
+	if until := f.endOf(e.Deadline, general); !general.IsZero() && until.Sub(general) >= time.Minute {
+		doubt.Conditions = append(f.unclearCells(line, until, found), f.blockTitles...)
+	}
+	if doubt.Conditions != nil {
+		unclear.until, e.until = e.until, time.Time{}
+		unclear.more, e.more = e.more, nil
+	}
+	if condition, isUnclear := f.checkRequestTime(e, line, found); isUnclear {
+		doubt.Conditions = append(doubt.Conditions, condition)
+		unclear.handedIn = e.handedIn
+		e.HandedIn, e.handedIn = f.secondTime(line)
+	}
+
+	var problems []string
+	for _, c := range doubt.Conditions {
+		problems = append(problems, c.String())
+	}
+	doubt.Problem = strings.Join(problems, " and ")
+	f.addUnmatched(unclear, doubt)
+	return f.useEntry(e, found)
+}
+
+// unclearCells returns all cells on which a row's extension could depend, so that one edit can settle them. An approval
+// excuses only its own column, because an approved extension may still be for another lab.
+func (f *extensionsFile) unclearCells(line sheet.Line, until time.Time, students []int) (all []sheet.Condition) {
+	for i := range max(f.Width, len(line.Cells)) {
+		column, cell := f.Column(i), line.Cell(i)
+		condition := sheet.Condition{Kind: sheet.OtherColumn, At: i + 1, Heading: column.Heading, Cell: cell}
+		countsLateDays := column.MentionsLateness() && !column.MentionsApproval()
+		switch {
+		case column.IsRead(), column.IsDescriptive():
+			continue
+		case column.Approves(cell), f.isTick(line, i):
+			f.hasEffect[i] = true
+			continue
+		case column.RivalsDeadline() && column.IsAboutTimes() && !countsLateDays:
+			if f.allowsUntil(line, i, until, f.latestGeneral(students)) {
+				continue
+			}
+			if f.isTimeOrNumber(cell) {
+				condition.Kind = sheet.LessTime
+			}
+		case f.isHarmless(line, i, students):
+			continue
+		}
+		f.hasEffect[i] = true
+		all = append(all, condition)
+	}
+	return all
+}
+
+// isTick reports whether a cell is an "x" that approves. Next to other marks, it could be a cross.
+func (f *extensionsFile) isTick(line sheet.Line, i int) bool {
+	isX := func(cell string) bool { return strings.EqualFold(cell, "x") }
+	return isX(line.Cell(i)) && f.Column(i).AsksForApproval() && f.hasOnly(line, i, isX)
+}
+
+// allowsUntil reports whether a second column with deadlines is consistent with the row's extension. If it gives more
+// time, checkLine deals with it.
+func (f *extensionsFile) allowsUntil(line sheet.Line, i int, until, general time.Time) bool {
+	column, cell, own := f.Column(i), line.Cell(i), f.Index(sheet.Deadline)
+	readsExtension := own < 0 || sheet.KindOf(f.Column(own).Heading) == sheet.NewDeadline
+	if isNumber(cell) {
+		cell += " " + column.Unit()
+	}
+	if sheet.IsNone(cell) {
+		// If other rows have both an extension and a new deadline, the staff may fill in the latter to approve.
+		hasBoth := func(other sheet.Line) bool { return !sheet.IsNone(other.Cell(own)) && !sheet.IsNone(other.Cell(i)) }
+		isMissing := readsExtension && column.Kind == sheet.NewDeadline && slices.ContainsFunc(f.studentRows, hasBoth)
+		return !isMissing && !column.MentionsApproval() && f.hasOnly(line, i, f.isTimeOrNumber)
+	}
+	end := f.endOf(cell, general)
+	isOriginalDate := readsExtension && column.Kind == sheet.OtherDeadline && !column.MentionsApproval() &&
+		f.datesIn(cell) != nil && !f.extends(cell, general)
+	more, _ := parseExtraTime(cell)
+	hasSameDays := more.days > 0 && isSameDay(end.In(f.zone), until.In(f.zone))
+	return isOriginalDate || hasSameDays || until.Sub(end) < time.Minute
+}
+
+// isHarmless reports whether a cell just repeats who the student is, or records a time that decides nothing.
+func (f *extensionsFile) isHarmless(line sheet.Line, i int, students []int) bool {
+	column, cell := f.Column(i), line.Cell(i)
+	mayBeIdentifier := cell != "" && (!isNumber(cell) || sheet.IsIdentifier(cell)) // a small number could be a lab's
+	switch {
+	case mayBeIdentifier && slices.Equal(f.find(cell), students):
+		return true
+	case i >= len(f.Columns) && cell == "" && f.Column(len(f.Columns)-1).IsNotes(): // another row's note has a comma
+		return true
+	case column.Kind == sheet.Unheaded: // checkLine deals with values that have slipped
+		return f.hasOnly(line, i, func(cell string) bool {
+			return isExtraTime(cell) || f.datesIn(cell) != nil || sheet.IsHash(cell)
+		})
+	case column.MentionsApproval() && (sheet.IsNone(cell) || isNumber(cell) || isExtraTime(cell)):
+		return false // only the date of an approval is harmless
+	}
+	isFormsTimestamp := column.Kind == sheet.Timestamp && i < f.Index(sheet.Student) && strings.Contains(cell, ":")
+	return (column.IsAboutTimes() || isFormsTimestamp) && f.hasOnly(line, i, f.isTimeOrNumber)
+}
+
+// hasOnly reports whether all values in a column pass a test, both on a line and in the students' ordinary rows.
+func (f *extensionsFile) hasOnly(line sheet.Line, i int, passes func(cell string) bool) bool {
+	fails := func(l sheet.Line) bool { return !sheet.IsNone(l.Cell(i)) && !passes(l.Cell(i)) }
+	return !fails(line) && !slices.ContainsFunc(f.studentRows, fails)
+}
+
+func (f *extensionsFile) isTimeOrNumber(cell string) bool {
+	return sheet.IsTimeOrNumber(cell) || isExtraTime(cell) || f.datesIn(cell) != nil
+}
+
+// findBlockTitles returns the titles that divide the extensions, such as "Lab 2" or "Refused".
+func (f *extensionsFile) findBlockTitles() (titles []sheet.Condition) {
+	var pending []sheet.Condition // footers, unless an extension follows
+	hasBegun, previous := false, 0
+	for _, whole := range f.Lines {
+		followsGap := whole.Number > previous+1
+		previous = whole.Number
+		if whole.Flaw == sheet.InQuotes || whole.First() < 0 {
+			continue
+		}
+		line := f.withSplitCell(whole)
+		_, found := f.studentsOn(line)
+		switch {
+		case found == nil && f.isTitle(line, followsGap):
+			if hasBegun {
+				text := whole.Cell(whole.First())
+				pending = append(pending, sheet.Condition{Kind: sheet.BlockTitle, At: line.Number, Heading: text})
+			}
+		case f.hasExtension(line) && (found != nil || line.Flaw == ""):
+			titles = append(titles, pending...)
+			pending = nil
+			hasBegun = true
+		}
+		hasBegun = hasBegun || whole.Flaw == ""
+	}
+	return titles
+}
+
+// isTitle reports whether a line that matches nobody could be a title. A title can have any words, so the line is one
+// unless it looks like the row of a student who has left or hasn't submitted.
+func (f *extensionsFile) isTitle(line sheet.Line, followsGap bool) bool {
+	first := line.First()
+	text := strings.TrimLeft(line.Cell(first), "# ")
+	switch {
+	case slices.ContainsFunc(line.Cells, sheet.IsIdentifier), first > 0 && f.Column(first).IsNotes():
+		return false
+	case sheet.IsTitle(text) && !f.isTimeOrNumber(text):
+		return true
+	case f.hasValue(line), f.countNames(line) > 1:
+		return false
+	}
+	looksAlike := func(row sheet.Line) bool {
+		return !f.hasValue(row) && row.First() == first && f.countNames(row) == f.countNames(line)
+	}
+	return followsGap || !slices.ContainsFunc(f.studentRows, looksAlike)
+}
+
+// hasValue reports whether any cell after a line's first one has a time or a commit, or says that there is none.
+func (f *extensionsFile) hasValue(line sheet.Line) bool {
+	return slices.ContainsFunc(line.Cells[line.First()+1:], func(cell string) bool {
+		return f.isTime(cell) || sheet.IsHash(cell) || cell != "" && sheet.IsNone(cell)
+	})
+}
+
+// countNames returns the number of names and identifiers on a line.
+func (f *extensionsFile) countNames(line sheet.Line) (n int) {
+	for i, column := range f.Columns {
+		if column.Kind == sheet.Student && line.Cell(i) != "" {
+			n++
+		}
+	}
+	return n
+}
+
+// hasExtension reports whether any column that could be the deadline gives a line extra time.
+func (f *extensionsFile) hasExtension(line sheet.Line) bool {
+	for i, column := range f.Columns {
+		mayBeDeadline := column.Kind == sheet.Deadline || column.RivalsDeadline() && !column.MentionsLateness()
+		if mayBeDeadline && line.Cell(i) != "" && !f.asDeadline(line, i, f.earliestGeneral()).IsZero() {
+			return true
+		}
+	}
+	return false
+}
+
+// earliestGeneral returns the earliest deadline that any student has without the lists, or zero.
+func (f *extensionsFile) earliestGeneral() (earliest time.Time) {
+	for _, at := range f.general {
+		if earliest.IsZero() || !at.IsZero() && at.Before(earliest) {
+			earliest = at
+		}
+	}
+	return earliest
+}
