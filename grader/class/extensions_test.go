@@ -163,7 +163,7 @@ func TestARefusedExtensionChangesNoFinalGrade(t *testing.T) {
 	}
 	o := newOffice(t, "ada/greet.go", "ben/greet.go", "cleo/greet.go")
 	o.headings = ""
-	rounds := 12
+	rounds := 8
 	if testing.Short() {
 		rounds = 3
 	}

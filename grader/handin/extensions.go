@@ -36,7 +36,8 @@ type extensionsFile struct {
 	blockTitles   []sheet.Condition
 	exportTimes   []time.Time // the submissions' times before any row replaced them
 
-	hasEffect          map[int]bool // the columns that approved an extension or made it unclear
+	hasEffect          map[int]bool // the other columns that mattered, for example by approving an extension
+	usesSecondTime     map[int]bool // the lines whose "handed in" time has replaced a form's timestamp
 	hasUnconfirmedTime bool         // a time that may be a request's was applied
 
 	datesByCell map[string][]time.Time // trying all formats is slow
@@ -56,6 +57,7 @@ func (d *deadlineResolver) useList() error {
 		index:            people.NewIndex(d.students),
 		datesByCell:      make(map[string][]time.Time),
 		isRoster:         disk.Same(d.roster, file),
+		usesSecondTime:   make(map[int]bool),
 		hasEffect:        make(map[int]bool),
 	}
 	f.Sheet, f.rowOf = list.Sheet()
@@ -170,6 +172,9 @@ func (f *extensionsFile) useRow(line sheet.Line) error {
 	e, err := f.readEntry(updated, f.order)
 	isRead := true
 	switch {
+	case f.isCommentedOut(line):
+		f.Unknown = append(f.Unknown, e.line()+": it is commented out")
+		return nil
 	case f.isListed[line.Number] && f.isRoster && updated == row:
 	case row.Deadline == "" && isExtraTime(row.HandedIn): // it has slipped into the next column
 		isRead = false
@@ -189,6 +194,12 @@ func (f *extensionsFile) useRow(line sheet.Line) error {
 	}
 	f.checkLine(line, isRead)
 	return nil
+}
+
+// isCommentedOut reports whether a row begins with "# " and a student. Without the space, the sign may be Brightspace's.
+func (f *extensionsFile) isCommentedOut(line sheet.Line) bool {
+	name, hasSign := strings.CutPrefix(line.Cell(0), "# ")
+	return hasSign && !f.isExempt && !isNumber(name) && f.find(name) != nil
 }
 
 // isRepeated reports whether a skipped row has the same student and values as a listed one.

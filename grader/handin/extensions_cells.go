@@ -111,6 +111,8 @@ func (f *extensionsFile) mayGrant(line sheet.Line, i int, read people.Row, gener
 		return read.HandedIn == "" || read.Deadline == "" && general.Before(time.Now()) && f.extends(cell, time.Now().In(f.zone))
 	case sheet.Commit:
 		return read.Commit == "" || !isExtraTime(cell) || len(cell) < 4 || strings.Contains(cell, " ") // 1234d is a hash
+	case sheet.OtherHandedIn:
+		return !f.usesSecondTime[line.Number]
 	case sheet.Timestamp:
 		return read.Deadline == "" && (isExtraTime(cell) || isShifted && i > 0)
 	case sheet.Unrelated:

@@ -34,6 +34,10 @@ func (f *extensionsFile) useUnderstood(e entry, line sheet.Line, found []int) er
 		doubt.Conditions = append(doubt.Conditions, condition)
 		unclear.handedIn = e.handedIn
 		e.HandedIn, e.handedIn = f.secondTime(line)
+		if e.HandedIn != "" {
+			f.usesSecondTime[line.Number] = true
+			f.hasEffect[f.Index(sheet.OtherHandedIn)] = true
+		}
 	}
 
 	var problems []string
@@ -58,7 +62,7 @@ func (f *extensionsFile) unclearCells(line sheet.Line, until time.Time, students
 		case column.Approves(cell), f.isTick(line, i):
 			f.hasEffect[i] = true
 			continue
-		case column.RivalsDeadline() && column.IsAboutTimes() && !countsLateDays:
+		case column.RivalsDeadline() && column.IsAboutTimes() && !countsLateDays, column.AsksForApproval() && isExtraTime(cell):
 			if f.allowsUntil(line, i, until, f.latestGeneral(students)) {
 				continue
 			}
@@ -84,6 +88,9 @@ func (f *extensionsFile) isTick(line sheet.Line, i int) bool {
 // time, checkLine deals with it.
 func (f *extensionsFile) allowsUntil(line sheet.Line, i int, until, general time.Time) bool {
 	column, cell, own := f.Column(i), line.Cell(i), f.Index(sheet.Deadline)
+	if until.Equal(f.endOf(line.Cell(own), general)) && !f.extends(line.Cell(own), general) {
+		return true // the row just repeats the deadline's date
+	}
 	readsExtension := own < 0 || sheet.KindOf(f.Column(own).Heading) == sheet.NewDeadline
 	if isNumber(cell) {
 		cell += " " + column.Unit()
@@ -166,7 +173,11 @@ func (f *extensionsFile) isTitle(line sheet.Line, followsGap bool) bool {
 	first := line.First()
 	text := strings.TrimLeft(line.Cell(first), "# ")
 	switch {
-	case slices.ContainsFunc(line.Cells, sheet.IsIdentifier), first > 0 && f.Column(first).IsNotes():
+	case slices.ContainsFunc(line.Cells, sheet.IsIdentifier):
+		return false
+	case followsGap:
+		return true
+	case first > 0 && f.Column(first).IsNotes(): // it continues the note above
 		return false
 	case sheet.IsTitle(text) && !f.isTimeOrNumber(text):
 		return true
@@ -176,7 +187,7 @@ func (f *extensionsFile) isTitle(line sheet.Line, followsGap bool) bool {
 	looksAlike := func(row sheet.Line) bool {
 		return !f.hasValue(row) && row.First() == first && f.countNames(row) == f.countNames(line)
 	}
-	return followsGap || !slices.ContainsFunc(f.studentRows, looksAlike)
+	return !slices.ContainsFunc(f.studentRows, looksAlike)
 }
 
 // hasValue reports whether any cell after a line's first one has a time or a commit, or says that there is none.

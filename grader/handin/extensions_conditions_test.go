@@ -37,11 +37,13 @@ func TestExtraTimeCountsOnlyIfItsRowIsUnderstood(t *testing.T) {
 		{"Approved on", "2025-10-08", "", onlyAda},
 		{"Days granted", "2", "0", onlyAda},
 		{"Late days approved", "2", "1", onlyAda},
+		{"Granted", "2 days", "1 day", onlyAda},
 		{"Hours", "48", "40", onlyAda},
 		{"New deadline", "2025-10-12", "", onlyAda},
 		{"", "approved", "", onlyAda},
 
 		{"Ticket", "", "", neither},
+		{"Week", "3", "6", neither},
 		{"Lab", "1", "1", neither},
 		{"Lab requested", "1", "2", neither},
 		{"Assignment name", "Clocks", "Raft", neither},
@@ -72,6 +74,7 @@ func TestBlocksAndRepeatedRows(t *testing.T) {
 		{"student,deadline\nClocks\nRaft\nben,2 days", "ben? 12"},
 		{"student,new deadline\nada,1 day\nstudent,new deadline\nben,2 days", "ada? 11, ben? 12"},
 		{"student,deadline\nLab 1\nada,1 day\nzoe@example.org,\nben,2 days\nAsk Kim first", "ada 11, ben 12"},
+		{"student,deadline\nada,1 day\n# ada,3 days\nben,2 days", "ada 11, ben 12"},
 		{"student,deadline\nada,\nzoe,\nben,2 days", "ben 12"},
 
 		{"student,New deadline\nada,2025-10-11\nada,2025-10-13\nben,none", "ada 13"},
@@ -122,6 +125,7 @@ func TestAFormsTimestampDoesNotReplaceALaterTime(t *testing.T) {
 				assert.Equal(t, tc.day, handIns[0].At.Day())
 			}
 			assert.Equal(t, tc.isHeld, d.Unmatched != nil)
+			assert.LessOrEqual(t, len(d.Unmatched), 1)
 			assert.Equal(t, tc.isWarned, d.Warnings != nil)
 		})
 	}

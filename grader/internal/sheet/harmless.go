@@ -32,7 +32,7 @@ func onlyWords(keywords, fillers string) func(text string) bool {
 
 const (
 	formWords = ` a an the this of for to in is are do what which would you your s student please optional if any or and `
-	unitWords = ` days? hours? hrs? h minutes? mins? weeks? `
+	unitWords = ` days? hours? hrs? h minutes? mins? weeks ` // "week" could number the labs
 
 	staffWords    = ` ta staff instructor teacher prof professor `
 	approvalWords = ` approved? approval grant(ed)? accept(ed)? genehmigt bewilligt aprobad[oa] approuvée? accordée?
@@ -58,7 +58,7 @@ var (
 		how many much long number length need(ed)? want like more extra additional new revised old previous orig
 		by total used left remaining slip grace utc marca de data hora времени informazioni tage frist jours días`)
 	isAboutApproval = onlyWords(approvalWords, staffWords+`extension request status is was by y n yes no`)
-	isTimeInWords   = onlyWords(unitWords+`d m s t z am pm utc gmt [ecmp][sd]t ces?t bst st nd rd th
+	isTimeInWords   = onlyWords(unitWords+`week d m s t z am pm utc gmt [ecmp][sd]t ces?t bst st nd rd th
 		jan(uary)? feb(ruary)? mar(ch)? apr(il)? may june? july? aug(ust)? sep(t|tember)? oct(ober)? (nov|dec)(ember)?
 		(mon|tues?|wed(nes)?|thu(rs)?|fri|sat(ur)?|sun)(day)?`, `a an one two three four five at and late`)
 
@@ -76,7 +76,8 @@ var (
 
 // IsDescriptive reports whether the column holds identifiers, notes, or the student's section or group.
 func (c Column) IsDescriptive() bool {
-	return isAboutStudent(c.Heading) || isAboutGroup(c.Heading) || labGroup.MatchString(c.Heading) || c.IsNotes()
+	isIdentifier := isAboutStudent(c.Heading) || c.Heading == "#"
+	return isIdentifier || isAboutGroup(c.Heading) || labGroup.MatchString(c.Heading) || c.IsNotes()
 }
 
 // IsNotes reports whether the heading announces nothing but notes.

@@ -60,6 +60,7 @@ var kinds = []struct {
 	{Unrelated, anyWord(`request(ed)? asked original old previous days.late lateness left remaining \(\d+\)$
 		you.(need|want|like) requesting beantragte? demandée?s? solicitad[ao]s?
 		^(hours|hrs|minutes|mins|weeks|time|how).?late\PL*$ ^late.?by(\PL+(days|hours|hrs|h|minutes))?\PL*$
+		^late.\((days|hours)\)$
 		^(section|group|team|room|parts?|lab|assignment)$`)},
 	{OtherDeadline, anyWord(`days? hours? weeks? extensions? extended extra deadlines? due(date)? until new grace
 		ext moved postponed revised adjusted
