@@ -23,6 +23,7 @@ func TestExtraTimeCountsOnlyIfItsRowIsUnderstood(t *testing.T) {
 		{"Days requested", "5", "two days", both},
 		{"Original due date", "2025-10-10", "-", both},
 		{"hours late", "60.5", "70", both},
+		{"Lateness (H:M:S)", "41:00:00", "00:00:00", both},
 		{"Late by", "3 days", "", both},
 		{"Decision", "Granted", "accepted.", both},
 
@@ -37,13 +38,13 @@ func TestExtraTimeCountsOnlyIfItsRowIsUnderstood(t *testing.T) {
 		{"Approved on", "2025-10-08", "", onlyAda},
 		{"Days granted", "2", "0", onlyAda},
 		{"Late days approved", "2", "1", onlyAda},
-		{"Granted", "2 days", "1 day", onlyAda},
+		{"Notes,Granted", ",2 days", ",1 day", onlyAda},
 		{"Hours", "48", "40", onlyAda},
 		{"New deadline", "2025-10-12", "", onlyAda},
 		{"", "approved", "", onlyAda},
 
 		{"Ticket", "", "", neither},
-		{"Week", "3", "6", neither},
+		{"Week", "", "", neither},
 		{"Lab", "1", "1", neither},
 		{"Lab requested", "1", "2", neither},
 		{"Assignment name", "Clocks", "Raft", neither},

@@ -122,6 +122,9 @@ func (r *Report) effectOf(u uploadRow) string {
 	if u.now.Grade != "" {
 		effect += fmt.Sprintf(", so %s keeps %s", p.name, say.Plain(u.now.shown()))
 	}
+	if u.cause == unclearExtension { // the list of omissions gives the advice once
+		return effect + ": " + u.reason
+	}
 	reason := u.withDetail(u.reason)
 	if u.cause == byHand {
 		reason = u.reason // the detail is the same two grades
@@ -165,7 +168,7 @@ func (r *Report) newRows(named map[string]bool) (lines []string) {
 		}
 	}
 	return append(lines, r.omissionLines(func(u uploadRow) bool {
-		if u.cause == classNotFetched && (named[u.studentKey] || !r.Opened) {
+		if (u.cause == classNotFetched || u.cause == unclearExtension) && (named[u.studentKey] || !r.Opened) {
 			return true
 		}
 		isNew := !named[u.studentKey] && !r.printed.has(u.reasonFact(), true)

@@ -100,13 +100,15 @@ func (d Doubts) AdviceOnConditions() string {
 				"only its extension")
 		}
 	}
-	if slices.ContainsFunc(d.Extensions, func(e Extension) bool { return sheet.HasKind(e.Conditions, sheet.LessTime) }) {
-		steps = append(steps, "Where two columns give different extensions, enter the one that you granted in both")
-	}
-	if len(columns) == 1 {
-		steps = append(steps, fmt.Sprintf(`Then delete column %s or rename it "notes"`, columns[0]))
-	} else if columns != nil {
-		steps = append(steps, fmt.Sprintf(`Then delete columns %s or rename each one "notes"`, strings.Join(columns, ", ")))
+	hasLessTime := func(e Extension) bool { return sheet.HasKind(e.Conditions, sheet.LessTime) }
+	deletion := fmt.Sprintf("Then delete %s %s", say.Plural(len(columns), "column"), strings.Join(columns, ", "))
+	switch {
+	case slices.ContainsFunc(d.Extensions, hasLessTime): // extra time in a note would raise another question
+		steps = append(steps, "Where two columns give different extensions, enter the one that you granted in both", deletion)
+	case len(columns) == 1:
+		steps = append(steps, deletion+` or rename it "notes"`)
+	case columns != nil:
+		steps = append(steps, deletion+` or rename each one "notes"`)
 	}
 	if titles != nil {
 		steps = append(steps, fmt.Sprintf("Also delete the %s with %s", say.Plural(len(titles), "line"),

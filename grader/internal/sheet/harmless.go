@@ -56,7 +56,7 @@ var (
 		beantragte? demandée?s? solicitad[ao]s?`,
 		formWords+approvalWords+`stamp start completion submission last decided added entered logged emailed sent
 		how many much long number length need(ed)? want like more extra additional new revised old previous orig
-		by total used left remaining slip grace utc marca de data hora времени informazioni tage frist jours días`)
+		by total used left remaining slip grace m utc marca de data hora времени informazioni tage frist jours días`)
 	isAboutApproval = onlyWords(approvalWords, staffWords+`extension request status is was by y n yes no`)
 	isTimeInWords   = onlyWords(unitWords+`week d m s t z am pm utc gmt [ecmp][sd]t ces?t bst st nd rd th
 		jan(uary)? feb(ruary)? mar(ch)? apr(il)? may june? july? aug(ust)? sep(t|tember)? oct(ober)? (nov|dec)(ember)?
