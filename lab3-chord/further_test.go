@@ -255,6 +255,8 @@ func TestFurtherHandshakes3B(t *testing.T) {
 //
 // In the second run, two neighbours offer the rarest chunk, and peer 1 must request it from only one of them. The other
 // chunks are equally rare, so it must request them in random order.
+//
+// In the last two runs, peer 2 replies without a chunk, so peer 1 must turn to the idle peer 4.
 func TestFurtherRequests3B(t *testing.T) {
 	crowd := swarmtest.Crowd{Peers: 3, Chunks: 4, Held: map[labrpc.NodeID][]int{2: {0}}, Played: peers(2, 3)}
 	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
@@ -299,10 +301,13 @@ func TestFurtherRequests3B(t *testing.T) {
 				"peer 1 requested equally rare chunks from peer 2 in the order %v; it must break ties at random", order)
 		}
 	})
+	expectRetryAfterEmptyReply(t)
 }
 
 // Peer 2 sends a corrupted chunk 1 and then offers it again. Peer 1 must discard it and get it from peer 3 instead. The
 // last chunk is shorter than the others, but correct.
+//
+// In the second run, peer 4 is already idle when the corrupted chunk arrives, so peer 1 must turn to it.
 func TestFurtherCorruptedChunk3B(t *testing.T) {
 	crowd := swarmtest.Crowd{Peers: 3, Chunks: 3, Rest: true, Seeds: peers(2, 3), Played: peers(2, 3)}
 	runSwarm(t, crowd, func(s *swarmtest.Swarm) {
@@ -319,6 +324,7 @@ func TestFurtherCorruptedChunk3B(t *testing.T) {
 		s.Play(3).SayUnchoke(1)
 		s.WaitForFile(swarmtest.SwarmFinishes, time.Minute, 1)
 	})
+	expectRetryAfterCorruptedReply(t)
 }
 
 // Peer 1 must tell its neighbours about each chunk, including those that arrive while it waits for peer 3's reply to
@@ -663,6 +669,16 @@ func TestFurtherLookup3K(t *testing.T) {
 			g.ExpectGot(chordtest.AlphaAtATime, 1, "FindNode", 0)
 		})
 		expectOwner(g, g.KeyNear(0), 0)
+	})
+
+	// Node 3 is down during one lookup and then restarts, so the next lookup must ask it again.
+	run(2, on(2, 3), func(g *chordtest.Grove, key string) {
+		g.Play(2).Names(3)
+		g.Net().Crash(3)
+		expectOwner(g, key, 2)
+		g.Sleep(time.Second)
+		g.Restart(3)
+		expectOwner(g, key, 3)
 	})
 
 	// The K closest contacts have crashed, so the lookup needs the third.

@@ -105,6 +105,9 @@ func TestValueIsStoredAtTheClosest3K(t *testing.T) {
 // The second closest node to the key is down, and so is one on the path to it, although
 // other nodes still name them. In the second run, a reply names a crashed node that is far
 // from the key. Node 0 has never heard from that node, so it must not become a contact.
+//
+// In the other runs, node 1 fails to respond to a FindNode, a Ping or a Store, and then restarts.
+// Node 0 must use it again, whether it hears from node 1 itself or node 2 merely names it.
 func TestDeadHoldUpNobody3K(t *testing.T) {
 	runTree(t, chordtest.Tree{Machines: 14, K: 3, Played: machines(1, 13)}, func(g *chordtest.Grove) {
 		g.Start(0)
@@ -129,5 +132,57 @@ func TestDeadHoldUpNobody3K(t *testing.T) {
 			g.Failf(chordtest.SendersAreKnown, "node 0's reply to FindNode included node 3, which is down and never "+
 				"sent it a message; node 1 only mentioned it in a reply, so it doesn't belong in a bucket")
 		}
+	})
+
+	// Nodes 1 to 3 belong in the same bucket, which has room for two.
+	o.IDs = []uint64{0, 128, 129, 130, 1}
+	expectUsedAgain := func(crashAndRestart func(g *chordtest.Grove, key string)) {
+		runTree(t, o, func(g *chordtest.Grove) {
+			g.Start(0)
+			g.Play(1).Hello(0)
+			g.Play(2).Hello(0)
+			g.Play(2).Names(1)
+			key := g.KeyNear(1)
+			crashAndRestart(g, key)
+			before := g.Play(1).Got("Store")
+			g.Put(0, key, "after the restart")
+			g.Sleep(time.Second)
+			if g.Play(1).Got("Store") == before {
+				g.Failf(chordtest.DeadHoldUpNobody, "node 1 restarted at %v and is closest to the key %q, but a later "+
+					"Put on node 0 didn't send it a Store, although node 0's contact, node 2, knows it; a node that "+
+					"doesn't respond may be ignored only for the current lookup", g.Past.Restart(1), key)
+			}
+		})
+	}
+	restart := func(g *chordtest.Grove) {
+		g.Sleep(time.Second) // all calls to node 1 have timed out
+		g.Restart(1)
+	}
+	for _, sendsPing := range []bool{true, false} {
+		expectUsedAgain(func(g *chordtest.Grove, key string) {
+			g.Net().Crash(1)
+			for range 5 {
+				g.Put(0, key, "la")
+			}
+			restart(g)
+			if sendsPing {
+				g.Play(1).Hello(0)
+				g.Sleep(100 * ms)
+				g.ExpectKnown(chordtest.SendersAreKnown, 4, 0, 1)
+			}
+		})
+	}
+	expectUsedAgain(func(g *chordtest.Grove, key string) {
+		g.Net().Crash(1)
+		g.Play(3).Hello(0) // the bucket is full, so node 0 pings node 1
+		restart(g)
+	})
+	expectUsedAgain(func(g *chordtest.Grove, key string) {
+		g.Play(1).Waits(5 * ms)
+		g.While(func() { g.Node(0).Put(key, "la") }, func() {
+			g.Play(1).WaitFor(chordtest.StoredAtTheK, "Store")
+			g.Net().Crash(1)
+		})
+		restart(g)
 	})
 }

@@ -62,6 +62,9 @@ func TestThreeDownloadFromASeed3B(t *testing.T) {
 // Peer 2 sends a corrupted chunk 3. Peer 1 downloads all other chunks from it, and chunk
 // 3 from peer 3, which arrives later. Peer 2 chokes and unchokes peer 1, which must not request chunk 3 from it again.
 // In the second run, peer 2 announces the wrong chunk again, in a Have and in a Handshake.
+//
+// In the other runs, peer 4 is idle when a request to peer 2 fails, so peer 1 must turn to peer 4. Peer 2's reply is
+// corrupted in the third run, and empty in the last two.
 func TestCorruptedChunkIsRefused3B(t *testing.T) {
 	crowd := swarmtest.Crowd{Peers: 4, Chunks: 6, Seeds: peers(2, 3), Played: peers(2, 4), Late: peers(3)}
 	runSwarm(t, tolerantSwarm(crowd), func(s *swarmtest.Swarm) {
@@ -91,6 +94,49 @@ func TestCorruptedChunkIsRefused3B(t *testing.T) {
 		s.Play(2).ShakeHands(1)
 		s.Sleep(s.Options.Tell + time.Second)
 		s.ExpectAsked(swarmtest.ChunksAreChecked, 2, 1, 1)
+	})
+	expectRetryAfterCorruptedReply(t)
+	expectRetryAfterEmptyReply(t)
+}
+
+func expectRetryAfterCorruptedReply(t *testing.T) {
+	expectIdleNeighbourAsked(t, "a corrupted chunk", func(s *swarmtest.Swarm) { s.Play(2).Corrupt(0) })
+}
+
+// expectRetryAfterEmptyReply lets peer 2's Choke arrive before its empty reply in one run, and after it in another.
+func expectRetryAfterEmptyReply(t *testing.T) {
+	for _, delay := range []time.Duration{10 * ms, 1200 * ms} {
+		expectIdleNeighbourAsked(t, "an empty reply", func(s *swarmtest.Swarm) {
+			s.Net().SetLink(2, 1, labrpc.Link{Delay: labrpc.Fixed(delay)})
+			s.While(func() { s.Play(2).SayChoke(1) }, func() {
+				s.Sleep(ms)
+				s.Net().SetLink(2, 1, labrpc.Link{Delay: labrpc.Fixed(50 * ms)})
+			})
+		})
+	}
+}
+
+// expectIdleNeighbourAsked delays peer 1's request to peer 2 for the file's only chunk. Meanwhile, three more
+// neighbours unchoke peer 1, and spoil makes sure that the request will fail. Of these three, only peer 4 has the chunk.
+func expectIdleNeighbourAsked(t *testing.T, reply string, spoil func(s *swarmtest.Swarm)) {
+	crowd := swarmtest.Crowd{Peers: 5, Chunks: 1, Seeds: peers(2, 4), Played: peers(2, 3, 4, 5)}
+	runSwarm(t, tolerantSwarm(crowd), func(s *swarmtest.Swarm) {
+		for _, p := range crowd.Played {
+			s.Play(p).ShakeHands(1)
+		}
+		s.Net().SetLink(1, 2, labrpc.Link{Delay: labrpc.Fixed(time.Second)})
+		s.While(func() { s.Play(2).SayUnchoke(1) }, func() {
+			s.WaitFor(swarmtest.SwarmFinishes, "a request from peer 1 to peer 2, which had unchoked it,",
+				time.Minute, func() bool { return len(s.Past.Sent("Torrent.Request").To(2)) > 0 })
+			s.Net().SetLink(1, 2, labrpc.Link{Delay: labrpc.Fixed(50 * ms)})
+			for _, p := range peers(3, 4, 5) {
+				s.Play(p).SayUnchoke(1)
+			}
+			spoil(s)
+		})
+		what := "a request from peer 1 to the idle peer 4 for chunk 0, after peer 2 had sent " + reply + ","
+		s.WaitFor(swarmtest.SwarmFinishes, what, time.Minute, func() bool { return s.Play(4).Got("Request") > 0 })
+		s.WaitForFile(swarmtest.SwarmFinishes, time.Minute, 1)
 	})
 }
 

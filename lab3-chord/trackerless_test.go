@@ -43,7 +43,8 @@ func TestAllAtOnce3E(t *testing.T) {
 }
 
 // Node 4, the owner, crashes. Until the table has a new owner, announcements fail. Then
-// node 2 is the owner. It has all peers after each has announced itself once more.
+// node 2 is the owner. It has all peers after each has announced itself once more. Finally,
+// node 4 restarts and becomes the owner again, so node 0 must not have given up on it.
 func TestMachineInChargeDies3E(t *testing.T) {
 	runMeeting(t, swarmtest.Meetings{Machines: 5}, func(m *swarmtest.Meeting) {
 		m.InCharge(film, 4)
@@ -54,6 +55,11 @@ func TestMachineInChargeDies3E(t *testing.T) {
 		m.InCharge(film, 2)
 		m.Announce(film, 0, 1, 2, 3)
 		m.ExpectFound(swarmtest.AskedEachTime, film, 0, 1, 2, 3)
+		m.ExpectFound(swarmtest.AskedEachTime, film, 3, 0, 1, 2)
+		m.Restart(4)
+		m.InCharge(film, 4)
+		m.Sleep(m.Options.Period)
+		m.Announce(film, 0, 1, 2, 3)
 		m.ExpectFound(swarmtest.AskedEachTime, film, 3, 0, 1, 2)
 	})
 }
