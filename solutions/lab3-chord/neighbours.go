@@ -12,6 +12,7 @@ type neighbour struct {
 	id  labrpc.NodeID
 	end *labrpc.ClientEnd
 
+	greeted   bool   // a Handshake or its reply has listed its chunks
 	have      []bool // the chunks that it has, except for the corrupt ones
 	corrupt   []bool // the chunks for which it sent us the wrong data
 	announced int    // we have told it about the chunks in Torrent.got[:announced]
@@ -23,6 +24,7 @@ type neighbour struct {
 // recordBitfield records the chunks listed in a Handshake or its reply. It only adds chunks,
 // because a newer Have may have overtaken that message.
 func (n *neighbour) recordBitfield(have []bool) {
+	n.greeted = true
 	for i, has := range have {
 		if has {
 			n.recordChunk(i)
@@ -44,13 +46,21 @@ func (n *neighbour) recordCorruptChunk(i int) {
 	n.have[i] = false
 }
 
-// findOrAddNeighbour returns the neighbour with this number. It adds an unknown peer, because
-// that peer's messages can overtake its reply to our Handshake. t.mu must be held.
-func (t *Torrent) findOrAddNeighbour(id labrpc.NodeID) *neighbour {
+// findNeighbour returns the neighbour with this number, or nil. t.mu must be held.
+func (t *Torrent) findNeighbour(id labrpc.NodeID) *neighbour {
 	for _, n := range t.neighbours {
 		if n.id == id {
 			return n
 		}
+	}
+	return nil
+}
+
+// findOrAddNeighbour returns the neighbour with this number. It adds an unknown peer, because
+// that peer's messages can overtake its reply to our Handshake. t.mu must be held.
+func (t *Torrent) findOrAddNeighbour(id labrpc.NodeID) *neighbour {
+	if n := t.findNeighbour(id); n != nil {
+		return n
 	}
 	n := &neighbour{
 		id:      id,
@@ -88,12 +98,10 @@ func (t *Torrent) bitfield() []bool {
 func (t *Torrent) announce() {
 	for _, id := range t.announceAndListPeers() {
 		t.mu.Lock()
-		isNeighbour := slices.ContainsFunc(t.neighbours, func(n *neighbour) bool { return n.id == id })
+		isNeighbour := t.findNeighbour(id) != nil
 		isStranger := !isNeighbour && !t.handshaking[id] && id != t.env.ID()
 		if isStranger && len(t.neighbours)+len(t.handshaking) < t.o.View {
-			t.handshaking[id] = true
-			args := &chordapi.HandshakeArgs{From: t.env.ID(), Have: t.bitfield()}
-			go t.sendHandshake(id, args, len(t.got))
+			t.greet(id)
 		}
 		t.mu.Unlock()
 	}
@@ -112,6 +120,22 @@ func (t *Torrent) announceAndListPeers() []labrpc.NodeID {
 	return reply.Peers
 }
 
+// maybeGreet sends a Handshake to a stranger that treats us as its neighbour, for example
+// because we have restarted. Only a Handshake makes it repeat its chunks and its Unchoke. View
+// doesn't apply, because the sender becomes our neighbour anyway. t.mu must be held.
+func (t *Torrent) maybeGreet(sender labrpc.NodeID) {
+	if t.findNeighbour(sender) == nil && !t.handshaking[sender] && !t.dead {
+		t.greet(sender)
+	}
+}
+
+// greet starts a Handshake with a peer. t.mu must be held.
+func (t *Torrent) greet(id labrpc.NodeID) {
+	t.handshaking[id] = true
+	args := &chordapi.HandshakeArgs{From: t.env.ID(), Have: t.bitfield()}
+	go t.sendHandshake(id, args, len(t.got))
+}
+
 // sendHandshake makes a peer our neighbour if it responds. args lists the chunks in
 // t.got[:announced], so any later chunks still need a Have.
 func (t *Torrent) sendHandshake(id labrpc.NodeID, args *chordapi.HandshakeArgs, announced int) {
@@ -121,6 +145,7 @@ func (t *Torrent) sendHandshake(id labrpc.NodeID, args *chordapi.HandshakeArgs, 
 	defer t.mu.Unlock()
 	delete(t.handshaking, id)
 	if !ok || t.dead {
+		t.removeIfUngreeted(id)
 		return
 	}
 	n := t.findOrAddNeighbour(id)
@@ -128,6 +153,14 @@ func (t *Torrent) sendHandshake(id labrpc.NodeID, args *chordapi.HandshakeArgs, 
 	n.recordBitfield(reply.Have)
 	t.maybeRequest(n)
 	t.assignSlots(midPeriod)
+}
+
+// removeIfUngreeted forgets a neighbour that has never listed its chunks, so that we will greet
+// it again if it comes back. t.mu must be held.
+func (t *Torrent) removeIfUngreeted(id labrpc.NodeID) {
+	if n := t.findNeighbour(id); n != nil && !n.greeted {
+		t.removeNeighbour(n)
+	}
 }
 
 // sendHaves sends a Have to each neighbour that does not know all chunks of this peer.

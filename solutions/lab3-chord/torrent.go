@@ -114,6 +114,7 @@ func (t *Torrent) Handshake(args *chordapi.HandshakeArgs, reply *chordapi.Handsh
 func (t *Torrent) Have(args *chordapi.HaveArgs, reply *chordapi.Ack) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
+	t.maybeGreet(args.From)
 	n := t.findOrAddNeighbour(args.From)
 	for _, i := range args.Chunks {
 		n.recordChunk(i)
@@ -126,6 +127,7 @@ func (t *Torrent) Have(args *chordapi.HaveArgs, reply *chordapi.Ack) {
 func (t *Torrent) Unchoke(args *chordapi.UnchokeArgs, reply *chordapi.Ack) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
+	t.maybeGreet(args.From)
 	n := t.findOrAddNeighbour(args.From)
 	n.download.allowed = true
 	n.download.unchokes++
@@ -136,6 +138,7 @@ func (t *Torrent) Unchoke(args *chordapi.UnchokeArgs, reply *chordapi.Ack) {
 func (t *Torrent) Choke(args *chordapi.ChokeArgs, reply *chordapi.Ack) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
+	t.maybeGreet(args.From)
 	t.findOrAddNeighbour(args.From).download.allowed = false
 }
 
@@ -153,6 +156,7 @@ func (t *Torrent) Request(args *chordapi.RequestArgs, reply *chordapi.RequestRep
 func (t *Torrent) chunkToUpload(args *chordapi.RequestArgs) []byte {
 	t.mu.Lock()
 	defer t.mu.Unlock()
+	t.maybeGreet(args.From)
 	if !t.findOrAddNeighbour(args.From).upload.unchoked || args.Chunk < 0 || args.Chunk >= len(t.chunks) {
 		return nil
 	}
