@@ -120,7 +120,7 @@ func sourcesOf(ctx context.Context, c *trial.Course, lab *marks.Lab) (*sources, 
 		return string(out), err
 	}
 	toolchain, err := goCommand("env",
-		"GOVERSION", "GOOS", "GOARCH", "GOAMD64", "GOARM64", "GOEXPERIMENT", "CGO_CFLAGS", "CGO_LDFLAGS")
+		"GOVERSION", "GOOS", "GOARCH", "GOAMD64", "GOARM64", "GOEXPERIMENT", "CC", "CGO_CFLAGS", "CGO_LDFLAGS")
 	if err != nil {
 		return nil, err
 	}
