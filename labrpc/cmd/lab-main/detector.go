@@ -130,6 +130,9 @@ func installCompiler(system, release string) string {
 func (l lab) raceCosts() string {
 	for _, page := range []string{l.name, "testing"} {
 		text, err := os.ReadFile(filepath.Join(l.root, "handouts", page+".md"))
+		if strings.Contains(string(text), course.FreeRacesMark) {
+			return "The penalty for data races is 0% in this course, but they can still cause wrong results."
+		}
 		if percent := course.RaceCost(text); err == nil && percent > 0 {
 			return fmt.Sprintf("If a part has any data races, you lose up to %d%% of its points.", percent)
 		}

@@ -70,6 +70,9 @@ func TestRaceCosts(t *testing.T) {
 	require.Equal(t, "If a part has any data races, you lose up to 20% of its points.", l.raceCosts())
 	write("lab1-fake.md", "Here it takes <!-- race-cost -->5 %.")
 	require.Equal(t, "If a part has any data races, you lose up to 5% of its points.", l.raceCosts())
+	free := []byte("<!-- free-races --><!-- race-cost -->0%")
+	require.NoError(t, os.WriteFile(filepath.Join(l.root, "handouts", l.name+".md"), free, 0o644))
+	require.Contains(t, l.raceCosts(), "is 0% in this course")
 }
 
 // The real handouts contain the mark that raceCosts looks for.
