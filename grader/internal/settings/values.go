@@ -28,15 +28,17 @@ func (r *reader) fail(e entry, format string, args ...any) {
 
 // entries returns the keys below a key. A list of names is read as keys without values.
 func (r *reader) entries(e entry, example string) (all []entry) {
+	lineOf := make(map[string]int) // by key
 	add := func(key, value *yaml.Node) {
 		if value.Kind == yaml.AliasNode {
 			value = value.Alias
 		}
 		found := entry{key: key.Value, line: key.Line, value: value}
-		if i := slices.IndexFunc(all, func(old entry) bool { return old.key == found.key }); i >= 0 {
-			r.fail(found, "%s already appears on line %d: keep only one of them", found.key, all[i].line)
+		if line, isRepeated := lineOf[found.key]; isRepeated {
+			r.fail(found, "%s already appears on line %d: keep only one of them", found.key, line)
 			return
 		}
+		lineOf[found.key] = found.line
 		all = append(all, found)
 	}
 	items := []*yaml.Node{e.value}
