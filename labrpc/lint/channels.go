@@ -270,7 +270,7 @@ func (scan *channelScan) casesBeside(clause *ast.CommClause) selectCases {
 		if known := scan.channels[scan.group(scan.awaited(clause))]; known != nil {
 			c = *known
 		}
-		if c.isTimer {
+		if c.isTimer && !scan.endsInPanic(clause) {
 			cases.timesOut = true
 			cases.timeoutMayLeave = cases.timeoutMayLeave || scan.mayLeave[clause]
 		}
@@ -280,6 +280,19 @@ func (scan *channelScan) casesBeside(clause *ast.CommClause) selectCases {
 	}
 	scan.selects[body] = cases
 	return cases
+}
+
+// endsInPanic reports whether a case ends the program, so that no sender is left waiting.
+func (k *checker) endsInPanic(clause *ast.CommClause) bool {
+	if len(clause.Body) == 0 {
+		return false
+	}
+	last, ok := clause.Body[len(clause.Body)-1].(*ast.ExprStmt)
+	if !ok {
+		return false
+	}
+	call, ok := last.X.(*ast.CallExpr)
+	return ok && k.IsBuiltin(call, "panic")
 }
 
 // awaited returns the channel or the context from which a case receives, or nil.

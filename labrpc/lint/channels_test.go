@@ -123,6 +123,7 @@ func TestChannelsThatMayBeFine(t *testing.T) {
 		"handed to a stranger": {wait: timedWait + "; kv.rf.Drain(ch)"},
 		"handed to a channel":  {wait: timedWait + "; orphans <- ch"},
 		"a retry":              {wait: "for { select { case <-ch: return; case <-time.After(d): } }"},
+		"a fatal timeout":      {wait: "select { case <-ch: case <-time.After(d): panic(i) }"},
 		"a retry by goto":      {wait: "L: select { case <-ch: case <-time.After(d): goto L }"},
 		"a retry of a closure": {wait: "f := func() {" + timedWait + "}; for { f() }"},
 		"an event loop":        {wait: "for { select { case <-ch: case <-time.After(d): if term > 0 { return } } }"},

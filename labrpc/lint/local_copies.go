@@ -155,7 +155,7 @@ func (k *checker) copiedBy(e ast.Expr) string {
 		switch k.onlyValue(e.Fun).(type) {
 		case *ast.SelectorExpr, *ast.IndexExpr:
 			if getter := k.Callee(e); getter != nil {
-				return "the struct that " + source.Shorten(getter.Name.Name) + " looks up"
+				return "the struct that " + source.Shorten(getter.Name.Name) + "() returns"
 			}
 		}
 	}
