@@ -148,6 +148,7 @@ func TestMistakesHaveALineAndARemedy(t *testing.T) {
 		{"50%", "50", 4, "both"},
 		{"1h", "1", 4, "duration"},
 		{"later", "latter", 5, "did you mean later?"},
+		{"later", "never again", 5, "for students_see. Choose from: all, rule, later"},
 		{"lab0-toy:", "lab0:", 7, "did you mean lab0-toy?"},
 		{"    weight: 3", "\tweight: 3", 8, "tab"},
 		{"    weight: 3", "\u00a0\u00a0  weight: 3", 8, "non-breaking"},

@@ -103,10 +103,15 @@ func (r *reader) prose(e entry) string {
 // choice returns a value that is one of some words.
 func (r *reader) choice(e entry, words ...string) string {
 	word := entry{key: strings.ToLower(r.text(e)), line: e.line}
-	if e.value.Kind != yaml.ScalarNode || !r.known(word, "a valid value for "+e.key, words) {
-		return ""
+	const mostTypos = 2 // a more distant word may mean the opposite, like "ours" and "own"
+	switch {
+	case e.value.Kind != yaml.ScalarNode:
+	case distance(word.key, nearest(word.key, words)) > mostTypos:
+		r.fail(e, "%q is not a valid value for %s. Choose from: %s", word.key, e.key, strings.Join(words, ", "))
+	case r.known(word, "a valid value for "+e.key, words):
+		return word.key
 	}
-	return word.key
+	return ""
 }
 
 func (r *reader) boolean(e entry) *bool {
