@@ -125,7 +125,7 @@ func (c *Class) aboutExtensions() (warnings []string) {
 		for _, message := range messages {
 			warnings = append(warnings, c.givenOptions.Extensions+": "+message)
 		}
-		warnings[len(warnings)-1] += ".\n  Any grade that these rows could improve is held. " + c.doubts.AdviceOnConditions()
+		warnings[len(warnings)-1] += ".\n  Any grade that depends on this is held. " + c.doubts.AdviceOnConditions()
 	}
 	return warnings
 }

@@ -215,3 +215,59 @@ func TestAcceptingThePointsRefusesAnUnclearExtension(t *testing.T) {
 	o.confirm("gil")
 	require.Equal(t, []int{10, 0, 8}, o.finalPoints())
 }
+
+// Dan is on time, and Fay and Gil are two days late.
+func TestFollowingTheAdviceOnExtensionsGivesFinalGrades(t *testing.T) {
+	const roster = "login,handed in\ndan,2021-03-01 10:00\nfay,2021-03-03 10:00\ngil,2021-03-03 10:00\n"
+	o := newOffice(t, "dan/greet.go", "fay/greet.go", "gil/greet.go")
+	o.headings = ""
+	for _, tc := range []struct {
+		file, edited  string
+		says, omits   string
+		before, after []int
+	}{
+		{
+			file:   "student,Extension,New deadline\nfay,,2021-03-03\ngil,2 days,\ndan,1 day,2021-03-02",
+			before: []int{10, 10, held},
+			says:   `under both "Extension" and "New deadline"`,
+			omits:  "delete column",
+			edited: "student,Extension,New deadline\nfay,2021-03-03,2021-03-03\ngil,2 days,2 days\ndan,1 day,2021-03-02",
+			after:  []int{10, 10, 10},
+		},
+		{
+			file:   "student,extension,Length of illness\ngil,1 day,2 days",
+			before: []int{10, 8, held},
+			says:   `should count, move it to "extension"`,
+			omits:  "Repair the row",
+			edited: "student,extension\ngil,1 day",
+			after:  []int{10, 8, 9},
+		},
+		{
+			file:   "student,extension,Status\nfay,1 day,approved\ngil,2 days,approved\ngil,2 days,revoked",
+			before: []int{10, 9, held},
+			says:   "also delete the row that approved it",
+			omits:  "lines",
+			edited: "student,extension,notes\nfay,1 day,approved",
+			after:  []int{10, 9, 8},
+		},
+		{
+			file:   "Submitted at,student,extension\n2021-03-06 14:03,fay,2 days\n2021-03-03 14:03,gil,2 days",
+			before: []int{10, held, 10},
+			says:   `to "timestamp"`,
+			omits:  "Delete",
+			edited: "timestamp,student,extension\n2021-03-06 14:03,fay,2 days\n2021-03-03 14:03,gil,2 days",
+			after:  []int{10, 10, 10},
+		},
+	} {
+		o.extensions = tc.file
+		o.gradeClass(roster, "2021-03-01")
+		require.Equal(t, tc.before, o.finalPoints(), tc.file)
+		require.Contains(t, o.warnings, tc.says)
+		require.NotContains(t, o.warnings, tc.omits)
+
+		o.extensions = tc.edited
+		o.gradeClass(roster, "2021-03-01")
+		require.Equal(t, tc.after, o.finalPoints(), tc.edited)
+		require.Empty(t, o.warnings)
+	}
+}

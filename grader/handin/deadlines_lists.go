@@ -64,15 +64,20 @@ func (d *deadlineResolver) addUnmatched(e entry, doubt sheet.Doubt) {
 	if e.more != nil && !general.IsZero() {
 		e.until = e.more.after(general, d.zone)
 	}
-	if e.until.After(d.dates.lastDeadline) && e.until.Before(sheet.Unlimited) {
-		d.dates.lastDeadline = e.until
-	}
+	d.notePossibleDeadline(e.until)
 	d.Unmatched = append(d.Unmatched, UnmatchedRow{
 		Row:      e.Row,
 		Until:    e.until,
 		HandedIn: withSecondsOf(general, e.handedIn),
 		Doubt:    &doubt,
 	})
+}
+
+// notePossibleDeadline records that a student may have until some time, depending on what the staff decide.
+func (d *deadlineResolver) notePossibleDeadline(until time.Time) {
+	if until.After(d.dates.lastDeadline) && until.Before(sheet.Unlimited) {
+		d.dates.lastDeadline = until
+	}
 }
 
 // latestGeneral returns the latest deadline that some students have without the lists. nil stands for all students.
@@ -260,7 +265,7 @@ func (d *deadlineResolver) checkLater(e entry, until, deadline time.Time) error 
 func (d *deadlineResolver) useDeadline(e entry, student people.Member) error {
 	i, until := student.Of, e.until
 	if line := d.deadlineLines[student]; line != "" {
-		d.unused(e, "the earlier of two deadlines", line+" has one, too")
+		d.unusedEarlier(e, "deadlines", line)
 	}
 	d.deadlineLines[student] = e.line()
 	d.addListed(i, "deadline", cmp.Or(e.Deadline, e.Due))
@@ -308,7 +313,7 @@ func (d *deadlineResolver) useTime(e entry, i int) {
 		d.unused(e, "the submission time", other.file+" has one")
 		return
 	case twice && !other.handedIn.Equal(e.handedIn):
-		d.unused(e, "the earlier of two submission times", other.line()+" has one, too")
+		d.unusedEarlier(e, "submission times", other.line())
 	}
 	if !twice || e.handedIn.After(other.handedIn) {
 		d.handIns[i].At = e.handedIn
@@ -355,6 +360,12 @@ func doubtTime(h *HandIn, e entry) {
 		h.Unsure = fmt.Sprintf("%s: %q has no time of day", e.line(), e.HandedIn)
 		h.Doubts = append(h.Doubts, h.Unsure+", so it is unclear how late the submission is. Add the time")
 	}
+}
+
+// unusedEarlier notes that only the later of two times counts. It may be on either line.
+func (d *deadlineResolver) unusedEarlier(e entry, what, otherLine string) {
+	d.Unused = append(d.Unused, fmt.Sprintf("the earlier of two %s for %s, because the later one counts (%s and line %d)",
+		what, e.Row, otherLine, e.Line))
 }
 
 func (d *deadlineResolver) unused(e entry, what, why string) {

@@ -31,7 +31,9 @@ type extensionsFile struct {
 	isRoster   bool // useRoster applies the listed rows
 	isExempt   bool // nothing in the file is a [sheet.Condition]
 
-	studentRows   []sheet.Line // the ordinary rows that match a student
+	studentRows   []sheet.Line         // the ordinary rows that match a student
+	rowsByStudent map[int][]sheet.Line // the same rows, by the student's index
+	hasTimes      map[int]bool         // the columns in which a student has a time or a commit
 	hasExtensions bool
 	blockTitles   []sheet.Condition
 	exportTimes   []time.Time // the submissions' times before any row replaced them
@@ -57,6 +59,8 @@ func (d *deadlineResolver) useList() error {
 		index:            people.NewIndex(d.students),
 		datesByCell:      make(map[string][]time.Time),
 		isRoster:         disk.Same(d.roster, file),
+		rowsByStudent:    make(map[int][]sheet.Line),
+		hasTimes:         make(map[int]bool),
 		usesSecondTime:   make(map[int]bool),
 		hasEffect:        make(map[int]bool),
 	}
@@ -96,15 +100,21 @@ func (f *extensionsFile) survey(list *people.List) {
 	for _, row := range list.Nameless {
 		f.isNameless[row.Line] = true
 	}
+	f.findOrder()
 	for _, line := range f.Lines {
-		if line.Flaw == "" && f.index.Find(f.rowOf(line)) != nil {
+		if split := f.withSplitCell(line); f.index.Find(f.rowOf(split)) != nil {
+			f.findTimes(split)
+		}
+		if found := f.index.Find(f.rowOf(line)); line.Flaw == "" && found != nil {
 			f.studentRows = append(f.studentRows, line)
+			for _, i := range found {
+				f.rowsByStudent[i] = append(f.rowsByStudent[i], line)
+			}
 		}
 	}
 	for _, h := range f.handIns {
 		f.exportTimes = append(f.exportTimes, h.At)
 	}
-	f.findOrder()
 	f.findTimestamps()
 	f.hasExtensions = slices.ContainsFunc(f.Lines, f.hasExtension)
 	f.blockTitles = f.findBlockTitles()
@@ -171,10 +181,12 @@ func (f *extensionsFile) useRow(line sheet.Line) error {
 	updated := f.withNewDeadline(row, line)
 	e, err := f.readEntry(updated, f.order)
 	isRead := true
+	isTitle := slices.ContainsFunc(f.blockTitles, func(c sheet.Condition) bool { return c.At == line.Number })
 	switch {
 	case f.isCommentedOut(line):
 		f.Unknown = append(f.Unknown, e.line()+": it is commented out")
 		return nil
+	case isTitle && !f.isExempt && err == nil && e.isEmpty(): // the staff are asked about it
 	case f.isListed[line.Number] && f.isRoster && updated == row:
 	case row.Deadline == "" && isExtraTime(row.HandedIn): // it has slipped into the next column
 		isRead = false
@@ -234,13 +246,18 @@ func (f *extensionsFile) recoverRow(line sheet.Line) bool {
 // commit cells have been dealt with.
 func (f *extensionsFile) checkLine(line sheet.Line, isRead bool) {
 	row, found := f.studentsOn(line)
-	e, problem := f.unreadGrant(line, isRead, found)
+	e, columns := f.unreadGrant(line, isRead, found)
 	if e.isEmpty() || found == nil && !f.mayNameStudent(row, line) {
+		return
+	}
+	if asked := f.questionAbout(line, columns); asked != nil && e.handedIn.IsZero() && e.Commit == "" {
+		asked.Until = e.until // it is later than the row's own deadline
+		f.notePossibleDeadline(e.until)
 		return
 	}
 	row.Commit = e.Commit
 	e.Row = row
-	f.addUnmatched(e, sheet.Doubt{Problem: problem, Students: found})
+	f.addUnmatched(e, sheet.Doubt{Problem: f.problemWith(line, columns[0], isRead), Students: found})
 }
 
 // studentsOn returns the students whom a line names, even in the wrong column.

@@ -1,7 +1,6 @@
 package handin
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -65,8 +64,8 @@ func (f *extensionsFile) withNewDeadline(row people.Row, line sheet.Line) people
 	return row
 }
 
-// unreadGrant returns the most that a line's unread cells could grant to some students, and why they weren't read.
-func (f *extensionsFile) unreadGrant(line sheet.Line, isRead bool, students []int) (e entry, problem string) {
+// unreadGrant returns the most that a line's unread cells could grant to some students, and those cells' columns.
+func (f *extensionsFile) unreadGrant(line sheet.Line, isRead bool, students []int) (e entry, columns []int) {
 	var read people.Row
 	if isRead {
 		read = f.withNewDeadline(f.rowOf(line), line)
@@ -88,10 +87,10 @@ func (f *extensionsFile) unreadGrant(line sheet.Line, isRead bool, students []in
 			e.Commit = line.Cell(i)
 		}
 		if !e.until.Equal(before.until) || !e.handedIn.Equal(before.handedIn) || e.Commit != before.Commit {
-			problem = cmp.Or(problem, f.problemWith(line, i, isRead))
+			columns = append(columns, i)
 		}
 	}
-	return e, problem
+	return e, columns
 }
 
 // allHaveUntil reports whether the students are known, and already have a deadline that is at least this late.
@@ -118,12 +117,19 @@ func (f *extensionsFile) mayGrant(line sheet.Line, i int, read people.Row, gener
 	case sheet.Unrelated:
 		return read.Deadline == "" && isShifted
 	case sheet.Note, sheet.Unknown:
-		isContinued := i > 0 && line.Cell(i-1) != "" && isExtraTime(line.Cell(i-1)+", "+cell)
+		isContinued := i > 0 && line.Cell(i-1) != "" && isExtraTime(line.Cell(i-1)+", "+cell) &&
+			(unitOf(line.Cell(i-1)) != unitOf(cell) || f.dates.Reading == sheet.Lenient) // nobody writes "1 day, 2 days"
 		followsGap := !isExtraTime(cell) && (f.follows(sheet.HandedIn, line, i) || f.follows(sheet.Commit, line, i))
 		isSecondLength := f.Column(i).Kind == sheet.Unknown && isExtraTime(cell)
 		return !f.extends(read.Deadline, general) || isContinued || followsGap || isSecondLength
 	}
 	return true
+}
+
+// unitOf returns the initial of the first unit in some extra time, such as "d" for "2 days".
+func unitOf(cell string) string {
+	unit := strings.ToLower(strings.TrimLeft(cell, "+0123456789. "))
+	return unit[:min(1, len(unit))]
 }
 
 // follows reports whether a cell comes right after an empty cell of a kind.

@@ -25,6 +25,9 @@ func (f *extensionsFile) useUnderstood(e entry, line sheet.Line, found []int) er
 	general := f.latestGeneral(found)
 	if until := f.endOf(e.Deadline, general); !general.IsZero() && until.Sub(general) >= time.Minute {
 		doubt.Conditions = append(f.unclearCells(line, until, found), f.blockTitles...)
+		if doubt.Conditions == nil {
+			doubt.Conditions = f.possibleRevocation(until, found)
+		}
 	}
 	if doubt.Conditions != nil {
 		unclear.until, e.until = e.until, time.Time{}
@@ -54,28 +57,96 @@ func (f *extensionsFile) useUnderstood(e entry, line sheet.Line, found []int) er
 func (f *extensionsFile) unclearCells(line sheet.Line, until time.Time, students []int) (all []sheet.Condition) {
 	for i := range max(f.Width, len(line.Cells)) {
 		column, cell := f.Column(i), line.Cell(i)
-		condition := sheet.Condition{Kind: sheet.OtherColumn, At: i + 1, Heading: column.Heading, Cell: cell}
-		countsLateDays := column.MentionsLateness() && !column.MentionsApproval()
 		switch {
 		case column.IsRead(), column.IsDescriptive():
 			continue
 		case column.Approves(cell), f.isTick(line, i):
 			f.hasEffect[i] = true
 			continue
-		case column.RivalsDeadline() && column.IsAboutTimes() && !countsLateDays, column.AsksForApproval() && isExtraTime(cell):
+		case isSecondDeadline(column), column.AsksForApproval() && isExtraTime(cell):
 			if f.allowsUntil(line, i, until, f.latestGeneral(students)) {
 				continue
-			}
-			if f.isTimeOrNumber(cell) {
-				condition.Kind = sheet.LessTime
 			}
 		case f.isHarmless(line, i, students):
 			continue
 		}
 		f.hasEffect[i] = true
-		all = append(all, condition)
+		all = append(all, sheet.Condition{
+			Kind:    f.conditionKind(i),
+			At:      i + 1,
+			Heading: column.Heading,
+			Cell:    cell,
+			Main:    f.Column(f.deadlineColumn()).Heading,
+		})
 	}
 	return all
+}
+
+// isSecondDeadline reports whether a column is understood as long as it agrees with the row's extension.
+func isSecondDeadline(column sheet.Column) bool {
+	countsLateDays := column.MentionsLateness() && !column.MentionsApproval()
+	return column.RivalsDeadline() && column.IsAboutTimes() && !countsLateDays
+}
+
+// conditionKind classifies an unclear column by what deleting it could lose, in any row.
+func (f *extensionsFile) conditionKind(i int) sheet.ConditionKind {
+	switch {
+	case !f.hasTimes[i]:
+		return sheet.OtherColumn
+	case isSecondDeadline(f.Column(i)):
+		return sheet.SecondDeadline
+	}
+	return sheet.ColumnWithTimes
+}
+
+// findTimes notes the columns in which a student's line has a time or a commit.
+func (f *extensionsFile) findTimes(line sheet.Line) {
+	for i, cell := range line.Cells {
+		if isNumber(cell) {
+			f.hasTimes[i] = f.hasTimes[i] || f.Column(i).RivalsDeadline()
+		} else if f.isTime(cell) || sheet.IsRoughTime(cell) || sheet.IsHash(cell) {
+			f.hasTimes[i] = true
+		}
+	}
+}
+
+// possibleRevocation returns the unclear values in another of the students' rows, unless that row is about a different
+// extension. The order of the rows doesn't matter, because a sheet may be sorted in any way.
+func (f *extensionsFile) possibleRevocation(until time.Time, students []int) []sheet.Condition {
+	general := f.latestGeneral(students)
+	for _, other := range f.rowsByStudent[students[0]] {
+		cell := f.withNewDeadline(f.rowOf(other), other).Deadline
+		isDifferent := f.extends(cell, general) && !isSameDay(f.endOf(cell, general).In(f.zone), until.In(f.zone))
+		if isDifferent || f.isCommentedOut(other) {
+			continue
+		}
+		var values []sheet.Condition
+		for _, c := range f.unclearCells(other, f.endOf(cell, general), students) {
+			if c.Cell != "" {
+				c.OtherLine = other.Number
+				values = append(values, c)
+			}
+		}
+		if values != nil {
+			return values
+		}
+	}
+	return nil
+}
+
+// questionAbout returns the question that covers all of some columns on a line, or nil.
+func (f *extensionsFile) questionAbout(line sheet.Line, columns []int) *UnmatchedRow {
+	for k, u := range f.Unmatched {
+		isLeftOut := func(i int) bool {
+			return !slices.ContainsFunc(u.Doubt.Conditions, func(c sheet.Condition) bool {
+				return c.Kind == sheet.ColumnWithTimes && c.At == i+1
+			})
+		}
+		if u.Row.Line == line.Number && line.Flaw == "" && !slices.ContainsFunc(columns, isLeftOut) {
+			return &f.Unmatched[k]
+		}
+	}
+	return nil
 }
 
 // isTick reports whether a cell is an "x" that approves. Next to other marks, it could be a cross.
@@ -124,6 +195,8 @@ func (f *extensionsFile) isHarmless(line sheet.Line, i int, students []int) bool
 		})
 	case column.MentionsApproval() && (sheet.IsNone(cell) || isNumber(cell) || isExtraTime(cell)):
 		return false // only the date of an approval is harmless
+	case column.MentionsApproval() && column.IsAboutTimes():
+		return f.isTimeOrNumber(cell)
 	}
 	isFormsTimestamp := column.Kind == sheet.Timestamp && i < f.Index(sheet.Student) && strings.Contains(cell, ":")
 	return (column.IsAboutTimes() || isFormsTimestamp) && f.hasOnly(line, i, f.isTimeOrNumber)
@@ -153,7 +226,7 @@ func (f *extensionsFile) findBlockTitles() (titles []sheet.Condition) {
 		_, found := f.studentsOn(line)
 		switch {
 		case found == nil && f.isTitle(line, followsGap):
-			if hasBegun {
+			if hasBegun || whole.Flaw == "" { // the file's own title is above the headings
 				text := whole.Cell(whole.First())
 				pending = append(pending, sheet.Condition{Kind: sheet.BlockTitle, At: line.Number, Heading: text})
 			}
@@ -177,15 +250,16 @@ func (f *extensionsFile) isTitle(line sheet.Line, followsGap bool) bool {
 		return false
 	case followsGap:
 		return true
-	case first > 0 && f.Column(first).IsNotes(): // it continues the note above
-		return false
 	case sheet.IsTitle(text) && !f.isTimeOrNumber(text):
 		return true
 	case f.hasValue(line), f.countNames(line) > 1:
 		return false
 	}
 	looksAlike := func(row sheet.Line) bool {
-		return !f.hasValue(row) && row.First() == first && f.countNames(row) == f.countNames(line)
+		name := row.Cell(first)
+		hasSameForm := sheet.IsLogin(name) == sheet.IsLogin(text) && sheet.IsIdentifier(name) == sheet.IsIdentifier(text) &&
+			strings.Contains(name, " ") == strings.Contains(text, " ")
+		return hasSameForm && !f.hasValue(row) && row.First() == first && f.countNames(row) == f.countNames(line)
 	}
 	return !slices.ContainsFunc(f.studentRows, looksAlike)
 }

@@ -36,6 +36,7 @@ func TestExtraTimeCountsOnlyIfItsRowIsUnderstood(t *testing.T) {
 		{"Approved by", "JK", "", onlyAda},
 		{"Approved by", "JK", "n/a", onlyAda},
 		{"Approved on", "2025-10-08", "", onlyAda},
+		{"Approved on", "2025-10-08", "TBD", onlyAda},
 		{"Days granted", "2", "0", onlyAda},
 		{"Late days approved", "2", "1", onlyAda},
 		{"Notes,Granted", ",2 days", ",1 day", onlyAda},
@@ -66,7 +67,14 @@ func TestBlocksAndRepeatedRows(t *testing.T) {
 		{"student,deadline\nben,2 days,denied", "ben? 12"},
 		{"student,deadline,status\nben;2 days;denied", "ben? 12"},
 		{"student,deadline,status\nben,2025-10-10,denied", "ben? 10"},
-		{"student,deadline,status\nben,2 days,pending\nben,2 days,approved", "ben 12, ben? 12"},
+		{"student,deadline,status\nben,2 days,pending\nben,2 days,approved", "ben? 12, ben? 12"},
+		{"student,deadline,status\nben,2 days,approved\nben,2 days,revoked", "ben? 12, ben? 12"},
+		{"student,deadline,status\nben,2 days,approved\nben,,revoked", "ben? 12"},
+		{"student,deadline,status\nben,2 days,approved\nben,3 days,denied", "ben 12, ben? 13"},
+		{"student,deadline,status\nben,2 days,approved\nben,,\nada,2 days,denied", "ben 12, ada? 12"},
+
+		{"student,extension,Length of illness\nben,1 day,2 days", "ben? 13"},
+		{"student,extension,notes\nben,1 day,2 days\nada,,2 days", "ben 11, ada? 12"},
 
 		{"student,deadline\nada,1 day\nAbgelehnt\nben,2 days", "ada? 11, ben? 12"},
 		{"student,deadline\nada,1 day\n# lab2\nben,2 days", "ada? 11, ben? 12"},
@@ -74,7 +82,10 @@ func TestBlocksAndRepeatedRows(t *testing.T) {
 		{"Timestamp,student,deadline\n,ada,1 day\nRaft,,\n,ben,2 days", "ada? 11, ben? 12"},
 		{"student,deadline\nClocks\nRaft\nben,2 days", "ben? 12"},
 		{"student,new deadline\nada,1 day\nstudent,new deadline\nben,2 days", "ada? 11, ben? 12"},
-		{"student,deadline\nLab 1\nada,1 day\nzoe@example.org,\nben,2 days\nAsk Kim first", "ada 11, ben 12"},
+		{"student,extension,notes\nada,2 days,flu\n,,DENIED BELOW\nben,2 days,", "ada? 12, ben? 12"},
+		{"student,extension\nDenied\nben,2 days", "ben? 12"},
+		{"student,extension\nada,\nDenied\nben,2 days", "ben? 12"},
+		{"Lab 1\nstudent,deadline\nada,1 day\nzoe@example.org,\nben,2 days\nAsk Kim first", "ada 11, ben 12"},
 		{"student,deadline\nada,1 day\n# ada,3 days\nben,2 days", "ada 11, ben 12"},
 		{"student,deadline\nada,\nzoe,\nben,2 days", "ben 12"},
 
@@ -89,7 +100,7 @@ func TestBlocksAndRepeatedRows(t *testing.T) {
 	}
 }
 
-func TestAFormsTimestampDoesNotReplaceALaterTime(t *testing.T) {
+func TestAFormsTimestampDoesNotReplaceAnotherTime(t *testing.T) {
 	const form = "student,Submitted at,extension\nada,2025-10-09 10:00,1 day"
 	on := func(day int) time.Time { return time.Date(2025, 10, day, 10, 0, 30, 0, time.UTC) }
 	for name, tc := range map[string]struct {
@@ -103,7 +114,7 @@ func TestAFormsTimestampDoesNotReplaceALaterTime(t *testing.T) {
 	}{
 		"later export":   {text: form, exported: on(13), day: 13, isHeld: true},
 		"same time":      {text: form, exported: on(9), day: 9},
-		"earlier export": {text: form, exported: on(8), day: 9, isWarned: true},
+		"earlier export": {text: form, exported: on(8), day: 8, isHeld: true},
 		"no other time":  {text: form, day: 9, isWarned: true},
 		"roster":         {text: form, roster: people.Row{HandedIn: "2025-10-13 10:00"}, day: 13, isHeld: true},
 		"Moodle":         {text: form, roster: people.Row{Modified: "Monday, 13 October 2025, 10:00 AM"}, isHeld: true},

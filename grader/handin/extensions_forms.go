@@ -28,11 +28,11 @@ func (f *extensionsFile) checkRequestTime(e entry, line sheet.Line, students []i
 		known = slices.MaxFunc(append(f.otherTimes(i), known), time.Time.Compare)
 		hasCommitTimes = hasCommitTimes || i < len(f.handIns) && f.handIns[i].IsRepository() && e.Commit == ""
 	}
-	order := e.handedIn.Truncate(time.Minute).Compare(known.Truncate(time.Minute))
-	if (order < 0 || known.IsZero() && hasCommitTimes) && f.hasExtensions {
+	differs := !e.handedIn.Truncate(time.Minute).Equal(known.Truncate(time.Minute))
+	if differs && (!known.IsZero() || hasCommitTimes) && f.hasExtensions {
 		return condition, true
 	}
-	f.hasUnconfirmedTime = f.hasUnconfirmedTime || order != 0
+	f.hasUnconfirmedTime = f.hasUnconfirmedTime || differs
 	return condition, false
 }
 

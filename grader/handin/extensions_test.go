@@ -79,7 +79,7 @@ func TestEveryGrantIsAppliedOrLeftToTheStaff(t *testing.T) {
 		{"student,handed in,commit\nada,,2025-10-09 10:00\nben,,,3f2a9c1", "ada? time, ben? 3f2a9c1"},
 		{"student,role,deadline\nada,TA,2 days", "ada? 12"},
 
-		{"student,reason,deadline\ncleo,ill,\nada,\",1 day\nben,\",3 days", "ada 11, ben 13"},
+		{"student,reason,deadline\ncleo@example.org,ill,\nada,\",1 day\nben,\",3 days", "ada 11, ben 13"},
 		{"student,deadline,reason\nada,1 day,\"\nben,next week,\"", "ada 11, ben? any"},
 		{"student,deadline,reason\nada,1 day,\"ill\nben,2 days,flu\"", "ada 11, ben? 12"},
 

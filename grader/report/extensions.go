@@ -22,7 +22,7 @@ func (f gradeFacts) aboutUnmatchedExtensions() (all questions) {
 		switch {
 		case !e.MayMean(f.recorded), e.IsAmbiguous && f.grade.Choice != nil: // see aboutCommits
 			continue
-		case f.today.graded && (f.couldGainFrom(e) || f.isLaterThanCommit(e)):
+		case f.today.graded && (f.couldGainFrom(e) || f.dependsOnRequestTime(e)):
 			q = f.askAboutFiles(unclearExtension, "unmatched row "+e.Key(), e.String())
 		case f.getsZero() && (!e.HandedIn.IsZero() || e.Until.Add(f.lab.Late.Grace).After(f.seenAt())):
 			q = ask(unclearExtension, e.String())
@@ -47,11 +47,19 @@ func (all questions) withRefusal(next question) question {
 	return next
 }
 
-// isLaterThanCommit reports whether a time that may be a request's would raise a repository's late penalty. Such a time
-// is set aside before the commits are read, so ignoring it could make the grade too high.
-func (f gradeFacts) isLaterThanCommit(e record.Extension) bool {
+// dependsOnRequestTime reports whether it matters that a row's time, which may be a request's, is later than the work's.
+// If the time counts, it may raise the late penalty. If it doesn't, the rest of the row may lower the penalty.
+func (f gradeFacts) dependsOnRequestTime(e record.Extension) bool {
+	if !sheet.HasKind(e.Conditions, sheet.RequestTime) {
+		return false
+	}
+	rest := e
+	rest.HandedIn = time.Time{}
+	if f.couldGainFrom(rest) {
+		return true
+	}
 	g, submission := f.grade, f.today.submission
-	if !sheet.HasKind(e.Conditions, sheet.RequestTime) || submission.ReadAt.IsZero() || g.Lateness == nil || g.Points == 0 {
+	if g.Lateness == nil || g.Points == 0 {
 		return false
 	}
 	return f.lab.Late.Lateness(handin.HandIn{At: e.HandedIn, Deadline: submission.Deadline.At}).Cost > g.Lateness.Cost

@@ -29,9 +29,7 @@ func (d Doubts) conditions() (all []sheet.Condition) {
 // sourceOf returns what the conditions in one column have in common.
 func sourceOf(c sheet.Condition) sheet.Condition {
 	c.Cell = ""
-	if c.Kind == sheet.LessTime {
-		c.Kind = sheet.OtherColumn
-	}
+	c.OtherLine = 0
 	return c
 }
 
@@ -41,10 +39,13 @@ func (d Doubts) DescribeConditions() (messages []string) {
 		var text string
 		switch values, rows := d.valuesOf(c); c.Kind {
 		case sheet.BlockTitle:
-			text = fmt.Sprintf("%s into blocks, so the grader can't tell which extensions count", c)
+			text = fmt.Sprintf("%s, so the grader can't tell which extensions count", c)
 		case sheet.RequestTime:
 			text = fmt.Sprintf("column %s may show when a form was filled in rather than when the work was submitted, "+
 				"so the grader didn't use %s", c.Name(), values)
+		case sheet.SecondDeadline:
+			text = fmt.Sprintf("the grader didn't apply %d %s, because column %q doesn't agree with column %s, which has %s",
+				rows, say.Plural(rows, "extension"), c.Main, c.Name(), values)
 		default:
 			text = fmt.Sprintf("the grader didn't apply %d %s, because it doesn't understand column %s, which has %s",
 				rows, say.Plural(rows, "extension"), c.Name(), values)
@@ -54,7 +55,7 @@ func (d Doubts) DescribeConditions() (messages []string) {
 	return messages
 }
 
-// valuesOf lists a column's unclear values with their lines, and counts those lines.
+// valuesOf lists a column's unclear values with their lines, and counts the affected rows.
 func (d Doubts) valuesOf(column sheet.Condition) (list string, rows int) {
 	var values []string
 	lines := make(map[string][]string) // by value
@@ -66,7 +67,9 @@ func (d Doubts) valuesOf(column sheet.Condition) (list string, rows int) {
 			if lines[c.Value()] == nil {
 				values = append(values, c.Value())
 			}
-			lines[c.Value()] = append(lines[c.Value()], strconv.Itoa(e.Line))
+			if line := strconv.Itoa(cmp.Or(c.OtherLine, e.Line)); !slices.Contains(lines[c.Value()], line) {
+				lines[c.Value()] = append(lines[c.Value()], line)
+			}
 			rows++
 		}
 	}
@@ -87,28 +90,28 @@ func firstFew(items []string) string {
 // AdviceOnConditions describes the one edit that settles all unclear columns and titles.
 func (d Doubts) AdviceOnConditions() string {
 	names := make(map[sheet.ConditionKind][]string)
+	var main string
 	for _, c := range d.conditions() {
 		names[c.Kind] = append(names[c.Kind], c.Name())
+		main = cmp.Or(main, c.Main)
 	}
 	columns, titles := names[sheet.OtherColumn], names[sheet.BlockTitle]
 
 	var steps []string
-	if columns != nil || titles != nil {
-		steps = append(steps, "Delete the rows that don't count, such as refused requests and extensions for other labs")
-		if slices.ContainsFunc(d.Extensions, func(e Extension) bool { return e.HasTimeOrCommit }) {
-			steps = append(steps, "If such a row has a submission time or a commit for this lab, keep the row and clear "+
-				"only its extension")
-		}
+	if len(d.conditions()) > len(names[sheet.RequestTime]) {
+		steps = d.adviceOnRows()
 	}
-	hasLessTime := func(e Extension) bool { return sheet.HasKind(e.Conditions, sheet.LessTime) }
-	deletion := fmt.Sprintf("Then delete %s %s", say.Plural(len(columns), "column"), strings.Join(columns, ", "))
-	switch {
-	case slices.ContainsFunc(d.Extensions, hasLessTime): // extra time in a note would raise another question
-		steps = append(steps, "Where two columns give different extensions, enter the one that you granted in both", deletion)
-	case len(columns) == 1:
-		steps = append(steps, deletion+` or rename it "notes"`)
-	case columns != nil:
-		steps = append(steps, deletion+` or rename each one "notes"`)
+	if len(columns) == 1 {
+		steps = append(steps, "Then delete "+nameColumns(columns)+` or rename it "notes"`)
+	} else if columns != nil {
+		steps = append(steps, "Then delete "+nameColumns(columns)+` or rename each one "notes"`)
+	}
+	if timed := names[sheet.ColumnWithTimes]; timed != nil { // a time in a note could raise another question
+		steps = append(steps, fmt.Sprintf(`If a value in %s should count, move it to %q, "handed in" or "commit"`,
+			nameColumns(timed), main), "Then delete "+nameColumns(timed))
+	}
+	for _, name := range names[sheet.SecondDeadline] {
+		steps = append(steps, fmt.Sprintf("Enter each extension that you granted under both %q and %s", main, name))
 	}
 	if titles != nil {
 		steps = append(steps, fmt.Sprintf("Also delete the %s with %s", say.Plural(len(titles), "line"),
@@ -119,4 +122,24 @@ func (d Doubts) AdviceOnConditions() string {
 			`"handed in" if it is the time of the work`, name))
 	}
 	return strings.Join(append(steps, "After that, grade again"), ". ")
+}
+
+// adviceOnRows says how to remove the extensions that don't count.
+func (d Doubts) adviceOnRows() []string {
+	steps := []string{"Delete the rows that don't count, such as refused requests and extensions for other labs"}
+	mayBeRevoked := func(e Extension) bool {
+		return slices.ContainsFunc(e.Conditions, func(c sheet.Condition) bool { return c.OtherLine != 0 })
+	}
+	if slices.ContainsFunc(d.Extensions, mayBeRevoked) {
+		steps = append(steps, "If an extension was revoked, also delete the row that approved it")
+	}
+	if slices.ContainsFunc(d.Extensions, func(e Extension) bool { return e.HasTimeOrCommit }) {
+		steps = append(steps, "If such a row has a submission time or a commit for this lab, keep the row and clear "+
+			"only its extension")
+	}
+	return steps
+}
+
+func nameColumns(names []string) string {
+	return say.Plural(len(names), "column") + " " + strings.Join(names, ", ")
 }

@@ -24,6 +24,12 @@ type Condition struct {
 	At      int           `json:"at"`                // the column's number or the title's line, counting from 1
 	Heading string        `json:"heading,omitempty"` // the column's heading, or the title
 	Cell    string        `json:"cell,omitempty"`    // the row's value in the column
+
+	// OtherLine is set if the cell is in another of the student's rows, which may revoke this one.
+	OtherLine int `json:"other_line,omitempty"`
+
+	// Main is the heading of the column in which extensions belong.
+	Main string `json:"main,omitempty"`
 }
 
 // A ConditionKind says what is unclear.
@@ -31,10 +37,11 @@ type ConditionKind string
 
 // The values of a ConditionKind.
 const (
-	OtherColumn ConditionKind = "column"       // may hold a decision or a lab
-	LessTime    ConditionKind = "less time"    // a column that gives less time than the one that was read
-	BlockTitle  ConditionKind = "title"        // divides the extensions into blocks
-	RequestTime ConditionKind = "request time" // a submission time that may be a form's timestamp
+	OtherColumn     ConditionKind = "column"          // may hold a decision or a lab
+	ColumnWithTimes ConditionKind = "times"           // like OtherColumn, but its times or commits may be meant to count
+	SecondDeadline  ConditionKind = "second deadline" // a column with extensions that doesn't confirm the main one
+	BlockTitle      ConditionKind = "title"           // divides the extensions into blocks
+	RequestTime     ConditionKind = "request time"    // a submission time that may be a form's timestamp
 )
 
 // Name returns the quoted heading or title, or the number of a column without a heading.
@@ -50,7 +57,7 @@ func (c Condition) Value() string {
 	const longest = 40
 	switch cell := []rune(c.Cell); {
 	case len(cell) == 0:
-		return "nothing"
+		return "an empty cell"
 	case len(cell) > longest:
 		return strconv.Quote(string(cell[:longest]) + "...")
 	}
@@ -61,11 +68,18 @@ func (c Condition) Value() string {
 func (c Condition) String() string {
 	switch c.Kind {
 	case BlockTitle:
-		return fmt.Sprintf("%s on line %d divides the file", c.Name(), c.At)
+		return fmt.Sprintf("%s on line %d seems to be a title", c.Name(), c.At)
 	case RequestTime:
 		return c.Name() + " may be the time of the request"
 	}
-	return fmt.Sprintf("column %s has %s", c.Name(), c.Value())
+	text := fmt.Sprintf("column %s has %s", c.Name(), c.Value())
+	if c.Cell == "" {
+		text = fmt.Sprintf("column %s is empty", c.Name())
+	}
+	if c.OtherLine != 0 {
+		text += fmt.Sprintf(" on line %d", c.OtherLine)
+	}
+	return text
 }
 
 // HasKind reports whether any of the conditions is of a kind.
