@@ -14,7 +14,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
 	"time"
 )
@@ -71,18 +70,6 @@ type Shares struct {
 
 // MaxFiles is the number of bytes that a process may write to its own folder.
 const MaxFiles = 256 << 20
-
-// Libraries returns the folders with the C libraries that a test binary with the race detector loads.
-func Libraries() []string {
-	found, _ := filepath.Glob("/lib/*-linux-*") // the pattern is valid
-	if found == nil {
-		found = []string{"/lib", "/usr/lib", "/usr/lib64"}
-	}
-	return slices.DeleteFunc(append(found, "/lib64"), func(dir string) bool {
-		info, err := os.Stat(dir)
-		return err != nil || !info.IsDir()
-	})
-}
 
 // Find returns the first sandbox that works on this machine. want is "auto", "bubblewrap" or "namespaces". If
 // none works, the error is an *[Unavailable].
