@@ -39,8 +39,9 @@ var yamlPlace = regexp.MustCompile(`^yaml: (?:line (\d+): )?`)
 // lines that the parser has read.
 func syntaxError(err error, lines []string) error {
 	line := mistakenLine(lines)
-	text := fmt.Sprintf("%q is not valid YAML here (%s). Check the indentation, the brackets and the space after "+
-		"each colon. Put double quotes around any value that contains a colon or starts with a symbol",
+	text := fmt.Sprintf("%q is not valid YAML here (%s). Check the indentation, the closing quotes and brackets, "+
+		"and the space after each colon. Put double quotes around any value that contains a colon or starts "+
+		"with a symbol",
 		strings.TrimSpace(lines[line-1]), yamlPlace.ReplaceAllString(err.Error(), ""))
 	return &Error{line, text}
 }
