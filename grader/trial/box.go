@@ -58,6 +58,9 @@ func (c *Course) buildBox(dir string) sandbox.Box {
 func (c *Course) Confine(ctx context.Context, s sandbox.Sandbox, lab *marks.Lab) error {
 	cmd := c.Go(ctx, "list", "-deps", "-test", "-f", "", "./"+lab.Hidden(), "./"+lab.Dir)
 	if out, err := cmd.CombinedOutput(); err != nil {
+		if reason := computersFault(string(out)); len(out) > 0 && reason != "" {
+			return fmt.Errorf("this computer cannot load the %s tests: %s", lab.Dir, reason)
+		}
 		return fmt.Errorf("download the modules for the %s tests: %w\n%s", lab.Dir, err, out)
 	}
 	out, err := c.Go(ctx, "env", "GOROOT", "GOMODCACHE", "GOCACHE").Output()

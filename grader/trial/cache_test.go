@@ -61,3 +61,33 @@ func TestADamagedCacheIsNotTheStudentsFault(t *testing.T) {
 	}
 	require.Contains(t, computersFault("a.go:2:8: could not import m/lab (can't find export data (EOF))"), cacheAdvice)
 }
+
+// Go also caches an index of each package's files. If that is damaged, Go says that a standard package doesn't exist.
+func TestADamagedIndexIsNotTheStudentsFault(t *testing.T) {
+	course := &Course{Root: t.TempDir()}
+	cache := t.TempDir()
+	t.Setenv("GOCACHE", cache)
+	require.NoError(t, os.WriteFile(course.Path("go.mod"), []byte("module m\n"), 0o644))
+	importing := func(path string) (output string) {
+		require.NoError(t, os.WriteFile(course.Path("a.go"), fmt.Appendf(nil, "package a; import _ %q", path), 0o644))
+		out, _ := course.Go(t.Context(), "list", "-deps", "-f", "{{/* only errors */}}", ".").CombinedOutput()
+		return string(out)
+	}
+
+	require.Empty(t, importing("container/ring"))
+	for _, mistake := range []string{"container", "container/rings"} {
+		require.Empty(t, computersFault(importing(mistake)), mistake)
+	}
+
+	entries, err := filepath.Glob(filepath.Join(cache, "*", "*-d"))
+	require.NoError(t, err)
+	for _, entry := range entries {
+		intact, err := os.ReadFile(entry)
+		require.NoError(t, err)
+		if strings.Contains(string(intact), "ring.go") {
+			require.NoError(t, os.WriteFile(entry, make([]byte, len(intact)), 0o644))
+		}
+	}
+	require.Contains(t, computersFault(importing("container/ring")), cacheAdvice)
+	require.Contains(t, computersFault("corrupt index\n"), cacheAdvice)
+}

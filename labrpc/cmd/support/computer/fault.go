@@ -9,7 +9,6 @@ import (
 	"embed"
 	"errors"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"distlabs/labrpc/internal/toolchain"
@@ -17,7 +16,7 @@ import (
 
 // Source holds the files of this package that can affect the result of a run. The grader hashes them into its version.
 //
-//go:embed fault.go flags.go gocommand.go
+//go:embed cache.go fault.go flags.go gocommand.go
 var Source embed.FS
 
 // A kind is a class of faults that share the same advice.
@@ -62,22 +61,6 @@ var kinds = []kind{
 			"structure needs cleaning"),
 		advice: "The disk or network folder is not working properly. Try again, or copy the course to another folder.",
 	},
-}
-
-// damagedCache is the only fault that the compiler reports at a position in the code; see isDamagedImport.
-var damagedCache = kind{advice: "Go can't read a package that it compiled earlier. Run go clean -cache and try again."}
-
-// isDamagedImport reports whether a compiler error says that the compiled form of an imported package is invalid.
-func isDamagedImport(line string) bool {
-	_, afterFile, _ := strings.Cut(line, ".go:")
-	_, message, _ := strings.Cut(afterFile, " ")
-	rest, isImport := strings.CutPrefix(message, "could not import ")
-	_, reason, _ := strings.Cut(rest, " (")
-	reasons := []string{
-		"can't find export data", "not the start of an archive file", "not a package file", "not a go object file",
-		"expected $$ marker", "unexpected export format", "unknown export", "EOF", "unexpected EOF",
-	}
-	return isImport && slices.ContainsFunc(reasons, func(r string) bool { return strings.HasPrefix(reason, r) })
 }
 
 // alternatives returns texts that each consist of one part.
@@ -136,7 +119,7 @@ func isCompileError(line string) bool {
 func find(output string) (line string, of kind) {
 	lines := strings.Split(output, "\n")
 	for i, line := range lines {
-		if isDamagedImport(line) {
+		if showsDamagedCache(line) {
 			return strings.TrimSpace(line), damagedCache
 		}
 		if isCompileError(line) {
@@ -210,6 +193,10 @@ func showsLabFile(output, folder string) bool {
 }
 
 func buildError(folder, how, output string) error {
+	if isToolCrash(output) {
+		return errors.New(output + "\nGo crashed while building " + folder + ". A damaged build cache can cause this, " +
+			"so run go clean -cache and try again.")
+	}
 	if ShowsCode(output) {
 		return errors.New(strings.TrimSpace(folder+" does not compile "+how) + ":\n" + output)
 	}

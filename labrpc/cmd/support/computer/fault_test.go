@@ -17,6 +17,9 @@ func TestFault(t *testing.T) {
 			"/usr/bin/ld: final link failed: No space left on device",
 			"lab0-toy/a_test.go:2:8: could not import distlabs/lab0-toy (can't find export data (bufio: buffer full))",
 			`C:\my labs\a.go:2:8: could not import sync (expected $$ marker, but found "\x00" (recompile package))`,
+			"corrupt index",
+			"distlabs/lab0-toy: corrupt index",
+			"lab0-toy/a_test.go:2:8: corrupt index",
 		},
 		"Close other programs": {
 			"fork/exec /usr/local/go/pkg/tool/linux_amd64/link: cannot allocate memory",
@@ -48,6 +51,8 @@ func TestFault(t *testing.T) {
 		`lab0-toy/counter.go:3:8: could not import x (invalid package name: "")`,
 		`lab0-toy/counter.go:3:15: cannot use "a.go:1:1: could not import x (EOF)" as int value`,
 		"lab0-toy/counter.go:3:15: cannot use `\na.go:1:1: could not import x (EOF)\n` as int value",
+		"panic: corrupt index",
+		"lab0-toy/counter.go:3:15: cannot use `a/b: corrupt index\n` as int value",
 		"listen tcp 127.0.0.1:80: bind: permission denied",
 		"runtime.main_main·f: function main is undeclared in the main package",
 	} {
@@ -63,6 +68,17 @@ func TestBuildErrorBlamesOnlyCodeThatItNames(t *testing.T) {
 	const blocked = "open lab1.test.exe: the file contains a virus"
 	require.ErrorContains(t, BuildError("lab1", "", blocked), blocked)
 	require.NotContains(t, BuildError("lab1", "", blocked).Error(), "does not compile")
+}
+
+func TestBuildErrorDoesNotBlameCodeForACrashOfGo(t *testing.T) {
+	for _, crash := range []string{
+		"panic: runtime error\n\ngoroutine 1 [running]:\nmain.main()\n\tcmd/link/main.go:72 +0x131e",
+		"lab1/a.go:3:1: internal compiler error: unexpected decoding error: EOF",
+	} {
+		err := BuildError("lab1", "", crash)
+		require.ErrorContains(t, err, "go clean -cache")
+		require.NotContains(t, err.Error(), "does not compile")
+	}
 }
 
 func TestNoAdviceToAddAForbiddenModule(t *testing.T) {
