@@ -18,7 +18,7 @@ func showsDamagedCache(line string) bool {
 	} else if importPath, rest, _ := strings.Cut(message, ": "); strings.Contains(importPath, "/") {
 		message = rest
 	}
-	return message == "corrupt index" || isDamagedImport(message) || deniesStandardPackage(message)
+	return message == "corrupt index" || isDamagedImport(message) || isWronglyMissing(message)
 }
 
 // isDamagedImport reports whether a compiler error says that the compiled form of an imported package is invalid.
@@ -32,13 +32,13 @@ func isDamagedImport(message string) bool {
 	return isImport && slices.ContainsFunc(reasons, func(r string) bool { return strings.HasPrefix(reason, r) })
 }
 
-// deniesStandardPackage reports whether an error says that a standard package doesn't exist, although the folder that
+// isWronglyMissing reports whether an error says that a standard package doesn't exist, although the folder that
 // it names has Go files. Go says this when it can't read the package's index.
-func deniesStandardPackage(message string) bool {
+func isWronglyMissing(message string) bool {
 	rest, isAboutPackage := strings.CutPrefix(message, "package ")
-	importPath, folder, isDenied := strings.Cut(rest, " is not in std (")
+	importPath, folder, isMissing := strings.Cut(rest, " is not in std (")
 	isMisspelt := importPath != strings.ToLower(importPath) // macOS and Windows would still find the folder
-	if !isAboutPackage || !isDenied || isMisspelt {
+	if !isAboutPackage || !isMissing || isMisspelt {
 		return false
 	}
 	files, _ := os.ReadDir(strings.TrimSuffix(folder, ")")) // if there is no such folder, Go is right
