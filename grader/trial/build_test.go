@@ -68,3 +68,18 @@ func TestFallbackOfTheRewriting(t *testing.T) {
 		require.Equal(t, c.note, noted, c.name)
 	}
 }
+
+func TestWhoIsBlamedForABuildError(t *testing.T) {
+	const heading = "# distlabs/grader/hidden/lab1-clocks.test\n"
+	for output, isStudents := range map[string]bool{
+		"lab1-clocks/lamport.go:3:1: syntax error":                               true,
+		"found packages clocks (a.go) and main (b.go)":                           true,
+		"distlabs/lab1-clocks.New: relocation target runtime.gone not defined":   true,
+		"too much data, last section SNOPTRBSS (3221329704, over 2e+09 bytes)":   true,
+		`compile: version "go1.26.9" does not match go tool version "go1.26.8"`:  false,
+		"distlabs/grader/hidden/lab1-clocks.test: /home/ta/.go/link: exit 1":     false,
+		"panic: bad index\n\nmain.main()\n\tcmd/link/internal/ld/main.go:7 +0x5": false,
+	} {
+		require.Equal(t, isStudents, blamesCode(heading+output+"\n", []string{"lab1-clocks"}), output)
+	}
+}
