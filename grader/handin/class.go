@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"distlabs/grader/say"
@@ -79,7 +80,7 @@ func goFiles(at string) (names []string) {
 		}
 	}
 	if !isDir(at) {
-		if l, err := list(at); l != nil && err == nil {
+		if l, err := list(at, maxZipIndex); l != nil && err == nil {
 			for _, name := range l.members {
 				add(name)
 			}
@@ -120,7 +121,7 @@ func packedClass(at string, labs []string) error {
 	if holdsLabs(at, labs) {
 		return nil
 	}
-	l, err := list(at)
+	l, err := list(at, maxExportIndex)
 	for range maxWrappers {
 		if l == nil || err != nil || l.hasLab(labs) {
 			return err
@@ -128,12 +129,7 @@ func packedClass(at string, labs []string) error {
 		if l.hasGoFile() {
 			return flatClass(l)
 		}
-		goFilesIn := func(dir string) []string {
-			return slices.DeleteFunc(slices.Clone(l.members), func(member string) bool {
-				return !strings.HasPrefix(member, l.top+dir+"/") || path.Ext(member) != ".go"
-			})
-		}
-		if repeats(l.dirs, labs, goFilesIn) {
+		if repeats(l.dirs, labs, l.goFilesIn) {
 			return unknownClass(at, fmt.Sprintf("it is an archive of %d folders (%s); unpack it and pass "+
 				"the folder instead",
 				len(l.dirs), few(l.dirs)))
@@ -149,6 +145,42 @@ func packedClass(at string, labs []string) error {
 		l, err = l.in(l.dirs[0])
 	}
 	return err
+}
+
+// goFilesIn returns the paths of the .go files in one of an archive's folders. If there are none, it looks into the
+// folder's archives. All those that it can't list count as the same file.
+func (l *listing) goFilesIn(dir string) []string {
+	isOther := func(name string) bool { return path.Ext(name) != ".go" }
+	members := slices.DeleteFunc(slices.Clone(l.members), func(name string) bool { return !strings.HasPrefix(name, l.top+dir+"/") })
+	names := slices.DeleteFunc(slices.Clone(members), isOther)
+	if len(names) > 0 {
+		return names
+	}
+	archives := slices.DeleteFunc(members, func(name string) bool { return !packedName(name) || ignored(path.Base(name)) })
+	for _, archive := range archives[:min(len(archives), maxPacked)] {
+		if inner := l.nested(strings.TrimPrefix(archive, l.top)); inner != nil {
+			names = append(names, slices.DeleteFunc(inner.members, isOther)...)
+		} else {
+			names = append(names, "an unknown file")
+		}
+	}
+	return names
+}
+
+// severalAttempts returns the refusal for a student's folder that looks like a class.
+func severalAttempts(dir string) error {
+	l, err := listFolder(dir)
+	if err != nil {
+		return err
+	}
+	var names []string
+	for _, name := range slices.Concat(l.dirs, l.files) {
+		if at := l.where(name); goFiles(at) != nil || isArchive(at) || gitDir(at) != "" {
+			names = append(names, strconv.Quote(say.Plain(name)))
+		}
+	}
+	return refusalf("it contains several folders or archives with the same .go files (%s); submit one of them",
+		strings.Join(names, ", "))
 }
 
 // flatClass returns an error if a folder or an archive contains the files of several students next to each
@@ -206,6 +238,10 @@ func strayClass(l *listing, labs []string) error {
 			".go files with the same names; keep either the files or the folders",
 			len(l.dirs), few(l.dirs)))
 	}
+	if archives := l.archives(); !l.hasLab(labs) && repeats(archives, labs, otherGoFiles) {
+		return unknownClass(l.path, fmt.Sprintf("it contains both .go files and %d archives (%s); "+
+			"move each student's .go files into a separate folder", len(archives), few(archives)))
+	}
 	return nil
 }
 
@@ -224,7 +260,7 @@ func (e *export) refusal() error {
 func refuseExports(dir string, all []HandIn) error {
 	var exports []string
 	for i := range all {
-		if e, err := exported(all[i].Path); err == nil && e != nil && len(e.found) > 1 {
+		if e, err := exported(all[i].Path, maxZipIndex); err == nil && e != nil && len(e.found) > 1 {
 			all[i].refused = e.refusal()
 			exports = append(exports, all[i].Path)
 		}

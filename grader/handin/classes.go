@@ -11,7 +11,7 @@ import (
 func DiscoverClasses(paths []string, labs []string) (found []HandIn, leftOut []string, err error) {
 	groups := [][]string{nil} // the first group holds all paths that are no exports
 	for _, path := range paths {
-		if e, err := exported(path); err == nil && e != nil && len(paths) > 1 {
+		if e, err := exported(path, maxExportIndex); err == nil && e != nil && len(paths) > 1 {
 			groups = append(groups, []string{path})
 		} else {
 			groups[0] = append(groups[0], path)

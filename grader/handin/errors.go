@@ -15,8 +15,16 @@ type mistake struct{ error }
 
 func (m mistake) Unwrap() error { return m.error }
 
-// mistakef is like [fmt.Errorf], for an error that the student is known to have caused.
+// mistakef is like [fmt.Errorf], for an error which shows that the student submitted no work.
 func mistakef(format string, args ...any) error { return mistake{fmt.Errorf(format, args...)} }
+
+// A refusal is a mistake that kept the grader from seeing the student's work. See [Unopened].
+type refusal struct{ error }
+
+func (r refusal) Unwrap() error { return r.error }
+
+// refusalf is like [fmt.Errorf], for a refusal.
+func refusalf(format string, args ...any) error { return refusal{mistakef(format, args...)} }
 
 // IsMistake reports whether the student is known to have caused an error of [HandIn.Read] or [Tree.DropVersions].
 func IsMistake(err error) bool { return errors.As(err, new(mistake)) }

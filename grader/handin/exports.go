@@ -32,8 +32,8 @@ const maxWrappers = 4
 
 // exported returns the submissions of an export: the downloaded archive, the unpacked folder,
 // or either of them packed again or with folders around it. It returns nil for everything else.
-func exported(path string) (*export, error) {
-	l, err := list(path)
+func exported(path string, indexLimit int64) (*export, error) {
+	l, err := list(path, indexLimit)
 	for range maxWrappers {
 		if l == nil || err != nil {
 			return nil, err
@@ -56,7 +56,7 @@ func exported(path string) (*export, error) {
 		case len(l.dirs) == 1 && len(archives) == 0:
 			l, err = l.in(l.dirs[0])
 		case !l.packed() && len(l.dirs) == 0 && len(archives) == 1:
-			return exported(l.where(archives[0]))
+			return exported(l.where(archives[0]), indexLimit)
 		default:
 			return nil, nil
 		}

@@ -254,7 +254,7 @@ func (g *git) runOnce(input string, most int64, limit time.Duration, args []stri
 	case p.Exit != 0:
 		return "", fmt.Errorf("%w: %s", errGit, message)
 	case int64(len(p.Stdout)) > most:
-		return "", mistakef("the repository contains more than %d files or %d MB of .go files",
+		return "", refusalf("the repository contains more than %d files or %d MB of .go files",
 			maxEntries, maxAllFiles>>20)
 	}
 	return p.Stdout, nil

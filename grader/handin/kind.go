@@ -13,7 +13,7 @@ import (
 // programs rename files. The ending of the name counts only if the content is unknown.
 type kind struct {
 	endings []string // in lower case; the first one names the kind
-	magic   string   // the content at an offset
+	magic   string   // the content at an offset; "" if only the name counts
 	at      int
 	unread  string // the kind's name in messages if the grader cannot read it, else ""
 }
@@ -29,6 +29,10 @@ var kinds = []kind{
 	{endings: []string{".rar"}, magic: "Rar!\x1a\x07", unread: "a RAR archive"},
 	{endings: []string{".7z"}, magic: "7z\xbc\xaf\x27\x1c", unread: "a 7-Zip archive"},
 	{endings: []string{".z01"}, magic: "PK\x07\x08", unread: "a part of an archive that was split"},
+	{endings: []string{".lz", ".lz4", ".lzma", ".tar.z", ".tar.br"}, unread: "a compressed file in an unusual format"},
+	{endings: []string{".cab", ".ace", ".arj", ".lzh", ".sit", ".sitx", ".alz", ".egg", ".cpio"}, unread: "an unusual archive"},
+	{endings: []string{".dmg", ".iso"}, unread: "a disk image"},
+	{endings: []string{".bundle"}, magic: "# v2 git bundle", unread: "a git bundle"},
 }
 
 // readKinds are the endings of the archives that the grader reads, for messages.
@@ -51,7 +55,9 @@ func packedName(name string) bool { return archiveKind(name) != "" }
 // kindOf returns the kind of an archive from the beginning of its content, or else from its
 // name. It returns nil if neither is known.
 func kindOf(name string, head []byte) *kind {
-	hasMagic := func(k kind) bool { return len(head) > k.at && bytes.HasPrefix(head[k.at:], []byte(k.magic)) }
+	hasMagic := func(k kind) bool {
+		return k.magic != "" && len(head) > k.at && bytes.HasPrefix(head[k.at:], []byte(k.magic))
+	}
 	i := slices.IndexFunc(kinds, hasMagic)
 	if i < 0 {
 		i = slices.IndexFunc(kinds, func(k kind) bool { return slices.Contains(k.endings, archiveKind(name)) })
@@ -100,7 +106,7 @@ func (path reopened) ReadAt(p []byte, at int64) (int, error) {
 
 // refusal returns the error for an archive that the grader cannot read.
 func (k *kind) refusal() error {
-	return mistakef("it is %s, which the grader cannot read; submit a .zip of the .go files", k.unread)
+	return refusalf("it is %s, which the grader cannot read; submit a .zip of the .go files", k.unread)
 }
 
 func isFile(path string) bool {

@@ -79,7 +79,7 @@ func (t *Tree) load(labs []string) error {
 		}
 	}
 	if len(wanted) > maxGoFiles {
-		return mistakef("the lab's folder contains more than %d .go files", maxGoFiles)
+		return refusalf("the lab's folder contains more than %d .go files", maxGoFiles)
 	}
 	if err := t.fetch(wanted); err != nil {
 		return err
@@ -95,7 +95,7 @@ func (t *Tree) load(labs []string) error {
 				return fmt.Errorf("%s: %w", say.Plain(name), err)
 			}
 			if left -= len(f.text); left < 0 {
-				return mistakef("the .go files in Git LFS are larger than %d MB together", maxAllFiles>>20)
+				return refusalf("the .go files in Git LFS are larger than %d MB together", maxAllFiles>>20)
 			}
 		}
 		if len(f.text) > maxFile {
@@ -103,7 +103,7 @@ func (t *Tree) load(labs []string) error {
 				t.leave(name, fmt.Sprintf("larger than %d MB", maxFile>>20))
 				continue
 			}
-			return mistakef("%s is larger than %d MB", say.Plain(name), maxFile>>20)
+			return refusalf("%s is larger than %d MB", say.Plain(name), maxFile>>20)
 		}
 		t.Go[name] = f.text
 	}
@@ -125,7 +125,7 @@ func (t *Tree) fetch(wanted map[*file]bool) error {
 	keep := func(f *file, from io.Reader) (err error) {
 		f.text, err = io.ReadAll(io.LimitReader(from, min(left, maxFile)+1)) // the size in an archive may be wrong
 		if left -= int64(len(f.text)); left < 0 {
-			return mistakef("the .go files in the lab's folder are larger than %d MB together", maxAllFiles>>20)
+			return refusalf("the .go files in the lab's folder are larger than %d MB together", maxAllFiles>>20)
 		}
 		return err
 	}

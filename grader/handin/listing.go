@@ -3,7 +3,6 @@ package handin
 import (
 	"archive/tar"
 	"archive/zip"
-	"bytes"
 	"fmt"
 	"io"
 	"os"
@@ -14,7 +13,11 @@ import (
 	"distlabs/grader/say"
 )
 
-const maxMembers = 1_000_000
+// Limits of an export.
+const (
+	maxMembers     = 1_000_000
+	maxExportIndex = 256 << 20 // see maxZipIndex
+)
 
 // A listing holds the files and folders directly in a folder, on disk or in an archive.
 type listing struct {
@@ -29,8 +32,8 @@ type listing struct {
 }
 
 // list lists a folder or an archive. It returns nil for everything else and for archives that
-// cannot be read; reading them as a submission gives the error.
-func list(path string) (*listing, error) {
+// cannot be read; reading them as a submission gives the error. indexLimit is maxZipIndex or maxExportIndex.
+func list(path string, indexLimit int64) (*listing, error) {
 	info, err := os.Stat(path)
 	if err != nil {
 		return nil, nil
@@ -44,7 +47,7 @@ func list(path string) (*listing, error) {
 		return nil, nil
 	}
 	if k.endings[0] == ".zip" {
-		return listZip(path, file, info.Size())
+		return listZip(path, file, info.Size(), indexLimit)
 	}
 	l := &listing{path: path, members: tarMembers(k, io.NewSectionReader(file, 0, info.Size()))}
 	l.level()
@@ -52,8 +55,8 @@ func list(path string) (*listing, error) {
 }
 
 // listZip lists a .zip. path names the file on disk.
-func listZip(path string, from io.ReaderAt, size int64) (*listing, error) {
-	archive, err := newZip(from, size)
+func listZip(path string, from io.ReaderAt, size, indexLimit int64) (*listing, error) {
+	archive, err := newZip(from, size, indexLimit)
 	if err != nil {
 		return nil, nil
 	}
@@ -165,11 +168,17 @@ func (l *listing) inner() *listing {
 	if l.zipped == nil || len(l.dirs) > 0 || len(l.files) != 1 || !packedName(l.files[0]) {
 		return nil
 	}
-	data, err := readAll(l.file(l.files[0]).open, maxArchive)
+	return l.nested(l.files[0])
+}
+
+// nested lists a .zip inside the listed .zip. It returns nil if the file is too large, or isn't a readable .zip.
+func (l *listing) nested(name string) *listing {
+	f := l.file(name)
+	from, size, err := packed{open: f.open, size: f.size}.contents()
 	if err != nil {
 		return nil
 	}
-	inner, _ := listZip(l.path, bytes.NewReader(data), int64(len(data)))
+	inner, _ := listZip(l.path, from, size, maxZipIndex)
 	return inner
 }
 
@@ -208,7 +217,7 @@ func openInside(l *listing, inside []Member, labs []string) (*Tree, error) {
 		default:
 			for _, name := range l.members {
 				if in, below := strings.CutPrefix(name, m.Name); below && in != "" && err == nil {
-					err = tree.takeZipped(l.zipped[name], in)
+					err = tree.takeZipped(l.zipped[name], in, zipOpener(l.zipped[name]))
 				}
 			}
 		}
@@ -234,8 +243,11 @@ func (l *listing) file(name string) *file {
 	f := &file{open: func() (io.ReadCloser, error) { return l.open(name) }}
 	if z := l.zipped[l.top+name]; z != nil {
 		f.at = z.Modified
+		f.size = int64(z.UncompressedSize64)
 	} else if info, err := os.Stat(l.where(name)); err == nil && !l.packed() {
 		f.at = info.ModTime()
+		f.size = info.Size()
+		f.disk = l.where(name)
 	}
 	return f
 }

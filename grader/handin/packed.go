@@ -2,6 +2,7 @@ package handin
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -17,27 +18,44 @@ import (
 // A packed is an archive inside a submission.
 type packed struct {
 	name string
-	open opener // nil if it cannot be read any more
+	open opener // nil if it may not be unpacked, or cannot be read any more
+	size int64  // see file
+	disk string
 }
 
 func textOf(text []byte) opener {
 	return func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(text)), nil }
 }
 
+// errEmptyFile is the error for an archive without a single byte. The folder or archive around it is intact, so the
+// staff's download is not the cause.
+var errEmptyFile = mistakef("the file is empty")
+
 // list lists the files in the archive, which is inside depth others.
-func (p packed) list(labs []string, depth int) (*Tree, error) {
-	data, err := readAll(p.open, maxArchive+1)
-	var tree *Tree
-	if err == nil {
-		tree, err = openArchive(labs, p.name, bytes.NewReader(data), int64(len(data)), depth+1)
+func (p packed) list(labs []string, depth int) (tree *Tree, err error) {
+	from, size, err := p.contents()
+	if err == nil && size == 0 {
+		err = errEmptyFile
 	}
-	if errors.As(err, new(damage)) {
-		err = mistake{err} // the folder or archive around it is intact, so the staff's download is not the cause
+	if err == nil {
+		tree, err = openArchive(labs, p.name, from, size, depth+1)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", say.Plain(p.name), err)
 	}
 	return tree, nil
+}
+
+// contents reads the archive into memory, unless it can be read from disk.
+func (p packed) contents() (from io.ReaderAt, size int64, err error) {
+	if p.disk != "" {
+		return reopened(p.disk), p.size, nil
+	}
+	if p.size > maxArchive {
+		return nil, 0, sizeRefusal(maxArchive)
+	}
+	data, err := readAll(p.open, maxArchive+1)
+	return bytes.NewReader(data), int64(len(data)), err
 }
 
 // head returns the beginning of the archive, or less if it cannot be read.
@@ -49,7 +67,7 @@ func (p packed) head() []byte {
 // unpackOnly replaces the tree by the archives in it if it has no .go file: students pack archives again, and
 // Moodle creates a folder around each file.
 func (t *Tree) unpackOnly(labs []string) error {
-	if len(t.files) > 0 || len(t.packed) == 0 {
+	if len(t.files) > 0 || len(t.packed) == 0 || t.depth >= maxDepth {
 		return nil
 	}
 	if t.streamed && len(t.packed) > 1 { // in a .tar, only the first archive can be read
@@ -57,7 +75,7 @@ func (t *Tree) unpackOnly(labs []string) error {
 		for _, p := range t.packed {
 			names = append(names, say.Plain(p.name))
 		}
-		return mistakef("it contains no .go file, but several archives (%s); submit one archive of the .go files",
+		return refusalf("it contains no .go file, but several archives (%s); submit one archive of the .go files",
 			strings.Join(names, ", "))
 	}
 	inner, err := unpackAll([]part{{"", t}}, labs)
@@ -68,7 +86,7 @@ func (t *Tree) unpackOnly(labs []string) error {
 	t.files = inner.files
 	t.modules = inner.modules
 	t.fetches = inner.fetches
-	t.packed = nil
+	t.packed = inner.packed
 	return nil
 }
 
@@ -88,17 +106,26 @@ func unpackAll(parts []part, labs []string) (*Tree, error) {
 	var unread error
 	for _, p := range parts {
 		all = append(all, p)
-		for _, archive := range p.tree.packed {
+		archives := p.tree.packed
+		p.tree.packed = nil
+		for _, archive := range archives {
 			if archive.open == nil {
+				p.tree.packed = append(p.tree.packed, archive)
 				continue
 			}
 			p.tree.LeftOut = slices.DeleteFunc(p.tree.LeftOut, func(l LeftOut) bool { return l.Path == archive.name })
 			if k := kindOf(archive.name, archive.head()); k != nil && k.unread != "" {
 				unread = fmt.Errorf("%s: %w", say.Plain(archive.name), k.refusal())
 				p.tree.leave(archive.name, k.refusal().Error())
+				p.tree.packed = append(p.tree.packed, packed{name: archive.name})
 				continue
 			}
 			inner, err := archive.list(labs, p.tree.depth)
+			if errors.Is(err, errEmptyFile) {
+				unread = cmp.Or(unread, err)
+				p.tree.leave(archive.name, errEmptyFile.Error())
+				continue
+			}
 			if err != nil {
 				return nil, err
 			}
@@ -106,7 +133,8 @@ func unpackAll(parts []part, labs []string) (*Tree, error) {
 		}
 	}
 	tree := join(all, labs)
-	if len(tree.files) == 0 && unread != nil {
+	isEmptyBesideWork := errors.Is(unread, errEmptyFile) && len(tree.packed) > 0
+	if len(tree.files) == 0 && unread != nil && !isEmptyBesideWork {
 		return nil, unread
 	}
 	return tree, nil
@@ -127,6 +155,7 @@ func join(parts []part, labs []string) *Tree {
 	joined := newTree(0)
 	for _, p := range parts {
 		joined.LeftOut = append(joined.LeftOut, p.tree.LeftOut...)
+		joined.packed = append(joined.packed, p.tree.packed...)
 		maps.Copy(joined.modules, p.tree.modules)
 		joined.fetches = append(joined.fetches, p.tree.fetches...)
 		for _, name := range slices.Sorted(maps.Keys(p.tree.files)) {

@@ -128,11 +128,13 @@ func TestBombsAreRefused(t *testing.T) {
 	_, err = readTree(nil, handintest.Zip(t, filepath.Join(t.TempDir(), "many.zip"), many...))
 	require.ErrorContains(t, err, "more than 20000 files")
 
-	large := filepath.Join(t.TempDir(), "large.zip")
-	require.NoError(t, os.WriteFile(large, nil, 0o644))
-	require.NoError(t, os.Truncate(large, maxArchive+1))
-	_, err = readTree(nil, large)
-	require.ErrorContains(t, err, "larger than 64 MB")
+	for name, limit := range map[string]int64{"large.zip": maxZip, "large.tgz": maxArchive} {
+		large := filepath.Join(t.TempDir(), name)
+		require.NoError(t, os.WriteFile(large, nil, 0o644))
+		require.NoError(t, os.Truncate(large, limit+1))
+		_, err = readTree(nil, large)
+		require.EqualError(t, err, sizeRefusal(limit).Error())
+	}
 
 	// The depth of nested archives is limited.
 	at := handintest.Zip(t, filepath.Join(t.TempDir(), "inner.zip"), handintest.File("counter.go"))

@@ -41,7 +41,7 @@ func TestExportsAreGraded(t *testing.T) {
 	all := gradeAll(t, gradingOf(t, course, 1), append([]handin.HandIn{damaged}, handIns...)...)
 	require.Equal(t, marks.CauseIngest, all[0].Trouble.Cause)
 	require.Contains(t, all[0].Trouble.Text, "it is not a readable .zip")
-	require.Equal(t, marks.Broken, all[0].Verdict(), "the download may be at fault")
+	require.NotZero(t, course.Date(damaged, lab).Unopened, "the download may be at fault")
 
 	grades := all[1:] // of the export
 	require.Equal(t, marks.Pass, grades[0].Verdict())
