@@ -300,8 +300,13 @@ func (c *Class) copy(own handin.HandIn, files []string, to string, by *decision.
 			delete(all, place)
 		}
 	}
-	by.Of = sub.Digest()
+	by.Of = versionOf(sub)
 	return disk.WriteAll(to, all)
+}
+
+// versionOf returns the value for [decision.Correction.Of]. The graded files alone can't tell two refused uploads apart.
+func versionOf(sub *handin.Submission) string {
+	return sub.Digest() + sub.Unopened.Upload
 }
 
 // readOwn reads a submission that may have mistakes.
@@ -349,7 +354,7 @@ func (c *Class) correct(all []decision.Correction) (outdated []string, err error
 func (c *Class) correctedVersion(versions []handin.HandIn, by decision.Correction) (int, error) {
 	for i, h := range slices.Backward(versions) {
 		sub, err := c.readOwn(h)
-		if err != nil || by.Of == sub.Digest() || by.Of == "" && !h.At.After(by.When) {
+		if err != nil || by.Of == versionOf(sub) || by.Of == sub.Digest() || by.Of == "" && !h.At.After(by.When) {
 			return i, err
 		}
 	}

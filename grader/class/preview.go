@@ -31,6 +31,7 @@ type Preview struct {
 	extended  []string          // the extensions that Moodle has granted
 	unused    []string          // cells of the lists that have no effect
 	deadlines []handin.Deadline // for handIns, then for the places without a submission; may be nil
+	suggested int               // the number of suggested matches, which uncertain omits
 	proposal  string            // how to accept the proposed matches, or ""
 	Unfit     error             // not nil if no row of the roster matches any submission
 	zone      *time.Location
@@ -59,7 +60,9 @@ func newPreview(lab *marks.Lab, handIns []handin.HandIn, roster *decision.Roster
 	p.places, p.others = roster.Places(all)
 	others, _ := roster.Repeated(all, p.places)
 	for _, place := range slices.Concat(p.places, others) {
-		if place.Unclear != "" {
+		if place.Suggested != "" {
+			p.suggested++
+		} else if place.Unclear != "" {
 			p.uncertain = append(p.uncertain, fmt.Sprintf("%s gets no points yet: %s", place.Student, place.Unclear))
 		}
 	}
@@ -159,8 +162,8 @@ func (p *Preview) Write(w io.Writer) error {
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	fmt.Fprintf(table, "student\tidentifiers\tsubmission\tsubmitted\tdeadline\tlate\n")
 	// of is an index in the deadlines, which begin with the deadlines of the submissions.
-	row := func(student string, person people.Person, of int) {
-		where := "none"
+	// where describes a missing submission.
+	row := func(student string, person people.Person, of int, where string) {
 		var submitted, late string
 		if of < len(p.handIns) {
 			h := p.handIns[of]
@@ -183,19 +186,25 @@ func (p *Preview) Write(w io.Writer) error {
 			of = absent
 			absent++
 		}
-		row(cmp.Or(place.Person.Name, place.Student), place.Person, of)
+		where := "none"
+		if place.Suggested != "" {
+			where = "suggested: " + place.Suggested
+		} else if place.Unclear != "" {
+			where = "uncertain"
+		}
+		row(cmp.Or(place.Person.Name, place.Student), place.Person, of, where)
 	}
 	for _, i := range p.others {
 		h := p.handIns[i]
 		if len(h.People) == 0 {
-			row(h.Student, people.Person{}, i)
+			row(h.Student, people.Person{}, i, "")
 		}
 		for _, person := range h.People {
 			name := h.Student
 			if len(h.People) > 1 {
 				name = person.Name
 			}
-			row(name, person, i)
+			row(name, person, i, "")
 		}
 	}
 	if err := table.Flush(); err != nil {
@@ -280,11 +289,11 @@ func (p *Preview) Summary(w io.Writer) error {
 	for _, line := range p.commits {
 		fmt.Fprintln(w, say.Plain(line))
 	}
-	for _, line := range p.uncertain {
-		fmt.Fprintln(w, "uncertain:", say.Plain(line))
-	}
 	if p.proposal != "" {
 		fmt.Fprintln(w, p.proposal)
+	}
+	for _, line := range p.uncertain {
+		fmt.Fprintln(w, "uncertain:", say.Plain(line))
 	}
 	list := func(what string, names []string) {
 		separator := ", "
@@ -341,10 +350,11 @@ func (p *Preview) Err() error {
 	if p.Unfit != nil {
 		return p.Unfit
 	}
-	if len(p.uncertain) == 0 {
+	n := len(p.uncertain) + p.suggested
+	if n == 0 {
 		return nil
 	}
 	return fmt.Errorf("%d uncertain %s (see above): the affected students won't get their points or extensions until "+
 		"this is resolved",
-		len(p.uncertain), say.Plural(len(p.uncertain), "case"))
+		n, say.Plural(n, "case"))
 }

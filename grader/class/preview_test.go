@@ -61,7 +61,7 @@ func TestPreview(t *testing.T) {
 		"student identifiers submission submitted deadline late",
 		"Ada 1001, ada@example.org class/ada 2026-12-01 01:59 CET 1 h late",
 		"Cy 1003 none",
-		"Kim Lee none",
+		"Kim Lee uncertain",
 		"Prof none",
 		"x x none",
 		"Zoë class/zoe 2026-12-01 00:59 CET",

@@ -108,6 +108,7 @@ func (c *Class) settleColumn() error {
 func (c *Class) keepMatches(all []people.Team) (unused []string) {
 	list := c.Roster.List()
 	assigned := people.Assign(list.Rows, all)
+	candidates, arrivals := people.Resembling(list.Rows, all, assigned), c.newCandidates()
 	for i, s := range c.earlier.Join(list.Rows) {
 		row := &list.Rows[i]
 		if s == nil {
@@ -116,7 +117,8 @@ func (c *Class) keepMatches(all []people.Team) (unused []string) {
 		if s.Submission == "" {
 			// The cell was "none" or named a missing submission. It must not hide the student's own submission.
 			stored := people.Row{HandIn: s.HandIn}
-			isUsable := stored.HasNone() || s.HandIn != "" && !c.KeepMatches && len(people.Find(stored, all)) > 0
+			isUsable := stored.HasNone() && arrivals[i] == "" ||
+				s.HandIn != "" && !c.KeepMatches && len(people.Find(stored, all)) > 0
 			if row.HandIn == "" && len(assigned[i]) != 1 && isUsable {
 				row.HandIn = s.HandIn
 			}
@@ -130,7 +132,8 @@ func (c *Class) keepMatches(all []people.Team) (unused []string) {
 		isByStaff := s.HandIn != "" && !strings.HasPrefix(number, "_"+row.Moodle+"_")
 		isRenamed := len(assigned[i]) == 0 && isFree && row.HandIn == "" && !isByStaff
 		isRestored := s.HandIn != row.HandIn && (c.KeepMatches || row.HandIn == "")
-		if !isRenamed && !isRestored {
+		isContested := c.KeepMatches && len(candidates[i]) > 0 // a regrade keeps the match all the same
+		if !isRenamed && !isRestored && !isContested {
 			continue
 		}
 		// Reports of earlier versions lack the cell, and may not show which one of several submissions it named.

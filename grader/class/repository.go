@@ -35,6 +35,8 @@ type repository struct {
 
 	newest  handin.HandIn     // the last candidate after it was read
 	digests map[string]string // of the graded files, by commit
+
+	unopened handin.Unopened // of the last candidate that has such work and could earn points
 }
 
 // findCandidates sets c.repositories. dated holds the submissions after they were read, and is updated for the preview.
@@ -241,6 +243,9 @@ func (r *repository) addCandidate(version, dated handin.HandIn, option commits.O
 	if dated.History != nil {
 		option.Commit = dated.History.Commit
 		r.digests[option.Commit.ID] = dated.Digest
+	}
+	if r.penaltyOf(dated) != choose.Unlimited {
+		r.unopened = cmp.Or(dated.Unopened, r.unopened)
 	}
 	if r.hasCandidate(dated.Digest) {
 		return

@@ -2,6 +2,7 @@ package class
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -122,20 +123,25 @@ func (s *semester) publish(c *Class) []string {
 
 func (s *semester) score(c *Class, h handin.HandIn) *marks.Grade {
 	sub, err := c.reader().Read(h, s.lab)
-	require.NoError(s, err)
+	var trouble *marks.Trouble
+	if !errors.As(err, &trouble) {
+		require.NoError(s, err)
+	}
 	results := make(marks.Results)
 	for test := range s.lab.Tests() {
 		results[test.Name] = []marks.Outcome{{Verdict: marks.Pass}}
-		if strings.Contains(string(sub.Files["greet.go"]), test.Name) {
+		if sub.Files["main.go"] != nil || strings.Contains(string(sub.Files["greet.go"]), test.Name) {
 			results[test.Name][0].Verdict = marks.Fail
 		}
 	}
-	g := marks.Score(s.lab, sub, marks.Plan{Runs: 1}, nil, results, nil)
+	g := marks.Score(s.lab, sub, marks.Plan{Runs: 1}, nil, results, trouble)
 	g.ID = h.ID
 	g.Canvas = h.Canvas
 	g.People = h.People
 	g.Keys = h.Keys
-	g.Code = map[string][]byte{sub.Paths["greet.go"]: sub.Files["greet.go"]}
+	if path := sub.Paths["greet.go"]; path != "" {
+		g.Code = map[string][]byte{path: sub.Files["greet.go"]}
+	}
 	g.BeLate(s.lab.Late.Lateness(h))
 	return g
 }

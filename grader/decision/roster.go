@@ -91,9 +91,12 @@ type Place struct {
 	Similar string // the name in the submission, if it is only similar to the name on the roster
 	Unclear string // why the match is not clear, or ""; if set, Of is -1
 
-	line     int             // the line in the roster
-	similar  []people.Person // the people of submissions who may be the student
-	proposed string          // the only such submission, if no other student may be its author
+	// Suggested is the only submission that seems to be the student's, if it seems to be nobody else's. Unclear is then
+	// set too, because the staff must confirm the match.
+	Suggested string
+
+	line    int             // the line in the roster
+	similar []people.Person // the people of submissions who may be the student
 }
 
 // Places returns a Place for each row of the roster, and the indexes of the submissions that match no row.
@@ -101,6 +104,7 @@ func (r *Roster) Places(all []people.Team) (places []Place, left []int) {
 	taken := make([]bool, len(all))
 	assigned := people.Assign(r.List().Rows, all)
 	similar := people.Resembling(r.List().Rows, all, assigned)
+	index := people.NewIndex(all)
 	for i, found := range assigned {
 		row := r.List().Rows[i]
 		place := Place{Student: row.String(), Of: -1, line: row.Line}
@@ -122,6 +126,7 @@ func (r *Roster) Places(all []people.Team) (places []Place, left []int) {
 			place.Of = found[0]
 			place.Person, place.Member = row.Student(all[found[0]])
 			place.Similar = row.Similar(all[found[0]])
+			place.similar = replacedBy(row, index, all)
 		case len(names) == 1:
 			place.Unclear = fmt.Sprintf("several students on the roster match the submission %s; %s",
 				names[0], matchingAdvice(place.Person, all, found[:1]))
@@ -148,6 +153,21 @@ func (r *Roster) Places(all []people.Team) (places []Place, left []int) {
 	return places, left
 }
 
+// replacedBy returns the authors of the files that are named exactly after a student, if the row's hand_in cell decides
+// which submission counts. They must not get a second row in the grade files, which a platform would take for the student's.
+func replacedBy(row people.Row, index *people.Index, all []people.Team) (authors []people.Person) {
+	if row.HandIn == "" {
+		return nil
+	}
+	row.HandIn = ""
+	for _, s := range index.Find(row) {
+		if p := all[s].People; len(p) == 1 && p[0].IDs() == "" {
+			authors = append(authors, p[0])
+		}
+	}
+	return authors
+}
+
 // propose marks the place as unclear, and names the submissions whose authors resemble the student in a row.
 func (p *Place) propose(all []people.Team, similar map[int][]people.Member, row int) {
 	var of []int
@@ -161,24 +181,26 @@ func (p *Place) propose(all []people.Team, similar map[int][]people.Member, row 
 			}
 		}
 	}
-	names := choice(all, of)
-	p.Unclear = fmt.Sprintf("the submission %s has a similar name. "+
-		"Write its name, or the word none, into a column hand_in of the roster", names)
-	if len(of) == 1 && rivals == 0 {
-		p.proposed = nameFor(all[of[0]])
-	} else if rivals > 0 {
-		p.Unclear += ". Other students on the roster have similar names, too"
+	const orNone = ", or the word none, in the roster's hand_in column"
+	switch names := choice(all, of); {
+	case len(of) > 1:
+		p.Unclear = fmt.Sprintf("their submission could be %s. Enter the one that counts", names) + orNone
+	case rivals > 0:
+		p.Unclear = fmt.Sprintf("the submission %s could be theirs, a classmate's or a pair's. Enter its name", names) + orNone
+	default:
+		p.Unclear = fmt.Sprintf("the submission %s seems to be theirs. Enter its name", names) + orNone
+		p.Suggested = nameFor(all[of[0]])
 	}
 }
 
-// Proposed returns a copy of the roster whose column hand_in proposes a submission for each student whose name is only
-// similar to the submission's. The staff can check the copy and use it as the roster. Proposed also returns the number
+// Proposed returns a copy of the roster whose column hand_in has the suggested submission for each student who has
+// one. The staff can check the copy and use it as the roster. Proposed also returns the number
 // of these students. If it is 0, text is nil.
 func (r *Roster) Proposed(places []Place) (text []byte, students int, err error) {
 	handIns := make(map[int]string)
 	for _, p := range places {
-		if p.proposed != "" {
-			handIns[p.line] = p.proposed
+		if p.Suggested != "" {
+			handIns[p.line] = p.Suggested
 		}
 	}
 	if len(handIns) > 0 {

@@ -1,40 +1,59 @@
 package people
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
 	"unicode"
+
+	"distlabs/grader/internal/accent"
 )
 
 // Lists write a name in different forms: with a middle name or without it, with the last name first, with
 // initials. Two people can also have names that differ only in this way, so these names are never taken as
 // equal. The staff must confirm such a match.
 
-// Resembling suggests matches for the rows without a submission. It maps the index of such a row to the
-// submitters with a similar name who belong to no other row. found must be the result of [Assign].
+// Resembling suggests matches for the rows without a hand_in cell. It maps the index of such a row to the submitters who
+// belong to no other row, and whose name is similar or mentions the student. If a student who already has a submission
+// is mentioned, either one could be the latest, so the result has both. found must be the result of [Assign].
 func Resembling(rows []Row, all []Team, found [][]int) map[int][]Member {
+	like := make(map[int][]Member)
 	free := unassigned(rows, all, found)
+	if len(free) == 0 || len(rows) == 0 {
+		return like
+	}
+	mentioned := mentions(rows, all, found, free)
 	parts := make(map[Member][][]rune)
 	for _, m := range free {
 		parts[m] = partsOf(all[m.Of].People[m.At].Name)
 	}
-	like := make(map[int][]Member)
 	for i, row := range rows {
-		if len(found[i]) > 0 || row.HandIn != "" {
+		if len(found[i]) > 1 || row.HandIn != "" {
 			continue
 		}
 		names := [][][]rune{partsOf(row.Name), partsOf(row.Who)}
 		for _, f := range free {
 			p := all[f.Of].People[f.At]
-			resembles := func(name [][]rune) bool { return resemble(name, parts[f]) }
-			if !differ(row.Moodle, p.MoodleFolder) && !row.Differs(p) && slices.ContainsFunc(names, resembles) {
+			resembles := func(name [][]rune) bool {
+				hasLongerName := func(other int) bool { return isPartOf(name, partsOf(cmp.Or(rows[other].Name, rows[other].Who))) }
+				return resemble(name, parts[f]) && !slices.ContainsFunc(mentioned[f], hasLongerName)
+			}
+			mayBeStudent := len(found[i]) == 0 && !differ(row.Moodle, p.MoodleFolder) && !row.Differs(p)
+			if mayBeStudent && slices.ContainsFunc(names, resembles) || slices.Contains(mentioned[f], i) {
 				like[i] = append(like[i], f)
 			}
+		}
+		if len(found[i]) == 1 && like[i] != nil && len(all[found[i][0]].People) > 0 {
+			_, at := row.Student(all[found[i][0]])
+			like[i] = slices.Insert(like[i], 0, Member{found[i][0], max(0, at)})
 		}
 	}
 	return like
 }
+
+// isPartOf reports whether another name has all of a name's words, and more.
+func isPartOf(name, other [][]rune) bool { return len(name) < len(other) && resemble(name, other) }
 
 // joint matches the name of a submission by several people.
 var joint = regexp.MustCompile(`(?i)[ _-](and|und|et)[ _-]|[&+]`)
@@ -67,7 +86,7 @@ func resemble(a, b [][]rune) bool {
 func initials(parts [][]rune) (set uint64) {
 	for _, part := range parts {
 		first := part[0]
-		if texts := plain(first); texts != nil {
+		if texts := accent.Plain(first); texts != nil {
 			first = []rune(texts[0])[0]
 		}
 		set |= 1 << (first % 64)

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"unicode"
 
+	"distlabs/grader/internal/accent"
+
 	"golang.org/x/text/cases"
 	"golang.org/x/text/unicode/norm"
 )
@@ -86,27 +88,6 @@ func together(text []rune) []rune {
 	return slices.DeleteFunc(slices.Clone(text), func(r rune) bool { return r == ' ' || r == '-' })
 }
 
-// plainLetters holds the replacements for letters that have several, or that cannot be simplified by removing
-// an accent.
-var plainLetters = map[rune][]string{
-	'ä': {"a", "ae"}, 'ö': {"o", "oe"}, 'ü': {"u", "ue"},
-	'å': {"a", "aa"}, 'ø': {"o", "oe"}, 'æ': {"ae"}, 'œ': {"oe"},
-	'ł': {"l"}, 'đ': {"d"}, 'ð': {"d"}, 'þ': {"th"}, 'ħ': {"h"}, 'ı': {"i"}, 'ё': {"е"},
-	'أ': {"ا"}, 'إ': {"ا"}, 'آ': {"ا"}, 'ی': {"ي"}, 'ک': {"ك"}, // the last two are from Persian keyboards
-}
-
-// plain returns what people write for a letter if they leave out its accents.
-func plain(r rune) []string {
-	if all := plainLetters[r]; all != nil || r < 0x80 {
-		return all
-	}
-	parts := []rune(norm.NFD.String(string(r)))
-	if len(parts) > 1 && unicode.In(parts[0], unicode.Latin, unicode.Greek) {
-		return []string{string(parts[0])}
-	}
-	return nil
-}
-
 // alike reports whether a person reads two names as equal. An accent may be missing in one of them, but not differ.
 // The same holds for remarks, and for punctuation inside a word. Two logins are never alike: joana is not joan.a.
 func (s spelling) alike(other spelling) bool {
@@ -133,7 +114,7 @@ func same(a, b []rune, inA, inB bool) bool {
 
 // samePlain is like same, if b begins with a plain form of the first letter of a.
 func samePlain(a, b []rune, inA, inB bool) bool {
-	return slices.ContainsFunc(plain(a[0]), func(text string) bool {
+	return slices.ContainsFunc(accent.Plain(a[0]), func(text string) bool {
 		rest, found := strings.CutPrefix(string(b), text)
 		return found && same(a[1:], []rune(rest), inA, inB)
 	})
@@ -144,7 +125,7 @@ func samePlain(a, b []rune, inA, inB bool) bool {
 func (s spelling) key() string {
 	var all []rune
 	for _, r := range together(s.text) {
-		if texts := plain(r); texts != nil {
+		if texts := accent.Plain(r); texts != nil {
 			all = append(all, []rune(texts[0])...)
 		} else {
 			all = append(all, r)

@@ -21,13 +21,15 @@ type cause struct {
 func (c cause) isListed() bool { return c != noCause && c != unchanged }
 
 const (
-	replace     = "-replace STUDENT"
-	newRoster   = "-roster FILE"
-	givePoints  = "STUDENT TEST POINTS -reason REASON"
-	correctList = "Correct the list, run grader fetch, and grade again"
-	nameMembers = "If students worked in groups, enter each member's upload in the roster's hand_in column, and grade again"
-	orRefuse    = ". To accept a student's current points instead, which refuses the extension"
-	orReplace   = ". To go ahead and upload 0 (or any points you awarded)"
+	replace        = "-replace STUDENT"
+	newRoster      = "-roster FILE"
+	givePoints     = "STUDENT TEST POINTS -reason REASON"
+	correctList    = "Correct the list, run grader fetch, and grade again"
+	nameMembers    = "If students worked in groups, enter each member's upload in the roster's hand_in column, and grade again"
+	nameSubmission = `Enter the submission's name (or "none") in the roster's hand_in column, then grade again`
+	takeOutFiles   = "To grade it, take the lab's .go files out of the upload"
+	orRefuse       = ". To accept a student's current points instead, which refuses the extension"
+	orReplace      = ". To go ahead and upload 0 (or any points you awarded)"
 )
 
 var (
@@ -67,6 +69,11 @@ var (
 		flag:   newRoster,
 		reason: "it is not clear which submission is the student's",
 		advice: "Enter the submission's name in the roster's hand_in column, then grade again",
+	}
+	suggested = cause{
+		flag:          newRoster,
+		reason:        "a suggested match hasn't been confirmed",
+		isOneDecision: true,
 	}
 	unreadable = cause{
 		reason:        "the submission could not be read, and the student may not be at fault",
@@ -150,7 +157,7 @@ var (
 	}
 	unowned = cause{
 		reason:        "an unmatched submission may belong to this student",
-		advice:        `Enter the submission's name (or "none") in the roster's hand_in column, then grade again` + orReplace,
+		advice:        nameSubmission + orReplace,
 		command:       replace,
 		isAboutPoints: true,
 		isLeftToTotal: true,
@@ -204,6 +211,12 @@ var (
 		reason:        "an override or a correction may have made another commit the best one",
 		advice:        "Grade again so that the grader can pick the best commit",
 		isAboutPoints: true,
+	}
+	unopened = cause{
+		reason:         "the grader couldn't open the submission or choose between its versions",
+		advice:         "To accept the current points instead", // follows takeOutFiles
+		command:        replace,
+		hasLongDetails: true,
 	}
 	staleTime = cause{
 		reason:  `the files have changed, but their "handed in" time hasn't`,

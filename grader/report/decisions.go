@@ -42,7 +42,13 @@ func (v *ClassView) Questions() []*openDecision {
 			Status:  "withheld",
 			Cases:   v.withheldPoints(),
 		}),
+		r.suggestedMatches(),
 		withCount("student", r.decisionAbout(similarName, v.uncertainMatches())),
+		withCount("submission", &openDecision{
+			Title:  "Not graded, because " + unopened.reason,
+			Advice: takeOutFiles + ", and run the command below. To accept the current points instead, settle the match first.",
+			Cases:  r.unopenedWithoutStudent(),
+		}),
 	}
 	all = slices.Concat(all, r.unmatchedExtensions(), v.omittedRows())
 	all = append(all,
@@ -91,6 +97,9 @@ func caseOf(g *marks.Grade, text string) openCase {
 func (r *Report) gradeCommand(flag string) string {
 	words := []string{say.Grader(), "grade"}
 	arguments := r.Arguments
+	if flag == newRoster {
+		arguments = r.withSuggestedRoster(arguments)
+	}
 	if len(arguments) > 0 && arguments[0] == "-wait" { // grade would repeat a batch's runs on this machine
 		words = []string{say.Grader(), "batch", "-wait"}
 		arguments = arguments[1:]
@@ -165,8 +174,14 @@ func (v *ClassView) withheldPoints() (cases []openCase) {
 }
 
 func (v *ClassView) uncertainMatches() (cases []openCase) {
+	isSuggested := make(map[string]bool) // by the explanation, which names the submission
+	for _, s := range v.Report.newRecord.Students {
+		isSuggested[s.Unclear] = s.IsSuggested
+	}
 	for _, a := range v.Unclear {
-		cases = append(cases, openCase{Student: a.Student, Text: a.Why})
+		if !isSuggested[a.Why] {
+			cases = append(cases, openCase{Student: a.Student, Text: a.Why})
+		}
 	}
 	for _, f := range v.Report.finalities() {
 		for _, q := range f.questions {
@@ -186,7 +201,7 @@ func (r *Report) needsDecision(u uploadRow) bool {
 // Facts returns lines about the students whom an upload leaves out, although nobody needs to decide anything.
 func (v *ClassView) Facts() (lines []string) {
 	for _, u := range slices.Concat(v.Report.omitted...) {
-		if !v.Report.needsDecision(u) {
+		if !v.Report.needsDecision(u) && u.cause != suggested {
 			student := record.Identifier(u.student)
 			lines = append(lines, v.Report.omissionLine(student, u)+". "+v.Report.advice(u.question, student))
 		}
@@ -198,11 +213,17 @@ func (v *ClassView) Facts() (lines []string) {
 func (v *ClassView) omittedRows() (all []*openDecision) {
 	r := v.Report
 	for _, rows := range r.omitted {
-		if !r.needsDecision(rows[0]) {
+		if !r.needsDecision(rows[0]) || rows[0].cause == suggested { // see suggestedMatches
 			continue
 		}
 		p, why := rows[0].platform, rows[0].cause
 		q := &openDecision{Title: "Held, because " + rows[0].reason, Advice: rows[0].advice + ":"}
+		switch why.reason {
+		case unopened.reason:
+			q.Advice = takeOutFiles + ", and run the first command. " + rows[0].advice + ", run the second:"
+		case unowned.reason:
+			q.Advice = r.unmatchedNames() + q.Advice
+		}
 		if r.uses(p) {
 			q.Title = fmt.Sprintf("Left out of %s, because %s", p.file, rows[0].reason)
 			if !slices.ContainsFunc(rows, func(u uploadRow) bool { return !u.grade.Provisional }) {
@@ -231,6 +252,9 @@ func (v *ClassView) omittedRows() (all []*openDecision) {
 			c := openCase{Student: u.grade.Student, Text: u.detail}
 			if q.Command == "" {
 				c.Commands = []string{r.overrideCommand(why.command, record.Identifier(u.student))}
+			}
+			if why == unopened {
+				c.Commands = slices.Insert(c.Commands, 0, r.unpackedCommand(record.Identifier(u.student)))
 			}
 			if u.other != nil {
 				c.Text += fmt.Sprintf(". To give %s, run the first command. %s, then run the second.",

@@ -54,6 +54,7 @@ func (r *Report) factsAbout(s *record.Student, home onPlatform) gradeFacts {
 		lab:              r.Lab,
 		class:            &r.newRecord,
 		recorded:         s,
+		unowned:          r.unowned,
 		missedDeadline:   r.missedDeadline,
 		gradedAt:         instant.Or(r.When, time.Now()),
 		askedAt:          time.Now(),
@@ -96,6 +97,9 @@ func (r *Report) questionsBySlug() map[string]questions {
 		if _, hasStudent := all[g.Slug]; !hasStudent { // the students who may have written it are unclear
 			f := r.factsAbout(new(record.Student), onPlatform{grade: g, today: result{graded: true}})
 			all[g.Slug] = slices.DeleteFunc(questionsAbout(f), func(q question) bool { return q.key != "" }) // nobody can confirm it
+			if r.newRecord.HasOpenSuggestions() {
+				all[g.Slug] = append(all[g.Slug], ask(unclear, ""))
+			}
 		}
 	}
 	return all

@@ -164,6 +164,7 @@ var holdCases = []holdCase{
 			Candidates: []marks.Candidate{{Scores: choose.ScoresOf(c.ada)}, {Scores: choose.ScoresOf(better)}},
 		}
 	}},
+	{unopened, func(c *toyClass) { c.facts.Unopened = handin.Unopened{Why: "a.7z", Upload: "first"} }},
 	{staleTime, func(c *toyClass) { c.facts.StaleList = true }},
 	{twoURLs, func(c *toyClass) { c.facts.Listing.Conflict = "repositories.txt, lines 1 and 2" }},
 	{notCloned, func(c *toyClass) { c.facts.Listing.MissingClone = "clones/ada" }},

@@ -39,8 +39,10 @@ func (f gradeFacts) aboutFiles() (all questions) {
 
 	losses := append(f.aboutLostWork(), f.aboutFall()...)
 	if !readAt.IsZero() && deadline.Open != "" {
-		return append(questions{f.askAboutFiles(unclearExtension, "unknown deadline", deadline.Open)}, losses...)
+		q := f.askAboutFiles(unclearExtension, "unknown deadline", deadline.Open)
+		return slices.Concat(questions{q}, f.aboutUnopened(), losses)
 	}
+	all = f.aboutUnopened()
 	consideredEarlierWork := g.Choice != nil && g.Choice.Rule == commits.Best
 	if isClosed(g) && !consideredEarlierWork {
 		at, _ := time.Parse(time.RFC3339, g.Lateness.HandedIn) // the grader wrote it

@@ -15,6 +15,7 @@ import (
 	"distlabs/grader/internal/record"
 	"distlabs/grader/marks"
 	"distlabs/grader/marks/markstest"
+	"distlabs/grader/people"
 )
 
 func TestAnUnclearExtensionHoldsBackARepository(t *testing.T) {
@@ -53,7 +54,9 @@ func TestPointsForEverybodyLiftNoHold(t *testing.T) {
 	for want, change := range map[cause]func(c *toyClass){
 		stillWorking: func(c *toyClass) { c.facts.ReadAt = toyDeadline.Add(-time.Hour) },
 		unowned: func(c *toyClass) {
-			c.grades = append(c.grades, toyGrade(c.Lab, "second try by ada", nil))
+			second := toyGrade(c.Lab, "second try by ada", nil)
+			second.People = []people.Person{{Name: second.Student, Email: "private@example.org"}} // so it isn't suggested
+			c.grades = append(c.grades, second)
 		},
 		lostFiles: func(c *toyClass) {
 			first := newToyClass(t, c.Out, classList)

@@ -9,7 +9,6 @@ import (
 	"distlabs/grader/disk"
 	"distlabs/grader/internal/record"
 	"distlabs/grader/internal/shell"
-	"distlabs/grader/marks"
 	"distlabs/grader/say"
 )
 
@@ -19,8 +18,10 @@ const misplacedAdvice = "If the work is the student's own and was on time, you c
 // misplacedWork returns a case for each student whose edited files weren't graded because they are in the wrong folder.
 func (r *Report) misplacedWork() (cases []openCase) {
 	for _, g := range r.submissions {
-		misplaced := r.newRecord.Submissions[record.Key(g)].Misplaced
-		if misplaced == nil || g.Corrected != nil {
+		facts := r.newRecord.Submissions[record.Key(g)]
+		misplaced := facts.Misplaced
+		isRefused := g.Trouble != nil && facts.Unopened.Why != "" // its hold has the advice
+		if misplaced == nil || g.Corrected != nil || isRefused {
 			continue
 		}
 		text := "the stub was graded instead of " + series(misplaced, "and")
@@ -40,20 +41,20 @@ func (r *Report) misplacedWork() (cases []openCase) {
 			files = append(files, shell.Path(say.Plain(file)))
 		}
 		c := caseOf(g, say.Plain(text))
-		c.Commands = []string{r.correctCommand(g, files)}
+		c.Commands = []string{r.correctCommand(g.Slug, "wrong folder", files)}
 		cases = append(cases, c)
 	}
 	return cases
 }
 
 // correctCommand returns the command that grades a student's submission with some files, which must be quoted.
-func (r *Report) correctCommand(g *marks.Grade, files []string) string {
+func (r *Report) correctCommand(student, reason string, files []string) string {
 	words := []string{say.Grader(), "correct", "-r", say.Quote(r.Out)}
 	for _, flag := range []string{"-course", "-sandbox", "-any-go", "-no-settings", "-unsafe"} {
 		if typed := r.argument(flag); typed != "" {
 			words = append(words, typed)
 		}
 	}
-	words = append(words, "-deduct 0 -reason 'wrong folder' --", say.Quote(g.Slug))
+	words = append(words, "-deduct 0 -reason", say.Quote(reason), "--", say.Quote(say.Plain(student)))
 	return strings.Join(append(words, files...), " ")
 }

@@ -59,6 +59,9 @@ func (r *Report) overrideCommand(arguments, student string) string {
 // line, unless each of them has long details or needs different advice.
 func (r *Report) omissionLines(selected func(uploadRow) bool) (lines []string) {
 	const most = 3 // students with the same reason who have lines of their own
+	if !r.Opened { // the other commands leave this to the class page
+		lines = r.unopenedLines()
+	}
 	for _, p := range r.platforms() {
 		groups := r.omissions(p)
 		all := len(slices.Concat(groups...))
@@ -128,6 +131,9 @@ func (r *Report) omissionLine(student string, rows ...uploadRow) string {
 	if q := rows[0].question; q.cause == missedByClass {
 		return fmt.Sprintf("  %s. %s", q.withDetail(q.reason), r.advice(q, ""))
 	}
+	if q := rows[0].question; q.cause == suggested {
+		return fmt.Sprintf("  %s: %s. %s", counted(len(rows), "student"), q.reason, r.advice(q, ""))
+	}
 	if q := rows[0].question; (q.cause == classNotFetched || q.cause == groupMember) && len(rows) > 1 {
 		return fmt.Sprintf("  %s: %s. %s", someStudents(rows), q.reason, r.advice(q, student))
 	}
@@ -159,6 +165,10 @@ func (r *Report) columnChoices() string {
 // advice returns how the staff can settle a question, with the commands for a student.
 func (r *Report) advice(q question, student string) string {
 	switch {
+	case q.cause == suggested:
+		return r.suggestionAdvice() + ": " + r.gradeCommand(newRoster)
+	case q.cause == unopened:
+		return r.unopenedAdvice(q, student)
 	case q.other != nil:
 		return fmt.Sprintf("%s, then run `%s`. To give %s: %s", q.other.howToGive(), r.gradeCommand("-extensions FILE"),
 			counted(q.other.current, "point"), r.overrideCommand(replace, student))

@@ -69,6 +69,7 @@ type gradeFacts struct {
 	lab      *marks.Lab
 	class    *record.Record
 	recorded *record.Student
+	unowned  map[string][]string // see record.Record.Unowned
 
 	missedDeadline    *record.MissedDeadline // nil unless the staff must confirm the class's deadline
 	referenceFailure  string                 // "" if the reference passed, or if the staff accept its failure
@@ -94,8 +95,9 @@ func questionsAbout(f gradeFacts) questions {
 	if was := f.before.Basis; was != nil && f.today.graded && f.class.IsUnexplained(*was, f.today.basis, f.wasTaken) {
 		all = append(all, ask(unexplained, fmt.Sprintf("%s before, %d now", counted(was.Points, "point"), f.grade.Points)))
 	}
+	isUnmatched := all.next().cause == unclear || all.next().cause == suggested
 	// The 0 for a missing submission is final only if an upload can give it.
-	if o := f.obstacle(); o.blocks && !f.today.hasPoints() && (o.cause == byHand || all.next().cause != unclear) {
+	if o := f.obstacle(); o.blocks && !f.today.hasPoints() && (o.cause == byHand || !isUnmatched) {
 		all = slices.Insert(all, 0, o)
 	}
 	if f.referenceFailure != "" {
@@ -113,6 +115,8 @@ func (f gradeFacts) aboutResult() questions {
 		return questions{ask(twoURLs, listing.Conflict)}
 	case listing.MissingClone != "" && !allDecided(g):
 		return questions{ask(notCloned, "")}
+	case f.recorded.IsSuggested && f.class.Doubts.SuggestedRoster != "":
+		return questions{ask(suggested, "")}
 	case !decision.Submitted(g) && !decision.Absent(g):
 		return questions{ask(unclear, "")}
 	case g.Trouble.IsKind(marks.ForStaff) && !allDecided(g):
@@ -167,9 +171,7 @@ func (f gradeFacts) aboutDeadline() (all questions) {
 	}
 	isDecided := f.today.decidedByHand && f.ownOverrides != nil
 	if earnsNothing(f.grade) && !isDecided && !f.isAccepted() {
-		if name := f.class.Unowned(f.recorded); name != "" {
-			all = append(all, ask(unowned, name))
-		}
+		all = append(all, f.aboutUnowned()...)
 	}
 	if zero && f.class.RefusedLines != nil {
 		all = append(all, ask(refusedLines, strings.Join(f.class.RefusedLines, "; ")))

@@ -46,6 +46,7 @@ func (r *Report) assignResults(grades []*marks.Grade) (err error) {
 			decision.ApplyToAbsent(g, r.overrides)
 		}
 	}
+	r.unowned = r.newRecord.Unowned()
 	r.carryConfirmations()
 	r.findStrayOverrides()
 	r.newRecord.TrackWork(r.Record, r.Lab, r.results)

@@ -20,6 +20,9 @@ type Doubts struct {
 	// Departed holds a digest of each name in that file that belongs to a student who has left the class.
 	Departed []string `json:"departed,omitempty"`
 
+	// SuggestedRoster is the name, in the report's folder, of the roster's copy with suggested matches, or "".
+	SuggestedRoster string `json:"suggested_roster,omitempty"`
+
 	// SomeGroups is true if some Canvas uploads seem to be from groups whose other members are unknown.
 	SomeGroups bool `json:"some_groups,omitempty"`
 

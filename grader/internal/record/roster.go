@@ -94,6 +94,7 @@ func (r *Record) Add(roster *decision.Roster, lab *marks.Lab, grades []*marks.Gr
 		if s == nil {
 			fresh[i].Undated = hadList && fresh[i].Submission == ""
 			fresh[i].Added = true
+			fresh[i].IsSuggested = false // only a grading writes a copy of the roster
 			r.addStudent(fresh[i], claimed, grades)
 			continue
 		}

@@ -2,9 +2,7 @@ package record
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
-	"strings"
 
 	"distlabs/grader/decision"
 	"distlabs/grader/handin"
@@ -34,6 +32,15 @@ type Student struct {
 
 	// Unclear explains why it is not known which submission is the student's, or is "".
 	Unclear string `json:"unclear,omitempty"`
+
+	// HasCandidates is true if Unclear is set because the names of some submissions point to the student. IsSuggested is
+	// true if the copy of the roster suggests one of them; see [Doubts.SuggestedRoster].
+	HasCandidates bool `json:"candidates,omitempty"`
+	IsSuggested   bool `json:"suggested,omitempty"`
+
+	// WasFinal is true if the grade was final in a record with schema 1. The holds that such a record lacks then don't
+	// apply until the next grading.
+	WasFinal bool `json:"was_final,omitempty"`
 
 	// Similar is the name in the submission, if it is only similar to the name on the roster.
 	Similar string `json:"similar,omitempty"`
@@ -118,10 +125,14 @@ func studentsOf(roster *decision.Roster, lab *marks.Lab, grades []*marks.Grade) 
 		students = append(students, s)
 	}
 	places, _ := roster.Places(teams)
+	rows := roster.List().Rows
+	candidates := people.Resembling(rows, teams, people.Assign(rows, teams))
 	for i, place := range places {
 		students[i].Listed = true
 		students[i].OnRoster = true
-		students[i].HandIn = roster.List().Rows[i].HandIn
+		students[i].HandIn = rows[i].HandIn
+		students[i].HasCandidates = len(candidates[i]) > 0
+		students[i].IsSuggested = place.Suggested != ""
 		if place.Of >= 0 {
 			students[i].Similar = place.Similar
 		}
@@ -180,43 +191,3 @@ func (r *Record) Name(grades []*marks.Grade) {
 		}
 	}
 }
-
-// Unowned returns the name of a submission that belongs to nobody on the roster and may be the student's, or "". A
-// name that contains another student's name is taken as a second submission of that student.
-func (r *Record) Unowned(s *Student) string {
-	if !s.Listed || s.HandIn != "" {
-		return ""
-	}
-	for _, other := range r.Students {
-		if other.Listed || other.Submission == "" {
-			continue
-		}
-		isOwner := func(o *Student) bool { return o.Listed && o.Submission == other.Submission }
-		isNamed := func(o *Student) bool { return o.Listed && o.isNamedIn(other.Submission) }
-		p := other.Person
-		hasAccount := p.Canvas != "" && s.Person.Canvas != "" || p.MoodleFolder != "" && r.Gradebook.Times
-		mayBeTheirs := isNamed(s) || s.Submission == "" && !slices.ContainsFunc(r.Students, isNamed)
-		if mayBeTheirs && !hasAccount && !slices.ContainsFunc(r.Students, isOwner) {
-			return other.Name
-		}
-	}
-	return ""
-}
-
-// isNamedIn reports whether a text contains the student's name, login, number or submission, and no further letters
-// next to it. The last name may come first, and the words may be written together.
-func (s *Student) isNamedIn(text string) bool {
-	text = " " + strings.Join(word.FindAllString(people.Fold(text), -1), " ") + " "
-	for _, name := range []string{s.Name, s.Person.Name, s.Person.Login, s.Person.Number, s.Submission} {
-		words := word.FindAllString(people.Fold(name), -1)
-		for first := range words {
-			spaced := strings.Join(slices.Concat(words[first:], words[:first]), " ")
-			if strings.Contains(text, " "+spaced+" ") || strings.Contains(text, " "+strings.ReplaceAll(spaced, " ", "")+" ") {
-				return true
-			}
-		}
-	}
-	return false
-}
-
-var word = regexp.MustCompile(`\pL+|\d+`)

@@ -1,0 +1,85 @@
+package report
+
+import (
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"distlabs/grader/decision"
+	"distlabs/grader/internal/shell"
+	"distlabs/grader/say"
+)
+
+// In a class with ordinary files, nearly every student may have a suggested match. The staff check all of them in one
+// copy of the roster, so the report counts these students instead of listing them.
+
+// aboutUnowned returns a question if a submission without a certain author may be the student's.
+func (f gradeFacts) aboutUnowned() questions {
+	names, mayBeTheirs := f.unowned[f.recorded.Key]
+	mayBeSuggestedWrongly := decision.Absent(f.grade) && !f.recorded.IsSettled() && f.class.HasOpenSuggestions()
+	if !mayBeTheirs && !mayBeSuggestedWrongly {
+		return nil
+	}
+	q := ask(unowned, strings.Join(names, ", "))
+	q.cause.isLeftToTotal = !mayBeSuggestedWrongly      // total doesn't see the suggested submissions
+	if !f.isExportComplete && !f.now.showsSubmissions { // otherwise "none" would only lead to the next question
+		q.advice = nameSubmission + ", adding -complete if you have every submission" + orReplace
+	}
+	return questions{q}
+}
+
+// suggestedRoster returns the path of the roster's copy with the suggested matches, or "" if there is none.
+func (r *Report) suggestedRoster() string {
+	if name := r.newRecord.Doubts.SuggestedRoster; name != "" {
+		return filepath.Join(r.Out, name)
+	}
+	return ""
+}
+
+// withSuggestedRoster replaces the roster in the arguments of a grade command, if there are suggested matches.
+func (r *Report) withSuggestedRoster(arguments []string) []string {
+	arguments = slices.Clone(arguments)
+	if i := slices.Index(arguments, r.argument("-roster")); i >= 0 && r.suggestedRoster() != "" {
+		arguments[i] = shell.Flag("-roster", r.suggestedRoster())
+	}
+	return arguments
+}
+
+// suggestionAdvice precedes the command that accepts the suggested matches.
+func (r *Report) suggestionAdvice() string {
+	return fmt.Sprintf("Check the hand_in column of %s, make any other changes to the roster there too, and then run",
+		say.Plain(r.suggestedRoster()))
+}
+
+// suggestedMatches returns the decision about all suggested matches, or nil.
+func (r *Report) suggestedMatches() *openDecision {
+	n := 0
+	for _, s := range r.newRecord.Students {
+		if s.IsSuggested {
+			n++
+		}
+	}
+	if n == 0 {
+		return nil
+	}
+	return &openDecision{
+		Title:   "Suggested matches to check: " + counted(n, "student"),
+		Advice:  r.suggestionAdvice() + ":",
+		Command: r.gradeCommand(newRoster),
+		Cases:   []openCase{{Text: "That copy is only for this lab, so start each lab from your original roster."}},
+	}
+}
+
+// unmatchedNames returns a sentence, followed by a space, that lists the submissions without a student. It returns "" if
+// there are none.
+func (r *Report) unmatchedNames() string {
+	var names []string
+	for _, s := range r.newRecord.Unmatched() {
+		names = append(names, say.Plain(s.Name))
+	}
+	if names == nil {
+		return ""
+	}
+	return "Nobody on the roster matches " + series(names, "or") + ". "
+}
