@@ -17,10 +17,11 @@ import (
 )
 
 // standIns are the programs that the scripts of CI get in place of the real ones. make prints its arguments, and fails
-// if they contain $FAILING. go has the version $GO_VERSION, and fails to test or run anything, with the output $GO_TEST.
-// Only store/server passes.
+// if they contain $FAILING. It also runs the script $RECIPE, if there is one. go has the version $GO_VERSION, and fails
+// to test or run anything, with the output $GO_TEST. Only store/server passes.
 var standIns = map[string]string{
-	"make":    `echo "make $*"; case "$*" in *"${FAILING:-nothing}"*) exit 1; esac; printf 'ok\tmade\n'`,
+	"make": `echo "make $*"; . "${RECIPE:-/dev/null}"
+		case "$*" in *"${FAILING:-nothing}"*) exit 1; esac; printf 'ok\tmade\n'`,
 	"apt-get": `exit 1`,
 	"go": `case "$*" in
 		"env GOROOT") echo "$WORK";;

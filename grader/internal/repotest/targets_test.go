@@ -39,7 +39,7 @@ func (c *goTest) selects(pkg string, test slowTest) bool {
 }
 
 // ciJob matches a row of the table in .ci/run, with the version of Go and the targets.
-var ciJob = regexp.MustCompile(`(?m)^[a-z]+ +(oldest|newest)((?: [a-z-]+)+)$`)
+var ciJob = regexp.MustCompile(`(?m)^[a-z]+ +[12] (oldest|newest)((?: [a-z-]+)+)$`)
 
 // ciTargets returns the targets that CI runs with the oldest or the newest version of Go.
 func ciTargets(t *testing.T, version string) (targets []string) {
