@@ -102,8 +102,9 @@ func partsNamedBy(lab *marks.Lab, m recipe.Mutant) (parts []string) {
 }
 
 // foundBy runs the public and further tests of a mutant's parts, and describes the first failure. It returns "" if
-// all of them pass. The public tests that the mutant names run first, because they usually fail at once. A hidden-only
-// mutant gets only the default seeds in the other tests, which is enough to notice an outdated line.
+// all of them pass. The public tests that the mutant names and its entry in knownFailures run first, because they
+// usually fail at once. A hidden-only mutant gets only the default seeds in the other tests, which is enough to notice
+// an outdated line.
 func foundBy(t *testing.T, lab *marks.Lab, bin testrun.Binary, public map[string]bool, m recipe.Mutant) string {
 	named := slices.DeleteFunc(slices.Clone(m.CaughtBy), func(test string) bool { return !public[test] })
 	if len(named) > 0 {
@@ -118,6 +119,16 @@ func foundBy(t *testing.T, lab *marks.Lab, bin testrun.Binary, public map[string
 		isOurs := public[test] || labcourse.IsFurther(test)
 		return !isOurs || slices.Contains(named, test) || !slices.Contains(parts, labcourse.PartOf(lab.Dir, test))
 	})
+	if known := knownFailures[m.Name]; slices.Contains(tests, known.test) {
+		var seeds []uint64
+		if known.seed != 0 {
+			require.Contains(t, otherSeeds, known.seed, "students don't try the seed in knownFailures")
+			seeds = []uint64{known.seed}
+		}
+		if found := firstFailure(t, bin, []string{known.test}, seeds); found != "" {
+			return found
+		}
+	}
 	if isHiddenOnly(m) {
 		return firstFailure(t, bin, tests, nil)
 	}
