@@ -87,7 +87,10 @@ func (n *namespaces) Confine(cmd *exec.Cmd, box Box) (done func(), err error) {
 	if err != nil {
 		return nil, err
 	}
-	c := enclosure{Box: box, Limits: box.limits(user), Dir: cmd.Dir, Path: cmd.Path, Args: cmd.Args, Env: cmd.Env}
+	c := enclosure{Box: box, Limits: box.limits(user), Dir: cmd.Dir, Path: cmd.Path, Args: cmd.Args}
+	if cmd.Env != nil { // otherwise, Environ would return our own environment
+		c.Env = cmd.Environ() // keeps only the last value of a repeated variable
+	}
 	attr := &syscall.SysProcAttr{
 		Cloneflags: unix.CLONE_NEWNS | unix.CLONE_NEWPID | unix.CLONE_NEWNET | unix.CLONE_NEWIPC | unix.CLONE_NEWUTS,
 		Pdeathsig:  syscall.SIGKILL,
