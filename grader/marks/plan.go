@@ -112,8 +112,11 @@ func (p Plan) Counted(test Test, made Made) (counted []Outcome, open []int) {
 }
 
 // lost returns the failures that have cost a test its points. It returns nil if other runs can still change the points,
-// or if any failure is not a rule violation.
+// if any failure is not a rule violation, or if the test only continues to look for a data race.
 func (p Plan) lost(test Test, runs map[int]Outcome) (failures []Failure) {
+	if test.RealTime && !p.All {
+		return nil // one run at a time, because the first one under the race detector settles the test
+	}
 	outcomes := slices.Collect(maps.Values(runs))
 	for _, o := range outcomes {
 		if !o.ByRules() {

@@ -49,9 +49,10 @@ func (p Policy) String() string {
 // settled reports whether a run failed with an explanation, and the missing runs cannot change
 // the points.
 //
-// A rule violation needs no further explanation, and a run that stalled or was killed would do so again. After a panic,
-// for example, one more run is executed under the race detector, which may find the reason. A data race settles
-// nothing: what it costs depends on whether all runs pass apart from it.
+// A rule violation usually needs no further explanation, and a run that stalled or was killed would do so again. After
+// other failures, such as a panic, the test continues to its first run under the race detector, which may find the
+// reason. So does a RealTime test after a violation, because it may be the part's only test that can show a missing
+// lock. A data race settles nothing: what it costs depends on whether all runs pass apart from it.
 func (p Policy) settled(test Test, planned int, outcomes []Outcome) bool {
 	failed, explained := false, false
 	for _, o := range outcomes {
@@ -61,7 +62,8 @@ func (p Policy) settled(test Test, planned int, outcomes []Outcome) bool {
 		if o.Verdict == Fail {
 			failed = true
 			cause := o.Main().Cause
-			explained = explained || cause == CauseViolation || hopelessCause(cause)
+			explainsItself := cause == CauseViolation && !test.RealTime
+			explained = explained || explainsItself || hopelessCause(cause)
 		}
 	}
 	return failed && explained && p.decided(test, planned, outcomes, true)

@@ -2,6 +2,8 @@ package marks
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 
@@ -211,4 +213,49 @@ func TestScoreOfPairs(t *testing.T) {
 	require.Equal(t, shot.Plain(), ts.Evidence[0].Shot())
 	require.Equal(t, shot, ts.Evidence[1].Shot())
 	require.Empty(t, ts.Notes, "a plain run has violated the rule too")
+}
+
+// After a violation, a RealTime test runs one seed at a time until the race detector has had its turn.
+func TestAViolationIsCheckedForRaces(t *testing.T) {
+	test := Test{Name: "TestX", Points: 2, RealTime: true}
+	for planned, want := range map[int]int{1: 1, 2: 2, 3: 3, 20: 2} {
+		made := Made{test.Name: {}}
+		next := func() []Run { return Plan{Runs: planned}.Row(new(Lab), []Test{test}, 0, planned, made) }
+		for row := next(); row != nil; row = next() {
+			require.Len(t, row, 1)
+			o := runsThat("f")[0]
+			o.Shot = row[0].Shot
+			made[test.Name][row[0].Number] = o
+		}
+		require.Len(t, made[test.Name], want)
+		require.True(t, made[test.Name][want-1].Race)
+	}
+}
+
+// Whatever these further runs find, the test scores as if it had stopped at the violation.
+func TestLookingForARaceChangesNoPoints(t *testing.T) {
+	plan := Plan{Runs: 4}
+	score := func(test Test, ended string, apart bool) []int {
+		made := Made{test.Name: maps.Collect(slices.All(runsThat(ended)))}
+		counted, _ := plan.Counted(test, made)
+		ts := scoreTest(test, plan, counted, nil, apart)
+		return []int{ts.Points, ts.RaceCost, ts.Withheld, int(ts.Verdict)}
+	}
+	const endings = "pfsuPFDEB"
+	histories := []string{"f", "p"}
+	for i := 0; len(histories[i]) < plan.Runs; i++ { // the shorter ones are stopped gradings
+		for _, next := range endings {
+			histories = append(histories, histories[i]+string(next))
+		}
+	}
+	for _, policy := range []Policy{{}, Threshold(50), Proportional} {
+		stops := Test{Points: 2, Policy: policy}
+		continues := stops
+		continues.RealTime = true
+		for _, ended := range histories {
+			for _, apart := range []bool{false, true} {
+				require.Equal(t, score(stops, ended, apart), score(continues, ended, apart), "%s, %v", ended, policy)
+			}
+		}
+	}
 }

@@ -155,7 +155,7 @@ func isHidden(g *marks.Grade, test string) bool {
 }
 
 // distinctFailures sorts the failures so that the most helpful come first, and returns the first for each key.
-func (x *explanation) distinctFailures(key func(failure) string) (distinct []failure) {
+func (x *explanation) distinctFailures(all []failure, key func(failure) string) (distinct []failure) {
 	rank := func(f failure) (n int) {
 		for _, isWorse := range []bool{f.Text == "", len(f.Short) < 2, len(f.Changes) == 0, isHidden(x.grade, f.Test)} {
 			n *= 2
@@ -165,9 +165,9 @@ func (x *explanation) distinctFailures(key func(failure) string) (distinct []fai
 		}
 		return n
 	}
-	slices.SortStableFunc(x.failures, func(a, b failure) int { return cmp.Compare(rank(a), rank(b)) })
+	slices.SortStableFunc(all, func(a, b failure) int { return cmp.Compare(rank(a), rank(b)) })
 	seen := make(map[string]bool)
-	for _, f := range x.failures {
+	for _, f := range all {
 		if k := key(f); !seen[k] {
 			seen[k] = true
 			distinct = append(distinct, f)
@@ -178,7 +178,7 @@ func (x *explanation) distinctFailures(key func(failure) string) (distinct []fai
 
 // addFailures shows one example of a failure. Panics on different lines are different bugs, so each gets an example.
 func (x *explanation) addFailures() {
-	distinct := x.distinctFailures(func(f failure) string {
+	distinct := x.distinctFailures(x.failures, func(f failure) string {
 		if f.Cause != marks.CausePanic {
 			return ""
 		}
@@ -203,6 +203,7 @@ func (x *explanation) addFailures() {
 			Test:    f.Test,
 		})
 	}
+	x.addPossibleRaces()
 	x.addMissingCode()
 	x.addPrerequisites()
 	first := distinct[0]
@@ -305,9 +306,27 @@ func (x *explanation) checkOfFix(f failure) (check step, differs bool) {
 	return step{"To check your fix, repeat the run on your current code:", again.String()}, g.Commit != ""
 }
 
-// addRaces shows each distinct pair of racing lines, and the penalty in each part.
-func (x *explanation) addRaces() {
-	distinct := x.distinctFailures(func(f failure) string {
+// addPossibleRaces shows the data races that the failed tests also found.
+func (x *explanation) addPossibleRaces() {
+	if x.races == nil {
+		return
+	}
+	x.addRacingLines(x.races)
+	x.Remarks = append(x.Remarks, "This data race may have caused the failure, so fix it first. "+
+		"You didn't lose any additional points for it here.")
+	x.advise(raceRerun.both, x.raceCommand())
+}
+
+// raceCommand returns a command that runs the current code under the race detector, in a part that has a race.
+func (x *explanation) raceCommand() string {
+	parts := x.affectedParts()
+	i := slices.IndexFunc(parts, func(p marks.PartScore) bool { return slices.Contains(racesOf(p).Tests, x.races[0].Test) })
+	return "go tool lab test " + x.grade.Lab + " -part " + parts[i].Name + raceRerun.flags
+}
+
+// addRacingLines shows each distinct pair of racing lines.
+func (x *explanation) addRacingLines(races []failure) {
+	distinct := x.distinctFailures(races, func(f failure) string {
 		return strings.Join(slices.Sorted(slices.Values(place.FindAllString(f.Text, -1))), " ")
 	})
 	for i, f := range distinct {
@@ -325,6 +344,11 @@ func (x *explanation) addRaces() {
 			x.advise(f.Why, "")
 		}
 	}
+}
+
+// addRaces shows the racing lines, and the penalty in each part.
+func (x *explanation) addRaces() {
+	x.addRacingLines(x.failures)
 	if parts := x.affectedParts(); len(parts) > 0 && parts[0].RacePercent > 0 {
 		const rule = "%s A part with one or more races loses %d%% of its points, rounded up. " +
 			"If the tests that found the races are worth less than that, you lose only their points."
@@ -334,7 +358,7 @@ func (x *explanation) addRaces() {
 		x.Headline = "Your code has a data race" + inParts(x.Parts) + "."
 		x.Why = "Races don't cost points in this course, but fix them anyway, because they can cause wrong results."
 	}
-	if distinct != nil {
+	if x.failures != nil {
 		x.addLintWarnings()
 		x.adviseRerun(raceRerun)
 	}

@@ -84,6 +84,7 @@ type loss struct {
 	Parts    []string
 	Tests    []string
 	failures []failure
+	races    []failure // data races that the failed tests also found, and that no other loss explains
 
 	isFreeRace bool // the course reports data races without charging for them
 }
@@ -137,6 +138,7 @@ func (all *losses) charge(l loss, part marks.PartScore, c cost) {
 	}
 	sum.Tests = append(sum.Tests, l.Tests...)
 	sum.failures = append(sum.failures, l.failures...)
+	sum.races = append(sum.races, l.races...)
 }
 
 // chargePoints is like charge for whole points. It does nothing if there are none.
@@ -161,8 +163,8 @@ func lossesOf(g *marks.Grade) losses {
 	deducted := -g.Regular() // from the points of the required parts
 	for _, part := range g.Parts {
 		all.chargeTests(g, part)
-		if races := racesOf(part); part.RaceCost > 0 || part.FreeRaces && races.Tests != nil {
-			all.charge(races, part, onePoint*cost(part.RaceCost))
+		if hasRaceLoss(part) {
+			all.charge(racesOf(part), part, onePoint*cost(part.RaceCost))
 		}
 		all.chargePoints(loss{kind: pendingReview}, part, part.Withheld)
 		all.chargePoints(loss{kind: pendingDeadline}, part, heldPoints(part))
@@ -210,6 +212,9 @@ func (all *losses) chargeTests(g *marks.Grade, part marks.PartScore) {
 		if c, lost := costs[t.Test]; lost {
 			l := reasonOf(g, part, t)
 			l.Tests = []string{t.Test}
+			if i := slices.IndexFunc(t.Evidence, isRace); i >= 0 && l.kind == lostToFailure && !hasRaceLoss(part) {
+				l.races = []failure{{t.Test, t.Evidence[i]}}
+			}
 			all.charge(l, part, c)
 		}
 	}
@@ -256,12 +261,18 @@ func racesOf(part marks.PartScore) loss {
 	return l
 }
 
+// hasRaceLoss reports whether a part's data races are listed as a separate loss.
+func hasRaceLoss(part marks.PartScore) bool {
+	return part.RaceCost > 0 || part.FreeRaces && racesOf(part).Tests != nil
+}
+
 func isRace(e marks.Evidence) bool { return e.Cause == marks.CauseRace }
 
 // covers reports whether one of the losses explains a test's failure.
 func (all losses) covers(test string, e marks.Evidence) bool {
 	return slices.ContainsFunc(all, func(l loss) bool {
-		return l.Rule == e.Rule && slices.Contains(l.Tests, test)
+		showsRace := isRace(e) && slices.ContainsFunc(l.races, func(f failure) bool { return f.Test == test })
+		return showsRace || l.Rule == e.Rule && slices.Contains(l.Tests, test)
 	})
 }
 

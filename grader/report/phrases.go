@@ -89,6 +89,8 @@ func (l loss) summary(g *marks.Grade) string {
 		return l.Points() + " withheld: " + cmp.Or(g.Broken, strings.Join(undecided(g), "; "), "no verdict")
 	case l.Parts == nil:
 		return p.label
+	case l.races != nil:
+		return p.label + " in " + series(l.Parts, "and") + rule + ", with a data race"
 	}
 	return p.label + " in " + series(l.Parts, "and") + rule
 }

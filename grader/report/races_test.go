@@ -98,3 +98,23 @@ func TestFreeRacesAreReported(t *testing.T) {
 	require.Equal(t, []any{20, false}, []any{charged.RaceCost, charged.FreeRaces})
 	require.Equal(t, lab, charged.As(g))
 }
+
+func TestARaceIsShownBesideTheViolatedRule(t *testing.T) {
+	lab := markstest.Toy()
+	lab.RaceCost = 20
+	var o marks.Outcome
+	o.Fail(marks.Failure{Cause: marks.CauseViolation, Rule: "Counts", Text: "the sum is 1"})
+	o.Fail(marks.Failure{Cause: marks.CauseRace, Rule: "DataRace", Text: "counter.go:1 and counter.go:2"})
+	g := marks.Score(lab, &handin.Submission{Student: "ada"}, marks.Plan{Runs: 1}, nil,
+		marks.Results{"TestCountsUp0A": {{}}, "TestCountsForTwo0A": {o}, "TestGreets0B": {{}}}, nil)
+	g.Files = []string{"counter.go"}
+	g.Code = map[string][]byte{"counter.go": []byte("c.sum += n\nreturn c.sum\n")}
+	require.Equal(t, 6, g.Points)
+	require.Contains(t, Scores([]*marks.Grade{g}), "Counts violated in 0A, with a data race")
+
+	var b strings.Builder
+	require.NoError(t, WriteText(&b, g))
+	summary, tests, _ := strings.Cut(b.String(), "\nPart 0A")
+	require.Regexp(t, `(?s)the sum is 1.*c.sum \+= n.*return c.sum.*-part 0A -race`, summary)
+	require.NotContains(t, tests, "counter.go:1", "the race is explained once")
+}

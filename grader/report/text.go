@@ -217,6 +217,9 @@ func writeParts(g *marks.Grade, p printer) {
 	explained := make(map[string]bool) // by rule
 	for _, l := range lossesOf(g) {
 		explained[l.Rule] = true
+		for _, race := range l.races {
+			explained[race.Rule] = true
+		}
 	}
 	for _, part := range withNotesOnce(withoutStubFailures(g)).Parts {
 		bonus := ""

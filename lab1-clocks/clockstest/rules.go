@@ -171,8 +171,9 @@ var AllRules = []trace.Rule{
 	},
 	{
 		Name: EveryEventCounts, Kind: trace.Safety, Async: true,
-		Statement:   "Every event gets a unique timestamp, even if several goroutines use the clock at the same time.",
-		Explanation: "Reading and updating the clock must be atomic.",
+		Statement: "Every event gets a unique timestamp, even if several goroutines use the clock at the same time.",
+		Explanation: "Reading and updating the clock must be atomic. One possible cause is a data race, which " +
+			`"go tool lab test lab1-clocks -run Goroutines -race" can show.`,
 	},
 	{
 		Name: VectorRules, Kind: trace.Safety,
