@@ -19,6 +19,10 @@ ours += CLASS GRADE_LAB GRADE_RUNS TRIAL UNDO HANDOUT_SOLUTIONS REFERENCE_RAFT M
 ours += AFTER APPLIED BENCH_LAB CHANGES CODE COUNT FAMILY_RUNS FILES GROUPS LIMIT PAUSES ROUNDS STARTS SYSTEMS TESTS TIME TURN
 misspelt += trial undo TRAIL DRY_RUN MUTANT
 
+grade_own = go run ./grader grade -lab $(GRADE_LAB) -o out/my-class-$(GRADE_LAB) FOLDER
+
+advice.grade    = $(if $(strip $(foreach name,$(unused),$(call existing_path,$(name)))),\
+	It grades only the sample class. To grade your own$(comma) run: $(grade_own))
 advice.release  = $(if $(UNDO),UNDO=1 removes the whole last release.)
 advice.check    = $(if $(typed_parts),To check the whole lab$(comma) write LAB=$(some_lab).)
 advice.test-all = $(advice.check)

@@ -88,9 +88,22 @@ check_one_lab = $(if $(and $(word 2,$(lab_list)),$(filter LAB GRADE_LAB,$(usable
 refused       = $(strip $(foreach name,$(given),$(if $(filter !$(call singular,$(name)),$(uses.$(goal))),$(name))))
 check_refused = $(if $(refused),$(call stop,can't use $(call settings,$(refused)). $(right_ones)))
 
+# An unknown variable that names a file or folder was probably meant as input. That doesn't apply to the variables that
+# Go, the system or our commands read, or to those that the makefiles define.
+external  = GO% CGO_% GCCGO CC CC_% CXX CXX_% CPP FC AR AS LD %FLAGS PKG_CONFIG% SDKROOT DEVELOPER_DIR LD_% DYLD_%
+external += PATH CPATH LIBRARY_PATH %_INCLUDE_PATH HOME PWD SHELL MAKE% TMPDIR TMP TEMP TZ ZONEINFO BROWSER EDITOR PAGER
+external += XDG_% GIT_% SSH_% SSL_% CCACHE_% PG% DISTLABS_% GRADER_%
+is_defined    = $(shell grep -l '^$1 *[?:]*=' $(MAKEFILE_LIST))
+unknown_names = $(filter-out $(ours) $(misspelt) $(external),$(typed_names))
+unknown_paths = $(foreach name,$(unknown_names),$(if $(call existing_path,$(name)),$(if $(call is_defined,$(name)),,$(name))))
+
+# Without "/.", make would take a folder such as "class (1)" for a member of an archive.
+existing_path = $(if $(typed.$1),$(wildcard $(escaped_value) $(escaped_value)/.))
+escaped_value = $(subst $() ,\ ,$(typed.$1))
+
 # A target without a row may use any variable, and a sub-make inherits variables that were meant for its parent.
 used         = $(call singular,$(foreach goal,$(checked),$(usable)))
-unused       = $(strip $(foreach name,$(given),$(if $(filter $(call singular,$(name)),$(used)),,$(name))))
+unused       = $(strip $(foreach name,$(given) $(unknown_paths),$(if $(filter $(call singular,$(name)),$(used)),,$(name))))
 stay_quiet   = $(filter-out $(checked),$(goals))$(filter-out 0,$(MAKELEVEL))
 check_unused = $(if $(stay_quiet),,$(if $(unused),\
 	$(warning $(strip make $(goals) ignores $(call settings,$(unused)). $(foreach goal,$(checked),$(right_ones))))))

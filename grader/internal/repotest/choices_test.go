@@ -2,6 +2,7 @@ package repotest
 
 import (
 	"cmp"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
@@ -111,6 +112,7 @@ func TestMakeWarnsOnlyAboutItsOwnUnusedVariables(t *testing.T) {
 		"build install PREFIX=/opt",
 		"selftest chaos GROUPS=2",
 		"test LAB=",
+		"grade CC=/bin/sh GOCACHE=/tmp TMPDIR=/tmp SHELL=/bin/sh framework=labgob COLOUR=no-such-file",
 	} {
 		plan, ok := makePlan(arguments + withoutLists)
 		require.True(t, ok, plan)
@@ -123,6 +125,20 @@ func TestMakeWarnsOnlyAboutItsOwnUnusedVariables(t *testing.T) {
 	t.Setenv("MAKELEVEL", "1")
 	plan, _ = makePlan("race CHECK_RUNS=2")
 	require.NotRegexp(t, makeMessage, plan, "a sub-make inherits its parent's variables")
+}
+
+func TestMakeShowsHowToGradeYourOwnClass(t *testing.T) {
+	prepareMake(t)
+	const command = "go run ./grader grade -lab lab1-clocks -o out/my-class-lab1-clocks FOLDER"
+	require.Regexp(t, `For TAs\s+`+command, output(t, "make", "help"))
+	plan, _ := makePlan("grade")
+	require.Regexp(t, command+"'$", plan)
+
+	folder := filepath.Join(t.TempDir(), "my class (1)")
+	require.NoError(t, os.Mkdir(folder, 0o755))
+	out, err := exec.Command("make", "--dry-run", "grade", "SUBMISSIONS="+folder, "roster=go.mod").CombinedOutput()
+	require.NoError(t, err)
+	require.Regexp(t, "ignores SUBMISSIONS=.* roster=go.mod.*"+command, string(out))
 }
 
 // With SOLUTIONS=1, make chooses the packages that contain the selected tests.
