@@ -239,7 +239,7 @@ func (d *deadlineResolver) readDeadline(e *entry, order dateOrder) (err error) {
 		e.until, err = order.parse(e.Deadline, d.zone)
 	}
 	if err != nil {
-		return e.fail(err)
+		return e.fail(fmt.Errorf("%w. To give extra time instead, write it as 2 days or 48h", err))
 	}
 	until := e.until
 	if e.more != nil && !d.deadline.IsZero() {

@@ -20,7 +20,8 @@ const (
 	whyOrder = "Do not hold a lock while you wait for a channel, even if the lock is only there to keep goroutines " +
 		"in order. Send from a single goroutine instead. " +
 		`(handout "Locks and calls")`
-	whyLoops = "Virtual time only advances when every goroutine is blocked. Wait on a channel or a sync.Cond, or " +
+	whyLoops = "Virtual time only advances when every goroutine is blocked. Can this loop ever end? Look for a " +
+		"mistake such as a missing i++. If the loop is waiting for something, use a channel or a sync.Cond, or " +
 		"sleep in the loop: for env.Sleep(10 * time.Millisecond) { … } " +
 		`(handout "Locks and calls")`
 	whyPolling = "Do not poll for changes in a tight loop. Wait on a channel or a sync.Cond, or sleep for a few " +

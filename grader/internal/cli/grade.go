@@ -107,7 +107,8 @@ func (g *gradeOptions) findClass(
 	if err := c.Preview.Summary(os.Stdout); err != nil || c.Preview.Unfit != nil {
 		return nil, errors.Join(err, c.Preview.Unfit)
 	}
-	fmt.Printf("%s.\n%s\n", lab.Says(g.Runs), sandbox.InWords(c.Box))
+	usual := marks.Lab{Mix: lab.Mix} // the report describes the exceptions for some of the lab's tests
+	fmt.Printf("%s.\n%s\n", usual.Says(g.Runs), sandbox.InWords(c.Box))
 	return c, nil
 }
 
