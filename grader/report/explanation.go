@@ -312,8 +312,8 @@ func (x *explanation) addPossibleRaces() {
 		return
 	}
 	x.addRacingLines(x.races)
-	x.Remarks = append(x.Remarks, "This data race may have caused the failure, so fix it first. "+
-		"You didn't lose any additional points for it here.")
+	x.Remarks = append(x.Remarks, "A data race may have caused this failure, so fix the race first. "+
+		"You didn't lose any extra points here for data races.")
 	x.advise(raceRerun.both, x.raceCommand())
 }
 

@@ -21,7 +21,7 @@ import (
 func (r *Report) News(about ...*marks.Grade) []string {
 	lines := r.Changes()
 	named := make(map[string]bool) // the keys of the students who have a line
-	for _, c := range r.Record.Latest() {
+	for _, c := range r.newChanges() {
 		named[c.Key] = true
 	}
 	effects := r.uploadEffects()
@@ -41,6 +41,7 @@ func (r *Report) News(about ...*marks.Grade) []string {
 			lines = append(lines, n.text)
 		}
 	}
+	lines = append(lines, r.correctionReminder()...)
 	if !r.Opened { // the other commands leave this to the class page
 		for _, c := range r.misplacedWork() {
 			lines = append(lines, fmt.Sprintf("%s has work in the wrong folder: %s. %s %s",
@@ -63,7 +64,7 @@ func (r *Report) Changes() (lines []string) {
 	if r.Record == nil {
 		return nil
 	}
-	changes := r.Record.Latest()
+	changes := r.newChanges()
 	if n := len(changes); n > 0 {
 		lines = append(lines, fmt.Sprintf("The points changed for %d %s:", n, say.Plural(n, "student")))
 	}
@@ -90,6 +91,26 @@ func (r *Report) Changes() (lines []string) {
 		lines = append(lines, fmt.Sprintf("  %s: %s", strings.Join(names[l], "; "), l.text))
 	}
 	return lines
+}
+
+// newChanges returns the last command's changes. A stopped grading prints none, so the grading that finishes it also
+// lists the changes since the last finished one.
+func (r *Report) newChanges() []record.Change {
+	var postponed []record.Change
+	for _, c := range r.Record.Changes {
+		if !r.Stopped && r.printed.has(postponedFact(c), false) {
+			postponed = append(postponed, c)
+		}
+	}
+	if postponed == nil {
+		return r.Record.Latest()
+	}
+	return record.Combine(append(postponed, r.Record.Latest()...))
+}
+
+// postponedFact returns the digest that marks a change as made while the grading was unfinished.
+func postponedFact(c record.Change) string {
+	return digestOf(fmt.Sprint(c.Key, " changed at ", c.At.UnixNano()))
 }
 
 // uploadEffects describes what an upload does for each student, by key. It is empty if the report is not prepared.
@@ -159,8 +180,7 @@ func (r *Report) newRows(named map[string]bool) (lines []string) {
 			file = p.file
 		}
 		if zeros != nil {
-			lines = append(lines, fmt.Sprintf("%s now gives %s a zero: %s.",
-				file, counted(len(zeros), "student"), strings.Join(zeros, "; ")))
+			lines = append(lines, r.zerosLine(p, zeros))
 		}
 		if included != nil {
 			lines = append(lines, fmt.Sprintf("%s now includes %s that it previously left out: %s.",
@@ -174,6 +194,20 @@ func (r *Report) newRows(named map[string]bool) (lines []string) {
 		isNew := !named[u.studentKey] && !r.printed.has(u.reasonFact(), true)
 		return isNew && (!u.cause.isFact || len(r.printed.digests) == 0)
 	})...)
+}
+
+// zerosLine names the students who get a new 0 in a platform's file.
+func (r *Report) zerosLine(p *platform, names []string) string {
+	students, list := counted(len(names), "student"), strings.Join(names, "; ")
+	isPartial := func(s *record.Student) bool { return s.Basis.IsPartial && !s.Basis.IsNew }
+	isFirstGrading := r.printed.earlier == nil || slices.ContainsFunc(r.printed.earlier.Students, isPartial)
+	switch {
+	case !r.uses(p):
+		return fmt.Sprintf("%s %s a zero: %s.", students, agreeing(len(names), "gets", "get"), list)
+	case isFirstGrading:
+		return fmt.Sprintf("%s gives %s a zero: %s.", p.file, students, list)
+	}
+	return fmt.Sprintf("%s now gives %s a zero: %s.", p.file, students, list)
 }
 
 // counts returns one line with the numbers of rows and of open decisions, or nil if there is nothing to count.
@@ -231,6 +265,8 @@ func (r *Report) notices() (all []notice) {
 type printedFacts struct {
 	digests      []string
 	isIncomplete bool // an earlier version has written the report; it printed all standing facts, but stored none
+
+	earlier *record.Record // as it was before this command; nil in a new report
 }
 
 // has reports whether a fact was printed. isStanding is true if it is likely to be older than this command.
@@ -245,9 +281,9 @@ func (r *Report) printedEarlier() printedFacts {
 	case r.Record == nil:
 		return printedFacts{digests: []string{}}
 	case r.Record.Printed != nil:
-		return printedFacts{digests: r.Record.Printed}
+		return printedFacts{digests: r.Record.Printed, earlier: r.Record}
 	}
-	printed := printedFacts{isIncomplete: true}
+	printed := printedFacts{isIncomplete: true, earlier: r.Record}
 	for key, h := range r.Uploads.all.Histories {
 		if slices.ContainsFunc(h.Rows, func(row sentRow) bool { return row.Grade == 0 }) {
 			printed.digests = append(printed.digests, zeroFact(key))
@@ -259,6 +295,11 @@ func (r *Report) printedEarlier() printedFacts {
 // printedNow returns the digests of the facts that will have been printed after this command.
 func (r *Report) printedNow() []string {
 	digests := []string{}
+	if r.Stopped {
+		for _, c := range r.newRecord.Latest() {
+			digests = append(digests, postponedFact(c))
+		}
+	}
 	if r.Stopped || r.Withheld() != nil { // the command prints nothing about the uploads
 		return append(digests, r.printed.digests...)
 	}
@@ -274,7 +315,7 @@ func (r *Report) printedNow() []string {
 			}
 		}
 	}
-	return digests
+	return append(digests, r.correctionFacts()...)
 }
 
 // These functions return the digests of facts about the row with the key of a history.

@@ -28,6 +28,11 @@ type Basis struct {
 
 	// CommittedAt is when the graded files were committed, in RFC 3339. It is set only if ByDeadline is true.
 	CommittedAt string `json:"committed_at,omitempty"`
+
+	// IsPartial is true if every grading of the student was stopped early, so that Points is not a grade. IsNew is true
+	// if such a student also joined the report after its first grading. Only [Record.Compare] sets them.
+	IsPartial bool `json:"partial,omitempty"`
+	IsNew     bool `json:"new,omitempty"`
 }
 
 // LateDigest returns a digest of the settings that decide what lateness costs, and which commit is graded.

@@ -2,6 +2,7 @@ package record
 
 import (
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 	"time"
@@ -47,6 +48,7 @@ func (r *Record) Compare(earlier *Record, lab *marks.Lab, today []*marks.Grade, 
 	r.WrittenAt = now
 	for i, s := range r.Students {
 		s.Basis = r.BasisOf(today[i])
+		s.Basis.IsPartial = isUnfinished(today[i], lab)
 	}
 	if earlier == nil {
 		return
@@ -62,23 +64,43 @@ func (r *Record) Compare(earlier *Record, lab *marks.Lab, today []*marks.Grade, 
 			Causes:  causesOf(earlier, was, r, is),
 		})
 	}
-	for i, s := range r.Students {
+	for _, s := range r.Students {
 		switch was := earlier.ByKey(s.Key); {
+		case was == nil && s.Basis.IsPartial:
+			s.Basis.IsNew = true
 		case was == nil && s.Submission != "":
 			add(s, nil, &s.Basis)
 		case was == nil:
-		case today[i].Unfinished(lab):
+		case s.Basis.IsPartial:
 			s.Basis = was.Basis // the grading that finishes it compares the points
+		case was.Basis.IsNew && s.Submission != "":
+			add(s, nil, &s.Basis)
+		case was.Basis.IsPartial: // this is the student's first grade
 		case *pointsOf(&was.Basis) != *pointsOf(&s.Basis):
 			add(s, &was.Basis, &s.Basis)
 		}
 	}
 	for _, was := range earlier.Students {
 		renamed := !was.Listed && r.hasSubmission(was.Basis) // the submission is now listed under its students' names
-		if r.ByKey(was.Key) == nil && was.Basis.Points > 0 && !renamed {
+		if r.ByKey(was.Key) == nil && was.Basis.Points > 0 && !was.Basis.IsPartial && !renamed {
 			add(was, &was.Basis, nil)
 		}
 	}
+}
+
+// isUnfinished reports whether grading stopped before the end of the tests, either on the graded files or on another
+// commit that could count.
+func isUnfinished(g *marks.Grade, lab *marks.Lab) bool {
+	wasStopped := func(c marks.Candidate) bool {
+		return c.Scores != nil && c.Scores.Unfinished(lab) && !awaitsUnlockedPart(c.Scores, lab)
+	}
+	return g.Unfinished(lab) || g.Choice != nil && slices.ContainsFunc(g.Choice.Candidates, wasStopped)
+}
+
+// awaitsUnlockedPart reports whether runs could be missing just because an override has met a part's prerequisites.
+func awaitsUnlockedPart(g *marks.Grade, lab *marks.Lab) bool {
+	isWaiting := func(part marks.Part) bool { return len(part.Needs) > 0 && !g.WasRun(part.Name) }
+	return g.DecidedByHand() > 0 && slices.ContainsFunc(lab.Parts, isWaiting)
 }
 
 func pointsOf(b *Basis) *Points {
@@ -92,7 +114,7 @@ func pointsOf(b *Basis) *Points {
 // One of them may be nil.
 func causesOf(earlier *Record, was *Basis, present *Record, is *Basis) (causes []Cause) {
 	if was == nil || is == nil || was.Submission != is.Submission {
-		rematched := was != nil && present.hasSubmission(*was) || is != nil && earlier.hasSubmission(*is)
+		rematched := was != nil && present.hasSubmission(*was) || is != nil && earlier.hasGraded(*is)
 		unclear := was != nil && was.Submission == "" && was.Withheld > 0 || is != nil && is.Submission == "" && is.Withheld > 0
 		if rematched || unclear {
 			return []Cause{causeMatching}
@@ -118,6 +140,32 @@ func causesOf(earlier *Record, was *Basis, present *Record, is *Basis) (causes [
 	add(causeSettings, otherScoring || otherCost && was.LateRule != is.LateRule)
 	add(causeDecision, was.Decisions != is.Decisions)
 	return causes
+}
+
+// hasGraded reports whether the submission of a basis has counted for any student in the record. A stopped grading may
+// have matched the submission without grading it.
+func (r *Record) hasGraded(b Basis) bool {
+	return r.hasSubmission(b) && slices.ContainsFunc(r.Students, func(s *Student) bool {
+		return s.Basis.Submission == b.Submission && !s.Basis.IsPartial
+	})
+}
+
+// Combine merges each student's changes into one, and leaves out the students whose changes cancel out. The oldest
+// change must come first.
+func Combine(changes []Change) (combined []Change) {
+	for _, c := range changes {
+		i := slices.IndexFunc(combined, func(older Change) bool { return older.Key == c.Key })
+		if i < 0 {
+			combined = append(combined, c)
+			continue
+		}
+		c.Before = combined[i].Before
+		c.Causes = slices.Concat(combined[i].Causes, c.Causes)
+		slices.Sort(c.Causes)
+		c.Causes = slices.Compact(c.Causes)
+		combined[i] = c
+	}
+	return slices.DeleteFunc(combined, func(c Change) bool { return reflect.DeepEqual(c.Before, c.After) })
 }
 
 // Latest returns the changes made by the command that last wrote the record.

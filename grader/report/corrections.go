@@ -1,0 +1,81 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"distlabs/grader/decision"
+	"distlabs/grader/internal/record"
+	"distlabs/grader/marks"
+	"distlabs/grader/say"
+)
+
+// A correction is worth its deduction only as long as the student's own files would earn less. Those files are no longer
+// graded, so we remind the staff whenever the scoring changes.
+
+// correctionReminder returns lines about the charged corrections whose scoring has changed since the last command.
+func (r *Report) correctionReminder() (lines []string) {
+	for _, g := range r.submissions {
+		if !isCharged(g) || !r.hasNewScoring(g) {
+			continue
+		}
+		student := say.Quote(say.Plain(argumentFor(g)))
+		if strings.HasPrefix(argumentFor(g), "-") {
+			student = "-- " + student
+		}
+		lines = append(lines, fmt.Sprintf("  %s (%s deducted): %s correct -undo -r %s %s", say.Plain(decision.NameOf(g)),
+			counted(g.Corrected.Cost, "point"), say.Grader(), say.Quote(r.Out), student))
+	}
+	if lines == nil {
+		return nil
+	}
+	return slices.Insert(lines, 0, "The scoring has changed since you corrected these students' files. Their own files "+
+		"may now earn more or less. To find out, undo the correction, and repeat it if the points go down:")
+}
+
+func isCharged(g *marks.Grade) bool { return g.Corrected != nil && g.Corrected.Cost > 0 }
+
+// hasNewScoring reports whether the policies, weights or overrides for a corrected submission have changed.
+func (r *Report) hasNewScoring(g *marks.Grade) bool {
+	if r.printed.has(chargedFact(g), false) {
+		return !r.printed.has(r.scoringFact(g), false)
+	}
+	// Either the correction is new, or an earlier version wrote the report.
+	earlier := r.printed.earlier
+	if earlier == nil {
+		return false
+	}
+	hadOtherScoring := func(s *record.Student) bool {
+		return s.Submission == record.Key(g) && s.Basis.Scoring != r.newRecord.BasisOf(g).Scoring
+	}
+	isNew := func(o decision.Override) bool { return !earlier.WrittenAt.IsZero() && o.When.After(earlier.WrittenAt) }
+	return slices.ContainsFunc(earlier.Students, hadOtherScoring) || slices.ContainsFunc(r.overridesFor(g), isNew)
+}
+
+// correctionFacts returns the digests that let the next command notice a change of the scoring.
+func (r *Report) correctionFacts() (digests []string) {
+	for _, g := range r.submissions {
+		if isCharged(g) {
+			digests = append(digests, chargedFact(g), r.scoringFact(g))
+		}
+	}
+	return digests
+}
+
+func chargedFact(g *marks.Grade) string { return digestOf(record.Key(g) + " pays for a correction") }
+
+// scoringFact returns a digest of how a submission is scored. It includes the overrides themselves, because a waiver
+// leaves no trace in the result if the corrected files pass the test.
+func (r *Report) scoringFact(g *marks.Grade) string {
+	var overrides []string
+	for _, o := range r.overridesFor(g) {
+		overrides = append(overrides, fmt.Sprintln(o.Test, o.Everybody, o.LeftOut, o.Points))
+	}
+	slices.Sort(overrides)
+	return digestOf(fmt.Sprintln(record.Key(g), r.newRecord.BasisOf(g).Scoring, overrides))
+}
+
+func (r *Report) overridesFor(g *marks.Grade) []decision.Override {
+	return slices.DeleteFunc(slices.Clone(r.overrides), func(o decision.Override) bool { return !o.Everybody && !o.Of(g) })
+}
