@@ -112,7 +112,7 @@ func TestMakeWarnsOnlyAboutItsOwnUnusedVariables(t *testing.T) {
 		"build install PREFIX=/opt",
 		"selftest chaos GROUPS=2",
 		"test LAB=",
-		"grade CC=/bin/sh GOCACHE=/tmp TMPDIR=/tmp SHELL=/bin/sh framework=labgob COLOUR=no-such-file",
+		"lint LAB=lab1 CC=/bin/sh GOCACHE=/tmp TMPDIR=/tmp SHELL=/bin/sh framework=labgob COLOUR=no-such-file",
 	} {
 		plan, ok := makePlan(arguments + withoutLists)
 		require.True(t, ok, plan)
