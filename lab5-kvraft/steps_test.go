@@ -40,7 +40,8 @@ func TestShardFreezesInTheLog5E(t *testing.T) {
 }
 
 // Two clients perform the steps of the same move, one after the other. Both must get the contents, but no step may
-// take effect twice, even if it appears in the log twice with a command in between.
+// take effect twice, even if it appears in the log twice with a command in between. A repeated Take must not bring
+// back a deleted key either.
 func TestStepsAreRepeated5E(t *testing.T) {
 	onGroups(t, 0, func(s *stage) {
 		shard := kvapi.ShardOf("x")
@@ -64,6 +65,8 @@ func TestStepsAreRepeated5E(t *testing.T) {
 		s.ExpectResult(kvtest.ShardIsComplete, between, kvapi.Result{OK: true, Version: 2})
 		s.Result(second)
 		s.ExpectHeld(kvtest.StaleStepsAreIgnored, 2, "x", kvapi.Value{Value: "ab", Version: 2})
+		s.ExpectIgnored(2, take, "x", true)
+		a.Do(2, 3, kvtest.Delete("x"))
 		s.ExpectIgnored(2, take, "x", true)
 		two.Step(1, kvapi.Forget, shard, 3, "")
 		s.ExpectIgnored(1, kvtest.Step(kvapi.Forget, shard, 3, ""), "x", false)
