@@ -10,10 +10,11 @@ import (
 
 func nodes(processes ...labrpc.NodeID) []labrpc.NodeID { return processes }
 
-// The last process, the heaviest, is down and must not be on the list. There may be hundreds of processes, of which the
-// last twelve are down, and messages may take longer than in other tests.
+// The last process, the heaviest, is down and must not be on the list. There may be 130 processes, of which the last
+// twelve are down, and messages may take longer than in other tests. A larger ring would bring programs that poll close
+// to the time limit, because their CPU time grows with the square of its size.
 func TestDeadAreNotOnTheList2C(t *testing.T) {
-	n := simtest.Rarely(t, 200, 5)
+	n := simtest.Rarely(t, 130, 5)
 	down := simtest.Rarely(t, 12, 1)
 	bound := simtest.Vary(t, 10*ms, 70*ms)
 	o := electiontest.Election{Processes: n, Bound: bound, Tolerate: electiontest.AnySlip}
