@@ -26,6 +26,13 @@ func (c *holderChecker) secondHolder(e *trace.Event) *trace.RuleError {
 	}
 	history := newLockHistory(all)
 	if len(history.order) == 0 { // the messages are the student's own (2D)
+		if release, check := c.outdatedCheck(all, e); check != nil {
+			b.Show(release, "process %d released the lock at %s", release.Node, release.Time())
+			b.Show(check.Expired, "process %d sent %s to process %d at %s, and that Call returned false at %s",
+				check.From, check.Method, check.To, check.Time(), check.Expired.Time())
+			return b.Because("The lock can change hands while a Call waits. When a Call returns false, free the " +
+				"lock only if the process that you called is still the holder.")
+		}
 		return b.Because("Even a new coordinator must wait until the holder releases the lock or crashes, however " +
 			"long that takes. Processes must ignore GRANTs from a coordinator that has been replaced.")
 	}
@@ -47,6 +54,28 @@ func (c *holderChecker) secondHolder(e *trace.Event) *trace.RuleError {
 	cause, events := c.wrongRelease(b, history, e)
 	because(b, cause, events)
 	return b
+}
+
+// outdatedCheck returns the previous holder's release of the lock, and a call to that process that was under way at the
+// time and then failed. The call is nil unless its sender was also the last to contact both the holder and the process
+// that got the lock at event e.
+func (c *holderChecker) outdatedCheck(all trace.Calls, e *trace.Event) (release *trace.Event, check *trace.Call) {
+	for _, earlier := range c.record.Since(0) {
+		if isLock(earlier) && earlier.Value == lockFree {
+			release = earlier
+		}
+	}
+	if release == nil {
+		return nil, nil
+	}
+	hasGranted := func(p int, got *trace.Event) bool {
+		grant := all.LedTo(got, 1).First()
+		return grant != nil && (grant.From == p || grant.To == p)
+	}
+	return release, all.To(release.Node).Where(func(m *trace.Call) bool {
+		failedSince := m.ID < c.holder.ID && m.Expired != nil && m.Expired.ID > release.ID
+		return failedSince && hasGranted(m.From, c.holder) && hasGranted(m.From, e)
+	}).First()
 }
 
 // earlyRelease returns the RELEASE that freed the lock, if it had the number of the request for which a process got the
@@ -142,8 +171,8 @@ func notThreeMessages(all trace.Calls, method string, sent, entries int) *trace.
 func (g *Group) disagreement(p int, want labrpc.NodeID) *trace.RuleError {
 	all := g.record.messages()
 	text, _ := g.record.choice(p, g.members[p])
-	b := Rules.Broken(Agreement, "after a wait of %s, %s; expected process %d, the heaviest live process",
-		trace.Seconds(patience), text, want)
+	b := Rules.Broken(Agreement, "after a wait of %s, %s; %s",
+		trace.Seconds(patience), text, expectedHeaviest(g.Config, want, g.members[p]))
 	if chosen, known := g.members[p].Chosen(); known {
 		g.record.showUnnoticed(b, int(chosen))
 	}
